@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -14,57 +13,18 @@ import (
 	"okienko/internal/machine/config"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
-	"okienko/internal/window/appshell"
 )
 
-func TestAnOfficeIsSavedAndFoundAndRead(t *testing.T) {
-	t.Setenv("HOME", t.TempDir())
-	t.Setenv("USERPROFILE", os.Getenv("HOME"))
-	if err := os.Mkdir(filepath.Join(os.Getenv("HOME"), "Dokumenty"), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	s := newFileFinder()
+func TestAnOfficeIsSavedAndRead(t *testing.T) {
 	p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
 	if err != nil {
 		t.Fatal(err)
 	}
-	first := s.write("urzad-1", p)
-	if first.Path != filepath.Join(os.Getenv("HOME"), "Dokumenty", "urzad-1.yaml") {
-		t.Fatalf("it is in %q", first.Path)
-	}
-	if again := s.write("urzad-1.yaml", p); again != first {
-		t.Errorf("the same office is in another file: %v", again)
-	}
-	p.Revision = 2
-	second := s.write("urzad-1.yaml", p)
-	if second == first || second.Path == "" {
-		t.Errorf("another office is written over the first: %v", second)
-	}
-	if found := s.find(); len(found) != 2 {
-		t.Errorf("found %v", found)
-	}
-	if got := s.read("urzad-1-2.yaml"); len(got.Mistakes) > 0 || got.Plan.Revision != 2 {
-		t.Errorf("read %+v", got)
-	}
-}
-
-// A path copied from a file manager is accepted, whatever surrounds it.
-func TestPastedPaths(t *testing.T) {
-	t.Setenv("HOME", t.TempDir())
-	t.Setenv("USERPROFILE", os.Getenv("HOME"))
-	s := newFileFinder()
-	path := filepath.Join(appshell.Documents(), "urząd 1.12.yaml")
-	p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got := s.write("urząd 1.12", p); got.Path != path {
-		t.Fatalf("written to %q", got.Path)
-	}
-	address := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")}
-	for _, copied := range []string{path, `"` + path + `"`, " " + path + "\n", "urząd 1.12", address.String()} {
-		if got := s.read(copied); got.Path != path || len(got.Mistakes) > 0 {
-			t.Errorf("%q leads to %q: %v", copied, got.Path, got.Mistakes)
+	path := filepath.Join(t.TempDir(), "urząd 1.12")
+	for _, c := range []struct{ chosen, want string }{{"", ".yaml"}, {"", "-2.yaml"}, {".yaml", ".yaml"}} {
+		p.Revision++
+		if got := writeOfficeFile(path+c.chosen, p); got.Path != path+c.want || readOfficeFile(got.Path).Plan.Revision != p.Revision {
+			t.Errorf("revision %d is not in %q, but in %q", p.Revision, path+c.want, got.Path)
 		}
 	}
 }
@@ -76,7 +36,7 @@ func TestAListIsReadAsOne(t *testing.T) {
 		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		got := newFileFinder().read(path)
+		got := readOfficeFile(path)
 		if torn := name == "torn.xlsx"; torn == (len(got.Sheets) > 0) && torn != (len(got.Mistakes) > 0) {
 			t.Errorf("%s: %+v", name, got)
 		}
@@ -88,7 +48,7 @@ func TestMistakesHaveTheirLines(t *testing.T) {
 	if err := os.WriteFile(path, []byte("revision: 1\nnmae: Urząd\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	got := newFileFinder().read(path)
+	got := readOfficeFile(path)
 	if len(got.Mistakes) == 0 {
 		t.Fatalf("read %+v", got)
 	}
@@ -101,7 +61,7 @@ func TestMistakesHaveTheirLines(t *testing.T) {
 }
 
 func TestUnwritableFolder(t *testing.T) {
-	if got := newFileFinder().write(filepath.Join(os.DevNull, "office.yaml"), setup.WriteFile{}.Plan); got.Path != "" {
+	if got := writeOfficeFile(filepath.Join(os.DevNull, "office.yaml"), setup.WriteFile{}.Plan); got.Path != "" {
 		t.Errorf("it is said to be in %s", got.Path)
 	}
 }

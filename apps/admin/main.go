@@ -21,7 +21,6 @@ import (
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/setup"
-	"okienko/apps/admin/flow/staff"
 	"okienko/apps/admin/view"
 	"okienko/cluster"
 	"okienko/examples/lesznowola"
@@ -67,7 +66,7 @@ type manager struct {
 	prover  *appshell.Prover
 	rescuer *rescuer
 	editor  *editor
-	shelf   fileFinder
+	sampler *sampler
 	look    *statefile.File[flow.RememberLook]
 	drafts  *statefile.File[setup.Drafts]
 	files   *filedialog.Chooser
@@ -90,7 +89,7 @@ const (
 func run(a fyne.App, s *appshell.Shell) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	m := &manager{app: a, shelf: newFileFinder(), look: statefile.Open[flow.RememberLook](s.Machine.Data, firststart.ManagerState),
+	m := &manager{app: a, sampler: &sampler{voice: s.Machine.Voice}, look: statefile.Open[flow.RememberLook](s.Machine.Data, firststart.ManagerState),
 		drafts: statefile.Open[setup.Drafts](s.Machine.Data, "manager-drafts"), bell: bell.New(s.Log), log: s.Log, data: s.Machine.Data,
 		self: s.Members()[0], keeps: s.Machine.Member}
 	m.rescuer = &rescuer{identity: s.Identity, seeds: s.Members(), tell: func(msg flow.Msg) { m.loop.Send(msg) }}
@@ -164,15 +163,13 @@ func (m *manager) act(msg flow.Msg) {
 
 // perform performs an intent of the flow.
 func (m *manager) perform(ctx context.Context, i flow.Intent) {
-	if m.prover.Carry(i) || m.editor.carry(ctx, i) || m.carryOnline(ctx, i) {
+	if m.prover.Carry(i) || m.editor.carry(ctx, i) || m.carryOnline(ctx, i) || m.carrySetup(ctx, i) {
 		return
 	}
 	if m.carryBackups(ctx, i) {
 		return
 	}
 	switch i := i.(type) {
-	case staff.Draw:
-		m.drawPIN(i)
 	case audit.Search:
 		go m.search(ctx, i)
 	case audit.Save:
@@ -233,27 +230,10 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		go m.openSaved(i.Path)
 	case flow.Print:
 		go m.print(i)
-	case setup.FindFiles:
-		go func() { m.loop.Send(setup.FilesFound{Files: m.shelf.find()}) }()
-	case setup.ReadFile:
-		go func() { m.loop.Send(m.shelf.read(i.Path)) }()
-	case setup.ReadCopied:
-		fyne.Do(func() {
-			copied := m.app.Clipboard().Content()
-			go func() { m.loop.Send(readCopied(copied)) }()
-		})
-	case setup.WriteFile:
-		go func() { m.loop.Send(m.shelf.write(i.Path, i.Plan)) }()
 	case flow.RememberLook:
 		if err := m.look.Change(func(look *flow.RememberLook) { *look = i }); err != nil {
 			m.log.Warn("how the window looks is not remembered", "error", err)
 		}
-	case setup.KeepDrafts:
-		err := m.drafts.Change(func(d *setup.Drafts) { *d = i.Drafts })
-		if err != nil {
-			m.log.Warn("changes that are not applied are not kept", "error", err)
-		}
-		m.loop.Send(flow.DraftKept{Failed: err != nil})
 	case now.Count:
 		go m.countDays(ctx, i)
 	case helpcall.Ring:

@@ -1,7 +1,9 @@
 package plan
 
 import (
+	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -25,6 +27,11 @@ const FullVolume = 100
 type Pronunciation struct {
 	Written string `json:"written" text:"place"`
 	Said    Names  `json:"said"` // spelled as it sounds
+}
+
+// Gain returns the hall's volume in decibels. Half the per cent sounds half as loud, which is 10 dB less.
+func (h Hall) Gain() float64 {
+	return 10 * math.Log2(float64(cmp.Or(h.Volume, FullVolume))/FullVolume)
 }
 
 // Quiet reports whether a time of day is in the hall's quiet hours.

@@ -224,7 +224,7 @@ func TestTheManagerGivesAndUnlocksPINs(t *testing.T) {
 		g.apply(office.Envelope{Origin: "b", Client: "v", Command: officetest.SignIn(known, "anna", "b", "v", "111222")})
 	}
 	g.tell(feed.News{State: g.s, Now: g.now}, page.Picked{ID: "people", Row: "anna"})
-	g.shows("PIN locked until")
+	g.shows("locked until")
 	g.does("unlock_pin")
 	if p, _ := g.s.People.PIN("anna"); p.LockedUntil > 0 || p.Wrong > 0 {
 		t.Errorf("still locked: %+v", p)
@@ -275,7 +275,7 @@ func TestTheFirstPINCountsOnceItWasTypedBack(t *testing.T) {
 	g.does(nextID)
 	g.write("digits", "830195")
 	g.does(nextID)
-	g.shows("This is another PIN.")
+	g.shows("The PIN does not match.")
 	if len(g.s.People.PINs) > 0 {
 		t.Fatal("the office has a PIN that nobody has read")
 	}
@@ -295,7 +295,7 @@ func TestTheFirstPINCountsOnceItWasTypedBack(t *testing.T) {
 		t.Error("the manager has no PIN of her own")
 	}
 	g.on("people")
-	g.shows("works now and needs a PIN")
+	g.shows("needed now")
 	g.press("give_pin") // Anna is selected and is at work
 	g.does(nextID)
 	if _, has := g.s.People.PIN("anna"); !has {

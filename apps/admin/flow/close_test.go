@@ -14,8 +14,7 @@ import (
 // changing returns a window with an unapplied change to the office's name.
 func changing(t *testing.T) *manager {
 	w := open(t, keeper("a", "Back office"))
-	w.press(string(section.Services))
-	w.tell(page.Picked{ID: "parts", Row: "office"})
+	w.press(string(section.Settings))
 	w.write("office.name.pl", "Inny Urząd")
 	w.sent = nil
 	return w
@@ -26,7 +25,7 @@ func TestClosingShowsWhatIsNotApplied(t *testing.T) {
 	w := changing(t)
 	w.press(string(section.Now))
 	w.tell(CloseAsked{})
-	if p := w.m.Page(); len(w.sent) != 0 || p.Line.Text.Key != "setup.line_not_applied" || len(p.Right) == 0 {
+	if p := w.m.Page(); len(w.sent) != 0 || p.Line.Text.Key != "setup.line_not_applied" || p.Name != "review" {
 		t.Errorf("asked for was %+v, the page is %s, which says %+v", w.sent, p.Name, p.Line)
 	}
 	w.press(string(section.Now))
@@ -36,7 +35,7 @@ func TestClosingShowsWhatIsNotApplied(t *testing.T) {
 	}
 }
 
-// The guide's answers are not saved, so closing asks once, on the guide's current step.
+// Closing asks once, on the guide's current step, and then saves its answers.
 func TestClosingWarnsOfUnsavedGuideAnswers(t *testing.T) {
 	w := &manager{t: t, m: New(Config{Languages: []string{"en"}, Self: "a", Office: "Town Hall"})}
 	w.tell(feed.News{State: office.New(), Now: noon})
@@ -47,8 +46,8 @@ func TestClosingWarnsOfUnsavedGuideAnswers(t *testing.T) {
 	if p := w.m.Page(); len(w.sent) != 0 || p.Line.Text.Key != "setup.line_not_opened" || p.Title.Key != step.Title.Key {
 		t.Fatalf("asked for was %+v, the page is %s, which says %+v", w.sent, p.Name, p.Line)
 	}
-	w.tell(CloseAsked{})
-	if len(w.sent) != 1 || w.last() != (CloseWindow{}) {
+	w.tell(CloseAsked{}, DraftKept{})
+	if len(w.sent) != 2 || w.last() != (CloseWindow{}) {
 		t.Errorf("asked for was %+v", w.sent)
 	}
 }

@@ -464,7 +464,7 @@ func TestAnEmptyOfficeIsSetUpFirst(t *testing.T) {
 func TestSwitchingTabs(t *testing.T) {
 	w := open(t, keeper("a", "Back office"))
 	w.press(string(section.Services))
-	if p := w.m.Page(); p.Title.Key != "setup.title" {
+	if p := w.m.Page(); p.Title.Key != "frame.services" {
 		t.Errorf("the page is %s with %v", p.Title.Key, p.Tabs)
 	}
 	w.press(string(section.Computers))

@@ -5,9 +5,11 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/staff"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office"
+	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -85,13 +87,46 @@ func TestPINsAreRequiredFromTomorrow(t *testing.T) {
 	}
 }
 
-func TestTheEmptyPageOfPINsLeadsToTheStaffList(t *testing.T) {
+func TestAPersonIsAddedAndGetsAPINOnOnePage(t *testing.T) {
 	g := preparing(t)
-	g.s.Queue.Plan.People = nil
-	g.tell(feed.News{State: g.s, Now: g.now})
-	if g.press(g.m.Page().Buttons[0].ID); g.m.tab != section.Services {
-		t.Errorf("it leads to %s", g.m.tab)
+	g.press(string(section.Hours))
+	g.write("office.hours.mon", "8-16") // a plan without hours is not applied
+	g.press(string(section.People))
+	g.press("add people")
+	g.write(g.m.Page().Focus, "Ola Kot")
+	g.shows("Apply the changes, then give")
+	g.press("changes")
+	g.does("apply")
+	g.shows("Changes applied.")
+	g.press("give_pin")
+	g.does(nextID)
+	if _, has := g.s.People.PIN("ola-kot"); !has {
+		t.Errorf("the office has %+v", g.s.People.PINs)
 	}
+}
+
+func TestNoPINWaitsBehindAnotherEntry(t *testing.T) {
+	g := withIssuedPIN(t)
+	if g.press(string(section.Hours)); g.m.staff.ShowsNewPIN() {
+		t.Error("the PIN still keeps the window from locking")
+	}
+	g.press(string(section.People))
+	g.on("people")
+}
+
+func TestALateAnswerShowsNoPINOnALockedWindow(t *testing.T) {
+	g := withIssuedPIN(t)
+	g.does(nextID)
+	g.press("give_pin")
+	g.press(nextID)
+	draw := g.last().(staff.Draw)
+	g.sent = nil
+	g.tell(staff.Drawn{Tag: draw.Tag, Digits: "830194", Command: officetest.SetPIN(draw.Person, draw.Pepper.ID, "830194")})
+	g.does(coverID)
+	g.on("sign_in_pin")
+	g.write(pinID, pins["zofia"])
+	g.does(nextID)
+	g.shows("got a PIN that was not shown")
 }
 
 func TestThePageSaysWhetherEverybodyHasTheirOwnPIN(t *testing.T) {

@@ -124,7 +124,7 @@ func TestALockedWindowForgetsContacts(t *testing.T) {
 func TestALockedWindowForgetsContactsInTheSetUp(t *testing.T) {
 	g := withAppointments(t)
 	g.press(string(section.Services))
-	g.tell(page.Picked{ID: "parts", Row: "appointments"})
+	g.press("part appointments")
 	g.write("appointments[0].hours.fri", "6-7")
 	for _, id := range []string{"changes", "apply", "contacts"} {
 		g.press(id)

@@ -8,60 +8,100 @@ import (
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
 
 func setupTab() tab {
-	return tab{entries: []section.Entry{section.Services}, update: Model.updateSetup, page: Model.setupPage}
+	return tab{
+		entries: []section.Entry{section.Services, section.Departments, section.Hours, section.Settings},
+		update:  Model.updateSetup, page: Model.setupPage, hits: func(m Model) []section.Hit { return m.setup.Hits() },
+	}
 }
 
+// staffTab is People: the set-up's table and form, with the PINs of package staff.
 func staffTab() tab {
-	return tab{entries: []section.Entry{section.People}, update: Model.updateStaff, page: Model.staffPage}
+	return tab{
+		entries: []section.Entry{section.People}, update: Model.updatePeople, page: Model.peoplePage,
+		hits:  func(m Model) []section.Hit { return m.staff.Hits() },
+		badge: func(m Model, _ section.Entry) int { return m.staff.Stopped() },
+	}
 }
 
-// updateSetup passes a message to the set-up pages.
-func (m Model) updateSetup(msg Msg) (Model, []Intent) {
-	var intents []Intent
-	m.setup, intents = setup.Update(m.setup, msg, m.look.Lang)
+func (m Model) updateSetup(msg Msg) (_ Model, intents []Intent) {
+	if pressed, _ := msg.(page.Pressed); pressed.ID == firstComputerID {
+		return m, []Intent{section.Open{Entry: section.Computers, Item: "add"}}
+	}
+	m.setup, intents = setup.Update(m.setup, msg, m.window())
 	return m, intents
 }
 
 func (m Model) setupPage() (page.Page, bool) {
-	p, first := m.setup.Page(m.auth.forbids), m.setup.Home()
+	p, first := m.setup.Page(m.window()), m.setup.Home()
 	if first {
-		p.Top = slices.Concat(m.onlyRead(), m.nextStep(), p.Top)
-		if !m.setup.Changed() {
-			p.Top = append(m.strandedNote(), p.Top...)
-		}
+		p.Top = slices.Concat(m.onlyRead(), m.strandedNote(), m.nextStep(), p.Top)
 	}
 	return p, first
 }
 
-// nextStep returns a hint to add more machines once the first is set up.
+const firstComputerID = "first_computer"
+
+// nextStep leads on from the guide, while the office has only this computer.
 func (m Model) nextStep() []page.Block {
-	if m.empty || m.setup.Changed() || len(m.list()) != 1 || m.auth.forbids(machines.InviteMachine{}) != nil {
+	if m.tab != section.Services || m.empty || len(m.list()) != 1 || m.auth.forbids(machines.InviteMachine{}) != nil {
 		return nil
 	}
-	return []page.Block{{Kind: page.Note, ID: "next_step", Glyph: "arrow-right", Text: phrase.T("admin.next_step")}}
+	add := page.Button(firstComputerID, phrase.T("setup.do_add_computer"), "")
+	return []page.Block{{Kind: page.Note, ID: "next_step", Glyph: "arrow-right", Text: phrase.T("admin.next_step"), Items: []screen.Item{add}}}
 }
 
-// updateStaff passes a message to the staff pages.
-func (m Model) updateStaff(msg Msg) (Model, []Intent) {
-	var intents []Intent
-	m.staff, intents = staff.Update(m.staff, msg, m.look.Lang)
+// updatePeople gives input to the PINs if it is theirs, and otherwise to the set-up, which gets events by its own tab.
+func (m Model) updatePeople(msg Msg) (_ Model, intents []Intent) {
+	o, opens := msg.(section.Open)
+	if opens {
+		m.staff = m.staff.Hide()
+	}
+	if staff.Takes(o.Item) {
+		m, _ = m.updateSetup(section.Open{Entry: section.People})
+		msg = page.Pressed{ID: o.Item}
+	}
+	if pressed, _ := msg.(page.Pressed); m.staff.Home() && (opens || isUserInput(msg)) {
+		if selected, _ := m.setup.Person(); isUserInput(msg) {
+			m.staff = m.staff.Choose(selected)
+		}
+		if !staff.Takes(pressed.ID) {
+			return m.updateSetup(msg)
+		}
+	}
+	was, inTask := m.staff.Chosen(), !m.staff.Home()
+	if m.staff, intents = staff.Update(m.staff, msg, m.window()); inTask && m.staff.Chosen() != was {
+		m.setup = m.setup.SelectPerson(m.staff.Chosen())
+	}
 	return m, intents
 }
 
-func (m Model) staffPage() (page.Page, bool) { return m.staff.Page(m.auth.forbids), m.staff.Home() }
+func (m Model) peoplePage() (page.Page, bool) {
+	if !m.staff.Home() {
+		return m.staff.Page(m.window()), false
+	}
+	p, first := m.setupPage()
+	if selected, shown := m.setup.Person(); shown {
+		p = m.staff.Onto(p, selected, m.window())
+	}
+	return p, first
+}
 
-// ownDraft switches the set-up to the signed-in person's draft, and shows it if it has changes.
+// ownDraft switches the set-up to the signed-in person's draft, and shows it if it has changes. A PIN
+// does not wait behind another entry for whoever comes next.
 func (m Model) ownDraft() Model {
 	next := m.setup.For(m.auth.who)
 	if next.Who() != m.setup.Who() && next.Changed() {
-		m.tab = section.Services
+		m.tab = next.Entry()
 	}
-	m.setup = next
+	if m.setup = next; m.tab != section.People {
+		m.staff = m.staff.Hide()
+	}
 	return m
 }
 

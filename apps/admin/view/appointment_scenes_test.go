@@ -41,7 +41,7 @@ var contacts = displaced.Contacts{Asked: []booking.ID{"2", "4"}, Found: map[book
 // closingTomorrow is a draft that closes the office tomorrow.
 func closingTomorrow(more ...flow.Msg) flow.Model {
 	return watching(bookedMorning(), append([]flow.Msg{
-		press("tab_office"), pickIn("parts", "calendar"), press("add hours.closures"), write("hours.closures[1].date", "24.11"), press("changes"),
+		press("tab_hours"), press("part calendar"), press("add hours.closures"), write("hours.closures[1].date", "24.11"), press("changes"),
 	}, more...)...)
 }
 
@@ -80,23 +80,17 @@ func withWeb(msgs ...flow.Msg) flow.Model {
 
 // appointmentScenes returns the pages about offers, displaced people and the web program.
 func appointmentScenes() map[string]flow.Model {
-	bare, unreachable := example(), example()
-	bare.Appointments, unreachable.StatusAddress = nil, plan.PageToCome
 	offering := town()
 	offering.Queue.Plan.Appointments = []plan.Offer{{ID: "all"}}
 	inviteWeb := []flow.Msg{press("add"), write("name", "Serwer WWW"), choose("role", 4)}
 	return map[string]flow.Model{
-		"setup-offer":         open("appointments"),
-		"setup-offer-none":    setting(bare, pickIn("parts", "appointments")),
-		"setup-offer-no-room": setting(unreachable, pickIn("parts", "appointments"), pickIn("things", "appointments[2]"), write("appointments[2].minutes", "60")),
-		"setup-absence":       open("appointments", press("add absences"), pickIn("options", "desk-3"), write("absences[0].from", "21-31.12")),
-		"setup-displaces":     closingTomorrow(),
-		"setup-displaced":     closingTomorrow(press("apply")),
-		"now-stranded":        closedTomorrow(),
-		"now-displaces":       watching(bookedMorning(), press("hours"), write("span", "8-14")),
-		"stranded":            closedTomorrow(press("appointments:stranded"), press("contacts"), contacts),
-		"stranded-move":       closedTomorrow(press("appointments:stranded"), press("contacts"), contacts, press("move")),
-		"now-outage":          befallen(func(s *booking.State) { s.Outage = booking.Outage{From: today(-8, 5), To: today(7, 40)} }),
+		"setup-displaces": closingTomorrow(),
+		"setup-displaced": closingTomorrow(press("apply")),
+		"now-stranded":    closedTomorrow(),
+		"now-displaces":   watching(bookedMorning(), press("hours"), write("span", "8-14")),
+		"stranded":        closedTomorrow(press("appointments:stranded"), press("contacts"), contacts),
+		"stranded-move":   closedTomorrow(press("appointments:stranded"), press("contacts"), contacts, press("move")),
+		"now-outage":      befallen(func(s *booking.State) { s.Outage = booking.Outage{From: today(-8, 5), To: today(7, 40)} }),
 		"now-troubles": befallen(func(s *booking.State) {
 			missedMail(s)
 			s.Bookings[3].At, s.Outage = tomorrow(20, 0), booking.Outage{From: today(-8, 5), To: today(7, 40)}

@@ -53,7 +53,7 @@ func setting(p plan.Plan, msgs ...flow.Msg) flow.Model {
 		s.Queue.Previous.Services[0].Minutes = 8
 		s.Queue.Previous.Revision = max(1, p.Revision-1)
 	}
-	s.Machines = machines.State{Level: office.Level, Machines: []machines.Machine{machine("m-1", "Sekretariat", machines.Admin, true)}}
+	s.Machines = machines.State{Level: office.Level, Machines: []machines.Machine{machine("m-1", "Sekretariat", machines.Admin, true), machine("m-2", "Biletomat", machines.Kiosk, true)}}
 	m := flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: warsaw, Self: "m-1", Example: example()})
 	for _, msg := range append([]flow.Msg{
 		feed.Tick{Now: morning}, feed.News{State: s, Now: morning}, feed.Contact{Current: true}, health(), press("tab_office"),
@@ -64,14 +64,14 @@ func setting(p plan.Plan, msgs ...flow.Msg) flow.Model {
 }
 
 func open(part string, more ...flow.Msg) flow.Model {
-	return setting(example(), append([]flow.Msg{pickIn("parts", part)}, more...)...)
+	return setting(example(), append([]flow.Msg{press("part " + part)}, more...)...)
 }
 
 func pickIn(list, row string) flow.Msg { return page.Picked{ID: list, Row: row} }
 
 // guided returns a window after the given number of steps in the guide.
 func guided(steps int) flow.Model {
-	msgs := []flow.Msg{pickIn("parts", "guide"), write("name", "Urząd Gminy Jabłonna")}
+	msgs := []flow.Msg{pickIn("ways", "guide"), write("name", "Urząd Gminy Jabłonna")}
 	for range steps {
 		msgs = append(msgs, press("next"))
 	}
@@ -107,11 +107,6 @@ func wrongFile(text string) setup.FileRead {
 	return read
 }
 
-var filesFound = setup.FilesFound{Files: []setup.File{
-	{Path: "/home/anna/Dokumenty/urzad-3.yaml", Name: "urzad-3.yaml", Folder: "/home/anna/Dokumenty"},
-	{Path: "/media/anna/KOPIA/urzad-2.yaml", Name: "urzad-2.yaml", Folder: "/media/anna/KOPIA"},
-}}
-
 // fromSheet is a list out of a spreadsheet.
 var fromSheet = func() setup.FileRead {
 	sheets, err := lists.Read([]byte(`Lp.;Referat;Sprawa;Czas (min);Co przynieść;Godziny;Stanowisko
@@ -130,7 +125,7 @@ var fromSheet = func() setup.FileRead {
 // unserved is the set-up after somebody took a service from its desks.
 func unserved(more ...flow.Msg) flow.Model {
 	return open("services", append([]flow.Msg{
-		pickIn("things", "services[15]"), press("services[15].served_at"), pickIn("options", "desk-8"), press("back"),
+		pickIn("services", "services[15]"), pickIn("services[15].served_at", "desk-8"),
 	}, more...)...)
 }
 
@@ -143,55 +138,52 @@ var none = func() plan.Plan {
 
 // setupScenes returns the states of the set-up for the golden tests.
 func setupScenes() map[string]flow.Model {
+	bare, unreachable := example(), example()
+	bare.Appointments, unreachable.StatusAddress = nil, plan.PageToCome
 	return map[string]flow.Model{
-		"setup-home":        setting(example()),
-		"setup-unit":        open("office", press("add units"), write("units[0].name.pl", "Dom Kultury")),
-		"setup-roles":       open("people", pickIn("things", "people[1]"), press("people[1].grants"), press("people[1].grants[0].role")),
-		"setup-changed":     open("services", write("services[0].minutes", "7"), press("add services"), write("services[26].name.pl", "Prawo jazdy"), press("changes")),
-		"setup-grey":        as([]plan.Right{plan.EditHours}, press("tab_office"), pickIn("parts", "services"), write("services[0].minutes", "7"), press("changes")),
-		"setup-wrong":       open("desks", pickIn("things", "desks[1]"), write("desks[1].number", "1"), pickIn("things", "desks[2]"), write("desks[2].number", ""), press("changes")),
-		"setup-name":        open("office"),
-		"setup-week":        open("office", pickIn("things", "office[1]"), write("office.hours.sat", "9-"), page.Left{ID: "office.hours.sat"}),
-		"setup-unread":      open("office", pickIn("things", "office[1]"), write("office.hours.sat", "rano"), press("changes")),
-		"setup-holidays":    open("calendar"),
-		"setup-closure":     open("calendar", pickIn("things", "hours.closures[0]")),
-		"setup-departments": open("departments", pickIn("things", "departments[1]")),
-		"setup-numbers":     open("numbers"),
-		"setup-services":    open("services", pickIn("things", "services[4]")),
-		"setup-new":         open("services", press("add services")),
-		"setup-not-named":   open("services", press("add services"), page.Left{ID: "services[26].name.pl"}),
-		"setup-sign":        open("services", pickIn("things", "services[4]"), write("services[4].name.pl", "Dowód 👶 osobisty")),
-		"setup-empty":       setting(none, pickIn("parts", "people")),
-		"setup-served-at":   open("services", pickIn("things", "services[4]"), press("services[4].served_at")),
-		"setup-lacks":       unserved(),
-		"setup-apply-again": unserved(press("apply")),
-		"setup-bring":       open("services", pickIn("things", "services[4]"), press("services[4].bring")),
-		"setup-desks":       open("desks", pickIn("things", "desks[6]")),
-		"setup-serves":      open("desks", pickIn("things", "desks[6]"), press("desks[6].services")),
-		"setup-halls":       open("places"),
-		"setup-said":        open("places", press("add pronunciations"), write("pronunciations[0].written", "ePUAP"), write("pronunciations[0].said.pl", "e-puap")),
-		"setup-kiosk":       open("places", pickIn("things", "kiosks[0]")),
-		"setup-menu":        open("menu", pickIn("things", "menu[6]")),
-		"setup-group":       open("menu", pickIn("things", "menu[6]"), press("menu[6].entries")),
-		"setup-rules":       open("rules"),
-		"setup-people":      open("people", pickIn("things", "people[1]")),
-		"setup-grants":      open("people", pickIn("things", "people[1]"), press("people[1].grants")),
-		"setup-reasons":     open("rules", press("add park_reasons"), write("park_reasons[3].name.pl", "Po wniosek do biura podawczego"), write("park_reasons[3].name.uk", "По заяву до канцелярії")),
-		"setup-breaks":      open("rules", press("add break_reasons"), write("break_reasons[0].name.pl", "Szkolenie"), choose("break_reasons[0].break_kind", 1), press("add break_reasons")),
-		"setup-undo":        setting(example(), press("undo")),
-		"setup-import":      setting(example(), press("import"), filesFound),
-		"setup-mistakes":    setting(example(), press("import"), mistakes),
-		"setup-list":        setting(example(), press("import"), fromSheet),
-		"setup-listed":      setting(example(), press("import"), fromSheet, press("next")),
-		"setup-department":  open("services", pickIn("things", "services[4]"), press("services[4].department")),
-		"setup-export":      setting(example(), press("export")),
-		"setup-silent":      open("services", contact(feed.Contact{Since: morning.Add(-3 * 60_000_000_000)})),
-		"guide-begin":       setting(plan.Plan{}),
-		"guide-name":        guided(0),
-		"guide-departments": guided(1),
-		"guide-hours":       guided(2),
-		"guide-desks":       guided(3),
-		"guide-review":      guided(4),
+		"setup-offer":         open("appointments"),
+		"setup-offer-none":    setting(bare, press("part appointments")),
+		"setup-offer-no-room": setting(unreachable, press("part appointments"), pickIn("appointments", "appointments[2]"), write("appointments[2].minutes", "60")),
+		"setup-absence":       open("appointments", press("add absences"), pickIn("absences[0].desk", "desk-3"), write("absences[0].from", "21-31.12")),
+		"setup-more":          open("services", pickIn("services", "services[4]"), choose("services[4].name.pl", 2), press("more")),
+		"setup-department":    open("departments", press("add departments"), write("name.pl", "Kultura i sport"), write("first_service.pl", "Dotacja dla klubu")),
+		"setup-unit":          open("sites", press("add units"), write("units[0].name.pl", "Dom Kultury")),
+		"setup-changed":       open("services", write("services[0].minutes", "7"), press("add services"), write("services[26].name.pl", "Prawo jazdy"), press("changes")),
+		"setup-grey":          as([]plan.Right{plan.EditHours}, press("tab_office"), write("services[0].minutes", "7"), press("changes")),
+		"setup-wrong":         open("desks", pickIn("desks", "desks[1]"), write("desks[1].number", "1"), pickIn("desks", "desks[2]"), write("desks[2].number", ""), press("changes")),
+		"setup-name":          open("office"),
+		"setup-week":          open("week", write("office.hours.sat", "9-"), page.Left{ID: "office.hours.sat"}),
+		"setup-unread":        open("week", write("office.hours.sat", "rano"), press("changes")),
+		"setup-holidays":      open("calendar"),
+		"setup-closure":       open("calendar", pickIn("calendar", "hours.closures[0]")),
+		"setup-departments":   open("departments", pickIn("departments", "departments[1]")),
+		"setup-numbers":       open("numbers"),
+		"setup-services":      open("services", pickIn("services", "services[4]"), write("services[4].minutes", "14")),
+		"setup-new":           open("services", press("add services")),
+		"setup-not-named":     open("services", press("add services"), page.Left{ID: "services[26].name.pl"}),
+		"setup-sign":          open("services", pickIn("services", "services[4]"), write("services[4].name.pl", "Dowód 👶 osobisty")),
+		"setup-empty":         setting(none, press("tab_staff")),
+		"setup-lacks":         unserved(),
+		"setup-apply-again":   unserved(press("apply")),
+		"setup-desks":         open("desks", pickIn("desks", "desks[6]")),
+		"setup-halls":         open("places"),
+		"setup-said":          open("speech", press("add pronunciations"), write("pronunciations[0].written", "ePUAP"), write("pronunciations[0].said.pl", "e-puap")),
+		"setup-kiosk":         open("places", pickIn("places", "kiosks[0]")),
+		"setup-menu":          open("menu", pickIn("menu", "menu[6]")),
+		"setup-group":         open("menu", pickIn("menu", "menu[6]"), press("menu[6].entries")),
+		"setup-rules":         open("rules"),
+		"setup-people":        open("people", pickIn("people", "people[1]")),
+		"setup-grants":        open("people", pickIn("people", "people[1]"), press("people[1].grants")),
+		"setup-reasons":       open("reasons", press("add park_reasons"), write("park_reasons[3].name.pl", "Po wniosek do biura podawczego"), write("park_reasons[3].name.uk", "По заяву до канцелярії")),
+		"setup-breaks":        open("reasons", press("add break_reasons"), write("break_reasons[0].name.pl", "Szkolenie"), pickIn("break_reasons[0].break_kind", "back_office"), press("add break_reasons")),
+		"setup-undo":          setting(example(), press("undo")),
+		"setup-mistakes":      setting(example(), page.FileChosen{ID: "import"}, mistakes),
+		"setup-list":          setting(example(), page.FileChosen{ID: "import"}, fromSheet),
+		"setup-listed":        setting(example(), page.FileChosen{ID: "import"}, fromSheet, press("next")),
+		"setup-silent":        open("services", contact(feed.Contact{Since: morning.Add(-3 * 60_000_000_000)})),
+		"guide-begin":         setting(plan.Plan{}),
+		"guide-name":          guided(0),
+		"guide-departments":   guided(1),
 	}
 }
 
@@ -200,11 +192,12 @@ func setupScenes() map[string]flow.Model {
 func TestFormErrorsMoveNothing(t *testing.T) {
 	const half, whole = 255, 560
 	found := make(map[string]bool)
-	for _, part := range []string{"office", "calendar", "departments", "numbers", "services", "places", "desks", "menu", "appointments", "rules", "people"} {
+	for _, part := range []string{"calendar", "departments", "numbers", "services", "places", "desks", "menu", "appointments", "rules", "people"} {
 		first := open(part)
-		list, _ := first.Page().Block("things")
+		first, _ = flow.Update(first, press("more"))
+		list := first.Page().Left[0]
 		for _, row := range list.Rows[:min(4, len(list.Rows))] {
-			m, _ := flow.Update(first, pickIn("things", row.ID))
+			m, _ := flow.Update(first, pickIn(list.ID, row.ID))
 			for _, b := range m.Page().Right {
 				if b.Kind != page.Field {
 					continue

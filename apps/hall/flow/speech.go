@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"math"
 	"slices"
 
 	"okienko/internal/text/answer"
@@ -31,16 +30,12 @@ func (m Model) announcement(calls []call) PlayChime {
 	return play
 }
 
-// gain returns the hall's volume now, in decibels. Half the per cent sounds half as loud, which is
-// 10 dB less.
-func (m Model) gain() (decibels float64) {
-	if volume := m.sound.Volume; volume > 0 {
-		decibels = 10 * math.Log2(float64(volume)/plan.FullVolume)
-	}
+// gain returns the hall's volume now, in decibels.
+func (m Model) gain() float64 {
 	if m.quiet() {
-		decibels += quietGain
+		return m.sound.Gain() + quietGain
 	}
-	return decibels
+	return m.sound.Gain()
 }
 
 func (m Model) quiet() bool {

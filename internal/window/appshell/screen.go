@@ -67,18 +67,18 @@ func (*Fill) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(1, 1) 
 // Explain shows a window explaining why the program cannot start, listing each mistake in the
 // files with its position. It returns when the window closes, and reports whether a previously
 // inaccessible file can now be opened, in which case the program can start.
-func Explain(a fyne.App, err error) (mended bool) {
+func Explain(a fyne.App, lang string, err error) (mended bool) {
 	a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 	trouble := feed.WrongSettings
 	if disk.MeaningOf(err) != disk.Other {
 		trouble = feed.DataClosed
 	}
-	text := i18n.Translate(i18n.Fallback, "trouble."+string(trouble), 0, nil) + "\n\n" + err.Error()
+	text := i18n.Translate(lang, "trouble."+string(trouble), 0, nil) + "\n\n" + err.Error()
 	var mistakes config.Mistakes
 	if errors.As(err, &mistakes) {
-		text = mistakes.In(i18n.Fallback)
+		text = mistakes.In(lang)
 	}
-	title := widgets.NewParagraph(i18n.Translate(i18n.Fallback, "common.cannot_start", 0, nil),
+	title := widgets.NewParagraph(i18n.Translate(lang, "common.cannot_start", 0, nil),
 		widgets.TextStyle{Size: 28, Bold: true, Colour: widgets.Ink})
 	body := widgets.NewParagraph(text, widgets.TextStyle{Size: 18, Colour: widgets.Ink})
 	ground := canvas.NewRectangle(color.NRGBA(widgets.Day[widgets.Ground]))

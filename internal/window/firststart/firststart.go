@@ -88,7 +88,7 @@ func again() {
 func Explain(a fyne.App, args []string, role machines.Role, err error) {
 	appshell.LogFailure(args, string(role), err)
 	fmt.Fprintln(os.Stderr, err)
-	if appshell.Explain(a, err) {
+	if appshell.Explain(a, lastLanguage(args, role), err) {
 		again()
 		os.Exit(0)
 	}

@@ -1,8 +1,12 @@
 package firststart
 
 import (
+	"errors"
+	"os"
+	"path/filepath"
 	"testing"
 
+	"okienko/internal/machine/machinefile"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/window/firststart/flow"
 	"okienko/office/machines"
@@ -37,5 +41,19 @@ func TestTheChosenLookGoesToTheWindowsOfStaffOnly(t *testing.T) {
 		if desk.Read() != c.desk || manager.Read() != c.manager {
 			t.Errorf("%s, %+v: the desk has %+v, the manager %+v", c.role, c.start, desk.Read(), manager.Read())
 		}
+	}
+}
+
+func TestMistakesAreExplainedInTheWindowsLanguage(t *testing.T) {
+	args := []string{filepath.Join(t.TempDir(), "machine.yaml")}
+	if got := lastLanguage(args, machines.Kiosk); got != "pl" {
+		t.Errorf("without a file: %q", got)
+	}
+	if err := errors.Join(os.WriteFile(args[0], []byte("language: uk\n"), 0o600), os.MkdirAll(machinefile.Data(args), 0o700),
+		handOverLook(machinefile.Data(args), machines.Admin, flow.Start{Lang: "en"})); err != nil {
+		t.Fatal(err)
+	}
+	if manager, kiosk := lastLanguage(args, machines.Admin), lastLanguage(args, machines.Kiosk); manager != "en" || kiosk != "uk" {
+		t.Errorf("the manager reads %q, the kiosk %q", manager, kiosk)
 	}
 }

@@ -29,6 +29,8 @@ func (m *merger) merge(path string, began, mine, theirs reflect.Value) reflect.V
 		return mine
 	case mine.Kind() == reflect.Struct && !whole[mine.Type()]:
 		return m.fields(path, began, mine, theirs)
+	case mine.Kind() == reflect.Array:
+		return m.days(path, began, mine, theirs)
 	case mine.Kind() == reflect.Slice && keyOf(mine.Type().Elem()) != nil:
 		return m.mergeKeyed(path, began, mine, theirs)
 	}
@@ -46,6 +48,19 @@ func (m *merger) fields(path string, began, mine, theirs reflect.Value) reflect.
 	for i := range mine.NumField() {
 		name := path + "." + mine.Type().Field(i).Name
 		out.Field(i).Set(m.merge(name, began.Field(i), mine.Field(i), theirs.Field(i)))
+	}
+	return out
+}
+
+// days merges a week day by day. A week that one side has emptied is no longer an own one, and is merged as a unit.
+func (m *merger) days(path string, began, mine, theirs reflect.Value) reflect.Value {
+	out := reflect.New(mine.Type()).Elem()
+	for i := range mine.Len() {
+		out.Index(i).Set(m.merge(fmt.Sprintf("%s[%d]", path, i), began.Index(i), mine.Index(i), theirs.Index(i)))
+	}
+	if mine.IsZero() || theirs.IsZero() || out.IsZero() {
+		m.both = append(m.both, path)
+		return mine
 	}
 	return out
 }
@@ -107,7 +122,7 @@ func keyOf(t reflect.Type) func(reflect.Value) string {
 	if t == reflect.TypeFor[plan.Absence]() { // it has no identity besides its content
 		return func(v reflect.Value) string { return fmt.Sprint(v.Interface()) }
 	}
-	for _, name := range []string{"ID", "Letters", "Date", "Service", "Department"} {
+	for _, name := range []string{"ID", "Letters", "Date", "Service", "Department", "Written"} {
 		if t.Kind() == reflect.Struct && t != reflect.TypeFor[plan.Entry]() {
 			if _, ok := t.FieldByName(name); ok {
 				return func(v reflect.Value) string { return fmt.Sprint(v.FieldByName(name).Interface()) }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
@@ -68,26 +69,27 @@ func withRooms(p plan.Plan) plan.Plan {
 	return p
 }
 
+var inPolish = section.Window{Lang: "pl"}
+
 // asked returns the guide on its first page, in an empty office.
 func asked() setup.Model {
 	m := setup.New(setup.Config{Office: "Urząd Gminy"})
-	m, _ = setup.Update(m, feed.News{State: office.New()}, "pl")
-	m, _ = setup.Update(m, page.Picked{ID: "parts", Row: "guide"}, "pl")
+	m, _ = setup.Update(m, feed.News{State: office.New()}, inPolish)
 	return m
 }
 
 // kinds counts the kinds of office that the guide offers.
 func kinds() int {
-	b, _ := asked().Page(func(interface{ Kind() string }) *queue.Refusal { return nil }).Block("kind")
+	b, _ := asked().Page(inPolish).Block("kind")
 	return len(b.Options)
 }
 
 // guided returns the plan that the guide creates for kind with all defaults.
 func guided(kind int) plan.Plan {
 	m := asked()
-	m, _ = setup.Update(m, page.Chose{ID: "kind", Option: kind}, "pl")
+	m, _ = setup.Update(m, page.Chose{ID: "kind", Option: kind}, inPolish)
 	for range 10 {
-		next, intents := setup.Update(m, page.Pressed{ID: "next"}, "pl")
+		next, intents := setup.Update(m, page.Pressed{ID: "next"}, inPolish)
 		for _, i := range intents {
 			if send, ok := i.(feed.Send); ok {
 				return send.Command.(queue.AdoptPlan).Plan

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
 	desk "okienko/apps/desk/flow"
 	hall "okienko/apps/hall/flow"
@@ -104,6 +105,8 @@ func (o *flowOffice) answer(w *flowWindow, s feed.Send) {
 	}
 }
 
+var inPolish = section.Window{Lang: "pl", Forbids: permitAll}
+
 // setUp has the manager choose a line on the first page and press Enter until the office is open.
 // kind is an index into the guide's kinds of office.
 func (o *flowOffice) setUp(line string, kind int) {
@@ -112,37 +115,37 @@ func (o *flowOffice) setUp(line string, kind int) {
 	must(o.t, err)
 	o.setup = setup.New(setup.Config{Zone: warsaw, Example: example})
 	o.manager = o.window("manager", runs(&o.setup, func(m setup.Model, msg any) (setup.Model, []any) {
-		return setup.Update(m, msg, "pl")
+		return setup.Update(m, msg, inPolish)
 	}))
-	o.tell(o.manager, page.Picked{ID: "parts", Row: line})
+	o.tell(o.manager, page.Picked{ID: "ways", Row: line})
 	o.tell(o.manager, page.Typed{ID: "name", Text: "Urząd Gminy"})
 	o.tell(o.manager, page.Chose{ID: "kind", Option: kind})
 	for range 10 {
 		if o.state.Queue.Plan.Revision > 0 {
 			return
 		}
-		for _, b := range o.setup.Page(permitAll).Buttons {
+		for _, b := range o.setup.Page(inPolish).Buttons {
 			if b.Value == page.ForwardKey {
 				o.tell(o.manager, page.Pressed{ID: b.ID})
 			}
 		}
 	}
-	o.t.Fatalf("Enter leads nowhere on the page %q: %v", o.setup.Page(permitAll).Title.Key, o.setup.Page(permitAll).Line.Text)
+	o.t.Fatalf("Enter leads nowhere on the page %q: %v", o.setup.Page(inPolish).Title.Key, o.setup.Page(inPolish).Line.Text)
 }
 
 // changeRooms has the manager set the room in each desk's form. An empty room clears it.
 func (o *flowOffice) changeRooms(room string) {
 	o.t.Helper()
-	o.tell(o.manager, page.Picked{ID: "parts", Row: "desks"})
+	o.tell(o.manager, section.Open{Entry: section.Departments, Item: "desks"})
 	for i := range o.state.Queue.Plan.Desks {
 		desk := fmt.Sprintf("desks[%d]", i)
-		o.tell(o.manager, page.Picked{ID: "things", Row: desk})
+		o.tell(o.manager, page.Picked{ID: "desks", Row: desk})
 		o.tell(o.manager, page.Typed{ID: desk + ".room", Text: room})
 	}
 	o.tell(o.manager, page.Pressed{ID: "apply"})
 	for _, d := range o.state.Queue.Plan.Desks {
 		if d.Room != room {
-			o.t.Fatalf("the room of %s is %q and not %q: %v", d.ID, d.Room, room, o.setup.Page(permitAll).Line.Text)
+			o.t.Fatalf("the room of %s is %q and not %q: %v", d.ID, d.Room, room, o.setup.Page(inPolish).Line.Text)
 		}
 	}
 }
@@ -150,9 +153,9 @@ func (o *flowOffice) changeRooms(room string) {
 // kinds returns the kinds of office that the guide offers.
 func kinds() []phrase.Text {
 	m := setup.New(setup.Config{})
-	m, _ = setup.Update(m, feed.News{State: office.New(), Now: tuesday}, "pl")
-	m, _ = setup.Update(m, page.Picked{ID: "parts", Row: "guide"}, "pl")
-	b, _ := m.Page(permitAll).Block("kind")
+	m, _ = setup.Update(m, feed.News{State: office.New(), Now: tuesday}, inPolish)
+	m, _ = setup.Update(m, page.Picked{ID: "ways", Row: "guide"}, inPolish)
+	b, _ := m.Page(inPolish).Block("kind")
 	return b.Options
 }
 

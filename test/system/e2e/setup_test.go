@@ -54,20 +54,14 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	must(t, lab.Until(ctx, "the contrast with which it was left", black))
 }
 
-// opensAnOffice goes through the guide, starting from an empty office.
+// opensAnOffice goes through the guide, which proposes nine departments.
 func (n *newcomer) opensAnOffice() {
 	n.t.Helper()
 	n.sees("Jak nazywa")
-	n.presses("Return") // the name is already filled in
-	n.sees("Odznacz referaty")
-	n.presses("Return") // keep all of them
-	n.sees("Poniedziałek")
-	n.presses("Return")
+	n.presses("Return") // the name and the hours are filled in
 	n.sees("Ile stanowisk ma")
 	n.presses("Return")
-	n.sees("Pierwsza strona biletomatu")
-	n.presses("Return")
-	n.sees("Urząd jest") // open, or ready: that depends on the hour
+	n.sees("Następny krok")
 }
 
 // corner returns the window's background colour.

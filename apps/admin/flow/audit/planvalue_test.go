@@ -15,20 +15,20 @@ import (
 func TestValuesOfThePlanAreToldInWords(t *testing.T) {
 	m := knowing()
 	for _, c := range []struct{ about, logged, about2, want string }{
-		{"plan/revision", "2", "Version of the settings", "2"},
+		{"plan/revision", "2", "Settings version", "2"},
 		{"plan/hours/Week", `["-","08:00-16:00","00:00-24:00","-","-","-","-"]`, "Days off and exceptions, week",
 			"Monday 8:00–16:00, Tuesday 0:00–24:00"},
-		{"plan/hours/Closures", `[{"Date":"2026-12-24","Reason":"Wigilia"},{"Date":"2026-12-31","Reason":""}]`, "Days off and exceptions, Closed days", "24.12.2026; Wigilia, 31.12.2026"},
-		{"plan/desks/d1/services", `["tax","gone"]`, "Desks, Desk 1, What it serves", "Podatek, gone"},
+		{"plan/hours/Closures", `[{"Date":"2026-12-24","Reason":"Wigilia"},{"Date":"2026-12-31","Reason":""}]`, "Days off and exceptions, Days off", "24.12.2026; Wigilia, 31.12.2026"},
+		{"plan/desks/d1/services", `["tax","gone"]`, "Desks, Desk 1, Services", "Podatek, gone"},
 		{"plan/services/new", `{"department":"tax","hours":["-","08:00-12:00"],"id":"new","minutes":12,"name":{"en":"New {matter}","pl":"Nowa","uk":""},"overnight":true,"series":"A"}`,
-			"Services, new", "Department: Podatki; Monday 8:00–12:00; How many minutes it takes: 12; New {matter}; Nowa; Does the queue stay for the next day?: Yes; Series of numbers: A"},
+			"Services, new", "Department: Podatki; Monday 8:00–12:00; Minutes per visit: 12; New {matter}; Nowa; Keep the queue for the next day: Yes; Ticket numbers: A"},
 		{"plan/services/new", `{"department":"tax","name":{"en":"New mat…`, "Services, new", "Department: Podatki…"},
 		{"plan/services/tax/name/pl", `["true", true]`, "Services, Podatek, name, in Polish", `["true", true]`},
-		{"plan/people/anna/name", `{"x"}`, "People and roles, Anna, name", `{"x"}`},
-		{"plan/people/anna/grants", `[{"departments":["tax"],"role":"clerk"}]`, "People and roles, Anna, Roles", "In which departments: Podatki; Role: Clerk"},
-		{"plan/rules/undo_seconds", "-1", "Rules of the queue, For how many seconds one can undo", "0"},
+		{"plan/people/anna/name", `{"x"}`, "People, Anna, name", `{"x"}`},
+		{"plan/people/anna/grants", `[{"departments":["tax"],"role":"clerk"}]`, "People, Anna, Roles", "Departments: Podatki; Role: Clerk"},
+		{"plan/rules/undo_seconds", "-1", "Queue rules, Seconds to undo an action", "0"},
 		{"plan/absences", `[{"desk":"d1","from":"2026-12-28","to":"2026-12-30"}]`, "Absences of desks", "Desk: Desk 1; from: 28.12.2026; to: 30.12.2026"},
-		{"plan/rules/order", "strict", "Rules of the queue, Who goes earlier?", "Priority first"},
+		{"plan/rules/order", "strict", "Queue rules, Calling order", "Priority first"},
 		{"plan/services", "tax, gone", "Services", "Podatek, gone"},
 		{"plan/departments/tax/room", "012", "Departments, Podatki, Room", "012"},
 	} {

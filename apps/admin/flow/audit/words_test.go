@@ -61,7 +61,7 @@ func TestEntriesAreToldInPlainWords(t *testing.T) {
 		{queue.Traced{What: "sign_in", About: "person/anna/sign_in", Machine: "pc1", To: trace.WrongPIN}, "A wrong PIN|Anna|not known|Pokój 12||wrong PIN"},
 		{queue.Traced{What: "sign_in", About: "person/anna/sign_in", Machine: "pc1", Person: "anna", To: trace.SignedIn}, "Sign-in|Anna|Anna|Pokój 12||signed in"},
 		{queue.Traced{What: "adopt_plan", About: "plan/rules/lock_minutes", Person: "zofia", From: "10", To: "5"},
-			"The settings were changed|Rules of the queue, After how many idle minutes a window asks for the PIN|Zofia|not known|10|5"},
+			"The settings were changed|Queue rules, Idle minutes before a window locks|Zofia|not known|10|5"},
 		{queue.Traced{What: "ticket_cancelled", About: "ticket/A012", Person: "Anna", Desk: "d1", Machine: "pc1", From: "waiting", To: "cancelled"},
 			"The ticket was cancelled|Ticket A012|Anna|Desk 1, Pokój 12|waits|cancelled"},
 		{queue.Traced{What: trace.Overtaken, About: "ticket/A001", Person: "Anna", Desk: "d1", To: "A002 hand ordinary"},

@@ -20,12 +20,11 @@ func absencesList() list {
 			}
 			return page.Row{Text: phrase.T("setup.absent_desk", "Number", itoa(d.Number)), Detail: phrase.Words(daysOf(*at(p, i)))}
 		},
-		asks: "desk",
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: item("absences", i)}
 			f.one("desk", deskOptions, func(p *plan.Plan) *string { return (*string)(&at(p, i).Desk) })
 			f.add("from", field{
-				label: "absent", parseErrorKey: "setup.fault_date",
+				label: "absent", dated: true, hint: "setup.several_days", parseErrorKey: "setup.fault_date",
 				get: func(p *plan.Plan) string { return daysOf(*at(p, i)) },
 				set: func(p *plan.Plan, text string, today calendar.Date) bool {
 					days := calendartext.ReadDays(text, today)
@@ -37,8 +36,8 @@ func absencesList() list {
 			})
 			return f.fields
 		},
-		more: func(v view, i int) []page.Block {
-			return append(severalDays(v, i), page.Block{Kind: page.Quiet, Text: phrase.T("setup.absence_hint")})
+		more: func(view, int) []page.Block {
+			return []page.Block{{Kind: page.Quiet, Text: phrase.T("setup.absence_hint")}}
 		},
 	}, func(p *plan.Plan) *[]plan.Absence { return &p.Absences }, func(*plan.Plan, string, plan.Absence) plan.Absence { return plan.Absence{} })
 }

@@ -12,9 +12,12 @@ import (
 	"okienko/office/plan"
 )
 
+var dayHeads = []string{"date", "reason", "hours"}
+
 // holidaysList returns the read-only list of the built-in public holidays.
 func holidaysList() list {
 	return fixedList("holidays", "holidays", 1, list{
+		heads: dayHeads,
 		row: func(*plan.Plan, int, string) page.Row {
 			return page.Row{Glyph: "star", Text: phrase.T("setup.row.holidays")}
 		},
@@ -40,7 +43,7 @@ func (v view) holidays() []page.Block {
 			facts.Rows = append(facts.Rows, row)
 		}
 	}
-	return []page.Block{{Kind: page.Body, Text: phrase.T("setup.holidays_known")}, facts}
+	return []page.Block{{Kind: page.Quiet, Text: phrase.T("setup.holidays_known")}, facts}
 }
 
 // nextOpenings shows the resulting opening hours for the next seven days.
@@ -61,7 +64,7 @@ func (v view) nextOpenings() []page.Block {
 		}
 		facts.Rows = append(facts.Rows, row)
 	}
-	return []page.Block{{Kind: page.Body, Text: phrase.T("setup.next_days")}, facts}
+	return []page.Block{{Kind: page.Lead, Text: phrase.T("setup.next_days")}, facts}
 }
 
 func closuresList() list {
@@ -71,7 +74,7 @@ func closuresList() list {
 // closuresOf returns the list of a calendar's closed days.
 func closuresOf(path string, at func(*plan.Plan) *[]calendar.Closure) list {
 	return listOf(list{
-		path: path, kind: "closure", glyph: "cross", sorted: true,
+		path: path, kind: "closure", glyph: "cross", sorted: true, heads: dayHeads,
 		key: func(p *plan.Plan, i int) string { return (*at(p))[i].Date.String() },
 		row: func(p *plan.Plan, i int, _ string) page.Row {
 			c := (*at(p))[i]
@@ -84,7 +87,6 @@ func closuresOf(path string, at func(*plan.Plan) *[]calendar.Closure) list {
 			return f.fields
 		},
 		copies: copiesOf(at, func(c *calendar.Closure) *calendar.Date { return &c.Date }),
-		more:   severalDays,
 	}, at, func(*plan.Plan, string, calendar.Closure) calendar.Closure { return calendar.Closure{} })
 }
 
@@ -95,7 +97,7 @@ func specialList() list {
 // specialOf returns the list of a calendar's days with special hours.
 func specialOf(path string, at func(*plan.Plan) *[]calendar.Special) list {
 	return listOf(list{
-		path: path, kind: "special", glyph: "clock", sorted: true,
+		path: path, kind: "special", glyph: "clock", sorted: true, heads: dayHeads,
 		key: func(p *plan.Plan, i int) string { return (*at(p))[i].Date.String() },
 		row: func(p *plan.Plan, i int, _ string) page.Row {
 			s := (*at(p))[i]
@@ -105,8 +107,8 @@ func specialOf(path string, at func(*plan.Plan) *[]calendar.Special) list {
 			f := &form{path: item(path, i)}
 			f.date(func(p *plan.Plan) *calendar.Date { return &(*at(p))[i].Date })
 			f.add("hours", field{
-				half: true, parseErrorKey: "problem.wrong_hours",
-				get: func(p *plan.Plan) string { return calendartext.Hours((*at(p))[i].Hours) },
+				parseErrorKey: "problem.wrong_hours",
+				get:           func(p *plan.Plan) string { return calendartext.Hours((*at(p))[i].Hours) },
 				set: func(p *plan.Plan, text string, _ calendar.Date) bool {
 					span, ok := calendartext.ReadHours(text)
 					if ok {
@@ -119,14 +121,9 @@ func specialOf(path string, at func(*plan.Plan) *[]calendar.Special) list {
 			return f.fields
 		},
 		copies: copiesOf(at, func(s *calendar.Special) *calendar.Date { return &s.Date }),
-		more:   severalDays,
 	}, at, func(*plan.Plan, string, calendar.Special) calendar.Special {
 		return calendar.Special{Hours: calendar.Span{From: 8 * 60, To: 12 * 60}}
 	})
-}
-
-func severalDays(view, int) []page.Block {
-	return []page.Block{{Kind: page.Quiet, Text: phrase.T("setup.several_days")}}
 }
 
 func dayName(kind string, d calendar.Date) phrase.Text {
@@ -156,7 +153,7 @@ func copiesOf[T any](at func(*plan.Plan) *[]T, date func(*T) *calendar.Date) fun
 // date adds a field for one or more dates.
 func (f *form) date(at func(*plan.Plan) *calendar.Date) {
 	f.add("date", field{
-		half: true, parseErrorKey: "setup.fault_date",
+		dated: true, hint: "setup.several_days", parseErrorKey: "setup.fault_date",
 		get: func(p *plan.Plan) string {
 			if at(p).IsZero() {
 				return ""

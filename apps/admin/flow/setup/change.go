@@ -11,11 +11,11 @@ import (
 
 // Change describes one difference between two plans.
 type Change struct {
-	Path   string      // path in the new plan
-	What   phrase.Text // the item
-	Detail phrase.Text // the field, or "added" or "removed"
-	End    phrase.Text // old and new value
-	Stops  bool        // blocks applying the plan; Detail says why
+	Path          string      // path in the new plan
+	What          phrase.Text // the item
+	Detail        phrase.Text // the field, or "added" or "removed"
+	Before, After string
+	Stops         bool // blocks applying the plan; Detail says why
 }
 
 // Changes lists the differences between two plans, in page order and in language lang.
@@ -27,7 +27,10 @@ func Changes(old, new *plan.Plan, live Live, lang string) []Change {
 		}
 	}
 	if old.Zone != new.Zone {
-		c.add(Change{What: phrase.T("setup.part.office"), Detail: phrase.T("setup.field.zone"), End: arrow(old.Zone, new.Zone)})
+		c.add(Change{What: phrase.T("setup.part.office"), Detail: phrase.T("setup.field.zone"), Before: old.Zone, After: new.Zone})
+	}
+	if old.StatusAddress != new.StatusAddress { // by a file or an undo
+		c.add(Change{What: phrase.T("frame.online"), Detail: phrase.T("setup.field.status_address"), Before: old.StatusPage(), After: new.StatusPage()})
 	}
 	return c.all
 }
@@ -41,38 +44,13 @@ type comparison struct {
 
 func (c *comparison) add(one Change) { c.all = append(c.all, one) }
 
-func arrow(from, to string) phrase.Text {
-	if from == "" {
-		return phrase.Words(to)
+// only lists the names that other lacks, after a sign.
+func only(sign string, names, other []string) string {
+	names = slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(other, name) })
+	if len(names) == 0 {
+		return ""
 	}
-	if to == "" {
-		return phrase.T("setup.change_emptied")
-	}
-	text := from + " → " + to
-	if len([]rune(text)) > longestList { // leave space for the item's name
-		text = "→ " + to
-	}
-	if letters := []rune(text); len(letters) > longestList {
-		text = string(letters[:longestList-1]) + "…"
-	}
-	return phrase.Words(text)
-}
-
-// difference describes the names added to and removed from a selection. Several names are shown as
-// a count.
-func difference(was, is []string) phrase.Text {
-	only := func(sign string, list, other []string) (all []string) {
-		for _, name := range list {
-			if !slices.Contains(other, name) {
-				all = append(all, sign+" "+name)
-			}
-		}
-		if text := strings.Join(all, ", "); len(all) > 1 || len([]rune(text)) > longestList {
-			return []string{sign + " " + itoa(len(all))}
-		}
-		return all
-	}
-	return phrase.Words(strings.Join(append(only("+", is, was), only("−", was, is)...), ", "))
+	return sign + " " + strings.Join(names, ", ")
 }
 
 // list compares the items of a list by key. A list without keys, such as the menu, is compared as
@@ -85,7 +63,7 @@ func (c *comparison) list(part string, l list) {
 		if digest(l, c.old) != digest(l, c.new) && !(part == "menu" && c.tiles()) {
 			one := Change{Path: l.path, What: phrase.T("setup.part." + part), Detail: phrase.T("setup.change_changed")}
 			if was, is := l.size(c.old), l.size(c.new); was != is {
-				one.End = arrow(itoa(was), itoa(is))
+				one.Before, one.After = itoa(was), itoa(is)
 			}
 			c.add(one)
 		}
@@ -96,7 +74,7 @@ func (c *comparison) list(part string, l list) {
 		if i, there := was[l.key(c.new, j)]; there {
 			c.thing(l, i, j)
 		} else {
-			c.add(Change{Path: l.item(j), What: c.named(l, c.new, j), Detail: phrase.T("setup.change_added")})
+			c.add(Change{Path: l.item(j), What: l.named(c.new, j, c.lang), Detail: phrase.T("setup.change_added")})
 		}
 	}
 	c.gone(l, is)
@@ -114,7 +92,7 @@ func (c *comparison) tiles() (any bool) {
 		if had == has && slices.Equal(was, is) {
 			continue
 		}
-		one := Change{Path: "menu", What: c.named(servicesList(), c.new, i), Detail: phrase.T("setup.change_no_tile")}
+		one := Change{Path: "menu", What: servicesList().named(c.new, i, c.lang), Detail: phrase.T("setup.change_no_tile")}
 		if has {
 			top := slices.IndexFunc(c.new.Menu, func(e plan.Entry) bool { return edit.OnMenu([]plan.Entry{e}, s.ID) })
 			one.Path, one.Detail = item("menu", top), phrase.T("setup.change_tile_first")
@@ -137,7 +115,7 @@ func (c *comparison) gone(l list, is map[string]int) {
 		if _, there := is[l.key(c.old, i)]; there {
 			continue
 		}
-		one := Change{Path: l.path, What: c.named(l, c.old, i), Detail: phrase.T("setup.change_removed")}
+		one := Change{Path: l.path, What: l.named(c.old, i, c.lang), Detail: phrase.T("setup.change_removed")}
 		if l.kind == "series" {
 			one.Detail = phrase.T("setup.change_removed_series")
 		}
@@ -168,18 +146,20 @@ func (c *comparison) thing(l list, i, j int) {
 		}
 		if to := c.value(l, f, c.new, j); from != to {
 			one := Change{
-				Path: l.item(j), What: c.named(l, c.new, j), Detail: c.about(l, i, f), End: arrow(shown, f.shows(c.new, c.lang)),
+				Path: f.id, What: l.named(c.new, j, c.lang), Detail: c.about(l, i, f),
+				Before: inOneLine(shown), After: inOneLine(f.shows(c.new, c.lang)),
 			}
-			if f.kind == several && k >= 0 {
-				one.End = difference(was[k].names(c.old, c.lang), f.names(c.new, c.lang))
+			if f.kind == several && from != "" && to != "" { // none may mean all
+				had, has := was[k].names(c.old, c.lang), f.names(c.new, c.lang)
+				one.Before, one.After = only("−", had, has), only("+", has, had)
 			}
 			c.add(one)
 		}
 	}
 	for _, o := range was {
 		name := strings.TrimPrefix(o.id, l.item(i))
-		if !slices.ContainsFunc(is, func(f field) bool { return strings.TrimPrefix(f.id, l.item(j)) == name }) && c.value(l, o, c.old, i) != "" {
-			c.add(Change{Path: l.item(j), What: c.named(l, c.new, j), Detail: phrase.T("setup.field." + o.label), End: phrase.T("setup.change_emptied")})
+		if !o.mirror && !slices.ContainsFunc(is, func(f field) bool { return strings.TrimPrefix(f.id, l.item(j)) == name }) && c.value(l, o, c.old, i) != "" {
+			c.add(Change{Path: l.item(j), What: l.named(c.new, j, c.lang), Detail: c.about(l, i, o), Before: o.shows(c.old, c.lang)})
 		}
 	}
 }
@@ -192,7 +172,10 @@ func (c *comparison) about(l list, i int, f field) phrase.Text {
 			return phrase.T("setup.change_used_desk", "Clerk", clerk)
 		}
 	}
-	return phrase.T("setup.field." + f.label)
+	if f.lang != "" && f.lang != languages[0] {
+		return phrase.Words(say(c.lang, f.title()) + " (" + say(c.lang, languageName(f.lang)) + ")")
+	}
+	return f.title()
 }
 
 // value returns a field's content for comparison, including nested lists.
@@ -200,7 +183,7 @@ func (c *comparison) value(l list, f field, p *plan.Plan, i int) string {
 	switch f.kind {
 	case write:
 		return f.get(p)
-	case pick, several, few:
+	case pick, several, tick:
 		return strings.Join(f.chosen(p), ",") // IDs, so that a renamed option is not a change
 	}
 	inner, _ := l.inner(f.id[strings.LastIndex(f.id, ".")+1:], i)
@@ -232,15 +215,6 @@ func digest(l list, p *plan.Plan) string {
 		b.WriteString("]")
 	}
 	return b.String()
-}
-
-// named returns an item's name together with its kind.
-func (c *comparison) named(l list, p *plan.Plan, i int) phrase.Text {
-	row := l.row(p, i, c.lang)
-	if l.fixed || l.kind == "desk" || l.kind == "absence" {
-		return row.Text
-	}
-	return phrase.T("setup.thing."+l.kind, "Name", say(c.lang, row.Text))
 }
 
 // same reports whether a list is known to be identical in both plans.

@@ -11,24 +11,21 @@ import (
 func departmentsList() list {
 	at := func(p *plan.Plan, i int) *plan.Department { return &p.Departments[i] }
 	return listOf(list{
-		path: "departments", kind: "department", glyph: "people", pasted: lists.Departments,
+		path: "departments", kind: "department", heads: []string{"department", "desks", "services"}, cells: departmentCells, pasted: lists.Departments,
 		key: func(p *plan.Plan, i int) string { return string(p.Departments[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
-			d := p.Departments[i]
-			return page.Row{
-				Text: nameOrPlaceholder("department", departmentName(p, d.ID, lang)),
-				Detail: phrase.Words(say(lang, phrase.Plural("setup.services", servicesIn(p, d.ID))) + ", " +
-					say(lang, phrase.Plural("setup.desks", desksIn(p, d.ID)))),
-			}
+			id := p.Departments[i].ID
+			return page.Row{Letter: letterOf(p, id), Text: nameOrPlaceholder("department", departmentName(p, id, lang))}
 		},
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: item("departments", i)}
 			f.names("name", func(p *plan.Plan) *plan.Names { return &at(p, i).Name })
 			f.names("short", func(p *plan.Plan) *plan.Names { return &at(p, i).Short })
 			f.site(p, func(p *plan.Plan) *plan.SiteID { return &at(p, i).Site })
-			f.text("room", func(p *plan.Plan) *string { return &at(p, i).Room }).half = true
-			f.numberOrNone("calls_before_missed", func(p *plan.Plan) *int { return &at(p, i).CallsBeforeMissed })
+			f.text("room", func(p *plan.Plan) *string { return &at(p, i).Room })
 			f.names("floor", func(p *plan.Plan) *plan.Names { return &at(p, i).Floor })
+			f.rare = true
+			f.numberOrNone("calls_before_missed", func(p *plan.Plan) *int { return &at(p, i).CallsBeforeMissed }).half = false
 			f.list("helps", func(p *plan.Plan, lang string) phrase.Text {
 				return listed(at(p, i).Helps, func(h plan.Help) string { return departmentName(p, h.Department, lang) })
 			})
@@ -37,13 +34,32 @@ func departmentsList() list {
 		inner: func(name string, i int) (list, bool) { return helpsList(i), name == "helps" },
 		stays: func(p *plan.Plan, _ Live, i int) phrase.Text {
 			id := p.Departments[i].ID
-			return counted("setup.stays_department", servicesIn(p, id)+desksIn(p, id))
+			return counted("setup.stays_department", serviceCounts(p)[id]+desksIn(p, id))
 		},
 		remove: func(p *plan.Plan, i int) { edit.RemoveDepartment(p, p.Departments[i].ID) },
 		looks:  func(v view, i int) []page.Block { return v.queues(v.plan.Departments[i]) },
-	}, func(p *plan.Plan) *[]plan.Department { return &p.Departments }, func(p *plan.Plan, id string, beside plan.Department) plan.Department {
-		return plan.Department{ID: plan.DepartmentID(id), Site: siteFor(p, beside.Site)}
-	})
+	}, func(p *plan.Plan) *[]plan.Department { return &p.Departments }, nil) // added by addDepartment
+}
+
+func departmentCells(v view) (all [][]page.Cell) {
+	services, desks := serviceCounts(v.plan), make(map[plan.DepartmentID][]int)
+	for _, d := range v.plan.Desks {
+		desks[d.Department] = append(desks[d.Department], d.Number)
+	}
+	for _, d := range v.plan.Departments {
+		all = append(all, []page.Cell{desksCell(desks[d.ID]), numberCell(services[d.ID])})
+	}
+	return all
+}
+
+// letterOf returns the series of a department's first service.
+func letterOf(p *plan.Plan, id plan.DepartmentID) string {
+	for i := range p.Services {
+		if p.Services[i].Department == id {
+			return p.Services[i].Series
+		}
+	}
+	return ""
 }
 
 // helpsList returns the list of departments that department i helps when their wait is long.
@@ -51,11 +67,11 @@ func helpsList(i int) list {
 	at := func(p *plan.Plan) *[]plan.Help { return &p.Departments[i].Helps }
 	path := item("departments", i) + ".helps"
 	return listOf(list{
-		path: path, kind: "help", glyph: "people",
+		path: path, kind: "help", heads: []string{"department", "wait"},
 		key: func(p *plan.Plan, j int) string { return string((*at(p))[j].Department) },
 		row: func(p *plan.Plan, j int, lang string) page.Row {
 			h := (*at(p))[j]
-			return page.Row{Text: nameOrPlaceholder("help", departmentName(p, h.Department, lang)), End: phrase.Plural("common.minutes", h.After)}
+			return page.Row{Text: nameOrPlaceholder("help", departmentName(p, h.Department, lang)), Detail: phrase.Plural("common.minutes", h.After)}
 		},
 		form: func(p *plan.Plan, j int) []field {
 			f := &form{path: item(path, j)}
@@ -90,13 +106,12 @@ func departmentName(p *plan.Plan, id plan.DepartmentID, lang string) string {
 	return nameOf(p, id).In(lang)
 }
 
-func servicesIn(p *plan.Plan, id plan.DepartmentID) (n int) {
-	for _, s := range p.Services {
-		if s.Department == id {
-			n++
-		}
+func serviceCounts(p *plan.Plan) map[plan.DepartmentID]int {
+	counts := make(map[plan.DepartmentID]int, len(p.Departments))
+	for i := range p.Services {
+		counts[p.Services[i].Department]++
 	}
-	return n
+	return counts
 }
 
 func desksIn(p *plan.Plan, id plan.DepartmentID) (n int) {

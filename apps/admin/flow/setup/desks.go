@@ -13,17 +13,13 @@ import (
 func desksList() list {
 	at := func(p *plan.Plan, i int) *plan.Desk { return &p.Desks[i] }
 	return listOf(list{
-		path: "desks", kind: "desk", glyph: "desk",
+		path: "desks", kind: "desk", heads: []string{"desk", "department", "room"},
 		key: func(p *plan.Plan, i int) string { return string(p.Desks[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			d := p.Desks[i]
-			row := page.Row{
-				Text: phrase.T("setup.thing.desk", "Name", strconv.Itoa(d.Number)), Detail: phrase.Words(departmentName(p, d.Department, lang)),
+			return page.Row{
+				Text: phrase.T("setup.thing.desk", "Name", itoa(d.Number)), Detail: phrase.Words(departmentName(p, d.Department, lang)), End: phrase.Words(d.Room),
 			}
-			if d.Room != "" {
-				row.End = phrase.T("desk.room", "Room", d.Room)
-			}
-			return row
 		},
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: item("desks", i)}
@@ -33,6 +29,7 @@ func desksList() list {
 			department.choose = func(p *plan.Plan, id string) { moveDesk(p, i, plan.DepartmentID(id)) }
 			some(f, "services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Services })
 			some(f, "halls", hallOptions, func(p *plan.Plan) *[]plan.HallID { return &at(p, i).Halls })
+			f.rare = true
 			f.names("floor", func(p *plan.Plan) *plan.Names { return &at(p, i).Floor })
 			f.names("spoken", func(p *plan.Plan) *plan.Names { return &at(p, i).Spoken })
 			f.list("weights", weightsSum(func(p *plan.Plan) *[]plan.Weight { return &at(p, i).Weights }))
@@ -48,7 +45,7 @@ func desksList() list {
 			return phrase.Text{}
 		},
 		remove: func(p *plan.Plan, i int) { edit.RemoveDesk(p, p.Desks[i].ID) },
-		looks:  func(v view, i int) []page.Block { return []page.Block{v.calls([]plan.Desk{v.plan.Desks[i]})} },
+		looks:  func(v view, i int) []page.Block { return v.call(v.plan.Desks[i]) },
 	}, func(p *plan.Plan) *[]plan.Desk { return &p.Desks }, newDesk)
 }
 
@@ -89,11 +86,11 @@ func moveDesk(p *plan.Plan, i int, to plan.DepartmentID) {
 func weightsList(of string, at func(*plan.Plan) *[]plan.Weight) list {
 	path := of + ".weights"
 	return listOf(list{
-		path: path, kind: "weight", glyph: "sliders",
+		path: path, kind: "weight", heads: []string{"service", "weight"},
 		key: func(p *plan.Plan, i int) string { return string((*at(p))[i].Service) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			w := (*at(p))[i]
-			return page.Row{Text: nameOrPlaceholder("weight", serviceName(p, w.Service, lang)), End: phrase.T("setup.percent", "Percent", strconv.Itoa(w.Percent))}
+			return page.Row{Text: nameOrPlaceholder("weight", serviceName(p, w.Service, lang)), Detail: phrase.T("setup.percent", "Percent", strconv.Itoa(w.Percent))}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: item(path, i)}
@@ -113,7 +110,7 @@ func weightsSum(at func(*plan.Plan) *[]plan.Weight) func(*plan.Plan, string) phr
 func hallsList() list {
 	at := func(p *plan.Plan, i int) *plan.Hall { return &p.Halls[i] }
 	l := listOf(list{
-		path: "halls", kind: "hall", glyph: "screen",
+		path: "halls", kind: "hall", glyph: "screen", heads: []string{"item", "details"}, sound: hallSound,
 		key: func(p *plan.Plan, i int) string { return string(p.Halls[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			return page.Row{Text: nameOrPlaceholder("hall", p.Halls[i].Name.In(lang)), Detail: phrase.Plural("setup.desks", len(desksCalling(p, p.Halls[i].ID)))}
@@ -140,8 +137,10 @@ func hallsList() list {
 		},
 		remove: func(p *plan.Plan, i int) { edit.RemoveHall(p, p.Halls[i].ID) },
 		looks: func(v view, i int) []page.Block {
-			desks := desksCalling(v.plan, v.plan.Halls[i].ID)
-			return []page.Block{v.calls(desks[:min(3, len(desks))])}
+			if desks := desksCalling(v.plan, v.plan.Halls[i].ID); len(desks) > 0 {
+				return v.call(desks[0])
+			}
+			return nil
 		},
 	}, func(p *plan.Plan) *[]plan.Hall { return &p.Halls }, func(p *plan.Plan, id string, beside plan.Hall) plan.Hall {
 		return plan.Hall{ID: plan.HallID(id), Site: siteFor(p, beside.Site)}

@@ -13,7 +13,7 @@ import (
 const anywayID = "anyway"
 
 // isUndo reports whether the current page is on the way back to the earlier plan.
-func (m Model) isUndo() bool { return m.at == undoing || m.at == displacing && m.undoes }
+func (m Model) isUndo() bool { return m.nav.Within(undoing) }
 
 // coming returns the plan that the current page would put in force.
 func (m Model) coming() plan.Plan {
@@ -47,38 +47,28 @@ func (m Model) save() (Model, []Intent) {
 	switch why := m.locksOut(); {
 	case !why.Empty():
 		return m.say(page.Warning, why), nil
-	case m.at != displacing && len(m.losers()) > 0:
-		m.undoes = m.isUndo()
+	case m.nav.At() != displacing && len(m.losers()) > 0:
 		return m.turn(displacing), nil
 	case m.isUndo():
-		return m.adopt(m.earlier, phrase.T("setup.line_undone"))
+		return m.adopt(m.earlier, page.Line{Text: phrase.T("setup.line_undone")})
 	}
-	m = m.ordered()
-	return m.adopt(m.draft, phrase.T("setup.line_applied"))
+	done := page.Line{Text: phrase.T("setup.line_applied"), Action: page.Button(undoID, phrase.T("setup.do_undo_now"), "")}
+	if m = m.edited(finalize); m.base.Revision == 0 {
+		done = page.Line{Text: m.begun(m.draft)}
+	}
+	return m.adopt(m.draft, done)
 }
 
 func (m Model) displacingPage(forbids refusal.Check) page.Page {
 	p := m.calls.Preview(m.callList(), forbids)
-	anyway := page.Primary(anywayID, phrase.T("displaced.do_anyway"), "check")
+	anyway := page.Primary(anywayID, phrase.T("displaced.do_anyway"), "")
 	anyway.Value = applyKey
 	p.Buttons = append(p.Buttons, anyway)
 	return p
 }
 
-func (m Model) displacingDoes(id string) (Model, []Intent) {
-	switch {
-	case id == anywayID:
-		return m.save()
-	case id == displaced.BackID && m.undoes:
-		return m.turn(undoing), nil
-	case id == displaced.BackID:
-		return m.turn(home), nil
-	}
-	return m.updateCalls(page.Pressed{ID: id})
-}
-
 func (m Model) updateCalls(msg Msg) (_ Model, intents []Intent) {
-	if m.at == displacing {
+	if m.nav.At() == displacing {
 		m.calls, intents = m.calls.Update(msg, m.callList())
 	}
 	return m, intents

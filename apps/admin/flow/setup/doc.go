@@ -1,6 +1,5 @@
-// Package setup implements the pages for configuring an office, as a pure function: general
-// details, calendar, departments, services, ticket numbers, desks, halls, kiosks and their tiles,
-// appointments, rules and people.
+// Package setup implements Services, Departments, Hours, People and Settings, and the guide for a new
+// office, as a pure function.
 //
 // The user edits a draft, a plan that is not yet in force. Each part of a plan is a list of items,
 // and each item has a form of fields. Both are declared as tables, one file per part, from which

@@ -5,10 +5,10 @@ import (
 	"reflect"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
-	"okienko/office/plan/edit"
 )
 
 // Draft holds unapplied changes: the original plan and the edited one. It is empty if there are no
@@ -16,6 +16,7 @@ import (
 type Draft struct {
 	Began, Plan plan.Plan
 	Unread      []Unread // field texts that did not parse
+	Guide       Guide    `json:",omitzero"` // in an office without a plan
 }
 
 // Unread is a field text that did not parse.
@@ -57,6 +58,9 @@ func (m Model) drafts() Drafts {
 		}
 		all[m.who] = d
 	}
+	if m.base.Revision == 0 && m.guide.begun() {
+		all[m.who] = Draft{Guide: m.guide}
+	}
 	return all
 }
 
@@ -76,11 +80,9 @@ func (m Model) For(who plan.PersonID) Model {
 		m.others = m.drafts()
 	}
 	m.who, m.left = who, m.others[who]
-	m.began, m.draft, m.typed, m.copies, m.pendingTag = edit.Clone(m.base), edit.Clone(m.base), nil, 0, ""
-	if m.at != guiding {
-		m = m.turn(home)
-	}
-	return m.rebase(m.base, m.earlier)
+	m.began, m.department, m.files = m.base, nil, files{}
+	m.nav.Reset()
+	return m.replaced(m.base).turn(home).rebase(m.base, m.earlier)
 }
 
 // Who returns the owner of the current draft.
@@ -88,21 +90,20 @@ func (m Model) Who() plan.PersonID { return m.who }
 
 // NotKept warns that closing the window will lose the changes, and says what to do.
 func (m Model) NotKept() Model {
-	return m.turn(home).say(page.Warning, phrase.T("setup.line_not_kept"))
+	return m.follow(section.Services).review().say(page.Warning, phrase.T("setup.line_not_kept"))
 }
 
 // NotApplied shows the unapplied changes before the window closes.
 func (m Model) NotApplied() Model {
-	return m.turn(home).say(page.Warning, phrase.T("setup.line_not_applied"))
+	return m.follow(section.Services).review().say(page.Warning, phrase.T("setup.line_not_applied"))
 }
 
-// Answered reports whether the guide has answers that have not been applied. They are not stored
-// in a draft.
+// Answered reports whether the guide has answers that have not been applied.
 func (m Model) Answered() bool {
-	return m.known && m.base.Revision == 0 && !reflect.DeepEqual(m.guide, newGuide(m.cfg.Office))
+	return m.known && m.base.Revision == 0 && !reflect.DeepEqual(m.guide, Guide{Name: m.cfg.Office})
 }
 
-// NotOpened shows the guide with a warning that closing the window will lose the answers.
+// NotOpened shows the guide with a warning that the office is not set up yet.
 func (m Model) NotOpened() Model {
 	return m.turn(guiding).say(page.Warning, phrase.T("setup.line_not_opened"))
 }

@@ -7,7 +7,6 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/plaintext"
-	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -16,10 +15,10 @@ import (
 type kind int
 
 const (
-	write   kind = iota // one line of text
-	pick                // one of many, on a page of its own
-	several             // any number of many, on a page of its own
-	few                 // one of a few, shown inline
+	write   kind = iota // text
+	pick                // one of some options
+	several             // any number of them
+	tick                // yes or no
 	opens               // a nested list
 )
 
@@ -28,22 +27,36 @@ type field struct {
 	id, path string
 	label    string // its key in the catalogue, after "setup.field."
 	kind     kind
-	half     bool // two of these share a line
+	half     bool   // two of these share a line
+	rare     bool   // folded away at first
+	long     bool   // has several lines
+	dated    bool   // has a calendar
+	lang     string // of a name; its fields follow each other in the order of languages
+	hint     string // catalogue key of the small print
 
 	get           func(p *plan.Plan) string // returns the text
 	set           setter                    // stores valid text
 	parseErrorKey string                    // catalogue key of the error for invalid text
 
-	about func(v view) []page.Block // explanation below the field
 	usual func(p *plan.Plan) string // the default, shown while the field is empty
 
 	options func(p *plan.Plan) []option
 	chosen  func(p *plan.Plan) []string
-	unset   string                        // catalogue key for an empty selection with a special meaning
+	unset   string                        // catalogue key of what an empty field means
 	choose  func(p *plan.Plan, id string) // toggles in a multiple selection
 
-	sum    func(p *plan.Plan, lang string) phrase.Text // summary shown instead of the names
+	sum    func(p *plan.Plan, lang string) phrase.Text // summary of a nested list
 	mirror bool                                        // also on another form, which reports its changes
+}
+
+func (o field) title() phrase.Text { return phrase.T("setup.field." + o.label) }
+
+// at reports whether path refers to the field or to something inside it.
+func (o field) at(path string) bool {
+	if o.long { // each line is an item with three languages
+		return path == o.id || strings.HasPrefix(path, o.path+"[") && (strings.HasSuffix(path, "]") || strings.HasSuffix(path, "."+o.lang))
+	}
+	return path == o.id || path == o.path || path == o.path+"."+o.lang || o.kind != write && strings.HasPrefix(path, o.path+"[")
 }
 
 // setter parses text into p and reports whether it was valid. today completes partial dates.
@@ -70,11 +83,12 @@ func (o option) says(lang string) phrase.Text {
 type form struct {
 	path   string
 	fields []field
+	rare   bool // the fields that are added from now on
 }
 
 func (f *form) add(name string, one field) *field {
 	one.id = f.path + "." + name
-	one.path = one.id
+	one.path, one.rare = one.id, f.rare
 	if one.label == "" {
 		one.label = name
 	}
@@ -93,13 +107,11 @@ func (f *form) text(name string, at func(*plan.Plan) *string) *field {
 	})
 }
 
-// names adds fields for a name in three languages. Polish, the most used, gets a full line.
+// names adds fields for a name in three languages.
 func (f *form) names(name string, at func(*plan.Plan) *plan.Names) {
-	for _, lang := range []string{"pl", "en", "uk"} {
+	for _, lang := range languages {
 		one := f.text(name+"."+lang, func(p *plan.Plan) *string { return in(at(p), lang) })
-		one.path = f.path + "." + name
-		one.label = name + "_" + lang
-		one.half = lang != "pl"
+		one.path, one.label, one.lang = f.path+"."+name, name, lang
 	}
 }
 
@@ -203,25 +215,13 @@ func (f *form) desks(name string, has func(*plan.Plan, *plan.Desk) bool, set fun
 				set(p, i, !has(p, &p.Desks[i]))
 			}
 		},
-		sum: func(p *plan.Plan, _ string) phrase.Text {
-			var numbers []string
-			for i := range p.Desks {
-				if has(p, &p.Desks[i]) {
-					numbers = append(numbers, strconv.Itoa(p.Desks[i].Number))
-				}
-			}
-			if numbers == nil {
-				return phrase.T("setup.none")
-			}
-			return phrase.Words(strings.Join(numbers, ", "))
-		},
 	})
 }
 
 func deskOptions(p *plan.Plan) (all []option) {
 	for _, d := range p.Desks {
 		all = append(all, option{
-			id: string(d.ID), text: phrase.T("setup.thing.desk", "Name", strconv.Itoa(d.Number)), detail: nameOf(p, d.Department),
+			id: string(d.ID), text: phrase.Words(itoa(d.Number)), detail: nameOf(p, d.Department),
 		})
 	}
 	return all
@@ -244,14 +244,19 @@ func toggled[T ~string](list []T, id T, options []option) (out []T) {
 // choice adds a field with a few fixed options.
 func (f *form) choice(name string, options []option, get func(*plan.Plan) string, set func(*plan.Plan, string)) *field {
 	return f.add(name, field{
-		kind: few, options: func(*plan.Plan) []option { return options },
+		kind: pick, options: func(*plan.Plan) []option { return options },
 		chosen: func(p *plan.Plan) []string { return []string{get(p)} }, choose: set,
 	})
 }
 
-// yes adds a yes/no field.
-func (f *form) yes(name string, at func(*plan.Plan) *bool) *field {
-	return f.choice(name, yesNo, func(p *plan.Plan) string { return yesID(*at(p)) }, func(p *plan.Plan, id string) { *at(p) = id == "yes" })
+// yes adds a tick box.
+func (f *form) yes(name string, at func(*plan.Plan) *bool) {
+	f.derivedYesNo(name, func(p *plan.Plan) bool { return *at(p) }, func(p *plan.Plan, on bool) { *at(p) = on })
+}
+
+// derivedYesNo adds a tick box for a value that is derived from the plan rather than stored in it.
+func (f *form) derivedYesNo(name string, get func(*plan.Plan) bool, set func(*plan.Plan, bool)) {
+	f.choice(name, yesNo, func(p *plan.Plan) string { return yesID(get(p)) }, func(p *plan.Plan, id string) { set(p, id == yesID(true)) }).kind = tick
 }
 
 var yesNo = []option{{id: "no", text: phrase.T("common.no")}, {id: "yes", text: phrase.T("common.yes")}}
@@ -279,21 +284,9 @@ func (o field) shows(p *plan.Plan, lang string) string {
 	case opens:
 		return say(lang, o.sum(p, lang))
 	}
-	if o.sum != nil {
-		return say(lang, o.sum(p, lang))
-	}
 	names := o.names(p, lang)
-	if o.kind == several && len(names) == 0 && o.unset != "" {
+	if len(names) == 0 {
 		return say(lang, phrase.T(o.unset))
-	}
-	if o.kind == several && len(names) == 0 {
-		return say(lang, phrase.T("setup.none_chosen"))
-	}
-	if o.kind == several && len(names) > 1 && len(names) == len(o.options(p)) {
-		return say(lang, phrase.Plural("setup.all_chosen", len(names)))
-	}
-	if o.kind == several {
-		return say(lang, listed(names, func(name string) string { return name }))
 	}
 	return strings.Join(names, ", ")
 }

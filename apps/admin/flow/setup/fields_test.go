@@ -3,6 +3,7 @@ package setup
 import (
 	"fmt"
 	"reflect"
+	"strings"
 	"testing"
 
 	"okienko/internal/machine/config"
@@ -43,6 +44,9 @@ func eachField(name string, v reflect.Value, f func(string, reflect.Value)) {
 			field := v.Type().Field(i).Name
 			if hall, isHall := v.Interface().(plan.Hall); isHall && field == "QuietOutside" && !hall.QuietHours.Valid() {
 				continue // it means nothing without the hours
+			}
+			if strings.HasSuffix(name+field, "QuietHours.Break") {
+				continue // no valid plan has one
 			}
 			if field != "Revision" && !(isTile && tile.Service != "" && field == "Name") {
 				eachField(name+field+".", v.Field(i), f)

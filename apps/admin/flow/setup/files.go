@@ -1,8 +1,6 @@
 package setup
 
 import (
-	"strings"
-
 	"okienko/internal/sheets/lists"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -12,19 +10,6 @@ import (
 	"okienko/office/plan/edit"
 )
 
-// FindFiles asks for the office files in the user's usual folders.
-type FindFiles struct{}
-
-// File is a candidate office file.
-type File struct {
-	Path   string
-	Name   string
-	Folder string
-}
-
-// FilesFound is the answer to FindFiles.
-type FilesFound struct{ Files []File }
-
 // ReadFile asks for the plan of an office file.
 type ReadFile struct{ Path string }
 
@@ -33,7 +18,6 @@ type FileRead struct {
 	Path     string
 	Plan     plan.Plan
 	Sheets   []lists.Sheet
-	Copied   string // raw text, if from the clipboard
 	Mistakes []Mistake
 }
 
@@ -53,18 +37,57 @@ type WriteFile struct {
 // FileWritten is the result of WriteFile. Path is empty on failure.
 type FileWritten struct{ Path string }
 
-// files is the state of the import and export pages.
+// files is the state of an import.
 type files struct {
+	awaited  bool // a FileRead was asked for on this page
 	path     string
-	found    []File
-	looked   bool
 	mistakes []Mistake
 	sheets   []lists.Sheet
 	lines    []lists.Line // preview of importing sheets
-	from     place        // where the list was pasted
 }
 
-const pathID = "path"
+// The buttons that open a file dialog.
+const (
+	importID     = "import"
+	importListID = "import_list"
+	exportID     = "export"
+)
+
+func (m Model) chooseFile(id string) (Model, []Intent) {
+	c := page.ChooseFile{ID: id, Title: phrase.T("setup.title_import"), Folder: m.folder, Endings: []string{".yaml", ".yml", ".txt"}}
+	switch id {
+	case importListID:
+		c.Title, c.Endings = m.title(listing), []string{".xlsx", ".csv", ".tsv", ".txt"}
+	case exportID:
+		c.Title, c.Purpose, c.Name = phrase.T("setup.title_export"), page.SaveFile, fileName(m.base)
+	}
+	return m, []Intent{c}
+}
+
+func (m Model) fileChosen(f page.FileChosen) (Model, []Intent) {
+	switch f.ID {
+	case exportID:
+		return m, []Intent{WriteFile{Path: f.Path, Plan: m.base}}
+	case importID, importListID:
+		return m.await(ReadFile{Path: f.Path})
+	}
+	return m, nil
+}
+
+func (m Model) await(read Intent) (Model, []Intent) {
+	m.files.awaited = true
+	return m, []Intent{read}
+}
+
+func (m Model) written(f FileWritten) Model {
+	switch {
+	case f.Path == "":
+		return m.say(page.Warning, phrase.T("setup.line_not_written"))
+	case m.pending():
+		return m.say(page.Warning, phrase.T("setup.line_written_applied", "Path", f.Path))
+	}
+	return m.say(page.Info, phrase.T("setup.line_written", "Path", f.Path))
+}
 
 // fileName returns the default name of an exported office file.
 func fileName(p plan.Plan) string {
@@ -75,33 +98,11 @@ func fileName(p plan.Plan) string {
 	return name + "-" + itoa(p.Revision) + ".yaml"
 }
 
-// handleFileResult handles the results of file operations.
-func (m Model) handleFileResult(msg Msg) Model {
-	switch msg := msg.(type) {
-	case FilesFound:
-		m.files.found, m.files.looked = msg.Files, true
-	case FileRead:
-		return m.read(msg)
-	case FileWritten:
-		if m.at != exporting {
-			return m
-		}
-		if msg.Path == "" {
-			return m.say(page.Warning, phrase.T("setup.line_not_written"))
-		}
-		return m.turn(home).say(page.Info, phrase.T("setup.line_written", "Path", msg.Path))
-	}
-	return m
-}
-
 // read replaces the draft with a file's plan, or previews a list. A file with errors changes
 // nothing.
 func (m Model) read(f FileRead) Model {
-	l, copies := m.copiesInto()
 	switch {
-	case m.at == things && f.Path == "" && copies:
-		return m.copied(l, f)
-	case m.at != importing && m.at != mistaken:
+	case !m.files.awaited:
 		return m
 	case len(f.Sheets) > 0:
 		return m.listRead(f)
@@ -111,50 +112,22 @@ func (m Model) read(f FileRead) Model {
 		m.files.path, m.files.mistakes = f.Path, f.Mistakes
 		return m.turn(mistaken)
 	}
-	m.draft, m.typed, m.copies = edit.Clone(f.Plan), nil, 0
-	m.draft.Rules = m.draft.Rules.Filled()
-	m = m.turn(home)
-	if !m.differs() {
+	f.Plan.Rules = f.Plan.Rules.Filled()
+	m = m.replaced(edit.Clone(f.Plan)).turn(home)
+	if !m.verdict.differs {
 		return m.say(page.Info, phrase.T("setup.line_same"))
 	}
-	return m.say(page.Info, phrase.T("setup.line_read"))
-}
-
-func (m Model) importingPage() page.Page {
-	p := page.Page{
-		Title: phrase.T("setup.title_import"),
-		Left: []page.Block{
-			{Kind: page.Body, Text: phrase.T("setup.import_how")},
-			{Kind: page.Body, Text: phrase.T("setup.import_list")},
-			{Kind: page.Field, ID: pathID, Text: phrase.T("setup.field.path"), Value: m.files.path},
-		},
-		Buttons: []screen.Item{back(), pasteButton(), onward("setup.do_read", "arrow-right")},
-	}
-	var rows []page.Row
-	for _, f := range m.files.found {
-		rows = append(rows, page.Row{ID: f.Path, Glyph: "document", Text: phrase.Words(f.Name), Detail: phrase.Words(f.Folder), On: f.Path == m.files.path})
-	}
-	if rows != nil {
-		p.Left = append(p.Left, page.Block{Kind: page.List, ID: "files", Rows: rows})
-	} else if m.files.looked {
-		p.Left = append(p.Left, page.Block{Kind: page.Quiet, Text: phrase.T("setup.import_none")})
-	}
-	return p
-}
-
-func onward(key, glyph string) screen.Item {
-	return page.Forward(nextID, phrase.T(key), glyph)
+	return m.review()
 }
 
 // mistakenPage lists what is wrong with a file, each with its line and column.
 func (m Model) mistakenPage() page.Page {
 	p := page.Page{
-		Title: phrase.T("setup.title_import"),
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.Plural("setup.mistakes", len(m.files.mistakes))},
 			{Kind: page.Body, Text: phrase.T("setup.mistakes_how", "Path", m.files.path)},
 		},
-		Buttons: []screen.Item{back(), onward("setup.do_read_again", "repeat")},
+		Buttons: []screen.Item{back(), onward("setup.do_read_again")},
 	}
 	for i, one := range m.files.mistakes {
 		text := i18n.SayAll(m.lang, one.Says)
@@ -167,42 +140,4 @@ func (m Model) mistakenPage() page.Page {
 		}
 	}
 	return p
-}
-
-func (m Model) exportingPage() page.Page {
-	p := page.Page{
-		Title: phrase.T("setup.title_export"),
-		Left: []page.Block{
-			{Kind: page.Body, Text: phrase.T("setup.export_how")},
-			{Kind: page.Field, ID: pathID, Text: phrase.T("setup.field.path"), Value: m.files.path},
-			{Kind: page.Quiet, Text: phrase.T("setup.export_where")},
-		},
-		Buttons: []screen.Item{back(), onward("setup.do_write", "save")},
-	}
-	if m.differs() {
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Text: phrase.T("setup.export_applied")})
-	}
-	return p
-}
-
-func (m Model) filesDo(id string) (Model, []Intent) {
-	path := strings.TrimSpace(m.files.path)
-	switch {
-	case m.at == listing:
-		return m.listDoes(id), nil
-	case id == pasteID:
-		return m, []Intent{ReadCopied{}}
-	case id == backID && m.at == mistaken:
-		m = m.turn(importing)
-		return m, []Intent{FindFiles{}}
-	case id == backID:
-		return m.turn(home), nil
-	case id != nextID:
-		return m, nil
-	case path == "":
-		return m.say(page.Warning, phrase.T("setup.line_no_path")), nil
-	case m.at == exporting:
-		return m, []Intent{WriteFile{Path: path, Plan: m.base}}
-	}
-	return m, []Intent{ReadFile{Path: path}}
 }

@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 
@@ -10,414 +11,181 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/plan/edit"
-	"okienko/office/queue"
 )
 
-// guide holds the answers given so far in the set-up guide for a new office.
-type guide struct {
-	step  int
-	name  string
-	kind  int      // index in presets
-	left  []string // deselected departments
-	week  calendar.Week
-	typed []typing
-	desks []seats
+// Guide holds the answers that set up a new office, in two steps. It is stored like a draft.
+type Guide struct {
+	Name   string
+	Kind   string        `json:",omitempty"` // ID of a preset; the first if unknown
+	Hours  page.Fields   `json:",omitempty"` // by weekday, where they are not the usual ones
+	Desks  page.Fields   `json:",omitempty"` // by department; 0 leaves it out
+	Own    []page.Fields `json:",omitempty"` // the forms of added departments
+	Second bool          `json:",omitempty"` // the step
 }
-
-// seats is the typed number of desks of a department.
-type seats struct {
-	department string
-	text       string
-}
-
-// The steps of the guide.
-const (
-	naming = iota
-	serving
-	opening
-	seating
-	reviewing
-	steps
-)
 
 const (
-	guideID   = "guide"
-	exampleID = "example"
-	nameID    = "name"
-	kindID    = "kind"
+	nameID = "name"
+	kindID = "kind"
 )
 
-func newGuide(name string) guide { return guide{name: name, week: usualWeek()} }
+func ownID(i int) string { return "own-" + itoa(i) }
 
-// beginning returns the first page for an office without a plan.
-func (m Model) beginning() page.Page {
-	return page.Page{
-		Title: phrase.T("setup.title"),
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("setup.begin_lead")},
-			{Kind: page.Body, Text: phrase.T("setup.begin_how")},
-			{Kind: page.List, ID: partsID, Whole: true, Rows: []page.Row{
-				{ID: guideID, Glyph: "arrow-right", Text: phrase.T("setup.begin_guide"), Detail: phrase.T("setup.begin_guide_detail")},
-				{ID: exampleID, Glyph: "tiles", Text: phrase.T("setup.begin_example"), Detail: phrase.T("setup.begin_example_detail")},
-				{ID: importID, Glyph: "document", Text: phrase.T("setup.begin_file"), Detail: phrase.T("setup.begin_file_detail")},
-			}},
-		},
-	}
+func (g Guide) begun() bool { return !reflect.DeepEqual(g, Guide{}) }
+
+func (g Guide) kind() int {
+	return max(0, slices.IndexFunc(presets, func(p preset) bool { return p.id == g.Kind }))
 }
 
-// begins handles a selection on that first page.
-func (m Model) begins(row string) (Model, []Intent) {
-	switch row {
-	case exampleID:
-		p := m.withinLevel(edit.Clone(m.cfg.Example))
-		if m.cfg.Office != "" {
-			p.Name = plan.Names{PL: m.cfg.Office}
-		}
-		return m.adopt(p, m.begun(p))
-	}
-	return m.homeDoes(row)
+// departments returns those of the preset that the office has.
+func (g Guide) departments() []presetDepartment {
+	return slices.DeleteFunc(slices.Clone(presets[g.kind()].departments), func(d presetDepartment) bool { return g.desksOf(d.id, 1) == 0 })
 }
 
-var opensOn = [...]string{
-	"setup.line_ready_sunday", "setup.line_ready_monday", "setup.line_ready_tuesday", "setup.line_ready_wednesday",
-	"setup.line_ready_thursday", "setup.line_ready_friday", "setup.line_ready_saturday",
+func (g Guide) desksOf(id string, usual int) int {
+	if _, chosen := g.Desks[id]; chosen {
+		return min(numberIn(g.Desks, id), mostDesks)
+	}
+	return usual
 }
 
-// begun returns the message that the office is ready, with its next opening time if it is closed
-// now.
-func (m Model) begun(p plan.Plan) phrase.Text {
-	now, zone := m.now.Time(), m.cfg.Zone
-	opens, ok := p.Hours.NextOpening(now, zone)
-	if !ok || p.Hours.OpenAt(now, zone) {
-		return phrase.T("setup.line_open")
+func (g Guide) hoursOn(day string) string {
+	if text, typed := g.Hours[day]; typed || day == "sat" || day == "sun" {
+		return text
 	}
-	opens = opens.In(zone)
-	today, day := calendar.DateOf(now, zone), calendar.DateOf(opens, zone)
-	key := "setup.line_ready_date"
-	switch {
-	case day == today:
-		key = "setup.line_ready_today"
-	case day.Before(today.AddDays(7)):
-		key = opensOn[opens.Weekday()]
-	}
-	return phrase.T(key, "Date", opens.Format("2.01.2006"), "Time", phrase.Clock(opens))
+	return calendartext.Hours(calendar.Span{From: 8 * 60, To: 16 * 60})
 }
 
-func (m Model) guidingPage() page.Page {
-	p := [steps]func(Model) page.Page{Model.namingPage, Model.servingPage, Model.openingPage, Model.seatingPage, Model.reviewingPage}[m.guide.step](m)
-	p.Title = phrase.T("setup.guide_title." + stepNames[m.guide.step])
-	p.Under = phrase.T("setup.guide_step", "Step", itoa(m.guide.step+1), "Steps", itoa(steps))
-	if p.Buttons == nil {
-		p.Buttons = []screen.Item{back(), onward("setup.do_next", "arrow-right")}
-	}
-	return p
-}
-
-var stepNames = [steps]string{"name", "departments", "hours", "desks", "review"}
-
-func (m Model) namingPage() page.Page {
-	var kinds []phrase.Text
-	for _, k := range presets {
-		kinds = append(kinds, phrase.T("setup.preset."+k.id))
-	}
-	return page.Page{Left: []page.Block{
-		{Kind: page.Field, ID: nameID, Text: phrase.T("setup.field.guide_name"), Value: m.guide.name, Fault: m.guide.nameFault(), Form: true},
-		{Kind: page.Choice, ID: kindID, Text: phrase.T("setup.field.guide_kind"), Options: kinds, Chosen: m.guide.kind},
-		{Kind: page.Body, Text: phrase.T("setup.guide_kind_how")},
-	}}
-}
-
-func (m Model) servingPage() page.Page {
-	var rows []page.Row
-	for _, s := range presets[m.guide.kind].departments {
-		row := page.Row{ID: s.id, Glyph: "square", Text: phrase.Words(s.name.In(m.lang)), Detail: phrase.Words(matterNames(s, m.lang))}
-		if !slices.Contains(m.guide.left, s.id) {
-			row.Glyph, row.On = "square-check", true
-		}
-		rows = append(rows, row)
-	}
-	return page.Page{Left: []page.Block{
-		{Kind: page.Body, Text: phrase.T("setup.guide_departments_how")},
-		{Kind: page.List, ID: "departments", Ticks: true, Rows: rows},
-	}}
-}
-
-// nameFault returns the error in the name typed so far, if any.
-func (g guide) nameFault() phrase.Text {
-	p := plan.Plan{Name: plan.Names{PL: plan.Tidy(g.name)}}
-	if long := p.TooLong(); len(long) > 0 {
-		return fault(long[0])
-	}
-	return unshown(g.name)
-}
-
-func matterNames(s section, lang string) string {
-	var names []string
-	for _, m := range s.matters {
-		names = append(names, m.name.In(lang))
-	}
-	return strings.Join(names, " · ")
-}
-
-func (m Model) openingPage() page.Page {
-	p := page.Page{Left: []page.Block{{Kind: page.Body, Text: phrase.T("setup.guide_hours_how")}}}
+func (g Guide) week() (w calendar.Week) {
 	for _, d := range days {
-		b := page.Block{Kind: page.Field, ID: d.name, Text: phrase.T("setup.field." + d.name), Value: calendartext.Hours(m.guide.week[d.day]), Half: true, Form: true}
-		if t, ok := m.guide.typing(d.name); ok {
-			b.Value = t.text
-			if m.writes != d.name {
-				b.Fault = phrase.T(t.fault)
-			}
+		w[d.day], _ = calendartext.ReadHours(g.hoursOn(d.name))
+	}
+	return w
+}
+
+func (g Guide) with(msg Msg) Guide {
+	switch msg := msg.(type) {
+	case page.Typed:
+		if msg.ID == nameID {
+			g.Name = msg.Text
+		} else {
+			g.Hours = g.Hours.With(msg)
 		}
-		p.Left = append(p.Left, b)
-	}
-	return p
-}
-
-func (m Model) seatingPage() page.Page {
-	p := page.Page{Left: []page.Block{{Kind: page.Body, Text: phrase.T("setup.guide_desks_how")}}}
-	for _, s := range m.guide.sections() {
-		b := page.Block{Kind: page.Field, ID: s.id, Text: phrase.Words(s.short.In(m.lang)), Value: m.guide.desksOf(s.id), Half: true, Form: true}
-		if _, ok := deskCount(b.Value); !ok && m.writes != s.id {
-			b.Fault = phrase.T("problem.out_of_range", "From", "1", "To", itoa(mostDesks))
+	case page.Chose:
+		if msg.Option >= 0 && msg.Option < len(presets) {
+			g.Kind = presets[msg.Option].id
 		}
-		p.Left = append(p.Left, b)
+	case page.Picked:
+		g.Desks = g.Desks.With(page.Typed{ID: msg.ID, Text: msg.Row})
 	}
-	return p
+	return g
 }
 
-// mostDesks is the maximum number of desks per department in the guide.
-const mostDesks = 20
-
-func deskCount(text string) (n int, ok bool) {
-	ok = setNumber(&n, text, 0)
-	return n, ok && n >= 1 && n <= mostDesks
+func (g Guide) tooLong() []plan.Problem {
+	return (&plan.Plan{Name: plan.Names{PL: plan.Tidy(g.Name)}}).TooLong()
 }
 
-func (m Model) reviewingPage() page.Page {
-	p := m.guide.compose()
-	v := view{plan: &p, lang: m.lang, now: m.now, m: &m}
-	open := page.Forward(nextID, phrase.T("setup.do_open"), "check")
-	return page.Page{
-		Left: []page.Block{
-			{Kind: page.Body, Text: phrase.T("setup.guide_review_how")},
-			{Kind: page.Facts, ID: "review", Rows: []page.Row{
-				{Text: phrase.T("setup.fact_name"), End: phrase.Words(p.Name.In(m.lang))},
-				{Text: phrase.T("setup.part.departments"), End: phrase.Words(itoa(len(p.Departments)))},
-				{Text: phrase.T("setup.part.services"), End: phrase.Words(itoa(len(p.Services)))},
-				{Text: phrase.T("setup.part.desks"), End: phrase.Words(itoa(len(p.Desks)))},
-			}},
-			{Kind: page.Quiet, Text: phrase.T("setup.guide_later")},
-		},
-		Right:   []page.Block{{Kind: page.Quiet, Text: phrase.T("setup.looks_kiosk")}, v.tiles(p.Menu)},
-		Buttons: []screen.Item{back(), open},
-	}
-}
-
-func (g guide) typing(id string) (typing, bool) {
-	for _, t := range g.typed {
-		if t.id == id {
-			return t, true
+// lacks returns the catalogue key of the reason why the step is incomplete, or "".
+func (g Guide) lacks() string {
+	for _, d := range days {
+		if _, sense := calendartext.ReadHours(g.hoursOn(d.name)); !sense {
+			return "setup.line_hours"
 		}
 	}
-	return typing{}, false
-}
-
-// sections returns the selected departments.
-func (g guide) sections() (all []section) {
-	for _, s := range presets[g.kind].departments {
-		if !slices.Contains(g.left, s.id) {
-			all = append(all, s)
-		}
-	}
-	return all
-}
-
-func (g guide) desksOf(id string) string {
-	for _, c := range g.desks {
-		if c.department == id {
-			return c.text
-		}
-	}
-	return "1"
-}
-
-func (m Model) guideWrites(id, text string) Model {
-	switch m.guide.step {
-	case naming:
-		m.guide.name = text
-	case opening:
-		for _, d := range days {
-			if d.name == id {
-				span, sense := calendartext.ReadHours(text)
-				if sense {
-					m.guide.week[d.day] = span
-				}
-				m.guide.typed = typedIn(m.guide.typed, id, text, sense, "problem.wrong_hours")
-			}
-		}
-	case seating:
-		m.guide.desks = slices.DeleteFunc(slices.Clone(m.guide.desks), func(c seats) bool { return c.department == id })
-		m.guide.desks = append(m.guide.desks, seats{id, text})
-	}
-	return m
-}
-
-func (m Model) guideChose(c page.Chose) Model {
-	if c.ID == kindID && c.Option >= 0 && c.Option < len(presets) && c.Option != m.guide.kind {
-		m.guide.kind, m.guide.left, m.guide.desks = c.Option, nil, nil
-	}
-	return m
-}
-
-func (m Model) guidePicks(id string) (Model, []Intent) {
-	if m.guide.step != serving {
-		return m, nil
-	}
-	if i := slices.Index(m.guide.left, id); i >= 0 {
-		m.guide.left = slices.Delete(slices.Clone(m.guide.left), i, i+1)
-	} else {
-		m.guide.left = append(slices.Clone(m.guide.left), id)
-	}
-	return m, nil
-}
-
-// guideDoes moves back a step, or forward if the current step is complete.
-func (m Model) guideDoes(id string) (Model, []Intent) {
 	switch {
-	case id == backID && m.guide.step == naming:
-		return m.turn(home), nil
-	case id == backID:
-		m.guide.step--
-		return m.turn(guiding), nil
-	case id != nextID:
-		return m, nil
-	}
-	if why := m.guide.lacks(); why != "" {
-		return m.say(page.Warning, phrase.T(why)), nil
-	}
-	if m.guide.step == reviewing {
-		p := m.withinLevel(m.guide.compose())
-		return m.adopt(p, m.begun(p))
-	}
-	m.guide.step++
-	return m.turn(guiding), nil
-}
-
-// withinLevel drops from a first plan what an older program in the office would not understand.
-func (m Model) withinLevel(p plan.Plan) plan.Plan {
-	if m.level < queue.CrowdLevel {
-		p.Rules.AssumeArrival = false
-		for i := range p.Services {
-			p.Services[i].Keywords = plan.Names{}
-		}
-	}
-	return p
-}
-
-// lacks returns the catalogue key of the reason the step is incomplete, or "".
-func (g guide) lacks() string {
-	switch g.step {
-	case naming:
-		if plan.Tidy(g.name) == "" {
-			return "setup.line_no_name"
-		}
-		if p := (plan.Plan{Name: plan.Names{PL: plan.Tidy(g.name)}}); len(p.TooLong()) > 0 {
-			return "setup.line_problems"
-		}
-	case serving:
-		if len(g.sections()) == 0 {
-			return "setup.line_no_department"
-		}
-	case opening:
-		for _, t := range g.typed {
-			if t.fault != "" {
-				return "setup.line_hours"
-			}
-		}
-		if g.week == (calendar.Week{}) {
-			return "setup.line_never_open"
-		}
-	case seating:
-		for _, s := range g.sections() {
-			if _, ok := deskCount(g.desksOf(s.id)); !ok {
-				return "setup.line_desks"
-			}
-		}
+	case plan.Tidy(g.Name) == "":
+		return "setup.line_no_name"
+	case len(g.tooLong()) > 0:
+		return "setup.line_problems"
+	case g.week() == calendar.Week{}:
+		return "setup.line_never_open"
+	case g.Second && len(g.compose().Departments) == 0:
+		return "setup.line_no_department"
 	}
 	return ""
 }
 
-// compose builds the plan that the answers describe.
-func (g guide) compose() plan.Plan {
-	p := plan.Plan{
-		Revision: 1, Name: plan.Names{PL: plan.Tidy(g.name)}, Zone: "Europe/Warsaw", StatusAddress: plan.PageToCome,
-		Hours:  calendar.Calendar{Week: g.week},
-		Sites:  []plan.Site{{ID: "main", Name: plan.Names{PL: plan.Tidy(g.name)}}},
-		Halls:  []plan.Hall{{ID: "main", Site: "main", Name: n("Poczekalnia", "Waiting hall", "Зал очікування")}},
-		Kiosks: []plan.Kiosk{{ID: "entrance", Site: "main", Name: n("Biletomat przy wejściu", "Ticket kiosk at the entrance", "Талонний термінал біля входу")}},
-		Rules:  plan.Rules{AssumeArrival: true}.Filled(),
+func (m Model) guidePage() page.Page {
+	step, build := "1", m.guideOffice
+	if m.guide.Second {
+		step, build = "2", m.guideDepartments
 	}
-	for _, s := range g.sections() {
-		g.addSection(&p, s)
-	}
-	p.Menu = g.menu()
+	p := build()
+	p.Name, p.Under, p.Help = "guide-"+step, phrase.T("setup.guide_step", "Step", step, "Steps", "2"), "settings"
 	return p
 }
 
-func (g guide) addSection(p *plan.Plan, s section) {
-	d := plan.Department{ID: plan.DepartmentID(s.id), Site: "main", Name: s.name}
-	if s.short != s.name {
-		d.Short = s.short
+func (m Model) guideOffice() page.Page {
+	g := m.guide
+	name := page.Block{Kind: page.Field, ID: nameID, Text: phrase.T("setup.field.guide_name"), Value: g.Name, Fault: unshown(g.Name), Form: true}
+	if long := g.tooLong(); len(long) > 0 {
+		name.Fault = fault(long[0])
 	}
-	p.Departments = append(p.Departments, d)
-	p.Series = append(p.Series, plan.Series{Letters: s.letter, First: 1, Last: 999})
-	var all []plan.ServiceID
-	for _, m := range s.matters {
-		all = append(all, plan.ServiceID(m.id))
-		p.Services = append(p.Services, plan.Service{
-			ID: plan.ServiceID(m.id), Department: d.ID, Name: m.name, Series: s.letter, Minutes: m.minutes,
-			Keywords: presetKeywords[m.id],
-		})
+	kind := page.Block{Kind: page.Choice, ID: kindID, Text: phrase.T("setup.field.guide_kind"), Chosen: g.kind()}
+	for _, k := range presets {
+		kind.Options = append(kind.Options, phrase.T("setup.preset."+k.id))
 	}
-	desks, _ := deskCount(g.desksOf(s.id))
-	for range desks {
-		no := len(p.Desks) + 1
-		p.Desks = append(p.Desks, plan.Desk{
-			ID: plan.DeskID("desk-" + itoa(no)), Number: no, Department: d.ID, Halls: []plan.HallID{"main"}, Services: all,
-		})
-	}
-}
-
-// menu returns a kiosk menu with the common services on the first page and a group for the rest.
-func (g guide) menu() (menu []plan.Entry) {
-	var rest []plan.Entry
-	for _, s := range g.sections() {
-		for _, m := range s.matters {
-			e := plan.Entry{Service: plan.ServiceID(m.id)}
-			if m.usual && len(menu) < plan.MaxTiles-1 {
-				menu = append(menu, e)
-			} else {
-				rest = append(rest, e)
-			}
+	blocks := []page.Block{name, kind, {Kind: page.Lead, Text: phrase.T("setup.part.week")}}
+	for _, d := range days {
+		b := page.Block{
+			Kind: page.Field, ID: d.name, Text: phrase.T("setup.field." + d.name), Value: g.hoursOn(d.name), Empty: phrase.T("setup.closed"), Half: true, Form: true,
 		}
+		if _, sense := calendartext.ReadHours(b.Value); !sense && m.writes != d.name {
+			b.Fault = phrase.T("problem.wrong_hours")
+		}
+		blocks = append(blocks, b)
 	}
-	switch {
-	case len(rest) == 0:
-	case len(menu)+len(rest) <= plan.MaxTiles:
-		menu = append(menu, rest...)
-	default:
-		menu = append(menu, plan.Entry{Name: edit.Others, Entries: pages(rest)})
-	}
-	return menu
+	return page.Page{Focus: nameID, Left: append(blocks, weekFoot()...), Bar: phrase.T("setup.guide_later"), Buttons: []screen.Item{back(), onward("setup.do_next")}}
 }
 
-// pages moves the tiles that do not fit on a page into nested groups.
-func pages(entries []plan.Entry) []plan.Entry {
-	if len(entries) <= plan.MaxTiles {
-		return entries
+func (m Model) guideDepartments() page.Page {
+	g, office := m.guide, m.guide.compose()
+	blocks := []page.Block{{Kind: page.Lead, Text: phrase.T("setup.guide_desks_how")}}
+	for _, d := range presets[g.kind()].departments {
+		blocks = append(blocks, deskChoice(d.id, d.short.In(m.lang), g.desksOf(d.id, 1)))
 	}
-	rest := plan.Entry{Name: edit.Others, Entries: pages(entries[plan.MaxTiles-1:])}
-	return append(slices.Clone(entries[:plan.MaxTiles-1]), rest)
+	for i, form := range g.Own {
+		blocks = append(blocks, deskChoice(ownID(i), namesIn(form, "name").In(m.lang), g.desksOf(ownID(i), numberIn(form, "desks"))))
+	}
+	add := page.Button(addID+"departments", phrase.T("setup.add.department"), "")
+	add.Value = addKey
+	count := func(key string, n int) string { return say(m.lang, phrase.Plural(key, n)) }
+	return page.Page{
+		Focus: nextID, Header: []screen.Item{add}, Left: append(blocks, page.Block{Kind: page.Quiet, Text: phrase.T("setup.guide_departments_how")}),
+		Right: []page.Block{{Kind: page.Lead, Text: phrase.T("setup.looks_kiosk")}, view{plan: &office, lang: m.lang}.tiles(office.Menu)},
+		Bar: phrase.Words(strings.Join([]string{
+			count("setup.departments", len(office.Departments)), count("setup.services", len(office.Services)), count("setup.desks", len(office.Desks)),
+		}, ", ")),
+		Buttons: []screen.Item{back(), onward("setup.do_open")},
+	}
+}
+
+func deskChoice(id, name string, desks int) page.Block {
+	b := page.Block{Kind: page.Select, ID: id, Text: phrase.Words(name), Half: true, Form: true}
+	for n := range mostDesks + 1 {
+		b.Rows = append(b.Rows, page.Row{ID: itoa(n), Text: phrase.Plural("setup.desks", n), On: n == desks})
+	}
+	b.Rows[0].Text = phrase.T("setup.guide_without")
+	return b
+}
+
+// guideDoes moves back a step, or forward if the step is complete.
+func (m Model) guideDoes(id string) (Model, []Intent) {
+	switch g := &m.guide; {
+	case id == weekID:
+		for _, d := range days[1:5] {
+			g.Hours = g.Hours.With(page.Typed{ID: d.name, Text: g.hoursOn("mon")})
+		}
+	case id == backID && g.Second:
+		g.Second = false
+	case id == backID:
+		return m.back(), nil
+	case id != nextID:
+	case g.lacks() != "":
+		m.nav.Warn(phrase.T(g.lacks()))
+	case g.Second:
+		return m.adoptFirst(g.compose())
+	default:
+		g.Second = true
+	}
+	return m, nil
 }

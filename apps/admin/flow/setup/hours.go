@@ -4,6 +4,9 @@ import (
 	"time"
 
 	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -26,7 +29,7 @@ var days = []struct {
 func (f *form) hours(name string, at week) {
 	for _, d := range days {
 		f.add(name+"."+d.name, field{
-			label: d.name, half: true, parseErrorKey: "problem.wrong_hours",
+			label: d.name, half: true, unset: "setup.closed", parseErrorKey: "problem.wrong_hours",
 			get: func(p *plan.Plan) string { return calendartext.Hours(at(p)[d.day]) },
 			set: func(p *plan.Plan, text string, _ calendar.Date) bool {
 				span, ok := calendartext.ReadHours(text)
@@ -64,9 +67,10 @@ func (f *form) ownHours(p *plan.Plan, at week) {
 	}
 }
 
-// sameAsMonday gives the other working days the hours of Monday.
-func sameAsMonday(w *calendar.Week) {
-	for d := time.Tuesday; d <= time.Friday; d++ {
-		w[d] = w[time.Monday]
+// weekFoot follows the seven fields of a week.
+func weekFoot() []page.Block {
+	return []page.Block{
+		{Kind: page.Quiet, ID: "hours_hint", Text: phrase.T("setup.hours_hint")},
+		{Kind: page.Actions, ID: "week_actions", Items: []screen.Item{page.Button(weekID, phrase.T("setup.do_week"), "")}},
 	}
 }

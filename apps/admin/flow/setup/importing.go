@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/internal/sheets/lists"
@@ -9,7 +10,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
-	"okienko/office/plan/edit"
 )
 
 // ReadCopied asks for the spreadsheet list on the clipboard. The result is a FileRead without a
@@ -18,60 +18,28 @@ type ReadCopied struct{}
 
 const pasteID = "paste"
 
-func pasteButton() screen.Item {
+func (m Model) pasteAction() []screen.Item {
+	if l, _, _ := m.here(); l.pasted == "" {
+		return nil
+	}
 	b := page.Button(pasteID, phrase.T("setup.do_paste"), "document")
 	b.Value = page.PasteKey
-	return b
+	return []screen.Item{b}
 }
 
-// copiesInto returns the list on this page that accepts pasted data.
-func (m Model) copiesInto() (list, bool) {
-	if m.at != things {
-		return list{}, false
-	}
-	all := m.lists(len(m.trail) - 1)
-	i := slices.IndexFunc(all, func(l list) bool { return l.pasted != "" || l.lines != nil })
-	if i < 0 {
-		return list{}, false
-	}
-	return all[i], true
-}
-
-// copied handles data pasted on an item page.
-func (m Model) copied(l list, f FileRead) Model {
-	if l.lines != nil {
-		texts := lists.Things(f.Copied)
-		if len(texts) == 0 {
-			return m.say(page.Warning, phrase.T(string(lists.Empty)))
-		}
-		m.draft = edit.Clone(m.draft)
-		l.lines(&m.draft, texts)
-		m.trail = slices.Clone(m.trail)
-		m.trail[len(m.trail)-1] = spot{l.path, l.size(&m.draft) - 1}
-		return m.leave().turn(things)
-	}
-	if len(f.Mistakes) > 0 {
-		return m.say(page.Warning, f.Mistakes[0].Says[0])
-	}
-	var beside plan.DepartmentID
-	if at := m.trail[0]; at.list == "services" && at.i < len(m.draft.Services) {
-		beside = m.draft.Services[at.i].Department
-	}
-	f.Sheets = slices.Clone(f.Sheets)
-	for i := range f.Sheets {
-		f.Sheets[i].About, f.Sheets[i].Beside = l.pasted, beside
-	}
-	return m.listRead(f)
-}
-
-// listRead opens the import preview of a list.
+// listRead opens the preview of a list. One that is pasted without headings is about the table that is shown.
 func (m Model) listRead(f FileRead) Model {
-	from := m.at
-	m = m.turn(listing)
-	m.focus = nextID
-	m.files = files{path: f.Path, sheets: f.Sheets, from: from, found: m.files.found, looked: m.files.looked}
-	_, m.files.lines = lists.Into(m.draft, f.Sheets)
-	return m
+	sheets := slices.Clone(f.Sheets)
+	if l, at, selected := m.here(); f.Path == "" {
+		for i := range sheets {
+			if sheets[i].About = l.pasted; selected && l.kind == "service" {
+				sheets[i].Beside = m.draft.Services[at].Department
+			}
+		}
+	}
+	m.files = files{sheets: sheets}
+	_, m.files.lines = lists.Into(m.draft, sheets)
+	return m.turn(home).turn(listing)
 }
 
 func (m Model) listingPage() page.Page {
@@ -79,48 +47,18 @@ func (m Model) listingPage() page.Page {
 	for _, l := range m.files.lines {
 		n[l.Fate]++
 	}
-	add := onward("setup.do_list", "plus")
+	add := onward("setup.do_list")
 	add.Off = n[lists.Added]+n[lists.Changed] == 0
 	return page.Page{
-		Title: phrase.T("setup.title_list"),
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("setup.list_lead",
-				"Added", itoa(n[lists.Added]), "Changed", itoa(n[lists.Changed]), "Same", itoa(n[lists.Same]), "Left", itoa(n[lists.Left]))},
-			{Kind: page.Body, Text: phrase.T("setup.list_how")},
-			{Kind: page.List, ID: "lines", Rows: m.lineRows()},
-		},
+		Focus: nextID, Top: []page.Block{{Kind: page.Quiet, Text: phrase.T("setup.list_how")}},
+		Left: []page.Block{{Kind: page.Table, ID: "lines", Columns: columns("item", "details", "line"), Rows: m.lineRows()}},
+		Bar: phrase.T("setup.list_lead",
+			"Added", itoa(n[lists.Added]), "Changed", itoa(n[lists.Changed]), "Same", itoa(n[lists.Same]), "Left", itoa(n[lists.Left])),
 		Buttons: []screen.Item{back(), add},
 	}
 }
 
 var fateGlyphs = map[lists.Fate]string{lists.Added: "plus", lists.Changed: "repeat", lists.Same: "check", lists.Left: "cross"}
-
-// lineRows returns the rows of the preview, those with warnings first.
-func (m Model) lineRows() (rows []page.Row) {
-	for i, l := range m.files.lines {
-		row := page.Row{ID: itoa(i), Glyph: fateGlyphs[l.Fate], Text: phrase.Words(l.Name), Detail: m.belongs(l), Warn: len(l.Says) > 0}
-		if row.Warn {
-			row.Detail = phrase.Words(i18n.SayAll(m.lang, l.Says))
-		}
-		if l.Name == "" {
-			row.Text, row.Detail = row.Detail, phrase.Words(l.Sheet)
-		}
-		if l.Line > 0 {
-			row.End = phrase.T("setup.list_line", "Line", itoa(l.Line))
-		}
-		rows = append(rows, row)
-	}
-	slices.SortStableFunc(rows, func(a, b page.Row) int {
-		switch {
-		case a.Warn == b.Warn:
-			return 0
-		case a.Warn:
-			return -1
-		}
-		return 1
-	})
-	return rows
-}
 
 // belongs describes where an imported item belongs and, for a person, their role.
 func (m Model) belongs(l lists.Line) phrase.Text {
@@ -134,20 +72,30 @@ func (m Model) belongs(l lists.Line) phrase.Text {
 	return phrase.Words(text)
 }
 
-func (m Model) listDoes(id string) Model {
-	switch id {
-	case backID:
-		return m.turn(m.files.from).settle()
-	case nextID:
-		was := m.draft
-		m.draft, _ = lists.Into(m.draft, m.files.sheets)
-		m = m.leave().moveTyped(&was).turn(home)
-		if len(m.problems()) > 0 || len(m.invalidInputs()) > 0 {
-			m.focus = changeRows
-			return m.say(page.Warning, phrase.T("setup.line_listed_mend"))
+// lineRows returns the rows of the preview, those with warnings first.
+func (m Model) lineRows() []page.Row {
+	var warned, others []page.Row
+	for i, l := range m.files.lines {
+		row := page.Row{ID: itoa(i), Glyph: fateGlyphs[l.Fate], Text: phrase.Words(cmp.Or(l.Name, l.Sheet)), Cells: []page.Cell{{Text: m.belongs(l)}, {}}}
+		if l.Line > 0 {
+			row.Cells[1] = numberCell(l.Line)
 		}
-		m.focus = applyID
-		return m.say(page.Info, phrase.T("setup.line_listed"))
+		if row.Warn = len(l.Says) > 0; row.Warn {
+			row.Cells[0] = page.Cell{Text: phrase.Words(i18n.SayAll(m.lang, l.Says)), Tone: page.Bad}
+			warned = append(warned, row)
+		} else {
+			others = append(others, row)
+		}
 	}
-	return m
+	return append(warned, others...)
+}
+
+// addList adds the previewed list to the draft. Enter then applies it, or leads to the first mistake.
+func (m Model) addList() Model {
+	was := m.draft
+	m = m.edited(func(p *plan.Plan) { *p, _ = lists.Into(*p, m.files.sheets) }).review().moveTyped(&was).judged()
+	if len(m.verdict.problems)+len(m.invalidInputs()) > 0 {
+		return m
+	}
+	return m.focusOn(applyID)
 }

@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/office/plan"
 )
 
@@ -25,54 +23,35 @@ func (m Model) invalidInputs() (odd []typing) {
 	return odd
 }
 
-// unreadIn returns the items with invalid text in their own or nested fields.
-func (m Model) unreadIn(all []list) map[spot]bool {
-	things := make(map[spot]bool)
-	for _, t := range m.invalidInputs() {
-		if trail := trailTo(all, &m.draft, t.id); trail != nil {
-			things[trail[0]] = true
-		}
-	}
-	return things
-}
-
-// unreadRows returns rows that link to the fields with invalid text.
-func (m Model) unreadRows() (rows []page.Row) {
-	for _, t := range m.invalidInputs() {
-		for _, p := range parts() {
-			trail := trailTo(p.lists, &m.draft, t.id)
-			if trail == nil {
-				continue
-			}
-			top, _ := listNamed(p.lists, trail[0].list)
-			c := comparison{lang: m.lang}
-			rows = append(rows, page.Row{
-				ID: t.id, Glyph: "warning", Text: c.named(top, &m.draft, trail[0].i), Detail: phrase.T(t.fault), End: phrase.Words(t.text), Warn: true,
-			})
-		}
-	}
-	return rows
-}
-
-// trailTo returns the trail to the form that contains a field, or nil.
+// trailTo returns the trail to the form with the field that has this ID or path, or nil.
 func trailTo(all []list, p *plan.Plan, id string) []spot {
 	for _, l := range all {
-		for i := range l.size(p) {
+		for i, end := l.holders(p, id); i < end; i++ {
 			for _, f := range l.form(p, i) {
-				if f.id == id {
-					return []spot{{l.path, i}}
-				}
-				if f.kind != opens || !strings.HasPrefix(id, f.id+"[") {
+				if !f.at(id) {
 					continue
 				}
-				inner, _ := l.inner(f.name(l, i), i)
-				if rest := trailTo([]list{inner}, p, id); rest != nil {
-					return append([]spot{{l.path, i}}, rest...)
+				if f.kind != opens {
+					return []spot{{l.path, i}}
 				}
+				inner, _ := l.inner(f.name(l, i), i)
+				return append([]spot{{l.path, i}}, trailTo([]list{inner}, p, id)...)
 			}
 		}
 	}
 	return nil
+}
+
+// holders returns the range of items whose forms may have a field, which spares building all the others.
+func (l list) holders(p *plan.Plan, id string) (from, to int) {
+	switch {
+	case l.fixed:
+		return 0, l.size(p)
+	case !within(id, l.path):
+		return 0, 0
+	}
+	from = indexIn(id, l.path)
+	return from, min(from+1, l.size(p))
 }
 
 // moveTyped remaps the typed texts after the draft has changed from was, because field IDs contain
@@ -96,7 +75,7 @@ func (m Model) moveTyped(was *plan.Plan) Model {
 // remapFieldID translates a field ID from one plan to another, and reports whether the field still
 // exists.
 func remapFieldID(a, b list, was, is *plan.Plan, id string) (string, bool) {
-	for i := range a.size(was) {
+	for i, end := a.holders(was, id); i < end; i++ {
 		j, there := i, i < b.size(is)
 		if a.key != nil && !(there && b.key(is, j) == a.key(was, i)) {
 			j, there = places(b, is)[a.key(was, i)]

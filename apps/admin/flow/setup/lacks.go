@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -21,13 +22,14 @@ type lack struct {
 func lacksIn(p *plan.Plan) (all []lack) {
 	add := func(path, id, what string, shut bool) { all = append(all, lack{path, id + " " + what, what, shut}) }
 	for i, s := range p.Sites {
-		within := func(d plan.Department) bool { return d.Site == s.ID }
-		if !slices.ContainsFunc(p.Departments, within) && uses(p, s.ID) == 0 {
+		inside := func(d plan.Department) bool { return d.Site == s.ID }
+		if !slices.ContainsFunc(p.Departments, inside) && uses(p, s.ID) == 0 {
 			add(item("sites", i), string(s.ID), "site", false)
 		}
 	}
+	services := serviceCounts(p)
 	for i, d := range p.Departments {
-		if servicesIn(p, d.ID) == 0 {
+		if services[d.ID] == 0 {
 			add(item("departments", i), string(d.ID), "services", false)
 		}
 	}
@@ -101,31 +103,34 @@ func (m Model) newOf(lacksIn func(*plan.Plan) []lack) (all []lack) {
 	return all
 }
 
-// lackNotes returns the warnings for the top of an item's page.
+const onlineID = "show_online"
+
+// lackNotes returns the warnings for an item's form.
 func lackNotes(lacks []lack, path string) (notes []page.Block) {
 	for _, l := range lacks {
-		if l.path == path {
-			notes = append(notes, page.Block{
-				Kind: page.Note, ID: "lacks_" + l.what, Weight: page.Warning, Text: phrase.T("setup.lack." + l.what),
-			})
+		if l.path != path {
+			continue
 		}
+		note := page.Block{Kind: page.Note, ID: "lacks_" + l.what, Weight: page.Warning, Text: phrase.T("setup.lack." + l.what)}
+		if l.what == "web" {
+			note.Items = []screen.Item{page.Button(onlineID, phrase.T("frame.online"), "")}
+		}
+		notes = append(notes, note)
 	}
 	return notes
 }
 
-// lackRows returns rows for the list of changes that link to incomplete items.
+// lackRows returns rows of the review that lead to incomplete items.
 func (m Model) lackRows() (rows []page.Row) {
 	for _, l := range m.newLacks() {
-		rows = append(rows, page.Row{
-			ID: l.path + " " + l.what, Glyph: "warning", Text: m.placeOf(l.path), Detail: phrase.T("setup.lack_short." + l.what), Warn: true,
-		})
+		rows = append(rows, m.warningRow(l.path, phrase.T("setup.lack_short."+l.what), ""))
 	}
 	for _, l := range m.newOf(unseen) {
-		rows = append(rows, page.Row{ID: l.path, Glyph: "warning", Text: m.placeOf(l.path), Detail: unshown(l.what), Warn: true})
+		rows = append(rows, m.warningRow(l.path, unshown(l.what), ""))
 	}
 	for _, l := range m.newOf(onlyPolish) {
 		rows = append(rows, page.Row{
-			ID: l.path + " " + l.what, Glyph: "globe", Text: m.placeOf(l.path), Detail: phrase.T("setup.only_polish", "Text", l.what),
+			ID: l.path, Glyph: "globe", Text: m.placeOf(l.path), Cells: []page.Cell{{Text: phrase.T("setup.only_polish")}, {}, textCell(l.what)},
 		})
 	}
 	return rows

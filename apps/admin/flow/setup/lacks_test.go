@@ -16,20 +16,18 @@ import (
 
 // guided is an office as the guide makes it, of each kind.
 func guided(kind int) plan.Plan {
-	g := newGuide("Urząd Gminy")
-	g.kind = kind
-	return g.compose()
+	return Guide{Name: "Urząd Gminy", Kind: presets[kind].id}.compose()
 }
 
 // A name is all that a new service needs: residents find it, and a clerk calls them.
 func TestANewServiceJustWorks(t *testing.T) {
 	for kind := range presets {
 		w := sit(t, guided(kind))
-		w.pick(partsID, "services")
+		w.open("services")
 		w.press(addID + "services")
 		n := len(w.m.draft.Services) - 1
 		w.write(item("services", n)+".name.pl", "Karta parkingowa")
-		if notes := w.page().Top; len(notes) > 0 {
+		if notes := w.m.verdict.lacks; len(notes) > 0 {
 			t.Errorf("%s: it still needs %+v", presets[kind].id, notes)
 		}
 		w.apply()
@@ -45,11 +43,10 @@ func TestANewServiceJustWorks(t *testing.T) {
 // Whoever chooses another department for it gets its desks, its page and its numbers.
 func TestANewServiceFollowsItsDepartment(t *testing.T) {
 	w := sit(t, guided(0))
-	w.pick(partsID, "services")
+	w.open("services")
 	w.press(addID + "services")
 	n := len(w.m.draft.Services) - 1
-	w.press(item("services", n) + ".department")
-	w.pick(optionsID, "registry")
+	w.pick(item("services", n)+".department", "registry")
 	s := w.m.draft.Services[n]
 	if s.Department != "registry" || s.Series != "C" {
 		t.Errorf("it is %+v", s)
@@ -64,16 +61,14 @@ func TestANewServiceFollowsItsDepartment(t *testing.T) {
 // The form of a service says which desks serve it, and changes that.
 func TestDesksAreChosenOnTheFormOfAService(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "services")
+	w.open("services")
 	field := "services[0].served_at"
-	if got := w.block(field).Value; got != "1, 2" {
+	if got := w.selected(field); got != "1, 2" {
 		t.Errorf("it is served at %q", got)
 	}
-	w.press(field)
-	w.pick(optionsID, "d1")
-	w.pick(optionsID, "d4")
-	w.press(backID)
-	if got := w.block(field).Value; got != "2, 4" {
+	w.pick(field, "d1")
+	w.pick(field, "d4")
+	if got := w.selected(field); got != "2, 4" {
 		t.Errorf("it is served at %q", got)
 	}
 	if n := len(Changes(&w.m.base, &w.m.draft, w.m.live, "en")); n != 2 {
@@ -85,24 +80,22 @@ func TestDesksAreChosenOnTheFormOfAService(t *testing.T) {
 // the changes. Applying it asks once.
 func TestWhatIsMissingIsSaid(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "services")
-	w.pick(thingsID, "services[2]")
-	w.press("services[2].served_at")
-	w.pick(optionsID, "d3")
-	w.press(backID)
-	if top := w.page().Top; len(top) != 1 || top[0].Text.Key != "setup.lack.desk" {
+	w.open("services")
+	w.row("services[2]")
+	w.pick("services[2].served_at", "d3")
+	if top := w.block("lacks_desk"); top.Text.Key != "setup.lack.desk" {
 		t.Errorf("on top stands %+v", top)
 	}
-	if r := w.block(thingsID).Rows[2]; !r.Warn || r.Detail.Key != "setup.lack_short.desk" {
+	if r := w.table().Rows[2]; !r.Warn || r.Cells[0].Text.Key != "setup.lack_short.desk" {
 		t.Errorf("the list says %+v", r)
 	}
 	before := len(w.sent)
 	w.press(applyID)
-	if r := w.block(changeRows).Rows[0]; len(w.sent) > before || w.page().Line.Text.Key != "setup.line_apply_again" || r.Detail.Key != "setup.lack_short.desk" {
+	if r := w.block(changeRows).Rows[0]; len(w.sent) > before || w.page().Line.Text.Key != "setup.line_apply_again" || r.Cells[0].Text.Key != "setup.lack_short.desk" {
 		t.Fatalf("sent %v; %s; %+v", w.sent[before:], w.line(), r)
 	}
 	w.pick(changeRows, w.block(changeRows).Rows[0].ID)
-	if w.block("services[2].served_at").Value == "" {
+	if !w.table().Rows[2].On {
 		t.Error("the line does not lead to the service")
 	}
 	w.press(applyID) // something was done between
@@ -118,7 +111,7 @@ func TestWhatIsMissingIsSaid(t *testing.T) {
 // Changes are dropped by the second press, and only if nothing else came between.
 func TestChangesAreDropped(t *testing.T) {
 	w := sit(t, town())
-	w.m.draft.Name.PL = "Inny"
+	w.edit(func(d *plan.Plan) { d.Name.PL = "Inny" })
 	w.press(discardID)
 	w.tell(page.Picked{ID: "nowhere"})
 	w.press(discardID)
@@ -136,32 +129,31 @@ func TestWhoServesOneThingAlone(t *testing.T) {
 	p := town()
 	p.People = []plan.Person{{ID: "anna", Name: "Anna", Grants: []plan.Grant{{Role: plan.Manager}}, Serves: []plan.ServiceID{"id-card"}}}
 	w := sit(t, p)
-	w.pick(partsID, "services")
+	w.open("services")
 	w.press(removeID)
-	if w.m.Changed() || w.m.line.Text.Key != "setup.stays_served_only" {
-		t.Errorf("changed %v: %+v", w.m.Changed(), w.m.line)
+	if w.m.Changed() || w.m.nav.Line().Text.Key != "setup.stays_served_only" {
+		t.Errorf("changed %v: %+v", w.m.Changed(), w.m.nav.Line())
 	}
-	w.m.draft.People[0].Serves = []plan.ServiceID{"id-card", "pay"}
+	w.edit(func(d *plan.Plan) { d.People[0].Serves = []plan.ServiceID{"id-card", "pay"} })
 	w.press(removeID)
 	if _, there := w.m.draft.Service("id-card"); there {
-		t.Errorf("it stays: %+v", w.m.line)
+		t.Errorf("it stays: %+v", w.m.nav.Line())
 	}
 }
 
 // A new desk serves its department, and another one after it was moved there.
 func TestANewDeskServesItsDepartment(t *testing.T) {
 	w := sit(t, guided(0))
-	w.m.draft.Desks[len(w.m.draft.Desks)-1].Services = w.m.draft.Desks[0].Services
-	w.pick(partsID, "desks")
-	w.pick(thingsID, item("desks", len(w.m.draft.Desks)-1))
+	w.edit(func(d *plan.Plan) { d.Desks[len(d.Desks)-1].Services = d.Desks[0].Services })
+	w.open("desks")
+	w.row(item("desks", len(w.m.draft.Desks)-1))
 	w.press(addID + "desks")
 	n := len(w.m.draft.Desks) - 1
-	for _, department := range []plan.DepartmentID{"environment", "taxes"} {
-		if d := w.m.draft.Desks[n]; len(d.Services) == 0 || len(d.Services) != servicesIn(&w.m.draft, department) || !d.Offers(edit.ServicesOf(&w.m.draft, department)[0]) {
+	for _, department := range []plan.DepartmentID{"business", "taxes"} {
+		if d := w.m.draft.Desks[n]; len(d.Services) == 0 || len(d.Services) != serviceCounts(&w.m.draft)[department] || !d.Offers(edit.ServicesOf(&w.m.draft, department)[0]) {
 			t.Errorf("in %s it serves %v", department, d.Services)
 		}
-		w.press(item("desks", n) + ".department")
-		w.pick(optionsID, "taxes")
+		w.pick(item("desks", n)+".department", "taxes")
 	}
 }
 
@@ -169,27 +161,10 @@ func TestANewDeskServesItsDepartment(t *testing.T) {
 func TestADeskThatIsUsedGetsAnotherNumber(t *testing.T) {
 	was, is := town(), town()
 	is.Desks[1].Number = 99
-	for clerk, want := range map[string]string{"Anna": "Number of the desk. Anna works here.", "": "Number of the desk"} {
+	for clerk, want := range map[string]string{"Anna": "Desk number. Anna works here.", "": "Desk number"} {
 		live := Live{clerks: []sits{{desk: is.Desks[1].ID, clerk: clerk}}}
 		if all := Changes(&was, &is, live, "en"); len(all) != 1 || i18n.Say("en", all[0].Detail) != want {
 			t.Errorf("with %q there: %+v", clerk, all)
-		}
-	}
-}
-
-// What will be otherwise leaves room to read of what.
-func TestAChangeIsShort(t *testing.T) {
-	long := "Umarzanie, odraczanie i rozkładanie na raty należności"
-	for _, c := range []struct{ got, want string }{
-		{arrow("5", "7").Words, "5 → 7"},
-		{arrow(long, "Ulgi").Words, "→ Ulgi"},
-		{arrow("Ulgi", long).Words, "→ Umarzanie, odraczanie i rozkładanie n…"},
-		{difference([]string{"a"}, []string{"a", "b"}).Words, "+ b"},
-		{difference([]string{"a", "b"}, []string{"c"}).Words, "+ c, − 2"},
-		{difference([]string{long}, nil).Words, "− 1"},
-	} {
-		if c.got != c.want {
-			t.Errorf("%q, want %q", c.got, c.want)
 		}
 	}
 }
@@ -217,14 +192,13 @@ func TestWhereATileWillBeIsSaid(t *testing.T) {
 // not. Nothing of it holds *Apply* back.
 func TestTextsWithoutATranslationAreMentioned(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "services")
-	w.press("services[0].bring", addID+"services[0].bring")
-	w.write("services[0].bring.[0].pl", "zdjęcie")
+	w.open("services")
+	w.write("services[0].bring.pl", "zdjęcie")
 	w.press(changesID)
 	mentioned := func() (all []string) {
 		for _, r := range w.block(changeRows).Rows {
-			if r.Detail.Key == "setup.only_polish" {
-				all = append(all, i18n.Say("en", r.Text)+", "+i18n.Say("en", r.Detail))
+			if r.Cells[0].Text.Key == "setup.only_polish" {
+				all = append(all, i18n.Say("en", r.Text)+", "+i18n.Say("en", r.Cells[0].Text)+": "+r.Cells[2].Text.Words)
 			}
 		}
 		return all
@@ -232,11 +206,11 @@ func TestTextsWithoutATranslationAreMentioned(t *testing.T) {
 	if got := mentioned(); !slices.Equal(got, []string{"Service: Dowód osobisty, only in Polish: zdjęcie"}) {
 		t.Errorf("mentioned is %q", got)
 	}
-	w.m.draft.Services[0].Bring[0].EN, w.m.draft.Services[0].Bring[0].UK = "photo", "фото"
+	w.edit(func(d *plan.Plan) { d.Services[0].Bring[0].EN, d.Services[0].Bring[0].UK = "photo", "фото" })
 	if got := mentioned(); got != nil {
 		t.Errorf("with translations %q", got)
 	}
-	w.m.draft.Services[0].Bring[0].UK = ""
+	w.edit(func(d *plan.Plan) { d.Services[0].Bring[0].UK = "" })
 	w.apply()
 }
 
@@ -262,7 +236,7 @@ func TestWhatABegunOfficeIs(t *testing.T) {
 	} {
 		w := sit(t, plan.Plan{})
 		w.tell(feed.Tick{Now: queue.At(time.Date(2026, 11, c.day, c.hour, 0, 0, 0, warsaw))})
-		w.pick(partsID, exampleID)
+		w.pick(waysID, exampleID)
 		w.carry(len(w.sent) - 1)
 		if !strings.Contains(w.line(), c.want) {
 			t.Errorf("on day %d at %d it says %q", c.day, c.hour, w.line())

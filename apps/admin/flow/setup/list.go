@@ -2,12 +2,12 @@ package setup
 
 import (
 	"cmp"
-	"fmt"
 	"reflect"
 
 	"okienko/internal/sheets/lists"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -18,12 +18,14 @@ import (
 // service. Its path matches the paths that plan.Check reports.
 type list struct {
 	path   string
-	kind   string // item type in catalogue keys, e.g. "service"
-	glyph  string
-	fixed  bool   // items cannot be added or removed
-	sorted bool   // by date, not manually
-	asks   string // the field whose options open as soon as an item is added
-	title  string // catalogue key of the preview's heading, if it is not what residents see
+	kind   string   // item type in catalogue keys, e.g. "service"
+	glyph  string   // tells lists apart that share a table
+	fixed  bool     // items cannot be added or removed
+	sorted bool     // by date, not manually
+	alone  bool     // its one item needs no table
+	heads  []string // see columns
+	empty  string   // catalogue key of what an empty table says
+	title  string   // catalogue key of the preview's heading, if it is not what residents see
 
 	size func(p *plan.Plan) int
 	row  func(p *plan.Plan, i int, lang string) page.Row
@@ -38,8 +40,9 @@ type list struct {
 	stays  func(p *plan.Plan, live Live, i int) phrase.Text // why it cannot be removed now
 	needed func(p *plan.Plan, i int) phrase.Text            // what must be changed before it is removed
 	inner  func(name string, i int) (list, bool)
-	pasted lists.Subject                                                  // subject of a pasted spreadsheet
-	lines  func(p *plan.Plan, texts []string)                             // appends pasted lines
+	pasted lists.Subject              // subject of a pasted spreadsheet
+	cells  func(v view) [][]page.Cell // of all rows; nil shows their Detail and End
+	sound  func(v view, i int) Listen
 	copies func(p *plan.Plan, i, had int, days []calendar.Date) (has int) // replaces the earlier copies of day i
 	looks  func(v view, i int) []page.Block                               // preview for residents
 	more   func(v view, i int) []page.Block                               // further information
@@ -56,19 +59,29 @@ func (l list) removalBlocker(p *plan.Plan, live Live, i int) (why phrase.Text) {
 	return why
 }
 
-// preview shows how residents will see an item. Several previews are placed side by side.
-func (l list) preview(v view, i int) []page.Block {
-	if l.looks == nil {
-		return nil
+// preview shows how residents will hear and see an item, and what else there is to know.
+func (l list) preview(v view, i int) (blocks []page.Block) {
+	if l.sound != nil {
+		blocks = append(blocks, page.Block{Kind: page.Actions, ID: "sound", Items: []screen.Item{page.Button(listenID, phrase.T("setup.do_listen"), "")}})
 	}
-	looks := l.looks(v, i)
-	if len(looks) == 0 {
-		return nil
+	if l.looks != nil {
+		if looks := l.looks(v, i); len(looks) > 0 {
+			blocks = append(append(blocks, page.Block{Kind: page.Quiet, Text: phrase.T(cmp.Or(l.title, "setup.looks"))}), looks...)
+		}
 	}
-	for k := range looks {
-		looks[k].Half = len(looks) > 1
+	if l.more != nil {
+		blocks = append(blocks, l.more(v, i)...)
 	}
-	return append([]page.Block{{Kind: page.Quiet, Text: phrase.T(cmp.Or(l.title, "setup.looks"))}}, looks...)
+	return blocks
+}
+
+// named returns an item's name together with its kind.
+func (l list) named(p *plan.Plan, i int, lang string) phrase.Text {
+	row := l.row(p, i, lang)
+	if l.fixed || l.kind == "desk" || l.kind == "absence" || l.kind == "person" {
+		return row.Text
+	}
+	return phrase.T("setup.thing."+l.kind, "Name", say(lang, row.Text))
 }
 
 // view holds the inputs of a preview.
@@ -80,7 +93,7 @@ type view struct {
 }
 
 // item returns the path of item i.
-func (l list) item(i int) string { return fmt.Sprintf("%s[%d]", l.path, i) }
+func (l list) item(i int) string { return item(l.path, i) }
 
 // listOf fills in the functions common to all slice-backed lists. fresh creates an item with
 // defaults from beside, the selected item, which is the zero value if none is selected.

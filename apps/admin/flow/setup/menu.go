@@ -1,6 +1,8 @@
 package setup
 
 import (
+	"slices"
+
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
@@ -16,18 +18,18 @@ func topMenu(p *plan.Plan) *[]plan.Entry { return &p.Menu }
 func menuList(path string, at tilesAt) list {
 	entry := func(p *plan.Plan, i int) *plan.Entry { return &(*at(p))[i] }
 	l := listOf(list{
-		path: path, kind: "tile", glyph: "tiles",
+		path: path, kind: "tile", heads: []string{"tile", "details"},
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			e := *entry(p, i)
 			if e.Service != "" {
 				s, _ := p.Service(e.Service)
 				return page.Row{Letter: s.Series, Text: nameOrPlaceholder("tile", s.Name.In(lang))}
 			}
-			return page.Row{Glyph: "document", Text: nameOrPlaceholder("group", e.Name.In(lang)), End: phrase.Plural("setup.tiles", len(e.Entries))}
+			return page.Row{Glyph: "document", Text: nameOrPlaceholder("group", e.Name.In(lang)), Detail: phrase.Plural("setup.tiles", len(e.Entries))}
 		},
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: item(path, i)}
-			f.choice("what", tileKinds, func(p *plan.Plan) string { return tileKind(*entry(p, i)) }, func(p *plan.Plan, id string) { setTileKind(p, entry(p, i), id) })
+			f.choice("what", tileKinds, func(p *plan.Plan) string { return tileKind(*entry(p, i)) }, func(p *plan.Plan, id string) { setTileKind(at(p), i, id) })
 			if tileKind(*entry(p, i)) == "service" {
 				f.one("service", serviceOptions, func(p *plan.Plan) *string { return (*string)(&entry(p, i).Service) })
 				return f.fields
@@ -41,7 +43,7 @@ func menuList(path string, at tilesAt) list {
 		inner: func(name string, i int) (list, bool) {
 			return menuList(item(path, i)+".entries", func(p *plan.Plan) *[]plan.Entry { return &entry(p, i).Entries }), name == "entries"
 		},
-		more: func(v view, _ int) []page.Block { return []page.Block{v.tiles(*at(v.plan))} },
+		looks: func(v view, _ int) []page.Block { return []page.Block{v.tiles(*at(v.plan))} },
 	}, at, newTile)
 	return l
 }
@@ -55,28 +57,18 @@ func tileKind(e plan.Entry) string {
 	return "group"
 }
 
-// setTileKind turns a service tile into a group that contains it, or replaces a group with its
-// first service.
-func setTileKind(p *plan.Plan, e *plan.Entry, kind string) {
-	switch {
+// setTileKind turns a service's tile into a group that contains it, or replaces a group with all of its
+// tiles. If the page is then too full, the review says so.
+func setTileKind(tiles *[]plan.Entry, i int, kind string) {
+	switch e := &(*tiles)[i]; {
 	case kind == tileKind(*e):
 	case kind == "group":
 		*e = plan.Entry{Name: edit.Others, Entries: []plan.Entry{{Service: e.Service}}}
+	case len(e.Entries) == 0:
+		*e = plan.Entry{}
 	default:
-		*e = plan.Entry{Service: firstIn(e.Entries, p)}
+		*tiles = slices.Replace(*tiles, i, i+1, e.Entries...)
 	}
-}
-
-func firstIn(entries []plan.Entry, p *plan.Plan) plan.ServiceID {
-	for _, e := range entries {
-		if e.Service != "" {
-			return e.Service
-		}
-	}
-	if len(p.Services) > 0 {
-		return p.Services[0].ID
-	}
-	return ""
 }
 
 // newTile returns a tile, for a service that has none yet if there is one.
@@ -87,5 +79,5 @@ func newTile(p *plan.Plan, _ string, _ plan.Entry) plan.Entry {
 			return plan.Entry{Service: s.ID}
 		}
 	}
-	return plan.Entry{Service: firstIn(nil, p)}
+	return plan.Entry{Service: firstService(p).ID}
 }

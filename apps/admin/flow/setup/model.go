@@ -2,12 +2,13 @@ package setup
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"okienko/apps/admin/flow/displaced"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/nav"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -34,66 +35,58 @@ type place string
 
 // The pages.
 const (
-	home       place = "home"
-	things     place = "things"
-	choosing   place = "choosing"
-	undoing    place = "undoing"
-	importing  place = "importing"
-	mistaken   place = "mistaken"
-	listing    place = "listing"
-	exporting  place = "exporting"
-	guiding    place = "guiding"
-	displacing place = "displacing" // whom the plan leaves without a place
+	home       place = "home" // a table and its form; in an empty office, the ways to begin
+	adding     place = "department"
+	reviewing  place = "review"
+	undoing    place = "undo"
+	displacing place = "displaced" // whom the plan leaves without a place
+	mistaken   place = "mistakes"
+	listing    place = "list"
+	guiding    place = "guide"
 )
 
 // Model is the state of the set-up. It is a value type: Update returns a new one.
 type Model struct {
 	cfg      Config
+	nav      nav.State[place, page.Line] // a job is the notice of its success
 	now      queue.Moment
 	known    bool
 	lang     string
-	base     plan.Plan // the plan in force
-	earlier  plan.Plan // the previous plan; revision 0 if none
-	began    plan.Plan // the plan that the draft is based on
-	draft    plan.Plan
+	folder   string // where file dialogs begin
 	live     Live
 	calendar displaced.Calendar
+	guarded  bool // PINs are required
+	level    int  // the office's feature level
 
-	at         place
-	part       string
-	trail      []spot   // the selected item at each nesting level
-	field      string   // whose options are shown
-	typed      []typing // raw field texts
-	writes     string   // the field being edited; its errors are deferred
-	fresh      string   // the item just added; its errors are deferred
-	passed     []string // its fields that the focus has left
-	copies     int      // trailing copies of the form's day
-	turns      int      // number of page changes
-	focus      string   // the block to focus first
-	line       page.Line
-	asked      string // the button awaiting a second press
-	pendingTag string // tag of the command in flight
-	done       phrase.Text
-	seq        int
+	base    plan.Plan // the plan in force
+	earlier plan.Plan // the previous plan; revision 0 if none
+	began   plan.Plan // the plan that the draft is based on
+	draft   plan.Plan // shares memory with them: change it only through edited
+	verdict verdict
+
+	position
+	visited  map[section.Entry]position
+	editLang int      // index in languages of the names that forms show
+	unfolded bool     // forms show their rare fields
+	typed    []typing // raw field texts
+	writes   string   // the field being edited; its errors are deferred
+	fresh    string   // the item just added; its errors are deferred
+	passed   []string // its fields that the focus has left
+	copies   int      // trailing copies of the form's day
+	focus    string   // the block that was last given the focus
+	focused  int      // how often that was done
+	asked    string   // the button awaiting a second press
+
+	department page.Fields // the form of a new one; nil if none is begun
 	files      files
-	guide      guide
+	guide      Guide
 	calls      displaced.Model
-	undoes     bool // the list of the displaced is about an undo
-
-	guarded bool // PINs are required
-	level   int  // the office's feature level
 
 	who    plan.PersonID // whose draft it is
 	left   Draft         // their stored draft, until the plan catches up
 	others Drafts        // other people's drafts
 	kept   Drafts        // as last sent in KeepDrafts
 	keptAt queue.Moment
-}
-
-// spot locates an item by list path and index.
-type spot struct {
-	list string
-	i    int
 }
 
 // typing is the raw text of a field.
@@ -107,16 +100,36 @@ func New(cfg Config) Model {
 	if cfg.Zone == nil {
 		cfg.Zone = time.UTC
 	}
-	m := Model{cfg: cfg, at: home, lang: "pl", guide: newGuide(cfg.Office), others: cfg.Drafts, kept: cfg.Drafts, left: cfg.Drafts[""]}
-	if cfg.Office != "" { // a new office whose founder chose the guide
-		m.at = guiding
+	m := Model{
+		cfg: cfg, nav: nav.New[place, page.Line]("setup", home), lang: "pl", guide: Guide{Name: cfg.Office},
+		others: cfg.Drafts, kept: cfg.Drafts, left: cfg.Drafts[""],
+	}
+	m.position = m.startOf(parts()[0])
+	if stored := m.left.Guide; stored.begun() && (cfg.Office == "" || cfg.Office == stored.Name) {
+		m.guide = stored
+	}
+	if m.guide.begun() {
+		m.nav.Open(guiding)
 	}
 	return m
 }
 
-// Update applies a message. lang is the user's language.
-func Update(m Model, msg Msg, lang string) (Model, []Intent) {
-	m.lang = lang
+// Update applies a message.
+func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
+	m.lang, m.folder = w.Lang, w.Folder
+	m = m.follow(w.Entry)
+	if outcome, _ := m.nav.Hear(msg); outcome != nil { // a job has one command
+		return m.finished(*outcome), nil
+	}
+	entry := m.entry
+	m, intents := m.handle(msg)
+	if m.entry != entry {
+		intents = append(intents, section.Open{Entry: m.entry})
+	}
+	return m.judged(), intents
+}
+
+func (m Model) handle(msg Msg) (Model, []Intent) {
 	switch msg := msg.(type) {
 	case feed.News:
 		return m.news(msg), nil
@@ -124,35 +137,51 @@ func Update(m Model, msg Msg, lang string) (Model, []Intent) {
 		if m.now = msg.Now; m.now.Since(m.keptAt) >= keepEvery {
 			return m.Keep()
 		}
-	case feed.Answered:
-		return m.answered(msg), nil
-	case page.Typed, page.Chose, page.Picked, page.Pressed:
-		return m.does(msg)
+	case section.Open:
+		return m.open(msg.Item)
+	case page.Pressed:
+		return m.pressed(msg.ID)
+	case page.Typed, page.Chose, page.Picked, page.Opened:
+		return m.input(msg)
 	case page.Left:
 		m.writes, m.passed = "", append(slices.Clone(m.passed), msg.ID)
-	case FilesFound, FileRead, FileWritten:
-		return m.handleFileResult(msg), nil
+	case page.FileChosen:
+		return m.fileChosen(msg)
+	case FileRead:
+		return m.read(msg), nil
+	case FileWritten:
+		return m.written(msg), nil
+	case NotHeard:
+		return m.notHeard(msg), nil
 	case displaced.Contacts:
 		return m.updateCalls(msg)
 	}
 	return m, nil
 }
 
-// does handles user input.
-func (m Model) does(msg Msg) (Model, []Intent) {
-	m.writes = ""
-	if pressed, ok := msg.(page.Pressed); ok {
-		return m.pressed(pressed.ID)
+// input handles what is typed, chosen and picked.
+func (m Model) input(msg Msg) (Model, []Intent) {
+	typed, _ := msg.(page.Typed)
+	picked, _ := msg.(page.Picked)
+	m.writes, m.asked = typed.ID, ""
+	m.nav.Clear()
+	if c, ok := msg.(page.Chose); ok && c.ID != kindID {
+		return m.chooseLanguage(c), nil
 	}
-	m.asked = ""
-	switch msg := msg.(type) {
-	case page.Typed:
-		m.writes = msg.ID
-		return m.write(msg.ID, msg.Text), nil
-	case page.Chose:
-		return m.chose(msg), nil
-	case page.Picked:
-		return m.picked(msg)
+	switch m.nav.At() {
+	case home:
+		if m.base.Revision == 0 {
+			return m.begins(picked.Row)
+		}
+		return m.formInput(msg), nil
+	case adding:
+		return m.departmentInput(msg), nil
+	case guiding:
+		m.guide = m.guide.with(msg)
+	case reviewing:
+		return m.goTo(picked.Row), nil
+	case displacing:
+		return m.updateCalls(msg)
 	}
 	return m, nil
 }
@@ -176,81 +205,74 @@ func (m Model) rebase(office, previous plan.Plan) Model {
 		return m
 	}
 	m.known, m.asked = true, ""
-	if m.base.Revision == 0 && office.Revision > 0 && m.at == guiding && m.pendingTag == "" { // from a file, which may take a moment
-		m = m.turn(home)
-	}
-	if m.at == displacing && m.pendingTag == "" { // what was agreed to is not what would be saved
+	// A first plan may come from a file, after a moment. And what was agreed to is no longer what would be saved.
+	if m.base.Revision == 0 && office.Revision > 0 && !m.nav.AtHome() || m.nav.At() == displacing && !m.nav.Busy() {
 		m = m.turn(home)
 	}
 	was := m.draft
 	m.base, m.earlier = edit.Clone(office), edit.Clone(previous)
-	if !m.changed() {
-		m.draft = edit.Clone(m.base)
-		if again {
-			m.line = page.Line{Text: phrase.T("setup.line_again")}
-		}
-	} else {
-		var both []string
-		m.draft, both = edit.Merge(m.began, m.draft, m.base)
-		m.line = page.Line{Text: phrase.T("setup.line_merged")}
-		if again {
-			m.line = page.Line{Text: phrase.T("setup.line_again")}
-		}
-		if len(both) > 0 {
-			m.line = page.Line{Weight: page.Warning, Text: phrase.T("setup.line_merged_both")}
-		}
-		if !m.pending() {
-			m.line = page.Line{}
-		}
+	var both []string
+	if m.draft = m.base; differ(m.began, was) {
+		m.draft, both = edit.Merge(m.began, was, m.base)
 	}
-	m.began, m.copies = edit.Clone(m.base), 0
-	return m.moveTyped(&was).settle()
-}
-
-// changed reports whether the draft differs from the plan it is based on.
-func (m Model) changed() bool { return differ(m.began, m.draft) }
-
-// differs reports whether the draft differs from the plan in force.
-func (m Model) differs() bool { return differ(m.base, m.draft) }
-
-// settle moves the selection to an existing item after the plan has changed.
-func (m Model) settle() Model {
-	if m.at != things && m.at != choosing {
-		return m
-	}
-	for n := range m.trail {
-		l, ok := m.listAt(n)
-		if !ok || m.trail[n].i >= l.size(&m.draft) {
-			m = m.leave()
-			m.trail = m.trail[:n+1]
-			if n > 0 {
-				m.trail = m.trail[:n]
-			}
-			m.trail[len(m.trail)-1].i = min(m.trail[len(m.trail)-1].i, max(0, m.lastSize()-1))
-			return m.turn(things)
-		}
+	m.began, m.copies, m.verdict = m.base, 0, verdict{}
+	// Other fields show what the plan has now.
+	m.typed = slices.DeleteFunc(slices.Clone(m.typed), func(t typing) bool { return t.fault == "" && t.id != m.writes })
+	switch m = m.moveTyped(&was).keepSelection(&was).judged(); {
+	case !m.pending():
+	case len(both) > 0:
+		m.nav.Warn(phrase.T("setup.line_merged_both"))
+	case again:
+		m.nav.Tell(phrase.T("setup.line_again"))
+	default:
+		m.nav.Tell(phrase.T("setup.line_merged"))
 	}
 	return m
 }
 
-func (m Model) lastSize() int {
-	l, ok := m.listAt(len(m.trail) - 1)
-	if !ok {
-		return 0
-	}
-	return l.size(&m.draft)
+// edited applies a change to a copy of the draft.
+func (m Model) edited(change func(*plan.Plan)) Model {
+	p := edit.Clone(m.draft)
+	change(&p)
+	m.draft, m.verdict = p, verdict{}
+	return m
 }
 
-// turn goes to a page.
+// replaced drops the draft for another plan.
+func (m Model) replaced(p plan.Plan) Model {
+	m.draft, m.verdict, m.typed = p, verdict{}, nil
+	return m.leave().settle().judged()
+}
+
+// turn goes to a page, above the present one unless it lies below.
 func (m Model) turn(to place) Model {
-	m.at, m.line, m.focus, m.field = to, page.Line{}, "", ""
-	m.calls = displaced.Model{}
-	m.turns++
+	m.nav.Open(to)
+	m.focus, m.calls, m.files.awaited = "", displaced.Model{}, false
+	return m
+}
+
+// back goes to the page below, or from a nested list to its owner's form.
+func (m Model) back() Model {
+	if last := len(m.trail) - 1; m.nav.AtHome() && last > 0 {
+		inner := m.trail[last].list // also the ID of its button
+		m.trail = m.trail[:last]
+		return m.leave().turn(home).focusOn(inner)
+	}
+	if m.base.Revision == 0 { // a file that was not applied
+		m = m.replaced(m.base)
+	}
+	m.nav.Back()
+	return m.turn(m.nav.At())
+}
+
+func (m Model) focusOn(id string) Model {
+	m.focus = id
+	m.focused++
 	return m
 }
 
 func (m Model) say(w page.Weight, t phrase.Text) Model {
-	m.line = page.Line{Weight: w, Text: t}
+	m.nav.Say(page.Line{Weight: w, Text: t})
 	return m
 }
 
@@ -263,62 +285,3 @@ func (m Model) ask(button string, t phrase.Text) Model {
 
 // Changed reports whether there are unapplied changes.
 func (m Model) Changed() bool { return m.known && m.pending() }
-
-// lists returns the lists at a level of the trail: all of the part's lists at level 0, and below
-// that the open list of the selected item.
-func (m Model) lists(level int) []list {
-	all := partOf(m.part).lists
-	for n := range level {
-		l, ok := listNamed(all, m.trail[n].list)
-		if !ok || l.inner == nil {
-			return nil
-		}
-		name := strings.TrimPrefix(m.trail[n+1].list, l.item(m.trail[n].i)+".")
-		inner, ok := l.inner(name, m.trail[n].i)
-		if !ok {
-			return nil
-		}
-		all = []list{inner}
-	}
-	return all
-}
-
-// listAt returns the list of the selected item at a level.
-func (m Model) listAt(level int) (list, bool) {
-	return listNamed(m.lists(level), m.trail[level].list)
-}
-
-func listNamed(all []list, path string) (list, bool) {
-	i := slices.IndexFunc(all, func(l list) bool { return l.path == path })
-	if i < 0 {
-		return list{}, false
-	}
-	return all[i], true
-}
-
-// here returns the list and index of the selected item. ok is false if there is none.
-func (m Model) here() (l list, i int, ok bool) {
-	if len(m.trail) == 0 {
-		return list{}, 0, false
-	}
-	l, ok = m.listAt(len(m.trail) - 1)
-	i = m.trail[len(m.trail)-1].i
-	return l, i, ok && i < l.size(&m.draft)
-}
-
-// fields returns the fields of the selected item.
-func (m Model) fields() []field {
-	if l, i, ok := m.here(); ok {
-		return l.form(&m.draft, i)
-	}
-	return nil
-}
-
-func (m Model) fieldNamed(id string) (field, bool) {
-	for _, f := range m.fields() {
-		if f.id == id {
-			return f, true
-		}
-	}
-	return field{}, false
-}

@@ -13,7 +13,7 @@ import (
 
 func offersList() list {
 	return listOf(list{
-		path: "appointments", kind: "offer", glyph: "calendar", asks: "services",
+		path: "appointments", kind: "offer", glyph: "calendar", heads: []string{"service", "details"}, empty: "setup.nothing_yet_offers",
 		key: func(p *plan.Plan, i int) string { return string(p.Appointments[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			o := p.Appointments[i]
@@ -59,17 +59,14 @@ func offerForm(_ *plan.Plan, i int) []field {
 	f := &form{path: item("appointments", i)}
 	services := some(f, "services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p).Services })
 	services.label = "bookable"
-	services.sum = func(p *plan.Plan, lang string) phrase.Text { return offerName(p, *at(p), lang) }
 	services.choose = func(p *plan.Plan, id string) { toggleService(p, at(p), plan.ServiceID(id)) }
 	desks := some(f, "desks", func(p *plan.Plan) []option { return desksFor(p, *at(p)) }, func(p *plan.Plan) *[]plan.DeskID { return &at(p).Desks })
-	desks.half = true
-	desks.sum = func(p *plan.Plan, _ string) phrase.Text {
-		if len(at(p).Desks) == 0 {
-			return phrase.T("setup.all_desks")
-		}
-		return phrase.Words(deskNumbers(p, *at(p)))
-	}
+	desks.half, desks.unset = true, "setup.all_desks"
 	f.number("minutes", func(p *plan.Plan) *int { return &at(p).Minutes }).label = "slot"
+	monday := len(f.fields)
+	f.hours("hours", func(p *plan.Plan) *calendar.Week { return &at(p).Hours })
+	f.fields[monday].path = f.path + ".hours" // where a week without any hours is reported
+	f.rare = true
 	number := func(add func(string, func(*plan.Plan) *int) *field, name string, of func(*plan.Offer) *int) {
 		add(name, func(p *plan.Plan) *int { return of(at(p)) }).usual = func(p *plan.Plan) string {
 			filled := at(p).Filled()
@@ -82,9 +79,6 @@ func offerForm(_ *plan.Plan, i int) []field {
 	number(f.number, "horizon", func(o *plan.Offer) *int { return &o.Horizon })
 	number(f.numberOrNone, "notice", func(o *plan.Offer) *int { return &o.Notice })
 	f.fields[len(f.fields)-1].half = false
-	monday := len(f.fields)
-	f.hours("hours", func(p *plan.Plan) *calendar.Week { return &at(p).Hours })
-	f.fields[monday].path = f.path + ".hours" // where a week without any hours is reported
 	return f.fields
 }
 

@@ -6,36 +6,39 @@ import (
 	"okienko/office/plan"
 )
 
-// officeList returns the list with the office's name and opening hours.
+// officeList returns the form with the office's name.
 func officeList() list {
-	return fixedList("office", "office", 2, list{
-		glyph: "building",
-		key:   func(_ *plan.Plan, i int) string { return officeRows[i] },
-		row: func(_ *plan.Plan, i int, _ string) page.Row {
-			return page.Row{Glyph: []string{"building", "clock"}[i], Text: phrase.T("setup.row." + officeRows[i])}
-		},
-		form: func(_ *plan.Plan, i int) []field {
+	l := topLevel("office", func(f *form) {
+		f.names("name", func(p *plan.Plan) *plan.Names { return &p.Name })
+		f.one("front_office", frontOffices, func(p *plan.Plan) *string { return (*string)(&p.FrontOffice) })
+	})
+	l.looks = func(v view, _ int) []page.Block { return v.paper(firstService(v.plan)) }
+	l.more = func(v view, _ int) []page.Block {
+		return []page.Block{{Kind: page.Facts, ID: "about", Rows: []page.Row{{Text: phrase.T("setup.fact_revision"), End: phrase.Words(itoa(v.m.base.Revision))}}}}
+	}
+	return l
+}
+
+// weekList returns the form with the office's opening hours.
+func weekList() list {
+	l := topLevel("week", func(f *form) { f.hours("hours", wholeOffice) })
+	l.more = func(v view, _ int) []page.Block { return v.nextOpenings() }
+	return l
+}
+
+// topLevel returns a part's only form, whose fields are at the top level of a plan.
+func topLevel(part string, fill func(*form)) list {
+	return fixedList("top_"+part, part, 1, list{
+		alone: true,
+		key:   func(*plan.Plan, int) string { return part },
+		row:   func(*plan.Plan, int, string) page.Row { return page.Row{Text: phrase.T("setup.part." + part)} },
+		form: func(*plan.Plan, int) []field {
 			f := &form{path: "office"}
-			if i == 1 {
-				f.hours("hours", wholeOffice)
-			} else {
-				f.names("name", func(p *plan.Plan) *plan.Names { return &p.Name })
-				f.add("status_address", webAddressField())
-				f.one("front_office", frontOffices, func(p *plan.Plan) *string { return (*string)(&p.FrontOffice) })
+			fill(f)
+			for i := range f.fields {
+				f.fields[i].path = f.fields[i].path[len(f.path)+1:]
 			}
-			return atTop(f.fields)
-		},
-		looks: func(v view, i int) []page.Block {
-			if i == 0 {
-				return v.paper(firstService(v.plan))
-			}
-			return nil
-		},
-		more: func(v view, i int) []page.Block {
-			if i == 1 {
-				return v.nextOpenings()
-			}
-			return nil
+			return f.fields
 		},
 	})
 }
@@ -45,34 +48,12 @@ func frontOffices(p *plan.Plan) []option {
 	return append([]option{{text: phrase.T("setup.front_office_usual")}}, departmentOptions(p)...)
 }
 
-var officeRows = []string{"name", "week"}
-
-// atTop strips "office." from the paths of fields, which are at the top level of a plan.
-func atTop(fields []field) []field {
-	for i := range fields {
-		fields[i].path = fields[i].path[len("office."):]
-	}
-	return fields
-}
-
-// officeField returns the ID of the office's field at a top-level path, and any other path as it is.
-func officeField(p *plan.Plan, path string) string {
-	for i := range officeRows {
-		for _, f := range officeList().form(p, i) {
-			if f.at(path) {
-				return f.id
-			}
-		}
-	}
-	return path
-}
-
 func sitesList() list {
 	return listOf(list{
-		path: "sites", kind: "site", glyph: "door",
+		path: "sites", kind: "site", glyph: "door", heads: []string{"item", "details"},
 		key: func(p *plan.Plan, i int) string { return string(p.Sites[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
-			return page.Row{Text: nameOrPlaceholder("site", p.Sites[i].Name.In(lang))}
+			return page.Row{Text: nameOrPlaceholder("site", p.Sites[i].Name.In(lang)), Detail: phrase.T("setup.field.site")}
 		},
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: item("sites", i)}

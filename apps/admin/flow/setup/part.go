@@ -1,34 +1,54 @@
 package setup
 
-// part is a group of lists edited on one page.
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+)
+
+// part is a tab of a sidebar entry. Its lists share a table.
 type part struct {
 	id    string // its name in the catalogue, after "setup.part."
-	glyph string
+	entry section.Entry
 	lists []list
 }
 
-// parts returns the parts of a plan, in set-up order.
+// parts returns the parts of a plan, in the order of the window.
 func parts() []part {
 	return []part{
-		{"office", "building", []list{officeList(), sitesList(), unitsList()}},
-		{"calendar", "calendar", []list{holidaysList(), closuresList(), specialList()}},
-		{"departments", "people", []list{departmentsList()}},
-		{"numbers", "ticket", []list{seriesList()}},
-		{"services", "document", []list{servicesList()}},
-		{"places", "screen", []list{hallsList(), kiosksList(), pronunciationsList()}},
-		{"desks", "desk", []list{desksList()}},
-		{"menu", "tiles", []list{menuList("menu", topMenu)}},
-		{"appointments", "clock", []list{offersList(), absencesList()}},
-		{"rules", "sliders", []list{rulesList(), parkReasonsList(), breakReasonsList()}},
-		{"people", "key", []list{peopleList(), rolesList()}},
+		{"services", section.Services, []list{servicesList()}},
+		{"menu", section.Services, []list{menuList("menu", topMenu)}},
+		{"numbers", section.Services, []list{seriesList()}},
+		{"appointments", section.Services, []list{offersList(), absencesList()}},
+		{"departments", section.Departments, []list{departmentsList()}},
+		{"desks", section.Departments, []list{desksList()}},
+		{"places", section.Departments, []list{hallsList(), kiosksList()}},
+		{"sites", section.Departments, []list{sitesList(), unitsList()}},
+		{"week", section.Hours, []list{weekList()}},
+		{"calendar", section.Hours, []list{holidaysList(), closuresList(), specialList()}},
+		{"people", section.People, []list{peopleList()}},
+		{"roles", section.People, []list{rolesList()}},
+		{"office", section.Settings, []list{officeList()}},
+		{"rules", section.Settings, []list{rulesList()}},
+		{"reasons", section.Settings, []list{parkReasonsList(), breakReasonsList()}},
+		{"speech", section.Settings, []list{pronunciationsList()}},
 	}
 }
 
-func partOf(id string) part {
-	for _, p := range parts() {
-		if p.id == id {
-			return p
-		}
-	}
-	return parts()[0]
+// titles are the catalogue keys of the sidebar entries that the parts fill.
+var titles = map[section.Entry]string{
+	section.Services: "frame.services", section.Departments: "frame.departments", section.Hours: "frame.hours",
+	section.People: "frame.people", section.Settings: "frame.settings",
 }
+
+func partOf(id string) part {
+	all := parts()
+	return all[max(0, slices.IndexFunc(all, func(p part) bool { return p.id == id }))]
+}
+
+func partsOf(e section.Entry) []part {
+	return slices.DeleteFunc(parts(), func(p part) bool { return p.entry != e })
+}
+
+func (p part) name() phrase.Text { return phrase.T("setup.part." + p.id) }

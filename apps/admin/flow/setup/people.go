@@ -2,8 +2,10 @@ package setup
 
 import (
 	"slices"
+	"strings"
 
 	"okienko/internal/sheets/lists"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
@@ -12,20 +14,26 @@ import (
 func peopleList() list {
 	at := func(p *plan.Plan, i int) *plan.Person { return &p.People[i] }
 	return listOf(list{
-		path: "people", kind: "person", glyph: "people", pasted: lists.People,
+		path: "people", kind: "person", heads: []string{"person", "role"}, empty: "setup.nothing_yet_people", pasted: lists.People,
 		key: func(p *plan.Plan, i int) string { return string(p.People[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			return page.Row{
-				Text:   nameOrPlaceholder("person", p.People[i].Name),
+				ID: string(p.People[i].ID), Text: nameOrPlaceholder("person", p.People[i].Name),
 				Detail: listed(p.People[i].Grants, func(g plan.Grant) string { return say(lang, roleName(p, g.Role, lang)) }),
 			}
 		},
-		form: func(_ *plan.Plan, i int) []field {
+		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: item("people", i)}
 			f.text("name", func(p *plan.Plan) *string { return &at(p, i).Name }).label = "person_name"
-			f.list("grants", func(p *plan.Plan, lang string) phrase.Text {
-				return listed(at(p, i).Grants, func(g plan.Grant) string { return say(lang, roleName(p, g.Role, lang)) })
-			})
+			if len(at(p, i).Grants) == 1 { // as most people have
+				for _, one := range grantFields(p, i, 0) {
+					one.mirror = true
+					f.fields = append(f.fields, one)
+				}
+				f.rare = true
+			}
+			f.list("grants", func(p *plan.Plan, lang string) phrase.Text { return grantsSum(p, i, lang) })
+			f.rare = true
 			some(f, "serves", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Serves }).unset = "setup.everything"
 			f.list("weights", weightsSum(func(p *plan.Plan) *[]plan.Weight { return &at(p, i).Weights }))
 			return f.fields
@@ -58,7 +66,7 @@ func grantsList(i int) list {
 	at := func(p *plan.Plan) *[]plan.Grant { return &p.People[i].Grants }
 	path := item("people", i) + ".grants"
 	return listOf(list{
-		path: path, kind: "grant", glyph: "key",
+		path: path, kind: "grant", heads: []string{"role", "details"},
 		row: func(p *plan.Plan, j int, lang string) page.Row {
 			g := (*at(p))[j]
 			row := page.Row{Text: roleName(p, g.Role, lang), Detail: phrase.T("setup.everywhere")}
@@ -77,26 +85,43 @@ func grantsList(i int) list {
 			}
 			return row
 		},
-		form: func(p *plan.Plan, j int) []field {
-			f, g := &form{path: item(path, j)}, (*at(p))[j]
-			grant := func(p *plan.Plan) *plan.Grant { return &(*at(p))[j] }
-			role := f.one("role", roleOptions, func(p *plan.Plan) *string { return (*string)(&grant(p).Role) })
-			role.choose = func(p *plan.Plan, id string) { changeRole(p, grant(p), plan.RoleID(id)) }
-			if !forScreens(p, g.Role) || len(g.Departments) > 0 {
-				some(f, "departments", departmentOptions, func(p *plan.Plan) *[]plan.DepartmentID { return &grant(p).Departments }).unset = "setup.everywhere"
-			}
-			if forScreens(p, g.Role) && len(p.Units) > 0 || len(g.Units) > 0 {
-				f.units(grant)
-			}
-			return f.fields
-		},
+		form: func(p *plan.Plan, j int) []field { return grantFields(p, i, j) },
 	}, at, func(*plan.Plan, string, plan.Grant) plan.Grant { return plan.Grant{Role: plan.Clerk} })
+}
+
+// grantsSum names a person's roles, each with its limits.
+func grantsSum(p *plan.Plan, i int, lang string) phrase.Text {
+	var roles []string
+	for j, g := range p.People[i].Grants {
+		row := grantsList(i).row(p, j, lang)
+		if roles = append(roles, say(lang, row.Text)); len(g.Departments)+len(g.Units) > 0 {
+			roles[j] += " (" + say(lang, row.Detail) + ")"
+		}
+	}
+	if roles == nil {
+		return countOf(0)
+	}
+	return phrase.Words(strings.Join(roles, ", "))
+}
+
+func grantFields(p *plan.Plan, i, j int) []field {
+	grant := func(p *plan.Plan) *plan.Grant { return &p.People[i].Grants[j] }
+	f, g := &form{path: item(item("people", i)+".grants", j)}, grant(p)
+	role := f.one("role", roleOptions, func(p *plan.Plan) *string { return (*string)(&grant(p).Role) })
+	role.choose = func(p *plan.Plan, id string) { changeRole(p, grant(p), plan.RoleID(id)) }
+	if !forScreens(p, g.Role) || len(g.Departments) > 0 {
+		some(f, "departments", departmentOptions, func(p *plan.Plan) *[]plan.DepartmentID { return &grant(p).Departments }).unset = "setup.everywhere"
+	}
+	if forScreens(p, g.Role) && len(p.Units) > 0 || len(g.Units) > 0 {
+		f.units(grant)
+	}
+	return f.fields
 }
 
 func rolesList() list {
 	at := func(p *plan.Plan, i int) *plan.Role { return &p.Roles[i] }
 	return listOf(list{
-		path: "roles", kind: "role", glyph: "key",
+		path: "roles", kind: "role", heads: []string{"role", "details"}, empty: "setup.nothing_yet_roles",
 		key: func(p *plan.Plan, i int) string { return string(p.Roles[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			return page.Row{Text: nameOrPlaceholder("role", p.Roles[i].Name.In(lang)), Detail: phrase.Plural("setup.rights", len(p.Roles[i].Rights))}
@@ -145,10 +170,11 @@ func ownRole(p *plan.Plan, id plan.RoleID) (plan.Role, bool) {
 }
 
 func roleName(p *plan.Plan, id plan.RoleID, lang string) phrase.Text {
-	for _, o := range roleOptions(p) {
-		if o.id == string(id) {
-			return o.says(lang)
-		}
+	if own, found := ownRole(p, id); found {
+		return phrase.Words(own.Name.In(lang))
+	}
+	if key := "usualrole." + string(id); i18n.Has(key) {
+		return phrase.T(key)
 	}
 	return phrase.Words(string(id))
 }

@@ -1,19 +1,15 @@
 package setup
 
-import (
-	"okienko/office/calendar"
-	"okienko/office/plan"
-)
+import "okienko/office/plan"
 
 // preset is a template of departments and services for one kind of office.
 type preset struct {
 	id          string // its name in the catalogue, after "setup.preset."
-	glyph       string
-	departments []section
+	departments []presetDepartment
 }
 
-// section is a department with its services, which share the letter of a series.
-type section struct {
+// presetDepartment is a department with its services, which share the letter of a series.
+type presetDepartment struct {
 	id, letter  string
 	name, short plan.Names
 	matters     []matter
@@ -29,7 +25,7 @@ type matter struct {
 
 func n(pl, en, uk string) plan.Names { return plan.Names{PL: pl, EN: en, UK: uk} }
 
-var frontOffice = section{
+var frontOffice = presetDepartment{
 	"front-office", "A", n("Kancelaria", "Front office", "Канцелярія"), n("Kancelaria", "Front office", "Канцелярія"),
 	[]matter{
 		{"file-letter", n("Złożyć pismo", "Hand in a letter", "Подати лист або заяву"), 5, true},
@@ -38,7 +34,7 @@ var frontOffice = section{
 }
 
 var presets = []preset{
-	{"town_hall", "building", []section{
+	{"town_hall", []presetDepartment{
 		frontOffice,
 		{"citizens", "B", n("Sprawy obywatelskie", "Citizens’ affairs", "Справи громадян"), n("Sprawy obywatelskie", "Citizens’ affairs", "Справи громадян"), []matter{
 			{"identity-card", n("Dowód osobisty", "Identity card", "Посвідчення особи"), 12, true},
@@ -64,8 +60,14 @@ var presets = []preset{
 		{"environment", "G", n("Ochrona środowiska", "Environment", "Охорона довкілля"), n("Środowisko", "Environment", "Довкілля"), []matter{
 			{"trees", n("Wycinka drzew", "Fell a tree", "Вирубка дерев"), 12, false},
 		}},
+		{"roads", "H", n("Drogi i inwestycje", "Roads and public works", "Дороги та інвестиції"), n("Drogi", "Roads", "Дороги"), []matter{
+			{"driveway", n("Zjazd z drogi gminnej", "Driveway permit", "Дозвіл на з’їзд із дороги"), 15, false},
+		}},
+		{"business", "J", n("Działalność gospodarcza", "Business", "Підприємництво"), n("Działalność gospodarcza", "Business", "Підприємництво"), []matter{
+			{"register-business", n("Założyć lub zmienić firmę", "Register or change a business", "Відкрити або змінити фірму"), 20, false},
+		}},
 	}},
-	{"county", "document", []section{
+	{"county", []presetDepartment{
 		frontOffice,
 		{"vehicles", "B", n("Rejestracja pojazdów", "Vehicle registration", "Реєстрація транспорту"), n("Pojazdy", "Vehicles", "Транспорт"), []matter{
 			{"register-vehicle", n("Zarejestrować pojazd", "Register a vehicle", "Зареєструвати транспорт"), 20, true},
@@ -82,16 +84,9 @@ var presets = []preset{
 			{"land-register", n("Wypis z rejestru gruntów", "Extract from the land register", "Витяг із земельного реєстру"), 12, true},
 		}},
 	}},
-	{"own", "plus", []section{
+	{"own", []presetDepartment{
 		{"office", "A", n("Obsługa", "Service", "Обслуговування"), n("Obsługa", "Service", "Обслуговування"), []matter{
 			{"matter", n("Sprawa", "A matter", "Справа"), 10, true},
 		}},
 	}},
-}
-
-// usualWeek returns the default hours: 8:00 to 16:00, Monday to Friday.
-func usualWeek() (w calendar.Week) {
-	w[1] = calendar.Span{From: 8 * 60, To: 16 * 60}
-	sameAsMonday(&w)
-	return w
 }

@@ -18,6 +18,8 @@ var presetKeywords = map[string]plan.Names{
 	"house-number":        n("porządkowy, adres, tabliczka", "address, plate", "адреса, табличка"),
 	"trees":               n("krzew, usunięcie, ściąć", "shrub, cut, remove", "кущ, зрубати"),
 	"building-conditions": n("WZ, wuzetka, dom", "house, planning permission", "будинок"),
+	"driveway":            n("wjazd, pas drogowy, chodnik", "road, access, pavement", "в’їзд, дорога, тротуар"),
+	"register-business":   n("CEIDG, działalność, zawiesić", "company, self-employed", "підприємець, бізнес"),
 	"register-vehicle":    n("tablice, rejestracja, dowód rejestracyjny, zakup", "registration, import", "номери, техпаспорт"),
 	"sold-vehicle":        n("zbycie, sprzedałem, darowizna", "sold, gift", "продав, дарування"),
 	"new-licence":         n("PKK, profil kandydata, międzynarodowe, wymiana", "exchange, international", "обмін, міжнародне"),

@@ -1,82 +1,101 @@
 package setup
 
 import (
+	"slices"
 	"strings"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/plan/edit"
+)
+
+// The IDs of buttons and blocks.
+const (
+	partID     = "part " // and the part's ID
+	addID      = "add "  // and the list's path
+	backID     = "back"
+	nextID     = "next"
+	removeID   = "remove"
+	upID       = "up"
+	downID     = "down"
+	moreID     = "more"
+	weekID     = "copy_monday"
+	changesID  = "changes"
+	applyID    = "apply"
+	discardID  = "discard"
+	undoID     = "undo"
+	changeRows = "what"
 )
 
 // pressed handles a button press.
 func (m Model) pressed(id string) (Model, []Intent) {
-	if m.pendingTag != "" {
-		return m, nil // busy, as the status message says
-	}
 	again := m.asked == id
-	m.line, m.asked = page.Line{}, ""
-	switch id {
-	case applyID:
-		return m.apply(again)
-	case discardID:
-		return m.discard(again), nil
-	case changesID:
-		return m.leave().turn(home), nil
-	}
-	switch m.at {
-	case home:
-		return m.homeDoes(id)
-	case things, choosing:
-		if _, takes := m.copiesInto(); takes && id == pasteID {
-			return m, []Intent{ReadCopied{}}
-		}
-		return m.thingsDo(id), nil
-	case undoing:
-		return m.undoingDoes(id)
-	case displacing:
-		return m.displacingDoes(id)
-	case guiding:
+	m.asked, m.writes = "", ""
+	m.nav.Clear()
+	switch at := m.nav.At(); {
+	case id == addID+"departments":
+		return m.beginDepartment(), nil
+	case at == adding:
+		return m.departmentDoes(id), nil
+	case at == guiding:
 		return m.guideDoes(id)
-	}
-	return m.filesDo(id)
-}
-
-// discard drops all changes, on the second press.
-func (m Model) discard(again bool) Model {
-	if !again {
-		return m.ask(discardID, phrase.Plural("setup.line_discard_again", len(m.invalidInputs())+len(Changes(&m.base, &m.draft, m.live, m.lang))))
-	}
-	m.draft, m.typed, m.copies = edit.Clone(m.base), nil, 0
-	return m.turn(home).say(page.Info, phrase.T("setup.line_discarded"))
-}
-
-func (m Model) homeDoes(id string) (Model, []Intent) {
-	switch id {
-	case undoID:
-		if m.earlier.Revision > 0 {
-			return m.turn(undoing), nil
-		}
-	case importID:
-		m = m.turn(importing)
-		m.files = files{}
-		return m, []Intent{FindFiles{}}
-	case exportID:
-		m = m.turn(exporting)
-		m.files = files{path: fileName(m.base)}
-		return m, nil
-	case guideID:
-		m.guide = newGuide(m.cfg.Office)
-		return m.turn(guiding), nil
+	case id == backID:
+		return m.back(), nil
+	case id == applyID:
+		return m.apply(again)
+	case id == discardID:
+		return m.discard(again), nil
+	case at == undoing && id == nextID, at == displacing && id == anywayID:
+		return m.save()
+	case at == displacing:
+		return m.updateCalls(page.Pressed{ID: id})
+	case at == listing && id == nextID:
+		return m.addList(), nil
+	case at == mistaken && id == nextID:
+		return m.await(ReadFile{Path: m.files.path})
+	case at == home && m.base.Revision > 0:
+		return m.homeDoes(id)
 	}
 	return m, nil
 }
 
-func (m Model) thingsDo(id string) Model {
+// discard drops all changes, on the second press.
+func (m Model) discard(again bool) Model {
 	switch {
-	case id == backID:
-		return m.back()
-	case m.at == choosing:
-		return m
+	case m.nav.Busy(): // they may yet be applied
+		return m.say(page.Warning, phrase.T("sending.busy"))
+	case !again:
+		return m.ask(discardID, phrase.Plural("setup.line_discard_again", m.changeCount()))
+	}
+	return m.replaced(m.base).turn(home).say(page.Info, phrase.T("setup.line_discarded"))
+}
+
+func (m Model) homeDoes(id string) (Model, []Intent) {
+	switch id {
+	case changesID:
+		return m.review(), nil
+	case undoID:
+		if m.earlier.Revision > 0 {
+			m = m.turn(undoing)
+		}
+		return m, nil
+	case importID, importListID, exportID:
+		return m.chooseFile(id)
+	case pasteID:
+		return m.await(ReadCopied{})
+	case listenID:
+		return m, m.listen()
+	case onlineID:
+		return m, []Intent{section.Open{Entry: section.Online, Item: "address"}}
+	}
+	return m.formDoes(id), nil
+}
+
+func (m Model) review() Model { return m.leave().turn(home).turn(reviewing) }
+
+func (m Model) formDoes(id string) Model {
+	f, isField := m.fieldNamed(id)
+	switch {
 	case id == removeID:
 		return m.removeThing()
 	case id == upID:
@@ -85,23 +104,17 @@ func (m Model) thingsDo(id string) Model {
 		return m.moveThing(1)
 	case id == weekID:
 		return m.copyMonday()
+	case id == moreID:
+		m.unfolded = !m.unfolded
+	case strings.HasPrefix(id, partID):
+		return m.show(m.startOf(partOf(strings.TrimPrefix(id, partID))))
 	case strings.HasPrefix(id, addID):
 		return m.addThing(strings.TrimPrefix(id, addID))
-	}
-	return m.openField(id)
-}
-
-// openField opens a field's options page or nested list.
-func (m Model) openField(id string) Model {
-	f, ok := m.fieldNamed(id)
-	switch {
-	case !ok:
-	case f.kind == opens:
-		m.trail = append(m.trail[:len(m.trail):len(m.trail)], spot{list: f.id})
-		return m.leave().turn(things)
-	case f.kind == pick || f.kind == several:
-		m = m.turn(choosing)
-		m.field = id
+	case isField && f.kind == tick:
+		return m.choose(f, yesID(f.chosen(&m.draft)[0] != yesID(true)))
+	case isField && f.kind == opens:
+		m.trail = append(slices.Clip(m.trail), spot{list: f.id})
+		return m.leave().turn(home)
 	}
 	return m
 }

@@ -45,34 +45,28 @@ func (v view) room(d plan.Desk) string {
 	}
 }
 
-// calls returns a preview of the desks' calls on the hall display.
-func (v view) calls(desks []plan.Desk) page.Block {
-	b := page.Block{Kind: page.Calls, ID: "calls"}
-	for i, d := range desks {
-		n := "A001"
-		if len(d.Services) > 0 {
-			s, _ := v.plan.Service(d.Services[0])
-			series, _ := v.plan.SeriesOf(s.Series)
-			n = number(series, max(1, series.First)+i)
-		}
-		b.Rows = append(b.Rows, page.Row{
-			Text: phrase.T("hall.desk", "Number", itoa(d.Number)), Detail: phrase.Words(v.room(d)), End: phrase.Words(n),
-		})
+// call returns a preview of a desk's call on the hall display.
+func (v view) call(d plan.Desk) []page.Block {
+	return []page.Block{{Kind: page.Calls, ID: "calls", Rows: []page.Row{{
+		Text: phrase.T("hall.desk", "Number", itoa(d.Number)), Detail: phrase.Words(v.room(d)), End: phrase.Words(v.sampleNumber(d)),
+	}}}}
+}
+
+// sampleNumber returns the first number that a desk might call.
+func (v view) sampleNumber(d plan.Desk) string {
+	if len(d.Services) == 0 {
+		return "A001"
 	}
-	return b
+	s, _ := v.plan.Service(d.Services[0])
+	series, _ := v.plan.SeriesOf(s.Series)
+	return number(series, max(1, series.First))
 }
 
 // queues returns a preview of a department's queue on the hall display.
 func (v view) queues(d plan.Department) []page.Block {
 	row := page.Row{
 		Text: nameOrPlaceholder("department", departmentName(v.plan, d.ID, v.lang)), End: phrase.Words("3"),
-		Detail: phrase.Wait(10, 15),
-	}
-	for _, s := range v.plan.Services {
-		if s.Department == d.ID {
-			row.Letter = s.Series
-			break
-		}
+		Detail: phrase.Wait(10, 15), Letter: letterOf(v.plan, d.ID),
 	}
 	return []page.Block{{Kind: page.Queues, ID: "queues", Rows: []page.Row{row}}}
 }

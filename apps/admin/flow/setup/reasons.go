@@ -11,7 +11,7 @@ import (
 func parkReasonsList() list {
 	at := func(p *plan.Plan) *[]plan.Reason { return &p.ParkReasons }
 	l := listOf(list{
-		path: "park_reasons", kind: "park_reason", glyph: "pause",
+		path: "park_reasons", kind: "park_reason", glyph: "pause", heads: []string{"reason", "details"}, empty: "setup.nothing_yet_reasons",
 		key: func(p *plan.Plan, i int) string { return string(p.ParkReasons[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			return page.Row{Text: nameOrPlaceholder("reason", p.ParkReasons[i].Name.In(lang)), Detail: phrase.T("setup.reason_parks")}

@@ -37,7 +37,9 @@ func (v view) shortDay(d calendar.Date) string {
 	return strings.TrimSuffix(v.weekday(d), "."+itoa(d.Year))
 }
 
-func (v view) validOffer(i int) bool { return !hasProblem(v.m.problems(), item("appointments", i)) }
+func (v view) validOffer(i int) bool {
+	return !hasProblem(v.m.verdict.problems, item("appointments", i))
+}
 
 // comingDays shows how many people an offer takes on the coming days, or why it takes none.
 func (v view) comingDays(i int) []page.Block {

@@ -22,7 +22,7 @@ func orderOf(r plan.Rules) string {
 // rulesList returns the list of the queue rules' settings.
 func rulesList() list {
 	return fixedList("rules", "rules", len(ruleRows), list{
-		glyph: "sliders",
+		heads: []string{"item"},
 		key:   func(_ *plan.Plan, i int) string { return ruleRows[i] },
 		row: func(_ *plan.Plan, i int, _ string) page.Row {
 			return page.Row{Text: phrase.T("setup.row." + ruleRows[i])}

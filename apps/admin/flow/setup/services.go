@@ -2,7 +2,6 @@ package setup
 
 import (
 	"slices"
-	"strconv"
 
 	"okienko/internal/sheets/lists"
 	"okienko/internal/text/phrase"
@@ -15,13 +14,11 @@ import (
 func servicesList() list {
 	at := func(p *plan.Plan, i int) *plan.Service { return &p.Services[i] }
 	l := listOf(list{
-		path: "services", kind: "service", glyph: "document", pasted: lists.Services,
+		path: "services", kind: "service", heads: []string{"service", "department", "minutes", "desks"}, cells: serviceCells, pasted: lists.Services,
 		key: func(p *plan.Plan, i int) string { return string(p.Services[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			s := p.Services[i]
-			return page.Row{
-				Letter: s.Series, Text: nameOrPlaceholder("service", s.Name.In(lang)), Detail: phrase.Words(departmentName(p, s.Department, lang)),
-			}
+			return page.Row{Letter: s.Series, Text: nameOrPlaceholder("service", s.Name.In(lang))}
 		},
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: item("services", i)}
@@ -29,7 +26,6 @@ func servicesList() list {
 			department := f.one("department", departmentOptions, func(p *plan.Plan) *string { return (*string)(&at(p, i).Department) })
 			department.half = true
 			department.choose = func(p *plan.Plan, id string) { edit.MoveService(p, at(p, i).ID, plan.DepartmentID(id)) }
-			f.one("series", seriesOptions, func(p *plan.Plan) *string { return &at(p, i).Series }).half = true
 			f.number("minutes", func(p *plan.Plan) *int { return &at(p, i).Minutes })
 			f.desks("served_at", func(p *plan.Plan, d *plan.Desk) bool { return d.Offers(at(p, i).ID) }, func(p *plan.Plan, desk int, on bool) {
 				if id := at(p, i).ID; on {
@@ -38,9 +34,11 @@ func servicesList() list {
 					d := &p.Desks[desk]
 					d.Services = slices.DeleteFunc(d.Services, func(s plan.ServiceID) bool { return s == id })
 				}
-			}).half = true
-			f.number("quota", func(p *plan.Plan) *int { return &at(p, i).Quota })
-			f.list("bring", func(p *plan.Plan, _ string) phrase.Text { return countOf(len(at(p, i).Bring)) }).half = true
+			})
+			f.bring(func(p *plan.Plan) *[]plan.Names { return &at(p, i).Bring })
+			f.rare = true
+			f.one("series", seriesOptions, func(p *plan.Plan) *string { return &at(p, i).Series }).half = true
+			f.number("quota", func(p *plan.Plan) *int { return &at(p, i).Quota }).unset = "setup.no_limit"
 			f.number("longest_wait", func(p *plan.Plan) *int { return &at(p, i).LongestWait }).half = false
 			f.yes("overnight", func(p *plan.Plan) *bool { return &at(p, i).Overnight })
 			if len(p.Appointments) > 0 || at(p, i).Keywords != (plan.Names{}) { // only booking has a search
@@ -58,7 +56,6 @@ func servicesList() list {
 			}
 			return f.fields
 		},
-		inner: func(name string, i int) (list, bool) { return bringList(i), name == "bring" },
 		stays: func(p *plan.Plan, live Live, i int) phrase.Text {
 			return counted("setup.stays_service", live.Waiting(p.Services[i].ID))
 		},
@@ -72,7 +69,11 @@ func servicesList() list {
 		remove: func(p *plan.Plan, i int) { edit.RemoveService(p, p.Services[i].ID) },
 		looks: func(v view, i int) []page.Block {
 			s := v.plan.Services[i]
-			return append([]page.Block{v.tiles([]plan.Entry{{Service: s.ID}})}, v.paper(s)...)
+			tile := []page.Block{v.tiles([]plan.Entry{{Service: s.ID}})}
+			if !v.m.unfolded {
+				return tile
+			}
+			return append(tile, v.paper(s)...)
 		},
 	}, func(p *plan.Plan) *[]plan.Service { return &p.Services }, newService)
 	add := l.add
@@ -81,6 +82,20 @@ func servicesList() list {
 		edit.PlaceService(p, p.Services[len(p.Services)-1].ID)
 	}
 	return l
+}
+
+func serviceCells(v view) [][]page.Cell {
+	desks := make(map[plan.ServiceID][]int, len(v.plan.Services))
+	for _, d := range v.plan.Desks {
+		for _, id := range d.Services {
+			desks[id] = append(desks[id], d.Number)
+		}
+	}
+	all := make([][]page.Cell, len(v.plan.Services))
+	for i, s := range v.plan.Services {
+		all[i] = []page.Cell{textCell(departmentName(v.plan, s.Department, v.lang)), numberCell(s.Minutes), desksCell(desks[s.ID])}
+	}
+	return all
 }
 
 // newService returns a service with the department and ticket series of the selected one.
@@ -104,38 +119,10 @@ func serviceName(p *plan.Plan, id plan.ServiceID, lang string) string {
 	return s.Name.In(lang)
 }
 
-// bringList returns the list of things that residents must bring for a service.
-func bringList(i int) list {
-	at := func(p *plan.Plan) *[]plan.Names { return &p.Services[i].Bring }
-	path := item("services", i) + ".bring"
-	return listOf(list{
-		path: path, kind: "bring", glyph: "check",
-		lines: func(p *plan.Plan, texts []string) {
-			for _, text := range texts {
-				*at(p) = append(*at(p), plan.Names{PL: text})
-			}
-			*at(p) = slices.DeleteFunc(*at(p), func(n plan.Names) bool { return n == plan.Names{} })
-		},
-		row: func(p *plan.Plan, j int, lang string) page.Row {
-			return page.Row{Text: nameOrPlaceholder("bring", (*at(p))[j].In(lang))}
-		},
-		form: func(_ *plan.Plan, j int) []field {
-			f := &form{path: path}
-			f.names("["+strconv.Itoa(j)+"]", func(p *plan.Plan) *plan.Names { return &(*at(p))[j] })
-			for k := range f.fields {
-				one := &f.fields[k]
-				one.path, one.label = item(path, j), "bring_"+one.id[len(one.id)-2:]
-				one.half = false
-			}
-			return f.fields
-		},
-	}, at, func(*plan.Plan, string, plan.Names) plan.Names { return plan.Names{} })
-}
-
 func seriesList() list {
 	at := func(p *plan.Plan, i int) *plan.Series { return &p.Series[i] }
 	return listOf(list{
-		path: "series", kind: "series", glyph: "ticket",
+		path: "series", kind: "series", heads: []string{"numbers", "details"},
 		key: func(p *plan.Plan, i int) string { return p.Series[i].Letters },
 		row: func(p *plan.Plan, i int, _ string) page.Row {
 			s := p.Series[i]

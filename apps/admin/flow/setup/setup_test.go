@@ -9,11 +9,13 @@ import (
 
 	"pgregory.net/rapid"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/sheets/lists"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/officetest"
@@ -41,6 +43,7 @@ type manager struct {
 	office *office.State
 	sent   []Intent
 	seq    uint64
+	entry  section.Entry
 }
 
 type tester interface {
@@ -70,11 +73,39 @@ func (w *manager) give(c office.Command) office.Answer {
 
 func (w *manager) hear() { w.tell(feed.News{State: w.office, Now: morning}) }
 
+// tell passes messages as the frame does, which turns to the entries that are asked for.
 func (w *manager) tell(msgs ...Msg) {
 	for _, msg := range msgs {
-		m, intents := Update(w.m, msg, "en")
-		w.m, w.sent = m, append(w.sent, intents...)
+		if o, opens := msg.(section.Open); opens {
+			w.entry = o.Entry
+		}
+		var intents []Intent
+		w.m, intents = Update(w.m, msg, w.window())
+		for _, i := range intents {
+			if _, opens := i.(section.Open); opens {
+				w.tell(i)
+			} else {
+				w.sent = append(w.sent, i)
+			}
+		}
 	}
+}
+
+func (w *manager) window() section.Window {
+	return section.Window{Entry: w.entry, Lang: "en", Forbids: func(c interface{ Kind() string }) *queue.Refusal {
+		return w.office.Forbids("boss", "boss", c, morning)
+	}}
+}
+
+func (w *manager) open(part string)             { w.tell(section.Open{Entry: partOf(part).entry, Item: part}) }
+func (w *manager) table() page.Block            { return w.page().Left[0] }
+func (w *manager) row(id string)                { w.pick(w.table().ID, id) }
+func (w *manager) edit(change func(*plan.Plan)) { w.m = w.m.edited(change).settle().judged() }
+
+func (w *manager) applyButton() screen.Item {
+	w.press(changesID)
+	b, _ := w.page().Item(applyID)
+	return b
 }
 
 func (w *manager) press(ids ...string) {
@@ -119,10 +150,7 @@ func (w *manager) carry(from int) {
 	}
 }
 
-// page is what is shown to who is signed in on the machine, where people are.
-func (w *manager) page() page.Page {
-	return w.m.Page(func(c interface{ Kind() string }) *queue.Refusal { return w.office.Forbids("boss", "boss", c, morning) })
-}
+func (w *manager) page() page.Page { return w.m.Page(w.window()) }
 
 func (w *manager) line() string { return i18n.Say("en", w.page().Line.Text) }
 
@@ -139,11 +167,11 @@ func (w *manager) block(id string) page.Block {
 // a plan is past that.
 func TestWhoBeginsAnOfficeIsLedAtOnce(t *testing.T) {
 	begin := func(s *office.State) Model {
-		m, _ := Update(New(Config{Office: "Urząd Gminy"}), feed.News{State: s, Now: morning}, "pl")
+		m, _ := Update(New(Config{Office: "Urząd Gminy"}), feed.News{State: s, Now: morning}, section.Window{})
 		return m
 	}
-	if b, ok := begin(office.New()).Page(nil).Block(nameID); !ok || b.Value != "Urząd Gminy" {
-		t.Errorf("the first page of a new office is %+v", begin(office.New()).Page(nil))
+	if b, ok := begin(office.New()).Page(section.Window{}).Block(nameID); !ok || b.Value != "Urząd Gminy" {
+		t.Errorf("the first page of a new office is %+v", begin(office.New()).Page(section.Window{}))
 	}
 	if !begin(sit(t, town()).office).Home() {
 		t.Error("an office that is set up is set up anew")
@@ -152,13 +180,13 @@ func TestWhoBeginsAnOfficeIsLedAtOnce(t *testing.T) {
 
 func TestAServiceIsAddedAndTakenBack(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "services")
+	w.open("services")
 	w.press(addID + "services")
-	if f := w.block("services[4].name.pl").Fault; !f.Empty() || w.block(thingsID).Rows[4].Warn {
+	if f := w.block("services[4].name.pl").Fault; !f.Empty() || w.table().Rows[4].Warn {
 		t.Errorf("before anybody has typed: %v", f)
 	}
 	w.went("services[4].name.pl")
-	if f := w.block("services[4].name.pl").Fault; f.Key != "problem.missing" || !w.block(thingsID).Rows[4].Warn {
+	if f := w.block("services[4].name.pl").Fault; f.Key != "problem.missing" || !w.table().Rows[4].Warn {
 		t.Errorf("a service without a name: %v", f)
 	}
 	w.write("services[4].name.pl", "Prawo jazdy ")
@@ -203,8 +231,8 @@ func TestANewThingBelongsWithTheChosenOne(t *testing.T) {
 	p.Kiosks = append([]plan.Kiosk{{ID: "there", Site: "annex"}}, p.Kiosks...)
 	for j, s := range p.Services {
 		w := sit(t, p)
-		w.pick(partsID, "services")
-		w.pick(thingsID, item("services", j))
+		w.open("services")
+		w.row(item("services", j))
 		w.press(addID + "services")
 		if got := w.m.draft.Services[len(p.Services)]; got.Department != s.Department || got.Series != s.Series {
 			t.Errorf("beside %s a new service is in %s and has %s", s.ID, got.Department, got.Series)
@@ -212,20 +240,20 @@ func TestANewThingBelongsWithTheChosenOne(t *testing.T) {
 	}
 	for j, d := range p.Desks {
 		w := sit(t, p)
-		w.pick(partsID, "desks")
-		w.pick(thingsID, item("desks", j))
+		w.open("desks")
+		w.row(item("desks", j))
 		w.press(addID + "desks")
 		if got := w.m.draft.Desks[len(p.Desks)]; got.Department != d.Department {
 			t.Errorf("beside %s a new desk is in %s", d.ID, got.Department)
 		}
 	}
 	w := sit(t, p)
-	w.pick(partsID, "departments")
-	w.pick(thingsID, "departments[1]")
-	w.press(addID+"departments", backID)
-	w.pick(partsID, "places")
+	w.open("departments")
+	w.row("departments[1]")
+	w.addDepartment("Kultura", "Dotacja")
+	w.open("places")
 	w.press(addID + "halls")
-	w.pick(thingsID, "kiosks[0]")
+	w.row("kiosks[0]")
 	w.press(addID + "kiosks")
 	d := w.m.draft
 	if got := [3]plan.SiteID{d.Departments[len(p.Departments)].Site, d.Halls[len(p.Halls)].Site, d.Kiosks[len(p.Kiosks)].Site}; got != [3]plan.SiteID{"annex", "annex", "annex"} {
@@ -233,15 +261,15 @@ func TestANewThingBelongsWithTheChosenOne(t *testing.T) {
 	}
 
 	p.Services, p.Desks = nil, nil
-	w.m.draft = p
+	w.edit(func(d *plan.Plan) { *d = p })
 	w.press(backID)
-	w.pick(partsID, "services")
+	w.open("services")
 	w.press(addID + "services")
 	w.went("services[0].department")
 	if f := w.block("services[0].department").Fault; f.Key != "problem.missing" {
 		t.Errorf("with nothing chosen its department is not asked: %v", f)
 	}
-	w.m.draft.Services, w.m.draft.Departments = nil, p.Departments[:1]
+	w.edit(func(d *plan.Plan) { d.Services, d.Departments = nil, p.Departments[:1] })
 	w.press(addID + "services")
 	if got := w.m.draft.Services[0].Department; got != p.Departments[0].ID {
 		t.Errorf("the only department is not taken: %q", got)
@@ -253,14 +281,14 @@ func TestSomebodyWaitsForAService(t *testing.T) {
 	w.give(queue.OpenDay{Date: "2026-11-23", Opens: morning - 1, Closes: morning + 20_000_000})
 	w.give(queue.IssueTicket{Ticket: queue.TicketID(strings.Repeat("ab", 16)), Service: "tax", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl"})
 	w.hear()
-	w.pick(partsID, "services")
-	w.pick(thingsID, "services[2]")
+	w.open("services")
+	w.row("services[2]")
 	w.press(removeID)
 	if w.m.Changed() || w.line() == "" {
 		t.Errorf("it is taken out: %q", w.line())
 	}
 	// What others draft all the same stops before it is given to the office.
-	edit.RemoveService(&w.m.draft, "tax")
+	w.edit(func(d *plan.Plan) { edit.RemoveService(d, "tax") })
 	w.press(applyID)
 	if len(w.sent) > 0 || w.page().Line.Weight != page.Warning {
 		t.Errorf("sent %v", w.sent)
@@ -269,7 +297,7 @@ func TestSomebodyWaitsForAService(t *testing.T) {
 
 func TestADepartmentStaysWhileSomethingBelongsToIt(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "departments")
+	w.open("departments")
 	w.press(removeID)
 	if w.m.Changed() {
 		t.Error("a department with services is gone")
@@ -279,7 +307,7 @@ func TestADepartmentStaysWhileSomethingBelongsToIt(t *testing.T) {
 // Others may change the office while somebody works on a draft.
 func TestTwoManagersAtOnce(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "services")
+	w.open("services")
 	w.write("services[0].minutes", "25")
 	other := edit.Clone(w.office.Queue.Plan)
 	other.Revision, other.Name.PL = 2, "Inny Urząd"
@@ -297,14 +325,14 @@ func TestTwoManagersAtOnce(t *testing.T) {
 
 func TestWhatIsWrongIsNotApplied(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "services")
+	w.open("services")
 	w.write("services[0].minutes", "999")
 	w.press(applyID)
 	if len(w.sent) > 0 {
 		t.Fatal("it is sent")
 	}
 	rows := w.block(changeRows).Rows
-	if len(rows) < 2 || !rows[0].Warn || rows[0].Detail.Key != "problem.out_of_range" {
+	if len(rows) < 2 || !rows[0].Warn || rows[0].Cells[0].Text.Key != "problem.out_of_range" {
 		t.Errorf("the list says %+v", rows)
 	}
 	w.pick(changeRows, rows[0].ID)
@@ -333,9 +361,10 @@ func TestEveryChangeIsTold(t *testing.T) {
 func TestAnyWayThroughThePages(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := sit(t, plantest.Any(t))
+		w.open(rapid.SampledFrom(parts()).Draw(t, "part").id)
 		for range rapid.IntRange(1, 15).Draw(t, "steps") {
 			p := w.page()
-			var acts []func()
+			acts := []func(){func() { w.tell(section.Open{Entry: rapid.SampledFrom(parts()).Draw(t, "entry").entry}) }}
 			for _, it := range p.Items() {
 				if !it.Off {
 					acts = append(acts, func() { w.press(it.ID) })
@@ -345,12 +374,10 @@ func TestAnyWayThroughThePages(t *testing.T) {
 				switch b.Kind {
 				case page.Field:
 					text := rapid.SampledFrom([]string{"", "7", "8-16", "Nowy", "X", "24.12.2026", "B"}).Draw(t, "text")
-					acts = append(acts, func() { w.write(b.ID, text) })
-				case page.Opener:
+					acts = append(acts, func() { w.write(b.ID, text) }, func() { w.tell(page.Chose{ID: b.ID, Option: 1}) })
+				case page.Check, page.Fold:
 					acts = append(acts, func() { w.press(b.ID) })
-				case page.Choice:
-					acts = append(acts, func() { w.tell(page.Chose{ID: b.ID, Option: len(b.Options) - 1}) })
-				case page.List:
+				case page.Table, page.Select:
 					for _, r := range b.Rows {
 						acts = append(acts, func() { w.pick(b.ID, r.ID) })
 					}
@@ -372,73 +399,39 @@ func TestAnyWayThroughThePages(t *testing.T) {
 	})
 }
 
-func TestTheGuideOpensAnOffice(t *testing.T) {
-	w := sit(t, plan.Plan{})
-	w.pick(partsID, guideID)
-	w.press(nextID)
-	if w.line() == "" {
-		t.Error("an office without a name goes on")
-	}
-	w.write(nameID, "Urząd Gminy")
-	w.press(nextID)
-	w.pick("departments", "land")
-	w.press(nextID)
-	w.write("mon", "9.30-17.30")
-	w.write("sat", "x")
-	w.press(nextID)
-	if w.block("sat").Fault.Empty() || w.line() == "" {
-		t.Error("hours that are none go on")
-	}
-	w.write("sat", "")
-	w.press(nextID)
-	w.write("taxes", "2")
-	w.press(nextID)
-	before := len(w.sent)
-	w.press(nextID)
-	w.carry(before)
-	p := w.office.Queue.Plan
-	if p.Revision != 1 || len(p.Departments) != 6 || len(p.Desks) != 7 || p.Hours.Week[1].String() != "09:30-17:30" || len(p.Menu) != 7 {
-		t.Errorf("got %+v", p)
-	}
-	if !w.m.Home() || w.m.Changed() {
-		t.Error("the guide does not end")
-	}
-}
-
 // A file with appointments is adopted only once the new office has its feature level.
 func TestTheGuideGivesWayToAnOfficeFile(t *testing.T) {
 	w := sit(t, plan.Plan{})
-	w.pick(partsID, guideID)
+	w.pick(waysID, guideID)
 	w.give(queue.AdoptPlan{Plan: town()})
 	w.hear()
-	if w.m.at != home {
-		t.Errorf("the page is %s", w.m.at)
+	if w.m.nav.At() != home {
+		t.Errorf("the page is %s", w.m.nav.At())
 	}
 }
 
 // Whatever is chosen in the guide is an office.
 func TestEveryGuideIsAnOffice(t *testing.T) {
-	for k, kind := range presets {
-		g := newGuide("Urząd")
-		g.kind = k
+	for _, kind := range presets {
+		g := Guide{Name: "Urząd", Kind: kind.id}
 		for i := range kind.departments {
 			p := g.compose()
 			if problems := p.Check(); len(problems) > 0 {
-				t.Errorf("%s without %v: %+v", kind.id, g.left, problems)
+				t.Errorf("%s without %v: %+v", kind.id, g.Desks, problems)
 			}
 			for _, s := range p.Services {
 				if !edit.OnMenu(p.Menu, s.ID) || !p.Served(s.ID) {
 					t.Errorf("%s: %s has no tile or no desk", kind.id, s.ID)
 				}
 			}
-			g.left = append(g.left, kind.departments[i].id)
+			g.Desks = g.Desks.With(page.Typed{ID: kind.departments[i].id, Text: "0"})
 		}
 	}
 }
 
 func TestTheExampleIsOneTouchAway(t *testing.T) {
 	w := sit(t, plan.Plan{})
-	w.pick(partsID, exampleID)
+	w.pick(waysID, exampleID)
 	w.carry(0)
 	if len(w.office.Queue.Plan.Services) != 4 {
 		t.Errorf("got %+v", w.office.Queue.Plan)
@@ -473,13 +466,13 @@ func TestChangesThatWaitOutliveTheWindow(t *testing.T) {
 		w.hear()
 	}
 
-	w.pick(partsID, "services")
+	w.open("services")
 	w.write("services[0].minutes", "24")
 	w.tell(feed.Tick{Now: morning}) // should the power fail
 	w.write("services[0].minutes", "25")
 	closed()
 	opened()
-	if w.m.draft.Services[0].Minutes != 25 || w.line() != "These are your changes from last time. They take effect when you press “Apply”." {
+	if w.m.draft.Services[0].Minutes != 25 || w.line() != "Your changes from last time are not applied yet." {
 		t.Fatalf("the change is lost: %s", w.line())
 	}
 	if all := Changes(&w.m.base, &w.m.draft, Live{}, "en"); len(all) != 1 {
@@ -502,20 +495,19 @@ func TestChangesThatWaitOutliveTheWindow(t *testing.T) {
 		t.Error("what was applied waits again")
 	}
 
-	w.pick(partsID, "services")
+	w.open("services")
 	w.write("services[0].minutes", "a quarter")
 	closed()
 	opened()
-	if rows := w.block(changeRows).Rows; len(rows) != 1 || rows[0].End.Words != "a quarter" {
+	w.press(changesID)
+	if rows := w.block(changeRows).Rows; len(rows) != 1 || rows[0].Cells[2].Text.Words != "a quarter" {
 		t.Errorf("what was typed and made no sense: %+v", rows)
 	}
 }
 
 func TestAFileWithMistakesChangesNothing(t *testing.T) {
 	w := sit(t, town())
-	w.press(importID)
-	w.write(pathID, "/office.yaml")
-	w.press(nextID)
+	w.tell(page.FileChosen{ID: importID, Path: "/office.yaml"})
 	if w.sent[len(w.sent)-1] != (ReadFile{Path: "/office.yaml"}) {
 		t.Fatalf("sent %v", w.sent)
 	}
@@ -535,14 +527,14 @@ func TestAFileWithMistakesChangesNothing(t *testing.T) {
 
 func TestAListBecomesChanges(t *testing.T) {
 	w := sit(t, town())
-	w.press(importID)
+	w.tell(page.FileChosen{ID: importID, Path: "/office.yaml"})
 	w.press(pasteID)
 	if w.sent[len(w.sent)-1] != (ReadCopied{}) {
 		t.Fatalf("sent %v", w.sent)
 	}
 	w.tell(FileRead{Mistakes: []Mistake{{Says: []phrase.Text{phrase.T(string(lists.Empty))}}}})
-	if w.m.at != importing || w.m.line.Text.Key != string(lists.Empty) {
-		t.Errorf("nothing was copied: %v", w.m.line)
+	if w.m.nav.At() != home || w.m.nav.Line().Text.Key != string(lists.Empty) {
+		t.Errorf("nothing was copied: %v", w.m.nav.Line())
 	}
 	copied, err := lists.Read([]byte("Sprawa\tMinuty\tStanowisko\nKarta parkingowa\t15\t1\nDziennik budowy\tdługo\t\n"))
 	if err != nil {
@@ -555,7 +547,7 @@ func TestAListBecomesChanges(t *testing.T) {
 	}
 	before := len(w.m.draft.Services)
 	w.press(nextID)
-	if w.m.at != home || len(w.m.draft.Services) != before+2 || len(w.office.Queue.Plan.Services) != before {
+	if w.m.nav.At() != reviewing || len(w.m.draft.Services) != before+2 || len(w.office.Queue.Plan.Services) != before {
 		t.Errorf("%d services", len(w.m.draft.Services))
 	}
 }
@@ -577,17 +569,17 @@ func TestAListIsPastedWhereItBelongs(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		w.tell(FileRead{Sheets: sheets, Copied: text})
+		w.tell(FileRead{Sheets: sheets})
 	}
-	w.pick(partsID, "services")
-	w.pick(thingsID, "services[1]")
+	w.open("services")
+	w.row("services[1]")
 	paste("Karta parkingowa\nZapytać o sprawę, inną\n")
 	if rows := w.block("lines").Rows; len(rows) != 2 || w.page().Focus != nextID {
 		t.Fatalf("%+v, the focus is on %s", rows, w.page().Focus)
 	}
 	w.press(backID)
-	if w.m.at != things || w.m.trail[0] != (spot{"services", 1}) {
-		t.Fatalf("back leads to %s %v", w.m.at, w.m.trail)
+	if w.m.nav.At() != home || w.m.trail[0] != (spot{"services", 1}) {
+		t.Fatalf("back leads to %s %v", w.m.nav.At(), w.m.trail)
 	}
 	paste("Karta parkingowa\nZapytać o sprawę, inną\n")
 	w.press(nextID)
@@ -595,15 +587,7 @@ func TestAListIsPastedWhereItBelongs(t *testing.T) {
 	if last := all[len(all)-1]; last.Name.PL != "Zapytać o sprawę, inną" || last.Department != all[1].Department || w.page().Focus != applyID {
 		t.Errorf("%+v, the focus is on %s", last, w.page().Focus)
 	}
-	w.pick(partsID, "services")
-	w.press("services[0].bring")
-	w.press(addID + "services[0].bring")
-	paste("- zdjęcie, nowe\n- stary dowód")
-	if got := w.m.draft.Services[0].Bring; !slices.Equal(got, []plan.Names{{PL: "zdjęcie, nowe"}, {PL: "stary dowód"}}) {
-		t.Errorf("to bring: %+v", got)
-	}
-	w.press(backID, backID)
-	w.pick(partsID, "people")
+	w.open("people")
 	paste("Ewa Lis\nJan Nowak")
 	w.press(nextID)
 	if got := w.m.draft.People; len(got) != 2 || got[1].Name != "Jan Nowak" || w.page().Focus != changeRows {
@@ -615,9 +599,10 @@ func TestAListIsPastedWhereItBelongs(t *testing.T) {
 // no room for it.
 func TestANameIsJudgedAsItIsTyped(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "services")
+	w.open("services")
+	w.tell(page.Chose{ID: "services[0].name.pl", Option: 1})
 	for text, want := range map[string]string{
-		"Żłobek 👶": "Neither kiosk nor ticket can show the sign after “Żłobek”. Remove it.", "👶": "Neither kiosk nor ticket can show the first sign. Remove it.",
+		"Żłobek 👶": "Remove the character after “Żłobek”: it cannot be printed.", "👶": "Remove the first character: it cannot be printed.",
 		strings.Repeat("ą", plan.MaxText+1): "This is too long. There is room for 140 characters.", strings.Repeat("ą", plan.MaxText): "",
 	} {
 		w.write("services[0].name.en", text)
@@ -627,7 +612,7 @@ func TestANameIsJudgedAsItIsTyped(t *testing.T) {
 	}
 	w.write("services[0].name.en", "Crèche 👶")
 	w.press(changesID)
-	if rows := w.block(changeRows).Rows; !rows[0].Warn || rows[0].Detail.Key != "setup.fault_sign" {
+	if rows := w.block(changeRows).Rows; !rows[0].Warn || rows[0].Cells[0].Text.Key != "setup.fault_sign" {
 		t.Errorf("the changes do not speak of it: %+v", rows)
 	}
 }
@@ -648,27 +633,29 @@ func TestApplyIsGreyRightByRight(t *testing.T) {
 	}
 	apply := func(off bool, says string) {
 		t.Helper()
+		w.press(changesID)
 		it, there := w.page().Item(applyID)
 		b, said := w.page().Block("no_right")
 		if !there || it.Off != off || it.Primary == off || said != off || i18n.Say("en", b.Text) != says {
 			t.Errorf("apply is %+v, and says %q", it, i18n.Say("en", b.Text))
 		}
 	}
-	w.m.draft.Hours.Week[time.Tuesday] = w.m.draft.Hours.Week[time.Monday]
+	w.edit(func(d *plan.Plan) { d.Hours.Week[time.Tuesday] = d.Hours.Week[time.Monday] })
 	apply(false, "")
-	w.m.draft.Services[0].Minutes += 5
+	w.edit(func(d *plan.Plan) { d.Services[0].Minutes += 5 })
 	apply(true, "You may not change services and desks. Ask the manager.")
-	w.m.draft.Services[0].Minutes -= 5
+	w.edit(func(d *plan.Plan) { d.Services[0].Minutes -= 5 })
 	apply(false, "")
-	w.m.draft.People = w.m.draft.People[:1]
+	w.edit(func(d *plan.Plan) { d.People = d.People[:1] })
 	apply(true, "You may not change people or PINs. Ask the manager.")
 	w.press(discardID)
-	if line := w.line(); line != "2 changes will be lost. Press once more to drop them." || !w.m.differs() {
+	if line := w.line(); line != "2 changes will be lost. Press again to discard them." || !w.m.verdict.differs {
 		t.Errorf("pressed once: %s", line)
 	}
 	w.press(discardID)
 
-	w.m.earlier, w.m.at = edit.Clone(w.m.base), undoing
+	w.m.earlier = edit.Clone(w.m.base)
+	w.press(undoID)
 	w.m.earlier.Halls = nil
 	if it, _ := w.page().Item(nextID); !it.Off {
 		t.Error("the last change can be taken back without the right")
@@ -679,7 +666,7 @@ func TestApplyIsGreyRightByRight(t *testing.T) {
 // vanish unseen otherwise; and what will change says so.
 func TestReasonsOfTheOffice(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "rules")
+	w.open("reasons")
 	w.press(addID + "park_reasons")
 	w.went("park_reasons[3].name.pl")
 	if f := w.block("park_reasons[3].name.pl").Fault; f.Key != "problem.missing" {
@@ -688,7 +675,7 @@ func TestReasonsOfTheOffice(t *testing.T) {
 	w.write("park_reasons[3].name.pl", "Po wniosek")
 	w.press(addID + "break_reasons")
 	w.write("break_reasons[0].name.pl", "Szkolenie")
-	w.tell(page.Chose{ID: "break_reasons[0].break_kind", Option: 1})
+	w.pick("break_reasons[0].break_kind", breakKind(true))
 	var told []string
 	for _, c := range Changes(&w.m.base, &w.m.draft, w.m.live, "en") {
 		told = append(told, i18n.Say("en", c.What)+": "+i18n.Say("en", c.Detail))
@@ -712,7 +699,7 @@ func TestAFormLeadsToWhatWillChange(t *testing.T) {
 	p := town()
 	p.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 1}, Reason: "Remanent"}}
 	w := sit(t, p)
-	w.pick(partsID, "calendar")
+	w.open("calendar")
 	w.press(addID + "hours.closures")
 	w.write("hours.closures[1].date", "30.11.2026")
 	if _, there := w.page().Item(applyID); there {
@@ -731,21 +718,21 @@ func TestAFormLeadsToWhatWillChange(t *testing.T) {
 // TestADraftBelongsToWhoMadeIt: another person does not see it, and finds their own.
 func TestADraftBelongsToWhoMadeIt(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "services")
+	w.open("services")
 	w.write("services[0].minutes", "25")
 	minutes := func() int { return w.m.draft.Services[0].Minutes }
 	before := w.m.base.Services[0].Minutes
 	w.m = w.m.For("anna")
-	if minutes() != 25 || w.m.at != things {
-		t.Fatalf("who takes the first PIN has %d minutes at %s", minutes(), w.m.at)
+	if minutes() != 25 || w.m.nav.At() != home {
+		t.Fatalf("who takes the first PIN has %d minutes at %s", minutes(), w.m.nav.At())
 	}
 	w.m = w.m.For("").For("barbara")
-	if w.m.Changed() || minutes() != before || w.m.at != home {
-		t.Fatalf("Barbara finds %d minutes at %s", minutes(), w.m.at)
+	if w.m.Changed() || minutes() != before || w.m.nav.At() != home {
+		t.Fatalf("Barbara finds %d minutes at %s", minutes(), w.m.nav.At())
 	}
 	w.write("services[0].minutes", "35")
 	w.m = w.m.For("anna")
-	if minutes() != 25 || w.line() != "These are your changes from last time. They take effect when you press “Apply”." {
+	if minutes() != 25 || w.line() != "Your changes from last time are not applied yet." {
 		t.Errorf("Anna finds %d minutes: %s", minutes(), w.line())
 	}
 	_, sent := w.m.Keep()
@@ -768,14 +755,14 @@ func TestADraftBelongsToWhoMadeIt(t *testing.T) {
 func TestADayNeedsADate(t *testing.T) {
 	for _, typed := range []string{"", "24.13.2026"} {
 		w := sit(t, town())
-		w.tell(page.Picked{ID: partsID, Row: "calendar"})
+		w.open("calendar")
 		w.press(addID + "hours.closures")
 		if typed != "" {
 			w.tell(page.Typed{ID: "hours.closures[0].date", Text: typed})
 		}
 		sent := len(w.sent)
 		w.press(applyID)
-		if b := w.m.applyButton(w.m.problems()); !b.Off || len(w.sent) != sent {
+		if b := w.applyButton(); !b.Off || len(w.sent) != sent {
 			t.Errorf("%q can be applied: %+v", typed, w.sent[sent:])
 		}
 	}
@@ -787,9 +774,10 @@ func TestWhatIsTypedWithoutSenseIsNotAppliedAsItWas(t *testing.T) {
 	p := town()
 	p.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 1}}}
 	w := sit(t, p)
-	w.tell(page.Picked{ID: partsID, Row: "calendar"}, page.Picked{ID: thingsID, Row: "hours.closures[0]"})
+	w.open("calendar")
+	w.row("hours.closures[0]")
 	w.tell(page.Typed{ID: "hours.closures[0].reason", Text: "Remanent"}, page.Typed{ID: "hours.closures[0].date", Text: "31.11.2026"})
-	if b := w.m.applyButton(w.m.problems()); !b.Off {
+	if b := w.applyButton(); !b.Off {
 		t.Error("it can be applied")
 	}
 }
@@ -798,7 +786,10 @@ func TestWhatIsTypedWithoutSenseIsNotAppliedAsItWas(t *testing.T) {
 func TestAChangeThatShutsTheOfficeTodaySaysSo(t *testing.T) {
 	for day, want := range map[int]bool{23: true, 30: false} {
 		w := sit(t, town())
-		w.m.draft.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 11, Day: day}}}
+		w.edit(func(d *plan.Plan) {
+			d.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 11, Day: day}}}
+		})
+		w.press(changesID)
 		says := false
 		for _, b := range w.page().Blocks() {
 			says = says || b.Text.Key == "setup.changes_close_today"
@@ -813,14 +804,13 @@ func TestAChangeThatShutsTheOfficeTodaySaysSo(t *testing.T) {
 // back to the form, and hold back every change until they are mended.
 func TestWhatIsNotUnderstoodStays(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "office")
-	w.pick(thingsID, "office[1]")
+	w.open("week")
 	w.write("office.hours.mon", "rano")
-	w.press(backID)
-	if !slices.ContainsFunc(w.block(changeRows).Rows, func(r page.Row) bool { return r.End.Words == "rano" && r.Warn }) {
+	w.press(changesID)
+	if !slices.ContainsFunc(w.block(changeRows).Rows, func(r page.Row) bool { return r.Cells[2].Text.Words == "rano" && r.Warn }) {
 		t.Errorf("nothing says what is to be mended: %+v", w.block(changeRows).Rows)
 	}
-	w.pick(partsID, "services")
+	w.open("services")
 	w.write("services[0].minutes", "7")
 	sent := len(w.sent)
 	if w.press(applyID); len(w.sent) != sent || w.line() == "" {
@@ -841,14 +831,14 @@ func TestWhatIsNotUnderstoodStays(t *testing.T) {
 // that is closed on its last day is not open with the office.
 func TestNothingWrittenMeansTheOpposite(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "services")
+	w.open("services")
 	w.write("services[0].quota", "0")
 	w.went("services[0].quota")
 	if b := w.block("services[0].quota"); b.Value != "0" || b.Fault.Key != "problem.below_one" {
 		t.Errorf("the quota is %+v", b)
 	}
 	w.write("services[0].quota", "")
-	w.tell(page.Chose{ID: "services[0].own_hours", Option: 1})
+	w.press("services[0].own_hours")
 	w.write("services[0].hours.mon", "")
 	w.went("services[0].hours.mon")
 	if b := w.block("services[0].hours.mon"); b.Fault.Key != "setup.line_never_open" || w.m.draft.Services[0].Hours == (calendar.Week{}) {
@@ -863,14 +853,14 @@ func TestNothingWrittenMeansTheOpposite(t *testing.T) {
 // TestWhatIsNotUnderstoodStaysWithItsThing wherever that goes, and goes with it.
 func TestWhatIsNotUnderstoodStaysWithItsThing(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "services")
-	w.pick(thingsID, "services[1]")
+	w.open("services")
+	w.row("services[1]")
 	w.write("services[1].minutes", "ok. 5")
 	w.press(upID)
 	if b := w.block("services[0].minutes"); b.Value != "ok. 5" || b.Fault.Empty() {
 		t.Errorf("further up it has %+v", b)
 	}
-	w.pick(thingsID, "services[1]")
+	w.row("services[1]")
 	if b := w.block("services[1].minutes"); !b.Fault.Empty() {
 		t.Errorf("its neighbour has %+v", b)
 	}
@@ -893,7 +883,7 @@ func TestSeveralDaysAtOnce(t *testing.T) {
 	p := town()
 	p.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 25}, Reason: "Święto"}}
 	w := sit(t, p)
-	w.pick(partsID, "calendar")
+	w.open("calendar")
 	w.press(addID + "hours.closures")
 	for _, typed := range []string{"24.12-3", "24.12-31.1", "24.12-31.12"} {
 		w.write("hours.closures[1].date", typed)
@@ -930,7 +920,7 @@ func TestASeriesThatGoesSaysThatItsTicketsStay(t *testing.T) {
 	reletter(&changed, 0, "K")
 	rows := changeRowsOf(Changes(&old, &changed, sit(t, old).m.live, "en"))
 	if !slices.ContainsFunc(rows, func(r page.Row) bool {
-		return r.Glyph == "cross" && strings.Contains(i18n.Say("en", r.Detail), "keep the tickets")
+		return r.Glyph == "cross" && strings.Contains(i18n.Say("en", r.Cells[0].Text), "keep the tickets")
 	}) {
 		t.Errorf("the changes are %v", rows)
 	}

@@ -27,10 +27,27 @@ func large(t testing.TB, times int) plan.Plan {
 func TestWhatChangesInALargeOffice(t *testing.T) {
 	p := large(t, 20)
 	w := sit(t, p)
-	w.pick(partsID, "services")
+	w.open("services")
 	w.write("services[0].minutes", "7")
 	w.press(changesID)
 	if each := testing.AllocsPerRun(3, func() { w.page() }) / float64(len(p.Services)); each > 60 {
 		t.Errorf("to show one change costs %.0f pieces of memory for each matter of the office", each)
+	}
+}
+
+func BenchmarkALargeOffice(b *testing.B) {
+	for part, field := range map[string]string{"services": "name.pl", "desks": "room", "departments": "room", "people": "name"} {
+		w := sit(b, large(b, 20))
+		w.open(part)
+		b.Run(part+"/letter", func(b *testing.B) {
+			for b.Loop() {
+				w.write(part+"[0]."+field, "a")
+			}
+		})
+		b.Run(part+"/page", func(b *testing.B) {
+			for b.Loop() {
+				w.page()
+			}
+		})
 	}
 }

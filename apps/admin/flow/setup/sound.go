@@ -46,7 +46,8 @@ var announcements = []option{
 func pronunciationsList() list {
 	at := func(p *plan.Plan) *[]plan.Pronunciation { return &p.Pronunciations }
 	return listOf(list{
-		path: "pronunciations", kind: "pronunciation", glyph: "message",
+		path: "pronunciations", kind: "pronunciation", heads: []string{"item", "said"},
+		empty: "setup.nothing_yet_speech", sound: pronunciationSound,
 		key: func(p *plan.Plan, i int) string { return p.Pronunciations[i].Written },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			one := p.Pronunciations[i]

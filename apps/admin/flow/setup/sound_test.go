@@ -1,10 +1,15 @@
 package setup
 
-import "testing"
+import (
+	"strings"
+	"testing"
+
+	"okienko/office/plan"
+)
 
 func TestAHallsVolumeAndQuietHours(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "places")
+	w.open("places")
 	for _, wrong := range []struct{ field, text, fault string }{
 		{"volume", "0", "setup.fault_volume"}, {"volume", "150", "setup.fault_volume"}, {"volume", "loud", "setup.fault_volume"},
 		{"quiet_hours", "13-13", "setup.fault_quiet_hours"}, {"quiet_hours", "noon", "setup.fault_quiet_hours"},
@@ -20,5 +25,27 @@ func TestAHallsVolumeAndQuietHours(t *testing.T) {
 	w.apply()
 	if hall := w.office.Queue.Plan.Halls[0]; hall.Volume != 50 || hall.QuietSpan().String() != "22:00-06:00" || !hall.Quiet(23*60) || !hall.Quiet(0) || hall.Quiet(6*60) {
 		t.Errorf("the office has %+v", hall)
+	}
+}
+
+func TestTheDraftIsHeardBeforeItIsApplied(t *testing.T) {
+	w := sit(t, town())
+	w.open("places")
+	w.write("halls[0].volume", "50")
+	w.pick("halls[0].announce", string(plan.SpokenTwice))
+	w.press(listenID)
+	if l := w.sent[0].(Listen); !l.Chime || l.Gain != -10 || len(l.Sentences) != 2 || !strings.Contains(l.Sentences[0], "stanowisk") {
+		t.Errorf("the hall sounds like %+v", l)
+	}
+	w.open("speech")
+	w.press(addID + "pronunciations")
+	w.write("pronunciations[0].written", "Xyz")
+	w.write("pronunciations[0].said.pl", "ksyz")
+	w.press(listenID)
+	if l := w.sent[1].(Listen); l.Chime || !strings.Contains(l.Sentences[0], "ksyz") {
+		t.Errorf("the name sounds like %+v", l)
+	}
+	if w.tell(NotHeard{NoVoice: true}); !strings.Contains(w.line(), "no voice") {
+		t.Errorf("it says %q", w.line())
 	}
 }

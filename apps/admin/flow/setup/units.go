@@ -16,7 +16,7 @@ func unitsList() list {
 		path: "units", kind: "unit", glyph: "building",
 		key: func(p *plan.Plan, i int) string { return string(p.Units[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
-			return page.Row{Text: nameOrPlaceholder("unit", p.Units[i].Name.In(lang))}
+			return page.Row{Text: nameOrPlaceholder("unit", p.Units[i].Name.In(lang)), Detail: phrase.T("setup.unit")}
 		},
 		form:  unitForm,
 		inner: func(name string, i int) (list, bool) { return unitHours(i).list(item("units", i), name) },
@@ -37,9 +37,7 @@ func unitForm(p *plan.Plan, i int) []field {
 	f.names("name", func(p *plan.Plan) *plan.Names { return &p.Units[i].Name })
 	colour := f.one("colour", colourOptions, func(p *plan.Plan) *string { return (*string)(&p.Units[i].Colour) })
 	colour.chosen = func(p *plan.Plan) []string { return []string{string(cmp.Or(p.Units[i].Colour, plan.Colours()[0]))} }
-	colour.about = func(view) []page.Block {
-		return []page.Block{{Kind: page.Quiet, ID: "unit-hint", Text: phrase.T("setup.unit_hint")}}
-	}
+	colour.hint = "setup.unit_hint"
 	if u := p.Units[i]; u.Site != "" || len(p.Sites) > 1 && !u.HasHours() {
 		site := f.one("site", siteOptions, func(p *plan.Plan) *string { return (*string)(&p.Units[i].Site) })
 		site.label, site.unset = "unit_site", "setup.hours_of_office"

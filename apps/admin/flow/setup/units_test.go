@@ -10,7 +10,7 @@ import (
 
 func TestAUnitGetsAnIdentifierAndAColour(t *testing.T) {
 	w := sit(t, town())
-	w.pick(partsID, "office")
+	w.open("sites")
 	w.press(addID + "units")
 	w.write("units[0].name.pl", "Dom Kultury")
 	w.apply()
@@ -43,10 +43,9 @@ func TestANewEditorHoldsNowhereUntilUnitsAreChosen(t *testing.T) {
 			{ID: "a", Name: "A", Grants: []plan.Grant{{Role: plan.Manager}}}, {ID: "b", Name: "B", Grants: []plan.Grant{{Role: plan.Clerk}}},
 		}
 		w := sit(t, p)
-		w.pick(partsID, "people")
-		w.pick(thingsID, "people[1]")
-		w.press("people[1].grants", grant+".role")
-		w.pick(optionsID, string(plan.Editor))
+		w.open("people")
+		w.row("people[1]")
+		w.pick(grant+".role", string(plan.Editor))
 		if asks := w.block(grant + ".units").Fault.Key; asks != "problem.none_listed" {
 			t.Errorf("the field says %q", asks)
 		}
@@ -54,8 +53,7 @@ func TestANewEditorHoldsNowhereUntilUnitsAreChosen(t *testing.T) {
 			t.Fatal("the role was given without a choice")
 		}
 		w.pick(changeRows, grant+".units")
-		w.press(grant + ".units")
-		w.pick(optionsID, choice)
+		w.pick(grant+".units", choice)
 		w.apply()
 		if got := w.office.Queue.Plan.People[1].Grants[0]; got.Role != plan.Editor || !slices.Equal(got.Units, want) {
 			t.Errorf("after choosing %s the office has %+v", choice, got)
@@ -73,7 +71,7 @@ func TestAListGivesTheOfficesOwnRoleForScreensInNoUnitUnasked(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := sit(t, p)
-	w.pick(partsID, "people")
+	w.open("people")
 	w.press(pasteID)
 	w.tell(FileRead{Sheets: sheets})
 	if rows := w.block("lines").Rows; len(rows) != 1 || !rows[0].Warn {
@@ -84,8 +82,7 @@ func TestAListGivesTheOfficesOwnRoleForScreensInNoUnitUnasked(t *testing.T) {
 	}
 	const units = "people[1].grants[0].units"
 	w.pick(changeRows, units)
-	w.press(units)
-	w.pick(optionsID, "culture")
+	w.pick(units, "culture")
 	w.apply()
 	if got := w.office.Queue.Plan.People[1].Grants[0]; !slices.Equal(got.Units, []plan.UnitID{"culture"}) {
 		t.Errorf("the office has %+v", got)

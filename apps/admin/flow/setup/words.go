@@ -2,6 +2,7 @@ package setup
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
@@ -44,7 +45,6 @@ func countOf(n int) phrase.Text {
 	return phrase.Plural("setup.entries", n)
 }
 
-// derivedYesNo adds a yes/no field for a value that is derived from the plan rather than stored in it.
-func (f *form) derivedYesNo(name string, get func(*plan.Plan) bool, set func(*plan.Plan, bool)) *field {
-	return f.choice(name, yesNo, func(p *plan.Plan) string { return yesID(get(p)) }, func(p *plan.Plan, id string) { set(p, id == "yes") })
-}
+func itoa(n int) string { return strconv.Itoa(n) }
+
+func inOneLine(text string) string { return strings.ReplaceAll(text, "\n", "; ") }

@@ -3,14 +3,15 @@ package staff
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/nav"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/refusal"
+	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -64,7 +65,6 @@ const (
 // Model is the state of the pages. It is a value type.
 type Model struct {
 	zone     *time.Location
-	lang     string
 	now      queue.Moment
 	plan     *plan.Plan
 	staff    people.State
@@ -74,14 +74,19 @@ type Model struct {
 
 	managerReady bool // a manager could sign in if PINs were required
 
-	at      place
-	chosen  plan.PersonID
-	drawn   Drawn  // the PIN being issued
-	typed   string // the retyped PIN
-	unsure  bool   // a reply was lost, so the PIN may be set
-	line    page.Line
-	pending string
-	seq     int
+	nav    nav.State[place, job]
+	chosen plan.PersonID
+	draws  int    // its number is the tag of the last Draw
+	drawn  Drawn  // the PIN being issued
+	typed  string // the retyped PIN
+	sent   bool   // the office may have that PIN
+}
+
+// job is what must be known of a command when its answer comes.
+type job struct {
+	from  place
+	drawn string // the tag of the PIN that it sets
+	name  string // of the person
 }
 
 // seat is an occupied desk.
@@ -103,23 +108,25 @@ func seats(s *queue.State) (all []seat) {
 }
 
 // New returns the initial model.
-func New(zone *time.Location) Model { return Model{zone: cmp.Or(zone, time.UTC), at: home} }
+func New(zone *time.Location) Model {
+	return Model{zone: cmp.Or(zone, time.UTC), nav: nav.New[place, job]("staff", home)}
+}
 
 // Home reports whether the first page is shown.
-func (m Model) Home() bool { return m.at == home }
+func (m Model) Home() bool { return m.nav.AtHome() }
 
 // ShowsNewPIN reports whether a newly issued PIN is on screen, not yet acknowledged.
-func (m Model) ShowsNewPIN() bool { return m.at == given }
+func (m Model) ShowsNewPIN() bool { return m.nav.At() == given }
 
-// Hide removes a PIN from the screen.
+// Hide removes a PIN from the screen, and ends the task so that no late answer brings one back.
 func (m Model) Hide() Model {
-	switch m.at {
-	case given:
-		return m.turn(home)
+	switch m.nav.At() {
+	case home:
+		return m
 	case copying, proving:
 		return m.giveUp()
 	}
-	return m
+	return m.turn(home)
 }
 
 // irreplaceable reports whether no one else could issue this person a new PIN. Losing such a PIN
@@ -132,37 +139,46 @@ func (m Model) irreplaceable(one plan.PersonID) bool {
 	})
 }
 
-// Update applies a message. lang is the user's language.
-func Update(m Model, msg Msg, lang string) (Model, []Intent) {
-	m.lang = lang
+// Update applies a message.
+func Update(m Model, msg Msg, _ section.Window) (Model, []Intent) {
+	if outcome, _ := m.nav.Hear(msg); outcome != nil { // a job has one command
+		return m.finished(*outcome), nil
+	}
 	switch msg := msg.(type) {
 	case feed.News:
 		return m.news(msg), nil
 	case feed.Tick:
 		m.now = msg.Now
-	case feed.Answered:
-		return m.answered(msg), nil
 	case Drawn:
-		if msg.Tag == m.pending && m.pending != "" {
+		if m.awaits(msg.Tag) {
 			return m.drew(msg)
 		}
 	case Failed:
-		if msg.Tag == m.pending && m.pending != "" {
-			m.pending = ""
-			m.line = page.Line{Weight: page.Warning, Text: phrase.T("pin.not_shared")}
+		if m.awaits(msg.Tag) {
+			m.nav.Warn(phrase.T("pin.not_shared"))
 		}
-	case page.Picked:
-		m.chosen, m.line = plan.PersonID(msg.Row), page.Line{}
 	case page.Typed:
-		if m.pending == "" {
-			m.typed, m.line = msg.Text, page.Line{}
-		}
+		m.typed = msg.Text
+		m.nav.Clear()
 	case page.Pressed:
-		if m.pending == "" {
-			return m.pressed(msg.ID)
-		}
+		return m.pressed(msg.ID)
 	}
 	return m, nil
+}
+
+// awaits reports whether a tag is that of the PIN which this page has asked for.
+func (m Model) awaits(tag string) bool { return m.nav.At() == giving && tag == m.drawn.Tag }
+
+// Chosen returns the selected person. After a PIN is given, that is the next who needs one.
+func (m Model) Chosen() plan.PersonID { return m.chosen }
+
+// Choose selects the person whom the buttons concern.
+func (m Model) Choose(id plan.PersonID) Model {
+	if m.Home() {
+		m.chosen = id
+		m.nav.Clear()
+	}
+	return m
 }
 
 func (m Model) news(n feed.News) Model {
@@ -177,8 +193,11 @@ func (m Model) news(n feed.News) Model {
 	m.staff.PINs, m.staff.SignedIn = slices.Clone(m.staff.PINs), slices.Clone(m.staff.SignedIn)
 	m.level, m.managerReady = n.State.Machines.Level, m.staff.ManagerCanSignIn(&p, &n.State.Machines, m.now)
 	m.machines, m.desks = slices.Clone(n.State.Machines.Machines), seats(&n.State.Queue)
-	if !guarded && m.guarded() && m.at != home && m.at != given { // PINs became required, here or elsewhere
+	if !guarded && m.guarded() && m.nav.At() != home && m.nav.At() != given { // PINs became required, here or elsewhere
 		return m.turn(home).next()
+	}
+	if _, listed := m.person(); !listed && m.nav.At() != requiring {
+		return m.Hide()
 	}
 	return m
 }
@@ -214,15 +233,14 @@ func (m Model) next() Model {
 }
 
 func (m Model) turn(to place) Model {
-	m.at, m.line, m.pending, m.drawn, m.typed, m.unsure = to, page.Line{}, "", Drawn{}, "", false
-	return m
+	m.drawn, m.sent = Drawn{}, false
+	return m.turnWith(to)
 }
 
 // turnWith switches pages but keeps the PIN being issued.
 func (m Model) turnWith(to place) Model {
-	drawn, unsure := m.drawn, m.unsure
-	m = m.turn(to)
-	m.drawn, m.unsure = drawn, unsure
+	m.nav.Replace(to)
+	m.typed = ""
 	return m
 }
 
@@ -239,7 +257,8 @@ func (m Model) drew(d Drawn) (Model, []Intent) {
 // confirmPIN sends the PIN to the office if it was retyped correctly.
 func (m Model) confirmPIN() (Model, []Intent) {
 	if strings.Join(strings.Fields(m.typed), "") != m.drawn.Digits {
-		m.typed, m.line = "", page.Warn("staff.line_other_pin")
+		m.typed = ""
+		m.nav.Warn(phrase.T("staff.line_other_pin"))
 		return m, nil
 	}
 	return m.send(m.drawn.Command)
@@ -247,53 +266,42 @@ func (m Model) confirmPIN() (Model, []Intent) {
 
 // giveUp abandons a PIN that the office has not confirmed.
 func (m Model) giveUp() Model {
-	unsure := m.unsure
-	if m = m.turn(home); !unsure {
-		m.line = page.Line{Text: phrase.T("staff.line_not_given")}
+	sent := m.sent
+	if m = m.turn(home); !sent {
+		m.nav.Tell(phrase.T("staff.line_not_given"))
 	}
 	return m
 }
 
-func (m Model) send(c interface{ Kind() string }) (Model, []Intent) {
-	m = m.begin()
-	return m, []Intent{feed.Send{Tag: m.pending, Command: c}}
+func (m Model) send(c office.Command) (Model, []Intent) {
+	one, _ := m.person()
+	intents := m.nav.Send(job{m.nav.At(), m.drawn.Tag, one.Name}, c)
+	m.sent = m.sent || intents != nil
+	return m, intents
 }
 
-// begin assigns a new tag to the next request.
-func (m Model) begin() Model {
-	m.seq++
-	m.pending = "staff-" + strconv.Itoa(m.seq)
-	m.line = page.Line{Text: phrase.T("admin.line_running")}
-	return m
-}
-
-func (m Model) answered(a feed.Answered) Model {
-	switch {
-	case a.Tag != m.pending || m.pending == "":
-		return m
-	case a.Lost:
-		m.pending, m.unsure, m.line = "", true, page.Warn("admin.line_lost")
-		return m
-	case a.Answer.Refusal != nil:
-		m.pending, m.line = "", page.Line{Weight: page.Warning, Text: refusal.Text(a.Answer.Refusal)}
-		return m
-	case m.at == giving:
+// finished shows a PIN only if the user is still waiting for it.
+func (m Model) finished(o nav.Outcome[job]) Model {
+	switch j := o.Job; {
+	case !o.Done:
+	case j.from == giving && m.awaits(j.drawn):
 		return m.turnWith(given)
-	case m.at == proving:
+	case j.from == giving:
+		m.nav.Warn(phrase.T("staff.line_unseen", "Name", j.name))
+	case j.from == proving && j.drawn == m.drawn.Tag:
 		return m.turn(home).next()
+	case j.from == m.nav.At() && j.drawn == "":
+		return m.turn(home)
 	}
-	return m.turn(home)
+	return m
 }
 
-// person returns the selected person, or the first.
+// person returns the selected person, if the plan in force lists them.
 func (m Model) person() (plan.Person, bool) {
-	if m.plan == nil || len(m.plan.People) == 0 {
+	if m.plan == nil {
 		return plan.Person{}, false
 	}
-	if p, known := m.plan.Person(m.chosen); known {
-		return p, true
-	}
-	return m.plan.People[0], true
+	return m.plan.Person(m.chosen)
 }
 
 func (m Model) guarded() bool { return m.plan != nil && m.staff.Guarded(m.plan) }

@@ -28,7 +28,7 @@ func (m Model) preparing() bool { return m.level >= queue.WayBackLevel && !m.gua
 
 // preparedState returns the note that says what to do next while PINs are being prepared.
 func (m Model) preparedState() page.Block {
-	b := page.Block{Kind: page.Note, ID: "state", Glyph: "key", Weight: page.Warning, Text: phrase.T("staff.prepare")}
+	b := page.Block{Kind: page.Note, ID: "state", Glyph: "key", Weight: page.Warning, Text: phrase.T("staff.prepare"), Items: m.requireButtons()}
 	switch {
 	case m.staff.RequiredFrom != 0:
 		from := m.staff.RequiredFrom.Time().In(m.zone)
@@ -39,18 +39,18 @@ func (m Model) preparedState() page.Block {
 	return b
 }
 
-// requireButtons returns the buttons of the first page while PINs are being prepared.
+// requireButtons returns the buttons of that note.
 func (m Model) requireButtons() []screen.Item {
-	require := page.Button(requireID, phrase.T("staff.do_require"), "key")
+	require := page.Button(requireID, phrase.T("staff.do_require"), "")
 	if m.staff.RequiredFrom == 0 {
 		return []screen.Item{require}
 	}
-	return []screen.Item{page.Button(cancelID, phrase.T("staff.do_cancel"), "cross"), require}
+	return []screen.Item{page.Button(cancelID, phrase.T("staff.do_cancel"), ""), require}
 }
 
 // requiring returns the page that says whom PINs would stop, and asks from when they are required.
-func (m Model) requiring(refusal.Check) page.Page {
-	p := page.Page{Title: phrase.T("staff.title_require"), Buttons: []screen.Item{back("admin.do_back")}}
+func (m Model) requiring() page.Page {
+	p := page.Page{Title: phrase.T("staff.title_require"), Buttons: []screen.Item{back()}}
 	warn := func(id string, text phrase.Text) {
 		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: id, Weight: page.Warning, Glyph: "warning", Text: text})
 	}
@@ -71,7 +71,7 @@ func (m Model) requiring(refusal.Check) page.Page {
 		last = "staff.require_stops"
 	}
 	p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T(last)}, page.Block{Kind: page.Body, Text: phrase.T("staff.require_final")})
-	p.Buttons = append(p.Buttons, page.Button(nowID, phrase.T("staff.do_require_now"), "key"), onward("staff.do_require_tomorrow", "clock"))
+	p.Buttons = append(p.Buttons, page.Button(nowID, phrase.T("staff.do_require_now"), ""), onward("staff.do_require_tomorrow"))
 	return p
 }
 

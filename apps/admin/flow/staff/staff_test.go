@@ -3,6 +3,7 @@ package staff
 import (
 	"testing"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/officetest"
@@ -17,7 +18,7 @@ func TestWhoWorksAtADesk(t *testing.T) {
 	m := New(nil)
 	where := func(desks ...queue.Desk) string {
 		s.Queue.Desks = desks
-		m, _ := Update(m, feed.News{State: s}, "en")
+		m, _ := Update(m, feed.News{State: s}, section.Window{})
 		return m.where(one).Key
 	}
 	if says := where(queue.Desk{ID: place.ID}); says != "staff.nowhere" {

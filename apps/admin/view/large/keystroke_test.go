@@ -92,9 +92,9 @@ var pagesToTypeAt = []struct {
 	name string
 	way  []flow.Msg
 }{
-	{"service", []flow.Msg{page.Pressed{ID: "tab_office"}, page.Picked{ID: "parts", Row: "services"}}},
-	{"desk", []flow.Msg{page.Pressed{ID: "tab_office"}, page.Picked{ID: "parts", Row: "desks"}}},
-	{"person", []flow.Msg{page.Pressed{ID: "tab_office"}, page.Picked{ID: "parts", Row: "people"}}},
+	{"service", []flow.Msg{page.Pressed{ID: "tab_office"}}},
+	{"desk", []flow.Msg{page.Pressed{ID: "tab_departments"}, page.Pressed{ID: "part desks"}}},
+	{"person", []flow.Msg{page.Pressed{ID: "tab_staff"}}},
 	{"trace", []flow.Msg{page.Pressed{ID: "tab_trace"}}},
 }
 

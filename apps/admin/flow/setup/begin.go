@@ -1,0 +1,90 @@
+package setup
+
+import (
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+	"okienko/office/queue"
+)
+
+// The ways to begin an office, and their list.
+const (
+	waysID    = "ways"
+	guideID   = "guide"
+	exampleID = "example"
+)
+
+// beginning returns the first page for an office without a plan.
+func (m Model) beginning() page.Page {
+	return page.Page{
+		Focus: waysID,
+		Left: []page.Block{
+			{Kind: page.Lead, Text: phrase.T("setup.begin_lead")},
+			{Kind: page.Body, Text: phrase.T("setup.begin_how")},
+			{Kind: page.List, ID: waysID, Whole: true, Rows: []page.Row{
+				{ID: guideID, Glyph: "arrow-right", Text: phrase.T("setup.begin_guide"), Detail: phrase.T("setup.begin_guide_detail")},
+				{ID: exampleID, Glyph: "tiles", Text: phrase.T("setup.begin_example"), Detail: phrase.T("setup.begin_example_detail")},
+				{ID: importID, Glyph: "document", Text: phrase.T("setup.begin_file"), Detail: phrase.T("setup.begin_file_detail")},
+			}},
+		},
+	}
+}
+
+var opensOn = [...]string{
+	"setup.line_ready_sunday", "setup.line_ready_monday", "setup.line_ready_tuesday", "setup.line_ready_wednesday",
+	"setup.line_ready_thursday", "setup.line_ready_friday", "setup.line_ready_saturday",
+}
+
+// begun returns the message that the office is ready, with its next opening time if it is closed
+// now.
+func (m Model) begun(p plan.Plan) phrase.Text {
+	now, zone := m.now.Time(), m.cfg.Zone
+	opens, ok := p.Hours.NextOpening(now, zone)
+	if !ok || p.Hours.OpenAt(now, zone) {
+		return phrase.T("setup.line_open")
+	}
+	opens = opens.In(zone)
+	today, day := calendar.DateOf(now, zone), calendar.DateOf(opens, zone)
+	key := "setup.line_ready_date"
+	switch {
+	case day == today:
+		key = "setup.line_ready_today"
+	case day.Before(today.AddDays(7)):
+		key = opensOn[opens.Weekday()]
+	}
+	return phrase.T(key, "Date", opens.Format("2.01.2006"), "Time", phrase.Clock(opens))
+}
+
+// withinLevel drops from a first plan what an older program in the office would not understand.
+func (m Model) withinLevel(p plan.Plan) plan.Plan {
+	if m.level < queue.CrowdLevel {
+		p.Rules.AssumeArrival = false
+		for i := range p.Services {
+			p.Services[i].Keywords = plan.Names{}
+		}
+	}
+	return p
+}
+
+// begins takes one of the ways.
+func (m Model) begins(way string) (Model, []Intent) {
+	switch way {
+	case guideID:
+		return m.turn(guiding), nil
+	case importID:
+		return m.chooseFile(importID)
+	case exampleID:
+		p := edit.Clone(m.cfg.Example)
+		if m.cfg.Office != "" {
+			p.Name = plan.Names{PL: m.cfg.Office}
+		}
+		return m.adoptFirst(p)
+	}
+	return m, nil
+}
+
+func (m Model) adoptFirst(p plan.Plan) (Model, []Intent) {
+	return m.adopt(m.withinLevel(p), page.Line{Text: m.begun(p)})
+}

@@ -1,0 +1,75 @@
+package setup
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"okienko/internal/text/plaintext"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// bring adds the list of what residents must bring, one thing a line. The Polish lines make the list, and
+// the others translate it line by line.
+func (f *form) bring(at func(*plan.Plan) *[]plan.Names) {
+	for _, lang := range languages {
+		f.add("bring."+lang, field{
+			label: "bring", lang: lang, long: true, unset: "setup.bring_hint", parseErrorKey: "setup.fault_bring",
+			get: func(p *plan.Plan) string {
+				var lines []string
+				for _, thing := range *at(p) {
+					lines = append(lines, *in(&thing, lang))
+				}
+				return strings.TrimRight(strings.Join(lines, "\n"), "\n")
+			},
+			set: func(p *plan.Plan, text string, _ calendar.Date) bool {
+				if lang != languages[0] {
+					return translate(*at(p), linesOf(text), lang)
+				}
+				*at(p) = relist(*at(p), linesOf(text))
+				return true
+			},
+		}).path = f.path + ".bring"
+	}
+}
+
+// linesOf returns the lines of a list without their bullets.
+func linesOf(text string) (lines []string) {
+	for line := range strings.Lines(strings.TrimRightFunc(plaintext.Decode(text), unicode.IsSpace)) {
+		lines = append(lines, strings.TrimLeft(plan.Tidy(line), " -–•*"))
+	}
+	return lines
+}
+
+func translate(things []plan.Names, lines []string, lang string) bool {
+	if len(lines) > len(things) {
+		return false
+	}
+	for i, line := range append(lines, make([]string, len(things)-len(lines))...) {
+		*in(&things[i], lang) = line
+	}
+	return true
+}
+
+// relist returns the things of some Polish lines. A translation stays with a line that is moved, edited,
+// split or joined, and never passes to its neighbour.
+func relist(old []plan.Names, lines []string) (things []plan.Names) {
+	old = slices.Clone(old)
+	var changed []int
+	for _, line := range lines {
+		if k := slices.IndexFunc(old, func(n plan.Names) bool { return n.PL == line }); k >= 0 && line != "" {
+			things = append(things, old[k])
+			old = slices.Delete(old, k, k+1)
+		} else if line != "" {
+			changed, things = append(changed, len(things)), append(things, plan.Names{PL: line})
+		}
+	}
+	if len(changed) > 0 && len(old) > 0 {
+		is, was := &things[changed[0]], old[0]
+		if len(changed) == 1 && len(old) == 1 || strings.HasPrefix(is.PL, was.PL) || strings.HasPrefix(was.PL, is.PL) {
+			is.EN, is.UK = was.EN, was.UK
+		}
+	}
+	return things
+}

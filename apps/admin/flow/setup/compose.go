@@ -1,0 +1,87 @@
+package setup
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+)
+
+// compose builds the plan that the answers describe.
+func (g Guide) compose() plan.Plan {
+	p := plan.Plan{
+		Revision: 1, Name: plan.Names{PL: plan.Tidy(g.Name)}, Zone: "Europe/Warsaw", StatusAddress: plan.PageToCome,
+		Hours:  calendar.Calendar{Week: g.week()},
+		Sites:  []plan.Site{{ID: "main", Name: plan.Names{PL: plan.Tidy(g.Name)}}},
+		Halls:  []plan.Hall{{ID: "main", Site: "main", Name: n("Poczekalnia", "Waiting hall", "Зал очікування")}},
+		Kiosks: []plan.Kiosk{{ID: "entrance", Site: "main", Name: n("Biletomat przy wejściu", "Ticket kiosk at the entrance", "Талонний термінал біля входу")}},
+		Rules:  plan.Rules{AssumeArrival: true}.Filled(),
+	}
+	for _, s := range g.departments() {
+		g.addPreset(&p, s)
+	}
+	p.Menu = g.menu()
+	for i, form := range g.Own {
+		if desks := g.desksOf(ownID(i), numberIn(form, "desks")); desks > 0 {
+			addDepartment(&p, form, desks)
+		}
+	}
+	edit.Name(&p)
+	return p
+}
+
+func (g Guide) addPreset(p *plan.Plan, s presetDepartment) {
+	d := plan.Department{ID: plan.DepartmentID(s.id), Site: "main", Name: s.name}
+	if s.short != s.name {
+		d.Short = s.short
+	}
+	p.Departments = append(p.Departments, d)
+	p.Series = append(p.Series, plan.Series{Letters: s.letter, First: 1, Last: 999})
+	var all []plan.ServiceID
+	for _, m := range s.matters {
+		all = append(all, plan.ServiceID(m.id))
+		p.Services = append(p.Services, plan.Service{
+			ID: plan.ServiceID(m.id), Department: d.ID, Name: m.name, Series: s.letter, Minutes: m.minutes,
+			Keywords: presetKeywords[m.id],
+		})
+	}
+	for range g.desksOf(s.id, 1) {
+		no := len(p.Desks) + 1
+		p.Desks = append(p.Desks, plan.Desk{
+			ID: plan.DeskID("desk-" + itoa(no)), Number: no, Department: d.ID, Halls: []plan.HallID{"main"}, Services: all,
+		})
+	}
+}
+
+// menu returns a kiosk menu with the common services on the first page and a group for the rest.
+func (g Guide) menu() (menu []plan.Entry) {
+	var rest []plan.Entry
+	for _, s := range g.departments() {
+		for _, m := range s.matters {
+			e := plan.Entry{Service: plan.ServiceID(m.id)}
+			if m.usual && len(menu) < plan.MaxTiles-1 {
+				menu = append(menu, e)
+			} else {
+				rest = append(rest, e)
+			}
+		}
+	}
+	switch {
+	case len(rest) == 0:
+	case len(menu)+len(rest) <= plan.MaxTiles:
+		menu = append(menu, rest...)
+	default:
+		menu = append(menu, plan.Entry{Name: edit.Others, Entries: pages(rest)})
+	}
+	return menu
+}
+
+// pages moves the tiles that do not fit on a page into nested groups.
+func pages(entries []plan.Entry) []plan.Entry {
+	if len(entries) <= plan.MaxTiles {
+		return entries
+	}
+	rest := plan.Entry{Name: edit.Others, Entries: pages(entries[plan.MaxTiles-1:])}
+	return append(slices.Clone(entries[:plan.MaxTiles-1]), rest)
+}

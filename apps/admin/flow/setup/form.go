@@ -1,0 +1,175 @@
+package setup
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/plan"
+)
+
+// languages are those of a name, in the order of a field's tabs.
+var languages = []string{"pl", "en", "uk"}
+
+func languageName(lang string) phrase.Text { return phrase.T("setup.language." + lang) }
+
+// withLanguages gives a field its tabs. An empty translation shows the Polish text, as residents would see it.
+func (m Model) withLanguages(b page.Block, polish string) page.Block {
+	for _, lang := range languages {
+		b.Options = append(b.Options, languageName(lang))
+	}
+	if b.Chosen = m.editLang; m.editLang > 0 {
+		b.Empty = phrase.Words(polish)
+	}
+	return b
+}
+
+// chooseLanguage turns all names to a language, and keeps it from item to item for whoever translates a list.
+func (m Model) chooseLanguage(c page.Chose) Model {
+	name, found := strings.CutSuffix(c.ID, "."+languages[m.editLang])
+	if !found || c.Option < 0 || c.Option >= len(languages) {
+		return m
+	}
+	m.editLang, m.typed = c.Option, m.invalidInputs()
+	return m.focusOn(name + "." + languages[c.Option])
+}
+
+// formBlocks returns an item's fields. The rare ones are folded, unless one of them is wrong.
+func (m Model) formBlocks(l list, i int, problems []plan.Problem) []page.Block {
+	fields := l.form(&m.draft, i)
+	faults := m.faults(fields, problems)
+	var usual, rare []page.Block
+	open := m.unfolded
+	for k, f := range fields {
+		if f.lang != "" && f.lang != languages[m.editLang] {
+			continue
+		}
+		b := m.fieldBlock(f)
+		if b.Fault = faults[k]; f.lang != "" {
+			first := k - m.editLang
+			b = m.withLanguages(b, fields[first].get(&m.draft))
+			for n, lang := range languages {
+				if b.Fault.Empty() && !faults[first+n].Empty() {
+					b.Fault = phrase.Words(say(m.lang, languageName(lang)) + ": " + say(m.lang, faults[first+n]))
+				}
+			}
+		}
+		blocks := []page.Block{b}
+		switch {
+		case f.kind == opens && !b.Fault.Empty():
+			blocks = append(blocks, page.Block{Kind: page.Note, ID: f.id + " fault", Weight: page.Warning, Text: b.Fault})
+		case f.label == "sun":
+			blocks = append(blocks, weekFoot()...)
+		}
+		if f.rare {
+			rare, open = append(rare, blocks...), open || !b.Fault.Empty()
+		} else {
+			usual = append(usual, blocks...)
+		}
+	}
+	if rare != nil {
+		usual = append(usual, page.Block{Kind: page.Fold, ID: moreID, Text: phrase.T("setup.more." + l.kind), On: open})
+	}
+	if open {
+		return append(usual, rare...)
+	}
+	return usual
+}
+
+// faults returns what is wrong with each field. A problem is shown at the first field that it concerns.
+func (m Model) faults(fields []field, problems []plan.Problem) []phrase.Text {
+	faults := make([]phrase.Text, len(fields))
+	put := func(path string, why phrase.Text) {
+		if k := slices.IndexFunc(fields, func(f field) bool { return f.at(path) }); k >= 0 && faults[k].Empty() {
+			faults[k] = why
+		}
+	}
+	for _, t := range m.invalidInputs() {
+		if t.id != m.writes {
+			put(t.id, phrase.T(t.fault))
+		}
+	}
+	for _, p := range problems {
+		put(p.Path, fault(p))
+	}
+	for _, f := range fields {
+		if f.kind == write {
+			put(f.id, unshown(inOneLine(f.get(&m.draft))))
+		}
+	}
+	return faults
+}
+
+func (m Model) fieldBlock(f field) page.Block {
+	b, p := page.Block{ID: f.id, Text: f.title(), Half: f.half, Form: true, Hint: phrase.T(f.hint)}, &m.draft
+	switch f.kind {
+	case write:
+		b.Kind, b.Long, b.Value, b.Empty = page.Field, f.long, f.shows(p, m.lang), phrase.T(f.unset)
+		if k := slices.IndexFunc(m.typed, func(t typing) bool { return t.id == f.id }); k >= 0 {
+			b.Value = m.typed[k].text
+		}
+		if f.dated {
+			b.Today = m.today().String()
+		}
+	case tick:
+		b.Kind, b.On = page.Check, f.chosen(p)[0] == yesID(true)
+	case opens:
+		label := phrase.Words(say(m.lang, b.Text) + ": " + f.shows(p, m.lang))
+		return page.Block{Kind: page.Actions, ID: f.id, Items: []screen.Item{page.Button(f.id, label, "arrow-right")}}
+	default:
+		b.Kind, b.Ticks, b.Empty = page.Select, f.kind == several, phrase.T(cmp.Or(f.unset, "setup.none_chosen"))
+		b.Rows = optionRows(f.options(p), f.chosen(p), m.lang)
+	}
+	return b
+}
+
+func optionRows(options []option, chosen []string, lang string) []page.Row {
+	rows := make([]page.Row, len(options))
+	for i, o := range options {
+		rows[i] = page.Row{ID: o.id, Letter: o.letter, Text: o.says(lang), Detail: o.does, On: slices.Contains(chosen, o.id)}
+		if o.does.Empty() {
+			rows[i].Detail = phrase.Words(o.detail.In(lang))
+		}
+	}
+	return rows
+}
+
+// formInput handles input in the table and its form.
+func (m Model) formInput(msg Msg) Model {
+	switch msg := msg.(type) {
+	case page.Typed:
+		return m.write(msg.ID, msg.Text)
+	case page.Opened:
+		return m.pickThing(msg.Row).focusForm()
+	case page.Picked:
+		if f, ok := m.fieldNamed(msg.ID); ok && f.options != nil {
+			return m.choose(f, msg.Row)
+		}
+		if msg.ID == m.part || msg.ID == m.trail[len(m.trail)-1].list {
+			return m.pickThing(msg.Row)
+		}
+	}
+	return m
+}
+
+func (m Model) focusForm() Model {
+	for _, f := range m.fields() {
+		if f.lang == "" || f.lang == languages[m.editLang] {
+			return m.focusOn(f.id)
+		}
+	}
+	return m
+}
+
+// choose selects an option, or toggles it if there may be several.
+func (m Model) choose(f field, id string) Model {
+	was := m.draft
+	if !slices.ContainsFunc(f.options(&was), func(o option) bool { return o.id == id }) {
+		return m
+	}
+	m.typed, m.unfolded = m.invalidInputs(), m.unfolded || f.rare
+	return m.edited(func(p *plan.Plan) { f.choose(p, id) }).moveTyped(&was)
+}

@@ -1,0 +1,121 @@
+package setup
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+	"okienko/office/queue"
+)
+
+// selected returns what a drop-down shows.
+func (w *manager) selected(id string) string {
+	var names []string
+	for _, r := range w.block(id).Rows {
+		if r.On {
+			names = append(names, say("en", r.Text))
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+func TestAMistakeIsNotHiddenByALanguageOrAFold(t *testing.T) {
+	w := sit(t, town())
+	if _, shown := w.page().Block("services[0].quota"); shown {
+		t.Error("a rare field is not folded")
+	}
+	w.edit(func(p *plan.Plan) { p.Services[0].Quota, p.Services[0].Name.UK = 99999, strings.Repeat("я", 200) })
+	if name := w.block("services[0].name.pl").Fault.Words; !strings.HasPrefix(name, "Ukrainian: ") || w.block("services[0].quota").Fault.Empty() {
+		t.Errorf("the name says %q", name)
+	}
+	w.open("week")
+	w.press(changesID)
+	w.pick(changeRows, w.block(changeRows).Rows[1].ID)
+	if b := w.block(w.page().Focus); b.ID != "services[0].name.uk" || b.Chosen != 2 || w.entry != section.Services {
+		t.Errorf("the review leads to %s in %s", b.ID, w.entry)
+	}
+}
+
+func TestTranslationsStayWithTheirLines(t *testing.T) {
+	for typed, want := range map[string]string{
+		"Stary dowód": "Old card", "- Stary dowód\r\n\r\n• Zdjęcie\r\n": "Old card\nPhoto", "Zdjęcia\nStary dowód": "Photo\nOld card",
+		"Wniosek\nZdjęcie\nStary dowód": "\nPhoto\nOld card", "Zdjęcie\nStary\ndowód": "Photo\nOld card", "Wniosek\nOpłata": "",
+	} {
+		p := town()
+		p.Services[0].Bring = []plan.Names{{PL: "Zdjęcie", EN: "Photo"}, {PL: "Stary dowód", EN: "Old card"}}
+		w := sit(t, p)
+		w.write("services[0].bring.pl", typed)
+		w.tell(page.Chose{ID: "services[0].bring.pl", Option: 1})
+		if got := w.block("services[0].bring.en").Value; got != want {
+			t.Errorf("after %q the translation is %q", typed, got)
+		}
+		if w.write("services[0].bring.en", "a\nb\nc\nd"); !w.applyButton().Off {
+			t.Error("lines without a Polish one would be dropped")
+		}
+	}
+}
+
+func TestAGroupThatBecomesAServiceLosesNoTile(t *testing.T) {
+	p := town()
+	p.Menu = []plan.Entry{{Name: edit.Others, Entries: p.Menu}}
+	w := sit(t, p)
+	w.open("menu")
+	w.pick("menu[0].what", "service")
+	if w.apply(); !reflect.DeepEqual(w.office.Queue.Plan.Menu, town().Menu) {
+		t.Errorf("the tiles are %+v", w.office.Queue.Plan.Menu)
+	}
+}
+
+func TestADraftUndoesNothingThatWasChangedElsewhere(t *testing.T) {
+	w := sit(t, town())
+	w.open("week")
+	w.write("office.hours.tue", "9-12")
+	w.open("services")
+	other := edit.Clone(w.office.Queue.Plan)
+	other.Revision, other.StatusAddress, other.Hours.Week[time.Monday].To = 2, "https://inny.example/t/", 18*60
+	slices.Reverse(other.Services)
+	w.give(queue.AdoptPlan{Plan: other})
+	if w.hear(); !w.table().Rows[len(other.Services)-1].On {
+		t.Error("the form has turned to another service")
+	}
+	w.apply()
+	if other.Hours.Week[time.Tuesday] = (calendar.Span{From: 9 * 60, To: 12 * 60}); differ(w.office.Queue.Plan, other) {
+		t.Errorf("got %+v", w.office.Queue.Plan)
+	}
+}
+
+func TestALateAnswerKeepsWhatWasTypedSince(t *testing.T) {
+	w := sit(t, town())
+	w.write("services[0].minutes", "25")
+	w.press(changesID, applyID)
+	w.tell(feed.Answered{Tag: w.sent[0].(feed.Send).Tag, Lost: true})
+	if w.press(applyID, discardID, discardID); len(w.sent) != 1 || !w.m.Changed() {
+		t.Fatalf("sent %v, and says %q", w.sent, w.line())
+	}
+	w.open("week")
+	w.write("office.hours.tue", "9-12")
+	w.carry(0)
+	if p := w.page(); p.Name != "week" || w.line() != "Changes applied." || say("en", p.Bar) != "1 change not yet applied." {
+		t.Errorf("%s says %q and %v", p.Name, w.line(), p.Bar)
+	}
+}
+
+func TestEveryHitLeadsSomewhere(t *testing.T) {
+	for _, h := range sit(t, offering()).m.Hits() {
+		w := sit(t, offering())
+		w.tell(h.Open)
+		switch {
+		case strings.Contains(h.Item, "/") && say("en", w.block("selected").Text) != say("en", h.Name),
+			strings.Contains(h.Item, "!") && w.m.Home() && !w.m.Changed() && w.sent == nil, w.entry != h.Entry:
+			t.Errorf("%+v leads to %s", h.Open, w.page().Name)
+		}
+	}
+}

@@ -1,0 +1,105 @@
+package setup
+
+import (
+	"encoding/json"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+)
+
+func (w *manager) addDepartment(name, service string) {
+	w.press(addID + "departments")
+	w.write("name.pl", name)
+	w.write("first_service.pl", service)
+	w.press(nextID)
+}
+
+func TestTheGuideOpensNineDepartmentsWithTwoPresses(t *testing.T) {
+	w := sit(t, plan.Plan{})
+	w.m = New(Config{Office: "Urząd Gminy"})
+	w.hear()
+	w.press(nextID, nextID)
+	w.carry(0)
+	if p := w.office.Queue.Plan; len(p.Departments) != 9 || len(p.Series) != 9 || w.page().Name != "services" {
+		t.Errorf("on %s with %+v", w.page().Name, p.Departments)
+	}
+}
+
+func TestTheGuidesAnswersOutliveTheWindow(t *testing.T) {
+	w := sit(t, plan.Plan{})
+	w.pick(waysID, guideID)
+	if w.press(nextID); w.line() == "" {
+		t.Error("an office without a name goes on")
+	}
+	w.write(nameID, "Urząd Gminy")
+	w.write("mon", "9.30-12, 13-17.30")
+	w.write("sat", "x")
+	if w.press(weekID, nextID); w.block("sat").Fault.Empty() {
+		t.Error("hours that are none go on")
+	}
+	w.write("sat", "")
+	w.press(nextID)
+	w.pick("land", "0")
+	w.pick("taxes", "2")
+	w.addDepartment("Kultura", "Dotacja")
+	w.tell(feed.Tick{Now: morning})
+	disk, _ := json.Marshal(w.sent[0].(KeepDrafts).Drafts)
+	var stored Drafts
+	if err := json.Unmarshal(disk, &stored); err != nil {
+		t.Fatal(err)
+	}
+	w.m, w.sent = New(Config{Drafts: stored}), nil
+	w.hear()
+	w.press(nextID)
+	w.carry(0)
+	p := w.office.Queue.Plan
+	own, _ := p.Service("dotacja")
+	if len(p.Departments) != 9 || len(p.Desks) != 10 || own.Series != "K" || p.Hours.Week[time.Friday].Break.From != 12*60 {
+		t.Errorf("got %+v", p)
+	}
+	if _, keep := w.m.Keep(); len(keep[0].(KeepDrafts).Drafts) > 0 {
+		t.Errorf("the answers are still stored: %+v", keep)
+	}
+}
+
+func TestAnEmptyOfficeBeginsFromAFile(t *testing.T) {
+	w := sit(t, plan.Plan{})
+	w.pick(waysID, importID)
+	w.tell(page.FileChosen{ID: w.sent[0].(page.ChooseFile).ID, Path: "office.yaml"}, FileRead{Path: "office.yaml", Plan: town()})
+	w.block(changeRows)
+	if w.apply(); len(w.office.Queue.Plan.Services) != len(town().Services) {
+		t.Errorf("got %+v", w.office.Queue.Plan)
+	}
+}
+
+func TestEachNewDepartmentCanServeUnderItsOwnLetter(t *testing.T) {
+	w := sit(t, guided(2))
+	w.open("departments")
+	for i := range 24 { // more than there are letters
+		w.addDepartment("Referat "+itoa(i), "Sprawa "+itoa(i))
+	}
+	w.apply()
+	p := &w.office.Queue.Plan
+	if len(p.Departments) != 25 || len(p.Series) != 25 || len(p.Desks) != 25 || len(lacksIn(p)) > 0 {
+		t.Errorf("series %v, lacks %v", p.Series, lacksIn(p))
+	}
+}
+
+func TestADepartmentsFormLeadsToItsMistake(t *testing.T) {
+	for _, c := range [][2]string{{"name.pl", ""}, {"first_service.pl", " "}, {"letters", "a"}, {"letters", "7"}, {"letters", ""}, {"minutes", "x"}, {"desks", "0"}} {
+		w := sit(t, town())
+		w.open("departments")
+		w.press(addID + "departments")
+		w.write("name.pl", "Kultura")
+		w.write("first_service.pl", "Dotacja")
+		w.write(c[0], c[1])
+		w.tell(section.Open{Entry: section.Hours}, section.Open{Entry: section.Departments})
+		if w.press(nextID); w.m.Changed() || w.block(c[0]).Fault.Empty() || w.page().Focus != c[0] {
+			t.Errorf("%q is taken", c)
+		}
+	}
+}

@@ -1,0 +1,68 @@
+package setup
+
+import (
+	"okienko/internal/text/answer"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/spoken"
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+const listenID = "listen"
+
+// Listen asks to play a sample on this computer. A failure is answered with NotHeard.
+type Listen struct {
+	Chime     bool
+	Gain      float64 // in decibels
+	Lang      string
+	Sentences []string // written for the voice
+}
+
+// NotHeard reports that this computer has no voice for the language, or else no sound.
+type NotHeard struct{ NoVoice bool }
+
+// listen plays the selected item as the draft has it.
+func (m Model) listen() []Intent {
+	l, i, selected := m.here()
+	if !selected || l.sound == nil {
+		return nil
+	}
+	return []Intent{l.sound(view{plan: &m.draft, lang: languages[m.editLang]}, i)}
+}
+
+func (m Model) notHeard(n NotHeard) Model {
+	if n.NoVoice {
+		return m.say(page.Warning, phrase.T("setup.line_no_voice"))
+	}
+	return m.say(page.Warning, phrase.T("setup.line_no_sound"))
+}
+
+func (v view) forVoice(text string) string {
+	return spoken.Text(v.lang, text, spoken.Own(v.plan.Pronunciations, v.lang))
+}
+
+func pronunciationSound(v view, i int) Listen {
+	return Listen{Lang: v.lang, Sentences: []string{v.forVoice(v.plan.Pronunciations[i].Written)}}
+}
+
+// hallSound is a call of the hall's first desk, outside the quiet hours.
+func hallSound(v view, i int) Listen {
+	hall := v.plan.Halls[i]
+	sample := Listen{Chime: true, Gain: hall.Gain(), Lang: v.lang}
+	desks := desksCalling(v.plan, hall.ID)
+	if len(desks) == 0 || hall.Announce == plan.ChimeOnly {
+		return sample
+	}
+	var ticket queue.Ticket
+	if len(desks[0].Services) > 0 {
+		ticket.Service = desks[0].Services[0]
+	}
+	where := say(v.lang, answer.Spoken(public.CallOf(v.plan, ticket, desks[0].ID), desks[0].Spoken, v.lang))
+	call := v.forVoice(say(v.lang, phrase.T("hall.say_call", "Number", v.sampleNumber(desks[0]), "Where", where)))
+	if sample.Sentences = []string{call}; hall.Announce == plan.SpokenTwice {
+		sample.Sentences = append(sample.Sentences, call)
+	}
+	return sample
+}

@@ -1,0 +1,111 @@
+package setup
+
+import (
+	"slices"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+)
+
+// closesToday reports whether the draft would make today a closed day.
+func (m Model) closesToday() bool {
+	today := m.today()
+	return m.base.Hours.Hours(today).Open && !m.draft.Hours.Hours(today).Open
+}
+
+func (m Model) reviewButton() screen.Item {
+	b := page.Primary(changesID, phrase.T("setup.do_changes"), "")
+	b.Value, b.Off = applyKey, !m.pending()
+	return b
+}
+
+func (m Model) changeCount() int { return m.verdict.changes + len(m.invalidInputs()) }
+
+// withBar gathers the unapplied changes at the window's foot.
+func (m Model) withBar(p page.Page, next screen.Item) page.Page {
+	if m.pending() {
+		p.Bar = phrase.Plural("setup.not_applied", m.changeCount())
+		p.Buttons = append(p.Buttons, page.Button(discardID, phrase.T("setup.do_discard"), ""), next)
+	}
+	return p
+}
+
+// reviewPage lists the draft's problems, then its changes. Each row leads to its form.
+func (m Model) reviewPage() page.Page {
+	wrong := m.problemRows()
+	p := page.Page{Focus: changeRows, Buttons: []screen.Item{back()}}
+	if len(wrong) > 0 {
+		p.Top = []page.Block{{Kind: page.Note, Weight: page.Warning, Text: phrase.T("setup.changes_problems")}}
+	} else {
+		p.Top = m.displacementNote()
+	}
+	if m.closesToday() {
+		p.Top = append(p.Top, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("setup.changes_close_today")})
+	}
+	p.Left = changeTable(slices.Concat(wrong, m.lackRows(), changeRowsOf(Changes(&m.base, &m.draft, m.live, m.lang))))
+	apply := page.Primary(applyID, phrase.T("setup.do_apply"), "")
+	apply.Value, apply.Off = applyKey, len(wrong) > 0
+	return m.withBar(p, apply)
+}
+
+func (m Model) undoingPage() page.Page {
+	return page.Page{
+		Focus: nextID, Top: m.displacementNote(), Left: changeTable(changeRowsOf(Changes(&m.base, &m.earlier, m.live, m.lang))),
+		Bar: phrase.T("setup.undo_lead"), Buttons: []screen.Item{back(), onward("setup.do_undo_now")},
+	}
+}
+
+func changeTable(rows []page.Row) []page.Block {
+	for i := range rows {
+		rows[i].ID += " " + itoa(i)
+	}
+	return []page.Block{{Kind: page.Table, ID: changeRows, Columns: columns("item", "change", "before", "after"), Rows: rows, Empty: phrase.T("setup.no_changes")}}
+}
+
+func changeRowsOf(changes []Change) (rows []page.Row) {
+	for _, c := range changes {
+		row := page.Row{ID: c.Path, Glyph: "repeat", Text: c.What, Cells: []page.Cell{
+			{Text: c.Detail}, {Text: phrase.Words(c.Before), Tone: page.Dim}, {Text: phrase.Words(c.After)},
+		}}
+		switch c.Detail.Key {
+		case "setup.change_added":
+			row.Glyph = "plus"
+		case "setup.change_removed", "setup.change_removed_series":
+			row.Glyph = "cross"
+		}
+		if c.Stops {
+			row.Glyph, row.Warn, row.Cells[0].Tone = "warning", true, page.Bad
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// problemRows returns what holds the draft back: texts that did not parse, and faults of the plan.
+func (m Model) problemRows() (rows []page.Row) {
+	for _, t := range m.invalidInputs() {
+		rows = append(rows, m.warningRow(t.id, phrase.T(t.fault), t.text))
+	}
+	for _, p := range m.verdict.problems {
+		rows = append(rows, m.warningRow(p.Path, fault(p), ""))
+	}
+	return rows
+}
+
+func (m Model) warningRow(path string, why phrase.Text, text string) page.Row {
+	return page.Row{ID: path, Glyph: "warning", Warn: true, Text: m.placeOf(path), Cells: []page.Cell{{Text: why, Tone: page.Bad}, {}, {Text: phrase.Words(inOneLine(text))}}}
+}
+
+// placeOf returns the name of the item at a path.
+func (m Model) placeOf(path string) phrase.Text {
+	at, found := m.locate(path)
+	if !found {
+		return phrase.T("setup.part.office")
+	}
+	p := partOf(at.part)
+	if l, _ := listNamed(p.lists, at.trail[0].list); path != l.path && at.trail[0].i < l.size(&m.draft) {
+		return l.named(&m.draft, at.trail[0].i, m.lang)
+	}
+	return p.name()
+}

@@ -1,0 +1,71 @@
+package setup
+
+import (
+	"strings"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+)
+
+// Hits returns the tabs, items and actions that the window's search finds. An Item is a part, and
+// then "/" with an item's key or "!" with a button.
+func (m Model) Hits() (all []section.Hit) {
+	if m.base.Revision == 0 {
+		return nil
+	}
+	hit := func(p part, rest string, name phrase.Text, also ...string) {
+		all = append(all, section.Hit{Open: section.Open{Entry: p.entry, Item: p.id + rest}, Name: name, Also: strings.Join(also, " ")})
+	}
+	for _, p := range parts() {
+		if say(m.lang, p.name()) != say(m.lang, phrase.T(titles[p.entry])) {
+			hit(p, "", p.name())
+		}
+		for _, l := range p.lists {
+			if !l.fixed {
+				hit(p, "!"+addID+l.path, phrase.T("setup.add."+l.kind))
+			}
+			for i := 0; l.key != nil && !l.alone && i < l.size(&m.draft); i++ {
+				hit(p, "/"+l.key(&m.draft, i), l.row(&m.draft, i, m.lang).Text, m.otherWords(l, i)...)
+			}
+		}
+	}
+	for _, it := range append(m.officeActions(), m.reviewButton()) {
+		if !it.Off {
+			hit(partOf("office"), "!"+it.ID, it.Label)
+		}
+	}
+	return all
+}
+
+// otherWords lets a service be found in every language, and a group of rules by each of them.
+func (m Model) otherWords(l list, i int) (words []string) {
+	if l.kind == "service" {
+		s := m.draft.Services[i]
+		return []string{s.Name.PL, s.Name.EN, s.Name.UK, s.Keywords.In(m.lang)}
+	}
+	if l.fixed {
+		for _, f := range l.form(&m.draft, i) {
+			words = append(words, say(m.lang, f.title()))
+		}
+	}
+	return words
+}
+
+// open shows the Item of a hit, or "offers".
+func (m Model) open(item string) (Model, []Intent) {
+	if item == "" || m.base.Revision == 0 {
+		return m, nil
+	}
+	if item == "offers" {
+		item = "appointments"
+	}
+	item, key, picks := strings.Cut(item, "/")
+	id, button, presses := strings.Cut(item, "!")
+	switch m = m.show(m.startOf(partOf(id))); {
+	case picks:
+		return m.pickThing(key), nil
+	case presses:
+		return m.pressed(button)
+	}
+	return m, nil
+}

@@ -1,0 +1,237 @@
+package setup
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/office/plan"
+)
+
+// position is what an entry of the sidebar shows.
+type position struct {
+	entry section.Entry
+	part  string
+	trail []spot // the selected item at each nesting level
+}
+
+// spot locates an item by list path and index.
+type spot struct {
+	list string
+	i    int
+}
+
+// lists returns the lists at a level of the trail: all of the part's lists at level 0, and below
+// that the open list of the selected item.
+func (m Model) lists(level int) []list {
+	all := partOf(m.part).lists
+	for n := range level {
+		l, ok := listNamed(all, m.trail[n].list)
+		if !ok || l.inner == nil {
+			return nil
+		}
+		name := strings.TrimPrefix(m.trail[n+1].list, l.item(m.trail[n].i)+".")
+		inner, ok := l.inner(name, m.trail[n].i)
+		if !ok {
+			return nil
+		}
+		all = []list{inner}
+	}
+	return all
+}
+
+// listAt returns the list of the selected item at a level.
+func (m Model) listAt(level int) (list, bool) {
+	return listNamed(m.lists(level), m.trail[level].list)
+}
+
+func listNamed(all []list, path string) (list, bool) {
+	i := slices.IndexFunc(all, func(l list) bool { return l.path == path })
+	if i < 0 {
+		return list{}, false
+	}
+	return all[i], true
+}
+
+// here returns the list and index of the selected item. ok is false if there is none.
+func (m Model) here() (l list, i int, ok bool) {
+	if len(m.trail) == 0 {
+		return list{}, 0, false
+	}
+	l, ok = m.listAt(len(m.trail) - 1)
+	i = m.trail[len(m.trail)-1].i
+	return l, i, ok && i < l.size(&m.draft)
+}
+
+// fields returns the fields of the selected item.
+func (m Model) fields() []field {
+	if l, i, ok := m.here(); ok {
+		return l.form(&m.draft, i)
+	}
+	return nil
+}
+
+func (m Model) fieldNamed(id string) (field, bool) {
+	for _, f := range m.fields() {
+		if f.id == id {
+			return f, true
+		}
+	}
+	return field{}, false
+}
+
+// firstSpot returns the position of the first item in any of the lists, or the start of the first
+// list if all are empty.
+func firstSpot(all []list, p *plan.Plan) spot {
+	if i := slices.IndexFunc(all, func(l list) bool { return l.size(p) > 0 }); i >= 0 {
+		return spot{list: all[i].path}
+	}
+	return spot{list: all[0].path}
+}
+
+// indexIn returns the index that follows a list's path: 3 in "services[3].name".
+func indexIn(path, list string) int {
+	rest := strings.TrimPrefix(path, list+"[")
+	i, err := strconv.Atoi(rest[:max(0, strings.Index(rest, "]"))])
+	if err != nil {
+		return 0
+	}
+	return i
+}
+
+// Entry returns the line of the sidebar that was shown last.
+func (m Model) Entry() section.Entry { return m.entry }
+
+// follow turns to an entry of the set-up, as the user left it.
+func (m Model) follow(e section.Entry) Model {
+	if e == m.entry || titles[e] == "" {
+		return m
+	}
+	if m.base.Revision == 0 { // every entry shows the guide
+		m.position = m.startOf(partsOf(e)[0])
+		return m
+	}
+	at, seen := m.visited[e]
+	if !seen {
+		at = m.startOf(partsOf(e)[0])
+	}
+	if m = m.show(at); e == section.Departments && m.department != nil {
+		return m.turn(adding)
+	}
+	return m
+}
+
+func (m Model) startOf(p part) position {
+	return position{p.entry, p.id, []spot{firstSpot(p.lists, &m.draft)}}
+}
+
+func (m Model) show(at position) Model {
+	visited := make(map[section.Entry]position)
+	maps.Copy(visited, m.visited)
+	visited[m.entry] = m.position
+	m.visited, m.position, m.unfolded, m.editLang = visited, at, false, 0
+	return m.leave().settle().turn(home)
+}
+
+// selecting selects an item of the table that is shown.
+func (m Model) selecting(s spot) Model {
+	m.trail = append(slices.Clone(m.trail[:len(m.trail)-1]), s)
+	return m.leave()
+}
+
+// pickThing selects the item with this path or key.
+func (m Model) pickThing(row string) Model {
+	level := len(m.trail) - 1
+	for _, l := range m.lists(level) {
+		for i := range l.size(&m.draft) {
+			if (l.item(i) == row || l.key != nil && l.key(&m.draft, i) == row) && m.trail[level] != (spot{l.path, i}) {
+				return m.selecting(spot{l.path, i})
+			}
+		}
+	}
+	return m
+}
+
+// settle moves the selection to an item that exists.
+func (m Model) settle() Model {
+	for n, at := range m.trail {
+		l, _ := m.listAt(n)
+		size := l.size(&m.draft)
+		if at.i < size {
+			continue
+		}
+		if m.trail = m.trail[:n+1]; size == 0 {
+			return m.selecting(firstSpot(m.lists(n), &m.draft))
+		}
+		return m.selecting(spot{at.list, size - 1})
+	}
+	return m
+}
+
+// keepSelection follows the selected item to its place in a changed draft, so that typing goes on in the same one.
+func (m Model) keepSelection(was *plan.Plan) Model {
+	at := m.trail[0]
+	if l, _ := m.listAt(0); l.key != nil && at.i < l.size(was) {
+		if i, there := places(l, &m.draft)[l.key(was, at.i)]; there && i != at.i {
+			m.trail = []spot{{at.list, i}}
+		}
+	}
+	return m.settle()
+}
+
+// locate returns where the field, item or list at a plan's path is edited.
+func (m Model) locate(path string) (position, bool) {
+	for _, p := range parts() {
+		if trail := trailTo(p.lists, &m.draft, path); trail != nil {
+			return position{p.entry, p.id, trail}, true
+		}
+		for _, l := range p.lists {
+			if within(path, l.path) {
+				return position{p.entry, p.id, []spot{{l.path, indexIn(path, l.path)}}}, true
+			}
+		}
+	}
+	return position{}, false
+}
+
+// within reports whether path is outer or lies below it.
+func within(path, outer string) bool {
+	rest, found := strings.CutPrefix(path, outer)
+	return found && (rest == "" || rest[0] == '[' || rest[0] == '.')
+}
+
+// goTo opens the item or field of a row of the review. What follows a space only makes the row's ID unique.
+func (m Model) goTo(row string) Model {
+	path, _, _ := strings.Cut(row, " ")
+	at, found := m.locate(path)
+	if !found {
+		return m
+	}
+	m = m.show(at)
+	for _, f := range m.fields() {
+		if f.at(path) {
+			m.unfolded, m.editLang = f.rare, max(0, slices.Index(languages, f.lang))
+			return m.focusOn(f.id)
+		}
+	}
+	return m
+}
+
+// Person reports whether the table of people is shown, and who is selected in it.
+func (m Model) Person() (_ plan.PersonID, shown bool) {
+	shown = m.part == "people" && m.Home() && m.base.Revision > 0
+	if i := m.trail[0].i; shown && i < len(m.draft.People) {
+		return m.draft.People[i].ID, true
+	}
+	return "", shown
+}
+
+// SelectPerson selects somebody, if the table of people is shown.
+func (m Model) SelectPerson(id plan.PersonID) Model {
+	if _, shown := m.Person(); shown {
+		return m.pickThing(string(id))
+	}
+	return m
+}

@@ -1,0 +1,46 @@
+package main
+
+import (
+	"context"
+	"errors"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/setup"
+	"okienko/apps/admin/flow/staff"
+	"okienko/internal/devices/speech"
+)
+
+// carrySetup performs an intent of the set-up or of the PINs, and reports whether it was one.
+func (m *manager) carrySetup(ctx context.Context, i flow.Intent) bool {
+	switch i := i.(type) {
+	case staff.Draw:
+		m.drawPIN(i)
+	case setup.ReadFile:
+		go func() { m.loop.Send(readOfficeFile(i.Path)) }()
+	case setup.ReadCopied:
+		fyne.Do(func() {
+			copied := m.app.Clipboard().Content()
+			go func() { m.loop.Send(readList("", []byte(copied))) }()
+		})
+	case setup.WriteFile:
+		go func() { m.loop.Send(writeOfficeFile(i.Path, i.Plan)) }()
+	case setup.KeepDrafts:
+		err := m.drafts.Change(func(d *setup.Drafts) { *d = i.Drafts })
+		if err != nil {
+			m.log.Warn("changes that are not applied are not kept", "error", err)
+		}
+		m.loop.Send(flow.DraftKept{Failed: err != nil})
+	case setup.Listen:
+		go func() {
+			if err := m.sampler.play(ctx, m.bell.Output(), i); err != nil {
+				m.log.Warn("a sample is not heard", "error", err)
+				m.loop.Send(setup.NotHeard{NoVoice: errors.Is(err, speech.ErrNoVoice)})
+			}
+		}()
+	default:
+		return false
+	}
+	return true
+}
