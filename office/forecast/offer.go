@@ -28,6 +28,11 @@ func (f *Forecast) Offer(s *queue.State, id plan.ServiceID, at queue.Moment) Off
 	return o.With(f)
 }
 
+// Uncounted is Offer without Waiting, which costs far more than all the rest.
+func (f *Forecast) Uncounted(s *queue.State, id plan.ServiceID, at queue.Moment) Offer {
+	return Offer{service: id, promised: s.Refuses(id, at), lastEnd: lastEnd(s, id)}.With(f)
+}
+
 // With returns a copy of the offer updated from a newer forecast.
 func (o Offer) With(f *Forecast) Offer {
 	v, _ := f.Service(o.service)

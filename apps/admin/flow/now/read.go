@@ -42,7 +42,7 @@ type prospects struct {
 func newProspects(s *queue.State, f *forecast.Forecast) prospects {
 	p := prospects{offers: make(map[plan.ServiceID]forecast.Offer)}
 	for _, v := range s.Plan.Services {
-		p.offers[v.ID] = f.Offer(s, v.ID, s.Now)
+		p.offers[v.ID] = f.Uncounted(s, v.ID, s.Now)
 	}
 	return p.with(s, f)
 }
