@@ -78,7 +78,7 @@ func closuresOf(path string, at func(*plan.Plan) *[]calendar.Closure) list {
 		key: func(p *plan.Plan, i int) string { return (*at(p))[i].Date.String() },
 		row: func(p *plan.Plan, i int, _ string) page.Row {
 			c := (*at(p))[i]
-			return page.Row{Text: dayName("closure", c.Date), Detail: phrase.Words(c.Reason), End: phrase.T("setup.closed")}
+			return page.Row{Text: dayName("closure", c.Date), Order: dayOrder(c.Date), Detail: phrase.Words(c.Reason), End: phrase.T("setup.closed")}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: item(path, i)}
@@ -101,7 +101,7 @@ func specialOf(path string, at func(*plan.Plan) *[]calendar.Special) list {
 		key: func(p *plan.Plan, i int) string { return (*at(p))[i].Date.String() },
 		row: func(p *plan.Plan, i int, _ string) page.Row {
 			s := (*at(p))[i]
-			return page.Row{Text: dayName("special", s.Date), Detail: phrase.Words(s.Reason), End: phrase.Words(calendartext.Hours(s.Hours))}
+			return page.Row{Text: dayName("special", s.Date), Order: dayOrder(s.Date), Detail: phrase.Words(s.Reason), End: phrase.Words(calendartext.Hours(s.Hours))}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: item(path, i)}
@@ -125,6 +125,8 @@ func specialOf(path string, at func(*plan.Plan) *[]calendar.Special) list {
 		return calendar.Special{Hours: calendar.Span{From: 8 * 60, To: 12 * 60}}
 	})
 }
+
+func dayOrder(d calendar.Date) int64 { return int64(d.Year*10000 + int(d.Month)*100 + d.Day) }
 
 func dayName(kind string, d calendar.Date) phrase.Text {
 	if d.IsZero() {

@@ -19,6 +19,7 @@ func desksList() list {
 			d := p.Desks[i]
 			return page.Row{
 				Text: phrase.T("setup.thing.desk", "Name", itoa(d.Number)), Detail: phrase.Words(departmentName(p, d.Department, lang)), End: phrase.Words(d.Room),
+				Order: int64(d.Number),
 			}
 		},
 		form: func(p *plan.Plan, i int) []field {

@@ -117,8 +117,8 @@ func (m Model) fieldBlock(f field) page.Block {
 	case tick:
 		b.Kind, b.On = page.Check, f.chosen(p)[0] == yesID(true)
 	case opens:
-		label := phrase.Words(say(m.lang, b.Text) + ": " + f.shows(p, m.lang))
-		return page.Block{Kind: page.Actions, ID: f.id, Items: []screen.Item{page.Button(f.id, label, "arrow-right")}}
+		label := phrase.Words(say(m.lang, b.Text) + ": " + f.shows(p, m.lang) + " ›")
+		return page.Block{Kind: page.Actions, ID: f.id, Items: []screen.Item{page.Button(f.id, label, "")}}
 	default:
 		b.Kind, b.Ticks, b.Empty = page.Select, f.kind == several, phrase.T(cmp.Or(f.unset, "setup.none_chosen"))
 		b.Rows = optionRows(f.options(p), f.chosen(p), m.lang)
@@ -142,8 +142,6 @@ func (m Model) formInput(msg Msg) Model {
 	switch msg := msg.(type) {
 	case page.Typed:
 		return m.write(msg.ID, msg.Text)
-	case page.Opened:
-		return m.pickThing(msg.Row).focusForm()
 	case page.Picked:
 		if f, ok := m.fieldNamed(msg.ID); ok && f.options != nil {
 			return m.choose(f, msg.Row)

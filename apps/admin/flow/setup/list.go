@@ -99,7 +99,7 @@ func (l list) item(i int) string { return item(l.path, i) }
 // defaults from beside, the selected item, which is the zero value if none is selected.
 func listOf[T any](l list, at func(p *plan.Plan) *[]T, fresh func(p *plan.Plan, id string, beside T) T) list {
 	l.size = func(p *plan.Plan) int { return len(*at(p)) }
-	l.equal = func(a, b *plan.Plan, i, j int) bool { return reflect.DeepEqual((*at(a))[i], (*at(b))[j]) }
+	l.equal = func(a, b *plan.Plan, i, j int) bool { return reflect.DeepEqual(&(*at(a))[i], &(*at(b))[j]) }
 	l.swap = func(p *plan.Plan, i, j int) { (*at(p))[i], (*at(p))[j] = (*at(p))[j], (*at(p))[i] }
 	l.add = func(p *plan.Plan, beside int) {
 		var chosen T

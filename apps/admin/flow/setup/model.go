@@ -64,6 +64,9 @@ type Model struct {
 	draft   plan.Plan // shares memory with them: change it only through edited
 	verdict verdict
 
+	changes   int    // as the bar counts them
+	countedIn string // the field that was being edited then
+
 	position
 	visited  map[section.Entry]position
 	editLang int      // index in languages of the names that forms show
@@ -141,7 +144,7 @@ func (m Model) handle(msg Msg) (Model, []Intent) {
 		return m.open(msg.Item)
 	case page.Pressed:
 		return m.pressed(msg.ID)
-	case page.Typed, page.Chose, page.Picked, page.Opened:
+	case page.Typed, page.Chose, page.Picked:
 		return m.input(msg)
 	case page.Left:
 		m.writes, m.passed = "", append(slices.Clone(m.passed), msg.ID)

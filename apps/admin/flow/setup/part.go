@@ -2,6 +2,7 @@ package setup
 
 import (
 	"slices"
+	"sync"
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
@@ -15,7 +16,7 @@ type part struct {
 }
 
 // parts returns the parts of a plan, in the order of the window.
-func parts() []part {
+var parts = sync.OnceValue(func() []part {
 	return []part{
 		{"services", section.Services, []list{servicesList()}},
 		{"menu", section.Services, []list{menuList("menu", topMenu)}},
@@ -34,7 +35,7 @@ func parts() []part {
 		{"reasons", section.Settings, []list{parkReasonsList(), breakReasonsList()}},
 		{"speech", section.Settings, []list{pronunciationsList()}},
 	}
-}
+})
 
 // titles are the catalogue keys of the sidebar entries that the parts fill.
 var titles = map[section.Entry]string{
@@ -48,7 +49,7 @@ func partOf(id string) part {
 }
 
 func partsOf(e section.Entry) []part {
-	return slices.DeleteFunc(parts(), func(p part) bool { return p.entry != e })
+	return slices.DeleteFunc(slices.Clone(parts()), func(p part) bool { return p.entry != e })
 }
 
 func (p part) name() phrase.Text { return phrase.T("setup.part." + p.id) }

@@ -20,7 +20,7 @@ func (m Model) reviewButton() screen.Item {
 	return b
 }
 
-func (m Model) changeCount() int { return m.verdict.changes + len(m.invalidInputs()) }
+func (m Model) changeCount() int { return m.changes + len(m.invalidInputs()) }
 
 // withBar gathers the unapplied changes at the window's foot.
 func (m Model) withBar(p page.Page, next screen.Item) page.Page {

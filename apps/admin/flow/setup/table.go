@@ -49,7 +49,7 @@ func (m Model) table(id string, v view, lists []list, problems []plan.Problem) p
 		b.Rows = slices.Grow(b.Rows, l.size(v.plan))
 		for i := range l.size(v.plan) {
 			r := l.row(v.plan, i, m.lang)
-			row := page.Row{ID: cmp.Or(r.ID, l.item(i)), Letter: r.Letter, Glyph: r.Glyph, Text: r.Text, On: selected == spot{l.path, i}}
+			row := page.Row{ID: cmp.Or(r.ID, l.item(i)), Letter: r.Letter, Glyph: r.Glyph, Text: r.Text, Order: r.Order, On: selected == spot{l.path, i}}
 			if cells != nil {
 				row.Cells = cells[i]
 			} else {

@@ -13,19 +13,25 @@ import (
 type verdict struct {
 	current  bool
 	differs  bool // from the plan in force
-	changes  int
+	counted  bool // Model.changes is exact
 	problems []plan.Problem
 	lacks    []lack
 }
 
 func (m Model) judged() Model {
-	if m.verdict.current {
-		return m
+	if !m.verdict.current {
+		draft := m.draft
+		m.verdict = verdict{current: true, differs: differ(m.base, draft), lacks: lacksIn(&draft)}
+		if m.verdict.differs {
+			m.verdict.problems = m.check()
+		}
 	}
-	draft, base := m.draft, m.base
-	m.verdict = verdict{current: true, differs: differ(base, draft), lacks: lacksIn(&draft)}
-	if m.verdict.differs {
-		m.verdict.problems, m.verdict.changes = m.check(), max(1, len(Changes(&base, &draft, m.live, m.lang)))
+	switch {
+	case !m.verdict.differs:
+		m.changes, m.countedIn = 0, ""
+	case !m.verdict.counted && (m.writes == "" || m.writes != m.countedIn): // further letters are the same change
+		base, draft := m.base, m.draft
+		m.changes, m.countedIn, m.verdict.counted = max(1, len(Changes(&base, &draft, m.live, m.lang))), m.writes, true
 	}
 	return m
 }
