@@ -100,13 +100,8 @@ func run(a fyne.App, s *appshell.Shell) {
 	m.raise = func() { fyne.Do(w.RequestFocus) }
 	m.files = filedialog.New(w, appshell.Documents(), m.act)
 	v := view.New(m.act)
-	contrast := false
 	m.loop = apploop.New(flow.New(m.settings(s)), flow.Update, func(model flow.Model) {
 		p := model.Page()
-		if p.Contrast != contrast {
-			contrast = p.Contrast
-			a.Settings().SetTheme(widgets.NewTheme(appshell.Palette(contrast)))
-		}
 		v.Show(p)
 		m.files.Follow(p)
 		s.SetLanguage(p.Lang)
