@@ -19,8 +19,10 @@ import (
 	"okienko/apps/admin/flow/audit"
 	"okienko/apps/admin/flow/displaced"
 	"okienko/apps/admin/flow/now"
+	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/setup"
+	"okienko/apps/admin/flow/statistics"
 	"okienko/apps/admin/view"
 	"okienko/cluster"
 	"okienko/examples/lesznowola"
@@ -217,14 +219,18 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		go m.rescuer.survey(ctx)
 	case flow.Rescue:
 		go m.rescuer.rescue(ctx, i)
-	case flow.Count:
-		go m.count(ctx, i.Question)
+	case statistics.Count:
+		go m.count(ctx, i)
+	case saving.Save:
+		go m.saveChosen(i)
+	case saving.Open:
+		go m.openDocument(i)
+	case saving.Print:
+		go m.printDocument(i)
 	case flow.Save:
 		go m.save(i)
 	case flow.OpenSaved:
 		go m.openSaved(i.Path)
-	case flow.Print:
-		go m.print(i)
 	case flow.RememberLook:
 		if err := m.look.Change(func(look *flow.RememberLook) { *look = i }); err != nil {
 			m.log.Warn("how the window looks is not remembered", "error", err)

@@ -60,7 +60,7 @@ func (m Model) tabPage() (p page.Page) {
 func (m Model) shown() (p page.Page, first bool) {
 	build := tabOf(m.tab).page
 	if build == nil {
-		return m.ownPage(), m.at == overview || m.at == counted
+		return m.ownPage(), m.at == overview
 	}
 	p, first = build(m)
 	p.Top = append(m.offlineAlarm(), p.Top...)

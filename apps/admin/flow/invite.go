@@ -50,8 +50,6 @@ func (m Model) chose(c page.Chose) Model {
 		m.invite.staysOn = c.Option == 0
 	case c.ID == standsID:
 		m.invite.inStaffRoom = c.Option == 1
-	default:
-		return m.countChose(c)
 	}
 	return m
 }

@@ -13,6 +13,7 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
+	"okienko/apps/admin/flow/statistics"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/phrase"
@@ -72,8 +73,7 @@ type Model struct {
 	paper       keypaper.Model // a new recovery key being written down
 	replacesKey bool           // the office already had a recovery key
 	recipient   string         // recipient of the new key
-	count       figuresState
-	days        [2]string // first and last day of a range, as typed
+	statistics  statistics.Model
 	tab         section.Entry
 	opened      section.Entry // the last whose section was told that it is shown
 	empty       bool          // the office has no plan
@@ -116,6 +116,7 @@ func New(cfg Config) Model {
 		staff:   staff.New(cfg.Zone), audit: audit.New(cfg.Zone), auth: authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
 	}
 	m.appointments, m.backups, m.help = appointments.New(), backups.New(), newHelpCalls()
+	m.statistics = statistics.New()
 	m, _ = m.updateTabs(nil) // tells them the language
 	return m
 }

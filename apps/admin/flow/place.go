@@ -1,9 +1,6 @@
 package flow
 
 import (
-	"strings"
-
-	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/keypaper"
 	"okienko/internal/ui/page"
@@ -45,18 +42,11 @@ const (
 	copyingKey   place = "new_key_shown"
 	provingKey   place = "new_key_check"
 	keptKey      place = "key_kept"
-
-	counted            place = "figures"
-	spanning           place = "figures_days"
-	choosingDepartment place = "figures_department"
-	choosingBy         place = "figures_by"
-	fairly             place = "figures_fair"
-	saving             place = "figures_save"
 )
 
-// ownPage returns the current machines or figures page.
+// ownPage returns the current machines page.
 func (m Model) ownPage() page.Page {
-	if !m.known && (m.at == overview || m.at == counted) {
+	if !m.known && m.at == overview {
 		return m.connecting()
 	}
 	p := pages[m.at](m)
@@ -78,8 +68,6 @@ var pages = map[place]func(Model) page.Page{
 	provingKey: Model.provingKey, keptKey: Model.keptKey,
 	lost: Model.lost, surveying: Model.surveying, keying: Model.keying, agreeing: Model.agreeing,
 	rescuing: Model.rescuing, rescued: Model.rescuedPage,
-	counted: Model.countedPage, spanning: Model.spanningPage, choosingDepartment: Model.choosingDepartmentPage,
-	choosingBy: Model.choosingByPage, fairly: Model.fairPage, saving: Model.savingPage,
 }
 
 // pressed handles a button press.
@@ -104,11 +92,9 @@ var acts = map[place]func(Model, string) (Model, []Intent){
 	checkingKey: Model.checkingKeyDoes, replacingKey: Model.replacingKeyDoes, copyingKey: Model.copyingKeyDoes,
 	provingKey: Model.provingKeyDoes, keptKey: Model.keptKeyDoes, lost: Model.lostDoes, surveying: Model.surveyingDoes,
 	keying: Model.keyingDoes, agreeing: Model.agreeingDoes, rescued: Model.rescuedDoes,
-	counted: Model.countedDoes, spanning: Model.spanningDoes, choosingDepartment: Model.toCounted,
-	choosingBy: Model.toCounted, fairly: Model.toCounted, saving: Model.savingDoes,
 }
 
-// update applies a message to the machines and figures pages.
+// update applies a message to the machines pages.
 func (m Model) update(msg Msg) (Model, []Intent) {
 	switch msg := msg.(type) {
 	case feed.News:
@@ -121,26 +107,17 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		if m.empty { // which counts only after a while
 			m = m.selectInitialTab()
 		}
-		return m.noteDamage().tick().follow()
+		return m.noteDamage().tick(), nil
 	case feed.Contact:
 		m = m.hearContact(msg).noteDamage()
 		if msg.Current && m.line.Text.Key == "admin.line_no_code" { // it failed for lack of a connection
 			m.line = page.Line{}
-		}
-	case section.Open:
-		if msg.Entry == section.Statistics {
-			return m.beginCounting()
-		} else if strings.HasPrefix(string(m.at), "figures") {
-			m = m.turn(overview)
 		}
 	case Health:
 		m.health = msg
 	case Programs:
 		m = m.hearPrograms(msg)
 	case feed.Answered:
-		if msg.Tag != "" && msg.Tag == m.count.taking.tag {
-			return m.recorded(msg)
-		}
 		return m.answered(msg), nil
 	case page.Typed:
 		m = m.write(msg)
@@ -181,16 +158,6 @@ func (m Model) outside(msg Msg) Model {
 		return m.surveyed(msg)
 	case Named:
 		m.client = msg.Client
-	case Counted:
-		m.count = m.count.hear(msg)
-		return m.withhold()
-	case Saved:
-		if m.tab == section.Screens { // its proof of play
-			break
-		}
-		if m.count.written = msg.Path; msg.Why != "" {
-			return m.say(msg.Why)
-		}
 	}
 	return m
 }
@@ -200,12 +167,6 @@ func (m Model) write(t page.Typed) Model {
 	switch {
 	case m.at == inviting:
 		m.invite.name = t.Text
-	case t.ID == folderID:
-		m.count.folder = t.Text
-	case t.ID == fromID:
-		m.days[0] = t.Text
-	case t.ID == toID:
-		m.days[1] = t.Text
 	default:
 		m.typed = t.Text
 	}
@@ -221,8 +182,6 @@ func (m Model) picked(p page.Picked) (Model, []Intent) {
 		return m.morePicked(p.Row)
 	case surveying:
 		m.rescue.from = machines.ID(p.Row)
-	case spanning, choosingDepartment, choosingBy:
-		return m.countPicked(p)
 	}
 	return m, nil
 }

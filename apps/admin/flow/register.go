@@ -34,16 +34,9 @@ type register struct {
 
 	replacements []machines.Replacement // replaced as a whole, and never changed
 
-	departments []plan.DepartmentID
-	names       map[string]plan.Names // of departments and services, for figures
-	revision    int                   // plan revision that names came from
-	firstDay    string                // first day with history; empty if none
-
 	shifts   []shift
 	secrets  secretsState
 	fromFile queue.FromFile
-
-	noFigures, noPersons refusals // why the user may not see figures
 }
 
 // news copies the parts of the office's state that the window needs.
@@ -53,8 +46,6 @@ func (m Model) news(n feed.News) Model {
 		return m
 	}
 	m.known, m.empty = true, n.State.Queue.Plan.Revision == 0
-	m.count.stale = m.count.stale || n.Jump || len(n.Events) > 0
-	before := m.office
 	m.office = register{
 		name:        n.State.Queue.Plan.Name,
 		machines:    slices.Clone(n.State.Machines.Machines),
@@ -72,21 +63,11 @@ func (m Model) news(n feed.News) Model {
 		plan:        n.State.Queue.Plan,
 		pepper:      n.State.People.Pepper,
 		keyUses:     n.State.Machines.KeyUses,
-		departments: before.departments, names: before.names, revision: before.revision,
 	}
 	m.office.replacements = n.State.Machines.Replacements
 	m.office.shifts = shiftsIn(&n.State.Queue)
 	m.office.secrets, m.office.fromFile = secretsIn(n.State), n.State.Queue.FromFile
-	if sealed := n.State.History.Sealed; len(sealed) > 0 {
-		m.office.firstDay = sealed[0].Date
-	}
-	if p := &n.State.Queue.Plan; before.names == nil || p.Revision != before.revision {
-		m.office.names, m.office.revision, m.office.departments = namesIn(p), p.Revision, nil
-		for _, d := range p.Departments {
-			m.office.departments = append(m.office.departments, d.ID)
-		}
-	}
-	return m.checkInvitation().selectInitialTab().guardFigures(n.State)
+	return m.checkInvitation().selectInitialTab()
 }
 
 // machine returns the selected machine, defaulting to this one and then to the first.

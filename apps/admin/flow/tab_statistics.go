@@ -1,7 +1,18 @@
 package flow
 
-import "okienko/apps/admin/flow/section"
+import (
+	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/statistics"
+	"okienko/internal/ui/page"
+)
 
 func statisticsTab() tab {
-	return tab{entries: []section.Entry{section.Statistics}, update: nil, page: nil}
+	return tab{
+		entries: []section.Entry{section.Statistics},
+		update: func(m Model, msg Msg) (_ Model, intents []Intent) {
+			m.statistics, intents = statistics.Update(m.statistics, msg, m.window())
+			return m, intents
+		},
+		page: func(m Model) (page.Page, bool) { return m.statistics.Page(m.window()), true },
+	}
 }

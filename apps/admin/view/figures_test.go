@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/statistics"
 	"okienko/office"
 	"okienko/office/figures"
 	"okienko/office/history"
@@ -38,7 +39,7 @@ func figuresOf(n int) figures.Figures {
 }
 
 // figuresReply returns sample figures in answer to q.
-func figuresReply(q figures.Question, booked bool) flow.Counted {
+func figuresReply(q figures.Question, booked bool) statistics.Counted {
 	r := figures.Report{Question: q, Days: 15, Today: true, All: figuresOf(1204)}
 	for i := range services {
 		row := figures.Row{Key: fmt.Sprint("s", i), Figures: figuresOf(310 / (i + 1))}
@@ -65,7 +66,7 @@ func figuresReply(q figures.Question, booked bool) flow.Counted {
 		{Class: "ordinary", Wait: figuresOf(310).Wait, Longest: over("A031", "A048", "preferential", "score", 23)},
 		{Class: "preferential", Wait: figuresOf(20).Wait, Longest: over("C012", "C019", "ordinary", "hand", 11)},
 	}
-	return flow.Counted{Question: q, Report: r}
+	return statistics.Counted{Question: q, Report: r}
 }
 
 // counted returns a window with November's figures, after msgs.
@@ -82,10 +83,14 @@ func countedIn(s *office.State, msgs ...flow.Msg) flow.Model {
 		var intents []flow.Intent
 		m, intents = flow.Update(m, msg)
 		for _, i := range intents {
-			if ask, is := i.(flow.Count); is {
+			if ask, is := i.(statistics.Count); is {
 				m, _ = flow.Update(m, figuresReply(ask.Question, len(s.Queue.Plan.Appointments) > 0))
 			}
 		}
 	}
 	return m
+}
+
+func figureScenes() map[string]flow.Model {
+	return map[string]flow.Model{"figures": counted(), "figures-fair": counted(press("fair"))}
 }

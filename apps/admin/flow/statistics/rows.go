@@ -1,10 +1,11 @@
-package flow
+package statistics
 
 import (
 	"sort"
 	"strconv"
 	"time"
 
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -16,8 +17,8 @@ import (
 // inOrder returns the report's rows in display order: times chronologically, desks by number, and
 // everything else by most visits.
 func (m Model) inOrder() []figures.Row {
-	rows := append([]figures.Row(nil), m.count.report.Rows...)
-	switch m.count.report.By {
+	rows := append([]figures.Row(nil), m.report.Rows...)
+	switch m.report.By {
 	case figures.ByHour, figures.ByDay, figures.ByMonth:
 		return rows // already sorted by key
 	case figures.ByDesk:
@@ -39,12 +40,12 @@ func (m Model) deskNumber(r figures.Row) int {
 
 // label returns the heading of a row.
 func (m Model) label(r figures.Row) phrase.Text {
-	by := m.count.report.By
+	by := m.report.By
 	if r.Key == "" {
 		return phrase.T("figures.nobody")
 	}
-	if names, known := m.office.names[string(by)+" "+r.Key]; known {
-		return phrase.Words(names.In(m.look.Lang))
+	if names, known := m.names[string(by)+" "+r.Key]; known {
+		return phrase.Words(names.In(m.w.Lang))
 	}
 	switch by {
 	case figures.ByClass:
@@ -56,10 +57,10 @@ func (m Model) label(r figures.Row) phrase.Text {
 			return phrase.Words(strconv.Itoa(h) + "–" + strconv.Itoa(h+1))
 		}
 	case figures.ByDay:
-		return phrase.Words(dateWords(r.Key))
+		return phrase.Words(calendartext.Date(dateOf(r.Key)))
 	case figures.ByMonth:
 		if d, err := calendar.ParseDate(r.Key + "-01"); err == nil {
-			return monthText(d.Year, d.Month)
+			return monthOf(d).text()
 		}
 	case figures.ByDesk:
 		if r.Name != "" {
@@ -75,7 +76,7 @@ func (m Model) label(r figures.Row) phrase.Text {
 // labelCell returns a row's heading for export, with dates and times as typed cells.
 func (m Model) labelCell(r figures.Row) phrase.Cell {
 	label := m.label(r)
-	switch by := m.count.report.By; by {
+	switch by := m.report.By; by {
 	case figures.ByHour:
 		if h, err := strconv.Atoi(r.Key); err == nil {
 			return phrase.TimeOfDay(label, h*60)
@@ -94,10 +95,10 @@ func (m Model) labelCell(r figures.Row) phrase.Cell {
 
 // sheet returns the table of a topic, with the totals in the first row.
 func (m Model) sheet(t topic) page.SheetData {
-	if m.count.topic == queueTopic {
+	if m.topic == queueTopic {
 		return m.queueSheet()
 	}
-	s := page.SheetData{Heads: []phrase.Text{byText(m.count.report.By)}}
+	s := page.SheetData{Heads: []phrase.Text{byText(m.report.By)}}
 	for _, c := range t.columns {
 		s.Heads = append(s.Heads, phrase.T(c.head))
 	}
@@ -108,7 +109,7 @@ func (m Model) sheet(t topic) page.SheetData {
 		}
 		s.Rows = append(s.Rows, row)
 	}
-	add(phrase.T("figures.together"), &m.count.report.All, true)
+	add(phrase.T("figures.together"), &m.report.All, true)
 	for _, r := range m.inOrder() {
 		add(m.label(r), &r.Figures, false)
 	}
@@ -117,7 +118,7 @@ func (m Model) sheet(t topic) page.SheetData {
 
 func (m Model) queueSheet() page.SheetData {
 	s := page.SheetData{Heads: []phrase.Text{phrase.T("figures.from_time"), phrase.T("figures.queue_mean"), phrase.T("figures.queue_most")}}
-	for _, q := range m.count.report.Queue {
+	for _, q := range m.report.Queue {
 		s.Rows = append(s.Rows, page.SheetRow{Cells: []phrase.Cell{
 			phrase.TimeOfDay(phrase.Words(timeOfDay(q.Minute)), q.Minute), phrase.Decimal(round(q.Mean, 10), 1), phrase.Count(q.Most),
 		}})
@@ -147,7 +148,7 @@ func (m Model) chartOf(i int) screen.Chart {
 	}
 	t := topics[i]
 	rows, c := m.inOrder(), screen.Chart{Form: screen.BarChart, Digits: t.drawn[0].unit.digits()}
-	switch by := m.count.report.By; by {
+	switch by := m.report.By; by {
 	case figures.ByHour, figures.ByDay, figures.ByMonth:
 		c.Form, c.Axis = screen.ColumnChart, byText(by)
 		if len(rows) > mostColumns {
@@ -186,11 +187,11 @@ func (m Model) drawnFirst(rows []figures.Row, by measure) []figures.Row {
 // short returns a row's short label for a chart axis.
 func (m Model) short(r figures.Row) phrase.Text {
 	switch d, err := calendar.ParseDate(r.Key); {
-	case m.count.report.By == figures.ByHour:
+	case m.report.By == figures.ByHour:
 		return phrase.Words(strconv.Itoa(atoi(r.Key)))
-	case m.count.report.By == figures.ByDay && err == nil:
+	case m.report.By == figures.ByDay && err == nil:
 		return phrase.Words(strconv.Itoa(d.Day) + "." + twoDigits(int(d.Month)))
-	case m.count.report.By == figures.ByMonth && len(r.Key) == len("2026-11"):
+	case m.report.By == figures.ByMonth && len(r.Key) == len("2026-11"):
 		return phrase.Words(r.Key[5:] + "." + r.Key[:4])
 	}
 	return m.label(r)
@@ -215,7 +216,7 @@ func (m Model) queueChart() screen.Chart {
 	c := screen.Chart{Form: screen.ColumnChart, Axis: phrase.T("figures.by.hour"), Digits: 1, Series: []screen.Series{
 		{Name: phrase.T("figures.queue_mean")}, {Name: phrase.T("figures.queue_most")},
 	}}
-	for _, q := range m.count.report.Queue {
+	for _, q := range m.report.Queue {
 		c.Labels = append(c.Labels, phrase.Words(timeOfDay(q.Minute)))
 		c.Series[0].Values = append(c.Series[0].Values, round(q.Mean, 10))
 		c.Series[1].Values = append(c.Series[1].Values, 10*q.Most)

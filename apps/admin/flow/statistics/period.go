@@ -1,0 +1,92 @@
+package statistics
+
+import (
+	"strconv"
+	"time"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/figures"
+)
+
+// period is a run of days, both ends included.
+type period struct{ from, to calendar.Date }
+
+func periodOf(q figures.Question) period { return period{dateOf(q.From), dateOf(q.To)} }
+
+// dateOf reads a date that the program has written.
+func dateOf(text string) calendar.Date {
+	d, _ := calendar.ParseDate(text)
+	return d
+}
+
+func midnight(d calendar.Date) time.Time {
+	return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC)
+}
+
+func addMonths(d calendar.Date, n int) calendar.Date {
+	return calendar.DateOf(midnight(d).AddDate(0, n, 0), time.UTC)
+}
+
+func weekOf(d calendar.Date) period {
+	monday := d.AddDays(-(int(d.Weekday()) + 6) % 7)
+	return period{monday, monday.AddDays(6)}
+}
+
+func monthOf(d calendar.Date) period {
+	d.Day = 1
+	return period{d, addMonths(d, 1).AddDays(-1)}
+}
+
+func yearOf(d calendar.Date) period {
+	d.Month, d.Day = time.January, 1
+	return period{d, addMonths(d, 12).AddDays(-1)}
+}
+
+// in returns q for these days.
+func (p period) in(q figures.Question) figures.Question {
+	q.From, q.To = p.from.String(), p.to.String()
+	return q
+}
+
+func (p period) days() int {
+	return int((midnight(p.to).Unix()-midnight(p.from).Unix())/(24*60*60)) + 1
+}
+
+// months returns how many whole months p consists of, or 0 if it begins or ends within one.
+func (p period) months() int {
+	if p.from.Day != 1 || p.to.AddDays(1).Day != 1 {
+		return 0
+	}
+	return 12*(p.to.Year-p.from.Year) + int(p.to.Month-p.from.Month) + 1
+}
+
+// shift moves p by its own length, so that a month stays a month and a quarter a quarter.
+func (p period) shift(by int) period {
+	if n := p.months(); n > 0 {
+		return period{addMonths(p.from, by*n), addMonths(p.from, (by+1)*n).AddDays(-1)}
+	}
+	return period{p.from.AddDays(by * p.days()), p.to.AddDays(by * p.days())}
+}
+
+var monthKeys = [...]string{
+	"month.january", "month.february", "month.march", "month.april", "month.may", "month.june",
+	"month.july", "month.august", "month.september", "month.october", "month.november", "month.december",
+}
+
+// text names the period as briefly as it can.
+func (p period) text() phrase.Text {
+	year, last := strconv.Itoa(p.from.Year), calendartext.Date(p.to)
+	switch {
+	case p.months() == 1:
+		return phrase.T(monthKeys[p.from.Month-1], "Year", year)
+	case p == yearOf(p.from):
+		return phrase.Words(year)
+	case p.from == p.to:
+		return phrase.Words(last)
+	case monthOf(p.from) == monthOf(p.to):
+		return phrase.Words(strconv.Itoa(p.from.Day) + "–" + last)
+	}
+	return phrase.Words(calendartext.Date(p.from) + " – " + last)
+}

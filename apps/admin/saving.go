@@ -1,0 +1,66 @@
+package main
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/apps/admin/flow/saving"
+	"okienko/internal/sheets/report"
+	"okienko/internal/sys/durable"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/window/appshell"
+)
+
+func (m *manager) saveChosen(s saving.Save) {
+	path, err := writeDocument(s, 0o644)
+	result := saving.Saved{ID: s.ID, Path: path}
+	if err != nil {
+		m.log.Warn("a document is not saved", "error", err)
+		result.Why = "saving.not_saved"
+	}
+	m.loop.Send(result)
+}
+
+func (m *manager) openDocument(o saving.Open) {
+	if appshell.OpenFile(m.app, o.Path) != nil {
+		m.loop.Send(saving.Saved{ID: o.ID, Path: o.Path, Why: "saving.not_opened"})
+	}
+}
+
+// printDocument opens a temporary PDF, which the computer's other accounts cannot read.
+func (m *manager) printDocument(p saving.Print) {
+	path, err := writeDocument(saving.Save{Path: filepath.Join(os.TempDir(), p.Name), Format: saving.PDF, Document: p.Document, Lang: p.Lang}, 0o600)
+	if err == nil {
+		err = appshell.OpenFile(m.app, path)
+	}
+	if err != nil {
+		m.log.Warn("a document is not opened for printing", "error", err)
+		m.loop.Send(saving.Saved{ID: p.ID, Why: "saving.not_printed"})
+	}
+}
+
+// writeDocument returns the path that it has written, or tried to.
+func writeDocument(s saving.Save, mode os.FileMode) (string, error) {
+	if !strings.EqualFold(filepath.Ext(s.Path), string(s.Format)) {
+		s.Path = unusedPath(s.Path + string(s.Format))
+	}
+	say := func(t phrase.Text) string { return i18n.Say(s.Lang, t) }
+	return s.Path, durable.Write(s.Path, mode, func(w io.Writer) error {
+		switch s.Format {
+		case saving.CSV:
+			return report.CSV(w, s.Document, s.Lang, say)
+		case saving.PDF:
+			return report.PDF(w, s.Document, s.Lang, time.Now(), pageOf, say)
+		}
+		return report.XLSX(w, s.Document, say)
+	})
+}
+
+func pageOf(n, of int) phrase.Text {
+	return phrase.T("saving.page", "Page", strconv.Itoa(n), "Pages", strconv.Itoa(of))
+}
