@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/statistics"
+	"okienko/office/figures"
 )
 
 // queryTimeout is the timeout for a member to compute figures for up to ten years.
@@ -12,8 +13,11 @@ const queryTimeout = 20 * time.Second
 
 // count asks a member for figures.
 func (m *manager) count(ctx context.Context, c statistics.Count) {
-	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
-	defer cancel()
-	r, err := m.link.Client().Figures(ctx, c.Question)
-	m.loop.Send(statistics.Counted{Question: c.Question, Report: r, Why: whyNot(err, "figures.line_no_answer")})
+	result, err := c.Answer(func(q figures.Question) (figures.Report, error) {
+		ctx, cancel := context.WithTimeout(ctx, queryTimeout)
+		defer cancel()
+		return m.link.Client().Figures(ctx, q)
+	})
+	result.Why = whyNot(err, "figures.line_no_answer")
+	m.loop.Send(result)
 }

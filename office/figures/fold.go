@@ -13,6 +13,7 @@ type Fold struct {
 	groups   map[string]*group
 	queue    queueLength
 	fair     fairness
+	week     week
 	days     int
 }
 
@@ -33,7 +34,10 @@ func (f *Fold) Add(s *Summary) {
 		return
 	}
 	f.days++
-	d := f.begin(s)
+	if f.question.Until > 0 && s.Date == f.question.To {
+		s = s.until(60 * f.question.Until)
+	}
+	d, weekday := f.begin(s), f.week.begin(s.Date)
 	for i := range s.Visits {
 		v := &s.Visits[i]
 		if v.First {
@@ -44,6 +48,7 @@ func (f *Fold) Add(s *Summary) {
 			line.Visit(v)
 			d.person(v, line)
 			d.length.add(v)
+			weekday.add(v)
 			f.fair.visit(s.Words[v.Class], v)
 		}
 	}

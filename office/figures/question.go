@@ -33,6 +33,10 @@ type Question struct {
 	To         string            `json:"to"`   // the last one
 	Department plan.DepartmentID `json:"department,omitempty"`
 	By         By                `json:"by,omitempty"`
+
+	// Until, in minutes since midnight, counts the last day only as it stood then. A member that does
+	// not know it counts the whole day, and leaves Until out of its Report.
+	Until int `json:"until,omitempty"`
 }
 
 // Covers reports whether date is in the question's period.
@@ -47,7 +51,7 @@ func (q Question) Asks() bool {
 	}
 	for _, by := range Bys() {
 		if by == q.By {
-			return q.From <= q.To
+			return q.From <= q.To && 0 <= q.Until && q.Until <= dayMinutes
 		}
 	}
 	return false

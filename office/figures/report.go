@@ -12,6 +12,7 @@ type Report struct {
 	Rows    []Row     `json:"rows,omitempty"`
 	Queue   []Quarter `json:"queue,omitempty"`
 	Fair    []Fair    `json:"fair,omitempty"`
+	Week    []Weekday `json:"week,omitempty"` // from Monday
 }
 
 // Row is one row of a report.
@@ -23,7 +24,7 @@ type Row struct {
 
 // Report returns the result of the fold, with rows sorted by key.
 func (f *Fold) Report() Report {
-	r := Report{Question: f.question, Days: f.days, Queue: f.queue.report(), Fair: f.fair.report()}
+	r := Report{Question: f.question, Days: f.days, Queue: f.queue.report(), Fair: f.fair.report(), Week: f.week.report()}
 	var all Tally
 	all.Merge(&f.rest)
 	for key, g := range f.groups { // sorted below

@@ -102,6 +102,6 @@ func appointmentScenes() map[string]flow.Model {
 		"web":            withWeb(),
 		"web-invite":     window(town(), health(), inviteWeb...),
 		"web-code":       window(town(), health(), append(inviteWeb, press("next"), code)...),
-		"figures-booked": countedIn(offering, press("figures.topic.appointments")),
+		"figures-booked": countedIn(offering, press("appointments")),
 	}
 }

@@ -41,9 +41,13 @@ var (
 func PDF(to io.Writer, d screen.Document, lang string, now time.Time, page func(n, of int) phrase.Text, say Say) (err error) {
 	defer printable.Recover("pages to print", &err)
 	drawn := func(t phrase.Text) string { return printable.Text(say(t)) }
-	p := &pages{Fpdf: fpdf.New("L", "mm", "A4", ""), lang: lang, say: drawn}
+	way := "L"
+	if d.Summary != nil {
+		way = "P"
+	}
+	p := &pages{Fpdf: fpdf.New(way, "mm", "A4", ""), lang: lang, say: drawn}
 	total := p.count(d, now, page)
-	p = &pages{Fpdf: fpdf.New("L", "mm", "A4", ""), lang: lang, say: drawn, total: total}
+	p = &pages{Fpdf: fpdf.New(way, "mm", "A4", ""), lang: lang, say: drawn, total: total}
 	p.write(d, now, page)
 	if err := p.Output(to); err != nil {
 		return fmt.Errorf("write pages to print: %w", err)
@@ -75,6 +79,10 @@ func (p *pages) write(d screen.Document, now time.Time, page func(n, of int) phr
 	p.SetAutoPageBreak(false, margin)
 	p.SetFooterFunc(func() { p.foot(page) })
 	p.AddPage()
+	if d.Summary != nil {
+		p.summary(d.Summary)
+		return
+	}
 	p.title(d)
 	for _, t := range d.Tables {
 		if !t.Wide {

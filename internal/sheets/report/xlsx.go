@@ -26,13 +26,8 @@ func XLSX(to io.Writer, d screen.Document, say Say) (err error) {
 	if err != nil {
 		return fmt.Errorf("write a workbook: %w", err)
 	}
-	book := workbook{f, say, typeface, make(map[look]int)}
-	for i := range d.Tables {
-		if err := book.sheet(i, d); err != nil {
-			return fmt.Errorf("write a workbook: %w", err)
-		}
-	}
-	if err := book.notes(d); err != nil {
+	book := workbook{f, say, typeface, make(map[look]int), new(int)}
+	if err := book.sheets(d); err != nil {
 		return fmt.Errorf("write a workbook: %w", err)
 	}
 	if err := f.SetDocProps(&excelize.DocProperties{Title: say(d.Title), Creator: "Okienko"}); err != nil {
@@ -49,6 +44,30 @@ type workbook struct {
 	say      Say
 	typeface string
 	styles   map[look]int
+	added    *int // sheets
+}
+
+func (b workbook) sheets(d screen.Document) (err error) {
+	if d.Summary != nil {
+		err = b.summary(d)
+	}
+	for _, t := range d.Tables {
+		err = errors.Join(err, b.sheet(t, d))
+	}
+	if len(d.Terms.Rows) > 0 {
+		err = errors.Join(err, b.terms(d.Terms))
+	}
+	return errors.Join(err, b.notes(d))
+}
+
+// add adds a sheet and returns its name. A new file comes with its first.
+func (b workbook) add(title phrase.Text) (string, error) {
+	name := sheetName(b.say(title), *b.added)
+	if *b.added++; *b.added == 1 {
+		return name, b.SetSheetName(b.GetSheetName(0), name)
+	}
+	_, err := b.NewSheet(name)
+	return name, err
 }
 
 // longestName is the maximum length of a sheet name in UTF-16 code units; an emoji takes two.
@@ -76,26 +95,21 @@ func sheetName(title string, no int) string {
 // the table.
 const (
 	headRow   = 3
-	wordWide  = 36.0 // characters in the first column
-	valueWide = 12.0 // and in the others
+	wordWide  = 42.0 // characters in the first column
+	valueWide = 15.0 // and in the others
 	lineTall  = 15.0 // points
 )
 
-func (b workbook) sheet(no int, d screen.Document) error {
-	t := d.Tables[no]
-	name := sheetName(b.say(t.Title), no)
-	if no == 0 {
-		if err := b.SetSheetName(b.GetSheetName(0), name); err != nil {
-			return err
-		}
-	} else if _, err := b.NewSheet(name); err != nil {
+func (b workbook) sheet(t screen.Table, d screen.Document) error {
+	name, err := b.add(t.Title)
+	if err != nil {
 		return err
 	}
 	about := make([]string, 0, len(d.Under))
 	for _, line := range d.Under {
 		about = append(about, b.say(line))
 	}
-	if err := errors.Join(b.SetCellStr(name, "A1", strings.Join(about, ", ")), b.head(name, t)); err != nil {
+	if err := errors.Join(b.SetCellStr(name, "A1", strings.Join(about, ", ")), b.head(name, headRow, t)); err != nil {
 		return err
 	}
 	y := headRow + 1
@@ -117,11 +131,8 @@ func (b workbook) sheet(no int, d screen.Document) error {
 // column on every page.
 func (b workbook) printed(name string, t screen.Table) error {
 	const columns = 14 // on a page
-	a4, lying, fit := 9, "landscape", true
-	across, down := (len(t.Columns)+columns-1)/columns, 0
 	return errors.Join(
-		b.SetSheetProps(name, &excelize.SheetPropsOptions{FitToPage: &fit}),
-		b.SetPageLayout(name, &excelize.PageLayoutOptions{Size: &a4, Orientation: &lying, FitToWidth: &across, FitToHeight: &down}),
+		b.fitted(name, "landscape", (len(t.Columns)+columns-1)/columns),
 		b.SetHeaderFooter(name, &excelize.HeaderFooterOptions{OddHeader: "&L&B&A", OddFooter: "&R&P / &N"}),
 		b.SetDefinedName(&excelize.DefinedName{
 			Name: "_xlnm.Print_Titles", Scope: name, RefersTo: fmt.Sprintf("'%s'!$A:$A,'%s'!$1:$%d", name, name, headRow),
@@ -129,9 +140,18 @@ func (b workbook) printed(name string, t screen.Table) error {
 	)
 }
 
+// fitted makes a sheet print so many A4 pages across.
+func (b workbook) fitted(name, orientation string, across int) error {
+	a4, fit, down := 9, true, 0
+	return errors.Join(
+		b.SetSheetProps(name, &excelize.SheetPropsOptions{FitToPage: &fit}),
+		b.SetPageLayout(name, &excelize.PageLayoutOptions{Size: &a4, Orientation: &orientation, FitToWidth: &across, FitToHeight: &down}),
+	)
+}
+
 // notes writes the gaps and notes below the table on the first sheet, where people will see them.
 func (b workbook) notes(d screen.Document) error {
-	if len(d.Tables) == 0 {
+	if len(d.Tables) == 0 || d.Summary != nil {
 		return nil
 	}
 	name, y := sheetName(b.say(d.Tables[0].Title), 0), headRow+len(d.Tables[0].Rows)+3
@@ -144,15 +164,15 @@ func (b workbook) notes(d screen.Document) error {
 }
 
 // head writes the header row, tall enough for its text.
-func (b workbook) head(name string, t screen.Table) error {
-	words, errWords := b.style(look{bold: true, wraps: true})
-	numbers, errNumbers := b.style(look{bold: true, wraps: true, side: "right"})
+func (b workbook) head(name string, y int, t screen.Table) error {
+	words, errWords := b.style(look{bold: true, wraps: true, fill: wash})
+	numbers, errNumbers := b.style(look{bold: true, wraps: true, side: "right", fill: wash})
 	if err := errors.Join(errWords, errNumbers); err != nil {
 		return err
 	}
 	most := 1
 	for x, c := range t.Columns {
-		at, errAt := excelize.CoordinatesToCellName(x+1, headRow)
+		at, errAt := excelize.CoordinatesToCellName(x+1, y)
 		column, errColumn := excelize.ColumnNumberToName(x + 1)
 		width, style := valueWide, numbers
 		if x == 0 {
@@ -166,7 +186,7 @@ func (b workbook) head(name string, t screen.Table) error {
 			return err
 		}
 	}
-	return b.SetRowHeight(name, headRow, lineTall*float64(most))
+	return b.SetRowHeight(name, y, lineTall*float64(most))
 }
 
 // linesOf returns the number of lines that text takes when wrapped at the given number of
@@ -195,10 +215,7 @@ func (b workbook) row(name string, y int, cells []phrase.Cell, bold bool) error 
 		case c.Is == phrase.NoCell:
 			continue
 		case c.Is == phrase.NumberCell:
-			l.format = "0"
-			if c.Digits > 0 {
-				l.format += "." + strings.Repeat("0", c.Digits)
-			}
+			l.format = numberFormat(c)
 			err = b.SetCellFloat(name, at, c.Float(), c.Digits, 64)
 		case c.Format != "":
 			l.side = "left"
@@ -219,18 +236,27 @@ func (b workbook) row(name string, y int, cells []phrase.Cell, bold bool) error 
 	return nil
 }
 
+func numberFormat(c phrase.Cell) string {
+	return strings.TrimSuffix("0."+strings.Repeat("0", c.Digits), ".")
+}
+
 // look is a cell's style.
 type look struct {
 	format      string
 	bold, wraps bool
-	side        string // horizontal alignment; numbers default to right
+	side        string  // horizontal alignment; numbers default to right
+	larger      float64 // points above the usual size
+	fill        [3]int  // none if zero
 }
 
 func (b workbook) style(l look) (int, error) {
 	if style, known := b.styles[l]; known {
 		return style, nil
 	}
-	s := &excelize.Style{Font: &excelize.Font{Family: b.typeface, Size: 11, Bold: l.bold}, Alignment: &excelize.Alignment{Vertical: "top", WrapText: l.wraps, Horizontal: l.side}}
+	s := &excelize.Style{Font: &excelize.Font{Family: b.typeface, Size: 11 + l.larger, Bold: l.bold}, Alignment: &excelize.Alignment{Vertical: "top", WrapText: l.wraps, Horizontal: l.side}}
+	if l.fill != [3]int{} {
+		s.Fill = filled(l.fill)
+	}
 	if l.format != "" {
 		s.CustomNumFmt = &l.format
 	}

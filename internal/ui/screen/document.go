@@ -9,12 +9,15 @@ type Document struct {
 	Tables []Table
 	Notes  []phrase.Text // sentences below the tables
 	Gaps   []phrase.Text // notes on missing data; every format must include them
+
+	Summary *Summary // printed instead of the tables; a workbook opens on it
+	Terms   Table    // a workbook's last sheet: a heading and its meaning in each row
 }
 
-// Table holds rows of cells and their headers. A document's first table is the complete one, with
-// every column.
+// Table holds rows of cells and their headers. A CSV file has only a document's first.
 type Table struct {
 	Title   phrase.Text
+	Note    phrase.Text // beside the title, in a summary
 	Columns []Column
 	Rows    [][]phrase.Cell
 	Total   []phrase.Cell // totals row, if meaningful
@@ -26,4 +29,6 @@ type Table struct {
 type Column struct {
 	Head phrase.Text
 	Unit phrase.Text // of its numbers; none for counts and words
+
+	Signed bool // its numbers are changes, printed with a plus
 }

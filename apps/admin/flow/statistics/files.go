@@ -1,12 +1,11 @@
 package statistics
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
-	"okienko/apps/admin/flow/audit"
-	"okienko/internal/text/calendartext"
-	"okienko/internal/text/i18n"
+	"okienko/apps/admin/flow/saving"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -14,150 +13,119 @@ import (
 	"okienko/office/plan/edit"
 )
 
-// fileName returns the name of an export file, without extension: period, department and grouping.
-func (m Model) fileName() string {
-	r := m.report
-	parts := []string{"okienko", r.From}
-	if r.To != r.From {
-		parts = append(parts, r.To)
-	}
-	if r.Department != "" {
-		parts = append(parts, m.inName(m.department(r.Department), string(r.Department)))
-	}
-	if r.By != figures.ByNothing {
-		parts = append(parts, m.inName(phrase.T("figures.do_by."+string(r.By)), string(r.By)))
-	}
-	return strings.Join(parts, "-")
+// export is a way to take the figures out of the window.
+type export struct {
+	id, key  string
+	format   saving.Format // none if it is printed
+	report   int           // names the file, and goes into the audit trail
+	document func(Model) screen.Document
 }
 
-// inName returns t as a slug for a file name, or otherwise if the slug is empty.
-func (m Model) inName(t phrase.Text, otherwise string) string {
-	if name := edit.Slug(i18n.Say(m.w.Lang, t)); name != "" {
-		return name
-	}
-	return otherwise
+// exports are the buttons of the header, then from inMenu those of its menu.
+var exports = []export{
+	{"print", "Ctrl+P", "", parts, Model.twoPages},
+	{"xlsx", "F2", saving.XLSX, detail, Model.workbook},
+	{"pdf", "", saving.PDF, parts, Model.twoPages},
+	{"csv", "", saving.CSV, detail, Model.forPrograms},
+	{"tables", "", "", detail, Model.allTables},
 }
 
-// document returns the full report, for export and printing.
-func (m Model) document() screen.Document {
-	r := m.report
+const inMenu = 2
+
+func (e export) name() phrase.Text { return phrase.T("figures.export." + e.id) }
+
+func exportBy(id string) (export, bool) {
+	i := slices.IndexFunc(exports, func(e export) bool { return e.id == id })
+	return exports[max(i, 0)], i >= 0
+}
+
+// begin prints, or asks where the file goes.
+func (m Model) begin(id string) (Model, []any) {
+	e, found := exportBy(id)
+	switch m = m.withhold(); {
+	case !found || m.shown == nil:
+		return m, nil
+	case e.format == "":
+		return m.record(e, saving.Print{ID: name, Name: m.fileName(e), Document: e.document(m), Lang: m.w.Lang})
+	}
+	return m, []any{saving.Choose(id, phrase.T("figures.title_save"), m.w.Folder, m.fileName(e), e.format)}
+}
+
+func (m Model) save(f page.FileChosen) (Model, []any) {
+	e, found := exportBy(f.ID)
+	if m = m.withhold(); !found || m.shown == nil {
+		return m, nil
+	}
+	return m.record(e, saving.Save{ID: name, Path: f.Path, Format: e.format, Document: e.document(m), Lang: m.w.Lang})
+}
+
+// record puts an export into the audit trail, and holds its intent back until that has succeeded.
+func (m Model) record(e export, intent any) (Model, []any) {
+	sends := m.nav.Send(intent, exportOf(m.shown.Questions[e.report]))
+	return m, sends
+}
+
+// fileName returns period, department and grouping.
+func (m Model) fileName(e export) string {
+	q := m.shown.Questions[e.report]
+	words := slices.Compact([]string{"okienko", q.From, q.To})
+	if q.Department != "" {
+		words = append(words, cmp.Or(edit.Slug(m.say(m.department(q.Department))), string(q.Department)))
+	}
+	if e.report == detail && q.By != figures.ByNothing {
+		words = append(words, cmp.Or(edit.Slug(m.say(phrase.T("figures.do_by."+string(q.By)))), string(q.By)))
+	}
+	return strings.Join(words, "-")
+}
+
+func (m Model) twoPages() screen.Document {
+	return screen.Document{Title: phrase.T("figures.report"), Summary: m.summary()}
+}
+
+func (m Model) allTables() screen.Document {
+	q := m.shown.Questions[detail]
 	d := screen.Document{
-		Title: phrase.T("figures.title"),
-		Under: []phrase.Text{phrase.Words(m.plan.Name.In(m.w.Lang)), periodOf(r.Question).text(), m.department(r.Department)},
-		Tables: []screen.Table{
-			m.table(topic{title: "figures.table_all", columns: allMeasures}, true),
-		},
+		Title: phrase.T("figures.title"), Under: []phrase.Text{m.office(), periodOf(q).text(), m.department(q.Department)},
+		Notes: append(m.overtakings(), m.timedFromCall()...), Gaps: m.warnings(),
 	}
-	for i, t := range topics {
-		if i != queueTopic && (i != appointmentsTopic || r.All.Appointments() > 0) {
-			table := m.table(t, false)
-			if anyNumber(table.Rows) {
-				table.Chart = m.chartOf(i)
-			} else {
-				table.Rows = nil // only a total, as with desk hours by service
-			}
-			d.Tables = append(d.Tables, table)
+	for _, t := range topics {
+		if t.id != summaryID && m.records(t) {
+			d.Tables = append(d.Tables, m.tableOf(t))
 		}
-	}
-	d.Tables = append(d.Tables, m.queueTable(), m.fairTable())
-	for _, one := range r.Fair {
-		if one.Longest != nil {
-			d.Notes = append(d.Notes, overtaking(*one.Longest), reason(*one.Longest))
-		}
-	}
-	if r.All.FromCall > 0 {
-		d.Notes = append(d.Notes, countedFromCall(&r.All))
-	}
-	if r.Missing > 0 {
-		d.Gaps = append(d.Gaps, phrase.Plural("figures.missing", r.Missing))
 	}
 	return d
 }
 
-// table returns a topic's table for export.
-func (m Model) table(t topic, wide bool) screen.Table {
-	table := screen.Table{Title: phrase.T(t.title), Wide: wide, Columns: []screen.Column{{Head: byText(m.report.By)}}}
-	for _, c := range t.columns {
-		table.Columns = append(table.Columns, screen.Column{Head: phrase.T(c.head), Unit: c.unit.text()})
-	}
-	row := func(label phrase.Cell, f *figures.Figures) []phrase.Cell {
-		cells := []phrase.Cell{label}
-		for _, c := range t.columns {
-			cells = append(cells, c.cell(f))
-		}
-		return cells
-	}
-	for _, r := range m.inOrder() {
-		table.Rows = append(table.Rows, row(m.labelCell(r), &r.Figures))
-	}
-	table.Total = row(phrase.Word(phrase.T("figures.together")), &m.report.All)
-	return table
+func (m Model) workbook() screen.Document {
+	d, r := m.allTables(), &m.shown.of[detail]
+	all := m.table(r, allMeasures)
+	all.Title, all.Wide = phrase.T("figures.table_all"), true
+	d.Summary, d.Tables = m.summary(), append(d.Tables, all)
+	d.Terms = terms(append(recordedIn(&r.All, allMeasures), unserved, queueMean, queueMost))
+	return d
 }
 
-func anyNumber(rows [][]phrase.Cell) bool {
-	return slices.ContainsFunc(rows, func(row []phrase.Cell) bool {
-		return slices.ContainsFunc(row, func(c phrase.Cell) bool { return c.Is == phrase.NumberCell })
-	})
+// forPrograms returns the table of the CSV file. Its columns, headings and zeros never change, whatever the office records.
+func (m Model) forPrograms() screen.Document {
+	r := &m.shown.of[detail]
+	t := screen.Table{Columns: []screen.Column{{Head: byText(r.By)}}}
+	for _, c := range allMeasures {
+		t.Columns = append(t.Columns, screen.Column{Head: phrase.T("figures.csv." + c.id), Unit: c.unit.text()})
+	}
+	rows := r.Rows
+	if r.By == figures.ByNothing {
+		rows = []figures.Row{{Figures: r.All}}
+	}
+	for i := range rows {
+		t.Rows = append(t.Rows, cells(m.label(r.By, &rows[i]), &rows[i].Figures, allMeasures, measure.raw))
+	}
+	return screen.Document{Tables: []screen.Table{t}, Gaps: m.gaps()}
 }
 
-func (m Model) queueTable() screen.Table {
-	s := m.queueSheet()
-	table := screen.Table{Title: phrase.T("figures.chart.queue"), Chart: m.queueChart()}
-	for _, head := range s.Heads {
-		table.Columns = append(table.Columns, screen.Column{Head: head})
+func terms(of []measure) screen.Table {
+	t := screen.Table{Title: phrase.T("figures.terms")}
+	for _, c := range of {
+		t.Rows = append(t.Rows, []phrase.Cell{phrase.Word(c.head()), phrase.Word(phrase.T("figures.means." + c.id))})
 	}
-	for _, r := range s.Rows {
-		table.Rows = append(table.Rows, r.Cells)
-	}
-	return table
+	return t
 }
-
-func (m Model) fairTable() screen.Table {
-	table := screen.Table{Title: phrase.T("figures.title_fair"), Columns: []screen.Column{{Head: phrase.T("figures.by.class")}}}
-	columns := []measure{waitMedian, waitNinth, waitLongest}
-	for _, c := range columns {
-		table.Columns = append(table.Columns, screen.Column{Head: phrase.T(c.head), Unit: c.unit.text()})
-	}
-	for _, one := range m.report.Fair {
-		row := []phrase.Cell{phrase.Word(phrase.T("class." + one.Class))}
-		for _, c := range columns {
-			row = append(row, c.cell(&figures.Figures{Wait: one.Wait}))
-		}
-		table.Rows = append(table.Rows, row)
-	}
-	return table
-}
-
-// fairPage shows the fairness report.
-func (m Model) fairPage(p page.Page) page.Page {
-	table := m.fairTable()
-	sheet := page.SheetData{}
-	for _, c := range table.Columns {
-		sheet.Heads = append(sheet.Heads, c.Head)
-	}
-	for _, r := range table.Rows {
-		sheet.Rows = append(sheet.Rows, page.SheetRow{Cells: r})
-	}
-	p.Left = []page.Block{{Kind: page.Quiet, Text: phrase.T("figures.fair_how")}, {Kind: page.Sheet, ID: "table", Sheet: sheet}}
-	p.Right = []page.Block{{Kind: page.Lead, Text: phrase.T("figures.fair_lead")}}
-	some := false
-	for _, one := range m.report.Fair {
-		if one.Longest != nil {
-			some = true
-			p.Right = append(p.Right,
-				page.Block{Kind: page.Body, Text: overtaking(*one.Longest)}, page.Block{Kind: page.Quiet, Text: reason(*one.Longest)})
-		}
-	}
-	if !some {
-		p.Right = append(p.Right, page.Block{Kind: page.Body, Text: phrase.T("figures.fair_nobody")})
-	}
-	return p
-}
-
-// overtaking says who was overtaken by whom.
-func overtaking(o figures.Overtaking) phrase.Text {
-	return phrase.Plural("figures.overtaking", round(o.Seconds, 60), "Number", o.Number, "By", o.By, "Date", calendartext.Date(dateOf(o.Date)))
-}
-
-// reason returns the reason that was recorded when the overtaking happened.
-func reason(o figures.Overtaking) phrase.Text { return audit.WhyFirst(o.Rail, o.ByClass) }

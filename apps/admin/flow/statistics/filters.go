@@ -27,7 +27,7 @@ const (
 	byID         = "by"
 )
 
-func (m Model) filters(grouped bool) []page.Block {
+func (m Model) filters() []page.Block {
 	all := []page.Block{{Kind: page.Select, ID: periodID, Bare: true, Text: phrase.T("figures.period.label"), Rows: m.periods()}}
 	if m.own {
 		all = append(all, m.dateField(fromID, "figures.period.from"), m.dateField(toID, "figures.period.to"))
@@ -38,7 +38,7 @@ func (m Model) filters(grouped bool) []page.Block {
 		page.Block{Kind: page.Actions, Bare: true, Items: []screen.Item{page.Button(earlierID, phrase.T("figures.do_earlier"), "arrow-left"), later}},
 		page.Block{Kind: page.Select, ID: departmentID, Bare: true, Text: byText(figures.ByDepartment), Rows: m.departments()},
 	)
-	if grouped {
+	if m.topic.columns != nil {
 		all = append(all, page.Block{Kind: page.Select, ID: byID, Bare: true, Text: phrase.T("figures.title_by"), Rows: m.groupings()})
 	}
 	return all
@@ -59,7 +59,11 @@ func (m Model) periods() []page.Row {
 		row(weekOf(today), phrase.T("figures.period.week")), row(yearOf(today), phrase.T("figures.period.year")),
 		{ID: ownID, Text: phrase.T("figures.period.own"), On: m.own},
 	}
-	for p := monthOf(today); p.to.String() >= cmp.Or(m.firstDay, today.String()); p = p.shift(-1) {
+	first := today.String()
+	if len(m.days) > 0 {
+		first = min(first, m.days[0])
+	}
+	for p := monthOf(today); p.to.String() >= first; p = p.shift(-1) {
 		rows = append(rows, row(p, p.text()))
 	}
 	if !slices.ContainsFunc(rows, func(r page.Row) bool { return r.On }) { // reached by the arrows
@@ -78,6 +82,9 @@ func (m Model) departments() (rows []page.Row) {
 
 func (m Model) groupings() (rows []page.Row) {
 	for _, by := range figures.Bys() {
+		if by != m.asked.By && slices.Contains(m.topic.not, by) {
+			continue
+		}
 		row := page.Row{ID: "=" + string(by), Text: phrase.T("figures.do_by." + cmp.Or(string(by), "nothing")), On: by == m.asked.By}
 		rows = append(rows, m.guarded(row, figures.Question{Department: m.asked.Department, By: by}))
 	}
@@ -103,7 +110,7 @@ func (m Model) picked(p page.Picked) (Model, []any) {
 	case departmentID:
 		m.asked.Department = plan.DepartmentID(value)
 	case byID:
-		m.asked.By = figures.By(value)
+		m.by, m.asked.By = figures.By(value), figures.By(value)
 	default:
 		return m, nil
 	}

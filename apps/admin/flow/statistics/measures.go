@@ -1,15 +1,16 @@
 package statistics
 
 import (
-	"strconv"
+	"slices"
 
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/figures"
 )
 
 // measure is one column of figures.
 type measure struct {
-	head string // catalogue key
+	id   string // in the catalogue
 	unit unit
 	of   func(*figures.Figures) (n int, known bool) // seconds for times, hundredths of a per cent for shares
 }
@@ -36,6 +37,17 @@ func (u unit) text() phrase.Text {
 		return phrase.Words("%")
 	}
 	return phrase.Text{}
+}
+
+// brief is text for a narrow column.
+func (u unit) brief() phrase.Text {
+	switch u {
+	case minutesUnit:
+		return phrase.T("common.brief.in_minutes")
+	case hoursUnit:
+		return phrase.T("common.brief.in_hours")
+	}
+	return u.text()
 }
 
 // digits returns the number of decimal places shown.
@@ -67,13 +79,53 @@ func round(n, by int) int {
 	return (2*n + by) / (2 * by)
 }
 
-// cell returns the measure's value for display, or an empty cell if it is unknown.
+func (m measure) head() phrase.Text { return phrase.T("figures.head." + m.id) }
+
+func (m measure) column() screen.Column { return screen.Column{Head: m.head(), Unit: m.unit.brief()} }
+
+// cell returns the measure's value, or an empty cell if it is unknown or not recorded.
 func (m measure) cell(f *figures.Figures) phrase.Cell {
 	n, known := m.of(f)
 	if !known {
 		return phrase.Cell{}
 	}
 	return phrase.Decimal(m.unit.rounded(n), m.unit.digits())
+}
+
+// raw is cell for the CSV file, where a count that is not recorded is still a number. Two have always been empty instead.
+func (m measure) raw(f *figures.Figures) phrase.Cell {
+	if n, _ := m.of(f); m.unit == pieces && m.id != parkedCount.id && m.id != told.id {
+		return phrase.Count(n)
+	}
+	return m.cell(f)
+}
+
+// value is cell for a chart.
+func (m measure) value(f *figures.Figures) int {
+	if n, known := m.of(f); known {
+		return m.unit.rounded(n)
+	}
+	return screen.NoValue
+}
+
+// recordedIn returns those of the measures that f knows.
+func recordedIn(f *figures.Figures, all []measure) []measure {
+	return slices.DeleteFunc(slices.Clone(all), func(m measure) bool { return m.cell(f).Is == phrase.NoCell })
+}
+
+// ifAny wraps a count of something that not every office does.
+func ifAny(of func(*figures.Figures) int) func(*figures.Figures) (int, bool) {
+	return func(f *figures.Figures) (int, bool) { return of(f), of(f) > 0 }
+}
+
+// ofOutcomes wraps a count that is known where clerks record outcomes.
+func ofOutcomes(of func(*figures.Figures) int) func(*figures.Figures) (int, bool) {
+	return func(f *figures.Figures) (int, bool) { return of(f), f.Done+f.NotPossible > 0 }
+}
+
+// ofBookings wraps a count that is known where there were appointments.
+func ofBookings(of func(*figures.Figures) int) func(*figures.Figures) (int, bool) {
+	return func(f *figures.Figures) (int, bool) { return of(f), f.Appointments() > 0 }
 }
 
 // always wraps a count, which is always known.
@@ -118,61 +170,65 @@ func countOf(s figures.Spread) int   { return s.Count }
 
 // The measures.
 var (
-	issued     = measure{"figures.issued", pieces, always(func(f *figures.Figures) int { return f.Issued })}
-	servedOnes = measure{"figures.people", pieces, always(func(f *figures.Figures) int { return f.People })}
-	visits     = measure{"figures.visits", pieces, always(func(f *figures.Figures) int { return f.Visits })}
-	served     = measure{"figures.served", pieces, always(func(f *figures.Figures) int { return f.Served })}
-	missed     = measure{"figures.missed", pieces, always(func(f *figures.Figures) int { return f.Missed })}
-	cancelled  = measure{"figures.cancelled", pieces, always(func(f *figures.Figures) int { return f.Cancelled })}
-	gone       = measure{"figures.left", pieces, always(func(f *figures.Figures) int { return f.Left })}
-	moved      = measure{"figures.moved", pieces, always(func(f *figures.Figures) int { return f.Moved })}
-	goingOn    = measure{"figures.open", pieces, always(func(f *figures.Figures) int { return f.Open })}
-	flagged    = measure{"figures.flagged", pieces, always(func(f *figures.Figures) int { return f.Flagged })}
-	fromCall   = measure{"figures.from_call", pieces, always(func(f *figures.Figures) int { return f.FromCall })}
-	overtaken  = measure{"figures.overtaken", pieces, always(func(f *figures.Figures) int { return f.Counts.Overtaken })}
+	issued     = measure{"issued", pieces, always(func(f *figures.Figures) int { return f.Issued })}
+	servedOnes = measure{"people", pieces, always(func(f *figures.Figures) int { return f.People })}
+	visits     = measure{"visits", pieces, always(func(f *figures.Figures) int { return f.Visits })}
+	served     = measure{"served", pieces, always(func(f *figures.Figures) int { return f.Served })}
+	missed     = measure{"missed", pieces, always(func(f *figures.Figures) int { return f.Missed })}
+	cancelled  = measure{"cancelled", pieces, always(func(f *figures.Figures) int { return f.Cancelled })}
+	gone       = measure{"left", pieces, always(func(f *figures.Figures) int { return f.Left })}
+	unserved   = measure{"unserved", pieces, always(func(f *figures.Figures) int { return f.Missed + f.Left })}
+	moved      = measure{"moved", pieces, always(func(f *figures.Figures) int { return f.Moved })}
+	goingOn    = measure{"open", pieces, ifAny(func(f *figures.Figures) int { return f.Open })}
+	flagged    = measure{"flagged", pieces, ifAny(func(f *figures.Figures) int { return f.Flagged })}
+	fromCall   = measure{"from_call", pieces, ifAny(func(f *figures.Figures) int { return f.FromCall })}
+	overtaken  = measure{"overtaken", pieces, always(func(f *figures.Figures) int { return f.Counts.Overtaken })}
 
-	done        = measure{"figures.done", pieces, always(func(f *figures.Figures) int { return f.Done })}
-	notPossible = measure{"figures.not_possible", pieces, always(func(f *figures.Figures) int { return f.NotPossible })}
-	notRecorded = measure{"figures.not_recorded", pieces, always(func(f *figures.Figures) int { return f.NotRecorded() })}
-	didServices = measure{"figures.did_services", pieces, always(func(f *figures.Figures) int { return f.Services })}
+	done        = measure{"done", pieces, ofOutcomes(func(f *figures.Figures) int { return f.Done })}
+	notPossible = measure{"not_possible", pieces, ofOutcomes(func(f *figures.Figures) int { return f.NotPossible })}
+	notRecorded = measure{"not_recorded", pieces, ofOutcomes(func(f *figures.Figures) int { return f.NotRecorded() })}
+	didServices = measure{"did_services", pieces, ifAny(func(f *figures.Figures) int { return f.Services })}
 
-	booked   = measure{"figures.appointments", pieces, always(func(f *figures.Figures) int { return f.Appointments() })}
-	onTime   = measure{"figures.on_time", pieces, always(func(f *figures.Figures) int { return f.OnTime })}
-	cameLate = measure{"figures.came_late", pieces, always(func(f *figures.Figures) int { return f.Late })}
-	noShows  = measure{"figures.no_shows", pieces, always(func(f *figures.Figures) int { return f.NoShows })}
+	booked   = measure{"appointments", pieces, ofBookings(func(f *figures.Figures) int { return f.Appointments() })}
+	onTime   = measure{"on_time", pieces, ofBookings(func(f *figures.Figures) int { return f.OnTime })}
+	cameLate = measure{"came_late", pieces, ofBookings(func(f *figures.Figures) int { return f.Late })}
+	noShows  = measure{"no_shows", pieces, ofBookings(func(f *figures.Figures) int { return f.NoShows })}
 
-	waitMean    = measure{"figures.wait_mean", minutesUnit, spread(wait, meanOf)}
-	waitMedian  = measure{"figures.wait_median", minutesUnit, spread(wait, medianOf)}
-	waitNinth   = measure{"figures.wait_ninetieth", minutesUnit, spread(wait, ninthOf)}
-	waitLongest = measure{"figures.wait_longest", minutesUnit, spread(wait, longestOf)}
-	longestOver = measure{"figures.longest_over", minutesUnit, func(f *figures.Figures) (int, bool) { return f.LongestOver, f.Counts.Overtaken > 0 }}
+	waitMean    = measure{"wait_mean", minutesUnit, spread(wait, meanOf)}
+	waitMedian  = measure{"wait_median", minutesUnit, spread(wait, medianOf)}
+	waitNinth   = measure{"wait_ninetieth", minutesUnit, spread(wait, ninthOf)}
+	waitLongest = measure{"wait_longest", minutesUnit, spread(wait, longestOf)}
+	longestOver = measure{"longest_over", minutesUnit, func(f *figures.Figures) (int, bool) { return f.LongestOver, f.Counts.Overtaken > 0 }}
 
-	servingMean    = measure{"figures.serving_mean", minutesUnit, spread(serving, meanOf)}
-	servingMedian  = measure{"figures.serving_median", minutesUnit, spread(serving, medianOf)}
-	servingNinth   = measure{"figures.serving_ninetieth", minutesUnit, spread(serving, ninthOf)}
-	servingLongest = measure{"figures.serving_longest", minutesUnit, spread(serving, longestOf)}
-	wayMean        = measure{"figures.way_mean", minutesUnit, spread(way, meanOf)}
-	wayNinth       = measure{"figures.way_ninetieth", minutesUnit, spread(way, ninthOf)}
-	parkedCount    = measure{"figures.parked_count", pieces, spread(parked, countOf)}
-	parkedMean     = measure{"figures.parked_mean", minutesUnit, spread(parked, meanOf)}
-	stayMean       = measure{"figures.stay_mean", minutesUnit, spread(stay, meanOf)}
-	stayNinth      = measure{"figures.stay_ninetieth", minutesUnit, spread(stay, ninthOf)}
+	servingMean    = measure{"serving_mean", minutesUnit, spread(serving, meanOf)}
+	servingMedian  = measure{"serving_median", minutesUnit, spread(serving, medianOf)}
+	servingNinth   = measure{"serving_ninetieth", minutesUnit, spread(serving, ninthOf)}
+	servingLongest = measure{"serving_longest", minutesUnit, spread(serving, longestOf)}
+	wayMean        = measure{"way_mean", minutesUnit, spread(way, meanOf)}
+	wayNinth       = measure{"way_ninetieth", minutesUnit, spread(way, ninthOf)}
+	parkedCount    = measure{"parked_count", pieces, spread(parked, countOf)}
+	parkedMean     = measure{"parked_mean", minutesUnit, spread(parked, meanOf)}
+	stayMean       = measure{"stay_mean", minutesUnit, spread(stay, meanOf)}
+	stayNinth      = measure{"stay_ninetieth", minutesUnit, spread(stay, ninthOf)}
 
-	deskPresent = measure{"figures.desk_present", hoursUnit, atDesks(func(d figures.Desks) int { return d.Present })}
-	deskBusy    = measure{"figures.desk_busy", hoursUnit, atDesks(func(d figures.Desks) int { return d.Busy })}
-	deskIdle    = measure{"figures.desk_idle", hoursUnit, atDesks(func(d figures.Desks) int { return d.Idle })}
-	deskEmpty   = measure{"figures.desk_empty", hoursUnit, atDesks(func(d figures.Desks) int { return d.Empty })}
-	deskBreak   = measure{"figures.desk_break", hoursUnit, atDesks(func(d figures.Desks) int { return d.Break })}
+	deskPresent = measure{"desk_present", hoursUnit, atDesks(func(d figures.Desks) int { return d.Present })}
+	deskBusy    = measure{"desk_busy", hoursUnit, atDesks(func(d figures.Desks) int { return d.Busy })}
+	deskIdle    = measure{"desk_idle", hoursUnit, atDesks(func(d figures.Desks) int { return d.Idle })}
+	deskEmpty   = measure{"desk_empty", hoursUnit, atDesks(func(d figures.Desks) int { return d.Empty })}
+	deskBreak   = measure{"desk_break", hoursUnit, atDesks(func(d figures.Desks) int { return d.Break })}
 
-	told       = measure{"figures.told", pieces, estimated(func(e figures.Estimate) int { return e.Count })}
-	toldError  = measure{"figures.told_error", minutesUnit, estimated(func(e figures.Estimate) int { return e.Error })}
-	toldBias   = measure{"figures.told_bias", minutesUnit, estimated(func(e figures.Estimate) int { return e.Bias })}
-	toldWithin = measure{"figures.told_within", percentUnit, estimated(func(e figures.Estimate) int { return share(e.Within, e.Count) })}
-	toldUnder  = measure{"figures.told_under", percentUnit, estimated(func(e figures.Estimate) int { return share(e.Under, e.Count) })}
-	toldIn     = measure{"figures.told_covered", percentUnit, estimated(func(e figures.Estimate) int { return share(e.Covered, e.Count) })}
+	told       = measure{"told", pieces, estimated(func(e figures.Estimate) int { return e.Count })}
+	toldError  = measure{"told_error", minutesUnit, estimated(func(e figures.Estimate) int { return e.Error })}
+	toldBias   = measure{"told_bias", minutesUnit, estimated(func(e figures.Estimate) int { return e.Bias })}
+	toldWithin = measure{"told_within", percentUnit, estimated(func(e figures.Estimate) int { return share(e.Within, e.Count) })}
+	toldUnder  = measure{"told_under", percentUnit, estimated(func(e figures.Estimate) int { return share(e.Under, e.Count) })}
+	toldIn     = measure{"told_covered", percentUnit, estimated(func(e figures.Estimate) int { return share(e.Covered, e.Count) })}
 )
 
-// allMeasures are the columns of exported files.
+// The lengths of the queue have only names here: their values are not in figures.Figures.
+var queueMean, queueMost = measure{id: "queue_mean"}, measure{id: "queue_most"}
+
+// allMeasures are the columns of the CSV file, in the order that programs expect.
 var allMeasures = []measure{
 	issued, servedOnes, visits, served, missed, cancelled, gone, moved, goingOn, flagged, done, notPossible, notRecorded, didServices, overtaken, longestOver,
 	waitMean, waitMedian, waitNinth, waitLongest, wayMean, wayNinth,
@@ -180,37 +236,3 @@ var allMeasures = []measure{
 	deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak, told, toldError, toldBias, toldWithin, toldUnder, toldIn,
 	booked, onTime, cameLate, noShows, fromCall,
 }
-
-// topic defines one page of figures: its columns, and which of them are charted.
-type topic struct {
-	name    string // catalogue key
-	title   string // of its chart
-	columns []measure
-	drawn   []measure
-}
-
-// topics lists the topics in display order. The queue-length topic has its own rows.
-var topics = []topic{
-	{"figures.topic.people", "figures.chart.people", []measure{issued, servedOnes, missed, cancelled, gone}, []measure{servedOnes, issued}},
-	{"figures.topic.outcome", "figures.chart.outcome", []measure{served, done, notPossible, notRecorded, didServices}, []measure{done, served}},
-	{"figures.topic.waiting", "figures.chart.waiting", []measure{waitMean, waitMedian, waitNinth, waitLongest}, []measure{waitMedian, waitNinth}},
-	{"figures.topic.serving", "figures.chart.serving", []measure{servingMean, servingNinth, wayMean, parkedMean, stayMean}, []measure{servingMean, servingNinth}},
-	{"figures.topic.desks", "figures.chart.desks", []measure{deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak}, []measure{deskBusy, deskPresent}},
-	{"figures.topic.queue", "figures.chart.queue", nil, nil},
-	{"figures.topic.estimate", "figures.chart.estimate", []measure{toldError, toldBias, toldWithin, toldUnder, toldIn}, []measure{toldWithin}},
-	{"figures.topic.appointments", "figures.chart.appointments", []measure{booked, onTime, cameLate, noShows}, []measure{noShows, booked}},
-}
-
-// countedFromCall says how many of the serving times include the way to the desk.
-func countedFromCall(all *figures.Figures) phrase.Text {
-	return phrase.T("figures.from_call_note", "Some", strconv.Itoa(all.FromCall), "All", strconv.Itoa(all.Serving.Count))
-}
-
-// servingTopic is the index in topics of the serving times.
-const servingTopic = 3
-
-// queueTopic is the index in topics of the queue length over the day.
-const queueTopic = 5
-
-// appointmentsTopic is the index in topics of the appointments.
-const appointmentsTopic = 7

@@ -2,17 +2,16 @@
 package statistics
 
 import (
-	"time"
-
 	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/internal/ui/nav"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/figures"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // Model is the state of the section.
@@ -20,23 +19,25 @@ type Model struct {
 	nav nav.State[string, any] // a job is the intent that waits for its entry in the audit trail
 	w   section.Window         // as of the present call
 
-	plan     *plan.Plan
-	names    map[string]plan.Names // of departments and services
-	firstDay string                // with history; empty if none has
+	plan  *plan.Plan
+	names map[string]plan.Names // of departments and services
+	days  []string              // see businessDays
+	day   string                // the last of them
+	open  bool                  // and it is not over
 
+	topic topic
+	by    figures.By // as the user chose; the topic or the rights may need another
 	asked figures.Question
 	own   bool        // the user types the dates
 	typed page.Fields // those dates
 	wrong bool        // and has left them wrong
-	topic int
 
-	report figures.Report // on screen; lags behind asked until the reply arrives
-	known  bool           // there is a report
-	told   queue.Moment   // when it was current
-	failed string
-	at     queue.Moment // of the last request
-	asking bool
-	stale  bool // the office has changed since the request
+	last   request
+	asking bool    // it awaits its reply
+	then   string  // the export that the search has asked for, which awaits it too
+	failed string  // a catalogue key
+	stale  bool    // the office has changed since
+	shown  *result // lags behind asked until the reply arrives
 }
 
 // name tags the section's commands and files.
@@ -44,22 +45,18 @@ const name = "statistics"
 
 // New returns the section before it has heard of the office.
 func New() Model {
-	return Model{nav: nav.New[string, any](name, "figures"), plan: &plan.Plan{}, asked: figures.Question{By: figures.ByService}}
-}
-
-// Count asks for figures.
-type Count struct{ Question figures.Question }
-
-// Counted is the result of Count. On failure, Why is a catalogue key.
-type Counted struct {
-	Question figures.Question
-	Report   figures.Report
-	Why      string
+	return Model{nav: nav.New[string, any](name, "figures"), plan: &plan.Plan{}, by: figures.ByService}.turn(summaryID)
 }
 
 // Update applies a message and returns the next model and its intents.
 func Update(m Model, msg any, w section.Window) (Model, []any) {
-	m.w = w
+	if w.Who != m.w.Who { // nothing opens in front of the next person
+		m.nav.Reset()
+		m.shown, m.then = nil, ""
+	}
+	if m.w = w; w.Entry != section.Statistics {
+		m.then = ""
+	}
 	if o, _ := m.nav.Hear(msg); o != nil && o.Done {
 		return m, []any{o.Job}
 	}
@@ -70,13 +67,14 @@ func Update(m Model, msg any, w section.Window) (Model, []any) {
 		m.w.Now = msg.Now
 		return m.follow()
 	case Counted:
-		m = m.hear(msg)
+		return m.hear(msg).goOn()
 	case saving.Saved:
 		if msg.ID == name {
 			m.nav.Say(msg.Line())
 		}
 	case section.Open:
-		if m.asked.From == "" {
+		m = m.turn(msg.Item)
+		if m.then = msg.Item; m.asked.From == "" {
 			return m.show(monthOf(m.today()))
 		}
 		return m.count()
@@ -85,7 +83,7 @@ func Update(m Model, msg any, w section.Window) (Model, []any) {
 	case page.Picked:
 		return m.picked(msg)
 	case page.Typed:
-		m.typed, m.wrong = m.typed.With(msg), false
+		m.typed = m.typed.With(msg)
 	case page.Left:
 		return m.showTyped()
 	case page.FileChosen:
@@ -94,16 +92,47 @@ func Update(m Model, msg any, w section.Window) (Model, []any) {
 	return m, nil
 }
 
+// goOn begins the export that has waited for the figures.
+func (m Model) goOn() (Model, []any) {
+	if m.asking {
+		return m, nil
+	}
+	id := m.then
+	if m.then = ""; m.failed != "" {
+		return m, nil
+	}
+	return m.begin(id)
+}
+
+func (m Model) pressed(id string) (Model, []any) {
+	if open, ok := saving.Opens(name, id); ok {
+		return m, []any{open}
+	}
+	switch id {
+	case earlierID:
+		return m.show(periodOf(m.asked).shift(-1))
+	case laterID:
+		return m.show(periodOf(m.asked).shift(1))
+	case showID:
+		return m.showTyped()
+	}
+	if m = m.turn(id); m.topic.id == id {
+		return m.follow()
+	}
+	return m.begin(id)
+}
+
 func (m Model) hearOffice(n feed.News) Model {
 	if n.State == nil {
 		return m
 	}
-	m.stale = m.stale || n.Jump || len(n.Events) > 0
-	if sealed := n.State.History.Sealed; len(sealed) > 0 {
-		m.firstDay = sealed[0].Date
+	q, anew := &n.State.Queue, n.Jump || m.names == nil
+	m.stale, m.open = m.stale || n.Jump || len(n.Events) > 0, q.Day.Open
+	if anew || q.Day.Date != m.day {
+		m.day, m.days = q.Day.Date, businessDays(n.State)
 	}
-	if n.Jump || m.names == nil || n.State.Queue.Plan.Revision != m.plan.Revision {
-		p := n.State.Queue.Plan // replaced as a whole, and never changed
+	if anew || q.Plan.Revision != m.plan.Revision {
+		p := q.Plan // replaced as a whole, and never changed
 		m.plan, m.names = &p, namesIn(&p)
 	}
 	return m
@@ -111,41 +140,6 @@ func (m Model) hearOffice(n feed.News) Model {
 
 func (m Model) today() calendar.Date { return calendar.DateOf(m.w.Now.Time(), m.w.Zone) }
 
-// count requests the figures. The old ones stay on screen until the reply.
-func (m Model) count() (Model, []any) {
-	if m = m.withhold(); m.forbids(m.asked) != nil {
-		return m, nil
-	}
-	m.asking, m.stale, m.at = true, false, m.w.Now
-	return m, []any{Count{m.asked}}
-}
+func (m Model) say(t phrase.Text) string { return i18n.Say(m.w.Lang, t) }
 
-// freshEvery is the interval between automatic refreshes. One more visit changes little, and a
-// table that keeps changing cannot be read.
-const freshEvery = 30 * time.Second
-
-// follow refreshes figures that include today if the office has changed.
-func (m Model) follow() (Model, []any) {
-	if m.w.Entry != section.Statistics {
-		return m, nil
-	}
-	m = m.withhold()
-	changes := m.asked.Covers(m.today().String()) || m.report.Question != m.asked
-	if m.asking || !m.stale || m.known && !(changes && m.w.Now >= m.at.Add(freshEvery)) {
-		return m, nil
-	}
-	return m.count()
-}
-
-// hear stores a result. It ignores the reply to a superseded question.
-func (m Model) hear(c Counted) Model {
-	if c.Question != m.asked {
-		return m
-	}
-	m.asking = false
-	if m.failed = c.Why; c.Why == "" {
-		m.report, m.known, m.told = c.Report, true, m.at
-		m.report.Question = c.Question
-	}
-	return m
-}
+func (m Model) office() phrase.Text { return phrase.Words(m.plan.Name.In(m.w.Lang)) }

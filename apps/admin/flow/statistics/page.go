@@ -1,91 +1,186 @@
 package statistics
 
 import (
-	"slices"
-	"strings"
+	"math"
 
-	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 )
 
-const (
-	printID = "print"
-	fairID  = "fair"
-	fair    = -1
-)
-
 // Page describes what the section shows.
 func (m Model) Page(w section.Window) page.Page {
 	m.w = w
 	m = m.withhold()
-	save := page.Primary(string(saving.XLSX), phrase.T("figures.format.xlsx"), "document")
-	save.Value = "F2"
-	p := page.Page{Name: m.nav.At(), Title: phrase.T("figures.title"), Top: m.filters(true), Line: m.line(),
-		Header: []screen.Item{page.Button(printID, phrase.T("figures.do_print"), "printer"), save},
-		Menu:   []screen.Item{page.Button(string(saving.PDF), phrase.T("figures.format.pdf"), ""), page.Button(string(saving.CSV), phrase.T("figures.format.csv"), "")},
-	}
-	for i, t := range topics {
-		p.Tabs = append(p.Tabs, screen.Item{ID: t.name, Role: screen.Tab, Label: phrase.T(t.name), On: i == m.topic})
-	}
-	p.Tabs = append(p.Tabs, screen.Item{ID: fairID, Role: screen.Tab, Label: phrase.T("figures.do_fair"), On: m.topic == fair})
-	switch {
-	case !m.known:
-		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("figures.wait")}}
+	p := page.Page{Name: m.nav.At(), Title: phrase.T("figures.title"), Line: m.nav.Line()}
+	if why := m.forbids(m.asked); why != nil {
+		p.Left = []page.Block{warning(refusal.Text(why))}
 		return p
-	case m.topic == fair:
-		p = m.fairPage(p)
-	default:
-		p.Left = []page.Block{{Kind: page.Sheet, ID: "table", Sheet: m.sheet(topics[m.topic])}}
-		p.Right = []page.Block{{Kind: page.Chart, ID: "chart", Text: phrase.T(topics[m.topic].title), Chart: m.chartOf(m.topic)}}
 	}
-	p.Under = periodOf(m.report.Question).text()
+	p.Tabs, p.Top = m.tabs(), append(m.filters(), m.troubles()...)
+	p.Header, p.Menu = m.buttons(exports[:inMenu]), m.buttons(exports[inMenu:])
+	p.Header[0].Primary = true
+	if m.own {
+		p.Keys = []screen.Item{{ID: showID, Role: screen.Button, Label: phrase.T("figures.do_show"), Value: page.ForwardKey}}
+	}
+	if m.shown == nil {
+		if m.failed == "" {
+			p.Left = sentences(page.Quiet, phrase.T("figures.wait"))
+		}
+		return p
+	}
+	if q := m.shown.Questions[detail]; periodOf(q) != periodOf(m.asked) || q.Department != m.asked.Department {
+		p.Under = phrase.Words(m.say(periodOf(q).text()) + " · " + m.say(m.department(q.Department))) // until the reply arrives
+	} else if m.shown.unfinished {
+		p.Under = m.asOf()
+	}
+	switch {
+	case !m.records(m.topic):
+		p.Left = sentences(page.Body, phrase.T("figures.nothing"))
+		return p
+	case m.topic.id == summaryID:
+		return m.summaryPage(p)
+	}
+	return m.topicPage(p)
+}
+
+// Hits lists the tabs and the exports for the search.
+func Hits() (all []section.Hit) {
+	add := func(item string, name phrase.Text) {
+		all = append(all, section.Hit{Open: section.Open{Entry: section.Statistics, Item: item}, Name: name})
+	}
+	for _, t := range topics {
+		add(t.id, t.name())
+	}
+	for _, e := range exports {
+		add(e.id, e.name())
+	}
+	return all
+}
+
+func (m Model) tabs() (all []screen.Item) {
+	for _, t := range topics {
+		if on := t.id == m.topic.id; on || t.id == summaryID || m.shown != nil && m.records(t) {
+			all = append(all, screen.Item{ID: t.id, Role: screen.Tab, Label: t.name(), On: on})
+		}
+	}
+	return all
+}
+
+func (m Model) buttons(of []export) (all []screen.Item) {
+	for _, e := range of {
+		all = append(all, screen.Item{ID: e.id, Role: screen.Button, Label: e.name(), Value: e.key, Off: m.shown == nil})
+	}
+	return all
+}
+
+func warning(t phrase.Text) page.Block {
+	return page.Block{Kind: page.Note, ID: "trouble", Weight: page.Warning, Text: t}
+}
+
+// troubles explains figures that are absent, incomplete or not those asked for.
+func (m Model) troubles() []page.Block {
+	switch {
+	case m.wrong:
+		return []page.Block{warning(phrase.T("figures.line_wrong_date"))}
+	case m.failed != "":
+		return []page.Block{warning(phrase.T(m.failed))}
+	case m.shown != nil && m.gaps() != nil:
+		return []page.Block{warning(m.gaps()[0])}
+	}
+	return nil
+}
+
+func sentences(kind page.Kind, texts ...phrase.Text) (all []page.Block) {
+	for _, t := range texts {
+		all = append(all, page.Block{Kind: kind, Text: t})
+	}
+	return all
+}
+
+func (m Model) summaryPage(p page.Page) page.Page {
+	cards := page.Block{Kind: page.Stats, ID: "cards"}
+	for _, c := range m.cards() {
+		cards.Rows = append(cards.Rows, page.Row{Text: c.Label, End: c.Value, Detail: c.Change})
+	}
+	p.Top = append(p.Top, cards, page.Block{Kind: page.Quiet, ID: "basis", Text: m.basis()})
+	days := m.timeline()
+	p.Left = []page.Block{{Kind: page.Chart, ID: "timeline", Text: days.Title, Chart: days.Chart}}
+	if t := m.heat(); len(t.Rows) > 0 {
+		heat := page.Block{Kind: page.Heat, ID: "heat", Text: t.Title, Hint: t.Note}
+		for _, c := range t.Columns {
+			heat.Sheet.Heads = append(heat.Sheet.Heads, c.Head)
+		}
+		for _, row := range t.Rows {
+			heat.Sheet.Rows = append(heat.Sheet.Rows, page.SheetRow{Cells: row})
+		}
+		p.Right = []page.Block{heat}
+	}
+	ranking := m.ranking(parts, math.MaxInt)
+	ranking.Total = nil // it is on the cards
+	p.Bottom = []page.Block{m.block(ranking)}
 	return p
 }
 
-func (m Model) line() page.Line {
-	switch why := m.forbids(m.asked); {
-	case why != nil:
-		return page.Line{Weight: page.Warning, Text: refusal.Text(why)}
-	case m.wrong:
-		return page.Warn("figures.line_wrong_date")
-	case m.failed != "":
-		return page.Warn(m.failed)
-	case m.report.Missing > 0:
-		return page.Line{Weight: page.Warning, Text: phrase.Plural("figures.missing", m.report.Missing)}
+func (m Model) topicPage(p page.Page) page.Page {
+	t := m.tableOf(m.topic)
+	p.Share, p.Left = 0.66, []page.Block{m.block(t)}
+	if len(t.Chart.Labels) > 0 {
+		p.Right = []page.Block{{Kind: page.Chart, ID: "chart", Text: phrase.T("figures.chart." + m.topic.id), Chart: t.Chart}}
 	}
-	return m.nav.Line()
+	switch m.topic.id {
+	case servingID:
+		p.Left = append(p.Left, sentences(page.Quiet, m.timedFromCall()...)...)
+	case queueID:
+		p.Share = 0.4
+	case fairID:
+		told := m.overtakings()
+		if told == nil {
+			told = []phrase.Text{phrase.T("figures.fair_nobody")}
+		}
+		p.Right = append(sentences(page.Lead, phrase.T("figures.fair_lead")), sentences(page.Body, told...)...)
+	}
+	return p
 }
 
-func (m Model) pressed(id string) (Model, []any) {
-	if open, ok := saving.Opens(name, id); ok {
-		return m, []any{open}
+// heading returns a column's head with its unit.
+func (m Model) heading(c screen.Column) phrase.Text {
+	if c.Unit.Empty() {
+		return c.Head
 	}
-	switch {
-	case id == earlierID:
-		return m.show(periodOf(m.asked).shift(-1))
-	case id == laterID:
-		return m.show(periodOf(m.asked).shift(1))
-	case id == printID:
-		return m.record(saving.Print{ID: name, Name: m.fileName(), Document: m.document(), Lang: m.w.Lang})
-	case strings.HasPrefix(id, "."):
-		return m, []any{saving.Choose(id, phrase.T("figures.title_save"), m.w.Folder, m.fileName(), saving.Format(id))}
-	}
-	m.topic = slices.IndexFunc(topics, func(t topic) bool { return t.name == id })
-	return m, nil
+	return phrase.Words(m.say(c.Head) + " (" + m.say(c.Unit) + ")")
 }
 
-func (m Model) save(f page.FileChosen) (Model, []any) {
-	return m.record(saving.Save{ID: name, Path: f.Path, Format: saving.Format(f.ID), Document: m.document(), Lang: m.w.Lang})
-}
+// filterFrom is the number of rows from which a topic's table has a filter.
+const filterFrom = 16
 
-// record puts an export into the audit trail, and holds its intent back until that has succeeded.
-func (m Model) record(intent any) (_ Model, sends []any) {
-	if m = m.withhold(); m.known {
-		sends = m.nav.Send(intent, exportOf(m.report.Question))
+// block returns a table for the screen, with its total first.
+func (m Model) block(t screen.Table) page.Block {
+	b := page.Block{Kind: page.Table, ID: "table_" + m.topic.id, Bare: true, Text: t.Title, Filter: m.topic.columns != nil && len(t.Rows) >= filterFrom}
+	for i, c := range t.Columns {
+		b.Columns = append(b.Columns, page.Column{Head: m.heading(c), Number: i > 0})
 	}
-	return m, sends
+	add := func(id string, tone page.Tone, cells []phrase.Cell) {
+		row := page.Row{ID: id, Text: cells[0].Words, Cells: make([]page.Cell, 0, len(cells)-1)}
+		for i, c := range cells[1:] {
+			cell := page.Cell{Text: phrase.Words(i18n.Cell(m.w.Lang, c)), Order: int64(c.Number), Tone: tone}
+			if c.Is == phrase.NoCell {
+				cell.Order, cell.Tone = math.MinInt32, page.Dim
+			} else if t.Columns[i+1].Signed {
+				cell.Text = phrase.Words(m.signed(c))
+			}
+			row.Cells = append(row.Cells, cell)
+		}
+		b.Rows = append(b.Rows, row)
+	}
+	if t.Total != nil {
+		add("total", page.Strong, t.Total)
+	}
+	for _, row := range t.Rows {
+		add("", page.Plain, row)
+	}
+	return b
 }

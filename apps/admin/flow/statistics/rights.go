@@ -22,12 +22,10 @@ func (m Model) forbids(q figures.Question) *queue.Refusal { return m.w.Forbids(e
 
 // withhold discards figures that the user may not see, and abandons a question that they may not ask.
 func (m Model) withhold() Model {
-	if m.known && m.forbids(m.report.Question) != nil {
-		m.report, m.known, m.stale = figures.Report{}, false, true
+	if m.shown != nil && m.forbids(m.shown.Questions[detail]) != nil {
+		m.shown = nil
 	}
-	if asked := m.nearestAllowed(m.asked); asked != m.asked {
-		m.asked, m.asking, m.stale = asked, false, true
-	}
+	m.asked = m.nearestAllowed(m.asked)
 	return m
 }
 

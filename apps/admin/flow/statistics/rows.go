@@ -1,225 +1,138 @@
 package statistics
 
 import (
-	"sort"
+	"cmp"
+	"math"
+	"slices"
 	"strconv"
-	"time"
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/calendar"
 	"okienko/office/figures"
 	"okienko/office/plan"
 )
 
-// inOrder returns the report's rows in display order: times chronologically, desks by number, and
-// everything else by most visits.
-func (m Model) inOrder() []figures.Row {
-	rows := append([]figures.Row(nil), m.report.Rows...)
-	switch m.report.By {
-	case figures.ByHour, figures.ByDay, figures.ByMonth:
-		return rows // already sorted by key
-	case figures.ByDesk:
-		sort.SliceStable(rows, func(i, j int) bool { return m.deskNumber(rows[i]) < m.deskNumber(rows[j]) })
-	default:
-		sort.SliceStable(rows, func(i, j int) bool { return rows[i].Visits > rows[j].Visits })
+func overTime(by figures.By) bool {
+	return by == figures.ByHour || by == figures.ByDay || by == figures.ByMonth
+}
+
+// inOrder returns a report's rows: times as they come, desks by number, and everything else by most visits.
+func inOrder(r *figures.Report) []figures.Row {
+	rows := slices.Clone(r.Rows)
+	if r.By == figures.ByDesk {
+		slices.SortStableFunc(rows, func(a, b figures.Row) int { return numberIn(a.Name) - numberIn(b.Name) })
+	} else if !overTime(r.By) {
+		slices.SortStableFunc(rows, func(a, b figures.Row) int { return b.Visits - a.Visits })
 	}
 	return rows
 }
 
-// deskNumber returns a row's desk number. Rows without a desk sort last.
-func (m Model) deskNumber(r figures.Row) int {
-	n, err := strconv.Atoi(r.Name)
-	if err != nil {
-		return 1 << 30
+// numberIn reads the number of a desk or an hour. What has none sorts last.
+func numberIn(text string) int {
+	if n, err := strconv.Atoi(text); err == nil {
+		return n
 	}
-	return n
+	return math.MaxInt32
 }
 
-// label returns the heading of a row.
-func (m Model) label(r figures.Row) phrase.Text {
-	by := m.report.By
-	if r.Key == "" {
-		return phrase.T("figures.nobody")
+// label returns the first cell of a row.
+func (m Model) label(by figures.By, r *figures.Row) phrase.Cell {
+	switch {
+	case by == figures.ByNothing:
+		return phrase.Word(phrase.T("figures.together"))
+	case r.Key == "":
+		return phrase.Word(phrase.T("figures.nobody"))
+	case by == figures.ByClass:
+		return phrase.Word(phrase.T("class." + r.Key))
+	case by == figures.BySource:
+		return phrase.Word(phrase.T("source." + r.Key))
+	case by == figures.ByDesk && r.Name != "":
+		return phrase.Word(phrase.T("figures.desk", "Number", r.Name))
+	case by == figures.ByHour:
+		h := numberIn(r.Key)
+		return phrase.TimeOfDay(phrase.Words(strconv.Itoa(h)+"–"+strconv.Itoa(h+1)), h*60)
+	case by == figures.ByDay:
+		d := dateOf(r.Key)
+		return phrase.Date(phrase.Words(calendartext.Date(d)), midnight(d), "d.mm.yyyy")
+	case by == figures.ByMonth:
+		d := dateOf(r.Key + "-01")
+		return phrase.Date(monthOf(d).text(), midnight(d), "mm.yyyy")
 	}
-	if names, known := m.names[string(by)+" "+r.Key]; known {
-		return phrase.Words(names.In(m.w.Lang))
-	}
+	return phrase.Word(phrase.Words(cmp.Or(m.names[string(by)+" "+r.Key].In(m.w.Lang), r.Name, r.Key)))
+}
+
+// short returns a row's label on a chart's axis.
+func (m Model) short(by figures.By, r *figures.Row) phrase.Text {
 	switch by {
-	case figures.ByClass:
-		return phrase.T("class." + r.Key)
-	case figures.BySource:
-		return phrase.T("source." + r.Key)
 	case figures.ByHour:
-		if h, err := strconv.Atoi(r.Key); err == nil {
-			return phrase.Words(strconv.Itoa(h) + "–" + strconv.Itoa(h+1))
-		}
+		return phrase.Words(timeOfDay(60 * numberIn(r.Key)))
 	case figures.ByDay:
-		return phrase.Words(calendartext.Date(dateOf(r.Key)))
+		return phrase.Words(midnight(dateOf(r.Key)).Format("2.01"))
 	case figures.ByMonth:
-		if d, err := calendar.ParseDate(r.Key + "-01"); err == nil {
-			return monthOf(d).text()
-		}
-	case figures.ByDesk:
-		if r.Name != "" {
-			return phrase.T("figures.desk", "Number", r.Name)
-		}
+		return phrase.Words(midnight(dateOf(r.Key + "-01")).Format("01.2006"))
 	}
-	if r.Name != "" {
-		return phrase.Words(r.Name)
-	}
-	return phrase.Words(r.Key)
+	return m.label(by, r).Words
 }
 
-// labelCell returns a row's heading for export, with dates and times as typed cells.
-func (m Model) labelCell(r figures.Row) phrase.Cell {
-	label := m.label(r)
-	switch by := m.report.By; by {
-	case figures.ByHour:
-		if h, err := strconv.Atoi(r.Key); err == nil {
-			return phrase.TimeOfDay(label, h*60)
-		}
-	case figures.ByDay:
-		if d, err := time.Parse(time.DateOnly, r.Key); err == nil {
-			return phrase.Date(label, d, "d.mm.yyyy")
-		}
-	case figures.ByMonth:
-		if d, err := time.Parse("2006-01", r.Key); err == nil {
-			return phrase.Date(label, d, "mm.yyyy")
+func timeOfDay(minute int) string { return phrase.HourMinute(minute/60, minute%60) }
+
+// table returns some measures of a report, without the columns and rows in which nothing was recorded.
+func (m Model) table(r *figures.Report, columns []measure) screen.Table {
+	columns = recordedIn(&r.All, columns)
+	t := screen.Table{Columns: []screen.Column{{Head: byText(r.By)}}, Total: cells(m.label(figures.ByNothing, nil), &r.All, columns, measure.cell)}
+	for _, c := range columns {
+		t.Columns = append(t.Columns, c.column())
+	}
+	for i := range r.Rows {
+		row := cells(m.label(r.By, &r.Rows[i]), &r.Rows[i].Figures, columns, measure.cell)
+		if slices.ContainsFunc(row, func(c phrase.Cell) bool { return c.Is == phrase.NumberCell }) {
+			t.Rows = append(t.Rows, row)
 		}
 	}
-	return phrase.Word(label)
+	return t
 }
 
-// sheet returns the table of a topic, with the totals in the first row.
-func (m Model) sheet(t topic) page.SheetData {
-	if m.topic == queueTopic {
-		return m.queueSheet()
+func cells(label phrase.Cell, f *figures.Figures, columns []measure, cell func(measure, *figures.Figures) phrase.Cell) []phrase.Cell {
+	row := append(make([]phrase.Cell, 0, 1+len(columns)), label)
+	for _, c := range columns {
+		row = append(row, cell(c, f))
 	}
-	s := page.SheetData{Heads: []phrase.Text{byText(m.report.By)}}
-	for _, c := range t.columns {
-		s.Heads = append(s.Heads, phrase.T(c.head))
-	}
-	add := func(label phrase.Text, f *figures.Figures, strong bool) {
-		row := page.SheetRow{Cells: []phrase.Cell{phrase.Word(label)}, Strong: strong}
-		for _, c := range t.columns {
-			row.Cells = append(row.Cells, c.cell(f))
-		}
-		s.Rows = append(s.Rows, row)
-	}
-	add(phrase.T("figures.together"), &m.report.All, true)
-	for _, r := range m.inOrder() {
-		add(m.label(r), &r.Figures, false)
-	}
-	return s
+	return row
 }
 
-func (m Model) queueSheet() page.SheetData {
-	s := page.SheetData{Heads: []phrase.Text{phrase.T("figures.from_time"), phrase.T("figures.queue_mean"), phrase.T("figures.queue_most")}}
-	for _, q := range m.report.Queue {
-		s.Rows = append(s.Rows, page.SheetRow{Cells: []phrase.Cell{
-			phrase.TimeOfDay(phrase.Words(timeOfDay(q.Minute)), q.Minute), phrase.Decimal(round(q.Mean, 10), 1), phrase.Count(q.Most),
-		}})
-	}
-	return s
-}
-
-func timeOfDay(minute int) string {
-	text := strconv.Itoa(minute/60) + ":"
-	if minute%60 < 10 {
-		text += "0"
-	}
-	return text + strconv.Itoa(minute%60)
-}
-
-// mostBars is the maximum number of labelled bars in a chart. A time series with more than
-// mostColumns points is drawn as a line.
+// A chart has at most mostBars named bars, and more than mostColumns times make a line.
 const (
 	mostBars    = 8
 	mostColumns = 40
 )
 
-// chartOf returns the chart of topics[i].
-func (m Model) chartOf(i int) screen.Chart {
-	if i == queueTopic {
-		return m.queueChart()
+func (m Model) chart(r *figures.Report, drawn []measure) screen.Chart {
+	c, outer := screen.Chart{Form: screen.BarChart, Digits: drawn[0].unit.digits()}, drawn[len(drawn)-1]
+	var rows []*figures.Row
+	for i := range r.Rows {
+		if overTime(r.By) || outer.value(&r.Rows[i].Figures) != screen.NoValue {
+			rows = append(rows, &r.Rows[i])
+		}
 	}
-	t := topics[i]
-	rows, c := m.inOrder(), screen.Chart{Form: screen.BarChart, Digits: t.drawn[0].unit.digits()}
-	switch by := m.report.By; by {
-	case figures.ByHour, figures.ByDay, figures.ByMonth:
-		c.Form, c.Axis = screen.ColumnChart, byText(by)
-		if len(rows) > mostColumns {
+	if overTime(r.By) {
+		if c.Form, c.Axis = screen.ColumnChart, byText(r.By); len(rows) > mostColumns {
 			c.Form = screen.LineChart
 		}
-	default:
-		rows = m.drawnFirst(rows, t.drawn[len(t.drawn)-1])
+	} else {
+		slices.SortStableFunc(rows, func(a, b *figures.Row) int { return outer.value(&b.Figures) - outer.value(&a.Figures) })
 		if len(rows) > mostBars {
-			c.Note = phrase.T("figures.more_lines") // without a number: a low chart draws even fewer
-			rows = rows[:mostBars]
+			rows, c.Note = rows[:mostBars], phrase.T("figures.more_lines") // without a number: a low chart draws even fewer
 		}
 	}
-	for _, d := range t.drawn {
-		c.Series = append(c.Series, screen.Series{Name: phrase.T(d.head)})
+	for _, d := range drawn {
+		c.Series = append(c.Series, screen.Series{Name: d.head()})
 	}
-	for _, r := range rows {
-		c.Labels = append(c.Labels, m.short(r))
-		for i, d := range t.drawn {
-			v := screen.NoValue
-			if cell := d.cell(&r.Figures); cell.Is == phrase.NumberCell {
-				v = cell.Number
-			}
-			c.Series[i].Values = append(c.Series[i].Values, v)
+	for _, row := range rows {
+		c.Labels = append(c.Labels, m.short(r.By, row))
+		for i, d := range drawn {
+			c.Series[i].Values = append(c.Series[i].Values, d.value(&row.Figures))
 		}
-	}
-	return c
-}
-
-// drawnFirst sorts rows by a measure, largest first.
-func (m Model) drawnFirst(rows []figures.Row, by measure) []figures.Row {
-	value := func(r figures.Row) int { n, _ := by.of(&r.Figures); return n }
-	sort.SliceStable(rows, func(i, j int) bool { return value(rows[i]) > value(rows[j]) })
-	return rows
-}
-
-// short returns a row's short label for a chart axis.
-func (m Model) short(r figures.Row) phrase.Text {
-	switch d, err := calendar.ParseDate(r.Key); {
-	case m.report.By == figures.ByHour:
-		return phrase.Words(strconv.Itoa(atoi(r.Key)))
-	case m.report.By == figures.ByDay && err == nil:
-		return phrase.Words(strconv.Itoa(d.Day) + "." + twoDigits(int(d.Month)))
-	case m.report.By == figures.ByMonth && len(r.Key) == len("2026-11"):
-		return phrase.Words(r.Key[5:] + "." + r.Key[:4])
-	}
-	return m.label(r)
-}
-
-func atoi(s string) int {
-	n, err := strconv.Atoi(s)
-	if err != nil {
-		return 0
-	}
-	return n
-}
-
-func twoDigits(n int) string {
-	if n < 10 {
-		return "0" + strconv.Itoa(n)
-	}
-	return strconv.Itoa(n)
-}
-
-func (m Model) queueChart() screen.Chart {
-	c := screen.Chart{Form: screen.ColumnChart, Axis: phrase.T("figures.by.hour"), Digits: 1, Series: []screen.Series{
-		{Name: phrase.T("figures.queue_mean")}, {Name: phrase.T("figures.queue_most")},
-	}}
-	for _, q := range m.report.Queue {
-		c.Labels = append(c.Labels, phrase.Words(timeOfDay(q.Minute)))
-		c.Series[0].Values = append(c.Series[0].Values, round(q.Mean, 10))
-		c.Series[1].Values = append(c.Series[1].Values, 10*q.Most)
 	}
 	return c
 }

@@ -1,0 +1,126 @@
+package statistics
+
+import (
+	"bytes"
+	"errors"
+	"flag"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"okienko/apps/admin/flow/saving"
+	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/statistics/statisticstest"
+	"okienko/internal/sheets/report"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/queue"
+	"okienko/office/trace"
+)
+
+var keep = flag.String("keep", "", "a folder in which the reports are kept for looking at")
+
+func TestAFileIsWrittenOnceItIsInTheAuditTrail(t *testing.T) {
+	g := open(t, town)
+	g.pick(byID, "=clerk")
+	g.press("xlsx")
+	ask := only[page.ChooseFile](g)
+	same(t, ask.Folder+"/"+ask.Name, "/documents/okienko-2026-11-01-2026-11-30-by-clerk.xlsx")
+	g.tell(page.FileChosen{ID: ask.ID, Path: "/x.xlsx"})
+	record := only[feed.Send](g)
+	same[any](t, record.Command, trace.RecordExport{What: trace.PersonsFigures, From: "2026-11-01", To: "2026-11-30", Department: trace.WholeOffice})
+	g.tell(feed.Answered{Tag: record.Tag, Lost: true})
+	same(t, len(g.sent), 0)
+	g.tell(feed.Answered{Tag: record.Tag})
+	save := only[saving.Save](g)
+	g.tell(saving.Saved{ID: save.ID, Path: save.Path}, saving.Saved{ID: "another section", Path: "/y.csv"})
+	g.press(g.page().Line.Action.ID)
+	same(t, only[saving.Open](g).Path, "/x.xlsx")
+}
+
+func TestNothingIsPrintedAfterARefusalOrForTheNextPerson(t *testing.T) {
+	g := open(t, town)
+	g.press("print")
+	g.tell(feed.Answered{Tag: only[feed.Send](g).Tag, Answer: office.Answer{Refusal: &queue.Refusal{Code: office.NotSignedIn}}})
+	same(t, len(g.sent), 0)
+	same(t, g.page().Line.Weight, page.Warning)
+	g.press("tables")
+	g.w.Who = "next"
+	g.tell(feed.Answered{Tag: only[feed.Send](g).Tag})
+	same(t, len(g.sent), 0)
+}
+
+func TestTheSearchPrintsOnce(t *testing.T) {
+	g := open(t, town)
+	g.tell(section.Open{Entry: section.Statistics, Item: "print"})
+	g.tell(feed.Answered{Tag: only[feed.Send](g).Tag}, g.answer())
+	same(t, g.m.say(only[saving.Print](g).Document.Summary.Made), "Prepared on 23.11.2026")
+}
+
+// The samples are what programs already read. They are never renewed.
+func TestTheCSVFileStaysAsReleased(t *testing.T) {
+	g := open(t, town)
+	for _, lang := range i18n.Codes() {
+		var got bytes.Buffer
+		g.m.w.Lang = lang
+		want, err := os.ReadFile("testdata/" + lang + ".csv")
+		same(t, errors.Join(err, report.CSV(&got, g.m.forPrograms(), lang, g.m.say)), nil)
+		same(t, got.String(), string(want))
+	}
+}
+
+func TestEveryHeadingIsUniqueAndDefined(t *testing.T) {
+	for _, lang := range i18n.Codes() {
+		seen := map[string]bool{}
+		for _, row := range terms(append([]measure{unserved, queueMean, queueMost}, allMeasures...)).Rows {
+			head := i18n.Cell(lang, row[0])
+			if seen[head] || !i18n.Has(row[0].Words.Key) || !i18n.Has(row[1].Words.Key) {
+				t.Errorf("%s: %q is doubled or not defined", lang, head)
+			}
+			seen[head] = true
+		}
+	}
+}
+
+func TestTheReportIsTwoPagesAndTheWorkbookOpensOnIt(t *testing.T) {
+	for name, c := range map[string]struct {
+		town statisticstest.Town
+		days string
+	}{
+		"unfinished": {town, "2026-11-01/2026-11-30"}, "empty": {town, "2026-08-01/2026-08-31"}, "day": {town, "2026-11-20/2026-11-20"},
+		"large": {statisticstest.Town{Departments: 34, Services: 90, Records: true, Now: town.Now.AddDate(0, 0, 8)}, "2026-11-01/2026-11-30"},
+	} {
+		g := open(t, c.town)
+		g.pick(periodID, c.days)
+		for _, lang := range i18n.Codes() {
+			g.m.w.Lang = lang
+			var pdf, xlsx bytes.Buffer
+			foot := func(n, of int) phrase.Text { return phrase.Words(i18n.Number(lang, n, 0)) }
+			same(t, errors.Join(report.PDF(&pdf, g.m.twoPages(), lang, town.Now, foot, g.m.say), report.XLSX(&xlsx, g.m.workbook(), g.m.say)), nil)
+			if path := filepath.Join(*keep, name+"-"+lang); *keep != "" {
+				same(t, errors.Join(os.WriteFile(path+".pdf", pdf.Bytes(), 0o644), os.WriteFile(path+".xlsx", xlsx.Bytes(), 0o644)), nil)
+			}
+			same(t, bytes.Count(pdf.Bytes(), []byte("/Type /Page\n")), 2)
+			book, err := excelize.OpenReader(&xlsx)
+			if err != nil {
+				t.Fatal(err)
+			}
+			sheets := book.GetSheetList()
+			same(t, sheets[len(sheets)-1], g.m.say(phrase.T("figures.terms")))
+			rows, err := book.GetRows(sheets[book.GetActiveSheetIndex()])
+			same(t, errors.Join(err, book.Close()), nil)
+			top, card := "", g.m.cards()[0]
+			for _, row := range rows[:8] {
+				top += strings.Join(row, "|") + "|"
+			}
+			same(t, strings.Contains(top, g.m.say(card.Label)+"|"+g.m.say(card.Value)+"|"), true)
+			same(t, strings.Contains(top, g.m.say(g.m.asOf())), name == "unfinished")
+		}
+	}
+}

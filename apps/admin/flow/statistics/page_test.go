@@ -1,0 +1,224 @@
+package statistics
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/figures"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+func TestTheSummarySetsThisMonthAgainstTheLast(t *testing.T) {
+	g := open(t, town)
+	c := g.answer()
+	c.Reports[parts].All = figures.Figures{Counts: figures.Counts{Visits: 120, People: 110, Missed: 3, Left: 2}, Wait: figures.Spread{Count: 9, Mean: 450}}
+	c.Reports[earlier].All = figures.Figures{Counts: figures.Counts{Visits: 100, People: 100}, Wait: figures.Spread{Count: 9, Mean: 600}}
+	c.Reports[parts].Week = []figures.Weekday{{Day: time.Monday, Days: 4, Visits: [24]int{11: 60, 13: 60}}}
+	g.tell(c)
+	for i, want := range []string{"110: +10%, was 100", "7.5 min: −25%, was 10.0 min", "–: ", "5: was 0"} {
+		card := g.block("cards").Rows[i]
+		same(t, g.m.say(card.End)+": "+g.m.say(card.Detail), want)
+	}
+	same(t, g.m.say(g.page().Under), "The month is not over. As of 23 November, 12:00.")
+	days := g.block("timeline").Chart.Series[0].Values
+	same(t, [3]int{len(days), days[0], days[1]}, [3]int{30, screen.NoValue, c.Reports[timeline].Rows[0].People})
+	monday := g.block("heat").Sheet.Rows[0].Cells
+	same(t, [2]int{monday[1].Number, monday[3].Number}, [2]int{15, 20}) // only three Mondays have had an afternoon
+}
+
+const noBasis = "There is not enough data to compare with the previous period."
+
+func TestLikeIsComparedWithLike(t *testing.T) {
+	g := open(t, town)
+	for days, want := range map[string]string{
+		"2026-11-01/2026-11-30": "Compared with 1–21.10.2026, up to 12:00. Working days: 15 now, 15 then.",
+		"2026-11-23/2026-11-23": "Compared with 16.11.2026, up to 12:00. Working days: 1 now, 1 then.",
+		"2026-11-23/2026-11-29": "Compared with 16.11.2026, up to 12:00. Working days: 1 now, 1 then.",
+		"2026-11-16/2026-11-22": "Compared with 9–15.11.2026. Working days: 5 now, 4 then.",
+		"2026-11-18/2026-11-18": noBasis, // a week after a holiday
+		"2026-10-01/2026-10-31": noBasis, // the office began in the middle of September
+		"2026-01-01/2026-12-31": noBasis,
+	} {
+		g.pick(periodID, days)
+		same(t, g.text("basis"), want)
+	}
+	g.s.Queue.Day.Open = false
+	g.tell(feed.News{State: g.s, Now: g.w.Now})
+	g.pick(periodID, "2026-11-01/2026-11-30")
+	same(t, g.text("basis"), "Compared with 1–21.10.2026. Working days: 15 now, 15 then.")
+}
+
+func TestAnOlderOrIncompleteMemberGivesNoComparison(t *testing.T) {
+	for _, spoil := range []func(*figures.Report){func(r *figures.Report) { r.Until = 0 }, func(r *figures.Report) { r.Missing = 2 }} {
+		g := open(t, town)
+		c := g.answer()
+		spoil(&c.Reports[earlier])
+		g.tell(c)
+		same(t, g.text("basis"), noBasis)
+		same(t, g.block("cards").Rows[0].Detail.Empty(), true)
+	}
+}
+
+func TestPeriodsAreChosenAndTyped(t *testing.T) {
+	g := open(t, town)
+	asked := func() string { return g.m.say(periodOf(g.last().Questions[detail]).text()) }
+	rows := g.block(periodID).Rows
+	g.pick(periodID, rows[len(rows)-1].ID)
+	same(t, asked(), "September 2026")
+	g.pick(periodID, ownID)
+	for _, c := range [][3]string{
+		{"30.11.2026", "1.11.2026"}, {"yesterday", "1.11.2026"}, {},
+		{"5.10", "2026-10-14", "15–24.10.2026"}, {"5.10", "", "6.10.2026"}, {"1.01.2026", "31.03.2026", "1.04.2026 – 30.06.2026"},
+	} {
+		g.tell(page.Typed{ID: fromID, Text: c[0]}, page.Typed{ID: toID, Text: c[1]}, page.Left{ID: toID})
+		if same(t, g.text("trouble") != "", c[2] == ""); c[2] == "" {
+			same(t, asked(), "September 2026")
+			continue
+		}
+		g.press(laterID)
+		same(t, asked(), c[2])
+	}
+}
+
+func TestTopicsShowRoundedFigures(t *testing.T) {
+	g := open(t, town)
+	c, f := g.answer(), figures.Figures{
+		Counts: figures.Counts{Issued: 40, People: 35, Visits: 41, Served: 36, Missed: 3, Left: 2, Done: 20, NotPossible: 4, Services: 31, FromCall: 30},
+		Wait:   figures.Spread{Count: 39, Mean: 754, Median: 600, Ninetieth: 1805, Longest: 2700}, Serving: figures.Spread{Count: 36},
+		Estimate: figures.Estimate{Count: 30, Within: 20, Bias: -90},
+	}
+	r := &c.Reports[detail]
+	r.All, r.Rows, r.Queue = f, []figures.Row{{Key: "gone", Name: "Paszport"}, {Key: "s0", Figures: f}}, []figures.Quarter{{}, {Minute: 540, Mean: 133, Most: 2}}
+	r.Fair[0].Longest = &figures.Overtaking{Date: "2026-11-23", Number: "A031", Seconds: 1380, By: "B012", ByClass: "preferential", Rail: "score"}
+	g.tell(c)
+	for topic, want := range map[string]string{
+		"people": "Identity card | 40 | 35 | 3 | 2 | 0", "outcome": "Identity card | 20 | 4 | 12 | 31", queueID: "9:00 | 1.3 | 2",
+		"waiting": "Identity card | 12.6 | 10.0 | 30.1 | 45.0", "estimate": "Identity card | 0.0 | −1.5 | 66.7 | 0.0 | 0.0",
+	} {
+		g.press(topic)
+		same(t, g.row(topic, 1), want)
+	}
+	g.press(servingID)
+	same(t, g.m.say(g.page().Left[1].Text), "Visits timed from the call, walk included: 30 of 36.")
+	g.press(fairID)
+	same(t, strings.HasPrefix(g.m.say(g.page().Right[1].Text), "23.11.2026: B012 went before A031, but came 23 minutes later. "), true)
+}
+
+func TestWhatIsNotRecordedIsNotShown(t *testing.T) {
+	for _, records := range []bool{false, true} {
+		in := town
+		in.Records = records
+		g := open(t, in)
+		for topic, column := range map[string]measure{"outcome": notRecorded, "appointments": noShows} {
+			_, offered := g.page().Item(topic)
+			same(t, offered, records)
+			same(t, strings.Contains(fmt.Sprint(g.m.workbook()), column.head().Key), records)
+		}
+		if records {
+			g.press("outcome")
+			g.pick(byID, "=department")
+			same(t, len(g.block("table_outcome").Rows), 2) // the total, and the one department that records them
+		}
+	}
+}
+
+func TestDeskTimeIsNeverGroupedByService(t *testing.T) {
+	g := open(t, town)
+	g.press("desks")
+	same(t, strings.HasPrefix(g.row("desks", 1), "Desk 1 | 122.0 |"), true)
+	g.press("waiting")
+	same(t, g.last().Questions[detail].By, figures.ByService)
+}
+
+func TestALateAnswerIsIgnoredAndAFailureRetried(t *testing.T) {
+	g := open(t, town)
+	g.slow = true
+	g.press(earlierID)
+	october := g.answer()
+	g.press(earlierID)
+	g.tell(october, Counted{Count: g.last(), Why: "figures.line_no_answer"})
+	same(t, g.m.say(g.page().Under), "November 2026 · All departments")
+	same(t, g.block("trouble").Text.Key, "figures.line_no_answer")
+	g.press("pdf")
+	same(t, only[page.ChooseFile](g).Name, "okienko-2026-11-01-2026-11-30.pdf")
+	g.slow = false
+	g.waits(freshEvery)
+	same(t, g.text("trouble")+g.m.say(g.page().Under), "")
+}
+
+func TestOnlyWhatIsShownAndMayHaveChangedIsRefreshed(t *testing.T) {
+	g := open(t, town)
+	asks := func(changed bool, after time.Duration) bool {
+		before := len(g.counts)
+		if changed {
+			g.tell(feed.News{State: g.s, Now: g.w.Now, Events: []queue.Event{queue.TicketIssued{}}})
+		}
+		g.waits(after)
+		return len(g.counts) > before
+	}
+	same(t, asks(true, freshEvery-time.Second), false)
+	same(t, asks(false, time.Second), true)
+	same(t, asks(false, time.Minute), false)
+	g.w.Entry = section.Now
+	same(t, asks(true, time.Minute), false)
+	g.w.Entry, g.slow = section.Statistics, true
+	same(t, asks(true, time.Minute), true)
+	same(t, asks(true, time.Minute), false)
+	g.slow = false
+	g.press(earlierID)
+	same(t, asks(true, time.Minute), false)
+}
+
+func allowed(b page.Block) (ids string) {
+	for _, r := range b.Rows {
+		if !r.Off {
+			ids += r.ID
+		}
+	}
+	return ids
+}
+
+func TestFiguresGoWithTheRightToThem(t *testing.T) {
+	g := open(t, town)
+	g.becomes(plan.Manager)
+	g.press("people")
+	g.pick(byID, "=clerk")
+	same(t, strings.HasPrefix(g.row("people", 1), "Anna"), true)
+	late := g.answer()
+
+	g.becomes(plan.Supervisor)
+	same(t, len(g.block("table_people").Rows), 0)
+	same(t, strings.Contains(allowed(g.block(byID)), "clerk"), false)
+	g.tell(late, page.FileChosen{ID: "csv", Path: "/clerks.csv"})
+	same(t, len(g.sent)+len(g.block("table_people").Rows), 0)
+	g.waits(time.Second)
+	same(t, strings.HasPrefix(g.row("people", 1), "Identity card"), true)
+
+	g.becomes(plan.Supervisor, "d1")
+	g.waits(time.Second)
+	same(t, allowed(g.block(departmentID)), "=d1")
+	for _, q := range g.last().Questions {
+		same(t, q.Department, "d1")
+	}
+
+	g.becomes(plan.Clerk)
+	same(t, len(g.page().Blocks()), 1)
+	same(t, g.block("trouble").Text.Key, "forbidden.see_statistics")
+}
+
+func BenchmarkPageOf500Services(b *testing.B) {
+	in := town
+	in.Departments, in.Services = 30, 500
+	g := open(b, in)
+	g.press("waiting")
+	for b.Loop() {
+		g.page()
+	}
+}

@@ -1,0 +1,148 @@
+// Package statisticstest invents a town hall's autumn, for tests and pictures of the statistics.
+package statisticstest
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"okienko/office"
+	"okienko/office/figures"
+	"okienko/office/history"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+var departments = []plan.Names{
+	{PL: "Sprawy obywatelskie", EN: "Citizens’ affairs", UK: "Громадянські справи"},
+	{PL: "Podatki i opłaty", EN: "Taxes and fees", UK: "Податки та збори"},
+	{PL: "Ewidencja ludności", EN: "Population register", UK: "Облік населення"},
+	{PL: "Urząd Stanu Cywilnego", EN: "Civil registry", UK: "Реєстрація цивільного стану"},
+	{PL: "Ochrona środowiska", EN: "Environment", UK: "Охорона довкілля"},
+	{PL: "Geodezja", EN: "Land survey", UK: "Геодезія"},
+	{
+		PL: "Referat Urbanistyki, Planowania Przestrzennego, Gospodarki Nieruchomościami i Ochrony Zabytków",
+		EN: "Department of Town Planning, Spatial Development, Municipal Property and Heritage Protection",
+		UK: "Відділ містобудування, просторового планування, комунального майна та охорони пам’яток",
+	},
+}
+
+var services = []plan.Names{
+	{PL: "Dowód osobisty", EN: "Identity card", UK: "Посвідчення особи"},
+	{PL: "Podatek od nieruchomości", EN: "Property tax", UK: "Податок на нерухомість"},
+	{PL: "Wniosek o wydanie zaświadczenia o zameldowaniu", EN: "Request for a certificate of residence", UK: "Заява про довідку про місце проживання"},
+	{PL: "Urodzenia, małżeństwa, zgony", EN: "Births, marriages, deaths", UK: "Народження, шлюби, смерті"},
+	{PL: "Gospodarka odpadami", EN: "Waste", UK: "Поводження з відходами"},
+	{PL: "Numer porządkowy budynku", EN: "House numbers", UK: "Номер будинку"},
+	{PL: "Warunki zabudowy", EN: "Planning permission", UK: "Умови забудови"},
+	{PL: "Numer PESEL", EN: "PESEL number", UK: "Номер PESEL"},
+	{PL: "Kasa", EN: "Cash desk", UK: "Каса"},
+}
+
+// Town has worked on weekdays since 14 September 2026, except on 11 November.
+type Town struct {
+	Departments, Services int
+	Records               bool      // it has appointments, and its first department records outcomes
+	Now                   time.Time // local, on an open day
+}
+
+// Fill gives an office the town's departments, services and business days.
+func (t Town) Fill(s *office.State) {
+	p := &s.Queue.Plan
+	p.Departments, p.Services, s.History.Sealed = nil, nil, nil
+	for i := range t.Departments {
+		p.Departments = append(p.Departments, plan.Department{ID: plan.DepartmentID(fmt.Sprint("d", i)), Name: departments[i%len(departments)]})
+	}
+	for i := range t.Services {
+		p.Services = append(p.Services, plan.Service{ID: plan.ServiceID(fmt.Sprint("s", i)), Department: p.Departments[i%t.Departments].ID, Name: services[i%len(services)]})
+	}
+	days := t.days()
+	for _, d := range days[:len(days)-1] {
+		s.History.Sealed = append(s.History.Sealed, history.Seal{Date: d.Format(time.DateOnly)})
+	}
+	s.Queue.Day = queue.Day{Date: t.Now.Format(time.DateOnly), Open: true}
+}
+
+func (t Town) days() (all []time.Time) {
+	for d := time.Date(2026, 9, 14, 0, 0, 0, 0, time.UTC); d.Before(t.Now); d = d.AddDate(0, 0, 1) {
+		if d.Weekday() != time.Saturday && d.Weekday() != time.Sunday && (d.Month() != time.November || d.Day() != 11) {
+			all = append(all, d)
+		}
+	}
+	return all
+}
+
+// Figures answers as a member does.
+func (t Town) Figures(q figures.Question) (figures.Report, error) {
+	fold := figures.NewFold(q)
+	for _, d := range t.days() {
+		if q.Covers(d.Format(time.DateOnly)) {
+			fold.Add(t.day(d))
+		}
+	}
+	r := fold.Report()
+	r.Today = q.Covers(t.Now.Format(time.DateOnly))
+	return r, nil
+}
+
+// arrivals are by the hour from eight. Only Mondays have the last two.
+var arrivals = []int{13, 22, 29, 26, 18, 15, 17, 9, 21, 14}
+
+func (t Town) day(date time.Time) *figures.Summary {
+	s, chance := &figures.Summary{Date: date.Format(time.DateOnly), Words: []string{""}}, rand.New(rand.NewPCG(uint64(date.YearDay()), 1))
+	for i, usual := range arrivals {
+		hour := 8 + i
+		if hour >= 16 && date.Weekday() != time.Monday || s.Date == t.Now.Format(time.DateOnly) && hour >= t.Now.Hour() {
+			break
+		}
+		for range usual * (int(date.Month()) + 6 - int(date.Weekday()) + chance.IntN(8)) / 16 {
+			t.visit(s, hour, usual*240/int(date.Month()), chance)
+		}
+		for d := range t.Departments {
+			busy := 2800 / (d + 1)
+			s.Presence = append(s.Presence, figures.Presence{
+				Desk: word(s, "desk", d), Clerk: word(s, "Anna ", d), Department: word(s, "d", d), Hour: hour, Busy: busy, Idle: 150, Break: 250, Empty: 3200 - busy,
+			})
+		}
+	}
+	for d := range t.Departments {
+		s.Desks = append(s.Desks, figures.Name{ID: word(s, "desk", d), Name: word(s, d+1)})
+	}
+	return s
+}
+
+func (t Town) visit(s *figures.Summary, hour, wait int, chance *rand.Rand) {
+	service := chance.IntN(1 + chance.IntN(t.Services))
+	d := service % t.Departments
+	v := figures.Visit{
+		Service: word(s, "s", service), Department: word(s, "d", d), Desk: word(s, "desk", d), Clerk: word(s, "Anna ", d),
+		Class: word(s, queue.Ordinary), Source: word(s, queue.FromKiosk), First: true, Called: true, End: figures.Served,
+		Began: 3600*hour + chance.IntN(3600), Wait: wait/2 + chance.IntN(1+chance.IntN(12*wait/(2+d%7))), Way: 20 + chance.IntN(40),
+		Serving: 200 + chance.IntN(400+90*(service%7)), Told: true, From: 5, To: 15,
+	}
+	v.Stay = v.Wait + v.Way + v.Serving
+	switch luck := chance.IntN(100); {
+	case luck < 3:
+		v.End, v.Stay = figures.Missed, -1
+	case luck < 4:
+		v.End, v.Stay, v.Called = figures.Left, -1, false
+	case luck < 8:
+		v.Class, v.Wait = word(s, queue.Preferential), v.Wait/3
+	case luck < 12:
+		s.Overs = append(s.Overs, figures.Over{Visit: len(s.Visits), Seconds: v.Wait / 2, Number: word(s, "A031"), By: word(s, "A038"), Class: word(s, queue.Preferential), Rail: word(s, "score")})
+	case t.Records && luck < 27:
+		s.Appointments = append(s.Appointments, figures.Appointment{Service: v.Service, Department: v.Department, Source: v.Source, Hour: hour, Turnout: figures.Turnout(max(0, luck-24))})
+	case t.Records && d == 0:
+		v.Result = figures.CouldBeDone + figures.Outcome(luck/95)
+	}
+	s.Visits = append(s.Visits, v)
+}
+
+func word(s *figures.Summary, parts ...any) int {
+	w := fmt.Sprint(parts...)
+	if !slices.Contains(s.Words, w) {
+		s.Words = append(s.Words, w)
+	}
+	return slices.Index(s.Words, w)
+}

@@ -1,0 +1,209 @@
+package statistics
+
+import (
+	"slices"
+	"strconv"
+	"unicode"
+	"unicode/utf8"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/office/figures"
+)
+
+// The measures of the summary: on cards, and in the table below them.
+var (
+	headline = []measure{servedOnes, waitMean, servingMean, unserved}
+	further  = []measure{issued, waitMedian, waitNinth, booked, noShows}
+)
+
+// summary returns what the printed report and the workbook's first sheet hold.
+func (m Model) summary() *screen.Summary {
+	r := &m.shown.of[parts]
+	s := &screen.Summary{
+		Name: phrase.T("figures.topic.summary"), Office: m.office(), Title: phrase.T("figures.report"),
+		Period: m.capital(periodOf(r.Question).text()), Subject: m.department(r.Department),
+		Made: phrase.T("figures.made", "Date", calendartext.Date(m.today())), Basis: m.basis(), Warnings: m.warnings(),
+		Cards: m.cards(), Numbers: m.numbers(), Timeline: m.timeline(), Heat: m.heat(),
+		Rankings: []screen.Table{m.ranking(parts, screen.RankingRows)},
+		Terms:    terms(recordedIn(&r.All, slices.Concat(headline, []measure{waitMedian, waitNinth}))),
+	}
+	const fewest, most = 3, 10
+	if room := screen.RankingRows - screen.RankingHead - len(r.Rows); r.By != figures.ByService && len(r.Rows) > 0 && room >= fewest {
+		s.Rankings = append(s.Rankings, m.ranking(services, min(room, most)))
+	}
+	return s
+}
+
+func (m Model) capital(t phrase.Text) phrase.Text {
+	text := m.say(t)
+	first, size := utf8.DecodeRuneInString(text)
+	return phrase.Words(string(unicode.ToUpper(first)) + text[size:])
+}
+
+// warnings says why the figures are not final.
+func (m Model) warnings() []phrase.Text {
+	if !m.shown.unfinished {
+		return m.gaps()
+	}
+	return append(m.gaps(), m.asOf())
+}
+
+func (m Model) asOf() phrase.Text {
+	key, at := "figures.unfinished", m.shown.at.Time().In(m.w.Zone)
+	if periodOf(m.shown.Questions[detail]).months() == 1 {
+		key = "figures.unfinished_month"
+	}
+	return phrase.T(key, "Date", i18n.DayOfMonth(m.w.Lang, at), "Time", phrase.Clock(at))
+}
+
+func (m Model) gaps() []phrase.Text {
+	if n := m.shown.of[detail].Missing; n > 0 {
+		return []phrase.Text{phrase.Plural("figures.missing", n)}
+	}
+	return nil
+}
+
+func (m Model) cards() (all []screen.Card) {
+	for _, c := range headline {
+		now, then := c.cell(&m.shown.of[parts].All), c.cell(&m.shown.of[earlier].All)
+		card := screen.Card{Label: c.head(), Value: phrase.Words(m.withUnit(c, now))}
+		switch by := change(now, then); {
+		case !m.shown.compares() || then.Is != phrase.NumberCell:
+		case by.Number == 0:
+			card.Change = phrase.T("figures.was", "Then", m.withUnit(c, then))
+		default:
+			card.Change = phrase.T("figures.changed", "By", m.signed(by), "Then", m.withUnit(c, then))
+		}
+		all = append(all, card)
+	}
+	return all
+}
+
+func (m Model) withUnit(of measure, c phrase.Cell) string {
+	text := i18n.Cell(m.w.Lang, c)
+	if c.Is == phrase.NumberCell && of.unit == minutesUnit {
+		text += " " + m.say(of.unit.brief())
+	}
+	return text
+}
+
+func (m Model) signed(c phrase.Cell) string {
+	if c.Number > 0 {
+		return "+" + i18n.Cell(m.w.Lang, c)
+	}
+	return i18n.Cell(m.w.Lang, c)
+}
+
+var changeColumn = screen.Column{Head: phrase.T("figures.change"), Unit: percentUnit.brief(), Signed: true}
+
+// numbers sets the summary's measures beside those of the earlier period.
+func (m Model) numbers() screen.Table {
+	now, then := &m.shown.of[parts], &m.shown.of[earlier]
+	t := screen.Table{Title: phrase.T("figures.further"), Columns: []screen.Column{{}, {Head: periodOf(now.Question).text()}}}
+	if m.shown.compares() {
+		t.Columns = append(t.Columns, screen.Column{Head: periodOf(then.Question).text()}, changeColumn)
+	}
+	for _, c := range slices.Concat(headline, recordedIn(&now.All, further)) {
+		a, b := c.cell(&now.All), c.cell(&then.All)
+		t.Rows = append(t.Rows, []phrase.Cell{phrase.Word(m.heading(c.column())), a, b, change(a, b)}[:len(t.Columns)])
+	}
+	return t
+}
+
+// timeline returns the people served by hour, day or month. Days off stay in the chart as gaps, which show the weeks.
+func (m Model) timeline() screen.Table {
+	r := &m.shown.of[timeline]
+	t := m.table(r, []measure{servedOnes})
+	t.Title, t.Total = phrase.T("figures.timeline."+string(r.By)), nil
+	t.Chart = m.chart(r, []measure{servedOnes})
+	if t.Chart.Axis = (phrase.Text{}); r.By != figures.ByDay || len(r.Rows) == 0 {
+		return t
+	}
+	p := periodOf(r.Question)
+	labels, values := make([]phrase.Text, p.days()), slices.Repeat([]int{screen.NoValue}, p.days())
+	for i := range labels {
+		d := p.from.AddDays(i)
+		if labels[i] = phrase.Words(strconv.Itoa(d.Day)); p.months() != 1 {
+			labels[i] = m.short(r.By, &figures.Row{Key: d.String()})
+		}
+	}
+	for i := range r.Rows {
+		values[period{p.from, dateOf(r.Rows[i].Key)}.days()-1] = r.Rows[i].People
+	}
+	t.Chart.Form, t.Chart.Labels, t.Chart.Series[0].Values = screen.ColumnChart, labels, values
+	return t
+}
+
+// heat returns how many joined a queue in each hour of an average Monday, Tuesday and so on.
+func (m Model) heat() screen.Table {
+	t := screen.Table{Title: phrase.T("figures.heat"), Note: phrase.T("figures.heat_note"), Columns: []screen.Column{{}}}
+	r, first, last, most := &m.shown.of[parts], 24, -1, 0
+	for _, d := range r.Week {
+		for hour, n := range d.Visits {
+			if n > 0 {
+				first, last, most = min(first, hour), max(last, hour), max(most, n/d.Days)
+			}
+		}
+	}
+	if last < 0 {
+		return t
+	}
+	for hour := first; hour <= last; hour++ {
+		t.Columns = append(t.Columns, screen.Column{Head: phrase.Words(timeOfDay(60 * hour))})
+	}
+	at := m.shown.at.Time().In(m.w.Zone)
+	for _, d := range r.Week {
+		row := []phrase.Cell{phrase.Word(phrase.Words(i18n.Weekday(m.w.Lang, d.Day)))}
+		for hour := first; hour <= last; hour++ {
+			days := d.Days
+			if r.Today && d.Day == at.Weekday() && 60*hour >= 60*at.Hour()+at.Minute() {
+				days = max(1, days-1) // today has not had this hour yet
+			}
+			row = append(row, average(d.Visits[hour], days, most < 10 && r.Days > len(r.Week)))
+		}
+		t.Rows = append(t.Rows, row)
+	}
+	return t
+}
+
+func average(sum, n int, tenths bool) phrase.Cell {
+	switch {
+	case sum == 0:
+		return phrase.Cell{}
+	case tenths:
+		return phrase.Decimal(round(10*sum, n), 1)
+	}
+	return phrase.Count(round(sum, n))
+}
+
+// ranking returns the departments or services that served most people.
+func (m Model) ranking(which, most int) screen.Table {
+	r := m.shown.of[which]
+	r.Rows = slices.Clone(r.Rows)
+	slices.SortStableFunc(r.Rows, func(a, b figures.Row) int { return b.People - a.People })
+	t := m.table(&r, headline)
+	t.Title = phrase.T("figures.ranking." + string(r.By))
+	if which != parts {
+		t.Total = nil
+	} else if then := &m.shown.of[earlier]; m.shown.compares() {
+		people := make(map[string]int, len(then.Rows))
+		for i := range then.Rows {
+			people[then.Rows[i].Key] = then.Rows[i].People
+		}
+		changed := func(row []phrase.Cell, from int) []phrase.Cell {
+			return slices.Insert(row, 2, change(row[1], phrase.Count(from)))
+		}
+		t.Columns, t.Total = slices.Insert(t.Columns, 2, changeColumn), changed(t.Total, then.All.People)
+		for i, row := range t.Rows {
+			t.Rows[i] = changed(row, people[r.Rows[i].Key])
+		}
+	}
+	if len(t.Rows) > most {
+		t.Note = phrase.T("figures.busiest", "Some", strconv.Itoa(most), "All", strconv.Itoa(len(t.Rows)))
+		t.Rows = t.Rows[:most]
+	}
+	return t
+}

@@ -1,0 +1,129 @@
+package statistics
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/apps/admin/flow/audit"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/office/figures"
+)
+
+// topic is a tab of the section and a sheet of the workbook.
+type topic struct {
+	id      string
+	columns []measure    // none if its rows do not follow the grouping
+	drawn   []measure    // in its chart
+	not     []figures.By // groupings that cannot divide it
+	instead figures.By
+}
+
+// The topics that are treated in their own way.
+const (
+	summaryID = "summary"
+	servingID = "serving"
+	queueID   = "queue"
+	fairID    = "fair"
+)
+
+var topics = []topic{
+	{id: summaryID},
+	{id: "people", columns: []measure{issued, servedOnes, missed, gone, cancelled}, drawn: []measure{servedOnes, issued}},
+	{id: "waiting", columns: []measure{waitMean, waitMedian, waitNinth, waitLongest}, drawn: []measure{waitMedian, waitNinth}},
+	{id: servingID, columns: []measure{servingMean, servingNinth, wayMean, parkedMean, stayMean}, drawn: []measure{servingMean, servingNinth}},
+	{id: "outcome", columns: []measure{done, notPossible, notRecorded, didServices}, drawn: []measure{done}},
+	{
+		id: "desks", columns: []measure{deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak}, drawn: []measure{deskBusy, deskPresent},
+		not: []figures.By{figures.ByService, figures.ByClass, figures.BySource}, instead: figures.ByDesk,
+	},
+	{id: queueID},
+	{
+		id: "appointments", columns: []measure{booked, onTime, cameLate, noShows}, drawn: []measure{noShows, booked},
+		not: []figures.By{figures.ByDesk, figures.ByClerk, figures.ByClass}, instead: figures.ByService,
+	},
+	{id: "estimate", columns: []measure{toldError, toldBias, toldWithin, toldUnder, toldIn}, drawn: []measure{toldWithin}},
+	{id: fairID},
+}
+
+func (t topic) name() phrase.Text { return phrase.T("figures.topic." + t.id) }
+
+// records reports whether the shown period has anything to say about a topic.
+func (m Model) records(t topic) bool {
+	switch r := &m.shown.of[detail]; {
+	case t.id == queueID:
+		return len(r.Queue) > 0
+	case t.id == fairID:
+		return len(r.Fair) > 0
+	case t.id == summaryID:
+		return r.All.Visits+r.All.Appointments() > 0
+	default:
+		return r.Days > 0 && len(recordedIn(&r.All, t.columns)) > 0
+	}
+}
+
+// turn shows a topic, grouped as the user last chose if that can divide it.
+func (m Model) turn(id string) Model {
+	if i := slices.IndexFunc(topics, func(t topic) bool { return t.id == id }); i >= 0 {
+		if m.topic, m.asked.By = topics[i], m.by; slices.Contains(m.topic.not, m.by) {
+			m.asked.By = m.topic.instead
+		}
+	}
+	return m
+}
+
+// tableOf returns a topic's table and chart.
+func (m Model) tableOf(of topic) (t screen.Table) {
+	switch r := &m.shown.of[detail]; of.id {
+	case queueID:
+		t = queueTable(r.Queue)
+	case fairID:
+		classes := figures.Report{Question: figures.Question{By: figures.ByClass}, All: r.All}
+		for _, one := range r.Fair {
+			classes.Rows = append(classes.Rows, figures.Row{Key: one.Class, Figures: figures.Figures{Wait: one.Wait}})
+		}
+		t = m.table(&classes, []measure{waitMedian, waitNinth, waitLongest})
+	default:
+		if t = m.table(r, of.columns); len(t.Rows) > 0 && len(recordedIn(&r.All, of.drawn)) > 0 {
+			t.Chart = m.chart(r, of.drawn)
+		}
+	}
+	t.Title = of.name()
+	return t
+}
+
+func queueTable(quarters []figures.Quarter) screen.Table {
+	mean, most := screen.Series{Name: queueMean.head()}, screen.Series{Name: queueMost.head()}
+	t := screen.Table{
+		Columns: []screen.Column{{Head: phrase.T("figures.from_time")}, queueMean.column(), queueMost.column()},
+		Chart:   screen.Chart{Form: screen.ColumnChart, Axis: byText(figures.ByHour), Digits: 1},
+	}
+	for _, q := range quarters {
+		at := phrase.Words(timeOfDay(q.Minute))
+		t.Rows = append(t.Rows, []phrase.Cell{phrase.TimeOfDay(at, q.Minute), phrase.Decimal(round(q.Mean, 10), 1), phrase.Count(q.Most)})
+		t.Chart.Labels, mean.Values, most.Values = append(t.Chart.Labels, at), append(mean.Values, round(q.Mean, 10)), append(most.Values, 10*q.Most)
+	}
+	t.Chart.Series = []screen.Series{mean, most}
+	return t
+}
+
+// overtakings says for each class who was overtaken most, and the reason that was recorded then.
+func (m Model) overtakings() (all []phrase.Text) {
+	for _, one := range m.shown.of[detail].Fair {
+		if o := one.Longest; o != nil {
+			what := phrase.Plural("figures.overtaking", round(o.Seconds, 60), "Number", o.Number, "By", o.By, "Date", calendartext.Date(dateOf(o.Date)))
+			all = append(all, phrase.Words(m.say(what)+" "+m.say(audit.WhyFirst(o.Rail, o.ByClass))))
+		}
+	}
+	return all
+}
+
+// timedFromCall says how many of the serving times include the way to the desk, if any do.
+func (m Model) timedFromCall() []phrase.Text {
+	all := &m.shown.of[detail].All
+	if all.FromCall == 0 {
+		return nil
+	}
+	return []phrase.Text{phrase.T("figures.from_call_note", "Some", strconv.Itoa(all.FromCall), "All", strconv.Itoa(all.Serving.Count))}
+}

@@ -1,0 +1,136 @@
+package report
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/xuri/excelize/v2"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+)
+
+// chartRows is the room of the summary's chart.
+const chartRows = 14
+
+// stack writes things one below another on a sheet, and collects the errors.
+type stack struct {
+	workbook
+	name string
+	y    int // the next free row
+	err  error
+}
+
+func (s *stack) note(errs ...error) { s.err = errors.Join(s.err, errors.Join(errs...)) }
+
+func (s *stack) dress(x, y int, l look) {
+	at, errAt := excelize.CoordinatesToCellName(x, y)
+	style, errStyle := s.style(l)
+	s.note(errAt, errStyle, s.SetCellStyle(s.name, at, at, style))
+}
+
+func (s *stack) line(text string, l look) {
+	if text != "" {
+		s.note(s.SetCellStr(s.name, fmt.Sprint("A", s.y), text), s.SetRowHeight(s.name, s.y, lineTall+1.5*l.larger))
+		s.dress(1, s.y, l)
+		s.y++
+	}
+}
+
+// table returns the number of the first row below the headers.
+func (s *stack) table(t screen.Table) (first int) {
+	if len(t.Rows) == 0 {
+		return 0
+	}
+	s.y++
+	s.line(s.say(t.Title), look{bold: true, larger: 2})
+	s.line(s.say(t.Note), look{})
+	s.note(s.head(s.name, s.y, t))
+	first = s.y + 1
+	for i, row := range t.Rows {
+		s.note(s.row(s.name, first+i, row, false))
+	}
+	if s.y = first + len(t.Rows); t.Total != nil {
+		s.note(s.row(s.name, s.y, t.Total, true))
+		s.y++
+	}
+	return first
+}
+
+func (b workbook) summary(d screen.Document) error {
+	sum, grid := d.Summary, false
+	name, err := b.add(sum.Name)
+	s := &stack{b, name, 1, err}
+	s.line(b.say(sum.Title), look{bold: true, larger: 7})
+	s.line(joined(b.say, sum.Office, sum.Period, sum.Subject), look{})
+	for _, w := range sum.Warnings {
+		s.line(b.say(w), look{bold: true})
+	}
+	s.line(b.say(sum.Basis), look{})
+	numbers := sum.Numbers
+	numbers.Title = phrase.Text{}
+	s.table(numbers)
+	chartAt := s.y + 1
+	if drawn(sum.Timeline) {
+		s.y += chartRows
+	}
+	s.heat(sum.Heat)
+	for _, t := range sum.Rankings {
+		s.table(t)
+	}
+	if first := s.table(sum.Timeline); drawn(sum.Timeline) {
+		s.chart(sum.Timeline, chartAt, first)
+	}
+	s.y++
+	for _, note := range append(slices.Clone(d.Notes), sum.Made) {
+		s.line(b.say(note), look{})
+	}
+	return errors.Join(s.err, b.fitted(name, "portrait", 1), b.SetSheetView(name, 0, &excelize.ViewOptions{ShowGridLines: &grid}))
+}
+
+func (s *stack) heat(t screen.Table) {
+	first, most := s.table(t), greatest(t)
+	for y, row := range t.Rows {
+		for x, c := range row {
+			if c.Is == phrase.NumberCell {
+				s.dress(x+1, first+y, look{format: numberFormat(c), fill: shade(c.Number, most)})
+			}
+		}
+	}
+}
+
+// chart draws, at row y, the table whose rows begin at first.
+func (s *stack) chart(t screen.Table, y, first int) {
+	column := func(c string) string {
+		return fmt.Sprintf("'%s'!$%s$%d:$%s$%d", s.name, c, first, c, first+len(t.Rows)-1)
+	}
+	varied, font := false, excelize.Font{Color: hex(soft), Size: 9}
+	s.note(s.AddChart(s.name, fmt.Sprint("A", y), &excelize.Chart{
+		Type: excelize.Col, VaryColors: &varied, Legend: excelize.ChartLegend{Position: "none"},
+		Title:     excelize.ChartTitle{Paragraph: []excelize.RichTextRun{{Text: s.say(t.Title), Font: &excelize.Font{Bold: true, Size: 12, Color: hex(ink)}}}},
+		Dimension: excelize.ChartDimension{Width: 900, Height: 18 * (chartRows - 1)},
+		XAxis:     excelize.ChartAxis{Font: font, NumFmt: excelize.ChartNumFmt{CustomNumFmt: t.Rows[0][0].Format}},
+		YAxis:     excelize.ChartAxis{Font: font, MajorGridLines: true, Minimum: new(float64)},
+		Series:    []excelize.ChartSeries{{Name: fmt.Sprintf("'%s'!$B$%d", s.name, first-1), Categories: column("A"), Values: column("B"), Fill: filled(solid)}},
+	}))
+}
+
+func hex(c [3]int) string { return fmt.Sprintf("%02X%02X%02X", c[0], c[1], c[2]) }
+
+func filled(c [3]int) excelize.Fill {
+	return excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{hex(c)}}
+}
+
+// terms writes the sheet of definitions.
+func (b workbook) terms(t screen.Table) error {
+	const wide = 110
+	name, err := b.add(t.Title)
+	s := &stack{b, name, 1, err}
+	s.line(b.say(t.Title), look{bold: true, larger: 2})
+	for i, row := range t.Rows {
+		s.note(b.row(name, headRow+i, row, true))
+		s.dress(2, headRow+i, look{wraps: true})
+	}
+	return errors.Join(s.err, b.SetColWidth(name, "A", "A", wordWide), b.SetColWidth(name, "B", "B", wide), b.fitted(name, "landscape", 1))
+}

@@ -1,0 +1,28 @@
+package screen
+
+import "okienko/internal/text/phrase"
+
+// Summary is a document in brief: two pages on paper, and the first sheet of a workbook.
+type Summary struct {
+	Name                  phrase.Text // of its sheet
+	Office, Title, Period phrase.Text
+	Subject               phrase.Text // the part of the office
+	Made                  phrase.Text // when
+	Warnings              []phrase.Text
+	Basis                 phrase.Text // what the numbers are compared with
+	Cards                 []Card      // the first rows of Numbers, in large print
+	Numbers               Table
+	Timeline              Table   // with a chart of its second column
+	Heat                  Table   // shaded by value
+	Rankings              []Table // of the second page; see RankingRows
+	Terms                 Table   // a word and its meaning in each row
+}
+
+// RankingRows is how many rows the second page holds. Each further table takes the room of RankingHead rows.
+const (
+	RankingRows = 30
+	RankingHead = 4
+)
+
+// Card is one number that matters.
+type Card struct{ Label, Value, Change phrase.Text }

@@ -1,0 +1,46 @@
+package figures
+
+import "slices"
+
+// until returns the day as it stood at a second since midnight. Desk time and appointments are known
+// only by the hour, and are cut at the nearest.
+func (s *Summary) until(second int) *Summary {
+	cut := *s
+	cut.Visits, cut.Overs, cut.Done = nil, nil, nil
+	moved := make(map[int]int, len(s.Visits))
+	for i, v := range s.Visits {
+		if v.Began <= second {
+			moved[i] = len(cut.Visits)
+			cut.Visits = append(cut.Visits, v.until(second))
+		}
+	}
+	for _, o := range s.Overs {
+		if i, kept := moved[o.Visit]; kept && cut.Visits[i].Began+o.Seconds <= second {
+			o.Visit = i
+			cut.Overs = append(cut.Overs, o)
+		}
+	}
+	for _, d := range s.Done {
+		if i, kept := moved[d.Visit]; kept && cut.Visits[i].End != Open {
+			d.Visit = i
+			cut.Done = append(cut.Done, d)
+		}
+	}
+	hour := (second + 1800) / 3600
+	cut.Presence = slices.DeleteFunc(slices.Clone(s.Presence), func(p Presence) bool { return p.Hour >= hour })
+	cut.Appointments = slices.DeleteFunc(slices.Clone(s.Appointments), func(a Appointment) bool {
+		return a.Hour >= hour || a.Turnout == NoShow // which is known only at closing
+	})
+	return &cut
+}
+
+func (v Visit) until(second int) Visit {
+	lasted := second - v.Began
+	if v.Wait+v.Way+v.Serving+v.Parked > lasted {
+		v.End, v.Stay = Open, -1
+	}
+	if v.Wait > lasted {
+		v.Called, v.Wait = false, lasted
+	}
+	return v
+}

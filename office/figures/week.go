@@ -1,0 +1,41 @@
+package figures
+
+import (
+	"time"
+
+	"okienko/office/calendar"
+)
+
+// Weekday holds the visits of all Mondays of a period, or of all Tuesdays, and so on.
+type Weekday struct {
+	Day    time.Weekday `json:"day"`
+	Days   int          `json:"days"`   // business days included
+	Visits [24]int      `json:"visits"` // by the hour in which they began
+}
+
+// week accumulates visits by weekday, from Monday.
+type week [7]Weekday
+
+// begin counts a business day and returns its weekday.
+func (w *week) begin(date string) *Weekday {
+	d, _ := calendar.ParseDate(date)
+	day := &w[(d.Weekday()+6)%7]
+	day.Day = d.Weekday()
+	day.Days++
+	return day
+}
+
+func (d *Weekday) add(v *Visit) {
+	if v.Began >= 0 { // otherwise it came on an earlier day
+		d.Visits[min(v.Began/3600, 23)]++
+	}
+}
+
+func (w *week) report() (all []Weekday) {
+	for _, d := range w {
+		if d.Days > 0 {
+			all = append(all, d)
+		}
+	}
+	return all
+}
