@@ -12,7 +12,7 @@ const (
 	readable   = 720 // the width of a form that stands alone
 	widestForm = 600 // beside a table, which gets the rest
 	leastForm  = 320
-	twoColumns = 660 // a narrower page has one below the other
+	twoColumns = 640 // a narrower page has one below the other
 	leastPane  = 240 // with less height for its columns, the page scrolls as a whole
 	widestPage = 1360
 )

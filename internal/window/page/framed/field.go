@@ -118,16 +118,20 @@ func (w *Window) field(b page.Block, width float32) piece {
 
 // input draws an entry with its edge, and what stands in for no text.
 func (w *Window) input(r rect, e surface.Entry, empty string, wrong bool) {
-	if w.Entry(r, e) == "" {
-		w.Text(area(r.X+textInset+1, r.Y, r.W-2*textInset, rowHigh), empty, bodyType.In(w.Faint).Cuttable())
+	thick := func(edge colour) {
+		w.Fill(r, edge, radius)
+		w.Fill(r.Inset(2, 2), w.Card, radius-2)
 	}
 	switch {
 	case w.Focused() == e.Key:
-		w.Outline(r, w.Ring, radius)
+		thick(w.Ring)
 	case wrong:
-		w.Outline(r, w.Alert, radius)
+		thick(w.Alert)
 	default:
-		w.Box(r, colour{}, w.Edge, radius)
+		w.Box(r, w.Card, w.Edge, radius)
+	}
+	if w.Entry(r, e) == "" {
+		w.Text(area(r.X+textInset+1, r.Y, r.W-2*textInset, rowHigh), empty, bodyType.In(w.Faint).Cuttable())
 	}
 }
 

@@ -20,7 +20,7 @@ type Window struct {
 	send    func(any)
 	page    page.Page
 	version int  // counts the pages shown
-	sent    bool // more than a selection, since the last page
+	sent    bool // more than a selection or a letter, since the last page
 	acted   bool // this page follows from that
 	said    map[saying]string
 
@@ -67,8 +67,11 @@ var (
 func New(send func(any)) *Window {
 	w := &Window{said: map[saying]string{}, tables: map[string]*table{}}
 	w.send = func(msg any) {
-		_, picks := msg.(page.Picked)
-		w.sent = w.sent || !picks
+		switch msg.(type) {
+		case page.Picked, page.Typed:
+		default:
+			w.sent = true
+		}
 		send(msg)
 	}
 	w.Surface = surface.New(w.draw, w.shortcut)
@@ -79,7 +82,7 @@ func New(send func(any)) *Window {
 func (w *Window) Show(p page.Page) {
 	was, browsing := w.page, w.browsing
 	w.browsing = ""
-	if (w.search != nil) == (p.Frame.Search != nil) && reflect.DeepEqual(p, was) {
+	if !w.sent && (w.search != nil) == (p.Frame.Search != nil) && reflect.DeepEqual(p, was) {
 		return
 	}
 	w.page, w.version, w.acted, w.sent = p, w.version+1, w.sent, false
@@ -87,7 +90,7 @@ func (w *Window) Show(p page.Page) {
 	if was.Frame != nil && (was.Frame.Account.Words != p.Frame.Account.Words || len(was.Frame.Entries) > 0 && len(p.Frame.Entries) == 0) {
 		clear(w.tables) // the next person finds no filter of the last
 	}
-	if !reflect.DeepEqual(p.Line, w.dismissed) {
+	if w.acted || !reflect.DeepEqual(p.Line, w.dismissed) {
 		w.dismissed = page.Line{}
 	}
 	turned := was.Frame == nil || placeOf(was) != placeOf(p)

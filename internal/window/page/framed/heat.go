@@ -41,6 +41,9 @@ func (w *Window) heat(b page.Block, width float32) piece {
 }
 
 func (w *Window) heatCell(r rect, c phrase.Cell, most int, where string) {
+	if c.Is == phrase.NoCell {
+		return
+	}
 	share, ink := float32(max(0, c.Number))/float32(most), w.Ink
 	if share > 0.65 { // skips the middle shades, on which neither ink can be read
 		share, ink = 0.3+0.7*share, w.OnAction

@@ -14,11 +14,12 @@ import (
 // popup is the open menu, drop-down or calendar.
 type popup struct {
 	cursor
-	owner  string // the key of the control that it belongs to
-	draw   func()
-	anchor rect      // where a context menu was asked for
-	query  string    // narrows a drop-down
-	day    time.Time // where the keys are in a calendar
+	owner   string // the key of the control that it belongs to
+	draw    func()
+	anchor  rect      // where a context menu was asked for
+	subject string    // the row that it was asked for
+	query   string    // narrows a drop-down
+	day     time.Time // where the keys are in a calendar
 }
 
 func (w *Window) open(owner string) {

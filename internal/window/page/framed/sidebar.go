@@ -61,9 +61,11 @@ func (w *Window) fullSidebar(r rect) {
 // office draws the little window on its sill, and the office's name.
 func (w *Window) office(r rect) {
 	r.CutLeft(gap - 2)
-	sign := r.CutLeft(24).Centre(24, 20)
-	w.Outline(sign.Inset(3, 0), w.OnSide, 5)
-	w.Fill(sign.CutBottom(4), w.OnSide, 1)
+	sign := r.CutLeft(26).Centre(26, 22)
+	w.Fill(sign.CutBottom(3), w.OnSide, 1)
+	sign.CutBottom(2)
+	w.Fill(sign.Inset(2, 0), w.OnSide, 4)
+	w.Fill(sign.Inset(4, 2), w.Action, 2)
 	r.CutLeft(sidePad)
 	name := w.say(w.page.Frame.Office)
 	if name == "" {

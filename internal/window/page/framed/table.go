@@ -58,7 +58,8 @@ func (w *Window) table(b page.Block, width float32) piece {
 				anchor.Y, anchor.H = row.Y, row.H
 			}
 		})
-		if len(b.Items) > 0 || w.browsing == b.ID { // the row's items may be on their way
+		// The row's items may be on their way. The menu must not pass to another row if its own is removed.
+		if w.popup != nil && w.popup.subject == t.idAt(t.row) && (len(b.Items) > 0 || w.browsing == b.ID) {
 			w.offer(b.ID, func() { w.menu(cmp.Or(w.popup.anchor, anchor), b.Items) })
 		}
 	}
@@ -95,7 +96,7 @@ func (w *Window) rowMenu(t *table, place int, anchor rect) {
 		w.pick(t, place)
 	}
 	w.open(t.block.ID)
-	w.popup.anchor = anchor
+	w.popup.anchor, w.popup.subject = anchor, t.idAt(place)
 }
 
 func (w *Window) tableTarget(t *table, spans []span, partial bool) target {

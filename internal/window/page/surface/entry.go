@@ -25,15 +25,25 @@ type Entry struct {
 type editor struct {
 	Entry
 	field   *widgets.Field
+	clip    *pane
 	setting bool
 }
 
-// Entry places the toolkit's entry, and returns its present text.
+// Entry places the toolkit's entry without its edge, which would lie between pixels, and returns its present text.
 func (s *Surface) Entry(r Rect, e Entry) string {
 	ed := Keep(s, fmt.Sprint("entry ", e.Key, e.Secret, e.Long, e.Subject), func() *editor { return s.newEditor(e) })
 	stale, input := ed.Version != e.Version && ed.field.Text() != e.Text, ed.field.Focus()
 	ed.Entry = e
-	s.Place(r, input.(fyne.CanvasObject))
+	const edge = 3
+	inside := s.seen(r.Inset(edge, edge))
+	if inside.Empty() {
+		inside = Rect{X: -2 * s.Window().W} // it stays in the order of Tab
+	}
+	s.Place(inside, ed.clip)
+	whole, shown := s.placed(r), s.placed(inside)
+	o := ed.clip.content.Objects[0]
+	o.Move(fyne.NewPos(whole.X-s.placed(r.Inset(edge, edge)).X, whole.Y-shown.Y))
+	o.Resize(fyne.NewSize(whole.W, whole.H))
 	if stale {
 		ed.setting = true
 		if ed.field.SetText(e.Text); s.focus.at != e.Key {
@@ -65,6 +75,7 @@ func (s *Surface) newEditor(e Entry) *editor {
 		ed.field.OnMove(func(key fyne.KeyName) { stroke(&fyne.KeyEvent{Name: key}) })
 	}
 	f := ed.field
+	ed.clip = newPane(f.Focus().(fyne.CanvasObject))
 	f.SetSecret(e.Secret)
 	f.OnKey(stroke)
 	f.OnLines(func() bool { return ed.Lines != nil && ed.Lines() })

@@ -15,6 +15,15 @@ type pane struct {
 	offset, most float32
 }
 
+func newPane(objects ...fyne.CanvasObject) *pane {
+	p := &pane{content: &fyne.Container{Objects: objects}}
+	p.ExtendBaseWidget(p)
+	return p
+}
+
+// MinSize spares the toolkit measuring the content.
+func (p *pane) MinSize() fyne.Size { return fyne.Size{} }
+
 func (p *pane) CreateRenderer() fyne.WidgetRenderer { return widget.NewSimpleRenderer(p.content) }
 
 // Scrolled makes the toolkit clip the pane. The wheel goes to the pointer.
@@ -32,11 +41,7 @@ func (s *Surface) Scroll(key string, r Rect, tall float32, draw func(Rect)) {
 		draw(r)
 		return
 	}
-	p := Keep(s, "pane "+key, func() *pane {
-		p := &pane{content: &fyne.Container{}}
-		p.ExtendBaseWidget(p)
-		return p
-	})
+	p := Keep(s, "pane "+key, func() *pane { return newPane() })
 	p.area, p.most = r, tall-r.H
 	p.scrollTo(p.offset)
 	s.Place(r, p)

@@ -29,10 +29,10 @@ func (s *Surface) Outline(r Rect, edge Colour, radius float32) {
 func (s *Surface) Float(r Rect, fill Colour) {
 	const radius = 8
 	s.layer++
-	for _, reach := range []float32{6, 4, 2} {
+	for _, reach := range []float32{6, 4, 3, 2, 1} {
 		shadow := r.Inset(-reach, -reach)
 		shadow.Y += reach / 2
-		s.add(shadow, shape{kind: box, edge: Colour{A: 12}, stroke: s.scaled(2 * reach), size: s.scaled(radius + reach)})
+		s.Fill(shadow, Colour{A: 7}, radius+reach)
 	}
 	s.Box(r, fill, Mix(s.Edge, fill, 0.4), radius)
 }
@@ -57,9 +57,6 @@ func (s *Surface) Icon(r Rect, name widgets.Icon, c Colour) {
 // Place shows an object of the toolkit. See Keep.
 func (s *Surface) Place(r Rect, o fyne.CanvasObject) {
 	at := s.placed(r)
-	if !s.InSight(r) {
-		at.X = -2 * s.size.Width // it stays in the order of Tab
-	}
 	o.Move(fyne.NewPos(at.X, at.Y))
 	o.Resize(fyne.NewSize(max(0, at.W), max(0, at.H)))
 	s.items = append(s.items, item{in: s.pane, object: o})

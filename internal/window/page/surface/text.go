@@ -65,7 +65,8 @@ func (s *Surface) Text(r Rect, whole string, t Type) float32 {
 	if m := s.mark(Mark{Rect: at, Text: whole, Cut: cut, Elastic: t.Elastic}); cut {
 		s.pointer.zones = append(s.pointer.zones, zone{area: m.Seen(), tip: whole})
 	}
-	at.H = t.Size // the toolkit would centre it in a taller box, between two pixels
+	at.Y -= t.Size / 24 // the font's line has more room above its letters than below
+	at.H = t.Size       // the toolkit would centre it in a taller box, between two pixels
 	s.add(at, shape{kind: text, text: shown, size: s.scaled(t.Size), bold: t.Bold, colour: t.Colour})
 	return at.W
 }

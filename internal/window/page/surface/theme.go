@@ -40,8 +40,8 @@ func coloursOf(p widgets.Palette) Colours {
 		Edge: p[widgets.Line], Action: p[widgets.Action], OnAction: p[widgets.OnAction], Pressed: p[widgets.Pressed],
 		Alert: p[widgets.Alert], Good: p[widgets.Good], Plate: p[widgets.Plate], OnPlate: p[widgets.OnPlate],
 
-		Hover: rgb(0xF1F5F8), Rule: rgb(0xE2DDD1), Faint: p[widgets.Line], Pale: rgb(0xC5D5E3), AlertWash: rgb(0xFCEEEC), Ring: rgb(0x1769E0),
-		Side: p[widgets.Ink], SideHover: rgb(0x213A5E), OnSide: rgb(0xFFFFFF), SideSoft: rgb(0xB9C6DA), SideRing: rgb(0x7DB4FF),
+		Hover: rgb(0xF1F5F8), Rule: rgb(0xE2DDD1), Faint: rgb(0x616D84), Pale: rgb(0xC5D5E3), AlertWash: rgb(0xFCEEEC), Ring: rgb(0x1769E0),
+		Side: p[widgets.Ink], SideHover: rgb(0x213A5E), OnSide: rgb(0xFFFFFF), SideSoft: rgb(0xC3CFE0), SideRing: rgb(0x7DB4FF),
 	}
 	if p == widgets.Contrast {
 		c.Hover, c.Rule, c.Faint, c.Pale, c.AlertWash, c.Ring = c.Wash, rgb(0x8C8C8C), rgb(0xA6A6A6), rgb(0x6E6E6E), c.Card, p[widgets.Focus]
