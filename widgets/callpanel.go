@@ -26,6 +26,8 @@ type CallPanel struct {
 }
 
 // NewCallPanel makes a panel.
+//
+// Deprecated: no window of Okienko shows it any more.
 func NewCallPanel(view CallView) *CallPanel {
 	c := &CallPanel{
 		view: view, body: box(0), edge: box(0),

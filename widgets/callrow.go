@@ -18,6 +18,8 @@ type CallRow struct {
 }
 
 // NewCallRow makes a row.
+//
+// Deprecated: no window of Okienko shows it any more.
 func NewCallRow(view CallView) *CallRow {
 	c := &CallRow{
 		view: view, body: box(0), window: NewNumberFrame(NumberFrameView{}), way: NewIconImage(NoIcon, Soft),

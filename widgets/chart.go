@@ -63,6 +63,8 @@ type Chart struct {
 }
 
 // NewChart makes an empty chart.
+//
+// Deprecated: no window of Okienko shows it any more.
 func NewChart() *Chart {
 	c := &Chart{card: box(10), title: NewParagraph("", TextStyle{}), note: NewParagraph("", TextStyle{})}
 	c.ExtendBaseWidget(c)

@@ -35,6 +35,8 @@ var (
 )
 
 // NewOpener makes an opener that calls act.
+//
+// Deprecated: no window of Okienko shows it any more.
 func NewOpener(view OpenerView, act func()) *Opener {
 	o := &Opener{
 		view: view, ring: box(0), body: box(8), arrow: NewIconImage(IconArrowRight, Ink),

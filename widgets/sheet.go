@@ -49,6 +49,8 @@ const (
 )
 
 // NewSheet makes an empty sheet.
+//
+// Deprecated: no window of Okienko shows it any more.
 func NewSheet() *Sheet {
 	s := &Sheet{
 		cursor: -1, card: box(10), rule: box(0), track: box(trackWidth / 2), bar: box(trackWidth / 2), here: box(6),

@@ -37,6 +37,8 @@ var spotSteps = map[fyne.KeyName]image.Point{
 }
 
 // NewSpot returns a spot that calls moved with each new point.
+//
+// Deprecated: no window of Okienko shows it any more.
 func NewSpot(moved func(image.Point)) *Spot {
 	s := &Spot{moved: moved, picture: canvas.NewImageFromImage(nil), ring: box(0), halo: box(spotSize/2 + spotHalo), dot: box(spotSize / 2)}
 	s.ring.Hide()

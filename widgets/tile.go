@@ -30,6 +30,8 @@ type Tile struct {
 }
 
 // NewTile makes a tile that calls act when it is chosen.
+//
+// Deprecated: no window of Okienko shows it any more.
 func NewTile(view TileView, act func()) *Tile {
 	t := &Tile{
 		view: view, ring: box(0), base: box(tileRadius), body: box(tileRadius),

@@ -25,6 +25,8 @@ type WaitRow struct {
 }
 
 // NewWaitRow makes a row.
+//
+// Deprecated: no window of Okienko shows it any more.
 func NewWaitRow(view WaitView) *WaitRow {
 	r := &WaitRow{
 		view: view, body: box(0), plate: NewLetterPlate(view.Letter),

@@ -14,6 +14,8 @@ type WatchHeads struct {
 }
 
 // NewWatchHeads returns an empty header.
+//
+// Deprecated: no window of Okienko shows it any more.
 func NewWatchHeads() *WatchHeads {
 	h := &WatchHeads{}
 	h.ExtendBaseWidget(h)

@@ -62,6 +62,8 @@ const (
 )
 
 // NewWeek returns an empty week that calls picked with the ID of a tapped span.
+//
+// Deprecated: no window of Okienko shows it any more.
 func NewWeek(picked func(id string)) *Week {
 	w := &Week{picked: picked}
 	for hour := 0; hour < 24; hour += weekHourStep {

@@ -58,14 +58,13 @@ func (w *Window) fullSidebar(r rect) {
 	w.Text(foot, w.say(f.Account), smallType.In(w.SideSoft).Cuttable())
 }
 
-// office draws the little window on its sill, and the office's name.
+// office draws the logo, unlit, and the office's name.
 func (w *Window) office(r rect) {
 	r.CutLeft(gap - 2)
-	sign := r.CutLeft(26).Centre(26, 22)
-	w.Fill(sign.CutBottom(3), w.OnSide, 1)
-	sign.CutBottom(2)
-	w.Fill(sign.Inset(2, 0), w.OnSide, 4)
-	w.Fill(sign.Inset(4, 2), w.Action, 2)
+	colours := widgets.Palette{widgets.Ink: w.OnSide, widgets.Ground: w.Side, widgets.Call: w.SideRing}
+	w.Place(r.CutLeft(24).Centre(24, 24), surface.Keep(w.Surface, "logo "+strconv.FormatBool(w.page.Contrast), func() *widgets.ThemedArea {
+		return widgets.NewThemedArea(colours, widgets.NewLogo(widgets.LogoView{}))
+	}))
 	r.CutLeft(sidePad)
 	name := w.say(w.page.Frame.Office)
 	if name == "" {
