@@ -12,6 +12,7 @@ bench-steps:
 	{ $(GO) run -tags $(FINAL) ./test/bench/etcdbench $(if $(BUSY),-busy); \
 	  $(BENCH) 'KioskScreens/$(OFFICE)' -benchtime 20x ./test/system/e2e; \
 	  $(BENCH) 'KeyToDisplay/$(OFFICE)' -benchtime 15x ./test/system/e2e; \
+	  $(BENCH) 'FourCalls' -benchtime 5x ./test/system/e2e; \
 	  $(BENCH) 'OneNumber' -benchtime 60x ./test/system/e2e; \
 	  $(BENCH) 'WindowStart/$(OFFICE)' -benchtime 3x ./test/system/e2e; \
 	  $(BENCH) 'Idle/$(OFFICE)' -benchtime 1x ./test/system/e2e; \

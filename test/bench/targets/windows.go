@@ -29,6 +29,10 @@ func windowRows() (list []row) {
 			list = append(list, row{what: l.what + ", p99", ours: metric{l.bench + "/small", l.name + "-p99-ms"}, unit: "ms"})
 		}
 	}
+	list = append(list,
+		row{what: "four calls at once to display, slowest", ours: metric{"FourCalls/alone", "picture-p99-ms"}, unit: "ms"},
+		row{what: "four calls at once beside content, slowest", ours: metric{"FourCalls/beside", "picture-p99-ms"}, unit: "ms"},
+	)
 	list = append(list, row{
 		what: "keystroke in the set-up of 520 services", ours: metric{"Letter/large", "letter-p50-ms"}, unit: "ms",
 		peerName: "26 services", peer: metric{"Letter/small", "letter-p50-ms"},

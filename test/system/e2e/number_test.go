@@ -31,7 +31,7 @@ func litNumber(t *testing.T, ctx context.Context, d *lab.Display, name string) s
 }
 
 // calledNumbers reads the numbers in lit and outlined windows, from the top.
-func calledNumbers(t *testing.T, picture *image.RGBA) (numbers []string) {
+func calledNumbers(t testing.TB, picture *image.RGBA) (numbers []string) {
 	t.Helper()
 	for _, w := range litWindows(picture) {
 		side, top := w.Dy()/16, w.Dy()/8 // its corners are round

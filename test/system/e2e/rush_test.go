@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"image"
 	"slices"
 	"testing"
 	"time"
@@ -18,6 +19,9 @@ type rush struct {
 	*town
 	foyer *lab.Display
 }
+
+// rushDesks call into one hall.
+var rushDesks = []plan.DeskID{"desk-1", "desk-3", "desk-4", "desk-6"}
 
 func TestFourCallsAtOnce(t *testing.T) {
 	t.Parallel()
@@ -39,7 +43,7 @@ func TestFourCallsAtOnce(t *testing.T) {
 	o.check(o.Observer.Do(o.ctx, hang("poster", signage.Post{Content: poster(t, o.Observer.Client(), posterGreen)})))
 	o.eventually("the poster", o.posterHangs)
 
-	desks, numbers := []plan.DeskID{"desk-1", "desk-3", "desk-4", "desk-6"}, []string(nil)
+	desks, numbers := rushDesks, []string(nil)
 	state, err := o.Observer.State(o.ctx)
 	o.check(err)
 	for i, id := range desks {
@@ -95,5 +99,7 @@ func (o *rush) lists(d *lab.Display, name string, numbers []string) {
 
 func (o *rush) posterHangs() bool {
 	picture, err := o.foyer.Picture(o.ctx, "poster")
-	return err == nil && picture.RGBAAt(1350, 450) == posterGreen
+	return err == nil && hasPoster(picture)
 }
+
+func hasPoster(picture *image.RGBA) bool { return picture.RGBAAt(1350, 450) == posterGreen }
