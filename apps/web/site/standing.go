@@ -1,6 +1,7 @@
 package site
 
 import (
+	"slices"
 	"strconv"
 
 	"okienko/internal/text/answer"
@@ -68,7 +69,7 @@ func (v *visit) waiting(t *public.Ticket) standing {
 		}
 	}
 	if t.Absent {
-		lines = append(lines, v.t("site.absent"))
+		lines = slices.Insert(lines, 0, v.t("site.absent"))
 	}
 	return standing{lines[0], lines[1:]}
 }

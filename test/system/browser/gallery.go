@@ -10,12 +10,17 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// Picture saves the whole page as NAME.phone.png and NAME.desk.png, if the flag -gallery is given.
+// Picture saves the whole page as NAME.phone.png and NAME.desk.png, and on the phone in dark and in forced
+// colours, if the flag -gallery is given.
 func (tab *Tab) Picture(name string) {
 	tab.t.Helper()
 	for _, s := range []screen{desk, phone} {
 		var png []byte
 		tab.save(name+"."+s.name+".png", &png, s.set(), chromedp.FullScreenshot(&png, 100))
+	}
+	for look, colours := range map[string]chromedp.Action{"dark": media("prefers-color-scheme", "dark"), "forced": media("forced-colors", "active")} {
+		var png []byte
+		tab.save(name+"."+look+".png", &png, colours, chromedp.FullScreenshot(&png, 100), media())
 	}
 }
 
