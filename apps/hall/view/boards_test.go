@@ -129,6 +129,25 @@ func closed(lang string) flow.Board {
 	return b
 }
 
+// closedWithBreaks has a midday break in its week.
+func closedWithBreaks(lang string) flow.Board {
+	b := closed(lang)
+	for _, day := range []int{4, 5} {
+		b.Greet.Week[day].Span = "10:00–12:30, 13:00–17:30"
+	}
+	return b
+}
+
+// beforeMidday has waits that reach into the midday break.
+func beforeMidday(lang string) flow.Board {
+	b := busy(lang)
+	for i := range b.Queues {
+		b.Queues[i].Free = false
+		b.Queues[i].Facts = []phrase.Text{phrase.Plural("common.people", 12), phrase.T("answer.midday", "Hours", "12:00–13:00"), phrase.BriefWait(65, 85)}
+	}
+	return b
+}
+
 // many is one of two pages of a long list of queues.
 func many(lang string) flow.Board {
 	b := busy(lang)

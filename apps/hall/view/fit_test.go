@@ -54,7 +54,7 @@ func TestTheLayoutIsThatOfTheWidestNumber(t *testing.T) {
 func TestEveryTextFits(t *testing.T) {
 	scenes := map[string]func(string) flow.Board{
 		"calls": busy, "one call": quiet, "four calls": rushOfFour, "three numbers": threeNumbers, "many queues": many,
-		"welcome": welcome, "closed": closed, "dropped": dropped, "absent": absent, "missed": missed, "fetched": fetched, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
+		"welcome": welcome, "closed": closed, "midday": beforeMidday, "breaks": closedWithBreaks, "dropped": dropped, "absent": absent, "missed": missed, "fetched": fetched, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
 		"told": withMessage, "told much": withLongMessage, "one number": oneNumber, "over a desk": overDesk, "resting": onBreak, "next ten": nextTen,
 		"priority only": priorityOnly, "most dropped": droppedMost, "told in a rush": rushWithLongMessage,
 	}

@@ -57,6 +57,8 @@ func TestPictures(t *testing.T) {
 		{"many-pl", many("pl"), 1920, 1080},
 		{"many-uk-portrait", many("uk"), 1080, 1920},
 		{"closed-pl", closed("pl"), 1920, 1080},
+		{"closed-midday", closedWithBreaks("pl"), 1920, 1080},
+		{"before-midday", beforeMidday("uk"), 1920, 1080},
 		{"closed-uk", closed("uk"), 1920, 1080},
 		{"dropped-pl", dropped("pl"), 1920, 1080},
 		{"dropped-uk-portrait", dropped("uk"), 1080, 1920},

@@ -3,6 +3,7 @@ package flow_test
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -263,7 +264,7 @@ func TestNothingIsLeftOut(t *testing.T) {
 
 func TestATicketBeginsWithRoomAndWait(t *testing.T) {
 	for _, r := range everyScreen() {
-		if !strings.HasSuffix(r.name, "ticket-printed") && !strings.HasSuffix(r.name, "ticket-priority") {
+		if _, scene, _ := strings.Cut(r.name, "ticket-"); !slices.Contains([]string{"printed", "priority", "failed", "paperless"}, scene) {
 			continue
 		}
 		for _, id := range []string{"number", "print", "where", "wait"} {

@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"strings"
+
 	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
@@ -129,14 +131,20 @@ const (
 	DayWhy  = 1
 )
 
-// days lays out the week, one day per row. Large text leaves no space for reasons.
+// DayLines returns the number of lines of a day's hours: those after a break stand below those before it.
+func DayLines(day screen.Item) int { return 1 + strings.Count(day.Detail[1].Words, ",") }
+
+// days lays out the week, one day per row. Large text leaves no space for reasons, and breaks may leave
+// none for the last days.
 func (f *frame) days(r screen.Rect) []screen.Item {
 	g := f.g
 	g.gap *= 0.1
 	var blocks []block
+	breaks := false
 	for i, day := range f.m.week() {
+		breaks = breaks || DayLines(day) > 1
 		day.ID = "day:" + string(rune('0'+i))
-		b := block{item: day, high: g.text * DayLine}
+		b := block{item: day, high: g.text * DayLine * float32(DayLines(day))}
 		if g.large {
 			b.item.Detail = day.Detail[:2]
 		}
@@ -144,6 +152,9 @@ func (f *frame) days(r screen.Rect) []screen.Item {
 			b.high += g.text * DayWhy
 		}
 		blocks = append(blocks, b.growing(g.pick(1.9, 1.4)))
+	}
+	if breaks {
+		blocks = g.parts(r, blocks)[0]
 	}
 	return g.stack(r, blocks)
 }

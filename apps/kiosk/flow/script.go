@@ -35,11 +35,13 @@ func (s *script) intents(after bool) []Intent {
 
 // forTheEar replaces texts that tell people to look, write or touch.
 var forTheEar = map[string]string{
-	"kiosk.print_failed": "speech.print_failed",
-	"kiosk.remember":     "speech.remember",
-	"kiosk.no_paper":     "speech.no_paper",
-	"kiosk.on_screen":    "speech.no_printer",
-	"kiosk.still_there":  "speech.still_there",
+	"kiosk.print_failed":       "speech.print_failed",
+	"kiosk.print_failed_brief": "speech.print_failed",
+	"kiosk.remember_brief":     "speech.remember",
+	"kiosk.remember":           "speech.remember",
+	"kiosk.no_paper":           "speech.no_paper",
+	"kiosk.on_screen":          "speech.no_printer",
+	"kiosk.still_there":        "speech.still_there",
 }
 
 // say adds one sentence of several parts.

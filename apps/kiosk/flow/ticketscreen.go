@@ -38,15 +38,8 @@ func (f *frame) ticket() {
 	f.heading(phrase.T("kiosk.your_number"), "")
 	switch {
 	case f.g.large && f.g.wide:
-		cells := columns(body, f.g.gap*1.6, 1, 1)
-		var aside screen.Rect
-		if room := body.H - f.g.gap - left[1].least; room >= width*leastNumber {
-			left[0].high = min(left[0].high, room-1)
-		} else {
-			left, right, aside = left[:1], append(left[1:], right...), below(cells[0], body.Y+left[0].high+f.g.gap)
-		}
-		f.add(f.g.stack(cells[0], left)...)
-		again = f.paged(cells[1], aside, f.essentialsFirst(cells[1], right), nil, again)
+		f.largeTicket(body, left[0], left[1], right, again)
+		return
 	case f.g.large:
 		again = f.paged(body, screen.Rect{}, f.essentialsFirst(body, append(left, right...)), nil, again)
 	case follows:
@@ -54,8 +47,45 @@ func (f *frame) ticket() {
 	default:
 		f.add(f.beside(body, left, right)...)
 	}
-	f.actions(again, screen.Item{ID: idDone, Label: phrase.T("kiosk.done"), Glyph: "check", Primary: true})
+	f.actions(again, doneButton())
 }
+
+func doneButton() screen.Item {
+	return screen.Item{ID: idDone, Label: phrase.T("kiosk.done"), Glyph: "check", Primary: true}
+}
+
+// largeTicket lays a ticket out with large text in landscape. Whoever has no paper needs room and wait
+// most, so on a low screen the word about the paper gets shorter, and the way on joins the row of buttons.
+func (f *frame) largeTicket(body screen.Rect, number, paper block, facts []block, again screen.Item) {
+	cells := columns(body, f.g.gap*1.6, 1, 1)
+	low := body.H-f.g.gap-paper.least < cells[0].W*leastNumber
+	if key := briefly[paper.item.Label.Key]; low && key != "" {
+		it := paper.item
+		it.Label = phrase.T(key)
+		paper = f.notice(it, cells[0].W)
+		paper.item.Role = it.Role
+	}
+	left := []block{number, paper}
+	if room := body.H - f.g.gap - paper.least; room >= cells[0].W*leastNumber {
+		left[0].high = min(number.high, room-1)
+	} else {
+		left, facts = left[:1], append(left[1:], facts...)
+	}
+	f.add(f.g.stack(cells[0], left)...)
+	facts = f.essentialsFirst(cells[1], facts)
+	if !low || again.ID == "" {
+		f.actions(f.paged(cells[1], screen.Rect{}, facts, nil, again), doneButton())
+		return
+	}
+	row := []screen.Item{again, f.paged(cells[1], screen.Rect{}, facts, nil, screen.Item{}), doneButton()}
+	for i, r := range columns(f.g.nav, f.g.gap, 1, 1, 1) {
+		if row[i].Role, row[i].Rect = screen.Button, r; row[i].ID != "" {
+			f.row = append(f.row, row[i])
+		}
+	}
+}
+
+var briefly = map[string]string{"kiosk.print_failed": "kiosk.print_failed_brief", "kiosk.remember": "kiosk.remember_brief"}
 
 // leastNumber is the lowest that the number's window gets with large text, relative to its width.
 const leastNumber = 0.36

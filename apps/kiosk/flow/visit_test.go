@@ -183,7 +183,7 @@ func TestOffTileExplains(t *testing.T) {
 	k.Touch("tile:4")
 	shows(t, k, "why")
 	it, _ := k.Screen().Item("message")
-	want := map[string]string{"Date": "25 listopada", "From": "8:00", "To": "16:00"}
+	want := map[string]string{"Date": "25 listopada", "Hours": "8:00–16:00"}
 	if it.Label.Key != "kiosk.come_wednesday" || !reflect.DeepEqual(it.Label.With, want) || it.Detail[0].Key != "kiosk.none_left" {
 		t.Errorf("it says %+v", it)
 	}
@@ -213,7 +213,7 @@ func TestWhyAServiceIsUnavailable(t *testing.T) {
 		}
 	}
 	k := inScene(t, "why-hours")
-	if it, _ := k.Screen().Item("message"); it.Label.With["From"] != "10:00" || it.Label.With["To"] != "14:00" {
+	if it, _ := k.Screen().Item("message"); it.Label.With["Hours"] != "10:00–14:00" {
 		t.Errorf("it says %+v", it.Label)
 	}
 }
@@ -244,7 +244,7 @@ func TestTheNextOpeningDayIsTheServices(t *testing.T) {
 	kiosktest.Do(k.Office, queue.ChangeHours{Date: d.Date, Opens: d.Opens, Closes: d.Closes, Hours: []queue.Opening{{Service: "usc"}}}, k.Now)
 	k.TellEvents()
 	k.Touch("tile:1")
-	if it, _ := k.Screen().Item("message"); it.Label.Key != "kiosk.come_monday" || it.Label.With["Date"] != "30 listopada" || it.Label.With["To"] != "12:00" {
+	if it, _ := k.Screen().Item("message"); it.Label.Key != "kiosk.come_monday" || it.Label.With["Date"] != "30 listopada" || it.Label.With["Hours"] != "10:00–12:00" {
 		t.Errorf("it says %+v", it)
 	}
 }

@@ -61,6 +61,10 @@ var shots = []struct {
 }{
 	{"start", "pl", "1080x1920", nil},
 	{"start", "en", "1080x1920", nil},
+	{"midday", "pl", "1280x1024", nil},
+	{"closed-midday", "pl", "1024x768", nil},
+	{"closed-midday", "uk", "768x1366", []string{"large"}},
+	{"ticket-failed", "pl", "1024x768", []string{"large"}},
 	{"start", "en", "1920x1080", nil},
 	{"start", "uk", "1280x1024", nil},
 	{"start", "pl", "768x1366", []string{"large"}},

@@ -168,19 +168,21 @@ func (p *day) hide() {
 // show lays out the day, in bold if it is today.
 func (p *day) show(v *View, it screen.Item) {
 	r, below := it.Rect, it.Rect
+	lines := float32(flow.DayLines(it))
 	if len(it.Detail) > 2 {
-		r.H *= flow.DayLine / (flow.DayLine + flow.DayWhy)
+		r.H *= lines * flow.DayLine / (lines*flow.DayLine + flow.DayWhy)
 	}
 	below.Y, below.H = r.Y+r.H, it.Rect.H-r.H
-	set := widgets.TextStyle{Size: max(v.look.Least, min(v.look.Text*1.3, r.H*0.68, r.W/15.6)), Colour: widgets.Ink, Bold: it.Primary, Lines: 1, Middle: true}
+	set := widgets.TextStyle{Size: max(v.look.Least, min(v.look.Text*1.3, r.H/lines*0.68, r.W/15.6)), Colour: widgets.Ink, Bold: it.Primary, Lines: 1, Middle: true}
 	r.W = min(r.W, set.Size*20)
 	left, right := r, r
 	left.W = r.W * 0.62
 	right.X, right.W = r.X+left.W, r.W-left.W
 	name := []rune(v.say(it.Label))
 	p.name.SetIn(strings.ToUpper(string(name[:1]))+string(name[1:])+" "+v.say(it.Detail[0]), set)
-	p.hours.SetIn(v.say(it.Detail[1]), set)
-	set.Size, set.Bold = max(v.look.Least, set.Size*0.75), false
+	set.Lines = int(lines)
+	p.hours.SetIn(strings.Replace(v.say(it.Detail[1]), ", ", "\n", 1), set)
+	set.Size, set.Bold, set.Lines = max(v.look.Least, set.Size*0.75), false, 1
 	p.why.SetIn(v.lines(it.Detail[2:]), set)
 	p.ok = p.name.Fits(fyne.NewSize(left.W, r.H*1.2)) && p.hours.Fits(fyne.NewSize(right.W, r.H*1.2)) &&
 		(len(it.Detail) < 3 || p.why.Fits(fyne.NewSize(below.W, below.H*1.2)))
