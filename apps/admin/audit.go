@@ -7,7 +7,6 @@ import (
 	"okienko/apps/admin/flow/audit"
 	"okienko/cluster"
 	"okienko/internal/text/phrase"
-	"okienko/internal/window/appshell"
 )
 
 // search asks a member for audit trail entries.
@@ -24,13 +23,4 @@ func (m *manager) search(ctx context.Context, s audit.Search) {
 		told.Why = phrase.T("trace.line_no_answer")
 	}
 	m.loop.Send(told)
-}
-
-// saveTrace writes the search results as CSV to the user's documents folder.
-func (m *manager) saveTrace(s audit.Save) {
-	path, err := writeNewFile(appshell.Documents(), s.Name, "csv", s.Document, s.Lang)
-	if err != nil {
-		path = ""
-	}
-	m.loop.Send(audit.Saved{Path: path})
 }

@@ -4,13 +4,16 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/screens"
 	"okienko/cluster"
 	"okienko/cluster/filecache"
 	"okienko/internal/signage/media/convert"
@@ -21,7 +24,7 @@ import (
 	"okienko/office/signage"
 )
 
-// editor performs the side effects of the tab for content.
+// editor performs the side effects of the sections for content and screens.
 type editor struct {
 	log    *slog.Logger
 	data   string // the machine's data folder
@@ -57,15 +60,15 @@ func (e *editor) start(ctx context.Context, c *cluster.Client) {
 	go e.previews.run(ctx, func(d content.Drawn) { e.tell(d) })
 }
 
-// carry performs an intent of the tab, and reports whether it was one.
+// carry performs an intent of theirs, and reports whether it was one.
 func (e *editor) carry(ctx context.Context, i flow.Intent) bool {
 	switch i := i.(type) {
 	case content.Keep:
 		e.keep(i.Drafts)
 	case content.Draw:
 		e.previews.ask(i)
-	case content.ListFolder:
-		go func() { e.tell(listFolder(i, usualFolders())) }()
+	case screens.Draw:
+		go func() { e.tell(drawAlert(i)) }()
 	case content.Import:
 		e.stopImport()
 		ctx, e.stopImport = context.WithCancel(ctx)
@@ -125,6 +128,7 @@ type putFile func(context.Context, []byte) (signage.File, error)
 
 func importFiles(ctx context.Context, i content.Import, put putFile, tell func(flow.Msg)) {
 	done := content.Imported{Tag: i.Tag}
+	i.Paths = unfolded(i.Paths)
 	for n, path := range i.Paths {
 		progress := func(percent int) {
 			tell(content.Progress{Tag: i.Tag, Name: filepath.Base(path), Percent: (100*n + percent) / len(i.Paths)})
@@ -137,11 +141,30 @@ func importFiles(ctx context.Context, i content.Import, put putFile, tell func(f
 	tell(done)
 }
 
+// unfolded replaces each folder that has pictures by them, in the order of their names. It takes one
+// more than a gallery holds, so that the editor says that some were left out.
+func unfolded(paths []string) (all []string) {
+	for _, path := range paths {
+		entries, _ := os.ReadDir(path) // a file has none
+		entries = slices.DeleteFunc(entries, func(e os.DirEntry) bool { return e.IsDir() || !content.IsPicture(e.Name()) })
+		if len(entries) == 0 {
+			all = append(all, path)
+		}
+		for _, e := range entries[:min(len(entries), signage.MaxMedia+1)] {
+			all = append(all, filepath.Join(path, e.Name()))
+		}
+	}
+	return all
+}
+
 func importFile(ctx context.Context, path string, zone *time.Location, put putFile, progress func(percent int)) content.File {
 	const converting = 80 // per cent of the work; the rest is handing over
 	name := filepath.Base(path)
 	if keysheet.IsSheet(path) {
 		return content.File{Name: name, Remarks: []phrase.Text{phrase.T("editor.key_sheet")}}
+	}
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		return content.File{Name: name, Remarks: []phrase.Text{phrase.T("editor.no_pictures")}}
 	}
 	progress(0)
 	read, err := convert.Import(ctx, path, zone, func(done, total int) { progress(converting * done / max(1, total)) })

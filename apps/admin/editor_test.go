@@ -3,12 +3,10 @@ package main
 import (
 	"bytes"
 	"context"
-	"errors"
 	"image"
 	"image/png"
 	"os"
 	"path/filepath"
-	"slices"
 	"testing"
 	"time"
 
@@ -27,38 +25,18 @@ func picture(t *testing.T, width, height int) []byte {
 	return data.Bytes()
 }
 
-// folderWith returns a folder of files, each a day newer than the one before.
+// folderWith returns a folder of files.
 func folderWith(t *testing.T, data []byte, names ...string) (folder string, paths []string) {
 	t.Helper()
 	folder = t.TempDir()
-	for i, name := range names {
-		path, changed := filepath.Join(folder, name), time.Date(2026, 1, 1+i, 0, 0, 0, 0, time.UTC)
-		if err := errors.Join(os.WriteFile(path, data, 0o600), os.Chtimes(path, changed, changed)); err != nil {
+	for _, name := range names {
+		path := filepath.Join(folder, name)
+		if err := os.WriteFile(path, data, 0o600); err != nil {
 			t.Fatal(err)
 		}
 		paths = append(paths, path)
 	}
 	return folder, paths
-}
-
-func TestFoldersListUsableFilesNewestFirst(t *testing.T) {
-	folder, paths := folderWith(t, nil, "a.jpg", "b.PDF", ".hidden.png", "notes.exe", "Klucz odzyskiwania Gmina.pdf")
-	for typed, want := range map[string][]string{
-		"": {"b.PDF", "a.jpg", folder}, folder: {"b.PDF", "a.jpg"}, `"` + paths[3] + `"`: {"notes.exe"}, filepath.Join(folder, "gone"): nil,
-	} {
-		listed := listFolder(content.ListFolder{Path: typed}, []string{folder, folder})
-		var names []string
-		for _, e := range listed.Entries {
-			names = append(names, e.Name)
-		}
-		if !slices.Equal(names, want) || listed.Failed != (want == nil) {
-			t.Errorf("%q has %q, failed %v; want %q", typed, names, listed.Failed, want)
-		}
-	}
-	pictures := listFolder(content.ListFolder{Path: folder, Kinds: []signage.Kind{signage.Picture}}, nil).Entries
-	if len(pictures) != 1 || pictures[0].Name != "a.jpg" {
-		t.Errorf("the pictures are %+v", pictures)
-	}
 }
 
 func TestOneRefusedFileDoesNotStopTheOthers(t *testing.T) {
@@ -101,5 +79,15 @@ func TestOnlyTheLastPreviewIsDrawn(t *testing.T) {
 	p.ask(content.Draw{Tag: 3})
 	if <-drawn; fetched != 1 {
 		t.Errorf("the picture was fetched %d times", fetched)
+	}
+}
+
+func TestAFolderStandsForItsPictures(t *testing.T) {
+	folder, _ := folderWith(t, picture(t, 800, 600), "b.PNG", "a.png", ".hidden.png", "notes.pdf")
+	put := func(context.Context, []byte) (signage.File, error) { return signage.File{}, nil }
+	var done content.Imported
+	importFiles(t.Context(), content.Import{Zone: time.UTC, Paths: []string{folder, t.TempDir()}}, put, func(msg flow.Msg) { done, _ = msg.(content.Imported) })
+	if f := done.Files; len(f) != 3 || f[0].Name != "a.png" || f[1].Kind != signage.Picture || f[2].Remarks[0].Key != "editor.no_pictures" {
+		t.Errorf("imported %+v", f)
 	}
 }

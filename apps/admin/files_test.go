@@ -1,18 +1,14 @@
 package main
 
 import (
-	"bytes"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
-	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/setup"
 	"okienko/examples/lesznowola"
 	"okienko/internal/machine/config"
-	"okienko/internal/text/phrase"
-	"okienko/internal/ui/screen"
 )
 
 func TestAnOfficeIsSavedAndRead(t *testing.T) {
@@ -75,46 +71,6 @@ func TestAnotherFileHasAnotherName(t *testing.T) {
 		}
 		if err := os.WriteFile(got, nil, 0o600); err != nil {
 			t.Fatal(err)
-		}
-	}
-}
-
-// The folder is parsed as in every other folder field. Empty means the documents folder.
-func TestFiguresExportFolder(t *testing.T) {
-	home := t.TempDir()
-	t.Setenv("HOME", home)
-	t.Setenv("USERPROFILE", home)
-	documents := filepath.Join(home, "Dokumenty")
-	for _, folder := range []string{documents, filepath.Join(documents, "Liczby")} {
-		if err := os.MkdirAll(folder, 0o755); err != nil {
-			t.Fatal(err)
-		}
-	}
-	d := screen.Document{Tables: []screen.Table{{Columns: []screen.Column{{Head: phrase.Words("Sprawa")}}}}}
-	for folder, want := range map[string]string{
-		"": documents, "~/Dokumenty": documents, "Liczby": filepath.Join(documents, "Liczby"), `"` + documents + `"`: documents,
-	} {
-		got, err := saveFigures(flow.Save{Folder: folder, Name: "liczby", Format: "csv", Document: d, Lang: "pl"})
-		if err != nil || filepath.Dir(got) != want {
-			t.Errorf("%q leads to %s, %v", folder, got, err)
-		}
-	}
-}
-
-func TestNoFileIsWrittenOverAnother(t *testing.T) {
-	folder := t.TempDir()
-	for _, format := range []string{"csv", "xlsx", "pdf"} {
-		d := screen.Document{Title: phrase.Words("Liczby"), Tables: []screen.Table{{Columns: []screen.Column{{Head: phrase.Words("Sprawa")}}}}}
-		first, err := writeNewFile(folder, "okienko-2026-11-01-2026-11-30", format, d, "pl")
-		if err != nil {
-			t.Fatal(err)
-		}
-		before, _ := os.ReadFile(first)
-		d.Notes = []phrase.Text{phrase.Words("Czegoś brakuje.")}
-		second, err := writeNewFile(folder, "okienko-2026-11-01-2026-11-30", format, d, "pl")
-		after, _ := os.ReadFile(first)
-		if err != nil || second != filepath.Join(folder, "okienko-2026-11-01-2026-11-30-2."+format) || !bytes.Equal(before, after) {
-			t.Errorf("the second file is %s, %v", second, err)
 		}
 	}
 }

@@ -20,7 +20,6 @@ import (
 	"okienko/apps/admin/flow/displaced"
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/saving"
-	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/statistics"
 	"okienko/apps/admin/view"
@@ -169,8 +168,6 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 	switch i := i.(type) {
 	case audit.Search:
 		go m.search(ctx, i)
-	case audit.Save:
-		go m.saveTrace(i)
 	case displaced.OpenContacts:
 		go m.openContacts(ctx, i)
 	case feed.Send:
@@ -199,8 +196,6 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		}
 	case flow.Order:
 		go m.order(ctx, i)
-	case screens.Draw:
-		go func() { m.loop.Send(drawAlert(i)) }()
 	case flow.ChooseBackupFolder:
 		go m.chooseBackupFolder(ctx, i)
 	case flow.SaveAnswers:
@@ -227,10 +222,6 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		go m.openDocument(i)
 	case saving.Print:
 		go m.printDocument(i)
-	case flow.Save:
-		go m.save(i)
-	case flow.OpenSaved:
-		go m.openSaved(i.Path)
 	case flow.RememberLook:
 		if err := m.look.Change(func(look *flow.RememberLook) { *look = i }); err != nil {
 			m.log.Warn("how the window looks is not remembered", "error", err)

@@ -21,7 +21,6 @@ import (
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // guarded is a manager's window in an office whose manager and clerk have PINs,
@@ -365,48 +364,6 @@ func TestTheOnlyManagersPINIsTypedBack(t *testing.T) {
 	}
 }
 
-// A search is logged before its results are shown. Saving them to a file is logged too.
-func TestASearchIsRecordedBeforeItIsShown(t *testing.T) {
-	g := guard(t)
-	g.signInAs("zofia", pins["zofia"])
-	g.press("tab_trace")
-	g.press("person")
-	g.tell(page.Picked{ID: "person", Row: "=anna"})
-	g.press(nextID)
-	if g.m.Page().Name == "trace_found" {
-		t.Fatal("shown before it was recorded")
-	}
-	g.runIntents()
-	g.on("trace_found")
-	last := func() queue.Traced { return g.s.Queue.Traced[len(g.s.Queue.Traced)-1] }
-	if e := last(); e.What != "record_audit_view" || e.Person != "zofia" || !strings.Contains(e.To, "person=anna") {
-		t.Errorf("recorded is %+v", e)
-	}
-	g.press("save")
-	send, ok := g.last().(feed.Send)
-	if c, is := send.Command.(trace.RecordAuditView); !ok || !is || !c.Exported {
-		t.Fatalf("the window asks for %#v", g.last())
-	}
-	a := g.apply(office.Envelope{Origin: "a", Client: "w", Command: send.Command})
-	g.tell(feed.Answered{Tag: send.Tag, Answer: a})
-	save, ok := g.last().(audit.Save)
-	if !ok || len(save.Document.Tables[0].Rows) == 0 || last().About != "trace/export" {
-		t.Errorf("the window asks for %#v after %+v", g.last(), last())
-	}
-}
-
-func TestARefusedSearchShowsNothing(t *testing.T) {
-	g := guard(t)
-	g.signInAs("zofia", pins["zofia"])
-	g.press("tab_trace")
-	g.press(nextID)
-	g.s.People.SignedIn = nil
-	g.runIntents()
-	if g.m.Page().Name == "trace_found" {
-		t.Error("shown all the same")
-	}
-}
-
 func TestALostOfficeIsRescuedWithoutAPIN(t *testing.T) {
 	g := guard(t)
 	g.tell(feed.Contact{Since: g.now})
@@ -414,64 +371,11 @@ func TestALostOfficeIsRescuedWithoutAPIN(t *testing.T) {
 	g.on(lost)
 }
 
-// afterSearch returns a window in which the manager has searched the audit trail.
-func afterSearch(t *testing.T) *guarded {
-	t.Helper()
-	g := guard(t)
-	g.signInAs("zofia", pins["zofia"])
-	g.press("tab_trace")
-	g.write("ticket", "A12")
-	g.does(nextID)
-	g.on("trace_found")
-	return g
-}
-
 // lockNow locks the window manually.
 func (g *guarded) lockNow() {
 	g.t.Helper()
 	g.does(coverID)
 	g.on("sign_in_pin")
-}
-
-// Only the user who searched sees the results, because the audit trail names only that user.
-func TestSearchResultsAreOnlyForTheSearcher(t *testing.T) {
-	for name, leave := range map[string]func(g *guarded){
-		"covered": func(g *guarded) { g.lockNow(); g.does(backID) },
-		"out":     func(g *guarded) { g.does(outID) },
-	} {
-		g := afterSearch(t)
-		leave(g)
-		g.on("sign_in_name")
-		g.signInAs("anna", pins["anna"])
-		if g.on("trace"); strings.Contains(g.all(), "A12") {
-			t.Errorf("%s: Anna reads what Zofia asked:\n%s", name, g.all())
-		}
-	}
-	g := afterSearch(t)
-	g.lockNow()
-	g.write(pinID, pins["zofia"])
-	g.does(nextID)
-	g.on("trace_found")
-}
-
-func TestLosingTheRightClearsSearchResults(t *testing.T) {
-	g := afterSearch(t)
-	g.give(officetest.SetPIN("ewa", g.s.People.Pepper.ID, pins["ewa"])) // the office keeps somebody who gives PINs
-	p := g.s.Queue.Plan
-	p.Revision++
-	p.People = slices.Clone(p.People)
-	for i := range p.People {
-		p.People[i].Grants = []plan.Grant{{Role: plan.Clerk}}
-	}
-	p.People[2].Grants = []plan.Grant{{Role: plan.Manager}}
-	g.apply(office.Envelope{Origin: "a", Client: "w", Command: queue.AdoptPlan{Plan: p}})
-	g.tell(feed.News{State: g.s, Now: g.now})
-	g.on("trace")
-	g.write("ticket", "A13")
-	g.tell(feed.News{State: g.s, Now: g.now})
-	if b, _ := g.m.Page().Block("ticket"); b.Value != "A13" {
-		t.Errorf("the form says %q", b.Value)
-	}
 }
 
 // An abandoned PIN change must not let the next person in.

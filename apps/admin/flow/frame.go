@@ -48,7 +48,7 @@ func (m Model) tabPage() (p page.Page) {
 		p = m.signInPage()
 		p.Help = "pins"
 	case m.screens.Alerting():
-		p = m.screens.Page(m.forScreens())
+		p, _ = m.screensPage()
 		p.Top, p.Help = append(m.offlineAlarm(), p.Top...), "alerts"
 	default:
 		p, _ = m.afterRestore(m.shown())

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
 	files "okienko/internal/sheets/report"
 	"okienko/internal/signage/source"
@@ -72,10 +73,25 @@ func (g *guarded) picks(list, row string) {
 func (g *guarded) reads(texts ...string) {
 	g.t.Helper()
 	for _, text := range texts {
-		if !strings.Contains(g.all(), text) {
-			g.t.Errorf("%s lacks %q:\n%s", g.m.Page().Name, text, g.all())
+		if !strings.Contains(g.all()+g.tables(), text) {
+			g.t.Errorf("%s lacks %q:\n%s", g.m.Page().Name, text, g.all()+g.tables())
 		}
 	}
+}
+
+// tables returns the page's subtitle, its bar and the cells of its tables.
+func (g *guarded) tables() string {
+	p := g.m.Page()
+	all := []phrase.Text{p.Under, p.Bar}
+	for _, b := range p.Blocks() {
+		for _, r := range b.Rows {
+			all = append(all, r.Text)
+			for _, c := range r.Cells {
+				all = append(all, c.Text)
+			}
+		}
+	}
+	return i18n.SayAll("en", all)
 }
 
 func (g *guarded) rowsOf(list string) (ids []string) {
@@ -126,9 +142,9 @@ func TestAnAlertIsConfirmedProvedAndEnded(t *testing.T) {
 	g.wait(400 * time.Millisecond)
 	g.screenSays(signage.AlertShown{Machine: "foyer", Alert: a.ID})
 	g.screenSays(signage.AlertShown{Machine: "gate", Alert: a.ID})
-	g.reads("Screens lit: 2 of 3", "after 0.4 s", "Zofia")
-	if unlit := g.rowsOf("unlit"); !slices.Equal(unlit, []string{"stairs"}) {
-		t.Errorf("not lit: %v", unlit)
+	g.reads("Screens confirmed: 2 of 3", "stairs not shown", "gate after 0.4 s", "Zofia")
+	if unlit := g.rowsOf("lit:" + string(a.ID)); !slices.Equal(unlit, []string{"stairs", "gate", "foyer"}) {
+		t.Errorf("the screens are in the order %v", unlit)
 	}
 
 	g.press(backID)
@@ -162,7 +178,7 @@ func TestADrillThatTurnsRealIsNotForgotten(t *testing.T) {
 	g.press("drill")
 	g.does(nextID)
 	g.does("raise")
-	if !slices.ContainsFunc(g.m.Page().Header, func(it screen.Item) bool { return it.ID == alertID }) {
+	if !slices.ContainsFunc(g.m.Page().Frame.Foot, func(it screen.Item) bool { return it.ID == alertID }) {
 		t.Error("the drill's page has no key for a real alert")
 	}
 	g.confirmEvacuation()
@@ -209,7 +225,7 @@ func TestAnAlertWhoseAnswerIsLostIsRaisedOnce(t *testing.T) {
 	g.press("raise")
 	g.screenSays(first.Command.(signage.Command))
 	g.runIntents()
-	if g.reads("Screens lit: 0 of 3"); len(g.s.Signage.Alerts) != 1 || !g.m.Page().Line.Text.Empty() {
+	if g.reads("Screens confirmed: 0 of 3"); len(g.s.Signage.Alerts) != 1 || !g.m.Page().Line.Text.Empty() {
 		t.Errorf("%d alerts, and the line says %v", len(g.s.Signage.Alerts), g.m.Page().Line)
 	}
 }
@@ -226,11 +242,9 @@ func TestTheCrisisRoleRaisesADrillInItsUnitFromALockedWindow(t *testing.T) {
 	g.does(nextID)
 	g.does("drill")
 	g.tell(page.Chose{ID: "duration", Option: 4})
-	g.does("alert_audience")
 	g.picks("audience", "screen:gate")
 	g.reads("You may not")
 	g.picks("audience", "screen:gate")
-	g.does(nextID)
 	g.does(nextID)
 	g.does("raise")
 	a := g.s.Signage.Alerts[0]
@@ -254,7 +268,7 @@ func TestATechnicianLooksAfterAScreen(t *testing.T) {
 		{Machine: "foyer", Program: "hall", Member: "a", Reason: signage.ByList, Showing: "Concert"},
 		{Machine: "gate", Program: "hall", FilesMissing: 2},
 	}})
-	g.reads("2 of 3 running", "shows: Concert", "2 files missing", "silent")
+	g.reads("2 of 3 running", "shows: Concert", "2 files missing", "not responding")
 	g.picks("screens", "foyer")
 	g.press("restart")
 	g.press("picture")
@@ -278,7 +292,7 @@ func TestASilentScreenIsAnAlarmOnlyInItsLitHours(t *testing.T) {
 	since := g.m.clock(g.now)
 	g.wait(time.Minute)
 	g.tell(Programs{Running: others})
-	if g.reads("silent since " + since); len(g.m.screenAlarm()) != 1 {
+	if g.reads("not responding since " + since); len(g.m.screenAlarm()) != 1 {
 		t.Error("no alarm in its hours")
 	}
 	g.wait(time.Hour)
@@ -302,8 +316,7 @@ func TestAScreenMovesToTheOfficesOwnUnit(t *testing.T) {
 	g := managingScreens(t)
 	g.picks("screens", "foyer")
 	g.press("screen_settings")
-	g.press("screen_unit")
-	g.picks("units", "unit:")
+	g.picks("unit", "=")
 	if g.does(nextID); g.s.Signage.Screens[0].Settings.Unit != "" {
 		t.Errorf("it has %+v", g.s.Signage.Screens[0].Settings)
 	}
@@ -321,12 +334,11 @@ func TestAStepBackLosesNothingUnasked(t *testing.T) {
 	}
 	g.picks("screens", "foyer")
 	g.press("screen_settings")
-	backLeadsTo("screen")
+	backLeadsTo("screens")
 	g.press("screen_settings")
 	g.tell(page.Chose{ID: "brightness", Option: 1})
-	g.press("screen_hours")
 	g.write("Monday", "7-20")
-	backLeadsTo("screen_hours", "screen_settings", "screen_settings", "screen")
+	backLeadsTo("screen_settings", "screens")
 
 	g.press(alertID)
 	g.picks("ready", "own")
@@ -345,11 +357,8 @@ func TestSettingsGoToAWholeUnit(t *testing.T) {
 	g.press("screen_settings")
 	g.write("tags", "door, door; hall")
 	g.tell(page.Chose{ID: "layout", Option: 1}, page.Chose{ID: "brightness", Option: 1}, page.Chose{ID: "volume", Option: 2})
-	g.press("screen_versions")
 	g.picks("versions", "easy")
-	g.picks("versions", "still")
-	g.press(nextID)
-	g.press("screen_hours")
+	g.press("still")
 	g.write("Monday", "7-12, 15-20")
 	g.press("like_monday")
 	g.write("Saturday", "late")
@@ -357,7 +366,6 @@ func TestSettingsGoToAWholeUnit(t *testing.T) {
 	g.press(nextID)
 	g.reads("Type hours like this")
 	g.write("Saturday", "18-2")
-	g.press(nextID)
 	if g.does("same"); g.s.Signage.Screens[1].Settings.Still {
 		t.Error("one press changes the unit")
 	}
@@ -374,7 +382,7 @@ func TestSettingsGoToAWholeUnit(t *testing.T) {
 			t.Errorf("%s has %+v, want %+v", got.ID, got.Settings, want)
 		}
 	}
-	g.reads("The settings are saved.")
+	g.reads("Settings saved.")
 }
 
 func TestASourceFromAPresetTellsItsState(t *testing.T) {
@@ -386,9 +394,8 @@ func TestASourceFromAPresetTellsItsState(t *testing.T) {
 	g.write("code", "1418032")
 	g.write("point", "52,08 20,93")
 	g.picks("presets", "0")
-	g.tell(page.Chose{ID: "alert_from", Option: 2})
-	g.press("source_unit")
-	g.picks("units", "unit:gok")
+	g.picks("alert_from", "=2")
+	g.picks("unit", "=gok")
 	g.does(nextID)
 	s := g.s.Signage.Sources[0]
 	if s.Format != signage.IMGWWarnings || s.Unit != "gok" || s.Area != (signage.Area{Code: "1418032", Latitude: 52.08, Longitude: 20.93}) || s.AlertFrom != signage.Orange {
@@ -473,37 +480,67 @@ func TestProofOfPlayAsFiguresAndCSV(t *testing.T) {
 	g.screenSays(signage.ReportPlays{Machine: "gate", Batch: "2", Plays: []signage.Play{
 		{Edition: signage.Edition{Item: "2"}, Date: today, Tally: signage.Tally{Times: 3, Seconds: 30}},
 	}})
-	shows := func(want string) {
-		t.Helper()
-		var cells []string
-		b, _ := g.m.Page().Block("table")
-		for _, r := range b.Sheet.Rows {
-			for _, c := range r.Cells {
-				cells = append(cells, i18n.Cell("en", c))
-			}
-		}
-		if got := strings.Join(cells, " "); !strings.HasSuffix(got, want) {
-			t.Errorf("the table is %q, want %q", got, want)
-		}
-	}
-	shows("13 2.0 1 =SUM(A1) 10 1.5 1 Children’s work 3 0.5 0")
-	g.tell(page.Chose{ID: "by", Option: 1}, page.Chose{ID: "period", Option: 3})
+	g.reads("13 2.0 1 =SUM(A1) 10 1.5 1 Children’s work 3 0.5 0")
+	g.picks("by", "=1")
 	g.write("from", old.String())
-	shows("13 2.0 1 foyer 10 1.5 1 gate 3 0.5 0")
+	g.reads("13 2.0 1 foyer 10 1.5 1 gate 3 0.5 0")
 	g.reads("Choose whole months")
 	g.write("from", old.AddDays(-9).String())
-	shows("513 102.0 1 foyer 510 101.5 1 gate 3 0.5 0")
+	g.reads("513 102.0 1 foyer 510 101.5 1 gate 3 0.5 0")
 
 	g.press("plays_save")
-	g.press(nextID)
-	save := g.sent[0].(Save)
+	dialog := g.sent[0].(page.ChooseFile)
+	g.tell(page.FileChosen{ID: dialog.ID, Path: "/documents/plays.csv"})
+	save := g.sent[1].(saving.Save)
 	var file bytes.Buffer
 	if err := files.CSV(&file, save.Document, "pl", func(t phrase.Text) string { return i18n.Say("pl", t) }); err != nil {
 		t.Fatal(err)
 	}
-	if want := today.String() + ";'=SUM(A1);foyer;GOK;10;1,5;1\r\n"; save.Folder != "/documents" || save.Format != "csv" || !strings.Contains(file.String(), want) {
-		t.Errorf("%s in %s lacks %q:\n%s", save.Format, save.Folder, want, &file)
+	if want := today.String() + ";'=SUM(A1);foyer;GOK;10;1,5;1\r\n"; dialog.Folder != "/documents" || save.Format != saving.CSV || !strings.Contains(file.String(), want) {
+		t.Errorf("%s in %s lacks %q:\n%s", save.Format, dialog.Folder, want, &file)
 	}
-	g.tell(Saved{Path: "/documents/plays.csv"})
+	g.tell(saving.Saved{ID: save.ID, Path: save.Path})
 	g.reads("/documents/plays.csv")
+}
+
+func TestAnAlertOvertakesSettingsWhoseAnswerIsLate(t *testing.T) {
+	g := managingScreens(t)
+	g.picks("screens", "foyer")
+	for _, id := range []string{"screen_settings", "still", "same", "same"} {
+		g.press(id)
+	}
+	late := g.sent[0].(feed.Send)
+	g.sent = nil
+	g.tell(feed.Answered{Tag: late.Tag, Lost: true})
+	g.write("tags", "typed meanwhile")
+	for _, want := range []int{1, 2} {
+		g.confirmEvacuation()
+		if g.does("raise"); len(g.s.Signage.Alerts) != want {
+			t.Fatalf("alert %d waits:\n%s", want, g.all())
+		}
+		g.press("end")
+		g.press("end")
+		g.sent = nil // this is never answered
+	}
+	g.press(backID)
+	g.sent = []Intent{late}
+	if g.runIntents(); !g.s.Signage.Screens[0].Settings.Still || !g.s.Signage.Screens[1].Settings.Still {
+		t.Errorf("the unit has %+v", g.s.Signage.Screens)
+	}
+	g.reads("Settings saved.", "typed meanwhile")
+}
+
+func TestTheSearchFindsScreensAndSourcesAndLosesNoSettings(t *testing.T) {
+	g := managingScreens(t)
+	g.screenSays(signage.SetSource{Origin: signage.Origin{ID: "s", Name: "Imprezy", Format: signage.ICalendar, Address: "https://gok.example/a.ics"}})
+	find := func(text string) {
+		g.tell(page.Pressed{ID: findID}, page.Typed{ID: page.SearchID, Text: text}, page.Picked{ID: page.SearchID})
+	}
+	find("imprezy")
+	g.reads("gok.example")
+	find("stairs")
+	g.tell(page.Opened{ID: "screens"})
+	g.write("tags", "first floor")
+	find("proof of play")
+	g.reads("stairs", "first floor", "Save or discard")
 }

@@ -13,11 +13,11 @@ func auditTab() tab {
 // updateTrace passes a message to the audit trail pages.
 func (m Model) updateTrace(msg Msg) (Model, []Intent) {
 	var intents []Intent
-	m.audit, intents = audit.Update(m.audit, msg, m.look.Lang)
+	m.audit, intents = audit.Update(m.audit, msg, m.window())
 	return m, intents
 }
 
-func (m Model) tracePage() (page.Page, bool) { return m.audit.Page(m.auth.forbids), m.audit.Home() }
+func (m Model) tracePage() (page.Page, bool) { return m.audit.Page(m.window()), true }
 
 // guardTrace clears the audit search results when the user changes or loses the right to them.
 func (m Model) guardTrace() Model {

@@ -7,25 +7,21 @@ import (
 )
 
 func contentTab() tab {
-	return tab{entries: []section.Entry{section.Content}, update: Model.updateContent, page: Model.contentPage}
+	return tab{
+		entries: []section.Entry{section.Content}, update: Model.updateContent, page: Model.contentPage,
+		hits:  func(m Model) []section.Hit { return m.content.Hits(m.window()) },
+		badge: func(m Model, _ section.Entry) int { return m.content.Awaiting(m.window()) },
+	}
 }
 
 // updateContent passes a message to the editor of the screens' content.
 func (m Model) updateContent(msg Msg) (Model, []Intent) {
 	var intents []Intent
-	m.content, intents = content.Update(m.content, msg, m.writer())
+	m.content, intents = content.Update(m.content, msg, m.window())
 	return m, intents
 }
 
-func (m Model) contentPage() (page.Page, bool) { return m.content.Page(m.writer()), m.content.Home() }
-
-func (m Model) writer() content.User {
-	u := content.User{Lang: m.look.Lang, Forbids: m.auth.forbids}
-	if m.auth.Guarded() {
-		u.Who = m.auth.who
-	}
-	return u
-}
+func (m Model) contentPage() (page.Page, bool) { return m.content.Page(m.window()), m.content.Home() }
 
 // dropped turns to the content for files dropped on the window, unless another tab is in the middle of a task.
 func (m Model) dropped(files content.Dropped) (Model, []Intent) {

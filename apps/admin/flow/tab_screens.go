@@ -20,52 +20,34 @@ const (
 )
 
 func screensTab() tab {
-	return tab{entries: []section.Entry{section.Screens}, update: Model.updateScreens, page: Model.screensPage}
-}
-
-func (m Model) forScreens() screens.Window {
-	return screens.Window{
-		Lang: m.look.Lang, Zone: m.cfg.Zone, Now: m.now, Current: m.contact.Current, Client: m.client, Folder: m.cfg.Folder,
-		Forbids: m.auth.forbids, Device: m.device, Presets: m.cfg.Presets,
+	return tab{
+		entries: []section.Entry{section.Screens}, update: Model.updateScreens, page: Model.screensPage,
+		hits: func(m Model) []section.Hit { return m.forScreens().Hits(m.window()) },
 	}
 }
 
-// updateScreens passes a message to the pages about screens. Their orders and files take the same
-// way as those of the machines and the figures.
+func (m Model) forScreens() screens.Model {
+	return m.screens.With(screens.Outside{Device: m.device, Presets: m.cfg.Presets})
+}
+
+// updateScreens passes a message to the pages about screens. Their orders take the same way as those for computers.
 func (m Model) updateScreens(msg Msg) (Model, []Intent) {
-	switch result := msg.(type) {
-	case Ordered:
+	if result, ok := msg.(Ordered); ok {
 		order := screens.Order{Screen: signage.ScreenID(result.Machine), Action: result.Action}
 		msg = screens.Ordered{Order: order, Picture: result.Picture, Why: result.Why}
-	case Saved:
-		msg = screens.Saved(result)
 	}
 	var intents []Intent
-	m.screens, intents = screens.Update(m.screens, msg, m.forScreens())
+	m.screens, intents = screens.Update(m.forScreens(), msg, m.window())
 	for n, i := range intents {
-		switch i := i.(type) {
-		case screens.Add:
-			return m.inviteScreen(), nil
-		case screens.Order:
+		if i, ok := i.(screens.Order); ok {
 			intents[n] = m.order(m.machineOf(i.Screen), i.Action)
-		case screens.Save:
-			intents[n] = Save{Document: i.Document, Lang: m.look.Lang, Folder: i.Folder, Name: i.Name, Format: "csv"}
-		case screens.Open:
-			intents[n] = OpenSaved(i)
 		}
 	}
 	return m, intents
 }
 
-// inviteScreen opens the form for a new computer. An information screen often hangs in another
-// building, so by default it keeps no data.
-func (m Model) inviteScreen() Model {
-	m.tab, m.invite = section.Computers, invite{role: machines.Hall}
-	return m.turn(inviting)
-}
-
 func (m Model) screensPage() (page.Page, bool) {
-	return m.screens.Page(m.forScreens()), m.screens.Home()
+	return m.forScreens().Page(m.window()), m.screens.Home()
 }
 
 // machineOf returns the machine of a screen, which may have left the office. It is taken for a
@@ -109,7 +91,7 @@ func (m Model) withAlerts(p page.Page) page.Page {
 	case alerting:
 		p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "alert_sign_in", Weight: page.Warning, Glyph: "key", Text: phrase.T("alert.sign_in")})
 	}
-	p.Top = append(m.screens.Banner(m.forScreens()), p.Top...)
+	p.Top = append(m.screens.Banner(m.window()), p.Top...)
 	return p
 }
 

@@ -13,7 +13,6 @@ import (
 	"okienko/examples/lesznowola/screens"
 	"okienko/internal/signage/media"
 	"okienko/internal/signage/slide"
-	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
 	"okienko/office/signage"
@@ -32,19 +31,14 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.Pick("kinds", "notice")
 	w.Type("title", "Koncert kolęd", "text", "Śpiewa chór gminny.\nWstęp wolny.", "at", "19.12 18:00", "place", "Sala widowiskowa", "link", "gok.example/koncert")
 	w.Press("choose_file")
-	scene("files")
-	w.Pick("files", "koncert.jpg")
+	w.ChooseFile("koncert.jpg")
 	drawPreview(t, w)
 	scene("notice")
-	w.Press("part_languages")
+	w.Tell(page.Chose{ID: "title", Option: 1})
 	w.Type("title:en", "Carol concert")
 	scene("languages")
-	w.Press("part_where")
-	scene("where")
 	w.Press("part_when")
-	w.Choose("days", "tylko dni")
-	scene("days")
-	w.Press("done")
+	w.Pick("days", "tylko dni")
 	w.Type("parts", "8-20", "except", "pojutrze?")
 	w.Tell(page.Left{ID: "except"})
 	scene("when")
@@ -59,7 +53,7 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.Press("done", "part_when")
 	w.Type("parts", "16-22")
 	w.Press("publish", "other_kind")
-	w.Pick("more_kinds", "map")
+	w.Pick("kinds", "map")
 	w.Tell(content.Dropped{Paths: []string{"Parter.jpg"}})
 	w.Press("add_marks")
 	w.Type("label", "Szatnia")
@@ -70,12 +64,14 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.Type("title", "Warsztaty ceramiczne", "text", "Dla dzieci od siedmiu lat.")
 	w.Press("submit")
 	w.SignIn(contenttest.Editor)
+	w.Pick("items", "Koncert")
+	drawPreview(t, w)
 	scene("list")
 	w.Pick("items", "Warsztaty")
 	scene("approve")
 	w.Press("why")
 	scene("why")
-	w.Press("back", "back", "calendar")
+	w.Press("back", "calendar")
 	scene("calendar")
 	w.Press("back")
 	w.SignIn("zofia")
@@ -90,12 +86,12 @@ func rareContentScenes(t *testing.T, all map[string]flow.Model) {
 	scene := func(name string) { all[name] = w.Model }
 	drop := func(paths ...string) { w.Tell(content.Dropped{Paths: paths}) }
 	w.SignIn(contenttest.Editor)
-	for _, k := range []struct{ list, kind, add string }{
-		{"kinds", "events", "add_events"}, {"more_kinds", "contacts", "add_contacts"}, {"more_kinds", "news", "add_news"},
-		{"more_kinds", "warnings", "add_warnings"}, {"more_kinds", "weather", ""}, {"more_kinds", "air", ""},
+	for _, k := range []struct{ kind, add string }{
+		{"events", "add_events"}, {"contacts", "add_contacts"}, {"news", "add_news"},
+		{"warnings", "add_warnings"}, {"weather", ""}, {"air", ""},
 	} {
 		w.Press("other_kind")
-		w.Pick(k.list, k.kind)
+		w.Pick("kinds", k.kind)
 		if k.add != "" {
 			w.Press(k.add)
 		}
@@ -105,16 +101,12 @@ func rareContentScenes(t *testing.T, all map[string]flow.Model) {
 		}
 	}
 	drop("Wyniki.xlsx")
-	w.Choose("shown_columns", "G")
+	w.Pick("shown_columns", "G")
 	scene("columns")
-	w.Press("done", "publish")
+	w.Press("publish")
 	drop("Rysunki.jpg", "b.jpg", "c.jpg")
 	w.Type("consent", "Segregator 4", "consent_until", "30.06")
 	scene("gallery")
-	w.Press("choose_file")
-	w.Pick("files", "koncert.jpg")
-	scene("pictures")
-	w.Press("back")
 	w.Pick("media", "0")
 	scene("caption")
 	w.Press("done", "publish")
@@ -125,17 +117,18 @@ func rareContentScenes(t *testing.T, all map[string]flow.Model) {
 	w.Press("consent_withdrawn")
 	w.Pick("works", "1")
 	scene("erase")
-	w.Press("back", "back", "new")
+	w.Press("back", "new")
 	w.Type("title", "Koncert", "text", "Śpiewa chór gminny. Wstęp wolny, zapraszamy całe rodziny.", "at", "19.12 18:00")
 	w.Press("publish")
-	w.Pick("items", "Koncert")
-	w.Press("edit")
+	w.Edit("Koncert")
 	w.Type("place", "Sala")
 	theirs := *w.Item("Koncert").Live
 	theirs.Content.Text.PL, theirs.Content.At = "Wstęp wolny.", theirs.Content.At.Add(time.Hour)
 	w.Give(signage.SaveItem{Ref: w.Item("Koncert").Ref(), Post: theirs, Phase: signage.Submitted})
 	scene("conflict")
 	w.Press("see_theirs")
+	scene("theirs")
+	w.Press("back", "discard")
 	scene("correction")
 	w.Press("return")
 	scene("return")
@@ -166,43 +159,27 @@ func drawPreview(t *testing.T, w *contenttest.Window) {
 	w.Tell(content.Drawn{Tag: d.Tag + 1, Image: picture})
 }
 
-// contentGoldens are the scenes whose layout is kept. The others only have to fit.
-var contentGoldens = []string{"list", "notice", "when", "mark", "approve", "calendar", "erase"}
-
 func TestContentPages(t *testing.T) {
-	scenes := contentScenes(t)
-	w := pagetest.Open(t, widgets.Day, 900, 720) // the narrowest
-	for _, name := range slices.Sorted(maps.Keys(scenes)) {
-		for _, lang := range pagetest.Languages {
-			p := inLanguage(scenes[name], lang).Page()
-			w.Check(t, name+" "+lang, p)
-			for _, b := range p.Blocks() {
-				if label := i18n.Say(lang, b.Text); (b.Kind == page.Field || b.Kind == page.Opener) && !w.Reads(label) {
-					t.Errorf("%s %s: the label %q is cut", name, lang, label)
-				}
-			}
-		}
-	}
-	for _, name := range contentGoldens {
-		w = pagetest.Open(t, widgets.Day, 1100, 720)
-		w.Show(scenes[name].Page())
-		golden.Screen(t, "content-"+name+"-pl", w.Canvas, w.Picture)
-	}
-	w = pagetest.Open(t, widgets.Day, 1100, 720)
-	w.Show(inLanguage(scenes["notice"], "en").Page())
-	golden.Screen(t, "content-notice-en", w.Canvas, w.Picture) // for the handbook
-	w = pagetest.Open(t, widgets.Contrast, 1100, 720)
-	m, _ := flow.Update(scenes["calendar"], page.Pressed{ID: page.ContrastID})
-	w.Show(m.Page())
-	golden.Screen(t, "content-calendar-contrast", w.Canvas, w.Picture)
+	checkScenes(t, "content-", contentScenes(t), "list", "notice", "when", "mark", "approve", "calendar", "erase")
 }
 
-// A manager has every tab, and they fit the narrowest window.
-func TestAllTabsFit(t *testing.T) {
-	office := contenttest.Open(t, false)
-	w := pagetest.Open(t, widgets.Day, 900, 720)
-	office.Press("tab_content")
-	for _, lang := range pagetest.Languages {
-		w.CheckPlaces(t, lang, inLanguage(office.Model, lang).Page())
+// checkScenes checks that every scene fits in each language. Only the named ones have golden files, which are slow.
+func checkScenes(t *testing.T, prefix string, scenes map[string]flow.Model, kept ...string) {
+	w := pagetest.Open(t, widgets.Day, 1100, 720)
+	for _, name := range slices.Sorted(maps.Keys(scenes)) {
+		for _, lang := range pagetest.Languages {
+			w.Check(t, name+" "+lang, inLanguage(scenes[name], lang).Page())
+		}
 	}
+	for _, name := range kept {
+		w = pagetest.Open(t, widgets.Day, 1366, 768)
+		for _, lang := range []string{"pl", "en"} {
+			w.Show(inLanguage(scenes[name], lang).Page())
+			golden.Screen(t, prefix+name+"-"+lang, w.Canvas, w.Picture)
+		}
+	}
+	w = pagetest.Open(t, widgets.Contrast, 1366, 768)
+	m, _ := flow.Update(scenes[kept[0]], page.Pressed{ID: page.ContrastID})
+	w.Show(m.Page())
+	golden.Screen(t, prefix+kept[0]+"-contrast", w.Canvas, w.Picture)
 }

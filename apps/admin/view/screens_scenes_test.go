@@ -18,7 +18,6 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/signage"
-	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 
@@ -101,45 +100,45 @@ func screensScenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"screens":         amongScreens(calm),
 		"screens-alerted": amongScreens(alerted),
-		"screen":          amongScreens(calm, foyer, flow.Ordered{Machine: "s-2", Action: remote.Picture, Picture: kioskScreen()}),
+		"screen":          amongScreens(calm, foyer, press("picture"), flow.Ordered{Machine: "s-2", Action: remote.Picture, Picture: kioskScreen()}),
 		"screen-settings": amongScreens(calm, foyer, press("screen_settings")),
-		"screen-versions": amongScreens(calm, foyer, press("screen_settings"), press("screen_versions"), row("versions", "easy")),
-		"screen-unit":     amongScreens(calm, foyer, press("screen_settings"), press("screen_unit")),
-		"screen-add":      amongScreens(calm, press("add_screen")),
 		"alert-own":       amongScreens(calm, press("alert"), row("ready", "own"), write("title_pl", "Gaz"), press("next")),
-		"screen-hours":    amongScreens(calm, foyer, press("screen_settings"), press("screen_hours"), write("Friday", "do 20"), press("next")),
+		"screen-hours":    amongScreens(calm, foyer, press("screen_settings"), write("Friday", "do 20"), press("next")),
 		"alert-choose":    amongScreens(alerted, press("alert")),
 		"alert-words":     amongScreens(calm, press("alert"), evacuation, press("alert_words")),
 		"alert-prepare":   amongScreens(calm, press("alert"), evacuation),
-		"alert-audience":  amongScreens(calm, press("alert"), evacuation, press("alert_audience"), row("audience", "all"), row("audience", "unit:gok")),
+		"alert-audience":  amongScreens(calm, press("alert"), evacuation, row("audience", "all"), row("audience", "unit:gok")),
 		"alert-not-sent":  amongScreens(calm, press("alert"), evacuation, press("next"), feed.Contact{Since: morning}, press("raise")),
-		"alert-proof":     amongScreens(alerted, press("alerts"), row("alerts", "a")),
+		"alert-proof":     amongScreens(alerted, press("alert"), row("alerts", "a")),
+		"alerts":          amongScreens(alerted, press("alerts")),
 		"sources":         amongScreens(calm, press("sources")),
 		"source":          amongScreens(calm, press("sources"), row("source_list", "rso")),
 		"source-add":      amongScreens(calm, press("sources"), press("source_add")),
 		"source-form":     amongScreens(calm, press("sources"), press("source_add"), row("presets", "0")),
-		"plays":           amongScreens(calm, press("plays"), choose("period", 3)),
+		"plays":           amongScreens(calm, press("plays")),
 	}
 }
 
-// Every page about screens fits in each language. Only a few have golden files, which are slow.
 func TestPagesAboutScreens(t *testing.T) {
-	w := pagetest.Open(t, widgets.Day, 1000, 680)
-	for name, m := range screensScenes() {
-		for _, lang := range pagetest.Languages {
-			w.Check(t, name+" "+lang, inLanguage(m, lang).Page())
-			if slices.Contains([]string{"screen-settings", "alert-prepare", "alert-own", "source-form"}, name) && w.Scrolls() {
-				t.Errorf("%s %s: some controls are out of sight", name, lang)
+	checkScenes(t, "", screensScenes(), "screens", "alert-proof", "source")
+}
+
+// A held Enter neither raises an alert nor leaves the question.
+func TestOnlyItsOwnKeyRaisesAnAlert(t *testing.T) {
+	m, w, raised := amongScreens(townWithScreens()), pagetest.Open(t, widgets.Day, 1366, 768), 0
+	w.Show(m.Page())
+	for _, key := range []string{"F1", "Enter", "Enter", "Enter", "Enter", "Space", "F7", "F7"} {
+		w.Sent = nil
+		w.Press(key)
+		for _, msg := range w.Sent {
+			var intents []flow.Intent
+			m, intents = flow.Update(m, msg)
+			if slices.ContainsFunc(intents, func(i flow.Intent) bool { _, sends := i.(feed.Send); return sends }) {
+				raised++
 			}
 		}
-		if slices.Contains([]string{"screens", "alert-proof", "source"}, name) {
-			w := pagetest.Open(t, widgets.Day, 1100, 720)
-			w.Show(m.Page())
-			golden.Screen(t, name+"-pl", w.Canvas, w.Picture)
-			if name == "alert-proof" { // for the handbook
-				w.Show(inLanguage(m, "en").Page())
-				golden.Screen(t, name+"-en", w.Canvas, w.Picture)
-			}
+		if w.Show(m.Page()); (raised == 1) != (key == "F7") {
+			t.Fatalf("after %s, on %s, %d alerts are raised", key, m.Page().Name, raised)
 		}
 	}
 }

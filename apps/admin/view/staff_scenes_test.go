@@ -178,11 +178,10 @@ func staffScenes() map[string]flow.Model {
 		"trace":           signedIn(withPINs(), "zofia", press("tab_trace")),
 		"trace-clerk":     signedIn(withPINs(), "jan", press("tab_trace")),
 		"trace-found":     searched(entries, len(entries), page.Picked{ID: "found", Row: "3"}),
-		"trace-many":      searched(entries, 4218, page.Picked{ID: "found", Row: "4"}, audit.Saved{Path: "/home/zofia/Dokumenty/historia-zmian-2026-11-23.csv"}),
+		"trace-many":      searched(entries, 4218, page.Picked{ID: "found", Row: "4"}),
 		"trace-older":     older(),
 		"trace-overtaken": searched([]queue.Traced{{At: entries[0].At, What: trace.Overtaken, About: "ticket/A003", Person: "Anna", To: "A012 score preferential"}}, 1),
 		"trace-nothing":   searched(nil, 0),
-		"trace-person":    signedIn(withPINs(), "zofia", press("tab_trace"), press("person")),
 	}
 
 	return all

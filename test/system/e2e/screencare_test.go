@@ -25,36 +25,34 @@ func TestAnUprightScreenIsSetUpAndLookedAfter(t *testing.T) {
 // looksAfter fetches a screen's picture, dims it, darkens it and restarts it.
 func (n *newcomer) looksAfter(screen *newcomer) {
 	n.t.Helper()
-	n.sees(words("plays.title"), "ctrl+e")
+	n.sees(words("screens.page.plays"), "ctrl+e")
 	n.sees("Koncert")
-	n.presses("Return")
-	n.points(words("admin.order.picture"))
+	n.points(words("screens.order.picture"))
 	n.sees("Ekran o ")
 	n.seesPoster()
 
-	n.presses("F2")
+	n.points(words("screens.do_settings"))
 	n.points("50%")
-	n.points(words("admin.do_save"))
+	n.presses("Return")
 	n.sees(words("screens.line_saved"))
 	screen.seesLight(100, 140)
 
-	n.presses("F2")
-	n.points("zawsze")
-	n.sees(words("screens.do_always"))
+	n.presses("Return")
+	n.points("24:00")
+	n.presses("ctrl+a")
 	hour := (time.Now().UTC().Hour() + 12) % 24 // far from now in the office's zone too
 	n.types(strconv.Itoa(hour) + "-" + strconv.Itoa(hour+1))
 	for range 6 {
 		n.presses("Tab", "ctrl+a", "BackSpace")
 	}
 	n.presses("Return")
-	n.points(words("admin.do_save"))
 	screen.seesLight(0, 0)
 	n.sees("ciemny, poza godzinami")
 
-	n.points(words("admin.order.restart"))
+	n.points(words("screens.order.restart"))
 	n.sees("Naciśnij jeszcze raz")
-	n.points(words("admin.order.restart"))
-	n.sees(words("admin.line_restarted"))
+	n.points(words("screens.order.restart"))
+	n.sees(words("screens.ordered.restart"))
 	n.presses("Escape")
 }
 
@@ -79,17 +77,17 @@ func (n *newcomer) seesLight(least, most uint8) {
 func (n *newcomer) provesPlaysOfDeleted(title string) {
 	n.t.Helper()
 	n.sees(words("editor.do.new"), "ctrl+t")
-	n.points(title)
+	n.sees(words("editor.fact.changed"))
+	n.presses("shift+F10")
 	n.points(words("editor.do.delete"))
 	n.sees("Usunięto")
-	n.sees(words("plays.title"), "ctrl+e")
+	n.sees(words("screens.page.plays"), "ctrl+e")
 	n.presses("F7")
 	n.sees(words("plays.head_cut"))
 	n.sees(title)
 	n.presses("F2")
-	n.sees(words("plays.field_detail"))
-	n.presses("Return")
-	n.sees(words("figures.do_open"))
+	n.choosesFile("")
+	n.sees(words("saving.open"))
 	files, err := filepath.Glob(filepath.Join(n.lab.Dir, "home", "okienko-emisje-*.csv"))
 	if err != nil || len(files) != 1 {
 		n.t.Fatalf("the files are %v, %v", files, err)

@@ -9,7 +9,7 @@ import (
 // document returns the results as a table for export.
 func (m Model) document() screen.Document {
 	heads := []string{"trace.head_when", "trace.head_who", "trace.head_where", "trace.head_what", "trace.head_about", "trace.head_from", "trace.head_to"}
-	t := screen.Table{Title: phrase.T("trace.title")}
+	t := screen.Table{Title: phrase.T("frame.history")}
 	for _, h := range heads {
 		t.Columns = append(t.Columns, screen.Column{Head: phrase.T(h)})
 	}
@@ -17,7 +17,7 @@ func (m Model) document() screen.Document {
 		t.Rows = append(t.Rows, m.cells(e))
 	}
 	return screen.Document{
-		Title: phrase.T("trace.title"), Under: []phrase.Text{phrase.Words(m.plan.Name.In(m.lang))}, Tables: []screen.Table{t}, Gaps: m.gaps(),
+		Title: phrase.T("frame.history"), Under: []phrase.Text{phrase.Words(m.plan.Name.In(m.lang))}, Tables: []screen.Table{t}, Gaps: m.gaps(),
 	}
 }
 

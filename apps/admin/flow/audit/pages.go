@@ -4,169 +4,124 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/saving"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/refusal"
-	"okienko/internal/ui/screen"
 	"okienko/office/plan"
+	"okienko/office/queue"
 	"okienko/office/trace"
 )
 
-// The buttons, fields and lists.
+// The controls that more than the page refers to.
 const (
-	fromID   = "from"
-	toID     = "to"
-	ticketID = "ticket"
-	personID = "person"
-	deskID   = "desk"
-	kindID   = "kind"
-	listID   = "found"
-	backID   = "back"
-	nextID   = "next"
-	saveID   = "save"
-	olderID  = "older"
-	newerID  = "newer"
-	allRow   = "all"
+	fromID = "from"
+	toID   = "to"
+	saveID = "trace_save"
 )
 
-// Page returns the current page.
-func (m Model) Page(forbids refusal.Check) page.Page {
-	var p page.Page
-	switch m.at {
-	case choosingPerson:
-		p = m.choosing("trace.title_person", personID, m.peopleRows())
-	case choosingDesk:
-		p = m.choosing("trace.title_desk", deskID, m.deskRows())
-	case choosingKind:
-		p = m.choosing("trace.title_kind", kindID, m.kindRows())
-	case results:
-		p = m.results()
-	default:
-		p = m.form(forbids)
-	}
-	p.Name, p.Line = string(m.at), m.line
-	return p
+// sheet is the page under construction, with what each of its controls does to the model.
+type sheet struct {
+	*Model
+	*builder.Builder
+	Page page.Page
 }
 
-// form returns the search form.
-func (m Model) form(forbids refusal.Check) page.Page {
-	next := page.Forward(nextID, phrase.T("trace.do_search"), "arrow-right")
-	p := page.Page{
-		Title: phrase.T("trace.title"),
-		Top:   []page.Block{{Kind: page.Note, ID: "recorded", Glyph: "info", Text: phrase.T("trace.recorded")}},
-		Left: []page.Block{
-			m.dateField(fromID, "trace.field_from", m.days[0]), m.dateField(toID, "trace.field_to", m.days[1]),
-			{Kind: page.Field, ID: ticketID, Half: true, Text: phrase.T("trace.field_ticket"), Value: m.ticket},
-		},
-		Right: []page.Block{
-			{Kind: page.Opener, ID: personID, Text: phrase.T("trace.field_person"), Value: m.said(m.personText(m.person))},
-			{Kind: page.Opener, ID: deskID, Text: phrase.T("trace.field_desk"), Value: m.said(m.deskText(m.desk))},
-			{Kind: page.Opener, ID: kindID, Text: phrase.T("trace.field_kind"), Value: m.said(kindText(m.kind))},
-		},
-	}
-	if r := forbids(trace.RecordAuditView{}); r != nil {
-		next.Off, next.Primary = true, false
-		p.Top[0] = page.Block{Kind: page.Note, ID: "recorded", Weight: page.Warning, Glyph: "key", Text: refusal.Text(r)}
-	}
-	p.Buttons = []screen.Item{next}
-	return p
-}
+// Page describes the filters, the entries found, and the selected one in full.
+func (m Model) Page(w section.Window) page.Page { return m.sheet(w).Page }
 
-func (m Model) dateField(id, label, value string) page.Block {
-	b := page.Block{Kind: page.Field, ID: id, Half: true, Text: phrase.T(label), Value: value}
-	if m.fault == id {
-		b.Fault = phrase.T("trace.fault_date")
-	}
-	return b
-}
-
-// choosing returns a page with a single list.
-func (m Model) choosing(title, id string, rows []page.Row) page.Page {
-	return page.Page{
-		Title: phrase.T(title), Left: []page.Block{{Kind: page.List, ID: id, Rows: rows}}, Buttons: []screen.Item{backButton()},
-	}
-}
-
-func (m Model) peopleRows() []page.Row {
-	rows := []page.Row{{ID: allRow, Glyph: "people", Text: m.personText(""), On: m.person == ""}}
-	for _, p := range m.plan.People {
-		rows = append(rows, page.Row{ID: "=" + string(p.ID), Glyph: "people", Text: phrase.Words(p.Name), On: m.person == p.ID})
-	}
-	return rows
-}
-
-func (m Model) deskRows() []page.Row {
-	rows := []page.Row{{ID: allRow, Glyph: "desk", Text: m.deskText(""), On: m.desk == ""}}
-	for _, d := range m.plan.Desks {
-		department, _ := m.plan.Department(d.Department)
-		rows = append(rows, page.Row{
-			ID: "=" + string(d.ID), Letter: strconv.Itoa(d.Number), Text: phrase.Words(department.Name.In(m.lang)),
-			End: phrase.T("desk.room", "Room", d.Room), On: m.desk == d.ID,
-		})
-	}
-	return rows
-}
-
-func (m Model) kindRows() []page.Row {
-	rows := []page.Row{{ID: allRow, Glyph: "document", Text: kindText(""), On: m.kind == ""}}
-	for _, k := range trace.Kinds() {
-		rows = append(rows, page.Row{ID: "=" + string(k), Glyph: "document", Text: kindText(k), On: m.kind == k})
-	}
-	return rows
-}
-
-// results returns the page of search results.
-func (m Model) results() page.Page {
-	p := page.Page{
-		Title: phrase.T("trace.title"), Share: 0.58,
-		Top:     []page.Block{{Kind: page.Note, ID: "found", Glyph: "info", Text: m.foundText()}},
-		Buttons: []screen.Item{backButton()},
-	}
-	if m.found.Older != nil {
-		p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "older_there", Glyph: "info", Text: m.olderText()})
-	}
+func (m *Model) sheet(w section.Window) *sheet {
+	m.now = w.Now
+	s := &sheet{Model: m, Page: page.Page{Name: "trace", Title: phrase.T("frame.history"), Line: m.nav.Line(), Share: 0.68}}
+	s.Builder = builder.New(&s.Page)
+	search := func() { m.search(w) }
+	button, why := w.Forbids.Allow(s.Button("next", phrase.T("trace.do_search"), search), trace.RecordAuditView{})
+	button.Primary = !button.Off
+	s.In(&s.Page.Top)
+	s.Caution(why)
+	s.filters(search)
 	if m.found.Missing > 0 {
-		p.Top = append(p.Top, page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "warning", Text: phrase.Plural("trace.missing", m.found.Missing)})
+		s.Caution(phrase.Plural("trace.missing", m.found.Missing))
 	}
-	p.Buttons = append(p.Buttons, m.turningButtons()...)
-	if len(m.found.Entries) == 0 {
-		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("trace.nothing")}}
-		return p
+	s.In(&s.Page.Left)
+	s.entries()
+	s.saveButton(w.Folder)
+	s.Head(button, page.ForwardKey)
+	if s.Right(); len(m.rows) > 0 {
+		s.details(m.found.Entries[m.chosen])
 	}
-	save := page.Button(saveID, phrase.T("trace.do_save"), "save")
-	save.Value = "F2"
-	p.Buttons = slices.Insert(p.Buttons, 1, save)
-	var rows []page.Row
-	for i, e := range m.found.Entries {
-		rows = append(rows, page.Row{
-			ID: strconv.Itoa(i), Glyph: kindGlyphs[trace.KindOf(e)], Text: what(e), Detail: m.inBrief(e),
-			End: phrase.Words(m.moment(e.At)), On: i == m.chosen,
-		})
-	}
-	p.Left = []page.Block{{Kind: page.List, ID: listID, Rows: rows}}
-	p.Right = m.details()
-	return p
+	s.Quiet(phrase.T("trace.recorded"))
+	return s
 }
 
-// The shortcut keys for paging.
-const (
-	newerKey = "F7"
-	olderKey = "F11"
-)
+func (s *sheet) filters(search func()) {
+	for i, f := range [][2]string{{fromID, "trace.field_from"}, {toID, "trace.field_to"}} {
+		b := s.Field(f[0], phrase.T(f[1]), s.typedDays()[i], func(text string) {
+			s.days = s.typedDays()
+			s.days[i], s.dated, s.fault = text, true, ""
+		})
+		if b.Half, b.Form, b.Today = true, true, s.today().String(); s.fault == b.ID {
+			b.Fault = phrase.T("trace.fault_date")
+		}
+	}
+	s.Field("ticket", phrase.T("trace.field_ticket"), s.ticket, builder.Into(&s.ticket)).Half = true
+	people := builder.Each(s.plan.People, func(p plan.Person) plan.PersonID { return p.ID })
+	s.Select("person", "trace.field_person", anyOr(&s.person, search, s.personText, people)).Half = true
+	desks := anyOr(&s.desk, search, s.deskText, builder.Each(s.plan.Desks, func(d plan.Desk) plan.DeskID { return d.ID }))
+	for i, d := range s.plan.Desks {
+		desks[i+1].Detail = phrase.Words(s.nameOf("departments", string(d.Department)))
+	}
+	s.Select("desk", "trace.field_desk", desks).Half = true
+	s.Select("kind", "trace.field_kind", anyOr(&s.kind, search, kindText, trace.Kinds())).Half = true
+}
 
-// turningButtons returns the buttons for older and newer entries.
-func (m Model) turningButtons() (all []screen.Item) {
-	if len(m.pages) > 0 {
-		newer := page.Button(newerID, phrase.T("trace.do_newer"), "arrow-left")
-		newer.Value = newerKey
-		all = append(all, newer)
+// anyOr returns the options of a filter, of which the first lets everything pass.
+func anyOr[T ~string](to *T, search func(), name func(T) phrase.Text, values []T) []builder.Option {
+	return builder.Among(*to, func(v T) {
+		*to = v
+		search()
+	}, name, append([]T{""}, values...)...)
+}
+
+// wordRows is done once for each search, since there may be thousands.
+func (m *Model) wordRows() {
+	m.rows = nil
+	for i, e := range m.found.Entries {
+		m.rows = append(m.rows, page.Row{ID: strconv.Itoa(i), Text: phrase.Words(m.moment(e.At)), Order: int64(e.At), Cells: []page.Cell{
+			{Text: what(e)}, {Text: m.about(e)}, {Text: m.who(e)},
+		}})
 	}
-	if m.found.Older != nil {
-		older := page.Button(olderID, phrase.T("trace.do_older"), "arrow-right")
-		older.Value = olderKey
-		all = append(all, older)
+}
+
+func (s *sheet) entries() {
+	table := s.Table("found", slices.Clone(s.rows), builder.Into(&s.chosen), "trace.head_when", "trace.head_what", "trace.head_about", "trace.head_who")
+	if table.Filter = true; len(s.rows) > 0 {
+		table.Rows[s.chosen].On = true
 	}
-	return all
+	if s.searching() {
+		s.Page.Under = phrase.T("trace.searching")
+	} else if s.filter.To != 0 {
+		s.Page.Under, table.Empty = s.foundText(), phrase.T("trace.nothing")
+	}
+	if n := len(s.pages); n > 0 {
+		s.Head(s.Button("newer", phrase.T("trace.do_newer"), func() { s.ask(s.filter, s.pages[:n-1]) }), "F7")
+	}
+	if older := s.found.Older; older != nil {
+		s.Head(s.Button("older", phrase.T("trace.do_older"), func() { s.ask(s.filter, append(slices.Clip(s.pages), *older)) }), "F11")
+		s.Quiet(s.olderText())
+	}
+}
+
+func (s *sheet) saveButton(folder string) {
+	save := s.Button(saveID, phrase.T("trace.do_save"), func() {
+		s.intents = append(s.intents, saving.Choose(saveID, s.Page.Title, folder, s.fileName(), saving.CSV))
+	})
+	save.Off = len(s.rows) == 0
+	s.Head(save, "F2")
+	builder.On(s.Builder, saveID, func(f page.FileChosen) {
+		s.record(access{s.results, &saving.Save{ID: saveID, Path: f.Path, Format: saving.CSV, Document: s.document(), Lang: s.lang}})
+	})
 }
 
 // olderText returns the note that there may be more entries before a certain time.
@@ -186,73 +141,16 @@ func (m Model) foundText() phrase.Text {
 }
 
 // details shows the selected entry in full.
-func (m Model) details() []page.Block {
-	e := m.found.Entries[min(m.chosen, len(m.found.Entries)-1)]
-	row := func(id, label string, t phrase.Text) page.Row { return page.Row{ID: id, Text: phrase.T(label), End: t} }
-	facts := []page.Row{
-		row("when", "trace.head_when", phrase.Words(m.longMoment(e.At))),
-		row("who", "trace.head_who", m.who(e)),
-		row("where", "trace.head_where", m.where(e)),
-		row("about", "trace.head_about", m.about(e)),
-	}
+func (s *sheet) details(e queue.Traced) {
+	s.Lead(what(e))
+	s.Fact("trace.head_when", phrase.Words(s.longMoment(e.At)))
+	s.Fact("trace.head_who", s.who(e))
+	s.Fact("trace.head_where", s.where(e))
+	s.Fact("trace.head_about", s.about(e))
 	if e.What == trace.Overtaken { // has a reason instead of a change
-		return []page.Block{{Kind: page.Lead, Text: what(e)}, {Kind: page.Body, Text: m.value(e, e.To)}, {Kind: page.Facts, ID: "facts", Rows: facts}}
+		s.Add(page.Block{Kind: page.Body, Text: s.value(e, e.To)})
+		return
 	}
-	if from := m.value(e, e.From); !from.Empty() {
-		facts = append(facts, row("from", "trace.head_from", from))
-	}
-	if to := m.value(e, e.To); !to.Empty() {
-		facts = append(facts, row("to", "trace.head_to", to))
-	}
-	return []page.Block{{Kind: page.Lead, Text: what(e)}, {Kind: page.Facts, ID: "facts", Rows: facts}}
-}
-
-func backButton() screen.Item {
-	return page.Back(backID, phrase.T("admin.do_back"), "arrow-left")
-}
-
-func (m Model) picked(p page.Picked) Model {
-	id, one := "", p.Row != allRow
-	if one && len(p.Row) > 1 {
-		id = p.Row[1:]
-	}
-	switch p.ID {
-	case personID:
-		m.person = plan.PersonID(id)
-	case deskID:
-		m.desk = plan.DeskID(id)
-	case kindID:
-		m.kind = trace.Kind(id)
-	case listID:
-		if i, err := strconv.Atoi(p.Row); err == nil && i < len(m.found.Entries) {
-			m.chosen = i
-		}
-		return m
-	}
-	return m.turn(home)
-}
-
-func (m Model) pressed(id string) (Model, []Intent) {
-	switch {
-	case m.pending != "" && id != backID:
-		return m, nil // busy, as the status message says
-	case id == backID:
-		return m.turn(home), nil
-	case id == nextID && m.at == home:
-		return m.search()
-	case id == saveID && m.at == results:
-		m.exports = true
-		return m.record(m.found, m.pages)
-	case id == olderID && m.at == results:
-		return m.older()
-	case id == newerID && m.at == results:
-		return m.newer()
-	case id == personID:
-		return m.turn(choosingPerson), nil
-	case id == deskID:
-		return m.turn(choosingDesk), nil
-	case id == kindID:
-		return m.turn(choosingKind), nil
-	}
-	return m, nil
+	s.Fact("trace.head_from", s.value(e, e.From))
+	s.Fact("trace.head_to", s.value(e, e.To))
 }

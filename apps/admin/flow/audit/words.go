@@ -14,12 +14,6 @@ import (
 	"okienko/office/trace"
 )
 
-// kindGlyphs are the icons of the kinds.
-var kindGlyphs = map[trace.Kind]string{
-	trace.OfTickets: "ticket", trace.OfDesks: "desk", trace.OfSignIns: "people", trace.OfPINs: "key", trace.OfPlan: "sliders",
-	trace.OfDays: "clock", trace.OfComputers: "screen", trace.OfScreens: "screen", trace.OfLooks: "document",
-}
-
 func kindText(k trace.Kind) phrase.Text {
 	if k == "" {
 		return phrase.T("trace.all_kinds")
@@ -104,15 +98,6 @@ func (m Model) where(e queue.Traced) phrase.Text {
 	return phrase.Words(place)
 }
 
-// inBrief returns an entry's subject and author on one line.
-func (m Model) inBrief(e queue.Traced) phrase.Text {
-	about, who := m.said(m.about(e)), m.said(m.who(e))
-	if about == who || about == "" {
-		return phrase.Words(who)
-	}
-	return phrase.Words(about + " · " + who)
-}
-
 // about returns the name of the thing that an entry changed.
 func (m Model) about(e queue.Traced) phrase.Text {
 	words := strings.Split(e.About, "/")
@@ -170,7 +155,7 @@ func (m Model) exportText(path []string) phrase.Text {
 	switch of := path[1:]; {
 	case len(of) == 0: // old entries have no department
 	case of[0] == string(trace.WholeOffice):
-		said = append(said, m.said(phrase.T("figures.all_departments")))
+		said = append(said, m.said(phrase.T("trace.whole_office")))
 	default:
 		said = append(said, m.nameOf("departments", of[0]))
 	}

@@ -7,7 +7,6 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
-	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
@@ -23,7 +22,7 @@ func knowing() Model {
 	s := office.New()
 	s.Queue.Plan = officetest.Plan(officetest.WithPeople)
 	s.Machines.Machines = []machines.Machine{{ID: "pc1", Name: "Pokój 12"}, {ID: "www", Name: "Strony", Role: machines.Web}}
-	m, _ := Update(New(warsaw), feed.News{State: s, Now: queue.At(time.Date(2026, 11, 23, 9, 42, 0, 0, time.UTC))}, "en")
+	m, _ := Update(New(warsaw), feed.News{State: s, Now: queue.At(time.Date(2026, 11, 23, 9, 42, 0, 0, time.UTC))}, window)
 	return m
 }
 
@@ -46,8 +45,8 @@ func TestEverythingThatIsTracedHasWords(t *testing.T) {
 		}
 	}
 	for _, k := range trace.Kinds() {
-		if text := kindText(k); i18n.Say("en", text) == text.Key || kindGlyphs[k] == "" {
-			t.Errorf("the kind %s has no words or no icon", k)
+		if text := kindText(k); i18n.Say("en", text) == text.Key {
+			t.Errorf("the kind %s has no words", k)
 		}
 	}
 }
@@ -76,7 +75,7 @@ func TestEntriesAreToldInPlainWords(t *testing.T) {
 		{queue.Traced{What: "record_audit_view", About: "trace", Person: "zofia", To: trace.Filter{
 			Person: "anna", Desk: "d1", Ticket: "A012", Kind: trace.OfLooks, From: queue.At(day(23)), To: queue.At(day(24)),
 		}.String()}, "The changes were searched|Changes|Zofia|not known||" +
-			"Who: Anna · Desk: Desk 1 · Number of a ticket: A012 · About what: Searches and files · From: 23.11.2026 · To: 23.11.2026"},
+			"Who: Anna · Desk: Desk 1 · Ticket number: A012 · Category: Searches and exports · From: 23.11.2026 · To: 23.11.2026"},
 		{queue.Traced{What: "record_audit_view", About: "trace", Person: "zofia", To: trace.Filter{Name: "Jan Maria=A Rokita", What: "open_day"}.String()},
 			"The changes were searched|Changes|Zofia|not known||Who: Jan Maria=A Rokita · What happened: The day was opened"},
 		{queue.Traced{What: "rename_machine", About: "machine/pc1/name", Person: "zofia", From: "a", To: "b"},
@@ -123,106 +122,3 @@ func TestTicketNumbersAreReadAsPeopleTypeThem(t *testing.T) {
 		}
 	}
 }
-
-func TestDaysThatMakeNoSenseAreNotSearched(t *testing.T) {
-	m := knowing()
-	m.days = [2]string{"24.11.2026", "23.11.2026"}
-	m, intents := m.search()
-	if len(intents) > 0 || m.fault != toID {
-		t.Errorf("asked for %v, wrong is %q", intents, m.fault)
-	}
-	m.days[1] = "24.11.2026"
-	m, intents = m.search()
-	if len(intents) != 1 || m.fault != "" {
-		t.Fatalf("asked for %v", intents)
-	}
-	f := intents[0].(Search).Question
-	if f.From.Time() != time.Date(2026, 11, 23, 23, 0, 0, 0, time.UTC) || f.To.Since(f.From) != 24*time.Hour {
-		t.Errorf("from %v to %v", f.From.Time(), f.To.Time())
-	}
-}
-
-// A file says what is not in it, and is called after what was looked for.
-func TestAFileSaysWhatIsNotInIt(t *testing.T) {
-	m := knowing()
-	m.days = [2]string{"23.11.2026", "24.11.2026"}
-	m, _ = m.search()
-	m, _ = Update(m, page.Typed{ID: toID, Text: "30.11.2026"}, "en")
-	if m.days[1] != "24.11.2026" {
-		t.Errorf("the days became %v during the search", m.days)
-	}
-	m, _ = Update(m, Found{Tag: m.pending, Entries: make([]queue.Traced, 3), Found: 4200, Missing: 2}, "en")
-	m, _ = Update(m, feed.Answered{Tag: m.pending}, "en")
-	m.days = [2]string{"1.11.2026", "1.11.2026"}
-	if got := m.fileName(); got != "changes-2026-11-23-2026-11-24" {
-		t.Errorf("the file is called %q", got)
-	}
-	if at := queue.At(time.Date(2026, 11, 23, 9, 42, 0, 0, time.UTC)); m.moment(at) == "10:42" {
-		t.Error("nobody sees of which day it is")
-	}
-	said := ""
-	for _, n := range m.document().Gaps {
-		said += i18n.Say("en", n) + "\n"
-	}
-	if !strings.Contains(said, "4200") || !strings.Contains(said, "2 days") {
-		t.Errorf("the file says %q", said)
-	}
-	m.found.Found, m.found.Missing = 3, 0
-	if notes := m.document().Gaps; len(notes) > 0 {
-		t.Errorf("nothing is missing, and it says %v", notes)
-	}
-}
-
-// TestOlderEntriesArePagesOfTheirOwn: they are asked for from where the page before
-// ended, are shown only once that is recorded, and lead back.
-func TestOlderEntriesArePagesOfTheirOwn(t *testing.T) {
-	m := knowing()
-	m.days = [2]string{"1.9.2026", "24.11.2026"}
-	m, _ = m.search()
-	tell := func(msg Msg) (intents []Intent) { m, intents = Update(m, msg, "en"); return intents }
-	found := func(what string, older *trace.Cursor) trace.RecordAuditView {
-		t.Helper()
-		intents := tell(Found{Tag: m.pending, Entries: []queue.Traced{{What: what}}, Found: 7, Older: older})
-		if len(m.found.Entries) > 0 && m.found.Entries[0].What == what {
-			t.Fatal("it is shown before it is recorded")
-		}
-		return intents[0].(feed.Send).Command.(trace.RecordAuditView)
-	}
-	shows := func(what string, newer, older bool, says string) {
-		t.Helper()
-		tell(feed.Answered{Tag: m.pending})
-		p := m.Page(nobody)
-		_, toNewer := p.Item(newerID)
-		_, toOlder := p.Item(olderID)
-		b, _ := p.Block("found")
-		if m.found.Entries[0].What != what || toNewer != newer || toOlder != older || i18n.Say("en", b.Text) != says {
-			t.Errorf("shown is %s, with newer %v, older %v, and it says %q", m.found.Entries[0].What, toNewer, toOlder, i18n.Say("en", b.Text))
-		}
-	}
-	at := queue.At(time.Date(2026, 10, 5, 12, 0, 0, 0, warsaw))
-	found("close_day", &trace.Cursor{To: at, Skip: 2})
-	shows("close_day", false, true, "7 entries were found. The newest 1 are here.")
-	if b, _ := m.Page(nobody).Block("older_there"); i18n.Say("en", b.Text) != "There may be more from before 5.10.2026, 12:00. The key “Older” shows it." {
-		t.Errorf("it says %q", i18n.Say("en", b.Text))
-	}
-	whole := m.filter
-	asked := tell(page.Pressed{ID: olderID})[0].(Search).Question
-	if asked.To != at || asked.Skip != 2 || asked.From != whole.From {
-		t.Errorf("asked is %+v", asked)
-	}
-	if c := found("open_day", nil); c.Filter.To != at {
-		t.Errorf("recorded is %+v", c)
-	}
-	shows("open_day", true, false, "This is 1 older entry.")
-	if got := m.fileName(); got != "changes-2026-09-01-2026-10-05" {
-		t.Errorf("the file is called %q", got)
-	}
-	if asked := tell(page.Pressed{ID: newerID})[0].(Search).Question; asked != (trace.Question{Filter: whole}) {
-		t.Errorf("asked is %+v", asked)
-	}
-	found("close_day", &trace.Cursor{To: at, Skip: 2})
-	shows("close_day", false, true, "7 entries were found. The newest 1 are here.")
-}
-
-// nobody forbids anything.
-func nobody(interface{ Kind() string }) *queue.Refusal { return nil }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -72,9 +73,9 @@ func (m *Model) planWeek() {
 
 // noScreens fills a page about screens in an office that has none, and reports whether it did.
 func (s *sheet) noScreens() bool {
-	s.backButton()
+	s.Escape(s.back)
 	if len(s.signage.Screens) == 0 {
-		s.add(page.Block{Kind: page.Body, Text: phrase.T("editor.no_screens")})
+		s.Add(page.Block{Kind: page.Body, Text: phrase.T("editor.no_screens")})
 	}
 	return len(s.signage.Screens) == 0
 }
@@ -88,13 +89,13 @@ func (s *sheet) calendarPage() {
 	var rows []page.Row
 	for i, periods := range s.week.days {
 		date := s.firstDay().AddDays(i)
-		name := s.weekdayName(date.Weekday()) + " " + i18n.DayOfMonth(s.user.Lang, s.local(s.momentOn(date, 0)))
+		name := s.weekdayName(date.Weekday()) + " " + i18n.DayOfMonth(s.win.Lang, s.local(s.momentOn(date, 0)))
 		day := page.Day{Name: phrase.Words(strings.Replace(name, " ", "\n", 1))}
 		for _, p := range periods {
 			span := s.span(p)
 			day.Spans = append(day.Spans, span)
 			hours := calendartext.Hours(calendar.Span{From: calendar.TimeOfDay(span.From), To: calendar.TimeOfDay(span.To)})
-			rows = append(rows, page.Row{ID: span.ID, Glyph: "clock", Text: phrase.Words(s.weekdayName(date.Weekday()) + " " + hours), Detail: span.Text, Warn: span.Fill == page.Vacant})
+			rows = append(rows, page.Row{ID: span.ID, Order: int64(p.From), Text: phrase.Words(s.weekdayName(date.Weekday()) + " " + hours), Cells: builder.Cells(span.Text)})
 		}
 		days = append(days, day)
 	}
@@ -103,19 +104,19 @@ func (s *sheet) calendarPage() {
 		s.moment = calendartext.Date(s.dateOf(queue.Moment(at))) + " " + phrase.Clock(s.local(queue.Moment(at)))
 		s.open(asking)
 	}
-	on(s, "week", func(p page.Picked) { explain(p.Row) })
-	s.add(page.Block{Kind: page.Week, ID: "week", Days: days})
-	s.right()
-	s.opener("screen", s.screenOptions(s.ownScreens()))
-	s.list("periods", rows, explain)
-	if s.week.ahead > 0 {
-		s.foot(s.button("week_before", "arrow-up", func() { s.week.ahead-- }), "")
-	}
-	s.foot(s.button("why_now", "info", func() {
+	builder.On(s.Builder, "week", func(p page.Picked) { explain(p.Row) })
+	s.Add(page.Block{Kind: page.Week, ID: "week", Days: days})
+	s.Right()
+	s.dropDown("screen", s.screenOptions(s.ownScreens()))
+	s.Table("periods", rows, func(i int) { explain(rows[i].ID) }, "editor.fact.when", "editor.part.content")
+	s.Head(s.button("why_now", func() {
 		s.moment = ""
 		s.open(asking)
 	}), otherKey)
-	s.foot(s.button("week_after", "arrow-down", func() { s.week.ahead++ }), "")
+	before := s.button("week_before", func() { s.week.ahead-- })
+	before.Off = s.week.ahead == 0
+	s.Head(before, "")
+	s.Head(s.button("week_after", func() { s.week.ahead++ }), "")
 }
 
 // span returns a period of one day by the wall clock.
@@ -145,25 +146,26 @@ func (s *sheet) whyPage() {
 	}
 	s.Page.Share, s.Page.Focus = 0.4, "verdicts"
 	screens := s.ownScreens()
-	s.opener("screen", s.screenOptions(screens))
+	s.dropDown("screen", s.screenOptions(screens))
 	at, ok := s.readMoment(s.moment, dayStart)
-	field := s.query("moment", &s.moment)
-	if s.right(); !ok {
+	field := s.Field("moment", phrase.T("editor.field.at"), s.moment, func(text string) { s.moment = s.withTimeOf(s.moment, text) })
+	field.Today, field.Empty = s.dateOf(s.now).String(), phrase.T("editor.blank.moment")
+	if s.Right(); !ok {
 		field.Fault = phrase.T("editor.fault.date")
-		s.quiet(phrase.T("editor.why_unread"))
+		s.Quiet(phrase.T("editor.why_unread"))
 		return
 	}
 	why := s.signage.Why(signage.Query{Screen: s.chosenAmong(screens), At: cmp.Or(at, s.now), Zone: s.zone})
 	s.verdicts(why)
-	s.column = &s.Page.Left
+	s.In(&s.Page.Left)
 	for _, v := range why.Items {
-		if v.Item == s.chosen && slices.Contains(s.trail, viewing) {
-			s.add(page.Block{Kind: page.Note, ID: "answer", Glyph: "info", Text: phrase.T("editor.answer", "Title", s.say(titleOf(s.item().Post())), "Verdict", s.say(s.verdictText(v.Verdict, s.item())))})
+		if v.Item == s.chosen && !s.nav.Within(planning) {
+			s.Add(page.Block{Kind: page.Note, ID: "answer", Glyph: "info", Text: phrase.T("editor.answer", "Title", s.say(titleOf(s.item().Post())), "Verdict", s.say(s.verdictText(v.Verdict, s.item())))})
 		}
 	}
-	s.add(page.Block{Kind: page.Body, ID: "reason", Text: phrase.T("editor.reason." + string(why.Reason))})
+	s.Add(page.Block{Kind: page.Body, ID: "reason", Text: phrase.T("editor.reason." + string(why.Reason))})
 	if at != 0 && at < s.minute() {
-		s.caution(phrase.T("editor.why_past"))
+		s.Caution(phrase.T("editor.why_past"))
 	}
 }
 
@@ -188,19 +190,13 @@ func (s *sheet) verdicts(why signage.Explanation) {
 	}
 	var rows []page.Row
 	for _, v := range slices.SortedStableFunc(slices.Values(why.Items), func(a, b signage.ItemVerdict) int { return nearness(b) - nearness(a) }) {
-		if len(rows) == mostCards {
-			break
-		}
 		if item, _ := s.signage.Item(v.Item); item.Phase != signage.Deleted {
-			row := page.Row{ID: string(v.Item), Glyph: "dash", Text: titleOf(cmp.Or(item.Live, item.Draft)), Detail: s.verdictText(v.Verdict, item)}
+			row := page.Row{ID: string(v.Item), Glyph: "dash", Text: titleOf(cmp.Or(item.Live, item.Draft)), Cells: builder.Cells(s.verdictText(v.Verdict, item))}
 			if v.Verdict == signage.Shown && !s.lacksFile(item.Live) {
 				row.Glyph = "circle-check"
 			}
 			rows = append(rows, row)
 		}
 	}
-	if len(rows) == 0 {
-		s.quiet(phrase.T("editor.empty"))
-	}
-	s.list("verdicts", rows, func(row string) { s.view(signage.ItemID(row)) })
+	s.Table("verdicts", rows, func(i int) { s.turnTo(itemHit + rows[i].ID) }, "editor.field.title", "editor.fact.status").Empty = phrase.T("editor.empty")
 }

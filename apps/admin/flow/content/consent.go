@@ -1,8 +1,8 @@
 package content
 
 import (
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/office/signage"
 )
 
@@ -16,9 +16,9 @@ func consentPart(k signage.Kind) part {
 
 func (s *sheet) consentForm() {
 	c := &s.work.Post.Consent
-	s.add(page.Block{Kind: page.Body, Text: phrase.T("editor.consent_hint")})
+	s.Quiet(phrase.T("editor.consent_hint"))
 	s.text("consent", &c.Record, signage.MaxCell).Half = true
-	s.date("consent_until", c.Until, dayEnd, into(&c.Until))
+	s.date("consent_until", c.Until, dayEnd, builder.Into(&c.Until))
 }
 
 func (m *Model) consentText(c signage.Consent) phrase.Text {

@@ -35,11 +35,7 @@ func as(t *testing.T, who plan.PersonID) *window {
 
 func begin(w *window, k signage.Kind) {
 	w.Press("other_kind")
-	list := "kinds"
-	if slices.Index(signage.Kinds(), k) >= len(signage.Kinds())/2 {
-		list = "more_kinds"
-	}
-	w.Pick(list, string(k))
+	w.Pick("kinds", string(k))
 }
 
 func publish(w *window, title string, pairs ...string) {
@@ -69,7 +65,7 @@ func TestANoticeWithAPictureTakesUnderTenTouches(t *testing.T) {
 	w.Press("new")
 	w.Type("title", "Koncert kolęd", "text", "Wstęp wolny.")
 	w.Press("choose_file")
-	w.Pick("files", "koncert.jpg")
+	w.ChooseFile("koncert.jpg")
 	w.Press("publish")
 	equal(t, "touches, with signing in", w.Touches, 9)
 	equal(t, "screens", []string{w.Shown("foyer"), w.Shown("library"), w.Shown("pool")}, []string{"Koncert kolęd", "Koncert kolęd", ""})
@@ -112,7 +108,7 @@ func TestEveryKindCanBePublishedByHand(t *testing.T) {
 		signage.Warnings:  row("warnings", "title:row", "Brak wody"),
 		signage.Countdown: func(w *window) { w.Type("at", "31.12 23:59") },
 		signage.Weather:   func(w *window) { w.Type("celsius", "-3,5") },
-		signage.Air:       func(w *window) { w.Choose("air", "Dobra") },
+		signage.Air:       func(w *window) { w.Pick("air", "Dobra") },
 	}
 	w := as(t, contenttest.Editor)
 	for _, k := range signage.Kinds() {
@@ -135,7 +131,7 @@ func TestDroppedFilesMakeTheRightKind(t *testing.T) {
 	drop(w, "a.jpg", "list.odt", "b.jpg", "Wyniki.csv")
 	w.Says("Tabela", "list.odt: ")
 	w.Press("publish")
-	w.Pick("items", "a")
+	w.Edit("a")
 	drop(w, "c.jpg")
 	w.Press("publish")
 	equal(t, "gallery", len(w.Item("a").Live.Content.Media), 3)
@@ -149,7 +145,7 @@ func TestAFileThatDoesNotFitLeavesTheNoticeAlone(t *testing.T) {
 	drop(w, "Wyniki.csv")
 	w.Says("jako niezapisane: Koncert")
 	w.Press("publish")
-	w.Pick("items", "Koncert")
+	w.Edit("Koncert")
 	w.Says("Ogłoszenie", "Sala")
 }
 
@@ -165,12 +161,12 @@ func BenchmarkChoosingACampaign(b *testing.B) {
 		post.Schedule.Parts = []signage.DayPart{{From: calendar.TimeOfDay(i % 8 * 60), To: 18 * 60}}
 		w.Give(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(strconv.Itoa(i))}, Post: post, Phase: signage.Published})
 	}
-	w.Press("tab_content", "new", "part_where")
+	w.Press("tab_content", "new", "part_when")
 	w.Pick("audience", "all")
 	w.Press("part_more")
 	for b.Loop() {
-		w.Choose("class", "Kampania")
-		w.Choose("class", "Zwykła")
+		w.Pick("class", "Kampania")
+		w.Pick("class", "Zwykła")
 	}
 }
 
@@ -198,10 +194,9 @@ func TestTheScheduleIsTypedAndSaidBack(t *testing.T) {
 	w.Type("title", "Joga", "at", "w sobotę o 18", "link", "gok.example/joga")
 	w.Says("Od razu do 28 listopada.")
 	w.Press("part_when")
-	w.Choose("days", "wtorek")
-	w.Press("done")
+	w.Pick("days", "wtorek")
 	w.Type("until", "31.12", "parts", "8-12, 22-6", "except", "8 grudnia; kiedyś")
-	w.Choose("repeat", "co 2")
+	w.Pick("repeat", "co 2")
 	w.Press("part_content")
 	w.Type("at", "29.11")
 	w.Press("publish")
@@ -231,8 +226,7 @@ func TestSubmitReturnApprove(t *testing.T) {
 	w.Press("return")
 	w.SignIn(contenttest.Author)
 	w.Says("Brak terminu.")
-	w.Pick("items", "Ceramika")
-	w.Press("edit")
+	w.Edit("Ceramika")
 	w.Type("at", "jutro")
 	w.Press("submit")
 	equal(t, "before approval", w.Shown("foyer"), "")
@@ -252,8 +246,7 @@ func TestACorrectionShowsWhatItChanges(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	publish(w, "Koncert", "text", "Wstęp wolny.", "place", "Sala 1")
 	w.SignIn(contenttest.Author)
-	w.Pick("items", "Koncert")
-	w.Press("edit")
+	w.Edit("Koncert")
 	w.Type("place", "Sala 2")
 	drop(w, "a.jpg")
 	w.Press("submit")
@@ -271,7 +264,7 @@ func TestAnEventKeepsItsEndAndTheListSaysWhenAllAreOver(t *testing.T) {
 	w.Type("title", "Wkrótce")
 	w.Press("add_events")
 	w.Type("name", "Jarmark", "begins", "5.12 10:00", "ends", "7.12 16:00", "begins", "12.1", "begins", "12.12 9:00")
-	w.Press("done", "part_where")
+	w.Press("done", "part_when")
 	w.Pick("audience", "all")
 	w.Press("publish")
 	equal(t, "end", w.Item("Wkrótce").Live.Content.Data.Events[0].Until, at(12, 14, 16))
@@ -281,7 +274,7 @@ func TestAnEventKeepsItsEndAndTheListSaysWhenAllAreOver(t *testing.T) {
 
 func TestOtherUnitsScreensNeedApproval(t *testing.T) {
 	w := as(t, contenttest.Editor)
-	w.Press("new", "part_where")
+	w.Press("new", "part_when")
 	w.Pick("audience", "screen:pool")
 	w.Says("Na 3 ekranach: Foyer, Biblioteka, Pływalnia.")
 	equal(t, "publish, submit", []bool{w.Offers("publish"), w.Offers("submit")}, []bool{false, true})
@@ -321,7 +314,7 @@ func TestNothingTypedIsLost(t *testing.T) {
 			w.Press("new")
 			w.Type("title", "Koncert", "text", long, "at", "po świętach")
 			mishap(w)
-			w.Pick("items", "Koncert")
+			w.Edit("Koncert")
 			w.Says(long, "Skróć o 2 znaki", "po świętach")
 		})
 	}
@@ -352,7 +345,7 @@ func TestLostContact(t *testing.T) {
 	w.Type("title", "Koncert")
 	w.Tell(feed.Contact{})
 	w.Press("publish")
-	w.Says("Nic nie przepadło")
+	w.Says("Nic nie wysłano")
 	w.Tell(feed.Contact{Current: true})
 	w.Slow = true
 	w.Press("publish")
@@ -369,8 +362,7 @@ func TestAChangeMeanwhile(t *testing.T) {
 	for way, items := range map[string]int{"keep_mine": 1, "keep_both": 2} {
 		w := as(t, contenttest.Editor)
 		publish(w, "Koncert")
-		w.Pick("items", "Koncert")
-		w.Press("edit")
+		w.Edit("Koncert")
 		w.Type("title", "Mój")
 		theirs := *w.Item("Koncert").Live
 		theirs.Content.Title.PL = "Cudzy"
@@ -389,7 +381,7 @@ func TestCopyFromLastYear(t *testing.T) {
 	w.Press("tab_content")
 	publish(w, "Mikołajki", "at", "6.12 16:00")
 	w.Wait(350 * 24 * time.Hour)
-	w.Pick("shelves", "ended")
+	w.Pick("shelves", "=ended")
 	w.Pick("items", "Mikołajki")
 	w.Press("copy_year")
 	w.Says("6.12.2027 16:00", "Od razu do 6 grudnia.")
@@ -406,8 +398,7 @@ func TestTheEndOfACorrectionsConsentErasesUnsavedWorkToo(t *testing.T) {
 	w.Press("edit", "part_more")
 	w.Type("consent", "Segregator 4", "consent_until", "jutro")
 	w.Press("save")
-	w.Pick("items", id)
-	w.Press("edit")
+	w.Edit(id)
 	w.Type("text", "Klasa druga")
 	w.Press("back")
 	w.Wait(72 * time.Hour)
@@ -426,8 +417,7 @@ func TestWithdrawnConsentErasesUnsavedWorkToo(t *testing.T) {
 	w.Says("do kiedy są ważne")
 	w.Type("consent_until", "30.06")
 	w.Press("publish")
-	w.Pick("items", "Rysunki")
-	w.Press("edit")
+	w.Edit("Rysunki")
 	w.Type("text", "Klasa druga")
 	w.Press("back")
 	w.Pick("items", string(w.Item("Rysunki").ID))
@@ -502,8 +492,6 @@ func TestAWrongYearIsMendedWhereItWasTyped(t *testing.T) {
 	publish(w, "Koncert", "at", "6.01.2026 17:00")
 	equal(t, "focus", w.Model.Page().Focus, "at")
 	w.Type("at", "6.01.2027 17:00")
-	w.Press("add_link")
-	equal(t, "focus", w.Model.Page().Focus, "link")
 	w.Press("publish")
 	equal(t, "screen", w.Shown("foyer"), "Koncert")
 }
@@ -522,7 +510,7 @@ func TestChoosingASource(t *testing.T) {
 	equal(t, "a choice without sources", w.Offers("source"), false)
 	w.Give(signage.SetSource{Origin: signage.Origin{ID: "imprezy", Unit: "gok", Name: "Imprezy", Format: signage.ICalendar, Address: "https://gok.example/a.ics"}})
 	w.Type("title", "Wkrótce")
-	w.Choose("source", "Imprezy")
+	w.Pick("source", "Imprezy")
 	w.Press("publish")
 	equal(t, "source", w.Item("Wkrótce").Live.Content.Source, "imprezy")
 	begin(w, signage.Weather)
@@ -535,10 +523,11 @@ func TestMarksAndVariantsInThePreview(t *testing.T) {
 	drop(w, "Parter.jpg")
 	w.Press("add_marks", "back", "add_marks")
 	w.Tell(page.Pointed{ID: "spot", Point: image.Pt(120, 800)})
-	w.Choose("mark", "„Tu jesteś” na ekranie Biblioteka")
-	w.Press("done", "part_languages")
+	w.Pick("mark", "„Tu jesteś” na ekranie Biblioteka")
+	w.Press("done")
+	w.Tell(page.Chose{ID: "title", Option: 1})
 	w.Type("title:en", "Ground floor")
-	w.Choose("screen", "Biblioteka")
+	w.Pick("screen", "Biblioteka")
 	last := w.Draws[len(w.Draws)-1]
 	equal(t, "preview", []any{last.Screen.ID, last.Slide.Variant, len(last.Checks)}, []any{signage.ScreenID("library"), signage.English, 2})
 	equal(t, "marks", last.Slide.Content.Marks, []signage.Mark{{X: 120, Y: 800, Screen: "library"}})
@@ -558,7 +547,7 @@ func TestRanksCalendarAndWhy(t *testing.T) {
 	w.Press("publish", "new")
 	w.Type("title", "Festiwal")
 	w.Press("part_more")
-	w.Choose("class", "Kampania")
+	w.Pick("class", "Kampania")
 	w.Says("zasłoni inne: Zapisy")
 	w.Press("part_when")
 	w.Type("parts", "16-18")
@@ -568,13 +557,13 @@ func TestRanksCalendarAndWhy(t *testing.T) {
 	w.Pick("items", "Zapisy")
 	w.Says("zasłonią ważniejsze: Festiwal")
 	w.Press("why")
-	w.Says("„Zapisy”: Wisi na tym ekranie")
+	w.Says("„Zapisy”: Widać na tym ekranie")
 	w.Type("moment", "jutro 13:00")
 	w.Says("„Zapisy”: Zasłania je", "Trwa kampania")
-	w.Press("back", "back", "calendar")
+	w.Press("back", "calendar")
 	w.Says("wtorek 0:00–8:00 Pusto", "wtorek 8:00–12:00 Zapisy", "wtorek 12:00–18:00 Festiwal")
 	w.Pick("periods", "wtorek 18:00")
-	w.Says("Nic nie wisi", "Wisi w innych godzinach")
+	w.Says("Nie ma treści", "Widać w innych godzinach")
 }
 
 // Whatever is pressed and typed, the office refuses nothing that the tab sends, every text has its
@@ -588,20 +577,18 @@ func TestAnyInput(t *testing.T) {
 			before := w.Model
 			was := before.Page()
 			inputs := []flow.Msg{content.Dropped{Paths: []string{files[r.IntN(len(files))]}}}
-			for _, it := range was.Items()[len(was.Header):] {
-				if !strings.HasPrefix(it.ID, "tab_") {
-					inputs = append(inputs, page.Pressed{ID: it.ID})
-				}
+			own := was
+			own.Frame = nil
+			for _, it := range own.Items() {
+				inputs = append(inputs, page.Pressed{ID: it.ID})
 			}
 			for _, b := range was.Blocks() {
 				switch {
 				case b.Kind == page.Field:
 					inputs = append(inputs, page.Typed{ID: b.ID, Text: texts[r.IntN(len(texts))]})
-				case b.Kind == page.Opener:
-					inputs = append(inputs, page.Pressed{ID: b.ID})
 				case b.Kind == page.Choice:
 					inputs = append(inputs, page.Chose{ID: b.ID, Option: r.IntN(len(b.Options))})
-				case b.Kind == page.List && len(b.Rows) > 0:
+				case b.Kind != page.Facts && len(b.Rows) > 0:
 					inputs = append(inputs, page.Picked{ID: b.ID, Row: b.Rows[r.IntN(len(b.Rows))].ID})
 				}
 			}

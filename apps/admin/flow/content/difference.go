@@ -24,8 +24,8 @@ func (s *sheet) differences(live, draft *signage.Post) {
 		{"editor.fact.at", func(p *signage.Post) string { return s.typedMoment(taken(&p.Content.At), dayStart) }},
 		{"editor.field.place", func(p *signage.Post) string { return taken(&p.Content.Place) }},
 		{"editor.fact.link", func(p *signage.Post) string { return taken(&p.Content.Link) }},
-		{"editor.part.where", func(p *signage.Post) string { return s.say(s.whereText(taken(&p.Audience))) }},
-		{"editor.part.when", func(p *signage.Post) string { return s.say(s.whenText(taken(&p.Schedule))) }},
+		{"editor.fact.where", func(p *signage.Post) string { return s.say(s.whereText(taken(&p.Audience))) }},
+		{"editor.fact.when", func(p *signage.Post) string { return s.say(s.whenText(taken(&p.Schedule))) }},
 		{"editor.field.class", func(p *signage.Post) string { return s.say(className(taken(&p.Class))) }},
 		{"editor.field.priority", func(p *signage.Post) string { return s.say(priorityName(taken(&p.Priority))) }},
 		{"editor.fact.consent", func(p *signage.Post) string { return s.consentText(taken(&p.Consent)).Words }},
@@ -38,11 +38,11 @@ func (s *sheet) differences(live, draft *signage.Post) {
 		add("editor.fact.rest", s.say(phrase.T("editor.rest_differs")))
 	}
 	if len(b.Rows) == 0 {
-		s.quiet(phrase.T("editor.earlier_stays"))
+		s.Quiet(phrase.T("editor.earlier_stays"))
 		return
 	}
-	s.quiet(phrase.T("editor.earlier_differs"))
-	s.add(b)
+	s.Quiet(phrase.T("editor.earlier_differs"))
+	s.Add(b)
 }
 
 // taken returns a value and leaves zero in its place.

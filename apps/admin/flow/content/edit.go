@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -20,8 +20,7 @@ type part string
 // The parts.
 const (
 	contentPart  part = "content"
-	languagePart part = "languages"
-	wherePart    part = "where"
+	languagePart part = "languages" // the content in another variant
 	whenPart     part = "when"
 	morePart     part = "more"
 )
@@ -29,48 +28,63 @@ const (
 func (s *sheet) editPage() {
 	w := &s.work
 	s.Page.Name += "_" + string(w.Part)
-	s.Page.Title, s.Page.Under, s.Page.Share = kindName(w.Post.Content.Kind), phrase.Words(s.unitName(w.Unit)), 0.54
+	s.Page.Under = phrase.Words(s.unitName(w.Unit))
+	s.Page.Bar = s.sentences(s.whereText(w.Post.Audience), s.whenText(withinConsent(&w.Post)))
 	s.conflict()
-	for _, p := range []struct {
-		part
-		glyph string
-		form  func()
-	}{
-		{contentPart, "document", s.contentForm}, {languagePart, "globe", s.languageForm}, {wherePart, "screen", s.whereForm},
-		{whenPart, "calendar", s.whenForm}, {morePart, "sliders", s.moreForm},
-	} {
-		tab := s.labelled("part_"+string(p.part), phrase.T("editor.part."+string(p.part)), p.glyph, func() {
-			w.Part = p.part
-			s.turn(s.trail)
-			s.showVariant()
-		})
-		tab.Role, tab.On = screen.Tab, p.part == w.Part
+	for _, p := range []part{contentPart, whenPart, morePart} {
+		tab := s.Button("part_"+string(p), phrase.T("editor.part."+string(p)), func() { s.turnPart(p) })
+		tab.Role, tab.On = screen.Tab, p == w.Part || p == contentPart && w.Part == languagePart
 		s.Page.Tabs = append(s.Page.Tabs, tab)
-		if tab.On {
-			p.form()
-		}
 	}
-	s.right()
-	s.previewColumn(w.item(), s.fileButtons()...)
-	s.add(page.Block{Kind: page.Body, ID: "summary", Text: s.sentences(s.whereText(w.Post.Audience), s.whenText(withinConsent(&w.Post)))})
+	switch w.Part {
+	case languagePart:
+		s.languageForm()
+	case whenPart:
+		s.whenForm()
+	case morePart:
+		s.moreForm()
+	default:
+		s.contentForm()
+	}
+	s.Right()
+	s.previewColumn(w.item())
 	s.editButtons()
+}
+
+func (m *Model) turnPart(p part) {
+	m.work.Part = p
+	m.open(editing)
+	m.showVariant()
+}
+
+// titleField adds the title in one variant, with the tabs that lead to the others.
+func (s *sheet) titleField(id string, shown signage.Variant) {
+	s.Page.Focus = id
+	s.WithOptions(s.text(id, variantOf(&s.work.Post.Content.Title, shown), signage.MaxTitle), builder.Among(shown, func(v signage.Variant) {
+		if s.turns++; v == signage.Polish {
+			s.turnPart(contentPart)
+			return
+		}
+		s.work.Variant = v
+		s.turnPart(languagePart)
+	}, variantName, signage.Polish, signage.English, signage.Ukrainian, signage.Easy)).Empty = phrase.Words(s.work.Post.Content.Title.PL)
 }
 
 func (s *sheet) editButtons() {
 	_, unsaved := s.unsaved(s.work.Item)
-	s.foot(s.button("back", "arrow-left", func() {
+	s.Escape(func() {
 		if s.goHome(); unsaved {
-			s.tell(phrase.T("editor.line_kept"))
+			s.nav.Tell(phrase.T("editor.line_kept"))
 		}
-	}), page.BackKey)
-	s.foot(s.button("save", "save", func() { s.save(signage.Draft) }), saveKey)
+	})
 	if unsaved {
-		s.foot(s.button("discard", "cross", s.discard), "")
+		s.Foot(s.button("discard", s.discard), "")
 	}
-	if s.user.Forbids(s.saving(signage.Published)) == nil {
-		s.lead(s.button("publish", "check", func() { s.save(signage.Published) }), doKey)
+	s.Foot(s.button("save", func() { s.save(signage.Draft) }), saveKey)
+	if s.win.Forbids(s.saving(signage.Published)) == nil {
+		s.Main(s.button("publish", func() { s.save(signage.Published) }), doKey)
 	} else {
-		s.lead(s.button("submit", "arrow-right", func() { s.save(signage.Submitted) }), doKey)
+		s.Main(s.button("submit", func() { s.save(signage.Submitted) }), doKey)
 	}
 }
 
@@ -81,8 +95,8 @@ func (m *Model) discard() {
 	}
 	m.forget(m.owner, w.Item)
 	m.goHome()
-	m.undo = undoable{discarded: &w}
-	m.tell(phrase.T("editor.line_discarded"))
+	m.undo = undoable{discarded: &w, said: phrase.T("editor.line_discarded")}
+	m.nav.Tell(m.undo.said)
 }
 
 // conflict offers the ways out when somebody else has changed the item meanwhile. It also repeats
@@ -90,19 +104,21 @@ func (m *Model) discard() {
 func (s *sheet) conflict() {
 	item, overtaken := s.overtaken()
 	if item.Phase == signage.Returned {
-		s.caution(phrase.T("editor.returned_with", "Note", item.Note))
+		s.Caution(phrase.T("editor.returned_with", "Note", item.Note))
 	}
 	if !overtaken {
 		return
 	}
-	s.caution(phrase.T("editor.overtaken", "Change", s.changeText(item)))
-	s.actions("conflict",
-		s.button("see_theirs", "screen", func() { s.view(item.ID) }),
-		s.button("keep_mine", "check", func() {
+	s.Caution(phrase.T("editor.overtaken", "Change", s.changeText(item)),
+		s.button("see_theirs", func() {
+			s.choose(item.ID, false)
+			s.open(viewing)
+		}),
+		s.button("keep_mine", func() {
 			s.work.Ref = item.Ref()
 			s.changed()
 		}),
-		s.button("keep_both", "plus", func() {
+		s.button("keep_both", func() {
 			s.forget(s.owner, item.ID)
 			s.work.Ref = signage.Ref{Item: s.newID()}
 			s.changed()
@@ -112,14 +128,15 @@ func (s *sheet) conflict() {
 
 func (s *sheet) contentForm() {
 	c := &s.work.Post.Content
-	s.Page.Focus = "title"
-	s.text("title", &c.Title.PL, signage.MaxTitle)
+	s.titleField("title", signage.Polish)
 	switch c.Kind {
 	case signage.Notice, signage.Countdown:
 		s.paragraph("text", &c.Text.PL)
 		s.date("at", c.At, dayStart, s.setEvent)
 		s.text("place", &c.Place, signage.MaxCell).Half = true
+		s.Actions("file", s.fileButtons()...)
 	default:
+		s.Actions("file", s.fileButtons()...)
 		if consentPart(c.Kind) == contentPart {
 			s.consentForm()
 		}
@@ -134,11 +151,12 @@ func (s *sheet) kindForm() {
 	c := &s.work.Post.Content
 	if c.Kind == signage.Table || c.Kind == signage.Chart {
 		s.shapeChoice()
+		s.columnChoice()
 	}
 	s.sourceChoice()
 	switch c.Kind {
 	case signage.Hours:
-		s.quiet(phrase.T("editor.hours_hint"))
+		s.Quiet(phrase.T("editor.hours_hint"))
 	case signage.Weather:
 		s.weatherForm()
 	case signage.Air:
@@ -180,7 +198,7 @@ func (s *sheet) shapeChoice() {
 		}
 		return phrase.T("editor.shape." + cmp.Or(string(l.shape), "bars"))
 	}
-	s.choice("shape", among(s, look{c.Kind, c.Shape}, func(l look) { c.Kind, c.Shape = l.kind, l.shape }, name,
+	s.Choice("shape", "editor.field.shape", among(s, look{c.Kind, c.Shape}, func(l look) { c.Kind, c.Shape = l.kind, l.shape }, name,
 		look{kind: signage.Table}, look{signage.Chart, signage.Bars}, look{signage.Chart, signage.Line}, look{signage.Chart, signage.Shares})).Bare = true
 }
 
@@ -195,14 +213,14 @@ func (s *sheet) sourceChoice() {
 	if len(ids) == 1 && c.Source == "" {
 		return
 	}
-	s.opener("source", among(s, c.Source, into(&c.Source), func(id signage.SourceID) phrase.Text {
+	s.dropDown("source", among(s, c.Source, builder.Into(&c.Source), func(id signage.SourceID) phrase.Text {
 		if source, known := s.signage.Source(id); known {
 			return phrase.Words(source.Name)
 		}
 		return phrase.T("editor.by_hand")
 	}, ids...))
 	if c.Source != "" {
-		s.quiet(phrase.T("editor.source_hint"))
+		s.Quiet(phrase.T("editor.source_hint"))
 	}
 }
 
@@ -230,7 +248,7 @@ func (s *sheet) weatherForm() {
 func (s *sheet) airForm() {
 	d := &s.work.Post.Content.Data
 	r := cmp.Or(d.Air, &signage.AirReport{Index: -1})
-	s.opener("air", s.airOptions(r.Index, func(index int) { r.Index, r.At, d.Air = index, s.now, r })).Half = true
+	s.dropDown("air", s.airOptions(r.Index, func(index int) { r.Index, r.At, d.Air = index, s.now, r })).Half = true
 	if d.Air != nil {
 		s.text("station", &r.Station, signage.MaxCell).Half = true
 	}
@@ -238,7 +256,7 @@ func (s *sheet) airForm() {
 
 var airName = numbered[int]("editor.air.")
 
-func (s *sheet) airOptions(now int, set func(int)) []option {
+func (s *sheet) airOptions(now int, set func(int)) []builder.Option {
 	return among(s, now, set, airName, upTo(signage.WorstAir)...)
 }
 
@@ -253,22 +271,12 @@ func upTo[T ~int](last T) (all []T) {
 // languageForm shows a field for each Polish text of the item, in another variant.
 func (s *sheet) languageForm() {
 	c, v := &s.work.Post.Content, cmp.Or(s.work.Variant, signage.English)
-	var options []option
-	for _, other := range []signage.Variant{signage.English, signage.Ukrainian, signage.Easy} {
-		options = append(options, option{label: variantName(other), chosen: other == v, choose: func() {
-			s.work.Variant = other
-			s.showVariant()
-		}})
-	}
-	s.choice("variant", options).Bare = true
 	suffix := ":" + string(v)
-	s.text("title"+suffix, variantOf(&c.Title, v), signage.MaxTitle)
-	s.paragraph("text"+suffix, variantOf(&c.Text, v))
-	s.quiet(phrase.T("editor.variant_hint"))
+	s.titleField("title"+suffix, v)
+	s.paragraph("text"+suffix, variantOf(&c.Text, v)).Hint = phrase.T("editor.variant_hint")
 	translate := func(id string, w *signage.Words, most int) {
 		if w.PL != "" {
-			s.quiet(phrase.Words(w.PL))
-			s.text("translated"+suffix+id, variantOf(w, v), most)
+			s.text("translated"+suffix+id, variantOf(w, v), most).Hint = phrase.Words(w.PL)
 		}
 	}
 	for i := range c.Media {
@@ -287,11 +295,11 @@ func (s *sheet) moreForm() {
 	p := &s.work.Post
 	s.Page.Focus = "class"
 	if own := s.writable(); len(own) > 1 && s.work.Revision == 0 {
-		s.opener("owner", among(s, s.work.Unit, s.setOwner, func(u plan.UnitID) phrase.Text { return phrase.Words(s.unitName(u)) }, own...))
+		s.dropDown("owner", among(s, s.work.Unit, s.setOwner, func(u plan.UnitID) phrase.Text { return phrase.Words(s.unitName(u)) }, own...))
 	}
-	s.opener("class", among(s, p.Class, into(&p.Class), className, signage.Ordinary, signage.Campaign, signage.Fallback)).Half = true
+	s.dropDown("class", among(s, p.Class, builder.Into(&p.Class), className, signage.Ordinary, signage.Campaign, signage.Fallback)).Half = true
 	if p.Class != signage.Fallback {
-		s.opener("priority", among(s, p.Priority, into(&p.Priority), priorityName, upTo(signage.MaxPriority)...)).Half = true
+		s.dropDown("priority", among(s, p.Priority, builder.Into(&p.Priority), priorityName, upTo(signage.MaxPriority)...)).Half = true
 	}
 	var seconds *float64
 	if n := float64(p.Seconds); n > 0 {

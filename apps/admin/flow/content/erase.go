@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -38,24 +39,24 @@ func (s *sheet) erasePage() {
 	item := withAllWorks(s.item())
 	content := item.Draft.Content
 	s.Page.Focus = "back"
-	s.add(page.Block{Kind: page.Lead, Text: titleOf(item.Post())})
-	s.backButton()
+	s.Lead(titleOf(item.Post()))
+	s.Foot(s.Back(s.back), page.BackKey)
 	if len(s.works) == 0 {
-		s.caution(phrase.T("editor.erase_warning"))
-		s.foot(s.button("erase", "warning", func() {
+		s.Caution(phrase.T("editor.erase_warning"))
+		s.Foot(builder.Grave(s.button("erase", func() {
 			s.send(signage.EndConsent{Item: item.ID}, item.Ref(), phrase.T("editor.line_erased"))
-		}), "")
+		})), "")
 	} else {
-		s.caution(phrase.T("editor.erase_works_warning"))
-		s.foot(s.labelled("erase_works", phrase.Plural("editor.erase_works", len(s.works)), "warning", func() {
+		s.Caution(phrase.T("editor.erase_works_warning"))
+		s.Foot(builder.Grave(s.Button("erase_works", phrase.Plural("editor.erase_works", len(s.works)), func() {
 			s.send(signage.EndConsent{Item: item.ID, Files: s.works}, item.Ref(), phrase.T("editor.line_works_erased"))
-		}), "")
+		})), "")
 	}
 	if content.Kind.HasPages() && len(content.Media) > 1 && s.level >= signage.ErasingLevel {
 		s.workList(content)
-		s.right()
-		s.quiet(phrase.T("editor.erase_which"))
-		s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage()})
+		s.Right()
+		s.Quiet(phrase.T("editor.erase_which"))
+		s.Add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage()})
 	}
 }
 
@@ -65,11 +66,13 @@ func (s *sheet) workList(c signage.Content) {
 	for i, m := range c.Media {
 		row := mediaRow(c, i)
 		row.ID, row.On = strconv.Itoa(i), slices.Contains(s.works, m.File)
-		row.Glyph = tickGlyph(row.On)
+		if row.Glyph = "square"; row.On {
+			row.Glyph = "square-check"
+		}
 		rows = append(rows, row)
 	}
-	s.list("works", rows, func(row string) {
-		s.preview.slide, _ = strconv.Atoi(row)
+	s.Rows(page.Block{Kind: page.List, ID: "works", Rows: rows}, func(i int) {
+		s.preview.slide = i
 		s.works = screenform.Toggled(s.works, c.Media[s.preview.slide].File)
 	}).Ticks = true
 }

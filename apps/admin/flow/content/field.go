@@ -4,8 +4,10 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -20,19 +22,24 @@ import (
 func (s *sheet) field(id, value string, set func(text string) (fault phrase.Text)) *page.Block {
 	name, _, _ := strings.Cut(id, ":")
 	b := page.Block{Kind: page.Field, ID: id, Text: phrase.T("editor.field." + name), Value: value, Form: true}
+	if key := "editor.blank." + name; i18n.Has(key) {
+		b.Empty = phrase.T(key)
+	}
 	if typed, found := s.work.Typed[id]; found {
 		b.Value = typed.Text
 		if id != s.typing || typed.Fault.Key == tooLong { // half a date is no mistake yet
 			b.Fault = typed.Fault
 		}
 	}
-	on(s, id, func(t page.Typed) {
-		s.work.Fresh = false
+	builder.On(s.Builder, id, func(t page.Typed) {
+		if shown, _ := s.Page.Block(id); shown.Today != "" {
+			t.Text = s.withTimeOf(b.Value, t.Text)
+		}
 		s.work.Typed[id] = Typing{t.Text, set(tidyLines(t.Text)), s.work.Position}
 		s.typing = id
 		s.changed()
 	})
-	return s.add(b)
+	return s.Add(b)
 }
 
 const tooLong = "editor.fault.too_long"
@@ -57,7 +64,7 @@ func (s *sheet) paragraph(id string, to *string) *page.Block {
 }
 
 func tidyLines(text string) string {
-	return strings.TrimSpace(strings.Join(mapped(strings.Split(text, "\n"), plan.Tidy), "\n"))
+	return strings.TrimSpace(strings.Join(builder.Each(strings.Split(text, "\n"), plan.Tidy), "\n"))
 }
 
 func (s *sheet) link(id string, to *string) *page.Block {
@@ -84,17 +91,24 @@ func (s *sheet) date(id string, at queue.Moment, e edge, set func(queue.Moment))
 		set(at)
 		return phrase.Text{}
 	})
-	b.Half = true
+	b.Half, b.Today = true, s.dateOf(s.now).String()
 	return b
 }
 
-func into[T any](to *T) func(T) { return func(v T) { *to = v } }
+// withTimeOf keeps a field's time of day when its calendar puts another day there.
+func (m *Model) withTimeOf(before, text string) string {
+	at, ok := m.readMoment(before, dayStart)
+	if _, err := time.Parse(page.DateLayout, text); err != nil || !ok || at == 0 || m.midnight(at) || strings.HasPrefix(before, text) || strings.HasPrefix(text, before) {
+		return text
+	}
+	return text + " " + phrase.Clock(m.local(at))
+}
 
 // number adds a field for a number within bounds. set gets nil for no text.
 func (s *sheet) number(id string, value *float64, least, most float64, set func(*float64)) *page.Block {
 	var text string
 	if value != nil {
-		text = strings.Replace(strconv.FormatFloat(*value, 'f', -1, 64), ".", i18n.Point(s.user.Lang), 1)
+		text = strings.Replace(strconv.FormatFloat(*value, 'f', -1, 64), ".", i18n.Point(s.win.Lang), 1)
 	}
 	b := s.field(id, text, func(text string) phrase.Text {
 		n, err := strconv.ParseFloat(plainNumber(text), 64)
@@ -123,14 +137,11 @@ func plainNumber(text string) string {
 }
 
 // among returns options that set a value of the work.
-func among[T comparable](s *sheet, now T, set func(T), name func(T) phrase.Text, values ...T) (options []option) {
-	for _, v := range values {
-		options = append(options, option{label: name(v), chosen: v == now, choose: func() {
-			set(v)
-			s.changed()
-		}})
-	}
-	return options
+func among[T comparable](s *sheet, now T, set func(T), name func(T) phrase.Text, values ...T) []builder.Option {
+	return builder.Among(now, func(v T) {
+		set(v)
+		s.changed()
+	}, name, values...)
 }
 
 // numbered returns a function that names small numbers by the catalogue's keys.

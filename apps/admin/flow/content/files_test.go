@@ -1,12 +1,14 @@
 package content_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
 	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
 	"okienko/office/signage"
 )
 
@@ -14,8 +16,10 @@ func TestAGalleryOfAWholeFolderAsksForConsent(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	begin(w, signage.Gallery)
 	w.Press("choose_file")
-	equal(t, "a PDF is listed", strings.Contains(w.Text(), "plakat.pdf"), false)
-	w.Press("tick_all", "add_ticked")
+	equal(t, "a PDF is listed", slices.Contains(w.Dialog.Endings, ".pdf"), false)
+	w.Press("choose_folder")
+	equal(t, "the dialog", w.Dialog.Purpose, page.OpenFolder)
+	w.ChooseFile("/klasa")
 	w.Type("title", "Rysunki", "consent", "Segregator 4", "consent_until", "1.01.2026")
 	w.Press("publish")
 	w.Says("Zgoda kończy się, zanim", "Zdjęcie 2")
@@ -31,13 +35,12 @@ func TestAGalleryOfAWholeFolderAsksForConsent(t *testing.T) {
 func TestChoosingColumns(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	drop(w, "Wyniki.xlsx")
-	w.Choose("shown_columns", "G")
+	w.Pick("shown_columns", "G")
 	w.Says("Mieści się 6 kolumn")
 	for _, column := range strings.Fields("B C D E F A") {
-		w.Pick("options", column)
+		w.Pick("shown_columns", column)
 	}
 	w.Says("co najmniej jedną")
-	w.Press("done")
 	w.Pick("rows", "a1")
 	w.Press("later", "add_next")
 	w.Type("cell:0", "a3")
@@ -45,10 +48,10 @@ func TestChoosingColumns(t *testing.T) {
 	w.Wait(time.Minute)
 	w.Restart()
 	w.SignIn(contenttest.Editor)
-	w.Pick("items", "Wyniki")
-	w.Choose("shown_columns", "G")
-	w.Pick("options", "C")
-	w.Press("done", "publish")
+	w.Edit("Wyniki")
+	w.Pick("shown_columns", "G")
+	w.Pick("shown_columns", "C")
+	w.Press("publish")
 	equal(t, "table", w.Item("Wyniki").Live.Content.Data.Table, signage.Grid{Header: []string{"A", "C", "G"}, Rows: [][]string{{"a2", "c2", "g2"}, {"a1", "c1", "g1"}, {"a3", "", ""}}})
 }
 
@@ -85,7 +88,7 @@ func TestALostFileIsToldAndCanBeAddedAgain(t *testing.T) {
 	w.Press("back", "edit")
 	drop(w, "b.jpg")
 	w.Press("publish")
-	w.Says("wisi")
+	w.Says("na ekranach")
 	equal(t, "pictures", len(w.Item("a").Live.Content.Media), 2)
 }
 

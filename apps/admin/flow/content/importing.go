@@ -7,7 +7,6 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/signage"
 )
@@ -24,22 +23,19 @@ func (i importing) running() bool { return i.Tag != 0 }
 func (m *Model) awaitsFile() bool { return m.importing.running() && m.importing.into == m.work.Item }
 
 func (m *Model) beginImport(paths []string) {
-	if m.at() == browsing {
-		m.back()
-		m.focus = "previewing" // in the title, the next key would replace all of it
-	}
 	switch {
 	case len(paths) == 0:
 	case len(m.writable()) == 0:
-		m.line = page.Warn("editor.line_may_not_write")
+		m.nav.Warn(phrase.T("editor.line_may_not_write"))
 	case m.importing.running():
-		m.line = page.Warn("editor.line_importing")
+		m.nav.Warn(phrase.T("editor.line_importing"))
 	case len(paths) > signage.MaxMedia:
-		m.line = page.Warn("editor.line_many_files", "Most", strconv.Itoa(signage.MaxMedia))
+		m.nav.Warn(phrase.T("editor.line_many_files", "Most", strconv.Itoa(signage.MaxMedia)))
 	default:
 		m.seq++
-		m.importing, m.line, m.remarks = importing{Progress: Progress{Tag: m.seq}}, page.Line{}, nil
-		if slices.Contains(m.trail, editing) {
+		m.nav.Clear()
+		m.importing, m.remarks = importing{Progress: Progress{Tag: m.seq}}, nil
+		if m.nav.Within(editing) {
 			m.importing.into = m.work.Item
 		}
 		m.ask(Import{m.seq, paths, m.zone})
@@ -69,7 +65,7 @@ func (s *sheet) progress() {
 // orStop returns a button that chooses a file, or in its place one that ends the import under way.
 func (s *sheet) orStop(choose screen.Item) screen.Item {
 	if s.importing.running() {
-		return s.button("stop", "cross", s.stopImport)
+		return s.button("stop", s.stopImport)
 	}
 	return choose
 }
@@ -101,9 +97,10 @@ func (m *Model) imported(done Imported) {
 		}
 	}
 	if busy {
-		m.work, m.trail, m.focus, m.typing = before.work, before.trail, before.focus, before.typing
+		m.work, m.nav, m.focus, m.typing = before.work, before.nav, before.focus, before.typing
 	}
-	m.line, m.remarks = page.Line{Text: m.waitingText(touched)}, remarks
+	m.remarks = remarks
+	m.nav.Tell(m.waitingText(touched))
 }
 
 // waitingText names those of some items that wait in the list as unsaved work.
@@ -140,16 +137,17 @@ func (m *Model) take(f File) (left int) {
 // remark shows what the last import has refused or left out.
 func (s *sheet) remark() {
 	const most = 3
+	s.In(&s.Page.Top)
 	for i, f := range s.remarks {
 		if i == most-1 && len(s.remarks) > most {
-			s.Page.Top = append(s.Page.Top, caution(phrase.T("editor.more_remarks", "More", strconv.Itoa(len(s.remarks)-i))))
+			s.Caution(phrase.T("editor.more_remarks", "More", strconv.Itoa(len(s.remarks)-i)))
 			return
 		}
-		text := i18n.SayAll(s.user.Lang, f.Remarks)
+		text := i18n.SayAll(s.win.Lang, f.Remarks)
 		if !strings.Contains(text, f.Name) {
 			text = f.Name + ": " + text
 		}
-		s.Page.Top = append(s.Page.Top, caution(phrase.Words(text)))
+		s.Caution(phrase.Words(text))
 	}
 }
 

@@ -13,51 +13,64 @@ import (
 	"okienko/office/signage"
 )
 
-// view shows an item as it hangs, with what can be done to it.
-func (m *Model) view(id signage.ItemID) {
-	if id != m.chosen {
-		m.note = ""
-	}
-	m.chosen = id
-	m.open(viewing)
+// theirsPage shows the edition that somebody else has saved while the user was writing.
+func (s *sheet) theirsPage() {
+	item := s.item()
+	s.Lead(titleOf(item.Post()))
+	s.facts(item)
+	s.Right()
+	s.previewColumn(item)
+	s.Escape(s.back)
 }
 
-func (s *sheet) itemPage() {
-	item := s.item()
-	p := item.Post()
-	s.Page.Title, s.Page.Under, s.Page.Share, s.Page.Focus = titleOf(p), phrase.Words(s.unitName(item.Unit)), 0.46, "back"
-	if item.Phase == signage.Returned {
-		s.caution(phrase.T("editor.returned_with", "Note", item.Note))
+// details shows the list's selected item, and returns its rare actions.
+func (s *sheet) details(c card) []screen.Item {
+	s.Lead(titleOf(c.Post()))
+	if c.Phase == signage.Returned {
+		s.Caution(phrase.T("editor.returned_with", "Note", c.Note))
 	}
-	s.facts(item)
-	if item.Live != nil && item.Draft != nil {
-		s.differences(item.Live, item.Draft)
+	s.previewColumn(c.Item)
+	s.facts(c.Item)
+	if c.unsaved {
+		s.Quiet(phrase.T("editor.only_here"))
+		s.editButton(c.Item)
+		return nil
 	}
-	s.actions("item_actions", s.itemActions(item)...)
-	s.right()
-	s.previewColumn(item)
-	s.backButton()
-	s.itemButtons(item)
+	s.itemButtons(c.Item)
+	return s.itemActions(c.Item)
+}
+
+// editButton has the key of "New notice" from when the user picks a row until Esc.
+func (s *sheet) editButton(item signage.Item) {
+	s.Foot(s.button("edit", func() { s.edit(item) }), keyIf(s.picked, newKey))
+}
+
+func keyIf(holds bool, key string) string {
+	if holds {
+		return key
+	}
+	return ""
 }
 
 func (s *sheet) facts(item signage.Item) {
 	p := item.Post()
-	b := page.Block{Kind: page.Facts, ID: "facts"}
 	fact := func(holds bool, key string, says phrase.Text) {
 		if holds {
-			b.Rows = append(b.Rows, page.Row{Text: phrase.T(key), End: says})
+			s.Fact(key, says)
 		}
 	}
-	fact(true, "editor.fact.status", s.status(item))
-	fact(true, "editor.part.where", s.whereText(p.Audience))
-	fact(true, "editor.part.when", s.whenText(withinConsent(p)))
+	fact(len(s.plan.Units) > 0, "editor.field.unit", phrase.Words(s.unitName(item.Unit)))
+	fact(true, "editor.fact.where", s.whereText(p.Audience))
+	fact(true, "editor.fact.when", s.whenText(withinConsent(p)))
 	fact(p.Class != signage.Ordinary, "editor.field.class", className(p.Class))
 	fact(p.Priority > 0 && p.Class != signage.Fallback, "editor.field.priority", priorityName(p.Priority))
 	fact(p.Content.Kind == signage.Film && len(p.Content.Media) > 0, "editor.fact.length", lengthText(p.Content.Media))
 	fact(p.Content.Link != "", "editor.fact.link", phrase.Words(p.Content.Link))
 	fact(p.Consent.Until != 0, "editor.fact.consent", s.consentText(p.Consent))
-	fact(true, "editor.fact.changed", phrase.Words(s.changeText(item)))
-	s.add(b)
+	fact(item.Changed != 0, "editor.fact.changed", phrase.Words(s.changeText(item)))
+	if item.Live != nil && item.Draft != nil {
+		s.differences(item.Live, item.Draft)
+	}
 }
 
 // lengthText says how long a film plays, in minutes and seconds.
@@ -74,62 +87,58 @@ func (m *Model) changeText(item signage.Item) string {
 }
 
 // command returns a button that sends a command about an item, if the user may give it.
-func (s *sheet) command(id, glyph string, item signage.Item, c signage.Command) []screen.Item {
-	if s.user.Forbids(c) != nil {
+func (s *sheet) command(id string, item signage.Item, c signage.Command) []screen.Item {
+	if s.win.Forbids(c) != nil {
 		return nil
 	}
-	return []screen.Item{s.button(id, glyph, func() { s.send(c, item.Ref(), s.doneText(id, item.Post())) })}
+	return []screen.Item{s.button(id, func() { s.send(c, item.Ref(), s.doneText(id, item.Post())) })}
 }
 
 func (s *sheet) itemActions(item signage.Item) (all []screen.Item) {
 	p, ref := item.Post(), item.Ref()
-	all = append(all, s.button("why", "info", func() { s.askAbout(item) }))
+	all = append(all, s.button("why", func() { s.askAbout(item) }))
 	if len(s.writable()) > 0 {
-		all = append(all, s.button("copy", "plus", func() { s.duplicate(item.Unit, *p) }))
+		all = append(all, s.button("copy", func() { s.duplicate(item.Unit, *p) }))
 		if days := s.daysToNextYear(p); days > 0 {
-			all = append(all, s.button("copy_year", "calendar", func() {
+			all = append(all, s.button("copy_year", func() {
 				s.duplicate(item.Unit, s.notTooEarly(p.Shifted(days, s.zone)))
-				s.tell(phrase.T("editor.line_shifted"))
+				s.nav.Tell(phrase.T("editor.line_shifted"))
 			}))
 		}
 	}
 	if reverts(item) {
-		all = append(all, s.command("revert", "undo", item, signage.UndoItem{Ref: ref})...)
+		all = append(all, s.command("revert", item, signage.UndoItem{Ref: ref})...)
 	}
 	if item.Phase != signage.Deleted {
-		all = append(all, s.command("delete", "cross", item, signage.DeleteItem{Ref: ref})...)
+		all = append(all, s.command("delete", item, signage.DeleteItem{Ref: ref})...)
 	}
-	if consented(item) && s.user.Forbids(signage.EndConsent{Item: item.ID}) == nil {
-		all = append(all, s.button("consent_withdrawn", "warning", s.askToErase))
+	if consented(item) && s.win.Forbids(signage.EndConsent{Item: item.ID}) == nil {
+		all = append(all, s.button("consent_withdrawn", s.askToErase))
 	}
 	return all
 }
 
 // itemButtons offers the usual next steps, the likeliest last.
 func (s *sheet) itemButtons(item signage.Item) {
-	var all []screen.Item
 	ref := item.Ref()
 	if item.Live != nil && !s.ended(item.Live) {
-		all = s.command("withdraw", "pause", item, signage.WithdrawItem{Ref: ref})
+		s.Page.Buttons = s.command("withdraw", item, signage.WithdrawItem{Ref: ref})
 	}
 	if s.may(plan.WriteContent, item.Unit) {
-		edit := s.button("edit", "document", func() { s.edit(item) })
-		edit.Value, edit.Primary = newKey, item.Phase == signage.Returned
-		all = append(all, edit)
+		s.editButton(item)
 	}
 	var approve []screen.Item
 	switch {
-	case item.Phase == signage.Submitted && s.user.Forbids(signage.ReturnItem{Ref: ref}) == nil:
-		all = append(all, s.button("return", "undo", func() { s.open(returning) }))
-		if approve = s.command("approve", "check", item, signage.ApproveItem{Ref: ref}); approve == nil {
-			s.caution(phrase.T("editor.beyond_unit"))
+	case item.Phase == signage.Submitted && s.win.Forbids(signage.ReturnItem{Ref: ref}) == nil:
+		s.Foot(s.button("return", func() { s.open(returning) }), "")
+		if approve = s.command("approve", item, signage.ApproveItem{Ref: ref}); approve == nil {
+			s.Caution(phrase.T("editor.beyond_unit"))
 		}
 	case item.Phase == signage.Withdrawn && item.Draft.Missing() == "" && !s.ended(item.Draft):
-		approve = s.command("hang_again", "check", item, signage.ApproveItem{Ref: ref})
+		approve = s.command("hang_again", item, signage.ApproveItem{Ref: ref})
 	}
-	s.Page.Buttons = append(s.Page.Buttons, all...)
 	for _, it := range approve {
-		s.lead(it, doKey)
+		s.Main(it, doKey)
 	}
 }
 
@@ -165,16 +174,18 @@ func (m *Model) notTooEarly(p signage.Post) signage.Post {
 
 func (s *sheet) returnPage() {
 	item := s.item()
-	s.add(page.Block{Kind: page.Lead, Text: titleOf(item.Post())})
+	s.Lead(titleOf(item.Post()))
 	s.query("note", &s.note).Long = true
-	s.backButton()
-	s.lead(s.button("return", "undo", func() {
+	s.Right()
+	s.previewColumn(item)
+	s.Foot(s.Back(s.back), page.BackKey)
+	s.Main(s.button("return", func() {
 		c := signage.ReturnItem{Ref: item.Ref()}
 		switch fault := setText(&c.Note, tidyLines(s.note), signage.MaxText); {
 		case !fault.Empty():
-			s.warn(fault)
+			s.nav.Warn(fault)
 		case c.Note == "":
-			s.line = page.Warn("editor.line_no_note")
+			s.nav.Warn(phrase.T("editor.line_no_note"))
 		default:
 			s.send(c, c.Ref, s.doneText("return", item.Post()))
 		}

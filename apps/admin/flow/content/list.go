@@ -2,12 +2,14 @@ package content
 
 import (
 	"cmp"
+	"fmt"
+	"math"
+	"reflect"
 	"slices"
-	"strconv"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/phrase"
-	"okienko/internal/text/textmatch"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/signage"
@@ -30,13 +32,11 @@ const (
 // shelves are in the order of the list: what waits for somebody first.
 var shelves = []shelf{allShelves, awaiting, returned, hanging, coming, drafts, ended}
 
-var shelfGlyphs = map[shelf]string{
-	allShelves: "tiles", awaiting: "hand", returned: "undo", hanging: "screen", coming: "clock", drafts: "document", ended: "dash",
-}
+var unpublished = map[signage.Phase]shelf{signage.Submitted: awaiting, signage.Returned: returned, signage.Draft: drafts}
 
 // shelvesOf returns the shelves of an item. One whose new edition is not published yet is on two.
 func (m *Model) shelvesOf(i signage.Item) (on []shelf) {
-	if s, unpublished := map[signage.Phase]shelf{signage.Submitted: awaiting, signage.Returned: returned, signage.Draft: drafts}[i.Phase]; unpublished {
+	if s, found := unpublished[i.Phase]; found {
 		on = append(on, s)
 	}
 	switch {
@@ -50,15 +50,24 @@ func (m *Model) shelvesOf(i signage.Item) (on []shelf) {
 	return append(on, hanging)
 }
 
-// status names how far an item has come.
-func (m *Model) status(i signage.Item) phrase.Text {
-	if i.Phase == signage.Withdrawn || i.Phase == signage.Deleted {
-		return phrase.T("editor.status." + string(i.Phase))
+// status says how far an item has come, and stands out if somebody must act.
+func (m *Model) status(c card) page.Cell {
+	name, tone := string(c.on[0]), page.Plain
+	switch obstacle := m.obstacle(c.Item); {
+	case m.lacksFile(c.Post()) && c.on[0] != ended:
+		name, tone = "no_file", page.Bad
+	case c.unsaved:
+		name, tone = "unsaved", page.Strong
+	case c.Phase == signage.Withdrawn || c.Phase == signage.Deleted:
+		name, tone = string(c.Phase), page.Dim
+	case c.Phase == signage.Published && obstacle != "":
+		name, tone = obstacle, page.Bad
+	case c.on[0] == awaiting || c.on[0] == returned:
+		tone = page.Strong
+	case c.on[0] == ended:
+		tone = page.Dim
 	}
-	if obstacle := m.obstacle(i); obstacle != "" && i.Phase == signage.Published {
-		return phrase.T("editor.status." + obstacle)
-	}
-	return phrase.T("editor.status." + string(m.shelvesOf(i)[0]))
+	return page.Cell{Text: phrase.T("editor.status." + name), Tone: tone, Order: int64(slices.Index(shelves, c.on[0]))}
 }
 
 // obstacle names what keeps a published item off all its screens before its time is over, or returns "".
@@ -66,15 +75,14 @@ func (m *Model) obstacle(i signage.Item) string {
 	if i.Live == nil || m.ended(i.Live) {
 		return ""
 	}
-	screens := m.reached(i.Live.Audience)
-	if len(screens) == 0 {
+	first := slices.IndexFunc(m.signage.Screens, func(v signage.Screen) bool {
+		return v.Settings.Layout != signage.QueueAlone && i.Live.Audience.Includes(v)
+	})
+	if first < 0 {
 		return "no_screen"
 	}
-	if m.lacksFile(i.Live) {
-		return "no_file"
-	}
 	alone := signage.State{Items: []signage.Item{i}, Sources: m.signage.Sources}
-	if why := alone.Why(signage.Query{Screen: screens[0], At: m.now, Zone: m.zone}); why.Items[0].Verdict == signage.NoData {
+	if why := alone.Why(signage.Query{Screen: m.signage.Screens[first], At: m.now, Zone: m.zone}); why.Items[0].Verdict == signage.NoData {
 		return "no_data"
 	}
 	return ""
@@ -87,113 +95,134 @@ type card struct {
 	unsaved bool
 }
 
-// cards returns what passes the list's unit and search: unsaved work, then by shelf, the newest first.
+// cards returns what passes the list's unit: unsaved work, then by shelf, the newest first.
 func (m *Model) cards() (all []card) {
 	for _, w := range m.drafts[m.owner] {
 		all = append(all, card{w.item(), []shelf{drafts}, true})
 	}
-	unsaved := len(all)
+	unsaved, own := len(all), map[plan.UnitID]bool{}
+	tends := func(u plan.UnitID) bool {
+		if _, known := own[u]; !known {
+			own[u] = m.tends(u)
+		}
+		return own[u]
+	}
 	for _, i := range m.signage.Items {
-		if m.unit == plan.AllUnits || m.unit == i.Unit || m.unit == plan.AnyUnit && m.tends(i.Unit) {
+		if m.unit == plan.AllUnits || m.unit == i.Unit || m.unit == plan.AnyUnit && tends(i.Unit) || i.ID == m.chosen {
 			all = append(all, card{Item: i, on: m.shelvesOf(i)})
 		}
 	}
 	slices.SortStableFunc(all[unsaved:], func(a, b card) int {
 		return cmp.Or(slices.Index(shelves, a.on[0])-slices.Index(shelves, b.on[0]), cmp.Compare(b.Changed, a.Changed))
 	})
-	return slices.DeleteFunc(all, func(c card) bool {
-		content := &c.Post().Content
-		return m.search != "" && !textmatch.Begins(content.Title.PL+" "+content.Text.PL+" "+content.Place, m.search)
-	})
+	return all
 }
 
+func (c card) isOn(s shelf) bool { return s == allShelves || slices.Contains(c.on, s) }
+
+func (m *Model) choose(id signage.ItemID, mine bool) {
+	if id != m.chosen {
+		m.note = ""
+	}
+	m.chosen, m.mine, m.picked = id, mine, false
+}
+
+// selected returns the list's selected row.
+func (m *Model) selected() (card, bool) {
+	if w, found := m.unsaved(m.chosen); found && m.mine {
+		return card{Item: w.item(), unsaved: true}, true
+	}
+	item, found := m.signage.Item(m.chosen)
+	return card{Item: item}, found
+}
+
+func (m *Model) keepOneChosen() {
+	if _, found := m.selected(); found {
+		return
+	}
+	for _, c := range m.cards() {
+		if c.isOn(m.shelf) {
+			m.choose(c.ID, c.unsaved)
+			return
+		}
+	}
+}
+
+// listPage keeps the selected row even when it no longer passes the filters, so that a key pressed
+// twice cannot approve the next item.
 func (s *sheet) listPage() {
+	s.Page.Share, s.Page.Focus = 0.6, "items"
 	cards := s.cards()
-	s.Page.Share, s.Page.Focus = 0.3, "items"
-	var rows []page.Row
-	for _, one := range shelves {
-		n := len(onShelf(cards, one))
-		rows = append(rows, page.Row{
-			ID: string(one), Glyph: shelfGlyphs[one], Text: phrase.T("editor.shelf." + string(one)), End: phrase.Words(strconv.Itoa(n)), On: one == s.shelf,
-		})
+	s.filters(cards)
+	chosen, found := s.selected()
+	isChosen := func(c card) bool { return c.ID == chosen.ID && c.unsaved == chosen.unsaved }
+	cards = slices.DeleteFunc(cards, func(c card) bool { return !c.isOn(s.shelf) && !isChosen(c) })
+	table := s.Table("items", builder.Each(cards, func(c card) page.Row { return s.row(c, isChosen(c)) }), func(i int) {
+		s.choose(cards[i].ID, cards[i].unsaved)
+		s.picked = true
+	}, "editor.field.title", "editor.fact.status", "editor.fact.kind", "editor.fact.until")
+	table.Filter, table.Empty, table.Columns[2].Extra = true, phrase.T("editor.empty"), true
+	s.Opens("items", "edit")
+	if s.Right(); found {
+		s.Page.Menu = s.details(chosen)
+		table.Items = slices.Concat(s.Page.Buttons, s.Page.Menu)
+	} else if len(s.writable()) > 0 {
+		s.Quiet(phrase.T("editor.empty_hint"))
 	}
-	s.list("shelves", rows, func(row string) { s.shelf = shelf(row) })
-	s.right()
-	s.query("search", &s.search).Half = len(s.plan.Units) > 0
-	if len(s.plan.Units) > 0 {
-		s.opener("unit", s.unitOptions()).Half = true
+	if s.picked {
+		s.Escape(func() { s.picked = false })
 	}
-	s.itemList(onShelf(cards, s.shelf))
 	s.listButtons()
 }
 
-func onShelf(cards []card, one shelf) []card {
-	return slices.DeleteFunc(slices.Clone(cards), func(c card) bool { return one != allShelves && !slices.Contains(c.on, one) })
-}
-
-func (s *sheet) unitOptions() (options []option) {
-	add := func(u plan.UnitID, name phrase.Text) {
-		options = append(options, option{label: name, chosen: u == s.unit, choose: func() { s.unit = u }})
+func (s *sheet) filters(cards []card) {
+	counts := map[shelf]int{allShelves: len(cards)}
+	for _, c := range cards {
+		for _, one := range c.on {
+			counts[one]++
+		}
 	}
-	add(plan.AnyUnit, phrase.T("editor.my_units"))
-	add(plan.AllUnits, phrase.T("editor.all_units"))
-	for _, u := range screenform.Units(s.plan) {
-		add(u, phrase.Words(s.unitName(u)))
+	s.Select("shelves", "editor.fact.status", builder.Among(s.shelf, func(one shelf) { s.shelf, s.chosen = one, "" }, func(one shelf) phrase.Text {
+		return phrase.Words(fmt.Sprintf("%s (%d)", s.say(phrase.T("editor.shelf."+string(one))), counts[one]))
+	}, shelves...)).Half = true
+	if len(s.plan.Units) > 0 {
+		options := builder.Among(s.unit, func(u plan.UnitID) { s.unit, s.chosen = u, "" }, func(u plan.UnitID) phrase.Text { return phrase.Words(s.unitName(u)) },
+			append([]plan.UnitID{plan.AnyUnit, plan.AllUnits}, screenform.Units(s.plan)...)...)
+		options[0].Label, options[1].Label = phrase.T("editor.my_units"), phrase.T("editor.all_units")
+		s.dropDown("unit", options).Half = true
 	}
-	return options
 }
-
-// mostCards limits the rows that are translated for each page. The search finds the others.
-const mostCards = 200
 
 const unsavedRow = "unsaved:"
 
-func (s *sheet) itemList(cards []card) {
-	if len(cards) == 0 {
-		s.add(page.Block{Kind: page.Body, ID: "empty", Text: phrase.T("editor.empty")})
-		if len(s.writable()) > 0 {
-			s.quiet(phrase.T("editor.empty_hint"))
-		}
-		return
+func (m *Model) row(c card, on bool) page.Row {
+	p := c.Post()
+	until := withinConsent(p).Until
+	row := page.Row{ID: string(c.ID), Glyph: kindGlyphs[p.Content.Kind], Text: titleOf(p), On: on, Cells: []page.Cell{
+		m.status(c), {Text: kindName(p.Content.Kind)}, {Text: phrase.Words(m.typedMoment(until, dayEnd)), Order: cmp.Or(int64(until), math.MaxInt64)},
+	}}
+	if c.unsaved {
+		row.ID = unsavedRow + row.ID
 	}
-	var rows []page.Row
-	opens := map[string]func(){}
-	for _, c := range cards[:min(len(cards), mostCards)] {
-		p := c.Post()
-		row := page.Row{
-			ID: string(c.ID), Glyph: kindGlyphs[p.Content.Kind], Text: titleOf(p), End: s.status(c.Item),
-			Detail: dotted(s.say(kindName(p.Content.Kind)), s.say(s.spanText(withinConsent(p)))),
-		}
-		open := func() { s.view(c.ID) }
-		switch {
-		case c.unsaved:
-			row.ID, row.End, open = unsavedRow+row.ID, phrase.T("editor.status.unsaved"), func() { s.edit(c.Item) }
-		case c.Phase == signage.Returned:
-			row.Detail, row.Warn = phrase.Words(plan.Tidy(c.Note)), true
-		case s.lacksFile(p) && !s.ended(p):
-			row.Detail, row.Warn = phrase.T("editor.add_again"), true
-		case c.Live != nil && c.Draft != nil && !s.ended(c.Live):
-			row.Detail = phrase.T("editor.earlier_stays")
-		}
-		rows, opens[row.ID] = append(rows, row), open
-	}
-	s.list("items", rows, func(row string) { opens[row]() })
-	if len(cards) > mostCards {
-		s.quiet(phrase.T("editor.more_found"))
-	}
+	return row
 }
 
 func (s *sheet) listButtons() {
-	if undo := s.undoLast(); undo != nil {
-		s.foot(s.button("undo", "undo", undo), "")
+	if do := s.undoLast(); do != nil {
+		if undo, line := s.button("undo", do), s.nav.Line(); reflect.DeepEqual(line.Text, s.undo.said) {
+			s.Page.Line = page.Line{Text: line.Text, Action: undo}
+		} else if s.undo.discarded != nil { // a saved item has its own entry
+			undo.Label = phrase.T("editor.do.restore")
+			s.Page.Menu = append(s.Page.Menu, undo)
+		}
 	}
-	s.foot(s.button("calendar", "calendar", s.openCalendar), otherKey)
+	s.Head(s.button("calendar", s.openCalendar), otherKey)
 	if len(s.writable()) == 0 {
 		return
 	}
-	s.foot(s.button("other_kind", "tiles", func() { s.open(kinds) }), "")
-	s.foot(s.orStop(s.button("from_file", "document", func() { s.browse(anyFile) })), "")
-	s.lead(s.button("new", "plus", func() { s.begin(signage.Notice) }), newKey)
+	s.Head(s.orStop(s.button("from_file", func() { s.browse(anyFile) })), "")
+	s.Head(s.button("other_kind", func() { s.open(kinds) }), "")
+	s.Head(s.button("new", func() { s.begin(signage.Notice) }), keyIf(!s.picked, newKey))
 }
 
 // undoLast returns the function that reverts the user's last action, or nil.
@@ -207,7 +236,7 @@ func (m *Model) undoLast() func() {
 	}
 	item, known := m.signage.Item(m.undo.item.Item)
 	c := signage.UndoItem{Ref: m.undo.item}
-	if !known || item.Ref() != c.Ref || !reverts(item) || m.user.Forbids(c) != nil {
+	if !known || item.Ref() != c.Ref || !reverts(item) || m.win.Forbids(c) != nil {
 		return nil
 	}
 	return func() { m.send(c, c.Ref, m.doneText("revert", item.Post())) }
@@ -223,13 +252,9 @@ var kindGlyphs = map[signage.Kind]string{
 }
 
 func (s *sheet) kindsPage() {
-	var rows []page.Row
-	for _, k := range signage.Kinds() {
-		rows = append(rows, page.Row{ID: string(k), Glyph: kindGlyphs[k], Text: kindName(k), Detail: phrase.T("editor.about." + string(k))})
-	}
-	begin := func(row string) { s.begin(signage.Kind(row)) }
-	s.list("kinds", rows[:len(rows)/2], begin)
-	s.right()
-	s.list("more_kinds", rows[len(rows)/2:], begin)
-	s.backButton()
+	all := signage.Kinds()
+	s.Table("kinds", builder.Each(all, func(k signage.Kind) page.Row {
+		return page.Row{ID: string(k), Glyph: kindGlyphs[k], Text: kindName(k), Cells: builder.Cells(phrase.T("editor.about." + string(k)))}
+	}), func(i int) { s.begin(all[i]) }, "editor.fact.kind", "editor.details")
+	s.Escape(s.back)
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/queue"
@@ -136,7 +137,7 @@ func (s *sheet) news() listing {
 		func(n *signage.Story) {
 			s.text("title:row", &n.Title, signage.MaxTitle)
 			s.paragraph("text:row", &n.Text)
-			s.date("day", n.At, dayStart, into(&n.At))
+			s.date("day", n.At, dayStart, builder.Into(&n.At))
 			s.link("link:row", &n.Link)
 		})
 }
@@ -152,8 +153,8 @@ func (s *sheet) warnings() listing {
 			s.text("title:row", &w.Title.PL, signage.MaxTitle)
 			s.paragraph("text:row", &w.Text.PL)
 			s.date("begins", w.From, dayStart, func(at queue.Moment) { w.From = cmp.Or(at, s.minute()) })
-			s.date("ends", w.Until, dayEnd, into(&w.Until))
-			s.opener("level", among(s, w.Level, into(&w.Level), level, upTo(signage.Red)...)).Half = true
+			s.date("ends", w.Until, dayEnd, builder.Into(&w.Until))
+			s.dropDown("level", among(s, w.Level, builder.Into(&w.Level), level, upTo(signage.Red)...)).Half = true
 			s.text("issuer", &w.Issuer, signage.MaxCell).Half = true
 		})
 }
@@ -165,7 +166,7 @@ func (s *sheet) pollutants() listing {
 		},
 		func(p *signage.Pollutant) {
 			s.text("name", &p.Name, signage.MaxCell).Half = true
-			s.opener("air", s.airOptions(p.Index, into(&p.Index))).Half = true
+			s.dropDown("air", s.airOptions(p.Index, builder.Into(&p.Index))).Half = true
 		})
 }
 
@@ -190,9 +191,9 @@ func (s *sheet) marks() listing {
 		},
 		func(m *signage.Mark) {
 			s.text("label", &m.Label.PL, signage.MaxCell)
-			s.opener("mark", among(s, m.Screen, into(&m.Screen), meaning, ids...))
-			s.quiet(phrase.T("editor.mark_hint"))
-			on(s, "spot", func(p page.Pointed) {
+			s.dropDown("mark", among(s, m.Screen, builder.Into(&m.Screen), meaning, ids...))
+			s.Quiet(phrase.T("editor.mark_hint"))
+			builder.On(s.Builder, "spot", func(p page.Pointed) {
 				m.X, m.Y = p.Point.X, p.Point.Y
 				s.changed()
 			})

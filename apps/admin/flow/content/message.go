@@ -13,38 +13,16 @@ import (
 // Msg is an input to Update: a message of package feed or page, or one of the types below.
 type Msg = any
 
-// Intent is a side effect that Update requests: feed.Send, Keep, ListFolder, Import, StopImport, CheckFiles or Draw.
+// Intent is a side effect that Update requests: feed.Send, page.ChooseFile, Keep, Import, StopImport, CheckFiles or Draw.
 type Intent = any
 
 // Keep asks to store unsaved work on this computer, for Config at the next start.
 type Keep struct{ Drafts Drafts }
 
-// ListFolder asks for the folders and usable files at a typed path. The empty path stands for the
-// newest files of the usual folders. The result is Listed.
-type ListFolder struct {
-	Path  string
-	Kinds []signage.Kind // that the files should become; if empty, any
-}
-
-// Listed is the content of a folder, or the one file that the path names.
-type Listed struct {
-	Asked   string
-	Parent  string // empty at the top
-	Entries []Entry
-	Failed  bool
-}
-
-// Entry is a file or a folder.
-type Entry struct {
-	Path, Name string
-	Folder     bool
-	Changed    queue.Moment
-}
-
 // Dropped reports files that were dropped on the window.
 type Dropped struct{ Paths []string }
 
-// Import asks to convert files and hand their pictures to the office. It ends an earlier one.
+// Import asks to convert files, or the pictures in folders, and hand their pictures to the office. It ends an earlier one.
 // The results are any number of Progress, then Imported.
 type Import struct {
 	Tag   int

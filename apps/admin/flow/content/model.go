@@ -4,28 +4,23 @@ import (
 	"slices"
 	"time"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/screenform"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/nav"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/refusal"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
-// Config is the tab's initial configuration.
+// Config is the section's initial configuration.
 type Config struct {
 	Zone   *time.Location
 	Self   string // this machine, which makes the identifiers of new items unique
 	Drafts Drafts // unsaved work from the last run
-}
-
-// User is the person at the window.
-type User struct {
-	Lang    string
-	Who     plan.PersonID // empty in an office without PINs
-	Forbids refusal.Check
 }
 
 // place identifies a page.
@@ -35,13 +30,11 @@ type place string
 const (
 	home       place = "list"
 	kinds      place = "kinds"
-	viewing    place = "item"
+	viewing    place = "theirs"
 	returning  place = "return"
 	erasing    place = "erase"
 	editing    place = "edit"
 	editingRow place = "row"
-	picking    place = "pick"
-	browsing   place = "files"
 	planning   place = "calendar"
 	asking     place = "why"
 )
@@ -51,30 +44,28 @@ type Model struct {
 	self    string
 	zone    *time.Location
 	now     queue.Moment
-	current bool // the office answers
-	level   int  // the office's feature level
+	level   int // the office's feature level
 	plan    *plan.Plan
 	signage signage.State
 	version int // counts the changes of signage
 	names   map[signage.ScreenID]string
 
-	user  User
+	win   section.Window
 	owner plan.PersonID // whose pages these are; it outlasts a sign-out
 
-	trail   []place // the pages above home, the shown one last
-	line    page.Line
+	nav     nav.State[place, sent]
 	remarks []File // of the last import, those with remarks
 	focus   string
 	turns   int // changes the page's name, and so applies focus
 	seq     int
 
 	shelf  shelf
-	search string
 	unit   plan.UnitID // of the list; AnyUnit is the user's own
 	chosen signage.ItemID
+	mine   bool           // the list shows the unsaved work on chosen, and not the office's item
+	picked bool           // by the user, and not by the list
 	note   string         // for returning the chosen item
 	works  []signage.File // of the chosen item, ticked for erasing
-	picker picker
 
 	work   Work   // in the editor
 	typing string // the field whose fault waits until it is left
@@ -82,9 +73,7 @@ type Model struct {
 	unkept bool
 	keptAt queue.Moment
 
-	sent      sent
 	undo      undoable
-	browser   browser
 	importing importing
 	stock     stock
 	preview   preview
@@ -97,21 +86,24 @@ type Model struct {
 
 // New returns the initial model.
 func New(cfg Config) Model {
-	return Model{self: cfg.Self, zone: cfg.Zone, drafts: cfg.Drafts, plan: &plan.Plan{}, unit: plan.AnyUnit, shelf: allShelves}
+	return Model{nav: nav.New[place, sent]("content", home), self: cfg.Self, zone: cfg.Zone, drafts: cfg.Drafts, plan: &plan.Plan{}, unit: plan.AnyUnit, shelf: allShelves}
 }
 
 // Home reports whether the first page is shown.
 func (m Model) Home() bool { return m.at() == home }
 
-// Page describes what the tab shows to a user.
-func (m Model) Page(u User) page.Page {
-	m.serve(u)
+// Page describes what the section shows to a user.
+func (m Model) Page(w section.Window) page.Page {
+	m.serve(w)
 	return m.sheet().Page
 }
 
 // Update applies a message.
-func Update(m Model, msg Msg, u User) (Model, []Intent) {
-	m.serve(u)
+func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
+	m.serve(w)
+	if outcome, _ := m.nav.Hear(msg); outcome != nil && outcome.Done { // each job is one command
+		m.succeeded(outcome.Job)
+	}
 	switch msg := msg.(type) {
 	case feed.News:
 		m.hear(msg)
@@ -121,12 +113,14 @@ func Update(m Model, msg Msg, u User) (Model, []Intent) {
 			m.keep()
 		}
 		m.checkFiles()
-	case feed.Contact:
-		m.current = msg.Current
-	case feed.Answered:
-		m.answered(msg)
-	case Listed:
-		m.listed(msg)
+	case section.Open:
+		m.turnTo(msg.Item)
+	case page.Left:
+		m.typing = ""
+	case page.FileChosen:
+		if msg.ID == dialogID {
+			m.beginImport([]string{msg.Path})
+		}
 	case Dropped:
 		m.beginImport(msg.Paths)
 	case Progress:
@@ -138,10 +132,13 @@ func Update(m Model, msg Msg, u User) (Model, []Intent) {
 	case Drawn:
 		m.drawn(msg)
 	default:
-		m.input(msg)
+		if builder.Control(msg) != "" {
+			m.work = m.work.clone() // controls write into it
+			m.sheet().Take(msg)
+		}
 	}
 	m.settle()
-	m.user.Forbids = nil
+	m.win.Forbids = nil
 	return m.flush()
 }
 
@@ -154,15 +151,18 @@ func (m Model) flush() (Model, []Intent) {
 func (m *Model) ask(i Intent) { m.intents = append(m.intents, i) }
 
 // serve turns to a user. Another person begins at the list, with unsaved work of their own.
-func (m *Model) serve(u User) {
-	m.user = u
-	if u.Who == "" || u.Who == m.owner {
+func (m *Model) serve(w section.Window) {
+	m.win = w
+	if w.Who == "" || w.Who == m.owner {
 		return
 	}
 	m.stopImport()
 	m.goHome()
-	m.owner, m.unit, m.shelf, m.search, m.note, m.undo = u.Who, plan.AnyUnit, allShelves, "", "", undoable{}
+	m.owner, m.unit, m.shelf, m.note, m.undo = w.Who, plan.AnyUnit, allShelves, "", undoable{}
+	m.choose("", false)
 	m.inherit()
+	m.keepOneChosen()
+	m.preview = preview{asked: Draw{Tag: m.preview.asked.Tag}, since: m.preview.asked.Tag + 1}
 }
 
 func (m *Model) hear(n feed.News) {
@@ -189,49 +189,45 @@ func same[T any](a, b []T) bool { return len(a) == len(b) && (len(a) == 0 || &a[
 
 // settle leaves a page whose subject is gone, and refreshes what is too costly to compute for each page.
 func (m *Model) settle() {
-	if _, known := m.signage.Item(m.chosen); !known && slices.Contains(m.trail, viewing) {
+	if _, known := m.signage.Item(m.chosen); !known && slices.ContainsFunc([]place{viewing, returning, erasing}, m.nav.Within) {
 		m.goHome()
-		m.line = page.Warn("editor.line_gone")
+		m.nav.Warn(phrase.T("editor.line_gone"))
+	}
+	if m.win.Entry != section.Content {
+		return
 	}
 	switch m.at() {
-	case editing:
-		m.findRivals(m.work.item())
-	case viewing:
-		m.findRivals(m.item())
+	case home:
+		m.keepOneChosen()
 	case planning:
 		m.planWeek()
 	}
-	m.redraw()
-}
-
-func (m *Model) at() place {
-	if len(m.trail) == 0 {
-		return home
+	if item, shown := m.subject(); shown {
+		m.findRivals(item)
+		m.redraw(item)
 	}
-	return m.trail[len(m.trail)-1]
 }
 
-// open shows a page above the present one. One that is already below is returned to.
+func (m *Model) at() place { return m.nav.At() }
+
 func (m *Model) open(p place) {
-	if i := slices.Index(m.trail, p); i >= 0 {
-		m.trail = m.trail[:i]
-	}
-	m.turn(append(slices.Clip(m.trail), p))
+	m.nav.Open(p)
+	m.remarks, m.focus, m.typing = nil, "", ""
 }
 
-func (m *Model) back() { m.turn(m.trail[:max(0, len(m.trail)-1)]) }
+func (m *Model) back() {
+	m.nav.Back()
+	m.open(m.at())
+}
 
+// goHome returns to the list, at what was in the editor.
 func (m *Model) goHome() {
-	m.turn(nil)
-	m.work, m.chosen = Work{}, ""
+	if _, unsaved := m.unsaved(m.work.Item); m.work.Item != "" {
+		m.choose(m.work.Item, unsaved)
+	}
+	m.open(home)
+	m.work = Work{}
 }
-
-func (m *Model) turn(trail []place) {
-	m.trail, m.line, m.remarks, m.focus, m.typing = trail, page.Line{}, nil, "", ""
-}
-
-func (m *Model) tell(t phrase.Text) { m.line = page.Line{Text: t} }
-func (m *Model) warn(t phrase.Text) { m.line = page.Line{Weight: page.Warning, Text: t} }
 
 // item returns the chosen item.
 func (m *Model) item() signage.Item {
@@ -241,7 +237,7 @@ func (m *Model) item() signage.Item {
 
 // may reports whether the user has a right in a unit.
 func (m *Model) may(r plan.Right, u plan.UnitID) bool {
-	return m.user.Who == "" || m.plan.MayInUnit(m.user.Who, r, u)
+	return m.win.Who == "" || m.plan.MayInUnit(m.win.Who, r, u)
 }
 
 // tends reports whether the user writes or approves for a unit.

@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"time"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -31,7 +31,10 @@ func (m *Model) subject() (signage.Item, bool) {
 	switch m.at() {
 	case editing, editingRow:
 		return m.work.item(), true
-	case viewing:
+	case home:
+		c, found := m.selected()
+		return c.Item, found
+	case viewing, returning:
 		return m.item(), true
 	case erasing:
 		return withAllWorks(m.item()), m.item().Post().Content.Kind.HasPages()
@@ -89,11 +92,7 @@ func (m *Model) showVariant() {
 }
 
 // redraw asks for a new picture if the page's would differ from the last one asked for.
-func (m *Model) redraw() {
-	item, shown := m.subject()
-	if !shown {
-		return
-	}
+func (m *Model) redraw(item signage.Item) {
 	p := &m.preview
 	if item.ID != p.item {
 		p.slide = 0
@@ -144,34 +143,29 @@ var noPicture image.Image = image.NewNRGBA(image.Rect(0, 0, 16, 9))
 
 func (m *Model) previewImage() image.Image { return cmp.Or(m.preview.drawn.Image, noPicture) }
 
-// previewColumn adds an item's picture, some buttons, those for its other slides and screens, and the
-// cautions. The picture makes room for these, and for what the page has to tell.
-func (s *sheet) previewColumn(item signage.Item, buttons ...screen.Item) {
-	cautions := s.cautions(item)
-	crowded := len(cautions)+len(s.remarks) > 0 || !s.line.Text.Empty()
-	s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: !crowded || s.at() == viewing})
+// previewColumn adds an item's picture, the ways to its other slides and screens, and the cautions.
+func (s *sheet) previewColumn(item signage.Item) {
+	s.Add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: true})
 	if all, shown := s.slides(item); len(all) > 1 {
 		label := phrase.T("editor.page_of", "Page", strconv.Itoa(shown+1), "Pages", strconv.Itoa(len(all)))
 		if all[0].Variant != all[len(all)-1].Variant {
 			label = phrase.Words(fmt.Sprintf("%d/%d · %s", shown+1, len(all), s.say(variantName(all[shown].Variant))))
 		}
-		buttons = append(buttons, s.labelled("next_slide", label, "arrow-right", func() { s.preview.slide, s.typing = (shown+1)%len(all), "" }))
+		s.Actions("previewing", s.Button("next_slide", label, func() { s.preview.slide, s.typing = (shown+1)%len(all), "" }))
 	}
 	if screens := s.screensFor(item); len(screens) > 1 {
-		name := phrase.Words(s.screenName(s.chosenAmong(screens)))
-		buttons = append(buttons, s.labelled("screen", name, "screen", s.offer("screen", s.screenOptions(screens))))
+		s.Select("screen", "editor.preview_on", s.screenOptions(screens))
 	}
-	s.actions("previewing", buttons...)
-	for _, text := range cautions {
-		s.caution(text)
+	for _, text := range s.cautions(item) {
+		s.Caution(text)
 	}
 }
 
-func (m *Model) screenOptions(screens []signage.Screen) (options []option) {
+func (m *Model) screenOptions(screens []signage.Screen) (options []builder.Option) {
 	chosen := m.chosenAmong(screens)
 	for _, v := range screens {
-		options = append(options, option{
-			label: phrase.Words(m.screenName(v)), detail: m.screenDetail(v), chosen: v.ID == chosen.ID, choose: func() { m.preview.screen = v.ID },
+		options = append(options, builder.Option{
+			ID: string(v.ID), Label: phrase.Words(m.screenName(v)), Detail: m.screenDetail(v), On: v.ID == chosen.ID, Choose: func() { m.preview.screen = v.ID },
 		})
 	}
 	return options
@@ -209,7 +203,7 @@ func (m *Model) illegible(screens []signage.Screen) (all []phrase.Text) {
 			})
 		})
 		if 0 < len(troubled) && len(troubled) < len(screens) {
-			p.Text = phrase.Words(m.few(mapped(troubled, m.screenName)) + ": " + m.say(p.Text))
+			p.Text = phrase.Words(m.few(builder.Each(troubled, m.screenName)) + ": " + m.say(p.Text))
 		}
 		all = append(all, p.Text)
 	}

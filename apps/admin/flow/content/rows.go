@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -38,7 +39,7 @@ func listingOf[T any](id string, all *[]T, most int, fresh T, row func(T) page.R
 // rows adds a listing to the editor.
 func (s *sheet) rows(l listing) {
 	if l.add != nil && l.count < l.most {
-		s.actions("adding_"+l.id, s.labelled("add_"+l.id, phrase.T("editor.add."+l.id), "plus", func() { s.addRow(l) }))
+		s.Actions("adding_"+l.id, s.Button("add_"+l.id, phrase.T("editor.add."+l.id), func() { s.addRow(l) }))
 	}
 	if l.count == 0 {
 		return
@@ -46,13 +47,10 @@ func (s *sheet) rows(l listing) {
 	rows := make([]page.Row, l.count)
 	for i := range rows {
 		rows[i] = l.row(i)
-		rows[i].ID = strconv.Itoa(i)
+		rows[i].ID, rows[i].Cells, rows[i].Detail = strconv.Itoa(i), builder.Cells(rows[i].Detail), phrase.Text{}
 	}
-	const wholeUpTo = 3
-	s.list(l.id, rows, func(row string) {
-		i, _ := strconv.Atoi(row)
-		s.openRow(l, i)
-	}).Whole = l.count <= wholeUpTo
+	const wholeUpTo = 8
+	s.Table(l.id, rows, func(i int) { s.openRow(l, i) }, "editor.row."+l.id, "editor.details").Whole = l.count <= wholeUpTo
 }
 
 func (m *Model) addRow(l listing) {
@@ -79,45 +77,44 @@ func (s *sheet) listing() (listing, bool) {
 func (s *sheet) rowPage() {
 	l, found := s.listing()
 	if !found {
-		s.foot(s.button("back", "arrow-left", s.closeRow), page.BackKey)
+		s.Escape(s.closeRow)
 		return
 	}
 	i := s.work.Row
-	s.Page.Title, s.Page.Share = phrase.T("editor.row."+l.id), 0.54
-	s.Page.Under = phrase.T("editor.row_of", "Row", strconv.Itoa(i+1), "Rows", strconv.Itoa(l.count))
+	s.Page.Bar = phrase.T("editor.row_of", "Row", strconv.Itoa(i+1), "Rows", strconv.Itoa(l.count))
 	l.form(i)
-	s.actions("order", s.moves(l, i)...)
-	if s.right(); len(s.Page.Right) == 0 {
+	s.Actions("order", s.moves(l, i)...)
+	if s.Right(); len(s.Page.Right) == 0 {
 		s.previewColumn(s.work.item())
 	}
-	s.foot(s.button("back", "arrow-left", func() { s.finishRow(l) }), page.BackKey)
-	s.foot(s.button("remove_row", "cross", func() {
+	s.Escape(func() { s.finishRow(l) })
+	s.Foot(s.button("remove_row", func() {
 		l.remove(i)
 		s.closeRow()
 		s.changed()
 	}), "")
 	if l.add != nil && l.count < l.most {
-		s.foot(s.labelled("add_next", phrase.T("editor.add."+l.id), "plus", func() {
+		s.Foot(s.Button("add_next", phrase.T("editor.add."+l.id), func() {
 			if !s.work.Fresh && s.finishRow(l) {
 				s.addRow(l)
 			}
 		}), newKey)
 	}
-	s.lead(s.button("done", "check", func() { s.finishRow(l) }), page.ForwardKey)
+	s.Main(s.button("done", func() { s.finishRow(l) }), page.ForwardKey)
 }
 
 func (s *sheet) moves(l listing, i int) (items []screen.Item) {
-	move := func(id, glyph string, to int) {
+	move := func(id string, to int) {
 		if l.swap != nil && 0 <= to && to < l.count {
-			items = append(items, s.button(id, glyph, func() {
+			items = append(items, s.button(id, func() {
 				l.swap(i, to)
 				s.work.Row = to
 				s.changed()
 			}))
 		}
 	}
-	move("earlier", "arrow-up", i-1)
-	move("later", "arrow-down", i+1)
+	move("earlier", i-1)
+	move("later", i+1)
 	return items
 }
 
@@ -126,7 +123,8 @@ func (s *sheet) moves(l listing, i int) (items []screen.Item) {
 func (m *Model) finishRow(l listing) bool {
 	for _, t := range m.work.Typed {
 		if t.List != "" && !t.Fault.Empty() {
-			m.typing, m.line = "", page.Warn("editor.line_mend_row")
+			m.typing = ""
+			m.nav.Warn(phrase.T("editor.line_mend_row"))
 			return false
 		}
 	}

@@ -1,65 +1,35 @@
 package content
 
 import (
-	"strconv"
-
-	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
-	"okienko/internal/ui/refusal"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
 
 // sent is the command whose answer is awaited.
 type sent struct {
-	tag     string
 	command signage.Command
 	by      plan.PersonID
 	item    signage.Ref
 	done    phrase.Text
 }
 
-func (s sent) waiting() bool { return s.tag != "" }
-
 // undoable is the user's last action: a change of an item, or work that was thrown away.
 type undoable struct {
 	item      signage.Ref // as the change has left it
 	discarded *Work
+	said      phrase.Text // the notice about it, which gets the button
 }
 
 // send sends a command about an item. done is said when it has succeeded.
 func (m *Model) send(c signage.Command, item signage.Ref, done phrase.Text) {
-	switch {
-	case !m.current:
-		m.line = page.Warn("editor.line_offline")
-	case m.sent.waiting():
-		m.line = page.Warn("editor.line_waiting")
-	default:
-		m.seq++
-		m.sent = sent{"content-" + strconv.Itoa(m.seq), c, m.owner, item, done}
-		m.tell(phrase.T("admin.line_running"))
-		m.keep()
-		m.ask(feed.Send{Tag: m.sent.tag, Command: c})
-	}
+	m.keep()
+	m.intents = append(m.intents, m.nav.Send(sent{c, m.owner, item, done}, c)...)
 }
 
-func (m *Model) answered(a feed.Answered) {
-	s := m.sent
-	if !s.waiting() || a.Tag != s.tag {
-		return
-	}
-	if a.Lost { // the outcome follows
-		m.line = page.Warn("editor.line_waiting")
-		return
-	}
-	m.sent = sent{}
-	if r := a.Answer.Refusal; r != nil {
-		m.warn(refusal.Text(r))
-		return
-	}
+func (m *Model) succeeded(s sent) {
 	s.item.Revision++
-	finished := m.chosen == s.item.Item || m.at() == home
+	finished := m.chosen == s.item.Item && m.at() != editing && m.at() != editingRow
 	if save, ok := s.command.(signage.SaveItem); ok {
 		finished = m.saved(s, &save.Post)
 	}
@@ -68,10 +38,10 @@ func (m *Model) answered(a feed.Answered) {
 	}
 	if finished {
 		m.goHome()
-		m.shelf, m.search = allShelves, ""
+		m.choose(s.item.Item, false)
 	}
-	m.undo = undoable{item: s.item}
-	m.tell(s.done)
+	m.undo = undoable{item: s.item, said: s.done}
+	m.nav.Tell(s.done)
 }
 
 // saved forgets work that the office now has, and reports whether the editor shows it. What was
@@ -94,7 +64,8 @@ func (m *Model) saved(s sent, post *signage.Post) (shown bool) {
 // overtaken returns the item of the work in the editor if somebody has changed it meanwhile.
 func (m *Model) overtaken() (signage.Item, bool) {
 	item, known := m.signage.Item(m.work.Item)
-	mine := m.sent.waiting() && m.sent.item.Item == item.ID
+	job, busy := m.nav.Job()
+	mine := busy && job.item.Item == item.ID
 	return item, known && !mine && item.Revision > m.work.Revision && !samePost(item.Post(), &m.work.Post)
 }
 
@@ -128,9 +99,9 @@ func (m *Model) save(phase signage.Phase) {
 	}
 	switch {
 	case m.awaitsFile():
-		m.line = page.Warn("editor.line_importing")
+		m.nav.Warn(phrase.T("editor.line_importing"))
 	case overtaken:
-		m.line = page.Warn("editor.line_overtaken")
+		m.nav.Warn(phrase.T("editor.line_overtaken"))
 	case wrong != "":
 		m.pointAt(wrong)
 	default:
@@ -161,15 +132,15 @@ var lacks = map[string]struct {
 	part  part
 	focus string
 }{
-	"title": {contentPart, "title"}, "media": {contentPart, "previewing"}, "at": {contentPart, "at"}, "data": {contentPart, ""},
-	"audience": {wherePart, "audience"}, "until": {whenPart, "until"}, "ended": {whenPart, "until"}, "every_weeks": {whenPart, "from"},
+	"title": {contentPart, "title"}, "media": {contentPart, "choose_file"}, "at": {contentPart, "at"}, "data": {contentPart, ""},
+	"audience": {whenPart, "audience"}, "until": {whenPart, "until"}, "ended": {whenPart, "until"}, "every_weeks": {whenPart, "from"},
 	"consent": {morePart, "consent"}, "consent_over": {morePart, "consent_until"}, "past": {contentPart, "at"},
 }
 
 func (m *Model) pointAt(field string) {
 	where, known := lacks[field]
 	if !known {
-		m.line = page.Warn("editor.line_too_much")
+		m.nav.Warn(phrase.T("editor.line_too_much"))
 		return
 	}
 	if where.part == morePart && m.work.Part != morePart {
@@ -184,5 +155,5 @@ func (m *Model) point(at Position, id string, why phrase.Text) {
 	m.write(m.work)
 	m.focus = id
 	m.turns++
-	m.warn(why)
+	m.nav.Warn(why)
 }

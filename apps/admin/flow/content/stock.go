@@ -33,9 +33,9 @@ const (
 // checkFiles looks for lost files, and keeps those of unsaved work in the office. Members take files
 // only from a writer, so work that has waited over a weekend gets them back at the sign-in.
 func (m *Model) checkFiles() {
-	writes := m.user.Forbids(signage.SaveItem{Unit: plan.AnyUnit, Phase: signage.Draft}) == nil
+	writes := m.win.Forbids(signage.SaveItem{Unit: plan.AnyUnit, Phase: signage.Draft}) == nil
 	key := stockKey{writes, m.now.Time().Truncate(checkEvery)}
-	if !m.current || m.plan.Revision == 0 || m.stock.waiting || key == m.stock.asked && same(m.signage.Items, m.stock.items) {
+	if !m.win.Current || m.plan.Revision == 0 || m.stock.waiting || key == m.stock.asked && same(m.signage.Items, m.stock.items) {
 		return
 	}
 	m.stock.asked, m.stock.items = key, m.signage.Items

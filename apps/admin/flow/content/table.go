@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office/signage"
 )
 
@@ -21,7 +21,7 @@ type Column struct {
 
 func columnsOf(g signage.Grid, from int, shown bool) (all []Column) {
 	for i, name := range g.Header {
-		all = append(all, Column{from + i, name, mapped(g.Rows, func(cells []string) string { return cells[i] }), shown})
+		all = append(all, Column{from + i, name, builder.Each(g.Rows, func(cells []string) string { return cells[i] }), shown})
 	}
 	return all
 }
@@ -60,29 +60,28 @@ func (m *Model) changeSpare(change func(cells []string) []string) {
 	}
 }
 
-// columnsButton offers a table's columns to be ticked, each with its first cells.
-func (s *sheet) columnsButton() []screen.Item {
+// columnChoice offers a table's columns to be ticked, each with its first cells.
+func (s *sheet) columnChoice() {
 	const examples = 3
 	all := s.work.allColumns()
 	if len(all) < 2 {
-		return nil
+		return
 	}
-	var options []option
+	var options []builder.Option
 	for i, c := range all {
 		first := slices.Clone(c.Cells[:min(len(c.Cells), examples)])
-		options = append(options, option{label: orUntitled(c.Name), detail: dotted(first...), chosen: c.shown, several: true, choose: func() { s.tickColumn(i) }})
+		options = append(options, builder.Option{ID: strconv.Itoa(i), Label: orUntitled(c.Name), Detail: dotted(first...), On: c.shown, Choose: func() { s.tickColumn(i) }})
 	}
-	label := phrase.T("editor.some_columns", "Some", strconv.Itoa(len(all)-len(s.work.Spare)), "All", strconv.Itoa(len(all)))
-	return []screen.Item{s.labelled("shown_columns", label, "tiles", s.offer("shown_columns", options))}
+	s.dropDown("shown_columns", options).Ticks = true
 }
 
 func (m *Model) tickColumn(i int) {
 	all, shown := m.work.allColumns(), len(m.work.Post.Content.Data.Table.Header)
 	switch {
 	case all[i].shown && shown == 1:
-		m.line = page.Warn("editor.line_last_column")
+		m.nav.Warn(phrase.T("editor.line_last_column"))
 	case !all[i].shown && shown == signage.MaxColumns:
-		m.line = page.Warn("editor.line_many_columns", "Most", strconv.Itoa(signage.MaxColumns))
+		m.nav.Warn(phrase.T("editor.line_many_columns", "Most", strconv.Itoa(signage.MaxColumns)))
 	default:
 		all[i].shown = !all[i].shown
 		m.work.setColumns(all)
@@ -95,7 +94,7 @@ func (s *sheet) columns() listing {
 	g := &s.work.Post.Content.Data.Table
 	l := listingOf("columns", &g.Header, signage.MaxColumns, "",
 		func(name string) page.Row {
-			return page.Row{Glyph: "tiles", Text: orUntitled(name), End: phrase.T("editor.row.columns")}
+			return page.Row{Glyph: "tiles", Text: orUntitled(name)}
 		},
 		func(name *string) { s.text("column", name, signage.MaxCell) })
 	each := func(change func(cells []string) []string) {

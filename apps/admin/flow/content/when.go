@@ -3,9 +3,11 @@ package content
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
@@ -18,43 +20,40 @@ var weekdays = []time.Weekday{time.Monday, time.Tuesday, time.Wednesday, time.Th
 
 func (s *sheet) whenForm() {
 	when := &s.work.Post.Schedule
-	s.date("from", when.From, dayStart, into(&when.From))
-	s.date("until", when.Until, dayEnd, into(&when.Until))
+	s.audienceChoice()
+	s.date("from", when.From, dayStart, builder.Into(&when.From))
+	s.date("until", when.Until, dayEnd, builder.Into(&when.Until))
 	s.field("parts", screenform.PartsText(when.Parts), func(text string) phrase.Text {
 		return setRead(when, "editor.fault.parts", func(next *signage.Schedule) (ok bool) {
 			next.Parts, ok = screenform.ReadParts(text)
 			return ok
 		})
 	}).Half = true
-	s.daysOpener(when)
-	s.opener("repeat", s.repeatOptions(when)).Half = true
+	s.dayChoice(when)
+	s.dropDown("repeat", s.repeatOptions(when)).Half = true
 	s.field("except", datesText(when.Except), func(text string) phrase.Text {
 		return setRead(when, "editor.fault.except", func(next *signage.Schedule) (ok bool) {
 			next.Except, ok = readDates(text, s.dateOf(s.now))
 			return ok
 		})
 	}).Half = true
-	s.quiet(phrase.T("editor.when_hint"))
+	s.Quiet(phrase.T("editor.when_hint"))
 }
 
-func (s *sheet) daysOpener(when *signage.Schedule) {
-	var options []option
-	var ticked []string
+func (s *sheet) dayChoice(when *signage.Schedule) {
+	var options []builder.Option
 	tick := func(label phrase.Text, on bool, toggle func()) {
-		options = append(options, option{label: label, chosen: on, several: true, choose: func() {
+		options = append(options, builder.Option{ID: strconv.Itoa(len(options)), Label: label, On: on, Choose: func() {
 			toggle()
 			s.changed()
 		}})
-		if on {
-			ticked = append(ticked, s.say(label))
-		}
 	}
 	for _, d := range weekdays {
 		tick(phrase.Words(s.weekdayName(d)), slices.Contains(when.Weekdays, d), func() { when.Weekdays = screenform.Toggled(when.Weekdays, d) })
 	}
 	tick(phrase.T("editor.working_days"), when.WorkingDays, func() { when.WorkingDays = !when.WorkingDays })
-	b := s.opener("days", options)
-	b.Value, b.Half = cmp.Or(strings.Join(ticked, ", "), s.say(phrase.T("editor.every_day"))), true
+	b := s.dropDown("days", options)
+	b.Empty, b.Half, b.Ticks = phrase.T("editor.every_day"), true, true
 }
 
 // setRead changes a schedule's list if its text can be read and the rules take a list that long.
@@ -80,7 +79,7 @@ func readDates(text string, today calendar.Date) (dates []calendar.Date, ok bool
 }
 
 func datesText(dates []calendar.Date) string {
-	return strings.Join(mapped(dates, calendartext.Date), ", ")
+	return strings.Join(builder.Each(dates, calendartext.Date), ", ")
 }
 
 // repeat is in which weeks something hangs.
@@ -100,7 +99,7 @@ func (r repeat) name() phrase.Text {
 	return phrase.T("editor.every_week")
 }
 
-func (s *sheet) repeatOptions(when *signage.Schedule) []option {
+func (s *sheet) repeatOptions(when *signage.Schedule) []builder.Option {
 	all := []repeat{{1, 0}, {2, 0}, {3, 0}, {4, 0}, {6, 0}, {8, 0}, {1, 1}, {1, 2}, {1, 3}, {1, 4}, {1, signage.LastWeek}}
 	if !slices.Contains(all, repeatOf(*when)) {
 		all = append(all, repeatOf(*when))
@@ -114,7 +113,7 @@ func (s *sheet) repeatOptions(when *signage.Schedule) []option {
 	}, repeat.name, all...)
 }
 
-func (m *Model) weekdayName(d time.Weekday) string { return i18n.Weekday(m.user.Lang, d) }
+func (m *Model) weekdayName(d time.Weekday) string { return i18n.Weekday(m.win.Lang, d) }
 
 // withinConsent returns a post's schedule, cut short by the end of its consent.
 func withinConsent(p *signage.Post) signage.Schedule {
@@ -148,11 +147,11 @@ func (m *Model) whenText(when signage.Schedule) phrase.Text {
 		}
 	}
 	days := slices.DeleteFunc(slices.Clone(weekdays), func(d time.Weekday) bool { return !slices.Contains(when.Weekdays, d) })
-	add(len(days) > 0, "editor.when.weekdays", strings.Join(mapped(days, m.weekdayName), ", "))
+	add(len(days) > 0, "editor.when.weekdays", strings.Join(builder.Each(days, m.weekdayName), ", "))
 	add(repeatOf(when) != repeat{every: 1}, "editor.when.repeat", m.say(repeatOf(when).name()))
 	add(when.WorkingDays, "editor.when.working_days", "")
 	add(len(when.Parts) > 0, "editor.when.parts", screenform.PartsText(when.Parts))
-	add(len(when.Except) > 0, "editor.when.except", m.few(mapped(when.Except, calendartext.Date)))
+	add(len(when.Except) > 0, "editor.when.except", m.few(builder.Each(when.Except, calendartext.Date)))
 	return m.sentences(all...)
 }
 

@@ -3,22 +3,20 @@ package content
 import (
 	"slices"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/phrase"
 	"okienko/office/signage"
 )
 
-// whereForm lists everything that an audience can name, to be ticked.
-func (s *sheet) whereForm() {
+// audienceChoice offers everything that an audience can name, to be ticked.
+func (s *sheet) audienceChoice() {
 	a := &s.work.Post.Audience
 	chooser := screenform.Chooser{
-		Plan: s.plan, Lang: s.user.Lang, Screens: s.signage.Screens, Reached: s.reached,
+		Plan: s.plan, Lang: s.win.Lang, Screens: s.signage.Screens, Reached: s.reached,
 		Describe: func(v signage.Screen) (string, phrase.Text) { return s.screenName(v), s.screenDetail(v) },
 	}
-	s.list("audience", chooser.Rows(*a), func(row string) {
-		*a = screenform.Toggle(*a, row)
-		s.changed()
-	}).Ticks = true
+	s.dropDown("audience", chooser.Options(a, s.changed)).Ticks = true
 }
 
 func (m *Model) screenDetail(v signage.Screen) phrase.Text {
@@ -39,5 +37,5 @@ func (m *Model) whereText(a signage.Audience) phrase.Text {
 	if len(screens) == 0 {
 		return phrase.T("editor.on_no_screen")
 	}
-	return phrase.Plural("editor.on_screens", len(screens), "Names", m.few(mapped(screens, m.screenName)))
+	return phrase.Plural("editor.on_screens", len(screens), "Names", m.few(builder.Each(screens, m.screenName)))
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -17,25 +18,18 @@ import (
 )
 
 // say translates t, for embedding in another text.
-func (m *Model) say(t phrase.Text) string { return i18n.Say(m.user.Lang, t) }
+func (m *Model) say(t phrase.Text) string { return i18n.Say(m.win.Lang, t) }
 
 func sayPolish(t phrase.Text) string { return i18n.Say(string(signage.Polish), t) }
 
 // sentences joins texts into one.
 func (m *Model) sentences(all ...phrase.Text) phrase.Text {
-	return phrase.Words(i18n.SayAll(m.user.Lang, slices.DeleteFunc(all, phrase.Text.Empty)))
+	return phrase.Words(i18n.SayAll(m.win.Lang, slices.DeleteFunc(all, phrase.Text.Empty)))
 }
 
 // dotted joins the parts of a row's detail.
 func dotted(parts ...string) phrase.Text {
 	return phrase.Words(strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " · "))
-}
-
-func mapped[T any](all []T, name func(T) string) (names []string) {
-	for _, v := range all {
-		names = append(names, name(v))
-	}
-	return names
 }
 
 // few lists names; of many, only the first.
@@ -61,7 +55,7 @@ func orUntitled(title string) phrase.Text {
 }
 
 func (m *Model) titles(ids []signage.ItemID) string {
-	return m.few(mapped(ids, func(id signage.ItemID) string {
+	return m.few(builder.Each(ids, func(id signage.ItemID) string {
 		item, _ := m.signage.Item(id)
 		return m.say(titleOf(item.Live))
 	}))
@@ -69,7 +63,7 @@ func (m *Model) titles(ids []signage.ItemID) string {
 
 func (m *Model) unitName(id plan.UnitID) string {
 	u, _ := m.plan.Unit(id)
-	return cmp.Or(u.Name.In(m.user.Lang), string(id), m.say(phrase.T("editor.office")))
+	return cmp.Or(u.Name.In(m.win.Lang), string(id), m.say(phrase.T("editor.office")))
 }
 
 func (m *Model) screenName(s signage.Screen) string {
@@ -138,7 +132,7 @@ func (m *Model) readMoment(text string, e edge) (at queue.Moment, ok bool) {
 // saidMoment formats a moment for a sentence: "24 grudnia, 18:00".
 func (m *Model) saidMoment(at queue.Moment, e edge) string {
 	day, clock := m.written(at, e)
-	text := i18n.DayOfMonth(m.user.Lang, m.local(m.momentOn(day, 0)))
+	text := i18n.DayOfMonth(m.win.Lang, m.local(m.momentOn(day, 0)))
 	if day.Year != m.dateOf(m.now).Year {
 		text += " " + strconv.Itoa(day.Year)
 	}

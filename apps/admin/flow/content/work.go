@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -105,10 +104,14 @@ func (m *Model) newID() signage.ItemID {
 // write opens the editor.
 func (m *Model) write(w Work) {
 	m.work = w.clone()
-	if m.work.Part == "" {
+	switch m.work.Part {
+	case "":
 		m.work.Part = contentPart
+	case "where": // in drafts of earlier versions
+		m.work.Part = whenPart
 	}
-	m.turn([]place{editing})
+	m.open(home)
+	m.open(editing)
 	if w.List != "" {
 		m.open(editingRow)
 	}
@@ -168,9 +171,7 @@ func (d Drafts) find(who plan.PersonID, id signage.ItemID) (Work, bool) {
 func (m *Model) changed() {
 	m.work.Fresh, m.work.ErasedWith, m.work.Works = false, m.erasedWith(m.work), m.worksIn(m.work)
 	m.store(m.owner, m.work)
-	if !m.sent.waiting() {
-		m.line = page.Line{}
-	}
+	m.nav.Clear()
 }
 
 func (m *Model) store(who plan.PersonID, w Work) {
@@ -249,7 +250,7 @@ func (m *Model) lostWorks(w Work) bool {
 // dropErased forgets unsaved editions and copies of the items that the end of a consent has erased,
 // also while the window was closed.
 func (m *Model) dropErased() {
-	if !m.current || m.plan.Revision == 0 {
+	if !m.win.Current || m.plan.Revision == 0 {
 		return
 	}
 	erased := func(w Work) bool {
@@ -266,7 +267,7 @@ func (m *Model) dropErased() {
 	}
 	if erased(m.work) {
 		m.goHome()
-		m.line = page.Warn("editor.line_gone")
+		m.nav.Warn(phrase.T("editor.line_gone"))
 	}
 }
 
@@ -285,6 +286,7 @@ func (m Model) Keep() (Model, []Intent) {
 
 // NotKept takes note that Keep has failed. It is tried again.
 func (m Model) NotKept() Model {
-	m.unkept, m.line = true, page.Warn("editor.line_not_kept")
+	m.unkept = true
+	m.nav.Warn(phrase.T("editor.line_not_kept"))
 	return m
 }

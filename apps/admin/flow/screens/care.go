@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -32,8 +34,8 @@ type Order struct {
 	Action remote.Action
 }
 
-// Add asks for the pages that admit the computer of a new screen.
-type Add struct{}
+// addScreen asks for the pages that admit the computer of a new screen.
+var addScreen = section.Open{Entry: section.Computers, Item: "add:hall"}
 
 // Ordered is the result of an Order. Why is empty on success, and otherwise a catalogue key.
 type Ordered struct {
@@ -42,101 +44,79 @@ type Ordered struct {
 	Why     string
 }
 
-// screenshot is the last picture of the chosen screen.
+// screenshot is the last picture of a screen.
 type screenshot struct {
+	of    signage.ScreenID
 	image image.Image
 	at    queue.Moment
 }
 
-// The controls of the first page. Other buttons are named after the page that they open, or after their order.
-const (
-	screensID = "screens"
-	addID     = "add_screen"
-)
-
-func (m Model) homePage() page.Page {
-	p := page.Page{
-		Title: phrase.T("screens.title"),
-		Buttons: []screen.Item{
-			keyed(page.Button(string(sources), phrase.T("screens.title_sources"), "globe"), firstKey),
-			keyed(page.Button(string(plays), phrase.T("plays.title"), "document"), secondKey),
-			keyed(page.Button(string(pastAlerts), phrase.T("alert.title_past"), "clock"), thirdKey),
-		},
+func (s *sheet) homePage() {
+	key, _ := s.firstKeys()
+	for _, to := range []struct {
+		place
+		key string
+	}{{sources, key}, {plays, secondKey}, {pastAlerts, thirdKey}} {
+		s.Head(s.Button(string(to.place), title(to.place), func() { s.open(to.place) }), to.key)
 	}
-	if len(m.state.Screens) == 0 {
-		p.Left = []page.Block{{Kind: page.Lead, Text: phrase.T("screens.none")}, m.addBlock()}
-		return p
+	empty := phrase.T("screens.add_who")
+	if s.win.Forbids(machines.InviteMachine{}) == nil {
+		empty = phrase.T("screens.none")
+		s.Head(s.Button("add_screen", phrase.T("screens.do_add"), func() { s.request(addScreen) }), "")
 	}
-	var rows, troubled []page.Row
-	running := 0
-	for _, s := range m.byUnit(m.state.Screens) {
-		d := m.win.Device(s.ID)
-		row := m.screenRow(s, d)
-		if rows = append(rows, row); row.Warn {
-			troubled = append(troubled, page.Row{Text: row.Text, End: row.Detail, Warn: true})
-		}
+	s.failingSource()
+	all, running := s.byUnit(s.state.Screens), 0
+	chosen := selected(all, func(v signage.Screen) bool { return v.ID == s.screen })
+	rows := builder.Each(all, func(v signage.Screen) page.Row {
+		d := s.outside.Device(v.ID)
 		if d.Runs {
 			running++
 		}
+		return page.Row{ID: string(v.ID), Text: phrase.Words(d.Name), On: v.ID == all[chosen].ID, Cells: []page.Cell{stateCell(s.screenState(v, d)), {Text: s.unitName(v.Settings.Unit)}}}
+	})
+	table := s.Table("screens", rows, func(i int) { s.chooseScreen(all[i].ID) }, "plays.head_screen", "screens.head_state", "screens.field_unit")
+	table.Empty, table.Filter, table.Columns[2].Extra = empty, len(all) > filterAbove, true
+	if len(all) == 0 {
+		return
 	}
-	for _, s := range m.state.Sources {
-		if s.Failing != 0 {
-			troubled = append(troubled, page.Row{Text: phrase.Words(s.Name), End: m.sourceState(s), Warn: true})
-		}
+	s.Page.Share, s.Page.Focus = 0.6, "screens"
+	s.Page.Under = phrase.T("screens.running", "Some", strconv.Itoa(running), "All", strconv.Itoa(len(all)))
+	s.Opens("screens", string(setting))
+	s.Right()
+	table.Items = s.screenDetails(all[chosen])
+	if s.picked {
+		s.Escape(s.back)
 	}
-	p.Share = 0.62
-	p.Left = []page.Block{{Kind: page.List, ID: screensID, Rows: rows}}
-	p.Right = []page.Block{{Kind: page.Lead, ID: "running", Text: phrase.T("screens.running", "Some", strconv.Itoa(running), "All", strconv.Itoa(len(rows)))}}
-	if len(troubled) > 0 {
-		p.Right = append(p.Right, page.Block{Kind: page.Facts, ID: "troubled", Rows: troubled})
-	}
-	p.Right = append(p.Right, m.addBlock(), quiet(phrase.T("screens.pick_how")))
-	return p
 }
 
-// addBlock offers to add a screen, or says who can.
-func (m Model) addBlock() page.Block {
-	if m.win.Forbids(machines.InviteMachine{}) != nil {
-		return quiet(phrase.T("screens.add_who"))
+// filterAbove is the number of rows that need no filter.
+const filterAbove = 12
+
+// failingSource names the first source that cannot be read, and leads to all.
+func (s *sheet) failingSource() {
+	if i := slices.IndexFunc(s.state.Sources, func(v signage.Source) bool { return v.Failing != 0 }); i >= 0 {
+		v := s.state.Sources[i]
+		s.In(&s.Page.Top)
+		s.Caution(phrase.T("screens.source_trouble", "Name", v.Name, "Time", s.when(v.Failing)), s.Button("failing", phrase.T("screens.do_show"), func() {
+			s.open(sources)
+			s.source = v.ID
+		}))
+		s.In(&s.Page.Left)
 	}
-	return page.Block{Kind: page.Actions, Items: []screen.Item{page.Button(addID, phrase.T("screens.do_add"), "plus")}}
 }
 
-func (m Model) homeTakes(msg Msg) (Model, []Intent) {
-	switch msg := msg.(type) {
-	case page.Picked:
-		if _, known := m.state.Screen(signage.ScreenID(msg.Row)); known {
-			m.screen, m.shot = signage.ScreenID(msg.Row), screenshot{}
-			return m.turn(oneScreen), nil
-		}
-	case page.Pressed:
-		switch to := place(msg.ID); to {
-		case plays:
-			return m.turn(to).recount(), nil
-		case sources, pastAlerts:
-			return m.turn(to), nil
-		case addID:
-			return m, []Intent{Add{}}
-		}
-	}
-	return m, nil
-}
+func (m *Model) chooseScreen(id signage.ScreenID) { m.screen, m.picked = id, true }
 
 // byUnit returns screens in the order of their units.
-func (m Model) byUnit(list []signage.Screen) []signage.Screen {
+func (m *Model) byUnit(list []signage.Screen) []signage.Screen {
 	units := m.units()
 	return slices.SortedStableFunc(slices.Values(list), func(a, b signage.Screen) int {
 		return slices.Index(units, a.Settings.Unit) - slices.Index(units, b.Settings.Unit)
 	})
 }
 
-func (m Model) screenRow(s signage.Screen, d Device) page.Row {
-	state, warn := m.screenState(s, d)
-	return page.Row{ID: string(s.ID), Glyph: "screen", Text: phrase.Words(d.Name), Detail: state, Warn: warn, End: m.unitName(s.Settings.Unit)}
-}
-
 // screenState returns the most important thing about a screen, and whether somebody must act.
-func (m Model) screenState(s signage.Screen, d Device) (_ phrase.Text, warn bool) {
+func (m *Model) screenState(s signage.Screen, d Device) (_ phrase.Text, warn bool) {
 	switch {
 	case !m.win.Current:
 		return phrase.T("screens.state_unknown"), false
@@ -170,83 +150,71 @@ func showing(s remote.Status) phrase.Text {
 	return phrase.T("screens.shows_item", "Title", s.Showing)
 }
 
-func (m Model) screenPage() page.Page {
-	s, _ := m.state.Screen(m.screen)
-	d, why := m.win.Device(s.ID), m.forbidden(signage.SetScreen{Screen: s.ID, Settings: s.Settings})
-	order := func(a remote.Action, glyph string) screen.Item {
-		b := page.Button(string(a), phrase.T("admin.order."+string(a)), glyph)
-		b.Off = !why.Empty() || !slices.Contains(d.Takes, a)
+// screenDetails shows the selected screen, and returns what can be done to it.
+func (s *sheet) screenDetails(v signage.Screen) []screen.Item {
+	d, why := s.outside.Device(v.ID), s.forbidden(signage.SetScreen{Screen: v.ID, Settings: v.Settings})
+	s.Lead(phrase.Words(d.Name))
+	if len(d.Takes) == 0 {
+		s.Quiet(phrase.T("screens.silent_how"))
+	} else if s.shot.of == v.ID {
+		taken := phrase.T("screens.picture_at", "Time", s.when(s.shot.at))
+		s.Add(page.Block{Kind: page.Photo, ID: "picture", Text: taken, Image: s.shot.image, Whole: true})
+		s.Quiet(taken)
+	}
+	orders := builder.Each([]remote.Action{remote.Identify, remote.Picture, remote.Restart}, func(a remote.Action) screen.Item {
+		b := s.allowed(why, string(a), "screens.order."+string(a), func() { s.order(Order{v.ID, a}) })
+		b.Off = b.Off || !slices.Contains(d.Takes, a)
 		return b
-	}
-	settings := keyed(page.Button(string(setting), phrase.T("screens.title_settings"), "sliders"), firstKey)
-	settings.Off = !why.Empty()
-	p := page.Page{
-		Title: phrase.Words(d.Name), Under: m.unitName(s.Settings.Unit),
-		Left: []page.Block{{Kind: page.Facts, ID: "facts", Rows: append(m.screenFacts(s, d), d.Facts()...)}},
-		Right: []page.Block{{Kind: page.Actions, Items: []screen.Item{
-			order(remote.Identify, "hand"), order(remote.Picture, "screen"), order(remote.Restart, "undo"),
-		}}},
-		Buttons: []screen.Item{back(), settings},
-	}
-	switch {
-	case !why.Empty():
-		p.Right = append(p.Right, quiet(why))
-	case len(d.Takes) == 0:
-		p.Right = append(p.Right, quiet(phrase.T("screens.silent_how")))
-	case m.shot.image != nil:
-		taken := phrase.T("admin.picture_at", "Time", m.when(m.shot.at))
-		p.Right = append(p.Right, quiet(taken), page.Block{Kind: page.Photo, ID: "picture", Text: taken, Image: m.shot.image})
-	}
-	return p
+	})
+	s.Actions("orders", orders...)
+	s.screenFacts(v, d)
+	s.Quiet(why)
+	_, key := s.firstKeys()
+	s.Foot(s.allowed(why, string(setting), "screens.do_settings", func() {
+		s.screen, s.settings = v.ID, formOf(v.Settings)
+		s.nav.Open(setting)
+	}), key)
+	return slices.Concat(s.Page.Buttons, orders)
 }
 
-func (m Model) screenFacts(s signage.Screen, d Device) []page.Row {
-	state, warn := m.screenState(s, d)
-	rows := []page.Row{{Text: phrase.T("admin.fact_state"), End: state, Warn: warn}}
+func (s *sheet) screenFacts(v signage.Screen, d Device) {
+	state, warn := s.screenState(v, d)
+	s.Facts(page.Row{Text: phrase.T("screens.head_state"), End: state, Warn: warn})
 	if warn && d.Runs {
-		rows = append(rows, fact("screens.fact_now", showing(d.Status)))
+		s.Fact("screens.fact_now", showing(d.Status))
 	}
 	if d.Status.Broken != "" {
-		rows = append(rows, fact("screens.fact_remedy", phrase.T("screens.broken_how")))
+		s.Fact("screens.fact_remedy", phrase.T("screens.broken_how"))
 	}
 	if n := d.Status.FilesMissing; n > 0 {
-		rows = append(rows, fact("screens.fact_files", phrase.T("screens.files_how", "Number", strconv.Itoa(n))))
+		s.Fact("screens.fact_files", phrase.T("screens.files_how", "Number", strconv.Itoa(n)))
 	}
-	return append(rows,
-		fact("screens.field_layout", layoutName(s.Settings.Layout)),
-		fact("screens.field_hours", phrase.Words(m.hoursInBrief(s.Settings))),
-		fact("screens.fact_panel", phrase.Words(strconv.Itoa(s.Panel.Width)+" × "+strconv.Itoa(s.Panel.Height))),
-	)
+	s.Fact("screens.field_layout", layoutName(v.Settings.Layout))
+	s.Fact("screens.field_hours", phrase.Words(s.hoursInBrief(v.Settings)))
+	s.Fact("screens.fact_panel", phrase.Words(strconv.Itoa(v.Panel.Width)+" × "+strconv.Itoa(v.Panel.Height)))
+	s.Facts(d.Facts()...)
 }
 
-func (m Model) screenTakes(msg Msg) (Model, []Intent) {
-	pressed, _ := msg.(page.Pressed)
-	s, _ := m.state.Screen(m.screen)
-	switch action := remote.Action(pressed.ID); {
-	case pressed.ID == string(setting):
-		m.settings = formOf(s.Settings)
-		return m.turn(setting), nil
-	case !slices.Contains(m.win.Device(s.ID).Takes, action):
-		return m, nil
-	case action == remote.Restart && m.asked != pressed.ID:
-		return m.ask(pressed.ID, phrase.T("admin.line_restart_sure")), nil
-	default:
-		m.asked, m.line = "", page.Line{Text: phrase.T("admin.line_running")}
-		return m, []Intent{Order{s.ID, action}}
+func (m *Model) order(o Order) {
+	if o.Action != remote.Restart || m.sure(string(o.Action), phrase.T("screens.line_restart_sure")) {
+		m.ordering = o
+		m.nav.Tell(phrase.T("sending.running"))
+		m.request(o)
 	}
 }
 
-func (m Model) ordered(o Ordered) Model {
-	switch {
-	case m.shown() != oneScreen || m.screen != o.Screen:
+func (m *Model) ordered(o Ordered) {
+	if o.Order != m.ordering {
+		return
+	}
+	switch m.ordering = (Order{}); {
 	case o.Why != "":
-		m.line = page.Warn(o.Why)
+		m.nav.Warn(phrase.T(o.Why))
 	case o.Action == remote.Picture:
-		m.shot, m.line = screenshot{o.Picture, m.win.Now}, page.Line{}
-	case o.Action == remote.Identify:
-		m.line = page.Line{Text: phrase.T("admin.line_identified")}
-	case o.Action == remote.Restart:
-		m.shot, m.line = screenshot{}, page.Line{Text: phrase.T("admin.line_restarted")}
+		m.shot = screenshot{o.Screen, o.Picture, m.win.Now}
+		m.nav.Clear()
+	default:
+		m.shot = screenshot{}
+		m.nav.Tell(phrase.T("screens.ordered." + string(o.Action)))
 	}
-	return m
 }

@@ -10,10 +10,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -21,20 +21,16 @@ import (
 // originForm is a source while it is being added or changed.
 type originForm struct {
 	signage.Origin
-	typed  page.Fields
-	faults faults
+	form
 }
 
-// The controls of a source's form.
+// The fields of a source's form.
 const (
-	presetsID   = "presets"
-	formatsID   = "formats"
-	nameID      = "name"
-	addressID   = "address"
-	codeID      = "code"
-	pointID     = "point"
-	columnsID   = "columns"
-	alertFromID = "alert_from"
+	nameID    = "name"
+	addressID = "address"
+	codeID    = "code"
+	pointID   = "point"
+	columnsID = "columns"
 )
 
 var levels = []signage.Level{signage.Advice, signage.Yellow, signage.Orange, signage.Red}
@@ -50,13 +46,13 @@ func areaFields(a signage.Area) page.Fields {
 }
 
 func originFormOf(o signage.Origin) originForm {
-	f := originForm{Origin: o, typed: areaFields(o.Area)}
+	f := originForm{Origin: o, form: form{typed: areaFields(o.Area)}}
 	f.typed[nameID], f.typed[addressID], f.typed[columnsID] = o.Name, o.Address, strings.Join(o.Columns, "; ")
 	return f
 }
 
 // knownArea returns the area of the office's warnings, if it has a source for them.
-func (m Model) knownArea() signage.Area {
+func (m *Model) knownArea() signage.Area {
 	for _, s := range m.state.Sources {
 		if s.Format.Feeds(signage.Warnings) && teryt.MatchString(s.Area.Code) {
 			return s.Area
@@ -66,13 +62,13 @@ func (m Model) knownArea() signage.Area {
 }
 
 // unitsForSources returns the units in which the person may add a source.
-func (m Model) unitsForSources() []plan.UnitID {
+func (m *Model) unitsForSources() []plan.UnitID {
 	return slices.DeleteFunc(m.units(), func(u plan.UnitID) bool {
 		return m.win.Forbids(signage.SetSource{Origin: signage.Origin{Unit: u}}) != nil
 	})
 }
 
-func (m Model) firstUnitForSources() plan.UnitID { return append(m.unitsForSources(), "")[0] }
+func (m *Model) firstUnitForSources() plan.UnitID { return append(m.unitsForSources(), "")[0] }
 
 var (
 	teryt   = regexp.MustCompile(`^((\d\d){1,3}|\d{7})$`)
@@ -93,109 +89,87 @@ func (f originForm) area() (a signage.Area, wrong faults) {
 	return a, wrong
 }
 
-func (f originForm) field(id, label string, half bool) page.Block {
-	return page.Block{Kind: page.Field, ID: id, Text: phrase.T(label), Value: f.typed[id], Fault: f.faults[id], Half: half}
+func (m *Model) addSource() {
+	m.origin = originForm{form: form{typed: areaFields(m.knownArea())}}
+	m.open(sources)
+	m.open(adding)
 }
 
-func (m Model) addPage() page.Page {
-	f := m.origin
-	area, _ := f.area()
-	var presets []page.Row
-	for i, o := range m.win.Presets(area) {
-		presets = append(presets, page.Row{ID: strconv.Itoa(i), Glyph: "globe", Text: formatName(o.Format), Detail: phrase.Words(o.Name)})
+// editSource opens the form of a source, which is new if it has no ID.
+func (m *Model) editSource(o signage.Origin) {
+	if o.ID == "" {
+		o.ID, o.Unit = signage.SourceID(m.newID()), m.firstUnitForSources()
 	}
-	format := func(f signage.Format) page.Row { return page.Row{ID: string(f), Glyph: "plus", Text: formatName(f)} }
-	return page.Page{
-		Title: phrase.T("screens.do_add_source"), Share: 0.56,
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("screens.presets_lead")},
-			f.field(codeID, "screens.field_teryt", true), f.field(pointID, "screens.field_point", true),
-			{Kind: page.List, ID: presetsID, Rows: presets},
-		},
-		Right:   []page.Block{{Kind: page.Lead, Text: phrase.T("screens.formats_lead")}, {Kind: page.List, ID: formatsID, Rows: each(signage.Formats(), format)}},
-		Buttons: []screen.Item{back()},
-	}
+	m.source, m.origin = o.ID, originFormOf(o)
+	m.open(sources)
+	m.open(editing)
 }
 
-func (m Model) addTakes(msg Msg) (Model, []Intent) {
-	f := &m.origin
-	if typed, ok := msg.(page.Typed); ok {
-		f.typed, f.faults = f.typed.With(typed), f.faults.without(typed.ID)
+func (s *sheet) areaForm(code string) {
+	s.field(&s.origin.form, codeID, code).Half = true
+	s.field(&s.origin.form, pointID, "screens.field_point").Half = true
+}
+
+func (s *sheet) addPage() {
+	area, wrong := s.origin.area()
+	if !teryt.MatchString(area.Code) {
+		wrong[codeID] = phrase.T("screens.wrong_teryt")
 	}
-	picked, ok := msg.(page.Picked)
-	if !ok {
-		return m, nil
+	presets, formats := s.outside.Presets(area), signage.Formats()
+	var rows []page.Row
+	for i, o := range presets {
+		rows = append(rows, page.Row{ID: strconv.Itoa(i), Text: formatName(o.Format), Cells: builder.Cells(phrase.Words(o.Name))})
 	}
-	o := signage.Origin{Format: signage.Format(picked.Row)}
-	if picked.ID == presetsID {
-		area, wrong := f.area()
-		if !teryt.MatchString(area.Code) {
-			wrong[codeID] = phrase.T("screens.wrong_teryt")
+	s.Page.Share = 0.6
+	s.Lead(phrase.T("screens.presets_lead"))
+	s.areaForm("screens.field_teryt")
+	s.Table("presets", rows, func(i int) {
+		if s.origin.faults = wrong; len(wrong) == 0 {
+			s.editSource(presets[i])
 		}
-		if f.faults = wrong; len(wrong) > 0 {
-			return m, nil
-		}
-		i, _ := strconv.Atoi(picked.Row)
-		o = option(m.win.Presets(area), page.Chose{Option: i})
-	}
-	m, id := m.newID()
-	o.ID, o.Unit = signage.SourceID(id), m.firstUnitForSources()
-	m.origin = originFormOf(o)
-	return m.turn(editing), nil
+	}, "editor.fact.kind", "screens.head_source")
+	s.Right()
+	s.Lead(phrase.T("screens.formats_lead"))
+	rows = builder.Each(formats, func(f signage.Format) page.Row { return page.Row{ID: string(f), Text: formatName(f)} })
+	s.Table("formats", rows, func(i int) { s.editSource(signage.Origin{Format: formats[i]}) }, "editor.fact.kind")
 }
 
-func (m Model) originPage() page.Page {
-	f := m.origin
-	if s, known := m.state.Source(f.ID); known && !m.mayChange(s) { // another person has left the form open
-		f.typed = f.typed.With(page.Typed{ID: addressID, Text: m.addressOf(s)})
-	}
-	save, why := m.win.Forbids.Allow(page.Forward(nextID, phrase.T("admin.do_save"), "check"), signage.SetSource{Origin: f.Origin})
-	p := page.Page{
-		Title:   formatName(f.Format),
-		Left:    []page.Block{f.field(nameID, "screens.field_name", false), f.field(addressID, "screens.field_address", false)},
-		Line:    page.Line{Weight: page.Warning, Text: why},
-		Buttons: []screen.Item{back(), save},
+func (s *sheet) originPage() {
+	f := &s.origin
+	stored, known := s.state.Source(f.ID)
+	s.Page.Under = formatName(f.Format)
+	s.field(&f.form, nameID, "screens.field_name")
+	address := s.field(&f.form, addressID, "screens.field_address")
+	if known && !s.mayChange(stored) { // the right was taken away meanwhile
+		address.Value = s.addressOf(stored)
 	}
 	if signage.IsHint(f.Address) {
-		p.Left = append(p.Left, quiet(phrase.T("place.link_hidden")))
+		s.Quiet(phrase.T("place.link_hidden"))
 	}
 	switch {
 	case f.Format.Feeds(signage.Warnings):
-		p.Left = append(p.Left, f.field(codeID, "screens.field_teryt", true), f.field(pointID, "screens.field_point", true))
-		p.Right = []page.Block{
-			choice(alertFromID, "screens.field_alert_from", int(f.AlertFrom), each(levels, levelName)...), quiet(phrase.T("screens.alert_from_how")),
-		}
+		s.areaForm("screens.field_teryt")
+		s.Select("alert_from", "screens.field_alert_from", builder.Among(f.AlertFrom, builder.Into(&f.AlertFrom), levelName, levels...)).Hint = phrase.T("screens.alert_from_how")
 	case f.Format == signage.GIOSAir:
-		p.Left = append(p.Left, f.field(codeID, "screens.field_station", true), f.field(pointID, "screens.field_point", true))
+		s.areaForm("screens.field_station")
 	case f.Format == signage.IMGWWeather:
-		p.Left = append(p.Left, f.field(codeID, "screens.field_station", false))
+		s.field(&f.form, codeID, "screens.field_station")
 	case f.Format == signage.Spreadsheet:
-		p.Left = append(p.Left, f.field(columnsID, "screens.field_columns", false), quiet(phrase.T("screens.columns_how")))
+		s.field(&f.form, columnsID, "screens.field_columns").Hint = phrase.T("screens.columns_how")
 	}
-	if _, known := m.state.Source(f.ID); !known && len(m.unitsForSources()) > 1 {
-		p.Right = append(p.Right, m.unitOpener(sourceUnit, f.Unit))
+	if !known {
+		s.unitChoice(&f.Unit, s.unitsForSources())
 	}
-	p.Right = append(p.Right, page.Block{Kind: page.Body, Text: phrase.T("screens.source_use")})
-	return p
-}
-
-func (m Model) originTakes(msg Msg) (Model, []Intent) {
-	f := &m.origin
-	switch msg := msg.(type) {
-	case page.Typed:
-		f.typed, f.faults = f.typed.With(msg), f.faults.without(msg.ID)
-	case page.Chose:
-		f.AlertFrom = option(levels, msg)
-	case page.Pressed:
-		if msg.ID == string(sourceUnit) {
-			return m.turn(sourceUnit), nil
-		}
+	why := s.forbidden(signage.SetSource{Origin: f.Origin})
+	s.Quiet(phrase.T("screens.source_use"))
+	s.Caution(why)
+	s.Foot(s.Back(s.leaveForm), page.BackKey)
+	s.Main(s.allowed(why, nextID, "screens.do_save", func() {
 		var o signage.Origin
 		if o, f.faults = f.read(); len(f.faults) == 0 {
-			return m.send(sources, phrase.T("screens.line_source_saved"), signage.SetSource{Origin: o})
+			s.request(s.nav.Send(job{done: phrase.T("screens.line_source_saved"), form: *f}, signage.SetSource{Origin: o})...)
 		}
-	}
-	return m, nil
+	}), page.ForwardKey)
 }
 
 // read returns the source as typed, and what is wrong with it.

@@ -3,10 +3,14 @@ package screens
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/saving"
 	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -14,19 +18,6 @@ import (
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
-
-// Save asks to write the proof of play as a CSV file. The result is Saved.
-type Save struct {
-	Document screen.Document
-	Folder   string
-	Name     string // without extension
-}
-
-// Open asks to open a saved file.
-type Open struct{ Path string }
-
-// Saved is the result of Save. Why is empty on success, and otherwise a catalogue key.
-type Saved struct{ Path, Why string }
 
 // grouping is what a row of the proof of play stands for.
 type grouping int
@@ -38,6 +29,8 @@ const (
 	inDetail // a day, an item and a screen
 )
 
+var groupings = []string{"plays.head_item", "plays.head_screen", "plays.head_unit"}
+
 // The periods on offer.
 const (
 	thisMonth = iota
@@ -48,13 +41,9 @@ const (
 
 // The controls of the proof of play.
 const (
-	periodID = "period"
-	byID     = "by"
-	fromID   = "from"
-	toID     = "to"
-	folderID = "folder"
-	detailID = "detail"
-	openID   = "open"
+	fromID = "from"
+	toID   = "to"
+	saveID = "plays_save"
 )
 
 // report is the proof of play that is shown. It is counted when it changes, not when it is drawn.
@@ -65,8 +54,6 @@ type report struct {
 	from, to calendar.Date // zero while the typed days make no sense
 	lines    []line
 	partial  bool // some plays are left out, because only their month's total is kept
-	summed   bool // the file has the rows of the page, and not the details
-	written  string
 }
 
 // subject is what a row is about. Fields that its grouping does not use are empty.
@@ -152,16 +139,15 @@ func (r report) span(today calendar.Date) (from, to calendar.Date) {
 	return from, to
 }
 
-func (m Model) recount() Model {
+func (m *Model) recount() {
 	r := &m.report
 	r.from, r.to = r.span(m.today())
 	r.lines, r.partial = count(m.state.Plays, r.from, r.to, r.by)
-	return m
 }
 
 // table returns lines with their heads and their total.
-func (m Model) table(lines []line, by grouping) screen.Table {
-	heads := []string{"plays.head_item", "plays.head_screen", "plays.head_unit"}
+func (m *Model) table(lines []line, by grouping) screen.Table {
+	heads := groupings
 	if by == inDetail {
 		heads = append([]string{"plays.head_day"}, heads...)
 	} else {
@@ -175,9 +161,9 @@ func (m Model) table(lines []line, by grouping) screen.Table {
 	names := map[signage.ScreenID]phrase.Text{"": {}}
 	for _, l := range lines {
 		if _, known := names[l.screen]; !known {
-			names[l.screen] = phrase.Words(m.win.Device(l.screen).Name)
+			names[l.screen] = m.screenName(l.screen)
 		}
-		cells := each([]phrase.Text{itemName(l.label), names[l.screen], m.unitName(l.unit)}, phrase.Word)
+		cells := builder.Each([]phrase.Text{itemName(l.label), names[l.screen], m.unitName(l.unit)}, phrase.Word)
 		if by == inDetail {
 			cells = append([]phrase.Cell{periodCell(l.period)}, cells...)
 		} else {
@@ -185,7 +171,7 @@ func (m Model) table(lines []line, by grouping) screen.Table {
 		}
 		t.Rows, total = append(t.Rows, slices.Concat(cells, figures(l.Tally))), total.Plus(l.Tally)
 	}
-	t.Total = append([]phrase.Cell{phrase.Word(phrase.T("figures.together"))}, figures(total)...)
+	t.Total = append([]phrase.Cell{phrase.Word(phrase.T("plays.total"))}, figures(total)...)
 	return t
 }
 
@@ -208,137 +194,80 @@ func figures(t signage.Tally) []phrase.Cell {
 	return []phrase.Cell{phrase.Count(t.Times), phrase.Decimal((t.Seconds+secondsPerTenth/2)/secondsPerTenth, 1), phrase.Count(t.Cut)}
 }
 
-func (r report) spanText() phrase.Text {
-	return phrase.Words(calendartext.Date(r.from) + " – " + calendartext.Date(r.to))
-}
-
-func (m Model) playsPage() page.Page {
-	r := m.report
-	save := keyed(page.Primary(string(saving), phrase.T("plays.do_save"), "save"), firstKey)
-	save.Off = len(r.lines) == 0
-	p := page.Page{
-		Title: phrase.T("plays.title"), Share: 0.4, Focus: periodID,
-		Left: []page.Block{
-			choice(byID, "figures.title_by", int(r.by), phrase.T("plays.head_item"), phrase.T("plays.head_screen"), phrase.T("plays.head_unit")),
-			choice(periodID, "figures.kind_label", r.period,
-				phrase.T("plays.this_month"), phrase.T("plays.last_month"), phrase.T("plays.last_week"), phrase.T("plays.other_days")),
-		},
-		Right:   m.playsShown(),
-		Buttons: []screen.Item{back(), save},
-	}
-	if r.period == otherDays {
-		p.Left = append(p.Left,
-			page.Block{Kind: page.Field, ID: fromID, Half: true, Text: phrase.T("plays.field_from"), Value: r.typed[fromID]},
-			page.Block{Kind: page.Field, ID: toID, Half: true, Text: phrase.T("figures.field_to"), Value: r.typed[toID]})
-	}
-	p.Left = append(p.Left, quiet(phrase.T("plays.how")))
+func (s *sheet) playsPage() {
+	r := &s.report
+	s.Page.Focus = "period"
+	s.In(&s.Page.Top)
+	s.playFilters()
 	if r.partial {
-		p.Line = page.Warn("plays.partial")
+		s.Caution(phrase.T("plays.partial"))
 	}
-	return p
-}
-
-func (m Model) playsShown() []page.Block {
-	r := m.report
+	s.In(&s.Page.Left)
+	t := s.table(r.lines, r.by)
+	table := s.Add(page.Block{Kind: page.Table, ID: "table", Filter: true, Empty: phrase.T("plays.none")})
+	for i, c := range t.Columns {
+		table.Columns = append(table.Columns, page.Column{Head: c.Head, Number: i > 0})
+	}
+	text := func(c phrase.Cell) phrase.Text { return phrase.Words(i18n.Cell(s.win.Lang, c)) }
+	add := func(id string, cells []phrase.Cell, sum signage.Tally) {
+		row := page.Row{ID: id, Text: text(cells[0])}
+		for n, order := range []int{sum.Times, sum.Seconds, sum.Cut} {
+			row.Cells = append(row.Cells, page.Cell{Text: text(cells[n+1]), Order: int64(order)})
+		}
+		table.Rows = append(table.Rows, row)
+	}
+	if len(r.lines) > 0 {
+		add(page.TotalID, t.Total, signage.Tally{})
+	}
+	for i, l := range r.lines {
+		add(strconv.Itoa(i), t.Rows[i], l.Tally)
+	}
 	if r.from.IsZero() {
-		return []page.Block{{Kind: page.Body, Text: phrase.T("figures.line_wrong_date")}}
+		table.Empty = phrase.T("trace.line_wrong_date")
 	}
-	lead := page.Block{Kind: page.Lead, ID: "span", Text: r.spanText()}
-	if len(r.lines) == 0 {
-		return []page.Block{lead, {Kind: page.Body, Text: phrase.T("plays.none")}}
-	}
-	t := m.table(r.lines, r.by)
-	sheet := page.SheetData{
-		Heads: each(t.Columns, func(c screen.Column) phrase.Text { return c.Head }),
-		Rows:  []page.SheetRow{{Cells: t.Total, Strong: true}},
-	}
-	for _, cells := range t.Rows {
-		sheet.Rows = append(sheet.Rows, page.SheetRow{Cells: cells})
-	}
-	return []page.Block{lead, {Kind: page.Sheet, ID: "table", Sheet: sheet}}
+	s.Quiet(phrase.T("plays.how"))
+	s.Head(s.saveButton(saveID, "plays.do_save", inDetail), firstKey)
+	s.Page.Menu = []screen.Item{s.saveButton("plays_sums", "plays.do_save_sums", r.by)}
 }
 
-func (m Model) playsTakes(msg Msg) (Model, []Intent) {
-	r := &m.report
-	switch msg := msg.(type) {
-	case page.Typed:
-		r.typed = r.typed.With(msg)
-	case page.Chose:
-		if msg.ID == byID {
-			r.by = option([]grouping{byItem, byScreen, byUnit}, msg)
-			break
+// playFilters shows the period's days. Changing one makes the period the user's own.
+func (s *sheet) playFilters() {
+	r := &s.report
+	if r.period != otherDays {
+		r.typed = page.Fields{fromID: calendartext.Date(r.from), toID: calendartext.Date(r.to)}
+	}
+	periods := []string{"plays.this_month", "plays.last_month", "plays.last_week", "plays.other_days"}
+	s.Select("period", "plays.field_period", builder.Among(r.period, func(p int) {
+		r.period = p
+		s.recount()
+	}, func(p int) phrase.Text { return phrase.T(periods[p]) }, thisMonth, lastMonth, lastWeek, otherDays)).Half = true
+	for _, f := range [][2]string{{fromID, "trace.field_from"}, {toID, "trace.field_to"}} {
+		b := s.Field(f[0], phrase.T(f[1]), r.typed[f[0]], func(text string) {
+			r.period, r.typed = otherDays, r.typed.With(page.Typed{ID: f[0], Text: text})
+			s.recount()
+		})
+		b.Half, b.Today = true, s.today().String()
+	}
+	s.Select("by", "plays.field_by", builder.Among(r.by, func(by grouping) {
+		r.by = by
+		s.recount()
+	}, func(by grouping) phrase.Text { return phrase.T(groupings[by]) }, byItem, byScreen, byUnit)).Half = true
+}
+
+func (s *sheet) saveButton(id, label string, by grouping) screen.Item {
+	r := s.report
+	builder.On(s.Builder, id, func(f page.FileChosen) {
+		lines, partial := count(s.state.Plays, r.from, r.to, by)
+		d := screen.Document{Title: title(plays), Tables: []screen.Table{s.table(lines, by)}}
+		if partial {
+			d.Gaps = []phrase.Text{phrase.T("plays.partial")}
 		}
-		if r.period = msg.Option; r.period == otherDays && !r.from.IsZero() {
-			r.typed = r.typed.With(page.Typed{ID: fromID, Text: calendartext.Date(r.from)}).With(page.Typed{ID: toID, Text: calendartext.Date(r.to)})
-		}
-	case page.Pressed:
-		if msg.ID == string(saving) && len(r.lines) > 0 {
-			r.written, r.typed = "", r.typed.With(page.Typed{ID: folderID, Text: cmp.Or(r.typed[folderID], m.win.Folder)})
-			return m.turn(saving), nil
-		}
-	}
-	return m.recount(), nil
-}
-
-func (m Model) savePage() page.Page {
-	r, detail := m.report, 0
-	if r.summed {
-		detail = 1
-	}
-	p := page.Page{
-		Title: phrase.T("plays.title"),
-		Left: []page.Block{
-			{Kind: page.Lead, Text: r.spanText()},
-			{Kind: page.Field, ID: folderID, Text: phrase.T("figures.field_folder"), Value: r.typed[folderID]},
-			choice(detailID, "plays.field_detail", detail, phrase.T("plays.in_detail"), phrase.T("plays.summed")),
-		},
-		Buttons: []screen.Item{back()},
-	}
-	if r.written != "" {
-		p.Buttons = append(p.Buttons, page.Button(openID, phrase.T("figures.do_open"), "arrow-right"))
-	}
-	p.Buttons = append(p.Buttons, page.Forward(nextID, phrase.T("figures.do_save_now"), "save"))
-	return p
-}
-
-func (m Model) saveTakes(msg Msg) (Model, []Intent) {
-	r := &m.report
-	switch msg := msg.(type) {
-	case page.Typed:
-		r.typed = r.typed.With(msg)
-	case page.Chose:
-		r.summed = msg.Option == 1
-	case page.Pressed:
-		if msg.ID == openID {
-			return m, []Intent{Open{r.written}}
-		}
-		m.line = page.Line{Text: phrase.T("admin.line_running")}
-		name := strings.Join([]string{"okienko", m.say(phrase.T("plays.file_name")), r.from.String(), r.to.String()}, "-")
-		return m, []Intent{Save{m.document(), r.typed[folderID], name}}
-	}
-	return m, nil
-}
-
-func (m Model) document() screen.Document {
-	r, by := m.report, inDetail
-	if r.summed {
-		by = r.by
-	}
-	lines, partial := count(m.state.Plays, r.from, r.to, by)
-	d := screen.Document{Title: phrase.T("plays.title"), Tables: []screen.Table{m.table(lines, by)}}
-	if partial {
-		d.Gaps = []phrase.Text{phrase.T("plays.partial")}
-	}
-	return d
-}
-
-func (m Model) saved(s Saved) Model {
-	if m.shown() != saving {
-		return m
-	}
-	m.report.written, m.line = s.Path, page.Line{Text: phrase.T("figures.line_saved", "Path", s.Path)}
-	if s.Why != "" {
-		m.line = page.Warn(s.Why)
-	}
-	return m
+		s.request(saving.Save{ID: saveID, Path: f.Path, Format: saving.CSV, Document: d, Lang: s.win.Lang})
+	})
+	b := s.Button(id, phrase.T(label), func() {
+		name := strings.Join([]string{"okienko", s.say(phrase.T("plays.file_name")), r.from.String(), r.to.String()}, "-")
+		s.request(saving.Choose(id, title(plays), s.win.Folder, name, saving.CSV))
+	})
+	b.Off = len(r.lines) == 0
+	return b
 }

@@ -41,7 +41,7 @@ func (p preview) drawn(d Drawn) preview {
 }
 
 // drafted returns the alert that the draft would become, to the minute.
-func (m Model) drafted() signage.Alert {
+func (m *Model) drafted() signage.Alert {
 	c, from := m.command(), queue.At(m.win.Now.Time().Truncate(time.Minute))
 	return signage.Alert{
 		Title: c.Title, Text: c.Text, Level: c.Level, Drill: c.Drill, Sound: c.Sound, Audience: c.Audience,
@@ -49,35 +49,33 @@ func (m Model) drafted() signage.Alert {
 	}
 }
 
-func (m Model) minutesToMidnight() int {
+func (m *Model) minutesToMidnight() int {
 	d := m.today()
 	midnight := time.Date(d.Year, d.Month, d.Day+1, 0, 0, 0, 0, m.win.Zone)
 	return int(midnight.Sub(m.win.Now.Time().Truncate(time.Minute)) / time.Minute)
 }
 
-func (m Model) askForPreview() (Model, []Intent) {
-	if m.preview.drawing || m.over != wording && m.over != preparing && m.over != confirming {
-		return m, nil
+func (m *Model) askForPreview() {
+	if m.preview.drawing || !m.alerting || m.Choosing() || m.Proving() {
+		return
 	}
 	want := Draw{Alert: m.drafted(), Screen: signage.Screen{Panel: signage.UsualPanel}, Plan: m.plan, Zone: m.win.Zone}
 	if reached := m.state.Reached(want.Alert.Audience); len(reached) > 0 {
 		want.Screen, want.Others = reached[0], reached[1:]
 	}
 	if had := m.preview.asked; reflect.DeepEqual(had.Alert, want.Alert) && had.Screen.ID == want.Screen.ID {
-		return m, nil
+		return
 	}
 	m.preview.asked, m.preview.drawing = want, true
-	return m, []Intent{want}
+	m.request(want)
 }
 
-func (m Model) previewBlocks() []page.Block {
+func (s *sheet) previewColumn() {
 	about := phrase.T("alert.preview")
-	if m.preview.image == nil {
-		return []page.Block{quiet(about)}
+	s.Right()
+	s.Quiet(about)
+	if s.preview.image != nil {
+		s.Add(page.Block{Kind: page.Photo, ID: "preview", Text: about, Image: s.preview.image, Whole: true})
 	}
-	head := quiet(about)
-	if !m.preview.caution.Empty() {
-		head = page.Block{Kind: page.Note, ID: "caution", Weight: page.Warning, Glyph: "warning", Text: m.preview.caution}
-	}
-	return []page.Block{head, {Kind: page.Photo, ID: "preview", Text: about, Image: m.preview.image, Whole: true}}
+	s.Caution(s.preview.caution)
 }

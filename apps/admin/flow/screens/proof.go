@@ -6,22 +6,17 @@ import (
 	"strconv"
 	"time"
 
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
 
-// The controls of alerts that have been raised.
-const (
-	alertsID = "alerts"
-	endID    = "end"
-)
-
 // inForce returns the alerts in force: those of people before warnings, and the newest first.
-func (m Model) inForce() (own []signage.Alert) {
+func (m *Model) inForce() (own []signage.Alert) {
 	var warnings []signage.Alert
 	for _, a := range slices.Backward(m.state.Alerts) {
 		switch {
@@ -35,8 +30,8 @@ func (m Model) inForce() (own []signage.Alert) {
 	return append(own, warnings...)
 }
 
-// Banner returns the note about the alerts in force, which every tab shows.
-func (m Model) Banner(w Window) []page.Block {
+// Banner returns the note about the alerts in force, which every page shows.
+func (m Model) Banner(w section.Window) []page.Block {
 	m.win = w
 	open := m.inForce()
 	if len(open) == 0 {
@@ -54,7 +49,7 @@ func (m Model) Banner(w Window) []page.Block {
 	return []page.Block{{Kind: page.Note, ID: "alert_banner", Weight: weight, Glyph: "warning", Text: phrase.Words(i18n.SayAll(w.Lang, said))}}
 }
 
-func (m Model) titleOf(a signage.Alert) phrase.Text {
+func (m *Model) titleOf(a signage.Alert) phrase.Text {
 	title := a.Title.In(signage.Variant(m.win.Lang))
 	if a.Drill {
 		title = m.say(phrase.T("alert.drill_of", "Title", title))
@@ -62,7 +57,7 @@ func (m Model) titleOf(a signage.Alert) phrase.Text {
 	return phrase.Words(title)
 }
 
-func (m Model) litText(a signage.Alert) phrase.Text {
+func (m *Model) litText(a signage.Alert) phrase.Text {
 	if len(a.Lit) == 0 && m.withoutScreens(a.Audience) {
 		return phrase.T("noscreens.none")
 	}
@@ -70,14 +65,14 @@ func (m Model) litText(a signage.Alert) phrase.Text {
 }
 
 // isOver reports whether an alert can no longer be shown.
-func (m Model) isOver(a signage.Alert) bool { return a.Ended != 0 || a.Until <= m.win.Now }
+func (m *Model) isOver(a signage.Alert) bool { return a.Ended != 0 || a.Until <= m.win.Now }
 
 // isAhead reports whether an alert is a warning whose time has not come.
-func (m Model) isAhead(a signage.Alert) bool {
+func (m *Model) isAhead(a signage.Alert) bool {
 	return a.Source != "" && a.From > cmp.Or(a.Ended, m.win.Now)
 }
 
-func (m Model) alertState(a signage.Alert) phrase.Text {
+func (m *Model) alertState(a signage.Alert) phrase.Text {
 	switch {
 	case a.Ended != 0:
 		return phrase.T("alert.state_ended", "Time", m.when(a.Ended))
@@ -89,110 +84,116 @@ func (m Model) alertState(a signage.Alert) phrase.Text {
 	return phrase.T("alert.state_in_force", "Time", m.when(a.Until))
 }
 
-func (m Model) alertRow(a signage.Alert) page.Row {
-	row := page.Row{ID: string(a.ID), Glyph: "clock", Text: m.titleOf(a), Detail: m.alertState(a)}
-	if !m.isAhead(a) {
-		row.End = phrase.Words(strconv.Itoa(len(a.Lit)) + "/" + strconv.Itoa(len(a.Lit)+len(m.state.Unlit(a))))
-	}
-	if !m.isOver(a) {
-		row.Glyph = "warning"
-	}
-	return row
-}
-
-func (m Model) alertsPage() page.Page {
-	rows := each(m.state.Alerts, m.alertRow)
-	slices.Reverse(rows)
-	about := phrase.T("alert.past_how")
-	if len(rows) == 0 {
-		about = phrase.T("alert.past_none")
-	}
-	return page.Page{
-		Title:   phrase.T("alert.title_past"),
-		Left:    []page.Block{{Kind: page.Body, Text: about}, {Kind: page.List, ID: alertsID, Rows: rows}},
-		Buttons: []screen.Item{back()},
-	}
-}
-
-func (m Model) alertsTakes(msg Msg) (Model, []Intent) {
-	picked, _ := msg.(page.Picked)
-	if a, known := m.state.Alert(signage.AlertID(picked.Row)); known {
-		m.alert, m.over = a.ID, proving
-	}
-	return m, nil
-}
-
-func (m Model) proofPage() page.Page {
-	a, _ := m.state.Alert(m.alert)
-	p := page.Page{
-		Title: m.titleOf(a), Under: m.alertState(a), Left: m.unlitBlocks(a),
-		Right:   []page.Block{{Kind: page.Facts, ID: "facts", Rows: m.alertFacts(a)}},
-		Buttons: []screen.Item{back()},
-	}
-	if len(a.Lit) > 0 {
-		lit := func(l signage.Lit) page.Row {
-			return page.Row{ID: string(l.Screen), Glyph: "check", Text: phrase.Words(m.win.Device(l.Screen).Name), End: m.after(l.At.Since(a.From))}
+func (s *sheet) alertTable(all []signage.Alert, pick func(signage.AlertID)) *page.Block {
+	table := s.Table("alerts", builder.Each(all, func(a signage.Alert) page.Row {
+		state, lit := stateCell(s.alertState(a), !s.isOver(a)), page.Cell{Order: int64(len(a.Lit))}
+		if state.Order = int64(a.From); !s.isAhead(a) {
+			lit.Text = phrase.Words(strconv.Itoa(len(a.Lit)) + "/" + strconv.Itoa(len(a.Lit)+len(s.state.Unlit(a))))
 		}
-		rows := each(a.Lit, lit)
-		slices.Reverse(rows) // the slowest first
-		p.Right = append(p.Right, page.Block{Kind: page.List, ID: "lit", Rows: rows})
-	}
-	if !m.isOver(a) {
-		end, why := m.win.Forbids.Allow(keyed(page.Button(endID, phrase.T("alert.do_end"), "cross"), thirdKey), signage.EndAlert{Alert: a.ID})
-		p.Buttons, p.Line.Text = append(p.Buttons, end), why
-	} else {
-		p.Top = m.Banner(m.win) // another may still fill the screens
-	}
-	return p
+		return page.Row{ID: string(a.ID), Text: s.titleOf(a), Cells: []page.Cell{state, lit}}
+	}), func(i int) { pick(all[i].ID) }, "alert.do_open", "screens.head_state", "alert.head_lit")
+	table.Columns[2].Number = true
+	return table
 }
 
-// unlitBlocks says how many screens have shown an alert, and names those that have not.
-func (m Model) unlitBlocks(a signage.Alert) []page.Block {
-	if m.isAhead(a) {
-		return []page.Block{{Kind: page.Lead, Text: m.alertState(a)}}
+// alertsPage cannot end an alert: the key for that also opens this page, and may still be held.
+func (s *sheet) alertsPage() {
+	all := slices.Clone(s.state.Alerts)
+	slices.Reverse(all)
+	s.Page.Under, s.Page.Help = phrase.T("alert.past_how"), "alerts"
+	table := s.alertTable(all, builder.Into(&s.alert))
+	if table.Empty = phrase.T("alert.past_none"); len(all) == 0 {
+		return
 	}
-	blocks := []page.Block{{Kind: page.Lead, ID: "lit_count", Text: m.litText(a)}}
-	unlit := m.byUnit(m.state.Unlit(a))
+	chosen := selected(all, func(a signage.Alert) bool { return a.ID == s.alert })
+	a := all[chosen]
+	table.Rows[chosen].On = true
+	s.Right()
+	s.Lead(s.titleOf(a))
+	s.alertFacts(a)
+	s.proof(a)
+	if !s.isOver(a) {
+		s.Foot(s.Button("prove", phrase.T("alert.do_prove"), func() { s.prove(a.ID) }), "")
+		s.Opens(table.ID, "prove")
+	}
+}
+
+func (m *Model) prove(id signage.AlertID) {
+	m.alert, m.alerting = id, true
+	m.restartEmergency(proving)
+}
+
+func (s *sheet) proofPage() {
+	a, _ := s.state.Alert(s.alert)
+	s.Page.Title, s.Page.Under, s.Page.Bar, s.Page.Share = s.titleOf(a), s.alertState(a), s.litText(a), 0.6
+	s.proof(a)
+	s.Right()
+	s.alertFacts(a)
+	s.Foot(s.Back(func() { s.alerting = false }), page.BackKey)
+	if s.isOver(a) {
+		s.Page.Top = s.Banner(s.win) // another may still fill the screens
+		return
+	}
+	end := signage.EndAlert{Alert: a.ID}
+	s.Quiet(s.forbidden(end))
+	s.Foot(s.allowed(s.forbidden(end), "end", "alert.do_end", func() {
+		if s.sure("end", phrase.T("alert.line_end_sure")) {
+			s.restartEmergency(proving)
+			s.request(s.emergency.Send(job{done: phrase.T("alert.line_ended")}, end)...)
+		}
+	}), thirdKey)
+}
+
+// proof lists the screens that have not shown an alert, and then the others, the slowest first.
+func (s *sheet) proof(a signage.Alert) {
+	unlit := s.byUnit(s.state.Unlit(a))
 	note := page.Block{Kind: page.Note, ID: "verdict", Weight: page.Warning, Glyph: "warning", Text: phrase.T("alert.unlit_past")}
 	switch {
-	case len(a.Lit) == 0 && m.withoutScreens(a.Audience):
-		if m.isOver(a) {
-			return blocks
+	case s.isAhead(a):
+		s.Lead(s.alertState(a))
+		return
+	case len(a.Lit) == 0 && s.withoutScreens(a.Audience):
+		if s.Lead(s.litText(a)); !s.isOver(a) {
+			s.Caution(phrase.T("noscreens.warn"))
 		}
-		note.Text = phrase.T("noscreens.warn")
-		return append(blocks, note)
+		return
 	case len(unlit) == 0:
-		return append(blocks, page.Block{Kind: page.Note, ID: "verdict", Glyph: "check", Text: phrase.T("alert.all_lit")})
-	case !m.isOver(a):
-		note.Weight, note.Text = page.Alarm, phrase.T("alert.unlit", "Time", m.span(max(0, m.win.Now.Since(a.From)), 0))
+		note.Weight, note.Glyph, note.Text = page.Info, "check", phrase.T("alert.all_lit")
+	case !s.isOver(a):
+		note.Weight, note.Text = page.Alarm, phrase.T("alert.unlit", "Time", s.span(max(0, s.win.Now.Since(a.From)), 0))
 	}
-	row := func(s signage.Screen) page.Row {
-		return page.Row{ID: string(s.ID), Glyph: "screen", Text: phrase.Words(m.win.Device(s.ID).Name), Detail: m.unitName(s.Settings.Unit), Warn: true}
+	s.Add(note)
+	row := func(id signage.ScreenID, glyph string, shown page.Cell) page.Row {
+		v, _ := s.state.Screen(id)
+		return page.Row{ID: string(id), Glyph: glyph, Text: s.screenName(id), Cells: []page.Cell{shown, {Text: s.unitName(v.Settings.Unit)}}}
 	}
-	return append(blocks, note, page.Block{Kind: page.List, ID: "unlit", Rows: each(unlit, row)})
+	rows := builder.Each(unlit, func(v signage.Screen) page.Row {
+		return row(v.ID, "warning", stateCell(phrase.T("alert.not_shown"), true))
+	})
+	for _, l := range slices.Backward(a.Lit) {
+		rows = append(rows, row(l.Screen, "check", page.Cell{Text: s.after(l.At.Since(a.From)), Order: int64(l.At)}))
+	}
+	s.Table("lit:"+string(a.ID), rows, nil, "plays.head_screen", "alert.head_shown", "screens.field_unit") // no earlier order may hide the first rows
 }
 
-func (m Model) alertFacts(a signage.Alert) []page.Row {
-	rows := []page.Row{fact("alert.fact_from", phrase.Words(m.when(a.From)))}
+func (s *sheet) alertFacts(a signage.Alert) {
 	by := a.By
-	if person, known := m.plan.Person(plan.PersonID(by)); known && a.Source == "" {
+	if person, known := s.plan.Person(plan.PersonID(by)); known && a.Source == "" {
 		by = person.Name
 	}
-	if by != "" {
-		rows = append(rows, fact("alert.fact_by", phrase.Words(by)))
-	}
+	s.Fact("alert.fact_from", phrase.Words(s.when(a.From)))
+	s.Fact("alert.fact_by", phrase.Words(by))
 	if n := len(a.Lit); n > 0 {
-		rows = append(rows, fact("alert.fact_last", m.after(a.Lit[n-1].At.Since(a.From))))
+		s.Fact("alert.fact_last", s.after(a.Lit[n-1].At.Since(a.From)))
 	}
-	return rows
 }
 
-func (m Model) after(d time.Duration) phrase.Text {
+func (m *Model) after(d time.Duration) phrase.Text {
 	return phrase.T("alert.after", "Time", m.span(max(0, d), 1))
 }
 
 // span writes a time in seconds with some decimals, or a long one in minutes.
-func (m Model) span(d time.Duration, decimals int) string {
+func (m *Model) span(d time.Duration, decimals int) string {
 	if d >= 2*time.Minute {
 		return m.say(phrase.Plural("common.minutes", int(d/time.Minute)))
 	}
@@ -201,14 +202,4 @@ func (m Model) span(d time.Duration, decimals int) string {
 		step /= 10
 	}
 	return m.say(phrase.T("alert.seconds", "Seconds", i18n.Number(m.win.Lang, int(d.Round(step)/step), decimals)))
-}
-
-func (m Model) proofTakes(msg Msg) (Model, []Intent) {
-	switch {
-	case msg != page.Pressed{ID: endID}:
-		return m, nil
-	case m.asked != endID:
-		return m.ask(endID, phrase.T("alert.line_end_sure")), nil
-	}
-	return m.send(proving, phrase.T("alert.line_ended"), signage.EndAlert{Alert: m.alert})
 }

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -38,84 +38,70 @@ var durations = []int{5, 15, 60, 4 * 60, restOfDay}
 
 const restOfDay = -1
 
-// The controls for raising an alert.
-const (
-	readyID    = "ready"
-	durationID = "duration"
-	soundID    = "sound"
-	drillID    = "drill"
-	graveID    = "grave"
-	raiseID    = "raise"
-)
-
 // alertDraft is an alert before it is raised.
 type alertDraft struct {
 	signage.RaiseAlert
-	typed    page.Fields
-	faults   faults
-	own      bool // it began without a ready text, so the person says how grave it is
-	prepared bool // it has reached the page of preparation, to which its words then return
+	form
+	own bool // it began without a ready text, so the person says how grave it is
 }
 
-// Alerting reports whether the pages for an emergency are open. They cover every tab.
-func (m Model) Alerting() bool { return m.over != "" }
+// Alerting reports whether the pages for an emergency are open. They cover every section.
+func (m Model) Alerting() bool { return m.alerting }
 
 // OpenAlert opens the first page for an emergency.
 func (m Model) OpenAlert() Model {
-	m.over, m.line, m.asked, m.draft = choosing, page.Line{}, "", alertDraft{}
+	m.alerting, m.asked, m.draft = true, "", alertDraft{}
+	m.restartEmergency()
 	return m
 }
 
 // Choosing reports whether that first page is shown.
-func (m Model) Choosing() bool { return m.over == choosing }
+func (m Model) Choosing() bool { return m.alerting && m.emergency.AtHome() }
 
 // Proving reports whether the page of an alert that has been raised is shown.
-func (m Model) Proving() bool { return m.over == proving }
+func (m Model) Proving() bool { return m.alerting && m.emergency.At() == proving }
 
-func (m Model) choosePage() page.Page {
-	row := func(r readyAlert) page.Row {
-		return page.Row{ID: r.name, Glyph: r.glyph, Text: phrase.T("alert.name." + r.name)}
+// restartEmergency shows these pages and stops waiting for an answer, so that the next command goes at once.
+func (m *Model) restartEmergency(trail ...place) {
+	m.emergency.Reset()
+	for _, p := range trail {
+		m.emergency.Open(p)
 	}
-	p := page.Page{
-		Title: phrase.T("alert.title"), Focus: readyID,
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("alert.choose_lead")},
-			{Kind: page.List, ID: readyID, Rows: each(readyAlerts, row)},
-		},
-		Right:   []page.Block{{Kind: page.Lead, Text: phrase.T("alert.call_first")}, {Kind: page.Body, Text: phrase.T("alert.choose_how")}},
-		Buttons: []screen.Item{back()},
-	}
-	if open := m.inForce(); len(open) > 0 {
-		p.Right = []page.Block{{Kind: page.Lead, Text: phrase.T("alert.in_force_lead")}, {Kind: page.List, ID: alertsID, Rows: each(open, m.alertRow)}}
-	}
-	return p
 }
 
-func (m Model) chooseTakes(msg Msg) (Model, []Intent) {
-	picked, _ := msg.(page.Picked)
-	i := slices.IndexFunc(readyAlerts, func(r readyAlert) bool { return r.name == picked.Row })
-	if picked.ID != readyID || i < 0 {
-		return m.alertsTakes(msg)
+func (s *sheet) choosePage() {
+	s.Page.Focus, s.Page.Bar = "ready", phrase.T("alert.call_first")
+	s.Lead(phrase.T("alert.choose_lead"))
+	s.Rows(page.Block{Kind: page.List, ID: "ready", Rows: builder.Each(readyAlerts, func(r readyAlert) page.Row {
+		return page.Row{ID: r.name, Glyph: r.glyph, Text: phrase.T("alert.name." + r.name), Detail: phrase.T("alert.ready." + r.name + ".text")}
+	})}, func(i int) { s.beginAlert(readyAlerts[i]) })
+	s.Quiet(phrase.T("alert.choose_how"))
+	if open := s.inForce(); len(open) > 0 {
+		s.Right()
+		s.Lead(phrase.T("alert.in_force_lead"))
+		s.alertTable(open, s.prove)
 	}
-	r := readyAlerts[i]
-	if r.name == ownWords && m.draft.own {
-		m.draft.prepared = false
-		return m.turn(wording), nil // with what was typed before a step back
+	s.Foot(s.Back(func() { s.alerting = false }), page.BackKey)
+}
+
+func (m *Model) beginAlert(r readyAlert) {
+	own := r.name == ownWords
+	if !own || !m.draft.own { // what was typed before a step back stays
+		m.draft = alertDraft{own: own, RaiseAlert: signage.RaiseAlert{Level: r.level, Sound: r.sound, Minutes: r.minutes, Audience: m.widestAudience()}}
+		m.preview = preview{drawing: m.preview.drawing}
 	}
-	m.draft = alertDraft{RaiseAlert: signage.RaiseAlert{Level: r.level, Sound: r.sound, Minutes: r.minutes, Audience: m.widestAudience()}}
-	m.preview = preview{drawing: m.preview.drawing}
-	if m.draft.own = r.name == ownWords; m.draft.own {
-		return m.turn(wording), nil
+	if own {
+		m.emergency.Open(wording)
+		return
 	}
 	for _, f := range wordFields() {
-		text := i18n.Say(string(f.variant), phrase.T("alert.ready."+r.name+"."+f.part))
-		m.draft = m.draft.with(page.Typed{ID: f.id(), Text: text})
+		m.draft.write(f.id(), i18n.Say(string(f.variant), phrase.T("alert.ready."+r.name+"."+f.part)))
 	}
-	return m.turn(preparing), nil
+	m.emergency.Open(preparing)
 }
 
 // widestAudience returns all the screens on which the person may raise an alert.
-func (m Model) widestAudience() signage.Audience {
+func (m *Model) widestAudience() signage.Audience {
 	may := func(a signage.Audience) bool { return m.win.Forbids(signage.RaiseAlert{Audience: a}) == nil }
 	if all := (signage.Audience{Everywhere: true}); may(all) {
 		return all
@@ -139,38 +125,23 @@ func wordFields() (all []wordField) {
 	return all
 }
 
-func (d alertDraft) with(t page.Typed) alertDraft {
-	d.typed, d.faults = d.typed.With(t), d.faults.without(t.ID)
-	words := func(part string) signage.Words {
-		return signage.Words{PL: plan.Tidy(d.typed[part+"_pl"]), EN: plan.Tidy(d.typed[part+"_en"]), UK: plan.Tidy(d.typed[part+"_uk"])}
-	}
-	d.Title, d.Text = words("title"), words("text")
-	return d
-}
-
-func (m Model) wordsPage() page.Page {
-	p := page.Page{
-		Title: phrase.T("alert.title_words"), Right: append(m.previewBlocks(), quiet(phrase.T("alert.words_how"))),
-		Buttons: []screen.Item{back(), next()},
-	}
+// wordsPage shows all languages at once, so that no stale translation goes unseen.
+func (s *sheet) wordsPage() {
 	for _, f := range wordFields() {
-		p.Left = append(p.Left, page.Block{
-			Kind: page.Field, ID: f.id(), Text: phrase.T("alert.field." + f.id()), Value: m.draft.typed[f.id()], Fault: m.draft.faults[f.id()],
-			Half: f.variant != signage.Polish, Long: f.id() == "text_pl",
-		})
+		s.field(&s.draft.form, f.id(), "alert.field."+f.id()).Long = f.id() == "text_pl"
 	}
-	return p
+	s.Quiet(phrase.T("alert.words_how"))
+	s.previewColumn()
+	back := s.back
+	if s.emergency.Within(preparing) {
+		back = s.takeWords
+	}
+	s.Page.Bar = phrase.T("alert.not_sent_yet")
+	s.Foot(s.Back(back), page.BackKey)
+	s.Main(s.Button(nextID, phrase.T("screens.do_next"), s.takeWords), page.ForwardKey)
 }
 
-func (m Model) wordsTakes(msg Msg) (Model, []Intent) {
-	if typed, ok := msg.(page.Typed); ok {
-		m.draft = m.draft.with(typed)
-		return m, nil
-	}
-	return m.takeWords(), nil
-}
-
-func (m Model) takeWords() Model {
+func (m *Model) takeWords() {
 	d := &m.draft
 	d.faults = faults{}
 	for _, f := range wordFields() {
@@ -178,18 +149,21 @@ func (m Model) takeWords() Model {
 			d.faults[f.id()] = tooLong(f.most)
 		}
 	}
-	if d.Title.PL == "" {
+	if m.command().Title.PL == "" {
 		d.faults[wordFields()[0].id()] = phrase.T("alert.no_title")
 	}
-	if len(d.faults) > 0 {
-		return m
+	if len(d.faults) == 0 {
+		m.emergency.Replace(preparing)
 	}
-	return m.turn(preparing)
 }
 
 // command returns the draft as it would be sent now.
-func (m Model) command() signage.RaiseAlert {
-	c := m.draft.RaiseAlert
+func (m *Model) command() signage.RaiseAlert {
+	c, typed := m.draft.RaiseAlert, m.draft.typed
+	words := func(part string) signage.Words {
+		return signage.Words{PL: plan.Tidy(typed[part+"_pl"]), EN: plan.Tidy(typed[part+"_en"]), UK: plan.Tidy(typed[part+"_uk"])}
+	}
+	c.Title, c.Text = words("title"), words("text")
 	if c.Minutes == restOfDay {
 		c.Minutes = m.minutesToMidnight()
 	}
@@ -207,7 +181,7 @@ func durationName(minutes int) phrase.Text {
 }
 
 // audienceText says which screens an audience is.
-func (m Model) audienceText(a signage.Audience) string {
+func (m *Model) audienceText(a signage.Audience) string {
 	if m.withoutScreens(a) {
 		return m.say(phrase.T("noscreens.where"))
 	}
@@ -216,127 +190,77 @@ func (m Model) audienceText(a signage.Audience) string {
 	if len(reached) == len(m.state.Screens) {
 		return m.say(phrase.T("audience.everywhere")) + " (" + count + ")"
 	}
-	names := each(reached, func(s signage.Screen) string { return m.win.Device(s.ID).Name })
+	names := builder.Each(reached, func(s signage.Screen) string { return m.outside.Device(s.ID).Name })
 	if len(a.Screens)+len(a.Tags) == 0 {
-		names = each(a.Units, func(u plan.UnitID) string { return m.unitName(u).Words })
+		names = builder.Each(a.Units, func(u plan.UnitID) string { return m.unitName(u).Words })
 	}
 	return strings.TrimSuffix(count+": "+strings.Join(names, ", "), ": ")
 }
 
 // withoutScreens reports whether an audience is the whole of an office that has only desks and kiosks.
-func (m Model) withoutScreens(a signage.Audience) bool {
+func (m *Model) withoutScreens(a signage.Audience) bool {
 	return len(m.state.Screens) == 0 && a.Everywhere && len(a.Tags) == 0
 }
 
 // obstacle returns why the draft cannot be raised, or nothing.
-func (m Model) obstacle() phrase.Text {
+func (m *Model) obstacle() phrase.Text {
 	if a := m.draft.Audience; len(m.state.Reached(a)) == 0 && !m.withoutScreens(a) {
 		return phrase.T("alert.no_screens")
 	}
 	return m.forbidden(m.command())
 }
 
-func (m Model) preparePage() page.Page {
-	d, why := m.draft, m.obstacle()
-	onward := next()
-	onward.Off = !why.Empty()
-	ticks := []screen.Item{tick(soundID, phrase.T("alert.with_sound"), d.Sound), tick(drillID, phrase.T("alert.do_drill"), d.Drill)}
-	if d.own {
-		ticks = append(ticks, tick(graveID, phrase.T("alert.do_grave"), d.Level == signage.Red))
-	}
-	return page.Page{
-		Title: phrase.T("alert.title"), Focus: nextID, Share: 0.56,
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.Words(d.Title.In(signage.Variant(m.win.Lang)))},
-			{Kind: page.Opener, ID: string(aiming), Text: phrase.T("alert.field_where"), Value: m.audienceText(d.Audience)},
-			choice(durationID, "alert.field_duration", slices.Index(durations, d.Minutes), each(durations, durationName)...),
-			{Kind: page.Actions, Items: ticks},
+func (s *sheet) preparePage() {
+	d, why := &s.draft, s.obstacle()
+	chooser := screenform.Chooser{
+		Plan: s.plan, Lang: s.win.Lang, Screens: s.state.Screens, Reached: s.state.Reached,
+		Describe: func(v signage.Screen) (string, phrase.Text) {
+			return s.screenName(v.ID).Words, s.unitName(v.Settings.Unit)
 		},
-		Right:   m.previewBlocks(),
-		Line:    page.Line{Weight: page.Warning, Text: why},
-		Buttons: []screen.Item{back(), keyed(page.Button(string(wording), phrase.T("alert.do_words"), "message"), firstKey), onward},
 	}
-}
-
-func (m Model) prepareTakes(msg Msg) (Model, []Intent) {
-	d := &m.draft
-	switch msg := msg.(type) {
-	case page.Chose:
-		d.Minutes = option(durations, msg)
-	case page.Pressed:
-		switch msg.ID {
-		case soundID:
-			d.Sound = !d.Sound
-		case drillID:
-			d.Drill = !d.Drill
-		case graveID:
-			if d.Level == signage.Red {
-				d.Level = signage.Orange
-			} else {
+	s.Page.Focus, s.Page.Bar = nextID, phrase.T("alert.not_sent_yet")
+	s.Lead(s.titleOf(s.drafted()))
+	where := s.Select("audience", "alert.field_where", chooser.Options(&d.Audience, func() {}))
+	where.Ticks, where.Value = true, s.audienceText(d.Audience)
+	s.Choice("duration", "alert.field_duration", builder.Among(d.Minutes, builder.Into(&d.Minutes), durationName, durations...))
+	s.Check("sound", "alert.with_sound", d.Sound, builder.Into(&d.Sound))
+	s.Check("drill", "alert.do_drill", d.Drill, builder.Into(&d.Drill))
+	if d.own {
+		s.Check("grave", "alert.do_grave", d.Level == signage.Red, func(grave bool) {
+			if d.Level = signage.Orange; grave {
 				d.Level = signage.Red
 			}
-		case string(aiming), string(wording):
-			d.prepared = true
-			return m.turn(place(msg.ID)), nil
-		case nextID:
-			m, id := m.newID() // kept through retries, so that the alert is raised once
-			m.draft.Alert = signage.AlertID(id)
-			return m.turn(confirming), nil
-		}
+		})
 	}
-	return m, nil
-}
-
-func (m Model) audiencePage() page.Page {
-	chooser := screenform.Chooser{
-		Plan: m.plan, Lang: m.win.Lang, Screens: m.state.Screens, Reached: m.state.Reached,
-		Describe: func(s signage.Screen) (string, phrase.Text) {
-			return m.win.Device(s.ID).Name, m.unitName(s.Settings.Unit)
-		},
-	}
-	return page.Page{
-		Title: phrase.T("alert.field_where"),
-		Left: []page.Block{
-			{Kind: page.Body, Text: phrase.Words(m.audienceText(m.draft.Audience))},
-			{Kind: page.List, ID: "audience", Ticks: true, Rows: chooser.Rows(m.draft.Audience)},
-		},
-		Line:    page.Line{Weight: page.Warning, Text: m.obstacle()},
-		Buttons: []screen.Item{back(), next()},
-	}
-}
-
-func (m Model) audienceTakes(msg Msg) (Model, []Intent) {
-	if picked, ok := msg.(page.Picked); ok {
-		m.draft.Audience = screenform.Toggle(m.draft.Audience, picked.Row)
-		return m, nil
-	}
-	return m.turn(preparing), nil
+	s.Caution(why)
+	s.previewColumn()
+	s.Foot(s.Back(s.back), page.BackKey)
+	s.Foot(s.Button(string(wording), phrase.T("alert.do_words"), func() { s.emergency.Open(wording) }), firstKey)
+	s.Main(s.allowed(why, nextID, "screens.do_next", func() {
+		d.Alert = signage.AlertID(s.newID()) // kept through retries, so that the alert is raised once
+		s.emergency.Open(confirming)
+	}), page.ForwardKey)
 }
 
 // confirmPage has its button away from the last page's and on another key, so that neither a double
 // click nor a held Enter raises an alert.
-func (m Model) confirmPage() page.Page {
-	a, why := m.drafted(), m.obstacle()
+func (s *sheet) confirmPage() {
+	a, why := s.drafted(), s.obstacle()
 	lead, label := "alert.sure", "alert.do_raise"
 	if a.Drill {
 		lead, label = "alert.sure_drill", "alert.do_raise_drill"
 	}
-	raise := keyed(page.Button(raiseID, phrase.T(label), "warning"), secondKey)
-	raise.Off = !why.Empty()
-	return page.Page{
-		Title: phrase.T("alert.title"), Line: page.Line{Weight: page.Warning, Text: why},
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T(lead)},
-			{Kind: page.Facts, Rows: []page.Row{
-				fact("alert.fact_what", m.titleOf(a)), fact("alert.field_where", phrase.Words(m.audienceText(a.Audience))),
-				fact("alert.fact_until", phrase.Words(m.when(a.Until))), fact("admin.fact_sound", soundText(a)),
-				fact("alert.fact_calls", callsText(a)),
-			}},
-			{Kind: page.Actions, Items: []screen.Item{raise}},
-		},
-		Right:   m.previewBlocks(),
-		Buttons: []screen.Item{back()},
-	}
+	s.Lead(phrase.T(lead))
+	s.Fact("alert.fact_what", s.titleOf(a))
+	s.Fact("alert.field_where", phrase.Words(s.audienceText(a.Audience)))
+	s.Fact("alert.fact_until", phrase.Words(s.when(a.Until)))
+	s.Fact("alert.fact_sound", soundText(a))
+	s.Fact("alert.fact_calls", callsText(a))
+	s.Caution(why)
+	back := s.Back(s.back)
+	back.Off = s.emergency.Busy() // the person must learn whether it was raised
+	s.Actions("confirm", builder.Keyed(builder.Grave(s.allowed(why, "raise", label, s.raise)), secondKey), back)
+	s.previewColumn()
 }
 
 func callsText(a signage.Alert) phrase.Text {
@@ -350,25 +274,27 @@ func soundText(a signage.Alert) phrase.Text {
 	if a.Sound {
 		return phrase.T("alert.with_sound")
 	}
-	return phrase.T("screens.volume_none")
+	return phrase.T("screens.volume.0")
 }
 
-func (m Model) confirmTakes(msg Msg) (Model, []Intent) {
-	switch {
-	case msg != page.Pressed{ID: raiseID} || !m.obstacle().Empty():
-		return m, nil
-	case !m.win.Current:
-		m.line = page.Line{Weight: page.Alarm, Text: phrase.T("alert.line_offline")}
-		return m, nil
+func (m *Model) raise() {
+	if !m.win.Current {
+		m.emergency.Say(page.Line{Weight: page.Alarm, Text: phrase.T("alert.line_offline")})
+	} else if !m.emergency.Busy() { // only this very alert can be on its way
+		m.request(m.emergency.Send(job{done: phrase.T("sending.running")}, m.command())...)
 	}
-	return m.send(confirming, phrase.T("admin.line_running"), m.command())
 }
 
-// followRaised shows the proof once the office has the alert, even if the answer was lost.
-func (m Model) followRaised() Model {
-	if _, raised := m.state.Alert(m.draft.Alert); raised && m.over == confirming {
-		m.alert, m.pending = m.draft.Alert, request{}
-		return m.turn(proving)
+// followRaised shows the proof once the office has the alert, even if the answer was lost. An answer
+// that is late counts as none: the person must act, and may try again at once.
+func (m *Model) followRaised() {
+	if !m.alerting || m.emergency.At() != confirming {
+		return
 	}
-	return m
+	if _, raised := m.state.Alert(m.draft.Alert); raised {
+		m.prove(m.draft.Alert)
+	} else if m.emergency.Busy() && m.emergency.Line().Weight == page.Warning {
+		m.restartEmergency(preparing, confirming)
+		m.emergency.Say(page.Line{Weight: page.Alarm, Text: phrase.T("alert.line_lost")})
+	}
 }

@@ -2,16 +2,17 @@ package screens
 
 import (
 	"cmp"
+	"maps"
 	"reflect"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/signage"
 )
@@ -21,26 +22,20 @@ type settingsForm struct {
 	signage.Settings
 	before signage.Settings
 	tags   string
-	days   page.Fields // the lit hours as typed
-	faults faults
+	days   form // the lit hours
 }
 
 func formOf(s signage.Settings) settingsForm {
-	return settingsForm{Settings: s, before: s, tags: strings.Join(s.Tags, ", ")}
+	return settingsForm{Settings: s, before: s, tags: strings.Join(s.Tags, ", "), days: form{typed: typedHours(s.Lit)}}
 }
 
 func (f settingsForm) changed() bool {
-	return !reflect.DeepEqual(f.Settings, f.before) || !slices.Equal(screenform.Listed(f.tags), f.before.Tags)
+	return !reflect.DeepEqual(f.Settings, f.before) || !slices.Equal(screenform.Listed(f.tags), f.before.Tags) || f.hoursChanged()
 }
 
-// The controls of the settings.
-const (
-	layoutID     = "layout"
-	tagsID       = "tags"
-	brightnessID = "brightness"
-	volumeID     = "volume"
-	sameID       = "same"
-)
+func (f settingsForm) hoursChanged() bool { return !maps.Equal(f.days.typed, typedHours(f.Lit)) }
+
+const sameID = "same"
 
 var (
 	layouts      = []signage.Layout{signage.QueueAlone, signage.Beside, signage.ContentAlone}
@@ -55,101 +50,84 @@ func layoutName(l signage.Layout) phrase.Text {
 	return phrase.T("screens.layout." + cmp.Or(string(l), "queue"))
 }
 
-// nearest returns the index of the step that is closest to a value.
+// nearest returns the step that is closest to a value.
 func nearest(steps []int, value int) int {
 	off := func(step int) int { return max(step-value, value-step) }
-	return slices.Index(steps, slices.MinFunc(steps, func(a, b int) int { return off(a) - off(b) }))
+	return slices.MinFunc(steps, func(a, b int) int { return off(a) - off(b) })
 }
 
-func (m Model) settingsPage() page.Page {
-	f := m.settings
+func (s *sheet) settingsPage() {
+	f := &s.settings
 	percent := func(n int) phrase.Text { return phrase.Words(strconv.Itoa(n) + "%") }
-	p := page.Page{
-		Title: phrase.T("screens.title_settings"), Under: phrase.Words(m.win.Device(m.screen).Name), Focus: layoutID, Share: 0.47,
-		Left: []page.Block{
-			choice(layoutID, "screens.field_layout", slices.Index(layouts, f.Layout), each(layouts, layoutName)...),
-			{Kind: page.Field, ID: tagsID, Text: phrase.T("screens.field_tags"), Value: f.tags, Fault: f.faults[tagsID]},
-		},
-		Right: []page.Block{
-			{Kind: page.Opener, ID: string(lighting), Text: phrase.T("screens.field_hours"), Value: m.hoursInBrief(f.Settings)},
-			{Kind: page.Opener, ID: string(versions), Text: phrase.T("screens.field_versions"), Value: m.versionsInBrief()},
-			choice(brightnessID, "screens.field_brightness", nearest(brightnesses, cmp.Or(f.Brightness, 100)), each(brightnesses, percent)...),
-			choice(volumeID, "screens.field_volume", nearest(volumes, f.Volume), phrase.T("screens.volume_none"), phrase.T("screens.volume_quiet"), phrase.T("screens.volume_loud")),
-		},
-		Buttons: []screen.Item{back()},
+	volume := func(n int) phrase.Text { return phrase.T("screens.volume." + strconv.Itoa(n)) }
+	why := s.forbidden(signage.SetScreen{Screen: s.screen, Settings: f.Settings})
+	s.Page.Bar, s.Page.Focus = s.screenName(s.screen), "layout"
+	s.Choice("layout", "screens.field_layout", builder.Among(f.Layout, builder.Into(&f.Layout), layoutName, layouts...))
+	s.unitChoice(&f.Unit, s.units())
+	s.Caution(why)
+	tags := s.Field("tags", phrase.T("screens.field_tags"), f.tags, builder.Into(&f.tags))
+	tags.Hint, tags.Fault = phrase.T("screens.tags_how"), f.tagsFault()
+	setBrightness := func(n int) { f.Brightness = n % 100 } // zero is full
+	s.Choice("brightness", "screens.field_brightness", builder.Among(nearest(brightnesses, cmp.Or(f.Brightness, 100)), setBrightness, percent, brightnesses...))
+	s.Choice("volume", "screens.field_volume", builder.Among(nearest(volumes, f.Volume), builder.Into(&f.Volume), volume, volumes...))
+	s.variantChoice()
+	s.Check("high_contrast", "screens.do_contrast", f.Contrast, builder.Into(&f.Contrast))
+	s.Check("still", "screens.do_still", f.Still, builder.Into(&f.Still))
+	s.Right()
+	s.hoursForm()
+	s.Foot(s.Back(s.leaveForm), page.BackKey)
+	if len(s.sameForUnit(f.Settings)) > 0 {
+		s.Foot(s.allowed(why, sameID, "screens.do_same", func() { s.saveSettings(true) }), secondKey)
 	}
-	if len(m.units()) > 1 {
-		p.Left = append(p.Left, m.unitOpener(screenUnit, f.Unit))
-	}
-	save, why := m.win.Forbids.Allow(page.Forward(nextID, phrase.T("admin.do_save"), "check"), signage.SetScreen{Screen: m.screen, Settings: f.Settings})
-	if len(m.sameForUnit()) > 0 {
-		same := keyed(page.Button(sameID, phrase.T("screens.do_same"), "tiles"), secondKey)
-		same.Off = save.Off
-		p.Buttons = append(p.Buttons, same)
-	}
-	p.Buttons, p.Line = append(p.Buttons, save), page.Line{Weight: page.Warning, Text: why}
-	return p
+	s.Main(s.allowed(why, nextID, "screens.do_save", func() { s.saveSettings(false) }), page.ForwardKey)
 }
 
-func (m Model) settingsTakes(msg Msg) (Model, []Intent) {
-	f := &m.settings
-	switch msg := msg.(type) {
-	case page.Typed:
-		f.tags, f.faults = msg.Text, nil
-	case page.Chose:
-		switch msg.ID {
-		case layoutID:
-			f.Layout = option(layouts, msg)
-		case brightnessID:
-			f.Brightness = option(brightnesses, msg) % 100 // zero is full
-		case volumeID:
-			f.Volume = option(volumes, msg)
-		}
-	case page.Pressed:
-		return m.settingsPressed(msg.ID)
-	}
-	return m, nil
-}
-
-// option returns what was chosen, or the nearest end of the list.
-func option[T any](list []T, c page.Chose) T { return list[max(0, min(c.Option, len(list)-1))] }
-
-func (m Model) settingsPressed(id string) (Model, []Intent) {
-	f := &m.settings
-	switch id {
-	case string(lighting):
-		f.days, f.faults = typedHours(f.Lit), nil
-		return m.turn(lighting), nil
-	case string(versions), string(screenUnit):
-		return m.turn(place(id)), nil
-	case nextID, sameID:
-		return m.saveSettings(id)
-	}
-	return m, nil
-}
-
-func (m Model) saveSettings(id string) (Model, []Intent) {
-	f := &m.settings
+func (f settingsForm) tagsFault() phrase.Text {
 	if utf8.RuneCountInString(f.tags) > maxTags {
-		f.faults = faults{tagsID: tooLong(maxTags)}
-		return m, nil
+		return tooLong(maxTags)
 	}
-	f.Tags = screenform.Listed(f.tags)
-	commands := []office.Command{signage.SetScreen{Screen: m.screen, Settings: f.Settings}}
-	if id == sameID {
-		commands = append(commands, m.sameForUnit()...)
-		if m.asked != sameID {
-			return m.ask(sameID, phrase.T("screens.line_same_sure", "Number", strconv.Itoa(len(commands)))), nil
-		}
-	}
-	return m.send(oneScreen, phrase.T("screens.line_saved"), commands...)
+	return phrase.Text{}
 }
 
-// sameForUnit returns the commands that give the form's settings to the other screens of its unit.
+func (s *sheet) variantChoice() {
+	f := &s.settings
+	shows := func(v signage.Variant) bool { return len(f.Variants) == 0 || slices.Contains(f.Variants, v) }
+	s.Select("versions", "screens.field_versions", builder.Each(signage.Variants(), func(v signage.Variant) builder.Option {
+		return builder.Option{ID: string(v), Label: phrase.T("editor.variant." + string(v)), On: shows(v), Choose: func() {
+			switch after := slices.DeleteFunc(signage.Variants(), func(one signage.Variant) bool { return shows(one) == (one == v) }); len(after) {
+			case 0:
+				s.nav.Warn(phrase.T("screens.line_one_variant"))
+			case len(signage.Variants()):
+				f.Variants = nil
+			default:
+				f.Variants = after
+			}
+		}}
+	})).Ticks = true
+}
+
+func (m *Model) saveSettings(wholeUnit bool) {
+	f, set := &m.settings, m.settings.Settings
+	if set.Tags, f.days.faults = screenform.Listed(f.tags), nil; f.hoursChanged() {
+		set.Lit, f.days.faults = readHours(f.days.typed)
+	}
+	if len(f.days.faults) > 0 || !f.tagsFault().Empty() {
+		return
+	}
+	commands := []office.Command{signage.SetScreen{Screen: m.screen, Settings: set}}
+	if wholeUnit {
+		commands = append(commands, m.sameForUnit(set)...)
+	}
+	if !wholeUnit || m.sure(sameID, phrase.T("screens.line_same_sure", "Number", strconv.Itoa(len(commands)))) {
+		m.request(m.nav.Send(job{done: phrase.T("screens.line_saved"), form: *f}, commands...)...)
+	}
+}
+
+// sameForUnit returns the commands that give settings to the other screens of their unit.
 // They keep their layout and tags, which describe where each hangs.
-func (m Model) sameForUnit() (commands []office.Command) {
+func (m *Model) sameForUnit(same signage.Settings) (commands []office.Command) {
 	for _, s := range m.state.Screens {
-		if same := m.settings.Settings; s.ID != m.screen && s.Settings.Unit == same.Unit {
+		if s.ID != m.screen && s.Settings.Unit == same.Unit {
 			same.Layout, same.Tags = s.Settings.Layout, s.Settings.Tags
 			commands = append(commands, signage.SetScreen{Screen: s.ID, Settings: same})
 		}

@@ -5,53 +5,39 @@ import (
 	"slices"
 	"time"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office/signage"
-)
-
-// The controls of the list of sources, and of one source.
-const (
-	sourcesID = "source_list"
-	removeID  = "remove"
 )
 
 func formatName(f signage.Format) phrase.Text { return phrase.T("screens.format." + string(f)) }
 
-func (m Model) sourcesPage() page.Page {
-	row := func(s signage.Source) page.Row {
-		return page.Row{ID: string(s.ID), Glyph: "globe", Text: phrase.Words(s.Name), Detail: m.sourceState(s), Warn: s.Failing != 0, End: formatName(s.Format)}
+func (s *sheet) sourcesPage() {
+	all := s.state.Sources
+	chosen := selected(all, func(v signage.Source) bool { return v.ID == s.source })
+	key, _ := s.firstKeys()
+	why := s.forbidden(signage.SetSource{Origin: signage.Origin{Unit: s.firstUnitForSources()}})
+	s.Head(s.allowed(why, string(adding), "screens.page.source_add", s.addSource), key)
+	table := s.Table("source_list", builder.Each(all, func(v signage.Source) page.Row {
+		return page.Row{ID: string(v.ID), Text: phrase.Words(v.Name), On: v.ID == all[chosen].ID, Cells: []page.Cell{
+			stateCell(s.sourceState(v), v.Failing != 0), {Text: formatName(v.Format)},
+		}}
+	}), func(i int) { s.source, s.picked = all[i].ID, true }, "screens.head_source", "screens.head_state", "editor.fact.kind")
+	table.Empty, table.Filter, table.Columns[2].Extra = phrase.T("screens.sources_how"), len(all) > filterAbove, true
+	if len(all) == 0 {
+		s.Quiet(why)
+		return
 	}
-	add, why := m.win.Forbids.Allow(
-		keyed(page.Primary(string(adding), phrase.T("screens.do_add_source"), "plus"), firstKey),
-		signage.SetSource{Origin: signage.Origin{Unit: m.firstUnitForSources()}})
-	return page.Page{
-		Title:   phrase.T("screens.title_sources"),
-		Left:    []page.Block{{Kind: page.Body, Text: phrase.T("screens.sources_how")}, {Kind: page.List, ID: sourcesID, Rows: each(m.state.Sources, row)}},
-		Line:    page.Line{Text: why},
-		Buttons: []screen.Item{back(), add},
-	}
-}
-
-func (m Model) sourcesTakes(msg Msg) (Model, []Intent) {
-	switch msg := msg.(type) {
-	case page.Picked:
-		if s, known := m.state.Source(signage.SourceID(msg.Row)); known {
-			m.source = s.ID
-			return m.turn(oneSource), nil
-		}
-	case page.Pressed:
-		if msg.ID == string(adding) {
-			m.origin = originForm{typed: areaFields(m.knownArea())}
-			return m.turn(adding), nil
-		}
-	}
-	return m, nil
+	s.Page.Share, s.Page.Focus = 0.6, table.ID
+	s.Opens(table.ID, string(editing))
+	s.Right()
+	s.sourceDetails(all[chosen])
+	table.Items = s.Page.Buttons
 }
 
 // sourceState says what a source last answered, or since when it cannot be asked.
-func (m Model) sourceState(s signage.Source) phrase.Text {
+func (m *Model) sourceState(s signage.Source) phrase.Text {
 	const overdue = 10 * time.Minute
 	switch {
 	case s.Failing != 0:
@@ -65,7 +51,7 @@ func (m Model) sourceState(s signage.Source) phrase.Text {
 }
 
 // answerOf says in a few words what a source's last good answer held.
-func (m Model) answerOf(s signage.Source) phrase.Text {
+func (m *Model) answerOf(s signage.Source) phrase.Text {
 	d := s.Data
 	switch {
 	case d.Weather != nil:
@@ -82,30 +68,33 @@ func (m Model) answerOf(s signage.Source) phrase.Text {
 	return phrase.Plural("screens.told_entries", len(d.News)+len(d.Events)+len(d.Table.Rows))
 }
 
-func (m Model) sourcePage() page.Page {
-	s, _ := m.state.Source(m.source)
-	change, why := m.win.Forbids.Allow(keyed(page.Button(string(editing), phrase.T("screens.do_change"), "sliders"), firstKey), signage.SetSource{Origin: s.Origin})
-	remove, _ := m.win.Forbids.Allow(page.Button(removeID, phrase.T("screens.do_remove"), "cross"), signage.RemoveSource{Source: s.ID})
-	p := page.Page{
-		Title: phrase.Words(s.Name), Under: formatName(s.Format), Share: 0.56,
-		Left:    []page.Block{{Kind: page.Lead, ID: "state", Text: m.sourceState(s)}},
-		Right:   []page.Block{quiet(phrase.T("screens.tries"))},
-		Line:    page.Line{Text: why},
-		Buttons: []screen.Item{back(), remove, change},
+func (s *sheet) sourceDetails(v signage.Source) {
+	s.Lead(phrase.Words(v.Name))
+	if n := len(v.Tries); n > 0 && v.Tries[n-1].Failure != "" {
+		s.Caution(phrase.T("screens.remedy." + string(v.Tries[n-1].Failure)))
 	}
-	if n := len(s.Tries); n > 0 {
-		if failure := s.Tries[n-1].Failure; failure != "" {
-			p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "warning", Text: phrase.T("screens.remedy." + string(failure))})
+	s.sourceFacts(v)
+	if len(v.Tries) > 0 {
+		s.Quiet(phrase.T("screens.tries"))
+	}
+	for _, t := range slices.Backward(v.Tries) {
+		s.Facts(s.tryRow(t))
+	}
+	why, remove := s.forbidden(signage.SetSource{Origin: v.Origin}), signage.RemoveSource{Source: v.ID}
+	s.Quiet(why)
+	s.Foot(s.allowed(s.forbidden(remove), "remove", "screens.do_remove", func() {
+		if s.source != v.ID { // the one that was asked about is gone
+			s.source, s.asked = v.ID, ""
 		}
-		tries := each(s.Tries, m.tryRow)
-		slices.Reverse(tries)
-		p.Right = append(p.Right, page.Block{Kind: page.Facts, ID: "tries", Rows: tries})
-	}
-	p.Left = append(p.Left, page.Block{Kind: page.Facts, ID: "facts", Rows: m.sourceFacts(s)})
-	return p
+		if s.sure("remove", phrase.T("screens.line_remove_sure")) {
+			s.request(s.nav.Send(job{done: phrase.T("screens.line_removed")}, remove)...)
+		}
+	}), "")
+	_, key := s.firstKeys()
+	s.Foot(s.allowed(why, string(editing), "screens.do_change", func() { s.editSource(v.Origin) }), key)
 }
 
-func (m Model) tryRow(t signage.Try) page.Row {
+func (m *Model) tryRow(t signage.Try) page.Row {
 	row := page.Row{Text: phrase.Words(m.when(t.At)), End: phrase.T("screens.try_good")}
 	if t.Failure != "" {
 		row.End, row.Warn = phrase.T("screens.failure."+string(t.Failure)), true
@@ -113,13 +102,13 @@ func (m Model) tryRow(t signage.Try) page.Row {
 	return row
 }
 
-func (m Model) mayChange(s signage.Source) bool {
+func (m *Model) mayChange(s signage.Source) bool {
 	return m.win.Forbids(signage.SetSource{Origin: s.Origin}) == nil
 }
 
 // addressOf gives only the host to those who may not change a source. The rest may be the key to a
 // private calendar.
-func (m Model) addressOf(s signage.Source) string {
+func (m *Model) addressOf(s signage.Source) string {
 	if m.mayChange(s) {
 		return s.Address
 	}
@@ -129,35 +118,15 @@ func (m Model) addressOf(s signage.Source) string {
 	return "…"
 }
 
-func (m Model) sourceFacts(s signage.Source) []page.Row {
-	rows := []page.Row{
-		fact("screens.field_address", phrase.Words(m.addressOf(s))),
-		fact("screens.field_unit", m.unitName(s.Unit)),
-		fact("screens.fact_every", durationName(int(s.Format.Every()/time.Minute))),
+func (s *sheet) sourceFacts(v signage.Source) {
+	s.Fact("screens.field_address", phrase.Words(s.addressOf(v)))
+	s.Fact("screens.field_unit", s.unitName(v.Unit))
+	s.Fact("screens.fact_every", durationName(int(v.Format.Every()/time.Minute)))
+	s.Fact("screens.fact_area", phrase.Words(v.Area.Code))
+	if v.Format.Feeds(signage.Warnings) {
+		s.Fact("screens.field_alert_from", levelName(v.AlertFrom))
 	}
-	if s.Area.Code != "" {
-		rows = append(rows, fact("screens.fact_area", phrase.Words(s.Area.Code)))
+	if v.Answered != 0 {
+		s.Fact("screens.fact_answered", phrase.Words(s.when(v.Answered)+": "+s.say(s.answerOf(v))))
 	}
-	if s.Format.Feeds(signage.Warnings) {
-		rows = append(rows, fact("screens.field_alert_from", levelName(s.AlertFrom)))
-	}
-	if s.Failing != 0 && s.Answered != 0 {
-		rows = append(rows, fact("screens.fact_answered", phrase.Words(m.when(s.Answered)+": "+m.say(m.answerOf(s)))))
-	}
-	return rows
-}
-
-func (m Model) sourceTakes(msg Msg) (Model, []Intent) {
-	s, _ := m.state.Source(m.source)
-	switch msg {
-	case page.Pressed{ID: string(editing)}:
-		m.origin = originFormOf(s.Origin)
-		return m.turn(editing), nil
-	case page.Pressed{ID: removeID}:
-		if m.asked != removeID {
-			return m.ask(removeID, phrase.T("screens.line_remove_sure")), nil
-		}
-		return m.send(sources, phrase.T("screens.line_removed"), signage.RemoveSource{Source: s.ID})
-	}
-	return m, nil
 }

@@ -51,6 +51,7 @@ type Window struct {
 	Touches int            // every press, pick and filled field
 	Kept    content.Drafts // what is on the disk
 	Draws   []content.Draw
+	Dialog  page.ChooseFile // the last that was opened
 	Closed  bool
 	Lost    []signage.File // what the members have dropped
 
@@ -76,9 +77,9 @@ func Open(t testing.TB, guarded bool) *Window {
 	}
 	w.State = office.New()
 	w.Give(queue.AdoptPlan{Plan: p})
-	w.addScreen("foyer", "Foyer", "gok", signage.UsualPanel)
-	w.addScreen("library", "Biblioteka", "gok", signage.Panel{Width: 1080, Height: 1920, Diagonal: 1092, Distance: 4000})
-	w.addScreen("pool", "Pływalnia", "cs", signage.UsualPanel)
+	w.AddScreen("foyer", "Foyer", "gok", signage.UsualPanel)
+	w.AddScreen("library", "Biblioteka", "gok", signage.Panel{Width: 1080, Height: 1920, Diagonal: 1092, Distance: 4000})
+	w.AddScreen("pool", "Pływalnia", "cs", signage.UsualPanel)
 	if guarded {
 		w.Give(people.ShareSecret{For: people.ForPINs, Secret: people.Secret{ID: strings.Repeat("a", 32), To: []string{"age"}, Box: []byte("box")}})
 		for _, id := range []plan.PersonID{"zofia", Editor, Author, Approver} {
@@ -100,7 +101,8 @@ func Bare(t testing.TB) *Window {
 	return w
 }
 
-func (w *Window) addScreen(id signage.ScreenID, name string, unit plan.UnitID, panel signage.Panel) {
+// AddScreen adds a screen, of which the window learns at Restart.
+func (w *Window) AddScreen(id signage.ScreenID, name string, unit plan.UnitID, panel signage.Panel) {
 	w.State.Machines.Machines = append(w.State.Machines.Machines, machines.Machine{ID: machines.ID(id), Name: name, Role: machines.Hall})
 	w.State.Signage.Screens = append(w.State.Signage.Screens, signage.Screen{ID: id, Panel: panel, Settings: signage.Settings{Unit: unit, Layout: signage.ContentAlone}})
 }
@@ -171,17 +173,13 @@ func (w *Window) perform(i flow.Intent) {
 	case content.Draw:
 		w.Draws = append(w.Draws, i)
 		w.Tell(content.Drawn{Tag: i.Tag, Image: image.NewGray(image.Rect(0, 0, 16, 9))})
-	case content.ListFolder:
-		listed := content.Listed{Asked: i.Path}
-		for _, name := range []string{"koncert.jpg", "plakat.pdf", "chór.jpg"} {
-			if len(i.Kinds) == 0 || slices.Contains(i.Kinds, read(name).Kind) {
-				listed.Entries = append(listed.Entries, content.Entry{Path: "/" + name, Name: name, Changed: w.Now})
-			}
-		}
-		listed.Entries = append(listed.Entries, content.Entry{Path: "/Zdjęcia", Name: "Zdjęcia", Folder: true})
-		w.Tell(listed)
+	case page.ChooseFile:
+		w.Dialog = i
 	case content.Import:
 		done := content.Imported{Tag: i.Tag}
+		if path.Ext(i.Paths[0]) == "" { // a folder
+			i.Paths = []string{"a.jpg", "b.jpg"}
+		}
 		for _, p := range i.Paths {
 			f := read(path.Base(p))
 			w.hand(signage.Content{Media: f.Media}.Files())
@@ -285,11 +283,16 @@ func (w *Window) Pick(list, row string) {
 	w.t.Fatalf("list %q has no %q; the page says: %s", list, row, w.Text())
 }
 
-// Choose opens a control's options and picks one.
-func (w *Window) Choose(id, option string) {
+// Edit opens an item of the list, as Enter does.
+func (w *Window) Edit(row string) {
 	w.t.Helper()
-	w.Press(id)
-	w.Pick("options", option)
+	w.Pick("items", row)
+	w.Tell(page.Opened{ID: "items"})
+}
+
+// ChooseFile answers the file dialog.
+func (w *Window) ChooseFile(path string) {
+	w.touch(page.FileChosen{ID: w.Dialog.ID, Path: path})
 }
 
 // SignIn signs a person in, after signing out whoever is there.
@@ -308,11 +311,18 @@ func (w *Window) SignIn(who plan.PersonID) {
 // Text returns all that the page says.
 func (w *Window) Text() string {
 	p := w.Model.Page()
-	all := []phrase.Text{p.Title, p.Line.Text}
+	all := []phrase.Text{p.Title, p.Line.Text, p.Bar}
 	for _, b := range p.Blocks() {
 		all = append(all, b.Text, phrase.Words(b.Value), b.Fault)
 		for _, r := range b.Rows {
-			all = append(all, r.Text, r.Detail, r.End)
+			if b.Kind == page.Select && !r.On {
+				continue
+			}
+			all = append(all, r.Text)
+			for _, c := range r.Cells {
+				all = append(all, c.Text)
+			}
+			all = append(all, r.Detail, r.End)
 		}
 	}
 	return i18n.SayAll(p.Lang, all)

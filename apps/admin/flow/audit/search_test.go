@@ -1,0 +1,122 @@
+package audit
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/saving"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
+	"okienko/office/queue"
+	"okienko/office/trace"
+)
+
+var window = section.Window{
+	Lang: "en", Now: queue.At(time.Date(2026, 11, 24, 9, 42, 0, 0, time.UTC)),
+	Forbids: func(interface{ Kind() string }) *queue.Refusal { return nil },
+}
+
+// tell returns the last intent of some messages, or nil.
+func (m *Model) tell(msgs ...Msg) (last Intent) {
+	for _, msg := range msgs {
+		var intents []Intent
+		if *m, intents = Update(*m, msg, window); len(intents) > 0 {
+			last = intents[0]
+		}
+	}
+	return last
+}
+
+func (m *Model) between(from, to string) Intent {
+	return m.tell(page.Typed{ID: fromID, Text: from}, page.Typed{ID: toID, Text: to}, page.Left{ID: toID})
+}
+
+// finds answers a search, and returns the command that records it.
+func (m *Model) finds(search Intent, f Found) feed.Send {
+	f.Tag = search.(Search).Tag
+	return m.tell(f).(feed.Send)
+}
+
+func (m *Model) lists(t *testing.T, rows int, under string) {
+	t.Helper()
+	p := m.Page(window)
+	if b, _ := p.Block("found"); len(b.Rows) != rows || i18n.Say("en", p.Under) != under {
+		t.Errorf("%d rows under %q, want %d under %q", len(b.Rows), i18n.Say("en", p.Under), rows, under)
+	}
+}
+
+func some(n int) Found { return Found{Entries: make([]queue.Traced, n), Found: n} }
+
+func TestItOpensOnToday(t *testing.T) {
+	m := knowing()
+	q := m.tell(section.Open{}).(Search).Question
+	if q.From.Time() != time.Date(2026, 11, 23, 23, 0, 0, 0, time.UTC) || q.To.Since(q.From) != 24*time.Hour {
+		t.Errorf("from %v to %v", q.From.Time(), q.To.Time())
+	}
+	if again := m.tell(page.Left{ID: toID}); again != nil {
+		t.Errorf("passing through a field asks for %v", again)
+	}
+}
+
+func TestDaysThatMakeNoSenseAreNotSearched(t *testing.T) {
+	m := knowing()
+	asked := m.between("24.11.2026", "23.11.2026")
+	if to, _ := m.Page(window).Block(toID); asked != nil || to.Fault.Empty() {
+		t.Errorf("asked for %v, and the fault is %v", asked, to.Fault)
+	}
+}
+
+func TestOnlyTheLastSearchIsShownHoweverLate(t *testing.T) {
+	m := knowing()
+	first := m.finds(m.tell(section.Open{}), some(5))
+	second := m.tell(page.Picked{ID: "person", Row: "=anna"})
+	third := m.tell(page.Picked{ID: "kind", Row: "=pins"})
+	m.tell(feed.Answered{Tag: first.Tag}, Found{Tag: second.(Search).Tag})
+	m.lists(t, 0, "Searching…")
+	record := m.finds(third, some(2))
+	m.tell(feed.Answered{Tag: record.Tag, Lost: true})
+	m.lists(t, 0, "")
+	m.tell(feed.Answered{Tag: record.Tag})
+	m.lists(t, 2, "2 entries")
+}
+
+// A file is called after what was looked for, and is written only once that is recorded.
+func TestAFileSaysWhatIsNotInIt(t *testing.T) {
+	m := knowing()
+	record := m.finds(m.between("23.11.2026", "24.11.2026"), Found{Entries: make([]queue.Traced, 3), Found: 4200, Missing: 2})
+	dialog := m.tell(feed.Answered{Tag: record.Tag}, page.Typed{ID: fromID, Text: "1.11.2026"}, page.Pressed{ID: saveID}).(page.ChooseFile)
+	if dialog.Name != "changes-2026-11-23-2026-11-24.csv" || m.moment(window.Now) != "24.11.2026, 10:42" {
+		t.Errorf("the file is called %q, and times read %q", dialog.Name, m.moment(window.Now))
+	}
+	record = m.tell(page.FileChosen{ID: dialog.ID, Path: "a.csv"}).(feed.Send)
+	save := m.tell(page.Left{ID: fromID}, feed.Answered{Tag: record.Tag}).(saving.Save)
+	if said := i18n.SayAll("en", save.Document.Gaps); !strings.Contains(said, "4200") || !strings.Contains(said, "2 days") || !record.Command.(trace.RecordAuditView).Exported {
+		t.Errorf("after %+v the file says %q", record, said)
+	}
+	if m.found = some(3); len(m.document().Gaps) > 0 {
+		t.Errorf("nothing is missing, and it says %v", m.document().Gaps)
+	}
+}
+
+func TestOlderEntriesArePagesOfTheirOwn(t *testing.T) {
+	m, at := knowing(), queue.At(time.Date(2026, 10, 5, 12, 0, 0, 0, warsaw))
+	newest := m.between("1.9.2026", "24.11.2026").(Search)
+	record := m.finds(newest, Found{Entries: make([]queue.Traced, 2), Found: 7, Older: &trace.Cursor{To: at, Skip: 2}})
+	older := m.tell(feed.Answered{Tag: record.Tag}, page.Pressed{ID: "older"}).(Search)
+	record = m.finds(older, some(1))
+	if q := older.Question; q.To != at || q.Skip != 2 || q.From != newest.Question.From || record.Command.(trace.RecordAuditView).Filter.To != at {
+		t.Errorf("asked is %+v, recorded %+v", q, record)
+	}
+	m.lists(t, 2, "Newest 2 of 7 entries")
+	m.tell(feed.Answered{Tag: record.Tag})
+	m.lists(t, 1, "1 older entry")
+	if got := m.fileName(); got != "changes-2026-09-01-2026-10-05" {
+		t.Errorf("the file is called %q", got)
+	}
+	if q := m.tell(page.Pressed{ID: "newer"}).(Search).Question; q != newest.Question {
+		t.Errorf("asked is %+v", q)
+	}
+}

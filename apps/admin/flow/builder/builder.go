@@ -1,0 +1,159 @@
+// Package builder builds a page together with what each of its controls does, so that only what is
+// offered can happen. A flow builds on a private copy of its model, which the controls then change.
+package builder
+
+import (
+	"slices"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+)
+
+// Builder adds to a page: to its left column, until In names another.
+type Builder struct {
+	page   *page.Page
+	column *[]page.Block
+	does   map[string][]func(any) bool
+}
+
+// New returns the builder of a page.
+func New(p *page.Page) *Builder { return &Builder{p, &p.Left, map[string][]func(any) bool{}} }
+
+// Control returns the ID of the control that a message comes from, or "".
+func Control(msg any) string {
+	switch msg := msg.(type) {
+	case page.Pressed:
+		return msg.ID
+	case page.Typed:
+		return msg.ID
+	case page.Chose:
+		return msg.ID
+	case page.Picked:
+		return msg.ID
+	case page.Opened:
+		return msg.ID
+	case page.Pointed:
+		return msg.ID
+	case page.FileChosen:
+		return msg.ID
+	}
+	return ""
+}
+
+// On sets what a control does with one kind of message.
+func On[M any](b *Builder, id string, do func(M)) {
+	b.does[id] = append(b.does[id], func(msg any) bool {
+		m, ok := msg.(M)
+		if ok {
+			do(m)
+		}
+		return ok
+	})
+}
+
+// Take passes input to its control on the finished page, unless that is a disabled button.
+func (b *Builder) Take(msg any) {
+	id := Control(msg)
+	it, _ := b.page.Item(id)
+	for _, do := range b.does[id] {
+		if it.Off || do(msg) {
+			return
+		}
+	}
+}
+
+// In turns to another column of the page.
+func (b *Builder) In(column *[]page.Block) { b.column = column }
+
+// Right turns to the right column.
+func (b *Builder) Right() { b.In(&b.page.Right) }
+
+// Add adds a block. The result is valid until the next one is added.
+func (b *Builder) Add(block page.Block) *page.Block {
+	*b.column = append(*b.column, block)
+	return &(*b.column)[len(*b.column)-1]
+}
+
+// Lead adds a heading.
+func (b *Builder) Lead(t phrase.Text) { b.Add(page.Block{Kind: page.Lead, Text: t}) }
+
+// Quiet adds small print, unless it is empty.
+func (b *Builder) Quiet(t phrase.Text) {
+	if !t.Empty() {
+		b.Add(page.Block{Kind: page.Quiet, Text: t})
+	}
+}
+
+// Caution adds a warning with its ways out, unless it is empty.
+func (b *Builder) Caution(t phrase.Text, ways ...screen.Item) {
+	if !t.Empty() {
+		b.Add(page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "warning", Text: t, Items: ways})
+	}
+}
+
+// Fact adds a row to the facts that end the column, or begins them. An empty value is left out.
+func (b *Builder) Fact(label string, value phrase.Text) {
+	if !value.Empty() {
+		b.Facts(page.Row{Text: phrase.T(label), End: value})
+	}
+}
+
+// Facts is Fact for finished rows.
+func (b *Builder) Facts(rows ...page.Row) {
+	if n := len(*b.column); n > 0 && (*b.column)[n-1].Kind == page.Facts {
+		(*b.column)[n-1].Rows = append((*b.column)[n-1].Rows, rows...)
+	} else {
+		b.Add(page.Block{Kind: page.Facts, Rows: rows})
+	}
+}
+
+// Field adds a field.
+func (b *Builder) Field(id string, label phrase.Text, value string, set func(string)) *page.Block {
+	On(b, id, func(t page.Typed) { set(t.Text) })
+	return b.Add(page.Block{Kind: page.Field, ID: id, Text: label, Value: value})
+}
+
+// Check adds a tick box.
+func (b *Builder) Check(id, label string, on bool, set func(bool)) *page.Block {
+	On(b, id, func(page.Pressed) { set(!on) })
+	return b.Add(page.Block{Kind: page.Check, ID: id, Text: phrase.T(label), On: on})
+}
+
+// Rows adds a block whose rows can be picked. pick gets the row's index.
+func (b *Builder) Rows(block page.Block, pick func(int)) *page.Block {
+	On(b, block.ID, func(p page.Picked) {
+		if i := slices.IndexFunc(block.Rows, func(r page.Row) bool { return r.ID == p.Row }); i >= 0 && pick != nil {
+			pick(i)
+		}
+	})
+	return b.Add(block)
+}
+
+// Table adds a table whose columns are headed by keys of the catalogue.
+func (b *Builder) Table(id string, rows []page.Row, pick func(int), heads ...string) *page.Block {
+	columns := Each(heads, func(key string) page.Column { return page.Column{Head: phrase.T(key)} })
+	return b.Rows(page.Block{Kind: page.Table, ID: id, Rows: rows, Columns: columns}, pick)
+}
+
+// Opens makes Enter or a double click on a table's selected row press a button, if that is offered.
+func (b *Builder) Opens(table, button string) {
+	On(b, table, func(page.Opened) { b.Take(page.Pressed{ID: button}) })
+}
+
+// Cells returns plain cells.
+func Cells(texts ...phrase.Text) []page.Cell {
+	return Each(texts, func(t phrase.Text) page.Cell { return page.Cell{Text: t} })
+}
+
+// Each maps a list.
+func Each[T, U any](list []T, f func(T) U) []U {
+	all := slices.Grow([]U(nil), len(list))
+	for _, v := range list {
+		all = append(all, f(v))
+	}
+	return all
+}
+
+// Into returns a function that sets a variable.
+func Into[T any](to *T) func(T) { return func(v T) { *to = v } }

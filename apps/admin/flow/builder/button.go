@@ -1,0 +1,59 @@
+package builder
+
+import (
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+)
+
+// Button returns a button, for the caller to place.
+func (b *Builder) Button(id string, label phrase.Text, do func()) screen.Item {
+	On(b, id, func(page.Pressed) { do() })
+	return page.Button(id, label, "")
+}
+
+// Grave makes a button red.
+func Grave(it screen.Item) screen.Item {
+	it.Glyph = "warning"
+	return it
+}
+
+// Keyed gives a button its key.
+func Keyed(it screen.Item, key string) screen.Item {
+	it.Value = key
+	return it
+}
+
+// Actions adds buttons among the blocks.
+func (b *Builder) Actions(id string, items ...screen.Item) {
+	if len(items) > 0 {
+		b.Add(page.Block{Kind: page.Actions, ID: id, Items: items})
+	}
+}
+
+// Head puts a button beside the title.
+func (b *Builder) Head(it screen.Item, key string) {
+	b.page.Header = append(b.page.Header, Keyed(it, key))
+}
+
+// Foot puts a button under the form.
+func (b *Builder) Foot(it screen.Item, key string) {
+	b.page.Buttons = append(b.page.Buttons, Keyed(it, key))
+}
+
+// Main is Foot for the page's one filled button.
+func (b *Builder) Main(it screen.Item, key string) {
+	it.Primary = !it.Off
+	b.Foot(it, key)
+}
+
+// BackID is the button that leaves a page.
+const BackID = "back"
+
+// Back returns that button.
+func (b *Builder) Back(do func()) screen.Item {
+	return Keyed(b.Button(BackID, phrase.T("editor.do.back"), do), page.BackKey)
+}
+
+// Escape lets Esc and the path leave a page that needs no button for it.
+func (b *Builder) Escape(do func()) { b.page.Keys = append(b.page.Keys, b.Back(do)) }

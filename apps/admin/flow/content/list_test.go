@@ -1,0 +1,131 @@
+package content_test
+
+import (
+	"strconv"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+func submitted(t *testing.T, titles ...string) *window {
+	w := as(t, contenttest.Author)
+	for _, title := range titles {
+		w.Press("new")
+		w.Type("title", title, "text", "O zajęciach")
+		w.Press("submit")
+	}
+	return w
+}
+
+// key returns the button that a key presses, or "".
+func key(w *window, name string) string {
+	for _, it := range w.Model.Page().Items() {
+		if it.Value == name {
+			return it.ID
+		}
+	}
+	return ""
+}
+
+func find(w *window, text string) {
+	w.Press("frame_find")
+	w.Tell(page.Typed{ID: page.SearchID, Text: text}, page.Picked{ID: page.SearchID})
+}
+
+func TestTheBadgeCountsWhatOneMayApprove(t *testing.T) {
+	w := submitted(t, "Joga", "Chór")
+	badge := func() int { return w.Model.Page().Frame.Entries[0].Badge }
+	equal(t, "the author's", badge(), 0)
+	w.SignIn(contenttest.Approver)
+	equal(t, "the approver's", badge(), 2)
+	w.Pick("shelves", "Do zatwierdzenia (2)")
+	w.Press(key(w, "F7"))
+	equal(t, "after one approval", badge(), 1)
+	equal(t, "the same key again", key(w, "F7"), "")
+}
+
+func TestF2EditsOnlyWhatWasPicked(t *testing.T) {
+	w := submitted(t, "Joga")
+	equal(t, "at first", key(w, "F2"), "new")
+	w.Pick("items", "Joga")
+	equal(t, "after a pick", key(w, "F2"), "edit")
+	w.Press(key(w, page.BackKey))
+	equal(t, "after Esc", key(w, "F2"), "new")
+}
+
+func TestTheSearchLeavesWorkInTheList(t *testing.T) {
+	w := submitted(t, "Joga")
+	w.Pick("shelves", "=ended")
+	find(w, "galeria")
+	w.Type("title", "Wystawa")
+	find(w, "zajeciach")
+	equal(t, "the preview", w.Draws[len(w.Draws)-1].Slide.Content.Title.PL, "Joga")
+	find(w, "wystawa")
+	w.Press("edit")
+	w.Says("Galeria", "Wystawa")
+}
+
+func TestALateApprovalDoesNotCloseOtherWork(t *testing.T) {
+	w := submitted(t, "Joga")
+	w.SignIn(contenttest.Editor)
+	w.Slow = true
+	w.Press("approve")
+	w.Tell(feed.Answered{Tag: w.Waiting()[0].(feed.Send).Tag, Lost: true})
+	w.Press("new")
+	w.Type("title", "Koncert")
+	w.Finish()
+	w.Says("Zatwierdzono i opublikowano „Joga”")
+	w.Press("publish")
+	equal(t, "phase", w.Item("Koncert").Phase, signage.Published)
+}
+
+func TestTheCalendarKeepsTheTimeOfDay(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	publish(w, "Koncert", "at", "6.12 17:00", "at", "12.12.2026")
+	equal(t, "another day", w.Item("Koncert").Live.Content.At, at(12, 12, 17))
+	publish(w, "Jarmark", "at", "12.12.2026 17:00", "at", "12.12.2026")
+	equal(t, "a deleted time", w.Item("Jarmark").Live.Content.At, at(12, 12, 0))
+}
+
+func TestADraftOfAnEarlierVersionOpensAtItsScreens(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "a.jpg")
+	w.Wait(time.Minute)
+	w.Kept[contenttest.Editor][0].Part = "where"
+	w.Restart()
+	w.SignIn(contenttest.Editor)
+	w.Edit("a")
+	equal(t, "the screens are offered", w.Offers("audience"), true)
+}
+
+// BenchmarkLargeTables measures a step through 500 items and 200 screens, and the history's filters with 300 people.
+func BenchmarkLargeTables(b *testing.B) {
+	w := contenttest.Open(b, false)
+	s, p := &w.State.Signage, &w.State.Queue.Plan
+	for i := range 500 {
+		id := strconv.Itoa(i)
+		post := signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: id}}, Audience: signage.Audience{Everywhere: true}}
+		s.Items = append(s.Items, signage.Item{ID: signage.ItemID(id), Version: signage.Version{Phase: signage.Published, Live: &post}})
+		if i < 200 {
+			w.AddScreen(signage.ScreenID(id), id, "gok", signage.UsualPanel)
+		} else {
+			p.People = append(p.People, plan.Person{ID: plan.PersonID(id), Name: id})
+		}
+	}
+	w.Restart()
+	for entry, table := range map[string]string{"tab_content": "items", "tab_screens": "screens", "tab_trace": "found"} {
+		w.Press(entry)
+		b.Run(entry, func(b *testing.B) {
+			for b.Loop() {
+				m, _ := flow.Update(w.Model, page.Picked{ID: table, Row: "7"})
+				m.Page()
+			}
+		})
+	}
+}

@@ -1,0 +1,69 @@
+package screens
+
+import (
+	"maps"
+	"strings"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/office/machines"
+	"okienko/office/signage"
+)
+
+// Hits returns what the window's search finds here.
+func (m Model) Hits(w section.Window) (all []section.Hit) {
+	m.win = w
+	add := func(p place, id string, name phrase.Text, also string) {
+		all = append(all, section.Hit{Open: section.Open{Entry: section.Screens, Item: string(p) + ":" + id}, Name: name, Also: also})
+	}
+	for _, p := range []place{sources, plays, pastAlerts} {
+		add(p, "", title(p), "")
+	}
+	if len(m.unitsForSources()) > 0 {
+		add(adding, "", title(adding), "")
+	}
+	if w.Forbids(machines.InviteMachine{}) == nil {
+		all = append(all, section.Hit{Open: addScreen, Name: phrase.T("screens.do_add")})
+	}
+	for _, v := range m.state.Screens {
+		add(home, string(v.ID), m.screenName(v.ID), m.unitName(v.Settings.Unit).Words+" "+strings.Join(v.Settings.Tags, " "))
+	}
+	for _, v := range m.state.Sources {
+		add(sources, string(v.ID), phrase.Words(v.Name), m.say(formatName(v.Format)))
+	}
+	return all
+}
+
+// turnTo opens a hit, unless that would lose what has been typed.
+func (m *Model) turnTo(hit string) {
+	name, id, found := strings.Cut(hit, ":")
+	if !found {
+		return
+	}
+	if m.asked = ""; m.unsaved() {
+		m.nav.Warn(phrase.T("screens.line_finish_first"))
+		return
+	}
+	m.nav.GoHome()
+	switch place(name) {
+	case home:
+		m.chooseScreen(signage.ScreenID(id))
+	case adding:
+		m.addSource()
+	case sources, plays, pastAlerts:
+		m.open(place(name))
+		m.source, m.picked = signage.SourceID(id), id != ""
+	}
+}
+
+func (m *Model) unsaved() bool {
+	return m.nav.At() == setting && m.settings.changed() || m.nav.At() == editing && !maps.Equal(m.origin.typed, originFormOf(m.origin.Origin).typed)
+}
+
+// leaveForm goes back, but not at the first press if that would lose what was changed.
+func (m *Model) leaveForm() {
+	if !m.unsaved() || m.sure(builder.BackID, phrase.T("screens.line_unsaved")) {
+		m.back()
+	}
+}
