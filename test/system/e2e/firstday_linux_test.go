@@ -20,7 +20,7 @@ func TestTheFirstTwoDays(t *testing.T) {
 	jan := o.sits("Okienko-2", "desk", deskWidth, deskHeight)
 
 	o.step("begin an office", func() { manager.start(); manager.foundsAnOffice() })
-	o.step("answer the five questions", manager.opensAnOffice)
+	o.step("go through the guide", manager.opensAnOffice)
 	o.step("let the kiosk in", func() {
 		manager.admits(kiosk, machines.Kiosk)
 		kiosk.points(words("settings.no_printer"))

@@ -83,7 +83,7 @@ func (n *newcomer) assignsPIN() string {
 func (n *newcomer) assignsFirstPIN() string {
 	n.t.Helper()
 	pin := n.preparesManagersPIN()
-	n.points("Włącz kody")
+	n.opens("Włącz kody")
 	n.choosesNow()
 	return pin
 }
@@ -105,15 +105,7 @@ func (n *newcomer) preparesManagersPIN() string {
 // asksForPIN has the window generate a PIN for the selected person.
 func (n *newcomer) asksForPIN() {
 	n.t.Helper()
-	must(n.t, lab.Until(n.ctx, "the question about a new PIN", func() bool {
-		n.presses("Tab", "Return") // retried after a long wait if the list was being rebuilt
-		ctx, cancel := context.WithTimeout(n.ctx, 10*time.Second)
-		defer cancel()
-		return lab.Until(ctx, "", func() bool {
-			asked, err := n.Reads(ctx, n.name, "tylko raz")
-			return err == nil && asked
-		}) == nil
-	}))
+	n.sees("tylko raz", "F11")
 	n.presses("Return")
 }
 
@@ -136,7 +128,7 @@ func (n *newcomer) choosesPIN(pin string) {
 	n.sees("jeszcze raz") // earlier input is lost on a slow machine
 	n.types(pin)
 	n.presses("Return")
-	n.sees("Wyloguj")
+	n.sees(words("frame.search"))
 }
 
 // managesPeople starts the manager's window of a new office that lists people.
@@ -148,7 +140,7 @@ func managesPeople(t *testing.T, ctx context.Context, l *lab.Lab) *newcomer {
 	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), []byte(string(office)+people), 0o600))
 	manager.order("new", "-anyway", "-name", "Sekretariat")
 	manager.start()
-	manager.sees("Zmiany")
+	manager.sees(words("frame.history"))
 	return manager
 }
 
@@ -175,10 +167,10 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	manager.sees("Kto tu pracuje")
 	manager.signsInWithPIN("Zofia", pin)
 	manager.choosesPIN("735281")
-	manager.sees("Pracownicy i kody", "F10")
-	manager.presses("Down", "Return")
+	manager.sees("Własne role", "F10")
+	manager.presses("Down")
 	annas := manager.assignsPIN()
-	manager.sees("Pracownicy i kody")
+	manager.sees("Własne role")
 
 	one.sees("Anna Nowak")
 	one.signsInWithPIN("Anna", "111222")
@@ -193,8 +185,8 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	two.sees("Zofia Maj")
 
 	manager.sees("zablokowany do")
-	manager.presses("Tab", "Tab", "Return") // unlock
-	manager.sees("wybierze")
+	manager.points("Odblokuj")
+	manager.sees("tymczasowy")
 	two.types(annas)
 	two.presses("Return")
 	two.sees("Nowy PIN")

@@ -32,7 +32,7 @@ func TestPINsBeginWhileAClerkServes(t *testing.T) {
 	manager.sees("bez kod", "F10")
 	manager.preparesManagersPIN()
 	pin := manager.assignsPIN() // the window has gone on to Anna
-	manager.points("Włącz kody")
+	manager.opens("Włącz kody")
 	manager.sees("Wszyscy maj")
 	manager.choosesNow()
 	manager.sees("Kto tu pracuje")

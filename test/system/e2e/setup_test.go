@@ -10,11 +10,12 @@ import (
 	"testing"
 	"time"
 
+	"okienko/internal/machine/config"
 	"okienko/test/kit/lab"
 )
 
 // TestAnEmptyOfficeIsOpenedByScreenAlone goes from an empty data folder to a working office without
-// editing a file. The manager then saves the office to a file, and the window keeps its settings
+// editing a file. The manager then adds a department and saves the office to a file, and the window keeps its settings
 // across a restart.
 func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	t.Parallel()
@@ -36,13 +37,28 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 		t.Errorf("%v: %s", err, out)
 	}
 
-	manager.presses("Tab", "Tab", "Return") // save to a file
-	manager.sees("Sama nazwa oznacza")
+	manager.opens("Dodaj referat")
+	manager.sees("Pierwsza sprawa")
+	manager.types("Kultura")
+	manager.presses("Return") // leads to the field that is still needed
+	manager.types("Dotacja")
 	manager.presses("Return")
-	manager.sees("Zapisano")
+	manager.sees("na zastosowanie")
+	manager.presses("F7")
+	manager.sees("Przegląd zmian")
+	manager.presses("F7")
+	manager.sees("Dodaj referat")
+
+	saved := filepath.Join(l.Dir, "saved.yaml")
+	manager.opens("Zapisz ustawienia")
+	manager.choosesFile(saved)
+	must(t, lab.Until(ctx, "a file with the tenth department", func() bool {
+		p, err := config.ReadOffice(saved)
+		return err == nil && len(p.Departments) == 10 && p.Served("dotacja")
+	}))
 
 	manager.presses("F9", "F8") // the next language, and more contrast
-	manager.sees("Computers")
+	manager.sees("Statistics")
 	black := func() bool {
 		red, _, _, _ := manager.corner().RGBA()
 		return red == 0
@@ -50,7 +66,7 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	must(t, lab.Until(ctx, "high contrast", black))
 	manager.window.Stop()
 	manager.start()
-	manager.sees("Computers")
+	manager.sees("Statistics")
 	must(t, lab.Until(ctx, "the contrast with which it was left", black))
 }
 
@@ -69,5 +85,5 @@ func (n *newcomer) corner() color.Color {
 	n.t.Helper()
 	picture, err := n.Picture(n.ctx, n.name)
 	must(n.t, err)
-	return picture.At(4, 4)
+	return picture.At(n.Width-4, 4) // the sidebar is always dark
 }

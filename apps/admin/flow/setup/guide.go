@@ -141,10 +141,14 @@ func (m Model) guideDepartments() page.Page {
 	g, office := m.guide, m.guide.compose()
 	blocks := []page.Block{{Kind: page.Lead, Text: phrase.T("setup.guide_desks_how")}}
 	for _, d := range presets[g.kind()].departments {
-		blocks = append(blocks, deskChoice(d.id, d.short.In(m.lang), g.desksOf(d.id, 1)))
+		var services []string
+		for _, s := range d.matters {
+			services = append(services, s.name.In(m.lang))
+		}
+		blocks = append(blocks, deskChoice(d.id, d.short.In(m.lang), g.desksOf(d.id, 1), services...))
 	}
 	for i, form := range g.Own {
-		blocks = append(blocks, deskChoice(ownID(i), namesIn(form, "name").In(m.lang), g.desksOf(ownID(i), numberIn(form, "desks"))))
+		blocks = append(blocks, deskChoice(ownID(i), namesIn(form, "name").In(m.lang), g.desksOf(ownID(i), numberIn(form, "desks")), namesIn(form, "first_service").In(m.lang)))
 	}
 	add := page.Button(addID+"departments", phrase.T("setup.add.department"), "")
 	add.Value = addKey
@@ -159,8 +163,8 @@ func (m Model) guideDepartments() page.Page {
 	}
 }
 
-func deskChoice(id, name string, desks int) page.Block {
-	b := page.Block{Kind: page.Select, ID: id, Text: phrase.Words(name), Half: true, Form: true}
+func deskChoice(id, name string, desks int, services ...string) page.Block {
+	b := page.Block{Kind: page.Select, ID: id, Text: phrase.Words(name), Hint: phrase.Words(strings.Join(services, " · ")), Half: true, Form: true}
 	for n := range mostDesks + 1 {
 		b.Rows = append(b.Rows, page.Row{ID: itoa(n), Text: phrase.Plural("setup.desks", n), On: n == desks})
 	}

@@ -23,6 +23,7 @@ type list struct {
 	fixed  bool     // items cannot be added or removed
 	sorted bool     // by date, not manually
 	alone  bool     // its one item needs no table
+	tall   bool     // its form fills the column, so the preview goes under the table
 	heads  []string // see columns
 	empty  string   // catalogue key of what an empty table says
 	title  string   // catalogue key of the preview's heading, if it is not what residents see

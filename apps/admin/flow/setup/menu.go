@@ -36,7 +36,7 @@ func menuList(path string, at tilesAt) list {
 			}
 			f.names("name", func(p *plan.Plan) *plan.Names { return &entry(p, i).Name })
 			f.list("entries", func(p *plan.Plan, lang string) phrase.Text {
-				return phrase.Plural("setup.tiles", len(entry(p, i).Entries))
+				return phrase.Words(itoa(len(entry(p, i).Entries)))
 			})
 			return f.fields
 		},

@@ -23,7 +23,7 @@ func offersList() list {
 			}
 			return row
 		},
-		form:  offerForm,
+		form: offerForm, tall: true,
 		looks: func(v view, i int) []page.Block { return v.comingDays(i) },
 		title: "setup.looks_room",
 		more: func(v view, i int) []page.Block {

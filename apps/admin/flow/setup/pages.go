@@ -1,7 +1,6 @@
 package setup
 
 import (
-	"slices"
 	"strings"
 
 	"okienko/apps/admin/flow/section"
@@ -87,7 +86,7 @@ func (m Model) homePage() page.Page {
 	}
 	level := len(m.trail) - 1
 	lists, problems, v := m.lists(level), m.visibleProblems(), view{plan: &m.draft, lang: m.lang, now: m.now, m: &m}
-	p := page.Page{Name: m.part, Header: headerButtons(lists), Menu: slices.Concat(m.itemActions(), m.pasteAction(), m.officeActions())}
+	p := page.Page{Name: m.part, Header: headerButtons(lists), Menu: append(m.pasteAction(), m.officeActions()...)}
 	if level == 0 {
 		p.Tabs = m.tabs()
 	} else {
@@ -96,13 +95,22 @@ func (m Model) homePage() page.Page {
 	l, i, selected := m.here()
 	if l.alone {
 		p.Left, p.Right = m.formBlocks(l, i, problems), l.preview(v, i)
-		p.Focus = p.Left[0].ID
+		if p.Focus = p.Left[0].ID; m.entry == section.Settings { // where people look for them
+			p.Left, p.Menu = append(p.Left, page.Block{Kind: page.Actions, ID: "whole", Items: p.Menu}), nil
+		}
 		return m.withBar(p, m.reviewButton())
 	}
 	p.Left, p.Focus, p.Share = []page.Block{m.table(p.Name, v, lists, problems)}, p.Name, 0.58
+	if len(lists[0].heads) < 3 && l.pasted == "" {
+		p.Share = 0.5
+	}
 	if selected {
-		head := page.Block{Kind: page.Lead, ID: "selected", Text: l.row(&m.draft, i, m.lang).Text}
-		p.Right = slices.Concat([]page.Block{head}, m.formBlocks(l, i, problems), lackNotes(m.verdict.lacks, l.item(i)), l.preview(v, i))
+		p.Right = append([]page.Block{{Kind: page.Lead, ID: "selected", Text: l.row(&m.draft, i, m.lang).Text}}, m.formBlocks(l, i, problems)...)
+		if about := append(lackNotes(m.verdict.lacks, l.item(i)), l.preview(v, i)...); l.tall {
+			p.Left = append(p.Left, about...)
+		} else {
+			p.Right = append(p.Right, about...)
+		}
 	}
 	return m.withBar(p, m.reviewButton())
 }

@@ -75,7 +75,7 @@ func changeRowsOf(changes []Change) (rows []page.Row) {
 			row.Glyph = "cross"
 		}
 		if c.Stops {
-			row.Glyph, row.Warn, row.Cells[0].Tone = "warning", true, page.Bad
+			row.Warn, row.Cells[0].Tone = true, page.Bad
 		}
 		rows = append(rows, row)
 	}
@@ -94,7 +94,7 @@ func (m Model) problemRows() (rows []page.Row) {
 }
 
 func (m Model) warningRow(path string, why phrase.Text, text string) page.Row {
-	return page.Row{ID: path, Glyph: "warning", Warn: true, Text: m.placeOf(path), Cells: []page.Cell{{Text: why, Tone: page.Bad}, {}, {Text: phrase.Words(inOneLine(text))}}}
+	return page.Row{ID: path, Warn: true, Text: m.placeOf(path), Cells: []page.Cell{{Text: why, Tone: page.Bad}, {}, {Text: phrase.Words(inOneLine(text))}}}
 }
 
 // placeOf returns the name of the item at a path.

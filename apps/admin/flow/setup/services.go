@@ -39,7 +39,8 @@ func servicesList() list {
 			f.rare = true
 			f.one("series", seriesOptions, func(p *plan.Plan) *string { return &at(p, i).Series }).half = true
 			f.number("quota", func(p *plan.Plan) *int { return &at(p, i).Quota }).unset = "setup.no_limit"
-			f.number("longest_wait", func(p *plan.Plan) *int { return &at(p, i).LongestWait }).half = false
+			wait := f.number("longest_wait", func(p *plan.Plan) *int { return &at(p, i).LongestWait })
+			wait.half, wait.unset = false, "setup.hours_of_office"
 			f.yes("overnight", func(p *plan.Plan) *bool { return &at(p, i).Overnight })
 			if len(p.Appointments) > 0 || at(p, i).Keywords != (plan.Names{}) { // only booking has a search
 				f.names("keywords", func(p *plan.Plan) *plan.Names { return &at(p, i).Keywords })

@@ -15,7 +15,7 @@ func (f *form) sound(hall func(*plan.Plan) *plan.Hall) {
 	f.choice("announce", announcements, func(p *plan.Plan) string { return string(hall(p).Announce) },
 		func(p *plan.Plan, id string) { hall(p).Announce = plan.Announcement(id) })
 	f.add("volume", field{
-		half: true, parseErrorKey: "setup.fault_volume",
+		half: true, parseErrorKey: "setup.fault_volume", usual: func(*plan.Plan) string { return itoa(plan.FullVolume) },
 		get: func(p *plan.Plan) string { return digits(hall(p).Volume) },
 		set: func(p *plan.Plan, text string, _ calendar.Date) bool {
 			var volume int
@@ -27,7 +27,7 @@ func (f *form) sound(hall func(*plan.Plan) *plan.Hall) {
 		},
 	})
 	f.add("quiet_hours", field{
-		half: true, parseErrorKey: "setup.fault_quiet_hours",
+		half: true, parseErrorKey: "setup.fault_quiet_hours", unset: "setup.none",
 		get: func(p *plan.Plan) string { return calendartext.Hours(hall(p).QuietSpan()) },
 		set: func(p *plan.Plan, text string, _ calendar.Date) bool {
 			span, ok := calendartext.ReadHours(text)
