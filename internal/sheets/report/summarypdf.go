@@ -192,7 +192,9 @@ func (p *pages) compact(t screen.Table, wide, head, high float64) {
 		p.fill(rule, box{b.x, b.y + b.h, b.w, 0.1})
 	}
 	p.heading(t)
-	line(p.heads(t), face{"", 7.5, soft, "L"}, p.take(head))
+	heads := p.heads(t)
+	heads[0] = "" // the title says it
+	line(heads, face{"", 7.5, soft, "L"}, p.take(head))
 	for _, row := range t.Rows {
 		line(p.signed(t, row), face{"", 8.5, ink, "L"}, p.take(high))
 	}

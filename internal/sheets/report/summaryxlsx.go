@@ -3,7 +3,7 @@ package report
 import (
 	"errors"
 	"fmt"
-	"slices"
+	"strings"
 
 	"github.com/xuri/excelize/v2"
 
@@ -58,8 +58,8 @@ func (s *stack) table(t screen.Table) (first int) {
 	return first
 }
 
-func (b workbook) summary(d screen.Document) error {
-	sum, grid := d.Summary, false
+func (b workbook) summary(sum *screen.Summary) error {
+	grid := false
 	name, err := b.add(sum.Name)
 	s := &stack{b, name, 1, err}
 	s.line(b.say(sum.Title), look{bold: true, larger: 7})
@@ -75,7 +75,7 @@ func (b workbook) summary(d screen.Document) error {
 	if drawn(sum.Timeline) {
 		s.y += chartRows
 	}
-	s.heat(sum.Heat)
+	s.heat(transposed(sum.Heat))
 	for _, t := range sum.Rankings {
 		s.table(t)
 	}
@@ -83,10 +83,23 @@ func (b workbook) summary(d screen.Document) error {
 		s.chart(sum.Timeline, chartAt, first)
 	}
 	s.y++
-	for _, note := range append(slices.Clone(d.Notes), sum.Made) {
-		s.line(b.say(note), look{})
-	}
+	s.line(b.say(sum.Made), look{})
 	return errors.Join(s.err, b.fitted(name, "portrait", 1), b.SetSheetView(name, 0, &excelize.ViewOptions{ShowGridLines: &grid}))
+}
+
+// transposed swaps rows and columns: a day has more hours than a sheet's wide columns can show.
+func transposed(t screen.Table) screen.Table {
+	turned := screen.Table{Title: t.Title, Note: t.Note, Columns: []screen.Column{{}}}
+	for x := 1; x < len(t.Columns); x++ {
+		turned.Rows = append(turned.Rows, []phrase.Cell{phrase.Word(t.Columns[x].Head)})
+	}
+	for _, row := range t.Rows {
+		turned.Columns = append(turned.Columns, screen.Column{Head: row[0].Words})
+		for x, c := range row[1:] {
+			turned.Rows[x] = append(turned.Rows[x], c)
+		}
+	}
+	return turned
 }
 
 func (s *stack) heat(t screen.Table) {
@@ -109,8 +122,8 @@ func (s *stack) chart(t screen.Table, y, first int) {
 	s.note(s.AddChart(s.name, fmt.Sprint("A", y), &excelize.Chart{
 		Type: excelize.Col, VaryColors: &varied, Legend: excelize.ChartLegend{Position: "none"},
 		Title:     excelize.ChartTitle{Paragraph: []excelize.RichTextRun{{Text: s.say(t.Title), Font: &excelize.Font{Bold: true, Size: 12, Color: hex(ink)}}}},
-		Dimension: excelize.ChartDimension{Width: 900, Height: 18 * (chartRows - 1)},
-		XAxis:     excelize.ChartAxis{Font: font, NumFmt: excelize.ChartNumFmt{CustomNumFmt: t.Rows[0][0].Format}},
+		Dimension: excelize.ChartDimension{Width: 860, Height: 18 * (chartRows - 1)},
+		XAxis:     excelize.ChartAxis{Font: font, NumFmt: excelize.ChartNumFmt{CustomNumFmt: strings.TrimSuffix(t.Rows[0][0].Format, ".mm.yyyy")}},
 		YAxis:     excelize.ChartAxis{Font: font, MajorGridLines: true, Minimum: new(float64)},
 		Series:    []excelize.ChartSeries{{Name: fmt.Sprintf("'%s'!$B$%d", s.name, first-1), Categories: column("A"), Values: column("B"), Fill: filled(solid)}},
 	}))

@@ -49,7 +49,7 @@ type workbook struct {
 
 func (b workbook) sheets(d screen.Document) (err error) {
 	if d.Summary != nil {
-		err = b.summary(d)
+		err = b.summary(d.Summary)
 	}
 	for _, t := range d.Tables {
 		err = errors.Join(err, b.sheet(t, d))
@@ -149,12 +149,13 @@ func (b workbook) fitted(name, orientation string, across int) error {
 	)
 }
 
-// notes writes the gaps and notes below the table on the first sheet, where people will see them.
+// notes writes the gaps and notes below the wide table, which has every column.
 func (b workbook) notes(d screen.Document) error {
-	if len(d.Tables) == 0 || d.Summary != nil {
+	if len(d.Tables) == 0 {
 		return nil
 	}
-	name, y := sheetName(b.say(d.Tables[0].Title), 0), headRow+len(d.Tables[0].Rows)+3
+	t := d.Tables[max(0, slices.IndexFunc(d.Tables, func(t screen.Table) bool { return t.Wide }))]
+	name, y := sheetName(b.say(t.Title), 0), headRow+len(t.Rows)+3
 	for i, note := range append(slices.Clone(d.Gaps), d.Notes...) {
 		if err := b.row(name, y+i, []phrase.Cell{phrase.Word(note)}, false); err != nil {
 			return err

@@ -164,7 +164,7 @@ func (m Model) block(t screen.Table) page.Block {
 		b.Columns = append(b.Columns, page.Column{Head: m.heading(c), Number: i > 0})
 	}
 	add := func(id string, tone page.Tone, cells []phrase.Cell) {
-		row := page.Row{ID: id, Text: cells[0].Words, Cells: make([]page.Cell, 0, len(cells)-1)}
+		row := page.Row{ID: id, Text: cells[0].Words, Order: int64(24 * 60 * cells[0].Days), Cells: make([]page.Cell, 0, len(cells)-1)}
 		for i, c := range cells[1:] {
 			cell := page.Cell{Text: phrase.Words(i18n.Cell(m.w.Lang, c)), Order: int64(c.Number), Tone: tone}
 			if c.Is == phrase.NoCell {
@@ -177,7 +177,7 @@ func (m Model) block(t screen.Table) page.Block {
 		b.Rows = append(b.Rows, row)
 	}
 	if t.Total != nil {
-		add("total", page.Strong, t.Total)
+		add(page.TotalID, page.Strong, t.Total)
 	}
 	for _, row := range t.Rows {
 		add("", page.Plain, row)

@@ -97,14 +97,16 @@ func (m Model) signed(c phrase.Cell) string {
 	return i18n.Cell(m.w.Lang, c)
 }
 
-var changeColumn = screen.Column{Head: phrase.T("figures.change"), Unit: percentUnit.brief(), Signed: true}
+func changeColumn(head string) screen.Column {
+	return screen.Column{Head: phrase.T(head), Unit: percentUnit.brief(), Signed: true}
+}
 
 // numbers sets the summary's measures beside those of the earlier period.
 func (m Model) numbers() screen.Table {
 	now, then := &m.shown.of[parts], &m.shown.of[earlier]
 	t := screen.Table{Title: phrase.T("figures.further"), Columns: []screen.Column{{}, {Head: periodOf(now.Question).text()}}}
 	if m.shown.compares() {
-		t.Columns = append(t.Columns, screen.Column{Head: periodOf(then.Question).text()}, changeColumn)
+		t.Columns = append(t.Columns, screen.Column{Head: periodOf(then.Question).text()}, changeColumn("figures.change"))
 	}
 	for _, c := range slices.Concat(headline, recordedIn(&now.All, further)) {
 		a, b := c.cell(&now.All), c.cell(&then.All)
@@ -196,7 +198,7 @@ func (m Model) ranking(which, most int) screen.Table {
 		changed := func(row []phrase.Cell, from int) []phrase.Cell {
 			return slices.Insert(row, 2, change(row[1], phrase.Count(from)))
 		}
-		t.Columns, t.Total = slices.Insert(t.Columns, 2, changeColumn), changed(t.Total, then.All.People)
+		t.Columns, t.Total = slices.Insert(t.Columns, 2, changeColumn("figures.change_people")), changed(t.Total, then.All.People)
 		for i, row := range t.Rows {
 			t.Rows[i] = changed(row, people[r.Rows[i].Key])
 		}

@@ -1,0 +1,37 @@
+package e2e
+
+import (
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// The handbook's chapter on statistics: a visit that was finished with F8 is in the summary and in the workbook.
+func TestAVisitReachesTheMonthsReport(t *testing.T) {
+	t.Parallel()
+	o := newTroubled(t, "")
+	o.addsFront(o.file)
+	manager := o.manages(o.file)
+	o.servesATicket(manager.file, 1)
+
+	manager.sees(words("figures.heat"), "F4")
+	manager.sees(words("figures.timeline.day"))
+	path := filepath.Join(t.TempDir(), "raport.xlsx")
+	manager.presses("F2")
+	manager.choosesFile(path)
+	manager.sees(words("saving.saved"))
+
+	book, err := excelize.OpenFile(path)
+	must(t, err)
+	defer book.Close()
+	rows, err := book.GetRows(book.GetSheetName(0))
+	must(t, err)
+	if !slices.ContainsFunc(rows, func(row []string) bool { return slices.Equal(row, []string{words("figures.head.people"), "1"}) }) {
+		t.Errorf("the first sheet is %q", rows)
+	}
+	if sheets := book.GetSheetList(); slices.Contains(sheets, words("figures.topic.outcome")) {
+		t.Errorf("no outcome was recorded, and the sheets are %q", sheets)
+	}
+}
