@@ -21,7 +21,8 @@ func TestWebFromInstallationToPurge(t *testing.T) {
 	if said, err := m.try("okienko-web -join 123-456-789"); err == nil || !strings.Contains(said, "sudo -u okienko-web") {
 		t.Errorf("joining as root: %q, %v", said, err)
 	}
-	m.write("/etc/okienko-web/answers.yaml", server.run(asOkienko+"okienko-member invite -name pages -role web -places 1"+machineFile))
+	m.write("/etc/okienko-web/copied", server.run(asOkienko+"okienko-member invite -name pages -role web -places 1"+machineFile))
+	m.run("cd /etc/okienko-web && chmod 0600 copied && mv copied okienko-answers-web.yaml") // as a file manager leaves it
 	m.until("curl -sf http://127.0.0.1:8411/ | grep Lesznowol")
 
 	m.run(`cd /etc/okienko-web

@@ -67,6 +67,8 @@ func (m Model) bookingVerdict() verdict {
 		return m.after(computerStep)
 	case m.plan.WebAddress() == "":
 		return m.after(addressStep)
+	case m.certificateVerdict().state == toDo:
+		return m.after(certificateStep)
 	case m.bookable() == nil:
 		return m.after(offersStep)
 	}

@@ -94,7 +94,7 @@ func (m Model) certificateForm() ([]page.Block, []screen.Item) {
 	password.Secret, password.Half = true, true
 	form = append(form,
 		file(certificateID, "online.file_formats"), file(keyID, "online.file_apart"), file(chainID, "online.file_apart"),
-		password, m.portField(), quiet("online.key_hint"),
+		password, m.portField(), quiet("online.key_hint", "Name", m.chosen().Name),
 	)
 	if m.mayOverrule() {
 		return m.guarded(form, page.Button(anywayID, phrase.T("online.do_anyway"), ""), save)

@@ -41,11 +41,12 @@ func (m Model) status(c Computer) (remote.Status, bool) {
 	return remote.Status{}, false
 }
 
-// chosen returns the computer that the forms are about: the newest, unless the user has picked another.
+// chosen returns the computer that the forms are about. Unless the user picks, it is the oldest: one that has
+// just joined must not get the private key unnoticed.
 func (m Model) chosen() (c Computer) {
-	for _, c = range m.computers {
-		if c.ID == m.computer {
-			break
+	for i, one := range m.computers {
+		if i == 0 || one.ID == m.computer {
+			c = one
 		}
 	}
 	s, _ := m.status(c)

@@ -79,10 +79,9 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	case Running:
 		m.running = slices.DeleteFunc(slices.Clone(msg), func(s remote.Status) bool { return s.Program != string(machines.Web) })
 	case section.Open:
-		m.tests.basis = ""
-		m.enter(stepID(msg.Item))
-	case page.Opened:
-		m.enter(stepID(msg.Row))
+		if m.tests.basis = ""; m.turn(stepID(msg.Item)) {
+			m.entered++
+		}
 	case page.Picked:
 		m.pick(msg)
 	case page.Typed:
@@ -132,12 +131,6 @@ func (m *Model) turn(id stepID) bool {
 		m.nav.GoHome()
 	}
 	return known
-}
-
-func (m *Model) enter(id stepID) {
-	if m.turn(id) {
-		m.entered++
-	}
 }
 
 func (m *Model) pick(p page.Picked) {
