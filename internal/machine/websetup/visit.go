@@ -37,7 +37,7 @@ func (b Browser) Visit(ctx context.Context, address string, programs []remote.We
 	if which < 0 {
 		return remote.Visit{Address: stranger(r)}
 	}
-	v.HTTPS = remote.Problem{Key: "online.visit.plain"}
+	v.Secret, v.HTTPS = programs[which].Secret, remote.Problem{Key: "online.visit.plain"}
 	if r.TLS != nil {
 		v.Certificate, v.HTTPS = Describe(r.TLS.PeerCertificates[0]), b.Judge(r.TLS.PeerCertificates, r.Request.URL.Hostname())
 	}

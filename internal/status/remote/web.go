@@ -84,6 +84,7 @@ const Untrusted = "online.cert.untrusted"
 // Visit is what a request to the pages' address has found.
 type Visit struct {
 	Address     Problem // none if the office's own pages have answered
+	Secret      string  // of the program that has
 	HTTPS       Problem // with their certificate or proxy
 	Certificate Certificate
 	Statement   bool // its page names the contact

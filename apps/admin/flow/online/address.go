@@ -29,12 +29,17 @@ func (m Model) addressVerdict() verdict {
 		return waiting.because("online.address_waits")
 	case m.tests.Visit.Address.Some():
 		return failure(m.tests.Visit.Address)
+	case !m.reached():
+		return waiting.because("online.address_other")
 	}
 	return working.because("online.address_works", "Address", m.plan.WebAddress())
 }
 
-// reached reports whether the office's pages have answered at their address.
-func (m Model) reached() bool { return m.tests.Visit != nil && !m.tests.Visit.Address.Some() }
+// reached reports whether the chosen computer has answered at the address.
+func (m Model) reached() bool {
+	r, _ := m.report()
+	return m.tests.Visit != nil && !m.tests.Visit.Address.Some() && m.tests.Visit.Secret == r.Secret
+}
 
 func (m Model) savedAddress() string { return cmp.Or(m.plan.WebAddress(), m.plan.StatusPage()) }
 

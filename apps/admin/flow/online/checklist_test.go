@@ -219,9 +219,11 @@ func TestAnEndingCertificateRaisesAnAlarm(t *testing.T) {
 func TestANewcomerGetsTheKeyOnlyIfItIsPicked(t *testing.T) {
 	g := at(t, certificateStep, served, remote.Visit{})
 	g.s.Machines.Machines = append(g.s.Machines.Machines, machines.Machine{ID: "n", Name: "New", Role: machines.Web})
-	g.m.tests.Reports["n"] = fresh
+	g.m.tests.Reports["n"] = remote.WebReport{Secret: "another"}
 	g.news()
 	g.shows("only to “WWW”")
 	g.tell(page.Picked{ID: computersID, Row: "n"})
 	g.shows("only to “New”")
+	g.tell(page.Picked{ID: stepsID, Row: string(addressStep)})
+	g.shows("another of the office’s web computers")
 }
