@@ -6,10 +6,12 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 
 	"okienko/internal/ui/page"
 	"okienko/internal/window/page/framed"
 	"okienko/internal/window/page/surface"
+	"okienko/test/kit/golden"
 )
 
 func framedTheme() (theme *surface.Theme, is bool) {
@@ -75,4 +77,21 @@ func (w *Window) checkMarks(t *testing.T, where string) {
 			}
 		}
 	}
+}
+
+// hideClipped hides what a real window clips, and the software painter misplaces: the edges of
+// entries, and an entry that is mostly scrolled away.
+func hideClipped(parent fyne.CanvasObject) (hidden []fyne.CanvasObject) {
+	_, inEntry := parent.(fyne.Shortcutable)
+	for _, o := range golden.Children(parent) {
+		_, box := o.(*canvas.Rectangle)
+		_, entry := o.(fyne.Shortcutable)
+		if inEntry && box || entry && parent.Size().Height < o.Size().Height*0.7 {
+			o.Hide()
+			hidden = append(hidden, o)
+		} else {
+			hidden = append(hidden, hideClipped(o)...)
+		}
+	}
+	return hidden
 }

@@ -90,6 +90,9 @@ func (w *Window) Picture() *image.NRGBA {
 // them. Unlike a real window, the software painter ignores a column's clipping inside a field.
 func (w *Window) hideUnseen() (back func()) {
 	var hidden []fyne.CanvasObject
+	if w.Framed() != nil {
+		hidden = hideClipped(w.Content())
+	}
 	for _, o := range w.Content().(*fyne.Container).Objects {
 		s, ok := o.(*container.Scroll)
 		if !ok || !s.Visible() {

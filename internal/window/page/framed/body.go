@@ -88,6 +88,9 @@ func (w *Window) column(key string, blocks []page.Block, items []screen.Item, wi
 		where, inset, reachX, reachY = onCard, pad, pad-1, pad-1
 	}
 	content, buttons := w.blocks(blocks, width-2*inset, where), w.buttons(items, width-2*inset, rowStyle{right: true})
+	if len(items) > 0 && content.stretch == willing {
+		content.stretch = rigid
+	}
 	tall, draw := content.high, content.draw
 	if scroll {
 		content.high, content.wants = min(tall, leastPane-buttons.high), content.whole()

@@ -67,7 +67,10 @@ func (w *Window) chart(b page.Block, width float32) piece {
 		drawing.wants, drawing.stretch = float32(data.Places)*tickHigh, willing
 		drawing.draw = func(r rect) { w.lying(r, b, data) }
 	}
-	return w.titled(b, width, drawing, w.say(c.Note))
+	card := w.titled(b, width, drawing, w.say(c.Note))
+	draw, tallest := card.draw, max(card.whole(), width) // a tower would exaggerate
+	card.draw = func(r rect) { draw(r.CutTop(min(r.H, tallest))) }
+	return card
 }
 
 // standing draws columns or lines. The pointer finds the exact values.
@@ -78,7 +81,7 @@ func (w *Window) standing(r rect, c screen.Chart, data plot.Data) {
 	}
 	below := r.CutBottom(20)
 	r.CutTop(near)
-	step, top := data.Scale(max(2, int(r.H/44)))
+	step, top := data.Scale(max(3, int(r.H/44)))
 	whole := func(v int) string { return i18n.Number(w.page.Lang, v/data.Unit(), 0) }
 	scale := r.CutLeft(w.Width(whole(top), small) + near)
 	f := plot.Frame[float32]{Data: data, Top: top, X: r.X, Y: r.Y, W: r.W, H: r.H}

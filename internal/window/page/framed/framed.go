@@ -48,6 +48,7 @@ const (
 	near       = 8  // between buttons
 	radius     = 6
 	cardRadius = 8
+	signInWide = 540
 	iconRoom   = surface.IconSide + near
 )
 
@@ -127,6 +128,10 @@ func (w *Window) draw(r rect) {
 	w.sidebar(&r)
 	bar := w.bar(r.W)
 	foot := r.CutBottom(bar.high)
+	if p := w.page; len(p.Frame.Entries)+len(p.Right) == 0 { // signing in is all that there is to do
+		r = r.Inset(max(0, float32(int(r.W-signInWide)/2)), 0)
+		r.CutTop(max(0, float32(int(r.H-signInWide)/3)))
+	}
 	w.header(&r)
 	w.tabs(&r)
 	w.body(r)

@@ -37,7 +37,7 @@ func (w *Window) shortcut(key string) {
 			w.closePopup()
 			w.Focus(filterKey(b.ID))
 		}
-	case "Ctrl+" + surface.PageDown, "Ctrl+" + surface.Tab:
+	case "Ctrl+" + surface.PageDown:
 		w.nextTab(+1)
 	case "Ctrl+" + surface.PageUp:
 		w.nextTab(-1)

@@ -81,9 +81,8 @@ func (w *Window) lines(key string, r rect, c *cursor, n int, lineAt func(int) li
 		l := lineAt(i)
 		r = r.Inset(rim, 0)
 		if s := w.Target(r, target{Key: RowKey(key, l.id), Label: l.text, Tip: l.tip, Press: func() { choose(i) }}); i == c.row {
-			if w.selection(r, 4); c.row > 0 || n == 1 {
-				w.Explain(r, l.tip)
-			}
+			w.selection(r, 4)
+			w.Explain(r, l.tip)
 		} else if s.Hovered {
 			w.Fill(r, w.Hover, 4)
 		}

@@ -204,6 +204,9 @@ func (w *Window) tableRow(r rect, t *table, place int, spans []span, last, ringe
 			Key: dotsKey, Owner: id, Tip: w.word("page.more") + " (Shift+F10)", Press: func() { w.rowMenu(t, place, dots) },
 		})
 	}
+	if ringed && t.on == "" { // no form shows this row in full
+		defer w.explainCuts(r, len(w.Marks()))
+	}
 	r.CutLeft(gap)
 	for _, s := range spans {
 		cell := r.CutLeft(s.wide)
@@ -219,6 +222,17 @@ func (w *Window) tableRow(r rect, t *table, place int, spans []span, last, ringe
 			w.Text(cell, w.say(row.Detail), smallType.In(w.Soft).Cuttable())
 		}
 	}
+}
+
+// explainCuts shows somebody at the keys the texts that have been cut since a mark.
+func (w *Window) explainCuts(r rect, since int) {
+	var cut []string
+	for _, m := range w.Marks()[since:] {
+		if m.Cut {
+			cut = append(cut, m.Text)
+		}
+	}
+	w.Explain(r, strings.Join(cut, "\n"))
 }
 
 // trend draws values as a small line. The scale has a floor, so that one person is no peak.

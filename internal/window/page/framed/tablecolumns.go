@@ -75,18 +75,7 @@ func (w *Window) cellType(t *table, row, column int) surface.Type {
 // longest texts, and shows only some columns; partial reports the last.
 func (w *Window) spans(t *table, width float32) (all []span, partial bool) {
 	columns := t.block.Columns
-	head := func(c int) string { return w.say(columns[c].Head) }
-	least := make([]float32, len(columns))
-	for c := range columns {
-		all = append(all, span{c, max(t.needs[c], w.Width(head(c), labelType))})
-	}
-	for c, tight := 0, widthOf(all) > width; c < len(columns) && tight; c++ {
-		wrapped := max(w.widest(strings.Split(head(c), " "), labelType), w.Width(head(c), labelType)*0.62)
-		all[c].wide, least[c] = max(t.needs[c], wrapped), max(wrapped, min(t.needs[c], leastCell))
-		if c == 0 || columns[c].Number {
-			least[c] = max(wrapped, min(t.needs[c], leastFirst))
-		}
-	}
+	all, least := w.wantedSpans(t, width)
 	capped := func(most float32) []span {
 		cut := slices.Clone(all)
 		for i, s := range cut {
@@ -114,7 +103,7 @@ func (w *Window) spans(t *table, width float32) (all []span, partial bool) {
 	}
 	spare := width - widthOf(all)
 	for i, s := range all { // heads unwrap if they can
-		if lack := w.Width(head(s.column), labelType) - s.wide; lack > 0 && lack <= spare {
+		if lack := w.Width(w.say(columns[s.column].Head), labelType) - s.wide; lack > 0 && lack <= spare {
 			all[i].wide, spare = s.wide+lack, spare-lack
 		}
 	}
@@ -122,6 +111,25 @@ func (w *Window) spans(t *table, width float32) (all []span, partial bool) {
 		all[i].wide += float32(int(spare) / len(all))
 	}
 	return all, partial
+}
+
+// wantedSpans returns the columns with nothing cut, and the least width of each. One very long text wraps no heads.
+func (w *Window) wantedSpans(t *table, width float32) (all []span, least []float32) {
+	const long = 340
+	for c, column := range t.block.Columns {
+		width -= max(min(t.needs[c], long), w.Width(w.say(column.Head), labelType)) + columnGap
+	}
+	for c, column := range t.block.Columns {
+		head, cell := w.Width(w.say(column.Head), labelType), float32(leastCell)
+		if width+columnGap < 0 {
+			head = max(w.widest(strings.Split(w.say(column.Head), " "), labelType), head*0.62)
+		}
+		if c == 0 || column.Number {
+			cell = leastFirst
+		}
+		all, least = append(all, span{c, max(t.needs[c], head)}), append(least, max(head, min(t.needs[c], cell)))
+	}
+	return all, least
 }
 
 // someOf returns the first column, and those that fit from where the user has scrolled.

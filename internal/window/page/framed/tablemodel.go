@@ -39,6 +39,11 @@ type table struct {
 // tableOf returns the state of a block, brought up to date.
 func (w *Window) tableOf(b page.Block) *table {
 	key := sectionOf(w.page) + " " + b.ID
+	for _, tab := range w.page.Tabs {
+		if tab.On {
+			key += " " + tab.ID
+		}
+	}
 	t := w.tables[key]
 	if t != nil {
 		t.pointed = !w.acted && w.Pointed(t.area)
@@ -140,6 +145,8 @@ func (t *table) set(b page.Block, texts [][]string) {
 	}
 	if i := t.placeOf(top); i >= 0 && t.top > 0 && top != t.on {
 		t.top = i
+	} else if i < 0 && top != at && t.placeOf(at) < 0 { // these are other rows altogether
+		t.top, t.row = 0, 0
 	}
 	before := t.row
 	if t.row = t.placeOf(cmp.Or(t.on, at)); t.row < 0 && t.on == "" {

@@ -64,6 +64,9 @@ func (w *Window) stats(b page.Block, width float32) piece {
 		return stack(0)
 	}
 	across := max(1, int((width+gap)/(leastWide+gap)))
+	if b.Half { // beside a chart, whose height they share
+		across = min(across, 2)
+	}
 	lines := (len(b.Rows) + across - 1) / across
 	across = (len(b.Rows) + lines - 1) / lines
 	wide, figure := each(width, across), figureType
@@ -75,6 +78,7 @@ func (w *Window) stats(b page.Block, width float32) piece {
 	var rows []piece
 	for line := range slices.Chunk(b.Rows, across) {
 		var label float32
+		wide := each(width, len(line))
 		for _, r := range line {
 			label = max(label, w.Height(w.say(r.Text), bodyType, wide-2*pad))
 		}

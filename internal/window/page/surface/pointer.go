@@ -50,7 +50,11 @@ func (s *Surface) Tip(r Rect, tip string) {
 }
 
 // Explain shows a tooltip at once, for somebody at the keys.
-func (s *Surface) Explain(r Rect, tip string) { s.pointer.reason = zone{area: r, tip: tip} }
+func (s *Surface) Explain(r Rect, tip string) {
+	if s.focus.byKeys {
+		s.pointer.reason = zone{area: r, tip: tip}
+	}
+}
 
 // Wheel lets an area scroll, downwards if by is positive. A turn that it does not use goes to what lies below.
 func (s *Surface) Wheel(r Rect, turn func(by float32) (used bool)) {
