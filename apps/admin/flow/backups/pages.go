@@ -120,7 +120,7 @@ func (m Model) makers(chosen computer, w section.Window) page.Block {
 func (m Model) files(try screen.Item, w section.Window) page.Block {
 	b := page.Block{
 		Kind: page.Table, ID: filesID, Items: []screen.Item{try}, Empty: phrase.T("backups.no_files"),
-		Columns: []page.Column{column("backup"), column("made"), {Head: column("size").Head, Number: true}},
+		Columns: []page.Column{column("backup"), {Head: phrase.T("now.head.note")}, {Head: column("size").Head, Number: true}},
 	}
 	l := m.list(w)
 	switch why := forbids(w); {
@@ -133,13 +133,13 @@ func (m Model) files(try screen.Item, w section.Window) page.Block {
 	}
 	selected, _ := m.selected(w)
 	for _, f := range l.Files {
-		kind := phrase.T("backups.regular")
+		var note phrase.Text
 		if f.Update {
-			kind = phrase.T("backups.before_upgrade")
+			note = phrase.T("backups.before_upgrade")
 		}
 		size := i18n.Number(w.Lang, int((f.Size+99_999)/100_000), 1) + " MB"
-		b.Rows = append(b.Rows, page.Row{ID: f.Name, Text: kind, On: f == selected, Cells: []page.Cell{
-			{Text: phrase.Words(when(f.Made, w)), Order: int64(f.Made)}, {Text: phrase.Words(size), Order: f.Size},
+		b.Rows = append(b.Rows, page.Row{ID: f.Name, Text: phrase.Words(when(f.Made, w)), Order: int64(f.Made), On: f == selected, Cells: []page.Cell{
+			{Text: note}, {Text: phrase.Words(size), Order: f.Size},
 		}})
 	}
 	return b
