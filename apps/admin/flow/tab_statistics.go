@@ -14,6 +14,6 @@ func statisticsTab() tab {
 			return m, intents
 		},
 		page: func(m Model) (page.Page, bool) { return m.statistics.Page(m.window()), true },
-		hits: func(Model) []section.Hit { return statistics.Hits() },
+		hits: func(m Model) []section.Hit { return statistics.Hits(m.look.Lang) },
 	}
 }

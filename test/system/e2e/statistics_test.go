@@ -34,4 +34,10 @@ func TestAVisitReachesTheMonthsReport(t *testing.T) {
 	if sheets := book.GetSheetList(); slices.Contains(sheets, words("figures.topic.outcome")) {
 		t.Errorf("no outcome was recorded, and the sheets are %q", sheets)
 	}
+
+	manager.types("zakres") // the period has the focus
+	manager.presses("Return", "Tab", "ctrl+a")
+	manager.types("1.01.2999")
+	manager.presses("Return")
+	manager.sees("Wpisz daty")
 }

@@ -20,7 +20,6 @@ const (
 	ownID        = "own"
 	fromID       = "from"
 	toID         = "to"
-	showID       = "show"
 	earlierID    = "earlier"
 	laterID      = "later"
 	departmentID = "department"
@@ -52,7 +51,7 @@ func (m Model) dateField(id, label string) page.Block {
 func (m Model) periods() []page.Row {
 	today, shown := m.today(), periodOf(m.asked)
 	row := func(p period, text phrase.Text) page.Row {
-		return page.Row{ID: p.from.String() + "/" + p.to.String(), Text: text, On: p == shown && !m.own}
+		return page.Row{ID: p.from.String() + "/" + p.to.String(), Text: m.capital(text), On: p == shown && !m.own}
 	}
 	rows := []page.Row{
 		row(period{today, today}, phrase.T("figures.period.today")), row(period{today, today}.shift(-1), phrase.T("figures.period.yesterday")),

@@ -113,8 +113,6 @@ func (m Model) pressed(id string) (Model, []any) {
 		return m.show(periodOf(m.asked).shift(-1))
 	case laterID:
 		return m.show(periodOf(m.asked).shift(1))
-	case showID:
-		return m.showTyped()
 	}
 	if m = m.turn(id); m.topic.id == id {
 		return m.follow()

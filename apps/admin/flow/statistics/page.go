@@ -15,7 +15,7 @@ import (
 func (m Model) Page(w section.Window) page.Page {
 	m.w = w
 	m = m.withhold()
-	p := page.Page{Name: m.nav.At(), Title: phrase.T("figures.title"), Line: m.nav.Line()}
+	p := page.Page{Name: m.nav.At(), Focus: periodID, Title: phrase.T("figures.title"), Line: m.nav.Line()}
 	if why := m.forbids(m.asked); why != nil {
 		p.Left = []page.Block{warning(refusal.Text(why))}
 		return p
@@ -23,9 +23,6 @@ func (m Model) Page(w section.Window) page.Page {
 	p.Tabs, p.Top = m.tabs(), append(m.filters(), m.troubles()...)
 	p.Header, p.Menu = m.buttons(exports[:inMenu]), m.buttons(exports[inMenu:])
 	p.Header[0].Primary = true
-	if m.own {
-		p.Keys = []screen.Item{{ID: showID, Role: screen.Button, Label: phrase.T("figures.do_show"), Value: page.ForwardKey}}
-	}
 	if m.shown == nil {
 		if m.failed == "" {
 			p.Left = sentences(page.Quiet, phrase.T("figures.wait"))
@@ -48,12 +45,12 @@ func (m Model) Page(w section.Window) page.Page {
 }
 
 // Hits lists the tabs and the exports for the search.
-func Hits() (all []section.Hit) {
+func Hits(lang string) (all []section.Hit) {
 	add := func(item string, name phrase.Text) {
 		all = append(all, section.Hit{Open: section.Open{Entry: section.Statistics, Item: item}, Name: name})
 	}
 	for _, t := range topics {
-		add(t.id, t.name())
+		add(t.id, phrase.T("figures.hit", "Topic", i18n.Say(lang, t.name()))) // "Desks" alone would hide the page that sets them up
 	}
 	for _, e := range exports {
 		add(e.id, e.name())

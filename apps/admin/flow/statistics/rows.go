@@ -103,7 +103,7 @@ func cells(label phrase.Cell, f *figures.Figures, columns []measure, cell func(m
 
 // A chart has at most mostBars named bars, and more than mostColumns times make a line.
 const (
-	mostBars    = 8
+	mostBars    = 14
 	mostColumns = 40
 )
 

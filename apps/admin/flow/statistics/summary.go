@@ -160,11 +160,11 @@ func (m Model) heat() screen.Table {
 	for _, d := range r.Week {
 		row := []phrase.Cell{phrase.Word(phrase.Words(i18n.Weekday(m.w.Lang, d.Day)))}
 		for hour := first; hour <= last; hour++ {
-			days := d.Days
-			if r.Today && d.Day == at.Weekday() && 60*hour >= 60*at.Hour()+at.Minute() {
-				days = max(1, days-1) // today has not had this hour yet
+			minutes := 60 * d.Days
+			if r.Today && d.Day == at.Weekday() && d.Days > 1 {
+				minutes -= min(60, max(0, 60*(hour+1-at.Hour())-at.Minute())) // what today has not had of this hour
 			}
-			row = append(row, average(d.Visits[hour], days, most < 10 && r.Days > len(r.Week)))
+			row = append(row, average(60*d.Visits[hour], minutes, most < 10 && r.Days > len(r.Week)))
 		}
 		t.Rows = append(t.Rows, row)
 	}
