@@ -131,7 +131,7 @@ func TestAnAlertIsConfirmedProvedAndEnded(t *testing.T) {
 	if _, drawn := g.m.Page().Block("preview"); !drawn || len(g.s.Signage.Alerts) > 0 {
 		t.Fatalf("before the confirmation: preview %v, alerts %v", drawn, g.s.Signage.Alerts)
 	}
-	if slices.ContainsFunc(g.m.Page().Items(), func(it screen.Item) bool { return it.Primary || it.Value == page.ForwardKey }) {
+	if _, onEnter := g.m.Page().Default(); onEnter {
 		t.Error("Enter confirms the alert")
 	}
 	g.does("raise")

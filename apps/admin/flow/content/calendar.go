@@ -106,8 +106,9 @@ func (s *sheet) calendarPage() {
 	}
 	builder.On(s.Builder, "week", func(p page.Picked) { explain(p.Row) })
 	s.Add(page.Block{Kind: page.Week, ID: "week", Days: days})
-	s.Right()
+	s.In(&s.Page.Top)
 	s.dropDown("screen", s.screenOptions(s.ownScreens()))
+	s.Right()
 	s.Table("periods", rows, func(i int) { explain(rows[i].ID) }, "editor.fact.when", "editor.part.content")
 	s.Head(s.button("why_now", func() {
 		s.moment = ""

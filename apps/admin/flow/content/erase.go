@@ -66,9 +66,6 @@ func (s *sheet) workList(c signage.Content) {
 	for i, m := range c.Media {
 		row := mediaRow(c, i)
 		row.ID, row.On = strconv.Itoa(i), slices.Contains(s.works, m.File)
-		if row.Glyph = "square"; row.On {
-			row.Glyph = "square-check"
-		}
 		rows = append(rows, row)
 	}
 	s.Rows(page.Block{Kind: page.List, ID: "works", Rows: rows}, func(i int) {

@@ -106,6 +106,9 @@ func (s *sheet) itemActions(item signage.Item) (all []screen.Item) {
 			}))
 		}
 	}
+	if item.Phase == signage.Submitted { // its buttons are for deciding
+		all = append(all, s.withdrawal(item)...)
+	}
 	if reverts(item) {
 		all = append(all, s.command("revert", item, signage.UndoItem{Ref: ref})...)
 	}
@@ -118,11 +121,18 @@ func (s *sheet) itemActions(item signage.Item) (all []screen.Item) {
 	return all
 }
 
+func (s *sheet) withdrawal(item signage.Item) []screen.Item {
+	if item.Live == nil || s.ended(item.Live) {
+		return nil
+	}
+	return s.command("withdraw", item, signage.WithdrawItem{Ref: item.Ref()})
+}
+
 // itemButtons offers the usual next steps, the likeliest last.
 func (s *sheet) itemButtons(item signage.Item) {
 	ref := item.Ref()
-	if item.Live != nil && !s.ended(item.Live) {
-		s.Page.Buttons = s.command("withdraw", item, signage.WithdrawItem{Ref: ref})
+	if item.Phase != signage.Submitted {
+		s.Page.Buttons = s.withdrawal(item)
 	}
 	if s.may(plan.WriteContent, item.Unit) {
 		s.editButton(item)

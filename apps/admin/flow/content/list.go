@@ -167,7 +167,7 @@ func (s *sheet) listPage() {
 		s.Page.Menu = s.details(chosen)
 		table.Items = slices.Concat(s.Page.Buttons, s.Page.Menu)
 	} else if len(s.writable()) > 0 {
-		s.Quiet(phrase.T("editor.empty_hint"))
+		table.Empty = s.sentences(table.Empty, phrase.T("editor.empty_hint"))
 	}
 	if s.picked {
 		s.Escape(func() { s.picked = false })

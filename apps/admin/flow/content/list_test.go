@@ -25,12 +25,8 @@ func submitted(t *testing.T, titles ...string) *window {
 
 // key returns the button that a key presses, or "".
 func key(w *window, name string) string {
-	for _, it := range w.Model.Page().Items() {
-		if it.Value == name {
-			return it.ID
-		}
-	}
-	return ""
+	it, _ := w.Model.Page().Bound(name)
+	return it.ID
 }
 
 func find(w *window, text string) {
@@ -74,6 +70,7 @@ func TestTheSearchLeavesWorkInTheList(t *testing.T) {
 func TestALateApprovalDoesNotCloseOtherWork(t *testing.T) {
 	w := submitted(t, "Joga")
 	w.SignIn(contenttest.Editor)
+	w.Wait(time.Minute)
 	w.Slow = true
 	w.Press("approve")
 	w.Tell(feed.Answered{Tag: w.Waiting()[0].(feed.Send).Tag, Lost: true})

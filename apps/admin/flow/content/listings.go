@@ -59,9 +59,9 @@ func (s *sheet) media() listing {
 // mediaRow names a picture of a gallery, or a page of a document.
 func mediaRow(c signage.Content, i int) page.Row {
 	n := strconv.Itoa(i + 1)
-	row := page.Row{Glyph: "star", Text: phrase.T("editor.picture_number", "Number", n), Detail: phrase.Words(c.Media[i].Caption.PL)}
+	row := page.Row{Text: phrase.T("editor.picture_number", "Number", n), Detail: phrase.Words(c.Media[i].Caption.PL)}
 	if c.Kind == signage.Document {
-		row.Glyph, row.Text = "document", phrase.T("editor.page_of", "Page", n, "Pages", strconv.Itoa(len(c.Media)))
+		row.Text = phrase.T("editor.page_of", "Page", n, "Pages", strconv.Itoa(len(c.Media)))
 	}
 	return row
 }
@@ -71,7 +71,7 @@ func (s *sheet) events() listing {
 	fresh := signage.Event{From: s.momentOn(today, 0), Until: s.momentOn(today.AddDays(1), 0), AllDay: true}
 	l := listingOf("events", all, signage.MaxEntries, fresh,
 		func(e signage.Event) page.Row {
-			return page.Row{Glyph: "calendar", Text: orUntitled(e.Title), Detail: dotted(s.saidMoment(e.From, dayStart), e.Place)}
+			return page.Row{Text: orUntitled(e.Title), Detail: dotted(s.saidMoment(e.From, dayStart), e.Place)}
 		},
 		func(e *signage.Event) {
 			s.text("name", &e.Title, signage.MaxCell)
@@ -117,7 +117,7 @@ func (m *Model) setEventTimes(e *signage.Event, from, until queue.Moment) {
 func (s *sheet) contacts() listing {
 	return listingOf("contacts", &s.work.Post.Content.Data.Contacts, signage.MaxEntries, signage.Contact{},
 		func(c signage.Contact) page.Row {
-			return page.Row{Glyph: "people", Text: orUntitled(c.Name), Detail: dotted(c.Role, c.Phone, c.Room)}
+			return page.Row{Text: orUntitled(c.Name), Detail: dotted(c.Role, c.Phone, c.Room)}
 		},
 		func(c *signage.Contact) {
 			s.text("person", &c.Name, signage.MaxCell)
@@ -132,7 +132,7 @@ func (s *sheet) news() listing {
 	all := &s.work.Post.Content.Data.News
 	return listingOf("news", all, signage.MaxEntries, signage.Story{At: s.momentOn(s.dateOf(s.now), 0)},
 		func(n signage.Story) page.Row {
-			return page.Row{Glyph: "message", Text: orUntitled(n.Title), Detail: phrase.Words(s.typedMoment(n.At, dayStart))}
+			return page.Row{Text: orUntitled(n.Title), Detail: phrase.Words(s.typedMoment(n.At, dayStart))}
 		},
 		func(n *signage.Story) {
 			s.text("title:row", &n.Title, signage.MaxTitle)
@@ -147,7 +147,7 @@ func (s *sheet) warnings() listing {
 	fresh := signage.Warning{ID: strconv.FormatInt(int64(s.now), 10), From: s.minute(), Level: signage.Yellow}
 	return listingOf("warnings", &s.work.Post.Content.Data.Warnings, signage.MaxEntries, fresh,
 		func(w signage.Warning) page.Row {
-			return page.Row{Glyph: "warning", Text: orUntitled(w.Title.PL), Detail: level(w.Level)}
+			return page.Row{Text: orUntitled(w.Title.PL), Detail: level(w.Level)}
 		},
 		func(w *signage.Warning) {
 			s.text("title:row", &w.Title.PL, signage.MaxTitle)
@@ -162,7 +162,7 @@ func (s *sheet) warnings() listing {
 func (s *sheet) pollutants() listing {
 	return listingOf("pollutants", &s.work.Post.Content.Data.Air.Pollutants, signage.MaxColumns, signage.Pollutant{},
 		func(p signage.Pollutant) page.Row {
-			return page.Row{Glyph: "circle", Text: orUntitled(p.Name), Detail: airName(p.Index)}
+			return page.Row{Text: orUntitled(p.Name), Detail: airName(p.Index)}
 		},
 		func(p *signage.Pollutant) {
 			s.text("name", &p.Name, signage.MaxCell).Half = true
@@ -185,9 +185,9 @@ func (s *sheet) marks() listing {
 	return listingOf("marks", &s.work.Post.Content.Marks, signage.MaxMarks, signage.Mark{X: middle, Y: middle},
 		func(m signage.Mark) page.Row {
 			if m.Label.PL == "" {
-				return page.Row{Glyph: "circle-dot", Text: meaning(m.Screen)}
+				return page.Row{Text: meaning(m.Screen)}
 			}
-			return page.Row{Glyph: "circle-dot", Text: phrase.Words(m.Label.PL), Detail: meaning(m.Screen)}
+			return page.Row{Text: phrase.Words(m.Label.PL), Detail: meaning(m.Screen)}
 		},
 		func(m *signage.Mark) {
 			s.text("label", &m.Label.PL, signage.MaxCell)

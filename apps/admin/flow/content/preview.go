@@ -6,7 +6,6 @@ import (
 	"image"
 	"reflect"
 	"slices"
-	"strconv"
 	"time"
 
 	"okienko/apps/admin/flow/builder"
@@ -147,14 +146,13 @@ func (m *Model) previewImage() image.Image { return cmp.Or(m.preview.drawn.Image
 func (s *sheet) previewColumn(item signage.Item) {
 	s.Add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: true})
 	if all, shown := s.slides(item); len(all) > 1 {
-		label := phrase.T("editor.page_of", "Page", strconv.Itoa(shown+1), "Pages", strconv.Itoa(len(all)))
-		if all[0].Variant != all[len(all)-1].Variant {
-			label = phrase.Words(fmt.Sprintf("%d/%d · %s", shown+1, len(all), s.say(variantName(all[shown].Variant))))
+		name := func(i int) phrase.Text {
+			return phrase.Words(fmt.Sprintf("%d/%d · %s", i+1, len(all), s.say(variantName(all[i].Variant))))
 		}
-		s.Actions("previewing", s.Button("next_slide", label, func() { s.preview.slide, s.typing = (shown+1)%len(all), "" }))
+		s.Select("slide", "editor.row.media", builder.Among(shown, func(i int) { s.preview.slide, s.typing = i, "" }, name, upTo(len(all)-1)...)).Half = true
 	}
 	if screens := s.screensFor(item); len(screens) > 1 {
-		s.Select("screen", "editor.preview_on", s.screenOptions(screens))
+		s.Select("screen", "editor.preview_on", s.screenOptions(screens)).Half = true
 	}
 	for _, text := range s.cautions(item) {
 		s.Caution(text)

@@ -47,7 +47,8 @@ func (s *sheet) rows(l listing) {
 	rows := make([]page.Row, l.count)
 	for i := range rows {
 		rows[i] = l.row(i)
-		rows[i].ID, rows[i].Cells, rows[i].Detail = strconv.Itoa(i), builder.Cells(rows[i].Detail), phrase.Text{}
+		rows[i].ID, rows[i].Order = strconv.Itoa(i), int64(i)
+		rows[i].Cells, rows[i].Detail = builder.Cells(rows[i].Detail), phrase.Text{}
 	}
 	const wholeUpTo = 8
 	s.Table(l.id, rows, func(i int) { s.openRow(l, i) }, "editor.row."+l.id, "editor.details").Whole = l.count <= wholeUpTo

@@ -94,7 +94,7 @@ func (s *sheet) columns() listing {
 	g := &s.work.Post.Content.Data.Table
 	l := listingOf("columns", &g.Header, signage.MaxColumns, "",
 		func(name string) page.Row {
-			return page.Row{Glyph: "tiles", Text: orUntitled(name)}
+			return page.Row{Text: orUntitled(name)}
 		},
 		func(name *string) { s.text("column", name, signage.MaxCell) })
 	each := func(change func(cells []string) []string) {
@@ -116,7 +116,7 @@ func (s *sheet) tableRows() listing {
 	c := &s.work.Post.Content
 	g := &c.Data.Table
 	row := func(cells []string) page.Row {
-		return page.Row{Glyph: "dash", Text: orUntitled(cells[0]), Detail: dotted(slices.Clone(cells[1:])...)}
+		return page.Row{Text: orUntitled(cells[0]), Detail: dotted(slices.Clone(cells[1:])...)}
 	}
 	l := listingOf("rows", &g.Rows, signage.MaxRows, make([]string, len(g.Header)), row, func(cells *[]string) {
 		for i, head := range g.Header {

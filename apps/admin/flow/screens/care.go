@@ -154,6 +154,12 @@ func showing(s remote.Status) phrase.Text {
 func (s *sheet) screenDetails(v signage.Screen) []screen.Item {
 	d, why := s.outside.Device(v.ID), s.forbidden(signage.SetScreen{Screen: v.ID, Settings: v.Settings})
 	s.Lead(phrase.Words(d.Name))
+	orders := builder.Each([]remote.Action{remote.Identify, remote.Picture, remote.Restart}, func(a remote.Action) screen.Item {
+		b := s.allowed(why, string(a), "screens.order."+string(a), func() { s.order(Order{v.ID, a}) })
+		b.Off = b.Off || !slices.Contains(d.Takes, a)
+		return b
+	})
+	s.Actions("orders", orders...)
 	if len(d.Takes) == 0 {
 		s.Quiet(phrase.T("screens.silent_how"))
 	} else if s.shot.of == v.ID {
@@ -161,12 +167,6 @@ func (s *sheet) screenDetails(v signage.Screen) []screen.Item {
 		s.Add(page.Block{Kind: page.Photo, ID: "picture", Text: taken, Image: s.shot.image, Whole: true})
 		s.Quiet(taken)
 	}
-	orders := builder.Each([]remote.Action{remote.Identify, remote.Picture, remote.Restart}, func(a remote.Action) screen.Item {
-		b := s.allowed(why, string(a), "screens.order."+string(a), func() { s.order(Order{v.ID, a}) })
-		b.Off = b.Off || !slices.Contains(d.Takes, a)
-		return b
-	})
-	s.Actions("orders", orders...)
 	s.screenFacts(v, d)
 	s.Quiet(why)
 	_, key := s.firstKeys()

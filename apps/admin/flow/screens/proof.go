@@ -125,7 +125,7 @@ func (m *Model) prove(id signage.AlertID) {
 
 func (s *sheet) proofPage() {
 	a, _ := s.state.Alert(s.alert)
-	s.Page.Title, s.Page.Under, s.Page.Bar, s.Page.Share = s.titleOf(a), s.alertState(a), s.litText(a), 0.6
+	s.Page.Title, s.Page.Under, s.Page.Bar, s.Page.Share = s.titleOf(a), s.alertState(a), s.litText(a), 0.7
 	s.proof(a)
 	s.Right()
 	s.alertFacts(a)
@@ -136,7 +136,7 @@ func (s *sheet) proofPage() {
 	}
 	end := signage.EndAlert{Alert: a.ID}
 	s.Quiet(s.forbidden(end))
-	s.Foot(s.allowed(s.forbidden(end), "end", "alert.do_end", func() {
+	s.Main(s.allowed(s.forbidden(end), "end", "alert.do_end", func() {
 		if s.sure("end", phrase.T("alert.line_end_sure")) {
 			s.restartEmergency(proving)
 			s.request(s.emergency.Send(job{done: phrase.T("alert.line_ended")}, end)...)

@@ -70,12 +70,12 @@ func (m *Model) restartEmergency(trail ...place) {
 }
 
 func (s *sheet) choosePage() {
-	s.Page.Focus, s.Page.Bar = "ready", phrase.T("alert.call_first")
+	s.Page.Focus, s.Page.Bar = "ready", phrase.T("alert.choose_how")
+	s.Page.Top = []page.Block{{Kind: page.Note, Weight: page.Warning, Glyph: "phone", Text: phrase.T("alert.call_first")}}
 	s.Lead(phrase.T("alert.choose_lead"))
 	s.Rows(page.Block{Kind: page.List, ID: "ready", Rows: builder.Each(readyAlerts, func(r readyAlert) page.Row {
 		return page.Row{ID: r.name, Glyph: r.glyph, Text: phrase.T("alert.name." + r.name), Detail: phrase.T("alert.ready." + r.name + ".text")}
 	})}, func(i int) { s.beginAlert(readyAlerts[i]) })
-	s.Quiet(phrase.T("alert.choose_how"))
 	if open := s.inForce(); len(open) > 0 {
 		s.Right()
 		s.Lead(phrase.T("alert.in_force_lead"))
@@ -259,7 +259,14 @@ func (s *sheet) confirmPage() {
 	s.Caution(why)
 	back := s.Back(s.back)
 	back.Off = s.emergency.Busy() // the person must learn whether it was raised
-	s.Actions("confirm", builder.Keyed(builder.Grave(s.allowed(why, "raise", label, s.raise)), secondKey), back)
+	raise := builder.Keyed(builder.Grave(s.allowed(why, "raise", label, s.raise)), secondKey)
+	raise.Primary = !raise.Off
+	s.Actions("confirm", raise, back)
+	if line := s.emergency.Line(); !line.Text.Empty() { // where the person is looking, and not to be dismissed
+		s.Add(page.Block{Kind: page.Note, ID: "outcome", Weight: line.Weight, Text: line.Text})
+	} else {
+		s.Quiet(phrase.T("alert.not_sent_yet"))
+	}
 	s.previewColumn()
 }
 

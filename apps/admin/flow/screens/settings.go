@@ -61,7 +61,7 @@ func (s *sheet) settingsPage() {
 	percent := func(n int) phrase.Text { return phrase.Words(strconv.Itoa(n) + "%") }
 	volume := func(n int) phrase.Text { return phrase.T("screens.volume." + strconv.Itoa(n)) }
 	why := s.forbidden(signage.SetScreen{Screen: s.screen, Settings: f.Settings})
-	s.Page.Bar, s.Page.Focus = s.screenName(s.screen), "layout"
+	s.Page.Under, s.Page.Focus = s.screenName(s.screen), "layout"
 	s.Choice("layout", "screens.field_layout", builder.Among(f.Layout, builder.Into(&f.Layout), layoutName, layouts...))
 	s.unitChoice(&f.Unit, s.units())
 	s.Caution(why)

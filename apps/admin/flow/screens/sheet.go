@@ -66,6 +66,8 @@ func (m *Model) sheet() *sheet {
 	}
 	if s.Page = m.shown().Dress(s.Page, title); at == proving {
 		s.Page.Path = nil // it returns to the section below
+	} else if at == confirming {
+		s.Page.Line = page.Line{} // it has the notice beside its button
 	}
 	return s
 }

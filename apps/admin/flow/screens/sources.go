@@ -21,10 +21,10 @@ func (s *sheet) sourcesPage() {
 	s.Head(s.allowed(why, string(adding), "screens.page.source_add", s.addSource), key)
 	table := s.Table("source_list", builder.Each(all, func(v signage.Source) page.Row {
 		return page.Row{ID: string(v.ID), Text: phrase.Words(v.Name), On: v.ID == all[chosen].ID, Cells: []page.Cell{
-			stateCell(s.sourceState(v), v.Failing != 0), {Text: formatName(v.Format)},
+			stateCell(s.sourceState(v), v.Failing != 0),
 		}}
-	}), func(i int) { s.source, s.picked = all[i].ID, true }, "screens.head_source", "screens.head_state", "editor.fact.kind")
-	table.Empty, table.Filter, table.Columns[2].Extra = phrase.T("screens.sources_how"), len(all) > filterAbove, true
+	}), func(i int) { s.source, s.picked = all[i].ID, true }, "screens.head_source", "screens.head_state")
+	table.Empty, table.Filter = phrase.T("screens.sources_how"), len(all) > filterAbove
 	if len(all) == 0 {
 		s.Quiet(why)
 		return
@@ -119,6 +119,7 @@ func (m *Model) addressOf(s signage.Source) string {
 }
 
 func (s *sheet) sourceFacts(v signage.Source) {
+	s.Fact("editor.fact.kind", formatName(v.Format))
 	s.Fact("screens.field_address", phrase.Words(s.addressOf(v)))
 	s.Fact("screens.field_unit", s.unitName(v.Unit))
 	s.Fact("screens.fact_every", durationName(int(v.Format.Every()/time.Minute)))
