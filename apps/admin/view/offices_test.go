@@ -33,7 +33,7 @@ func randomInput(p page.Page, any *rand.Rand) flow.Msg {
 	}
 	for _, b := range p.Blocks() {
 		switch b.Kind {
-		case page.Opener:
+		case page.Check, page.Fold:
 			all = append(all, page.Pressed{ID: b.ID})
 		case page.Choice:
 			all = append(all, page.Chose{ID: b.ID, Option: any.IntN(max(1, len(b.Options)))})
@@ -42,9 +42,6 @@ func randomInput(p page.Page, any *rand.Rand) flow.Msg {
 		}
 		for _, r := range b.Rows {
 			all = append(all, page.Picked{ID: b.ID, Row: r.ID})
-		}
-		for _, d := range b.Watched {
-			all = append(all, page.Picked{ID: b.ID, Row: d.ID})
 		}
 	}
 	return all[any.IntN(len(all))]

@@ -1,7 +1,7 @@
 // Package page describes a screen that guides a user through a task. A page is plain data, built
 // by a flow and drawn by package page/view, so that all set-up windows look and work alike.
 //
-// A page has a header, optional tabs, one or two columns of blocks, a status line and a row of
+// A page has a header, one or two columns of blocks, a status line and a row of
 // buttons. A column scrolls if it does not fit. User input comes back as Pressed, Typed, Chose or
 // Picked, with the ID of the control.
 package page
@@ -25,7 +25,6 @@ type Page struct {
 	Under    phrase.Text // below the title: the office, or the step
 	Clock    string
 	Header   []screen.Item // beside the title: language, contrast
-	Tabs     []screen.Item // the parts of the window; the one that is shown is On
 	Top      []Block       // across both columns
 	Left     []Block
 	Right    []Block // if empty, the left column gets a readable width
@@ -38,6 +37,7 @@ type Page struct {
 	// former has what follows.
 	Frame  *Frame
 	Path   []screen.Item // the pages above this one, before the title
+	Tabs   []screen.Item // the parts of a section; the one that is shown is On
 	Menu   []screen.Item // rare actions, behind one button of the header
 	Keys   []screen.Item // actions that have only a key here
 	Bottom []Block       // across both columns, below them
@@ -63,14 +63,11 @@ const (
 	Secret              // a long multi-line key to write down
 	Picture             // a QR code
 	Actions             // buttons among the blocks
-	Sheet               // a table of numbers; fills the remaining height
 	Chart               // a chart; fills the remaining height
-	Opener              // a value chosen on a separate page; sends Pressed
 	Tiles               // preview of a kiosk page, from Items
 	Paper               // preview of a ticket, from Ticket
 	Calls               // preview of hall calls, from Rows: destination, directions, number
 	Queues              // preview of hall queues, from Rows: letter, name, wait, count
-	Watch               // status of many places, from Watched; fills the remaining height
 	Photo               // Image, as large as the remaining height allows
 	Spot                // Image with a point to place on it; sends Pointed; fills the remaining height
 	Week                // what fills the hours of some days, from Days; sends Picked; fills the remaining height
@@ -106,7 +103,6 @@ type Block struct {
 	Sheet   SheetData
 	Chart   screen.Chart
 	Ticket  Ticket
-	Watched []Watched
 	Image   image.Image
 	Point   image.Point // on Image, in thousandths of its width and height
 	Days    []Day

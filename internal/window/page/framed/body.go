@@ -18,8 +18,8 @@ const (
 )
 
 var (
-	inputs = []page.Kind{page.Field, page.Choice, page.Select, page.Check, page.Opener}
-	panels = []page.Kind{page.Table, page.Sheet, page.Chart, page.Heat, page.Stats, page.Week, page.Watch} // have cards of their own
+	inputs = []page.Kind{page.Field, page.Choice, page.Select, page.Check}
+	panels = []page.Kind{page.Table, page.Chart, page.Heat, page.Stats, page.Week} // have cards of their own
 )
 
 func has(blocks []page.Block, kinds ...page.Kind) bool { return len(idsOf(blocks, kinds...)) > 0 }
@@ -27,7 +27,9 @@ func has(blocks []page.Block, kinds ...page.Kind) bool { return len(idsOf(blocks
 // carded reports whether a column is one card, rather than blocks on the ground.
 func carded(blocks []page.Block) bool {
 	if has(blocks, panels...) {
-		return blocks[0].Kind == page.Lead && !has(blocks, page.Chart, page.Stats, page.Heat, page.Week) && (has(blocks, inputs...) || has(blocks, page.Facts))
+		fills := slices.ContainsFunc(blocks, func(b page.Block) bool { return b.Kind == page.Table && !b.Whole })
+		form := has(blocks, inputs...) || has(blocks, page.Facts)
+		return form && !has(blocks, page.Chart, page.Stats, page.Heat, page.Week) && (blocks[0].Kind == page.Lead || !fills && blocks[0].Kind != page.Table)
 	}
 	return len(idsOf(blocks, page.Note, page.List, page.Actions)) < len(blocks)
 }
@@ -232,10 +234,8 @@ func (w *Window) block(b page.Block, width float32, where setting) piece {
 		return w.fold(b, width)
 	case page.List:
 		return w.labelled(b, width, w.list(b, width))
-	case page.Table, page.Sheet:
+	case page.Table:
 		return w.labelled(b, width, w.table(b, width))
-	case page.Opener, page.Watch:
-		return w.old(b, width)
 	}
 	return w.illustration(b, width)
 }

@@ -17,7 +17,7 @@ const (
 
 func (w *Window) labelOf(b page.Block) string {
 	switch b.Kind {
-	case page.Field, page.Choice, page.Select, page.Opener:
+	case page.Field, page.Choice, page.Select:
 		if !b.Bare {
 			return w.say(b.Text)
 		}

@@ -68,7 +68,7 @@ func (w *Window) table(b page.Block, width float32) piece {
 
 // pick tells the flow of the row at a place.
 func (w *Window) pick(t *table, place int) {
-	if t.moveTo(place); t.block.Kind == page.Sheet || t.idAt(place) == "" {
+	if t.moveTo(place); t.idAt(place) == "" {
 		return
 	}
 	if t.head = -1; t.on != "" {
@@ -124,7 +124,7 @@ func (w *Window) tableTarget(t *table, spans []span, partial bool) target {
 				t.head = -1
 			case key == surface.Space:
 				w.pick(t, max(0, t.row))
-			case key == surface.Enter && t.block.Kind != page.Sheet && t.idAt(max(0, t.row)) != "":
+			case key == surface.Enter && t.idAt(max(0, t.row)) != "":
 				w.openRow(t)
 			case (key == "Shift+F10" || key == "Menu") && len(t.block.Items) > 0:
 				w.rowMenu(t, max(0, t.row), rect{})
@@ -251,7 +251,7 @@ func (w *Window) trend(r rect, values []int) {
 // filtered returns the table that the header's field narrows.
 func (w *Window) filtered() (page.Block, bool) {
 	for _, b := range w.page.Blocks() {
-		if b.Filter && (b.Kind == page.Table && len(b.Rows) > 0 || b.Kind == page.Sheet) {
+		if b.Filter && b.Kind == page.Table && len(b.Rows) > 0 {
 			return b, true
 		}
 	}

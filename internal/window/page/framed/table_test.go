@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"testing"
 
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/page/framed"
 	"okienko/internal/window/pagetest"
@@ -162,14 +161,13 @@ func TestTheContextMenu(t *testing.T) {
 	focused(t, w, "table")
 }
 
-func TestEveryColumnOfAWideSheetCanBeReached(t *testing.T) {
-	b := page.Block{Kind: page.Sheet, ID: "sheet", Sheet: page.SheetData{Rows: make([]page.SheetRow, 1)}}
+func TestEveryColumnOfAWideTableCanBeReached(t *testing.T) {
+	b := page.Block{Kind: page.Table, ID: "table", Rows: rows(1, -1)}
 	for i := range 30 {
-		b.Sheet.Heads = append(b.Sheet.Heads, words("Column"+strconv.Itoa(i)))
-		b.Sheet.Rows[0].Cells = append(b.Sheet.Rows[0].Cells, phrase.Count(i))
+		b.Columns = append(b.Columns, page.Column{Head: words("Column" + strconv.Itoa(i))})
 	}
 	w := open(t, framing(b))
-	if w.Click("sheet chevron-right"); w.Reads("Column1") || w.Reads("Column29") {
+	if w.Click("table chevron-right"); w.Reads("Column1") || w.Reads("Column29") {
 		t.Error("the arrow does not scroll by one")
 	}
 	if w.Press(slices.Repeat([]string{"Right"}, 30)...); len(w.Missing("Column0", "Column29")) > 0 {

@@ -3,19 +3,16 @@ package framed
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"golang.org/x/text/collate"
 	"golang.org/x/text/language"
 
-	"okienko/internal/text/i18n"
-	"okienko/internal/text/phrase"
 	"okienko/internal/text/textmatch"
 	"okienko/internal/ui/page"
 )
 
-// table is a Table or Sheet block as the user has arranged it. Its cursor counts in shown.
+// table is a Table block as the user has arranged it. Its cursor counts in shown.
 type table struct {
 	cursor
 	block   page.Block
@@ -50,9 +47,6 @@ func (w *Window) tableOf(b page.Block) *table {
 	}
 	if t != nil && t.version == w.version && (t.pointed || !t.held) {
 		return t
-	}
-	if b.Kind == page.Sheet {
-		b = sheetAsTable(b, w.page.Lang)
 	}
 	if len(b.Columns) == 0 {
 		b.Columns = []page.Column{{}}
@@ -99,31 +93,11 @@ func inOrderOf(old, rows []page.Row) (ordered []page.Row) {
 func cellOf(r page.Row, column int) page.Cell {
 	switch {
 	case column == 0:
-		return page.Cell{Text: r.Text}
+		return page.Cell{Text: r.Text, Order: r.Order}
 	case column <= len(r.Cells):
 		return r.Cells[column-1]
 	}
 	return page.Cell{}
-}
-
-func sheetAsTable(b page.Block, lang string) page.Block {
-	b.Columns, b.Rows = nil, nil
-	for _, head := range b.Sheet.Heads {
-		b.Columns = append(b.Columns, page.Column{Head: head})
-	}
-	for i, r := range b.Sheet.Rows {
-		row := page.Row{ID: strconv.Itoa(i)}
-		for c, cell := range r.Cells[:min(len(r.Cells), len(b.Columns))] {
-			if text := phrase.Words(i18n.Cell(lang, cell)); c == 0 {
-				row.Text = text
-			} else {
-				row.Cells = append(row.Cells, page.Cell{Text: text})
-				b.Columns[c].Number = b.Columns[c].Number || cell.Is != phrase.WordCell
-			}
-		}
-		b.Rows = append(b.Rows, row)
-	}
-	return b
 }
 
 // set takes new rows. The same row stays at the top, unless another is selected.
@@ -168,7 +142,7 @@ func (t *table) placeOf(id string) int {
 
 // total reports whether a row sums up the others.
 func (t *table) total(row int) bool {
-	return t.block.Rows[row].ID == page.TotalID || t.block.Kind == page.Sheet && t.block.Sheet.Rows[row].Strong
+	return t.block.Rows[row].ID == page.TotalID
 }
 
 // arrange filters and sorts. The selected row is filtered like any other.
@@ -197,31 +171,18 @@ func (t *table) arrange() {
 		}
 		keys[i] = polish.KeyFromString(buffer, text)
 	}
+	order := func(row int) int64 { return cellOf(t.block.Rows[row], t.sorted).Order }
 	slices.SortStableFunc(t.shown, func(a, b int) int {
 		if t.reversed {
 			a, b = b, a
 		}
-		return cmp.Or(cmp.Compare(t.order(a), t.order(b)), slices.Compare(keys[a], keys[b]))
+		return cmp.Or(cmp.Compare(order(a), order(b)), slices.Compare(keys[a], keys[b]))
 	})
 	if len(totals) > 0 && totals[0] == 0 {
 		t.shown = append(totals, t.shown...)
 	} else {
 		t.shown = append(t.shown, totals...)
 	}
-}
-
-// order returns what sorts a row before its text does.
-func (t *table) order(row int) int64 {
-	r := t.block.Rows[row]
-	switch {
-	case t.block.Kind == page.Sheet && t.sorted < len(t.block.Sheet.Rows[row].Cells):
-		const minutesADay = 24 * 60
-		c := t.block.Sheet.Rows[row].Cells[t.sorted]
-		return int64(c.Number) + int64(c.Days*minutesADay)
-	case t.sorted == 0:
-		return r.Order
-	}
-	return cellOf(r, t.sorted).Order
 }
 
 func containsAll(text string, foldedWords []string) bool {
