@@ -82,10 +82,10 @@ func (w *Window) checkMarks(t *testing.T, where string) {
 // hideClipped hides what a real window clips, and the software painter misplaces: the edges of
 // entries, and an entry that is mostly scrolled away.
 func hideClipped(parent fyne.CanvasObject) (hidden []fyne.CanvasObject) {
-	_, inEntry := parent.(fyne.Shortcutable)
+	_, inEntry := parent.(fyne.Tabbable)
 	for _, o := range golden.Children(parent) {
 		_, box := o.(*canvas.Rectangle)
-		_, entry := o.(fyne.Shortcutable)
+		_, entry := o.(fyne.Tabbable)
 		if inEntry && box || entry && parent.Size().Height < o.Size().Height*0.7 {
 			o.Hide()
 			hidden = append(hidden, o)

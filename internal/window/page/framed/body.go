@@ -75,7 +75,7 @@ func (w *Window) columns(width float32, scroll bool) piece {
 		width = min(width, widestPage)
 	}
 	second := max(leastForm, float32(int((width-gap)*(1-cmp.Or(p.Share, 0.5)))))
-	if has(p.Left, panels...) && carded(p.Right) {
+	if has(p.Left, panels...) && !carded(p.Left) && carded(p.Right) {
 		second = min(second, widestForm)
 	}
 	first := width - gap - second
@@ -122,9 +122,10 @@ const (
 )
 
 const (
-	leastHalf = 130
-	toolWide  = 230
-	leastTool = 150
+	tallestStats = 360
+	leastHalf    = 130
+	toolWide     = 230
+	leastTool    = 150
 )
 
 // blocks returns blocks in their rows.
@@ -201,6 +202,9 @@ func (w *Window) row(blocks []page.Block, widths []float32, where setting) piece
 			}
 			pieces[i] = stack(0, fixed(drop, func(rect) {}), pieces[i])
 		}
+	}
+	if has(blocks, page.Stats) {
+		return abreast(widths, pieces).atMost(tallestStats)
 	}
 	return abreast(widths, pieces)
 }

@@ -67,10 +67,7 @@ func (w *Window) chart(b page.Block, width float32) piece {
 		drawing.wants, drawing.stretch = float32(data.Places)*tickHigh, willing
 		drawing.draw = func(r rect) { w.lying(r, b, data) }
 	}
-	card := w.titled(b, width, drawing, w.say(c.Note))
-	draw, tallest := card.draw, max(card.whole(), width) // a tower would exaggerate
-	card.draw = func(r rect) { draw(r.CutTop(min(r.H, tallest))) }
-	return card
+	return w.titled(b, width, drawing, w.say(c.Note)).atMost(width) // a tower would exaggerate
 }
 
 // standing draws columns or lines. The pointer finds the exact values.

@@ -21,6 +21,11 @@ func fixed(high float32, draw func(rect)) piece { return piece{high: high, draw:
 
 func (p piece) whole() float32 { return max(p.high, p.wants) }
 
+// atMost returns p leaving empty what it would stretch beyond a height.
+func (p piece) atMost(high float32) piece {
+	return piece{p.high, p.wants, p.stretch, func(r rect) { p.draw(r.CutTop(min(r.H, max(high, p.whole())))) }}
+}
+
 // padded returns p within a margin. ground, if set, draws behind both.
 func (p piece) padded(x, y float32, ground func(rect)) piece {
 	return piece{p.high + 2*y, p.whole() + 2*y, p.stretch, func(r rect) {

@@ -60,12 +60,12 @@ func (w *Window) fullSidebar(r rect) {
 
 // office draws the logo, unlit, and the office's name.
 func (w *Window) office(r rect) {
-	r.CutLeft(gap - 2)
+	r.CutLeft(near)
 	colours := widgets.Palette{widgets.Ink: w.OnSide, widgets.Ground: w.Side, widgets.Call: w.SideRing}
-	w.Place(r.CutLeft(24).Centre(24, 24), surface.Keep(w.Surface, "logo "+strconv.FormatBool(w.page.Contrast), func() *widgets.ThemedArea {
+	w.Place(r.CutLeft(30).Centre(30, 30), surface.Keep(w.Surface, "logo "+strconv.FormatBool(w.page.Contrast), func() *widgets.ThemedArea {
 		return widgets.NewThemedArea(colours, widgets.NewLogo(widgets.LogoView{}))
 	}))
-	r.CutLeft(sidePad)
+	r.CutLeft(near)
 	name := w.say(w.page.Frame.Office)
 	if name == "" {
 		name = "Okienko"
@@ -133,7 +133,7 @@ func (w *Window) entry(r rect, e page.Entry, ringed bool) {
 		t, ground = strongType.In(w.Side), w.OnSide
 		w.Fill(r, ground, radius)
 	case e.Off:
-		t.Colour = w.Faint
+		t.Colour = surface.Mix(w.SideSoft, w.Side, 0.35)
 	}
 	if r = r.Inset(gap, 0); e.Badge > 0 {
 		count, small := strconv.Itoa(e.Badge), surface.Type{Size: 12, Bold: true, Colour: ground}

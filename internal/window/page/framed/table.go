@@ -18,7 +18,7 @@ const dotsWide = 28
 func (w *Window) table(b page.Block, width float32) piece {
 	t := w.tableOf(b)
 	room := width - 2 - gap - pad
-	if t.on != "" || len(b.Items) > 0 {
+	if t.menus = t.menus || len(b.Items) > 0; t.menus {
 		room -= dotsWide
 	}
 	spans, partial := w.spans(t, room)

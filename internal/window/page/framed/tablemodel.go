@@ -21,6 +21,7 @@ type table struct {
 	shown   []int      // the rows that pass the filter, in order
 	on      string     // the selected row
 	needs   []float32  // the widths of the columns' cells
+	menus   bool       // some row has had one, so all leave room for its button
 	area    rect
 	pointed bool // the mouse is on it, and the page has changed by itself
 	held    bool // the rows keep an old order meanwhile, so that none jumps from under a click
