@@ -29,7 +29,7 @@ func (v *visit) mendsTheMail() {
 	v.manager.sees(words("unreached.refused"))
 	v.manager.points(words("unreached.do_dismiss_all"))
 	v.manager.sees(words("unreached.nobody"))
-	v.manager.presses("Escape")
+	v.manager.presses("F3")
 	v.mail.Interfere(nil)
 }
 

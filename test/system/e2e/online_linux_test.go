@@ -1,0 +1,107 @@
+package e2e
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/security"
+
+	"okienko/internal/mail/mailtest"
+	"okienko/test/kit/issuer"
+	"okienko/test/kit/lab"
+	"okienko/test/kit/loopback"
+	"okienko/test/system/browser"
+)
+
+// TestTheChecklistLeadsToABookingOverHTTPS edits no file and types no command.
+func TestTheChecklistLeadsToABookingOverHTTPS(t *testing.T) {
+	t.Parallel()
+	dir, l := programs(t), newLab(t)
+	defer l.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)
+	defer cancel()
+	folder, host, mail := t.TempDir(), loopback.Host(), mailtest.Start(t)
+	put := func(name string, text ...[]byte) string {
+		must(t, os.WriteFile(filepath.Join(folder, name), slices.Concat(text...), 0o600))
+		return filepath.Join(folder, name)
+	}
+	bought, address := issuer.Buy(t, host), host+":8443"
+
+	n := sitAt(t, ctx, l, "admin", "")
+	n.window.Stop()
+	n.begins = func() (*lab.Process, error) {
+		return l.Start(n.name, append(n.Env(), "SSL_CERT_FILE="+put("root.pem", bought.Root.PEM)), filepath.Join(dir, "okienko-admin"), n.file)
+	}
+	n.start()
+	n.foundsAnOffice("Tab", "Tab", "Right")
+	step := func(id, shows string) {
+		t.Helper()
+		n.opens(words("online.step." + id))
+		n.sees(shows)
+	}
+	fills := func(values ...string) {
+		for i, value := range values {
+			if i > 0 {
+				n.presses("Tab")
+			}
+			n.presses("ctrl+a")
+			n.types(value)
+		}
+		n.presses("Return")
+	}
+
+	n.sees(words("frame.backups"))
+	step("address", "Adres dla") // first, so that the example's address is never visited
+	fills(address)
+	n.sees("stary adres")
+	n.presses("Return")
+	n.sees("Zapisano")
+
+	_, err := l.Start("web", nil, filepath.Join(dir, "okienko-web"), put("machine.yaml", []byte("web:\n"))) // as its package does
+	must(t, err)
+	step("computer", "Zainstaluj na nim")
+	n.points(words("online.do_join_file"))
+	n.choosesFile(folder)
+	n.sees("ma połączenie")
+
+	step("certificate", "wymagają HTTPS")
+	fills(put("other.pem", issuer.Buy(t, "other.example").Pair()))
+	n.sees("dla innego adresu")
+	n.presses("ctrl+a")
+	n.types(put("ours.pem", bought.Leaf.KeyPEM, bought.Intermediate.PEM, bought.Leaf.PEM))
+	n.points("8443")
+	fills(address)
+	n.sees("Test Issuer")
+
+	step("mail", "Serwer poczty")
+	fills(mail.Settings().Address, mail.Settings().From, mail.Settings().User, mailtest.Password)
+	n.sees(words("online.title_trust"))
+	n.presses("Tab", "Return")
+	n.sees("wychodzą z adresu")
+
+	step("statement", "jest gotowa")
+	fills("Sekretariat", "dostepnosc@gmina.example", "22 000 00 00")
+	n.sees("jest opublikowana")
+	step("offers", "na przykład")
+	step("booking", "nie ma wizyty")
+
+	phone := browser.Open(t)
+	phone.Run(security.SetIgnoreCertificateErrors(true)) // the window has verified the chain
+	phone.Go("https://" + address + "/book/identity-card?lang=pl")
+	phone.Follow(postButton)
+	phone.Fill("#mail", residentsMail)
+	phone.Follow(postButton)
+	phone.Follow(postButton)
+	link := mail.Await(1)[0].Links()[0]
+	if !strings.HasPrefix(link, "https://"+address+"/") {
+		t.Fatalf("the mail leads to %s", link)
+	}
+	phone.Go(link)
+	phone.Follow(postButton)
+	n.sees("trafiła do kalendarza")
+}
