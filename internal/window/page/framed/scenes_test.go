@@ -49,7 +49,7 @@ func framing(blocks ...page.Block) page.Page {
 
 // rows returns n rows whose IDs are their numbers.
 func rows(n, on int) (all []page.Row) {
-	names := []string{"Meldunek", "Łowiectwo", "Żłobek", "Lokale", "Zasiłek", "Ślub"}
+	names := []string{"Meldunek", "Łowiectwo", "Żłobek", "Lokale", "Zwrot", "Ślub"}
 	for i := range n {
 		all = append(all, page.Row{
 			ID: strconv.Itoa(i), Letter: string(rune('A' + i%6)), Text: words(fmt.Sprint(names[i%6], " ", i)), On: i == on,
