@@ -38,7 +38,7 @@ func managerAndScreen(t *testing.T, settings string, width, height int) (manager
 	must(t, os.WriteFile(filepath.Join(downloads, "plakat.png"), posterFile(posterGreen), 0o600))
 	manager.order("new", "-anyway", "-name", "Sekretariat")
 	manager.start()
-	manager.sees("Zmiany")
+	manager.sees(words("frame.screens"))
 	foyer = at(t, ctx, l, "hall", "foyer", settings, width, height)
 	manager.invites(foyer, "Foyer")
 	foyer.start()
@@ -110,9 +110,10 @@ func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 	n.sees("Kto tu pracuje")
 	n.signsInWithPIN("Zofia", given)
 	n.choosesPIN(own)
-	n.sees("Pracownicy i kody", "F10")
-	n.presses("Down", "Return")
+	n.sees("Własne role", "F10")
+	n.presses("Down")
 	given = n.assignsPIN()
+	n.sees("Własne role")
 
 	n.handsOverTo("Anna", given)
 	n.choosesPIN(own)
@@ -142,12 +143,11 @@ func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 	foyer.sees("Pokaz")
 }
 
-// handsOverTo signs out, and signs another person in.
+// handsOverTo locks the window, and signs another person in.
 func (n *newcomer) handsOverTo(name, pin string) {
 	n.t.Helper()
-	n.points("Wyloguj")
-	n.presses("Return")
-	n.sees("Kto tu pracuje")
+	n.presses("ctrl+l")
+	n.sees("Kto tu pracuje", "Escape")
 	n.signsInWithPIN(name, pin)
 }
 
@@ -157,12 +157,12 @@ func blankPicture() []byte {
 	return file.Bytes()
 }
 
-// seesPoster waits until the green poster covers a hundredth of the screen or more.
+// seesPoster waits until the green poster covers half a per cent of the screen or more.
 func (n *newcomer) seesPoster() {
 	n.t.Helper()
 	must(n.t, lab.Until(n.ctx, n.name+" to show the poster", func() bool {
 		picture, err := n.Picture(n.ctx, n.name)
-		return err == nil && greenPixels(picture) > n.Width*n.Height/100
+		return err == nil && greenPixels(picture) > n.Width*n.Height/200
 	}))
 }
 

@@ -81,6 +81,9 @@ func (m *Model) obstacle(i signage.Item) string {
 	if first < 0 {
 		return "no_screen"
 	}
+	if c := &i.Live.Content; c.Kind == signage.Notice || len(c.Media) > 0 { // most items need no data, and asking is slow
+		return ""
+	}
 	alone := signage.State{Items: []signage.Item{i}, Sources: m.signage.Sources}
 	if why := alone.Why(signage.Query{Screen: m.signage.Screens[first], At: m.now, Zone: m.zone}); why.Items[0].Verdict == signage.NoData {
 		return "no_data"
