@@ -46,7 +46,7 @@ func (w *Window) photo(b page.Block, width float32) piece {
 		}
 	}}
 	if p.high = min(p.wants, 160); b.Whole {
-		return fixed(min(p.wants, float32(int(0.62*width))), p.draw)
+		return fixed(min(p.wants, width), p.draw)
 	}
 	return p
 }

@@ -1,6 +1,8 @@
 package framed
 
 import (
+	"strings"
+
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 )
@@ -13,8 +15,8 @@ func (w *Window) week(b page.Block) piece {
 		names = append(names, w.say(d.Name))
 	}
 	days := float32(max(1, len(b.Days)))
-	return piece{high: head + days*28, wants: head + days*52, draw: func(r rect) {
-		side := min(r.W/4, w.widest(names, labelType)+gap)
+	return piece{high: head + days*40, wants: head + days*52, draw: func(r rect) {
+		side := min(r.W/4, w.widest(strings.Split(strings.Join(names, "\n"), "\n"), labelType)+gap)
 		top := r.CutTop(head)
 		top.CutLeft(side)
 		perMinute, pitch := top.W/(hours*60), float32(int(r.H/days))
