@@ -282,7 +282,7 @@ func (p naiveFigures) nameOf(by figures.By, key string) string {
 func (p naiveFigures) report(q figures.Question) figures.Report {
 	all := p.figures(figures.ByNothing, everything)
 	all.Desks = p.desks(figures.ByNothing, everything)
-	r := figures.Report{Question: q, Days: 1, All: all, Queue: p.queue(), Fair: p.fair()}
+	r := figures.Report{Question: q, Days: 1, All: all, Queue: p.queue(), Fair: p.fair(), Week: p.week()}
 	if q.By == figures.ByNothing {
 		return r
 	}
@@ -715,4 +715,15 @@ func (p naiveFigures) fair() []figures.Fair {
 		}
 	}
 	return all
+}
+
+func (p naiveFigures) week() []figures.Weekday {
+	midnight, _ := time.Parse(time.DateOnly, p.day.Date)
+	day := figures.Weekday{Day: midnight.Weekday(), Days: 1}
+	for _, v := range p.visits() {
+		if since := v.from().Time().Sub(midnight); since >= 0 {
+			day.Visits[min(since/time.Hour, 23)]++
+		}
+	}
+	return []figures.Weekday{day}
 }
