@@ -147,7 +147,8 @@ func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 func (n *newcomer) handsOverTo(name, pin string) {
 	n.t.Helper()
 	n.presses("ctrl+l")
-	n.sees("Kto tu pracuje", "Escape")
+	n.points(words("desk.do.somebody_else"))
+	n.sees(words("desk.form_name"))
 	n.signsInWithPIN(name, pin)
 }
 

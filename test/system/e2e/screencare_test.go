@@ -38,7 +38,7 @@ func (n *newcomer) looksAfter(screen *newcomer) {
 	screen.seesLight(100, 140)
 
 	n.presses("Return")
-	n.points("24:00")
+	n.points("0:00-24:00")
 	n.presses("ctrl+a")
 	hour := (time.Now().UTC().Hour() + 12) % 24 // far from now in the office's zone too
 	n.types(strconv.Itoa(hour) + "-" + strconv.Itoa(hour+1))
