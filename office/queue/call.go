@@ -75,7 +75,7 @@ func (c CallNext) apply(s *State, at Moment) ([]Event, *Refusal) {
 	case next != nil:
 		return s.callTo(d, next, why, at)
 	case paused != nil && s.BreakOf(paused.Service).Has(at):
-		return nil, refuse(MiddayBreak, "minutes", decimal(minutesUp(s.BreakOf(paused.Service).To.Since(at))))
+		return nil, refuse(MiddayBreak)
 	case paused != nil:
 		left := s.OfferedAgain(*paused).Since(at)
 		return nil, refuse(OnlyAbsent, "number", paused.Number(), "minutes", decimal(minutesUp(left)))

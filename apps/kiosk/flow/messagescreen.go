@@ -115,6 +115,9 @@ func (f *frame) closed() {
 	week := body
 	if f.g.wide {
 		cells := columns(body, f.g.gap*4, 6, 5)
+		if f.g.large && f.m.facts.hours.HasBreak() { // an afternoon's hours have a digit more
+			cells = columns(body, f.g.gap*2, 1, 1)
+		}
 		next.Rect, week = cells[0], cells[1]
 	} else {
 		next.Rect.H = body.H * 0.42

@@ -35,11 +35,12 @@ func (f *frame) ticket() {
 		again = screen.Item{ID: idAgain, Label: phrase.T("kiosk.print_again"), Glyph: "printer"}
 	}
 	body := f.lowered(left, right)
-	f.heading(phrase.T("kiosk.your_number"), "")
-	switch {
-	case f.g.large && f.g.wide:
+	if f.g.large && f.g.wide {
 		f.largeTicket(body, left[0], left[1], right, again)
 		return
+	}
+	f.heading(phrase.T("kiosk.your_number"), "")
+	switch {
 	case f.g.large:
 		again = f.paged(body, screen.Rect{}, f.essentialsFirst(body, append(left, right...)), nil, again)
 	case follows:
@@ -55,7 +56,7 @@ func doneButton() screen.Item {
 }
 
 // largeTicket lays a ticket out with large text in landscape. Whoever has no paper needs room and wait
-// most, so on a low screen the word about the paper gets shorter, and the way on joins the row of buttons.
+// most, so on a low screen the word about the paper gets shorter, and the way on stands beside the title.
 func (f *frame) largeTicket(body screen.Rect, number, paper block, facts []block, again screen.Item) {
 	cells := columns(body, f.g.gap*1.6, 1, 1)
 	low := body.H-f.g.gap-paper.least < cells[0].W*leastNumber
@@ -71,18 +72,19 @@ func (f *frame) largeTicket(body screen.Rect, number, paper block, facts []block
 	} else {
 		left, facts = left[:1], append(left[1:], facts...)
 	}
-	f.add(f.g.stack(cells[0], left)...)
 	facts = f.essentialsFirst(cells[1], facts)
-	if !low || again.ID == "" {
-		f.actions(f.paged(cells[1], screen.Rect{}, facts, nil, again), doneButton())
-		return
-	}
-	row := []screen.Item{again, f.paged(cells[1], screen.Rect{}, facts, nil, screen.Item{}), doneButton()}
-	for i, r := range columns(f.g.nav, f.g.gap, 1, 1, 1) {
-		if row[i].Role, row[i].Rect = screen.Button, r; row[i].ID != "" {
-			f.row = append(f.row, row[i])
+	var aside screen.Rect
+	if high := f.quietButton(again).high + 1; again.ID != "" && f.g.tight(cells[1], facts) {
+		aside = screen.Rect{X: cells[1].X, Y: body.Y - f.g.gap - high, W: cells[1].W, H: high}
+		f.g.title.W = cells[0].W
+		essential := slices.DeleteFunc(slices.Clone(facts), f.secondary)
+		if aside.Y < f.g.reach && f.g.tight(f.g.roomBeside(cells[1], screen.Rect{}, []block{{high: high}}), essential) {
+			facts = essential // within reach, the way to the others would displace these
 		}
 	}
+	f.heading(phrase.T("kiosk.your_number"), "")
+	f.add(f.g.stack(cells[0], left)...)
+	f.actions(f.paged(cells[1], aside, facts, nil, again), doneButton())
 }
 
 var briefly = map[string]string{"kiosk.print_failed": "kiosk.print_failed_brief", "kiosk.remember": "kiosk.remember_brief"}
@@ -107,7 +109,7 @@ func (f *frame) essentialsFirst(r screen.Rect, blocks []block) []block {
 			b = f.fact(b.item, r.W)
 		}
 		all = append(all, b)
-		if b.item.ID == "priority" || b.item.ID == "watch" && !f.m.visit.ticket.fetched() {
+		if f.secondary(b) {
 			later = append(later, b)
 		} else {
 			first = append(first, b)
@@ -127,6 +129,11 @@ func (f *frame) essentialsFirst(r screen.Rect, blocks []block) []block {
 		first = smaller
 	}
 	return append(first, later...)
+}
+
+// secondary reports whether a ticket's holder can do without a block.
+func (f *frame) secondary(b block) bool {
+	return b.item.ID == "priority" || b.item.ID == "watch" && !f.m.visit.ticket.fetched()
 }
 
 // hasStatusPage reports whether a ticket can be tracked remotely: the office knows it and has a status
