@@ -139,7 +139,7 @@ func TestPagesFit(t *testing.T) {
 func TestPagesAtTwiceTheSize(t *testing.T) {
 	scenes := setupScenes()
 	maps.Copy(scenes, nowScenes())
-	maps.Copy(all, backupScenes())
+	maps.Copy(scenes, backupScenes())
 	for name, m := range scenes {
 		w := pagetest.Open(t, widgets.Day, 960, 500)
 		w.Canvas.SetScale(2)
