@@ -19,7 +19,9 @@ func backupScenes() map[string]flow.Model {
 	well := backups.Status{"m-1": {Reachable: true, Folder: "/mnt/kopie/okienko", Newest: night}, "m-2": local, "m-3": local}
 	full := backups.Status{"m-1": local, "m-2": {Reachable: true, Local: true, Fails: true, NoSpace: true}}
 	shown := func(s backups.Status, msgs ...flow.Msg) flow.Model {
-		return window(town(), health(), append([]flow.Msg{s, press("tab_backups"), listed}, msgs...)...)
+		o := town()
+		o.Machines.Recovery, o.Machines.Confirmed = "age1", 1
+		return window(o, health(), append([]flow.Msg{s, press("tab_backups"), listed}, msgs...)...)
 	}
 	holds := backups.Holds{Office: example().Name, Services: 26, People: 14, Tickets: 187, Appointments: 42, Days: 231, Media: 18}
 	older := backups.Listed{List: backups.List{Machine: "m-2", At: morning}, Why: backups.Reason("unknown_question")}

@@ -113,6 +113,8 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 				m.date = date
 			}
 		}
+	case page.Left:
+		m.typed = nil // the field shows the day that is listed
 	case page.Picked:
 		m = m.calm()
 		m.people, _ = m.people.Update(msg, displaced.List{})

@@ -65,6 +65,10 @@ func (m Model) listPage(w section.Window) (p page.Page) {
 		p = m.beside(m.people.ContactTable(l), "displaced.nobody", "displaced.how", l, w)
 	case Unreached:
 		p = m.beside(m.people.Table(l, l.Briefly, phrase.T("appointments.status"), trouble), "unreached.nobody", "unreached.how", l, w)
+		if l.People != nil {
+			all, _ := w.Forbids.Allow(page.Button(dismissAllID, phrase.T("unreached.do_dismiss_all"), ""), dismissal(l.People...))
+			p.Header = []screen.Item{all}
+		}
 	case Flooded:
 		p = m.floodPage(l, w.Forbids)
 	}
@@ -101,17 +105,15 @@ func (m Model) dayPage(l displaced.List, w section.Window) page.Page {
 	})
 	table.Filter = true
 	p := m.beside(table, empty, "", l, w)
-	date := page.Block{Kind: page.Field, ID: dateID, Text: phrase.T("appointments.date"), Value: calendartext.Date(day), Today: today(w).String()}
+	date := page.Block{Kind: page.Field, ID: dateID, Bare: true, Text: phrase.T("appointments.date"), Value: calendartext.Date(day), Form: true, Today: today(w).String()}
 	if m.typed != nil {
-		if _, ok := readDate(*m.typed, w); !ok {
-			date.Hint = phrase.T("appointments.bad_date", "Date", date.Value)
-		}
 		date.Value = *m.typed
 	}
-	p.Under, p.Right = phrase.Words(displaced.Day(w.Lang, day)), append([]page.Block{date}, p.Right...)
+	steps := page.Block{Kind: page.Actions}
 	for _, id := range []string{earlierID, todayID, laterID} {
-		p.Header = append(p.Header, page.Button(id, phrase.T("appointments."+id), ""))
+		steps.Items = append(steps.Items, page.Button(id, phrase.T("appointments."+id), ""))
 	}
+	p.Under, p.Top = phrase.Words(displaced.Day(w.Lang, day)), []page.Block{date, steps}
 	return p
 }
 
@@ -141,29 +143,28 @@ func (m Model) beside(table page.Block, empty, how string, l displaced.List, w s
 	if !some {
 		return p
 	}
-	actions, why := m.actions(b, l, w)
+	actions, why := m.actions(b, w)
 	p.Left[0].Items, p.Buttons = actions, actions
-	p.Right = []page.Block{
-		{Kind: page.Lead, Text: phrase.Words(l.Service(b.Service, l.Lang))}, {Kind: page.Body, Text: phrase.Words(l.When(b.At, l.Lang))},
+	facts := []page.Row{
+		{Text: phrase.T("appointments.time"), End: phrase.Words(l.When(b.At, l.Lang))}, {Text: phrase.T("appointments.contact"), End: m.people.Reach(b)},
 	}
 	if b.Phase == booking.Cancelled {
-		p.Right = append(p.Right, page.Block{Kind: page.Body, Text: phrase.T("unreached.cancelled")})
-	} else if why.Empty() { // a code is enough to check in
-		p.Right = append(p.Right, page.Block{Kind: page.Body, Text: displaced.Code(b)})
+		facts = append(facts, page.Row{Text: phrase.T("appointments.status"), End: phrase.T("unreached.cancelled")})
+	} else if b.Code != "" && why.Empty() { // a code is enough to check in
+		facts = append(facts, page.Row{Text: phrase.T("appointments.code"), End: phrase.Words(phrase.InThrees(b.Code))})
 	}
-	p.Right = append(p.Right, page.Block{Kind: page.Body, Text: m.people.Reach(b)})
+	p.Right = []page.Block{{Kind: page.Lead, Text: phrase.Words(l.Service(b.Service, l.Lang))}, {Kind: page.Facts, ID: "facts", Rows: facts}}
 	p.Right = slices.Concat(p.Right, m.people.AboutContacts(m.toCall(l), w.Forbids), reason(why))
 	p.Top = reason(phrase.T(how))
 	return p
 }
 
 // actions returns what can be done with an appointment, and why the person may not.
-func (m Model) actions(b booking.Booking, l displaced.List, w section.Window) ([]screen.Item, phrase.Text) {
+func (m Model) actions(b booking.Booking, w section.Window) ([]screen.Item, phrase.Text) {
 	if m.list == Unreached {
-		all, _ := w.Forbids.Allow(page.Button(dismissAllID, phrase.T("unreached.do_dismiss_all"), ""), dismissal(l.People...))
-		one, why := w.Forbids.Allow(page.Primary(dismissID, phrase.T("unreached.do_dismiss"), ""), dismissal(b))
+		one, why := w.Forbids.Allow(page.Button(dismissID, phrase.T("unreached.do_dismiss"), ""), dismissal(b))
 		one.Value = moveKey
-		return []screen.Item{all, one}, why
+		return []screen.Item{one}, why
 	}
 	cancel, move := page.Button(cancelID, phrase.T("displaced.do_cancel"), ""), page.Primary(moveID, phrase.T("displaced.do_move"), "")
 	cancel.Value, move.Value, move.Off = cancelKey, moveKey, b.Code == ""

@@ -147,7 +147,10 @@ func (m Model) files(try screen.Item, w section.Window) page.Block {
 
 // folderField has a dialog only for this computer: it would show another one the wrong disks.
 func (m Model) folderField(c computer, w section.Window) page.Block {
-	b := page.Block{Kind: page.Field, ID: folderID, Text: label(folderID), Empty: phrase.T("backups.own_disk"), Off: forbids(w) != nil}
+	b := page.Block{Kind: page.Field, ID: folderID, Text: label(folderID), Off: forbids(w) != nil}
+	if m.status[c.id].Folder != "" { // otherwise an empty field means that it is not known
+		b.Empty = phrase.T("backups.own_disk")
+	}
 	switch b.Value, _ = m.folder(c.id); {
 	case m.list(w).Fixed:
 		b.Off, b.Hint = true, phrase.T("refusal.backup_folder_in_file")

@@ -24,13 +24,13 @@ func (m Model) Preview(l List, forbids refusal.Check) page.Page {
 // Table lists appointments by time and service, with one more column.
 func (m Model) Table(l List, when func(queue.Moment) string, head phrase.Text, cell func(booking.Booking) page.Cell) page.Block {
 	table := page.Block{Kind: page.Table, ID: TableID, Columns: []page.Column{
-		{Head: phrase.T("appointments.service")}, {Head: phrase.T("appointments.time")}, {Head: head},
+		{Head: phrase.T("appointments.time")}, {Head: phrase.T("appointments.service")}, {Head: head},
 	}}
 	chosen, _ := m.Person(l)
 	for _, b := range l.People {
 		table.Rows = append(table.Rows, page.Row{
-			ID: string(b.ID), Text: phrase.Words(l.Service(b.Service, l.Lang)), On: b.ID == chosen.ID,
-			Cells: []page.Cell{{Text: phrase.Words(when(b.At)), Order: int64(b.At), Tone: page.Strong}, cell(b)},
+			ID: string(b.ID), Text: phrase.Words(when(b.At)), Order: int64(b.At), On: b.ID == chosen.ID,
+			Cells: []page.Cell{{Text: phrase.Words(l.Service(b.Service, l.Lang))}, cell(b)},
 		})
 	}
 	return table
@@ -41,14 +41,11 @@ func (m Model) ContactTable(l List) page.Block {
 	return m.Table(l, l.Briefly, phrase.T("appointments.contact"), func(b booking.Booking) page.Cell { return page.Cell{Text: m.Reach(b)} })
 }
 
-// AboutContacts returns the selected person's telephone number, and the button that shows the contacts while any are hidden.
-func (m Model) AboutContacts(l List, forbids refusal.Check) (all []page.Block) {
-	if b, _ := m.Person(l); m.contacts[b.ID].Phone != "" { // large enough to dial from
-		all = append(all, page.Block{Kind: page.Lead, ID: "phone", Text: phrase.Words(m.contacts[b.ID].Phone)})
-	}
+// AboutContacts returns the button that shows the contacts while any are hidden.
+func (m Model) AboutContacts(l List, forbids refusal.Check) []page.Block {
 	hidden := m.unopened(l)
 	if hidden == nil {
-		return all
+		return nil
 	}
 	show := page.Button(contactsID, phrase.T("displaced.do_contacts"), "phone")
 	if show.Value = "F2"; len(l.People) == 1 {
@@ -64,5 +61,5 @@ func (m Model) AboutContacts(l List, forbids refusal.Check) (all []page.Block) {
 	case !m.why.Empty():
 		note = page.Block{Kind: page.Note, Weight: page.Warning, Text: m.why}
 	}
-	return append(all, page.Block{Kind: page.Actions, ID: "show", Items: []screen.Item{show}}, note)
+	return []page.Block{{Kind: page.Actions, ID: "show", Items: []screen.Item{show}}, note}
 }

@@ -45,8 +45,7 @@ func (c Calendar) Service(id plan.ServiceID, lang string) string {
 	return string(id)
 }
 
-// Code names a booking as its holder knows it.
-func Code(b booking.Booking) phrase.Text {
+func code(b booking.Booking) phrase.Text {
 	if b.Code == "" {
 		return phrase.T("displaced.unconfirmed")
 	}
@@ -63,7 +62,7 @@ func (c Calendar) Summary(list []booking.Booking, lang string) []page.Block {
 	}
 	facts := page.Block{Kind: page.Facts, ID: "displaced"}
 	for _, b := range list[:min(len(list), mostNamed)] {
-		facts.Rows = append(facts.Rows, page.Row{Text: Code(b), End: phrase.Words(c.Clock(b.At) + " " + c.Service(b.Service, lang))})
+		facts.Rows = append(facts.Rows, page.Row{Text: code(b), End: phrase.Words(c.Clock(b.At) + " " + c.Service(b.Service, lang))})
 	}
 	return []page.Block{Warning(list), facts, {Kind: page.Quiet, Text: phrase.T("displaced.list_later")}}
 }

@@ -181,7 +181,7 @@ func (m Model) decidingPage() page.Page {
 		p.Left, do.Off = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "key", Text: why}), true
 	}
 	if d.grave {
-		do.Value, p.Focus = firstKey, backID
+		do.Value, do.Glyph, p.Focus = firstKey, "warning", backID
 	}
 	do.Off = do.Off || len(d.commands) == 0 && d.fault.Empty()
 	p.Buttons = []screen.Item{back(), do}

@@ -133,11 +133,10 @@ func (m Model) add(v *view, service *plan.Service) {
 	if !m.seen.hasForecast(service.ID) {
 		return
 	}
-	wait := m.seen.offers[service.ID].Wait
-	if v.foretold {
-		wait = queue.Range{From: min(v.wait.From, wait.From), To: max(v.wait.To, wait.To)}
+	// The slowest service speaks for all: "5–110 minutes" would say nothing.
+	if wait := m.seen.offers[service.ID].Wait; wait.From+wait.To >= v.wait.From+v.wait.To {
+		v.foretold, v.wait = true, wait
 	}
-	v.foretold, v.wait = true, wait
 }
 
 const (

@@ -1,7 +1,6 @@
 package now
 
 import (
-	"cmp"
 	"slices"
 
 	"okienko/internal/text/phrase"
@@ -35,10 +34,12 @@ func (m Model) ticketPage() page.Page {
 	v := m.here()
 	facts := []page.Row{
 		fact("now.head.service", phrase.Words(m.serviceName(t.Service))),
-		fact("now.fact_class", phrase.T("class."+string(cmp.Or(t.Class, queue.Ordinary)))),
 		fact("now.fact_since", phrase.Words(m.clock(t.Reference))),
 		fact("now.fact_ahead", phrase.Plural("common.people", m.office.Queue.Ahead(t.ID, m.now))),
 		fact("now.head.note", m.standing(t)),
+	}
+	if t.Class == queue.Preferential || t.Class == queue.Booked {
+		facts = append(facts, fact("now.fact_class", phrase.T("class."+string(t.Class))))
 	}
 	if w, known := m.seen.tickets[t.ID]; known && v.state != nobody {
 		facts = append(facts, fact("now.fact_still", phrase.Wait(w.From, w.To)))
