@@ -37,6 +37,8 @@ func (m Model) summary() phrase.Text {
 	switch {
 	case !s.Day.Open:
 		return phrase.T("now.under_closed")
+	case m.now < s.Day.Opens:
+		return m.joined(phrase.T("now.under_before", "Time", m.clock(s.Day.Opens)), phrase.Plural("now.waiting_lead", s.CountWaiting()))
 	case s.Day.Break.Has(m.now):
 		return m.joined(phrase.T("now.under_break", "Time", m.clock(s.Day.Break.To)), phrase.Plural("now.waiting_lead", s.CountWaiting()))
 	case m.now >= s.Day.Closes:

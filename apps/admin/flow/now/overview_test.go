@@ -94,7 +94,8 @@ func TestABreakInTodaysHours(t *testing.T) {
 	reschedule := func(hours string) { w.press(hoursID); w.write(spanID, hours); w.press(doID) }
 	reschedule("8-9:15, 10-16")
 	w.wantRow(departmentsID, "civil", "|30 min|break until 10:00|")
-	reschedule("8-15")
+	reschedule("10-15")
+	w.wantText("Opens at 10:00")
 	w.press(undoID)
 	w.wantText("Break until 10:00")
 	w.press(dayID)

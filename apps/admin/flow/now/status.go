@@ -98,6 +98,7 @@ func (m Model) viewWith(d plan.Department, callers queue.Callers, waiting []*que
 			v.resting, v.worked = v.resting || desk.OnBreak(), max(v.worked, m.recent.worked[place.ID])
 		}
 	}
+	v.worked = max(v.worked, s.Day.Opens)
 	v.served = v.open > 0 || slices.ContainsFunc(v.services, callers.Serve) // another department may help
 	v.state = v.stateAt(m.now, s.Day.Open)
 	return v
