@@ -41,6 +41,7 @@ func TestTwoNightsOfTheWebPages(t *testing.T) {
 	o.run("a robot closes booking", v.endsAFlood)
 	o.check(o.OpenDay(o.ctx))
 	o.front().servesATicket(o.Clerk.File, 3)
+	o.run("the manager sees the day, and answers a call for help", v.answersACall)
 }
 
 func (v *visit) settles() {
