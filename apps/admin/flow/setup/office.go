@@ -21,7 +21,12 @@ func officeList() list {
 
 // weekList returns the form with the office's opening hours.
 func weekList() list {
-	l := topLevel("week", func(f *form) { f.hours("hours", wholeOffice) })
+	l := topLevel("week", func(f *form) {
+		f.hours("hours", wholeOffice)
+		for i := range f.fields { // there is room for one day a line
+			f.fields[i].half = false
+		}
+	})
 	l.more = func(v view, _ int) []page.Block { return v.nextOpenings() }
 	return l
 }

@@ -101,7 +101,9 @@ func (m Model) homePage() page.Page {
 		return m.withBar(p, m.reviewButton())
 	}
 	p.Left, p.Focus, p.Share = []page.Block{m.table(p.Name, v, lists, problems)}, p.Name, 0.58
-	if len(lists[0].heads) < 3 && l.pasted == "" {
+	if n := len(lists[0].heads); n == 1 {
+		p.Share = 0.3
+	} else if n == 2 && l.pasted == "" {
 		p.Share = 0.5
 	}
 	if selected {
