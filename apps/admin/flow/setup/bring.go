@@ -36,7 +36,8 @@ func (f *form) bring(at func(*plan.Plan) *[]plan.Names) {
 
 // linesOf returns the lines of a list without their bullets.
 func linesOf(text string) (lines []string) {
-	for line := range strings.Lines(strings.TrimRightFunc(plaintext.Decode(text), unicode.IsSpace)) {
+	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(plaintext.Decode(text))
+	for line := range strings.Lines(strings.TrimRightFunc(text, unicode.IsSpace)) {
 		lines = append(lines, strings.TrimLeft(plan.Tidy(line), " -–•*"))
 	}
 	return lines

@@ -46,7 +46,7 @@ func TestAMistakeIsNotHiddenByALanguageOrAFold(t *testing.T) {
 
 func TestTranslationsStayWithTheirLines(t *testing.T) {
 	for typed, want := range map[string]string{
-		"Stary dowód": "Old card", "- Stary dowód\r\n\r\n• Zdjęcie\r\n": "Old card\nPhoto", "Zdjęcia\nStary dowód": "Photo\nOld card",
+		"Stary dowód": "Old card", "- Stary dowód\r\n\r\n• Zdjęcie\r\n": "Old card\nPhoto", "Zdjęcia\rStary dowód": "Photo\nOld card",
 		"Wniosek\nZdjęcie\nStary dowód": "\nPhoto\nOld card", "Zdjęcie\nStary\ndowód": "Photo\nOld card", "Wniosek\nOpłata": "",
 	} {
 		p := town()

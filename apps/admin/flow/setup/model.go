@@ -218,7 +218,7 @@ func (m Model) rebase(office, previous plan.Plan) Model {
 	if m.draft = m.base; differ(m.began, was) {
 		m.draft, both = edit.Merge(m.began, was, m.base)
 	}
-	m.began, m.copies, m.verdict = m.base, 0, verdict{}
+	m.began, m.copies, m.verdict, m.countedIn = m.base, 0, verdict{}, ""
 	// Other fields show what the plan has now.
 	m.typed = slices.DeleteFunc(slices.Clone(m.typed), func(t typing) bool { return t.fault == "" && t.id != m.writes })
 	switch m = m.moveTyped(&was).keepSelection(&was).judged(); {

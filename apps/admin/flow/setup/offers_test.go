@@ -10,7 +10,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
@@ -165,8 +164,7 @@ func TestNoPlanIsSavedBeforeTheDisplacedAreShown(t *testing.T) {
 			}
 			w.sent = nil
 			w.press(w.page().Buttons[len(w.page().Buttons)-1].ID)
-			code := phrase.InThrees(w.office.Bookings.Bookings[1].Code)
-			if got := w.reads("displaced"); len(w.sent) > 0 || !strings.Contains(got, "10:00") || !strings.Contains(got, code) {
+			if got := w.reads("displaced"); len(w.sent) > 0 || !strings.Contains(got, "10:00") || strings.Contains(got, "9:00") {
 				t.Fatalf("sent %v, and the list is %q", w.sent, got)
 			}
 			w.press(anywayID)
