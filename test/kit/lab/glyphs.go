@@ -146,8 +146,8 @@ type ink struct {
 	on         []bool
 }
 
-// inkIn thresholds part of an image at half the largest difference from its top right pixel,
-// where no sidebar is.
+// inkIn thresholds part of an image at half the largest difference from a pixel of its top edge,
+// past a sidebar and within a window that does not fill the screen.
 func inkIn(picture *image.RGBA, part image.Rectangle) ink { return inkFrom(picture, part, 2) }
 
 // inkFrom is like inkIn with a threshold of 1/share, for outlines fainter than text.
@@ -156,7 +156,7 @@ func inkFrom(picture *image.RGBA, part image.Rectangle, share int) ink {
 	if len(i.on) == 0 {
 		return i
 	}
-	ground, differs := luma(picture.RGBAAt(part.Max.X-1, part.Min.Y)), make([]byte, 0, len(i.on))
+	ground, differs := luma(picture.RGBAAt(part.Min.X+part.Dx()/4, part.Min.Y)), make([]byte, 0, len(i.on))
 	for y := part.Min.Y; y < part.Max.Y; y++ {
 		for x := part.Min.X; x < part.Max.X; x++ {
 			differs = append(differs, byte(abs(luma(picture.RGBAAt(x, y))-ground)))
