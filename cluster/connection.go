@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/tls"
 	"encoding/binary"
+	"net"
 	"runtime"
 	"sync"
 	"time"
@@ -68,6 +69,9 @@ func NewConnection(c *tls.Conn) *Connection {
 
 // Peer returns the other side of the connection.
 func (c *Connection) Peer() Peer { return c.peer }
+
+// RemoteAddr returns the address of the other side.
+func (c *Connection) RemoteAddr() net.Addr { return c.wire.NetConn().RemoteAddr() }
 
 // Send writes frames and flushes. It times out if the peer does not read.
 func (c *Connection) Send(frames ...Frame) error {

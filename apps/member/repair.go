@@ -109,12 +109,14 @@ func mend(ctx context.Context, m config.Machine, log *slog.Logger) (*member.Prel
 	case errors.As(err, &closed):
 		return nil, closed
 	case err != nil:
+		noteDamage(m.Data, log)
 		aside, failed := member.SetAside(m.Data, m.ID, err, time.Now())
 		if failed != nil {
 			return nil, fmt.Errorf("set the store aside: %w", errors.Join(failed, err))
 		}
 		log.Error("the store cannot be used and was set aside; tickets that only this machine had are lost to the office", "why", err, "where", aside.Where)
 	case wrong != nil:
+		noteDamage(m.Data, log)
 		log.Warn("the store was damaged and is mended", "why", wrong)
 	}
 	return preloaded, nil
@@ -143,4 +145,10 @@ func firstLine(b []byte) string {
 		}
 	}
 	return string(b)
+}
+
+func noteDamage(dir string, log *slog.Logger) {
+	if err := member.NoteDamage(dir, time.Now()); err != nil {
+		log.Warn("the manager will not hear of the damage", "error", err)
+	}
 }

@@ -77,7 +77,7 @@ type offer struct {
 const (
 	maxGuests  = 16
 	maxOffers  = 8
-	confirmFor = 5 * time.Minute
+	confirmFor = 10 * time.Minute // to choose a printer, and walk back
 	decideFor  = 20 * time.Second
 )
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"net"
 
 	"okienko/cluster"
 	"okienko/cluster/member/internal/service"
@@ -20,6 +21,7 @@ func (m *Member) answer(w *clientConn, f cluster.Frame, reply func(cluster.Reply
 	asked, err := cluster.ReadQuestion(f)
 	q, known := m.about[asked.About]
 	from := service.Asker{Machine: w.peer.Machine, Role: w.peer.Role, Client: asked.Client, Window: w.peer.Window}
+	from.Host, _, _ = net.SplitHostPort(w.conn.RemoteAddr().String()) // only for display
 	switch {
 	case err != nil || !known:
 		reply(cluster.Reply{Refused: "unknown_question"})

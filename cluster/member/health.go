@@ -99,7 +99,7 @@ func (m *Member) self() cluster.MachineHealth {
 	h.Lacks = !m.current() || m.store.logs.acks.missing() != logEnd{}
 	h.DaysLack, h.FileHeld = int(m.missing.Load()), m.fileHeld()
 	m.backups.Report(&h)
-	h.Replaced = m.reportReplaced()
+	h.Replaced, h.Repaired = m.reportReplaced(), m.repaired
 	if m.machine.tooOld() != "" {
 		h.Trouble = feed.UpdateNeeded
 	}

@@ -21,6 +21,7 @@ import (
 	"okienko/cluster/summary"
 	"okienko/internal/status/feed"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 // contactFor is how long a follower stays current after its last contact with the leader: two
@@ -51,6 +52,7 @@ type Member struct {
 	ready     readiness
 	pulse     diskLatency
 	replaced  replacedData
+	repaired  queue.Moment // see NoteDamage
 	blobs     *blob.Store
 	media     *media.Keeper
 	summaries *summary.Store

@@ -46,7 +46,7 @@ func (m *Member) loadIncarnation() error {
 	}
 	m.cfg.Identity.SetIncarnation(lived)
 	m.cfg.Identity.RememberIn(m.cfg.Dir)
-	m.replaced = replacedIn(m.cfg.Dir).Read()
+	m.replaced, m.repaired = replacedIn(m.cfg.Dir).Read(), repairedIn(m.cfg.Dir).Read()
 	m.cfg.Identity.Heard, m.cfg.Identity.Spares = m.onNewerIncarnation, m.spares
 	m.cfg.Identity.Consult(m.life, m.fellowAddresses)
 	return nil

@@ -5,8 +5,11 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"time"
 
 	"okienko/internal/sys/durable"
+	"okienko/internal/sys/statefile"
+	"okienko/office/queue"
 )
 
 // damagedFile marks a data folder whose content was found to be wrong at run time. It holds the
@@ -28,4 +31,17 @@ func checkMark(dir string) error {
 		return err
 	}
 	return fmt.Errorf("%s: %s", damagedFile, why)
+}
+
+func repairedIn(dir string) *statefile.File[queue.Moment] {
+	return statefile.Open[queue.Moment](dir, "repaired")
+}
+
+// NoteDamage records that a store had to be mended or set aside, so that the manager hears of a failing
+// disk. A store that only gives way to a recovery is not damaged.
+func NoteDamage(dir string, now time.Time) error {
+	if checkIncarnation(dir) != nil {
+		return nil
+	}
+	return repairedIn(dir).Change(func(at *queue.Moment) { *at = queue.At(now) })
 }

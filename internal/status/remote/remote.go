@@ -74,6 +74,7 @@ type Status struct {
 	// Set by the member that received the report.
 	Machine machines.ID   `json:"machine,omitempty"`
 	Member  machines.ID   `json:"member,omitempty"`
+	Address string        `json:"address,omitempty"` // the host that it came from
 	Started queue.Moment  `json:"started,omitempty"` // by the office's clock
 	Age     time.Duration `json:"age,omitempty"`     // of the report
 }

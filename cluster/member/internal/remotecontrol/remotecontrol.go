@@ -57,7 +57,7 @@ func (c *control) takeStatus(ctx context.Context, from service.Asker, asked json
 	if len(asked) > maxStatus || json.Unmarshal(asked, &s) != nil || !mayRun(from.Role, s.Program) {
 		return nil, service.ErrWrongRequest
 	}
-	s.Machine, s.Member = from.Machine, machines.ID(c.host.ID())
+	s.Machine, s.Member, s.Address = from.Machine, machines.ID(c.host.ID()), from.Host
 	s.Started = queue.At(c.host.Now().Add(-s.Uptime))
 	id, bell := programID{s.Machine, s.Program}, c.Programs.note(s)
 	timeout := time.NewTimer(cluster.ReportEvery)

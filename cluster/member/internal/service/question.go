@@ -31,7 +31,8 @@ type Asker struct {
 	Machine machines.ID
 	Role    machines.Role
 	Client  string
-	Window  bool // it has only a pass, even if its machine is a member
+	Host    string // its address, without the port
+	Window  bool   // it has only a pass, even if its machine is a member
 }
 
 // Who may ask: only a manager's computer, or any that may hold keys.
