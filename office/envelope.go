@@ -57,6 +57,8 @@ func Needs(c Command) int {
 		if c.Machine.Role == machines.Web {
 			return BookingLevel
 		}
+	case machines.SetSupport:
+		return queue.ManagerLevel
 	case machines.ReportSetup, machines.AdmitWithKey, people.SetPINWithKey, people.RequirePINs:
 		return queue.WayBackLevel
 	case machines.InviteMachine:

@@ -183,7 +183,7 @@ var permissions = []Permission{
 	everywhere[machines.SealAuthority](plan.EditMachines), everywhere[machines.DropAuthority](plan.EditMachines),
 	everywhere[machines.RaiseLevel](plan.EditMachines), everywhere[machines.BeginIncarnation](plan.EditMachines),
 	everywhere[machines.ConfirmRecoveryKey](plan.EditMachines),
-	everywhere[machines.SetPlace](plan.EditMachines), everywhere[machines.ChangeSecrets](plan.EditMachines),
+	everywhere[machines.SetPlace](plan.EditMachines), everywhere[machines.ChangeSecrets](plan.EditMachines), everywhere[machines.SetSupport](plan.EditMachines),
 
 	// The recovery key's signature, which the rules verify, stands for every right.
 	free[machines.AdmitWithKey](), free[people.SetPINWithKey](),

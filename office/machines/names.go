@@ -36,3 +36,24 @@ func (s *State) freeName(name string) string {
 	}
 	return free
 }
+
+// MaxName is the longest name of a machine, in bytes.
+const MaxName = maxName
+
+// KioskNames returns the names of the computers that serve as the plan's kiosks, by the kiosk's ID. Staff
+// know a kiosk by these, and by its name in the plan only while it has no computer.
+func (s *State) KioskNames() map[string]string {
+	names := make(map[string]string)
+	for _, v := range s.Setups {
+		if m, _ := s.Machine(v.Machine); v.Kiosk != "" && m.Belongs() && m.Name != "" && !s.Outgoing(m.ID) {
+			names[v.Kiosk] = strings.TrimPrefix(names[v.Kiosk]+" / "+m.Name, " / ")
+		}
+	}
+	return names
+}
+
+// NameHas reports whether a machine's name holds that of a place, as whole words.
+func NameHas(name, place string) bool {
+	words := func(s string) string { return " " + strings.Join(strings.Fields(strings.ToLower(s)), " ") + " " }
+	return place != "" && strings.Contains(words(name), words(place))
+}

@@ -19,6 +19,7 @@ type State struct {
 
 	Replacements []Replacement `json:"replacements,omitempty"` // under way
 	Setups       []Setup       `json:"setups,omitempty"`
+	Support      string        `json:"support,omitempty"` // whom the office calls
 }
 
 // KeyUse records that somebody has used the recovery key, for the notice in the manager's window.

@@ -47,6 +47,7 @@ var ofComputers = []sentence{
 	officeSentence(aMachine+` stands in a (public|staff) place`, func(_ *Script, w []string) office.Command {
 		return machines.SetPlace{Machine: machines.ID(w[0]), Place: machines.Place(w[1])}
 	}),
+	officeSentence(`support is given by (.+)`, func(_ *Script, w []string) office.Command { return machines.SetSupport{Contact: w[0]} }),
 	officeSentence(`the secrets are changed`, func(*Script, []string) office.Command { return machines.ChangeSecrets{} }),
 	byItself(`its member changes the secrets`, func(*Script, []string) office.Command { return machines.ChangeSecrets{} }),
 	byItself(aMachine+` reports (open keys|new keys|the keys of `+aMachine+`)`, (*Script).reportKeys),

@@ -140,6 +140,7 @@ var rules = []Rule{
 	of(func(o Office, c machines.SetPlace) []Fact {
 		return append(machineFacts(o, c.Machine), exposureFacts(o)...)
 	}),
+	of(func(o Office, _ machines.SetSupport) []Fact { return []Fact{{"support", o.Machines.Support}} }),
 	of(func(o Office, _ machines.ChangeSecrets) []Fact { return exposureFacts(o) }),
 	of(func(o Office, c machines.ReportKeys) []Fact {
 		return append(machineFacts(o, c.Machine), exposureFacts(o)...)

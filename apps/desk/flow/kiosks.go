@@ -16,6 +16,7 @@ type Programs struct{ Running []remote.Status }
 // kiosks is what the desk knows about the kiosks' computers.
 type kiosks struct {
 	machines []machines.Machine
+	names    map[string]string // see machines.State.KioskNames
 	seen     machines.Sightings
 	gaveUp   []machines.ID // their watchdogs show "out of order"
 }

@@ -19,7 +19,7 @@ func (m Model) news(n feed.News) Model {
 	m.office = m.decryptNotes(excerpt(&n.State.Queue, m.here()), n.State.People.DayKey)
 	m.diary = m.diary.updated(n.State)
 	m.keepers = keepers(&n.State.Machines, m.cfg.Machine)
-	m.kiosks.machines = kiosksIn(&n.State.Machines)
+	m.kiosks.machines, m.kiosks.names = kiosksIn(&n.State.Machines), n.State.Machines.KioskNames()
 	m.alerts = m.alertsIn(n.State)
 	m.level = max(1, n.State.Machines.Level)
 	m.cfg.Zone = n.In(m.cfg.Zone)

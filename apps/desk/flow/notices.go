@@ -164,6 +164,9 @@ func (m Model) printers() []Notice {
 
 // placeName returns a kiosk's name, or id if it is not in the plan.
 func (m Model) placeName(id string) string {
+	if name := m.kiosks.names[id]; name != "" {
+		return name
+	}
 	for _, k := range m.office.Plan.Kiosks {
 		if k.ID == plan.KioskID(id) {
 			return cmp.Or(k.Name.In(m.lang), i18n.Say(m.lang, phrase.T("role.kiosk")))
