@@ -45,11 +45,11 @@ func (k *kiosk) reportPIN() {
 }
 
 // pinOfSetUp returns the function that takes the staff PIN from the set-up, or nil if there is one already.
-func (k *kiosk) pinOfSetUp() func(digits string) {
+func (k *kiosk) pinOfSetUp() func(salt, hash string) {
 	if k.hasPIN() {
 		return nil
 	}
-	return func(digits string) { k.usePIN(secrets.NewStaffPIN(digits)) }
+	return func(salt, hash string) { k.usePIN(salt, hash) }
 }
 
 // takePIN carries out the manager's order for a new staff PIN.

@@ -3,10 +3,12 @@ package devicesetup
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"okienko/internal/machine/secrets"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
@@ -33,7 +35,7 @@ type Window struct {
 	// Send sends a command to the office. It is not called before Run.
 	Send func(feed.Send, func(feed.Answered))
 	// KeepPIN is given the staff PIN that the first set-up asks for. It is nil if none is needed.
-	KeepPIN func(digits string)
+	KeepPIN func(salt, hash string)
 }
 
 // Monitors moves the window between monitors, which are counted from 1.
@@ -47,6 +49,7 @@ type Questions struct {
 	window  Window
 	station *appshell.Shell
 	memory  answerStore
+	handed  *statefile.File[handedOver]
 	monitor *statefile.File[int]
 	loop    *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
 	view    *pages.View
@@ -74,6 +77,9 @@ func New(w Window, s *appshell.Shell, role machines.Role, use func(flow.Answers)
 	q.monitor = statefile.Open[int](s.Machine.Data, string(role)+"-monitor")
 	fixed := fileMonitor(&s.Machine, role)
 	cfg.Monitor, cfg.FixedMonitor = cmp.Or(fixed, q.monitor.Read()), fixed > 0
+	q.handed = handOverFile(s.Machine.Data, role)
+	h := q.handed.Read()
+	cfg.Alone, cfg.Early = h.Alone, flow.Answers{Printer: h.Printer, Paper: h.Paper}
 	cfg.NeedsPIN = w.KeepPIN != nil
 	w.Monitors.Choose(cfg.Monitor)
 	for _, l := range i18n.LanguagesFrom(s.Machine.Language) {
@@ -106,20 +112,21 @@ func (q *Questions) Contact(c feed.Contact) { q.loop.Send(c) }
 func (q *Questions) carry(ctx context.Context, i flow.Intent) {
 	switch i := i.(type) {
 	case flow.FindPrinters:
-		go q.findPrinters(ctx, i.Network)
+		go FindPrinters(ctx, q.station.Machine, i, func(p flow.Printers) { q.loop.Send(p) })
 	case flow.TestTicket:
-		go q.testTicket(ctx, i)
+		go func() { q.loop.Send(PrintTest(ctx, q.station.Machine, i, time.Now().In(q.station.Zone))) }()
 	case flow.UseMonitor:
 		q.window.Monitors.Choose(i.Number)
 		if err := q.monitor.Change(func(n *int) { *n = i.Number }); err != nil {
 			q.station.Log.Warn("the next start will not know which monitor to use", "error", err)
 		}
 	case flow.KeepPIN:
-		q.window.KeepPIN(i.Digits)
+		q.window.KeepPIN(secrets.NewStaffPIN(i.Digits))
 	case feed.Send:
 		q.window.Send(i, func(a feed.Answered) { q.loop.Send(a) })
 	case flow.Use:
 		q.use(i.Answers)
+		q.takeOver()
 	case flow.Keep:
 		if err := q.memory.write(i.Answers); err != nil {
 			q.station.Log.Warn("the next start will ask anew what this machine is for", "error", err)

@@ -1,6 +1,7 @@
 package devicesetup
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -9,25 +10,25 @@ import (
 	"okienko/internal/devices/printer"
 	"okienko/internal/devices/printer/search"
 	"okienko/internal/devices/ticket"
+	"okienko/internal/machine/config"
 	"okienko/internal/text/i18n"
-	"okienko/internal/window/appshell"
 	"okienko/internal/window/devicesetup/flow"
 )
 
-// findPrinters sends the flow the attached printers and then, if network is set, each network
+// FindPrinters reports the attached printers and then, if asked, each network
 // printer as it responds.
-func (q *Questions) findPrinters(ctx context.Context, network bool) {
+func FindPrinters(ctx context.Context, m config.Machine, asked flow.FindPrinters, found func(flow.Printers)) {
 	var mu sync.Mutex // guards all
 	var all []flow.Printer
-	tell := func(more bool) { q.loop.Send(flow.Printers{Found: slices.Clone(all), More: more}) }
+	tell := func(more bool) { found(flow.Printers{Found: slices.Clone(all), More: more}) }
 	for _, f := range search.Cables("/") {
 		all = append(all, flow.Printer(f))
 	}
-	tell(network)
-	if !network {
+	tell(asked.Network)
+	if !asked.Network {
 		return
 	}
-	search.Network(ctx, search.Around(search.Own(others(q.station))), search.Port, func(f search.Found) {
+	search.Network(ctx, search.Around(search.Own(others(m))), search.Port, func(f search.Found) {
 		mu.Lock()
 		defer mu.Unlock()
 		all = append(all, flow.Printer(f))
@@ -40,13 +41,13 @@ func (q *Questions) findPrinters(ctx context.Context, network bool) {
 
 // others returns addresses on the office's networks: this member's own, if it listens on one
 // interface only, and those of the other members.
-func others(s *appshell.Shell) []string {
+func others(own config.Machine) []string {
 	var all []string
-	if s.Machine.Member && s.Machine.Local() == s.Machine.Listen {
-		all = append(all, s.Machine.Listen)
+	if own.Member && own.Local() == own.Listen {
+		all = append(all, own.Listen)
 	}
-	for _, m := range s.Machine.Members {
-		if m.ID != s.Machine.ID {
+	for _, m := range own.Members {
+		if m.ID != own.ID {
 			all = append(all, m.Address)
 		}
 	}
@@ -56,16 +57,16 @@ func others(s *appshell.Shell) []string {
 // testFor is the timeout for a test print.
 const testFor = 20 * time.Second
 
-// testTicket prints a test ticket and sends the flow the result.
-func (q *Questions) testTicket(ctx context.Context, t flow.TestTicket) {
+// PrintTest prints a test ticket.
+func PrintTest(ctx context.Context, m config.Machine, t flow.TestTicket, now time.Time) flow.Tested {
 	ctx, cancel := context.WithTimeout(ctx, testFor)
 	defer cancel()
-	p, err := printer.OpenModel(t.Printer, q.station.Machine.Kiosk.PrinterModel)
+	p, err := printer.OpenModel(t.Printer, cmp.Or(m.Kiosk, &config.Kiosk{}).PrinterModel)
 	if err == nil {
-		drawn := ticket.Draw(SampleTicket(t.Office, t.Lang, time.Now().In(q.station.Zone)), ticket.HeadFor(t.Paper))
+		drawn := ticket.Draw(SampleTicket(t.Office, t.Lang, now), ticket.HeadFor(t.Paper))
 		err = p.Print(ctx, printer.Job{ID: "test", Raster: drawn})
 	}
-	q.loop.Send(flow.Tested{Condition: string(printer.ConditionOf(err))})
+	return flow.Tested{Condition: string(printer.ConditionOf(err))}
 }
 
 // SampleTicket returns the content of a test print.

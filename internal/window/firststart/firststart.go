@@ -22,8 +22,12 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/ui/keypaper"
+	"okienko/internal/ui/page"
 	"okienko/internal/window/apploop"
 	"okienko/internal/window/appshell"
+	"okienko/internal/window/devicesetup"
+	device "okienko/internal/window/devicesetup/flow"
+	"okienko/internal/window/filedialog"
 	"okienko/internal/window/firststart/flow"
 	"okienko/internal/window/firststart/view"
 	"okienko/internal/window/keysheet"
@@ -38,6 +42,7 @@ type start struct {
 	file    string // the machine file
 	machine config.Machine
 	loop    *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
+	files   *filedialog.Chooser
 	begun   bool // restart the program when the window closes
 	running bool // the pages cover a program that has lost its office
 	orders  sync.WaitGroup
@@ -104,6 +109,7 @@ func (s *start) run() {
 	s.app.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 	w := appshell.NewWindow(s.app, s.role, s.machine.Language)
 	v := view.New(func(m any) { s.loop.Send(m) })
+	s.files = filedialog.New(w, appshell.Documents(), func(m any) { s.loop.Send(m) })
 	contrast := false
 	s.loop = apploop.New(flow.New(s.settings()), flow.Update, func(m flow.Model) {
 		p := m.Page()
@@ -112,13 +118,14 @@ func (s *start) run() {
 			s.app.Settings().SetTheme(widgets.NewTheme(appshell.Palette(contrast)))
 		}
 		v.Show(p)
+		s.files.Follow(p)
 		appshell.Retitle(w, s.role, p.Lang, "")
 	})
 	s.loop.Read(func(m flow.Model) { v.Show(m.Page()) })
 	repaint.SetContent(w, v.Content())
 	v.Attach(w.Canvas())
 	go s.loop.Paint(ctx)
-	go s.loop.Dispatch(ctx, s.carry)
+	go s.loop.Dispatch(ctx, func(i flow.Intent) { s.carry(ctx, i) })
 	go s.listen(ctx)
 	go s.loop.Tick(ctx, heardEvery, s.checkMembership)
 	go s.loop.Tick(ctx, heardEvery, s.checkAnswers)
@@ -164,6 +171,7 @@ func (s *start) settings() flow.Config {
 		o, _ := service.Offer()
 		c.Belongs, c.Removed = c.Belongs || o.Holds, c.Removed || o.Removed
 	}
+	c.NeedsPrinter = s.role == machines.Kiosk && (s.machine.Kiosk == nil || s.machine.Kiosk.Printer.Kind == "")
 	c.Machine, _ = os.Hostname()
 	if c.MayFound() {
 		c.Office, c.Key = s.unfinished()
@@ -194,7 +202,7 @@ func (s *start) listen(ctx context.Context) {
 }
 
 // carry does what the flow asks for.
-func (s *start) carry(i flow.Intent) {
+func (s *start) carry(ctx context.Context, i flow.Intent) {
 	switch i := i.(type) {
 	case flow.Join:
 		join := s.join
@@ -224,7 +232,18 @@ func (s *start) carry(i flow.Intent) {
 		if appshell.OpenFile(s.app, i.Path) != nil {
 			s.loop.Send(keypaper.Saved(i)) // shows the path instead
 		}
+	case page.ChooseFile:
+		s.files.Choose(i)
+	case device.FindPrinters:
+		go devicesetup.FindPrinters(ctx, s.machine, i, func(p device.Printers) { s.loop.Send(p) })
+	case device.TestTicket:
+		go func() { s.loop.Send(devicesetup.PrintTest(ctx, s.machine, i, time.Now())) }()
 	case flow.Start:
+		if i.Alone {
+			if err := devicesetup.HandOver(s.machine.Data, s.role, i.Device, i.PIN); err != nil {
+				fmt.Fprintln(os.Stderr, "the answers are not kept, and will be asked for again:", err)
+			}
+		}
 		if err := handOverLook(s.machine.Data, s.role, i); err != nil {
 			fmt.Fprintln(os.Stderr, "the chosen language and contrast are not kept:", err)
 		}

@@ -15,9 +15,11 @@ import (
 	"okienko/internal/machine/rejoin"
 	"okienko/internal/text/i18n"
 	"okienko/internal/toolkit/repaint"
+	"okienko/internal/ui/page"
 	"okienko/internal/window/apploop"
 	"okienko/internal/window/appshell"
 	shellview "okienko/internal/window/appshell/view"
+	"okienko/internal/window/filedialog"
 	"okienko/internal/window/firststart/flow"
 	"okienko/internal/window/firststart/view"
 	"okienko/office/machines"
@@ -104,6 +106,7 @@ func (r *rejoining) ask(program context.Context) {
 	cfg := flow.Config{Role: string(r.role), Lost: true, Damaged: r.mayRestore(), Languages: s.languages(), LongDate: i18n.LongDate}
 	cfg.Machine, _ = os.Hostname()
 	v := view.New(func(m any) { s.loop.Send(m) })
+	s.files = filedialog.New(r.window, appshell.Documents(), func(m any) { s.loop.Send(m) })
 	var uncover func() // owned by the toolkit's thread
 	contrast := false
 	s.loop = apploop.New(flow.New(cfg), flow.Update, func(m flow.Model) {
@@ -119,6 +122,7 @@ func (r *rejoining) ask(program context.Context) {
 			contrast = p.Contrast
 			r.app.Settings().SetTheme(widgets.NewTheme(appshell.Palette(contrast)))
 		}
+		s.files.Follow(p)
 		if v.Show(p); first {
 			repaint.SetContent(r.window, v.Content())
 			v.Attach(r.window.Canvas())
@@ -137,8 +141,8 @@ func (r *rejoining) ask(program context.Context) {
 		switch i := i.(type) {
 		case flow.Join:
 			s.runTask(func(ctx context.Context) { r.join(ctx, i, s) })
-		case flow.FindBackups, flow.OpenBackup, flow.Restore, flow.Cancel:
-			s.carry(i)
+		case flow.FindBackups, flow.OpenBackup, flow.Restore, flow.Cancel, page.ChooseFile:
+			s.carry(ctx, i)
 		case flow.Leave, flow.Start:
 			leave()
 		default:
@@ -153,6 +157,7 @@ func (r *rejoining) ask(program context.Context) {
 	}
 	onToolkit(program, func() {
 		if uncover != nil {
+			s.files.Follow(page.Page{})
 			uncover()
 		}
 	})

@@ -36,6 +36,10 @@ func (m Model) decideHall() (Model, []Intent) {
 			return m.use(a)
 		}
 	}
+	if a, says := m.hallByName(); says && m.alone() {
+		m.draft = a
+		return m.finish()
+	}
 	m.draft = m.cfg.Said.or(m.kept).withDefaults()
 	switch {
 	case m.draft.Layout == overDesk && len(m.office.desks) > 0:

@@ -16,14 +16,15 @@ import (
 // record is what the office has of this machine's answers.
 type record struct {
 	kept  machines.Setup
-	taken bool // the office takes one: its level allows it, and this window is what the machine is for
+	taken bool   // the office takes one: its level allows it, and this window is what the machine is for
+	name  string // the machine's
 }
 
 func (m Model) recordIn(s *machines.State) record {
 	id := machines.ID(m.cfg.Machine)
 	entry, _ := s.Machine(id)
 	kept, _ := s.Setup(id)
-	return record{kept, s.Level >= queue.WayBackLevel && string(entry.Role) == m.cfg.Role}
+	return record{kept, s.Level >= queue.WayBackLevel && string(entry.Role) == m.cfg.Role, entry.Name}
 }
 
 // inherited returns the office's copy of the answers, if this machine has given none of its own.

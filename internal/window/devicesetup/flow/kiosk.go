@@ -12,6 +12,9 @@ const kiosksID = "kiosks"
 // decideKiosk asks for the kiosk's missing settings. It asks which kiosk this is only if that is
 // ambiguous and no printer is set: a kiosk with a printer is not interrupted.
 func (m Model) decideKiosk() (Model, []Intent) {
+	if m.alone() {
+		return m.kioskAlone("")
+	}
 	a := m.cfg.Said.or(m.kept)
 	id, sure := m.ownKiosk(a.Kiosk)
 	a.Kiosk = id
@@ -57,6 +60,8 @@ func (m Model) kiosks() page.Page {
 }
 
 func (m Model) pickKiosk(row string) (Model, []Intent) {
-	m.draft.Kiosk = plan.KioskID(row)
+	if m.draft.Kiosk = plan.KioskID(row); m.alone() {
+		return m.kioskAlone(m.draft.Kiosk)
+	}
 	return m.askPrinter()
 }

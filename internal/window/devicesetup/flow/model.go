@@ -20,6 +20,8 @@ type Config struct {
 	Kept      Answers  // saved earlier answers
 	Version   string   // of the program
 	NeedsPIN  bool     // the kiosk has no staff PIN
+	Alone     bool     // it has just been admitted, and nobody stands at it
+	Early     Answers  // given while it waited for that
 
 	Monitor      int  // the chosen one, from 1; 0 if none is
 	FixedMonitor bool // the machine file has chosen
@@ -35,6 +37,7 @@ type Model struct {
 	kept    Answers
 	used    Answers // the settings in effect
 	begun   bool    // used is set
+	early   bool    // see Early
 
 	record   record
 	reported machines.Setup // the last one sent to the office
@@ -311,7 +314,7 @@ const (
 
 // buttons returns the given buttons, preceded by Back if going back is possible.
 func (m Model) buttons(on ...screen.Item) []screen.Item {
-	if m.before() == none && !m.begun {
+	if m.before() == none && !m.begun && !m.early {
 		return on
 	}
 	b := page.Back(backID, phrase.T("welcome.do_back"), "arrow-left")
@@ -335,7 +338,7 @@ func (m Model) before() place {
 
 // back goes to the previous question, or leaves the questions without changing the settings.
 func (m Model) back() Model {
-	if m.before() == none && !m.begun {
+	if m.before() == none && !m.begun && !m.early {
 		return m
 	}
 	return m.turn(m.before())

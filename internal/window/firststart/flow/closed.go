@@ -39,5 +39,8 @@ func (m Model) closeIfIdle() Model {
 	if m.idle++; m.cfg.facesResidents() && m.asks() && m.idle >= idleChecks {
 		return m.turn(closed)
 	}
+	if (m.at == comparing || m.at == equipping) && m.idle >= idleChecks {
+		m.equipment.over = true
+	}
 	return m
 }

@@ -75,9 +75,7 @@ func TestACodeAndEnterAreEnough(t *testing.T) {
 		t.Errorf("the digits are %q", b.Value)
 	}
 	p.tell(Joined{Name: "Kiosk", Role: "kiosk"})
-	p.on(done)
-	p.press(nextID)
-	if p.asked() != (Start{}) {
+	if p.asked() != (Start{Alone: true}) {
 		t.Error("the program does not begin its work")
 	}
 }

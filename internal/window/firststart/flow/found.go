@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"strings"
 
 	"okienko/internal/text/phrase"
@@ -40,6 +41,7 @@ func (m Model) naming() page.Page {
 	switch m.plan {
 	case ownFile:
 		p.Left = append(p.Left, page.Block{Kind: page.Field, ID: fileID, Text: phrase.T("welcome.field_file"), Value: m.fields[fileID]})
+		p.Buttons = slices.Insert(p.Buttons, 1, browse())
 	case example:
 		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.plan_later")})
 	default:
@@ -57,6 +59,8 @@ func (m Model) namingDoes(id string) (Model, []Intent) {
 	switch {
 	case id == backID:
 		return m.turn(starting), nil
+	case id == browseID:
+		return m, []Intent{page.ChooseFile{ID: fileID, Title: phrase.T("welcome.field_file"), Endings: []string{".yaml", ".yml"}}}
 	case id != nextID:
 		return m, nil
 	case m.field(officeID) == "":

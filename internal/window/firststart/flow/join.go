@@ -158,7 +158,7 @@ func (m Model) joiningDoes(id string) (Model, []Intent) {
 
 // comparing shows the digits, which the user at the inviting machine confirms.
 func (m Model) comparing() page.Page {
-	return page.Page{
+	p := page.Page{
 		Title: phrase.T("welcome.title_compare"),
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("welcome.compare_lead")},
@@ -167,6 +167,24 @@ func (m Model) comparing() page.Page {
 		},
 		Buttons: []screen.Item{cancel()},
 	}
+	if m.mayEquip() {
+		p.Left = append(p.Left, page.Block{Kind: page.Note, Glyph: "printer", Text: phrase.T("welcome.printer_first")})
+		p.Buttons, p.Focus = append(p.Buttons, onward("welcome.do_printer", "printer")), nextID
+	}
+	return p
+}
+
+// hasJoined starts the program, unless the computer was invited for another.
+func (m Model) hasJoined(j Joined) (Model, []Intent) {
+	m = m.turn(done)
+	if m.joined = j; m.otherRole() && !m.cfg.Stopped {
+		return m, nil
+	}
+	return m, []Intent{m.start}
+}
+
+func (m Model) otherRole() bool {
+	return m.joined.Role != "" && m.joined.Role != m.cfg.Role && m.joined.Role != "admin"
 }
 
 // detail words a mistake with its position.
@@ -252,7 +270,7 @@ func (m Model) done() page.Page {
 		p.Left[0].Text = phrase.T("welcome.done_restored", "Name", m.restore.holds.name(m.look.Lang))
 		p.Left = append(p.Left[:1], m.afterRestore()...)
 	}
-	if m.joined.Role != "" && m.joined.Role != m.cfg.Role && m.joined.Role != "admin" {
+	if m.otherRole() {
 		p.Left = append(p.Left, page.Block{
 			Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.other_role"),
 		})

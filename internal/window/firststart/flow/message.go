@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"okienko/internal/text/phrase"
+	device "okienko/internal/window/devicesetup/flow"
 )
 
 // Msg is what Update takes: those of package page, or one of the messages below.
@@ -151,4 +152,8 @@ type Restored struct{}
 type Start struct {
 	Lang     string // empty if the user has changed neither this nor the contrast
 	Contrast bool
+
+	Alone  bool // a kiosk or display was admitted from afar
+	Device device.Answers
+	PIN    string // of a kiosk's staff menu
 }

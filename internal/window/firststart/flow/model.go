@@ -22,6 +22,8 @@ type Config struct {
 	Damaged   bool     // and its data, so Management offers a restore
 	Chance    int      // random; selects the key groups to retype
 
+	NeedsPrinter bool // a kiosk whose file names none
+
 	// The name and new recovery key of an office whose creation was left unfinished.
 	Office, Key string
 
@@ -58,6 +60,7 @@ type Model struct {
 
 	idle int // MembershipChecked since the last input or page
 
+	equipment   equipment
 	admission   admission
 	restore     restoring
 	founded     bool // the office was created here
@@ -125,6 +128,9 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	if m.cfg.Lost {
 		return updateLost(m, msg)
 	}
+	if m.at == equipping {
+		return m.equip(msg)
+	}
 	return update(m, msg)
 }
 
@@ -150,14 +156,12 @@ func update(m Model, msg Msg) (Model, []Intent) {
 	case Compare:
 		if m.at == joining {
 			m = m.turn(comparing)
-			m.digits = msg.Digits
+			m.digits, m.start.Alone = msg.Digits, m.cfg.public() && !m.cfg.Lost
 		}
 	case Joined:
-		if m.cfg.Stopped {
-			return m, []Intent{m.start}
-		}
-		m = m.turn(done)
-		m.joined = msg
+		return m.hasJoined(msg)
+	case page.FileChosen:
+		return m.fileChosen(msg)
 	case Founded:
 		m = m.turn(keeping)
 		m.keyReplaced = m.paper.Key != ""
@@ -198,7 +202,7 @@ func (m Model) asks() bool { return !m.busy() && m.at != done && m.at != keeping
 // busy reports whether an operation is in progress.
 func (m Model) busy() bool {
 	switch m.at {
-	case joining, comparing, admitting, founding, finishing, reading, rebuilding:
+	case joining, comparing, equipping, admitting, founding, finishing, reading, rebuilding:
 		return true
 	}
 	return false
@@ -207,6 +211,9 @@ func (m Model) busy() bool {
 func (m Model) turn(to place) Model {
 	if to == starting && m.cfg.Stopped {
 		to = stopped
+	}
+	if to == coding || to == failed {
+		m.equipment, m.start = equipment{}, Start{Lang: m.start.Lang, Contrast: m.start.Contrast}
 	}
 	m.at, m.line, m.idle = to, page.Line{}, 0
 	return m
@@ -224,7 +231,7 @@ func (m Model) write(t page.Typed) Model {
 
 func (m Model) pressed(id string) (Model, []Intent) {
 	if look, changed := m.look.Pressed(id); changed {
-		m.look, m.start = look, Start{Lang: look.Lang, Contrast: look.Contrast}
+		m.look, m.start.Lang, m.start.Contrast = look, look.Lang, look.Contrast
 		return m, nil
 	}
 	if act := acts[m.at]; act != nil {
@@ -236,7 +243,7 @@ func (m Model) pressed(id string) (Model, []Intent) {
 // acts holds each page's button handler.
 var acts = map[place]func(Model, string) (Model, []Intent){
 	keying: Model.keyingDoes, standing: Model.standingDoes, upgrading: Model.standingDoes,
-	starting: Model.startingDoes, coding: Model.codingDoes, joining: Model.joiningDoes, comparing: Model.joiningDoes,
+	starting: Model.startingDoes, coding: Model.codingDoes, joining: Model.joiningDoes, comparing: Model.comparingDoes,
 	failed: Model.failedDoes, naming: Model.namingDoes, keeping: Model.keepingDoes, checking: Model.checkingDoes,
 	done: Model.doneDoes, choosing: Model.choosingDoes, unlocking: Model.unlockingDoes, reading: Model.readingDoes,
 	agreeing: Model.agreeingDoes, closed: Model.closedDoes, declining: Model.decliningDoes, doubting: Model.doubtingDoes,
@@ -255,6 +262,9 @@ var pages = map[place]func(Model) page.Page{
 
 // Page describes what the window shows now.
 func (m Model) Page() page.Page {
+	if m.at == equipping {
+		return m.equipment.questions.Page()
+	}
 	p := pages[m.at](m)
 	p.Name = string(m.at)
 	if p.Under.Empty() {

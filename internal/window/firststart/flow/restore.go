@@ -37,7 +37,7 @@ func (m Model) choosing() page.Page {
 			{Kind: page.Body, Text: phrase.T("welcome.restore_when")},
 			{Kind: page.Field, ID: pathID, Text: phrase.T("welcome.field_backup"), Value: m.fields[pathID]},
 		},
-		Buttons: []screen.Item{back(), onward("welcome.do_next", "arrow-right")},
+		Buttons: []screen.Item{back(), browse(), onward("welcome.do_next", "arrow-right")},
 	}
 	var rows []page.Row
 	for _, b := range m.restore.found {
@@ -63,12 +63,25 @@ func (m Model) choosingDoes(id string) (Model, []Intent) {
 	switch {
 	case id == backID:
 		return m.turn(starting), nil
+	case id == browseID:
+		return m, []Intent{page.ChooseFile{ID: pathID, Title: phrase.T("welcome.restore_lead"), Endings: []string{".backup"}}}
 	case id != nextID:
 		return m, nil
 	case m.field(pathID) == "":
 		return m.say("welcome.line_no_backup"), nil
 	}
 	return m, []Intent{FindBackups{In: m.field(pathID)}}
+}
+
+const browseID = "browse"
+
+func browse() screen.Item { return page.Button(browseID, phrase.T("welcome.do_browse"), "document") }
+
+func (m Model) fileChosen(f page.FileChosen) (Model, []Intent) {
+	if m = m.write(page.Typed{ID: f.ID, Text: f.Path}); m.at == choosing {
+		return m.choosingDoes(nextID)
+	}
+	return m, nil
 }
 
 // choose selects a backup and asks for its key.

@@ -1,0 +1,61 @@
+package flow
+
+import (
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+	"okienko/office/plan"
+)
+
+// A computer is admitted after the person has walked back to the manager's desk. So a kiosk asks for its
+// printer and PIN while it waits, and what is still open afterwards is settled without a question.
+
+// Early returns a kiosk's questions that need no office. They end with KeepPIN and Keep, or with neither.
+func Early(look page.Look) (Model, []Intent) {
+	return Model{cfg: Config{Role: "kiosk", NeedsPIN: true}, look: look, early: true, draft: Answers{}.withDefaults()}.askPrinter()
+}
+
+func (m Model) alone() bool { return m.cfg.Alone && !m.begun }
+
+// kioskAlone asks only which kiosk this is, and only if nothing tells. It never asks for the staff
+// PIN, which the first resident would choose.
+func (m Model) kioskAlone(id plan.KioskID) (Model, []Intent) {
+	before, _ := m.inherited()
+	m.draft = m.cfg.Said.or(m.cfg.Early).or(before).or(Answers{Printer: NoPrinter}).withDefaults()
+	called, _ := namedIn(m.record.name, m.office.kiosks)
+	var sure bool
+	if m.draft.Kiosk, sure = m.ownKiosk(first(id, m.draft.Kiosk, plan.KioskID(called))); !sure {
+		return m.turn(kiosks), nil
+	}
+	return m.finish()
+}
+
+// hallByName returns the settings of a display whose name says its hall or unit.
+func (m Model) hallByName() (a Answers, says bool) {
+	hall, inHall := namedIn(m.record.name, m.office.halls)
+	unit, inUnit := namedIn(m.record.name, m.office.units)
+	if a.Hall = plan.HallID(hall); inUnit > inHall {
+		a = Answers{Layout: information, Unit: plan.UnitID(unit)}
+	}
+	a = m.cfg.Said.or(a).withDefaults()
+	return a, inHall != inUnit && m.fits(a)
+}
+
+// namedIn returns the place whose name is the longest run of words within a computer's, and that length.
+// Two places of one name settle nothing.
+func namedIn(computer string, all []named) (id string, length int) {
+	for _, n := range all {
+		for _, name := range []string{n.name.PL, n.name.EN, n.name.UK} {
+			switch {
+			case !machines.NameHas(computer, name):
+			case len(name) > length:
+				id, length = n.id, len(name)
+			case len(name) == length && id != n.id:
+				id = ""
+			}
+		}
+	}
+	if id == "" {
+		return "", 0
+	}
+	return id, length
+}
