@@ -1,0 +1,55 @@
+package computers
+
+import (
+	"strings"
+	"testing"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/version"
+	"okienko/internal/text/i18n"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+func (w *manager) fact(label string) string {
+	b, _ := w.page().Block("facts")
+	for _, r := range b.Rows {
+		if r.Text.Key == label {
+			return i18n.Say("en", r.End)
+		}
+	}
+	return ""
+}
+
+func TestAboutAndUpgradeSayTheAgeAndWhomToCall(t *testing.T) {
+	for _, c := range []struct {
+		days                          int
+		maintainer, own, age, support string
+	}{
+		{1, "", "", "1 day ago", "no contact given"}, {60, "Packager", "", "60 days ago", "Packager"}, {400, "Packager", "Jan", "13 months ago", "Jan"},
+	} {
+		w := open(t)
+		w.m.cfg.Build = version.Build{Date: noon.Time().AddDate(0, 0, -c.days), Maintainer: c.maintainer}
+		w.hear(machines.State{Support: c.own, Machines: []machines.Machine{keeper("a", "Office")}})
+		for _, item := range []string{"about", "upgrade"} {
+			w.tell(section.Open{Item: item})
+			_, progress := w.page().Block("order")
+			if age, support := w.fact("admin.fact_built"), w.fact("computers.fact_support"); !strings.HasSuffix(age, c.age) || support != c.support || progress {
+				t.Errorf("%s says %q and %q; it lists an upgrade: %t", item, age, support, progress)
+			}
+		}
+	}
+}
+
+func TestOnlyAnUpgradedOfficeSetsItsSupport(t *testing.T) {
+	w := open(t)
+	for level := queue.ManagerLevel - 1; level <= queue.ManagerLevel; level++ {
+		w.tell(news(machines.State{Level: level}), section.Open{Item: "about"})
+		w.write(contactID, " Jan,\t22 555 ")
+		w.press(nextID)
+	}
+	if len(w.sent) != 1 || w.last().(feed.Send).Command != (machines.SetSupport{Contact: "Jan, 22 555"}) {
+		t.Errorf("it sends %+v", w.sent)
+	}
+}

@@ -1,0 +1,28 @@
+package computers
+
+import (
+	"math"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+)
+
+func TestAWrongClockIsToldInHumanUnits(t *testing.T) {
+	const day = 24 * time.Hour
+	for off, want := range map[time.Duration]string{
+		-9 * time.Second: "9 sekund", 95 * time.Second: "95 sekund", 5 * time.Minute: "5 minut", time.Hour - time.Second: "1 godzinę",
+		90 * time.Minute: "90 minut", -2 * time.Hour: "2 godziny", day: "1 dzień", 40 * day: "40 dni", 366 * day: "1 rok",
+		math.MinInt64: "292 lata",
+	} {
+		m := New(Config{}).in(section.Window{Lang: "pl"})
+		m.contact = feed.Contact{Current: true, ClockOff: off}
+		alarm, fact := i18n.Say("pl", m.alarms()[0].Text), i18n.Say("pl", m.clockAndDisk(Condition{ClockOff: off})[0].End)
+		if !strings.Contains(alarm, " o "+want+".") || !strings.HasSuffix(fact, " o "+want) {
+			t.Errorf("%v: %q and %q, want %q", off, alarm, fact, want)
+		}
+	}
+}

@@ -1,0 +1,428 @@
+package computers
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+const noon = queue.Moment(1_800_000_000_000)
+
+// manager is a window with an office of one or more machines behind it.
+type manager struct {
+	t      testing.TB
+	m      Model
+	sent   []any
+	window section.Window
+}
+
+func open(t testing.TB, list ...machines.Machine) *manager {
+	t.Helper()
+	w := &manager{t: t, m: New(Config{CanRescue: true})}
+	w.window = section.Window{Entry: section.Computers, Lang: "en", Zone: time.UTC, Self: "a", Forbids: func(interface{ Kind() string }) *queue.Refusal { return nil }}
+	w.tell(feed.Tick{Now: noon}, feed.Contact{Current: true})
+	w.hear(machines.State{Machines: list})
+	return w
+}
+
+func keeper(id machines.ID, name string) machines.Machine {
+	return machines.Machine{ID: id, Name: name, Role: machines.Admin, Keeps: true, StaysOn: true}
+}
+
+func (w *manager) tell(msgs ...any) {
+	for _, msg := range msgs {
+		m, intents := Update(w.m, msg, w.window)
+		w.m, w.sent = m, append(w.sent, intents...)
+	}
+}
+
+func (w *manager) hear(s machines.State) { w.tell(news(s)) }
+
+// news returns an update from an office with these machines.
+func news(s machines.State) feed.News {
+	o := office.New()
+	o.Queue.Plan = plan.Plan{Revision: 1, Name: plan.Names{PL: "Urząd", EN: "Town Hall"}}
+	o.Machines = s
+	return feed.News{State: o, Now: noon}
+}
+
+func (w *manager) press(id string)       { w.tell(page.Pressed{ID: id}) }
+func (w *manager) write(id, text string) { w.tell(page.Typed{ID: id, Text: text}) }
+
+func (w *manager) page() page.Page { return w.m.Page(w.window) }
+
+func (w *manager) on(name place) {
+	w.t.Helper()
+	if got := w.page().Name; got != string(name) {
+		w.t.Fatalf("the page is %q and not %q; its line: %v", got, name, w.page().Line)
+	}
+}
+
+// last returns the window's latest intent.
+func (w *manager) last() any {
+	w.t.Helper()
+	if len(w.sent) == 0 {
+		w.t.Fatal("the window has asked for nothing")
+	}
+	return w.sent[len(w.sent)-1]
+}
+
+func (w *manager) textOf(id string) string {
+	b, _ := w.page().Block(id)
+	return i18n.Say("en", b.Text)
+}
+
+func TestProtectionIsSaidInWords(t *testing.T) {
+	for _, c := range []struct {
+		keepers, failures int
+		want              string
+	}{
+		{1, 0, "One failure would stop the office. Add 2 more computers that stay on. Only one computer manages the office: add a second."},
+		{2, 0, "One failure would stop the office. Add one more computer that stays on."},
+		{3, 0, "The computers are catching up. Until then the failure of one of them would stop the office. Switch none off."},
+		{3, 1, "The office is protected. If one computer fails, the others keep working."},
+		{5, 2, "The office is protected. If 2 computers fail at once, the others keep working."},
+	} {
+		var list []machines.Machine
+		for i := range c.keepers {
+			list = append(list, keeper(machines.ID(rune('a'+i)), "x"))
+		}
+		w := open(t, list...)
+		if got := w.textOf("protection"); got != "Checking how well the office is protected." {
+			t.Errorf("before anybody said: %q", got)
+		}
+		w.tell(Health{Known: true, Failures: c.failures})
+		if got := w.textOf("protection"); got != c.want {
+			t.Errorf("%d keep, %d may fail: %q", c.keepers, c.failures, got)
+		}
+	}
+}
+
+// The window does not advise adding a computer while an existing one is merely off.
+func TestSwitchingOnIsAdvisedBeforeAdding(t *testing.T) {
+	all := []machines.Machine{keeper("a", "Back office"), keeper("b", "Front door"), keeper("c", "Cellar"), keeper("d", "Attic"), keeper("e", "Cash desk")}
+	off := func(tolerated int, ids ...machines.ID) Health {
+		h := Health{Known: true, Failures: tolerated}
+		for _, one := range all {
+			h.Machines = append(h.Machines, Condition{ID: one.ID, Reachable: !slices.Contains(ids, one.ID)})
+		}
+		return h
+	}
+	w := open(t, all[:3]...)
+	w.tell(off(0, "b"))
+	if says := w.textOf("protection"); !strings.HasPrefix(says, "Not responding: Front door. Check its power and network cable") || !strings.Contains(says, "If it is broken, replace it") {
+		t.Errorf("one of three is off: %q", says)
+	}
+	w = open(t, all...)
+	w.tell(off(1, "c"))
+	if says := w.textOf("protection"); says != "The office is protected. If one computer fails, the others keep working." {
+		t.Errorf("one of five is off: %q", says)
+	}
+	said := false
+	for _, b := range w.page().Blocks() {
+		said = said || b.Text.Key == "admin.alarm_silent" && b.Text.With["Name"] == "Cellar"
+	}
+	if !said {
+		t.Error("nobody is told which of five computers to switch on")
+	}
+	w.tell(off(0, "c", "d"))
+	if says := w.textOf("protection"); !strings.HasPrefix(says, "Not responding: Cellar, Attic. Switch them on") {
+		t.Errorf("two of five are off: %q", says)
+	}
+	w.tell(feed.Contact{Since: noon})
+	if says := w.textOf("protection"); !strings.Contains(says, "these are on: Front door, Cellar, Attic, Cash desk.") {
+		t.Errorf("without contact it says %q", says)
+	}
+}
+
+// The error about a failed request for a code disappears when contact returns.
+func TestReconnectingClearsTheNoContactError(t *testing.T) {
+	w := open(t, keeper("a", "Back office"))
+	w.tell(InviteFailed{Why: "admin.line_no_code"})
+	if w.page().Line.Text.Empty() {
+		t.Fatal("nobody is told why there is no code")
+	}
+	w.tell(feed.Contact{Since: noon}, feed.Contact{Current: true})
+	if !w.page().Line.Text.Empty() {
+		t.Errorf("with contact it says %+v", w.page().Line)
+	}
+}
+
+func TestAMachineIsRemovedOnlyByItsName(t *testing.T) {
+	w := open(t, keeper("a", "Back office"), keeper("b", "Front door"))
+	w.tell(page.Picked{ID: listID, Row: "b"})
+	w.press(removeID)
+	w.on(removing)
+	for _, typed := range []string{"", "Front", "Back office"} {
+		w.write(nameID, typed)
+		w.press(nextID)
+		w.on(removing)
+	}
+	if len(w.sent) != 0 {
+		t.Fatalf("sent was %v", w.sent)
+	}
+	w.write(nameID, " front  DOOR ")
+	w.press(nextID)
+	send := w.last().(feed.Send)
+	if send.Command != (machines.RevokeMachine{Machine: "b"}) {
+		t.Errorf("sent was %+v", send.Command)
+	}
+	w.press(nextID) // again, while the command is in flight
+	if len(w.sent) != 1 {
+		t.Errorf("sent was %v", w.sent)
+	}
+	w.tell(feed.Answered{Tag: send.Tag})
+	w.on(overview)
+}
+
+func TestARemovedMachineSaysSo(t *testing.T) {
+	w := open(t, keeper("a", "Back office"), keeper("b", "Front door"))
+	w.tell(feed.Contact{Trouble: feed.Removed})
+	for _, b := range w.page().Blocks() {
+		if b.Text.Key == "trouble.removed" && b.Weight == page.Alarm {
+			return
+		}
+	}
+	t.Error("the window of a removed machine looks like any other")
+}
+
+// If two computers use the same key, the window says what to do.
+func TestACopiedMachineIsAnAlarm(t *testing.T) {
+	copied := keeper("b", "Front door")
+	copied.Copied = noon
+	w := open(t, keeper("a", "Back office"), copied)
+	alarm, state := false, false
+	for _, b := range w.page().Blocks() {
+		alarm = alarm || b.Text.Key == "admin.alarm_copied" && b.Weight == page.Alarm
+		for _, r := range b.Rows {
+			state = state || b.ID == listID && r.Cells[0].Text.Key == "admin.state_copied" && r.Cells[0].Tone == page.Bad
+		}
+	}
+	if !alarm || !state {
+		t.Errorf("an alarm %t, at the machine %t", alarm, state)
+	}
+}
+
+// This computer's problems, including its clock, are shown according to their severity.
+func TestLocalTroublesAreShown(t *testing.T) {
+	for _, c := range []struct {
+		contact feed.Contact
+		key     string
+		weight  page.Weight
+	}{
+		{feed.Contact{Current: true, Trouble: feed.DiskScarce}, "trouble.disk_scarce", page.Warning},
+		{feed.Contact{Current: true, Trouble: feed.DiskFull}, "trouble.disk_full", page.Warning},
+		{feed.Contact{Trouble: feed.DiskFull}, "trouble.disk_full", page.Alarm},
+		{feed.Contact{Current: true, ClockOff: -9 * time.Second}, "desk.clock_off", page.Warning},
+	} {
+		w := open(t, keeper("a", "Back office"), keeper("b", "Front door"))
+		w.tell(c.contact)
+		said := false
+		for _, b := range w.page().Blocks() {
+			said = said || b.Text.Key == c.key && b.Weight == c.weight
+		}
+		if !said {
+			t.Errorf("%+v is not said", c.contact)
+		}
+	}
+}
+
+// If the machine disappears while its name is being typed, no other machine takes its place.
+func TestNobodyElseIsRemoved(t *testing.T) {
+	w := open(t, keeper("a", "Front door"), keeper("b", "Front door"))
+	w.tell(page.Picked{ID: listID, Row: "b"})
+	w.press(removeID)
+	w.write(nameID, "Front door")
+	w.hear(machines.State{Machines: []machines.Machine{keeper("a", "Front door")}})
+	w.press(nextID)
+	if len(w.sent) != 0 {
+		t.Errorf("sent was %v", w.sent)
+	}
+}
+
+func TestARefusalIsSaidInWords(t *testing.T) {
+	w := open(t, keeper("a", "Back office"))
+	w.press(stayID)
+	w.press(nextID)
+	send := w.last().(feed.Send)
+	if send.Command != (machines.MarkStaysOn{Machine: "a", StaysOn: false}) {
+		t.Errorf("sent was %+v", send.Command)
+	}
+	w.tell(feed.Answered{Tag: send.Tag, Answer: office.Answer{Refusal: &queue.Refusal{Code: machines.LastMachine}}})
+	if line := w.page().Line; line.Text.Key != "refusal.last_machine" || line.Weight != page.Warning {
+		t.Errorf("the line is %+v", line)
+	}
+}
+
+var door = Arrived{Machine: "n", Digits: "482913", Address: "10.0.0.9"}
+
+// atJoinCode returns a window that has reached the join code.
+func atJoinCode(t *testing.T) *manager {
+	w := open(t, keeper("a", "Back office"))
+	w.press(addID)
+	w.write(nameID, "Kiosk")
+	w.press(nextID) // without a role there is no code
+	w.tell(page.Chose{ID: roleID, Option: 1})
+	w.press(nextID)
+	w.press(nextID) // a second press requests no second code
+	if len(w.sent) != 1 || w.sent[0] != (Invite{Name: "Kiosk", Role: machines.Desk}) {
+		t.Fatalf("sent was %+v", w.sent)
+	}
+	w.tell(Invited{Invitation: "i", Code: "7KF-2MQ-X4D", Expires: noon.Add(10 * time.Minute)})
+	w.on(showing)
+	return w
+}
+
+func TestAMachineJoinsOnlyAfterConfirmation(t *testing.T) {
+	w := atJoinCode(t)
+	w.tell(door)
+	w.on(comparing)
+	if b, _ := w.page().Block("digits"); b.Value != "482 913" {
+		t.Errorf("the digits are %q", b.Value)
+	}
+	for _, it := range w.page().Buttons {
+		if it.Primary || it.Value != "" {
+			t.Errorf("a key answers for the person: %+v", it)
+		}
+	}
+	w.press(nextID)
+	if w.last() != (Decide{Invitation: "i", Machine: "n", Yes: true}) {
+		t.Errorf("sent was %+v", w.last())
+	}
+	w.press(refuseID) // too late
+	if len(w.sent) != 2 {
+		t.Errorf("decided twice: %v", w.sent)
+	}
+	w.hear(machines.State{
+		Machines:    []machines.Machine{keeper("a", "Back office"), keeper("n", "Kiosk")},
+		Invitations: []machines.Invitation{{ID: "i", Machine: "n"}},
+	})
+	if w.on(overview); w.page().Line.Text.Key != "admin.welcome_lead" {
+		t.Errorf("it says %v", w.page().Line)
+	}
+}
+
+func TestAStrangerIsRefused(t *testing.T) {
+	w := atJoinCode(t)
+	w.tell(door)
+	w.press(refuseID)
+	if w.last() != (Decide{Invitation: "i", Machine: "n", Yes: false}) {
+		t.Errorf("sent was %+v", w.last())
+	}
+	w.on(overview)
+}
+
+// A machine that joined by the long text shows no digits.
+func TestJoiningByTextNeedsNoDigits(t *testing.T) {
+	w := atJoinCode(t)
+	w.hear(machines.State{
+		Machines:    []machines.Machine{keeper("a", "Back office"), keeper("n", "Kiosk")},
+		Invitations: []machines.Invitation{{ID: "i", Machine: "n"}},
+	})
+	if w.on(overview); w.page().Line.Text.Key != "admin.welcome_lead" {
+		t.Errorf("it says %v", w.page().Line)
+	}
+}
+
+func TestACodeExpires(t *testing.T) {
+	w := atJoinCode(t)
+	w.tell(feed.Tick{Now: noon.Add(10 * time.Minute)})
+	w.on(showing)
+	w.tell(feed.Tick{Now: noon.Add(11 * time.Minute)})
+	w.on(inviting)
+	w.press(nextID)
+	if len(w.sent) != 2 {
+		t.Errorf("no new code was asked for: %v", w.sent)
+	}
+}
+
+func TestACodeIsRevoked(t *testing.T) {
+	w := atJoinCode(t)
+	w.press(backID)
+	w.on(overview)
+	if w.last() != (CancelInvite{Invitation: "i"}) {
+		t.Errorf("sent was %+v", w.last())
+	}
+}
+
+func TestTheOfficeIsRescuedStepByStep(t *testing.T) {
+	w := open(t, keeper("a", "Back office"), keeper("b", "Kiosk"))
+	w.press(string(lost))
+	w.press(nextID)
+	if w.last() != (Survey{}) {
+		t.Fatalf("sent was %v", w.last())
+	}
+	w.press(nextID) // before anybody has answered
+	w.on(surveying)
+	w.tell(Surveyed{Best: "a", Expected: 2, Machines: []Survivor{{ID: "a", Answers: true, Newest: noon}, {ID: "b"}}})
+	w.press(nextID)
+	w.write(keyID, "too short")
+	w.press(nextID)
+	w.on(keying)
+	key := "0123 4567 89AB CDEF 0123 4567 89AB CDEF 0123 4567 89ab cdef 0123 4567"
+	w.write(keyID, key)
+	w.press(nextID)
+	w.press(nextID)
+	w.on(agreeing)
+	w.write(nameID, "town hall")
+	w.press(nextID)
+	want := Rescue{From: "a", Key: key}
+	if w.last() != want {
+		t.Errorf("sent was %+v", w.last())
+	}
+	w.on(rescuing)
+	w.tell(Rescued{Why: "rescue.why_key"})
+	w.on(rescued)
+	w.press(backID)
+	w.on(keying)
+}
+
+// Recovery is refused if a quorum answers, or if no machine with data does.
+func TestNeedlessOrImpossibleRescueIsRefused(t *testing.T) {
+	for what, survey := range map[string]Surveyed{
+		"it lives":         {Best: "a", Lives: true, Machines: []Survivor{{ID: "a", Answers: true, Newest: noon}, {ID: "b", Answers: true, Newest: noon}}},
+		"nobody has a bit": {Machines: []Survivor{{ID: "a"}, {ID: "b"}}},
+	} {
+		w := open(t, keeper("a", "Back office"), keeper("b", "Kiosk"))
+		w.press(string(lost))
+		w.press(nextID)
+		w.tell(survey)
+		if n := len(w.page().Buttons); n != 1 {
+			t.Errorf("%s: there are %d buttons", what, n)
+		}
+		w.press(nextID)
+		w.on(surveying)
+	}
+}
+
+func TestSwitchingOffShowsTheConsequences(t *testing.T) {
+	w := open(t, keeper("a", "Back office"), keeper("b", "Front door"))
+	w.tell(Health{Known: true, Failures: 0, Machines: []Condition{{ID: "a", Reachable: true, Votes: true}}})
+	w.tell(page.Pressed{ID: string(switchingOff)})
+	w.on(switchingOff)
+	if got := i18n.Say("en", w.page().Left[1].Text); got != "The whole office will stop. There will be no tickets and no calls." {
+		t.Errorf("it says %q", got)
+	}
+	w.tell(Health{Known: true, Failures: 1})
+	if got := i18n.Say("en", w.page().Left[1].Text); got != "The office goes on with its other computers." {
+		t.Errorf("it says %q", got)
+	}
+	w.press(nextID)
+	if w.last() != (SwitchOff{}) {
+		t.Errorf("it asks for %v", w.last())
+	}
+	w.tell(RunsAsService{})
+	if w.on(switchingOff); w.page().Line.Text.Key != "admin.line_service" {
+		t.Error("it does not say that no window can do that here")
+	}
+}

@@ -1,0 +1,44 @@
+package computers
+
+import (
+	"strings"
+	"testing"
+
+	"okienko/internal/status/remote"
+	"okienko/internal/ui/page"
+)
+
+func TestTheManagerGivesAKioskItsStaffPIN(t *testing.T) {
+	w := open(t, keeper("a", "Office"), entrance)
+	w.tell(running(remote.Status{Program: "kiosk", StaffPIN: remote.NoPIN}))
+	if said := w.m.kioskWithoutPIN(); said.With["Name"] != "Door" {
+		t.Errorf("the warning is %+v", said)
+	}
+	w.tell(running(remote.Status{Program: "kiosk", StaffPIN: remote.HasPIN}), page.Picked{ID: "machines", Row: "k"})
+	if said := w.m.kioskWithoutPIN(); !said.Empty() {
+		t.Errorf("with a PIN the warning is %+v", said)
+	}
+	w.sent = nil
+	if w.press(kioskPINID); len(w.sent) > 0 {
+		t.Error("one press ends the kiosk's PIN")
+	}
+	w.press(kioskPINID)
+	if want := (Order{remote.Order{Machine: "k", Program: "kiosk", Action: remote.NewStaffPIN}, "a"}); w.last() != want {
+		t.Errorf("it orders %+v", w.last())
+	}
+	if w.tell(KioskPINGiven{Machine: "k", Digits: "830194", Why: "refusal.failed"}); w.textOf("kiosk_pin") != "" {
+		t.Error("it shows a PIN that the kiosk has not taken")
+	}
+	w.press(kioskPINID)
+	w.press(w.page().Line.Action.ID)
+	if w.tell(KioskPINGiven{Machine: "k", Digits: "830194"}); !strings.Contains(w.textOf("kiosk_pin"), "830194") {
+		t.Errorf("it says %+v", w.page().Line)
+	}
+	if w.visit(""); w.textOf("kiosk_pin") != "" {
+		t.Error("the PIN outlasts a lock")
+	}
+	w.tell(running(remote.Status{Program: "kiosk"}))
+	if _, offered := w.page().Item(kioskPINID); offered {
+		t.Error("an older kiosk is offered a PIN that it cannot take")
+	}
+}

@@ -1,0 +1,37 @@
+package computers
+
+import (
+	"strings"
+	"testing"
+
+	"okienko/internal/status/feed"
+	"okienko/office/machines"
+)
+
+func TestAMarkSaysItsConsequenceFirst(t *testing.T) {
+	all := []machines.Machine{keeper("a", "Back office"), keeper("b", "Front door"), keeper("c", "Cellar"), keeper("d", "Attic")}
+	for n, want := range []string{"No other computer stays on", "on “Front door” alone", "one of these: Front door, Cellar", "Enough other"} {
+		w := open(t, all[:n+1]...)
+		w.press(stayID)
+		if says := w.textOf("after"); len(w.sent) != 0 || !strings.Contains(says, want) {
+			t.Errorf("with %d others it sent %v and says %q", n, w.sent, says)
+		}
+		w.press(nextID)
+		if c := w.last().(feed.Send).Command; c != (machines.MarkStaysOn{Machine: "a"}) {
+			t.Errorf("sent was %+v", c)
+		}
+	}
+}
+
+func TestAMarkedComputerIsToStayOnWhileItsVoteIsNeeded(t *testing.T) {
+	marked := keeper("a", "Back office")
+	marked.StaysOn = false
+	w := open(t, marked, keeper("b", "Front door"))
+	for _, votes := range []bool{true, false} {
+		w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true, Votes: votes}, {ID: "b", Reachable: true, Votes: !votes}}})
+		top, row := w.textOf("keep_on_a"), w.m.rows()[0].Cells[0].Text.Key
+		if strings.HasPrefix(top, "Keep “Back office” on until") != votes || (row == "computers.state_keep_on") != votes {
+			t.Errorf("it votes: %t; on top %q, in its row %q", votes, top, row)
+		}
+	}
+}

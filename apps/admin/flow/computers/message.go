@@ -1,0 +1,124 @@
+package computers
+
+import (
+	"time"
+
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// Health is the live status of the machines, as a member sees it. It is not in the log.
+type Health struct {
+	Known    bool // a member has reported it
+	Failures int  // how many machines may fail before work stops
+	Machines []Condition
+	Backup   queue.Moment // when the newest backup was made; zero when there is none
+
+	BackupsLocal bool // all backups are on the disks of the machines that make them
+}
+
+// Condition is the status of one machine.
+type Condition struct {
+	ID            machines.ID
+	Reachable     bool
+	Leads         bool
+	Votes         bool
+	Behind        uint64 // commands not yet applied
+	Repairing     bool   // it is reloading the office's data
+	DiskFree      uint64 // bytes; 0 when unknown
+	DiskWarning   bool
+	ClockOff      time.Duration
+	BackupFails   bool // its last backup attempt failed
+	BackupNoSpace bool // for lack of disk space
+
+	FileHeld     string // why its office file does not count in full: a cluster.FileHeld
+	NeedsUpdate  bool   // its program is too old for the office
+	Version      string
+	Started      queue.Moment // of its member; zero if unknown
+	BackupFolder string
+	Replaced     Replaced
+	Repaired     queue.Moment  // when it last set damaged data aside
+	Adrift       time.Duration // how long it has answered without following the office
+}
+
+// DiskWarning is the free space below which a warning is shown, days before the disk is full.
+const DiskWarning = 1 << 30
+
+// Invite asks for a code with which a machine can join.
+type Invite struct {
+	Place machines.Place // of a display that keeps the office's data
+
+	Replaces machines.ID // if set, the rest is taken from that machine
+
+	Name    string
+	Role    machines.Role
+	Keeps   bool
+	StaysOn bool
+}
+
+// Invited is the result of a successful Invite.
+type Invited struct {
+	Invitation string // its identifier in the log
+	Text       string // long, to be pasted
+	QR         string
+	Code       string       // short, to be typed; empty when there is none
+	Address    string       // address that accepts the short code
+	Expires    queue.Moment // of the short code
+}
+
+// InviteFailed reports that Invite failed. Why is a catalogue key.
+type InviteFailed struct{ Why string }
+
+// Arrived reports that a machine awaits confirmation, and the digits on its screen.
+type Arrived struct {
+	Machine machines.ID
+	Digits  string
+	Address string
+}
+
+// Left reports that the machine no longer awaits confirmation.
+type Left struct{}
+
+// Decide accepts or rejects the waiting machine.
+type Decide struct {
+	Invitation string
+	Machine    machines.ID
+	Yes        bool
+}
+
+// CancelInvite withdraws an invitation.
+type CancelInvite struct{ Invitation string }
+
+// Copy puts text on the clipboard.
+type Copy struct{ Text string }
+
+// Survey asks which machines still respond, and how recent their data is.
+type Survey struct{}
+
+// Survivor describes one machine in a survey.
+type Survivor struct {
+	ID      machines.ID
+	Name    string
+	Answers bool
+	Newest  queue.Moment // time of its latest data; zero if unknown
+	Empty   bool         // it answers, but has lost its data
+	Here    bool         // it is this computer
+	Old     bool         // its successor has the same name
+}
+
+// Surveyed is the answer to Survey.
+type Surveyed struct {
+	Machines []Survivor
+	Best     machines.ID // has the most recent data
+	Expected int         // number of machines that stored the data
+	Lives    bool        // the office has a leader: nothing is lost
+}
+
+// Rescue asks to recover the office from one machine's data.
+type Rescue struct {
+	From machines.ID
+	Key  string // the recovery key
+}
+
+// Rescued is the result of Rescue. Why is empty on success, and otherwise a catalogue key.
+type Rescued struct{ Why string }

@@ -1,0 +1,23 @@
+package computers
+
+import (
+	"time"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+)
+
+// fileToldFor is how long the window tells that an office file replaced the plan.
+const fileToldFor = 24 * time.Hour
+
+// fileNotice tells whose office file replaced the plan, while that is the change that can be undone.
+func (m Model) fileNotice() []page.Block {
+	from := m.office.fromFile
+	one, known := (&machines.State{Machines: m.office.machines}).Machine(machines.ID(from.Machine))
+	if !known || m.now.Since(from.At) >= fileToldFor {
+		return nil
+	}
+	text := phrase.T("place.file.adopted", "Date", m.date(from.At), "Time", m.clock(from.At), "Name", one.Title())
+	return []page.Block{{Kind: page.Note, ID: "file_adopted", Weight: page.Warning, Glyph: "document", Text: text}}
+}

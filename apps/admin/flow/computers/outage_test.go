@@ -1,0 +1,51 @@
+package computers
+
+import (
+	"strings"
+	"testing"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
+	"okienko/office"
+)
+
+func TestAStoppedOfficeShowsTheWayBackAndNoOldHealth(t *testing.T) {
+	w := open(t, keeper("a", "Back office"), keeper("b", "Front door"), keeper("c", "Cellar"))
+	w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b"}, {ID: "c", Reachable: true, Votes: true}}})
+	w.tell(feed.Contact{Since: noon, Awaits: "Cellar"})
+	wayBack := func(where, says string) {
+		t.Helper()
+		if !strings.Contains(says, "Switch on “Cellar”") || !strings.Contains(says, "Rescue the office") || strings.Contains(says, "Front door") {
+			t.Errorf("%s: %q", where, says)
+		}
+	}
+	wayBack("on top", w.textOf("protection"))
+	if rows := w.m.rows(); rows[0].Cells[0].Text.Key != "computers.state_not_known" || rows[2].Cells[0].Text.Key != "admin.state_silent" {
+		t.Errorf("the rows are %+v", rows)
+	}
+	w.tell(page.Picked{ID: listID, Row: "c"})
+	w.press(removeID)
+	w.write(nameID, "Cellar")
+	w.press(nextID)
+	wayBack("after Remove", i18n.Say("en", w.page().Line.Text))
+	w.press(backID)
+	w.m.office.level = office.Level
+	w.press(replaceID)
+	w.press(nextID)
+	w.tell(InviteFailed{Why: "admin.line_no_code"})
+	wayBack("after Replace", i18n.Say("en", w.page().Line.Text))
+	w.press(backID)
+	w.tell(feed.Contact{Current: true})
+	if says := w.textOf("protection"); !strings.HasPrefix(says, "Checking") {
+		t.Errorf("with contact again: %q", says)
+	}
+}
+
+func TestACodeThatTheOfficeHasLostIsCalledSo(t *testing.T) {
+	w := atJoinCode(t)
+	w.tell(Left{})
+	if line := w.page().Line; line.Text.Key != "computers.code_lost" {
+		t.Errorf("the line is %+v", line)
+	}
+}

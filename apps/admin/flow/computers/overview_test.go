@@ -1,0 +1,61 @@
+package computers
+
+import (
+	"strconv"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/plan"
+)
+
+func TestALocationNamesANewDisplay(t *testing.T) {
+	w, n := open(t), news(machines.State{Machines: []machines.Machine{keeper("a", "Upstairs")}})
+	n.State.Queue.Plan.Halls = []plan.Hall{{Name: plan.Names{EN: "Lobby"}}, {Name: plan.Names{EN: "Upstairs"}}}
+	w.tell(n, section.Open{Item: "add:hall"}, page.Picked{ID: "post", Row: "Upstairs"})
+	w.press(nextID)
+	if b, _ := w.page().Block("post"); !b.Rows[1].On || w.last() != (Invite{Name: "Upstairs 2", Role: machines.Hall}) {
+		t.Errorf("it shows %+v and asks for %+v", b.Rows, w.last())
+	}
+}
+
+func TestATypedNameStaysWithItsComputer(t *testing.T) {
+	w := open(t, keeper("a", "Office"), keeper("b", "Door"))
+	w.write(nameOfID+"a", " Reception")
+	w.tell(page.Picked{ID: listID, Row: "b"})
+	w.press(nextID)
+	w.visit(section.Now)
+	w.tell(section.Open{Item: "machine:a"})
+	w.press(nextID)
+	if len(w.sent) != 1 || w.last().(feed.Send).Command != (machines.RenameMachine{Machine: "a", Name: "Reception"}) {
+		t.Errorf("it sends %+v", w.sent)
+	}
+}
+
+func BenchmarkTwoHundredComputers(b *testing.B) {
+	var all []machines.Machine
+	var reports Programs
+	for i := range 200 {
+		one := entrance
+		one.ID, one.Name = machines.ID("m-"+strconv.Itoa(i)), "Kiosk "+strconv.Itoa(i)
+		all, reports.Running = append(all, one), append(reports.Running, remote.Status{Machine: one.ID, Program: "kiosk"})
+	}
+	w, n := open(b), news(machines.State{Level: office.Level, Machines: all})
+	n.State.Queue.Day.Open = true
+	w.tell(n, reports, feed.Tick{Now: noon.Add(time.Minute)}, reports)
+	b.Run("page", func(b *testing.B) {
+		for b.Loop() {
+			w.page()
+		}
+	})
+	b.Run("badge", func(b *testing.B) {
+		for b.Loop() {
+			w.m.Badge(w.window)
+		}
+	})
+}

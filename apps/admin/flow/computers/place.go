@@ -1,0 +1,162 @@
+package computers
+
+import (
+	"cmp"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// place identifies a page.
+type place string
+
+// The pages.
+const (
+	overview        place = "machines"
+	viewing         place = "screen"
+	removing        place = "remove"
+	marking         place = "mark"
+	warnings        place = "warnings"
+	inviting        place = "invite"
+	showing         place = "code"
+	comparing       place = "compare"
+	welcoming       place = "welcomed"
+	standing        place = "stands"
+	lost            place = "lost"
+	surveying       place = "survey"
+	keying          place = "key"
+	agreeing        place = "agree"
+	rescuing        place = "rescuing"
+	rescued         place = "rescued"
+	switchingOff    place = "switch_off"
+	rollingOut      place = "roll_out"
+	upgrading       place = "upgrade"
+	about           place = "about"
+	changingSecrets place = "secrets"
+	checkingKey     place = "check_key"
+	replacingKey    place = "new_key"
+	copyingKey      place = "new_key_shown"
+	provingKey      place = "new_key_check"
+	keptKey         place = "key_kept"
+)
+
+var pages = map[place]struct {
+	show func(Model) page.Page
+	does func(_ Model, button string) (Model, []any)
+	help string
+}{
+	overview:        {Model.overview, Model.overviewDoes, "monitoring"},
+	viewing:         {Model.viewing, Model.viewingDoes, "monitoring"},
+	removing:        {Model.removing, Model.removingDoes, "removal"},
+	marking:         {Model.marking, Model.markingDoes, "monitoring"},
+	warnings:        {Model.warningsPage, Model.goBack, "monitoring"},
+	inviting:        {Model.inviting, Model.invitingDoes, "install"},
+	showing:         {Model.showing, Model.showingDoes, "install"},
+	comparing:       {Model.comparing, Model.comparingDoes, "install"},
+	welcoming:       {Model.welcoming, Model.goBack, "removal"},
+	standing:        {Model.standingPage, Model.standingDoes, "theft"},
+	lost:            {Model.lost, Model.lostDoes, "disaster"},
+	surveying:       {Model.surveying, Model.surveyingDoes, "disaster"},
+	keying:          {Model.keying, Model.keyingDoes, "disaster"},
+	agreeing:        {Model.agreeing, Model.agreeingDoes, "disaster"},
+	rescuing:        {Model.rescuing, nil, "disaster"},
+	rescued:         {Model.rescuedPage, Model.rescuedDoes, "disaster"},
+	switchingOff:    {Model.switchingOff, Model.switchingOffDoes, "monitoring"},
+	rollingOut:      {Model.rollingOut, Model.rollingOutDoes, "rollout"},
+	upgrading:       {Model.upgrading, Model.goBack, "upgrade"},
+	about:           {Model.aboutPage, Model.aboutDoes, "upgrade"},
+	changingSecrets: {Model.secretsPage, Model.secretsDoes, "theft"},
+	checkingKey:     {Model.checkingKey, Model.checkingKeyDoes, "backup"},
+	replacingKey:    {Model.replacingKey, Model.replacingKeyDoes, "backup"},
+	copyingKey:      {Model.copyingKey, Model.copyingKeyDoes, "backup"},
+	provingKey:      {Model.provingKey, Model.provingKeyDoes, "backup"},
+	keptKey:         {Model.keptKey, Model.goBack, "backup"},
+}
+
+// The controls that most pages have.
+const (
+	backID = "back"
+	nextID = "next"
+	nameID = "name"
+)
+
+// Page describes what the section shows now.
+func (m Model) Page(w section.Window) page.Page {
+	m = m.in(w)
+	at := pages[m.nav.At()]
+	p := at.show(m)
+	if p.Help = cmp.Or(p.Help, at.help); p.Line.Text.Empty() {
+		p.Line = m.ownLine()
+	}
+	return m.nav.Dress(p, func(place) phrase.Text { return phrase.T("frame.computers") })
+}
+
+// Home reports whether the list of computers is shown.
+func (m Model) Home() bool { return m.nav.AtHome() }
+
+// pressed ignores a button that the page no longer has, or has disabled.
+func (m Model) pressed(id string) (Model, []any) {
+	p := m.Page(m.w)
+	b, isButton := p.Item(id)
+	if box, _ := p.Block(id); !isButton && box.Kind != page.Check || b.Off || box.Off {
+		return m, nil
+	}
+	if to, is := Link(id); is {
+		return m.open(to.Item)
+	}
+	return pages[m.nav.At()].does(m, id)
+}
+
+// turn shows another page. All lie directly above the list.
+func (m Model) turn(to place) Model {
+	m.nav.GoHome()
+	m.nav.Open(to)
+	m.typed = ""
+	return m
+}
+
+func (m Model) goBack(string) (Model, []any) { return m.leave() }
+
+func (m Model) say(key string, pairs ...string) Model {
+	m.nav.Warn(phrase.T(key, pairs...))
+	return m
+}
+
+// job is what follows a command that has succeeded.
+type job struct {
+	from, next place
+	machine    machines.ID // that was chosen
+	done       phrase.Text
+}
+
+// send sends a command to the office. next is the page to show if it succeeds.
+func (m Model) send(c office.Command, next place) (Model, []any) {
+	return m.sendSaying(next, phrase.T("computers.line_done"), c)
+}
+
+func (m Model) sendSaying(next place, done phrase.Text, commands ...office.Command) (Model, []any) {
+	intents := m.nav.Send(job{m.nav.At(), next, m.chosen, done}, commands...)
+	return m, intents
+}
+
+// succeeded turns the page, unless the user has gone on to something else.
+func (m Model) succeeded(j job) Model {
+	if m.nav.At() == j.from && m.chosen == j.machine && j.next != j.from {
+		m = m.turn(j.next)
+	}
+	m.nav.Tell(j.done)
+	return m
+}
+
+// back returns the Back button of a step.
+func back() screen.Item {
+	return page.Back(backID, phrase.T("admin.do_back"), "arrow-left")
+}
+
+func onward(key, glyph string) screen.Item {
+	return page.Forward(nextID, phrase.T(key), glyph)
+}

@@ -1,0 +1,167 @@
+package computers
+
+import (
+	"cmp"
+	"maps"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/printerstate"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Programs is what the programs that run now have reported. It is not in the log.
+type Programs struct {
+	Running []remote.Status
+	Gone    map[machines.ID]time.Duration // how long ago a program last reported that does not now
+}
+
+// programs holds the last reports.
+type programs struct {
+	running   map[machines.ID][]remote.Status
+	addresses map[machines.ID]string // also of those that have gone since
+	gone      map[machines.ID]time.Duration
+	seen      machines.Sightings
+	at        queue.Moment
+}
+
+func (m Model) hearPrograms(p Programs) Model {
+	var reporting []machines.ID
+	running, addresses := map[machines.ID][]remote.Status{}, map[machines.ID]string{}
+	maps.Copy(addresses, m.programs.addresses)
+	for _, s := range p.Running {
+		running[s.Machine], addresses[s.Machine] = append(running[s.Machine], s), cmp.Or(s.Address, addresses[s.Machine])
+		if isWindow(s) {
+			reporting = append(reporting, s.Machine)
+		}
+	}
+	cutOff := !m.contact.Current || len(p.Running) == 0 // not even this window's own report came back
+	if m.now < m.programs.at {                          // the office's time has replaced a fast clock of this computer
+		m.programs.seen = machines.Sightings{}
+	}
+	m.programs = programs{running, addresses, p.Gone, m.programs.seen.With(reporting, cutOff, m.now), m.now}
+	return m
+}
+
+func isWindow(s remote.Status) bool {
+	return s.Program != remote.Watchdog && s.Program != remote.Service
+}
+
+// program returns the report of a machine's program with the first of the names that runs.
+func (m Model) program(id machines.ID, names ...string) (remote.Status, bool) {
+	for _, name := range names {
+		for _, s := range m.programs.running[id] {
+			if s.Program == name {
+				return s, true
+			}
+		}
+	}
+	return remote.Status{}, false
+}
+
+// window returns the report of a machine's window, preferably that of its role.
+func (m Model) window(one machines.Machine) (remote.Status, bool) {
+	names := []string{string(one.Role)}
+	for _, r := range machines.Roles() {
+		names = append(names, string(r))
+	}
+	return m.program(one.ID, names...)
+}
+
+// reporter returns the program that speaks for a machine: its window, or whatever else runs.
+func (m Model) reporter(one machines.Machine) (remote.Status, bool) {
+	if s, runs := m.window(one); runs && !m.outOfOrder(one) {
+		return s, true
+	}
+	return m.program(one.ID, remote.Watchdog, remote.Service)
+}
+
+func (m Model) outOfOrder(one machines.Machine) bool {
+	s, _ := m.program(one.ID, remote.Watchdog)
+	return s.GaveUp
+}
+
+func isPublic(program string) bool {
+	return program == string(machines.Kiosk) || program == string(machines.Hall)
+}
+
+// screenIsDark reports whether a kiosk or display that has run before is missing while it is needed.
+func (m Model) screenIsDark(one machines.Machine) bool {
+	allReport := m.office.level >= office.RollOutLevel // older programs do not
+	return isPublic(string(one.Role)) && allReport && m.isNeeded(one) && m.contact.Current && m.programs.seen.Misses(one, m.now)
+}
+
+// isNeeded reports whether a kiosk or display should be on: in its lit hours if it has some or
+// shows content, and otherwise in office hours.
+func (m Model) isNeeded(one machines.Machine) bool {
+	for _, s := range m.office.screens {
+		if s.ID == signage.ScreenID(one.ID) && (s.Settings.Layout != signage.QueueAlone || !s.Settings.AlwaysLit()) {
+			return s.IsLit(m.now, m.w.Zone)
+		}
+	}
+	return m.office.open
+}
+
+// printerTrouble returns what a machine's printer needs, if anything.
+func (m Model) printerTrouble(one machines.Machine) phrase.Text {
+	s, _ := m.program(one.ID, string(machines.Kiosk))
+	if c := printerstate.Condition(s.Printer); c.InTrouble() {
+		return phrase.T(c.Key())
+	}
+	return phrase.Text{}
+}
+
+// programState returns the trouble of a machine's programs in a few words, if there is any.
+func (m Model) programState(one machines.Machine) phrase.Text {
+	s, _ := m.window(one)
+	switch {
+	case m.outOfOrder(one):
+		return phrase.T("admin.state_out_of_order")
+	case m.screenIsDark(one):
+		return phrase.T("admin.state_dark")
+	case s.InSetUp:
+		return phrase.T("admin.state_set_up")
+	case !m.printerTrouble(one).Empty():
+		return phrase.T("admin.state_printer")
+	case isPublic(s.Program) && s.Sound != "" && s.Sound != remote.SoundOK:
+		return phrase.T("admin.sound." + string(s.Sound))
+	}
+	return phrase.Text{}
+}
+
+// ScreenAlarm returns an alarm for the first kiosk or display that residents cannot use. Every tab
+// shows it, and so does the locked window.
+func (m Model) ScreenAlarm(w section.Window) []page.Block {
+	all := m.in(w).screenAlarms()
+	return all[:min(len(all), 1)]
+}
+
+func (m Model) screenAlarms() (all []page.Block) {
+	for _, one := range m.list {
+		var key string
+		switch _, isOn := m.reporter(one); {
+		case m.outOfOrder(one):
+			key = "admin.alarm_out_of_order"
+		case !m.screenIsDark(one):
+			continue
+		case isOn:
+			key = "admin.alarm_ended"
+		case one.Role == machines.Kiosk:
+			key = "computers.kiosk_silent"
+		default:
+			key = "admin.alarm_dark"
+		}
+		id := "screen_alarm"
+		if len(all) > 0 {
+			id += "_" + string(one.ID)
+		}
+		all = append(all, page.Block{Kind: page.Note, ID: id, Weight: page.Alarm, Glyph: "warning", Text: phrase.T(key, "Name", one.Title())})
+	}
+	return all
+}

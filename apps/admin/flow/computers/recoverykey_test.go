@@ -1,0 +1,126 @@
+package computers
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/keypaper"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+const newPaper = "AGE-SECRET-KEY-1 7K2F MQ4D 9XWB 3TRA P5NC 8GZH 1VEJ 6YSM 0Q4R 7T2W 9B5K 3DXF 8N1A 2C4E 5F"
+
+// keyed returns a window of an office with a recovery key.
+func keyed(t *testing.T) *manager {
+	t.Helper()
+	w := open(t)
+	w.hear(machines.State{Recovery: "age1old", Machines: []machines.Machine{keeper("a", "Back office")}})
+	return w
+}
+
+func (w *manager) warnsOfPaper() bool {
+	return slices.ContainsFunc(w.m.alarms(), func(b page.Block) bool { return b.Text.Key == "admin.alarm_no_paper" })
+}
+
+func TestThePaperIsCheckedAgainstTheOffice(t *testing.T) {
+	w := keyed(t)
+	if !w.warnsOfPaper() {
+		t.Error("nobody has shown the paper, and nobody is told")
+	}
+	w.press(string(checkingKey))
+	w.press(nextID)
+	w.on(checkingKey) // nothing was typed
+	w.write(keyID, "from the safe")
+	w.press(nextID)
+	if w.last() != (ReadKey{Text: "from the safe"}) {
+		t.Errorf("it asks for %v", w.last())
+	}
+	for _, wrong := range []Key{{Why: "rescue.why_typo"}, {Recipient: "age1other"}} {
+		w.tell(wrong)
+		if w.on(checkingKey); w.page().Line.Text.Empty() {
+			t.Errorf("%+v is taken", wrong)
+		}
+	}
+	w.tell(Key{Recipient: "age1old"})
+	w.acceptKey(t, "age1old")
+	w.hear(machines.State{Recovery: "age1old", Confirmed: noon, Machines: []machines.Machine{keeper("a", "Back office")}})
+	if w.warnsOfPaper() {
+		t.Error("it still warns")
+	}
+}
+
+// acceptKey simulates the office accepting a recovery key.
+func (w *manager) acceptKey(t *testing.T, recipient string) {
+	t.Helper()
+	send, ok := w.last().(feed.Send)
+	if !ok || send.Command != (machines.ConfirmRecoveryKey{Recovery: recipient}) {
+		t.Fatalf("sent was %+v", w.last())
+	}
+	w.tell(feed.Answered{Tag: send.Tag, Answer: office.Answer{}})
+	w.on(keptKey)
+	w.press(nextID)
+	w.on(overview)
+}
+
+// Until the new key is typed back, cancelling leaves the old one valid.
+func TestANewKeyCountsOnceItIsOnPaper(t *testing.T) {
+	w := keyed(t)
+	w.press(string(replacingKey))
+	w.press(nextID)
+	if w.last() != (MakeKey{}) {
+		t.Fatalf("it asks for %v", w.last())
+	}
+	w.tell(Key{Printed: newPaper, Recipient: "age1new"})
+	w.on(copyingKey)
+	w.press(keypaper.SaveID)
+	if s := w.last().(keypaper.Save); s.Key != newPaper || s.Office != "Town Hall" {
+		t.Errorf("the sheet is of %+v", s)
+	}
+	w.tell(keypaper.Saved{Path: "/home/anna/key.pdf"})
+	asked := len(w.sent)
+	w.press(backID)
+	w.on(replacingKey)
+	w.press(nextID)
+	if w.on(copyingKey); w.m.paper.Key != newPaper || len(w.sent) != asked {
+		t.Errorf("whoever turns back finds another key: %v", w.sent[asked:])
+	}
+	w.press(nextID)
+	w.press(nextID)
+	w.on(provingKey) // nothing was typed back
+	_, lines := keypaper.Lines(newPaper)
+	for _, b := range w.page().Left {
+		if b.Kind == page.Field {
+			line, _ := strconv.Atoi(b.Text.With["Line"])
+			place, _ := strconv.Atoi(b.Text.With["Place"])
+			w.write(b.ID, strings.Fields(lines[line-1])[place-1])
+		}
+	}
+	w.press(nextID)
+	w.acceptKey(t, "age1new")
+	if w.m.paper.Key != "" {
+		t.Error("the window keeps the key")
+	}
+}
+
+func TestAnOfficeWithoutARecoveryKeyIsLedToOne(t *testing.T) {
+	w := open(t)
+	register := machines.State{Authorities: []machines.Authority{{}}, Machines: []machines.Machine{keeper("a", "Back office")}}
+	w.hear(register)
+	if !slices.ContainsFunc(w.m.alarms(), func(b page.Block) bool { return b.Text.Key == "admin.alarm_no_key" }) {
+		t.Error("nobody is told that there are no backups")
+	}
+	w.press(string(replacingKey))
+	if w.press(nextID); len(w.sent) > 0 {
+		t.Error("a key is made while office.key is missing")
+	}
+	register.Authorities[0].Sealed = []byte("key")
+	w.hear(register)
+	w.press(nextID)
+	w.tell(Key{Printed: newPaper, Recipient: "age1new"})
+	w.on(copyingKey)
+}

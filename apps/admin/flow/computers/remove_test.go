@@ -1,0 +1,55 @@
+package computers
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+func TestRemovingADeskSaysWhoServesThereAndIfNobodyElseCan(t *testing.T) {
+	for name, c := range map[string]struct {
+		other machines.Machine
+		last  bool
+	}{
+		"another desk":              {machines.Machine{ID: "o", Role: machines.Desk}, false},
+		"a manager who also calls":  {machines.Machine{ID: "o", Role: machines.Admin, Processes: []machines.Process{{Place: "desk-1"}}}, false},
+		"a member without a screen": {machines.Machine{ID: "o", Role: machines.Desk, Keeps: true}, true},
+		"a removed desk":            {machines.Machine{ID: "o", Role: machines.Desk, Revoked: noon}, true},
+	} {
+		w := open(t)
+		n := news(machines.State{Level: office.Level, Machines: []machines.Machine{
+			{ID: "a", Role: machines.Admin, Keeps: true}, {ID: "d", Role: machines.Desk}, c.other,
+		}})
+		n.State.Queue.Plan.Desks = []plan.Desk{{ID: "d1", Number: 1}}
+		n.State.Queue.Desks = []queue.Desk{{ID: "d1", Clerk: "Anna", Ticket: "t", Machine: "d"}}
+		n.State.Queue.Tickets = []queue.Ticket{{ID: "t", Series: "B", No: 4, Phase: queue.Called}}
+		n.State.Index()
+		w.tell(n, page.Picked{ID: listID, Row: "d"})
+		w.press(removeID)
+		said := w.textOf("desks")
+		if !strings.Contains(said, "Anna is serving B004") || strings.Contains(said, "Nobody else") != c.last || w.textOf("after") != "" {
+			t.Errorf("beside %s it says %q and %q", name, said, w.textOf("after"))
+		}
+	}
+}
+
+func TestRemovingTheOnlyHolderOfLostAppointmentsWarns(t *testing.T) {
+	for others, warns := range map[Replaced]bool{
+		{}: true, {Until: noon.Add(-time.Hour), Bookings: 1}: true, {Until: noon, Bookings: 2}: false,
+	} {
+		w := open(t, keeper("a", "Fresh"), keeper("b", "Kiosk"), keeper("c", "Hall"))
+		w.tell(Health{Known: true, Machines: []Condition{
+			{ID: "b", Reachable: true, Replaced: Replaced{Until: noon, At: noon, Bookings: 2}}, {ID: "c", Reachable: true, Replaced: others},
+		}}, page.Picked{ID: listID, Row: "b"})
+		w.press(removeID)
+		if said := w.textOf("bookings"); strings.Contains(said, "will go with it") != warns {
+			t.Errorf("beside %+v it says %q", others, said)
+		}
+	}
+}

@@ -1,0 +1,70 @@
+package computers
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// shift is a clerk's work at a desk, on a known computer.
+type shift struct {
+	machine machines.ID
+	clerk   string
+	desk    int
+	ticket  string // the number of the one in hand, if any
+}
+
+func shiftsIn(q *queue.State) (all []shift) {
+	for _, d := range q.Desks {
+		if d.Machine == "" {
+			continue
+		}
+		place, _ := q.Plan.Desk(d.ID)
+		one := shift{machine: machines.ID(d.Machine), clerk: d.Clerk, desk: place.Number}
+		if t, busy := q.InHand(d.ID); busy {
+			one.ticket = t.Number()
+		}
+		all = append(all, one)
+	}
+	return all
+}
+
+// shiftsOn returns the shifts on a machine, those with a ticket first.
+func (m Model) shiftsOn(id machines.ID) []shift {
+	on := slices.DeleteFunc(slices.Clone(m.office.shifts), func(s shift) bool { return s.machine != id })
+	slices.SortStableFunc(on, func(a, b shift) int { return len(b.ticket) - len(a.ticket) })
+	return on
+}
+
+// hasDesk reports whether tickets are called from a machine, or it was added for that.
+func (m Model) hasDesk(one machines.Machine) bool {
+	return one.Role == machines.Desk && !m.screenless(one) || one.HasRun(machines.Desk) || len(m.shiftsOn(one.ID)) > 0
+}
+
+// clerksLose warns of the work at desks that ends with a machine.
+func (m Model) clerksLose(one machines.Machine) []page.Block {
+	var texts []phrase.Text
+	weight := page.Warning
+	if on := m.shiftsOn(one.ID); len(on) > 0 {
+		key := "takendesk.works"
+		if on[0].ticket != "" {
+			key = "takendesk.serves"
+		}
+		texts = append(texts, phrase.T(key, "Clerk", on[0].clerk, "Desk", strconv.Itoa(on[0].desk), "Number", on[0].ticket))
+		if len(on) > 1 {
+			texts = append(texts, phrase.T("takendesk.others"))
+		}
+	}
+	if m.hasDesk(one) && !slices.ContainsFunc(m.list, func(other machines.Machine) bool { return other.ID != one.ID && m.hasDesk(other) }) {
+		texts, weight = append(texts, phrase.T("takendesk.last")), page.Alarm
+	}
+	if texts == nil {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, ID: "desks", Weight: weight, Text: phrase.Words(i18n.SayAll(m.w.Lang, texts))}}
+}

@@ -1,0 +1,130 @@
+package computers
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+func threeComputers() machines.State {
+	kiosk := keeper("b", "Front door")
+	kiosk.Role = machines.Kiosk
+	return machines.State{Level: queue.WayBackLevel, Machines: []machines.Machine{
+		keeper("a", "Back office"), kiosk, keeper("c", "Cellar"), {ID: "d", Name: "Cash desk", Role: machines.Desk},
+	}}
+}
+
+func (w *manager) stateOf(id machines.ID) string {
+	for _, row := range w.m.rows() {
+		if row.ID == string(id) {
+			return i18n.Say("en", row.Cells[0].Text)
+		}
+	}
+	return ""
+}
+
+func TestAComputerIsReplaced(t *testing.T) {
+	w, s := open(t), threeComputers()
+	w.hear(s)
+	w.tell(page.Picked{ID: listID, Row: "b"})
+	w.press(replaceID)
+	w.press(nextID)
+	if i, _ := w.last().(Invite); i.Replaces != "b" {
+		t.Fatalf("it asks for %+v", w.last())
+	}
+	w.tell(Invited{Invitation: "i", Expires: noon.Add(time.Minute)})
+	s.Machines = append(s.Machines, keeper("e", "Front door"))
+	s.Invitations, s.Replacements = []machines.Invitation{{ID: "i", Machine: "e"}}, []machines.Replacement{{Old: "b", New: "e"}}
+	w.hear(s)
+	w.on(welcoming)
+	if got := w.stateOf("b"); got != "being replaced: leave it on" || w.m.replaceButton(s.Machines[1]) != nil {
+		t.Errorf("the old one %s", got)
+	}
+	advice := func() string { left := w.m.welcoming().Left; return left[len(left)-1].Text.Key }
+	if got := advice(); got != "computers.replace_leave_on" {
+		t.Errorf("while the old one belongs, the page ends with %s", got)
+	}
+
+	w.tell(feed.Contact{Since: noon, Awaits: "Front door", AwaitsOld: true})
+	if got := i18n.Say("en", w.m.noContact()); !strings.Contains(got, w.m.list[1].Name) || w.m.list[1].Name == "Front door" {
+		t.Errorf("the old one is called %q, and the advice is %q", w.m.list[1].Name, got)
+	}
+	if old, next := w.stateOf("b"), w.stateOf("e"); old != "not responding" || next == old {
+		t.Errorf("the old one: %s; the new one: %s", old, next)
+	}
+
+	s.Machines[1].Revoked, s.Replacements = noon, nil
+	if w.hear(s); advice() != "computers.replace_done" {
+		t.Errorf("after the removal, the page ends with %s", advice())
+	}
+}
+
+func TestAnOlderOfficeIsOfferedNoReplacement(t *testing.T) {
+	w, s := open(t), threeComputers()
+	s.Level--
+	if w.hear(s); w.m.replaceButton(s.Machines[1]) != nil {
+		t.Error("it has the button")
+	}
+}
+
+func TestANameThatIsTakenIsNotSent(t *testing.T) {
+	for field, button := range map[string]string{nameID: addID, nameOfID + "a": ""} {
+		w := open(t)
+		w.hear(threeComputers())
+		w.press(button)
+		w.write(field, "front  door")
+		b, _ := w.page().Block(field)
+		w.tell(page.Chose{ID: roleID})
+		w.sent = nil
+		if w.press(nextID); b.Fault.Key+w.page().Line.Text.Key != "refusal.name_taken" || len(w.sent) > 0 {
+			t.Errorf("%s says %v and sends %v", button, w.page().Line, w.sent)
+		}
+	}
+}
+
+func TestAComputerThatIsOffSaysSinceWhen(t *testing.T) {
+	w := open(t)
+	w.hear(threeComputers())
+	own := remote.Status{Machine: "a", Program: "admin"}
+	for ago, want := range map[time.Duration]string{
+		time.Minute: "offline " + w.m.clock(noon.Add(-time.Minute)), 48 * time.Hour: "offline " + w.m.date(noon.Add(-48*time.Hour)),
+	} {
+		w.tell(Programs{Running: []remote.Status{own}, Gone: map[machines.ID]time.Duration{"d": ago}})
+		if got := w.stateOf("d") + " " + w.m.rows()[3].Cells[1].Text.Words; got != want {
+			t.Errorf("off for %v: %q", ago, got)
+		}
+	}
+	w.tell(Programs{Running: []remote.Status{own, {Machine: "d", Program: "desk", Address: "10.0.0.4"}}})
+	if got := w.stateOf("d"); got != "online" || w.m.rows()[3].Cells[2].Text.Words != "10.0.0.4" {
+		t.Errorf("on: %q", got)
+	}
+}
+
+func TestRemovalNamesWhatMustBeSwitchedOnFirst(t *testing.T) {
+	for id, warns := range map[string]bool{"b": true, "c": false, "d": false} {
+		w := open(t)
+		w.hear(threeComputers())
+		w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Votes: true, Reachable: true}, {ID: "b", Votes: true, Reachable: true}, {ID: "c", Votes: true}}})
+		w.tell(page.Picked{ID: listID, Row: id})
+		w.press(removeID)
+		if _, said := w.page().Block("needed"); said != warns || said && !strings.Contains(w.textOf("needed"), "Cellar") {
+			t.Errorf("%s: %q", id, w.textOf("needed"))
+		}
+	}
+}
+
+func TestTheComputerThatTheMorningNeedsIsNamed(t *testing.T) {
+	w := open(t)
+	w.hear(threeComputers())
+	w.tell(feed.Contact{Awaits: "Cellar"})
+	if got := i18n.Say("en", w.m.noContact()); !strings.Contains(got, "Switch on “Cellar”") || strings.Contains(got, "Front door") {
+		t.Error(got)
+	}
+}

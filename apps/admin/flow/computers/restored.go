@@ -1,0 +1,130 @@
+package computers
+
+import (
+	"strings"
+	"time"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// Replaced describes data that a computer had beyond the backup from which the office was restored.
+type Replaced struct {
+	Backup, Until queue.Moment // the span of that data
+	At            queue.Moment // when it was set aside
+	Folder        string       // which holds it, within the computer's data folder
+	Bookings      int          // appointments in it that the office lacks, or has as they were before
+}
+
+// ReturnBookings asks to bring those appointments of a computer back.
+type ReturnBookings struct{ From machines.ID }
+
+// BookingsReturned is the result of ReturnBookings. Why is empty on success.
+type BookingsReturned struct{ Why phrase.Text }
+
+// replacedShownFor is how long the manager is told of replaced data.
+const replacedShownFor = 7 * 24 * time.Hour
+
+// The buttons after a restore.
+const (
+	stopCopyID = "stop_copy"
+	returnID   = "return_bookings"
+)
+
+// replacedNotice says which computers have lost data to a restore, and where the newest of it lies.
+func (m Model) replacedNotice() []page.Block {
+	var names []string
+	var newest Replaced
+	var holder string
+	for _, one := range m.list {
+		c, _ := m.condition(one.ID)
+		if c.Replaced.At == 0 || m.now.Since(c.Replaced.At) >= replacedShownFor {
+			continue
+		}
+		if names = append(names, one.Title()); c.Replaced.Until > newest.Until {
+			newest, holder = c.Replaced, one.Title()
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	texts := []phrase.Text{
+		phrase.T("restore.replaced", "Names", strings.Join(names, ", ")),
+		phrase.T("restore.replaced_span", "From", m.when(newest.Backup), "Until", m.when(newest.Until)),
+		phrase.T("restore.replaced_where", "Name", holder, "Folder", newest.Folder),
+	}
+	var buttons []screen.Item
+	switch _, n := m.lostBookings(); {
+	case n == 0:
+	case !m.returnsBookings():
+		texts = append(texts, phrase.Plural("restore.bookings", n), phrase.T("restore.bookings_upgrade"))
+	default:
+		texts = append(texts, phrase.Plural("restore.bookings", n), phrase.T("restore.bookings_week"))
+		buttons = link(returnID, "restore.do_return")
+		buttons[0].Off = m.w.Forbids(booking.ReturnBookings{}) != nil
+	}
+	text := phrase.Words(i18n.SayAll(m.w.Lang, texts))
+	return []page.Block{{Kind: page.Note, ID: "replaced", Weight: page.Warning, Glyph: "warning", Text: text, Items: buttons}}
+}
+
+// lostBookings returns the computer with the newest data of those that have appointments to bring back, and
+// their number.
+func (m Model) lostBookings() (from machines.ID, n int) {
+	var newest queue.Moment
+	for _, one := range m.list {
+		if c, _ := m.condition(one.ID); c.Replaced.Bookings > 0 && c.Replaced.Until > newest {
+			from, n, newest = one.ID, c.Replaced.Bookings, c.Replaced.Until
+		}
+	}
+	return from, n
+}
+
+func (m Model) returnsBookings() bool {
+	return m.office.level >= office.Needs(booking.ReturnBookings{})
+}
+
+func (m Model) returnBookings() (Model, []any) {
+	from, n := m.lostBookings()
+	if n == 0 {
+		return m, nil
+	}
+	m.nav.Tell(phrase.T("sending.running"))
+	return m, []any{ReturnBookings{From: from}}
+}
+
+func (m Model) bookingsReturned(r BookingsReturned) Model {
+	switch {
+	case !r.Why.Empty():
+		m.nav.Say(page.Line{Weight: page.Warning, Text: r.Why})
+	case m.onlyPublicReplaced():
+		m.nav.Say(page.Warn("restore.line_no_contacts"))
+	default:
+		m.nav.Tell(phrase.T("restore.line_returned"))
+	}
+	return m
+}
+
+// onlyPublicReplaced reports whether the replaced data is all from kiosks and public displays, which have no
+// keys to residents' contacts.
+func (m Model) onlyPublicReplaced() (only bool) {
+	for _, one := range m.list {
+		if c, _ := m.condition(one.ID); c.Replaced.At != 0 && m.now.Since(c.Replaced.At) < replacedShownFor {
+			if one.Trusted() {
+				return false
+			}
+			only = true
+		}
+	}
+	return only
+}
+
+// apartNote is the only note on a restored copy. Every other would be about computers that work well without it.
+func apartNote() []page.Block {
+	return []page.Block{{Kind: page.Note, ID: "copy", Weight: page.Alarm, Glyph: "warning", Text: phrase.T("trouble.apart")}}
+}

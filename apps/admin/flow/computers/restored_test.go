@@ -1,0 +1,98 @@
+package computers
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+func TestDataThatARestoreReplacedIsToldForAWeek(t *testing.T) {
+	w := open(t, keeper("a", "Fresh"), keeper("b", "Kiosk"), keeper("c", "Hall"))
+	lost := func(until time.Duration, folder string) Replaced {
+		return Replaced{Backup: noon.Add(-3 * time.Hour), Until: noon.Add(until), At: noon, Folder: folder}
+	}
+	w.tell(Health{Known: true, Failures: 1, Machines: []Condition{
+		{ID: "a", Reachable: true}, {ID: "b", Reachable: true, Replaced: lost(-time.Hour, "newest")},
+		{ID: "c", Reachable: true, Replaced: lost(-2*time.Hour, "older")},
+	}})
+	told := func() string {
+		all := w.m.alarms()
+		if i := slices.IndexFunc(all, func(b page.Block) bool { return b.ID == "replaced" }); i >= 0 {
+			return i18n.Say("pl", all[i].Text)
+		}
+		return ""
+	}
+	for _, want := range []string{"Kiosk", "Hall", "newest", w.m.clock(noon.Add(-time.Hour))} {
+		if !strings.Contains(told(), want) || strings.Contains(told(), "Fresh") {
+			t.Errorf("about %s it says %q", want, told())
+		}
+	}
+	if w.m.now = noon.Add(replacedShownFor); told() != "" {
+		t.Errorf("after a week it says %q", told())
+	}
+}
+
+func TestAppointmentsAreBroughtBackFromTheNewestData(t *testing.T) {
+	w := open(t, keeper("a", "Fresh"), keeper("b", "Kiosk"), keeper("c", "Hall"))
+	has := func(n int) Health {
+		return Health{Known: true, Machines: []Condition{
+			{ID: "b", Reachable: true, Replaced: Replaced{Until: noon.Add(-2 * time.Hour), At: noon, Bookings: n / 2}},
+			{ID: "c", Reachable: true, Replaced: Replaced{Until: noon.Add(-time.Hour), At: noon, Bookings: n}},
+		}}
+	}
+	offered := func() bool {
+		return slices.ContainsFunc(w.page().Top, func(b page.Block) bool {
+			return slices.ContainsFunc(b.Items, func(it screen.Item) bool { return it.ID == linkPrefix+returnID })
+		})
+	}
+	w.tell(has(4))
+	if w.m.office.level = queue.WayBackLevel - 1; offered() || !strings.Contains(w.m.replacedNotice()[0].Text.Words, "upgrade") {
+		t.Errorf("an office in mid-upgrade shows %+v", w.page().Top)
+	}
+	if w.m.office.level = queue.WayBackLevel; !offered() {
+		t.Fatalf("it shows %+v", w.page().Top)
+	}
+	if w.tell(page.Pressed{ID: linkPrefix + returnID}); w.last() != (ReturnBookings{From: "c"}) {
+		t.Errorf("it asks %+v", w.last())
+	}
+	w.tell(BookingsReturned{})
+	if w.tell(has(0)); offered() || w.page().Line.Text.Key != "restore.line_returned" {
+		t.Errorf("afterwards it shows %+v", w.page())
+	}
+}
+
+func TestAppointmentsFromAKioskComeWithoutContacts(t *testing.T) {
+	kiosk := keeper("b", "Kiosk")
+	kiosk.Role = machines.Kiosk
+	w := open(t, keeper("a", "Fresh"), kiosk, keeper("c", "Desk"))
+	lost := Replaced{Until: noon.Add(-time.Hour), At: noon}
+	for want, desk := range map[string]Condition{
+		"restore.line_no_contacts": {ID: "c"},
+		"restore.line_returned":    {ID: "c", Reachable: true, Replaced: lost},
+	} {
+		w.tell(Health{Known: true, Machines: []Condition{{ID: "b", Reachable: true, Replaced: lost}, desk}}, BookingsReturned{})
+		if got := w.page().Line.Text.Key; got != want {
+			t.Errorf("it says %s, want %s", got, want)
+		}
+	}
+}
+
+func TestARestoredCopySaysOnlyThatAndCanBeStopped(t *testing.T) {
+	w := open(t, keeper("a", "Spare"), keeper("b", "Kiosk"))
+	w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b"}}})
+	w.tell(feed.Contact{Current: true, Trouble: feed.Apart})
+	if top := w.page().Top; len(top) != 1 || top[0].Text.Key != "trouble.apart" {
+		t.Errorf("it says %+v", top)
+	}
+	if w.press(stopCopyID); w.last() != (SwitchOff{}) {
+		t.Errorf("it asks %+v", w.last())
+	}
+}

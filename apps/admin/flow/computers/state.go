@@ -1,0 +1,75 @@
+package computers
+
+import (
+	"time"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/office/machines"
+)
+
+// certificateWarning is how long before a certificate expires a warning is shown. Renewal is due long before
+// that, so something is blocking it.
+const certificateWarning = 30 * 24 * time.Hour
+
+// startFor is how long a window may take to connect at start-up before it reports a fault.
+const startFor = 5 * time.Second
+
+func (m Model) starting() bool {
+	return !m.known && m.contact.Since == 0 && m.now.Since(m.begun) < startFor
+}
+
+// state returns a machine's status in a few words.
+func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
+	c, known := m.condition(one.ID)
+	switch trouble := m.programState(one); {
+	case one.Copied > 0:
+		return phrase.T("admin.state_copied"), true
+	case m.cutOff() && m.awaited() == one.Title():
+		return phrase.T("admin.state_silent"), true
+	case m.cutOff():
+		return phrase.T("computers.state_not_known"), false
+	case m.mustStayOn(one):
+		return phrase.T("computers.state_keep_on"), true
+	case m.isBeingReplaced(one.ID):
+		return phrase.T("computers.state_replaced"), false
+	case one.Role == machines.Web:
+		return m.webState(one)
+	case !trouble.Empty() && (c.Reachable || !one.Keeps):
+		return trouble, true
+	case m.isAbsent(one) && !(one.Keeps && one.StaysOn):
+		return phrase.T("computers.state_absent"), false
+	case !one.Keeps && m.isOnline(one):
+	case !one.Keeps:
+		return phrase.T("computers.state_not_known"), false
+	case !known:
+		return phrase.T("admin.state_unknown"), false
+	case !c.Reachable:
+		return phrase.T("admin.state_silent"), true
+	case c.NeedsUpdate:
+		return phrase.T("admin.state_update"), true
+	case c.Repairing:
+		return phrase.T("admin.state_repairing"), true
+	case isAdrift(c):
+		return phrase.T("adrift.state"), true
+	case c.DiskWarning:
+		return phrase.T("admin.state_disk"), true
+	case wrongClock(c):
+		return phrase.T("admin.state_clock"), true
+	case c.Behind > behind:
+		return phrase.T("admin.state_catching_up"), false
+	}
+	return phrase.T("admin.state_current"), false
+}
+
+// behind is how many commands a machine may lag and still count as up to date, since they may be
+// in flight.
+const behind = 100
+
+// isAdrift reports whether a member has looked for the office for longer than finding it takes. It knows
+// none of the members that are on, and believes no other.
+func isAdrift(c Condition) bool { return c.Adrift > time.Minute }
+
+func wrongClock(c Condition) bool {
+	return c.ClockOff.Abs() > feed.MaxClockOff
+}

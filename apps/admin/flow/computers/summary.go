@@ -1,0 +1,120 @@
+package computers
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// What the frame and the other sections show of the computers.
+
+// Summary is the computers in a few words.
+type Summary struct {
+	Online, All int
+	Trouble     phrase.Text // of the first that has any
+}
+
+// Summary counts the computers.
+func (m Model) Summary(w section.Window) Summary {
+	m = m.in(w)
+	s := Summary{All: len(m.list)}
+	for _, one := range m.list {
+		if m.isOnline(one) {
+			s.Online++
+		}
+		if state, warn := m.state(one); warn && s.Trouble.Empty() {
+			s.Trouble = phrase.Words(one.Title() + ": " + i18n.Say(w.Lang, state))
+		}
+	}
+	return s
+}
+
+// Badge counts what needs somebody soon, but not advice, which a small office may live with for years.
+func (m Model) Badge(w section.Window) (n int) {
+	if m = m.in(w); m.contact.Trouble == feed.Apart {
+		return 1
+	}
+	for _, b := range m.alarms() {
+		if harm(b) > 0 && b.ID != "copies_alarm" {
+			n++
+		}
+	}
+	if m.health.Failures <= 0 { // otherwise they are among the alarms
+		n += len(m.silent())
+	}
+	if m.nav.At() == comparing {
+		n++
+	}
+	return n
+}
+
+// List returns the office's computers. The caller must not change it.
+func (m Model) List() []machines.Machine { return m.list }
+
+// NoDisplayAlarm tells for some days that the last display was removed.
+func (m Model) NoDisplayAlarm(w section.Window) []page.Block { return m.in(w).noDisplayAlarm() }
+
+// WithNotices adds what no manager should miss to the notes of the page that stays open all day.
+func (m Model) WithNotices(notes []page.Block, w section.Window) []page.Block {
+	if m = m.in(w); m.contact.Trouble == feed.Apart {
+		return apartNote()
+	}
+	return slices.Concat(notes, m.notices(), m.replacedNotice())
+}
+
+func (m Model) notices() []page.Block {
+	return slices.Concat(m.fileNotice(), m.keyNotice(), m.pinsOffNotice())
+}
+
+// Display is the computer behind a screen.
+type Display struct {
+	Name    string
+	Heard   queue.Moment
+	Missed  bool
+	Runs    bool
+	Status  remote.Status
+	Trouble phrase.Text
+	Facts   func() []page.Row
+	Takes   []remote.Action
+}
+
+// Display describes the computer of a screen.
+func (m Model) Display(id signage.ScreenID, w section.Window) Display {
+	m = m.in(w)
+	one := m.machineOf(id)
+	d := Display{Name: one.Title(), Heard: m.programs.seen.Last(one.ID), Missed: m.screenIsDark(one) || m.outOfOrder(one)}
+	if d.Status, d.Runs = m.program(one.ID, string(machines.Hall)); d.Status.InSetUp {
+		d.Trouble = phrase.T("admin.state_set_up")
+	}
+	d.Facts = func() []page.Row { return m.healthFacts(one) }
+	for _, a := range []remote.Action{remote.Identify, remote.Picture, remote.Restart} {
+		if s, can := m.takesOrder(one, a); can && (s.Program == string(machines.Hall) || s.Program == remote.Watchdog) {
+			d.Takes = append(d.Takes, a)
+		}
+	}
+	return d
+}
+
+// OrderFor addresses an action to the program of a screen.
+func (m Model) OrderFor(id signage.ScreenID, a remote.Action) Order {
+	return m.order(m.machineOf(id), a)
+}
+
+// machineOf returns the machine of a screen, which may have left the office. It is taken for a
+// display even if a clerk works at it too, so that orders go to the display's program.
+func (m Model) machineOf(id signage.ScreenID) machines.Machine {
+	one := machines.Machine{ID: machines.ID(id)}
+	if i := slices.IndexFunc(m.office.machines, func(v machines.Machine) bool { return v.ID == one.ID }); i >= 0 {
+		one = m.office.machines[i]
+	}
+	one.Role = machines.Hall
+	return one
+}

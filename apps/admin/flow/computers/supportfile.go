@@ -1,0 +1,43 @@
+package computers
+
+import (
+	"okienko/internal/status/remote"
+	"okienko/internal/text/phrase"
+	"okienko/office/machines"
+)
+
+// SaveSupport asks for a file for support, with the logs of the given programs' machines. The result
+// is FileSaved.
+type SaveSupport struct{ Logs []Order }
+
+// FileSaved reports where a file was saved, or with a catalogue key why it was not.
+type FileSaved struct{ Path, Why string }
+
+func (m Model) saveSupport() (s SaveSupport) {
+	if m.w.Forbids(machines.RenameMachine{}) != nil {
+		return s // only this computer's logs
+	}
+	for _, one := range m.list {
+		ask := func(p remote.Status) {
+			s.Logs = append(s.Logs, Order{remote.Order{Machine: one.ID, Program: p.Program, Action: remote.Logs}, p.Member})
+		}
+		if p, runs := m.reporter(one); runs && one.ID != m.w.Self && p.Program != remote.Service {
+			ask(p)
+		}
+		if p, runs := m.program(one.ID, remote.Service); runs { // its folder may be another than the window's
+			ask(p)
+		}
+	}
+	return s
+}
+
+func (m Model) fileSaved(f FileSaved) Model {
+	if m.nav.At() == rollingOut {
+		m.invite.asked = false
+	}
+	if f.Why != "" {
+		return m.say(f.Why)
+	}
+	m.nav.Tell(phrase.T("admin.line_saved", "Path", f.Path))
+	return m
+}

@@ -1,0 +1,43 @@
+package computers
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/machines"
+)
+
+func TestTheWorstWarningsComeFirstAndNoneIsDropped(t *testing.T) {
+	w := open(t, keeper("a", "Back office"), keeper("b", "Front door"), keeper("c", "Cellar"))
+	w.tell(Health{Known: true, Failures: 1, Machines: []Condition{
+		{ID: "a", Reachable: true, ClockOff: time.Hour}, {ID: "b", Reachable: true, ClockOff: time.Hour}, {ID: "c", Reachable: true, DiskWarning: true},
+	}})
+	p := w.page()
+	if first := p.Top[0].Text.Key; first != "admin.alarm_disk" {
+		t.Errorf("the first warning is %s", first)
+	}
+	i := slices.IndexFunc(p.Header, func(b screen.Item) bool { return b.ID == warningsID })
+	if i < 0 || i18n.Say("en", p.Header[i].Label) != "1 more warning" {
+		t.Fatalf("the buttons are %+v", p.Header)
+	}
+	w.press(warningsID)
+	if !slices.ContainsFunc(w.page().Left, func(b page.Block) bool { return b.Text.With["Name"] == "Front door" }) {
+		t.Errorf("the page has %+v", w.page().Left)
+	}
+}
+
+func TestOpenSecretsComeBeforeAdvice(t *testing.T) {
+	exposed := keeper("a", "Back office")
+	exposed.Role, exposed.Recipient, exposed.Keys.Open = machines.Admin, "age1", true
+	w := open(t, exposed, keeper("b", "Front door"), keeper("c", "Cellar"))
+	w.tell(Health{Known: true, Failures: 1, Machines: []Condition{
+		{ID: "a", Reachable: true}, {ID: "b", Reachable: true, ClockOff: time.Hour}, {ID: "c", Reachable: true, ClockOff: time.Hour},
+	}})
+	if first := w.page().Top[0].Text.Key; first != "accounts.alarm_open" {
+		t.Errorf("the first warning is %s", first)
+	}
+}
