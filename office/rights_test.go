@@ -71,7 +71,7 @@ func TestAMachineSpeaksForItselfOnly(t *testing.T) {
 
 func TestOnlyTheManagerChangesTheOffice(t *testing.T) {
 	for _, c := range []office.Command{
-		queue.AdoptPlan{}, machines.RevokeMachine{}, machines.InviteMachine{}, machines.ChangeAuthority{}, machines.MarkStaysOn{},
+		queue.AdoptPlan{}, machines.RevokeMachine{}, machines.InviteMachine{}, machines.ChangeAuthority{}, machines.MarkStaysOn{}, machines.SetSupport{},
 		machines.ConfirmRecoveryKey{},
 	} {
 		for _, role := range machines.Roles() {

@@ -192,14 +192,14 @@ func TestAnotherWindowHasJoined(t *testing.T) {
 	}
 }
 
-// If this window did the joining, it shows the result before continuing.
+// A computer that was invited for another program says so, and does not start by itself.
 func TestTheJoiningWindowShowsTheResultFirst(t *testing.T) {
 	p := begin(t, Config{Role: "desk"})
 	p.pick(joinRow)
 	p.write(codeID, "x")
 	p.press(nextID)
 	p.asked()
-	for _, msg := range []Msg{MembershipChecked{Belongs: true}, Joined{Name: "Desk", Role: "desk"}, MembershipChecked{Belongs: true}} {
+	for _, msg := range []Msg{MembershipChecked{Belongs: true}, Joined{Name: "Desk", Role: "hall"}, MembershipChecked{Belongs: true}} {
 		if p.tell(msg); len(p.sent) != 0 {
 			t.Fatalf("after %#v asked was %v", msg, p.sent)
 		}
