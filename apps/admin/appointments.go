@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/displaced"
 	"okienko/cluster"
 	"okienko/internal/text/phrase"
@@ -30,11 +30,11 @@ func (m *manager) openContacts(ctx context.Context, o displaced.OpenContacts) {
 const returnFor = 2 * time.Minute
 
 // returnBookings brings back the appointments that a restore has replaced on one computer.
-func (m *manager) returnBookings(ctx context.Context, r flow.ReturnBookings) {
+func (m *manager) returnBookings(ctx context.Context, r computers.ReturnBookings) {
 	ctx, cancel := context.WithTimeout(ctx, returnFor)
 	defer cancel()
 	from := slices.DeleteFunc(m.rescuer.members(), func(one cluster.Member) bool { return one.ID != string(r.From) })
-	var told flow.BookingsReturned
+	var told computers.BookingsReturned
 	var refused *queue.Refusal
 	switch err := m.link.Client().ReturnBookings(ctx, from); {
 	case errors.As(err, &refused):

@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/cluster"
 	"okienko/internal/status/feed"
 )
@@ -29,16 +29,16 @@ func (m *manager) watch(ctx context.Context) {
 	}
 }
 
-// health asks a member for the machines' health and converts it to a flow.Health.
-func (m *manager) health(ctx context.Context) (flow.Health, error) {
+// health asks a member for the machines' health and converts it to a computers.Health.
+func (m *manager) health(ctx context.Context) (computers.Health, error) {
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
 	var h cluster.Health
 	if err := m.link.Client().Ask(ctx, cluster.AboutHealth, nil, &h); err != nil {
-		return flow.Health{}, err
+		return computers.Health{}, err
 	}
 	m.loop.Note(backupsIn(h))
-	told := flow.Health{Known: true, BackupsLocal: h.BackupsLocal(), Failures: h.Tolerated}
+	told := computers.Health{Known: true, BackupsLocal: h.BackupsLocal(), Failures: h.Tolerated}
 	for _, one := range h.Machines {
 		told.Backup = max(told.Backup, one.BackupAt)
 		told.Machines = append(told.Machines, condition(one))
@@ -54,12 +54,12 @@ func behind(h cluster.MachineHealth) uint64 {
 	return h.Behind
 }
 
-func condition(h cluster.MachineHealth) flow.Condition {
-	return flow.Condition{
+func condition(h cluster.MachineHealth) computers.Condition {
+	return computers.Condition{
 		ID: h.Machine, Reachable: h.Reachable, Leads: h.Leads, Votes: h.Votes, Behind: behind(h),
-		Adrift: h.Adrift, DiskFree: h.DiskFree, DiskWarning: h.Trouble == feed.DiskFull || h.DiskFree > 0 && h.DiskFree < flow.DiskWarning,
+		Adrift: h.Adrift, DiskFree: h.DiskFree, DiskWarning: h.Trouble == feed.DiskFull || h.DiskFree > 0 && h.DiskFree < computers.DiskWarning,
 		BackupFails: h.BackupFails != "", BackupNoSpace: h.BackupFails == cluster.BackupNoSpace,
 		FileHeld: string(h.FileHeld), ClockOff: h.ClockOff, NeedsUpdate: h.Trouble == feed.UpdateNeeded, Version: h.Version, Started: h.Started, BackupFolder: h.BackupDir,
-		Repairing: h.Trouble == feed.BeingRepaired || h.Trouble == feed.DataDamaged, Replaced: flow.Replaced(h.Replaced),
+		Repairing: h.Trouble == feed.BeingRepaired || h.Trouble == feed.DataDamaged, Replaced: computers.Replaced(h.Replaced), Repaired: h.Repaired,
 	}
 }

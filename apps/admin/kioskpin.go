@@ -3,15 +3,15 @@ package main
 import (
 	"context"
 
-	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/internal/machine/secrets"
 )
 
 // giveKioskPIN draws a staff PIN and has a kiosk adopt it. The digits do not leave this computer.
-func (m *manager) giveKioskPIN(ctx context.Context, o flow.Order) {
+func (m *manager) giveKioskPIN(ctx context.Context, o computers.Order) {
 	digits := secrets.RandomPIN()
 	salt, hash := secrets.NewStaffPIN(digits)
 	o.Text = salt + " " + hash
 	_, why := m.give(ctx, o)
-	m.loop.Send(flow.KioskPINGiven{Machine: o.Machine, Digits: digits, Why: why})
+	m.loop.Send(computers.KioskPINGiven{Machine: o.Machine, Digits: digits, Why: why})
 }

@@ -26,7 +26,6 @@ import (
 	"okienko/cluster"
 	"okienko/examples/lesznowola"
 	"okienko/internal/machine/config"
-	"okienko/internal/machine/supervisor"
 	"okienko/internal/signage/source"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/statefile"
@@ -34,7 +33,6 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/ui/helpcall"
-	"okienko/internal/ui/keypaper"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/signin"
 	"okienko/internal/window/apploop"
@@ -42,7 +40,6 @@ import (
 	"okienko/internal/window/bell"
 	"okienko/internal/window/filedialog"
 	"okienko/internal/window/firststart"
-	"okienko/internal/window/keysheet"
 	"okienko/internal/window/launch"
 	"okienko/office/machines"
 	"okienko/widgets"
@@ -159,7 +156,7 @@ func (m *manager) act(msg flow.Msg) {
 
 // perform performs an intent of the flow.
 func (m *manager) perform(ctx context.Context, i flow.Intent) {
-	if m.prover.Carry(i) || m.editor.carry(ctx, i) || m.carryOnline(ctx, i) || m.carrySetup(ctx, i) {
+	if m.prover.Carry(i) || m.editor.carry(ctx, i) || m.carryComputers(ctx, i) || m.carryOnline(ctx, i) || m.carrySetup(ctx, i) {
 		return
 	}
 	if m.carryBackups(ctx, i) {
@@ -175,45 +172,12 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		if c, ok := i.Command.(machines.ConfirmRecoveryKey); ok && c.Recovery != m.rescuer.office().Recovery {
 			go m.backUpFor(ctx, c.Recovery)
 		}
-	case flow.Invite:
-		m.door.invite(i)
-	case flow.Decide:
-		m.door.decide(i)
-	case flow.CancelInvite:
-		m.door.shut()
-		m.link.Send(feed.Send{Command: machines.CancelInvitation{Invitation: i.Invitation}}, func(feed.Answered) {})
 	case flow.SetPINWithKey:
 		go m.setPINWithKey(i)
-	case flow.MakeKey:
-		m.loop.Send(newKey())
-	case flow.ReadKey:
-		m.loop.Send(readKey(i.Text))
-	case keypaper.Save:
-		m.loop.Send(keysheet.Save(i, time.Now()))
-	case keypaper.Open:
-		if appshell.OpenFile(m.app, i.Path) != nil {
-			m.loop.Send(keypaper.Saved(i)) // show the path instead
-		}
-	case flow.Order:
-		go m.order(ctx, i)
-	case flow.ChooseBackupFolder:
-		go m.chooseBackupFolder(ctx, i)
-	case flow.SaveAnswers:
-		go m.saveAnswers(ctx, i)
-	case flow.SaveSupport:
-		go m.saveSupport(ctx, i)
 	case flow.OpenHandbook:
 		if err := appshell.OpenFile(m.app, handbookPage(i.Lang, i.Page)); err != nil {
 			m.log.Warn("the handbook does not open", "error", err)
 		}
-	case flow.SwitchOff:
-		m.switchOff()
-	case flow.ReturnBookings:
-		go m.returnBookings(ctx, i)
-	case flow.Survey:
-		go m.rescuer.survey(ctx)
-	case flow.Rescue:
-		go m.rescuer.rescue(ctx, i)
 	case statistics.Count:
 		go m.count(ctx, i)
 	case saving.Save:
@@ -237,26 +201,7 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		m.files.Choose(i)
 	case flow.CloseWindow:
 		m.close()
-	case flow.Copy:
-		fyne.Do(func() { m.app.Clipboard().SetContent(i.Text) })
 	default:
 		apploop.LogUnknown(m.log, i)
 	}
-}
-
-// switchOff stops this machine's member and quits. On a restored copy, the first start then says that it stays off.
-func (m *manager) switchOff() {
-	if !supervisor.ByWindow(m.data) && !m.link.StopCopy() {
-		m.loop.Send(flow.RunsAsService{})
-		return
-	}
-	m.link.StopMember()
-	switch isCopy, err := m.link.KeepStopped(); {
-	case err != nil:
-		m.log.Warn("the restored copy will run again with its window", "error", err)
-	case isCopy:
-		m.link.Restart()
-		return
-	}
-	fyne.Do(m.app.Quit)
 }

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/cluster"
 	"okienko/internal/status/remote"
 	"okienko/office/machines"
@@ -28,7 +28,7 @@ func (m *manager) watchPrograms(ctx context.Context) {
 	}
 }
 
-func (m *manager) programs(ctx context.Context) (p flow.Programs) {
+func (m *manager) programs(ctx context.Context) (p computers.Programs) {
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
 	p.Running, p.Gone = cluster.ProgramsAndGone(ctx, m.rescuer.identity, m.rescuer.members())
@@ -53,7 +53,7 @@ func whyNot(err error, silent string) string {
 	return ""
 }
 
-func (m *manager) give(ctx context.Context, o flow.Order) (data []byte, why string) {
+func (m *manager) give(ctx context.Context, o computers.Order) (data []byte, why string) {
 	var r remote.Result
 	if why = m.askAt(ctx, o.Via, cluster.AboutOrder, o.Order, &r); why == "" && !r.Done {
 		why = "refusal.failed"
@@ -61,13 +61,13 @@ func (m *manager) give(ctx context.Context, o flow.Order) (data []byte, why stri
 	return r.Data, why
 }
 
-func (m *manager) order(ctx context.Context, o flow.Order) {
+func (m *manager) order(ctx context.Context, o computers.Order) {
 	if o.Action == remote.NewStaffPIN {
 		m.giveKioskPIN(ctx, o)
 		return
 	}
 	data, why := m.give(ctx, o)
-	result := flow.Ordered{Machine: o.Machine, Action: o.Action, Why: why}
+	result := computers.Ordered{Machine: o.Machine, Action: o.Action, Why: why}
 	if why == "refusal.failed" && o.Action == remote.Picture {
 		result.Why = "admin.line_no_picture"
 	}
@@ -82,8 +82,4 @@ func (m *manager) order(ctx context.Context, o flow.Order) {
 		}
 	}
 	m.loop.Send(result)
-}
-
-func (m *manager) chooseBackupFolder(ctx context.Context, c flow.ChooseBackupFolder) {
-	m.loop.Send(flow.BackupFolderChosen{Why: m.askAt(ctx, c.Machine, cluster.AboutBackupFolder, c.Folder, nil)})
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/cluster"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -32,7 +33,7 @@ func newPairer(client *cluster.Client, tell func(flow.Msg)) *pairer {
 const inviteTimeout = 15 * time.Second
 
 // invite creates an invitation for one machine and waits for it to be used.
-func (d *pairer) invite(i flow.Invite) {
+func (d *pairer) invite(i computers.Invite) {
 	d.run(func(ctx context.Context) {
 		asking, cancel := context.WithTimeout(ctx, inviteTimeout)
 		made, err := d.client.Invite(asking, cluster.Wanted{Replaces: i.Replaces, Name: i.Name, Role: i.Role, Keeps: i.Keeps, StaysOn: i.StaysOn, Place: i.Place})
@@ -41,7 +42,7 @@ func (d *pairer) invite(i flow.Invite) {
 			d.fail(ctx, err)
 			return
 		}
-		code := flow.Invited{
+		code := computers.Invited{
 			Invitation: made.ID, Text: made.Text, QR: made.QR, Code: made.Code, Expires: queue.At(made.CodeExpires),
 		}
 		if len(made.Addresses) > 0 {
@@ -55,7 +56,7 @@ func (d *pairer) invite(i flow.Invite) {
 // fail reports why no code was created, unless ctx was cancelled.
 func (d *pairer) fail(ctx context.Context, err error) {
 	if ctx.Err() == nil {
-		d.tell(flow.InviteFailed{Why: whyNot(err, "admin.line_no_code")})
+		d.tell(computers.InviteFailed{Why: whyNot(err, "admin.line_no_code")})
 	}
 }
 
@@ -64,7 +65,7 @@ func (d *pairer) wait(ctx context.Context, invitation string) {
 	n, err := d.client.AwaitNewcomer(ctx, invitation)
 	if err != nil {
 		if ctx.Err() == nil {
-			d.tell(flow.Left{})
+			d.tell(computers.Left{})
 		}
 		return
 	}
@@ -72,14 +73,14 @@ func (d *pairer) wait(ctx context.Context, invitation string) {
 	if err != nil {
 		host = n.Address
 	}
-	d.tell(flow.Arrived{Machine: machines.ID(n.Machine), Digits: n.Digits, Address: host})
+	d.tell(computers.Arrived{Machine: machines.ID(n.Machine), Digits: n.Digits, Address: host})
 }
 
 // decide forwards the user's acceptance or rejection of the machine.
-func (d *pairer) decide(i flow.Decide) {
+func (d *pairer) decide(i computers.Decide) {
 	d.run(func(ctx context.Context) {
 		if err := d.client.Confirm(ctx, i.Invitation, string(i.Machine), i.Yes); err != nil && ctx.Err() == nil {
-			d.tell(flow.Left{})
+			d.tell(computers.Left{})
 		}
 	})
 }

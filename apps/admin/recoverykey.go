@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
@@ -15,21 +16,21 @@ import (
 )
 
 // newKey generates a recovery key without registering it with the office.
-func newKey() flow.Key {
+func newKey() computers.Key {
 	secret, recipient, err := joining.NewSealingKey()
 	if err != nil {
-		return flow.Key{Why: "welcome.cannot_store"}
+		return computers.Key{Why: "welcome.cannot_store"}
 	}
-	return flow.Key{Printed: joining.PrintedRecoveryKey(secret), Recipient: recipient}
+	return computers.Key{Printed: joining.PrintedRecoveryKey(secret), Recipient: recipient}
 }
 
 // readKey parses a typed recovery key.
-func readKey(text string) flow.Key {
+func readKey(text string) computers.Key {
 	_, recipient, err := joining.ParseRecoveryKey(text)
 	if err != nil {
-		return flow.Key{Why: appshell.WrongKey(err)}
+		return computers.Key{Why: appshell.WrongKey(err)}
 	}
-	return flow.Key{Recipient: recipient}
+	return computers.Key{Recipient: recipient}
 }
 
 // setPINWithKey sends a PIN that the recovery key has signed. Deriving it takes a fifth of a second.

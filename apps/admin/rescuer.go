@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
@@ -62,15 +63,15 @@ func (r *rescuer) survey(ctx context.Context) {
 	r.tell(surveyed(r.office(), found, machines.ID(r.identity.Machine)))
 }
 
-func surveyed(register machines.State, found map[machines.ID]cluster.Stored, self machines.ID) flow.Surveyed {
-	s := flow.Surveyed{Best: cluster.Newest(found).Machine, Lives: cluster.Works(found)}
+func surveyed(register machines.State, found map[machines.ID]cluster.Stored, self machines.ID) computers.Surveyed {
+	s := computers.Surveyed{Best: cluster.Newest(found).Machine, Lives: cluster.Works(found)}
 	for _, m := range register.Present() {
 		if !m.Keeps {
 			continue
 		}
 		stored, answers := found[m.ID]
 		s.Expected++
-		s.Machines = append(s.Machines, flow.Survivor{
+		s.Machines = append(s.Machines, computers.Survivor{
 			ID: m.ID, Name: m.Name, Answers: answers, Newest: stored.At, Here: m.ID == self,
 			Empty: answers && stored.At == 0, Old: register.Outgoing(m.ID),
 		})
@@ -79,14 +80,14 @@ func surveyed(register machines.State, found map[machines.ID]cluster.Stored, sel
 }
 
 // rescue recovers the office on one machine, waits until it works and reports the result.
-func (r *rescuer) rescue(ctx context.Context, i flow.Rescue) {
+func (r *rescuer) rescue(ctx context.Context, i computers.Rescue) {
 	ctx, cancel := context.WithTimeout(ctx, rescueFor)
 	defer cancel()
-	r.tell(flow.Rescued{Why: r.recoverOffice(ctx, i)})
+	r.tell(computers.Rescued{Why: r.recoverOffice(ctx, i)})
 }
 
 // recoverOffice performs the recovery. It returns the catalogue key of the error, or "" on success.
-func (r *rescuer) recoverOffice(ctx context.Context, i flow.Rescue) (why string) {
+func (r *rescuer) recoverOffice(ctx context.Context, i computers.Rescue) (why string) {
 	if _, _, err := joining.ParseRecoveryKey(i.Key); err != nil {
 		return appshell.WrongKey(err)
 	}

@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/cluster"
 	"okienko/internal/machine/config"
 	"okienko/office/machines"
@@ -19,12 +19,12 @@ var exampleSettings = map[machines.Role]string{
 }
 
 // saveAnswers makes an invitation for a roll-out, and saves it as an answer file.
-func (m *manager) saveAnswers(ctx context.Context, s flow.SaveAnswers) {
+func (m *manager) saveAnswers(ctx context.Context, s computers.SaveAnswers) {
 	ctx, cancel := context.WithTimeout(ctx, inviteTimeout)
 	defer cancel()
 	made, err := m.link.Client().Invite(ctx, cluster.Wanted{Name: s.Name, Role: s.Role, Keeps: s.Keeps, StaysOn: s.StaysOn, Place: s.Place, Places: s.Places})
 	if err != nil {
-		m.loop.Send(flow.FileSaved{Why: whyNot(err, "admin.line_no_code")})
+		m.loop.Send(computers.FileSaved{Why: whyNot(err, "admin.line_no_code")})
 		return
 	}
 	a := config.Answers{Invitation: made.Text, Settings: exampleSettings[s.Role]}

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/cluster"
 	"okienko/internal/status/remote"
 	"okienko/internal/sys/durable"
@@ -34,7 +34,7 @@ type summary struct {
 }
 
 // saveSupport writes a file for support into the user's documents, with whatever can be had now.
-func (m *manager) saveSupport(ctx context.Context, s flow.SaveSupport) {
+func (m *manager) saveSupport(ctx context.Context, s computers.SaveSupport) {
 	self := m.rescuer.identity.Machine
 	files := make(map[string]string)
 	addLogs(files, self, logfile.Tails(m.data))
@@ -88,7 +88,7 @@ func (m *manager) summary(ctx context.Context) summary {
 
 // saveDocument writes a new file among the user's documents, for this user alone, and tells the flow.
 func (m *manager) saveDocument(name string, fill func(io.Writer) error) {
-	saved := flow.FileSaved{Path: unusedPath(filepath.Join(appshell.Documents(), name))}
+	saved := computers.FileSaved{Path: unusedPath(filepath.Join(appshell.Documents(), name))}
 	if err := durable.Write(saved.Path, 0o600, fill); err != nil {
 		m.log.Warn("a file is not saved", "error", err)
 		saved.Why = "admin.line_not_saved"

@@ -1,6 +1,9 @@
 package flow
 
 import (
+	"slices"
+
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
@@ -8,7 +11,6 @@ import (
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 	"okienko/internal/ui/signin"
-	"okienko/office"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -33,17 +35,15 @@ const (
 	outID    = "sign_out"
 	ownPINID = "own_pin"
 	coverID  = "cover"
+	backID   = "back"
+	nextID   = "next"
+	keyID    = "recovery_key"
 )
 
-// needsSignIn reports whether the user must sign in before doing anything else. The recovery pages are
-// exempt: anyone with the recovery key may recover a lost office.
+// needsSignIn reports whether the user must sign in before doing anything else.
 func (m Model) needsSignIn() bool {
 	if !m.auth.Guarded() || m.staff.ShowsNewPIN() {
 		return false
-	}
-	switch m.at {
-	case lost, surveying, keying, agreeing, rescuing, rescued:
-		return m.tab != section.Computers
 	}
 	return m.auth.who == "" || m.auth.covered
 }
@@ -61,7 +61,6 @@ func (m Model) updateSignIn(msg signin.Msg) (Model, []Intent) {
 	case signin.Entered:
 		who, _ := m.auth.Who()
 		m.auth.who, m.auth.covered, m.auth.touched = who.ID, false, m.now
-		m.line = page.Line{}
 	case signin.GaveUp:
 		m.auth.covered = false
 	}
@@ -120,13 +119,11 @@ func (m Model) lockWindow() Model {
 // forbids returns why the signed-in person may not give a command, or nil.
 func (a authState) forbids(c interface{ Kind() string }) *queue.Refusal { return a.Forbids(nil, c) }
 
-// allowed disables a button whose command the user may not give, and returns the reason.
-func (m Model) allowed(it screen.Item, c office.Command) (screen.Item, phrase.Text) {
-	return refusal.Check(m.auth.forbids).Allow(it, c)
-}
-
 // barredDoes handles input on the sign-in page.
 func (m Model) barredDoes(msg Msg) (Model, []Intent) {
+	if m.rescues() {
+		return m.updateComputers(msg)
+	}
 	if m.auth.forgot.step != "" {
 		return m.forgotDoes(msg)
 	}
@@ -147,9 +144,10 @@ func (m Model) barredDoes(msg Msg) (Model, []Intent) {
 func (m Model) barredPressed(id string) (Model, []Intent) {
 	step := m.auth.Step()
 	switch {
-	case id == lostID:
+	case slices.ContainsFunc(m.computers.RescueButton(), func(b screen.Item) bool { return b.ID == id }):
+		to, _ := computers.Link(id)
 		m.tab = section.Computers
-		return m.turn(lost), nil
+		return m.updateComputers(to)
 	case id == forgotID && m.keyLetsIn():
 		m.auth.forgot.step = forgotKey
 		return m, nil
@@ -180,7 +178,7 @@ func (m Model) signInPage() page.Page {
 	}
 	switch {
 	case !m.contact.Current:
-		p.Buttons = append(m.rescueButton(), p.Buttons...)
+		p.Buttons = append(m.computers.RescueButton(), p.Buttons...)
 	case m.keyLetsIn() && !m.auth.Choosing():
 		p.Buttons = append(p.Buttons, page.Button(forgotID, phrase.T("bykey.do_forgot"), "key"))
 	}
@@ -272,4 +270,24 @@ func (m Model) accountDoes(id string) (Model, []Intent) {
 	m.auth.who, m.auth.proven, m.auth.left = "", false, true
 	m.auth.Model, m.staff = m.auth.Begin(""), m.staff.Hide()
 	return m, []Intent{feed.Send{Tag: "sign-out", Command: people.SignOut{}}}
+}
+
+// failure says why a command has not succeeded. It is empty if it has.
+func failure(a feed.Answered) phrase.Text {
+	switch {
+	case a.Lost:
+		return phrase.T("admin.line_lost")
+	case a.Answer.Refusal != nil:
+		return refusal.Text(a.Answer.Refusal)
+	}
+	return phrase.Text{}
+}
+
+// back returns the Back button of a step.
+func back() screen.Item {
+	return page.Back(backID, phrase.T("admin.do_back"), "arrow-left")
+}
+
+func onward(key, glyph string) screen.Item {
+	return page.Forward(nextID, phrase.T(key), glyph)
 }

@@ -140,7 +140,7 @@ func (g *guarded) shows(want string) {
 
 func TestAnOfficeWithoutPINsAsksNobody(t *testing.T) {
 	w := open(t, keeper("a", "Office"))
-	w.on(overview)
+	w.on("machines")
 }
 
 func TestTheManagerSignsIn(t *testing.T) {
@@ -156,7 +156,7 @@ func TestTheManagerSignsIn(t *testing.T) {
 	g.write(pinID, pins["zofia"])
 	g.does(nextID)
 	g.press("tab_machines")
-	g.on(overview)
+	g.on("machines")
 	g.does(outID)
 	g.on("sign_in_name")
 	if len(g.s.People.SignedIn) > 0 {
@@ -169,14 +169,13 @@ func TestAnIdleWindowLocks(t *testing.T) {
 	g := guard(t)
 	g.signInAs("zofia", pins["zofia"])
 	g.press("tab_machines")
-	g.press(renameID)
-	g.write(nameID, "Another")
+	g.write("name:a", "Another")
 	g.wait(11 * time.Minute)
 	g.on("sign_in_pin")
 	g.write(pinID, pins["zofia"])
 	g.does(nextID)
-	g.on(renaming)
-	if b, _ := g.m.Page().Block(nameID); b.Value != "Another" {
+	g.on("machines")
+	if b, _ := g.m.Page().Block("name:a"); b.Value != "Another" {
 		t.Errorf("what was typed is %q", b.Value)
 	}
 }
@@ -186,7 +185,7 @@ func TestForbiddenActionsAreDisabled(t *testing.T) {
 	g := guard(t)
 	g.signInAs("anna", pins["anna"])
 	g.press("tab_machines")
-	for _, id := range []string{addID, renameID, removeID} {
+	for _, id := range []string{"add", "remove"} {
 		if it, ok := g.m.Page().Item(id); !ok || !it.Off {
 			t.Errorf("%s is %+v", id, it)
 		}
@@ -367,8 +366,8 @@ func TestTheOnlyManagersPINIsTypedBack(t *testing.T) {
 func TestALostOfficeIsRescuedWithoutAPIN(t *testing.T) {
 	g := guard(t)
 	g.tell(feed.Contact{Since: g.now})
-	g.press(lostID)
-	g.on(lost)
+	g.press("computers:lost")
+	g.on("lost")
 }
 
 // lockNow locks the window manually.

@@ -4,7 +4,5 @@
 // Model.Page describes what to show, as plain data. The package uses no clock, network connection
 // or display.
 //
-// The pages are the list of machines with the details of one, confirmations of irreversible
-// actions, the steps for pairing a new machine, and the steps for recovering an office that has
-// lost most of its machines. A page's content and its button handlers are in the same file.
+// This package is the frame and the sign-in. Each section is a package below it, connected by a file tab_NAME.go.
 package flow

@@ -6,12 +6,14 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/computers"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/textmatch"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/internal/ui/signin"
+	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -125,7 +127,7 @@ func (m Model) candidates() []page.Row {
 		}
 	}
 	rows := append(managers, others...)
-	if typed != "" && !slices.ContainsFunc(p.People, func(one plan.Person) bool { return same(typed, one.Name) }) {
+	if typed != "" && !slices.ContainsFunc(p.People, func(one plan.Person) bool { return machines.SameName(typed, one.Name) }) {
 		rows = append(rows, page.Row{ID: successorRow, Glyph: "plus", Text: phrase.Words(typed), Detail: phrase.T("bykey.new_manager")})
 	}
 	if len(rows) > 0 {
@@ -175,7 +177,7 @@ func (m Model) forgotOnward() (forgotState, []Intent) {
 	switch f.step {
 	case forgotKey:
 		f.key = f.typed
-		return f, []Intent{ReadKey{Text: f.key}}
+		return f, []Intent{computers.ReadKey{Text: f.key}}
 	case forgotWho:
 		if rows := m.candidates(); len(rows) > 0 {
 			f = m.chooseManager(rows[0].ID)
@@ -199,7 +201,7 @@ func (m Model) forgotOnward() (forgotState, []Intent) {
 }
 
 // checked goes on if k, which was read from the typed text, is the office's recovery key.
-func (f forgotState) checked(k Key, recovery string) forgotState {
+func (f forgotState) checked(k computers.Key, recovery string) forgotState {
 	switch {
 	case k.Why != "":
 		f.warning = phrase.T(k.Why)

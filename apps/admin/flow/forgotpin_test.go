@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/section"
 	"okienko/cluster"
 	"okienko/cluster/joining"
@@ -41,7 +42,7 @@ func (f forgetful) typesKey(key string) {
 	f.press(forgotID)
 	f.write(keyID, key)
 	f.press(nextID)
-	f.tell(Key{Recipient: joining.RecipientOf(f.last().(ReadKey).Text)})
+	f.tell(computers.Key{Recipient: joining.RecipientOf(f.last().(computers.ReadKey).Text)})
 	f.sent = nil
 }
 
@@ -72,7 +73,7 @@ func TestAForgottenPINIsReplacedAndToldForAWeek(t *testing.T) {
 	f.press(nextID) // the manager is first
 	f.write(pinID, "123456")
 	f.press(nextID)
-	f.on(place(forgotNew))
+	f.on(string(forgotNew))
 	f.chooses("580317")
 	if f.m.needsSignIn() || f.m.auth.who != "zofia" || f.m.auth.forgot.key != "" {
 		t.Fatalf("the window is not Zofia's, or keeps the key:\n%s", f.all())
@@ -81,7 +82,7 @@ func TestAForgottenPINIsReplacedAndToldForAWeek(t *testing.T) {
 		f.press(string(tab))
 		f.shows("the recovery key gave a PIN to Zofia")
 	}
-	if f.m.now = f.now.Add(machines.KeyUseShownFor); f.m.keyNotice() != nil {
+	if f.tell(feed.Tick{Now: f.now.Add(machines.KeyUseShownFor)}); f.m.computers.WithNotices(nil, f.m.window()) != nil {
 		t.Error("the notice outlasts its week")
 	}
 }
@@ -100,7 +101,7 @@ func TestTheKeyDoesNotSetTheOldPINAgain(t *testing.T) {
 		t.Fatalf("the digits are compared with %+v", i.Old)
 	}
 	f.tell(signin.Checked{Tag: i.Tag, Right: true})
-	f.on(place(forgotNew))
+	f.on(string(forgotNew))
 	f.shows("This is your old PIN")
 	if !f.m.needsSignIn() {
 		t.Fatal("the window has opened")
@@ -143,11 +144,11 @@ func TestASuccessorCannotUndoTheirOwnAppointment(t *testing.T) {
 func TestAnotherKeyOrAnAbandonedOneOpensNothing(t *testing.T) {
 	f := forget(t)
 	f.typesKey(forget(t).key)
-	f.on(place(forgotKey))
+	f.on(string(forgotKey))
 	f.shows("This is not the recovery key of this office")
 	f.press(backID)
 	f.typesKey(f.key)
-	f.on(place(forgotWho))
+	f.on(string(forgotWho))
 	f.wait(forgotIdle + time.Second)
 	f.on("sign_in_name")
 	if f.m.auth.forgot.key != "" {

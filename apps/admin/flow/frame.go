@@ -2,7 +2,6 @@ package flow
 
 import (
 	"cmp"
-	"slices"
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
@@ -44,6 +43,8 @@ func (m Model) Page() page.Page {
 // tabPage returns the current page without its frame.
 func (m Model) tabPage() (p page.Page) {
 	switch {
+	case m.needsSignIn() && m.rescues():
+		p, _ = m.shown()
 	case m.needsSignIn():
 		p = m.signInPage()
 		p.Help = "pins"
@@ -51,24 +52,22 @@ func (m Model) tabPage() (p page.Page) {
 		p, _ = m.screensPage()
 		p.Top, p.Help = append(m.offlineAlarm(), p.Top...), "alerts"
 	default:
-		p, _ = m.afterRestore(m.shown())
+		p, _ = m.shown()
 	}
 	return p
 }
 
 // shown returns the current section's page and whether it is the top-level one.
 func (m Model) shown() (p page.Page, first bool) {
-	build := tabOf(m.tab).page
-	if build == nil {
-		return m.ownPage(), m.at == overview
+	if p, first = tabOf(m.tab).page(m); m.tab == section.Computers { // it has these notes already
+		return p, first
 	}
-	p, first = build(m)
 	p.Top = append(m.offlineAlarm(), p.Top...)
-	if first && m.tab == section.Now {
-		p.Top = slices.Concat(p.Top, m.fileNotice(), m.keyNotice(), m.pinsOffNotice())
-	}
 	if first && m.runsOffice() {
 		p.Top = append(m.screenAlarm(), p.Top...)
+	}
+	if first && m.tab == section.Now {
+		p.Top = m.computers.WithNotices(p.Top, m.window())
 	}
 	return p, first
 }

@@ -6,6 +6,7 @@ import (
 	"okienko/apps/admin/flow/appointments"
 	"okienko/apps/admin/flow/audit"
 	"okienko/apps/admin/flow/backups"
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/online"
@@ -16,9 +17,7 @@ import (
 	"okienko/apps/admin/flow/statistics"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/version"
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/forecastcache"
-	"okienko/internal/ui/keypaper"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/signin"
 	"okienko/office/machines"
@@ -52,27 +51,12 @@ type Model struct {
 	look        page.Look
 	now         queue.Moment
 	begun       queue.Moment
-	damagedAt   queue.Moment // see noteDamage
 	office      register
 	known       bool // the office's state has been received
 	contact     feed.Contact
 	client      string // this window's name in the log
-	health      Health
-	programs    programs
-	shot        screenshot
-	at          place
-	chosen      machines.ID
-	typed       string // text of the page's only field
-	line        page.Line
-	pending     string      // tag of the command in flight
-	next        place       // page to show when it succeeds
-	done        phrase.Text // said then
 	seq         int
-	invite      invite
-	rescue      rescue
-	paper       keypaper.Model // a new recovery key being written down
-	replacesKey bool           // the office already had a recovery key
-	recipient   string         // recipient of the new key
+	computers   computers.Model
 	statistics  statistics.Model
 	tab         section.Entry
 	opened      section.Entry // the last whose section was told that it is shown
@@ -106,14 +90,15 @@ func New(cfg Config) Model {
 		cfg.Zone = time.UTC
 	}
 	m := Model{
-		cfg: cfg, look: page.NewLook(cfg.Languages).Remembered(cfg.Look.Lang, cfg.Look.Contrast), at: overview, next: overview, tab: section.Computers,
-		zoom:    zoomWithin(cfg.Look.Zoom),
-		setup:   setup.New(setup.Config{Zone: cfg.Zone, Example: cfg.Example, Office: cfg.Office, Drafts: cfg.Drafts}),
-		content: content.New(content.Config{Zone: cfg.Zone, Self: string(cfg.Self), Drafts: cfg.Writings}),
-		screens: screens.New(),
-		online:  online.New(),
-		watch:   now.New(now.Config{Zone: cfg.Zone, Self: string(cfg.Self), Read: cfg.Read}),
-		staff:   staff.New(cfg.Zone), audit: audit.New(cfg.Zone), auth: authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
+		cfg: cfg, look: page.NewLook(cfg.Languages).Remembered(cfg.Look.Lang, cfg.Look.Contrast), tab: section.Computers,
+		zoom:      zoomWithin(cfg.Look.Zoom),
+		computers: computers.New(computers.Config{CanRescue: cfg.CanRescue, Build: cfg.Build}),
+		setup:     setup.New(setup.Config{Zone: cfg.Zone, Example: cfg.Example, Office: cfg.Office, Drafts: cfg.Drafts}),
+		content:   content.New(content.Config{Zone: cfg.Zone, Self: string(cfg.Self), Drafts: cfg.Writings}),
+		screens:   screens.New(),
+		online:    online.New(),
+		watch:     now.New(now.Config{Zone: cfg.Zone, Self: string(cfg.Self), Read: cfg.Read}),
+		staff:     staff.New(cfg.Zone), audit: audit.New(cfg.Zone), auth: authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
 	}
 	m.appointments, m.backups, m.help = appointments.New(), backups.New(), newHelpCalls()
 	m.statistics = statistics.New()

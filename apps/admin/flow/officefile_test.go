@@ -2,6 +2,7 @@ package flow
 
 import (
 	"testing"
+	"time"
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
@@ -20,14 +21,14 @@ func TestAnAdoptedFileIsToldUntilItIsUndone(t *testing.T) {
 		g.press(string(tab))
 		g.shows("a file on Office replaced the office’s settings")
 	}
-	later := g.m
-	if later.now = g.now.Add(fileToldFor); later.fileNotice() != nil {
+	told := func(m Model) bool { return len(m.computers.WithNotices(nil, m.window())) > 0 }
+	if later, _ := Update(g.m, feed.Tick{Now: g.now.Add(24 * time.Hour)}); told(later) {
 		t.Error("the notice outlasts its day")
 	}
 	g.press(string(section.Services))
 	g.press("undo")
 	g.does(nextID)
-	if g.s.Queue.Plan.Name == file.Name || g.m.fileNotice() != nil {
+	if g.s.Queue.Plan.Name == file.Name || told(g.m) {
 		t.Errorf("the file still counts, or is still told:\n%s", g.all())
 	}
 }

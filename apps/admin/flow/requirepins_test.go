@@ -78,7 +78,7 @@ func TestPINsAreRequiredFromTomorrow(t *testing.T) {
 	}
 	for _, step := range []struct {
 		at   queue.Moment
-		page place
+		page string
 	}{{midnight - 1, "people"}, {midnight, "sign_in_name"}} {
 		g.now = step.at
 		g.give(queue.PassTime{})

@@ -33,21 +33,7 @@ func (m Model) outageNote() []page.Block {
 	return []page.Block{{Kind: page.Note, ID: "outage_note", Weight: page.Warning, Glyph: "globe", Text: text}}
 }
 
-func (m Model) dateAndTime(at queue.Moment) string { return m.date(at) + " " + m.clock(at) }
-
-// copiesAlarm warns while one running computer alone stores contacts or pictures, which the log does not hold.
-func (m Model) copiesAlarm() []page.Block {
-	if m.holderAlarm() != nil {
-		return nil // it has the same remedy
-	}
-	var names []string
-	for _, one := range m.list() {
-		if c, _ := m.condition(one.ID); one.Keeps && one.Trusted() && c.Reachable {
-			names = append(names, nameOf(one))
-		}
-	}
-	if len(names) != 1 || !m.contact.Current || !m.watch.Calendar().HasContacts() && !m.office.pictures {
-		return nil
-	}
-	return []page.Block{{Kind: page.Note, ID: "copies_alarm", Weight: page.Warning, Glyph: "warning", Text: phrase.T("copies.alarm", "Name", names[0])}}
+func (m Model) dateAndTime(at queue.Moment) string {
+	t := at.Time().In(m.cfg.Zone)
+	return t.Format(page.DateLayout) + " " + phrase.Clock(t)
 }

@@ -9,7 +9,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/machines"
 )
 
 func (g *guarded) happens(commands ...office.Command) {
@@ -75,17 +74,4 @@ func TestLostContactsAreListedUntilDismissed(t *testing.T) {
 	g.press(unreachedID)
 	g.does("dismiss_all")
 	g.shows("Nobody is left on this list.")
-}
-
-func TestOneCopyOfContactsIsAWarning(t *testing.T) {
-	m := withAppointments(t).m
-	m.office.machines = []machines.Machine{
-		{ID: "pc", Name: "PC", Role: machines.Admin, Keeps: true}, {ID: "desk", Role: machines.Desk, Keeps: true}, {ID: "kiosk", Role: machines.Kiosk, Keeps: true},
-	}
-	for _, deskIsOn := range []bool{true, false} {
-		m.health.Machines = []Condition{{ID: "pc", Reachable: true}, {ID: "desk", Reachable: deskIsOn}, {ID: "kiosk", Reachable: true}}
-		if warned := m.copiesAlarm() != nil; warned == deskIsOn {
-			t.Errorf("the second computer is on: %t; warned: %t", deskIsOn, warned)
-		}
-	}
 }

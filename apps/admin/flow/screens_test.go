@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
 	files "okienko/internal/sheets/report"
@@ -263,7 +264,7 @@ func TestATechnicianLooksAfterAScreen(t *testing.T) {
 		t.Fatalf("she lands on %s; alert offered: %v", g.m.Page().Name, offered)
 	}
 	g.s.Machines.Machines[1].Role = machines.Desk // a clerk's computer drives it
-	g.tell(feed.News{State: g.s, Now: g.now}, Programs{Running: []remote.Status{
+	g.tell(feed.News{State: g.s, Now: g.now}, computers.Programs{Running: []remote.Status{
 		{Machine: "foyer", Program: "desk"},
 		{Machine: "foyer", Program: "hall", Member: "a", Reason: signage.ByList, Showing: "Concert"},
 		{Machine: "gate", Program: "hall", FilesMissing: 2},
@@ -273,10 +274,10 @@ func TestATechnicianLooksAfterAScreen(t *testing.T) {
 	g.press("restart")
 	g.press("picture")
 	g.press("restart")
-	if want := (Order{remote.Order{Machine: "foyer", Program: "hall", Action: remote.Picture, Text: "foyer"}, "a"}); len(g.sent) != 1 || g.sent[0] != want {
+	if want := (computers.Order{remote.Order{Machine: "foyer", Program: "hall", Action: remote.Picture, Text: "foyer"}, "a"}); len(g.sent) != 1 || g.sent[0] != want {
 		t.Errorf("ordered %v", g.sent)
 	}
-	g.tell(Ordered{Machine: "foyer", Action: remote.Picture, Picture: image.NewGray(image.Rect(0, 0, 2, 1))})
+	g.tell(computers.Ordered{Machine: "foyer", Action: remote.Picture, Picture: image.NewGray(image.Rect(0, 0, 2, 1))})
 	if _, shown := g.m.Page().Block("picture"); !shown {
 		t.Error("no picture")
 	}
@@ -288,15 +289,15 @@ func TestASilentScreenIsAnAlarmOnlyInItsLitHours(t *testing.T) {
 	lit := signage.Schedule{Parts: []signage.DayPart{{From: hour, To: hour + 60}}}
 	g.screenSays(signage.SetScreen{Screen: "gate", Settings: signage.Settings{Lit: lit}})
 	others := []remote.Status{{Machine: "foyer", Program: "hall"}, {Machine: "stairs", Program: "hall"}}
-	g.tell(Programs{Running: append(others, remote.Status{Machine: "gate", Program: "hall"})})
-	since := g.m.clock(g.now)
+	g.tell(computers.Programs{Running: append(others, remote.Status{Machine: "gate", Program: "hall"})})
+	since := phrase.Clock(g.now.Time().In(g.m.cfg.Zone))
 	g.wait(time.Minute)
-	g.tell(Programs{Running: others})
+	g.tell(computers.Programs{Running: others})
 	if g.reads("not responding since " + since); len(g.m.screenAlarm()) != 1 {
 		t.Error("no alarm in its hours")
 	}
 	g.wait(time.Hour)
-	if g.tell(Programs{Running: others}); len(g.m.screenAlarm()) > 0 {
+	if g.tell(computers.Programs{Running: others}); len(g.m.screenAlarm()) > 0 {
 		t.Error("an alarm after its hours")
 	}
 }
@@ -305,9 +306,9 @@ func TestAScreenIsAddedFromItsTab(t *testing.T) {
 	g := managingScreens(t)
 	g.press("add_screen")
 	g.reads("in Screen settings")
-	g.write(nameID, "Library")
+	g.write("name", "Library")
 	g.press(nextID)
-	if want := (Invite{Name: "Library", Role: machines.Hall}); len(g.sent) != 1 || g.sent[0] != want {
+	if want := (computers.Invite{Name: "Library", Role: machines.Hall}); len(g.sent) != 1 || g.sent[0] != want {
 		t.Errorf("asked for %v", g.sent)
 	}
 }
@@ -405,7 +406,7 @@ func TestASourceFromAPresetTellsItsState(t *testing.T) {
 	g.screenSays(signage.LeaseSources{Machine: "a"})
 	told := signage.ReportSource{Machine: "a", Source: s.ID, Address: s.Address}
 	g.screenSays(told)
-	g.reads("Answered at " + g.m.clock(g.now) + ": no warnings.")
+	g.reads("Answered at " + phrase.Clock(g.now.Time().In(g.m.cfg.Zone)) + ": no warnings.")
 	for _, told.Failure = range signage.Failures() {
 		if g.screenSays(told); strings.Contains(g.all(), "screens.") {
 			t.Errorf("%s has no text:\n%s", told.Failure, g.all())
@@ -543,4 +544,26 @@ func TestTheSearchFindsScreensAndSourcesAndLosesNoSettings(t *testing.T) {
 	g.write("tags", "first floor")
 	find("proof of play")
 	g.reads("stairs", "first floor", "Save or discard")
+}
+
+func TestAHiddenLinkIsKeptOrPastedWhole(t *testing.T) {
+	const hint = "https://cal.example/…basic.ics"
+	for typed, saved := range map[string]bool{hint: true, hint + "x": false, "https://cal.example/new/basic.ics": true} {
+		g := managingScreens(t)
+		g.s.Signage.Sources = []signage.Source{{
+			Origin: signage.Origin{ID: "s", Name: "Kalendarz", Format: signage.ICalendar, Address: hint},
+			Link:   signage.Link{To: []string{"age1"}, Box: []byte("box")},
+		}}
+		g.tell(feed.News{State: g.s, Now: g.now})
+		g.press("sources")
+		g.picks("source_list", "s")
+		g.press("source_form")
+		g.tell(page.Typed{ID: "address", Text: typed})
+		g.press(nextID)
+		g.runIntents()
+		source, _ := g.s.Signage.Source("s")
+		if field, _ := g.m.Page().Block("address"); field.Fault.Empty() != saved || (source.Address == typed) != saved || source.Link.Sealed() != (source.Address == hint) {
+			t.Errorf("%s: %+v, and the form says %v", typed, source, field.Fault)
+		}
+	}
 }

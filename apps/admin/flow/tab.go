@@ -51,21 +51,16 @@ func (m Model) window() section.Window {
 // updateTabs passes a message to every section.
 func (m Model) updateTabs(msg Msg) (_ Model, all []Intent) {
 	for _, t := range tabs() {
-		if t.update != nil {
-			var more []Intent
-			m, more = t.update(m, msg)
-			all = append(all, more...)
-		}
+		var more []Intent
+		m, more = t.update(m, msg)
+		all = append(all, more...)
 	}
 	return m, all
 }
 
 // updateShown passes a message to the section that is shown.
 func (m Model) updateShown(msg Msg) (Model, []Intent) {
-	if update := tabOf(m.tab).update; update != nil {
-		return update(m, msg)
-	}
-	return m.update(msg)
+	return tabOf(m.tab).update(m, msg)
 }
 
 // open turns to an entry, if it is offered to the person at the window.

@@ -1,7 +1,37 @@
 package flow
 
-import "okienko/apps/admin/flow/section"
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/computers"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/ui/page"
+)
 
 func computersTab() tab {
-	return tab{entries: []section.Entry{section.Computers}, update: nil, page: nil}
+	return tab{
+		entries: []section.Entry{section.Computers},
+		update:  Model.updateComputers,
+		page:    func(m Model) (page.Page, bool) { return m.computers.Page(m.window()), m.computers.Home() },
+		hits:    func(m Model) []section.Hit { return m.computers.Hits(m.window()) },
+		badge:   func(m Model, _ section.Entry) int { return m.computers.Badge(m.window()) },
+	}
 }
+
+func (m Model) updateComputers(msg Msg) (_ Model, intents []Intent) {
+	var keep []Intent
+	if m.computers, intents = computers.Update(m.computers, msg, m.window()); slices.Contains(intents, Intent(computers.SwitchOff{})) {
+		m, keep = m.keepDraft()
+	}
+	return m, append(keep, intents...)
+}
+
+// rescues reports whether the locked window shows the rescue in place of the sign-in. It stays locked:
+// the recovery key may bring a lost office back, and opens nothing else.
+func (m Model) rescues() bool {
+	return m.tab == section.Computers && m.computers.Rescuing() && !m.screens.Alerting()
+}
+
+func (m Model) offlineAlarm() []page.Block { return m.computers.OfflineAlarm(m.window()) }
+
+func (m Model) screenAlarm() []page.Block { return m.computers.ScreenAlarm(m.window()) }

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/online"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/ui/page"
@@ -10,7 +11,7 @@ func onlineTab() tab {
 	return tab{
 		entries: []section.Entry{section.Online},
 		update: func(m Model, msg Msg) (_ Model, intents []Intent) {
-			if programs, is := msg.(Programs); is {
+			if programs, is := msg.(computers.Programs); is {
 				msg = online.Running(programs.Running)
 			}
 			m.online, intents = online.Update(m.online, msg, m.window())

@@ -1,14 +1,11 @@
 package flow
 
 import (
-	"slices"
-
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/section"
-	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -32,7 +29,7 @@ func (m Model) forScreens() screens.Model {
 
 // updateScreens passes a message to the pages about screens. Their orders take the same way as those for computers.
 func (m Model) updateScreens(msg Msg) (Model, []Intent) {
-	if result, ok := msg.(Ordered); ok {
+	if result, ok := msg.(computers.Ordered); ok {
 		order := screens.Order{Screen: signage.ScreenID(result.Machine), Action: result.Action}
 		msg = screens.Ordered{Order: order, Picture: result.Picture, Why: result.Why}
 	}
@@ -40,7 +37,7 @@ func (m Model) updateScreens(msg Msg) (Model, []Intent) {
 	m.screens, intents = screens.Update(m.forScreens(), msg, m.window())
 	for n, i := range intents {
 		if i, ok := i.(screens.Order); ok {
-			intents[n] = m.order(m.machineOf(i.Screen), i.Action)
+			intents[n] = m.computers.OrderFor(i.Screen, i.Action)
 		}
 	}
 	return m, intents
@@ -50,30 +47,9 @@ func (m Model) screensPage() (page.Page, bool) {
 	return m.forScreens().Page(m.window()), m.screens.Home()
 }
 
-// machineOf returns the machine of a screen, which may have left the office. It is taken for a
-// display even if a clerk works at it too, so that orders go to the display's program.
-func (m Model) machineOf(id signage.ScreenID) machines.Machine {
-	one := machines.Machine{ID: machines.ID(id)}
-	if i := slices.IndexFunc(m.office.machines, func(v machines.Machine) bool { return v.ID == one.ID }); i >= 0 {
-		one = m.office.machines[i]
-	}
-	one.Role = machines.Hall
-	return one
-}
-
 func (m Model) device(id signage.ScreenID) screens.Device {
-	one := m.machineOf(id)
-	d := screens.Device{Name: nameOf(one), Heard: m.programs.seen.Last(one.ID), Missed: m.screenIsDark(one) || m.outOfOrder(one)}
-	if d.Status, d.Runs = m.program(one.ID, string(machines.Hall)); d.Status.InSetUp {
-		d.Trouble = phrase.T("admin.state_set_up")
-	}
-	d.Facts = func() []page.Row { return m.allFacts(one)[1:] } // the first is the state
-	for _, a := range []remote.Action{remote.Identify, remote.Picture, remote.Restart} {
-		if s, can := m.takesOrder(one, a); can && (s.Program == string(machines.Hall) || s.Program == remote.Watchdog) {
-			d.Takes = append(d.Takes, a)
-		}
-	}
-	return d
+	d := m.computers.Display(id, m.window())
+	return screens.Device{Name: d.Name, Heard: d.Heard, Missed: d.Missed, Runs: d.Runs, Status: d.Status, Trouble: d.Trouble, Facts: d.Facts, Takes: d.Takes}
 }
 
 // offersAlert reports whether the window has the button for an emergency. A locked one has it too,

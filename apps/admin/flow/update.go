@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
@@ -54,8 +55,6 @@ func take(m Model, msg Msg) (Model, []Intent) {
 		return m.closeAsked()
 	case DraftKept:
 		return m.draftKept(msg)
-	case BookingsReturned:
-		return m.bookingsReturned(msg), nil
 	}
 	if isUserInput(msg) {
 		m.acted, m.warned, m.auth.touched = true, false, m.now
@@ -94,10 +93,11 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.open(section.Open{Entry: section.Entry(id)})
 	case isForSearch(msg):
 		return m.updateSearch(msg)
-	case id == returnID:
-		return m.returnBookings()
 	case strings.HasPrefix(id, listPrefix):
 		return m.open(section.Open{Entry: section.Appointments, Item: id[len(listPrefix):]})
+	}
+	if to, is := computers.Link(pressed.ID); is {
+		return m.open(to)
 	}
 	switch msg := msg.(type) {
 	case content.Dropped:

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/displaced"
 	"okienko/internal/status/remote"
 	"okienko/office/booking"
@@ -75,7 +76,7 @@ func missedMail(s *booking.State) {
 func withWeb(msgs ...flow.Msg) flow.Model {
 	s := town()
 	s.Machines.Machines[3] = machine("m-4", "Serwer WWW", machines.Web, false)
-	return window(s, health(), append([]flow.Msg{flow.Programs{Running: []remote.Status{{Machine: "m-4", Program: "web"}}}, pick("m-4")}, msgs...)...)
+	return window(s, health(), append([]flow.Msg{computers.Programs{Running: []remote.Status{{Machine: "m-4", Program: "web"}}}, pick("m-4")}, msgs...)...)
 }
 
 // appointmentScenes returns the pages about offers, displaced people and the web program.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/office"
@@ -18,28 +19,27 @@ func careScenes() map[string]flow.Model {
 	kiosk := remote.Status{
 		Machine: "m-2", Program: "kiosk", Version: build.String(), Started: morning.Add(-290 * time.Hour), Printer: "paper-low", Sound: remote.SoundOK,
 	}
-	running := flow.Programs{Running: []remote.Status{kiosk, {Machine: "m-2", Program: remote.Watchdog, Crashes: 1}}}
-	gaveUp := flow.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Watchdog, Crashes: 5, GaveUp: true, Started: kiosk.Started}}}
+	running := computers.Programs{Running: []remote.Status{kiosk, {Machine: "m-2", Program: remote.Watchdog, Crashes: 1}}}
+	gaveUp := computers.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Watchdog, Crashes: 5, GaveUp: true, Started: kiosk.Started}}}
 	asking := kiosk
 	asking.InSetUp, asking.Printer = true, ""
 	h := health()
 	h.Machines[1].BackupFolder, h.Machines[1].Version = "/mnt/kopie/okienko", build.String()
-	inspect := func(p flow.Programs, more ...flow.Msg) flow.Model {
-		return window(town(), h, append([]flow.Msg{p, pick("m-2"), press("inspect")}, more...)...)
+	inspect := func(p computers.Programs, more ...flow.Msg) flow.Model {
+		return window(town(), h, append([]flow.Msg{p, pick("m-2")}, more...)...)
 	}
 	ended, aMinuteLater := endedKiosk()
 	return map[string]flow.Model{
-		"machine":            inspect(running, flow.Ordered{Machine: "m-2", Action: remote.Picture, Picture: kioskScreen()}),
+		"machine":            inspect(running, computers.Ordered{Machine: "m-2", Action: remote.Picture, Picture: kioskScreen()}),
 		"machine-down":       inspect(gaveUp, press("restart")),
 		"out-of-order":       window(town(), h, gaveUp, pick("m-2")),
-		"backup-folder":      inspect(running, press("backup_folder"), write("backup_folder", "/mnt/nas"), flow.BackupFolderChosen{Why: "refusal.backup_folder_missing"}),
-		"machine-set-up":     inspect(flow.Programs{Running: []remote.Status{asking}}),
-		"machine-no-picture": inspect(running, flow.Ordered{Machine: "m-2", Action: remote.Picture, Why: "admin.line_no_picture"}),
+		"machine-set-up":     inspect(computers.Programs{Running: []remote.Status{asking}}),
+		"machine-no-picture": inspect(running, computers.Ordered{Machine: "m-2", Action: remote.Picture, Why: "admin.line_no_picture"}),
 		"ended":              window(ended, health(), append(aMinuteLater, pick("m-2"))...),
 		"ended-figures":      countedIn(ended, aMinuteLater...),
 		"roll-out":           rollOut(),
 		"upgrade":            upgrade(),
-		"about":              keyed(way("about")),
+		"about":              keyed(press("about")),
 	}
 }
 
@@ -50,7 +50,7 @@ func endedKiosk() (*office.State, []flow.Msg) {
 	s.Queue.Day.Open = true
 	s.Machines.Machines[1].Processes = []machines.Process{{Place: "kiosk-1"}}
 	s.Machines.Machines[2] = machine("m-3", "Serwerownia", machines.Desk, true)
-	service := flow.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Service}}}
+	service := computers.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Service}}}
 	return s, []flow.Msg{service, feed.Tick{Now: morning.Add(time.Minute)}, service}
 }
 
@@ -70,8 +70,8 @@ func kioskScreen() image.Image {
 func rollOut() flow.Model {
 	s := town()
 	s.Machines.Invitations = []machines.Invitation{{ID: code.Invitation, Places: 14, Tries: machines.Tries, Expires: morning.Add(time.Hour)}}
-	return window(s, health(), press("more"), way("roll_out"), choose("role", 1), write("places", "14"), press("next"),
-		flow.FileSaved{Path: "/home/anna/Dokumenty/okienko-answers-desk.yaml"})
+	return window(s, health(), press("roll_out"), choose("role", 1), write("places", "14"), press("next"),
+		computers.FileSaved{Path: "/home/anna/Dokumenty/okienko-answers-desk.yaml"})
 }
 
 // upgrade is an office in which the manager's computer and one desk have the new version.
@@ -83,5 +83,5 @@ func upgrade() flow.Model {
 	for i := range s.Machines.Machines {
 		s.Machines.Machines[i].Processes = []machines.Process{{Place: "desk-1"}}
 	}
-	return window(s, h, press("more"), way("upgrade"))
+	return window(s, h, press("upgrade"))
 }

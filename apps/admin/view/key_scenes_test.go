@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/office/machines"
 )
 
@@ -20,8 +21,8 @@ func keyScenes() map[string]flow.Model {
 	}
 	risky.BackupsLocal = true
 	return map[string]flow.Model{
-		"forgot-key": door(press("forgot"), write("recovery_key", "AGE-SECRET-KEY-1 7K2F MQ4D"), flow.Key{Why: "rescue.why_part"}),
-		"forgot-who": door(press("forgot"), flow.Key{Recipient: "age1paper"}, write("who", "Zof")),
+		"forgot-key": door(press("forgot"), write("recovery_key", "AGE-SECRET-KEY-1 7K2F MQ4D"), computers.Key{Why: "rescue.why_part"}),
+		"forgot-who": door(press("forgot"), computers.Key{Recipient: "age1paper"}, write("who", "Zof")),
 		"key-used":   window(used, risky),
 	}
 }

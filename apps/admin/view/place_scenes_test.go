@@ -44,14 +44,14 @@ func placeScenes() map[string]flow.Model {
 	adrift.Machines[2].Adrift, adrift.Machines[2].Votes = time.Hour, false
 	return map[string]flow.Model{
 		"adrift":        window(town(), adrift, pick("m-3")),
-		"secrets-known": window(stolen, health(), press("more"), way("secrets")),
+		"secrets-known": window(stolen, health(), press("secrets")),
 		"office-files":  window(replaced, planted, pick("m-3")),
 		"accounts-read": window(open, health()),
 		"add-display":   window(town(), health(), press("add"), write("name", "Ekran na piętrze"), choose("role", 2)),
-		"roll-displays": window(town(), health(), press("more"), way("roll_out"), choose("role", 2), choose("stands", 1)),
+		"roll-displays": window(town(), health(), press("roll_out"), choose("role", 2), choose("stands", 1)),
 		"place-alarms":  window(unsaid, held, pick("m-3")),
-		"stands":        window(unsaid, health(), pick("m-3"), press("inspect"), press("stands")),
-		"secrets":       window(demoted(), health(), press("more"), way("secrets"), press("next")),
+		"stands":        window(unsaid, health(), pick("m-3"), press("stands")),
+		"secrets":       window(demoted(), health(), press("secrets"), press("next")),
 		"link-hidden":   window(demoted(), health(), press("tab_screens"), press("sources"), page.Picked{ID: "source_list", Row: "s"}, press("source_form")),
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/office/machines"
@@ -14,7 +15,7 @@ import (
 func replaceScenes() map[string]flow.Model {
 	dead := health()
 	dead.Failures, dead.Machines[1].Reachable = 0, false
-	running := flow.Programs{
+	running := computers.Programs{
 		Running: []remote.Status{{Machine: "m-1", Program: "admin"}, {Machine: "m-5", Program: "desk"}},
 		Gone:    map[machines.ID]time.Duration{"m-2": 25 * time.Minute, "m-4": 66 * time.Hour},
 	}
@@ -43,6 +44,6 @@ func replaceScenes() map[string]flow.Model {
 		"replace":         window(town(), dead, pick("m-2"), press("replace")),
 		"remove-needed":   window(town(), dead, pick("m-3"), press("remove")),
 		"awaited":         window(town(), health(), stopped, feed.Tick{Now: morning.Add(time.Minute)}),
-		"switch-off-one":  window(books, health(), press("more"), way("switch_off")),
+		"switch-off-one":  window(books, health(), press("switch_off")),
 	}
 }

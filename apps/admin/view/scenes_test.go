@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/version"
 	"okienko/internal/ui/keypaper"
@@ -49,10 +50,10 @@ func town() *office.State {
 	return s
 }
 
-func health() flow.Health {
-	h := flow.Health{Known: true, Failures: 1, Backup: morning.Add(-9 * time.Hour)}
+func health() computers.Health {
+	h := computers.Health{Known: true, Failures: 1, Backup: morning.Add(-9 * time.Hour)}
 	for i, id := range []machines.ID{"m-1", "m-2", "m-3"} {
-		h.Machines = append(h.Machines, flow.Condition{
+		h.Machines = append(h.Machines, computers.Condition{
 			ID: id, Reachable: true, Votes: true, Leads: i == 0, DiskFree: uint64(112+31*i) * 1_000_000_000, Version: "0.3.0",
 		})
 	}
@@ -60,7 +61,7 @@ func health() flow.Health {
 }
 
 // window returns a window that has received the office's state.
-func window(s *office.State, h flow.Health, msgs ...flow.Msg) flow.Model {
+func window(s *office.State, h computers.Health, msgs ...flow.Msg) flow.Model {
 	m := flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: warsaw, Self: "m-1", CanRescue: true, Build: build, Handbook: true})
 	for _, msg := range append([]flow.Msg{
 		feed.Tick{Now: morning}, feed.News{State: s, Now: morning}, feed.Contact{Current: true}, h, press("tab_machines"),
@@ -70,17 +71,17 @@ func window(s *office.State, h flow.Health, msgs ...flow.Msg) flow.Model {
 	return m
 }
 
-func press(id string) flow.Msg          { return page.Pressed{ID: id} }
-func write(id, text string) flow.Msg    { return page.Typed{ID: id, Text: text} }
-func choose(id string, n int) flow.Msg  { return page.Chose{ID: id, Option: n} }
-func pick(id machines.ID) flow.Msg      { return page.Picked{ID: "machines", Row: string(id)} }
-func contact(c feed.Contact) flow.Msg   { return c }
-func trouble(t feed.Trouble) flow.Msg   { return feed.Contact{Current: true, Trouble: t} }
-func invited(m flow.Invited) flow.Msg   { return m }
-func arrived(a flow.Arrived) flow.Msg   { return a }
-func surveyed(s flow.Surveyed) flow.Msg { return s }
+func press(id string) flow.Msg               { return page.Pressed{ID: id} }
+func write(id, text string) flow.Msg         { return page.Typed{ID: id, Text: text} }
+func choose(id string, n int) flow.Msg       { return page.Chose{ID: id, Option: n} }
+func pick(id machines.ID) flow.Msg           { return page.Picked{ID: "machines", Row: string(id)} }
+func contact(c feed.Contact) flow.Msg        { return c }
+func trouble(t feed.Trouble) flow.Msg        { return feed.Contact{Current: true, Trouble: t} }
+func invited(m computers.Invited) flow.Msg   { return m }
+func arrived(a computers.Arrived) flow.Msg   { return a }
+func surveyed(s computers.Surveyed) flow.Msg { return s }
 
-var code = flow.Invited{
+var code = computers.Invited{
 	Invitation: "00112233445566778899aabbccddeeff", Code: "7KF-2MQ-X4D", Expires: morning.Add(9*time.Minute + 20*time.Second),
 	Text: "OKIENKO:04AB…", Address: "192.168.10.31:7411", QR: "OKIENKO:0G5T1S3B0C6DJ4H5M7R2Q9WX8ZK0V4E6F1N3P5A7B9C2D4E6F8G0H1J3K5M7N9P1Q3R5S7T9V2W4X6Y8Z0A2B4C6D8E1F3G5H7J9K2M4N6P8Q1R3S5T7V9W2X4Y6Z8",
 }
@@ -93,9 +94,9 @@ func atJoinCode(more ...flow.Msg) flow.Model {
 }
 
 // lostQuorum is the survey of an office that has lost its quorum.
-var lostQuorum = flow.Surveyed{
+var lostQuorum = computers.Surveyed{
 	Best: "m-1", Expected: 3,
-	Machines: []flow.Survivor{
+	Machines: []computers.Survivor{
 		{ID: "m-1", Name: "Sekretariat", Answers: true, Here: true, Newest: morning.Add(-40 * time.Minute)},
 		{ID: "m-2", Name: "Biletomat przy wejściu"},
 		{ID: "m-3", Name: "Ekran na parterze"},
@@ -103,10 +104,10 @@ var lostQuorum = flow.Surveyed{
 }
 
 // intactOffice returns the survey of an office that needs no recovery after all.
-func intactOffice() flow.Surveyed {
+func intactOffice() computers.Surveyed {
 	s := lostQuorum
 	s.Lives = true
-	s.Machines = []flow.Survivor{lostQuorum.Machines[0], {ID: "m-2", Name: "Biletomat przy wejściu", Answers: true, Newest: morning.Add(-40 * time.Minute)}, lostQuorum.Machines[2]}
+	s.Machines = []computers.Survivor{lostQuorum.Machines[0], {ID: "m-2", Name: "Biletomat przy wejściu", Answers: true, Newest: morning.Add(-40 * time.Minute)}, lostQuorum.Machines[2]}
 	return s
 }
 
@@ -115,9 +116,9 @@ func rescue(more ...flow.Msg) flow.Model {
 }
 
 // lostData is the survey of an office whose only voter has lost its data.
-var lostData = flow.Surveyed{
+var lostData = computers.Surveyed{
 	Best: "m-2", Expected: 3,
-	Machines: []flow.Survivor{
+	Machines: []computers.Survivor{
 		{ID: "m-1", Name: "Sekretariat", Answers: true, Here: true, Empty: true},
 		{ID: "m-2", Name: "Biletomat przy wejściu", Answers: true, Newest: morning.Add(-40 * time.Minute)},
 		{ID: "m-3", Name: "Ekran na parterze", Answers: true, Newest: morning.Add(-40 * time.Minute)},
@@ -126,7 +127,7 @@ var lostData = flow.Surveyed{
 
 // damaged is the window on that voter.
 func damaged(more ...flow.Msg) flow.Model {
-	return window(town(), flow.Health{}, append([]flow.Msg{contact(feed.Contact{Trouble: feed.BeingRepaired}), feed.Tick{Now: morning.Add(20 * time.Second)}}, more...)...)
+	return window(town(), computers.Health{}, append([]flow.Msg{contact(feed.Contact{Trouble: feed.BeingRepaired}), feed.Tick{Now: morning.Add(20 * time.Second)}}, more...)...)
 }
 
 // singleMachine is an office on one computer.
@@ -138,14 +139,12 @@ func singleMachine() flow.Model {
 	return window(s, h)
 }
 
-// keyed returns the "more" page of an office whose recovery key has not been verified.
+// keyed returns an office whose recovery key has not been verified.
 func keyed(msgs ...flow.Msg) flow.Model {
 	s := town()
 	s.Machines.Recovery = "age1town"
-	return window(s, health(), append([]flow.Msg{press("more")}, msgs...)...)
+	return window(s, health(), msgs...)
 }
-
-func way(row string) flow.Msg { return page.Picked{ID: "ways", Row: row} }
 
 // keyless is an office that was set up from files and has no recovery key.
 func keyless(sealed string, msgs ...flow.Msg) flow.Model {
@@ -154,18 +153,18 @@ func keyless(sealed string, msgs ...flow.Msg) flow.Model {
 	return window(s, h, msgs...)
 }
 
-var newKey flow.Msg = flow.Key{
+var newKey flow.Msg = computers.Key{
 	Printed: "AGE-SECRET-KEY-1 7K2F MQ4D 9XWB 3TRA P5NC 8GZH 1VEJ 6YSM 0Q4R 7T2W 9B5K 3DXF 8N1A 2C4E 5F", Recipient: "age1new",
 }
 
 // replaced is an office that has taken a new recovery key.
 func replaced() flow.Model {
-	m := keyed(way("new_key"), press("next"), newKey, press("next"))
+	m := keyed(press("new_key"), press("next"), newKey, press("next"))
 	for _, b := range m.Page().Left {
 		if b.Kind == page.Field {
 			line, _ := strconv.Atoi(b.Text.With["Line"])
 			place, _ := strconv.Atoi(b.Text.With["Place"])
-			_, lines := keypaper.Lines(newKey.(flow.Key).Printed)
+			_, lines := keypaper.Lines(newKey.(computers.Key).Printed)
 			m, _ = flow.Update(m, write(b.ID, strings.Fields(lines[line-1])[place-1]))
 		}
 	}
@@ -182,7 +181,7 @@ func switchingOff() flow.Model {
 	s.Queue.Index()
 	h := health()
 	h.Failures, h.Machines = 0, h.Machines[:1]
-	return window(s, h, press("more"), way("switch_off"))
+	return window(s, h, press("switch_off"))
 }
 
 // troubled is an office with something wrong on every computer.
@@ -203,18 +202,6 @@ func repairing() flow.Model {
 	return window(s, h, trouble(feed.NoTrouble), pick("m-2"))
 }
 
-// failingBackups is an office whose backups do not work.
-func failingBackups() flow.Model {
-	s, h := town(), health()
-	s.Machines.Recovery = "age1"
-	for i := range s.Machines.Machines {
-		s.Machines.Machines[i].Joined = morning.Add(-100 * 24 * time.Hour)
-	}
-	h.Machines[0].BackupFails, h.Machines[0].BackupNoSpace = true, true
-	h.Backup = morning.Add(-61 * time.Hour)
-	return window(s, h)
-}
-
 // copied has a kiosk whose disk was copied.
 func copied() flow.Model {
 	s := town()
@@ -231,47 +218,45 @@ func scenes() map[string]flow.Model {
 		"guest":          window(town(), health(), pick("m-4")),
 		"weak":           singleMachine(),
 		"off":            off(),
-		"more":           keyed(),
-		"no-paper":       keyed(press("back")),
-		"key-check":      keyed(way("check_key"), write("recovery_key", "AGE-SECRET-KEY-1 7K2F"), press("next"), flow.Key{Recipient: "age1other"}),
+		"no-paper":       keyed(),
+		"key-check":      keyed(press("check_key"), write("recovery_key", "AGE-SECRET-KEY-1 7K2F"), press("next"), computers.Key{Recipient: "age1other"}),
 		"key-none":       keyless("key"),
-		"key-no-file":    keyless("", press("more")),
-		"key-first":      keyless("key", press("more"), way("new_key")),
-		"key-new":        keyed(way("new_key")),
-		"key-shown":      keyed(way("new_key"), press("next"), newKey),
-		"key-prove":      keyed(way("new_key"), press("next"), newKey, press("next")),
+		"key-no-file":    keyless("", press("new_key")),
+		"key-first":      keyless("key", press("new_key")),
+		"key-new":        keyed(press("new_key")),
+		"key-shown":      keyed(press("new_key"), press("next"), newKey),
+		"key-prove":      keyed(press("new_key"), press("next"), newKey, press("next")),
 		"key-kept":       replaced(),
 		"switch-off":     switchingOff(),
 		"ailing":         troubled(),
 		"mending":        repairing(),
-		"unsaved":        failingBackups(),
 		"copied":         copied(),
 		"connecting":     noPeers(),
-		"rename":         window(town(), health(), pick("m-2"), press("rename")),
+		"rename":         window(town(), health(), pick("m-2"), write("name:m-2", "Pokój 14")),
 		"remove":         window(town(), health(), pick("m-2"), press("remove"), write("name", "Biletomat"), press("next")),
 		"add":            window(town(), health(), press("add"), write("name", "Biletomat na piętrze"), choose("role", 0)),
 		"code":           atJoinCode(),
-		"compare":        atJoinCode(arrived(flow.Arrived{Machine: "m-6", Digits: "482913", Address: "192.168.10.31"})),
+		"compare":        atJoinCode(arrived(computers.Arrived{Machine: "m-6", Digits: "482913", Address: "192.168.10.31"})),
 		"welcomed":       welcomed(),
 		"lost":           window(town(), health(), press("lost")),
 		"damaged":        damaged(),
 		"damaged-lost":   damaged(press("lost")),
-		"no-leader":      window(town(), flow.Health{}, contact(feed.Contact{}), press("lost"), press("next"), surveyed(lostData)),
+		"no-leader":      window(town(), computers.Health{}, contact(feed.Contact{}), press("lost"), press("next"), surveyed(lostData)),
 		"damaged-survey": damaged(press("lost"), press("next"), surveyed(lostData)),
 		"survey":         rescue(),
 		"spared":         rescue(surveyed(intactOffice())),
-		"unrescued":      rescue(press("next"), write("recovery_key", key), press("next"), write("name", "urząd gminy lesznowola"), press("next"), flow.Rescued{Why: "rescue.why_key"}),
+		"unrescued":      rescue(press("next"), write("recovery_key", key), press("next"), write("name", "urząd gminy lesznowola"), press("next"), computers.Rescued{Why: "rescue.why_key"}),
 		"key":            rescue(press("next"), write("recovery_key", "OKIENKO-KLUCZ 7K2F"), press("next")),
 		"agree":          rescue(press("next"), write("recovery_key", key), press("next")),
 		"rescuing":       rescue(press("next"), write("recovery_key", key), press("next"), write("name", "urząd gminy lesznowola"), press("next")),
-		"rescued":        rescue(press("next"), write("recovery_key", key), press("next"), write("name", "urząd gminy lesznowola"), press("next"), flow.Rescued{}),
+		"rescued":        rescue(press("next"), write("recovery_key", key), press("next"), write("name", "urząd gminy lesznowola"), press("next"), computers.Rescued{}),
 	}
 }
 
 // off has three computers, one of which does not answer.
 func off() flow.Model {
 	h := health()
-	h.Failures, h.Machines[1] = 0, flow.Condition{ID: "m-2"}
+	h.Failures, h.Machines[1] = 0, computers.Condition{ID: "m-2"}
 	return window(town(), h, pick("m-2"))
 }
 
@@ -289,7 +274,7 @@ func welcomed() flow.Model {
 	s := town()
 	s.Machines.Machines = append(s.Machines.Machines, machine("m-6", "Biletomat na piętrze", machines.Kiosk, true))
 	s.Machines.Invitations = []machines.Invitation{{ID: code.Invitation, Machine: "m-6"}}
-	m := atJoinCode(arrived(flow.Arrived{Machine: "m-6", Digits: "482913", Address: "192.168.10.31"}), press("next"))
+	m := atJoinCode(arrived(computers.Arrived{Machine: "m-6", Digits: "482913", Address: "192.168.10.31"}), press("next"))
 	m, _ = flow.Update(m, feed.News{State: s, Now: morning})
 	return m
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/screens"
 	"okienko/internal/signage/slide"
 	"okienko/internal/signage/source"
@@ -73,8 +74,8 @@ func amongScreens(s *office.State, msgs ...flow.Msg) flow.Model {
 	}
 	m := flow.New(flow.Config{Languages: pagetest.Languages, Zone: warsaw, Self: "m-1", Presets: source.Presets, Folder: "/home/anna/Dokumenty"})
 	msgs = append([]flow.Msg{
-		feed.News{State: s, Now: morning.Add(-time.Minute)}, feed.Contact{Current: true}, health(), flow.Programs{Running: running},
-		feed.Tick{Now: morning}, flow.Programs{Running: running[:4]}, press("tab_screens"),
+		feed.News{State: s, Now: morning.Add(-time.Minute)}, feed.Contact{Current: true}, health(), computers.Programs{Running: running},
+		feed.Tick{Now: morning}, computers.Programs{Running: running[:4]}, press("tab_screens"),
 	}, msgs...)
 	for _, msg := range msgs {
 		var intents []flow.Intent
@@ -100,7 +101,7 @@ func screensScenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"screens":         amongScreens(calm),
 		"screens-alerted": amongScreens(alerted),
-		"screen":          amongScreens(calm, foyer, press("picture"), flow.Ordered{Machine: "s-2", Action: remote.Picture, Picture: kioskScreen()}),
+		"screen":          amongScreens(calm, foyer, press("picture"), computers.Ordered{Machine: "s-2", Action: remote.Picture, Picture: kioskScreen()}),
 		"screen-settings": amongScreens(calm, foyer, press("screen_settings")),
 		"alert-own":       amongScreens(calm, press("alert"), row("ready", "own"), write("title_pl", "Gaz"), press("next")),
 		"screen-hours":    amongScreens(calm, foyer, press("screen_settings"), write("Friday", "do 20"), press("next")),

@@ -6,6 +6,7 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/audit"
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
@@ -149,11 +150,11 @@ func wrongPIN(left int) flow.Model {
 func staffScenes() map[string]flow.Model {
 	atLevel7 := working(staffed())
 	atLevel7.Machines.Level = queue.WayBackLevel - 1
-	withoutPIN := flow.Programs{Running: []remote.Status{{Machine: "m-2", Program: "kiosk", StaffPIN: remote.NoPIN}}}
+	withoutPIN := computers.Programs{Running: []remote.Status{{Machine: "m-2", Program: "kiosk", StaffPIN: remote.NoPIN}}}
 	all := map[string]flow.Model{
 		"door-names":      window(withPINs(), health()),
 		"door-pin":        window(withPINs(), health(), page.Picked{ID: "names", Row: "zofia"}, write("pin", "735")),
-		"door-pin-alarm":  window(withPINs(), health(), flow.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Watchdog, GaveUp: true}}}, page.Picked{ID: "names", Row: "zofia"}),
+		"door-pin-alarm":  window(withPINs(), health(), computers.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Watchdog, GaveUp: true}}}, page.Picked{ID: "names", Row: "zofia"}),
 		"door-wrong":      wrongPIN(3),
 		"door-locked":     window(withPINs(), health(), page.Picked{ID: "names", Row: "anna"}),
 		"door-lost":       window(withPINs(), health(), contact(feed.Contact{Since: morning.Add(-time.Minute)})),
@@ -169,7 +170,7 @@ func staffScenes() map[string]flow.Model {
 		"staff-nobody":    window(town(), health(), press("tab_staff")),
 		"staff-planned":   window(prepared(morning.Add(15*time.Hour)), health(), press("tab_staff")),
 		"staff-require":   window(prepared(0), health(), press("tab_staff"), press("require_pins")),
-		"kiosk-pin":       window(town(), health(), withoutPIN, pick("m-2"), press("inspect"), flow.KioskPINGiven{Machine: "m-2", Digits: "830194"}),
+		"kiosk-pin":       window(town(), health(), withoutPIN, pick("m-2"), press("inspect"), computers.KioskPINGiven{Machine: "m-2", Digits: "830194"}),
 		"kiosk-no-pin":    window(town(), health(), withoutPIN),
 		"staff-copy":      withNewPIN(window(staffed(), health()), "zofia"),
 		"staff-prove":     withNewPIN(window(staffed(), health()), "zofia", press("next"), write("digits", "830195"), press("next")),

@@ -1,9 +1,9 @@
 package devicesetup
 
 import (
-	"okienko/apps/admin/flow"
 	"okienko/internal/machine/secrets"
 	"okienko/internal/sys/statefile"
+	"okienko/internal/window/devicesetup/flow"
 	"okienko/office/machines"
 )
 

@@ -9,6 +9,7 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
+	"okienko/office/machines"
 )
 
 func TestAWrongClockIsToldInHumanUnits(t *testing.T) {
@@ -23,6 +24,17 @@ func TestAWrongClockIsToldInHumanUnits(t *testing.T) {
 		alarm, fact := i18n.Say("pl", m.alarms()[0].Text), i18n.Say("pl", m.clockAndDisk(Condition{ClockOff: off})[0].End)
 		if !strings.Contains(alarm, " o "+want+".") || !strings.HasSuffix(fact, " o "+want) {
 			t.Errorf("%v: %q and %q, want %q", off, alarm, fact, want)
+		}
+	}
+}
+
+func TestContactsOnOneRunningComputerAreAWarning(t *testing.T) {
+	w := open(t, keeper("a", "Office"), keeper("b", "Cellar"), machines.Machine{ID: "k", Role: machines.Kiosk, Keeps: true})
+	for _, c := range []struct{ contacts, second, warns bool }{{true, false, true}, {true, true, false}, {false, false, false}} {
+		w.m.office.contacts = c.contacts
+		w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b", Reachable: c.second}, {ID: "k", Reachable: true}}})
+		if said := w.textOf("copies_alarm"); (said != "") != c.warns {
+			t.Errorf("%+v: %q", c, said)
 		}
 	}
 }

@@ -24,8 +24,11 @@ func (m Model) details(one machines.Machine) []page.Block {
 	_, why := m.w.Forbids.Allow(screen.Item{}, machines.RenameMachine{})
 	name, fault := m.typedName(one)
 	blocks := append(m.pinNote(one), page.Block{
-		Kind: page.Field, ID: nameOfID + string(one.ID), Text: phrase.T("admin.field_name"), Value: name, Fault: fault, Hint: why, Off: !why.Empty(),
+		Kind: page.Field, ID: nameOfID + string(one.ID), Text: phrase.T("admin.field_name"), Value: name, Fault: fault, Off: !why.Empty(),
 	})
+	if !why.Empty() {
+		blocks = append(blocks, page.Block{Kind: page.Quiet, ID: "why", Text: why})
+	}
 	if one.Role != machines.Web {
 		blocks = append(blocks, page.Block{
 			Kind: page.Check, ID: stayID, Text: phrase.T("admin.do_stays_on"), On: one.StaysOn, Off: m.w.Forbids(machines.MarkStaysOn{}) != nil,

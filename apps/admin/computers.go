@@ -1,0 +1,75 @@
+package main
+
+import (
+	"context"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/apps/admin/flow/computers"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/keypaper"
+	"okienko/internal/window/appshell"
+	"okienko/internal/window/keysheet"
+	"okienko/office/machines"
+)
+
+// carryComputers performs an intent of the section Computers, and reports whether i is one.
+func (m *manager) carryComputers(ctx context.Context, i any) bool {
+	switch i := i.(type) {
+	case computers.Invite:
+		m.door.invite(i)
+	case computers.Decide:
+		m.door.decide(i)
+	case computers.CancelInvite:
+		m.door.shut()
+		m.link.Send(feed.Send{Command: machines.CancelInvitation{Invitation: i.Invitation}}, func(feed.Answered) {})
+	case computers.MakeKey:
+		m.loop.Send(newKey())
+	case computers.ReadKey:
+		m.loop.Send(readKey(i.Text))
+	case keypaper.Save:
+		m.loop.Send(keysheet.Save(i, time.Now()))
+	case keypaper.Open:
+		if appshell.OpenFile(m.app, i.Path) != nil {
+			m.loop.Send(keypaper.Saved(i)) // show the path instead
+		}
+	case computers.Order:
+		go m.order(ctx, i)
+	case computers.SaveAnswers:
+		go m.saveAnswers(ctx, i)
+	case computers.SaveSupport:
+		go m.saveSupport(ctx, i)
+	case computers.SwitchOff:
+		m.switchOff()
+	case computers.ReturnBookings:
+		go m.returnBookings(ctx, i)
+	case computers.Survey:
+		go m.rescuer.survey(ctx)
+	case computers.Rescue:
+		go m.rescuer.rescue(ctx, i)
+	case computers.Copy:
+		fyne.Do(func() { m.app.Clipboard().SetContent(i.Text) })
+	default:
+		return false
+	}
+	return true
+}
+
+// switchOff stops this machine's member and quits. On a restored copy, the first start then says that it stays off.
+func (m *manager) switchOff() {
+	if !supervisor.ByWindow(m.data) && !m.link.StopCopy() {
+		m.loop.Send(computers.RunsAsService{})
+		return
+	}
+	m.link.StopMember()
+	switch isCopy, err := m.link.KeepStopped(); {
+	case err != nil:
+		m.log.Warn("the restored copy will run again with its window", "error", err)
+	case isCopy:
+		m.link.Restart()
+		return
+	}
+	fyne.Do(m.app.Quit)
+}
