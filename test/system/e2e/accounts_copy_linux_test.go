@@ -115,7 +115,7 @@ func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
 	o.step("keep the copy after all", func() {
 		manager.points(words("stopped.do_resume"))
 		seesCopy()
-		manager.points("Ratuj urząd po awarii")
+		manager.opens(words("admin.do_rescue"))
 		manager.sees("przepadła na zawsze")
 		manager.presses("Return")
 		manager.sees("Odpowiada jeden komputer")

@@ -110,11 +110,7 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 	}
 
 	o.step("begin an office", func() { manager.start(); manager.foundsAnOffice(); manager.opensAnOffice() })
-	o.step("let the kiosk in", func() {
-		manager.admits(kiosk, machines.Kiosk)
-		kiosk.points(words("settings.no_printer"))
-		kiosk.points(words("desk.do.later"))
-	})
+	o.step("let the kiosk in", func() { manager.admits(kiosk, machines.Kiosk) })
 	o.step("learn that the secrets are open", func() {
 		manager.startsService()
 		usersService()
@@ -125,7 +121,7 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 		manager.startsService()
 		usersService()
 		manager.start()
-		manager.sees("Ratuj urząd", "F6")
+		manager.seesComputers()
 		must(t, lab.Until(manager.ctx, "the member to have moved", func() bool {
 			pass, _ := os.ReadFile(filepath.Join(manager.home, "okienko", "data", "identity", "pass.der"))
 			return len(pass) > 0
@@ -135,7 +131,7 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 			_, since, _ := strings.Cut(string(log), "has replaced the keys")
 			return strings.Contains(since, "msg=started")
 		}))
-		manager.sees("Ratuj urząd", "F6")
+		manager.seesComputers()
 		if !manager.seesGone(manager.ctx, "odczytać sekrety") {
 			t.Fatal("the warning stays")
 		}

@@ -138,8 +138,6 @@ func (n *newcomer) admits(other *newcomer, role machines.Role, answers ...func()
 	other.enters(code)
 	other.points(words("welcome.do_join"))
 	n.compares(other)
-	n.presses("Return")
-	other.points(words("welcome.do_start"))
 }
 
 // enters types a code, using the on-screen keyboard if there is no real one.

@@ -21,11 +21,7 @@ func TestTheFirstTwoDays(t *testing.T) {
 
 	o.step("begin an office", func() { manager.start(); manager.foundsAnOffice() })
 	o.step("go through the guide", manager.opensAnOffice)
-	o.step("let the kiosk in", func() {
-		manager.admits(kiosk, machines.Kiosk)
-		kiosk.points(words("settings.no_printer"))
-		kiosk.points(words("desk.do.later")) // the staff PIN
-	})
+	o.step("let the kiosk in", func() { manager.admits(kiosk, machines.Kiosk) })
 	o.step("let the display in", func() { manager.admits(hall, machines.Hall) })
 	o.step("let a desk in", func() { manager.admits(anna, machines.Desk) })
 	o.step("let another desk in", func() { manager.admits(jan, machines.Desk) })

@@ -87,7 +87,7 @@ func (n *newcomer) groups(sheet string) (first, second string) {
 
 // letsIn adds the other computer. The manager confirms only after both users have compared the
 // digits.
-func (n *newcomer) letsIn(other *newcomer, address string) {
+func (n *newcomer) letsIn(other *newcomer, address string, meanwhile ...func()) {
 	n.t.Helper()
 	name := "Kiosk"
 	if other.name == "hall" { // no two computers may have one name
@@ -97,15 +97,15 @@ func (n *newcomer) letsIn(other *newcomer, address string) {
 	other.sees("Dodaj ten komputer")
 	other.presses("Return")
 	other.typesCode(code, address)
-	n.compares(other)
+	n.compares(other, meanwhile...)
 }
 
 // asksForCode adds a computer, and reads the code for it. answers fill in the form after the role.
 func (n *newcomer) asksForCode(name string, role machines.Role, answers ...func()) string {
 	n.t.Helper()
-	n.sees("Ratuj urząd", "F6") // below the list of computers
+	n.seesComputers()
 	n.presses("F2")
-	n.sees("Jak go nazwiesz")
+	n.sees("będzie zawsze")
 	n.types(name)
 	n.presses("Tab")
 	for range slices.Index(machines.Roles(), role) + 1 {
@@ -146,10 +146,15 @@ func (n *newcomer) typesCode(code, address string) {
 
 func six(s string) bool { return len(s) == 6 }
 
-// compares checks that both screens show the same digits, and confirms.
-func (n *newcomer) compares(other *newcomer) {
+// compares checks that both screens show the same digits, and confirms. meanwhile is done at the
+// other computer before walking back.
+func (n *newcomer) compares(other *newcomer, meanwhile ...func()) {
 	n.t.Helper()
+	other.sees(words("welcome.compare_lead"))
 	there := other.copies(6, "0123456789", six)
+	for _, do := range meanwhile {
+		do()
+	}
 	n.sees("te same cyfry")
 	here := n.copies(6, "0123456789", six)
 	if here != there {
@@ -157,5 +162,29 @@ func (n *newcomer) compares(other *newcomer) {
 	}
 	n.savePicture("admin-compare")
 	n.points(words("admin.do_same"))
-	n.sees("należy teraz do urzędu")
+	if !n.seesGone(n.ctx, "te same cyfry") {
+		n.t.Fatal("the computer does not join")
+	}
+}
+
+// seesComputers turns to the list of computers.
+func (n *newcomer) seesComputers() {
+	n.t.Helper()
+	n.sees(words("computers.fact_seen"), "F6")
+}
+
+// selects shows a computer's details.
+func (n *newcomer) selects(name string) {
+	n.t.Helper()
+	n.opens(name)
+	n.sees(words("admin.field_name"))
+}
+
+// pointsBelow presses a button whose words a note above it may have too.
+func (n *newcomer) pointsBelow(key string) {
+	n.t.Helper()
+	n.strokes++
+	ctx, cancel := context.WithTimeout(n.ctx, 2*patience)
+	defer cancel()
+	must(n.t, n.TouchLastText(ctx, n.name, words(key)))
 }

@@ -45,14 +45,9 @@ func TestTheManagersComputerIsLost(t *testing.T) {
 	manager.sees("Wybierz teraz")
 	manager.presses("Escape") // later
 	manager.sees("dodano komputer")
-	manager.sees(words("admin.do_add"), "F6")
+	manager.seesComputers()
 	manager.sees("Nie odpowiada: Archiwum")
-	manager.points("Zarządzanie")                                // its row; the warning has its name too
-	manager.presses("Tab", "Tab", "Tab", "Tab", "Tab", "Return") // the last button, Remove…
-	manager.sees("Usunięcie: Archiwum")
-	manager.types("Archiwum")
-	manager.presses("Return")
-	manager.sees(words("admin.do_add"))
+	manager.removes("Archiwum")
 	copied = o.witness(manager.file)
 	copied.Until("the lost computer is removed", func(s *office.State) bool { return !s.Machines.Machines[0].Belongs() })
 	o.pin = zofiasFirstPIN
@@ -100,9 +95,7 @@ func TestTheOnlyManagerHasForgottenThePIN(t *testing.T) {
 // checksTheSheet has the office confirm its recovery key.
 func (n *newcomer) checksTheSheet(paper string) {
 	n.t.Helper()
-	n.sees(words("admin.do_add"), "F6")
-	must(n.t, n.TouchLastText(n.ctx, n.name, words("admin.do_more")))
-	n.points(words("admin.way_check_key"))
+	n.opens(words("admin.way_check_key"))
 	n.typesKey(paper)
 	n.sees(words("admin.key_kept"))
 	n.presses("Return")
@@ -111,9 +104,7 @@ func (n *newcomer) checksTheSheet(paper string) {
 // replacesRecoveryKey makes a new recovery key, and returns its sheet.
 func (n *newcomer) replacesRecoveryKey() (sheet string) {
 	n.t.Helper()
-	n.sees(words("admin.do_add"), "F6")
-	must(n.t, n.TouchLastText(n.ctx, n.name, words("admin.do_more")))
-	n.points(words("admin.way_new_key"))
+	n.opens(words("admin.way_new_key"))
 	n.points(words("admin.do_new_key"))
 	sheet = n.copiesTheKey()
 	n.sees(words("admin.title_key_kept"))

@@ -20,12 +20,9 @@ func TestARemovedComputerRejoins(t *testing.T) {
 	ctx, l, member := o.ctx, o.lab, o.program
 	manager := sitAt(t, ctx, l, "admin", "")
 	manager.foundsAnOffice("Tab", "Tab", "Right")
-	manager.sees("ma aktualne dane", "F6")
+	manager.sees(words("admin.state_current"), "F6")
 	kiosk := sitAt(t, ctx, l, "kiosk", kioskSettings)
 	manager.letsIn(kiosk, manager.address)
-	kiosk.sees("Nazywa się: Kiosk")
-	kiosk.presses("Return")
-	manager.presses("Return")
 	current(t, ctx, member, kiosk.file)
 
 	first := idOf(t, ctx, member, manager.file)
@@ -40,13 +37,11 @@ func TestARemovedComputerRejoins(t *testing.T) {
 	kiosk.sees(removedText)
 
 	manager.start()
-	manager.sees("ma aktualne dane", "F6")
+	manager.sees(words("admin.state_current"), "F6")
 	code := manager.asksForCode("Kiosk", machines.Kiosk)
 	kiosk.presses("Return") // from the page for residents to the form
 	kiosk.typesCode(code, manager.address)
 	manager.compares(kiosk)
-	kiosk.sees("Nazywa się: Kiosk")
-	kiosk.presses("Return")
 	current(t, ctx, member, kiosk.file)
 	if second := idOf(t, ctx, member, manager.file); second == first {
 		t.Errorf("it is back under its old name %s", first)

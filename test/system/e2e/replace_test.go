@@ -29,8 +29,8 @@ func TestADeadKioskIsReplaced(t *testing.T) {
 
 	kiosk := sitAt(t, ctx, o.lab, "kiosk", "kiosk: {}\n")
 	manager.sees("Nie odpowiada", "F6")
-	manager.sees(words("admin.do_add"))
-	manager.presses("Down", "Return", "Tab", "Tab", "Tab", "Tab", "Return") // the warning has the words of the row and the button too
+	manager.selects("Parter")
+	manager.pointsBelow("computers.do_replace")
 	manager.sees("Wymiana: Parter")
 	manager.presses("Return")
 	manager.sees("wpisz ten kod")
@@ -40,40 +40,30 @@ func TestADeadKioskIsReplaced(t *testing.T) {
 	_, members := o.papers(first)
 	kiosk.typesCode(code, members[0].Address)
 	manager.compares(kiosk)
-	kiosk.sees("Nazywa się: Parter")
-	kiosk.presses("Return")
-	kiosk.sees("rolkę papieru")
-	kiosk.presses("Tab", "Return")
-	_, err = paper.Wait(ctx, 1)
-	must(t, err)
-	kiosk.sees("Bilet wyszed")
-	kiosk.presses("Return")
-	for _, asks := range []string{"Wybierz PIN", "Powtórz"} {
-		kiosk.sees(asks)
-		kiosk.types("481527")
-		kiosk.presses("Return")
-	}
 	kiosk.sees(ownKiosk)
 	w.Until("the old one is removed", func(s *office.State) bool { return len(s.Machines.Present()) == 3 })
 	manager.presses("Return")
 	o.kiosk = kiosk
 	o.addsFront(first)
 	o.servesATicket(first, 3)
+	_, err = paper.Wait(ctx, 1) // nobody has told it the printer
+	must(t, err)
 
-	manager.removes("Magazyn", "Up")
-	manager.removes("Parter", "Down")
+	manager.removes("Magazyn")
+	manager.removes("Parter")
 	w.Until("the manager's computer and the desk are left", func(s *office.State) bool { return len(s.Machines.Present()) == 2 })
 	o.kiosk = nil
 	o.addsFront(first)
 	o.servesATicket(first, 1)
 }
 
-// removes removes the computer that is one arrow key from the selected one in the manager's list.
-func (n *newcomer) removes(name, arrow string) {
+// removes removes a computer from the office.
+func (n *newcomer) removes(name string) {
 	n.t.Helper()
-	n.sees(words("admin.do_add"))
-	n.presses(arrow, "Return", "Tab", "Tab", "Tab", "Tab", "Tab", "Return")
+	n.selects(name)
+	n.pointsBelow("admin.do_remove")
 	n.sees("Usunięcie: " + name)
 	n.types(name)
 	n.presses("Return")
+	n.sees(words("computers.fact_seen"))
 }

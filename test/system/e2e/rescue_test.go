@@ -12,9 +12,6 @@ import (
 	"okienko/test/kit/lab"
 )
 
-// The position of the rescue button on the computers page.
-const rescueX, rescueY = 150, 664
-
 // TestTheManagerRescuesTheOffice destroys the only voter. The manager recovers the office from the
 // other computer's window with the recovery key.
 func TestTheManagerRescuesTheOffice(t *testing.T) {
@@ -30,7 +27,7 @@ func TestTheManagerRescuesTheOffice(t *testing.T) {
 	o.burns()
 
 	manager.sees("Brak łączności z urzędem")
-	must(t, manager.Touch(o.ctx, rescueX, rescueY))
+	manager.opens(words("admin.do_rescue"))
 	manager.sees("przepadła na zawsze")
 	manager.presses("Return")
 	manager.sees("Odpowiada jeden komputer")
@@ -65,7 +62,7 @@ func TestTheManagerRescuesADamagedOffice(t *testing.T) {
 	manager := o.manages(damaged)
 	manager.sees("Kopia jest na", "F6")
 	manager.sees("Ratuj urząd po awarii")
-	must(t, manager.Touch(o.ctx, rescueX, rescueY))
+	manager.opens(words("admin.do_rescue"))
 	manager.sees("Samo sprawdzenie")
 	manager.presses("Return")
 	manager.sees("ma najnowsze dane")

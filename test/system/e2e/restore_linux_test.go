@@ -71,7 +71,7 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 		n.start()
 	}
 	must(t, lab.UntilSettled(ctx, program, manager.file, 3))
-	manager.sees("ma aktualne dane", "F6")
+	manager.sees(words("admin.state_current"), "F6")
 	manager.sees("kopia zastąpiła nowsze dane")
 	must(t, lab.Until(ctx, "the desk to be listed by its name", func() bool {
 		return strings.Contains(does(t, ctx, program, "machines", manager.file), "Pokoj")

@@ -30,10 +30,7 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 
 	hall := sitAt(t, ctx, l, "hall", "hall: {}\n")
 	manager.letsIn(hall, manager.address)
-	hall.sees("Nazywa się")
-	hall.presses("Return")
 	hall.sees("jest właśnie ustawiany")
-
 	manager.presses("Return")
 	manager.sees("jeszcze pusty", "F5")
 	manager.presses("Return") // step by step
@@ -41,16 +38,17 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	hall.seesOwnHall() // the only one, so there is no choice
 
 	kiosk := sitAt(t, ctx, l, "kiosk", "kiosk: {}\n")
-	manager.letsIn(kiosk, manager.address)
-	kiosk.sees("Nazywa się")
-	kiosk.presses("Return")
-	kiosk.sees("Na czym drukować")
-	kiosk.findsAPrinter()
-	for _, asks := range []string{"Wybierz PIN", "Powtórz"} {
-		kiosk.sees(asks)
-		kiosk.types("481527")
+	manager.letsIn(kiosk, manager.address, func() {
 		kiosk.presses("Return")
-	}
+		kiosk.sees("Na czym drukować")
+		kiosk.findsAPrinter()
+		for _, asks := range []string{"Wybierz PIN", "Powtórz"} {
+			kiosk.sees(asks)
+			kiosk.types("481527")
+			kiosk.presses("Return")
+		}
+		kiosk.sees(words("welcome.compare_lead"))
+	})
 	kiosk.sees(ownKiosk)
 	kiosk.opensStaffMenu("481527")
 

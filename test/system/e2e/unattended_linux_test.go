@@ -28,14 +28,16 @@ func TestADisplayLivesUnattended(t *testing.T) {
 	defer cancel()
 	manager := sitAt(t, ctx, l, "admin", "")
 	manager.foundsAnOffice("Tab", "Tab", "Right")
-	manager.sees("ma aktualne dane", "F6")
+	manager.sees(words("admin.state_current"), "F6")
 	hall := rollOutDisplay(manager, "Parter")
 	hall.seesTheBoard()
 
-	manager.inspects(words("admin.sound.no_sound"))
+	manager.sees(words("admin.sound.no_sound"))
+	manager.selects("Parter")
 	manager.points(words("admin.order.picture"))
 	manager.sees("Ekran o ")
 	manager.seesTheBoard()
+	manager.presses("Escape")
 	manager.points("Który to")
 	hall.sees("Parter")
 
@@ -47,15 +49,13 @@ func TestADisplayLivesUnattended(t *testing.T) {
 	}
 	hall.sees("Ten ekran nie działa")
 	manager.sees("5 w ciągu 10 minut")
-	manager.points(words("admin.order.restart"))
-	manager.sees("Naciśnij jeszcze raz")
-	manager.points(words("admin.order.restart"))
+	manager.pointsBelow("admin.order.restart")
+	manager.pointsBelow("computers.do_confirm")
 	if !hall.seesGone(ctx, "Ten ekran nie działa") {
 		t.Fatal("the display stays out of order")
 	}
 	hall.seesTheBoard()
 
-	manager.presses("Escape")
 	logs := manager.savesForSupport()
 	if !strings.Contains(logs, "watchdog.log") || !strings.Contains(logs, "signal: killed") || !strings.Contains(logs, `"role": "hall"`) {
 		t.Errorf("the file for support lacks the display:\n%s", logs)
@@ -69,15 +69,14 @@ func TestADisplayLivesUnattended(t *testing.T) {
 func rollOutDisplay(manager *newcomer, name string) *newcomer {
 	t, l := manager.t, manager.lab
 	t.Helper()
-	manager.points(words("admin.do_more"))
-	manager.points(words("admin.way_roll_out"))
-	manager.points(words("role.hall"))
-	manager.presses("Tab", "Tab")
+	manager.opens(words("admin.way_roll_out"))
+	manager.sees(words("admin.field_places"))
+	manager.presses("Right", "Right", "Right")
+	manager.sees("Gdzie stoi")
+	manager.presses("Tab", "Tab", "Tab")
 	manager.types("2")
 	manager.presses("Return")
 	manager.sees("Zapisano")
-	manager.presses("Escape")
-	manager.sees(words("admin.way_upgrade"))
 	manager.presses("Escape")
 	answers := filepath.Join(manager.home, "okienko-answers-hall.yaml")
 	text, err := os.ReadFile(answers)
@@ -95,22 +94,6 @@ func rollOutDisplay(manager *newcomer, name string) *newcomer {
 	return hall
 }
 
-// inspects opens the page of the display whose row has a text. An alarm that comes or goes moves the
-// rows, so another page may open first.
-func (n *newcomer) inspects(row string) {
-	n.t.Helper()
-	n.sees(row)
-	for {
-		n.points(row)
-		n.points(words("admin.do_inspect"))
-		n.sees(words("admin.order.restart"))
-		if found, err := n.Reads(n.ctx, n.name, words("admin.order.picture")); found && err == nil {
-			return
-		}
-		n.presses("Escape")
-	}
-}
-
 // seesTheBoard waits until the dark blues of a display, open or closed, fill a good part of the screen.
 func (n *newcomer) seesTheBoard() {
 	n.t.Helper()
@@ -120,8 +103,9 @@ func (n *newcomer) seesTheBoard() {
 		picture, err := n.Picture(ctx, n.name+"-colour")
 		must(n.t, err)
 		count := 0
-		for p := picture.Pix; len(p) >= 4; p = p[4:] {
-			if p[0] < 0x28 && p[1] < 0x42 && p[2] > 0x38 && p[2] < 0x66 {
+		for i := 0; i < len(picture.Pix); i += 4 {
+			pastSidebar := i%picture.Stride > picture.Stride/4
+			if p := picture.Pix[i:]; pastSidebar && p[0] < 0x28 && p[1] < 0x42 && p[2] > 0x38 && p[2] < 0x66 {
 				count++
 			}
 		}
@@ -144,8 +128,7 @@ func childOf(p *lab.Process) int {
 // savesForSupport saves the file for support, and returns the names and texts in it.
 func (n *newcomer) savesForSupport() string {
 	n.t.Helper()
-	n.points(words("admin.do_more"))
-	n.points("pomocy technicznej")
+	n.opens(words("admin.way_support"))
 	n.sees("Zapisano")
 	saved, _ := filepath.Glob(filepath.Join(n.home, "okienko-support-*.zip"))
 	if len(saved) != 1 {
