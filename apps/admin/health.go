@@ -58,8 +58,7 @@ func condition(h cluster.MachineHealth) computers.Condition {
 	return computers.Condition{
 		ID: h.Machine, Reachable: h.Reachable, Leads: h.Leads, Votes: h.Votes, Behind: behind(h),
 		Adrift: h.Adrift, DiskFree: h.DiskFree, DiskWarning: h.Trouble == feed.DiskFull || h.DiskFree > 0 && h.DiskFree < computers.DiskWarning,
-		BackupFails: h.BackupFails != "", BackupNoSpace: h.BackupFails == cluster.BackupNoSpace,
-		FileHeld: string(h.FileHeld), ClockOff: h.ClockOff, NeedsUpdate: h.Trouble == feed.UpdateNeeded, Version: h.Version, Started: h.Started, BackupFolder: h.BackupDir,
+		FileHeld: string(h.FileHeld), ClockOff: h.ClockOff, NeedsUpdate: h.Trouble == feed.UpdateNeeded, Version: h.Version, Started: h.Started,
 		Repairing: h.Trouble == feed.BeingRepaired || h.Trouble == feed.DataDamaged, Replaced: computers.Replaced(h.Replaced), Repaired: h.Repaired,
 	}
 }

@@ -3,6 +3,7 @@ package member_test
 import (
 	"context"
 	"errors"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -46,8 +47,10 @@ func TestTheManagerHearsProgramsAndGivesOrders(t *testing.T) {
 	running.Go(func() {
 		(&cluster.Reporter{
 			Ask: kiosk.Ask, Data: door.Dir, Restart: func() { close(restarted) },
-			Status: func() remote.Status { return remote.Status{Program: "kiosk", Printer: "paper-out", Machine: "another"} },
-			Do:     func(_ context.Context, o remote.Order) ([]byte, bool) { return []byte(o.Text), true },
+			Status: func() remote.Status {
+				return remote.Status{Program: "kiosk", Printer: "paper-out", Machine: "another", Address: "another"}
+			},
+			Do: func(_ context.Context, o remote.Order) ([]byte, bool) { return []byte(o.Text), true },
 		}).Run(ctx)
 	})
 
@@ -58,7 +61,7 @@ func TestTheManagerHearsProgramsAndGivesOrders(t *testing.T) {
 	members := cluster.MembersOf(papers)
 	var heard []remote.Status
 	until(t, "the kiosk's report", func() bool { heard = cluster.Programs(ctx, identity, members); return len(heard) > 0 })
-	if s := heard[0]; s.Machine != id || string(s.Member) != papers.Machine || s.Printer != "paper-out" || s.DiskFree == 0 || s.Started == 0 {
+	if s := heard[0]; s.Machine != id || string(s.Member) != papers.Machine || s.Printer != "paper-out" || s.DiskFree == 0 || s.Started == 0 || !net.ParseIP(s.Address).IsLoopback() {
 		t.Errorf("the report is %+v", s)
 	}
 	room := clustertest.Machine(t)

@@ -1,6 +1,7 @@
 package view_test
 
 import (
+	"fmt"
 	"image"
 	"image/jpeg"
 	"os"
@@ -24,7 +25,7 @@ func careScenes() map[string]flow.Model {
 	asking := kiosk
 	asking.InSetUp, asking.Printer = true, ""
 	h := health()
-	h.Machines[1].BackupFolder, h.Machines[1].Version = "/mnt/kopie/okienko", build.String()
+	h.Machines[1].Version = build.String()
 	inspect := func(p computers.Programs, more ...flow.Msg) flow.Model {
 		return window(town(), h, append([]flow.Msg{p, pick("m-2")}, more...)...)
 	}
@@ -37,6 +38,8 @@ func careScenes() map[string]flow.Model {
 		"machine-no-picture": inspect(running, computers.Ordered{Machine: "m-2", Action: remote.Picture, Why: "admin.line_no_picture"}),
 		"ended":              window(ended, health(), append(aMinuteLater, pick("m-2"))...),
 		"ended-figures":      countedIn(ended, aMinuteLater...),
+		"machines-many":      manyComputers(),
+		"upgrade-none":       upToDate(),
 		"roll-out":           rollOut(),
 		"upgrade":            upgrade(),
 		"about":              keyed(press("about")),
@@ -84,4 +87,29 @@ func upgrade() flow.Model {
 		s.Machines.Machines[i].Processes = []machines.Process{{Place: "desk-1"}}
 	}
 	return window(s, h, press("upgrade"))
+}
+
+func upToDate() flow.Model {
+	s, h := town(), health()
+	s.Machines.Support = "Informatyka gminy, tel. 22 555 01 00"
+	for i := range h.Machines {
+		h.Machines[i].Version = build.String()
+	}
+	return window(s, h, press("upgrade"))
+}
+
+// manyComputers has desks that are on and off, and a kiosk that has repaired its data.
+func manyComputers() flow.Model {
+	s, h := town(), health()
+	h.Machines[1].Repaired = morning.Add(-26 * time.Hour)
+	p := computers.Programs{Gone: map[machines.ID]time.Duration{"m-4": time.Hour, "m-5": 70 * time.Hour}, Running: []remote.Status{
+		{Machine: "m-2", Program: "kiosk", Started: morning.Add(-26 * time.Hour), Printer: "ok", Sound: remote.SoundOK, StaffPIN: remote.HasPIN},
+	}}
+	for room := 101; room < 131; room++ {
+		one := machine(machines.ID(fmt.Sprint("m-", room)), fmt.Sprint("Pokój ", room), machines.Desk, false)
+		one.Addresses = nil
+		s.Machines.Machines = append(s.Machines.Machines, one)
+		p.Running = append(p.Running, remote.Status{Machine: one.ID, Program: "desk", Address: fmt.Sprint("192.168.10.", room)})
+	}
+	return window(s, h, p, pick("m-2"))
 }

@@ -9,6 +9,7 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/computers"
 	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
 	"okienko/internal/sys/version"
 	"okienko/internal/ui/keypaper"
 	"okienko/internal/ui/page"
@@ -214,7 +215,7 @@ const key = "OKIENKO-KLUCZ 7K2F MQ4D 9XWB 3TRA P5NC 8GZH 1VEJ 6YSM 0Q4R 7T2W 9B5
 // scenes returns the states of the manager's window for the golden tests.
 func scenes() map[string]flow.Model {
 	return map[string]flow.Model{
-		"machines":       window(town(), health()),
+		"machines":       window(town(), health(), computers.Programs{Running: []remote.Status{{Machine: "m-4", Program: "desk"}}, Gone: map[machines.ID]time.Duration{"m-5": time.Hour}}),
 		"guest":          window(town(), health(), pick("m-4")),
 		"weak":           singleMachine(),
 		"off":            off(),

@@ -75,6 +75,8 @@ func TestTheManagerRescuesADamagedOffice(t *testing.T) {
 	o.runs(sound) // as its service would
 	manager.sees("Teraz dodaj komputery")
 	o.servesATicket(damaged, 1)
+	manager.selects("Sekretariat")
+	manager.sees(words("computers.fact_repaired"))
 }
 
 // confirmsRescue goes from the list of computers that answer to the start of the rescue.

@@ -19,26 +19,23 @@ type Health struct {
 
 // Condition is the status of one machine.
 type Condition struct {
-	ID            machines.ID
-	Reachable     bool
-	Leads         bool
-	Votes         bool
-	Behind        uint64 // commands not yet applied
-	Repairing     bool   // it is reloading the office's data
-	DiskFree      uint64 // bytes; 0 when unknown
-	DiskWarning   bool
-	ClockOff      time.Duration
-	BackupFails   bool // its last backup attempt failed
-	BackupNoSpace bool // for lack of disk space
+	ID          machines.ID
+	Reachable   bool
+	Leads       bool
+	Votes       bool
+	Behind      uint64 // commands not yet applied
+	Repairing   bool   // it is reloading the office's data
+	DiskFree    uint64 // bytes; 0 when unknown
+	DiskWarning bool
+	ClockOff    time.Duration
 
-	FileHeld     string // why its office file does not count in full: a cluster.FileHeld
-	NeedsUpdate  bool   // its program is too old for the office
-	Version      string
-	Started      queue.Moment // of its member; zero if unknown
-	BackupFolder string
-	Replaced     Replaced
-	Repaired     queue.Moment  // when it last set damaged data aside
-	Adrift       time.Duration // how long it has answered without following the office
+	FileHeld    string // why its office file does not count in full: a cluster.FileHeld
+	NeedsUpdate bool   // its program is too old for the office
+	Version     string
+	Started     queue.Moment // of its member; zero if unknown
+	Replaced    Replaced
+	Repaired    queue.Moment  // when it last set damaged data aside
+	Adrift      time.Duration // how long it has answered without following the office
 }
 
 // DiskWarning is the free space below which a warning is shown, days before the disk is full.

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"okienko/internal/status/feed"
+	"okienko/internal/status/printerstate"
 	"okienko/internal/text/phrase"
 	"okienko/office/machines"
 )
@@ -58,6 +59,9 @@ func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 		return phrase.T("admin.state_clock"), true
 	case c.Behind > behind:
 		return phrase.T("admin.state_catching_up"), false
+	}
+	if s, _ := m.program(one.ID, string(machines.Kiosk)); s.Printer == string(printerstate.NoPrinter) {
+		return phrase.T("computers.state_no_printer"), false
 	}
 	return phrase.T("admin.state_current"), false
 }
