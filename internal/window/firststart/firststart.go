@@ -171,7 +171,9 @@ func (s *start) settings() flow.Config {
 		o, _ := service.Offer()
 		c.Belongs, c.Removed = c.Belongs || o.Holds, c.Removed || o.Removed
 	}
-	c.NeedsPrinter = s.role == machines.Kiosk && (s.machine.Kiosk == nil || s.machine.Kiosk.Printer.Kind == "")
+	if s.role == machines.Kiosk && (s.machine.Kiosk == nil || s.machine.Kiosk.Printer.Kind == "") {
+		c.AskDevice = askDevice
+	}
 	c.Machine, _ = os.Hostname()
 	if c.MayFound() {
 		c.Office, c.Key = s.unfinished()
@@ -240,7 +242,7 @@ func (s *start) carry(ctx context.Context, i flow.Intent) {
 		go func() { s.loop.Send(devicesetup.PrintTest(ctx, s.machine, i, time.Now())) }()
 	case flow.Start:
 		if i.Alone {
-			if err := devicesetup.HandOver(s.machine.Data, s.role, i.Device, i.PIN); err != nil {
+			if err := devicesetup.HandOver(s.machine.Data, s.role, device.Answers{Printer: i.Device.Printer, Paper: i.Device.Paper}, i.Device.PIN); err != nil {
 				fmt.Fprintln(os.Stderr, "the answers are not kept, and will be asked for again:", err)
 			}
 		}

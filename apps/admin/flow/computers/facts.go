@@ -64,10 +64,10 @@ func (m Model) healthFacts(one machines.Machine) (rows []page.Row) {
 // dataFact says what a machine does for the office's data.
 func (m Model) dataFact(one machines.Machine) page.Row {
 	key := "admin.state_guest"
-	if c, _ := m.condition(one.ID); c.Votes && c.Reachable {
-		key = "admin.vote_yes"
-	} else if one.Keeps {
+	if c, _ := m.condition(one.ID); c.Reachable && !c.Votes {
 		key = "admin.vote_no"
+	} else if one.Keeps {
+		key = "admin.vote_yes"
 	}
 	return page.Row{Text: phrase.T("admin.fact_vote"), End: phrase.T(key)}
 }

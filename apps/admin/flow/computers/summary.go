@@ -50,7 +50,7 @@ func (m Model) Badge(w section.Window) (n int) {
 	if m.health.Failures <= 0 { // otherwise they are among the alarms
 		n += len(m.silent())
 	}
-	if m.nav.At() == comparing {
+	if m.nav.At() == comparing || m.cutOff() {
 		n++
 	}
 	return n

@@ -544,3 +544,13 @@ func TestARestoreSetsOldDataAsideAfterSayingSo(t *testing.T) {
 		}
 	}
 }
+
+func TestABackupIsChosenInADialog(t *testing.T) {
+	p := begin(t, Config{Role: "admin"})
+	p.pick(oldRow)
+	p.sent = nil
+	p.press(browseID)
+	p.tell(page.FileChosen{ID: p.asked().(page.ChooseFile).ID, Path: "/stick/a.backup"})
+	p.tell(BackupsFound{In: p.asked().(FindBackups).In, File: true, Files: []Backup{{Path: "/stick/a.backup"}}})
+	p.on(unlocking)
+}

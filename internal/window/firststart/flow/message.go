@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"okienko/internal/text/phrase"
-	device "okienko/internal/window/devicesetup/flow"
 )
 
 // Msg is what Update takes: those of package page, or one of the messages below.
@@ -154,6 +153,5 @@ type Start struct {
 	Contrast bool
 
 	Alone  bool // a kiosk or display was admitted from afar
-	Device device.Answers
-	PIN    string // of a kiosk's staff menu
+	Device Device
 }

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"okienko/apps/admin/flow/backups"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/keypaper"
@@ -105,6 +106,7 @@ func scenes() map[string]flow.Model {
 		"nobody":        window(flow.Config{Role: "kiosk"}, flow.Discovered{}, pick("join"), press("next")),
 		"joining":       join(press("next")),
 		"digits":        join(press("next"), flow.Compare{Digits: "482913"}),
+		"digits-kiosk":  window(flow.Config{Role: "kiosk", AskDevice: unasked}, pick("join"), write("code", "7KF"), press("next"), flow.Compare{Digits: "482913"}),
 		"joined":        join(press("next"), flow.Joined{Name: "Biletomat przy wejściu", Role: "kiosk"}),
 		"wrong-code":    join(press("next"), flow.Failed{Why: "joining.wrong_code"}),
 		"other-data":    window(flow.Config{Role: "kiosk", Belongs: true}, lesznowola, pick("join"), write("code", "7KF2MQX4D"), press("next")),
@@ -193,3 +195,6 @@ func TestPagesFit(t *testing.T) {
 		}
 	}
 }
+
+// unasked stands for a kiosk's questions, which their own package pictures.
+func unasked(page.Look) (flow.Questions, []flow.Intent) { return nil, nil }
