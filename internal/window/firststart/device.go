@@ -1,7 +1,11 @@
 package firststart
 
 import (
+	"context"
+	"time"
+
 	"okienko/internal/ui/page"
+	"okienko/internal/window/devicesetup"
 	device "okienko/internal/window/devicesetup/flow"
 	"okienko/internal/window/firststart/flow"
 )
@@ -12,13 +16,15 @@ type questions struct {
 	told flow.Device
 }
 
-func askDevice(look page.Look) (flow.Questions, []flow.Intent) {
-	m, intents := device.Early(look)
-	return questions{Model: m}, intents
+func askDevice(look page.Look) (flow.Questions, []flow.ForDevice) {
+	return questions{}.after(device.Early(look))
 }
 
-func (q questions) Update(msg flow.Msg) (_ flow.Questions, intents []flow.Intent) {
-	next, asked := device.Update(q.Model, msg)
+func (q questions) Update(msg flow.Msg) (flow.Questions, []flow.ForDevice) {
+	return q.after(device.Update(q.Model, msg))
+}
+
+func (q questions) after(next device.Model, asked []device.Intent) (_ flow.Questions, intents []flow.ForDevice) {
 	q.Model = next
 	for _, i := range asked {
 		switch i := i.(type) {
@@ -27,10 +33,19 @@ func (q questions) Update(msg flow.Msg) (_ flow.Questions, intents []flow.Intent
 		case device.Keep:
 			q.told.Printer, q.told.Paper = i.Printer, i.Paper
 		case device.FindPrinters, device.TestTicket:
-			intents = append(intents, i)
+			intents = append(intents, flow.ForDevice{Wanted: i})
 		}
 	}
 	return q, intents
 }
 
 func (q questions) Result() (flow.Device, bool) { return q.told, !q.Asks() }
+
+func (s *start) forDevice(ctx context.Context, wanted any) {
+	switch i := wanted.(type) {
+	case device.FindPrinters:
+		go devicesetup.FindPrinters(ctx, s.machine, i, func(p device.Printers) { s.loop.Send(p) })
+	case device.TestTicket:
+		go func() { s.loop.Send(devicesetup.PrintTest(ctx, s.machine, i, time.Now())) }()
+	}
+}

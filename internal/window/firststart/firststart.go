@@ -236,10 +236,8 @@ func (s *start) carry(ctx context.Context, i flow.Intent) {
 		}
 	case page.ChooseFile:
 		s.files.Choose(i)
-	case device.FindPrinters:
-		go devicesetup.FindPrinters(ctx, s.machine, i, func(p device.Printers) { s.loop.Send(p) })
-	case device.TestTicket:
-		go func() { s.loop.Send(devicesetup.PrintTest(ctx, s.machine, i, time.Now())) }()
+	case flow.ForDevice:
+		s.forDevice(ctx, i.Wanted)
 	case flow.Start:
 		if i.Alone {
 			if err := devicesetup.HandOver(s.machine.Data, s.role, device.Answers{Printer: i.Device.Printer, Paper: i.Device.Paper}, i.Device.PIN); err != nil {

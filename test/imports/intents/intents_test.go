@@ -21,7 +21,7 @@ var unreachable = map[string][]string{
 	// updateLost leaves before the pages that found an office, use its key or resume a copy.
 	"internal/window/firststart/rejoin.go": {
 		"internal/window/firststart/flow.Found", "internal/window/firststart/flow.Finish", "internal/window/firststart/flow.Admit",
-		"internal/window/firststart/flow.ResumeCopy", "internal/ui/keypaper.Save", "internal/ui/keypaper.Open",
+		"internal/window/firststart/flow.ResumeCopy", "internal/window/firststart/flow.ForDevice", "internal/ui/keypaper.Save", "internal/ui/keypaper.Open",
 	},
 	// Only updateLost returns it.
 	"internal/window/firststart/firststart.go": {"internal/window/firststart/flow.Leave"},

@@ -53,7 +53,7 @@ func (m Model) changeButtons(one machines.Machine) []screen.Item {
 	return slices.Concat(m.placeButton(one), m.replaceButton(one), []screen.Item{remove})
 }
 
-func (m Model) detailsDo(id string) (Model, []any) {
+func (m Model) detailsDo(id string) (Model, []Intent) {
 	one, _ := m.machine()
 	id, sure := strings.CutSuffix(id, sureSuffix)
 	if one.ID != m.chosen { // a question was about a machine that has gone

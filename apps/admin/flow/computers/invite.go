@@ -117,7 +117,7 @@ func (m Model) inviting() page.Page {
 	}
 }
 
-func (m Model) invitingDoes(id string) (Model, []any) {
+func (m Model) invitingDoes(id string) (Model, []Intent) {
 	name := cmp.Or(strings.TrimSpace(m.invite.name), m.proposedName(m.invite.role))
 	switch fault := m.nameFault(name, ""); {
 	case id == backID:
@@ -132,15 +132,15 @@ func (m Model) invitingDoes(id string) (Model, []any) {
 	m.invite.asked, m.invite.name = true, name
 	m.nav.Tell(phrase.T("sending.running"))
 	i := m.invite
-	return m, []any{Invite{Replaces: i.replaces, Name: name, Role: i.role, Keeps: i.staysOn, StaysOn: i.staysOn, Place: m.invitedPlace()}}
+	return m, []Intent{Invite{Replaces: i.replaces, Name: name, Role: i.role, Keeps: i.staysOn, StaysOn: i.staysOn, Place: m.invitedPlace()}}
 }
 
 // invited handles the progress messages of an invitation.
-func (m Model) invited(msg any) (Model, []any) {
+func (m Model) invited(msg any) (Model, []Intent) {
 	switch msg := msg.(type) {
 	case Invited:
 		if m.nav.At() != inviting || !m.invite.asked {
-			return m, []any{CancelInvite{Invitation: msg.Invitation}}
+			return m, []Intent{CancelInvite{Invitation: msg.Invitation}}
 		}
 		m = m.turn(showing)
 		m.invite.code = msg
@@ -199,17 +199,17 @@ func (m Model) remaining() phrase.Text {
 	return phrase.Plural("admin.code_minutes", int((left+time.Minute-1)/time.Minute))
 }
 
-func (m Model) showingDoes(id string) (Model, []any) {
+func (m Model) showingDoes(id string) (Model, []Intent) {
 	switch id {
 	case copyCommandID:
 		m.nav.Tell(phrase.T("admin.line_command_copied"))
-		return m, []any{Copy{Text: m.webCommand()}}
+		return m, []Intent{Copy{Text: m.webCommand()}}
 	case webFileID:
 		m, cancel := m.leave()
 		return m, append(cancel, section.Open{Entry: section.Online, Item: "computer"})
 	case copyID:
 		m.nav.Tell(phrase.T("admin.line_copied"))
-		return m, []any{Copy{Text: m.invite.code.Text}}
+		return m, []Intent{Copy{Text: m.invite.code.Text}}
 	case backID:
 		return m.leave()
 	}
@@ -233,17 +233,17 @@ func (m Model) comparing() page.Page {
 	}
 }
 
-func (m Model) comparingDoes(id string) (Model, []any) {
+func (m Model) comparingDoes(id string) (Model, []Intent) {
 	switch {
 	case m.invite.decided:
 		return m, nil
 	case id == refuseID:
 		no := m.decide(false)
-		return m.turn(overview).say("admin.line_refused"), []any{no}
+		return m.turn(overview).say("admin.line_refused"), []Intent{no}
 	case id == nextID:
 		m.invite.decided = true
 		m.nav.Tell(phrase.T("sending.running"))
-		return m, []any{m.decide(true)}
+		return m, []Intent{m.decide(true)}
 	}
 	return m, nil
 }
@@ -253,7 +253,7 @@ func (m Model) decide(yes bool) Decide {
 }
 
 // checkInvitation ends the task once the invited machine has joined.
-func (m Model) checkInvitation() (Model, []any) {
+func (m Model) checkInvitation() (Model, []Intent) {
 	at := slices.IndexFunc(m.office.invitations, func(i machines.Invitation) bool { return i.ID == m.invite.code.Invitation && i.Machine != "" })
 	if at < 0 || m.nav.At() != showing && m.nav.At() != comparing {
 		return m, nil
@@ -265,7 +265,7 @@ func (m Model) checkInvitation() (Model, []any) {
 	m = m.turn(overview)
 	m.nav.Tell(phrase.T("admin.welcome_lead", "Name", one.Title()))
 	if m.invite.from != "" && m.w.Entry == section.Computers {
-		return m, []any{section.Open{Entry: m.invite.from}}
+		return m, []Intent{section.Open{Entry: m.invite.from}}
 	}
 	return m, nil
 }

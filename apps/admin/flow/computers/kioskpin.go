@@ -40,7 +40,7 @@ func (m Model) kioskPINButton(one machines.Machine) []screen.Item {
 }
 
 // giveKioskPIN orders a new staff PIN. It asks first if that ends another.
-func (m Model) giveKioskPIN(one machines.Machine) (Model, []any) {
+func (m Model) giveKioskPIN(one machines.Machine) (Model, []Intent) {
 	s, can := m.kioskOn(one)
 	switch {
 	case !can || m.pin.asked: // two answers could cross
@@ -50,7 +50,7 @@ func (m Model) giveKioskPIN(one machines.Machine) (Model, []any) {
 	}
 	m.pin = kioskPIN{machine: one.ID, asked: true}
 	m.nav.Tell(phrase.T("sending.running"))
-	return m, []any{Order{remote.Order{Machine: one.ID, Program: s.Program, Action: remote.NewStaffPIN}, s.Member}}
+	return m, []Intent{Order{remote.Order{Machine: one.ID, Program: s.Program, Action: remote.NewStaffPIN}, s.Member}}
 }
 
 func (m Model) kioskPINGiven(g KioskPINGiven) Model {

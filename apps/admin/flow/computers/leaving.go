@@ -11,7 +11,7 @@ const keyIdle = 3 * time.Minute
 
 // follow drops what the next person must not find. A lock alone ends no task: it comes while the
 // manager walks to a new computer, or copies a key.
-func (m Model) follow(w section.Window) (_ Model, intents []any) {
+func (m Model) follow(w section.Window) (_ Model, intents []Intent) {
 	otherPerson, elsewhere := w.Who != m.w.Who, w.Entry != section.Computers && w.Entry != ""
 	justLocked := w.Entry == "" && m.w.Entry != ""
 	if m = m.in(w); w.Entry != section.Computers {
@@ -42,12 +42,12 @@ func (m Model) dropTypedKey() Model {
 }
 
 // leave gives up the task at hand, and withdraws a code that nobody would see any more.
-func (m Model) leave() (_ Model, intents []any) {
+func (m Model) leave() (_ Model, intents []Intent) {
 	switch at := m.nav.At(); {
 	case at == showing:
-		intents = []any{CancelInvite{Invitation: m.invite.code.Invitation}}
+		intents = []Intent{CancelInvite{Invitation: m.invite.code.Invitation}}
 	case at == comparing && !m.invite.decided:
-		intents = []any{m.decide(false)}
+		intents = []Intent{m.decide(false)}
 	}
 	m.invite, m.rescue, m.shot = newInvite(), rescue{}, screenshot{}
 	return m.dropKey().turn(overview), intents

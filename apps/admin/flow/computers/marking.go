@@ -13,7 +13,7 @@ import (
 // protection, and takes a moment in which the member must stay on.
 
 // toggleMark asks first if the mark takes a vote away.
-func (m Model) toggleMark(one machines.Machine) (Model, []any) {
+func (m Model) toggleMark(one machines.Machine) (Model, []Intent) {
 	if !one.Keeps || !one.StaysOn {
 		return m.send(machines.MarkStaysOn{Machine: one.ID, StaysOn: !one.StaysOn}, overview)
 	}
@@ -48,7 +48,7 @@ func (m Model) marking() page.Page {
 	}
 }
 
-func (m Model) markingDoes(id string) (Model, []any) {
+func (m Model) markingDoes(id string) (Model, []Intent) {
 	one, ok := m.machine()
 	switch {
 	case id == backID || !ok || one.ID != m.chosen:

@@ -7,6 +7,9 @@ import (
 	"okienko/office/queue"
 )
 
+// Intent is a side effect that Update requests.
+type Intent = any
+
 // Health is the live status of the machines, as a member sees it. It is not in the log.
 type Health struct {
 	Known    bool // a member has reported it

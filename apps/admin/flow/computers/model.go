@@ -56,7 +56,7 @@ type Model struct {
 func New(cfg Config) Model { return Model{cfg: cfg, nav: nav.New[place, job]("computers", overview)} }
 
 // Update applies a message and returns the next model and its intents.
-func Update(m Model, msg any, w section.Window) (Model, []any) {
+func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	m, dropped := m.follow(w)
 	outcome, next := m.nav.Hear(msg)
 	if outcome != nil && outcome.Done {
@@ -75,7 +75,7 @@ func (m Model) in(w section.Window) Model {
 	return m
 }
 
-func (m Model) update(msg any) (Model, []any) {
+func (m Model) update(msg any) (Model, []Intent) {
 	switch msg := msg.(type) {
 	case feed.News:
 		return m.news(msg).checkInvitation()
@@ -103,7 +103,7 @@ func (m Model) update(msg any) (Model, []any) {
 }
 
 // result handles what package main reports.
-func (m Model) result(msg any) (Model, []any) {
+func (m Model) result(msg any) (Model, []Intent) {
 	switch msg := msg.(type) {
 	case Health:
 		m.health = msg

@@ -60,7 +60,7 @@ func (m Model) offers(item string) bool {
 }
 
 // open gives up the task at hand for an item. A rescue that is running is seen to its end.
-func (m Model) open(item string) (Model, []any) {
+func (m Model) open(item string) (Model, []Intent) {
 	if item == "" || m.nav.At() == rescuing {
 		return m, nil
 	}
@@ -69,7 +69,7 @@ func (m Model) open(item string) (Model, []any) {
 	return m, append(dropped, intents...)
 }
 
-func (m Model) begin(item string) (Model, []any) {
+func (m Model) begin(item string) (Model, []Intent) {
 	switch kind, which, _ := strings.Cut(item, ":"); {
 	case kind == machineItem:
 		m.chosen = machines.ID(which)
@@ -79,7 +79,7 @@ func (m Model) begin(item string) (Model, []any) {
 		return m.returnBookings()
 	case item == supportID:
 		m.nav.Tell(phrase.T("sending.running"))
-		return m, []any{m.saveSupport()}
+		return m, []Intent{m.saveSupport()}
 	case item == string(about):
 		m = m.turn(about)
 		m.typed = m.office.support

@@ -70,12 +70,12 @@ func (m Model) askIfSure(question string, a remote.Action) Model {
 	return m
 }
 
-func (m Model) give(one machines.Machine, a remote.Action) (Model, []any) {
+func (m Model) give(one machines.Machine, a remote.Action) (Model, []Intent) {
 	if a == remote.Restart && m.nav.Line().Text.Key != "admin.line_restart_sure" {
 		return m.askIfSure("admin.line_restart_sure", a), nil
 	}
 	m.nav.Tell(phrase.T("sending.running"))
-	return m, []any{m.order(one, a)}
+	return m, []Intent{m.order(one, a)}
 }
 
 func (m Model) ordered(o Ordered) Model {
@@ -104,7 +104,7 @@ func (m Model) viewing() page.Page {
 	}
 }
 
-func (m Model) viewingDoes(id string) (Model, []any) {
+func (m Model) viewingDoes(id string) (Model, []Intent) {
 	if one, _ := m.machine(); id == nextID && one.ID == m.chosen {
 		return m.give(one, remote.Picture)
 	}

@@ -61,12 +61,12 @@ func (m Model) overview() page.Page {
 	return p
 }
 
-func (m Model) overviewDoes(id string) (Model, []any) {
+func (m Model) overviewDoes(id string) (Model, []Intent) {
 	switch {
 	case id == addID || m.offers(id):
 		return m.open(id)
 	case id == stopCopyID:
-		return m, []any{SwitchOff{}}
+		return m, []Intent{SwitchOff{}}
 	case id == warningsID:
 		return m.turn(warnings), nil
 	}

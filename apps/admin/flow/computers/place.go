@@ -46,7 +46,7 @@ const (
 
 var pages = map[place]struct {
 	show func(Model) page.Page
-	does func(_ Model, button string) (Model, []any)
+	does func(_ Model, button string) (Model, []Intent)
 	help string
 }{
 	overview:        {Model.overview, Model.overviewDoes, "monitoring"},
@@ -99,7 +99,7 @@ func (m Model) Page(w section.Window) page.Page {
 func (m Model) Home() bool { return m.nav.AtHome() }
 
 // pressed ignores a button that the page no longer has, or has disabled.
-func (m Model) pressed(id string) (Model, []any) {
+func (m Model) pressed(id string) (Model, []Intent) {
 	p := m.Page(m.w)
 	b, isButton := p.Item(id)
 	if box, _ := p.Block(id); !isButton && box.Kind != page.Check || b.Off || box.Off {
@@ -119,7 +119,7 @@ func (m Model) turn(to place) Model {
 	return m
 }
 
-func (m Model) goBack(string) (Model, []any) { return m.leave() }
+func (m Model) goBack(string) (Model, []Intent) { return m.leave() }
 
 func (m Model) say(key string, pairs ...string) Model {
 	m.nav.Warn(phrase.T(key, pairs...))
@@ -134,11 +134,11 @@ type job struct {
 }
 
 // send sends a command to the office. next is the page to show if it succeeds.
-func (m Model) send(c office.Command, next place) (Model, []any) {
+func (m Model) send(c office.Command, next place) (Model, []Intent) {
 	return m.sendSaying(next, phrase.T("computers.line_done"), c)
 }
 
-func (m Model) sendSaying(next place, done phrase.Text, commands ...office.Command) (Model, []any) {
+func (m Model) sendSaying(next place, done phrase.Text, commands ...office.Command) (Model, []Intent) {
 	intents := m.nav.Send(job{m.nav.At(), next, m.chosen, done}, commands...)
 	return m, intents
 }

@@ -79,7 +79,7 @@ func (m Model) checkingKey() page.Page {
 	}
 }
 
-func (m Model) checkingKeyDoes(id string) (Model, []any) {
+func (m Model) checkingKeyDoes(id string) (Model, []Intent) {
 	switch {
 	case id == backID:
 		return m.leave()
@@ -88,7 +88,7 @@ func (m Model) checkingKeyDoes(id string) (Model, []any) {
 	case strings.TrimSpace(m.typed) == "":
 		return m.say("rescue.line_key_short"), nil
 	}
-	return m, []any{ReadKey{Text: m.typed}}
+	return m, []Intent{ReadKey{Text: m.typed}}
 }
 
 func (m Model) replacingKey() page.Page {
@@ -113,7 +113,7 @@ func (m Model) replacingKey() page.Page {
 	return p
 }
 
-func (m Model) replacingKeyDoes(id string) (Model, []any) {
+func (m Model) replacingKeyDoes(id string) (Model, []Intent) {
 	switch id {
 	case backID:
 		return m.leave()
@@ -121,13 +121,13 @@ func (m Model) replacingKeyDoes(id string) (Model, []any) {
 		if m.paper.Key != "" { // it was shown already, and may be on paper
 			return m.turn(copyingKey), nil
 		}
-		return m, []any{MakeKey{}}
+		return m, []Intent{MakeKey{}}
 	}
 	return m, nil
 }
 
 // gotKey shows a new key, or compares a typed one with the office's.
-func (m Model) gotKey(k Key) (Model, []any) {
+func (m Model) gotKey(k Key) (Model, []Intent) {
 	switch {
 	case m.w.Entry != section.Computers: // the sign-in reads keys too
 	case k.Why != "":
@@ -153,14 +153,14 @@ func (m Model) copyingKey() page.Page {
 	}
 }
 
-func (m Model) copyingKeyDoes(id string) (Model, []any) {
+func (m Model) copyingKeyDoes(id string) (Model, []Intent) {
 	switch id {
 	case backID:
 		return m.turn(replacingKey), nil
 	case keypaper.SaveID:
-		return m, []any{keypaper.Save{Key: m.paper.Key, Office: m.office.plan.Name.In(m.w.Lang), Lang: m.w.Lang}}
+		return m, []Intent{keypaper.Save{Key: m.paper.Key, Office: m.office.plan.Name.In(m.w.Lang), Lang: m.w.Lang}}
 	case keypaper.OpenID:
-		return m, []any{keypaper.Open{Path: m.paper.Path}}
+		return m, []Intent{keypaper.Open{Path: m.paper.Path}}
 	case nextID:
 		return m.turn(provingKey), nil
 	}
@@ -174,7 +174,7 @@ func (m Model) provingKey() page.Page {
 	}
 }
 
-func (m Model) provingKeyDoes(id string) (Model, []any) {
+func (m Model) provingKeyDoes(id string) (Model, []Intent) {
 	switch {
 	case id == backID:
 		return m.turn(copyingKey), nil

@@ -106,7 +106,7 @@ func (m Model) afterRemoval(one machines.Machine) phrase.Text {
 	return phrase.T("admin.remove_guest")
 }
 
-func (m Model) removingDoes(id string) (Model, []any) {
+func (m Model) removingDoes(id string) (Model, []Intent) {
 	one, ok := m.machine()
 	switch {
 	case id == backID || !ok || one.ID != m.chosen:

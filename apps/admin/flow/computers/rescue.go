@@ -53,7 +53,7 @@ func (m Model) lost() page.Page {
 	}
 }
 
-func (m Model) lostDoes(id string) (Model, []any) {
+func (m Model) lostDoes(id string) (Model, []Intent) {
 	switch {
 	case id == backID:
 		return m.turn(overview), nil
@@ -61,7 +61,7 @@ func (m Model) lostDoes(id string) (Model, []any) {
 		return m, nil
 	}
 	m.rescue = rescue{}
-	return m.turn(surveying), []any{Survey{}}
+	return m.turn(surveying), []Intent{Survey{}}
 }
 
 // surveyed handles the results of Survey and Rescue.
@@ -158,7 +158,7 @@ func (m Model) mayBeLost() phrase.Text {
 	return phrase.T("rescue.nobody")
 }
 
-func (m Model) surveyingDoes(id string) (Model, []any) {
+func (m Model) surveyingDoes(id string) (Model, []Intent) {
 	switch {
 	case id == backID:
 		return m.turn(overview), nil
@@ -180,7 +180,7 @@ func (m Model) keying() page.Page {
 	}
 }
 
-func (m Model) keyingDoes(id string) (Model, []any) {
+func (m Model) keyingDoes(id string) (Model, []Intent) {
 	key := strings.TrimSpace(m.typed) // may be the whole pasted sheet
 	switch {
 	case id == backID:
@@ -216,7 +216,7 @@ func (m Model) agreeing() page.Page {
 	}
 }
 
-func (m Model) agreeingDoes(id string) (Model, []any) {
+func (m Model) agreeingDoes(id string) (Model, []Intent) {
 	name := m.office.plan.Name.In(m.w.Lang)
 	switch {
 	case id == backID:
@@ -227,7 +227,7 @@ func (m Model) agreeingDoes(id string) (Model, []any) {
 		return m.say("admin.line_other_name", "Name", name), nil
 	}
 	m = m.turn(rescuing)
-	return m, []any{Rescue{From: m.rescue.from, Key: m.rescue.key}}
+	return m, []Intent{Rescue{From: m.rescue.from, Key: m.rescue.key}}
 }
 
 func (m Model) rescuing() page.Page {
@@ -261,7 +261,7 @@ func (m Model) rescuedPage() page.Page {
 	return p
 }
 
-func (m Model) rescuedDoes(string) (Model, []any) {
+func (m Model) rescuedDoes(string) (Model, []Intent) {
 	if m.rescue.why != "" {
 		return m.turn(keying), nil
 	}

@@ -89,13 +89,13 @@ func (m Model) returnsBookings() bool {
 	return m.office.level >= office.Needs(booking.ReturnBookings{})
 }
 
-func (m Model) returnBookings() (Model, []any) {
+func (m Model) returnBookings() (Model, []Intent) {
 	from, n := m.lostBookings()
 	if n == 0 {
 		return m, nil
 	}
 	m.nav.Tell(phrase.T("sending.running"))
-	return m, []any{ReturnBookings{From: from}}
+	return m, []Intent{ReturnBookings{From: from}}
 }
 
 func (m Model) bookingsReturned(r BookingsReturned) Model {

@@ -56,7 +56,7 @@ func (m Model) openRollOuts() (open []machines.Invitation) {
 	return open
 }
 
-func (m Model) rollingOutDoes(id string) (Model, []any) {
+func (m Model) rollingOutDoes(id string) (Model, []Intent) {
 	places, err := strconv.Atoi(strings.TrimSpace(m.typed))
 	switch i := m.invite; {
 	case id == backID:
@@ -73,10 +73,10 @@ func (m Model) rollingOutDoes(id string) (Model, []any) {
 	m.invite.asked = true
 	m.nav.Tell(phrase.T("sending.running"))
 	i := m.invite
-	return m, []any{SaveAnswers{Invite{Name: i18n.Say(m.w.Lang, roleText(i.role)), Role: i.role, Keeps: i.staysOn, StaysOn: i.staysOn, Place: m.invitedPlace()}, places}}
+	return m, []Intent{SaveAnswers{Invite{Name: i18n.Say(m.w.Lang, roleText(i.role)), Role: i.role, Keeps: i.staysOn, StaysOn: i.staysOn, Place: m.invitedPlace()}, places}}
 }
 
-func (m Model) withdrawRollOuts() (Model, []any) {
+func (m Model) withdrawRollOuts() (Model, []Intent) {
 	var all []office.Command
 	for _, i := range m.openRollOuts() {
 		all = append(all, machines.CancelInvitation{Invitation: i.ID})

@@ -204,7 +204,7 @@ func (m Model) secretsPage() page.Page {
 	return p
 }
 
-func (m Model) secretsDoes(id string) (Model, []any) {
+func (m Model) secretsDoes(id string) (Model, []Intent) {
 	switch {
 	case id != nextID:
 		return m.turn(overview), nil

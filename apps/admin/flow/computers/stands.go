@@ -88,7 +88,7 @@ func (m Model) standingPage() page.Page {
 	}
 }
 
-func (m Model) standingDoes(id string) (Model, []any) {
+func (m Model) standingDoes(id string) (Model, []Intent) {
 	one, _ := m.machine()
 	switch p := machines.Place(id); {
 	case one.ID != m.chosen:

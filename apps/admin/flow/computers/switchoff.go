@@ -54,12 +54,12 @@ func (m Model) hasHeir() bool {
 	})
 }
 
-func (m Model) switchingOffDoes(id string) (Model, []any) {
+func (m Model) switchingOffDoes(id string) (Model, []Intent) {
 	switch id {
 	case backID:
 		return m.turn(overview), nil
 	case nextID:
-		return m, []any{SwitchOff{}}
+		return m, []Intent{SwitchOff{}}
 	}
 	return m, nil
 }

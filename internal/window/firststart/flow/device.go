@@ -7,11 +7,14 @@ import "okienko/internal/ui/page"
 
 // Questions are those questions, as a value. Their messages and intents only pass through this flow.
 type Questions interface {
-	Update(Msg) (Questions, []Intent)
+	Update(Msg) (Questions, []ForDevice)
 	Page() page.Page
 	// Result reports whether they have ended. The answers are zero if the user went back.
 	Result() (_ Device, ended bool)
 }
+
+// ForDevice passes on what the questions want done.
+type ForDevice struct{ Wanted any }
 
 // Device is what a kiosk was told.
 type Device struct {
@@ -32,16 +35,15 @@ type equipment struct {
 
 func (m Model) mayEquip() bool { return m.cfg.AskDevice != nil && !m.equipment.over }
 
-func (m Model) comparingDoes(id string) (_ Model, intents []Intent) {
+func (m Model) comparingDoes(id string) (Model, []Intent) {
 	if id != nextID || !m.mayEquip() {
 		return m.joiningDoes(id)
 	}
-	m.equipment.questions, intents = m.cfg.AskDevice(m.look)
-	return m.turn(equipping), intents
+	return m.turn(equipping).ask(m.cfg.AskDevice(m.look))
 }
 
 // equip is Update while the questions are shown.
-func (m Model) equip(msg Msg) (_ Model, intents []Intent) {
+func (m Model) equip(msg Msg) (Model, []Intent) {
 	switch msg := msg.(type) {
 	case Joined:
 		m.joined, m.equipment.admitted = msg, true
@@ -55,8 +57,15 @@ func (m Model) equip(msg Msg) (_ Model, intents []Intent) {
 		return m, nil
 	}
 	m.idle = 0
-	m.equipment.questions, intents = m.equipment.questions.Update(msg)
-	if told, ended := m.equipment.questions.Result(); ended {
+	return m.ask(m.equipment.questions.Update(msg))
+}
+
+func (m Model) ask(next Questions, wanted []ForDevice) (_ Model, intents []Intent) {
+	m.equipment.questions = next
+	for _, w := range wanted {
+		intents = append(intents, w)
+	}
+	if told, ended := next.Result(); ended {
 		m.start.Device, m.equipment.over = told, told != Device{}
 		return m.equipped()
 	}

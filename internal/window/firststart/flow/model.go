@@ -22,7 +22,7 @@ type Config struct {
 	Damaged   bool     // and its data, so Management offers a restore
 	Chance    int      // random; selects the key groups to retype
 
-	AskDevice func(page.Look) (Questions, []Intent) // only for a kiosk whose file names no printer
+	AskDevice func(page.Look) (Questions, []ForDevice) // only for a kiosk whose file names no printer
 
 	// The name and new recovery key of an office whose creation was left unfinished.
 	Office, Key string

@@ -8,7 +8,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"okienko/apps/admin/flow/backups"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/keypaper"
@@ -197,4 +196,4 @@ func TestPagesFit(t *testing.T) {
 }
 
 // unasked stands for a kiosk's questions, which their own package pictures.
-func unasked(page.Look) (flow.Questions, []flow.Intent) { return nil, nil }
+func unasked(page.Look) (flow.Questions, []flow.ForDevice) { return nil, nil }
