@@ -16,8 +16,8 @@ import (
 )
 
 // FindPrinters reports the attached printers and then, if asked, each network
-// printer as it responds.
-func FindPrinters(ctx context.Context, m config.Machine, asked flow.FindPrinters, found func(flow.Printers)) {
+// printer as it responds. A machine that has not joined yet knows its network only by the office's addresses.
+func FindPrinters(ctx context.Context, m config.Machine, asked flow.FindPrinters, found func(flow.Printers), office ...string) {
 	var mu sync.Mutex // guards all
 	var all []flow.Printer
 	tell := func(more bool) { found(flow.Printers{Found: slices.Clone(all), More: more}) }
@@ -28,7 +28,7 @@ func FindPrinters(ctx context.Context, m config.Machine, asked flow.FindPrinters
 	if !asked.Network {
 		return
 	}
-	search.Network(ctx, search.Around(search.Own(others(m))), search.Port, func(f search.Found) {
+	search.Network(ctx, search.Around(search.Own(append(others(m), office...))), search.Port, func(f search.Found) {
 		mu.Lock()
 		defer mu.Unlock()
 		all = append(all, flow.Printer(f))

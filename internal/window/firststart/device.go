@@ -44,7 +44,7 @@ func (q questions) Result() (flow.Device, bool) { return q.told, !q.Asks() }
 func (s *start) forDevice(ctx context.Context, wanted any) {
 	switch i := wanted.(type) {
 	case device.FindPrinters:
-		go devicesetup.FindPrinters(ctx, s.machine, i, func(p device.Printers) { s.loop.Send(p) })
+		go devicesetup.FindPrinters(ctx, s.machine, i, func(p device.Printers) { s.loop.Send(p) }, s.dialled...)
 	case device.TestTicket:
 		go func() { s.loop.Send(devicesetup.PrintTest(ctx, s.machine, i, time.Now())) }()
 	}

@@ -47,7 +47,8 @@ type start struct {
 	running bool // the pages cover a program that has lost its office
 	orders  sync.WaitGroup
 
-	founding, paper string // the name of the office that waits at the service, and its recovery key
+	dialled         []string // by the last attempt to join
+	founding, paper string   // the name of the office that waits at the service, and its recovery key
 
 	mu  sync.Mutex // guards end
 	end context.CancelFunc
@@ -207,6 +208,7 @@ func (s *start) listen(ctx context.Context) {
 func (s *start) carry(ctx context.Context, i flow.Intent) {
 	switch i := i.(type) {
 	case flow.Join:
+		s.dialled = i.Addresses
 		join := s.join
 		if appshell.CopyIsStopped(s.machine) {
 			join = s.joinFromCopy

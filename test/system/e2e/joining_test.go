@@ -89,11 +89,11 @@ func (n *newcomer) groups(sheet string) (first, second string) {
 // digits.
 func (n *newcomer) letsIn(other *newcomer, address string, meanwhile ...func()) {
 	n.t.Helper()
-	name := "Kiosk"
-	if other.name == "hall" { // no two computers may have one name
-		name = "Ekran"
+	name, role := "Kiosk", machines.Kiosk
+	if other.name == "hall" {
+		name, role = "Ekran", machines.Hall
 	}
-	code := n.asksForCode(name, machines.Kiosk)
+	code := n.asksForCode(name, role)
 	other.sees("Dodaj ten komputer")
 	other.presses("Return")
 	other.typesCode(code, address)
