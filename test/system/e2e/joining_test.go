@@ -176,8 +176,11 @@ func (n *newcomer) seesComputers() {
 // selects shows a computer's details.
 func (n *newcomer) selects(name string) {
 	n.t.Helper()
-	n.opens(name)
-	n.sees(words("admin.field_name"))
+	n.seesComputers()
+	n.presses("ctrl+f", "ctrl+a")
+	n.types(name)
+	n.presses("Return")
+	n.seesComputers()
 }
 
 // pointsBelow presses a button whose words a note above it may have too.

@@ -63,7 +63,7 @@ func TestTheManagerRescuesADamagedOffice(t *testing.T) {
 	manager.sees("Kopia jest na", "F6")
 	manager.sees("Ratuj urząd po awarii")
 	manager.opens(words("admin.do_rescue"))
-	manager.sees("Samo sprawdzenie")
+	manager.sees("może ruszyć z kopii")
 	manager.presses("Return")
 	manager.sees("ma najnowsze dane")
 	manager.confirmsRescue(o.paper)

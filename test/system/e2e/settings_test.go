@@ -34,7 +34,10 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	manager.presses("Return")
 	manager.sees("jeszcze pusty", "F5")
 	manager.presses("Return") // step by step
-	manager.opensAnOffice()
+	manager.sees("Jak nazywa")
+	manager.presses("Return")
+	manager.sees("Ile stanowisk ma")
+	manager.presses("Return") // with a second computer there, no next step is proposed
 	hall.seesOwnHall() // the only one, so there is no choice
 
 	kiosk := sitAt(t, ctx, l, "kiosk", "kiosk: {}\n")
