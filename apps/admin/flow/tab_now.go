@@ -30,5 +30,10 @@ func (m Model) watchPage() (page.Page, bool) {
 	if first {
 		p.Top = slices.Concat(m.computers.WebAlarm(m.window()), m.computers.NoDisplayAlarm(m.window()), m.mailAlarm(), m.bookingNotes(), p.Top)
 	}
+	for i, b := range p.Bottom {
+		if b.ID == now.CardsID {
+			p.Bottom[i].Rows = append(b.Rows, m.computers.Card(m.window()))
+		}
+	}
 	return p, first
 }

@@ -61,7 +61,9 @@ func TestADeadKioskIsReplaced(t *testing.T) {
 func (n *newcomer) removes(name string) {
 	n.t.Helper()
 	n.selects(name)
-	n.pointsBelow("admin.do_remove")
+	n.presses("shift+F10")
+	n.types("Usu")
+	n.presses("Return")
 	n.sees("Usunięcie: " + name)
 	n.types(name)
 	n.presses("Return")

@@ -51,7 +51,8 @@ type Model struct {
 	now      queue.Moment
 	plan     *plan.Plan
 	machines []machines.Machine
-	reader   plan.PersonID // the signed-in person
+	kiosks   map[string]string // see machines.State.KioskNames
+	reader   plan.PersonID     // the signed-in person
 	nav      nav.State[string, access]
 
 	days   [2]string // first and last day, as typed
@@ -103,6 +104,7 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 		if m.zone = msg.In(m.zone); msg.State != nil {
 			p := msg.State.Queue.Plan
 			m.plan, m.machines = &p, slices.Clone(msg.State.Machines.Machines)
+			m.kiosks = msg.State.Machines.KioskNames()
 		}
 	case Found:
 		m.handleFound(msg)
@@ -138,7 +140,7 @@ func (m *Model) input(msg Msg, w section.Window) {
 func (m Model) ForReader(who plan.PersonID, forbids refusal.Check) Model {
 	if who != m.reader {
 		m.nav.Reset()
-		return Model{zone: m.zone, lang: m.lang, now: m.now, plan: m.plan, machines: m.machines, nav: m.nav, searches: m.searches, reader: who}
+		return Model{zone: m.zone, lang: m.lang, now: m.now, plan: m.plan, machines: m.machines, kiosks: m.kiosks, nav: m.nav, searches: m.searches, reader: who}
 	}
 	if m.sought.filter.To != 0 && forbids(trace.RecordAuditView{}) != nil {
 		m.nav.Reset()

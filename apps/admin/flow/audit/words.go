@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -119,7 +120,7 @@ func (m Model) about(e queue.Traced) phrase.Text {
 		return m.deskText(plan.DeskID(rest[0]))
 	case first == "ticket":
 		return phrase.T("trace.about.ticket", "Number", rest[0])
-	case first == "item", first == "source", first == "alert":
+	case first == "item", first == "source", first == "alert", first == "support":
 		return phrase.T("trace.about." + first)
 	case first == "machine", first == "screen":
 		return named(m.where(queue.Traced{Machine: rest[0]}))
@@ -132,7 +133,7 @@ func (m Model) about(e queue.Traced) phrase.Text {
 	case first == "help":
 		return phrase.T("trace.about.help")
 	case first == "printer", first == "speech":
-		return phrase.Words(m.nameOf("kiosks", rest[0]))
+		return phrase.Words(cmp.Or(m.kiosks[rest[0]], m.nameOf("kiosks", rest[0])))
 	case first == "secret":
 		return phrase.T("trace.secret." + rest[0])
 	case first == "booking", first == "contact":

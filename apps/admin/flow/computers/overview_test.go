@@ -8,6 +8,7 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
@@ -58,4 +59,12 @@ func BenchmarkTwoHundredComputers(b *testing.B) {
 			w.m.Badge(w.window)
 		}
 	})
+}
+
+func TestTheCardCountsAndNamesTrouble(t *testing.T) {
+	w := open(t, keeper("a", "Office"), keeper("b", "Cellar"))
+	w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b"}}})
+	if c := w.m.Card(w.window); i18n.Say("en", c.End) != "1 of 2" || !c.Warn || c.Detail.Words != "Cellar: not responding" {
+		t.Errorf("the card is %+v", c)
+	}
 }

@@ -2,6 +2,7 @@ package computers
 
 import (
 	"slices"
+	"strconv"
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
@@ -16,25 +17,23 @@ import (
 
 // What the frame and the other sections show of the computers.
 
-// Summary is the computers in a few words.
-type Summary struct {
-	Online, All int
-	Trouble     phrase.Text // of the first that has any
-}
-
-// Summary counts the computers.
-func (m Model) Summary(w section.Window) Summary {
+// Card says how many computers are online, and the first trouble of any.
+func (m Model) Card(w section.Window) page.Row {
 	m = m.in(w)
-	s := Summary{All: len(m.list)}
+	card, online := page.Row{ID: string(section.Computers), Text: phrase.T("frame.computers")}, 0
 	for _, one := range m.list {
 		if m.isOnline(one) {
-			s.Online++
+			online++
 		}
-		if state, warn := m.state(one); warn && s.Trouble.Empty() {
-			s.Trouble = phrase.Words(one.Title() + ": " + i18n.Say(w.Lang, state))
+		if state, warn := m.state(one); warn && !card.Warn {
+			card.Warn, card.Detail = true, phrase.Words(one.Title()+": "+i18n.Say(w.Lang, state))
 		}
 	}
-	return s
+	card.End = phrase.T("computers.online_of", "Online", strconv.Itoa(online), "All", strconv.Itoa(len(m.list)))
+	if !m.health.Known {
+		card.End = phrase.Words("–")
+	}
+	return card
 }
 
 // Badge counts what needs somebody soon, but not advice, which a small office may live with for years.
