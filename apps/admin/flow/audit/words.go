@@ -120,7 +120,7 @@ func (m Model) about(e queue.Traced) phrase.Text {
 		return m.deskText(plan.DeskID(rest[0]))
 	case first == "ticket":
 		return phrase.T("trace.about.ticket", "Number", rest[0])
-	case first == "item", first == "source", first == "alert", first == "support":
+	case first == "item", first == "source", first == "alert":
 		return phrase.T("trace.about." + first)
 	case first == "machine", first == "screen":
 		return named(m.where(queue.Traced{Machine: rest[0]}))
@@ -289,7 +289,7 @@ func generatedWords(about string) (state, moment func(i int) bool) {
 	all, none, first := func(int) bool { return true }, func(int) bool { return false }, func(i int) bool { return i == 0 }
 	path := strings.Split(about, "/")
 	switch of, what := path[0], path[len(path)-1]; {
-	case of == "plan", of == "mail", of == "machine" && what == "name":
+	case of == "plan", of == "mail", of == "support", of == "machine" && what == "name":
 		return none, none
 	case of == "hall" && what == "message":
 		return none, first
