@@ -26,11 +26,22 @@ func (m Model) closeAsked() (Model, []Intent) {
 			return m.warn(m.setup.NotOpened()), nil
 		}
 	}
+	return m.afterDrafts(CloseWindow{})
+}
+
+// ending is an intent that ends the window, held back until the drafts are saved.
+type ending struct {
+	intent  Intent
+	unsaved int
+}
+
+// afterDrafts saves the drafts, and then asks for end. A repeated request does not wait.
+func (m Model) afterDrafts(end Intent) (Model, []Intent) {
 	m, keep := m.keepDraft()
-	if m.closes || keep == nil {
-		return m, []Intent{CloseWindow{}}
+	if m.closes.unsaved > 0 || keep == nil {
+		return m, append(keep, end)
 	}
-	m.closes = true
+	m.closes = ending{end, len(keep)}
 	return m, keep
 }
 
@@ -44,23 +55,25 @@ func (m Model) warn(of setup.Model) Model {
 // window stays open and shows a warning.
 func (m Model) draftKept(msg DraftKept) (Model, []Intent) {
 	if msg.Failed && msg.Content {
-		if m.content = m.content.NotKept(); m.closes {
-			m.tab, m.closes, m.closeFailed = section.Content, false, true
+		if m.content = m.content.NotKept(); m.closes.unsaved > 0 {
+			m.tab, m.closes, m.closeFailed = section.Content, ending{}, true
 		}
 		return m, nil
 	}
-	if !m.closes {
+	if m.closes.unsaved == 0 {
 		if msg.Failed {
 			m.setup = m.setup.KeepAgain()
 		}
 		return m, nil
 	}
-	m.closes = false
 	if msg.Failed {
-		m.tab, m.setup = section.Services, m.setup.NotKept()
+		m.tab, m.closes, m.setup = section.Services, ending{}, m.setup.NotKept()
 		return m, nil
 	}
-	return m, []Intent{CloseWindow{}}
+	if m.closes.unsaved--; m.closes.unsaved > 0 {
+		return m, nil
+	}
+	return m, []Intent{m.closes.intent}
 }
 
 func (m Model) keepDraft() (Model, []Intent) {

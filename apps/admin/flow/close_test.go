@@ -3,6 +3,7 @@ package flow
 import (
 	"testing"
 
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
 	"okienko/internal/status/feed"
@@ -99,5 +100,21 @@ func TestAFailedAutosaveIsRepeatedOnClosing(t *testing.T) {
 	w.tell(DraftKept{Failed: true}, CloseAsked{}, CloseAsked{})
 	if _, saves := w.last().(setup.KeepDrafts); !saves {
 		t.Errorf("asked for was %+v", w.sent)
+	}
+}
+
+func TestSwitchingOffWaitsForTheDraft(t *testing.T) {
+	for _, failed := range []bool{false, true} {
+		w := changing(t)
+		w.press(string(section.Computers))
+		w.press("switch_off")
+		w.press("next")
+		if _, saves := w.last().(setup.KeepDrafts); !saves {
+			t.Fatalf("it asks for %T", w.last())
+		}
+		w.tell(DraftKept{Failed: failed})
+		if _, off := w.last().(computers.SwitchOff); off == failed {
+			t.Errorf("saving failed: %t, switched off: %t", failed, off)
+		}
 	}
 }

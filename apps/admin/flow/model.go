@@ -63,7 +63,7 @@ type Model struct {
 	empty       bool          // the office has no plan
 	acted       bool          // there has been user input
 	warned      bool          // about unapplied set-up changes
-	closes      bool          // close once the draft is saved
+	closes      ending        // close once the draft is saved
 	closeFailed bool          // unsaved content could not be stored; the next request closes all the same
 	setup       setup.Model
 	watch       now.Model

@@ -19,11 +19,10 @@ func computersTab() tab {
 }
 
 func (m Model) updateComputers(msg Msg) (_ Model, intents []Intent) {
-	var keep []Intent
 	if m.computers, intents = computers.Update(m.computers, msg, m.window()); slices.Contains(intents, Intent(computers.SwitchOff{})) {
-		m, keep = m.keepDraft()
+		return m.afterDrafts(computers.SwitchOff{})
 	}
-	return m, append(keep, intents...)
+	return m, intents
 }
 
 // rescues reports whether the locked window shows the rescue in place of the sign-in. It stays locked:
