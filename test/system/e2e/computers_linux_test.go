@@ -100,7 +100,7 @@ func (o *computers) logStrokes() {
 	for _, n := range o.people {
 		strokes, letters = strokes+n.strokes, letters+n.letters
 	}
-	fmt.Printf("From five empty computers to somebody served: %d keys and touches, and %d letters.\n", strokes, letters)
+	fmt.Printf("From four empty computers to somebody served: %d keys and touches, and %d letters.\n", strokes, letters)
 }
 
 // saveScreens saves screenshots and the state of all programs in a folder that outlasts the test.
@@ -159,7 +159,9 @@ func (n *newcomer) takesDesk(name, desk string) {
 		n.types(name)
 		n.points(desk)
 	}
+	clicks := n.clicks
 	n.sees(words("desk.hand_empty"), "Return")
+	n.clicks = clicks + 1 // a slow machine gets the key again
 }
 
 // takesTicket takes a ticket at the kiosk, and returns its number.

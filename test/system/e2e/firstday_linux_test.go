@@ -24,19 +24,22 @@ func TestTheFirstTwoDays(t *testing.T) {
 	o.step("let the kiosk in", func() { manager.admits(kiosk, machines.Kiosk) })
 	o.step("let the display in", func() { manager.admits(hall, machines.Hall) })
 	o.step("let a desk in", func() { manager.admits(anna, machines.Desk) })
-	o.step("let another desk in", func() { manager.admits(jan, machines.Desk) })
-	o.step("sit down at the desks", func() {
-		anna.takesDesk("Anna Nowak", "Sprawy obywatelskie")
-		jan.takesDesk("Jan Maj", "Kancelaria")
-	})
-	o.step("be served", func() { o.serves(kiosk.takesTicket("Dowód osobisty"), hall, anna) })
+	o.step("sit down at the desk", func() { anna.takesDesk("Anna Nowak", "Sprawy obywatelskie") })
+	var number string
+	o.step("take a ticket", func() { number = kiosk.takesTicket("Dowód osobisty") })
+	const call, mostClicks = 1, 35
+	clicks := manager.clicks + kiosk.clicks + hall.clicks + anna.clicks + call
+	if t.Logf("%d clicks to the first call", clicks); clicks > mostClicks {
+		t.Errorf("that is more than %d", mostClicks)
+	}
+	o.step("be served", func() { o.serves(number, hall, anna) })
 	o.logStrokes()
+	o.step("let another desk in", func() { manager.admits(jan, machines.Desk); jan.takesDesk("Jan Maj", "Kancelaria") })
 
 	o.step("switch everything off", o.turnsOff)
 	o.clock.nextMorning()
 	o.step("switch everything on again", o.turnsOn)
 	o.step("sit down again", func() { anna.takesDesk("", ""); jan.takesDesk("", "") })
-	var number string
 	o.step("take a ticket on the next day", func() { number = kiosk.takesTicket("Złożyć pismo") })
 	o.step("sit out an evacuation", func() { o.evacuates(manager, kiosk, hall, jan) })
 	o.step("be served after it", func() { o.serves(number, hall, jan) })

@@ -34,6 +34,8 @@ type newcomer struct {
 	window  *lab.Process
 	begins  func() (*lab.Process, error) // if nil, the program is started with file
 	strokes int
+	clicks  int // what the strokes come to with a mouse
+	lastKey string
 	letters int
 }
 
@@ -77,6 +79,12 @@ func must(t testing.TB, err error) {
 func (n *newcomer) presses(keys ...string) {
 	n.t.Helper()
 	n.strokes += len(keys)
+	for _, key := range keys { // Tab belongs to typing, and a repeated arrow or shortcut is one choice
+		if key != "Tab" && (key != n.lastKey || key == "Return") {
+			n.clicks++
+		}
+		n.lastKey = key
+	}
 	must(n.t, n.Key(n.ctx, keys...))
 }
 
@@ -153,6 +161,7 @@ func (n *newcomer) choosesFile(path string) {
 func (n *newcomer) points(text string) {
 	n.t.Helper()
 	n.strokes++
+	n.clicks++
 	ctx, cancel := context.WithTimeout(n.ctx, 2*patience)
 	defer cancel()
 	must(n.t, n.TouchText(ctx, n.name, text))

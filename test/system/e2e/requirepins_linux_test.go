@@ -55,7 +55,7 @@ var shownStaffPIN = regexp.MustCompile(`(\d{6})\. Wida`)
 func (n *newcomer) givesStaffPIN() string {
 	n.t.Helper()
 	n.sees("nie ma kodu PIN", "F6")
-	n.selects("Biletomat")
+	n.selects("Wejscie")
 	n.sees("PIN do menu")
 	n.points("PIN do menu")
 	n.sees("tylko teraz")
