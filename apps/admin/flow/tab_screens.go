@@ -1,13 +1,11 @@
 package flow
 
 import (
-	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
-	"okienko/office/signage"
 )
 
 // The button that opens the pages for an emergency, from every page.
@@ -24,32 +22,18 @@ func screensTab() tab {
 }
 
 func (m Model) forScreens() screens.Model {
-	return m.screens.With(screens.Outside{Device: m.device, Presets: m.cfg.Presets})
+	known := m.computers // so that the whole model stays off the heap
+	return m.screens.With(screens.Outside{Computers: &known, Presets: m.cfg.Presets})
 }
 
-// updateScreens passes a message to the pages about screens. Their orders take the same way as those for computers.
 func (m Model) updateScreens(msg Msg) (Model, []Intent) {
-	if result, ok := msg.(computers.Ordered); ok {
-		order := screens.Order{Screen: signage.ScreenID(result.Machine), Action: result.Action}
-		msg = screens.Ordered{Order: order, Picture: result.Picture, Why: result.Why}
-	}
 	var intents []Intent
 	m.screens, intents = screens.Update(m.forScreens(), msg, m.window())
-	for n, i := range intents {
-		if i, ok := i.(screens.Order); ok {
-			intents[n] = m.computers.OrderFor(i.Screen, i.Action)
-		}
-	}
 	return m, intents
 }
 
 func (m Model) screensPage() (page.Page, bool) {
 	return m.forScreens().Page(m.window()), m.screens.Home()
-}
-
-func (m Model) device(id signage.ScreenID) screens.Device {
-	d := m.computers.Display(id, m.window())
-	return screens.Device{Name: d.Name, Heard: d.Heard, Missed: d.Missed, Runs: d.Runs, Status: d.Status, Trouble: d.Trouble, Facts: d.Facts, Takes: d.Takes}
 }
 
 // offersAlert reports whether the window has the button for an emergency. A locked one has it too,

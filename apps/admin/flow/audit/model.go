@@ -51,7 +51,7 @@ type Model struct {
 	now      queue.Moment
 	plan     *plan.Plan
 	machines []machines.Machine
-	kiosks   map[string]string // see machines.State.KioskNames
+	kiosks   map[string]string // the names of their computers
 	reader   plan.PersonID     // the signed-in person
 	nav      nav.State[string, access]
 
@@ -103,8 +103,7 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	case feed.News:
 		if m.zone = msg.In(m.zone); msg.State != nil {
 			p := msg.State.Queue.Plan
-			m.plan, m.machines = &p, slices.Clone(msg.State.Machines.Machines)
-			m.kiosks = msg.State.Machines.KioskNames()
+			m.plan, m.machines, m.kiosks = &p, slices.Clone(msg.State.Machines.Machines), msg.State.Machines.KioskNames()
 		}
 	case Found:
 		m.handleFound(msg)

@@ -122,3 +122,13 @@ func TestTicketNumbersAreReadAsPeopleTypeThem(t *testing.T) {
 		}
 	}
 }
+
+func TestAKioskHasItsComputersName(t *testing.T) {
+	m, s := knowing(), office.New()
+	s.Machines.Machines = []machines.Machine{{ID: "pc2", Name: "Przy windzie"}}
+	s.Machines.Setups = []machines.Setup{{Machine: "pc2", Kiosk: "k"}}
+	m.tell(feed.News{State: s})
+	if got := m.about(queue.Traced{About: "printer/k"}).Words; got != "Przy windzie" {
+		t.Errorf("it is called %q", got)
+	}
+}

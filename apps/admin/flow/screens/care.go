@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
@@ -16,33 +17,8 @@ import (
 	"okienko/office/signage"
 )
 
-// Device is what the window knows about the computer of a screen. It is not in the log.
-type Device struct {
-	Name    string
-	Runs    bool              // its window reports
-	Status  remote.Status     // that report
-	Heard   queue.Moment      // when it last did; zero if not since this window was opened
-	Missed  bool              // it is silent, and should be lit
-	Trouble phrase.Text       // of its programs
-	Facts   func() []page.Row // about its health
-	Takes   []remote.Action
-}
-
-// Order asks a screen's computer for an action. The result is Ordered.
-type Order struct {
-	Screen signage.ScreenID
-	Action remote.Action
-}
-
 // addScreen asks for the pages that admit the computer of a new screen.
 var addScreen = section.Open{Entry: section.Computers, Item: "add:hall"}
-
-// Ordered is the result of an Order. Why is empty on success, and otherwise a catalogue key.
-type Ordered struct {
-	Order
-	Picture image.Image
-	Why     string
-}
 
 // screenshot is the last picture of a screen.
 type screenshot struct {
@@ -68,7 +44,7 @@ func (s *sheet) homePage() {
 	all, running := s.byUnit(s.state.Screens), 0
 	chosen := selected(all, func(v signage.Screen) bool { return v.ID == s.screen })
 	rows := builder.Each(all, func(v signage.Screen) page.Row {
-		d := s.outside.Device(v.ID)
+		d := s.display(v.ID)
 		if d.Runs {
 			running++
 		}
@@ -116,7 +92,7 @@ func (m *Model) byUnit(list []signage.Screen) []signage.Screen {
 }
 
 // screenState returns the most important thing about a screen, and whether somebody must act.
-func (m *Model) screenState(s signage.Screen, d Device) (_ phrase.Text, warn bool) {
+func (m *Model) screenState(s signage.Screen, d computers.Display) (_ phrase.Text, warn bool) {
 	switch {
 	case !m.win.Current:
 		return phrase.T("screens.state_unknown"), false
@@ -152,10 +128,10 @@ func showing(s remote.Status) phrase.Text {
 
 // screenDetails shows the selected screen, and returns what can be done to it.
 func (s *sheet) screenDetails(v signage.Screen) []screen.Item {
-	d, why := s.outside.Device(v.ID), s.forbidden(signage.SetScreen{Screen: v.ID, Settings: v.Settings})
+	d, why := s.display(v.ID), s.forbidden(signage.SetScreen{Screen: v.ID, Settings: v.Settings})
 	s.Lead(phrase.Words(d.Name))
 	orders := builder.Each([]remote.Action{remote.Identify, remote.Picture, remote.Restart}, func(a remote.Action) screen.Item {
-		b := s.allowed(why, string(a), "screens.order."+string(a), func() { s.order(Order{v.ID, a}) })
+		b := s.allowed(why, string(a), "screens.order."+string(a), func() { s.order(s.outside.Computers.OrderFor(v.ID, a)) })
 		b.Off = b.Off || !slices.Contains(d.Takes, a)
 		return b
 	})
@@ -177,7 +153,7 @@ func (s *sheet) screenDetails(v signage.Screen) []screen.Item {
 	return slices.Concat(s.Page.Buttons, orders)
 }
 
-func (s *sheet) screenFacts(v signage.Screen, d Device) {
+func (s *sheet) screenFacts(v signage.Screen, d computers.Display) {
 	state, warn := s.screenState(v, d)
 	s.Facts(page.Row{Text: phrase.T("screens.head_state"), End: state, Warn: warn})
 	if warn && d.Runs {
@@ -195,23 +171,23 @@ func (s *sheet) screenFacts(v signage.Screen, d Device) {
 	s.Facts(d.Facts()...)
 }
 
-func (m *Model) order(o Order) {
+func (m *Model) order(o computers.Order) {
 	if o.Action != remote.Restart || m.sure(string(o.Action), phrase.T("screens.line_restart_sure")) {
-		m.ordering = o
+		m.ordering = o.Order
 		m.nav.Tell(phrase.T("sending.running"))
 		m.request(o)
 	}
 }
 
-func (m *Model) ordered(o Ordered) {
-	if o.Order != m.ordering {
+func (m *Model) ordered(o computers.Ordered) {
+	if o.Machine != m.ordering.Machine || o.Action != m.ordering.Action {
 		return
 	}
-	switch m.ordering = (Order{}); {
+	switch m.ordering = (remote.Order{}); {
 	case o.Why != "":
 		m.nav.Warn(phrase.T(o.Why))
 	case o.Action == remote.Picture:
-		m.shot = screenshot{o.Screen, o.Picture, m.win.Now}
+		m.shot = screenshot{signage.ScreenID(o.Machine), o.Picture, m.win.Now}
 		m.nav.Clear()
 	default:
 		m.shot = screenshot{}

@@ -8,9 +8,11 @@ import (
 	"strconv"
 
 	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/nav"
 	"okienko/internal/ui/page"
@@ -18,16 +20,16 @@ import (
 	"okienko/office/signage"
 )
 
-// Msg is an input to Update: a message of package feed, page or saving, section.Open, Ordered or Drawn.
+// Msg is an input to Update: a message of package feed, page or saving, section.Open, computers.Ordered or Drawn.
 type Msg = any
 
-// Intent is a side effect that Update requests: feed.Send, section.Open, Order, Draw, or one for saving a file.
+// Intent is a side effect that Update requests: feed.Send, section.Open, computers.Order, Draw, or one for saving a file.
 type Intent = any
 
 // Outside is what the pages need beyond the log.
 type Outside struct {
-	Device  func(signage.ScreenID) Device
-	Presets func(signage.Area) []signage.Origin // the public services, set for an area
+	Computers *computers.Model
+	Presets   func(signage.Area) []signage.Origin // the public services, set for an area
 }
 
 // Model is the state of the pages. It is a value type.
@@ -45,7 +47,7 @@ type Model struct {
 	ids       int
 
 	screen   signage.ScreenID
-	ordering Order // whose result is awaited
+	ordering remote.Order // whose result is awaited
 	shot     screenshot
 	settings settingsForm
 	source   signage.SourceID
@@ -109,7 +111,7 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 		m.news(msg)
 	case section.Open:
 		m.turnTo(msg.Item)
-	case Ordered:
+	case computers.Ordered:
 		m.ordered(msg)
 	case saving.Saved:
 		if msg.ID == saveID {

@@ -190,7 +190,7 @@ func (m *Model) audienceText(a signage.Audience) string {
 	if len(reached) == len(m.state.Screens) {
 		return m.say(phrase.T("audience.everywhere")) + " (" + count + ")"
 	}
-	names := builder.Each(reached, func(s signage.Screen) string { return m.outside.Device(s.ID).Name })
+	names := builder.Each(reached, func(s signage.Screen) string { return m.display(s.ID).Name })
 	if len(a.Screens)+len(a.Tags) == 0 {
 		names = builder.Each(a.Units, func(u plan.UnitID) string { return m.unitName(u).Words })
 	}

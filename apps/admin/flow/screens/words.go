@@ -1,6 +1,7 @@
 package screens
 
 import (
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
@@ -41,5 +42,9 @@ func (m *Model) unitName(id plan.UnitID) phrase.Text {
 }
 
 func (m *Model) screenName(id signage.ScreenID) phrase.Text {
-	return phrase.Words(m.outside.Device(id).Name)
+	return phrase.Words(m.display(id).Name)
+}
+
+func (m *Model) display(id signage.ScreenID) computers.Display {
+	return m.outside.Computers.Display(id, m.win)
 }
