@@ -75,9 +75,12 @@ func (m Model) open(o section.Open) (Model, []Intent) {
 // followOpens turns to the entries that sections ask for, and tells a section that the frame itself has turned to it.
 func (m Model) followOpens(intents []Intent) (_ Model, rest []Intent) {
 	for _, i := range intents {
-		more := []Intent{i}
-		if o, ok := i.(section.Open); ok {
+		var more []Intent
+		switch o := i.(type) {
+		case section.Open:
 			m, more = m.open(o)
+		default:
+			more = []Intent{i}
 		}
 		rest = append(rest, more...)
 	}

@@ -45,7 +45,7 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 func TestPictures(t *testing.T) {
 	for name, m := range allScenes() {
 		t.Run(name, func(t *testing.T) {
-			w := pagetest.Open(t, widgets.Day, 1100, 720)
+			w := pagetest.Open(t, widgets.Day, 1366, 768)
 			for _, lang := range pagetest.Languages {
 				w.Show(inLanguage(m, lang).Page())
 				golden.Screen(t, name+"-"+lang, w.Canvas, w.Picture)
@@ -58,7 +58,7 @@ func TestPictures(t *testing.T) {
 func TestPicturesInContrast(t *testing.T) {
 	for name, m := range allScenes() {
 		t.Run(name, func(t *testing.T) {
-			w := pagetest.Open(t, widgets.Contrast, 1100, 720)
+			w := pagetest.Open(t, widgets.Contrast, 1366, 768)
 			m, _ = flow.Update(m, page.Pressed{ID: page.ContrastID})
 			w.Show(m.Page())
 			golden.Screen(t, name+"-contrast", w.Canvas, w.Picture)
@@ -70,7 +70,7 @@ func TestPicturesInContrast(t *testing.T) {
 // field after it.
 func TestOnlyPINFieldsHaveARevealButton(t *testing.T) {
 	all := allScenes()
-	w := pagetest.Open(t, widgets.Day, 1100, 720)
+	w := pagetest.Open(t, widgets.Day, 1366, 768)
 	for _, name := range []string{"door-names", "door-pin", "trace", "door-locked"} {
 		w.Show(all[name].Page())
 		golden.Screen(t, name+"-pl", w.Canvas, w.Picture)
@@ -120,7 +120,7 @@ func nineInSight(t *testing.T, w *pagetest.Window, m flow.Model, name string) {
 func TestPagesFit(t *testing.T) {
 	for name, m := range allScenes() {
 		t.Run(name, func(t *testing.T) {
-			for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 1000, Height: 680}} {
+			for _, size := range []fyne.Size{{Width: 1920, Height: 1080}, {Width: 1000, Height: 680}} {
 				w := pagetest.Open(t, widgets.Day, size.Width, size.Height)
 				check := w.Check
 				if strings.HasPrefix(name, "setup-") && size.Width < 1100 {

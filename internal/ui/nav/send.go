@@ -13,6 +13,9 @@ import (
 	"okienko/office/queue"
 )
 
+// Intent is a side effect that the flow passes on: a feed.Send.
+type Intent = any
+
 // flight is a job whose commands are on their way, one after another.
 type flight[J any] struct {
 	tag     string // of the command that awaits its answer; empty if none does
@@ -43,7 +46,7 @@ func (s State[P, J]) Job() (J, bool) { return s.flight.job, s.Busy() }
 
 // Send begins a job, which stops at the first refusal. Without contact, or during another job, it
 // says so and returns no intent: a late command does harm.
-func (s *State[P, J]) Send(job J, commands ...office.Command) []any {
+func (s *State[P, J]) Send(job J, commands ...office.Command) []Intent {
 	switch {
 	case s.offline:
 		s.Warn(phrase.T("sending.offline"))
@@ -57,11 +60,11 @@ func (s *State[P, J]) Send(job J, commands ...office.Command) []any {
 	return nil
 }
 
-func (s *State[P, J]) sendNext() []any {
+func (s *State[P, J]) sendNext() []Intent {
 	f, command := &s.flight, s.flight.rest[0]
 	s.sent++
 	f.tag, f.since, f.rest, f.late = s.name+"-"+strconv.Itoa(s.sent), s.now, f.rest[1:], false
-	return []any{feed.Send{Tag: f.tag, Command: command}}
+	return []Intent{feed.Send{Tag: f.tag, Command: command}}
 }
 
 // Reset forgets pages, notice and job, as when another person signs in.
@@ -72,7 +75,7 @@ func (s *State[P, J]) Reset() {
 
 // Hear must get every message of the flow. It returns the outcome if a job has ended, and the
 // intent for its next command if it goes on.
-func (s *State[P, J]) Hear(msg any) (*Outcome[J], []any) {
+func (s *State[P, J]) Hear(msg any) (*Outcome[J], []Intent) {
 	switch msg := msg.(type) {
 	case feed.Tick:
 		s.tick(msg.Now)
@@ -101,7 +104,7 @@ func (s *State[P, J]) tick(now queue.Moment) {
 	}
 }
 
-func (s *State[P, J]) answered(a feed.Answered) (*Outcome[J], []any) {
+func (s *State[P, J]) answered(a feed.Answered) (*Outcome[J], []Intent) {
 	f := &s.flight
 	s.Clear()
 	if a.Lost {

@@ -13,7 +13,7 @@ const windows = 7
 
 // translators names, by flow, the functions that replace intents before they reach the executor.
 var translators = map[string][]string{
-	"okienko/apps/admin/flow": {"(okienko/apps/admin/flow.Model).updateScreens"},
+	"okienko/apps/admin/flow": {"(okienko/apps/admin/flow.Model).followOpens"},
 }
 
 // unreachable lists, by executor, the intents that its flow has but never returns there.

@@ -1,7 +1,7 @@
 // Package section is what the frame of the manager's window and its sections know of each other.
 // A section is a package with
 //
-//	func Update(Model, any, section.Window) (Model, []any)
+//	func Update(Model, any, section.Window) (Model, []Intent)
 //	func (Model) Page(section.Window) page.Page
 //
 // It gets every event, and the user's input while it is shown. It keeps its pages, notice and

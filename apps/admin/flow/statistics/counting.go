@@ -57,7 +57,7 @@ type result struct {
 const mostDays = 62
 
 // count requests the figures. The old ones stay on screen until the reply.
-func (m Model) count() (Model, []any) {
+func (m Model) count() (Model, []Intent) {
 	if m = m.withhold(); m.forbids(m.asked) != nil {
 		return m, nil
 	}
@@ -77,7 +77,7 @@ func (m Model) count() (Model, []any) {
 	}
 	q[earlier] = m.comparison(q[parts])
 	m.last, m.asking, m.stale = request{Count{q}, m.w.Now, m.unfinished(p)}, true, false
-	return m, []any{m.last.Count}
+	return m, []Intent{m.last.Count}
 }
 
 // freshEvery is the interval between automatic refreshes. One more visit changes little, and a
@@ -85,7 +85,7 @@ func (m Model) count() (Model, []any) {
 const freshEvery = 30 * time.Second
 
 // follow asks again for what has failed, lacks days or may have changed.
-func (m Model) follow() (Model, []any) {
+func (m Model) follow() (Model, []Intent) {
 	if m.w.Entry != section.Statistics || m.asked.From == "" {
 		return m, nil
 	}

@@ -40,7 +40,7 @@ func exportBy(id string) (export, bool) {
 }
 
 // begin prints, or asks where the file goes.
-func (m Model) begin(id string) (Model, []any) {
+func (m Model) begin(id string) (Model, []Intent) {
 	e, found := exportBy(id)
 	switch m = m.withhold(); {
 	case !found || m.shown == nil:
@@ -48,10 +48,10 @@ func (m Model) begin(id string) (Model, []any) {
 	case e.format == "":
 		return m.record(e, saving.Print{ID: name, Name: m.fileName(e), Document: e.document(m), Lang: m.w.Lang})
 	}
-	return m, []any{saving.Choose(id, phrase.T("figures.title_save"), m.w.Folder, m.fileName(e), e.format)}
+	return m, []Intent{saving.Choose(id, phrase.T("figures.title_save"), m.w.Folder, m.fileName(e), e.format)}
 }
 
-func (m Model) save(f page.FileChosen) (Model, []any) {
+func (m Model) save(f page.FileChosen) (Model, []Intent) {
 	e, found := exportBy(f.ID)
 	if m = m.withhold(); !found || m.shown == nil {
 		return m, nil
@@ -60,7 +60,7 @@ func (m Model) save(f page.FileChosen) (Model, []any) {
 }
 
 // record puts an export into the audit trail, and holds its intent back until that has succeeded.
-func (m Model) record(e export, intent any) (Model, []any) {
+func (m Model) record(e export, intent any) (Model, []Intent) {
 	sends := m.nav.Send(intent, exportOf(m.shown.Questions[e.report]))
 	return m, sends
 }

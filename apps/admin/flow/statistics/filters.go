@@ -98,7 +98,7 @@ func (m Model) guarded(row page.Row, q figures.Question) page.Row {
 	return row
 }
 
-func (m Model) picked(p page.Picked) (Model, []any) {
+func (m Model) picked(p page.Picked) (Model, []Intent) {
 	switch value := strings.TrimPrefix(p.Row, "="); p.ID {
 	case periodID:
 		from, to, named := strings.Cut(p.Row, "/")
@@ -117,14 +117,14 @@ func (m Model) picked(p page.Picked) (Model, []any) {
 }
 
 // show turns to a period.
-func (m Model) show(p period) (Model, []any) {
+func (m Model) show(p period) (Model, []Intent) {
 	m.asked, m.wrong = p.in(m.asked), false
 	m.typed = page.Fields{fromID: calendartext.Date(p.from), toID: calendartext.Date(p.to)}
 	return m.count()
 }
 
 // showTyped turns to the typed dates. Without a last day, the period is the first alone.
-func (m Model) showTyped() (Model, []any) {
+func (m Model) showTyped() (Model, []Intent) {
 	from, okFrom := calendartext.ReadPastDate(m.typed[fromID], m.today())
 	to, okTo := calendartext.ReadPastDate(cmp.Or(strings.TrimSpace(m.typed[toID]), m.typed[fromID]), m.today())
 	if m.wrong = !okFrom || !okTo || to.Before(from); m.wrong || periodOf(m.asked) == (period{from, to}) {

@@ -14,6 +14,9 @@ import (
 	"okienko/office/plan"
 )
 
+// Intent is a side effect that Update requests.
+type Intent = any
+
 // Model is the state of the section.
 type Model struct {
 	nav nav.State[string, any] // a job is the intent that waits for its entry in the audit trail
@@ -49,7 +52,7 @@ func New() Model {
 }
 
 // Update applies a message and returns the next model and its intents.
-func Update(m Model, msg any, w section.Window) (Model, []any) {
+func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	if w.Who != m.w.Who { // nothing opens in front of the next person
 		m.nav.Reset()
 		m.shown, m.then = nil, ""
@@ -58,7 +61,7 @@ func Update(m Model, msg any, w section.Window) (Model, []any) {
 		m.then = ""
 	}
 	if o, _ := m.nav.Hear(msg); o != nil && o.Done {
-		return m, []any{o.Job}
+		return m, []Intent{o.Job}
 	}
 	switch msg := msg.(type) {
 	case feed.News:
@@ -93,7 +96,7 @@ func Update(m Model, msg any, w section.Window) (Model, []any) {
 }
 
 // goOn begins the export that has waited for the figures.
-func (m Model) goOn() (Model, []any) {
+func (m Model) goOn() (Model, []Intent) {
 	if m.asking {
 		return m, nil
 	}
@@ -104,9 +107,9 @@ func (m Model) goOn() (Model, []any) {
 	return m.begin(id)
 }
 
-func (m Model) pressed(id string) (Model, []any) {
+func (m Model) pressed(id string) (Model, []Intent) {
 	if open, ok := saving.Opens(name, id); ok {
-		return m, []any{open}
+		return m, []Intent{open}
 	}
 	switch id {
 	case earlierID:
