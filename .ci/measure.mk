@@ -16,7 +16,7 @@ bench-steps:
 	  $(BENCH) 'OneNumber' -benchtime 60x ./test/system/e2e; \
 	  $(BENCH) 'WindowStart/$(OFFICE)' -benchtime 3x ./test/system/e2e; \
 	  $(BENCH) 'Idle/$(OFFICE)' -benchtime 1x ./test/system/e2e; \
-	  $(BENCH) 'Letter' -benchtime 32x ./test/system/e2e; } | tee build/bench.txt
+	  $(BENCH) 'Manager' -benchtime 32x ./test/system/e2e; } | tee build/bench.txt
 	@$(GO) run -tags $(FINAL) ./test/bench/targets $(if $(BUSY),-busy) $(if $(WRITE),-write) docs/developers/figures.md < build/bench.txt
 
 bench-more: setup-test build ## the other benchmarks: rules, statistics, web pages, alerts, speech, films

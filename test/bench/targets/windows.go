@@ -33,10 +33,12 @@ func windowRows() (list []row) {
 		row{what: "four calls at once to display, slowest", ours: metric{"FourCalls/alone", "picture-p99-ms"}, unit: "ms"},
 		row{what: "four calls at once beside content, slowest", ours: metric{"FourCalls/beside", "picture-p99-ms"}, unit: "ms"},
 	)
-	list = append(list, row{
-		what: "keystroke in the set-up of 520 services", ours: metric{"Letter/large", "letter-p50-ms"}, unit: "ms",
-		peerName: "26 services", peer: metric{"Letter/small", "letter-p50-ms"},
-	})
+	for _, act := range []struct{ what, name string }{{"a letter", "letter"}, {"a scroll step", "scroll"}, {"a page change", "page"}} {
+		list = append(list, row{
+			what: "manager of a large office: " + act.what, ours: metric{"Manager/large", act.name + "-p50-ms"}, unit: "ms",
+			peerName: "small office", peer: metric{"Manager/small", act.name + "-p50-ms"},
+		})
+	}
 	for _, f := range windowFigures {
 		for _, w := range windows {
 			list = append(list, row{

@@ -58,6 +58,15 @@ func (s *Stopwatch) Hold(x, y int) error { return s.send("mousemove %d %d moused
 // Lift ends a Hold.
 func (s *Stopwatch) Lift() error { return s.send("mouseup 1") }
 
+// Scroll turns the wheel one step down over a point, or up.
+func (s *Stopwatch) Scroll(x, y int, up bool) error {
+	button := 5
+	if up {
+		button = 4
+	}
+	return s.send("mousemove %d %d click --delay 0 %d", x, y, button)
+}
+
 // Key presses a key by its X name.
 func (s *Stopwatch) Key(name string) error { return s.send("key --delay 0 %s", name) }
 

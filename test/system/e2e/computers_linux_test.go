@@ -130,7 +130,6 @@ func (o *computers) saveScreens() string {
 func (n *newcomer) admits(other *newcomer, role machines.Role, answers ...func()) {
 	n.t.Helper()
 	code := n.asksForCode(other.name, role, answers...)
-	n.savePicture("admin-code")
 
 	other.start()
 	other.points(words("welcome.way_join"))

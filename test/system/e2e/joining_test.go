@@ -20,7 +20,6 @@ import (
 func (n *newcomer) foundsAnOffice(choose ...string) {
 	n.t.Helper()
 	n.sees("Uruchom nowy urząd")
-	n.savePicture("first-start")
 	n.presses("Down", "Return")
 	n.sees("Nazwa urzędu")
 	n.types("Urzad Gminy")
@@ -160,7 +159,6 @@ func (n *newcomer) compares(other *newcomer, meanwhile ...func()) {
 	if here != there {
 		n.t.Fatalf("the screens show %s and %s", here, there)
 	}
-	n.savePicture("admin-compare")
 	n.points(words("admin.do_same"))
 	if !n.seesGone(n.ctx, "te same cyfry") {
 		n.t.Fatal("the computer does not join")

@@ -1,62 +1,75 @@
 package e2e
 
 import (
+	"fmt"
 	"testing"
-	"time"
 
 	"okienko/examples/lesznowola"
 	"okienko/internal/machine/config"
+	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
 )
 
-// BenchmarkLetter measures from a key in the manager's window until the screen shows all that follows
-// from it, with the example's 26 services and with 520 services and 300 people. The field is the
-// slowest, a service's name, which is also in a list, on a tile and on the paper ticket.
-func BenchmarkLetter(b *testing.B) {
+// BenchmarkManager measures from a key or the wheel until the manager's window shows all that follows from
+// it: with the example's 26 services, and with 520 services, 300 people and 200 computers.
+func BenchmarkManager(b *testing.B) {
 	for _, size := range []struct {
 		name   string
 		copies int
 	}{{"small", 1}, {"large", 20}} {
 		b.Run(size.name, func(b *testing.B) {
 			o := newBenchOffice(b)
-			p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
+			o.grow(size.copies)
+			m, err := o.ManagersMachine()
 			o.check(err)
-			p = officetest.Staffed(officetest.Large(p, size.copies), 15*size.copies)
-			p.Revision++
-			o.do(queue.AdoptPlan{Plan: p})
-			times{"letter": o.typeAt(o.serviceName(p.Services[0].Name.EN))}.report(b)
+			d, _ := o.window("admin", m, 1366, 768, nil)
+			o.check(d.Shows(o.ctx, "manager", "Stan cywilny"))
+			o.manage(d).report(b)
 		})
 	}
 }
 
-// serviceName opens a manager's window at the end of the first service's Polish name.
-func (o *benchOffice) serviceName(english string) *lab.Display {
-	m, err := o.ManagersMachine()
+// grow makes the office some times as large as the example. Its further computers are off.
+func (o *benchOffice) grow(copies int) {
+	p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
 	o.check(err)
-	d, _ := o.window("admin", m, deskWidth, deskHeight, nil)
-	o.check(d.Shows(o.ctx, "manager", "Stan cywilny"))
-	o.check(d.Key(o.ctx, "F5"))
-	o.check(d.Shows(o.ctx, "manager", "Serie numer"))
-	o.check(d.Key(o.ctx, "Down", "Down", "Down", "Down", "Return")) // services
-	o.check(d.Shows(o.ctx, "manager", "po angielsku"))
-	o.check(d.TouchText(o.ctx, "manager", english))
-	o.check(d.Key(o.ctx, "shift+Tab", "End"))
-	o.check(d.WaitStable(o.ctx, "manager"))
-	return d
+	p = officetest.Staffed(officetest.Large(p, copies), 15*copies)
+	p.Revision++
+	o.do(queue.AdoptPlan{Plan: p})
+	for n := range 10 * copies {
+		id := fmt.Sprintf("%032x", n)
+		o.do(machines.InviteMachine{Invitation: machines.Invitation{
+			ID: id, Secret: id + id, Name: fmt.Sprint("Pokój ", n+1), Role: machines.Desk, Expires: o.near.Now().Add(patience),
+		}})
+		o.do(machines.AdmitMachine{Invitation: id, Machine: machines.Machine{ID: machines.ID(fmt.Sprint("room-", n)), Key: id + id}})
+	}
 }
 
-// typeAt types a word and deletes it, letter by letter, and returns how long each key took.
-func (o *benchOffice) typeAt(d *lab.Display) (took []time.Duration) {
+// manage turns to People, Computers, Now and Services in turn, scrolls the services, and types at the slowest
+// field: a service's name, which is also in the table and on a tile.
+func (o *benchOffice) manage(d *lab.Display) times {
+	took, watch := times{}, o.stopwatch(d)
+	measure := func(name string, act func() error) { took.add(name, last(o.timed(watch, act)).After) }
+	rounds := 0
+	for ; o.b.Loop(); rounds++ {
+		measure("page", func() error { return watch.Key([]string{"F10", "F6", "F3", "F5"}[rounds%4]) })
+	}
+	o.check(d.Key(o.ctx, "F5"))
+	o.check(d.WaitStable(o.ctx, "services"))
+	for n := range rounds {
+		measure("scroll", func() error { return watch.Scroll(400, 400, n%4 > 1) })
+	}
+	o.check(d.Key(o.ctx, "Return", "End"))
+	o.check(d.WaitStable(o.ctx, "form"))
 	const word = "zabudowy"
-	watch := o.stopwatch(d)
-	for n := 0; o.b.Loop(); n++ {
+	for n := range rounds {
 		key := "BackSpace"
 		if at := n % (2 * len(word)); at < len(word) {
 			key = word[at : at+1]
 		}
-		took = append(took, last(o.timed(watch, func() error { return watch.Key(key) })).After)
+		measure("letter", func() error { return watch.Key(key) })
 	}
 	_, err := d.Picture(o.ctx, "typed")
 	o.check(err)

@@ -1,0 +1,66 @@
+package flow
+
+import (
+	"os"
+	"testing"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/ui/page"
+)
+
+func TestTheSearchFindsEachKindOfThing(t *testing.T) {
+	g := guard(t)
+	g.signInAs("zofia", pins["zofia"])
+	for typed, want := range map[string]section.Entry{
+		"BACKU": section.Backups, "anna": section.People, "office": section.Computers,
+		g.s.Queue.Plan.Services[1].Name.In("en"): section.Services,
+	} {
+		g.press(findID)
+		g.write(page.SearchID, typed)
+		if g.tell(page.Picked{ID: page.SearchID}); g.m.tab != want || g.m.Page().Frame.Search != nil {
+			t.Errorf("%q leads to %s", typed, g.m.tab)
+		}
+	}
+}
+
+func TestALockedWindowHasNoSearchAndNoSidebar(t *testing.T) {
+	g := guard(t)
+	g.signInAs("zofia", pins["zofia"])
+	g.press(findID)
+	g.press(coverID)
+	g.press(findID)
+	g.press(string(section.People))
+	if f := g.m.Page().Frame; f.Search != nil || f.Entries != nil || g.m.tab == section.People {
+		t.Errorf("it is at %s with %+v", g.m.tab, f)
+	}
+}
+
+func TestThePathLeadsBack(t *testing.T) {
+	w := open(t, keeper("a", "Office"))
+	first := w.m.Page().Name
+	w.press(aboutID)
+	w.press(w.m.Page().Path[0].ID)
+	w.on(first)
+}
+
+func TestZoomIsBoundedAndRemembered(t *testing.T) {
+	w := open(t)
+	for range 20 {
+		w.press(zoomInID)
+	}
+	if again := New(Config{Look: w.last().(RememberLook)}); again.Page().Frame.Zoom != 200 {
+		t.Errorf("it starts at %d %%", again.Page().Frame.Zoom)
+	}
+}
+
+func TestEveryPageOpensItsChapter(t *testing.T) {
+	g := guard(t)
+	g.signInAs("zofia", pins["zofia"])
+	for _, e := range sidebar {
+		g.m.tab = e.id
+		_, asked := g.m.handleInput(page.Pressed{ID: helpID})
+		if _, err := os.Stat("../../../docs/handbook/pl/" + asked[0].(OpenHandbook).Page + ".md"); err != nil {
+			t.Errorf("%s: %v", e.id, err)
+		}
+	}
+}
