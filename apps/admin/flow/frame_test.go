@@ -10,9 +10,10 @@ import (
 
 func TestTheSearchFindsEachKindOfThing(t *testing.T) {
 	g := guard(t)
+	g.s.Machines.Machines[0].Name = "Sekretariat"
 	g.signInAs("zofia", pins["zofia"])
 	for typed, want := range map[string]section.Entry{
-		"BACKU": section.Backups, "anna": section.People, "office": section.Computers,
+		"BACKU": section.Backups, "anna": section.People, "sekret": section.Computers,
 		g.s.Queue.Plan.Services[1].Name.In("en"): section.Services,
 	} {
 		g.press(findID)

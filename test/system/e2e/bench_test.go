@@ -77,7 +77,7 @@ func (o *benchOffice) client(m *lab.Machine, news func(feed.News)) *cluster.Clie
 }
 
 // do sends a command and returns its latency. An already open day is not an error.
-func (o *benchOffice) do(c interface{ Kind() string }) time.Duration {
+func (o *benchOffice) do(c office.Command) time.Duration {
 	o.b.Helper()
 	began := time.Now()
 	a, err := o.near.Do(o.ctx, c)

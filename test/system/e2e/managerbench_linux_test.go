@@ -43,7 +43,7 @@ func (o *benchOffice) grow(copies int) {
 		o.do(machines.InviteMachine{Invitation: machines.Invitation{
 			ID: id, Secret: id + id, Name: fmt.Sprint("Pokój ", n+1), Role: machines.Desk, Expires: o.near.Now().Add(patience),
 		}})
-		o.do(machines.AdmitMachine{Invitation: id, Machine: machines.Machine{ID: machines.ID(fmt.Sprint("room-", n)), Key: id + id}})
+		o.do(machines.AdmitMachine{Invitation: id, Machine: machines.Machine{ID: machines.ID(fmt.Sprint("room-", n)), Key: id + id, Level: office.Level}})
 	}
 }
 
