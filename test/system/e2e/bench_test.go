@@ -10,6 +10,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/internal/status/feed"
+	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"

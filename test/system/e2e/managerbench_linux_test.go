@@ -6,6 +6,7 @@ import (
 
 	"okienko/examples/lesznowola"
 	"okienko/internal/machine/config"
+	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
