@@ -32,6 +32,7 @@ import (
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
 	"okienko/internal/toolkit/repaint"
+	"okienko/internal/toolkit/wholescreen"
 	"okienko/internal/ui/helpcall"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/signin"
@@ -130,7 +131,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	go m.link.TakeOrders(ctx, w)
 	appshell.EndWith(a, w, m.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { m.act(flow.CloseAsked{}) })
-	w.Resize(fyne.NewSize(1100, 720))
+	w.Resize(fyne.NewSize(min(max(wholescreen.Width(), 1100), 1366), 720)) // room for a table beside its form
 	w.ShowAndRun()
 	cancel() // before closing the connection, which takes a moment
 }

@@ -274,7 +274,7 @@ func TestATechnicianLooksAfterAScreen(t *testing.T) {
 	g.press("restart")
 	g.press("picture")
 	g.press("restart")
-	if want := (computers.Order{remote.Order{Machine: "foyer", Program: "hall", Action: remote.Picture, Text: "foyer"}, "a"}); len(g.sent) != 1 || g.sent[0] != want {
+	if want := (computers.Order{Order: remote.Order{Machine: "foyer", Program: "hall", Action: remote.Picture, Text: "foyer"}, Via: "a"}); len(g.sent) != 1 || g.sent[0] != want {
 		t.Errorf("ordered %v", g.sent)
 	}
 	g.tell(computers.Ordered{Machine: "foyer", Action: remote.Picture, Picture: image.NewGray(image.Rect(0, 0, 2, 1))})

@@ -11,8 +11,8 @@ func TestLongRunningWindow(t *testing.T) {
 	all := allScenes()
 	var pages []page.Page
 	for _, name := range []string{
-		"door-pin", "now", "now-send-desk", "figures", "figures-fair", "trace-person", "machines", "code", "key",
-		"staff-give", "guide-hours", "setup-services", "setup-departments", "setup-halls", "setup-week",
+		"door-pin", "now", "now-send-desk", "figures", "figures-fair", "trace-found", "machines", "code", "key",
+		"staff-give", "guide-begin", "setup-services", "setup-departments", "setup-halls", "setup-week",
 	} {
 		pages = append(pages, all[name].Page())
 	}

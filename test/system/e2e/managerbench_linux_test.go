@@ -26,7 +26,7 @@ func BenchmarkManager(b *testing.B) {
 			m, err := o.ManagersMachine()
 			o.check(err)
 			d, _ := o.window("admin", m, 1366, 768, nil)
-			o.check(d.Shows(o.ctx, "manager", "Stan cywilny"))
+			o.check(d.Shows(o.ctx, "manager", "Ostatnia godzina"))
 			o.manage(d).report(b)
 		})
 	}
