@@ -41,12 +41,10 @@ const (
 )
 
 // needsSignIn reports whether the user must sign in before doing anything else.
-func (m Model) needsSignIn() bool {
-	if !m.auth.Guarded() || m.staff.ShowsNewPIN() {
-		return false
-	}
-	return m.auth.who == "" || m.auth.covered
-}
+func (m Model) needsSignIn() bool { return m.signedOut() && !m.staff.ShowsNewPIN() }
+
+// signedOut also holds while a new PIN outlasts its issuer's session. That page must lead nowhere else.
+func (m Model) signedOut() bool { return m.auth.Guarded() && (m.auth.who == "" || m.auth.covered) }
 
 // updateSignIn passes a message to the sign-in flow.
 func (m Model) updateSignIn(msg signin.Msg) (Model, []Intent) {
@@ -264,7 +262,7 @@ func (m Model) accountDoes(id string) (Model, []Intent) {
 	case coverID:
 		return m.lockWindow(), nil
 	case ownPINID:
-		m.auth.covered, m.auth.Model = true, m.auth.Change(m.auth.who)
+		m.auth.covered, m.auth.Model, m.staff = true, m.auth.Change(m.auth.who), m.staff.Hide()
 		return m, nil
 	}
 	m.auth.who, m.auth.proven, m.auth.left = "", false, true

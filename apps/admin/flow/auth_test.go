@@ -482,6 +482,22 @@ func TestAnIssuedPINIsHiddenWhenItsIssuerLeaves(t *testing.T) {
 	g = withIssuedPIN(t)
 	g.does(outID)
 	g.on("sign_in_name")
+	g = withIssuedPIN(t)
+	g.does(ownPINID)
+	if strings.Contains(g.all(), "830194") {
+		t.Error("the issued PIN covers the change of one's own")
+	}
+}
+
+func TestAnIssuedPINOpensNothingAfterTheSessionHasEnded(t *testing.T) {
+	g := withIssuedPIN(t)
+	g.m.auth.who = ""
+	if m, _ := Update(g.m, page.Pressed{ID: findID}); m.Page().Frame.Search != nil {
+		t.Error("the search opens")
+	}
+	if _, intents := Update(g.m, page.Pressed{ID: "computers:support"}); intents != nil {
+		t.Errorf("another section does %T", intents[0])
+	}
 }
 
 // Another user can take over a locked window even if the answer to their sign-in is lost.

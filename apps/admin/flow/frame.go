@@ -89,7 +89,7 @@ func (m Model) frame() *page.Frame {
 	}
 	if f.Entries != nil {
 		f.Find = frameButton(findID, "frame.search", "", "Ctrl+K")
-		f.Find.Off = m.screens.Alerting()
+		f.Find.Off = m.screens.Alerting() || m.signedOut()
 	}
 	if m.cfg.Handbook {
 		f.Help = frameButton(helpID, "frame.help", "info", "Ctrl+/")

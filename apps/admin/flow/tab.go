@@ -110,7 +110,7 @@ func (m Model) backTo(depth int) (_ Model, all []Intent) {
 
 // leaveUnofferedTab turns to the person's first entry if the current one is not theirs.
 func (m Model) leaveUnofferedTab() Model {
-	if !m.needsSignIn() && !m.offers(m.tab) {
+	if !m.signedOut() && !m.offers(m.tab) {
 		m.tab = m.offeredEntries()[0].id
 	}
 	return m

@@ -22,7 +22,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	m, intents := take(m, msg)
 	m = m.greet().ownDraft().leaveUnofferedTab().forgetPrivate()
 	m, intents = m.followOpens(intents)
-	if m.needsSignIn() || m.screens.Alerting() {
+	if m.signedOut() || m.screens.Alerting() {
 		m.search = searchState{}
 	}
 	m.watch = m.watch.Shown(m.watching())

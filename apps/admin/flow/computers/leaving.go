@@ -50,5 +50,9 @@ func (m Model) leave() (_ Model, intents []Intent) {
 		intents = []Intent{m.decide(false)}
 	}
 	m.invite, m.rescue, m.shot = newInvite(), rescue{}, screenshot{}
-	return m.dropKey().turn(overview), intents
+	unconfirmed := m.paper.Key != "" && m.recipient != m.office.recovery && m.nav.At() != keptKey && !m.nav.Busy()
+	if m = m.dropKey().turn(overview); unconfirmed { // its sheet might replace the valid one in the safe
+		m = m.say("computers.key_abandoned")
+	}
+	return m, intents
 }

@@ -44,11 +44,14 @@ func TestNoRecoveryKeyIsLeftBehind(t *testing.T) {
 		}
 	}
 	w := keyed(t)
-	w.tell(section.Open{Item: "new_key"}, Key{Printed: newPaper})
+	w.tell(section.Open{Item: "new_key"}, Key{Printed: newPaper, Recipient: "unconfirmed"})
 	w.visit("")
 	w.on(copyingKey)
 	if w.visit(section.Now); w.m.paper.Key != "" {
 		t.Error("the new key stays")
+	}
+	if line := w.page().Line; line.Text.Key != "computers.key_abandoned" {
+		t.Errorf("of the dropped key it says %v", line)
 	}
 }
 

@@ -82,11 +82,6 @@ func (c Calendar) FreeDays(b booking.Booking, now queue.Moment) []booking.Day {
 // Outage returns when the web pages last could not book.
 func (c Calendar) Outage() booking.Outage { return c.bookings.Outage }
 
-// HasContacts reports whether any booking has a contact that can be read.
-func (c Calendar) HasContacts() bool {
-	return slices.ContainsFunc(c.bookings.Bookings, func(b booking.Booking) bool { return !b.Contact.IsZero() && !b.Lost })
-}
-
 // Unreached returns those who may have missed the mail about their appointment.
 func (c Calendar) Unreached(now queue.Moment) []booking.Booking { return c.bookings.Troubled(now) }
 
