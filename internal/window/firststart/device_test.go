@@ -21,10 +21,11 @@ func TestAKioskStartsWithWhatItWasToldWhileItWaited(t *testing.T) {
 		want  flow.Device
 	}{
 		"answered first": {[][]any{code, printer, pin, passerBy, admitted}, told},
-		"admitted first": {[][]any{code, printer, admitted, pin}, told},
+		"admitted first": {steps: [][]any{code, printer, admitted, pin[:1]}},
+		"skipped":        {steps: [][]any{code, {page.Pressed{ID: "skip"}}, passerBy, admitted}},
 		"gone back":      {[][]any{code, {next, page.Pressed{ID: "back"}}, printer, pin, admitted}, told},
 		"not answered":   {steps: [][]any{code, twoMinutes, passerBy, admitted}},
-		"left halfway":   {steps: [][]any{code, printer, admitted, twoMinutes}},
+		"left halfway":   {steps: [][]any{code, printer, twoMinutes, pin, admitted}},
 		"refused before": {steps: [][]any{code, printer, pin, {flow.Failed{Why: "joining.said_no"}, next}, code, admitted}},
 	} {
 		m := flow.New(flow.Config{Role: "kiosk", Languages: []string{"en"}, AskDevice: askDevice})
@@ -40,6 +41,17 @@ func TestAKioskStartsWithWhatItWasToldWhileItWaited(t *testing.T) {
 		}
 		if !slices.Equal(starts, []flow.Start{{Alone: true, Device: c.want}}) {
 			t.Errorf("%s: it starts with %+v", name, starts)
+		}
+	}
+}
+
+func TestAKioskShowsItsDigitsOnlyOnceItAsksNothing(t *testing.T) {
+	m := flow.New(flow.Config{Role: "kiosk", Languages: []string{"en"}, AskDevice: askDevice})
+	next, skip := page.Pressed{ID: "next"}, page.Pressed{ID: "skip"}
+	for _, msg := range []any{page.Picked{Row: "join"}, page.Typed{ID: "code", Text: "7kf2mqx4d"}, next, flow.Compare{Digits: "482913"}, next, page.Pressed{ID: "back"}, skip} {
+		m, _ = flow.Update(m, msg)
+		if shown := slices.ContainsFunc(m.Page().Left, func(b page.Block) bool { return b.Kind == page.Digits }); shown != (msg == skip) {
+			t.Errorf("after %+v, digits shown: %v", msg, shown)
 		}
 	}
 }

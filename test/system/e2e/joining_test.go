@@ -146,14 +146,23 @@ func (n *newcomer) typesCode(code, address string) {
 func six(s string) bool { return len(s) == 6 }
 
 // compares checks that both screens show the same digits, and confirms. meanwhile is done at the
-// other computer before walking back.
+// other computer before it shows them. Otherwise a kiosk's questions are skipped.
 func (n *newcomer) compares(other *newcomer, meanwhile ...func()) {
 	n.t.Helper()
-	other.sees(words("welcome.compare_lead"))
-	there := other.copies(6, "0123456789", six)
 	for _, do := range meanwhile {
 		do()
 	}
+	must(n.t, lab.Until(n.ctx, other.name+" to show its digits", func() bool {
+		shown, _ := other.Reads(n.ctx, other.name, words("welcome.compare_lead"))
+		if !shown {
+			if asks, _ := other.Reads(n.ctx, other.name, "Zanim odejdziesz"); asks {
+				other.points(words("welcome.do_skip_printer"))
+				other.sees(words("welcome.compare_lead"))
+			}
+		}
+		return shown
+	}))
+	there := other.copies(6, "0123456789", six)
 	n.sees("te same cyfry")
 	here := n.copies(6, "0123456789", six)
 	if here != there {

@@ -42,6 +42,7 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 
 	kiosk := sitAt(t, ctx, l, "kiosk", "kiosk: {}\n")
 	manager.letsIn(kiosk, manager.address, func() {
+		kiosk.sees("Zanim odejdziesz")
 		kiosk.presses("Return")
 		kiosk.sees("Na czym drukować")
 		kiosk.findsAPrinter()

@@ -1,9 +1,14 @@
 package flow
 
-import "okienko/internal/ui/page"
+import (
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+)
 
 // A kiosk asks for its printer and staff PIN while it waits to be admitted, so that nobody has to come back.
-// It asks only once the code has proved right, and keeps the answers only if it is admitted.
+// It asks only once the code has proved right, and keeps the answers only if it is admitted. The digits
+// come after the questions, so whoever carries them off leaves nothing open for a passer-by.
 
 // Questions are those questions, as a value. Their messages and intents only pass through this flow.
 type Questions interface {
@@ -29,30 +34,40 @@ const equipping place = "device"
 // equipment is their state.
 type equipment struct {
 	questions Questions
-	over      bool // answered, or left alone for so long that a resident might answer
-	admitted  bool // meanwhile
+	over      bool // answered, skipped, or left alone for so long that a resident might answer
 }
 
 func (m Model) mayEquip() bool { return m.cfg.AskDevice != nil && !m.equipment.over }
 
-func (m Model) comparingDoes(id string) (Model, []Intent) {
-	if id != nextID || !m.mayEquip() {
-		return m.joiningDoes(id)
+const skipID = "skip"
+
+// offerQuestions stands in for the digits until the questions are over.
+func offerQuestions() page.Page {
+	return page.Page{
+		Title: phrase.T("welcome.do_printer"), Focus: nextID,
+		Left:    []page.Block{{Kind: page.Body, Text: phrase.T("welcome.printer_first")}},
+		Buttons: []screen.Item{cancel(), page.Button(skipID, phrase.T("welcome.do_skip_printer"), "arrow-right"), onward("welcome.do_printer", "printer")},
 	}
-	return m.turn(equipping).ask(m.cfg.AskDevice(m.look))
+}
+
+func (m Model) comparingDoes(id string) (Model, []Intent) {
+	switch {
+	case id == skipID:
+		m.equipment.over = true
+	case id == nextID && m.mayEquip():
+		return m.turn(equipping).ask(m.cfg.AskDevice(m.look))
+	}
+	return m.joiningDoes(id)
 }
 
 // equip is Update while the questions are shown.
 func (m Model) equip(msg Msg) (Model, []Intent) {
-	switch msg := msg.(type) {
-	case Joined:
-		m.joined, m.equipment.admitted = msg, true
-		return m, nil
-	case Failed, Discovered, AnswersChecked:
+	switch msg.(type) {
+	case Joined, Failed, Discovered, AnswersChecked:
 		return update(m, msg)
 	case MembershipChecked:
 		if m = m.closeIfIdle(); m.equipment.over {
-			return m.equipped()
+			return m.turn(comparing), nil
 		}
 		return m, nil
 	}
@@ -67,14 +82,7 @@ func (m Model) ask(next Questions, wanted []ForDevice) (_ Model, intents []Inten
 	}
 	if told, ended := next.Result(); ended {
 		m.start.Device, m.equipment.over = told, told != Device{}
-		return m.equipped()
+		return m.turn(comparing), nil
 	}
 	return m, intents
-}
-
-func (m Model) equipped() (Model, []Intent) {
-	if m.equipment.admitted {
-		return m.hasJoined(m.joined)
-	}
-	return m.turn(comparing), nil
 }

@@ -158,7 +158,10 @@ func (m Model) joiningDoes(id string) (Model, []Intent) {
 
 // comparing shows the digits, which the user at the inviting machine confirms.
 func (m Model) comparing() page.Page {
-	p := page.Page{
+	if m.mayEquip() {
+		return offerQuestions()
+	}
+	return page.Page{
 		Title: phrase.T("welcome.title_compare"),
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("welcome.compare_lead")},
@@ -167,11 +170,6 @@ func (m Model) comparing() page.Page {
 		},
 		Buttons: []screen.Item{cancel()},
 	}
-	if m.mayEquip() {
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Glyph: "printer", Text: phrase.T("welcome.printer_first")})
-		p.Buttons, p.Focus = append(p.Buttons, onward("welcome.do_printer", "printer")), nextID
-	}
-	return p
 }
 
 // hasJoined starts the program, unless the computer was invited for another.
