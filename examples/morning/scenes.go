@@ -217,7 +217,7 @@ func holds(p queue.Phase) func(*queue.State) bool {
 
 func (m *morning) manages(ctx context.Context) error {
 	for _, tab := range []struct{ key, name, shows string }{
-		{"F3", "manager-now", "frame.now"}, {"F4", "manager-figures", "figures.title"}, {"F6", "manager-computers", "frame.computers"},
+		{"F3", "manager-now", "now.head.trend"}, {"F4", "manager-figures", "figures.topic.summary"}, {"F6", "manager-computers", "admin.do_add"},
 	} {
 		if err := m.manager.Key(ctx, tab.key); err != nil {
 			return err
