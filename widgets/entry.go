@@ -14,6 +14,7 @@ type entry struct {
 	focused func(bool)
 	keys    func(*fyne.KeyEvent)
 	moves   func(fyne.KeyName) // nil: Up and Down move the cursor
+	words   EditWords
 	reached func()
 	left    func()
 	lines   func() bool // handles a multi-line paste; nil: paste as usual

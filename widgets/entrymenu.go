@@ -1,6 +1,8 @@
 package widgets
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/lang"
@@ -27,19 +29,26 @@ func (e *entry) TappedSecondary(p *fyne.PointEvent) {
 	c.Focus(m)
 }
 
-// commands returns the editing commands, in the toolkit's words. A secret cannot be copied.
+// EditWords are the labels of a field's context menu.
+type EditWords struct{ Undo, Redo, Cut, Copy, Paste, SelectAll string }
+
+// SetEditWords labels the context menu, which is otherwise in the system's language.
+func (f *Field) SetEditWords(words EditWords) { f.entry.words = words }
+
+// commands returns the editing commands. A secret cannot be copied.
 func (e *entry) commands() *fyne.Menu {
+	words := cmp.Or(e.words, EditWords{lang.L("Undo"), lang.L("Redo"), lang.L("Cut"), lang.L("Copy"), lang.L("Paste"), lang.L("Select all")})
 	clipboard := fyne.CurrentApp().Clipboard()
 	item := func(label string, s fyne.Shortcut) *fyne.MenuItem {
-		return fyne.NewMenuItem(lang.L(label), func() { e.TypedShortcut(s) })
+		return fyne.NewMenuItem(label, func() { e.TypedShortcut(s) })
 	}
 	var items []*fyne.MenuItem
 	if !e.Password {
 		items = append(items,
-			item("Undo", &fyne.ShortcutUndo{}), item("Redo", &fyne.ShortcutRedo{}), fyne.NewMenuItemSeparator(),
-			item("Cut", &fyne.ShortcutCut{Clipboard: clipboard}), item("Copy", &fyne.ShortcutCopy{Clipboard: clipboard}))
+			item(words.Undo, &fyne.ShortcutUndo{}), item(words.Redo, &fyne.ShortcutRedo{}), fyne.NewMenuItemSeparator(),
+			item(words.Cut, &fyne.ShortcutCut{Clipboard: clipboard}), item(words.Copy, &fyne.ShortcutCopy{Clipboard: clipboard}))
 	}
-	items = append(items, item("Paste", &fyne.ShortcutPaste{Clipboard: clipboard}), item("Select all", &fyne.ShortcutSelectAll{}))
+	items = append(items, item(words.Paste, &fyne.ShortcutPaste{Clipboard: clipboard}), item(words.SelectAll, &fyne.ShortcutSelectAll{}))
 	return fyne.NewMenu("", items...)
 }
 

@@ -110,7 +110,7 @@ type Block struct {
 	Columns []Column
 	Filter  bool        // a table has a field that narrows it
 	Empty   phrase.Text // shown by a table without rows, or a field or drop-down without a value
-	Hint    phrase.Text // small print under a control, or under a chart's title
+	Hint    phrase.Text // small print under a control or a chart's title, or in a Note
 	On, Off bool        // set or open; disabled
 	Today   string      // as 2006-01-02; gives a field a calendar, which sends Typed in DateLayout, then Left
 	Browse  *ChooseFile // gives a field a button that sends this; the flow gets Typed, then Left

@@ -134,10 +134,7 @@ func (m Model) mistakenPage() page.Page {
 		if one.Line > 0 {
 			text = say(m.lang, phrase.T("setup.line_column", "Line", itoa(one.Line), "Column", itoa(one.Column))) + ": " + text
 		}
-		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "mistake-" + itoa(i), Weight: page.Warning, Text: phrase.Words(text)})
-		if one.Written != "" {
-			p.Left = append(p.Left, page.Block{Kind: page.Quiet, Text: phrase.Words(one.Written)})
-		}
+		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "mistake-" + itoa(i), Weight: page.Warning, Text: phrase.Words(text), Hint: phrase.Words(one.Written)})
 	}
 	return p
 }

@@ -79,6 +79,8 @@ func (w *Window) smallPrint(b page.Block, width float32) piece {
 		words = w.warning(w.say(b.Fault), surface.Type{Size: tinyType.Size, Bold: true}, width)
 		if !b.Form || words.high > tinyType.Pitch() {
 			high = max(high, words.high+above)
+		} else {
+			return fixed(high, words.draw) // nearer to its field than to the next label
 		}
 	}
 	return fixed(high, func(r rect) { words.draw(r.Inset(0, above)) })
@@ -129,6 +131,10 @@ func (w *Window) input(r rect, e surface.Entry, empty string, wrong bool) {
 		thick(w.Alert)
 	default:
 		w.Box(r, w.Card, w.Edge, radius)
+	}
+	e.Menu = widgets.EditWords{
+		Undo: w.word("page.undo"), Redo: w.word("page.redo"), Cut: w.word("page.cut"),
+		Copy: w.word("page.copy"), Paste: w.word("page.paste"), SelectAll: w.word("page.select_all"),
 	}
 	if w.Entry(r, e) == "" {
 		w.Text(area(r.X+textInset+1, r.Y, r.W-2*textInset, rowHigh), empty, bodyType.In(w.Faint).Cuttable())

@@ -9,7 +9,7 @@ import (
 
 // heat returns a sheet whose cells are the darker the greater.
 func (w *Window) heat(b page.Block, width float32) piece {
-	const head, lowest, highest = 20, 20, 56
+	const head, lowest, highest = 20, 20, 88
 	heads, rows := w.sayAll(b.Sheet.Heads), b.Sheet.Rows
 	if len(heads) < 2 || len(rows) == 0 {
 		return w.titled(b, width, w.text(w.say(b.Empty), bodyType.In(w.Soft), width-2*pad), "")

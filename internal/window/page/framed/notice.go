@@ -22,6 +22,8 @@ func (w *Window) note(b page.Block, width float32, where setting) piece {
 	switch {
 	case b.Weight == page.Alarm:
 		fill, edge, accent, t = w.AlertWash, w.Alert, w.Alert, strongType.In(w.Alert)
+	case b.Weight == page.Warning && w.page.Contrast:
+		edge, accent = w.Alert, w.Alert
 	case b.Weight == page.Warning:
 		edge, accent = surface.Mix(w.Alert, w.Card, 0.6), w.Alert
 	case where == onCard:
@@ -29,6 +31,9 @@ func (w *Window) note(b page.Block, width float32, where setting) piece {
 	}
 	const indent, rim = gap + iconRoom, 5
 	words := w.sentence(w.say(b.Text), t, b.Items, width-indent-near)
+	if !b.Hint.Empty() {
+		words = stack(0, words, w.text(w.say(b.Hint), smallType.In(w.Soft), width-indent-near), fixed(rim, func(rect) {}))
+	}
 	return fixed(words.high+2*rim, func(r rect) {
 		w.Box(r, fill, edge, cardRadius)
 		w.Icon(area(r.X+gap, r.Y+rim, surface.IconSide, rowHigh), cmp.Or(widgets.Icon(b.Glyph), signOf(b.Weight)), accent)

@@ -34,7 +34,7 @@ func (w *Window) photo(b page.Block, width float32) piece {
 	size := b.Image.Bounds().Size()
 	aspect := float32(size.Y) / float32(size.X)
 	p := piece{wants: float32(int(width * aspect)), draw: func(r rect) {
-		r.W = min(r.W, r.H/aspect)
+		r = r.Centre(min(r.W, r.H/aspect), r.H)
 		r.H = r.W * aspect
 		shown := kept[canvas.Image](w, "photo "+b.ID)
 		if w.Place(r.Inset(1, 1), shown); shown.Image != b.Image {

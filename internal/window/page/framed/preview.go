@@ -17,12 +17,15 @@ import (
 	"okienko/widgets"
 )
 
-const widestPreview = 460
+const (
+	widestPreview = widestForm
+	twoTiles      = 460 // the width from which they stand in pairs
+)
 
 // tiles returns a preview of a kiosk's page.
 func (w *Window) tiles(b page.Block, width float32) piece {
 	across := 1
-	if len(b.Items) > 1 && width >= widestPreview {
+	if len(b.Items) > 1 && width >= twoTiles {
 		across = 2
 	}
 	wide := min(widestPreview, each(width, across))
@@ -79,11 +82,25 @@ func (w *Window) paper(b page.Block) piece {
 			sheet := ticket.Preview(ticket.Content(b.Ticket), ticket.Head80)
 			top := sheet.Bounds()
 			top.Max.Y = top.Min.Y + min(top.Dy(), int(float32(top.Dx())*r.H/r.W))
+			eraseCutLine(sheet, top.Max.Y)
 			p.content, p.pixels = b.Ticket, pixels
 			p.image.Image, p.image.ScaleMode = shrink(sheet.SubImage(top).(*image.Gray), pixels.X, pixels.Y), canvas.ImageScaleFastest
 			p.image.Refresh()
 		}
 	})
+}
+
+// eraseCutLine whitens the line of print that a cut at y would halve.
+func eraseCutLine(sheet *image.Gray, y int) {
+	for r := sheet.Bounds(); y >= r.Min.Y && y < r.Max.Y; y-- {
+		row := sheet.Pix[sheet.PixOffset(r.Min.X, y):][:r.Dx()]
+		if slices.Min(row) > 0x7F {
+			return
+		}
+		for x := range row {
+			row[x] = 0xFF
+		}
+	}
 }
 
 // calls returns a preview of the hall's calls in its own colours: the newest lit, the others being served.

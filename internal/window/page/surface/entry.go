@@ -15,6 +15,7 @@ type Entry struct {
 	Version      int    // Text replaces what was typed only when this changes: until then it may be behind
 	Subject      string // with another, the entry forgets what can be undone or was revealed
 	Secret, Long bool
+	Menu         widgets.EditWords
 
 	Typed func(string)
 	Left  func()
@@ -34,6 +35,7 @@ func (s *Surface) Entry(r Rect, e Entry) string {
 	ed := Keep(s, fmt.Sprint("entry ", e.Key, e.Secret, e.Long, e.Subject), func() *editor { return s.newEditor(e) })
 	stale, input := ed.Version != e.Version && ed.field.Text() != e.Text, ed.field.Focus()
 	ed.Entry = e
+	ed.field.SetEditWords(e.Menu)
 	const edge = 3
 	inside := s.seen(r.Inset(edge, edge))
 	if inside.Empty() {

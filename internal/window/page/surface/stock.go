@@ -18,6 +18,7 @@ const (
 	line
 	text
 	icon
+	spoken // see caption
 )
 
 // shape is all that decides how an object looks, in the toolkit's units.
@@ -94,6 +95,10 @@ func (s shape) create() fyne.CanvasObject {
 		return &canvas.Line{}
 	case text:
 		return &canvas.Text{}
+	case spoken:
+		c := &caption{}
+		c.ExtendBaseWidget(c)
+		return c
 	}
 	return widgets.NewThemedArea(widgets.Palette{widgets.Ink: s.colour}, widgets.NewIconImage(widgets.Icon(s.text), widgets.Ink))
 }
@@ -109,6 +114,8 @@ func (s shape) dress(o fyne.CanvasObject) fyne.CanvasObject {
 		o.FillColor, o.StrokeColor, o.StrokeWidth, o.CornerRadius = s.colour, s.edge, s.stroke, s.size
 	case *canvas.Text:
 		o.Text, o.Color, o.TextSize, o.FontSource = s.text, s.colour, s.size, theme.Font(fyne.TextStyle{Bold: s.bold})
+	case *caption:
+		o.text = s.text
 	case *canvas.Line:
 		o.StrokeColor, o.StrokeWidth = s.colour, s.stroke
 		o.Position1, o.Position2 = fyne.NewPos(s.at.X, s.at.Y), fyne.NewPos(s.at.Right(), s.at.Bottom())

@@ -29,6 +29,7 @@ type Surface struct {
 	drawing, again bool
 	items          []item
 	marks          []Mark
+	labels         []Mark // of the targets
 	layer          int
 	pane           *pane // that is being drawn
 	stock          stock
@@ -81,7 +82,7 @@ func (s *Surface) Draw() {
 	for pass := 0; s.again && pass < mostPasses; pass++ {
 		s.again, s.layer, s.items, s.marks, s.keeping = false, 0, s.items[:0], s.marks[:0], map[string]any{}
 		s.focus.stops = map[string]fyne.Focusable{}
-		s.pointer.zones = s.pointer.zones[:0]
+		s.pointer.zones, s.labels = s.pointer.zones[:0], s.labels[:0]
 		s.scene(s.Window())
 		s.pointer.draw()
 		s.kept = s.keeping

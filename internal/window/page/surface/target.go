@@ -42,6 +42,7 @@ func (s *Surface) Target(r Rect, t Target) State {
 		return c
 	})
 	c.Target = t
+	s.labels = append(s.labels, Mark{Rect: r, Text: t.Label})
 	s.Place(r, c)
 	s.register(r, t, c)
 	return State{Hovered: s.Hovered(t.Key), Ringed: s.focus.byKeys && s.focus.at == t.Key}

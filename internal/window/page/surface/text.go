@@ -47,6 +47,11 @@ const slack = 0.1
 
 // Text draws one line at the middle height of r, and returns its width. One that is too long is cut, and gets a tooltip.
 func (s *Surface) Text(r Rect, whole string, t Type) float32 {
+	s.describe(r, whole)
+	return s.textLine(r, whole, t)
+}
+
+func (s *Surface) textLine(r Rect, whole string, t Type) float32 {
 	if whole == "" {
 		return 0
 	}
@@ -114,10 +119,12 @@ func (s *Surface) Height(text string, t Type, width float32) float32 {
 
 // Paragraph draws wrapped text from the top of r, and returns its height.
 func (s *Surface) Paragraph(r Rect, text string, t Type) float32 {
+	high := s.Height(text, t, r.W)
+	s.describe(Rect{r.X, r.Y, r.W, high}, text)
 	for _, line := range s.wrap(text, t, r.W) {
-		s.Text(r.CutTop(t.Pitch()), line, t)
+		s.textLine(r.CutTop(t.Pitch()), line, t)
 	}
-	return s.Height(text, t, r.W)
+	return high
 }
 
 // Middle draws wrapped text at the middle height of r, or one cut line if r is too low.
