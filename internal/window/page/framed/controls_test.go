@@ -63,6 +63,15 @@ func TestTheCalendar(t *testing.T) {
 	sent(t, w, page.Typed{ID: "date", Text: "15.09.2027"}, page.Left{ID: "date"})
 }
 
+func TestOpeningTheCalendarDoesNotLeaveItsField(t *testing.T) {
+	w := open(t, framing(page.Block{Kind: page.Field, ID: "date", Form: true, Today: "2027-01-31"}))
+	w.Press("Down", "Esc")
+	w.Hover("date calendar")
+	w.Click("date calendar")
+	focused(t, w, framed.PopupKey)
+	sent(t, w)
+}
+
 func TestSmallControlsByKeysAndByMouse(t *testing.T) {
 	want := []any{page.Chose{ID: "choice", Option: 1}, page.Chose{ID: "choice", Option: 2}, pressed("check"), pressed("fold"), page.ChooseFile{ID: "file", Field: true}}
 	w := openAt(t, "choice")

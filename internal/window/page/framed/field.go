@@ -167,7 +167,11 @@ func (w *Window) entryOf(b page.Block) surface.Entry {
 		e.Subject = placeOf(w.page)
 	}
 	if b.Form {
-		e.Left = func() { w.send(page.Left{ID: b.ID}) }
+		e.Left = func() {
+			if toCalendar := w.Hovered(b.ID+" calendar") || w.popup != nil && w.popup.owner == b.ID; !toCalendar {
+				w.send(page.Left{ID: b.ID})
+			}
+		}
 	}
 	return e
 }

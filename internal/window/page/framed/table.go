@@ -154,7 +154,7 @@ func (w *Window) heads(r rect, t *table, spans []span, partial, ringed bool) {
 	r.CutLeft(gap)
 	for _, s := range spans {
 		cell, column := r.CutLeft(s.wide), t.block.Columns[s.column]
-		r.CutLeft(columnGap)
+		r.CutLeft(columnGap + s.after)
 		label, set := w.say(column.Head), labelType.In(w.Soft)
 		state := w.Target(cell, target{
 			Key: id + " head " + strconv.Itoa(s.column), Owner: id, Label: label, Tip: w.word("page.sort"), Press: func() { t.sortBy(s.column) },
@@ -210,7 +210,7 @@ func (w *Window) tableRow(r rect, t *table, place int, spans []span, last, ringe
 	r.CutLeft(gap)
 	for _, s := range spans {
 		cell := r.CutLeft(s.wide)
-		if r.CutLeft(columnGap); s.column == 0 {
+		if r.CutLeft(columnGap + s.after); s.column == 0 {
 			w.signs(&cell, row)
 			w.warnSign(&cell, row)
 		}

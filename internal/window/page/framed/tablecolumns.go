@@ -20,6 +20,7 @@ const (
 type span struct {
 	column int
 	wide   float32
+	after  float32 // blank, besides the gap
 }
 
 // measureColumns returns the widths that the cells need. Of many rows it measures only some of the longest.
@@ -98,8 +99,10 @@ func (w *Window) spans(t *table, width float32) (all []span, partial bool) {
 		most -= 4
 	}
 	if all = capped(most); widthOf(all) > width && len(all) > 2 {
-		all, partial = t.someOf(all, width-2*tickHigh), true
-		width -= 2 * tickHigh
+		if width -= 2 * tickHigh; t.menus { // the arrows stand above the rows' menus
+			width += dotsWide
+		}
+		all, partial = t.someOf(all, width), true
 	}
 	spare := width - widthOf(all)
 	for i, s := range all { // heads unwrap if they can
@@ -107,8 +110,12 @@ func (w *Window) spans(t *table, width float32) (all []span, partial bool) {
 			all[i].wide, spare = s.wide+lack, spare-lack
 		}
 	}
-	for i := range all {
-		all[i].wide += float32(int(spare) / len(all))
+	extra := float32(int(spare) / len(all))
+	for i, s := range all {
+		if i+1 < len(all) && columns[s.column].Number && !columns[all[i+1].column].Number { // or they would read as one
+			all[i].after = max(0, min(extra, 2*columnGap))
+		}
+		all[i].wide += extra - all[i].after
 	}
 	return all, partial
 }
@@ -127,7 +134,7 @@ func (w *Window) wantedSpans(t *table, width float32) (all []span, least []float
 		if c == 0 || column.Number {
 			cell = leastFirst
 		}
-		all, least = append(all, span{c, max(t.needs[c], head)}), append(least, max(head, min(t.needs[c], cell)))
+		all, least = append(all, span{column: c, wide: max(t.needs[c], head)}), append(least, max(head, min(t.needs[c], cell)))
 	}
 	return all, least
 }
