@@ -121,6 +121,9 @@ func TestOutdatedMessagesAreCleared(t *testing.T) {
 	if says := m.Says(); len(says.Texts) == 0 || says.Texts[0].Key != "pin.no_office" {
 		t.Fatalf("without the office it says %+v", says)
 	}
+	if _, asks, _ := does(m.Tick(noon, true), signin.Enter{}); len(asks) > 0 {
+		t.Error("the PIN is left for the next person")
+	}
 	if says := m.Tick(noon, true).Says(); len(says.Texts) > 0 {
 		t.Errorf("with the office it says %+v", says)
 	}

@@ -177,6 +177,7 @@ func (m Model) prove() (Model, []Intent, Outcome) {
 	case !people.PINShape(m.digits):
 		return m.warn(phrase.T("pin.short")), nil, Nothing
 	case !m.current && (m.Present() != m.who || m.changes):
+		m.digits = "" // its owner may walk off to see what is wrong
 		return m.warn(phrase.T("pin.no_office")), nil, Nothing
 	case !m.current && m.offlineTries >= people.Tries:
 		m.digits = ""
