@@ -26,6 +26,7 @@ type fallback struct {
 	path    *pathEntry
 	fault   *widget.Label
 	ok      *widget.Button
+	uncover func()
 	warned  bool // that the file would be replaced
 }
 
@@ -55,6 +56,7 @@ func (c *Chooser) showFallback(q page.ChooseFile) *fallback {
 	f.box = dialog.NewCustomWithoutButtons(i18n.Say(c.lang, q.Title), container.NewVBox(widget.NewLabel(c.say("filedialog.path")), row, f.fault), c.window)
 	f.box.SetButtons([]fyne.CanvasObject{widget.NewButton(c.say("filedialog.cancel"), f.close), f.ok})
 	f.box.Resize(fyne.NewSize(720, 0))
+	f.uncover = cover(c.window.Canvas(), f.escape)
 	f.box.Show()
 	f.propose(strings.TrimRight(q.Folder, `/\`) + string(filepath.Separator) + q.Name)
 	c.own = f
@@ -67,11 +69,23 @@ func (f *fallback) propose(path string) {
 	f.window.Canvas().Focus(f.path)
 }
 
+// escape closes the browser, or else the dialog.
+func (f *fallback) escape() {
+	if f.browser == nil {
+		f.close()
+		return
+	}
+	f.browser.Hide()
+	f.browser = nil
+	f.window.Canvas().Focus(f.path)
+}
+
 func (f *fallback) close() {
 	if f.browser != nil {
 		f.browser.Hide()
 	}
 	f.box.Hide()
+	f.uncover()
 	f.own = nil
 }
 
