@@ -3,15 +3,29 @@ package setup
 import (
 	"slices"
 
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
+	"okienko/office/calendar"
 )
 
-// closesToday reports whether the draft would make today a closed day.
-func (m Model) closesToday() bool {
-	today := m.today()
-	return m.base.Hours.Hours(today).Open && !m.draft.Hours.Hours(today).Open
+// todayNote warns that new hours hold from today, since they can stop the kiosks at once.
+func (m Model) todayNote(next calendar.Calendar) []page.Block {
+	before, after := m.base.Hours.Hours(m.today()), next.Hours(m.today())
+	now, hours := m.now.Time(), calendartext.Hours(after.Hours)
+	note := page.Block{Kind: page.Note, ID: "today", Weight: page.Warning}
+	switch {
+	case before.Hours == after.Hours:
+		return nil
+	case !after.Open:
+		note.Text = phrase.T("setup.changes_close_today")
+	case m.base.Hours.OpenAt(now, m.cfg.Zone) && !next.OpenAt(now, m.cfg.Zone):
+		note.Text = phrase.T("setup.changes_close_now", "Hours", hours)
+	default:
+		note.Weight, note.Text = page.Info, phrase.T("setup.changes_today", "Hours", hours)
+	}
+	return []page.Block{note}
 }
 
 func (m Model) reviewButton() screen.Item {
@@ -40,9 +54,7 @@ func (m Model) reviewPage() page.Page {
 	} else {
 		p.Top = m.displacementNote()
 	}
-	if m.closesToday() {
-		p.Top = append(p.Top, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("setup.changes_close_today")})
-	}
+	p.Top = append(p.Top, m.todayNote(m.draft.Hours)...)
 	p.Left = changeTable(slices.Concat(wrong, m.lackRows(), changeRowsOf(Changes(&m.base, &m.draft, m.live, m.lang))))
 	apply := page.Primary(applyID, phrase.T("setup.do_apply"), "")
 	apply.Value, apply.Off = applyKey, len(wrong) > 0
@@ -51,8 +63,9 @@ func (m Model) reviewPage() page.Page {
 
 func (m Model) undoingPage() page.Page {
 	return page.Page{
-		Focus: nextID, Top: m.displacementNote(), Left: changeTable(changeRowsOf(Changes(&m.base, &m.earlier, m.live, m.lang))),
-		Bar: phrase.T("setup.undo_lead"), Buttons: []screen.Item{back(), onward("setup.do_undo_now")},
+		Focus: nextID, Top: append(m.displacementNote(), m.todayNote(m.earlier.Hours)...),
+		Left: changeTable(changeRowsOf(Changes(&m.base, &m.earlier, m.live, m.lang))),
+		Bar:  phrase.T("setup.undo_lead"), Buttons: []screen.Item{back(), onward("setup.do_undo_now")},
 	}
 }
 
