@@ -94,7 +94,7 @@ func isPublic(program string) bool {
 // screenIsDark reports whether a kiosk or display that has run before is missing while it is needed.
 func (m Model) screenIsDark(one machines.Machine) bool {
 	allReport := m.office.level >= office.RollOutLevel // older programs do not
-	return isPublic(string(one.Role)) && allReport && m.isNeeded(one) && m.contact.Current && m.programs.seen.Misses(one, m.now)
+	return isPublic(string(one.Role)) && allReport && m.isNeeded(one) && m.contact.Current && m.programs.seen.Misses(one, m.now) && !m.isNewcomer(one)
 }
 
 // isNeeded reports whether a kiosk or display should be on: in its lit hours if it has some or

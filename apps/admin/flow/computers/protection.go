@@ -59,7 +59,7 @@ func (m Model) silent() (names []string) {
 
 func (m Model) isSilent(one machines.Machine) bool {
 	c, known := m.condition(one.ID)
-	return known && !c.Reachable && one.Keeps && one.StaysOn
+	return known && !c.Reachable && one.Keeps && one.StaysOn && !m.isNewcomer(one)
 }
 
 // minAlwaysOn is the number of always-on machines needed to tolerate one failure.

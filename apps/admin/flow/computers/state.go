@@ -20,6 +20,14 @@ func (m Model) starting() bool {
 	return !m.known && m.contact.Since == 0 && m.now.Since(m.begun) < startFor
 }
 
+// firstStartFor is how long a computer that has just been admitted may take to start.
+const firstStartFor = time.Minute
+
+// isNewcomer reports whether a machine has just joined and its window has not been heard yet. Its silence is no fault.
+func (m Model) isNewcomer(one machines.Machine) bool {
+	return one.Joined > m.begun && m.now.Since(one.Joined) < firstStartFor && m.programs.seen.Last(one.ID) == 0
+}
+
 // state returns a machine's status in a few words.
 func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 	c, known := m.condition(one.ID)
@@ -38,6 +46,8 @@ func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 		return m.webState(one)
 	case !trouble.Empty() && (c.Reachable || !one.Keeps):
 		return trouble, true
+	case m.isNewcomer(one) && !m.isOnline(one):
+		return phrase.T("computers.state_starting"), false
 	case m.isAbsent(one) && !(one.Keeps && one.StaysOn):
 		return phrase.T("computers.state_absent"), false
 	case !one.Keeps && m.isOnline(one):

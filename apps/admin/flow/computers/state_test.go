@@ -1,0 +1,22 @@
+package computers
+
+import (
+	"testing"
+	"time"
+
+	"okienko/internal/status/feed"
+)
+
+func TestAComputerJustAdmittedHasTimeToStart(t *testing.T) {
+	added := keeper("b", "Cellar")
+	added.Joined = noon.Add(time.Hour)
+	w := open(t, keeper("a", "Office"), added)
+	w.tell(feed.Tick{Now: added.Joined}, Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b"}}})
+	if state, warn := w.m.state(added); warn || w.m.Badge(w.window) != 0 {
+		t.Errorf("at once it is %v, with the note %q", state, w.textOf("protection"))
+	}
+	w.tell(feed.Tick{Now: added.Joined.Add(firstStartFor)})
+	if state, warn := w.m.state(added); !warn || w.m.Badge(w.window) != 1 {
+		t.Errorf("it has never started, and is %v", state)
+	}
+}
