@@ -85,6 +85,7 @@ func TestEachComputerHasItsOwnFolder(t *testing.T) {
 	w := open(t)
 	w.tell(page.Pressed{ID: moveID})
 	w.tell(page.Typed{ID: folderID, Text: `"/mnt/nas"`})
+	w.shows("do not go to this folder yet")
 	w.tell(page.Picked{ID: makersID, Row: "kiosk"}, List{"kiosk", noon})
 	if b := w.block(folderID); b.Browse != nil || b.Value != "" {
 		t.Errorf("another computer's field is %+v", b)

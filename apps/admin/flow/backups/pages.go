@@ -81,7 +81,9 @@ func (m Model) overviewPage(w section.Window) page.Page {
 	if newest := m.newest(); newest > 0 {
 		p.Under = phrase.T("backups.newest", "When", when(newest, w))
 	}
-	if m.allLocal() {
+	if changed {
+		p.Right = append(p.Right, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("backups.folder_unused")})
+	} else if m.allLocal() {
 		p.Right = append(p.Right, page.Block{Kind: page.Note, Text: phrase.T("backups.all_local")})
 	}
 	if m.hasKey {
