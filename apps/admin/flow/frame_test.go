@@ -13,7 +13,7 @@ func TestTheSearchFindsEachKindOfThing(t *testing.T) {
 	g.s.Machines.Machines[0].Name = "Sekretariat"
 	g.signInAs("zofia", pins["zofia"])
 	for typed, want := range map[string]section.Entry{
-		"BACKU": section.Backups, "anna": section.People, "sekret": section.Computers,
+		"BACKU": section.Backups, "lunch": section.Hours, "anna": section.People, "sekret": section.Computers,
 		g.s.Queue.Plan.Services[1].Name.In("en"): section.Services,
 	} {
 		g.press(findID)

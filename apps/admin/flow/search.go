@@ -66,7 +66,8 @@ func (m Model) findables() (all []findable) {
 	var hits []section.Hit
 	offered := map[section.Entry]bool{}
 	for _, e := range m.offeredEntries() {
-		hits, offered[e.id] = append(hits, section.Hit{Open: section.Open{Entry: e.id}, Name: phrase.T(e.label)}), true
+		also := i18n.Say(m.look.Lang, phrase.T("synonyms."+strings.TrimPrefix(e.label, "frame.")))
+		hits, offered[e.id] = append(hits, section.Hit{Open: section.Open{Entry: e.id}, Name: phrase.T(e.label), Also: also}), true
 	}
 	for _, t := range tabs() {
 		if t.hits != nil && m.known {

@@ -35,6 +35,9 @@ func TestTerminologyIsConsistent(t *testing.T) {
 		right, wrong := names(t, lang)
 		used := map[string]bool{}
 		for key, forms := range all {
+			if strings.HasPrefix(key, "synonyms.") { // never shown: they lead from the other names to ours
+				continue
+			}
 			for _, text := range forms {
 				text = strings.ToLower(placeholder.ReplaceAllString(text, "X"))
 				for _, name := range right {
