@@ -88,7 +88,8 @@ func crowded() day {
 // break and an unstaffed department.
 func aMorning() day {
 	d := day{office.New(), &[]scheduled{}}
-	d.Machines.Level = office.Level
+	d.Machines = town().Machines
+	d.Machines.Level, d.Machines.Recovery, d.Machines.Confirmed = office.Level, "age1", 1
 	d.at(today(7, 0), queue.AdoptPlan{Plan: example()})
 	d.at(today(8, 0), queue.OpenDay{Date: "2026-11-23", Opens: today(8, 0), Closes: today(17, 30)})
 	for _, who := range []struct {

@@ -47,17 +47,20 @@ func (c *Chooser) Choose(q page.ChooseFile) {
 			return
 		}
 		c.asking, q.Folder = true, cmp.Or(q.Folder, c.folder)
-		parent, title := handleOf(c.window), i18n.Say(c.lang, q.Title)
+		parent, title, asker := handleOf(c.window), i18n.Say(c.lang, q.Title), c.page
 		go func() {
 			path, err := askSystem(parent, title, q)
-			fyne.Do(func() { c.answered(q, path, err) })
+			fyne.Do(func() {
+				if c.asking = false; c.page == asker { // another page must not take the answer for its own
+					c.answered(q, path, err)
+				}
+			})
 		}()
 	})
 }
 
 // answered takes the system's answer, which is empty if the user has cancelled.
 func (c *Chooser) answered(q page.ChooseFile, path string, err error) {
-	c.asking = false
 	switch full := withEnding(q, path); {
 	case err != nil:
 		c.showFallback(q)
