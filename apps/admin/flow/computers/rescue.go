@@ -22,9 +22,10 @@ type rescue struct {
 // keyID is the field for the recovery key.
 const keyID = "recovery_key"
 
-// RescueButton returns the button that starts recovery, if this machine supports it.
+// RescueButton returns the button that starts recovery, if this machine supports it. An office
+// that is only starting gets time to answer first.
 func (m Model) RescueButton() []screen.Item {
-	if !m.cfg.CanRescue {
+	if !m.cfg.CanRescue || m.starting() && !m.stoppedByDamage() {
 		return nil
 	}
 	return link(string(lost), "admin.do_rescue")

@@ -20,3 +20,15 @@ func TestAnOfficeWithoutALeaderIsRescuedThoughAllAnswer(t *testing.T) {
 	w.press(nextID)
 	w.on(keying)
 }
+
+func TestAStartingOfficeIsNotOfferedARescue(t *testing.T) {
+	w := open(t, keeper("a", "Back office"))
+	w.m = New(Config{CanRescue: true})
+	if w.tell(feed.Tick{Now: noon}); len(w.page().Buttons) != 0 {
+		t.Errorf("at the start it offers %+v", w.page().Buttons)
+	}
+	w.tell(feed.Tick{Now: noon.Add(startFor)})
+	if b := w.page().Buttons; len(b) != 1 || b[0].Label.Key != "admin.do_rescue" {
+		t.Errorf("without an answer it offers %+v", b)
+	}
+}
