@@ -29,11 +29,24 @@ func (m Model) minuteOfDay(at queue.Moment) int {
 	return 60*hour + minute
 }
 
+// chartHours spans today's opening hours and any tickets issued before those were shortened.
+func (m Model) chartHours() (first, last int) {
+	day := m.office.Queue.Day
+	first, last = m.minuteOfDay(day.Opens)/60, m.minuteOfDay(day.Closes-1)/60
+	for hour := range 24 {
+		if r := m.figures.today; r != nil && issued(r, 60*hour, 60*hour+60) > 0 {
+			first, last = min(first, hour), max(last, hour)
+		}
+	}
+	return first, last
+}
+
 func (m Model) ticketsByHour() page.Block {
-	f, day := m.figures, m.office.Queue.Day
+	f := m.figures
 	b := page.Block{Kind: page.Chart, ID: "by_hour", Half: true, Text: phrase.T("now.figures.by_hour")}
 	today, usual := screen.Series{Name: phrase.T("now.figures.today")}, screen.Series{Name: phrase.T("now.figures.usual")}
-	for hour := m.minuteOfDay(day.Opens) / 60; hour <= m.minuteOfDay(day.Closes-1)/60; hour++ {
+	first, last := m.chartHours()
+	for hour := first; hour <= last; hour++ {
 		in := func(r *figures.Report) int { return issued(r, 60*hour, 60*hour+60) }
 		n := screen.NoValue
 		if f.today != nil && 60*hour <= m.minuteOfDay(m.now) {

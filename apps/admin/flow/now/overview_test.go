@@ -145,3 +145,21 @@ func TestTodayBesideAUsualDay(t *testing.T) {
 		t.Errorf("without the right it asks %+v, and says %s", w.asked[2:], w.pageText())
 	}
 }
+
+func TestTheChartKeepsTicketsOutsideShortenedHours(t *testing.T) {
+	for _, hours := range []string{"7:00-8:00", "11:00-14:00"} {
+		w := watch(t)
+		w.after(time.Second)
+		w.press(hoursID)
+		w.write(spanID, hours)
+		w.press(doID)
+		w.count(4, 0, 0, 0, 0, 0, 0)
+		sum := 0
+		for _, n := range w.m.ticketsByHour().Chart.Series[0].Values {
+			sum += max(n, 0)
+		}
+		if sum != 8 {
+			t.Errorf("open %s, the chart shows %d of 8 tickets", hours, sum)
+		}
+	}
+}
