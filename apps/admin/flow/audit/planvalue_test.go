@@ -16,9 +16,9 @@ func TestValuesOfThePlanAreToldInWords(t *testing.T) {
 	m := knowing()
 	for _, c := range []struct{ about, logged, about2, want string }{
 		{"plan/revision", "2", "Settings version", "2"},
-		{"plan/hours/Week", `["-","08:00-16:00","00:00-24:00","-","-","-","-"]`, "Days off and exceptions, week",
+		{"plan/hours/Week", `["-","08:00-16:00","00:00-24:00","-","-","-","-"]`, "Hours, week",
 			"Monday 8:00–16:00, Tuesday 0:00–24:00"},
-		{"plan/hours/Closures", `[{"Date":"2026-12-24","Reason":"Wigilia"},{"Date":"2026-12-31","Reason":""}]`, "Days off and exceptions, Days off", "24.12.2026; Wigilia, 31.12.2026"},
+		{"plan/hours/Closures", `[{"Date":"2026-12-24","Reason":"Wigilia"},{"Date":"2026-12-31","Reason":""}]`, "Hours, Days off", "24.12.2026; Wigilia, 31.12.2026"},
 		{"plan/desks/d1/services", `["tax","gone"]`, "Desks, Desk 1, Services", "Podatek, gone"},
 		{"plan/services/new", `{"department":"tax","hours":["-","08:00-12:00"],"id":"new","minutes":12,"name":{"en":"New {matter}","pl":"Nowa","uk":""},"overnight":true,"series":"A"}`,
 			"Services, new", "Department: Podatki; Monday 8:00–12:00; Minutes per visit: 12; New {matter}; Nowa; Keep the queue for the next day: Yes; Ticket numbers: A"},
