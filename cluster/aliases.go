@@ -65,9 +65,11 @@ const (
 
 // The values of [ProgramAction].
 const (
-	ActionIdentify = remote.Identify
-	ActionPicture  = remote.Picture
-	ActionRestart  = remote.Restart
-	ActionLogs     = remote.Logs
-	ActionStaffPIN = remote.NewStaffPIN
+	ActionIdentify  = remote.Identify
+	ActionPicture   = remote.Picture
+	ActionRestart   = remote.Restart
+	ActionLogs      = remote.Logs
+	ActionStaffPIN  = remote.NewStaffPIN
+	ActionReportWeb = remote.ReportWeb
+	ActionChangeWeb = remote.ChangeWeb
 )

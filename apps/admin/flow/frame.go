@@ -2,6 +2,7 @@ package flow
 
 import (
 	"cmp"
+	"slices"
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
@@ -24,6 +25,7 @@ const (
 	findID      = "frame_find"
 	helpID      = "frame_help"
 	aboutID     = "frame_about"
+	draftID     = "frame_draft"
 	zoomInID    = "zoom_in"
 	zoomOutID   = "zoom_out"
 	zoomResetID = "zoom_reset"
@@ -94,10 +96,19 @@ func (m Model) frame() *page.Frame {
 	if m.cfg.Handbook {
 		f.Help = frameButton(helpID, "frame.help", "info", "Ctrl+/")
 	}
+	if m.hidesDraft() {
+		f.Foot = append(f.Foot, frameButton(draftID, "frame.draft", "", ""))
+	}
 	if m.offersAlert() && (!m.screens.Alerting() || m.needsSignIn() || m.screens.Proving()) {
 		f.Foot = append(f.Foot, frameButton(alertID, "alert.do_open", "warning", alertKey))
 	}
 	return f
+}
+
+// hidesDraft reports whether there are unapplied changes that the page does not tell of.
+func (m Model) hidesDraft() bool {
+	editing := m.tab == section.People || slices.Contains(setupTab().entries, m.tab)
+	return !editing && m.offers(section.Services) && !m.screens.Alerting() && m.setup.Changed()
 }
 
 func frameButton(id, label, glyph, key string) screen.Item {

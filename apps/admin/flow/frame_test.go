@@ -65,3 +65,14 @@ func TestEveryPageOpensItsChapter(t *testing.T) {
 		}
 	}
 }
+
+func TestOtherPagesTellOfUnappliedChanges(t *testing.T) {
+	w := changing(t)
+	w.press(string(section.Now))
+	if _, told := w.m.Page().Item(draftID); !told {
+		t.Error("the changes pass for applied")
+	}
+	if w.press(draftID); w.m.Page().Bar.Empty() {
+		t.Errorf("it leads to %s", w.m.Page().Name)
+	}
+}

@@ -83,6 +83,8 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.accountDoes(id)
 	case m.screens.Alerting():
 		return m.updateScreens(msg)
+	case id == draftID:
+		return m.open(section.Open{Entry: section.Services})
 	case id == aboutID:
 		return m.open(section.Open{Entry: section.Computers, Item: "about"})
 	case section.Entry(id) == m.tab && m.known:

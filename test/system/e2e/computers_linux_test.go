@@ -158,9 +158,7 @@ func (n *newcomer) takesDesk(name, desk string) {
 		n.types(name)
 		n.points(desk)
 	}
-	clicks := n.clicks
 	n.sees(words("desk.hand_empty"), "Return")
-	n.clicks = clicks + 1 // a slow machine gets the key again
 }
 
 // takesTicket takes a ticket at the kiosk, and returns its number.

@@ -26,7 +26,9 @@ func (n *newcomer) foundsAnOffice(choose ...string) {
 	n.presses(append(choose, "Return")...)
 	n.copiesTheKey()
 	n.sees("Urząd działa")
+	clicks := n.clicks
 	must(n.t, lab.Until(n.ctx, "the office to be opened", func() bool {
+		n.clicks = clicks
 		n.presses("Return") // retried after a long wait if it came too early
 		ctx, cancel := context.WithTimeout(n.ctx, 15*time.Second)
 		defer cancel()

@@ -99,9 +99,11 @@ func (n *newcomer) sees(text string, keys ...string) {
 	n.t.Helper()
 	ctx, cancel := context.WithTimeout(n.ctx, 2*patience)
 	defer cancel()
+	clicks, lastKey := n.clicks, n.lastKey
 	err := lab.Until(ctx, n.name+" to show "+text, func() bool {
 		found, err := n.Reads(ctx, n.name, text)
 		if err == nil && !found && len(keys) > 0 {
+			n.clicks, n.lastKey = clicks, lastKey // only a slow machine needs them again
 			n.presses(keys...)
 		}
 		return found

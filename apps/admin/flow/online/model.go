@@ -90,6 +90,10 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 		m.write(page.Typed{ID: msg.ID, Text: strconv.Itoa(msg.Option)})
 	case page.Pressed:
 		intents = m.pressed(msg.ID)
+	case page.Opened:
+		if stepID(msg.Row) == offersStep { // it has no field for Enter to move to
+			intents = m.pressed(nextID)
+		}
 	case page.FileChosen:
 		intents = m.saveJoinFile(msg)
 	case JoinFileSaved:

@@ -60,7 +60,7 @@ func (m Model) save(f page.FileChosen) (Model, []Intent) {
 }
 
 // record puts an export into the audit trail, and holds its intent back until that has succeeded.
-func (m Model) record(e export, intent any) (Model, []Intent) {
+func (m Model) record(e export, intent Intent) (Model, []Intent) {
 	sends := m.nav.Send(intent, exportOf(m.shown.Questions[e.report]))
 	return m, sends
 }

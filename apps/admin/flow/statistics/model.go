@@ -19,7 +19,7 @@ type Intent = any
 
 // Model is the state of the section.
 type Model struct {
-	nav nav.State[string, any] // a job is the intent that waits for its entry in the audit trail
+	nav nav.State[string, Intent] // a job is the intent that waits for its entry in the audit trail
 	w   section.Window         // as of the present call
 
 	plan  *plan.Plan
@@ -48,7 +48,7 @@ const name = "statistics"
 
 // New returns the section before it has heard of the office.
 func New() Model {
-	return Model{nav: nav.New[string, any](name, "figures"), plan: &plan.Plan{}, by: figures.ByService}.turn(summaryID)
+	return Model{nav: nav.New[string, Intent](name, "figures"), plan: &plan.Plan{}, by: figures.ByService}.turn(summaryID)
 }
 
 // Update applies a message and returns the next model and its intents.
