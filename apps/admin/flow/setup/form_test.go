@@ -119,3 +119,12 @@ func TestEveryHitLeadsSomewhere(t *testing.T) {
 		}
 	}
 }
+
+func TestNoPartOpensInAField(t *testing.T) {
+	w := sit(t, town())
+	for _, part := range []string{"week", "office"} {
+		if w.open(part); w.page().Focus != w.page().Tabs[0].ID {
+			t.Errorf("%s opens on %q", part, w.page().Focus)
+		}
+	}
+}

@@ -186,3 +186,11 @@ func objects(o fyne.CanvasObject) []fyne.CanvasObject {
 	}
 	return all
 }
+
+func TestAPageMayOpenOnItsTabs(t *testing.T) {
+	p := services(6, 0)
+	p.Focus = p.Tabs[0].ID
+	if got := open(t, p).Framed().Focused(); got != framed.TabsKey {
+		t.Errorf("the focus is on %s", got)
+	}
+}

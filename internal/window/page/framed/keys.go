@@ -75,6 +75,11 @@ func (w *Window) press(id string) {
 
 // namedStops returns the targets that the page's Focus may mean.
 func namedStops(p page.Page) []string {
+	for _, tab := range p.Tabs {
+		if tab.ID == p.Focus {
+			return []string{TabsKey}
+		}
+	}
 	stops := []string{p.Focus, ButtonKey(p.Focus)}
 	if b, ok := p.Block(p.Focus); ok && p.Focus != "" && len(b.Items) > 0 {
 		stops = append(stops, ButtonKey(b.Items[0].ID))
