@@ -69,7 +69,9 @@ func (m Model) helpButton(h queue.HelpCall) (screen.Item, bool) {
 	case h.ByManager:
 		label = "desk.do.help_end"
 	}
-	return page.Button(helpCallPrefix+strconv.FormatUint(h.No, 10), phrase.T(label), ""), true
+	b := page.Button(helpCallPrefix+strconv.FormatUint(h.No, 10), phrase.T(label), "")
+	b.Primary = !h.Accepted()
+	return b, true
 }
 
 func (m Model) answerHelp(id string) (_ Model, intents []Intent) {
