@@ -54,7 +54,7 @@ func (m Model) floodPage(l displaced.List, forbids refusal.Check) page.Page {
 	c := m.endFlood(l)
 	do := page.Primary(reopenID, phrase.T("flood.do_reopen"), "check")
 	if len(c.Cancel) > 0 { // Enter must not cancel appointments
-		do = page.Button(reopenID, phrase.Plural("flood.do_cancel", len(c.Cancel)), "cross")
+		do = page.Button(reopenID, phrase.Plural("flood.do_cancel", len(c.Cancel)), "warning")
 	}
 	do.Value = cancelKey
 	do, why := forbids.Allow(do, c)

@@ -71,7 +71,7 @@ func (m Model) requiring() page.Page {
 		last = "staff.require_stops"
 	}
 	p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T(last)}, page.Block{Kind: page.Body, Text: phrase.T("staff.require_final")})
-	p.Buttons = append(p.Buttons, page.Button(nowID, phrase.T("staff.do_require_now"), ""), onward("staff.do_require_tomorrow"))
+	p.Buttons = append(p.Buttons, page.Button(nowID, phrase.T("staff.do_require_now"), "warning"), onward("staff.do_require_tomorrow"))
 	return p
 }
 
