@@ -29,6 +29,13 @@ func (e *entry) TappedSecondary(p *fyne.PointEvent) {
 	c.Focus(m)
 }
 
+// CloseEditMenu closes a field's context menu, if one is open.
+func CloseEditMenu(c fyne.Canvas) {
+	if m, ok := c.Focused().(*framedMenu); ok {
+		m.menu.Dismiss()
+	}
+}
+
 // EditWords are the labels of a field's context menu.
 type EditWords struct{ Undo, Redo, Cut, Copy, Paste, SelectAll string }
 

@@ -101,8 +101,8 @@ func run(a fyne.App, s *appshell.Shell) {
 	v := view.New(m.act)
 	m.loop = apploop.New(flow.New(m.settings(s)), flow.Update, func(model flow.Model) {
 		p := model.Page()
+		m.files.Follow(p) // first, so that the page gets the focus from a dialog that closes
 		v.Show(p)
-		m.files.Follow(p)
 		s.SetLanguage(p.Lang)
 		appshell.Retitle(w, machines.Admin, p.Lang, model.OfficeName())
 	})

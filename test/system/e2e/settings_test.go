@@ -38,7 +38,7 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	manager.presses("Return")
 	manager.sees("Ile stanowisk ma")
 	manager.presses("Return") // with a second computer there, no next step is proposed
-	hall.seesOwnHall() // the only one, so there is no choice
+	hall.seesOwnHall()        // the only one, so there is no choice
 
 	kiosk := sitAt(t, ctx, l, "kiosk", "kiosk: {}\n")
 	manager.letsIn(kiosk, manager.address, func() {

@@ -74,3 +74,12 @@ func relist(old []plan.Names, lines []string) (things []plan.Names) {
 	}
 	return things
 }
+
+// retranslate gives lines that were cut and pasted the translations that they had.
+func retranslate(things, before []plan.Names) {
+	for _, was := range before {
+		if i := slices.Index(things, plan.Names{PL: was.PL}); i >= 0 {
+			things[i] = was
+		}
+	}
+}

@@ -128,3 +128,15 @@ func TestNoPartOpensInAField(t *testing.T) {
 		}
 	}
 }
+
+func TestALineThatIsCutAndPastedKeepsItsTranslation(t *testing.T) {
+	p := town()
+	p.Services[0].Bring = []plan.Names{{PL: "Zdjęcie", EN: "Photo"}, {PL: "Stary dowód", EN: "Old card"}}
+	w := sit(t, p)
+	w.write("services[0].bring.pl", "Stary dowód")
+	w.write("services[0].bring.pl", "Stary dowód\nZdjęcie")
+	w.tell(page.Chose{ID: "services[0].bring.pl", Option: 1})
+	if got := w.block("services[0].bring.en").Value; got != "Old card\nPhoto" {
+		t.Errorf("the translation is %q", got)
+	}
+}

@@ -95,7 +95,7 @@ func (m Model) homePage() page.Page {
 	l, i, selected := m.here()
 	if l.alone {
 		p.Left, p.Right = m.formBlocks(l, i, problems), l.preview(v, i)
-		p.Focus = partID + m.part // in a field, a stray key would replace what is in force
+		p.Focus = partID + m.part        // in a field, a stray key would replace what is in force
 		if m.entry == section.Settings { // where people look for them
 			p.Left, p.Menu = append(p.Left, page.Block{Kind: page.Actions, ID: "whole", Items: p.Menu}), nil
 		}

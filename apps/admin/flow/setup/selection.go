@@ -176,6 +176,9 @@ func (m Model) keepSelection(was *plan.Plan) Model {
 	if l, _ := m.listAt(0); l.key != nil && at.i < l.size(was) {
 		if i, there := places(l, &m.draft)[l.key(was, at.i)]; there && i != at.i {
 			m.trail = []spot{{at.list, i}}
+		} else if !there && m.nav.AtHome() { // further keys must not reach its neighbour
+			m.trail = m.trail[:1]
+			m = m.leave().focusOn(m.part)
 		}
 	}
 	return m.settle()

@@ -45,6 +45,9 @@ func (m Model) begin(id string) (Model, []Intent) {
 	switch m = m.withhold(); {
 	case !found || m.shown == nil:
 		return m, nil
+	case m.asking: // what is shown may be of another period
+		m.then = id
+		return m, nil
 	case e.format == "":
 		return m.record(e, saving.Print{ID: name, Name: m.fileName(e), Document: e.document(m), Lang: m.w.Lang})
 	}

@@ -20,7 +20,7 @@ type Intent = any
 // Model is the state of the section.
 type Model struct {
 	nav nav.State[string, Intent] // a job is the intent that waits for its entry in the audit trail
-	w   section.Window         // as of the present call
+	w   section.Window            // as of the present call
 
 	plan  *plan.Plan
 	names map[string]plan.Names // of departments and services
@@ -120,7 +120,12 @@ func (m Model) pressed(id string) (Model, []Intent) {
 	if m = m.turn(id); m.topic.id == id {
 		return m.follow()
 	}
-	return m.begin(id)
+	var counts []Intent
+	if m.own { // a key does not leave the field of a date
+		m, counts = m.showTyped()
+	}
+	m, more := m.begin(id)
+	return m, append(counts, more...)
 }
 
 func (m Model) hearOffice(n feed.News) Model {

@@ -1,6 +1,10 @@
 package surface
 
-import "fyne.io/fyne/v2"
+import (
+	"fyne.io/fyne/v2"
+
+	"okienko/widgets"
+)
 
 // focus follows the toolkit's focus by the keys of targets.
 type focus struct {
@@ -24,6 +28,9 @@ func (s *Surface) Focus(keys ...string) { s.focus.wanted = append([]string{}, ke
 func (s *Surface) Restart(keys ...string) {
 	s.Focus(keys...)
 	s.focus.silent = true
+	if s.canvas != nil {
+		widgets.CloseEditMenu(s.canvas) // it could copy from a page that is locked now
+	}
 }
 
 func (s *Surface) settleFocus() {
