@@ -6,6 +6,7 @@ import (
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/ui/page"
+	"okienko/office/machines"
 )
 
 func TestTheSearchFindsEachKindOfThing(t *testing.T) {
@@ -74,5 +75,15 @@ func TestOtherPagesTellOfUnappliedChanges(t *testing.T) {
 	}
 	if w.press(draftID); w.m.Page().Bar.Empty() {
 		t.Errorf("it leads to %s", w.m.Page().Name)
+	}
+}
+
+func TestASearchBegunBeforeTheOfficeAnswersFindsItsPages(t *testing.T) {
+	w := &manager{t: t, m: New(Config{Languages: []string{"en"}})}
+	w.press(findID)
+	w.write(page.SearchID, "statistics")
+	w.hear(machines.State{})
+	if w.tell(page.Picked{ID: page.SearchID}); w.m.tab != section.Statistics {
+		t.Errorf("it leads to %s", w.m.tab)
 	}
 }

@@ -18,12 +18,14 @@ import (
 // Update applies a message and returns the next model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
 	_, isTick := msg.(feed.Tick)
-	rested, was := isTick && m.resting(), m.now
+	rested, was, knew := isTick && m.resting(), m.now, m.known
 	m, intents := take(m, msg)
 	m = m.greet().ownDraft().leaveUnofferedTab().forgetPrivate()
 	m, intents = m.followOpens(intents)
 	if m.signedOut() || m.screens.Alerting() {
 		m.search = searchState{}
+	} else if m.search.open && m.known && !knew {
+		m.search = searchState{open: true, all: m.findables()}.narrowed(m.search.text)
 	}
 	m.watch = m.watch.Shown(m.watching())
 	m.undrawn = rested && m.resting() && was.Time().Truncate(restingRedraw).Equal(m.now.Time().Truncate(restingRedraw))

@@ -36,6 +36,7 @@ func TestBackupsFromTheWindow(t *testing.T) {
 		n.sees("zapisana i sprawdzona")
 	}
 
+	n.sees(words("frame.history")) // the office has answered
 	n.opens("Folder kopii")
 	n.sees("Klucz odzyskiwania")
 	n.presses("ctrl+a")

@@ -28,7 +28,7 @@ func TestTheManagerRescuesTheOffice(t *testing.T) {
 
 	manager.sees("Brak łączności z urzędem")
 	manager.opens(words("admin.do_rescue"))
-	manager.sees("przepadła na zawsze")
+	manager.sees("przepadły na zawsze")
 	manager.presses("Return")
 	manager.sees("Odpowiada jeden komputer")
 	manager.confirmsRescue(o.paper)

@@ -225,9 +225,9 @@ func BenchmarkPageOf500Services(b *testing.B) {
 
 func TestPrintingWaitsForTheDatesJustTyped(t *testing.T) {
 	g := open(t, town)
-	g.tell(g.answer())
 	g.pick(periodID, ownID)
 	g.tell(page.Typed{ID: fromID, Text: "5.10"}, page.Typed{ID: toID, Text: "14.10"})
+	g.slow = true
 	g.press("print")
 	same(t, g.m.say(periodOf(g.last().Questions[detail]).text()), "5–14.10.2026")
 	same(t, g.m.then, "print")
