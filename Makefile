@@ -23,7 +23,7 @@ pictures: ## rewrite what screens are compared with, and draw them all into buil
 	$(TEST) ./internal/devices/ticket -update
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
-bench: setup-bench build ## speed beside docs/developers/figures.md, in ten minutes. BUSY=1 adds the busy day; WRITE=1 renews the page
+bench: setup-bench build ## speed beside docs/developers/figures.md, in a quarter of an hour. BUSY=1 adds the busy day; WRITE=1 renews the page
 	@$(MAKE) bench-steps
 
 build: setup ## build the programs into build/bin
