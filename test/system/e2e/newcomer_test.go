@@ -127,7 +127,9 @@ func (n *newcomer) seesGone(ctx context.Context, text string) bool {
 func (n *newcomer) copies(count int, signs string, sense func(string) bool) string {
 	n.t.Helper()
 	text, before := "", ""
-	err := lab.Until(n.ctx, "something to copy at "+n.name, func() bool {
+	ctx, cancel := context.WithTimeout(n.ctx, 2*patience)
+	defer cancel()
+	err := lab.Until(ctx, "something to copy at "+n.name, func() bool {
 		before = text
 		var err error
 		text, err = n.Row(n.ctx, n.name, count, signs)

@@ -49,9 +49,9 @@ func (w *Window) warning(text string, t surface.Type, width float32) piece {
 
 // large returns something to compare or to copy.
 func (w *Window) large(b page.Block, width float32) piece {
-	size := map[page.Kind]float32{page.Digits: 56, page.Code: 32, page.Secret: 20}[b.Kind]
-	t := surface.Type{Size: size, Bold: true, Colour: w.Ink}
+	t := surface.Type{Size: 20, Bold: true, Colour: w.Ink}
 	if b.Kind != page.Secret { // whose lines are numbered
+		t.Size = 56
 		t = t.Centred()
 	}
 	for t.Size > 20 && w.Width(b.Value, t) > width-2*pad {
