@@ -3,6 +3,8 @@ package appshell
 import (
 	"context"
 	"errors"
+	"iter"
+	"slices"
 	"sync"
 	"time"
 
@@ -12,6 +14,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Command timeouts. After answerFor the window is notified that there was no answer. An ordinary
@@ -45,8 +48,8 @@ func retryPeriod(c office.Command) time.Duration {
 }
 
 // outbox sends a window's commands one at a time, so that "finish, then call the next" happens in
-// that order. Commands in flight survive a crash and are resent under the same identity after the
-// next start.
+// that order; only alerts overtake. Commands in flight survive a crash and are resent under the same
+// identity after the next start.
 type outbox struct {
 	sender
 	kept *savedCommands
@@ -76,6 +79,15 @@ type queued struct {
 
 // fact reports whether the command records something that has already happened.
 func (l queued) fact() bool { return retryPeriod(l.send.Command) == factFor }
+
+// alert reports whether the command raises or ends an alert.
+func (l queued) alert() bool {
+	switch l.send.Command.(type) {
+	case signage.RaiseAlert, signage.EndAlert:
+		return true
+	}
+	return false
+}
 
 func newOutbox(kept *savedCommands) *outbox { return &outbox{kept: kept, wake: make(chan struct{}, 1)} }
 
@@ -107,21 +119,57 @@ func (o *outbox) run(ctx context.Context) {
 			return
 		case <-o.wake:
 		}
-		for l, ok := o.next(); ok && ctx.Err() == nil; l, ok = o.next() {
-			o.deliver(ctx, l)
+		for l := range o.take(ctx, func(queued) bool { return true }) {
+			if l.alert() {
+				o.deliver(ctx, l)
+			} else {
+				o.deliverGivingWay(ctx, l)
+			}
 		}
 	}
 }
 
-func (o *outbox) next() (queued, bool) {
+// take removes and yields the pending commands that match, oldest first.
+func (o *outbox) take(ctx context.Context, match func(queued) bool) iter.Seq[queued] {
+	return func(yield func(queued) bool) {
+		for ctx.Err() == nil {
+			if l, ok := o.next(match); !ok || !yield(l) {
+				return
+			}
+		}
+	}
+}
+
+func (o *outbox) next(match func(queued) bool) (queued, bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if len(o.pending) == 0 {
+	i := slices.IndexFunc(o.pending, match)
+	if i < 0 {
 		return queued{}, false
 	}
-	l := o.pending[0]
-	o.pending = o.pending[1:]
+	l := o.pending[i]
+	o.pending = slices.Delete(o.pending, i, i+1)
 	return l, true
+}
+
+// deliverGivingWay delivers l, and meanwhile any alerts. It waits for those too: a sign-out that
+// overtook an alert would have it refused.
+func (o *outbox) deliverGivingWay(ctx context.Context, l queued) {
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		o.deliver(ctx, l)
+	}()
+	for {
+		for alert := range o.take(ctx, queued.alert) {
+			o.deliver(ctx, alert)
+		}
+		select {
+		case <-done:
+			return
+		case <-o.wake:
+		}
+	}
 }
 
 // deliver sends one command and reports its result, or reports it as lost if it takes too long. A

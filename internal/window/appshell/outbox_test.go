@@ -16,7 +16,9 @@ import (
 	"okienko/cluster"
 	"okienko/internal/status/feed"
 	"okienko/office"
+	"okienko/office/people"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -258,4 +260,29 @@ func TestACommandThatTheOfficeIsTooOldForIsRefused(t *testing.T) {
 			t.Errorf("answered were %v", got)
 		}
 	})
+}
+
+func TestAlertsOvertakeAndAreNotOvertaken(t *testing.T) {
+	for slow, want := range map[time.Duration][]string{
+		9 * time.Second: {"raise", "end", "slow", "sign-out"},
+		2 * time.Second: {"slow", "raise", "end", "sign-out"},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			takes := map[string]time.Duration{queue.PassTime{}.Kind(): slow, signage.RaiseAlert{}.Kind(): 3 * time.Second}
+			p := startOutbox(func(_ context.Context, c office.Command) (office.Answer, error) {
+				time.Sleep(takes[c.Kind()])
+				return office.Answer{}, nil
+			})
+			defer p.stop()
+			p.give("slow", queue.PassTime{})
+			synctest.Wait()
+			p.give("raise", signage.RaiseAlert{})
+			p.give("end", signage.EndAlert{})
+			p.give("sign-out", people.SignOut{})
+			time.Sleep(time.Minute)
+			if got := p.answers(); !slices.Equal(got, want) || len(p.sent) != len(want) {
+				t.Errorf("%d commands were answered as %v, want %v", len(p.sent), got, want)
+			}
+		})
+	}
 }
