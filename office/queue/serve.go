@@ -132,8 +132,7 @@ func (c ReportAbsent) apply(s *State, at Moment) ([]Event, *Refusal) {
 	to, line, calls := Waiting, s.historyEntry(d, at, TicketAbsent{}), t.Calls-s.quickRecalls(t)
 	if s.BreakOf(t.Service).Has(t.CalledAt) { // nobody has to be here then
 		calls = 0
-	}
-	if calls > s.callsBeforeMissed(d) {
+	} else if calls > s.callsBeforeMissed(d) {
 		to, line = Missed, s.historyEntry(d, at, TicketMissed{})
 	}
 	if r := s.move("absent", d, t, to, line); r != nil {
