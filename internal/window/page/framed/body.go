@@ -29,13 +29,14 @@ func carded(blocks []page.Block) bool {
 	if has(blocks, panels...) {
 		fills := slices.ContainsFunc(blocks, func(b page.Block) bool { return b.Kind == page.Table && !b.Whole })
 		form := has(blocks, inputs...) || has(blocks, page.Facts)
-		return form && !has(blocks, page.Chart, page.Stats, page.Heat, page.Week) && (blocks[0].Kind == page.Lead || !fills && blocks[0].Kind != page.Table)
+		return !has(blocks, page.Chart, page.Stats, page.Heat, page.Week) && (blocks[0].Kind == page.Lead || form && !fills && blocks[0].Kind != page.Table)
 	}
 	return len(idsOf(blocks, page.Note, page.List, page.Actions)) < len(blocks)
 }
 
 // body draws the blocks. Columns scroll each by itself, so that a table stays beside its form.
-func (w *Window) body(r rect) {
+// It returns the room above the footer, and where the page ends.
+func (w *Window) body(r rect) (room rect, end float32) {
 	const above, below = 4, 16 // above is for a focus ring
 	p, width := w.page, r.W-2*margin
 	top, bottom := w.blocks(p.Top, width, onTop), w.blocks(p.Bottom, width, onGround)
@@ -49,6 +50,13 @@ func (w *Window) body(r rect) {
 	w.Scroll("page "+placeOf(p), r, all.high+above+below, func(r rect) {
 		all.draw(area(r.X+margin, r.Y+above, width, r.H-above-below))
 	})
+	end = r.Bottom()
+	if all.stretch == rigid && p.Bar.Empty() {
+		end = r.Y + above + all.whole()
+	} else if bottom.high > 0 && !has(p.Bottom, panels...) {
+		r.CutBottom(bottom.high + gap)
+	}
+	return r, end
 }
 
 func (w *Window) columns(width float32, scroll bool) piece {
@@ -71,7 +79,7 @@ func (w *Window) columns(width float32, scroll bool) piece {
 	case width < twoColumns:
 		return stack(gap, w.column("left", p.Left, left, width, false), w.column("right", p.Right, right, width, false))
 	}
-	if !has(p.Blocks(), panels...) {
+	if !has(p.Blocks(), panels...) && !has(p.Right, page.Photo, page.Spot) {
 		width = min(width, widestPage)
 	}
 	second := max(leastForm, float32(int((width-gap)*(1-cmp.Or(p.Share, 0.5)))))

@@ -113,6 +113,33 @@ func TestANoticeMovesNothingAndHidesNoButton(t *testing.T) {
 	}
 }
 
+// drawnAt returns the place of a text or a key in a large window.
+func drawnAt(t *testing.T, p page.Page, name string) surface.Rect {
+	t.Helper()
+	w := pagetest.Open(t, widgets.Day, 1920, 1080)
+	w.Show(p)
+	marks := w.Framed().Marks()
+	i := slices.IndexFunc(marks, func(m surface.Mark) bool { return m.Key == name || m.Text == name })
+	if i < 0 {
+		t.Fatalf("%q is not drawn", name)
+	}
+	return marks[i].Rect
+}
+
+func TestANoticeStaysAboveTheFooter(t *testing.T) {
+	p := services(6, 0)
+	p.Line, p.Bottom = form().Line, []page.Block{{Kind: page.Quiet, Text: words("A footer")}}
+	if notice, footer := drawnAt(t, p, "(notice)"), drawnAt(t, p, "A footer"); notice.Bottom() > footer.Y {
+		t.Errorf("the notice at %v reaches the footer at %v", notice, footer)
+	}
+}
+
+func TestANoticeFollowsAShortForm(t *testing.T) {
+	if apart := drawnAt(t, form(), "(notice)").Y - drawnAt(t, form(), "Save").Bottom(); apart < 0 || apart > 60 {
+		t.Errorf("the notice is %v below the button", apart)
+	}
+}
+
 func TestTooltips(t *testing.T) {
 	p, long := services(6, 0), strings.Repeat("A long name. ", 20)
 	p.Header[0].Off, p.Header[0].Detail, p.Left[0].Rows[2].Text = true, texts("No contact."), words(long)

@@ -134,9 +134,9 @@ func (w *Window) draw(r rect) {
 	}
 	w.header(&r)
 	w.tabs(&r)
-	w.body(r)
+	room, end := w.body(r)
 	bar.draw(foot)
-	w.notice(r)
+	w.notice(room, end)
 	w.drawPopup()
 	w.drawSearch()
 }

@@ -52,8 +52,8 @@ func (w *Window) bar(width float32) piece {
 	})
 }
 
-// notice floats the page's Line over the body.
-func (w *Window) notice(body rect) {
+// notice floats the page's Line over the body, or just below the end of a short form, where the user is looking.
+func (w *Window) notice(body rect, end float32) {
 	const widest = 600
 	l := w.page.Line
 	if l.Text.Empty() || !w.dismissed.Text.Empty() {
@@ -69,7 +69,9 @@ func (w *Window) notice(body rect) {
 	body = body.Inset(margin+gap, 0)
 	text, around := w.say(l.Text), gap+iconRoom+gap+action+rowHigh
 	wide := min(w.Width(text, bodyType), min(widest, body.W)-around)
-	r := w.clearing(body, wide+around, w.Height(text, bodyType, wide)+2*gap)
+	high := w.Height(text, bodyType, wide) + 2*gap
+	body.H = min(body.H, end+gap+high+margin-body.Y)
+	r := w.clearing(body, wide+around, high)
 	w.Float(r, fill)
 	w.Target(r, target{Key: "(notice)", Label: text})
 	r.CutLeft(gap)
