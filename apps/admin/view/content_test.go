@@ -4,6 +4,7 @@ import (
 	"image"
 	"maps"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -32,8 +33,7 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.Type("title", "Koncert kolęd", "text", "Śpiewa chór gminny.\nWstęp wolny.", "at", "19.12 18:00", "place", "Sala widowiskowa", "link", "gok.example/koncert")
 	w.Press("choose_file")
 	w.ChooseFile("koncert.jpg")
-	drawPreview(t, w)
-	scene("notice")
+	all["notice"] = withPreview(t, w, "concert")
 	w.Tell(page.Chose{ID: "title", Option: 1})
 	w.Type("title:en", "Carol concert")
 	scene("languages")
@@ -41,7 +41,7 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.Pick("days", "tylko dni")
 	w.Type("parts", "8-20", "except", "pojutrze?")
 	w.Tell(page.Left{ID: "except"})
-	scene("when")
+	all["when"] = withPreview(t, w, "concert")
 	w.Type("except", "")
 	w.Press("part_more")
 	scene("more")
@@ -57,7 +57,7 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.Tell(content.Dropped{Paths: []string{"Parter.jpg"}})
 	w.Press("add_marks")
 	w.Type("label", "Szatnia")
-	scene("mark")
+	all["mark"] = withPreview(t, w, "floor-plan")
 	w.Press("done", "back")
 	w.SignIn(contenttest.Author)
 	w.Press("new")
@@ -65,10 +65,9 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.Press("submit")
 	w.SignIn(contenttest.Editor)
 	w.Pick("items", "Koncert")
-	drawPreview(t, w)
-	scene("list")
+	all["list"] = withPreview(t, w, "concert")
 	w.Pick("items", "Warsztaty")
-	scene("approve")
+	all["approve"] = withPreview(t, w, "")
 	w.Press("why")
 	scene("why")
 	w.Press("back", "calendar")
@@ -116,7 +115,7 @@ func rareContentScenes(t *testing.T, all map[string]flow.Model) {
 	scene("lost")
 	w.Press("consent_withdrawn")
 	w.Pick("works", "1")
-	scene("erase")
+	all["erase"] = withPreview(t, w, "drawings")
 	w.Press("back", "new")
 	w.Type("title", "Koncert", "text", "Śpiewa chór gminny. Wstęp wolny, zapraszamy całe rodziny.", "at", "19.12 18:00")
 	w.Press("publish")
@@ -137,26 +136,43 @@ func rareContentScenes(t *testing.T, all map[string]flow.Model) {
 	scene("troubles")
 }
 
-// drawPreview replaces the blank preview by the real slide, for the handbook. Its
-// picture is that of the example office's concert.
-func drawPreview(t *testing.T, w *contenttest.Window) {
+// examplePictures returns the pictures of the example office's items, and their files, indexed by Size.
+var examplePictures = sync.OnceValues(func() (map[signage.ItemID][]signage.Media, [][]byte) {
 	var files [][]byte
 	items, _ := screens.Week{Put: func(file []byte) (signage.File, error) {
 		files = append(files, file)
 		return signage.File{Size: int64(len(files) - 1)}, nil
 	}}.Items()
-	concert := items[slices.IndexFunc(items, func(i signage.SaveItem) bool { return i.Item == "concert" })].Post.Content.Media
+	pictures := map[signage.ItemID][]signage.Media{}
+	for _, i := range items {
+		pictures[i.Item] = i.Post.Content.Media
+	}
+	return pictures, files
+})
+
+// withPreview returns the model with a real preview in place of contenttest's black one. The
+// picture in it is that of an item of the example office, if one is named.
+func withPreview(t *testing.T, w *contenttest.Window, example signage.ItemID) flow.Model {
+	pictures, files := examplePictures()
 	d := w.Draws[len(w.Draws)-1]
-	s := *d.Slide
-	s.Content.Media = concert
-	picture, err := slide.Draw(s, slide.Look{
+	look := slide.Look{
 		Plan: &w.State.Queue.Plan, Screen: d.Screen, Zone: contenttest.Zone, Now: w.Now,
 		Picture: func(f signage.File) (image.Image, error) { return media.DecodePicture(files[f.Size]) },
-	})
+	}
+	drawn := content.Drawn{Tag: d.Tag + 1}
+	var err error
+	if d.Slide == nil {
+		drawn.Image, err = look.Picture(pictures[example][0].File)
+	} else {
+		s := *d.Slide
+		s.Content.Media = pictures[example]
+		drawn.Image, err = slide.Draw(s, look)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.Tell(content.Drawn{Tag: d.Tag + 1, Image: picture})
+	m, _ := flow.Update(w.Model, drawn)
+	return m
 }
 
 func TestContentPages(t *testing.T) {

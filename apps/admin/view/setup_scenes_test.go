@@ -172,6 +172,7 @@ func setupScenes() map[string]flow.Model {
 		"setup-menu":          open("menu", pickIn("menu", "menu[6]")),
 		"setup-group":         open("menu", pickIn("menu", "menu[6]"), press("menu[6].entries")),
 		"setup-rules":         open("rules"),
+		"setup-role":          open("roles", press("add roles")),
 		"setup-people":        open("people", pickIn("people", "people[1]")),
 		"setup-grants":        open("people", pickIn("people", "people[1]"), press("people[1].grants")),
 		"setup-reasons":       open("reasons", press("add park_reasons"), write("park_reasons[3].name.pl", "Po wniosek do biura podawczego"), write("park_reasons[3].name.uk", "По заяву до канцелярії")),

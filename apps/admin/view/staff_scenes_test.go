@@ -170,7 +170,7 @@ func staffScenes() map[string]flow.Model {
 		"staff-nobody":    window(town(), health(), press("tab_staff")),
 		"staff-planned":   window(prepared(morning.Add(15*time.Hour)), health(), press("tab_staff")),
 		"staff-require":   window(prepared(0), health(), press("tab_staff"), press("require_pins")),
-		"kiosk-pin":       window(town(), health(), withoutPIN, pick("m-2"), press("inspect"), computers.KioskPINGiven{Machine: "m-2", Digits: "830194"}),
+		"kiosk-pin":       window(town(), health(), withoutPIN, pick("m-2"), press(string(remote.NewStaffPIN)), computers.KioskPINGiven{Machine: "m-2", Digits: "830194"}),
 		"kiosk-no-pin":    window(town(), health(), withoutPIN),
 		"staff-copy":      withNewPIN(window(staffed(), health()), "zofia"),
 		"staff-prove":     withNewPIN(window(staffed(), health()), "zofia", press("next"), write("digits", "830195"), press("next")),
