@@ -49,10 +49,11 @@ type forgotState struct {
 	typed   string // text of the page's only field
 	key     string
 	person  plan.Person
-	isNew   bool   // the person is not in the plan
-	once    string // first entry of the PIN
-	pending string // tag of the command in flight
-	warning phrase.Text
+	isNew   bool        // the person is not in the plan
+	once    string      // first entry of the PIN
+	pending string      // tag of the command in flight
+	fault   phrase.Text // of what was typed
+	warning phrase.Text // why the office did not take it
 }
 
 // The button of the sign-in, and the row for a person who is not in the plan.
@@ -70,7 +71,7 @@ func (m Model) keyLetsIn() bool {
 }
 
 func (f forgotState) turn(to forgotStep) forgotState {
-	f.step, f.typed, f.warning = to, "", phrase.Text{}
+	f.step, f.typed, f.fault, f.warning = to, "", phrase.Text{}, phrase.Text{}
 	return f
 }
 
@@ -85,7 +86,7 @@ func (m Model) forgotPage() page.Page {
 		p.Left = []page.Block{
 			{Kind: page.Lead, Text: phrase.T("rescue.key_lead")},
 			{Kind: page.Body, Text: phrase.T("rescue.key_where")},
-			{Kind: page.Field, ID: keyID, Text: phrase.T("rescue.field_key"), Value: f.typed},
+			{Kind: page.Field, ID: keyID, Text: phrase.T("rescue.field_key"), Value: f.typed, Fault: f.fault},
 			{Kind: page.Quiet, Text: phrase.T("bykey.pin_loud")},
 		}
 	case forgotWho:
@@ -98,7 +99,7 @@ func (m Model) forgotPage() page.Page {
 		label := map[forgotStep]string{forgotNew: "pin.field_new", forgotAgain: "pin.field_again"}[f.step]
 		p.Left = []page.Block{
 			{Kind: page.Lead, Text: phrase.Words(f.person.Name)},
-			{Kind: page.Field, ID: pinID, Text: phrase.T(label), Value: f.typed, Secret: true},
+			{Kind: page.Field, ID: pinID, Text: phrase.T(label), Value: f.typed, Secret: true, Fault: f.fault},
 			{Kind: page.Body, Text: phrase.T("pin.rule")},
 		}
 	}
@@ -146,7 +147,7 @@ func (m Model) forgotDoes(msg Msg) (_ Model, intents []Intent) {
 	}
 	switch msg := msg.(type) {
 	case page.Typed:
-		f.typed, f.warning = msg.Text, phrase.Text{}
+		f.typed, f.fault, f.warning = msg.Text, phrase.Text{}, phrase.Text{}
 	case page.Picked:
 		f = m.chooseManager(msg.Row)
 	case page.Pressed:
@@ -188,7 +189,7 @@ func (m Model) forgotOnward() (forgotState, []Intent) {
 	}
 	if f.typed != f.once {
 		f = f.turn(forgotNew)
-		f.warning = phrase.T("pin.differ")
+		f.fault = phrase.T("pin.differ")
 		return f, nil
 	}
 	f.pending = "key-pin-" + strconv.Itoa(m.seq)
@@ -204,9 +205,9 @@ func (m Model) forgotOnward() (forgotState, []Intent) {
 func (f forgotState) checked(k computers.Key, recovery string) forgotState {
 	switch {
 	case k.Why != "":
-		f.warning = phrase.T(k.Why)
+		f.fault = phrase.T(k.Why)
 	case k.Recipient != recovery:
-		f.warning = phrase.T("rescue.why_key")
+		f.fault = phrase.T("rescue.why_key")
 	default:
 		return f.turn(forgotWho)
 	}
@@ -229,9 +230,9 @@ func (m Model) chooseManager(row string) forgotState {
 func (f forgotState) choosePIN() forgotState {
 	switch {
 	case !people.PINShape(f.typed):
-		f.warning = phrase.T("pin.short")
+		f.fault = phrase.T("pin.short")
 	case people.EasyPIN(f.typed):
-		f.typed, f.warning = "", phrase.T("pin.easy")
+		f.typed, f.fault = "", phrase.T("pin.easy")
 	default:
 		f.once = f.typed
 		return f.turn(forgotAgain)
@@ -258,7 +259,9 @@ func (m Model) forgotHears(msg Msg) Model {
 		if f.pending == "" || msg.Tag != f.pending {
 			return m
 		}
-		m.auth.forgot, why = f.turn(forgotNew), phrase.T("pin.same")
+		m.auth.forgot = f.turn(forgotNew)
+		m.auth.forgot.pending, m.auth.forgot.fault = "", phrase.T("pin.same")
+		return m
 	default:
 		return m
 	}

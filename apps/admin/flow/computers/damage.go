@@ -32,16 +32,19 @@ func (m Model) stoppedByDamage() bool {
 	return damaged(m.contact) && m.damagedAt != 0 && m.now.Since(m.damagedAt) >= repairFor && m.cfg.CanRescue
 }
 
-// damage says which computers have a copy of the data, and what to do. Only the survey can tell
-// whether they are on.
-func (m Model) damage() phrase.Text {
-	var names []string
+func (m Model) otherKeepers() (names []string) {
 	for _, one := range m.list {
 		if one.Keeps && one.ID != m.w.Self {
 			names = append(names, one.Title())
 		}
 	}
-	switch {
+	return names
+}
+
+// damage says which computers have a copy of the data, and what to do. Only the survey can tell
+// whether they are on.
+func (m Model) damage() phrase.Text {
+	switch names := m.otherKeepers(); {
 	case len(names) > 0:
 		return phrase.T("admin.damaged_names", "Names", strings.Join(names, ", "))
 	case len(m.list) > 0:

@@ -40,7 +40,11 @@ func TestDamageThatStopsTheOfficeLeadsToRescue(t *testing.T) {
 		if note := w.m.OfflineAlarm(w.window)[0].Text; note.Key != "admin.damaged_names" {
 			t.Errorf("other pages say %v", note)
 		}
-		w.press(string(lost))
+		first := w.page().Header[0]
+		if !first.Primary {
+			t.Errorf("%s is not the main button", first.ID)
+		}
+		w.press(first.ID)
 		w.says("data on this computer is damaged", "another computer’s copy")
 	}
 }

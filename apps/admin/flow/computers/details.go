@@ -28,6 +28,8 @@ func (m Model) details(one machines.Machine) []page.Block {
 	})
 	if !why.Empty() {
 		blocks = append(blocks, page.Block{Kind: page.Quiet, ID: "why", Text: why})
+	} else if m.isAbsent(one) && !m.isNewcomer(one) {
+		blocks = append(blocks, page.Block{Kind: page.Quiet, ID: "why", Text: phrase.T("computers.nothing_runs")})
 	}
 	if one.Role != machines.Web {
 		blocks = append(blocks, page.Block{

@@ -56,7 +56,7 @@ func (m Model) healthFacts(one machines.Machine) (rows []page.Row) {
 	if dog, _ := m.program(one.ID, remote.Watchdog); dog.Crashes > 0 {
 		add("admin.fact_crashes", phrase.Plural("admin.crashes", dog.Crashes), true)
 	}
-	add("admin.fact_address", phrase.Words(m.address(one)), false)
+	add("admin.fact_address", phrase.Words(strings.Join(m.addresses(one), ", ")), false)
 	add("computers.fact_repaired", phrase.Words(m.when(c.Repaired)), m.repairedLately(c))
 	return append(rows, m.placeFact(one)...)
 }
@@ -77,16 +77,18 @@ func (m Model) version(one machines.Machine) string {
 	return cmp.Or(c.Version, one.Version)
 }
 
-// address returns where a machine was last heard from, without the port, which means nothing to users.
-func (m Model) address(one machines.Machine) string {
+// addresses returns where a machine was last heard from, without the ports, which mean nothing to users.
+func (m Model) addresses(one machines.Machine) (all []string) {
 	if len(one.Addresses) == 0 {
-		return m.programs.addresses[one.ID]
+		return []string{m.programs.addresses[one.ID]}
 	}
-	host := one.Addresses[0]
-	if i := strings.LastIndex(host, ":"); i > 0 {
-		host = host[:i]
+	for _, host := range one.Addresses {
+		if i := strings.LastIndex(host, ":"); i > 0 {
+			host = host[:i]
+		}
+		all = append(all, strings.Trim(host, "[]"))
 	}
-	return strings.Trim(host, "[]")
+	return all
 }
 
 func (m Model) clockAndDisk(c Condition) []page.Row {

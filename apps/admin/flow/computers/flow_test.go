@@ -77,6 +77,11 @@ func (w *manager) last() any {
 	return w.sent[len(w.sent)-1]
 }
 
+func (w *manager) faultOf(id string) string {
+	b, _ := w.page().Block(id)
+	return b.Fault.Key
+}
+
 func (w *manager) textOf(id string) string {
 	b, _ := w.page().Block(id)
 	return i18n.Say("en", b.Text)

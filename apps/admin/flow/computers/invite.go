@@ -107,7 +107,7 @@ func (m Model) inviting() page.Page {
 		return m.replacing()
 	}
 	name := page.Block{
-		Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_name"), Value: m.invite.name,
+		Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_name"), Value: m.invite.name, Fault: m.fault,
 		Empty: phrase.Words(m.proposedName(m.invite.role)), Hint: phrase.T("admin.rename_hint"),
 	}
 	show, why := m.w.Forbids.Allow(onward("admin.do_code", "arrow-right"), machines.InviteMachine{})
@@ -127,7 +127,7 @@ func (m Model) invitingDoes(id string) (Model, []Intent) {
 	case m.invite.role == "":
 		return m.say("admin.line_no_role"), nil
 	case m.invite.replaces == "" && !fault.Empty():
-		return m.say(fault.Key), nil
+		return m.reject(fault.Key), nil
 	}
 	m.invite.asked, m.invite.name = true, name
 	m.nav.Tell(phrase.T("sending.running"))
@@ -168,8 +168,11 @@ func (m Model) showing() page.Page {
 	share := page.Button(copyID, phrase.T("admin.do_copy"), "document")
 	cancel := page.Back(backID, phrase.T("admin.do_cancel"), "cross")
 	if i.role == machines.Web {
-		byFile := page.Button(webFileID, phrase.T("computers.do_web_file"), "save")
-		return page.Page{Title: phrase.T("admin.title_code", "Name", i.name), Left: m.webCode(), Buttons: []screen.Item{cancel, byFile}}
+		p := page.Page{Title: phrase.T("admin.title_code", "Name", i.name), Left: m.webCode(), Buttons: []screen.Item{cancel}}
+		if i.replaces == "" { // a file would add a second computer
+			p.Buttons = append(p.Buttons, page.Button(webFileID, phrase.T("computers.do_web_file"), "save"))
+		}
+		return p
 	}
 	left := []page.Block{
 		{Kind: page.Lead, Text: phrase.T("admin.code_lead")},

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
 )
 
 // keyIdle is how long a typed recovery key is kept without input. Whoever came next could use it.
@@ -34,7 +35,7 @@ func (m Model) follow(w section.Window) (_ Model, intents []Intent) {
 func (m Model) dropTypedKey() Model {
 	switch m.rescue.key = ""; m.nav.At() {
 	case checkingKey, keying:
-		m.typed = ""
+		m.typed, m.fault = "", phrase.Text{}
 	case agreeing:
 		return m.turn(keying)
 	}

@@ -80,3 +80,20 @@ func TestEscapeLeavesEveryOtherInnerPage(t *testing.T) {
 		}
 	}
 }
+
+func TestThePathLeadsToTheListFromEveryStepButARunningRescue(t *testing.T) {
+	for at := range pages {
+		w := open(t, keeper("a", "Back office"))
+		w.m, w.m.paper.Key = w.m.turn(at), newPaper
+		path := w.page().Path
+		if stays := at == overview || at == rescuing; stays != (path == nil) {
+			t.Fatalf("%s has the path %v", at, path)
+		} else if stays {
+			continue
+		}
+		w.press(path[0].ID)
+		if w.on(overview); at == comparing && w.last() != (Decide{Yes: false}) {
+			t.Errorf("the waiting computer is told %+v", w.last())
+		}
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/version"
+	"okienko/internal/text/phrase"
 	"okienko/internal/ui/keypaper"
 	"okienko/internal/ui/nav"
 	"okienko/internal/ui/page"
@@ -43,6 +44,7 @@ type Model struct {
 	chosen      machines.ID
 	names       page.Fields // typed but not saved, by machine
 	typed       string      // text of an inner page's only field
+	fault       phrase.Text // of that field
 	shot        screenshot
 	pin         kioskPIN
 	invite      invite
@@ -133,6 +135,7 @@ func (m Model) result(msg any) (Model, []Intent) {
 
 func (m Model) write(t page.Typed) Model {
 	m.nav.Clear()
+	m.fault = phrase.Text{}
 	switch m.nav.At() {
 	case overview:
 		if id, is := strings.CutPrefix(t.ID, nameOfID); is {
@@ -150,6 +153,7 @@ func (m Model) write(t page.Typed) Model {
 
 func (m Model) picked(p page.Picked) Model {
 	m.nav.Clear()
+	m.fault = phrase.Text{}
 	switch m.nav.At() {
 	case overview:
 		m.chosen = machines.ID(p.Row)

@@ -103,7 +103,7 @@ func (m Model) Hits(w section.Window) (all []section.Hit) {
 		}
 	}
 	for _, one := range m.list {
-		add(machineItem+":"+string(one.ID), phrase.Words(one.Title()), m.address(one))
+		add(machineItem+":"+string(one.ID), phrase.Words(one.Title()), strings.Join(m.addresses(one), " "))
 	}
 	return all
 }

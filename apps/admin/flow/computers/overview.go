@@ -47,6 +47,10 @@ func (m Model) overview() page.Page {
 	switch b := m.protection(); {
 	case m.contact.Trouble == feed.Apart:
 		p.Top, p.Header = apartNote(), []screen.Item{page.Primary(stopCopyID, phrase.T("restore.do_stop_copy"), "warning")}
+	case m.stoppedByDamage() && m.otherKeepers() != nil && b.Items != nil: // waiting does not help, and nothing can be added
+		p.Header, b.Items = append(rest, b.Items...), nil
+		p.Header[len(rest)].Primary = true
+		p.Top = append([]page.Block{b}, p.Top...)
 	case b.Weight == page.Info:
 		p.Bottom = []page.Block{{Kind: page.Quiet, ID: b.ID, Text: b.Text}}
 	default:
@@ -79,7 +83,7 @@ func (m Model) rows() []page.Row {
 	for _, one := range m.list {
 		_, glyph := m.purpose(one)
 		rows = append(rows, page.Row{ID: string(one.ID), Glyph: glyph, Text: phrase.Words(one.Title()), On: one.ID == chosen.ID, Cells: []page.Cell{
-			m.stateCell(one), m.seenCell(one), numbered(m.address(one)), numbered(version.Short(m.version(one))),
+			m.stateCell(one), m.seenCell(one), numbered(m.addresses(one)[0]), numbered(version.Short(m.version(one))),
 		}})
 	}
 	return rows

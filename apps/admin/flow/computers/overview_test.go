@@ -2,6 +2,7 @@ package computers
 
 import (
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -66,5 +67,15 @@ func TestTheCardCountsAndNamesTrouble(t *testing.T) {
 	w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b"}}})
 	if c := w.m.Card(w.window); i18n.Say("en", c.End) != "1 of 2" || !c.Warn || c.Detail.Words != "Cellar: not responding" {
 		t.Errorf("the card is %+v", c)
+	}
+}
+
+func TestTheDetailsHaveEveryAddressAndWhatToDoAboutSilence(t *testing.T) {
+	one := keeper("b", "Cellar")
+	one.Addresses = []string{"10.0.0.2:7411", "[fd00::2]:7411"}
+	w := open(t, one)
+	w.tell(Health{Known: true, Machines: []Condition{{ID: "b"}}})
+	if got := w.fact("admin.fact_address"); got != "10.0.0.2, fd00::2" || !strings.Contains(w.textOf("why"), "cable") {
+		t.Errorf("at %q: %q", got, w.textOf("why"))
 	}
 }

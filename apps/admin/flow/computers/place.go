@@ -57,7 +57,7 @@ var pages = map[place]struct {
 	inviting:        {Model.inviting, Model.invitingDoes, "install"},
 	showing:         {Model.showing, Model.showingDoes, "install"},
 	comparing:       {Model.comparing, Model.comparingDoes, "install"},
-	welcoming:       {Model.welcoming, Model.goBack, "removal"},
+	welcoming:       {Model.welcoming, Model.welcomingDoes, "removal"},
 	standing:        {Model.standingPage, Model.standingDoes, "theft"},
 	lost:            {Model.lost, Model.lostDoes, "disaster"},
 	surveying:       {Model.surveying, Model.surveyingDoes, "disaster"},
@@ -82,6 +82,7 @@ const (
 	backID = "back"
 	nextID = "next"
 	nameID = "name"
+	homeID = "home"
 )
 
 // Page describes what the section shows now.
@@ -92,14 +93,25 @@ func (m Model) Page(w section.Window) page.Page {
 	if p.Help = cmp.Or(p.Help, at.help); p.Line.Text.Empty() {
 		p.Line = m.ownLine()
 	}
-	return m.nav.Dress(p, func(place) phrase.Text { return phrase.T("frame.computers") })
+	p = m.nav.Dress(p, func(place) phrase.Text { return phrase.T("frame.computers") })
+	if m.mayLeave() {
+		p.Path[0].ID = homeID // the window would press Back, which goes one step, and which not every step has
+	} else {
+		p.Path = nil
+	}
+	return p
 }
+
+func (m Model) mayLeave() bool { return !m.Home() && m.nav.At() != rescuing }
 
 // Home reports whether the list of computers is shown.
 func (m Model) Home() bool { return m.nav.AtHome() }
 
 // pressed ignores a button that the page no longer has, or has disabled.
 func (m Model) pressed(id string) (Model, []Intent) {
+	if id == homeID && m.mayLeave() {
+		return m.leave()
+	}
 	p := m.Page(m.w)
 	b, isButton := p.Item(id)
 	if box, _ := p.Block(id); !isButton && box.Kind != page.Check || b.Off || box.Off {
@@ -115,7 +127,7 @@ func (m Model) pressed(id string) (Model, []Intent) {
 func (m Model) turn(to place) Model {
 	m.nav.GoHome()
 	m.nav.Open(to)
-	m.typed = ""
+	m.typed, m.fault = "", phrase.Text{}
 	return m
 }
 
@@ -123,6 +135,13 @@ func (m Model) goBack(string) (Model, []Intent) { return m.leave() }
 
 func (m Model) say(key string, pairs ...string) Model {
 	m.nav.Warn(phrase.T(key, pairs...))
+	return m
+}
+
+// reject says under the page's field what is wrong with it.
+func (m Model) reject(key string, pairs ...string) Model {
+	m.nav.Clear()
+	m.fault = phrase.T(key, pairs...)
 	return m
 }
 

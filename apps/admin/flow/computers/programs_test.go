@@ -106,7 +106,7 @@ func TestAnAnswerFileIsMadeAndWithdrawn(t *testing.T) {
 	w.sent = nil
 	for _, bad := range []string{"", "0", "many", "201"} {
 		w.write(placesID, bad)
-		if w.press(nextID); len(w.sent) > 0 || w.page().Line.Text.Key != "admin.line_places" {
+		if w.press(nextID); len(w.sent) > 0 || w.faultOf(placesID) != "admin.line_places" {
 			t.Fatalf("%q: %v, %v", bad, w.sent, w.page().Line)
 		}
 	}

@@ -73,7 +73,7 @@ func (m Model) checkingKey() page.Page {
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("rescue.key_lead")},
 			{Kind: page.Body, Text: phrase.T("admin.check_key_why")},
-			{Kind: page.Field, ID: keyID, Text: phrase.T("rescue.field_key"), Value: m.typed},
+			{Kind: page.Field, ID: keyID, Text: phrase.T("rescue.field_key"), Value: m.typed, Fault: m.fault},
 		},
 		Buttons: []screen.Item{back(), onward("admin.do_check_key", "check")},
 	}
@@ -86,7 +86,7 @@ func (m Model) checkingKeyDoes(id string) (Model, []Intent) {
 	case id != nextID:
 		return m, nil
 	case strings.TrimSpace(m.typed) == "":
-		return m.say("rescue.line_key_short"), nil
+		return m.reject("rescue.line_key_short"), nil
 	}
 	return m, []Intent{ReadKey{Text: m.typed}}
 }
@@ -130,6 +130,8 @@ func (m Model) replacingKeyDoes(id string) (Model, []Intent) {
 func (m Model) gotKey(k Key) (Model, []Intent) {
 	switch {
 	case m.w.Entry != section.Computers: // the sign-in reads keys too
+	case k.Why != "" && m.nav.At() == checkingKey:
+		return m.reject(k.Why), nil
 	case k.Why != "":
 		return m.say(k.Why), nil
 	case m.nav.At() == replacingKey:
@@ -137,7 +139,7 @@ func (m Model) gotKey(k Key) (Model, []Intent) {
 		m.paper, m.recipient = keypaper.Model{Key: k.Printed, Chance: int(m.now)}, k.Recipient
 		m.replacesKey = m.office.recovery != ""
 	case m.nav.At() == checkingKey && k.Recipient != m.office.recovery:
-		return m.say("admin.line_other_key"), nil
+		return m.reject("admin.line_other_key"), nil
 	case m.nav.At() == checkingKey:
 		m = m.dropKey()
 		m.recipient = k.Recipient

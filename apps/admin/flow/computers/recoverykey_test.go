@@ -42,7 +42,7 @@ func TestThePaperIsCheckedAgainstTheOffice(t *testing.T) {
 	}
 	for _, wrong := range []Key{{Why: "rescue.why_typo"}, {Recipient: "age1other"}} {
 		w.tell(wrong)
-		if w.on(checkingKey); w.page().Line.Text.Empty() {
+		if w.on(checkingKey); w.faultOf(keyID) == "" {
 			t.Errorf("%+v is taken", wrong)
 		}
 	}

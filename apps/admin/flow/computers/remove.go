@@ -15,6 +15,11 @@ import (
 // the user must type the name: a stray key press removes nothing.
 func (m Model) removing() page.Page {
 	one, _ := m.machine()
+	title := phrase.T("admin.title_remove", "Name", one.Title())
+	if off := m.standsInFor(one); len(off) > 0 {
+		needed := page.Block{Kind: page.Note, ID: "needed", Weight: page.Warning, Text: phrase.T("computers.remove_needed", "Names", strings.Join(off, ", "))}
+		return page.Page{Title: title, Left: []page.Block{needed}, Buttons: []screen.Item{back()}}
+	}
 	remove := onward("admin.do_remove_now", "warning")
 	remove.Primary = false
 	blocks := []page.Block{
@@ -22,20 +27,17 @@ func (m Model) removing() page.Page {
 		{Kind: page.Body, Text: phrase.T("admin.remove_effect")},
 		m.removalIsFinal(one),
 	}
-	losses := slices.Concat(m.clerksLose(one), m.bookingsGoWith(one))
+	losses := slices.Concat(m.clerksLose(one), m.bookingsGoWith(one), webSettingsGo(one.Role))
 	if loss := m.residentsLose(one); loss != "" {
 		losses = append(losses, page.Block{Kind: page.Note, ID: "last_" + string(one.Role), Weight: page.Alarm, Text: phrase.T(loss)})
 	}
 	blocks = append(blocks, losses...)
-	if off := m.standsInFor(one); len(off) > 0 {
-		needed := phrase.T("computers.remove_needed", "Names", strings.Join(off, ", "))
-		blocks = append(blocks, page.Block{Kind: page.Note, ID: "needed", Weight: page.Warning, Text: needed})
-	} else if one.Keeps || len(losses) == 0 { // otherwise it would say that nothing changes
+	if one.Keeps || len(losses) == 0 { // otherwise it would say that nothing changes
 		blocks = append(blocks, page.Block{Kind: page.Note, ID: "after", Weight: page.Warning, Text: m.afterRemoval(one)})
 	}
 	return page.Page{
-		Title:   phrase.T("admin.title_remove", "Name", one.Title()),
-		Left:    append(blocks, page.Block{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_type_name", "Name", one.Title()), Value: m.typed}),
+		Title: title, Focus: nameID,
+		Left:    append(blocks, page.Block{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_type_name", "Name", one.Title()), Value: m.typed, Fault: m.fault}),
 		Buttons: []screen.Item{back(), remove},
 	}
 }
@@ -114,7 +116,7 @@ func (m Model) removingDoes(id string) (Model, []Intent) {
 	case id != nextID:
 		return m, nil
 	case !machines.SameName(m.typed, one.Title()):
-		return m.say("admin.line_other_name", "Name", one.Title()), nil
+		return m.reject("admin.line_other_name", "Name", one.Title()), nil
 	}
 	return m.sendSaying(overview, phrase.T("computers.line_removed", "Name", one.Title()), machines.RevokeMachine{Machine: one.ID})
 }

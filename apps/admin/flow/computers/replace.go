@@ -3,6 +3,7 @@ package computers
 import (
 	"slices"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -40,6 +41,7 @@ func (m Model) replacing() page.Page {
 	if keeps != "" {
 		blocks = append(blocks, page.Block{Kind: page.Body, Text: phrase.T(keeps)})
 	}
+	blocks = append(blocks, webSettingsGo(m.invite.role)...)
 	blocks = append(blocks, page.Block{Kind: page.Body, Text: phrase.T("computers.replace_then")}, leaveOn())
 	if m.invite.replaces == m.w.Self {
 		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("admin.remove_this_one")})
@@ -79,9 +81,22 @@ func (m Model) awaited() string { return m.labelled(m.contact.Awaits, m.contact.
 
 // welcoming follows a replacement until the old computer can be unplugged.
 func (m Model) welcoming() page.Page {
-	return page.Page{
+	p := page.Page{
 		Title:   phrase.T("computers.title_replace", "Name", m.invite.name),
 		Left:    append([]page.Block{{Kind: page.Lead, Text: phrase.T("admin.welcome_lead", "Name", m.invite.name)}}, m.aboutTheOld()...),
 		Buttons: []screen.Item{onward("admin.do_machines", "arrow-right")}, Keys: []screen.Item{back()},
 	}
+	if m.invite.role == machines.Web {
+		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "web_settings", Weight: page.Warning, Text: phrase.T("computers.web_settings_due")})
+		p.Buttons = []screen.Item{onward("computers.do_web_settings", "arrow-right")}
+	}
+	return p
+}
+
+func (m Model) welcomingDoes(id string) (Model, []Intent) {
+	next, intents := m.leave()
+	if id == nextID && m.invite.role == machines.Web {
+		intents = append(intents, section.Open{Entry: section.Online, Item: "certificate"})
+	}
+	return next, intents
 }

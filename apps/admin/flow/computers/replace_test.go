@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/i18n"
@@ -80,10 +81,9 @@ func TestANameThatIsTakenIsNotSent(t *testing.T) {
 		w.hear(threeComputers())
 		w.press(button)
 		w.write(field, "front  door")
-		b, _ := w.page().Block(field)
 		w.tell(page.Chose{ID: roleID})
 		w.sent = nil
-		if w.press(nextID); b.Fault.Key+w.page().Line.Text.Key != "refusal.name_taken" || len(w.sent) > 0 {
+		if w.press(nextID); w.faultOf(field) != "refusal.name_taken" || len(w.sent) > 0 {
 			t.Errorf("%s says %v and sends %v", button, w.page().Line, w.sent)
 		}
 	}
@@ -114,6 +114,9 @@ func TestRemovalNamesWhatMustBeSwitchedOnFirst(t *testing.T) {
 		w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Votes: true, Reachable: true}, {ID: "b", Votes: true, Reachable: true}, {ID: "c", Votes: true}}})
 		w.tell(page.Picked{ID: listID, Row: id})
 		w.press(removeID)
+		if _, asks := w.page().Block(nameID); asks == warns {
+			t.Errorf("%s: asks for the name: %v", id, asks)
+		}
 		if _, said := w.page().Block("needed"); said != warns || said && !strings.Contains(w.textOf("needed"), "Cellar") {
 			t.Errorf("%s: %q", id, w.textOf("needed"))
 		}
@@ -126,5 +129,24 @@ func TestTheComputerThatTheMorningNeedsIsNamed(t *testing.T) {
 	w.tell(feed.Contact{Awaits: "Cellar"})
 	if got := i18n.Say("en", w.m.noContact()); !strings.Contains(got, "Switch on “Cellar”") || strings.Contains(got, "Front door") {
 		t.Error(got)
+	}
+}
+
+func TestReplacingTheWebComputerTellsOfItsSettingsBeforeAndAfter(t *testing.T) {
+	w, s := open(t), threeComputers()
+	s.Machines[3].Role = machines.Web
+	w.hear(s)
+	w.tell(page.Picked{ID: listID, Row: "d"})
+	w.press(replaceID)
+	w.says("A new one will not get them")
+	w.press(nextID)
+	w.tell(Invited{Invitation: "i", Expires: noon.Add(time.Minute)})
+	w.press(webFileID)
+	w.on(showing)
+	s.Invitations = []machines.Invitation{{ID: "i", Machine: "e"}}
+	w.hear(s)
+	w.says("no certificate or accessibility statement")
+	if w.press(nextID); w.last() != (section.Open{Entry: section.Online, Item: "certificate"}) {
+		t.Errorf("it asks for %+v", w.last())
 	}
 }

@@ -175,7 +175,7 @@ func (m Model) keying() page.Page {
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("rescue.key_lead")},
 			{Kind: page.Body, Text: phrase.T("rescue.key_where")},
-			{Kind: page.Field, ID: keyID, Text: phrase.T("rescue.field_key"), Value: m.typed},
+			{Kind: page.Field, ID: keyID, Text: phrase.T("rescue.field_key"), Value: m.typed, Fault: m.fault},
 		},
 		Buttons: []screen.Item{back(), onward("rescue.do_check", "arrow-right")},
 	}
@@ -189,7 +189,7 @@ func (m Model) keyingDoes(id string) (Model, []Intent) {
 	case id != nextID:
 		return m, nil
 	case len(key) < shortestKey:
-		return m.say("rescue.line_key_short"), nil
+		return m.reject("rescue.line_key_short"), nil
 	}
 	m = m.turn(agreeing)
 	m.rescue.key = key
@@ -211,7 +211,7 @@ func (m Model) agreeing() page.Page {
 			{Kind: page.Body, Text: phrase.T("rescue.agree_others")},
 			{Kind: page.Note, Weight: page.Warning, Text: m.mayBeLost()},
 			{Kind: page.Body, Text: phrase.T("rescue.agree_apart")},
-			{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_type_name", "Name", name), Value: m.typed},
+			{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_type_name", "Name", name), Value: m.typed, Fault: m.fault},
 		},
 		Buttons: []screen.Item{back(), rescue},
 	}
@@ -225,7 +225,7 @@ func (m Model) agreeingDoes(id string) (Model, []Intent) {
 	case id != nextID:
 		return m, nil
 	case !machines.SameName(m.typed, name):
-		return m.say("admin.line_other_name", "Name", name), nil
+		return m.reject("admin.line_other_name", "Name", name), nil
 	}
 	m = m.turn(rescuing)
 	return m, []Intent{Rescue{From: m.rescue.from, Key: m.rescue.key}}

@@ -31,7 +31,7 @@ func (m Model) rollingOut() page.Page {
 	p := page.Page{
 		Title: phrase.T("admin.way_roll_out"), Focus: roleID,
 		Left: slices.Concat([]page.Block{{Kind: page.Body, Text: phrase.T("admin.roll_out_how")}}, m.roleAndPower(), m.placeQuestion(), []page.Block{
-			{Kind: page.Field, ID: placesID, Text: phrase.T("admin.field_places"), Value: m.typed, Hint: phrase.T("admin.roll_out_secret")},
+			{Kind: page.Field, ID: placesID, Text: phrase.T("admin.field_places"), Value: m.typed, Fault: m.fault, Hint: phrase.T("admin.roll_out_secret")},
 		}),
 		Buttons: []screen.Item{back(), save},
 	}
@@ -68,7 +68,7 @@ func (m Model) rollingOutDoes(id string) (Model, []Intent) {
 	case i.role == "":
 		return m.say("admin.line_no_role"), nil
 	case err != nil || places < 1 || places > machines.MaxPlaces:
-		return m.say("admin.line_places", "Most", strconv.Itoa(machines.MaxPlaces)), nil
+		return m.reject("admin.line_places", "Most", strconv.Itoa(machines.MaxPlaces)), nil
 	}
 	m.invite.asked = true
 	m.nav.Tell(phrase.T("sending.running"))

@@ -63,3 +63,11 @@ func (m Model) webCommand() string {
 	}
 	return command
 }
+
+// webSettingsGo warns of what a web computer alone holds: neither the log nor a backup has it.
+func webSettingsGo(r machines.Role) []page.Block {
+	if r != machines.Web {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, ID: "web_settings", Weight: page.Warning, Text: phrase.T("computers.web_settings_go")}}
+}

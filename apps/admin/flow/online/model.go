@@ -117,7 +117,7 @@ func (m *Model) hear(s *office.State) {
 	}
 	m.plan, m.level, m.mail, m.computers, m.booked = s.Queue.Plan, s.Machines.Level, m.mail.hear(&s.Bookings), nil, false
 	for i := range s.Machines.Machines {
-		if one := &s.Machines.Machines[i]; one.Role == machines.Web && one.Belongs() {
+		if one := &s.Machines.Machines[i]; one.Role == machines.Web && one.Belongs() && !s.Machines.Outgoing(one.ID) { // its successor needs the settings
 			m.computers, m.joinFile = append(m.computers, Computer{ID: one.ID, Name: one.Name, Key: one.Key}), ""
 		}
 	}

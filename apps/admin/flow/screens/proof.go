@@ -183,7 +183,7 @@ func (s *sheet) alertFacts(a signage.Alert) {
 	}
 	s.Fact("alert.fact_from", phrase.Words(s.when(a.From)))
 	s.Fact("alert.fact_by", phrase.Words(by))
-	if n := len(a.Lit); n > 0 {
+	if n := len(a.Lit); n > 0 && len(s.state.Unlit(a)) == 0 {
 		s.Fact("alert.fact_last", s.after(a.Lit[n-1].At.Since(a.From)))
 	}
 }
