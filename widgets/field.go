@@ -97,6 +97,9 @@ func (f *Field) SetText(text string) {
 // ShowStart scrolls a long text to its start. It is for fields that are not being edited.
 func (f *Field) ShowStart() { f.entry.press(fyne.KeyPageUp) }
 
+// ShowEnd puts the cursor after the text.
+func (f *Field) ShowEnd() { f.entry.press(fyne.KeyPageDown) }
+
 // SetSecret hides what is typed.
 func (f *Field) SetSecret(secret bool) {
 	if f.entry.Password != secret {

@@ -90,6 +90,7 @@ type Block struct {
 	Bare    bool        // a choice whose label is obvious, so announced but not drawn
 	Secret  bool        // input is masked
 	Long    bool        // a field of several lines
+	Amended bool        // a field that is corrected rather than retyped: focus does not select its text
 	Form    bool        // part of a form: reserves space for Fault, sends Left on losing focus
 	Needed  bool        // required: while it is empty, Enter in another field focuses it
 	Weight  Weight

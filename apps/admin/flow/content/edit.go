@@ -60,14 +60,16 @@ func (m *Model) turnPart(p part) {
 // titleField adds the title in one variant, with the tabs that lead to the others.
 func (s *sheet) titleField(id string, shown signage.Variant) {
 	s.Page.Focus = id
-	s.WithOptions(s.text(id, variantOf(&s.work.Post.Content.Title, shown), signage.MaxTitle), builder.Among(shown, func(v signage.Variant) {
+	b := s.WithOptions(s.text(id, variantOf(&s.work.Post.Content.Title, shown), signage.MaxTitle), builder.Among(shown, func(v signage.Variant) {
 		if s.turns++; v == signage.Polish {
 			s.turnPart(contentPart)
 			return
 		}
 		s.work.Variant = v
 		s.turnPart(languagePart)
-	}, variantName, signage.Polish, signage.English, signage.Ukrainian, signage.Easy)).Empty = phrase.Words(s.work.Post.Content.Title.PL)
+	}, variantName, signage.Polish, signage.English, signage.Ukrainian, signage.Easy))
+	b.Empty = phrase.Words(s.work.Post.Content.Title.PL)
+	b.Amended = s.work.Revision > 0 || s.work.Post.Content.Kind == signage.Notice // a new item of another kind may be named after its file
 }
 
 func (s *sheet) editButtons() {

@@ -143,7 +143,7 @@ func (w *Window) input(r rect, e surface.Entry, empty string, wrong bool) {
 
 func (w *Window) entryOf(b page.Block) surface.Entry {
 	e := surface.Entry{
-		Key: b.ID, Text: b.Value, Version: w.version, Secret: b.Secret, Long: b.Long,
+		Key: b.ID, Text: b.Value, Version: w.version, Secret: b.Secret, Long: b.Long, Amended: b.Amended,
 		Typed: func(text string) {
 			w.browsing = b.ID
 			w.send(page.Typed{ID: b.ID, Text: text})

@@ -15,6 +15,7 @@ type Entry struct {
 	Version      int    // Text replaces what was typed only when this changes: until then it may be behind
 	Subject      string // with another, the entry forgets what can be undone or was revealed
 	Secret, Long bool
+	Amended      bool // focus goes to the end of the text, and does not select it
 	Menu         widgets.EditWords
 
 	Typed func(string)
@@ -87,7 +88,11 @@ func (s *Surface) newEditor(e Entry) *editor {
 		}
 	})
 	f.OnReached(func() {
-		if s.focus.last != ed.Key && !ed.Long { // not when the window regains focus mid-word, nor a whole paragraph
+		switch {
+		case s.focus.last == ed.Key, ed.Long: // the window regains focus mid-word, or it is a whole paragraph
+		case ed.Amended:
+			f.ShowEnd()
+		default:
 			f.SelectAll()
 		}
 		s.gained(ed.Key, false)
