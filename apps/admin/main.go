@@ -157,10 +157,7 @@ func (m *manager) act(msg flow.Msg) {
 
 // perform performs an intent of the flow.
 func (m *manager) perform(ctx context.Context, i flow.Intent) {
-	if m.prover.Carry(i) || m.editor.carry(ctx, i) || m.carryComputers(ctx, i) || m.carryOnline(ctx, i) || m.carrySetup(ctx, i) {
-		return
-	}
-	if m.carryBackups(ctx, i) {
+	if m.prover.Carry(i) || m.editor.carry(ctx, i) || m.carryComputers(ctx, i) || m.carryOnline(ctx, i) || m.carrySetup(ctx, i) || m.carryBackups(ctx, i) {
 		return
 	}
 	switch i := i.(type) {

@@ -138,19 +138,11 @@ func (m *manager) changeWeb(ctx context.Context, c online.Change) remote.Problem
 }
 
 func (m *manager) saveJoinFile(ctx context.Context, s online.SaveJoinFile) online.JoinFileSaved {
-	ctx, cancel := context.WithTimeout(ctx, webTimeout)
-	defer cancel()
-	made, err := m.link.Client().Invite(ctx, cluster.Wanted{Name: s.Name, Role: machines.Web, Places: 1})
+	a, err := m.answersFor(ctx, cluster.Wanted{Name: s.Name, Role: machines.Web, Places: 1})
 	if err != nil {
 		return online.JoinFileSaved{Problem: remote.Problem{Key: whyNot(err, "online.no_answer")}}
 	}
-	a, path := config.Answers{Invitation: made.Text}, filepath.Join(s.Folder, "okienko-answers-web.yaml")
-	for _, one := range m.rescuer.office().Machines { // the firewall may be open only to those that stay on
-		if one.SharesSecrets() {
-			a.At = append(a.At, one.Addresses...)
-		}
-	}
-	a.At = slices.DeleteFunc(a.At, func(address string) bool { return slices.Contains(made.Addresses, address) })
+	path := filepath.Join(s.Folder, "okienko-answers-web.yaml")
 	if durable.WriteFile(path, []byte(config.WriteAnswers(a)), 0o600) != nil {
 		return online.JoinFileSaved{Problem: remote.Problem{Key: "online.join_not_saved", Fact: s.Folder}}
 	}

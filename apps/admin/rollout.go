@@ -18,22 +18,31 @@ var exampleSettings = map[machines.Role]string{
 	machines.Hall:  "# hall:\n#   hall: main\n#   layout: hall\n#   diagonal_inch: 43\n#   monitor: 1\n",
 }
 
-// saveAnswers makes an invitation for a roll-out, and saves it as an answer file.
-func (m *manager) saveAnswers(ctx context.Context, s computers.SaveAnswers) {
+// answersFor makes an invitation, and adds where else a computer can use it.
+func (m *manager) answersFor(ctx context.Context, w cluster.Wanted) (config.Answers, error) {
 	ctx, cancel := context.WithTimeout(ctx, inviteTimeout)
 	defer cancel()
-	made, err := m.link.Client().Invite(ctx, cluster.Wanted{Name: s.Name, Role: s.Role, Keeps: s.Keeps, StaysOn: s.StaysOn, Place: s.Place, Places: s.Places})
+	made, err := m.link.Client().Invite(ctx, w)
 	if err != nil {
-		m.loop.Send(computers.FileSaved{Why: whyNot(err, "admin.line_no_code")})
-		return
+		return config.Answers{}, err
 	}
-	a := config.Answers{Invitation: made.Text, Settings: exampleSettings[s.Role]}
+	a := config.Answers{Invitation: made.Text, Settings: exampleSettings[w.Role]}
 	for _, one := range m.rescuer.office().Machines { // the inviting one may be off tomorrow
 		if one.SharesSecrets() {
 			a.At = append(a.At, one.Addresses...)
 		}
 	}
 	a.At = slices.DeleteFunc(a.At, func(address string) bool { return slices.Contains(made.Addresses, address) })
+	return a, nil
+}
+
+// saveAnswers makes an invitation for a roll-out, and saves it as an answer file.
+func (m *manager) saveAnswers(ctx context.Context, s computers.SaveAnswers) {
+	a, err := m.answersFor(ctx, cluster.Wanted{Name: s.Name, Role: s.Role, Keeps: s.Keeps, StaysOn: s.StaysOn, Place: s.Place, Places: s.Places})
+	if err != nil {
+		m.loop.Send(computers.FileSaved{Why: whyNot(err, "admin.line_no_code")})
+		return
+	}
 	m.saveDocument("okienko-answers-"+string(s.Role)+".yaml", func(w io.Writer) error {
 		_, err := io.WriteString(w, config.WriteAnswers(a))
 		return err

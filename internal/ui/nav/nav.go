@@ -95,10 +95,13 @@ func (s State[P, J]) Line() page.Line {
 	return page.Line{Text: phrase.T("sending.running")}
 }
 
-// Dress gives a page its path, and unless it has its own, its name and the notice.
+// Dress gives a page its path, and unless it has its own, its name, its title and the notice.
 func (s State[P, J]) Dress(p page.Page, title func(P) phrase.Text) page.Page {
 	if p.Name == "" {
 		p.Name = string(s.At())
+	}
+	if p.Title.Empty() {
+		p.Title = title(s.At())
 	}
 	if p.Line.Text.Empty() {
 		p.Line = s.Line()

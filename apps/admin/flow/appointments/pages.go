@@ -44,7 +44,6 @@ func (m Model) Page(w section.Window) (p page.Page) {
 	} else {
 		p = m.movePage(w)
 	}
-	p.Title = title(m.nav.At())
 	return m.nav.Dress(p, title)
 }
 

@@ -27,7 +27,7 @@ const (
 
 // sheet builds the page that is shown.
 func (m *Model) sheet() *sheet {
-	s := &sheet{Model: m, Page: page.Page{Name: "content_" + string(m.at()) + "_" + strconv.Itoa(m.turns), Title: m.title(m.at())}}
+	s := &sheet{Model: m, Page: page.Page{Name: "content_" + string(m.at()) + "_" + strconv.Itoa(m.turns)}}
 	s.Builder = builder.New(&s.Page)
 	map[place]func(){
 		home: s.listPage, kinds: s.kindsPage, viewing: s.theirsPage, returning: s.returnPage, erasing: s.erasePage, editing: s.editPage,

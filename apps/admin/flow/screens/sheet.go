@@ -55,7 +55,7 @@ type sheet struct {
 
 func (m *Model) sheet() *sheet {
 	at := m.shown().At()
-	s := &sheet{Model: m, Page: page.Page{Title: title(at)}}
+	s := &sheet{Model: m}
 	s.Builder = builder.New(&s.Page)
 	map[place]func(){
 		home: s.homePage, setting: s.settingsPage, pastAlerts: s.alertsPage, sources: s.sourcesPage, adding: s.addPage, editing: s.originPage,

@@ -35,9 +35,6 @@ func (m Model) Page(w section.Window) (p page.Page) {
 	default:
 		p = m.homePage()
 	}
-	if p.Title.Empty() {
-		p.Title = m.title(m.nav.At())
-	}
 	if p = m.nav.Dress(p, m.title); m.focus != "" { // only a new name moves the focus
 		p.Name, p.Focus = p.Name+"-"+itoa(m.focused), m.focus
 	}
