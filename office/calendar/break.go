@@ -92,6 +92,12 @@ func (s Span) Within(o Span) Span {
 	return Span{max(s.From, o.From), min(s.To, o.To), s.Break}.Without(o.Break)
 }
 
+// BreaksApart reports whether both are open between their breaks, which Within cannot express.
+func (s Span) BreaksApart(o Span) bool {
+	from, to := min(s.Break.To, o.Break.To), max(s.Break.From, o.Break.From)
+	return s.HasBreak() && o.HasBreak() && from < to && s.Holds(from, to) && o.Holds(from, to) && !s.Within(o).Holds(from, to)
+}
+
 // Cover returns the hours from the first opening to the last closing. Their break is the first time in
 // which one span has its break and no other is open.
 func Cover(spans ...Span) (all Span) {

@@ -32,7 +32,7 @@ func TestSpansCombineMinuteByMinute(t *testing.T) {
 		if both != b.Within(a) || Cover(a, a) != a {
 			t.Fatalf("%v and %v: %v or %v within, %v covered", a, b, both, b.Within(a), Cover(a, a))
 		}
-		minutes := 0
+		minutes, lost := 0, false
 		for at := range endOfDay {
 			open := func(s Span) bool { return s.Holds(at, at+1) }
 			betweenBreaks := a.HasBreak() && b.HasBreak() && min(a.Break.To, b.Break.To) <= at && at < max(a.Break.From, b.Break.From)
@@ -45,6 +45,10 @@ func TestSpansCombineMinuteByMinute(t *testing.T) {
 			if open(a) {
 				minutes++
 			}
+			lost = lost || open(a) && open(b) && !open(both)
+		}
+		if a.BreaksApart(b) != lost {
+			t.Fatalf("%v within %v is %v, but BreaksApart is %v", a, b, both, !lost)
 		}
 		if a.Minutes() != minutes || either.HasBreak() && !a.HasBreak() && !b.HasBreak() {
 			t.Fatalf("%v has %d minutes; with %v it is covered by %v", a, a.Minutes(), b, either)

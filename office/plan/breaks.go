@@ -11,3 +11,30 @@ func (p *Plan) HasBreaks() bool {
 		slices.ContainsFunc(p.Appointments, func(o Offer) bool { return o.Hours.HasBreak() }) ||
 		slices.ContainsFunc(p.Halls, func(h Hall) bool { return h.QuietHours.HasBreak() })
 }
+
+// oneBreak reports the days on which a service would have two breaks, its own and its building's.
+// A special day is reported once, at its own hours.
+func (c *checker) oneBreak(path string, s Service) {
+	if !s.Hours.HasBreak() {
+		return
+	}
+	const text = "the service %q (%s) and its building (%s) have separate breaks: make them meet, or remove one"
+	p := c.plan
+	department, _ := p.Department(s.Department)
+	hours, hoursPath := p.Hours, "hours"
+	if i := slices.IndexFunc(p.Sites, func(s Site) bool { return s.ID == department.Site && s.HasHours() }); i >= 0 {
+		hours, hoursPath = p.Sites[i].Hours, indexed("sites", i)+".hours"
+	}
+	for day, own := range s.Hours {
+		if own.BreaksApart(hours.Week[day]) {
+			c.bad(path+"."+dayKeys[day], TwoBreaks, text, s.ID, own, hours.Week[day])
+		}
+	}
+	for i, special := range hours.Special {
+		at := indexed(hoursPath+".special", i) + ".hours"
+		building, own := p.ServiceHours(s, special.Date)
+		if own.BreaksApart(building) && !slices.ContainsFunc(c.problems, func(p Problem) bool { return p.Path == at }) {
+			c.bad(at, TwoBreaks, text, s.ID, own, building)
+		}
+	}
+}

@@ -45,13 +45,14 @@ const (
 	TooLongText  Fault = "too_long"      // a text longer than To characters
 	WrongDates   Fault = "wrong_dates"   // days that end before they start
 	NotAtDesks   Fault = "not_at_desks"  // no desk of an offer serves the service
+	TwoBreaks    Fault = "two_breaks"    // a service's break is apart from its building's
 )
 
 // Faults returns all faults, so that tests can check their texts.
 func Faults() []Fault {
 	return []Fault{
 		Missing, NotPolish, Repeated, Unknown, NoneListed, TooMany, Both, OutOfRange, BelowOne, NotLetters, WrongNumbers, NotAddress, WrongHours,
-		NotAnID, NotHeard, NobodyRuns, TooLongText, WrongDates, NotAtDesks,
+		NotAnID, NotHeard, NobodyRuns, TooLongText, WrongDates, NotAtDesks, TwoBreaks,
 	}
 }
 
@@ -297,6 +298,7 @@ func (c *checker) services() {
 		c.known(path+".department", "department", string(s.Department), c.departmentIDs)
 		c.known(path+".series", "series", s.Series, series)
 		c.week(path+".hours", s.Hours)
+		c.oneBreak(path+".hours", s)
 		c.within(path+".minutes", s.Minutes, 1, 240, "the expected length of a visit must be 1 to 240 minutes")
 		c.within(path+".quota", s.Quota, 0, MaxQuota, "the quota must be a number of tickets a day, or left out")
 		c.within(path+".longest_wait", s.LongestWait, 0, 1440, "the longest acceptable wait must be 1 to 1440 minutes, or left out")

@@ -23,6 +23,8 @@ func TestAGoodPlanHasNoProblems(t *testing.T) {
 
 func TestCheck(t *testing.T) {
 	day := calendar.Date{Year: 2026, Month: 12, Day: 24}
+	early, _ := calendar.ParseSpan("8:00-10:00, 10:30-16:00")
+	late, _ := calendar.ParseSpan("8:00-13:00, 14:00-16:00")
 	for _, c := range []struct {
 		path, text string // the problem's path and part of its message
 		change     func(*plan.Plan)
@@ -37,6 +39,13 @@ func TestCheck(t *testing.T) {
 		{"hours.special[0].hours", "no hours", func(p *plan.Plan) { p.Hours.Special = []calendar.Special{{Date: day}} }},
 		{"sites[0].hours.closures[1]", "already defined", func(p *plan.Plan) { p.Sites[0].Hours.Closures = []calendar.Closure{{Date: day}, {Date: day}} }},
 		{"services[0].hours.sat", "no hours", func(p *plan.Plan) { p.Services[0].Hours[6] = calendar.Span{To: 25 * 60} }},
+		{"services[0].hours.mon", "separate breaks", func(p *plan.Plan) { p.Services[0].Hours[1], p.Hours.Week[1] = early, late }},
+		{"hours.special[0].hours", "separate breaks", func(p *plan.Plan) {
+			p.Services[0].Hours[day.Weekday()], p.Hours.Special = early, []calendar.Special{{Date: day, Hours: late}}
+		}},
+		{"sites[0].hours.special[0].hours", "separate breaks", func(p *plan.Plan) { // on a day that is usually free
+			p.Services[0].Hours[1], p.Sites[0].Hours.Special = early, []calendar.Special{{Date: day, Hours: late}}
+		}},
 		{"services[0].bring[0]", "Polish name", func(p *plan.Plan) { p.Services[0].Bring = []plan.Names{{EN: "A photo."}} }},
 		{"departments[0].id", "not an id", func(p *plan.Plan) { p.Departments[0].ID = "Sprawy" }},
 		{"departments[0].short", "Polish name", func(p *plan.Plan) { p.Departments[0].Short.UK = "П" }},

@@ -15,11 +15,6 @@ type Appointment struct {
 // PlannedSpan returns the local hours that the plan gives a service on a date. They are not valid
 // if it is closed.
 func PlannedSpan(p *plan.Plan, service plan.Service, d calendar.Date) calendar.Span {
-	department, _ := p.Department(service.Department)
-	building := p.HoursOf(department.Site)
-	span := building.Hours(d).Hours
-	if service.Hours != (calendar.Week{}) {
-		span = span.Within(serviceSpan(building, service.Hours, d))
-	}
-	return span
+	building, own := p.ServiceHours(service, d)
+	return building.Within(own)
 }

@@ -136,6 +136,11 @@ func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 		day.Closes, day.Hours = min(now.Add(lasts), At(midnight)), nil
 	}
 	if day.Break.From <= now { // whoever opens during the break means to work
+		for i, h := range day.Hours {
+			if h.Break == day.Break {
+				day.Hours[i].Break = Interval{}
+			}
+		}
 		day.Break = Interval{}
 	}
 	day.Opens, day.ByPlan = now, false
@@ -149,21 +154,6 @@ func officeSpan(p *plan.Plan, d calendar.Date) calendar.Span {
 		spans = append(spans, p.HoursOf(site.ID).Hours(d).Hours)
 	}
 	return calendar.Cover(spans...)
-}
-
-// serviceSpan returns the hours that a service's own week gives for d. On an exceptional opening
-// day, such as a working Saturday, a service that opens on all the building's usual days opens
-// too, from its earliest to its latest time.
-func serviceSpan(building calendar.Calendar, own calendar.Week, d calendar.Date) calendar.Span {
-	if own[d.Weekday()].Valid() || building.Week[d.Weekday()].Valid() {
-		return own[d.Weekday()]
-	}
-	for weekday, usual := range building.Week {
-		if usual.Valid() && !own[weekday].Valid() {
-			return calendar.Span{}
-		}
-	}
-	return calendar.Cover(own[:]...)
 }
 
 // openingOn converts local hours to moments. Those of a closed day are zero.

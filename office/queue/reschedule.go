@@ -34,20 +34,45 @@ func (h Opening) Span(zone *time.Location) calendar.Span {
 
 // Rescheduled returns the command that gives the day new hours. A service's own hours are clamped to
 // them, and move with them where it opens, rests or closes with the office. They are taken from the plan,
-// so extending the day restores hours that were cut short earlier.
+// so extending the day restores hours that were cut short earlier. Ask SecondBreak first.
 func Rescheduled(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location) ChangeHours {
 	date, err := calendar.ParseDate(day.Date)
 	if err != nil {
 		return ChangeHours{}
 	}
-	planned := officeSpan(p, date)
-	unplanned := day.Opens >= openingOn(planned, date, zone).Closes // a free day, or opened after hours
-	return ChangeHours(dayWith(p, date, hours, zone, func(service plan.Service) calendar.Span {
-		if unplanned {
-			return hours
+	own := movedHours(p, day, date, hours, zone)
+	return ChangeHours(dayWith(p, date, hours, zone, func(s plan.Service) calendar.Span { return own(s).Within(hours) }))
+}
+
+// SecondBreak finds a service whose own break is apart from that of the day's new hours. A day has
+// one break, so Rescheduled would close it between the two.
+func SecondBreak(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location) (plan.ServiceID, calendar.Break, bool) {
+	if date, err := calendar.ParseDate(day.Date); err == nil {
+		moved := movedHours(p, day, date, hours, zone)
+		for _, s := range p.Services {
+			if own := moved(s); own.BreaksApart(hours) {
+				return s.ID, own.Break, true
+			}
 		}
-		own := PlannedSpan(p, service, date)
-		if !own.Valid() {
+	}
+	return "", calendar.Break{}, false
+}
+
+// movedHours gives each service's hours before they are clamped to the day's new ones.
+func movedHours(p *plan.Plan, day Day, date calendar.Date, hours calendar.Span, zone *time.Location) func(plan.Service) calendar.Span {
+	planned := officeSpan(p, date)
+	if day.Opens >= openingOn(planned, date, zone).Closes { // a free day, or opened after hours
+		return func(plan.Service) calendar.Span { return hours }
+	}
+	workedThrough := func(s calendar.Span) calendar.Span {
+		if s.Break == planned.Break {
+			s.Break = calendar.Break{}
+		}
+		return s
+	}
+	return func(service plan.Service) calendar.Span {
+		building, own := p.ServiceHours(service, date)
+		if own = workedThrough(building).Within(workedThrough(own)); !own.Valid() {
 			return calendar.Span{}
 		}
 		if own.From == planned.From {
@@ -56,9 +81,6 @@ func Rescheduled(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location
 		if own.To == planned.To {
 			own.To = hours.To
 		}
-		if own.Break == planned.Break {
-			own.Break = calendar.Break{}
-		}
-		return own.Within(hours)
-	}))
+		return own
+	}
 }

@@ -4,6 +4,7 @@ package plantest
 
 import (
 	"fmt"
+	"slices"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
@@ -92,6 +93,9 @@ func (m maker) services(p *plan.Plan) {
 			s.Hours = m.week(id)
 		}
 		p.Services = append(p.Services, s)
+		if s.Hours.HasBreak() && slices.ContainsFunc(p.Check(), func(p plan.Problem) bool { return p.Fault == plan.TwoBreaks }) {
+			p.Services[len(p.Services)-1].Hours = calendar.Week{}
+		}
 	})
 }
 

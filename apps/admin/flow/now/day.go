@@ -23,11 +23,14 @@ func (m Model) toReschedule() decision {
 			return s.Day.Opens == change.Opens && s.Day.Closes == change.Closes && s.Day.Break == change.Break
 		},
 	}
+	service, own, second := queue.SecondBreak(&s.Plan, s.Day, hours, m.cfg.Zone)
 	switch {
 	case !ok || !hours.Valid():
 		d.fault = phrase.T("now.fault_hours")
 	case hours == before:
 		d.fault = phrase.T("now.fault_same_hours")
+	case second:
+		d.fault = phrase.T("now.fault_two_breaks", "Name", m.serviceName(service), "Hours", calendartext.Hours(calendar.Span{From: own.From, To: own.To}))
 	default:
 		d.effects = m.effectsOf(hours, change.Closes)
 	}
