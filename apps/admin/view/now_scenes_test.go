@@ -84,9 +84,19 @@ func crowded() day {
 	return d.run()
 }
 
+// backlog returns the morning with forty more people who have waited about an hour.
+func backlog() day {
+	return aMorning(func(d day) {
+		for n := range 40 {
+			class := []queue.Class{queue.Ordinary, queue.Ordinary, queue.Ordinary, queue.Preferential}[n%4]
+			d.come([]plan.ServiceID{"identity-card", "residence"}[n%2], class, 59+n/2)
+		}
+	})
+}
+
 // aMorning returns the example office on a Monday, with short and very long waits, a desk on a
 // break and an unstaffed department.
-func aMorning() day {
+func aMorning(more ...func(day)) day {
 	d := day{office.New(), &[]scheduled{}}
 	d.Machines = town().Machines
 	d.Machines.Level, d.Machines.Recovery, d.Machines.Confirmed = office.Level, "age1", 1
@@ -120,6 +130,9 @@ func aMorning() day {
 	}
 	d.ago(12, queue.BeginBreak{Desk: "desk-10", What: queue.Rest})
 	d.ago(0, queue.StopService{Service: "trusted-profile", Until: today(12, 0), Reason: plan.Names{PL: "Awaria systemu"}})
+	for _, add := range more {
+		add(d)
+	}
 	return d.run()
 }
 
@@ -209,6 +222,7 @@ func nowScenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"now":             watching(aMorning()),
 		"now-no-tickets":  watching(crowded()),
+		"now-backlog":     watching(backlog(), within),
 		"now-silent":      watching(aMorning(), contact(feed.Contact{Since: morning.Add(-3 * time.Minute)})),
 		"now-department":  watching(aMorning(), within),
 		"now-nobody":      watching(aMorning(), openDepartment("land")),

@@ -69,6 +69,7 @@ var entries = []queue.Traced{
 	{At: morning.Add(-3 * time.Minute), Machine: "m-4", What: "sign_in", About: "person/anna/sign_in", To: trace.Locked},
 	{At: morning.Add(-4 * time.Minute), Machine: "m-4", What: "sign_in", About: "person/anna/sign_in", To: trace.WrongPIN},
 	{At: morning.Add(-10 * time.Minute), Machine: "m-1", Person: "zofia", What: "adopt_plan", About: "plan/services/tax/minutes", From: "20", To: "30"},
+	{At: morning.Add(-10 * time.Minute), Machine: "m-1", Person: "zofia", What: "adopt_plan", About: "plan/desks/d1/room", From: "12", To: "14"},
 	{At: morning.Add(-12 * time.Minute), Machine: "m-4", Person: "Anna Kowalska", Desk: "d1", What: "ticket_cancelled", About: "ticket/A012", From: "waiting", To: "cancelled"},
 	{At: morning.Add(-40 * time.Minute), Machine: "m-1", Person: "zofia", What: "change_hours", About: "day/hours", From: "2026-11-23T07:00:00Z/2026-11-23T15:00:00Z", To: "2026-11-23T07:00:00Z/2026-11-23T13:00:00Z"},
 	{At: morning.Add(-42 * time.Minute), Machine: "m-4", Person: "anna", What: "take_desk", About: "desk/d1", To: "Anna Kowalska"},

@@ -38,13 +38,11 @@ func Hits() (all []section.Hit) {
 }
 
 // Page describes what is shown.
-func (m Model) Page(w section.Window) (p page.Page) {
+func (m Model) Page(w section.Window) page.Page {
 	if m.Home() {
-		p = m.listPage(w)
-	} else {
-		p = m.movePage(w)
+		return m.nav.Dress(m.listPage(w), title)
 	}
-	return m.nav.Dress(p, title)
+	return m.nav.Dress(m.movePage(w), title)
 }
 
 func title(of place) phrase.Text {
@@ -149,6 +147,8 @@ func (m Model) beside(table page.Block, empty, how string, l displaced.List, w s
 	}
 	if b.Phase == booking.Cancelled {
 		facts = append(facts, page.Row{Text: phrase.T("appointments.status"), End: phrase.T("unreached.cancelled")})
+	} else if b.Phase == booking.Unconfirmed { // which is why it cannot be moved
+		facts = append(facts, page.Row{Text: phrase.T("appointments.status"), End: phrase.T("agenda.state.unconfirmed")})
 	} else if b.Code != "" && why.Empty() { // a code is enough to check in
 		facts = append(facts, page.Row{Text: phrase.T("appointments.code"), End: phrase.Words(phrase.InThrees(b.Code))})
 	}

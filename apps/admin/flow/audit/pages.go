@@ -49,7 +49,7 @@ func (m *Model) sheet(w section.Window) *sheet {
 	s.saveButton(w.Folder)
 	s.Head(button, page.ForwardKey)
 	if s.Right(); len(m.rows) > 0 {
-		s.details(m.found.Entries[m.chosen])
+		s.details(byAction(m.found.Entries)[m.chosen])
 	}
 	s.Quiet(phrase.T("trace.recorded"))
 	return s
@@ -87,9 +87,10 @@ func anyOr[T ~string](to *T, search func(), name func(T) phrase.Text, values []T
 // wordRows is done once for each search, since there may be thousands.
 func (m *Model) wordRows() {
 	m.rows = nil
-	for i, e := range m.found.Entries {
+	for i, action := range byAction(m.found.Entries) {
+		e := action[0]
 		m.rows = append(m.rows, page.Row{ID: strconv.Itoa(i), Text: phrase.Words(m.moment(e.At)), Order: int64(e.At), Cells: []page.Cell{
-			{Text: what(e)}, {Text: m.about(e)}, {Text: m.who(e)},
+			{Text: what(e)}, {Text: m.aboutAll(action)}, {Text: m.who(e)},
 		}})
 	}
 }
@@ -140,12 +141,20 @@ func (m Model) foundText() phrase.Text {
 	return phrase.Plural("trace.found", m.found.Found)
 }
 
-// details shows the selected entry in full.
-func (s *sheet) details(e queue.Traced) {
+// details shows the selected row in full.
+func (s *sheet) details(action []queue.Traced) {
+	e := action[0]
 	s.Lead(what(e))
 	s.Fact("trace.head_when", phrase.Words(s.longMoment(e.At)))
 	s.Fact("trace.head_who", s.who(e))
 	s.Fact("trace.head_where", s.where(e))
+	for _, e := range action {
+		s.change(e)
+	}
+}
+
+func (s *sheet) change(e queue.Traced) {
+	s.Add(page.Block{Kind: page.Facts}) // sets it off from the one before
 	s.Fact("trace.head_about", s.about(e))
 	if e.What == trace.Overtaken { // has a reason instead of a change
 		s.Add(page.Block{Kind: page.Body, Text: s.value(e, e.To)})

@@ -120,3 +120,32 @@ func TestOlderEntriesArePagesOfTheirOwn(t *testing.T) {
 		t.Errorf("asked is %+v", q)
 	}
 }
+
+func TestOneApplyIsOneRow(t *testing.T) {
+	m := knowing()
+	applied := func(at queue.Moment, about, to string) queue.Traced {
+		return queue.Traced{At: at, What: "adopt_plan", About: "plan/" + about, To: to}
+	}
+	record := m.finds(m.tell(section.Open{}), Found{Found: 4, Entries: []queue.Traced{
+		applied(2, "services/tax/minutes", "31"), applied(2, "revision", "3"), applied(2, "desks/d1/room", "32"), applied(1, "desks/d1/room", "33"),
+	}})
+	m.tell(feed.Answered{Tag: record.Tag})
+	m.lists(t, 2, "4 entries")
+	for row, want := range map[string]string{"0": "31 3 32 ", "1": "33 "} {
+		m.tell(page.Picked{ID: "found", Row: row})
+		got := ""
+		for _, b := range m.Page(window).Right {
+			for _, fact := range b.Rows {
+				if fact.Text.Key == "trace.head_to" {
+					got += m.said(fact.End) + " "
+				}
+			}
+		}
+		if got != want {
+			t.Errorf("row %s shows %q, want %q", row, got, want)
+		}
+	}
+	if n := len(m.document().Tables[0].Rows); n != 4 {
+		t.Errorf("the file has %d of 4 entries", n)
+	}
+}

@@ -13,15 +13,15 @@ import (
 // CardsID is the overview's block of cards. A card's ID is the entry that says more.
 const CardsID = "cards"
 
-// figureBlocks shows today beside a usual day. It keeps its place while the figures are on their way.
-func (m Model) figureBlocks() []page.Block {
+// todayBlocks shows today beside a usual day, and who is working. It keeps its place while the figures are on their way.
+func (m Model) todayBlocks() []page.Block {
 	switch _, begun := m.today(); {
 	case !begun:
 		return nil
 	case !m.mayCount():
-		return []page.Block{{Kind: page.Quiet, Text: phrase.T("now.figures.no_right")}}
+		return []page.Block{m.clerkTable(), {Kind: page.Quiet, Text: phrase.T("now.figures.no_right")}}
 	}
-	return []page.Block{m.ticketsByHour(), {Kind: page.Stats, ID: CardsID, Half: true, Rows: m.cards()}}
+	return []page.Block{{Kind: page.Stats, ID: CardsID, Rows: m.cards()}, m.ticketsByHour(), m.clerkTable()}
 }
 
 func (m Model) minuteOfDay(at queue.Moment) int {
@@ -89,7 +89,7 @@ func (m Model) cards() []page.Row {
 		served.Detail = phrase.T("now.figures.usually", "Value", itoa(people))
 	}
 	if card, some := m.appointmentsCard(); some {
-		return []page.Row{tickets, wait, card}
+		return []page.Row{tickets, wait, served, card}
 	}
 	return []page.Row{tickets, wait, served}
 }

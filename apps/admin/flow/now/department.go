@@ -15,10 +15,26 @@ import (
 func (m Model) withinPage() page.Page {
 	v := m.here()
 	return page.Page{
-		Under: phrase.Plural("now.waiting_lead", len(v.waiting)), Focus: waitingID,
+		Under: m.headcount(v), Focus: waitingID,
 		Header: []screen.Item{m.button(helpID, secondKey), m.button(shutID, firstKey)}, Keys: []screen.Item{back()},
 		Top: v.notes(), Left: []page.Block{m.ticketTable(v, "")}, Right: []page.Block{m.deskTable(""), m.serviceTable(v, "")},
 	}
+}
+
+// headcount says how many wait, and how many of them have priority or an appointment.
+func (m Model) headcount(v view) phrase.Text {
+	classes := map[queue.Class]int{}
+	for _, t := range v.waiting {
+		classes[t.Class]++
+	}
+	said := phrase.Plural("now.waiting_lead", len(v.waiting))
+	if n := classes[queue.Preferential]; n > 0 {
+		said = m.joined(said, phrase.T("now.favoured", "Number", itoa(n)))
+	}
+	if n := classes[queue.Booked]; n > 0 {
+		said = m.joined(said, phrase.T("now.booked", "Number", itoa(n)))
+	}
+	return said
 }
 
 // here returns the status of the department that is open.
@@ -43,8 +59,6 @@ func (m Model) ticketTable(v view, selected queue.TicketID) page.Block {
 func (m Model) standing(t queue.Ticket) phrase.Text {
 	desk, _ := m.office.Queue.Plan.Desk(t.ForDesk)
 	switch {
-	case m.office.Queue.WaitsTooLong(t, m.now):
-		return phrase.T("now.ticket_late")
 	case t.Held():
 		return phrase.T("now.ticket_held")
 	case t.BackFirst || t.SentFirst:
@@ -59,6 +73,8 @@ func (m Model) standing(t queue.Ticket) phrase.Text {
 		return phrase.T("desk.mark_booked")
 	case t.AbsentAt != 0:
 		return phrase.T("desk.mark_absent")
+	case m.office.Queue.WaitsTooLong(t, m.now): // last, because in a crowd it is true of all
+		return phrase.T("now.ticket_late")
 	}
 	return phrase.Text{}
 }
@@ -67,14 +83,16 @@ func (m Model) deskTable(selected plan.DeskID) page.Block {
 	b := page.Block{Kind: page.Table, ID: desksID, Empty: phrase.T("now.no_desks"), Columns: []page.Column{column("desk"), column("does")}}
 	for _, place := range m.office.Queue.Plan.Desks {
 		if place.Department == m.department {
-			d, _ := m.office.Queue.Desk(place.ID)
-			b.Rows = append(b.Rows, page.Row{
-				ID: string(place.ID), Number: itoa(place.Number), Text: phrase.Words(d.Clerk), On: place.ID == selected, Cells: []page.Cell{{Text: m.work(d)}},
-			})
+			b.Rows = append(b.Rows, m.deskRow(place, selected))
 		}
 	}
 	b.Whole = len(b.Rows) <= 8 // more would push the services out of sight
 	return b
+}
+
+func (m Model) deskRow(place plan.Desk, selected plan.DeskID) page.Row {
+	d, _ := m.office.Queue.Desk(place.ID)
+	return page.Row{ID: string(place.ID), Number: itoa(place.Number), Text: phrase.Words(d.Clerk), On: place.ID == selected, Cells: []page.Cell{{Text: m.work(d)}}}
 }
 
 // work says what goes on at a desk.

@@ -15,6 +15,7 @@ const (
 	departmentsID = "departments"
 	waitingID     = "waiting"
 	desksID       = "desks"
+	clerksID      = "clerks"
 	servicesID    = "services"
 
 	backID    = "back"
@@ -60,6 +61,8 @@ func (m Model) input(msg any) (Model, []Intent) {
 	case page.Opened:
 		if msg.ID == departmentsID {
 			m = m.open(departmentItem + msg.Row)
+		} else if place, known := m.office.Queue.Plan.Desk(plan.DeskID(msg.Row)); known && msg.ID == clerksID {
+			m = m.open(departmentItem + string(place.Department)).picked(page.Picked{ID: desksID, Row: msg.Row})
 		}
 	case page.Pressed:
 		return m.pressed(msg.ID)
@@ -80,6 +83,8 @@ func (m Model) picked(p page.Picked) Model {
 	case desksID:
 		m.desk = plan.DeskID(p.Row)
 		m.nav.Open(ofDesk)
+	case clerksID:
+		m.desk = plan.DeskID(p.Row)
 	case toID:
 		m.form.to = p.Row
 		m.nav.Clear()

@@ -157,7 +157,7 @@ func (m Model) Page(w section.Window) page.Page {
 		everywhere: Model.everywherePage, within: Model.withinPage, ofTicket: Model.ticketPage, ofService: Model.servicePage,
 		ofDesk: Model.deskPage, deciding: Model.decidingPage,
 	}[at](m)
-	p.Name, p.Title = "now-"+cmp.Or(p.Name, string(at)), m.title(at)
+	p.Name = "now-" + cmp.Or(p.Name, string(at))
 	return m.withUndoButton(m.nav.Dress(p, m.title))
 }
 

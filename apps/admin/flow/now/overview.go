@@ -18,7 +18,7 @@ func (m Model) everywherePage() page.Page {
 		return page.Page{Left: []page.Block{{Kind: page.Body, Text: phrase.T("now.no_plan")}}}
 	}
 	p := page.Page{
-		Under: m.summary(), Focus: departmentsID, Left: []page.Block{m.departments()}, Bottom: m.figureBlocks(),
+		Under: m.summary(), Focus: departmentsID, Left: []page.Block{m.departments()}, Bottom: m.todayBlocks(),
 		Header: []screen.Item{m.button(messageID, firstKey)},
 	}
 	day := m.button(dayID, "")
@@ -55,6 +55,7 @@ func (m Model) departments() page.Block {
 		Items:   []screen.Item{page.Button(showID, phrase.T("now.do_show"), ""), m.button(helpID, ""), m.button(shutID, "")},
 	}
 	views := m.views()
+	b.Whole = len(views) <= 20 // in a low window, what stands below gives way
 	slices.SortStableFunc(views, func(a, b view) int { return m.ranking.places[a.ID] - m.ranking.places[b.ID] })
 	for _, v := range views {
 		n, trend, longest := len(v.waiting), m.trend(v), page.Cell{}
@@ -68,6 +69,17 @@ func (m Model) departments() page.Block {
 			{Text: outOf(v.open, v.desks), Order: int64(v.open)},
 			{Trend: trend, Order: int64(n - trend[0])},
 		}})
+	}
+	return b
+}
+
+// clerkTable lists the occupied desks of the whole office.
+func (m Model) clerkTable() page.Block {
+	b := page.Block{Kind: page.Table, ID: clerksID, Half: true, Empty: phrase.T("now.nobody_works"), Columns: []page.Column{column("who"), column("does")}}
+	for _, place := range m.office.Queue.Plan.Desks {
+		if d, _ := m.office.Queue.Desk(place.ID); d.Taken() {
+			b.Rows = append(b.Rows, m.deskRow(place, m.desk))
+		}
 	}
 	return b
 }

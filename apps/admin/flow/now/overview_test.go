@@ -11,6 +11,7 @@ import (
 	"okienko/office/figures"
 	"okienko/office/people"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 func (w *supervisor) happens(lines ...string) {
@@ -161,5 +162,29 @@ func TestTheChartKeepsTicketsOutsideShortenedHours(t *testing.T) {
 		if sum != 8 {
 			t.Errorf("open %s, the chart shows %d of 8 tickets", hours, sum)
 		}
+	}
+}
+
+func TestTheOverviewSaysWhoIsWorking(t *testing.T) {
+	w := watch(t)
+	w.happens("at 9:31", "desk 2 takes a break")
+	w.wantRow(clerksID, "d2", "Jan|break since 9:31")
+	w.pick(departmentsID, "cash")
+	w.tell(page.Opened{ID: clerksID, Row: "d2"})
+	if r, _ := w.row(desksID, "d2"); !r.On {
+		t.Error("the clerk's desk is not selected")
+	}
+}
+
+func TestALongWaitDoesNotHidePriority(t *testing.T) {
+	w := watch(t)
+	w.happens("at 13:00")
+	w.open("civil")
+	for _, ticket := range w.m.here().waiting {
+		ticket.Class = queue.Preferential
+	}
+	p := w.m.Page(window)
+	if note := p.Left[0].Rows[0].Cells[1].Text; note.Key != "desk.mark_preferential" || !strings.Contains(w.m.say(p.Under), ": 3") {
+		t.Errorf("%v under %v", note, p.Under)
 	}
 }

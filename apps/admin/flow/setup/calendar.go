@@ -183,11 +183,7 @@ func (v view) weekday(d calendar.Date) string {
 	return weekdayName(v.lang, d.Weekday()) + ", " + calendartext.Date(d)
 }
 
-func daysSum(at func(*plan.Plan) *[]calendar.Closure) func(*plan.Plan, string) phrase.Text {
-	return func(p *plan.Plan, _ string) phrase.Text { return phrase.Plural("setup.days", len(*at(p))) }
-}
-
-func specialSum(at func(*plan.Plan) *[]calendar.Special) func(*plan.Plan, string) phrase.Text {
+func daysSum[T any](at func(*plan.Plan) *[]T) func(*plan.Plan, string) phrase.Text {
 	return func(p *plan.Plan, _ string) phrase.Text { return phrase.Plural("setup.days", len(*at(p))) }
 }
 

@@ -138,9 +138,9 @@ func (c *comparison) thing(l list, i, j int) {
 		if f.mirror {
 			continue
 		}
-		name := strings.TrimPrefix(f.id, l.item(j))
+		name := f.name(l, j)
 		from, shown := "", ""
-		k := slices.IndexFunc(was, func(o field) bool { return strings.TrimPrefix(o.id, l.item(i)) == name })
+		k := slices.IndexFunc(was, func(o field) bool { return o.name(l, i) == name })
 		if k >= 0 {
 			from, shown = c.value(l, was[k], c.old, i), was[k].shows(c.old, c.lang)
 		}
@@ -157,8 +157,8 @@ func (c *comparison) thing(l list, i, j int) {
 		}
 	}
 	for _, o := range was {
-		name := strings.TrimPrefix(o.id, l.item(i))
-		if !o.mirror && !slices.ContainsFunc(is, func(f field) bool { return strings.TrimPrefix(f.id, l.item(j)) == name }) && c.value(l, o, c.old, i) != "" {
+		name := o.name(l, i)
+		if !o.mirror && !slices.ContainsFunc(is, func(f field) bool { return f.name(l, j) == name }) && c.value(l, o, c.old, i) != "" {
 			c.add(Change{Path: l.item(j), What: l.named(c.new, j, c.lang), Detail: c.about(l, i, o), Before: o.shows(c.old, c.lang)})
 		}
 	}

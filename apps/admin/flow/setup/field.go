@@ -230,11 +230,7 @@ func deskOptions(p *plan.Plan) (all []option) {
 // toggled returns list with id added or removed, in the order of options.
 func toggled[T ~string](list []T, id T, options []option) (out []T) {
 	for _, o := range options {
-		has := false
-		for _, v := range list {
-			has = has || v == T(o.id)
-		}
-		if has != (T(o.id) == id) {
+		if slices.Contains(list, T(o.id)) != (T(o.id) == id) {
 			out = append(out, T(o.id))
 		}
 	}

@@ -42,6 +42,6 @@ func (f *form) ownCalendar(p *plan.Plan, at ownCalendar) {
 	if at.used(p) {
 		f.ownHours(p, at.week)
 		f.list("closures", daysSum(at.closures))
-		f.list("special", specialSum(at.special))
+		f.list("special", daysSum(at.special))
 	}
 }

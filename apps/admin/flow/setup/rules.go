@@ -3,7 +3,6 @@ package setup
 import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/calendar"
 	"okienko/office/plan"
 )
 
@@ -29,15 +28,11 @@ func rulesList() list {
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: "rules"}
-			rule := func(name string, at func(*plan.Rules) *int) *field {
-				one := f.number(name, func(p *plan.Plan) *int { return at(&p.Rules) })
-				one.half = false
-				return one
+			rule := func(name string, at func(*plan.Rules) *int) {
+				f.number(name, func(p *plan.Plan) *int { return at(&p.Rules) })
 			}
 			orNone := func(name string, at func(*plan.Rules) *int) {
-				one := rule(name, at)
-				one.parseErrorKey = "setup.fault_number"
-				one.set = func(p *plan.Plan, text string, _ calendar.Date) bool { return setNumber(at(&p.Rules), text, plan.None) }
+				f.numberOrNone(name, func(p *plan.Plan) *int { return at(&p.Rules) })
 			}
 			switch ruleRows[i] {
 			case "order":
@@ -61,7 +56,7 @@ func rulesList() list {
 				orNone("late_minutes", func(r *plan.Rules) *int { return &r.LateMinutes })
 			}
 			for k := range f.fields {
-				f.fields[k].label = "rule_" + f.fields[k].label
+				f.fields[k].label, f.fields[k].half = "rule_"+f.fields[k].label, false
 			}
 			return f.fields
 		},

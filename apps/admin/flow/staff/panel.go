@@ -98,11 +98,9 @@ func (m Model) state() page.Block {
 	}
 	b := page.Block{Kind: page.Note, ID: "state", Glyph: "key"}
 	managers, name := 0, ""
-	if m.plan != nil {
-		for _, p := range m.plan.People {
-			if _, has := m.staff.PIN(p.ID); has && m.plan.MayEverywhere(p.ID, plan.EditPeople) {
-				managers, name = managers+1, p.Name
-			}
+	for _, p := range m.plan.People {
+		if _, has := m.staff.PIN(p.ID); has && m.plan.MayEverywhere(p.ID, plan.EditPeople) {
+			managers, name = managers+1, p.Name
 		}
 	}
 	switch {
