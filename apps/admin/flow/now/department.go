@@ -86,7 +86,7 @@ func (m Model) deskTable(selected plan.DeskID) page.Block {
 			b.Rows = append(b.Rows, m.deskRow(place, selected))
 		}
 	}
-	b.Whole = len(b.Rows) <= 8 // more would push the services out of sight
+	b.Whole = selected == "" && len(b.Rows) <= 8 // more would push the services out of sight
 	return b
 }
 

@@ -80,7 +80,7 @@ func (m Model) withHelper(id plan.DepartmentID) Model {
 func (m Model) helpPairs() []string {
 	helper, _ := m.office.Queue.Plan.Department(m.form.helper)
 	helped, _ := m.office.Queue.Plan.Department(m.department)
-	return []string{"Helper", helper.Name.In(m.lang), "Helped", helped.Name.In(m.lang)}
+	return []string{"Helper", m.shortName(helper), "Helped", m.shortName(helped)}
 }
 
 func (m Model) overflow(on bool) []office.Command {

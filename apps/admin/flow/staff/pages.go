@@ -123,7 +123,7 @@ func (m Model) given() page.Page {
 func (m Model) taking() page.Page {
 	one, _ := m.person()
 	take := onward("staff.do_take_now")
-	take.Primary = false
+	take.Primary, take.Glyph = false, "warning"
 	return page.Page{
 		Title: phrase.T("staff.title_take", "Name", one.Name),
 		Left: []page.Block{

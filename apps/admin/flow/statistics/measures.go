@@ -92,6 +92,14 @@ func (m measure) cell(f *figures.Figures) phrase.Cell {
 	return phrase.Decimal(m.unit.rounded(n), m.unit.digits())
 }
 
+// part is cell for a row under a total. Where others record outcomes, a row that has none still adds to those without.
+func (m measure) part(f *figures.Figures) phrase.Cell {
+	if n, _ := m.of(f); m.id == notRecorded.id && n > 0 {
+		return phrase.Count(n)
+	}
+	return m.cell(f)
+}
+
 // raw is cell for the CSV file, where a count that is not recorded is still a number. Two have always been empty instead.
 func (m measure) raw(f *figures.Figures) phrase.Cell {
 	if n, _ := m.of(f); m.unit == pieces && m.id != parkedCount.id && m.id != told.id {

@@ -2,6 +2,7 @@ package statistics
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -124,7 +125,8 @@ func TestWhatIsNotRecordedIsNotShown(t *testing.T) {
 		if records {
 			g.press("outcome")
 			g.pick(byID, "=department")
-			same(t, len(g.block("table_outcome").Rows), 2) // the total, and the one department that records them
+			rows := slices.DeleteFunc(g.block("table_outcome").Rows, func(r page.Row) bool { return r.Cells[0].Tone == page.Dim })
+			same(t, len(rows), 2) // only the total and the one department that records outcomes have a number for them
 		}
 	}
 }
@@ -231,4 +233,17 @@ func TestPrintingWaitsForTheDatesJustTyped(t *testing.T) {
 	g.press("print")
 	same(t, g.m.say(periodOf(g.last().Questions[detail]).text()), "5–14.10.2026")
 	same(t, g.m.then, "print")
+}
+
+func TestRowsWithoutOutcomesAddUpToTheTotal(t *testing.T) {
+	r := figures.Report{Rows: make([]figures.Row, 2)}
+	r.Rows[0].Served, r.Rows[0].Done, r.Rows[1].Served = 5, 2, 7
+	r.All.Served, r.All.Done = 12, 2
+	table, sum := New().table(&r, []measure{notRecorded}), 0
+	for _, row := range table.Rows {
+		sum += row[1].Number
+	}
+	if sum != 10 || table.Total[1].Number != 10 {
+		t.Errorf("the rows make %d, and the total is %v", sum, table.Total[1])
+	}
 }

@@ -85,7 +85,7 @@ func (m Model) table(r *figures.Report, columns []measure) screen.Table {
 		t.Columns = append(t.Columns, c.column())
 	}
 	for i := range r.Rows {
-		row := cells(m.label(r.By, &r.Rows[i]), &r.Rows[i].Figures, columns, measure.cell)
+		row := cells(m.label(r.By, &r.Rows[i]), &r.Rows[i].Figures, columns, measure.part)
 		if slices.ContainsFunc(row, func(c phrase.Cell) bool { return c.Is == phrase.NumberCell }) {
 			t.Rows = append(t.Rows, row)
 		}
