@@ -17,9 +17,11 @@ const healthTimeout = 4 * time.Second
 func (m *manager) watch(ctx context.Context) {
 	again := time.NewTicker(healthEvery)
 	defer again.Stop()
+	tell := m.loop.Send // the first answer fills a blank, so it does not wait for a tick
 	for {
 		if h, err := m.health(ctx); err == nil {
-			m.loop.Note(h)
+			tell(h)
+			tell = m.loop.Note
 		}
 		select {
 		case <-ctx.Done():

@@ -18,8 +18,8 @@ import (
 func (m *manager) watchPrograms(ctx context.Context) {
 	again := time.NewTicker(cluster.ReportEvery)
 	defer again.Stop()
-	for {
-		m.loop.Note(m.programs(ctx))
+	for tell := m.loop.Send; ; tell = m.loop.Note { // as in watch
+		tell(m.programs(ctx))
 		select {
 		case <-ctx.Done():
 			return

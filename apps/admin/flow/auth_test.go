@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/audit"
+	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/status/feed"
@@ -87,7 +88,7 @@ func (g *guarded) runIntents() {
 		case screens.Draw:
 			g.tell(screens.Drawn{Image: image.NewGray(image.Rect(0, 0, 16, 9))})
 			continue
-		case helpcall.Ring:
+		case helpcall.Ring, now.Count:
 			continue
 		default:
 			g.t.Fatalf("the window asks for %T", i)

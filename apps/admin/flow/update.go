@@ -27,9 +27,10 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	} else if m.search.open && m.known && !knew {
 		m.search = searchState{open: true, all: m.findables()}.narrowed(m.search.text)
 	}
-	m.watch = m.watch.Shown(m.watching())
+	var asked []Intent
+	m.watch, asked = m.watch.Shown(m.watching()).AskForFigures(m.contact.Current)
 	m.undrawn = rested && m.resting() && was.Time().Truncate(restingRedraw).Equal(m.now.Time().Truncate(restingRedraw))
-	return m, intents
+	return m, append(intents, asked...)
 }
 
 // restingRedraw is how often the resting overview is rebuilt. It divides a minute, so that the clock is on time.

@@ -53,8 +53,8 @@ func (m Model) today() (calendar.Date, bool) {
 	return date, date.String() == m.figures.date
 }
 
-// askForFigures asks at most once a minute, and only if the overview is shown and something has happened.
-func (m Model) askForFigures(current bool) (Model, []Intent) {
+// AskForFigures asks at most once a minute, and only if the overview is shown and something has happened.
+func (m Model) AskForFigures(current bool) (Model, []Intent) {
 	f := &m.figures
 	if m.hidden || !current || !m.Home() || f.fresh || m.now.Since(f.asked).Abs() < time.Minute {
 		return m, nil

@@ -90,7 +90,7 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 		m = m.news(msg)
 	case feed.Tick:
 		m.now = feed.SteadyTime(m.now, msg.Now)
-		return m.refreshForecast().rankIfDue().askForFigures(w.Current)
+		m = m.refreshForecast().rankIfDue()
 	case Counted:
 		m.figures = m.figures.with(msg)
 	case section.Open, page.Typed, page.Chose, page.Picked, page.Opened, page.Pressed:

@@ -62,8 +62,9 @@ func (w *supervisor) hear() {
 // tell delivers a message and lets the office answer the resulting commands.
 func (w *supervisor) tell(msg any) {
 	m, intents := Update(w.m, msg, window)
+	m, asked := m.AskForFigures(window.Current)
 	w.m = m
-	for _, i := range intents {
+	for _, i := range append(intents, asked...) {
 		if c, ok := i.(Count); ok {
 			w.asked = append(w.asked, c)
 			continue
