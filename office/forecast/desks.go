@@ -185,8 +185,8 @@ func (m *model) limitToUnstaffed(d *desk) {
 		return
 	}
 	d.Helps = nil
-	for service := range d.Weights {
-		if m.staffed(service) {
+	for service, weight := range d.Weights {
+		if weight != 0 && m.staffed(service) {
 			d.Weights[service] = 0
 		}
 	}

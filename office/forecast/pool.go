@@ -19,6 +19,7 @@ func (m *model) divide() {
 	}
 	root := func(i int) int {
 		for owner[i] != i {
+			owner[i] = owner[owner[i]] // shortens the next search
 			i = owner[i]
 		}
 		return i

@@ -80,6 +80,9 @@ func Choose(all []Candidate, sh *Shift, r *Rules, at int64) Choice {
 	open, paused := sh.activeHelps(all, at), -1
 	for i := range all {
 		c := &all[i]
+		if open == 0 && percent(sh.Weights, c.Service) == 0 && c.Desk == "" && c.Person == "" {
+			continue // as weight would say, but cheaply: in a large office's forecast these are nearly all
+		}
 		percent, help := sh.weight(c, open)
 		switch {
 		case percent == 0:
