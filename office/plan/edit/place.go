@@ -9,6 +9,9 @@ import (
 // Others is the name of the group for tiles that do not fit on their page.
 var Others = plan.Names{PL: "Inne sprawy", EN: "Other matters", UK: "Інші справи"}
 
+// More is the name of such a group within another group.
+var More = plan.Names{PL: "Więcej spraw", EN: "More matters", UK: "Більше справ"}
+
 // PlaceService adds a new service to the desks and people that serve the rest of its department,
 // and to the kiosk page with most of that department's tiles.
 func PlaceService(p *plan.Plan, id plan.ServiceID) {
@@ -226,7 +229,7 @@ func addTile(p *plan.Plan, service plan.Service) {
 			return
 		}
 	}
-	intoGroup(&p.Menu, tile)
+	intoGroup(&p.Menu, tile, Others)
 }
 
 // firstGroup returns the index at which a page's trailing groups start.
@@ -325,14 +328,14 @@ func tilesOf(of departmentIndex, page []plan.Entry, id plan.DepartmentID) (n int
 }
 
 // intoGroup adds a tile when no department can be grouped, by grouping it with the last tile.
-func intoGroup(page *[]plan.Entry, tile plan.Entry) {
+func intoGroup(page *[]plan.Entry, tile plan.Entry, name plan.Names) {
 	switch last := &(*page)[len(*page)-1]; {
 	case len(last.Entries) > 0:
-		intoGroup(&last.Entries, tile)
+		intoGroup(&last.Entries, tile, More)
 	case last.Service == "": // a tile without a service yet
 		*last = tile
 	default:
-		*last = plan.Entry{Name: Others, Entries: []plan.Entry{*last, tile}}
+		*last = plan.Entry{Name: name, Entries: []plan.Entry{*last, tile}}
 	}
 }
 

@@ -82,6 +82,6 @@ func pages(entries []plan.Entry) []plan.Entry {
 	if len(entries) <= plan.MaxTiles {
 		return entries
 	}
-	rest := plan.Entry{Name: edit.Others, Entries: pages(entries[plan.MaxTiles-1:])}
+	rest := plan.Entry{Name: edit.More, Entries: pages(entries[plan.MaxTiles-1:])}
 	return append(slices.Clone(entries[:plan.MaxTiles-1]), rest)
 }

@@ -9,6 +9,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
+	"okienko/office/plan/edit"
 )
 
 func (w *manager) addDepartment(name, service string) {
@@ -101,5 +102,13 @@ func TestADepartmentsFormLeadsToItsMistake(t *testing.T) {
 		if w.press(nextID); w.m.Changed() || w.block(c[0]).Fault.Empty() || w.page().Focus != c[0] {
 			t.Errorf("%q is taken", c)
 		}
+	}
+}
+
+func TestNoGroupOfTilesIsNamedLikeItsPage(t *testing.T) {
+	p := Guide{Own: []page.Fields{{"name.pl": "Kasa", "first_service.pl": "Wpłata", "letters": "K", "desks": "1"}}}.compose()
+	groups, _ := edit.TilePlace(p.Menu, p.Services[len(p.Services)-1].ID)
+	if len(groups) != 2 || groups[0] == groups[1] {
+		t.Errorf("the tile is under %v", groups)
 	}
 }

@@ -130,11 +130,9 @@ const (
 )
 
 const (
-	tallestStats = 360
-	tallWindow   = 900 // from here, figures beside a chart would be mostly blank, and go above it
-	leastHalf    = 130
-	toolWide     = 230
-	leastTool    = 150
+	leastHalf = 130
+	toolWide  = 230
+	leastTool = 150
 )
 
 // blocks returns blocks in their rows.
@@ -143,11 +141,6 @@ func (w *Window) blocks(blocks []page.Block, width float32, where setting) piece
 	for len(blocks) > 0 {
 		widths := w.rowOf(blocks, width, where)
 		row := w.row(blocks[:len(widths)], widths, where)
-		if len(widths) == 2 && blocks[1].Kind == page.Stats && w.Window().H >= tallWindow {
-			figures := blocks[1]
-			figures.Half = false
-			row = stack(gap, w.stats(figures, width), w.block(blocks[0], width, where))
-		}
 		if blocks[0].Kind == page.Lead && len(rows) > 0 {
 			row = stack(0, fixed(4, func(rect) {}), row)
 		}
@@ -216,9 +209,6 @@ func (w *Window) row(blocks []page.Block, widths []float32, where setting) piece
 			}
 			pieces[i] = stack(0, fixed(drop, func(rect) {}), pieces[i])
 		}
-	}
-	if has(blocks, page.Stats) {
-		return abreast(widths, pieces).atMost(tallestStats)
 	}
 	return abreast(widths, pieces)
 }

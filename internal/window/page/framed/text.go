@@ -67,9 +67,6 @@ func (w *Window) stats(b page.Block, width float32) piece {
 		return stack(0)
 	}
 	across := max(1, int((width+gap)/(leastWide+gap)))
-	if b.Half { // beside a chart, whose height they share
-		across = min(across, 2)
-	}
 	lines := (len(b.Rows) + across - 1) / across
 	across = (len(b.Rows) + lines - 1) / lines
 	wide, figure := each(width, across), figureType
