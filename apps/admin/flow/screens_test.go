@@ -144,6 +144,9 @@ func TestAnAlertIsConfirmedProvedAndEnded(t *testing.T) {
 	g.screenSays(signage.AlertShown{Machine: "foyer", Alert: a.ID})
 	g.screenSays(signage.AlertShown{Machine: "gate", Alert: a.ID})
 	g.reads("Screens confirmed: 2 of 3", "stairs not shown", "gate after 0.4 s", "Zofia")
+	if strings.Contains(g.all(), "Last screen") {
+		t.Error("a last screen is named while one is missing")
+	}
 	if unlit := g.rowsOf("lit:" + string(a.ID)); !slices.Equal(unlit, []string{"stairs", "gate", "foyer"}) {
 		t.Errorf("the screens are in the order %v", unlit)
 	}

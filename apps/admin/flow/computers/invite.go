@@ -97,7 +97,7 @@ func (m Model) roleAndPower() []page.Block {
 		effect.Text = phrase.T("admin.invite_keeper")
 	}
 	if m.invite.role == machines.Hall {
-		return []page.Block{role, power, effect, {Kind: page.Quiet, Text: phrase.T("screens.invite_how")}}
+		return []page.Block{role, {Kind: page.Quiet, Text: phrase.T("screens.invite_how")}, power, effect}
 	}
 	return []page.Block{role, power, effect}
 }

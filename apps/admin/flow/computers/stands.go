@@ -1,6 +1,7 @@
 package computers
 
 import (
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -83,7 +84,7 @@ func (m Model) standingPage() page.Page {
 		cost = []page.Block{{Kind: page.Note, Glyph: "key", Text: phrase.T("place.then_secrets")}}
 	}
 	return page.Page{
-		Title: phrase.T("place.field"), Under: phrase.Words(one.Title()), Focus: backID,
+		Title: phrase.T("place.field"), Under: phrase.Words(one.Title() + " · " + i18n.Say(m.w.Lang, placeText(one.Place))), Focus: backID,
 		Left: column(machines.PublicPlace, cost...), Right: column(machines.StaffRoom), Buttons: []screen.Item{back()},
 	}
 }
