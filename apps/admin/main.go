@@ -196,6 +196,7 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 			m.raise()
 		}
 	case page.ChooseFile:
+		fyne.Do(m.loop.Draw) // search opens a page and its dialog at once, and the dialog belongs to the page that is drawn
 		m.files.Choose(i)
 	case flow.CloseWindow:
 		m.close()
