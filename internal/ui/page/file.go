@@ -11,6 +11,7 @@ type ChooseFile struct {
 	Name    string   // proposed for saving
 	Endings []string // ".xlsx"; none allows every file
 	Field   bool     // a field's button asks
+	Value   string   // what that field holds; a path there comes before Folder
 }
 
 // Purpose is what a file dialog is for.

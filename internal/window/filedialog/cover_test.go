@@ -8,17 +8,13 @@ import (
 	"okienko/internal/ui/page"
 )
 
-func TestThePageGetsNoKeysUntilEscHasClosedBrowserAndDialog(t *testing.T) {
+func TestThePageGetsNoKeysUntilEscHasClosedTheDialog(t *testing.T) {
 	c, _ := chooser(t)
 	reached := 0
 	c.window.Canvas().SetOnTypedKey(func(*fyne.KeyEvent) { reached++ })
 	press := func(key fyne.KeyName) { c.window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: key}) }
 	c.answered(page.ChooseFile{Purpose: page.OpenFolder, Folder: c.folder}, "", errNoPortal)
-	c.own.browse()
 	press(fyne.KeyF2)
-	if press(fyne.KeyEscape); c.own == nil || c.own.browser != nil {
-		t.Fatal("Esc does not lead back to the path")
-	}
 	press(fyne.KeyEscape)
 	if press(fyne.KeyF2); reached != 1 {
 		t.Errorf("%d keys reached the page, want only the last", reached)

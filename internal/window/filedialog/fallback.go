@@ -6,9 +6,10 @@ import (
 	"unicode/utf8"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
-	"fyne.io/fyne/v2/dialog"
-	"fyne.io/fyne/v2/storage"
+	"fyne.io/fyne/v2/layout"
+	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
 	"okienko/internal/text/i18n"
@@ -16,13 +17,14 @@ import (
 	"okienko/internal/ui/page"
 )
 
-// fallback asks for a path, and opens the toolkit's browser on request. That browser alone will not do: it
-// takes no typed path, and it empties a file as soon as it is chosen for saving.
+// fallback asks for a path above a list of its folder. The toolkit's browser will not do: it takes no typed
+// path, reads the disk while drawing, has English words, and empties a file that is chosen for saving.
 type fallback struct {
 	*Chooser
 	asked   page.ChooseFile
-	box     *dialog.CustomDialog
-	browser *dialog.FileDialog
+	box     *widget.PopUp
+	list    *entryList
+	entries []entry // of asked.Folder
 	path    *pathEntry
 	fault   *widget.Label
 	ok      *widget.Button
@@ -52,38 +54,41 @@ func (c *Chooser) showFallback(q page.ChooseFile) *fallback {
 	f.path = &pathEntry{escape: f.close}
 	f.path.ExtendBaseWidget(f.path)
 	f.path.OnSubmitted, f.path.OnChanged = func(string) { f.submit() }, func(string) { f.complain("") }
-	row := container.NewBorder(nil, nil, nil, widget.NewButton(c.say("filedialog.browse"), f.browse), f.path)
-	f.box = dialog.NewCustomWithoutButtons(i18n.Say(c.lang, q.Title), container.NewVBox(widget.NewLabel(c.say("filedialog.path")), row, f.fault), c.window)
-	f.box.SetButtons([]fyne.CanvasObject{widget.NewButton(c.say("filedialog.cancel"), f.close), f.ok})
-	f.box.Resize(fyne.NewSize(720, 0))
-	f.uncover = cover(c.window.Canvas(), f.escape)
+	f.list = f.newList()
+	on := c.window.Canvas()
+	f.box = widget.NewModalPopUp(f.content(), on)
+	f.box.Resize(fyne.NewSize(760, 600).Min(on.Size()))
+	f.uncover = cover(on, f.close)
 	f.box.Show()
-	f.propose(strings.TrimRight(q.Folder, `/\`) + string(filepath.Separator) + q.Name)
 	c.own = f
+	f.enter(q.Folder)
 	return f
+}
+
+func (f *fallback) content() fyne.CanvasObject {
+	title := &widget.Label{Text: i18n.Say(f.lang, f.asked.Title), TextStyle: fyne.TextStyle{Bold: true}, Truncation: fyne.TextTruncateEllipsis}
+	up := widget.NewButtonWithIcon(f.say("filedialog.up"), theme.MoveUpIcon(), func() { f.browse(filepath.Dir(f.asked.Folder)) })
+	cancel := widget.NewButton(f.say("filedialog.cancel"), f.close)
+	top := container.NewVBox(title, widget.NewLabel(f.say("filedialog.path")), container.NewBorder(nil, nil, nil, edged(up, 0), f.path))
+	list := edged(container.NewThemeOverride(f.list, marking{theme.Current()}), 6)
+	bottom := container.NewVBox(f.fault, container.NewHBox(layout.NewSpacer(), edged(cancel, 0), f.ok))
+	return edged(container.New(layout.NewBorderLayout(top, bottom, nil, nil), top, list, bottom), 16) // in the order of Tab
+}
+
+// edged draws a line round something. In high contrast nothing else sets it off from the page.
+func edged(o fyne.CanvasObject, gap float32) fyne.CanvasObject {
+	edge := &canvas.Rectangle{StrokeColor: theme.Color(theme.ColorNameInputBorder), StrokeWidth: 2, CornerRadius: theme.Size(theme.SizeNamePopupRadius)}
+	return container.NewStack(container.New(layout.NewCustomPaddedLayout(gap, gap, gap, gap), o), edge)
 }
 
 func (f *fallback) propose(path string) {
 	f.path.SetText(path)
 	f.path.CursorColumn = utf8.RuneCountInString(path)
-	f.window.Canvas().Focus(f.path)
-}
-
-// escape closes the browser, or else the dialog.
-func (f *fallback) escape() {
-	if f.browser == nil {
-		f.close()
-		return
-	}
-	f.browser.Hide()
-	f.browser = nil
+	f.path.Refresh()
 	f.window.Canvas().Focus(f.path)
 }
 
 func (f *fallback) close() {
-	if f.browser != nil {
-		f.browser.Hide()
-	}
 	f.box.Hide()
 	f.uncover()
 	f.own = nil
@@ -92,7 +97,7 @@ func (f *fallback) close() {
 // complain shows the text with a key, or none.
 func (f *fallback) complain(key string) {
 	f.fault.SetText(f.say(key))
-	switch f.warned = key == "filedialog.exists"; {
+	switch f.warned = key == wouldReplace; {
 	case f.warned:
 		f.ok.SetText(f.say("filedialog.replace"))
 	case f.asked.Purpose == page.SaveFile:
@@ -112,60 +117,18 @@ func (f *fallback) typed() string {
 }
 
 func (f *fallback) submit() {
-	typed, purpose := f.typed(), f.asked.Purpose
-	switch path := withEnding(f.asked, typed); {
-	case !isFolder(filepath.Dir(path)), purpose == page.OpenFolder && !isFolder(path):
-		f.complain("filedialog.no_folder")
-	case purpose != page.OpenFolder && isFolder(typed):
-		f.complain("filedialog.is_folder")
-	case purpose == page.OpenFile && !exists(path):
-		f.complain("filedialog.no_file")
-	case purpose == page.SaveFile && exists(path) && !f.warned:
-		f.complain("filedialog.exists")
-	default:
-		f.close()
-		f.chosen(f.asked, path)
-	}
-}
-
-func (f *fallback) browse() {
-	folder, name := f.typed(), f.asked.Name
-	if !isFolder(folder) {
-		folder, name = filepath.Split(folder)
-	}
-	if f.asked.Purpose == page.OpenFile {
-		f.browser = dialog.NewFileOpen(f.browsedFile, f.window)
-		if len(f.asked.Endings) > 0 {
-			f.browser.SetFilter(storage.NewExtensionFileFilter(f.asked.Endings))
+	q, typed, warned := f.asked, f.typed(), f.warned
+	var fault string
+	f.aside(func() { fault = faultOf(q, typed) }, func() {
+		switch {
+		case f.own != f || f.typed() != typed: // the user has not waited
+		case fault == "", fault == wouldReplace && warned:
+			f.close()
+			f.chosen(q, withEnding(q, typed))
+		case fault == folderForFile && typed != q.Folder:
+			f.enter(typed)
+		default:
+			f.complain(fault)
 		}
-	} else {
-		f.browser = dialog.NewFolderOpen(func(to fyne.ListableURI, _ error) { f.browsedFolder(to, name) }, f.window)
-	}
-	if at, err := storage.ListerForURI(storage.NewFileURI(folder)); err == nil {
-		f.browser.SetLocation(at)
-	}
-	f.browser.SetConfirmText(f.say("filedialog.choose"))
-	f.browser.SetDismissText(f.say("filedialog.cancel"))
-	f.browser.SetTitleText(i18n.Say(f.lang, f.asked.Title))
-	f.browser.Show()
-	f.browser.Resize(f.window.Canvas().Size().SubtractWidthHeight(120, 100))
-}
-
-func (f *fallback) browsedFile(file fyne.URIReadCloser, err error) {
-	if f.browser = nil; err == nil && file != nil {
-		_ = file.Close() // nothing was read
-		f.propose(file.URI().Path())
-		f.submit()
-	}
-}
-
-func (f *fallback) browsedFolder(folder fyne.ListableURI, name string) {
-	switch f.browser = nil; {
-	case folder == nil:
-	case f.asked.Purpose == page.SaveFile:
-		f.propose(filepath.Join(folder.Path(), name))
-	default:
-		f.propose(folder.Path())
-		f.submit()
-	}
+	})
 }

@@ -1,10 +1,9 @@
 // Package filedialog executes page.ChooseFile: with the system's dialog where there is one, and
-// otherwise with the toolkit's.
+// otherwise with its own.
 package filedialog
 
 import (
 	"cmp"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -24,14 +23,25 @@ type Chooser struct {
 	page   string // the name of the one that is shown
 	asking bool   // the system's dialog is open
 	own    *fallback
+
+	system func(parent, title string, q page.ChooseFile) (string, error)
+	aside  func(work, then func())
 }
 
 // New returns a chooser that passes what was chosen to tell.
 func New(w fyne.Window, folder string, tell func(any)) *Chooser {
-	return &Chooser{window: w, folder: folder, tell: tell}
+	return &Chooser{window: w, folder: folder, tell: tell, system: askSystem, aside: aside}
 }
 
-// Follow must get each page that is drawn. The toolkit's dialog speaks its language, and does not
+// aside does work off the toolkit's thread, and then goes back to it.
+func aside(work, then func()) {
+	go func() {
+		work()
+		fyne.Do(then)
+	}()
+}
+
+// Follow must get each page that is drawn. The fallback speaks its language, and does not
 // outlive the page that asked, as when the window locks itself.
 func (c *Chooser) Follow(p page.Page) {
 	if c.own != nil && p.Name != c.page {
@@ -48,29 +58,28 @@ func (c *Chooser) Choose(q page.ChooseFile) {
 		}
 		c.asking, q.Folder = true, cmp.Or(q.Folder, c.folder)
 		parent, title, asker := handleOf(c.window), i18n.Say(c.lang, q.Title), c.page
-		go func() {
-			path, err := askSystem(parent, title, q)
-			fyne.Do(func() {
-				if c.asking = false; c.page == asker { // another page must not take the answer for its own
-					c.answered(q, path, err)
-				}
-			})
-		}()
+		var path string
+		var err error
+		var unasked bool // the added ending names a file that the system has not asked about
+		c.aside(func() {
+			q.Folder = firstFolder(q)
+			path, err = c.system(parent, title, q)
+			if full := withEnding(q, path); path != "" && full != path {
+				path, unasked = full, exists(full)
+			}
+		}, func() {
+			switch c.asking = false; {
+			case c.page != asker: // another page must not take the answer for its own
+			case err != nil:
+				c.showFallback(q)
+			case unasked:
+				q.Folder, q.Name = filepath.Split(path)
+				c.showFallback(q).complain(wouldReplace)
+			case path != "": // or else the user has cancelled
+				c.chosen(q, path)
+			}
+		})
 	})
-}
-
-// answered takes the system's answer, which is empty if the user has cancelled.
-func (c *Chooser) answered(q page.ChooseFile, path string, err error) {
-	switch full := withEnding(q, path); {
-	case err != nil:
-		c.showFallback(q)
-	case path == "":
-	case full != path && exists(full): // the system has asked about another name
-		q.Folder, q.Name = filepath.Split(full)
-		c.showFallback(q).submit()
-	default:
-		c.chosen(q, full)
-	}
 }
 
 func (c *Chooser) chosen(q page.ChooseFile, path string) {
@@ -85,18 +94,12 @@ func (c *Chooser) chosen(q page.ChooseFile, path string) {
 
 // withEnding completes the name of a file to be saved.
 func withEnding(q page.ChooseFile, path string) string {
-	if q.Purpose != page.SaveFile || len(q.Endings) == 0 || slices.Contains(q.Endings, strings.ToLower(filepath.Ext(path))) {
+	if q.Purpose != page.SaveFile || hasEnding(q, path) {
 		return path
 	}
 	return path + q.Endings[0]
 }
 
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
-}
-
-func isFolder(path string) bool {
-	info, err := os.Stat(path)
-	return err == nil && info.IsDir()
+func hasEnding(q page.ChooseFile, path string) bool {
+	return len(q.Endings) == 0 || slices.Contains(q.Endings, strings.ToLower(filepath.Ext(path)))
 }

@@ -21,11 +21,29 @@ func chooser(t *testing.T) (c *Chooser, told *[]any) {
 	test.NewTempApp(t)
 	told = new([]any)
 	c = New(test.NewTempWindow(t, widget.NewLabel("")), t.TempDir(), func(m any) { *told = append(*told, m) })
+	c.aside = func(work, then func()) { work(); then() }
 	c.Follow(page.Page{Lang: "en", Name: "figures"})
 	if err := os.WriteFile(filepath.Join(c.folder, "old.csv"), []byte("kept"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	return c, told
+}
+
+// answered asks a system that gives this answer.
+func (c *Chooser) answered(q page.ChooseFile, path string, err error) {
+	c.system = func(string, string, page.ChooseFile) (string, error) { return path, err }
+	c.Choose(q)
+}
+
+// hold keeps the system and the disk from answering until release.
+func (c *Chooser) hold() (release func()) {
+	var held []func()
+	c.aside = func(work, then func()) { held = append(held, work, then) }
+	return func() {
+		for _, step := range held {
+			step()
+		}
+	}
 }
 
 func (c *Chooser) press(key fyne.KeyName) {
@@ -82,5 +100,67 @@ func TestTheDialogGoes(t *testing.T) {
 		if leave(c); c.window.Canvas().Overlays().Top() != nil || len(*told) > 0 {
 			t.Errorf("%s: it stays, or gives %v", name, *told)
 		}
+	}
+}
+
+func TestOnlyThePageThatAskedGetsTheAnswer(t *testing.T) {
+	for shown, want := range map[string]int{"figures": 1, "sign_in_pin": 0} {
+		c, told := chooser(t)
+		release := c.hold()
+		c.answered(page.ChooseFile{}, "old.csv", nil)
+		c.Follow(page.Page{Name: shown})
+		if release(); len(*told) != want || c.asking {
+			t.Errorf("%s gets %v; still asking: %v", shown, *told, c.asking)
+		}
+	}
+}
+
+func TestASlowDiskChoosesNothingBehindTheUsersBack(t *testing.T) {
+	for name, meanwhile := range map[string]func(*Chooser){
+		"Esc":          func(c *Chooser) { c.press(fyne.KeyEscape) },
+		"another page": func(c *Chooser) { c.Follow(page.Page{Name: "sign_in_pin"}) },
+		"another name": func(c *Chooser) { c.own.path.SetText("other.csv") },
+	} {
+		c, told := chooser(t)
+		c.answered(page.ChooseFile{Purpose: page.SaveFile, Name: "new.csv"}, "", errNoPortal)
+		release := c.hold()
+		c.press(fyne.KeyReturn)
+		meanwhile(c)
+		if release(); len(*told) > 0 {
+			t.Errorf("after %s it gives %v", name, *told)
+		}
+	}
+}
+
+func TestItBeginsAtTheFieldsFolder(t *testing.T) {
+	c, _ := chooser(t)
+	other := t.TempDir()
+	for value, want := range map[string]string{
+		other: other, filepath.Join(other, "key.pem"): other,
+		"": c.folder, "key.pem": c.folder, filepath.Join(other, "gone", "key.pem"): c.folder,
+	} {
+		c.answered(page.ChooseFile{Field: true, Value: value}, "", errNoPortal)
+		if got := c.own.typed(); got != want {
+			t.Errorf("with %q it begins at %s", value, got)
+		}
+		c.press(fyne.KeyEscape)
+	}
+}
+
+func TestTheListLeadsIntoAFolderWithTheTypedName(t *testing.T) {
+	c, told := chooser(t)
+	in := func(name string) string { return filepath.Join(c.folder, name) }
+	if err := errors.Join(os.Mkdir(in("reports"), 0o700), os.Mkdir(in(".hidden"), 0o700), os.WriteFile(in("a.png"), nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	want := []any{page.FileChosen{Path: in("reports/may.csv")}}
+	c.answered(page.ChooseFile{Purpose: page.SaveFile, Endings: []string{".csv"}}, "", errNoPortal)
+	if !slices.Equal(c.own.entries, []entry{{"reports", true}, {"old.csv", false}}) {
+		t.Fatalf("it lists %v", c.own.entries)
+	}
+	c.own.path.SetText("may")
+	c.own.list.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+	if c.press(fyne.KeyReturn); !slices.Equal(*told, want) {
+		t.Errorf("it gives %v", *told)
 	}
 }

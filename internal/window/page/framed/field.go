@@ -112,7 +112,7 @@ func (w *Window) field(b page.Block, width float32) piece {
 			w.offer(b.ID, func() { w.calendar(whole, b) })
 		case b.Browse != nil:
 			ask := *b.Browse
-			ask.ID, ask.Field = cmp.Or(ask.ID, b.ID), true
+			ask.ID, ask.Field, ask.Value = cmp.Or(ask.ID, b.ID), true, b.Value
 			w.iconButton(side, widgets.IconFolder, true, target{Key: b.ID + " browse", Tip: w.word("page.browse"), Stop: true, Press: func() { w.send(ask) }})
 		}
 	})
