@@ -1,11 +1,11 @@
 package filedialog
 
 import (
-	"image/color"
 	"path/filepath"
 	"strings"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
@@ -13,36 +13,53 @@ import (
 	"okienko/internal/ui/page"
 )
 
-// entryList is a list in which Enter picks, and that Esc leaves.
+// entryList is a list in which Enter picks, and that Esc leaves. It marks the row that the arrows have
+// reached, since the toolkit does so in the hover colour, which our theme leaves out.
 type entryList struct {
 	widget.List
-	escape func()
+	escape  func()
+	at      int
+	focused bool
 }
+
+func (l *entryList) FocusGained() { l.focused = true; l.Refresh() }
+func (l *entryList) FocusLost()   { l.focused = false; l.Refresh() }
 
 func (l *entryList) TypedKey(k *fyne.KeyEvent) {
 	switch k.Name {
 	case fyne.KeyEscape:
 		l.escape()
-	case fyne.KeyReturn, fyne.KeyEnter:
-		l.List.TypedKey(&fyne.KeyEvent{Name: fyne.KeySpace})
-	default:
-		l.List.TypedKey(k)
+	case fyne.KeyReturn, fyne.KeyEnter, fyne.KeySpace:
+		l.Select(l.at)
+	case fyne.KeyUp:
+		l.reach(l.at - 1)
+	case fyne.KeyDown:
+		l.reach(l.at + 1)
 	}
+}
+
+func (l *entryList) reach(row int) {
+	l.at = max(0, min(row, l.Length()-1))
+	l.ScrollTo(l.at)
+	l.Refresh()
 }
 
 func (f *fallback) newList() *entryList {
 	l := &entryList{escape: f.close}
 	l.Length = func() int { return len(f.entries) }
 	l.CreateItem = func() fyne.CanvasObject {
-		return container.NewBorder(nil, nil, widget.NewIcon(nil), nil, &widget.Label{Truncation: fyne.TextTruncateEllipsis})
+		mark := canvas.NewRectangle(theme.Color(theme.ColorNameSelection))
+		return container.NewBorder(nil, nil, widget.NewIcon(nil), nil, mark, &widget.Label{Truncation: fyne.TextTruncateEllipsis})
 	}
 	l.UpdateItem = func(i int, row fyne.CanvasObject) {
 		parts, icon := row.(*fyne.Container).Objects, theme.DocumentIcon()
 		if f.entries[i].folder {
 			icon = theme.FolderIcon()
 		}
-		parts[0].(*widget.Label).SetText(f.entries[i].name)
-		parts[1].(*widget.Icon).SetResource(icon)
+		parts[0].(*canvas.Rectangle).Hidden = !l.focused || i != l.at
+		parts[0].Refresh()
+		parts[1].(*widget.Label).SetText(f.entries[i].name)
+		parts[2].(*widget.Icon).SetResource(icon)
 	}
 	l.OnSelected = f.pick
 	l.ExtendBaseWidget(l)
@@ -79,20 +96,9 @@ func (f *fallback) enter(folder string) {
 			return
 		}
 		f.entries = entries
-		f.list.Highlight(0)
-		f.list.Refresh()
+		f.list.reach(0)
 		if err != nil {
 			f.complain("filedialog.unreadable")
 		}
 	})
-}
-
-// marking shows which row the arrows have reached. The toolkit uses the hover colour, which our theme leaves out.
-type marking struct{ fyne.Theme }
-
-func (m marking) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color.Color {
-	if name == theme.ColorNameHover {
-		name = theme.ColorNameSelection
-	}
-	return m.Theme.Color(name, variant)
 }

@@ -70,9 +70,8 @@ func (f *fallback) content() fyne.CanvasObject {
 	up := widget.NewButtonWithIcon(f.say("filedialog.up"), theme.MoveUpIcon(), func() { f.browse(filepath.Dir(f.asked.Folder)) })
 	cancel := widget.NewButton(f.say("filedialog.cancel"), f.close)
 	top := container.NewVBox(title, widget.NewLabel(f.say("filedialog.path")), container.NewBorder(nil, nil, nil, edged(up, 0), f.path))
-	list := edged(container.NewThemeOverride(f.list, marking{theme.Current()}), 6)
 	bottom := container.NewVBox(f.fault, container.NewHBox(layout.NewSpacer(), edged(cancel, 0), f.ok))
-	return edged(container.New(layout.NewBorderLayout(top, bottom, nil, nil), top, list, bottom), 16) // in the order of Tab
+	return edged(container.New(layout.NewBorderLayout(top, bottom, nil, nil), top, edged(f.list, 6), bottom), 16) // in the order of Tab
 }
 
 // edged draws a line round something. In high contrast nothing else sets it off from the page.
