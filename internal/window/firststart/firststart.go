@@ -118,8 +118,8 @@ func (s *start) run() {
 			contrast = p.Contrast
 			s.app.Settings().SetTheme(widgets.NewTheme(appshell.Palette(contrast)))
 		}
+		s.files.Follow(p) // first, so that the page gets the focus from a dialog that closes
 		v.Show(p)
-		s.files.Follow(p)
 		appshell.Retitle(w, s.role, p.Lang, "")
 	})
 	s.loop.Read(func(m flow.Model) { v.Show(m.Page()) })
