@@ -30,14 +30,18 @@ import (
 //	   its day; and everything guarded by queue.WayBackLevel
 //	9  everything guarded by queue.CrowdLevel
 //	10 everything guarded by queue.ManagerLevel
-const Level = 10
+//	11 everything that declares signage.ContentLevel, or is guarded by it
+const Level = 11
 
 // RollOutLevel is the feature level of invitations for several machines.
 const RollOutLevel = 4
 
 // Needs returns the lowest feature level that supports c. Tests compare it with testdata/levels, which
 // gives the level of every command, field and enumerated value.
-func Needs(c Command) int {
+func Needs(c Command) int { return max(declaredLevel(c), listedLevel(c)) }
+
+// listedLevel covers the levels up to 10. Parts of later ones declare their own.
+func listedLevel(c Command) int {
 	if aboutPlaces(c) {
 		return queue.WayBackLevel
 	}

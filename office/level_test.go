@@ -84,8 +84,8 @@ new members, perhaps with no error. A level keeps them out of the log until ever
 
   1. Copy the rows above into office/%[3]s. Create the file if there is none.
   2. In office/envelope.go, make sure that Level is %[2]d, and say in its comment what that level brings.
-  3. In Needs, in the same file, return %[2]d for a command that uses one of them, before any lower level.
-     A command that uses none must keep its level.
+  3. Tag a new field level:"%[2]d". Give a new command, or the type of a new value, a method FeatureLevel.
+     A command that uses none of them must keep its level.
   4. Tag a new field omitempty (a struct: omitzero), so that states without it keep their bytes.
 
 A window should offer the feature only if the office's level is at least office.Needs(command).

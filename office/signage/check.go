@@ -34,7 +34,10 @@ func (d Data) Wrong() (field string) {
 }
 
 // checker remembers the first field that is wrong.
-type checker struct{ field string }
+type checker struct {
+	field string
+	early bool // before ContentLevel
+}
 
 func (k *checker) refusal() *queue.Refusal {
 	if k.field == "" {
@@ -87,6 +90,10 @@ func (k *checker) moments(field string, moments ...queue.Moment) {
 	}
 }
 
+func oneOf[T comparable](k *checker, field string, v T, known ...T) {
+	k.that(field, slices.Contains(known, v))
+}
+
 func ids[T ~string](k *checker, field string, list []T) {
 	k.that(field, len(list) <= maxList)
 	for _, id := range list {
@@ -125,13 +132,13 @@ func (k *checker) complete(p Post) {
 func (a Audience) nobody() bool { return !a.Everywhere && len(a.Units)+len(a.Screens) == 0 }
 
 func (k *checker) content(c Content) {
-	k.that("kind", slices.Contains(Kinds(), c.Kind))
+	k.that("kind", slices.Contains(Kinds(), c.Kind) && !(k.early && c.Kind == Outage))
 	k.words("title", c.Title, MaxTitle)
-	k.words("text", c.Text, MaxText)
+	k.words("text", c.Text, k.limit(MaxText, MaxLongText))
 	k.link("link", c.Link)
 	k.moments("at", c.At)
 	k.cells("place", c.Place)
-	k.that("shape", slices.Contains([]Shape{Bars, Line, Shares}, c.Shape))
+	k.that("shape", slices.Contains([]Shape{Bars, Line, Shares}, c.Shape) || !k.early && (c.Shape == Progress || c.Shape == League))
 	k.text("source", string(c.Source), maxID)
 	k.that("media", len(c.Media) <= MaxMedia)
 	for i, m := range c.Media {
@@ -146,6 +153,18 @@ func (k *checker) content(c Content) {
 		k.text("marks", string(m.Screen), maxID)
 	}
 	k.data(c.Data)
+	k.moments("at", c.Until)
+	k.that("at", c.Until == 0 || c.At < c.Until)
+	oneOf(k, "style", c.Style, Styles()...)
+	oneOf(k, "topic", c.Topic, Topics()...)
+	k.text("streets", c.Streets, MaxText)
+	k.cells("highlight", c.Highlight)
+	k.between("news_days", c.NewsDays, 0, 366)
+	k.that("subtitles", len(c.Subtitles) <= MaxCues)
+	for _, cue := range c.Subtitles {
+		k.that("subtitles", 0 <= cue.From && cue.From < cue.Until)
+		k.cells("subtitles", cue.Text)
+	}
 }
 
 func (k *checker) media(m Media) {
@@ -157,6 +176,7 @@ func (k *checker) media(m Media) {
 	k.between("media", m.Height, 1, maxPixels)
 	k.between("media", m.Millis, 0, int(time.Hour.Milliseconds()))
 	k.words("caption", m.Caption, MaxCell)
+	k.words("description", m.Description, MaxText)
 }
 
 func (k *checker) data(d Data) {
@@ -175,6 +195,9 @@ func (k *checker) data(d Data) {
 		k.text("news", s.Text, MaxText)
 		k.link("news", s.Link)
 		k.moments("news", s.At)
+		if s.Picture != (Media{}) {
+			k.media(s.Picture)
+		}
 	}
 	for _, w := range d.Warnings {
 		k.text("warnings", w.ID, maxID)
@@ -187,6 +210,7 @@ func (k *checker) data(d Data) {
 	if w := d.Weather; w != nil {
 		k.cells("weather", w.Station)
 		k.moments("weather", w.At)
+		oneOf(k, "weather", w.Sky, append(Skies(), "")...)
 		for _, v := range []*float64{w.Celsius, w.Wind, w.Humidity, w.Rain, w.Pressure} {
 			k.that("weather", v == nil || math.Abs(*v) < 10_000)
 		}
@@ -194,14 +218,11 @@ func (k *checker) data(d Data) {
 	if d.Air != nil {
 		k.air(*d.Air)
 	}
-}
-
-func (k *checker) grid(g Grid) {
-	k.that("table", len(g.Header) <= MaxColumns && len(g.Rows) <= MaxRows)
-	k.cells("table", g.Header...)
-	for _, row := range g.Rows {
-		k.that("table", len(row) == len(g.Header) && len(row) > 0)
-		k.cells("table", row...)
+	k.that("data", len(d.Notes) <= MaxNotes)
+	for _, n := range d.Notes {
+		k.id("data", n.Key)
+		k.that("data", len(n.Pairs)%2 == 0 && len(n.Pairs) <= maxParts)
+		k.cells("data", n.Pairs...)
 	}
 }
 
@@ -270,7 +291,8 @@ func (k *checker) origin(o Origin) {
 	k.link("address", o.Address)
 	k.cells("area", o.Area.Code)
 	k.that("area", math.Abs(o.Area.Latitude) <= 90 && math.Abs(o.Area.Longitude) <= 180)
-	k.that("columns", len(o.Columns) <= MaxColumns)
+	k.that("columns", len(o.Columns) <= k.limit(MaxColumns, MaxTableColumns))
+	k.reading(o.Reading)
 	k.cells("columns", o.Columns...)
 	k.between("alert_from", int(o.AlertFrom), int(Advice), int(Red))
 }

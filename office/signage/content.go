@@ -27,17 +27,18 @@ const (
 	Warnings  Kind = "warnings"  // Data.Warnings, a slide each
 	Weather   Kind = "weather"   // Data.Weather
 	Air       Kind = "air"       // Data.Air
+	Outage    Kind = "outage"    // Topic, Streets, At and Until; also a closed road
 )
 
 // Kinds returns all kinds in display order.
 func Kinds() []Kind {
-	return []Kind{Notice, Picture, Gallery, Document, Film, Table, Chart, Events, Contacts, Hours, Map, Countdown, News, Warnings, Weather, Air}
+	return []Kind{Notice, Outage, Picture, Gallery, Document, Film, Table, Chart, Events, Contacts, Hours, Map, Countdown, News, Warnings, Weather, Air}
 }
 
 // HasPages reports whether each picture is a slide of its own, so that one can go and the others stay.
 func (k Kind) HasPages() bool { return k == Gallery || k == Document }
 
-// Content is what an editor writes and chooses. It has no styling.
+// Content is what an editor writes and chooses.
 type Content struct {
 	Kind   Kind         `json:"kind"`
 	Title  Words        `json:"title"`
@@ -50,6 +51,22 @@ type Content struct {
 	Shape  Shape        `json:"shape,omitempty"`
 	Source SourceID     `json:"source,omitempty"`
 	Data   Data         `json:"data,omitzero"` // typed by hand; with a source, shown while that has nothing fresh
+
+	Until     queue.Moment `json:"until,omitempty" level:"11"`    // the end of what begins At; a local midnight ends the day before
+	Untitled  bool         `json:"untitled,omitempty" level:"11"` // the title is only for editors, as a file's name is
+	Style     Style        `json:"style,omitempty" level:"11"`
+	Topic     Topic        `json:"topic,omitempty" level:"11"`
+	Streets   string       `json:"streets,omitempty" level:"11"`   // a line each
+	Highlight string       `json:"highlight,omitempty" level:"11"` // a cell whose row stands out, such as the town's team
+	NewsDays  int          `json:"news_days,omitempty" level:"11"` // older stories are not shown; zero shows all
+	Subtitles []Cue        `json:"subtitles,omitempty" level:"11"`
+}
+
+// Cue is one subtitle of a film. Its times are milliseconds.
+type Cue struct {
+	From  int    `json:"from"`
+	Until int    `json:"until"`
+	Text  string `json:"text"`
 }
 
 // Variant is a language, or plain Polish.
@@ -116,6 +133,8 @@ type Media struct {
 	Height  int   `json:"height"`
 	Millis  int   `json:"millis,omitempty"` // length of a film
 	Caption Words `json:"caption,omitzero"`
+
+	Description Words `json:"description,omitzero" level:"11"` // for those who cannot see it
 }
 
 // Length returns how long a film plays.
@@ -129,12 +148,14 @@ type Mark struct {
 	Screen ScreenID `json:"screen,omitempty"` // "you are here" on that screen, and hidden on the others
 }
 
-// Shape is the form of a chart. The first column of its table holds labels, the others numbers.
+// Shape is the form of a chart or a table. Unless the grid says otherwise, its first column holds a chart's labels.
 type Shape string
 
 // The shapes.
 const (
-	Bars   Shape = ""
-	Line   Shape = "line"
-	Shares Shape = "shares"
+	Bars     Shape = ""
+	Line     Shape = "line"
+	Shares   Shape = "shares"
+	Progress Shape = "progress" // of two series: what was planned, and what was done
+	League   Shape = "league"   // of a table: places, teams and points
 )

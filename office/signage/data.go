@@ -16,13 +16,14 @@ type Data struct {
 	Warnings []Warning      `json:"warnings,omitempty"`
 	Weather  *WeatherReport `json:"weather,omitempty"`
 	Air      *AirReport     `json:"air,omitempty"`
+	Notes    []Note         `json:"notes,omitempty" level:"11"` // never on a screen
 }
 
-// Grid is a table. Every row has as many cells as Header. A number is written as Go writes it, with
-// a decimal point and no separators; templates show it as the language does.
-type Grid struct {
-	Header []string   `json:"header,omitempty"`
-	Rows   [][]string `json:"rows,omitempty"`
+// Note tells the editor what a reader guessed or left out, as a text of the catalogue.
+type Note struct {
+	Key   string   `json:"key"`
+	Count int      `json:"count,omitempty"`
+	Pairs []string `json:"pairs,omitempty"` // names and values
 }
 
 // Event is one occurrence in a calendar.
@@ -49,6 +50,8 @@ type Story struct {
 	Text  string       `json:"text,omitempty"`
 	Link  string       `json:"link,omitempty"`
 	At    queue.Moment `json:"at,omitempty"` // zero if the feed gives no date
+
+	Picture Media `json:"picture,omitzero" level:"11"`
 }
 
 // Level is the severity of a warning, as IMGW counts it.
@@ -83,6 +86,7 @@ type WeatherReport struct {
 	Humidity *float64     `json:"humidity,omitempty"` // per cent
 	Rain     *float64     `json:"rain,omitempty"`     // mm
 	Pressure *float64     `json:"pressure,omitempty"` // hPa
+	Sky      Sky          `json:"sky,omitempty" level:"11"`
 }
 
 // AirReport is the Polish air quality index.

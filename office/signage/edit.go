@@ -85,7 +85,7 @@ func (c SaveItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refus
 }
 
 func (c SaveItem) check(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
-	var k checker
+	k := checkerAt(q)
 	k.id("item", string(c.Item))
 	k.that("unit", c.Revision != 0 || q.Plan.HasUnit(c.Unit))
 	k.that("phase", c.Phase == Draft || c.Phase == Submitted || c.Phase == Published)

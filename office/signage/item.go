@@ -19,6 +19,7 @@ type Post struct {
 	Priority int      `json:"priority,omitempty"` // 0 to MaxPriority; only the highest that is on is shown
 	Seconds  int      `json:"seconds,omitempty"`  // for each slide, if that is longer than reading it takes
 	Consent  Consent  `json:"consent,omitzero"`
+	Often    bool     `json:"often,omitempty" level:"11"` // it comes several times in a long round
 }
 
 // Class orders items of one priority.
@@ -67,6 +68,7 @@ func (p Post) Shifted(days int, loc *time.Location) Post {
 		}
 	}
 	later(&p.Content.At)
+	later(&p.Content.Until)
 	later(&p.Schedule.From)
 	later(&p.Schedule.Until)
 	p.Schedule.Except = nil

@@ -21,6 +21,12 @@ const (
 	MaxPriority = 3
 	MaxSeconds  = 600
 
+	// From ContentLevel on.
+	MaxLongText     = 3000 // an item's own text
+	MaxTableColumns = 12
+	MaxCues         = 1000
+	MaxNotes        = 20
+
 	maxID     = 100
 	maxList   = 200 // units, screens, tags and dates
 	maxParts  = 8

@@ -63,6 +63,7 @@ type Origin struct {
 	Address string      `json:"address"` // only its Hint, if the source has a Link
 	Area    Area        `json:"area,omitzero"`
 	Columns []string    `json:"columns,omitempty"` // of a table, by name; if empty, the first ones
+	Reading Reading     `json:"reading,omitzero" level:"11"`
 
 	AlertFrom Level `json:"alert_from,omitempty"` // warnings of this level and above raise an alert; Advice: none does
 }
@@ -136,7 +137,7 @@ func (SetSource) Kind() string { return "set_source" }
 func (c SetSource) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
 	o := c.Origin
 	old, known := s.Source(o.ID)
-	var k checker
+	k := checkerAt(q)
 	k.origin(o)
 	k.sealed(c.Link)
 	sameAddress := o.Address == old.Address && !c.Link.Sealed()
@@ -153,7 +154,7 @@ func (c SetSource) apply(s *State, q *queue.State, now queue.Moment) *queue.Refu
 	if sameAddress {
 		next.Link = old.Link
 	}
-	if sameAddress && o.Area == old.Area && slices.Equal(o.Columns, old.Columns) {
+	if sameAddress && o.Area == old.Area && slices.Equal(o.Columns, old.Columns) && reflect.DeepEqual(o.Reading, old.Reading) {
 		next = old
 		next.Origin = o
 	}
@@ -241,7 +242,7 @@ func (c ReportSource) From() string { return c.Machine }
 
 const triesKept = 12
 
-func (c ReportSource) apply(s *State, _ *queue.State, now queue.Moment) *queue.Refusal {
+func (c ReportSource) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
 	source, known := s.Source(c.Source)
 	switch {
 	case !known || source.Address != c.Address:
@@ -249,7 +250,7 @@ func (c ReportSource) apply(s *State, _ *queue.State, now queue.Moment) *queue.R
 	case s.Lease.Machine != c.Machine:
 		return refuse(LeaseTaken)
 	}
-	var k checker
+	k := checkerAt(q)
 	k.that("failure", c.Failure == "" || c.Data == nil && slices.Contains(Failures(), c.Failure))
 	if c.Data != nil {
 		k.data(*c.Data)

@@ -1,0 +1,88 @@
+package signage
+
+// Grid is a table. Every row has as many cells as Header.
+type Grid struct {
+	Header []string   `json:"header,omitempty"`
+	Rows   [][]string `json:"rows,omitempty"`
+
+	// Typed says that the cells are shown as they are. Otherwise a number is written as Go writes it,
+	// and templates show it as the language does.
+	Typed   bool     `json:"typed,omitempty" level:"11"`
+	Columns []Column `json:"columns,omitempty" level:"11"` // what a typed grid's columns hold; none, or one for each
+	Sums    []Sum    `json:"sums,omitempty" level:"11"`    // the rows that are no parts of the whole
+}
+
+// Column is how a column of a typed grid was understood.
+type Column struct {
+	Role ColumnRole `json:"role,omitempty"`
+	Unit string     `json:"unit,omitempty"` // of Values, without "tys." or "mln": "zł", "%", "os."
+	// Values has, for each row of amounts, the whole number as Go writes it, or "" if the cell has none.
+	Values []string `json:"values,omitempty"`
+}
+
+// ColumnRole is what a column is for.
+type ColumnRole string
+
+// The roles.
+const (
+	TextColumn   ColumnRole = ""       // also ordinals, codes, times and dates
+	LabelColumn  ColumnRole = "label"  // names the rows of a chart
+	NumberColumn ColumnRole = "number" // aligned right
+	SeriesColumn ColumnRole = "series" // numbers that a chart draws
+)
+
+// Sum marks a row that a chart must not count beside the others.
+type Sum struct {
+	Row  int     `json:"row"`
+	Kind SumKind `json:"kind,omitempty"`
+}
+
+// SumKind is how a row repeats the amounts of others.
+type SumKind string
+
+// The kinds of sums.
+const (
+	Total    SumKind = ""
+	Subtotal SumKind = "subtotal"
+	OfWhich  SumKind = "of_which" // a part of a row above it
+)
+
+func (k *checker) grid(g Grid) {
+	k.that("table", len(g.Header) <= k.limit(MaxColumns, MaxTableColumns) && len(g.Rows) <= MaxRows)
+	k.cells("table", g.Header...)
+	for _, row := range g.Rows {
+		k.that("table", len(row) == len(g.Header) && len(row) > 0)
+		k.cells("table", row...)
+	}
+	k.that("table", (len(g.Columns) == 0 || len(g.Columns) == len(g.Header)) && len(g.Sums) <= len(g.Rows))
+	for _, c := range g.Columns {
+		oneOf(k, "table", c.Role, TextColumn, LabelColumn, NumberColumn, SeriesColumn)
+		k.that("table", len(c.Values) == 0 || len(c.Values) == len(g.Rows))
+		k.cells("table", c.Unit)
+		k.cells("table", c.Values...)
+	}
+	for _, s := range g.Sums {
+		k.between("table", s.Row, 0, len(g.Rows)-1)
+		oneOf(k, "table", s.Kind, Total, Subtotal, OfWhich)
+	}
+}
+
+// Reading holds an editor's corrections of the guesses about a sheet. What is zero is guessed.
+type Reading struct {
+	Sheet      string   `json:"sheet,omitempty"`
+	HeadingRow int      `json:"heading_row,omitempty"` // as the spreadsheet counts; -1 is none
+	Labels     string   `json:"labels,omitempty"`      // a column's heading
+	Series     []string `json:"series,omitempty"`      // columns' headings
+	Totals     []string `json:"totals,omitempty"`      // labels of rows that are sums
+	Parts      []string `json:"parts,omitempty"`       // labels of rows that are none
+	Keep       []int    `json:"keep,omitempty"`        // rows that would be left out
+}
+
+func (k *checker) reading(r Reading) {
+	k.cells("reading", r.Sheet, r.Labels)
+	k.that("reading", r.HeadingRow >= -1 && len(r.Keep) <= maxList)
+	for _, names := range [][]string{r.Series, r.Totals, r.Parts} {
+		k.that("reading", len(names) <= maxList)
+		k.cells("reading", names...)
+	}
+}

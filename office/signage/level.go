@@ -1,0 +1,43 @@
+package signage
+
+import (
+	"unicode/utf8"
+
+	"okienko/office/queue"
+)
+
+// ContentLevel is the feature level of outages, styles, longer texts, wider tables and the town's own look.
+const ContentLevel = 11
+
+func contentLevelIf(used bool) int {
+	if used {
+		return ContentLevel
+	}
+	return 0
+}
+
+// FeatureLevel returns the level that the content's kind, shape and length need, or zero.
+func (c Content) FeatureLevel() int {
+	long := false
+	for _, v := range Variants() {
+		long = long || utf8.RuneCountInString(c.Text.Own(v)) > MaxText
+	}
+	return contentLevelIf(long || c.Kind == Outage || c.Shape == Progress || c.Shape == League)
+}
+
+// FeatureLevel returns the level that the table's width needs, or zero.
+func (g Grid) FeatureLevel() int { return contentLevelIf(len(g.Header) > MaxColumns) }
+
+// FeatureLevel returns the level that the number of columns needs, or zero.
+func (o Origin) FeatureLevel() int { return contentLevelIf(len(o.Columns) > MaxColumns) }
+
+// checkerAt returns a checker with the limits of the log's level, so that old logs replay as they did.
+func checkerAt(q *queue.State) checker { return checker{early: !q.AtLevel(ContentLevel)} }
+
+// limit returns a limit that ContentLevel has raised.
+func (k *checker) limit(early, today int) int {
+	if k.early {
+		return early
+	}
+	return today
+}
