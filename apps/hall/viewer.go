@@ -27,7 +27,7 @@ import (
 func playerConfig(s *appshell.Shell, d *disk) player.Config {
 	c := player.Config{
 		Machine: signage.ScreenID(s.Machine.ID), Zone: s.Zone, Distance: s.Machine.Hall.ViewingDistance, Contrast: s.Machine.Hall.Contrast,
-		Seed: rand.Text(), BandHeight: slide.BandHeight, Stock: read(d.stock), Ledger: read(d.ledger),
+		Seed: rand.Text(), BandHeight: slide.BandHeight, Pager: slide.Pages, Stock: read(d.stock), Ledger: read(d.ledger),
 	}
 	if p := c.Stock.Plan; p != nil && p.Zone != "" {
 		if zone, err := time.LoadLocation(p.Zone); err == nil {

@@ -11,11 +11,14 @@ import (
 // Slide is one page of an item in one variant: all that a template needs to draw it.
 type Slide struct {
 	Edition     Edition
-	Content     Content // Media and Data hold only what is on this page
+	Content     Content // Text, Streets, Media and Data hold only what is on this page
 	Variant     Variant
 	Page, Pages int // the first is 1
 	Credit      Credit
 	Length      time.Duration
+
+	Whole    Data // of all pages, which share a scale, a total and the widths of columns
+	FirstRow int  // where in Whole this page begins
 }
 
 // Credit says where a slide's data come from. It is zero for data typed by hand.
@@ -38,29 +41,34 @@ func (s Source) credit(w *window) Credit {
 	return c
 }
 
-// Preview returns the slides that a post would have on a screen at a moment, whatever its audience
-// and schedule.
+// Preview is Slides without a pager.
 func (s *State) Preview(item Item, screen Screen, at queue.Moment) []Slide {
-	item.Live = item.Post()
-	c := candidate{item: item, window: windowAt(at)}
-	s.fill(&c)
-	return c.slides(screen)
+	return s.Slides(item, Query{Screen: screen, At: at})
 }
 
-func (c candidate) slides(screen Screen) []Slide {
+// Slides returns those that an item's newest edition would have on a screen at a moment, whatever its
+// audience and schedule.
+func (s *State) Slides(item Item, q Query) []Slide {
+	item.Live = item.Post()
+	c := candidate{item: item, window: windowAt(q.At)}
+	s.fill(&c)
+	return c.slides(q)
+}
+
+func (c candidate) slides(q Query) (slides []Slide) {
 	post := c.item.Live
-	content := post.Content
-	content.Data = c.data
-	pages := content.pages(screen)
-	edition := Edition{Item: c.item.ID, Unit: c.item.Unit, Switched: c.item.Switched, Label: post.Label()}
-	var slides []Slide
-	for _, v := range content.variants(screen.Settings.Variants) {
+	whole := Slide{Content: post.Content, Credit: c.credit, Whole: c.data}
+	whole.Content.Data = c.data
+	whole.Edition = Edition{Item: c.item.ID, Unit: c.item.Unit, Switched: c.item.Switched, Label: post.Label()}
+	for _, whole.Variant = range post.Content.variants(q.Screen.Settings.Variants) {
+		pages := whole.pages(q)
 		for i, page := range pages {
-			length := max(page.readingTime(v), time.Duration(post.Seconds)*time.Second)
-			if page.Kind == Film && len(page.Media) > 0 {
-				length = page.Media[0].Length()
+			page.Page, page.Pages = i+1, len(pages)
+			page.Length = max(page.Content.readingTime(page.Variant), time.Duration(post.Seconds)*time.Second)
+			if media := page.Content.Media; page.Content.Kind == Film && len(media) > 0 {
+				page.Length = media[0].Length()
 			}
-			slides = append(slides, Slide{edition, page, v, i + 1, len(pages), c.credit, length})
+			slides = append(slides, page)
 		}
 	}
 	return slides
@@ -81,44 +89,17 @@ func (c Content) variants(wanted []Variant) []Variant {
 	return own
 }
 
-// pages splits content into what fits one slide.
-func (c Content) pages(screen Screen) []Content {
-	switch c.Kind {
-	case Gallery, Document:
-		return split(c, 1, func(c *Content) *[]Media { return &c.Media })
-	case News:
-		return split(c, 1, func(c *Content) *[]Story { return &c.Data.News })
-	case Warnings:
-		return split(c, 1, func(c *Content) *[]Warning { return &c.Data.Warnings })
-	case Table:
-		return split(c, c.rowsOn(screen), func(c *Content) *[][]string { return &c.Data.Table.Rows })
-	case Events:
-		return split(c, c.rowsOn(screen), func(c *Content) *[]Event { return &c.Data.Events })
-	case Contacts:
-		return split(c, c.rowsOn(screen), func(c *Content) *[]Contact { return &c.Data.Contacts })
-	}
-	return []Content{c}
-}
-
-// split spreads a list evenly over the fewest pages that hold at most most elements each.
-func split[T any](c Content, most int, list func(*Content) *[]T) []Content {
-	all := *list(&c)
-	pages := make([]Content, max(1, (len(all)+most-1)/most))
-	for i := range pages {
-		pages[i] = c
-		*list(&pages[i]) = all[i*len(all)/len(pages) : (i+1)*len(all)/len(pages)]
-	}
-	return pages
-}
+// ShortestPage is the least time for which a page stands, since its readers cannot stop it.
+const ShortestPage = 10 * time.Second
 
 // readingTime returns how long a page stays: 2.5 words a second, and longer in plain words.
 func (c Content) readingTime(v Variant) time.Duration {
-	const shortest, longest = 8 * time.Second, time.Minute
+	const uncounted, longest = 16 * time.Second, time.Minute
 	perWord := 400 * time.Millisecond
 	if v == Easy {
 		perWord = 600 * time.Millisecond
 	}
-	texts := []string{c.Title.In(v), c.Text.In(v), c.Place}
+	texts := []string{c.Title.In(v), c.Text.In(v), c.Place, c.Streets}
 	for _, m := range c.Media {
 		texts = append(texts, m.Caption.In(v))
 	}
@@ -141,7 +122,7 @@ func (c Content) readingTime(v Variant) time.Duration {
 	}
 	length := time.Duration(len(strings.Fields(strings.Join(texts, " ")))) * perWord
 	if c.Kind == Document || c.Kind == Map || c.Kind == Chart || c.Kind == Hours {
-		length = max(length, 2*shortest) // their words cannot be counted
+		length = max(length, uncounted) // their words cannot be counted
 	}
-	return max(shortest, min(length, longest)).Round(time.Second)
+	return max(ShortestPage, min(length, longest)).Round(time.Second)
 }

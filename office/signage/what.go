@@ -13,6 +13,7 @@ type Query struct {
 	Screen Screen
 	At     queue.Moment
 	Zone   *time.Location
+	Pager  Pager // if nil, rows are counted and not measured
 
 	// What only the screen itself knows.
 	Calling bool            // a ticket is being announced
@@ -67,7 +68,7 @@ func (s *State) What(q Query) Showing {
 	var slides []Slide
 	var round time.Duration
 	for _, c := range r.on {
-		slides = append(slides, c.slides(q.Screen)...)
+		slides = append(slides, c.slides(q)...)
 	}
 	for _, v := range slides {
 		round += v.Length

@@ -53,7 +53,7 @@ func TestWhatIsPublishedAppearsAtOnceAndThenTakesTurns(t *testing.T) {
 		t.Errorf("it stays until %v", until.Time())
 	}
 	s.shows("23 07:03:33", "old")
-	s.shows("23 07:03:41", "new")
+	s.shows("23 07:03:43", "new")
 }
 
 func TestAChangeForOtherScreensDoesNotRestartTheRound(t *testing.T) {
@@ -73,7 +73,7 @@ func TestContentGoesOnWhereACallStoppedIt(t *testing.T) {
 	before := s.shows("23 07:00:05", "a")
 	q := s.query("foyer", at("23 07:00:15"))
 	q.Paused = signage.Pause{Rotation: before.Rotation, For: 10 * time.Second}
-	if after := s.Signage.What(q); after.Slide.Edition != before.Slide.Edition || after.Elapsed != before.Elapsed || after.Until != at("23 07:00:18") {
+	if after := s.Signage.What(q); after.Slide.Edition != before.Slide.Edition || after.Elapsed != before.Elapsed || after.Until != at("23 07:00:20") {
 		t.Errorf("after the call: %+v", after)
 	}
 	q.Paused.Rotation--

@@ -55,7 +55,7 @@ func newRig(t *testing.T, layout signage.Layout) *rig {
 	r.must(queue.AdoptPlan{Plan: townPlan()})
 	r.display = flow.Display{
 		Queue:  flow.New(flow.Config{Display: "s", Distance: 5000}),
-		Player: player.New(player.Config{Machine: "s", Distance: 5000, Seed: "run", BandHeight: slide.BandHeight}),
+		Player: player.New(player.Config{Machine: "s", Distance: 5000, Seed: "run", BandHeight: slide.BandHeight, Pager: slide.Pages}),
 	}
 	r.playout = playout.New(playout.Devices{File: r.file, Show: r.show, Sound: r.sound, Tell: r.tell, Log: slog.New(slog.DiscardHandler)})
 	go r.playout.Run(t.Context())

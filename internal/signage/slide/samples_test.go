@@ -138,7 +138,7 @@ type sample struct {
 func (s sample) slides(on signage.Screen, v signage.Variant) []signage.Slide {
 	on.Settings.Variants = []signage.Variant{v}
 	item := signage.Item{Unit: s.unit, Version: signage.Version{Draft: &signage.Post{Content: s.content}}}
-	slides := new(signage.State).Preview(item, on, at(14, 10, 42))
+	slides := new(signage.State).Slides(item, signage.Query{Screen: on, At: at(14, 10, 42), Zone: warsaw, Pager: Pages})
 	for i := range slides {
 		slides[i].Credit = s.credit
 	}

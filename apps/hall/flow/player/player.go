@@ -26,6 +26,7 @@ type Config struct {
 	Seed     string // random; it makes the names of batches unique
 
 	BandHeight func(signage.Screen) int
+	Pager      signage.Pager
 
 	Stock  Stock
 	Ledger Ledger

@@ -1,0 +1,35 @@
+package slide
+
+import (
+	"slices"
+
+	"okienko/office/signage"
+)
+
+// StylesFor returns the styles that suit a content, the most fitting first.
+func StylesFor(c signage.Content) []signage.Style {
+	const coloured, light, night, photo = signage.Coloured, signage.Light, signage.Night, signage.Photographic
+	switch c.Kind {
+	case signage.Notice, signage.Countdown:
+		if m := first(c.Media); m.Width > m.Height { // an upright one is mostly a poster, with words of its own
+			return []signage.Style{coloured, light, night, photo}
+		}
+	case signage.News:
+		return []signage.Style{light, coloured, night, photo}
+	case signage.Picture, signage.Gallery, signage.Document, signage.Film, signage.Warnings:
+		return []signage.Style{night, coloured, light}
+	case signage.Outage, signage.Map, signage.Table, signage.Chart, signage.Contacts:
+		return []signage.Style{light, night, coloured}
+	}
+	return []signage.Style{coloured, light, night}
+}
+
+// DefaultStyle returns the style for new content, given those of the items that hang already: of the two
+// most fitting, the rarer. It is never the photographic one, which crops and so needs an editor's eye.
+func DefaultStyle(c signage.Content, hanging []signage.Style) signage.Style {
+	used := map[signage.Style]int{}
+	for _, s := range hanging {
+		used[s]++
+	}
+	return slices.MinFunc(StylesFor(c)[:2], func(a, b signage.Style) int { return used[a] - used[b] })
+}

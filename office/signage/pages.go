@@ -1,0 +1,94 @@
+package signage
+
+import (
+	"slices"
+	"time"
+)
+
+// WideZone is the ratio of width to height above which templates have two columns.
+const WideZone = 1.3
+
+// A Pager divides a slide into the pages that it fills on a screen, at least one. The rules know no
+// typeface, so whoever draws supplies it. Equal arguments must give equal pages.
+type Pager func(whole Slide, on Screen, zone *time.Location) []Slide
+
+// byCount is the pager of those who draw nothing.
+func byCount(whole Slide, _ Screen, _ *time.Location) []Slide {
+	const most = 8
+	n := whole.Rows()
+	if n <= most || whole.Content.Kind == Chart {
+		return []Slide{whole}
+	}
+	pages := make([]Slide, (n+most-1)/most)
+	for i := range pages {
+		pages[i] = whole.Cut(i*n/len(pages), (i+1)*n/len(pages))
+	}
+	return pages
+}
+
+// pages gives each picture, story and warning a slide, and leaves other content to the query's pager.
+func (s Slide) pages(q Query) []Slide {
+	switch s.Content.Kind {
+	case Gallery, Document, News, Warnings:
+		pages := make([]Slide, max(1, s.Rows()))
+		for i := range pages {
+			pages[i] = s.Cut(i, min(i+1, s.Rows()))
+		}
+		return pages
+	}
+	if q.Pager == nil {
+		q.Pager = byCount
+	}
+	return q.Pager(s, q.Screen, q.Zone)
+}
+
+// Rows counts what the slide lists: rows, events, contacts, pictures, stories or warnings.
+func (s Slide) Rows() int {
+	switch c := s.Content; c.Kind {
+	case Gallery, Document:
+		return len(c.Media)
+	case News:
+		return len(c.Data.News)
+	case Warnings:
+		return len(c.Data.Warnings)
+	case Table, Chart:
+		return len(c.Data.Table.Rows)
+	case Events:
+		return len(c.Data.Events)
+	case Contacts:
+		return len(c.Data.Contacts)
+	}
+	return 0
+}
+
+// Cut returns the slide with only some of its Rows.
+func (s Slide) Cut(from, to int) Slide {
+	s.FirstRow += from
+	switch c := &s.Content; c.Kind {
+	case Gallery, Document:
+		c.Media = c.Media[from:to]
+	case News:
+		c.Data.News = c.Data.News[from:to]
+	case Warnings:
+		c.Data.Warnings = c.Data.Warnings[from:to]
+	case Table, Chart:
+		c.Data.Table = rowsOf(c.Data.Table, from, to)
+	case Events:
+		c.Data.Events = c.Data.Events[from:to]
+	case Contacts:
+		c.Data.Contacts = c.Data.Contacts[from:to]
+	}
+	return s
+}
+
+func rowsOf(g Grid, from, to int) Grid {
+	g.Rows, g.Columns = g.Rows[from:to], slices.Clone(g.Columns)
+	for i, c := range g.Columns {
+		g.Columns[i].Values = c.Values[min(from, len(c.Values)):min(to, len(c.Values))]
+	}
+	g.Sums = without(g.Sums, func(s Sum) bool { return s.Row < from || s.Row >= to })
+	for i := range g.Sums {
+		g.Sums[i].Row -= from
+	}
+	return g
+}
