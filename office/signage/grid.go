@@ -1,5 +1,7 @@
 package signage
 
+import "slices"
+
 // Grid is a table. Every row has as many cells as Header.
 type Grid struct {
 	Header []string   `json:"header,omitempty"`
@@ -10,6 +12,25 @@ type Grid struct {
 	Typed   bool     `json:"typed,omitempty" level:"11"`
 	Columns []Column `json:"columns,omitempty" level:"11"` // what a typed grid's columns hold; none, or one for each
 	Sums    []Sum    `json:"sums,omitempty" level:"11"`    // the rows that are no parts of the whole
+
+	Reading Reading `json:"reading,omitzero" level:"11"` // what Columns and Sums were found with, for the next edit
+	Outline Outline `json:"outline,omitzero" level:"11"` // never on a screen
+}
+
+// Outline says where in a file a grid was found, and what a Reading could choose instead.
+type Outline struct {
+	Sheet      string     `json:"sheet,omitempty"`
+	Sheets     []string   `json:"sheets,omitempty"`
+	HeadingRow int        `json:"heading_row,omitempty"` // as in Reading
+	Starts     []SheetRow `json:"starts,omitempty"`      // rows that could hold the headings
+	Aside      []SheetRow `json:"aside,omitempty"`       // rows that are left out unless they are kept
+	Headings   []string   `json:"headings,omitempty"`    // of all columns, shown or not
+}
+
+// SheetRow is the beginning of a spreadsheet's row. A hidden row has no text.
+type SheetRow struct {
+	Line int    `json:"line"`
+	Text string `json:"text,omitempty"`
 }
 
 // Column is how a column of a typed grid was understood.
@@ -65,6 +86,16 @@ func (k *checker) grid(g Grid) {
 		k.between("table", s.Row, 0, len(g.Rows)-1)
 		oneOf(k, "table", s.Kind, Total, Subtotal, OfWhich)
 	}
+	k.reading(g.Reading)
+	k.outline(g.Outline)
+}
+
+func (k *checker) outline(o Outline) {
+	k.that("table", max(len(o.Sheets), len(o.Starts), len(o.Aside), len(o.Headings)) <= maxList)
+	k.cells("table", slices.Concat([]string{o.Sheet}, o.Sheets, o.Headings)...)
+	for _, r := range slices.Concat(o.Starts, o.Aside) {
+		k.cells("table", r.Text)
+	}
 }
 
 // Reading holds an editor's corrections of the guesses about a sheet. What is zero is guessed.
@@ -76,10 +107,12 @@ type Reading struct {
 	Totals     []string `json:"totals,omitempty"`      // labels of rows that are sums
 	Parts      []string `json:"parts,omitempty"`       // labels of rows that are none
 	Keep       []int    `json:"keep,omitempty"`        // rows that would be left out
+	Decimal    string   `json:"decimal,omitempty"`     // "," or ".", for numbers that leave it open
 }
 
 func (k *checker) reading(r Reading) {
 	k.cells("reading", r.Sheet, r.Labels)
+	oneOf(k, "reading", r.Decimal, "", ",", ".")
 	k.that("reading", r.HeadingRow >= -1 && len(r.Keep) <= maxList)
 	for _, names := range [][]string{r.Series, r.Totals, r.Parts} {
 		k.that("reading", len(names) <= maxList)
