@@ -87,6 +87,8 @@ type WeatherReport struct {
 	Rain     *float64     `json:"rain,omitempty"`     // mm
 	Pressure *float64     `json:"pressure,omitempty"` // hPa
 	Sky      Sky          `json:"sky,omitempty" level:"11"`
+	Night    bool         `json:"night,omitempty" level:"11"`    // the symbol has the moon in place of the sun
+	Forecast bool         `json:"forecast,omitempty" level:"11"` // for the hour from At, and not measured; Station is then a place
 }
 
 // AirReport is the Polish air quality index.

@@ -61,7 +61,8 @@ func (s *State) FilesFor(screen Screen, now queue.Moment) []File {
 	var files []File
 	for _, i := range s.coming(screen, now) {
 		if i.Live.Schedule.From < now.Add(LookAhead) {
-			files = append(files, i.Live.Content.Files()...)
+			source, _ := s.Source(i.Live.Content.Source)
+			files = append(append(files, i.Live.Content.Files()...), source.Data.photographs()...)
 		}
 	}
 	return unique(files)

@@ -26,11 +26,12 @@ const (
 	RSO          Format = "rso"
 	IMGWWeather  Format = "imgw_weather"
 	GIOSAir      Format = "gios_air"
+	METForecast  Format = "met_forecast" // MET Norway's Locationforecast 2.0
 )
 
 // Formats returns all formats in display order.
 func Formats() []Format {
-	return []Format{Feed, ICalendar, Spreadsheet, IMGWWarnings, RSO, CAP, IMGWWeather, GIOSAir}
+	return []Format{Feed, ICalendar, Spreadsheet, IMGWWarnings, RSO, CAP, METForecast, IMGWWeather, GIOSAir}
 }
 
 // formats holds what each format feeds, how often it is asked, and how long an answer is shown.
@@ -46,7 +47,11 @@ var formats = map[Format]struct {
 	RSO:          {Warnings, 5 * time.Minute, LookAhead},
 	IMGWWeather:  {Weather, 15 * time.Minute, weatherLasts},
 	GIOSAir:      {Air, 20 * time.Minute, airLasts},
+	METForecast:  {Weather, 30 * time.Minute, weatherLasts},
 }
+
+// FeatureLevel returns the level that the format needs, or zero.
+func (f Format) FeatureLevel() int { return contentLevelIf(f == METForecast) }
 
 // Feeds reports whether a source of this format can fill an item of kind k.
 func (f Format) Feeds(k Kind) bool { return formats[f].kind == k || f == Spreadsheet && k == Chart }
@@ -143,7 +148,7 @@ func (c SetSource) apply(s *State, q *queue.State, now queue.Moment) *queue.Refu
 	sameAddress := o.Address == old.Address && !c.Link.Sealed()
 	k.that("address", sameAddress || !q.AtLevel(queue.WayBackLevel) || IsHint(o.Address) == c.Link.Sealed())
 	k.that("unit", known && o.Unit == old.Unit || !known && q.Plan.HasUnit(o.Unit))
-	k.that("format", !known || o.Format == old.Format)
+	k.that("format", (!known || o.Format == old.Format) && q.AtLevel(o.Format.FeatureLevel()))
 	if r := k.refusal(); r != nil {
 		return r
 	}

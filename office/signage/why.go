@@ -75,6 +75,8 @@ func (s *State) test(c *candidate, q Query) Verdict {
 		return NoData
 	case q.Has != nil && slices.ContainsFunc(p.Content.Files(), func(f File) bool { return !q.Has(f) }):
 		return FileMissing
+	case q.Has != nil:
+		c.data = c.data.WithPhotographs(q.Has)
 	}
 	return Shown
 }
@@ -87,7 +89,7 @@ func (s *State) fill(c *candidate) (some bool) {
 	if fed {
 		w.passed(source.Changed)
 		if source.Answered != 0 && !w.passed(source.Answered.Add(formats[source.Format].lasts)) {
-			c.data, some = source.Data.current(content.Kind, true, w)
+			c.data, some = source.Data.recent(content.NewsDays, w).current(content.Kind, true, w)
 		}
 	}
 	if !some {

@@ -1,0 +1,44 @@
+package signage
+
+import (
+	"slices"
+	"time"
+)
+
+// Photographs returns the files of the sources' stories, each once. Members keep these beside Files.
+// Backups do not: a lost one is fetched anew.
+func (s *State) Photographs() []File {
+	var files []File
+	for _, source := range s.Sources {
+		files = append(files, source.Data.photographs()...)
+	}
+	return unique(files)
+}
+
+func (d Data) photographs() (files []File) {
+	for _, s := range d.News {
+		if s.Picture.File != (File{}) {
+			files = append(files, s.Picture.File)
+		}
+	}
+	return files
+}
+
+// WithPhotographs returns d with only the photographs that are at hand. Their stories all stay.
+func (d Data) WithPhotographs(has func(File) bool) Data {
+	d.News = slices.Clone(d.News)
+	for i, s := range d.News {
+		if s.Picture.File != (File{}) && !has(s.Picture.File) {
+			d.News[i].Picture = Media{}
+		}
+	}
+	return d
+}
+
+// recent returns d without the stories older than some days. One without a date stays.
+func (d Data) recent(days int, w *window) Data {
+	if days > 0 {
+		d.News = without(d.News, func(s Story) bool { return s.At != 0 && w.passed(s.At.Add(time.Duration(days)*day)) })
+	}
+	return d
+}
