@@ -17,8 +17,9 @@ type Slide struct {
 	Credit      Credit
 	Length      time.Duration
 
-	Whole    Data // of all pages, which share a scale, a total and the widths of columns
-	FirstRow int  // where in Whole this page begins
+	Whole    Data    // of all pages, which share a scale, a total and the widths of columns
+	FirstRow int     // where in Whole this page begins
+	TypeSize float64 // if not zero, the pager's limit in pixels, which makes all pages alike
 }
 
 // Credit says where a slide's data come from. It is zero for data typed by hand.
