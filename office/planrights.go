@@ -25,7 +25,7 @@ func adopting(a permissionCheck, c Command) []need {
 		{plan.EditPeople, func(p plan.Plan) plan.Plan { return plan.Plan{People: p.People, Roles: p.Roles} }},
 		{plan.EditHours, hours},
 		{plan.EditDisplays, func(p plan.Plan) plan.Plan {
-			return plan.Plan{Halls: p.Halls, Kiosks: p.Kiosks, Pronunciations: p.Pronunciations, Units: p.Units}
+			return plan.Plan{Halls: p.Halls, Kiosks: p.Kiosks, Pronunciations: p.Pronunciations, Units: p.Units, Colour: p.Colour, Crest: p.Crest}
 		}},
 		{plan.EditServices, common},
 	} {

@@ -46,13 +46,15 @@ const (
 	WrongDates   Fault = "wrong_dates"   // days that end before they start
 	NotAtDesks   Fault = "not_at_desks"  // no desk of an offer serves the service
 	TwoBreaks    Fault = "two_breaks"    // a service's break is apart from its building's
+	NotACrest    Fault = "not_a_crest"   // not a small PNG
+	ManyCrests   Fault = "many_crests"   // the crests together are too large
 )
 
 // Faults returns all faults, so that tests can check their texts.
 func Faults() []Fault {
 	return []Fault{
 		Missing, NotPolish, Repeated, Unknown, NoneListed, TooMany, Both, OutOfRange, BelowOne, NotLetters, WrongNumbers, NotAddress, WrongHours,
-		NotAnID, NotHeard, NobodyRuns, TooLongText, WrongDates, NotAtDesks, TwoBreaks,
+		NotAnID, NotHeard, NobodyRuns, TooLongText, WrongDates, NotAtDesks, TwoBreaks, NotACrest, ManyCrests,
 	}
 }
 
@@ -69,6 +71,7 @@ func (p *Plan) Check() []Problem {
 	c.office()
 	c.hours("hours", p.Hours)
 	c.places()
+	c.brand("", p.Colour, p.Crest)
 	c.units()
 	c.series()
 	c.services()
@@ -87,6 +90,7 @@ type checker struct {
 	plan     *Plan
 	seen     map[identifier]string // path of the first occurrence
 	problems []Problem
+	crests   int // the length of those seen
 
 	siteIDs, departmentIDs, serviceIDs, unitIDs group
 }

@@ -53,6 +53,9 @@ type Plan struct {
 	Absences     []Absence `json:"absences,omitempty"`
 
 	Units []Unit `json:"units,omitempty"`
+
+	Colour Colour `json:"colour,omitempty" level:"11"`
+	Crest  Crest  `json:"crest,omitempty" level:"11"`
 }
 
 // Names is a name in each language of the screens.

@@ -15,6 +15,7 @@ type Unit struct {
 	Colour Colour            `json:"colour,omitempty" text:"-"`
 	Site   SiteID            `json:"site,omitempty"` // the building whose hours it keeps; if empty, the office's
 	Hours  calendar.Calendar `json:"hours,omitzero"` // if set, its own
+	Crest  Crest             `json:"crest,omitempty" level:"11"`
 }
 
 // AllUnits stands for every unit, and AnyUnit for at least one.
@@ -23,16 +24,10 @@ const (
 	AnyUnit  UnitID = "?"
 )
 
-// Colour names the colour of a unit's slides. The shades are the templates', so that any is legible.
-type Colour string
-
-// Colours returns the colours. A unit without one has the first.
-func Colours() []Colour { return []Colour{"blue", "green", "teal", "purple", "claret", "brown"} }
-
 // Unit returns a unit of the plan, or the office itself for "".
 func (p *Plan) Unit(id UnitID) (Unit, bool) {
 	if id == "" {
-		return Unit{Name: p.Name}, true
+		return Unit{Name: p.Name, Colour: p.Colour, Crest: p.Crest}, true
 	}
 	return find(p.Units, func(u *Unit) bool { return u.ID == id })
 }
@@ -96,15 +91,12 @@ func (p *Plan) UsesScreens() bool {
 }
 
 func (c *checker) units() {
-	colours := groupOf(Colours(), func(c Colour) string { return string(c) })
 	for i, u := range c.plan.Units {
 		path := fmt.Sprintf("units[%d]", i)
 		c.id(path+".id", "unit", string(u.ID))
 		c.named(path+".name", u.Name)
 		c.hours(path+".hours", u.Hours)
-		if u.Colour != "" {
-			c.known(path+".colour", "colour", string(u.Colour), colours)
-		}
+		c.brand(path+".", u.Colour, u.Crest)
 		if u.Site != "" {
 			c.known(path+".site", "site", string(u.Site), c.siteIDs)
 		}

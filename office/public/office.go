@@ -20,6 +20,8 @@ type Office struct {
 	Sites        []Site       `json:"sites"`
 	Departments  []Department `json:"departments"`
 	Services     []Service    `json:"services"`
+	Colour       plan.Colour  `json:"colour,omitempty"`
+	Crest        plan.Crest   `json:"crest,omitempty"`
 }
 
 // Site is one building.
@@ -61,7 +63,7 @@ func OfficeOf(s *office.State) Office {
 	p := &s.Queue.Plan
 	o := Office{
 		Name: p.Name, Zone: p.Zone, WebAddress: p.WebAddress(), Mails: s.Bookings.Server.Address != "",
-		EarlyMinutes: int(p.Rules.Early().Minutes()), LateMinutes: int(p.Rules.Late().Minutes()),
+		EarlyMinutes: int(p.Rules.Early().Minutes()), LateMinutes: int(p.Rules.Late().Minutes()), Colour: p.Colour, Crest: p.Crest,
 	}
 	for _, site := range p.Sites {
 		o.Sites = append(o.Sites, Site{site.ID, site.Name, p.HoursOf(site.ID)})

@@ -32,8 +32,12 @@ func comparePlans(before, after plan.Plan, add func(about, from, to string)) {
 	}
 }
 
-// generic converts a plan to generic JSON values, with the log's field names.
+// generic converts a plan to generic JSON values, with the log's field names. Crests become their fingerprints.
 func generic(p plan.Plan) any {
+	p.Crest, p.Units = plan.Crest(p.Crest.Fingerprint()), slices.Clone(p.Units)
+	for i, u := range p.Units {
+		p.Units[i].Crest = plan.Crest(u.Crest.Fingerprint())
+	}
 	b, err := json.Marshal(p)
 	var v any
 	if err == nil {

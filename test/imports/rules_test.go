@@ -8,6 +8,7 @@ var groups = []string{
 	"examples/lesznowola", // plain files, which the first start offers
 	"internal/sys",
 	"internal/text",
+	"internal/brand",
 	"internal/status",
 	"internal/ui",
 	"sounds",
@@ -53,7 +54,7 @@ var rules = []struct {
 	{"sounds", "... github.com/ebitengine/oto/...", "sound is computed without a device"},
 	{"internal/text/phrase", "...", "a text is plain data"},
 	{
-		"internal/sys/... internal/devices/... internal/toolkit/... widgets/... cluster/joining " +
+		"internal/sys/... internal/brand/... internal/devices/... internal/toolkit/... widgets/... cluster/joining " +
 			"internal/ui/screen internal/ui/page internal/window/page/view internal/window/firststart/flow " +
 			"internal/sheets/report internal/signage/media",
 		"office/...", "it works on plain values",

@@ -1,14 +1,16 @@
 package slide
 
 import (
+	"image"
 	"image/color"
 
+	"okienko/internal/brand"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
 
-// palette holds the colours of a slide. Grounds are dark, like the hall's board: a large bright panel
-// dazzles. None has the amber of a call.
+// palette holds the colours of a slide. Unless an editor chooses otherwise, grounds are dark, like the hall's
+// board: a large bright panel dazzles. None has the amber of a call.
 type palette struct {
 	ground  color.RGBA
 	bar     color.RGBA // the footer
@@ -37,20 +39,74 @@ var palettes = map[plan.Colour]palette{
 
 var contrast = shades(0x000000, 0x000000, 0x454545, 0xFFFFFF, 0xFFE100)
 
+// The designs of the other styles, in blue.
+var (
+	lightDesign = palette{rgb(0xF6F9FE), rgb(0xE0EAF9), rgb(0xD0DEF3), rgb(0x131C2B), rgb(0x3A4659), rgb(0x14468C)}
+	nightDesign = shades(0x11151C, 0x05070B, 0x2A313D, 0xD5DCE6, 0x8CC4FF)
+)
+
+// palette returns the colours of a unit's slides in a style. Photographic has those of Night, whose
+// ground veils the picture.
+func (l Look) palette(unit plan.UnitID, style signage.Style) palette {
+	c, _ := l.Plan.BrandOf(unit)
+	switch {
+	case l.Screen.Settings.Contrast || style == signage.Coloured:
+		return paletteOf(c, l.Screen.Settings)
+	case style == signage.Light:
+		return tinted(tint{lightDesign, brand.ParseColour(c)})
+	}
+	return tinted(tint{nightDesign, brand.ParseColour(c)})
+}
+
+// crest returns a unit's crest as it can be seen on a ground, or nil.
+func (l Look) crest(unit plan.UnitID, ground color.RGBA) *image.RGBA {
+	return brand.Of(l.Plan.BrandOf(unit)).CrestOn(ground)
+}
+
 func paletteOf(c plan.Colour, s signage.Settings) palette {
 	if s.Contrast {
 		return contrast
 	}
-	if p, known := palettes[c]; known {
+	if p, named := palettes[c]; named {
 		return p
 	}
-	return palettes[plan.Colours()[0]]
+	return tinted(tint{palettes[plan.Colours()[0]], brand.ParseColour(c)})
 }
 
-// series returns the colour of a chart's nth series. The series is always named beside it too.
-func (p palette) series(n int) color.RGBA {
-	return []color.RGBA{p.accent, white, rgb(0xFF9E7A), rgb(0x5FD0A0), rgb(0xB7A6FF)}[n%(signage.MaxColumns-1)]
+type tint struct {
+	design palette
+	colour brand.Colour
 }
+
+var tinted = brand.Memo(64, func(t tint) palette {
+	p, shade, accent := t.design, t.colour.Shade, t.colour.Shade
+	if p.isLight() {
+		accent = t.colour.Strong
+	}
+	return palette{shade(p.ground), shade(p.bar), shade(p.surface), shade(p.ink), shade(p.soft), accent(p.accent)}
+})
+
+func (p palette) isLight() bool { return p.ink != white }
+
+// series returns the colour of a chart's nth series. The series is always named beside it too.
+func (p palette) series(n int) color.RGBA { return seriesOf(p)[n%seriesColours] }
+
+const seriesColours = 5
+
+// seriesOf returns the accent and four other colours. If one is too like the accent, a spare takes its place.
+var seriesOf = brand.Memo(64, func(p palette) [seriesColours]color.RGBA {
+	all, spare := [...]color.RGBA{p.accent, white, rgb(0xFF9E7A), rgb(0x5FD0A0), rgb(0xB7A6FF)}, rgb(0x4CC9F5)
+	if p.isLight() {
+		all, spare = [...]color.RGBA{p.accent, rgb(0xC2480A), rgb(0x0A7F5C), rgb(0x9445C9), rgb(0x16181C)}, rgb(0x1A6FD6)
+	}
+	for n := 1; n < len(all); n++ {
+		if brand.Distance(all[n], p.accent) < 0.09 {
+			all[n] = spare
+			break
+		}
+	}
+	return all
+})
 
 // signal is a colour that means something, and the colour of text on it.
 type signal struct{ ground, ink color.RGBA }

@@ -1,0 +1,129 @@
+// Package brand turns a town's one colour and its crest into what screens, paper and pages show.
+//
+// Contrast depends on luminance alone. So each design keeps the luminance of its own colours and takes
+// only the town's hue, and what is legible in one colour is legible in all.
+package brand
+
+import (
+	"fmt"
+	"image/color"
+	"math"
+	"strconv"
+	"strings"
+)
+
+// Look is a colour and a crest as the plan holds them. Either may be empty.
+type Look struct{ Colour, Crest string }
+
+// Of returns the look of a plan's values.
+func Of[C, P ~string](colour C, crest P) Look { return Look{string(colour), string(crest)} }
+
+// Colour is a town's colour. The zero value is none, and changes no design.
+type Colour color.RGBA
+
+var named = map[string]uint32{
+	"blue": 0x123A73, "green": 0x14472F, "teal": 0x07464F, "purple": 0x43266F, "claret": 0x661A38, "brown": 0x50331F,
+}
+
+// RGB returns the opaque colour 0xRRGGBB.
+func RGB(v uint32) color.RGBA { return color.RGBA{uint8(v >> 16), uint8(v >> 8), uint8(v), 0xFF} }
+
+// Hex returns a colour as "#rrggbb".
+func Hex(c color.RGBA) string { return fmt.Sprintf("#%02x%02x%02x", c.R, c.G, c.B) }
+
+// ParseColour reads a name of the plan, or six hexadecimal digits with or without "#". Anything else is none.
+func ParseColour[T ~string](text T) Colour {
+	if v, known := named[string(text)]; known {
+		return Colour(RGB(v))
+	}
+	digits := strings.TrimPrefix(strings.TrimSpace(string(text)), "#")
+	if len(digits) == 6 {
+		if v, err := strconv.ParseUint(digits, 16, 24); err == nil {
+			return Colour(RGB(uint32(v)))
+		}
+	}
+	return Colour{}
+}
+
+// IsSet reports whether there is a colour.
+func (c Colour) IsSet() bool { return c.A != 0 }
+
+// String returns "#rrggbb", or "" for none.
+func (c Colour) String() string {
+	if !c.IsSet() {
+		return ""
+	}
+	return Hex(color.RGBA(c))
+}
+
+// Amber means that a number is called. These are the hues around it, in degrees, and the most chroma
+// with which one of them is still cream.
+const (
+	amberFrom, amberTo = 45, 120
+	cream              = 0.045
+	bronze             = 78
+)
+
+// middle is the luminance that has the same contrast with black and with white.
+const middle = 0.179
+
+// LikeACall reports whether a colour could be taken for the amber of a call.
+func LikeACall(c color.RGBA) bool {
+	t := toneOf(c)
+	return t.amber() && t.chroma > cream+0.01 && Luminance(c) > middle
+}
+
+func (t tone) amber() bool { return amberFrom < t.hue && t.hue < amberTo }
+
+// Shade returns a design's colour in the town's hue. A dark one becomes no lighter and a light one no
+// darker, so no contrast between them is lost. Greys stay grey, and no shade is LikeACall.
+func (c Colour) Shade(design color.RGBA) color.RGBA {
+	return c.shade(design, 1.15*toneOf(design).chroma)
+}
+
+// Strong is like Shade, but as saturated as the town's colour: for buttons and headings. A colour that is
+// dark enough for the place stays exactly itself.
+func (c Colour) Strong(design color.RGBA) color.RGBA {
+	own, most := Luminance(color.RGBA(c)), Luminance(design)
+	if c.IsSet() && most < middle && most/2 < own && own <= most {
+		return color.RGBA(c)
+	}
+	return c.shade(design, math.Inf(1))
+}
+
+// Trim returns the colour for a stripe on white that bears no text: the town's own, darkened if it is
+// too pale to be seen or like a call.
+func (c Colour) Trim() color.RGBA {
+	if own := color.RGBA(c); !LikeACall(own) && Luminance(own) <= 0.3 {
+		return own
+	}
+	return c.Strong(RGB(0x747474))
+}
+
+func (c Colour) shade(design color.RGBA, mostChroma float64) color.RGBA {
+	if !c.IsSet() {
+		return design
+	}
+	t, wanted := toneOf(color.RGBA(c)), Luminance(design)
+	dark := wanted < middle
+	t.chroma = min(t.chroma, mostChroma)
+	switch {
+	case dark && t.amber():
+		t.hue = min(t.hue, bronze) // dark yellow is olive
+	case !dark && amberFrom-5 < t.hue && t.hue < amberTo+5:
+		t.chroma = min(t.chroma, cream)
+	}
+	darker, lighter := RGB(0), RGB(0xFFFFFF)
+	t.light = 0.5
+	for step := 0.25; step > 0.0002; step /= 2 {
+		if got := t.rgb(); Luminance(got) < wanted {
+			darker, t.light = got, t.light+step
+		} else {
+			lighter, t.light = got, t.light-step
+		}
+	}
+	if dark {
+		return darker
+	}
+	return lighter
+}

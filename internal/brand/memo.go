@@ -1,0 +1,22 @@
+package brand
+
+import "sync"
+
+// Memo returns f, remembering at most some answers. Shades and crests are asked for on every frame.
+func Memo[K comparable, V any](most int, f func(K) V) func(K) V {
+	var mu sync.Mutex
+	known := make(map[K]V)
+	return func(key K) V {
+		mu.Lock()
+		defer mu.Unlock()
+		v, found := known[key]
+		if !found {
+			if len(known) >= most {
+				clear(known)
+			}
+			v = f(key)
+			known[key] = v
+		}
+		return v
+	}
+}

@@ -1,0 +1,89 @@
+package plan
+
+import (
+	"cmp"
+	"encoding/base64"
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"strings"
+)
+
+// BrandLevel is the feature level of crests, of the office's colour and of colours without a name.
+const BrandLevel = 11
+
+// Colour is one of Colours, or "#rrggbb" in lower case. Programs derive shades from it, so that any is legible.
+type Colour string
+
+// Colours returns the colours that have names. Where none is set, slides have the first.
+func Colours() []Colour { return []Colour{"blue", "green", "teal", "purple", "claret", "brown"} }
+
+// Valid reports whether a plan may hold the colour.
+func (c Colour) Valid() bool { return c == "" || c.hex() || slices.Contains(Colours(), c) }
+
+func (c Colour) hex() bool {
+	return len(c) == 7 && c[0] == '#' && strings.Trim(string(c[1:]), "0123456789abcdef") == ""
+}
+
+// FeatureLevel returns the level that the colour needs, or zero.
+func (c Colour) FeatureLevel() int {
+	if c.hex() {
+		return BrandLevel
+	}
+	return 0
+}
+
+// Crest is a small PNG in base64. As a part of the plan it reaches every program, backup and office file.
+type Crest string
+
+// The limits of crests.
+const (
+	MaxCrestSide  = 512      // pixels
+	MaxCrestBytes = 36 << 10 // of the PNG
+
+	maxCrestsText = 768 << 10 // of all in a plan
+)
+
+// Valid reports whether a plan may hold the crest. It reads only the PNG's header: programs leave out
+// a crest whose pixels are damaged.
+func (c Crest) Valid() bool {
+	const header = "\x89PNG\r\n\x1a\n\x00\x00\x00\x0dIHDR"
+	if c == "" || len(c) > base64.StdEncoding.EncodedLen(MaxCrestBytes) {
+		return c == ""
+	}
+	b, err := base64.StdEncoding.DecodeString(string(c))
+	if err != nil || len(b) < len(header)+8 || string(b[:len(header)]) != header {
+		return false
+	}
+	w, h := binary.BigEndian.Uint32(b[len(header):]), binary.BigEndian.Uint32(b[len(header)+4:])
+	return min(w, h) > 0 && max(w, h) <= MaxCrestSide
+}
+
+// Fingerprint stands for the crest where changes are listed.
+func (c Crest) Fingerprint() string {
+	if c == "" {
+		return ""
+	}
+	return fmt.Sprintf("PNG %08X", crc32.ChecksumIEEE([]byte(c)))
+}
+
+// BrandOf returns a unit's colour and crest: each its own, or else the office's.
+func (p *Plan) BrandOf(id UnitID) (Colour, Crest) {
+	u, _ := p.Unit(id)
+	return cmp.Or(u.Colour, p.Colour), cmp.Or(u.Crest, p.Crest)
+}
+
+// brand checks the colour and crest under a path, which is empty or ends in a point.
+func (c *checker) brand(path string, colour Colour, crest Crest) {
+	if !colour.Valid() {
+		c.known(path+"colour", "colour", string(colour), groupOf(Colours(), func(c Colour) string { return string(c) }))
+	}
+	c.crests += len(crest)
+	switch {
+	case !crest.Valid():
+		c.bad(path+"crest", NotACrest, "the crest is not a PNG of at most %d pixels a side and %d bytes, in base64", MaxCrestSide, MaxCrestBytes)
+	case crest != "" && c.crests > maxCrestsText:
+		c.bad(path+"crest", ManyCrests, "there is no room for another crest: remove that of another unit")
+	}
+}
