@@ -139,6 +139,10 @@ var permissions = []Permission{
 	// Information screens.
 	free[signage.ReportScreen](), free[signage.AlertShown](), free[signage.ReportPlays](),
 	free[signage.LeaseSources](), free[signage.ReportSource](), free[signage.SealLink](),
+	{kind[signage.OrderRound](), []plan.Right{plan.PublishContent}, func(a permissionCheck, c Command) []need {
+		screen, _ := a.Signage.Screen(c.(signage.OrderRound).Screen)
+		return inUnits(plan.PublishContent, screen.Settings.Unit)
+	}},
 	{kind[signage.SetScreen](), []plan.Right{plan.EditDisplays}, settingScreen},
 	{kind[signage.SaveItem](), contentRights, savingItem},
 	{kind[signage.ApproveItem](), []plan.Right{plan.PublishContent}, approvingItem},

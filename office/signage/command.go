@@ -12,7 +12,7 @@ type Command interface {
 // Commands returns a zero value of each command, for decoding a log.
 func Commands() []Command {
 	return []Command{
-		ReportScreen{}, SetScreen{},
+		ReportScreen{}, SetScreen{}, OrderRound{},
 		SaveItem{}, ApproveItem{}, ReturnItem{}, WithdrawItem{}, DeleteItem{}, UndoItem{}, EndConsent{},
 		SetSource{}, RemoveSource{}, LeaseSources{}, ReportSource{}, SealLink{},
 		RaiseAlert{}, EndAlert{}, AlertShown{}, ReportPlays{},

@@ -28,6 +28,7 @@ func anyPost(t *rapid.T, now queue.Moment) signage.Post {
 	if pick(t, false, true) {
 		gallery("d")(&p)
 	}
+	p.Often, p.Seconds = pick(t, false, true), pick(t, 0, 70)
 	p.Content.Title.EN = pick(t, "", "a")
 	p.Consent = pick(t, signage.Consent{}, signage.Consent{}, signage.Consent{Record: "r", Until: soon(t, now)})
 	p.Schedule = signage.Schedule{From: pick(t, 0, soon(t, now)), Until: soon(t, now), WorkingDays: pick(t, false, false, true)}
@@ -50,6 +51,7 @@ func (s *scene) anyCommand(t *rapid.T) office.Command {
 		signage.EndConsent{Item: ref.Item, Files: []signage.File{file(pick(t, "a", "d"))}},
 		signage.ReportScreen{Machine: signage.ScreenID(alert), Panel: signage.UsualPanel},
 		signage.RaiseAlert{Alert: alert, Title: signage.Words{PL: "!"}, Audience: signage.Audience{Everywhere: true}, Minutes: 90},
+		signage.OrderRound{Screen: "foyer", Items: []signage.ItemID{ref.Item, "b", "a"}},
 		signage.EndAlert{Alert: alert}, signage.AlertShown{Machine: "foyer", Alert: alert},
 		signage.ReportPlays{Machine: "foyer", Batch: string(alert), Plays: []signage.Play{play}},
 	)

@@ -17,6 +17,7 @@ type Screen struct {
 	Panel    Panel    `json:"panel"`
 	Settings Settings `json:"settings"`
 	Batch    string   `json:"batch,omitempty"` // the last ReportPlays that was counted
+	Order    []ItemID `json:"order,omitempty"` // see OrderRound
 }
 
 // Panel is the size of a screen, and how far away its readers are.

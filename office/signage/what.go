@@ -1,8 +1,6 @@
 package signage
 
 import (
-	"cmp"
-	"slices"
 	"time"
 
 	"okienko/office/queue"
@@ -55,7 +53,7 @@ type Showing struct {
 }
 
 // What returns what a screen shows. The order is: an emergency, the queue's call, then of the items
-// whose conditions hold those of the highest rank, in turn, the newest first.
+// whose conditions hold those of the highest rank and any warnings, in the order of its Round.
 func (s *State) What(q Query) Showing {
 	r := s.rotation(q)
 	showing := Showing{Reason: r.reason, Alerts: r.alerts, Rotation: r.content.since, Until: r.until}
@@ -65,11 +63,8 @@ func (s *State) What(q Query) Showing {
 	if q.Calling {
 		showing.Reason = Call
 	}
-	var slides []Slide
+	slides := r.slides(q)
 	var round time.Duration
-	for _, c := range r.on {
-		slides = append(slides, c.slides(q)...)
-	}
 	for _, v := range slides {
 		round += v.Length
 	}
@@ -93,7 +88,7 @@ func (s *State) What(q Query) Showing {
 type rotation struct {
 	reason  Reason
 	alerts  []Alert
-	on      []candidate // newest first
+	on      []candidate // in the screen's order
 	judged  []candidate // every item
 	content window      // in which on is the same
 	until   queue.Moment
@@ -105,23 +100,24 @@ func (s *State) rotation(q Query) rotation {
 	top := -1
 	for _, item := range s.Items {
 		c := s.judge(item, q)
-		if c.verdict == Shown {
-			top = max(top, item.Live.rank())
+		if c.verdict == Shown && item.Live.rank() > top {
+			top, r.reason = item.Live.rank(), item.Live.reason()
 		}
 		r.judged = append(r.judged, c)
 	}
 	for i, c := range r.judged {
-		switch outranked := c.item.Live != nil && c.item.Live.rank() < top; {
-		case outranked && c.verdict == Shown:
+		outranked := c.item.Live != nil && c.item.Live.rank() < top
+		switch {
+		case c.verdict == Shown && outranked && !c.warns():
 			r.judged[i].verdict = Outranked
 		case c.verdict == Shown:
-			r.on, r.reason = append(r.on, c), c.item.Live.reason()
-			r.content.within(c.window)
-		case !outranked:
+			r.on = append(r.on, c)
+		}
+		if !outranked || c.item.Live.mayWarn() {
 			r.content.within(c.window)
 		}
 	}
-	slices.SortStableFunc(r.on, func(a, b candidate) int { return cmp.Compare(b.item.Switched, a.item.Switched) })
+	arrange(r.on, q.Screen.Order)
 	w := r.content
 	alerts, whole := s.alertsOn(q.Screen, &w)
 	r.alerts, r.until = alerts, w.until

@@ -78,6 +78,10 @@ var rules = []Rule{
 	without[signage.ReportScreen](ownRecord), without[signage.AlertShown](ownRecord), without[signage.ReportPlays](ownRecord),
 	ofItem[signage.SaveItem](), ofItem[signage.ApproveItem](), ofItem[signage.ReturnItem](), ofItem[signage.WithdrawItem](),
 	ofItem[signage.DeleteItem](), ofItem[signage.UndoItem](), ofItem[signage.EndConsent](),
+	of(func(o Office, c signage.OrderRound) []Fact {
+		screen, _ := o.Signage.Screen(c.Screen)
+		return []Fact{{"screen/" + string(c.Screen) + "/round", digest(screen.Order)}}
+	}),
 	of(func(o Office, c signage.SetScreen) []Fact { return screenFacts(o, c.Screen) }),
 	of(func(o Office, c signage.SetSource) []Fact { return sourceFacts(o, c.Origin.ID) }),
 	of(func(o Office, c signage.RemoveSource) []Fact { return sourceFacts(o, c.Source) }),

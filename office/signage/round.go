@@ -1,0 +1,155 @@
+package signage
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"okienko/office/queue"
+)
+
+// OftenEvery is about how long other items are shown before one that comes often returns.
+const OftenEvery = time.Minute
+
+// Turn is one item's slides, one after another.
+type Turn struct {
+	Item   ItemID
+	Slides []Slide
+	Often  bool // by the editor's wish, or as a warning in force
+	Again  bool // an extra turn of such an item
+}
+
+// Length returns how long the turn takes.
+func (t Turn) Length() (length time.Duration) {
+	for _, s := range t.Slides {
+		length += s.Length
+	}
+	return length
+}
+
+// Round is the turns that a screen repeats.
+type Round []Turn
+
+// Length returns how long it takes until the round begins again.
+func (r Round) Length() (length time.Duration) {
+	for _, t := range r {
+		length += t.Length()
+	}
+	return length
+}
+
+// Round returns the round of a screen at a moment, even if darkness or an emergency covers it.
+func (s *State) Round(q Query) Round {
+	calm := *s
+	calm.Alerts, q.Screen.Settings.Lit = nil, Schedule{}
+	return calm.rotation(q).round(q)
+}
+
+func (r rotation) round(q Query) Round {
+	var once Round
+	for _, c := range r.on {
+		once = append(once, Turn{Item: c.item.ID, Slides: c.slides(q), Often: c.item.Live.Often || len(c.data.Warnings) > 0})
+	}
+	return once.withRepeats()
+}
+
+// withRepeats spreads extra turns evenly between the other items, and never interrupts one. They
+// take at most half as long as those do.
+func (r Round) withRepeats() Round {
+	others := Round(without(r, func(t Turn) bool { return t.Often })).Length()
+	times := others / max(OftenEvery, 2*(r.Length()-others))
+	if times < 2 {
+		return r
+	}
+	gap, after := others/times, make([]Round, len(r))
+	for i, t := range r {
+		if !t.Often {
+			continue
+		}
+		t.Again = true
+		var passed time.Duration
+		for n, due := 1, gap; n < len(r); n++ {
+			at := (i + n) % len(r)
+			if r[at].Often {
+				continue
+			}
+			if passed += r[at].Length(); passed >= due && others-passed >= gap/2 {
+				after[at], due = append(after[at], t), (passed+gap/2)/gap*gap+gap
+			}
+		}
+	}
+	var all Round
+	for i, t := range r {
+		all = append(append(all, t), after[i]...)
+	}
+	return all
+}
+
+// slides returns the round's slides, beginning with the item that changed last, so that a correction
+// appears at once.
+func (r rotation) slides(q Query) (slides []Slide) {
+	if len(r.on) == 0 {
+		return nil
+	}
+	newest := slices.MaxFunc(r.on, func(a, b candidate) int { return cmp.Compare(a.item.Switched, b.item.Switched) })
+	round := r.round(q)
+	first := slices.IndexFunc(round, func(t Turn) bool { return t.Item == newest.item.ID && !t.Again })
+	for i := range round {
+		slides = append(slides, round[(first+i)%len(round)].Slides...)
+	}
+	return slides
+}
+
+// arrange sorts items into a screen's order. Those that it lacks come before, the newest first.
+func arrange(on []candidate, order []ItemID) {
+	place := make(map[ItemID]int, len(order))
+	for i, id := range order {
+		place[id] = i + 1
+	}
+	slices.SortStableFunc(on, func(a, b candidate) int {
+		return cmp.Or(cmp.Compare(place[a.item.ID], place[b.item.ID]), cmp.Compare(b.item.Switched, a.item.Switched))
+	})
+}
+
+// mayWarn reports whether a post is of a kind that no rank hides while it has something to say.
+func (p *Post) mayWarn() bool {
+	return p.Class != Fallback && (p.Content.Kind == Warnings || p.Content.Kind == Outage)
+}
+
+func (c candidate) warns() bool {
+	return c.item.Live.mayWarn() && (c.item.Live.Content.Kind == Outage || len(c.data.Warnings) > 0)
+}
+
+// OrderRound sets the order in which items take turns on a screen.
+type OrderRound struct {
+	Screen ScreenID `json:"screen"`
+	Items  []ItemID `json:"items,omitempty"` // if empty, the newest first. Unknown ones are left out
+}
+
+// Kind names the command in the log.
+func (OrderRound) Kind() string { return "order_round" }
+
+// FeatureLevel returns the level that the command needs.
+func (OrderRound) FeatureLevel() int { return ContentLevel }
+
+func (c OrderRound) apply(s *State, _ *queue.State, _ queue.Moment) *queue.Refusal {
+	screen, known := s.Screen(c.Screen)
+	if !known {
+		return refuse(UnknownScreen)
+	}
+	if len(c.Items) > MaxItems {
+		return (&checker{field: "item"}).refusal()
+	}
+	unplaced := make(map[ItemID]bool, len(s.Items))
+	for _, i := range s.Items {
+		unplaced[i.ID] = true
+	}
+	screen.Order = nil
+	for _, id := range c.Items {
+		if unplaced[id] {
+			screen.Order, unplaced[id] = append(screen.Order, id), false
+		}
+	}
+	s.Screens = put(s.Screens, screen)
+	return nil
+}
