@@ -77,6 +77,8 @@ const (
 	Fold                // heads rare fields, which the flow adds while it is On; sends Pressed
 	Stats               // cards from Rows: Text above a large End, then Detail; one with an ID sends Picked
 	Heat                // Sheet as a heat map
+	Thumbs              // Rows as pictures to pick; see thumbs.go; fills the remaining height unless Whole
+	Photos              // the Images of Rows side by side, each above its Text; a click sends Picked
 )
 
 // Block is one element of a column.
@@ -107,6 +109,9 @@ type Block struct {
 	Image   image.Image
 	Point   image.Point // on Image, in thousandths of its width and height
 	Days    []Day
+
+	Size    ThumbSize // of Thumbs and Photos
+	Movable bool      // Thumbs that can be put in order; sends Moved
 
 	Columns []Column
 	Filter  bool        // a table has a field that narrows it
@@ -160,6 +165,9 @@ type Row struct {
 	Off    bool
 	Cells  []Cell // of a Table: the columns after the first, which shows Letter or Glyph, Number and Text
 	Order  int64  // of a Table: like Cell.Order, for the first column
+
+	Image   image.Image // of Thumbs and Photos, and of a Table whose rows have a Picture
+	Picture string      // names Image in Sighted; Glyph stands in until it is drawn
 }
 
 // Line is a status or error message.

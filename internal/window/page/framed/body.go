@@ -18,8 +18,9 @@ const (
 )
 
 var (
-	inputs = []page.Kind{page.Field, page.Choice, page.Select, page.Check}
-	panels = []page.Kind{page.Table, page.Chart, page.Heat, page.Stats, page.Week} // have cards of their own
+	inputs   = []page.Kind{page.Field, page.Choice, page.Select, page.Check}
+	pictures = []page.Kind{page.Photo, page.Photos, page.Spot}
+	panels   = []page.Kind{page.Table, page.Chart, page.Heat, page.Stats, page.Week} // have cards of their own
 )
 
 func has(blocks []page.Block, kinds ...page.Kind) bool { return len(idsOf(blocks, kinds...)) > 0 }
@@ -31,7 +32,7 @@ func carded(blocks []page.Block) bool {
 		form := has(blocks, inputs...) || has(blocks, page.Facts)
 		return !has(blocks, page.Chart, page.Stats, page.Heat, page.Week) && (blocks[0].Kind == page.Lead || form && !fills && blocks[0].Kind != page.Table)
 	}
-	return len(idsOf(blocks, page.Note, page.List, page.Actions)) < len(blocks)
+	return len(idsOf(blocks, page.Note, page.List, page.Thumbs, page.Actions)) < len(blocks)
 }
 
 // body draws the blocks. Columns scroll each by itself, so that a table stays beside its form.
@@ -72,14 +73,14 @@ func (w *Window) columns(width float32, scroll bool) piece {
 	switch {
 	case len(p.Left) == 0 || len(p.Right) == 0:
 		blocks := slices.Concat(p.Left, p.Right)
-		if len(blocks) > 0 && !has(blocks, panels...) && !has(blocks, page.Photo, page.Spot) {
+		if len(blocks) > 0 && !has(blocks, panels...) && !has(blocks, pictures...) && blocks[0].Kind != page.Thumbs {
 			width = min(width, readable)
 		}
 		return abreast([]float32{width}, []piece{w.column("left", blocks, slices.Concat(left, right), width, scroll)})
 	case width < twoColumns:
 		return stack(gap, w.column("left", p.Left, left, width, false), w.column("right", p.Right, right, width, false))
 	}
-	if !has(p.Blocks(), panels...) && !has(p.Right, page.Photo, page.Spot) {
+	if !has(p.Blocks(), panels...) && !has(p.Right, pictures...) {
 		width = min(width, widestPage)
 	}
 	second := max(leastForm, float32(int((width-gap)*(1-cmp.Or(p.Share, 0.5)))))
@@ -242,6 +243,8 @@ func (w *Window) block(b page.Block, width float32, where setting) piece {
 		return w.fold(b, width)
 	case page.List:
 		return w.labelled(b, width, w.list(b, width))
+	case page.Thumbs:
+		return w.labelled(b, width, w.thumbs(b, width))
 	case page.Table:
 		return w.labelled(b, width, w.table(b, width))
 	}
@@ -262,6 +265,8 @@ func (w *Window) illustration(b page.Block, width float32) piece {
 		return w.qrCode(b, width)
 	case page.Photo, page.Spot:
 		return w.photo(b, width)
+	case page.Photos:
+		return w.photos(b, width)
 	case page.Tiles:
 		return w.tiles(b, width)
 	case page.Paper:

@@ -17,7 +17,7 @@ const (
 
 func (w *Window) labelOf(b page.Block) string {
 	switch b.Kind {
-	case page.Field, page.Choice, page.Select:
+	case page.Field, page.Choice, page.Select, page.Thumbs:
 		if !b.Bare {
 			return w.say(b.Text)
 		}
@@ -156,7 +156,7 @@ func (w *Window) entryOf(b page.Block) surface.Entry {
 			case key == surface.Down && b.Today != "":
 				w.open(b.ID)
 			case key == surface.Down && !b.Form: // from a search to what it has found
-				w.Focus(idsOf(w.page.Blocks(), page.List, page.Table)...)
+				w.Focus(idsOf(w.page.Blocks(), page.List, page.Table, page.Thumbs)...)
 			default:
 				return false
 			}

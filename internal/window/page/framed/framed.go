@@ -29,6 +29,8 @@ type Window struct {
 	search    *search
 	browsing  string    // the control that has just chosen something, and keeps the focus if the page turns
 	dismissed page.Line // by its cross
+
+	sighted, reported []string // the pictures of this drawing, and those that the flow knows of
 }
 
 type (
@@ -69,7 +71,7 @@ func New(send func(any)) *Window {
 	w := &Window{said: map[saying]string{}, tables: map[string]*table{}}
 	w.send = func(msg any) {
 		switch msg.(type) {
-		case page.Picked, page.Typed:
+		case page.Picked, page.Typed, page.Sighted:
 		default:
 			w.sent = true
 		}
@@ -139,6 +141,7 @@ func (w *Window) draw(r rect) {
 	w.notice(room, end)
 	w.drawPopup()
 	w.drawSearch()
+	w.reportSighted()
 }
 
 type saying struct {

@@ -4,7 +4,6 @@ import (
 	"image"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/canvas"
 	qrcode "github.com/skip2/go-qrcode"
 
 	"okienko/internal/ui/page"
@@ -26,7 +25,6 @@ func (w *Window) qrCode(b page.Block, width float32) piece {
 	})
 }
 
-// photo returns a picture with an edge: a light screen has none of its own.
 func (w *Window) photo(b page.Block, width float32) piece {
 	if b.Image == nil || b.Image.Bounds().Empty() {
 		return stack(0)
@@ -36,12 +34,7 @@ func (w *Window) photo(b page.Block, width float32) piece {
 	p := piece{wants: float32(int(width * aspect)), draw: func(r rect) {
 		r = r.Centre(min(r.W, r.H/aspect), r.H)
 		r.H = r.W * aspect
-		shown := kept[canvas.Image](w, "photo "+b.ID)
-		if w.Place(r.Inset(1, 1), shown); shown.Image != b.Image {
-			shown.Image = b.Image
-			shown.Refresh()
-		}
-		if w.Box(r, colour{}, w.Edge, 0); b.Kind == page.Spot {
+		if w.picture(r, b.ID, b.Image); b.Kind == page.Spot {
 			w.spot(r, b)
 		}
 	}}

@@ -81,8 +81,9 @@ func (w *Window) rows(key string, r rect, c *cursor, n int, high func(int) float
 		if by < 0 && c.top == 0 || by > 0 && c.top == most {
 			return false
 		}
-		rows := int((c.rest + by) / rowHigh)
-		c.top, c.rest = c.top+rows, c.rest+by-float32(rows*rowHigh)
+		pitch := min(high(0), 3*rowHigh) // a notch moves at least one row
+		rows := int((c.rest + by) / pitch)
+		c.top, c.rest = c.top+rows, c.rest+by-float32(rows)*pitch
 		return true
 	})
 	w.ScrollBar(key, r, float32(c.seen)/float32(n), float32(c.top)/float32(most), func(to float32) { c.top = int(to*float32(most) + 0.5) })
@@ -112,6 +113,9 @@ func (w *Window) plateWidth(letter string) float32 {
 
 // signsWidth returns the room for what stands before a row's text.
 func (w *Window) signsWidth(row page.Row) (wide float32) {
+	if row.Picture != "" {
+		return picturedWide + gap
+	}
 	if row.Letter != "" {
 		wide = w.plateWidth(row.Letter) + near
 	} else if row.Glyph != "" {

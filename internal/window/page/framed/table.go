@@ -32,7 +32,11 @@ func (w *Window) table(b page.Block, width float32) piece {
 	if len(t.texts) > 0 {
 		empty = w.word("page.no_match")
 	}
-	p := piece{wants: head + float32(len(t.texts))*rowHigh + rim, stretch: willing}
+	pitch := float32(rowHigh)
+	if len(b.Rows) > 0 && b.Rows[0].Picture != "" {
+		pitch = picturedHigh
+	}
+	p := piece{wants: head + float32(len(t.texts))*pitch + rim, stretch: willing}
 	if p.high = min(p.wants, head+(leastRows+1)*rowHigh+rim); len(t.texts) == 0 {
 		p.high = w.Height(empty, bodyType, min(room, readable/2)) + 2*margin
 	}
@@ -52,7 +56,7 @@ func (w *Window) table(b page.Block, width float32) piece {
 			w.Middle(r.Centre(min(room, readable/2), r.H), empty, bodyType.In(w.Soft).Centred())
 		}
 		anchor := area(r.X+gap, r.Y, 0, 0)
-		w.rows(b.ID, r, &t.cursor, len(t.shown), evenRows, func(place int, row rect) {
+		w.rows(b.ID, r, &t.cursor, len(t.shown), func(int) float32 { return pitch }, func(place int, row rect) {
 			w.tableRow(row, t, place, spans, row.Bottom()+1 >= r.Bottom(), state.Ringed && t.head < 0 && place == max(0, t.row))
 			if place == t.row {
 				anchor.Y, anchor.H = row.Y, row.H
@@ -210,7 +214,10 @@ func (w *Window) tableRow(r rect, t *table, place int, spans []span, last, ringe
 	r.CutLeft(gap)
 	for _, s := range spans {
 		cell := r.CutLeft(s.wide)
-		if r.CutLeft(columnGap + s.after); s.column == 0 {
+		if r.CutLeft(columnGap + s.after); s.column == 0 && row.Picture != "" {
+			w.rowPicture(cell.CutLeft(picturedWide).Inset(0, 3), id, row)
+			cell.CutLeft(gap)
+		} else if s.column == 0 {
 			w.signs(&cell, row)
 			w.warnSign(&cell, row)
 		}

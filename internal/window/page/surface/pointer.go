@@ -78,7 +78,7 @@ func (p *pointer) MouseOut() { p.moveTo(outside) }
 
 func (p *pointer) MouseMoved(e *desktop.MouseEvent) {
 	if e.Button != desktop.MouseButtonPrimary {
-		p.held = nil
+		p.release()
 	}
 	if p.held == nil {
 		p.moveTo(p.s.unscaled(e.Position))
@@ -86,6 +86,14 @@ func (p *pointer) MouseMoved(e *desktop.MouseEvent) {
 	}
 	p.held.Point(p.s.unscaled(e.Position))
 	p.s.Draw()
+}
+
+func (p *pointer) release() {
+	held := p.held
+	if p.held = nil; held != nil && held.Drop != nil {
+		held.Drop()
+		p.s.Draw()
+	}
 }
 
 const tipAfter = 500 * time.Millisecond

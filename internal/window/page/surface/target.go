@@ -20,6 +20,7 @@ type Target struct {
 	Press  func()                 // a click; also Enter or Space, unless Keys uses them
 	Double func()                 // in place of Press for the second click of two
 	Point  func(at fyne.Position) // a click or a drag
+	Drop   func()                 // the end of that
 	Menu   func(at fyne.Position) // a right click
 	Keys   func(key string) (used bool)
 	Letter func(rune)
@@ -111,7 +112,7 @@ func (c *control) MouseDown(e *desktop.MouseEvent) {
 	c.s.Draw()
 }
 
-func (c *control) MouseUp(*desktop.MouseEvent) { c.s.pointer.held = nil }
+func (c *control) MouseUp(*desktop.MouseEvent) { c.s.pointer.release() }
 
 const doubleClick = 400 * time.Millisecond
 
