@@ -157,11 +157,11 @@ var permissions = []Permission{
 		return a.changingKnownSource(c.(signage.RemoveSource).Source)
 	}},
 	{kind[signage.RaiseAlert](), []plan.Right{plan.RaiseAlerts}, func(a permissionCheck, c Command) []need {
-		return a.inAudience(plan.RaiseAlerts, c.(signage.RaiseAlert).Audience)
+		return a.alerting(c.(signage.RaiseAlert).Audience, c.(signage.RaiseAlert).Sites)
 	}},
 	{kind[signage.EndAlert](), []plan.Right{plan.RaiseAlerts}, func(a permissionCheck, c Command) []need {
 		alert, _ := a.Signage.Alert(c.(signage.EndAlert).Alert)
-		return a.inAudience(plan.RaiseAlerts, alert.Audience)
+		return a.alerting(alert.Audience, alert.Sites)
 	}},
 
 	// People. Package people has further rules on who may set which PIN.

@@ -16,6 +16,9 @@ import (
 // on printing, and giving up tickets that it issued. The web program faces the internet: it sends
 // what residents do on-line, and nothing else.
 func May(machine machines.ID, role machines.Role, c Command) bool {
+	if role == machines.Editor {
+		return editorMay(machine, c)
+	}
 	if role == machines.Web || online(c) {
 		return role == machines.Web && (online(c) || reportsItself(machine, c))
 	}

@@ -40,6 +40,31 @@ func (a permissionCheck) inAudience(r plan.Right, audience signage.Audience) []n
 	return inUnits(r, a.Signage.UnitsOf(audience)...)
 }
 
+// alerting returns the rights over an alert. The buildings of the queue are the office's own.
+func (a permissionCheck) alerting(audience signage.Audience, sites []plan.SiteID) []need {
+	needs := a.inAudience(plan.RaiseAlerts, audience)
+	if len(sites) > 0 {
+		needs = append(needs, inUnits(plan.RaiseAlerts, "")...)
+	}
+	return needs
+}
+
+// decidingFor returns the rights for a decision that only some units make, or nil.
+func decidingFor(c Command) []need {
+	var units []plan.UnitID
+	switch c := c.(type) {
+	case signage.SaveItem:
+		units = c.For.All()
+	case signage.ApproveItem:
+		units = c.For.All()
+	case signage.ReturnItem:
+		units = c.For.All()
+	case signage.WithdrawItem:
+		units = c.For.All()
+	}
+	return inUnits(plan.PublishContent, units...)
+}
+
 // hanging returns the rights to put a post of a unit on its screens.
 func (a permissionCheck) hanging(unit plan.UnitID, p *signage.Post) []need {
 	needs := inUnits(plan.PublishContent, unit)
@@ -54,9 +79,13 @@ func (a permissionCheck) item(c Command) (signage.Item, bool) {
 	return a.Signage.Item(c.(interface{ Target() signage.ItemID }).Target())
 }
 
-// inItemsUnit returns a permission that requires PublishContent in the unit of the command's item.
+// inItemsUnit returns a permission that requires PublishContent in the unit of the command's item, or
+// in those that it names.
 func inItemsUnit[C Command]() Permission {
 	return Permission{kind[C](), []plan.Right{plan.PublishContent}, func(a permissionCheck, c Command) []need {
+		if needs := decidingFor(c); needs != nil {
+			return needs
+		}
 		if item, known := a.item(c); known {
 			return inUnits(plan.PublishContent, item.Unit)
 		}
@@ -75,7 +104,7 @@ func savingItem(a permissionCheck, c Command) []need {
 	if item, known := a.item(c); known {
 		save.Unit = item.Unit
 	}
-	needs := inUnits(plan.WriteContent, save.Unit)
+	needs := append(inUnits(plan.WriteContent, save.Unit), decidingFor(c)...)
 	if save.Phase == signage.Published {
 		needs = append(needs, a.hanging(save.Unit, &save.Post)...)
 	}
@@ -83,6 +112,9 @@ func savingItem(a permissionCheck, c Command) []need {
 }
 
 func approvingItem(a permissionCheck, c Command) []need {
+	if needs := decidingFor(c); needs != nil {
+		return needs
+	}
 	if item, known := a.item(c); known {
 		return a.hanging(item.Unit, item.Post())
 	}
@@ -106,6 +138,10 @@ func undoingItem(a permissionCheck, c Command) []need {
 	switch {
 	case !known:
 		return nil
+	case item.ChangedFor != nil:
+		return inUnits(plan.PublishContent, item.ChangedFor.All()...)
+	case item.Divided() && !reflect.DeepEqual(item.Hanging(), item.Before.Hanging()):
+		return inUnits(plan.PublishContent, append(a.Signage.UndoReaches(&a.Queue.Plan, item), item.Unit)...)
 	case !reflect.DeepEqual(item.Live, item.Before.Live):
 		return a.hanging(item.Unit, item.Before.Live)
 	case a.Queue.Plan.MayInUnit(a.by, plan.PublishContent, item.Unit):

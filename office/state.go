@@ -111,6 +111,9 @@ func (s *State) authorize(e Envelope, at queue.Moment) *queue.Refusal {
 	if r := s.checkDemotion(e.Command); r != nil {
 		return r
 	}
+	if r := s.checkEditor(e); r != nil {
+		return r
+	}
 	if r := checkOrigin(e); r != nil {
 		return r
 	}

@@ -115,7 +115,7 @@ func (c InviteMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.R
 		return nil, wrongField("secret")
 	case !i.Role.known():
 		return nil, wrongField("role")
-	case i.Role == Web && i.Keeps:
+	case i.Role.Confined() && i.Keeps:
 		return nil, wrongField("keeps")
 	case !i.Place.Fits(i.Role):
 		return nil, wrongField("place")

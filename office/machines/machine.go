@@ -16,16 +16,29 @@ const (
 	Hall  Role = "hall"  // shows calls
 	Admin Role = "admin" // the office manager's computer
 	Web   Role = "web"   // serves the public pages; it gets neither the log nor the state
+
+	Editor Role = "editor" // edits content; it gets only that part of the state
 )
 
-// Roles lists the roles of the machines that follow the log: all but Web.
+// Roles lists the roles of the machines that follow the log: all but Web and Editor.
 func Roles() []Role { return []Role{Kiosk, Desk, Hall, Admin} }
 
-func (r Role) known() bool { return r == Kiosk || r == Desk || r == Hall || r == Admin || r == Web }
+// Confined reports whether machines with this role get no log, and so can never be members.
+func (r Role) Confined() bool { return r == Web || r == Editor }
+
+// FeatureLevel returns the level that the role needs, or zero.
+func (r Role) FeatureLevel() int {
+	if r == Editor {
+		return 11
+	}
+	return 0
+}
+
+func (r Role) known() bool { return r == Kiosk || r == Desk || r == Hall || r == Admin || r.Confined() }
 
 // Trusted reports whether machines with this role can be trusted. Kiosks and the web program cannot,
-// because the public reaches them. Whether one machine is, Machine.Trusted says.
-func (r Role) Trusted() bool { return r.known() && r != Kiosk && r != Web }
+// because the public reaches them, nor can an editor's computer. Whether one machine is, Machine.Trusted says.
+func (r Role) Trusted() bool { return r.known() && r != Kiosk && !r.Confined() }
 
 // Machine is one computer of the office. Its slices are replaced, never modified, so copies are
 // safe to retain.
@@ -84,7 +97,7 @@ func (m Machine) invalidField() string {
 		return "id"
 	case !m.Role.known():
 		return "role"
-	case m.Role == Web && m.Keeps:
+	case m.Role.Confined() && m.Keeps:
 		return "keeps"
 	case !m.Place.Fits(m.Role) || len(m.Exposed) > maxName:
 		return "place"

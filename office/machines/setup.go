@@ -18,6 +18,8 @@ type Setup struct {
 	Desk     int    `json:"desk,omitempty"` // the number that it hangs over
 	Unit     string `json:"unit,omitempty"`
 	Diagonal int    `json:"diagonal,omitempty"` // tenths of an inch
+
+	Distance int `json:"distance,omitempty" level:"11"` // millimetres
 }
 
 // ReportSetup records a machine's own set-up.
@@ -36,7 +38,7 @@ func (c ReportSetup) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.Refu
 	if _, refusal := s.present(v.Machine); refusal != nil {
 		return nil, refusal
 	}
-	if len(v.Printer) > maxPrinter || max(len(v.Kiosk), len(v.Hall), len(v.Layout), len(v.Unit)) > maxName || min(v.Paper, v.Desk, v.Diagonal) < 0 {
+	if len(v.Printer) > maxPrinter || max(len(v.Kiosk), len(v.Hall), len(v.Layout), len(v.Unit)) > maxName || min(v.Paper, v.Desk, v.Diagonal, v.Distance) < 0 {
 		return nil, wrongField("setup")
 	}
 	s.putSetup(v)

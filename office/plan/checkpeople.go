@@ -88,7 +88,9 @@ func (c *checker) grant(path string, g Grant, roles group) {
 		c.known(indexed(path+".departments", i), "department", string(d), c.departmentIDs)
 	}
 	for i, u := range g.Units {
-		c.known(indexed(path+".units", i), "unit", string(u), c.unitIDs)
+		if u != "" { // the office itself
+			c.known(indexed(path+".units", i), "unit", string(u), c.unitIDs)
+		}
 	}
 }
 

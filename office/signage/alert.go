@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -31,6 +32,9 @@ type Alert struct {
 	Lit      []Lit        `json:"lit,omitempty"`
 	Settled  bool         `json:"settled,omitempty"` // it was over when a screen was added or moved, and Missed is final
 	Missed   []ScreenID   `json:"missed,omitempty"`
+
+	Sites    []plan.SiteID `json:"sites,omitempty"`     // as in RaiseAlert
+	AllClear bool          `json:"all_clear,omitempty"` // it says that another is over
 }
 
 // Lit records that a screen has shown an alert.
@@ -51,6 +55,13 @@ const (
 
 // StopsCalls reports whether nobody is to be called to a desk while the alert is in force, as in an evacuation.
 func (a Alert) StopsCalls() bool { return a.Source == "" && a.Level == Red }
+
+// UntilEnded reports whether the alert is meant to last until somebody ends it. MaxAlertTime then only
+// frees a screen that has lost the office.
+func (a Alert) UntilEnded() bool { return a.Source == "" && a.Until.Since(a.From) >= MaxAlertTime }
+
+// TellsEnd reports whether the public may be told Until. Nobody knows when a danger will be over.
+func (a Alert) TellsEnd() bool { return !a.StopsCalls() && !a.UntilEnded() && !a.AllClear }
 
 // HasLit reports whether a screen has shown the alert.
 func (a Alert) HasLit(id ScreenID) bool {
@@ -81,6 +92,7 @@ func (s *State) putScreen(screen Screen, q *queue.State, now queue.Moment) {
 		a.Settled = true
 		s.Alerts = put(s.Alerts, a)
 	}
+	screen.Panel.Distance = cmp.Or(screen.Settings.Distance, screen.Panel.Distance)
 	s.Screens = put(s.Screens, screen)
 }
 
@@ -88,10 +100,13 @@ func (s *State) putScreen(screen Screen, q *queue.State, now queue.Moment) {
 // want the whole screen.
 func (s *State) alertsOn(screen Screen, w *window) (alerts []Alert, whole int) {
 	var bands []Alert
-	for _, a := range s.Alerts {
+	inForce := without(s.Alerts, func(a Alert) bool {
+		return !a.Audience.Includes(screen) || w.passed(earlier(a.Until, a.Ended)) || !w.passed(a.From)
+	})
+	for i, a := range inForce {
 		switch {
-		case !a.Audience.Includes(screen) || w.passed(earlier(a.Until, a.Ended)) || !w.passed(a.From):
-		case a.Source != "" && w.passed(a.From.Add(warningFills)):
+		case contradicted(inForce, i):
+		case a.Source != "" && w.passed(a.From.Add(warningFills)), a.AllClear && w.passed(a.From.Add(allClearFills)):
 			bands = append(bands, a)
 		default:
 			alerts = append(alerts, a)
@@ -171,6 +186,9 @@ type RaiseAlert struct {
 	Sound    bool     `json:"sound,omitempty"`
 	Audience Audience `json:"audience"`
 	Minutes  int      `json:"minutes"`
+
+	// Sites are the buildings whose kiosks and desks it concerns. If empty, they follow from the audience.
+	Sites []plan.SiteID `json:"sites,omitempty" level:"11"`
 }
 
 // Kind names the command in the log.
@@ -186,28 +204,41 @@ func (c RaiseAlert) apply(s *State, q *queue.State, now queue.Moment) *queue.Ref
 	}
 	a := Alert{
 		ID: c.Alert, Title: c.Title, Text: c.Text, Level: c.Level, Drill: c.Drill, Sound: c.Sound, Audience: c.Audience,
-		From: now, Until: now.Add(time.Duration(c.Minutes) * time.Minute), By: q.By.Person,
+		From: now, Until: now.Add(time.Duration(c.Minutes) * time.Minute), By: q.By.Person, Sites: c.Sites,
 	}
 	if !s.addAlert(a, now) {
 		return refuse(SignageFull, "limit", strconv.Itoa(MaxAlerts))
+	}
+	if a.StopsCalls() {
+		s.endAllClears(now)
 	}
 	return nil
 }
 
 // EndAlert ends an alert before its time.
 type EndAlert struct {
-	Alert AlertID `json:"alert"`
+	Alert    AlertID  `json:"alert"`
+	AllClear AllClear `json:"all_clear,omitzero" level:"11"`
 }
 
 // Kind names the command in the log.
 func (EndAlert) Kind() string { return "end_alert" }
 
-func (c EndAlert) apply(s *State, _ *queue.State, now queue.Moment) *queue.Refusal {
+func (c EndAlert) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
 	a, known := s.Alert(c.Alert)
 	if !known {
 		return refuse(UnknownAlert)
 	}
+	var k checker
+	k.words("title", c.AllClear.Title, MaxTitle)
+	k.words("text", c.AllClear.Text, MaxText)
+	if r := k.refusal(); r != nil {
+		return r
+	}
 	s.endAlert(a, now)
+	if c.AllClear.Title.PL != "" && !a.isOver(now) && !a.AllClear {
+		s.giveAllClear(a, c.AllClear, q.By.Person, now)
+	}
 	return nil
 }
 

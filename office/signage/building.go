@@ -1,6 +1,7 @@
 package signage
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/office/plan"
@@ -10,9 +11,17 @@ import (
 // StoppingAt returns the alerts that stop the queue in a building, the most urgent first. Kiosks
 // belong to no unit, so they follow the units that are under the same roof.
 func (s *State) StoppingAt(p *plan.Plan, site plan.SiteID, now queue.Moment) []Alert {
-	alerts := without(s.Alerts, func(a Alert) bool { return !a.StopsCalls() || a.isOver(now) || !s.covers(a.Audience, p, site) })
+	alerts := without(s.Alerts, func(a Alert) bool { return !a.StopsCalls() || a.isOver(now) || !s.Concerns(a, p, site) })
 	slices.SortStableFunc(alerts, byUrgency)
 	return alerts
+}
+
+// Concerns reports whether an alert is meant for a building of the queue.
+func (s *State) Concerns(a Alert, p *plan.Plan, site plan.SiteID) bool {
+	if len(a.Sites) > 0 {
+		return site == "" || slices.Contains(a.Sites, site)
+	}
+	return s.covers(a.Audience, p, site)
 }
 
 // covers reports whether an audience has a screen in a building, or would have if one hung there.
@@ -27,8 +36,9 @@ func (s *State) covers(a Audience, p *plan.Plan, site plan.SiteID) bool {
 		}
 	}
 	return slices.ContainsFunc(screens, func(v Screen) bool {
-		if unit, _ := p.Unit(v.Settings.Unit); unit.Site != "" {
-			return unit.Site == site || site == ""
+		unit, _ := p.Unit(v.Settings.Unit)
+		if own := cmp.Or(v.Settings.Site, unit.Site); own != "" {
+			return own == site || site == ""
 		}
 		return v.Settings.Unit == "" || v.Settings.Layout != ContentAlone // it may hang in any building of the queue
 	})

@@ -304,6 +304,7 @@ func (k *checker) raised(c RaiseAlert) {
 	k.words("text", c.Text, MaxText)
 	k.between("level", int(c.Level), int(Advice), int(Red))
 	k.audience(c.Audience)
-	k.that("audience", !c.Audience.nobody())
+	k.that("audience", !c.Audience.nobody() || len(c.Sites) > 0)
+	ids(k, "audience", c.Sites)
 	k.between("minutes", c.Minutes, 1, int(MaxAlertTime/time.Minute))
 }

@@ -40,7 +40,7 @@ func (p *Post) has(f File) bool {
 // publishedUnderConsent returns the files of the editions that have hung under a consent.
 func (i Item) publishedUnderConsent() (files []File) {
 	for _, p := range i.posts() {
-		if p.Consent.Until != 0 && (p == i.Live || i.Before != nil && p == i.Before.Live) {
+		if p.Consent.Until != 0 && (slices.Contains(i.Hanging(), p) || i.Before != nil && slices.Contains(i.Before.Hanging(), p)) {
 			files = append(files, p.Content.Files()...)
 		}
 	}
@@ -93,12 +93,17 @@ func (s *State) erase(e erasure, now queue.Moment) {
 			continue
 		}
 		if slices.ContainsFunc(i.posts(), func(p *Post) bool { return e.leaves(i, p) != p }) {
-			if live != i.Live {
+			hanging := i.Hanging()
+			for n, p := range hanging {
+				hanging[n] = e.leaves(i, p)
+			}
+			if !slices.Equal(hanging, i.Hanging()) {
 				i.Switched = now
 			}
-			if i.Live, i.Draft = live, draft; draft == nil {
-				i.Version = Version{Phase: Published, Live: live}
+			if i.Draft = draft; draft == nil {
+				i.Version = Version{Phase: Published}
 			}
+			i.Version = i.hanging(without(hanging, func(p *Post) bool { return p == nil }))
 			same := i.Version
 			i.Before, i.Revision = &same, i.Revision+1
 		}
@@ -120,8 +125,11 @@ func (s *State) endangered(id ItemID, p *Post) (victim Item, found bool) {
 	if ends == was {
 		sooner = without(sooner, func(f File) bool { return slices.Contains(files, f) })
 	}
+	loses := func(p *Post) bool {
+		return earlier(p.Consent.Until, ends) != p.Consent.Until && slices.ContainsFunc(sooner, p.has)
+	}
 	for _, i := range s.Items {
-		if i.ID != id && i.Live != nil && earlier(i.Live.Consent.Until, ends) != i.Live.Consent.Until && slices.ContainsFunc(sooner, i.Live.has) {
+		if i.ID != id && slices.ContainsFunc(i.Hanging(), loses) {
 			return i, true
 		}
 	}

@@ -2,6 +2,7 @@ package signage
 
 import (
 	"reflect"
+	"slices"
 	"strconv"
 
 	"okienko/office/plan"
@@ -38,15 +39,24 @@ func (s *State) edit(r Ref, q *queue.State, now queue.Moment, change func(Item) 
 	return nil
 }
 
+// editFor is edit by some units for their own screens. They may undo it.
+func (s *State) editFor(units []plan.UnitID, r Ref, q *queue.State, now queue.Moment, change func(Item) (Version, bool)) *queue.Refusal {
+	refusal := s.edit(r, q, now, change)
+	if refusal == nil {
+		s.Items[index(s.Items, r.Item)].ChangedFor = ListOf(without(q.Plan.UnitIDs(), func(u plan.UnitID) bool { return !slices.Contains(units, u) })...)
+	}
+	return refusal
+}
+
 func (s *State) store(item Item, next Version, q *queue.State, now queue.Moment) {
-	if !reflect.DeepEqual(item.Live, next.Live) {
+	if !reflect.DeepEqual(item.Hanging(), next.Hanging()) {
 		item.Switched = now
 	}
 	before := item.Version
 	if item.Revision == 0 {
 		before = Version{Phase: Draft, Draft: next.Post()}
 	}
-	item.Version, item.Before = next, &before
+	item.Version, item.Before, item.ChangedFor = next, &before, nil
 	item.Revision, item.Changed, item.By = item.Revision+1, now, q.By.Person
 	s.Items = put(s.Items, item)
 }
@@ -57,6 +67,8 @@ type SaveItem struct {
 	Unit  plan.UnitID `json:"unit,omitempty"` // of a new item; it never changes
 	Post  Post        `json:"post"`
 	Phase Phase       `json:"phase"` // Draft, Submitted or Published
+
+	For *List[plan.UnitID] `json:"for,omitempty" level:"11"` // the units for which the sender approves what they submit
 }
 
 // Kind names the command in the log.
@@ -70,7 +82,11 @@ func (c SaveItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refus
 		if c.Phase == Published {
 			return Version{Phase: Published, Live: &c.Post}, true
 		}
-		return Version{Phase: c.Phase, Live: item.Live, Draft: &c.Post}, true
+		item.Version = Version{Phase: c.Phase, Live: item.Live, Earlier: item.Earlier, Draft: &c.Post}
+		if len(c.For.All()) > 0 {
+			return s.approvedFor(&q.Plan, item, c.For.All())
+		}
+		return item.Version, true
 	}
 	if _, known := s.Item(c.Item); known || c.Revision != 0 {
 		return s.edit(c.Ref, q, now, saved)
@@ -79,7 +95,10 @@ func (c SaveItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refus
 		return refuse(SignageFull, "limit", strconv.Itoa(MaxItems))
 	}
 	item := Item{ID: c.Item, Unit: c.Unit}
-	first, _ := saved(item)
+	first, allowed := saved(item)
+	if !allowed {
+		return refuse(WrongPhase)
+	}
 	s.store(item, first, q, now)
 	return nil
 }
@@ -89,6 +108,7 @@ func (c SaveItem) check(s *State, q *queue.State, now queue.Moment) *queue.Refus
 	k.id("item", string(c.Item))
 	k.that("unit", c.Revision != 0 || q.Plan.HasUnit(c.Unit))
 	k.that("phase", c.Phase == Draft || c.Phase == Submitted || c.Phase == Published)
+	k.that("phase", len(c.For.All()) == 0 || c.Phase == Submitted)
 	k.post(c.Post)
 	if c.Phase != Draft {
 		k.complete(c.Post)
@@ -111,21 +131,29 @@ func (c SaveItem) check(s *State, q *queue.State, now queue.Moment) *queue.Refus
 }
 
 // ApproveItem publishes a submitted edition, or a withdrawn one again.
-type ApproveItem struct{ Ref }
+type ApproveItem struct {
+	Ref
+	For *List[plan.UnitID] `json:"for,omitempty" level:"11"` // if set, only for the screens of these units
+}
 
 // Kind names the command in the log.
 func (ApproveItem) Kind() string { return "approve_item" }
 
 func (c ApproveItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
-	return s.edit(c.Ref, q, now, func(i Item) (Version, bool) {
-		return Version{Phase: Published, Live: i.Draft}, (i.Phase == Submitted || i.Phase == Withdrawn) && i.Draft.Missing() == ""
+	return s.editFor(c.For.All(), c.Ref, q, now, func(i Item) (Version, bool) {
+		ready := (i.Phase == Submitted || i.Phase == Withdrawn) && i.Draft.Missing() == ""
+		if ready && len(c.For.All()) > 0 {
+			return s.approvedFor(&q.Plan, i, c.For.All())
+		}
+		return Version{Phase: Published, Live: i.Draft}, ready
 	})
 }
 
-// ReturnItem sends a submitted edition back to its author.
+// ReturnItem sends a submitted edition back to its author. It stays where it has been approved.
 type ReturnItem struct {
 	Ref
-	Note string `json:"note"`
+	Note string             `json:"note"`
+	For  *List[plan.UnitID] `json:"for,omitempty" level:"11"` // the awaited units that return it; if empty, the item's own
 }
 
 // Kind names the command in the log.
@@ -138,19 +166,27 @@ func (c ReturnItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Ref
 	if r := k.refusal(); r != nil {
 		return r
 	}
-	return s.edit(c.Ref, q, now, func(i Item) (Version, bool) {
-		return Version{Phase: Returned, Live: i.Live, Draft: i.Draft, Note: c.Note}, i.Phase == Submitted
+	return s.editFor(c.For.All(), c.Ref, q, now, func(i Item) (Version, bool) {
+		v := i.Version
+		v.Phase, v.Note = Returned, c.Note
+		return v, i.Phase == Submitted && len(except(c.For.All(), s.Awaited(&q.Plan, i))) == 0
 	})
 }
 
 // WithdrawItem takes an item off all screens.
-type WithdrawItem struct{ Ref }
+type WithdrawItem struct {
+	Ref
+	For *List[plan.UnitID] `json:"for,omitempty" level:"11"` // if set, only off those of these units
+}
 
 // Kind names the command in the log.
 func (WithdrawItem) Kind() string { return "withdraw_item" }
 
 func (c WithdrawItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
-	return s.edit(c.Ref, q, now, func(i Item) (Version, bool) {
+	return s.editFor(c.For.All(), c.Ref, q, now, func(i Item) (Version, bool) {
+		if len(c.For.All()) > 0 {
+			return s.withdrawnFrom(&q.Plan, i, c.For.All())
+		}
 		return Version{Phase: Withdrawn, Draft: i.Post()}, i.Live != nil
 	})
 }
@@ -174,5 +210,6 @@ type UndoItem struct{ Ref }
 func (UndoItem) Kind() string { return "undo_item" }
 
 func (c UndoItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
-	return s.edit(c.Ref, q, now, func(i Item) (Version, bool) { return *i.Before, true })
+	item, _ := s.Item(c.Item)
+	return s.editFor(item.ChangedFor.All(), c.Ref, q, now, func(i Item) (Version, bool) { return *i.Before, true })
 }

@@ -70,7 +70,11 @@ func (s *State) FilesFor(screen Screen, now queue.Moment) []File {
 
 // coming returns the published items for a screen that have not ended, by their beginning.
 func (s *State) coming(screen Screen, now queue.Moment) []Item {
-	items := without(s.Items, func(i Item) bool {
+	items := slices.Clone(s.Items)
+	for n, i := range items {
+		items[n] = i.On(screen)
+	}
+	items = without(items, func(i Item) bool {
 		if i.Live == nil || screen.Settings.Layout == QueueAlone || !i.Live.Audience.Includes(screen) {
 			return true
 		}

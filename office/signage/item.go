@@ -105,6 +105,8 @@ type Item struct {
 	Changed  queue.Moment `json:"changed"`
 	By       string       `json:"by,omitempty"`       // who changed it last, if sign-in is in use
 	Switched queue.Moment `json:"switched,omitempty"` // when Live last changed
+
+	ChangedFor *List[plan.UnitID] `json:"changed_for,omitempty"` // the units that made the last change, if it was only theirs
 }
 
 // Version is the part of an item that undo restores.
@@ -113,6 +115,10 @@ type Version struct {
 	Live  *Post  `json:"live,omitempty"`  // what screens show
 	Draft *Post  `json:"draft,omitempty"` // the newest edition, unless that is Live
 	Note  string `json:"note,omitempty"`  // why it was returned
+
+	// Each unit approves for its own screens. Until all have, the audience of Live is narrowed to those that did.
+	Approved *List[plan.UnitID] `json:"approved,omitempty"` // the units that have approved Draft
+	Earlier  *List[*Post]       `json:"earlier,omitempty"`  // older editions that still hang in other units; only beside Live
 }
 
 // Post returns the newest edition, which must not be modified.
@@ -125,9 +131,9 @@ func (v Version) Post() *Post {
 
 // posts returns all editions that the item holds.
 func (i Item) posts() []*Post {
-	all := []*Post{i.Live, i.Draft}
+	all := append(i.Hanging(), i.Draft)
 	if i.Before != nil {
-		all = append(all, i.Before.Live, i.Before.Draft)
+		all = append(append(all, i.Before.Hanging()...), i.Before.Draft)
 	}
 	return without(all, func(p *Post) bool { return p == nil })
 }

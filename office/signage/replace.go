@@ -44,8 +44,12 @@ func (a Audience) moved(old, next ScreenID) Audience {
 }
 
 func (v Version) moved(old, next ScreenID) Version {
-	v.Live, v.Draft = v.Live.moved(old, next), v.Draft.moved(old, next)
-	return v
+	posts := v.Hanging()
+	for n, p := range posts {
+		posts[n] = p.moved(old, next)
+	}
+	v.Draft = v.Draft.moved(old, next)
+	return v.hanging(posts)
 }
 
 // moved returns a copy of p, or p itself if it does not name the old screen.

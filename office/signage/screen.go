@@ -31,6 +31,9 @@ type Panel struct {
 // UsualPanel is a 55-inch screen read from five metres, for previews in an office that has none yet.
 var UsualPanel = Panel{Width: 1920, Height: 1080, Diagonal: 1397, Distance: 5000}
 
+// Distances returns the viewing distances on offer, in millimetres: near, middle and far.
+func Distances() []int { return []int{2000, UsualPanel.Distance, 8000} }
+
 // Portrait reports whether the screen hangs upright.
 func (p Panel) Portrait() bool { return p.Height > p.Width }
 
@@ -72,6 +75,9 @@ type Settings struct {
 	Volume     int         `json:"volume,omitempty"`     // of films, per cent; 0 is silent
 	Contrast   bool        `json:"contrast,omitempty"`
 	Still      bool        `json:"still,omitempty"` // slides change without fading
+
+	Distance int         `json:"distance,omitempty" level:"11"` // millimetres; if set, it replaces the one that the screen reports
+	Site     plan.SiteID `json:"site,omitempty" level:"11"`     // its building, where neither its hall nor its unit tells
 }
 
 // Zone returns the size of the area for content, in pixels.
@@ -180,6 +186,8 @@ func (c SetScreen) apply(s *State, q *queue.State, now queue.Moment) *queue.Refu
 	}
 	var k checker
 	k.that("unit", q.Plan.HasUnit(c.Settings.Unit))
+	k.between("distance", c.Settings.Distance, 0, 1_000_000)
+	k.text("site", string(c.Settings.Site), maxID)
 	k.settings(c.Settings)
 	if r := k.refusal(); r != nil {
 		return r

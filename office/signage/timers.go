@@ -70,10 +70,15 @@ func (i Item) forgotten() queue.Moment {
 		return i.Changed.Add(keepDeleted)
 	case i.Live == nil:
 		return max(i.Changed, i.Draft.Schedule.Until).Add(keepEnded)
-	case i.Live.Schedule.Until != 0:
-		return max(i.Changed, i.Live.Schedule.Until).Add(keepEnded)
 	}
-	return 0
+	last := i.Changed
+	for _, p := range i.Hanging() {
+		if p.Schedule.Until == 0 {
+			return 0
+		}
+		last = max(last, p.Schedule.Until)
+	}
+	return last.Add(keepEnded)
 }
 
 func (a Alert) forgotten() queue.Moment { return a.Until.Add(keepAlerts) }

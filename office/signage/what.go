@@ -100,8 +100,8 @@ func (s *State) rotation(q Query) rotation {
 	top := -1
 	for _, item := range s.Items {
 		c := s.judge(item, q)
-		if c.verdict == Shown && item.Live.rank() > top {
-			top, r.reason = item.Live.rank(), item.Live.reason()
+		if c.verdict == Shown && c.item.Live.rank() > top {
+			top, r.reason = c.item.Live.rank(), c.item.Live.reason()
 		}
 		r.judged = append(r.judged, c)
 	}

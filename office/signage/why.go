@@ -45,14 +45,14 @@ type candidate struct {
 
 // judge tests the conditions of an item, but not its rank.
 func (s *State) judge(item Item, q Query) candidate {
-	c := candidate{item: item, window: windowAt(q.At)}
+	c := candidate{item: item.On(q.Screen), window: windowAt(q.At)}
 	c.verdict = s.test(&c, q)
 	return c
 }
 
 func (s *State) test(c *candidate, q Query) Verdict {
 	p, w := c.item.Live, &c.window
-	hung := c.item.Before != nil && c.item.Before.Live != nil && c.item.Before.Live.Audience.Includes(q.Screen)
+	hung := c.item.Before != nil && c.item.Before.HangsOn(q.Screen)
 	hangs := p != nil && p.Audience.Includes(q.Screen)
 	if hung || hangs {
 		w.passed(c.item.Switched)

@@ -26,9 +26,13 @@ func itemFacts(o Office, id signage.ItemID) []Fact {
 func screenFacts(o Office, id signage.ScreenID) []Fact {
 	screen, _ := o.Signage.Screen(id)
 	s, path := screen.Settings, "screen/"+string(id)
+	more := []any{s.Tags, s.Variants, s.Lit, s.Contrast, s.Still}
+	if s.Distance != 0 || s.Site != "" { // older logs keep their digests
+		more = append(more, s.Distance, s.Site)
+	}
 	return []Fact{
 		{path + "/unit", string(s.Unit)}, {path + "/layout", string(s.Layout)}, {path + "/brightness", number(s.Brightness)},
-		{path + "/volume", number(s.Volume)}, {path + "/more", digest([]any{s.Tags, s.Variants, s.Lit, s.Contrast, s.Still})},
+		{path + "/volume", number(s.Volume)}, {path + "/more", digest(more)},
 	}
 }
 

@@ -44,10 +44,9 @@ func (m Model) stockOf(s *office.State) *Stock {
 
 // itemsOn also keeps the items that have left the screen, because the rotation began anew when they did.
 func itemsOn(screen signage.Screen, all []signage.Item) (items []signage.Item) {
-	hangs := func(p *signage.Post) bool { return p != nil && p.Audience.Includes(screen) }
 	for _, i := range all {
-		if hangs(i.Live) || i.Before != nil && hangs(i.Before.Live) {
-			items = append(items, i)
+		if i.HangsOn(screen) || i.Before != nil && i.Before.HangsOn(screen) {
+			items = append(items, i.On(screen))
 		}
 	}
 	return items

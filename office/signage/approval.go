@@ -1,0 +1,138 @@
+package signage
+
+import (
+	"reflect"
+	"slices"
+
+	"okienko/office/plan"
+)
+
+// Hanging returns the editions that screens show, the newest first.
+func (v Version) Hanging() []*Post {
+	if v.Live == nil {
+		return nil
+	}
+	return append([]*Post{v.Live}, v.Earlier.All()...)
+}
+
+// On returns the item as one screen has it: Live is the edition that hangs there, if any does.
+func (i Item) On(screen Screen) Item {
+	if n := slices.IndexFunc(i.Earlier.All(), func(p *Post) bool { return p.Audience.Includes(screen) }); n >= 0 && !i.Live.Audience.Includes(screen) {
+		i.Live = i.Earlier.All()[n]
+	}
+	return i
+}
+
+// HangsOn reports whether an edition is published for a screen.
+func (v Version) HangsOn(screen Screen) bool {
+	there := func(p *Post) bool { return p != nil && p.Audience.Includes(screen) }
+	return there(v.Live) || slices.ContainsFunc(v.Earlier.All(), there)
+}
+
+// UnitsShowing returns the units that posts name, or in which they reach a screen with room for content.
+func (s *State) UnitsShowing(p *plan.Plan, posts ...*Post) []plan.UnitID {
+	return without(p.UnitIDs(), func(u plan.UnitID) bool {
+		return !slices.ContainsFunc(posts, func(post *Post) bool {
+			a := post.Audience
+			return slices.Contains(a.Units, u) || slices.ContainsFunc(s.Screens, func(v Screen) bool {
+				return v.Settings.Unit == u && (slices.Contains(a.Screens, v.ID) || v.Settings.Layout != QueueAlone && a.Includes(v))
+			})
+		})
+	})
+}
+
+// Awaited returns the units that have yet to approve an item's draft: those whose screens it would change.
+func (s *State) Awaited(p *plan.Plan, i Item) []plan.UnitID {
+	if i.Draft == nil {
+		return nil
+	}
+	units := s.undecided(p, i)
+	if (len(units) == 0 || i.AwaitsOwner()) && !slices.Contains(units, i.Unit) {
+		units = append(units, i.Unit)
+	}
+	return units
+}
+
+func (s *State) undecided(p *plan.Plan, i Item) []plan.UnitID {
+	return except(s.UnitsShowing(p, append(i.Hanging(), i.Draft)...), i.Approved.All())
+}
+
+// AwaitsOwner reports whether other units cannot approve before the item's own has: it has withdrawn the
+// item, or it answers for a consent.
+func (i Item) AwaitsOwner() bool {
+	return (i.Phase == Withdrawn || i.consentEnds() != 0) && !slices.Contains(i.Approved.All(), i.Unit)
+}
+
+// approvedFor hangs an item's draft in some more units. The others keep what they have.
+func (s *State) approvedFor(p *plan.Plan, i Item, units []plan.UnitID) (v Version, allowed bool) {
+	if len(except(units, s.Awaited(p, i))) > 0 || i.AwaitsOwner() && !slices.Contains(units, i.Unit) {
+		return v, false
+	}
+	others := except(p.UnitIDs(), slices.Concat(i.Approved.All(), units))
+	i.Approved = ListOf(except(p.UnitIDs(), others)...)
+	approved := s.outside(p, others, i.Draft)
+	switch {
+	case len(s.undecided(p, i)) > 0:
+		v = Version{Phase: Submitted, Draft: i.Draft, Approved: i.Approved}
+		return v.hanging(append(approved, s.outside(p, i.Approved.All(), i.Hanging()...)...)), true
+	case len(approved) == 0: // its screens have been removed
+		return v, false
+	}
+	return Version{Phase: Published, Live: approved[0]}, true
+}
+
+// withdrawnFrom takes an item off the screens of some units.
+func (s *State) withdrawnFrom(p *plan.Plan, i Item, units []plan.UnitID) (v Version, allowed bool) {
+	v = i.hanging(s.outside(p, units, i.Hanging()...))
+	if v.Approved = ListOf(except(v.Approved.All(), units)...); v.Post() == nil {
+		v = Version{Phase: Withdrawn, Draft: i.Live}
+	}
+	return v, len(except(units, s.UnitsShowing(p, i.Hanging()...))) == 0
+}
+
+// hanging returns v with these editions on the screens.
+func (v Version) hanging(posts []*Post) Version {
+	v.Live, v.Earlier = nil, nil
+	if len(posts) > 0 {
+		v.Live, v.Earlier = posts[0], ListOf(posts[1:]...)
+	}
+	return v
+}
+
+// outside returns copies of posts that reach no screen of these units. One that is left with nobody is dropped.
+func (s *State) outside(p *plan.Plan, units []plan.UnitID, posts ...*Post) (rest []*Post) {
+	for _, post := range posts {
+		narrowed := *post
+		a := &narrowed.Audience
+		if a.Everywhere && len(units) > 0 {
+			a.Everywhere, a.Units = false, p.UnitIDs()
+		}
+		a.Units = without(a.Units, func(u plan.UnitID) bool { return !p.HasUnit(u) || slices.Contains(units, u) })
+		a.Screens = without(a.Screens, func(id ScreenID) bool {
+			screen, known := s.Screen(id)
+			return !known || slices.Contains(units, screen.Settings.Unit)
+		})
+		if !a.nobody() {
+			rest = append(rest, &narrowed)
+		}
+	}
+	return rest
+}
+
+func except(units, these []plan.UnitID) []plan.UnitID {
+	return without(units, func(u plan.UnitID) bool { return slices.Contains(these, u) })
+}
+
+// UndoReaches returns the units in which undo would hang something else than hangs now.
+func (s *State) UndoReaches(p *plan.Plan, i Item) []plan.UnitID {
+	return without(p.UnitIDs(), func(u plan.UnitID) bool {
+		others := except(p.UnitIDs(), []plan.UnitID{u})
+		before := s.outside(p, others, i.Before.Hanging()...)
+		return len(before) == 0 || reflect.DeepEqual(before, s.outside(p, others, i.Hanging()...))
+	})
+}
+
+// Divided reports whether units differ about the item, or did before its last change.
+func (i Item) Divided() bool {
+	return i.Approved != nil || i.Earlier != nil || i.Before.Approved != nil || i.Before.Earlier != nil
+}
