@@ -62,7 +62,7 @@ func (c candidate) slides(q Query) (slides []Slide) {
 	whole.Content.Data = c.data
 	whole.Edition = Edition{Item: c.item.ID, Unit: c.item.Unit, Switched: c.item.Switched, Label: post.Label()}
 	for _, whole.Variant = range post.Content.variants(q.Screen.Settings.Variants) {
-		pages := whole.pages(q)
+		pages := described(whole.pages(q), q)
 		for i, page := range pages {
 			page.Page, page.Pages = i+1, len(pages)
 			page.Length = max(page.Content.readingTime(page.Variant), time.Duration(post.Seconds)*time.Second)

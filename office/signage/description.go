@@ -1,0 +1,18 @@
+package signage
+
+// described adds a film's description after it, as pages of text. A screen in high contrast does the
+// same for pictures, whose own lettering it cannot make any clearer.
+func described(pages []Slide, q Query) (all []Slide) {
+	for i, page := range pages {
+		all = append(all, page)
+		c := page.Content
+		if len(c.Media) == 0 || c.Kind != Film && !q.Screen.Settings.Contrast {
+			continue
+		}
+		if words := c.Media[0].Description; words.In(page.Variant) != "" && (c.Kind.HasPages() || i == len(pages)-1) {
+			page.Content = Content{Kind: Notice, Title: c.Title, Untitled: c.Untitled, Text: words}
+			all = append(all, page.pages(q)...)
+		}
+	}
+	return all
+}
