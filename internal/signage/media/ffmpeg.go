@@ -1,11 +1,13 @@
 package media
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 
 	"okienko/internal/sys/background"
 )
@@ -26,6 +28,18 @@ func FFmpeg(ctx context.Context, path string, output ...string) (*exec.Cmd, erro
 	}
 	input := []string{"-nostdin", "-hide_banner", "-protocol_whitelist", "file", "-format_whitelist", containers, "-i", "file:" + path}
 	return background.Command(ctx, program, append(input, output...)...), nil
+}
+
+// FFmpegOn is like FFmpeg for data in memory, whose format the options must name.
+func FFmpegOn(ctx context.Context, data []byte, options []string, output ...string) (*exec.Cmd, error) {
+	program, err := findFFmpeg()
+	if err != nil {
+		return nil, err
+	}
+	input := []string{"-nostdin", "-hide_banner", "-protocol_whitelist", "pipe", "-i", "pipe:0"}
+	cmd := background.Command(ctx, program, slices.Concat(options, input, output)...)
+	cmd.Stdin = bytes.NewReader(data)
+	return cmd, nil
 }
 
 func findFFmpeg() (string, error) {

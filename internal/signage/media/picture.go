@@ -9,11 +9,12 @@ import (
 	_ "image/png"
 )
 
-// MaxPixels is the size of the largest picture that is decoded.
-const MaxPixels = 50_000_000
+// MaxPixels is the size of the largest picture that is decoded. Telephones of "50" and "64 megapixels"
+// have a little more than they say.
+const MaxPixels = 66_000_000
 
 // ErrTooManyPixels means that a picture has more than MaxPixels.
-var ErrTooManyPixels = errors.New("the picture has more than 50 million pixels")
+var ErrTooManyPixels = errors.New("the picture has more than 66 million pixels")
 
 // DecodePicture decodes a picture. One that is too large is refused by its header.
 func DecodePicture(data []byte) (picture image.Image, err error) {

@@ -1,5 +1,5 @@
 // Package convert turns the files that people have into what screens show: pictures, pages, films,
-// tables, events and contacts. It recognises a file by its content. docs/staff/screen-editor.md lists formats
+// subtitles, tables, events and contacts. It recognises a file by its content. docs/staff/screen-editor.md lists formats
 // and limits.
 package convert
 
@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -27,6 +28,8 @@ type Imported struct {
 	Data  signage.Data
 	Spare signage.Grid  // the columns that a table has no room for
 	Notes []phrase.Text // what was left out
+
+	Subtitles []signage.Cue // of a film; a file of subtitles alone has no Kind
 }
 
 // Converted is a file that package media reads.
@@ -89,8 +92,12 @@ func read(ctx context.Context, path string, zone *time.Location, progress func(d
 		return Imported{}, err
 	}
 	switch format {
-	case pictureFormat:
-		return readPicture(data)
+	case pictureFormat, svgFormat, heifFormat:
+		return readPicture(ctx, data)
+	case officeFormat:
+		return readOfficeFile(ctx, data, progress)
+	case subtitlesFormat:
+		return readSubtitles(data)
 	case pdfFormat:
 		return readPDF(ctx, data, progress)
 	case calendarFormat:
@@ -98,11 +105,19 @@ func read(ctx context.Context, path string, zone *time.Location, progress func(d
 	case contactsFormat:
 		return readContacts(data)
 	}
+	switch ending := strings.ToLower(filepath.Ext(path)); {
+	case slices.Contains([]string{".srt", ".vtt", ".ass", ".ssa", ".sub", ".sbv"}, ending): // whose commas make no table
+		return readSubtitles(data)
+	case ending == ".doc": // as web sites call the pages that they export
+		return Imported{}, saveAsPDF
+	case ending == ".xls" && rootOf(data).Name.Local != "":
+		return Imported{}, saveAsXLSX
+	}
 	return readTable(data)
 }
 
-// headBytes are enough of a file to recognise it.
-const headBytes = 1024
+// headBytes are enough of a file to recognise it, even after a licence in a comment.
+const headBytes = 64 << 10
 
 func readHead(path string) (head []byte, size int64, err error) {
 	info, err := os.Stat(path)
@@ -121,20 +136,4 @@ func readHead(path string) (head []byte, size int64, err error) {
 	defer file.Close()
 	head, err = io.ReadAll(io.LimitReader(file, headBytes))
 	return head, info.Size(), err
-}
-
-func readTable(data []byte) (Imported, error) {
-	found, err := table.Parse(data, nil)
-	imported := Imported{Kind: signage.Table, Data: signage.Data{Table: found.Grid}, Spare: found.Spare}
-	if found.Cut {
-		imported.Notes = append(imported.Notes, limited("convert.note_table"))
-	}
-	if g := found.Guess; g != nil {
-		key := "convert.note_thousands"
-		if strings.Contains(g.Read, ".") {
-			key = "convert.note_fraction"
-		}
-		imported.Notes = append(imported.Notes, phrase.T(key, "Number", g.Written))
-	}
-	return imported, err
 }

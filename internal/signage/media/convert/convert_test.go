@@ -94,6 +94,7 @@ func refused(t *testing.T, err error, name string, want fault) {
 
 func TestWhatCannotBeShownIsRefusedWithARemedy(t *testing.T) {
 	image.RegisterFormat("trips", "\x89PNG, but not", nil, func(io.Reader) (image.Config, error) { panic("index out of range") })
+	withOffice(t)
 	var letter bytes.Buffer
 	archive := zip.NewWriter(&letter)
 	must(must(archive.Create("word/document.xml")).Write([]byte("<document/>")))
@@ -104,13 +105,13 @@ func TestWhatCannotBeShownIsRefusedWithARemedy(t *testing.T) {
 	}{
 		"empty.jpg":   {"", emptyFile},
 		"iphone.jpg":  {"\x00\x00\x00\x18ftypheic\x00\x00\x00\x00mif1", phonePicture},
-		"logo.svg":    {"<?xml version=\"1.0\"?>\n<svg></svg>", otherPicture},
+		"logo.svg":    {"<?xml version=\"1.0\"?>\n<svg></svg>", saveAsPNG},
 		"torn.png":    {"\x89PNG\r\n\x1a\n\x00\x00", damagedPicture},
 		"trips.png":   {"\x89PNG, but not", damagedPicture},
 		"huge.gif":    {"GIF89a\x00\x20\x00\x20\x00\x00\x00", "convert.many_pixels"},
 		"song.mp3":    {"ID3\x03\x00\x00", soundOnly},
-		"letter.docx": {letter.String(), officeDocument},
-		"old.xls":     {"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", officeDocument},
+		"letter.docx": {letter.String(), saveAsPDF},
+		"old.xls":     {"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", damagedFile},
 		"setup.exe":   {"MZ\x90\x00\x03\x00", unknownFormat},
 		"page.csv":    {"<html>a,b\nc,d\n</html>", unknownFormat},
 		"note.txt":    {"Zapraszamy\nna koncert\n", unknownFormat},

@@ -21,9 +21,14 @@ const (
 	tooLarge        fault = "convert.too_large"
 	tooSlow         fault = "convert.too_slow"
 	unknownFormat   fault = "convert.unknown"
-	officeDocument  fault = "convert.office_document"
+	saveAsPDF       fault = "convert.save_as_pdf"
+	saveAsXLSX      fault = "convert.save_as_xlsx"
+	saveAsPNG       fault = "convert.save_as_png"
+	archiveFile     fault = "convert.archive"
+	lockedFile      fault = "convert.locked"
+	damagedFile     fault = "convert.damaged"
+	noSubtitles     fault = "convert.no_subtitles"
 	phonePicture    fault = "convert.phone_picture"
-	otherPicture    fault = "convert.other_picture"
 	damagedPicture  fault = "convert.damaged_picture"
 	lockedPDF       fault = "convert.locked_pdf"
 	damagedPDF      fault = "convert.damaged_pdf"
@@ -48,7 +53,7 @@ var faults = []struct {
 	{media.ErrTooManyPixels, "convert.many_pixels"},
 	{media.ErrNoFFmpeg, "convert.no_ffmpeg"},
 	{table.ErrTooLarge, "convert.large_table"},
-	{table.ErrWorkbook, officeDocument},
+	{table.ErrWorkbook, saveAsXLSX},
 	{table.ErrNoTable, unknownFormat},
 	{fs.ErrNotExist, "convert.gone"},
 	{fs.ErrPermission, "convert.forbidden"},

@@ -2,6 +2,7 @@ package convert
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,8 +29,10 @@ const (
 
 // survey is what ffmpeg says about a film before converting it.
 type survey struct {
-	length           time.Duration // 0 if the file does not say
-	sound, subtitles bool
+	length    time.Duration // 0 if the file does not say
+	sound     bool
+	hdr       bool
+	subtitles []string // a description of each track
 }
 
 func readFilm(ctx context.Context, path string, progress func(done, total int)) (Imported, error) {
@@ -39,6 +42,8 @@ func readFilm(ctx context.Context, path string, progress func(done, total int)) 
 	if err != nil {
 		return Imported{}, err
 	}
+	pale := found.hdr && runFFmpeg(ctx, path, []string{"-an", "-vf", "scale=64:64," + toneMapping, "-frames:v", "1", "-f", "null", "-"}, func(time.Duration) {}) != nil
+	found.hdr = found.hdr && !pale
 	data, err := transcode(ctx, path, found, progress)
 	if err != nil {
 		return Imported{}, err
@@ -55,10 +60,33 @@ func readFilm(ctx context.Context, path string, progress func(done, total int)) 
 	if film.Length < found.length*9/10-time.Second {
 		imported.Notes = append(imported.Notes, phrase.T("convert.note_film_ends"))
 	}
-	if found.subtitles {
-		imported.Notes = append(imported.Notes, phrase.T("convert.note_subtitles"))
+	if pale {
+		imported.Notes = append(imported.Notes, phrase.T("convert.note_hdr"))
+	}
+	if len(found.subtitles) > 0 {
+		own := subtitlesInside(ctx, path, found.subtitles)
+		imported.Subtitles, imported.Notes = own.Subtitles, append(imported.Notes, own.Notes...)
 	}
 	return imported, err
+}
+
+// subtitlesInside reads the first track that is text. Polish ones come first, and whole ones before
+// those that only translate signs.
+func subtitlesInside(ctx context.Context, path string, tracks []string) Imported {
+	rank := func(track string) int {
+		return strings.Count(track, "(forced)") - 2*len(polishTrack.FindAllString(track, 1))
+	}
+	for _, track := range slices.SortedStableFunc(slices.Values(tracks), func(a, b string) int { return rank(a) - rank(b) }) {
+		cmd, err := media.FFmpeg(ctx, path, "-map", fmt.Sprint("0:s:", slices.Index(tracks, track)), "-fs", "1M", "-f", "srt", "-")
+		if err != nil {
+			break
+		}
+		text, _ := cmd.Output() // a track of pictures gives none
+		if read, err := readSubtitles(text); err == nil {
+			return read
+		}
+	}
+	return Imported{Notes: []phrase.Text{phrase.T("convert.note_subtitles")}}
 }
 
 // stillOf takes a frame from after the fade with which films begin.
@@ -72,6 +100,8 @@ func stillOf(film *media.Film) (Converted, error) {
 
 var (
 	durationLine = regexp.MustCompile(`(?m)^  Duration: (\d+):(\d+):([\d.]+)`)
+	polishTrack  = regexp.MustCompile(`\(po?l\)`)
+	hdrTrack     = regexp.MustCompile(`arib-std-b67|smpte2084`)
 	streamLine   = regexp.MustCompile(`(?m)^ {2,4}Stream #0:\S+ (Video|Audio|Subtitle): .*`)
 )
 
@@ -93,8 +123,12 @@ func surveyFilm(ctx context.Context, path string) (found survey, err error) {
 		if !strings.Contains(s[0], "(attached pic)") {
 			streams = append(streams, s[1])
 		}
+		if s[1] == "Subtitle" {
+			found.subtitles = append(found.subtitles, s[0])
+		}
+		found.hdr = found.hdr || hdrTrack.MatchString(s[0])
 	}
-	found.sound, found.subtitles = slices.Contains(streams, "Audio"), slices.Contains(streams, "Subtitle")
+	found.sound = slices.Contains(streams, "Audio")
 	switch {
 	case !slices.Contains(streams, "Video") && found.sound:
 		return found, soundOnly
@@ -119,7 +153,7 @@ func transcode(ctx context.Context, path string, found survey, progress func(don
 	}
 	defer os.RemoveAll(folder)
 	videoPath, soundPath := filepath.Join(folder, "video"), filepath.Join(folder, "sound")
-	arguments := slices.Concat([]string{"-loglevel", "fatal", "-progress", "pipe:1"}, videoOptions(found.length), output(videoPath))
+	arguments := slices.Concat([]string{"-loglevel", "fatal", "-progress", "pipe:1"}, videoOptions(found), output(videoPath))
 	if found.sound {
 		arguments = slices.Concat(arguments, soundOptions(), output(soundPath))
 	}
@@ -169,15 +203,19 @@ func output(path string) []string {
 	return []string{"-t", fmt.Sprint((maxFilm + 2*time.Second).Seconds()), "-fs", strconv.Itoa(signage.MaxFile), "file:" + path}
 }
 
-func videoOptions(length time.Duration) []string {
-	if length == 0 {
-		length = maxFilm
+// toneMapping brings HDR, whose white is 203 cd/m² (ITU-R BT.2408), to an ordinary screen. Not every ffmpeg has zscale.
+const toneMapping = "zscale=t=linear:npl=203,format=gbrpf32le,zscale=p=bt709,tonemap=mobius:param=0.6:desat=0:peak=5,zscale=t=bt709:m=470bg:r=tv,format=yuv420p"
+
+func videoOptions(found survey) []string {
+	length, colours := cmp.Or(found.length, maxFilm), ":out_color_matrix=bt601:out_range=tv,format=yuv420p"
+	if found.hdr {
+		colours = "," + toneMapping
 	}
 	rate := min(maxVideoRate, int(0.95*8*signage.MaxFile/(length.Seconds()+1))-media.SoundBitRate)
 	factor := fmt.Sprintf("min(1,min(%d/max(iw*sar,ih),%d/min(iw*sar,ih)))", media.FilmLongSide, media.FilmShortSide)
 	filters := fmt.Sprintf("yadif=deint=interlaced,fps=%d:start_time=0:eof_action=pass,", time.Second/media.FrameTime) +
 		fmt.Sprintf("scale=w='2*max(8,round(iw*sar*%[1]s/2))':h='2*max(8,round(ih*%[1]s/2))'", factor) +
-		":out_color_matrix=bt601:out_range=tv,setsar=1,format=yuv420p"
+		colours + ",setsar=1"
 	// A key frame every half second bounds the work of seeking and of catching up.
 	return []string{"-map", "0:V:0", "-vf", filters, "-c:v", "mpeg1video", "-g", "12", "-bf", "0", "-qmin", "2",
 		"-b:v", strconv.Itoa(rate), "-maxrate", strconv.Itoa(rate), "-bufsize", strconv.Itoa(rate), "-f", "mpeg1video"}

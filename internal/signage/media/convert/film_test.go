@@ -92,7 +92,7 @@ func TestFilmsKeepTheirShapeAndColour(t *testing.T) {
 func TestContainersAreRecognised(t *testing.T) {
 	for _, container := range [][]string{{"mp4"}, {"avi"}, {"asf"}, {"mpeg"}, {"flv"}, {"mpegts"}, {"mpegts", "-mpegts_m2ts_mode", "1"}} {
 		path := made(t, append([]string{"-filter_complex", "testsrc=s=64x48:d=0.2", "-f"}, container...)...)
-		if got, err := recognise(must(os.ReadFile(path))[:headBytes]); got != filmFormat || err != nil {
+		if got, err := recognise(must(os.ReadFile(path))); got != filmFormat || err != nil {
 			t.Errorf("%s is taken for %v, %v", container, got, err)
 		}
 	}

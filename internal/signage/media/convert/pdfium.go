@@ -87,7 +87,7 @@ func drawPage(engine pdfium.Pdfium, page requests.Page) (Converted, error) {
 	defer drawn.Cleanup()
 	// PDFium's alpha is not premultiplied.
 	picture := &image.NRGBA{Pix: drawn.Result.Image.Pix, Stride: drawn.Result.Image.Stride, Rect: drawn.Result.Image.Rect}
-	return encode(shrink(picture, fit(picture.Rect.Size())), false)
+	return encode(onWhite(shrink(picture, fit(picture.Rect.Size()))), false)
 }
 
 // lacksFonts reports whether a page has letters such as ż in a font that the document does not hold.

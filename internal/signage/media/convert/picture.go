@@ -2,19 +2,18 @@ package convert
 
 import (
 	"bytes"
-	"errors"
-	"fmt"
+	"context"
 	"image"
 	"image/draw"
 	_ "image/gif" // formats beside those of package media
 	"image/jpeg"
 	"image/png"
+	"slices"
 
 	_ "golang.org/x/image/bmp"
 	_ "golang.org/x/image/tiff"
 	_ "golang.org/x/image/webp"
 
-	"okienko/internal/signage/media"
 	"okienko/internal/text/phrase"
 	"okienko/office/signage"
 )
@@ -23,19 +22,12 @@ import (
 const longSide, shortSide = 3840, 2160
 
 // readPicture encodes the pixels anew, so that no metadata is left, such as where a photograph was taken.
-func readPicture(data []byte) (Imported, error) {
-	source, err := media.DecodePicture(data)
-	if errors.Is(err, media.ErrTooManyPixels) {
+func readPicture(ctx context.Context, data []byte) (Imported, error) {
+	source, tags, err := decode(ctx, data, pageSide)
+	if err != nil {
 		return Imported{}, err
-	} else if err != nil {
-		return Imported{}, fmt.Errorf("%w: %w", damagedPicture, err)
 	}
-	if bytes.HasPrefix(data, []byte("RIFF")) {
-		widenRange(source)
-	}
-	tags := readTags(data)
-	_, photograph := source.(*image.YCbCr)
-	file, err := encode(upright(shrink(source, fit(source.Bounds().Size())), tags.orientation), photograph)
+	file, err := encode(upright(shrink(source, fit(source.Bounds().Size())), tags.orientation), tags.photograph)
 	imported := Imported{Kind: signage.Picture, Files: []Converted{file}}
 	if tags.more {
 		imported.Notes = append(imported.Notes, phrase.T("convert.note_first_picture"))
@@ -62,17 +54,19 @@ func widenRange(picture image.Image) {
 }
 
 // fit returns the size of a picture that is made no larger than a screen.
-func fit(size image.Point) image.Point {
-	factor := min(1, longSide/float64(max(size.X, size.Y)), shortSide/float64(min(size.X, size.Y)))
+func fit(size image.Point) image.Point { return within(size, longSide, shortSide) }
+
+func within(size image.Point, long, short int) image.Point {
+	factor := min(1, float64(long)/float64(max(size.X, size.Y)), float64(short)/float64(min(size.X, size.Y)))
 	return image.Pt(max(1, int(float64(size.X)*factor+0.5)), max(1, int(float64(size.Y)*factor+0.5)))
 }
 
-// shrink lays a picture on white and averages the pixels that each new one covers. It works row by row:
+// shrink averages the pixels that each new one covers. It works row by row:
 // the scalers of x/image/draw either skip pixels or take 600 MB for the largest photographs.
 func shrink(source image.Image, size image.Point) *image.RGBA {
 	from, out := source.Bounds(), image.NewRGBA(image.Rectangle{Max: size})
 	if from.Size() == size {
-		onWhite(out, source, from.Min)
+		draw.Draw(out, out.Rect, source, from.Min, draw.Src)
 		return out
 	}
 	row := image.NewRGBA(image.Rect(0, 0, from.Dx(), 1))
@@ -82,7 +76,7 @@ func shrink(source image.Image, size image.Point) *image.RGBA {
 		clear(sums)
 		for _, r := range rows {
 			if r.index != loaded {
-				onWhite(row, source, from.Min.Add(image.Pt(0, r.index)))
+				draw.Draw(row, row.Rect, source, from.Min.Add(image.Pt(0, r.index)), draw.Src)
 				loaded = r.index
 			}
 			for i, v := range row.Pix {
@@ -90,21 +84,25 @@ func shrink(source image.Image, size image.Point) *image.RGBA {
 			}
 		}
 		for x, covered := range columns {
-			var r, g, b float32
+			var r, g, b, a float32
 			for _, c := range covered {
-				p := sums[4*c.index:][:3]
-				r, g, b = r+c.weight*p[0], g+c.weight*p[1], b+c.weight*p[2]
+				p := sums[4*c.index:][:4]
+				r, g, b, a = r+c.weight*p[0], g+c.weight*p[1], b+c.weight*p[2], a+c.weight*p[3]
 			}
 			p := out.Pix[out.PixOffset(x, y):][:4]
-			p[0], p[1], p[2], p[3] = uint8(r+0.5), uint8(g+0.5), uint8(b+0.5), 0xff
+			p[0], p[1], p[2], p[3] = uint8(r+0.5), uint8(g+0.5), uint8(b+0.5), uint8(a+0.5)
 		}
 	}
 	return out
 }
 
-func onWhite(to *image.RGBA, source image.Image, from image.Point) {
-	draw.Draw(to, to.Rect, image.White, image.Point{}, draw.Src)
-	draw.Draw(to, to.Rect, source, from, draw.Over)
+// onWhite lays a picture on paper.
+func onWhite(picture *image.RGBA) *image.RGBA {
+	for p := range slices.Chunk(picture.Pix, 4) {
+		paper := 0xff - p[3]
+		p[0], p[1], p[2], p[3] = p[0]+paper, p[1]+paper, p[2]+paper, 0xff
+	}
+	return picture
 }
 
 // share is the part that an old pixel has in a new one.
@@ -163,10 +161,11 @@ func encode(picture *image.RGBA, photograph bool) (Converted, error) {
 	const largePNG = 2 << 20
 	var file bytes.Buffer
 	var err error
-	if !photograph {
+	opaque := picture.Opaque() // as every JPEG is
+	if !photograph || !opaque {
 		err = (&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(&file, picture)
 	}
-	if photograph || file.Len() > largePNG {
+	if opaque && (photograph || file.Len() > largePNG) {
 		file.Reset()
 		err = jpeg.Encode(&file, picture, &jpeg.Options{Quality: 90})
 	}

@@ -56,9 +56,9 @@ func TestPhotographsAreTurnedAndLoseTheirMetadata(t *testing.T) {
 	}
 }
 
-func TestOtherFormatsBecomePNGOnWhite(t *testing.T) {
+func TestOtherFormatsBecomePNG(t *testing.T) {
 	transparent := image.NewNRGBA64(flagged().Rect)
-	draw.Draw(transparent, image.Rect(0, 0, 16, 16), flagged(), image.Point{}, draw.Src)
+	draw.Draw(transparent, image.Rect(0, 0, 32, 32), flagged(), image.Point{}, draw.Src)
 	frame := image.NewPaletted(flagged().Rect, palette.WebSafe)
 	draw.Draw(frame, frame.Rect, flagged(), image.Point{}, draw.Src)
 	frames := func(n int) []byte {

@@ -12,6 +12,10 @@ type format int
 const (
 	tableFormat format = iota
 	pictureFormat
+	svgFormat
+	heifFormat
+	officeFormat
+	subtitlesFormat
 	pdfFormat
 	filmFormat
 	calendarFormat
@@ -26,20 +30,27 @@ var signatures = []struct {
 	refusal error
 }{
 	{pattern: begins(`\xff\xd8\xff|\x89PNG|GIF8[79]a|RIFF....WEBP|II\*\x00|MM\x00\*|BM....\x00{4}`), format: pictureFormat},
-	{pattern: begins(`....ftyp(hei[cxms]|hev[cx]|m[is]f1|avi[fs])`), refusal: phonePicture},
-	{pattern: begins(`....ftypcrx |8BPS|....jP  |....JXL |\xff\x0a|%!PS|\xc5\xd0\xd3\xc6|RIFF....CDR|\s*<.*<svg|\s*<svg`), refusal: otherPicture},
+	{pattern: begins(`....ftyp(hei[cxms]|hev[cx]|m[is]f1|avi[fs])`), format: heifFormat},
+	{pattern: begins(`....ftypcrx |8BPS|....jP  |....JXL |\xff\x0a|%!PS|\xc5\xd0\xd3\xc6|RIFF....CDR`), refusal: saveAsPNG},
 	{pattern: begins(`ID3[\x02-\x04]|fLaC|RIFF....WAVE|....ftypM4A `), refusal: soundOnly},
 	{pattern: begins(`....(ftyp|moov)|\x00...(mdat|wide|free)|\x1a\x45\xdf\xa3|RIFF....AVI |\x30\x26\xb2\x75|\x00\x00\x01[\xba\xb3]|OggS|FLV\x01`), format: filmFormat},
 	{pattern: begins(`G@.{186}(G.{187}){3}|....G@.{190}(G.{191}){3}`), format: filmFormat}, // from a camcorder
-	{pattern: begins(`PK\x03\x04|\xd0\xcf\x11\xe0`), format: tableFormat},
+	{pattern: begins(`PK\x03\x04|\xd0\xcf\x11\xe0|\{\\rtf`), format: officeFormat},
+	{pattern: begins(`Rar!\x1a|7z\xbc\xaf`), refusal: archiveFile},
 	{pattern: begins(`.*%PDF-\d`), format: pdfFormat},
-	{pattern: begins(`\{\\rtf`), refusal: officeDocument},
 }
 
 func begins(pattern string) *regexp.Regexp { return regexp.MustCompile(`(?s)^(?:` + pattern + `)`) }
 
 // recognise tells the format from the first bytes of a file. Text that is nothing else may be a table.
 func recognise(head []byte) (format, error) {
+	switch rootOf(head).Name.Local {
+	case "svg":
+		return svgFormat, nil
+	case "document", "Workbook":
+		return officeFormat, nil
+	}
+	head = head[:min(len(head), 1024)]
 	characters := make([]rune, len(head))
 	for i, b := range head {
 		characters[i] = rune(b)
@@ -55,6 +66,8 @@ func recognise(head []byte) (format, error) {
 		return calendarFormat, nil
 	case strings.HasPrefix(text, "BEGIN:VCARD"):
 		return contactsFormat, nil
+	case isSubtitles(text):
+		return subtitlesFormat, nil
 	case strings.ContainsRune(text, 0):
 		return 0, unknownFormat
 	}

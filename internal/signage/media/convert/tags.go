@@ -9,6 +9,7 @@ import (
 type tags struct {
 	orientation int  // as in EXIF; 0 if none is given
 	more        bool // further frames or pages follow
+	photograph  bool // it has been compressed with loss already
 }
 
 func readTags(data []byte) tags {

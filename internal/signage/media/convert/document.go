@@ -1,0 +1,147 @@
+package convert
+
+import (
+	"archive/zip"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+
+	"github.com/richardlehane/mscfb"
+
+	"okienko/internal/text/phrase"
+)
+
+// officeFile is the usual ending of a kind of file that office programs save.
+type officeFile string
+
+func (f officeFile) isWorkbook() bool {
+	return slices.Contains([]officeFile{"xlsx", "xlsb", "xls", "ods", "fods", "xml"}, f)
+}
+
+// mainParts tell Microsoft's files apart, both ZIP archives and the older compound files.
+var mainParts = map[string]officeFile{
+	"xl/workbook.xml": "xlsx", "xl/workbook.bin": "xlsb", "word/document.xml": "docx", "word/document2.xml": "docx", "ppt/presentation.xml": "pptx",
+	"Workbook": "xls", "Book": "xls", "WordDocument": "doc", "PowerPoint Document": "ppt", "Quill": "pub",
+}
+
+var (
+	openType  = regexp.MustCompile(`application/vnd\.oasis\.opendocument\.(text|spreadsheet|presentation|graphics)`)
+	openFiles = map[string]officeFile{"text": "odt", "spreadsheet": "ods", "presentation": "odp", "graphics": "odg"}
+)
+
+// readOfficeFile reads a workbook as a table, and anything else as pages.
+func readOfficeFile(ctx context.Context, data []byte, progress func(done, total int)) (Imported, error) {
+	kind, err := officeFileOf(data)
+	if err != nil {
+		return Imported{}, err
+	}
+	if kind.isWorkbook() {
+		if data, err = Workbook(ctx, data); err != nil {
+			return Imported{}, err
+		}
+		return readTable(data)
+	}
+	if data, err = libreOffice(ctx, data, string(kind), "pdf"); err != nil {
+		return Imported{}, advised(err, saveAsPDF)
+	}
+	imported, err := readPDF(ctx, data, progress)
+	if kind == "ppt" || kind == "pptx" || kind == "odp" || kind == "fodp" {
+		imported.Notes = append(imported.Notes, phrase.T("convert.note_presentation"))
+	}
+	return imported, err
+}
+
+// Workbook returns an XLS or ODS file as XLSX, and any other file as it is.
+func Workbook(ctx context.Context, data []byte) ([]byte, error) {
+	kind, _ := officeFileOf(data)
+	if !kind.isWorkbook() || kind == "xlsx" {
+		return data, nil
+	}
+	data, err := libreOffice(ctx, data, string(kind), "xlsx")
+	return data, advised(err, saveAsXLSX)
+}
+
+// advised gives a failed conversion the step that gets round it.
+func advised(err error, step fault) error {
+	if err == nil || errors.Is(err, context.Canceled) {
+		return err
+	}
+	return fmt.Errorf("%w: %w", step, err)
+}
+
+func officeFileOf(data []byte) (officeFile, error) {
+	switch {
+	case bytes.HasPrefix(data, []byte("PK")):
+		return zippedFileOf(data)
+	case bytes.HasPrefix(data, []byte("\xd0\xcf")):
+		return compoundFileOf(data)
+	case bytes.HasPrefix(data, []byte(`{\rtf`)):
+		return "rtf", nil
+	}
+	switch root := rootOf(data); root.Name.Local {
+	case "Workbook":
+		return "xml", nil
+	case "document":
+		if m := openType.FindStringSubmatch(attribute(root, "mimetype")); m != nil {
+			return "f" + openFiles[m[1]], nil
+		}
+	}
+	return "", unknownFormat
+}
+
+func zippedFileOf(data []byte) (officeFile, error) {
+	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
+	if err != nil {
+		return "", fmt.Errorf("%w: %w", damagedFile, err)
+	}
+	for name, kind := range mainParts {
+		if part, err := archive.Open(name); err == nil {
+			return kind, part.Close()
+		}
+	}
+	beginning := func(name string) (text []byte) {
+		if part, err := archive.Open(name); err == nil {
+			text, _ = io.ReadAll(io.LimitReader(part, 64<<10))
+			part.Close()
+		}
+		return text
+	}
+	switch m := openType.FindSubmatch(beginning("mimetype")); {
+	case m == nil && beginning("_rels/.rels") != nil: // the reader of tables knows workbooks with other parts
+		return "xlsx", nil
+	case m == nil && beginning("Index/Document.iwa") != nil: // from Keynote or Pages
+		return "", saveAsPDF
+	case m == nil:
+		return "", archiveFile
+	case bytes.Contains(beginning("META-INF/manifest.xml"), []byte("encryption-data")):
+		return "", lockedFile
+	default:
+		return openFiles[string(m[1])], nil
+	}
+}
+
+func compoundFileOf(data []byte) (kind officeFile, err error) {
+	defer func() { // a reader that trips over a file must not close the window
+		if recover() != nil {
+			kind, err = "", damagedFile
+		}
+	}()
+	file, err := mscfb.New(bytes.NewReader(data))
+	if err != nil {
+		return "", fmt.Errorf("%w: %w", damagedFile, err)
+	}
+	for _, part := range file.File {
+		switch {
+		case len(part.Path) > 0: // of an embedded object
+		case part.Name == "EncryptedPackage":
+			return "", lockedFile
+		case mainParts[part.Name] != "":
+			return mainParts[part.Name], nil
+		}
+	}
+	return "", unknownFormat
+}

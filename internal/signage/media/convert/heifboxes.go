@@ -1,0 +1,166 @@
+package convert
+
+import (
+	"iter"
+	"slices"
+)
+
+// heif is the index of a HEIC or AVIF file (ISO/IEC 23008-12).
+type heif struct {
+	primary int
+	items   map[int]*heifItem
+}
+
+// heifItem is a coded picture, or a grid of them.
+type heifItem struct {
+	kind       string
+	extents    [][]byte
+	properties []box
+	tiles      []int
+	auxiliary  []int // such as its transparency, or its depth
+}
+
+type box struct {
+	name string
+	fields
+}
+
+// fields are bytes that are read from the front. Past their end all numbers are zero.
+type fields []byte
+
+func (f *fields) take(bytes int) fields {
+	taken := (*f)[:max(0, min(bytes, len(*f)))]
+	*f = (*f)[len(taken):]
+	return taken
+}
+
+func (f *fields) number(bytes int) (n int) {
+	for _, b := range f.take(bytes) {
+		n = n<<8 | int(b)
+	}
+	return n
+}
+
+// header reads a version and flags. From some version on, a box names items in four bytes.
+func (f *fields) header(wideFrom int) (version, flags, idBytes int) {
+	if version, flags = f.number(1), f.number(3); version >= wideFrom {
+		return version, flags, 4
+	}
+	return version, flags, 2
+}
+
+func (f fields) boxes() iter.Seq[box] {
+	return func(yield func(box) bool) {
+		for len(f) >= 8 {
+			size, name := f.number(4), string(f.take(4))
+			switch size {
+			case 0:
+				size = len(f) + 8
+			case 1:
+				size = f.number(8) - 8
+			}
+			if !yield(box{name, f.take(size - 8)}) {
+				return
+			}
+		}
+	}
+}
+
+func find(boxes iter.Seq[box], name string) fields {
+	for b := range boxes {
+		if b.name == name {
+			return b.fields
+		}
+	}
+	return nil
+}
+
+func (i *heifItem) property(name string) fields { return find(slices.Values(i.properties), name) }
+
+func (h heif) item(id int) *heifItem {
+	if h.items[id] == nil {
+		h.items[id] = &heifItem{}
+	}
+	return h.items[id]
+}
+
+func indexHEIF(file fields) heif {
+	const largestIndex = 1 << 20
+	meta := find(file.boxes(), "meta")
+	meta.take(4)
+	meta = meta.take(largestIndex)
+	primary := find(meta.boxes(), "pitm")
+	_, _, id := primary.header(1)
+	h := heif{primary.number(id), map[int]*heifItem{}}
+	h.readKinds(find(meta.boxes(), "iinf"))
+	h.readReferences(find(meta.boxes(), "iref"))
+	h.readProperties(find(meta.boxes(), "iprp"))
+	h.readPlaces(find(meta.boxes(), "iloc"), file, find(meta.boxes(), "idat"))
+	return h
+}
+
+func (h heif) readKinds(f fields) {
+	_, _, count := f.header(1)
+	f.take(count)
+	for entry := range f.boxes() {
+		_, _, id := entry.header(3)
+		item := h.item(entry.number(id))
+		entry.take(2)
+		item.kind = string(entry.take(4))
+	}
+}
+
+func (h heif) readReferences(f fields) {
+	_, _, id := f.header(1)
+	for reference := range f.boxes() {
+		from := reference.number(id)
+		for reference.take(2); len(reference.fields) > 0; {
+			switch to := reference.number(id); reference.name {
+			case "dimg":
+				h.item(from).tiles = append(h.item(from).tiles, to)
+			case "auxl":
+				h.item(to).auxiliary = append(h.item(to).auxiliary, from)
+			}
+		}
+	}
+}
+
+func (h heif) readProperties(both fields) {
+	all, f := slices.Collect(find(both.boxes(), "ipco").boxes()), find(both.boxes(), "ipma")
+	_, flags, id := f.header(1)
+	width := 1 + flags&1
+	for f.take(4); len(f) > 0; {
+		item := h.item(f.number(id))
+		for range f.number(1) {
+			if n := f.number(width) &^ (1 << (8*width - 1)); 0 < n && n <= len(all) { // the first bit means "essential"
+				item.properties = append(item.properties, all[n-1])
+			}
+		}
+	}
+}
+
+// readPlaces finds each item's bytes, in the file or in the index itself. An item that is cut short gets none.
+func (h heif) readPlaces(f, file, inline fields) {
+	version, _, id := f.header(2)
+	sizes := f.number(2)
+	offsetBytes, lengthBytes, baseBytes, indexBytes := sizes>>12, sizes>>8&15, sizes>>4&15, sizes&15*min(version, 1)
+	for f.take(id); len(f) > 0 && lengthBytes > 0; {
+		item, store, whole := h.item(f.number(id)), file, true
+		if version > 0 && f.number(2)&15 == 1 {
+			store = inline
+		}
+		f.take(2)
+		base := f.number(baseBytes)
+		for range f.number(2) {
+			rest := store
+			f.take(indexBytes)
+			rest.take(base + f.number(offsetBytes))
+			length := f.number(lengthBytes)
+			whole = whole && length <= len(rest)
+			item.extents = append(item.extents, rest.take(length))
+		}
+		if !whole {
+			item.extents = nil
+		}
+	}
+}

@@ -1,0 +1,82 @@
+package convert
+
+import (
+	"context"
+	_ "embed"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"okienko/internal/sys/background"
+)
+
+const maxOfficeWork = 5 * time.Minute
+
+var errNoLibreOffice = errors.New("LibreOffice is not installed")
+
+// officeSettings forbid macros and linked content, and ask for Polish numbers and dates.
+//
+//go:embed libreoffice.xcu
+var officeSettings []byte
+
+// officePlaces returns where LibreOffice may be. Tests put a stand-in there.
+var officePlaces = func() []string { return append([]string{"soffice", "libreoffice"}, installedOffices()...) }
+
+func findLibreOffice() (string, error) {
+	for _, place := range officePlaces() {
+		if program, err := exec.LookPath(place); err == nil {
+			return program, nil
+		}
+	}
+	return "", errNoLibreOffice
+}
+
+// libreOffice converts a file to a target as --convert-to takes it. It works on a copy and with a
+// profile of its own, so that it neither joins nor disturbs a LibreOffice that the user has open.
+func libreOffice(ctx context.Context, data []byte, ending, target string) ([]byte, error) {
+	program, err := findLibreOffice()
+	if err != nil {
+		return nil, err
+	}
+	folder, err := os.MkdirTemp("", "okienko-document-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(folder)
+	input, profile := filepath.Join(folder, "document."+ending), filepath.Join(folder, "profile")
+	err = errors.Join(
+		os.WriteFile(input, data, 0o600),
+		os.MkdirAll(filepath.Join(profile, "user"), 0o700),
+		os.WriteFile(filepath.Join(profile, "user", "registrymodifications.xcu"), officeSettings, 0o600),
+	)
+	if err != nil {
+		return nil, err
+	}
+	ctx, stop := context.WithTimeout(ctx, maxOfficeWork)
+	defer stop()
+	cmd := background.Family(ctx, program, "-env:UserInstallation="+fileURL(profile),
+		"--headless", "--norestore", "--convert-to", target, "--outdir", folder, input)
+	// If it is ended, it leaves its own copies of the document behind.
+	cmd.Env = append(os.Environ(), "TMPDIR="+folder, "TMP="+folder, "TEMP="+folder)
+	cmd.WaitDelay = time.Second
+	said, failed := cmd.CombinedOutput()
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	ending, _, _ = strings.Cut(target, ":")
+	converted, _ := os.ReadFile(filepath.Join(folder, "document."+ending))
+	if len(converted) == 0 { // it reports success for a file that it cannot open
+		return nil, errors.Join(fmt.Errorf("LibreOffice wrote nothing: %s", lastLine(string(said))), failed)
+	}
+	return converted, nil
+}
+
+func fileURL(path string) string {
+	address := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")}
+	return strings.ReplaceAll(address.String(), "$", "%24") // which would begin a variable
+}

@@ -1,0 +1,73 @@
+package convert
+
+import (
+	"context"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"image"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"okienko/internal/signage/media"
+)
+
+// drawSVG draws with a longer side of that many pixels. It asks librsvg, which most builds of ffmpeg
+// hold, and then LibreOffice. The libraries in Go ignore clipping and holes, and so would falsify a crest.
+func drawSVG(ctx context.Context, data []byte, side int) (image.Image, error) {
+	if needsOtherFiles(data) {
+		return nil, saveAsPNG
+	}
+	shape := shapeOf(rootOf(data))
+	size := fit(image.Pt(max(1, int(float64(side)*min(1, shape)+0.5)), max(1, int(float64(side)/max(1, shape)+0.5))))
+	input := []string{"-f", "svg_pipe", "-frame_size", strconv.Itoa(len(data)), "-keep_ar", "0", "-width", strconv.Itoa(size.X), "-height", strconv.Itoa(size.Y)}
+	drawn, failed := pixelsByFFmpeg(ctx, data, input, "null", size)
+	if failed == nil && !slices.ContainsFunc(drawn.Pix, func(v uint8) bool { return v != 0 }) {
+		return nil, saveAsPNG
+	} else if failed == nil {
+		return drawn, nil
+	}
+	const png = `png:draw_png_Export:{"PixelWidth":{"type":"long","value":"%d"},"PixelHeight":{"type":"long","value":"%d"},"Translucent":{"type":"long","value":"1"}}`
+	data, err := libreOffice(ctx, data, "svg", fmt.Sprintf(png, size.X, size.Y))
+	if err != nil {
+		return nil, advised(errors.Join(failed, err), saveAsPNG)
+	}
+	picture, err := media.DecodePicture(data)
+	return picture, advised(err, saveAsPNG)
+}
+
+// needsOtherFiles reports whether a drawing has linked parts. They are never fetched, so it would have gaps.
+func needsOtherFiles(data []byte) bool {
+	for e := range elements(data) {
+		for _, a := range e.Attr {
+			own := a.Value == "" || strings.HasPrefix(a.Value, "#") || strings.HasPrefix(a.Value, "data:")
+			if a.Name.Local == "href" && e.Name.Local != "a" && e.Name.Local != "color-profile" && !own {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// shapeOf returns a drawing's width divided by its height.
+func shapeOf(root xml.StartElement) float64 {
+	width, height := lengthOf(attribute(root, "width")), lengthOf(attribute(root, "height"))
+	if box := strings.Fields(strings.ReplaceAll(attribute(root, "viewBox"), ",", " ")); len(box) == 4 && min(width, height) <= 0 {
+		width, height = lengthOf(box[2]), lengthOf(box[3])
+	}
+	if shape := width / height; shape > 0 {
+		return shape
+	}
+	return 1
+}
+
+var pixelsIn = map[string]float64{"": 1, "px": 1, "in": 96, "cm": 96 / 2.54, "mm": 96 / 25.4, "pt": 96.0 / 72, "pc": 16, "em": 16}
+
+// lengthOf returns pixels, or zero for a share of the page.
+func lengthOf(text string) float64 {
+	digits := strings.TrimRightFunc(text, unicode.IsLetter)
+	number, _ := strconv.ParseFloat(digits, 64)
+	return number * pixelsIn[text[len(digits):]]
+}

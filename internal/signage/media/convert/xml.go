@@ -1,0 +1,46 @@
+package convert
+
+import (
+	"encoding/xml"
+	"io"
+	"iter"
+	"strings"
+
+	"okienko/internal/text/plaintext"
+)
+
+// elements returns those of an XML file, up to the first fault.
+func elements(data []byte) iter.Seq[xml.StartElement] {
+	return func(yield func(xml.StartElement) bool) {
+		text := strings.TrimSpace(plaintext.Decode(string(data)))
+		if !strings.HasPrefix(text, "<") {
+			return
+		}
+		tokens := xml.NewDecoder(strings.NewReader(text))
+		tokens.Strict = false // Illustrator declares entities of its own
+		tokens.CharsetReader = func(_ string, decoded io.Reader) (io.Reader, error) { return decoded, nil }
+		for {
+			token, err := tokens.RawToken()
+			if e, is := token.(xml.StartElement); err != nil || is && !yield(e) {
+				return
+			}
+		}
+	}
+}
+
+// rootOf returns the first element, which has no name unless the file is XML.
+func rootOf(data []byte) xml.StartElement {
+	for root := range elements(data[:min(len(data), headBytes)]) {
+		return root
+	}
+	return xml.StartElement{}
+}
+
+func attribute(e xml.StartElement, name string) string {
+	for _, a := range e.Attr {
+		if a.Name.Local == name {
+			return strings.TrimSpace(a.Value)
+		}
+	}
+	return ""
+}
