@@ -1,0 +1,171 @@
+package meaning
+
+import (
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// excess returns by how much some rows exceed e in a column, and how much of that rounding explains.
+func (e *entry) excess(column int, terms []*entry) (over, slack float64) {
+	own := e.figures[column]
+	step := own.step
+	for _, t := range terms {
+		over, step = over+t.figures[column].value, max(step, t.figures[column].step)
+	}
+	share := 1e-4
+	if e.claim > silent {
+		share = 0.02
+	}
+	return over - own.value, min(step*float64(len(terms)+1)/2, share*math.Abs(own.value))
+}
+
+// holds reports whether e is at least as large as some rows together, in the first column that it fills.
+func (e *entry) holds(terms ...*entry) bool {
+	over, slack := e.excess(max(0, slices.IndexFunc(e.figures, func(f figure) bool { return f.value != 0 })), terms)
+	return over <= slack
+}
+
+// evidence returns in how many digits some rows add up to e, or zero if they fail to in most columns.
+// Few digits agree by chance: 10 and 20 make 30.
+func (e *entry) evidence(terms []*entry) (digits int) {
+	balance := 0
+	for n, own := range e.figures {
+		if own.value == 0 || slices.Contains(e.figures[:n], own) {
+			continue
+		}
+		if over, slack := e.excess(n, terms); math.Abs(over) > slack {
+			balance--
+			continue
+		}
+		most, filled := significant(own), 0
+		for _, t := range terms {
+			if t.figures[n].value != 0 {
+				most, filled = max(most, significant(t.figures[n])), filled+1
+			}
+		}
+		if filled < 2 { // equal amounts are common
+			most = 1
+		}
+		digits, balance = digits+most, balance+1
+	}
+	if balance < 0 {
+		return 0
+	}
+	return digits
+}
+
+func significant(f figure) int { return len(strings.Trim(strings.Replace(f.text, ".", "", 1), "-0")) }
+
+// Digits of evidence for a sum that no word announces.
+const (
+	worthAsking = 3
+	convincing  = 5
+)
+
+// addUp moves under each row the neighbours that add up to it. It returns the rows that remain, and
+// those that add up, but perhaps by chance.
+func addUp(roots []*entry) (_, doubted []*entry) {
+	for again := true; again; {
+		again, doubted = false, nil
+		tiled := isTiled(roots)
+		for _, e := range slices.Clone(roots) {
+			at := slices.Index(roots, e)
+			if at < 0 || len(e.terms) > 0 || e.claim == denied || e.claim == silent && isPeriod(e.label) {
+				continue
+			}
+			terms, weight := bestTerms(roots, at)
+			if weight >= convincing || weight > 0 && tiled && terms[0].row > e.row {
+				e.terms, again = terms, true
+				roots = where(roots, func(r *entry) bool { return !slices.Contains(terms, r) })
+			} else if weight >= worthAsking {
+				doubted = append(doubted, e)
+			}
+		}
+	}
+	return roots, doubted
+}
+
+// bestTerms tries all other rows, then the runs just above a row and just below it, longest first.
+func bestTerms(roots []*entry, at int) (terms []*entry, weight int) {
+	try := func(some []*entry) {
+		if w := roots[at].weigh(some, len(some) == len(roots)-1); w > weight && weight < convincing {
+			terms, weight = some, w
+		}
+	}
+	if others := slices.Concat(roots[:at], roots[at+1:]); roots[at].claim == silent || every(others, func(e *entry) bool { return e.claim < qualified }) {
+		try(others)
+	}
+	for from := range at {
+		try(roots[from:at])
+	}
+	for to := len(roots); to > at+1; to-- {
+		try(roots[at+1 : to])
+	}
+	return terms, weight
+}
+
+var wholeName = regexp.MustCompile(`^$|^(gmina|miasto|powiat|wojewodztwo|polska|budzet|rok)\b|^(wydatki|dochody|ludnosc|mieszkancy)( gminy| budzetu.*)?$|\b(kwartal|polrocze)\b`)
+
+// weigh adds what the labels suggest to the evidence that e sums some rows.
+func (e *entry) weigh(terms []*entry, whole bool) int {
+	digits := e.evidence(terms)
+	// A row that is called a sum is a term only once it has its own, and never of an ordinary row's.
+	misused := func(t *entry) bool {
+		return t.claim >= qualified && (len(terms) == 1 && e.claim < outright || t.claim >= outright && len(t.terms) == 0)
+	}
+	switch {
+	case digits == 0 || slices.ContainsFunc(terms, misused):
+		return 0
+	case e.claim >= qualified, e.claim == possible && (len(terms) > 1 || strings.Contains(e.label, terms[0].label)):
+		return convincing
+	}
+	for _, sign := range []func(*entry) bool{
+		func(e *entry) bool { return wholeName.MatchString(plain(e.label)) },
+		func(e *entry) bool {
+			return len(e.label) > len("GOSiR") && hasLetters(e.label) && e.label == strings.ToUpper(e.label)
+		},
+		func(e *entry) bool { return !lowerCase.MatchString(e.label) },
+		func(e *entry) bool { return e.depth() == 0 },
+		func(e *entry) bool { return e.depth() > 0 },
+	} {
+		if sign(e) && !slices.ContainsFunc(terms, sign) {
+			digits += 3
+			break
+		}
+	}
+	switch {
+	case len(terms) == 1 && terms[0].row < e.row:
+		return 0
+	case len(terms) == 1:
+		return digits / 4 * worthAsking
+	case whole && (e.row < terms[0].row || e.row > terms[len(terms)-1].row) && (e.depth() == 0 || terms[0].depth() == 0):
+		return max(worthAsking, digits+min(len(terms)-1, 2))
+	case whole:
+		return max(worthAsking, digits)
+	}
+	return digits
+}
+
+// isTiled reports whether the rows fall into several groups, each below its sum. Chance does not do that.
+func isTiled(roots []*entry) bool {
+	roots, groups := where(roots, func(e *entry) bool { return e.claim < qualified }), 0
+	for len(roots) > 0 {
+		end := len(roots)
+		for end > 1 && roots[0].evidence(roots[1:end]) == 0 {
+			end--
+		}
+		if end == 1 {
+			return false
+		}
+		if roots = roots[end:]; end > 2 {
+			groups++
+		}
+	}
+	return groups > 1
+}
+
+func isPeriod(label string) bool {
+	return year.MatchString(label) || period.MatchString(plain(label)) && plain(label) != "rok"
+}

@@ -1,0 +1,149 @@
+// Package meaning finds what the cells of a grid mean: which columns hold labels and amounts, and which
+// rows repeat the amounts of others. It changes no cell and reads no file, so screens can link it.
+package meaning
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"okienko/internal/text/textmatch"
+	"okienko/office/signage"
+)
+
+// Of returns a grid with its Columns and Sums. The rows that Sums lacks are the parts of the whole.
+func Of(g signage.Grid) signage.Grid {
+	if len(g.Columns) == 0 {
+		g, _ = Find(g, nil)
+	}
+	return g
+}
+
+// Merged reports whether a cell only repeats the one that it is merged with, and so does not count.
+type Merged func(row, column int) bool
+
+// Find works out Columns and Sums afresh, within the grid's Reading, and says what it has guessed.
+// merged may be nil.
+func Find(g signage.Grid, merged Merged) (signage.Grid, []signage.Note) {
+	if g.Columns, g.Sums = nil, nil; len(g.Header) == 0 {
+		return g, nil
+	}
+	t := &study{Grid: g, merged: merged}
+	t.readColumns()
+	t.chooseLabels()
+	t.chooseSeries()
+	if Points(t.Grid) < 0 {
+		t.findSums()
+	}
+	t.noteCells()
+	return t.Grid, t.notes
+}
+
+// Again is Find for a grid that was edited. Cells that were merged before stay so while they are alike.
+func Again(before, g signage.Grid) (signage.Grid, []signage.Note) {
+	return Find(g, func(row, column int) bool {
+		text, at, line := g.Rows[row][column], slices.Index(before.Header, g.Header[column]), row
+		if !(row > 0 && g.Rows[row-1][column] == text || column > 0 && g.Rows[row][column-1] == text) {
+			return false
+		}
+		if len(before.Header) == len(g.Header) && (at < 0 || before.Header[column] == g.Header[column]) {
+			at = column
+		}
+		if len(before.Rows) != len(g.Rows) {
+			line = slices.IndexFunc(before.Rows, func(cells []string) bool { return slices.Equal(cells, g.Rows[row]) })
+		}
+		if at < 0 || line < 0 || at >= len(before.Columns) || line >= len(before.Columns[at].Values) {
+			return false
+		}
+		return before.Rows[line][at] == text && before.Columns[at].Values[line] == ""
+	})
+}
+
+// study is a grid that is being understood.
+type study struct {
+	signage.Grid
+	merged Merged
+	all    []column
+	notes  []signage.Note
+}
+
+// note lists the first names that a note has room for. Without names there is no note.
+func (t *study) note(key string, names ...string) {
+	if len(names) > 0 {
+		t.notes = append(t.notes, signage.Note{Key: key, Pairs: []string{"Names", Cell(strings.Join(names, "; "))}})
+	}
+}
+
+// Labels returns the column that names the rows, or else the first.
+func Labels(g signage.Grid) int {
+	return max(0, slices.IndexFunc(g.Columns, func(c signage.Column) bool { return c.Role == signage.LabelColumn }))
+}
+
+// RowNames returns what a Reading calls each row.
+func RowNames(g signage.Grid) []string {
+	names := make([]string, len(g.Rows))
+	for i := range names {
+		names[i] = labelOf(g, i)
+	}
+	return Distinct(names)
+}
+
+// labelOf also looks to the left of the labels, where "Razem" often stands.
+func labelOf(g signage.Grid, row int) string {
+	for _, text := range slices.Backward(g.Rows[row][:Labels(g)+1]) {
+		if text != "" {
+			return text
+		}
+	}
+	return ""
+}
+
+// Distinct numbers the names that are empty or repeated, so that a Reading can tell them apart.
+func Distinct(names []string) []string {
+	names, seen := slices.Clone(names), map[string]int{}
+	for i, name := range names {
+		if seen[name]++; seen[name] > 1 || name == "" {
+			names[i] = Cell("(" + strconv.Itoa(seen[name]) + ") " + name)
+		}
+	}
+	return names
+}
+
+// Cell returns a text as one line of at most signage.MaxCell characters.
+func Cell(text string) string {
+	line := []rune(OneLine(text))
+	if len(line) > signage.MaxCell {
+		line = append(line[:signage.MaxCell-1], '…')
+	}
+	return string(line)
+}
+
+// OneLine turns each run of blanks and control characters into one space.
+func OneLine(text string) string {
+	blank := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) || r == '\u200b' || r == '\ufeff' }
+	return strings.Join(strings.FieldsFunc(text, blank), " ")
+}
+
+// plain returns a text's words and numbers in lower case, without accents or punctuation.
+func plain(text string) string {
+	return strings.Join(strings.FieldsFunc(textmatch.Fold(text), func(r rune) bool { return !textmatch.InWord(r) }), " ")
+}
+
+func where[T any](all []T, match func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(v T) bool { return !match(v) })
+}
+
+func every[T any](all []T, match func(T) bool) bool {
+	return !slices.ContainsFunc(all, func(v T) bool { return !match(v) })
+}
+
+// withRole returns the columns that have one of some roles.
+func withRole(g signage.Grid, roles ...signage.ColumnRole) (all []int) {
+	for n, c := range g.Columns {
+		if slices.Contains(roles, c.Role) {
+			all = append(all, n)
+		}
+	}
+	return all
+}

@@ -1,0 +1,111 @@
+package meaning
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+
+	"okienko/internal/text/textmatch"
+	"okienko/office/signage"
+)
+
+// measure is a unit with its power of ten: "tys. zł".
+type measure struct {
+	power int
+	unit  string
+}
+
+const (
+	scales = `tysi\pL+|tys|milion\pL*|mln|miliard\pL*|mld|тис|млн|млрд`
+	units  = `(?:z[łl]otych|z[łl]|pln|euro?|usd|грн|[€$£%‰]|proc|osób|os|szt|kg|mg|tonach|ton|t|k?m[23²³]?|mb|ha|[kmg]wh|l|h|°c)\.?(?: ?/ ?[\pL\d²³]+\.?)*`
+)
+
+var (
+	afterNumber = regexp.MustCompile(`^(?i: ?(` + scales + `)\.?)?(?:(?i: ?(` + units + `))| (\p{Ll}{2,}\.?))?(?: brutto| netto)?$`)
+	period      = regexp.MustCompile(`^(sty|lut|mar|kwi|maja?|cze|lip|sie|wrz|paz|lis|gru|stycz.*|lut[ye].*|marz?e?ca?|kwie.*|czerw.*|lipi?e?ca?|sierp.*|wrzes.*|pazdz.*|listop.*|grud.*|kw|kwartal|polrocze|roku?|pietro|miejsce|klasa)$`)
+	inHeading   = regexp.MustCompile(`(?i)(^|,? ?[(\[]|,? )((?:(?:dane|kwoty) )?w )?(?:(` + scales + `)\.? ?(` + units + `)?|(` + units + `))([)\]]|$|[ ,*])`)
+	perSo       = regexp.MustCompile(`(?i)((^| )(na|do|od|powyżej|poniżej|ponad)( \d+)?|(^|\D)\d{1,3})$`)
+)
+
+// measureAfter reads what follows a number. Any noun can be counted, but "5 stycznia" is a date.
+func measureAfter(text string) (measure, bool) {
+	found := afterNumber.FindStringSubmatch(text)
+	if found == nil || period.MatchString(plain(found[3])) {
+		return measure{}, false
+	}
+	return measureOf(found[1], found[2]+found[3]), true
+}
+
+func measureOf(scale, unit string) (m measure) {
+	for start, power := range map[string]int{"tys": 3, "тис": 3, "mln": 6, "milion": 6, "млн": 6, "mld": 9, "miliard": 9, "млрд": 9} {
+		if strings.HasPrefix(strings.ToLower(scale), start) {
+			m.power = power
+		}
+	}
+	m.unit = cmp.Or(usualUnits[strings.TrimSuffix(textmatch.Fold(unit), ".")], unit)
+	return m
+}
+
+var usualUnits = map[string]string{
+	"zl": "zł", "pln": "zł", "zloty": "zł", "zlote": "zł", "zlotych": "zł", "proc": "%", "eur": "€", "euro": "€",
+	"os": "os.", "osoba": "os.", "osoby": "os.", "osob": "os.", "szt": "szt.", "ton": "t", "tony": "t", "tonach": "t",
+	"m2": "m²", "m3": "m³", "km2": "km²", "dzien": "dni",
+}
+
+// sameUnit allows for the endings of nouns: "2 wnioski", "5 wniosków".
+func sameUnit(a, b string) bool {
+	const stem = 4
+	a, b = textmatch.Fold(a), textmatch.Fold(b)
+	return a == b || min(len(a), len(b)) >= stem && a[:stem] == b[:stem] && !strings.Contains(a+b, "/")
+}
+
+// measureIn finds the unit that a heading or a title names, and where it stands. "Na 10 tys. mieszkańców"
+// names none.
+func measureIn(text string) (m measure, from, to int) {
+	for _, at := range inHeading.FindAllStringSubmatchIndex(text, -1) {
+		part := func(n int) string { return text[max(at[2*n], 0):max(at[2*n+1], 0)] }
+		m = measureOf(part(3), part(4)+part(5))
+		marked := part(2) != "" || strings.ContainsAny(part(1), "([") && part(6) != " "
+		if marked || (m.power > 0 || m.unit == "zł" || m.unit == "%") && !perSo.MatchString(text[:at[0]]) {
+			return m, at[0], at[1]
+		}
+	}
+	return measure{}, 0, 0
+}
+
+// UnitIn returns the unit that a heading or a title names, such as "tys. zł", or "".
+func UnitIn(text string) string {
+	m, _, _ := measureIn(text)
+	return m.String()
+}
+
+func (m measure) String() string {
+	return strings.TrimSpace([]string{"", "tys.", "mln", "mld"}[m.power/3] + " " + m.unit)
+}
+
+// Bare returns a heading without its unit, to stand above values that are multiplied out.
+func Bare(heading string) string {
+	m, from, to := measureIn(heading)
+	if m.unit == "%" && from == 0 { // "% planu"
+		return heading
+	}
+	rest := heading[to:]
+	if strings.Count(heading[from:to], "(") > strings.Count(heading[from:to], ")") {
+		rest = "(" + strings.TrimSpace(rest)
+	}
+	return OneLine(heading[:from] + " " + rest)
+}
+
+var (
+	ratio   = regexp.MustCompile(`\b(procent|wskaznik|udzial|struktura|dynamika|odsetek|frekwencja|stopa|sredni[ae]?|gestosc|na (1 )?(mieszkanca|osobe|ucznia))\b`)
+	counted = regexp.MustCompile(`\b(liczba|ilosc)\b`)
+)
+
+// TakesUnit reports whether the unit that a table's title names holds for a column.
+func TakesUnit(g signage.Grid, n int, unit string) bool {
+	c, heading := g.Columns[n], plain(g.Header[n])
+	m, _ := measureAfter(unit)
+	scaled := !every(g.Rows, func(cells []string) bool { return amountOf(cells[n]).power == 0 })
+	return len(c.Values) > 0 && c.Unit == "" && !scaled && UnitIn(g.Header[n]) == "" &&
+		(m.unit == "%" || !ratio.MatchString(heading)) && !((m.unit == "zł" || m.unit == "%") && counted.MatchString(heading))
+}

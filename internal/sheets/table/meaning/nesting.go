@@ -1,0 +1,95 @@
+package meaning
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	ofWhich      = regexp.MustCompile(`^(w tym|z tego|z czego|of which|у тому числі|з них)( |$)`)
+	opensDetails = regexp.MustCompile(`(^| )(w tym|z tego|z czego|of which|у тому числі|з них)( na| m in)?$`)
+	bulleted     = regexp.MustCompile(`^([-–—•·] ?\D|[-–—•·] |[a-z]\) )`)
+	lowerCase    = regexp.MustCompile(`^\p{Ll}`)
+	leadingCode  = regexp.MustCompile(`^(?i:dział |rozdział |rozdz\. )?(\d+(?:\.\d+)*|[IVX]+)[.)]? `)
+	roman        = regexp.MustCompile(`^[IVX]+$`)
+)
+
+// nest moves under each row those that its wording or codes make its details, and returns the others.
+func nest(all []*entry) (roots []*entry) {
+	for len(all) > 0 {
+		e, n := all[0], all[0].countDetails(all[1:])
+		e.details, roots, all = nest(all[1:1+n]), append(roots, e), all[1+n:]
+	}
+	return roots
+}
+
+// countDetails returns how many of the rows below e break it down.
+func (e *entry) countDetails(below []*entry) int {
+	while := func(match func(*entry) bool) (n int) {
+		for n < len(below) && below[n].claim != denied && below[n].claim < outright && match(below[n]) {
+			n++
+		}
+		return n
+	}
+	if len(below) == 0 || e.claim == ordered {
+		return 0
+	}
+	if n := while(func(d *entry) bool { return e.codeCovers(d) && e.holds(d) }); n > 0 && e.claim < outright {
+		return n
+	}
+	announced := e.opens || below[0].isOfWhich() && !e.isOfWhich()
+	set := while(func(d *entry) bool {
+		lower := lowerCase.MatchString(d.label) && !lowerCase.MatchString(e.label)
+		unnumbered := e.depth() > 0 && d.depth() == 0 && d.claim == silent
+		return d.isOfWhich() && !e.isOfWhich() || e.holds(d) && (bulleted.MatchString(d.label) && !bulleted.MatchString(e.label) || announced && (lower || unnumbered))
+	})
+	if !announced || set > 0 && (e.opens || e.claim < qualified) || e.opens && e.claim >= qualified && e.row == 0 {
+		return set
+	}
+	// Nothing shows where the details end but their sum.
+	fit := while(func(d *entry) bool { return !d.opens && e.holds(below[:slices.Index(below, d)+1]...) })
+	if e.opens || fit > set && e.evidence(below[:fit]) > 0 {
+		return fit
+	}
+	return set
+}
+
+func (e *entry) isOfWhich() bool { return ofWhich.MatchString(plain(e.label)) }
+
+// depth counts the columns of codes up to the last that is filled: dział, rozdział, paragraf.
+func (e *entry) depth() int {
+	n := len(e.codes)
+	for n > 0 && e.codes[n-1] == "" {
+		n--
+	}
+	return n
+}
+
+func (e *entry) code() string {
+	if n := e.depth(); n > 0 {
+		return e.codes[n-1]
+	}
+	if found := leadingCode.FindStringSubmatch(e.label); found != nil {
+		return found[1]
+	}
+	return ""
+}
+
+// codeCovers reports whether d is numbered as a part of e: 80101 of 801, 1.2 of 1, 3 of II, a of 3.
+func (e *entry) codeCovers(d *entry) bool {
+	const division, paragraph, chapter = 3, 4, 5 // digits in the budget's classification
+	a, b := e.code(), d.code()
+	switch n := e.depth(); {
+	case a == "" || b == "" || d.depth() < n:
+		return false
+	case n > 0 && d.depth() > n:
+		return d.codes[n-1] == "" || d.codes[n-1] == a
+	case roman.MatchString(a):
+		return !roman.MatchString(b)
+	case hasLetters(a):
+		return false
+	}
+	budget := len(a) == division && len(b) == chapter && strings.HasPrefix(b, a) || e.depth() > 0 && len(a) == chapter && len(b) == paragraph
+	return strings.HasPrefix(b, a+".") || len(b) == 1 && lowerCase.MatchString(b) || budget && !strings.Contains(a+b, ".")
+}
