@@ -44,7 +44,7 @@ func (p *page) weekday(t time.Time) string {
 // distant reports whether a day needs its year.
 func (p *page) distant(t time.Time) bool {
 	const days = 300
-	return distance(p.daysTo(t), 0) > days
+	return p.now.Unix() != 0 && distance(p.daysTo(t), 0) > days
 }
 
 // dayOfMonth returns "16 stycznia", with the year if that is distant.

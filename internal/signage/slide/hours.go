@@ -11,7 +11,7 @@ import (
 	"okienko/office/calendar"
 )
 
-// A crowded page keeps page.brief days; with more room it adds their reasons, and then exceptions.
+// A crowded page keeps page.brief rows; with more room it adds their reasons, and then exceptions.
 const (
 	daysShown   = 7
 	withReasons = daysShown + 1
@@ -32,7 +32,7 @@ func (p *page) openingHours() {
 		p.set(airy(0.6, 0.4, head, p.week(c), p.exceptions(c)), p.free, 1.35, start)
 		return
 	}
-	p.set(p.week(c), p.aside(0.5*p.free.w), 1.3, start)
+	p.set(p.week(c), p.aside(0.54*p.free.w), 1.3, start)
 	p.below(p.linkRow(p.Content.Link), 0.6, 1)
 	p.set(airy(0.7, 0.6, head, p.exceptions(c)), p.free, 1.1, start)
 }
@@ -63,28 +63,74 @@ func (p *page) openNow(c calendar.Calendar) block {
 	return sign.banner(colour, 2, stack(0, bold(1.2, colour.ink).text(state), light(0.9, colour.ink).text(detail)))
 }
 
-func (p *page) week(c calendar.Calendar) block {
-	var rows []block
-	for i, day := range hours.Week(c, hours.Today{}, p.now, p.look.Zone) {
-		name, span, why := light(1, p.ink), bold(1, p.ink), light(0.8, p.accent)
-		if day.Span == "" {
-			name, span = light(1, p.soft), light(1, p.soft)
-		}
-		label, text := i18n.Weekday(p.lang, day.Date.Weekday()), cmp.Or(day.Span, p.say("slide.closed"))
-		if i == 0 {
-			label, name, span = p.weekday(day.Date), bold(1, p.ink), bold(1, p.ink)
-		}
-		row := ending(name.line(capital(label)), 0.5, start, span.aligned(end).line(text), span.widest(text))
-		if p.brief == 0 || p.brief >= withReasons {
-			row = stack(0, row, why.atMost(1).text(i18n.Say(p.lang, day.Why)))
-		}
-		if i == 0 {
-			rows = append(rows, tile(p.surface, 0.6, 0.3, row))
-		} else if p.brief == 0 || i < p.brief || p.wide() {
-			rows = append(rows, padded(0.6, 0.24, row))
+// stretch is a row of the week: a day, or usual days in a row that have the same hours.
+type stretch struct {
+	hours.Day
+	last    time.Time
+	unusual bool
+}
+
+// stretches returns today and the next six days. Only a crowded page joins any.
+func (p *page) stretches(c calendar.Calendar) (all []stretch) {
+	for _, day := range hours.Week(c, hours.Today{}, p.now, p.look.Zone) {
+		unusual := !day.Why.Empty() || c.Hours(calendar.DateOf(day.Date, p.look.Zone)).Hours != c.Week[day.Date.Weekday()]
+		if n := len(all) - 1; p.brief > 0 && n > 0 && !unusual && !all[n].unusual && all[n].Span == day.Span {
+			all[n].last = day.Date
+		} else {
+			all = append(all, stretch{day, day.Date, unusual})
 		}
 	}
-	return stack(0.1, rows[0], ruled(p.surface, 0, rows[1:]...))
+	return all
+}
+
+// namesOf returns a row's label, and one for less room. An unusual day has its date in both, or a
+// holiday would read as "closed on Fridays".
+func (p *page) namesOf(d stretch) (whole, short string) {
+	name, date := capital(i18n.Weekday(p.lang, d.Date.Weekday())), i18n.DayOfMonth(p.lang, d.Date)
+	if p.daysTo(d.Date) == 0 {
+		name = capital(p.weekday(d.Date))
+	}
+	switch {
+	case d.unusual:
+		return name + ", " + date, date
+	case d.last.After(d.Date):
+		name += "–" + i18n.Weekday(p.lang, d.last.Weekday())
+	}
+	return name, name
+}
+
+func (p *page) dayRow(d stretch) block {
+	name, span := light(1, p.ink), bold(1, p.ink)
+	switch {
+	case d.unusual:
+		name, span = bold(1, p.accent), bold(1, p.accent)
+	case p.daysTo(d.Date) == 0:
+		name = span
+	case d.Span == "":
+		name, span = light(1, p.soft), light(1, p.soft)
+	}
+	whole, short := p.namesOf(d)
+	open := span.aligned(end).piece(cmp.Or(d.Span, p.say("slide.closed")))
+	row := firstThatFits(
+		atEnds(name.piece(whole), open),
+		p.onceSmall(atEnds(name.piece(short), open)),
+		p.onceSmall(stack(0, name.text(whole), open.block)),
+	)
+	if p.brief == 0 || p.brief >= withReasons {
+		row = stack(0, row, light(0.8, p.accent).atMost(2).text(i18n.Say(p.lang, d.Why)))
+	}
+	return row
+}
+
+func (p *page) week(c calendar.Calendar) block {
+	all := p.stretches(c)
+	var rows []block
+	for i, d := range all[1:] {
+		if p.brief == 0 || i+1 < p.brief {
+			rows = append(rows, padded(0.6, 0.2, p.dayRow(d)))
+		}
+	}
+	return stack(0.1, tile(p.surface, 0.6, 0.3, p.dayRow(all[0])), ruled(p.surface, 0, rows...))
 }
 
 // exceptions lists the first days after this week, within a month, that differ from the usual ones.

@@ -31,3 +31,16 @@ func TestOpeningHoursTellTheMiddayBreak(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExceptionToTheHoursKeepsItsDate(t *testing.T) {
+	s := sampleNamed("hours").first(signage.Polish)
+	for name, on := range corpusScreens() {
+		l := lookAt(on)
+		l.Now = at(27, 10, 0)
+		for _, p := range []*page{compose(s, l), composeIdle(l)} {
+			if got := said(p); !strings.Contains(got, "31 grudnia zamknięte") || !strings.Contains(got, "1 stycznia zamknięte") || p.crowded() {
+				t.Errorf("%s: %s", name, got)
+			}
+		}
+	}
+}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -27,9 +26,9 @@ func (p *page) axisFor(all []series, lines float64) axis {
 	}
 	from, to := math.Floor(least/step), math.Ceil(most/step)
 	a := axis{least: from * step, step: step}
-	decimals := max(0, -int(math.Floor(math.Log10(step)+1e-9)))
+	notation := series{rounded: max(most, -least) >= million, grouped: max(most, -least) >= 10_000}
 	for i := from; i <= to; i++ {
-		a.texts = append(a.texts, written(p.lang, strconv.FormatFloat(i*step, 'f', decimals, 64), 0, max(most, -least) >= 10_000))
+		a.texts = append(a.texts, p.amount(notation, i*step))
 	}
 	return a
 }
@@ -60,12 +59,15 @@ func (p *page) lines(labels []string, all []series, height float64) block {
 	}
 	return func(width float64, s sizes) box {
 		size := s.of(1)
-		left, right := small.widest(a.texts...)(s)+0.6*size, min(bold(1, p.ink).widest(ends...)(s), 0.35*width)
+		left, right := small.widest(a.texts...)(s)+0.6*size, min(bold(1, p.ink).widest(ends...)(s), 0.42*width)
 		plot := rect{left, 0.7 * size, width - left - right - 0.6*size, height - 2.7*size}
 		if plot.w < 0.3*width || plot.h < 1.3*size*float64(len(a.texts)-1) {
 			return tooWide
 		}
 		out := box{height: height}
+		if len(all) == 1 {
+			out.add(p.areaUnder(all[0], a, plot)...)
+		}
 		for i, text := range a.texts {
 			y := a.y(a.least+float64(i)*a.step, plot)
 			out.add(filled(rect{plot.x, y, plot.w, math.Ceil(size / 16)}, p.surface, 0))
@@ -80,6 +82,23 @@ func (p *page) lines(labels []string, all []series, height float64) block {
 	}
 }
 
+// at returns where a series' ith value lies in a plot.
+func (s series) at(i int, a axis, plot rect) point {
+	return point{plot.x + plot.w*float64(i)/float64(len(s.values)-1), a.y(s.values[i], plot)}
+}
+
+// areaUnder tints what lies between zero and a line without gaps.
+func (p *page) areaUnder(s series, a axis, plot rect) []element {
+	if slices.ContainsFunc(s.values, math.IsNaN) {
+		return nil
+	}
+	outline := []point{{plot.right(), a.y(0, plot)}, {plot.x, a.y(0, plot)}}
+	for i := range s.values {
+		outline = append(outline, s.at(i, a, plot))
+	}
+	return []element{shape(between(p.ground, p.accent, 0.25), outline)}
+}
+
 // curve returns a series' line, broken where a value is missing.
 func (p *page) curve(n int, s series, a axis, plot rect, size float64) (all []element) {
 	var before []point
@@ -88,7 +107,7 @@ func (p *page) curve(n int, s series, a axis, plot rect, size float64) (all []el
 			before = nil
 			continue
 		}
-		at := point{plot.x + plot.w*float64(i)/float64(len(s.values)-1), a.y(v, plot)}
+		at := s.at(i, a, plot)
 		all, before = append(all, stroke(p.series(n), 0.22*size, append(before, at))), []point{at}
 		if len(s.values) <= 16 || i == s.last() {
 			all = append(all, disc(at, 0.28*size, p.series(n)))

@@ -1,24 +1,33 @@
 package slide
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
 	"okienko/internal/text/i18n"
-	"okienko/internal/text/phrase"
 	"okienko/office/signage"
 )
 
-func (p *page) list(rows []block) {
-	p.listed()
-	p.headed(p.heading(), ruled(p.surface, 0.38, rows...), 1.3)
+// listed sets the frame of a table, a list or a chart: margins, credit and link.
+func (p *page) listed() {
+	p.indent()
+	p.credited("")
+	p.linked(p.Content.Link)
 }
 
+func (p *page) list(rows []block) { p.headed(p.heading(), ruled(p.surface, 0.3, rows...), 1.4) }
+
 func (p *page) events() {
+	p.listed()
+	if p.look.Now == 0 { // as the pager has it: no day is today, but a distant one still needs room for its year
+		p.now = p.local(first(p.Whole.Events).From).AddDate(0, 0, -2)
+	}
 	var rows []block
 	for _, e := range p.Content.Data.Events {
-		words := stack(0, bold(1.15, p.ink).atMost(p.brief).text(e.Title), light(0.9, p.soft).atMost(p.brief).text(joined(capital(p.hoursOf(e)), e.Place)))
-		rows = append(rows, beside(p.leaf(p.local(e.From)), smalls(2.9), 0.8, middle, words))
+		details := flowing(0.8, light(0.9, p.accent).piece(capital(p.hoursOf(e))), light(0.9, p.soft).atMost(p.brief).piece(e.Place))
+		words := stack(0, bold(1.15, p.ink).atMost(p.brief).text(e.Title), details)
+		rows = append(rows, beside(p.leaf(p.local(e.From)), smalls(2.5), 0.7, start, words))
 	}
 	p.list(rows)
 }
@@ -27,53 +36,54 @@ func (p *page) events() {
 func (p *page) leaf(day time.Time) block {
 	c := signal{p.surface, p.ink}
 	if p.daysTo(day) <= 0 {
-		c = signal{p.accent, p.bar}
+		c = signal{p.accent, p.ground}
 	}
 	month := string([]rune(i18n.Month(p.lang, day.Month()))[:3])
-	return tile(c.ground, 0, 0.12, stack(-0.2, bold(1.5, c.ink).aligned(middle).line(strconv.Itoa(day.Day())), light(0.8, c.ink).aligned(middle).line(month)))
+	return tile(c.ground, 0, 0.12, stack(-0.25, bold(1.3, c.ink).aligned(middle).line(strconv.Itoa(day.Day())), light(0.8, c.ink).aligned(middle).line(month)))
 }
 
-// hoursOf says when an event is, given that its first day is shown beside it.
+// hoursOf says from when until when an event is, given that its first day is shown beside it.
 func (p *page) hoursOf(e signage.Event) string {
-	from, last := p.local(e.From), p.local(max(e.From, e.Until-1))
-	day := p.weekday(from)
-	switch {
-	case p.daysTo(last) > p.daysTo(from) && (e.AllDay || last.Sub(from) > 12*time.Hour):
-		return p.say("slide.until", "When", i18n.DayOfMonth(p.lang, last))
-	case e.AllDay:
-		return day
+	from, until, last := p.local(e.From), p.local(e.Until), p.local(max(e.From, e.Until-1))
+	day, days := p.weekday(from), p.daysTo(last)-p.daysTo(from)
+	if p.distant(from) {
+		day = p.dayOfMonth(from)
 	}
-	return day + ", " + phrase.Clock(from)
+	switch hours := clockRange(from, until); {
+	case days == 0 && (e.AllDay || hours == ""):
+		return day
+	case days == 0:
+		return day + ", " + hours
+	case e.AllDay:
+		return p.say("slide.until", "When", p.dayOfMonth(last))
+	case midnight(from) || p.daysTo(from) < 0:
+		return p.untilDay(e.Until)
+	case p.daysTo(last) < daysShown:
+		return timed(day, from) + " – " + timed(p.weekday(last), until)
+	}
+	return timed(day, from) + " – " + timed(p.dayOfMonth(last), until)
 }
 
-// contacts have two lines each: name and telephone, then role and mail.
+// contacts have the telephone beside the name if all have room for that, and otherwise below it.
 func (p *page) contacts() {
-	var names, phones, roles, mails []string
+	p.listed()
+	name, phone, detail := bold(1.15, p.ink), bold(1.15, p.accent), light(0.9, p.soft)
+	upper := func(c signage.Contact) block { return atEnds(name.piece(c.Name), phone.piece(c.Phone)) }
+	narrow := slices.ContainsFunc(p.Whole.Contacts, func(c signage.Contact) bool {
+		return upper(c)(p.free.w, p.usualSizes()).height == tooWide.height
+	})
+	var rows []block
 	for _, c := range p.Content.Data.Contacts {
 		room := c.Room
 		if room != "" && '0' <= room[0] && room[0] <= '9' {
 			room = p.say("slide.room", "Number", room)
 		}
-		names, phones = append(names, c.Name), append(phones, c.Phone)
-		roles, mails = append(roles, capital(joined(c.Role, room))), append(mails, c.Mail)
-	}
-	name, phone, detail := bold(1.15, p.ink), bold(1.15, p.accent), light(0.9, p.soft)
-	upper := sum(name.widest(names...), phone.widest(phones...))
-	var rows []block
-	for i := range names {
-		who, about := name.text(names[i]), detail.text(roles[i])
-		lower := sum(detail.widest(roles[i]), detail.widest(mails[i]))
-		rows = append(rows, func(width float64, s sizes) box {
-			if upper(s)+0.5*s.step > width {
-				return stack(0, who, about, phone.text(phones[i]), detail.text(mails[i])).in(width, s)
-			}
-			mail := detail.aligned(end).text(mails[i])
-			second := stack(0, about, mail)
-			if lower(s)+0.5*s.step <= width {
-				second = ending(about, 0.5, start, mail, detail.widest(mails[i]))
-			}
-			return stack(0, ending(who, 0.5, start, phone.aligned(end).text(phones[i]), phone.widest(phones...)), second)(width, s)
-		})
+		about, mail := detail.piece(capital(joined(c.Role, room))), detail.piece(c.Mail)
+		if narrow {
+			rows = append(rows, stack(0, name.text(c.Name), flowing(0.8, phone.piece(c.Phone), about, mail)))
+		} else {
+			rows = append(rows, stack(0, upper(c), firstThatFits(atEnds(about, mail), flowing(0.8, about, mail))))
+		}
 	}
 	p.list(rows)
 }

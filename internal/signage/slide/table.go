@@ -1,147 +1,181 @@
 package slide
 
 import (
-	"regexp"
+	"image/color"
+	"math"
+	"slices"
+	"strconv"
 	"strings"
 
-	"okienko/internal/sheets/table/headings"
-	"okienko/internal/text/i18n"
+	"okienko/internal/sheets/table/meaning"
+	"okienko/internal/text/textmatch"
 	"okienko/office/signage"
 )
 
-// listed sets the frame of a table, a list or a chart: margins, credit and link.
-func (p *page) listed() {
-	p.indent()
-	p.credited("")
-	p.linked(p.Content.Link)
+// ledger is the table of all pages, with what its rows and columns mean.
+type ledger struct {
+	signage.Grid
+	from, to int // the rows of this page
+	label    int // the column that names the rows
+	sums     map[int]signage.SumKind
+	lit      map[int]bool // the rows that stand out
+}
+
+func (p *page) ledger() ledger {
+	own := p.Content.Data.Table
+	l := ledger{Grid: p.Whole.Table, from: p.FirstRow, to: p.FirstRow + len(own.Rows), sums: map[int]signage.SumKind{}}
+	if l.to > len(l.Rows) || !rowsContinue(p.Slide) {
+		l.Grid, l.from, l.to = own, 0, len(own.Rows)
+	}
+	l.Grid = meaning.Of(l.Grid)
+	l.label = meaning.Labels(l.Grid)
+	for _, s := range l.Sums {
+		l.sums[s.Row] = s.Kind
+	}
+	l.lit = rowsNamed(l.Rows, p.Content.Highlight)
+	return l
+}
+
+// rowsNamed returns the rows with a cell that is a name, or else those with a cell that holds it.
+func rowsNamed(rows [][]string, name string) map[int]bool {
+	if name = textmatch.Fold(oneLine(name)); name == "" {
+		return nil
+	}
+	exact, partial := map[int]bool{}, map[int]bool{}
+	for i, row := range rows {
+		for _, cell := range row {
+			if cell = textmatch.Fold(oneLine(cell)); cell == name {
+				exact[i] = true
+			} else if strings.Contains(cell, name) {
+				partial[i] = true
+			}
+		}
+	}
+	if len(exact) > 0 {
+		return exact
+	}
+	return partial
+}
+
+func (l ledger) is(row int, kinds ...signage.SumKind) bool {
+	kind, found := l.sums[row]
+	return found && slices.Contains(kinds, kind)
+}
+
+// value returns a cell's amount, or NaN.
+func (l ledger) value(row, n int) float64 {
+	if values := l.Columns[n].Values; row < len(values) {
+		if v, err := strconv.ParseFloat(values[row], 64); err == nil && math.Abs(v) < 1e18 {
+			return v
+		}
+	}
+	return math.NaN()
 }
 
 func (p *page) table() {
 	p.listed()
-	p.headed(p.heading(), p.grid(), 1.3)
-}
-
-// column is a column of a table, ready to be set.
-type column struct {
-	cells         []block // the header first
-	least, wanted float64 // widths in ems: of the longest word, and of the longest cell
-	numbers       bool
-}
-
-func (p *page) column(n int) column {
-	g := p.Content.Data.Table
-	texts, numbers := localised(p.lang, g, n)
-	c := column{numbers: numbers && n > 0}
-	for i, text := range append([]string{g.Header[n]}, texts...) {
-		t := light(1, p.ink).atMost(p.brief)
-		if i == 0 {
-			t.face, t.colour = semiBold(), p.accent
+	var body block
+	if l := p.ledger(); len(l.Rows) > 0 {
+		if body = p.league(l); body == nil {
+			body = p.grid(l)
 		}
-		if text = legibleSigns(text); c.numbers {
-			t.align, t.face = end, semiBold()
-		}
-		const longestWord = 11 // ems; a longer one is broken before it makes the whole table small
-		cell, least := t.text(text), min(t.longestWord(text), longestWord)
-		if numbers && i > 0 && number.MatchString(g.Rows[i-1][n]) {
-			cell, least = t.line(text), t.face.width(text)
-		}
-		c.cells = append(c.cells, cell)
-		c.least, c.wanted = max(c.least, least+0.01), max(c.wanted, t.face.width(text)+0.01)
 	}
-	return c
+	p.headed(p.heading(), body, 1.4)
 }
 
-func (p *page) grid() block {
-	g := p.Content.Data.Table
-	if len(g.Header) == 0 {
-		return nil
-	}
-	all := make([]column, len(g.Header))
+// grid sets every cell, in the plainest form that the width allows.
+func (p *page) grid(l ledger) block {
+	all := make([]column, len(l.Header))
 	for n := range all {
-		all[n] = p.column(n)
+		all[n] = p.column(l, n)
 	}
-	return func(width float64, s sizes) box {
-		widths, gap, fits := columnWidths(all, width, s)
-		if !fits {
-			return tooWide
-		}
-		row := func(i int, align float64) block {
-			var cells []block
-			for _, c := range all {
-				cells = append(cells, c.cells[i])
+	names, rest := all[:l.label+1], all[l.label+1:]
+	switch {
+	case p.hasRoom(all) || len(all) == 1:
+		return p.rowsOf(l, nil, all)
+	case len(rest) > 1 && p.hasRoom(rest):
+		return p.rowsOf(l, names, rest)
+	}
+	const mostParts = 3
+	for parts := 2; parts <= min(mostParts, len(rest)/2); parts++ {
+		var tables []block
+		for i := range parts {
+			if part := slices.Concat(names, rest[i*len(rest)/parts:(i+1)*len(rest)/parts]); p.hasRoom(part) {
+				tables = append(tables, p.rowsOf(l, nil, part))
 			}
-			return func(float64, sizes) box { return columns(s, widths, gap, align, cells...) }
 		}
-		var rows []block
-		for i := range g.Rows {
-			rows = append(rows, row(i+1, start))
+		if len(tables) == parts {
+			return airy(0.5, 0.5, tables...)
 		}
-		return airy(0.28, 0.4, stack(0.28, row(0, end), rule(p.accent, 0.07)), ruled(p.surface, 0.28, rows...))(width, s)
 	}
+	return p.records(l, names, rest)
 }
 
-// columnWidths gives each column its longest word, and shares the rest among those that would wrap.
-func columnWidths(all []column, width float64, s sizes) (widths []float64, gap float64, fits bool) {
-	size, least, wanted := s.of(1), 0.0, 0.0
-	for _, c := range all {
-		least, wanted = least+c.least*size, wanted+c.wanted*size
+// rowStyle sets off sums and the row that stands out.
+func (p *page) rowStyle(l ledger, row int) (ground color.RGBA, t style) {
+	ground, t = p.ground, light(1, p.ink)
+	switch {
+	case l.lit[row], l.is(row, signage.Total) && len(l.lit) == 0:
+		return p.accent, bold(1, p.ground)
+	case l.is(row, signage.Total, signage.Subtotal):
+		return p.surface, bold(1, p.ink)
+	case l.is(row, signage.OfWhich):
+		t.colour = p.soft
 	}
-	gap = 1.1 * s.step
-	room := width - gap*float64(len(all)-1)
-	for _, c := range all {
-		if room >= wanted {
-			widths = append(widths, c.wanted*size+(room-wanted)/float64(len(all)))
-		} else {
-			widths = append(widths, size*(c.least+(c.wanted-c.least)*(room-least)/(wanted-least)))
-		}
+	if (row-l.from)%2 == 0 && !slices.ContainsFunc(l.Sums, func(s signage.Sum) bool { return s.Kind == signage.Subtotal }) {
+		ground = between(p.ground, p.surface, 0.65)
 	}
-	// Smaller text is better than every row in two lines.
-	return widths, gap, room >= least && (room >= wanted || size <= 1.001*s.legible)
+	return ground, t
 }
 
-// number matches a number as a table stores it. "007" is a name.
-var number = regexp.MustCompile(`^(-?)(0|[1-9]\d{0,17})(?:\.(\d+))?$`)
-
-// localised returns a column with its numbers as a language writes them, and whether most cells are
-// numbers. They get the same decimals; thousands are grouped only if one has five digits, which
-// spares years. Telephone numbers and codes stay as they are.
-func localised(lang string, g signage.Grid, n int) (cells []string, numbers bool) {
-	var count, other, digits, decimals int
-	for _, row := range g.Rows {
-		cells = append(cells, row[n])
-		if parts := number.FindStringSubmatch(row[n]); parts != nil {
-			count, digits, decimals = count+1, max(digits, len(parts[2])), max(decimals, len(parts[3]))
-		} else if len([]rune(row[n])) > 1 {
-			other++
-		}
+// rowName sets a row's cells of some columns as one text.
+func (p *page) rowName(l ledger, row int, names []column) block {
+	var cells []string
+	for _, c := range names {
+		cells = append(cells, c.cells[row])
 	}
-	if count <= other || headings.OfCodes(g.Header[n]) {
-		return cells, false
-	}
-	if decimals == 1 && (digits > 4 || headings.OfMoney(g.Header[n])) {
-		decimals = 2 // money, whose last zero a spreadsheet has dropped
-	}
-	for i, cell := range cells {
-		cells[i] = written(lang, cell, decimals, digits > 4)
-	}
-	return cells, true
+	_, t := p.rowStyle(l, row)
+	return bold(1, t.colour).atMost(p.brief).text(joined(cells...))
 }
 
-// written returns a stored number with at least some decimals. Other text stays as it is.
-func written(lang, cell string, decimals int, grouped bool) string {
-	parts := number.FindStringSubmatch(cell)
-	if parts == nil {
-		return cell
+// rowsOf sets columns under their headings. The cells of names get a line of their own above each row.
+func (p *page) rowsOf(l ledger, names, all []column) block {
+	across := func(align float64, cell func(column) block) block {
+		var cells []block
+		for _, c := range all {
+			cells = append(cells, cell(c))
+		}
+		return func(width float64, s sizes) box {
+			widths, gap, wraps := columnWidths(all, width, s)
+			if widths == nil || wraps && s.step > p.unit { // smaller text is better than rows of two lines
+				return tooWide
+			}
+			return columns(s, widths, gap, align, cells...)
+		}
 	}
-	whole, fraction, separator := parts[2], parts[3], "\u00a0"
-	if i18n.Point(lang) == "." {
-		separator = ","
+	var rows []block
+	for i := l.from; i < l.to; i++ {
+		ground, t := p.rowStyle(l, i)
+		cells := across(middle, func(c column) block { return c.cell(i, t.atMost(p.brief)) })
+		rows = append(rows, p.striped(ground, stack(0, p.rowName(l, i, names), cells)))
 	}
-	for at := len(whole) - 3; grouped && at > 0; at -= 3 {
-		whole = whole[:at] + separator + whole[at:]
+	header := across(end, func(c column) block { return bold(1, p.accent).aligned(c.align).atMost(p.brief).text(c.heading) })
+	return airy(0.1, 0.2, header, stack(0, rows...))
+}
+
+// records sets each row as its name and a line for each other cell.
+func (p *page) records(l ledger, names, rest []column) block {
+	var rows []block
+	for i := l.from; i < l.to; i++ {
+		ground, t := p.rowStyle(l, i)
+		lines := []block{p.rowName(l, i, names)}
+		for _, c := range rest {
+			if c.cells[i] != "" {
+				heading, cell := light(1, t.colour).piece(c.heading), t.aligned(end).atMost(p.brief).piece(c.cells[i])
+				lines = append(lines, firstThatFits(atEnds(heading, cell), p.onceSmall(stack(0, heading.block, cell.block))))
+			}
+		}
+		rows = append(rows, p.striped(ground, padded(0, 0.15, stack(0, lines...))))
 	}
-	if fraction += strings.Repeat("0", max(0, decimals-len(fraction))); fraction != "" {
-		whole += i18n.Point(lang) + fraction
-	}
-	return strings.Replace(parts[1], "-", "−", 1) + whole
+	return stack(0, rows...)
 }

@@ -1,0 +1,118 @@
+package slide
+
+import (
+	"cmp"
+	"image/color"
+)
+
+// bar is one amount of a bar chart.
+type bar struct {
+	label, value string
+	from, to     float64 // as shares of the scale
+	colour       color.RGBA
+	lit          bool
+}
+
+// barOf returns the bar of a series' ith value.
+func (p *page) barOf(all []series, n, i int) bar {
+	least, most := extent(inUnit(all, all[n].unit))
+	b, v := bar{label: all[n].name, value: all[n].texts[i], colour: p.series(n)}, all[n].values[i]
+	if !known(v) {
+		v = 0
+	}
+	b.from, b.to = (min(v, 0)-least)/(most-least), (max(v, 0)-least)/(most-least)
+	return b
+}
+
+func (b bar) in(area rect) element {
+	return filled(rect{b.from * area.w, area.y, max((b.to-b.from)*area.w, area.h/20), area.h}, b.colour, area.h/7)
+}
+
+// section reports whether a row only names those below it.
+func (l ledger) section(row int) bool {
+	bare := func(i int) bool { return cmp.Or(l.Rows[i][l.label+1:]...) == "" }
+	return bare(row) && row+1 < len(l.Rows) && !bare(row+1) && (l.Rows[row][l.label] == "" || bare(l.parts()[0]))
+}
+
+// bars lie, so that labels and values are read as text. With several series, a row is a group of bars.
+func (p *page) bars(l ledger, all []series) block {
+	parts, title, room := l.parts(), bold(1, p.ink).atMost(p.brief), p.free.w
+	var labels, values []string
+	for _, s := range all {
+		labels, values = append(labels, s.name), append(values, s.texts...)
+	}
+	titles := title.widest(l.names(parts)...)
+	aside := len(all) > 1 && titles(p.usualSizes()) < 0.2*room
+	if len(all) == 1 {
+		labels = l.names(parts)
+	} else if aside {
+		room -= titles(p.usualSizes())
+	}
+	set := p.barSetter(labels, values, room)
+	var rows []block
+	for at, i := range parts {
+		if i < l.from || i >= l.to {
+			continue
+		}
+		var group []block
+		for n := range all {
+			b := p.barOf(all, n, at)
+			if b.lit = l.lit[i]; len(l.lit) > 0 && !b.lit {
+				b.colour = between(b.colour, p.ground, 0.35)
+			}
+			if len(all) == 1 {
+				b.label = l.name(i)
+			}
+			group = append(group, set(b))
+		}
+		switch {
+		case l.section(i):
+			rows = append(rows, bold(1, p.accent).text(l.name(i)))
+		case len(all) == 1:
+			rows = append(rows, group[0])
+		case aside:
+			rows = append(rows, beside(title.text(l.name(i)), titles, 0.7, middle, stack(0, group...)))
+		default:
+			rows = append(rows, stack(0, title.text(l.name(i)), stack(0, group...)))
+		}
+	}
+	if len(all) > 1 {
+		return ruled(p.surface, 0.2, rows...)
+	}
+	return airy(0.15, 0.7, rows...)
+}
+
+// barSetter puts bars between their labels and values, or below both if they would be short there.
+func (p *page) barSetter(labels, values []string, room float64) func(bar) block {
+	const shortest = 0.27 // of the width
+	value := bold(1, p.ink)
+	labelWidth, valueWidth := value.widest(labels...), value.widest(values...)
+	length := func(width float64, s sizes) float64 { return width - labelWidth(s) - valueWidth(s) - 0.8*s.step }
+	inLine := length(room, p.usualSizes()) > (shortest+0.03)*room
+	return func(b bar) block {
+		t := light(1, p.ink).atMost(p.brief)
+		if b.lit {
+			t.face = semiBold()
+		}
+		label, amount := t.text(b.label), value.line(b.value)
+		if !inLine {
+			return stack(0.1, ending(label, 0.6, end, amount, value.widest(b.value)), func(width float64, s sizes) box {
+				h := (0.45 + 0.6*s.air) * s.step
+				return box{h + 0.2*s.step, []element{b.in(rect{0, 0, width, h})}}
+			})
+		}
+		return func(width float64, s sizes) box {
+			if length(width, s) < shortest*width {
+				return tooWide
+			}
+			return beside(label, labelWidth, 0.4, middle, func(rest float64, s sizes) (out box) {
+				laid, more := amount(rest, s), 0.4*s.air*s.step
+				drawn := b.in(rect{0, 0.1 * laid.height, length(width, s), 0.8*laid.height + more})
+				out.add(drawn)
+				out.put(laid, drawn.right()+0.35*s.step, more/2)
+				out.height = laid.height + more
+				return out
+			})(width, s)
+		}
+	}
+}

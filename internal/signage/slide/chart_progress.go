@@ -1,0 +1,109 @@
+package slide
+
+import (
+	"cmp"
+	"math"
+
+	"okienko/internal/sheets/table/meaning"
+	"okienko/office/signage"
+)
+
+// execution is how much of a row's plan is done.
+type execution struct {
+	amounts, percent string // "112 z 148 mln zł" and "76%"
+	share            float64
+}
+
+// planAndDone returns the two columns that their headings name, or else the only two series.
+func (l ledger) planAndDone() (plan, done int, ok bool) {
+	if plan, done, ok = meaning.Progress(l.Grid); ok {
+		return plan, done, true
+	}
+	if all := l.drawn(); len(all) == 2 && l.Columns[all[0]].Unit == l.Columns[all[1]].Unit {
+		return all[0], all[1], true
+	}
+	return 0, 0, false
+}
+
+func (p *page) executions(l ledger) []execution {
+	rows, all := make([]int, len(l.Rows)), make([]execution, len(l.Rows))
+	for i := range rows {
+		rows[i] = i
+	}
+	planned, achieved, _ := l.planAndDone()
+	plan, done := p.seriesOf(l, planned, rows), p.seriesOf(l, achieved, rows)
+	plan.unit = cmp.Or(plan.unit, done.unit)
+	for i := range all {
+		number, multiple := p.amountParts(plan, done.values[i])
+		if _, same := p.amountParts(plan, plan.values[i]); multiple == "" && same != "" && math.Abs(done.values[i]) > 0 {
+			number = p.amount(plan, done.values[i]) // "500 z 2 mln zł" would read as millions
+		} else if multiple != same {
+			number += multiple
+		}
+		all[i].amounts = p.say("slide.data.done_of", "Done", number, "Plan", p.amount(plan, plan.values[i]))
+		if plan.values[i] != 0 && done.values[i]/plan.values[i] >= 0 {
+			all[i].share = done.values[i] / plan.values[i]
+			all[i].percent = p.percent(all[i].share)
+		}
+	}
+	return all
+}
+
+// progress gives each row a bar of its own plan. The total heads the first page.
+func (p *page) progress(l ledger) {
+	all, total := p.executions(l), l.totalRow()
+	if len(all) == 1 {
+		p.headed(p.heading(), p.headlineExecution(l.name(0), all[0]), 1.4)
+		return
+	}
+	amount, percent := light(1, p.soft).aligned(end), bold(1, p.accent).aligned(end)
+	var amounts, percents []string
+	for _, e := range all {
+		amounts, percents = append(amounts, e.amounts), append(percents, e.percent)
+	}
+	inLine := sum(amount.widest(amounts...), percent.widest(percents...))(p.usualSizes()) < 0.48*p.free.w
+	var rows []block
+	if total >= 0 && l.from == 0 {
+		rows = append(rows, p.striped(between(p.ground, p.surface, 0.65), padded(0, 0.25, p.headlineExecution(p.totalName(l), all[total]))))
+	}
+	for i := l.from; i < l.to; i++ {
+		e, t := all[i], bold(1, p.ink).atMost(p.brief)
+		if l.is(i, signage.OfWhich) {
+			t.face = regular()
+		} else if l.is(i, signage.Subtotal) || l.lit[i] || l.section(i) {
+			t.colour = p.accent
+		}
+		label := t.text(l.name(i))
+		switch {
+		case i == total:
+		case l.section(i):
+			rows = append(rows, label)
+		case inLine:
+			if e.percent != "" {
+				e.amounts += " ·"
+			}
+			words := ending(ending(label, 0.8, end, amount.line(e.amounts), amount.widest(e.amounts)), 0.3, end, percent.line(e.percent), percent.widest(e.percent))
+			rows = append(rows, stack(0.1, words, p.gauge(e.share, 0.4)))
+		default:
+			figures := ending(amount.aligned(start).text(e.amounts), 0.6, end, percent.line(e.percent), percent.widest(e.percent))
+			rows = append(rows, stack(0.1, stack(-0.1, label, figures), p.gauge(e.share, 0.4)))
+		}
+	}
+	p.headed(p.heading(), airy(0.45, 0.7, rows...), 1.3)
+}
+
+func (p *page) headlineExecution(name string, e execution) block {
+	label, figures := light(1, p.ink).piece(name), bold(1.4, p.accent).piece(joined(e.amounts, e.percent))
+	return stack(0.2, firstThatFits(atEnds(label, figures), stack(0, label.block, figures.block)), p.gauge(e.share, 0.8))
+}
+
+// gauge is a track that is filled to a share, some steps thick.
+func (p *page) gauge(share, thick float64) block {
+	return func(width float64, s sizes) box {
+		h := (thick + 0.25*s.air) * s.step
+		return box{h, []element{
+			filled(rect{0, 0, width, h}, between(p.ground, p.accent, 0.28), h/2),
+			filled(rect{0, 0, width * min(1, share), h}, p.accent, h/2),
+		}}
+	}
+}

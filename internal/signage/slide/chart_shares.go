@@ -1,0 +1,139 @@
+package slide
+
+import (
+	"cmp"
+	"image/color"
+	"math"
+	"slices"
+	"strings"
+)
+
+// portion is a part of a whole.
+type portion struct {
+	label, amount string
+	share         float64
+	colour        color.RGBA
+}
+
+// portions returns at most some parts, by size. The last sums up the smallest, and whatever the table's
+// total has beyond its rows.
+func (p *page) portions(l ledger, s series, most int) (parts []portion) {
+	const rounding = 1.005
+	listed := s.listed()
+	for i, label := range l.names(l.parts()) {
+		if v := s.values[i]; known(v) {
+			parts = append(parts, portion{label: label, amount: s.texts[i], share: v})
+		}
+	}
+	whole := listed
+	if s.total > rounding*listed {
+		whole = s.total
+	} else if s.unit == "%" && listed < 98 {
+		whole = 100
+	}
+	slices.SortStableFunc(parts, func(a, b portion) int { return cmp.Compare(b.share, a.share) })
+	others := p.say("slide.others")
+	if len(parts) > most || whole > listed {
+		parts = slices.DeleteFunc(parts, func(v portion) bool { return strings.EqualFold(v.label, others) })
+		parts = parts[:min(len(parts), most-1)]
+		rest := whole
+		for _, part := range parts {
+			rest -= part.share
+		}
+		parts = append(parts, portion{label: others, amount: p.amount(s, rest), share: rest})
+	}
+	for i := range parts {
+		parts[i].share /= max(whole, 1e-9)
+		parts[i].colour = between(p.series(i), p.ground, 0.45*float64(i/seriesColours))
+	}
+	return parts
+}
+
+// shares draws the whole as a ring, or as a strip where a ring has no room, and lists its parts in the
+// same order. On a small page the amounts go first, and then the smallest parts are summed up.
+func (p *page) shares(l ledger, s series) {
+	const most, fewest = 7, 3
+	before, heading := *p, p.chartHeading(l, []series{s})
+	for n := most; n >= fewest; n-- {
+		parts := p.portions(l, s, n)
+		full, short := p.legend(parts, s.unit, true), p.legend(parts, s.unit, false)
+		for _, body := range []block{p.ringed(parts, full), airy(0.4, 0.4, strip(parts), full), airy(0.4, 0.4, strip(parts), short)} {
+			trial := before
+			if trial.headed(heading, body, 1.3); !trial.crowded() {
+				*p = trial
+				return
+			}
+		}
+	}
+	parts := p.portions(l, s, most)
+	p.headed(heading, stack(0.4, strip(parts), p.legend(parts, s.unit, false)), 1.3)
+}
+
+func (p *page) legend(parts []portion, unit string, amounts bool) block {
+	percent, amount := bold(1.1, p.ink).aligned(end), light(1, p.soft).aligned(end)
+	var percents []string
+	for _, part := range parts {
+		if unit == "%" {
+			percents = append(percents, part.amount)
+		} else {
+			percents = append(percents, p.percent(part.share))
+		}
+	}
+	var rows []block
+	for i, part := range parts {
+		name := light(1, p.ink).atMost(p.brief).piece(part.label)
+		label := name.block
+		if amounts && unit != "%" {
+			label = firstThatFits(atEnds(name, amount.piece(part.amount)), p.onceSmall(ending(label, 0.6, middle, amount.line(part.amount), amount.widest(part.amount))))
+		}
+		rows = append(rows, dotted(part.colour, beside(percent.line(percents[i]), percent.widest(percents...), 0.6, middle, label)))
+	}
+	return ruled(p.surface, 0.08, rows...)
+}
+
+// ringed sets a ring beside a legend, or above it.
+func (p *page) ringed(parts []portion, legend block) block {
+	most := min(0.7*p.free.w, max(0.36*p.free.h, 0.45*p.free.w))
+	if p.wide() {
+		most = min(0.3*p.free.w, 0.62*p.free.h)
+	}
+	size := func(s sizes) float64 { return most * min(1, s.step/p.usualSizes().step) }
+	circle := func(width float64, s sizes) box {
+		side := size(s)
+		out, centre, angle := box{height: side}, point{width / 2, side / 2}, -90.0
+		for _, part := range parts {
+			sweep := 360 * part.share
+			gap := min(0.8, sweep/4)
+			out.add(shape(part.colour, sector(centre, 0.29*side, 0.5*side, angle+gap, angle+sweep-gap)))
+			angle += sweep
+		}
+		return out
+	}
+	if p.wide() {
+		return beside(circle, size, 1.4, middle, legend)
+	}
+	return airy(0.6, 0.6, circle, legend)
+}
+
+// sector returns a part of a ring. Its steps are finer than those of arc, which show at this size.
+func sector(centre point, inner, outer, from, to float64) []point {
+	n := int(to-from)/2 + 2
+	points := make([]point, 2*n)
+	for i := range n {
+		sin, cos := math.Sincos((from + (to-from)*float64(i)/float64(n-1)) * math.Pi / 180)
+		points[i], points[2*n-1-i] = point{centre.x + outer*cos, centre.y + outer*sin}, point{centre.x + inner*cos, centre.y + inner*sin}
+	}
+	return points
+}
+
+func strip(parts []portion) block {
+	return func(width float64, s sizes) box {
+		out, x := box{height: (1.1 + s.air) * s.step}, 0.0
+		for _, part := range parts {
+			w := width * part.share
+			out.add(filled(rect{x, 0, w - min(0.12*s.step, w/2), out.height}, part.colour, 0.15*s.step))
+			x += w
+		}
+		return out
+	}
+}

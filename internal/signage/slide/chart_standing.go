@@ -1,0 +1,44 @@
+package slide
+
+// standing sets the bars of several series upright, group beside group, which takes one page where
+// lying ones take several. It is nil unless every label and value has room.
+func (p *page) standing(l ledger, all []series) block {
+	const apart = 0.6 // groups, in widths of a bar
+	parts, value, label := l.parts(), bold(1, p.ink).aligned(middle), light(1, p.ink).aligned(middle)
+	var texts []string
+	for _, s := range all {
+		texts = append(texts, s.texts...)
+	}
+	values, labels, n := value.widest(texts...), label.widest(l.names(parts)...), float64(len(all))
+	slotIn := func(width float64, s sizes) (slot float64, fits bool) {
+		slot = width / (float64(len(parts))*(n+apart) - apart)
+		return slot, values(s)+0.3*s.step <= slot && labels(s) <= n*slot
+	}
+	least, _ := extent(all)
+	if _, fits := slotIn(p.free.w, p.usualSizes()); !fits || least < 0 || n < 2 || n > seriesColours || len(l.lit) > 0 || len(inUnit(all, all[0].unit)) < len(all) {
+		return nil
+	}
+	return func(width float64, s sizes) (out box) {
+		slot, fits := slotIn(width, s)
+		if !fits {
+			return tooWide
+		}
+		size, tallest, x := s.of(1), (4+14*s.air)*s.step, 0.0
+		base := tallest + 1.3*size
+		for at, i := range parts {
+			if i < l.from || i >= l.to {
+				continue
+			}
+			out.add(label.at(oneLine(l.name(i)), rect{x, base + 0.2*size, n * slot, 0}, size))
+			for k := range all {
+				b := p.barOf(all, k, at)
+				top := base - b.to*tallest
+				out.add(filled(rect{x, top, slot, base - top}.inset(0.04*slot, 0), b.colour, 0.15*size), value.at(b.value, rect{x, top - 1.3*size, slot, 0}, size))
+				x += slot
+			}
+			x += apart * slot
+		}
+		out.height = base + 1.5*size
+		return out
+	}
+}

@@ -1,0 +1,97 @@
+package slide
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/office/signage"
+)
+
+// shownBy returns the text of all pages of an item.
+func shownBy(s sample, on signage.Screen) (text string) {
+	for _, p := range pagesOf(s, on) {
+		text += said(p) + " "
+	}
+	return text
+}
+
+func TestWhatTheCorpusSaysOnEveryScreen(t *testing.T) {
+	for name, c := range map[string]struct{ says, not string }{
+		"progress":       {"214 z 297 mln zł 72%|Oświata i wychowanie 112 z 148 mln zł 76%|988 z 950 tys. zł 104%", "801"},
+		"progress-short": {"Dochody 231 z 284 mln zł 81%", "tys."},
+		"progress-one":   {"996 z 1000 99,6%", "100%"},
+		"shares-total":   {"200 mln zł Ogółem|52% Udział w PIT|6% Dotacje", "rolny"},
+		"shares-budget":  {"297 mln zł Razem|50% Oświata", "% Razem"},
+		"bars-millions":  {"22,7 mln zł Razem|Żłobek 5,3 mln zł|Skatepark 780 tys. zł", "tys. zł Razem"},
+		"bars-villages":  {"Nowa Iwiczna 5412|Janczewice 430", "Lp."},
+		"bars-balance":   {"2023 −12,4 mln zł|2026 –", "(mln zł)"},
+		"line-residents": {"37 100", "*"},
+		"league":         {"Pkt 1 Iskra Nowa Wola|25 2 UKS Iwiczna", "M P"},
+		"league-long":    {"Punkty 1 MUKS|22 5 UKS Lesznowola", "Zespół Punkty Mecze"},
+		"events-long": {
+			"Jutro, 8:00–14:00|Czwartek, 10:00 Sala|Sobota, 19:00 – niedziela, 8:00|Poniedziałek, 10:00 – 23 grudnia, 18:00|19 grudnia 2027, 19:00–24:00", ", 0:00",
+		},
+	} {
+		for screen, on := range corpusScreens() {
+			got := strings.ReplaceAll(shownBy(corpusItem(name), on), " ·", "")
+			for want := range strings.SplitSeq(c.says, "|") {
+				if !strings.Contains(got, want) || strings.Contains(got, c.not) {
+					t.Errorf("%s on %s says %q; want %q and not %q", name, screen, got, want, c.not)
+				}
+			}
+		}
+	}
+}
+
+func TestChartsOfOddTablesAreTrue(t *testing.T) {
+	for _, c := range []struct {
+		shape      signage.Shape
+		rows, says string
+	}{
+		{signage.Shares, "Dział;Kwota|Ogółem;1000|Szkoły;400|Drogi;100", "40% Szkoły 400 10% Drogi 100 50% Pozostałe 500"},
+		{signage.Shares, "Ocena;Udział|Dobra;60%|Zła;15%", "60% Dobra 15% Zła 25% Pozostałe"},
+		{signage.Shares, "Wieś;Frekwencja|Łazy;70%|Mroków;65%", "Łazy 70% Mroków 65%"},
+		{signage.Shares, "Wieś;Saldo|Łazy;-5|Mroków;20", "Łazy −5 Mroków 20"},
+		{signage.Bars, "Sprawa;Opłata|Odpis;22 zł|Kopia;17,5", "Odpis 22 zł Kopia 17,50 zł"},
+		{signage.Bars, "Cel;Koszt|Most;999 700 zł|Hala;2 000 000 000 zł", "Most 1 mln zł Hala 2 mld zł"},
+		{signage.Progress, "Cel;Plan;Wykonanie|Most;2 000 000 zł;500 zł|Hala;3 000 000 zł;850 000 zł", "500 zł z 2 mln zł · <1% Hala 850 tys. z 3 mln zł · 28%"},
+		{signage.Progress, "Cel;Plan;Wykonanie|Most;0;5|Hala;10;|Park;8;0", "Most 5 z 0 Hala – z 10 Park 0 z 8 · 0%"},
+	} {
+		s := sample{content: sheetOf(signage.Chart, c.shape, "", "Dane", strings.Split(c.rows, "|")...)}
+		if got := shownBy(s, landscape); !strings.Contains(got, c.says) {
+			t.Errorf("%s: %q, want %q", c.rows, got, c.says)
+		}
+	}
+}
+
+func TestTheTotalOfAnUntypedTableIsNoShare(t *testing.T) {
+	s := sample{content: signage.Content{Kind: signage.Chart, Shape: signage.Shares, Data: grid("Dział;Kwota", "Szkoły;7.5", "Drogi;2.5", "Razem;10")}}
+	if got := shownBy(s, landscape); !strings.Contains(got, "10 Razem · Kwota 75% Szkoły 7,5 25% Drogi") {
+		t.Error(got)
+	}
+}
+
+// inAccent returns the bars and rows that are filled with the accent.
+func inAccent(p *page) []element {
+	return slices.DeleteFunc(slices.Clone(p.elements), func(e element) bool { return e.face.Face != nil || e.colour != p.accent || e.radius == 0 })
+}
+
+func TestBarsKeepTheirScaleOverPages(t *testing.T) {
+	pages := pagesOf(corpusItem("bars-villages"), corpusScreens()["far-beside"])
+	last := inAccent(pages[1])
+	if got, want := last[len(last)-1].w/inAccent(pages[0])[0].w, 430.0/5412; math.Abs(got/want-1) > 0.05 {
+		t.Errorf("the last bar is %.3f of the first, want %.3f", got, want)
+	}
+}
+
+func TestTheTownsTeamAndATotalStandOut(t *testing.T) {
+	for name, want := range map[string]string{"league": "FC Lesznowola", "league-long": "UKS Lesznowola", "table-subtotals": "Ogółem"} {
+		p := pagesOf(corpusItem(name), landscape)[0]
+		lit := inAccent(p)
+		if len(lit) != 1 || !slices.ContainsFunc(p.elements, func(e element) bool { return e.text == want && e.overlaps(lit[0].rect) }) {
+			t.Errorf("%s: %d rows are lit, want only %q", name, len(lit), want)
+		}
+	}
+}

@@ -1,0 +1,27 @@
+package slide
+
+import (
+	"testing"
+
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+func TestPeriods(t *testing.T) {
+	p := newPage(signage.Slide{Variant: signage.Polish}, lookAt(landscape), 1920, 1080)
+	for want, m := range map[string][2]queue.Moment{
+		"":                                         {},
+		"Niedziela, 20 grudnia":                    {at(20, 0, 0), at(21, 0, 0)},
+		"Niedziela, 20 grudnia, 17:00":             {at(20, 17, 0), 0},
+		"Jutro, 15 grudnia, 8:00–14:00":            {at(15, 8, 0), at(15, 14, 0)},
+		"Dziś, 14 grudnia, 0:00–12:00":             {at(14, 0, 0), at(14, 12, 0)},
+		"4–15 stycznia":                            {at(35, 0, 0), at(47, 0, 0)},
+		"Od 28 grudnia do 3 stycznia":              {at(28, 0, 0), at(35, 0, 0)},
+		"Od 16 grudnia, 22:00 do 17 grudnia, 6:00": {at(16, 22, 0), at(17, 6, 0)},
+		"Do 31 grudnia 2027":                       {0, at(397, 0, 0)},
+	} {
+		if got := p.period(m[0], m[1]); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -1,0 +1,90 @@
+package slide
+
+import (
+	"image/color"
+	"slices"
+)
+
+// piece is a text that knows how wide it is in one line.
+type piece struct {
+	block
+	width measure
+}
+
+func (t style) piece(text string) piece { return piece{t.text(text), t.widest(text)} }
+
+// atEnds sets two pieces at the ends of one line, if they fit.
+func atEnds(left, right piece) block {
+	const gap = 0.6
+	row := ending(left.block, gap, middle, right.block, right.width)
+	return func(width float64, s sizes) box {
+		if left.width(s)+gap*s.step+right.width(s) > width {
+			return tooWide
+		}
+		return row(width, s)
+	}
+}
+
+// flowing sets pieces one after another, and begins a line with each that has no room.
+func flowing(gap float64, pieces ...piece) block {
+	if pieces = slices.DeleteFunc(slices.Clone(pieces), func(v piece) bool { return v.block == nil }); len(pieces) == 0 {
+		return nil
+	}
+	return func(width float64, s sizes) (out box) {
+		var widths []float64
+		var line []block
+		taken := 0.0
+		for i, v := range pieces {
+			widths, line, taken = append(widths, min(v.width(s), width)), append(line, v.block), taken+v.width(s)+gap*s.step
+			if i == len(pieces)-1 || taken+pieces[i+1].width(s) > width {
+				const baseline = 0.78 // of a line's height
+				out.put(columns(s, widths, gap*s.step, baseline, line...), 0, out.height)
+				widths, line, taken = nil, nil, 0
+			}
+		}
+		return out
+	}
+}
+
+// firstThatFits sets the first block that is not too wide.
+func firstThatFits(blocks ...block) block {
+	return func(width float64, s sizes) box {
+		for _, b := range blocks {
+			if laid := b.in(width, s); laid.height != tooWide.height {
+				return laid
+			}
+		}
+		return tooWide
+	}
+}
+
+// onceSmall refuses a makeshift while smaller type might make it needless.
+func (p *page) onceSmall(b block) block {
+	return func(width float64, s sizes) box {
+		if s.step > p.usualSizes().step {
+			return tooWide
+		}
+		return b.in(width, s)
+	}
+}
+
+// usualSizes is the scale by which a template chooses its form, so that all its pages have the same.
+func (p *page) usualSizes() sizes { return sizes{step: 0.85 * p.unit, legible: min(p.legible, p.unit)} }
+
+// striped sets a row on a ground that reaches into the margins, so that its text stays in line with the title.
+func (p *page) striped(ground color.RGBA, row block) block {
+	return func(width float64, s sizes) (out box) {
+		inner := padded(0, 0.08+0.42*s.air, row)(width, s)
+		if ground != p.ground {
+			out.add(filled(rect{0, 0, width, inner.height}.inset(-0.35*p.margin(), 0), ground, 0.2*s.step))
+		}
+		out.put(inner, 0, 0)
+		return out
+	}
+}
+
+// between returns a colour some share of the way from one to another.
+func between(from, to color.RGBA, share float64) color.RGBA {
+	part := func(a, b uint8) uint8 { return uint8(float64(a) + share*(float64(b)-float64(a))) }
+	return color.RGBA{part(from.R, to.R), part(from.G, to.G), part(from.B, to.B), 0xFF}
+}

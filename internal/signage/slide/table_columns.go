@@ -1,0 +1,112 @@
+package slide
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"okienko/office/signage"
+)
+
+// column is a column of a table, measured over all its pages.
+type column struct {
+	heading string
+	cells   []string
+	align   float64
+	strong  bool
+	// Widths in ems: of the longest word; with no cell wrapped; with the heading in one line too.
+	least, wanted, ample float64
+}
+
+func (p *page) column(l ledger, n int) column {
+	c := column{heading: l.Header[n]}
+	if l.Typed {
+		for _, row := range l.Rows {
+			c.cells = append(c.cells, row[n])
+		}
+	} else {
+		c.cells, _ = localised(p.lang, l.Grid, n)
+	}
+	role := l.Columns[n].Role
+	words := slices.ContainsFunc(c.cells, func(cell string) bool { return strings.ContainsFunc(cell, unicode.IsLetter) })
+	if n > 0 && (role == signage.NumberColumn || role == signage.SeriesColumn || n > l.label && !words) {
+		c.align = end
+	}
+	return p.withWidths(l, c)
+}
+
+func (p *page) withWidths(l ledger, c column) column {
+	const slack, mostLines = 0.01, 3
+	c.heading = oneLine(c.heading)
+	c.least = bold(1, p.ink).longestWord(c.heading) + slack
+	for i, text := range c.cells {
+		_, t := p.rowStyle(l, i)
+		if text = legibleSigns(text); c.strong {
+			t.face = semiBold()
+		}
+		whole := t.face.width(oneLine(text))
+		least := whole
+		if !figure.MatchString(text) {
+			least = max(t.longestWord(text), min(whole/mostLines, 10))
+		}
+		c.least, c.wanted = max(c.least, least+slack), max(c.wanted, whole+slack)
+	}
+	c.wanted = max(c.wanted, c.least)
+	c.ample = max(c.wanted, semiBold().width(c.heading)+slack)
+	return c
+}
+
+// figure matches an amount or a telephone number, which a break would turn into two.
+var figure = regexp.MustCompile(`^[-+−]?\d[\d\p{Zs}]{0,17}([.,]\d+)?(\p{Zs}?[\pL%.*]{1,4}){0,2}$`)
+
+func (c column) cell(row int, t style) block {
+	if t.align = c.align; c.strong {
+		t.face = semiBold()
+	}
+	if figure.MatchString(legibleSigns(c.cells[row])) {
+		return t.line(c.cells[row])
+	}
+	return t.text(c.cells[row])
+}
+
+// leastGap is the space between columns, in ems, that still tells two numbers apart.
+const leastGap = 0.65
+
+// hasRoom reports whether columns fit side by side in legible type.
+func (p *page) hasRoom(all []column) bool {
+	widths, _, _ := columnWidths(all, p.free.w, p.usualSizes())
+	return widths != nil
+}
+
+// columnWidths gives each column its longest word, or returns nil. What is left goes to cells that
+// would wrap, then to headings, then to the gaps, and last to the columns of words.
+func columnWidths(all []column, width float64, s sizes) (widths []float64, gap float64, wraps bool) {
+	const widestGap, wordy = 1.8, 4
+	size, gaps := s.of(1), float64(len(all)-1)
+	widths, gap = make([]float64, len(all)), leastGap*size
+	left := width - gap*gaps
+	grow := func(to func(column) float64) (enough bool) {
+		lacking := 1e-9
+		for i, c := range all {
+			lacking += to(c)*size - widths[i]
+		}
+		share := min(1, left/lacking)
+		for i, c := range all {
+			widths[i] += share * (to(c)*size - widths[i])
+		}
+		left = max(0, left-lacking)
+		return share == 1
+	}
+	if !grow(func(c column) float64 { return c.least }) {
+		return nil, 0, true
+	}
+	wraps = !grow(func(c column) float64 { return c.wanted })
+	grow(func(c column) float64 { return c.ample })
+	more := left / max(1, gaps)
+	if i := slices.IndexFunc(all, func(c column) bool { return c.align == start && c.wanted > wordy }); i >= 0 {
+		more = min(more, (widestGap-leastGap)*size)
+		widths[i] += left - more*gaps
+	}
+	return widths, gap + more, wraps
+}
