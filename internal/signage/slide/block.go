@@ -29,11 +29,23 @@ func (b *box) add(elements ...element) { b.elements = append(b.elements, element
 
 // put copies another box into b, which grows to hold it.
 func (b *box) put(other box, x, y float64) {
+	b.elements = slices.Grow(b.elements, len(other.elements))
 	for _, e := range other.elements {
 		e.x, e.y = e.x+x, e.y+y
 		b.add(e)
 	}
 	b.height = max(b.height, y+other.height)
+}
+
+// smallest returns the size of the smallest text that is not small print.
+func (b box) smallest() float64 {
+	least := math.Inf(1)
+	for _, e := range b.elements {
+		if e.text != "" && !e.small {
+			least = min(least, e.size)
+		}
+	}
+	return least
 }
 
 // sizes is a scale of type. Spaces and text are multiples of its step.
@@ -159,22 +171,25 @@ func airy(gap, more float64, blocks ...block) block {
 }
 
 // fitted lays a block out at the largest step, up to most, at which it fits an area.
-func fitted(b block, area rect, most, legible float64) box {
+func fitted(b block, area rect, most, legible float64) (laid box, step float64) {
 	s := sizes{legible: legible}
 	s.step = largest(most, squeezed*legible, func(step float64) bool {
 		return b.in(area.w, sizes{step: step, legible: legible}).height <= area.h
 	})
 	tight := b.in(area.w, s)
 	if tight.height > area.h {
-		return box{} // an area of a few pixels
+		return box{}, s.step // an area of a few pixels
 	}
 	s.air = 1
 	loose := b.in(area.w, s)
 	if loose.height <= area.h {
-		return loose
+		return loose, s.step
 	}
 	s.air = 0.95 * (area.h - tight.height) / (loose.height - tight.height)
-	return b.in(area.w, s)
+	if laid = b.in(area.w, s); laid.height > area.h {
+		laid = tight
+	}
+	return laid, s.step
 }
 
 // largest searches for the largest step that fits. It is never below floor if that fits.

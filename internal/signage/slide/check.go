@@ -60,7 +60,7 @@ func (p *page) tooMuch() []Problem {
 		most       int
 		cut        func(c *signage.Content, n int)
 	}{
-		{"text", "slide.check.text", wordCount(p.words()), func(c *signage.Content, n int) { c.Text = cutWords(c.Text, p.Variant, n) }},
+		{"text", "slide.check.text", p.wordsToCut(), func(c *signage.Content, n int) { c.Text = cutWords(c.Text, p.Variant, n) }},
 		{"news", "slide.check.text", wordCount(first(p.Content.Data.News).Text), func(c *signage.Content, n int) {
 			story := c.Data.News[0]
 			story.Text = cutWords(signage.Words{PL: story.Text}, p.Variant, n).PL
@@ -78,6 +78,7 @@ func (p *page) tooMuch() []Problem {
 	for _, r := range remedies {
 		enough := func(n int) bool {
 			s := p.Slide
+			s.TypeSize = 0
 			r.cut(&s.Content, n+1)
 			return !compose(s, p.look).crowded()
 		}
@@ -94,12 +95,20 @@ func (p *page) tooMuch() []Problem {
 	return []Problem{problem(p.look, "text", "slide.check.all", 0)}
 }
 
-// chartRows counts the rows of a chart. Those of a table go to further pages by themselves.
+// chartRows counts the rows of a chart that is one figure. Others go to further pages by themselves.
 func (p *page) chartRows() int {
-	if p.Content.Kind != signage.Chart {
+	if p.Content.Kind != signage.Chart || rowsContinue(p.Slide) {
 		return 0
 	}
 	return len(p.Content.Data.Table.Rows)
+}
+
+// wordsToCut counts the words of a text, unless those go to further pages by themselves.
+func (p *page) wordsToCut() int {
+	if continues(p.Content.Kind) && p.Pages > 1 {
+		return 0
+	}
+	return wordCount(p.words())
 }
 
 func wordCount(text string) int { return len(strings.Fields(text)) }
@@ -145,7 +154,7 @@ func (p *page) poorPicture() []Problem {
 	const blurred = 2 // enlarged more than so many times, unless the eye cannot tell from the farthest seat
 	e := p.hung()
 	switch {
-	case e.picture == nil:
+	case e.picture == nil || p.Content.Kind == signage.News && p.Content.Source != "": // nobody here can choose another
 	case p.Content.Kind == signage.Document:
 		if p.Page <= 1 && p.smallPrint(e) {
 			return []Problem{problem(p.look, "media", "slide.check.print", 0)}

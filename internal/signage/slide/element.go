@@ -16,6 +16,15 @@ type rect struct{ x, y, w, h float64 }
 func (r rect) right() float64  { return r.x + r.w }
 func (r rect) bottom() float64 { return r.y + r.h }
 
+func (r rect) area() float64 { return r.w * r.h }
+
+func (r rect) splitLeft(w float64) (left, rest rect) {
+	return rect{r.x, r.y, w, r.h}, rect{r.x + w, r.y, r.w - w, r.h}
+}
+func (r rect) splitTop(h float64) (top, rest rect) {
+	return rect{r.x, r.y, r.w, h}, rect{r.x, r.y + h, r.w, r.h - h}
+}
+
 func (r rect) inset(dx, dy float64) rect { return rect{r.x + dx, r.y + dy, r.w - 2*dx, r.h - 2*dy} }
 
 func (r rect) overlaps(o rect) bool {
@@ -52,8 +61,16 @@ type element struct {
 	size  float64
 	align float64
 
+	headline bool
+	small    bool // small print, which need not be legible from the farthest seat
+	broken   bool // the line ends inside a word
+
 	outlines [][]point // relative to the corner; all clockwise
 	picture  *signage.Media
+	crest    *image.RGBA
+	cropped  bool     // the picture covers the area
+	beneath  bool     // a ground, on which words may stand
+	veil     bool     // darkens the page from its top down
 	backdrop bool     // the page's picture, blurred and veiled in the colour
 	code     [][]bool // with its quiet zone
 }
@@ -104,7 +121,7 @@ func stroke(c color.RGBA, width float64, lines ...[]point) element {
 
 // arc returns points of a circle, clockwise between two angles in degrees; 0 is to the right.
 func arc(centre point, radius, from, to float64) []point {
-	steps := int((to-from)/8) + 1
+	steps := int((to-from)/8*max(1, math.Sqrt(radius/60))) + 1
 	points := make([]point, steps+1)
 	for i := range points {
 		sin, cos := math.Sincos((from + (to-from)*float64(i)/float64(steps)) * math.Pi / 180)

@@ -4,46 +4,28 @@ import (
 	"strings"
 	"unicode"
 
-	"golang.org/x/image/font/sfnt"
 	"golang.org/x/text/unicode/norm"
 
 	"okienko/internal/text/typeset"
 )
 
-// face is one weight of the typeface, in which glue is as wide as a space.
+// face is one weight of the typeface.
 type face struct{ *typeset.Face }
 
 func regular() face  { return face{typeset.Regular()} }
 func semiBold() face { return face{typeset.SemiBold()} }
 
-func (f face) glyph(r rune) (index sfnt.GlyphIndex, advance float64) {
-	index, advance = f.Glyph(r)
-	if r == rune(glue[0]) {
-		_, advance = f.Glyph(' ')
-	}
-	return index, advance
-}
-
 // width returns the width of a line in ems, without kerning.
 func (f face) width(line string) (width float64) {
 	for _, r := range line {
-		_, advance := f.glyph(r)
+		_, advance := f.Glyph(r)
 		width += advance
 	}
 	return width
 }
 
-// shortened returns a line that ends in an ellipsis and is at most width ems wide.
-func (f face) shortened(line string, width float64) string {
-	letters := []rune(line)
-	for len(letters) > 0 && f.width(string(letters)+"…") > width {
-		letters = letters[:len(letters)-1]
-	}
-	return strings.TrimRight(string(letters), " ,.;:·"+glue) + "…"
-}
-
 func lacking(r rune) bool {
-	index, _ := regular().glyph(r)
+	index, _ := regular().Glyph(r)
 	return index == 0 && !unicode.IsSpace(r)
 }
 

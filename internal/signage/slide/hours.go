@@ -22,18 +22,15 @@ func (p *page) openingHours() {
 	c := p.look.Plan.HoursOfUnit(p.Edition.Unit)
 	p.indent()
 	if _, opens := c.NextOpening(p.now, p.look.Zone); !opens {
-		p.linked(p.Content.Link)
 		p.set(stack(0.6, bold(2, p.ink).text(p.title()), p.prose(p.words())), p.free, 1.75, optical)
 		return
 	}
 	head := airy(0.6, 0.4, p.heading(), p.openNow(c))
 	if !p.wide() {
-		p.linked(p.Content.Link)
 		p.set(airy(0.6, 0.4, head, p.week(c), p.exceptions(c)), p.free, 1.35, start)
 		return
 	}
 	p.set(p.week(c), p.aside(0.54*p.free.w), 1.3, start)
-	p.below(p.linkRow(p.Content.Link), 0.6, 1)
 	p.set(airy(0.7, 0.6, head, p.exceptions(c)), p.free, 1.1, start)
 }
 

@@ -13,7 +13,6 @@ import (
 func (p *page) listed() {
 	p.indent()
 	p.credited("")
-	p.linked(p.Content.Link)
 }
 
 func (p *page) list(rows []block) { p.headed(p.heading(), ruled(p.surface, 0.3, rows...), 1.4) }

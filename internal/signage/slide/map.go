@@ -10,21 +10,19 @@ import (
 // floorPlan shows a map with numbered marks and their legend.
 func (p *page) floorPlan() {
 	var marks, here []signage.Mark
-	var legend []block
-	var labels []string
+	var legend []listEntry
 	for _, m := range p.Content.Marks {
 		switch m.Screen {
 		case "":
-			marks, labels = append(marks, m), append(labels, m.Label.In(p.Variant))
+			marks = append(marks, m)
+			t, label := light(1, p.ink), m.Label.In(p.Variant)
 			number := numbered(len(marks), signal{p.accent, p.bar})
-			legend = append(legend, beside(number, smalls(1.45), 0.45, middle, light(1, p.ink).text(m.Label.In(p.Variant))))
+			legend = append(legend, listEntry{beside(number, smalls(1.3), 0.35, start, t.text(label)), sum(smalls(1.65), t.widest(label))})
 		case p.look.Screen.ID:
 			here = append(here, m)
 		}
 	}
-	widest := light(1, p.ink).widest(labels...)
-	column := func(s sizes) float64 { return min(10*s.of(1), widest(s)+3*s.of(1)) } // with the number and the gaps
-	at := p.display(stack(0.6, stack(0.25, bold(1.5, p.ink).text(p.title()), light(1, p.soft).text(p.words())), inColumns(legend, column)))
+	at := p.display(stack(0.35, p.headline(1.5, p.ink), light(1, p.soft).text(p.words()), columned(0.2, legend)))
 	if at.w > 0 {
 		p.pin(marks, here, at)
 	}
@@ -47,29 +45,11 @@ func (p *page) pin(marks, here []signage.Mark, at rect) {
 	}
 }
 
-// inColumns sets a list in as many columns as its width allows.
-func inColumns(rows []block, column measure) block {
-	if rows = present(rows); len(rows) == 0 {
-		return nil
-	}
-	return func(width float64, s sizes) box {
-		n := max(1, min(len(rows), int(width/column(s))))
-		each := (len(rows) + n - 1) / n
-		var blocks []block
-		var widths []float64
-		for from := 0; from < len(rows); from += each {
-			blocks = append(blocks, stack(0.3, rows[from:min(from+each, len(rows))]...))
-			widths = append(widths, (width+s.step)/float64(n)-s.step)
-		}
-		return columns(s, widths, s.step, start, blocks...)
-	}
-}
-
 // numbered is a disc with a number, as wide as its block.
 func numbered(n int, c signal) block {
 	return func(width float64, s sizes) box {
 		t := bold(1, c.ink).aligned(middle)
-		number := t.at(strconv.Itoa(n), rect{w: width}, min(s.of(1), width/1.4))
+		number := t.at(strconv.Itoa(n), rect{w: width}, min(s.of(1), width/1.3))
 		number.y = (width - number.h) / 2
 		return box{width, []element{filled(rect{0, 0, width, width}, c.ground, width), number}}
 	}
@@ -96,8 +76,8 @@ func (p *page) youAreHere(spot point, on rect) []rect {
 func nearestFree(spot point, side float64, on rect, taken []rect) (rect, bool) {
 	for reach := 0.0; reach < on.w+on.h; reach += max(1, side/4) {
 	around:
-		for _, at := range arc(spot, reach, 0, 360) {
-			r := rect{at.x - side/2, at.y - side/2, side, side}.within(on)
+		for _, at := range arc(point{}, 1, 0, 360) {
+			r := rect{spot.x + reach*at.x - side/2, spot.y + reach*at.y - side/2, side, side}.within(on)
 			for _, t := range taken {
 				if r.overlaps(t) {
 					continue around

@@ -10,21 +10,20 @@ import (
 )
 
 // measured sets the frame of a measurement.
-func (p *page) measured(station string, at queue.Moment) {
+func (p *page) measured(key, station string, at queue.Moment) {
 	p.indent()
 	when := ""
 	if at != 0 {
-		when = p.say("slide.measured", "When", p.moment(at))
+		when = p.say(key, "When", p.moment(at))
 	}
 	p.credited(joined(station, when))
-	p.linked(p.Content.Link)
 }
 
 // reading sets a measurement's main value and its details: side by side, if there is room.
 func (p *page) reading(main, details block) {
 	if details != nil && p.wide() {
 		p.above(p.heading(), 0.4, 1.15)
-		p.set(details, p.aside(0.44*p.free.w), 1.25, middle)
+		p.set(details, p.aside(0.4*p.free.w), 1.25, middle)
 		p.set(main, p.free, 1.4, middle)
 		return
 	}
@@ -41,7 +40,11 @@ func (p *page) weather() {
 	if w == nil {
 		w = &signage.WeatherReport{}
 	}
-	p.measured(w.Station, w.At)
+	key := "slide.measured"
+	if w.Forecast {
+		key = "slide.forecast"
+	}
+	p.measured(key, w.Station, w.At)
 	amount := func(v float64, decimals int) string {
 		text := strings.TrimSuffix(strconv.FormatFloat(v, 'f', decimals, 64), ".0")
 		if text == "-0" {
@@ -51,7 +54,7 @@ func (p *page) weather() {
 	}
 	var facts []block
 	add := func(name, unit string, v *float64, factor float64, decimals int) {
-		if v != nil {
+		if v != nil && (p.brief == 0 || len(facts) < p.brief-1) {
 			facts = append(facts, p.fact(p.say(name), p.say(unit, "Value", amount(*v*factor, decimals))))
 		}
 	}
@@ -59,11 +62,22 @@ func (p *page) weather() {
 	add("slide.rain", "slide.millimetres", w.Rain, 1, 1)
 	add("slide.humidity", "slide.percent", w.Humidity, 1, 0)
 	add("slide.pressure", "slide.hectopascals", w.Pressure, 1, 0)
-	var degrees block
+	var degrees, sky block
 	if w.Celsius != nil {
-		degrees = bold(6, p.accent).line(amount(*w.Celsius, 0) + "°C")
+		degrees = bold(3.6, white).line(amount(*w.Celsius, 0) + "°C")
 	}
-	p.reading(degrees, ruled(p.surface, 0.4, facts...))
+	if w.Sky != "" {
+		sky = light(1, white).text(p.say("slide.sky." + string(w.Sky)))
+	}
+	ground := skyGround(w)
+	if p.look.Screen.Settings.Contrast {
+		ground = black
+	}
+	symbol, words := skySymbol(w, ground), stack(-0.2, degrees, sky)
+	card := func(width float64, s sizes) box {
+		return tile(ground, 0.7, 0.5+1.6*s.air, beside(symbol, steps(5), 0.6, middle, words))(width, s)
+	}
+	p.reading(card, ruled(p.surface, 0.3, facts...))
 }
 
 func (p *page) air() {
@@ -72,7 +86,7 @@ func (p *page) air() {
 		p.notice()
 		return
 	}
-	p.measured(a.Station, a.At)
+	p.measured("slide.measured", a.Station, a.At)
 	name := func(index int) string { return i18n.Translate(p.lang, "slide.air."+strconv.Itoa(index), 0, nil) }
 	index := max(0, min(a.Index, signage.WorstAir))
 	c := airIndex[index]

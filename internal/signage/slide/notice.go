@@ -1,8 +1,11 @@
 package slide
 
 import (
+	"image/color"
+	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -13,82 +16,103 @@ import (
 const optical = 0.4
 
 func (p *page) notice() {
-	p.announce(stack(0.8, bold(2, p.ink).text(p.title()), p.prose(p.words()), p.whenAndWhere()))
+	message := airy(0.6, 0.25, p.headline(2.1, p.ink), p.prose(p.words()), p.whenAndWhere())
+	p.dateLeaf(message)
+	p.announce(message)
+}
+
+// headline sets the title. On the later pages of a text it only reminds of the first.
+func (p *page) headline(steps float64, c color.RGBA) block {
+	const long = 60 // letters
+	t := bold(steps, c).asHeadline()
+	if p.FirstRow > 0 {
+		t.steps, t.lines = 1.2, 2
+	} else if utf8.RuneCountInString(p.title()) > long {
+		t.steps = min(steps, 1.6)
+	}
+	return t.text(p.title())
 }
 
 // prose sets the main text. In plain words each sentence begins a paragraph.
 func (p *page) prose(text string) block {
 	if p.Variant == signage.Easy {
-		text = sentenceEnd.ReplaceAllString(text, "$1\n\n$2")
+		text = strings.Join(sentencesOf(text), "\n\n")
 	}
 	return light(1, p.ink).atMost(p.brief).text(text)
 }
 
 func (p *page) whenAndWhere() block {
-	t, when := bold(1, p.accent), ""
-	if p.Content.At != 0 {
-		when = p.date(p.Content.At)
-	}
-	return stack(0.25, calendarSign.labelled(t, when), placeSign.labelled(t, p.Content.Place))
+	t := bold(1, p.accent)
+	return stack(0.25, calendarSign.labelled(t, p.period(p.Content.At, p.Content.Until)), placeSign.labelled(t, p.Content.Place))
 }
 
-// announce sets a message with the content's picture and link, if it has them.
+// dateLeaf sets the day of an invitation where its picture would be, if the message can spare the room.
+func (p *page) dateLeaf(message block) {
+	c, day := p.Content, p.local(p.Content.At)
+	if c.At == 0 || len(c.Media) > 0 || p.Pages > 1 || p.look.Screen.Settings.Contrast || p.daysTo(p.local(max(c.At, c.Until-1))) != p.daysTo(day) {
+		return
+	}
+	leaf, rest := p.free.splitTop(0.3 * p.free.h)
+	if p.wide() {
+		leaf, rest = p.free.splitLeft(0.27 * p.free.w)
+	}
+	if !p.holds(message, p.padding(rest), p.unit) {
+		return
+	}
+	number := strconv.Itoa(day.Day())
+	month := strings.Replace(i18n.DayOfMonth(p.lang, day), number, "", 1)
+	p.add(filled(leaf, p.accent, 0))
+	p.set(stack(-0.6, bold(5, p.bar).aligned(middle).line(number), bold(1.2, p.bar).aligned(middle).line(month)), leaf.inset(p.unit/3, p.unit/3), 1.3, optical)
+	p.free = rest
+}
+
+// announce sets a message with the content's picture, if it has one.
 func (p *page) announce(message block) {
-	stage := p.free
-	p.indent()
-	most := 1.4
-	switch m, found := p.toHang(); {
-	case !found:
-		p.linked(p.Content.Link)
-		most = 1.75
-	case p.wide():
-		p.pictureAside(m, stage)
+	m, found := p.toHang()
+	switch {
+	case p.onPhotograph():
+		p.overPhotograph(m, message)
+	case found:
+		p.illustrate(m, message, withMessage)
+	case p.Pages > 1 && continues(p.Content.Kind):
+		p.place(message, p.padding(p.free), 1.4, start)
 	default:
-		p.pictureAbove(m, stage, message)
+		p.ornament()
+		p.place(p.accented(message), p.padding(p.free), 1.75, optical)
 	}
-	p.set(message, p.free, most, optical)
 }
 
-// pictureAside sets a picture in a column that reaches the edges of the stage. The link goes below the
-// picture if there is room, or else below the text.
-func (p *page) pictureAside(m signage.Media, stage rect) {
-	column := p.aside(max(0.25*p.free.w, rect{w: 0.44 * p.free.w, h: p.free.h}.contain(m).w))
-	area := rect{column.x, 0, stage.right() - column.x, stage.h}
-	link := p.linkRow(p.Content.Link)
-	laid := p.fit(link, column, 1)
-	room := column.bottom() - laid.height - 0.7*p.unit
-	if link != nil && m.Width > m.Height && room > 0 && column.contain(m).h+laid.height < 1.1*column.h {
-		p.put(laid, column.x, column.bottom()-laid.height)
-		area.h = min(area.contain(m).h, room)
-	} else {
-		p.below(link, 0.6, 1)
+// accented begins a message with a dash of the accent, unless the page is tight.
+func (p *page) accented(message block) block {
+	return func(width float64, s sizes) (out box) {
+		if message != nil && s.step > 0.85*p.unit {
+			out = box{height: 0.7 * s.step, elements: []element{filled(rect{0, 0, min(width, 2.4*s.step), 0.18 * s.step}, p.accent, s.step)}}
+		}
+		out.put(message.in(width, s), 0, out.height)
+		return out
 	}
-	p.mount(m, area)
 }
 
-// pictureAbove gives a picture the height that a message can spare. The link stands beside the
-// picture, unless that can have the whole width of a tall page.
-func (p *page) pictureAbove(m signage.Media, stage rect, message block) {
-	link, area := p.Content.Link, stage
-	var code box
-	if link != "" && (m.Width < m.Height || p.free.h < signage.WideZone*p.free.w) {
-		area.w = max(0, p.free.right()-p.linkWidth(link)-p.unit)
-		code = p.fit(p.linkColumn(link), rect{w: p.linkWidth(link), h: 0.6 * p.free.h}, 1)
-	} else {
-		p.linked(link)
+// ornament gives a bare ground some depth. Its shades lie between those of the ground and the bar, on
+// both of which all text is legible.
+func (p *page) ornament() {
+	corner, reach := point{p.free.right(), p.free.y}, 0.8*min(p.free.w, p.free.h)
+	var rings []element
+	for _, share := range []float64{0.25, 0.5} {
+		e := shape(mixed(p.ground, p.bar, share), append(arc(corner, reach*(1.4-1.6*share), 90, 180), corner))
+		e.beneath = true
+		rings = append(rings, e)
 	}
-	gap := 0.8 * p.unit
-	needed := p.fit(message, p.free, 0.85).height + gap
-	area.h = p.free.y + max(0.25*p.free.h, min(0.62*p.free.h, p.free.h-needed))
-	area.h = max(area.contain(m).h, p.free.y+code.height)
-	p.mount(m, area)
-	p.put(code, area.w+p.unit, area.h-code.height)
-	p.free.y, p.free.h = area.h+gap, p.free.bottom()-area.h-gap
+	p.elements = append(rings, p.elements...)
 }
 
 func (p *page) countdown() {
-	left := bold(3.6, p.accent).wrapped(strings.ReplaceAll(i18n.Say(p.lang, p.timeLeft()), " ", glue)) // shrinks alone
-	p.announce(stack(0.6, stack(0.1, bold(1.6, p.ink).text(p.title()), left), p.prose(p.words()), p.whenAndWhere()))
+	t, words := bold(3.6, p.accent), i18n.Say(p.lang, p.timeLeft())
+	left := func(width float64, s sizes) box { // shrinks alone
+		e := t.at(words, rect{}, min(s.of(t.steps), width/t.face.width(words)))
+		return box{height: e.h, elements: []element{e}}
+	}
+	p.announce(stack(0.6, stack(0.1, p.headline(1.6, p.ink), left), p.prose(p.words()), p.whenAndWhere()))
 }
 
 // timeLeft counts days as a calendar does, and on the last day hours and then minutes.
@@ -106,23 +130,6 @@ func (p *page) timeLeft() phrase.Text {
 		return phrase.T("slide.tomorrow")
 	}
 	return phrase.Plural("slide.in_days", days)
-}
-
-func (p *page) news() {
-	p.indent()
-	story := first(p.Content.Data.News)
-	day := ""
-	if story.At != 0 {
-		day = i18n.DayOfMonth(p.lang, p.local(story.At))
-	}
-	link := story.Link
-	if link == "" {
-		link = p.Content.Link
-	}
-	p.credited("")
-	p.linked(link)
-	label := bold(0.8, p.accent).text(joined(p.title(), day))
-	p.set(stack(0.55, label, bold(1.7, p.ink).text(story.Title), p.prose(story.Text)), p.free, 1.4, optical)
 }
 
 func first[T any](list []T) (v T) {

@@ -1,9 +1,9 @@
 package slide
 
 import (
+	"cmp"
 	"image/color"
 	"math"
-	"strconv"
 	"time"
 
 	"okienko/internal/text/i18n"
@@ -23,10 +23,15 @@ type page struct {
 
 	whole   rect
 	sheet   rect    // the whole, less an upright picture at its side
+	stage   rect    // the free area before it was indented
+	code    rect    // of the QR code, which reaches above the footer
 	free    rect    // what is not yet taken
 	legible float64 // the smallest font size that can be read from the farthest seat
 	unit    float64 // the usual size of small text, and the measure of margins
 	brief   int     // if not 0, how many lines or rows to keep of what nobody can shorten by hand
+
+	fineSize float64 // of small print
+	step     float64 // the least at which a block has been fitted
 }
 
 func newPage(s signage.Slide, l Look, width, height int) *page {
@@ -36,28 +41,38 @@ func newPage(s signage.Slide, l Look, width, height int) *page {
 	if l.Zone == nil {
 		l.Zone = time.UTC
 	}
-	unit, _ := l.Plan.Unit(s.Edition.Unit)
 	whole := rect{0, 0, float64(width), float64(height)}
 	return &page{
-		Slide: s, palette: paletteOf(unit.Colour, l.Screen.Settings), look: l, lang: s.Variant.Language(),
+		Slide: s, palette: l.palette(s.Edition.Unit, s.Content.Style), look: l, lang: s.Variant.Language(),
 		now: l.Now.Time().Truncate(time.Minute).In(l.Zone), whole: whole, sheet: whole, free: whole,
-		legible: l.Screen.Panel.SmallestText(), unit: l.Screen.Panel.UsualText(),
+		legible: l.Screen.Panel.SmallestText(), unit: l.Screen.Panel.UsualText(), step: math.Inf(1),
+		fineSize: max(0.62*l.Screen.Panel.UsualText(), min(whole.w, whole.h)/33),
 	}
 }
 
 // wide reports whether there is room for two columns.
 func (p *page) wide() bool { return p.sheet.w > signage.WideZone*p.sheet.h }
 
-func (p *page) margin() float64 { return min(1.7*p.unit, 0.075*min(p.whole.w, p.whole.h)) }
+func (p *page) margin() float64 { return min(1.7*p.unit, 0.055*p.whole.w, 0.075*p.whole.h) }
 
-// indent leaves margins around the free area.
+func (p *page) padding(r rect) rect { return r.inset(p.margin(), 0.7*p.margin()) }
+
+// leastText is the size below which a page is crowded.
+func (p *page) leastText() float64 { return min(p.legible, p.unit) }
+
+// tightest is the step of a full page.
+func (p *page) tightest() float64 { return squeezed * p.unit }
+
+// indent leaves margins around the free area, and keeps it clear of the QR code.
 func (p *page) indent() {
-	p.free = p.free.inset(p.margin(), 0.75*p.margin())
+	p.stage, p.free = p.free, p.aboveCode(p.padding(p.free))
 }
 
 // fit lays out a block for an area, with steps of at most some units.
 func (p *page) fit(b block, area rect, most float64) box {
-	return fitted(b, area, most*p.unit, min(p.legible, p.unit))
+	laid, step := fitted(b, area, min(most*p.unit, cmp.Or(p.TypeSize, math.Inf(1))), p.leastText())
+	p.step = min(p.step, step)
+	return laid
 }
 
 // set fills an area with a block, aligned vertically.
@@ -92,7 +107,7 @@ func (p *page) aside(width float64) rect {
 	return column
 }
 
-// footer sets a bar with some words on the left and the clock on the right.
+// footer sets an alert's bar, with some words on the left and the clock on the right.
 func (p *page) footer(ground, ink color.RGBA, words, count string) {
 	clock := bold(1, ink).aligned(end)
 	left := bold(1, ink).atMost(2).text(words)
@@ -114,48 +129,22 @@ func (p *page) footer(ground, ink color.RGBA, words, count string) {
 	p.put(laid, area.x, p.free.bottom()+0.4*p.unit)
 }
 
-func (p *page) unitName() string {
-	unit, known := p.look.Plan.Unit(p.Edition.Unit)
-	if !known {
-		unit.Name = p.look.Plan.Name
-	}
-	return unit.Name.In(p.lang)
-}
-
-// signed sets the footer of a slide: whose it is, and which page.
-func (p *page) signed() {
-	name, count := p.unitName(), ""
-	if p.Variant == signage.Easy {
-		name = joined(p.say("slide.easy"), name)
-	}
-	if p.Pages > 1 {
-		count = strconv.Itoa(p.Page) + "/" + strconv.Itoa(p.Pages)
-	}
-	p.footer(p.bar, p.ink, name, count)
-}
-
-// credited sets the line that says where data come from, and how fresh they are.
-func (p *page) credited(fresh string) {
-	source := ""
-	if p.Credit.Name != "" {
-		source = p.say("slide.source", "Name", p.Credit.Name)
-	}
-	if p.Credit.Silent != 0 && fresh == "" && p.Credit.Answered != 0 {
-		fresh = p.say("slide.as_of", "When", p.moment(p.Credit.Answered))
-	}
-	p.below(light(1, p.soft).atMost(3).text(joined(fresh, source)), 0.3, 1)
-}
-
 func (p *page) say(key string, pairs ...string) string {
 	return i18n.Say(p.lang, phrase.T(key, pairs...))
 }
 
-func (p *page) title() string { return p.Content.Title.In(p.Variant) }
+func (p *page) title() string {
+	if p.Content.Untitled {
+		return ""
+	}
+	return p.Content.Title.In(p.Variant)
+}
+
 func (p *page) words() string { return p.Content.Text.In(p.Variant) }
 
 // heading is the title and text above a table, a list or a chart.
 func (p *page) heading() block {
-	return stack(0.25, bold(1.8, p.ink).text(p.title()), light(0.9, p.soft).text(p.words()))
+	return stack(0.25, bold(1.8, p.ink).asHeadline().text(p.title()), light(0.9, p.soft).text(p.words()))
 }
 
 // headed fills the free area with the heading and a body. Headings are alike from slide to slide,
@@ -164,22 +153,11 @@ func (p *page) headed(heading, body block, most float64) {
 	before := *p
 	p.above(heading, 0.5, 1.15)
 	p.set(body, rect{p.free.x, p.free.y + 0.3*p.unit, p.free.w, p.free.h - 0.3*p.unit}, most, start)
-	if p.crowded() {
+	if p.crowded() || p.step < 0.8*p.unit {
 		*p = before
 		p.set(stack(0.7, heading, body), p.free, 1.15, start)
 	}
 }
 
-// smallest returns the size of the smallest text.
-func (p *page) smallest() float64 {
-	least := math.Inf(1)
-	for _, e := range p.elements {
-		if e.text != "" {
-			least = min(least, e.size)
-		}
-	}
-	return least
-}
-
 // crowded reports whether some text had to be made too small.
-func (p *page) crowded() bool { return p.smallest() < 0.999*min(p.legible, p.unit) }
+func (p *page) crowded() bool { return p.smallest() < 0.999*p.leastText() }

@@ -1,10 +1,11 @@
 package slide
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
+	"math"
 	"sort"
-	"sync"
 	"time"
 
 	"okienko/office/signage"
@@ -14,71 +15,126 @@ import (
 // one page evenly over the fewest. Neither the time nor the plan counts, so pages do not change in
 // the middle of a round, and answers are remembered.
 func Pages(whole signage.Slide, on signage.Screen, zone *time.Location) []signage.Slide {
-	d := divisionOf(whole)
+	d := divisionOf(whole, on.Panel)
 	if d.parts < 2 {
 		return []signage.Slide{whole}
 	}
-	ends := pageEnds.of(pagingKey(whole, on, zone), func() []int { return d.ends(Look{Screen: on, Zone: zone}) })
-	pages, from := make([]signage.Slide, len(ends)), 0
-	for i, to := range ends {
+	found := pagings.of(pagingKey(whole, on, zone), func() paging { return newPager(d, whole.Content, on, zone).paging() })
+	if len(found.ends) == 1 {
+		return []signage.Slide{whole}
+	}
+	pages, from := make([]signage.Slide, len(found.ends)), 0
+	for i, to := range found.ends {
 		pages[i], from = d.cut(from, to), to
+		pages[i].TypeSize = found.step
 	}
 	return pages
 }
 
-// division is a slide as parts between which a page may end.
-type division struct {
-	parts int
-	cut   func(from, to int) signage.Slide
+// paging says after which parts the pages end, and at which step all of them fit.
+type paging struct {
+	ends []int
+	step float64
 }
 
-func divisionOf(s signage.Slide) division {
-	if !rowsContinue(s) {
-		return division{}
+var pagings = memo[[sha256.Size]byte, paging]{size: 4 * signage.MaxItems}
+
+func pagingKey(s signage.Slide, on signage.Screen, zone *time.Location) [sha256.Size]byte {
+	if s.Credit.Silent == 0 {
+		s.Credit.Answered = 0 // not shown
 	}
-	return division{s.Rows(), s.Cut}
+	s.Content.Data.Weather = nil // alone among the data, it could fail to be encoded
+	data, _ := json.Marshal([]any{s.Content, s.Variant, s.Credit, on.Panel, on.Settings.Layout, on.Settings.Contrast, zone.String()})
+	return sha256.Sum256(data)
 }
 
-func (d division) ends(l Look) (ends []int) {
-	for from := 0; from < d.parts; {
-		from += max(1, sort.Search(d.parts-from, func(n int) bool { return laidOut(d.cut(from, from+n+1), l, (*page).slide, 0).crowded() }))
+type pager struct {
+	division
+	look Look
+	goal float64 // the step at which pages are filled
+}
+
+func newPager(d division, c signage.Content, on signage.Screen, zone *time.Location) pager {
+	const ahead = 8 * 24 * time.Hour // from so far, days have their full names
+	seen := cmp.Or(first(c.Data.Events).From, c.At, c.Until).Add(-ahead)
+	g := pager{d, Look{Screen: on, Zone: zone, Now: seen}, squeezed * on.Panel.UsualText()}
+	if c.Kind == signage.Events {
+		g.goal *= 1.05 // their words change as they come near
+	}
+	return g
+}
+
+// stepOf returns the step, up to a limit, at which some parts fill a page.
+func (g pager) stepOf(from, to int, limit float64) float64 {
+	s := g.cut(from, to)
+	if s.TypeSize, s.Page, s.Pages = limit, min(from+1, 2), 2; to-from == g.parts {
+		s.Pages = 1
+	}
+	return laidOut(s, g.look, (*page).slide, 0).step
+}
+
+func (g pager) fits(from, to int) bool {
+	return to-from <= g.most && g.stepOf(from, to, g.goal) >= 0.999*g.goal
+}
+
+func (g pager) paging() paging {
+	if g.fits(0, g.parts) {
+		return paging{ends: []int{g.parts}}
+	}
+	ends := g.fullest()
+	found, from := paging{g.evened(ends), math.Inf(1)}, 0
+	for _, to := range found.ends {
+		found.step, from = min(found.step, max(g.goal, g.stepOf(from, to, found.step))), to
+	}
+	return found
+}
+
+// fullest fills each page in turn. If one part alone is too much, as in a table that is too wide, more
+// pages would not help: the goal is lowered, and Check tells of it.
+func (g *pager) fullest() (ends []int) {
+	for from, n := 0, g.few; from < g.parts; {
+		n = mostThat(g.parts-from, n, func(n int) bool { return g.fits(from, from+n) })
+		if n == 0 {
+			if step := 0.98 * g.stepOf(from, min(g.parts, from+g.few), g.goal); step > 1 && step < g.goal {
+				g.goal, ends, from, n = step, nil, 0, g.few
+				continue
+			}
+			n = min(g.most, g.parts-from)
+		}
+		from += n
 		ends = append(ends, from)
 	}
 	return ends
 }
 
-type digest = [sha256.Size]byte
-
-func pagingKey(s signage.Slide, on signage.Screen, zone *time.Location) digest {
-	s.Content.Data.Weather = nil // alone among the data, it could fail to be encoded
-	data, _ := json.Marshal([]any{s.Content, s.Variant, s.Credit.Name, on.Panel, on.Settings.Layout, on.Settings.Contrast, zone.String()})
-	return sha256.Sum256(data)
+// evened moves the ends of the fullest pages back, so that the last is no remnant and each ends at a good place.
+func (g pager) evened(ends []int) []int {
+	for i := len(ends) - 2; i >= 0; i-- {
+		from, full, next := 0, ends[i], ends[i+1]
+		if i > 0 {
+			from = ends[i-1]
+		}
+		spare := mostThat(full-1, 1, func(n int) bool { return g.fits(full-n, next) })
+		ideal := float64(full) - float64(spare)*float64(i+1)/float64(i+2)
+		cost := func(end int) float64 { return math.Abs(float64(end)-ideal) + g.harm(end) }
+		for end := min(full, next-1); end >= max(full-spare, from+1); end-- {
+			if cost(end) < cost(ends[i]) {
+				ends[i] = end
+			}
+		}
+	}
+	return ends
 }
 
-var pageEnds = memo[digest, []int]{size: 4 * signage.MaxItems}
-
-// memo remembers the results of a pure function: at least the last size of them, and at most twice as many.
-type memo[K comparable, V any] struct {
-	size         int
-	mu           sync.Mutex
-	newer, older map[K]V
-}
-
-func (m *memo[K, V]) of(key K, compute func() V) V {
-	m.mu.Lock()
-	v, known := m.newer[key]
-	if !known {
-		v, known = m.older[key]
+// mostThat returns the largest number up to a limit that fits, or 0. It searches outwards from a guess.
+func mostThat(limit, guess int, fits func(n int) bool) int {
+	good, bad := 0, limit+1
+	for n, stride := min(guess, limit), 1; good < n && n < bad; stride *= 2 {
+		if fits(n) {
+			good, n = n, n+stride
+		} else {
+			bad, n = n, n-stride
+		}
 	}
-	m.mu.Unlock()
-	if !known {
-		v = compute()
-	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.newer == nil || len(m.newer) >= m.size {
-		m.older, m.newer = m.newer, map[K]V{}
-	}
-	m.newer[key] = v
-	return v
+	return good + sort.Search(bad-good-1, func(i int) bool { return !fits(good + 1 + i) })
 }

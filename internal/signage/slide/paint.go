@@ -11,6 +11,7 @@ import (
 	"golang.org/x/image/math/fixed"
 	"golang.org/x/image/vector"
 
+	"okienko/internal/brand"
 	"okienko/internal/text/typeset"
 	"okienko/widgets/fonts"
 )
@@ -44,28 +45,20 @@ func (p *page) paint(picture image.Image) *image.RGBA {
 		case e.code != nil:
 			t.code(e)
 		case e.picture != nil && picture != nil:
-			scale(t.to, e.pixels().Intersect(t.to.Rect), picture)
+			t.picture(e, picture, p)
 		case e.backdrop && picture != nil:
-			t.backdrop(e, picture)
+			if !seeThrough(picture) {
+				t.backdrop(e, picture)
+			}
+		case e.veil:
+			t.veil(e.pixels())
+		case e.crest != nil:
+			brand.Paint(t.to, e.pixels(), e.crest)
 		default:
 			t.rectangle(e)
 		}
 	}
 	return t.to
-}
-
-// backdrop blurs by enlarging a copy of a few pixels, each the mean of some samples.
-func (t *painter) backdrop(e element, picture image.Image) {
-	const samples, pixels = 48, 6
-	b, coarse := picture.Bounds(), image.NewRGBA(image.Rect(0, 0, samples, samples))
-	for i := range samples * samples {
-		x, y := i%samples, i/samples
-		coarse.Set(x, y, picture.At(b.Min.X+x*b.Dx()/samples, b.Min.Y+y*b.Dy()/samples))
-	}
-	few := image.NewRGBA(image.Rect(0, 0, pixels, pixels))
-	scale(few, few.Rect, coarse)
-	draw.DrawMask(few, few.Rect, image.NewUniform(e.colour), image.Point{}, image.NewUniform(color.Alpha{150}), image.Point{}, draw.Over)
-	scale(t.to, e.pixels().Intersect(t.to.Rect), few)
 }
 
 func (t *painter) fill(r image.Rectangle, c color.RGBA) {
@@ -122,7 +115,7 @@ func (t *painter) text(e element) {
 	var line []placed
 	width := 0.0
 	for _, r := range e.text {
-		index, advance := e.face.glyph(r)
+		index, advance := e.face.Glyph(r)
 		if len(line) > 0 {
 			kern, _ := e.face.Font.Kern(&t.buf, line[len(line)-1].index, index, fixed.I(typeset.Em), font.HintingNone)
 			width += min(0, float64(kern)/64/typeset.Em) * e.size // never wider than it was measured

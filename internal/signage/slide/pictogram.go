@@ -1,6 +1,9 @@
 package slide
 
-import "image/color"
+import (
+	"image/color"
+	"slices"
+)
 
 // pictogram is a drawing in strokes on a grid of 24, like the icons of package widgets.
 type pictogram [][]point
@@ -14,6 +17,24 @@ var (
 	unknownSign  = pictogram{ring, append(arc(point{12, 9.5}, 3, 190, 420), point{12, 13.5}), {{12, 17.1}, {12, 17.3}}}
 	calendarSign = pictogram{{{3.5, 5}, {20.5, 5}, {20.5, 21}, {3.5, 21}, {3.5, 5}}, {{3.5, 10.5}, {20.5, 10.5}}, {{8, 2.5}, {8, 6.5}}, {{16, 2.5}, {16, 6.5}}}
 	placeSign    = pictogram{append(append([]point{{12, 22}}, arc(point{12, 9.5}, 7.5, 145, 395)...), point{12, 22}), arc(point{12, 9.5}, 2.4, 0, 360)}
+	clockSign    = pictogram{ring, {{12, 6.5}, {12, 12}, {15.5, 14.5}}}
+
+	dropSign  = pictogram{slices.Concat([]point{{12, 2}}, arc(point{12, 14.5}, 7.5, -37, 217), []point{{12, 2}}), arc(point{12, 14.5}, 3.8, 10, 80)}
+	boltSign  = pictogram{{{13.5, 2}, {4, 14}, {11.5, 14}, {10.5, 22}, {20, 10}, {12.5, 10}, {13.5, 2}}}
+	flameSign = pictogram{
+		slices.Concat([]point{{12.5, 2}, {14.5, 6}}, arc(point{12, 14.5}, 7.5, -40, 205), []point{{6.8, 8.5}, {9, 10.5}, {9.8, 6}, {12.5, 2}}),
+		slices.Concat([]point{{12, 14}}, arc(point{12, 19}, 2.8, -35, 215), []point{{12, 14}}),
+	}
+	radiatorSign = pictogram{
+		{{2, 13}, {22, 13}}, {{2, 19.5}, {22, 19.5}}, {{5, 10.5}, {5, 22}}, {{9.7, 10.5}, {9.7, 22}}, {{14.3, 10.5}, {14.3, 22}}, {{19, 10.5}, {19, 22}},
+		{{7.5, 2}, {6.5, 3.6}, {7.5, 5.2}, {6.5, 6.8}}, {{12.5, 2}, {11.5, 3.6}, {12.5, 5.2}, {11.5, 6.8}}, {{17.5, 2}, {16.5, 3.6}, {17.5, 5.2}, {16.5, 6.8}},
+	}
+	barrierSign = pictogram{
+		{{2, 7}, {22, 7}, {22, 14}, {2, 14}, {2, 7}}, {{4, 14}, {9, 7}}, {{9.5, 14}, {14.5, 7}}, {{15, 14}, {20, 7}},
+		{{6, 14}, {6, 21}}, {{18, 14}, {18, 21}}, {{3.5, 21}, {8.5, 21}}, {{15.5, 21}, {20.5, 21}}, {{6, 3.4}, {6, 3.6}}, {{18, 3.4}, {18, 3.6}},
+	}
+	coneSign        = pictogram{{{5, 21}, {10.5, 3}, {13.5, 3}, {19, 21}}, {{2, 21}, {22, 21}}, {{8.6, 9.5}, {15.4, 9.5}}, {{7, 15}, {17, 15}}}
+	thermometerSign = pictogram{slices.Concat(arc(point{12, 5}, 3, 180, 360), arc(point{12, 17}, 5, -53, 233), []point{{9, 5}}), {{12, 9}, {12, 16}}, arc(point{12, 17}, 0.8, 0, 360)}
 )
 
 // faceSign smiles for a mood of 1 and frowns for -1.
@@ -29,14 +50,18 @@ func faceSign(mood float64) pictogram {
 func (g pictogram) in(c color.RGBA) block {
 	return func(width float64, _ sizes) box {
 		k := width / 24
-		lines := make([][]point, len(g))
-		for i, line := range g {
-			for _, p := range line {
-				lines[i] = append(lines[i], point{p.x * k, p.y * k})
-			}
-		}
-		return box{width, []element{stroke(c, 2*k, lines...)}}
+		return box{width, []element{stroke(c, 2*k, g.scaled(k)...)}}
 	}
+}
+
+func (g pictogram) scaled(k float64) pictogram {
+	lines := make(pictogram, len(g))
+	for i, line := range g {
+		for _, p := range line {
+			lines[i] = append(lines[i], point{p.x * k, p.y * k})
+		}
+	}
+	return lines
 }
 
 // labelled sets the pictogram before the first line of a text.

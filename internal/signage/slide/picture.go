@@ -2,6 +2,7 @@ package slide
 
 import (
 	"math"
+	"slices"
 
 	"okienko/office/signage"
 )
@@ -20,118 +21,126 @@ func (p *page) hung() element {
 	return element{}
 }
 
-// poster reports whether the content is one picture, page or film that has nothing to say beside it, and
-// either has the zone's shape or is upright and leaves no room for a label. It then has the zone to itself.
+// illustration returns the picture of the content or of its story.
+func (p *page) illustration() (m signage.Media, found bool) {
+	if p.Content.Kind == signage.News {
+		m = first(p.Content.Data.News).Picture
+		return m, m.Width > 0
+	}
+	return first(p.Content.Media), len(p.Content.Media) > 0
+}
+
+// toHang returns the illustration, unless there is none or it hangs already.
+func (p *page) toHang() (signage.Media, bool) {
+	m, found := p.illustration()
+	return m, found && p.hung().picture == nil
+}
+
+// exhibited reports whether a kind is there for its picture.
+func exhibited(k signage.Kind) bool { return k == signage.Picture || k == signage.Film || k.HasPages() }
+
+// poster reports whether a picture, page or film has the zone to itself. It has if there is nothing to
+// say beside it, or only a title for which it leaves no room.
 func (p *page) poster() bool {
 	c, m := p.Content, first(p.Content.Media)
-	single := c.Kind == signage.Picture || c.Kind == signage.Film || c.Kind == signage.Document && p.Pages <= 1
-	if !single || len(c.Media) == 0 || p.words()+m.Caption.In(p.Variant)+c.Link != "" {
+	if !exhibited(c.Kind) || len(c.Media) == 0 || p.words()+m.Caption.In(p.Variant)+c.Link != "" {
 		return false
 	}
-	at := p.whole.contain(m)
-	share := at.w * at.h / (p.whole.w * p.whole.h)
-	return share > 0.97 || m.Height > m.Width && at.y < 1 && share > 0.5
+	share := p.whole.contain(m).area() / p.whole.area()
+	speaksForItself := c.Kind == signage.Document || m.Height > m.Width
+	return p.title() == "" || c.Kind != signage.Gallery && (share > 0.97 || speaksForItself && share > 0.55)
 }
 
 // hangUpright gives an upright picture the whole height of a wide page, and leaves the rest as the sheet.
 func (p *page) hangUpright() {
-	switch p.Content.Kind {
-	case signage.Notice, signage.Countdown, signage.Picture, signage.Gallery, signage.Document, signage.Film:
-		m := first(p.Content.Media)
-		if at := p.whole.contain(m); m.Height > m.Width && p.whole.w-at.w > 0.9*p.whole.h {
-			at.x, at.w = 0, math.Round(at.w)
-			p.hang(m, at)
-			p.sheet.x, p.sheet.w = at.w, p.whole.w-at.w
-			p.free = p.sheet
-		}
+	kind, m := p.Content.Kind, first(p.Content.Media)
+	if !exhibited(kind) && kind != signage.Notice && kind != signage.Countdown || p.onPhotograph() || p.title()+p.words() == "" {
+		return
+	}
+	if at := p.whole.contain(m); m.Height > m.Width && p.whole.w-at.w > 0.9*p.whole.h {
+		at, p.sheet = p.whole.splitLeft(math.Round(at.w))
+		p.hang(m, at)
+		p.free = p.sheet
 	}
 }
 
-// toHang returns the content's picture, unless it has none or that hangs already.
-func (p *page) toHang() (signage.Media, bool) {
-	return first(p.Content.Media), len(p.Content.Media) > 0 && p.hung().picture == nil
-}
-
-// mount sets a picture in the middle of an area, and fills the rest with its colours, since nothing is cropped.
+// mount sets a picture whole in an area, and fills the rest with its colours. Only a story's photograph is
+// cropped: any other may be a poster or somebody's work.
 func (p *page) mount(m signage.Media, area rect) {
-	if !p.look.Screen.Settings.Contrast {
-		p.add(element{rect: area, backdrop: true, colour: p.bar})
+	at := area.contain(m)
+	if at.overlaps(p.code) {
+		left, _ := area.splitLeft(p.code.x - area.x - p.fineSize/2)
+		if at = p.aboveCode(area).contain(m); left.contain(m).w > at.w {
+			at = left.contain(m)
+		}
+	} else if p.Content.Kind == signage.News && at.area() > 0.45*area.area() && m.Width > m.Height && !area.overlaps(p.code) {
+		p.add(element{rect: area, picture: &m, colour: black, cropped: true})
+		return
 	}
-	p.hang(m, area.contain(m))
+	if !p.look.Screen.Settings.Contrast && p.Content.Kind != signage.Map && at.pixels() != area.pixels() {
+		p.elements = append([]element{{rect: area, backdrop: true, beneath: true, colour: p.bar}}, p.elements...)
+	}
+	p.hang(m, at)
 }
 
 // exhibit shows a picture whole, with a label like a museum's.
 func (p *page) exhibit() {
-	m := first(p.Content.Media)
-	p.display(stack(0.45, bold(1.5, p.ink).text(p.title()), bold(1, p.accent).text(m.Caption.In(p.Variant)), p.prose(p.words())))
+	title, caption := bold(1.5, p.ink).asHeadline(), bold(1, p.accent)
+	words := first(p.Content.Media).Caption.In(p.Variant)
+	name, about, needed := title.text(p.title()), caption.text(words), title.widest(p.title())
+	inLine := sum(needed, caption.widest(words))
+	label := stack(0.2, name, about)
+	if stacked := label; name != nil && about != nil {
+		label = func(width float64, s sizes) box {
+			if inLine(s)+s.step <= width {
+				return beside(name, needed, 1, 0.7, about)(width, s)
+			}
+			return stacked(width, s)
+		}
+	}
+	p.display(stack(0.3, label, p.prose(p.words())))
 }
 
-// display sets the content's picture as large as its label and link allow, and returns where.
+// display sets the content's picture as large as its label allows, and returns where.
 func (p *page) display(label block) rect {
-	m, found := p.toHang()
-	if !found {
+	switch m, found := p.toHang(); {
+	case !found:
 		p.announce(label)
-		return rect{}
-	}
-	stage := p.free
-	p.indent()
-	// The label stands where the picture loses less by it, unless it is not legible there.
-	under, side := *p, *p
-	under.elements, side.elements = nil, nil
-	under.labelBelow(m, stage, label)
-	side.labelBeside(m, stage, label)
-	aside := side.hung().w > under.hung().w
-	if side.crowded() != under.crowded() {
-		aside = under.crowded()
-	}
-	if aside {
-		p.add(side.elements...)
-	} else {
-		p.add(under.elements...)
+	case label == nil:
+		p.mount(m, p.free)
+	default:
+		p.illustrate(m, label, withLabel)
 	}
 	return p.hung().rect
 }
 
-func (p *page) labelBelow(m signage.Media, stage rect, label block) {
-	if link := p.linkRow(p.Content.Link); p.wide() && link != nil {
-		label = ending(label, 1, middle, link, func(sizes) float64 { return 0.42 * p.free.w })
-	} else {
-		label = stack(0.8, label, link)
-	}
-	laid := p.fit(label, rect{w: p.free.w, h: 0.6 * p.free.h}, 1)
-	gap := 0.75 * p.margin()
-	if spare := stage.h - stage.contain(m).h - 4*gap; spare > laid.height { // the picture cannot use it
-		laid = p.fit(label, rect{w: p.free.w, h: spare}, 1.4)
-	}
-	room := stage.h - laid.height - 2*gap
-	at := rect{0, 0, stage.w, room}.contain(m)
-	if at.w < stage.w-1 { // it cannot reach from edge to edge, so it keeps the margins
-		at = rect{p.free.x, gap, p.free.w, room - gap}.contain(m)
-	} else if at.y < 2*gap {
-		at.y = 0
-	}
-	p.hang(m, at)
-	p.put(laid, p.free.x, at.bottom()+gap)
+// onPhotograph reports whether the words stand on the picture.
+func (p *page) onPhotograph() bool {
+	_, found := p.illustration()
+	return found && photographic(p.Content) && !p.look.Screen.Settings.Contrast
 }
 
-func (p *page) labelBeside(m signage.Media, stage rect, label block) {
-	column := min(0.5*p.free.w, 9*p.unit)
-	all := stack(0.8, label, p.linkColumn(p.Content.Link))
-	for column < 0.5*p.free.w && p.fit(all, rect{w: column, h: math.MaxFloat64}, 0.9).height > 0.9*p.free.h {
-		column += p.unit
+func photographic(c signage.Content) bool {
+	return c.Style == signage.Photographic && slices.Contains(StylesFor(c), c.Style)
+}
+
+// overPhotograph fills the page with a picture, and darkens as little of it as the message needs.
+func (p *page) overPhotograph(m signage.Media, message block) {
+	p.free.h += 0.6 * p.margin() // the footer has no edge to keep away from
+	area := p.padding(p.free)
+	if p.wide() && p.code.w > 0 {
+		area.w = p.code.x - area.x - p.unit
 	}
-	room := p.free.right() - column - p.margin()
-	at := rect{0, 0, room, stage.h}.contain(m)
-	if at.x = 0; at.h < stage.h-1 {
-		at = rect{p.free.x, p.free.y, room - p.free.x, p.free.h}.contain(m)
+	for share := 0.5; share > 0; share -= 0.1 {
+		if _, lower := area.splitTop(share * area.h); p.holds(message, lower, 0.7*p.unit) {
+			area = lower
+			break
+		}
 	}
-	p.hang(m, at)
-	left := at.right() + p.margin()
-	p.free.x, p.free.w = left, p.free.right()-left
-	if p.free.w > 15*p.unit {
-		p.below(p.linkRow(p.Content.Link), 0.6, 1)
-	} else {
-		p.below(p.linkColumn(p.Content.Link), 0.7, 1)
-	}
-	p.set(label, p.free, min(1.5, p.free.w/p.unit/10), optical)
+	top := p.place(message, area, 1.2, end)
+	_, dark := p.whole.splitTop(max(0, top))
+	p.elements = append([]element{
+		{rect: p.whole, picture: &m, colour: black, cropped: true, beneath: true},
+		{rect: dark, veil: true, beneath: true},
+	}, p.elements...)
 }

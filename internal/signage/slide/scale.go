@@ -6,7 +6,7 @@ import (
 	"math"
 )
 
-// scale paints a picture into an area, on white where it is transparent. It averages all pixels, so
+// scale paints a picture over an area. It averages all pixels, so
 // that small print stays clean, and is several times faster than x/image's kernels.
 func scale(to *image.RGBA, area image.Rectangle, picture image.Image) {
 	if area.Empty() || picture.Bounds().Empty() {
@@ -34,8 +34,8 @@ func scale(to *image.RGBA, area image.Rectangle, picture image.Image) {
 				r, g, b, a = r+s[0]*weight, g+s[1]*weight, b+s[2]*weight, a+s[3]*weight
 			}
 			const shift = 2 * weightBits
-			paper, o := 255-a>>shift, out[4*x:][:4]
-			o[0], o[1], o[2], o[3] = uint8(r>>shift+paper), uint8(g>>shift+paper), uint8(b>>shift+paper), 255
+			through, o := 255-a>>shift, out[4*x:][:4]
+			o[0], o[1], o[2], o[3] = uint8(r>>shift+through*uint32(o[0])/255), uint8(g>>shift+through*uint32(o[1])/255), uint8(b>>shift+through*uint32(o[2])/255), 255
 		}
 	}
 }

@@ -35,14 +35,24 @@ func Draw(s signage.Slide, l Look) (*image.RGBA, error) {
 	if s.Content.Kind == signage.Film {
 		file = s.Content.Media[1].File // its still
 	}
-	if l.Picture == nil {
-		return nil, errors.New("no pictures are at hand")
+	picture, err := l.load(file)
+	if err != nil && s.Content.Kind == signage.News { // a story does without its photograph
+		story := s.Content.Data.News[0]
+		story.Picture = signage.Media{}
+		s.Content.Data.News = []signage.Story{story}
+		return Draw(s, l)
 	}
-	picture, err := l.Picture(file)
 	if err != nil {
 		return nil, fmt.Errorf("picture %.12s: %w", file.Sum, err)
 	}
 	return p.paint(picture), nil
+}
+
+func (l Look) load(f signage.File) (image.Image, error) {
+	if l.Picture == nil {
+		return nil, errors.New("no pictures are at hand")
+	}
+	return l.Picture(f)
 }
 
 // FilmArea returns where in a film's slide its frames belong. It has the film's shape.
@@ -58,12 +68,13 @@ func composeIdle(l Look) *page {
 			p.set(p.heading(), p.free.inset(p.margin(), p.margin()), 1, middle)
 			return
 		}
-		p.footer(p.bar, p.ink, capital(i18n.ShortDate(p.lang, p.now)), "")
+		p.signedAs(capital(i18n.ShortDate(p.lang, p.now)))
 		p.openingHours()
 	})
 }
 
 var templates = map[signage.Kind]func(*page){
+	signage.Outage:    (*page).outage,
 	signage.Picture:   (*page).exhibit,
 	signage.Gallery:   (*page).exhibit,
 	signage.Document:  (*page).exhibit,
@@ -83,25 +94,53 @@ var templates = map[signage.Kind]func(*page){
 
 func (p *page) slide() {
 	if p.poster() {
-		p.hang(p.Content.Media[0], p.whole.contain(p.Content.Media[0]))
+		p.mount(p.Content.Media[0], p.whole)
 		return
 	}
+	if p.onPhotograph() {
+		p.ink, p.soft, p.accent = white, white, white // any other colour would need a darker veil
+	}
+	template, known := templates[p.Content.Kind]
+	if !known {
+		template = (*page).notice
+	}
+	bare := *p
 	p.hangUpright()
 	p.signed()
-	if template, known := templates[p.Content.Kind]; known {
-		template(p)
-	} else {
-		p.notice()
+	template(p)
+	if (exhibited(p.Content.Kind) || p.Content.Kind == signage.Map) && p.link() == "" && p.Variant != signage.Easy {
+		// The footer goes before the picture shrinks.
+		if template(&bare); !bare.crowded() && (p.crowded() || bare.hung().area() > 1.1*p.hung().area()) {
+			*p = bare
+		}
 	}
 }
 
 // compose lays out a slide. What an editor has typed is shown whole, and Check tells if it is too
 // much. What comes from a source or from the plan is cut short to stay legible.
 func compose(s signage.Slide, l Look) *page {
-	if s.Content.Source != "" || s.Content.Kind == signage.Hours {
-		return briefEnough(s, l, (*page).slide)
+	p := laidOut(s, l, (*page).slide, 0)
+	if p.crowded() {
+		tight := s
+		tight.TypeSize = p.tightest() // as the pager measured it
+		if other := laidOut(tight, l, (*page).slide, 0); !other.crowded() {
+			p = other
+		} else if s.Content.Source != "" || s.Content.Kind == signage.Hours {
+			p = briefEnough(s, l, (*page).slide)
+		}
 	}
-	return laidOut(s, l, (*page).slide, 0)
+	p.subdue()
+	return p
+}
+
+// subdue shrinks small print, in its place, to the size of the smallest other text.
+func (p *page) subdue() {
+	most := p.smallest()
+	for i := range p.elements {
+		if e := &p.elements[i]; e.small && e.size > most {
+			e.w, e.size = e.w*most/e.size, most
+		}
+	}
 }
 
 func laidOut(s signage.Slide, l Look, template func(*page), brief int) *page {

@@ -14,6 +14,8 @@ type style struct {
 	colour color.RGBA
 	align  float64
 	lines  int // if not 0, further lines give way to an ellipsis
+
+	headline bool
 }
 
 func light(steps float64, c color.RGBA) style { return style{face: regular(), steps: steps, colour: c} }
@@ -22,7 +24,17 @@ func bold(steps float64, c color.RGBA) style  { return style{face: semiBold(), s
 func (t style) aligned(align float64) style { t.align = align; return t }
 func (t style) atMost(lines int) style      { t.lines = lines; return t }
 
-func (t style) heading() bool { return t.steps >= 1.5 }
+// asHeadline makes a text the page's title, which stays larger than the rest however tight the page is.
+func (t style) asHeadline() style { t.headline = true; return t }
+
+func (t style) heading() bool { return t.steps >= 1.5 || t.headline }
+
+func (t style) size(s sizes) float64 {
+	if t.headline {
+		return max(s.of(t.steps), 1.12*s.of(1))
+	}
+	return s.of(t.steps)
+}
 
 // leading returns the height of a line, in ems.
 func (t style) leading() float64 {
@@ -38,7 +50,7 @@ func (t style) widest(lines ...string) measure {
 	for _, line := range lines {
 		most = max(most, t.face.width(oneLine(line)))
 	}
-	return func(s sizes) float64 { return (most + 0.01) * s.of(t.steps) }
+	return func(s sizes) float64 { return (most + 0.01) * t.size(s) }
 }
 
 // at returns one line of text whose box begins at the left of r and has r's top.
@@ -46,7 +58,7 @@ func (t style) at(line string, r rect, size float64) element {
 	w := t.face.width(line) * size
 	return element{
 		rect: rect{r.x + (r.w-w)*t.align, r.y, w, t.leading() * size},
-		text: strings.ReplaceAll(line, glue, " "), face: t.face, size: size, colour: t.colour, align: t.align,
+		text: line, face: t.face, size: size, colour: t.colour, align: t.align, headline: t.headline,
 	}
 }
 
@@ -56,7 +68,7 @@ func oneLine(text string) string { return strings.Join(strings.Fields(legibleSig
 func (t style) line(text string) block {
 	text = oneLine(text)
 	return func(width float64, s sizes) box {
-		e := t.at(text, rect{w: width}, s.of(t.steps))
+		e := t.at(text, rect{w: width}, t.size(s))
 		if e.w > width {
 			return tooWide
 		}
@@ -64,45 +76,68 @@ func (t style) line(text string) block {
 	}
 }
 
-// text wraps a text. Words that belong together stay so, where the width allows.
+// text wraps a text. For the sake of a long word it shrinks, even below what is legible; it breaks only
+// a string of letters that no reader would take for a word.
 func (t style) text(text string) block {
 	if text = legibleSigns(text); text == "" {
 		return nil
 	}
-	apart, tied := t.wrapped(text), glued(text)
-	if tied == text {
-		return apart
-	}
-	whole, longest := t.wrapped(tied), t.longestWord(tied)
-	return func(width float64, s sizes) box {
-		if longest*s.of(t.steps) > width {
-			return apart(width, s)
+	var paragraphs [][]run
+	var widest [oneLetter]float64
+	for line := range strings.Lines(text) {
+		runs := t.face.paragraph(line)
+		if len(runs) > 0 || len(paragraphs[len(paragraphs)-1]) > 0 {
+			paragraphs = append(paragraphs, runs)
 		}
-		return whole(width, s)
+		for g := range oneLetter {
+			widest[g] = max(widest[g], t.face.widestRun(runs, g))
+		}
+	}
+	return func(width float64, s sizes) box {
+		size := t.sizeFor(widest, width, s)
+		outgrown := t.headline && size < 1.1*s.of(1) && s.of(1) > 1.001*s.legible
+		if outgrown || width < 2*size && width < 0.999*widest[wordPart]*size {
+			return tooWide
+		}
+		return t.paragraphs(paragraphs, width, size)
 	}
 }
 
-// wrapped shrinks for the sake of a long word, but breaks one that would not be legible whole.
-func (t style) wrapped(text string) block {
-	longest, phrases := t.longestWord(text), phrasesOf(text)
-	return func(width float64, s sizes) (out box) {
-		size := max(min(s.of(t.steps), width/longest), s.of(0))
-		if width < 2*size && width < longest*size*0.999 {
-			return tooWide
+// sizeFor returns the size of a text in a width, given its widest run of each grain.
+func (t style) sizeFor(widest [oneLetter]float64, width float64, s sizes) float64 {
+	floor := s.of(0)
+	for g, least := range [oneLetter]float64{floor, floor, 0.55 * floor} {
+		if size := min(t.size(s), width/widest[g]); size >= 0.9999*least {
+			return size
 		}
-		blank := false
-		for _, line := range t.wrap(text, phrases, width/size*1.0001, longest) {
-			if line != "" {
-				e := t.at(strings.TrimPrefix(line, "·\u00a0"), rect{0, out.height, width, 0}, size)
-				out.add(e)
-				out.height += e.h
-			} else if !blank {
-				out.height += size / 2
-			}
-			blank = line == ""
-		}
-		return out
 	}
+	return floor
+}
+
+func (t style) paragraphs(all [][]run, width, size float64) (out box) {
+	ems := 1.0001 * width / size
+	var lines [][]run
+	for _, runs := range all {
+		lines = append(lines, t.wrap(runs, ems)...)
+	}
+	for i, line := range lines {
+		if len(line) == 0 {
+			out.height += size / 2
+			continue
+		}
+		text, more := spelled(line), i+1 < len(lines)
+		last := more && len(out.elements)+1 == t.lines
+		if last {
+			text = t.face.elided(line, ems)
+		}
+		e := t.at(text, rect{0, out.height, width, 0}, size)
+		e.broken = more && first(lines[i+1]).grain == oneLetter && !lines[i+1][0].spaced
+		out.add(e)
+		if out.height += e.h; last {
+			break
+		}
+	}
+	return out
 }
 
 func capital(text string) string {

@@ -29,16 +29,16 @@ func (p *page) warnings() {
 		p.Credit.Name = w.Issuer
 	}
 	p.credited(p.asked())
-	p.linked(p.Content.Link)
 	c, level := levelSignal(w.Level), p.levelName(w.Level)
 	if w.Drill {
 		level = joined(p.say("slide.drill"), level)
 	}
-	p.set(airy(0.5, 0.5,
-		levelSign(w.Level).banner(c, 2, bold(1.2, c.ink).text(level)),
-		stack(0.15, bold(2, p.ink).text(w.Title.In(p.Variant)), bold(1, p.accent).text(p.validity(w))),
-		p.prose(w.Text.In(p.Variant)),
-	), p.free, 1.55, start)
+	names := stack(0.1, bold(1, c.ink).text(level), bold(2, c.ink).asHeadline().text(w.Title.In(p.Variant)))
+	head := beside(levelSign(w.Level).in(c.ink), steps(3.2), 0.7, middle, names)
+	if p.whole.h > signage.WideZone*p.whole.w {
+		head = p.signedWith(levelSign(w.Level).in(c.ink), names)
+	}
+	p.banded(c.ground, head, airy(0.4, 0.4, clockSign.labelled(bold(1, p.accent), p.validity(w)), p.prose(w.Text.In(p.Variant))), 1.5)
 }
 
 func (p *page) validity(w signage.Warning) string {
@@ -66,14 +66,13 @@ func (p *page) asked() string {
 
 // noWarnings says that there are none only if the source has just said so.
 func (p *page) noWarnings() {
-	sign, colour, words := checkSign, good.ground, p.say("slide.no_warnings")
+	sign, colour, words := checkSign, p.accent, p.say("slide.no_warnings")
 	if p.Credit.Silent != 0 || p.Credit.Answered == 0 {
 		sign, colour, words = unknownSign, p.ink, p.say("slide.warnings_unknown")
 	}
 	asked := p.asked()
 	p.Credit.Silent = 0 // said below, in large letters
 	p.credited("")
-	p.linked(p.Content.Link)
 	p.above(p.heading(), 0.4, 1.15)
 	p.set(p.signedWith(sign.in(colour), stack(0.3, bold(2, p.ink).text(words), light(1, p.ink).text(asked))), p.free, 1.4, optical)
 }

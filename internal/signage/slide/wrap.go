@@ -7,52 +7,121 @@ import (
 	"okienko/internal/text/typeset"
 )
 
-// glue is a space at which no line breaks. Typed no-break spaces are not kept, as pasted text is full of them.
-const glue = "\x1f"
-
-var (
-	sentenceEnd = regexp.MustCompile(`((?:\pL{4}|\d|/\pL+|[%)”])\.|[!?]) +(\p{Lu})`) // not after "ul." or "św."
-
-	// together matches the places where a break would mislead, beyond those that typeset knows. Above all, no
-	// line of an alert may read "use the lift".
-	together = []*regexp.Regexp{
-		regexp.MustCompile(`(?i)((?:^|\s)(?:nie|не|not)) (\pL)`),
-		regexp.MustCompile(`(?i)(\bdo) (not\b)`),
-		regexp.MustCompile(`(\b\d\d?) ((?:Jan|Febr)uary|March|April|May|June|July|August|(?:Septem|Octo|Novem|Decem)ber)`),
-		regexp.MustCompile(`(?i)((?:^|\s)(?:od|do|від|до|at|by)) (\d\d?:\d\d)`),
-	}
-)
-
-func glued(text string) string {
-	for _, pair := range together {
-		text = pair.ReplaceAllString(text, "${1}"+glue+"${2}")
-	}
-	return text
+// A run is a part of a text that stays in one line, if a line can hold it.
+type run struct {
+	text   string
+	width  float64 // in ems
+	spaced bool    // a space stands before it
+	grain  grain
 }
 
-// longestWord returns the width, in ems, of the widest part of a text that should not be broken.
-func (t style) longestWord(text string) (ems float64) {
-	for _, word := range typeset.Words(text) {
-		ems = max(ems, t.face.width(word))
+// grain is how finely a text has been divided.
+type grain int
+
+const (
+	tiedWords grain = iota
+	oneWord
+	wordPart // up to a hyphen or a slash, or a part of an address
+	oneLetter
+)
+
+const noBreak = "\u00a0"
+
+var wordParts = regexp.MustCompile(`.{2,}?[-–/@_?&=]+|.+`)
+
+func (f face) runs(texts []string, g grain) []run {
+	all := make([]run, len(texts))
+	for i, text := range texts {
+		all[i] = run{text, f.width(text), g <= oneWord, g}
+	}
+	return all
+}
+
+// finer divides a run at the places that hurt least.
+func (f face) finer(r run) []run {
+	var texts []string
+	switch r.grain {
+	case tiedWords:
+		texts = strings.Split(r.text, noBreak)
+		if len(texts) > 2 { // "na ul. Polnej" gives up its first tie first
+			return f.runs([]string{texts[0], strings.Join(texts[1:], noBreak)}, tiedWords)
+		}
+	case oneWord:
+		texts = wordParts.FindAllString(r.text, -1)
+	default:
+		texts = strings.Split(r.text, "")
+	}
+	parts := f.runs(texts, r.grain+1)
+	parts[0].spaced = r.spaced
+	return parts
+}
+
+// widestRun returns the least width, in ems, that needs no finer division than a grain.
+func (f face) widestRun(runs []run, g grain) (ems float64) {
+	for _, r := range runs {
+		if r.width > ems && r.grain < g {
+			r.width = f.widestRun(f.finer(r), g)
+		}
+		ems = max(ems, r.width)
 	}
 	return ems
 }
 
-// wrap breaks a text at a width in ems: between its phrases if that takes no more lines. Otherwise the
-// lines of a heading are evened out, and so are those that would leave a word alone on the last.
-func (t style) wrap(text string, phrases []string, width, longestWord float64) []string {
-	lines := t.greedy(text, width)
-	if t.lines > 0 && len(lines) > t.lines {
-		return append(lines[:t.lines-1], t.face.shortened(lines[t.lines-1], width))
+// paragraph measures the words of a text. Typed no-break spaces are not kept, as pasted text is full of them.
+func (f face) paragraph(text string) []run { return f.runs(typeset.TiedWords(text, tied), tiedWords) }
+
+// longestWord returns the width, in ems, of the widest part of a text that should not be broken.
+func (t style) longestWord(text string) float64 {
+	return t.face.widestRun(t.face.paragraph(text), tiedWords)
+}
+
+// fitting divides those runs that are wider than a line.
+func (f face) fitting(runs []run, width float64) (out []run) {
+	if f.widestRun(runs, tiedWords) <= width {
+		return runs
 	}
-	if len(lines) > 1 && len(phrases) > 1 {
-		if phrased := t.phrased(phrases, width, longestWord); len(phrased) <= len(lines) {
-			return phrased
+	for _, r := range runs {
+		if r.width > width && r.grain < oneLetter {
+			out = append(out, f.fitting(f.finer(r), width)...)
+		} else {
+			out = append(out, r)
 		}
 	}
-	for len(lines) > 1 && (t.heading() || !strings.Contains(lines[len(lines)-1], " ")) && 0.92*width > longestWord {
+	return out
+}
+
+func (f face) greedy(runs []run, width float64) (lines [][]run) {
+	from, x, space := 0, 0.0, f.width(" ")
+	for i, r := range runs {
+		if x += r.width; r.spaced && i > from {
+			x += space
+		}
+		if x > width && i > from {
+			lines, from, x = append(lines, runs[from:i]), i, r.width
+		}
+	}
+	return append(lines, runs[from:])
+}
+
+// wrap breaks a paragraph at a width in ems: between its phrases if that takes no more lines.
+func (t style) wrap(runs []run, width float64) [][]run {
+	runs = t.face.fitting(runs, width)
+	lines := t.face.greedy(runs, width)
+	if len(lines) == 1 || t.lines > 0 && len(lines) > t.lines {
+		return lines
+	}
+	if phrased := t.phrased(runs, width); len(phrased) <= len(lines) {
+		return phrased
+	}
+	return t.even(runs, width)
+}
+
+// even evens out the lines of a heading, and those that would leave a word alone on the last.
+func (t style) even(runs []run, width float64) [][]run {
+	lines, least := t.face.greedy(runs, width), t.face.widestRun(runs, tiedWords)
+	for len(lines) > 1 && (t.heading() || len(lines[len(lines)-1]) == 1) && 0.92*width > least {
 		width *= 0.92
-		narrower := t.greedy(text, width)
+		narrower := t.face.greedy(runs, width)
 		if len(narrower) > len(lines) {
 			break
 		}
@@ -61,26 +130,43 @@ func (t style) wrap(text string, phrases []string, width, longestWord float64) [
 	return lines
 }
 
-func (t style) greedy(text string, width float64) []string {
-	return typeset.Wrap(text, func(line string) bool { return t.face.width(line) <= width })
-}
-
-// phrasesOf splits one paragraph into sentences, and before the dots that joined has put.
-func phrasesOf(text string) []string {
-	if strings.Contains(text, "\n") {
-		return nil
-	}
-	return strings.Split(strings.ReplaceAll(sentenceEnd.ReplaceAllString(text, "$1\n$2"), " · ", "\n· "), "\n")
-}
-
-// phrased begins a new line with each phrase that does not fit whole on the one before.
-func (t style) phrased(phrases []string, width, longestWord float64) (lines []string) {
-	for _, phrase := range phrases {
-		if last := len(lines) - 1; last >= 0 && t.face.width(lines[last]+" "+phrase) <= width {
-			lines[last] += " " + phrase
-		} else {
-			lines = append(lines, t.wrap(strings.TrimPrefix(phrase, "· "), nil, width, longestWord)...)
+// phrased begins a new line with each sentence, or part that joined has put, that does not fit whole on the one before.
+func (t style) phrased(runs []run, width float64) (lines [][]run) {
+	from := 0
+	for to := 1; to <= len(runs); to++ {
+		if to < len(runs) && !strings.HasPrefix(runs[to].text, "·") && !endsSentence(runs[to-1].text, runs[to].text) {
+			continue
 		}
+		if last := len(lines) - 1; last >= 0 && len(t.face.greedy(runs[from-len(lines[last]):to], width)) == 1 {
+			lines[last] = runs[from-len(lines[last]) : to]
+		} else {
+			lines = append(lines, t.even(runs[from:to], width)...)
+		}
+		from = to
 	}
 	return lines
 }
+
+// spelled returns the text of a line. A break takes the place of a dot.
+func spelled(line []run) string {
+	var text strings.Builder
+	for i, r := range line {
+		if r.spaced && i > 0 {
+			text.WriteByte(' ')
+		}
+		text.WriteString(r.text)
+	}
+	return strings.TrimPrefix(text.String(), "·"+noBreak)
+}
+
+// elided returns a line that ends in an ellipsis, after a whole word, and is at most width ems wide.
+func (f face) elided(line []run, width float64) string {
+	for ; len(line) > 0; line = line[:len(line)-1] {
+		if text := strings.TrimRight(spelled(line), " ,.;:·…") + "…"; f.width(text) <= width {
+			return text
+		}
+	}
+	return "…"
+}
+
+func (f face) shortened(line string, width float64) string { return f.elided(f.paragraph(line), width) }

@@ -1,0 +1,44 @@
+package slide
+
+import "slices"
+
+// listEntry is a block, and the width in which it has one line.
+type listEntry struct {
+	block
+	width measure
+}
+
+// columned sets a list in the number of columns that makes it lowest. Entries are some steps apart.
+func columned(gap float64, list []listEntry) block {
+	const mostColumns = 4
+	if len(list) == 0 {
+		return nil
+	}
+	return func(width float64, s sizes) box {
+		best := tooWide
+		for n := 1; n <= min(mostColumns, (len(list)+1)/2); n++ {
+			blocks, widths, wanted := columnsOf(list, n, gap, s)
+			room := width - float64(len(blocks)-1)*0.8*s.step
+			for i := range widths {
+				widths[i] *= room / wanted
+			}
+			laid := columns(s, widths, 0.8*s.step, start, blocks...)
+			if n == 1 || laid.height < 0.9*best.height && room > 0.7*wanted && laid.smallest() >= 0.999*best.smallest() {
+				best = laid
+			}
+		}
+		return best
+	}
+}
+
+func columnsOf(list []listEntry, n int, gap float64, s sizes) (blocks []block, widths []float64, total float64) {
+	for entries := range slices.Chunk(list, (len(list)+n-1)/n) {
+		var rows []block
+		widest := 0.0
+		for _, e := range entries {
+			rows, widest = append(rows, e.block), max(widest, e.width(s))
+		}
+		blocks, widths, total = append(blocks, stack(gap, rows...)), append(widths, widest), total+widest
+	}
+	return blocks, widths, total
+}

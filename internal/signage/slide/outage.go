@@ -1,0 +1,76 @@
+package slide
+
+import (
+	"regexp"
+	"strings"
+
+	"okienko/office/signage"
+)
+
+// topics have the same sign and colour in every town and style, as road signs do.
+var topics = map[signage.Topic]struct {
+	sign pictogram
+	signal
+}{
+	signage.Water:      {dropSign, signal{rgb(0x8FD6FF), black}},
+	signage.Power:      {boltSign, signal{rgb(0xF2F04B), black}},
+	signage.Gas:        {flameSign, signal{rgb(0x86E8D0), black}},
+	signage.Heating:    {radiatorSign, signal{rgb(0xFFB09C), black}},
+	signage.Road:       {barrierSign, signal{rgb(0xA81E22), white}},
+	signage.OtherTopic: {coneSign, signal{rgb(0xCBD3E0), black}},
+}
+
+// outage says what, when and where, in that order.
+func (p *page) outage() {
+	topic, known := topics[p.Content.Topic]
+	if !known {
+		topic = topics[signage.OtherTopic]
+	}
+	if p.look.Screen.Settings.Contrast {
+		topic.signal = signal{p.accent, black}
+	}
+	when := clockSign.labelled(bold(1.15, p.accent), p.period(p.Content.At, p.Content.Until))
+	body := airy(0.45, 0.4, when, placeSign.labelled(bold(1, p.ink), p.Content.Place), p.streets(), p.prose(p.words()))
+	if !p.wide() {
+		p.indent()
+		p.banded(topic.ground, beside(topic.sign.in(topic.ink), steps(3.2), 0.7, middle, p.headline(1.7, topic.ink)), body, 1.35)
+		return
+	}
+	panel, rest := p.free.splitLeft(0.22 * p.free.w)
+	sign := topic.sign.in(topic.ink)(min(0.7*panel.w, panel.h), sizes{})
+	p.add(filled(panel, topic.ground, 0))
+	p.put(sign, (panel.w-sign.height)/2, (panel.h-sign.height)*optical)
+	align := optical
+	if p.Pages > 1 {
+		align = start
+	}
+	p.place(airy(0.45, 0.2, p.headline(1.9, p.ink), body), p.padding(rest), 1.45, align)
+}
+
+func (p *page) streets() block {
+	t := bold(1, p.ink)
+	dot := func(width float64, s sizes) box {
+		return box{elements: []element{disc(point{width / 2, 0.66 * s.of(1)}, 0.16*s.of(1), p.accent)}}
+	}
+	var list []listEntry
+	for _, street := range streetsOf(p.Content.Streets) {
+		list = append(list, listEntry{beside(dot, smalls(0.7), 0, start, t.text(street)), sum(smalls(0.7), t.widest(street))})
+	}
+	return columned(0.12, list)
+}
+
+var nextStreet = regexp.MustCompile(`[,;] +(\p{Lu}|(?:ul|al|pl|os)\.)`)
+
+// streetsOf returns a street for each line. A long line is a pasted list, unless it begins with its village.
+func streetsOf(text string) (streets []string) {
+	const long = 120 // bytes
+	for line := range strings.Lines(text) {
+		if line = strings.TrimSpace(line); len(line) > long && !strings.Contains(line, ":") {
+			line = nextStreet.ReplaceAllString(line, "\n$1")
+		}
+		if line != "" {
+			streets = append(streets, strings.Split(line, "\n")...)
+		}
+	}
+	return streets
+}

@@ -1,0 +1,77 @@
+package slide
+
+import (
+	"image"
+	"image/color"
+	"image/draw"
+
+	pictured "okienko/internal/signage/media"
+	"okienko/office/signage"
+)
+
+func seeThrough(picture image.Image) bool {
+	m, tells := picture.(interface{ Opaque() bool })
+	return tells && !m.Opaque()
+}
+
+// picture paints an element's picture. One that is transparent stands on the page's ground, if it can be seen there.
+func (t *painter) picture(e element, picture image.Image, p *page) {
+	if seeThrough(picture) {
+		t.fill(e.pixels(), color.RGBAModel.Convert(pictured.GroundFor(picture, p.ground)).(color.RGBA))
+		if p.Content.Kind != signage.Map { // whose marks must stay in their places
+			e.rect = e.inset(0.1*e.w, 0.1*e.h).contain(*e.picture)
+		}
+	} else if e.cropped {
+		picture = cropped(picture, e.rect)
+	}
+	scale(t.to, e.pixels().Intersect(t.to.Rect), picture)
+}
+
+// cropped returns the largest part of a picture that has an area's shape. Faces are mostly above the middle.
+func cropped(picture image.Image, to rect) image.Image {
+	b := picture.Bounds()
+	part := rect{w: float64(b.Dx()), h: float64(b.Dy())}.contain(signage.Media{Width: int(to.w), Height: int(to.h)})
+	part.y *= 0.6
+	out := image.NewRGBA(part.pixels())
+	draw.Draw(out, out.Rect, picture, b.Min.Add(out.Rect.Min), draw.Src)
+	return out
+}
+
+// veil darkens an area so far that white has a contrast of 7:1 on its brightest pixel, and fades out above it.
+func (t *painter) veil(r image.Rectangle) {
+	const brightestGrey = 88
+	brightest := 1.5 * brightestGrey // even a dark picture is calmed
+	for i := t.to.PixOffset(0, r.Min.Y); i < len(t.to.Pix); i += 4 {
+		brightest = max(brightest, float64(max(t.to.Pix[i], t.to.Pix[i+1], t.to.Pix[i+2])))
+	}
+	fade := max(1, t.to.Rect.Dy()/4)
+	for y := max(0, r.Min.Y-fade); y < r.Max.Y; y++ {
+		depth := min(1, 1-float64(r.Min.Y-y)/float64(fade))
+		kept := uint32(256 * (1 - depth*depth*(3-2*depth)*(1-brightestGrey/brightest)))
+		row := t.to.Pix[t.to.PixOffset(0, y):][:t.to.Stride]
+		for i, v := range row {
+			if i%4 != 3 {
+				row[i] = uint8(uint32(v) * kept >> 8)
+			}
+		}
+	}
+}
+
+func mixed(a, b color.RGBA, share float64) color.RGBA {
+	mix := func(a, b uint8) uint8 { return uint8(float64(a) + (float64(b)-float64(a))*share) }
+	return color.RGBA{mix(a.R, b.R), mix(a.G, b.G), mix(a.B, b.B), 0xFF}
+}
+
+// backdrop blurs by enlarging a copy of a few pixels, each the mean of some samples.
+func (t *painter) backdrop(e element, picture image.Image) {
+	const samples, pixels = 48, 6
+	b, coarse := picture.Bounds(), image.NewRGBA(image.Rect(0, 0, samples, samples))
+	for i := range samples * samples {
+		x, y := i%samples, i/samples
+		coarse.Set(x, y, picture.At(b.Min.X+x*b.Dx()/samples, b.Min.Y+y*b.Dy()/samples))
+	}
+	few := image.NewRGBA(image.Rect(0, 0, pixels, pixels))
+	scale(few, few.Rect, coarse)
+	draw.DrawMask(few, few.Rect, image.NewUniform(e.colour), image.Point{}, image.NewUniform(color.Alpha{175}), image.Point{}, draw.Over)
+	scale(t.to, e.pixels().Intersect(t.to.Rect), few)
+}

@@ -1,0 +1,79 @@
+package slide
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+func setOf(words string) map[string]bool {
+	set := map[string]bool{}
+	for word := range strings.FieldsSeq(words) {
+		set[word] = true
+	}
+	return set
+}
+
+var (
+	// Abbreviations, and negations: no line of an alert may read "use the lift".
+	beforeAnything = setOf(`ul. al. pl. os. godz. art. ust. pkt lit. poz. nr tel. pok. św. im. ks. gen. dr prof. mgr inż. kl. gm. ds. dz. ok. np. m.in. tzw.
+		вул. ст. тел. каб. st. no. nie не not`)
+	beforeTime  = setOf("od do від до at by")
+	afterNumber = setOf("% January February March April May June July August September October November December")
+)
+
+// tied reports whether a line should not end between two words.
+func tied(word, next string) bool {
+	word = strings.ToLower(strings.TrimLeft(word, `(„"«“`))
+	initial, _ := utf8.DecodeRuneInString(next)
+	bare := strings.TrimRight(next, ".,;)")
+	if allDigits(word) {
+		thousands, _, _ := strings.Cut(bare, ",")
+		return unicode.IsLower(initial) && !beforeAnything[next] && utf8.RuneCountInString(next) > 1 || afterNumber[bare] ||
+			len(word) <= 3 && len(thousands) <= 3 && allDigits(thousands) // also a telephone number
+	}
+	return utf8.RuneCountInString(word) == 1 && word != "%" || beforeAnything[word] || word == "do" && bare == "not" ||
+		beforeTime[word] && unicode.IsDigit(initial) && strings.Contains(next, ":")
+}
+
+func allDigits(word string) bool { return word != "" && strings.Trim(word, "0123456789") == "" }
+
+// endsSentence reports whether a sentence ends between two words. A short word with a dot is taken for an abbreviation.
+func endsSentence(word, next string) bool {
+	if initial, _ := utf8.DecodeRuneInString(next); !unicode.IsUpper(initial) {
+		return false
+	}
+	stem, dotted := strings.CutSuffix(word, ".")
+	if !dotted {
+		return strings.HasSuffix(word, "!") || strings.HasSuffix(word, "?")
+	}
+	last, _ := utf8.DecodeLastRuneInString(stem)
+	return utf8.RuneCountInString(stem) >= 4 && !unicode.IsUpper(last) && !beforeAnything[strings.ToLower(word)]
+}
+
+// wordsOf divides a text where a line may end. Each piece keeps the space after it.
+func wordsOf(text string) (pieces []string) {
+	from, at, before := 0, 0, ""
+	for word := range strings.FieldsSeq(text) {
+		begins := at + strings.Index(text[at:], word)
+		if before != "" && (!tied(before, word) || strings.Contains(text[at:begins], "\n")) {
+			pieces, from = append(pieces, text[from:begins]), begins
+		}
+		at, before = begins+len(word), word
+	}
+	if before == "" {
+		return nil
+	}
+	return append(pieces, text[from:])
+}
+
+// sentencesOf divides a text after each sentence. Each keeps the space after it.
+func sentencesOf(text string) (sentences []string) {
+	pieces, from := wordsOf(text), 0
+	for i, piece := range pieces {
+		if i == len(pieces)-1 || endsSentence(strings.TrimSpace(piece), pieces[i+1]) {
+			sentences, from = append(sentences, strings.Join(pieces[from:i+1], "")), i+1
+		}
+	}
+	return sentences
+}
