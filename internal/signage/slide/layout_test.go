@@ -34,7 +34,7 @@ func ink(e element) rect {
 	switch {
 	case e.text != "":
 		return e.inset(0, (e.h-0.85*e.size)/2)
-	case e.picture != nil || e.code != nil:
+	case e.picture != nil && !e.beneath || e.code != nil:
 		return e.rect
 	}
 	return rect{}
