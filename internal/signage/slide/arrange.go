@@ -1,7 +1,6 @@
 package slide
 
 import (
-	"image/color"
 	"math"
 
 	"okienko/office/signage"
@@ -14,7 +13,7 @@ type balance struct {
 }
 
 var (
-	withMessage = balance{least: 0.36, most: 0.56, yields: 0.25}
+	withMessage = balance{least: 0.36, most: 0.56, yields: 0.18}
 	withLabel   = balance{least: 0.4, most: 0.92, yields: 0.06}
 )
 
@@ -32,7 +31,7 @@ func (p *page) illustrate(m signage.Media, words block, b balance) {
 		}
 	}
 	p.mount(m, a.picture)
-	p.place(words, a.words, 1.4, optical)
+	p.place(words, a.words, 1.2, optical)
 }
 
 // arrange returns the arrangement with the largest picture in which words fit at a step, or else that
@@ -45,7 +44,7 @@ func (p *page) arrange(m signage.Media, words block, b balance, step float64) (b
 	}
 	aside := func(width float64) arrangement {
 		picture, rest := stage.splitLeft(math.Round(width))
-		return arrangement{picture, rest.inset(min(p.margin(), 0.06*rest.w), 0.5*p.margin())}
+		return arrangement{picture, rest.inset(min(p.margin(), 0.08*rest.w), 0.5*p.margin())}
 	}
 	try := func(divide func(float64) arrangement, least, most float64) {
 		holds := func(extent float64) bool { return p.holds(words, divide(extent).words, step) }
@@ -57,6 +56,9 @@ func (p *page) arrange(m signage.Media, words block, b balance, step float64) (b
 	}
 	if best = above(min(whole.h, b.least*stage.h)); p.wide() {
 		best = aside(min(whole.w, b.least*stage.w))
+	}
+	if p.Content.Kind == signage.News && p.tall() { // its photograph may be cropped
+		whole.h = max(whole.h, min(1.5*whole.h, 0.5*stage.h))
 	}
 	if !p.wide() || b == withLabel || m.Width > 2*m.Height {
 		try(above, b.least*stage.h, min(whole.h, max(b.most, 0.68)*stage.h))
@@ -96,7 +98,13 @@ func (p *page) clearOfCode(b block, area rect) block {
 
 // place is set for an area into which the QR code may reach. It returns the top of the block.
 func (p *page) place(b block, area rect, most, align float64) (top float64) {
-	laid := p.fit(p.clearOfCode(b, area), area, most)
+	const shortestLine, filling = 12, 0.86 // steps; the share of the height beyond which large words look cramped
+	most = min(most, max(0.8, area.w/shortestLine/p.unit))
+	room := area
+	if airier, _ := area.splitTop(filling * area.h); align == optical && p.holds(b, airier, 0.85*p.unit) {
+		room = airier
+	}
+	laid := p.fit(p.clearOfCode(b, area), room, most)
 	top = area.y + max(0, p.aboveCode(area).h-laid.height)*align
 	p.put(laid, area.x, top)
 	return top
@@ -109,12 +117,15 @@ func (p *page) aboveCode(area rect) rect {
 	return area
 }
 
-// banded sets a head on a band of colour from edge to edge, and a body below it in the indented area.
-func (p *page) banded(ground color.RGBA, head, body block, most float64) {
+// banded sets a pictogram and a head on a band of colour from edge to edge, and a body below it in the indented area.
+func (p *page) banded(c signal, sign pictogram, words, body block, most float64) {
 	area := rect{p.free.x, 0, p.free.w, p.free.bottom()}
-	head = padded(0, 0.7, head)
+	head := padded(0, 0.7, beside(sign.in(c.ink), steps(3.2), 0.7, middle, words))
+	if grand := padded(0, 1.2, p.signedWith(sign.in(c.ink), words)); p.tall() && p.Pages <= 1 && p.holds(stack(0.7, grand, body), area, p.unit) {
+		head = grand
+	}
 	laid := p.fit(stack(0.7, head, body), area, most)
 	band := head(area.w, sizes{step: p.step, legible: p.leastText()})
-	p.add(filled(rect{0, 0, p.whole.w, min(band.height, area.h)}, ground, 0))
+	p.add(filled(rect{0, 0, p.whole.w, min(band.height, area.h)}, c.ground, 0))
 	p.put(laid, area.x, 0)
 }

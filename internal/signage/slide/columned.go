@@ -19,11 +19,15 @@ func columned(gap float64, list []listEntry) block {
 		for n := 1; n <= min(mostColumns, (len(list)+1)/2); n++ {
 			blocks, widths, wanted := columnsOf(list, n, gap, s)
 			room := width - float64(len(blocks)-1)*0.8*s.step
-			for i := range widths {
-				widths[i] *= room / wanted
+			if widest := slices.Index(widths, slices.Max(widths)); room < wanted && widths[widest]-(wanted-room) > room/float64(n) {
+				widths[widest] -= wanted - room // one long entry wraps, and the others need not
+			} else {
+				for i := range widths {
+					widths[i] *= room / wanted
+				}
 			}
 			laid := columns(s, widths, 0.8*s.step, start, blocks...)
-			if n == 1 || laid.height < 0.9*best.height && room > 0.7*wanted && laid.smallest() >= 0.999*best.smallest() {
+			if n == 1 || laid.height < 0.9*best.height && room > 0.6*wanted && laid.smallest() >= 0.999*best.smallest() {
 				best = laid
 			}
 		}

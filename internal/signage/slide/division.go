@@ -27,9 +27,9 @@ func divisionOf(s signage.Slide, on signage.Panel) division {
 	return division{}
 }
 
-// textDivision has the headline with the picture as its first part, then streets, then words.
+// textDivision has the headline as its first part, then streets, then words.
 func textDivision(whole signage.Slide, on signage.Panel) division {
-	const wall, midSentence = 75, 20 // words; up to twice as many are read from near by
+	const wall, midSentence = 55, 20 // words; up to twice as many are read from near by
 	parts := []string{"\n"}
 	if whole.Content.Kind == signage.Outage {
 		for _, street := range streetsOf(whole.Content.Streets) {
@@ -58,9 +58,7 @@ func textDivision(whole signage.Slide, on signage.Panel) division {
 			c.Text.PL += "…"
 		}
 		if s.FirstRow = from; from > 0 && c.Kind == signage.Notice {
-			if c.At, c.Until, c.Place = 0, 0, ""; !photographic(*c) {
-				c.Media = nil
-			}
+			c.At, c.Until, c.Place = 0, 0, ""
 		}
 		return s
 	}

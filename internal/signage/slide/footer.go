@@ -76,11 +76,15 @@ func (p *page) signedAs(words string) {
 			row.w -= w + 0.8*size
 		}
 	}
-	if p.look.Now != 0 {
-		last(bold(1, p.ink), phrase.Clock(p.now), min(17, 0.8*semiBold().width(words)+1)) // the clock goes before the name is cut
-	}
+	count := ""
 	if p.Pages > 1 {
-		last(light(1, p.ink), strconv.Itoa(p.Page)+"/"+strconv.Itoa(p.Pages), 0)
+		count = strconv.Itoa(p.Page) + "/" + strconv.Itoa(p.Pages)
+	}
+	if p.look.Now != 0 {
+		last(bold(1, p.ink), phrase.Clock(p.now), min(20, 0.8*semiBold().width(words)+float64(len(count)+1))) // it goes before the name is cut
+	}
+	if count != "" {
+		last(light(1, p.ink), count, 0)
 	}
 	p.put(left(row.w, sizes{}), row.x, row.y+size/2)
 	p.put(right, 0, 0)

@@ -70,7 +70,6 @@ func TestSamplesAreLegibleOnUsualScreens(t *testing.T) {
 	}
 }
 
-// The rules only estimate how many rows fit on a page.
 func TestFullPagesOfRowsAreLegible(t *testing.T) {
 	for _, screens := range []map[string]signage.Screen{usual, far} {
 		for name, on := range screens {
@@ -132,7 +131,8 @@ func anyContent(t *rapid.T) signage.Content {
 	c := signage.Content{
 		Kind: rapid.SampledFrom(signage.Kinds()).Draw(t, "kind"), Title: anyWords(t, signage.MaxTitle), Text: anyWords(t, signage.MaxText),
 		Link: link.Draw(t, "link"), At: moment(), Place: cell(), Source: rapid.SampledFrom([]signage.SourceID{"", "feed"}).Draw(t, "source"),
-		Shape: rapid.SampledFrom([]signage.Shape{signage.Bars, signage.Line, signage.Shares}).Draw(t, "shape"),
+		Shape: rapid.SampledFrom([]signage.Shape{signage.Bars, signage.Line, signage.Shares, signage.Progress, signage.League}).Draw(t, "shape"),
+		Style: rapid.SampledFrom(signage.Styles()).Draw(t, "style"), Topic: rapid.SampledFrom(signage.Topics()).Draw(t, "topic"), Streets: typed(signage.MaxText).Draw(t, "streets"),
 	}
 	if rapid.IntRange(0, 3).Draw(t, "picture") > 0 {
 		c.Media = []signage.Media{{Width: side.Draw(t, "width"), Height: side.Draw(t, "height"), Caption: anyWords(t, signage.MaxCell)}}
@@ -146,7 +146,7 @@ func anyContent(t *rapid.T) signage.Content {
 		c.Data.Contacts = append(c.Data.Contacts, signage.Contact{Name: cell(), Role: cell(), Phone: cell(), Mail: cell(), Room: strconv.Itoa(i)})
 		c.Marks[0].Screen = "hall"
 	}
-	c.Data.News = []signage.Story{{Title: c.Title.UK, Text: c.Text.UK, At: c.At}}
+	c.Data.News = []signage.Story{{Title: c.Title.UK, Text: c.Text.UK, At: c.At, Picture: first(c.Media)}}
 	c.Data.Warnings = []signage.Warning{{Title: c.Title, Text: c.Text, Level: signage.Red, Until: c.At, Issuer: cell(), Drill: true}}
 	c.Data.Weather = &signage.WeatherReport{Station: cell(), Celsius: new(-9999.0), Wind: new(9999.0)}
 	c.Data.Air = &signage.AirReport{Station: cell(), Index: signage.WorstAir, Pollutants: []signage.Pollutant{{Name: cell()}}}
@@ -166,7 +166,7 @@ func TestWhateverIsTypedStaysInOrderAndIsLegibleOrReported(t *testing.T) {
 		if p.smallest() < 0.999*l.Screen.Panel.SmallestText() && len(Check(slides, l)) == 0 {
 			t.Fatalf("text of %.0f pixels is not reported", p.smallest())
 		}
-		if !p.poster() && p.Content.Kind != signage.Warnings && !saysAll(p, p.title()) {
+		if !p.poster() && p.Content.Kind != signage.Warnings && (p.Content.Kind != signage.News || p.brief == 0) && !saysAll(p, p.title()) {
 			t.Fatalf("the title is lost: %s", said(p))
 		}
 	})

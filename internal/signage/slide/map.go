@@ -2,6 +2,7 @@ package slide
 
 import (
 	"math"
+	"slices"
 	"strconv"
 
 	"okienko/office/signage"
@@ -33,7 +34,11 @@ func (p *page) pin(marks, here []signage.Mark, at rect) {
 	spot := func(m signage.Mark) point { return point{at.x + at.w*float64(m.X)/1000, at.y + at.h*float64(m.Y)/1000} }
 	var taken []rect
 	if len(here) > 0 {
-		taken = p.youAreHere(spot(here[0]), at)
+		var others []rect
+		for _, m := range marks {
+			others = append(others, disc(spot(m), 0.8*p.unit, black).rect)
+		}
+		taken = p.youAreHere(spot(here[0]), at, others)
 	}
 	side := min(1.6*p.unit, at.w, at.h, math.Sqrt(at.w*at.h/float64(4*len(marks)+1)))
 	for i, m := range marks {
@@ -55,15 +60,20 @@ func numbered(n int, c signal) block {
 	}
 }
 
-// youAreHere marks a spot on a map, and returns what that covers.
-func (p *page) youAreHere(spot point, on rect) []rect {
+// youAreHere marks a spot on a map, and returns what that covers. Its flag avoids the other marks.
+func (p *page) youAreHere(spot point, on rect, others []rect) []rect {
 	c, t, words := levels[signage.Red], bold(1, white).aligned(middle), p.say("slide.you_are_here")
 	size := min(p.unit, on.w/(t.face.width(words)+1), on.h/7)
 	dot := rect{spot.x - 0.7*size, spot.y - 0.7*size, 1.4 * size, 1.4 * size}
 	w := (t.face.width(words) + 0.9) * size
 	flag := rect{spot.x - w/2, dot.y - 1.8*size, w, 1.7 * size}
-	if flag.y < on.y {
-		flag.y = dot.bottom() + 0.1*size
+	level := spot.y - flag.h/2
+	for _, at := range []point{{flag.x, flag.y}, {flag.x, dot.bottom() + 0.1*size}, {dot.right() + 0.1*size, level}, {dot.x - 0.1*size - w, level}} {
+		if r := (rect{at.x, at.y, w, flag.h}).within(on); !r.overlaps(dot) {
+			if flag = r; !slices.ContainsFunc(others, r.overlaps) {
+				break
+			}
+		}
 	}
 	dot, flag = dot.within(p.whole), flag.within(on)
 	centre := point{dot.x + dot.w/2, dot.y + dot.h/2}

@@ -75,6 +75,9 @@ func (p *page) weather() {
 	}
 	symbol, words := skySymbol(w, ground), stack(-0.2, degrees, sky)
 	card := func(width float64, s sizes) box {
+		if p.tall() {
+			return tile(ground, 1.2, 0.6+1.6*s.air, stack(0, beside(symbol, steps(7), 0, start, nil), words))(width, s)
+		}
 		return tile(ground, 0.7, 0.5+1.6*s.air, beside(symbol, steps(5), 0.6, middle, words))(width, s)
 	}
 	p.reading(card, ruled(p.surface, 0.3, facts...))

@@ -9,7 +9,6 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/office/signage"
 )
 
 // optical is the alignment at which a short text seems to stand in the middle.
@@ -31,14 +30,6 @@ func (p *page) headline(steps float64, c color.RGBA) block {
 		t.steps = min(steps, 1.6)
 	}
 	return t.text(p.title())
-}
-
-// prose sets the main text. In plain words each sentence begins a paragraph.
-func (p *page) prose(text string) block {
-	if p.Variant == signage.Easy {
-		text = strings.Join(sentencesOf(text), "\n\n")
-	}
-	return light(1, p.ink).atMost(p.brief).text(text)
 }
 
 func (p *page) whenAndWhere() block {
@@ -74,7 +65,7 @@ func (p *page) announce(message block) {
 		p.overPhotograph(m, message)
 	case found:
 		p.illustrate(m, message, withMessage)
-	case p.Pages > 1 && continues(p.Content.Kind):
+	case p.Pages > 1 && p.TypeSize > 0:
 		p.place(message, p.padding(p.free), 1.4, start)
 	default:
 		p.ornament()

@@ -29,11 +29,11 @@ func (p *page) outage() {
 	if p.look.Screen.Settings.Contrast {
 		topic.signal = signal{p.accent, black}
 	}
-	when := clockSign.labelled(bold(1.15, p.accent), p.period(p.Content.At, p.Content.Until))
+	when := clockSign.labelled(bold(1.05, p.accent), p.period(p.Content.At, p.Content.Until))
 	body := airy(0.45, 0.4, when, placeSign.labelled(bold(1, p.ink), p.Content.Place), p.streets(), p.prose(p.words()))
 	if !p.wide() {
 		p.indent()
-		p.banded(topic.ground, beside(topic.sign.in(topic.ink), steps(3.2), 0.7, middle, p.headline(1.7, topic.ink)), body, 1.35)
+		p.banded(topic.signal, topic.sign, p.headline(1.7, topic.ink), body, 1.35)
 		return
 	}
 	panel, rest := p.free.splitLeft(0.22 * p.free.w)
@@ -48,12 +48,15 @@ func (p *page) outage() {
 }
 
 func (p *page) streets() block {
-	t := bold(1, p.ink)
-	dot := func(width float64, s sizes) box {
-		return box{elements: []element{disc(point{width / 2, 0.66 * s.of(1)}, 0.16*s.of(1), p.accent)}}
+	t, streets := bold(1, p.ink), streetsOf(p.Content.Streets)
+	if len(streets) <= 3 && p.Pages <= 1 {
+		return placeSign.labelled(t, strings.Join(streets, "\n"))
+	}
+	dot := func(_ float64, s sizes) box {
+		return box{elements: []element{disc(point{0.2 * s.of(1), 0.66 * s.of(1)}, 0.16*s.of(1), p.accent)}}
 	}
 	var list []listEntry
-	for _, street := range streetsOf(p.Content.Streets) {
+	for _, street := range streets {
 		list = append(list, listEntry{beside(dot, smalls(0.7), 0, start, t.text(street)), sum(smalls(0.7), t.widest(street))})
 	}
 	return columned(0.12, list)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"image/color"
 	"math"
+	"slices"
 	"time"
 
 	"okienko/internal/text/i18n"
@@ -52,6 +53,8 @@ func newPage(s signage.Slide, l Look, width, height int) *page {
 
 // wide reports whether there is room for two columns.
 func (p *page) wide() bool { return p.sheet.w > signage.WideZone*p.sheet.h }
+
+func (p *page) tall() bool { return p.sheet.h > signage.WideZone*p.sheet.w }
 
 func (p *page) margin() float64 { return min(1.7*p.unit, 0.055*p.whole.w, 0.075*p.whole.h) }
 
@@ -159,5 +162,7 @@ func (p *page) headed(heading, body block, most float64) {
 	}
 }
 
-// crowded reports whether some text had to be made too small.
-func (p *page) crowded() bool { return p.smallest() < 0.999*p.leastText() }
+// crowded reports whether some text had to be made too small, broken or left out.
+func (p *page) crowded() bool {
+	return p.smallest() < 0.999*p.leastText() || p.step < 1 || slices.ContainsFunc(p.elements, func(e element) bool { return e.broken })
+}

@@ -16,10 +16,16 @@ import (
 // the middle of a round, and answers are remembered.
 func Pages(whole signage.Slide, on signage.Screen, zone *time.Location) []signage.Slide {
 	d := divisionOf(whole, on.Panel)
-	if d.parts < 2 {
+	if d.parts == 0 {
 		return []signage.Slide{whole}
 	}
 	found := pagings.of(pagingKey(whole, on, zone), func() paging { return newPager(d, whole.Content, on, zone).paging() })
+	if found.pictureFirst {
+		picture, c := whole, whole.Content
+		picture.Content = signage.Content{Kind: signage.Picture, Title: c.Title, Untitled: c.Untitled, Media: c.Media, Style: c.Style}
+		whole.Content.Media = nil
+		return append([]signage.Slide{picture}, Pages(whole, on, zone)...)
+	}
 	if len(found.ends) == 1 {
 		return []signage.Slide{whole}
 	}
@@ -35,6 +41,8 @@ func Pages(whole signage.Slide, on signage.Screen, zone *time.Location) []signag
 type paging struct {
 	ends []int
 	step float64
+
+	pictureFirst bool // a notice's picture needs a page of its own
 }
 
 var pagings = memo[[sha256.Size]byte, paging]{size: 4 * signage.MaxItems}
@@ -81,8 +89,11 @@ func (g pager) paging() paging {
 	if g.fits(0, g.parts) {
 		return paging{ends: []int{g.parts}}
 	}
+	if c := g.cut(0, 1).Content; c.Kind == signage.Notice && len(c.Media) > 0 && (!photographic(c) || g.look.Screen.Settings.Contrast) {
+		return paging{pictureFirst: true}
+	}
 	ends := g.fullest()
-	found, from := paging{g.evened(ends), math.Inf(1)}, 0
+	found, from := paging{ends: g.evened(ends), step: math.Inf(1)}, 0
 	for _, to := range found.ends {
 		found.step, from = min(found.step, max(g.goal, g.stepOf(from, to, found.step))), to
 	}
@@ -101,7 +112,7 @@ func (g *pager) fullest() (ends []int) {
 			}
 			n = min(g.most, g.parts-from)
 		}
-		from += n
+		from = g.bestEnd(from+(n+1)/2, from+n, float64(from+n))
 		ends = append(ends, from)
 	}
 	return ends
@@ -116,14 +127,21 @@ func (g pager) evened(ends []int) []int {
 		}
 		spare := mostThat(full-1, 1, func(n int) bool { return g.fits(full-n, next) })
 		ideal := float64(full) - float64(spare)*float64(i+1)/float64(i+2)
-		cost := func(end int) float64 { return math.Abs(float64(end)-ideal) + g.harm(end) }
-		for end := min(full, next-1); end >= max(full-spare, from+1); end-- {
-			if cost(end) < cost(ends[i]) {
-				ends[i] = end
-			}
-		}
+		ends[i] = g.bestEnd(max(full-spare, from+1), full, ideal)
 	}
 	return ends
+}
+
+// bestEnd weighs the nearness to an ideal end against the harm of ending there.
+func (g pager) bestEnd(least, most int, ideal float64) int {
+	cost := func(end int) float64 { return math.Abs(float64(end)-ideal) + g.harm(end) }
+	best := most
+	for end := most - 1; end >= least; end-- {
+		if cost(end) < cost(best) {
+			best = end
+		}
+	}
+	return best
 }
 
 // mostThat returns the largest number up to a limit that fits, or 0. It searches outwards from a guess.

@@ -64,8 +64,7 @@ func (p *page) hangUpright() {
 	}
 }
 
-// mount sets a picture whole in an area, and fills the rest with its colours. Only a story's photograph is
-// cropped: any other may be a poster or somebody's work.
+// mount sets a picture in an area, and fills the rest with its colours.
 func (p *page) mount(m signage.Media, area rect) {
 	at := area.contain(m)
 	if at.overlaps(p.code) {
@@ -73,7 +72,7 @@ func (p *page) mount(m signage.Media, area rect) {
 		if at = p.aboveCode(area).contain(m); left.contain(m).w > at.w {
 			at = left.contain(m)
 		}
-	} else if p.Content.Kind == signage.News && at.area() > 0.45*area.area() && m.Width > m.Height && !area.overlaps(p.code) {
+	} else if at.area() > p.leastKept(m)*area.area() && !area.overlaps(p.code) {
 		p.add(element{rect: area, picture: &m, colour: black, cropped: true})
 		return
 	}
@@ -83,17 +82,33 @@ func (p *page) mount(m signage.Media, area rect) {
 	p.hang(m, at)
 }
 
+// leastKept is the share of a picture that cropping must leave. Only a story's photograph loses more than
+// a sliver: any other may be a poster or somebody's work.
+func (p *page) leastKept(m signage.Media) float64 {
+	switch kind := p.Content.Kind; {
+	case kind == signage.News && m.Width > m.Height:
+		return 0.45
+	case kind == signage.Film || kind == signage.Map || kind == signage.Document || p.poster():
+		return math.Inf(1)
+	}
+	return 0.95
+}
+
 // exhibit shows a picture whole, with a label like a museum's.
 func (p *page) exhibit() {
-	title, caption := bold(1.5, p.ink).asHeadline(), bold(1, p.accent)
+	title, caption := bold(1.5, p.accent).asHeadline(), light(1, p.ink)
 	words := first(p.Content.Media).Caption.In(p.Variant)
 	name, about, needed := title.text(p.title()), caption.text(words), title.widest(p.title())
 	inLine := sum(needed, caption.widest(words))
 	label := stack(0.2, name, about)
 	if stacked := label; name != nil && about != nil {
+		reminded := stack(0.1, p.fine(light(1, p.soft), p.title()), bold(1.2, p.ink).asHeadline().text(words)) // the first page had a long title whole
 		label = func(width float64, s sizes) box {
 			if inLine(s)+s.step <= width {
 				return beside(name, needed, 1, 0.7, about)(width, s)
+			}
+			if needed(sizes{step: p.tightest(), legible: s.legible}) > width && width > 0.6*p.whole.w && p.Content.Kind == signage.Gallery && p.Page > 1 {
+				return reminded(width, s)
 			}
 			return stacked(width, s)
 		}
@@ -126,7 +141,7 @@ func photographic(c signage.Content) bool {
 
 // overPhotograph fills the page with a picture, and darkens as little of it as the message needs.
 func (p *page) overPhotograph(m signage.Media, message block) {
-	p.free.h += 0.6 * p.margin() // the footer has no edge to keep away from
+	p.free.h += 0.35 * p.margin() // the footer has no edge to keep away from
 	area := p.padding(p.free)
 	if p.wide() && p.code.w > 0 {
 		area.w = p.code.x - area.x - p.unit

@@ -41,18 +41,18 @@ func TestWhatSlidesSay(t *testing.T) {
 		says, not string
 	}{
 		{"invitation", "pl", 0, "Niedziela, 20 grudnia, 17:00", ""},
-		{"invitation", "easy", 0, "Tekst łatwy · Gminny Ośrodek Kultury 10:42", "Śpiewają"},
-		{"invitation", "uk", 0, "Докладніше gok.example/koledy", "www"},
+		{"invitation", "easy", 0, "Tekst łatwy · Gminny Ośrodek Kultury", "Śpiewają"},
+		{"invitation", "uk", 0, "Докладніше: gok.example/koledy", "www"},
 		{"gallery", "pl", 0, "1/2", ""},
 		{"table", "pl", 0, "1284 185 000,00", ""},
 		{"table", "en", 0, "815 96,500.50", ""},
-		{"shares", "pl", 0, "51% Oświata 148 200 000", ""},
+		{"shares", "pl", 0, "51% Oświata 148 mln zł", ""},
 		{"line", "pl", 0, "431 Urodzenia 203 Śluby", "2 026"},
-		{"events", "pl", 0, "Wystawa szopek Do 23 grudnia · Galeria", ""},
+		{"events", "pl", 0, "Wystawa szopek Do 23 grudnia Galeria", ""},
 		{"events", "pl", 0, "Jutro, 16:30", ""},
 		{"map", "en", 0, "You are here", "5"},
 		{"hours", "pl", 0, "Teraz otwarte do 17:30 Najbliższe zmiany 24 grudnia zamknięte 25 grudnia zamknięte 31 grudnia", ""},
-		{"hours", "pl", 0, "Piątek 8:00–13:00 Szkolenie", ""},
+		{"hours", "pl", 0, "Piątek, 18 grudnia 8:00–13:00 Szkolenie", ""},
 		{"hours", "pl", at(14, 17, 30), "Teraz zamknięte Otwieramy: jutro, 8:00", ""},
 		{"hours", "en", at(24, 12, 0), "Closed now Opens Monday, 9:30", ""},
 		{"countdown", "pl", 0, "za 17 dni", ""},
@@ -79,7 +79,7 @@ func TestWhatSlidesSay(t *testing.T) {
 }
 
 func TestClosuresAreToldBesideTheQueueToo(t *testing.T) {
-	if got := said(composeIdle(lookAt(usual["beside"]))); !strings.Contains(got, "Niedziela zamknięte 24 grudnia, 25 grudnia, 31 grudnia: zamknięte") {
+	if got := said(composeIdle(lookAt(usual["beside"]))); !strings.Contains(got, "niedziela zamknięte 24 grudnia, 25 grudnia, 31 grudnia: zamknięte") {
 		t.Error(got)
 	}
 }
@@ -200,7 +200,7 @@ func TestContrast(t *testing.T) {
 }
 
 func TestTheNumberOfWordsToCutIsExact(t *testing.T) {
-	s, l := sampleNamed("invitation"), lookAt(usual["beside"])
+	s, l := sampleNamed("picture"), lookAt(usual["beside"])
 	problems := func(words int) []Problem {
 		s.content.Text.EN = strings.Repeat("carols ", words)
 		return Check(s.slides(l.Screen, signage.English), l)
@@ -227,7 +227,7 @@ func TestCheck(t *testing.T) {
 		{"document", func(c *signage.Content, _ *Look) { c.Media = media("tall") }, ""},
 		{"notice", func(c *signage.Content, _ *Look) { c.Title.PL += "🎄" }, "title slide.check.signs"},
 		{"notice", func(_ *signage.Content, l *Look) { l.Screen.Panel.Diagonal = 600 }, "screen slide.check.screen"},
-		{"bars", func(c *signage.Content, _ *Look) { c.Data.Table.Rows = slices.Repeat(c.Data.Table.Rows, 6) }, "table slide.check.rows"},
+		{"bars", func(c *signage.Content, _ *Look) { c.Data.Table.Rows = slices.Repeat(c.Data.Table.Rows, 6) }, ""},
 		{"map", func(c *signage.Content, _ *Look) { c.Marks = slices.Repeat(c.Marks[:4], 10) }, "marks slide.check.marks"},
 	} {
 		s, l := sampleNamed(c.sample), lookAt(landscape)
@@ -283,6 +283,11 @@ func TestWhereLinesBreak(t *testing.T) {
 		"Stay calm and|do not run",
 		"Вийдіть, але|не біжіть",
 		"Kasa czynna|do 13:00",
+		"Zamknięcie|ul. Słonecznej",
+		"Otwarcie sali|godz. 18.00",
+		"Na podstawie|art. 17",
+		"Nowa uchwała|nr 214",
+		"Koszt budowy|148 200 zł",
 		"Zamknięte.|Wróć tu jutro.",
 	} {
 		style := light(1, white)
@@ -306,13 +311,14 @@ func TestAMissingPictureIsAnError(t *testing.T) {
 	}
 }
 
-func TestScalingAveragesAndLaysOnWhite(t *testing.T) {
+func TestScalingAveragesAndLetsTheGroundThrough(t *testing.T) {
 	from, to := image.NewNRGBA(image.Rect(5, 5, 45, 45)), image.NewRGBA(image.Rect(0, 0, 5, 5))
 	for i := 3; i < len(from.Pix); i += 8 {
 		from.Pix[i] = 255 // stripes of black and nothing
 	}
+	(&painter{to: to}).fill(to.Rect, rgb(0x00FF00))
 	scale(to, to.Rect, from)
-	if got := to.RGBAAt(2, 2); got != rgb(0x808080) {
+	if got := to.RGBAAt(2, 2); got != rgb(0x008000) {
 		t.Error(got)
 	}
 }

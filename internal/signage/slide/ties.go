@@ -33,7 +33,7 @@ func tied(word, next string) bool {
 			len(word) <= 3 && len(thousands) <= 3 && allDigits(thousands) // also a telephone number
 	}
 	return utf8.RuneCountInString(word) == 1 && word != "%" || beforeAnything[word] || word == "do" && bare == "not" ||
-		beforeTime[word] && unicode.IsDigit(initial) && strings.Contains(next, ":")
+		beforeTime[word] && unicode.IsDigit(initial)
 }
 
 func allDigits(word string) bool { return word != "" && strings.Trim(word, "0123456789") == "" }
@@ -56,7 +56,8 @@ func wordsOf(text string) (pieces []string) {
 	from, at, before := 0, 0, ""
 	for word := range strings.FieldsSeq(text) {
 		begins := at + strings.Index(text[at:], word)
-		if before != "" && (!tied(before, word) || strings.Contains(text[at:begins], "\n")) {
+		marker := (from == 0 || text[from-1] == '\n') && at-from <= 3 && strings.ContainsAny(before, ".)") // of a list
+		if before != "" && (!marker && !tied(before, word) || strings.Contains(text[at:begins], "\n")) {
 			pieces, from = append(pieces, text[from:begins]), begins
 		}
 		at, before = begins+len(word), word

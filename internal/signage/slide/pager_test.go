@@ -1,0 +1,101 @@
+package slide
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/office/signage"
+)
+
+// tightScreen is the hardest of the usual screens.
+var tightScreen = screen(1920, 1080, 43, 5, signage.Beside)
+
+func longestNotice() sample {
+	s, text := sampleNamed("notice"), ""
+	for n := 100; len([]rune(text)) < signage.MaxLongText-100; n++ {
+		text += fmt.Sprintf("Działka nr %d przy ul. Polnej zostaje przeznaczona pod zabudowę. ", n)
+	}
+	s.content.Text = signage.Words{PL: strings.TrimSpace(text), EN: "Plots are for sale."}
+	return s
+}
+
+func TestALongNoticeContinuesWithEveryWord(t *testing.T) {
+	s := longestNotice()
+	for name, on := range corpusScreens() {
+		var texts []string
+		for _, p := range pagesOf(s, on) {
+			texts = append(texts, p.words())
+			if p.crowded() || !saysAll(p, p.words()) || !strings.HasSuffix(p.words(), "zabudowę.") || p.Length < signage.ShortestPage {
+				t.Errorf("%s, page %d of %d, for %v: %s", name, p.Page, p.Pages, p.Length, said(p))
+			}
+		}
+		if strings.Join(texts, " ") != s.content.Text.PL || len(texts) > 12 {
+			t.Errorf("%s: the pages are %q", name, texts)
+		}
+		if n := len(s.slides(on, signage.English)); n != 1 {
+			t.Errorf("%s: a short translation takes %d pages", name, n)
+		}
+	}
+}
+
+func TestRowsAreSpreadEvenlyOverTheFewestPagesInOneSize(t *testing.T) {
+	s, most := sample{content: signage.Content{Kind: signage.Table, Title: signage.Words{PL: "Sołectwa"}}}, 0
+	for n := 1; n <= 40; n++ {
+		s.content.Data = grid(slices.Repeat([]string{"Łazy;12"}, n+1)...)
+		pages := pagesOf(s, tightScreen)
+		if len(pages) == 1 {
+			most = n
+		}
+		var rows []int
+		for _, p := range pages {
+			if rows = append(rows, p.Rows()); p.crowded() || p.smallest() != pages[0].smallest() {
+				t.Errorf("%d rows: page %d has text of %.1f pixels", n, p.Page, p.smallest())
+			}
+		}
+		if len(pages) != (n+most-1)/most || slices.Max(rows)-slices.Min(rows) > 1 {
+			t.Errorf("%d rows, of which %d fit, are spread as %v", n, most, rows)
+		}
+	}
+	if most < 8 {
+		t.Errorf("only %d rows fit", most)
+	}
+}
+
+func TestAPictureGetsAPageBeforeItBecomesAStamp(t *testing.T) {
+	s := sampleNamed("invitation-tall")
+	s.content.Text.PL = strings.Repeat("Śpiewają chóry z całej gminy. ", 5)
+	pages := pagesOf(s, tightScreen)
+	if len(pages) != 2 || pages[0].hung().pixels().Dy() != 1080 || !saysAll(pages[1], s.content.Text.PL) || !saysAll(pages[1], s.content.Place) {
+		t.Errorf("%d pages, the first with a picture at %v", len(pages), pages[0].hung().rect)
+	}
+}
+
+func TestAMemoKeepsWhatIsAskedForAndDoesNotGrow(t *testing.T) {
+	m, computed := memo[int, int]{size: 4}, 0
+	for i := 1; i < 100; i++ {
+		m.of(0, func() int { computed++; return 0 })
+		m.of(i, func() int { return i })
+	}
+	if held := len(m.newer) + len(m.older); computed != 1 || held > 8 {
+		t.Errorf("computed %d times, holds %d", computed, held)
+	}
+}
+
+func BenchmarkPages(b *testing.B) {
+	table := sampleNamed("table")
+	table.content.Data = grid(slices.Repeat([]string{"Plac zabaw;1284;185000"}, signage.MaxRows+1)...)
+	for name, s := range map[string]sample{"invitation": sampleNamed("invitation"), "longest": longestNotice(), "table": table} {
+		for _, typing := range []bool{true, false} {
+			b.Run(fmt.Sprint(name, "/typing=", typing), func(b *testing.B) {
+				for i := 0; b.Loop(); i++ {
+					if typing {
+						s.content.Title.UK = fmt.Sprint(i)
+					}
+					s.slides(tightScreen, signage.Polish)
+				}
+			})
+		}
+	}
+}

@@ -1,0 +1,95 @@
+package slide
+
+import (
+	"image"
+	"image/color"
+	"image/draw"
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/office/signage"
+)
+
+func showing(picture image.Image, on signage.Screen) Look {
+	l := lookAt(on)
+	l.Picture = func(signage.File) (image.Image, error) { return picture, nil }
+	return l
+}
+
+// patch returns a picture of 30 by 20 pixels with a transparent border.
+func patch(c color.RGBA, border int) image.Image {
+	m := image.NewRGBA(image.Rect(0, 0, 30, 20))
+	draw.Draw(m, m.Rect.Inset(border), image.NewUniform(c), image.Point{}, draw.Src)
+	return m
+}
+
+func TestWordsKeepTheirContrastOnAWhitePhotograph(t *testing.T) {
+	const brightest = 89 // white has 7:1 on this grey
+	s := sampleNamed("invitation")
+	s.content.Style = signage.Photographic
+	for _, on := range []signage.Screen{screen(640, 360, 55, 5, signage.Beside), screen(360, 640, 55, 5, signage.ContentAlone)} {
+		p := pagesOf(s, on)[0]
+		all := slices.Clone(p.elements)
+		p.elements = slices.DeleteFunc(p.elements, func(e element) bool { return !e.beneath })
+		ground := p.paint(patch(white, 0))
+		for _, e := range all {
+			if under := ground.RGBAAt(int(e.x), int(e.y)+1); e.text != "" && (e.colour != white || under.G > brightest) {
+				t.Errorf("%q is %v on %v", e.text, e.colour, under)
+			}
+		}
+		if top := ground.RGBAAt(0, 0); top.G < 200 {
+			t.Errorf("the picture is darkened to %v where no words stand", top)
+		}
+	}
+}
+
+func TestATransparentPictureHasNoBox(t *testing.T) {
+	s, l := sampleNamed("invitation").first(signage.Polish), showing(patch(rgb(0xFFD040), 5), usual["small"])
+	p, m := compose(s, l), mustDraw(t, s, l)
+	r := p.hung().pixels()
+	for _, at := range []image.Point{{}, r.Min, r.Min.Add(r.Size().Div(8))} {
+		if got := m.RGBAAt(at.X, at.Y); got != p.ground {
+			t.Errorf("%v at %v", got, at)
+		}
+	}
+	if at := r.Min.Add(r.Size().Div(2)); m.RGBAAt(at.X, at.Y) != rgb(0xFFD040) {
+		t.Error("the picture is missing")
+	}
+}
+
+func TestSlidesAndUntitledPostersReachTheEdges(t *testing.T) {
+	name := signage.Words{PL: "Plakat A4 DRUK v3"}
+	deck := sample{content: signage.Content{Kind: signage.Document, Title: name, Media: slices.Repeat(media("screen"), 3)}}
+	if p := pagesOf(deck, landscape)[1]; p.hung().rect != p.whole {
+		t.Errorf("a slide stands at %v", p.hung().rect)
+	}
+	poster := sample{content: signage.Content{Kind: signage.Picture, Title: name, Untitled: true, Media: media("tall")}}
+	for screen, on := range corpusScreens() {
+		for _, poster.content.Link = range []string{"", "https://gok.example"} {
+			p := pagesOf(poster, on)[0]
+			if strings.Contains(said(p), "DRUK") || disorder(p) != "" || p.link() == "" && p.hung().rect != p.whole.contain(media("tall")[0]) {
+				t.Errorf("%s: at %v, with %q %s", screen, p.hung().rect, said(p), disorder(p))
+			}
+		}
+	}
+}
+
+func TestAStoryDoesWithoutAPhotographThatIsMissing(t *testing.T) {
+	s, l := sampleNamed("news").first(signage.Polish), lookAt(usual["small"])
+	l.Picture = nil
+	want, story := mustDraw(t, s, l), s.Content.Data.News[0]
+	story.Picture = media("wide")[0]
+	if s.Content.Data.News = []signage.Story{story}; !slices.Equal(mustDraw(t, s, l).Pix, want.Pix) {
+		t.Error("it differs from a story that has none")
+	}
+}
+
+func TestDefaultStylesVaryAndNeverCrop(t *testing.T) {
+	for _, s := range samples() {
+		one := DefaultStyle(s.content, nil)
+		if next := DefaultStyle(s.content, []signage.Style{one}); next == one || slices.Contains([]signage.Style{one, next}, signage.Photographic) {
+			t.Errorf("%s: %q, then %q", s.name, one, next)
+		}
+	}
+}
