@@ -64,7 +64,7 @@ func (p *page) arrange(m signage.Media, words block, b balance, step float64) (b
 		try(above, b.least*stage.h, min(whole.h, max(b.most, 0.68)*stage.h))
 	}
 	const narrowest = 8 // units, of a column of words
-	if most := min(b.most*stage.w, stage.w-narrowest*p.unit); p.wide() || m.Width <= m.Height && stage.w > 0.9*stage.h {
+	if most := min(b.most*stage.w, 0.78*stage.w, stage.w-narrowest*p.unit); p.wide() || m.Width <= m.Height && stage.w > 0.9*stage.h {
 		try(aside, b.least*stage.w, min(whole.w, most))
 	}
 	if b == withLabel && best.picture.w == stage.w && best.words.h > 0.3*stage.h { // a low picture comes down to the eye
@@ -125,6 +125,9 @@ func (p *page) banded(c signal, sign pictogram, words, body block, most float64)
 		head = grand
 	}
 	laid := p.fit(stack(0.7, head, body), area, most)
+	if p.trial {
+		return
+	}
 	band := head(area.w, sizes{step: p.step, legible: p.leastText()})
 	p.add(filled(rect{0, 0, p.whole.w, min(band.height, area.h)}, c.ground, 0))
 	p.put(laid, area.x, 0)

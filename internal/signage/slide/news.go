@@ -11,12 +11,27 @@ func (p *page) news() {
 	if story.At != 0 {
 		day = i18n.DayOfMonth(p.lang, p.local(story.At))
 	}
+	if p.Content.Source != "" && story.Picture.Width > 0 {
+		story.Text = lead(story.Text)
+	}
 	t := bold(0.8, p.accent)
 	label := t.text(joined(p.title(), day))
 	if p.brief > 0 {
 		label = p.fine(t, joined(p.title(), day))
 	}
 	p.announce(stack(0.4, label, bold(1.7, p.ink).asHeadline().text(story.Title), p.summary(story.Text)))
+}
+
+// lead returns the first sentence, and those after it that still leave the page to the photograph.
+func lead(text string) (kept string) {
+	const most = 22 // words
+	for _, sentence := range sentencesOf(text) {
+		if kept != "" && wordCount(kept+sentence) > most {
+			break
+		}
+		kept += sentence
+	}
+	return kept
 }
 
 // summary sets a story's text. A crowded page keeps the sentences that fit whole, or the beginning of

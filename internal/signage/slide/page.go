@@ -33,6 +33,7 @@ type page struct {
 
 	fineSize float64 // of small print
 	step     float64 // the least at which a block has been fitted
+	trial    bool    // the pager only asks whether all fits at TypeSize; if not, step is 0
 }
 
 func newPage(s signage.Slide, l Look, width, height int) *page {
@@ -73,7 +74,15 @@ func (p *page) indent() {
 
 // fit lays out a block for an area, with steps of at most some units.
 func (p *page) fit(b block, area rect, most float64) box {
-	laid, step := fitted(b, area, min(most*p.unit, cmp.Or(p.TypeSize, math.Inf(1))), p.leastText())
+	most = min(most*p.unit, cmp.Or(p.TypeSize, math.Inf(1)))
+	if p.trial {
+		if laid := b.in(area.w, sizes{step: most, legible: p.leastText()}); laid.height <= area.h {
+			return laid
+		}
+		p.step = 0
+		return box{}
+	}
+	laid, step := fitted(b, area, most, p.leastText())
 	p.step = min(p.step, step)
 	return laid
 }
@@ -153,13 +162,15 @@ func (p *page) heading() block {
 // headed fills the free area with the heading and a body. Headings are alike from slide to slide,
 // unless the body needs the room.
 func (p *page) headed(heading, body block, most float64) {
-	before := *p
-	p.above(heading, 0.5, 1.15)
-	p.set(body, rect{p.free.x, p.free.y + 0.3*p.unit, p.free.w, p.free.h - 0.3*p.unit}, most, start)
-	if p.crowded() || p.step < 0.8*p.unit {
+	if before := *p; p.TypeSize == 0 {
+		p.above(heading, 0.5, 1.15)
+		p.set(body, rect{p.free.x, p.free.y + 0.3*p.unit, p.free.w, p.free.h - 0.3*p.unit}, most, start)
+		if !p.crowded() && p.step >= 0.8*p.unit {
+			return
+		}
 		*p = before
-		p.set(stack(0.7, heading, body), p.free, 1.15, start)
 	}
+	p.set(stack(0.7, heading, body), p.free, 1.15, start)
 }
 
 // crowded reports whether some text had to be made too small, broken or left out.

@@ -72,28 +72,41 @@ func newPager(d division, c signage.Content, on signage.Screen, zone *time.Locat
 	return g
 }
 
-// stepOf returns the step, up to a limit, at which some parts fill a page.
-func (g pager) stepOf(from, to int, limit float64) float64 {
+// laid returns the page of some parts, at steps up to a limit.
+func (g pager) laid(from, to int, limit float64, trial bool) *page {
 	s := g.cut(from, to)
 	if s.TypeSize, s.Page, s.Pages = limit, min(from+1, 2), 2; to-from == g.parts {
 		s.Pages = 1
 	}
-	return laidOut(s, g.look, (*page).slide, 0).step
+	return laidOut(s, g.look, func(p *page) { p.trial = trial; p.slide() }, 0)
+}
+
+func (g pager) stepOf(from, to int, limit float64) float64 {
+	return g.laid(from, to, limit, false).step
 }
 
 func (g pager) fits(from, to int) bool {
-	return to-from <= g.most && g.stepOf(from, to, g.goal) >= 0.999*g.goal
+	return to-from <= g.most && g.laid(from, to, g.goal, true).step >= 0.999*g.goal
+}
+
+// dwarfed reports whether a notice's words would leave little room to a large picture. A crest needs little.
+func (g pager) dwarfed(m signage.Media) bool {
+	const large, little = 1000, 0.2 // pixels; of the zone
+	p := g.laid(0, g.parts, g.goal, true)
+	return m.Width >= large && m.Width > m.Height && p.hung().area() < min(little*p.whole.area(), p.whole.contain(m).area()/2)
 }
 
 func (g pager) paging() paging {
-	if g.fits(0, g.parts) {
+	c, single := g.cut(0, 1).Content, g.fits(0, g.parts)
+	apart := c.Kind == signage.Notice && len(c.Media) > 0 && (!photographic(c) || g.look.Screen.Settings.Contrast)
+	switch {
+	case apart && (!single || g.dwarfed(c.Media[0])):
+		return paging{pictureFirst: true}
+	case single:
 		return paging{ends: []int{g.parts}}
 	}
-	if c := g.cut(0, 1).Content; c.Kind == signage.Notice && len(c.Media) > 0 && (!photographic(c) || g.look.Screen.Settings.Contrast) {
-		return paging{pictureFirst: true}
-	}
 	ends := g.fullest()
-	found, from := paging{ends: g.evened(ends), step: math.Inf(1)}, 0
+	found, from := paging{ends: g.evened(ends), step: 1.15 * g.look.Screen.Panel.UsualText()}, 0
 	for _, to := range found.ends {
 		found.step, from = min(found.step, max(g.goal, g.stepOf(from, to, found.step))), to
 	}

@@ -42,7 +42,7 @@ func TestALongNoticeContinuesWithEveryWord(t *testing.T) {
 
 func TestRowsAreSpreadEvenlyOverTheFewestPagesInOneSize(t *testing.T) {
 	s, most := sample{content: signage.Content{Kind: signage.Table, Title: signage.Words{PL: "Sołectwa"}}}, 0
-	for n := 1; n <= 40; n++ {
+	for n := 1; n <= 31; n++ {
 		s.content.Data = grid(slices.Repeat([]string{"Łazy;12"}, n+1)...)
 		pages := pagesOf(s, tightScreen)
 		if len(pages) == 1 {

@@ -44,7 +44,7 @@ func (t *painter) veil(r image.Rectangle) {
 	for i := t.to.PixOffset(0, r.Min.Y); i < len(t.to.Pix); i += 4 {
 		brightest = max(brightest, float64(max(t.to.Pix[i], t.to.Pix[i+1], t.to.Pix[i+2])))
 	}
-	fade := max(1, t.to.Rect.Dy()*2/5)
+	fade := max(1, min(t.to.Rect.Dy()*3/10, r.Min.Y*2/3))
 	for y := max(0, r.Min.Y-fade); y < r.Max.Y; y++ {
 		depth := min(1, 1-float64(r.Min.Y-y)/float64(fade))
 		kept := uint32(256 * (1 - depth*depth*(3-2*depth)*(1-brightestGrey/brightest)))

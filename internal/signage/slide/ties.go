@@ -27,7 +27,7 @@ func tied(word, next string) bool {
 	word = strings.ToLower(strings.TrimLeft(word, `(„"«“`))
 	initial, _ := utf8.DecodeRuneInString(next)
 	bare := strings.TrimRight(next, ".,;)")
-	if allDigits(word) {
+	if allDigits(word) || allDigits(strings.TrimSuffix(word, ".")) && unicode.IsLower(initial) {
 		thousands, _, _ := strings.Cut(bare, ",")
 		return unicode.IsLower(initial) && !beforeAnything[next] && utf8.RuneCountInString(next) > 1 || afterNumber[bare] ||
 			len(word) <= 3 && len(thousands) <= 3 && allDigits(thousands) // also a telephone number

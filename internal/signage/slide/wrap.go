@@ -134,7 +134,7 @@ func (t style) even(runs []run, width float64) [][]run {
 func (t style) phrased(runs []run, width float64) (lines [][]run) {
 	from := 0
 	for to := 1; to <= len(runs); to++ {
-		if to < len(runs) && !strings.HasPrefix(runs[to].text, "·") && !endsSentence(runs[to-1].text, runs[to].text) {
+		if to < len(runs) && !strings.HasPrefix(runs[to].text, "·") && !(t.headline && strings.HasSuffix(runs[to-1].text, ":")) && !endsSentence(runs[to-1].text, runs[to].text) {
 			continue
 		}
 		if last := len(lines) - 1; last >= 0 && len(t.face.greedy(runs[from-len(lines[last]):to], width)) == 1 {
