@@ -18,7 +18,7 @@ func (w *Week) cultureCentre() []signage.SaveItem {
 		published(CultureCentre, "drawings", signage.Post{
 			Consent: signage.Consent{Record: "Sekretariat, segregator „Zgody” (przykład)", Until: w.at(30, 0)},
 			Content: signage.Content{
-				Kind:  signage.Gallery,
+				Kind: signage.Gallery, Style: signage.Night,
 				Title: signage.Words{PL: "Dzieci rysują gminę"},
 				Media: []signage.Media{
 					w.picture(drawnHouse, signage.Words{PL: "„Mój dom”, grupa pięciolatków"}),
@@ -28,7 +28,7 @@ func (w *Week) cultureCentre() []signage.SaveItem {
 			},
 		}),
 		published(CultureCentre, "events", signage.Post{Content: signage.Content{
-			Kind:  signage.Events,
+			Kind: signage.Events, Style: signage.Light,
 			Title: signage.Words{PL: "Wkrótce w GOK"},
 			Data:  signage.Data{Events: w.events()},
 		}}),
@@ -55,15 +55,14 @@ func (w *Week) sportsCentre() []signage.SaveItem {
 		published(SportsCentre, "swimming", invitation(signage.Content{
 			Title: signage.Words{PL: "Rodzinne pływanie", EN: "Family swim", UK: "Сімейне плавання"},
 			Text:  signage.Words{PL: "Dzieci wchodzą bezpłatnie.", EN: "Children swim for free.", UK: "Для дітей безкоштовно."},
-			At:    w.next(time.Saturday, 10), Place: "Pływalnia", Media: w.illustration(pool),
+			At:    w.next(time.Saturday, 10), Place: "Pływalnia", Media: w.illustration(pool), Style: signage.Photographic,
 		})),
 		published(SportsCentre, "league", signage.Post{Content: signage.Content{
-			Kind:  signage.Table,
+			Kind: signage.Table, Shape: signage.League, Highlight: "Rysie",
 			Title: signage.Words{PL: "Gminna liga siatkówki"},
-			Data: signage.Data{Table: signage.Grid{
-				Header: []string{"Drużyna", "Mecze", "Punkty"},
-				Rows:   [][]string{{"Żurawie", "8", "21"}, {"Bobry", "8", "16"}, {"Rysie", "8", "12"}, {"Jeże", "8", "7"}, {"Sowy", "8", "4"}},
-			}},
+			Data: typed("Lp.;Drużyna;M;Sety;Pkt",
+				"1;Żurawie;7;21:3;20", "2;Bobry;7;19:6;18", "3;Rysie;7;16:9;15", "4;Wydry;7;14:11;12",
+				"5;Czaple;7;11:14;9", "6;Łosie;7;9:16;6", "7;Jeże;7;6:19;3", "8;Sowy;7;3:21;1"),
 		}}),
 		hours(SportsCentre),
 	}
@@ -79,7 +78,7 @@ func (w *Week) socialCare() []signage.SaveItem {
 			At: w.next(time.Thursday, 11), Place: "Klub seniora", Media: w.illustration(tea),
 		})),
 		published(SocialCare, "contacts", signage.Post{Content: signage.Content{
-			Kind:  signage.Contacts,
+			Kind: signage.Contacts, Style: signage.Light,
 			Title: signage.Words{PL: "Kto Ci pomoże"},
 			Data: signage.Data{Contacts: []signage.Contact{
 				{Name: "Pracownik socjalny", Room: "2", Phone: "wewn. 102"},

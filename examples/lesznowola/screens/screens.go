@@ -7,8 +7,10 @@ import (
 	_ "embed"
 	"image/png"
 	"slices"
+	"strings"
 	"time"
 
+	"okienko/internal/sheets/table/meaning"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -68,6 +70,15 @@ func hours(unit plan.UnitID) signage.SaveItem {
 func invitation(c signage.Content) signage.Post {
 	c.Kind = signage.Notice
 	return signage.Post{Content: c, Audience: everywhere, Schedule: signage.Schedule{Until: c.At}}
+}
+
+// typed returns a table whose first line has the headings.
+func typed(heading string, lines ...string) signage.Data {
+	g := signage.Grid{Header: strings.Split(heading, ";"), Typed: true}
+	for _, line := range lines {
+		g.Rows = append(g.Rows, strings.Split(line, ";"))
+	}
+	return signage.Data{Table: meaning.Of(g)}
 }
 
 // at returns a full hour some days from today.

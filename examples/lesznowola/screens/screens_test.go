@@ -70,7 +70,7 @@ func TestEverySlideIsLegible(t *testing.T) {
 	} {
 		look.Screen = screen
 		for _, item := range s.Items {
-			slides := s.Preview(item, screen, look.Now)
+			slides := s.Slides(item, signage.Query{Screen: screen, At: look.Now, Zone: look.Zone, Pager: slide.Pages})
 			for _, problem := range slide.Check(slides, look) {
 				t.Errorf("%s, %s: %s", name, item.ID, i18n.Say("en", problem.Text))
 			}

@@ -24,12 +24,15 @@ func (w *Week) townHall() []signage.SaveItem {
 			},
 		}),
 		published(TownHall, "budget", signage.Post{Content: signage.Content{
-			Kind:  signage.Chart,
+			Kind: signage.Chart, Shape: signage.Progress, Style: signage.Light,
 			Title: signage.Words{PL: "Budżet gminy"},
-			Data: signage.Data{Table: signage.Grid{
-				Header: []string{"Dział", "Wydatki w mln zł"},
-				Rows:   [][]string{{"Oświata", "42"}, {"Drogi", "19"}, {"Pomoc rodzinom", "14"}, {"Kultura i sport", "9"}, {"Pozostałe", "16"}},
-			}},
+			Data: typed("Dział;Plan (mln zł);Wykonanie (mln zł)",
+				"Oświata;148;112", "Drogi;58;37", "Pomoc rodzinom;34;27", "Kultura i sport;18;15", "Pozostałe;42;28", "Razem;300;219"),
+		}}),
+		published(TownHall, "income", signage.Post{Content: signage.Content{
+			Kind: signage.Chart, Shape: signage.Shares, Style: signage.Night,
+			Title: signage.Words{PL: "Dochody gminy"},
+			Data:  typed("Źródło;Dochody (mln zł)", "Udział w PIT;151", "Podatki;76", "Subwencje;44", "Dotacje;19", "Razem;290"),
 		}}),
 		published(TownHall, "vote", signage.Post{Audience: everywhere, Content: signage.Content{
 			Kind:  signage.Countdown,
@@ -40,13 +43,13 @@ func (w *Week) townHall() []signage.SaveItem {
 			Audience: everywhere,
 			Schedule: signage.Schedule{From: w.at(w.daysTo(time.Wednesday)-3, 0), Until: w.next(time.Wednesday, 13)},
 			Content: signage.Content{
-				Kind:  signage.Notice,
+				Kind: signage.Outage, Topic: signage.Water, Style: signage.Light,
 				Title: signage.Words{PL: "Przerwa w dostawie wody", Easy: "Nie będzie wody", EN: "Water will be cut off", UK: "Не буде води"},
 				Text: signage.Words{
-					PL: "Wymieniamy zawory. Prace potrwają cztery godziny.", Easy: "Naprawiamy rury. Nalej wodę wcześniej.",
-					EN: "We are replacing valves. It will take four hours.", UK: "Замінюємо крани. Роботи триватимуть чотири години.",
+					PL: "Wymieniamy zawory.", Easy: "Naprawiamy rury. Nalej wodę wcześniej.",
+					EN: "We are replacing valves.", UK: "Замінюємо крани.",
 				},
-				At: w.next(time.Wednesday, 9), Place: "ulica Przykładowa",
+				At: w.next(time.Wednesday, 9), Until: w.next(time.Wednesday, 13), Streets: "ul. Przykładowa 1–27\nul. Próbna",
 			},
 		}),
 		hours(TownHall),
@@ -77,7 +80,7 @@ func (w *Week) floorPlan() signage.Content {
 	here := mark(240, 215, signage.Words{})
 	here.Screen = w.Hall
 	return signage.Content{
-		Kind:  signage.Map,
+		Kind: signage.Map, Style: signage.Light,
 		Title: signage.Words{PL: "Parter", EN: "Ground floor", UK: "Поверх 0 (parter)"},
 		Media: w.illustration(groundFloor),
 		Marks: []signage.Mark{
@@ -107,5 +110,5 @@ func (w *Week) weather() *signage.WeatherReport {
 		celsius -= 3 + celsius/5
 	}
 	wind, humidity, pressure := 3.0, 68.0, 1016.0
-	return &signage.WeatherReport{Station: station, At: w.at(0, w.Now.Hour()), Celsius: &celsius, Wind: &wind, Humidity: &humidity, Pressure: &pressure}
+	return &signage.WeatherReport{Station: station, At: w.at(0, w.Now.Hour()), Celsius: &celsius, Wind: &wind, Humidity: &humidity, Pressure: &pressure, Sky: signage.Cloudy}
 }

@@ -82,13 +82,14 @@ func (p *page) bars(l ledger, all []series) block {
 	return airy(0.15, 0.7, rows...)
 }
 
-// barSetter puts bars between their labels and values, or below both if they would be short there.
+// barSetter puts bars between their labels and values, or below both where they would be short or height is to spare.
 func (p *page) barSetter(labels, values []string, room float64) func(bar) block {
 	const shortest = 0.27 // of the width
 	value := bold(1, p.ink)
 	labelWidth, valueWidth := value.widest(labels...), value.widest(values...)
 	length := func(width float64, s sizes) float64 { return width - labelWidth(s) - valueWidth(s) - 0.8*s.step }
-	inLine := length(room, p.usualSizes()) > (shortest+0.03)*room
+	spareHeight := !p.wide() && (2.3*float64(len(values))+5)*p.unit < p.free.h
+	inLine := !spareHeight && length(room, p.usualSizes()) > (shortest+0.03)*room
 	return func(b bar) block {
 		t := light(1, p.ink).atMost(p.brief)
 		if b.lit {
@@ -102,7 +103,7 @@ func (p *page) barSetter(labels, values []string, room float64) func(bar) block 
 			})
 		}
 		return func(width float64, s sizes) box {
-			if length(width, s) < shortest*width {
+			if length(width, s) < shortest*width || s.step > p.unit && length(width, s) < width/2 {
 				return tooWide
 			}
 			return beside(label, labelWidth, 0.4, middle, func(rest float64, s sizes) (out box) {

@@ -2,6 +2,7 @@ package slide
 
 import (
 	"cmp"
+	"image/color"
 	"math"
 
 	"okienko/internal/sheets/table/meaning"
@@ -52,8 +53,8 @@ func (p *page) executions(l ledger) []execution {
 // progress gives each row a bar of its own plan. The total heads the first page.
 func (p *page) progress(l ledger) {
 	all, total := p.executions(l), l.totalRow()
-	if len(all) == 1 {
-		p.headed(p.heading(), p.headlineExecution(l.name(0), all[0]), 1.4)
+	if len(all) <= 2 && len(l.Sums) == 0 {
+		p.headed(p.heading(), p.dials(l, all), 1.4)
 		return
 	}
 	amount, percent := light(1, p.soft).aligned(end), bold(1, p.accent).aligned(end)
@@ -97,12 +98,59 @@ func (p *page) headlineExecution(name string, e execution) block {
 	return stack(0.2, firstThatFits(atEnds(label, figures), stack(0, label.block, figures.block)), p.gauge(e.share, 0.8))
 }
 
+// dials gives one or two rows a ring each, since so few bars would leave the page empty.
+func (p *page) dials(l ledger, all []execution) block {
+	var each []block
+	for i := l.from; i < l.to; i++ {
+		words := func(align float64) block {
+			return stack(0, bold(1.2, p.ink).aligned(align).atMost(p.brief).text(l.name(i)), light(1, p.soft).aligned(align).text(all[i].amounts))
+		}
+		switch tall := p.free.h > signage.WideZone*p.free.w; {
+		case p.wide() && len(all) == 1:
+			each = append(each, beside(p.dial(all[i], 8), smalls(8), 1.2, middle, words(start)))
+		case p.wide():
+			each = append(each, stack(0.3, p.dial(all[i], 6), words(middle)))
+		case tall || len(all) == 1:
+			each = append(each, stack(0.3, p.dial(all[i], 8), words(middle)))
+		default:
+			each = append(each, beside(p.dial(all[i], 5), smalls(5), 0.8, middle, words(start)))
+		}
+	}
+	if len(each) < 2 || !p.wide() {
+		return airy(0.5, 1, each...)
+	}
+	return func(width float64, s sizes) box {
+		half := (width - s.step) / 2
+		return columns(s, []float64{half, half}, s.step, start, each...)
+	}
+}
+
+// dial is a ring, some ems across, around its percentage.
+func (p *page) dial(e execution, ems float64) block {
+	t := bold(min(1.45, ems/4), p.accent).aligned(middle)
+	return func(width float64, s sizes) box {
+		side := ems * s.of(1)
+		if side > width {
+			return tooWide
+		}
+		upTo := func(share float64, c color.RGBA) element {
+			return shape(c, sector(point{width / 2, side / 2}, 0.37*side, 0.5*side, -90, 360*share-90))
+		}
+		number := t.at(e.percent, rect{w: width}, min(s.of(t.steps), 0.7*side/t.face.width(e.percent)))
+		number.y = (side - number.h) / 2
+		return box{side, []element{upTo(1, p.track()), upTo(min(1, e.share), p.accent), number}}
+	}
+}
+
+// track is the colour of what is still to be done.
+func (p *page) track() color.RGBA { return between(p.ground, p.accent, 0.28) }
+
 // gauge is a track that is filled to a share, some steps thick.
 func (p *page) gauge(share, thick float64) block {
 	return func(width float64, s sizes) box {
 		h := (thick + 0.25*s.air) * s.step
 		return box{h, []element{
-			filled(rect{0, 0, width, h}, between(p.ground, p.accent, 0.28), h/2),
+			filled(rect{0, 0, width, h}, p.track(), h/2),
 			filled(rect{0, 0, width * min(1, share), h}, p.accent, h/2),
 		}}
 	}

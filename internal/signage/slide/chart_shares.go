@@ -59,7 +59,7 @@ func (p *page) shares(l ledger, s series) {
 		full, short := p.legend(parts, s.unit, true), p.legend(parts, s.unit, false)
 		for _, body := range []block{p.ringed(parts, full), airy(0.4, 0.4, strip(parts), full), airy(0.4, 0.4, strip(parts), short)} {
 			trial := before
-			if trial.headed(heading, body, 1.3); !trial.crowded() {
+			if trial.headed(heading, body, 1.3); !trial.crowded() && trial.step >= p.tightest() {
 				*p = trial
 				return
 			}

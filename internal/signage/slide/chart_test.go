@@ -20,15 +20,15 @@ func shownBy(s sample, on signage.Screen) (text string) {
 func TestWhatTheCorpusSaysOnEveryScreen(t *testing.T) {
 	for name, c := range map[string]struct{ says, not string }{
 		"progress":       {"214 z 297 mln zł 72%|Oświata i wychowanie 112 z 148 mln zł 76%|988 z 950 tys. zł 104%", "801"},
-		"progress-short": {"Dochody 231 z 284 mln zł 81%", "tys."},
-		"progress-one":   {"996 z 1000 99,6%", "100%"},
+		"progress-short": {"81% Dochody 231 z 284 mln zł", "tys."},
+		"progress-one":   {"99,6% Tysiąc lip na stulecie 996 z 1000", "100%"},
 		"shares-total":   {"200 mln zł Ogółem|52% Udział w PIT|6% Dotacje", "rolny"},
 		"shares-budget":  {"297 mln zł Razem|50% Oświata", "% Razem"},
 		"bars-millions":  {"22,7 mln zł Razem|Żłobek 5,3 mln zł|Skatepark 780 tys. zł", "tys. zł Razem"},
 		"bars-villages":  {"Nowa Iwiczna 5412|Janczewice 430", "Lp."},
 		"bars-balance":   {"2023 −12,4 mln zł|2026 –", "(mln zł)"},
 		"line-residents": {"37 100", "*"},
-		"league":         {"Pkt 1 Iskra Nowa Wola|25 2 UKS Iwiczna", "M P"},
+		"league":         {"Pkt 1 Iskra Nowa Wola|25 2 UKS Iwiczna", "M P "},
 		"league-long":    {"Punkty 1 MUKS|22 5 UKS Lesznowola", "Zespół Punkty Mecze"},
 		"events-long": {
 			"Jutro, 8:00–14:00|Czwartek, 10:00 Sala|Sobota, 19:00 – niedziela, 8:00|Poniedziałek, 10:00 – 23 grudnia, 18:00|19 grudnia 2027, 19:00–24:00", ", 0:00",
@@ -56,7 +56,7 @@ func TestChartsOfOddTablesAreTrue(t *testing.T) {
 		{signage.Shares, "Wieś;Saldo|Łazy;-5|Mroków;20", "Łazy −5 Mroków 20"},
 		{signage.Bars, "Sprawa;Opłata|Odpis;22 zł|Kopia;17,5", "Odpis 22 zł Kopia 17,50 zł"},
 		{signage.Bars, "Cel;Koszt|Most;999 700 zł|Hala;2 000 000 000 zł", "Most 1 mln zł Hala 2 mld zł"},
-		{signage.Progress, "Cel;Plan;Wykonanie|Most;2 000 000 zł;500 zł|Hala;3 000 000 zł;850 000 zł", "500 zł z 2 mln zł · <1% Hala 850 tys. z 3 mln zł · 28%"},
+		{signage.Progress, "Cel;Plan;Wykonanie|Most;2 000 000 zł;500 zł|Hala;3 000 000 zł;850 000 zł", "<1% Most 500 zł z 2 mln zł 28% Hala 850 tys. z 3 mln zł"},
 		{signage.Progress, "Cel;Plan;Wykonanie|Most;0;5|Hala;10;|Park;8;0", "Most 5 z 0 Hala – z 10 Park 0 z 8 · 0%"},
 	} {
 		s := sample{content: sheetOf(signage.Chart, c.shape, "", "Dane", strings.Split(c.rows, "|")...)}

@@ -58,8 +58,7 @@ func chartItems() []sample {
 	chart := func(shape signage.Shape, style signage.Style, title string, rows ...string) signage.Content {
 		return sheetOf(signage.Chart, shape, style, title, rows...)
 	}
-	trees := chart(signage.Progress, signage.Photographic, "Sadzimy drzewa", "Akcja;Cel;Posadzono", "Tysiąc lip na stulecie;1000;996")
-	trees.Media = media("screen")
+	trees := chart(signage.Progress, signage.Night, "Sadzimy drzewa", "Akcja;Cel;Posadzono", "Tysiąc lip na stulecie;1000;996")
 	return []sample{
 		{name: "progress", unit: "blue", content: chart(signage.Progress, "", "Wykonanie budżetu", budgetExecution...)},
 		{name: "progress-short", unit: "teal", content: chart(signage.Progress, signage.Light, "Budżet po III kwartale", "Pozycja;Wykonanie (tys. zł);Plan (tys. zł)",
@@ -92,7 +91,7 @@ func listItems() []sample {
 			{Title: "Orszak Trzech Króli", From: at(37, 0, 0), Until: at(38, 0, 0)},
 			{Title: "Bal stulecia gminy", From: at(384, 19, 0), Until: at(385, 0, 0)},
 		}}}},
-		{name: "events-one", unit: "brown", content: signage.Content{Kind: signage.Events, Style: signage.Photographic, Media: media("wide"), Title: polish("Wkrótce"), Data: signage.Data{Events: []signage.Event{
+		{name: "events-one", unit: "brown", content: signage.Content{Kind: signage.Events, Title: polish("Wkrótce"), Data: signage.Data{Events: []signage.Event{
 			{Title: "Spacer z leśnikiem", Place: "Magdalenka", From: at(19, 11, 0), Until: at(19, 13, 0)},
 		}}}},
 		{name: "contacts-four", unit: "blue", content: signage.Content{Kind: signage.Contacts, Style: signage.Light, Title: polish("Kontakt"), Data: signage.Data{Contacts: []signage.Contact{

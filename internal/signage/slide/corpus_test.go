@@ -36,8 +36,8 @@ func corpusScreens() map[string]signage.Screen {
 var mostPages = map[string][2]int{
 	"gallery": {2, 2}, "gallery-long": {2, 2}, "presentation": {2, 2}, "news-photo": {2, 2},
 	"notice-official": {2, 4}, "notice-long-linked": {3, 5}, "outage-power": {2, 3},
-	"table": {1, 2}, "league-long": {2, 2}, "table-budget": {3, 8}, "table-waste": {1, 2}, "table-fees": {1, 2},
-	"progress": {2, 4}, "bars-villages": {2, 2}, "bars-registry": {2, 2},
+	"table": {1, 2}, "league-long": {2, 2}, "table-budget": {3, 7},
+	"progress": {2, 3}, "bars-villages": {2, 2}, "bars-registry": {1, 2},
 	"events": {1, 2}, "events-long": {2, 3}, "contacts": {1, 2}, "contacts-four": {1, 2},
 }
 
@@ -99,7 +99,7 @@ func outshoneTitle(p *page) string {
 	}
 	title := 0.0
 	for _, e := range p.elements {
-		if e.text != "" && strings.Contains(p.title(), oneLine(e.text)) {
+		if e.headline {
 			title = max(title, e.size)
 		}
 	}
@@ -107,7 +107,7 @@ func outshoneTitle(p *page) string {
 		return "no title"
 	}
 	for _, e := range p.elements {
-		if title > 0 && e.text != "" && (e.size > 1.01*title) {
+		if onLeaf := e.colour == p.bar; title > 0 && e.text != "" && !onLeaf && (e.size > 1.01*title || e.small && e.size >= title) {
 			return fmt.Sprintf("%q has %.0f pixels, the title %.0f", e.text, e.size, title)
 		}
 	}
@@ -122,7 +122,7 @@ func splitWord(p *page) string {
 	typed, before := wordsIn(fmt.Sprint(p.Content)), ""
 	for _, e := range p.elements {
 		if line := wordsIn(e.text); len(line) > 0 {
-			if before != "" && !slices.Contains(typed, before) && slices.Contains(typed, before+line[0]) {
+			if e.broken || before != "" && !slices.Contains(typed, before) && slices.Contains(typed, before+line[0]) {
 				return fmt.Sprintf("a word is broken at %q", e.text)
 			}
 			before = line[len(line)-1]
@@ -142,7 +142,7 @@ func wastedSpace(p *page) string {
 	}
 	lowest := 0.0
 	for _, e := range p.elements {
-		if e.text != "" {
+		if e.text != "" && !e.small {
 			lowest = max(lowest, e.bottom())
 		}
 	}

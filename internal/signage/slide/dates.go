@@ -44,7 +44,7 @@ func (p *page) weekday(t time.Time) string {
 // distant reports whether a day needs its year.
 func (p *page) distant(t time.Time) bool {
 	const days = 300
-	return p.now.Unix() != 0 && distance(p.daysTo(t), 0) > days
+	return distance(p.daysTo(t), 0) > days
 }
 
 // dayOfMonth returns "16 stycznia", with the year if that is distant.
@@ -111,6 +111,3 @@ func (p *page) period(from, until queue.Moment) string {
 	}
 	return upper + ", " + lower
 }
-
-// date returns the day and time of an event.
-func (p *page) date(m queue.Moment) string { return p.period(m, 0) }

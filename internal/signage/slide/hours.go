@@ -22,7 +22,7 @@ func (p *page) openingHours() {
 	c := p.look.Plan.HoursOfUnit(p.Edition.Unit)
 	p.indent()
 	if _, opens := c.NextOpening(p.now, p.look.Zone); !opens {
-		p.set(stack(0.6, bold(2, p.ink).text(p.title()), p.prose(p.words())), p.free, 1.75, optical)
+		p.set(stack(0.6, bold(2, p.ink).asHeadline().text(p.title()), p.prose(p.words())), p.free, 1.75, optical)
 		return
 	}
 	head := airy(0.6, 0.4, p.heading(), p.openNow(c))

@@ -19,8 +19,9 @@ func (p *page) list(rows []block) { p.headed(p.heading(), ruled(p.surface, 0.3, 
 
 func (p *page) events() {
 	p.listed()
-	if p.look.Now == 0 { // as the pager has it: no day is today, but a distant one still needs room for its year
-		p.now = p.local(first(p.Whole.Events).From).AddDate(0, 0, -2)
+	if len(p.Whole.Events) == 1 {
+		p.onlyEvent(p.Whole.Events[0])
+		return
 	}
 	var rows []block
 	for _, e := range p.Content.Data.Events {
@@ -29,6 +30,16 @@ func (p *page) events() {
 		rows = append(rows, beside(p.leaf(p.local(e.From)), smalls(2.5), 0.7, start, words))
 	}
 	p.list(rows)
+}
+
+// onlyEvent sets a calendar's last event like an invitation.
+func (p *page) onlyEvent(e signage.Event) {
+	fact := bold(1, p.accent)
+	p.set(stack(0.7,
+		stack(0.2, light(1, p.soft).text(p.title()), bold(1.8, p.ink).asHeadline().atMost(p.brief).text(e.Title)),
+		stack(0.25, calendarSign.labelled(fact, p.period(e.From, e.Until)), placeSign.labelled(fact.atMost(p.brief), e.Place)),
+		light(0.9, p.soft).text(p.words()),
+	), p.free, 1.5, optical)
 }
 
 // leaf is a leaf of a calendar. It is lit from the day on which an event begins.

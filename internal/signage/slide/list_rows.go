@@ -74,7 +74,7 @@ func (p *page) usualSizes() sizes { return sizes{step: 0.85 * p.unit, legible: m
 // striped sets a row on a ground that reaches into the margins, so that its text stays in line with the title.
 func (p *page) striped(ground color.RGBA, row block) block {
 	return func(width float64, s sizes) (out box) {
-		inner := padded(0, 0.08+0.42*s.air, row)(width, s)
+		inner := padded(0, 0.08+0.7*s.air, row)(width, s)
 		if ground != p.ground {
 			out.add(filled(rect{0, 0, width, inner.height}.inset(-0.35*p.margin(), 0), ground, 0.2*s.step))
 		}

@@ -24,7 +24,7 @@ type ledger struct {
 func (p *page) ledger() ledger {
 	own := p.Content.Data.Table
 	l := ledger{Grid: p.Whole.Table, from: p.FirstRow, to: p.FirstRow + len(own.Rows), sums: map[int]signage.SumKind{}}
-	if l.to > len(l.Rows) || !rowsContinue(p.Slide) {
+	if l.to > len(l.Rows) { // a slide that stands alone
 		l.Grid, l.from, l.to = own, 0, len(own.Rows)
 	}
 	l.Grid = meaning.Of(l.Grid)
@@ -147,7 +147,7 @@ func (p *page) rowsOf(l ledger, names, all []column) block {
 		}
 		return func(width float64, s sizes) box {
 			widths, gap, wraps := columnWidths(all, width, s)
-			if widths == nil || wraps && s.step > p.unit { // smaller text is better than rows of two lines
+			if widths == nil || s.step > p.unit && (wraps || gap < 1.2*s.step) { // smaller text is better than cramped rows
 				return tooWide
 			}
 			return columns(s, widths, gap, align, cells...)
