@@ -13,7 +13,7 @@ func (w *Week) cultureCentre() []signage.SaveItem {
 		published(CultureCentre, "concert", invitation(signage.Content{
 			Title: signage.Words{PL: "Wieczór z muzyką", EN: "An evening of music", UK: "Вечір музики"},
 			Text:  signage.Words{PL: "Recital. Wstęp wolny.", EN: "Piano recital. Free entry.", UK: "Концерт. Вхід вільний."},
-			At:    w.next(time.Friday, 18), Place: "Duża sala", Media: w.illustration(stage),
+			At:    w.next(time.Friday, 18), Place: "Duża sala", Media: w.illustration(stage), Style: signage.Photographic,
 		})),
 		published(CultureCentre, "drawings", signage.Post{
 			Consent: signage.Consent{Record: "Sekretariat, segregator „Zgody” (przykład)", Until: w.at(30, 0)},
@@ -55,7 +55,7 @@ func (w *Week) sportsCentre() []signage.SaveItem {
 		published(SportsCentre, "swimming", invitation(signage.Content{
 			Title: signage.Words{PL: "Rodzinne pływanie", EN: "Family swim", UK: "Сімейне плавання"},
 			Text:  signage.Words{PL: "Dzieci wchodzą bezpłatnie.", EN: "Children swim for free.", UK: "Для дітей безкоштовно."},
-			At:    w.next(time.Saturday, 10), Place: "Pływalnia", Media: w.illustration(pool), Style: signage.Photographic,
+			At:    w.next(time.Saturday, 10), Place: "Pływalnia", Media: w.illustration(pool), Style: signage.Light,
 		})),
 		published(SportsCentre, "league", signage.Post{Content: signage.Content{
 			Kind: signage.Table, Shape: signage.League, Highlight: "Rysie",

@@ -58,7 +58,7 @@ func (p *page) bars(l ledger, all []series) block {
 		for n := range all {
 			b := p.barOf(all, n, at)
 			if b.lit = l.lit[i]; len(l.lit) > 0 && !b.lit {
-				b.colour = between(b.colour, p.ground, 0.35)
+				b.colour = mixed(b.colour, p.ground, 0.35)
 			}
 			if len(all) == 1 {
 				b.label = l.name(i)
@@ -97,9 +97,10 @@ func (p *page) barSetter(labels, values []string, room float64) func(bar) block 
 		}
 		label, amount := t.text(b.label), value.line(b.value)
 		if !inLine {
-			return stack(0.1, ending(label, 0.6, end, amount, value.widest(b.value)), func(width float64, s sizes) box {
+			return stack(0, ending(label, 0.6, end, amount, value.widest(b.value)), func(width float64, s sizes) box {
 				h := (0.45 + 0.6*s.air) * s.step
-				return box{h + 0.2*s.step, []element{b.in(rect{0, 0, width, h})}}
+				track := rect{0, 0, width, h}
+				return box{h + 0.4*s.step, []element{filled(track, p.surface, h/7), b.in(track)}}
 			})
 		}
 		return func(width float64, s sizes) box {

@@ -54,7 +54,7 @@ func (p *page) executions(l ledger) []execution {
 func (p *page) progress(l ledger) {
 	all, total := p.executions(l), l.totalRow()
 	if len(all) <= 2 && len(l.Sums) == 0 {
-		p.headed(p.heading(), p.dials(l, all), 1.4)
+		p.set(airy(0.6, 0.6, p.heading(), p.dials(l, all)), p.free, 1.7, start)
 		return
 	}
 	amount, percent := light(1, p.soft).aligned(end), bold(1, p.accent).aligned(end)
@@ -65,7 +65,7 @@ func (p *page) progress(l ledger) {
 	inLine := sum(amount.widest(amounts...), percent.widest(percents...))(p.usualSizes()) < 0.48*p.free.w
 	var rows []block
 	if total >= 0 && l.from == 0 {
-		rows = append(rows, p.striped(between(p.ground, p.surface, 0.65), padded(0, 0.25, p.headlineExecution(p.totalName(l), all[total]))))
+		rows = append(rows, p.striped(mixed(p.ground, p.surface, 0.65), padded(0, 0.25, p.headlineExecution(p.totalName(l), all[total]))))
 	}
 	for i := l.from; i < l.to; i++ {
 		e, t := all[i], bold(1, p.ink).atMost(p.brief)
@@ -143,7 +143,7 @@ func (p *page) dial(e execution, ems float64) block {
 }
 
 // track is the colour of what is still to be done.
-func (p *page) track() color.RGBA { return between(p.ground, p.accent, 0.28) }
+func (p *page) track() color.RGBA { return mixed(p.ground, p.accent, 0.28) }
 
 // gauge is a track that is filled to a share, some steps thick.
 func (p *page) gauge(share, thick float64) block {

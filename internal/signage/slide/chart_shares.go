@@ -44,7 +44,7 @@ func (p *page) portions(l ledger, s series, most int) (parts []portion) {
 	}
 	for i := range parts {
 		parts[i].share /= max(whole, 1e-9)
-		parts[i].colour = between(p.series(i), p.ground, 0.45*float64(i/seriesColours))
+		parts[i].colour = mixed(p.series(i), p.ground, 0.45*float64(i/seriesColours))
 	}
 	return parts
 }

@@ -35,7 +35,7 @@ func corpusScreens() map[string]signage.Screen {
 // mostPages has the items that may take several pages: on a whole screen, and with the queue.
 var mostPages = map[string][2]int{
 	"gallery": {2, 2}, "gallery-long": {2, 2}, "presentation": {2, 2}, "news-photo": {2, 2},
-	"notice-official": {2, 4}, "notice-long-linked": {3, 5}, "outage-power": {2, 3},
+	"invitation": {1, 2}, "invitation-long": {1, 2}, "notice-official": {2, 4}, "notice-long-linked": {3, 5}, "outage-power": {2, 3},
 	"table": {1, 2}, "league-long": {2, 2}, "table-budget": {3, 7},
 	"progress": {2, 3}, "bars-villages": {2, 2}, "bars-registry": {1, 2},
 	"events": {1, 2}, "events-long": {2, 3}, "contacts": {1, 2}, "contacts-four": {1, 2},
@@ -193,4 +193,18 @@ func TestCorpusSheets(t *testing.T) {
 			})
 		}
 	}
+}
+
+// TestTemplatesPicture draws docs/pictures/screen-templates.png.
+func TestTemplatesPicture(t *testing.T) {
+	if *gallery == "" {
+		t.Skip("no -gallery")
+	}
+	var all []*image.RGBA
+	l := lookAt(landscape)
+	for name := range strings.FieldsSeq(`invitation outage-road invitation-photo news-photo  shares-total progress bars-registry league
+		table-departures line-residents events contacts-four  map-six hours progress-short countdown  weather-snow air warning`) {
+		all = append(all, mustDraw(t, corpusItem(name).first(signage.Polish), l))
+	}
+	save(t, filepath.Join(*gallery, "screen-templates.png"), sheet(append(all, Alert(alerts()["fire"], l)), landscape.Panel))
 }

@@ -27,8 +27,8 @@ var (
 func TestGolden(t *testing.T) {
 	l := lookAt(screen(640, 360, 55, 5, signage.ContentAlone))
 	all := map[string]*image.RGBA{"alert": Alert(alerts()["drill"], l)}
-	for _, name := range []string{"invitation", "hours", "line"} {
-		all[name] = mustDraw(t, sampleNamed(name).first(signage.Polish), l)
+	for _, name := range []string{"invitation", "hours", "line", "progress", "shares-total", "league"} {
+		all[name] = mustDraw(t, corpusItem(name).first(signage.Polish), l)
 	}
 	for name, got := range all {
 		path := filepath.Join("testdata", name+".png")

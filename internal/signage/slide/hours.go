@@ -54,6 +54,9 @@ func (p *page) openNow(c calendar.Calendar) block {
 		}
 		sign, colour, state, detail = checkSign, good, p.say("slide.open_now"), p.say("slide.until", "When", calendartext.Time(closes))
 	}
+	if colour == plain && p.isLight() {
+		colour = signal{p.ink, p.ground}
+	}
 	if p.brief > 0 && !p.wide() {
 		return sign.banner(colour, 1.3, bold(1, colour.ink).text(joined(state, detail)))
 	}

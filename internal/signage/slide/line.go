@@ -96,7 +96,7 @@ func (p *page) areaUnder(s series, a axis, plot rect) []element {
 	for i := range s.values {
 		outline = append(outline, s.at(i, a, plot))
 	}
-	return []element{shape(between(p.ground, p.accent, 0.25), outline)}
+	return []element{shape(mixed(p.ground, p.accent, 0.25), outline)}
 }
 
 // curve returns a series' line, broken where a value is missing.

@@ -35,10 +35,10 @@ func flowing(gap float64, pieces ...piece) block {
 		var line []block
 		taken := 0.0
 		for i, v := range pieces {
-			widths, line, taken = append(widths, min(v.width(s), width)), append(line, v.block), taken+v.width(s)+gap*s.step
+			widths, line, taken = append(widths, min(v.width(s), width)), append(line, v.block), taken+v.width(s)+gap*s.of(1)
 			if i == len(pieces)-1 || taken+pieces[i+1].width(s) > width {
 				const baseline = 0.78 // of a line's height
-				out.put(columns(s, widths, gap*s.step, baseline, line...), 0, out.height)
+				out.put(columns(s, widths, gap*s.of(1), baseline, line...), 0, out.height)
 				widths, line, taken = nil, nil, 0
 			}
 		}
@@ -81,10 +81,4 @@ func (p *page) striped(ground color.RGBA, row block) block {
 		out.put(inner, 0, 0)
 		return out
 	}
-}
-
-// between returns a colour some share of the way from one to another.
-func between(from, to color.RGBA, share float64) color.RGBA {
-	part := func(a, b uint8) uint8 { return uint8(float64(a) + share*(float64(b)-float64(a))) }
-	return color.RGBA{part(from.R, to.R), part(from.G, to.G), part(from.B, to.B), 0xFF}
 }

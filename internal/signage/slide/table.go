@@ -123,7 +123,7 @@ func (p *page) rowStyle(l ledger, row int) (ground color.RGBA, t style) {
 		t.colour = p.soft
 	}
 	if (row-l.from)%2 == 0 && !slices.ContainsFunc(l.Sums, func(s signage.Sum) bool { return s.Kind == signage.Subtotal }) {
-		ground = between(p.ground, p.surface, 0.65)
+		ground = mixed(p.ground, p.surface, 0.65)
 	}
 	return ground, t
 }
