@@ -54,7 +54,7 @@ func (m *morning) units(ctx context.Context) error {
 		unit plan.UnitID
 		item signage.ItemID
 	}{
-		{screens.TownHall, "floor-plan"}, {screens.SocialCare, "seniors"}, {screens.SportsCentre, "swimming"}, {screens.CultureCentre, "concert"},
+		{screens.TownHall, "income"}, {screens.SocialCare, "seniors"}, {screens.SportsCentre, "league"}, {screens.CultureCentre, "concert"},
 	} {
 		if err := m.pose(ctx, "screen-"+string(screen.unit), signage.ContentAlone, screen.unit, screen.item); err != nil {
 			return err
@@ -92,19 +92,23 @@ func (m *morning) pose(ctx context.Context, name string, layout signage.Layout, 
 	}
 	screen, _ := state.Signage.Screen(signage.ScreenID(m.Hall.ID))
 	screen.Settings = settings
-	if err := m.painted(ctx, name, slide.Look{Plan: &state.Queue.Plan, Screen: screen, Zone: time.UTC, Now: m.Observer.Now()}); err != nil {
+	look := slide.Look{Plan: &state.Queue.Plan, Screen: screen, Zone: time.UTC, Now: m.Observer.Now()}
+	if err := m.painted(ctx, name, post.Content.Style, look); err != nil {
 		return err
 	}
 	return m.hall.WaitStable(ctx, name)
 }
 
-// painted waits until the footer begins with the unit's colour. A display names its slide sooner.
-func (m *morning) painted(ctx context.Context, name string, look slide.Look) error {
+// painted waits until the footer begins with the unit's colour in a style. A display names its slide sooner.
+func (m *morning) painted(ctx context.Context, name string, style signage.Style, look slide.Look) error {
 	const inset = 20
-	idle := slide.Idle(look)
-	y := idle.Rect.Dy() - inset
+	blank, err := slide.Draw(signage.Slide{Edition: signage.Edition{Unit: look.Screen.Settings.Unit}, Content: signage.Content{Style: style}}, look)
+	if err != nil {
+		return err
+	}
+	y := blank.Rect.Dy() - inset
 	return lab.Until(ctx, name+" to be painted", func() bool {
 		picture, err := m.hall.Picture(ctx, name)
-		return err == nil && picture.RGBAAt(m.hall.Width-idle.Rect.Dx()+inset, y) == idle.RGBAAt(inset, y)
+		return err == nil && picture.RGBAAt(m.hall.Width-blank.Rect.Dx()+inset, y) == blank.RGBAAt(inset, y)
 	})
 }

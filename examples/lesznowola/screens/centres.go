@@ -13,7 +13,7 @@ func (w *Week) cultureCentre() []signage.SaveItem {
 		published(CultureCentre, "concert", invitation(signage.Content{
 			Title: signage.Words{PL: "Wieczór z muzyką", EN: "An evening of music", UK: "Вечір музики"},
 			Text:  signage.Words{PL: "Recital. Wstęp wolny.", EN: "Piano recital. Free entry.", UK: "Концерт. Вхід вільний."},
-			At:    w.next(time.Friday, 18), Place: "Duża sala", Media: w.illustration(stage), Style: signage.Photographic,
+			At:    w.next(time.Friday, 18), Place: "Duża sala", Media: w.illustration(stage),
 		})),
 		published(CultureCentre, "drawings", signage.Post{
 			Consent: signage.Consent{Record: "Sekretariat, segregator „Zgody” (przykład)", Until: w.at(30, 0)},

@@ -38,6 +38,7 @@ func (w *Week) townHall() []signage.SaveItem {
 			Kind:  signage.Countdown,
 			Title: signage.Words{PL: "Budżet obywatelski: koniec głosowania", EN: "Citizens’ budget: voting ends", UK: "Бюджет участі: кінець голосування"},
 			At:    w.at(9, 20), Link: "https://gmina.example/glosuj",
+			Style: signage.Photographic, Media: w.illustration(seasonOf(w.Now.Month()).park),
 		}}),
 		published(TownHall, "water", signage.Post{
 			Audience: everywhere,
