@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
@@ -60,6 +61,8 @@ type Client struct {
 	cfg  ClientConfig
 	name string // identifies retries; new for each run
 
+	onlyEdits bool
+
 	requests  requests
 	questions questions
 	contact   contact
@@ -93,6 +96,9 @@ func Open(cfg ClientConfig) *Client {
 	c.routes.learn(cfg.Members, nil)
 	if cfg.Identity != nil { // a client without members needs none
 		cfg.Identity.Consult(ctx, c.memberAddresses)
+		if self := cfg.Identity.Self(); self.Role == machines.Editor {
+			c.onlyEdits, c.name = true, EditorPrefix(self.Machine)+c.name[:16]
+		}
 	}
 	c.contact.tell, c.contact.clock = cfg.Contact, cfg.Clock
 	for _, run := range []func(context.Context){c.follow, c.contact.watch, c.listenForBeacons} {
@@ -192,6 +198,9 @@ func (c *Client) runSession(ctx context.Context, member string, choosy bool) err
 	defer stop()
 	defer conn.Close()
 	defer c.requests.use(nil)
+	if err := c.checkMember(conn.peer); err != nil {
+		return err
+	}
 	c.resetIndex()
 	if err := conn.Send(FollowFrame(c.index, c.cfg.Identity.Process)); err != nil {
 		return err
@@ -207,7 +216,7 @@ func (c *Client) runSession(ctx context.Context, member string, choosy bool) err
 			err = ErrOlderLife // a newer one was seen elsewhere
 		}
 		if err == nil {
-			err = c.take(f)
+			err = cmp.Or(c.take(f), c.checkMember(conn.peer))
 		}
 		if err == nil && choosy && f.Kind == FrameBeat && c.unserved(conn.peer) {
 			err = errUnserved

@@ -299,8 +299,8 @@ func (i *Identity) HasAddress(at netip.Addr) bool {
 // incarnation. The dialling side passes the expected member.
 func (i *Identity) verify(c tls.ConnectionState, member string, usage x509.ExtKeyUsage) error {
 	p, shown, err := peerIn(c)
-	if err == nil && member != "" && p.Role == machines.Web {
-		err = fmt.Errorf("%s runs the web program, which cannot be a member", p.Machine)
+	if err == nil && member != "" && p.Role.Confined() {
+		err = fmt.Errorf("%s runs the web program or only edits, and cannot be a member", p.Machine)
 	}
 	if err == nil && member != "" && p.Window && c.NegotiatedProtocol != ProtocolFiles { // displays pass films on
 		err = fmt.Errorf("a window of %s answers in place of its member", p.Machine)

@@ -77,7 +77,7 @@ func sight(ctx context.Context, via Network, roots []*x509.Certificate, address,
 
 // signedByOffice checks a member's chain regardless of the date.
 func signedByOffice(shown, roots []*x509.Certificate) error {
-	if len(shown) == 0 || PeerWith(shown[0]).Role == machines.Web {
+	if len(shown) == 0 || PeerWith(shown[0]).Role.Confined() {
 		return errors.New("the other side is no member")
 	}
 	office, others := Proof{Roots: roots}, Proof{Roots: shown[1:]}

@@ -27,7 +27,7 @@ func (i *Identity) SealingKey() string {
 // reports whether the register still needs it.
 func (i *Identity) SealingReport(s *machines.State) (machines.ReportMachine, bool) {
 	entry, known := s.Machine(machines.ID(i.Machine))
-	if !known || !entry.Belongs() || entry.Recipient != "" || s.Level < SealingLevel || entry.Role == machines.Web {
+	if !known || !entry.Belongs() || entry.Recipient != "" || s.Level < SealingLevel || entry.Role.Confined() {
 		return machines.ReportMachine{}, false
 	}
 	recipient := joining.RecipientOf(i.SealingKey())

@@ -29,6 +29,7 @@ func TestRightsOverScreensHoldByUnit(t *testing.T) {
 		return signage.SaveItem{Ref: signage.Ref{Item: item}, Unit: "culture", Phase: phase, Post: signage.Post{Audience: a}}
 	}
 	hangs, waits := signage.Ref{Item: "hangs"}, signage.Ref{Item: "waits"}
+	sport := signage.ListOf[plan.UnitID]("sport")
 	withoutUnits := queue.AdoptPlan{Plan: s.Queue.Plan}
 	withoutUnits.Plan.Units = nil
 	in := func(r plan.RoleID, units ...plan.UnitID) plan.Grant { return plan.Grant{Role: r, Units: units} }
@@ -50,6 +51,14 @@ func TestRightsOverScreensHoldByUnit(t *testing.T) {
 			},
 		},
 		{in(plan.Editor, "culture"), []office.Command{save("hangs", signage.Published, replaced)}, nil},
+		{
+			in(plan.Approver, "sport"),
+			[]office.Command{signage.ApproveItem{Ref: waits, For: sport}, signage.ReturnItem{Ref: waits, For: sport}, signage.WithdrawItem{Ref: hangs, For: sport}},
+			[]office.Command{signage.ApproveItem{Ref: waits}, signage.ApproveItem{Ref: waits, For: signage.ListOf[plan.UnitID]("sport", "")}},
+		},
+		{in(plan.Editor, "culture"), nil, []office.Command{signage.SaveItem{Ref: waits, For: sport}, signage.WithdrawItem{Ref: hangs, For: sport}}},
+		{in(plan.Editor, ""), []office.Command{signage.SaveItem{}}, []office.Command{save("new", signage.Draft, own)}},
+		{in(plan.Crisis, "sport"), nil, []office.Command{signage.RaiseAlert{Audience: other, Sites: []plan.SiteID{"main"}}}},
 		{in(plan.Crisis, "culture"), []office.Command{signage.EndAlert{Alert: "fire"}}, nil},
 		{in(plan.Editor), nil, []office.Command{signage.EndAlert{Alert: "fire"}}},
 		{in(plan.Approver), []office.Command{signage.ApproveItem{Ref: waits}, signage.ReturnItem{Ref: waits}}, []office.Command{save("new", signage.Draft, own)}},

@@ -124,7 +124,9 @@ func run(a fyne.App, s *appshell.Shell) {
 	go m.loop.Paint(ctx)
 	go m.loop.Dispatch(ctx, func(i flow.Intent) { m.perform(ctx, i) })
 	go m.loop.Tick(ctx, tick, func() flow.Msg { return feed.Tick{Now: m.link.Now()} })
-	go m.watch(ctx)
+	if !m.link.Client().OnlyEdits() {
+		go m.watch(ctx)
+	}
 	go m.bell.Run(ctx, func(bool) {}) // without sound, a call for help is still visible
 	go m.watchPrograms(ctx)
 	go firststart.OfferJoining(ctx, a, w, s, m.link, machines.Admin)
@@ -143,6 +145,7 @@ func (m *manager) settings(s *appshell.Shell) flow.Config {
 	}
 	c.Look.Lang = cmp.Or(c.Look.Lang, s.Machine.Language)
 	c.Example, _ = config.ReadOfficeText("the example", lesznowola.Office) // a test checks that it parses
+	c.OnlyEdits = s.Identity.Self().Role == machines.Editor
 	c.Build, c.Handbook = version.This(), handbookPage("", "") != ""
 	c.Office, c.Writings = os.Getenv(firststart.OfficeName), m.editor.drafts.Read()
 	c.Presets = source.Presets

@@ -16,27 +16,31 @@ var alarmSound = sync.OnceValue(sounds.Alarm)
 
 // alarm is an alert that is to be spoken until its context is done.
 type alarm struct {
-	ctx       context.Context
-	sentences []player.Sentence
+	ctx context.Context
+	player.Speak
 }
 
 // raise breaks off the alert that is being spoken, and begins another unless it has no sentences.
 // Calls must not overlap.
-func (l *loudspeaker) raise(ctx context.Context, sentences []player.Sentence) {
+func (l *loudspeaker) raise(ctx context.Context, words player.Speak) {
 	if l.hush != nil {
 		l.hush()
 	}
-	if len(sentences) > 0 {
+	if len(words.Sentences) > 0 {
 		ctx, l.hush = context.WithCancel(ctx)
-		apploop.Replace(l.alarms, alarm{ctx, sentences})
+		apploop.Replace(l.alarms, alarm{ctx, words})
 	}
 }
 
 // speakAlert sounds the alarm and speaks. Calls go on between its sentences.
 func (l *loudspeaker) speakAlert(ctx context.Context, chime sounds.PCM, a alarm) {
 	out := l.output(ctx)
-	err := out.Play(a.ctx, alarmSound())
-	for _, s := range a.sentences {
+	signal := chime
+	if !a.Calm {
+		signal = alarmSound()
+	}
+	err := out.Play(a.ctx, signal)
+	for _, s := range a.Sentences {
 		for len(l.calls) > 0 {
 			l.announce(ctx, out, chime, <-l.calls)
 		}

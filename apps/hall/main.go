@@ -154,7 +154,7 @@ func flowConfig(s *appshell.Shell) flow.Config {
 // show reconfigures the display from the setup answers.
 func (h *hall) show(a answers.Answers) {
 	installed := flow.Installed{
-		Placed: flow.Placed{Hall: a.Hall, Layout: layouts[a.Layout], Desk: a.Desk, Diagonal: a.Inches},
+		Placed: flow.Placed{Hall: a.Hall, Layout: layouts[a.Layout], Desk: a.Desk, Diagonal: a.Inches, Distance: a.Distance},
 		Unit:   a.Unit, Content: contentLayouts[a.Layout],
 	}
 	h.loop.Send(installed)
@@ -178,9 +178,9 @@ func (h *hall) execute(ctx context.Context, i flow.Intent) {
 	case flow.PlayChime:
 		h.sound.enqueue(i)
 	case player.Speak:
-		h.sound.raise(ctx, i.Sentences)
+		h.sound.raise(ctx, i)
 	case player.Hush:
-		h.sound.raise(ctx, nil)
+		h.sound.raise(ctx, player.Speak{})
 	case player.KeepStock:
 		apploop.Replace(h.disk.stocks, i)
 	case player.KeepLedger:

@@ -16,14 +16,14 @@ import (
 // invite invites another machine and waits until it has joined or the invitation has expired.
 func invite(flags *flag.FlagSet) func(context.Context, string) error {
 	name := flags.String("name", "", "what people will call the machine")
-	role := flags.String("role", string(machines.Desk), "what it is for: kiosk, desk, hall, admin or web")
-	keeps := flags.Bool("keeps-log", true, "it stays on and keeps the office's log; never for web")
+	role := flags.String("role", string(machines.Desk), "what it is for: kiosk, desk, hall, admin, editor or web")
+	keeps := flags.Bool("keeps-log", true, "it stays on and keeps the office's log; never for editor or web")
 	places := flags.Int("places", 0, "for a roll-out: how many machines may join with it, for a day. They name themselves")
 	staffRoom := flags.Bool("staff-room", false, "for a hall that keeps the log: no visitor can reach it, so it may hold the office's secrets")
 	as := asked(flags)
 	return func(ctx context.Context, file string) error {
 		w := cluster.Wanted{Name: *name, Role: machines.Role(*role), Keeps: *keeps, StaysOn: *keeps, Places: *places}
-		if w.Role == machines.Web {
+		if w.Role.Confined() {
 			w.Keeps, w.StaysOn = false, false
 		}
 		if w.Role == machines.Hall && w.Keeps {
@@ -32,8 +32,8 @@ func invite(flags *flag.FlagSet) func(context.Context, string) error {
 		switch {
 		case w.Name == "":
 			return fmt.Errorf("give the machine a name with -name, as in -name \"front door\"")
-		case !slices.Contains(machines.Roles(), w.Role) && w.Role != machines.Web:
-			return fmt.Errorf("there is no role %q: write kiosk, desk, hall, admin or web", w.Role)
+		case !slices.Contains(machines.Roles(), w.Role) && !w.Role.Confined():
+			return fmt.Errorf("there is no role %q: write kiosk, desk, hall, admin, editor or web", w.Role)
 		case w.Places < 0 || w.Places > machines.MaxPlaces:
 			return fmt.Errorf("-places is %d: write a number from 1 to %d, and make another file for more machines", w.Places, machines.MaxPlaces)
 		case w.Places > 0 && w.Role == machines.Admin:

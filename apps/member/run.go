@@ -17,6 +17,7 @@ import (
 	"okienko/internal/machine/accounts"
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/identity"
+	"okienko/internal/machine/secrets"
 	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/clock"
@@ -110,6 +111,7 @@ func configure(file string) (settings, member.Config, error) {
 		ID: s.machine.ID, Listen: s.machine.Listen, Anywhere: s.machine.Anywhere, Dir: s.machine.Data,
 		Identity: s.identity, Members: identity.MembersAsListed(s.machine), Plan: s.office, Log: log.With("member", s.machine.ID), Beacon: true,
 		Version: version.Text(), Backups: s.machine.Backup, Clock: clock.Now, LocalSources: s.machine.LocalSources,
+		PINs: func(sealing string) member.PINKeeper { return secrets.New(sealing) },
 	}
 	_, c.AccountsRead = accounts.Of(file).Offer()
 	if settle, err := time.ParseDuration(os.Getenv(settleVariable)); err == nil && settle > 0 {

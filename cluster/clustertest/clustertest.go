@@ -72,6 +72,7 @@ func PrepareRoles(t testing.TB, p plan.Plan, roles ...machines.Role) *Office {
 	named := []cluster.Named{
 		{ID: "window", Role: machines.Admin}, {ID: "door", Role: machines.Kiosk},
 		{ID: "clerk", Role: machines.Desk}, {ID: "board", Role: machines.Hall}, {ID: "web", Role: machines.Web},
+		{ID: "editor", Role: machines.Editor},
 	}
 	for i, role := range roles {
 		id := fmt.Sprintf("m%d", i+1)

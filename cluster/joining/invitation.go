@@ -40,7 +40,7 @@ const (
 const prefix = "OKIENKO:"
 
 // roles is indexed by the role's number in an invitation. The numbers must never change.
-var roles = []string{1: "kiosk", 2: "desk", 3: "hall", 4: "admin", 5: webRole}
+var roles = []string{1: "kiosk", 2: "desk", 3: "hall", 4: "admin", 5: webRole, 6: editorRole}
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 

@@ -277,12 +277,18 @@ func (n Newcomer) pinned(state tls.ConnectionState, authority [32]byte) error {
 // posing as a member.
 const webRole = "web"
 
+// editorRole is that of a computer that only edits content. The same holds for it.
+const editorRole = "editor"
+
 func (n Newcomer) verify(chain []*x509.Certificate, roots *x509.CertPool) (*x509.Certificate, error) {
 	if len(chain) == 0 {
 		return nil, Refuse(OtherOffice, "", errors.New("it shows no certificate"))
 	}
 	if slices.Contains(chain[0].Subject.OrganizationalUnit, webRole) {
 		return nil, Refuse(OtherOffice, "", errors.New("it is the web program, which admits nobody"))
+	}
+	if slices.Contains(chain[0].Subject.OrganizationalUnit, editorRole) {
+		return nil, Refuse(OtherOffice, "", errors.New("it is an editor's computer, which admits nobody"))
 	}
 	others := x509.NewCertPool()
 	for _, c := range chain[1:] {

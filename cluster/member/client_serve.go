@@ -7,6 +7,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
+	"okienko/office"
 	"okienko/office/machines"
 )
 
@@ -26,9 +27,10 @@ type clientConn struct {
 	process    cluster.Process
 	unpacks    bool // it accepts compressed states
 	knocks     pingState
-	web        *allowance   // nil unless the peer is the web program
-	outlined   outlined     // owned by the writer
-	burst      []submission // owned by the reader
+	web        *allowance    // nil unless the peer is the web program
+	outlined   outlined      // owned by the writer
+	excerpt    *office.State // the last that an editor's computer got; owned by the writer
+	burst      []submission  // owned by the reader
 
 	slots   chan struct{}      // one is taken for each command
 	out     chan cluster.Frame // buffers one answer per slot
@@ -56,7 +58,7 @@ func (m *Member) serveWindow(c *tls.Conn) {
 		w.serveWeb()
 		return
 	}
-	w.forwarding = first.Number == followNothing && !w.peer.Window && m.isMember(string(w.peer.Machine)) && m.port.sameIncarnation(w.peer.Incarnation)
+	w.forwarding = first.Number == followNothing && !w.peer.Role.Confined() && !w.peer.Window && m.isMember(string(w.peer.Machine)) && m.port.sameIncarnation(w.peer.Incarnation)
 	w.serve(first.Number)
 }
 
@@ -167,6 +169,9 @@ func (w *clientConn) answers(frames []cluster.Frame) []cluster.Frame {
 func (w *clientConn) catchUp(index uint64) (uint64, <-chan struct{}, error) {
 	if index == followNothing {
 		return index, nil, nil
+	}
+	if w.peer.Role == machines.Editor {
+		return w.sendExcerpt(index)
 	}
 	for {
 		entries, known, bell := w.m.machine.stream.after(index, streamBatch)

@@ -3,6 +3,7 @@ package member
 import (
 	"okienko/cluster"
 	"okienko/office"
+	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/office/wire"
 )
@@ -56,6 +57,9 @@ func (m *Member) submit(from *clientConn, body []byte, answer reply) {
 		}
 	}
 	if from.web != nil && !from.confine(&e, len(body), answer) {
+		return
+	}
+	if from.peer.Role == machines.Editor && !from.admitEditor(&e, answer) {
 		return
 	}
 	switch {

@@ -66,6 +66,9 @@ type Config struct {
 
 	hold    func([]*raft.Log)                       // lets tests stall the disk
 	tryDisk func(dir string) (time.Duration, error) // lets tests fix its latency
+
+	// PINs returns the keeper for a sealing key. Without it, no PIN works at an editor's computer.
+	PINs func(sealing string) PINKeeper
 }
 
 // Rehearsal lets a test run an office in simulated time.

@@ -115,7 +115,7 @@ func levelDuty(s *machines.State) office.Command {
 
 // entry builds a register entry from a peer's certificate.
 func (m *Member) entry(p cluster.Peer, level int) machines.Machine {
-	keeps := p.Role != machines.Web && m.directory.seeded(string(p.Machine)) || p.Machine == m.cfg.Identity.Self().Machine
+	keeps := !p.Role.Confined() && m.directory.seeded(string(p.Machine)) || p.Machine == m.cfg.Identity.Self().Machine
 	return machines.Machine{
 		ID: p.Machine, Name: string(p.Machine), Role: p.Role, Keeps: keeps, StaysOn: keeps,
 		Key: p.Key, Level: level,

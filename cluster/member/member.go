@@ -83,6 +83,9 @@ type Member struct {
 // Open starts a member. Its error is a *Fault, which includes a remedy.
 func Open(cfg Config) (*Member, error) {
 	cfg = cfg.filled()
+	if cfg.Identity.Self().Role == machines.Editor {
+		return nil, fault(feed.WrongSettings, cfg.ID, errors.New("an editor's computer cannot keep the log"), "Start okienko-admin here; it needs no member.")
+	}
 	if cfg.Identity.Self().Role == machines.Web {
 		return nil, fault(feed.WrongSettings, cfg.ID, errors.New("the web program's machine cannot keep the log"),
 			"Start okienko-web here, and give the member a machine file and a data folder of its own.")

@@ -13,7 +13,6 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
-	"okienko/office/machines"
 )
 
 const (
@@ -168,7 +167,7 @@ func (p *port) dispatch(raw net.Conn) {
 	err := conn.HandshakeContext(ctx)
 	cancel()
 	protocol, peer := conn.ConnectionState().NegotiatedProtocol, cluster.PeerOf(conn)
-	member := err == nil && peer.Role != machines.Web && !peer.Window && p.member(string(peer.Machine)) // even if a file lists it
+	member := err == nil && !peer.Role.Confined() && !peer.Window && p.member(string(peer.Machine)) // even if a file lists it
 	if member {
 		p.called(string(peer.Machine), raw.RemoteAddr())
 	}

@@ -119,6 +119,6 @@ func (m *Member) stranger(id machines.ID) (cluster.Peer, bool) {
 
 // awaitsReturn reports whether an unknown peer is still expected to introduce itself.
 func (m *Member) awaitsReturn(p cluster.Peer) bool {
-	joined := p.Office != "" && p.Role != machines.Web
+	joined := p.Office != "" && !p.Role.Confined()
 	return joined && !m.cfg.Identity.Incarnation().First() && m.directory.unknownFor(p.Machine) < returnFor
 }

@@ -19,10 +19,13 @@ type AllClear struct {
 	Text  Words `json:"text,omitzero"`
 }
 
+// AllClearID identifies the all-clear that may follow the alert.
+func (a Alert) AllClearID() AlertID { return a.ID + "/clear" }
+
 // giveAllClear tells those who were warned that an alert is over.
 func (s *State) giveAllClear(a Alert, words AllClear, by string, now queue.Moment) {
 	s.addAlert(Alert{ // the ended one has made room
-		ID: a.ID + "/clear", Title: words.Title, Text: words.Text, Drill: a.Drill, Sound: a.Sound, Audience: a.Audience, Sites: a.Sites,
+		ID: a.AllClearID(), Title: words.Title, Text: words.Text, Drill: a.Drill, Sound: a.Sound, Audience: a.Audience, Sites: a.Sites,
 		From: now, Until: now.Add(allClearLasts), By: by, AllClear: true,
 	}, now)
 }

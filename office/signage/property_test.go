@@ -45,7 +45,10 @@ func (s *scene) anyCommand(t *rapid.T) office.Command {
 		return signage.SaveItem{Ref: ref, Post: anyPost(t, s.now), Phase: pick(t, signage.Published, signage.Published, signage.Submitted, signage.Draft)}
 	}
 	play := signage.Play{Edition: signage.Edition{Item: ref.Item}, Date: calendar.DateOf(s.now.Time(), warsaw), Tally: signage.Tally{Times: 1}}
+	units := pick(t, culture, townHall)
 	return pick[office.Command](t,
+		signage.SaveItem{Ref: ref, Post: anyPost(t, s.now), Phase: signage.Submitted, For: units}, signage.ApproveItem{Ref: ref, For: units},
+		signage.WithdrawItem{Ref: ref, For: units}, signage.EndAlert{Alert: alert, AllClear: signage.AllClear{Title: signage.Words{PL: "."}}},
 		signage.ApproveItem{Ref: ref}, signage.ReturnItem{Ref: ref, Note: "no"}, signage.WithdrawItem{Ref: ref}, signage.DeleteItem{Ref: ref},
 		signage.UndoItem{Ref: ref}, signage.EndConsent{Item: ref.Item},
 		signage.EndConsent{Item: ref.Item, Files: []signage.File{file(pick(t, "a", "d"))}},

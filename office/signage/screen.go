@@ -153,7 +153,7 @@ func (c ReportScreen) From() string { return string(c.Machine) }
 func (c ReportScreen) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
 	screen, known := s.Screen(c.Machine)
 	if !known || c.Anew {
-		screen.ID, screen.Settings.Layout = c.Machine, c.Layout
+		screen.ID, screen.Settings.Layout, screen.Settings.Distance = c.Machine, c.Layout, 0
 		if q.Plan.HasUnit(c.Unit) {
 			screen.Settings.Unit = c.Unit
 		}

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/apps/admin/flow/computers"
@@ -11,9 +12,12 @@ import (
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 	"okienko/internal/ui/signin"
+	"okienko/office"
+	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // authState is the window's sign-in state.
@@ -116,6 +120,14 @@ func (m Model) lockWindow() Model {
 
 // forbids returns why the signed-in person may not give a command, or nil.
 func (a authState) forbids(c interface{ Kind() string }) *queue.Refusal { return a.Forbids(nil, c) }
+
+// forbidsEditor returns forbids for an editor's computer.
+func (a authState) forbidsEditor(self machines.ID, sources []signage.Source) refusal.Check {
+	return func(c interface{ Kind() string }) *queue.Refusal {
+		s := office.State{Signage: signage.State{Sources: sources}}
+		return cmp.Or(s.ForbidsEditor(self, a.who, c), a.forbids(c))
+	}
+}
 
 // barredDoes handles input on the sign-in page.
 func (m Model) barredDoes(msg Msg) (Model, []Intent) {

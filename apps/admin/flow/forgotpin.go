@@ -67,7 +67,7 @@ const forgotIdle = 3 * time.Minute
 
 // keyLetsIn reports whether the recovery key can admit a computer or give a PIN.
 func (m Model) keyLetsIn() bool {
-	return m.office.level >= queue.WayBackLevel && m.office.recovery != ""
+	return m.office.level >= queue.WayBackLevel && m.office.recovery != "" && !m.cfg.OnlyEdits
 }
 
 func (f forgotState) turn(to forgotStep) forgotState {

@@ -65,6 +65,9 @@ func (m Model) shown() (p page.Page, first bool) {
 		return p, first
 	}
 	p.Top = append(m.offlineAlarm(), p.Top...)
+	if first {
+		p.Top = append(p.Top, m.awaitedNote()...)
+	}
 	if first && m.runsOffice() {
 		p.Top = append(m.screenAlarm(), p.Top...)
 	}

@@ -41,6 +41,7 @@ type Config struct {
 	Read      forecastcache.Read // nil: forecast.Read
 	Build     version.Build      // of this program
 	Handbook  bool               // one is installed
+	OnlyEdits bool               // this is an editor's computer
 
 	Presets func(signage.Area) []signage.Origin // public services that screens can take data from
 }
@@ -70,6 +71,7 @@ type Model struct {
 	content     content.Model
 	screens     screens.Model
 	greeted     plan.PersonID // whose the pages about screens are
+	reminds     bool          // of content that awaits that person
 	staff       staff.Model
 	audit       audit.Model
 	auth        authState
@@ -101,6 +103,9 @@ func New(cfg Config) Model {
 		staff:     staff.New(cfg.Zone), audit: audit.New(cfg.Zone), auth: authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
 	}
 	m.appointments, m.backups, m.help = appointments.New(), backups.New(), newHelpCalls()
+	if cfg.OnlyEdits {
+		m.tab = section.Content
+	}
 	m.statistics = statistics.New()
 	m, _ = m.updateTabs(nil) // tells them the language
 	return m

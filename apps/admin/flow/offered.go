@@ -17,7 +17,7 @@ func (m Model) mayAny(rights ...plan.Right) bool {
 
 // editsContent reports whether the person at the window writes or approves for the screens.
 func (m Model) editsContent() bool {
-	return m.hasScreens() && m.mayAny(plan.WriteContent, plan.PublishContent)
+	return m.cfg.OnlyEdits || m.hasScreens() && m.mayAny(plan.WriteContent, plan.PublishContent)
 }
 
 // tendsScreens reports whether the person at the window has a use for the tab about screens.
@@ -33,5 +33,8 @@ func (m Model) hasOnly(rights ...plan.Right) bool {
 // runsOffice is false for somebody who is here only for what the screens show, such as the head of a
 // culture centre. She is spared the tabs and alarms of the queues.
 func (m Model) runsOffice() bool {
+	if m.cfg.OnlyEdits {
+		return false
+	}
 	return !m.editsContent() && !m.tendsScreens() || !m.hasOnly(plan.WriteContent, plan.PublishContent, plan.RaiseAlerts)
 }

@@ -17,6 +17,7 @@ type register struct {
 	screens  []signage.Screen
 	pepper   people.Secret
 	recovery string // the recipient of the recovery key
+	sources  []signage.Source
 }
 
 // update applies an event to the frame itself.
@@ -47,7 +48,7 @@ func (m Model) news(n feed.News) Model {
 		return m
 	}
 	m.known, m.empty = true, s.Queue.Plan.Revision == 0
-	m.office = register{s.Queue.Plan, s.Machines.Level, s.Signage.Screens, s.People.Pepper, s.Machines.Recovery}
+	m.office = register{s.Queue.Plan, s.Machines.Level, s.Signage.Screens, s.People.Pepper, s.Machines.Recovery, s.Signage.Sources}
 	return m.selectInitialTab()
 }
 

@@ -107,6 +107,9 @@ func (g *guarded) confirmEvacuation() {
 	g.t.Helper()
 	g.press(alertID)
 	g.picks("ready", "evacuation")
+	if len(g.s.Signage.Screens) > 0 {
+		g.picks("buildings", "all")
+	}
 	g.does(nextID)
 }
 
@@ -116,9 +119,9 @@ func TestAnOfficeWithoutScreensCanBeEvacuated(t *testing.T) {
 	g.tell(feed.News{State: g.s, Now: g.now})
 	g.press(string(section.Now))
 	g.confirmEvacuation()
-	g.reads("The whole office, without screens")
+	g.reads("Only desks and kiosks")
 	g.does("raise")
-	g.reads("The office has no screens.", "Warn those who wait aloud.")
+	g.reads("There are no screens there.", "Warn those who wait aloud.")
 	p := &g.s.Queue.Plan
 	if len(g.s.Signage.StoppingAt(p, p.Sites[0].ID, g.now)) != 1 {
 		t.Errorf("the queue goes on: %+v", g.s.Signage.Alerts)
@@ -137,7 +140,7 @@ func TestAnAlertIsConfirmedProvedAndEnded(t *testing.T) {
 	}
 	g.does("raise")
 	a := g.s.Signage.Alerts[0]
-	if a.Title.PL != "Ewakuacja" || a.Text.UK == "" || a.Text.EN == "" || !a.Sound || !a.Audience.Everywhere || a.Until != g.now.Add(time.Hour) {
+	if a.Title.PL != "Ewakuacja" || a.Text.UK == "" || a.Text.EN == "" || !a.Sound || !a.Audience.Everywhere || !a.UntilEnded() {
 		t.Errorf("raised %+v", a)
 	}
 	g.wait(400 * time.Millisecond)
@@ -179,6 +182,7 @@ func TestADrillThatTurnsRealIsNotForgotten(t *testing.T) {
 	g := managingScreens(t)
 	g.press(alertID)
 	g.picks("ready", "evacuation")
+	g.picks("buildings", "all")
 	g.press("drill")
 	g.does(nextID)
 	g.does("raise")

@@ -48,7 +48,7 @@ func entryOf(id section.Entry) (entry, bool) {
 // only Computers has something to show.
 func (m Model) offers(id section.Entry) bool {
 	e, found := entryOf(id)
-	return found && !m.needsSignIn() && (id == section.People || !m.signedOut()) && e.offered(m) && (m.known || id == section.Computers)
+	return found && !m.needsSignIn() && (id == section.People || !m.signedOut()) && e.offered(m) && (m.known || m.cfg.OnlyEdits || id == section.Computers)
 }
 
 func (m Model) offeredEntries() []entry {

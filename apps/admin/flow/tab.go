@@ -39,6 +39,9 @@ func (m Model) window() section.Window {
 		Lang: m.look.Lang, Zone: m.cfg.Zone, Now: m.now, Current: m.contact.Current,
 		Forbids: m.auth.forbids, Self: m.cfg.Self, Client: m.client, Folder: m.cfg.Folder,
 	}
+	if m.cfg.OnlyEdits {
+		w.OnlyEdits, w.Forbids = true, m.auth.forbidsEditor(m.cfg.Self, m.office.sources)
+	}
 	if m.auth.Guarded() {
 		w.Who = m.auth.who
 	}
@@ -121,7 +124,7 @@ func (m Model) leaveUnofferedTab() Model {
 // set-up again if the plan was only slow to load.
 func (m Model) selectInitialTab() Model {
 	switch {
-	case m.acted || !m.known:
+	case m.acted || !m.known || m.cfg.OnlyEdits:
 	case m.setup.Changed(): // a restored draft
 		m.tab = section.Services
 	case !m.empty:

@@ -10,7 +10,7 @@ func contentTab() tab {
 	return tab{
 		entries: []section.Entry{section.Content}, update: Model.updateContent, page: Model.contentPage,
 		hits:  func(m Model) []section.Hit { return m.content.Hits(m.window()) },
-		badge: func(m Model, _ section.Entry) int { return m.content.Awaiting(m.window()) },
+		badge: func(m Model, _ section.Entry) int { n, _ := m.content.Awaiting(m.window()); return n },
 	}
 }
 

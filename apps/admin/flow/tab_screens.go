@@ -40,7 +40,7 @@ func (m Model) screensPage() (page.Page, bool) {
 // and asks for the PIN first. Without screens, an alert still reaches desks and kiosks.
 func (m Model) offersAlert() bool {
 	reaches := len(m.office.screens) > 0 || m.hasScreens() && len(m.office.plan.Desks) > 0
-	return reaches && (m.needsSignIn() || m.mayAny(plan.RaiseAlerts))
+	return reaches && !m.cfg.OnlyEdits && (m.needsSignIn() || m.mayAny(plan.RaiseAlerts))
 }
 
 // withAlerts adds the note about an alert in force.
@@ -63,7 +63,7 @@ func (m Model) greet() Model {
 		return m
 	}
 	wanted := m.screens.Choosing() && who != ""
-	m.greeted, m.screens = who, m.screens.Reset()
+	m.greeted, m.reminds, m.screens = who, who != "", m.screens.Reset()
 	if wanted {
 		m.screens = m.screens.OpenAlert()
 	}

@@ -86,6 +86,8 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.accountDoes(id)
 	case m.screens.Alerting():
 		return m.updateScreens(msg)
+	case id == awaitedID:
+		return m.showAwaited()
 	case id == draftID:
 		return m.open(section.Open{Entry: section.Services})
 	case id == aboutID:

@@ -93,12 +93,16 @@ func screensScenes() map[string]flow.Model {
 	calm, alerted := townWithScreens(), townWithScreens()
 	from := morning.Add(-12 * time.Second)
 	alerted.Signage.Alerts = []signage.Alert{{
-		ID: "a", Title: signage.Words{PL: "Ewakuacja", EN: "Evacuation", UK: "Евакуація"}, Audience: signage.Audience{Everywhere: true}, From: from, Until: from.Add(time.Hour),
-		Lit: []signage.Lit{{Screen: "s-1", At: from + 110}, {Screen: "s-3", At: from + 180}, {Screen: "s-2", At: from + 240}, {Screen: "s-4", At: from + 620}},
+		ID: "a", Title: signage.Words{PL: "Ewakuacja", EN: "Evacuation", UK: "Евакуація"}, Audience: signage.Audience{Everywhere: true}, From: from, Until: from.Add(signage.MaxAlertTime),
+		Level: signage.Red,
+		Lit:   []signage.Lit{{Screen: "s-1", At: from + 110}, {Screen: "s-3", At: from + 180}, {Screen: "s-2", At: from + 240}, {Screen: "s-4", At: from + 620}},
 	}}
 	row := func(list, id string) flow.Msg { return page.Picked{ID: list, Row: id} }
 	foyer, evacuation := row("screens", "s-2"), row("ready", "evacuation")
+	centre := row("buildings", "/gok")
+	calm.Machines.Level, alerted.Machines.Level = office.Level, office.Level
 	return map[string]flow.Model{
+		"alert-building":  amongScreens(calm, press("alert"), evacuation),
 		"screens":         amongScreens(calm),
 		"screens-alerted": amongScreens(alerted),
 		"screen":          amongScreens(calm, foyer, press("picture"), computers.Ordered{Machine: "s-2", Action: remote.Picture, Picture: kioskScreen()}),
@@ -106,10 +110,10 @@ func screensScenes() map[string]flow.Model {
 		"alert-own":       amongScreens(calm, press("alert"), row("ready", "own"), write("title_pl", "Gaz"), press("next")),
 		"screen-hours":    amongScreens(calm, foyer, press("screen_settings"), write("Friday", "do 20"), press("next")),
 		"alert-choose":    amongScreens(alerted, press("alert")),
-		"alert-words":     amongScreens(calm, press("alert"), evacuation, press("alert_words")),
-		"alert-prepare":   amongScreens(calm, press("alert"), evacuation),
-		"alert-audience":  amongScreens(calm, press("alert"), evacuation, row("audience", "all"), row("audience", "unit:gok")),
-		"alert-not-sent":  amongScreens(calm, press("alert"), evacuation, press("next"), feed.Contact{Since: morning}, press("raise")),
+		"alert-words":     amongScreens(calm, press("alert"), evacuation, centre, press("alert_words")),
+		"alert-prepare":   amongScreens(calm, press("alert"), evacuation, centre),
+		"alert-audience":  amongScreens(calm, press("alert"), evacuation, centre, row("audience", "unit:cs")),
+		"alert-not-sent":  amongScreens(calm, press("alert"), evacuation, centre, press("next"), feed.Contact{Since: morning}, press("raise")),
 		"alert-proof":     amongScreens(alerted, press("alert"), row("alerts", "a")),
 		"alerts":          amongScreens(alerted, press("alerts")),
 		"sources":         amongScreens(calm, press("sources")),
@@ -128,7 +132,7 @@ func TestPagesAboutScreens(t *testing.T) {
 func TestOnlyItsOwnKeyRaisesAnAlert(t *testing.T) {
 	m, w, raised := amongScreens(townWithScreens()), pagetest.Open(t, widgets.Day, 1366, 768), 0
 	w.Show(m.Page())
-	for _, key := range []string{"F1", "Enter", "Enter", "Enter", "Enter", "Space", "F7", "F7"} {
+	for _, key := range []string{"F1", "Enter", "Enter", "Enter", "Enter", "Enter", "Space", "F7", "F7"} {
 		w.Sent = nil
 		w.Press(key)
 		for _, msg := range w.Sent {

@@ -15,14 +15,15 @@ import (
 // have raised in the office itself or on a screen of its queue. Few clerks can see a screen from their desk.
 func (m Model) alertsIn(o *office.State) (alerts []signage.Alert) {
 	s, p := &o.Signage, &o.Queue.Plan
+	desk, _ := p.Desk(m.here().desk)
+	department, _ := p.Department(desk.Department)
 	ours := func(v signage.Screen) bool { return v.Settings.Unit == "" || v.Settings.Layout != signage.ContentAlone }
 	for _, a := range slices.Backward(s.Alerts) {
-		if a.Source == "" && !a.StopsCalls() && a.Ended == 0 && m.now < a.Until && slices.ContainsFunc(s.Reached(a.Audience), ours) {
+		here := !a.AllClear && slices.ContainsFunc(s.Reached(a.Audience), ours) || a.AllClear && s.Concerns(a, p, department.Site)
+		if a.Source == "" && !a.StopsCalls() && a.Ended == 0 && m.now < a.Until && here {
 			alerts = append(alerts, a)
 		}
 	}
-	desk, _ := p.Desk(m.here().desk)
-	department, _ := p.Department(desk.Department)
 	return append(s.StoppingAt(p, department.Site, m.now), alerts...)
 }
 
@@ -83,12 +84,14 @@ func isCall(c office.Command) bool {
 // alertNotices returns a notice for each of them that is still in force.
 func (m Model) alertNotices() (all []Notice) {
 	for _, a := range m.alerts {
-		if a.Until <= m.now {
+		if a.Until <= m.now || a.AllClear && (m.callsStopped() || len(all) > 0) {
 			continue
 		}
 		n := Notice{Weight: Warning, Glyph: "warning", Text: phrase.T("alert.at_desk", "Title", m.alertTitle(a))}
 		if a.StopsCalls() {
 			n.Weight, n.Also = Alarm, phrase.T("alert.at_desk_stopped")
+		} else if a.AllClear {
+			n = Notice{Glyph: "check", Text: phrase.T("allclear.at_desk")}
 		}
 		all = append(all, n)
 	}

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -43,7 +44,7 @@ func UpdateDisplay(d Display, msg Msg) (Display, []Intent) {
 	case Installed:
 		d.hasQueue = msg.HasQueue()
 		toQueue, toPlayer = msg.Placed, player.Placed{
-			Choice:   player.Choice{Unit: msg.Unit, Layout: msg.Content},
+			Choice:   player.Choice{Unit: msg.Unit, Layout: msg.Content, Distance: msg.Distance},
 			Diagonal: int(math.Round(msg.Diagonal * inch)), Queue: d.hasQueue, Silent: msg.Layout == OverDesk,
 		}
 	case Resized:
@@ -56,6 +57,7 @@ func UpdateDisplay(d Display, msg Msg) (Display, []Intent) {
 	var intents []Intent
 	d.Queue, intents = Update(d.Queue, toQueue)
 	d, intents = d.play(toPlayer, intents)
+	d.Queue.config.Distance = cmp.Or(float64(d.Player.Distance()), d.Queue.config.Distance)
 	zone, on := d.Player.Frame().BoardSize(), d.Queue.announcing()
 	needsRoom := on && !d.Queue.legibleIn(Resized{float32(zone.X), float32(zone.Y)})
 	if calling := (player.Calling{On: on, NeedsRoom: needsRoom, Awaited: d.Queue.awaited()}); calling != d.calling {

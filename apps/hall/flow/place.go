@@ -8,6 +8,7 @@ type Placed struct {
 	Layout   Layout
 	Desk     int
 	Diagonal float64
+	Distance int // millimetres; zero leaves the configured one
 }
 
 // placed resets the model with the new configuration. The next news fills the board.

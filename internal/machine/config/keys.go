@@ -131,7 +131,7 @@ func grantKeys(g *plan.Grant) []field {
 	return []field{
 		key("role", &g.Role, ref[plan.RoleID], idNode),
 		key("departments", &g.Departments, someRefs[plan.DepartmentID], texts),
-		key("units", &g.Units, someRefs[plan.UnitID], texts),
+		key("units", &g.Units, grantUnits, grantUnitTexts),
 	}
 }
 

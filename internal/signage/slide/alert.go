@@ -2,6 +2,7 @@ package slide
 
 import (
 	"image"
+	"image/color"
 	"math"
 	"strings"
 
@@ -47,7 +48,7 @@ func CheckAlert(a signage.Alert, l Look) phrase.Text {
 }
 
 func (p *page) alert(a signage.Alert, d detail) {
-	c := levelSignal(a.Level)
+	c := alertSignal(a)
 	if p.look.Screen.Settings.Contrast {
 		c = signal{black, contrast.accent}
 	}
@@ -59,7 +60,7 @@ func (p *page) alert(a signage.Alert, d detail) {
 		p.drillStrip()
 	}
 	p.indent()
-	sign, level := levelSign(a.Level).in(c.ink), bold(1, c.ink).text(strings.ToUpper(p.alertName(a)))
+	sign, level := alertSign(a).in(c.ink), bold(1, c.ink).text(strings.ToUpper(p.alertName(a)))
 	var parts []block
 	for _, v := range alertLanguages {
 		title, text := bold(1.5, c.ink).text(a.Title.Own(v)), light(0.9, c.ink).text(a.Text.Own(v))
@@ -80,9 +81,26 @@ func (p *page) alert(a signage.Alert, d detail) {
 	p.set(message, p.free, 0.06*min(p.whole.w, p.whole.h)/p.unit, optical)
 }
 
+func alertSignal(a signage.Alert) signal {
+	if a.AllClear {
+		return signal{color.RGBA{0x0b, 0x5d, 0x2e, 0xff}, white}
+	}
+	return levelSignal(a.Level)
+}
+
+func alertSign(a signage.Alert) pictogram {
+	if a.AllClear {
+		return checkSign
+	}
+	return levelSign(a.Level)
+}
+
 // alertEnd says until when, in the languages of the title: "Do / Until / До 11:30". Of a warning it
 // also names the issuer; a person's name the public need not know.
 func (p *page) alertEnd(a signage.Alert) string {
+	if !a.TellsEnd() {
+		return ""
+	}
 	var words []string
 	for _, v := range alertLanguages {
 		if a.Title.Own(v) != "" {
@@ -107,6 +125,9 @@ func (p *page) alertEnd(a signage.Alert) string {
 
 // alertTime says until when an alert holds, and of a warning that is raised ahead also from when.
 func (p *page) alertTime(a signage.Alert) string {
+	if !a.TellsEnd() {
+		return ""
+	}
 	if a.Begins > p.look.Now {
 		return p.say("slide.from_until", "From", p.moment(a.Begins), "Until", p.moment(a.Until))
 	}

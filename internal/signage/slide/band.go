@@ -32,7 +32,7 @@ func composeBand(alerts []signage.Alert, l Look) *page {
 	p := newBand(l)
 	shown := alerts[:p.roomFor(alerts)]
 	for i, a := range shown {
-		c, width := levelSignal(a.Level), p.whole.w/float64(len(shown))
+		c, width := alertSignal(a), p.whole.w/float64(len(shown))
 		cell := rect{float64(i) * width, 0, width, p.whole.h}
 		p.add(filled(cell, c.ground, 0))
 		if i > 0 {
@@ -78,5 +78,5 @@ func (p *page) bandRow(a signage.Alert, c signal) block {
 		}
 		return stack(0, upper.longest(joined(title, translated), title), lower.longest(joined(level, until), level))(width, s)
 	}
-	return beside(levelSign(a.Level).in(c.ink), steps(2.2), 0.6, middle, words)
+	return beside(alertSign(a).in(c.ink), steps(2.2), 0.6, middle, words)
 }

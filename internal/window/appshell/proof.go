@@ -1,8 +1,11 @@
 package appshell
 
 import (
+	"context"
 	"crypto/ed25519"
+	"time"
 
+	"okienko/cluster"
 	"okienko/internal/machine/secrets"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/signin"
@@ -25,6 +28,10 @@ func (p *Prover) Carry(i signin.Intent) bool {
 	case signin.Prove:
 		p.prove(i)
 	case signin.Make:
+		if p.Line.Client().OnlyEdits() {
+			go p.sendDigits(i.Tag, cluster.SetPINWith(i.Person, i.Digits))
+			break
+		}
 		c, err := p.Keeper.SetPIN(i.Person, i.Pepper, i.Digits)
 		p.send(i.Tag, c, err)
 	default:
@@ -34,6 +41,10 @@ func (p *Prover) Carry(i signin.Intent) bool {
 }
 
 func (p *Prover) prove(i signin.Prove) {
+	if p.Line.Client().OnlyEdits() {
+		go p.sendDigits(i.Tag, cluster.SignInWith(i.PIN.Person, i.Digits))
+		return
+	}
 	client := p.Line.Client().Name()
 	c, err := p.Keeper.SignIn(i.PIN, i.Pepper, i.Digits, p.Machine, client)
 	if i.Alone && err == nil {
@@ -50,4 +61,13 @@ func (p *Prover) send(tag string, c office.Command, err error) {
 		return
 	}
 	p.Line.Send(feed.Send{Tag: tag, Command: c}, func(a feed.Answered) { p.Tell(a) })
+}
+
+// sendDigits has a member check a PIN. It bypasses the outbox, which writes commands to the disk.
+func (p *Prover) sendDigits(tag string, c office.Command) {
+	const patience = 10 * time.Second
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	defer cancel()
+	answer, err := p.Line.Client().DoWithDeadline(ctx, c, func([]byte) error { return nil })
+	p.Tell(feed.Answered{Tag: tag, Answer: answer, Lost: err != nil})
 }

@@ -27,6 +27,9 @@ func fileAnswers(m *config.Machine) (a flow.Answers) {
 		if m.HasKey("hall", "layout") {
 			a.Layout = h.Layout
 		}
+		if m.HasKey("hall", "viewing_distance_mm") {
+			a.Distance = h.ViewingDistance
+		}
 		if m.HasKey("hall", "diagonal_inch") {
 			a.Inches = h.DiagonalInch
 		}

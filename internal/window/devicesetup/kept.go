@@ -22,6 +22,8 @@ type stored struct {
 	Desk    int     `json:"desk,omitempty"`
 	Unit    string  `json:"unit,omitempty"`
 	Inches  float64 `json:"diagonal_inch,omitempty"`
+
+	Distance int `json:"viewing_distance_mm,omitempty"`
 }
 
 // answerStore stores the answers of one kind of window across restarts and updates.
@@ -38,7 +40,7 @@ func (m answerStore) read() flow.Answers {
 	}
 	return flow.Answers{
 		Kiosk: plan.KioskID(s.Kiosk), Printer: s.Printer, Paper: s.Paper,
-		Hall: plan.HallID(s.Hall), Layout: s.Layout, Desk: s.Desk, Unit: plan.UnitID(s.Unit), Inches: s.Inches,
+		Hall: plan.HallID(s.Hall), Layout: s.Layout, Desk: s.Desk, Unit: plan.UnitID(s.Unit), Inches: s.Inches, Distance: s.Distance,
 	}
 }
 
@@ -46,7 +48,7 @@ func (m answerStore) write(a flow.Answers) error {
 	return m.kept.Change(func(s *stored) {
 		*s = stored{
 			Format: format, Kiosk: string(a.Kiosk), Printer: a.Printer, Paper: a.Paper,
-			Hall: string(a.Hall), Layout: a.Layout, Desk: a.Desk, Unit: string(a.Unit), Inches: a.Inches,
+			Hall: string(a.Hall), Layout: a.Layout, Desk: a.Desk, Unit: string(a.Unit), Inches: a.Inches, Distance: a.Distance,
 		}
 	})
 }

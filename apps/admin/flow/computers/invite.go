@@ -58,7 +58,7 @@ func (m Model) chose(c page.Chose) Model {
 	case c.ID == roleID && c.Option < len(m.roles()):
 		m.invite.role = m.roles()[c.Option]
 		m.invite.staysOn = staysOnByDefault[m.invite.role]
-	case c.ID == powerID && m.invite.role != machines.Web:
+	case c.ID == powerID && !m.invite.role.Confined():
 		m.invite.staysOn = c.Option == 0
 	case c.ID == standsID:
 		m.invite.inStaffRoom = c.Option == 1
@@ -69,11 +69,13 @@ func (m Model) chose(c page.Chose) Model {
 // roles returns the roles that the current page offers. An answer file admits no manager's computer,
 // which could invite others.
 func (m Model) roles() []machines.Role {
-	return slices.DeleteFunc(append(machines.Roles(), machines.Web), func(r machines.Role) bool { return r == machines.Admin && m.nav.At() == rollingOut })
+	return slices.DeleteFunc(append(machines.Roles(), machines.Web, machines.Editor), func(r machines.Role) bool {
+		return r == machines.Admin && m.nav.At() == rollingOut || r.FeatureLevel() > m.office.level
+	})
 }
 
 // roleAndPower returns the two questions about a new machine, and what the second answer means. The
-// web program never keeps the office's data, so it has only the first.
+// web program and an editor's computer never keep the office's data, so they have only the first.
 func (m Model) roleAndPower() []page.Block {
 	role := page.Block{Kind: page.Choice, ID: roleID, Text: phrase.T("admin.field_role"), Chosen: -1}
 	for i, r := range m.roles() {
@@ -84,6 +86,9 @@ func (m Model) roleAndPower() []page.Block {
 	}
 	if m.invite.role == machines.Web {
 		return []page.Block{role, {Kind: page.Body, Text: phrase.T("admin.invite_web")}}
+	}
+	if m.invite.role == machines.Editor {
+		return []page.Block{role, {Kind: page.Body, Text: phrase.T("editing.invite")}}
 	}
 	power := page.Block{
 		Kind: page.Choice, ID: powerID, Text: phrase.T("admin.field_power"),
@@ -174,9 +179,13 @@ func (m Model) showing() page.Page {
 		}
 		return p
 	}
+	program := i.role
+	if program == machines.Editor {
+		program = machines.Admin
+	}
 	left := []page.Block{
 		{Kind: page.Lead, Text: phrase.T("admin.code_lead")},
-		{Kind: page.Body, Text: phrase.T("admin.code_how", "Program", "okienko-"+string(i.role))},
+		{Kind: page.Body, Text: phrase.T("admin.code_how", "Program", "okienko-"+string(program))},
 		{Kind: page.Code, ID: "code", Value: i.code.Code},
 		{Kind: page.Quiet, Text: m.remaining()},
 		{Kind: page.Body, Text: phrase.T("admin.code_then")},

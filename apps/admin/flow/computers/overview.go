@@ -114,6 +114,7 @@ func numbered(text string) page.Cell {
 // glyphs are the icons of the machine roles.
 var glyphs = map[machines.Role]string{
 	machines.Kiosk: "ticket", machines.Desk: "people", machines.Hall: "screen", machines.Admin: "document", machines.Web: "globe",
+	machines.Editor: "message",
 }
 
 // screenless reports whether a machine is a member without a screen. That joins as a desk, and differs

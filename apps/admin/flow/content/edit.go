@@ -86,7 +86,7 @@ func (s *sheet) editButtons() {
 	if s.win.Forbids(s.saving(signage.Published)) == nil {
 		s.Main(s.button("publish", func() { s.save(signage.Published) }), doKey)
 	} else {
-		s.Main(s.button("submit", func() { s.save(signage.Submitted) }), doKey)
+		s.Main(s.button(nameOf(s.saving(signage.Submitted), "submit"), func() { s.save(signage.Submitted) }), doKey)
 	}
 }
 

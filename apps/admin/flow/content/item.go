@@ -29,6 +29,7 @@ func (s *sheet) details(c card) []screen.Item {
 	if c.Phase == signage.Returned {
 		s.Caution(phrase.T("editor.returned_with", "Note", c.Note))
 	}
+	s.approvalNote(c.Item)
 	s.previewColumn(c.Item)
 	s.facts(c.Item)
 	if c.unsaved {
@@ -68,8 +69,8 @@ func (s *sheet) facts(item signage.Item) {
 	fact(p.Content.Link != "", "editor.fact.link", phrase.Words(p.Content.Link))
 	fact(p.Consent.Until != 0, "editor.fact.consent", s.consentText(p.Consent))
 	fact(item.Changed != 0, "editor.fact.changed", phrase.Words(s.changeText(item)))
-	if item.Live != nil && item.Draft != nil {
-		s.differences(item.Live, item.Draft)
+	if old := s.replaced(item); old != nil {
+		s.differences(old, item.Draft)
 	}
 }
 
@@ -91,6 +92,7 @@ func (s *sheet) command(id string, item signage.Item, c signage.Command) []scree
 	if s.win.Forbids(c) != nil {
 		return nil
 	}
+	id = nameOf(c, id)
 	return []screen.Item{s.button(id, func() { s.send(c, item.Ref(), s.doneText(id, item.Post())) })}
 }
 
@@ -125,12 +127,11 @@ func (s *sheet) withdrawal(item signage.Item) []screen.Item {
 	if item.Live == nil || s.ended(item.Live) {
 		return nil
 	}
-	return s.command("withdraw", item, signage.WithdrawItem{Ref: item.Ref()})
+	return s.command("withdraw", item, s.withdrawing(item))
 }
 
 // itemButtons offers the usual next steps, the likeliest last.
 func (s *sheet) itemButtons(item signage.Item) {
-	ref := item.Ref()
 	if item.Phase != signage.Submitted {
 		s.Page.Buttons = s.withdrawal(item)
 	}
@@ -139,13 +140,11 @@ func (s *sheet) itemButtons(item signage.Item) {
 	}
 	var approve []screen.Item
 	switch {
-	case item.Phase == signage.Submitted && s.win.Forbids(signage.ReturnItem{Ref: ref}) == nil:
+	case item.Phase == signage.Submitted && s.win.Forbids(s.sendingBack(item)) == nil:
 		s.Foot(s.button("return", func() { s.open(returning) }), "")
-		if approve = s.command("approve", item, signage.ApproveItem{Ref: ref}); approve == nil {
-			s.Caution(phrase.T("editor.beyond_unit"))
-		}
+		approve = s.command("approve", item, s.approving(item))
 	case item.Phase == signage.Withdrawn && item.Draft.Missing() == "" && !s.ended(item.Draft):
-		approve = s.command("hang_again", item, signage.ApproveItem{Ref: ref})
+		approve = s.command("hang_again", item, s.approving(item))
 	}
 	for _, it := range approve {
 		s.Main(it, doKey)
@@ -190,7 +189,7 @@ func (s *sheet) returnPage() {
 	s.previewColumn(item)
 	s.Foot(s.Back(s.back), page.BackKey)
 	s.Main(s.button("return", func() {
-		c := signage.ReturnItem{Ref: item.Ref()}
+		c := s.sendingBack(item)
 		switch fault := setText(&c.Note, tidyLines(s.note), signage.MaxText); {
 		case !fault.Empty():
 			s.nav.Warn(fault)

@@ -111,7 +111,7 @@ func (m *Model) cards() (all []card) {
 		return own[u]
 	}
 	for _, i := range m.signage.Items {
-		if m.unit == plan.AllUnits || m.unit == i.Unit || m.unit == plan.AnyUnit && tends(i.Unit) || i.ID == m.chosen {
+		if m.unit == plan.AllUnits || m.unit == i.Unit || m.unit == plan.AnyUnit && (tends(i.Unit) || m.reachesUser(i)) || i.ID == m.chosen {
 			all = append(all, card{Item: i, on: m.shelvesOf(i)})
 		}
 	}

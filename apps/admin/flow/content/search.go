@@ -54,13 +54,3 @@ func (m *Model) turnTo(hit string) {
 		m.openCalendar()
 	}
 }
-
-// Awaiting returns how many items wait for the approval of the person at the window.
-func (m Model) Awaiting(w section.Window) (n int) {
-	for _, i := range m.signage.Items {
-		if i.Phase == signage.Submitted && w.Forbids(signage.ApproveItem{Ref: i.Ref()}) == nil {
-			n++
-		}
-	}
-	return n
-}

@@ -77,7 +77,7 @@ func (m *Model) saving(phase signage.Phase) signage.SaveItem {
 	} else {
 		c.Revision = 0 // also if it was deleted long ago
 	}
-	return c
+	return m.submitting(c)
 }
 
 // save sends the work to the office, or shows what must be mended first.
@@ -106,8 +106,8 @@ func (m *Model) save(phase signage.Phase) {
 		m.pointAt(wrong)
 	default:
 		c := m.saving(phase)
-		done := m.doneText(string(phase), p)
-		if item, _ := m.signage.Item(c.Item); phase != signage.Published && item.Live != nil && !m.ended(item.Live) {
+		done := m.doneText(nameOf(c, string(phase)), p)
+		if item, _ := m.signage.Item(c.Item); phase != signage.Published && c.For == nil && item.Live != nil && !m.ended(item.Live) {
 			done = m.sentences(done, phrase.T("editor.earlier_stays"))
 		}
 		m.send(c, c.Ref, done)

@@ -33,7 +33,9 @@ func (s *sheet) homePage() {
 		place
 		key string
 	}{{sources, key}, {plays, secondKey}, {pastAlerts, thirdKey}} {
-		s.Head(s.Button(string(to.place), title(to.place), func() { s.open(to.place) }), to.key)
+		if s.offers(to.place) {
+			s.Head(s.Button(string(to.place), title(to.place), func() { s.open(to.place) }), to.key)
+		}
 	}
 	empty := phrase.T("screens.add_who")
 	if s.win.Forbids(machines.InviteMachine{}) == nil {
@@ -64,6 +66,9 @@ func (s *sheet) homePage() {
 		s.Escape(s.back)
 	}
 }
+
+// offers reports whether this computer has a page. An editor's gets no plays, and has no say in alerts.
+func (m *Model) offers(p place) bool { return !m.win.OnlyEdits || p != plays && p != pastAlerts }
 
 // filterAbove is the number of rows that need no filter.
 const filterAbove = 12
@@ -130,7 +135,12 @@ func showing(s remote.Status) phrase.Text {
 func (s *sheet) screenDetails(v signage.Screen) []screen.Item {
 	d, why := s.display(v.ID), s.forbidden(signage.SetScreen{Screen: v.ID, Settings: v.Settings})
 	s.Lead(phrase.Words(d.Name))
-	orders := builder.Each([]remote.Action{remote.Identify, remote.Picture, remote.Restart}, func(a remote.Action) screen.Item {
+	actions := []remote.Action{remote.Identify, remote.Picture, remote.Restart}
+	looks := !why.Empty() && s.win.Forbids(signage.OrderRound{Screen: v.ID}) == nil // a publisher, who is no technician
+	if looks {
+		actions, why = []remote.Action{remote.Picture}, phrase.Text{}
+	}
+	orders := builder.Each(actions, func(a remote.Action) screen.Item {
 		b := s.allowed(why, string(a), "screens.order."+string(a), func() { s.order(s.outside.Computers.OrderFor(v.ID, a)) })
 		b.Off = b.Off || !slices.Contains(d.Takes, a)
 		return b
@@ -144,6 +154,9 @@ func (s *sheet) screenDetails(v signage.Screen) []screen.Item {
 		s.Quiet(taken)
 	}
 	s.screenFacts(v, d)
+	if looks {
+		return orders
+	}
 	s.Quiet(why)
 	_, key := s.firstKeys()
 	s.Foot(s.allowed(why, string(setting), "screens.do_settings", func() {

@@ -2,10 +2,10 @@ package screens
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"okienko/apps/admin/flow/screenform"
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/signage"
@@ -52,11 +52,11 @@ func (s *sheet) hoursForm() {
 	s.Lead(phrase.T("screens.field_hours"))
 	for _, d := range week {
 		b := s.field(f, d.String(), "")
-		b.Text, b.Empty, b.Half = phrase.Words(i18n.Weekday(s.win.Lang, d)), phrase.T("screens.hours_none"), true
+		b.Text, b.Empty, b.Half = phrase.T("setup.field."+strings.ToLower(d.String()[:3])), phrase.T("screens.hours_none"), true
 	}
 	s.Quiet(phrase.T("screens.hours_how"))
 	s.Actions("hours",
-		s.Button("like_monday", phrase.T("screens.do_like_monday"), func() {
+		s.Button("like_monday", phrase.T("setup.do_week"), func() {
 			for _, d := range week[1:5] {
 				f.write(d.String(), f.typed[time.Monday.String()])
 			}

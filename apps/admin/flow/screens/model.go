@@ -5,6 +5,7 @@ package screens
 
 import (
 	"reflect"
+	"slices"
 	"strconv"
 
 	"okienko/apps/admin/flow/builder"
@@ -16,6 +17,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/nav"
 	"okienko/internal/ui/page"
+	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -38,6 +40,8 @@ type Model struct {
 	outside Outside
 	plan    *plan.Plan
 	state   signage.State // its lists are replaced, and never changed
+	setups  []machines.Setup
+	level   int
 
 	nav       nav.State[place, job]
 	emergency nav.State[place, job] // apart, so that an alert waits for no other command
@@ -84,7 +88,7 @@ func (m Model) Home() bool { return m.nav.AtHome() }
 func (m Model) Reset() Model {
 	m.nav.Reset()
 	m.emergency.Reset()
-	return Model{nav: m.nav, emergency: m.emergency, plan: m.plan, state: m.state, ids: m.ids, preview: preview{drawing: m.preview.drawing}}
+	return Model{nav: m.nav, emergency: m.emergency, plan: m.plan, state: m.state, setups: m.setups, level: m.level, ids: m.ids, preview: preview{drawing: m.preview.drawing}}
 }
 
 // shown returns the pages that the user sees.
@@ -163,6 +167,7 @@ func (m *Model) news(n feed.News) {
 	}
 	p, before := n.State.Queue.Plan, m.state.Plays
 	m.plan, m.state = &p, n.State.Signage
+	m.setups, m.level = slices.Clone(n.State.Machines.Setups), n.State.Machines.Level
 	if after := m.state.Plays; m.nav.At() == plays && (len(before) != len(after) || len(after) > 0 && &before[0] != &after[0]) {
 		m.recount()
 	}

@@ -44,7 +44,7 @@ func (p preview) drawn(d Drawn) preview {
 func (m *Model) drafted() signage.Alert {
 	c, from := m.command(), queue.At(m.win.Now.Time().Truncate(time.Minute))
 	return signage.Alert{
-		Title: c.Title, Text: c.Text, Level: c.Level, Drill: c.Drill, Sound: c.Sound, Audience: c.Audience,
+		Title: c.Title, Text: c.Text, Level: c.Level, Drill: c.Drill, Sound: c.Sound, Audience: c.Audience, Sites: c.Sites,
 		From: from, Until: from.Add(time.Duration(c.Minutes) * time.Minute),
 	}
 }

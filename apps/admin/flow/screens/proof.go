@@ -11,6 +11,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -20,7 +21,7 @@ func (m *Model) inForce() (own []signage.Alert) {
 	var warnings []signage.Alert
 	for _, a := range slices.Backward(m.state.Alerts) {
 		switch {
-		case m.isOver(a) || m.isAhead(a):
+		case m.isOver(a) || m.isAhead(a) || a.AllClear:
 		case a.Source != "":
 			warnings = append(warnings, a)
 		default:
@@ -41,6 +42,8 @@ func (m Model) Banner(w section.Window) []page.Block {
 	weight, key := page.Alarm, "alert.banner"
 	if a.Source != "" {
 		weight, key = page.Warning, "alert.banner_warning"
+	} else if a.UntilEnded() {
+		key = "alert.banner_open"
 	}
 	said := []phrase.Text{phrase.T(key, "Title", m.titleOf(a).Words, "Time", m.when(a.Until)), m.litText(a)}
 	if len(open) > 1 {
@@ -58,7 +61,7 @@ func (m *Model) titleOf(a signage.Alert) phrase.Text {
 }
 
 func (m *Model) litText(a signage.Alert) phrase.Text {
-	if len(a.Lit) == 0 && m.withoutScreens(a.Audience) {
+	if len(a.Lit) == 0 && m.withoutScreens(a) {
 		return phrase.T("noscreens.none")
 	}
 	return phrase.T("alert.lit", "Some", strconv.Itoa(len(a.Lit)), "All", strconv.Itoa(len(a.Lit)+len(m.state.Unlit(a))))
@@ -80,6 +83,8 @@ func (m *Model) alertState(a signage.Alert) phrase.Text {
 		return phrase.T("alert.state_over", "Time", m.when(a.Until))
 	case m.isAhead(a):
 		return phrase.T("alert.state_ahead", "Time", m.when(a.From))
+	case a.UntilEnded():
+		return phrase.T("alert.state_open")
 	}
 	return phrase.T("alert.state_in_force", "Time", m.when(a.Until))
 }
@@ -98,7 +103,7 @@ func (s *sheet) alertTable(all []signage.Alert, pick func(signage.AlertID)) *pag
 
 // alertsPage cannot end an alert: the key for that also opens this page, and may still be held.
 func (s *sheet) alertsPage() {
-	all := slices.Clone(s.state.Alerts)
+	all := slices.DeleteFunc(slices.Clone(s.state.Alerts), func(a signage.Alert) bool { return a.AllClear })
 	slices.Reverse(all)
 	s.Page.Under, s.Page.Help = phrase.T("alert.past_how"), "alerts"
 	table := s.alertTable(all, builder.Into(&s.alert))
@@ -134,14 +139,27 @@ func (s *sheet) proofPage() {
 		s.Page.Top = s.Banner(s.win) // another may still fill the screens
 		return
 	}
-	end := signage.EndAlert{Alert: a.ID}
+	end, question := signage.EndAlert{Alert: a.ID}, "alert.line_end_sure"
 	s.Quiet(s.forbidden(end))
-	s.Main(s.allowed(s.forbidden(end), "end", "alert.do_end", func() {
-		if s.sure("end", phrase.T("alert.line_end_sure")) {
+	if a.StopsCalls() && s.level >= signage.ContentLevel {
+		s.Foot(s.endButton("end_quietly", "allclear.do_without", question, end), "")
+		end.AllClear, question = signage.AllClear{Title: translated("allclear.title"), Text: translated("allclear.text")}, "allclear.sure"
+	}
+	s.Main(s.endButton("end", "alert.do_end", question, end), thirdKey)
+}
+
+func (s *sheet) endButton(id, label, question string, end signage.EndAlert) screen.Item {
+	return s.allowed(s.forbidden(end), id, label, func() {
+		if s.sure(id, phrase.T(question)) {
 			s.restartEmergency(proving)
 			s.request(s.emergency.Send(job{done: phrase.T("alert.line_ended")}, end)...)
 		}
-	}), thirdKey)
+	})
+}
+
+func translated(key string) signage.Words {
+	t := phrase.T(key)
+	return signage.Words{PL: i18n.Say("pl", t), EN: i18n.Say("en", t), UK: i18n.Say("uk", t)}
 }
 
 // proof lists the screens that have not shown an alert, and then the others, the slowest first.
@@ -152,7 +170,7 @@ func (s *sheet) proof(a signage.Alert) {
 	case s.isAhead(a):
 		s.Lead(s.alertState(a))
 		return
-	case len(a.Lit) == 0 && s.withoutScreens(a.Audience):
+	case len(a.Lit) == 0 && s.withoutScreens(a):
 		if s.Lead(s.litText(a)); !s.isOver(a) {
 			s.Caution(phrase.T("noscreens.warn"))
 		}
@@ -181,8 +199,14 @@ func (s *sheet) alertFacts(a signage.Alert) {
 	if person, known := s.plan.Person(plan.PersonID(by)); known && a.Source == "" {
 		by = person.Name
 	}
+	if a.Source == "" {
+		s.Fact("alert.field_where", s.placesOf(a))
+	}
 	s.Fact("alert.fact_from", phrase.Words(s.when(a.From)))
 	s.Fact("alert.fact_by", phrase.Words(by))
+	if allClear, given := s.state.Alert(a.AllClearID()); given {
+		s.Fact("allclear.fact", s.litText(allClear))
+	}
 	if n := len(a.Lit); n > 0 && len(s.state.Unlit(a)) == 0 {
 		s.Fact("alert.fact_last", s.after(a.Lit[n-1].At.Since(a.From)))
 	}

@@ -2,7 +2,9 @@ package screens
 
 import (
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"okienko/apps/admin/flow/builder"
@@ -22,21 +24,29 @@ type readyAlert struct {
 	sound       bool
 }
 
-const ownWords = "own"
+const evacuation, ownWords = "evacuation", "own"
 
 var readyAlerts = []readyAlert{
-	{"evacuation", "door", signage.Red, 60, true},
-	{"shelter", "building", signage.Red, 60, true},
+	{evacuation, "door", signage.Red, untilEnded, true},
+	{"shelter", "building", signage.Red, untilEnded, true},
 	{"storm", "warning", signage.Orange, 60, true},
 	{"outage", "info", signage.Yellow, 60, false},
 	{"closed", "calendar", signage.Advice, restOfDay, false},
 	{ownWords, "message", signage.Orange, 60, false},
 }
 
-// durations are the minutes on offer.
-var durations = []int{5, 15, 60, 4 * 60, restOfDay}
+// durations returns the minutes on offer.
+func durations(l signage.Level) []int {
+	if l == signage.Red {
+		return []int{5, 15, 60, untilEnded}
+	}
+	return []int{5, 15, 60, 4 * 60, restOfDay}
+}
 
-const restOfDay = -1
+const (
+	restOfDay  = -1
+	untilEnded = int(signage.MaxAlertTime / time.Minute)
+)
 
 // alertDraft is an alert before it is raised.
 type alertDraft struct {
@@ -97,6 +107,10 @@ func (m *Model) beginAlert(r readyAlert) {
 	for _, f := range wordFields() {
 		m.draft.write(f.id(), i18n.Say(string(f.variant), phrase.T("alert.ready."+r.name+"."+f.part)))
 	}
+	if r.name == evacuation && len(m.ownBuildings()) > 1 {
+		m.emergency.Open(locating)
+		return
+	}
 	m.emergency.Open(preparing)
 }
 
@@ -128,7 +142,7 @@ func wordFields() (all []wordField) {
 // wordsPage shows all languages at once, so that no stale translation goes unseen.
 func (s *sheet) wordsPage() {
 	for _, f := range wordFields() {
-		s.field(&s.draft.form, f.id(), "alert.field."+f.id()).Long = f.id() == "text_pl"
+		s.field(&s.draft.form, f.id(), "alert.field."+f.id()).Long = f.part == "text"
 	}
 	s.Quiet(phrase.T("alert.words_how"))
 	s.previewColumn()
@@ -172,6 +186,8 @@ func (m *Model) command() signage.RaiseAlert {
 
 func durationName(minutes int) phrase.Text {
 	switch {
+	case minutes == untilEnded:
+		return phrase.T("alert.until_ended")
 	case minutes == restOfDay:
 		return phrase.T("alert.rest_of_day")
 	case minutes%60 == 0:
@@ -181,14 +197,15 @@ func durationName(minutes int) phrase.Text {
 }
 
 // audienceText says which screens an audience is.
-func (m *Model) audienceText(a signage.Audience) string {
-	if m.withoutScreens(a) {
+func (m *Model) audienceText(alert signage.Alert) string {
+	a := alert.Audience
+	if m.withoutScreens(alert) {
 		return m.say(phrase.T("noscreens.where"))
 	}
 	reached := m.state.Reached(a)
 	count := m.say(phrase.Plural("audience.screens", len(reached)))
 	if len(reached) == len(m.state.Screens) {
-		return m.say(phrase.T("audience.everywhere")) + " (" + count + ")"
+		return m.say(phrase.T("audience.everywhere")) + " (" + strconv.Itoa(len(reached)) + ")"
 	}
 	names := builder.Each(reached, func(s signage.Screen) string { return m.display(s.ID).Name })
 	if len(a.Screens)+len(a.Tags) == 0 {
@@ -197,14 +214,16 @@ func (m *Model) audienceText(a signage.Audience) string {
 	return strings.TrimSuffix(count+": "+strings.Join(names, ", "), ": ")
 }
 
-// withoutScreens reports whether an audience is the whole of an office that has only desks and kiosks.
-func (m *Model) withoutScreens(a signage.Audience) bool {
-	return len(m.state.Screens) == 0 && a.Everywhere && len(a.Tags) == 0
+// withoutScreens reports whether an alert is for an office or a building that has only desks and kiosks.
+func (m *Model) withoutScreens(a signage.Alert) bool {
+	to := a.Audience
+	whole := len(a.Sites) > 0 || to.Everywhere || a.StopsCalls() && slices.Contains(to.Units, "")
+	return whole && len(to.Tags)+len(m.state.Reached(to)) == 0
 }
 
 // obstacle returns why the draft cannot be raised, or nothing.
 func (m *Model) obstacle() phrase.Text {
-	if a := m.draft.Audience; len(m.state.Reached(a)) == 0 && !m.withoutScreens(a) {
+	if a := m.draft.Audience; len(m.state.Reached(a)) == 0 && !m.withoutScreens(m.drafted()) {
 		return phrase.T("alert.no_screens")
 	}
 	return m.forbidden(m.command())
@@ -219,16 +238,17 @@ func (s *sheet) preparePage() {
 		},
 	}
 	s.Page.Focus, s.Page.Bar = nextID, phrase.T("alert.not_sent_yet")
+	s.Page.Under = s.placesOf(s.drafted())
 	s.Lead(s.titleOf(s.drafted()))
-	where := s.Select("audience", "alert.field_where", chooser.Options(&d.Audience, func() {}))
-	where.Ticks, where.Value = true, s.audienceText(d.Audience)
-	s.Choice("duration", "alert.field_duration", builder.Among(d.Minutes, builder.Into(&d.Minutes), durationName, durations...))
+	where := s.Select("audience", "alert.field_where", chooser.Options(&d.Audience, func() { d.Sites = nil }))
+	where.Ticks, where.Value = true, s.audienceText(s.drafted())
+	s.Choice("duration", "alert.field_duration", builder.Among(d.Minutes, builder.Into(&d.Minutes), durationName, durations(d.Level)...))
 	s.Check("sound", "alert.with_sound", d.Sound, builder.Into(&d.Sound))
 	s.Check("drill", "alert.do_drill", d.Drill, builder.Into(&d.Drill))
 	if d.own {
 		s.Check("grave", "alert.do_grave", d.Level == signage.Red, func(grave bool) {
-			if d.Level = signage.Orange; grave {
-				d.Level = signage.Red
+			if d.Level, d.Minutes = signage.Orange, 60; grave {
+				d.Level, d.Minutes = signage.Red, untilEnded
 			}
 		})
 	}
@@ -252,8 +272,13 @@ func (s *sheet) confirmPage() {
 	}
 	s.Lead(phrase.T(lead))
 	s.Fact("alert.fact_what", s.titleOf(a))
-	s.Fact("alert.field_where", phrase.Words(s.audienceText(a.Audience)))
-	s.Fact("alert.fact_until", phrase.Words(s.when(a.Until)))
+	s.Fact("alert.field_where", s.placesOf(a))
+	s.Fact("alert.head_lit", phrase.Words(s.audienceText(a)))
+	if a.UntilEnded() {
+		s.Fact("alert.field_duration", durationName(untilEnded))
+	} else {
+		s.Fact("alert.fact_until", phrase.Words(s.when(a.Until)))
+	}
 	s.Fact("alert.fact_sound", soundText(a))
 	s.Fact("alert.fact_calls", callsText(a))
 	s.Caution(why)

@@ -18,7 +18,9 @@ func (m Model) Hits(w section.Window) (all []section.Hit) {
 		all = append(all, section.Hit{Open: section.Open{Entry: section.Screens, Item: string(p) + ":" + id}, Name: name, Also: also})
 	}
 	for _, p := range []place{sources, plays, pastAlerts} {
-		add(p, "", title(p), "")
+		if m.offers(p) {
+			add(p, "", title(p), "")
+		}
 	}
 	if len(m.unitsForSources()) > 0 {
 		add(adding, "", title(adding), "")

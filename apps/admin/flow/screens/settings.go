@@ -12,6 +12,7 @@ import (
 	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/distance"
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/signage"
@@ -75,6 +76,11 @@ func (s *sheet) settingsPage() {
 	s.Check("still", "screens.do_still", f.Still, builder.Into(&f.Still))
 	s.Right()
 	s.hoursForm()
+	if v, _ := s.state.Screen(s.screen); s.level >= signage.ContentLevel {
+		s.Add(distance.Question(cmp.Or(f.Distance, v.Panel.Distance)))
+		builder.On(s.Builder, distance.ID, func(c page.Chose) { f.Distance = signage.Distances()[c.Option] })
+		s.buildingChoice(v)
+	}
 	s.Foot(s.Back(s.leaveForm), page.BackKey)
 	if len(s.sameForUnit(f.Settings)) > 0 {
 		s.Foot(s.allowed(why, sameID, "screens.do_same", func() { s.saveSettings(true) }), secondKey)
@@ -124,11 +130,11 @@ func (m *Model) saveSettings(wholeUnit bool) {
 }
 
 // sameForUnit returns the commands that give settings to the other screens of their unit.
-// They keep their layout and tags, which describe where each hangs.
+// They keep their layout, tags, distance and building, which describe where each hangs.
 func (m *Model) sameForUnit(same signage.Settings) (commands []office.Command) {
 	for _, s := range m.state.Screens {
 		if s.ID != m.screen && s.Settings.Unit == same.Unit {
-			same.Layout, same.Tags = s.Settings.Layout, s.Settings.Tags
+			same.Layout, same.Tags, same.Distance, same.Site = s.Settings.Layout, s.Settings.Tags, s.Settings.Distance, s.Settings.Site
 			commands = append(commands, signage.SetScreen{Screen: s.ID, Settings: same})
 		}
 	}

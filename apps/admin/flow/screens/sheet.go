@@ -28,6 +28,7 @@ const (
 // The pages for an emergency.
 const (
 	choosing   place = "alert_choose"
+	locating   place = "alert_building"
 	wording    place = "alert_words"
 	preparing  place = "alert_prepare"
 	confirming place = "alert_confirm"
@@ -59,7 +60,7 @@ func (m *Model) sheet() *sheet {
 	s.Builder = builder.New(&s.Page)
 	map[place]func(){
 		home: s.homePage, setting: s.settingsPage, pastAlerts: s.alertsPage, sources: s.sourcesPage, adding: s.addPage, editing: s.originPage,
-		plays: s.playsPage, choosing: s.choosePage, wording: s.wordsPage, preparing: s.preparePage, confirming: s.confirmPage, proving: s.proofPage,
+		plays: s.playsPage, choosing: s.choosePage, locating: s.buildingPage, wording: s.wordsPage, preparing: s.preparePage, confirming: s.confirmPage, proving: s.proofPage,
 	}[at]()
 	if _, has := s.Page.Item(builder.BackID); !has && at != home {
 		s.Escape(s.back)

@@ -17,6 +17,9 @@ import (
 // forbidden returns why the person may not give a command, or nothing.
 func (m *Model) forbidden(c office.Command) phrase.Text {
 	if r := m.win.Forbids(c); r != nil {
+		if m.win.OnlyEdits && r.Code == office.NotAllowed {
+			return phrase.T("editing.not_here")
+		}
 		return refusal.Text(r)
 	}
 	return phrase.Text{}

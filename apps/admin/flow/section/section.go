@@ -30,6 +30,8 @@ type Window struct {
 	Self    machines.ID
 	Client  string // its name in the log
 	Folder  string // where files go unless the user chooses
+
+	OnlyEdits bool // it is on an editor's computer
 }
 
 // Entry is a line of the sidebar. A section may have several.

@@ -57,7 +57,9 @@ func colourOptions(*plan.Plan) (all []option) {
 	return all
 }
 
-func unitOptions(p *plan.Plan) (all []option) {
+// unitOptions begins with the office itself.
+func unitOptions(p *plan.Plan) []option {
+	all := []option{{name: p.Name}}
 	for _, u := range p.Units {
 		all = append(all, option{id: string(u.ID), name: u.Name})
 	}

@@ -61,7 +61,7 @@ func (m Model) speak() (Model, []Intent) {
 	if m.voice = (voice{alert: a.ID}); a.ID == "" {
 		return m, []Intent{Hush{}}
 	}
-	return m, []Intent{Speak{m.sentences(a)}}
+	return m, []Intent{Speak{Sentences: m.sentences(a), Calm: a.AllClear}}
 }
 
 // sentenceEnd does not match after an abbreviation that a small letter or a number follows.

@@ -19,8 +19,9 @@ type Placed struct {
 
 // Choice is the part of a screen's settings that its installer gives.
 type Choice struct {
-	Unit   plan.UnitID    `json:"unit,omitempty"`
-	Layout signage.Layout `json:"layout,omitempty"`
+	Distance int            `json:"distance,omitempty"` // millimetres
+	Unit     plan.UnitID    `json:"unit,omitempty"`
+	Layout   signage.Layout `json:"layout,omitempty"`
 }
 
 // Resized reports the canvas's size, in pixels.
@@ -68,7 +69,10 @@ type Want struct{ Files []signage.File }
 type Power struct{ On bool }
 
 // Speak asks for the sound of an alert, in place of any earlier one. Send Spoken after it.
-type Speak struct{ Sentences []Sentence }
+type Speak struct {
+	Sentences []Sentence
+	Calm      bool // an all-clear begins with the chime, and not the alarm
+}
 
 // Sentence is a part of an alert, written for the ear. Calls are spoken between sentences.
 type Sentence struct{ Lang, Text string }

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"cmp"
 	"time"
 
 	"okienko/internal/status/feed"
@@ -28,7 +29,13 @@ func (m Model) screen() signage.Screen {
 }
 
 func (m Model) panel() signage.Panel {
-	return signage.Panel{Width: m.size.Width, Height: m.size.Height, Diagonal: m.place.Diagonal, Distance: m.config.Distance}
+	return signage.Panel{Width: m.size.Width, Height: m.size.Height, Diagonal: m.place.Diagonal, Distance: m.Distance()}
+}
+
+// Distance returns how far away the screen is read, in millimetres: as set in the office, or else here.
+func (m Model) Distance() int {
+	listed, _ := m.stock.Signage.Screen(m.config.Machine)
+	return cmp.Or(listed.Settings.Distance, m.place.Distance, m.config.Distance)
 }
 
 const (
@@ -43,7 +50,7 @@ func (m Model) heard() bool { return m.current && m.level >= office.SignageLevel
 func (m Model) reportScreen() (Model, []Intent) {
 	listed, known := m.stock.Signage.Screen(m.config.Machine)
 	choice := m.place.Choice
-	anew := known && m.stock.Chosen != nil && *m.stock.Chosen != choice
+	anew := known && m.stock.Chosen != nil && !m.sameChoice(*m.stock.Chosen)
 	if !m.heard() || known && !anew && listed.Panel == m.panel() {
 		return m, nil
 	}
@@ -60,13 +67,20 @@ func (m Model) reportScreen() (Model, []Intent) {
 func (m Model) keepChoice() (Model, []Intent) {
 	listed, known := m.stock.Signage.Screen(m.config.Machine)
 	stock, choice := m.stock, m.place.Choice
-	if !known || stock.Chosen != nil && *stock.Chosen == choice {
+	if !known || stock.Chosen != nil && m.sameChoice(*stock.Chosen) {
 		return m, nil
 	}
-	taken := listed.Settings.Layout == choice.Layout && (listed.Settings.Unit == choice.Unit || !stock.Plan.HasUnit(choice.Unit))
+	taken := listed.Settings.Distance == 0 && listed.Settings.Layout == choice.Layout && (listed.Settings.Unit == choice.Unit || !stock.Plan.HasUnit(choice.Unit))
 	if stock.Chosen != nil && !taken {
 		return m, nil
 	}
 	stock.Chosen = &choice
 	return m.restock(stock)
+}
+
+// sameChoice reports whether the installer's choice is as it was. Earlier releases stored no distance.
+func (m Model) sameChoice(was Choice) bool {
+	is := m.place.Choice
+	was.Distance, is.Distance = cmp.Or(was.Distance, m.config.Distance), cmp.Or(is.Distance, m.config.Distance)
+	return was == is
 }

@@ -56,7 +56,7 @@ func (k *Keeper) Service() service.Service {
 		Name:  "media",
 		Loops: []func(context.Context){k.sweepFiles, k.fetchFiles},
 		Questions: map[string]service.Question{
-			cluster.AboutUpload:     {Roles: service.Managers, Tell: k.admitUpload},
+			cluster.AboutUpload:     {Roles: service.Editors, Tell: k.admitUpload},
 			aboutNewFile:            {Roles: service.Holders, Tell: k.copyNewFile, OfMembers: true},
 			cluster.AboutNeighbours: {Roles: service.Holders, Tell: k.tellNeighbours},
 		},
@@ -68,7 +68,7 @@ func (k *Keeper) Files() *blob.Store { return k.files.Store }
 
 // Serve gives a member, a screen or an editor the files that it asks for.
 func (k *Keeper) Serve(ctx context.Context, c net.Conn, peer machines.Role) {
-	if k.holdsFiles() && peer.Trusted() {
+	if k.holdsFiles() && (peer.Trusted() || peer == machines.Editor) {
 		_ = k.files.Serve(ctx, pacedConn{c, ctx, &k.files.sent}, 0) // an interrupted peer retries
 	}
 }

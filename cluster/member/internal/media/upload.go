@@ -6,13 +6,13 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"slices"
 	"time"
 
 	"okienko/cluster"
 	"okienko/cluster/blob"
 	"okienko/cluster/member/internal/service"
 	"okienko/internal/sys/sleep"
-	"okienko/office/machines"
 	"okienko/office/manifest"
 	"okienko/office/plan"
 	"okienko/office/signage"
@@ -89,11 +89,11 @@ func (k *Keeper) copyNewFile(ctx context.Context, from service.Asker, asked json
 	}
 }
 
-// TakeUpload fetches a file from a manager's window, if admitUpload expects it.
+// TakeUpload fetches a file from a manager's or editor's window, if admitUpload expects it.
 func (k *Keeper) TakeUpload(ctx context.Context, c *tls.Conn) {
 	var a manifest.Sum
 	_ = c.SetReadDeadline(time.Now().Add(addressFor))
-	if _, err := io.ReadFull(c, a[:]); err != nil || cluster.PeerOf(c).Role != machines.Admin || !k.files.fresh(a) {
+	if _, err := io.ReadFull(c, a[:]); err != nil || !slices.Contains(service.Editors, cluster.PeerOf(c).Role) || !k.files.fresh(a) {
 		return
 	}
 	if err := k.files.Fetch(ctx, c, a, pace); err != nil {

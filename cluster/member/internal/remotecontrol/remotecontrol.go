@@ -43,8 +43,8 @@ func New(host service.Host, cfg Config) service.Service {
 		Questions: map[string]service.Question{
 			cluster.AboutStatus:   {Roles: reporters, Tell: c.takeStatus},
 			cluster.AboutResult:   {Roles: reporters, Tell: c.takeResult},
-			cluster.AboutPrograms: {Roles: []machines.Role{machines.Admin, machines.Desk}, Tell: c.tellPrograms},
-			cluster.AboutOrder:    {Roles: service.Managers, Tell: c.passOrder},
+			cluster.AboutPrograms: {Roles: []machines.Role{machines.Admin, machines.Desk, machines.Editor}, Tell: c.tellPrograms},
+			cluster.AboutOrder:    {Roles: service.Editors, Tell: c.passOrder},
 		},
 	}
 }
@@ -77,37 +77,66 @@ func (c *control) takeStatus(ctx context.Context, from service.Asker, asked json
 }
 
 // reporters lists the roles whose programs report and take orders.
-var reporters = append(machines.Roles(), machines.Web)
+var reporters = append(machines.Roles(), machines.Web, machines.Editor)
 
 // mayRun reports whether a machine in this role has a program of that name.
 func mayRun(role machines.Role, name string) bool {
 	if role == machines.Web {
 		return name == string(machines.Web)
 	}
+	if role == machines.Editor {
+		return name == string(machines.Admin) || name == remote.Service
+	}
 	return name == remote.Watchdog || name == remote.Service || slices.Contains(machines.Roles(), machines.Role(name))
 }
 
-func (c *control) tellPrograms(_ context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
+// tellPrograms answers AboutPrograms. An editor's computer learns only what the screens show.
+func (c *control) tellPrograms(_ context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var goneToo bool
+	all := c.Programs.List()
+	if from.Role == machines.Editor {
+		return c.onScreens(all), nil
+	}
 	if json.Unmarshal(asked, &goneToo) == nil && goneToo {
 		return c.Programs.last(), nil
 	}
-	return c.Programs.List(), nil
+	return all, nil
+}
+
+func (c *control) onScreens(all []remote.Status) (shown []remote.Status) {
+	for _, s := range all {
+		if _, isScreen := c.screen(s.Machine); isScreen && s.Program == string(machines.Hall) {
+			s.Address = ""
+			shown = append(shown, s)
+		}
+	}
+	return shown
+}
+
+func (c *control) screen(id machines.ID) (screen signage.Screen, isScreen bool) {
+	c.host.Read(func(s *office.State) { screen, isScreen = s.Signage.Screen(signage.ScreenID(id)) })
+	return screen, isScreen
 }
 
 // permitOrder lets whoever may change the office's computers give any order. Whoever may set up a
-// screen may look after it, but not read its logs. Every manager's window may see how the web pages are set up.
+// screen may look after it, but not read its logs. Whoever publishes there may see its picture, and an
+// editor's computer may do only that. Every manager's window may see how the web pages are set up.
 func (c *control) permitOrder(from service.Asker, o remote.Order) error {
+	screen, isScreen := c.screen(o.Machine)
+	err := error(service.ErrNotAllowed)
+	if isScreen && o.Action == remote.Picture && o.Program == string(machines.Hall) {
+		_, err = service.Permit(c.host, from, signage.OrderRound{Screen: screen.ID})
+	}
+	if err == nil || from.Role == machines.Editor {
+		return err
+	}
 	if o.Action == remote.ReportWeb {
 		return nil
 	}
-	_, err := service.Permit(c.host, from, machines.RenameMachine{})
+	_, err = service.Permit(c.host, from, machines.RenameMachine{})
 	if err == nil || !slices.Contains([]remote.Action{remote.Identify, remote.Picture, remote.Restart}, o.Action) {
 		return err
 	}
-	var screen signage.Screen
-	var isScreen bool
-	c.host.Read(func(s *office.State) { screen, isScreen = s.Signage.Screen(signage.ScreenID(o.Machine)) })
 	if isScreen && (o.Program == string(machines.Hall) || o.Program == remote.Watchdog) {
 		_, err = service.Permit(c.host, from, signage.SetScreen{Screen: screen.ID, Settings: screen.Settings})
 	}

@@ -35,9 +35,10 @@ type Asker struct {
 	Window  bool   // it has only a pass, even if its machine is a member
 }
 
-// Who may ask: only a manager's computer, or any that may hold keys.
+// Who may ask: only a manager's computer, also an editor's, or any that may hold keys.
 var (
 	Managers = []machines.Role{machines.Admin}
+	Editors  = []machines.Role{machines.Admin, machines.Editor}
 	Holders  = slices.DeleteFunc(machines.Roles(), func(r machines.Role) bool { return !r.Trusted() })
 )
 

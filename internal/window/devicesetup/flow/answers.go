@@ -17,6 +17,8 @@ type Answers struct {
 	Desk   int         // number of the desk that the display hangs over
 	Unit   plan.UnitID // whose information it shows
 	Inches float64
+
+	Distance int // millimetres to the farthest reader
 }
 
 // NoPrinter is the printer of a kiosk that has none.
@@ -46,7 +48,7 @@ func (a Answers) or(b Answers) Answers {
 	return Answers{
 		Kiosk: first(a.Kiosk, b.Kiosk), Printer: first(a.Printer, b.Printer), Paper: first(a.Paper, b.Paper),
 		Hall: first(a.Hall, b.Hall), Layout: first(a.Layout, b.Layout), Desk: first(a.Desk, b.Desk),
-		Unit: first(a.Unit, b.Unit), Inches: first(a.Inches, b.Inches),
+		Unit: first(a.Unit, b.Unit), Inches: first(a.Inches, b.Inches), Distance: first(a.Distance, b.Distance),
 	}
 }
 

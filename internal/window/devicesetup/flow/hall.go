@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/distance"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
 )
@@ -134,13 +135,17 @@ func (m Model) showing() page.Page {
 	if m.asksUnit() {
 		p.Buttons = m.buttons(onward("welcome.do_next", "arrow-right"))
 	}
+	var size []page.Block
 	if m.cfg.Said.Inches == 0 {
-		size := page.Block{Kind: page.Field, ID: inchesID, Text: phrase.T("settings.field_inches"), Value: m.inches()}
-		if p.Left == nil {
-			p.Left = []page.Block{size}
-		} else { // below the list it would be scrolled away
-			p.Right, p.Share = []page.Block{size}, 0.6
-		}
+		size = append(size, page.Block{Kind: page.Field, ID: inchesID, Text: phrase.T("settings.field_inches"), Value: m.inches()})
+	}
+	if m.cfg.Said.Distance == 0 {
+		size = append(size, distance.Question(m.draft.Distance))
+	}
+	if p.Left == nil {
+		p.Left = size
+	} else if size != nil { // below the list it would be scrolled away
+		p.Right, p.Share = size, 0.6
 	}
 	return p
 }

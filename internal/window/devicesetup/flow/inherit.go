@@ -9,6 +9,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // The office keeps a copy of each machine's answers, and gives it to a computer that replaces it.
@@ -18,13 +19,14 @@ type record struct {
 	kept  machines.Setup
 	taken bool   // the office takes one: its level allows it, and this window is what the machine is for
 	name  string // the machine's
+	level int
 }
 
 func (m Model) recordIn(s *machines.State) record {
 	id := machines.ID(m.cfg.Machine)
 	entry, _ := s.Machine(id)
 	kept, _ := s.Setup(id)
-	return record{kept, s.Level >= queue.WayBackLevel && string(entry.Role) == m.cfg.Role, entry.Name}
+	return record{kept, s.Level >= queue.WayBackLevel && string(entry.Role) == m.cfg.Role, entry.Name, s.Level}
 }
 
 // inherited returns the office's copy of the answers, if this machine has given none of its own.
@@ -35,7 +37,7 @@ func (m Model) inherited() (a Answers, some bool) {
 	}
 	a = Answers{
 		Kiosk: plan.KioskID(v.Kiosk), Printer: v.Printer,
-		Hall: plan.HallID(v.Hall), Desk: v.Desk, Unit: plan.UnitID(v.Unit),
+		Hall: plan.HallID(v.Hall), Desk: v.Desk, Unit: plan.UnitID(v.Unit), Distance: v.Distance,
 	}
 	if slices.Contains(papers, v.Paper) {
 		a.Paper = v.Paper
@@ -57,6 +59,9 @@ func report(m Model, do []Intent) (Model, []Intent) {
 		v = machines.Setup{
 			Machine: v.Machine, Hall: string(a.Hall), Layout: cmp.Or(a.Layout, Layouts[0]), Desk: a.Desk, Unit: string(a.Unit),
 			Diagonal: int(math.Round(a.Inches * 10)),
+		}
+		if m.record.level >= signage.ContentLevel {
+			v.Distance = a.Distance
 		}
 	}
 	if !m.begun || !m.contact.Current || !m.record.taken || v == m.record.kept || v == m.reported {

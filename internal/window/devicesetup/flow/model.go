@@ -5,10 +5,12 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/distance"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 	"okienko/office/plan"
+	"okienko/office/signage"
 )
 
 // Config is the flow's initial configuration.
@@ -124,7 +126,11 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 	case page.Typed:
 		return m.write(msg), nil
 	case page.Chose:
-		m.draft.Paper, m.test = papers[msg.Option], test{}
+		if msg.ID == distance.ID {
+			m.draft.Distance = signage.Distances()[msg.Option]
+		} else {
+			m.draft.Paper, m.test = papers[msg.Option], test{}
+		}
 	case Printers:
 		return m.foundPrinters(msg), nil
 	case Tested:

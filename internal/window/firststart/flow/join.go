@@ -182,6 +182,9 @@ func (m Model) hasJoined(j Joined) (Model, []Intent) {
 }
 
 func (m Model) otherRole() bool {
+	if m.joined.Role == "editor" {
+		return m.cfg.Role != "admin"
+	}
 	return m.joined.Role != "" && m.joined.Role != m.cfg.Role && m.joined.Role != "admin"
 }
 

@@ -1,0 +1,29 @@
+package flow
+
+import (
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+)
+
+const awaitedID = "frame_awaited"
+
+// awaitedNote tells somebody who has signed in that content waits for them, until they have turned to it.
+func (m Model) awaitedNote() []page.Block {
+	if !m.reminds || !m.offers(section.Content) {
+		return nil
+	}
+	n, _ := m.content.Awaiting(m.window())
+	if n == 0 {
+		return nil
+	}
+	show := page.Button(awaitedID, phrase.T("approval.do_show"), "")
+	return []page.Block{{Kind: page.Note, ID: "awaited", Glyph: "message", Text: phrase.Plural("approval.note", n), Items: []screen.Item{show}}}
+}
+
+func (m Model) showAwaited() (Model, []Intent) {
+	_, first := m.content.Awaiting(m.window())
+	m.reminds = false
+	return m.open(first)
+}

@@ -1,0 +1,94 @@
+package flow
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+func TestAnEvacuationIsOfOneBuildingUntilTheAllClear(t *testing.T) {
+	for building, want := range map[string]struct {
+		name    string
+		screens []signage.ScreenID
+		stops   plan.SiteID
+	}{
+		"/gok":   {"GOK", []signage.ScreenID{"foyer", "stairs"}, ""},
+		"hall/":  {"Ratusz", []signage.ScreenID{"gate"}, "hall"},
+		"annex/": {"Filia", nil, "annex"},
+	} {
+		g := managingScreens(t)
+		p, s := &g.s.Queue.Plan, &g.s.Signage
+		p.Sites = []plan.Site{{ID: "hall", Name: plan.Names{PL: "Ratusz"}}, {ID: "annex", Name: plan.Names{PL: "Filia"}}}
+		p.Halls, g.s.Machines.Setups = []plan.Hall{{ID: "h", Site: "hall"}}, []machines.Setup{{Machine: "gate", Hall: "h", Layout: "mixed"}}
+		g.tell(feed.News{State: g.s, Now: g.now})
+		g.press(alertID)
+		g.picks("ready", "evacuation")
+		g.picks("buildings", building)
+		g.does(nextID)
+		g.reads(want.name, "until ended")
+		g.does("raise")
+		if got := builder.Each(s.Reached(s.Alerts[0].Audience), func(v signage.Screen) signage.ScreenID { return v.ID }); !slices.Equal(got, want.screens) {
+			t.Errorf("%s: it is on %v", building, got)
+		}
+		for _, site := range p.Sites {
+			if stopped := len(s.StoppingAt(p, site.ID, g.now.Add(12*time.Hour))) > 0; stopped != (site.ID == want.stops) {
+				t.Errorf("%s: stopped in %s: %v", building, site.ID, stopped)
+			}
+		}
+		g.does("end")
+		if g.does("end"); len(s.Alerts) != 2 || s.Alerts[1].Title.PL != "Alarm odwołany" || s.Alerts[1].Text.UK == "" {
+			t.Errorf("%s: afterwards %+v", building, s.Alerts)
+		}
+	}
+}
+
+func TestAnEvacuationDuringAnUpgradeUsesNothingNew(t *testing.T) {
+	g := managingScreens(t)
+	g.s.Machines.Level = signage.ContentLevel - 1
+	g.tell(feed.News{State: g.s, Now: g.now})
+	g.press(alertID)
+	g.picks("ready", "evacuation")
+	g.picks("buildings", g.rowsOf("buildings")[0])
+	for _, id := range []string{nextID, "raise", "end", "end"} {
+		g.does(id)
+	}
+	if all := g.s.Signage.Alerts; len(all) != 1 || all[0].Sites != nil || all[0].Ended == 0 {
+		t.Errorf("the alerts are %+v", all)
+	}
+}
+
+func TestTheViewingDistanceIsAmongAScreensSettings(t *testing.T) {
+	g := managingScreens(t)
+	g.picks("screens", "foyer")
+	g.press("screen_settings")
+	g.tell(page.Chose{ID: "distance", Option: 0})
+	g.does(nextID)
+	g.screenSays(signage.ReportScreen{Machine: "foyer", Panel: signage.UsualPanel})
+	if foyer, _ := g.s.Signage.Screen("foyer"); foyer.Panel.Distance != 2000 {
+		t.Errorf("it is laid out for %d mm", foyer.Panel.Distance)
+	}
+}
+
+func TestAnEditorsComputerShowsAManagerOnlyContent(t *testing.T) {
+	g := withScreens(t)
+	g.m.cfg.OnlyEdits = true
+	g.signInAs("zofia", pins["zofia"])
+	g.press(string(section.Screens))
+	p := g.m.Page()
+	if len(p.Frame.Entries) != 2 || len(p.Frame.Foot) > 0 {
+		t.Errorf("the sidebar has %+v and %+v", p.Frame.Entries, p.Frame.Foot)
+	}
+	for id, want := range map[string]bool{"picture": true, "sources": true, "restart": false, "screen_settings": false, "add_screen": false, "plays": false} {
+		if _, has := p.Item(id); has != want {
+			t.Errorf("%s is offered: %v", id, has)
+		}
+	}
+}

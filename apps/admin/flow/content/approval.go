@@ -1,0 +1,165 @@
+package content
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// ownAmong returns those of some units for which the user can decide alone.
+func (m *Model) ownAmong(units []plan.UnitID) *signage.List[plan.UnitID] {
+	if m.level < signage.ContentLevel {
+		return nil
+	}
+	return signage.ListOf(slices.DeleteFunc(units, func(u plan.UnitID) bool { return !m.may(plan.PublishContent, u) })...)
+}
+
+// approvable returns the units for which the user can approve an item now.
+func (m *Model) approvable(i signage.Item) *signage.List[plan.UnitID] {
+	if i.AwaitsOwner() && !m.may(plan.PublishContent, i.Unit) {
+		return nil
+	}
+	return m.ownAmong(m.signage.Awaited(m.plan, i))
+}
+
+// approving returns the widest approval that the user can give. Like the next two, it may still be forbidden.
+func (m *Model) approving(i signage.Item) signage.ApproveItem {
+	c := signage.ApproveItem{Ref: i.Ref()}
+	if m.win.Forbids(c) != nil {
+		c.For = m.approvable(i)
+	}
+	return c
+}
+
+func (m *Model) sendingBack(i signage.Item) signage.ReturnItem {
+	c := signage.ReturnItem{Ref: i.Ref()}
+	if m.win.Forbids(c) != nil {
+		c.For = m.approvable(i)
+	}
+	return c
+}
+
+func (m *Model) withdrawing(i signage.Item) signage.WithdrawItem {
+	c := signage.WithdrawItem{Ref: i.Ref()}
+	if m.win.Forbids(c) != nil {
+		c.For = m.ownAmong(m.signage.UnitsShowing(m.plan, i.Hanging()...))
+	}
+	return c
+}
+
+// submitting lets whoever may publish on some of a post's screens do so while submitting it.
+func (m *Model) submitting(c signage.SaveItem) signage.SaveItem {
+	if c.Phase == signage.Submitted {
+		c.For = m.approvable(m.submitted(c))
+	}
+	return c
+}
+
+// submitted returns an item with a new draft that nobody has approved.
+func (m *Model) submitted(c signage.SaveItem) signage.Item {
+	i, known := m.signage.Item(c.Item)
+	if !known {
+		i.Unit = c.Unit
+	}
+	i.Phase, i.Draft, i.Approved = c.Phase, &c.Post, nil
+	return i
+}
+
+// decidesHere reports whether a command holds only for the user's own screens.
+func decidesHere(c signage.Command) bool {
+	switch c := c.(type) {
+	case signage.SaveItem:
+		return c.For != nil
+	case signage.ApproveItem:
+		return c.For != nil
+	case signage.WithdrawItem:
+		return c.For != nil
+	}
+	return false
+}
+
+// nameOf returns the name of a command's button, and of what is said afterwards.
+func nameOf(c signage.Command, usual string) string {
+	if !decidesHere(c) {
+		return usual
+	}
+	return cmp.Or(map[string]string{"withdraw": "withdraw_here", "approve": "approve_here"}[usual], "publish_here")
+}
+
+// awaitsUser reports whether the user can approve an item now.
+func (m *Model) awaitsUser(i signage.Item) bool {
+	return i.Phase == signage.Submitted && m.win.Forbids(m.approving(i)) == nil
+}
+
+// reachesUser reports whether an item hangs, or is to hang, on screens for which the user publishes.
+func (m *Model) reachesUser(i signage.Item) bool {
+	return m.awaitsUser(i) || i.Live != nil && !m.ended(i.Live) && m.ownAmong(m.signage.UnitsShowing(m.plan, i.Hanging()...)) != nil
+}
+
+// Awaiting returns how many items wait for the approval of the person at the window, and the way to the first.
+func (m Model) Awaiting(w section.Window) (n int, first section.Open) {
+	m.win = w
+	for _, i := range slices.Backward(m.signage.Items) {
+		if m.awaitsUser(i) {
+			n, first = n+1, section.Open{Entry: section.Content, Item: itemHit + string(i.ID)}
+		}
+	}
+	return n, first
+}
+
+// approvalNote says where an item has been approved, and who is still awaited.
+func (s *sheet) approvalNote(i signage.Item) {
+	var said []phrase.Text
+	if i.Approved != nil {
+		said = append(said, phrase.T("approval.given", "Units", strings.Join(builder.Each(i.Approved.All(), s.unitName), ", ")))
+	}
+	if i.Phase == signage.Submitted && s.win.Who != "" {
+		said = append(said, s.awaitedText(i))
+	}
+	if len(said) > 0 {
+		s.Add(page.Block{Kind: page.Note, ID: "approval", Glyph: "people", Text: s.sentences(said...)})
+	}
+}
+
+func (m *Model) awaitedText(i signage.Item) phrase.Text {
+	units := m.signage.Awaited(m.plan, i)
+	switch {
+	case m.level < signage.ContentLevel: // one person must approve for all
+		return phrase.T("approval.awaits", "Who", m.approverNames(append(m.signage.UnitsOf(i.Draft.Audience), i.Unit)...))
+	case len(m.plan.Units) == 0:
+		return phrase.T("approval.awaits", "Who", m.approverNames(""))
+	}
+	who := func(u plan.UnitID) string { return m.unitName(u) + " (" + m.approverNames(u) + ")" }
+	if i.AwaitsOwner() && len(units) > 1 {
+		return phrase.T("approval.owner_first", "Who", who(i.Unit))
+	}
+	return phrase.T("approval.awaits", "Who", strings.Join(builder.Each(units, who), "; "))
+}
+
+// approverNames names a few people who may publish in all of these units.
+func (m *Model) approverNames(units ...plan.UnitID) string {
+	const most = 2
+	all := slices.DeleteFunc(m.plan.Approvers(units[0]), func(p plan.Person) bool {
+		return slices.ContainsFunc(units, func(u plan.UnitID) bool { return !m.plan.MayInUnit(p.ID, plan.PublishContent, u) })
+	})
+	names := builder.Each(all[:min(len(all), most)], func(p plan.Person) string { return p.Name })
+	return cmp.Or(strings.Join(names, " "+m.say(phrase.T("approval.or"))+" "), m.say(phrase.T("approval.nobody")))
+}
+
+// replaced returns an edition that the draft has yet to replace, or nil.
+func (m *Model) replaced(i signage.Item) *signage.Post {
+	for _, p := range i.Hanging() {
+		waits := func(u plan.UnitID) bool { return !slices.Contains(i.Approved.All(), u) }
+		if i.Draft != nil && (i.Approved == nil || slices.ContainsFunc(m.signage.UnitsShowing(m.plan, p), waits)) {
+			return p
+		}
+	}
+	return nil
+}

@@ -1,0 +1,149 @@
+package screens
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// building is what can be evacuated alone: a site of the plan, or else a unit that is in none.
+type building struct {
+	site plan.SiteID
+	unit plan.UnitID
+}
+
+func (m *Model) buildings() []building {
+	all := builder.Each(m.plan.Sites, func(v plan.Site) building { return building{site: v.ID} })
+	if len(all) == 0 {
+		all = []building{{}}
+	}
+	for _, v := range m.byUnit(m.state.Screens) {
+		if b, known := m.buildingOf(v); known && !slices.Contains(all, b) {
+			all = append(all, b)
+		}
+	}
+	return all
+}
+
+// buildingOf returns where a screen hangs, if its settings, its hall or its unit tell.
+func (m *Model) buildingOf(v signage.Screen) (_ building, known bool) {
+	unit, _ := m.plan.Unit(v.Settings.Unit)
+	for _, site := range []plan.SiteID{v.Settings.Site, m.siteOfQueue(v.ID), unit.Site} {
+		if _, known := m.plan.Site(site); known && site != "" {
+			return building{site: site}, true
+		}
+	}
+	return building{unit: unit.ID}, unit.ID != "" && v.Settings.Layout == signage.ContentAlone
+}
+
+// siteOfQueue returns the building whose calls a screen was set up to show, if any.
+func (m *Model) siteOfQueue(id signage.ScreenID) plan.SiteID {
+	setup, _ := (&machines.State{Setups: m.setups}).Setup(machines.ID(id))
+	if setup.Layout == "information" {
+		return ""
+	}
+	for _, desk := range m.plan.Desks {
+		if setup.Layout == "desk" && desk.Number == setup.Desk {
+			department, _ := m.plan.Department(desk.Department)
+			return department.Site
+		}
+	}
+	hall, _ := m.plan.Hall(plan.HallID(setup.Hall))
+	return hall.Site
+}
+
+// hangsIn errs on the side of warning: a screen whose building is unknown counts for each of the office's.
+func (m *Model) hangsIn(b building, v signage.Screen) bool {
+	own, known := m.buildingOf(v)
+	return known && own == b || !known && b.unit == ""
+}
+
+func (m *Model) buildingName(b building) string {
+	site, _ := m.plan.Site(b.site)
+	return cmp.Or(site.Name.In(m.win.Lang), m.unitName(b.unit).Words)
+}
+
+// alertIn addresses an alert to as much of a building as the person may warn.
+func (m *Model) alertIn(b building) (c signage.RaiseAlert, some bool) {
+	for _, u := range m.units() {
+		whole := signage.Audience{Units: []plan.UnitID{u}}
+		if m.win.Forbids(signage.RaiseAlert{Audience: whole}) != nil {
+			continue
+		}
+		all, queue := m.state.Reached(whole), u == "" && b.unit == ""
+		here := slices.DeleteFunc(slices.Clone(all), func(v signage.Screen) bool { return !m.hangsIn(b, v) })
+		if queue && b.site != "" && m.level >= signage.ContentLevel {
+			c.Sites = []plan.SiteID{b.site}
+		}
+		if len(here) == len(all) && (len(all) > 0 || queue) {
+			c.Audience.Units = append(c.Audience.Units, u)
+		} else {
+			c.Audience.Screens = append(c.Audience.Screens, builder.Each(here, func(v signage.Screen) signage.ScreenID { return v.ID })...)
+		}
+	}
+	return c, len(c.Sites)+len(c.Audience.Units)+len(c.Audience.Screens) > 0
+}
+
+// ownBuildings returns those in which the person may raise an alert.
+func (m *Model) ownBuildings() []building {
+	return slices.DeleteFunc(m.buildings(), func(b building) bool { _, some := m.alertIn(b); return !some })
+}
+
+func (s *sheet) buildingPage() {
+	var rows []page.Row
+	var alerts []signage.RaiseAlert
+	add := func(id string, name phrase.Text, c signage.RaiseAlert) {
+		count := phrase.Plural("audience.screens", len(s.state.Reached(c.Audience)))
+		rows, alerts = append(rows, page.Row{ID: id, Glyph: "building", Text: name, Detail: count}), append(alerts, c)
+	}
+	for _, b := range s.ownBuildings() {
+		c, _ := s.alertIn(b)
+		add(string(b.site)+"/"+string(b.unit), phrase.Words(s.buildingName(b)), c)
+	}
+	add("all", phrase.T("building.all"), signage.RaiseAlert{Audience: s.widestAudience()})
+	s.Page.Focus, s.Page.Bar = "buildings", phrase.T("alert.not_sent_yet")
+	s.Lead(phrase.T("building.which"))
+	s.Rows(page.Block{Kind: page.List, ID: "buildings", Rows: rows}, func(i int) {
+		s.draft.Audience, s.draft.Sites = alerts[i].Audience, alerts[i].Sites
+		s.emergency.Open(preparing)
+	})
+	s.Foot(s.Back(s.back), page.BackKey)
+}
+
+// placesOf names the buildings that an alert concerns.
+func (m *Model) placesOf(a signage.Alert) phrase.Text {
+	all := slices.DeleteFunc(m.buildings(), func(b building) bool {
+		there := func(v signage.Screen) bool { own, known := m.buildingOf(v); return known && own == b }
+		return !slices.ContainsFunc(m.state.Reached(a.Audience), there) && (b.unit != "" || !m.state.Concerns(a, m.plan, b.site))
+	})
+	return phrase.Words(strings.Join(builder.Each(all, m.buildingName), ", "))
+}
+
+// buildingChoice lets a technician say where a screen hangs, if that could be more than one place.
+func (s *sheet) buildingChoice(v signage.Screen) {
+	f := &s.settings
+	v.Settings = f.Settings
+	v.Settings.Site = ""
+	usual, known := s.buildingOf(v)
+	if len(s.plan.Sites) < 2 && (!known || usual.unit == "") {
+		return
+	}
+	sites := append([]plan.SiteID{""}, builder.Each(s.plan.Sites, func(v plan.Site) plan.SiteID { return v.ID })...)
+	sites = slices.DeleteFunc(sites, func(id plan.SiteID) bool { return id != "" && id == usual.site && id != f.Site })
+	s.Select("building", "building.field", builder.Among(f.Site, builder.Into(&f.Site), func(id plan.SiteID) phrase.Text {
+		switch {
+		case id != "":
+			return phrase.Words(s.buildingName(building{site: id}))
+		case known:
+			return phrase.Words(s.buildingName(usual))
+		}
+		return phrase.T("building.unknown")
+	}, sites...))
+}

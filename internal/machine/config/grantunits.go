@@ -1,0 +1,24 @@
+package config
+
+import (
+	"slices"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/office/plan"
+)
+
+// theOffice stands for the office itself among a grant's units. No unit can have this id.
+const theOffice plan.UnitID = "(office)"
+
+func grantUnits(v value) []plan.UnitID { return renamedUnit(someRefs[plan.UnitID](v), theOffice, "") }
+
+func grantUnitTexts(all []plan.UnitID) *yaml.Node { return texts(renamedUnit(all, "", theOffice)) }
+
+func renamedUnit(all []plan.UnitID, from, to plan.UnitID) []plan.UnitID {
+	all = slices.Clone(all)
+	if i := slices.Index(all, from); i >= 0 {
+		all[i] = to
+	}
+	return all
+}

@@ -1,0 +1,79 @@
+package signage_test
+
+import (
+	"slices"
+	"testing"
+
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+var culture, townHall = signage.ListOf[plan.UnitID]("culture"), signage.ListOf[plan.UnitID]("")
+
+func (s *scene) submit(title string, changes ...change) {
+	s.t.Helper()
+	s.must(signage.SaveItem{Ref: s.ref("a"), Unit: "culture", Post: notice(title, changes...), Phase: signage.Submitted})
+}
+
+// hangs checks the titles in the foyer and in the hall.
+func (s *scene) hangs(foyer, hall string) {
+	s.t.Helper()
+	for id, want := range map[signage.ScreenID]string{"foyer": foyer, "hall": hall} {
+		got := ""
+		if slide := s.Signage.What(s.query(id, s.now)).Slide; slide != nil {
+			got = slide.Content.Title.PL
+		}
+		if got != want {
+			s.t.Fatalf("the %s shows %q, want %q", id, got, want)
+		}
+	}
+}
+
+func TestEachUnitApprovesForItsOwnScreens(t *testing.T) {
+	s := newScene(t)
+	s.submit("first", picture("a"))
+	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
+	s.hangs("first", "")
+	s.refused(signage.ApproveItem{Ref: s.ref("a"), For: culture}, signage.WrongPhase)
+	s.must(signage.ReturnItem{Ref: s.ref("a"), For: townHall, Note: "shorter"})
+	s.submit("second", picture("b"))
+	s.hangs("first", "")
+
+	s.must(signage.ApproveItem{Ref: s.ref("a"), For: townHall})
+	s.hangs("first", "second")
+	if files := s.Signage.FilesFor(s.query("foyer", s.now).Screen, s.now); !slices.Equal(files, []signage.File{file("a")}) {
+		t.Errorf("the foyer fetches %v", files)
+	}
+	s.must(signage.UndoItem{Ref: s.ref("a")})
+	s.hangs("first", "")
+	s.must(signage.UndoItem{Ref: s.ref("a")})
+	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
+	s.hangs("second", "second")
+	if item, _ := s.Signage.Item("a"); item.Phase != signage.Published || item.HangsOn(signage.Screen{Settings: signage.Settings{Unit: "sport"}}) {
+		t.Errorf("it is %s for %+v; a unit that had no screen was never asked", item.Phase, item.Live.Audience)
+	}
+
+	s.must(signage.WithdrawItem{Ref: s.ref("a"), For: townHall})
+	s.hangs("second", "")
+	s.must(signage.UndoItem{Ref: s.ref("a")})
+	s.must(signage.WithdrawItem{Ref: s.ref("a")})
+	s.hangs("", "")
+	s.refused(signage.ApproveItem{Ref: s.ref("a"), For: townHall}, signage.WrongPhase)
+}
+
+func TestAConsentReachesTheEditionsOfAllUnits(t *testing.T) {
+	s := newScene(t)
+	agreed := func(p *signage.Post) { p.Consent = signage.Consent{Record: "file 7", Until: at("30 00:00")} }
+	s.publish("a", picture("a"), agreed)
+	s.submit("second", picture("b"), agreed)
+	s.refused(signage.ApproveItem{Ref: s.ref("a"), For: townHall}, signage.WrongPhase)
+	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
+	s.submit("third", picture("b"), agreed)
+	if s.hangs("second", "a"); !slices.Contains(s.Signage.Files(), file("a")) {
+		t.Error("the members drop a file that hangs")
+	}
+	s.must(signage.EndConsent{Item: "a", Files: []signage.File{file("a")}})
+	if s.hangs("second", ""); slices.Contains(s.Signage.Files(), file("a")) {
+		t.Error("the file stays")
+	}
+}
