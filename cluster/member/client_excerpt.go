@@ -64,7 +64,8 @@ func registerExcerpt(reader machines.ID, s *office.State) machines.State {
 	for _, m := range r.Machines {
 		entry := machines.Machine{ID: m.ID, Name: m.Name, Role: m.Role, Revoked: m.Revoked, Joined: m.Joined, Level: m.Level, Version: m.Version}
 		if m.Keeps {
-			entry.Keeps, entry.StaysOn, entry.Place, entry.Addresses, entry.Recipient, entry.Copied = true, m.StaysOn, m.Place, m.Addresses, m.Recipient, m.Copied
+			entry.Keeps, entry.StaysOn, entry.Place, entry.Addresses = true, m.StaysOn, m.Place, m.Addresses
+			entry.Key, entry.Recipient, entry.Copied = m.Key, m.Recipient, m.Copied
 		}
 		if _, isScreen := s.Signage.Screen(signage.ScreenID(m.ID)); m.Keeps || isScreen || m.ID == reader {
 			e.Machines = append(e.Machines, entry)

@@ -102,6 +102,7 @@ func (s *scene) checkMoment(m queue.Moment, p signage.Period) {
 		s.t.Fatalf("at %v: %s, but the calendar has %+v", m.Time(), text(now), p)
 	}
 	for _, item := range s.Signage.Items {
+		item = item.On(q.Screen)
 		shown := slices.Contains(p.Items, item.ID)
 		if shown != (s.verdict(q, string(item.ID)) == signage.Shown) || !shown && now.Slide != nil && now.Slide.Edition.Item == item.ID {
 			s.t.Fatalf("at %v: the calendar, the screen and the explanation differ on %s", m.Time(), item.ID)

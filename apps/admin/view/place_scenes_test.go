@@ -47,6 +47,7 @@ func placeScenes() map[string]flow.Model {
 		"secrets-known": window(stolen, health(), press("secrets")),
 		"office-files":  window(replaced, planted, pick("m-3")),
 		"accounts-read": window(open, health()),
+		"add-editor":    window(town(), health(), press("add"), choose("role", 5)),
 		"add-display":   window(town(), health(), press("add"), write("name", "Ekran na piętrze"), choose("role", 2)),
 		"roll-displays": window(town(), health(), press("roll_out"), choose("role", 2), choose("stands", 1)),
 		"place-alarms":  window(unsaid, held, pick("m-3")),

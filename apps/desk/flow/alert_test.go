@@ -78,3 +78,12 @@ func TestTheButtonThatEndsABreakDoesSoDuringAnEvacuation(t *testing.T) {
 		t.Errorf("after %s: %+v", label, desk)
 	}
 }
+
+func TestADeskShowsTheAllClear(t *testing.T) {
+	d := states()["waiting"]()
+	d.Office.Signage.Alerts = []signage.Alert{{AllClear: true, Audience: signage.Audience{Everywhere: true}, Until: d.Now.Add(time.Minute)}}
+	d.Send(feed.News{State: d.Office, Now: d.Now})
+	if n := d.Screen().Notices; len(n) != 1 || n[0].Text.Key != "allclear.at_desk" || n[0].Weight == Alarm {
+		t.Errorf("%+v", n)
+	}
+}

@@ -102,6 +102,10 @@ func TestAlertsAreLargeAndInEveryLanguage(t *testing.T) {
 
 func TestAnAlertTellsItsEndInItsLanguagesAndWhatDoesNotFit(t *testing.T) {
 	a, l := alerts()["fire"], lookAt(usual["portrait"])
+	if got := said(composeAlert(a, l)) + said(composeBand([]signage.Alert{a}, l)); strings.Contains(got, a.Until.Time().In(l.Zone).Format("15:04")) {
+		t.Errorf("an evacuation promises an end: %s", got)
+	}
+	a.Level = signage.Orange
 	if got := said(composeAlert(a, l)); !strings.Contains(got, "Do / until / до") || !CheckAlert(a, l).Empty() {
 		t.Errorf("%s; %v", got, CheckAlert(a, l))
 	}

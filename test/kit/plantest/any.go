@@ -203,7 +203,7 @@ func (m maker) people(p *plan.Plan) {
 				g.Departments = []plan.DepartmentID{pick(m, "department", p.Departments).ID}
 			}
 			if len(p.Units) > 0 && m.yes(id+"-in-unit") {
-				g.Units = []plan.UnitID{pick(m, "unit", p.Units).ID}
+				g.Units = []plan.UnitID{pick(m, "unit", p.UnitIDs())}
 			}
 			one.Grants = append(one.Grants, g)
 		}

@@ -53,7 +53,10 @@ func (o *computers) evacuates(manager, kiosk, hall, clerk *newcomer) {
 	kiosk.sees(words("kiosk.alert_no_tickets"))
 	clerk.sees(words("alert.at_desk_stopped"))
 	clerk.sees(words("alert.at_desk_refused"), "F2")
-	manager.endsAlert()
+	manager.sees(words("alert.all_lit"))
+	manager.points(words("allclear.do_without")) // its chime would be counted as a call's
+	manager.sees("Naciśnij jeszcze raz")
+	manager.points(words("allclear.do_without"))
 	kiosk.sees("Złożyć pismo")
 	must(o.t, lab.Until(hall.ctx, "the hall to fall silent", func() bool { return endsInSilence(o.sound) }))
 	o.heard = chimesIn(o.sound) // speech may pass for one

@@ -69,7 +69,7 @@ func TestFromTheManagersWindowToAScreen(t *testing.T) {
 	manager.raisesEvacuation()
 	foyer.sees("ALARM")
 	manager.endsAlert()
-	foyer.seesPoster()
+	foyer.sees("All clear")
 
 	must(t, os.WriteFile(filepath.Join(manager.lab.Dir, "home", "Downloads", "rysunek.png"), blankPicture(), 0o600))
 	manager.hasAGalleryApproved(foyer)

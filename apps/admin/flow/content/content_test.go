@@ -277,7 +277,7 @@ func TestOtherUnitsScreensNeedApproval(t *testing.T) {
 	w.Press("new", "part_when")
 	w.Pick("audience", "screen:pool")
 	w.Says("Na 3 ekranach: Foyer, Biblioteka, Pływalnia.")
-	equal(t, "publish, submit", []bool{w.Offers("publish"), w.Offers("submit")}, []bool{false, true})
+	equal(t, "publish everywhere, here", []bool{w.Offers("publish"), w.Offers("publish_here")}, []bool{false, true})
 }
 
 func TestNothingTypedIsLost(t *testing.T) {

@@ -36,7 +36,7 @@ func TestAnEditorIsAskedForUnitsAndAClerkForDepartments(t *testing.T) {
 
 func TestANewEditorHoldsNowhereUntilUnitsAreChosen(t *testing.T) {
 	const grant = "people[1].grants[0]"
-	for choice, want := range map[string][]plan.UnitID{"culture": {"culture"}, string(plan.AllUnits): nil} {
+	for choice, want := range map[string][]plan.UnitID{"culture": {"culture"}, "": {""}, string(plan.AllUnits): nil} {
 		p := town()
 		p.Units = []plan.Unit{{ID: "culture", Name: plan.Names{PL: "Dom Kultury"}}}
 		p.People = []plan.Person{

@@ -277,3 +277,31 @@ func TestAWrongClockShowsNothingWithHoursByWeekday(t *testing.T) {
 	r.start()
 	r.shows("nothing")
 }
+
+func TestAnAllClearIsSpokenCalmlyAndLetsCallsThrough(t *testing.T) {
+	r := newRig(t, signage.Beside)
+	r.raise("fire", true)
+	r.do(signage.EndAlert{Alert: "fire", AllClear: signage.AllClear{Title: signage.Words{PL: "Alarm odwołany"}}})
+	if said := taken[player.Speak](r); len(said) != 2 || said[0].Calm || !said[1].Calm || said[1].Sentences[0].Text != "Alarm odwołany" {
+		t.Errorf("it says %+v", said)
+	}
+	r.tell(player.Calling{On: true, Awaited: "A1"})
+	if f := r.m.Frame(); f.StopsCalls || f.Band.Call != "A1" {
+		t.Errorf("a call gives %+v", f)
+	}
+}
+
+func TestTheLastViewingDistanceHolds(t *testing.T) {
+	r := newRig(t, signage.Beside)
+	is := func(want int) {
+		t.Helper()
+		r.pass(time.Minute)
+		if listed, _ := r.state.Signage.Screen("s"); listed.Panel.Distance != want || r.m.Frame().Screen.Panel.Distance != want {
+			t.Errorf("the office has %d and the screen %d, want %d", listed.Panel.Distance, r.m.Distance(), want)
+		}
+	}
+	r.set(func(s *signage.Settings) { s.Distance = 2000 })
+	is(2000)
+	r.tell(player.Placed{Choice: player.Choice{Layout: signage.Beside, Distance: 8000}, Diagonal: 1000, Queue: true})
+	is(8000)
+}

@@ -3,6 +3,7 @@ package flow_test
 import (
 	"testing"
 
+	"okienko/internal/ui/page"
 	"okienko/internal/window/devicesetup/flow"
 	"okienko/office/plan"
 )
@@ -63,4 +64,11 @@ func TestAQuestionGivesWayToAnEmergency(t *testing.T) {
 	if a.tell(flow.GiveWay{}); !a.m.Asks() {
 		t.Error("the question is lost")
 	}
+}
+
+func TestTheViewingDistanceIsAskedBesideTheDiagonal(t *testing.T) {
+	a := begin(t, flow.Config{Role: "hall"})
+	a.receivePlan(city())
+	a.tell(pick("(none)"), page.Chose{ID: "distance", Option: 0}, press("next"))
+	a.wantAnswers(flow.Answers{Layout: "information", Paper: 80, Inches: 43, Distance: 2000})
 }

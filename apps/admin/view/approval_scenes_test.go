@@ -1,0 +1,21 @@
+package view_test
+
+import (
+	"testing"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+func TestPagesOfApproval(t *testing.T) {
+	w := contenttest.Open(t, true)
+	w.Give(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "cs", Phase: signage.Submitted, For: signage.ListOf[plan.UnitID]("cs"), Post: signage.Post{
+		Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Turniej siatkówki"}}, Audience: signage.Audience{Everywhere: true},
+	}})
+	w.SignIn("zofia")
+	told := w.Model
+	w.SignIn(contenttest.Editor)
+	checkScenes(t, "approval-", map[string]flow.Model{"told": told, "half": withPreview(t, w, "")})
+}

@@ -1,0 +1,29 @@
+package remotecontrol
+
+import (
+	"testing"
+
+	"okienko/internal/status/remote"
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+func TestAPublisherSeesOnlyThePicturesOfHerScreens(t *testing.T) {
+	h, _ := start(t)
+	h.Read(func(s *office.State) {
+		anna := &s.Queue.Plan.People[0]
+		anna.Grants, s.People.SignedIn[0].Person = []plan.Grant{{Role: plan.Approver, Units: []plan.UnitID{"gok"}}}, anna.ID
+		s.Signage.Screens = []signage.Screen{{ID: "foyer", Settings: signage.Settings{Unit: "gok"}}, {ID: "gate"}}
+	})
+	for i, o := range []remote.Order{
+		{Machine: "foyer", Program: "hall", Action: remote.Picture},
+		{Machine: "gate", Program: "hall", Action: remote.Picture},
+		{Machine: "foyer", Program: "kiosk", Action: remote.Picture},
+		{Machine: "foyer", Program: "hall", Action: remote.Restart},
+	} {
+		if err := (&control{host: h}).permitOrder(manager, o); (err == nil) != (i == 0) {
+			t.Errorf("%+v: %v", o, err)
+		}
+	}
+}

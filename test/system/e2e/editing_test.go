@@ -1,0 +1,26 @@
+package e2e
+
+import "testing"
+
+// A computer that has joined for editing signs in with a PIN, publishes a poster and sees it on the screen.
+func TestAComputerOnlyForEditing(t *testing.T) {
+	t.Parallel()
+	manager, foyer := managerAndScreen(t, "hall: {layout: information}\n", 1280, 720)
+	editor := at(t, manager.ctx, manager.lab, "admin", "editor", "", 1100, 720)
+	manager.invitesAs(editor, "Dom kultury", "editor")
+	editor.start()
+	manager.sees("bez kod", "F10")
+	given := manager.assignsFirstPIN()
+
+	editor.sees("Kto tu pracuje")
+	editor.signsInWithPIN("Zofia", given)
+	editor.choosesPIN("735281")
+	editor.publishesPoster(foyer)
+	editor.sees("Foyer", "ctrl+e")
+	editor.sees("Koncert")
+	editor.points(words("screens.order.picture"))
+	editor.sees("Ekran o ")
+	if editor.reads(words("frame.statistics")) {
+		t.Error("the manager has her other pages here")
+	}
+}
