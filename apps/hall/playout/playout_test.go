@@ -21,10 +21,10 @@ func TestSlidesFadeUnlessTheMachineIsSlow(t *testing.T) {
 			r.publish("a", signage.Notice, 0)
 			r.publish("b", signage.Notice, 0)
 			r.slow, r.shows = slow, nil
-			r.pass(10 * time.Second)
+			r.pass(signage.ShortestPage + 2*time.Second)
 			first := r.shows
 			r.shows = nil
-			r.pass(8 * time.Second)
+			r.pass(signage.ShortestPage)
 			if !slices.ContainsFunc(first, fading) || slices.ContainsFunc(r.shows, fading) != fadesAgain || fading(r.layers) {
 				t.Errorf("at %v a frame, the changes take %d and %d steps", slow, len(first), len(r.shows))
 			}

@@ -71,7 +71,6 @@ func (p *page) tooMuch() []Problem {
 			warning.Text = cutWords(warning.Text, p.Variant, n)
 			c.Data.Warnings = []signage.Warning{warning}
 		}},
-		{"table", "slide.check.rows", p.chartRows() - 2, func(c *signage.Content, n int) { c.Data.Table.Rows = c.Data.Table.Rows[n:] }},
 		{"marks", "slide.check.marks", len(p.Content.Marks), func(c *signage.Content, n int) { c.Marks = c.Marks[:len(c.Marks)-n] }},
 		{"title", "slide.check.title", wordCount(p.title()) - 2, func(c *signage.Content, n int) { c.Title = cutWords(c.Title, p.Variant, n) }},
 	}
@@ -93,14 +92,6 @@ func (p *page) tooMuch() []Problem {
 		return []Problem{problem(p.look, string(kind), "slide.check.entries", 0)}
 	}
 	return []Problem{problem(p.look, "text", "slide.check.all", 0)}
-}
-
-// chartRows counts the rows of a chart that is one figure. Others go to further pages by themselves.
-func (p *page) chartRows() int {
-	if p.Content.Kind != signage.Chart || rowsContinue(p.Slide) {
-		return 0
-	}
-	return len(p.Content.Data.Table.Rows)
 }
 
 // wordsToCut counts the words of a text, unless those go to further pages by themselves.

@@ -8,6 +8,7 @@ import (
 	"sort"
 	"time"
 
+	"okienko/internal/sheets/table/meaning"
 	"okienko/office/signage"
 )
 
@@ -19,7 +20,7 @@ func Pages(whole signage.Slide, on signage.Screen, zone *time.Location) []signag
 	if d.parts == 0 {
 		return []signage.Slide{whole}
 	}
-	found := pagings.of(pagingKey(whole, on, zone), func() paging { return newPager(d, whole.Content, on, zone).paging() })
+	found := pagings.of(pagingKey(whole, on, zone), func() paging { return newPager(whole, on, zone).paging() })
 	if found.pictureFirst {
 		picture, c := whole, whole.Content
 		picture.Content = signage.Content{Kind: signage.Picture, Title: c.Title, Untitled: c.Untitled, Media: c.Media, Style: c.Style}
@@ -62,10 +63,14 @@ type pager struct {
 	goal float64 // the step at which pages are filled
 }
 
-func newPager(d division, c signage.Content, on signage.Screen, zone *time.Location) pager {
+func newPager(s signage.Slide, on signage.Screen, zone *time.Location) pager {
 	const ahead = 8 * 24 * time.Hour // from so far, days have their full names
+	if len(s.Whole.Table.Rows) > 0 {
+		s.Whole.Table = meaning.Of(s.Whole.Table) // once, and not at every trial
+	}
+	c := s.Content
 	seen := cmp.Or(first(c.Data.Events).From, c.At, c.Until).Add(-ahead)
-	g := pager{d, Look{Screen: on, Zone: zone, Now: seen}, squeezed * on.Panel.UsualText()}
+	g := pager{divisionOf(s, on.Panel), Look{Screen: on, Zone: zone, Now: seen}, squeezed * on.Panel.UsualText()}
 	if c.Kind == signage.Events {
 		g.goal *= 1.05 // their words change as they come near
 	}

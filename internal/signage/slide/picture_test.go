@@ -1,13 +1,17 @@
 package slide
 
 import (
+	"bytes"
+	"encoding/base64"
 	"image"
 	"image/color"
 	"image/draw"
+	"image/png"
 	"slices"
 	"strings"
 	"testing"
 
+	"okienko/office/plan"
 	"okienko/office/signage"
 )
 
@@ -90,6 +94,25 @@ func TestDefaultStylesVaryAndNeverCrop(t *testing.T) {
 		one := DefaultStyle(s.content, nil)
 		if next := DefaultStyle(s.content, []signage.Style{one}); next == one || slices.Contains([]signage.Style{one, next}, signage.Photographic) {
 			t.Errorf("%s: %q, then %q", s.name, one, next)
+		}
+	}
+}
+
+func TestTheCrestStandsBeforeTheUnitsName(t *testing.T) {
+	var file bytes.Buffer
+	if err := png.Encode(&file, patch(rgb(0xFFD040), 1)); err != nil {
+		t.Fatal(err)
+	}
+	l := lookAt(usual["small"])
+	l.Plan.Crest = plan.Crest(base64.StdEncoding.EncodeToString(file.Bytes()))
+	for _, p := range []*page{composeIdle(l), compose(sampleNamed("table").first(signage.Polish), l)} {
+		i := slices.IndexFunc(p.elements, func(e element) bool { return e.crest != nil })
+		if i < 0 {
+			t.Fatalf("no crest beside %s", said(p))
+		}
+		crest, name := p.elements[i], p.elements[i+1]
+		if got := p.paint(nil).RGBAAt(int(crest.x+crest.w/2), int(crest.y+crest.h/2)); got != rgb(0xFFD040) || name.x < crest.right() {
+			t.Errorf("%v at %v, and the name at %v", got, crest.rect, name.rect)
 		}
 	}
 }

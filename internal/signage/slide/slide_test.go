@@ -372,3 +372,11 @@ func TestAHeadingSaysWhatDigitsMean(t *testing.T) {
 		}
 	}
 }
+
+func TestALongWordShrinksOrPartsAtItsHyphen(t *testing.T) {
+	for text, want := range map[string]string{"niepełnosprawności": "niepełnosprawności", "Konstancin-Jeziorna": "Konstancin- Jeziorna"} {
+		if got := said(&page{box: light(1, white).text(text)(70, sizes{step: 10, legible: 10})}); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -22,12 +22,12 @@ func TestSlidesTakeTurnsAndTheNextIsKnownAhead(t *testing.T) {
 	r.publish("new")
 	r.shows("new")
 	next := r.m.Frame().Next
-	r.pass(8 * time.Second)
+	r.pass(signage.ShortestPage)
 	if f := r.m.Frame(); !reflect.DeepEqual(f.Main, next) || !f.Fades || r.status.Showing != "old" {
 		t.Errorf("after %+v comes %+v, with status %+v", next, f, r.status)
 	}
 	r.set(func(s *signage.Settings) { s.Still = true })
-	if r.pass(8 * time.Second); r.m.Frame().Fades {
+	if r.pass(signage.ShortestPage); r.m.Frame().Fades {
 		t.Error("a still screen fades")
 	}
 }
@@ -231,7 +231,7 @@ func TestPlaysAreSentInBatches(t *testing.T) {
 	r.do(signage.EndAlert{Alert: "fire"})
 	r.sent = nil
 	r.pass(31 * time.Minute)
-	if got, want := r.counted(), (signage.Tally{Times: 226, Seconds: 1800, Cut: 1}); got != want || len(r.sent) != 2 {
+	if got, want := r.counted(), (signage.Tally{Times: 181, Seconds: 1800, Cut: 1}); got != want || len(r.sent) != 2 {
 		t.Errorf("%d reports count %+v, want %+v", len(r.sent), got, want)
 	}
 }

@@ -74,7 +74,7 @@ func TestCallsOnlyDelayTheRotation(t *testing.T) {
 // No second is counted twice. A restart loses none, and a power cut about a minute at most.
 func TestPlaysAddUp(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		const slide = 8 * time.Second
+		const slide = signage.ShortestPage
 		r := newRig(t, signage.ContentAlone)
 		r.publish("a")
 		var shown, mayLose time.Duration
