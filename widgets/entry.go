@@ -17,12 +17,13 @@ type entry struct {
 	words   EditWords
 	reached func()
 	left    func()
-	lines   func() bool // handles a multi-line paste; nil: paste as usual
-	pressed bool        // inside MouseDown
-	all     bool        // select all on MouseUp
-	shift   bool        // Shift is held
-	hidden  int         // see caret
-	anchor  caret       // where the selection began; the cursor if there is none
+	lines   func() bool            // handles a multi-line paste; nil: paste as usual
+	pasted  func(text string) bool // handles any paste; nil: see lines
+	pressed bool                   // inside MouseDown
+	all     bool                   // select all on MouseUp
+	shift   bool                   // Shift is held
+	hidden  int                    // see caret
+	anchor  caret                  // where the selection began; the cursor if there is none
 }
 
 // CreateRenderer returns a renderer that is already laid out. The toolkit discards the renderer of
@@ -91,6 +92,9 @@ func (e *entry) TypedKey(k *fyne.KeyEvent) {
 // TypedShortcut forwards a multi-line paste, which would be unreadable on one line.
 func (e *entry) TypedShortcut(s fyne.Shortcut) {
 	paste, ok := s.(*fyne.ShortcutPaste)
+	if ok && e.pasted != nil && e.pasted(paste.Clipboard.Content()) {
+		return
+	}
 	if ok && e.lines != nil && strings.Contains(strings.TrimSpace(paste.Clipboard.Content()), "\n") && e.lines() {
 		return
 	}

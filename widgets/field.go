@@ -143,6 +143,9 @@ func (f *Field) OnWheel(turned func(*fyne.ScrollEvent)) { f.wheel.turned = turne
 // the field.
 func (f *Field) OnLines(lines func() bool) { f.entry.lines = lines }
 
+// OnPaste is like OnLines for any paste. The text is empty if something else was copied, such as a picture.
+func (f *Field) OnPaste(pasted func(text string) bool) { f.entry.pasted = pasted }
+
 // OnReached sets the function called when the field gains focus.
 func (f *Field) OnReached(reached func()) { f.entry.reached = reached }
 

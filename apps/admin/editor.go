@@ -14,6 +14,7 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/screens"
+	"okienko/apps/admin/preview"
 	"okienko/cluster"
 	"okienko/cluster/filecache"
 	"okienko/internal/signage/media/convert"
@@ -33,7 +34,8 @@ type editor struct {
 
 	client     *cluster.Client
 	cache      *filecache.Cache // has the files of unsaved work; nil if its folder cannot be used
-	previews   *previewer
+	previews   *preview.Previews
+	thumbs     *preview.Thumbs
 	stopImport context.CancelFunc
 }
 
@@ -56,8 +58,10 @@ func (e *editor) start(ctx context.Context, c *cluster.Client) {
 		cache.Want(e.drafts.Read().Files())
 		go cache.Run(ctx, func() {})
 	}
-	e.previews = newPreviewer(fetch)
-	go e.previews.run(ctx, func(d content.Drawn) { e.tell(d) })
+	_ = os.RemoveAll(e.pastedFolder()) // mostly there is none
+	e.previews, e.thumbs = preview.New(fetch), preview.NewThumbs(fetch)
+	go e.thumbs.Run(ctx, func(d content.ThumbDrawn) { e.tell(d) })
+	go e.previews.Run(ctx, func(d content.Drawn) { e.tell(d) })
 }
 
 // carry performs an intent of theirs, and reports whether it was one.
@@ -66,13 +70,17 @@ func (e *editor) carry(ctx context.Context, i flow.Intent) bool {
 	case content.Keep:
 		e.keep(i.Drafts)
 	case content.Draw:
-		e.previews.ask(i)
+		e.previews.Ask(i)
+	case content.DrawThumbs:
+		e.thumbs.Ask(i)
+	case content.Paste:
+		go e.paste(ctx)
 	case screens.Draw:
 		go func() { e.tell(drawAlert(i)) }()
 	case content.Import:
 		e.stopImport()
 		ctx, e.stopImport = context.WithCancel(ctx)
-		go importFiles(ctx, i, e.client.PutFile, e.tell)
+		go e.runImport(ctx, i)
 	case content.CheckFiles:
 		go func() { e.tell(e.checkFiles(ctx, i)) }()
 	case content.StopImport:

@@ -63,25 +63,6 @@ func TestOneRefusedFileDoesNotStopTheOthers(t *testing.T) {
 	}
 }
 
-func TestOnlyTheLastPreviewIsDrawn(t *testing.T) {
-	wide, fetched := picture(t, 2*previewSide, 10), 0
-	p := newPreviewer(func(context.Context, signage.File) ([]byte, error) {
-		fetched++
-		return wide, nil
-	})
-	p.ask(content.Draw{Tag: 1})
-	p.ask(content.Draw{Tag: 2})
-	drawn := make(chan content.Drawn)
-	go p.run(t.Context(), func(d content.Drawn) { drawn <- d })
-	if d := <-drawn; d.Tag != 2 || d.Image.Bounds().Dx() != previewSide {
-		t.Errorf("drawn: %d of %v", d.Tag, d.Image.Bounds())
-	}
-	p.ask(content.Draw{Tag: 3})
-	if <-drawn; fetched != 1 {
-		t.Errorf("the picture was fetched %d times", fetched)
-	}
-}
-
 func TestAFolderStandsForItsPictures(t *testing.T) {
 	folder, _ := folderWith(t, picture(t, 800, 600), "b.PNG", "a.png", ".hidden.png", "notes.pdf")
 	put := func(context.Context, []byte) (signage.File, error) { return signage.File{}, nil }

@@ -22,6 +22,7 @@ import (
 	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/statistics"
+	"okienko/apps/admin/preview"
 	"okienko/apps/admin/view"
 	"okienko/cluster"
 	"okienko/examples/lesznowola"
@@ -98,6 +99,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	m.close = func() { fyne.Do(w.Close) }
 	m.raise = func() { fyne.Do(w.RequestFocus) }
 	m.files = filedialog.New(w, appshell.Documents(), m.act)
+	m.files.Thumbnail = preview.OfFile
 	v := view.New(m.act)
 	m.loop = apploop.New(flow.New(m.settings(s)), flow.Update, func(model flow.Model) {
 		p := model.Page()
@@ -144,6 +146,7 @@ func (m *manager) settings(s *appshell.Shell) flow.Config {
 		c.Languages = append(c.Languages, l.Code)
 	}
 	c.Look.Lang = cmp.Or(c.Look.Lang, s.Machine.Language)
+	c.Templates = preview.Templates
 	c.Example, _ = config.ReadOfficeText("the example", lesznowola.Office) // a test checks that it parses
 	c.OnlyEdits = s.Identity.Self().Role == machines.Editor
 	c.Build, c.Handbook = version.This(), handbookPage("", "") != ""

@@ -28,16 +28,17 @@ import (
 
 // Config is the window's initial configuration.
 type Config struct {
-	Languages []string           // to switch between
-	Look      RememberLook       // from the last run; the language defaults to the first
-	Zone      *time.Location     // of the office; nil is UTC
-	Self      machines.ID        // the machine that this window runs on
-	CanRescue bool               // recovery is available on this machine
-	Folder    string             // default folder for files
-	Example   plan.Plan          // example plan for a new office
-	Office    string             // name for a new office, if given
-	Drafts    setup.Drafts       // unapplied set-up changes from the last run
-	Writings  content.Drafts     // unsaved content from the last run
+	Languages []string       // to switch between
+	Look      RememberLook   // from the last run; the language defaults to the first
+	Zone      *time.Location // of the office; nil is UTC
+	Self      machines.ID    // the machine that this window runs on
+	CanRescue bool           // recovery is available on this machine
+	Folder    string         // default folder for files
+	Example   plan.Plan      // example plan for a new office
+	Office    string         // name for a new office, if given
+	Drafts    setup.Drafts   // unapplied set-up changes from the last run
+	Writings  content.Drafts // unsaved content from the last run
+	Templates content.Templates
 	Read      forecastcache.Read // nil: forecast.Read
 	Build     version.Build      // of this program
 	Handbook  bool               // one is installed
@@ -96,7 +97,7 @@ func New(cfg Config) Model {
 		zoom:      zoomWithin(cfg.Look.Zoom),
 		computers: computers.New(computers.Config{CanRescue: cfg.CanRescue, Build: cfg.Build}),
 		setup:     setup.New(setup.Config{Zone: cfg.Zone, Example: cfg.Example, Office: cfg.Office, Drafts: cfg.Drafts}),
-		content:   content.New(content.Config{Zone: cfg.Zone, Self: string(cfg.Self), Drafts: cfg.Writings}),
+		content:   content.New(content.Config{Zone: cfg.Zone, Self: string(cfg.Self), Drafts: cfg.Writings, Templates: cfg.Templates}),
 		screens:   screens.New(),
 		online:    online.New(),
 		watch:     now.New(now.Config{Zone: cfg.Zone, Self: string(cfg.Self), Read: cfg.Read}),

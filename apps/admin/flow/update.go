@@ -147,7 +147,8 @@ func (m Model) updateSession(msg Msg) (Model, []Intent) {
 // isUserInput reports whether msg is user input.
 func isUserInput(msg Msg) bool {
 	switch msg.(type) {
-	case page.Pressed, page.Typed, page.Left, page.Chose, page.Picked, page.Pointed, page.Opened, page.ChooseFile, page.FileChosen, content.Dropped:
+	case page.Pressed, page.Typed, page.Left, page.Chose, page.Picked, page.Pointed, page.Opened, page.ChooseFile, page.FileChosen,
+		page.FilesChosen, page.Moved, content.Dropped:
 		return true
 	}
 	return false

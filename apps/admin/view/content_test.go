@@ -106,7 +106,7 @@ func rareContentScenes(t *testing.T, all map[string]flow.Model) {
 	drop("Rysunki.jpg", "b.jpg", "c.jpg")
 	w.Type("consent", "Segregator 4", "consent_until", "30.06")
 	scene("gallery")
-	w.Pick("media", "0")
+	w.Pick("media", "Zdjęcie 1")
 	scene("caption")
 	w.Press("done", "publish")
 	w.Lost = w.Item("Rysunki").Live.Content.Files()

@@ -10,6 +10,7 @@ type ChooseFile struct {
 	Folder  string   // where it begins
 	Name    string   // proposed for saving
 	Endings []string // ".xlsx"; none allows every file
+	Several bool     // files may be opened at once; the result may then be FilesChosen
 	Field   bool     // a field's button asks
 	Value   string   // what that field holds; a path there comes before Folder
 }
@@ -26,3 +27,9 @@ const (
 
 // FileChosen is the result of ChooseFile.
 type FileChosen struct{ ID, Path string }
+
+// FilesChosen is the result of a ChooseFile for Several.
+type FilesChosen struct {
+	ID    string
+	Paths []string
+}

@@ -10,6 +10,7 @@ import (
 	"image"
 	"maps"
 	"slices"
+	"strings"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
@@ -43,6 +44,7 @@ type Page struct {
 	Bottom []Block       // across both columns, below them
 	Bar    phrase.Text   // if set, Buttons stand with it in a bar at the window's foot; otherwise under their form
 	Help   string        // its page of the handbook: "backup"
+	Pastes bool          // a field leaves pictures and cells to PasteKey, but keeps other lines
 }
 
 // Kind is the type of a block.
@@ -107,7 +109,8 @@ type Block struct {
 	Chart   screen.Chart
 	Ticket  Ticket
 	Image   image.Image
-	Point   image.Point // on Image, in thousandths of its width and height
+	Point   image.Point   // on Image, in thousandths of its width and height
+	Points  []image.Point // others, which a Spot only shows
 	Days    []Day
 
 	Size    ThumbSize // of Thumbs and Photos
@@ -221,8 +224,9 @@ type Picked struct{ ID, Row string }
 
 // Pointed reports where the point of a Spot was put.
 type Pointed struct {
-	ID    string
-	Point image.Point
+	ID      string
+	Point   image.Point
+	Dragged bool // the button has been held since the last
 }
 
 // Button returns a button with a label and an icon.
@@ -319,6 +323,18 @@ const (
 	ContrastKey = "F8"
 	LanguageKey = "F9"
 )
+
+// IsCells reports whether copied text comes from a spreadsheet: most of its lines have a tab between words.
+func IsCells(text string) bool {
+	var lines, tabbed int
+	for line := range strings.Lines(text) {
+		if line = strings.TrimSpace(line); line != "" {
+			lines++
+			tabbed += min(1, strings.Count(line, "\t"))
+		}
+	}
+	return lines > 1 && 2*tabbed >= lines
+}
 
 // DateLayout is how a calendar types its date.
 const DateLayout = "2.01.2006"

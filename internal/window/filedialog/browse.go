@@ -2,6 +2,7 @@ package filedialog
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -49,12 +50,21 @@ func (f *fallback) newList() *entryList {
 	l.Length = func() int { return len(f.entries) }
 	l.CreateItem = func() fyne.CanvasObject {
 		mark := canvas.NewRectangle(theme.Color(theme.ColorNameSelection))
-		return container.NewBorder(nil, nil, widget.NewIcon(nil), nil, mark, &widget.Label{Truncation: fyne.TextTruncateEllipsis})
+		return container.NewBorder(nil, nil, widget.NewIcon(nil), f.newThumbnail(), mark, &widget.Label{Truncation: fyne.TextTruncateEllipsis})
 	}
 	l.UpdateItem = func(i int, row fyne.CanvasObject) {
 		parts, icon := row.(*fyne.Container).Objects, theme.DocumentIcon()
-		if f.entries[i].folder {
+		switch e := f.entries[i]; {
+		case e.folder:
 			icon = theme.FolderIcon()
+		case slices.Contains(f.ticked, filepath.Join(f.asked.Folder, e.name)):
+			icon = theme.CheckButtonCheckedIcon()
+		case f.asked.Several:
+			icon = theme.CheckButtonIcon()
+		}
+		if shown, m := parts[3].(*canvas.Image), f.thumbnail(f.entries[i]); shown.Image != m {
+			shown.Image = m
+			shown.Refresh()
 		}
 		parts[0].(*canvas.Rectangle).Hidden = !l.focused || i != l.at
 		parts[0].Refresh()
@@ -70,9 +80,20 @@ func (f *fallback) pick(i int) {
 	f.list.UnselectAll()
 	if path := filepath.Join(f.asked.Folder, f.entries[i].name); f.entries[i].folder {
 		f.browse(path)
+	} else if f.asked.Several {
+		f.tick(path)
 	} else {
 		f.propose(path)
 	}
+}
+
+func (f *fallback) tick(path string) {
+	if i := slices.Index(f.ticked, path); i >= 0 {
+		f.ticked = slices.Delete(f.ticked, i, i+1)
+	} else {
+		f.ticked = append(f.ticked, path)
+	}
+	f.list.Refresh()
 }
 
 // browse goes to another folder, and takes along the name that was typed for saving.

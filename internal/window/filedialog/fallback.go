@@ -30,6 +30,9 @@ type fallback struct {
 	ok      *widget.Button
 	uncover func()
 	warned  bool // that the file would be replaced
+
+	ticked     []string // paths, until one is typed
+	thumbnails thumbnails
 }
 
 // pathEntry is an entry that Esc leaves.
@@ -53,7 +56,11 @@ func (c *Chooser) showFallback(q page.ChooseFile) *fallback {
 	f.ok = &widget.Button{Importance: widget.HighImportance, OnTapped: f.submit}
 	f.path = &pathEntry{escape: f.close}
 	f.path.ExtendBaseWidget(f.path)
-	f.path.OnSubmitted, f.path.OnChanged = func(string) { f.submit() }, func(string) { f.complain("") }
+	f.path.OnSubmitted, f.path.OnChanged = func(string) { f.submit() }, func(string) {
+		f.ticked = nil
+		f.list.Refresh()
+		f.complain("")
+	}
 	f.list = f.newList()
 	on := c.window.Canvas()
 	f.box = widget.NewModalPopUp(f.content(), on)
@@ -116,6 +123,11 @@ func (f *fallback) typed() string {
 }
 
 func (f *fallback) submit() {
+	if len(f.ticked) > 0 {
+		f.close()
+		f.chosenSeveral(f.asked, f.ticked)
+		return
+	}
 	q, typed, warned := f.asked, f.typed(), f.warned
 	var fault string
 	f.aside(func() { fault = faultOf(q, typed) }, func() {

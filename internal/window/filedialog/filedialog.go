@@ -4,6 +4,7 @@ package filedialog
 
 import (
 	"cmp"
+	"image"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -16,6 +17,9 @@ import (
 
 // Chooser shows a window's file dialogs, one at a time. Its fields belong to the toolkit's thread.
 type Chooser struct {
+	// Thumbnail, if set, gives the fallback a small picture of a file, or nil. It is called off the toolkit's thread.
+	Thumbnail func(path string) image.Image
+
 	window fyne.Window
 	tell   func(any)
 	folder string // where a dialog begins that names none
@@ -24,7 +28,7 @@ type Chooser struct {
 	asking bool   // the system's dialog is open
 	own    *fallback
 
-	system func(parent, title string, q page.ChooseFile) (string, error)
+	system func(parent, title string, q page.ChooseFile) ([]string, error)
 	aside  func(work, then func())
 }
 
@@ -58,12 +62,15 @@ func (c *Chooser) Choose(q page.ChooseFile) {
 		}
 		c.asking, q.Folder = true, cmp.Or(q.Folder, c.folder)
 		parent, title, asker := handleOf(c.window), i18n.Say(c.lang, q.Title), c.page
+		var paths []string
 		var path string
 		var err error
 		var unasked bool // the added ending names a file that the system has not asked about
 		c.aside(func() {
 			q.Folder = firstFolder(q)
-			path, err = c.system(parent, title, q)
+			if paths, err = c.system(parent, title, q); len(paths) > 0 {
+				path = paths[0]
+			}
 			if full := withEnding(q, path); path != "" && full != path {
 				path, unasked = full, exists(full)
 			}
@@ -72,6 +79,8 @@ func (c *Chooser) Choose(q page.ChooseFile) {
 			case c.page != asker: // another page must not take the answer for its own
 			case err != nil:
 				c.showFallback(q)
+			case len(paths) > 1:
+				c.chosenSeveral(q, paths)
 			case unasked:
 				q.Folder, q.Name = filepath.Split(path)
 				c.showFallback(q).complain(wouldReplace)
@@ -90,6 +99,11 @@ func (c *Chooser) chosen(q page.ChooseFile, path string) {
 	}
 	c.tell(page.Typed{ID: q.ID, Text: path})
 	c.tell(page.Left{ID: q.ID})
+}
+
+func (c *Chooser) chosenSeveral(q page.ChooseFile, paths []string) {
+	c.folder = filepath.Dir(paths[0])
+	c.tell(page.FilesChosen{ID: q.ID, Paths: paths})
 }
 
 // withEnding completes the name of a file to be saved.

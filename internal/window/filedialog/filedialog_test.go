@@ -31,7 +31,7 @@ func chooser(t *testing.T) (c *Chooser, told *[]any) {
 
 // answered asks a system that gives this answer.
 func (c *Chooser) answered(q page.ChooseFile, path string, err error) {
-	c.system = func(string, string, page.ChooseFile) (string, error) { return path, err }
+	c.system = func(string, string, page.ChooseFile) ([]string, error) { return []string{path}, err }
 	c.Choose(q)
 }
 

@@ -50,8 +50,8 @@ func TestTheDesktopsDialog(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ user, want string }{{"saves", "/urząd /800+.csv"}, {"closes", ""}, {"sees it crash", ""}} {
-		path, err := askSystem("", c.user, page.ChooseFile{Purpose: page.SaveFile, Name: "800+.csv", Endings: []string{".csv"}})
-		if path != c.want || (err != nil) != (c.user == "sees it crash") {
+		paths, err := askSystem("", c.user, page.ChooseFile{Purpose: page.SaveFile, Name: "800+.csv", Endings: []string{".csv"}})
+		if path := strings.Join(paths, "|"); path != c.want || (err != nil) != (c.user == "sees it crash") {
 			t.Errorf("the user %s: %q, %v", c.user, path, err)
 		}
 	}

@@ -39,14 +39,14 @@ func handleOf(w fyne.Window) (handle string) {
 	return handle
 }
 
-func askSystem(parent, title string, q page.ChooseFile) (string, error) {
+func askSystem(parent, title string, q page.ChooseFile) ([]string, error) {
 	bus, err := dbus.SessionBusPrivateNoAutoStartup()
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	defer bus.Close()
 	if err := bus.Auth(nil); err != nil {
-		return "", err
+		return nil, err
 	}
 	signals := make(chan *dbus.Signal, 16)
 	bus.Signal(signals)
@@ -54,24 +54,24 @@ func askSystem(parent, title string, q page.ChooseFile) (string, error) {
 		bus.AddMatchSignal(dbus.WithMatchInterface(portalRequest)),
 		bus.AddMatchSignal(dbus.WithMatchMember("NameOwnerChanged"), dbus.WithMatchArg(0, portalName), dbus.WithMatchArg(2, "")),
 	); err != nil {
-		return "", err
+		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), portalStarts)
 	defer cancel()
 	var request dbus.ObjectPath
 	method, options := portalCall(q)
 	if err := bus.Object(portalName, portalPath).CallWithContext(ctx, method, 0, parent, title, options).Store(&request); err != nil {
-		return "", err
+		return nil, err
 	}
 	for s := range signals {
 		if s.Path == request {
-			return pathIn(s)
+			return pathsIn(s)
 		}
 		if strings.HasSuffix(s.Name, ".NameOwnerChanged") {
 			break
 		}
 	}
-	return "", errors.New("the desktop portal has ended")
+	return nil, errors.New("the desktop portal has ended")
 }
 
 func portalCall(q page.ChooseFile) (method string, options map[string]any) {
@@ -95,24 +95,27 @@ func portalCall(q page.ChooseFile) (method string, options map[string]any) {
 		options["current_name"] = q.Name
 		return portalChooser + ".SaveFile", options
 	}
-	options["directory"] = q.Purpose == page.OpenFolder
+	options["directory"], options["multiple"] = q.Purpose == page.OpenFolder, q.Several
 	return portalChooser + ".OpenFile", options
 }
 
-// pathIn reads the portal's response. Cancel and the dialog's close button have different codes, and no path.
-func pathIn(response *dbus.Signal) (string, error) {
+// pathsIn reads the portal's response. Cancel and the dialog's close button have different codes, and no path.
+func pathsIn(response *dbus.Signal) ([]string, error) {
 	var code uint32
 	var results map[string]dbus.Variant
 	if err := dbus.Store(response.Body, &code, &results); err != nil {
-		return "", err
+		return nil, err
 	}
 	uris, _ := results["uris"].Value().([]string)
 	if code != 0 || len(uris) == 0 {
-		return "", nil
+		return nil, nil
 	}
-	file, err := url.Parse(uris[0])
-	if err != nil {
-		return "", err
+	for i, uri := range uris {
+		file, err := url.Parse(uri)
+		if err != nil {
+			return nil, err
+		}
+		uris[i] = file.Path
 	}
-	return file.Path, nil
+	return uris, nil
 }

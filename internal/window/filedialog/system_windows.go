@@ -15,12 +15,16 @@ import (
 // handleOf returns nothing: the library gives its dialogs no owner.
 func handleOf(fyne.Window) string { return "" }
 
-func askSystem(_, title string, q page.ChooseFile) (path string, err error) {
+func askSystem(_, title string, q page.ChooseFile) (paths []string, err error) {
 	runtime.LockOSThread() // the shell's dialogs need COM on their thread
 	defer runtime.UnlockOSThread()
 	if windows.CoInitializeEx(0, windows.COINIT_APARTMENTTHREADED) == nil {
 		defer windows.CoUninitialize()
 	}
+	if q.Several {
+		return askSeveral(title, q)
+	}
+	var path string
 	file := dialog.File().Title(title).SetStartDir(q.Folder).SetStartFile(q.Name)
 	if all := strings.Join(q.Endings, " "); all != "" {
 		file = file.Filter(all, strings.Fields(strings.ReplaceAll(all, ".", ""))...).Filter("*", "*")
@@ -34,7 +38,7 @@ func askSystem(_, title string, q page.ChooseFile) (path string, err error) {
 		path, err = dialog.Directory().Title(title).SetStartDir(q.Folder).Browse()
 	}
 	if errors.Is(err, dialog.ErrCancelled) {
-		return "", nil
+		return nil, nil
 	}
-	return path, err
+	return []string{path}, err
 }

@@ -33,6 +33,8 @@ func Control(msg any) string {
 		return msg.ID
 	case page.Opened:
 		return msg.ID
+	case page.Moved:
+		return msg.ID
 	case page.Pointed:
 		return msg.ID
 	case page.FileChosen:

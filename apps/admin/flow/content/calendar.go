@@ -148,11 +148,8 @@ func (s *sheet) whyPage() {
 	s.Page.Share, s.Page.Focus = 0.4, "verdicts"
 	screens := s.ownScreens()
 	s.dropDown("screen", s.screenOptions(screens))
-	at, ok := s.readMoment(s.moment, dayStart)
-	field := s.Field("moment", phrase.T("editor.field.at"), s.moment, func(text string) { s.moment = s.withTimeOf(s.moment, text) })
-	field.Today, field.Empty = s.dateOf(s.now).String(), phrase.T("editor.blank.moment")
+	at, ok := s.momentField()
 	if s.Right(); !ok {
-		field.Fault = phrase.T("editor.fault.date")
 		s.Quiet(phrase.T("editor.why_unread"))
 		return
 	}
@@ -168,6 +165,16 @@ func (s *sheet) whyPage() {
 	if at != 0 && at < s.minute() {
 		s.Caution(phrase.T("editor.why_past"))
 	}
+}
+
+// momentField asks about which moment a page is. Zero is now.
+func (s *sheet) momentField() (at queue.Moment, ok bool) {
+	field := s.Field("moment", phrase.T("editor.field.at"), s.moment, func(text string) { s.moment = s.withTimeOf(s.moment, text) })
+	field.Today, field.Empty = s.dateOf(s.now).String(), phrase.T("editor.blank.moment")
+	if at, ok = s.readMoment(s.moment, dayStart); !ok {
+		field.Fault = phrase.T("editor.fault.date")
+	}
+	return at, ok
 }
 
 // verdictText also says what an item that is not published waits for, and that a file is lost.

@@ -281,7 +281,7 @@ func TestOtherUnitsScreensNeedApproval(t *testing.T) {
 }
 
 func TestNothingTypedIsLost(t *testing.T) {
-	long := strings.Repeat("x", signage.MaxText+2)
+	long := strings.Repeat("x", signage.MaxLongText+2)
 	for name, mishap := range map[string]func(*window){
 		"back":    func(w *window) { w.Press("back") },
 		"discard": func(w *window) { w.Press("discard", "undo", "back") },
@@ -527,9 +527,8 @@ func TestMarksAndVariantsInThePreview(t *testing.T) {
 	w.Press("done")
 	w.Tell(page.Chose{ID: "title", Option: 1})
 	w.Type("title:en", "Ground floor")
-	w.Pick("screen", "Biblioteka")
 	last := w.Draws[len(w.Draws)-1]
-	equal(t, "preview", []any{last.Screen.ID, last.Slide.Variant, len(last.Checks)}, []any{signage.ScreenID("library"), signage.English, 2})
+	equal(t, "preview", []any{last.Others[0].Screen.ID, last.Others[0].Slides[0].Variant, len(last.Checks)}, []any{signage.ScreenID("library"), signage.English, 2})
 	equal(t, "marks", last.Slide.Content.Marks, []signage.Mark{{X: 120, Y: 800, Screen: "library"}})
 	drawn := len(w.Draws)
 	w.Wait(time.Second)

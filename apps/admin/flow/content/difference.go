@@ -21,7 +21,9 @@ func (s *sheet) differences(live, draft *signage.Post) {
 	}{
 		{"editor.field.title", func(p *signage.Post) string { return taken(&p.Content.Title.PL) }},
 		{"editor.field.text", func(p *signage.Post) string { return taken(&p.Content.Text.PL) }},
-		{"editor.fact.at", func(p *signage.Post) string { return s.typedMoment(taken(&p.Content.At), dayStart) }},
+		{"editor.fact.at", func(p *signage.Post) string { return s.typedPeriod(taken(&p.Content.At), taken(&p.Content.Until)) }},
+		{"editor.fact.streets", func(p *signage.Post) string { return taken(&p.Content.Streets) }},
+		{"editor.field.style", func(p *signage.Post) string { return s.say(styleName(taken(&p.Content.Style))) }},
 		{"editor.field.place", func(p *signage.Post) string { return taken(&p.Content.Place) }},
 		{"editor.fact.link", func(p *signage.Post) string { return taken(&p.Content.Link) }},
 		{"editor.fact.where", func(p *signage.Post) string { return s.say(s.whereText(taken(&p.Audience))) }},

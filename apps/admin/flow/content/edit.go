@@ -48,6 +48,10 @@ func (s *sheet) editPage() {
 	}
 	s.Right()
 	s.previewColumn(w.item())
+	if w.Part == contentPart {
+		s.styleChoice()
+		s.Page.Keys = append(s.Page.Keys, s.pasteButton())
+	}
 	s.editButtons()
 }
 
@@ -69,6 +73,9 @@ func (s *sheet) titleField(id string, shown signage.Variant) {
 		s.turnPart(languagePart)
 	}, variantName, signage.Polish, signage.English, signage.Ukrainian, signage.Easy))
 	b.Empty = phrase.Words(s.work.Post.Content.Title.PL)
+	if s.work.Post.Content.Untitled {
+		b.Text = phrase.T("editor.name_in_list")
+	}
 	b.Amended = s.work.Revision > 0 || s.work.Post.Content.Kind == signage.Notice // a new item of another kind may be named after its file
 }
 
@@ -133,16 +140,21 @@ func (s *sheet) contentForm() {
 	s.titleField("title", signage.Polish)
 	switch c.Kind {
 	case signage.Notice, signage.Countdown:
-		s.paragraph("text", &c.Text.PL)
-		s.date("at", c.At, dayStart, s.setEvent)
+		s.ownText("text", &c.Text.PL)
+		s.eventField()
 		s.text("place", &c.Place, signage.MaxCell).Half = true
 		s.Actions("file", s.fileButtons()...)
+		s.soleDescription()
+	case signage.Outage:
+		s.outageForm()
 	default:
+		s.posterForm()
 		s.Actions("file", s.fileButtons()...)
 		if consentPart(c.Kind) == contentPart {
 			s.consentForm()
 		}
 		s.kindForm()
+		s.soleDescription()
 		s.paragraph("text", &c.Text.PL)
 	}
 	s.link("link", &c.Link)
@@ -157,6 +169,8 @@ func (s *sheet) kindForm() {
 	}
 	s.sourceChoice()
 	switch c.Kind {
+	case signage.Contacts:
+		s.contactsField()
 	case signage.Hours:
 		s.Quiet(phrase.T("editor.hours_hint"))
 	case signage.Weather:
@@ -167,16 +181,6 @@ func (s *sheet) kindForm() {
 	for _, l := range s.listings() {
 		s.rows(l)
 	}
-}
-
-// setEvent sets the time of what is announced. Unless it has an end of its own, the item ends with that day.
-func (m *Model) setEvent(at queue.Moment) {
-	p := &m.work.Post
-	if p.Schedule.Until == m.endOfDay(p.Content.At) && m.work.Typed["until"].Text == "" {
-		p.Schedule.Until = m.endOfDay(at)
-		delete(m.work.Typed, "until")
-	}
-	p.Content.At = at
 }
 
 // endOfDay returns the midnight after a moment, or zero for none.
@@ -250,7 +254,8 @@ func (s *sheet) weatherForm() {
 func (s *sheet) airForm() {
 	d := &s.work.Post.Content.Data
 	r := cmp.Or(d.Air, &signage.AirReport{Index: -1})
-	s.dropDown("air", s.airOptions(r.Index, func(index int) { r.Index, r.At, d.Air = index, s.now, r })).Half = true
+	b := s.dropDown("air", s.airOptions(r.Index, func(index int) { r.Index, r.At, d.Air = index, s.now, r }))
+	b.Half, b.Empty = true, phrase.T("editor.choose_one")
 	if d.Air != nil {
 		s.text("station", &r.Station, signage.MaxCell).Half = true
 	}
@@ -275,7 +280,7 @@ func (s *sheet) languageForm() {
 	c, v := &s.work.Post.Content, cmp.Or(s.work.Variant, signage.English)
 	suffix := ":" + string(v)
 	s.titleField("title"+suffix, v)
-	s.paragraph("text"+suffix, variantOf(&c.Text, v)).Hint = phrase.T("editor.variant_hint")
+	s.ownText("text"+suffix, variantOf(&c.Text, v)).Hint = phrase.T("editor.variant_hint")
 	translate := func(id string, w *signage.Words, most int) {
 		if w.PL != "" {
 			s.text("translated"+suffix+id, variantOf(w, v), most).Hint = phrase.Words(w.PL)
@@ -283,6 +288,7 @@ func (s *sheet) languageForm() {
 	}
 	for i := range c.Media {
 		translate("caption"+strconv.Itoa(i), &c.Media[i].Caption, signage.MaxCell)
+		translate("alt"+strconv.Itoa(i), &c.Media[i].Description, signage.MaxText)
 	}
 	for i := range c.Marks {
 		translate("mark"+strconv.Itoa(i), &c.Marks[i].Label, signage.MaxCell)
@@ -308,6 +314,12 @@ func (s *sheet) moreForm() {
 		seconds = &n
 	}
 	s.number("seconds", seconds, 0, signage.MaxSeconds, func(n *float64) { p.Seconds = int(math.Round(*cmp.Or(n, new(float64)))) }).Half = p.Class == signage.Fallback
+	if s.level >= signage.ContentLevel {
+		s.oftenCheck(p.Often, func(on bool) {
+			p.Often = on
+			s.changed()
+		})
+	}
 	s.consentForm()
 }
 

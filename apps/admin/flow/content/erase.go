@@ -66,9 +66,9 @@ func (s *sheet) workList(c signage.Content) {
 	for i, m := range c.Media {
 		row := mediaRow(c, i)
 		row.ID, row.On = strconv.Itoa(i), slices.Contains(s.works, m.File)
-		rows = append(rows, row)
+		rows = append(rows, s.pictured(row, pictureOf(m.File, s.chosen)))
 	}
-	s.Rows(page.Block{Kind: page.List, ID: "works", Rows: rows}, func(i int) {
+	s.Rows(page.Block{Kind: page.Thumbs, ID: "works", Rows: rows}, func(i int) {
 		s.preview.slide = i
 		s.works = screenform.Toggled(s.works, c.Media[s.preview.slide].File)
 	}).Ticks = true

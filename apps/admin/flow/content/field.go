@@ -35,6 +35,9 @@ func (s *sheet) field(id, value string, set func(text string) (fault phrase.Text
 		if shown, _ := s.Page.Block(id); shown.Today != "" {
 			t.Text = s.withTimeOf(b.Value, t.Text)
 		}
+		if id == contactLines {
+			t.Text = withoutTabs(t.Text)
+		}
 		s.work.Typed[id] = Typing{t.Text, set(tidyLines(t.Text)), s.work.Position}
 		s.typing = id
 		s.changed()
@@ -59,6 +62,16 @@ func (s *sheet) text(id string, to *string, most int) *page.Block {
 // paragraph adds a field of several lines.
 func (s *sheet) paragraph(id string, to *string) *page.Block {
 	b := s.field(id, *to, func(text string) phrase.Text { return setText(to, text, signage.MaxText) })
+	b.Long = true
+	return b
+}
+
+// ownText adds the field of an item's text. That of a notice may be long, and then takes several pages.
+func (s *sheet) ownText(id string, to *string) *page.Block {
+	if k := s.work.Post.Content.Kind; s.level < signage.ContentLevel || k != signage.Notice && k != signage.Outage {
+		return s.paragraph(id, to)
+	}
+	b := s.text(id, to, signage.MaxLongText)
 	b.Long = true
 	return b
 }

@@ -24,7 +24,7 @@ var endingsByKind = map[signage.Kind]string{
 const dialogID = "content_file"
 
 func (m *Model) browse(what sought) {
-	ask := page.ChooseFile{ID: dialogID, Title: what.label()}
+	ask := page.ChooseFile{ID: dialogID, Title: what.label(), Several: what.name == "pictures" || what.name == anyFile.name}
 	for _, k := range what.kinds {
 		ask.Endings = append(ask.Endings, strings.Fields(endingsByKind[k])...)
 	}
@@ -50,10 +50,10 @@ var anyFile = seek("any", signage.Kinds()...)
 
 // soughtBy has the kinds that take a file.
 var soughtBy = map[signage.Kind]sought{
-	signage.Notice:   seek("picture", signage.Picture),
+	signage.Notice:   seek("picture", signage.Picture, signage.Document),
 	signage.Picture:  seek("poster", signage.Picture, signage.Document),
 	signage.Map:      seek("poster", signage.Picture, signage.Document),
-	signage.Gallery:  seek("pictures", signage.Picture),
+	signage.Gallery:  seek("pictures", signage.Picture, signage.Document),
 	signage.Document: seek("document", signage.Document),
 	signage.Film:     seek("film", signage.Film),
 	signage.Table:    seek("table", signage.Table),
@@ -76,9 +76,13 @@ func (s *sheet) fileButtons() []screen.Item {
 			s.ask(page.ChooseFile{ID: dialogID, Purpose: page.OpenFolder, Title: phrase.T("editor.do.choose_folder")})
 		}))
 	}
+	if slices.Contains(what.kinds, signage.Picture) && !s.importing.running() {
+		buttons = append(buttons, s.button("library", s.openLibrary), s.pasteButton())
+	}
 	if c.Kind == signage.Notice && len(c.Media) > 0 {
 		buttons = append(buttons, s.button("remove_picture", func() {
 			c.Media = nil
+			delete(s.work.Typed, "alt")
 			s.changed()
 		}))
 	}

@@ -16,7 +16,7 @@ func TestAGalleryOfAWholeFolderAsksForConsent(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	begin(w, signage.Gallery)
 	w.Press("choose_file")
-	equal(t, "a PDF is listed", slices.Contains(w.Dialog.Endings, ".pdf"), false)
+	equal(t, "a PDF is listed", slices.Contains(w.Dialog.Endings, ".pdf"), true)
 	w.Press("choose_folder")
 	equal(t, "the dialog", w.Dialog.Purpose, page.OpenFolder)
 	w.ChooseFile("/klasa")

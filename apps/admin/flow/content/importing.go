@@ -22,8 +22,10 @@ func (i importing) running() bool { return i.Tag != 0 }
 // awaitsFile reports whether a file is on its way into the work in the editor.
 func (m *Model) awaitsFile() bool { return m.importing.running() && m.importing.into == m.work.Item }
 
-func (m *Model) beginImport(paths []string) {
-	switch {
+func (m *Model) beginImport(paths []string) { m.startImport(Import{Paths: paths}) }
+
+func (m *Model) startImport(i Import) {
+	switch paths := i.Paths; {
 	case len(paths) == 0:
 	case len(m.writable()) == 0:
 		m.nav.Warn(phrase.T("editor.line_may_not_write"))
@@ -38,7 +40,8 @@ func (m *Model) beginImport(paths []string) {
 		if m.nav.Within(editing) {
 			m.importing.into = m.work.Item
 		}
-		m.ask(Import{m.seq, paths, m.zone})
+		i.Tag, i.Zone = m.seq, m.zone
+		m.ask(i)
 	}
 }
 
@@ -93,7 +96,7 @@ func (m *Model) imported(done Imported) {
 			touched = append(touched, m.work.Item)
 		}
 		if m.take(f) > 0 {
-			remarks = append(remarks, File{Remarks: []phrase.Text{phrase.T("editor.left_out", "Most", strconv.Itoa(signage.MaxMedia))}})
+			remarks = append(remarks, File{Remarks: []phrase.Text{galleryFull()}})
 		}
 	}
 	if busy {
@@ -101,6 +104,10 @@ func (m *Model) imported(done Imported) {
 	}
 	m.remarks = remarks
 	m.nav.Tell(m.waitingText(touched))
+}
+
+func galleryFull() phrase.Text {
+	return phrase.T("editor.left_out", "Most", strconv.Itoa(signage.MaxMedia))
 }
 
 // waitingText names those of some items that wait in the list as unsaved work.
@@ -126,7 +133,10 @@ func (m *Model) take(f File) (left int) {
 	if c.Title.PL == "" && m.work.Typed["title"].Text == "" && c.Kind != signage.Notice {
 		setText(&c.Title.PL, f.Title, signage.MaxTitle)
 		delete(m.work.Typed, "title")
+		m.namedAfterFile()
 	}
+	delete(m.work.Typed, "alt")
+	delete(m.work.Typed, contactLines)
 	if m.work.List != "" && c.Kind != signage.Gallery && c.Kind != signage.Map { // the open row has been replaced
 		m.closeRow()
 	}
@@ -187,14 +197,20 @@ func fits(k signage.Kind, f File) bool {
 // work has only words that every kind shows.
 func (w Work) takes(f File) bool {
 	c := &w.Post.Content
-	plain := len(c.Media) == 0 && c.At == 0 && c.Place+w.Typed["at"].Text+w.Typed["place"].Text == ""
+	plain := len(c.Media) == 0 && c.At+c.Until == 0 && c.Place+w.Typed["at"].Text+w.Typed["place"].Text == ""
 	return fits(c.Kind, f) || plain && (c.Kind == signage.Notice || c.Kind == signage.Picture || c.Kind == signage.Document)
 }
 
 // fill puts a file into content that takes it, and returns for how many pictures there was no room.
 func fill(c *signage.Content, f File) (left int) {
 	if !fits(c.Kind, f) {
-		c.Kind = f.Kind
+		c.Kind, c.Untitled = f.Kind, c.Untitled && isPictorial(f.Kind)
+	}
+	f.Media = slices.Clone(f.Media)
+	for i, one := range f.Media { // a file that is added again keeps its words
+		if was := slices.IndexFunc(c.Media, func(m signage.Media) bool { return m.File == one.File }); was >= 0 {
+			f.Media[i] = c.Media[was]
+		}
 	}
 	switch c.Kind {
 	case signage.Gallery:

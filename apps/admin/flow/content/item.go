@@ -20,7 +20,7 @@ func (s *sheet) theirsPage() {
 	s.facts(item)
 	s.Right()
 	s.previewColumn(item)
-	s.Escape(s.back)
+	s.Foot(s.Back(s.back), page.BackKey)
 }
 
 // details shows the list's selected item, and returns its rare actions.
@@ -66,6 +66,7 @@ func (s *sheet) facts(item signage.Item) {
 	fact(p.Class != signage.Ordinary, "editor.field.class", className(p.Class))
 	fact(p.Priority > 0 && p.Class != signage.Fallback, "editor.field.priority", priorityName(p.Priority))
 	fact(p.Content.Kind == signage.Film && len(p.Content.Media) > 0, "editor.fact.length", lengthText(p.Content.Media))
+	s.descriptionFact(&p.Content)
 	fact(p.Content.Link != "", "editor.fact.link", phrase.Words(p.Content.Link))
 	fact(p.Consent.Until != 0, "editor.fact.consent", s.consentText(p.Consent))
 	fact(item.Changed != 0, "editor.fact.changed", phrase.Words(s.changeText(item)))

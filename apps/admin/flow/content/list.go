@@ -42,12 +42,17 @@ func (m *Model) shelvesOf(i signage.Item) (on []shelf) {
 	switch {
 	case i.Live == nil && len(on) > 0:
 		return on
-	case i.Live == nil || m.ended(i.Live):
+	case i.Live == nil || m.ended(i.Live) || m.warnedEnough(&i.Live.Content):
 		return append(on, ended)
 	case i.Live.Schedule.From > m.now:
 		return append(on, coming)
 	}
 	return append(on, hanging)
+}
+
+// warnedEnough reports whether content has only typed warnings, and all are over.
+func (m *Model) warnedEnough(c *signage.Content) bool {
+	return c.Kind == signage.Warnings && c.Source == "" && !slices.ContainsFunc(c.Data.Warnings, func(w signage.Warning) bool { return w.Until == 0 || w.Until > m.now })
 }
 
 // status says how far an item has come, and stands out if somebody must act.
@@ -72,7 +77,7 @@ func (m *Model) status(c card) page.Cell {
 
 // obstacle names what keeps a published item off all its screens before its time is over, or returns "".
 func (m *Model) obstacle(i signage.Item) string {
-	if i.Live == nil || m.ended(i.Live) {
+	if i.Live == nil || m.ended(i.Live) || m.warnedEnough(&i.Live.Content) {
 		return ""
 	}
 	first := slices.IndexFunc(m.signage.Screens, func(v signage.Screen) bool {
@@ -156,7 +161,9 @@ func (m *Model) keepOneChosen() {
 func (s *sheet) listPage() {
 	s.Page.Share, s.Page.Focus = 0.6, "items"
 	cards := s.cards()
-	s.filters(cards)
+	if len(cards)+len(s.signage.Items) > 0 {
+		s.filters(cards)
+	}
 	chosen, found := s.selected()
 	isChosen := func(c card) bool { return c.ID == chosen.ID && c.unsaved == chosen.unsaved }
 	cards = slices.DeleteFunc(cards, func(c card) bool { return !c.isOn(s.shelf) && !isChosen(c) })
@@ -204,10 +211,14 @@ func (m *Model) row(c card, on bool) page.Row {
 	row := page.Row{ID: string(c.ID), Glyph: kindGlyphs[p.Content.Kind], Text: titleOf(p), On: on, Cells: []page.Cell{
 		m.status(c), {Text: kindName(p.Content.Kind)}, {Text: phrase.Words(m.typedMoment(until, dayEnd)), Order: cmp.Or(int64(until), math.MaxInt64)},
 	}}
+	if typed := p.Content.Data.Warnings; len(typed) > 0 {
+		row.Detail = phrase.Words(typed[0].Title.PL)
+	}
 	if c.unsaved {
 		row.ID = unsavedRow + row.ID
+		return m.pictured(row, unsavedPicture+string(c.ID))
 	}
-	return row
+	return m.pictured(row, itemPicture+row.ID)
 }
 
 func (s *sheet) listButtons() {
@@ -219,13 +230,17 @@ func (s *sheet) listButtons() {
 			s.Page.Menu = append(s.Page.Menu, undo)
 		}
 	}
+	s.Head(s.button("round", s.openRound), "")
 	s.Head(s.button("calendar", s.openCalendar), otherKey)
 	if len(s.writable()) == 0 {
 		return
 	}
 	s.Head(s.orStop(s.button("from_file", func() { s.browse(anyFile) })), "")
 	s.Head(s.button("other_kind", func() { s.open(kinds) }), "")
-	s.Head(s.button("new", func() { s.begin(signage.Notice) }), keyIf(!s.picked, newKey))
+	write := s.button("new", func() { s.begin(signage.Notice) })
+	write.Primary = len(s.Page.Right) == 0
+	s.Head(write, keyIf(!s.picked, newKey))
+	s.Page.Keys = append(s.Page.Keys, s.pasteButton())
 }
 
 // undoLast returns the function that reverts the user's last action, or nil.
@@ -249,15 +264,21 @@ func (m *Model) undoLast() func() {
 func reverts(i signage.Item) bool { return i.Revision > 1 || i.Phase != signage.Draft }
 
 var kindGlyphs = map[signage.Kind]string{
-	signage.Notice: "message", signage.Picture: "star", signage.Gallery: "tiles", signage.Document: "document", signage.Film: "screen",
+	signage.Notice: "message", signage.Outage: "warning", signage.Picture: "star", signage.Gallery: "tiles", signage.Document: "document", signage.Film: "screen",
 	signage.Table: "tiles", signage.Chart: "sliders", signage.Events: "calendar", signage.Contacts: "phone", signage.Hours: "clock",
 	signage.Map: "building", signage.Countdown: "repeat", signage.News: "globe", signage.Warnings: "warning", signage.Weather: "circle", signage.Air: "info",
 }
 
+// offeredKinds returns those that the office's level knows.
+func (m *Model) offeredKinds() []signage.Kind {
+	return slices.DeleteFunc(signage.Kinds(), func(k signage.Kind) bool { return signage.Content{Kind: k}.FeatureLevel() > m.level })
+}
+
 func (s *sheet) kindsPage() {
-	all := signage.Kinds()
-	s.Table("kinds", builder.Each(all, func(k signage.Kind) page.Row {
-		return page.Row{ID: string(k), Glyph: kindGlyphs[k], Text: kindName(k), Cells: builder.Cells(phrase.T("editor.about." + string(k)))}
-	}), func(i int) { s.begin(all[i]) }, "editor.fact.kind", "editor.details")
+	all := s.offeredKinds()
+	rows := builder.Each(all, func(k signage.Kind) page.Row {
+		return s.pictured(page.Row{ID: string(k), Glyph: kindGlyphs[k], Text: kindName(k), Detail: phrase.T("editor.about." + string(k))}, kindPicture+string(k))
+	})
+	s.Rows(page.Block{Kind: page.Thumbs, ID: "kinds", Rows: rows, Size: page.LargeThumbs}, func(i int) { s.begin(all[i]) })
 	s.Escape(s.back)
 }

@@ -3,8 +3,10 @@ package content
 import (
 	"cmp"
 	"image"
+	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"okienko/apps/admin/flow/builder"
@@ -43,9 +45,33 @@ func (s *sheet) listings() []listing {
 	return nil
 }
 
+const mediaList = "media"
+
+// mediaGrid shows the pictures of a gallery, or the pages of a document, to be opened and put in order.
+func (s *sheet) mediaGrid(l listing) {
+	all, copies := s.work.Post.Content.Media, map[signage.File]int{}
+	rows := make([]page.Row, len(all))
+	for i, m := range all {
+		rows[i] = s.pictured(l.row(i), pictureOf(m.File, ""))
+		rows[i].ID = m.File.Sum + strconv.Itoa(copies[m.File]) // the keys follow it when it moves
+		copies[m.File]++
+	}
+	s.Rows(page.Block{Kind: page.Thumbs, ID: l.id, Rows: rows, Size: page.SmallThumbs, Whole: true, Movable: true, Hint: phrase.T("editor.gallery_hint")}, func(i int) { s.openRow(l, i) })
+	builder.On(s.Builder, l.id, func(to page.Moved) {
+		if from := slices.IndexFunc(rows, func(r page.Row) bool { return r.ID == to.Row }); from >= 0 && 0 <= to.To && to.To < len(all) {
+			move(all, from, to.To)
+			maps.DeleteFunc(s.work.Typed, func(id string, _ Typing) bool { return strings.HasPrefix(id, "translated") })
+			s.changed()
+		}
+	})
+}
+
 func (s *sheet) media() listing {
 	all := &s.work.Post.Content.Media
-	l := listingOf("media", all, signage.MaxMedia, signage.Media{}, nil, func(m *signage.Media) { s.text("caption", &m.Caption.PL, signage.MaxCell) })
+	l := listingOf(mediaList, all, signage.MaxMedia, signage.Media{}, nil, func(m *signage.Media) {
+		s.text("caption", &m.Caption.PL, signage.MaxCell)
+		s.description(m)
+	})
 	l.add, l.row = nil, func(i int) page.Row {
 		row := mediaRow(s.work.Post.Content, i)
 		if row.Detail.Empty() {
@@ -144,7 +170,7 @@ func (s *sheet) news() listing {
 
 func (s *sheet) warnings() listing {
 	level := numbered[signage.Level]("editor.level.")
-	fresh := signage.Warning{ID: strconv.FormatInt(int64(s.now), 10), From: s.minute(), Level: signage.Yellow}
+	fresh := signage.Warning{ID: strconv.FormatInt(int64(s.now), 10), From: s.minute()}
 	return listingOf("warnings", &s.work.Post.Content.Data.Warnings, signage.MaxEntries, fresh,
 		func(w signage.Warning) page.Row {
 			return page.Row{Text: orUntitled(w.Title.PL), Detail: level(w.Level)}
@@ -190,14 +216,47 @@ func (s *sheet) marks() listing {
 			return page.Row{Text: phrase.Words(m.Label.PL), Detail: meaning(m.Screen)}
 		},
 		func(m *signage.Mark) {
-			s.text("label", &m.Label.PL, signage.MaxCell)
+			s.field("label", m.Label.PL, func(text string) phrase.Text {
+				if s.marking == placed {
+					s.marking = named
+				}
+				return setText(&m.Label.PL, text, signage.MaxCell)
+			})
 			s.dropDown("mark", among(s, m.Screen, builder.Into(&m.Screen), meaning, ids...))
 			s.Quiet(phrase.T("editor.mark_hint"))
-			builder.On(s.Builder, "spot", func(p page.Pointed) {
-				m.X, m.Y = p.Point.X, p.Point.Y
-				s.changed()
-			})
+			builder.On(s.Builder, "spot", func(p page.Pointed) { s.placeMark(p) })
+			others := slices.Delete(builder.Each(s.work.Post.Content.Marks, pointOf), s.work.Row, s.work.Row+1)
 			s.Page.Share = 0.36
-			s.Page.Right = []page.Block{{Kind: page.Spot, ID: "spot", Text: phrase.T("editor.mark_hint"), Image: s.previewImage(), Point: image.Pt(m.X, m.Y)}}
+			s.Page.Right = []page.Block{{Kind: page.Spot, ID: "spot", Text: phrase.T("editor.mark_hint"), Image: s.previewImage(), Point: pointOf(*m), Points: others}}
 		})
+}
+
+// marking is how far the open mark of a map has come.
+type marking int
+
+const (
+	unplaced marking = iota
+	placed
+	named // after it was placed
+)
+
+func pointOf(m signage.Mark) image.Point { return image.Pt(m.X, m.Y) }
+
+// placeMark moves the open mark. Once that is placed and named, a click beside it begins the next, so that
+// a room takes one click.
+func (s *sheet) placeMark(p page.Pointed) {
+	const grip = 25
+	marks, l := &s.work.Post.Content.Marks, s.marks()
+	beside := !p.Dragged && !p.Point.Sub(pointOf((*marks)[s.work.Row])).In(image.Rect(-grip, -grip, grip, grip))
+	if s.marking == named && beside {
+		if l.count == l.most || !s.finishRow(l) {
+			return
+		}
+		s.addRow(l)
+	}
+	m := &(*marks)[s.work.Row]
+	m.X, m.Y = p.Point.X, p.Point.Y
+	if s.changed(); m.Label.PL == "" {
+		s.marking = placed
+	}
 }

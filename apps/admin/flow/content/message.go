@@ -13,7 +13,8 @@ import (
 // Msg is an input to Update: a message of package feed or page, or one of the types below.
 type Msg = any
 
-// Intent is a side effect that Update requests: feed.Send, page.ChooseFile, Keep, Import, StopImport, CheckFiles or Draw.
+// Intent is a side effect that Update requests: feed.Send, page.ChooseFile, Keep, Import, StopImport, CheckFiles, Paste,
+// Draw or DrawThumbs.
 type Intent = any
 
 // Keep asks to store unsaved work on this computer, for Config at the next start.
@@ -28,6 +29,7 @@ type Import struct {
 	Tag   int
 	Paths []string
 	Zone  *time.Location // the office's
+	Data  []byte         // of a pasted picture; its one path is then only a name
 }
 
 // StopImport ends the Import under way.
@@ -71,6 +73,7 @@ type FilesChecked struct {
 }
 
 // Draw asks for a preview. Only the newest request matters. The result is Drawn.
+// One with neither Slide nor Plain asks only that the pictures of the last be forgotten.
 type Draw struct {
 	Tag    int
 	Plan   *plan.Plan
@@ -79,6 +82,7 @@ type Draw struct {
 	Screen signage.Screen
 	Slide  *signage.Slide // nil with Plain
 	Plain  signage.File   // a picture to show as it is
+	Others []Hanging      // the same slide on screens of other shapes
 	Checks []Hanging
 }
 
@@ -92,6 +96,7 @@ type Hanging struct {
 type Drawn struct {
 	Tag      int
 	Image    image.Image // nil if a picture cannot be had
+	Others   map[signage.ScreenID]image.Image
 	Problems []Problem
 }
 

@@ -21,6 +21,8 @@ type Config struct {
 	Zone   *time.Location
 	Self   string // this machine, which makes the identifiers of new items unique
 	Drafts Drafts // unsaved work from the last run
+
+	Templates Templates
 }
 
 // place identifies a page.
@@ -37,6 +39,9 @@ const (
 	editingRow place = "row"
 	planning   place = "calendar"
 	asking     place = "why"
+	ordering   place = "round"
+	enlarged   place = "enlarged"
+	library    place = "library"
 )
 
 // Model is the state of the pages. It is a value type.
@@ -49,6 +54,8 @@ type Model struct {
 	signage signage.State
 	version int // counts the changes of signage
 	names   map[signage.ScreenID]string
+
+	templates Templates
 
 	win   section.Window
 	owner plan.PersonID // whose pages these are; it outlasts a sign-out
@@ -79,14 +86,19 @@ type Model struct {
 	preview   preview
 	rivals    rivals
 	week      week
-	moment    string // that "why" asks about, as typed
+	round     round
+	thumbs    thumbs
+	moment    string // that "why" or the round is about, as typed
+	sought    string // among earlier uploads
+	pasting   bool   // the clipboard is being read
+	marking   marking
 
 	intents []Intent // of the message in hand
 }
 
 // New returns the initial model.
 func New(cfg Config) Model {
-	return Model{nav: nav.New[place, sent]("content", home), self: cfg.Self, zone: cfg.Zone, drafts: cfg.Drafts, plan: &plan.Plan{}, unit: plan.AnyUnit, shelf: allShelves}
+	return Model{nav: nav.New[place, sent]("content", home), self: cfg.Self, zone: cfg.Zone, drafts: cfg.Drafts, templates: cfg.Templates, plan: &plan.Plan{}, unit: plan.AnyUnit, shelf: allShelves}
 }
 
 // Home reports whether the first page is shown.
@@ -121,6 +133,14 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 		if msg.ID == dialogID {
 			m.beginImport([]string{msg.Path})
 		}
+	case page.FilesChosen:
+		m.beginImport(msg.Paths)
+	case Pasted:
+		m.pasted(msg)
+	case page.Sighted:
+		m.thumbs.sight(msg.Pictures)
+	case ThumbDrawn:
+		m.thumbDrawn(msg)
 	case Dropped:
 		m.beginImport(msg.Paths)
 	case Progress:
@@ -137,7 +157,9 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 			m.sheet().Take(msg)
 		}
 	}
+	m.sendOrder()
 	m.settle()
+	m.renewThumbs()
 	m.win.Forbids = nil
 	return m.flush()
 }
@@ -162,6 +184,7 @@ func (m *Model) serve(w section.Window) {
 	m.choose("", false)
 	m.inherit()
 	m.keepOneChosen()
+	m.round = round{}
 	m.preview = preview{asked: Draw{Tag: m.preview.asked.Tag}, since: m.preview.asked.Tag + 1}
 }
 
@@ -193,7 +216,7 @@ func (m *Model) settle() {
 		m.goHome()
 		m.nav.Warn(phrase.T("editor.line_gone"))
 	}
-	if m.win.Entry != section.Content {
+	if m.forgetErased(); m.win.Entry != section.Content {
 		return
 	}
 	switch m.at() {
@@ -201,6 +224,8 @@ func (m *Model) settle() {
 		m.keepOneChosen()
 	case planning:
 		m.planWeek()
+	case ordering:
+		m.planRound()
 	}
 	if item, shown := m.subject(); shown {
 		m.findRivals(item)
@@ -212,7 +237,7 @@ func (m *Model) at() place { return m.nav.At() }
 
 func (m *Model) open(p place) {
 	m.nav.Open(p)
-	m.remarks, m.focus, m.typing = nil, "", ""
+	m.remarks, m.focus, m.typing, m.pasting, m.marking = nil, "", "", false, unplaced
 }
 
 func (m *Model) back() {

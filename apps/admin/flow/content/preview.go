@@ -2,7 +2,6 @@ package content
 
 import (
 	"cmp"
-	"fmt"
 	"image"
 	"reflect"
 	"slices"
@@ -10,12 +9,12 @@ import (
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
-// preview is the picture of an item on one screen.
+// preview is the picture of an item on each shape of screen.
 type preview struct {
 	screen signage.ScreenID // that the user has chosen
 	slide  int
@@ -30,7 +29,10 @@ func (m *Model) subject() (signage.Item, bool) {
 	switch m.at() {
 	case editing, editingRow:
 		return m.work.item(), true
-	case home:
+	case home, enlarged:
+		if m.nav.Within(editing) {
+			return m.work.item(), true
+		}
 		c, found := m.selected()
 		return c.Item, found
 	case viewing, returning:
@@ -56,7 +58,11 @@ func (m *Model) screensFor(item signage.Item) []signage.Screen {
 	if screens := m.reached(item.Post().Audience); len(screens) > 0 {
 		return screens
 	}
-	return []signage.Screen{{Panel: signage.UsualPanel, Settings: signage.Settings{Unit: item.Unit, Layout: signage.ContentAlone}}}
+	return []signage.Screen{usualScreen(item.Unit)}
+}
+
+func usualScreen(u plan.UnitID) signage.Screen {
+	return signage.Screen{Panel: signage.UsualPanel, Settings: signage.Settings{Unit: u, Layout: signage.ContentAlone}}
 }
 
 // chosenAmong returns the screen that the user has chosen, or else the first.
@@ -65,15 +71,26 @@ func (m *Model) chosenAmong(screens []signage.Screen) signage.Screen {
 }
 
 func (m *Model) slidesOn(item signage.Item, v signage.Screen) []signage.Slide {
-	return m.signage.Preview(item, v, m.previewTime(item))
+	return m.signage.Slides(item, m.queryOn(v, m.previewTime(item)))
 }
 
-// slides returns an item's slides on the chosen screen, and which of them is shown.
+func (m *Model) queryOn(v signage.Screen, at queue.Moment) signage.Query {
+	return signage.Query{Screen: v, At: at, Zone: m.zone, Pager: m.templates.Pages}
+}
+
+// slides returns an item's slides on the shape that needs the most, and which of them is shown.
 func (m *Model) slides(item signage.Item) (all []signage.Slide, shown int) {
-	all = m.slidesOn(item, m.chosenAmong(m.screensFor(item)))
+	for _, v := range m.shapes(item) {
+		if some := m.slidesOn(item, v); len(some) > len(all) {
+			all = some
+		}
+	}
 	shown = m.preview.slide
 	if kind := item.Post().Content.Kind; m.at() == editingRow && slices.Contains([]signage.Kind{signage.Gallery, signage.Document, signage.News, signage.Warnings}, kind) {
 		shown = m.work.Row // a slide for each row
+	}
+	if c := &item.Post().Content; (m.at() == editingRow || m.at() == erasing) && c.Kind.HasPages() && shown < len(c.Media) { // descriptions may lie between
+		shown = max(0, slices.IndexFunc(all, func(s signage.Slide) bool { return slices.Contains(s.Content.Media, c.Media[shown]) }))
 	}
 	return all, min(shown, len(all)-1)
 }
@@ -99,16 +116,36 @@ func (m *Model) redraw(item signage.Item) {
 	if m.at() == editing && m.work.Part == languagePart && m.typing != "" {
 		m.showVariant() // its first letter makes its slides
 	}
-	want := m.drawing(item)
+	m.askToDraw(item.ID, m.drawing(item))
+}
+
+func (m *Model) askToDraw(id signage.ItemID, want Draw) {
+	p := &m.preview
 	if want.Tag = p.asked.Tag; reflect.DeepEqual(want, p.asked) {
 		return
 	}
 	want.Tag++
-	if item.ID != p.item || want.Plain != p.asked.Plain {
-		p.item, p.since, p.drawn = item.ID, want.Tag, Drawn{}
+	if id != p.item || want.Plain != p.asked.Plain || want.Screen.ID != p.asked.Screen.ID {
+		p.item, p.since, p.drawn = id, want.Tag, Drawn{}
 	}
 	p.asked = want
 	m.ask(want)
+}
+
+// forgetErased drops the preview of what is no more, even while another page is shown.
+func (m *Model) forgetErased() {
+	p := &m.preview
+	if m.round.of.version != m.version {
+		m.round.turns = nil
+	}
+	if _, unsaved := m.unsaved(p.item); p.item == "" || p.item == m.work.Item || unsaved {
+		return
+	}
+	_, known := m.signage.Item(p.item)
+	gone := func(f signage.File) bool { return !slices.Contains(m.filesOf(p.item), f) }
+	if !known || p.asked.Slide != nil && slices.ContainsFunc(signage.Content{Media: p.asked.Slide.Content.Media}.Files(), gone) {
+		m.askToDraw("", Draw{})
+	}
 }
 
 func (m *Model) drawing(item signage.Item) Draw {
@@ -117,7 +154,14 @@ func (m *Model) drawing(item signage.Item) Draw {
 	}
 	screens := m.screensFor(item)
 	all, shown := m.slides(item)
-	d := Draw{Plan: m.plan, Zone: m.zone, Now: m.previewTime(item), Screen: m.chosenAmong(screens), Slide: &all[shown]}
+	d := Draw{Plan: m.plan, Zone: m.zone, Now: m.previewTime(item)}
+	for i, v := range m.shapes(item) {
+		if slide := counterpart(all[shown], m.slidesOn(item, v)); i == 0 {
+			d.Screen, d.Slide = v, &slide
+		} else {
+			d.Others = append(d.Others, Hanging{v, []signage.Slide{slide}})
+		}
+	}
 	for _, v := range screens {
 		if !slices.ContainsFunc(d.Checks, func(h Hanging) bool { return alike(h.Screen, v) }) {
 			d.Checks = append(d.Checks, Hanging{v, m.slidesOn(item, v)})
@@ -141,23 +185,6 @@ func (m *Model) drawn(d Drawn) {
 var noPicture image.Image = image.NewNRGBA(image.Rect(0, 0, 16, 9))
 
 func (m *Model) previewImage() image.Image { return cmp.Or(m.preview.drawn.Image, noPicture) }
-
-// previewColumn adds an item's picture, the ways to its other slides and screens, and the cautions.
-func (s *sheet) previewColumn(item signage.Item) {
-	s.Add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: true})
-	if all, shown := s.slides(item); len(all) > 1 {
-		name := func(i int) phrase.Text {
-			return phrase.Words(fmt.Sprintf("%d/%d · %s", i+1, len(all), s.say(variantName(all[i].Variant))))
-		}
-		s.Select("slide", "editor.row.media", builder.Among(shown, func(i int) { s.preview.slide, s.typing = i, "" }, name, upTo(len(all)-1)...)).Half = true
-	}
-	if screens := s.screensFor(item); len(screens) > 1 {
-		s.Select("screen", "editor.preview_on", s.screenOptions(screens)).Half = true
-	}
-	for _, text := range s.cautions(item) {
-		s.Caution(text)
-	}
-}
 
 func (m *Model) screenOptions(screens []signage.Screen) (options []builder.Option) {
 	chosen := m.chosenAmong(screens)

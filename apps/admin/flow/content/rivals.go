@@ -22,6 +22,9 @@ const rivalTime = 31 * 24 * time.Hour
 func (m *Model) findRivals(item signage.Item) {
 	post := *item.Post()
 	post.Content = signage.Content{Kind: signage.Notice} // so that it hangs even while it is empty, and typing changes nothing
+	if k := item.Post().Content.Kind; k == signage.Outage || k == signage.Warnings {
+		post.Content.Kind = signage.Outage // nothing hides either
+	}
 	question := string(item.ID) + string(encoded(&post))
 	if question == m.rivals.of && m.version == m.rivals.version {
 		return
@@ -46,6 +49,10 @@ func (m *Model) findRivals(item signage.Item) {
 			}
 		}
 	}
+	m.rivals.above = slices.DeleteFunc(m.rivals.above, func(id signage.ItemID) bool { // an ordinary warning only stays beside what hides it
+		other, _ := others.Item(id)
+		return other.Live.Class == signage.Ordinary && other.Live.Priority <= post.Priority
+	})
 }
 
 // distinct returns one of each group of screens that are lit at the same times and get the same items.

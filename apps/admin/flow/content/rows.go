@@ -44,6 +44,10 @@ func (s *sheet) rows(l listing) {
 	if l.count == 0 {
 		return
 	}
+	if l.id == mediaList {
+		s.mediaGrid(l)
+		return
+	}
 	rows := make([]page.Row, l.count)
 	for i := range rows {
 		rows[i] = l.row(i)
@@ -100,6 +104,12 @@ func (s *sheet) rowPage() {
 				s.addRow(l)
 			}
 		}), newKey)
+	} else if i+1 < l.count {
+		s.Foot(s.button("next_slide", func() {
+			if s.finishRow(l) {
+				s.openRow(l, i+1)
+			}
+		}), newKey)
 	}
 	s.Main(s.button("done", func() { s.finishRow(l) }), page.ForwardKey)
 }
@@ -140,7 +150,9 @@ func (m *Model) finishRow(l listing) bool {
 
 // closeRow forgets how the row's fields were typed, and the translations: their rows may have moved.
 func (m *Model) closeRow() {
-	maps.DeleteFunc(m.work.Typed, func(id string, t Typing) bool { return t.List != "" || strings.HasPrefix(id, "translated") })
+	maps.DeleteFunc(m.work.Typed, func(id string, t Typing) bool {
+		return t.List != "" || id == contactLines && t.Fault.Empty() || strings.HasPrefix(id, "translated")
+	})
 	list := m.work.List
 	m.work.List, m.work.Row, m.work.Fresh = "", 0, false
 	if _, unsaved := m.unsaved(m.work.Item); unsaved {

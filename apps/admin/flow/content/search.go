@@ -9,7 +9,7 @@ import (
 	"okienko/office/signage"
 )
 
-// What section.Open can name, besides unsavedRow and the calendar.
+// What section.Open can name, besides unsavedRow, the round and the calendar.
 const (
 	itemHit = "item:"
 	kindHit = "new:"
@@ -27,12 +27,13 @@ func (m Model) Hits(w section.Window) (all []section.Hit) {
 		if c.unsaved {
 			prefix = unsavedRow
 		}
-		add(prefix+string(c.ID), titleOf(p), p.Content.Text.PL+" "+p.Content.Place)
+		add(prefix+string(c.ID), titleOf(p), wordsOf(&p.Content))
 	}
+	add(string(ordering), m.title(ordering), m.say(phrase.T("editor.round_words")))
 	add(string(planning), m.title(planning), m.say(phrase.T("editor.do.calendar")))
 	if len(m.writable()) > 0 {
-		for _, k := range signage.Kinds() {
-			add(kindHit+string(k), phrase.T("editor.new_of", "Kind", m.say(kindName(k))), "")
+		for _, k := range m.offeredKinds() {
+			add(kindHit+string(k), phrase.T("editor.new_of", "Kind", m.say(kindName(k))), m.say(phrase.T("editor.about."+string(k))))
 		}
 	}
 	return all
@@ -50,6 +51,8 @@ func (m *Model) turnTo(hit string) {
 		m.picked = true
 	case kindHit:
 		m.begin(signage.Kind(id))
+	case string(ordering) + ":":
+		m.openRound()
 	default:
 		m.openCalendar()
 	}

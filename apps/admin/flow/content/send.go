@@ -1,6 +1,8 @@
 package content
 
 import (
+	"cmp"
+
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/signage"
@@ -28,6 +30,10 @@ func (m *Model) send(c signage.Command, item signage.Ref, done phrase.Text) {
 }
 
 func (m *Model) succeeded(s sent) {
+	if _, is := s.command.(signage.OrderRound); is {
+		m.nav.Tell(s.done)
+		return
+	}
 	s.item.Revision++
 	finished := m.chosen == s.item.Item && m.at() != editing && m.at() != editingRow
 	if save, ok := s.command.(signage.SaveItem); ok {
@@ -117,7 +123,7 @@ func (m *Model) save(phase signage.Phase) {
 // endedBy names the date to mend in a post whose time is over. If the end only follows from the
 // event, mending the end would hang up an invitation with the wrong date.
 func (m *Model) endedBy(p *signage.Post) string {
-	if at := p.Content.At; at != 0 && at <= m.now && (p.Content.Kind == signage.Countdown || p.Schedule.Until == m.endOfDay(at)) {
+	if at := cmp.Or(p.Content.At, p.Content.Until); at != 0 && at <= m.now && (p.Content.Kind == signage.Countdown || p.Schedule.Until == m.eventEnd(&p.Content)) {
 		return "past"
 	}
 	return "ended"

@@ -19,10 +19,11 @@ type sheet struct {
 
 // The keys of buttons. Enter never changes what the screens show.
 const (
-	newKey   = "F2"
-	doKey    = "F7"
-	otherKey = "F11"
-	saveKey  = "Ctrl+S"
+	newKey     = "F2"
+	doKey      = "F7"
+	otherKey   = "F11"
+	enlargeKey = "Ctrl+G"
+	saveKey    = "Ctrl+S"
 )
 
 // sheet builds the page that is shown.
@@ -31,7 +32,7 @@ func (m *Model) sheet() *sheet {
 	s.Builder = builder.New(&s.Page)
 	map[place]func(){
 		home: s.listPage, kinds: s.kindsPage, viewing: s.theirsPage, returning: s.returnPage, erasing: s.erasePage, editing: s.editPage,
-		editingRow: s.rowPage, planning: s.calendarPage, asking: s.whyPage,
+		editingRow: s.rowPage, planning: s.calendarPage, asking: s.whyPage, ordering: s.roundPage, enlarged: s.enlargedPage, library: s.libraryPage,
 	}[m.at()]()
 	s.Page.Focus = cmp.Or(m.focus, s.Page.Focus)
 	s.Page = m.nav.Dress(s.Page, m.title)

@@ -121,12 +121,21 @@ func (m *Model) readMoment(text string, e edge) (at queue.Moment, ok bool) {
 	if strings.TrimSpace(text) == "" {
 		return 0, true
 	}
-	const firstYear, lastYear = 2000, 2200
 	read, ok := calendartext.ReadMoment(text, m.dateOf(m.now))
+	at, likely := m.momentOf(read, e)
+	return at, ok && likely
+}
+
+// momentOf returns a moment that has been read, or zero for none.
+func (m *Model) momentOf(read calendartext.Moment, e edge) (at queue.Moment, likely bool) {
+	const firstYear, lastYear = 2000, 2200
+	if read.Date.IsZero() {
+		return 0, true
+	}
 	if !read.Timed {
 		read.Date = read.Date.AddDays(int(e))
 	}
-	return m.momentOn(read.Date, read.Time), ok && firstYear <= read.Date.Year && read.Date.Year < lastYear
+	return m.momentOn(read.Date, read.Time), firstYear <= read.Date.Year && read.Date.Year < lastYear
 }
 
 // saidMoment formats a moment for a sentence: "24 grudnia, 18:00".

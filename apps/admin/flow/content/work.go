@@ -124,6 +124,7 @@ func (m *Model) begin(k signage.Kind) {
 	if k == signage.Hours || k == signage.Weather || k == signage.Air || k == signage.Warnings {
 		post.Content.Title.PL = sayPolish(kindName(k))
 	}
+	post.Content.Style = m.firstStyle(post.Content)
 	m.write(Work{Ref: signage.Ref{Item: m.newID()}, Unit: unit, Post: post})
 }
 

@@ -148,7 +148,7 @@ func (w *Window) entryOf(b page.Block) surface.Entry {
 			w.browsing = b.ID
 			w.send(page.Typed{ID: b.ID, Text: text})
 		},
-		Lines: func() bool { return !b.Long && w.pressKey(page.PasteKey) },
+		Paste: func(text string) bool { return w.isForPage(text, b) && w.pressKey(page.PasteKey) },
 		Keys: func(key string) bool {
 			switch w.browsing = ""; {
 			case key == surface.Enter:
@@ -174,6 +174,14 @@ func (w *Window) entryOf(b page.Block) surface.Entry {
 		}
 	}
 	return e
+}
+
+// isForPage reports whether what is pasted into a field is rather meant for the page.
+func (w *Window) isForPage(text string, b page.Block) bool {
+	if w.page.Pastes {
+		return text == "" || !b.Long && page.IsCells(text)
+	}
+	return !b.Long && strings.Contains(strings.TrimSpace(text), "\n")
 }
 
 // enter goes from a field to an empty one that is needed, or else presses the main button, or else moves on.

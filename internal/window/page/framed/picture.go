@@ -48,29 +48,39 @@ func (w *Window) photo(b page.Block, width float32) piece {
 type point struct {
 	image.Point
 	version int
+	held    bool
 }
 
 func (w *Window) spot(r rect, b page.Block) {
 	const whole, stride = 1000, 10
 	at := kept[point](w, "spot "+b.ID)
 	if at.version != w.version {
-		*at = point{b.Point, w.version}
+		*at = point{b.Point, w.version, at.held}
 	}
 	move := func(to image.Point) {
 		at.Point = image.Pt(max(0, min(to.X, whole)), max(0, min(to.Y, whole)))
-		w.send(page.Pointed{ID: b.ID, Point: at.Point})
+		w.send(page.Pointed{ID: b.ID, Point: at.Point, Dragged: at.held})
 	}
 	w.ring(r, w.Target(r, target{
 		Key: b.ID, Label: w.say(b.Text), Stop: true,
-		Point: func(p fyne.Position) { move(image.Pt(int((p.X-r.X)/r.W*whole+0.5), int((p.Y-r.Y)/r.H*whole+0.5))) },
+		Point: func(p fyne.Position) {
+			move(image.Pt(int((p.X-r.X)/r.W*whole+0.5), int((p.Y-r.Y)/r.H*whole+0.5)))
+			at.held = true
+		},
+		Drop:  func() { at.held = false },
+		Press: func() { w.Focus(idsOf(w.page.Blocks(), page.Field)...) }, // to name the place
 		Keys: func(key string) bool {
 			by, moves := map[string]image.Point{surface.Left: {X: -1}, surface.Right: {X: 1}, surface.Up: {Y: -1}, surface.Down: {Y: 1}}[key]
 			if moves {
 				move(at.Add(by.Mul(stride)))
 			}
-			return moves
+			return moves || key == surface.Enter && w.forward()
 		},
 	}))
+	for _, p := range b.Points {
+		dot := area(r.X+r.W*float32(p.X)/whole, r.Y+r.H*float32(p.Y)/whole, 0, 0)
+		w.Box(dot.Inset(-7, -7), widgets.Day[widgets.Ink], widgets.Day[widgets.Surface], 7)
+	}
 	dot := area(r.X+r.W*float32(at.X)/whole, r.Y+r.H*float32(at.Y)/whole, 0, 0) // in colours of its own, since it lies on any picture
 	w.Fill(dot.Inset(-12, -12), widgets.Day[widgets.Surface], 12)
 	w.Fill(dot.Inset(-9, -9), widgets.Day[widgets.Alert], 9)

@@ -21,7 +21,7 @@ type Entry struct {
 	Typed func(string)
 	Left  func()
 	Keys  func(key string) (used bool) // Enter, Up, Down and what does not edit
-	Lines func() (used bool)           // several lines are pasted
+	Paste func(text string) (used bool)
 }
 
 type editor struct {
@@ -81,7 +81,7 @@ func (s *Surface) newEditor(e Entry) *editor {
 	ed.clip = newPane(f.Focus().(fyne.CanvasObject))
 	f.SetSecret(e.Secret)
 	f.OnKey(stroke)
-	f.OnLines(func() bool { return ed.Lines != nil && ed.Lines() })
+	f.OnPaste(func(text string) bool { return ed.Paste != nil && ed.Paste(text) })
 	f.OnTyped(func(text string) {
 		if !ed.setting {
 			ed.Typed(text)

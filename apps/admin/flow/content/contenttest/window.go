@@ -55,6 +55,10 @@ type Window struct {
 	Closed  bool
 	Lost    []signage.File // what the members have dropped
 
+	Templates content.Templates // from the next Restart
+	Clipboard content.Pasted
+	Sketches  []content.Sketch // every thumbnail that was drawn
+
 	Slow bool // intents wait for Finish
 
 	t       testing.TB
@@ -113,7 +117,7 @@ func (w *Window) Restart() {
 	if len(w.State.Machines.Machines) == 0 || w.State.Machines.Machines[0].ID != "a" {
 		w.State.Machines.Machines = append([]machines.Machine{{ID: "a", Name: "Biuro", Role: machines.Admin, Keeps: true}}, w.State.Machines.Machines...)
 	}
-	w.Model = flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: Zone, Self: "a", Writings: w.Kept})
+	w.Model = flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: Zone, Self: "a", Writings: w.Kept, Templates: w.Templates})
 	w.Tell(feed.Tick{Now: w.Now}, feed.Contact{Current: true}, flow.Named{Client: "w"}, feed.News{State: w.State, Now: w.Now})
 }
 
@@ -173,11 +177,20 @@ func (w *Window) perform(i flow.Intent) {
 	case content.Draw:
 		w.Draws = append(w.Draws, i)
 		w.Tell(content.Drawn{Tag: i.Tag, Image: image.NewGray(image.Rect(0, 0, 16, 9))})
+	case content.DrawThumbs:
+		for _, s := range i.Sketches {
+			w.Sketches = append(w.Sketches, s)
+			w.Tell(content.ThumbDrawn{Tag: s.Tag, Image: image.NewGray(image.Rect(0, 0, 16, 9))})
+		}
+	case content.Paste:
+		w.Tell(w.Clipboard)
 	case page.ChooseFile:
 		w.Dialog = i
 	case content.Import:
 		done := content.Imported{Tag: i.Tag}
-		if path.Ext(i.Paths[0]) == "" { // a folder
+		if i.Data != nil {
+			i.Paths = []string{i.Paths[0] + ".jpg"}
+		} else if path.Ext(i.Paths[0]) == "" { // a folder
 			i.Paths = []string{"a.jpg", "b.jpg"}
 		}
 		for _, p := range i.Paths {

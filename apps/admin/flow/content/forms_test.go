@@ -1,0 +1,120 @@
+package content_test
+
+import (
+	"image"
+	"strings"
+	"testing"
+
+	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+func TestAPosterHidesItsFilesNameAndAsksForItsEnd(t *testing.T) {
+	for _, file := range []string{"druk v3.jpg", "druk v3.pdf", "druk v3.mp4"} {
+		w := as(t, contenttest.Editor)
+		drop(w, file)
+		w.Type(w.Model.Page().Focus, "6.12")
+		w.Press("publish")
+		p := w.Item("druk v3").Live
+		equal(t, file, []any{p.Content.Untitled, p.Schedule.Until}, []any{true, at(12, 7, 0)})
+	}
+}
+
+func TestAnOutageHangsUntilItsEnd(t *testing.T) {
+	for typed, want := range map[string][2]queue.Moment{
+		"4-15 grudnia": {at(12, 4, 0), at(12, 16, 0)}, "jutro 8-14": {at(11, 24, 8), at(11, 24, 14)}, "jutro 22-6": {at(11, 24, 22), at(11, 25, 6)},
+		"4.12": {at(12, 4, 0), at(12, 5, 0)}, "od 4.12": {at(12, 4, 0), 0}, "do 4.12": {0, at(12, 5, 0)},
+	} {
+		w := as(t, contenttest.Editor)
+		begin(w, signage.Outage)
+		w.Tell(page.Chose{ID: "topic", Option: 1}, page.Chose{ID: "topic", Option: 0})
+		w.Type("streets", "Polna\nSzkolna", "at", "jutro")
+		for range 2 { // as typed, and as the form writes it
+			w.Type("at", typed)
+			w.Press("publish")
+			p := w.Item("Brak wody").Live
+			equal(t, typed, []queue.Moment{p.Content.At, p.Content.Until, p.Schedule.Until}, []queue.Moment{want[0], want[1], want[1]})
+			w.Edit("Brak wody")
+			b, _ := w.Model.Page().Block("at")
+			typed = b.Value
+		}
+	}
+}
+
+func TestAnOfficeInMidUpgradeIsOfferedNothingNew(t *testing.T) {
+	w := contenttest.Open(t, false)
+	w.Templates = content.Templates{
+		Styles:       func(signage.Content) []signage.Style { return signage.Styles() },
+		DefaultStyle: func(signage.Content, []signage.Style) signage.Style { return signage.Light },
+	}
+	w.Restart()
+	for level, offered := range map[int]bool{signage.ContentLevel - 1: false, signage.ContentLevel: true} {
+		w.State.Machines.Level = level
+		w.Tell(feed.News{State: w.State, Now: w.Now})
+		drop(w, "a.jpg")
+		for _, id := range []string{"style", "alt", "titled"} {
+			equal(t, id, w.Offers(id), offered)
+		}
+		w.Press("publish", "other_kind")
+		equal(t, "outages", strings.Contains(w.Text(), "Awaria"), offered)
+		items := w.State.Signage.Items
+		equal(t, "needs the level", office.Needs(signage.SaveItem{Post: *items[len(items)-1].Live}) == signage.ContentLevel, offered)
+		w.Press("back")
+	}
+}
+
+func TestPicturesAreChosenTogetherPastedAndPutInOrder(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	begin(w, signage.Gallery)
+	w.Press("paste")
+	w.Says("Nie ma czego wkleić")
+	w.Press("choose_file")
+	equal(t, "several", w.Dialog.Several, true)
+	w.Tell(page.FilesChosen{ID: w.Dialog.ID, Paths: []string{"a.jpg", "b.jpg"}})
+	w.Clipboard.Picture = []byte("picture")
+	w.Press("paste")
+	w.Pick("media", "Zdjęcie 2")
+	w.Press("next_slide")
+	w.Type("caption", "Wklejone")
+	w.Press("done")
+	w.Tell(page.Moved{ID: "media", Row: rowsIn(w, "media")[2].ID, To: 0})
+	w.Press("publish")
+	equal(t, "first", w.Item("a").Live.Content.Media[0].Caption.PL, "Wklejone")
+}
+
+func TestContactsAreTypedAndPastedALineEach(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	begin(w, signage.Contacts)
+	w.Type("title", "Telefony", "contact_lines", "Anna Nowak; podatki, opłaty; pok. 12; 22 000 00 01 wew. 5\n\nKasa, kasa@example.org, tel. 104\nRatunkowy; 112")
+	w.Clipboard.Cells = "4.\tJan Maj\t\t7a\t+48 220000002\r\n"
+	w.Press("paste", "publish")
+	equal(t, "contacts", w.Item("Telefony").Live.Content.Data.Contacts, []signage.Contact{
+		{Name: "Anna Nowak", Role: "podatki, opłaty", Room: "12", Phone: "22 000 00 01 wew. 5"}, {Name: "Kasa", Mail: "kasa@example.org", Phone: "104"},
+		{Name: "Ratunkowy", Role: "112"}, {Name: "Jan Maj", Room: "7a", Phone: "+48 220000002"},
+	})
+}
+
+func TestARoomOnAMapTakesOneClick(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	begin(w, signage.Map)
+	drop(w, "Parter.jpg")
+	w.Press("add_marks")
+	click := func(xs ...int) {
+		for _, x := range xs {
+			w.Tell(page.Pointed{ID: "spot", Point: image.Pt(x, 100)})
+		}
+	}
+	click(900, 100)
+	w.Type("label", "Kasa")
+	click(300)
+	w.Type("label", "Szatnia")
+	click(305)
+	w.Tell(page.Pointed{ID: "spot", Point: image.Pt(400, 100), Dragged: true})
+	w.Press("done", "publish")
+	equal(t, "marks", w.Item("Parter").Live.Content.Marks, []signage.Mark{{X: 100, Y: 100, Label: signage.Words{PL: "Kasa"}}, {X: 400, Y: 100, Label: signage.Words{PL: "Szatnia"}}})
+}

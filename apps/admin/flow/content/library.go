@@ -1,0 +1,72 @@
+package content
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/page"
+	"okienko/office/signage"
+)
+
+// upload is a picture that the office has already.
+type upload struct {
+	signage.Media
+	item signage.Item
+}
+
+// uploads returns the pictures that the user may use again, the newest first: what is published, and their
+// units' own. A consent covers one use, so its pictures are not among them.
+func (m *Model) uploads() (all []upload) {
+	skip := map[signage.File]bool{}
+	for _, f := range slices.Concat(m.signage.FilesUnderConsent(), m.stock.missing) {
+		skip[f] = true
+	}
+	own := m.writable()
+	for _, item := range slices.Backward(m.signage.Items) {
+		if !slices.Contains(own, item.Unit) {
+			item.Draft = nil
+		}
+		if item.Post() == nil || item.Phase == signage.Deleted || item.Post().Content.Kind == signage.Film {
+			continue
+		}
+		for _, one := range item.Post().Content.Media {
+			if !skip[one.File] {
+				all, skip[one.File] = append(all, upload{one, item}), true
+			}
+		}
+	}
+	return all
+}
+
+func (m *Model) openLibrary() {
+	m.sought = ""
+	m.open(library)
+}
+
+func (s *sheet) libraryPage() {
+	s.In(&s.Page.Top)
+	s.query("sought", &s.sought)
+	s.In(&s.Page.Left)
+	sought := textmatch.Fold(strings.TrimSpace(s.sought))
+	all := slices.DeleteFunc(s.uploads(), func(u upload) bool {
+		return sought != "" && !strings.Contains(textmatch.Fold(u.item.Post().Content.Title.PL+" "+u.Caption.PL+" "+u.Description.PL), sought)
+	})
+	rows := builder.Each(all, func(u upload) page.Row {
+		row := page.Row{ID: u.File.Sum, Text: titleOf(u.item.Post()), Detail: phrase.Words(cmp.Or(u.Caption.PL, u.Description.PL))}
+		return s.pictured(row, pictureOf(u.File, u.item.ID))
+	})
+	s.Rows(page.Block{Kind: page.Thumbs, ID: "uploads", Rows: rows, Empty: phrase.T("editor.no_uploads")}, func(i int) {
+		one := all[i]
+		if s.back(); !s.work.Post.Content.Kind.HasPages() { // only those have a field for it
+			one.Caption = signage.Words{}
+		}
+		if s.take(File{Kind: signage.Picture, Title: one.item.Post().Content.Title.PL, Media: []signage.Media{one.Media}}) > 0 {
+			s.nav.Warn(galleryFull())
+		}
+	})
+	s.Foot(s.Back(s.back), page.BackKey)
+}

@@ -1,0 +1,34 @@
+package content
+
+import (
+	"cmp"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+func topicName(t signage.Topic) phrase.Text {
+	return phrase.T("editor.topic." + cmp.Or(string(t), "rest"))
+}
+
+// outageTitle returns the title that an outage has until one is typed.
+func outageTitle(t signage.Topic) string {
+	if t == signage.OtherTopic {
+		return ""
+	}
+	return sayPolish(phrase.T("editor.outage." + string(t)))
+}
+
+func (s *sheet) outageForm() {
+	c := &s.work.Post.Content
+	s.Choice("topic", "editor.field.topic", among(s, c.Topic, func(t signage.Topic) {
+		if c.Title.PL == "" || c.Title.PL == outageTitle(c.Topic) {
+			c.Title.PL = outageTitle(t)
+			delete(s.work.Typed, "title")
+		}
+		c.Topic = t
+	}, topicName, signage.Topics()...))
+	s.eventField()
+	s.paragraph("streets", &c.Streets)
+	s.ownText("text", &c.Text.PL)
+}

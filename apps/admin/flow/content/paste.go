@@ -1,0 +1,42 @@
+package content
+
+import (
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/signage"
+)
+
+// Paste asks what the clipboard holds. The result is Pasted.
+type Paste struct{}
+
+// Pasted is the result of Paste. At most one field is set.
+type Pasted struct {
+	Cells   string // lines with tabs
+	Paths   []string
+	Picture []byte // as in a file
+}
+
+// pasteButton also makes the page's fields hand over what is not text for them.
+func (s *sheet) pasteButton() screen.Item {
+	s.Page.Pastes = true
+	return builder.Keyed(s.button("paste", func() {
+		s.pasting = true
+		s.ask(Paste{})
+	}), page.PasteKey)
+}
+
+func (m *Model) pasted(p Pasted) {
+	switch {
+	case !taken(&m.pasting): // the page has turned
+	case len(p.Picture) > 0:
+		m.startImport(Import{Paths: []string{sayPolish(phrase.T("editor.pasted_picture"))}, Data: p.Picture})
+	case len(p.Paths) > 0:
+		m.beginImport(p.Paths)
+	case p.Cells != "" && m.work.Post.Content.Kind == signage.Contacts:
+		m.pasteContacts(p.Cells)
+	default:
+		m.nav.Warn(phrase.T("editor.line_nothing_copied"))
+	}
+}

@@ -1,0 +1,78 @@
+package content
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+// isPictorial reports whether a kind's pictures can do without a title.
+func isPictorial(k signage.Kind) bool {
+	return slices.Contains([]signage.Kind{signage.Picture, signage.Gallery, signage.Document, signage.Film, signage.Map}, k)
+}
+
+// namedAfterFile keeps a file's name off the screens, and asks for the end that no file tells.
+func (m *Model) namedAfterFile() {
+	if c := &m.work.Post.Content; isPictorial(c.Kind) && m.level >= signage.ContentLevel {
+		if c.Untitled = true; c.Kind != signage.Map && c.Kind != signage.Gallery {
+			m.focus = "until"
+		}
+	}
+}
+
+// posterForm adds what a pictorial kind is asked first.
+func (s *sheet) posterForm() {
+	p := &s.work.Post
+	if !isPictorial(p.Content.Kind) {
+		return
+	}
+	if p.Content.Kind != signage.Map {
+		s.date("until", p.Schedule.Until, dayEnd, builder.Into(&p.Schedule.Until)).Text = phrase.T("editor.until_when")
+	}
+	if s.level >= signage.ContentLevel {
+		s.Check("titled", "editor.field.titled", !p.Content.Untitled, func(on bool) {
+			p.Content.Untitled = !on
+			s.changed()
+		}).Half = true
+	}
+}
+
+// soleDescription asks about the picture or film of a kind that has only one.
+func (s *sheet) soleDescription() {
+	if c := &s.work.Post.Content; len(c.Media) > 0 && !c.Kind.HasPages() {
+		s.description(&c.Media[0])
+	}
+}
+
+func (s *sheet) description(m *signage.Media) {
+	if s.level < signage.ContentLevel {
+		return
+	}
+	b := s.paragraph("alt", &m.Description.PL)
+	if b.Hint = phrase.T("editor.description_hint"); s.work.Post.Content.Kind == signage.Film {
+		b.Text, b.Hint = phrase.T("editor.film_description"), phrase.T("editor.film_description_hint")
+	}
+}
+
+// descriptionFact tells an approver what stands in for the pictures, or that something has nothing.
+func (s *sheet) descriptionFact(c *signage.Content) {
+	if len(c.Media) == 0 || s.level < signage.ContentLevel {
+		return
+	}
+	says := phrase.Words(c.Media[0].Description.PL)
+	if says.Empty() || c.Kind.HasPages() && slices.ContainsFunc(c.Media, func(m signage.Media) bool { return m.Description.PL == "" }) {
+		says = phrase.T("editor.no_description")
+	}
+	s.Fact("editor.fact.alt", says)
+}
+
+// wordsOf returns what an item is found by, besides its title.
+func wordsOf(c *signage.Content) string {
+	words := c.Text.PL + " " + c.Place + " " + c.Streets
+	for _, m := range c.Media {
+		words += " " + m.Description.PL
+	}
+	return words
+}

@@ -1,0 +1,150 @@
+package content_test
+
+import (
+	"image"
+	"strconv"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/signage"
+)
+
+func rowsIn(w *window, block string) []page.Row {
+	b, _ := w.Model.Page().Block(block)
+	return b.Rows
+}
+
+func namesIn(w *window, block string) []string {
+	return builder.Each(rowsIn(w, block), func(r page.Row) string { return r.Text.Words })
+}
+
+func sight(w *window, rows []page.Row) {
+	w.Tell(page.Sighted{Pictures: builder.Each(rows, func(r page.Row) string { return r.Picture })})
+}
+
+func withManyItems(t testing.TB, n int) *window {
+	w := contenttest.Open(t, false)
+	for i := range n {
+		post := signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: strconv.Itoa(i)}}, Audience: signage.Audience{Everywhere: true}}
+		v := signage.Version{Phase: signage.Published, Live: &post}
+		w.State.Signage.Items = append(w.State.Signage.Items, signage.Item{ID: signage.ItemID(strconv.Itoa(i)), Revision: 1, Version: v, Before: &v})
+	}
+	w.Restart()
+	w.Press("tab_content")
+	return w
+}
+
+func TestOnlyThumbnailsInSightAreDrawnAndFewAreKept(t *testing.T) {
+	w := withManyItems(t, 200)
+	rows := rowsIn(w, "items")
+	for _, from := range []int{0, 5, 0} {
+		sight(w, rows[from:from+10])
+		w.Wait(time.Second)
+	}
+	equal(t, "drawn", len(w.Sketches), 15)
+	for from := 0; from < len(rows); from += 10 {
+		sight(w, rows[from:from+10])
+	}
+	rows = rowsIn(w, "items")
+	equal(t, "the first and the last are kept", []bool{rows[0].Image != nil, rows[199].Image != nil}, []bool{false, true})
+}
+
+// BenchmarkScrollingThumbnails measures one row's scrolling at the end of the longest list.
+func BenchmarkScrollingThumbnails(b *testing.B) {
+	w := withManyItems(b, signage.MaxItems)
+	rows := rowsIn(w, "items")[signage.MaxItems-200:]
+	for n := 0; b.Loop(); n++ {
+		sight(w, rows[n%188:][:12])
+		w.Model.Page()
+	}
+}
+
+func TestNoPictureOutlivesItsConsent(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "a.jpg", "b.jpg")
+	w.Type("consent", "Segregator 4", "consent_until", "30.06")
+	w.Press("publish")
+	sight(w, rowsIn(w, "items"))
+	equal(t, "a thumbnail", rowsIn(w, "items")[0].Image != nil, true)
+	w.Slow = true
+	w.Give(signage.EndConsent{Item: w.Item("a").ID, Files: w.Item("a").Live.Content.Files()[:1]})
+	w.Tell(content.ThumbDrawn{Tag: w.Sketches[0].Tag, Image: image.Black}) // a late one
+	_, previewed := rowsIn(w, "preview")[0].Image.(*image.Gray)
+	equal(t, "thumbnail and preview", []bool{rowsIn(w, "items")[0].Image != nil, previewed}, []bool{false, false})
+	w.Finish()
+	w.Press("calendar")
+	w.Give(signage.EndConsent{Item: w.Item("a").ID})
+	equal(t, "what the drawer keeps", w.Draws[len(w.Draws)-1].Slide, nil)
+}
+
+func TestAnEarlierPictureIsUsedAgainUnlessItNeedsConsent(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "Rysunek.jpg")
+	w.Type("consent", "Segregator 4", "consent_until", "30.06")
+	w.Press("publish")
+	drop(w, "Ratusz.jpg")
+	w.Type("alt", "Budynek zimą")
+	w.Press("publish", "new", "library")
+	equal(t, "offered", namesIn(w, "uploads"), []string{"Ratusz"})
+	w.Type("sought", "zima")
+	w.Pick("uploads", "Ratusz")
+	w.Type("title", "Sesja")
+	w.Press("publish")
+	equal(t, "picture", w.Item("Sesja").Live.Content.Media, w.Item("Ratusz").Live.Content.Media)
+}
+
+func TestWarningsStandAboveAllShapes(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("new")
+	w.Tell(content.Drawn{Tag: w.Draws[len(w.Draws)-1].Tag + 1, Image: image.Black, Problems: []content.Problem{{Screen: "library", Text: phrase.Words("Za długi.")}}})
+	equal(t, "first", w.Model.Page().Right[0].Kind, page.Note)
+	w.Press("enlarge")
+	equal(t, "shapes", namesIn(w, "preview"), []string{"Foyer", "Biblioteka"})
+}
+
+func inRound(t *testing.T) *window {
+	w := as(t, contenttest.Editor)
+	for _, title := range []string{"C", "B", "A"} {
+		publish(w, title)
+		w.Wait(time.Second)
+	}
+	w.Press("round")
+	return w
+}
+
+func TestTheRoundIsPutInOrderFasterThanTheOfficeAnswers(t *testing.T) {
+	w := inRound(t)
+	w.Says("trwa 0:30")
+	w.Slow = true
+	w.Press("after", "after")
+	w.Tell(page.Moved{ID: "round", Row: string(w.Item("C").ID), To: 0})
+	equal(t, "shown", namesIn(w, "round"), []string{"C", "B", "A"})
+	w.Finish()
+	equal(t, "stored", w.State.Signage.Screens[0].Order, []signage.ItemID{w.Item("C").ID, w.Item("B").ID, w.Item("A").ID})
+	w.Press("often")
+	equal(t, "often", w.Item("C").Live.Often, true)
+	w.Tell(feed.Contact{})
+	w.Press("after")
+	equal(t, "without contact", namesIn(w, "round"), []string{"C", "B", "A"})
+	w.Tell(feed.Contact{Current: true})
+	w.SignIn(contenttest.Author)
+	w.Press("round")
+	equal(t, "an author may order", w.Offers("after"), false)
+}
+
+func TestTheRoundPlays(t *testing.T) {
+	w := inRound(t)
+	w.Press("play")
+	var seen string
+	for range 6 {
+		w.Wait(signage.ShortestPage / 2)
+		seen += w.Draws[len(w.Draws)-1].Slide.Content.Title.PL
+	}
+	equal(t, "slides", seen, "ABBCCA")
+}

@@ -1,0 +1,56 @@
+package content
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/signage"
+)
+
+// Templates is what the code that draws slides knows. Its functions are pure. Without them rows are
+// counted rather than measured, and no styles are offered.
+type Templates struct {
+	Pages        signage.Pager
+	Styles       func(signage.Content) []signage.Style
+	DefaultStyle func(c signage.Content, hanging []signage.Style) signage.Style
+}
+
+func (m *Model) hasStyles() bool { return m.templates.Styles != nil && m.level >= signage.ContentLevel }
+
+func styleName(s signage.Style) phrase.Text {
+	return phrase.T("editor.style." + cmp.Or(string(s), "coloured"))
+}
+
+// firstStyle returns a style for new content that varies the round.
+func (m *Model) firstStyle(c signage.Content) signage.Style {
+	if !m.hasStyles() {
+		return signage.Coloured
+	}
+	var hanging []signage.Style
+	for _, i := range m.signage.Items {
+		if i.Live != nil && !m.ended(i.Live) {
+			hanging = append(hanging, i.Live.Content.Style)
+		}
+	}
+	return m.templates.DefaultStyle(c, hanging)
+}
+
+// styleChoice shows the work in each style that suits it.
+func (s *sheet) styleChoice() {
+	if !s.hasStyles() {
+		return
+	}
+	c := &s.work.Post.Content
+	suited := s.templates.Styles(*c)
+	styles := slices.DeleteFunc(signage.Styles(), func(v signage.Style) bool { return v != c.Style && !slices.Contains(suited, v) })
+	rows := builder.Each(styles, func(v signage.Style) page.Row {
+		return s.pictured(page.Row{ID: "=" + string(v), Text: styleName(v), On: v == c.Style}, stylePicture+string(v))
+	})
+	s.Rows(page.Block{Kind: page.Thumbs, ID: "style", Text: phrase.T("editor.field.style"), Rows: rows, Size: page.SmallThumbs, Whole: true}, func(i int) {
+		c.Style = styles[i]
+		s.changed()
+	})
+}

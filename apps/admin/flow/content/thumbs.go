@@ -1,0 +1,194 @@
+package content
+
+import (
+	"image"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// DrawThumbs asks for thumbnails, in place of those still awaited. Each result is a ThumbDrawn.
+type DrawThumbs struct{ Sketches []Sketch }
+
+// Sketch is all that a thumbnail depends on. It has one of Item, Plain and Sample.
+type Sketch struct {
+	Tag  int
+	Side int // the longer, in pixels
+
+	Item   signage.Item // its first slide
+	Source signage.Source
+	Plain  signage.File // a picture as it is
+	Sample signage.Kind // an example
+
+	Plan   *plan.Plan
+	Zone   *time.Location
+	Now    queue.Moment
+	Screen signage.Screen
+}
+
+func (s Sketch) files() []signage.File {
+	if p := s.Item.Post(); p != nil {
+		return p.Content.Files()
+	}
+	return nil
+}
+
+// ThumbDrawn is a result of DrawThumbs.
+type ThumbDrawn struct {
+	Tag   int
+	Image image.Image // nil if a picture cannot be had
+}
+
+// How the name of a row's picture begins, and what follows.
+const (
+	itemPicture    = "item:"    // its ID
+	unsavedPicture = "unsaved:" // its ID
+	turnPicture    = "turn:"    // an ID in the round that is shown
+	stylePicture   = "style:"   // a style for the work in the editor
+	kindPicture    = "kind:"    // the kind
+	filePicture    = "file:"    // its sum, a colon, and its item's ID, or nothing for the work in the editor
+)
+
+func pictureOf(f signage.File, in signage.ItemID) string {
+	return filePicture + f.Sum + ":" + string(in)
+}
+
+const (
+	listSide    = 144
+	tileSide    = 320
+	spareThumbs = 60 // kept out of sight: at most 25 MB
+	thumbsAge   = 10 * time.Minute
+)
+
+// thumbs are the thumbnails in sight, and those that were last.
+type thumbs struct {
+	sighted []string
+	spare   []string // the newest first
+	known   map[string]thumb
+	awaited []int
+	tags    int
+}
+
+type thumb struct {
+	sketch Sketch
+	image  image.Image // of an earlier sketch, until drawn
+	drawn  queue.Moment
+}
+
+// pictured gives a row a picture.
+func (m *Model) pictured(row page.Row, name string) page.Row {
+	row.Picture, row.Image = name, m.thumbs.known[name].image
+	return row
+}
+
+func (t *thumbs) sight(names []string) {
+	spare := slices.DeleteFunc(slices.Concat(t.sighted, t.spare), func(name string) bool { return slices.Contains(names, name) })
+	t.sighted, t.spare = names, spare[:min(len(spare), spareThumbs)]
+}
+
+func (m *Model) thumbDrawn(d ThumbDrawn) {
+	for name, t := range m.thumbs.known {
+		if t.sketch.Tag == d.Tag {
+			m.thumbs.known = maps.Clone(m.thumbs.known)
+			m.thumbs.known[name] = thumb{t.sketch, d.Image, m.now}
+		}
+	}
+	m.thumbs.awaited = slices.DeleteFunc(slices.Clone(m.thumbs.awaited), func(tag int) bool { return tag == d.Tag })
+}
+
+// renewThumbs asks for what is missing or out of date. A thumbnail goes at once with its item or any of its
+// files, so that none outlives a consent.
+func (m *Model) renewThumbs() {
+	t := &m.thumbs
+	known := make(map[string]thumb, len(t.known))
+	var ask DrawThumbs
+	var awaited []int
+	for i, name := range slices.Concat(t.sighted, t.spare) {
+		was, inSight := t.known[name], i < len(t.sighted)
+		want, exists := m.sketch(name)
+		want.Tag = was.sketch.Tag
+		failed := was.drawn != 0 && was.image == nil && m.now.Since(was.drawn) >= time.Minute
+		stale := failed || !reflect.DeepEqual(want, was.sketch)
+		if !exists || stale && !inSight {
+			continue
+		}
+		if stale {
+			if want.Item.ID != was.sketch.Item.ID || !slices.Equal(want.files(), was.sketch.files()) {
+				was.image = nil
+			}
+			t.tags++
+			want.Tag = t.tags
+			was.sketch, was.drawn = want, 0
+		}
+		if known[name] = was; inSight && was.drawn == 0 {
+			ask.Sketches, awaited = append(ask.Sketches, want), append(awaited, want.Tag)
+		}
+	}
+	if t.known = known; !slices.Equal(awaited, t.awaited) {
+		t.awaited = awaited
+		m.ask(ask)
+	}
+}
+
+// sketch returns what a row's picture shows now, if its subject still exists.
+func (m *Model) sketch(name string) (s Sketch, exists bool) {
+	of, id, _ := strings.Cut(name, ":")
+	s = Sketch{Side: tileSide, Plan: m.plan, Zone: m.zone, Now: queue.At(m.now.Time().Truncate(thumbsAge)), Screen: usualScreen("")}
+	var item signage.Item
+	switch of + ":" {
+	case kindPicture:
+		s.Sample = signage.Kind(id)
+		return s, true
+	case filePicture:
+		return m.fileSketch(id)
+	case stylePicture:
+		item, exists = m.work.item(), m.work.Item != ""
+		item.Draft.Content.Style, s.Side = signage.Style(id), listSide
+	case unsavedPicture:
+		w, found := m.unsaved(signage.ItemID(id))
+		item, exists, s.Side = w.item(), found, listSide
+	case itemPicture:
+		item, exists = m.signage.Item(signage.ItemID(id))
+		s.Side = listSide
+	case turnPicture:
+		s.Screen, _ = m.signage.Screen(m.round.of.screen)
+		item, _ = m.signage.Item(signage.ItemID(id))
+		item.Version = signage.Version{Live: item.On(s.Screen).Live}
+		s.Screen.Order, s.Screen.Batch, exists = nil, "", item.Live != nil
+	}
+	if !exists {
+		return Sketch{}, false
+	}
+	if at := m.previewTime(item); at != m.minute() {
+		s.Now = at
+	}
+	s.Item = signage.Item{ID: item.ID, Unit: item.Unit, Version: signage.Version{Draft: item.Post()}}
+	s.Source, _ = m.signage.Source(item.Post().Content.Source)
+	return s, true
+}
+
+func (m *Model) fileSketch(name string) (Sketch, bool) {
+	sum, id, _ := strings.Cut(name, ":")
+	for _, f := range m.filesOf(signage.ItemID(id)) {
+		if f.Sum == sum {
+			return Sketch{Side: tileSide, Plain: f}, true
+		}
+	}
+	return Sketch{}, false
+}
+
+// filesOf returns the files of an item's editions, or for no ID those of the work in the editor.
+func (m *Model) filesOf(id signage.ItemID) []signage.File {
+	if id == "" {
+		return m.work.Post.Content.Files()
+	}
+	item, _ := m.signage.Item(id)
+	return (&signage.State{Items: []signage.Item{item}}).Files()
+}

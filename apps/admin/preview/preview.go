@@ -1,0 +1,82 @@
+// Package preview draws the editor's previews and thumbnails, away from the toolkit's thread. It writes nothing to the disk.
+package preview
+
+import (
+	"context"
+	"image"
+
+	"okienko/apps/admin/flow/content"
+	"okienko/internal/signage/slide"
+	"okienko/office/signage"
+)
+
+// Templates are those that the screens use.
+var Templates = content.Templates{Pages: slide.Pages, Styles: slide.StylesFor, DefaultStyle: slide.DefaultStyle}
+
+// Side is the longer side of a preview, in pixels.
+const Side = 1100
+
+// Previews draws previews. Of the requests that arrive while it draws, only the last is drawn.
+type Previews struct {
+	pictures pictures
+	asked    chan content.Draw
+}
+
+// New returns a drawer of previews.
+func New(fetch Fetch) *Previews {
+	return &Previews{pictures: pictures{fetch: fetch, side: signage.UsualPanel.Width}, asked: make(chan content.Draw, 1)}
+}
+
+// Ask replaces the waiting request. Only one goroutine may call it.
+func (p *Previews) Ask(d content.Draw) { replace(p.asked, d) }
+
+func replace[T any](waiting chan T, request T) {
+	select {
+	case <-waiting:
+	default:
+	}
+	waiting <- request
+}
+
+// Run draws until ctx is done.
+func (p *Previews) Run(ctx context.Context, tell func(content.Drawn)) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case d := <-p.asked:
+			tell(p.Draw(ctx, d))
+		}
+	}
+}
+
+// Draw draws one preview. It must not be called during Run.
+func (p *Previews) Draw(ctx context.Context, d content.Draw) content.Drawn {
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+	defer cancel()
+	look := slide.Look{Plan: d.Plan, Screen: d.Screen, Zone: d.Zone, Now: d.Now, Picture: p.pictures.loader(ctx)}
+	drawn := content.Drawn{Tag: d.Tag, Others: map[signage.ScreenID]image.Image{}}
+	if d.Slide != nil {
+		drawn.Image = reducedOrNil(slide.Draw(*d.Slide, look))
+	} else if d.Plain != (signage.File{}) {
+		drawn.Image = reducedOrNil(look.Picture(d.Plain))
+	}
+	for _, h := range d.Others {
+		look.Screen = h.Screen
+		drawn.Others[h.Screen.ID] = reducedOrNil(slide.Draw(h.Slides[0], look))
+	}
+	for _, h := range d.Checks {
+		look.Screen = h.Screen
+		for _, problem := range slide.Check(h.Slides, look) {
+			drawn.Problems = append(drawn.Problems, content.Problem{Screen: h.Screen.ID, Text: problem.Text})
+		}
+	}
+	return drawn
+}
+
+func reducedOrNil(m image.Image, err error) image.Image {
+	if err != nil {
+		return nil
+	}
+	return Reduced(m, Side)
+}

@@ -1,0 +1,83 @@
+package preview
+
+import (
+	"context"
+	"image"
+	"slices"
+	"time"
+
+	"okienko/apps/admin/flow/content"
+	"okienko/internal/signage/slide"
+	"okienko/office/signage"
+)
+
+// Thumbs draws thumbnails, one at a time.
+type Thumbs struct {
+	pictures pictures
+	asked    chan []content.Sketch
+}
+
+const (
+	sketchSide  = 768             // a slide is laid out in proportion to its screen, so a smaller one looks the same
+	forgetAfter = 3 * time.Second // longer than a pause in typing
+)
+
+// NewThumbs returns a drawer of thumbnails.
+func NewThumbs(fetch Fetch) *Thumbs {
+	return &Thumbs{pictures: pictures{fetch: fetch, side: sketchSide}, asked: make(chan []content.Sketch, 1)}
+}
+
+// Ask replaces what is still to be drawn. Only one goroutine may call it.
+func (t *Thumbs) Ask(d content.DrawThumbs) { replace(t.asked, slices.Clone(d.Sketches)) }
+
+// Run draws until ctx is done.
+func (t *Thumbs) Run(ctx context.Context, tell func(content.ThumbDrawn)) {
+	var idle <-chan time.Time
+	var last int // a request repeats what was being drawn when it was made
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-idle:
+			t.pictures.kept = nil
+		case sketches := <-t.asked:
+			for _, s := range sketches {
+				if s.Tag != last && len(t.asked) == 0 && ctx.Err() == nil {
+					last = s.Tag
+					tell(t.Draw(ctx, s))
+				}
+			}
+			idle = time.After(forgetAfter)
+		}
+	}
+}
+
+// Draw draws one thumbnail. It must not be called during Run.
+func (t *Thumbs) Draw(ctx context.Context, s content.Sketch) content.ThumbDrawn {
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+	defer cancel()
+	picture, err := sketched(s, t.pictures.loader(ctx))
+	if err != nil {
+		return content.ThumbDrawn{Tag: s.Tag}
+	}
+	return content.ThumbDrawn{Tag: s.Tag, Image: Reduced(picture, s.Side)}
+}
+
+func sketched(s content.Sketch, load loader) (image.Image, error) {
+	switch {
+	case s.Sample != "":
+		s.Item.Draft, s.Now, load = sample(s.Sample, s.Now, s.Zone, load)
+	case s.Item.Post() == nil:
+		return load(s.Plain)
+	}
+	var state signage.State
+	if s.Source.ID != "" {
+		state.Sources = []signage.Source{s.Source}
+	}
+	first := state.Slides(s.Item, signage.Query{Screen: s.Screen, At: s.Now, Zone: s.Zone, Pager: slide.Pages})[0]
+	p := &s.Screen.Panel
+	if longer := max(p.Width, p.Height); longer > sketchSide {
+		p.Width, p.Height = p.Width*sketchSide/longer, p.Height*sketchSide/longer
+	}
+	return slide.Draw(first, slide.Look{Plan: s.Plan, Screen: s.Screen, Zone: s.Zone, Now: s.Now, Picture: load})
+}

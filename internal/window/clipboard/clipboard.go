@@ -1,0 +1,28 @@
+// Package clipboard reads what the toolkit's clipboard cannot: a copied picture, and copied files.
+package clipboard
+
+import (
+	"context"
+	"errors"
+	"time"
+)
+
+// Copied is what the clipboard holds. At most one field is set.
+type Copied struct {
+	Paths   []string
+	Picture []byte // as in a file
+}
+
+const (
+	patience  = 10 * time.Second
+	mostBytes = 200 << 20
+)
+
+var errTooLarge = errors.New("the copied picture is too large")
+
+// Read waits for the program that has copied something, so it must not run on the toolkit's thread.
+func Read(ctx context.Context) (Copied, error) {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	return read(ctx)
+}

@@ -1,0 +1,129 @@
+//go:build unix
+
+package clipboard
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/jezek/xgb"
+	"github.com/jezek/xgb/xproto"
+)
+
+func init() { xgb.Logger.SetOutput(io.Discard) } // it complains of every display that needs no cookie
+
+const fileList = "text/uri-list"
+
+// requestor is a window that receives the selection, as section 2 of the ICCCM describes.
+type requestor struct {
+	conn   *xgb.Conn
+	window xproto.Window
+}
+
+func connect() (requestor, error) {
+	conn, err := xgb.NewConn()
+	if err != nil {
+		return requestor{}, fmt.Errorf("connect to the display: %w", err)
+	}
+	window, err := xproto.NewWindowId(conn)
+	if err == nil {
+		root := xproto.Setup(conn).DefaultScreen(conn).Root
+		err = xproto.CreateWindowChecked(conn, 0, window, root, 0, 0, 1, 1, 0, xproto.WindowClassInputOnly, 0,
+			xproto.CwEventMask, []uint32{xproto.EventMaskPropertyChange}).Check()
+	}
+	if err != nil {
+		conn.Close()
+	}
+	return requestor{conn, window}, err
+}
+
+func read(ctx context.Context) (Copied, error) {
+	r, err := connect()
+	if err != nil {
+		return Copied{}, err
+	}
+	context.AfterFunc(ctx, r.conn.Close) // also ends the wait for an owner that hangs
+	list, err := r.get("TARGETS")
+	if err != nil {
+		return Copied{}, err
+	}
+	var offered []xproto.Atom
+	for ; len(list) >= 4; list = list[4:] {
+		offered = append(offered, xproto.Atom(xgb.Get32(list)))
+	}
+	for _, target := range []string{fileList, "image/png", "image/jpeg", "image/webp", "image/bmp", "image/tiff", "image/gif"} {
+		if !slices.Contains(offered, r.atom(target)) {
+			continue
+		}
+		data, err := r.get(target)
+		if err != nil || target != fileList && len(data) > 0 {
+			return Copied{Picture: data}, err
+		}
+		if paths := pathsIn(string(data)); len(paths) > 0 {
+			return Copied{Paths: paths}, nil
+		}
+	}
+	return Copied{}, nil
+}
+
+// pathsIn leaves out web addresses, which a browser copies along with a picture.
+func pathsIn(list string) (paths []string) {
+	for line := range strings.Lines(list) {
+		if u, err := url.Parse(strings.Trim(line, "\r\n\x00")); err == nil && u.Scheme == "file" {
+			paths = append(paths, u.Path)
+		}
+	}
+	return paths
+}
+
+// atom returns None if the connection has failed, which the next request reports.
+func (r requestor) atom(name string) xproto.Atom {
+	reply, err := xproto.InternAtom(r.conn, false, uint16(len(name)), name).Reply()
+	if err != nil || reply == nil {
+		return xproto.AtomNone
+	}
+	return reply.Atom
+}
+
+var errSilent = errors.New("the program that has copied does not answer")
+
+// get returns the clipboard in one format, or nothing if its owner declines.
+func (r requestor) get(target string) (data []byte, err error) {
+	into, inParts := r.atom("OKIENKO_PASTE"), false
+	xproto.ConvertSelection(r.conn, r.window, r.atom("CLIPBOARD"), r.atom(target), into, xproto.TimeCurrentTime)
+	for {
+		event, fault := r.conn.WaitForEvent()
+		switch e := event.(type) {
+		case nil:
+			return nil, errors.Join(errSilent, fault)
+		case xproto.SelectionNotifyEvent:
+			if e.Property == xproto.AtomNone {
+				return nil, nil
+			}
+		case xproto.PropertyNotifyEvent:
+			if !inParts || e.State != xproto.PropertyNewValue {
+				continue
+			}
+		default:
+			continue
+		}
+		part, err := xproto.GetProperty(r.conn, true, r.window, into, xproto.GetPropertyTypeAny, 0, mostBytes/4).Reply()
+		switch {
+		case err != nil || part == nil:
+			return nil, errors.Join(errSilent, err)
+		case part.BytesAfter > 0 || len(data) > mostBytes:
+			return nil, errTooLarge
+		case !inParts && part.Type == r.atom("INCR"): // deleting the property has asked for the first part
+			inParts = true
+		case !inParts || len(part.Value) == 0:
+			return append(data, part.Value...), nil
+		default:
+			data = append(data, part.Value...)
+		}
+	}
+}
