@@ -29,6 +29,9 @@ func readOfficeFile(path string) setup.FileRead {
 	}
 	p, err := config.ReadOffice(path)
 	read := setup.FileRead{Path: path, Plan: p}
+	for _, d := range config.OfficeDoubts(path) {
+		read.Doubts = append(read.Doubts, d.Says...)
+	}
 	var found config.Mistakes
 	if errors.As(err, &found) {
 		text, _ := readHead(path, lists.MostBytes)

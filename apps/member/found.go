@@ -105,6 +105,9 @@ func release(paper string) error {
 // is none: an existing file would be read regardless.
 func checkOfficeFile(file string, empty bool) error {
 	if !empty {
+		for _, doubt := range config.OfficeDoubts(file) {
+			fmt.Fprintln(os.Stderr, doubt)
+		}
 		_, err := config.ReadOffice(file)
 		return err
 	}

@@ -100,9 +100,15 @@ func rareContentScenes(t *testing.T, all map[string]flow.Model) {
 		}
 	}
 	drop("Wyniki.xlsx")
-	w.Pick("shown_columns", "G")
+	w.Pick("shown_columns", "M")
 	scene("columns")
 	w.Press("publish")
+	drop("Budżet.xlsx")
+	scene("budget")
+	w.Press("discard")
+	drop("Liga.csv")
+	scene("league")
+	w.Press("discard")
 	drop("Rysunki.jpg", "b.jpg", "c.jpg")
 	w.Type("consent", "Segregator 4", "consent_until", "30.06")
 	scene("gallery")

@@ -23,6 +23,7 @@ func bring(v value) (all []plan.Names) {
 	for _, item := range v.items() {
 		all = append(all, item.names())
 	}
+	v.doubtCommas()
 	return all
 }
 

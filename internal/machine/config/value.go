@@ -14,6 +14,7 @@ type reader struct {
 	file     string
 	lines    []string // raw lines, to compare with the parsed values
 	mistakes Mistakes
+	doubts   Mistakes              // with which the file is still read
 	places   map[string]*yaml.Node // by the path that plan.Check uses
 	invalid  map[string]bool       // paths of what could not be read
 }

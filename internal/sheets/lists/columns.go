@@ -5,6 +5,9 @@ import (
 	"strings"
 	"unicode"
 
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
 
@@ -59,6 +62,29 @@ var headings = []stems{
 	{name, "nazwa name назва"},
 }
 
+// Words that turn a heading into something else: "Tel. komórkowy", "Czas (dni)", "Symbol sprawy".
+const (
+	foreign    = "tel= telefon komorkow phone mobile mail email телефон"
+	notMinutes = "dni= dniach tygod miesi termin oczekiw ustawow days weeks днів"
+	notNames   = "symbol kod= nr= numer znak= id= skrot liczba ilosc oplata code number код= номер"
+)
+
+// closeness rates how well a heading fits its kind: "Nazwa usługi" better than "Opis sprawy".
+func closeness(text string, is column) (score int) {
+	words := strings.Fields(folded(text))
+	if slices.Equal(words, []string{"komorka"}) { // also a mobile telephone
+		return 0
+	}
+	for _, w := range words {
+		if slices.ContainsFunc(headings, func(h stems) bool { return (h.is == is || h.is == name) && matchesStem([]string{w}, h.words) }) {
+			score += 2
+		} else if !joins[w] && !onlyHeading(w) {
+			score--
+		}
+	}
+	return score
+}
+
 // matchesStem reports whether any of words matches one of the stems in all.
 func matchesStem(words []string, all string) bool {
 	return slices.ContainsFunc(strings.Fields(all), func(stem string) bool {
@@ -78,7 +104,7 @@ func heading(text string) column {
 		}
 	}
 	switch {
-	case len(found) == 0:
+	case len(found) == 0, has(foreign), found[0] == minutes && has(notMinutes), (found[0] == service || found[0] == department || found[0] == person) && has(notNames):
 		return nothing
 	case slices.Contains(found, firstName) && slices.Contains(found, lastName):
 		return person
@@ -95,11 +121,12 @@ func folded(text string) string {
 
 var apostrophes = strings.NewReplacer("’", "", "'", "")
 
-// table is a sheet with its headings read.
-type table struct {
+// list is a sheet with its headings read.
+type list struct {
 	columns []column
 	rows    []Row
 	about   column // service, department or person
+	header  []string
 	unread  []string
 	more    bool // it has no headings, and extra cells were ignored
 }
@@ -126,12 +153,12 @@ func onlyHeading(text string) bool {
 var joins = map[string]bool{"i": true, "lista": true, "wykaz": true, "list": true, "of": true, "and": true, "список": true, "та": true, "і": true}
 
 // unheaded reads a sheet without headings as a list of names. Its subject must be known.
-func unheaded(s Sheet) (t table, ok bool) {
+func unheaded(s Sheet) (t list, ok bool) {
 	is, ok := map[Subject]column{Services: service, People: person, Departments: department}[s.About]
 	if !ok {
 		return t, false
 	}
-	t = table{columns: []column{is}, about: is}
+	t = list{columns: []column{is}, about: is}
 	for _, r := range s.Rows {
 		var texts []string
 		for _, c := range r.Cells {
@@ -151,7 +178,7 @@ func unheaded(s Sheet) (t table, ok bool) {
 			called, texts = texts[0], texts[1:]
 		}
 		t.more = t.more || len(texts) > 0
-		t.rows = append(t.rows, Row{Line: r.Line, Cells: []string{called}})
+		t.rows = append(t.rows, Row{Line: r.Line, Cells: []string{called}, Hidden: r.Hidden})
 	}
 	return t, len(t.rows) > 0
 }
@@ -159,7 +186,7 @@ func unheaded(s Sheet) (t table, ok bool) {
 // headed reads a sheet whose heading row is the one with the most recognised headings. If the
 // subject is known, headings are optional, so a lone heading counts only if it consists of heading
 // words.
-func headed(s Sheet) (t table, ok bool) {
+func headed(s Sheet) (t list, ok bool) {
 	at, most := 0, 0
 	for i, r := range s.Rows[:min(len(s.Rows), titles)] {
 		n, sure := 0, false
@@ -172,29 +199,63 @@ func headed(s Sheet) (t table, ok bool) {
 		if n == 1 && !sure && s.About != "" {
 			n = 0
 		}
-		if n > most {
+		if n > most && !r.Hidden {
 			at, most = i, n
 		}
 	}
 	if most == 0 {
 		return t, false
 	}
-	t.rows = s.Rows[at+1:]
-	for _, c := range s.Rows[at].Cells {
-		is := heading(c)
-		if is == nothing || slices.Contains(t.columns, is) {
-			is = nothing
-			if c != "" && !counts[folded(c)] {
-				t.unread = append(t.unread, c)
-			}
+	t.header, t.rows = s.Rows[at].Cells, s.Rows[at+1:]
+	t.columns = make([]column, len(t.header))
+	for i, text := range t.header {
+		is := heading(text)
+		rival := slices.Index(t.columns, is)
+		if is == nothing || (is == department || is == service) && t.onlyDigits(i) || rival >= 0 && closeness(text, is) <= closeness(t.header[rival], is) {
+			continue
 		}
-		t.columns = append(t.columns, is)
+		if t.columns[i] = is; rival >= 0 {
+			t.columns[rival] = nothing
+		}
+	}
+	for i, text := range t.header {
+		if t.columns[i] == nothing && !counts[folded(text)] {
+			t.unread = append(t.unread, text)
+		}
 	}
 	t.about = t.subject()
 	return t, t.about != nothing
 }
 
-func (t *table) subject() column {
+// onlyDigits reports whether a column is filled, but not with names.
+func (t *list) onlyDigits(i int) bool {
+	has := func(is func(rune) bool) bool {
+		return slices.ContainsFunc(t.rows, func(r Row) bool { return i < len(r.Cells) && strings.ContainsFunc(r.Cells[i], is) })
+	}
+	return has(unicode.IsDigit) && !has(unicode.IsLetter)
+}
+
+var columnKeys = map[column]string{
+	english: "english", ukrainian: "ukrainian", department: "department", service: "service", minutes: "minutes", bring: "bring", hours: "hours",
+	desk: "desk", series: "series", room: "room", floor: "floor", person: "person", firstName: "first_name", lastName: "last_name", role: "role",
+}
+
+// Taken says which of a sheet's columns is read as what, or nothing if it has no headings.
+func Taken(s Sheet, lang string) phrase.Text {
+	t, ok := headed(s)
+	if !ok {
+		return phrase.Text{}
+	}
+	var pairs []string
+	for i, is := range t.columns {
+		if key, read := columnKeys[is]; read {
+			pairs = append(pairs, i18n.Say(lang, phrase.T("table.list.as", "Heading", plan.Tidy(t.header[i]), "Meaning", i18n.Say(lang, phrase.T("table.column."+key)))))
+		}
+	}
+	return phrase.T("table.list.taken", "Names", strings.Join(pairs, ", "))
+}
+
+func (t *list) subject() column {
 	has := func(any ...column) bool {
 		return slices.ContainsFunc(any, func(c column) bool { return slices.Contains(t.columns, c) })
 	}
@@ -224,7 +285,7 @@ func (t *table) subject() column {
 }
 
 // cell returns a row's text in a column, or "".
-func (t *table) cell(r Row, c column) string {
+func (t *list) cell(r Row, c column) string {
 	if i := slices.Index(t.columns, c); i >= 0 && i < len(r.Cells) {
 		return r.Cells[i]
 	}

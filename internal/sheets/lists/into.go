@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -58,12 +59,22 @@ func Into(office plan.Plan, all []Sheet) (plan.Plan, []Line) {
 		above := ""
 		for _, r := range t.rows {
 			in.line = Line{Sheet: s.Name, Line: r.Line, Fate: Same}
+			if why, text := t.noEntry(r); why != "" {
+				if why == sectionOfDepartment {
+					above = sectionName(text)
+				}
+				in.lines = append(in.lines, Line{Sheet: s.Name, Line: r.Line, Fate: Left, Name: text, Says: []phrase.Text{phrase.T(why)}})
+				continue
+			}
 			belongs := t.cell(r, department)
 			if belongs == "" && t.about != department {
-				belongs = above // a merged cell has its text in the first row
+				belongs = above // in a text file, a merged cell has its text in the first row
 			}
 			above = belongs
 			in.take(&t, r, belongs)
+			if in.line.Fate == Added && t.standsAlone(r) {
+				in.says("table.list.only_name", "")
+			}
 			in.lines = append(in.lines, in.line)
 		}
 	}
@@ -106,7 +117,7 @@ func (in *into) says(key, written string) {
 	in.line.Says = append(in.line.Says, phrase.T(key, "Written", written))
 }
 
-func (in *into) take(t *table, r Row, belongs string) {
+func (in *into) take(t *list, r Row, belongs string) {
 	switch t.about {
 	case service:
 		in.service(t, r, belongs)
@@ -128,10 +139,10 @@ func (in *into) take(t *table, r Row, belongs string) {
 	}
 }
 
-// noName reports whether a name is empty or labels a totals row.
-func noName(called string) bool { return slices.Contains(sums, folded(called)) }
-
-var sums = []string{"", "razem", "suma", "ogolem", "lacznie", "total", "sum", "разом", "усього", "всього"}
+// noName reports whether a name is empty, or labels a total or a vacancy.
+func noName(called string) bool {
+	return meaning.IsTotal(called) || slices.Contains([]string{"", "wakat", "vacat", "vacancy", "вакансія"}, folded(called))
+}
 
 // saysNone reports whether a cell is empty, a dash, or a word for nothing.
 func saysNone(cell string) bool {
@@ -189,7 +200,7 @@ func (in *into) departmentsIn(cell string) (ids []plan.DepartmentID) {
 }
 
 // place sets a department's room and floor from the row.
-func (in *into) place(t *table, r Row, d *plan.Department) {
+func (in *into) place(t *list, r Row, d *plan.Department) {
 	if s := t.cell(r, room); s != "" {
 		d.Room = plan.Tidy(s)
 	}
@@ -199,7 +210,7 @@ func (in *into) place(t *table, r Row, d *plan.Department) {
 }
 
 // names sets the English and Ukrainian names from the row.
-func names(t *table, r Row, n *plan.Names) {
+func names(t *list, r Row, n *plan.Names) {
 	if s := t.cell(r, english); s != "" {
 		n.EN = plan.Tidy(s)
 	}
@@ -208,7 +219,7 @@ func names(t *table, r Row, n *plan.Names) {
 	}
 }
 
-func (in *into) service(t *table, r Row, belongs string) {
+func (in *into) service(t *list, r Row, belongs string) {
 	p := &in.plan
 	in.line.Name, in.line.Of = plan.Tidy(t.cell(r, service)), plan.Tidy(belongs)
 	if noName(in.line.Name) {
@@ -291,7 +302,7 @@ var isLetters = regexp.MustCompile(`^[A-Z]{1,3}$`)
 
 // desks assigns a service to the desks that the row names, creating missing ones. A new service is
 // removed from other desks, unless it is their only one.
-func (in *into) desks(t *table, r Row, s plan.Service, fresh bool) {
+func (in *into) desks(t *list, r Row, s plan.Service, fresh bool) {
 	text := t.cell(r, desk)
 	if text == "" {
 		return

@@ -2,6 +2,7 @@ package lists
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -278,5 +279,39 @@ Ewa Lis;-;Zarządzający
 func TestWordsForNoneAreNotThingsToBring(t *testing.T) {
 	if got := Things("Brak; nie dotyczy;-"); len(got) > 0 {
 		t.Errorf("people are to bring %q", got)
+	}
+}
+
+func TestTheCloserHeadingWins(t *testing.T) {
+	for text, want := range map[string]string{
+		"Kod sprawy;Opis sprawy;Nazwa usługi;Czas realizacji (dni)\nA-1;długi;Meldunek;30":                  "„Nazwa usługi” to sprawa.",
+		"Pracownik;Telefon komórkowy;Komórka;Kierownik referatu;Referat\nJan Lis;1;600 700 800;Ewa Kot;USC": "„Pracownik” to pracownik, „Referat” to referat.",
+	} {
+		all, _ := Read([]byte(text))
+		if got := i18n.Say("pl", Taken(all[0], "pl")); got != "Odczytano kolumny: "+want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestRowsThatAreNoServices(t *testing.T) {
+	book := excelize.NewFile()
+	var errs []error
+	for i, line := range []string{"Sprawa;Minuty", "II. WYDZIAŁ DRÓG", "Zjazd;25", "Reklama", "Dawna;5", "POZOSTAŁE", "Inne", "* latem dłużej", "Opracował: Jan Lis"} {
+		cells := strings.Split(line, ";")
+		errs = append(errs, book.SetSheetRow("Sheet1", fmt.Sprint("A", i+1), &cells))
+	}
+	var file bytes.Buffer
+	if err := errors.Join(append(errs, book.MergeCell("Sheet1", "B3", "B4"), book.SetRowVisible("Sheet1", 5, false), book.Write(&file))...); err != nil {
+		t.Fatal(err)
+	}
+	all, _ := Read(file.Bytes())
+	p, lines := Into(office(), all)
+	var got []string
+	for _, l := range lines {
+		got = append(got, fmt.Sprint(l.Fate, len(l.Says)))
+	}
+	if strings.Join(got, " ") != "left1 added1 added0 left1 left1 added1 left1 left1" || p.Services[2].Minutes != 25 || lines[2].Of != "Wydział dróg" {
+		t.Errorf("%+v\n%s", p.Services, outcomes(lines))
 	}
 }

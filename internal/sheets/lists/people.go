@@ -9,7 +9,7 @@ import (
 	"okienko/office/plan"
 )
 
-func (in *into) person(t *table, r Row, belongs string) {
+func (in *into) person(t *list, r Row, belongs string) {
 	p := &in.plan
 	called := t.cell(r, person)
 	if called == "" {

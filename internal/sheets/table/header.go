@@ -1,55 +1,73 @@
 package table
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"okienko/internal/sheets/table/meaning"
 )
 
-// column has a cell for each row of a table's body.
-type column struct {
-	name  string
-	cells []cell
+// placeHeader returns the first row of the headings, or -1, and how many rows they take. line is
+// signage.Reading's HeadingRow.
+func placeHeader(rows []row, names []string, line int) (top, depth int) {
+	if top = slices.IndexFunc(rows, func(r row) bool { return r.line == line }); top >= 0 {
+		return top, headerDepth(rows[top:])
+	}
+	if top = slices.IndexFunc(rows, func(r row) bool { return len(names) > 1 && r.names(names) }); top >= 0 && line >= 0 {
+		return top, 1
+	}
+	if top = findHeader(rows, usualCells(rows)); top < 0 || line < 0 || rows[top].isData(rows[top+1]) {
+		return top, 0
+	}
+	// A narrower table may come first.
+	for i := range max(top-2, 0) {
+		if rows[i].heads(rows[i+1]) && rows[i].heads(rows[i+2]) {
+			top = i
+			break
+		}
+	}
+	for top > 0 && rows[top-1].groups(rows[top]) {
+		top--
+	}
+	return top, headerDepth(rows[top:])
 }
 
-// findColumns returns the table among a sheet's titles and footnotes, or nothing if it has no rows.
-func findColumns(rows []row, names []string) []column {
-	usual := usualCells(rows)
-	top := slices.IndexFunc(rows, func(r row) bool { return len(names) > 1 && r.names(names) })
-	depth := 1
-	if top < 0 {
-		if top = findHeader(rows, usual); top < 0 {
-			return nil
+// groups reports whether r is the upper row of headings whose merged cells were saved as text.
+func (r row) groups(next row) bool {
+	return r.line+1 == next.line && count(r.cells, cell.own) > 1 && next.isHeadings() && r.isHeadings() && (!next.at(0).filled() || !r.at(0).filled())
+}
+
+// isData recognises the first row of cells that were copied without their headings.
+func (r row) isData(next row) bool {
+	figures := 0
+	for i, c := range r.cells {
+		if c.isYear() && i > 0 || c.isNumber() != next.at(i).isNumber() {
+			return false
+		} else if c.isNumber() {
+			figures++
 		}
-		depth = headerDepth(rows[top:])
 	}
-	header, body := rows[top:top+depth], rows[top+depth:]
-	body = slices.DeleteFunc(slices.Clone(withoutFootnotes(body, usual)), func(r row) bool {
-		return slices.Equal(r.cells, header[0].cells) // repeated on each printed page
+	return figures > 0 && r.at(0).filled() && !(row{cells: r.cells[1:]}).numbersColumns()
+}
+
+var year = regexp.MustCompile(`^(19|20)\d\d\**$`)
+
+func (c cell) isYear() bool { return year.MatchString(c.text) }
+func (c cell) isWord() bool { return !c.isNumber() && strings.ContainsFunc(c.text, unicode.IsLetter) }
+
+// isHeadings reports whether a row has only words, years and signs such as "%".
+func (r row) isHeadings() bool {
+	return !slices.ContainsFunc(r.cells, func(c cell) bool { return !c.isYear() && !c.isWord() && strings.ContainsFunc(c.text, unicode.IsDigit) })
+}
+
+// isUnits recognises a row such as ";w tys. zł;%".
+func (r row) isUnits() bool {
+	return !slices.ContainsFunc(r.cells, func(c cell) bool {
+		return c.filled() && !c.hangs && c.text != "%" && meaning.Bare("("+strings.Trim(c.text, "()[]")+")") != "" && c.text != "w %" && c.text != "[%]"
 	})
-	if len(body) == 0 {
-		return nil
-	}
-	var all []column
-	for i := range maxColumns {
-		c := column{name: heading(header, i)}
-		used := slices.ContainsFunc(header, func(r row) bool { return r.at(i).own() })
-		for _, r := range body {
-			if used = used || r.at(i).own(); r.at(i).spans {
-				c.cells = append(c.cells, cell{})
-			} else {
-				c.cells = append(c.cells, r.at(i))
-			}
-		}
-		if used {
-			all = append(all, c)
-		}
-	}
-	return all
 }
-
-func (c cell) filled() bool { return c.text != "" }
-func (c cell) own() bool    { return c.filled() && !c.spans }
 
 func count(cells []cell, match func(cell) bool) (n int) {
 	for _, c := range cells {
@@ -105,7 +123,7 @@ func (r row) isCorner(next row) bool {
 
 // isWords reports whether a row has several cells, all with words.
 func (r row) isWords() bool {
-	words := count(r.cells, func(c cell) bool { return !c.isNumber() && strings.ContainsFunc(c.text, unicode.IsLetter) })
+	words := count(r.cells, cell.isWord)
 	return words > 1 && words == count(r.cells, cell.filled)
 }
 
@@ -127,27 +145,34 @@ func headerDepth(rows []row) int {
 			unnamed = unnamed || used && (name == "" || name == heading(rows[:depth], i+1))
 		}
 		numbers := slices.ContainsFunc(below, func(r row) bool { return slices.ContainsFunc(r.cells, cell.isNumber) })
-		belongs := grouped && (next.isWords() || next.at(0) == last.at(0))
-		if !belongs && !(unnamed && numbers && next.isWords()) {
+		belongs := grouped && (next.isWords() || next.at(0).text == last.at(0).text) || next.isUnits()
+		if !belongs && !(unnamed && numbers && (next.isWords() || !next.at(0).filled() && next.isHeadings())) {
 			break
 		}
 	}
 	return depth
 }
 
-// heading joins a column's headings from top to bottom.
+// heading joins a column's headings from top to bottom. In a text file, one that was merged over several
+// columns stands only above the first.
 func heading(header []row, column int) string {
 	var parts []string
-	for _, r := range header {
-		if c := r.at(column); c.filled() {
-			parts = append(parts, c.text)
+	for i, r := range header {
+		at, lower := column, header[min(i+1, len(header)-1)]
+		for at > 1 && !r.at(at).filled() && lower.at(at).filled() && lower.at(at-1).filled() && !slices.ContainsFunc(r.cells, func(c cell) bool { return c.spans }) {
+			at--
+		}
+		if text := r.at(at).text; text != "" && i > 0 && r.isUnits() && !r.at(at).hangs {
+			parts = append(parts, "("+strings.Trim(text, "()[]")+")")
+		} else if text != "" {
+			parts = append(parts, text)
 		}
 	}
 	return strings.Join(slices.Compact(parts), " ")
 }
 
-// withoutFootnotes ends the body at the first lone cell that follows an empty line, all full rows and
-// all figures.
+// withoutFootnotes ends the body at the first remark, or lone cell after an empty line, that follows all
+// full rows and all figures.
 func withoutFootnotes(body []row, usual int) []row {
 	end, left := len(body), 0
 	if len(body) > 0 {
@@ -155,6 +180,10 @@ func withoutFootnotes(body []row, usual int) []row {
 	}
 	for i := len(body) - 1; i > 0; i-- {
 		cells := body[i].cells[min(left, len(body[i].cells)):]
+		if IsRemark(body[i].String()) && count(cells, cell.isNumber) == 0 && (count(cells, cell.own) < usual || body[i].String()[0] != '*') {
+			end = i
+			continue
+		}
 		if isFull(count(cells, cell.own), usual) || len(cells) > 1 && slices.ContainsFunc(cells[1:], cell.isNumber) {
 			break
 		}

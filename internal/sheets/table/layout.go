@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -15,33 +16,55 @@ type layout struct {
 		Hidden bool `xml:"hidden,attr"`
 	} `xml:"cols>col"`
 	Rows []struct {
-		Cells []struct{} `xml:"c"`
+		Line  int      `xml:"r,attr"`
+		Cells []stored `xml:"c"`
 	} `xml:"sheetData>row"`
 	Merged []struct {
 		Range string `xml:"ref,attr"`
 	} `xml:"mergeCells>mergeCell"`
 }
 
-func (l layout) apply(s *sheet) {
-	for _, m := range l.Merged[:min(len(l.Merged), maxRows*maxColumns/2)] {
+// stored is a cell as the file has it.
+type stored struct {
+	Name    string    `xml:"r,attr"`
+	Style   uint      `xml:"s,attr"`
+	Type    string    `xml:"t,attr"`
+	Value   string    `xml:"v"`
+	Formula *struct{} `xml:"f"`
+}
+
+// byLine returns the cells of each row. A row need not say its number.
+func (l layout) byLine() map[int][]stored {
+	all, line := map[int][]stored{}, 0
+	for _, r := range l.Rows {
+		line = cmp.Or(r.Line, line+1)
+		all[line] = r.Cells
+	}
+	return all
+}
+
+func (l layout) apply(s *Sheet) {
+	for _, m := range l.Merged[:min(len(l.Merged), 10*MaxRows)] {
 		s.merge(m.Range)
 	}
 	for i := range s.rows {
 		r := &s.rows[i]
 		for _, c := range l.Columns[:min(len(l.Columns), maxColumns)] { // they are in order
 			if first, last := max(c.First-1, 0), min(c.Last, len(r.cells)); c.Hidden && first < last {
+				s.concealed = s.concealed || slices.ContainsFunc(r.cells[first:last], cell.own)
 				clear(r.cells[first:last])
 			}
 		}
-		for len(r.cells) > 0 && !r.cells[len(r.cells)-1].filled() {
-			r.cells = r.cells[:len(r.cells)-1]
+		for n := range r.cells { // the first of merged cells may have been hidden
+			r.cells[n].spans = r.cells[n].spans && n > 0 && slices.ContainsFunc(r.cells[:n], func(c cell) bool { return c.text == r.cells[n].text })
 		}
+		r.cells = trimmed(r.cells)
 	}
 	s.rows = slices.DeleteFunc(s.rows, func(r row) bool { return len(r.cells) == 0 })
 }
 
 // merge repeats the first cell of a range such as D48:D49 in the others.
-func (s *sheet) merge(cells string) {
+func (s *Sheet) merge(cells string) {
 	first, last, _ := strings.Cut(cells, ":")
 	left, top, _ := excelize.CellNameToCoordinates(first)
 	right, bottom, _ := excelize.CellNameToCoordinates(last)
@@ -55,7 +78,7 @@ func (s *sheet) merge(cells string) {
 		r := &s.rows[at]
 		r.cells = append(r.cells, make([]cell, max(0, right-len(r.cells)))...)
 		for column := left; column <= right; column++ {
-			value.spans = column > left
+			value.spans, value.hangs = column > left, r.line > top
 			r.cells[column-1] = value
 		}
 	}

@@ -1,25 +1,19 @@
-// Package table finds the table in a CSV file or a workbook, and cuts it to what a screen shows.
-// docs/staff/screen-editor.md says how it reads headings and numbers.
+// Package table is the one reader of CSV files, workbooks and copied cells. Open gives their cells as a
+// Polish spreadsheet shows them; Book.Table finds the table among them and cuts it to what a screen shows.
+// Package meaning then finds its amounts and sums. docs/staff/tables.md says what is guessed.
 package table
 
 import (
-	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
-	"unicode"
 
-	"okienko/internal/sheets/lists"
+	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/textmatch"
 	"okienko/office/signage"
-)
-
-// The errors of a file as a whole.
-var (
-	ErrTooLarge = errors.New("the table's file is too large")
-	ErrWorkbook = errors.New("the file is no XLSX workbook, or has a password")
-	ErrNoTable  = errors.New("the file holds no table")
 )
 
 // MissingColumn is the error for a column that was asked for and is not there.
@@ -32,37 +26,54 @@ func (e *MissingColumn) Error() string {
 	return fmt.Sprintf("the table has no column %q; it has %q", e.Name, e.Header)
 }
 
-// Limits on what is read. Title rows, the header and the rows that are shown fit maxRows many times.
-const (
-	maxBytes    = 20 << 20
-	maxUnpacked = 64 << 20
-	maxRows     = 500
-	maxColumns  = 100
-)
-
-// Table is what Parse finds.
+// Table is what was found in a sheet.
 type Table struct {
-	Grid  signage.Grid
-	Spare signage.Grid // the further columns, with the same rows
-	Cut   bool         // rows, columns, sheets or the ends of long cells were left out
-	Guess *Guess       // the first number that could be read in two ways
+	Grid     signage.Grid
+	Spare    []Column // those that the grid has no room for
+	Title    string   // from the rows above the headings
+	Footnote string   // what the asterisks in its cells mean
+
+	Notes      []signage.Note
+	SheetNotes []signage.Note // those of Notes that cannot be told from the grid alone
 }
 
-// Guess is a number such as 1.613 in a table that does not show what its separator means.
-type Guess struct{ Written, Read string }
+// Column is a column outside a grid, with a cell for each of its rows.
+type Column struct {
+	Place int // among all columns
+	Name  string
+	Cells []string
+}
 
-// Parse returns the first table in a file that has the named columns, in the order of the names. Without
-// names it returns the first columns.
-func Parse(data []byte, columns []string) (Table, error) {
-	sheets, err := readSheets(data)
+// Read is Open and Book.Table.
+func Read(data []byte, columns []string, r signage.Reading) (Table, error) {
+	b, err := Open(data)
 	if err != nil {
 		return Table{}, err
 	}
-	err = ErrNoTable
-	for _, s := range sheets {
-		t, failure := s.table(columns)
+	return b.Table(columns, r)
+}
+
+// Table returns the table that has the named columns, in the order of the names; without names, as many
+// as fit. Unless the reading names a sheet, the one that was open is tried first.
+func (b Book) Table(columns []string, r signage.Reading) (Table, error) {
+	var names []string
+	var tried Book
+	for _, s := range b {
+		switch names = append(names, s.Name); {
+		case r.Sheet != "" && s.Name != "" && !sameName(s.Name, r.Sheet):
+		case s.open:
+			tried = slices.Insert(tried, 0, s)
+		default:
+			tried = append(tried, s)
+		}
+	}
+	err := ErrNoTable
+	if len(tried) == 0 && len(b) > 0 { // another year's figures must not stand in
+		err = fmt.Errorf("the workbook has no sheet %q; it has %q", r.Sheet, names)
+	}
+	for _, s := range tried {
+		t, failure := s.table(columns, r, names)
 		if failure == nil {
-			t.Cut = t.Cut || len(sheets) > 1 && len(columns) == 0
 			return t, nil
 		}
 		if errors.Is(err, ErrNoTable) {
@@ -72,129 +83,175 @@ func Parse(data []byte, columns []string) (Table, error) {
 	return Table{}, err
 }
 
-// sheet holds the rows that are not empty.
-type sheet struct {
-	rows    []row
-	more    bool // rows follow that were not read
-	english bool // commas separate its cells, so its numbers likely have a decimal point
-}
-
-type row struct {
-	line  int
-	cells []cell
-}
-
-type cell struct {
-	text  string
-	typed bool // a workbook's number, which comes with a decimal point
-	spans bool // merged with the cell to its left, whose text it repeats
-}
-
-func (r row) at(column int) cell {
-	if column < len(r.cells) {
-		return r.cells[column]
+func (s Sheet) table(names []string, r signage.Reading, sheets []string) (t Table, err error) {
+	f := s.frame(names, r)
+	if s.prose || len(f.body) == 0 {
+		return t, ErrNoTable
 	}
-	return cell{}
-}
-
-func readSheets(data []byte) ([]sheet, error) {
-	switch {
-	case len(data) > maxBytes:
-		return nil, ErrTooLarge
-	case lists.IsWorkbook(data):
-		return readWorkbook(data, maxUnpacked)
+	outline := f.outline()
+	if len(sheets) > 1 {
+		outline.Sheet, outline.Sheets = s.Name, sheets
+		t.note("table.note.sheet", s.Name)
 	}
-	s, err := readText(data)
-	return []sheet{s}, err
-}
-
-func readText(data []byte) (s sheet, err error) {
-	text := strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n").Replace(lists.Decode(data))
-	if isMarkup(text) {
-		return s, ErrNoTable
-	}
-	lines := bytes.SplitAfterN([]byte(text), []byte("\n"), lists.MostRows)
-	s.more = len(lines) == lists.MostRows
-	read, err := lists.Read(bytes.Join(lines[:min(len(lines), lists.MostRows-1)], nil))
-	if errors.Is(err, lists.TooLarge) {
-		return s, ErrTooLarge
-	} else if err != nil {
-		return s, ErrNoTable
-	}
-	s.english = read[0].Commas
-	for _, r := range read[0].Rows {
-		cells := make([]cell, len(r.Cells))
-		for i, text := range r.Cells {
-			if quoted, ok := strings.CutPrefix(text, `="`); ok { // keeps Excel from dropping zeros
-				text = strings.TrimSuffix(quoted, `"`)
-			}
-			cells[i].text = oneLine(text)
-		}
-		s.rows = append(s.rows, row{r.Line, cells})
-	}
-	return s, nil
-}
-
-// isMarkup recognises JSON, XML and the pages that servers send in place of a file.
-func isMarkup(text string) bool {
-	start := strings.Join(strings.Fields(text[:min(len(text), 200)]), "")
-	return slices.ContainsFunc([]string{"<", "{", "[{", "[[", `["`}, func(mark string) bool { return strings.HasPrefix(start, mark) })
-}
-
-func (s sheet) table(names []string) (Table, error) {
-	all := findColumns(s.rows, names)
-	if len(all) == 0 {
-		return Table{}, ErrNoTable
-	}
-	chosen, err := choose(all, names)
-	if err != nil {
+	t.noteLeftOut(s, f)
+	f.body = t.firstRows(f.body, s.More)
+	all := f.columns()
+	outline.Headings = meaning.Distinct(namesOf(all))
+	if all, err = choose(all, outline.Headings, names); err != nil {
 		return Table{}, err
 	}
-	rows := len(chosen[0].cells)
-	t := Table{Cut: s.more || len(chosen) > signage.MaxColumns || rows > signage.MaxRows}
-	t.Grid.Rows = make([][]string, min(rows, signage.MaxRows))
-	shorten := func(text string) string {
-		short := Cell(text)
-		t.Cut = t.Cut || short != text
-		return short
+	if s.Commas {
+		r.Decimal = cmp.Or(r.Decimal, ".")
+	} else if s.Name != "" { // a workbook's numbers were written here
+		r.Decimal = cmp.Or(r.Decimal, ",")
 	}
-	shown := styleOf(all...)
-	for _, c := range chosen {
-		c, guess := c.normalised(shown, s.english)
-		if t.Guess == nil {
-			t.Guess = guess
-		}
-		t.Grid.Header = append(t.Grid.Header, shorten(c.name))
-		for i := range t.Grid.Rows {
-			t.Grid.Rows[i] = append(t.Grid.Rows[i], shorten(c.cells[i].text))
-		}
-	}
-	t.Grid, t.Spare = split(t.Grid, signage.MaxColumns)
+	wide, _ := gridOf(all, r)
+	t.addUnit(all, wide, f.unit())
+	showLayout(all, wide)
+	t.Grid, t.Notes = gridOf(t.fitting(all, wide), r)
+	t.Grid.Outline, t.Title, t.Footnote, t.Notes = outline, f.title(), f.footnote(), slices.Concat(t.SheetNotes, t.Notes)
+	t.Notes = t.Notes[:min(len(t.Notes), signage.MaxNotes)]
 	return t, nil
 }
 
-// split returns the first columns of a grid, and the others.
-func split(g signage.Grid, columns int) (first, rest signage.Grid) {
-	if len(g.Header) <= columns {
-		return g, rest
+func (t *Table) note(key string, names ...string) {
+	if len(names) > 0 {
+		t.SheetNotes = append(t.SheetNotes, signage.Note{Key: key, Pairs: []string{"Names", Cell(strings.Join(names, "; "))}})
 	}
-	first.Header, rest.Header = g.Header[:columns:columns], g.Header[columns:]
-	for _, cells := range g.Rows {
-		first.Rows, rest.Rows = append(first.Rows, cells[:columns:columns]), append(rest.Rows, cells[columns:])
-	}
-	return first, rest
 }
 
-func choose(all []column, names []string) (chosen []column, err error) {
+func (t *Table) noteIf(is bool, key string) {
+	if is {
+		t.SheetNotes = append(t.SheetNotes, signage.Note{Key: key})
+	}
+}
+
+func (t *Table) noteLeftOut(s Sheet, f frame) {
+	var texts, hidden []string
+	for _, r := range slices.Concat(f.titles, f.aside) {
+		switch {
+		case slices.ContainsFunc(f.body, func(kept row) bool { return kept.line == r.line }):
+		case r.hidden:
+			hidden = append(hidden, strconv.Itoa(r.line))
+		default:
+			texts = append(texts, r.String())
+		}
+	}
+	t.noteIf(len(f.header) == 0, "table.note.no_headings")
+	t.note("table.note.aside", texts...)
+	if f.next > 0 {
+		t.note("table.note.next_table", strconv.Itoa(f.next))
+	}
+	t.note("table.note.hidden_rows", hidden...)
+	t.noteIf(s.concealed, "table.note.hidden_columns")
+	t.note("table.note.struck", s.struck...)
+	t.note("table.note.uncomputed", s.uncomputed...)
+	if s.wide {
+		t.note("table.note.wide", strconv.Itoa(maxColumns))
+	}
+}
+
+// firstRows cuts a long table, but keeps the total that ends it.
+func (t *Table) firstRows(body []row, more bool) []row {
+	if last := body[len(body)-1]; len(body) > signage.MaxRows {
+		body = body[:signage.MaxRows]
+		if !more && slices.ContainsFunc(last.cells, func(c cell) bool { return meaning.IsTotal(c.text) }) {
+			body[len(body)-1] = last
+		}
+		more = true
+	}
+	if more {
+		t.note("table.note.long", strconv.Itoa(len(body)))
+	}
+	return body
+}
+
+func namesOf(all []column) (names []string) {
+	for _, c := range all {
+		names = append(names, Cell(c.name))
+	}
+	return names
+}
+
+func (c column) texts() (all []string) {
+	for _, one := range c.cells {
+		all = append(all, Cell(one.text))
+	}
+	return all
+}
+
+func gridOf(all []column, r signage.Reading) (signage.Grid, []signage.Note) {
+	g := signage.Grid{Header: namesOf(all), Rows: make([][]string, len(all[0].cells)), Typed: true, Reading: r}
+	for _, c := range all {
+		for i, text := range c.texts() {
+			g.Rows[i] = append(g.Rows[i], text)
+		}
+	}
+	return meaning.Find(g, func(row, column int) bool {
+		cells := all[column].cells
+		return cells[row].hangs && row > 0 && cells[row-1].text == cells[row].text || cells[row].spans && column > 0 && g.Rows[row][column-1] == g.Rows[row][column]
+	})
+}
+
+// addUnit moves the unit of a title into the headings, where a screen shows it and an editor can change it.
+func (t *Table) addUnit(all []column, g signage.Grid, unit string) {
+	var added []string
+	for n := range all {
+		if unit != "" && meaning.TakesUnit(g, n, unit) {
+			all[n].name, added = all[n].name+" ("+unit+")", []string{unit}
+		}
+	}
+	t.note("table.note.unit", added...)
+}
+
+// showLayout puts into the cells what a grid cannot show otherwise: a dash for an indented label, and an
+// amount only once beside a label that is merged with it.
+func showLayout(all []column, g signage.Grid) {
+	labels := all[meaning.Labels(g)].cells
+	for i, label := range labels {
+		if label.indented && !labels[0].indented && startsWithLetter.MatchString(label.text) && !meaning.IsTotal(label.text) {
+			labels[i].text = "– " + label.text
+		}
+		for n, c := range g.Columns {
+			if label.hangs && c.Role == signage.SeriesColumn && c.Values[i] == "" && all[n].cells[i].hangs {
+				all[n].cells[i] = cell{}
+			}
+		}
+	}
+}
+
+// fitting returns the columns that a grid has room for, and keeps the others as spare.
+func (t *Table) fitting(all []column, g signage.Grid) (shown []column) {
+	var spare, shortened []string
+	fit := meaning.Fitting(g, signage.MaxTableColumns)
+	for n, c := range all {
+		if !slices.Contains(fit, n) {
+			t.Spare, spare = append(t.Spare, Column{n, Cell(c.name), c.texts()}), append(spare, c.name)
+			continue
+		}
+		if shown = append(shown, c); Cell(c.name) != strings.TrimSpace(c.name) || slices.ContainsFunc(c.cells, func(c cell) bool { return Cell(c.text) != c.text }) {
+			shortened = append(shortened, c.name)
+		}
+	}
+	t.note(NoteSpare, spare...)
+	t.note("table.note.shortened", shortened...)
+	return shown
+}
+
+// NoteSpare is the key of the note that names the spare columns.
+const NoteSpare = "table.note.spare"
+
+// Routine reports whether a note tells what is usual in an office's sheet, and so is no warning.
+func Routine(n signage.Note) bool {
+	return slices.Contains([]string{"table.note.sheet", "table.note.aside", "table.note.unit", "table.note.sums", "table.note.of_which"}, n.Key)
+}
+
+func choose(all []column, header, names []string) (chosen []column, err error) {
 	if len(names) == 0 {
 		return all, nil
 	}
-	var header []string
-	for _, c := range all {
-		header = append(header, c.name)
-	}
 	for _, name := range names {
-		at := slices.IndexFunc(header, func(heading string) bool { return sameName(heading, name) })
+		at := ColumnIndex(header, name)
 		if at < 0 {
 			return nil, &MissingColumn{name, header}
 		}
@@ -203,22 +260,16 @@ func choose(all []column, names []string) (chosen []column, err error) {
 	return chosen, nil
 }
 
+// ColumnIndex finds a column by a name that somebody has typed, or returns -1.
+func ColumnIndex(header []string, name string) int {
+	return slices.IndexFunc(header, func(heading string) bool { return sameName(heading, name) })
+}
+
 // sameName ignores case and accents, and takes underscores for spaces.
 func sameName(a, b string) bool {
-	plain := func(name string) string { return textmatch.Fold(oneLine(strings.ReplaceAll(name, "_", " "))) }
+	plain := func(name string) string { return textmatch.Fold(meaning.OneLine(strings.ReplaceAll(name, "_", " "))) }
 	return plain(a) == plain(b)
 }
 
 // Cell returns a text as one line of at most signage.MaxCell characters.
-func Cell(text string) string {
-	line := []rune(oneLine(text))
-	if len(line) > signage.MaxCell {
-		line = append(line[:signage.MaxCell-1], '…')
-	}
-	return string(line)
-}
-
-func oneLine(text string) string {
-	blank := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) || r == '\u200b' || r == '\ufeff' }
-	return strings.Join(strings.FieldsFunc(text, blank), " ")
-}
+func Cell(text string) string { return meaning.Cell(text) }

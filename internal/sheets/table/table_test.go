@@ -35,84 +35,85 @@ var layouts = map[string]struct{ file, want string }{
 	"groups and sums": {"Dział;Plan;Stan\nOświata\nSzkoły;5;4\n\nRazem;;4\n\nŹródło: GUS\nBez dotacji", "Dział|Plan|Stan / Oświata|| / Szkoły|5|4 / Razem||4"},
 	"header again":    {"A;B\nx;1\nA;B\ny;2", "A|B / x|1 / y|2"},
 	"Windows-1250":    {"Wie\x9c;Ile\r\r\n\xa3azy;1\r\r\nMagdalenka\r\r\n", "Wieś|Ile / Łazy|1 / Magdalenka|"},
+	"quoted title":    {"Sala;Tytuł\nduża;\"Lalka\" Prusa\nmała;\"Kot\nhol;Film \"Rejs\"", `Sala|Tytuł / duża|"Lalka" Prusa / mała|"Kot / hol|Film "Rejs"`},
+	"as typed":        {"Co;Dni;Rozdział;Od\nBio;12;60016;7.05\nSzkło;4,18;=\"01010\";8.00", "Co|Dni|Rozdział|Od / Bio|12|60016|7.05 / Szkło|4,18|01010|8.00"},
+	"spaced commas":   {"Wieś, Ile\nŁazy, 5\nWola, 7", "Wieś|Ile / Łazy|5 / Wola|7"},
 	"two lines":       {"A,B\r\"raz\rdwa\",1\r", "A|B / raz dwa|1"},
+}
+
+func parse(data []byte, columns []string) (Table, error) {
+	return Read(data, columns, signage.Reading{})
 }
 
 func TestTheTableIsFound(t *testing.T) {
 	for name, c := range layouts {
-		if got, err := Parse([]byte(c.file), nil); shown(got.Grid) != c.want || got.Cut || err != nil {
-			t.Errorf("%s: got %q, cut %v, %v; want %q", name, shown(got.Grid), got.Cut, err, c.want)
+		if got, err := parse([]byte(c.file), nil); shown(got.Grid) != c.want || err != nil {
+			t.Errorf("%s: got %q, %v; want %q", name, shown(got.Grid), err, c.want)
 		}
 	}
 }
 
 func TestNumbers(t *testing.T) {
-	// A heading and the cells below it, and what becomes of them.
+	// A heading and the cells below it, and their values with their unit and notes.
 	for written, want := range map[string]string{
-		"Ile|1 234,50|-0,5|− 7|(12)|3-":    "Ile|1234.50|-0.5|-7|-12|-3",
-		"Ile|1\u00a0234|1'000|1,2E+03":     "Ile|1234|1000|1200",
-		"Ile|1.234|1.234.567":              "Ile|1234|1234567",
-		"Ile|1,234|1,234.5|.5":             "Ile|1234|1234.5|0.5",
-		"Ile|1.234|0.125":                  "Ile|1.234|0.125",
-		"Ile|1.613|379":                    "Ile|1613|379?",
-		"Ile|1,613|379":                    "Ile|1.613|379?",
-		"Ile|1 200,50 zł|-3 zł|0":          "Ile (zł)|1200.50|-3|0",
-		"Udział %|12,5%|7 %":               "Udział %|12.5|7",
-		"Ile|12,5%|7 zł":                   "Ile|12,5%|7 zł",
-		"Ile|1,5|.|****|#DZIEL/0!|brak":    "Ile|1.5||||brak",
-		`Agent|007|1 234|="010"`:           "Agent|007|1 234|010",
-		"Telefon|601 234 567|22 708 91 01": "Telefon|601 234 567|22 708 91 01",
-		"Kiedy|1.10.2026|8:30|05-506":      "Kiedy|1.10.2026|8:30|05-506",
-		"Gdzie|parter|piętro|3,4":          "Gdzie|parter|piętro|3,4",
+		"Ile|1 234,50|-0,5|− 7|(12)|3-":    "1234.5|-0.5|-7|-12|-3",
+		"Ile|1\u00a0234|1'000|1,2E+03":     "1234|1000|1200",
+		"Ile|1.234|1.234.567":              "1234|1234567",
+		"Ile|1,234|1,234.5|.5":             "1234|1234.5|0.5",
+		"Ile|1.234|0.125":                  "1.234|0.125",
+		"Ile|1.613|379":                    "1613|379!thousands",
+		"Ile|1,613|379":                    "1.613|379!fraction",
+		"Ile|1 200,50 zł|-3 zł|17":         "1200.5|-3|17zł",
+		"Ile|412,5 t|7 ton|80 kg":          "412.5|7|t!unread",
+		"Ile|1,5 mln zł|3,2":               "1500000|zł!unread",
+		"Udział %|12,5%|7 %":               "12.5|7%",
+		`Agent|007|1 234|="010"`:           "",
+		"Telefon|601 234 567|22 708 91 01": "",
+		"Kiedy|1.10.2026|8:30|05-506":      "",
+		"Gdzie|parter|piętro|3,4":          "",
 	} {
 		var file string
 		for i, text := range strings.Split(written, "|") {
 			file += fmt.Sprintf("w%d;%s\n", i, text)
 		}
-		found, err := Parse([]byte(file), nil)
+		found, err := parse([]byte(file), nil)
 		if err != nil {
 			t.Fatal(written, err)
 		}
-		got := found.Grid.Header[1]
-		for _, r := range found.Grid.Rows {
-			got += "|" + r[1]
-		}
-		if found.Guess != nil {
-			got += "?"
-		}
-		if got != want {
+		c := found.Grid.Columns[1]
+		if got := strings.Join(c.Values, "|") + c.Unit + noted(found); got != want {
 			t.Errorf("%s became %s, want %s", written, got, want)
 		}
 	}
 }
 
 func TestOtherColumnsSettleADoubt(t *testing.T) {
-	found, err := Parse([]byte("A;B;C\nx;1.613;2.5\n"), []string{"b"})
-	if shown(found.Grid) != "B / 1.613" || found.Guess != nil || err != nil {
-		t.Errorf("got %+v, %v", found, err)
+	found, err := parse([]byte("A;B;C\nx;1.613;2.5\n"), nil)
+	if got := charted(found); got != "[B|C] x 1.613 2.5" {
+		t.Errorf("got %s, %v", got, err)
 	}
 }
 
 func TestColumnsAreChosenByName(t *testing.T) {
 	file := []byte("a;b;c;d;e;f;Województwo;liczba_zgonow\n1;2;3;4;5;6;łódzkie;7\n")
-	if got, err := Parse(file, []string{"Liczba zgonów", "wojewodztwo"}); shown(got.Grid) != "liczba_zgonow|Województwo / 7|łódzkie" || got.Cut || err != nil {
-		t.Errorf("got %q, cut %v, %v", shown(got.Grid), got.Cut, err)
+	if got, err := parse(file, []string{"Liczba zgonów", "wojewodztwo"}); shown(got.Grid) != "liczba_zgonow|Województwo / 7|łódzkie" || err != nil {
+		t.Errorf("got %q, %v", shown(got.Grid), err)
 	}
-	_, err := Parse(file, []string{"a", "powiat"})
+	_, err := parse(file, []string{"a", "powiat"})
 	if missing, ok := errors.AsType[*MissingColumn](err); !ok || missing.Name != "powiat" || len(missing.Header) != 8 {
 		t.Errorf("got %v", err)
 	}
 }
 
 func TestWhatIsPastTheLimitsIsCut(t *testing.T) {
-	for name, file := range map[string]string{
-		"rows":    "a;b\n" + strings.Repeat("x;1\n", signage.MaxRows+1),
-		"many":    "a;b\n" + strings.Repeat("x;1\n", 50_000),
-		"columns": "a;b;c;d;e;f;g\n1;2;3;4;5;6;7",
-		"letters": "a;b\n1;" + strings.Repeat("ż", signage.MaxCell+1),
+	for file, want := range map[string]string{
+		"a;b\n" + strings.Repeat("x;1\n", signage.MaxRows+1):             "!long",
+		"a;b\n" + strings.Repeat("x;1\n", 70) + "Razem;70":               "!long!unequal",
+		"a;b\n" + strings.Repeat(strings.Repeat("x", 2100)+";1\n", 2200): "!long!shortened",
+		strings.Repeat("a;", 120) + "\n" + strings.Repeat("1;", 120):     "!wide!spare",
 	} {
-		if got, err := Parse([]byte(file), nil); !got.Cut || err != nil || (signage.Data{Table: got.Grid}).Wrong() != "" {
-			t.Errorf("%s: cut %v, %v", name, got.Cut, err)
+		if got, err := parse([]byte(file), nil); noted(got) != want || err != nil || (signage.Data{Table: got.Grid, Notes: got.Notes}).Wrong() != "" {
+			t.Errorf("got %s, %v; want %s", noted(got), err, want)
 		}
 	}
 }
@@ -120,9 +121,10 @@ func TestWhatIsPastTheLimitsIsCut(t *testing.T) {
 func TestWhatIsNoTable(t *testing.T) {
 	for file, want := range map[string]error{
 		"": ErrNoTable, "a;b\n": ErrNoTable, "raz\ndwa\n": ErrNoTable, "{\"a\":1,\n\"b\":2,\n\"c\":3}": ErrNoTable, "a;b\n\x00;1": ErrNoTable,
+		"Drodzy Mieszkańcy,\nw środę, 6 maja, kasa jest zamknięta.\nWpłaty, także gotówką, przyjmie bank.": ErrNoTable,
 		"PK\x03\x04torn": ErrWorkbook, strings.Repeat("a", maxBytes+1): ErrTooLarge,
 	} {
-		if _, err := Parse([]byte(file), nil); !errors.Is(err, want) {
+		if _, err := parse([]byte(file), nil); !errors.Is(err, want) {
 			t.Errorf("%.20q: %v, want %v", file, err, want)
 		}
 	}
@@ -160,9 +162,9 @@ func expenses(t testing.TB) []byte {
 }
 
 func TestAWorkbookIsReadAsExcelShowsIt(t *testing.T) {
-	found, err := Parse(expenses(t), nil)
-	want := "Dział|Dzień|2026 Plan|2026 Udział (%)|Konto|Kurs / Oświata|01.01.2011|1234567.89|12.50|007|1.613 / Oświata|02.01.2011|1200.5|100.00|012|2"
-	if got := shown(found.Grid); got != want || found.Guess != nil || err != nil {
+	found, err := parse(expenses(t), nil)
+	want := "Dział|Dzień|2026 Plan|2026 Udział|Konto|Kurs / Oświata|01.01.2011|1 234 567,89|12,50%|007|1,613 / Oświata|02.01.2011|1 200,5|100,00%|012|2"
+	if got := shown(found.Grid); got != want || noted(found) != "!hidden_rows!hidden_columns" || err != nil {
 		t.Errorf("got  %s, %v\nwant %s", got, err, want)
 	}
 }
@@ -223,9 +225,9 @@ func FuzzParse(f *testing.F) {
 	f.Add([]byte("a;b\n-1 234,5 zł;(1.2e3)"), "b a")
 	f.Add(expenses(f), "")
 	f.Fuzz(func(t *testing.T, data []byte, columns string) {
-		got, err := Parse(data, strings.Fields(columns))
-		if (signage.Data{Table: got.Grid}).Wrong() != "" || (err == nil) != (len(got.Grid.Rows) > 0) {
-			t.Errorf("got %q, %v", got.Grid, err)
+		got, err := parse(data, strings.Fields(columns))
+		if (signage.Data{Table: got.Grid, Notes: got.Notes}).Wrong() != "" || (err == nil) != (len(got.Grid.Rows) > 0) {
+			t.Errorf("got %+v, %v", got.Grid, err)
 		}
 	})
 }

@@ -20,9 +20,11 @@ const sheetWork = 64 << 10
 type workbook struct {
 	*excelize.File
 	parts   map[string]string // the names of the archive's files, by the ID of their relationship
-	longest int               // bytes of the longest shared text
-	limit   int               // bytes of the unpacked file
-	work    int               // bytes gone through: a small file may use one text or one sheet again and again
+	looks   []look
+	runs    map[string][]run // of shared texts in several fonts, by their number
+	longest int              // bytes of the longest shared text
+	limit   int              // bytes of the unpacked file
+	work    int              // bytes gone through: a small file may use one text or one sheet again and again
 }
 
 // spend counts work, and fails past the limit.
@@ -33,15 +35,15 @@ func (w *workbook) spend(bytes int) error {
 	return nil
 }
 
-// readWorkbook returns the sheets as Excel shows them: without what is hidden, and rounded alike.
-func readWorkbook(data []byte, limit int) (all []sheet, err error) {
+// readWorkbook returns the sheets as Excel shows them in Poland.
+func readWorkbook(data []byte, limit int) (all Book, err error) {
 	defer func() {
 		if recover() != nil { // the library panics on some damaged files
 			all, err = nil, ErrWorkbook
 		}
 	}()
 	book, err := excelize.OpenReader(bytes.NewReader(data), excelize.Options{
-		UnzipSizeLimit: int64(limit), UnzipXMLSizeLimit: int64(limit), ShortDatePattern: "dd.mm.yyyy", LongTimePattern: "h:mm:ss",
+		UnzipSizeLimit: int64(limit), UnzipXMLSizeLimit: int64(limit),
 	})
 	if err != nil && strings.Contains(err.Error(), "unzip size exceeds") {
 		return nil, ErrTooLarge
@@ -52,24 +54,23 @@ func readWorkbook(data []byte, limit int) (all []sheet, err error) {
 	if len(book.GetSheetList()) == 0 {
 		return nil, ErrWorkbook // another kind of document
 	}
-	w := &workbook{File: book, parts: make(map[string]string), limit: limit}
+	w := &workbook{File: book, parts: make(map[string]string), runs: make(map[string][]run), limit: limit}
 	w.index()
-	for _, listed := range book.WorkBook.Sheets.Sheet {
-		if listed.State != "" && listed.State != "visible" {
+	for i, listed := range book.WorkBook.Sheets.Sheet {
+		if listed.State != "" && listed.State != "visible" || len(all) == maxSheets {
 			continue
 		}
 		s, err := w.sheet(listed.Name, w.parts[listed.ID])
 		if err != nil {
 			return nil, err
 		}
-		if len(s.rows) > 0 {
-			all = append(all, s)
-		}
+		s.Name, s.open = Cell(listed.Name), i == book.GetActiveSheetIndex()
+		all = append(all, s)
 	}
 	return all, nil
 }
 
-// index fills in parts and longest.
+// index fills in parts, looks, runs and longest.
 func (w *workbook) index() {
 	var index struct {
 		Parts []struct {
@@ -78,6 +79,7 @@ func (w *workbook) index() {
 		} `xml:"Relationship"`
 		Texts []struct {
 			Markup []byte `xml:",innerxml"`
+			Runs   []run  `xml:"r"`
 		} `xml:"si"`
 	}
 	w.decode("xl/_rels/workbook.xml.rels", &index)
@@ -85,7 +87,13 @@ func (w *workbook) index() {
 	for _, p := range index.Parts {
 		w.parts[p.ID] = path.Join("xl", strings.TrimPrefix(p.Target, "/xl/"))
 	}
-	for _, text := range index.Texts {
+	var all styles
+	w.decode("xl/styles.xml", &all)
+	w.looks = all.looks()
+	for i, text := range index.Texts {
+		if len(text.Runs) > 0 {
+			w.runs[strconv.Itoa(i)] = text.Runs
+		}
 		w.longest = max(w.longest, len(text.Markup))
 	}
 }
@@ -98,7 +106,7 @@ func (w *workbook) decode(name string, into any) (size int) {
 	return len(data)
 }
 
-func (w *workbook) sheet(name, part string) (s sheet, err error) {
+func (w *workbook) sheet(name, part string) (s Sheet, err error) {
 	var l layout
 	if err := w.spend(sheetWork + w.decode(part, &l)); err != nil {
 		return s, err
@@ -108,26 +116,20 @@ func (w *workbook) sheet(name, part string) (s sheet, err error) {
 			return s, ErrTooLarge
 		}
 	}
-	s, err = w.cells(name)
+	s, err = w.rows(name, l.byLine())
 	l.apply(&s)
 	return s, err
 }
 
-// cells reads each row twice: as it is shown, and as it is stored, which tells numbers from text.
-func (w *workbook) cells(name string) (s sheet, err error) {
+func (w *workbook) rows(name string, byLine map[int][]stored) (s Sheet, err error) {
 	shown, err := w.Rows(name)
 	if err != nil {
 		return s, nil // a sheet that is a chart
 	}
-	stored, err := w.Rows(name)
-	if err != nil {
-		return s, ErrWorkbook
-	}
-	for line := 1; !s.more && line <= excelize.TotalRows && shown.Next() && stored.Next(); line++ {
+	for line := 1; !s.More && line <= excelize.TotalRows && shown.Next(); line++ {
 		hidden := shown.GetRowOpts().Hidden
-		texts, err1 := shown.Columns()
-		values, err2 := stored.Columns(excelize.Options{RawCellValue: true})
-		if err1 != nil || err2 != nil {
+		texts, err := shown.Columns()
+		if err != nil {
 			return s, ErrWorkbook
 		}
 		size := 1
@@ -137,18 +139,61 @@ func (w *workbook) cells(name string) (s sheet, err error) {
 		if err := w.spend(size); err != nil {
 			return s, err
 		}
-		cells := make([]cell, min(len(texts), len(values), maxColumns))
-		for i := range cells {
-			_, notNumber := strconv.ParseFloat(values[i], 64)
-			cells[i] = cell{text: oneLine(plaintext.Decode(texts[i])), typed: notNumber == nil}
-		}
-		if !hidden && slices.ContainsFunc(cells, cell.filled) {
-			s.rows = append(s.rows, row{line, cells})
-			s.more = len(s.rows) == maxRows
-		}
+		s.wide = s.wide || len(texts) > maxColumns
+		w.addRow(&s, row{line: line, hidden: hidden}, texts, byLine[line])
 	}
 	if shown.Error() != nil {
 		return s, ErrWorkbook
 	}
 	return s, nil
+}
+
+// addRow treats a row whose words are all struck out as hidden.
+func (w *workbook) addRow(s *Sheet, r row, texts []string, all []stored) {
+	r.cells = make([]cell, min(len(texts), maxColumns))
+	struck, column := slices.Clone(r.cells), 0
+	for _, c := range all {
+		if column++; c.Name != "" {
+			column, _, _ = excelize.CellNameToCoordinates(c.Name)
+		}
+		if c.Formula != nil && c.Value == "" && c.Type != "str" && !r.hidden {
+			s.uncomputed = append(s.uncomputed, c.Name)
+		}
+		if i := column - 1; 0 <= i && i < len(r.cells) {
+			r.cells[i], struck[i] = w.cell(c, texts[i])
+		}
+	}
+	whole := slices.ContainsFunc(struck, cell.isWord) && !slices.ContainsFunc(r.cells, cell.isWord)
+	for i, c := range struck {
+		if c.filled() && whole {
+			r.cells[i], r.hidden = c, true
+		} else if c.filled() && !r.hidden {
+			s.struck = append(s.struck, c.text)
+		}
+	}
+	s.add(r)
+}
+
+// cell returns what a cell says and what is struck out in it. text is the library's, in English.
+func (w *workbook) cell(c stored, text string) (kept, struck cell) {
+	l := look{format: builtIn[0]}
+	if c.Style < uint(len(w.looks)) {
+		l = w.looks[c.Style]
+	}
+	switch value, err := strconv.ParseFloat(c.Value, 64); {
+	case c.Type == "b" && value == 0:
+		text = "FAŁSZ"
+	case c.Type == "b":
+		text = "PRAWDA"
+	case err == nil && (c.Type == "" || c.Type == "n"):
+		text = formatted(value, l.format, text, w.WorkBook.WorkbookPr != nil && w.WorkBook.WorkbookPr.Date1904)
+	}
+	runs := []run{{Text: plaintext.Decode(text)}}
+	if several := w.runs[c.Value]; c.Type == "s" && several != nil {
+		runs = several
+	}
+	text, left := joinRuns(runs, l.struck)
+	kept = cellOf(strings.ReplaceAll(text, "_x000D_", ""))
+	kept.indented = kept.indented || l.indented
+	return kept, cellOf(left)
 }

@@ -57,8 +57,8 @@ func readFormat(o signage.Origin, body []byte, now queue.Moment, loc *time.Locat
 		d.Events, err = readCalendar(body, now.Time(), loc)
 	case signage.Spreadsheet:
 		var found table.Table
-		found, err = table.Parse(body, o.Columns)
-		d.Table = found.Grid
+		found, err = table.Read(body, o.Columns, o.Reading)
+		d.Table, d.Notes = found.Grid, found.Notes
 	case signage.CAP:
 		d.Warnings, err = readCAP(decode(body), o.Area, loc)
 	case signage.IMGWWarnings:

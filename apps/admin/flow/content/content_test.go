@@ -122,7 +122,7 @@ func TestEveryKindCanBePublishedByHand(t *testing.T) {
 		w.Press("publish")
 		equal(t, "kind", w.Item(string(k)).Live.Content.Kind, k)
 	}
-	equal(t, "cells", w.Item("chart").Live.Content.Data.Table.Rows, [][]string{{"2025", "1234.5"}})
+	equal(t, "cells", w.Item("chart").Live.Content.Data.Table.Rows, [][]string{{"2025", "1 234,5"}})
 	equal(t, "event", w.Item("events").Live.Content.Data.Events, []signage.Event{{Title: "Jarmark", From: at(12, 5, 10), Until: at(12, 5, 16)}})
 }
 

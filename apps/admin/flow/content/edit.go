@@ -164,8 +164,8 @@ func (s *sheet) contentForm() {
 func (s *sheet) kindForm() {
 	c := &s.work.Post.Content
 	if c.Kind == signage.Table || c.Kind == signage.Chart {
-		s.shapeChoice()
-		s.columnChoice()
+		s.tableForm()
+		return
 	}
 	s.sourceChoice()
 	switch c.Kind {
@@ -189,23 +189,6 @@ func (m *Model) endOfDay(at queue.Moment) queue.Moment {
 		return 0
 	}
 	return m.momentOn(m.dateOf(at).AddDays(1), 0)
-}
-
-// shapeChoice offers the same numbers as a table or as a chart.
-func (s *sheet) shapeChoice() {
-	type look struct {
-		kind  signage.Kind
-		shape signage.Shape
-	}
-	c := &s.work.Post.Content
-	name := func(l look) phrase.Text {
-		if l.kind == signage.Table {
-			return kindName(l.kind)
-		}
-		return phrase.T("editor.shape." + cmp.Or(string(l.shape), "bars"))
-	}
-	s.Choice("shape", "editor.field.shape", among(s, look{c.Kind, c.Shape}, func(l look) { c.Kind, c.Shape = l.kind, l.shape }, name,
-		look{kind: signage.Table}, look{signage.Chart, signage.Bars}, look{signage.Chart, signage.Line}, look{signage.Chart, signage.Shares})).Bare = true
 }
 
 func (s *sheet) sourceChoice() {

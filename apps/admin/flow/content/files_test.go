@@ -35,9 +35,9 @@ func TestAGalleryOfAWholeFolderAsksForConsent(t *testing.T) {
 func TestChoosingColumns(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	drop(w, "Wyniki.xlsx")
-	w.Pick("shown_columns", "G")
-	w.Says("Mieści się 6 kolumn")
-	for _, column := range strings.Fields("B C D E F A") {
+	w.Pick("shown_columns", "M")
+	w.Says("Mieści się 12 kolumn")
+	for _, column := range strings.Fields("B C D E F G H I J K L A") {
 		w.Pick("shown_columns", column)
 	}
 	w.Says("co najmniej jedną")
@@ -49,10 +49,10 @@ func TestChoosingColumns(t *testing.T) {
 	w.Restart()
 	w.SignIn(contenttest.Editor)
 	w.Edit("Wyniki")
-	w.Pick("shown_columns", "G")
+	w.Pick("shown_columns", "M")
 	w.Pick("shown_columns", "C")
 	w.Press("publish")
-	equal(t, "table", w.Item("Wyniki").Live.Content.Data.Table, signage.Grid{Header: []string{"A", "C", "G"}, Rows: [][]string{{"a2", "c2", "g2"}, {"a1", "c1", "g1"}, {"a3", "", ""}}})
+	equal(t, "table", w.Item("Wyniki").Live.Content.Data.Table.Rows, [][]string{{"a2", "c2", "m2"}, {"a1", "c1", "m1"}, {"a3", "", ""}})
 }
 
 func TestASlowFileDoesNotDisturbOtherWork(t *testing.T) {

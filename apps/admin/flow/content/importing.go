@@ -127,8 +127,9 @@ func (m *Model) waitingText(ids []signage.ItemID) phrase.Text {
 // take puts a file into the work in the editor, and returns for how many pictures there was no room.
 func (m *Model) take(f File) (left int) {
 	c := &m.work.Post.Content
+	had := c.Data.Table
 	left = fill(c, f)
-	m.work.Spare = spareOf(f)
+	m.takeTable(f, had)
 	m.stock.arrived(signage.Content{Media: f.Media}.Files())
 	if c.Title.PL == "" && m.work.Typed["title"].Text == "" && c.Kind != signage.Notice {
 		setText(&c.Title.PL, f.Title, signage.MaxTitle)

@@ -4,6 +4,7 @@ import (
 	"image"
 	"time"
 
+	"okienko/internal/sheets/table"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -55,7 +56,7 @@ type File struct {
 	Title   string
 	Media   []signage.Media
 	Data    signage.Data
-	Spare   signage.Grid // the columns that a table has no room for
+	Book    table.Book // the cells of a table's file
 	Remarks []phrase.Text
 }
 

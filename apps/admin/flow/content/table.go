@@ -3,54 +3,99 @@ package content
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"okienko/apps/admin/flow/builder"
+	"okienko/internal/sheets/table"
+	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/office/signage"
 )
 
-// Column is a column of a table.
-type Column struct {
-	Place int // among all columns, shown or spare
-	Name  string
-	Cells []string
+// typedTables reports whether the office can store cells as they were typed, and what they mean.
+func (m *Model) typedTables() bool { return m.level >= signage.ContentLevel }
+
+func (m *Model) mostColumns() int {
+	if m.typedTables() {
+		return signage.MaxTableColumns
+	}
+	return signage.MaxColumns
+}
+
+// grid returns the work's table as it is edited.
+func (m *Model) grid() signage.Grid { return meaning.Of(meaning.Typed(m.work.Post.Content.Data.Table)) }
+
+func cloneCells(g signage.Grid) signage.Grid {
+	g.Header, g.Rows = slices.Clone(g.Header), builder.Each(g.Rows, slices.Clone)
+	return g
+}
+
+// editGrid changes the work's table, and works out again what it means.
+func (m *Model) editGrid(change func(*signage.Grid)) {
+	before := m.grid()
+	g := cloneCells(before)
+	if change(&g); len(g.Header) == 0 {
+		g, m.work.Spare = signage.Grid{}, nil
+	}
+	if g, _ = meaning.Again(before, g); !m.typedTables() {
+		g = meaning.Early(g)
+	}
+	m.work.Post.Content.Data.Table = g
+}
+
+// editCell is editGrid for one cell or heading. Corrections follow a row or a column that is renamed.
+func (m *Model) editCell(cell func(*signage.Grid) *string, text string) (fault phrase.Text) {
+	m.editGrid(func(g *signage.Grid) {
+		c, r, rows, columns := &m.work.Post.Content, &g.Reading, meaning.RowNames(*g), meaning.Distinct(g.Header)
+		fault = setText(cell(g), text, signage.MaxCell)
+		row, column := renaming(rows, meaning.RowNames(*g)), renaming(columns, meaning.Distinct(g.Header))
+		r.Totals, r.Parts, c.Highlight = builder.Each(r.Totals, row), builder.Each(r.Parts, row), row(c.Highlight)
+		r.Labels, r.Series = column(r.Labels), builder.Each(r.Series, column)
+	})
+	return fault
+}
+
+func renaming(before, after []string) func(string) string {
+	return func(name string) string {
+		if i := slices.Index(before, name); i >= 0 {
+			return after[i]
+		}
+		return name
+	}
+}
+
+// column is a column of the work's table, or a spare one.
+type column struct {
+	table.Column
 	shown bool
 }
 
-func columnsOf(g signage.Grid, from int, shown bool) (all []Column) {
-	for i, name := range g.Header {
-		all = append(all, Column{from + i, name, builder.Each(g.Rows, func(cells []string) string { return cells[i] }), shown})
-	}
-	return all
-}
-
-func spareOf(f File) []Column { return columnsOf(f.Spare, len(f.Data.Table.Header), false) }
-
 // allColumns returns the columns of the work's table, with the spare ones in their places.
-func (w *Work) allColumns() []Column {
-	all := columnsOf(w.Post.Content.Data.Table, 0, true)
-	for _, c := range w.Spare {
-		all = slices.Insert(all, min(c.Place, len(all)), c)
+func (m *Model) allColumns() (all []column) {
+	g := m.grid()
+	for i, name := range g.Header {
+		all = append(all, column{table.Column{Name: name, Cells: builder.Each(g.Rows, func(cells []string) string { return cells[i] })}, true})
+	}
+	for _, c := range m.work.Spare {
+		all = slices.Insert(all, min(c.Place, len(all)), column{Column: c})
 	}
 	return all
 }
 
 // setColumns is the reverse of allColumns.
-func (w *Work) setColumns(all []Column) {
-	g := &w.Post.Content.Data.Table
-	*g, w.Spare = signage.Grid{Rows: make([][]string, len(g.Rows))}, nil
-	for place, c := range all {
-		if c.Place = place; !c.shown {
-			w.Spare = append(w.Spare, c)
-			continue
+func (m *Model) setColumns(all []column) {
+	m.editGrid(func(g *signage.Grid) {
+		g.Header, g.Rows, m.work.Spare = nil, make([][]string, len(g.Rows)), nil
+		for place, c := range all {
+			if c.Place = place; !c.shown {
+				m.work.Spare = append(m.work.Spare, c.Column)
+				continue
+			}
+			g.Header = append(g.Header, c.Name)
+			for i := range g.Rows {
+				g.Rows[i] = append(g.Rows[i], c.Cells[i])
+			}
 		}
-		g.Header = append(g.Header, c.Name)
-		for i := range g.Rows {
-			g.Rows[i] = append(g.Rows[i], c.Cells[i])
-		}
-	}
+	})
 }
 
 func (m *Model) changeSpare(change func(cells []string) []string) {
@@ -63,7 +108,7 @@ func (m *Model) changeSpare(change func(cells []string) []string) {
 // columnChoice offers a table's columns to be ticked, each with its first cells.
 func (s *sheet) columnChoice() {
 	const examples = 3
-	all := s.work.allColumns()
+	all := s.allColumns()
 	if len(all) < 2 {
 		return
 	}
@@ -76,88 +121,76 @@ func (s *sheet) columnChoice() {
 }
 
 func (m *Model) tickColumn(i int) {
-	all, shown := m.work.allColumns(), len(m.work.Post.Content.Data.Table.Header)
+	all, shown := m.allColumns(), len(m.work.Post.Content.Data.Table.Header)
 	switch {
 	case all[i].shown && shown == 1:
 		m.nav.Warn(phrase.T("editor.line_last_column"))
-	case !all[i].shown && shown == signage.MaxColumns:
-		m.nav.Warn(phrase.T("editor.line_many_columns", "Most", strconv.Itoa(signage.MaxColumns)))
+	case !all[i].shown && shown >= m.mostColumns():
+		m.nav.Warn(phrase.T("editor.line_many_columns", "Most", strconv.Itoa(m.mostColumns())))
 	default:
 		all[i].shown = !all[i].shown
-		m.work.setColumns(all)
+		m.setColumns(all)
 		m.changed()
 	}
 }
 
 // columns lists a table's header. Whatever happens to a column happens to its cells.
 func (s *sheet) columns() listing {
-	g := &s.work.Post.Content.Data.Table
-	l := listingOf("columns", &g.Header, signage.MaxColumns, "",
-		func(name string) page.Row {
-			return page.Row{Text: orUntitled(name)}
-		},
-		func(name *string) { s.text("column", name, signage.MaxCell) })
+	header := s.work.Post.Content.Data.Table.Header
 	each := func(change func(cells []string) []string) {
-		g.Header = change(g.Header)
-		for i, cells := range g.Rows {
-			g.Rows[i] = change(cells)
-		}
-		if len(g.Header) == 0 {
-			g.Rows, s.work.Spare = nil, nil
-		}
+		s.editGrid(func(g *signage.Grid) { g.Header, g.Rows = change(g.Header), builder.Each(g.Rows, change) })
 	}
-	l.add = func() { each(func(cells []string) []string { return append(cells, "") }) }
-	l.remove = func(i int) { each(removing(i)) }
-	l.swap = func(i, j int) { each(swapping(i, j)) }
-	return l
-}
-
-func (s *sheet) tableRows() listing {
-	c := &s.work.Post.Content
-	g := &c.Data.Table
-	row := func(cells []string) page.Row {
-		return page.Row{Text: orUntitled(cells[0]), Detail: dotted(slices.Clone(cells[1:])...)}
-	}
-	l := listingOf("rows", &g.Rows, signage.MaxRows, make([]string, len(g.Header)), row, func(cells *[]string) {
-		for i, head := range g.Header {
-			cell, numeric := &(*cells)[i], c.Kind == signage.Chart && i > 0
-			b := s.field("cell:"+strconv.Itoa(i), *cell, func(text string) phrase.Text {
-				switch n := plainNumber(text); {
-				case numeric && n == "" && text != "":
-					return phrase.T("editor.fault.number")
-				case numeric || n != "" && strings.Contains(text, ","): // "600 100 200" may be a telephone
-					text = n
-				}
-				return setText(cell, text, signage.MaxCell)
+	return listing{
+		id: "columns", count: len(header), most: s.mostColumns(),
+		form: func(n int) {
+			s.field("column", header[n], func(text string) phrase.Text {
+				return s.editCell(func(g *signage.Grid) *string { return &g.Header[n] }, text)
 			})
-			if b.Half = true; head != "" {
-				b.Text = phrase.Words(head)
-			}
+		},
+		add:    func() { each(adding("")) },
+		remove: func(i int) { each(removing[string](i)) },
+		swap:   func(i, j int) { each(swapping[string](i, j)) },
+	}
+}
+
+// tableRows lists a table's rows. Spare columns keep in step.
+func (s *sheet) tableRows() listing {
+	g := s.grid()
+	change := func(rows func([][]string) [][]string, spare func([]string) []string) {
+		s.editGrid(func(g *signage.Grid) { g.Rows = rows(g.Rows) })
+		s.changeSpare(spare)
+	}
+	return listing{
+		id: "rows", count: len(g.Rows), most: signage.MaxRows,
+		form:   func(i int) { s.cellFields(g, i) },
+		add:    func() { change(adding(make([]string, len(g.Header))), adding("")) },
+		remove: func(i int) { change(removing[[]string](i), removing[string](i)) },
+		swap:   func(i, j int) { change(swapping[[]string](i, j), swapping[string](i, j)) },
+	}
+}
+
+func (s *sheet) cellFields(g signage.Grid, row int) {
+	for n, head := range g.Header {
+		b := s.field("cell:"+strconv.Itoa(n), g.Rows[row][n], func(text string) phrase.Text {
+			return s.editCell(func(g *signage.Grid) *string { return &g.Rows[row][n] }, text)
+		})
+		if b.Half = true; head != "" {
+			b.Text = phrase.Words(head)
 		}
-	})
-	add, remove, swap := l.add, l.remove, l.swap // spare columns must keep in step
-	l.add = func() {
-		add()
-		s.changeSpare(func(cells []string) []string { return append(cells, "") })
 	}
-	l.remove = func(i int) {
-		remove(i)
-		s.changeSpare(removing(i))
-	}
-	l.swap = func(i, j int) {
-		swap(i, j)
-		s.changeSpare(swapping(i, j))
-	}
-	return l
 }
 
-func removing(i int) func([]string) []string {
-	return func(cells []string) []string { return slices.Delete(cells, i, i+1) }
+func adding[T any](v T) func([]T) []T {
+	return func(all []T) []T { return append(all, v) }
 }
 
-func swapping(i, j int) func([]string) []string {
-	return func(cells []string) []string {
-		cells[i], cells[j] = cells[j], cells[i]
-		return cells
+func removing[T any](i int) func([]T) []T {
+	return func(all []T) []T { return slices.Delete(all, i, i+1) }
+}
+
+func swapping[T any](i, j int) func([]T) []T {
+	return func(all []T) []T {
+		all[i], all[j] = all[j], all[i]
+		return all
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"okienko/internal/sheets/table"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/signage"
@@ -19,7 +20,8 @@ type Work struct {
 	Unit  plan.UnitID
 	Post  signage.Post
 	Typed map[string]Typing // by field
-	Spare []Column          // of its table; they are not saved in the office
+	Spare []table.Column    // of its table; they are not saved in the office
+	file  tableFile
 	Position
 
 	ErasedWith []signage.ItemID // the office's items under consent of which this is an edition, or has a file

@@ -19,6 +19,7 @@ type FileRead struct {
 	Plan     plan.Plan
 	Sheets   []lists.Sheet
 	Mistakes []Mistake
+	Doubts   []phrase.Text // about a plan that was read
 }
 
 // Mistake is an error in a file.
@@ -116,6 +117,9 @@ func (m Model) read(f FileRead) Model {
 	m = m.replaced(edit.Clone(f.Plan)).turn(home)
 	if !m.verdict.differs {
 		return m.say(page.Info, phrase.T("setup.line_same"))
+	}
+	if len(f.Doubts) > 0 {
+		return m.review().say(page.Warning, phrase.Words(i18n.SayAll(m.lang, f.Doubts)))
 	}
 	return m.review()
 }

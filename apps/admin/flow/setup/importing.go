@@ -49,8 +49,15 @@ func (m Model) listingPage() page.Page {
 	}
 	add := onward("setup.do_list")
 	add.Off = n[lists.Added]+n[lists.Changed] == 0
+	top := []page.Block{{Kind: page.Quiet, Text: phrase.T("setup.list_how")}}
+	const mostNamed = 3 // sheets: services, departments and people
+	for _, s := range m.files.sheets {
+		if taken := lists.Taken(s, m.lang); !taken.Empty() && len(top) <= mostNamed {
+			top = append(top, page.Block{Kind: page.Quiet, Text: taken})
+		}
+	}
 	return page.Page{
-		Focus: nextID, Top: []page.Block{{Kind: page.Quiet, Text: phrase.T("setup.list_how")}},
+		Focus: nextID, Top: top,
 		Left: []page.Block{{Kind: page.Table, ID: "lines", Columns: columns("item", "details", "line"), Rows: m.lineRows()}},
 		Bar: phrase.T("setup.list_lead",
 			"Added", itoa(n[lists.Added]), "Changed", itoa(n[lists.Changed]), "Same", itoa(n[lists.Same]), "Left", itoa(n[lists.Left])),

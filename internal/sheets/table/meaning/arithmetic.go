@@ -72,6 +72,9 @@ func addUp(roots []*entry) (_, doubted []*entry) {
 		tiled := isTiled(roots)
 		for _, e := range slices.Clone(roots) {
 			at := slices.Index(roots, e)
+			if at >= 0 && e.claim >= qualified && len(e.terms) > 1 && e.terms[0].row > e.row {
+				roots = append(roots[:at+1], e.takeOtherDivisions(roots[at+1:])...)
+			}
 			if at < 0 || len(e.terms) > 0 || e.claim == denied || e.claim == silent && isPeriod(e.label) {
 				continue
 			}
@@ -85,6 +88,16 @@ func addUp(roots []*entry) (_, doubted []*entry) {
 		}
 	}
 	return roots, doubted
+}
+
+// takeOtherDivisions makes details of the rows that divide a total once more: by sex, and then by age.
+func (e *entry) takeOtherDivisions(below []*entry) (rest []*entry) {
+	for n := 1; n <= len(below) && below[n-1].claim == silent; n++ {
+		if n > 1 && e.evidence(below[:n]) > 0 {
+			e.details, below, n = append(e.details, below[:n]...), below[n:], 0
+		}
+	}
+	return below
 }
 
 // bestTerms tries all other rows, then the runs just above a row and just below it, longest first.
@@ -111,9 +124,9 @@ var wholeName = regexp.MustCompile(`^$|^(gmina|miasto|powiat|wojewodztwo|polska|
 // weigh adds what the labels suggest to the evidence that e sums some rows.
 func (e *entry) weigh(terms []*entry, whole bool) int {
 	digits := e.evidence(terms)
-	// A row that is called a sum is a term only once it has its own, and never of an ordinary row's.
+	// A row that is called a sum is a term only once it has its own.
 	misused := func(t *entry) bool {
-		return t.claim >= qualified && (len(terms) == 1 && e.claim < outright || t.claim >= outright && len(t.terms) == 0)
+		return e.opposes(t) || t.claim >= qualified && (len(terms) == 1 && e.claim < outright || t.claim >= outright && len(t.terms) == 0)
 	}
 	switch {
 	case digits == 0 || slices.ContainsFunc(terms, misused):
@@ -121,6 +134,7 @@ func (e *entry) weigh(terms []*entry, whole bool) int {
 	case e.claim >= qualified, e.claim == possible && (len(terms) > 1 || strings.Contains(e.label, terms[0].label)):
 		return convincing
 	}
+	standsOut := false
 	for _, sign := range []func(*entry) bool{
 		func(e *entry) bool { return wholeName.MatchString(plain(e.label)) },
 		func(e *entry) bool {
@@ -131,21 +145,28 @@ func (e *entry) weigh(terms []*entry, whole bool) int {
 		func(e *entry) bool { return e.depth() > 0 },
 	} {
 		if sign(e) && !slices.ContainsFunc(terms, sign) {
-			digits += 3
+			digits, standsOut = digits+3, true
 			break
 		}
 	}
 	switch {
 	case len(terms) == 1 && terms[0].row < e.row:
 		return 0
-	case len(terms) == 1:
-		return digits / 4 * worthAsking
+	case len(terms) == 1 && !standsOut: // enough only among other groups
+		return 1
 	case whole && (e.row < terms[0].row || e.row > terms[len(terms)-1].row) && (e.depth() == 0 || terms[0].depth() == 0):
 		return max(worthAsking, digits+min(len(terms)-1, 2))
 	case whole:
 		return max(worthAsking, digits)
 	}
-	return digits
+	return max(1, digits-1) // one of many runs may well fit
+}
+
+// opposes reports whether one row is income and the other spending. Neither is a part of the other,
+// though a balance makes them add up.
+func (e *entry) opposes(other *entry) bool {
+	a, b := plain(e.label), plain(other.label)
+	return strings.Contains(a, "dochod") && strings.Contains(b, "wydat") || strings.Contains(a, "wydat") && strings.Contains(b, "dochod")
 }
 
 // isTiled reports whether the rows fall into several groups, each below its sum. Chance does not do that.

@@ -64,7 +64,7 @@ func (t *study) readColumns() {
 	for n := range t.all {
 		c := &t.all[n]
 		fractions := c.holds == times && n > 0 && proved == decimalPoint && c.proves() == proved && !timeHeading.MatchString(c.heading)
-		if fractions || slices.Contains(t.Reading.Series, c.name) {
+		if fractions || slices.Contains(t.Reading.Series, c.name) && slices.ContainsFunc(c.cells, IsAmount) {
 			c.holds = amounts
 		}
 		if c.holds == amounts {
@@ -147,6 +147,9 @@ func (t *study) readAmounts(n int, ofTable style) {
 		if a.styles == 0 || a.unit != "" && !sameUnit(a.unit, unit) || t.merged != nil && t.merged(i, n) {
 			continue
 		}
+		if t.Reading.Decimal == "," && a.doubtful() && strings.Contains(a.digits, ",") {
+			a.styles = decimalComma
+		}
 		f := a.in(c.style)
 		if bare && allScaled && a.power == 0 && f.step < 1 && f.value != 0 && f.value < 1000 { // has "3,2" lost its "mln"?
 			continue
@@ -193,9 +196,12 @@ func usualUnit(all []amount) (unit string) {
 
 // chooseLabels takes the first column that tells the rows apart, and words before codes.
 func (t *study) chooseLabels() {
-	best, most := 0, 0.0
+	best, most, totals := 0, 0.0, make([]bool, len(t.Rows))
+	for i, cells := range t.Rows {
+		totals[i] = slices.ContainsFunc(cells, func(text string) bool { return hasLetters(text) && claimOf(text) > silent })
+	}
 	for n, c := range t.all {
-		if score := t.labelScore(c); score > most {
+		if score := t.labelScore(c, totals); score > most {
 			best, most = n, score
 		}
 	}
@@ -204,11 +210,11 @@ func (t *study) chooseLabels() {
 	}
 }
 
-func (t *study) labelScore(c column) float64 {
+func (t *study) labelScore(c column, totals []bool) float64 {
 	const chosen, named, enough, poor = 3, 2, 0.75, 0.01
 	seen, rows := map[string]bool{"": true}, 0
 	for i, text := range c.cells {
-		if t.hasFigures(i) && !slices.ContainsFunc(t.Rows[i], IsTotal) {
+		if t.hasFigures(i) && !totals[i] {
 			seen[text], rows = true, rows+1
 		}
 	}
@@ -268,12 +274,8 @@ func (t *study) chooseSeries() {
 	}
 }
 
-// The keys of notes that others tell apart.
-const (
-	NoteThousands = "table.note.thousands"
-	NoteFraction  = "table.note.fraction"
-	NoteUnread    = "table.note.unread" // matters only to a chart
-)
+// NoteUnread is the key of the note that matters only to a chart.
+const NoteUnread = "table.note.unread"
 
 var formulaError = regexp.MustCompile(`^(#[\p{Lu}/0]{3,}[!?]?|#{3,}|(Err|Błąd): ?\d+)$`)
 
@@ -297,9 +299,9 @@ func (t *study) noteCells() {
 	t.note(NoteUnread, unread...)
 	t.note("table.note.merged", once...)
 	if at := slices.IndexFunc(t.all, func(c column) bool { return c.doubt != "" }); at >= 0 {
-		c, key := t.all[at], NoteThousands
+		c, key := t.all[at], "table.note.thousands"
 		if strings.Contains(amountOf(c.doubt).digits, ".") == (c.style == decimalPoint) {
-			key = NoteFraction
+			key = "table.note.fraction"
 		}
 		t.note(key, c.doubt)
 	}

@@ -141,6 +141,11 @@ func markRoots(roots []*entry, kinds map[*entry]signage.SumKind) (unequal []stri
 			return unequal
 		}
 	}
+	for _, e := range roots {
+		if len(e.terms) > 0 && e.terms[0].row > e.row && e.claim == qualified && slices.ContainsFunc(roots, e.opposes) {
+			e.claim = silent
+		}
+	}
 	parts := where(roots, func(e *entry) bool { return e.claim < qualified || len(e.terms) > 0 })
 	alone := len(roots)-len(parts) == 1
 	var total *entry

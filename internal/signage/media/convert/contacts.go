@@ -11,7 +11,6 @@ import (
 
 	"golang.org/x/text/encoding/htmlindex"
 
-	"okienko/internal/sheets/lists"
 	"okienko/internal/sheets/table"
 	"okienko/internal/text/phrase"
 	"okienko/office/signage"
@@ -31,7 +30,7 @@ type card []property
 
 func readContacts(data []byte) (Imported, error) {
 	imported := Imported{Kind: signage.Contacts, Notes: []phrase.Text{phrase.T("convert.note_private")}}
-	for c := range cardsIn(lists.Decode(data)) {
+	for c := range cardsIn(table.Decode(data)) {
 		found := c.contact()
 		if found.Name == "" {
 			continue
@@ -107,7 +106,7 @@ func (p property) unquoted(text string) string {
 			raw, _ = charset.NewDecoder().Bytes(raw)
 		}
 	}
-	return lists.Decode(raw)
+	return table.Decode(raw)
 }
 
 // contact names a card without a name by what else it has.

@@ -26,7 +26,7 @@ type Imported struct {
 	Title string      // from the file's name, unless a device has made that up
 	Files []Converted // a picture, the pages of a document, or a film and its still
 	Data  signage.Data
-	Spare signage.Grid  // the columns that a table has no room for
+	Book  table.Book    // the cells of a table's file, to be read in other ways
 	Notes []phrase.Text // what was left out
 
 	Subtitles []signage.Cue // of a film; a file of subtitles alone has no Kind

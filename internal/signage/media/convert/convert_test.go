@@ -143,7 +143,7 @@ func TestFilesThatCannotBeRead(t *testing.T) {
 
 func TestATableIsNamedAfterItsFile(t *testing.T) {
 	got := must(Import(t.Context(), save(t, "Budżet_2027.v2.csv", []byte("BMI;Kwota\n"+strings.Repeat("a;1.613\n", 61))), time.UTC, nil))
-	if got.Kind != signage.Table || got.Title != "Budżet 2027.v2" || got.Data.Table.Rows[0][1] != "1613" || notes(got) != "table thousands" {
+	if got.Kind != signage.Table || got.Title != "Budżet 2027.v2" || got.Data.Table.Rows[0][1] != "1.613" || len(got.Book) != 1 {
 		t.Errorf("got %+v", got)
 	}
 }

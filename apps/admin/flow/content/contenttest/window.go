@@ -227,11 +227,8 @@ func read(name string) content.File {
 	case "mp4":
 		f.Kind, f.Media = signage.Film, []signage.Media{picture(name), picture(name + "still")}
 		f.Media[0].Millis = 5000
-	case "csv":
-		f.Kind, f.Data.Table = signage.Table, signage.Grid{Header: []string{"Sekcja", "Osoby"}, Rows: [][]string{{"Chór", "24"}, {"Ceramika", "18"}, {"Teatr", "31"}}}
-	case "xlsx":
-		f.Kind, f.Data.Table = signage.Table, signage.Grid{Header: strings.Fields("A B C D E F"), Rows: [][]string{strings.Fields("a1 b1 c1 d1 e1 f1"), strings.Fields("a2 b2 c2 d2 e2 f2")}}
-		f.Spare = signage.Grid{Header: []string{"G"}, Rows: [][]string{{"g1"}, {"g2"}}}
+	case "csv", "xlsx":
+		f.Kind, f.Book = signage.Table, book(name)
 	default:
 		f.Remarks = []phrase.Text{phrase.T("editor.not_uploaded")}
 	}

@@ -1,0 +1,34 @@
+package contenttest
+
+import (
+	"path"
+
+	"okienko/internal/sheets/table"
+)
+
+// sheets holds the name and the cells of each sheet, by a file's name or else its ending.
+var sheets = map[string][][2]string{
+	".csv":  {{"", "Sekcja;Osoby\nChór;24\nCeramika;18\nTeatr;31"}},
+	".xlsx": {{"Arkusz1", "A;B;C;D;E;F;G;H;I;J;K;L;M\na1;b1;c1;d1;e1;f1;g1;h1;i1;j1;k1;l1;m1\na2;b2;c2;d2;e2;f2;g2;h2;i2;j2;k2;l2;m2"}},
+	"Budżet.xlsx": {{"Wydatki", `Wydatki gminy (w tys. zł)
+Dział;Nazwa;Plan;Wykonanie;%
+1;2;3;4;5
+600;Transport i łączność;52 300;31 900;61,0
+801;Oświata i wychowanie;148 000;112 400*;75,9
+921;Kultura;9 700;b.d.;
+Razem;;210 000;144 300;68,7
+* dane wstępne`}, {"Dochody", "Dochody gminy\nŹródło;Kwota\nPodatki;90 mln zł\nDotacje;850 tys. zł"}, {"Okładka", "Sprawozdanie"}},
+	"Liga.csv": {{"", "Lp.;Drużyna;M;Z;R;P;Bramki;Pkt\n1;Orzeł Baniocha;9;7;1;1;24:8;22\n2;FC Lesznowola;9;4;1;4;15:12;13\n3;Perła Złotokłos;9;3;0;6;9:20;9"}},
+}
+
+func book(file string) (all table.Book) {
+	if sheets[file] == nil {
+		file = path.Ext(file)
+	}
+	for _, s := range sheets[file] {
+		one, _ := table.Open([]byte(s[1]))
+		one[0].Name = s[0]
+		all = append(all, one...)
+	}
+	return all
+}

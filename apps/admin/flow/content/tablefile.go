@@ -1,0 +1,92 @@
+package content
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+
+	"okienko/internal/sheets/table"
+	"okienko/internal/sheets/table/meaning"
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+// tableFile is where a work's table came from. It is never stored: other sheets may be confidential.
+type tableFile struct {
+	book  table.Book
+	found table.Table
+}
+
+// pasteCells makes a table of copied cells as of a dropped file, and reports whether they hold one.
+func (m *Model) pasteCells(text string) bool {
+	book, _ := table.Open([]byte(text))
+	if _, err := book.Table(nil, signage.Reading{}); err != nil || len(m.writable()) == 0 {
+		return false
+	}
+	f, before := File{Kind: signage.Table, Book: book}, m.work.Item
+	if !m.nav.Within(editing) || !m.work.takes(f) {
+		m.begin(f.Kind)
+	}
+	m.take(f)
+	m.nav.Tell(m.waitingText([]signage.ItemID{before}))
+	return true
+}
+
+// takeTable reads a file's table into the work. had is the table that it replaces, whose shape stays.
+func (m *Model) takeTable(f File, had signage.Grid) {
+	m.work.Spare, m.work.file = nil, tableFile{book: f.Book}
+	if len(f.Book) > 0 {
+		m.readTable(signage.Reading{}, len(had.Rows) == 0)
+	}
+}
+
+// rereadTable reads the file in another way. A shape that was only suggested is suggested anew.
+func (m *Model) rereadTable(r signage.Reading) {
+	c := &m.work.Post.Content
+	kind, shape := meaning.Shape(m.work.file.found.Grid)
+	m.readTable(r, c.Kind == kind && c.Shape == shape)
+}
+
+func (m *Model) readTable(r signage.Reading, suggest bool) {
+	w, c := &m.work, &m.work.Post.Content
+	found, err := w.file.book.Table(nil, r)
+	if err != nil {
+		m.nav.Warn(phrase.T("table.form.no_table"))
+		return
+	}
+	if _, typed := w.Typed["title"]; !typed && c.Title.PL == w.file.found.Title {
+		c.Title.PL = found.Title
+	}
+	if _, typed := w.Typed["text"]; !typed && c.Text.PL == w.file.found.Footnote {
+		setText(&c.Text.PL, found.Footnote, signage.MaxText)
+	}
+	w.file.found, w.Spare, c.Data.Table = found, found.Spare, cloneCells(found.Grid)
+	c.Data.Table.Outline = signage.Outline{}
+	if !m.typedTables() {
+		m.narrowTable()
+	} else if kind, shape := meaning.Shape(found.Grid); suggest && (shape != signage.Bars || c.Shape == signage.Progress || c.Shape == signage.League) {
+		c.Kind, c.Shape = kind, shape
+	}
+	m.keepShapeTrue()
+	if c.Shape == signage.League {
+		c.Highlight = cmp.Or(c.Highlight, meaning.HomeTeam(found.Grid, m.plan.Name.PL))
+	}
+	m.changed()
+}
+
+// narrowTable keeps as spare the columns that an office below signage.ContentLevel has no room for.
+func (m *Model) narrowTable() {
+	all, fit, n := m.allColumns(), meaning.Fitting(m.grid(), signage.MaxColumns), 0
+	for i, c := range all {
+		if c.shown {
+			all[i].shown, n = slices.Contains(fit, n), n+1
+		}
+	}
+	m.setColumns(all)
+}
+
+// editedByHand reports whether reading the file again would undo something.
+func (m *Model) editedByHand() bool {
+	g, read := m.grid(), m.work.file.found.Grid
+	return len(read.Rows) > 0 && m.typedTables() && !(reflect.DeepEqual(g.Rows, read.Rows) && slices.Equal(g.Header, read.Header))
+}

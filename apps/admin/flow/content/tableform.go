@@ -1,0 +1,172 @@
+package content
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/tableform"
+	"okienko/internal/sheets/table"
+	"okienko/internal/sheets/table/meaning"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/signage"
+)
+
+// tableForm is the editor's part for a table or a chart: its shape, what was guessed, and its cells.
+func (s *sheet) tableForm() {
+	g, shown := s.grid(), s.shownGrid()
+	s.shapeChoice(shown)
+	tableform.Sheet(s.Builder, s.work.file.found.Grid.Outline, g.Reading, s.rereadTable)
+	s.highlightChoice(shown)
+	if len(g.Header) == 0 {
+		s.Quiet(phrase.T("table.form.begin"))
+		s.sourceChoice()
+		s.rows(s.columns())
+		return
+	}
+	s.tableNotes(g)
+	s.guesses(g)
+	s.cellGrid(g)
+	s.sourceChoice()
+}
+
+// shownGrid returns the table that screens will show: the source's, if it has one.
+func (m *Model) shownGrid() signage.Grid {
+	if source, _ := m.signage.Source(m.work.Post.Content.Source); len(source.Data.Table.Rows) > 0 {
+		return meaning.Of(source.Data.Table)
+	}
+	return m.grid()
+}
+
+// tableLook is a way to show a table's numbers.
+type tableLook struct {
+	kind  signage.Kind
+	shape signage.Shape
+}
+
+func (l tableLook) name() phrase.Text {
+	switch {
+	case l.shape == signage.Progress || l.shape == signage.League:
+		return phrase.T("table.shape." + string(l.shape))
+	case l.kind == signage.Table:
+		return kindName(l.kind)
+	}
+	return phrase.T("editor.shape." + cmp.Or(string(l.shape), "bars"))
+}
+
+func seriesIn(g signage.Grid) int {
+	return len(slices.DeleteFunc(slices.Clone(g.Columns), func(c signage.Column) bool { return c.Role != signage.SeriesColumn }))
+}
+
+// shapeChoice offers the same numbers as a table or as a chart.
+func (s *sheet) shapeChoice(g signage.Grid) {
+	c := &s.work.Post.Content
+	all := []tableLook{{kind: signage.Table}, {signage.Chart, signage.Bars}, {signage.Chart, signage.Line}, {signage.Chart, signage.Shares}}
+	if c.Shape == signage.Progress || s.typedTables() && seriesIn(g) > 1 {
+		all = append(all, tableLook{signage.Chart, signage.Progress})
+	}
+	if c.Shape == signage.League || s.typedTables() && meaning.Points(g) >= 0 {
+		all = append(all, tableLook{signage.Table, signage.League})
+	}
+	s.Choice("shape", "editor.field.shape", among(s, tableLook{c.Kind, c.Shape}, func(l tableLook) { c.Kind, c.Shape = l.kind, l.shape }, tableLook.name, all...)).Bare = true
+}
+
+// keepShapeTrue drops a shape or a highlight that a new table does not bear out.
+func (m *Model) keepShapeTrue() {
+	c, g := &m.work.Post.Content, m.shownGrid()
+	if _, _, paired := meaning.Progress(g); c.Shape == signage.Progress && !paired || c.Shape == signage.League && meaning.Points(g) < 0 {
+		c.Shape = signage.Bars
+	}
+	if !slices.Contains(meaning.RowNames(g), c.Highlight) {
+		c.Highlight = ""
+	}
+}
+
+func (s *sheet) highlightChoice(g signage.Grid) {
+	c, labels := &s.work.Post.Content, []string{""}
+	if c.Kind != signage.Table || len(g.Rows) == 0 || !s.typedTables() {
+		return
+	}
+	for _, label := range append(builder.Each(g.Rows, func(cells []string) string { return cells[meaning.Labels(g)] }), c.Highlight) {
+		if !slices.Contains(labels, label) {
+			labels = append(labels, label)
+		}
+	}
+	s.Select("highlight", "table.field.highlight", among(s, c.Highlight, builder.Into(&c.Highlight), func(label string) phrase.Text {
+		if label == "" {
+			return phrase.T("table.form.none")
+		}
+		return phrase.Words(label)
+	}, labels...))
+}
+
+// tableNotes warns of what may be wrong, and mentions the rest in small print.
+func (s *sheet) tableNotes(g signage.Grid) {
+	_, own := meaning.Again(g, g)
+	var warnings, others []phrase.Text
+	for _, n := range slices.Concat(s.work.file.found.SheetNotes, own) {
+		switch {
+		case n.Key == table.NoteSpare, n.Key == meaning.NoteUnread && s.work.Post.Content.Kind != signage.Chart:
+		case table.Routine(n):
+			others = append(others, tableform.Note(n))
+		default:
+			warnings = append(warnings, tableform.Note(n))
+		}
+	}
+	if len(s.work.Spare) > 0 {
+		others = append(others, phrase.T(table.NoteSpare, "Names", s.few(builder.Each(s.work.Spare, func(c table.Column) string { return c.Name }))))
+	}
+	if s.editedByHand() {
+		others = append(others, phrase.T("table.form.by_hand"))
+	}
+	s.Caution(s.sentences(warnings...))
+	s.Quiet(s.sentences(others...))
+}
+
+func (s *sheet) guesses(g signage.Grid) {
+	if s.typedTables() {
+		tableform.Meaning(s.Builder, g, g.Reading, func(r signage.Reading) {
+			s.editGrid(func(g *signage.Grid) { g.Reading = r })
+			s.changed()
+		})
+	}
+	s.columnChoice()
+	outline, r := s.work.file.found.Grid.Outline, g.Reading
+	if !s.typedTables() {
+		r = s.work.file.found.Grid.Reading
+	}
+	tableform.Rows(s.Builder, outline, r, s.rereadTable)
+}
+
+// cellGrid shows the cells under their headings. A row opens to be edited.
+func (s *sheet) cellGrid(g signage.Grid) {
+	rows, columns := s.tableRows(), s.columns()
+	grid := page.Block{Kind: page.Table, ID: rows.id, Whole: true}
+	for n, name := range g.Header {
+		c := g.Columns[n]
+		grid.Columns = append(grid.Columns, page.Column{Head: phrase.Words(name), Number: n > 0 && len(c.Values) > 0})
+	}
+	for i, cells := range g.Rows {
+		tone := page.Plain
+		if kind, is := tableform.SumAt(g, i); kind == signage.OfWhich {
+			tone = page.Dim
+		} else if is {
+			tone = page.Strong
+		}
+		grid.Rows = append(grid.Rows, page.Row{ID: strconv.Itoa(i), Order: int64(i), Text: phrase.Words(cells[0]), Cells: builder.Each(cells[1:], func(text string) page.Cell {
+			return page.Cell{Text: phrase.Words(text), Tone: tone, Order: int64(i)}
+		})})
+	}
+	s.Rows(grid, func(i int) { s.openRow(rows, i) })
+	for _, l := range []listing{rows, columns} {
+		var buttons []screen.Item
+		if l.count < l.most {
+			buttons = append(buttons, s.Button("add_"+l.id, phrase.T("editor.add."+l.id), func() { s.addRow(l) }))
+		}
+		s.Actions("adding_"+l.id, buttons...)
+	}
+	s.Select(columns.id, "table.field.column", builder.Among(-1, func(n int) { s.openRow(columns, n) }, func(n int) phrase.Text { return orUntitled(g.Header[n]) }, upTo(columns.count-1)...))
+}

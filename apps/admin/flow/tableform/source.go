@@ -1,0 +1,60 @@
+package tableform
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"strconv"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/sheets/table"
+	"okienko/internal/sheets/table/meaning"
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+// Source offers all guesses about the table that a source has last given. It writes into the origin's
+// Reading and Columns.
+func Source(b *builder.Builder, last signage.Grid, o *signage.Origin) {
+	place := func(r signage.Reading) {
+		if r.Sheet != cmp.Or(o.Reading.Sheet, last.Outline.Sheet) || r.HeadingRow != o.Reading.HeadingRow {
+			o.Columns = nil
+		}
+		o.Reading = r
+	}
+	Sheet(b, last.Outline, o.Reading, place)
+	switch r := o.Reading; {
+	case !last.Typed:
+	case cmp.Or(r.Sheet, last.Outline.Sheet) != last.Outline.Sheet || cmp.Or(r.HeadingRow, last.Outline.HeadingRow) != last.Outline.HeadingRow:
+		b.Quiet(phrase.T("table.form.read_again"))
+	default:
+		Rows(b, last.Outline, r, place)
+		columns(b, last, o)
+		next := last
+		next.Reading = r
+		next.Reading.Decimal = cmp.Or(r.Decimal, last.Reading.Decimal)
+		next, _ = meaning.Again(last, next)
+		Meaning(b, next, r, builder.Into(&o.Reading))
+	}
+	if len(o.Columns) > 0 || !reflect.DeepEqual(o.Reading, signage.Reading{}) { // the way out when the file has changed
+		b.Actions("table_actions", b.Button("table_guess", phrase.T("table.form.guess"), func() { o.Reading, o.Columns = signage.Reading{}, nil }))
+	}
+}
+
+func columns(b *builder.Builder, last signage.Grid, o *signage.Origin) {
+	all, header := last.Outline.Headings, meaning.Distinct(last.Header)
+	isShown := func(name string) bool {
+		if len(o.Columns) > 0 {
+			return table.ColumnIndex(o.Columns, name) >= 0
+		}
+		return len(all) <= signage.MaxTableColumns || slices.ContainsFunc(header, func(h string) bool { return h == name || meaning.Bare(h) == name })
+	}
+	ticks(b, "table_columns", "editor.field.shown_columns", builder.Each(all, func(name string) builder.Option {
+		return builder.Option{ID: "=" + name, Label: phrase.Words(name), On: isShown(name), Choose: func() {
+			next := slices.DeleteFunc(slices.Clone(all), func(one string) bool { return isShown(one) == (one == name) })
+			if 0 < len(next) && len(next) <= signage.MaxTableColumns {
+				o.Columns = next
+			}
+		}}
+	})).Hint = phrase.T("table.form.most_columns", "Most", strconv.Itoa(signage.MaxTableColumns))
+}

@@ -1,0 +1,143 @@
+// Package tableform shows what was guessed about a table, and lets each guess be changed. An item's
+// editor and a source's page share it.
+package tableform
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/sheets/table/meaning"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/signage"
+)
+
+// Note puts a reader's note into words.
+func Note(n signage.Note) phrase.Text {
+	if n.Count > 0 {
+		return phrase.Plural(n.Key, n.Count, n.Pairs...)
+	}
+	return phrase.T(n.Key, n.Pairs...)
+}
+
+// Sheet offers a workbook's sheets. Corrections of one do not hold for another.
+func Sheet(b *builder.Builder, o signage.Outline, r signage.Reading, set func(signage.Reading)) {
+	if len(o.Sheets) > 1 {
+		b.Select("table_sheet", "table.field.sheet", builder.Among(cmp.Or(r.Sheet, o.Sheet), func(name string) { set(signage.Reading{Sheet: name}) }, phrase.Words, o.Sheets...))
+	}
+}
+
+// Rows offers the row of the headings, and the rows that were left out.
+func Rows(b *builder.Builder, o signage.Outline, r signage.Reading, set func(signage.Reading)) {
+	if o.HeadingRow == 0 {
+		return
+	}
+	r.Sheet = cmp.Or(r.Sheet, o.Sheet) // lines mean nothing in another
+	b.Select("table_headings", "table.field.headings", builder.Each(append(slices.Clone(o.Starts), signage.SheetRow{Line: -1}), func(row signage.SheetRow) builder.Option {
+		return rowOption(row, row.Line == cmp.Or(r.HeadingRow, o.HeadingRow), func() { set(signage.Reading{Sheet: r.Sheet, HeadingRow: row.Line, Decimal: r.Decimal}) })
+	}))
+	if len(o.Aside) > 0 {
+		ticks(b, "table_aside", "table.field.aside", builder.Each(o.Aside, func(row signage.SheetRow) builder.Option {
+			kept := slices.Contains(r.Keep, row.Line)
+			return rowOption(row, !kept, func() {
+				r.Keep = with(r.Keep, row.Line, !kept)
+				set(r)
+			})
+		}))
+	}
+}
+
+func rowOption(row signage.SheetRow, on bool, choose func()) builder.Option {
+	line := strconv.Itoa(row.Line)
+	o := builder.Option{ID: "=" + line, Label: phrase.Words(line + ": " + row.Text), On: on, Choose: choose}
+	if row.Line < 0 {
+		o.Label = phrase.T("table.form.no_headings")
+	} else if row.Text == "" {
+		o.Label = phrase.T("table.form.hidden_row", "Line", line)
+	}
+	return o
+}
+
+// Meaning offers the labels, series, sums and decimal sign of a grid that has its Columns.
+func Meaning(b *builder.Builder, g signage.Grid, r signage.Reading, set func(signage.Reading)) {
+	if len(g.Rows) == 0 {
+		return
+	}
+	names := meaning.Distinct(g.Header)
+	b.Select("table_labels", "table.field.labels", builder.Among(names[meaning.Labels(g)], func(name string) {
+		r.Labels, r.Series = name, with(r.Series, name, false)
+		set(r)
+	}, phrase.Words, names...)).Half = true
+	var drawn []string
+	var series []builder.Option
+	for n, c := range g.Columns {
+		on := c.Role == signage.SeriesColumn
+		drawn = with(drawn, names[n], on)
+		if c.Role != signage.LabelColumn && slices.ContainsFunc(g.Rows, func(cells []string) bool { return meaning.IsAmount(cells[n]) }) {
+			series = append(series, builder.Option{ID: "=" + names[n], Label: phrase.Words(names[n]), Detail: phrase.Words(c.Unit), On: on, Choose: func() {
+				r.Series = with(drawn, names[n], !on)
+				set(r)
+			}})
+		}
+	}
+	if len(series) == 0 {
+		return
+	}
+	ticks(b, "table_series", "table.field.series", series).Half = true
+	ticks(b, "table_sums", "table.field.sums", sumOptions(g, r, set)).Half = true
+	b.Select("table_decimal", "table.field.decimal", builder.Among(cmp.Or(g.Reading.Decimal, ","), func(sign string) {
+		r.Decimal = sign
+		set(r)
+	}, decimalName, ",", ".")).Half = true
+}
+
+func decimalName(sign string) phrase.Text {
+	if sign == "," {
+		return phrase.T("table.form.comma")
+	}
+	return phrase.T("table.form.point")
+}
+
+func sumOptions(g signage.Grid, r signage.Reading, set func(signage.Reading)) (all []builder.Option) {
+	for i, name := range meaning.RowNames(g) {
+		kind, on := SumAt(g, i)
+		o := builder.Option{ID: "=" + name, Label: phrase.Words(name), On: on, Choose: func() {
+			r.Totals, r.Parts = with(r.Totals, name, !on), with(r.Parts, name, on)
+			set(r)
+		}}
+		if on {
+			o.Detail = phrase.T("table.sum." + cmp.Or(string(kind), "total"))
+		}
+		all = append(all, o)
+	}
+	return all
+}
+
+// SumAt returns how a row repeats others, if it does.
+func SumAt(g signage.Grid, row int) (signage.SumKind, bool) {
+	if at := slices.IndexFunc(g.Sums, func(s signage.Sum) bool { return s.Row == row }); at >= 0 {
+		return g.Sums[at].Kind, true
+	}
+	return "", false
+}
+
+func ticks(b *builder.Builder, id, label string, options []builder.Option) *page.Block {
+	block := b.Select(id, label, options)
+	block.Ticks, block.Empty = true, phrase.T("table.form.none")
+	return block
+}
+
+// with returns a copy of a list that has a value, or lacks it.
+func with[T comparable](all []T, v T, has bool) (out []T) {
+	for _, one := range all {
+		if one != v {
+			out = append(out, one)
+		}
+	}
+	if has {
+		return append(out, v)
+	}
+	return out
+}

@@ -1,0 +1,38 @@
+package config
+
+import (
+	"regexp"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+)
+
+// OfficeDoubts returns what ReadOffice accepts in a file, but its author may have meant otherwise.
+func OfficeDoubts(path string) Mistakes {
+	text, err := load(path)
+	if err != nil {
+		return nil
+	}
+	return read(path, text, func(v value) { office(v, &plan.Plan{}) }).doubts
+}
+
+var (
+	lowerCase = regexp.MustCompile(`^\p{Ll}`)
+	clause    = regexp.MustCompile(`^(\pL+ )?(któr|jeśli|jeżeli|gdy|o ile|np\.)`)
+)
+
+// doubtCommas warns of a sentence in brackets that its comma has cut in two.
+func (v value) doubtCommas() {
+	if v.node.Kind != yaml.SequenceNode || v.node.Style&yaml.FlowStyle == 0 {
+		return
+	}
+	for i, n := range v.node.Content {
+		goesOn := clause.MatchString(n.Value) || lowerCase.MatchString(n.Value) && !lowerCase.MatchString(v.node.Content[0].Value)
+		if i > 0 && n.Style == 0 && goesOn {
+			says := phrase.T("table.list.comma", "Written", n.Value)
+			v.doubts = append(v.doubts, Mistake{File: v.file, Line: n.Line, Column: n.Column, Says: []phrase.Text{says}})
+		}
+	}
+}

@@ -1,0 +1,60 @@
+package lists
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"okienko/internal/sheets/table"
+	"okienko/office/plan"
+)
+
+const sectionOfDepartment = "table.list.department"
+
+var (
+	numbering      = regexp.MustCompile(`^([IVX]+|\d+)[.)]?( |$)`)
+	departmentName = regexp.MustCompile(`^(referat|wydzial|biuro|dzial|urzad stanu|department|відділ) `)
+)
+
+// filled returns a row's texts, without its ordinal.
+func filled(r Row) []string {
+	texts := slices.DeleteFunc(slices.Clone(r.Cells), func(text string) bool { return text == "" })
+	if len(texts) > 1 && numbering.FindString(texts[0]) == texts[0] {
+		return texts[1:]
+	}
+	return texts
+}
+
+// noEntry returns the key of the reason why a row is no service, person or department, and the row's text.
+func (t *list) noEntry(r Row) (why, text string) {
+	texts := filled(r)
+	text = plan.Tidy(strings.Join(texts, " "))
+	switch {
+	case r.Hidden:
+		why = "table.list.hidden"
+	case t.header == nil:
+	case slices.Equal(r.Cells, t.header), !strings.ContainsFunc(text, unicode.IsLetter), table.IsRemark(text) && (text[0] != '*' || t.standsAlone(r)):
+		why = "table.list.remark"
+	case t.about == department || len(texts) > 1:
+	case t.cell(r, department) != "" || departmentName.MatchString(folded(numbering.ReplaceAllString(text, ""))):
+		why = sectionOfDepartment
+	case t.standsAlone(r) && (text == strings.ToUpper(text) && len(text) > len("CEIDG") || strings.HasSuffix(text, ":")):
+		why = "table.list.section"
+	}
+	return why, text
+}
+
+// standsAlone reports whether a row has one cell, in a list whose first rows show that entries have several.
+func (t *list) standsAlone(r Row) bool {
+	return len(filled(r)) == 1 && slices.ContainsFunc(t.rows[:min(len(t.rows), titles)], func(r Row) bool { return len(filled(r)) > 1 })
+}
+
+// sectionName makes a department's name of a title such as "II. REFERAT PODATKÓW".
+func sectionName(text string) string {
+	name := []rune(strings.TrimSuffix(numbering.ReplaceAllString(text, ""), ":"))
+	if text == strings.ToUpper(text) && slices.Contains(name, ' ') {
+		return string(name[0]) + strings.ToLower(string(name[1:]))
+	}
+	return string(name)
+}

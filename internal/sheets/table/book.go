@@ -1,0 +1,158 @@
+package table
+
+import (
+	"bytes"
+	"errors"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"okienko/internal/sheets/table/meaning"
+)
+
+// The errors of a file as a whole.
+var (
+	ErrTooLarge = errors.New("the table's file is too large")
+	ErrWorkbook = errors.New("the file is no XLSX workbook, or has a password")
+	ErrNoTable  = errors.New("the file holds no table")
+)
+
+// Limits on what is read.
+const (
+	MaxRows     = 2000
+	maxColumns  = 100
+	maxSheets   = 100
+	maxBytes    = 20 << 20
+	maxUnpacked = 64 << 20
+)
+
+// Book holds the sheets of a file that are neither empty nor hidden. Nothing changes it.
+type Book []Sheet
+
+// Sheet holds the rows that are not empty.
+type Sheet struct {
+	Name   string // only in a workbook
+	More   bool   // rows follow that were not read
+	Commas bool   // they separate its cells, so its numbers likely have a decimal point
+
+	rows       []row
+	open       bool     // when the workbook was saved
+	prose      bool     // or markup
+	wide       bool     // columns follow that were not read
+	concealed  bool     // a hidden column has cells
+	struck     []string // texts that were left out for that
+	uncomputed []string // cells with a formula and no result
+}
+
+type row struct {
+	line   int
+	cells  []cell
+	hidden bool
+}
+
+type cell struct {
+	lines    string // as typed
+	text     string // as one line
+	indented bool
+	spans    bool // merged with the cell to its left, whose text it repeats
+	hangs    bool // likewise with the cell above
+}
+
+func cellOf(text string) cell {
+	lines := strings.TrimSpace(strings.Map(dropControl, norm.NFC.String(text)))
+	return cell{lines: lines, text: meaning.OneLine(lines), indented: strings.HasPrefix(text, "  ")}
+}
+
+func dropControl(r rune) rune {
+	if unicode.IsControl(r) && r != '\n' && r != '\t' {
+		return -1
+	}
+	return r
+}
+
+func (c cell) filled() bool   { return c.text != "" }
+func (c cell) own() bool      { return c.filled() && !c.spans }
+func (c cell) isNumber() bool { return meaning.IsAmount(c.text) }
+
+func (r row) at(column int) cell {
+	if column < len(r.cells) {
+		return r.cells[column]
+	}
+	return cell{}
+}
+
+// shown returns a cell of a table's body. What is merged across columns holds for each, unless it names the row.
+func (r row) shown(column int) cell {
+	c := r.at(column)
+	if c.spans && (count(r.cells[:column], cell.own) == 1 || meaning.IsTotal(c.text)) {
+		return cell{}
+	}
+	return c
+}
+
+// String joins a row's cells.
+func (r row) String() string {
+	var texts []string
+	for _, c := range r.cells {
+		if c.own() {
+			texts = append(texts, c.text)
+		}
+	}
+	return strings.Join(texts, " ")
+}
+
+// trimmed drops the empty cells that a coloured row has up to the edge of the sheet.
+func trimmed(cells []cell) []cell {
+	for len(cells) > 0 && !cells[len(cells)-1].filled() {
+		cells = cells[:len(cells)-1]
+	}
+	return cells
+}
+
+func (s *Sheet) add(r row) {
+	if r.cells = trimmed(r.cells); len(r.cells) == 0 {
+		return
+	}
+	if s.More = len(s.rows) == MaxRows; !s.More {
+		s.rows = append(s.rows, r)
+	}
+}
+
+// Row is a row of a sheet, for those who find the headings themselves.
+type Row struct {
+	Line   int // as the spreadsheet counts
+	Cells  []string
+	Hidden bool // or struck out
+}
+
+// Rows returns the sheet's rows. Cells keep their line breaks.
+func (s Sheet) Rows() (all []Row) {
+	for _, r := range s.rows {
+		out := Row{Line: r.line, Hidden: r.hidden}
+		for i := range r.cells {
+			out.Cells = append(out.Cells, r.shown(i).lines)
+		}
+		all = append(all, out)
+	}
+	return all
+}
+
+// IsWorkbook reports whether a file is packed as workbooks are, and so is no text.
+func IsWorkbook(data []byte) bool {
+	return bytes.HasPrefix(data, []byte("PK\x03\x04")) || bytes.HasPrefix(data, []byte("\xd0\xcf\x11\xe0"))
+}
+
+// Open reads a workbook, delimited text or copied cells.
+func Open(data []byte) (b Book, err error) {
+	switch {
+	case len(data) > maxBytes:
+		return nil, ErrTooLarge
+	case IsWorkbook(data):
+		b, err = readWorkbook(data, maxUnpacked)
+	default:
+		b, err = readText(Decode(data))
+	}
+	return slices.DeleteFunc(b, func(s Sheet) bool { return len(s.rows) == 0 }), err
+}

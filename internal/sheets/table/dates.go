@@ -1,0 +1,91 @@
+package table
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/text/i18n"
+	"okienko/office/signage"
+)
+
+// language is the one that every item of an office must have.
+const language = string(signage.Polish)
+
+func isDatePart(token string) bool { return strings.ContainsAny(token[:1], "ymdhsYMDHS") }
+
+// systemFormats stand for whatever the reader's computer is set to, whichever pattern follows them.
+var systemFormats = map[string]string{
+	"[$-f800]": "dddd, d mmmm yyyy", "[$-x-sysdate]": "dddd, d mmmm yyyy", "[$-f400]": "h:mm:ss", "[$-x-systime]": "h:mm:ss",
+}
+
+// formattedDate shows a workbook's count of days.
+func formattedDate(days float64, tokens []string, from1904 bool) string {
+	start := time.Date(1899, time.December, 30, 0, 0, 0, 0, time.UTC)
+	if from1904 {
+		start = time.Date(1904, time.January, 1, 0, 0, 0, 0, time.UTC)
+	}
+	at := time.Unix(start.Unix()+int64(math.Round(days*24*60*60)), 0).UTC()
+	if code, is := systemFormats[strings.ToLower(tokens[0])]; is {
+		tokens, _ = section(code, 1)
+	}
+	tokens = dayFirst(tokens)
+	var parts []string
+	for _, t := range tokens {
+		if isDatePart(t) {
+			parts = append(parts, strings.ToLower(t))
+		}
+	}
+	text, n := "", 0
+	for _, t := range tokens {
+		if isDatePart(t) {
+			text, n = text+datePart(at, parts, n), n+1
+		} else if !strings.EqualFold(t, "am/pm") {
+			text += literal(t)
+		}
+	}
+	return text
+}
+
+// dayFirst replaces m/d/yyyy, in which a Pole would read 5 January as 1 May.
+func dayFirst(tokens []string) []string {
+	short := func(i int, letter string) bool { return strings.HasPrefix(letter+letter, strings.ToLower(tokens[i])) }
+	if i := slices.IndexFunc(tokens, isDatePart); i+4 < len(tokens) && short(i, "m") && short(i+2, "d") && strings.ContainsAny(tokens[i+4], "yY") {
+		return slices.Concat([]string{"dd", ".", "mm", ".", "yyyy"}, tokens[i+5:])
+	}
+	return tokens
+}
+
+func datePart(at time.Time, parts []string, n int) string {
+	part := parts[n]
+	number := func(v int) string { return fmt.Sprintf("%0*d", min(len(part), 2), v) }
+	switch letter := part[0]; {
+	case letter == 'y' && len(part) > 2:
+		return number(at.Year())
+	case letter == 'y':
+		return number(at.Year() % 100)
+	case letter == 'h':
+		return number(at.Hour())
+	case letter == 's':
+		return number(at.Second())
+	case part == "ddd":
+		return strings.Fields("niedz. pon. wt. śr. czw. pt. sob.")[at.Weekday()]
+	case letter == 'd' && len(part) > 2:
+		return strings.ToLower(i18n.Weekday(language, at.Weekday()))
+	case letter == 'd':
+		return number(at.Day())
+	case len(part) <= 2 && (n > 0 && parts[n-1][0] == 'h' || n+1 < len(parts) && parts[n+1][0] == 's'):
+		return number(at.Minute())
+	case len(part) <= 2:
+		return number(int(at.Month()))
+	case part == "mmm":
+		return string([]rune(months[at.Month()-1])[:3])
+	case slices.Contains(parts, "d") || slices.Contains(parts, "dd"):
+		return strings.TrimLeft(i18n.DayOfMonth(language, at), "0123456789 \u00a0")
+	}
+	return months[at.Month()-1]
+}
+
+var months = strings.Fields("styczeń luty marzec kwiecień maj czerwiec lipiec sierpień wrzesień październik listopad grudzień")

@@ -1,0 +1,128 @@
+package table
+
+import (
+	"math"
+	"math/big"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// builtIn holds the formats that a workbook names only by number, as Excel has them in Poland.
+var builtIn = map[int]string{
+	0: "General", 1: "0", 2: "0.00", 3: "#,##0", 4: "#,##0.00", 5: `#,##0" zł"`, 6: `#,##0" zł"`, 7: `#,##0.00" zł"`, 8: `#,##0.00" zł"`,
+	9: "0%", 10: "0.00%", 14: "dd.mm.yyyy", 15: "d mmm yy", 16: "d mmm", 17: "mmm yy", 18: "h:mm", 19: "h:mm:ss", 20: "hh:mm",
+	21: "hh:mm:ss", 22: "dd.mm.yyyy hh:mm", 37: "#,##0", 38: "#,##0", 39: "#,##0.00", 40: "#,##0.00", 41: "#,##0", 42: `#,##0" zł"`,
+	43: "#,##0.00", 44: `#,##0.00" zł"`, 49: "General",
+}
+
+var (
+	formatToken  = regexp.MustCompile(`(?is)"[^"]*"|\[[^\]]*\]|[\\_*].|general|am/pm|[#0?][#0?,]*(\.[#0?]+,*)?|y+|m+|d+|h+|s+|.`)
+	libraryOnly  = regexp.MustCompile(`(?i)\[([<>=]|[hms]+\])|s\.0`) // conditions and durations
+	englishSigns = regexp.MustCompile(`\d(,\d{3})*(\.\d+)?`)
+)
+
+// formatted returns a number as Excel shows it in Poland. The library knows only English, so its text
+// serves just for rare formats: fractions, exponents, durations, telephone numbers.
+func formatted(value float64, code, english string, from1904 bool) string {
+	tokens, signed := section(code, value)
+	switch places := len(slices.DeleteFunc(slices.Clone(tokens), func(t string) bool { return !isPlaceholder(t) })); {
+	case code == "" || places > 1 || libraryOnly.MatchString(code) || math.IsInf(value, 0) || math.IsNaN(value):
+		if strings.Contains(code, `\.`) || strings.Contains(code, `"."`) {
+			return english
+		}
+		return englishSigns.ReplaceAllStringFunc(english, strings.NewReplacer(",", " ", ".", ",").Replace)
+	case places == 0 && slices.ContainsFunc(tokens, isDatePart):
+		return formattedDate(value, tokens, from1904)
+	}
+	var text string
+	for _, t := range tokens {
+		switch {
+		case strings.EqualFold(t, "general") || t == "@":
+			text += general(math.Abs(value))
+		case isPlaceholder(t):
+			text += digits(math.Abs(value), t, slices.Contains(tokens, "%"))
+		default:
+			text += literal(t)
+		}
+	}
+	// A format may show a loss only by its colour, which a grid lacks.
+	if value < 0 && (signed || !strings.ContainsAny(text, "-−–(")) && strings.ContainsAny(text, "123456789") {
+		return "-" + strings.TrimSpace(text)
+	}
+	return text
+}
+
+// section returns the part of a format that is for a value, and whether it leaves the sign to us.
+func section(code string, value float64) (tokens []string, signed bool) {
+	all := [][]string{nil}
+	for _, t := range formatToken.FindAllString(code, -1) {
+		if t == ";" {
+			all = append(all, nil)
+		} else {
+			all[len(all)-1] = append(all[len(all)-1], t)
+		}
+	}
+	switch {
+	case value < 0 && len(all) > 1:
+		return all[1], false
+	case value == 0 && len(all) > 2:
+		return all[2], false
+	}
+	return all[0], true
+}
+
+func isPlaceholder(token string) bool { return strings.ContainsAny(token[:1], "#0?") }
+
+func literal(token string) string {
+	switch token[0] {
+	case '"':
+		return strings.Trim(token, `"`)
+	case '\\':
+		return token[1:]
+	case '_', '*': // padding
+		return ""
+	case '[': // a colour, or a currency with its language: [$zł-415]
+		if rest, is := strings.CutPrefix(strings.TrimSuffix(token, "]"), "[$"); is {
+			currency, _, _ := strings.Cut(rest, "-")
+			return currency
+		}
+		return ""
+	}
+	return token
+}
+
+// general keeps the digits that somebody has typed, and cuts those that a division has left.
+func general(value float64) string {
+	const typed = 6 // decimals
+	text := digits(value, "0.############", false)
+	if _, fraction, _ := strings.Cut(text, ","); len(fraction) > typed && value >= 1 {
+		return digits(value, "0.##", false)
+	} else if len(fraction) > typed && value >= 0.01 {
+		return digits(value, "0.###", false)
+	}
+	return text
+}
+
+// digits fills a placeholder such as #,##0.00. Like Excel, it keeps 15 digits and rounds halves up.
+func digits(value float64, placeholder string, percent bool) string {
+	exact, _ := new(big.Rat).SetString(strconv.FormatFloat(value, 'g', 15, 64))
+	if percent {
+		exact.Mul(exact, big.NewRat(100, 1))
+	}
+	for ; strings.HasSuffix(placeholder, ","); placeholder = placeholder[:len(placeholder)-1] {
+		exact.Mul(exact, big.NewRat(1, 1000))
+	}
+	before, after, _ := strings.Cut(placeholder, ".")
+	whole, fraction, _ := strings.Cut(exact.FloatString(len(after)), ".")
+	if value == 0 && !strings.Contains(placeholder, "0") {
+		return ""
+	}
+	whole = strings.Repeat("0", max(0, strings.Count(before, "0")-len(whole))) + whole
+	for at := len(whole) - 3; at > 0 && strings.Contains(before, ","); at -= 3 {
+		whole = whole[:at] + " " + whole[at:]
+	}
+	fixed := strings.Count(after, "0")
+	return strings.TrimSuffix(whole+","+fraction[:fixed]+strings.TrimRight(fraction[fixed:], "0"), ",")
+}

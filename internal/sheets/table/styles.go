@@ -1,0 +1,86 @@
+package table
+
+import (
+	"maps"
+	"regexp"
+	"strings"
+)
+
+// styles is the part of a workbook's looks that changes what its cells say.
+type styles struct {
+	Formats []struct {
+		ID   int    `xml:"numFmtId,attr"`
+		Code string `xml:"formatCode,attr"`
+	} `xml:"numFmts>numFmt"`
+	Fonts []font `xml:"fonts>font"`
+	Cells []struct {
+		Format    int  `xml:"numFmtId,attr"`
+		Font      uint `xml:"fontId,attr"`
+		Alignment struct {
+			Indent int `xml:"indent,attr"`
+		} `xml:"alignment"`
+	} `xml:"cellXfs>xf"`
+}
+
+type font struct {
+	Strike   *setting `xml:"strike"`
+	Position setting  `xml:"vertAlign"`
+}
+
+type setting struct {
+	Value string `xml:"val,attr"`
+}
+
+func (f font) struck() bool {
+	return f.Strike != nil && f.Strike.Value != "0" && f.Strike.Value != "false"
+}
+
+// look is one style, with its references followed.
+type look struct {
+	format           string
+	indented, struck bool
+}
+
+func (s styles) looks() (all []look) {
+	const longest = 255 // as in Excel
+	codes := maps.Clone(builtIn)
+	for _, f := range s.Formats {
+		codes[f.ID] = f.Code[:min(len(f.Code), longest)]
+	}
+	for _, c := range s.Cells {
+		all = append(all, look{codes[c.Format], c.Alignment.Indent > 0, c.Font < uint(len(s.Fonts)) && s.Fonts[c.Font].struck()})
+	}
+	return all
+}
+
+// run is a piece of a cell's text in one font.
+type run struct {
+	Font *font  `xml:"rPr"` // nil: the cell's
+	Text string `xml:"t"`
+}
+
+var (
+	endsInHour = regexp.MustCompile(`(^|\D)\d\d?$`)
+	minutes    = regexp.MustCompile(`^[0-5]\d\b`)
+	raised     = strings.NewReplacer("1", "¹", "2", "²", "3", "³")
+)
+
+// joinRuns keeps raised minutes and footnote marks from running into the digits before them.
+func joinRuns(runs []run, cellStruck bool) (text, struck string) {
+	var kept, left strings.Builder
+	for i, r := range runs {
+		switch {
+		case r.Font == nil && cellStruck || r.Font != nil && r.Font.struck():
+			left.WriteString(r.Text)
+		case r.Font == nil || r.Font.Position.Value != "superscript":
+			kept.WriteString(r.Text)
+		case i > 0 && endsInHour.MatchString(runs[i-1].Text) && minutes.MatchString(r.Text):
+			kept.WriteString(":" + r.Text)
+		case strings.Trim(r.Text, "123)* ") == "":
+			kept.WriteString(raised.Replace(r.Text))
+		default:
+			kept.WriteString(" " + r.Text)
+		}
+	}
+	return kept.String(), left.String()
+}

@@ -1,0 +1,100 @@
+package table
+
+import (
+	"slices"
+	"strings"
+)
+
+// Separators are tried in this order: copied cells have tabs, and Polish has commas within its texts.
+const Separators = "\t;,|"
+
+func readText(text string) (Book, error) {
+	if strings.ContainsRune(text, 0) {
+		return nil, ErrNoTable
+	}
+	text = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n").Replace(text)
+	line := 1
+	if first, rest, _ := strings.Cut(text, "\n"); len(first) == len("sep=;") && strings.HasPrefix(first, "sep=") {
+		text, line = rest, 2
+	}
+	const enough = 256 << 10
+	start, separator, most := text[:min(len(text), enough)], "", -1
+	for one := range strings.SplitSeq(Separators, "") {
+		if _, alike := split(start, one, line); alike > most {
+			separator, most = one, alike
+		}
+	}
+	s, _ := split(text, separator, line)
+	s.Commas, s.prose = separator == ",", isMarkup(text) || isProse(start, separator, s.rows)
+	return Book{s}, nil
+}
+
+// split reads a text with one separator. alike is the largest number of rows with as many cells, above one.
+func split(text, separator string, line int) (s Sheet, alike int) {
+	lengths := map[int]int{}
+	for ; text != "" && !s.More; line++ {
+		r, n, foreign := row{line: line}, 0, false
+		for more := true; more; n++ {
+			var field string
+			quoted := strings.HasPrefix(text, `"`)
+			field, text = cutField(text, separator)
+			if text, more = strings.CutPrefix(text, separator); n < maxColumns {
+				r.cells = append(r.cells, cellOf(field))
+			} else if strings.TrimSpace(field) != "" {
+				s.wide = true
+			}
+			// The comma of "Woda;5,20" is a decimal sign.
+			foreign = foreign || !quoted && strings.ContainsAny(strings.ReplaceAll(field, "; ", ""), ";\t") && separator == ","
+		}
+		text = strings.TrimPrefix(text, "\n")
+		if s.add(r); n > 1 && !foreign {
+			lengths[n]++
+			alike = max(alike, lengths[n])
+		}
+	}
+	return s, alike
+}
+
+// cutField leaves the separator or the line's end in rest. Quotes count only if they enclose the whole
+// field: people write `"Zemsta" Fredry`, which encoding/csv reads on to the end of the file.
+func cutField(text, separator string) (field, rest string) {
+	// ="007" keeps Excel from dropping zeros.
+	if inner, quoted := strings.CutPrefix(strings.TrimPrefix(strings.TrimLeft(text, " "), "="), `"`); quoted {
+		_, rest, closed := strings.Cut(inner, `"`)
+		for closed && strings.HasPrefix(rest, `"`) {
+			_, rest, closed = strings.Cut(rest[1:], `"`)
+		}
+		if after := strings.TrimLeft(rest, " "); closed && (after == "" || after[0] == '\n' || after[0] == separator[0]) {
+			return strings.ReplaceAll(inner[:len(inner)-len(rest)-1], `""`, `"`), after
+		}
+	}
+	if end := strings.IndexAny(text, separator+"\n"); end >= 0 {
+		return text[:end], text[end:]
+	}
+	return text, ""
+}
+
+// isMarkup recognises JSON, XML and the pages that servers send in place of a file.
+func isMarkup(text string) bool {
+	start := strings.Join(strings.Fields(text[:min(len(text), 200)]), "")
+	return slices.ContainsFunc([]string{"<", "{", "[{", "[[", `["`}, func(mark string) bool { return strings.HasPrefix(start, mark) })
+}
+
+// isProse recognises sentences: a blank follows most of their commas, and their lines end in a stop or
+// fall into unequal pieces.
+func isProse(text, separator string, rows []row) bool {
+	blanks := strings.Count(text, separator+" ")
+	if separator != "," && separator != ";" || 2*blanks <= strings.Count(text, separator)-strings.Count(text, separator+"\n") || strings.Contains(text, separator+`"`) {
+		return false
+	}
+	stops, unequal, usual := 0, 0, usualCells(rows)
+	for _, r := range rows {
+		if last := r.cells[len(r.cells)-1]; strings.TrimRight(last.text, ".!?") != last.text && !last.isNumber() {
+			stops++
+		}
+		if len(r.cells) != usual {
+			unequal++
+		}
+	}
+	return 2*stops >= len(rows) || 3*unequal > len(rows)
+}

@@ -1,0 +1,57 @@
+package table
+
+import (
+	"os"
+	"testing"
+
+	"okienko/office/signage"
+)
+
+func TestFormatsArePolish(t *testing.T) {
+	const day = 46392.75 // 5 January 2027, 18:00
+	for _, c := range []struct {
+		value      float64
+		code, want string
+	}{
+		{1000, `#,##0.00\ "zł"`, "1 000,00 zł"}, {-1.005, `#,##0.00\ [$zł-415];[Red]\-#,##0.00\ [$zł-415]`, "-1,01 zł"}, {-3, "0;[Red]0", "-3"},
+		{0, `_-* #,##0_-;\-* #,##0_-;_-* "-"??_-`, "-"}, {12500000, `0.0,," mln"`, "12,5 mln"}, {1204, `0" os."`, "1204 os."},
+		{2.0 / 3, "General", "0,667"}, {0.1 + 0.2, "General", "0,3"}, {4.3125, "General", "4,3125"}, {10, "000", "010"},
+		{day, `[$-F800]dddd\,\ mmmm\ dd\,\ yyyy`, "wtorek, 5 stycznia 2027"}, {day, builtIn[17], "sty 27"}, {day, "mmmm yyyy", "styczeń 2027"},
+		{day, "m/d/yy h:mm AM/PM", "05.01.2027 18:00"}, {day, `d.mm.yyyy" r."`, "5.01.2027 r."},
+	} {
+		if got := cellOf(formatted(c.value, c.code, "", false)).text; got != c.want {
+			t.Errorf("%v as %s is %q, want %q", c.value, c.code, got, c.want)
+		}
+	}
+}
+
+func TestAWorkbookSavedByLibreOffice(t *testing.T) {
+	file, err := os.ReadFile("testdata/libreoffice.xlsx")
+	if err != nil {
+		t.Fatal(err)
+	}
+	book, err := Open(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for sheet, want := range map[string]string{
+		"Budżet":  "progress[Wydatki Plan zł|Wydatki Wykonanie zł] Oświata 148000500 112400000; >– Szkoły 90000000 70000000; Drogi 52300000 31900000; =Ogółem 200300500 144300000 !hidden_rows",
+		"Fundusz": "[Kwota zł] Łazy 61000; (2) Łazy _; Wola 1400",
+		"Ludność": "[Osoby] 2025 35480; 2026 36900",
+	} {
+		if got, err := book.Table(nil, signage.Reading{Sheet: sheet}); charted(got) != want {
+			t.Errorf("%s: %v\n got %s\nwant %s", sheet, err, charted(got), want)
+		}
+	}
+	for sheet, want := range map[string]string{
+		"":         "Kto|Pon|Wt|Śr / Wójt|8:00-15:30|8:00-15:30|8:00-15:30 / Radca|12-14|nie|nie!hidden_rows!struck", // the open one
+		"Zebrania": "Wieś|Dzień|Godz.|Wybory / Łazy|5 stycznia 2027|18:30|PRAWDA",
+	} {
+		if got, err := book.Table(nil, signage.Reading{Sheet: sheet}); shown(got.Grid)+noted(got) != want {
+			t.Errorf("%s: %v\n got %s\nwant %s", sheet, err, shown(got.Grid)+noted(got), want)
+		}
+	}
+	if _, err := book.Table(nil, signage.Reading{Sheet: "2031"}); err == nil {
+		t.Error("another sheet stood in for one that is gone")
+	}
+}
