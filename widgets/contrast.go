@@ -3,7 +3,8 @@ package widgets
 import (
 	"fmt"
 	"image/color"
-	"math"
+
+	"okienko/internal/brand"
 )
 
 // Pair is a foreground and background colour that are used together.
@@ -55,21 +56,8 @@ func Faults(p Palette, text, shape float64) []string {
 }
 
 // ContrastRatio returns the WCAG contrast ratio of two colours, from 1 to 21.
-func ContrastRatio(a, b color.NRGBA) float64 {
-	la, lb := Luminance(a), Luminance(b)
-	return (max(la, lb) + 0.05) / (min(la, lb) + 0.05)
-}
+func ContrastRatio(a, b color.NRGBA) float64 { return brand.Contrast(color.RGBA(a), color.RGBA(b)) }
 
 // Luminance returns the WCAG relative luminance of an opaque colour, from 0 for black to 1 for
 // white.
-func Luminance(c color.NRGBA) float64 {
-	return 0.2126*linear(c.R) + 0.7152*linear(c.G) + 0.0722*linear(c.B)
-}
-
-func linear(channel uint8) float64 {
-	v := float64(channel) / 255
-	if v <= 0.04045 {
-		return v / 12.92
-	}
-	return math.Pow((v+0.055)/1.055, 2.4)
-}
+func Luminance(c color.NRGBA) float64 { return brand.Luminance(color.RGBA(c)) }

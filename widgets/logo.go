@@ -1,16 +1,22 @@
 package widgets
 
 import (
+	"image"
+	"image/color"
+	"math"
 	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
+
+	"okienko/internal/brand"
 )
 
 // LogoView is the text beside the logo in a header.
 type LogoView struct {
 	Name   string // large text: "okienko" or the office's name
 	Office string // the line below; may be empty
+	Crest  string // a small PNG in base64, as the plan holds it; it replaces the logo
 }
 
 // Logo is the okienko logo with its text. The logo is a counter window with two panes, one of them
@@ -21,12 +27,13 @@ type Logo struct {
 	frame, sill  *canvas.Rectangle
 	closed, open *canvas.Rectangle
 	name, office *Paragraph
+	crest        *canvas.Image
 }
 
 // NewLogo makes a mark.
 func NewLogo(view LogoView) *Logo {
 	m := &Logo{
-		view: view, frame: box(0), sill: box(0), closed: box(0), open: box(0),
+		view: view, frame: box(0), sill: box(0), closed: box(0), open: box(0), crest: &canvas.Image{},
 		name: NewParagraph(view.Name, TextStyle{}), office: NewParagraph(view.Office, TextStyle{}),
 	}
 	m.ExtendBaseWidget(m)
@@ -54,19 +61,44 @@ func (m *Logo) CreateRenderer() fyne.WidgetRenderer {
 }
 
 func (m *Logo) parts() []fyne.CanvasObject {
+	if m.crest.Image != nil {
+		return []fyne.CanvasObject{m.crest, m.name, m.office}
+	}
 	return []fyne.CanvasObject{m.frame, m.closed, m.open, m.sill, m.name, m.office}
 }
 
 func (m *Logo) paint(p Palette) {
 	m.frame.FillColor, m.sill.FillColor = p[Ink], p[Ink]
 	m.closed.FillColor, m.open.FillColor = p[Ground], p[Call]
+	m.crest.Image = nil
+	if crest := brand.Of("", m.view.Crest).CrestOn(color.RGBA(p[Ground])); crest != nil {
+		m.crest.Image = crest
+	}
+}
+
+// crestSize returns the size of the crest within a width and a height, if there is one.
+func (m *Logo) crestSize(width, height float32) (size fyne.Size, has bool) {
+	crest, has := m.crest.Image.(*image.RGBA)
+	if has {
+		w, h := brand.Fit(crest, float64(min(width, 3.5*height)), float64(height))
+		size = fyne.NewSize(float32(w), float32(h))
+	}
+	return size, has
 }
 
 func (m *Logo) least() fyne.Size { return fyne.NewSize(160, 40) }
 
 // arrange draws the logo on a 24-unit grid that fills the height, with the text beside it.
 func (m *Logo) arrange(size fyne.Size) {
-	u := size.Height / 24
+	u, room := size.Height/24, size.Width
+	if m.view.Name != "" {
+		room /= 3
+	}
+	if crest, has := m.crestSize(room, size.Height); has {
+		place(m.crest, 0, (size.Height-crest.Height)/2, crest.Width, crest.Height)
+		m.arrangeWords(crest.Width+7*u, size.Width-crest.Width-7*u, size.Height)
+		return
+	}
 	m.frame.TopLeftCornerRadius, m.frame.TopRightCornerRadius = 5*u, 5*u
 	m.closed.TopLeftCornerRadius, m.open.TopRightCornerRadius = 3*u, 3*u
 	m.sill.CornerRadius = u
@@ -84,6 +116,9 @@ func (m *Logo) Wants(height float32) float32 {
 		name = 0.46
 	}
 	words := max(measure(m.view.Name, height*name, true), measure(m.view.Office, height*office, false))
+	if crest, has := m.crestSize(math.MaxFloat32, height); has {
+		return crest.Width + 7*height/24 + words + 1
+	}
 	return 31*height/24 + words + 1
 }
 

@@ -17,6 +17,7 @@ import (
 )
 
 func (m *manager) saveChosen(s saving.Save) {
+	s.Document = m.branded(s.Document)
 	path, err := writeDocument(s, 0o644)
 	result := saving.Saved{ID: s.ID, Path: path}
 	if err != nil {
@@ -34,7 +35,7 @@ func (m *manager) openDocument(o saving.Open) {
 
 // printDocument opens a temporary PDF, which the computer's other accounts cannot read.
 func (m *manager) printDocument(p saving.Print) {
-	path, err := writeDocument(saving.Save{Path: filepath.Join(os.TempDir(), p.Name), Format: saving.PDF, Document: p.Document, Lang: p.Lang}, 0o600)
+	path, err := writeDocument(saving.Save{Path: filepath.Join(os.TempDir(), p.Name), Format: saving.PDF, Document: m.branded(p.Document), Lang: p.Lang}, 0o600)
 	if err == nil {
 		err = appshell.OpenFile(m.app, path)
 	}

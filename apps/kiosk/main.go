@@ -35,7 +35,6 @@ import (
 	"okienko/internal/window/launch"
 	"okienko/office/machines"
 	"okienko/office/queue"
-	"okienko/widgets"
 )
 
 //go:embed Icon.png
@@ -86,7 +85,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	k.openCounter(s)
 	send := func(c feed.Send, answered func(feed.Answered)) { k.link.Send(c, answered) }
 	k.setup = devicesetup.New(devicesetup.Window{Send: send, App: a, Window: w, Monitors: screen, Asking: k.reportSetUp, KeepPIN: k.pinOfSetUp(), Own: func() {
-		a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
+		a.Settings().SetTheme(v.Theme())
 		repaint.SetContent(w, v.Object())
 		k.setup.Keys(k.key)
 	}}, s, machines.Kiosk, k.applySetup)

@@ -78,8 +78,14 @@ func (t tone) amber() bool { return amberFrom < t.hue && t.hue < amberTo }
 // Shade returns a design's colour in the town's hue. A dark one becomes no lighter and a light one no
 // darker, so no contrast between them is lost. Greys stay grey, and no shade is LikeACall.
 func (c Colour) Shade(design color.RGBA) color.RGBA {
+	if LikeACall(color.RGBA(c)) && Luminance(design) < middle {
+		return c.Muted(design) // a whole screen of dark yellow is mud
+	}
 	return c.shade(design, 1.15*toneOf(design).chroma)
 }
+
+// Muted is like Shade, but nearly grey: for running text, which in red would read as an error.
+func (c Colour) Muted(design color.RGBA) color.RGBA { return c.shade(design, toneOf(design).chroma/4) }
 
 // Strong is like Shade, but as saturated as the town's colour: for buttons and headings. A colour that is
 // dark enough for the place stays exactly itself.
@@ -93,7 +99,10 @@ func (c Colour) Strong(design color.RGBA) color.RGBA {
 
 // Trim returns the colour for a stripe on white that bears no text: the town's own, darkened if it is
 // too pale to be seen or like a call.
-func (c Colour) Trim() color.RGBA {
+func (c Colour) Trim(design color.RGBA) color.RGBA {
+	if !c.IsSet() {
+		return design
+	}
 	if own := color.RGBA(c); !LikeACall(own) && Luminance(own) <= 0.3 {
 		return own
 	}

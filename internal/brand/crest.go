@@ -22,6 +22,7 @@ const (
 type crest struct {
 	plain           *image.RGBA
 	onDark, onLight func() *image.RGBA
+	leading         func() Colour
 }
 
 // decoded returns nil for a text that is no crest.
@@ -41,6 +42,7 @@ var decoded = Memo(16, func(text string) *crest {
 	draw.Draw(plain, plain.Rect, picture, image.Point{}, draw.Src)
 	return &crest{
 		plain:   plain,
+		leading: sync.OnceValue(func() Colour { return leading(plain) }),
 		onDark:  sync.OnceValue(func() *image.RGBA { return backed(plain, lostOnDark, White) }),
 		onLight: sync.OnceValue(func() *image.RGBA { return backed(plain, lostOnLight, RGB(0x2B2F36)) }),
 	}
@@ -71,8 +73,12 @@ func Fit(picture *image.RGBA, width, height float64) (w, h float64) {
 
 // Scaled returns a crest as large as fits a width and a height. The picture is shared too.
 func Scaled(picture *image.RGBA, width, height int) *image.RGBA {
+	return scaled(scaling{picture, fitted(picture, width, height)})
+}
+
+func fitted(picture *image.RGBA, width, height int) image.Rectangle {
 	w, h := Fit(picture, float64(width), float64(height))
-	return scaled(scaling{picture, image.Rect(0, 0, max(1, int(math.Round(w))), max(1, int(math.Round(h))))})
+	return image.Rect(0, 0, max(1, int(math.Round(w))), max(1, int(math.Round(h))))
 }
 
 type scaling struct {
@@ -80,11 +86,13 @@ type scaling struct {
 	to      image.Rectangle
 }
 
-var scaled = Memo(32, func(s scaling) *image.RGBA {
-	out := image.NewRGBA(s.to)
-	draw.CatmullRom.Scale(out, s.to, s.picture, s.picture.Rect, draw.Src, nil)
+var scaled = Memo(32, func(s scaling) *image.RGBA { return resized(s.picture, s.to) })
+
+func resized(picture *image.RGBA, to image.Rectangle) *image.RGBA {
+	out := image.NewRGBA(to)
+	draw.CatmullRom.Scale(out, to, picture, picture.Rect, draw.Src, nil)
 	return out
-})
+}
 
 // Paint draws a crest over the middle of an area.
 func Paint(to draw.Image, area image.Rectangle, picture *image.RGBA) {

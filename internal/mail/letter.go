@@ -60,16 +60,16 @@ func (l Letter) Write(to booking.Contact) Message {
 	case booking.ReminderMail:
 		m.Attachments = w.codePicture()
 	}
-	return m
+	return w.headed(m)
 }
 
 // Test returns the message with which a manager tries a server.
 func Test(p *plan.Plan, to, lang string, now time.Time) Message {
 	w := writer{Letter: Letter{Plan: *p}, lang: language(lang)}
-	return Message{
+	return w.headed(Message{
 		Office: w.office(), To: to, Lang: w.lang, Written: now,
 		Subject: w.say("mail.test_subject"), Text: paragraphs(w.say("mail.test_text"), w.office()) + "\n",
-	}
+	})
 }
 
 func (w writer) calendarFile() []Attachment {

@@ -16,6 +16,8 @@ type Message struct {
 	Lang        string
 	Subject     string
 	Text        string
+	HTML        string // the same text under a letterhead; may be empty
+	Crest       []byte // the PNG that HTML shows
 	Written     time.Time
 	Attachments []Attachment
 }
@@ -36,6 +38,12 @@ func (m Message) encode(from string) ([]byte, error) {
 	msg.SetGenHeader(gomail.HeaderContentLang, m.Lang)
 	msg.SetGenHeader("Auto-Submitted", "auto-generated") // no holiday replies
 	msg.SetBodyString(gomail.TypeTextPlain, m.Text)
+	if m.HTML != "" {
+		msg.AddAlternativeString(gomail.TypeTextHTML, m.HTML)
+	}
+	if m.Crest != nil {
+		msg.EmbedReadSeeker(crestName, bytes.NewReader(m.Crest), gomail.WithFileContentType("image/png"))
+	}
 	for _, a := range m.Attachments {
 		msg.AttachReadSeeker(a.Name, bytes.NewReader(a.Content), gomail.WithFileContentType(gomail.ContentType(a.ContentType)))
 	}

@@ -6,6 +6,7 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
+	"okienko/internal/brand"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -112,3 +113,6 @@ func (m Model) onlyRead() []page.Block {
 	}
 	return []page.Block{{Kind: page.Note, ID: "only_read", Weight: page.Warning, Glyph: "key", Text: phrase.T("signin.only_read")}}
 }
+
+// Brand returns the office's crest and colour.
+func (m Model) Brand() brand.Look { return m.setup.Brand() }

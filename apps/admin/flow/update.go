@@ -108,6 +108,9 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 	}
 	switch msg := msg.(type) {
 	case content.Dropped:
+		if crest := m.setup.Dropped(m.tab, msg.Paths); crest != nil {
+			return m.updateShown(crest)
+		}
 		return m.dropped(msg)
 	case page.ChooseFile:
 		return m, []Intent{msg}

@@ -7,8 +7,10 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/setup"
 	"okienko/examples/lesznowola"
+	"okienko/internal/brand/brandtest"
 	"okienko/internal/machine/config"
 	"okienko/internal/sheets/lists"
 	"okienko/internal/status/feed"
@@ -65,6 +67,17 @@ func setting(p plan.Plan, msgs ...flow.Msg) flow.Model {
 
 func open(part string, more ...flow.Msg) flow.Model {
 	return setting(example(), append([]flow.Msg{press("part " + part)}, more...)...)
+}
+
+// crested returns a window in which the office (0) or its unit (1) has just got a crest.
+func crested(whose int, crest string, more ...flow.Msg) flow.Model {
+	p := example()
+	p.Units = []plan.Unit{{ID: "gok", Name: plan.Names{PL: "Gminny Ośrodek Kultury"}}}
+	asked := setup.ReadCrest{Unit: []plan.UnitID{"", "gok"}[whose], Path: "herb.svg"}
+	return setting(p, append([]flow.Msg{
+		press("part brand"), pickIn("brand", string(asked.Unit)), content.Dropped{Paths: []string{asked.Path}},
+		setup.CrestRead{ReadCrest: asked, Crest: plan.Crest(crest)},
+	}, more...)...)
 }
 
 func pickIn(list, row string) flow.Msg { return page.Picked{ID: list, Row: row} }
@@ -152,6 +165,11 @@ func setupScenes() map[string]flow.Model {
 		"setup-grey":          as([]plan.Right{plan.EditHours}, press("tab_office"), write("services[0].minutes", "7"), press("changes")),
 		"setup-wrong":         open("desks", pickIn("desks", "desks[1]"), write("desks[1].number", "1"), pickIn("desks", "desks[2]"), write("desks[2].number", ""), press("changes")),
 		"setup-name":          open("office"),
+		"setup-brand":         open("brand"),
+		"setup-brand-tall":    crested(0, brandtest.Tall()),
+		"setup-brand-white":   crested(0, brandtest.White(), write("brands[0].colour", "#FFD500")),
+		"setup-brand-unit":    crested(1, brandtest.Wide(), write("brands[1].colour", "#00"), page.Left{ID: "brands[1].colour"}),
+		"setup-brand-changed": crested(0, brandtest.Wide(), press("changes")),
 		"setup-week":          open("week", write("office.hours.sat", "9-"), page.Left{ID: "office.hours.sat"}),
 		"setup-unread":        open("week", write("office.hours.sat", "rano"), press("changes")),
 		"setup-holidays":      open("calendar"),

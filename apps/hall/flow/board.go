@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"okienko/internal/brand"
 	"okienko/internal/text/answer"
 	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
@@ -33,6 +34,7 @@ type Board struct {
 
 	Office string
 	Hall   string
+	Brand  brand.Look
 
 	Message      string   // of staff to this hall; empty when there is none, or when the board is stale
 	Translations []string // all that take turns as Message, so that its band can keep one height
@@ -109,7 +111,7 @@ func (m Model) Board() Board {
 	calls := m.shown()
 	b := Board{
 		Scene: m.scene(calls), Layout: m.config.Layout, Lang: m.config.Lang, Contrast: m.config.Contrast, Zoned: m.config.Zoned,
-		Office: m.office.In(m.config.Lang), Hall: m.hall.In(m.config.Lang),
+		Office: m.office.In(m.config.Lang), Hall: m.hall.In(m.config.Lang), Brand: m.brand,
 		Faults: m.faults(), Series: m.series(), Legible: m.config.legible(),
 	}
 	if m.now > 0 {

@@ -15,6 +15,7 @@ import (
 	"slices"
 	"time"
 
+	"okienko/internal/brand"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/hours"
 	"okienko/internal/ui/forecastcache"
@@ -55,6 +56,7 @@ type Model struct {
 	mute    bool         // no voice was found
 
 	office, hall   plan.Names
+	brand          brand.Look
 	sound          plan.Hall // for its volume and announcements
 	pronunciations []plan.Pronunciation
 	message        queue.Message // of staff; its text is empty when there is none

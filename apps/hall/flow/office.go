@@ -3,6 +3,7 @@ package flow
 import (
 	"slices"
 
+	"okienko/internal/brand"
 	"okienko/internal/text/hours"
 	"okienko/office/plan"
 	"okienko/office/public"
@@ -25,7 +26,7 @@ func (m Model) read(s *queue.State) Model {
 	seen := m.seen
 	m = m.takeCalls(s)
 	m.known, m.day = true, s.Day
-	m.office = s.Plan.Name
+	m.office, m.brand = s.Plan.Name, brand.Of(s.Plan.BrandOf(""))
 	hall, _ := s.Plan.Hall(m.config.Hall)
 	m.hall, m.sound, m.pronunciations = hall.Name, hall, s.Plan.Pronunciations
 	m.message, _ = s.Message(m.config.Hall, m.now)

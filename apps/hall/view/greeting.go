@@ -30,6 +30,7 @@ func (g *greeting) set(b flow.Board) {
 	if b.Scene == flow.Calling {
 		return
 	}
+	g.sign.Set(widgets.LogoView{Crest: b.Brand.Crest})
 	g.titleText, g.linesText = say(b, b.Greet.Title), ""
 	add := func(line string) {
 		if g.linesText != "" {
@@ -63,7 +64,7 @@ func (g *greeting) arrange(p places) {
 	sign = max(0, min(sign, r.h-titleHigh-linesHigh-54*u)) // the words come first
 	show(g.sign, sign > 60*u)
 	y := r.y + max(0, (r.h-sign-titleHigh-linesHigh-70*u)/2)
-	put(g.sign, rect{r.x, y, sign, sign})
+	put(g.sign, rect{r.x, y, r.w, sign})
 	put(g.title, rect{r.x, y + sign + 34*u, r.w, titleHigh})
 	put(g.lines, rect{r.x, y + sign + titleHigh + 54*u, r.w, linesHigh})
 }

@@ -41,8 +41,9 @@ func paper(contrast bool) widgets.Palette {
 
 // View draws a board.
 type View struct {
-	board flow.Board
-	drawn bool
+	board    flow.Board
+	drawn    bool
+	contrast bool
 
 	root   *fyne.Container
 	ground *canvas.Rectangle // background of the dark panel
@@ -65,31 +66,40 @@ type View struct {
 
 // New makes a view for a usual or a high-contrast display.
 func New(contrast bool) *View {
-	v := &View{
-		ground: canvas.NewRectangle(dark(contrast)[widgets.Ground]),
-		sheet:  canvas.NewRectangle(paper(contrast)[widgets.Ground]),
-		edge:   canvas.NewRectangle(dark(contrast)[widgets.Line]),
-		band:   newBand(dark(contrast)), message: newMessage(dark(contrast)), stage: newStage(), calls: newCalls(dark(contrast)), greeting: newGreeting(),
-		mark:  widgets.NewLogo(widgets.LogoView{}),
-		clock: newClock(), queues: newQueues(paper(contrast)), comers: newComers(paper(contrast)), week: newWeek(paper(contrast)),
-		dropped: newDropped(), status: newStatus(),
-	}
-	if !contrast {
-		v.edge.Hide()
-	}
-	upon := container.New(&fixedLayout{}, v.clock.box, v.queues.box, v.comers.box, v.week.box, v.dropped.box, v.status.box)
-	v.root = container.New(&fixedLayout{v.arrange}, v.ground, v.sheet, v.edge,
-		v.stage.box, v.calls.box, v.greeting.box, v.mark, onPaper(upon, contrast), v.band.box, v.message.box)
+	v := &View{contrast: contrast}
+	v.root = container.New(&fixedLayout{v.arrange})
+	v.build("")
 	return v
 }
 
-// onPaper applies the light panel's colours to o. In high contrast both panels use the
-// application's.
-func onPaper(o fyne.CanvasObject, contrast bool) fyne.CanvasObject {
-	if contrast {
-		return o
+// build makes all objects in the town's colour, which seldom changes.
+func (v *View) build(colour string) {
+	own := dark(v.contrast)
+	dark, paper := own.Branded(colour), paper(v.contrast).Branded(colour)
+	*v = View{
+		contrast: v.contrast, root: v.root,
+		ground: canvas.NewRectangle(dark[widgets.Ground]),
+		sheet:  canvas.NewRectangle(paper[widgets.Ground]),
+		edge:   canvas.NewRectangle(dark[widgets.Line]),
+		band:   newBand(dark), message: newMessage(dark), stage: newStage(), calls: newCalls(dark), greeting: newGreeting(),
+		mark:  widgets.NewLogo(widgets.LogoView{}),
+		clock: newClock(), queues: newQueues(paper), comers: newComers(paper), week: newWeek(paper),
+		dropped: newDropped(), status: newStatus(),
 	}
-	return widgets.NewThemedArea(widgets.Day, o)
+	if !v.contrast {
+		v.edge.Hide()
+	}
+	in := func(p widgets.Palette, objects ...fyne.CanvasObject) fyne.CanvasObject {
+		all := container.New(&fixedLayout{}, objects...)
+		if p == own { // the application's
+			return all
+		}
+		return widgets.NewThemedArea(p, all)
+	}
+	v.root.Objects = []fyne.CanvasObject{
+		v.ground, v.sheet, v.edge, in(dark, v.stage.box, v.calls.box, v.greeting.box, v.mark),
+		in(paper, v.clock.box, v.queues.box, v.comers.box, v.week.box, v.dropped.box, v.status.box), in(dark, v.band.box, v.message.box),
+	}
 }
 
 // Content returns the window's root object.
@@ -111,10 +121,14 @@ func (v *View) Show(b flow.Board) {
 	if v.drawn && reflect.DeepEqual(b, v.board) {
 		return
 	}
+	if b.Brand.Colour != v.board.Brand.Colour {
+		v.build(b.Brand.Colour)
+		defer canvas.Refresh(v.root) // the toolkit does not know the new objects yet
+	}
 	v.board, v.drawn = b, true
 	v.band.set(b)
 	v.greeting.set(b)
-	v.mark.Set(widgets.LogoView{Name: b.Office, Office: b.Hall})
+	v.mark.Set(widgets.LogoView{Name: b.Office, Office: b.Hall, Crest: b.Brand.Crest})
 	v.week.set(b)
 	v.arrange(v.root.Size())
 	canvas.Refresh(v.ground) // showing an unchanged part again triggers no redraw

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"okienko/internal/brand"
 	"okienko/internal/text/hours"
 	"okienko/internal/ui/forecastcache"
 	"okienko/office/calendar"
@@ -18,6 +19,7 @@ import (
 type facts struct {
 	known  bool
 	office plan.Names
+	brand  brand.Look
 	status string
 	hours  calendar.Calendar
 	day    queue.Day
@@ -62,6 +64,7 @@ func gather(s *queue.State, at queue.Moment, zone *time.Location, offer offers, 
 	return facts{
 		known:  p.Revision > 0,
 		office: p.Name,
+		brand:  brand.Of(p.BrandOf("")),
 		status: p.StatusPage(),
 		hours:  p.HoursOf(kiosk.Site), // a plan is replaced and never changed
 		day:    s.Day,

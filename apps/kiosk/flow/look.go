@@ -1,5 +1,7 @@
 package flow
 
+import "okienko/internal/brand"
+
 // Look holds the resident's display modes and the text sizes derived from the panel and reading
 // distance.
 type Look struct {
@@ -8,6 +10,7 @@ type Look struct {
 	Low      bool
 	Text     float32 // body text size, in pixels
 	Least    float32 // minimum size of essential text
+	Brand    brand.Look
 }
 
 const (
@@ -22,7 +25,7 @@ const (
 func (m Model) Look() Look {
 	c := m.cfg
 	l := Look{
-		Contrast: m.visit.contrast, Large: m.visit.large, Low: m.visit.low,
+		Contrast: m.visit.contrast, Large: m.visit.large, Low: m.visit.low, Brand: m.facts.brand,
 		Text: usualText * c.PxPerMM(), Least: leastText * c.PxPerMM(),
 	}
 	if l.Large {

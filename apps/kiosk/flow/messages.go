@@ -86,4 +86,5 @@ type Printout struct {
 	Code     string
 	Issued   time.Time // in the office's zone
 	Large    bool      // large print
+	Crest    string
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/internal/brand"
 	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -17,7 +18,7 @@ import (
 // printout returns the content to print for a ticket.
 func (m Model) printout(t ticket, lang string) Printout {
 	f := Printout{
-		Lang: lang, Office: m.facts.office.In(lang), Number: t.number, Service: t.entry.name.In(lang),
+		Lang: lang, Office: m.facts.office.In(lang), Crest: m.facts.brand.Crest, Number: t.number, Service: t.entry.name.In(lang),
 		Call: phrase.T("kiosk.until_called"), Where: answer.Places(t.entry.where, lang), Note: m.lostHour(t),
 		ScanHint: phrase.T("kiosk.paper_scan"), Address: m.facts.status + string(t.address),
 		CodeHint: m.typedAddress(), Code: queue.ShortCode(t.id), Issued: t.issued.Time().In(m.cfg.Zone),
@@ -58,7 +59,7 @@ func (m Model) typedAddress() phrase.Text {
 func Sample(p *plan.Plan, service plan.Service, lang string, at queue.Moment, zone *time.Location) Printout {
 	series, _ := p.SeriesOf(service.Series)
 	first := queue.Ticket{Series: service.Series, No: max(1, series.First)}
-	m := Model{cfg: Config{Zone: zone}, facts: facts{office: p.Name, status: p.StatusPage()}}
+	m := Model{cfg: Config{Zone: zone}, facts: facts{office: p.Name, brand: brand.Of(p.BrandOf("")), status: p.StatusPage()}}
 	t := ticket{
 		id: "00112233445566778899aabbccddeeff", number: first.Number(), entry: entryOf(p, service),
 		answer: public.Answer{People: 3}, issued: at,
@@ -79,7 +80,7 @@ func (f Printout) Words() pages.Ticket {
 		return i18n.Say(f.Lang, t)
 	}
 	words := pages.Ticket{
-		Office: f.Office, Number: f.Number, Priority: say(f.Priority), Service: f.Service, Call: say(f.Call),
+		Office: f.Office, Crest: f.Crest, Number: f.Number, Priority: say(f.Priority), Service: f.Service, Call: say(f.Call),
 		Ahead: say(f.Ahead), Note: say(f.Note),
 		ScanHint: say(f.ScanHint), Address: f.Address, CodeHint: say(f.CodeHint), Code: f.Code,
 		Issued: f.Issued.Format("2.01.2006") + ", " + phrase.Clock(f.Issued), Large: f.Large,

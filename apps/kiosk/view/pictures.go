@@ -54,7 +54,7 @@ func (p *markPiece) fits() bool                   { return true }
 
 func (p *markPiece) show(v *View, it screen.Item) {
 	put(p.m, it.Rect)
-	p.m.Set(widgets.LogoView{Name: v.say(it.Label)})
+	p.m.Set(widgets.LogoView{Name: v.say(it.Label), Crest: v.look.Brand.Crest})
 }
 
 // countdownPiece shows the time left in the idle warning.

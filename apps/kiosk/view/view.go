@@ -46,13 +46,16 @@ func New(touched func(id string), resized func(w, h float32)) *View {
 // Object returns the window's root object.
 func (v *View) Object() fyne.CanvasObject { return v.canvas }
 
+// Theme returns the theme that the view needs, after something else has had the window.
+func (v *View) Theme() *widgets.Theme { return widgets.NewTheme(v.palette()) }
+
 // Show draws a screen in a language and a look. It skips an unchanged screen, since the clock
 // ticks twice a second.
 func (v *View) Show(s screen.Screen, lang string, look flow.Look) {
 	if lang == v.lang && look == v.look && reflect.DeepEqual(s, v.shown) {
 		return
 	}
-	other := look.Contrast != v.look.Contrast
+	other := look.Contrast != v.look.Contrast || look.Brand.Colour != v.look.Brand.Colour
 	v.shown, v.lang, v.look = s, lang, look
 	v.tile, v.need = v.tileSize(s), v.needSize(s)
 	seen := make(map[string]bool, len(s.Items))
@@ -99,7 +102,7 @@ func (v *View) palette() widgets.Palette {
 	if v.look.Contrast {
 		return widgets.Contrast
 	}
-	return widgets.Day
+	return widgets.Day.Branded(v.look.Brand.Colour)
 }
 
 // touch makes the callback of an item.

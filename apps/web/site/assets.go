@@ -42,14 +42,19 @@ func loadAssets() assets {
 	return a
 }
 
+func (a assets) has(name string) bool { return a.files[name].plain != nil }
+
 func (s *Site) serveAsset(w http.ResponseWriter, r *http.Request) {
-	file, known := s.assets.files[r.PathValue("name")]
-	if !known {
+	from, name := s.assets, r.PathValue("name")
+	if n := s.latest.Load(); n != nil && n.brand.has(name) {
+		from = n.brand
+	}
+	if !from.has(name) {
 		s.visit(w, r).notFound()
 		return
 	}
-	if r.PathValue("version") == s.assets.version { // a page from before an upgrade asks for another
+	if r.PathValue("version") == from.version { // a page from before an upgrade asks for another
 		w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
 	}
-	file.send(w, r, http.StatusOK)
+	from.files[name].send(w, r, http.StatusOK)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/brand"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -17,6 +18,7 @@ type snapshot struct {
 	usual  []public.Hour
 	zone   *time.Location
 	root   string // path of the office's web address, with a slash at both ends
+	brand  assets
 
 	live    *public.Live
 	tickets map[public.Key]*public.Ticket // by each of their keys
@@ -108,6 +110,7 @@ func (s *Site) publish(n snapshot) {
 
 func (n *snapshot) setSetup(setup *public.Setup) {
 	n.office, n.usual, n.zone, n.root = &setup.Office, setup.Usual, time.UTC, "/"
+	n.brand = brandAssets(brand.Of(n.office.Colour, n.office.Crest))
 	if zone, err := time.LoadLocation(n.office.Zone); err == nil {
 		n.zone = zone
 	}

@@ -80,6 +80,7 @@ func (s *Site) parseTemplates() templates {
 //
 //	{{t "site.as_of" "Time" .Time}}   {{n "common.people" 5}}   {{say .Phrase}}   {{name .Service.Name}}
 //	{{link "b/TOKEN" "day" .Day}}     {{asset "live.js"}}       {{place .Room .Floor}}   {{typeset .Text}}
+//	{{with own "crest.png"}}
 func (s *Site) functions(lang string) template.FuncMap {
 	return template.FuncMap{
 		"t": func(key string, pairs ...string) string { return i18n.Say(lang, phrase.T(key, pairs...)) },
@@ -91,6 +92,7 @@ func (s *Site) functions(lang string) template.FuncMap {
 		"typeset": func(text string) string { return strings.Join(typeset.Words(text), " ") },
 		"place":   func(room string, floor plan.Names) string { return place(lang, room, floor) },
 		"link":    func(path string, query ...string) string { return s.link(lang, path, query...) },
+		"own":     s.brandAsset,
 		"asset":   func(name string) string { return s.root() + "assets/" + s.assets.version + "/" + name },
 	}
 }

@@ -30,6 +30,7 @@ type Content struct {
 	Code     string   // "BKDF-GHJT", typed instead of scanning
 	Issued   string   // "23.11.2026, 9:41"
 	Large    bool     // large print
+	Crest    string   // as the plan holds it
 }
 
 // Draw renders a ticket for a print head.
@@ -76,7 +77,7 @@ func paint(boxes []placed, width, height int) *canvas {
 // status codes and time of issue.
 func layOut(f Content, head Head) []placed {
 	s := sheet{head: head, set: openStyles(f.Large)}
-	s.text(0, s.set.heading, f.Office)
+	s.office(f)
 	s.add(head.space(12), cachedWindow(f.Number, head))
 	s.mark(head.space(20), f.Priority)
 	s.text(head.space(16), s.set.title, f.Service)

@@ -81,6 +81,7 @@ func unitKeys(u *plan.Unit) []field {
 		key("colour", &u.Colour, colour, idNode),
 		key("site", &u.Site, ref[plan.SiteID], idNode),
 		key("hours", &u.Hours, hours, hoursNode),
+		key("crest", &u.Crest, crest, crestNode),
 	}
 }
 

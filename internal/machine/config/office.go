@@ -66,6 +66,8 @@ func office(v value, p *plan.Plan) {
 		into("break_reasons", &p.BreakReasons, breakReasons),
 		into("roles", &p.Roles, roles),
 		into("people", &p.People, people),
+		into("colour", &p.Colour, colour),
+		into("crest", &p.Crest, crest),
 	)
 	if _, written := v.places["hours"]; !written && !v.unusable("hours") {
 		v.report(v.node, absent("hours", "{mon: 08:00-16:00}")...)

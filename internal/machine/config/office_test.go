@@ -86,7 +86,8 @@ func TestFullOffice(t *testing.T) {
 			Weights: []plan.Weight{{Service: "ask", Percent: 150}}},
 			{ID: "desk-3", Number: 13, Department: "help", Halls: []plan.HallID{"one"}, Services: []plan.ServiceID{"ask"}}},
 		Kiosks: []plan.Kiosk{{ID: "door", Site: "east", AlsoFor: []plan.SiteID{"west"}, Name: name("Drzwi")}},
-		Units: []plan.Unit{{ID: "library", Name: name("Biblioteka"), Colour: "green", Site: "west", Hours: calendar.Calendar{
+		Colour: "#00843d", Crest: tinyCrest,
+		Units: []plan.Unit{{ID: "library", Name: name("Biblioteka"), Colour: "green", Crest: tinyCrest, Site: "west", Hours: calendar.Calendar{
 			Week:     calendar.Week{time.Tuesday: {From: 12 * 60, To: 19 * 60}},
 			Closures: []calendar.Closure{{Date: december(29), Reason: "Spis"}},
 			Special:  []calendar.Special{{Date: december(28), Hours: calendar.Span{From: 10 * 60, To: 12 * 60}, Reason: "Kiermasz"}},
@@ -240,3 +241,6 @@ func TestABareWebAddressGetsThePathOfTickets(t *testing.T) {
 		t.Errorf("the address is %q: %v", p.StatusAddress, err)
 	}
 }
+
+const tinyCrest = "iVBORw0KGgoAAAANSUhEUgAAAAMAAAAEBAMAAAC5A5g0AAAAGFBMVEUZT5Beh7dHcaE5bqlGd65Ne61sl8eJrNF1fk" +
+	"+SAAAABnRSTlPn9oXq6/TbO4YLAAAAGElEQVR4nGJgZWAQF2BwM2BQVgAEAAD//wPvAObfFTO/AAAAAElFTkSuQmCC"

@@ -14,10 +14,6 @@ func units(v value) []plan.Unit {
 	})
 }
 
-func colour(v value) plan.Colour {
-	return plan.Colour(v.oneOf(names(plan.Colours(), func(c plan.Colour) string { return string(c) })...))
-}
-
 func unitsNode(all []plan.Unit) *yaml.Node {
 	b := mapping()
 	for _, u := range all {

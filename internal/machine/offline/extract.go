@@ -39,7 +39,10 @@ func extractOf(s *office.State, machine string, now queue.Moment) *extract {
 		Standing: slices.DeleteFunc(q.StandingBlocks(), func(b queue.Block) bool { return b.Machine != machine }),
 		Zone:     s.Bookings.Zone,
 	}
-	e.Plan.People = nil
+	e.Plan.People, e.Plan.Units = nil, slices.Clone(q.Plan.Units)
+	for i := range e.Plan.Units {
+		e.Plan.Units[i].Crest = "" // only screens show them
+	}
 	for _, service := range q.Plan.Services {
 		if r := q.Refuses(service.ID, now); r != nil && r.Code == queue.QuotaUsed {
 			e.UsedUp = append(e.UsedUp, service.ID)

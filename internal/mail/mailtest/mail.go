@@ -21,10 +21,12 @@ type Mail struct {
 	To      string // whom the server was told to deliver it to
 	Header  netmail.Header
 	Subject string
-	Text    string      // with \n between lines
-	Picture []byte      // the QR code, if any
-	Method  string      // of the calendar file, if any
-	Event   *ical.Event // its entry
+	Text    string // with \n between lines
+	HTML    string
+	Inline  map[string][]byte // pictures, by the addresses that HTML uses
+	Picture []byte            // the QR code, if any
+	Method  string            // of the calendar file, if any
+	Event   *ical.Event       // its entry
 }
 
 var link = regexp.MustCompile(`https?://\S+`)
@@ -37,7 +39,7 @@ func parse(to string, raw []byte) (Mail, error) {
 	if err != nil {
 		return Mail{}, err
 	}
-	m := Mail{To: to, Header: msg.Header}
+	m := Mail{To: to, Header: msg.Header, Inline: map[string][]byte{}}
 	if m.Subject, err = new(mime.WordDecoder).DecodeHeader(msg.Header.Get("Subject")); err != nil {
 		return m, err
 	}
@@ -59,6 +61,10 @@ func (m *Mail) readPart(header textproto.MIMEHeader, body io.Reader) error {
 		return err
 	case kind == "text/plain":
 		m.Text = strings.ReplaceAll(string(content), "\r\n", "\n")
+	case kind == "text/html":
+		m.HTML = string(content)
+	case strings.HasPrefix(header.Get("Content-Disposition"), "inline"):
+		m.Inline["cid:"+strings.Trim(header.Get("Content-Id"), "<>")] = content
 	case kind == "image/png":
 		m.Picture = content
 	case kind == ical.MIMEType:

@@ -83,16 +83,13 @@ func (p *pages) bar(series int, x, y, w, h float64) {
 	p.SetLineWidth(0.35)
 	p.SetDrawColor(ink[0], ink[1], ink[2])
 	if series == 0 {
-		p.SetFillColor(solid[0], solid[1], solid[2])
+		p.SetFillColor(p.solid[0], p.solid[1], p.solid[2])
 		p.Rect(x, y, w, h, "F")
 		return
 	}
 	p.SetFillColor(0xFF, 0xFF, 0xFF)
 	p.Rect(x, y, w, h, "FD")
 }
-
-// solid is the colour of the first series.
-var solid = [3]int{0x0B, 0x4A, 0x6F}
 
 // dataOf returns a chart's values, for their geometry.
 func dataOf(c screen.Chart) plot.Data {
@@ -150,7 +147,7 @@ func (p *pages) verticalChart(c screen.Chart, b box) {
 func (p *pages) trace(series int, x1, y1, x2, y2 float64) {
 	colour, width := ink, 0.25
 	if series == 0 {
-		colour, width = solid, 0.7
+		colour, width = p.solid, 0.7
 	}
 	p.SetDrawColor(colour[0], colour[1], colour[2])
 	p.SetLineWidth(width)

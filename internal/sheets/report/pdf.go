@@ -28,11 +28,10 @@ const (
 
 const typeface = "plex"
 
-// Print colours: dark on white, with a tint behind headers.
+// Print colours: dark on white. A livery has the others.
 var (
 	ink  = [3]int{0x10, 0x23, 0x3F}
 	soft = [3]int{0x3A, 0x48, 0x60}
-	wash = [3]int{0xE4, 0xED, 0xF3}
 	rule = [3]int{0xB9, 0xC2, 0xD0}
 )
 
@@ -57,6 +56,7 @@ func PDF(to io.Writer, d screen.Document, lang string, now time.Time, page func(
 
 type pages struct {
 	*fpdf.Fpdf
+	livery
 	lang  string
 	say   Say
 	total int
@@ -69,6 +69,7 @@ func (p *pages) count(d screen.Document, now time.Time, page func(n, of int) phr
 }
 
 func (p *pages) write(d screen.Document, now time.Time, page func(n, of int) phrase.Text) {
+	p.livery = liveryOf(d.Brand)
 	p.AddUTF8FontFromBytes(typeface, "", fonts.Regular)
 	p.AddUTF8FontFromBytes(typeface, "B", fonts.SemiBold)
 	p.SetCreationDate(now)
@@ -105,6 +106,8 @@ func (p *pages) set(style string, size float64, colour [3]int) {
 }
 
 func (p *pages) title(d screen.Document) {
+	wide, high := p.putCrest(18)
+	p.SetRightMargin(margin + wide)
 	p.set("B", titleSize, ink)
 	p.MultiCell(0, titleSize*0.45, p.say(d.Title), "", "L", false)
 	p.Ln(1)
@@ -112,6 +115,8 @@ func (p *pages) title(d screen.Document) {
 	for _, line := range d.Under {
 		p.MultiCell(0, lineHigh+0.4, p.say(line), "", "L", false)
 	}
+	p.SetRightMargin(margin)
+	p.SetY(max(p.GetY(), margin+high))
 	p.Ln(4)
 }
 
@@ -221,7 +226,7 @@ func (p *pages) row(cells []string, widths []float64, high float64, head bool) {
 	x, y := p.GetX(), p.GetY()
 	if head {
 		p.set("B", bodySize, ink)
-		p.SetFillColor(wash[0], wash[1], wash[2])
+		p.SetFillColor(p.wash[0], p.wash[1], p.wash[2])
 		p.Rect(x, y, sum(widths), high, "F")
 	}
 	p.SetDrawColor(rule[0], rule[1], rule[2])

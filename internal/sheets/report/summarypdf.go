@@ -86,9 +86,15 @@ func (p *pages) imprint(s *screen.Summary) {
 }
 
 func (p *pages) firstPage(s *screen.Summary) {
-	p.put(p.say(s.Office), face{"B", 12, solid, "L"}, p.take(8))
-	p.put(p.say(s.Title), face{"B", 23, ink, "L"}, p.take(11))
-	p.put(joined(p.say, s.Period, s.Subject), face{"", 13, soft, "L"}, p.take(9))
+	crest, _ := p.putCrest(25)
+	beside := func(high float64) box {
+		b := p.take(high)
+		b.w -= crest
+		return b
+	}
+	p.put(p.say(s.Office), face{"B", 12, p.solid, "L"}, beside(8))
+	p.put(p.say(s.Title), face{"B", 23, ink, "L"}, beside(11))
+	p.put(joined(p.say, s.Period, s.Subject), face{"", 13, soft, "L"}, beside(9))
 	p.take(3)
 	for _, w := range s.Warnings {
 		b := p.take(7)
@@ -127,7 +133,7 @@ func (p *pages) cards(all []screen.Card, b box) {
 	wide := (b.w+gap)/float64(len(all)) - gap
 	for i, c := range all {
 		x := b.x + float64(i)*(wide+gap)
-		p.fill(wash, box{x, b.y, wide, b.h})
+		p.fill(p.wash, box{x, b.y, wide, b.h})
 		p.put(p.say(c.Label), face{"", 9, soft, "L"}, box{x + gap, b.y + 2, wide - 2*gap, 5})
 		p.put(p.say(c.Value), face{"B", 20, ink, "L"}, box{x + gap, b.y + 7.5, wide - 2*gap, 10})
 		p.put(p.say(c.Change), face{"", smallSize, ink, "L"}, box{x + gap, b.y + 18, wide - 2*gap, 5})
@@ -157,7 +163,7 @@ func (p *pages) heat(t screen.Table) {
 		p.put(words[0], face{"", 9, ink, "L"}, box{b.x, b.y, label, b.h - seam})
 		for i, c := range row[1:] {
 			if c.Is == phrase.NumberCell {
-				p.fill(shade(c.Number, most), cell(b, i))
+				p.fill(p.shade(c.Number, most), cell(b, i))
 				p.put(words[i+1], face{"", smallSize, ink, "C"}, cell(b, i))
 			}
 		}
@@ -172,9 +178,9 @@ func greatest(t screen.Table) int {
 	return most
 }
 
-// shade returns the colour of a heat map's cell. Ink is legible on the deepest.
-func shade(n, most int) (colour [3]int) {
-	for i, deepest := range [3]int{0x55, 0x9C, 0xC8} {
+// shade returns the colour of a heat map's cell.
+func (l livery) shade(n, most int) (colour [3]int) {
+	for i, deepest := range l.deepest {
 		colour[i] = white[i] + (deepest-white[i])*n/most
 	}
 	return colour

@@ -62,7 +62,7 @@ func (b workbook) summary(sum *screen.Summary) error {
 	grid := false
 	name, err := b.add(sum.Name)
 	s := &stack{b, name, 1, err}
-	s.line(b.say(sum.Title), look{bold: true, larger: 7})
+	s.line(b.say(sum.Title), look{bold: true, larger: 7, low: b.crest != nil})
 	s.line(joined(b.say, sum.Office, sum.Period, sum.Subject), look{})
 	for _, w := range sum.Warnings {
 		s.line(b.say(w), look{bold: true})
@@ -107,7 +107,7 @@ func (s *stack) heat(t screen.Table) {
 	for y, row := range t.Rows {
 		for x, c := range row {
 			if c.Is == phrase.NumberCell {
-				s.dress(x+1, first+y, look{format: numberFormat(c), fill: shade(c.Number, most)})
+				s.dress(x+1, first+y, look{format: numberFormat(c), fill: s.shade(c.Number, most)})
 			}
 		}
 	}
@@ -125,7 +125,7 @@ func (s *stack) chart(t screen.Table, y, first int) {
 		Dimension: excelize.ChartDimension{Width: 860, Height: 18 * (chartRows - 1)},
 		XAxis:     excelize.ChartAxis{Font: font, NumFmt: excelize.ChartNumFmt{CustomNumFmt: strings.TrimSuffix(t.Rows[0][0].Format, ".mm.yyyy")}},
 		YAxis:     excelize.ChartAxis{Font: font, MajorGridLines: true, Minimum: new(float64)},
-		Series:    []excelize.ChartSeries{{Name: fmt.Sprintf("'%s'!$B$%d", s.name, first-1), Categories: column("A"), Values: column("B"), Fill: filled(solid)}},
+		Series:    []excelize.ChartSeries{{Name: fmt.Sprintf("'%s'!$B$%d", s.name, first-1), Categories: column("A"), Values: column("B"), Fill: filled(s.solid)}},
 	}))
 }
 

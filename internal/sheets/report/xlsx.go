@@ -26,7 +26,7 @@ func XLSX(to io.Writer, d screen.Document, say Say) (err error) {
 	if err != nil {
 		return fmt.Errorf("write a workbook: %w", err)
 	}
-	book := workbook{f, say, typeface, make(map[look]int), new(int)}
+	book := workbook{f, liveryOf(d.Brand), say, typeface, make(map[look]int), new(int)}
 	if err := book.sheets(d); err != nil {
 		return fmt.Errorf("write a workbook: %w", err)
 	}
@@ -41,6 +41,7 @@ func XLSX(to io.Writer, d screen.Document, say Say) (err error) {
 
 type workbook struct {
 	*excelize.File
+	livery
 	say      Say
 	typeface string
 	styles   map[look]int
@@ -57,7 +58,7 @@ func (b workbook) sheets(d screen.Document) (err error) {
 	if len(d.Terms.Rows) > 0 {
 		err = errors.Join(err, b.terms(d.Terms))
 	}
-	return errors.Join(err, b.notes(d))
+	return errors.Join(err, b.notes(d), b.putCrest(b.GetSheetName(0)))
 }
 
 // add adds a sheet and returns its name. A new file comes with its first.
@@ -166,8 +167,8 @@ func (b workbook) notes(d screen.Document) error {
 
 // head writes the header row, tall enough for its text.
 func (b workbook) head(name string, y int, t screen.Table) error {
-	words, errWords := b.style(look{bold: true, wraps: true, fill: wash})
-	numbers, errNumbers := b.style(look{bold: true, wraps: true, side: "right", fill: wash})
+	words, errWords := b.style(look{bold: true, wraps: true, fill: b.wash})
+	numbers, errNumbers := b.style(look{bold: true, wraps: true, side: "right", fill: b.wash})
 	if err := errors.Join(errWords, errNumbers); err != nil {
 		return err
 	}
@@ -245,6 +246,7 @@ func numberFormat(c phrase.Cell) string {
 type look struct {
 	format      string
 	bold, wraps bool
+	low         bool    // at the bottom of its row, below the crest
 	side        string  // horizontal alignment; numbers default to right
 	larger      float64 // points above the usual size
 	fill        [3]int  // none if zero
@@ -255,6 +257,9 @@ func (b workbook) style(l look) (int, error) {
 		return style, nil
 	}
 	s := &excelize.Style{Font: &excelize.Font{Family: b.typeface, Size: 11 + l.larger, Bold: l.bold}, Alignment: &excelize.Alignment{Vertical: "top", WrapText: l.wraps, Horizontal: l.side}}
+	if l.low {
+		s.Alignment.Vertical = "bottom"
+	}
 	if l.fill != [3]int{} {
 		s.Fill = filled(l.fill)
 	}

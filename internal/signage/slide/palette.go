@@ -79,11 +79,12 @@ type tint struct {
 }
 
 var tinted = brand.Memo(64, func(t tint) palette {
-	p, shade, accent := t.design, t.colour.Shade, t.colour.Shade
+	p, shade := t.design, t.colour.Shade
+	text, accent := shade, shade
 	if p.isLight() {
-		accent = t.colour.Strong
+		text, accent = t.colour.Muted, t.colour.Strong
 	}
-	return palette{shade(p.ground), shade(p.bar), shade(p.surface), shade(p.ink), shade(p.soft), accent(p.accent)}
+	return palette{shade(p.ground), shade(p.bar), shade(p.surface), text(p.ink), text(p.soft), accent(p.accent)}
 })
 
 func (p palette) isLight() bool { return p.ink != white }
@@ -95,14 +96,16 @@ const seriesColours = 5
 
 // seriesOf returns the accent and four other colours. If one is too like the accent, a spare takes its place.
 var seriesOf = brand.Memo(64, func(p palette) [seriesColours]color.RGBA {
-	all, spare := [...]color.RGBA{p.accent, white, rgb(0xFF9E7A), rgb(0x5FD0A0), rgb(0xB7A6FF)}, rgb(0x4CC9F5)
+	all, spares := [...]color.RGBA{p.accent, white, rgb(0xFF9E7A), rgb(0x5FD0A0), rgb(0xB7A6FF)}, [...]color.RGBA{rgb(0x4CC9F5), rgb(0xFF9AD5)}
 	if p.isLight() {
-		all, spare = [...]color.RGBA{p.accent, rgb(0xC2480A), rgb(0x0A7F5C), rgb(0x9445C9), rgb(0x16181C)}, rgb(0x1A6FD6)
+		all, spares = [...]color.RGBA{p.accent, rgb(0xC2480A), rgb(0x0A7F5C), rgb(0x9445C9), rgb(0x16181C)}, [...]color.RGBA{rgb(0x1A6FD6), rgb(0xC42A7C)}
 	}
 	for n := 1; n < len(all); n++ {
 		if brand.Distance(all[n], p.accent) < 0.09 {
-			all[n] = spare
-			break
+			if brand.Distance(spares[0], p.accent) < 0.12 {
+				spares[0] = spares[1]
+			}
+			all[n], spares[0] = spares[0], spares[1]
 		}
 	}
 	return all

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/internal/brand"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 )
@@ -79,6 +80,7 @@ const (
 	Fold                // heads rare fields, which the flow adds while it is On; sends Pressed
 	Stats               // cards from Rows: Text above a large End, then Detail; one with an ID sends Picked
 	Heat                // Sheet as a heat map
+	Branded             // previews of Brand for the owner named in Text; with a Ticket and services in Rows, also of the queue's
 	Thumbs              // Rows as pictures to pick; see thumbs.go; fills the remaining height unless Whole
 	Photos              // the Images of Rows side by side, each above its Text; a click sends Picked
 )
@@ -116,6 +118,9 @@ type Block struct {
 	Size    ThumbSize // of Thumbs and Photos
 	Movable bool      // Thumbs that can be put in order; sends Moved
 
+	Brand    brand.Look
+	Swatches []brand.Colour // of a Choice: one for each option
+
 	Columns []Column
 	Filter  bool        // a table has a field that narrows it
 	Empty   phrase.Text // shown by a table without rows, or a field or drop-down without a value
@@ -142,6 +147,7 @@ type Ticket struct {
 	Code     string
 	Issued   string
 	Large    bool
+	Crest    string
 }
 
 // Weight is the severity of a note.

@@ -1,6 +1,9 @@
 package screen
 
-import "okienko/internal/text/phrase"
+import (
+	"okienko/internal/brand"
+	"okienko/internal/text/phrase"
+)
 
 // Document is a titled set of tables to export or print.
 type Document struct {
@@ -12,6 +15,8 @@ type Document struct {
 
 	Summary *Summary // printed instead of the tables; a workbook opens on it
 	Terms   Table    // a workbook's last sheet: a heading and its meaning in each row
+
+	Brand brand.Look // the office's crest and colour
 }
 
 // Table holds rows of cells and their headers. A CSV file has only a document's first.

@@ -59,6 +59,9 @@ func (m Model) begun(p plan.Plan) phrase.Text {
 
 // withinLevel drops from a first plan what an older program in the office would not understand.
 func (m Model) withinLevel(p plan.Plan) plan.Plan {
+	if m.level < plan.BrandLevel {
+		p.Colour, p.Crest = "", ""
+	}
 	if m.level < queue.CrowdLevel {
 		p.Rules.AssumeArrival = false
 		for i := range p.Services {

@@ -73,9 +73,12 @@ func (c *comparison) list(part string, l list) {
 	for j := range l.size(c.new) {
 		if i, there := was[l.key(c.new, j)]; there {
 			c.thing(l, i, j)
-		} else {
+		} else if !l.follows {
 			c.add(Change{Path: l.item(j), What: l.named(c.new, j, c.lang), Detail: phrase.T("setup.change_added")})
 		}
+	}
+	if l.follows {
+		return
 	}
 	c.gone(l, is)
 	if !slices.Equal(common(l, c.old, is), common(l, c.new, was)) {

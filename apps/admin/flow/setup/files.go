@@ -45,6 +45,7 @@ type files struct {
 	mistakes []Mistake
 	sheets   []lists.Sheet
 	lines    []lists.Line // preview of importing sheets
+	crest    ReadCrest    // the one that is awaited
 }
 
 // The buttons that open a file dialog.
@@ -69,6 +70,8 @@ func (m Model) fileChosen(f page.FileChosen) (Model, []Intent) {
 	switch f.ID {
 	case exportID:
 		return m, []Intent{WriteFile{Path: f.Path, Plan: m.base}}
+	case crestID:
+		return m.readCrest(f.Path)
 	case importID, importListID:
 		return m.await(ReadFile{Path: f.Path})
 	}

@@ -17,16 +17,17 @@ import (
 // list describes the items of one kind, such as all services, or the documents to bring for one
 // service. Its path matches the paths that plan.Check reports.
 type list struct {
-	path   string
-	kind   string   // item type in catalogue keys, e.g. "service"
-	glyph  string   // tells lists apart that share a table
-	fixed  bool     // items cannot be added or removed
-	sorted bool     // by date, not manually
-	alone  bool     // its one item needs no table
-	tall   bool     // its form fills the column, so the preview goes under the table
-	heads  []string // see columns
-	empty  string   // catalogue key of what an empty table says
-	title  string   // catalogue key of the preview's heading, if it is not what residents see
+	path    string
+	kind    string   // item type in catalogue keys, e.g. "service"
+	glyph   string   // tells lists apart that share a table
+	fixed   bool     // items cannot be added or removed
+	sorted  bool     // by date, not manually
+	alone   bool     // its one item needs no table
+	follows bool     // its items come and go with another list's, which reports that
+	tall    bool     // its form fills the column, so the preview goes under the table
+	heads   []string // see columns
+	empty   string   // catalogue key of what an empty table says
+	title   string   // catalogue key of the preview's heading, if it is not what residents see
 
 	size func(p *plan.Plan) int
 	row  func(p *plan.Plan, i int, lang string) page.Row

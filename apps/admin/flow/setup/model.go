@@ -152,6 +152,8 @@ func (m Model) handle(msg Msg) (Model, []Intent) {
 		return m.fileChosen(msg)
 	case FileRead:
 		return m.read(msg), nil
+	case CrestRead:
+		return m.crestRead(msg), nil
 	case FileWritten:
 		return m.written(msg), nil
 	case NotHeard:
@@ -168,7 +170,9 @@ func (m Model) input(msg Msg) (Model, []Intent) {
 	picked, _ := msg.(page.Picked)
 	m.writes, m.asked = typed.ID, ""
 	m.nav.Clear()
-	if c, ok := msg.(page.Chose); ok && c.ID != kindID {
+	if c, ok := msg.(page.Chose); c.ID == swatchesID {
+		return m.chooseSwatch(c.Option), nil
+	} else if ok && c.ID != kindID {
 		return m.chooseLanguage(c), nil
 	}
 	switch m.nav.At() {
@@ -243,7 +247,7 @@ func (m Model) edited(change func(*plan.Plan)) Model {
 
 // replaced drops the draft for another plan.
 func (m Model) replaced(p plan.Plan) Model {
-	m.draft, m.verdict, m.typed = p, verdict{}, nil
+	m.draft, m.verdict, m.typed, m.files.crest = p, verdict{}, nil, ReadCrest{}
 	return m.leave().settle().judged()
 }
 

@@ -90,6 +90,9 @@ func (m Model) homePage() page.Page {
 		p = m.nested(p)
 	}
 	l, i, selected := m.here()
+	if m.part == brandPart {
+		return m.brandPage(p, v, l, i)
+	}
 	if l.alone {
 		p.Left, p.Right = m.formBlocks(l, i, problems), l.preview(v, i)
 		p.Focus = partID + m.part        // in a field, a stray key would replace what is in force

@@ -31,6 +31,7 @@ var parts = sync.OnceValue(func() []part {
 		{"people", section.People, []list{peopleList()}},
 		{"roles", section.People, []list{rolesList()}},
 		{"office", section.Settings, []list{officeList()}},
+		{brandPart, section.Settings, []list{brandsList()}},
 		{"rules", section.Settings, []list{rulesList()}},
 		{"reasons", section.Settings, []list{parkReasonsList(), breakReasonsList()}},
 		{"speech", section.Settings, []list{pronunciationsList()}},

@@ -81,6 +81,8 @@ func (m Model) homeDoes(id string) (Model, []Intent) {
 		return m, nil
 	case importID, importListID, exportID:
 		return m.chooseFile(id)
+	case crestID, noCrestID, unitBrandID:
+		return m.brandDoes(id)
 	case pasteID:
 		return m.await(ReadCopied{})
 	case listenID:

@@ -18,7 +18,7 @@ func (m Model) Hits() (all []section.Hit) {
 	}
 	for _, p := range parts() {
 		if say(m.lang, p.name()) != say(m.lang, phrase.T(titles[p.entry])) {
-			hit(p, "", p.name())
+			hit(p, "", p.name(), m.partWords(p)...)
 		}
 		for _, l := range p.lists {
 			if !l.fixed {
@@ -35,6 +35,14 @@ func (m Model) Hits() (all []section.Hit) {
 		}
 	}
 	return all
+}
+
+// partWords lets the crest be found as a logo too.
+func (m Model) partWords(p part) []string {
+	if p.id != brandPart {
+		return nil
+	}
+	return []string{say(m.lang, phrase.T("brand.crest"))}
 }
 
 // otherWords lets a service be found in every language, and a group of rules by each of them.

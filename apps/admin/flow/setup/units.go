@@ -1,12 +1,12 @@
 package setup
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -20,6 +20,12 @@ func unitsList() list {
 		},
 		form:  unitForm,
 		inner: func(name string, i int) (list, bool) { return unitHours(i).list(item("units", i), name) },
+		more: func(view, int) []page.Block {
+			return []page.Block{
+				{Kind: page.Actions, ID: "brand", Items: []screen.Item{page.Button(unitBrandID, phrase.T("setup.part.brand"), "arrow-right")}},
+				{Kind: page.Quiet, ID: "about", Text: phrase.T("setup.unit_hint")},
+			}
+		},
 		stays: func(p *plan.Plan, _ Live, i int) phrase.Text {
 			if uses(p, p.Units[i].ID) > 0 {
 				return phrase.T("setup.stays_unit")
@@ -27,6 +33,9 @@ func unitsList() list {
 			return phrase.Text{}
 		},
 	}, func(p *plan.Plan) *[]plan.Unit { return &p.Units }, func(p *plan.Plan, id string, _ plan.Unit) plan.Unit {
+		if p.Colour != "" { // it was set once, for all
+			return plan.Unit{ID: plan.UnitID(id)}
+		}
 		colours := plan.Colours() // the first is the office's own
 		return plan.Unit{ID: plan.UnitID(id), Colour: colours[(len(p.Units)+1)%len(colours)]}
 	})
@@ -35,9 +44,6 @@ func unitsList() list {
 func unitForm(p *plan.Plan, i int) []field {
 	f := &form{path: item("units", i)}
 	f.names("name", func(p *plan.Plan) *plan.Names { return &p.Units[i].Name })
-	colour := f.one("colour", colourOptions, func(p *plan.Plan) *string { return (*string)(&p.Units[i].Colour) })
-	colour.chosen = func(p *plan.Plan) []string { return []string{string(cmp.Or(p.Units[i].Colour, plan.Colours()[0]))} }
-	colour.hint = "setup.unit_hint"
 	if u := p.Units[i]; u.Site != "" || len(p.Sites) > 1 && !u.HasHours() {
 		site := f.one("site", siteOptions, func(p *plan.Plan) *string { return (*string)(&p.Units[i].Site) })
 		site.label, site.unset = "unit_site", "setup.hours_of_office"
@@ -48,13 +54,6 @@ func unitForm(p *plan.Plan, i int) []field {
 
 func unitHours(i int) ownCalendar {
 	return func(p *plan.Plan) *calendar.Calendar { return &p.Units[i].Hours }
-}
-
-func colourOptions(*plan.Plan) (all []option) {
-	for _, c := range plan.Colours() {
-		all = append(all, option{id: string(c), text: phrase.T("setup.colour." + string(c))})
-	}
-	return all
 }
 
 // unitOptions begins with the office itself.

@@ -96,6 +96,9 @@ units:
         - {date: 2026-12-29, reason: Spis}
       special:
         - {date: 2026-12-28, hours: '10:00-12:00', reason: Kiermasz}
+    crest: |
+      iVBORw0KGgoAAAANSUhEUgAAAAMAAAAEBAMAAAC5A5g0AAAAGFBMVEUZT5Beh7dHcaE5bqlGd65Ne61sl8eJrNF1fk+SAAAABnRSTlPn9oXq6/
+      TbO4YLAAAAGElEQVR4nGJgZWAQF2BwM2BQVgAEAAD//wPvAObfFTO/AAAAAElFTkSuQmCC
 
 # Names that the voice reads wrongly, spelled as they sound.
 pronunciations:
@@ -169,3 +172,11 @@ people:
       - {role: manager}
     serves: [ask]
     weights: {ask: 200}
+
+# The town's colour. Shades are derived from it.
+colour: '#00843d'
+
+# A small PNG in base64. The manager's window makes it from any picture.
+crest: |
+  iVBORw0KGgoAAAANSUhEUgAAAAMAAAAEBAMAAAC5A5g0AAAAGFBMVEUZT5Beh7dHcaE5bqlGd65Ne61sl8eJrNF1fk+SAAAABnRSTlPn9oXq6/
+  TbO4YLAAAAGElEQVR4nGJgZWAQF2BwM2BQVgAEAAD//wPvAObfFTO/AAAAAElFTkSuQmCC

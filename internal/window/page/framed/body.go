@@ -269,6 +269,8 @@ func (w *Window) illustration(b page.Block, width float32) piece {
 		return w.photos(b, width)
 	case page.Tiles:
 		return w.tiles(b, width)
+	case page.Branded:
+		return w.branded(b, width)
 	case page.Paper:
 		return w.paper(b)
 	case page.Calls:

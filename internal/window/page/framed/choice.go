@@ -48,6 +48,9 @@ func (w *Window) segmentsWidth(options []string) float32 {
 
 // choice returns segments of one bar, or radio buttons if those would not fit.
 func (w *Window) choice(b page.Block, width float32) piece {
+	if b.Swatches != nil {
+		return w.swatches(b, width)
+	}
 	options := w.sayAll(b.Options)
 	if w.segmentsWidth(options) > width {
 		return w.radios(b, width)

@@ -67,6 +67,7 @@ units:
   library:
     name: {pl: Biblioteka, en: Biblioteka en, uk: Biblioteka uk}
     colour: green
+    crest: iVBORw0KGgoAAAANSUhEUgAAAAMAAAAEBAMAAAC5A5g0AAAAGFBMVEUZT5Beh7dHcaE5bqlGd65Ne61sl8eJrNF1fk+SAAAABnRSTlPn9oXq6/TbO4YLAAAAGElEQVR4nGJgZWAQF2BwM2BQVgAEAAD//wPvAObfFTO/AAAAAElFTkSuQmCC
     site: west
     hours:
       tue: 12:00-19:00
@@ -130,3 +131,5 @@ people:
     weights: {ask: 200}
 pronunciations:
   - {written: USC, said: {pl: Urząd, en: Urząd en, uk: Urząd uk}}
+colour: "#00843d"
+crest: iVBORw0KGgoAAAANSUhEUgAAAAMAAAAEBAMAAAC5A5g0AAAAGFBMVEUZT5Beh7dHcaE5bqlGd65Ne61sl8eJrNF1fk+SAAAABnRSTlPn9oXq6/TbO4YLAAAAGElEQVR4nGJgZWAQF2BwM2BQVgAEAAD//wPvAObfFTO/AAAAAElFTkSuQmCC

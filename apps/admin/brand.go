@@ -1,0 +1,31 @@
+package main
+
+import (
+	"context"
+	"path/filepath"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/setup"
+	"okienko/internal/brand"
+	"okienko/internal/signage/media/convert"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/office/plan"
+)
+
+func readCrest(ctx context.Context, r setup.ReadCrest) setup.CrestRead {
+	read := setup.CrestRead{ReadCrest: r}
+	picture, err := convert.DecodeFile(ctx, r.Path, 3*brand.MaxSide) // a crest may be small on its page
+	if err != nil {
+		read.Why = convert.Explain(err)
+	} else if read.Crest = plan.Crest(brand.NewCrest(picture)); read.Crest == "" {
+		read.Why = phrase.T("brand.line_blank", "Name", filepath.Base(r.Path))
+	}
+	return read
+}
+
+// branded returns a document with the office's crest and colour.
+func (m *manager) branded(d screen.Document) screen.Document {
+	m.loop.Read(func(model flow.Model) { d.Brand = model.Brand() })
+	return d
+}

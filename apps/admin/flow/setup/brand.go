@@ -1,0 +1,212 @@
+package setup
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/brand"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// ReadCrest asks for a picture file to be made the crest of a unit, or of the office.
+type ReadCrest struct {
+	Unit plan.UnitID
+	Path string
+}
+
+// CrestRead is the result of ReadCrest: a crest, or why there is none.
+type CrestRead struct {
+	ReadCrest
+	Crest plan.Crest
+	Why   phrase.Text
+}
+
+// The part with crests and colours, and its controls.
+const (
+	brandPart   = "brand"
+	crestID     = "choose_crest"
+	noCrestID   = "remove_crest"
+	swatchesID  = "swatches"
+	unitBrandID = "unit_brand"
+)
+
+// sharpCrest is the longer side, in pixels, below which a crest is blurred on a screen.
+const sharpCrest = 120
+
+// brandsList has the office, and then each unit.
+func brandsList() list {
+	return list{
+		path: "brands", kind: brandPart, fixed: true, alone: true, follows: true,
+		size: func(p *plan.Plan) int { return 1 + len(p.Units) },
+		key:  func(p *plan.Plan, i int) string { return string(ownerAt(p, i)) },
+		row: func(p *plan.Plan, i int, lang string) page.Row {
+			u, _ := p.Unit(ownerAt(p, i))
+			return page.Row{Text: nameOrPlaceholder("unit", u.Name.In(lang))}
+		},
+		form: brandForm,
+	}
+}
+
+func ownerAt(p *plan.Plan, i int) plan.UnitID {
+	if i == 0 {
+		return ""
+	}
+	return p.Units[i-1].ID
+}
+
+func colourAt(p *plan.Plan, i int) *plan.Colour {
+	if i == 0 {
+		return &p.Colour
+	}
+	return &p.Units[i-1].Colour
+}
+
+func crestAt(p *plan.Plan, i int) *plan.Crest {
+	if i == 0 {
+		return &p.Crest
+	}
+	return &p.Units[i-1].Crest
+}
+
+// brandForm returns the crest and the colour. The page has its own controls for the former.
+func brandForm(_ *plan.Plan, i int) []field {
+	f := &form{path: item("brands", i)}
+	f.add("crest", field{
+		kind: pick, unset: "brand.none",
+		chosen: func(p *plan.Plan) []string { return []string{crestAt(p, i).Fingerprint()} },
+		choose: func(*plan.Plan, string) {},
+		options: func(p *plan.Plan) (all []option) {
+			if mark := crestAt(p, i).Fingerprint(); mark != "" {
+				all = append(all, option{id: mark, text: phrase.T("brand.picture", "Mark", mark)})
+			}
+			return all
+		},
+	})
+	f.add("colour", field{
+		half: true, parseErrorKey: "brand.fault_colour",
+		get: func(p *plan.Plan) string {
+			c := *colourAt(p, i)
+			return cmp.Or(brand.ParseColour(c).String(), string(c))
+		},
+		set: func(p *plan.Plan, text string, _ calendar.Date) bool {
+			c := brand.ParseColour(text)
+			valid := c.IsSet() || strings.TrimSpace(text) == ""
+			if valid {
+				*colourAt(p, i) = planned(c)
+			}
+			return valid
+		},
+	})
+	for k := range f.fields {
+		if f.fields[k].path = f.fields[k].label; i > 0 {
+			f.fields[k].path = item("units", i-1) + "." + f.fields[k].label
+		}
+	}
+	return f.fields
+}
+
+// planned returns a colour by its name if it has one, which every release understands.
+func planned(c brand.Colour) plan.Colour {
+	for _, name := range plan.Colours() {
+		if brand.ParseColour(name) == c {
+			return name
+		}
+	}
+	return plan.Colour(c.String())
+}
+
+// Brand returns the office's look that is in force.
+func (m Model) Brand() brand.Look { return brand.Of(m.base.BrandOf("")) }
+
+func (m Model) atBrand() bool { return m.part == brandPart && m.nav.AtHome() && m.base.Revision > 0 }
+
+// Dropped returns the message for files that are dropped on the page of crests, or nil on any other.
+func (m Model) Dropped(shown section.Entry, paths []string) Msg {
+	if shown != section.Settings || !m.follow(shown).atBrand() || len(paths) == 0 {
+		return nil
+	}
+	return page.FileChosen{ID: crestID, Path: paths[0]}
+}
+
+func (m Model) readCrest(path string) (Model, []Intent) {
+	if !m.atBrand() || m.level < plan.BrandLevel {
+		return m, nil
+	}
+	m.files.crest = ReadCrest{ownerAt(&m.draft, m.trail[0].i), path}
+	return m.say(page.Info, phrase.T("brand.line_reading")), []Intent{m.files.crest}
+}
+
+// crestRead puts a crest into the draft, and its leading colour if there is none yet.
+func (m Model) crestRead(r CrestRead) Model {
+	i, there := places(brandsList(), &m.draft)[string(r.Unit)]
+	if r.ReadCrest != m.files.crest || !there {
+		return m
+	}
+	m.files.crest = ReadCrest{}
+	look := brand.Of("", r.Crest)
+	picture := look.CrestOn(brand.White)
+	if picture == nil {
+		return m.say(page.Warning, r.Why)
+	}
+	m = m.edited(func(p *plan.Plan) { *crestAt(p, i) = r.Crest }).say(page.Info, phrase.T("brand.line_crest"))
+	if *colourAt(&m.draft, i) == "" && look.Proposed().IsSet() {
+		m = m.setColour(i, look.Proposed()).say(page.Info, phrase.T("brand.line_crest_colour"))
+	}
+	if max(picture.Rect.Dx(), picture.Rect.Dy()) < sharpCrest {
+		m = m.say(page.Warning, phrase.T("brand.line_small"))
+	}
+	return m
+}
+
+func (m Model) setColour(i int, c brand.Colour) Model {
+	m.typed = without(m.typed, item("brands", i)+".colour")
+	return m.edited(func(p *plan.Plan) { *colourAt(p, i) = planned(c) })
+}
+
+func (m Model) chooseSwatch(n int) Model {
+	if i := m.trail[0].i; m.atBrand() && n >= 0 && n < len(m.swatches(i)) {
+		return m.setColour(i, m.swatches(i)[n].colour)
+	}
+	return m
+}
+
+func (m Model) brandDoes(id string) (Model, []Intent) {
+	switch at := m.trail[0]; {
+	case id == unitBrandID && at.list == "units" && at.i < len(m.draft.Units):
+		return m.open(brandPart + "/" + string(m.draft.Units[at.i].ID))
+	case id == crestID && m.atBrand():
+		endings := []string{".svg", ".png", ".jpg", ".jpeg", ".gif", ".webp"}
+		return m, []Intent{page.ChooseFile{ID: id, Title: phrase.T("setup.field.crest"), Folder: m.folder, Endings: endings}}
+	case id == noCrestID && m.atBrand():
+		m.files.crest = ReadCrest{}
+		return m.edited(func(p *plan.Plan) { *crestAt(p, at.i) = "" }).focusOn(crestID), nil
+	}
+	return m, nil
+}
+
+// swatch is a colour on offer.
+type swatch struct {
+	colour brand.Colour
+	name   phrase.Text
+}
+
+// swatches returns no colour, the named ones, and the crest's.
+func (m Model) swatches(i int) []swatch {
+	all := []swatch{{name: phrase.T("brand.usual")}}
+	if i > 0 {
+		all[0].name = phrase.T("brand.as_office")
+	}
+	for _, c := range plan.Colours() {
+		all = append(all, swatch{brand.ParseColour(c), phrase.T("setup.colour." + string(c))})
+	}
+	own := brand.Of("", *crestAt(&m.draft, i)).Proposed()
+	if !slices.ContainsFunc(all, func(s swatch) bool { return s.colour == own }) {
+		all = append(all, swatch{own, phrase.T("brand.from_crest")})
+	}
+	return all
+}

@@ -1,0 +1,108 @@
+package setup
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/brand"
+	"okienko/internal/brand/brandtest"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+func atCrests(t *testing.T, level int) *manager {
+	p := town()
+	p.Units = []plan.Unit{{ID: "gok", Name: plan.Names{PL: "GOK"}}}
+	w := sit(t, p)
+	w.office.Machines.Level = level
+	w.hear()
+	w.open(brandPart)
+	return w
+}
+
+// drop drops a file on the page, and returns what reading it would give.
+func (w *manager) drop(crest string) CrestRead {
+	w.tell(w.m.Dropped(w.entry, []string{"herb.svg"}))
+	return CrestRead{w.sent[len(w.sent)-1].(ReadCrest), plan.Crest(crest), phrase.Words("unreadable")}
+}
+
+func TestOneDropSetsTheCrestAndTheColour(t *testing.T) {
+	w := atCrests(t, office.Level)
+	w.tell(w.drop(brandtest.Tall()))
+	want := brandtest.Looks()["tall"]
+	if b := w.block("branded"); b.Brand != want || b.Ticket.Crest != want.Crest || w.m.Brand() != (brand.Look{}) {
+		t.Error("the preview lacks the look, or reports have it before it is applied")
+	}
+	if w.apply(); w.m.Brand() != want {
+		t.Fatalf("the colour is %q", w.m.Brand().Colour)
+	}
+	if state, _ := json.Marshal(w.office); strings.Count(string(state), want.Crest[:60]) != 1 || !strings.Contains(string(state), plan.Crest(want.Crest).Fingerprint()) {
+		t.Error("the plan alone should hold the crest, and the audit trail its fingerprint")
+	}
+	w.open(brandPart)
+	w.tell(w.drop(brandtest.Wide()))
+	if w.m.draft.Colour != "#d2202f" {
+		t.Error("another crest has replaced the colour")
+	}
+	w.tell(page.Chose{ID: swatchesID, Option: len(w.block(swatchesID).Options) - 1})
+	if w.press(noCrestID); w.m.draft.Colour != "#00843d" || w.m.draft.Crest != "" {
+		t.Errorf("the colour is %q, or the crest stays", w.m.draft.Colour)
+	}
+}
+
+func TestACrestGoesToWhomItWasChosenFor(t *testing.T) {
+	w := atCrests(t, office.Level)
+	w.tell(section.Open{Entry: section.Departments, Item: "sites/gok"})
+	if w.m.Dropped(w.entry, []string{"poster.png"}) != nil {
+		t.Error("another page takes dropped files")
+	}
+	w.press(unitBrandID)
+	late := w.drop(brandtest.Wide())
+	w.pick(brandPart, "brands[0]")
+	if w.tell(late); w.m.draft.Crest != "" || w.m.draft.Units[0].Crest != late.Crest || w.m.changeCount() != 2 {
+		t.Errorf("the changes are %v", Changes(&w.m.base, &w.m.draft, Live{}, "en"))
+	}
+	late = w.drop(brandtest.Tall())
+	w.press(discardID, discardID)
+	if w.tell(late); w.m.Changed() {
+		t.Error("a crest has come after all was discarded")
+	}
+	if w.tell(w.drop("")); w.m.Changed() || w.line() != "unreadable" {
+		t.Errorf("a bad file gives %q", w.line())
+	}
+}
+
+func TestATypedColour(t *testing.T) {
+	const code = "brands[0].colour"
+	w := atCrests(t, office.Level)
+	if w.write(code, "00843D "); w.m.draft.Colour != "#00843d" || w.block(swatchesID).Chosen != -1 {
+		t.Errorf("the colour is %q", w.m.draft.Colour)
+	}
+	w.write(code, "#008")
+	if w.went(code); w.block(code).Fault.Empty() {
+		t.Error("half a code passes")
+	}
+	if w.tell(page.Chose{ID: swatchesID}); w.m.Changed() {
+		t.Error("the default swatch leaves a change")
+	}
+}
+
+func TestDuringAnUpgradeOnlyUnitsHaveColoursAndThoseNamed(t *testing.T) {
+	w := atCrests(t, plan.BrandLevel-1)
+	if choose, _ := w.page().Item(crestID); !choose.Off || !w.block(swatchesID).Off || !w.block("brands[0].colour").Off {
+		t.Error("the office's look is offered")
+	}
+	w.pick(brandPart, "brands[1]")
+	w.tell(page.Chose{ID: swatchesID, Option: 3}, page.FileChosen{ID: crestID, Path: "herb.svg"})
+	if w.m.draft.Units[0].Colour != "teal" || len(w.sent) > 0 || office.Needs(queue.AdoptPlan{Plan: w.m.draft}) >= plan.BrandLevel {
+		t.Errorf("the unit is %q, and %v is asked for", w.m.draft.Units[0].Colour, w.sent)
+	}
+	if w.write("brands[1].colour", "#123456"); office.Needs(queue.AdoptPlan{Plan: w.m.draft}) != plan.BrandLevel {
+		t.Error("a colour without a name needs no level")
+	}
+}

@@ -1,0 +1,48 @@
+package ticket
+
+import (
+	"image"
+	"strings"
+
+	"okienko/internal/brand"
+)
+
+// A crest costs paper and time on every ticket, so it is small.
+const (
+	crestHigh = 11 * DotsPerMM
+	crestWide = 36 * DotsPerMM
+	crestGap  = 2 * DotsPerMM
+)
+
+// letterhead is the crest with the office's name beside it.
+type letterhead struct {
+	crest *image.Gray
+	left  int
+	name  paragraph
+}
+
+// office adds the office's crest and name. The name goes below if it would be squeezed beside the crest.
+func (s *sheet) office(f Content) {
+	style, crest := s.set.heading, brand.Look{Crest: f.Crest}.Stamp(crestWide, crestHigh)
+	if crest == nil {
+		s.text(0, style, f.Office)
+		return
+	}
+	head, taken := letterhead{crest: crest, left: s.head.left()}, crest.Rect.Dx()+crestGap
+	if room := s.head.column() - taken; room > taken && style.widest(strings.Fields(f.Office)) <= room {
+		head.name = paragraph{style, style.wrap(f.Office, room), head.left + taken}
+		if head.height() <= crest.Rect.Dy()+len(style.wrap(f.Office, s.head.column()))*style.leading {
+			s.add(0, head)
+			return
+		}
+	}
+	s.add(0, letterhead{crest: crest, left: head.left})
+	s.text(crestGap/2, style, f.Office)
+}
+
+func (l letterhead) height() int { return max(l.crest.Rect.Dy(), l.name.height()) }
+
+func (l letterhead) draw(c *canvas, y int) {
+	c.paste(&canvas{l.crest}, l.left, y+(l.height()-l.crest.Rect.Dy())/2, l.crest.Rect.Dx())
+	l.name.draw(c, y+(l.height()-l.name.height())/2)
+}

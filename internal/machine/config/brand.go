@@ -1,0 +1,43 @@
+package config
+
+import (
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/brand"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+)
+
+func colour(v value) plan.Colour {
+	c := plan.Colour(strings.ToLower(strings.TrimSpace(v.node.Value)))
+	if slices.Contains(plan.Colours(), c) {
+		return c
+	}
+	if c = plan.Colour(brand.ParseColour(c).String()); c == "" { // also for #00843d without quotes, which is a comment
+		v.bad(phrase.T("mistake.colour", "Names", strings.Join(names(plan.Colours(), func(c plan.Colour) string { return string(c) }), ", ")))
+	}
+	return c
+}
+
+func crest(v value) plan.Crest {
+	c := plan.Crest(strings.Join(strings.Fields(v.node.Value), ""))
+	if !c.Valid() || brand.Of("", c).CrestOn(brand.White) == nil {
+		v.bad(phrase.T("mistake.crest"))
+		return ""
+	}
+	return c
+}
+
+func crestNode(c plan.Crest) *yaml.Node {
+	if c == "" {
+		return nil
+	}
+	var lines []byte
+	for line := range slices.Chunk([]byte(c), longestLine) {
+		lines = append(append(lines, line...), '\n')
+	}
+	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Style: yaml.LiteralStyle, Value: string(lines)}
+}

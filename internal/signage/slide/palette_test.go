@@ -1,0 +1,65 @@
+package slide
+
+import (
+	"image/color"
+	"testing"
+
+	"okienko/internal/brand"
+	"okienko/internal/brand/brandtest"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+func TestEveryStyleHasItsContrastInAnyColour(t *testing.T) {
+	for _, colour := range append(brandtest.Colours(300), "") {
+		for _, style := range signage.Styles() {
+			p := Look{Plan: &plan.Plan{Colour: plan.Colour(colour)}}.palette("", style)
+			check := func(least float64, ground color.RGBA, inks ...color.RGBA) {
+				for _, ink := range inks {
+					if got := brand.Contrast(ink, ground); got < least {
+						t.Fatalf("%s, %q: %v on %v has %.2f, want %v", colour, style, ink, ground, got, least)
+					}
+				}
+			}
+			check(7, p.ground, p.ink, p.soft, p.accent)
+			check(7, p.bar, p.ink, p.soft, p.accent)
+			check(4.5, p.surface, p.ink, p.soft, p.accent)
+			for n := range seriesColours {
+				check(4.5, p.ground, p.series(n))
+				if n > 0 && brand.Distance(p.series(n), p.accent) < 0.07 {
+					t.Fatalf("%s, %q: series %d is like the first", colour, style, n)
+				}
+			}
+			if brand.Distance(p.accent, rgb(0xFFC845)) < 0.08 {
+				t.Fatalf("%s, %q: the accent %v is like a call", colour, style, p.accent)
+			}
+		}
+	}
+}
+
+func TestAUnitHasItsOwnLookOrTheOffices(t *testing.T) {
+	l := Look{Plan: &plan.Plan{
+		Colour: "#d2202f", Crest: plan.Crest(brandtest.Tall()),
+		Units: []plan.Unit{{ID: "same"}, {ID: "own", Colour: "green", Crest: plan.Crest(brandtest.Wide())}},
+	}}
+	if p := l.palette("same", signage.Coloured); p.ground.R < 2*p.ground.B || l.crest("same", white) != l.crest("", white) {
+		t.Errorf("a unit without a look has the ground %v, or another crest", p.ground)
+	}
+	if size := l.crest("own", white).Rect.Size(); l.palette("own", signage.Coloured) != palettes["green"] || size.X < size.Y {
+		t.Error("a unit has lost its own look")
+	}
+	if l.Screen.Settings.Contrast = true; l.palette("", signage.Light) != contrast {
+		t.Error("high contrast has changed")
+	}
+}
+
+func TestThePlanAndTheShadesAgree(t *testing.T) {
+	for _, c := range plan.Colours() {
+		if got := brand.ParseColour(c); color.RGBA(got) != palettes[c].ground {
+			t.Errorf("%s is %v", c, got)
+		}
+	}
+	if got, want := [...]int{brand.MaxSide, brand.MaxBytes}, [...]int{plan.MaxCrestSide, plan.MaxCrestBytes}; got != want {
+		t.Errorf("crests are made for the limits %v, and the plan has %v", got, want)
+	}
+}

@@ -1,0 +1,124 @@
+package framed
+
+import (
+	"image"
+	"image/color"
+
+	"fyne.io/fyne/v2/canvas"
+
+	"okienko/internal/brand"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/widgets"
+)
+
+// swatches returns a choice of colours, each with its name.
+func (w *Window) swatches(b page.Block, width float32) piece {
+	const high, side = 32, 20
+	names, widest := w.sayAll(b.Options), float32(0)
+	for _, name := range names {
+		widest = max(widest, w.Width(name, strongType)+side+3*near)
+	}
+	across := max(1, int(width/widest))
+	wide := width / float32(across)
+	return fixed(float32((len(names)+across-1)/across)*high, func(r rect) {
+		w.ring(r, w.Target(r, w.chooser(b.ID, b)))
+		for i, name := range names {
+			cell, t := area(r.X+float32(i%across)*wide, r.Y+float32(i/across)*high, wide, high), bodyType.In(w.inkOf(b.Off))
+			if s := w.option(cell, b, i); i == b.Chosen {
+				t = strongType.In(w.Action)
+				w.selection(cell.Inset(1, 1), radius)
+			} else if s.Hovered {
+				w.Fill(cell.Inset(1, 1), w.Hover, radius)
+			}
+			fill := widgets.Board[widgets.Ground]
+			if b.Swatches[i].IsSet() {
+				fill = colour(b.Swatches[i])
+			}
+			w.Box(cell.CutLeft(side+2*near).Centre(side, side), fill, w.Edge, 4)
+			w.Text(cell, name, t.Cuttable())
+		}
+	})
+}
+
+// branded returns small pictures of a town's look: a screen, and with a ticket also the hall and the kiosk.
+func (w *Window) branded(b page.Block, width float32) piece {
+	const least, most = 210, 420
+	wide := min(each(width, 2), most)
+	if wide < least || b.Ticket.Number == "" {
+		wide = min(width, most)
+	}
+	titled := func(key string, p piece) piece { return stack(2, w.text(w.word(key), smallType.In(w.Soft), wide), p) }
+	sketch := func(key string, draw func(rect, page.Block)) piece {
+		return titled(key, fixed(max(150, float32(int(wide*9/16))), func(r rect) { draw(r.CutLeft(wide), b) }))
+	}
+	slide := sketch("brand.on_screen", w.brandedSlide)
+	if b.Ticket.Number == "" {
+		return slide
+	}
+	all := []piece{slide, sketch("brand.on_hall", w.brandedHall), sketch("brand.on_kiosk", w.brandedKiosk), titled("brand.on_ticket", w.paper(b))}
+	if 2*wide > width {
+		return stack(gap, all...)
+	}
+	return stack(gap, abreast([]float32{wide, wide}, all[:2]), abreast([]float32{wide, wide}, all[2:]))
+}
+
+// letterhead draws the crest and the name on a ground.
+func (w *Window) letterhead(key string, r rect, b page.Block, ground, ink colour) {
+	if crest := b.Brand.CrestOn(color.RGBA(ground)); crest != nil {
+		wide, high := brand.Fit(crest, float64(min(3*r.H, 0.4*r.W)), float64(r.H))
+		shown := kept[canvas.Image](w, "crest "+key)
+		if w.Place(r.CutLeft(float32(wide)).Centre(float32(wide), float32(high)), shown); shown.Image != image.Image(crest) {
+			shown.Image = crest
+			shown.Refresh()
+		}
+		r.CutLeft(near + 2)
+	}
+	w.Text(r, w.say(b.Text), labelType.In(ink).Cuttable())
+}
+
+func (w *Window) brandedSlide(r rect, b page.Block) {
+	c, white := brand.ParseColour(b.Brand.Colour), colour(brand.White)
+	shade := func(design uint32) colour { return colour(c.Shade(brand.RGB(design))) }
+	ground, bar, accent := shade(0x123A73), shade(0x0A2550), shade(0x9FD4FF) // those of a blue slide
+	w.Fill(r, ground, 0)
+	foot := r.CutBottom(max(42, r.H/4))
+	w.Fill(foot, bar, 0)
+	w.letterhead("slide", foot.Inset(gap, near), b, bar, white)
+	r = r.Centre(r.W-2*gap, 56)
+	w.Text(r.CutTop(32), w.word("brand.sample_title"), titleType.In(white).Cuttable())
+	w.Text(r, w.word("brand.sample_when"), strongType.In(accent).Cuttable())
+}
+
+func (w *Window) brandedHall(r rect, b page.Block) {
+	p := widgets.Board.Branded(b.Brand.Colour)
+	w.Fill(r, p[widgets.Ground], 0)
+	r = r.Inset(gap, gap)
+	w.letterhead("hall", r.CutTop(36), b, p[widgets.Ground], p[widgets.Ink])
+	r = r.Centre(r.W, 72)
+	window := r.CutTop(48).Centre(120, 48)
+	w.Fill(window, p[widgets.Call], near)
+	w.Text(window, b.Ticket.Number, titleType.In(p[widgets.OnCall]).Centred())
+	r.Y += near
+	w.Text(r, w.say(phrase.T("hall.desk", "Number", "1")), strongType.In(p[widgets.Ink]).Centred())
+}
+
+func (w *Window) brandedKiosk(r rect, b page.Block) {
+	p := widgets.Day.Branded(b.Brand.Colour)
+	w.Box(r, p[widgets.Ground], w.Edge, 0)
+	r = r.Inset(gap, gap)
+	w.letterhead("kiosk", r.CutTop(36), b, p[widgets.Ground], p[widgets.Ink])
+	high := r.H / 2
+	for _, service := range b.Rows {
+		tile := r.CutTop(high)
+		tile.CutTop(near + 2)
+		w.Box(tile, p[widgets.Surface], p[widgets.Line], radius)
+		tile = tile.Inset(near, 0)
+		wide := max(26, w.plateWidth(service.Letter))
+		plate := tile.CutLeft(wide).Centre(wide, 26)
+		w.Fill(plate, p[widgets.Plate], 4)
+		w.Text(plate, service.Letter, labelType.In(p[widgets.OnPlate]).Centred())
+		tile.CutLeft(near)
+		w.Text(tile, w.say(service.Text), labelType.In(p[widgets.Ink]).Cuttable())
+	}
+}
