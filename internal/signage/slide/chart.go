@@ -21,36 +21,6 @@ type series struct {
 	rounded, grouped bool    // how its amounts are written
 }
 
-// parts returns the rows that repeat no other's amounts.
-func (l ledger) parts() (rows []int) {
-	for i := range l.Rows {
-		if _, sum := l.sums[i]; !sum {
-			rows = append(rows, i)
-		}
-	}
-	return rows
-}
-
-// totalRow returns the row of the total, or -1.
-func (l ledger) totalRow() int {
-	if i := slices.IndexFunc(l.Sums, func(s signage.Sum) bool { return s.Kind == signage.Total }); i >= 0 {
-		return l.Sums[i].Row
-	}
-	return -1
-}
-
-// name returns a row's label. That of a sum or a section often stands in an earlier column.
-func (l ledger) name(row int) string {
-	return cmp.Or(l.Rows[row][l.label], cmp.Or(l.Rows[row][:l.label]...))
-}
-
-func (l ledger) names(rows []int) (all []string) {
-	for _, i := range rows {
-		all = append(all, l.name(i))
-	}
-	return all
-}
-
 func known(v float64) bool { return !math.IsNaN(v) }
 
 // listed returns the sum of the values.

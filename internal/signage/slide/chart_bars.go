@@ -1,9 +1,6 @@
 package slide
 
-import (
-	"cmp"
-	"image/color"
-)
+import "image/color"
 
 // bar is one amount of a bar chart.
 type bar struct {
@@ -26,12 +23,6 @@ func (p *page) barOf(all []series, n, i int) bar {
 
 func (b bar) in(area rect) element {
 	return filled(rect{b.from * area.w, area.y, max((b.to-b.from)*area.w, area.h/20), area.h}, b.colour, area.h/7)
-}
-
-// section reports whether a row only names those below it.
-func (l ledger) section(row int) bool {
-	bare := func(i int) bool { return cmp.Or(l.Rows[i][l.label+1:]...) == "" }
-	return bare(row) && row+1 < len(l.Rows) && !bare(row+1) && (l.Rows[row][l.label] == "" || bare(l.parts()[0]))
 }
 
 // bars lie, so that labels and values are read as text. With several series, a row is a group of bars.

@@ -76,7 +76,7 @@ func (p *page) progress(l ledger) {
 		}
 		label := t.text(l.name(i))
 		switch {
-		case i == total:
+		case i == total || l.merged(i):
 		case l.section(i):
 			rows = append(rows, label)
 		case inLine:

@@ -54,6 +54,9 @@ func TestChartsOfOddTablesAreTrue(t *testing.T) {
 		{signage.Shares, "Ocena;Udział|Dobra;60%|Zła;15%", "60% Dobra 15% Zła 25% Pozostałe"},
 		{signage.Shares, "Wieś;Frekwencja|Łazy;70%|Mroków;65%", "Łazy 70% Mroków 65%"},
 		{signage.Shares, "Wieś;Saldo|Łazy;-5|Mroków;20", "Łazy −5 Mroków 20"},
+		{signage.Shares, "Wieś;Cel;Kwota|Łazy;Plac;10|Łazy;Droga;25|Mroków;Plac;15", "50% Łazy · Droga 25 30% Mroków 15"},
+		{signage.Shares, "Cel;Kwota|Łazy;|Plac;30|Mroków;|Plac;10", "75% Plac · Łazy 30 25% Plac · Mroków 10"},
+		{signage.Bars, "Wieś;Cel;Kwota|Łazy;Plac;60|Łazy;Wiata;|Mroków;Droga;40", "Łazy 60 Mroków 40"},
 		{signage.Bars, "Sprawa;Opłata|Odpis;22 zł|Kopia;17,5", "Odpis 22 zł Kopia 17,50 zł"},
 		{signage.Bars, "Cel;Koszt|Most;999 700 zł|Hala;2 000 000 000 zł", "Most 1 mln zł Hala 2 mld zł"},
 		{signage.Progress, "Cel;Plan;Wykonanie|Most;2 000 000 zł;500 zł|Hala;3 000 000 zł;850 000 zł", "<1% Most 500 zł z 2 mln zł 28% Hala 850 tys. z 3 mln zł"},
@@ -69,6 +72,14 @@ func TestChartsOfOddTablesAreTrue(t *testing.T) {
 func TestTheTotalOfAnUntypedTableIsNoShare(t *testing.T) {
 	s := sample{content: signage.Content{Kind: signage.Chart, Shape: signage.Shares, Data: grid("Dział;Kwota", "Szkoły;7.5", "Drogi;2.5", "Razem;10")}}
 	if got := shownBy(s, landscape); !strings.Contains(got, "10 Razem · Kwota 75% Szkoły 7,5 25% Drogi") {
+		t.Error(got)
+	}
+}
+
+func TestAMergedAmountIsOneBarWithBothNames(t *testing.T) {
+	c := sheetOf(signage.Chart, signage.Bars, "", "Fundusz", "Cel;Kwota", "Plac;60", "Wiata;60", "Droga;40")
+	c.Data.Table.Columns = []signage.Column{{Role: signage.LabelColumn}, {Role: signage.SeriesColumn, Values: []string{"60", "", "40"}}}
+	if got := shownBy(sample{content: c}, landscape); !strings.Contains(got, "Plac, Wiata 60 Droga 40") {
 		t.Error(got)
 	}
 }
