@@ -78,6 +78,7 @@ func sketched(s content.Sketch, load loader) (image.Image, error) {
 	p := &s.Screen.Panel
 	if longer := max(p.Width, p.Height); longer > sketchSide {
 		p.Width, p.Height = p.Width*sketchSide/longer, p.Height*sketchSide/longer
+		first.TypeSize *= sketchSide / float64(longer)
 	}
 	return slide.Draw(first, slide.Look{Plan: s.Plan, Screen: s.Screen, Zone: s.Zone, Now: s.Now, Picture: load})
 }

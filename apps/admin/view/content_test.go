@@ -1,9 +1,11 @@
 package view_test
 
 import (
-	"image"
+	"cmp"
+	"context"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -11,9 +13,8 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/apps/admin/preview"
 	"okienko/examples/lesznowola/screens"
-	"okienko/internal/signage/media"
-	"okienko/internal/signage/slide"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
 	"okienko/office/signage"
@@ -25,6 +26,8 @@ import (
 func contentScenes(t *testing.T) map[string]flow.Model {
 	w, all := contenttest.Open(t, true), map[string]flow.Model{}
 	scene := func(name string) { all[name] = w.Model }
+	w.Templates = preview.Templates
+	w.Restart()
 	w.SignIn(contenttest.Editor)
 	scene("empty")
 	w.Press("other_kind")
@@ -76,6 +79,7 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.SignIn("zofia")
 	scene("manager")
 	rareContentScenes(t, all)
+	roundScenes(t, all)
 	return all
 }
 
@@ -142,6 +146,36 @@ func rareContentScenes(t *testing.T, all map[string]flow.Model) {
 	scene("troubles")
 }
 
+// roundScenes fills the round of screens of three shapes.
+func roundScenes(t *testing.T, all map[string]flow.Model) {
+	w := contenttest.Open(t, true)
+	scene := func(name string) { all[name] = w.Model }
+	w.AddScreen("hall", "Poczekalnia", "gok", signage.UsualPanel)
+	w.State.Signage.Screens[3].Settings.Layout, w.Templates = signage.Beside, preview.Templates
+	w.Restart()
+	w.SignIn(contenttest.Editor)
+	w.Tell(content.Dropped{Paths: []string{"Piknik druk v3.jpg"}})
+	scene("poster")
+	w.Press("publish", "new", "library")
+	scene("library")
+	w.Press("back")
+	w.Type("title", "Obwieszczenie o wyłożeniu projektu planu", "text", strings.Repeat("Uwagi do projektu może wnieść każdy, na piśmie albo przez internet. ", 30))
+	scene("long")
+	w.Press("publish", "other_kind")
+	w.Pick("kinds", "contacts")
+	w.Type("title", "Telefony", "contact_lines", "Kasa; bilety; pokój 2; 22 000 00 01\nPracownia ceramiki; 22 000 00 02")
+	scene("lines")
+	w.Press("publish", "other_kind")
+	w.Pick("kinds", "outage")
+	w.Tell(page.Chose{ID: "topic"})
+	w.Type("at", "jutro 8-14", "streets", "ul. Polna 1–20\nul. Szkolna", "text", "Beczkowóz stanie przy szkole.")
+	scene("outage")
+	w.Press("enlarge")
+	scene("enlarged")
+	w.Press("back", "publish", "round", "often")
+	all["round"] = withPreview(t, w, "picnic")
+}
+
 // examplePictures returns the pictures of the example office's items, and their files, indexed by Size.
 var examplePictures = sync.OnceValues(func() (map[signage.ItemID][]signage.Media, [][]byte) {
 	var files [][]byte
@@ -160,29 +194,35 @@ var examplePictures = sync.OnceValues(func() (map[signage.ItemID][]signage.Media
 // picture in it is that of an item of the example office, if one is named.
 func withPreview(t *testing.T, w *contenttest.Window, example signage.ItemID) flow.Model {
 	pictures, files := examplePictures()
-	d := w.Draws[len(w.Draws)-1]
-	look := slide.Look{
-		Plan: &w.State.Queue.Plan, Screen: d.Screen, Zone: contenttest.Zone, Now: w.Now,
-		Picture: func(f signage.File) (image.Image, error) { return media.DecodePicture(files[f.Size]) },
+	fetch := func(_ context.Context, f signage.File) ([]byte, error) {
+		some := pictures[cmp.Or(example, "concert")]
+		return files[some[int(f.Sum[1])%len(some)].File.Size], nil
 	}
-	drawn := content.Drawn{Tag: d.Tag + 1}
-	var err error
-	if d.Slide == nil {
-		drawn.Image, err = look.Picture(pictures[example][0].File)
-	} else {
-		s := *d.Slide
-		s.Content.Media = pictures[example]
-		drawn.Image, err = slide.Draw(s, look)
+	m := w.Model
+	if len(w.Draws) > 0 {
+		drawn := preview.New(fetch).Draw(t.Context(), w.Draws[len(w.Draws)-1])
+		drawn.Tag++
+		m, _ = flow.Update(m, drawn)
 	}
-	if err != nil {
-		t.Fatal(err)
+	var all page.Sighted
+	for _, b := range m.Page().Blocks() {
+		for _, row := range b.Rows {
+			all.Pictures = append(all.Pictures, row.Picture)
+		}
 	}
-	m, _ := flow.Update(w.Model, drawn)
+	m, intents := flow.Update(m, all)
+	thumbs := preview.NewThumbs(fetch)
+	for _, i := range intents {
+		asked, _ := i.(content.DrawThumbs)
+		for _, s := range asked.Sketches {
+			m, _ = flow.Update(m, thumbs.Draw(t.Context(), s))
+		}
+	}
 	return m
 }
 
 func TestContentPages(t *testing.T) {
-	checkScenes(t, "content-", contentScenes(t), "list", "notice", "when", "mark", "approve", "calendar", "erase")
+	checkScenes(t, "content-", contentScenes(t), "list", "notice", "when", "mark", "approve", "calendar", "erase", "round")
 }
 
 // checkScenes checks that every scene fits in each language. Only the named ones have golden files, which are slow.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -162,5 +163,23 @@ func TestTheListLeadsIntoAFolderWithTheTypedName(t *testing.T) {
 	c.own.list.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	if c.press(fyne.KeyReturn); !slices.Equal(*told, want) {
 		t.Errorf("it gives %v", *told)
+	}
+}
+
+func TestSeveralFilesAreTicked(t *testing.T) {
+	c, told := chooser(t)
+	var paths []string
+	for _, name := range []string{"a.jpg", "b.jpg", "c.jpg"} {
+		paths = append(paths, filepath.Join(c.folder, name))
+		if err := os.WriteFile(paths[len(paths)-1], nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	c.answered(page.ChooseFile{Several: true}, "", errNoPortal)
+	for _, row := range []int{0, 1, 2, 0} {
+		c.own.list.Select(row)
+	}
+	if c.own.submit(); !reflect.DeepEqual(*told, []any{page.FilesChosen{Paths: paths[1:]}}) {
+		t.Errorf("told %v", *told)
 	}
 }

@@ -141,6 +141,19 @@ type clickable interface {
 	fyne.SecondaryTappable
 }
 
+// Drag takes one thing to another, and presses keys before it lets go.
+func (w *Window) Drag(from, to string, keys ...string) {
+	e := &desktop.MouseEvent{PointEvent: w.middleOf(from), Button: desktop.MouseButtonPrimary}
+	all := under[clickable](w.Content(), e.Position)
+	all[len(all)-1].MouseDown(e)
+	e.PointEvent = w.middleOf(to)
+	for _, o := range under[desktop.Hoverable](w.Content(), e.Position) {
+		o.MouseMoved(e)
+	}
+	w.Press(keys...)
+	all[len(all)-1].MouseUp(e)
+}
+
 func (w *Window) click(name string, button desktop.MouseButton) {
 	e := &desktop.MouseEvent{PointEvent: w.middleOf(name), Button: button}
 	all := under[clickable](w.Content(), e.Position)

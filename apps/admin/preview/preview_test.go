@@ -1,0 +1,72 @@
+package preview
+
+import (
+	"bytes"
+	"context"
+	"image"
+	"image/png"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"okienko/apps/admin/flow/content"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+var file = signage.File{Sum: "a"}
+
+// counting serves a wide picture.
+func counting(fetched *int) Fetch {
+	return func(context.Context, signage.File) ([]byte, error) {
+		*fetched++
+		var data bytes.Buffer
+		err := png.Encode(&data, image.NewGray(image.Rect(0, 0, 2*Side, 10)))
+		return data.Bytes(), err
+	}
+}
+
+func TestOnlyTheLastPreviewIsDrawn(t *testing.T) {
+	var fetched int
+	p, drawn := New(counting(&fetched)), make(chan content.Drawn)
+	p.Ask(content.Draw{Tag: 1, Plain: file})
+	p.Ask(content.Draw{Tag: 2, Plain: file})
+	go p.Run(t.Context(), func(d content.Drawn) { drawn <- d })
+	if d := <-drawn; d.Tag != 2 || d.Image.Bounds().Dx() != Side {
+		t.Errorf("drawn: %d of %v", d.Tag, d.Image.Bounds())
+	}
+	p.Ask(content.Draw{Tag: 3, Plain: file})
+	if <-drawn; fetched != 1 {
+		t.Errorf("the picture was fetched %d times", fetched)
+	}
+	p.Ask(content.Draw{Tag: 4})
+	if <-drawn; len(p.pictures.kept) > 0 {
+		t.Error("the picture is not forgotten")
+	}
+}
+
+func TestThumbnailsShareAPictureAndSoonForgetIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var fetched int
+		thumbs, drawn := NewThumbs(counting(&fetched)), make(chan content.ThumbDrawn)
+		go thumbs.Run(t.Context(), func(d content.ThumbDrawn) { drawn <- d })
+		for i, want := range []int{1, 1, 2} {
+			time.Sleep(time.Duration(i) * forgetAfter * 2 / 3)
+			thumbs.Ask(content.DrawThumbs{Sketches: []content.Sketch{{Tag: i + 1, Side: 100, Plain: file}}})
+			if d := <-drawn; fetched != want || d.Image.Bounds().Dx() != 100 {
+				t.Errorf("request %d: fetched %d times, %v", i, fetched, d.Image.Bounds())
+			}
+		}
+	})
+}
+
+func TestEveryKindHasASample(t *testing.T) {
+	s := content.Sketch{Side: 100, Plan: &plan.Plan{}, Zone: time.UTC, Now: queue.At(time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)), Screen: signage.Screen{Panel: signage.UsualPanel}}
+	for _, s.Sample = range signage.Kinds() {
+		drawn := NewThumbs(nil).Draw(t.Context(), s)
+		if _, known := samples.byKind[s.Sample]; !known || drawn.Image == nil {
+			t.Errorf("%s has none", s.Sample)
+		}
+	}
+}

@@ -1,0 +1,85 @@
+package signage_test
+
+import (
+	"testing"
+	"time"
+
+	"okienko/office/signage"
+)
+
+func (s *scene) goesRound(want string) {
+	s.t.Helper()
+	var got string
+	for _, t := range s.Signage.Round(s.query("foyer", s.now)) {
+		got += string(t.Item)
+	}
+	if got != want {
+		s.t.Fatalf("the round is %s, want %s", got, want)
+	}
+}
+
+func TestAnOrderHoldsAndACorrectionStillAppearsAtOnce(t *testing.T) {
+	s := newScene(t)
+	for _, id := range "abcd" {
+		s.publish(string(id))
+	}
+	s.refused(signage.OrderRound{Screen: "none"}, signage.UnknownScreen)
+	s.must(signage.OrderRound{Screen: "foyer", Items: []signage.ItemID{"c", "gone", "a", "b", "c"}})
+	s.wait("23 08:00")
+	s.publish("a", picture("a"))
+	s.goesRound("dcab")
+	s.shows("23 08:00", "a")
+	s.shows("23 08:00:10", "b")
+	s.shows("23 08:00:20", "d")
+}
+
+func warningUntil(end string) change {
+	return func(p *signage.Post) {
+		p.Content.Kind, p.Content.Data.Warnings = signage.Warnings, []signage.Warning{{Title: signage.Words{PL: "Wiatr"}, From: at("23 07:00"), Until: at(end)}}
+	}
+}
+
+func TestWarningsAndWhatIsWantedOftenReturnInALongRound(t *testing.T) {
+	for _, often := range []change{func(p *signage.Post) { p.Often = true }, warningUntil("24 07:00")} {
+		s := newScene(t)
+		s.publish("!", often)
+		for _, id := range "abcdef" {
+			if s.publish(string(id), func(p *signage.Post) { p.Seconds = 30 }); id == 'c' {
+				s.goesRound("!abc")
+			}
+		}
+		s.goesRound("!ab!cd!ef")
+		if got := s.Signage.Round(s.query("foyer", s.now)).Length(); got != 210*time.Second {
+			t.Errorf("it takes %v", got)
+		}
+	}
+}
+
+func TestNoPriorityHidesAWarningOrAnOutage(t *testing.T) {
+	s := newScene(t)
+	s.publish("a")
+	s.publish("p", priority(signage.MaxPriority))
+	s.publish("w", warningUntil("23 09:00"))
+	s.publish("o", func(p *signage.Post) { p.Content.Kind = signage.Outage })
+	s.goesRound("pwo")
+	if first := s.Signage.Timeline(s.query("foyer", s.now), at("23 12:00"))[0]; first.Until != at("23 09:00") || first.Reason != signage.ByPriority {
+		t.Errorf("the first period is %+v", first)
+	}
+	s.wait("23 09:00")
+	s.goesRound("po")
+}
+
+func TestADescriptionFollowsAFilmAndInContrastAPicture(t *testing.T) {
+	for _, c := range []struct {
+		kind            signage.Kind
+		contrast, shown bool
+	}{{signage.Film, false, true}, {signage.Picture, false, false}, {signage.Picture, true, true}} {
+		p := notice("a", picture("a"))
+		p.Content.Kind, p.Content.Media[0].Description.PL = c.kind, "Chór śpiewa."
+		screen := signage.Screen{Panel: signage.UsualPanel, Settings: signage.Settings{Contrast: c.contrast}}
+		slides := new(signage.State).Preview(signage.Item{Version: signage.Version{Live: &p}}, screen, 1)
+		if last := slides[len(slides)-1]; (last.Content.Text.PL == "Chór śpiewa." && last.Length == signage.ShortestPage) != c.shown {
+			t.Errorf("%+v ends with %+v", c, last)
+		}
+	}
+}
