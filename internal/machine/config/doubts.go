@@ -31,7 +31,7 @@ func (v value) doubtCommas() {
 	for i, n := range v.node.Content {
 		goesOn := clause.MatchString(n.Value) || lowerCase.MatchString(n.Value) && !lowerCase.MatchString(v.node.Content[0].Value)
 		if i > 0 && n.Style == 0 && goesOn {
-			says := phrase.T("table.list.comma", "Written", n.Value)
+			says := phrase.T("mistake.cut_at_comma", "Written", n.Value)
 			v.doubts = append(v.doubts, Mistake{File: v.file, Line: n.Line, Column: n.Column, Says: []phrase.Text{says}})
 		}
 	}

@@ -88,6 +88,9 @@ func (s Sheet) table(names []string, r signage.Reading, sheets []string) (t Tabl
 	if s.prose || len(f.body) == 0 {
 		return t, ErrNoTable
 	}
+	if len(names) > 0 { // cells of the other columns stay out of the log
+		f.starts = slices.DeleteFunc(f.starts, func(r row) bool { return f.body[0].line <= r.line && r.line != f.next })
+	}
 	outline := f.outline()
 	if len(sheets) > 1 {
 		outline.Sheet, outline.Sheets = s.Name, sheets

@@ -36,6 +36,7 @@ func (m *Model) pasted(p Pasted) {
 		m.beginImport(p.Paths)
 	case p.Cells != "" && m.work.Post.Content.Kind == signage.Contacts:
 		m.pasteContacts(p.Cells)
+	case m.pasteCells(p.Cells):
 	default:
 		m.nav.Warn(phrase.T("editor.line_nothing_copied"))
 	}

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/status/feed"
+	"okienko/office"
 	"okienko/office/signage"
 )
 
@@ -54,4 +56,26 @@ func TestALeagueHighlightsTheTownsTeam(t *testing.T) {
 	w.Press("publish")
 	c := w.Item("Liga").Live.Content
 	equal(t, "league", []any{c.Shape, c.Highlight, len(c.Data.Table.Header)}, []any{signage.League, "FC Lesznowola", 8})
+}
+
+func TestPastedCellsBecomeATable(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Clipboard.Cells = "Przystanek\tOdjazd\r\nRynek\t7.05\r\n"
+	w.Press("new", "paste")
+	w.Type("title", "Autobus")
+	w.Press("publish")
+	equal(t, "cells", w.Item("Autobus").Live.Content.Data.Table.Rows, [][]string{{"Rynek", "7.05"}})
+}
+
+func TestAnOfficeInMidUpgradeGetsAnEarlyTable(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.State.Machines.Level = signage.ContentLevel - 1
+	w.Tell(feed.News{State: w.State, Now: w.Now})
+	drop(w, "Liga.csv")
+	w.Pick("rows", "0")
+	w.Type("cell:5", "1 022,5")
+	w.Press("done", "publish")
+	post := w.Item("Liga").Live
+	equal(t, "first row", post.Content.Data.Table.Rows[0], []string{"1", "Orzeł Baniocha", "9", "7", "1", "1022.5"})
+	equal(t, "fits the level", office.Needs(signage.SaveItem{Post: *post}) < signage.ContentLevel, true)
 }

@@ -24,7 +24,7 @@ func (m *Model) pasteCells(text string) bool {
 		return false
 	}
 	f, before := File{Kind: signage.Table, Book: book}, m.work.Item
-	if !m.nav.Within(editing) || !m.work.takes(f) {
+	if m.work = m.work.clone(); !m.nav.Within(editing) || !m.work.takes(f) {
 		m.begin(f.Kind)
 	}
 	m.take(f)
