@@ -9,7 +9,7 @@ import (
 	"okienko/office/signage"
 )
 
-func TestPagesOfApproval(t *testing.T) {
+func approvalScenes(t *testing.T) map[string]flow.Model {
 	w := contenttest.Open(t, true)
 	w.Give(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "cs", Phase: signage.Submitted, For: signage.ListOf[plan.UnitID]("cs"), Post: signage.Post{
 		Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Turniej siatkówki"}}, Audience: signage.Audience{Everywhere: true},
@@ -17,5 +17,5 @@ func TestPagesOfApproval(t *testing.T) {
 	w.SignIn("zofia")
 	told := w.Model
 	w.SignIn(contenttest.Editor)
-	checkScenes(t, "approval-", map[string]flow.Model{"told": told, "half": withPreview(t, w, "")})
+	return map[string]flow.Model{"approval-told": told, "approval-half": withPreview(t, w, "")}
 }

@@ -1,6 +1,7 @@
 package view_test
 
 import (
+	"maps"
 	"slices"
 	"testing"
 	"time"
@@ -125,7 +126,9 @@ func screensScenes() map[string]flow.Model {
 }
 
 func TestPagesAboutScreens(t *testing.T) {
-	checkScenes(t, "", screensScenes(), "screens", "alert-proof", "source")
+	scenes := screensScenes()
+	maps.Copy(scenes, approvalScenes(t))
+	checkScenes(t, "", scenes, "screens", "alert-proof", "source")
 }
 
 // A held Enter neither raises an alert nor leaves the question.
