@@ -74,13 +74,13 @@ func (s *sheet) settingsPage() {
 	s.variantChoice()
 	s.Check("high_contrast", "screens.do_contrast", f.Contrast, builder.Into(&f.Contrast))
 	s.Check("still", "screens.do_still", f.Still, builder.Into(&f.Still))
-	s.Right()
-	s.hoursForm()
 	if v, _ := s.state.Screen(s.screen); s.level >= signage.ContentLevel {
 		s.Add(distance.Question(cmp.Or(f.Distance, v.Panel.Distance)))
 		builder.On(s.Builder, distance.ID, func(c page.Chose) { f.Distance = signage.Distances()[c.Option] })
 		s.buildingChoice(v)
 	}
+	s.Right()
+	s.hoursForm()
 	s.Foot(s.Back(s.leaveForm), page.BackKey)
 	if len(s.sameForUnit(f.Settings)) > 0 {
 		s.Foot(s.allowed(why, sameID, "screens.do_same", func() { s.saveSettings(true) }), secondKey)
