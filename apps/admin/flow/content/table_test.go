@@ -55,7 +55,7 @@ func TestALeagueHighlightsTheTownsTeam(t *testing.T) {
 	drop(w, "Liga.csv")
 	w.Press("publish")
 	c := w.Item("Liga").Live.Content
-	equal(t, "league", []any{c.Shape, c.Highlight, len(c.Data.Table.Header)}, []any{signage.League, "FC Lesznowola", 8})
+	equal(t, "league", []any{c.Shape, c.Highlight, len(c.Data.Table.Header)}, []any{signage.League, "FC Próbna", 8})
 }
 
 func TestPastedCellsBecomeATable(t *testing.T) {
