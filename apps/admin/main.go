@@ -27,7 +27,6 @@ import (
 	"okienko/cluster"
 	"okienko/examples/lesznowola"
 	"okienko/internal/machine/config"
-	"okienko/internal/signage/source"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
@@ -151,7 +150,6 @@ func (m *manager) settings(s *appshell.Shell) flow.Config {
 	c.OnlyEdits = s.Identity.Self().Role == machines.Editor
 	c.Build, c.Handbook = version.This(), handbookPage("", "") != ""
 	c.Office, c.Writings = os.Getenv(firststart.OfficeName), m.editor.drafts.Read()
-	c.Presets = source.Presets
 	return c
 }
 

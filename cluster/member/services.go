@@ -24,9 +24,10 @@ type (
 
 // services lists everything that a member does: first what stands beside the log, then replication.
 func (m *Member) services() []service.Service {
+	fetcher := source.NewFetcher(m.cfg.LocalSources)
 	return append([]service.Service{
 		sources.New(serviceHost{m}, sources.Config{
-			Fetch: source.NewFetcher(m.cfg.LocalSources).Ask, SecretKey: m.secretKey,
+			Fetch: fetcher.Ask, Illustrate: source.NewAlbum(fetcher, m.media).Illustrate, SecretKey: m.secretKey,
 			Every: m.cfg.Rehearsal.DutyEvery, Idle: m.cfg.Rehearsal.Idle, Log: m.cfg.Log,
 		}),
 		m.contacts.Service(),

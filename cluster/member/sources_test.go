@@ -2,6 +2,8 @@ package member_test
 
 import (
 	"fmt"
+	"image"
+	"image/png"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -169,4 +171,27 @@ func TestAHangingSourceBlocksNoOtherAndOutlivesItsAsker(t *testing.T) {
 	if slow := a.tried("slow", 1); len(slow.Data.Warnings) != 1 {
 		t.Errorf("the next member told %+v", slow)
 	}
+}
+
+func TestAStorysPhotographReachesAllMembersAndGoesWithItsSource(t *testing.T) {
+	a := startAsking(t, allOnline)
+	a.serves(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/bal.png" {
+			_ = png.Encode(w, image.NewGray(image.Rect(0, 0, 300, 200)))
+			return
+		}
+		fmt.Fprint(w, `<rss version="2.0"><channel><item><title>Bal</title><enclosure url="/bal.png"/></item></channel></rss>`)
+	})
+	a.admin.Must(signage.SetSource{Origin: signage.Origin{ID: "news", Name: "GOK", Format: signage.Feed, Address: a.imgw.URL}})
+	photo := a.tried("news", 1).Data.News[0].Picture.File
+	clustertest.Eventually(t, "all have it for good", func() bool {
+		for _, m := range a.Members {
+			if exists(markOf(a.Dir(m.ID), photo)) {
+				return false
+			}
+		}
+		return holders(a.Office, photo) == len(a.Members)
+	})
+	a.admin.Must(signage.RemoveSource{Source: "news"})
+	clustertest.Eventually(t, "none has it", func() bool { return holders(a.Office, photo) == 0 })
 }

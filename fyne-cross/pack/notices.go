@@ -58,10 +58,13 @@ func (b *builder) notices(programs ...string) (path string, err error) {
 	return path, os.WriteFile(path, text, 0o644)
 }
 
-// licences returns those of Okienko, its typeface and the modules.
+// licences returns those of Okienko, its typeface, its list of places and the modules.
 func (b *builder) licences(modules []module) ([]byte, error) {
 	var text bytes.Buffer
-	for _, own := range [][2]string{{"Okienko", "LICENSE"}, {"IBM Plex Sans", filepath.Join("widgets", "fonts", "OFL.txt")}} {
+	for _, own := range [][2]string{
+		{"Okienko", "LICENSE"}, {"IBM Plex Sans", filepath.Join("widgets", "fonts", "OFL.txt")},
+		{"GeoNames", filepath.Join("internal", "text", "places", "NOTICE.txt")},
+	} {
 		if err := appendLicence(&text, own[0], own[1]); err != nil {
 			return nil, err
 		}

@@ -23,7 +23,6 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/signage"
 )
 
 // Config is the window's initial configuration.
@@ -44,7 +43,6 @@ type Config struct {
 	Handbook  bool               // one is installed
 	OnlyEdits bool               // this is an editor's computer
 
-	Presets func(signage.Area) []signage.Origin // public services that screens can take data from
 }
 
 // Model is the state of the window. It is a value type: Update returns a new one.

@@ -14,7 +14,6 @@ import (
 	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
 	files "okienko/internal/sheets/report"
-	"okienko/internal/signage/source"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/i18n"
@@ -33,7 +32,7 @@ import (
 func withScreens(t *testing.T, grants ...plan.Grant) *guarded {
 	t.Helper()
 	g := guard(t)
-	g.m.cfg.Presets, g.m.cfg.Folder = source.Presets, "/documents"
+	g.m.cfg.Folder = "/documents"
 	p := &g.s.Queue.Plan
 	p.Units, p.People[0].Grants = []plan.Unit{{ID: "gok", Name: plan.Names{PL: "GOK"}}}, grants
 	g.s.Machines.Level = office.Level
@@ -397,11 +396,13 @@ func TestASourceFromAPresetTellsItsState(t *testing.T) {
 	g := managingScreens(t)
 	g.press("sources")
 	g.press("source_add")
-	g.picks("presets", "0")
-	g.reads("such as 1418032")
+	g.picks("source_kinds", "warnings")
+	g.write("place", "")
+	g.does(nextID)
+	g.reads("choose the place")
+	g.press("more")
 	g.write("code", "1418032")
 	g.write("point", "52,08 20,93")
-	g.picks("presets", "0")
 	g.picks("alert_from", "=2")
 	g.picks("unit", "=gok")
 	g.does(nextID)
@@ -421,7 +422,11 @@ func TestASourceFromAPresetTellsItsState(t *testing.T) {
 	}
 	g.reads("No answer since", "Give a public address")
 
-	told.Failure, told.Data = "", &signage.Data{Warnings: []signage.Warning{{ID: "1", Title: signage.Words{PL: "Burze"}, Level: signage.Red, From: g.now}}}
+	told.Failure, told.Data = "", &signage.Data{Notes: []signage.Note{{Key: "feeds.note_unread_event", Pairs: []string{"Title", "Bal"}}}}
+	g.screenSays(told)
+	g.reads("See the notes.", "“Bal” was left out")
+
+	told.Data = &signage.Data{Warnings: []signage.Warning{{ID: "1", Title: signage.Words{PL: "Burze"}, Level: signage.Red, From: g.now}}}
 	g.screenSays(told)
 	g.reads("Warning: Burze")
 	g.press(alertID)
@@ -443,10 +448,10 @@ func TestAnEditorAddsASourceInHerUnit(t *testing.T) {
 	g.press(string(section.Screens))
 	g.press("sources")
 	g.press("source_add")
-	g.picks("formats", "icalendar")
+	g.picks("source_kinds", "events")
 	g.write("address", "ftp://gok.example/events")
 	g.does(nextID)
-	g.reads("Type a name.", "Paste an address")
+	g.reads("Paste an address")
 	g.write("name", "GOK")
 	g.write("address", " webcal://gok.example/events.ics ")
 	g.does(nextID)

@@ -23,7 +23,7 @@ func screensTab() tab {
 
 func (m Model) forScreens() screens.Model {
 	known := m.computers // so that the whole model stays off the heap
-	return m.screens.With(screens.Outside{Computers: &known, Presets: m.cfg.Presets})
+	return m.screens.With(screens.Outside{Computers: &known})
 }
 
 func (m Model) updateScreens(msg Msg) (Model, []Intent) {

@@ -80,6 +80,7 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	scene("manager")
 	rareContentScenes(t, all)
 	roundScenes(t, all)
+	sourceScenes(t, all)
 	return all
 }
 

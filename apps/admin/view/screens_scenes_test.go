@@ -10,9 +10,9 @@ import (
 	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/screens"
 	"okienko/internal/signage/slide"
-	"okienko/internal/signage/source"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
+	"okienko/internal/text/places"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
 	"okienko/office"
@@ -43,7 +43,7 @@ func townWithScreens() *office.State {
 	add("s-3", "Biblioteka", "gok")
 	add("s-4", "Pływalnia", "cs")
 	add("s-5", "Hala sportowa", "cs")
-	for i, o := range source.Presets(signage.Area{Code: "1418032"})[1:3] {
+	for i, o := range (places.Place{Area: signage.Area{Code: "1418032"}}).Services()[1:3] {
 		o.ID = signage.SourceID(o.Format)
 		at := morning.Add(-2 * time.Minute)
 		one := signage.Source{Origin: o, Answered: at, Tries: []signage.Try{{At: at}}}
@@ -73,7 +73,7 @@ func amongScreens(s *office.State, msgs ...flow.Msg) flow.Model {
 		{Machine: "s-4", Program: "hall", Reason: signage.Dark},
 		{Machine: "s-5", Program: "hall"},
 	}
-	m := flow.New(flow.Config{Languages: pagetest.Languages, Zone: warsaw, Self: "m-1", Presets: source.Presets, Folder: "/home/anna/Dokumenty"})
+	m := flow.New(flow.Config{Languages: pagetest.Languages, Zone: warsaw, Self: "m-1", Folder: "/home/anna/Dokumenty"})
 	msgs = append([]flow.Msg{
 		feed.News{State: s, Now: morning.Add(-time.Minute)}, feed.Contact{Current: true}, health(), computers.Programs{Running: running},
 		feed.Tick{Now: morning}, computers.Programs{Running: running[:4]}, press("tab_screens"),
@@ -120,7 +120,7 @@ func screensScenes() map[string]flow.Model {
 		"sources":         amongScreens(calm, press("sources")),
 		"source":          amongScreens(calm, press("sources"), row("source_list", "rso")),
 		"source-add":      amongScreens(calm, press("sources"), press("source_add")),
-		"source-form":     amongScreens(calm, press("sources"), press("source_add"), row("presets", "0")),
+		"source-form":     amongScreens(calm, press("sources"), press("source_add"), row("source_kinds", "warnings"), page.Typed{ID: "place", Text: "Lesznowola"}, press("more")),
 		"plays":           amongScreens(calm, press("plays")),
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/internal/text/places"
 	"okienko/office/signage"
 )
 
@@ -24,35 +25,15 @@ func overlap(a, b string) bool {
 	return a != "" && b != "" && (strings.HasPrefix(a, b) || strings.HasPrefix(b, a))
 }
 
-// province is a voivodeship, with the town whose stations stand for it.
-type province struct{ slug, town string }
-
-var provinces = map[string]province{
-	"02": {"dolnoslaskie", "Wrocław"},
-	"04": {"kujawsko-pomorskie", "Toruń"},
-	"06": {"lubelskie", "Lublin"},
-	"08": {"lubuskie", "Zielona Góra"},
-	"10": {"lodzkie", "Łódź"},
-	"12": {"malopolskie", "Kraków"},
-	"14": {"mazowieckie", "Warszawa"},
-	"16": {"opolskie", "Opole"},
-	"18": {"podkarpackie", "Rzeszów"},
-	"20": {"podlaskie", "Białystok"},
-	"22": {"pomorskie", "Gdańsk"},
-	"24": {"slaskie", "Katowice"},
-	"26": {"swietokrzyskie", "Kielce"},
-	"28": {"warminsko-mazurskie", "Olsztyn"},
-	"30": {"wielkopolskie", "Poznań"},
-	"32": {"zachodniopomorskie", "Szczecin"},
-}
+// province is the name of a voivodeship.
+type province string
 
 func provinceOf(a signage.Area) (province, bool) {
-	code := teryt(a.Code)
-	p, known := provinces[code[:min(len(code), 2)]]
-	return p, known
+	name := places.Province(teryt(a.Code))
+	return province(name), name != ""
 }
 
-func (p province) is(name string) bool { return p.slug != "" && slug(name) == slug(p.slug) }
+func (p province) is(name string) bool { return p != "" && slug(name) == slug(string(p)) }
 
 func everywhere(a signage.Area) bool { return a == signage.Area{} }
 

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"html"
+	"maps"
 	"slices"
 	"strconv"
 	"time"
 
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -19,16 +21,19 @@ type calendar struct {
 	changes map[string][]component // the occurrences that differ from their series, by UID
 	worked  int                    // see workDays
 	events  []signage.Event
+	horizon queue.Moment // no later event is among the first; zero while there are few
 }
 
+const namedInNotes = 3
+
 // readCalendar returns the first of the public events that have not ended.
-func readCalendar(body []byte, now time.Time, loc *time.Location) ([]signage.Event, error) {
+func readCalendar(body []byte, now time.Time, loc *time.Location) (d signage.Data, err error) {
 	file, err := parseCalendar(body)
 	if err != nil {
-		return nil, err
+		return d, err
 	}
 	c := calendar{
-		zones: zones{office: loc, year: now.Year(), defined: file.zones, found: make(map[string]*time.Location)},
+		zones: zones{office: loc, year: now.Year(), defined: file.zones, assumed: make(map[string]bool), found: make(map[string]*time.Location)},
 		now:   now, changes: make(map[string][]component),
 	}
 	events := newestVersions(file.events)
@@ -46,19 +51,29 @@ func readCalendar(body []byte, now time.Time, loc *time.Location) ([]signage.Eve
 			e.inherit(series[e.text("UID")])
 		}
 		if err := c.add(e); errors.Is(err, ErrTooMuchWork) {
-			return nil, err
+			return d, err
 		} else if err != nil {
 			unread = append(unread, fmt.Errorf("the event %q: %w", clean(e.text("SUMMARY"), signage.MaxCell), err))
+			if len(unread) <= namedInNotes {
+				d.Notes = append(d.Notes, note("feeds.note_unread_event", "Title", e.label("SUMMARY")))
+			}
 		}
 	}
+	if more := len(unread) - namedInNotes; more > 0 {
+		d.Notes = append(d.Notes, note("feeds.note_unread_events", "Number", strconv.Itoa(more)))
+	}
+	for _, name := range slices.Sorted(maps.Keys(c.assumed))[:min(len(c.assumed), namedInNotes)] {
+		d.Notes = append(d.Notes, note("feeds.note_zone", "Zone", clean(name, signage.MaxCell)))
+	}
 	c.keepFirst()
+	d.Events = c.events
 	switch {
 	case len(unread) == 0:
-		return c.events, nil
+		return d, nil
 	case len(unread) == len(events):
-		return nil, unread[0]
+		return d, unread[0]
 	}
-	return c.events, fmt.Errorf("%d of %d events cannot be read, such as %w; %w", len(unread), len(events), unread[0], ErrPartial)
+	return d, fmt.Errorf("%d of %d events cannot be read, such as %w; %w", len(unread), len(events), unread[0], ErrPartial)
 }
 
 // newestVersions drops the events of which the file has a later SEQUENCE.
@@ -111,6 +126,9 @@ func (c *calendar) add(e component) error {
 	added := 0
 	visit := func(wall time.Time) bool {
 		if event, comes := s.occurrence(wall, c.now); comes {
+			if c.horizon != 0 && event.From > c.horizon && s.later == nil {
+				return false
+			}
 			c.events = append(c.events, event)
 			added++
 		}
@@ -120,7 +138,7 @@ func (c *calendar) add(e component) error {
 		visit(wall)
 	}
 	if added = 0; e.has("RRULE") && !e.has("RECURRENCE-ID") {
-		err = c.repeat(e.first("RRULE").value, s.start, visit)
+		err = c.repeat(e.first("RRULE").value, s, visit)
 	}
 	if len(c.events) > 4*signage.MaxEntries {
 		c.keepFirst()
@@ -134,4 +152,7 @@ func (c *calendar) keepFirst() {
 	})
 	c.events = slices.Compact(c.events)
 	c.events = c.events[:min(len(c.events), signage.MaxEntries)]
+	if len(c.events) == signage.MaxEntries {
+		c.horizon = c.events[len(c.events)-1].From
+	}
 }

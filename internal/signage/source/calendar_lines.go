@@ -37,7 +37,7 @@ func (c component) text(name string) string { return unescape.Replace(c.first(na
 // calendarFile is what matters of an iCalendar file.
 type calendarFile struct {
 	events []component
-	zones  map[string]zoneOffsets // by TZID
+	zones  map[string]zoneOffsets // by zoneKey
 }
 
 var unfold = strings.NewReplacer("\r\n ", "", "\r\n\t", "", "\n ", "", "\n\t", "", "\r ", "", "\r\t", "")
@@ -52,6 +52,7 @@ func parseCalendar(body []byte) (calendarFile, error) {
 	file := calendarFile{zones: make(map[string]zoneOffsets)}
 	var open []string
 	var zone string
+	var cancels bool // the calendar is a message that calls its events off
 	for line := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == '\n' || r == '\r' }) {
 		name, p := parseProperty(strings.TrimSpace(line))
 		switch inside := open[max(0, len(open)-1):]; {
@@ -61,12 +62,17 @@ func parseCalendar(body []byte) (calendarFile, error) {
 			}
 		case len(inside) == 0:
 		case name == "END":
-			open = open[:len(open)-1]
+			if open = open[:len(open)-1]; inside[0] == "VEVENT" && cancels {
+				file.events[len(file.events)-1]["STATUS"] = []property{{value: "CANCELLED"}}
+			}
+			cancels = cancels && len(open) > 0
 		case inside[0] == "VEVENT":
 			event := file.events[len(file.events)-1]
 			event[name] = append(event[name], p)
+		case name == "METHOD":
+			cancels = strings.EqualFold(p.value, "CANCEL")
 		case name == "TZID":
-			zone = p.value
+			zone = zoneKey(p.value)
 		case name == "TZOFFSETTO":
 			file.zones[zone] = file.zones[zone].with(inside[0], p.value)
 		}

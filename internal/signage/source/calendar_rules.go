@@ -24,9 +24,13 @@ const (
 var ErrTooMuchWork = errors.New("the calendar has too many repeating events: publish one with fewer")
 
 // repeat calls visit with the wall time of each occurrence of a rule, until that returns false.
-func (c *calendar) repeat(rule string, start stamp, visit func(wall time.Time) bool) error {
+func (c *calendar) repeat(rule string, s series, visit func(wall time.Time) bool) error {
+	start := s.start
 	options, until, err := c.parseRule(rule, start)
 	count := options.Count
+	if err == nil && count == 0 && s.later == nil && options.Freq <= rrule.MONTHLY {
+		start.wall = skipYears(start.wall, c.now.Add(-s.length-day), max(1, options.Interval))
+	}
 	options.Count, options.Dtstart = 0, start.wall.AddDate(yearsAhead, 0, 0)
 	var r *rrule.RRule
 	if err == nil {
@@ -50,6 +54,15 @@ func (c *calendar) repeat(rule string, start stamp, visit func(wall time.Time) b
 		before = wall
 	}
 	return ErrTooMuchWork
+}
+
+// skipYears moves the start of a yearly or monthly rule towards a time, so that old anniversaries cost no more than new ones.
+func skipYears(start, towards time.Time, step int) time.Time {
+	years := max(0, towards.Year()-1-start.Year()) / step * step
+	for start.AddDate(years, 0, 0).Day() != start.Day() { // 29 February
+		years -= step
+	}
+	return start.AddDate(years, 0, 0)
 }
 
 // parseRule returns a rule, and apart from it the wall time at which it ends.

@@ -28,7 +28,8 @@ type series struct {
 type form struct {
 	title, place string
 	start        stamp
-	length       time.Duration // on the wall clock
+	length       time.Duration  // on the wall clock
+	daysIn       *time.Location // set if it lasts whole days there, though written in another zone
 }
 
 // change alters all occurrences from one on.
@@ -124,10 +125,19 @@ func (c *calendar) formOf(e component) (f form, err error) {
 		f.start.date, f.start.zone = true, c.office
 		f.length = max(day, (f.length + time.Hour).Truncate(day))
 	}
+	if !f.start.date && f.fillsDaysIn(c.office) {
+		f.daysIn = c.office
+	}
 	if f.length <= 0 {
 		f.length = openEndLasts
 	}
 	return f, nil
+}
+
+func (f form) fillsDaysIn(loc *time.Location) bool {
+	end, _ := instants(f.start.wall.Add(f.length), f.start.zone)
+	from, until := wallOf(f.start.instant(), loc), wallOf(end, loc)
+	return from.Equal(from.Truncate(day)) && until.Round(day).After(from) && until.Round(day).Sub(until).Abs() <= time.Minute
 }
 
 var duration = regexp.MustCompile(`^\+?P(?:(\d{1,3})W)?(?:(\d{1,4})D)?(?:T(?:(\d{1,5})H)?(?:(\d{1,7})M)?(?:(\d{1,9})S)?)?$`)
@@ -172,7 +182,11 @@ func (s *series) occurrence(wall, now time.Time) (e signage.Event, comes bool) {
 	}
 	from, _ := instants(wall, f.start.zone)
 	until, _ := instants(wall.Add(f.length), f.start.zone)
-	e = signage.Event{Title: f.title, Place: f.place, From: moment(from), Until: moment(until), AllDay: f.start.date}
+	if f.daysIn != nil { // a series in UTC is an hour off for half the year
+		from, _ = instants(wallOf(from, f.daysIn).Round(day), f.daysIn)
+		until, _ = instants(wallOf(until, f.daysIn).Round(day), f.daysIn)
+	}
+	e = signage.Event{Title: f.title, Place: f.place, From: moment(from), Until: moment(until), AllDay: f.start.date || f.daysIn != nil}
 	e.Until = max(e.From, e.Until)
 	return e, e.From != 0 && e.Until.Time().After(now)
 }

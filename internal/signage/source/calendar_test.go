@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"okienko/office/signage"
 )
@@ -19,6 +20,8 @@ func TestTheSameEveningInEverySpelling(t *testing.T) {
 		":20261026T180000", ":20261026T170000Z", ";TZID=Europe/Kiev:20261026T190000", ";TZID=Pacific Standard Time:20261026T100000",
 		`;TZID="W. Europe Standard Time:20261026T180000"`, ";TZID=/mozilla.org/20050126_1/Europe/London:20261026T170000",
 		`;VALUE=DATE-TIME;TZID="Własna":20261026T18` + "\n 0000", ":20261026T18 \r 0000",
+		`;TZID="(UTC+01:00) Amsterdam, Berlin":20261026T180000`, ";TZID=GMT+01:00:20261026T180000", ";TZID=UTC+3:20261026T200000",
+		";TZID=UTC-0330:20261026T133000", ";TZID=' własna ':20261026T180000", ";TZID=Środkowoeuropejski czas stand.:20261026T180000",
 	} {
 		wantRead(t, signage.ICalendar, ics("SUMMARY:A\nDTSTART"+start+"\nBEGIN:VALARM\nDURATION:PT5M\nEND:VALARM"), "26.10 18:00 CET to 26.10 19:00 CET A")
 	}
@@ -41,6 +44,11 @@ func TestOccurrences(t *testing.T) {
 		"private":            {[]string{daily + "\nCLASS:PRIVATE", "UID:1\nRECURRENCE-ID:20261025T170000Z\nDTSTART:20261027T100000"}, nil},
 		"a day of 25 hours":  {[]string{"SUMMARY:A\nDTSTART;VALUE=DATE:20261025"}, []string{wholeSunday}},
 		"a day by its hours": {[]string{"SUMMARY:A\nDTSTART:20261025T000000\nDTEND:20261025T235959"}, []string{wholeSunday}},
+		"days in UTC": {
+			[]string{"SUMMARY:A\nDTSTART:20261023T220000Z\nDTEND:20261024T220000Z\nRRULE:FREQ=DAILY;COUNT=3\nEXDATE:20261023T220000Z"},
+			[]string{wholeSunday, "26.10 00:00 CET to 27.10 00:00 CET A (all day)"},
+		},
+		"an old leap day": {[]string{"SUMMARY:A\nDTSTART:19600229T180000\nRRULE:FREQ=YEARLY;UNTIL=20300101"}, []string{"29.02 18:00 CET to 29.02 19:00 CET A"}},
 		"days of Exchange": {
 			[]string{"SUMMARY:A\nDTSTART;VALUE=DATE:20261024\nRRULE:FREQ=DAILY;UNTIL=20261024T220000Z\nEXDATE;TZID=W. Europe Standard Time:20261024T000000"},
 			[]string{wholeSunday},
@@ -71,9 +79,32 @@ func TestEndlessSeriesGiveTheFirstEvents(t *testing.T) {
 func TestAnUnreadableEventIsNamedAndSpoilsNoOther(t *testing.T) {
 	for _, bad := range []string{"DTSTART:jutro", "DTSTART;TZID=Mars:20261026T180000", "DTSTART:20200101T100000\nRRULE:FREQ=SECONDLY", "DTSTART:20200101T100000\nRRULE:FREQ=MONTHLY;BYDAY=53MO"} {
 		d, err := read(signage.ICalendar, lesznowola, ics("SUMMARY:Bal\n"+bad, "SUMMARY:A\nDTSTART:20261026T180000"))
-		if !errors.Is(err, ErrPartial) || !strings.Contains(err.Error(), `"Bal"`) || len(d.Events) != 1 {
+		if !errors.Is(err, ErrPartial) || !strings.Contains(err.Error(), `"Bal"`) || len(d.Events) != 1 || len(d.Notes) != 1 || d.Notes[0].Pairs[1] != "Bal" {
 			t.Errorf("%s: %v, %v", bad, lines(d), err)
 		}
+	}
+}
+
+func TestAMessageThatCancelsListsNothing(t *testing.T) {
+	cancelled := strings.Replace(ics("SUMMARY:B\nDTSTART:20261026T100000"), "\n", "\nMETHOD:CANCEL\n", 1)
+	wantRead(t, signage.ICalendar, cancelled+ics("SUMMARY:A\nDTSTART:20261026T180000"), "26.10 18:00 CET to 26.10 19:00 CET A")
+}
+
+func TestTheOfficesWinterOffsetFollowsItsSummerTime(t *testing.T) {
+	d, _ := read(signage.ICalendar, lesznowola, ics("SUMMARY:A\nDTSTART;TZID=UTC+1:20261024T180000"))
+	if wantLines(t, d, "24.10 18:00 CEST to 24.10 19:00 CEST A"); len(d.Notes) != 1 {
+		t.Errorf("the guess is not told: %v", d.Notes)
+	}
+}
+
+func TestManyOldAnniversariesGiveTheNextOnes(t *testing.T) {
+	var events []string
+	for n := range 730 {
+		events = append(events, fmt.Sprintf("SUMMARY:%d\nDTSTART:%s\nRRULE:FREQ=YEARLY", n, time.Date(1925, 1, 1+n, 0, 0, 0, 0, time.UTC).Format("20060102")))
+	}
+	d, err := read(signage.ICalendar, lesznowola, ics(events...))
+	if err != nil || len(d.Events) != 60 || clock(d.Events[0].From) != "23.10 00:00 CEST" || clock(d.Events[59].From) != "21.11 00:00 CET" {
+		t.Errorf("%v, %v", lines(d), err)
 	}
 }
 

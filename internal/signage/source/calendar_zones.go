@@ -3,9 +3,11 @@ package source
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 )
 
 // windowsZones holds the zones that Outlook names, for Europe and the larger ones elsewhere. Any
@@ -52,13 +54,17 @@ type zones struct {
 	year    int
 	defined map[string]zoneOffsets
 	found   map[string]*time.Location
+	assumed map[string]bool // names taken for the office's zone by their offset alone
 }
 
 func (z zones) named(name string) (*time.Location, error) {
 	loc, sought := z.found[name]
 	if !sought {
 		if loc = zoneByName(name); loc == nil {
-			loc = z.byOffsets(z.defined[name])
+			loc = z.byOffsets(z.defined[zoneKey(name)])
+		}
+		if loc == nil {
+			loc = z.byDescription(name)
 		}
 		z.found[name] = loc
 	}
@@ -68,12 +74,50 @@ func (z zones) named(name string) (*time.Location, error) {
 	return loc, nil
 }
 
+// zoneKey is the same however a name is spaced, quoted or escaped.
+func zoneKey(name string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsSpace(r) || strings.ContainsRune(`"'\,_`, r) {
+			return -1
+		}
+		return unicode.ToLower(r)
+	}, name)
+}
+
+var (
+	polishZone = regexp.MustCompile(`warsaw|warszawa|środkowoeuropejski|centraleurope|^ces?t$`)
+	offsetZone = regexp.MustCompile(`^\(?(?:utc|gmt)?([+-])(\d\d??)(?:[:.]?(\d\d))?(?:\)|$)(.*)$`)
+)
+
+// byDescription reads names such as "UTC+1" and "(UTC+01:00) Amsterdam, Berlin". Towns with another
+// offset than the office's stay unknown, as their summer time is.
+func (z zones) byDescription(name string) *time.Location {
+	if polishZone.MatchString(zoneKey(name)) {
+		return poland()
+	}
+	part := offsetZone.FindStringSubmatch(zoneKey(name))
+	if part == nil {
+		return nil
+	}
+	switch offset := fmt.Sprintf("%s%02s%02s", part[1], part[2], part[3]); {
+	case offset == time.Date(z.year, time.January, 1, 0, 0, 0, 0, z.office).Format("-0700"):
+		z.assumed[name] = true
+		return z.office
+	case part[4] == "":
+		return z.byOffsets(zoneOffsets{standard: offset})
+	}
+	return nil
+}
+
 // zoneByName also takes a name behind a prefix, such as "/mozilla.org/20050126_1/Europe/Warsaw".
 func zoneByName(name string) *time.Location {
-	if usual, known := windowsZones[name]; known {
-		name = usual
+	key := zoneKey(name)
+	for windows, usual := range windowsZones {
+		if key == zoneKey(windows) || key == zoneKey(usual) {
+			name = usual
+		}
 	}
-	parts := strings.Split(name, "/")
+	parts := strings.Split(strings.Trim(name, ` '`), "/")
 	for i := max(0, len(parts)-3); i < len(parts); i++ {
 		if tail := strings.Join(parts[i:], "/"); tail != "" && tail != "Local" {
 			if loc, err := time.LoadLocation(tail); err == nil {

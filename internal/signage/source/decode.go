@@ -56,19 +56,31 @@ func mostlyUTF8(text string) bool {
 	return balance > 0 || utf8.ValidString(text)
 }
 
-// encodingOf returns the declared encoding, or else the Polish one whose letters the text has.
+// encodingOf returns the declared encoding. Sites mix up the Latin ones, so among those the Polish
+// letters decide.
 func encodingOf(text, declaration string) encoding.Encoding {
+	var best encoding.Encoding = charmap.Windows1250
 	if name := declaredEncoding.FindStringSubmatch(declaration); name != nil {
 		if e, err := htmlindex.Get(name[1]); err == nil && e != unicode.UTF8 {
-			return e
+			best = e
 		}
 	}
-	for _, letter := range []byte("\xb1\xb6\xbc\xa1\xa6\xac") { // ąśźĄŚŹ
-		if strings.IndexByte(text, letter) >= 0 {
-			return charmap.ISO8859_2
+	if best != charmap.Windows1250 && best != charmap.ISO8859_2 && best != charmap.Windows1252 {
+		return best
+	}
+	letters := func(e encoding.Encoding) (n int) {
+		read, _ := e.NewDecoder().String(text)
+		for _, letter := range "ąśźłżĄŚŹŻ„”–" {
+			n += strings.Count(read, string(letter))
+		}
+		return n
+	}
+	for _, e := range []encoding.Encoding{charmap.Windows1250, charmap.ISO8859_2} {
+		if letters(e) > letters(best) {
+			best = e
 		}
 	}
-	return charmap.Windows1250
+	return best
 }
 
 func isJSON(text string) bool { return strings.HasPrefix(text, "{") || strings.HasPrefix(text, "[") }

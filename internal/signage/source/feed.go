@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -20,26 +21,41 @@ import (
 
 const storiesKept = 5
 
-// readFeed returns the newest stories of an RSS or Atom feed. Those without a date keep their order.
-func readFeed(text, address string, loc *time.Location) (stories []signage.Story, err error) {
-	if nestedTooDeeply(text) {
-		return nil, errors.New("the feed's elements are nested too deeply")
-	}
-	feed, err := gofeed.NewParser().ParseString(text)
+// readFeed returns the newest stories of an RSS or Atom feed.
+func readFeed(text, address string, loc *time.Location) (r Result, err error) {
+	feed, unread, err := parseFeed(text)
 	switch {
 	case errors.Is(err, gofeed.ErrFeedTypeNotDetected) || err == nil && feed.FeedType == "json" && feed.FeedVersion == "":
-		return nil, errors.New("the answer is neither RSS nor Atom")
+		return r, errors.New("the answer is neither RSS nor Atom")
 	case err != nil:
-		return nil, fmt.Errorf("the feed is damaged: %w", err)
+		return r, fmt.Errorf("the feed is damaged: %w", err)
+	case unread > 0:
+		r.Data.Notes = append(r.Data.Notes, note("feeds.note_unread_stories", "Number", strconv.Itoa(unread)))
 	}
+	var stories []signage.Story
+	items := make(map[signage.Story]*gofeed.Item)
 	for _, item := range feed.Items {
-		if s := storyOf(item, address, loc); s.Title != "" {
-			stories = append(stories, s)
+		if s := storyOf(item, address, loc); s.Title != "" && items[s] == nil {
+			stories, items[s] = append(stories, s), item
 		}
 	}
-	slices.SortStableFunc(stories, func(a, b signage.Story) int { return cmp.Compare(b.At, a.At) })
-	stories = slices.Compact(stories)
-	return stories[:min(len(stories), storiesKept)], nil
+	newestFirst(stories)
+	r.Data.News, r.pictures = stories[:min(len(stories), storiesKept)], make(map[signage.Story][]string)
+	for _, s := range r.Data.News {
+		r.pictures[s] = picturesOf(items[s], cmp.Or(s.Link, address))
+	}
+	return r, nil
+}
+
+// newestFirst sorts the stories around those without a date, which keep their places.
+func newestFirst(stories []signage.Story) {
+	dated := slices.DeleteFunc(slices.Clone(stories), func(s signage.Story) bool { return s.At == 0 })
+	slices.SortStableFunc(dated, func(a, b signage.Story) int { return cmp.Compare(b.At, a.At) })
+	for i, s := range stories {
+		if s.At != 0 {
+			stories[i], dated = dated[0], dated[1:]
+		}
+	}
 }
 
 // nestedTooDeeply protects the stack: the parser of feeds calls itself for each level.
@@ -66,12 +82,12 @@ func nestedTooDeeply(text string) bool {
 func storyOf(item *gofeed.Item, address string, loc *time.Location) signage.Story {
 	s := signage.Story{
 		Title: clean(withoutHTML(item.Title), signage.MaxTitle),
-		Text:  clean(withoutHTML(item.Description), signage.MaxText),
+		Text:  storyText(item.Description),
 		Link:  webLink(item.Link, address),
 		At:    cmp.Or(storyTime(item.Published, item.PublishedParsed, loc), storyTime(item.Updated, item.UpdatedParsed, loc)),
 	}
 	if s.Text == "" {
-		s.Text = clean(withoutHTML(item.Content), signage.MaxText)
+		s.Text = storyText(item.Content)
 	}
 	if s.Title == "" {
 		s.Title = clean(s.Text, signage.MaxTitle)
@@ -80,6 +96,10 @@ func storyOf(item *gofeed.Item, address string, loc *time.Location) signage.Stor
 		s.Text = ""
 	}
 	return s
+}
+
+func storyText(markup string) string {
+	return clean(withoutBoilerplate(clean(withoutHTML(markup), 2*signage.MaxText)), signage.MaxText)
 }
 
 // webLink returns a link as a whole web address, or "". It becomes a public QR code, so it takes

@@ -20,14 +20,15 @@ import (
 const (
 	askFor       = 30 * time.Second // for all of one source, from looking up its name to the last byte
 	lookUpFor    = 3 * time.Second
+	userAgent    = "Okienko (information screens of public offices)"
 	maxRedirects = 5
 	keptBytes    = 16 << 20 // of all answers together
 )
 
 // Fetcher asks sources. It is safe for concurrent use.
 type Fetcher struct {
-	client http.Client
-	askFor time.Duration
+	guard, public *guard // for a source's own address, and for other hosts that its answer names
+	askFor        time.Duration
 
 	mu   sync.Mutex
 	kept map[string]answer // by address
@@ -38,13 +39,22 @@ type Fetcher struct {
 type answer struct {
 	body          []byte
 	tag, modified string
+	from          *url.URL  // after redirects
+	expires       time.Time // it is not asked for before
+}
+
+// question is one request.
+type question struct {
+	address string
+	home    string // the source's host, if the address comes from an answer and not from an editor
+	format  signage.Format
 }
 
 // NewFetcher returns a fetcher that uses the environment's proxy. It asks the machine that it runs
 // on only if local is set, and never a link-local address.
 func NewFetcher(local bool) *Fetcher {
 	return &Fetcher{
-		client: http.Client{Transport: newGuard(local), CheckRedirect: checkRedirect},
+		guard: newGuard(local), public: newGuard(local).outsideOnly(),
 		askFor: askFor, kept: make(map[string]answer),
 	}
 }
@@ -54,6 +64,9 @@ type Result struct {
 	Data    signage.Data
 	Failure signage.Failure
 	Detail  string // of the failure, or of what was left out; for a log, so without the address's secrets
+
+	pictures map[signage.Story][]string // for an Album
+	home     string
 }
 
 // failure is an error that knows its kind.
@@ -69,15 +82,20 @@ func (f *Fetcher) Ask(ctx context.Context, o signage.Origin, now queue.Moment, l
 	ctx, cancel := context.WithTimeout(ctx, f.askFor)
 	defer cancel()
 	var r Result
-	body, err := f.get(ctx, o.Address, o.Format)
+	if o.Format == signage.METForecast {
+		o.Address = forecastAddress(o)
+	}
+	got, err := f.get(ctx, question{address: o.Address, format: o.Format})
 	switch {
 	case err != nil:
 	case o.Format == signage.GIOSAir && strings.Contains(o.Address, stationsPath):
-		r.Data, err = f.askStations(ctx, o, body, now)
+		r.Data, err = f.askStations(ctx, o, got.body, now)
+	case (o.Format == signage.Feed || o.Format == signage.ICalendar) && isWebPage(got.body):
+		r, err = f.askSite(ctx, o, got, now, loc)
 	default:
-		r.Data, err = Read(o, body, now, loc)
+		r, err = readAnswer(o, got.body, now, loc)
 	}
-	if err == nil {
+	if r.home = hostName(o.Address); err == nil {
 		return r
 	}
 	r.Detail = clean(anyAddress.ReplaceAllString(err.Error(), "(an address)"), signage.MaxText)
@@ -102,15 +120,17 @@ func Host(address string) string {
 	return u.Host
 }
 
+func hostName(address string) string { return (&url.URL{Host: Host(address)}).Hostname() }
+
 // askStations returns the index of the best station for the area that has one.
 func (f *Fetcher) askStations(ctx context.Context, o signage.Origin, list []byte, now queue.Moment) (signage.Data, error) {
 	stations, err := airStations(decode(list), o.Area)
 	base, _, _ := strings.Cut(o.Address, stationsPath)
 	for _, s := range stations {
-		var body []byte
+		var got answer
 		var d signage.Data
-		if body, err = f.get(ctx, base+indexPath+strconv.Itoa(s.ID), o.Format); err == nil {
-			d, err = Read(o, body, now, poland())
+		if got, err = f.get(ctx, question{address: base + indexPath + strconv.Itoa(s.ID), format: o.Format}); err == nil {
+			d, err = Read(o, got.body, now, poland())
 		}
 		if err == nil {
 			d.Air.Station = clean(s.Name, signage.MaxCell)
@@ -120,37 +140,55 @@ func (f *Fetcher) askStations(ctx context.Context, o signage.Origin, list []byte
 	return signage.Data{}, err
 }
 
-func (f *Fetcher) get(ctx context.Context, address string, format signage.Format) ([]byte, error) {
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+// get downloads only what has changed.
+func (f *Fetcher) get(ctx context.Context, q question) (answer, error) {
+	const longestFresh = 2 * time.Hour
+	old := f.keptFor(q.address)
+	if left := time.Until(old.expires); 0 < left && left < longestFresh {
+		return old, nil
+	}
+	got, err := f.download(ctx, q, old)
+	if err == nil {
+		f.keep(q.address, got)
+	}
+	return got, err
+}
+
+func (f *Fetcher) download(ctx context.Context, q question, old answer) (answer, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, q.address, nil)
 	if err != nil {
-		return nil, failure{signage.Forbidden, errors.New("the address is not a web address")}
+		return answer{}, failure{signage.Forbidden, errors.New("the address is not a web address")}
 	}
 	request.Header.Set("Accept", "*/*") // Meteoalarm refuses anything narrower
-	request.Header.Set("User-Agent", "Okienko")
-	old := f.keptFor(address)
+	request.Header.Set("User-Agent", userAgent)
 	if old.tag != "" {
 		request.Header.Set("If-None-Match", old.tag)
 	} else if old.modified != "" {
 		request.Header.Set("If-Modified-Since", old.modified)
 	}
-	response, err := f.client.Do(request)
+	client := http.Client{Transport: route{f, q.home}, CheckRedirect: checkRedirect}
+	response, err := client.Do(request)
 	if err != nil {
-		return nil, networkFailure(ctx, err)
+		return answer{}, networkFailure(ctx, err)
 	}
 	defer response.Body.Close()
+	got := answer{tag: response.Header.Get("ETag"), modified: response.Header.Get("Last-Modified"), from: response.Request.URL}
+	if q.format == signage.METForecast { // its terms ask for this; a warning must not wait
+		got.expires, _ = http.ParseTime(response.Header.Get("Expires"))
+	}
 	switch status := response.StatusCode; {
 	case status == http.StatusNotModified && old.body != nil:
-		return old.body, nil
-	case status == http.StatusNotFound && format == signage.IMGWWarnings:
+		old.expires = got.expires
+		return old, nil
+	case status == http.StatusNotFound && q.format == signage.IMGWWarnings:
 		if body, _ := readBody(ctx, response); saysNoWarnings(decode(body)) {
-			return body, nil
+			return answer{body: body}, nil
 		}
-	case status == http.StatusOK:
-		body, err := readBody(ctx, response)
-		f.keep(address, answer{body, response.Header.Get("ETag"), response.Header.Get("Last-Modified")})
-		return body, err
+	case status == http.StatusOK || status == http.StatusNonAuthoritativeInfo:
+		got.body, err = readBody(ctx, response)
+		return got, err
 	}
-	return nil, failure{signage.Declined, fmt.Errorf("the server answered %d %s", response.StatusCode, http.StatusText(response.StatusCode))}
+	return answer{}, failure{signage.Declined, fmt.Errorf("the server answered %d %s", response.StatusCode, http.StatusText(response.StatusCode))}
 }
 
 // readBody counts the bytes after the transport has decompressed them.

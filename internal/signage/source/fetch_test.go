@@ -127,6 +127,7 @@ func TestTheOrderOfAnAnswerDoesNotMatter(t *testing.T) {
 		signage.IMGWWarnings: {list, []string{fogRow, heatRow, riverRow, stormRow, fogRow}},
 		signage.RSO:          {within("<newses>", "", "</newses>"), []string{notice("Woda"), notice("Objazd"), notice("Prąd")}},
 		signage.IMGWWeather:  {list, []string{`{"stacja":"Hel"}`, examples[signage.IMGWWeather].body, `{"stacja":"Łeba"}`}},
+		signage.METForecast:  {forecast, []string{forecastAt(9, "fog"), forecastAt(10, "rain"), forecastAt(11, "cloudy")}},
 		signage.GIOSAir:      {within(`{"AqIndex":{`, ",", "}}"), strings.Split(airIndex[len(`{"AqIndex":{`):len(airIndex)-2], ",")},
 	}
 	chance := rand.New(rand.NewPCG(1, 2))
@@ -142,6 +143,7 @@ func TestTheOrderOfAnAnswerDoesNotMatter(t *testing.T) {
 		for round := range 10 {
 			o.Address = serve(t, saying(200, a.whole(a.parts...)))
 			r := NewFetcher(true).Ask(t.Context(), o, friday, poland())
+			r.Data.Table.Outline = signage.Outline{} // it describes the file
 			if round == 0 {
 				first = r.Data
 			}
@@ -229,7 +231,7 @@ func TestTheOwnMachineIsNotAskedEvenAfterARedirect(t *testing.T) {
 
 	outer := serve(t, func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, inner, http.StatusFound) })
 	f := NewFetcher(false)
-	g := f.client.Transport.(*guard)
+	g := f.guard
 	usual := g.allows
 	g.allows = func(to netip.AddrPort) bool { return to.String() == Host(outer) || usual(to) }
 	ask(t, f, signage.Feed, outer, signage.Forbidden)
@@ -248,7 +250,7 @@ func TestARedirectDoesNotTellTheAddress(t *testing.T) {
 func TestAProxyMayBeLocalButIsNoWayRound(t *testing.T) {
 	proxy, _ := url.Parse(serve(t, saying(200, "[]")))
 	f := NewFetcher(false)
-	g := f.client.Transport.(*guard)
+	g := f.guard
 	g.proxy = http.ProxyURL(proxy)
 	g.lookUp = func(_ context.Context, _, host string) ([]netip.Addr, error) {
 		return map[string][]netip.Addr{"inner.example": {netip.IPv6Loopback()}}[host], nil

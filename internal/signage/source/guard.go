@@ -9,6 +9,7 @@ import (
 	"net/netip"
 	"net/url"
 	"slices"
+	"strings"
 	"syscall"
 )
 
@@ -64,9 +65,30 @@ func newGuard(local bool) *guard {
 	return g
 }
 
+// outsideOnly closes the office's network too: a stranger's feed must not put the office's camera on a screen.
+func (g *guard) outsideOnly() *guard {
+	allows := g.allows
+	g.allows = func(to netip.AddrPort) bool { return allows(to) && !to.Addr().IsPrivate() }
+	return g
+}
+
+// route chooses the guard for each step of a question, redirects too.
+type route struct {
+	*Fetcher
+	home string
+}
+
+func (r route) RoundTrip(request *http.Request) (*http.Response, error) {
+	site := func(host string) string { return strings.TrimPrefix(strings.ToLower(host), "www.") }
+	if r.home == "" || site(r.home) == site(request.URL.Hostname()) {
+		return r.guard.RoundTrip(request)
+	}
+	return r.public.RoundTrip(request)
+}
+
 func (g *guard) check(to netip.AddrPort) error {
 	if !g.allows(to) {
-		return fmt.Errorf("%w: %s is this machine, or link-local", errForbidden, to.Addr())
+		return fmt.Errorf("%w: %s is this machine, link-local, or private and not the source's own", errForbidden, to.Addr())
 	}
 	return nil
 }

@@ -4,6 +4,7 @@ package source
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 	_ "time/tzdata" // Windows has no zone database
@@ -24,37 +25,43 @@ var errTooLarge = fmt.Errorf("the answer is larger than %d MB", MaxAnswer>>20)
 
 // Read returns what an answer of a source tells at a moment, within the limits of signage.Data.
 // Times without a zone are taken to be in loc, except those of the Polish services.
-func Read(o signage.Origin, body []byte, now queue.Moment, loc *time.Location) (d signage.Data, err error) {
+func Read(o signage.Origin, body []byte, now queue.Moment, loc *time.Location) (signage.Data, error) {
+	r, err := readAnswer(o, body, now, loc)
+	return r.Data, err
+}
+
+func readAnswer(o signage.Origin, body []byte, now queue.Moment, loc *time.Location) (r Result, err error) {
 	defer func() { // a library that trips over an answer must not stop a member
 		if p := recover(); p != nil {
-			d, err = signage.Data{}, fmt.Errorf("the answer is damaged: %v", p)
+			r, err = Result{}, fmt.Errorf("the answer is damaged: %v", p)
 		}
 	}()
 	switch {
 	case len(body) > MaxAnswer:
-		return d, errTooLarge
+		return r, errTooLarge
 	case strings.TrimSpace(string(body)) == "":
-		return d, errors.New("the answer is empty")
+		return r, errors.New("the answer is empty")
 	}
-	d, err = readFormat(o, body, now, loc)
+	r, err = readFormat(o, body, now, loc)
 	if err != nil && !errors.Is(err, ErrPartial) {
-		return signage.Data{}, err
+		return Result{}, err
 	}
-	if field := d.Wrong(); field != "" {
-		return signage.Data{}, fmt.Errorf("the answer has an impossible value in %s", field)
+	if field := r.Data.Wrong(); field != "" {
+		return Result{}, fmt.Errorf("the answer has an impossible value in %s", field)
 	}
-	return d, err
+	return r, err
 }
 
-func readFormat(o signage.Origin, body []byte, now queue.Moment, loc *time.Location) (d signage.Data, err error) {
+func readFormat(o signage.Origin, body []byte, now queue.Moment, loc *time.Location) (r Result, err error) {
 	if isWebPage(body) {
-		return d, errors.New("the answer is a web page: give the address of the data itself")
+		return r, errors.New("the answer is a web page: give the address of the data itself")
 	}
+	d := &r.Data
 	switch o.Format {
 	case signage.Feed:
-		d.News, err = readFeed(decode(body), o.Address, loc)
+		r, err = readFeed(decode(body), o.Address, loc)
 	case signage.ICalendar:
-		d.Events, err = readCalendar(body, now.Time(), loc)
+		r.Data, err = readCalendar(body, now.Time(), loc)
 	case signage.Spreadsheet:
 		var found table.Table
 		found, err = table.Read(body, o.Columns, o.Reading)
@@ -67,16 +74,19 @@ func readFormat(o signage.Origin, body []byte, now queue.Moment, loc *time.Locat
 		d.Warnings, err = readRSO(decode(body), o.Area)
 	case signage.IMGWWeather:
 		d.Weather, err = readWeather(decode(body), o.Area)
+	case signage.METForecast:
+		d.Weather, err = readForecast(decode(body), o.Area, now.Time())
 	case signage.GIOSAir:
 		d.Air, err = readAir(decode(body))
 	default:
 		err = fmt.Errorf("the format %q is unknown", o.Format)
 	}
 	d.Warnings = current(d.Warnings, now)
-	return d, err
+	return r, err
 }
 
-func isWebPage(body []byte) bool {
-	start := strings.ToLower(strings.TrimLeft(string(body[:min(len(body), 512)]), "\ufeff \t\r\n"))
-	return strings.HasPrefix(start, "<!doctype html") || strings.HasPrefix(start, "<html")
-}
+var pageStart = regexp.MustCompile(`(?i)^(\x{feff}|\s|<\?xml[^>]*>|<!--([^-]|-[^-])*-->)*<(!doctype html|html|head[\s>])`)
+
+func isWebPage(body []byte) bool { return pageStart.Match(body[:min(len(body), 4096)]) }
+
+func note(key string, pairs ...string) signage.Note { return signage.Note{Key: key, Pairs: pairs} }

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"pgregory.net/rapid"
 
+	"okienko/internal/text/places"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -42,7 +43,7 @@ var examples = map[signage.Format]struct {
 	signage.Feed: {
 		rss(`<title>Stare</title><pubDate>Tue, 20 Oct 2026 08:00:00 GMT</pubDate>`, `<title>Bez daty</title>`,
 			`<title> Koncert &amp;amp; bal </title><link>/bal</link><pubDate>czw., 22 paź 2026 9:15:00</pubDate><description><![CDATA[<p>Linie <a href="a">10A</a><a href="b">12</a></p><script>x()</script><p><b>W</b>stęp <wolny></p>]]></description>`),
-		[]string{"22.10 09:15 CEST Koncert & bal: Linie 10A 12 Wstęp <wolny>", "20.10 10:00 CEST Stare", "- Bez daty"},
+		[]string{"22.10 09:15 CEST Koncert & bal: Linie 10A 12. Wstęp <wolny>", "- Bez daty", "20.10 10:00 CEST Stare"},
 	},
 	signage.ICalendar: {
 		ics("SUMMARY:Joga\nLOCATION:Sala 1\\, parter\nDTSTART;TZID=Europe/Warsaw:20261017T180000\nDURATION:PT1H30M\nRRULE:FREQ=WEEKLY;COUNT=3"),
@@ -63,7 +64,8 @@ var examples = map[signage.Format]struct {
 		`{"id_stacji":"12375","stacja":"Warszawa","data_pomiaru":"2026-10-23","godzina_pomiaru":"9","temperatura":"-0.5","cisnienie":null}`,
 		[]string{"23.10 11:00 CEST Warszawa -0.5 <nil>"},
 	},
-	signage.GIOSAir: {airIndex, []string{"23.10 11:35 CEST  2 [{PM10 2} {NO2 0}]"}},
+	signage.METForecast: {forecast(forecastAt(9, "fog"), forecastAt(10, "rain")), []string{"23.10 12:00 CEST 1418032 10.5 <nil>"}},
+	signage.GIOSAir:     {airIndex, []string{"23.10 11:35 CEST  2 [{PM10 2} {NO2 0}]"}},
 }
 
 func clock(m queue.Moment) string {
@@ -200,8 +202,8 @@ func TestAWarningThatIsProlongedIsANewOne(t *testing.T) {
 	}
 }
 
-func TestPresetsFitTheirReaders(t *testing.T) {
-	for _, o := range Presets(lesznowola) {
+func TestPublicServicesFitTheirReaders(t *testing.T) {
+	for _, o := range (places.Place{Name: lesznowola.Code, Area: lesznowola}).Services() {
 		body := examples[o.Format].body
 		if o.Format == signage.IMGWWeather {
 			body = list(`{"stacja":"Hel"}`, body)
@@ -232,9 +234,9 @@ func TestDamagedAnswersGiveFitDataOrAnError(t *testing.T) {
 				at := int(rapid.Uint32().Draw(t, "at") * 2654435761 % uint32(len(body)+1)) // spread, as rapid prefers small numbers
 				body = body[:at] + pieces.Draw(t, "piece") + body[min(len(body), at+rapid.IntRange(0, 4).Draw(t, "over")):]
 			}
-			d, err := readFormat(signage.Origin{Format: f, Area: lesznowola}, []byte(body), friday, poland())
-			if field := d.Wrong(); field != "" && err == nil {
-				t.Fatalf("%s is wrong in %+v of %q", field, d, body)
+			r, err := readFormat(signage.Origin{Format: f, Area: lesznowola}, []byte(body), friday, poland())
+			if field := r.Data.Wrong(); field != "" && err == nil {
+				t.Fatalf("%s is wrong in %+v of %q", field, r.Data, body)
 			}
 		})
 	}

@@ -1,12 +1,9 @@
 package source
 
 import (
-	"slices"
 	"strings"
 	"unicode"
 
-	"golang.org/x/net/html"
-	"golang.org/x/net/html/atom"
 	"golang.org/x/text/runes"
 	"golang.org/x/text/transform"
 	"golang.org/x/text/unicode/norm"
@@ -51,32 +48,6 @@ func sentences(parts ...string) string {
 		text += " " + part
 	}
 	return strings.TrimSpace(text)
-}
-
-var (
-	withinWords = []atom.Atom{atom.A, atom.Abbr, atom.B, atom.Code, atom.Em, atom.Font, atom.I, atom.Mark, atom.Q, atom.Small, atom.Span, atom.Strong, atom.Sub, atom.Sup, atom.U}
-	unseen      = []atom.Atom{atom.Script, atom.Style, atom.Iframe, atom.Noscript}
-)
-
-// withoutHTML returns the text of a piece of HTML. A word in angle brackets that is no tag stays.
-func withoutHTML(markup string) string {
-	var text strings.Builder
-	var before html.Token
-	for z := html.NewTokenizer(strings.NewReader(markup)); z.Next() != html.ErrorToken; {
-		raw := string(z.Raw())
-		t := z.Token()
-		switch {
-		case t.Type == html.TextToken && before.Type == html.StartTagToken && slices.Contains(unseen, before.DataAtom):
-		case t.Type == html.TextToken:
-			text.WriteString(t.Data)
-		case t.Type == html.StartTagToken && t.DataAtom == 0 && !strings.ContainsAny(raw, ":-="):
-			text.WriteString(raw)
-		case !slices.Contains(withinWords, t.DataAtom), t.DataAtom == atom.A && before.DataAtom == atom.A:
-			text.WriteByte(' ')
-		}
-		before = t
-	}
-	return text.String()
 }
 
 // slug returns a name as Polish addresses write it: "Bielsko-Biała" is "bielskobiala".

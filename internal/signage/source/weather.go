@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/internal/text/places"
 	"okienko/office/signage"
 )
 
@@ -24,7 +25,8 @@ type synop struct {
 	Pressure scalar `json:"cisnienie"`
 }
 
-// readWeather reads the answer about one station, or finds the area's in the list of all.
+// readWeather reads the answer about one station, or finds the area's in the list of all: the one
+// that it names, or else the nearest that has measured. IMGW does not tell what the sky is like.
 func readWeather(text string, area signage.Area) (*signage.WeatherReport, error) {
 	if strings.HasPrefix(text, "{") {
 		text, area = "["+text+"]", signage.Area{}
@@ -33,16 +35,22 @@ func readWeather(text string, area signage.Area) (*signage.WeatherReport, error)
 	if err := fromJSON(text, &stations); err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(stations, func(s synop) bool { return slug(area.Code) == slug(s.Station.String()) || area.Code == s.ID.String() })
 	switch {
 	case len(stations) == 0 || stations[0].Station == "":
 		return nil, errors.New("the answer has no weather station of IMGW")
 	case area.Code == "" && len(stations) == 1:
 		return stations[0].report()
-	case area.Code == "" || i < 0:
-		return nil, fmt.Errorf("IMGW has no weather station %q: give the area a station's name or number, such as %s", area.Code, stations[0].Station)
 	}
-	return stations[i].report()
+	err := fmt.Errorf("IMGW has no weather station %q: give the area a station's name or number, such as %s", area.Code, stations[0].Station)
+	for _, name := range append([]string{area.Code}, places.WeatherStations(area)...) {
+		if i := slices.IndexFunc(stations, func(s synop) bool { return slug(name) == slug(s.Station.String()) || name == s.ID.String() }); name != "" && i >= 0 {
+			var r *signage.WeatherReport
+			if r, err = stations[i].report(); err == nil {
+				return r, nil
+			}
+		}
+	}
+	return nil, err
 }
 
 func (s synop) report() (*signage.WeatherReport, error) {

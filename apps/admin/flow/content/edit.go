@@ -191,28 +191,6 @@ func (m *Model) endOfDay(at queue.Moment) queue.Moment {
 	return m.momentOn(m.dateOf(at).AddDays(1), 0)
 }
 
-func (s *sheet) sourceChoice() {
-	c := &s.work.Post.Content
-	ids := []signage.SourceID{""}
-	for _, source := range s.signage.Sources {
-		if source.Format.Feeds(c.Kind) {
-			ids = append(ids, source.ID)
-		}
-	}
-	if len(ids) == 1 && c.Source == "" {
-		return
-	}
-	s.dropDown("source", among(s, c.Source, builder.Into(&c.Source), func(id signage.SourceID) phrase.Text {
-		if source, known := s.signage.Source(id); known {
-			return phrase.Words(source.Name)
-		}
-		return phrase.T("editor.by_hand")
-	}, ids...))
-	if c.Source != "" {
-		s.Quiet(phrase.T("editor.source_hint"))
-	}
-}
-
 func (s *sheet) weatherForm() {
 	d := &s.work.Post.Content.Data
 	r := cmp.Or(d.Weather, &signage.WeatherReport{})

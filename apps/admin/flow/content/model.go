@@ -7,6 +7,7 @@ import (
 	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/screenform"
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/sourceform"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/nav"
@@ -37,6 +38,7 @@ const (
 	erasing    place = "erase"
 	editing    place = "edit"
 	editingRow place = "row"
+	sourcing   place = "source"
 	planning   place = "calendar"
 	asking     place = "why"
 	ordering   place = "round"
@@ -82,6 +84,7 @@ type Model struct {
 
 	undo      undoable
 	importing importing
+	origin    sourceform.Form
 	stock     stock
 	preview   preview
 	rivals    rivals

@@ -34,6 +34,10 @@ func (m *Model) succeeded(s sent) {
 		m.nav.Tell(s.done)
 		return
 	}
+	if c, ok := s.command.(signage.SetSource); ok {
+		m.sourceSaved(s, c.Origin.ID)
+		return
+	}
 	s.item.Revision++
 	finished := m.chosen == s.item.Item && m.at() != editing && m.at() != editingRow
 	if save, ok := s.command.(signage.SaveItem); ok {

@@ -32,7 +32,7 @@ func (m *Model) sheet() *sheet {
 	s.Builder = builder.New(&s.Page)
 	map[place]func(){
 		home: s.listPage, kinds: s.kindsPage, viewing: s.theirsPage, returning: s.returnPage, erasing: s.erasePage, editing: s.editPage,
-		editingRow: s.rowPage, planning: s.calendarPage, asking: s.whyPage, ordering: s.roundPage, enlarged: s.enlargedPage, library: s.libraryPage,
+		editingRow: s.rowPage, sourcing: s.sourcePage, planning: s.calendarPage, asking: s.whyPage, ordering: s.roundPage, enlarged: s.enlargedPage, library: s.libraryPage,
 	}[m.at()]()
 	s.Page.Focus = cmp.Or(m.focus, s.Page.Focus)
 	s.Page = m.nav.Dress(s.Page, m.title)
@@ -47,6 +47,8 @@ func (m *Model) title(p place) phrase.Text {
 		return phrase.T("frame.content")
 	case editing:
 		return kindName(m.work.Post.Content.Kind)
+	case sourcing:
+		return phrase.T("screens.page.source_form")
 	case editingRow:
 		return phrase.T("editor.row." + m.work.List)
 	}

@@ -12,6 +12,7 @@ import (
 	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/sourceform"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
@@ -31,7 +32,6 @@ type Intent = any
 // Outside is what the pages need beyond the log.
 type Outside struct {
 	Computers *computers.Model
-	Presets   func(signage.Area) []signage.Origin // the public services, set for an area
 }
 
 // Model is the state of the pages. It is a value type.
@@ -55,7 +55,7 @@ type Model struct {
 	shot     screenshot
 	settings settingsForm
 	source   signage.SourceID
-	origin   originForm
+	origin   sourceform.Form
 	report   report
 	draft    alertDraft
 	preview  preview

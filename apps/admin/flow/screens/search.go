@@ -1,11 +1,11 @@
 package screens
 
 import (
-	"maps"
 	"strings"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/sourceform"
 	"okienko/internal/text/phrase"
 	"okienko/office/machines"
 	"okienko/office/signage"
@@ -32,7 +32,7 @@ func (m Model) Hits(w section.Window) (all []section.Hit) {
 		add(home, string(v.ID), m.screenName(v.ID), m.unitName(v.Settings.Unit).Words+" "+strings.Join(v.Settings.Tags, " "))
 	}
 	for _, v := range m.state.Sources {
-		add(sources, string(v.ID), phrase.Words(v.Name), m.say(formatName(v.Format)))
+		add(sources, string(v.ID), phrase.Words(v.Name), m.say(sourceform.FormatName(v.Format)))
 	}
 	return all
 }
@@ -60,7 +60,7 @@ func (m *Model) turnTo(hit string) {
 }
 
 func (m *Model) unsaved() bool {
-	return m.nav.At() == setting && m.settings.changed() || m.nav.At() == editing && !maps.Equal(m.origin.typed, originFormOf(m.origin.Origin).typed)
+	return m.nav.At() == setting && m.settings.changed() || m.nav.At() == editing && m.origin.Changed()
 }
 
 // leaveForm goes back, but not at the first press if that would lose what was changed.

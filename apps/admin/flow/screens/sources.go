@@ -1,17 +1,18 @@
 package screens
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"time"
 
 	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/sourceform"
+	"okienko/internal/sheets/table"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/signage"
 )
-
-func formatName(f signage.Format) phrase.Text { return phrase.T("screens.format." + string(f)) }
 
 func (s *sheet) sourcesPage() {
 	all := s.state.Sources
@@ -47,13 +48,19 @@ func (m *Model) sourceState(s signage.Source) phrase.Text {
 	case m.win.Now > s.Due().Add(overdue):
 		return phrase.T("screens.source_overdue", "Time", m.when(s.Answered))
 	}
-	return phrase.T("screens.source_answered", "Time", m.when(s.Answered), "What", m.say(m.answerOf(s)))
+	answered := phrase.T("screens.source_answered", "Time", m.when(s.Answered), "What", m.say(m.answerOf(s)))
+	if slices.ContainsFunc(s.Data.Notes, func(n signage.Note) bool { return !table.Routine(n) }) {
+		return phrase.T("feeds.noted", "State", m.say(answered))
+	}
+	return answered
 }
 
 // answerOf says in a few words what a source's last good answer held.
 func (m *Model) answerOf(s signage.Source) phrase.Text {
 	d := s.Data
 	switch {
+	case d.Weather != nil && d.Weather.Forecast:
+		return phrase.Words(cmp.Or(d.Weather.Station, s.Name))
 	case d.Weather != nil:
 		return phrase.T("screens.told_station", "Station", d.Weather.Station)
 	case d.Air != nil:
@@ -70,9 +77,8 @@ func (m *Model) answerOf(s signage.Source) phrase.Text {
 
 func (s *sheet) sourceDetails(v signage.Source) {
 	s.Lead(phrase.Words(v.Name))
-	if n := len(v.Tries); n > 0 && v.Tries[n-1].Failure != "" {
-		s.Caution(phrase.T("screens.remedy." + string(v.Tries[n-1].Failure)))
-	}
+	s.Caution(sourceform.Remedy(v))
+	sourceform.Notes(s.Builder, v.Data)
 	s.sourceFacts(v)
 	if len(v.Tries) > 0 {
 		s.Quiet(phrase.T("screens.tries"))
@@ -91,7 +97,7 @@ func (s *sheet) sourceDetails(v signage.Source) {
 		}
 	}), "")
 	_, key := s.firstKeys()
-	s.Foot(s.allowed(why, string(editing), "screens.do_change", func() { s.editSource(v.Origin) }), key)
+	s.Foot(s.allowed(why, string(editing), "screens.do_change", func() { s.editSource(sourceform.Edit(v.Origin)) }), key)
 }
 
 func (m *Model) tryRow(t signage.Try) page.Row {
@@ -119,13 +125,13 @@ func (m *Model) addressOf(s signage.Source) string {
 }
 
 func (s *sheet) sourceFacts(v signage.Source) {
-	s.Fact("editor.fact.kind", formatName(v.Format))
+	s.Fact("editor.fact.kind", sourceform.FormatName(v.Format))
 	s.Fact("screens.field_address", phrase.Words(s.addressOf(v)))
 	s.Fact("screens.field_unit", s.unitName(v.Unit))
 	s.Fact("screens.fact_every", durationName(int(v.Format.Every()/time.Minute)))
-	s.Fact("screens.fact_area", phrase.Words(v.Area.Code))
+	s.Fact("screens.fact_area", sourceform.AreaName(v.Area))
 	if v.Format.Feeds(signage.Warnings) {
-		s.Fact("screens.field_alert_from", levelName(v.AlertFrom))
+		s.Fact("screens.field_alert_from", sourceform.LevelName(v.AlertFrom))
 	}
 	if v.Answered != 0 {
 		s.Fact("screens.fact_answered", phrase.Words(s.when(v.Answered)+": "+s.say(s.answerOf(v))))

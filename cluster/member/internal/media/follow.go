@@ -26,7 +26,7 @@ const (
 // namedFiles returns the addresses of the files that the state names.
 func (k *Keeper) namedFiles() []manifest.Sum {
 	var files []signage.File
-	k.host.Read(func(s *office.State) { files = s.Signage.Files() })
+	k.host.Read(func(s *office.State) { files = append(s.Signage.Files(), s.Signage.Photographs()...) })
 	return cluster.AddressesOf(files)
 }
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"okienko/cluster/member/internal/service"
+	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/signage/source"
 	"okienko/office"
 	"okienko/office/machines"
@@ -27,11 +28,12 @@ const (
 
 // Config is what the service needs besides its host.
 type Config struct {
-	Fetch     func(context.Context, signage.Origin, queue.Moment, *time.Location) source.Result
-	SecretKey func() string // opens the addresses of sources
-	Every     time.Duration // between checks
-	Idle      bool          // ask nothing
-	Log       *slog.Logger
+	Fetch      func(context.Context, signage.Origin, queue.Moment, *time.Location) source.Result
+	Illustrate func(context.Context, source.Result) signage.Data // adds the photographs of stories
+	SecretKey  func() string                                     // opens the addresses of sources
+	Every      time.Duration                                     // between checks
+	Idle       bool                                              // ask nothing
+	Log        *slog.Logger
 }
 
 // New returns the service. An office below the feature level of screens has no sources.
@@ -73,6 +75,7 @@ type view struct {
 	lease signage.Lease
 	now   queue.Moment
 	zone  string
+	level int
 }
 
 // run asks the sources that are due, each by itself.
@@ -102,7 +105,7 @@ func (d *duty) run(ctx context.Context) {
 func (d *duty) view() (v view) {
 	v.now = queue.At(d.host.Now())
 	d.host.Read(func(s *office.State) {
-		v.lease, v.zone = s.Signage.Lease, s.Queue.Plan.Zone
+		v.lease, v.zone, v.level = s.Signage.Lease, s.Queue.Plan.Zone, s.Machines.Level
 		for _, one := range s.Signage.Sources {
 			if one.Due() <= v.now && (d.host.Trusted() || !one.Link.Sealed()) {
 				v.due = append(v.due, one)
@@ -211,7 +214,13 @@ func (d *duty) fetch(ctx context.Context, s signage.Source, v view) source.Resul
 		return source.Result{Failure: signage.Unreachable, Detail: err.Error()}
 	}
 	zone, _ := time.LoadLocation(v.zone) // the rules have checked it
-	return d.cfg.Fetch(ctx, origin, v.now, zone)
+	r := d.cfg.Fetch(ctx, origin, v.now, zone)
+	if v.level < signage.ContentLevel { // the office would refuse the whole answer
+		r.Data.Table, r.Data.Notes = meaning.Early(r.Data.Table), nil
+	} else if len(r.Data.News) > 0 {
+		r.Data = d.cfg.Illustrate(ctx, r)
+	}
+	return r
 }
 
 // tell reports a result once. If that fails, the source is still due, and is asked anew.

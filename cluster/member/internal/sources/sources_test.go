@@ -111,3 +111,19 @@ func TestAFailureIsToldOnceForEachTryAndLoggedOnce(t *testing.T) {
 		}
 	})
 }
+
+func TestAnOfficeInAnUpgradeIsToldOnlyWhatItKnows(t *testing.T) {
+	for _, level := range []int{signage.ContentLevel - 1, signage.ContentLevel} {
+		synctest.Test(t, func(t *testing.T) {
+			o := withSource(t)
+			o.Read(func(s *office.State) { s.Machines.Level = level })
+			d, _ := source.Read(signage.Origin{Format: signage.Spreadsheet}, []byte("Wieś;Osoby\n"+strings.Repeat("Łazy;12\n", 70)), 0, time.UTC)
+			start(t, o.Member("m1"), source.Result{Data: d})
+			pass(time.Minute)
+			o.Read(func(s *office.State) { d = s.Signage.Sources[0].Data })
+			if len(d.Table.Rows) == 0 || office.Needs(signage.ReportSource{Data: &d}) > level || (len(d.Notes) > 0) != (level == signage.ContentLevel) {
+				t.Errorf("at level %d it has %+v", level, d)
+			}
+		})
+	}
+}

@@ -17,10 +17,12 @@ func readCalendar(data []byte, now time.Time) (Imported, error) {
 		return Imported{}, largeCalendar
 	}
 	events, err := source.Read(signage.Origin{Format: signage.ICalendar}, data, queue.At(now), now.Location())
-	imported := Imported{Kind: signage.Events, Data: events}
+	imported := Imported{Kind: signage.Events, Data: signage.Data{Events: events.Events}}
+	for _, n := range events.Notes {
+		imported.Notes = append(imported.Notes, phrase.T(n.Key, n.Pairs...))
+	}
 	switch {
 	case errors.Is(err, source.ErrPartial) && len(events.Events) > 0:
-		imported.Notes = append(imported.Notes, phrase.T("convert.note_unread_events"))
 	case errors.Is(err, source.ErrTooMuchWork):
 		return Imported{}, largeCalendar
 	case err != nil:

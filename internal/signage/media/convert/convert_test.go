@@ -161,7 +161,7 @@ func TestCalendarsSayWhatIsLeftOut(t *testing.T) {
 	const start = "DTSTART:20270102T180000"
 	for text, want := range map[string]string{
 		event(start):                          "",
-		event(start, "DTSTART:jutro"):         "unread_events",
+		event(start, "DTSTART:jutro"):         "feeds.note_unread_event",
 		event(start + "\r\nRRULE:FREQ=DAILY"): "events",
 	} {
 		got := must(readCalendar([]byte(text), now))

@@ -24,7 +24,7 @@ func Decode(ctx context.Context, data []byte, side int) (*image.RGBA, error) {
 	if err != nil {
 		return nil, err
 	}
-	return upright(shrink(source, within(source.Bounds().Size(), side, side)), tags.orientation), nil
+	return media.Upright(media.Shrink(source, media.Within(source.Bounds().Size(), side, side)), tags.Orientation), nil
 }
 
 // DecodeFile is Decode for a file. Explain puts its errors into words.
@@ -47,17 +47,17 @@ func DecodeFile(ctx context.Context, path string, side int) (picture *image.RGBA
 }
 
 // decode returns a picture as it is stored. The side is for a drawing, which has no pixels of its own.
-func decode(ctx context.Context, data []byte, side int) (picture image.Image, t tags, err error) {
+func decode(ctx context.Context, data []byte, side int) (picture image.Image, t media.Tags, err error) {
 	switch format, _ := recognise(data[:min(len(data), headBytes)]); format {
 	case svgFormat:
 		picture, err = drawSVG(ctx, data, side)
 	case heifFormat:
 		picture, err = decodeHEIF(ctx, data)
-		t.photograph = true
+		t.Photograph = true
 	case pictureFormat:
 		picture, err = decodeRaster(data)
-		t = readTags(data)
-		_, t.photograph = picture.(*image.YCbCr)
+		t = media.ReadTags(data)
+		_, t.Photograph = picture.(*image.YCbCr)
 	default:
 		err = saveAsPNG
 	}
@@ -75,7 +75,7 @@ func decodeRaster(data []byte) (image.Image, error) {
 		return nil, fmt.Errorf("%w: %w", damagedPicture, err)
 	}
 	if bytes.HasPrefix(data, []byte("RIFF")) {
-		widenRange(picture)
+		media.WidenRange(picture)
 	}
 	return picture, nil
 }

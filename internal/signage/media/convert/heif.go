@@ -142,9 +142,9 @@ func (i *heifItem) cropped() image.Rectangle {
 // turned applies the item's rotation, and then its mirror, by their orientations in EXIF.
 func (i *heifItem) turned(picture *image.RGBA) *image.RGBA {
 	rotation, mirror := i.property("irot"), i.property("imir")
-	picture = upright(picture, []int{1, 8, 3, 6}[rotation.number(1)&3])
+	picture = media.Upright(picture, []int{1, 8, 3, 6}[rotation.number(1)&3])
 	if mirror != nil {
-		picture = upright(picture, []int{4, 2}[mirror.number(1)&1])
+		picture = media.Upright(picture, []int{4, 2}[mirror.number(1)&1])
 	}
 	return picture
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/klippa-app/go-pdfium/webassembly"
 	"github.com/tetratelabs/wazero"
 
+	"okienko/internal/signage/media"
 	"okienko/office/signage"
 )
 
@@ -87,7 +88,7 @@ func drawPage(engine pdfium.Pdfium, page requests.Page) (Converted, error) {
 	defer drawn.Cleanup()
 	// PDFium's alpha is not premultiplied.
 	picture := &image.NRGBA{Pix: drawn.Result.Image.Pix, Stride: drawn.Result.Image.Stride, Rect: drawn.Result.Image.Rect}
-	return encode(onWhite(shrink(picture, fit(picture.Rect.Size()))), false)
+	return encode(onWhite(media.Shrink(picture, fit(picture.Rect.Size()))), false)
 }
 
 // lacksFonts reports whether a page has letters such as ż in a font that the document does not hold.

@@ -16,6 +16,8 @@ import (
 
 	"golang.org/x/image/bmp"
 	"golang.org/x/image/tiff"
+
+	"okienko/internal/signage/media"
 )
 
 // flagged is a white picture of 64×32 with a red corner at the top left and a blue one at the top right.
@@ -50,7 +52,7 @@ func TestPhotographsAreTurnedAndLoseTheirMetadata(t *testing.T) {
 		if !near(at(want[0]), red) || !near(at(want[1]), blue) || (file.Height == 64) != (orientation >= 5) {
 			t.Errorf("orientation %d: %d×%d with %v and %v", orientation, file.Width, file.Height, at(want[0]), at(want[1]))
 		}
-		if bytes.Contains(file.Bytes, []byte("GPS")) || bytes.Contains(file.Bytes, exifMark) {
+		if bytes.Contains(file.Bytes, []byte("GPS")) || bytes.Contains(file.Bytes, []byte("Exif")) {
 			t.Errorf("orientation %d: the metadata is kept", orientation)
 		}
 	}
@@ -112,7 +114,7 @@ func FuzzTags(f *testing.F) {
 	f.Add(encoded(flagged(), png.Encode))
 	f.Add([]byte("RIFF\x00\x00\x00\x00WEBPEXIF\x08\x00\x00\x00II*\x00\x08\x00\x00\x00"))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		if turned := upright(flagged(), readTags(data).orientation); len(turned.Pix) != len(flagged().Pix) {
+		if turned := media.Upright(flagged(), media.ReadTags(data).Orientation); len(turned.Pix) != len(flagged().Pix) {
 			t.Errorf("the picture became %v", turned.Rect)
 		}
 	})

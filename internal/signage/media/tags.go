@@ -1,28 +1,29 @@
-package convert
+package media
 
 import (
 	"bytes"
 	"encoding/binary"
 )
 
-// tags is what a picture's file says beside its pixels.
-type tags struct {
-	orientation int  // as in EXIF; 0 if none is given
-	more        bool // further frames or pages follow
-	photograph  bool // it has been compressed with loss already
+// Tags is what a picture's file says beside its pixels.
+type Tags struct {
+	Orientation int  // as in EXIF; 0 if none is given
+	More        bool // further frames or pages follow
+	Photograph  bool // it has been compressed with loss already
 }
 
-func readTags(data []byte) tags {
+// ReadTags reads the orientation, and whether more follows.
+func ReadTags(data []byte) Tags {
 	begins := func(mark string) bool { return bytes.HasPrefix(data, []byte(mark)) }
 	switch {
 	case begins("\xff\xd8"):
-		return tags{orientation: readTIFF(jpegEXIF(data)).orientation}
+		return Tags{Orientation: readTIFF(jpegEXIF(data)).Orientation}
 	case begins("\x89PNG"):
-		return tags{orientation: readTIFF(pngChunk(data, "eXIf")).orientation, more: pngChunk(data, "acTL") != nil}
+		return Tags{Orientation: readTIFF(pngChunk(data, "eXIf")).Orientation, More: pngChunk(data, "acTL") != nil}
 	case begins("RIFF"):
-		return tags{orientation: readTIFF(bytes.TrimPrefix(webpChunk(data, "EXIF"), exifMark)).orientation}
+		return Tags{Orientation: readTIFF(bytes.TrimPrefix(webpChunk(data, "EXIF"), exifMark)).Orientation}
 	case begins("GIF"):
-		return tags{more: bytes.Count(data, []byte("\x21\xf9\x04")) > 1} // each frame's delay
+		return Tags{More: bytes.Count(data, []byte("\x21\xf9\x04")) > 1} // each frame's delay
 	}
 	return readTIFF(data)
 }
@@ -64,7 +65,7 @@ func webpChunk(data []byte, name string) []byte {
 }
 
 // readTIFF reads the first directory of a TIFF file, which is also the form of EXIF.
-func readTIFF(data []byte) (t tags) {
+func readTIFF(data []byte) (t Tags) {
 	const orientationTag, entryBytes = 0x112, 12
 	var order binary.ByteOrder
 	switch {
@@ -84,9 +85,9 @@ func readTIFF(data []byte) (t tags) {
 	entries := directory[2:]
 	for n := order.Uint16(directory); n > 0 && len(entries) >= entryBytes; n, entries = n-1, entries[entryBytes:] {
 		if order.Uint16(entries) == orientationTag {
-			t.orientation = int(order.Uint16(entries[8:]))
+			t.Orientation = int(order.Uint16(entries[8:]))
 		}
 	}
-	t.more = len(entries) >= 4 && order.Uint32(entries) != 0
+	t.More = len(entries) >= 4 && order.Uint32(entries) != 0
 	return t
 }

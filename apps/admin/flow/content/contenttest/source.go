@@ -1,0 +1,19 @@
+package contenttest
+
+import (
+	"okienko/office"
+	"okienko/office/signage"
+)
+
+// SourceAnswers lets a member report on the office's first source.
+func (w *Window) SourceAnswers(failure signage.Failure, d *signage.Data) {
+	w.t.Helper()
+	s := w.State.Signage.Sources[0]
+	for _, c := range []office.Command{
+		signage.LeaseSources{Machine: "a"}, signage.ReportSource{Machine: "a", Source: s.ID, Address: s.Address, Failure: failure, Data: d},
+	} {
+		if r := w.apply(office.Envelope{Origin: "a", Client: "member", Own: true, Command: c}).Refusal; r != nil {
+			w.t.Fatalf("%s is refused: %v", c.Kind(), r)
+		}
+	}
+}

@@ -1,0 +1,144 @@
+// Package sourceform is the form of an outside source, which an item's editor and the page of sources share.
+package sourceform
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"okienko/apps/admin/flow/screenform"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/places"
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// The fields. One that is left empty takes what the place and the service give.
+const (
+	placeID   = "place"
+	nameID    = "name"
+	addressID = "address"
+	codeID    = "code"
+	pointID   = "point"
+	columnsID = "columns"
+)
+
+// Office is what the form needs to know.
+type Office struct {
+	Plan    *plan.Plan
+	Sources []signage.Source
+	Level   int
+}
+
+// Form is a source while it is being added or changed. It is a value type.
+type Form struct {
+	signage.Origin
+	service int // among a place's Services, or -1 for an address of the office's own
+	place   places.Place
+	found   []places.Place // by what is typed
+	typed   page.Fields
+	faults  faults
+	more    bool
+	opened  signage.Origin // as it read then
+}
+
+type faults map[string]phrase.Text
+
+// Kinds returns what there are sources for. A chart takes those of a table.
+func Kinds() []signage.Kind {
+	return []signage.Kind{signage.News, signage.Events, signage.Table, signage.Warnings, signage.Weather, signage.Air}
+}
+
+// FormatFor returns the usual format for a kind, or "" if no source feeds it.
+func (o Office) FormatFor(k signage.Kind) signage.Format {
+	for _, f := range signage.Formats() {
+		if f.Feeds(k) && f.FeatureLevel() <= o.Level {
+			return f
+		}
+	}
+	return ""
+}
+
+// New returns the form of a new source for a kind of item.
+func New(o Office, k signage.Kind, id signage.SourceID, unit plan.UnitID) Form {
+	f := Edit(signage.Origin{ID: id, Unit: unit, Format: o.FormatFor(k)})
+	if p, known := o.place(); known && f.service >= 0 {
+		f.startAt(p)
+	}
+	f.opened, _ = f.read()
+	return f
+}
+
+// place returns that of another source, or else the one that the office is named after.
+func (o Office) place() (places.Place, bool) {
+	for _, s := range o.Sources {
+		if p, known := places.At(s.Area); known {
+			return p, true
+		}
+	}
+	if found, exact := places.Find(screenform.UnitName(o.Plan, "", "pl")); exact == 1 {
+		return found[0], true
+	}
+	return places.Place{}, false
+}
+
+// Edit returns the form of a source.
+func Edit(o signage.Origin) Form {
+	f := Form{Origin: o, service: -1}
+	for i, s := range f.place.Services() {
+		if s.Format == o.Format && (f.service < 0 || s.Address == o.Address) {
+			f.service = i
+		}
+	}
+	if p, known := places.At(o.Area); known {
+		f.startAt(p)
+	}
+	unlessUsual := func(id, text, usual string) {
+		if text != usual {
+			f.write(id, text)
+			f.more = f.more || text != ""
+		}
+	}
+	unlessUsual(pointID, pointText(o.Area), pointText(f.usual().Area))
+	unlessUsual(codeID, o.Area.Code, f.usual().Area.Code)
+	unlessUsual(addressID, o.Address, f.usual().Address)
+	unlessUsual(nameID, o.Name, f.usual().Name)
+	f.write(columnsID, strings.Join(o.Columns, "; "))
+	f.opened, _ = f.read()
+	return f
+}
+
+// Changed reports whether leaving the form would lose something.
+func (f Form) Changed() bool {
+	now, _ := f.read()
+	return !reflect.DeepEqual(now, f.opened)
+}
+
+func (f *Form) write(id, text string) {
+	f.typed, f.faults = f.typed.With(page.Typed{ID: id, Text: text}), maps.Clone(f.faults)
+	delete(f.faults, id)
+}
+
+func (f *Form) startAt(p places.Place) {
+	f.seek(p.Name)
+	f.choose(p)
+}
+
+// seek chooses a place by itself only if there is no doubt.
+func (f *Form) seek(name string) {
+	const listed = 40
+	found, exact := places.Find(name)
+	f.write(placeID, name)
+	f.found, f.place = slices.Clip(found[:min(len(found), listed)]), places.Place{}
+	if exact == 1 {
+		f.choose(found[0])
+	}
+}
+
+func (f *Form) choose(p places.Place) {
+	f.place, f.faults = p, nil
+	f.write(codeID, "")
+	f.write(pointID, "")
+}

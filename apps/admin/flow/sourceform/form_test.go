@@ -1,0 +1,35 @@
+package sourceform
+
+import (
+	"reflect"
+	"testing"
+
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+func TestASourceThatWasSetByHandIsSavedAsItWas(t *testing.T) {
+	for _, o := range []signage.Origin{
+		{Format: signage.IMGWWarnings, Area: signage.Area{Code: "1418032", Latitude: 52.09, Longitude: 20.93}, AlertFrom: signage.Red},
+		{Format: signage.IMGWWarnings, Area: signage.Area{Code: "Z_O_PD_264"}},
+		{Format: signage.IMGWWeather, Area: signage.Area{Code: "12375"}},
+		{Format: signage.GIOSAir, Area: signage.Area{Latitude: 52.123, Longitude: 21}},
+		{Format: signage.CAP, AlertFrom: signage.Yellow},
+		{Format: signage.Spreadsheet, Columns: []string{"a", "b"}},
+	} {
+		o.Name, o.Address = "Nasze", "https://gmina.example/dane"
+		f := Edit(o)
+		if c, ok := f.Save(); !ok || f.Changed() || !reflect.DeepEqual(c.Origin, o) {
+			t.Errorf("%+v became %+v: %v", o, c.Origin, f.faults)
+		}
+	}
+}
+
+func TestWeatherIsForTheOfficesTownAndLevel(t *testing.T) {
+	for level, want := range map[int]string{signage.ContentLevel - 1: "imgw_weather Lesko", signage.ContentLevel: "met_forecast Sanok"} {
+		f := New(Office{Plan: &plan.Plan{Name: plan.Names{PL: "Urząd Gminy Sanok"}}, Level: level}, signage.Weather, "s", "")
+		if c, ok := f.Save(); !ok || string(c.Origin.Format)+" "+c.Origin.Area.Code != want {
+			t.Errorf("at level %d: %+v, %v", level, c.Origin, f.faults)
+		}
+	}
+}

@@ -1,0 +1,114 @@
+package sourceform
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/screenform"
+	"okienko/apps/admin/flow/tableform"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/places"
+	"okienko/internal/ui/page"
+	"okienko/office/signage"
+)
+
+// Build adds the form's controls, which write into it, and returns the one to begin in.
+func (f *Form) Build(b *builder.Builder, o Office) (focus string) {
+	stored := slices.IndexFunc(o.Sources, func(s signage.Source) bool { return s.ID == f.ID })
+	if f.service < 0 {
+		f.addressFields(b, phrase.T("feeds.address_how."+string(f.Format)))
+		if f.Format == signage.Spreadsheet && stored >= 0 {
+			f.tableFields(b, o.Sources[stored].Data, o.Level)
+		}
+		return addressID
+	}
+	f.placeFields(b)
+	if stored < 0 {
+		f.serviceChoice(b, o.Level)
+	}
+	if f.Format.Feeds(signage.Warnings) {
+		levels := builder.Among(f.AlertFrom, builder.Into(&f.AlertFrom), LevelName, signage.Advice, signage.Yellow, signage.Orange, signage.Red)
+		b.Select("alert_from", "screens.field_alert_from", levels).Hint = phrase.T("screens.alert_from_how")
+	} else if area := f.usual().Area; area.Latitude != 0 && f.text(codeID) == "" {
+		b.Quiet(phrase.T("feeds.place_how."+string(f.Format), "Station", area.Code))
+	}
+	if b.Check("more", "feeds.more", f.more, builder.Into(&f.more)).Kind = page.Fold; f.more {
+		f.areaFields(b)
+		f.addressFields(b, phrase.Text{})
+	}
+	return placeID
+}
+
+func (f *Form) field(b *builder.Builder, id, label, usual string) *page.Block {
+	block := b.Field(id, phrase.T(label), f.typed[id], func(text string) { f.write(id, text) })
+	block.Fault, block.Empty = f.faults[id], phrase.Words(usual)
+	return block
+}
+
+func (f *Form) addressFields(b *builder.Builder, how phrase.Text) {
+	if signage.IsHint(f.Address) {
+		how = phrase.T("place.link_hidden")
+	}
+	f.field(b, addressID, "screens.field_address", f.usual().Address).Hint = how
+	f.field(b, nameID, "screens.field_name", f.usual().Name)
+}
+
+func (f *Form) areaFields(b *builder.Builder) {
+	label, area := "screens.field_station", f.usual().Area
+	if f.Format.Feeds(signage.Warnings) {
+		label = "screens.field_teryt"
+	} else if f.Format == signage.METForecast {
+		label = "feeds.field_shown_place"
+	}
+	f.field(b, codeID, label, area.Code).Half = true
+	f.field(b, pointID, "screens.field_point", pointText(area)).Half = true
+}
+
+func (f *Form) placeFields(b *builder.Builder) {
+	b.Field(placeID, phrase.T("feeds.field_place"), f.typed[placeID], f.seek).Fault = f.faults[placeID]
+	if len(f.found) > 0 {
+		list := b.Select("found", "feeds.field_found", builder.Among(f.place, f.choose, placeName, f.found...))
+		list.Empty, list.Hint = phrase.T("feeds.choose_place"), phrase.T("feeds.other_place")
+	} else if len(f.text(placeID)) > 2 {
+		b.Quiet(phrase.T("feeds.other_place"))
+	}
+}
+
+func placeName(p places.Place) phrase.Text {
+	if p.County == "" {
+		return phrase.T("feeds.city", "Name", p.Name, "Province", places.Province(p.Area.Code))
+	}
+	return phrase.T("feeds.village", "Name", p.Name, "County", p.County, "Province", places.Province(p.Area.Code))
+}
+
+// serviceChoice offers the services that feed the same kind.
+func (f *Form) serviceChoice(b *builder.Builder, level int) {
+	kind := Kinds()[slices.IndexFunc(Kinds(), f.Format.Feeds)]
+	var options []builder.Option
+	for i, s := range f.place.Services() {
+		if s.Format.Feeds(kind) && s.Format.FeatureLevel() <= level {
+			options = append(options, builder.Option{
+				ID: strconv.Itoa(i), Label: phrase.Words(s.Name), Detail: FormatName(s.Format), On: i == f.service,
+				Choose: func() { f.service, f.Format = i, s.Format },
+			})
+		}
+	}
+	if len(options) > 1 {
+		b.Select("service", "feeds.field_service", options)
+	}
+}
+
+// tableFields offers the guesses about the last answer. An office in an upgrade keeps none.
+func (f *Form) tableFields(b *builder.Builder, last signage.Data, level int) {
+	if level >= signage.ContentLevel {
+		Notes(b, last)
+		tableform.Source(b, last.Table, &f.Origin)
+		return
+	}
+	columns := b.Field(columnsID, phrase.T("screens.field_columns"), f.typed[columnsID], func(text string) {
+		f.write(columnsID, text)
+		f.Columns = screenform.Split(text, ";") // a column's name may have a comma
+	})
+	columns.Fault, columns.Hint = f.faults[columnsID], phrase.T("screens.columns_how")
+}

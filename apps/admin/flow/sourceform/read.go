@@ -1,0 +1,126 @@
+package sourceform
+
+import (
+	"cmp"
+	"math"
+	"net/url"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+var (
+	areaCode = regexp.MustCompile(`^((\d\d){1,3}|\d{7}|\w+_\w+)$`) // TERYT, or a river's basin
+	degrees  = regexp.MustCompile(`^(-?\d+(?:[.,]\d+)?)[°N ]*(?:[,;] *| +)(-?\d+(?:[.,]\d+)?)[°E ]*$`)
+)
+
+func pointText(a signage.Area) string {
+	if a.Latitude == 0 && a.Longitude == 0 {
+		return ""
+	}
+	return strconv.FormatFloat(a.Latitude, 'f', -1, 64) + ", " + strconv.FormatFloat(a.Longitude, 'f', -1, 64)
+}
+
+// readPoint reads coordinates, such as "52.08, 20.93" or "52,08 20,93".
+func readPoint(text string) (latitude, longitude float64, ok bool) {
+	if found := degrees.FindStringSubmatch(text); found != nil {
+		latitude, _ = strconv.ParseFloat(strings.Replace(found[1], ",", ".", 1), 64)
+		longitude, _ = strconv.ParseFloat(strings.Replace(found[2], ",", ".", 1), 64)
+	}
+	return latitude, longitude, latitude != 0 && math.Abs(latitude) <= 90 && math.Abs(longitude) <= 180
+}
+
+func (f Form) text(id string) string { return plan.Tidy(f.typed[id]) }
+
+// usual returns what the empty fields stand for.
+func (f Form) usual() signage.Origin {
+	if f.service < 0 {
+		u, _ := url.Parse(webAddress(f.typed[addressID])) // it has been parsed before
+		return signage.Origin{Name: strings.TrimPrefix(u.Hostname(), "www.")}
+	}
+	p := f.place
+	p.Area.Code = cmp.Or(f.text(codeID), p.Area.Code)
+	if latitude, longitude, ok := readPoint(f.text(pointID)); ok {
+		p.Name, p.Area.Latitude, p.Area.Longitude = "", latitude, longitude
+	}
+	return p.Services()[f.service]
+}
+
+// Save returns the command that saves the source, or marks what must be mended first.
+func (f *Form) Save() (c signage.SetSource, ok bool) {
+	c.Origin, f.faults = f.read()
+	for id := range f.faults {
+		f.more = f.more || id != placeID
+	}
+	return c, len(f.faults) == 0
+}
+
+// read returns the source as typed, and what is wrong with it.
+func (f Form) read() (signage.Origin, faults) {
+	o, usual, wrong := f.Origin, f.usual(), faults{}
+	o.Name, o.Address, o.Area = cmp.Or(f.text(nameID), usual.Name), webAddress(cmp.Or(f.text(addressID), usual.Address)), usual.Area
+	o.Area.Code = cmp.Or(f.text(codeID), o.Area.Code)
+	for id, texts := range map[string][]string{nameID: {o.Name}, codeID: {o.Area.Code}, columnsID: o.Columns} {
+		if slices.ContainsFunc(texts, func(t string) bool { return utf8.RuneCountInString(t) > signage.MaxCell }) {
+			wrong[id] = tooLong(signage.MaxCell)
+		}
+	}
+	switch {
+	case o.Address == "":
+		wrong[addressID] = phrase.T("screens.wrong_address")
+	case signage.IsHint(o.Address) && o.Address != f.Address:
+		wrong[addressID] = phrase.T("place.link_partial")
+	case utf8.RuneCountInString(o.Address) > signage.MaxLink:
+		wrong[addressID] = tooLong(signage.MaxLink)
+	}
+	if len(o.Columns) > signage.MaxTableColumns {
+		wrong[columnsID] = phrase.T("screens.many_columns", "Most", strconv.Itoa(signage.MaxTableColumns))
+	}
+	if f.service >= 0 {
+		f.checkArea(o, o.Address == usual.Address, wrong)
+	}
+	return o, wrong
+}
+
+// checkArea lets only an address of the office's own go without an area.
+func (f Form) checkArea(o signage.Origin, public bool, wrong faults) {
+	warns := o.Format.Feeds(signage.Warnings)
+	lacks := o.Area == signage.Area{} || warns && o.Area.Code == "" || o.Format == signage.METForecast && o.Area.Latitude == 0
+	alerts := o.AlertFrom != signage.Advice && o.Format != signage.CAP // a storm anywhere in the country would raise one
+	undecided := f.text(placeID) != "" && f.place.Name == "" && (lacks || o.Area == f.Area)
+	if _, _, ok := readPoint(f.text(pointID)); !ok && f.text(pointID) != "" {
+		wrong[pointID] = phrase.T("screens.wrong_point")
+	}
+	switch {
+	case undecided, lacks && (public || alerts):
+		wrong[placeID] = phrase.T("feeds.wrong_place")
+	case warns && public && !areaCode.MatchString(o.Area.Code):
+		wrong[codeID] = phrase.T("screens.wrong_teryt")
+	}
+}
+
+func tooLong(most int) phrase.Text { return phrase.T("screens.too_long", "Most", strconv.Itoa(most)) }
+
+// webAddress completes an address as people paste it. It returns "" if that is none.
+func webAddress(text string) string {
+	text = plan.Tidy(text)
+	scheme, rest, has := strings.Cut(text, "://")
+	if scheme = strings.ToLower(scheme); !has {
+		scheme, rest = "https", text
+	} else if scheme == "webcal" {
+		scheme = "https"
+	}
+	text = scheme + "://" + rest
+	u, err := url.Parse(text)
+	if err != nil || u.Host == "" || scheme != "http" && scheme != "https" || strings.ContainsFunc(text, unicode.IsSpace) {
+		return ""
+	}
+	return text
+}

@@ -1,0 +1,53 @@
+package sourceform
+
+import (
+	"cmp"
+	"strconv"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/tableform"
+	"okienko/internal/sheets/table"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/places"
+	"okienko/office/signage"
+)
+
+// FormatName names a format.
+func FormatName(f signage.Format) phrase.Text { return phrase.T("screens.format." + string(f)) }
+
+// LevelName says from which level warnings raise an alert.
+func LevelName(l signage.Level) phrase.Text { return phrase.T("screens.level." + strconv.Itoa(int(l))) }
+
+// AreaName names a source's place, or else gives its code or coordinates.
+func AreaName(a signage.Area) phrase.Text {
+	if p, known := places.At(a); known && (a.Code == p.Area.Code || !areaCode.MatchString(a.Code)) {
+		return placeName(p)
+	}
+	return phrase.Words(cmp.Or(a.Code, pointText(a)))
+}
+
+// Remedy says what to do about a source that fails, and is empty otherwise.
+func Remedy(s signage.Source) phrase.Text {
+	if len(s.Tries) == 0 {
+		return phrase.Text{}
+	}
+	switch failure := s.Tries[len(s.Tries)-1].Failure; {
+	case failure == "":
+		return phrase.Text{}
+	case failure == signage.Unreadable && (s.Format == signage.Feed || s.Format == signage.ICalendar):
+		return phrase.T("feeds.not_found." + string(s.Format))
+	default:
+		return phrase.T("screens.remedy." + string(failure))
+	}
+}
+
+// Notes adds what was guessed or left out when an answer was read.
+func Notes(b *builder.Builder, d signage.Data) {
+	for _, n := range d.Notes {
+		if table.Routine(n) {
+			b.Quiet(tableform.Note(n))
+		} else {
+			b.Caution(tableform.Note(n))
+		}
+	}
+}

@@ -1,0 +1,26 @@
+package media
+
+import (
+	"errors"
+
+	"okienko/office/manifest"
+	"okienko/office/signage"
+)
+
+// Keep stores a file that this member has made. Like an upload, it goes unless the state comes to name it.
+func (k *Keeper) Keep(file []byte) (signage.File, error) {
+	if !k.holdsFiles() {
+		return signage.File{}, errors.New("this computer keeps no pictures")
+	}
+	if err := k.files.expect(manifest.Of(file).Address()); err != nil {
+		return signage.File{}, err
+	}
+	address, err := k.files.Put(file)
+	return signage.File{Sum: address.String(), Size: int64(len(file))}, err
+}
+
+// Has reports whether a file is here.
+func (k *Keeper) Has(f signage.File) bool {
+	address, err := manifest.ParseSum(f.Sum)
+	return err == nil && k.files.Has(address)
+}

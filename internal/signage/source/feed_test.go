@@ -1,0 +1,82 @@
+package source
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"golang.org/x/text/encoding/charmap"
+
+	"okienko/office/signage"
+)
+
+func TestAStoryKeepsItsMeaningWithoutItsMarkup(t *testing.T) {
+	for markup, want := range map[string]string{
+		`Od 7<sup>30</sup>–16.<sup><u>00 </u></sup>w sali`:                                            "Od 7:30–16:00 w sali",
+		`o 9 <span style="vertical-align: super">15</span>.`:                                          "o 9:15.",
+		`40 m<sup>2</sup>, art.&nbsp;18<sup>30</sup>, 5<sup>o</sup>C`:                                 "40 m², art. 18³⁰, 5°C",
+		`Bilet <s>20 <b>zł</b></s> 15 zł`:                                                             "Bilet 15 zł",
+		`Sala <span style="text-decoration:line-through"><span>1</span>2</span>4`:                     "Sala 4",
+		"Ulice:<ol>\n<li><p>Leśna 2</p><li>11 Listopada 5</ol>Przepraszamy":                           "Ulice: Leśna 2; 11 Listopada 5. Przepraszamy",
+		`Leśna 2<br>1 Maja 5<br/>zapraszamy do<br>Biblioteki`:                                         "Leśna 2; 1 Maja 5 zapraszamy do Biblioteki",
+		`<table><tr><td>Łazy</td><td>8</td></tr><tr><td>Mroków</td><td>12</td></tr></table>`:          "Łazy, 8; Mroków, 12",
+		`<h3>Uwaga</h3><figcaption>Fot. UG</figcaption><p>Gdy a<b`:                                    "Uwaga. Gdy a<b",
+		`<p>Artykuł 5 mówi, że [&#8230;]</p><p>Artykuł <a>Bal</a> pochodzi z serwisu <a>GOK</a>.</p>`: "Artykuł 5 mówi, że…",
+		`<p>Gramy.</p>The post Bal first appeared on GOK.`:                                            "Gramy.",
+		`Gramy. <a href="/a">Czytaj więcej »</a>`:                                                     "Gramy.",
+		`Gramy <a class="more-link">Dalej</a>`:                                                        "Gramy",
+		`Zapłacimy więcej. Więcej w pokoju 5.`:                                                        "Zapłacimy więcej. Więcej w pokoju 5.",
+	} {
+		wantRead(t, signage.Feed, rss("<title>A</title><description><![CDATA["+markup+"]]></description>"), "- A: "+want)
+	}
+}
+
+func TestPolishLettersOutweighAWrongDeclaration(t *testing.T) {
+	const title = "Sąsiedzi świętują w Łodzi"
+	for _, actual := range []*charmap.Charmap{charmap.Windows1250, charmap.ISO8859_2} {
+		body, _ := actual.NewEncoder().String(rss("<title>" + title + "</title>"))
+		for _, claim := range []string{"ISO-8859-2", "windows-1250", "ISO-8859-1"} {
+			wantRead(t, signage.Feed, `<?xml version="1.0" encoding="`+claim+`"?>`+body, "- "+title)
+		}
+	}
+}
+
+func TestADamagedStorySpoilsNoOther(t *testing.T) {
+	wantRead(t, signage.Feed, rss("<title>Dochód < 900 & wiek <18</title>", "<title><![CDATA[1 <2]]></title>"), "- Dochód < 900 & wiek <18", "- 1 <2")
+	d, err := read(signage.Feed, lesznowola, rss("<title>A</title>", `<title>B <a href="x</title>`, "<title>C</title>"))
+	if wantLines(t, d, "- A", "- C"); err != nil || len(d.Notes) != 1 {
+		t.Errorf("%v, %v", d.Notes, err)
+	}
+}
+
+func TestWhatAPageLeadsTo(t *testing.T) {
+	page, _ := url.Parse("https://gok.example/kino/")
+	link := func(to string) string { return `<link rel="alternate" type="application/rss+xml" href="` + to + `">` }
+	for _, c := range []struct {
+		format       signage.Format
+		markup, want string
+	}{
+		{signage.Feed, link("/comments/feed/") + link("http://gok.example/feed/"), "https://gok.example/feed/"},
+		{signage.Feed, link("/feed/") + link("feed/"), "https://gok.example/kino/feed/"},
+		{signage.Feed, `<base href="/"><a href="https://other.example/rss"><a href="feedback"><a href="rss.xml">`, "https://gok.example/rss.xml"},
+		{signage.ICalendar, link("/feed/") + `<a href="1.ics"><a href="webcal://gok.example/all">`, "https://gok.example/all"},
+		{signage.ICalendar, `<a href="1.ics"><a href="2.ics">`, ""},
+		{signage.ICalendar, `<iframe src="https://calendar.google.com/calendar/embed?src=a%40b">`, "https://calendar.google.com/calendar/ical/a%40b/public/basic.ics"},
+	} {
+		if got := strings.Join(announced(c.markup, page, c.format), " "); got != c.want {
+			t.Errorf("%s leads to %q", c.markup, got)
+		}
+	}
+}
+
+func TestASitesAddressIsEnough(t *testing.T) {
+	site := http.NewServeMux()
+	site.Handle("/", http.RedirectHandler("/pl/", http.StatusFound))
+	site.Handle("/pl/", saying(200, `<!-- cached --><!DOCTYPE html><link type="application/atom+xml" href="news"><a href="plan.ics">`))
+	site.Handle("/pl/news", saying(200, examples[signage.Feed].body))
+	site.Handle("/pl/plan.ics", saying(200, examples[signage.ICalendar].body))
+	for _, format := range []signage.Format{signage.Feed, signage.ICalendar} {
+		wantLines(t, ask(t, NewFetcher(true), format, serve(t, site.ServeHTTP), "").Data, examples[format].want...)
+	}
+}

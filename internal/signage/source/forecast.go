@@ -1,0 +1,78 @@
+package source
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/office/signage"
+)
+
+// forecastAddress adds the area's coordinates. MET Norway refuses more than four decimals.
+func forecastAddress(o signage.Origin) string {
+	u, err := url.Parse(o.Address)
+	if _, located := pointOf(o.Area); err != nil || !located {
+		return o.Address
+	}
+	query := u.Query()
+	query.Set("lat", fmt.Sprintf("%.2f", o.Area.Latitude))
+	query.Set("lon", fmt.Sprintf("%.2f", o.Area.Longitude))
+	u.RawQuery = query.Encode()
+	return u.String()
+}
+
+// forecastHour is a step of MET Norway's Locationforecast 2.0.
+type forecastHour struct {
+	Time time.Time
+	Data struct {
+		Instant struct{ Details map[string]scalar }
+		Next    struct{ Summary, Details map[string]scalar } `json:"next_1_hours"`
+	}
+}
+
+// readForecast returns the forecast for the nearest full hour.
+func readForecast(text string, area signage.Area, now time.Time) (*signage.WeatherReport, error) {
+	var answer struct {
+		Properties struct{ Timeseries []forecastHour }
+	}
+	if err := fromJSON(text, &answer); err != nil {
+		return nil, err
+	}
+	away := func(h forecastHour) time.Duration { return h.Time.Sub(now).Abs() }
+	hours := slices.DeleteFunc(answer.Properties.Timeseries, func(h forecastHour) bool { return away(h) > time.Hour })
+	if len(hours) == 0 {
+		return nil, errors.New("the answer has no forecast for this hour: check the source's address and this computer's clock")
+	}
+	h := slices.MinFunc(hours, func(a, b forecastHour) int { return cmp.Compare(away(a), away(b)) })
+	values := h.Data.Instant.Details
+	symbol, light, _ := strings.Cut(h.Data.Next.Summary["symbol_code"].String(), "_")
+	r := signage.WeatherReport{
+		Station: area.Code, At: moment(h.Time), Forecast: true, Sky: skyOf(symbol), Night: light == "night",
+		Celsius: values["air_temperature"].within(-90, 60), Wind: values["wind_speed"].within(0, 120),
+		Humidity: values["relative_humidity"].within(0, 100), Pressure: values["air_pressure_at_sea_level"].within(500, 1100),
+		Rain: h.Data.Next.Details["precipitation_amount"].within(0, 900),
+	}
+	if r.Celsius == nil {
+		return nil, errors.New("the forecast has no temperature")
+	}
+	return &r, nil
+}
+
+// skyOf reads a symbol such as "lightrainshowersandthunder". An unknown one gives none.
+func skyOf(symbol string) signage.Sky {
+	switch {
+	case strings.Contains(symbol, "thunder"):
+		return signage.Storm
+	case strings.Contains(symbol, "snow"), strings.Contains(symbol, "sleet"):
+		return signage.Snow
+	case strings.Contains(symbol, "rain"):
+		return signage.Rain
+	}
+	return map[string]signage.Sky{
+		"clearsky": signage.ClearSky, "fair": signage.PartlyCloudy, "partlycloudy": signage.PartlyCloudy, "cloudy": signage.Cloudy, "fog": signage.Fog,
+	}[symbol]
+}

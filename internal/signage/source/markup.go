@@ -1,0 +1,196 @@
+package source
+
+import (
+	"bytes"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/net/html"
+	"golang.org/x/net/html/atom"
+)
+
+// gap is what markup puts between two texts. Of several, the greatest counts.
+type gap int
+
+const (
+	noGap gap = iota
+	wordGap
+	lineGap
+	paragraphGap
+	cellGap
+	entryGap
+	listGap // after the last entry
+)
+
+var (
+	withinWords = []atom.Atom{
+		atom.A, atom.Abbr, atom.B, atom.Big, atom.Code, atom.Del, atom.Em, atom.Font, atom.I, atom.Ins, atom.Mark, atom.Q, atom.S,
+		atom.Small, atom.Span, atom.Strike, atom.Strong, atom.Sub, atom.Sup, atom.Time, atom.U, atom.Wbr,
+	}
+	unseen   = []atom.Atom{atom.Script, atom.Style, atom.Iframe, atom.Noscript, atom.Del, atom.S, atom.Strike, atom.Figcaption}
+	unclosed = []atom.Atom{atom.Img, atom.Br, atom.Hr, atom.Input, atom.Source, atom.Wbr}
+
+	unseenStyle = regexp.MustCompile(`(?i)line-through|display:\s*none`)
+	unseenClass = regexp.MustCompile(`more-link|read-?more|screen-reader-text|sr-only|wp-caption-text`)
+	raisedStyle = regexp.MustCompile(`(?i)vertical-align:\s*super`)
+)
+
+func attribute(t html.Token, name string) string {
+	if i := slices.IndexFunc(t.Attr, func(a html.Attribute) bool { return a.Key == name }); i >= 0 {
+		return strings.TrimSpace(t.Attr[i].Val)
+	}
+	return ""
+}
+
+// withoutHTML returns what a piece of HTML says, with punctuation in place of its layout and without
+// what is struck out. A word in angle brackets that is no tag stays.
+func withoutHTML(markup string) string {
+	var p prose
+	var before html.Token
+	z := html.NewTokenizer(strings.NewReader(markup))
+	for z.Next() != html.ErrorToken {
+		raw := string(z.Raw())
+		t := z.Token()
+		opens := t.Type == html.StartTagToken && !slices.Contains(unclosed, t.DataAtom)
+		switch {
+		case t.Type == html.TextToken:
+			p.write(t.Data)
+		case opens && t.DataAtom == 0 && !strings.ContainsAny(raw, ":-="):
+			p.write(raw)
+		case opens && isUnseen(t):
+			textWithin(z, t)
+		case opens && (t.DataAtom == atom.Sup || raisedStyle.MatchString(attribute(t, "style"))):
+			p.raise(textWithin(z, t))
+		case !slices.Contains(withinWords, t.DataAtom), t.DataAtom == atom.A && before.DataAtom == atom.A:
+			p.gap = max(p.gap, gapAt(t))
+		}
+		before = t
+	}
+	if rest := z.Raw(); !bytes.ContainsAny(rest, "=/") { // "a<b", and no tag that was cut off
+		p.write(string(rest))
+	}
+	return string(p.text)
+}
+
+func isUnseen(t html.Token) bool {
+	return slices.Contains(unseen, t.DataAtom) || unseenStyle.MatchString(attribute(t, "style")) || unseenClass.MatchString(attribute(t, "class"))
+}
+
+// textWithin reads on to the end of an element.
+func textWithin(z *html.Tokenizer, start html.Token) string {
+	var text strings.Builder
+	for depth := 1; depth > 0 && z.Next() != html.ErrorToken; {
+		switch t := z.Token(); {
+		case t.Type == html.TextToken:
+			text.WriteString(t.Data)
+		case t.Data == start.Data && t.Type == html.StartTagToken:
+			depth++
+		case t.Data == start.Data && t.Type == html.EndTagToken:
+			depth--
+		}
+	}
+	return text.String()
+}
+
+func gapAt(t html.Token) gap {
+	switch t.DataAtom {
+	case atom.Br:
+		return lineGap
+	case atom.P, atom.Div, atom.Hr, atom.Blockquote, atom.H1, atom.H2, atom.H3, atom.H4, atom.H5, atom.H6:
+		return paragraphGap
+	case atom.Td, atom.Th, atom.Dd:
+		return cellGap
+	case atom.Li, atom.Tr, atom.Dt:
+		return entryGap
+	case atom.Ul, atom.Ol, atom.Table:
+		if t.Type == html.EndTagToken {
+			return listGap
+		}
+	}
+	return wordGap
+}
+
+// prose is a text being written, with the gap that awaits its next word.
+type prose struct {
+	text []byte
+	gap  gap
+}
+
+func (p *prose) write(text string) {
+	words := strings.TrimSpace(text)
+	if strings.TrimLeftFunc(text, unicode.IsSpace) != text {
+		p.gap = max(p.gap, wordGap)
+	}
+	if words == "" {
+		return
+	}
+	if len(p.text) > 0 && p.gap != noGap {
+		p.text = append(p.text, p.markBefore(words)+" "...)
+	}
+	if p.text, p.gap = append(p.text, words...), noGap; !strings.HasSuffix(text, words) {
+		p.gap = wordGap
+	}
+}
+
+func (p *prose) tail() string { return string(p.text[max(0, len(p.text)-40):]) }
+
+// markBefore returns the punctuation for the gap. Editors also break lines in the middle of a sentence.
+func (p *prose) markBefore(words string) string {
+	tail := p.tail()
+	last, _ := utf8.DecodeLastRuneInString(tail)
+	initial, _ := utf8.DecodeRuneInString(tail[strings.LastIndexByte(tail, ' ')+1:])
+	next, _ := utf8.DecodeRuneInString(words)
+	switch {
+	case p.gap == wordGap || strings.ContainsRune(".,;:!?…–-", last):
+		return ""
+	case p.gap == cellGap:
+		return ","
+	case (p.gap == paragraphGap || p.gap == listGap) && unicode.IsUpper(next):
+		return "."
+	case p.gap == lineGap && (unicode.IsLower(initial) || unicode.IsLower(next)):
+		return ""
+	}
+	return ";"
+}
+
+var (
+	endsInHour    = regexp.MustCompile(`(^|\D)([01]?\d|2[0-4])[.:]?$`)
+	endsInArticle = regexp.MustCompile(`(?i)(\b(art|ust|pkt)\.?|§)\PL{0,2}\d+$`)
+	raisedMinutes = regexp.MustCompile(`^[\s\pZ]*[.:]?([0-5]\d|oo)(\D*)$`)
+	superscripts  = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶", "7", "⁷", "8", "⁸", "9", "⁹")
+)
+
+// raise adds raised text: the minutes of an hour, or else a power, a footnote or an article's index.
+func (p *prose) raise(text string) {
+	minutes := raisedMinutes.FindStringSubmatch(text)
+	switch {
+	case minutes != nil && p.gap <= wordGap && endsInHour.MatchString(p.tail()) && !endsInArticle.MatchString(p.tail()):
+		p.text, p.gap = bytes.TrimRight(p.text, ".:"), noGap
+		p.write(":" + strings.ReplaceAll(minutes[1], "o", "0") + minutes[2])
+	case text == "o":
+		p.write("°")
+	default:
+		p.write(superscripts.Replace(text))
+	}
+}
+
+// boilerplate matches what sites append to each story, after the story itself.
+var boilerplate = []*regexp.Regexp{
+	regexp.MustCompile(`^(.*)(?:Artykuł|Wpis|Post|The post) .+ (?:pochodzi z serwisu|pojawił się (?:po ?raz pierwszy|najpierw)|appeared first on|first appeared on) .{1,150}$`),
+	regexp.MustCompile(`^(|.*[.!?…\]] )[\[(]?(?i:(?:czytaj|przeczytaj|zobacz) (?:dalej|więcej|całość)|więcej|read more|continue reading)(?: [„"“].*)?[ .…»→›>\])]*$`),
+}
+
+var cutMark = regexp.MustCompile(` ?[\[(](…|\.\.\.)[\])]\.?$`)
+
+func withoutBoilerplate(text string) string {
+	for _, pattern := range boilerplate {
+		text = strings.TrimSpace(pattern.ReplaceAllString(text, "$1"))
+	}
+	if whole := cutMark.ReplaceAllString(text, ""); whole != text {
+		return strings.TrimRight(whole, ".,;") + "…"
+	}
+	return text
+}

@@ -1,0 +1,143 @@
+package source
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"image"
+	"image/color"
+	"image/draw"
+	_ "image/gif" // formats of the web beside those of package media
+	"image/jpeg"
+	"slices"
+	"sync"
+	"time"
+
+	_ "golang.org/x/image/webp"
+
+	"okienko/internal/signage/media"
+	"okienko/office/signage"
+)
+
+const (
+	photographsFor = 20 * time.Second // for all of one feed; with askFor, it fits half a lease
+	mostPixels     = 25_000_000       // a member has little memory to spare
+	leastSide      = 120              // anything smaller is an icon or a banner
+)
+
+var errIcon = errors.New("the picture is too small for a screen")
+
+// Store keeps files for the screens.
+type Store interface {
+	Keep(file []byte) (signage.File, error)
+	Has(signage.File) bool
+}
+
+// Album fetches the photographs of stories into a store. It is safe for concurrent use.
+type Album struct {
+	fetcher *Fetcher
+	store   Store
+	scaling sync.Mutex // one picture is unpacked at a time
+
+	mu    sync.Mutex
+	known map[string]signage.Media // by address
+	since time.Time
+}
+
+// NewAlbum returns an album that asks as a fetcher does.
+func NewAlbum(f *Fetcher, s Store) *Album { return &Album{fetcher: f, store: s} }
+
+// Illustrate returns a result's data with the photographs that can be had, and a note about the others.
+func (a *Album) Illustrate(ctx context.Context, r Result) signage.Data {
+	ctx, cancel := context.WithTimeout(ctx, photographsFor)
+	defer cancel()
+	d := r.Data
+	d.News = slices.Clone(d.News)
+	failed := make([]bool, len(d.News))
+	var all sync.WaitGroup
+	for i, story := range r.Data.News {
+		all.Go(func() { d.News[i].Picture, failed[i] = a.firstOf(ctx, r.pictures[story], r.home) })
+	}
+	all.Wait()
+	for i, story := range d.News {
+		if failed[i] {
+			d.Notes = append(d.Notes, note("feeds.note_photograph", "Title", clean(story.Title, signage.MaxCell)))
+		}
+	}
+	return d
+}
+
+func (a *Album) firstOf(ctx context.Context, addresses []string, home string) (_ signage.Media, failed bool) {
+	for _, address := range addresses {
+		m, err := a.photograph(ctx, address, home)
+		if err == nil {
+			return m, false
+		}
+		failed = failed || !errors.Is(err, errIcon)
+	}
+	return signage.Media{}, failed
+}
+
+func (a *Album) photograph(ctx context.Context, address, home string) (m signage.Media, err error) {
+	if m, known := a.recall(address); known && a.store.Has(m.File) {
+		return m, nil
+	}
+	got, err := a.fetcher.download(ctx, question{address: address, home: home}, answer{})
+	if err != nil {
+		return m, err
+	}
+	a.scaling.Lock()
+	defer a.scaling.Unlock()
+	if ctx.Err() != nil {
+		return m, ctx.Err()
+	}
+	file, size, err := forScreens(got.body)
+	if err != nil {
+		return m, err
+	}
+	m.Width, m.Height = size.X, size.Y
+	if m.File, err = a.store.Keep(file); err == nil {
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		a.known[address] = m
+	}
+	return m, err
+}
+
+// recall forgets everything once a day, as a site may replace a picture under its address.
+func (a *Album) recall(address string) (m signage.Media, known bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if time.Since(a.since) > day {
+		a.known, a.since = make(map[string]signage.Media), time.Now()
+	}
+	m, known = a.known[address]
+	return m, known
+}
+
+// forScreens encodes the pixels anew, so that no byte of a stranger's file reaches a screen.
+func forScreens(data []byte) (file []byte, size image.Point, err error) {
+	const long, short = 1920, 1280
+	switch header, _, err := image.DecodeConfig(bytes.NewReader(data)); {
+	case err != nil:
+		return nil, size, err
+	case min(header.Width, header.Height) < leastSide:
+		return nil, size, errIcon
+	case header.Width > mostPixels/header.Height:
+		return nil, size, errors.New("the picture has too many pixels")
+	}
+	picture, err := media.DecodePicture(data)
+	if err != nil {
+		return nil, size, err
+	}
+	if bytes.HasPrefix(data, []byte("RIFF")) {
+		media.WidenRange(picture)
+	}
+	small := media.Upright(media.Shrink(picture, media.Within(picture.Bounds().Size(), long, short)), media.ReadTags(data).Orientation)
+	flat := image.NewRGBA(small.Rect)
+	draw.Draw(flat, flat.Rect, image.NewUniform(media.GroundFor(small, color.White)), image.Point{}, draw.Src)
+	draw.Draw(flat, flat.Rect, small, image.Point{}, draw.Over)
+	var out bytes.Buffer
+	err = jpeg.Encode(&out, flat, &jpeg.Options{Quality: 85})
+	return out.Bytes(), flat.Rect.Size(), err
+}

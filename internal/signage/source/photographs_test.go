@@ -1,0 +1,86 @@
+package source
+
+import (
+	"fmt"
+	"image"
+	"image/png"
+	"net/http"
+	"net/netip"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	"okienko/office/manifest"
+	"okienko/office/signage"
+)
+
+type shelf struct{ sync.Map }
+
+func (s *shelf) Keep(file []byte) (signage.File, error) {
+	f := signage.File{Sum: manifest.Of(file).Address().String(), Size: int64(len(file))}
+	s.Store(f, file)
+	return f, nil
+}
+
+func (s *shelf) Has(f signage.File) bool {
+	_, has := s.Load(f)
+	return has
+}
+
+// withPictures serves a feed of one story, and at "/300x200" a picture of that size.
+func withPictures(t *testing.T, story string, sent *atomic.Int32) string {
+	return serve(t, func(w http.ResponseWriter, r *http.Request) {
+		var size image.Point
+		if _, err := fmt.Sscanf(r.URL.Path, "/%dx%d", &size.X, &size.Y); err == nil {
+			sent.Add(1)
+			_ = png.Encode(w, image.NewGray(image.Rectangle{Max: size}))
+			return
+		}
+		fmt.Fprint(w, strings.Replace(rss("<title>A</title>"+story), "<rss", `<rss xmlns:media="http://search.yahoo.com/mrss/"`, 1))
+	})
+}
+
+func TestAStoryGetsItsPhotographOrStaysWithout(t *testing.T) {
+	for story, want := range map[string]struct{ width, notes int }{
+		`<enclosure type="audio/mpeg" url="/200x200"/><enclosure type="image/png" url="/2400x200"/>`:                        {1920, 0},
+		`<media:group><media:content url="/200x200" width="200"/><media:content url="/400x200" width="400"/></media:group>`: {400, 0},
+		`<media:content url="/200x200" medium="video"><media:thumbnail url="/300x200"/></media:content>`:                    {300, 0},
+		`<description><![CDATA[<img src="/1x1"><img src="/300x200" srcset="/500x200 500w, /300x200 300w">]]></description>`: {500, 0},
+		`<description><![CDATA[<img src="/16x16">]]></description>`:                                                         {0, 0},
+		`<enclosure url="/no-picture.jpg"/>`:             {0, 1},
+		`<enclosure type="image/png" url="/5100x5000"/>`: {0, 1},
+	} {
+		f := NewFetcher(true)
+		d := NewAlbum(f, &shelf{}).Illustrate(t.Context(), ask(t, f, signage.Feed, withPictures(t, story, new(atomic.Int32)), ""))
+		if len(d.News) != 1 || d.News[0].Picture.Width != want.width || len(d.Notes) != want.notes || d.Wrong() != "" {
+			t.Errorf("%s: %+v, %v", story, d.News, d.Notes)
+		}
+	}
+}
+
+func TestAPhotographIsFetchedAgainOnlyIfItIsLost(t *testing.T) {
+	var sent atomic.Int32
+	f, files := NewFetcher(true), &shelf{}
+	album, r := NewAlbum(f, files), ask(t, f, signage.Feed, withPictures(t, `<enclosure url="/300x200.png"/>`, &sent), "")
+	album.Illustrate(t.Context(), r)
+	album.Illustrate(t.Context(), r)
+	files.Clear()
+	if d := album.Illustrate(t.Context(), r); sent.Load() != 2 || !files.Has(d.News[0].Picture.File) {
+		t.Errorf("sent %d times: %+v", sent.Load(), d.News)
+	}
+}
+
+func TestAFeedDoesNotLeadIntoTheOfficesNetwork(t *testing.T) {
+	f := NewFetcher(true)
+	if camera := netip.MustParseAddrPort("10.0.0.6:80"); f.public.allows(camera) || !f.guard.allows(camera) {
+		t.Error("only an editor may name a private address")
+	}
+	var sent atomic.Int32
+	other := strings.Replace(withPictures(t, "", &sent), "127.0.0.1", "localhost", 1)
+	f.public.allows = func(netip.AddrPort) bool { return false }
+	r := ask(t, f, signage.Feed, withPictures(t, `<enclosure url="`+other+`/300x200.png"/>`, &sent), "")
+	if d := NewAlbum(f, &shelf{}).Illustrate(t.Context(), r); sent.Load() != 0 || len(d.Notes) != 1 {
+		t.Errorf("the other host was asked %d times: %v", sent.Load(), d.Notes)
+	}
+}

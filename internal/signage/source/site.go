@@ -1,0 +1,112 @@
+package source
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/net/html"
+	"golang.org/x/net/html/atom"
+
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// askSite reads the feed or calendar that a web page leads to. It is sought each time, so that a site may move it.
+func (f *Fetcher) askSite(ctx context.Context, o signage.Origin, page answer, now queue.Moment, loc *time.Location) (r Result, err error) {
+	home := hostName(o.Address)
+	err = errors.New("the answer is a web page that leads to no such data: give the address of the data itself")
+	for _, o.Address = range announced(decode(page.body), page.from, o.Format) {
+		var got answer
+		if got, err = f.get(ctx, question{o.Address, home, o.Format}); err == nil {
+			r, err = readAnswer(o, got.body, now, loc)
+		}
+		if err == nil || errors.Is(err, ErrPartial) {
+			break
+		}
+	}
+	return r, err
+}
+
+// lead is how surely a link leads to a page's own data, the surest first.
+type lead int
+
+const (
+	ofThisPage lead = iota // such as the feed of one category
+	ofTheSite
+	byItsName
+	oneFile // a calendar only if it is alone: several are single events
+	noLead
+)
+
+var (
+	feedName     = regexp.MustCompile(`(?i)(^|[^a-z])(rss2?|atom|feed)([^a-z]|$)`)
+	comments     = regexp.MustCompile(`(?i)comments|komentarz`)
+	calendarName = regexp.MustCompile(`(?i)^webcal:|[?&]ical=|format=i(cal|cs)|/ical(/|$)`)
+)
+
+// announced returns the few addresses on a page that are worth asking.
+func announced(markup string, page *url.URL, format signage.Format) []string {
+	const tried = 3
+	var found [noLead + 1][]string
+	base := page
+	for t := range tagsOf(markup) {
+		link := cmp.Or(attribute(t, "href"), embeddedCalendar(attribute(t, "src")))
+		to, err := base.Parse(link)
+		if err != nil || link == "" {
+			continue
+		}
+		if t.DataAtom == atom.Base {
+			base = to
+		}
+		l := leadOf(t, to, page, format)
+		if to.Scheme == "webcal" || to.Scheme == "http" { // never less secure than the page
+			to.Scheme = page.Scheme
+		}
+		if len(found[l]) < tried && !slices.Contains(found[l], to.String()) {
+			found[l] = append(found[l], to.String())
+		}
+	}
+	if len(found[oneFile]) > 1 {
+		found[oneFile] = nil
+	}
+	for _, addresses := range found[:noLead] {
+		if addresses != nil { // if these fail, the lesser ones would be other news
+			return addresses
+		}
+	}
+	return nil
+}
+
+func leadOf(t html.Token, to, page *url.URL, format signage.Format) lead {
+	kind := strings.ToLower(attribute(t, "type"))
+	feed := format == signage.Feed
+	declared := feed && feedName.MatchString(kind) || !feed && strings.HasPrefix(kind, "text/calendar")
+	switch {
+	case comments.MatchString(to.RequestURI() + attribute(t, "title")):
+	case declared && t.DataAtom == atom.Link && strings.HasPrefix(to.Path, page.Path):
+		return ofThisPage
+	case declared && t.DataAtom == atom.Link:
+		return ofTheSite
+	case t.DataAtom != atom.A && t.DataAtom != atom.Iframe:
+	case feed && to.Host == page.Host && feedName.MatchString(to.RequestURI()), !feed && calendarName.MatchString(to.String()):
+		return byItsName
+	case !feed && strings.HasSuffix(strings.ToLower(to.Path), ".ics"):
+		return oneFile
+	}
+	return noLead
+}
+
+// embeddedCalendar returns the public file of a Google calendar that a page has in a frame, or "".
+func embeddedCalendar(frame string) string {
+	u, err := url.Parse(frame)
+	if err != nil || u.Host != "calendar.google.com" || !strings.Contains(u.Query().Get("src"), "@") {
+		return ""
+	}
+	return "https://calendar.google.com/calendar/ical/" + url.QueryEscape(u.Query().Get("src")) + "/public/basic.ics"
+}

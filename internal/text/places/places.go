@@ -1,0 +1,95 @@
+// Package places finds Polish towns and villages by name, and the public services that cover them.
+package places
+
+import (
+	_ "embed"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+
+	"okienko/internal/text/textmatch"
+	"okienko/office/signage"
+)
+
+// list has a line for each county: "code;county;place,latitude,longitude;…". NOTICE.txt has its credit.
+//
+//go:embed places.txt
+var list string
+
+// Place is a town or a larger village.
+type Place struct {
+	Name   string
+	County string       // as in "powiat piaseczyński"; empty for a city that is its own
+	Area   signage.Area // with the county's TERYT code, by which warnings are issued
+}
+
+var all = sync.OnceValue(func() (places []Place) {
+	for line := range strings.Lines(list) {
+		county := strings.Split(strings.TrimSpace(line), ";")
+		for _, entry := range county[2:] {
+			part := strings.Split(entry, ",")
+			p := Place{Name: part[0], County: county[1], Area: signage.Area{Code: county[0]}}
+			p.Area.Latitude, _ = strconv.ParseFloat(part[1], 64)
+			p.Area.Longitude, _ = strconv.ParseFloat(part[2], 64)
+			places = append(places, p)
+		}
+	}
+	return places
+})
+
+var officeWords = regexp.MustCompile(`\b(urzad|gmin[ay]|gm|miast[ao]|miejski|i|m|st|powiat|pow)\b`)
+
+// bare returns the words that tell one place from another.
+func bare(name string) string {
+	name = officeWords.ReplaceAllString(textmatch.Fold(name), "")
+	return strings.Join(strings.FieldsFunc(name, func(r rune) bool { return !textmatch.InWord(r) }), " ")
+}
+
+// Find returns the places that a text may mean: by their name, their county or a TERYT code. The first
+// exact of them have that very name.
+func Find(typed string) (found []Place, exact int) {
+	if typed = bare(typed); len(typed) < 2 {
+		return nil, 0
+	}
+	var same, named, around []Place
+	for _, p := range all() {
+		switch {
+		case !textmatch.Begins(p.Name+" "+p.County, typed) && !strings.HasPrefix(typed, p.Area.Code):
+		case bare(p.Name) == typed:
+			same = append(same, p)
+		case textmatch.Begins(p.Name, typed):
+			named = append(named, p)
+		default:
+			around = append(around, p)
+		}
+	}
+	return slices.Concat(same, named, around), len(same)
+}
+
+// At returns the place that has exactly the coordinates of an area.
+func At(a signage.Area) (Place, bool) {
+	for _, p := range all() {
+		if p.Area.Latitude == a.Latitude && p.Area.Longitude == a.Longitude {
+			return p, true
+		}
+	}
+	return Place{}, false
+}
+
+// apart orders areas by their distance, well enough within one country.
+func apart(a, b signage.Area) float64 {
+	return math.Hypot(a.Latitude-b.Latitude, (a.Longitude-b.Longitude)*math.Cos(a.Latitude*math.Pi/180))
+}
+
+var provinces = map[string]string{
+	"02": "dolnośląskie", "04": "kujawsko-pomorskie", "06": "lubelskie", "08": "lubuskie",
+	"10": "łódzkie", "12": "małopolskie", "14": "mazowieckie", "16": "opolskie",
+	"18": "podkarpackie", "20": "podlaskie", "22": "pomorskie", "24": "śląskie",
+	"26": "świętokrzyskie", "28": "warmińsko-mazurskie", "30": "wielkopolskie", "32": "zachodniopomorskie",
+}
+
+// Province returns the voivodeship in which a TERYT code lies, or "".
+func Province(code string) string { return provinces[code[:min(len(code), 2)]] }
