@@ -39,6 +39,9 @@ func textDivision(whole signage.Slide, on signage.Panel) division {
 	firstWord := len(parts)
 	parts = append(parts, wordsOf(whole.Content.Text.In(whole.Variant))...)
 	d := division{parts: len(parts), few: 12, most: int(wall * max(1, min(2, on.UsualText()/on.SmallestText())))}
+	if d.parts > 2*d.most {
+		d.most = max(d.most, wall*3/2) // fuller pages are better than many
+	}
 	d.harm = func(end int) float64 {
 		switch word := strings.TrimSpace(parts[end-1]); {
 		case end == len(parts) || end == firstWord || end > firstWord && strings.Contains(parts[end-1], "\n"):

@@ -66,7 +66,7 @@ func (p *page) announce(message block) {
 	case found:
 		p.illustrate(m, message, withMessage)
 	case p.Pages > 1 && p.TypeSize > 0:
-		p.place(message, p.padding(p.free), 1.4, start)
+		p.place(message, p.padding(p.free), 1.75, start)
 	default:
 		p.ornament()
 		p.place(p.accented(message), p.padding(p.free), 1.75, optical)

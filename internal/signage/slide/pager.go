@@ -111,7 +111,7 @@ func (g pager) paging() paging {
 		return paging{ends: []int{g.parts}}
 	}
 	ends := g.fullest()
-	found, from := paging{ends: g.evened(ends), step: 1.15 * g.look.Screen.Panel.UsualText()}, 0
+	found, from := paging{ends: g.evened(ends), step: math.Inf(1)}, 0
 	for _, to := range found.ends {
 		found.step, from = min(found.step, max(g.goal, g.stepOf(from, to, found.step))), to
 	}

@@ -27,6 +27,9 @@ func TestALongNoticeContinuesWithEveryWord(t *testing.T) {
 		var texts []string
 		for _, p := range pagesOf(s, on) {
 			texts = append(texts, p.words())
+			if last := p.elements[len(p.elements)-1]; last.bottom() < p.whole.h/2 {
+				t.Errorf("%s: page %d of %d is half empty", name, p.Page, p.Pages)
+			}
 			if p.crowded() || !saysAll(p, p.words()) || !strings.HasSuffix(p.words(), "zabudowę.") || p.Length < signage.ShortestPage {
 				t.Errorf("%s, page %d of %d, for %v: %s", name, p.Page, p.Pages, p.Length, said(p))
 			}

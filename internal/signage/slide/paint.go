@@ -51,7 +51,7 @@ func (p *page) paint(picture image.Image) *image.RGBA {
 				t.backdrop(e, picture)
 			}
 		case e.veil:
-			t.veil(e.pixels())
+			t.veil(e.pixels(), e.colour)
 		case e.crest != nil:
 			brand.Paint(t.to, e.pixels(), e.crest)
 		default:

@@ -38,8 +38,9 @@ func cropped(picture image.Image, to rect) image.Image {
 }
 
 // veil darkens an area so far that white has a contrast of 7:1 on its brightest pixel, and fades out above it.
-func (t *painter) veil(r image.Rectangle) {
-	const brightestGrey = 88
+// A tint, on which white has that contrast too, keeps it from turning grey.
+func (t *painter) veil(r image.Rectangle, tint color.RGBA) {
+	const brightestGrey, tinted = 88, 0.25
 	brightest := 1.5 * brightestGrey // even a dark picture is calmed
 	for i := t.to.PixOffset(0, r.Min.Y); i < len(t.to.Pix); i += 4 {
 		brightest = max(brightest, float64(max(t.to.Pix[i], t.to.Pix[i+1], t.to.Pix[i+2])))
@@ -47,11 +48,13 @@ func (t *painter) veil(r image.Rectangle) {
 	fade := max(1, min(t.to.Rect.Dy()*3/10, r.Min.Y*2/3))
 	for y := max(0, r.Min.Y-fade); y < r.Max.Y; y++ {
 		depth := min(1, 1-float64(r.Min.Y-y)/float64(fade))
-		kept := uint32(256 * (1 - depth*depth*(3-2*depth)*(1-brightestGrey/brightest)))
+		depth *= depth * (3 - 2*depth)
+		kept, c := uint32(256*(1-depth*(1-(1-tinted)*brightestGrey/brightest))), mixed(black, tint, tinted*depth)
+		added := [...]uint8{c.R, c.G, c.B}
 		row := t.to.Pix[t.to.PixOffset(0, y):][:t.to.Stride]
 		for i, v := range row {
 			if i%4 != 3 {
-				row[i] = uint8(uint32(v) * kept >> 8)
+				row[i] = uint8(uint32(v)*kept>>8) + added[i%4]
 			}
 		}
 	}

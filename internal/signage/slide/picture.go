@@ -156,6 +156,6 @@ func (p *page) overPhotograph(m signage.Media, message block) {
 	_, dark := p.whole.splitTop(max(0, top))
 	p.elements = append([]element{
 		{rect: p.whole, picture: &m, colour: black, cropped: true, beneath: true},
-		{rect: dark, veil: true, beneath: true},
+		{rect: dark, veil: true, colour: p.look.palette(p.Edition.Unit, signage.Coloured).ground, beneath: true},
 	}, p.elements...)
 }
