@@ -43,7 +43,7 @@ func (r row) groups(next row) bool {
 func (r row) isData(next row) bool {
 	figures := 0
 	for i, c := range r.cells {
-		if c.isYear() && i > 0 || c.isNumber() != next.at(i).isNumber() {
+		if c.isYear() && i > 0 || c.isNumber() != next.at(i).isNumber() || c.isNumber() && c.marks() != next.at(i).marks() {
 			return false
 		} else if c.isNumber() {
 			figures++
@@ -51,6 +51,11 @@ func (r row) isData(next row) bool {
 	}
 	return figures > 0 && r.at(0).filled() && !(row{cells: r.cells[1:]}).numbersColumns()
 }
+
+// marks returns what a number has besides digits: "120 l" above "12 zł" is a heading.
+func (c cell) marks() string { return figureSigns.ReplaceAllString(c.text, "") }
+
+var figureSigns = regexp.MustCompile(`[-\d, *]|tys\.?|mln`)
 
 var year = regexp.MustCompile(`^(19|20)\d\d\**$`)
 
@@ -62,10 +67,13 @@ func (r row) isHeadings() bool {
 	return !slices.ContainsFunc(r.cells, func(c cell) bool { return !c.isYear() && !c.isWord() && strings.ContainsFunc(c.text, unicode.IsDigit) })
 }
 
+func isUnit(text string) bool { return meaning.Bare("x ("+strings.Trim(text, "()")+")") == "x" }
+
 // isUnits recognises a row such as ";w tys. zł;%".
 func (r row) isUnits() bool {
 	return !slices.ContainsFunc(r.cells, func(c cell) bool {
-		return c.filled() && !c.hangs && c.text != "%" && meaning.Bare("("+strings.Trim(c.text, "()[]")+")") != "" && c.text != "w %" && c.text != "[%]"
+		bracketed := strings.HasPrefix(c.text, "[") && strings.HasSuffix(c.text, "]")
+		return c.filled() && !c.hangs && !bracketed && !isUnit(c.text)
 	})
 }
 

@@ -15,6 +15,9 @@ import (
 	"okienko/office/signage"
 )
 
+// shortTable is how many rows can stand above the guesses without hiding them.
+const shortTable = 12
+
 // tableForm is the editor's part for a table or a chart: its shape, what was guessed, and its cells.
 func (s *sheet) tableForm() {
 	g, shown := s.grid(), s.shownGrid()
@@ -28,8 +31,14 @@ func (s *sheet) tableForm() {
 		return
 	}
 	s.tableNotes(g)
-	s.guesses(g)
-	s.cellGrid(g)
+	if len(g.Rows) <= shortTable {
+		s.cellGrid(g)
+		s.guesses(g)
+	} else {
+		s.guesses(g)
+		s.cellGrid(g)
+	}
+	s.gridActions(g)
 	s.sourceChoice()
 }
 
@@ -143,7 +152,7 @@ func (s *sheet) guesses(g signage.Grid) {
 
 // cellGrid shows the cells under their headings. A row opens to be edited.
 func (s *sheet) cellGrid(g signage.Grid) {
-	rows, columns := s.tableRows(), s.columns()
+	rows := s.tableRows()
 	grid := page.Block{Kind: page.Table, ID: rows.id, Whole: true}
 	for n, name := range g.Header {
 		c := g.Columns[n]
@@ -161,7 +170,11 @@ func (s *sheet) cellGrid(g signage.Grid) {
 		})})
 	}
 	s.Rows(grid, func(i int) { s.openRow(rows, i) })
-	for _, l := range []listing{rows, columns} {
+}
+
+func (s *sheet) gridActions(g signage.Grid) {
+	columns := s.columns()
+	for _, l := range []listing{s.tableRows(), columns} {
 		var buttons []screen.Item
 		if l.count < l.most {
 			buttons = append(buttons, s.Button("add_"+l.id, phrase.T("editor.add."+l.id), func() { s.addRow(l) }))

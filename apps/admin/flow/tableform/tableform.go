@@ -37,7 +37,7 @@ func Rows(b *builder.Builder, o signage.Outline, r signage.Reading, set func(sig
 	r.Sheet = cmp.Or(r.Sheet, o.Sheet) // lines mean nothing in another
 	b.Select("table_headings", "table.field.headings", builder.Each(append(slices.Clone(o.Starts), signage.SheetRow{Line: -1}), func(row signage.SheetRow) builder.Option {
 		return rowOption(row, row.Line == cmp.Or(r.HeadingRow, o.HeadingRow), func() { set(signage.Reading{Sheet: r.Sheet, HeadingRow: row.Line, Decimal: r.Decimal}) })
-	}))
+	})).Half = len(o.Aside) > 0
 	if len(o.Aside) > 0 {
 		ticks(b, "table_aside", "table.field.aside", builder.Each(o.Aside, func(row signage.SheetRow) builder.Option {
 			kept := slices.Contains(r.Keep, row.Line)
@@ -45,7 +45,7 @@ func Rows(b *builder.Builder, o signage.Outline, r signage.Reading, set func(sig
 				r.Keep = with(r.Keep, row.Line, !kept)
 				set(r)
 			})
-		}))
+		})).Half = true
 	}
 }
 

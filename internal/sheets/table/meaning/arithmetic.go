@@ -131,7 +131,7 @@ func (e *entry) weigh(terms []*entry, whole bool) int {
 	switch {
 	case digits == 0 || slices.ContainsFunc(terms, misused):
 		return 0
-	case e.claim >= qualified, e.claim == possible && (len(terms) > 1 || strings.Contains(e.label, terms[0].label)):
+	case e.claim >= qualified, e.claim == possible && (len(terms) > 1 || terms[0].row < e.row && e.depth() <= terms[0].depth() && (e.code() == "" || e.depth() < terms[0].depth())):
 		return convincing
 	}
 	standsOut := false

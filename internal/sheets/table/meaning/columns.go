@@ -83,6 +83,7 @@ func (t *study) contentOf(c column, n int) content {
 	switch {
 	case mostly(len(digits)) && !measured && t.Typed && every(digits, clockOrDay.MatchString),
 		mostly(len(digits)) && every(digits, year.MatchString) && (n == 0 || !measured && yearHeading.MatchString(c.heading)),
+		!measured && t.Typed && timeHeading.MatchString(c.heading) && slices.ContainsFunc(digits, clockOrDay.MatchString),
 		c.heading == "data" || c.heading == "godzina":
 		return times
 	case coded && mostly(len(where(filled, isCode))), slices.ContainsFunc(digits, zeroFirst.MatchString), n == 0 && countsRows(filled):
@@ -167,7 +168,10 @@ func (t *study) measureByRow(c *column, headed measure) {
 	label := slices.IndexFunc(t.all, func(c column) bool { return c.holds == words })
 	for i := range c.amounts {
 		switch a := &c.amounts[i]; {
-		case a.styles == 0 || a.measure != measure{} || headed != measure{} || headings.OfMoney(c.name):
+		case a.styles == 0 || a.measure != measure{}:
+		case label >= 0 && strings.HasSuffix(t.Rows[i][label], " w %"):
+			a.unit = "%"
+		case headed != measure{} || headings.OfMoney(c.name):
 		case own >= 0:
 			a.measure, _ = measureAfter(" " + t.Rows[i][own])
 		case label >= 0:
@@ -266,7 +270,7 @@ func (t *study) chooseSeries() {
 		series = where(all, func(n int) bool {
 			a, b := t.all[all[0]], t.all[n]
 			alike := sameUnit(t.Columns[n].Unit, t.Columns[all[0]].Unit) && (t.Columns[n].Unit != "" || headings.OfMoney(a.name) == headings.OfMoney(b.name))
-			return n == all[0] || alike && !onlyTotal.MatchString(b.heading) && !asideHeading.MatchString(b.heading)
+			return n == all[0] || alike && (!IsTotal(b.name) || IsTotal(a.name)) && !asideHeading.MatchString(b.heading)
 		})
 	}
 	for _, n := range series {

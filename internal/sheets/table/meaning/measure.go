@@ -17,7 +17,7 @@ type measure struct {
 
 const (
 	scales = `tysi\pL+|tys|milion\pL*|mln|miliard\pL*|mld|тис|млн|млрд`
-	units  = `(?:z[łl]otych|z[łl]|pln|euro?|usd|грн|[€$£%‰]|proc|osób|os|szt|kg|mg|tonach|ton|t|k?m[23²³]?|mb|ha|[kmg]wh|l|h|°c)\.?(?: ?/ ?[\pL\d²³]+\.?)*`
+	units  = `(?:z[łl]otych|z[łl]|pln|euro?|usd|грн|[€$£%‰]|proc|osób|osob[ay]|os|szt|kg|mg|tonach|ton|t|k?m[23²³]?|mb|ha|[kmg]wh|l|h|°c)\.?(?: ?/ ?[\pL\d²³]+\.?)*`
 )
 
 var (

@@ -28,7 +28,7 @@ const (
 var (
 	onlyTotal   = regexp.MustCompile(`^(` + fillers + ` )*` + totalWords + `( ` + fillers + `)*$`)
 	totalOf     = regexp.MustCompile(`\b(ogolem|lacznie)\b|^(razem|suma) (wydat|dochod|koszt|przychod)|^(wydatki|dochody|koszty|przychody).* razem$`)
-	maybeTotal  = regexp.MustCompile(`(^| )` + totalWords + `( |$)|^(laczn|calkowit|wszyst|cal[aye] )`)
+	maybeTotal  = regexp.MustCompile(`(^| )` + totalWords + `( |$)|^(laczn|calkowit|wszys|cal[aye] )`)
 	onlyAverage = regexp.MustCompile(`^(srednio|average|srednia( (dla|w) .*| gminy| roczna| miesieczna)?)$`)
 )
 
@@ -145,6 +145,9 @@ func markRoots(roots []*entry, kinds map[*entry]signage.SumKind) (unequal []stri
 		if len(e.terms) > 0 && e.terms[0].row > e.row && e.claim == qualified && slices.ContainsFunc(roots, e.opposes) {
 			e.claim = silent
 		}
+	}
+	if n := len(roots) - 1; n > 1 && roots[n].claim == possible && roots[n].depth() == 0 && roots[n].holds(roots[:n]...) {
+		roots[n].claim = qualified
 	}
 	parts := where(roots, func(e *entry) bool { return e.claim < qualified || len(e.terms) > 0 })
 	alone := len(roots)-len(parts) == 1
