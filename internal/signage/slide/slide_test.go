@@ -102,6 +102,7 @@ func TestAlertsAreLargeAndInEveryLanguage(t *testing.T) {
 
 func TestAnAlertTellsItsEndInItsLanguagesAndWhatDoesNotFit(t *testing.T) {
 	a, l := alerts()["fire"], lookAt(usual["portrait"])
+	a.From = l.Now
 	if got := said(composeAlert(a, l)) + said(composeBand([]signage.Alert{a}, l)); strings.Contains(got, a.Until.Time().In(l.Zone).Format("15:04")) {
 		t.Errorf("an evacuation promises an end: %s", got)
 	}
