@@ -19,7 +19,7 @@ bench-steps:
 	  $(BENCH) 'Manager' -benchtime 32x ./test/system/e2e; } | tee build/bench.txt
 	@$(GO) run -tags $(FINAL) ./test/bench/targets $(if $(BUSY),-busy) $(if $(WRITE),-write) docs/developers/figures.md < build/bench.txt
 
-bench-more: setup-test build ## the other benchmarks: rules, statistics, web pages, alerts, speech, films
+bench-more: setup-bench build ## the other benchmarks: rules, statistics, web pages, alerts, speech, films
 	$(BENCH) . -benchtime 3s -p 1 ./cluster/... ./test/bench/forecastaccuracy ./office/figures
 	$(BENCH) Busy -benchtime 30x ./test/kit/busyday
 	$(BENCH) Pages -benchtime 3s ./test/bench/webload
@@ -28,6 +28,7 @@ bench-more: setup-test build ## the other benchmarks: rules, statistics, web pag
 	$(BENCH) 'TouchToTicket|KeyToHall' -benchtime 200x ./test/system/e2e
 	$(BENCH) 'KioskSpeech/./_to_' -benchtime 7x ./test/system/e2e
 	$(BENCH) 'KioskSpeech|Viewer' -skip 'KioskSpeech/./_to_' ./test/system/e2e
+	$(BENCH) 'Film$$' -benchtime 15x ./test/system/e2e
 
 forecast: setup ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
 	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/forecastaccuracy $(if $(WRITE),-write docs/developers/figures.md)

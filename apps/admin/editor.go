@@ -180,6 +180,7 @@ func importFile(ctx context.Context, path string, zone *time.Location, put putFi
 		return content.File{Name: name, Remarks: []phrase.Text{convert.Explain(err)}}
 	}
 	file := content.File{Name: name, Kind: read.Kind, Title: read.Title, Data: read.Data, Book: read.Book, Remarks: read.Notes}
+	file.Subtitles = read.Subtitles
 	for n, c := range read.Files {
 		progress(converting + (100-converting)*n/len(read.Files))
 		stored, err := put(ctx, c.Bytes)

@@ -25,6 +25,7 @@ import (
 	"okienko/internal/machine/config"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
+	"okienko/internal/toolkit/filmpane"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/toolkit/wholescreen"
 	"okienko/internal/window/apploop"
@@ -107,10 +108,13 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 		h.loop.Send(flow.Resized{Width: width, Height: height})
 		h.loop.Draw()
 	}}, screen.Content())
+	var own fyne.CanvasObject // the window's content, unless the set-up or joining has taken its place
+	screen.Project = filmpane.New(w, func() bool { return repaint.InSoftware() && w.Content() == own }).Show
 	send := func(c feed.Send, answered func(feed.Answered)) { h.link.Send(c, answered) }
 	h.asks = devicesetup.New(devicesetup.Window{Send: send, App: a, Window: w, Monitors: placer, Asking: h.reportSetUp, Own: func() {
 		a.Settings().SetTheme(view.Theme(contrast))
 		repaint.SetContent(w, content)
+		own = w.Content()
 		h.asks.Keys(h.key)
 	}}, s, machines.Hall, h.show)
 	h.link = s.Connect("hall",

@@ -85,7 +85,10 @@ func (p linuxProduct) suggests() []need {
 	if p.Role != "admin" {
 		return nil
 	}
-	return []need{{"xdg-desktop-portal-gtk | xdg-desktop-portal-backend", "xdg-desktop-portal-gtk"}}
+	return []need{
+		{"xdg-desktop-portal-gtk | xdg-desktop-portal-backend", "xdg-desktop-portal-gtk"},
+		{"libreoffice", "libreoffice"}, // to convert documents for screens
+	}
 }
 
 // conflicts returns the other packages that own the user okienko and its service.

@@ -5,6 +5,7 @@ import (
 	"image"
 	"reflect"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"okienko/apps/hall/flow/player"
@@ -18,6 +19,8 @@ type drawing struct {
 	of     player.Picture
 	pixels *image.RGBA // once done; nil if it cannot be drawn
 	done   atomic.Bool
+
+	filmArea func() image.Rectangle
 }
 
 // drawing returns the drawing of a picture, and begins it if need be. Each has a goroutine of its
@@ -29,7 +32,7 @@ func (p *Playout) drawing(of player.Picture) *drawing {
 	if i := slices.IndexFunc(p.drawings, func(d *drawing) bool { return reflect.DeepEqual(d.of, of) }); i >= 0 {
 		return p.drawings[i]
 	}
-	d := &drawing{of: of}
+	d := &drawing{of: of, filmArea: sync.OnceValue(func() image.Rectangle { return slide.FilmArea(of.Slide, lookOf(of)) })}
 	p.drawings = append(p.drawings, d)
 	go func() {
 		err := survive(func() (err error) {
@@ -105,5 +108,3 @@ func (p *Playout) draw(of player.Picture) (*image.RGBA, error) {
 func lookOf(p player.Picture) slide.Look {
 	return slide.Look{Plan: p.Plan, Screen: p.Screen, Zone: p.Zone, Now: p.Minute}
 }
-
-func filmArea(p player.Picture) image.Rectangle { return slide.FilmArea(p.Slide, lookOf(p)) }

@@ -45,6 +45,7 @@ type Playout struct {
 	drawings []*drawing
 	reels    []*reel
 	fade     fade
+	subtitle subtitle
 }
 
 // timed is a frame, and when it held.
@@ -110,7 +111,8 @@ func (p *Playout) step(ctx context.Context) (wait time.Duration) {
 		r := p.reel(ctx, f.Main, f.Turn, p.frame.position())
 		wait = r.follow(p.frame, p.awaited)
 		if l.Film = r.shown.picture; l.Film != nil {
-			l.FilmArea = fit(l.Film, filmArea(f.Main))
+			l.FilmArea = fit(l.Film, p.drawing(f.Main).filmArea())
+			l.Subtitle, l.SubtitleAt = p.subtitle.at(r.shown.at, f.Main, l.FilmArea)
 		}
 		ready = ready && (l.Film != nil || f.Board == player.Whole)
 	}

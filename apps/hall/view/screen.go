@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"okienko/apps/hall/flow/player"
+	"okienko/internal/toolkit/filmpane"
 )
 
 // Layers are the finished pictures of a screen and their places. A picture must not change while it
@@ -20,9 +21,11 @@ type Layers struct {
 	Before *image.RGBA // the picture that Main is replacing
 	Faded  float64     // how far that has come, from 0 to 1
 
-	Film     *image.RGBA
-	FilmArea image.Rectangle // within Main
-	Band     *image.RGBA
+	Film       *image.RGBA
+	FilmArea   image.Rectangle // within Main
+	Subtitle   *image.RGBA
+	SubtitleAt image.Point // within Main
+	Band       *image.RGBA
 
 	Shift   image.Point
 	Dimming int // per cent; at 100 the screen is black
@@ -30,14 +33,18 @@ type Layers struct {
 
 // Screen is the whole display: the board, and permanent layers for content and alerts.
 type Screen struct {
-	layers  Layers
-	root    *fyne.Container
-	shifted *fyne.Container
-	board   fyne.CanvasObject
-	slides  [2]*canvas.Image // they take turns, so that a fade uploads one picture once
-	film    *canvas.Image
-	band    *canvas.Image
-	veil    *canvas.Rectangle
+	// Project, if set, may show a film's frame without the toolkit, as filmpane.Pane.Show does.
+	Project func(filmpane.Frame) bool
+
+	layers   Layers // those that the toolkit paints
+	root     *fyne.Container
+	shifted  *fyne.Container
+	board    fyne.CanvasObject
+	slides   [2]*canvas.Image // they take turns, so that a fade uploads one picture once
+	film     *canvas.Image
+	subtitle *canvas.Image
+	band     *canvas.Image
+	veil     *canvas.Rectangle
 
 	witness *canvas.Raster // the toolkit asks it for pixels while it paints
 	painted func()
@@ -47,7 +54,8 @@ type Screen struct {
 func NewScreen(board fyne.CanvasObject) *Screen {
 	s := &Screen{
 		board: board, slides: [2]*canvas.Image{newLayer(canvas.ImageScalePixels), newLayer(canvas.ImageScalePixels)},
-		film: newLayer(canvas.ImageScaleFastest), band: newLayer(canvas.ImageScalePixels), veil: canvas.NewRectangle(color.Black),
+		film: newLayer(canvas.ImageScaleFastest), subtitle: newLayer(canvas.ImageScalePixels),
+		band: newLayer(canvas.ImageScalePixels), veil: canvas.NewRectangle(color.Black),
 	}
 	s.veil.Hide()
 	transparent := image.NewRGBA(image.Rect(0, 0, 1, 1))
@@ -59,7 +67,7 @@ func NewScreen(board fyne.CanvasObject) *Screen {
 		return transparent
 	})
 	s.witness.Resize(fyne.NewSize(1, 1))
-	s.shifted = container.NewWithoutLayout(board, s.slides[0], s.slides[1], s.film, s.band)
+	s.shifted = container.NewWithoutLayout(board, s.slides[0], s.slides[1], s.film, s.subtitle, s.band)
 	s.root = container.New(&fixedLayout{s.arrange}, s.shifted, s.veil, s.witness)
 	return s
 }
@@ -74,16 +82,24 @@ func newLayer(scale canvas.ImageScale) *canvas.Image {
 func (s *Screen) Content() fyne.CanvasObject { return s.root }
 
 // Show sets the layers. It calls painted on the toolkit's thread while that paints them: never, if the
-// window shows something else or other layers come first.
+// window shows something else or other layers come first. If only a projected film has moved on, it calls it at once.
 func (s *Screen) Show(l Layers, painted func()) {
+	if s.Project != nil && s.Project(s.filmFrame(l)) {
+		l.Film, l.Subtitle, l.SubtitleAt = nil, nil, image.Point{}
+		if l == s.layers && s.painted == nil {
+			painted()
+			return
+		}
+	}
 	s.layers, s.painted = l, painted
 	show(s.shifted, l.Dimming < 100)
 	show(s.board, l.Board != player.Hidden)
 	if l.Board == player.Whole {
-		l.Main, l.Before, l.Film = nil, nil, nil
+		l.Main, l.Before, l.Film, l.Subtitle = nil, nil, nil, nil
 	}
 	s.setSlides(l)
 	setLayer(s.film, l.Film)
+	setLayer(s.subtitle, l.Subtitle)
 	setLayer(s.band, l.Band)
 	if veil := (color.NRGBA{A: uint8(l.Dimming * 255 / 100)}); s.veil.FillColor != color.Color(veil) {
 		s.veil.FillColor = veil
@@ -91,6 +107,15 @@ func (s *Screen) Show(l Layers, painted func()) {
 	}
 	s.arrange(s.root.Size())
 	s.witness.Refresh()
+}
+
+// filmFrame returns the film as it stands in the window, which has no picture if none is to be seen.
+func (s *Screen) filmFrame(l Layers) filmpane.Frame {
+	if l.Film == nil || l.Board == player.Whole {
+		return filmpane.Frame{}
+	}
+	zone := l.Shift.Add(image.Pt(int(s.root.Size().Width-sizeOf(l.Main).Width), 0))
+	return filmpane.Frame{Picture: l.Film, Area: l.FilmArea.Add(zone), Subtitle: l.Subtitle, SubtitleAt: l.SubtitleAt.Add(zone), Dimming: l.Dimming}
 }
 
 // setSlides leaves a picture on the layer that has it. The upper layer fades in or out.
@@ -105,7 +130,7 @@ func (s *Screen) setSlides(l Layers) {
 	setLayer(s.slides[0], lower)
 	setLayer(s.slides[1], upper)
 	s.slides[1].Translucency = 1 - opacity
-	if l.Film != nil && l.Main != nil && l.FilmArea == l.Main.Rect { // painting what is covered costs as much
+	if l.Main != nil && l.FilmArea == l.Main.Rect { // painting what is covered costs as much
 		s.slides[0].Hide()
 		s.slides[1].Hide()
 	}
@@ -140,6 +165,8 @@ func (s *Screen) arrange(size fyne.Size) {
 	put(s.slides[0], zone)
 	put(s.slides[1], zone)
 	put(s.film, rect{zone.x + float32(l.FilmArea.Min.X), float32(l.FilmArea.Min.Y), float32(l.FilmArea.Dx()), float32(l.FilmArea.Dy())})
+	words := sizeOf(l.Subtitle)
+	put(s.subtitle, rect{zone.x + float32(l.SubtitleAt.X), float32(l.SubtitleAt.Y), words.Width, words.Height})
 	switch {
 	case l.Board == player.Hidden:
 		return

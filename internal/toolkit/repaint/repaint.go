@@ -9,6 +9,7 @@ package repaint
 import (
 	"image"
 	"os"
+	"sync/atomic"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -29,6 +30,11 @@ func SetContent(w fyne.Window, content fyne.CanvasObject) {
 	}
 	w.SetContent(content)
 }
+
+var software atomic.Bool
+
+// InSoftware reports whether a window of this package has been painted without a graphics card.
+func InSoftware() bool { return software.Load() }
 
 // wholeEvery limits how long a stale pixel could last, should a driver ever lose the last frame.
 const wholeEvery = 5 * time.Minute
@@ -57,6 +63,7 @@ type director struct {
 func (d *director) MinSize() fyne.Size {
 	if !d.checked {
 		d.checked, d.software = true, inSoftware()
+		software.Store(d.software)
 	}
 	if !d.software || !d.hasWindow() {
 		d.shown = scene{}

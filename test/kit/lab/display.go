@@ -24,6 +24,7 @@ type Display struct {
 	seen      *capture  // the last capture
 	acted     time.Time // time of the last key or touch
 	responded time.Time // when the screen was seen to change after it
+	server    *Process  // nil if the lab has not started it
 	manager   *Process  // window manager, or nil
 	Width     int
 	Height    int
@@ -64,7 +65,7 @@ func (l *Lab) Display(name string, width, height int, options ...string) (*Displ
 		return nil, fmt.Errorf("start a screen: it gave no number: %w", err)
 	}
 	return &Display{
-		lab: l, name: ":" + strings.TrimSpace(line), screen: framebuffer{path: filepath.Join(folder, "Xvfb_screen0")}, Width: width, Height: height,
+		lab: l, server: p, name: ":" + strings.TrimSpace(line), screen: framebuffer{path: filepath.Join(folder, "Xvfb_screen0")}, Width: width, Height: height,
 	}, nil
 }
 
@@ -73,6 +74,9 @@ func (l *Lab) Display(name string, width, height int, options ...string) (*Displ
 func (l *Lab) Attach(name, screen string, width, height int) *Display {
 	return &Display{lab: l, name: name, screen: framebuffer{path: screen}, Width: width, Height: height}
 }
+
+// Pid returns the process of an X server that the lab has started.
+func (d *Display) Pid() int { return d.server.Pid() }
 
 // Env returns the environment for opening a window on this display.
 func (d *Display) Env() []string { return []string{"DISPLAY=" + d.name} }

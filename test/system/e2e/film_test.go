@@ -17,8 +17,14 @@ import (
 // The stripes along the edges of a film.
 var filmTop, filmBottom = color.RGBA{200, 0, 200, 255}, color.RGBA{0, 100, 200, 255}
 
-// film stores a lively film of 4 Mbit/s. A patch in its middle has another grey in each frame.
+// film stores a lively film.
 func film(t testing.TB, client *cluster.Client, width, height, seconds int) signage.Content {
+	t.Helper()
+	return storedFilm(t, client, lively(t, width, height, seconds), width, height, seconds)
+}
+
+// lively returns a video of 4 Mbit/s. A patch in its middle has another grey in each frame.
+func lively(t testing.TB, width, height, seconds int) []byte {
 	t.Helper()
 	if _, err := exec.LookPath("ffmpeg"); err != nil {
 		t.Skip("skipped: ffmpeg is not installed")
@@ -31,6 +37,11 @@ func film(t testing.TB, client *cluster.Client, width, height, seconds int) sign
 	video, err := exec.CommandContext(t.Context(), "ffmpeg", "-f", "lavfi", "-i", scene, "-t", fmt.Sprint(seconds),
 		"-g", "12", "-bf", "0", "-b:v", "4M", "-f", "mpeg1video", "-").Output()
 	must(t, err)
+	return video
+}
+
+func storedFilm(t testing.TB, client *cluster.Client, video []byte, width, height, seconds int) signage.Content {
+	t.Helper()
 	file, err := client.PutFile(t.Context(), media.JoinFilm(video, nil))
 	must(t, err)
 	return signage.Content{Kind: signage.Film, Title: signage.Words{PL: "Film"}, Media: []signage.Media{{File: file, Width: width, Height: height, Millis: 1000 * seconds}}}

@@ -2,13 +2,11 @@ package e2e
 
 import (
 	"bytes"
-	"context"
 	"image"
 	"image/color"
 	"image/draw"
 	"image/png"
 	"io"
-	"math"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -120,6 +118,9 @@ func TestAnInformationScreen(t *testing.T) {
 		o.eventually("the film, upright and in its zone", func() bool { // which moves by four pixels against burn-in
 			return isNear(o.hall, 896, 10, filmTop) && isNear(o.hall, 517, 700, filmBottom) && !isNear(o.hall, 506, 700, filmBottom)
 		})
+		o.check(o.Observer.Do(o.ctx, signage.RaiseAlert{Alert: "b", Title: signage.Words{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 5}))
+		o.eventually("an alert over the film", func() bool { return !isNear(o.hall, 896, 10, filmTop) })
+		o.check(o.Observer.Do(o.ctx, signage.EndAlert{Alert: "b"}))
 		o.withdraw("film")
 	})
 	o.run("news comes from outside", func() {
@@ -172,25 +173,13 @@ func BenchmarkViewer(b *testing.B) {
 	defer s.Observer.Close()
 	machine, err := s.Guest("foyer", "hall: {layout: information}\n")
 	s.check(err)
-	screen, hall := s.window("hall", machine, hallWidth, hallHeight, nil)
+	_, hall := s.window("hall", machine, hallWidth, hallHeight, nil)
 	s.check(s.Observer.Until(ctx, "the screen's report", foyerIsListed))
 
 	s.check(s.Observer.Do(ctx, hang("notice", signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}})))
 	s.check(s.UntilShowing(ctx, "Koncert"))
 	b.Run("still", func(b *testing.B) { watch(b, hall.Pid()) })
 	s.run("alert", s.alerts)
-	s.check(s.Observer.Do(ctx, hang("film", signage.Post{Content: film(b, s.Observer.Client(), 1280, 720, 10), Priority: 1})))
-	s.check(s.UntilShowing(ctx, "Film"))
-	b.Run("film", func(b *testing.B) {
-		counting, stop := context.WithCancel(ctx)
-		frames, began := make(chan int), time.Now()
-		go func() { frames <- countFrames(counting, screen, hallWidth/2, math.MaxInt) }()
-		watch(b, hall.Pid())
-		stop()
-		b.ReportMetric(float64(<-frames)/time.Since(began).Seconds(), "frames/s")
-	})
-	_, err = screen.Picture(ctx, "film")
-	s.check(err)
 }
 
 func (s *benchOffice) alerts() {

@@ -171,6 +171,8 @@ func (s *sheet) kindForm() {
 	switch c.Kind {
 	case signage.Contacts:
 		s.contactsField()
+	case signage.Film:
+		s.subtitlesForm()
 	case signage.Hours:
 		s.Quiet(phrase.T("editor.hours_hint"))
 	case signage.Weather:

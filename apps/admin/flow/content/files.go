@@ -10,11 +10,10 @@ import (
 	"okienko/office/signage"
 )
 
-// endingsByKind are those of the files that the dialog offers. Formats that are refused, such as office
-// documents, are among them, so that choosing one explains what to save it as.
+// endingsByKind are those of the files that the dialog offers.
 var endingsByKind = map[signage.Kind]string{
-	signage.Picture:  ".jpg .jpeg .jfif .png .gif .webp .bmp .tif .tiff .heic .avif",
-	signage.Document: ".pdf .doc .docx .odt .ppt .pptx",
+	signage.Picture:  ".jpg .jpeg .jfif .png .gif .webp .bmp .tif .tiff .heic .heif .avif .svg",
+	signage.Document: ".pdf .doc .docx .odt .rtf .ppt .pptx .pps .ppsx .odp .odg",
 	signage.Film:     ".mp4 .m4v .mov .webm .mkv .avi .mpg .mpeg .mts .ogv .flv .wmv",
 	signage.Table:    ".csv .tsv .xlsx .xlsm .xls .ods",
 	signage.Events:   ".ics",

@@ -86,6 +86,7 @@ func (m *Model) imported(done Imported) {
 		target, open = m.work, true
 	}
 	m.importing = importing{}
+	done.Files = m.subtitled(done.Files, target.Post.Content)
 	remarks := slices.DeleteFunc(slices.Clone(done.Files), func(f File) bool { return len(f.Remarks) == 0 })
 	touched := []signage.ItemID{target.Item}
 	for i, f := range gathered(done.Files) {
@@ -126,6 +127,9 @@ func (m *Model) waitingText(ids []signage.ItemID) phrase.Text {
 
 // take puts a file into the work in the editor, and returns for how many pictures there was no room.
 func (m *Model) take(f File) (left int) {
+	if m.takeSubtitles(f) {
+		return 0
+	}
 	c := &m.work.Post.Content
 	had := c.Data.Table
 	left = fill(c, f)

@@ -58,6 +58,8 @@ type File struct {
 	Data    signage.Data
 	Book    table.Book // the cells of a table's file
 	Remarks []phrase.Text
+
+	Subtitles []signage.Cue // of a film; a file of subtitles alone has no Kind
 }
 
 // CheckFiles asks which files the office lacks. The result is FilesChecked.

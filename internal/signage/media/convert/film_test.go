@@ -197,3 +197,16 @@ func BenchmarkFilmFrame(b *testing.B) {
 		must(film.Frame(at % film.Length))
 	}
 }
+
+func TestAFilmInHDRKeepsItsColourOrSaysSo(t *testing.T) {
+	path := made(t, "-filter_complex", "color=0xc03060:s=64x64:d=0.2,format=gbrp,zscale=tin=709:pin=709:t=arib-std-b67:p=2020:m=2020_ncl:r=tv:npl=203,format=yuv420p10le",
+		"-color_trc", "arib-std-b67", "-color_primaries", "bt2020", "-colorspace", "bt2020nc", "-c:v", "ffv1", "-f", "matroska")
+	film, got := opened(t, path)
+	if c := must(film.Frame(0)).At(9, 9); !near(c, color.RGBA{0xc0, 0x30, 0x60, 255}) || notes(got) != "" {
+		t.Errorf("%v, notes %q", c, notes(got))
+	}
+	withFFmpeg(t, `case "$*" in *zscale*) exit 1; esac`)
+	if _, got := opened(t, path); notes(got) != "hdr" {
+		t.Errorf("without zscale the notes are %q", notes(got))
+	}
+}

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"okienko/internal/text/plaintext"
+	"okienko/internal/sheets/table"
 )
 
 type format int
@@ -60,7 +60,7 @@ func recognise(head []byte) (format, error) {
 			return s.format, s.refusal
 		}
 	}
-	text := strings.ToUpper(strings.TrimSpace(plaintext.Decode(string(head))))
+	text := strings.ToUpper(strings.TrimSpace(table.Decode(head)))
 	switch {
 	case strings.HasPrefix(text, "BEGIN:VCALENDAR"):
 		return calendarFormat, nil

@@ -10,8 +10,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"okienko/internal/sheets/table"
 	"okienko/internal/text/phrase"
-	"okienko/internal/text/plaintext"
 	"okienko/office/signage"
 )
 
@@ -50,7 +50,7 @@ func readSubtitles(data []byte) (Imported, error) {
 	if len(data) > largest {
 		return Imported{}, noSubtitles
 	}
-	text := plaintext.Decode(string(data))
+	text := table.Decode(data)
 	lines, vtt := tidyLines(text), strings.HasPrefix(strings.TrimSpace(text), "WEBVTT")
 	var starts []int
 	for i, line := range lines {

@@ -6,13 +6,13 @@ import (
 	"iter"
 	"strings"
 
-	"okienko/internal/text/plaintext"
+	"okienko/internal/sheets/table"
 )
 
 // elements returns those of an XML file, up to the first fault.
 func elements(data []byte) iter.Seq[xml.StartElement] {
 	return func(yield func(xml.StartElement) bool) {
-		text := strings.TrimSpace(plaintext.Decode(string(data)))
+		text := strings.TrimSpace(table.Decode(data))
 		if !strings.HasPrefix(text, "<") {
 			return
 		}

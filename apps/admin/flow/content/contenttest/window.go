@@ -224,6 +224,8 @@ func read(name string) content.File {
 		f.Kind, f.Media = signage.Picture, []signage.Media{picture(name)}
 	case "pdf":
 		f.Kind, f.Media = signage.Document, []signage.Media{picture(name + "1"), picture(name + "2")}
+	case "srt":
+		f.Subtitles = []signage.Cue{{From: 50, Until: 2000, Text: "Dzień dobry.\n" + name}}
 	case "mp4":
 		f.Kind, f.Media = signage.Film, []signage.Media{picture(name), picture(name + "still")}
 		f.Media[0].Millis = 5000

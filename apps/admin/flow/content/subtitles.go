@@ -1,0 +1,151 @@
+package content
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/signage"
+)
+
+const subtitlesID = "subtitles"
+
+// subtitlesForm shows a film's subtitles as text, a line each, to be written or corrected.
+func (s *sheet) subtitlesForm() {
+	c := &s.work.Post.Content
+	if s.level < signage.ContentLevel {
+		return
+	}
+	b := s.field(subtitlesID, writeCues(c.Subtitles), func(text string) phrase.Text {
+		cues, fault := readCues(text)
+		if fault.Empty() {
+			c.Subtitles = cues
+		}
+		return fault
+	})
+	b.Long, b.Hint = true, phrase.T("subtitles.hint")
+	if len(c.Media) > 0 && slices.ContainsFunc(c.Subtitles, func(cue signage.Cue) bool { return cue.From >= c.Media[0].Millis }) {
+		s.Caution(phrase.T("subtitles.too_late", "Length", writeCueTime(c.Media[0].Millis)))
+	}
+	s.Actions("subtitles_file", s.Button("choose_subtitles", phrase.T("subtitles.choose"), func() {
+		s.ask(page.ChooseFile{ID: dialogID, Title: phrase.T("subtitles.choose"), Endings: []string{".srt", ".vtt", ".txt"}})
+	}))
+}
+
+func writeCues(cues []signage.Cue) string {
+	lines := make([]string, len(cues))
+	for i, c := range cues {
+		lines[i] = writeCueTime(c.From) + "-" + writeCueTime(c.Until) + " " + strings.ReplaceAll(c.Text, "\n", " | ")
+	}
+	return strings.Join(lines, "\n")
+}
+
+func writeCueTime(millis int) string {
+	return fmt.Sprintf("%d:%02d", millis/60_000, millis/1000%60) + strings.TrimRight(fmt.Sprintf(",%03d", millis%1000), ",0")
+}
+
+const cueTime = `(\d{1,4}):([0-5]\d)(?:[,.](\d{1,3}))?`
+
+var typedCue = regexp.MustCompile(`^` + cueTime + ` ?[-–—] ?` + cueTime + ` (.*[^ |].*)$`)
+
+func readCues(text string) (cues []signage.Cue, fault phrase.Text) {
+	for i, line := range strings.Split(text, "\n") {
+		if line == "" {
+			continue
+		}
+		var c signage.Cue
+		if m := typedCue.FindStringSubmatch(line); m != nil {
+			c = signage.Cue{From: readCueTime(m[1:4]), Until: readCueTime(m[4:7]), Text: tidyLines(strings.ReplaceAll(m[7], "|", "\n"))}
+		}
+		switch {
+		case c.From >= c.Until:
+			return nil, phrase.T("subtitles.wrong_line", "Line", strconv.Itoa(i+1))
+		case utf8.RuneCountInString(c.Text) > signage.MaxCell:
+			return nil, phrase.T("subtitles.long_line", "Line", strconv.Itoa(i+1))
+		case len(cues) == signage.MaxCues:
+			return nil, phrase.T("subtitles.too_many", "Most", strconv.Itoa(signage.MaxCues))
+		}
+		cues = append(cues, c)
+	}
+	return cues, phrase.Text{}
+}
+
+func readCueTime(parts []string) int {
+	minutes, _ := strconv.Atoi(parts[0])
+	millis, _ := strconv.Atoi(parts[1] + (parts[2] + "000")[:3])
+	return 60_000*minutes + millis
+}
+
+// subtitled gives each file of subtitles to the film that came with it. If none did, it becomes a film
+// without pictures, the first file, which the open film then takes.
+func (m *Model) subtitled(files []File, open signage.Content) []File {
+	files = slices.Clone(files)
+	remark := func(f *File, key string) { f.Remarks = append(slices.Clip(f.Remarks), phrase.T(key)) }
+	var films, loose []*File
+	for i := range files {
+		switch f := &files[i]; {
+		case len(f.Subtitles) > 0 && m.level < signage.ContentLevel:
+			f.Subtitles = nil
+			remark(f, "subtitles.not_yet")
+		case f.Kind == signage.Film:
+			films = append(films, f)
+		case len(f.Subtitles) > 0 && polishFile.MatchString(f.Name):
+			loose = slices.Insert(loose, 0, f)
+		case len(f.Subtitles) > 0:
+			loose = append(loose, f)
+		}
+	}
+	opened := File{Kind: signage.Film}
+	if len(films) == 0 && open.Kind == signage.Film {
+		films = append(films, &opened)
+	}
+	served := map[*File]bool{}
+	for _, f := range loose {
+		switch film := filmOf(f.Name, films); {
+		case film == nil:
+			remark(f, "subtitles.no_film")
+		case served[film]:
+			remark(f, "subtitles.only_one")
+		default:
+			film.Subtitles, served[film] = f.Subtitles, true
+		}
+	}
+	if served[&opened] {
+		return slices.Insert(files, 0, opened)
+	}
+	if len(open.Subtitles) > 0 && len(open.Media) > 0 && len(films) > 0 && len(films[0].Subtitles) == 0 {
+		remark(films[0], "subtitles.kept")
+	}
+	return files
+}
+
+var polishFile = regexp.MustCompile(`(?i)[ ._-](pl|pol|polskie|polish)\.\w+$`)
+
+// filmOf returns the only film, or else that with the longest name with which the subtitles' name begins.
+func filmOf(name string, films []*File) (best *File) {
+	longest := -1
+	for _, f := range films {
+		stem := strings.ToLower(strings.TrimSuffix(f.Name, path.Ext(f.Name)))
+		if len(films) == 1 || strings.HasPrefix(strings.ToLower(name), stem) && len(stem) > longest {
+			best, longest = f, len(stem)
+		}
+	}
+	return best
+}
+
+// takeSubtitles puts a file's subtitles, if it has any, into the work. It reports whether it has nothing else.
+func (m *Model) takeSubtitles(f File) (done bool) {
+	if len(f.Subtitles) == 0 {
+		return false
+	}
+	m.work.Post.Content.Subtitles = f.Subtitles
+	delete(m.work.Typed, subtitlesID)
+	m.changed()
+	return len(f.Media) == 0
+}

@@ -1,0 +1,42 @@
+package playout
+
+import (
+	"image"
+	"strings"
+	"time"
+
+	"okienko/apps/hall/flow/player"
+	"okienko/internal/signage/slide"
+	"okienko/office/signage"
+)
+
+// subtitle is the one that was drawn last.
+type subtitle struct {
+	text  string
+	film  image.Rectangle
+	panel signage.Panel
+
+	picture *image.RGBA
+	corner  image.Point
+}
+
+// at returns the subtitle of a film's frame and its place, or nil. It goes by the frame and not by the
+// clock, so it stays in time on a slow machine and through a pause.
+func (s *subtitle) at(frame time.Duration, of player.Picture, film image.Rectangle) (*image.RGBA, image.Point) {
+	if text := spoken(of.Slide.Content.Subtitles, frame); text != s.text || film != s.film || of.Screen.Panel != s.panel {
+		s.text, s.film, s.panel = text, film, of.Screen.Panel
+		s.picture, s.corner = slide.Subtitle(text, film, s.panel)
+	}
+	return s.picture, s.corner
+}
+
+// spoken returns the words that are due. Of cues that overlap, the last two are shown.
+func spoken(cues []signage.Cue, at time.Duration) string {
+	var texts []string
+	for _, c := range cues {
+		if ms := int(at.Milliseconds()); c.From <= ms && ms < c.Until {
+			texts = append(texts, c.Text)
+		}
+	}
+	return strings.Join(texts[max(0, len(texts)-2):], "\n")
+}

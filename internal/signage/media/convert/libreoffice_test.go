@@ -1,0 +1,89 @@
+package convert
+
+import (
+	"fmt"
+	"image/color"
+	"image/png"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+)
+
+func needLibreOffice(t *testing.T) {
+	if _, err := findLibreOffice(); err != nil || testing.Short() {
+		t.Skip("it needs LibreOffice, and some seconds for each file")
+	}
+}
+
+// flat returns an OpenDocument file that is plain XML.
+func flat(kind, styles, body string) []byte {
+	spaces := `xmlns:xlink="http://www.w3.org/1999/xlink"`
+	for prefix, name := range map[string]string{
+		"office": "office", "text": "text", "table": "table", "style": "style", "draw": "drawing", "number": "datastyle", "svg": "svg-compatible",
+	} {
+		spaces += fmt.Sprintf(` xmlns:%s="urn:oasis:names:tc:opendocument:xmlns:%s:1.0"`, prefix, name)
+	}
+	return fmt.Appendf(nil, `<?xml version="1.0" encoding="UTF-8"?><office:document office:mimetype="%s%s" office:version="1.2" %s>
+<office:automatic-styles>%s</office:automatic-styles><office:body><office:%[2]s>%[5]s</office:%[2]s></office:body></office:document>`,
+		openDocument, kind, spaces, styles, body)
+}
+
+func TestRealLibreOfficeDrawsSlides(t *testing.T) {
+	needLibreOffice(t)
+	slides := flat("presentation",
+		`<style:style style:name="red" style:family="graphic"><style:graphic-properties draw:fill="solid" draw:fill-color="#ff0000"/></style:style>`,
+		`<draw:page/><draw:page><draw:rect draw:style-name="red" svg:x="0cm" svg:y="0cm" svg:width="9cm" svg:height="9cm"/></draw:page>`)
+	got := imported(t, must(libreOffice(t.Context(), slides, "fodp", "ppt")))
+	if len(got.Files) != 2 || !near(decoded(t, got.Files[1]).At(300, 300), red) || notes(got) != "presentation" {
+		t.Errorf("%d pages, notes %q", len(got.Files), notes(got))
+	}
+}
+
+func TestRealLibreOfficeKeepsPolishFormats(t *testing.T) {
+	needLibreOffice(t)
+	words := func(text string) string { return `<table:table-cell><text:p>` + text + `</text:p></table:table-cell>` }
+	book := flat("spreadsheet", `
+<number:number-style style:name="n"><number:number number:decimal-places="2" number:min-integer-digits="1" number:grouping="true"/><number:text> zł</number:text></number:number-style>
+<number:date-style style:name="d"><number:day/><number:text> </number:text><number:month number:style="long" number:textual="true"/><number:text> </number:text><number:year number:style="long"/></number:date-style>
+<style:style style:name="fee" style:family="table-cell" style:data-style-name="n"/><style:style style:name="day" style:family="table-cell" style:data-style-name="d"/>`,
+		`<table:table><table:table-row>`+words("Sala")+words("Opłata")+words("Termin")+`</table:table-row><table:table-row>`+words("Duża")+`
+<table:table-cell table:style-name="fee" office:value-type="float" office:value="12500.5"/>
+<table:table-cell table:style-name="day" office:value-type="date" office:date-value="2027-01-05"/></table:table-row></table:table>`)
+	for _, data := range [][]byte{book, must(libreOffice(t.Context(), book, "fods", "xls"))} {
+		row := strings.Join(imported(t, data).Data.Table.Rows[0], "|")
+		if strings.Join(strings.Fields(row), " ") != "Duża|12 500,50 zł|5 stycznia 2027" {
+			t.Errorf("%s has %q", must(officeFileOf(data)), row)
+		}
+	}
+}
+
+func TestRealLibreOfficeFollowsNoLink(t *testing.T) {
+	needLibreOffice(t)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		t.Errorf("it has asked for %s %s", r.Method, r.URL)
+	}))
+	defer server.Close()
+	picture := func(address string) string {
+		return `<text:p><draw:frame svg:width="9cm" svg:height="5cm"><draw:image xlink:type="simple" xlink:href="` + address + `"/></draw:frame></text:p>`
+	}
+	letter := flat("text", "", picture(fileURL(save(t, "own.png", encoded(flagged(), png.Encode))))+picture(server.URL+"/picture.png")+
+		`<text:section text:name="s"><text:section-source xlink:href="`+server.URL+`/section.txt"/><text:p>Zapraszamy</text:p></text:section>`)
+	page := decoded(t, imported(t, letter).Files[0])
+	for y := 0; y < page.Bounds().Dy(); y += 20 {
+		for x := 0; x < page.Bounds().Dx(); x += 20 {
+			if near(page.At(x, y), blue) && near(page.At(x+50, y+50), blue) {
+				t.Fatal("the page shows another file of this computer")
+			}
+		}
+	}
+}
+
+func TestRealLibreOfficeDrawsAnSVGIfFFmpegCannot(t *testing.T) {
+	needLibreOffice(t)
+	withFFmpeg(t, "exit 1")
+	got := must(Decode(t.Context(), []byte(crest), 240))
+	if got.Rect.Dy() != 240 || !near(got.At(20, 20), red) || !near(got.At(100, 100), color.RGBA{}) || !near(got.At(5, 235), color.RGBA{}) {
+		t.Errorf("%v with %v, %v and %v", got.Rect, got.At(20, 20), got.At(100, 100), got.At(5, 235))
+	}
+}

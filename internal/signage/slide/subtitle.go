@@ -1,0 +1,70 @@
+package slide
+
+import (
+	"image"
+	"math"
+	"strings"
+
+	"okienko/internal/text/typeset"
+	"okienko/office/signage"
+)
+
+// Subtitle returns words in white on black, and their corner at the foot of a film's area. It returns nil for none.
+func Subtitle(text string, film image.Rectangle, panel signage.Panel) (*image.RGBA, image.Point) {
+	if text = legibleSigns(text); text == "" || film.Empty() {
+		return nil, image.Point{}
+	}
+	lines, size := setSubtitle(text, film.Size(), panel)
+	box := subtitleBox(lines, size)
+	t := painter{to: image.NewRGBA(box.pixels()), letters: map[letter]*image.Alpha{}}
+	t.fill(t.to.Rect, black)
+	for i, line := range lines {
+		at := rect{0, (subtitleMargin/2 + float64(i)*subtitleLeading) * size, box.w, subtitleLeading * size}
+		t.text(element{rect: at, text: line, face: semiBold(), size: size, colour: white, align: middle})
+	}
+	return t.to, image.Pt(film.Min.X+(film.Dx()-int(box.w))/2, film.Max.Y-film.Dy()/20-int(box.h))
+}
+
+const subtitleLeading, subtitleMargin = 1.25, 0.4 // ems
+
+// setSubtitle returns lines and their size. That is less than the screen's usual one only where they would
+// hide most of the film, or a word would be broken.
+func setSubtitle(text string, film image.Point, panel signage.Panel) (lines []string, size float64) {
+	const longestLine = 26 // ems, or some 50 letters
+	for size = max(panel.UsualText(), float64(min(film.X, film.Y))/18); ; size *= 0.95 {
+		width := min(longestLine, 0.96*float64(film.X)/size-2*subtitleMargin)
+		lines = subtitleLines(text, width)
+		unbroken := width == longestLine || len(strings.Fields(strings.Join(lines, " "))) == len(strings.Fields(text))
+		if size < 4 || unbroken && subtitleBox(lines, size).h <= 0.55*float64(film.Y) {
+			return lines, size
+		}
+	}
+}
+
+// subtitleLines keeps the author's lines if they fit. Otherwise it makes even ones, and only a new speaker
+// must begin a new one.
+func subtitleLines(text string, width float64) []string {
+	wrap := func(width float64) []string {
+		return typeset.Wrap(text, func(line string) bool { return semiBold().width(line) <= width })
+	}
+	if lines := wrap(width); len(lines) == strings.Count(text, "\n")+1 {
+		return lines
+	}
+	text = strings.NewReplacer("\n-", "\n-", "\n–", "\n–", "\n—", "\n—", "\n", " ").Replace(text)
+	fewest, longest := len(wrap(width)), 0.0
+	for _, word := range typeset.Words(text) {
+		longest = max(longest, semiBold().width(word))
+	}
+	for 0.95*width > max(1, longest) && len(wrap(0.95*width)) == fewest {
+		width *= 0.95
+	}
+	return wrap(width)
+}
+
+func subtitleBox(lines []string, size float64) rect {
+	var widest float64
+	for _, line := range lines {
+		widest = max(widest, semiBold().width(line))
+	}
+	return rect{w: math.Ceil((widest + 2*subtitleMargin) * size), h: math.Ceil((float64(len(lines))*subtitleLeading + subtitleMargin) * size)}
+}

@@ -1,0 +1,35 @@
+package slide
+
+import (
+	"image"
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/office/signage"
+)
+
+func TestSubtitlesAreLegibleAndWhole(t *testing.T) {
+	const usual = "Zapraszamy wszystkich mieszkańców gminy\nna dożynki, które odbędą się w niedzielę."
+	panel := signage.UsualPanel
+	for _, film := range []image.Rectangle{image.Rect(0, 0, 1920, 1080), image.Rect(0, 90, 1152, 738), image.Rect(656, 0, 1264, 1080), image.Rect(0, 0, 200, 110)} {
+		for _, text := range []string{"Tak.", usual, usual + " Будь ласка, приходьте всією родиною!"} {
+			lines, size := setSubtitle(text, film.Size(), panel)
+			if size < panel.SmallestText() && film.Dx() > 200 || !slices.Equal(strings.Fields(strings.Join(lines, " ")), strings.Fields(text)) {
+				t.Errorf("in %v: %q at %.0f pixels", film, lines, size)
+			}
+			picture, at := Subtitle(text, film, panel)
+			light := func(x int) bool { return picture.RGBAAt(x, int(size)).G > 128 }
+			inked := false
+			for x := range picture.Rect.Dx() {
+				inked = inked || light(x)
+			}
+			if !picture.Rect.Add(at).In(film) || !picture.Opaque() || light(0) || !inked {
+				t.Errorf("in %v: %v at %v, with ink: %v", film, picture.Rect, at, inked)
+			}
+		}
+	}
+	if lines, _ := setSubtitle(usual, image.Pt(1920, 1080), panel); len(lines) != 2 || !strings.HasSuffix(lines[0], "gminy") {
+		t.Errorf("the author's lines became %q", lines)
+	}
+}

@@ -1,0 +1,91 @@
+package filmpane
+
+import (
+	"encoding/binary"
+	"image"
+)
+
+// scaler resizes bilinearly. It holds a pixel's blue, red and green in 16 bits each of one number, so
+// that one multiplication weighs all three. Weights are sixteenths: two passes just fill the 16 bits.
+type scaler struct {
+	from, to      image.Point
+	columns, rows []tap
+	source        []uint64 // a row of the picture, and a spare pixel of no weight
+	upper, lower  []uint64 // two rows in the new width
+}
+
+const whole = 16
+
+// tap is the earlier of two neighbours, and the weight of the later.
+type tap struct{ index, weight uint32 }
+
+func taps(from, to int) []tap {
+	all := make([]tap, to)
+	for i := range all {
+		at := ((2*i+1)*from*whole+to)/(2*to) - whole/2 // between the middles of pixels
+		at = max(0, min(at, (from-1)*whole))
+		all[i] = tap{uint32(at / whole), uint32(at % whole)}
+	}
+	return all
+}
+
+// paint fills the pixels of a frame's area.
+func (s *scaler) paint(pixels []uint32, f Frame) {
+	from, to := f.Picture.Rect.Size(), f.Area.Size()
+	if from != s.from || to != s.to {
+		*s = scaler{from, to, taps(from.X, to.X), taps(from.Y, to.Y), make([]uint64, from.X+1), make([]uint64, to.X), make([]uint64, to.X)}
+	}
+	light, loaded := uint64((100-f.Dimming)*256/100), -1
+	for y, row := range s.rows {
+		for next := max(loaded+1, int(row.index)); next <= int(row.index)+1; next++ {
+			s.upper, s.lower, loaded = s.lower, s.upper, next
+			spreadRow(s.source[:from.X], f.Picture.Pix[min(next, from.Y-1)*f.Picture.Stride:], light)
+			stretch(s.lower, s.source, s.columns)
+		}
+		blend(pixels[y*to.X:][:to.X], s.upper, s.lower, uint64(row.weight))
+	}
+	if f.Subtitle == nil {
+		return
+	}
+	box := f.Subtitle.Rect.Add(f.SubtitleAt).Intersect(f.Area)
+	for y := box.Min.Y; y < box.Max.Y; y++ {
+		row := s.upper[:box.Dx()]
+		spreadRow(row, f.Subtitle.Pix[f.Subtitle.PixOffset(box.Min.X-f.SubtitleAt.X, y-f.SubtitleAt.Y):], light)
+		out := pixels[(y-f.Area.Min.Y)*to.X+box.Min.X-f.Area.Min.X:]
+		for x, p := range row {
+			out[x] = packed(p * whole * whole)
+		}
+	}
+}
+
+// The three loops stay apart: inlined, they run out of registers.
+
+// spreadRow also dims. Light is in 256ths.
+//
+//go:noinline
+func spreadRow(to []uint64, rgba []byte, light uint64) {
+	const lanes = 0x00ff_00ff_00ff
+	for x := range to {
+		p := uint64(binary.BigEndian.Uint32(rgba[4*x : 4*x+4]))
+		to[x] = (p>>8&0xff_00ff | p&0xff_0000<<16) * light >> 8 & lanes
+	}
+}
+
+//go:noinline
+func stretch(to, from []uint64, columns []tap) {
+	to = to[:len(columns)]
+	for x, c := range columns {
+		right, left := from[int(c.index)+1], from[c.index]
+		to[x] = left*whole + (right-left)*uint64(c.weight)
+	}
+}
+
+//go:noinline
+func blend(to []uint32, upper, lower []uint64, weight uint64) {
+	upper, lower = upper[:len(to)], lower[:len(to)]
+	for x := range to {
+		to[x] = packed(upper[x]*whole + (lower[x]-upper[x])*weight)
+	}
+}
+
+func packed(p uint64) uint32 { return uint32(p)>>8&0xff_00ff | uint32(p>>32)&0xff00 | 0xff<<24 }
