@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"io"
 	"os"
@@ -12,6 +13,7 @@ import (
 	"okienko/apps/admin/flow/setup"
 	"okienko/internal/machine/config"
 	"okienko/internal/sheets/lists"
+	"okienko/internal/signage/media/convert"
 	"okienko/internal/sys/durable"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/plaintext"
@@ -25,6 +27,9 @@ func hasEnding(path string, endings ...string) bool {
 // readOfficeFile reads an office file, or a list from a spreadsheet.
 func readOfficeFile(path string) setup.FileRead {
 	if data, ok := readHead(path, lists.MostBytes+1); ok && (lists.LooksLikeList(data) || hasEnding(path, ".csv", ".tsv", ".xlsx", ".xls", ".ods")) {
+		if book, err := convert.Workbook(context.Background(), data); err == nil { // otherwise readList asks for XLSX
+			data = book
+		}
 		return readList(path, data)
 	}
 	p, err := config.ReadOffice(path)

@@ -59,7 +59,7 @@ func (m Model) chooseFile(id string) (Model, []Intent) {
 	c := page.ChooseFile{ID: id, Title: phrase.T("setup.title_import"), Folder: m.folder, Endings: []string{".yaml", ".yml", ".txt"}}
 	switch id {
 	case importListID:
-		c.Title, c.Endings = m.title(listing), []string{".xlsx", ".csv", ".tsv", ".txt"}
+		c.Title, c.Endings = m.title(listing), []string{".xlsx", ".xls", ".ods", ".csv", ".tsv", ".txt"}
 	case exportID:
 		c.Title, c.Purpose, c.Name = phrase.T("setup.title_export"), page.SaveFile, fileName(m.base)
 	}
