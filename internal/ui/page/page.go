@@ -11,6 +11,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"okienko/internal/brand"
 	"okienko/internal/text/phrase"
@@ -339,7 +340,7 @@ func IsCells(text string) bool {
 			tabbed += min(1, strings.Count(line, "\t"))
 		}
 	}
-	return lines > 1 && 2*tabbed >= lines
+	return lines > 1 && 2*tabbed >= lines && utf8.ValidString(text)
 }
 
 // DateLayout is how a calendar types its date.

@@ -129,13 +129,13 @@ func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 
 	n.handsOverTo("Zofia", own)
 	n.sees(words("editor.do.new"), "ctrl+t")
-	n.sees(words("editor.fact.changed"))
+	n.sees("Wystawa")
 	n.presses("F7")
 	foyer.sees("Wystawa")
 	foyer.seesPoster()
 
 	n.opens("Wystawa")
-	n.sees(words("editor.fact.changed"))
+	n.sees(words("editor.do.withdraw"))
 	n.presses("F2")
 	n.sees(words("editor.choose.pictures"))
 	n.types("Pokaz")

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"okienko/internal/ui/page"
 	"okienko/internal/window/page/surface"
@@ -178,8 +179,8 @@ func (w *Window) entryOf(b page.Block) surface.Entry {
 
 // isForPage reports whether what is pasted into a field is rather meant for the page.
 func (w *Window) isForPage(text string, b page.Block) bool {
-	if w.page.Pastes {
-		return text == "" || !b.Long && page.IsCells(text)
+	if w.page.Pastes { // asked for text, some programs give a picture's bytes
+		return text == "" || !utf8.ValidString(text) || !b.Long && page.IsCells(text)
 	}
 	return !b.Long && strings.Contains(strings.TrimSpace(text), "\n")
 }

@@ -45,9 +45,9 @@ func TestAFieldLeavesPicturesAndCellsToThePage(t *testing.T) {
 	p.Pastes, p.Keys = true, []screen.Item{{ID: "paste", Value: page.PasteKey}}
 	w := open(t, p)
 	clipboard := fyne.CurrentApp().Clipboard()
-	for _, text := range []string{"", "a\tb\n1\t2\n", "two\nlines"} {
+	for _, text := range []string{"", "\x89PNG", "a\tb\n1\t2\n", "two\nlines"} {
 		clipboard.SetContent(text)
 		w.Canvas.Focused().(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutPaste{Clipboard: clipboard})
 	}
-	sent(t, w, page.Pressed{ID: "paste"}, page.Pressed{ID: "paste"}, page.Typed{ID: "title", Text: "two lines"})
+	sent(t, w, page.Pressed{ID: "paste"}, page.Pressed{ID: "paste"}, page.Pressed{ID: "paste"}, page.Typed{ID: "title", Text: "two lines"})
 }
