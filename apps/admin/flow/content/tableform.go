@@ -156,7 +156,8 @@ func (s *sheet) cellGrid(g signage.Grid) {
 	grid := page.Block{Kind: page.Table, ID: rows.id, Whole: true}
 	for n, name := range g.Header {
 		c := g.Columns[n]
-		grid.Columns = append(grid.Columns, page.Column{Head: phrase.Words(name), Number: n > 0 && len(c.Values) > 0})
+		uncharted := s.work.Post.Content.Kind == signage.Chart && (c.Role == signage.TextColumn || c.Role == signage.NumberColumn)
+		grid.Columns = append(grid.Columns, page.Column{Head: phrase.Words(name), Number: len(c.Values) > 0, Extra: n > 0 && uncharted})
 	}
 	for i, cells := range g.Rows {
 		tone := page.Plain
