@@ -69,14 +69,17 @@ func Find(typed string) (found []Place, exact int) {
 	return slices.Concat(same, named, around), len(same)
 }
 
-// At returns the place that has exactly the coordinates of an area.
-func At(a signage.Area) (Place, bool) {
+// At returns the place that has exactly the coordinates of an area. A city shares them with the rural
+// commune of its name, which lies in another county.
+func At(a signage.Area) (found Place, known bool) {
 	for _, p := range all() {
 		if p.Area.Latitude == a.Latitude && p.Area.Longitude == a.Longitude {
-			return p, true
+			if found, known = p, true; a.Code == p.Name || strings.HasPrefix(a.Code, p.Area.Code) {
+				break
+			}
 		}
 	}
-	return Place{}, false
+	return found, known
 }
 
 // apart orders areas by their distance, well enough within one country.

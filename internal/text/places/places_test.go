@@ -20,6 +20,18 @@ func TestAPlaceIsFoundAsPeopleWriteIt(t *testing.T) {
 	}
 }
 
+func TestARuralCommuneIsNotTakenForItsCity(t *testing.T) {
+	found, exact := Find("Urząd Gminy Suwałki")
+	if exact != 2 {
+		t.Fatalf("it finds %v", found)
+	}
+	for _, p := range found {
+		if again, _ := At(p.Area); again != p {
+			t.Errorf("%v comes back as %v", p, again)
+		}
+	}
+}
+
 func TestEveryCountyHasPlacesNearAStation(t *testing.T) {
 	counties := map[string]bool{}
 	for _, p := range all() {
