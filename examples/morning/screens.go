@@ -54,7 +54,7 @@ func (m *morning) units(ctx context.Context) error {
 		unit plan.UnitID
 		item signage.ItemID
 	}{
-		{screens.TownHall, "income"}, {screens.SocialCare, "seniors"}, {screens.SportsCentre, "league"}, {screens.CultureCentre, "concert"},
+		{screens.TownHall, "waste"}, {screens.SocialCare, "seniors"}, {screens.SportsCentre, "swimming"}, {screens.CultureCentre, "concert"},
 	} {
 		if err := m.pose(ctx, "screen-"+string(screen.unit), signage.ContentAlone, screen.unit, screen.item); err != nil {
 			return err
