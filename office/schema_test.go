@@ -17,7 +17,7 @@ import (
 // only among themselves.
 var notEnumerated = []string{
 	"queue.Moment", "calendar.TimeOfDay",
-	`plan.DepartmentID "\x00"`, `plan.UnitID "?"`,
+	`plan.DepartmentID "\x00"`, `plan.UnitID "?"`, `signage.AlertID "/clear"`,
 }
 
 // A part is one thing that the log can hold: a command, a field or an enumerated value.
@@ -181,7 +181,9 @@ func element(v reflect.Value) reflect.Value {
 func fill(v reflect.Value) {
 	switch {
 	case v.Kind() == reflect.Pointer, v.Kind() == reflect.Slice:
-		element(v)
+		if e := element(v); e.Kind() == reflect.String && e.IsZero() { // an empty one may mean something
+			fill(e)
+		}
 	case v.Kind() == reflect.Array:
 		fill(element(v))
 	case v.Kind() == reflect.String:

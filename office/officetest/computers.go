@@ -52,6 +52,12 @@ var ofComputers = []sentence{
 	byItself(`its member changes the secrets`, func(*Script, []string) office.Command { return machines.ChangeSecrets{} }),
 	byItself(aMachine+` reports (open keys|new keys|the keys of `+aMachine+`)`, (*Script).reportKeys),
 
+	byItself(aMachine+` shows content`, func(_ *Script, w []string) office.Command {
+		return signage.ReportScreen{Machine: signage.ScreenID(w[0]), Panel: signage.UsualPanel, Layout: signage.ContentAlone}
+	}),
+	officeSentence(`the round of `+aMachine+` begins with (\w+)`, func(_ *Script, w []string) office.Command {
+		return signage.OrderRound{Screen: signage.ScreenID(w[0]), Items: []signage.ItemID{signage.ItemID(w[1])}}
+	}),
 	officeSentence(`the calendar (\w+) is at (\S+)`, func(_ *Script, w []string) office.Command {
 		return signage.SetSource{Origin: signage.Origin{ID: signage.SourceID(w[0]), Name: w[0], Format: signage.ICalendar, Address: w[1]}}
 	}),

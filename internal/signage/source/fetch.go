@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"okienko/internal/sys/version"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -159,8 +160,8 @@ func (f *Fetcher) download(ctx context.Context, q question, old answer) (answer,
 	if err != nil {
 		return answer{}, failure{signage.Forbidden, errors.New("the address is not a web address")}
 	}
-	request.Header.Set("Accept", "*/*") // Meteoalarm refuses anything narrower
-	request.Header.Set("User-Agent", userAgent)
+	request.Header.Set("Accept", "*/*")                                                        // Meteoalarm refuses anything narrower
+	request.Header.Set("User-Agent", strings.TrimSpace(userAgent+" "+version.This().Homepage)) // MET Norway asks for a contact
 	if old.tag != "" {
 		request.Header.Set("If-None-Match", old.tag)
 	} else if old.modified != "" {

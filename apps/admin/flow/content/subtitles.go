@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"okienko/internal/text/phrase"
@@ -47,7 +48,7 @@ func writeCues(cues []signage.Cue) string {
 }
 
 func writeCueTime(millis int) string {
-	return fmt.Sprintf("%d:%02d", millis/60_000, millis/1000%60) + strings.TrimRight(fmt.Sprintf(",%03d", millis%1000), ",0")
+	return phrase.Stopwatch(time.Duration(millis)*time.Millisecond) + strings.TrimRight(fmt.Sprintf(",%03d", millis%1000), ",0")
 }
 
 const cueTime = `(\d{1,4}):([0-5]\d)(?:[,.](\d{1,3}))?`
