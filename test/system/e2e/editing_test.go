@@ -16,7 +16,7 @@ func TestAComputerOnlyForEditing(t *testing.T) {
 	editor.signsInWithPIN("Zofia", given)
 	editor.choosesPIN("735281")
 	editor.publishesPoster(foyer)
-	editor.sees("Foyer", "ctrl+e")
+	editor.sees(words("screens.order.picture"), "ctrl+e")
 	editor.sees("Koncert")
 	editor.points(words("screens.order.picture"))
 	editor.sees("Ekran o ")

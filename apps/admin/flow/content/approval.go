@@ -100,7 +100,11 @@ func (m *Model) awaitsUser(i signage.Item) bool {
 
 // reachesUser reports whether an item hangs, or is to hang, on screens for which the user publishes.
 func (m *Model) reachesUser(i signage.Item) bool {
-	return m.awaitsUser(i) || i.Live != nil && !m.ended(i.Live) && m.ownAmong(m.signage.UnitsShowing(m.plan, i.Hanging()...)) != nil
+	return m.awaitsUser(i) || m.stillHangs(i) && m.ownAmong(m.signage.UnitsShowing(m.plan, i.Hanging()...)) != nil
+}
+
+func (m *Model) stillHangs(i signage.Item) bool {
+	return slices.ContainsFunc(i.Hanging(), func(p *signage.Post) bool { return !m.ended(p) })
 }
 
 // Awaiting returns how many items wait for the approval of the person at the window, and the way to the first.

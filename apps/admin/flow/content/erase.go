@@ -20,7 +20,7 @@ func (m *Model) askToErase() {
 func withAllWorks(item signage.Item) signage.Item {
 	all := *item.Post()
 	all.Content.Media = nil
-	for _, p := range []*signage.Post{item.Draft, item.Live} {
+	for _, p := range append([]*signage.Post{item.Draft}, item.Hanging()...) {
 		if p == nil || p.Consent.Until == 0 {
 			continue
 		}

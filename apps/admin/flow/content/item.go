@@ -125,7 +125,7 @@ func (s *sheet) itemActions(item signage.Item) (all []screen.Item) {
 }
 
 func (s *sheet) withdrawal(item signage.Item) []screen.Item {
-	if item.Live == nil || s.ended(item.Live) {
+	if !s.stillHangs(item) {
 		return nil
 	}
 	return s.command("withdraw", item, s.withdrawing(item))

@@ -206,7 +206,7 @@ func (m *Model) inherit() {
 }
 
 func consented(i signage.Item) bool {
-	return i.Post().Consent.Until != 0 || i.Live != nil && i.Live.Consent.Until != 0
+	return i.Post().Consent.Until != 0 || slices.ContainsFunc(i.Hanging(), func(p *signage.Post) bool { return p.Consent.Until != 0 })
 }
 
 // erasedWith returns the items whose end of consent must take some work along, and those that have
@@ -221,7 +221,7 @@ func (m *Model) erasedWith(w Work) []signage.ItemID {
 		return p != nil && slices.ContainsFunc(p.Content.Files(), func(f signage.File) bool { return slices.Contains(files, f) })
 	}
 	for _, item := range m.signage.Items {
-		if consented(item) && (item.ID == w.Item || shares(item.Live) || shares(item.Draft) && w.Post.Consent.Until != 0) {
+		if consented(item) && (item.ID == w.Item || slices.ContainsFunc(item.Hanging(), shares) || shares(item.Draft) && w.Post.Consent.Until != 0) {
 			ids = append(ids, item.ID)
 		}
 	}
@@ -232,8 +232,8 @@ func (m *Model) erasedWith(w Work) []signage.ItemID {
 func (m *Model) worksIn(w Work) []signage.File {
 	known := slices.Clone(w.Works)
 	for _, item := range m.signage.Items {
-		for _, p := range []*signage.Post{item.Live, item.Draft} {
-			if p != nil && p.Consent.Until != 0 && (p == item.Live || w.Post.Consent.Until != 0) {
+		for _, p := range append(item.Hanging(), item.Draft) {
+			if p != nil && p.Consent.Until != 0 && (p != item.Draft || w.Post.Consent.Until != 0) {
 				known = append(known, p.Content.Files()...)
 			}
 		}
