@@ -36,7 +36,7 @@ func edgeOf(picture *image.RGBA, lost func(color.RGBA) bool) (edge []image.Point
 }
 
 // backed returns a crest that can be seen. A shield needs only an outline. Lettering and line drawings,
-// which have a long edge, would be clogged by one, and get a plate.
+// which have a long edge or much ground in them, would be clogged by one, and get a plate.
 func backed(picture *image.RGBA, lost func(color.RGBA) bool, backing color.RGBA) *image.RGBA {
 	edge, unseen := edgeOf(picture, lost)
 	if 4*unseen <= len(edge) {
@@ -44,7 +44,7 @@ func backed(picture *image.RGBA, lost func(color.RGBA) bool, backing color.RGBA)
 	}
 	w, h := picture.Rect.Dx(), picture.Rect.Dy()
 	var mask *image.Alpha
-	if float64(len(edge)) < 1.2*float64(2*(w+h)) {
+	if float64(len(edge)) < 1.2*float64(2*(w+h)) && covered(picture) > 0.6 {
 		mask = outline(picture, edge, max(1, min(w, h)/32))
 	} else {
 		mask = plate(picture.Rect, max(1, min(w, h)/8))
@@ -53,6 +53,15 @@ func backed(picture *image.RGBA, lost func(color.RGBA) bool, backing color.RGBA)
 	draw.DrawMask(out, out.Rect, image.NewUniform(backing), image.Point{}, mask, mask.Rect.Min, draw.Src)
 	draw.Draw(out, picture.Rect.Sub(mask.Rect.Min), picture, image.Point{}, draw.Over)
 	return out
+}
+
+// covered returns the share of a picture that is drawn on.
+func covered(picture *image.RGBA) float64 {
+	sum := 0
+	for i := 3; i < len(picture.Pix); i += 4 {
+		sum += int(picture.Pix[i])
+	}
+	return float64(sum) / 0xFF / float64(len(picture.Pix)/4)
 }
 
 // within returns how much of a pixel at an offset from a disc's centre the disc covers.

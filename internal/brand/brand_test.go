@@ -119,3 +119,10 @@ func TestAWhiteCrestIsPrintedLikeABlackOne(t *testing.T) {
 		t.Error("they differ, or are blank")
 	}
 }
+
+func TestScannedLetteringGetsAPlate(t *testing.T) {
+	crest := brand.Of("", brand.NewCrest(brand.Opaque(brandtest.Wordmark()))).CrestOn(brand.RGB(0))
+	if above := crest.RGBAAt(crest.Rect.Dx()*2/3, 5); above != brand.White {
+		t.Errorf("above the letters is %v", above)
+	}
+}

@@ -101,7 +101,8 @@ var seriesOf = brand.Memo(64, func(p palette) [seriesColours]color.RGBA {
 		all, spares = [...]color.RGBA{p.accent, rgb(0xC2480A), rgb(0x0A7F5C), rgb(0x9445C9), rgb(0x16181C)}, [...]color.RGBA{rgb(0x1A6FD6), rgb(0xC42A7C)}
 	}
 	for n := 1; n < len(all); n++ {
-		if brand.Distance(all[n], p.accent) < 0.09 {
+		// Dark colours are harder to tell apart, and most charts have two series.
+		if d := brand.Distance(all[n], p.accent); d < 0.09 || d < 0.22 && n == 1 && p.isLight() {
 			if brand.Distance(spares[0], p.accent) < 0.12 {
 				spares[0] = spares[1]
 			}

@@ -58,6 +58,11 @@ func TestThePlanAndTheShadesAgree(t *testing.T) {
 		if got := brand.ParseColour(c); color.RGBA(got) != palettes[c].ground {
 			t.Errorf("%s is %v", c, got)
 		}
+		for n := 1; n < seriesColours; n++ {
+			if palettes[c].series(n) != contrast.series(n) {
+				t.Errorf("in %s, series %d is not the usual one", c, n)
+			}
+		}
 	}
 	if got, want := [...]int{brand.MaxSide, brand.MaxBytes}, [...]int{plan.MaxCrestSide, plan.MaxCrestBytes}; got != want {
 		t.Errorf("crests are made for the limits %v, and the plan has %v", got, want)
