@@ -28,7 +28,7 @@ bench-more: setup-bench build ## the other benchmarks: rules, statistics, web pa
 	$(BENCH) 'TouchToTicket|KeyToHall' -benchtime 200x ./test/system/e2e
 	$(BENCH) 'KioskSpeech/./_to_' -benchtime 7x ./test/system/e2e
 	$(BENCH) 'KioskSpeech|Viewer' -skip 'KioskSpeech/./_to_' ./test/system/e2e
-	$(BENCH) 'Film$$' -benchtime 15x ./test/system/e2e
+	$(BENCH) 'Film$$' -benchtime 30x ./test/system/e2e
 
 forecast: setup ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
 	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/forecastaccuracy $(if $(WRITE),-write docs/developers/figures.md)

@@ -170,24 +170,24 @@ func toRGBA(to *image.RGBA, from *image.YCbCr) {
 		blues, reds := from.Cb[y/2*from.CStride:][:width/2], from.Cr[y/2*from.CStride:][:width/2]
 		above, below := to.Pix[y*to.Stride:][:4*width], to.Pix[(y+1)*to.Stride:][:4*width]
 		for x := range blues {
-			cb, cr := int32(blues[x])-128, int32(reds[x])-128
-			r, g, b := 409*cr, -100*cb-208*cr, 516*cb
-			binary.LittleEndian.PutUint64(above[8*x:], pixel(upper[2*x], r, g, b)|pixel(upper[2*x+1], r, g, b)<<32)
-			binary.LittleEndian.PutUint64(below[8*x:], pixel(lower[2*x], r, g, b)|pixel(lower[2*x+1], r, g, b)<<32)
+			// A colour difference, in steps of luma, moves the place from which a table is read.
+			cb, cr := int(blues[x])-128, int(reds[x])-128
+			r := (*[256]uint32)(levels[0][(256+(351*cr+128)>>8)&511:])
+			g := (*[256]uint32)(levels[1][(256+(128-86*cb-179*cr)>>8)&511:])
+			b := (*[256]uint32)(levels[2][(256+(444*cb+128)>>8)&511:])
+			pixel := func(luma uint8) uint64 { return uint64(r[luma] | g[luma] | b[luma]) }
+			binary.LittleEndian.PutUint64(above[8*x:8*x+8], pixel(upper[2*x])|pixel(upper[2*x+1])<<32)
+			binary.LittleEndian.PutUint64(below[8*x:8*x+8], pixel(lower[2*x])|pixel(lower[2*x+1])<<32)
 		}
 	}
 }
 
-// pixel adds luma to the colour differences, which are in 256ths.
-func pixel(luma uint8, r, g, b int32) uint64 {
-	y := 298*(int32(luma)-16) + 128
-	return uint64(clamped[(y+r)>>8&1023]) | uint64(clamped[(y+g)>>8&1023])<<8 | uint64(clamped[(y+b)>>8&1023])<<16 | 0xff<<24
-}
-
-// clamped limits a value from -384 to 639, modulo 1024, to a byte.
-var clamped = func() (table [1024]uint8) {
-	for v := range 640 {
-		table[v] = uint8(min(v, 255))
+// levels hold red, green and blue for a luma from -256 to 511, each at its place in an opaque pixel.
+var levels = func() (tables [3][768]uint32) {
+	for channel := range tables {
+		for i := range tables[channel] {
+			tables[channel][i] = uint32(max(0, min(255, (298*(i-256-16)+128)>>8)))<<(8*channel) | 0xff<<24
+		}
 	}
-	return table
+	return tables
 }()

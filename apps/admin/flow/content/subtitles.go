@@ -23,6 +23,9 @@ func (s *sheet) subtitlesForm() {
 	if s.level < signage.ContentLevel {
 		return
 	}
+	if len(c.Media) > 0 && slices.ContainsFunc(c.Subtitles, func(cue signage.Cue) bool { return cue.From >= c.Media[0].Millis }) {
+		s.Caution(phrase.T("subtitles.too_late", "Length", writeCueTime(c.Media[0].Millis)))
+	}
 	b := s.field(subtitlesID, writeCues(c.Subtitles), func(text string) phrase.Text {
 		cues, fault := readCues(text)
 		if fault.Empty() {
@@ -31,9 +34,6 @@ func (s *sheet) subtitlesForm() {
 		return fault
 	})
 	b.Long, b.Hint = true, phrase.T("subtitles.hint")
-	if len(c.Media) > 0 && slices.ContainsFunc(c.Subtitles, func(cue signage.Cue) bool { return cue.From >= c.Media[0].Millis }) {
-		s.Caution(phrase.T("subtitles.too_late", "Length", writeCueTime(c.Media[0].Millis)))
-	}
 	s.Actions("subtitles_file", s.Button("choose_subtitles", phrase.T("subtitles.choose"), func() {
 		s.ask(page.ChooseFile{ID: dialogID, Title: phrase.T("subtitles.choose"), Endings: []string{".srt", ".vtt", ".txt"}})
 	}))
