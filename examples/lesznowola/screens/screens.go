@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/sheets/table/meaning"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -78,7 +77,7 @@ func typed(heading string, lines ...string) signage.Data {
 	for _, line := range lines {
 		g.Rows = append(g.Rows, strings.Split(line, ";"))
 	}
-	return signage.Data{Table: meaning.Of(g)}
+	return signage.Data{Table: g}
 }
 
 // at returns a full hour some days from today.
