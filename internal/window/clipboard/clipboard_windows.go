@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/binary"
 	"fmt"
-	"os/user"
 	"runtime"
 	"slices"
 	"time"

@@ -3,7 +3,6 @@ package clipboard
 import (
 	"bytes"
 	"encoding/binary"
-	"os/user"
 	"runtime"
 	"slices"
 	"testing"

@@ -19,6 +19,7 @@ import (
 type entryList struct {
 	widget.List
 	escape  func()
+	confirm func() bool // takes what is ticked, if anything is
 	at      int
 	focused bool
 }
@@ -31,7 +32,9 @@ func (l *entryList) TypedKey(k *fyne.KeyEvent) {
 	case fyne.KeyEscape:
 		l.escape()
 	case fyne.KeyReturn, fyne.KeyEnter, fyne.KeySpace:
-		l.Select(l.at)
+		if k.Name == fyne.KeySpace || !l.confirm() {
+			l.Select(l.at)
+		}
 	case fyne.KeyUp:
 		l.reach(l.at - 1)
 	case fyne.KeyDown:
@@ -46,7 +49,7 @@ func (l *entryList) reach(row int) {
 }
 
 func (f *fallback) newList() *entryList {
-	l := &entryList{escape: f.close}
+	l := &entryList{escape: f.close, confirm: f.submitTicked}
 	l.Length = func() int { return len(f.entries) }
 	l.CreateItem = func() fyne.CanvasObject {
 		mark := canvas.NewRectangle(theme.Color(theme.ColorNameSelection))
@@ -81,6 +84,8 @@ func (f *fallback) pick(i int) {
 	if path := filepath.Join(f.asked.Folder, f.entries[i].name); f.entries[i].folder {
 		f.browse(path)
 	} else if f.asked.Several {
+		f.list.at = i
+		f.window.Canvas().Focus(f.list)
 		f.tick(path)
 	} else {
 		f.propose(path)

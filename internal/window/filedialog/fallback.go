@@ -122,10 +122,16 @@ func (f *fallback) typed() string {
 	return filepath.Join(f.asked.Folder, path)
 }
 
-func (f *fallback) submit() {
+func (f *fallback) submitTicked() bool {
 	if len(f.ticked) > 0 {
 		f.close()
 		f.chosenSeveral(f.asked, f.ticked)
+	}
+	return len(f.ticked) > 0
+}
+
+func (f *fallback) submit() {
+	if f.submitTicked() {
 		return
 	}
 	q, typed, warned := f.asked, f.typed(), f.warned

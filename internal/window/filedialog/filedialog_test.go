@@ -179,7 +179,7 @@ func TestSeveralFilesAreTicked(t *testing.T) {
 	for _, row := range []int{0, 1, 2, 0} {
 		c.own.list.Select(row)
 	}
-	if c.own.submit(); !reflect.DeepEqual(*told, []any{page.FilesChosen{Paths: paths[1:]}}) {
+	if c.press(fyne.KeyReturn); !reflect.DeepEqual(*told, []any{page.FilesChosen{Paths: paths[1:]}}) {
 		t.Errorf("told %v", *told)
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 const thumbPad = 6
 
-var leastThumb = map[page.ThumbSize]float32{page.SmallThumbs: 92, page.UsualThumbs: 144, page.LargeThumbs: 172}
+var leastThumb = map[page.ThumbSize]float32{page.SmallThumbs: 92, page.UsualThumbs: 144, page.LargeThumbs: 164}
 
 // grid is the place in a Thumbs block.
 type grid struct {
