@@ -31,8 +31,16 @@ type Event struct {
 	Title  string       `json:"title"`
 	Place  string       `json:"place,omitempty"`
 	From   queue.Moment `json:"from"`
-	Until  queue.Moment `json:"until"`
+	Until  queue.Moment `json:"until"`             // From, if no end is known
 	AllDay bool         `json:"all_day,omitempty"` // From and Until are local midnights
+}
+
+// ListedUntil returns when an event leaves the screens: at its end, or an hour after it has begun if it has none.
+func (e Event) ListedUntil() queue.Moment {
+	if e.Until == e.From {
+		return e.From.Add(time.Hour)
+	}
+	return e.Until
 }
 
 // Contact is a line of a directory.
@@ -125,7 +133,7 @@ func (d Data) current(k Kind, measured bool, w *window) (out Data, some bool) {
 	case News:
 		return Data{News: d.News}, len(d.News) > 0
 	case Events:
-		out.Events = without(d.Events, func(e Event) bool { return w.passed(e.Until) })
+		out.Events = without(d.Events, func(e Event) bool { return w.passed(e.ListedUntil()) })
 		out.Events = out.Events[:min(len(out.Events), eventsShown)]
 		return out, len(out.Events) > 0
 	case Warnings:

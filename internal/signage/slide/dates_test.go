@@ -1,6 +1,7 @@
 package slide
 
 import (
+	"strings"
 	"testing"
 
 	"okienko/office/queue"
@@ -23,5 +24,15 @@ func TestPeriods(t *testing.T) {
 		if got := p.period(m[0], m[1]); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestAnEventWithoutAnEndShowsNoneAndStaysAnHour(t *testing.T) {
+	begins := func(title string, hour int) signage.Event {
+		return signage.Event{Title: title, From: at(14, hour, 0), Until: at(14, hour, 0)}
+	}
+	c := signage.Content{Kind: signage.Events, Data: signage.Data{Events: []signage.Event{begins("Apel", 9), begins("Sesja", 10), begins("Bal", 19)}}}
+	if got := shownBy(sample{content: c}, landscape); strings.Contains(got, "Apel") || !strings.Contains(got, "10:00") || strings.Contains(got, "–") {
+		t.Error(got)
 	}
 }

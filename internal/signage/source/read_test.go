@@ -84,7 +84,7 @@ func lines(d signage.Data) (out []string) {
 		add(s.Text, "%s %s", clock(s.At), s.Title)
 	}
 	for _, e := range d.Events {
-		add(e.Place, "%s to %s %s%s", clock(e.From), clock(e.Until), e.Title, map[bool]string{true: " (all day)"}[e.AllDay])
+		add(e.Place, "%s to %s %s%s", clock(e.From), clock(e.ListedUntil()), e.Title, map[bool]string{true: " (all day)"}[e.AllDay])
 	}
 	for _, w := range d.Warnings {
 		title := strings.TrimSuffix(w.Title.PL+"/"+w.Title.EN, "/") + map[bool]string{true: " (drill)"}[w.Drill]

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
@@ -102,7 +101,11 @@ func (s *sheet) events() listing {
 		func(e *signage.Event) {
 			s.text("name", &e.Title, signage.MaxCell)
 			s.date("begins", e.From, dayStart, func(at queue.Moment) { s.moveEvent(e, cmp.Or(at, e.From)) })
-			s.date("ends", e.Until, dayEnd, func(at queue.Moment) { s.setEventTimes(e, e.From, at) })
+			until := e.Until
+			if until == e.From {
+				until = 0
+			}
+			s.date("ends", until, dayEnd, func(at queue.Moment) { s.setEventTimes(e, e.From, at) })
 			s.text("place:row", &e.Place, signage.MaxCell)
 		})
 	l.swap, l.sort = nil, func() {
@@ -111,12 +114,12 @@ func (s *sheet) events() listing {
 	return l
 }
 
-// usualEnd returns the end of an event that has none of its own: it lasts its day, or two hours.
+// usualEnd returns the end of an event that has none of its own: that of its day, or else none.
 func (m *Model) usualEnd(from queue.Moment) queue.Moment {
 	if m.midnight(from) {
 		return m.endOfDay(from)
 	}
-	return from.Add(2 * time.Hour)
+	return from
 }
 
 // moveEvent sets an event's beginning. An end of its own moves by as many days.
