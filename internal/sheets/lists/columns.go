@@ -78,6 +78,8 @@ func closeness(text string, is column) (score int) {
 	for _, w := range words {
 		if slices.ContainsFunc(headings, func(h stems) bool { return (h.is == is || h.is == name) && matchesStem([]string{w}, h.words) }) {
 			score += 2
+		} else if is == minutes && matchesStem([]string{w}, "obslug wizyt visit") {
+			score++
 		} else if !joins[w] && !onlyHeading(w) {
 			score--
 		}
@@ -104,7 +106,7 @@ func heading(text string) column {
 		}
 	}
 	switch {
-	case len(found) == 0, has(foreign), found[0] == minutes && has(notMinutes), (found[0] == service || found[0] == department || found[0] == person) && has(notNames):
+	case len(found) == 0, has(foreign), found[0] == minutes && (has(notMinutes) || has("godz h=") && !has("min")), (found[0] == service || found[0] == department || found[0] == person) && has(notNames):
 		return nothing
 	case slices.Contains(found, firstName) && slices.Contains(found, lastName):
 		return person
@@ -206,12 +208,12 @@ func headed(s Sheet) (t list, ok bool) {
 	if most == 0 {
 		return t, false
 	}
-	t.header, t.rows = s.Rows[at].Cells, s.Rows[at+1:]
+	t.header, t.rows = s.Rows[at].Cells, withoutDittos(s.Rows[at+1:])
 	t.columns = make([]column, len(t.header))
 	for i, text := range t.header {
 		is := heading(text)
 		rival := slices.Index(t.columns, is)
-		if is == nothing || (is == department || is == service) && t.onlyDigits(i) || rival >= 0 && closeness(text, is) <= closeness(t.header[rival], is) {
+		if is == nothing || (is == department || is == service) && t.onlyDigits(i) || is == minutes && t.inDays(i) || rival >= 0 && closeness(text, is) <= closeness(t.header[rival], is) {
 			continue
 		}
 		if t.columns[i] = is; rival >= 0 {
@@ -233,6 +235,21 @@ func (t *list) onlyDigits(i int) bool {
 		return slices.ContainsFunc(t.rows, func(r Row) bool { return i < len(r.Cells) && strings.ContainsFunc(r.Cells[i], is) })
 	}
 	return has(unicode.IsDigit) && !has(unicode.IsLetter)
+}
+
+// inDays reports whether most of a column tells how long a matter takes, and not a visit.
+func (t *list) inDays(i int) bool {
+	balance := 0
+	for _, r := range t.rows {
+		switch {
+		case i >= len(r.Cells) || r.Cells[i] == "":
+		case matchesStem(strings.Fields(folded(r.Cells[i])), notMinutes):
+			balance++
+		default:
+			balance--
+		}
+	}
+	return balance > 0
 }
 
 var columnKeys = map[column]string{

@@ -285,6 +285,8 @@ func TestWordsForNoneAreNotThingsToBring(t *testing.T) {
 func TestTheCloserHeadingWins(t *testing.T) {
 	for text, want := range map[string]string{
 		"Kod sprawy;Opis sprawy;Nazwa usługi;Czas realizacji (dni)\nA-1;długi;Meldunek;30":                  "„Nazwa usługi” to sprawa.",
+		"Sprawa;Czas realizacji;Czas obsługi\nUlga;30;15":                                                   "„Sprawa” to sprawa, „Czas obsługi” to minuty.",
+		"Sprawa;Czas;Czas (godz.)\nUlga;30 dni;1\nZwrot;2 tygodnie;1\nAkcyza;7;2":                           "„Sprawa” to sprawa.",
 		"Pracownik;Telefon komórkowy;Komórka;Kierownik referatu;Referat\nJan Lis;1;600 700 800;Ewa Kot;USC": "„Pracownik” to pracownik, „Referat” to referat.",
 	} {
 		all, _ := Read([]byte(text))
@@ -313,5 +315,12 @@ func TestRowsThatAreNoServices(t *testing.T) {
 	}
 	if strings.Join(got, " ") != "left1 added1 added0 left1 left1 added1 left1 left1" || p.Services[2].Minutes != 25 || lines[2].Of != "Wydział dróg" {
 		t.Errorf("%+v\n%s", p.Services, outcomes(lines))
+	}
+}
+
+func TestAsAboveIsNeitherADepartmentNorAThingToBring(t *testing.T) {
+	p, lines := read(t, []byte("Referat;Sprawa;Dokumenty;Stanowisko\nPodatki;Ulga;Wniosek;4\njw.;Zwrot;j.w.;4\n-\"-;Akcyza;jak wyżej;4"))
+	if last := p.Services[3]; len(p.Departments) != 2 || lines[2].Of != "Podatki" || last.Bring[0].PL != "Wniosek" {
+		t.Errorf("%+v\n%s", last, outcomes(lines))
 	}
 }

@@ -58,3 +58,22 @@ func sectionName(text string) string {
 	}
 	return string(name)
 }
+
+var ditto = regexp.MustCompile(`(?i)^(j[./]? ?w\.|j/w|jak wyżej|[-–— ]*(["”„〃]|,,|''|//|\|\|)[-–— ]*)$`)
+
+// withoutDittos gives each cell that says "as above" the text above it.
+func withoutDittos(rows []Row) (all []Row) {
+	above := map[int]string{}
+	for _, r := range rows {
+		r.Cells = slices.Clone(r.Cells)
+		for i, text := range r.Cells {
+			if ditto.MatchString(text) {
+				r.Cells[i] = above[i]
+			} else if text != "" && !r.Hidden {
+				above[i] = text
+			}
+		}
+		all = append(all, r)
+	}
+	return all
+}

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"okienko/internal/sheets/table/meaning"
+	"okienko/internal/text/plaintext"
 )
 
 // The errors of a file as a whole.
@@ -62,7 +63,7 @@ type cell struct {
 
 func cellOf(text string) cell {
 	lines := strings.TrimSpace(strings.Map(dropControl, norm.NFC.String(text)))
-	return cell{lines: lines, text: meaning.OneLine(lines), indented: strings.HasPrefix(text, "  ")}
+	return cell{lines: lines, text: meaning.OneLine(plaintext.PartNumbers(lines)), indented: strings.HasPrefix(text, "  ")}
 }
 
 func dropControl(r rune) rune {

@@ -190,6 +190,22 @@ func (f frame) footnote() string {
 	return strings.Join(lines, "\n")
 }
 
+// shifted returns the lines with a cell under no heading. In a typed file, a decimal comma or a tab too
+// many has put it there.
+func (f frame) shifted() (lines []string) {
+	for _, r := range f.body {
+		headed := false
+		for i, c := range r.cells {
+			named := heading(f.header, i) != ""
+			if headed = headed || named; headed && !named && c.filled() {
+				lines = append(lines, strconv.Itoa(r.line))
+				break
+			}
+		}
+	}
+	return lines
+}
+
 // column has a cell for each row of a table's body.
 type column struct {
 	name  string

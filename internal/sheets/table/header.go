@@ -45,7 +45,7 @@ func (r row) isData(next row) bool {
 	for i, c := range r.cells {
 		if c.isYear() && i > 0 || c.isNumber() != next.at(i).isNumber() || c.isNumber() && c.marks() != next.at(i).marks() {
 			return false
-		} else if c.isNumber() {
+		} else if c.isNumber() || timeOfDay.MatchString(c.text) && timeOfDay.MatchString(next.at(i).text) {
 			figures++
 		}
 	}
@@ -54,6 +54,8 @@ func (r row) isData(next row) bool {
 
 // marks returns what a number has besides digits: "120 l" above "12 zł" is a heading.
 func (c cell) marks() string { return figureSigns.ReplaceAllString(c.text, "") }
+
+var timeOfDay = regexp.MustCompile(`^\d\d?(:\d\d|([.:]\d\d)? ?[-–] ?\d\d?[.:]\d\d)$`)
 
 var figureSigns = regexp.MustCompile(`[-\d, *]|tys\.?|mln`)
 

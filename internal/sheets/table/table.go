@@ -99,6 +99,9 @@ func (s Sheet) table(names []string, r signage.Reading, sheets []string) (t Tabl
 	t.noteLeftOut(s, f)
 	f.body = t.firstRows(f.body, s.More)
 	all := f.columns()
+	if s.Name == "" && len(f.header) > 0 {
+		t.note("table.note.shifted", f.shifted()...)
+	}
 	outline.Headings = meaning.Distinct(namesOf(all))
 	if all, err = choose(all, outline.Headings, names); err != nil {
 		return Table{}, err

@@ -38,6 +38,8 @@ var layouts = map[string]struct{ file, want string }{
 	"quoted title":    {"Sala;Tytuł\nduża;\"Lalka\" Prusa\nmała;\"Kot\nhol;Film \"Rejs\"", `Sala|Tytuł / duża|"Lalka" Prusa / mała|"Kot / hol|Film "Rejs"`},
 	"as typed":        {"Co;Dni;Rozdział;Od\nBio;12;60016;7.05\nSzkło;4,18;=\"01010\";8.00", "Co|Dni|Rozdział|Od / Bio|12|60016|7.05 / Szkło|4,18|01010|8.00"},
 	"spaced commas":   {"Wieś, Ile\nŁazy, 5\nWola, 7", "Wieś|Ile / Łazy|5 / Wola|7"},
+	"ditto marks":     {"A\tB\tC\nx\t\"\t8\ny\t\"\t\"\nz\tw\t\"", `A|B|C / x|"|8 / y|"|" / z|w|"`},
+	"only hours":      {"Środa;8.00-16.00\nPiątek;8.00-15.00", "| / Środa|8.00-16.00 / Piątek|8.00-15.00"},
 	"two lines":       {"A,B\r\"raz\rdwa\",1\r", "A|B / raz dwa|1"},
 }
 
@@ -121,6 +123,7 @@ func TestWhatIsPastTheLimitsIsCut(t *testing.T) {
 func TestWhatIsNoTable(t *testing.T) {
 	for file, want := range map[string]error{
 		"": ErrNoTable, "a;b\n": ErrNoTable, "raz\ndwa\n": ErrNoTable, "{\"a\":1,\n\"b\":2,\n\"c\":3}": ErrNoTable, "a;b\n\x00;1": ErrNoTable,
+		"UWAGA\nWójt informuje, że kasa nie działa\nProsimy o przelewy, dziękujemy":                        ErrNoTable,
 		"Drodzy Mieszkańcy,\nw środę, 6 maja, kasa jest zamknięta.\nWpłaty, także gotówką, przyjmie bank.": ErrNoTable,
 		"PK\x03\x04torn": ErrWorkbook, strings.Repeat("a", maxBytes+1): ErrTooLarge,
 	} {

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -65,7 +66,9 @@ func cutField(text, separator string) (field, rest string) {
 			_, rest, closed = strings.Cut(rest[1:], `"`)
 		}
 		if after := strings.TrimLeft(rest, " "); closed && (after == "" || after[0] == '\n' || after[0] == separator[0]) {
-			return strings.ReplaceAll(inner[:len(inner)-len(rest)-1], `""`, `"`), after
+			if field = inner[:len(inner)-len(rest)-1]; !betweenDittos(field, separator) {
+				return strings.ReplaceAll(field, `""`, `"`), after
+			}
 		}
 	}
 	if end := strings.IndexAny(text, separator+"\n"); end >= 0 {
@@ -74,14 +77,23 @@ func cutField(text, separator string) (field, rest string) {
 	return text, ""
 }
 
+// betweenDittos reports whether the quotes around a text are two cells that each say "as above".
+func betweenDittos(text, separator string) bool {
+	edges := separator + "\n"
+	return strings.Contains(text, separator) && strings.ContainsAny(text[:1], edges) && strings.ContainsAny(text[len(text)-1:], edges) &&
+		(text[0] != '\n' || text[len(text)-1] != '\n' && separator != ",")
+}
+
 // isMarkup recognises JSON, XML and the pages that servers send in place of a file.
 func isMarkup(text string) bool {
 	start := strings.Join(strings.Fields(text[:min(len(text), 200)]), "")
 	return slices.ContainsFunc([]string{"<", "{", "[{", "[[", `["`}, func(mark string) bool { return strings.HasPrefix(start, mark) })
 }
 
-// isProse recognises sentences: a blank follows most of their commas, and their lines end in a stop or
-// fall into unequal pieces.
+var clause = regexp.MustCompile(`, (że|iż|aby|ponieważ|któr\pL+) `)
+
+// isProse recognises sentences: a blank follows most of their commas, and their lines end in a stop,
+// fall into unequal pieces or would be cut before a clause.
 func isProse(text, separator string, rows []row) bool {
 	blanks := strings.Count(text, separator+" ")
 	if separator != "," && separator != ";" || 2*blanks <= strings.Count(text, separator)-strings.Count(text, separator+"\n") || strings.Contains(text, separator+`"`) {
@@ -96,5 +108,5 @@ func isProse(text, separator string, rows []row) bool {
 			unequal++
 		}
 	}
-	return 2*stops >= len(rows) || 3*unequal > len(rows)
+	return 2*stops >= len(rows) || 3*unequal > len(rows) || separator == "," && clause.MatchString(text)
 }

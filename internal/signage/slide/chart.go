@@ -99,6 +99,7 @@ func (p *page) shapeOf(l ledger, all []series) signage.Shape {
 	case signage.Shares:
 		least, _ := extent(all[:1])
 		suits = least == 0 && (all[0].unit != "%" || all[0].listed() < 103) // rounded shares may exceed the whole a little
+		suits = suits && (len(l.parts()) > 1 || len(all) == 1)              // one row has its parts side by side
 	case signage.Progress:
 		_, _, suits = l.planAndDone()
 	}

@@ -53,6 +53,7 @@ func TestChartsOfOddTablesAreTrue(t *testing.T) {
 		{signage.Shares, "Dział;Kwota|Ogółem;1000|Szkoły;400|Drogi;100", "40% Szkoły 400 10% Drogi 100 50% Pozostałe 500"},
 		{signage.Shares, "Ocena;Udział|Dobra;60%|Zła;15%", "60% Dobra 15% Zła 25% Pozostałe"},
 		{signage.Shares, "Wieś;Frekwencja|Łazy;70%|Mroków;65%", "Łazy 70% Mroków 65%"},
+		{signage.Shares, "Rok;Szkoły;Drogi|2027;500;321", "321"},
 		{signage.Shares, "Wieś;Saldo|Łazy;-5|Mroków;20", "Łazy −5 Mroków 20"},
 		{signage.Shares, "Wieś;Cel;Kwota|Łazy;Plac;10|Łazy;Droga;25|Mroków;Plac;15", "50% Łazy · Droga 25 30% Mroków 15"},
 		{signage.Shares, "Cel;Kwota|Łazy;|Plac;30|Mroków;|Plac;10", "75% Plac · Łazy 30 25% Plac · Mroków 10"},

@@ -10,6 +10,8 @@ import (
 
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
+
+	"okienko/internal/text/plaintext"
 )
 
 // gap is what markup puts between two texts. Of several, the greatest counts.
@@ -36,6 +38,9 @@ var (
 	unseenStyle = regexp.MustCompile(`(?i)line-through|display:\s*none`)
 	unseenClass = regexp.MustCompile(`more-link|read-?more|screen-reader-text|sr-only|wp-caption-text`)
 	raisedStyle = regexp.MustCompile(`(?i)vertical-align:\s*super`)
+
+	shortcode    = regexp.MustCompile(`\[/?(caption|gallery|embed|(vc|et_pb|fusion)_\w+)( [^\]]*)?\]`) // WordPress leaves them in excerpts
+	raisedGrosze = regexp.MustCompile(`(\d):(\d\d\pZ?(zł(\PL|$)|PLN))`)                                // which were taken for minutes
 )
 
 func attribute(t html.Token, name string) string {
@@ -48,6 +53,9 @@ func attribute(t html.Token, name string) string {
 // withoutHTML returns what a piece of HTML says, with punctuation in place of its layout and without
 // what is struck out. A word in angle brackets that is no tag stays.
 func withoutHTML(markup string) string {
+	if markup = shortcode.ReplaceAllString(markup, " "); !strings.Contains(markup, "<") {
+		markup = plaintext.PartNumbers(markup)
+	}
 	var p prose
 	var before html.Token
 	z := html.NewTokenizer(strings.NewReader(markup))
@@ -72,7 +80,7 @@ func withoutHTML(markup string) string {
 	if rest := z.Raw(); !bytes.ContainsAny(rest, "=/") { // "a<b", and no tag that was cut off
 		p.write(string(rest))
 	}
-	return string(p.text)
+	return raisedGrosze.ReplaceAllString(string(p.text), "$1,$2")
 }
 
 func isUnseen(t html.Token) bool {

@@ -131,6 +131,8 @@ func (e *entry) weigh(terms []*entry, whole bool) int {
 	switch {
 	case digits == 0 || slices.ContainsFunc(terms, misused):
 		return 0
+	case len(terms) > 1 && every(terms, e.outlasts):
+		return convincing
 	case e.claim >= qualified, e.claim == possible && (len(terms) > 1 || terms[0].row < e.row && e.depth() <= terms[0].depth() && (e.code() == "" || e.depth() < terms[0].depth())):
 		return convincing
 	}
@@ -149,6 +151,9 @@ func (e *entry) weigh(terms []*entry, whole bool) int {
 			break
 		}
 	}
+	if !standsOut && e.claim == silent && areMultiples(terms) {
+		digits = 1
+	}
 	switch {
 	case len(terms) == 1 && terms[0].row < e.row:
 		return 0
@@ -160,6 +165,31 @@ func (e *entry) weigh(terms []*entry, whole bool) int {
 		return max(worthAsking, digits)
 	}
 	return max(1, digits-1) // one of many runs may well fit
+}
+
+// areMultiples recognises a tariff: the fees for one person and for two always add up to that for three.
+func areMultiples(rows []*entry) bool {
+	const most = 12
+	for n := range rows[0].figures {
+		least := math.Inf(1)
+		for _, e := range rows {
+			if v := e.figures[n].value; v > 0 {
+				least = min(least, v)
+			}
+		}
+		for _, e := range rows {
+			if times := e.figures[n].value / least; times > most || math.Abs(times-math.Round(times)) > 1e-9 {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// outlasts reports whether e is a quarter or a half-year, and the other row a shorter period.
+func (e *entry) outlasts(other *entry) bool {
+	is := func(e *entry, word string) bool { return strings.Contains(plain(e.label), word) }
+	return is(e, "kwartal") && isPeriod(other.label) || is(e, "polrocze") && (isPeriod(other.label) || is(other, "kwartal"))
 }
 
 // opposes reports whether one row is income and the other spending. Neither is a part of the other,

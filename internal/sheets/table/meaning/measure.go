@@ -16,7 +16,7 @@ type measure struct {
 }
 
 const (
-	scales = `tysi\pL+|tys|milion\pL*|mln|miliard\pL*|mld|тис|млн|млрд`
+	scales = `tysi\pL+|ty[sś]|milion\pL*|mln|miliard\pL*|mld|тис|млн|млрд`
 	units  = `(?:z[łl]otych|z[łl]|pln|euro?|usd|грн|[€$£%‰]|proc|osób|osob[ay]|os|szt|kg|mg|tonach|ton|t|k?m[23²³]?|mb|ha|[kmg]wh|l|h|°c)\.?(?: ?/ ?[\pL\d²³]+\.?)*`
 )
 
@@ -37,7 +37,7 @@ func measureAfter(text string) (measure, bool) {
 }
 
 func measureOf(scale, unit string) (m measure) {
-	for start, power := range map[string]int{"tys": 3, "тис": 3, "mln": 6, "milion": 6, "млн": 6, "mld": 9, "miliard": 9, "млрд": 9} {
+	for start, power := range map[string]int{"ty": 3, "тис": 3, "mln": 6, "milion": 6, "млн": 6, "mld": 9, "miliard": 9, "млрд": 9} {
 		if strings.HasPrefix(strings.ToLower(scale), start) {
 			m.power = power
 		}

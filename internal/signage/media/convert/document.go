@@ -62,7 +62,27 @@ func Workbook(ctx context.Context, data []byte) ([]byte, error) {
 		return data, nil
 	}
 	data, err := libreOffice(ctx, data, string(kind), "xlsx")
+	if err == nil && mayHaveLostScale(data) {
+		return nil, saveAsXLSX
+	}
 	return data, advised(err, saveAsXLSX)
+}
+
+var thousandsCalledMillions = regexp.MustCompile(`formatCode="[^"]*[0#],([^0#,";]|&quot;)*(?i:ml[nd]|mili)`)
+
+// mayHaveLostScale finds a fault of LibreOffice in Polish: it writes the format 0.0,," mln" with one comma,
+// which shows a thousand times as much.
+func mayHaveLostScale(workbook []byte) bool {
+	archive, err := zip.NewReader(bytes.NewReader(workbook), int64(len(workbook)))
+	return err == nil && thousandsCalledMillions.Match(beginning(archive, "xl/styles.xml"))
+}
+
+func beginning(archive *zip.Reader, name string) (text []byte) {
+	if part, err := archive.Open(name); err == nil {
+		text, _ = io.ReadAll(io.LimitReader(part, 64<<10))
+		part.Close()
+	}
+	return text
 }
 
 // advised gives a failed conversion the step that gets round it.
@@ -103,21 +123,14 @@ func zippedFileOf(data []byte) (officeFile, error) {
 			return kind, part.Close()
 		}
 	}
-	beginning := func(name string) (text []byte) {
-		if part, err := archive.Open(name); err == nil {
-			text, _ = io.ReadAll(io.LimitReader(part, 64<<10))
-			part.Close()
-		}
-		return text
-	}
-	switch m := openType.FindSubmatch(beginning("mimetype")); {
-	case m == nil && beginning("_rels/.rels") != nil: // the reader of tables knows workbooks with other parts
+	switch m := openType.FindSubmatch(beginning(archive, "mimetype")); {
+	case m == nil && beginning(archive, "_rels/.rels") != nil: // the reader of tables knows workbooks with other parts
 		return "xlsx", nil
-	case m == nil && beginning("Index/Document.iwa") != nil: // from Keynote or Pages
+	case m == nil && beginning(archive, "Index/Document.iwa") != nil: // from Keynote or Pages
 		return "", saveAsPDF
 	case m == nil:
 		return "", archiveFile
-	case bytes.Contains(beginning("META-INF/manifest.xml"), []byte("encryption-data")):
+	case bytes.Contains(beginning(archive, "META-INF/manifest.xml"), []byte("encryption-data")):
 		return "", lockedFile
 	default:
 		return openFiles[string(m[1])], nil

@@ -113,3 +113,14 @@ func TestCancellingEndsAllOfLibreOfficeAndLeavesNoCopy(t *testing.T) {
 		t.Errorf("the folder: %v; the child: %q", err, rest)
 	}
 }
+
+func TestMillionsThatBecameThousandsAreNoticed(t *testing.T) {
+	for code, want := range map[string]bool{"0.0,&quot; mln": true, "0.0,,&quot; mln": false, "#,##0&quot; mln": false, "0,&quot; tys.": false} {
+		var file bytes.Buffer
+		archive := zip.NewWriter(&file)
+		must(must(archive.Create("xl/styles.xml")).Write([]byte(`<numFmt formatCode="` + code + `&quot;"/>`)))
+		if must(0, archive.Close()); mayHaveLostScale(file.Bytes()) != want {
+			t.Errorf("%s: want %v", code, want)
+		}
+	}
+}
