@@ -100,12 +100,8 @@ func (s *State) putScreen(screen Screen, q *queue.State, now queue.Moment) {
 // want the whole screen.
 func (s *State) alertsOn(screen Screen, w *window) (alerts []Alert, whole int) {
 	var bands []Alert
-	inForce := without(s.Alerts, func(a Alert) bool {
-		return !a.Audience.Includes(screen) || w.passed(earlier(a.Until, a.Ended)) || !w.passed(a.From)
-	})
-	for i, a := range inForce {
+	for _, a := range s.inForceOn(screen, w) {
 		switch {
-		case contradicted(inForce, i):
 		case a.Source != "" && w.passed(a.From.Add(warningFills)), a.AllClear && w.passed(a.From.Add(allClearFills)):
 			bands = append(bands, a)
 		default:

@@ -39,8 +39,32 @@ func (s *State) endAllClears(now queue.Moment) {
 	}
 }
 
-// contradicted reports whether an all-clear would stand beside an alert of the staff's, or a later all-clear.
-func contradicted(all []Alert, i int) bool {
-	danger := func(a Alert) bool { return a.Source == "" && a.Level >= Orange }
-	return all[i].AllClear && (slices.ContainsFunc(all, danger) || slices.ContainsFunc(all[i+1:], func(a Alert) bool { return a.AllClear }))
+// Contradicts reports whether the alert tells of a danger during the time of an all-clear. That holds
+// after its end too: had the danger passed, it would have an all-clear of its own.
+func (a Alert) Contradicts(b Alert) bool {
+	grave := a.Level == Red || a.Level == Orange && a.Source == ""
+	return b.AllClear && grave && max(a.From, b.From) < min(earlier(a.Until, a.Ended), b.Until)
+}
+
+// inForceOn returns a screen's alerts. Of the all-clears it keeps the last that nothing contradicts, and
+// beside another alert only its title, since the text denies any danger.
+func (s *State) inForceOn(screen Screen, w *window) (alerts []Alert) {
+	var last Alert
+	own := without(s.Alerts, func(a Alert) bool { return !a.Audience.Includes(screen) })
+	for _, a := range own {
+		switch {
+		case w.passed(earlier(a.Until, a.Ended)) || !w.passed(a.From):
+		case !a.AllClear:
+			alerts = append(alerts, a)
+		case !slices.ContainsFunc(own, func(other Alert) bool { return other.Contradicts(a) }):
+			last = a
+		}
+	}
+	if !last.AllClear {
+		return alerts
+	}
+	if len(alerts) > 0 {
+		last.Text = Words{}
+	}
+	return append(alerts, last)
 }

@@ -40,3 +40,32 @@ func TestAnAllClearFollowsOnlyTheLastAlert(t *testing.T) {
 	end("smoke")
 	s.shows("23 07:00", "nothing")
 }
+
+func TestAnAllClearDoesNotOutliveADangerThatGotNone(t *testing.T) {
+	for _, byHand := range []bool{true, false} {
+		s := newScene(t)
+		for _, id := range []signage.AlertID{"fire", "gas"} {
+			s.must(signage.RaiseAlert{Alert: id, Title: signage.Words{PL: "!"}, Level: signage.Red, Minutes: 3, Audience: signage.Audience{Everywhere: true}})
+		}
+		s.must(signage.EndAlert{Alert: "fire", AllClear: signage.AllClear{Title: signage.Words{PL: "Koniec"}}})
+		if s.wait("23 07:01"); byHand {
+			s.must(signage.EndAlert{Alert: "gas"})
+		}
+		if all := s.shows("23 07:04", "nothing").Alerts; len(all) > 0 {
+			t.Errorf("ended by hand: %t, shown: %s", byHand, all[0].ID)
+		}
+	}
+}
+
+func TestAnAllClearDoesNotDenyAnOfficialWarning(t *testing.T) {
+	for level, want := range map[signage.Level]int{signage.Orange: 2, signage.Red: 1} {
+		s, all := newScene(t), signage.Audience{Everywhere: true}
+		s.Signage.Alerts = []signage.Alert{
+			{ID: "storm", Source: "imgw", Level: level, Audience: all, From: s.now, Until: at("23 12:00")},
+			{ID: "fire/clear", AllClear: true, Text: signage.Words{PL: "Nie ma zagrożenia."}, Audience: all, From: s.now, Until: at("23 07:10")},
+		}
+		if shown := s.shows("23 07:00", "emergency").Alerts; len(shown) != want || shown[0].Text.PL != "" {
+			t.Errorf("level %d: %d alerts, the first says %q", level, len(shown), shown[0].Text.PL)
+		}
+	}
+}

@@ -18,9 +18,15 @@ func (m Model) alertsIn(o *office.State) (alerts []signage.Alert) {
 	desk, _ := p.Desk(m.here().desk)
 	department, _ := p.Department(desk.Department)
 	ours := func(v signage.Screen) bool { return v.Settings.Unit == "" || v.Settings.Layout != signage.ContentAlone }
+	here := func(a signage.Alert) bool {
+		if a.AllClear || a.StopsCalls() {
+			return s.Concerns(a, p, department.Site)
+		}
+		return slices.ContainsFunc(s.Reached(a.Audience), ours)
+	}
 	for _, a := range slices.Backward(s.Alerts) {
-		here := !a.AllClear && slices.ContainsFunc(s.Reached(a.Audience), ours) || a.AllClear && s.Concerns(a, p, department.Site)
-		if a.Source == "" && !a.StopsCalls() && a.Ended == 0 && m.now < a.Until && here {
+		contradicts := func(other signage.Alert) bool { return other.Contradicts(a) && here(other) }
+		if a.Source == "" && !a.StopsCalls() && a.Ended == 0 && m.now < a.Until && here(a) && !slices.ContainsFunc(s.Alerts, contradicts) {
 			alerts = append(alerts, a)
 		}
 	}
@@ -84,7 +90,7 @@ func isCall(c office.Command) bool {
 // alertNotices returns a notice for each of them that is still in force.
 func (m Model) alertNotices() (all []Notice) {
 	for _, a := range m.alerts {
-		if a.Until <= m.now || a.AllClear && (m.callsStopped() || len(all) > 0) {
+		if a.Until <= m.now || a.AllClear && len(all) > 0 {
 			continue
 		}
 		n := Notice{Weight: Warning, Glyph: "warning", Text: phrase.T("alert.at_desk", "Title", m.alertTitle(a))}

@@ -87,3 +87,21 @@ func TestADeskShowsTheAllClear(t *testing.T) {
 		t.Errorf("%+v", n)
 	}
 }
+
+func TestADeskShowsNoAllClearThatAnotherDangerHasOutlasted(t *testing.T) {
+	for _, level := range []signage.Level{signage.Orange, signage.Red} {
+		d, all := states()["waiting"](), signage.Audience{Everywhere: true}
+		danger := signage.Alert{ID: "gas", Level: level, Audience: all, Until: d.Now.Add(time.Hour)}
+		if danger.StopsCalls() {
+			danger.Ended = d.Now
+		}
+		d.Office.Signage.Screens = []signage.Screen{{ID: "hall"}}
+		d.Office.Signage.Alerts = []signage.Alert{danger, {AllClear: true, Audience: all, From: d.Now.Add(-time.Minute), Until: d.Now.Add(time.Minute)}}
+		d.Send(feed.News{State: d.Office, Now: d.Now})
+		for _, n := range d.Screen().Notices {
+			if n.Text.Key == "allclear.at_desk" {
+				t.Errorf("it is shown in spite of an alert of level %d", level)
+			}
+		}
+	}
+}
