@@ -77,3 +77,27 @@ func TestAConsentReachesTheEditionsOfAllUnits(t *testing.T) {
 		t.Error("the file stays")
 	}
 }
+
+func TestAConsentTakesNoEditionThatNeedsNone(t *testing.T) {
+	agreed := func(p *signage.Post) { p.Consent = signage.Consent{Record: "file 7", Until: at("25 00:00")} }
+	divided := func(t *testing.T, second ...change) *scene {
+		s := newScene(t)
+		s.publish("a", picture("a"))
+		s.submit("second", second...)
+		s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
+		return s
+	}
+	t.Run("of another unit's edition", func(t *testing.T) {
+		s := divided(t, picture("b"), agreed)
+		s.wait("25 07:00")
+		if s.hangs("", "a"); slices.Contains(s.Signage.Files(), file("b")) {
+			t.Error("the file stays")
+		}
+	})
+	t.Run("of a draft", func(t *testing.T) {
+		s := divided(t, picture("b"))
+		s.submit("third", picture("a"), agreed)
+		s.wait("25 07:00")
+		s.hangs("second", "a")
+	})
+}

@@ -27,10 +27,16 @@ func (i Item) consentEnds() queue.Moment {
 // expiringFiles returns the files that go at consentEnds. A draft's consent does not reach those
 // that were published without any, or an author alone could have them erased.
 func (i Item) expiringFiles() []File {
+	files := i.filesUnderConsent()
 	if i.Live == nil || i.Live.Consent.Until != 0 {
-		return i.filesUnderConsent()
+		return files
 	}
-	return without(i.filesUnderConsent(), i.Live.has)
+	for _, p := range i.Hanging() {
+		if p.Consent.Until == 0 {
+			files = without(files, p.has)
+		}
+	}
+	return files
 }
 
 func (p *Post) has(f File) bool {
@@ -84,26 +90,28 @@ func (e erasure) leaves(i Item, p *Post) *Post {
 	return &rest
 }
 
-// erase applies an erasure to all items. One stays if its published edition does, or else its newest.
+// erase applies an erasure to all items. One stays if a published edition does, or else its newest.
 func (s *State) erase(e erasure, now queue.Moment) {
 	var kept []Item
 	for _, i := range s.Items {
-		live, draft := e.leaves(i, i.Live), e.leaves(i, i.Draft)
-		if live == nil && (i.Live != nil || draft == nil) {
+		var hanging []*Post
+		for _, p := range i.Hanging() {
+			if rest := e.leaves(i, p); rest != nil {
+				hanging = append(hanging, rest)
+			}
+		}
+		draft := e.leaves(i, i.Draft)
+		if hanging == nil && (i.Live != nil || draft == nil) {
 			continue
 		}
 		if slices.ContainsFunc(i.posts(), func(p *Post) bool { return e.leaves(i, p) != p }) {
-			hanging := i.Hanging()
-			for n, p := range hanging {
-				hanging[n] = e.leaves(i, p)
-			}
 			if !slices.Equal(hanging, i.Hanging()) {
 				i.Switched = now
 			}
 			if i.Draft = draft; draft == nil {
 				i.Version = Version{Phase: Published}
 			}
-			i.Version = i.hanging(without(hanging, func(p *Post) bool { return p == nil }))
+			i.Version = i.hanging(hanging)
 			same := i.Version
 			i.Before, i.Revision = &same, i.Revision+1
 		}
