@@ -76,7 +76,7 @@ func (p *Plan) BrandOf(id UnitID) (Colour, Crest) {
 
 // brand checks the colour and crest under a path, which is empty or ends in a point.
 func (c *checker) brand(path string, colour Colour, crest Crest) {
-	if !colour.Valid() {
+	if !colour.Valid() || !c.reached(colour.FeatureLevel()) {
 		c.known(path+"colour", "colour", string(colour), groupOf(Colours(), func(c Colour) string { return string(c) }))
 	}
 	c.crests += len(crest)

@@ -60,9 +60,12 @@ func Faults() []Fault {
 
 // Check returns all problems in the plan, in plan order. If there are none, the rules can use the
 // plan.
-func (p *Plan) Check() []Problem {
+func (p *Plan) Check() []Problem { return p.CheckAt(func(int) bool { return true }) }
+
+// CheckAt is Check by the rules of the feature levels that a log has reached, so that it replays as it did.
+func (p *Plan) CheckAt(reached func(level int) bool) []Problem {
 	c := checker{
-		plan: p, seen: make(map[identifier]string, len(p.Services)+2*len(p.Desks)+len(p.People)),
+		plan: p, reached: reached, seen: make(map[identifier]string, len(p.Services)+2*len(p.Desks)+len(p.People)),
 		siteIDs:       groupOf(p.Sites, func(s Site) string { return string(s.ID) }),
 		departmentIDs: groupOf(p.Departments, func(d Department) string { return string(d.ID) }),
 		unitIDs:       groupOf(p.Units, func(u Unit) string { return string(u.ID) }),
@@ -89,6 +92,7 @@ func (p *Plan) Check() []Problem {
 type checker struct {
 	plan     *Plan
 	seen     map[identifier]string // path of the first occurrence
+	reached  func(level int) bool
 	problems []Problem
 	crests   int // the length of those seen
 

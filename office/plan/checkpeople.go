@@ -88,7 +88,7 @@ func (c *checker) grant(path string, g Grant, roles group) {
 		c.known(indexed(path+".departments", i), "department", string(d), c.departmentIDs)
 	}
 	for i, u := range g.Units {
-		if u != "" { // the office itself
+		if u != "" || !c.reached(g.FeatureLevel()) { // "" is the office itself
 			c.known(indexed(path+".units", i), "unit", string(u), c.unitIDs)
 		}
 	}

@@ -114,7 +114,7 @@ func (c AdoptPlan) apply(s *State, at Moment) ([]Event, *Refusal) {
 	if c.Plan.Revision <= s.Plan.Revision {
 		return nil, refuse(OldPlan, "revision", decimal(c.Plan.Revision), "current", decimal(s.Plan.Revision))
 	}
-	if problems := c.Plan.Check(); len(problems) > 0 {
+	if problems := c.Plan.CheckAt(s.AtLevel); len(problems) > 0 {
 		return nil, refuse(WrongPlan, "path", problems[0].Path, "text", problems[0].Text)
 	}
 	if r := s.checkPlanInUse(&c.Plan); r != nil {

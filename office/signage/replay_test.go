@@ -1,0 +1,24 @@
+package signage_test
+
+import (
+	"testing"
+
+	"okienko/office/officetest"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+func TestAPlanThatAnOldLogRefusedStaysRefused(t *testing.T) {
+	coloured, granted := town(), officetest.Plan(officetest.WithPeople)
+	coloured.Units[0].Colour = "#00843d"
+	granted.People[0].Grants = append(granted.People[0].Grants, plan.Grant{Role: "approver", Units: []plan.UnitID{""}})
+	for _, p := range []plan.Plan{coloured, granted} {
+		s := newScene(t)
+		p.Revision++
+		s.level = signage.ContentLevel - 1
+		s.refused(queue.AdoptPlan{Plan: p}, queue.WrongPlan)
+		s.level++
+		s.must(queue.AdoptPlan{Plan: p})
+	}
+}
