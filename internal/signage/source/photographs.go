@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"image"
 	"image/color"
 	"image/draw"
@@ -22,10 +23,15 @@ import (
 const (
 	photographsFor = 20 * time.Second // for all of one feed; with askFor, it fits half a lease
 	mostPixels     = 25_000_000       // a member has little memory to spare
+	mostMemory     = 128 << 20        // bytes, to unpack one
+	mostScans      = 100              // passes over a JPEG's pixels; ten are usual
 	leastSide      = 120              // anything smaller is an icon or a banner
 )
 
-var errIcon = errors.New("the picture is too small for a screen")
+var (
+	errIcon   = errors.New("the picture is too small for a screen")
+	errCostly = errors.New("the picture takes too much memory or time to unpack")
+)
 
 // Store keeps files for the screens.
 type Store interface {
@@ -115,16 +121,36 @@ func (a *Album) recall(address string) (m signage.Media, known bool) {
 	return m, known
 }
 
+// tooCostly judges a picture before it is unpacked. A small file can ask for much.
+func tooCostly(data []byte, format string, header image.Config) bool {
+	const progressive, scan = "\xff\xc2\x00", "\xff\xda\x00"
+	perPixel := 8 // bytes: decoders may hold a picture twice
+	switch model := header.ColorModel; {
+	case format == "jpeg" && bytes.Count(data, []byte(scan)) > mostScans:
+		return true
+	case format == "jpeg" && bytes.Contains(data, []byte(progressive)), model == color.RGBA64Model, model == color.NRGBA64Model:
+		perPixel = 16
+	case model == color.YCbCrModel && format == "jpeg":
+		perPixel = 3
+	}
+	return header.Width > min(mostPixels, mostMemory/perPixel)/header.Height
+}
+
 // forScreens encodes the pixels anew, so that no byte of a stranger's file reaches a screen.
 func forScreens(data []byte) (file []byte, size image.Point, err error) {
 	const long, short = 1920, 1280
-	switch header, _, err := image.DecodeConfig(bytes.NewReader(data)); {
+	defer func() { // a damaged file must not stop a member
+		if p := recover(); p != nil {
+			err = fmt.Errorf("the picture is damaged: %v", p)
+		}
+	}()
+	switch header, format, err := image.DecodeConfig(bytes.NewReader(data)); {
 	case err != nil:
 		return nil, size, err
 	case min(header.Width, header.Height) < leastSide:
 		return nil, size, errIcon
-	case header.Width > mostPixels/header.Height:
-		return nil, size, errors.New("the picture has too many pixels")
+	case tooCostly(data, format, header):
+		return nil, size, errCostly
 	}
 	picture, err := media.DecodePicture(data)
 	if err != nil {

@@ -1,8 +1,11 @@
 package source
 
 import (
+	"bytes"
+	"errors"
 	"fmt"
 	"image"
+	"image/jpeg"
 	"image/png"
 	"net/http"
 	"net/netip"
@@ -82,5 +85,27 @@ func TestAFeedDoesNotLeadIntoTheOfficesNetwork(t *testing.T) {
 	r := ask(t, f, signage.Feed, withPictures(t, `<enclosure url="`+other+`/300x200.png"/>`, &sent), "")
 	if d := NewAlbum(f, &shelf{}).Illustrate(t.Context(), r); sent.Load() != 0 || len(d.Notes) != 1 {
 		t.Errorf("the other host was asked %d times: %v", sent.Load(), d.Notes)
+	}
+}
+
+func TestAPhotographTooCostlyForAMemberIsNotUnpacked(t *testing.T) {
+	var small bytes.Buffer
+	if err := jpeg.Encode(&small, image.NewRGBA(image.Rect(0, 0, 200, 200)), nil); err != nil {
+		t.Fatal(err)
+	}
+	large := func(kind string) string { // claims 6000 by 4000 pixels
+		return strings.Replace(small.String(), "\xff\xc0\x00\x11\x08\x00\xc8\x00\xc8", "\xff"+kind+"\x00\x11\x08\x0f\xa0\x17\x70", 1)
+	}
+	for name, c := range map[string]struct {
+		file   string
+		costly bool
+	}{
+		"a camera's":  {large("\xc0"), false},
+		"progressive": {large("\xc2"), true},
+		"many scans":  {small.String() + strings.Repeat("\xff\xda\x00", 1000), true},
+	} {
+		if _, _, err := forScreens([]byte(c.file)); errors.Is(err, errCostly) != c.costly {
+			t.Errorf("%s: %v", name, err)
+		}
 	}
 }
