@@ -130,6 +130,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	}
 	go m.bell.Run(ctx, func(bool) {}) // without sound, a call for help is still visible
 	go m.watchPrograms(ctx)
+	go removeOldPrints(os.TempDir(), time.Now())
 	go firststart.OfferJoining(ctx, a, w, s, m.link, machines.Admin)
 	go m.link.TakeOrders(ctx, w)
 	appshell.EndWith(a, w, m.link.Ended(), cancel)

@@ -33,18 +33,6 @@ func (m *manager) openDocument(o saving.Open) {
 	}
 }
 
-// printDocument opens a temporary PDF, which the computer's other accounts cannot read.
-func (m *manager) printDocument(p saving.Print) {
-	path, err := writeDocument(saving.Save{Path: filepath.Join(os.TempDir(), p.Name), Format: saving.PDF, Document: m.branded(p.Document), Lang: p.Lang}, 0o600)
-	if err == nil {
-		err = appshell.OpenFile(m.app, path)
-	}
-	if err != nil {
-		m.log.Warn("a document is not opened for printing", "error", err)
-		m.loop.Send(saving.Saved{ID: p.ID, Why: "saving.not_printed"})
-	}
-}
-
 // writeDocument returns the path that it has written, or tried to.
 func writeDocument(s saving.Save, mode os.FileMode) (string, error) {
 	if !strings.EqualFold(filepath.Ext(s.Path), string(s.Format)) {

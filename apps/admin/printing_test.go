@@ -1,0 +1,29 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/saving"
+)
+
+func TestOnlyOldPrintsAreRemoved(t *testing.T) {
+	temp := t.TempDir()
+	if err := os.Mkdir(filepath.Join(temp, "other"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	path, err := writePrint(temp, saving.Print{Name: "report", Lang: "pl"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	removeOldPrints(temp, time.Now())
+	if _, err := os.Stat(path); err != nil {
+		t.Errorf("a new print: %v", err)
+	}
+	removeOldPrints(temp, time.Now().Add(2*printKept))
+	if left, _ := os.ReadDir(temp); len(left) != 1 || left[0].Name() != "other" {
+		t.Errorf("left: %v", left)
+	}
+}
