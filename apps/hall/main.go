@@ -206,13 +206,15 @@ func (h *hall) execute(ctx context.Context, i flow.Intent) {
 
 func (h *hall) send(s feed.Send) { h.link.Send(s, func(a feed.Answered) { h.loop.Send(a) }) }
 
-// key handles keys for the installer: L changes the language, and F10 opens the set-up.
+// key handles keys for staff: L changes the language, F10 opens the set-up, and F11 dismisses an alert.
 func (h *hall) key(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyL:
 		h.loop.Send(flow.NextLanguage{})
 	case fyne.KeyF10:
 		h.asks.Open()
+	case fyne.KeyF11:
+		h.loop.Send(player.Dismiss{})
 	}
 }
 

@@ -24,6 +24,8 @@ func (m Model) acted(a Action) (Model, []Intent) {
 		return m.actedCovered(a)
 	case a == SignIn && m.asksWho():
 		return m.submitAuth()
+	case m.dismissesAlert(a):
+		return m.dismissAlert()
 	case m.emergency.on:
 		return m.actedEmergency(a)
 	}

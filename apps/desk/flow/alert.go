@@ -45,7 +45,7 @@ func (m Model) callsStopped() bool {
 // evacuation returns the alert that stops the calls, if any.
 func (m Model) evacuation() (signage.Alert, bool) {
 	for _, a := range m.alerts {
-		if a.StopsCalls() && m.now < a.Until {
+		if a.StopsCalls() && m.inForce(a) {
 			return a, true
 		}
 	}
@@ -90,12 +90,15 @@ func isCall(c office.Command) bool {
 // alertNotices returns a notice for each of them that is still in force.
 func (m Model) alertNotices() (all []Notice) {
 	for _, a := range m.alerts {
-		if a.Until <= m.now || a.AllClear && len(all) > 0 {
+		if !m.inForce(a) || a.AllClear && len(all) > 0 {
 			continue
 		}
 		n := Notice{Weight: Warning, Glyph: "warning", Text: phrase.T("alert.at_desk", "Title", m.alertTitle(a))}
 		if a.StopsCalls() {
 			n.Weight, n.Also = Alarm, phrase.T("alert.at_desk_stopped")
+			if len(all) == 0 && m.mayDismissAlert() {
+				n.Item = m.dismissItem()
+			}
 		} else if a.AllClear {
 			n = Notice{Glyph: "check", Text: phrase.T("allclear.at_desk")}
 		}

@@ -50,16 +50,47 @@ func TestADeskSaysWhyItCallsNobodyDuringAnEvacuation(t *testing.T) {
 	}
 }
 
-func TestADeskThatIsCutOffCallsNobodyDuringAnEvacuationThatItKnowsOf(t *testing.T) {
+func TestADeskThatIsCutOffIsStoppedUntilItsClerkDismissesTheAlert(t *testing.T) {
 	d := desktest.New()
 	d.SignIn("d1")
-	d.Office.Signage.Alerts = []signage.Alert{{Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Until: d.Now.Add(2 * time.Minute)}}
-	d.Send(feed.News{State: d.Office, Now: d.Now})
+	d.Evacuate()
+	stoppedAfter := func(want bool, keys ...Action) {
+		t.Helper()
+		for _, key := range keys {
+			d.Press(key)
+		}
+		if s := d.Screen(); (s.Evacuation.Title != "") != want || s.Emergency {
+			t.Fatalf("after %v it shows %+v and %+v", keys, s.Evacuation, s.Notices)
+		}
+	}
+	stoppedAfter(true, Start, Start) // in contact it is the manager's to end
+	d.CutOff(time.Minute)
+	if it := d.Screen().Notices[0].Item; it.Label.Key != "dismiss.do" || it.Off {
+		t.Errorf("it offers %+v", it)
+	}
+	stoppedAfter(true, Start, Stay, Start)
+	stoppedAfter(false, Start)
+	d.Evacuate() // old news, from a member that is cut off too
 	d.Emergency("id")
+	if d.Press(Next); asks(d) != 1 {
+		t.Errorf("it has asked for %d tickets", asks(d))
+	}
+	d.Send(feed.Contact{Current: true})
+	stoppedAfter(true)
+}
+
+func TestAnAlertStopsEmergencyCallingUntilItIsDismissed(t *testing.T) {
+	d := desktest.New()
+	d.SignIn("d1")
+	d.Emergency("id")
+	d.Evacuate()
 	if d.Press(Next); asks(d) != 0 || d.Screen().Line.Text.Key != "alert.at_desk_refused" {
 		t.Errorf("it has asked for %d tickets, and says %+v", asks(d), d.Screen().Line)
 	}
-	d.Wait(2 * time.Minute)
+	if d.Press(Start); d.Screen().Line.Text.Key != "dismiss.ask" {
+		t.Errorf("it asks %+v", d.Screen().Line)
+	}
+	d.Press(Accept)
 	if d.Press(Next); asks(d) != 1 {
 		t.Errorf("after the alert it has asked for %d tickets", asks(d))
 	}

@@ -18,6 +18,7 @@ const (
 	parkUntil               // for how long?
 	openingDay              // confirmation
 	emergencyStart          // confirmation
+	alertOver               // confirmation
 	searching               // for which ticket?
 	rowMenu                 // which action on this ticket?
 	noting                  // a note on this ticket
@@ -161,7 +162,7 @@ func (m Model) stillAsked() bool {
 		return m.ask.about == arranged || m.opened().ID == m.ask.visit.booking
 	}
 	switch m.ask.about {
-	case openingDay, emergencyStart, hallMessage, keyList, moreMenu, whichJob, whichKey, leaving, closing:
+	case openingDay, emergencyStart, alertOver, hallMessage, keyList, moreMenu, whichJob, whichKey, leaving, closing:
 	default:
 		if !m.office.Day.Open {
 			return m.ask.about == nothing // the others are about a day's tickets
@@ -178,6 +179,8 @@ func (m Model) stillAsked() bool {
 		return !m.office.Day.Open
 	case emergencyStart:
 		return m.mayStart()
+	case alertOver:
+		return m.mayDismissAlert()
 	case rowMenu:
 		return len(m.rowActions(m.ask.ticket)) > 0
 	case correcting:

@@ -61,7 +61,12 @@ func (m Model) updateContact(c feed.Contact) (Model, []Intent) {
 	if m.contact.Current && !c.Current {
 		m.away = m.now
 	}
-	m.contact = c
+	if m.contact = c; c.Current {
+		m.dismissed = nil
+		if m.ask.about == alertOver {
+			m.ask = ask{}
+		}
+	}
 	if c.Current && m.emergency.on && m.emergency.hand.Ticket == "" {
 		return m.endEmergency()
 	}
@@ -78,7 +83,7 @@ func (m Model) endEmergency() (Model, []Intent) {
 func (m Model) mayStart() bool {
 	able := m.cfg.Calls && m.office != nil && m.signedIn() && !m.contact.Trouble.TurnedAway()
 	able = able && !m.contact.Current && !m.emergency.on && m.now.Since(m.away) >= emergencyAfter
-	return able && !m.covered() && m.mayDo(plan.Emergency)
+	return able && !m.callsStopped() && !m.covered() && m.mayDo(plan.Emergency)
 }
 
 // startEmergency starts emergency calling after a confirmation, because only one desk in the

@@ -181,6 +181,8 @@ func (m Model) askShown() Line {
 		return m.absenceShown()
 	case parkUntil:
 		return m.parkShown()
+	case alertOver:
+		return m.alertOverShown()
 	case emergencyStart:
 		yes := m.item(Start)
 		yes.Primary, yes.Label = true, phrase.T("desk.do.start_yes")

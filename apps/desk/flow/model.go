@@ -48,6 +48,7 @@ type Model struct {
 	keepers   []string // names of the other computers that host the office
 	kiosks    kiosks
 	alerts    []signage.Alert
+	dismissed []signage.AlertID
 	diary     diary
 	times     freeTimes
 	away      queue.Moment // when contact was lost

@@ -54,9 +54,9 @@ func (s *script) notices() {
 			f.about += n.Text.With["Title"]
 			f.urgent, f.gone = n.Weight == Alarm, s.say(phrase.T("desk.voice.alert_over", "Title", n.Text.With["Title"]))
 			if f.urgent && s.screen.Evacuation.Title == n.Text.With["Title"] {
-				f.says = s.say(n.Also)
+				f.says = f.says[len(s.say(phrase.Words(n.Where), n.Text)):] // the title has been said
 			}
-			f.state = f.about
+			f.state = f.about + n.Item.ID
 		case n.Text.Key == s.m.noContact().Key:
 			f.about, f.state, f.urgent = "contact", n.Item.ID+".", true
 			if s.m.office != nil {

@@ -15,10 +15,41 @@ func (m *Model) hearAlerts(s *office.State) {
 
 // alert returns the alert that stops the kiosk. Without contact it still ends at its hour.
 func (m Model) alert() (signage.Alert, bool) {
-	if i := slices.IndexFunc(m.facts.alerts, func(a signage.Alert) bool { return m.now < a.Until }); i >= 0 {
-		return m.facts.alerts[i], true
+	for _, a := range m.facts.alerts {
+		if m.now < a.Until && !slices.Contains(m.settings.Dismissed, a.ID) {
+			return a, true
+		}
 	}
 	return signage.Alert{}, false
+}
+
+// mayDismissAlert reports whether staff may say that the alert is over, since no all-clear can come.
+func (m Model) mayDismissAlert() bool {
+	_, on := m.alert()
+	return on && !m.current
+}
+
+func (m *Model) dismissAlert(sure bool) []Intent {
+	if !m.mayDismissAlert() {
+		return nil
+	}
+	if !sure {
+		m.visit.staff.result = phrase.T("dismiss.sure")
+		return nil
+	}
+	a, _ := m.alert()
+	m.settings.Dismissed = append(slices.Clip(m.settings.Dismissed), a.ID)
+	m.home()
+	return append(m.keepSettings(), Log{"staff dismissed an alert without contact"})
+}
+
+// restoreAlerts lets the office decide again once it is heard.
+func (m *Model) restoreAlerts() []Intent {
+	if !m.current || len(m.settings.Dismissed) == 0 {
+		return nil
+	}
+	m.settings.Dismissed = nil
+	return m.keepSettings()
 }
 
 // followAlert ends the visit when an alert begins, and returns to the start when it is over. Staff are

@@ -156,3 +156,29 @@ func TestAnAlertIsSaidAlthoughTheHeadphonesFailed(t *testing.T) {
 		t.Errorf("it tries again and again: %+v", k.Said)
 	}
 }
+
+func TestStaffDismissAnAlertOnlyWhileTheKioskIsCutOff(t *testing.T) {
+	k := newKiosk()
+	k.Numbers(5, "B")
+	k.Raise(kiosktest.Evacuation())
+	k.Admit()
+	if _, offered := k.Screen().Item("staff:dismiss"); offered {
+		t.Error("it is offered in contact")
+	}
+	k.Tell(feed.Contact{Since: k.Now})
+	k.Touch("staff:dismiss")
+	shows(t, k, "staff")
+	k.Touch("staff:dismiss")
+	k.Touch("tile:0")
+	k.Touch("take")
+	k.Settle()
+	shows(t, k, "ticket")
+	if len(withSettings(k).Settings.Dismissed) != 1 {
+		t.Error("a restart would bring the alert back")
+	}
+	k.Tell(feed.Contact{Current: true})
+	shows(t, k, "alert")
+	if len(withSettings(k).Settings.Dismissed) != 0 {
+		t.Error("a restart would hide the alert")
+	}
+}

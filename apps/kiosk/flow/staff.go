@@ -8,6 +8,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Settings is what a kiosk remembers between runs. It is stored as it is.
@@ -20,6 +21,8 @@ type Settings struct {
 	Keypad      string        `json:"keypad,omitempty"` // a preset, or empty for keys that were taught
 	Keys        keypad.Layout `json:"keys,omitempty"`
 	PluggedAt   queue.Moment  `json:"plugged_at,omitempty"` // while a keypad reports headphones
+
+	Dismissed []signage.AlertID `json:"dismissed,omitempty"` // by staff, until contact is back
 }
 
 func (s Settings) volume() int { return max(quietest, min(cmp.Or(s.Volume, usualVolume), loudest)) }
@@ -92,14 +95,18 @@ func (f *frame) staffMenu() {
 		says = phrase.T(cmp.Or(printerstate.Condition(f.m.printer), printerstate.Unknown).Key())
 	}
 	entry := func(name, icon string) screen.Item { return button(staffPrefix+name, icon, "service.do."+name) }
+	var first []screen.Item
+	if f.m.mayDismissAlert() {
+		first = append(first, button(staffPrefix+"dismiss", "warning", "dismiss.do"))
+	}
 	f.list(list{
 		title: phrase.T("service.title"), columns: 2, on: button(idDone, "check", "kiosk.done"),
 		note: screen.Item{ID: "note", Glyph: "info", Label: f.m.whyMute(), Detail: []phrase.Text{says}},
-		items: []screen.Item{
+		items: append(first,
 			entry("paper", "repeat"), entry("test", "ticket"), entry("printer", "printer"), entry("loudness", "sliders"),
 			entry("keypad", "tiles"), entry("touch", "hand"), entry("pin", "key"), entry("restart", "undo"), entry("end", "door"),
 			entry("about", "info"),
-		},
+		),
 	})
 }
 
@@ -117,13 +124,15 @@ func (m Model) whyMute() phrase.Text {
 // staffAction runs a button of the staff pages.
 func (m *Model) staffAction(name string) []Intent {
 	s := &m.visit.staff
-	sure := s.result.Key == "service.end_sure"
+	asked := s.result.Key
 	*s = staff{admitted: true, step: s.step, taught: s.taught}
-	if name == "end" && !sure { // only a keyboard or a restart brings the kiosk back
+	if name == "end" && asked != "service.end_sure" { // only a keyboard or a restart brings the kiosk back
 		s.result = phrase.T("service.end_sure")
 		return nil
 	}
 	switch name {
+	case "dismiss":
+		return m.dismissAlert(asked == "dismiss.sure")
 	case "paper":
 		s.result = phrase.T("service.paper_noted")
 		return []Intent{NewRoll{}}

@@ -68,6 +68,7 @@ func (m *Model) fromMachine(msg Msg) []Intent {
 		m.at(msg.Now)
 	case feed.Contact:
 		m.contact(msg)
+		return m.restoreAlerts()
 	case feed.Answered:
 		return m.answered(msg)
 	case Resized:

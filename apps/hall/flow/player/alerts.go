@@ -1,6 +1,7 @@
 package player
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -39,6 +40,24 @@ func (m Model) reportAlerts() (Model, []Intent) {
 		intents = append(intents, feed.Send{Tag: "alert/" + string(id), Command: signage.AlertShown{Machine: m.config.Machine, Alert: id}})
 	}
 	return m, intents
+}
+
+// confirmWithin is the time for the second Dismiss.
+const confirmWithin = 3 * time.Second
+
+// dismiss takes the alert that fills the screen out of the stock, since no all-clear can come.
+func (m Model) dismiss() (Model, []Intent) {
+	if m.current || m.frame.Main.Kind != OfAlert {
+		return m, nil
+	}
+	if m.every(confirmWithin, m.pressed) {
+		m.pressed = m.clock.now
+		return m, nil
+	}
+	before, stock, shown := m.stock, m.stock, m.frame.Main.Alerts[0].ID
+	m.pressed, m.offered = 0, cmp.Or(m.offered, &before) // contact brings it back, even without news
+	stock.Signage.Alerts = slices.DeleteFunc(slices.Clone(stock.Signage.Alerts), func(a signage.Alert) bool { return a.ID == shown })
+	return m.restock(stock)
 }
 
 // speakEvery is the silence before an alert is spoken again, for those who have just come in.

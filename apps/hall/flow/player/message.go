@@ -49,6 +49,9 @@ type Failed struct{ Edition signage.Edition }
 // Spoken says that a Speak has ended, whether or not it was heard.
 type Spoken struct{}
 
+// Dismiss is a press of the key with which staff take an alert off a screen that is cut off.
+type Dismiss struct{}
+
 // Intent is a side effect that Update requests: a feed.Send, or one of those below.
 type Intent = any
 

@@ -59,6 +59,7 @@ type Model struct {
 	turns      int
 	fades      bool              // into the present play
 	lit        []signage.AlertID // drawn, but the office does not know yet
+	pressed    queue.Moment      // the first of two Dismiss
 	ledger     Ledger
 	voice      voice
 	told       told
@@ -110,6 +111,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		m = m.drawn(msg)
 	case Failed:
 		m = m.failed(msg)
+	case Dismiss:
+		m, intents = m.dismiss()
 	case Spoken:
 		m.voice.again = m.clock.now.Add(speakEvery)
 	default:

@@ -305,3 +305,28 @@ func TestTheLastViewingDistanceHolds(t *testing.T) {
 	r.tell(player.Placed{Choice: player.Choice{Layout: signage.Beside, Distance: 8000}, Diagonal: 1000, Queue: true})
 	is(8000)
 }
+
+func TestStaffDismissAnAlertOnlyWhileTheScreenIsCutOff(t *testing.T) {
+	r, key := newRig(t, signage.QueueAlone), player.Dismiss{}
+	r.raise("fire", true)
+	r.tell(key, key)
+	r.connect(false)
+	r.tell(key)
+	r.pass(time.Minute)
+	r.tell(key)
+	r.shows("emergency")
+	if r.tell(key); len(taken[player.Hush](r)) != 1 {
+		t.Error("it goes on speaking")
+	}
+	r.shows("queue")
+	r.tell(feed.Contact{Current: true})
+	r.shows("emergency")
+
+	r.connect(false)
+	r.tell(key, key)
+	r.start()
+	r.tell(feed.News{State: r.state, Now: r.now}) // from a member that is cut off too
+	r.shows("queue")
+	r.connect(true)
+	r.shows("emergency")
+}
