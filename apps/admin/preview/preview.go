@@ -4,6 +4,7 @@ package preview
 import (
 	"context"
 	"image"
+	"log/slog"
 
 	"okienko/apps/admin/flow/content"
 	"okienko/internal/signage/slide"
@@ -51,11 +52,12 @@ func (p *Previews) Run(ctx context.Context, tell func(content.Drawn)) {
 }
 
 // Draw draws one preview. It must not be called during Run.
-func (p *Previews) Draw(ctx context.Context, d content.Draw) content.Drawn {
+func (p *Previews) Draw(ctx context.Context, d content.Draw) (drawn content.Drawn) {
+	defer survive()
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
 	look := slide.Look{Plan: d.Plan, Screen: d.Screen, Zone: d.Zone, Now: d.Now, Picture: p.pictures.loader(ctx)}
-	drawn := content.Drawn{Tag: d.Tag, Others: map[signage.ScreenID]image.Image{}}
+	drawn = content.Drawn{Tag: d.Tag, Others: map[signage.ScreenID]image.Image{}}
 	if d.Slide != nil {
 		drawn.Image = reducedOrNil(slide.Draw(*d.Slide, look))
 	} else if d.Plain != (signage.File{}) {
@@ -72,6 +74,14 @@ func (p *Previews) Draw(ctx context.Context, d content.Draw) content.Drawn {
 		}
 	}
 	return drawn
+}
+
+// survive leaves a picture blank after a panic. Otherwise an item that cannot be drawn would close every
+// window that lists it, and nobody could withdraw it.
+func survive() {
+	if fault := recover(); fault != nil {
+		slog.Warn("a preview cannot be drawn", "error", fault)
+	}
 }
 
 func reducedOrNil(m image.Image, err error) image.Image {

@@ -53,14 +53,15 @@ func (t *Thumbs) Run(ctx context.Context, tell func(content.ThumbDrawn)) {
 }
 
 // Draw draws one thumbnail. It must not be called during Run.
-func (t *Thumbs) Draw(ctx context.Context, s content.Sketch) content.ThumbDrawn {
+func (t *Thumbs) Draw(ctx context.Context, s content.Sketch) (drawn content.ThumbDrawn) {
+	defer survive()
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	picture, err := sketched(s, t.pictures.loader(ctx))
-	if err != nil {
-		return content.ThumbDrawn{Tag: s.Tag}
+	drawn.Tag = s.Tag
+	if picture, err := sketched(s, t.pictures.loader(ctx)); err == nil {
+		drawn.Image = Reduced(picture, s.Side)
 	}
-	return content.ThumbDrawn{Tag: s.Tag, Image: Reduced(picture, s.Side)}
+	return drawn
 }
 
 func sketched(s content.Sketch, load loader) (image.Image, error) {

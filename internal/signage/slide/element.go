@@ -121,7 +121,7 @@ func stroke(c color.RGBA, width float64, lines ...[]point) element {
 
 // arc returns points of a circle, clockwise between two angles in degrees; 0 is to the right.
 func arc(centre point, radius, from, to float64) []point {
-	steps := int((to-from)/8*max(1, math.Sqrt(radius/60))) + 1
+	steps := int((to-from)/8*math.Sqrt(max(1, radius/60))) + 1
 	points := make([]point, steps+1)
 	for i := range points {
 		sin, cos := math.Sincos((from + (to-from)*float64(i)/float64(steps)) * math.Pi / 180)

@@ -15,7 +15,12 @@ import (
 // Pages is the signage.Pager of these templates: it lays a slide out, and spreads what is too much for
 // one page evenly over the fewest. Neither the time nor the plan counts, so pages do not change in
 // the middle of a round, and answers are remembered.
-func Pages(whole signage.Slide, on signage.Screen, zone *time.Location) []signage.Slide {
+func Pages(whole signage.Slide, on signage.Screen, zone *time.Location) (pages []signage.Slide) {
+	defer func() { // a hall asks in the loop that shows its calls; drawing then reports the fault
+		if recover() != nil {
+			pages = []signage.Slide{whole}
+		}
+	}()
 	d := divisionOf(whole, on.Panel)
 	if d.parts == 0 {
 		return []signage.Slide{whole}

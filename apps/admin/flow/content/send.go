@@ -39,7 +39,7 @@ func (m *Model) succeeded(s sent) {
 		return
 	}
 	s.item.Revision++
-	finished := m.chosen == s.item.Item && m.at() != editing && m.at() != editingRow
+	finished := m.chosen == s.item.Item && !m.nav.Within(editing)
 	if save, ok := s.command.(signage.SaveItem); ok {
 		finished = m.saved(s, &save.Post)
 	}

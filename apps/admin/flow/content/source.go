@@ -134,6 +134,7 @@ func (m *Model) sourceSaved(s sent, id signage.SourceID) {
 		m.back()
 	}
 	if m.work.Post.Content.Source != id {
+		m.work = m.work.clone() // the kept draft shares its map
 		m.setSource(id)
 	}
 	m.nav.Tell(s.done)
