@@ -149,6 +149,9 @@ func (f *Field) OnPaste(pasted func(text string) bool) { f.entry.pasted = pasted
 // OnReached sets the function called when the field gains focus.
 func (f *Field) OnReached(reached func()) { f.entry.reached = reached }
 
+// Pressed tells the function of OnReached whether a click brings the focus.
+func (f *Field) Pressed() bool { return f.entry.pressed }
+
 // OnLeft sets the function called when the field loses focus.
 func (f *Field) OnLeft(left func()) { f.entry.left = left }
 

@@ -29,6 +29,7 @@ type editor struct {
 	field   *widgets.Field
 	clip    *pane
 	setting bool
+	clipped bool // by the edge of a pane
 }
 
 // Entry places the toolkit's entry without its edge, which would lie between pixels, and returns its present text.
@@ -39,6 +40,7 @@ func (s *Surface) Entry(r Rect, e Entry) string {
 	ed.field.SetEditWords(e.Menu)
 	const edge = 3
 	inside := s.seen(r.Inset(edge, edge))
+	ed.clipped = inside.H < r.H-2*edge-slack
 	if inside.Empty() {
 		inside = Rect{X: -2 * s.Window().W} // it stays in the order of Tab
 	}
@@ -84,6 +86,7 @@ func (s *Surface) newEditor(e Entry) *editor {
 	f.OnPaste(func(text string) bool { return ed.Paste != nil && ed.Paste(text) })
 	f.OnTyped(func(text string) {
 		if !ed.setting {
+			s.focus.reveal = s.focus.reveal || ed.clipped
 			ed.Typed(text)
 		}
 	})
@@ -94,6 +97,9 @@ func (s *Surface) newEditor(e Entry) *editor {
 			f.ShowEnd()
 		default:
 			f.SelectAll()
+		}
+		if f.Pressed() { // scrolled from under the pointer, it would lose the focus
+			s.focus.last = ed.Key
 		}
 		s.gained(ed.Key, false)
 	})
