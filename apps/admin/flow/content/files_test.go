@@ -104,3 +104,10 @@ func TestUnsavedWorkGetsItsFilesBackAtTheSignIn(t *testing.T) {
 	w.Wait(time.Second)
 	equal(t, "lost after the sign-in", len(w.Lost), 0)
 }
+
+func TestAnExportedListIsNotHeadedByItsFileName(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "00001.vcf")
+	w.Press("publish")
+	equal(t, "kind", w.Item("Kontakty").Live.Content.Kind, signage.Contacts)
+}

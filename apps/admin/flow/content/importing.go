@@ -136,6 +136,9 @@ func (m *Model) take(f File) (left int) {
 	m.takeTable(f, had)
 	m.stock.arrived(signage.Content{Media: f.Media}.Files())
 	if c.Title.PL == "" && m.work.Typed["title"].Text == "" && c.Kind != signage.Notice {
+		if c.Kind == signage.Events || c.Kind == signage.Contacts { // programs name such files, as in basic.ics
+			f.Title = sayPolish(kindName(c.Kind))
+		}
 		setText(&c.Title.PL, f.Title, signage.MaxTitle)
 		delete(m.work.Typed, "title")
 		m.namedAfterFile()

@@ -229,6 +229,8 @@ func read(name string) content.File {
 	case "mp4":
 		f.Kind, f.Media = signage.Film, []signage.Media{picture(name), picture(name + "still")}
 		f.Media[0].Millis = 5000
+	case "vcf":
+		f.Kind, f.Data.Contacts = signage.Contacts, []signage.Contact{{Name: "Anna Nowak"}}
 	case "csv", "xlsx":
 		f.Kind, f.Book = signage.Table, book(name)
 	default:
