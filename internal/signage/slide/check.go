@@ -71,7 +71,6 @@ func (p *page) tooMuch() []Problem {
 			warning.Text = cutWords(warning.Text, p.Variant, n)
 			c.Data.Warnings = []signage.Warning{warning}
 		}},
-		{"marks", "slide.check.marks", len(p.Content.Marks), func(c *signage.Content, n int) { c.Marks = c.Marks[:len(c.Marks)-n] }},
 		{"title", "slide.check.title", wordCount(p.title()) - 2, func(c *signage.Content, n int) { c.Title = cutWords(c.Title, p.Variant, n) }},
 	}
 	for _, r := range remedies {
@@ -88,6 +87,8 @@ func (p *page) tooMuch() []Problem {
 	switch kind := p.Content.Kind; kind {
 	case signage.Table, signage.Chart:
 		return []Problem{problem(p.look, "table", "slide.check.columns", 0)}
+	case signage.Map:
+		return []Problem{problem(p.look, "marks", "slide.check.entries", 0)}
 	case signage.Events, signage.Contacts:
 		return []Problem{problem(p.look, string(kind), "slide.check.entries", 0)}
 	}

@@ -21,6 +21,8 @@ func divisionOf(s signage.Slide, on signage.Panel) division {
 	switch {
 	case continues(s.Content.Kind):
 		return textDivision(s, on)
+	case s.Content.Kind == signage.Map && len(s.Content.Media) > 0:
+		return legendDivision(s)
 	case rowsContinue(s):
 		return division{s.Rows(), 3, 24, s.Cut, func(int) float64 { return 0 }}
 	}

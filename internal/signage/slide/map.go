@@ -17,13 +17,17 @@ func (p *page) floorPlan() {
 		case "":
 			marks = append(marks, m)
 			t, label := light(1, p.ink), m.Label.In(p.Variant)
-			number := numbered(len(marks), signal{p.accent, p.bar})
+			number := numbered(p.FirstRow+len(marks), signal{p.accent, p.bar})
 			legend = append(legend, listEntry{beside(number, smalls(1.3), 0.35, start, t.text(label)), sum(smalls(1.65), t.widest(label))})
 		case p.look.Screen.ID:
 			here = append(here, m)
 		}
 	}
-	at := p.display(stack(0.35, p.headline(1.5, p.ink), light(1, p.soft).text(p.words()), columned(0.2, legend)))
+	title := p.headline(1.5, p.ink)
+	if p.Pages > 1 {
+		title = bold(1.2, p.ink).asHeadline().text(p.title())
+	}
+	at := p.display(stack(0.35, title, light(1, p.soft).text(p.words()), columned(0.2, legend)))
 	if at.w > 0 {
 		p.pin(marks, here, at)
 	}
@@ -45,7 +49,7 @@ func (p *page) pin(marks, here []signage.Mark, at rect) {
 		if r, found := nearestFree(spot(m), side, at, taken); found {
 			taken = append(taken, r)
 			p.add(filled(r, p.bar, side))
-			p.set(numbered(i+1, signal{p.accent, p.bar}), r.inset(0.06*side, 0.06*side-0.01), min(1, side/1.6/p.unit), middle)
+			p.set(numbered(p.FirstRow+i+1, signal{p.accent, p.bar}), r.inset(0.06*side, 0.06*side-0.01), min(1, side/1.6/p.unit), middle)
 		}
 	}
 }

@@ -16,6 +16,12 @@ const optical = 0.4
 
 func (p *page) notice() {
 	message := airy(0.6, 0.25, p.headline(2.1, p.ink), p.prose(p.words()), p.whenAndWhere())
+	if p.FirstRow > 0 && p.TypeSize > 0 && !p.trial { // a later page with room to spare has the whole title
+		whole := airy(0.6, 0.25, bold(1.2, p.ink).asHeadline().text(p.title()), p.prose(p.words()))
+		if p.holds(whole, p.padding(p.free), p.TypeSize) {
+			message = whole
+		}
+	}
 	p.dateLeaf(message)
 	p.announce(message)
 }

@@ -50,7 +50,11 @@ func (p *page) outage() {
 func (p *page) streets() block {
 	t, streets := bold(1, p.ink), streetsOf(p.Content.Streets)
 	if len(streets) <= 3 && p.Pages <= 1 {
-		return placeSign.labelled(t, strings.Join(streets, "\n"))
+		var places []block
+		for _, street := range streets { // a sign for each, or those that wrap would run together
+			places = append(places, placeSign.labelled(t, street))
+		}
+		return stack(0.15, places...)
 	}
 	dot := func(_ float64, s sizes) box {
 		return box{elements: []element{disc(point{0.2 * s.of(1), 0.66 * s.of(1)}, 0.16*s.of(1), p.accent)}}

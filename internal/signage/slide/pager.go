@@ -75,6 +75,7 @@ func newPager(s signage.Slide, on signage.Screen, zone *time.Location) pager {
 	}
 	c := s.Content
 	seen := cmp.Or(first(c.Data.Events).From, c.At, c.Until).Add(-ahead)
+	on.ID = "" // screens of one shape share the answer
 	g := pager{divisionOf(s, on.Panel), Look{Screen: on, Zone: zone, Now: seen}, squeezed * on.Panel.UsualText()}
 	if c.Kind == signage.Events {
 		g.goal *= 1.05 // their words change as they come near
@@ -107,7 +108,11 @@ func (g pager) dwarfed(m signage.Media) bool {
 }
 
 func (g pager) paging() paging {
-	c, single := g.cut(0, 1).Content, g.fits(0, g.parts)
+	c := g.cut(0, 1).Content
+	if c.Kind == signage.Map {
+		return paging{ends: g.legendEnds(c.Media[0])}
+	}
+	single := g.fits(0, g.parts)
 	apart := c.Kind == signage.Notice && len(c.Media) > 0 && (!photographic(c) || g.look.Screen.Settings.Contrast)
 	switch {
 	case apart && (!single || g.dwarfed(c.Media[0])):

@@ -75,6 +75,26 @@ func TestAPictureGetsAPageBeforeItBecomesAStamp(t *testing.T) {
 	}
 }
 
+func TestALongLegendContinuesAndLeavesTheMapLarge(t *testing.T) {
+	s := sampleNamed("map")
+	s.content.Marks = []signage.Mark{{X: 500, Y: 500, Screen: tightScreen.ID}}
+	rooms := []string{"Sekretariat", "Zapisy na zajęcia", "Pracownia ceramiczna", "Sala widowiskowa", "Biblioteka dla dzieci", "Toaleta dla osób z niepełnosprawnością"}
+	for i, room := range rooms {
+		s.content.Marks = append(s.content.Marks, signage.Mark{X: 200 + i%3*300, Y: 200 + i/3*600, Label: signage.Words{PL: room}})
+	}
+	pages := pagesOf(s, tightScreen)
+	if len(pages) != 2 {
+		t.Fatalf("%d pages", len(pages))
+	}
+	for i, room := range rooms {
+		p := pages[i/3]
+		numbers := slices.DeleteFunc(slices.Clone(p.elements), func(e element) bool { return e.text != fmt.Sprint(i+1) })
+		if share := p.hung().area() / p.whole.area(); p.crowded() || share < 0.3 || len(numbers) != 2 || !saysAll(p, room) || !saysAll(p, p.say("slide.you_are_here")) {
+			t.Errorf("%s: the map has %.2f of a page that says %s", room, share, said(p))
+		}
+	}
+}
+
 func TestAMemoKeepsWhatIsAskedForAndDoesNotGrow(t *testing.T) {
 	m, computed := memo[int, int]{size: 4}, 0
 	for i := 1; i < 100; i++ {

@@ -233,7 +233,10 @@ func TestCheck(t *testing.T) {
 		{"notice", func(c *signage.Content, _ *Look) { c.Title.PL += "🎄" }, "title slide.check.signs"},
 		{"notice", func(_ *signage.Content, l *Look) { l.Screen.Panel.Diagonal = 600 }, "screen slide.check.screen"},
 		{"bars", func(c *signage.Content, _ *Look) { c.Data.Table.Rows = slices.Repeat(c.Data.Table.Rows, 6) }, ""},
-		{"map", func(c *signage.Content, _ *Look) { c.Marks = slices.Repeat(c.Marks[:4], 10) }, "marks slide.check.marks"},
+		{"map", func(c *signage.Content, _ *Look) { c.Marks = slices.Repeat(c.Marks[:4], 10) }, ""},
+		{"map", func(c *signage.Content, _ *Look) {
+			c.Marks = slices.Repeat([]signage.Mark{{Label: signage.Words{PL: strings.Repeat("Wydział Ochrony ", 10)}}}, 3)
+		}, "marks slide.check.entries"},
 	} {
 		s, l := sampleNamed(c.sample), lookAt(landscape)
 		c.change(&s.content, &l)
