@@ -47,7 +47,7 @@ func (s series) last() int {
 	return i
 }
 
-// lines draws each series as a line that ends in its last value and its name.
+// lines draws each series as a line that ends in its name and its last value.
 func (p *page) lines(labels []string, all []series, height float64) block {
 	a, small := p.axisFor(all, max(2, min(5, math.Floor(height/p.unit/2.8)))), light(1, p.soft)
 	var ends []string
@@ -149,9 +149,12 @@ func (p *page) lineEnds(all []series, a axis, plot rect) block {
 		for n, one := range all {
 			b := bold(1, p.series(n)).line(one.texts[one.last()])
 			if len(all) > 1 {
-				b = stack(0, b, light(1, p.series(n)).atMost(2).text(one.name))
+				b = stack(-0.15, light(1, p.series(n)).atMost(2).text(one.name), b) // a number is read with the name before it
 			}
 			laid := b(width, s)
+			if len(all) > 1 {
+				laid.height += 0.15 * s.step
+			}
 			labels, needed = append(labels, label{laid, a.y(one.values[one.last()], plot) - 0.635*s.of(1)}), needed+laid.height
 		}
 		floor := plot.bottom() + 0.65*s.of(1)

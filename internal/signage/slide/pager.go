@@ -102,9 +102,13 @@ func (g pager) fits(from, to int) bool {
 
 // dwarfed reports whether a notice's words would leave little room to a large picture. A crest needs little.
 func (g pager) dwarfed(m signage.Media) bool {
-	const large, little = 1000, 0.2 // pixels; of the zone
+	const large = 800 // pixels
+	little := 0.2     // of the zone
+	if m.Height >= m.Width {
+		little = 0.14 // it may still stand beside the words
+	}
 	p := g.laid(0, g.parts, g.goal, true)
-	return m.Width >= large && m.Width > m.Height && p.hung().area() < min(little*p.whole.area(), p.whole.contain(m).area()/2)
+	return max(m.Width, m.Height) >= large && p.hung().area() < min(little*p.whole.area(), p.whole.contain(m).area()/2)
 }
 
 func (g pager) paging() paging {

@@ -75,6 +75,17 @@ func TestAPictureGetsAPageBeforeItBecomesAStamp(t *testing.T) {
 	}
 }
 
+func TestAPosterAboveFewWordsAndACodeIsNoStamp(t *testing.T) {
+	s := sampleNamed("invitation-tall")
+	s.content.Title.PL, s.content.Text.PL = "Wieczór kolęd z chórem Cantabile", "Zapraszamy całe rodziny do wspólnego śpiewania. Wstęp wolny."
+	s.content.Place, s.content.Link = "Sala widowiskowa GOK", "https://gok.example/koledy"
+	for name, on := range corpusScreens() {
+		if p := pagesOf(s, on)[0]; p.hung().area() < 0.14*p.whole.area() {
+			t.Errorf("%s: the poster is at %v", name, p.hung().rect)
+		}
+	}
+}
+
 func TestALongLegendContinuesAndLeavesTheMapLarge(t *testing.T) {
 	s := sampleNamed("map")
 	s.content.Marks = []signage.Mark{{X: 500, Y: 500, Screen: tightScreen.ID}}

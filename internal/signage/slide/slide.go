@@ -108,7 +108,7 @@ func (p *page) slide() {
 	p.hangUpright()
 	p.signed()
 	template(p)
-	if (exhibited(p.Content.Kind) || p.Content.Kind == signage.Map) && p.link() == "" && p.Variant != signage.Easy {
+	if (exhibited(p.Content.Kind) || p.Content.Kind == signage.Map && p.Pages <= 1) && p.link() == "" && p.Variant != signage.Easy {
 		// The footer goes before the picture shrinks.
 		if template(&bare); !bare.crowded() && (p.crowded() || bare.hung().area() > 1.1*p.hung().area()) {
 			*p = bare

@@ -47,7 +47,7 @@ func TestWhatSlidesSay(t *testing.T) {
 		{"table", "pl", 0, "1284 185 000,00", ""},
 		{"table", "en", 0, "815 96,500.50", ""},
 		{"shares", "pl", 0, "51% Oświata 148 mln zł", ""},
-		{"line", "pl", 0, "431 Urodzenia 203 Śluby", "2 026"},
+		{"line", "pl", 0, "Urodzenia 431 Śluby 203", "2 026"},
 		{"events", "pl", 0, "Wystawa szopek Do 23 grudnia Galeria", ""},
 		{"events", "pl", 0, "Jutro, 16:30", ""},
 		{"map", "en", 0, "You are here", "5"},
@@ -234,7 +234,8 @@ func TestCheck(t *testing.T) {
 		{"notice", func(_ *signage.Content, l *Look) { l.Screen.Panel.Diagonal = 600 }, "screen slide.check.screen"},
 		{"bars", func(c *signage.Content, _ *Look) { c.Data.Table.Rows = slices.Repeat(c.Data.Table.Rows, 6) }, ""},
 		{"map", func(c *signage.Content, _ *Look) { c.Marks = slices.Repeat(c.Marks[:4], 10) }, ""},
-		{"map", func(c *signage.Content, _ *Look) {
+		{"map", func(c *signage.Content, l *Look) {
+			l.Screen = tightScreen
 			c.Marks = slices.Repeat([]signage.Mark{{Label: signage.Words{PL: strings.Repeat("Wydział Ochrony ", 10)}}}, 3)
 		}, "marks slide.check.entries"},
 	} {
