@@ -60,7 +60,7 @@ func (w *Window) reportSighted() {
 
 // photos returns pictures side by side at one height, and in more lines if they would be too small.
 func (w *Window) photos(b page.Block, width float32) piece {
-	least, most := float32(190), float32(340)
+	least, most := float32(150), float32(340)
 	switch b.Size {
 	case page.SmallThumbs:
 		least, most = 100, 240

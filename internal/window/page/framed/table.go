@@ -217,6 +217,10 @@ func (w *Window) tableRow(r rect, t *table, place int, spans []span, last, ringe
 		if r.CutLeft(columnGap + s.after); s.column == 0 && row.Picture != "" {
 			w.rowPicture(cell.CutLeft(picturedWide).Inset(0, 3), id, row)
 			cell.CutLeft(gap)
+			if title, style := t.texts[i][0], w.cellType(t, i, 0); w.Width(title, style) > cell.W {
+				w.TwoLines(cell, title, style)
+				continue
+			}
 		} else if s.column == 0 {
 			w.signs(&cell, row)
 			w.warnSign(&cell, row)

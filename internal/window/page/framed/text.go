@@ -62,7 +62,7 @@ func (w *Window) large(b page.Block, width float32) piece {
 
 // stats returns cards with a figure each, in rows that are equally full.
 func (w *Window) stats(b page.Block, width float32) piece {
-	const leastWide = 164
+	const leastWide = 156 // five fit across the default window
 	if len(b.Rows) == 0 {
 		return stack(0)
 	}

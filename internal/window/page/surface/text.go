@@ -127,6 +127,19 @@ func (s *Surface) Paragraph(r Rect, text string, t Type) float32 {
 	return high
 }
 
+// TwoLines draws wrapped text at the middle height of r, and cuts it in its second line.
+func (s *Surface) TwoLines(r Rect, text string, t Type) {
+	lines := s.wrap(text, t, r.W)
+	if len(lines) <= 2 {
+		s.Middle(r, text, t)
+		return
+	}
+	r = r.Centre(r.W, 2*t.Pitch())
+	s.describe(r, text)
+	s.textLine(r.CutTop(t.Pitch()), lines[0], t)
+	s.textLine(r, strings.Join(lines[1:], " "), t)
+}
+
 // Middle draws wrapped text at the middle height of r, or one cut line if r is too low.
 func (s *Surface) Middle(r Rect, text string, t Type) {
 	if high := s.Height(text, t, r.W); high <= r.H+slack {
