@@ -77,8 +77,10 @@ func TestAPictureGetsAPageBeforeItBecomesAStamp(t *testing.T) {
 
 func TestAPosterAboveFewWordsAndACodeIsNoStamp(t *testing.T) {
 	s := sampleNamed("invitation-tall")
-	s.content.Title.PL, s.content.Text.PL = "Wieczór kolęd z chórem Cantabile", "Zapraszamy całe rodziny do wspólnego śpiewania. Wstęp wolny."
-	s.content.Place, s.content.Link = "Sala widowiskowa GOK", "https://gok.example/koledy"
+	s.content.Text.PL = "Zapraszamy całe rodziny do wspólnego śpiewania. Wstęp wolny."
+	s.content.Link = "https://gok.example/koledy"
+	s.content.Title.PL, s.content.Place = "Siedemdziesięciopięciolecie chóru", "GOK" // too wide to stand beside it
+	s.content.At, s.content.Until = at(13, 17, 0), 0
 	for name, on := range corpusScreens() {
 		if p := pagesOf(s, on)[0]; p.hung().area() < 0.14*p.whole.area() {
 			t.Errorf("%s: the poster is at %v", name, p.hung().rect)
