@@ -139,7 +139,7 @@ func undoingItem(a permissionCheck, c Command) []need {
 	case !known:
 		return nil
 	case item.ChangedFor != nil:
-		return inUnits(plan.PublishContent, item.ChangedFor.All()...)
+		return inUnits(plan.PublishContent, a.Signage.UndoneBy(&a.Queue.Plan, item)...)
 	case item.Divided() && !reflect.DeepEqual(item.Hanging(), item.Before.Hanging()):
 		return inUnits(plan.PublishContent, append(a.Signage.UndoReaches(&a.Queue.Plan, item), item.Unit)...)
 	case !reflect.DeepEqual(item.Live, item.Before.Live):

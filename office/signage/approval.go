@@ -132,6 +132,14 @@ func (s *State) UndoReaches(p *plan.Plan, i Item) []plan.UnitID {
 	})
 }
 
+// UndoneBy returns the units that must agree to undo a change that some made for their own screens:
+// those, and any that has since got a screen on which undo would publish.
+func (s *State) UndoneBy(p *plan.Plan, i Item) []plan.UnitID {
+	reached, showing := s.UndoReaches(p, i), s.UnitsShowing(p, i.Before.Hanging()...)
+	others := without(except(reached, i.ChangedFor.All()), func(u plan.UnitID) bool { return !slices.Contains(showing, u) })
+	return slices.Concat(i.ChangedFor.All(), others)
+}
+
 // Divided reports whether units differ about the item, or did before its last change.
 func (i Item) Divided() bool {
 	return i.Approved != nil || i.Earlier != nil || i.Before.Approved != nil || i.Before.Earlier != nil

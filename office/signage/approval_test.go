@@ -101,3 +101,40 @@ func TestAConsentTakesNoEditionThatNeedsNone(t *testing.T) {
 		s.hangs("second", "a")
 	})
 }
+
+func TestAnOlderEditionIsErasedWhenItsOwnConsentEnds(t *testing.T) {
+	for _, replaced := range []bool{false, true} {
+		s, hall := newScene(t), ""
+		s.publish("a", gallery("ab"), consentUntil("25 00:00"))
+		s.submit("second", gallery("bc"), consentUntil("30 00:00"))
+		s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
+		if replaced {
+			s.must(signage.ApproveItem{Ref: s.ref("a"), For: townHall})
+			hall = "second"
+		}
+		s.wait("25 07:00")
+		s.hangs("second", hall)
+		if next, _ := s.Signage.NextTimer(); next != at("30 00:00") || !slices.Equal(s.Signage.Files(), []signage.File{file("b"), file("c")}) {
+			t.Errorf("members keep %v until %v", s.Signage.Files(), next)
+		}
+	}
+}
+
+func TestUndoNeedsTheUnitThatAScreenHasMovedTo(t *testing.T) {
+	s := newScene(t)
+	s.publish("a", func(p *signage.Post) { p.Audience = signage.Audience{Screens: []signage.ScreenID{"foyer", "hall"}} })
+	s.publish("b")
+	needs := func(id signage.ItemID, want ...plan.UnitID) {
+		t.Helper()
+		item, _ := s.Signage.Item(id)
+		if got := s.Signage.UndoneBy(&s.Queue.Plan, item); !slices.Equal(got, want) {
+			t.Errorf("%s needs %q, want %q", id, got, want)
+		}
+	}
+	s.must(signage.WithdrawItem{Ref: s.ref("a"), For: culture})
+	s.must(signage.WithdrawItem{Ref: s.ref("b"), For: culture})
+	needs("a", "culture")
+	s.must(signage.SetScreen{Screen: "foyer", Settings: signage.Settings{Unit: "sport", Layout: signage.ContentAlone}})
+	needs("a", "culture", "sport")
+	needs("b", "culture")
+}

@@ -39,6 +39,39 @@ func (i Item) expiringFiles() []File {
 	return files
 }
 
+// olderConsentEnds returns when the first consent ends among the older editions that other units kept, or zero.
+func (i Item) olderConsentEnds() (ends queue.Moment) {
+	older := i.Earlier.All()
+	if i.Before != nil {
+		older = slices.Concat(older, i.Before.Earlier.All())
+	}
+	for _, p := range older {
+		ends = earlier(ends, p.Consent.Until)
+	}
+	return ends
+}
+
+func (c Consent) endedBy(at queue.Moment) bool { return c.Until != 0 && c.Until <= at }
+
+// lapsedFiles returns the files whose consent has ended, except those that an approved edition may still show.
+func (i Item) lapsedFiles(now queue.Moment) (files []File) {
+	for _, p := range i.posts() {
+		if p.Consent.endedBy(now) {
+			files = append(files, p.Content.Files()...)
+		}
+	}
+	approved := i.Hanging()
+	if approved == nil {
+		approved = i.Before.Hanging()
+	}
+	for _, p := range approved {
+		if !p.Consent.endedBy(now) {
+			files = without(files, p.has)
+		}
+	}
+	return files
+}
+
 func (p *Post) has(f File) bool {
 	return slices.ContainsFunc(p.Content.Media, func(m Media) bool { return m.File == f })
 }
@@ -57,7 +90,8 @@ func (i Item) publishedUnderConsent() (files []File) {
 type erasure struct {
 	item   Item
 	files  []File
-	whole  bool // the item's editions under consent go, whatever files they have
+	whole  bool         // the item's editions under consent go, whatever files they have
+	lapsed queue.Moment // if set, so do those whose consent has ended by then
 	byHand bool
 	old    bool // before ErasingLevel: every edition with one of the files goes
 }
@@ -76,6 +110,9 @@ func (e erasure) reaches(i Item, p *Post) []File {
 // leaves returns what is left of an edition: itself, a gallery or document with fewer pictures, or nil.
 func (e erasure) leaves(i Item, p *Post) *Post {
 	if p == nil || e.whole && i.ID == e.item.ID && (i.Live == nil || p.Consent.Until != 0) {
+		return nil
+	}
+	if i.ID == e.item.ID && p.Consent.endedBy(e.lapsed) {
 		return nil
 	}
 	files := e.reaches(i, p)

@@ -33,6 +33,36 @@ type Event struct {
 	From   queue.Moment `json:"from"`
 	Until  queue.Moment `json:"until"`             // From, if no end is known
 	AllDay bool         `json:"all_day,omitempty"` // From and Until are local midnights
+
+	// RealEnd vouches for a length of one or two hours, which earlier releases gave to events without an end.
+	RealEnd bool `json:"real_end,omitempty" level:"11"`
+}
+
+func (e Event) hasDefaultLength() bool {
+	return e.Until == e.From.Add(time.Hour) || e.Until == e.From.Add(2*time.Hour)
+}
+
+// KnownEnd returns the end that people may be told, or From if there is none or it may be made up.
+func (e Event) KnownEnd() queue.Moment {
+	if e.hasDefaultLength() && !e.RealEnd {
+		return e.From
+	}
+	return e.Until
+}
+
+// WithRealEnd returns the event with Until marked as given by its author.
+func (e Event) WithRealEnd() Event {
+	e.RealEnd = e.hasDefaultLength()
+	return e
+}
+
+// EarlyEvents returns events as an office below ContentLevel stores them.
+func EarlyEvents(all []Event) (early []Event) {
+	for _, e := range all {
+		e.RealEnd = false
+		early = append(early, e)
+	}
+	return early
 }
 
 // ListedUntil returns when an event leaves the screens: at its end, or an hour after it has begun if it has none.

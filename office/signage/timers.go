@@ -18,6 +18,7 @@ func (s *State) Index() {
 	s.due = 0
 	for _, i := range s.Items {
 		s.due = earlier(s.due, earlier(i.consentEnds(), i.forgotten()))
+		s.due = earlier(s.due, i.olderConsentEnds())
 	}
 	for _, a := range s.Alerts {
 		s.due = earlier(s.due, a.forgotten())
@@ -48,6 +49,8 @@ func (s *State) FireTimersIn(q *queue.State, now queue.Moment) {
 	for _, i := range s.Items {
 		if ends := i.consentEnds(); due(ends) {
 			s.erase(erasure{item: i, files: i.expiringFiles(), whole: true, old: !q.AtLevel(ErasingLevel)}, ends)
+		} else if ends := i.olderConsentEnds(); due(ends) {
+			s.erase(erasure{item: i, files: i.lapsedFiles(now), lapsed: now}, ends)
 		}
 	}
 	s.Items = without(s.Items, func(i Item) bool { return due(i.forgotten()) })

@@ -38,7 +38,7 @@ func (w *Week) cultureCentre() []signage.SaveItem {
 
 func (w *Week) events() []signage.Event {
 	event := func(day time.Weekday, hour int, title, place string) signage.Event {
-		return signage.Event{Title: title, Place: place, From: w.next(day, hour), Until: w.next(day, hour+2)}
+		return signage.Event{Title: title, Place: place, From: w.next(day, hour), Until: w.next(day, hour+2)}.WithRealEnd()
 	}
 	return slices.SortedFunc(slices.Values([]signage.Event{
 		event(time.Tuesday, 17, "Warsztaty ceramiki", "Pracownia"),

@@ -36,6 +36,8 @@ var layouts = map[string]struct{ file, want string }{
 	"header again":    {"A;B\nx;1\nA;B\ny;2", "A|B / x|1 / y|2"},
 	"Windows-1250":    {"Wie\x9c;Ile\r\r\n\xa3azy;1\r\r\nMagdalenka\r\r\n", "Wieś|Ile / Łazy|1 / Magdalenka|"},
 	"quoted title":    {"Sala;Tytuł\nduża;\"Lalka\" Prusa\nmała;\"Kot\nhol;Film \"Rejs\"", `Sala|Tytuł / duża|"Lalka" Prusa / mała|"Kot / hol|Film "Rejs"`},
+	"open quote":      {"Sala;Co;Ile\nduża;\"Kot;5\nmała;Pies;6\nhol;Ekran 55\";7", `Sala|Co|Ile / duża|"Kot|5 / mała|Pies|6 / hol|Ekran 55"|7`},
+	"list in a cell":  {"Co;Dokumenty\nUlga;\"wniosek\ndowód; zdjęcie\"", "Co|Dokumenty / Ulga|wniosek dowód; zdjęcie"},
 	"as typed":        {"Co;Dni;Rozdział;Od\nBio;12;60016;7.05\nSzkło;4,18;=\"01010\";8.00", "Co|Dni|Rozdział|Od / Bio|12|60016|7.05 / Szkło|4,18|01010|8.00"},
 	"spaced commas":   {"Wieś, Ile\nŁazy, 5\nWola, 7", "Wieś|Ile / Łazy|5 / Wola|7"},
 	"ditto marks":     {"A\tB\tC\nx\t\"\t8\ny\t\"\t\"\nz\tw\t\"", `A|B|C / x|"|8 / y|"|" / z|w|"`},

@@ -32,13 +32,13 @@ func readText(text string) (Book, error) {
 
 // split reads a text with one separator. alike is the largest number of rows with as many cells, above one.
 func split(text, separator string, line int) (s Sheet, alike int) {
-	lengths := map[int]int{}
+	lengths, width := map[int]int{}, 0
 	for ; text != "" && !s.More; line++ {
 		r, n, foreign := row{line: line}, 0, false
 		for more := true; more; n++ {
 			var field string
 			quoted := strings.HasPrefix(text, `"`)
-			field, text = cutField(text, separator)
+			field, text = cutField(text, separator, n, width)
 			if text, more = strings.CutPrefix(text, separator); n < maxColumns {
 				r.cells = append(r.cells, cellOf(field))
 			} else if strings.TrimSpace(field) != "" {
@@ -49,6 +49,7 @@ func split(text, separator string, line int) (s Sheet, alike int) {
 		}
 		text = strings.TrimPrefix(text, "\n")
 		if s.add(r); n > 1 && !foreign {
+			width = n
 			lengths[n]++
 			alike = max(alike, lengths[n])
 		}
@@ -58,7 +59,8 @@ func split(text, separator string, line int) (s Sheet, alike int) {
 
 // cutField leaves the separator or the line's end in rest. Quotes count only if they enclose the whole
 // field: people write `"Zemsta" Fredry`, which encoding/csv reads on to the end of the file.
-func cutField(text, separator string) (field, rest string) {
+// The field follows so many cells, below a row of that width.
+func cutField(text, separator string, before, width int) (field, rest string) {
 	// ="007" keeps Excel from dropping zeros.
 	if inner, quoted := strings.CutPrefix(strings.TrimPrefix(strings.TrimLeft(text, " "), "="), `"`); quoted {
 		_, rest, closed := strings.Cut(inner, `"`)
@@ -66,7 +68,7 @@ func cutField(text, separator string) (field, rest string) {
 			_, rest, closed = strings.Cut(rest[1:], `"`)
 		}
 		if after := strings.TrimLeft(rest, " "); closed && (after == "" || after[0] == '\n' || after[0] == separator[0]) {
-			if field = inner[:len(inner)-len(rest)-1]; !betweenDittos(field, separator) {
+			if field = inner[:len(inner)-len(rest)-1]; !betweenDittos(field, separator) && !joinsRows(field, after, separator, before, width) {
 				return strings.ReplaceAll(field, `""`, `"`), after
 			}
 		}
@@ -75,6 +77,21 @@ func cutField(text, separator string) (field, rest string) {
 		return text[:end], text[end:]
 	}
 	return text, ""
+}
+
+var punctuation = regexp.MustCompile(`[,;]( |\n|$)|\d,\d`)
+
+// joinsRows reports whether a quote was left open and a later row happens to close it: both lines are
+// whole rows by themselves, and the separators between the quotes are not just punctuation.
+func joinsRows(field, after, separator string, before, width int) bool {
+	first, _, several := strings.Cut(field, "\n")
+	if !several {
+		return false
+	}
+	after, _, _ = strings.Cut(after, "\n")
+	last := field[strings.LastIndex(field, "\n"):] + after
+	cells := before + strings.Count(first, separator) + 1
+	return cells >= width && cells == strings.Count(last, separator)+1 && strings.Contains(punctuation.ReplaceAllString(field, ""), separator)
 }
 
 // betweenDittos reports whether the quotes around a text are two cells that each say "as above".

@@ -100,6 +100,8 @@ func (p *page) shapeOf(l ledger, all []series) signage.Shape {
 		least, _ := extent(all[:1])
 		suits = least == 0 && (all[0].unit != "%" || all[0].listed() < 103) // rounded shares may exceed the whole a little
 		suits = suits && (len(l.parts()) > 1 || len(all) == 1)              // one row has its parts side by side
+		// A full table may have been cut, and then its rows are not the whole.
+		suits = suits && (len(l.Rows) < signage.MaxRows || known(all[0].total) || all[0].unit == "%")
 	case signage.Progress:
 		_, _, suits = l.planAndDone()
 	}

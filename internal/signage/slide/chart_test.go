@@ -107,3 +107,12 @@ func TestTheTownsTeamAndATotalStandOut(t *testing.T) {
 		}
 	}
 }
+
+func TestACutTableHasSharesOnlyOfItsTotal(t *testing.T) {
+	for last, shares := range map[string]bool{"Wola;10": false, "Razem;1000": true} {
+		rows := slices.Concat([]string{"Wieś;Kwota"}, slices.Repeat([]string{"Łazy;10"}, signage.MaxRows-1), []string{last})
+		if got := shownBy(sample{content: sheetOf(signage.Chart, signage.Shares, "", "Dane", rows...)}, landscape); strings.Contains(got, "%") != shares {
+			t.Errorf("%s: %s", last, got)
+		}
+	}
+}

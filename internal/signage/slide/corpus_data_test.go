@@ -92,7 +92,7 @@ func listItems() []sample {
 			{Title: "Bal stulecia gminy", From: at(384, 19, 0), Until: at(385, 0, 0)},
 		}}}},
 		{name: "events-one", unit: "brown", content: signage.Content{Kind: signage.Events, Title: polish("Wkrótce"), Data: signage.Data{Events: []signage.Event{
-			{Title: "Spacer z leśnikiem", Place: "Magdalenka", From: at(19, 11, 0), Until: at(19, 13, 0)},
+			{Title: "Spacer z leśnikiem", Place: "Magdalenka", From: at(19, 11, 0), Until: at(19, 13, 0), RealEnd: true},
 		}}}},
 		{name: "contacts-four", unit: "blue", content: signage.Content{Kind: signage.Contacts, Style: signage.Light, Title: polish("Kontakt"), Data: signage.Data{Contacts: []signage.Contact{
 			{Name: "Urząd Stanu Cywilnego", Role: "Akty, śluby", Room: "12", Phone: "22 000 91 23", Mail: "usc@lesznowola.example"},

@@ -36,3 +36,15 @@ func TestAnEventWithoutAnEndShowsNoneAndStaysAnHour(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestAnEndThatMayBeMadeUpIsNotShown(t *testing.T) {
+	for hour := 16; hour < 19; hour++ {
+		stored := signage.Event{Title: "Bal", From: at(15, hour, 0), Until: at(15, 19, 0)}
+		for _, all := range [][]signage.Event{{stored}, {stored, stored}, {stored.WithRealEnd()}} {
+			got := shownBy(sample{content: signage.Content{Kind: signage.Events, Data: signage.Data{Events: all}}}, landscape)
+			if strings.Contains(got, "19:00") != (hour == 16 || all[0].RealEnd) {
+				t.Errorf("%+v: %s", all, got)
+			}
+		}
+	}
+}

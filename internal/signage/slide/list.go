@@ -37,7 +37,7 @@ func (p *page) onlyEvent(e signage.Event) {
 	fact := bold(1, p.accent)
 	p.set(stack(0.7,
 		stack(0.2, light(1, p.soft).text(p.title()), bold(1.8, p.ink).asHeadline().atMost(p.brief).text(e.Title)),
-		stack(0.25, calendarSign.labelled(fact, p.period(e.From, e.Until)), placeSign.labelled(fact.atMost(p.brief), e.Place)),
+		stack(0.25, calendarSign.labelled(fact, p.period(e.From, e.KnownEnd())), placeSign.labelled(fact.atMost(p.brief), e.Place)),
 		light(0.9, p.soft).text(p.words()),
 	), p.free, 1.5, optical)
 }
@@ -54,6 +54,7 @@ func (p *page) leaf(day time.Time) block {
 
 // hoursOf says from when until when an event is, given that its first day is shown beside it.
 func (p *page) hoursOf(e signage.Event) string {
+	e.Until = e.KnownEnd()
 	from, until, last := p.local(e.From), p.local(e.Until), p.local(max(e.From, e.Until-1))
 	day, days := p.weekday(from), p.daysTo(last)-p.daysTo(from)
 	if p.distant(from) {

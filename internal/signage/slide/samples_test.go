@@ -225,8 +225,8 @@ var samples = sync.OnceValue(func() []sample {
 		{name: "events", unit: "purple", content: bare(signage.Events, "W tym tygodniu", "This week", "Цього тижня", signage.Data{Events: []signage.Event{
 			{Title: "Wystawa szopek", Place: "Galeria", From: at(10, 0, 0), Until: at(24, 0, 0), AllDay: true},
 			{Title: "Warsztaty pierników dla dzieci", Place: "Łazy", From: at(15, 16, 30), Until: at(15, 18, 0)},
-			{Title: "Klub seniora: wieczór z poezją", Place: "Magdalenka", From: at(17, 18, 0), Until: at(17, 20, 0)},
-			{Title: "Koncert kolęd", Place: "Mysiadło", From: at(20, 17, 0), Until: at(20, 19, 0)},
+			{Title: "Klub seniora: wieczór z poezją", Place: "Magdalenka", From: at(17, 18, 0), Until: at(17, 20, 0), RealEnd: true},
+			{Title: "Koncert kolęd", Place: "Mysiadło", From: at(20, 17, 0), Until: at(20, 19, 0), RealEnd: true},
 		}})},
 		{name: "contacts", unit: "teal", content: bare(signage.Contacts, "Kto Ci pomoże", "Who can help", "Хто допоможе", signage.Data{Contacts: []signage.Contact{
 			{Name: "Świadczenia rodzinne", Role: "Zasiłki", Room: "4", Phone: "22 000 00 11", Mail: "rodzina@gops.example"},

@@ -117,7 +117,7 @@ func (c *calendar) formOf(e component) (f form, err error) {
 		return f, fmt.Errorf("its end: %w", err)
 	}
 	// Many programs write a whole day as midnight to midnight, or to some time after 23:00.
-	fromMidnight := f.start.wall.Equal(f.start.wall.Truncate(day)) && (f.start.zone != time.UTC || e.says("X-MICROSOFT-CDO-ALLDAYEVENT", "TRUE"))
+	fromMidnight := f.start.wall.Equal(f.start.wall.Truncate(day))
 	if f.start.date || fromMidnight && f.length > 0 && (f.length%day == 0 || f.length%day >= 23*time.Hour) {
 		f.start.date, f.start.zone = true, c.office
 		f.length = max(day, (f.length + time.Hour).Truncate(day))
@@ -183,5 +183,5 @@ func (s *series) occurrence(wall, now time.Time) (e signage.Event, comes bool) {
 	}
 	e = signage.Event{Title: f.title, Place: f.place, From: moment(from), Until: moment(until), AllDay: f.start.date || f.daysIn != nil}
 	e.Until = max(e.From, e.Until)
-	return e, e.From != 0 && e.ListedUntil().Time().After(now)
+	return e.WithRealEnd(), e.From != 0 && e.ListedUntil().Time().After(now)
 }

@@ -117,8 +117,8 @@ func TestTheWorkOnACalendarIsBounded(t *testing.T) {
 
 func TestNoTimeIsMadeUp(t *testing.T) {
 	d, err := read(signage.ICalendar, lesznowola, ics("SUMMARY:A\nDTSTART:20261026T180000",
-		"SUMMARY:B\nDTSTART:20261027T000000Z\nDTEND:20261028T000000Z\nX-MICROSOFT-CDO-ALLDAYEVENT:TRUE"))
-	if err != nil || len(d.Events) != 2 || d.Events[0].Until != d.Events[0].From || !d.Events[1].AllDay {
+		"SUMMARY:B\nDTSTART:20261027T000000Z\nDTEND:20261028T000000Z", "SUMMARY:C\nDTSTART:20261029T000000Z\nDURATION:PT1H"))
+	if err != nil || len(d.Events) != 3 || d.Events[0].Until != d.Events[0].From || !d.Events[1].AllDay || !d.Events[2].RealEnd {
 		t.Errorf("%+v, %v", d.Events, err)
 	}
 }

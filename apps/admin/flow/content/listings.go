@@ -101,7 +101,7 @@ func (s *sheet) events() listing {
 		func(e *signage.Event) {
 			s.text("name", &e.Title, signage.MaxCell)
 			s.date("begins", e.From, dayStart, func(at queue.Moment) { s.moveEvent(e, cmp.Or(at, e.From)) })
-			until := e.Until
+			until := e.KnownEnd()
 			if until == e.From {
 				until = 0
 			}
@@ -125,7 +125,7 @@ func (m *Model) usualEnd(from queue.Moment) queue.Moment {
 // moveEvent sets an event's beginning. An end of its own moves by as many days.
 func (m *Model) moveEvent(e *signage.Event, from queue.Moment) {
 	var until queue.Moment
-	if e.Until != m.usualEnd(e.From) {
+	if e.KnownEnd() != e.From && e.Until != m.usualEnd(e.From) {
 		until = queue.At(m.local(e.Until).AddDate(0, 0, m.daysBetween(e.From, from)))
 	}
 	delete(m.work.Typed, "ends")
@@ -141,6 +141,9 @@ func (m *Model) setEventTimes(e *signage.Event, from, until queue.Moment) {
 		until = m.usualEnd(from)
 	}
 	e.From, e.Until, e.AllDay = from, until, m.midnight(from) && m.midnight(until)
+	if m.level >= signage.ContentLevel {
+		*e = e.WithRealEnd()
+	}
 }
 
 func (s *sheet) contacts() listing {

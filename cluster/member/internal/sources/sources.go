@@ -217,6 +217,7 @@ func (d *duty) fetch(ctx context.Context, s signage.Source, v view) source.Resul
 	r := d.cfg.Fetch(ctx, origin, v.now, zone)
 	if v.level < signage.ContentLevel { // the office would refuse the whole answer
 		r.Data.Table, r.Data.Notes = meaning.Early(r.Data.Table), nil
+		r.Data.Events = signage.EarlyEvents(r.Data.Events)
 	} else if len(r.Data.News) > 0 {
 		r.Data = d.cfg.Illustrate(ctx, r)
 	}

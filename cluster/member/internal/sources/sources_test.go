@@ -118,6 +118,7 @@ func TestAnOfficeInAnUpgradeIsToldOnlyWhatItKnows(t *testing.T) {
 			o := withSource(t)
 			o.Read(func(s *office.State) { s.Machines.Level = level })
 			d, _ := source.Read(signage.Origin{Format: signage.Spreadsheet}, []byte("Wieś;Osoby\n"+strings.Repeat("Łazy;12\n", 70)), 0, time.UTC)
+			d.Events = []signage.Event{{Title: "Sesja", From: queue.At(time.Now()), Until: queue.At(time.Now().Add(time.Hour)), RealEnd: true}}
 			start(t, o.Member("m1"), source.Result{Data: d})
 			pass(time.Minute)
 			o.Read(func(s *office.State) { d = s.Signage.Sources[0].Data })
