@@ -1,7 +1,9 @@
 package flow
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -47,6 +49,21 @@ func TestAnEvacuationIsOfOneBuildingUntilTheAllClear(t *testing.T) {
 		if g.does("end"); len(s.Alerts) != 2 || s.Alerts[1].Title.PL != "Alarm odwołany" || s.Alerts[1].Text.UK == "" {
 			t.Errorf("%s: afterwards %+v", building, s.Alerts)
 		}
+	}
+}
+
+func TestAUnitsEvacuationIsNotTakenForTheOffices(t *testing.T) {
+	g := managingScreens(t)
+	g.press(alertID)
+	g.picks("ready", "evacuation")
+	g.picks("buildings", "/gok")
+	g.does(nextID)
+	if strings.Contains(fmt.Sprintf("%#v", g.m.Page()), "alert.calls_stop") {
+		t.Error("it says that calls stop, though the queue is in another building")
+	}
+	g.does("raise")
+	if said := g.m.screens.Banner(g.m.window())[0].Text.Words; !strings.Contains(said, "Evacuation (GOK)") {
+		t.Errorf("every page says %q", said)
 	}
 }
 

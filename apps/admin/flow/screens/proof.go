@@ -45,7 +45,11 @@ func (m Model) Banner(w section.Window) []page.Block {
 	} else if a.UntilEnded() {
 		key = "alert.banner_open"
 	}
-	said := []phrase.Text{phrase.T(key, "Title", m.titleOf(a).Words, "Time", m.when(a.Until)), m.litText(a)}
+	title := m.titleOf(a).Words
+	if places := m.placesOf(a).Words; places != "" && !a.Audience.Everywhere && len(m.buildings()) > 1 {
+		title += " (" + places + ")" // the reader may be in another building
+	}
+	said := []phrase.Text{phrase.T(key, "Title", title, "Time", m.when(a.Until)), m.litText(a)}
 	if len(open) > 1 {
 		said = append(said, phrase.T("alert.banner_more", "Number", strconv.Itoa(len(open)-1)))
 	}

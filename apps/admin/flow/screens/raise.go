@@ -280,7 +280,9 @@ func (s *sheet) confirmPage() {
 		s.Fact("alert.fact_until", phrase.Words(s.when(a.Until)))
 	}
 	s.Fact("alert.fact_sound", soundText(a))
-	s.Fact("alert.fact_calls", callsText(a))
+	if s.state.Concerns(a, s.plan, "") { // a unit's own building has no calls to stop
+		s.Fact("alert.fact_calls", callsText(a))
+	}
 	s.Caution(why)
 	back := s.Back(s.back)
 	back.Off = s.emergency.Busy() // the person must learn whether it was raised
