@@ -69,3 +69,14 @@ func TestAnAllClearDoesNotDenyAnOfficialWarning(t *testing.T) {
 		}
 	}
 }
+
+func TestNoAllClearStandsBelowAWarning(t *testing.T) {
+	s := newScene(t)
+	s.publish("w", warningUntil("23 07:05"))
+	s.Signage.Alerts = []signage.Alert{{ID: "fire/clear", AllClear: true, Audience: signage.Audience{Everywhere: true}, From: s.now, Until: at("23 07:10")}}
+	for when, want := range map[string]int{"23 07:00": 1, "23 07:02": 0, "23 07:06": 1} {
+		if got := s.Signage.What(s.query("foyer", at(when))).Alerts; len(got) != want {
+			t.Errorf("%s: %d alerts, want %d", when, len(got), want)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package signage
 
 import (
+	"slices"
 	"time"
 
 	"okienko/office/queue"
@@ -128,6 +129,8 @@ func (s *State) rotation(q Query) rotation {
 		r.reason, r.on = Dark, nil
 	case q.Screen.Settings.Layout == QueueAlone:
 		r.reason, r.on = QueueOnly, nil
+	case slices.ContainsFunc(r.on, candidate.warns): // a band below one would seem to call it off
+		r.alerts = without(alerts, func(a Alert) bool { return a.AllClear })
 	}
 	return r
 }

@@ -103,15 +103,6 @@ func (p *page) above(b block, share, most float64) {
 	}
 }
 
-// below sets a block at the bottom of the free area, in at most a share of it.
-func (p *page) below(b block, share, most float64) {
-	if b != nil {
-		laid := p.fit(b, rect{w: p.free.w, h: share * p.free.h}, most)
-		p.put(laid, p.free.x, p.free.bottom()-laid.height)
-		p.free.h -= laid.height + 0.7*p.unit
-	}
-}
-
 // aside takes a column from the right of the free area.
 func (p *page) aside(width float64) rect {
 	column := rect{p.free.right() - width, p.free.y, width, p.free.h}

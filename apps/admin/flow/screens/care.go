@@ -58,7 +58,9 @@ func (s *sheet) homePage() {
 		return
 	}
 	s.Page.Share, s.Page.Focus = 0.6, "screens"
-	s.Page.Under = phrase.T("screens.running", "Some", strconv.Itoa(running), "All", strconv.Itoa(len(all)))
+	if s.win.Current {
+		s.Page.Under = phrase.T("screens.running", "Some", strconv.Itoa(running), "All", strconv.Itoa(len(all)))
+	}
 	s.Opens("screens", string(setting))
 	s.Right()
 	table.Items = s.screenDetails(all[chosen])
