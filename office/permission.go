@@ -1,6 +1,8 @@
 package office
 
 import (
+	"slices"
+
 	"okienko/office/booking"
 	"okienko/office/history"
 	"okienko/office/machines"
@@ -151,7 +153,7 @@ var permissions = []Permission{
 	{kind[signage.UndoItem](), contentRights, undoingItem},
 	{kind[signage.SetSource](), sourceRights, func(a permissionCheck, c Command) []need {
 		o := c.(signage.SetSource).Origin
-		return append(changingSource(o), a.changingKnownSource(o.ID)...)
+		return slices.Concat(changingSource(o), a.changingKnownSource(o.ID), a.redirecting(c.(signage.SetSource)))
 	}},
 	{kind[signage.RemoveSource](), sourceRights, func(a permissionCheck, c Command) []need {
 		return a.changingKnownSource(c.(signage.RemoveSource).Source)

@@ -159,6 +159,22 @@ func changingSource(o signage.Origin) []need {
 	return needs
 }
 
+// redirecting returns the rights to give a source another address, which publishes wherever it is shown.
+func (a permissionCheck) redirecting(c signage.SetSource) (needs []need) {
+	source, known := a.Signage.Source(c.Origin.ID)
+	if !known || !a.Queue.AtLevel(signage.ContentLevel) || source.Address == c.Origin.Address && !c.Link.Sealed() {
+		return nil
+	}
+	for _, item := range a.Signage.Items {
+		for _, p := range item.Hanging() {
+			if p.Content.Source == source.ID {
+				needs = append(needs, a.inAudience(plan.PublishContent, p.Audience)...)
+			}
+		}
+	}
+	return needs
+}
+
 func (a permissionCheck) changingKnownSource(id signage.SourceID) []need {
 	if source, known := a.Signage.Source(id); known {
 		return changingSource(source.Origin)

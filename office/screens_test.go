@@ -23,6 +23,11 @@ func TestRightsOverScreensHoldByUnit(t *testing.T) {
 		{ID: "theirs", Unit: "sport", Version: signage.Version{Draft: &signage.Post{}}, Before: &signage.Version{}},
 	}
 	s.Signage.Sources = []signage.Source{{Origin: signage.Origin{ID: "storms", Unit: "culture", AlertFrom: signage.Orange}}}
+	news := func(address string) signage.SetSource {
+		return signage.SetSource{Origin: signage.Origin{ID: "news", Unit: "culture", Address: address}}
+	}
+	s.Signage.Sources = append(s.Signage.Sources, signage.Source{Origin: news("approved").Origin})
+	s.Signage.Items = append(s.Signage.Items, signage.Item{Version: signage.Version{Live: &signage.Post{Content: signage.Content{Source: "news"}, Audience: other}}})
 	replaced := signage.Audience{Screens: []signage.ScreenID{"removed"}}
 	s.Signage.Alerts = []signage.Alert{{ID: "fire", Audience: replaced}}
 	save := func(item signage.ItemID, phase signage.Phase, a signage.Audience) office.Command {
@@ -57,6 +62,8 @@ func TestRightsOverScreensHoldByUnit(t *testing.T) {
 			[]office.Command{signage.ApproveItem{Ref: waits}, signage.ApproveItem{Ref: waits, For: signage.ListOf[plan.UnitID]("sport", "")}},
 		},
 		{in(plan.Editor, "culture"), nil, []office.Command{signage.SaveItem{Ref: waits, For: sport}, signage.WithdrawItem{Ref: hangs, For: sport}}},
+		{in(plan.Editor, "culture"), []office.Command{news("approved")}, []office.Command{news("another")}},
+		{in(plan.Editor, "culture", "sport"), []office.Command{news("another")}, nil},
 		{in(plan.Editor, ""), []office.Command{signage.SaveItem{}}, []office.Command{save("new", signage.Draft, own)}},
 		{in(plan.Crisis, "sport"), nil, []office.Command{signage.RaiseAlert{Audience: other, Sites: []plan.SiteID{"main"}}}},
 		{in(plan.Crisis, "culture"), []office.Command{signage.EndAlert{Alert: "fire"}}, nil},

@@ -43,6 +43,7 @@ type Sheet struct {
 	prose      bool     // or markup
 	wide       bool     // columns follow that were not read
 	concealed  bool     // a hidden column has cells
+	joined     []string // numbers of rows in which an open quote may have swallowed others
 	struck     []string // texts that were left out for that
 	uncomputed []string // cells with a formula and no result
 }

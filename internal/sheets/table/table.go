@@ -152,6 +152,7 @@ func (t *Table) noteLeftOut(s Sheet, f frame) {
 	t.noteIf(s.concealed, "table.note.hidden_columns")
 	t.note("table.note.struck", s.struck...)
 	t.note("table.note.uncomputed", s.uncomputed...)
+	t.note("table.note.joined", s.joined...)
 	if s.wide {
 		t.note("table.note.wide", strconv.Itoa(maxColumns))
 	}

@@ -236,3 +236,14 @@ func FuzzParse(f *testing.F) {
 		}
 	})
 }
+
+func TestRowsThatAQuoteMayHaveJoinedAreNamed(t *testing.T) {
+	for file, want := range map[string]string{
+		"Sala;Co;Ile\nduża;\"Kot\nhol;Ekran 55\";7": "!joined",
+		layouts["list in a cell"].file:              "",
+	} {
+		if got, err := parse([]byte(file), nil); noted(got) != want || err != nil {
+			t.Errorf("%q: notes %q, %v", file, noted(got), err)
+		}
+	}
+}

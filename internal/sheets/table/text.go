@@ -3,6 +3,7 @@ package table
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -39,6 +40,9 @@ func split(text, separator string, line int) (s Sheet, alike int) {
 			var field string
 			quoted := strings.HasPrefix(text, `"`)
 			field, text = cutField(text, separator, n, width)
+			if strings.Contains(field, "\n") && separates(field, separator) {
+				s.joined = append(s.joined, strconv.Itoa(line))
+			}
 			if text, more = strings.CutPrefix(text, separator); n < maxColumns {
 				r.cells = append(r.cells, cellOf(field))
 			} else if strings.TrimSpace(field) != "" {
@@ -91,7 +95,11 @@ func joinsRows(field, after, separator string, before, width int) bool {
 	after, _, _ = strings.Cut(after, "\n")
 	last := field[strings.LastIndex(field, "\n"):] + after
 	cells := before + strings.Count(first, separator) + 1
-	return cells >= width && cells == strings.Count(last, separator)+1 && strings.Contains(punctuation.ReplaceAllString(field, ""), separator)
+	return cells >= width && cells == strings.Count(last, separator)+1 && separates(field, separator)
+}
+
+func separates(field, separator string) bool {
+	return strings.Contains(punctuation.ReplaceAllString(field, ""), separator)
 }
 
 // betweenDittos reports whether the quotes around a text are two cells that each say "as above".

@@ -88,6 +88,6 @@ func Explain(err error) phrase.Text {
 // limited returns a text that may name the limits.
 func limited(key string, pairs ...string) phrase.Text {
 	return phrase.T(key, append(pairs,
-		"Rows", strconv.Itoa(signage.MaxRows), "Columns", strconv.Itoa(signage.MaxColumns), "Letters", strconv.Itoa(signage.MaxCell),
+		"Rows", strconv.Itoa(signage.MaxRows), "Letters", strconv.Itoa(signage.MaxCell),
 		"Pages", strconv.Itoa(signage.MaxMedia), "Entries", strconv.Itoa(signage.MaxEntries))...)
 }
