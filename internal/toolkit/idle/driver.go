@@ -4,6 +4,7 @@ package idle
 
 import (
 	"sync"
+	"syscall"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -36,7 +37,8 @@ type toolkit interface {
 // driver is the toolkit's driver, except that fyne.Do ends a sleep.
 type driver struct {
 	toolkit
-	events events
+	events   events
+	onThread func() bool // whether the caller is on the toolkit's thread
 
 	input time.Time // of the last input; owned by the toolkit's thread
 
@@ -62,12 +64,14 @@ func install(a fyne.App, e events) {
 	if !ok {
 		return
 	}
-	d := &driver{toolkit: t, events: e}
+	d := &driver{toolkit: t, events: e, onThread: onMainThread}
 	fyne.SetCurrentApp(app{a, d})
 	t.StartAnimation(&fyne.Animation{
 		Duration: time.Hour, RepeatCount: fyne.AnimationRepeatForever, Tick: func(float32) { d.beforeFrame() },
 	})
 }
+
+func onMainThread() bool { return syscall.Gettid() == syscall.Getpid() }
 
 // DoFromGoroutine runs f on the toolkit's thread, before the next frame.
 func (d *driver) DoFromGoroutine(f func(), wait bool) {
@@ -87,6 +91,9 @@ func (d *driver) DoFromGoroutine(f func(), wait bool) {
 }
 
 func (d *driver) runPosted() {
+	if !d.onThread() { // the toolkit has ended, and calls at once what would use its destroyed windows
+		return
+	}
 	d.mu.Lock()
 	d.posted--
 	d.worked = d.worked || len(d.queue) > 0

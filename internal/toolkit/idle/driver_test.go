@@ -90,7 +90,7 @@ func (k *fakeToolkit) run(d *driver, done <-chan struct{}) {
 func stillWindow(t *testing.T, test func(*testing.T, *fakeToolkit, *driver)) {
 	synctest.Test(t, func(t *testing.T) {
 		k := &fakeToolkit{funcs: make(chan func(), 1000), input: make(chan func()), deadline: time.NewTimer(0)}
-		d := &driver{toolkit: k, events: k}
+		d := &driver{toolkit: k, events: k, onThread: func() bool { return true }}
 		done, ended := make(chan struct{}), make(chan struct{})
 		go func() { k.run(d, done); close(ended) }()
 		defer func() { close(done); <-ended }()
@@ -154,4 +154,11 @@ func TestTheToolkitStaysAwakeForADoubleTap(t *testing.T) {
 			t.Errorf("the toolkit looked at its own queue %d times in ten frames", after-before)
 		}
 	})
+}
+
+func TestNothingRunsAfterTheToolkitHasEnded(t *testing.T) {
+	k := &fakeToolkit{funcs: make(chan func(), 1)}
+	d := &driver{toolkit: k, events: k, onThread: func() bool { return false }}
+	d.DoFromGoroutine(func() { t.Error("it ran") }, false)
+	(<-k.funcs)()
 }

@@ -370,6 +370,9 @@ func TestTheOfficeIsRescuedStepByStep(t *testing.T) {
 	w.press(nextID) // before anybody has answered
 	w.on(surveying)
 	w.tell(Surveyed{Best: "a", Expected: 2, Machines: []Survivor{{ID: "a", Answers: true, Newest: noon}, {ID: "b"}}})
+	if focus := w.page().Focus; focus != nextID {
+		t.Errorf("Enter goes to %q", focus)
+	}
 	w.press(nextID)
 	w.write(keyID, "too short")
 	w.press(nextID)

@@ -100,7 +100,9 @@ func (m Model) surveying() page.Page {
 	if m.mayRescue() && m.answering() == len(m.rescue.survey.Machines) && !m.contact.Current && !m.stoppedByDamage() {
 		p.Left = slices.Insert(p.Left, 1, page.Block{Kind: page.Body, Text: phrase.T("rescue.no_leader")})
 	}
-	if !m.mayRescue() {
+	if m.mayRescue() {
+		p.Focus = nextID // so that Enter goes on, however soon the computers have answered
+	} else {
 		p.Buttons = p.Buttons[:1]
 	}
 	return p
