@@ -172,8 +172,13 @@ func (i *Identity) Proof() Proof { return *i.proof.Load() }
 // Succession returns the proof that the machine's key has replaced another, or nil.
 func (i *Identity) Succession() []byte { return i.proof.Load().succession }
 
-// Self returns this machine as its peers see it.
-func (i *Identity) Self() Peer { return PeerWith(i.proof.Load().Pair.Leaf) }
+// Self returns this machine as its peers see it. Without a certificate it is nobody.
+func (i *Identity) Self() Peer {
+	if proof := i.proof.Load(); proof != nil {
+		return PeerWith(proof.Pair.Leaf)
+	}
+	return Peer{}
+}
 
 // Via returns the machine's network.
 func (i *Identity) Via() Network {
