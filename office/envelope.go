@@ -13,26 +13,8 @@ import (
 )
 
 // Level is the feature level of this program. It is incremented once in any release that adds or
-// changes a command, and takes effect in an office once all members support it.
-//
-//	1  the first release
-//	2  confirm_recovery_key; leave_desk can release the desk's current ticket; take_desk
-//	   can confirm that its window is still running; begin_break has an end time; a
-//	   command can have a deadline; and everything guarded by AtLevel(2)
-//	3  report_speech; call_shown can say that the call was spoken; the need without_voice;
-//	   a plan can set the sound of halls and pronunciations
-//	4  an invitation can admit several machines
-//	5  appointments and mail; the role web and its commands
-//	6  information screens; units, and the rights and roles for content and alerts
-//	7  end_consent can name files; and everything guarded by signage.ErasingLevel
-//	8  replacing a machine; the recovery key's commands; places and the change of secrets; prepared
-//	   PINs; troubles with mail and web pages; digests as tickets' identifiers; close_day names
-//	   its day; and everything guarded by queue.WayBackLevel
-//	9  everything guarded by queue.CrowdLevel
-//	10 everything guarded by queue.ManagerLevel
-//	11 everything that declares signage.ContentLevel, or is guarded by it
-//	12 everything that declares plan.TownLevel, or is guarded by it
-//	13 everything that declares plan.WaitsLevel, or is guarded by it
+// changes a command, and takes effect in an office once all members support it. The table in
+// docs/it/upgrade.md says what each level brought.
 const Level = 13
 
 // RollOutLevel is the feature level of invitations for several machines.

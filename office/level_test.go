@@ -23,6 +23,12 @@ var released = []string{
 	"8c66e85dbdcfae370d2d9bbc58cf003530d01de7e0c0f515aa4a905e66ea1be8",
 	"48bef7b2e63cb2909541bb12c47e21985d5c4e484eb44d986653f1761d3c6307",
 	"9fdf5978e740e61490959f5773e8646507bd6c4e4b34b00d6dac5c18c9170c0e",
+	"a4da298aaabf26f4de6cafb72cc7449b7dab271d05f970c6370189f8f09187fe",
+	"2040d44d615ad46cdcadadea2c8e20cab3220ad65f1441764db5d3097d705360",
+	"9b47853d96f69d65abccd47cd33a60883454adffc83f2cd5e4c738fa366b460f",
+	"7ae687f6098716aa403fed2a9a485483eb937122da28e531ee5d9f7d2f6bb2fa",
+	"c23c38e06de041f77dc604e3e9d75ca84c3704b449ba6cc34e5e233afead4b44",
+	"23c0fecda7941b869dcfc30dcd26d40f9ad75ba7d122acaee68c8929042b15ed",
 }
 
 // harmlessEarlier matches the released rows for which Needs may return an earlier level.
@@ -83,7 +89,7 @@ During an upgrade, members of the last release would drop or refuse them, and re
 new members, perhaps with no error. A level keeps them out of the log until every computer is upgraded.
 
   1. Copy the rows above into office/%[3]s. Create the file if there is none.
-  2. In office/envelope.go, make sure that Level is %[2]d, and say in its comment what that level brings.
+  2. In office/envelope.go, make sure that Level is %[2]d. Say in the table of docs/it/upgrade.md what it brings.
   3. Tag a new field level:"%[2]d". Give a new command, or the type of a new value, a method FeatureLevel.
      A command that uses none of them must keep its level.
   4. Tag a new field omitempty (a struct: omitzero), so that states without it keep their bytes.

@@ -1,0 +1,201 @@
+package main
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/clustertest"
+	"okienko/cluster/filecache"
+	"okienko/cluster/member"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/identity"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/wire"
+	"okienko/test/kit/virtual"
+)
+
+// sample is a test office's computer as a release left it. It is never written again. Its folder was
+// copied while its member ran, and lacks only the text logs and the disk reserve. Its snapshots and its
+// backup hold sealed days, tickets of the next, appointments with contacts, and a picture. More tickets,
+// a visit and the last appointment are only in the log and its journal.
+type sample struct {
+	release   string
+	soonAfter time.Time // by the office's clock
+	backup    string
+	stateSum  string // the SHA-256 of the backup's state, as that release computed it
+
+	days, daysInBackup map[string]tickets // with the one ticket of goesOnAt
+	appointments       []appointment
+}
+
+type appointment struct {
+	code        string
+	at          time.Time
+	mail, phone string
+}
+
+const samplePicture = "71316941725decf984b10f5c3dd03fe5bd5fefc23961acca911227c51dacfda6"
+
+func inJanuary(day, hour, minute int) time.Time {
+	return time.Date(2024, time.January, day, hour, minute, 0, 0, time.UTC)
+}
+
+var samples = []sample{
+	{
+		release: "0.3.882", soonAfter: inJanuary(18, 10, 5),
+		backup:       "stick/okienko-m-f3cb206a4925d1b6-20240118T100054Z.backup",
+		stateSum:     "5adb797ee2fd58a878cda91c0c626dc71262495b155ac283099a14e079785aeb",
+		days:         map[string]tickets{"2024-01-17": {3, 2}, "2024-01-18": {7, 1}},
+		daysInBackup: map[string]tickets{"2024-01-17": {3, 2}, "2024-01-18": {5, 0}},
+		appointments: []appointment{
+			{"033682", inJanuary(19, 9, 0), "anna@home.example", "601 234 567"},
+			{"571833", inJanuary(19, 9, 10), "", "602 345 678"},
+		},
+	},
+	{ // the same office a week later, at level 13, with days of both releases
+		release: "0.3.1467", soonAfter: inJanuary(26, 7, 45),
+		backup:       "stick/okienko-m-f3cb206a4925d1b6-20240126T073003Z.backup",
+		stateSum:     "dd0033883cc81b86400319f2e13ba9d44dfce8b34948e3dc8afffbbe5dae7880",
+		days:         map[string]tickets{"2024-01-17": {3, 2}, "2024-01-18": {6, 1}, "2024-01-19": {2, 1}, "2024-01-26": {5, 1}},
+		daysInBackup: map[string]tickets{"2024-01-17": {3, 2}, "2024-01-18": {6, 1}, "2024-01-19": {2, 1}, "2024-01-26": {4, 0}},
+		appointments: []appointment{
+			{"033682", inJanuary(19, 9, 0), "anna@home.example", "601 234 567"},
+			{"571833", inJanuary(19, 9, 10), "", "602 345 678"},
+			{"052240", inJanuary(26, 9, 20), "olena@home.example", "603 456 789"},
+			{"436059", inJanuary(26, 9, 30), "", "604 567 890"},
+		},
+	},
+}
+
+// eachSample runs a test on a copy of each sample.
+func eachSample(t *testing.T, test func(*testing.T, sample, *computer)) {
+	for _, s := range samples {
+		t.Run(s.release, func(t *testing.T) {
+			virtual.Test(t, func(t *testing.T) { test(t, s, unpack(t, "testdata/"+s.release+".zip")) })
+		})
+	}
+}
+
+func TestADataFolderOfEachReleaseOpens(t *testing.T) {
+	eachSample(t, func(t *testing.T, s sample, c *computer) {
+		c.must("check")
+		w := c.goesOnAt(s.soonAfter)
+		c.hasDays(w, s.days)
+		c.hasAppointments(w, s.appointments...)
+		c.hasPicture(w, samplePicture)
+	})
+}
+
+// If the log's file is lost, the member's journal must bring back what no snapshot has.
+func TestAMembersJournalOfEachReleaseIsReplayed(t *testing.T) {
+	eachSample(t, func(t *testing.T, s sample, c *computer) {
+		c.noError(os.Truncate(filepath.Join(c.dir, "data", "log.db"), 100))
+		w := c.goesOnAt(s.soonAfter)
+		c.hasDays(w, s.days)
+		c.hasAppointments(w, s.appointments...)
+	})
+}
+
+func TestABackupOfEachReleaseIsRestored(t *testing.T) {
+	eachSample(t, func(t *testing.T, s sample, old *computer) {
+		fresh, from := newComputer(t, "fresh"), filepath.Join(old.dir, s.backup)
+		key, err := recoveryKey(filepath.Join(old.dir, "recovery.txt"))
+		fresh.noError(err)
+		_, state, err := readBackup(from, key)
+		fresh.noError(err)
+		sum := sha256.New()
+		fresh.noError(wire.WriteState(sum, state))
+		if fmt.Sprintf("%x", sum.Sum(nil)) != s.stateSum {
+			t.Errorf("the backup's state is not read as it was written: %+v", state)
+		}
+
+		m, err := config.ReadMachine(fresh.file)
+		fresh.noError(err)
+		in, err := os.Open(from)
+		fresh.noError(err)
+		defer in.Close()
+		_, _, err = member.Restore(in, member.Restoring{
+			Dir: m.Data, Key: key, Machine: fresh.name, Addresses: cluster.Reachable(m.Listen), Now: s.soonAfter, Beside: filepath.Dir(from),
+			Network: virtual.NetworkOf(t),
+		})
+		fresh.noError(err)
+		w := fresh.goesOnAt(s.soonAfter)
+		fresh.hasDays(w, s.daysInBackup)
+		var restored []appointment
+		for _, a := range s.appointments[:len(s.appointments)-1] {
+			restored = append(restored, appointment{code: a.code, at: a.at}) // no backup has a contact's key
+		}
+		fresh.hasAppointments(w, restored...)
+		fresh.hasPicture(w, samplePicture)
+	})
+}
+
+// goesOnAt starts the member as "run" does, but in this process and with its clock set, because time
+// erases appointments and contacts. It takes one more ticket, and returns a window that has seen it.
+func (c *computer) goesOnAt(start time.Time) *clustertest.Window {
+	c.t.Helper()
+	c.t.Setenv(asProgram, "1") // a child process checks the store
+	began := time.Now()
+	clock := func() time.Time { return start.Add(time.Since(began)) }
+	s, cfg, err := configure(c.file)
+	c.noError(err)
+	cfg.Clock, cfg.Identity.Clock, cfg.Beacon = clock, clock, false
+	cfg.Identity.Network = virtual.NetworkOf(c.t)
+	s.identity.Network, s.identity.Clock = cfg.Identity.Network, clock
+	ctx, stop := context.WithCancel(context.Background())
+	ended := make(chan error)
+	go func() { ended <- runConfigured(ctx, s, cfg) }()
+	c.t.Cleanup(func() {
+		stop()
+		c.noError(<-ended)
+	})
+	w := clustertest.Watch(c.t, cluster.ClientConfig{Identity: s.identity, Members: identity.MembersAsListed(s.machine), Clock: clock})
+	next := ask()
+	w.Must(next)
+	w.Until("the new ticket is there", func(s *office.State) bool { _, there := s.Queue.Ticket(next.Ticket); return there })
+	return w
+}
+
+func (c *computer) hasAppointments(w *clustertest.Window, want ...appointment) {
+	c.t.Helper()
+	var got []appointment
+	for _, b := range w.State().Bookings.Bookings {
+		contacts, err := w.OpenContacts(c.t.Context(), []booking.ID{b.ID})
+		c.noError(err)
+		got = append(got, appointment{b.Code, b.At.Time().UTC(), contacts[b.ID].Mail, contacts[b.ID].Phone})
+	}
+	if !slices.Equal(got, want) {
+		c.t.Errorf("the appointments are %+v, want %+v", got, want)
+	}
+}
+
+// hasPicture fetches the picture of the sample's item, as a screen does.
+func (c *computer) hasPicture(w *clustertest.Window, sum string) {
+	c.t.Helper()
+	item, _ := w.State().Signage.Item("poster")
+	if item.Live == nil || len(item.Live.Content.Media) != 1 {
+		c.t.Fatalf("the item is %+v", item)
+	}
+	cache, err := filecache.Open(c.t.TempDir(), w.Client)
+	c.noError(err)
+	picture, err := cache.Fetch(c.t.Context(), item.Live.Content.Media[0].File)
+	c.noError(err)
+	if fmt.Sprintf("%x", sha256.Sum256(picture)) != sum {
+		c.t.Errorf("the picture is %q", picture)
+	}
+}
+
+func (c *computer) noError(err error) {
+	c.t.Helper()
+	if err != nil {
+		c.t.Fatal(err)
+	}
+}
