@@ -1,5 +1,5 @@
-// Package clustertest runs a real cluster inside a test, with real local ports, certificates and
-// disks but short timeouts.
+// Package clustertest runs a real cluster inside a test, with real certificates and disks but short
+// timeouts. Its members listen on local ports, or in memory inside okienko/test/kit/virtual.Test.
 package clustertest
 
 import (
@@ -16,6 +16,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/virtual"
 )
 
 // patience is how long a test waits for a state before failing. Tests never sleep for a fixed
@@ -127,6 +128,7 @@ func (o *Office) Identity(machine string) *cluster.Identity {
 	if err != nil {
 		o.T.Fatal(err)
 	}
+	identity.Network = virtual.NetworkOf(o.T)
 	return identity
 }
 

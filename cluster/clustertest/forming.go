@@ -12,6 +12,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/virtual"
 )
 
 // Formed is a machine of an office formed by invitation codes. Each has its own folders, and
@@ -64,7 +65,7 @@ func FoundTuned(t testing.TB, p plan.Plan, tune func(*member.Config)) (f *Formed
 func (f *Formed) Start() {
 	f.T.Helper()
 	c := member.Config{Listen: f.Address, Dir: f.Dir, Raft: Times, Plan: f.plan, Log: slog.New(slog.DiscardHandler)}
-	if err := c.FromFolder(f.Folder); err != nil {
+	if err := f.Configure(&c); err != nil {
 		f.T.Fatal(err)
 	}
 	if f.Tune != nil {
@@ -74,6 +75,26 @@ func (f *Formed) Start() {
 	if f.Member, err = member.Open(c); err != nil {
 		f.T.Fatal(err)
 	}
+}
+
+// Configure gives a member's configuration the machine's credentials and network.
+func (f *Formed) Configure(c *member.Config) error {
+	if err := c.FromFolder(f.Folder); err != nil {
+		return err
+	}
+	c.Identity.Network = virtual.NetworkOf(f.T)
+	return nil
+}
+
+// Joined is cluster.LoadJoined with the machine's folder and network.
+func (f *Formed) Joined() (*cluster.Identity, joining.Papers) {
+	f.T.Helper()
+	identity, papers, err := cluster.LoadJoined(f.Folder)
+	if err != nil {
+		f.T.Fatal(err)
+	}
+	identity.Network = virtual.NetworkOf(f.T)
+	return identity, papers
 }
 
 // Stop shuts the machine's member down gracefully.
@@ -87,10 +108,7 @@ func (f *Formed) Stop() {
 // Window opens a client with the machine's identity. It is closed when the test ends.
 func (f *Formed) Window() *Window {
 	f.T.Helper()
-	identity, papers, err := cluster.LoadJoined(f.Folder)
-	if err != nil {
-		f.T.Fatal(err)
-	}
+	identity, papers := f.Joined()
 	return Watch(f.T, cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(papers)})
 }
 
@@ -117,7 +135,10 @@ func (f *Formed) Papers() joining.Papers {
 
 // Newcomer returns the machine as a joining.Newcomer.
 func (f *Formed) Newcomer() joining.Newcomer {
-	return joining.Newcomer{Key: f.Keys.Machine, Recipient: f.Keys.Recipient, Addresses: []string{f.Address}, Level: office.Level}
+	return joining.Newcomer{
+		Key: f.Keys.Machine, Recipient: f.Keys.Recipient, Addresses: []string{f.Address}, Level: office.Level,
+		Dial: virtual.NetworkOf(f.T).Dial,
+	}
 }
 
 // Join joins with the text of an invitation and stores the credentials.

@@ -4,11 +4,15 @@ import (
 	"context"
 	"net"
 	"sync"
+
+	"okienko/cluster"
+	"okienko/test/kit/virtual"
 )
 
 // link is a proxy from one member to another. While cut, it silently discards all data, like a
 // broken cable. Restoring it closes the existing connections.
 type link struct {
+	network  cluster.Network
 	listener net.Listener
 	to       string
 
@@ -25,11 +29,7 @@ func (o *Office) connect() {
 			if from.ID == to.ID {
 				continue
 			}
-			l, err := net.Listen("tcp", "127.0.0.1:0")
-			if err != nil {
-				o.T.Fatal(err)
-			}
-			k := &link{listener: l, to: to.Address, conns: make(map[net.Conn]struct{})}
+			k := &link{network: virtual.NetworkOf(o.T), listener: virtual.Listen(o.T), to: to.Address, conns: make(map[net.Conn]struct{})}
 			o.links[from.ID+">"+to.ID] = k
 			k.ends.Add(1)
 			go func() { defer k.ends.Done(); k.accept() }()
@@ -44,7 +44,9 @@ type cables struct {
 }
 
 // Listen listens on a local address.
-func (cables) Listen(address string) (net.Listener, error) { return net.Listen("tcp", address) }
+func (c cables) Listen(address string) (net.Listener, error) {
+	return virtual.NetworkOf(c.office.T).Listen(address)
+}
 
 // Dial connects to a member through its link.
 func (c cables) Dial(ctx context.Context, address string) (net.Conn, error) {
@@ -53,8 +55,7 @@ func (c cables) Dial(ctx context.Context, address string) (net.Conn, error) {
 			address = k.listener.Addr().String()
 		}
 	}
-	var d net.Dialer
-	return d.DialContext(ctx, "tcp", address)
+	return virtual.NetworkOf(c.office.T).Dial(ctx, address)
 }
 
 // Cut separates a member from the others. Windows still reach it.
@@ -108,7 +109,7 @@ func (k *link) accept() {
 		if err != nil {
 			return
 		}
-		far, err := net.Dial("tcp", k.to)
+		far, err := k.network.Dial(context.Background(), k.to)
 		if err != nil {
 			near.Close()
 			continue

@@ -57,24 +57,23 @@ func (o *Office) open(machine string, ids []string) *Window {
 }
 
 // oneAddress is a network in which only one machine can be reached.
-type oneAddress string
+type oneAddress struct {
+	cluster.Network
+	address string
+}
 
-// Listen listens on a local address.
-func (oneAddress) Listen(address string) (net.Listener, error) { return net.Listen("tcp", address) }
-
-// Dial fails for any address but a.
-func (a oneAddress) Dial(ctx context.Context, address string) (net.Conn, error) {
-	if address != string(a) {
+// Dial fails for any other address.
+func (n oneAddress) Dial(ctx context.Context, address string) (net.Conn, error) {
+	if address != n.address {
 		return nil, errors.New("no way there")
 	}
-	var d net.Dialer
-	return d.DialContext(ctx, "tcp", address)
+	return n.Network.Dial(ctx, address)
 }
 
 // Reaching opens a window that can reach only one member, even if it learns of others.
 func (o *Office) Reaching(id string) *Window {
 	identity := o.Identity("window")
-	identity.Network = oneAddress(o.Address(id))
+	identity.Network = oneAddress{identity.Network, o.Address(id)}
 	return Watch(o.T, cluster.ClientConfig{Identity: identity, Members: []cluster.Member{{ID: id, Address: o.Address(id)}}})
 }
 

@@ -20,6 +20,7 @@ import (
 	"okienko/cluster/member/internal/media"
 	"okienko/cluster/member/internal/remotecontrol"
 	"okienko/cluster/summary"
+	"okienko/internal/mail"
 	"okienko/internal/status/feed"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -130,7 +131,10 @@ func Open(cfg Config) (*Member, error) {
 	m.machine.blobs = m.blobs
 	m.eraser = m.newEraser()
 	m.backups = m.newBackups()
-	m.mailer = mailer.New(serviceHost{m}, mailer.Config{Keys: m.contacts, Every: cfg.Rehearsal.DutyEvery, Log: cfg.Log, Web: cfg.Rehearsal.Messages})
+	m.mailer = mailer.New(serviceHost{m}, mailer.Config{
+		Keys: m.contacts, Every: cfg.Rehearsal.DutyEvery, Log: cfg.Log,
+		Outside: mail.Outside{Web: cfg.Rehearsal.Messages, Dial: cfg.Identity.Via().Dial},
+	})
 	if m.port, err = openPort(cfg); err != nil {
 		m.summaries.Close()
 		m.store.close()

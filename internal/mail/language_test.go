@@ -6,15 +6,18 @@ import (
 
 	"okienko/office/booking"
 	"okienko/test/kit/plantest"
+	"okienko/test/kit/virtual"
 )
 
 func TestABookingWithoutALanguageGetsTheOffices(t *testing.T) {
-	for _, lang := range []string{"en", "uk"} {
-		l := letter(t, booking.BookedMail, "")
-		plantest.Abroad(lang)(&l.Plan)
-		l.Plan.Sites[0].Address = "1 High Street"
-		if m := l.Write(holder); m.Lang != lang || plantest.Polish(m.Office+" "+m.Subject+" "+m.Text) != "" || !strings.Contains(m.Text, l.Plan.Services[0].Name.Only(lang)) {
-			t.Errorf("in %s: %+v", lang, m)
+	virtual.Test(t, func(t *testing.T) {
+		for _, lang := range []string{"en", "uk"} {
+			l := letter(t, booking.BookedMail, "")
+			plantest.Abroad(lang)(&l.Plan)
+			l.Plan.Sites[0].Address = "1 High Street"
+			if m := l.Write(holder); m.Lang != lang || plantest.Polish(m.Office+" "+m.Subject+" "+m.Text) != "" || !strings.Contains(m.Text, l.Plan.Services[0].Name.Only(lang)) {
+				t.Errorf("in %s: %+v", lang, m)
+			}
 		}
-	}
+	})
 }

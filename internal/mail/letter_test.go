@@ -21,6 +21,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 var update = flag.Bool("update", false, "rewrite the expected letters")
@@ -69,74 +70,84 @@ func catch(t *testing.T, server *mailtest.Server, l mail.Letter) mailtest.Mail {
 }
 
 func TestLettersAsTheyArrive(t *testing.T) {
-	server := mailtest.Start(t)
-	for _, lang := range i18n.Codes() {
-		var got bytes.Buffer
-		for _, kind := range kinds {
-			l := letter(t, kind, lang)
-			m := catch(t, server, l)
-			from, err := m.Header.AddressList("From")
-			if err != nil || m.Header.Get("Content-Language") != lang || strings.Contains(m.Subject, l.Plan.Services[0].Name.In(lang)) {
-				t.Fatalf("%v in %v", err, m.Header)
+	virtual.Test(t, func(t *testing.T) {
+		server := mailtest.Start(t)
+		for _, lang := range i18n.Codes() {
+			var got bytes.Buffer
+			for _, kind := range kinds {
+				l := letter(t, kind, lang)
+				m := catch(t, server, l)
+				from, err := m.Header.AddressList("From")
+				if err != nil || m.Header.Get("Content-Language") != lang || strings.Contains(m.Subject, l.Plan.Services[0].Name.In(lang)) {
+					t.Fatalf("%v in %v", err, m.Header)
+				}
+				fmt.Fprintf(&got, "From: %s <%s>\nSubject: %s\nCalendar: %q, QR: %v\n\n%s\n----\n", from[0].Name, from[0].Address, m.Subject, m.Method, m.Picture != nil, m.Text)
 			}
-			fmt.Fprintf(&got, "From: %s <%s>\nSubject: %s\nCalendar: %q, QR: %v\n\n%s\n----\n", from[0].Name, from[0].Address, m.Subject, m.Method, m.Picture != nil, m.Text)
+			file := "testdata/" + lang + ".txt"
+			if *update {
+				_ = os.WriteFile(file, got.Bytes(), 0o644) // read below
+			}
+			if want, err := os.ReadFile(file); !bytes.Equal(got.Bytes(), want) {
+				t.Errorf("%s differs (%v); if this is right, run with -update:\n%s", file, err, &got)
+			}
 		}
-		file := "testdata/" + lang + ".txt"
-		if *update {
-			_ = os.WriteFile(file, got.Bytes(), 0o644) // read below
-		}
-		if want, err := os.ReadFile(file); !bytes.Equal(got.Bytes(), want) {
-			t.Errorf("%s differs (%v); if this is right, run with -update:\n%s", file, err, &got)
-		}
-	}
+	})
 }
 
 func TestThePictureScansAsTheCode(t *testing.T) {
-	picture, err := png.Decode(bytes.NewReader(catch(t, mailtest.Start(t), letter(t, booking.BookedMail, "pl")).Picture))
-	if err != nil {
-		t.Fatal(err)
-	}
-	bitmap, _ := gozxing.NewBinaryBitmapFromImage(picture)
-	scan, err := qrcode.NewQRCodeReader().Decode(bitmap, nil)
-	if err != nil || scan.GetText() != booking.ScanText("042137") {
-		t.Error(scan, err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		picture, err := png.Decode(bytes.NewReader(catch(t, mailtest.Start(t), letter(t, booking.BookedMail, "pl")).Picture))
+		if err != nil {
+			t.Fatal(err)
+		}
+		bitmap, _ := gozxing.NewBinaryBitmapFromImage(picture)
+		scan, err := qrcode.NewQRCodeReader().Decode(bitmap, nil)
+		if err != nil || scan.GetText() != booking.ScanText("042137") {
+			t.Error(scan, err)
+		}
+	})
 }
 
 func TestLettersOfAnOfficeWithoutWebPagesOrTheService(t *testing.T) {
-	for _, kind := range kinds[1:] {
-		l := letter(t, kind, "de")
-		l.Plan.StatusAddress, l.Booking.Service = "", "gone"
-		m := l.Write(holder)
-		if !strings.Contains(strings.ToLower(m.Text), "kontaktuj się z urzędem") || strings.Contains(m.Text, "TOKEN") || strings.Contains(m.Text, ":\n") || m.Lang != "pl" {
-			t.Errorf("%s:\n%s", kind, m.Text)
+	virtual.Test(t, func(t *testing.T) {
+		for _, kind := range kinds[1:] {
+			l := letter(t, kind, "de")
+			l.Plan.StatusAddress, l.Booking.Service = "", "gone"
+			m := l.Write(holder)
+			if !strings.Contains(strings.ToLower(m.Text), "kontaktuj się z urzędem") || strings.Contains(m.Text, "TOKEN") || strings.Contains(m.Text, ":\n") || m.Lang != "pl" {
+				t.Errorf("%s:\n%s", kind, m.Text)
+			}
 		}
-	}
+	})
 }
 
 func TestALetterNamesTheRoomOfTheDesks(t *testing.T) {
-	l := letter(t, booking.CancelledMail, "en")
-	l.Plan.Departments[0].Room, l.Plan.Departments[0].Floor = "", plan.Names{}
-	for i := range l.Plan.Desks {
-		l.Plan.Desks[i].Room = "104"
-	}
-	if text := l.Write(holder).Text; !strings.Contains(text, "104") {
-		t.Errorf("no room in:\n%s", text)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		l := letter(t, booking.CancelledMail, "en")
+		l.Plan.Departments[0].Room, l.Plan.Departments[0].Floor = "", plan.Names{}
+		for i := range l.Plan.Desks {
+			l.Plan.Desks[i].Room = "104"
+		}
+		if text := l.Write(holder).Text; !strings.Contains(text, "104") {
+			t.Errorf("no room in:\n%s", text)
+		}
+	})
 }
 
 func TestStaleLetters(t *testing.T) {
-	for _, kind := range kinds {
-		l := letter(t, kind, "pl")
-		over, arrived := l, l
-		over.Now, arrived.Booking.Phase = l.Booking.Ends(), booking.Arrived
-		if l.Stale() || !over.Stale() || !arrived.Stale() {
-			t.Errorf("%s is stale: now %v, after the visit %v, after arriving %v", kind, l.Stale(), over.Stale(), arrived.Stale())
+	virtual.Test(t, func(t *testing.T) {
+		for _, kind := range kinds {
+			l := letter(t, kind, "pl")
+			over, arrived := l, l
+			over.Now, arrived.Booking.Phase = l.Booking.Ends(), booking.Arrived
+			if l.Stale() || !over.Stale() || !arrived.Stale() {
+				t.Errorf("%s is stale: now %v, after the visit %v, after arriving %v", kind, l.Stale(), over.Stale(), arrived.Stale())
+			}
 		}
-	}
-	expired, withdrawn := letter(t, booking.ConfirmMail, "pl"), letter(t, booking.EarlierMail, "pl")
-	expired.Now, withdrawn.Proposal = expired.Booking.Until, booking.Booking{}
-	if !expired.Stale() || !withdrawn.Stale() {
-		t.Error(expired.Stale(), withdrawn.Stale())
-	}
+		expired, withdrawn := letter(t, booking.ConfirmMail, "pl"), letter(t, booking.EarlierMail, "pl")
+		expired.Now, withdrawn.Proposal = expired.Booking.Until, booking.Booking{}
+		if !expired.Stale() || !withdrawn.Stale() {
+			t.Error(expired.Stale(), withdrawn.Stale())
+		}
+	})
 }

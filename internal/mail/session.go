@@ -62,11 +62,20 @@ func (o Outside) Connect(ctx context.Context, server booking.MailServer, passwor
 		}
 	}
 	_, port, _ := net.SplitHostPort(server.Address)
-	return dial(ctx, server, password, port == tlsPort)
+	return o.openSMTP(ctx, server, password, port == tlsPort)
 }
 
-func dial(ctx context.Context, server booking.MailServer, password string, tlsFirst bool) (Session, *Problem) {
-	conn, err := (&net.Dialer{Timeout: dialFor}).DialContext(ctx, "tcp", server.Address)
+func (o Outside) dial(ctx context.Context, address string) (net.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, dialFor)
+	defer cancel()
+	if o.Dial != nil {
+		return o.Dial(ctx, address)
+	}
+	return new(net.Dialer).DialContext(ctx, "tcp", address)
+}
+
+func (o Outside) openSMTP(ctx context.Context, server booking.MailServer, password string, tlsFirst bool) (Session, *Problem) {
+	conn, err := o.dial(ctx, server.Address)
 	if err != nil {
 		return nil, failure(Unreachable, err)
 	}

@@ -1,6 +1,7 @@
 package mail_test
 
 import (
+	"net/http"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -9,21 +10,27 @@ import (
 	"okienko/internal/mail/mailtest"
 	"okienko/internal/text/i18n"
 	"okienko/office/booking"
+	"okienko/test/kit/virtual"
 )
 
 const resident = "resident@home.example"
 
 var hello = mail.Message{Office: "Urząd", To: resident, Lang: "pl", Subject: "Zażółć", Text: "gęślą\n.\njaźń\n"}
 
+// outside reaches the test's own servers.
+func outside(t *testing.T, web http.RoundTripper) mail.Outside {
+	return mail.Outside{Web: web, Dial: virtual.NetworkOf(t).Dial}
+}
+
 // deliver sends a message over a connection of its own.
 func deliver(t *testing.T, server booking.MailServer, password string, m mail.Message) *mail.Problem {
 	t.Helper()
-	return deliverBy(t, mail.Outside{}, server, password, m)
+	return deliverBy(t, outside(t, nil), server, password, m)
 }
 
-func deliverBy(t *testing.T, outside mail.Outside, server booking.MailServer, password string, m mail.Message) *mail.Problem {
+func deliverBy(t *testing.T, via mail.Outside, server booking.MailServer, password string, m mail.Message) *mail.Problem {
 	t.Helper()
-	session, p := outside.Connect(t.Context(), server, password)
+	session, p := via.Connect(t.Context(), server, password)
 	if p != nil {
 		return p
 	}
@@ -42,103 +49,113 @@ func wantProblem(t *testing.T, p *mail.Problem, code string) {
 }
 
 func TestOneSessionOutlastsARefusedAddress(t *testing.T) {
-	for _, e := range []mailtest.Encryption{mailtest.StartTLS, mailtest.TLSFirst} {
-		server := mailtest.StartWith(t, e)
-		server.Interfere(func(step mailtest.Step, to string) error {
-			if step == mailtest.Recipient && to != resident {
-				return mailtest.Reply(550, "5.1.1 no such user")
+	virtual.Test(t, func(t *testing.T) {
+		for _, e := range []mailtest.Encryption{mailtest.StartTLS, mailtest.TLSFirst} {
+			server := mailtest.StartWith(t, e)
+			server.Interfere(func(step mailtest.Step, to string) error {
+				if step == mailtest.Recipient && to != resident {
+					return mailtest.Reply(550, "5.1.1 no such user")
+				}
+				return nil
+			})
+			session, p := outside(t, nil).ConnectTo(t.Context(), server.Settings(), mailtest.Password, e == mailtest.TLSFirst)
+			if p != nil {
+				t.Fatal(p, p.Detail)
 			}
-			return nil
-		})
-		session, p := mail.ConnectTo(t.Context(), server.Settings(), mailtest.Password, e == mailtest.TLSFirst)
-		if p != nil {
-			t.Fatal(p, p.Detail)
-		}
-		for _, to := range []string{resident, "nobody@home.example", resident} {
-			m := hello
-			m.To = to
-			if ready, sent := session.Ready(), mail.Send(session, m); ready != nil || (sent == nil) != (to == resident) {
-				t.Errorf("to %s: %v, %v", to, ready, sent)
+			for _, to := range []string{resident, "nobody@home.example", resident} {
+				m := hello
+				m.To = to
+				if ready, sent := session.Ready(), mail.Send(session, m); ready != nil || (sent == nil) != (to == resident) {
+					t.Errorf("to %s: %v, %v", to, ready, sent)
+				}
+			}
+			session.Close()
+			if got := server.Caught(); len(got) != 2 || got[1].To != resident || got[1].Subject != hello.Subject || got[1].Text != hello.Text {
+				t.Errorf("caught were %+v", got)
 			}
 		}
-		session.Close()
-		if got := server.Caught(); len(got) != 2 || got[1].To != resident || got[1].Subject != hello.Subject || got[1].Text != hello.Text {
-			t.Errorf("caught were %+v", got)
-		}
-	}
+	})
 }
 
 func TestThePasswordGoesOnlyToATrustedServerOverTLS(t *testing.T) {
-	for code, e := range map[string]mailtest.Encryption{mail.NoTLS: mailtest.Unencrypted, mail.Certificate: mailtest.StartTLS} {
-		server := mailtest.StartWith(t, e)
-		var told atomic.Bool
-		server.Interfere(func(step mailtest.Step, _ string) error {
-			told.CompareAndSwap(false, step != mailtest.Hello)
-			return nil
-		})
-		for _, trust := range []string{"", strings.Repeat("0", 64)} {
-			settings := server.Settings()
-			settings.Trust = trust
-			p := deliver(t, settings, mailtest.Password, hello)
-			if wantProblem(t, p, code); told.Load() || code == mail.Certificate && p.Offered != server.Settings().Trust {
-				t.Errorf("%s: the password was sent: %v; offered was %q", code, told.Load(), p.Offered)
+	virtual.Test(t, func(t *testing.T) {
+		for code, e := range map[string]mailtest.Encryption{mail.NoTLS: mailtest.Unencrypted, mail.Certificate: mailtest.StartTLS} {
+			server := mailtest.StartWith(t, e)
+			var told atomic.Bool
+			server.Interfere(func(step mailtest.Step, _ string) error {
+				told.CompareAndSwap(false, step != mailtest.Hello)
+				return nil
+			})
+			for _, trust := range []string{"", strings.Repeat("0", 64)} {
+				settings := server.Settings()
+				settings.Trust = trust
+				p := deliver(t, settings, mailtest.Password, hello)
+				if wantProblem(t, p, code); told.Load() || code == mail.Certificate && p.Offered != server.Settings().Trust {
+					t.Errorf("%s: the password was sent: %v; offered was %q", code, told.Load(), p.Offered)
+				}
 			}
 		}
-	}
+	})
 }
 
 func TestProblemsWithTheAccount(t *testing.T) {
-	server := mailtest.Start(t)
-	settings := server.Settings()
-	wantProblem(t, deliver(t, settings, "wrong", hello), mail.Login)
-	settings.User = ""
-	wantProblem(t, deliver(t, settings, "", hello), mail.Sender)
-	server.Interfere(func(mailtest.Step, string) error { return mailtest.ErrHangUp })
-	wantProblem(t, deliver(t, settings, "", hello), mail.Unreachable)
+	virtual.Test(t, func(t *testing.T) {
+		server := mailtest.Start(t)
+		settings := server.Settings()
+		wantProblem(t, deliver(t, settings, "wrong", hello), mail.Login)
+		settings.User = ""
+		wantProblem(t, deliver(t, settings, "", hello), mail.Sender)
+		server.Interfere(func(mailtest.Step, string) error { return mailtest.ErrHangUp })
+		wantProblem(t, deliver(t, settings, "", hello), mail.Unreachable)
+	})
 }
 
 func TestOnlyMailThatCertainlyStayedIsTriedAgain(t *testing.T) {
-	server := mailtest.Start(t)
-	for _, c := range []struct {
-		step  mailtest.Step
-		reply error
-		code  string
-		again bool
-	}{
-		{mailtest.Recipient, mailtest.Reply(550, "5.1.1 <"+resident+"> is unknown"), mail.Recipient, false},
-		{mailtest.Recipient, mailtest.Reply(554, "5.7.1 relaying denied"), mail.Recipient, true},
-		{mailtest.Recipient, mailtest.Reply(451, "4.2.0 later"), mail.Recipient, true},
-		{mailtest.Recipient, mailtest.ErrHangUp, mail.Broken, true},
-		{mailtest.Taken, mailtest.Reply(452, "4.3.1 disk full"), mail.Refused, true},
-		{mailtest.Taken, mailtest.Reply(554, "5.6.0 no"), mail.Refused, false},
-		{mailtest.Taken, mailtest.ErrHangUp, mail.Broken, false},
-	} {
-		server.Interfere(func(step mailtest.Step, _ string) error {
-			if step == c.step {
-				return c.reply
+	virtual.Test(t, func(t *testing.T) {
+		server := mailtest.Start(t)
+		for _, c := range []struct {
+			step  mailtest.Step
+			reply error
+			code  string
+			again bool
+		}{
+			{mailtest.Recipient, mailtest.Reply(550, "5.1.1 <"+resident+"> is unknown"), mail.Recipient, false},
+			{mailtest.Recipient, mailtest.Reply(554, "5.7.1 relaying denied"), mail.Recipient, true},
+			{mailtest.Recipient, mailtest.Reply(451, "4.2.0 later"), mail.Recipient, true},
+			{mailtest.Recipient, mailtest.ErrHangUp, mail.Broken, true},
+			{mailtest.Taken, mailtest.Reply(452, "4.3.1 disk full"), mail.Refused, true},
+			{mailtest.Taken, mailtest.Reply(554, "5.6.0 no"), mail.Refused, false},
+			{mailtest.Taken, mailtest.ErrHangUp, mail.Broken, false},
+		} {
+			server.Interfere(func(step mailtest.Step, _ string) error {
+				if step == c.step {
+					return c.reply
+				}
+				return nil
+			})
+			p := deliver(t, server.Settings(), mailtest.Password, hello)
+			if wantProblem(t, p, c.code); p.Again != c.again || strings.Contains(p.Error(), resident) {
+				t.Errorf("%v: %v, again: %v", c.reply, p, p.Again)
 			}
-			return nil
-		})
-		p := deliver(t, server.Settings(), mailtest.Password, hello)
-		if wantProblem(t, p, c.code); p.Again != c.again || strings.Contains(p.Error(), resident) {
-			t.Errorf("%v: %v, again: %v", c.reply, p, p.Again)
 		}
-	}
+	})
 }
 
 func TestTypedSettingsAreTidied(t *testing.T) {
-	typed := booking.MailServer{Address: " SMTP.office.example ", From: "office@Office.example ", User: " office", Trust: strings.Repeat("AB:", 31) + "AB"}
-	got, p := mail.Tidy(typed)
-	if p != nil || got.Address != "smtp.office.example:587" || got.From != mailtest.From || got.User != "office" || got.Trust != strings.Repeat("ab", 32) {
-		t.Errorf("%+v, %v", got, p)
-	}
-	for _, address := range []string{"", ":25", "smtp.office.example:0", "smtp.office.example:smtp", "smtp://office.example", mailtest.From} {
-		_, p := mail.Tidy(booking.MailServer{Address: address, From: mailtest.From})
-		wantProblem(t, p, mail.WrongServer)
-	}
-	_, p = mail.Tidy(booking.MailServer{Address: typed.Address})
-	wantProblem(t, p, mail.WrongSender)
-	typed.Trust = "abcd"
-	_, p = mail.Tidy(typed)
-	wantProblem(t, p, mail.WrongTrust)
+	virtual.Test(t, func(t *testing.T) {
+		typed := booking.MailServer{Address: " SMTP.office.example ", From: "office@Office.example ", User: " office", Trust: strings.Repeat("AB:", 31) + "AB"}
+		got, p := mail.Tidy(typed)
+		if p != nil || got.Address != "smtp.office.example:587" || got.From != mailtest.From || got.User != "office" || got.Trust != strings.Repeat("ab", 32) {
+			t.Errorf("%+v, %v", got, p)
+		}
+		for _, address := range []string{"", ":25", "smtp.office.example:0", "smtp.office.example:smtp", "smtp://office.example", mailtest.From} {
+			_, p := mail.Tidy(booking.MailServer{Address: address, From: mailtest.From})
+			wantProblem(t, p, mail.WrongServer)
+		}
+		_, p = mail.Tidy(booking.MailServer{Address: typed.Address})
+		wantProblem(t, p, mail.WrongSender)
+		typed.Trust = "abcd"
+		_, p = mail.Tidy(typed)
+		wantProblem(t, p, mail.WrongTrust)
+	})
 }

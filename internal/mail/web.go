@@ -18,7 +18,8 @@ import (
 
 // Outside reaches the services that take the office's messages. The zero value reaches the real ones.
 type Outside struct {
-	Web http.RoundTripper // stands in for the internet
+	Web  http.RoundTripper                                           // stands in for the internet
+	Dial func(ctx context.Context, address string) (net.Conn, error) // connects to a mail server
 }
 
 // internet opens a connection for each request: one that broke while idle would leave a message doubtful.

@@ -129,7 +129,9 @@ type freeTimes struct {
 
 type freeTimesReply struct {
 	asked time.Time
-	get   func() ([]booking.Day, error) // the days must not be modified
+	ready chan struct{} // closed when the rest is set
+	days  []booking.Day // must not be modified
+	err   error
 }
 
 func (f *freeTimes) of(ctx context.Context, o bookingOffice, search booking.Search) ([]booking.Day, error) {
@@ -138,15 +140,21 @@ func (f *freeTimes) of(ctx context.Context, o bookingOffice, search booking.Sear
 	}
 	f.mu.Lock()
 	reply := f.by[search.Service]
-	if reply == nil || time.Since(reply.asked) > time.Second {
-		reply = &freeTimesReply{time.Now(), sync.OnceValues(func() ([]booking.Day, error) { return o.FreeTimes(ctx, search) })}
+	first := reply == nil || time.Since(reply.asked) > time.Second
+	if first {
+		reply = &freeTimesReply{asked: time.Now(), ready: make(chan struct{})}
 		if f.by == nil {
 			f.by = make(map[plan.ServiceID]*freeTimesReply)
 		}
 		f.by[search.Service] = reply
 	}
 	f.mu.Unlock()
-	return reply.get()
+	if first {
+		reply.days, reply.err = o.FreeTimes(ctx, search)
+		close(reply.ready)
+	}
+	<-reply.ready
+	return reply.days, reply.err
 }
 
 func (f *freeTimes) forget() {

@@ -21,6 +21,7 @@ import (
 
 	"okienko/internal/mail"
 	"okienko/office/booking"
+	"okienko/test/kit/virtual"
 )
 
 // The account that the server expects.
@@ -55,7 +56,7 @@ const (
 	Taken                 // the recipient; the mail has been caught, and the server is about to say so
 )
 
-// Server is an SMTP server on the loopback address, with a certificate that no authority signed.
+// Server is an SMTP server on a loopback address, with a certificate that no authority signed.
 type Server struct {
 	t           testing.TB
 	address     string
@@ -72,11 +73,8 @@ func Start(t testing.TB) *Server { return StartWith(t, StartTLS) }
 // StartWith is like Start, with a choice of encryption.
 func StartWith(t testing.TB, e Encryption) *Server {
 	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	cert := certificate(t)
+	listener := virtual.Listen(t)
+	cert := certificate(t, listener.Addr().String())
 	s := &Server{t: t, address: listener.Addr().String(), fingerprint: mail.Fingerprint(cert.Certificate[0])}
 	server := smtp.NewServer(smtp.BackendFunc(s.newSession))
 	server.Domain, server.ErrorLog, server.AllowInsecureAuth = "office.example", silent{}, e == Unencrypted
@@ -92,10 +90,11 @@ func StartWith(t testing.TB, e Encryption) *Server {
 	return s
 }
 
-func certificate(t testing.TB) tls.Certificate {
+func certificate(t testing.TB, address string) tls.Certificate {
 	t.Helper()
+	host, _, _ := net.SplitHostPort(address)
 	public, private, _ := ed25519.GenerateKey(nil) // never fails since Go 1.24
-	template := &x509.Certificate{NotAfter: time.Now().AddDate(1, 0, 0), IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}}
+	template := &x509.Certificate{NotAfter: time.Now().AddDate(1, 0, 0), IPAddresses: []net.IP{net.ParseIP(host)}}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, public, private)
 	if err != nil {
 		t.Fatal(err)

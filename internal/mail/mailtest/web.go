@@ -2,7 +2,6 @@ package mailtest
 
 import (
 	"bytes"
-	"context"
 	"crypto"
 	"crypto/rand"
 	"crypto/rsa"
@@ -13,9 +12,7 @@ import (
 	"encoding/pem"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
-	"net/http/httptest"
 	netmail "net/mail"
 	"slices"
 	"strings"
@@ -24,6 +21,7 @@ import (
 	"time"
 
 	"okienko/office/booking"
+	"okienko/test/kit/virtual"
 )
 
 // The accounts that Web expects.
@@ -79,13 +77,8 @@ func StartWeb(t testing.TB) *Web {
 	} {
 		mux.HandleFunc(pattern, func(out http.ResponseWriter, r *http.Request) { w.answer(out, r, serve) })
 	}
-	server := httptest.NewTLSServer(mux)
-	t.Cleanup(server.Close)
-	w.Transport = server.Client().Transport.(*http.Transport).Clone()
+	w.Transport = virtual.ServeTLS(t, mux).Client().Transport.(*http.Transport).Clone()
 	w.DisableKeepAlives, w.TLSClientConfig.ServerName = true, "example.com" // the name in httptest's certificate
-	w.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) {
-		return new(net.Dialer).DialContext(ctx, "tcp", server.Listener.Addr().String())
-	}
 	return w
 }
 

@@ -1,6 +1,7 @@
 package chaos
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -13,11 +14,12 @@ import (
 
 	"okienko/test/kit/namespace"
 	"okienko/test/kit/results"
+	"okienko/test/kit/suite"
 )
 
 var (
-	runFor  = flag.Duration("time", 15*time.Second, "how long TestChaos begins new histories")
-	seed    = flag.Uint64("seed", 0, "of the faults; 0 takes the clock's")
+	runFor  = flag.Duration("time", 0, "how long TestChaos begins new histories; 0 runs one short history")
+	seed    = flag.Uint64("seed", 0, "of a long run's faults; 0 takes the suite's")
 	members = flag.Int("members", 3, "how many members the office has")
 	size    = flag.Int("operations", 20000, "of one history")
 	think   = flag.Duration("think", 100*time.Millisecond, "how long workers wait, at most, before each thing that they do; more spares the machine, and a history meets more faults")
@@ -48,7 +50,7 @@ func programs(t *testing.T) string {
 	t.Helper()
 	dir := os.Getenv("OKIENKO_PROGRAMS")
 	if dir == "" {
-		t.Skip("skipped: OKIENKO_PROGRAMS does not name the folder of the programs; \"make test\" does")
+		t.Skip("OKIENKO_PROGRAMS does not name the folder of the programs; \"make test-system\" does")
 	}
 	return dir
 }
@@ -70,20 +72,29 @@ func folder(t *testing.T) string {
 	return dir
 }
 
-// TestChaos injects faults into an office for a while and checks its guarantees.
+// usualSteps is the number of steps, each of one to three faults, in a short history.
+const usualSteps = 3
+
+// TestChaos injects faults into an office and checks its guarantees. "make chaos" runs it for a time.
 func TestChaos(t *testing.T) {
-	dir := programs(t)
+	suite.System(t, "root")
+	s := Settings{Programs: programs(t), Members: *members, Time: *runFor, Operations: *size, Think: *think, Only: chosen(t), Say: os.Stdout}
 	if !namespace.Is() {
-		t.Skip("skipped: a network with faults needs namespaces")
+		t.Skip("only root can make the namespaces of a network with faults")
 	}
-	if *seed == 0 {
-		*seed = uint64(time.Now().UnixNano()) % 1_000_000
+	if s.Time > 0 {
+		runChaos(t, s, cmp.Or(*seed, suite.Seed()))
+		return
 	}
-	fmt.Printf("chaos: seed %d, %d members\n", *seed, *members)
-	totals, err := Run(t.Context(), Settings{
-		Programs: dir, Dir: folder(t), Members: *members, Seed: *seed, Time: *runFor, Operations: *size, Think: *think, Only: chosen(t), Say: os.Stdout,
-	})
-	fmt.Printf("chaos: seed %d: %v\n", *seed, totals)
+	s.Steps = usualSteps
+	suite.EachSeed(t, 1, func(seed uint64) { runChaos(t, s, seed) })
+}
+
+func runChaos(t *testing.T, s Settings, seed uint64) {
+	s.Dir, s.Seed = folder(t), seed
+	fmt.Printf("chaos: seed %d, %d members\n", seed, s.Members)
+	totals, err := Run(t.Context(), s)
+	fmt.Printf("chaos: seed %d: %v\n", seed, totals)
 	if *keep != "" && totals.Histories > 0 {
 		if err := results.Keep(*keep, totals); err != nil {
 			t.Error(err)
@@ -96,7 +107,7 @@ func TestChaos(t *testing.T) {
 		t.Fatal(err)
 	}
 	if totals.Violations > 0 || totals.Differ > 0 {
-		t.Errorf("the office broke its word: %v", totals)
+		t.Errorf("an answer fits no order of the commands, or the members differ: %v", totals)
 	}
 }
 
@@ -128,9 +139,10 @@ const (
 
 // TestSoak checks that an office's resource use does not grow under load.
 func TestSoak(t *testing.T) {
+	suite.System(t, "root")
 	dir := programs(t)
 	if !namespace.Is() {
-		t.Skip("skipped: a network of its own needs namespaces")
+		t.Skip("only root can make the namespaces of a network")
 	}
 	s, err := RunSoak(t.Context(), Settings{Programs: dir, Dir: folder(t), Members: 3, Seed: 1, Time: *soak, Think: *think, Say: os.Stdout})
 	if err != nil {

@@ -23,7 +23,7 @@ type run struct {
 	totals Totals     // for the current history
 }
 
-// Run runs histories until s.Time has passed. The error reports a run that could not be completed
+// Run runs histories until s.Time has passed, or one of s.Steps. The error reports a run that could not be completed
 // or a member that crashed; consistency violations are counted in the totals.
 func Run(ctx context.Context, s Settings) (Totals, error) {
 	o, err := newSite(s)
@@ -102,7 +102,11 @@ func (r *run) trouble(ctx context.Context, l *load, n int, limit time.Duration) 
 	if only := r.site.settings.Only; len(only) > 0 {
 		may = only
 	}
-	for deadline := time.Now().Add(limit); !l.enough() && time.Now().Before(deadline); {
+	deadline, steps := time.Now().Add(limit), r.site.settings.Steps
+	if steps > 0 {
+		deadline = time.Time{} // which also keeps each fault short
+	}
+	for done := 0; !l.enough() && (done < steps || time.Now().Before(deadline)); done++ {
 		step := draw(r.rng, len(r.site.members), may).within(time.Until(deadline))
 		l.silence.begins()
 		faults := r.act(ctx, step)
@@ -126,8 +130,11 @@ const (
 )
 
 // checkFor is the timeout for each linearizability search. A short run uses a fifth of its
-// duration instead.
-const checkFor = time.Minute
+// duration instead, but at least minCheckFor.
+const (
+	checkFor    = time.Minute
+	minCheckFor = 3 * time.Second
+)
 
 // checkHistory checks the history for linearizability and saves any violations.
 func (r *run) checkHistory(n int, all []history.Operation) {
@@ -137,7 +144,7 @@ func (r *run) checkHistory(n int, all []history.Operation) {
 			r.totals.Unknown++
 		}
 	}
-	for _, v := range history.Check(all, min(checkFor, r.site.settings.Time/5)) {
+	for _, v := range history.Check(all, min(checkFor, max(minCheckFor, r.site.settings.Time/5))) {
 		page := filepath.Join(r.site.Dir, fmt.Sprintf("seed-%d-history-%d-%s", r.site.settings.Seed, n, v.Room))
 		failed := v.Save(page + ".json")
 		if v.Unfinished {

@@ -12,6 +12,7 @@ type Settings struct {
 	Members    int
 	Seed       uint64
 	Time       time.Duration // no new history starts after this
+	Steps      int           // if set, the run is one history of so many steps, however long they take
 	Operations int           // maximum per history
 	Think      time.Duration // a worker's maximum pause before each action
 	Only       []Fault       // faults to inject; empty means all

@@ -19,60 +19,61 @@ import (
 	"okienko/office/figures"
 	"okienko/test/faults/month"
 	"okienko/test/kit/results"
+	"okienko/test/kit/virtual"
 )
 
 var (
-	days  = flag.Int("days", 1, "business days to play, about 90 seconds each")
+	days  = flag.Int("days", 1, "business days to play")
 	write = flag.String("write", "", "page of the handbook that gets the table of the run")
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 func TestMonth(t *testing.T) {
-	p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
-	if err != nil {
-		t.Fatal(err)
-	}
-	zone, err := time.LoadLocation(p.Zone)
-	if err != nil {
-		t.Fatal(err)
-	}
-	clock := month.Clock(time.Date(2026, time.November, 2, 9, 0, 0, 0, zone))
-	o := clustertest.Prepare(t, 3, p)
-	for _, m := range o.Members {
-		o.Tune(m.ID, func(c *member.Config) {
-			c.Clock, c.History, c.BackupEvery = clock, 50*time.Millisecond, time.Second
-			c.Rehearsal = member.Rehearsal{OwnTime: true, DutyEvery: 5 * time.Millisecond}
-		})
-		o.Start(m.ID)
-	}
-	var nights []results.Reading
-	began := time.Now()
-	result := month.Play(t.Context(), month.Settings{
-		Plan: p, Days: *days, Now: clock, Failed: t.Errorf,
-		Open: func(machine string, news func(feed.News)) *cluster.Client {
-			return cluster.Open(cluster.ClientConfig{Identity: o.Identity(machine), Members: o.Members, News: news, Clock: clock})
-		},
-		Cut: func(day int, pass func(time.Duration)) {
-			id := o.Members[day%len(o.Members)].ID
-			o.Drop(id)
-			pass(15 * time.Minute)
-			o.Start(id)
-		},
-		Night: func(day int) {
-			nights = append(nights, results.Take())
-			t.Logf("after day %d: %v", day, nights[day-1])
-		},
-	})
-	t.Logf("%d days in %v; the slowest answer took %v; refused %v",
-		len(result.Days), time.Since(began).Round(time.Second), result.Slowest.Round(time.Millisecond), result.Refused)
-	compare(t, o, result)
-	level(t, nights)
-	if *write != "" {
-		if err := results.Rewrite(*write, "make month WRITE=1", summary(result, nights)); err != nil {
-			t.Error(err)
+	virtual.Test(t, func(t *testing.T) {
+		p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
+		zone, err := time.LoadLocation(p.Zone)
+		if err != nil {
+			t.Fatal(err)
+		}
+		clock := month.Clock(time.Date(2026, time.November, 2, 9, 0, 0, 0, zone))
+		o := clustertest.Prepare(t, 3, p)
+		for _, m := range o.Members {
+			o.Tune(m.ID, func(c *member.Config) {
+				c.Clock, c.History, c.BackupEvery = clock, 50*time.Millisecond, time.Second
+				c.Rehearsal = member.Rehearsal{OwnTime: true, DutyEvery: 5 * time.Millisecond}
+			})
+			o.Start(m.ID)
+		}
+		var nights []results.Reading
+		result := month.Play(t.Context(), month.Settings{
+			Plan: p, Days: *days, Now: clock, Failed: t.Errorf,
+			Open: func(machine string, news func(feed.News)) *cluster.Client {
+				return cluster.Open(cluster.ClientConfig{Identity: o.Identity(machine), Members: o.Members, News: news, Clock: clock})
+			},
+			Cut: func(day int, pass func(time.Duration)) {
+				id := o.Members[day%len(o.Members)].ID
+				o.Drop(id)
+				pass(15 * time.Minute)
+				o.Start(id)
+			},
+			Night: func(day int) {
+				nights = append(nights, results.Take())
+				t.Logf("after day %d: %v", day, nights[day-1])
+			},
+		})
+		t.Logf("%d days; the slowest answer took %v; refused %v", len(result.Days), result.Slowest.Round(time.Millisecond), result.Refused)
+		compare(t, o, result)
+		level(t, nights)
+		if *write != "" {
+			if err := results.Rewrite(*write, "make month WRITE=1", summary(result, nights)); err != nil {
+				t.Error(err)
+			}
+		}
+	})
 }
 
 // compare asks every member for the figures of each day.

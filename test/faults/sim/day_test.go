@@ -18,14 +18,13 @@ var days = flag.Duration("level", 0, "how long memory and descriptors are watche
 // ignored: windows started each morning are new clients, and the previous day's are remembered too.
 func TestLevel(t *testing.T) {
 	if *days == 0 {
-		t.Skip("skipped: it takes many minutes; \"make level\" runs it")
+		t.Skip("it takes many minutes; \"make level\" runs it")
 	}
 	dir := t.TempDir()
-	began := time.Now()
 	var hours []results.Reading
 	synctest.Test(t, func(t *testing.T) {
 		totals, err := sim.Run(dir, sim.Settings{
-			Seed: *seed, Members: 3, Windows: 57, Pace: 250 * time.Second, Evening: 14, Virtual: *days, Calm: true,
+			Seed: firstSeed(), Members: 3, Windows: 57, Pace: 250 * time.Second, Evening: 14, Virtual: *days, Calm: true,
 			Look: func(at time.Duration) {
 				for len(hours) <= int(at.Hours()) {
 					hours = append(hours, results.Take())
@@ -38,7 +37,6 @@ func TestLevel(t *testing.T) {
 		}
 		t.Log(totals)
 	})
-	t.Logf("%v hours in %v", days.Hours(), time.Since(began).Round(time.Second))
 	if *write != "" {
 		if err := results.Rewrite(*write, "make level WRITE=1", fmt.Sprintf("Over %d virtual hours: %s.\n", len(hours)-1, results.Range(hours))); err != nil {
 			t.Error(err)

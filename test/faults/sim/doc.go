@@ -1,5 +1,5 @@
 // Package sim runs a whole office in virtual time. Members, rules, consensus, clients, TLS and
-// data folders are real; only the network (lan) and the clocks are simulated. In a
+// data folders are real; only the network (memnet) and the clocks are simulated. In a
 // testing/synctest bubble a day passes in minutes, with faults chosen by a seed.
 //
 //	make sim TIME=10m SEED=7

@@ -3,7 +3,7 @@ package sim
 import (
 	"time"
 
-	"okienko/test/faults/sim/lan"
+	"okienko/test/kit/memnet"
 )
 
 // Fault is a kind of injected failure.
@@ -66,7 +66,7 @@ func (o *Site) anyMachine() *machine { return anyOf(o, o.machines) }
 func (o *Site) anyHost() string { return anyOf(o, o.hosts()) }
 
 // lines applies line to the selected links and returns a function that restores them.
-func (o *Site) lines(line lan.Line, which func(from, to string) bool) func() {
+func (o *Site) lines(line memnet.Line, which func(from, to string) bool) func() {
 	hosts := o.hosts()
 	var set [][2]string
 	for _, from := range hosts {
@@ -89,7 +89,7 @@ func (o *Site) lines(line lan.Line, which func(from, to string) bool) func() {
 }
 
 func (o *Site) slow() func() {
-	line := lan.Line{Delay: o.upTo(200 * time.Millisecond), Jitter: 1 + o.upTo(200*time.Millisecond)}
+	line := memnet.Line{Delay: o.upTo(200 * time.Millisecond), Jitter: 1 + o.upTo(200*time.Millisecond)}
 	slow := o.anyMachine().host
 	everywhere := o.random.IntN(3) == 0
 	return o.lines(line, func(from, to string) bool { return everywhere || from == slow || to == slow })
@@ -103,23 +103,23 @@ func (o *Site) broken() func() {
 
 func (o *Site) apart() func() {
 	one, other := o.anyMachine().host, o.anyHost()
-	return o.lines(lan.Line{Down: true}, func(a, b string) bool { return a == one && b == other || a == other && b == one })
+	return o.lines(memnet.Line{Down: true}, func(a, b string) bool { return a == one && b == other || a == other && b == one })
 }
 
 func (o *Site) oneWay() func() {
 	one, all := o.anyMachine().host, o.random.IntN(2) == 0
 	other := o.anyMachine().host
-	return o.lines(lan.Line{Down: true}, func(from, to string) bool { return from == one && (all || to == other) })
+	return o.lines(memnet.Line{Down: true}, func(from, to string) bool { return from == one && (all || to == other) })
 }
 
 func (o *Site) cutOff() func() {
 	one := o.anyMachine().host
-	return o.lines(lan.Line{Down: true}, func(a, b string) bool { return o.isMember(a) && o.isMember(b) && (a == one || b == one) })
+	return o.lines(memnet.Line{Down: true}, func(a, b string) bool { return o.isMember(a) && o.isMember(b) && (a == one || b == one) })
 }
 
 func (o *Site) paused() func() {
 	one := o.anyHost()
-	return o.lines(lan.Line{Down: true}, func(a, b string) bool { return a == one || b == one })
+	return o.lines(memnet.Line{Down: true}, func(a, b string) bool { return a == one || b == one })
 }
 
 func (o *Site) split() func() {
@@ -127,7 +127,7 @@ func (o *Site) split() func() {
 	for _, name := range o.hosts() {
 		part[name] = o.random.IntN(2) == 0
 	}
-	return o.lines(lan.Line{Down: true}, func(a, b string) bool { return part[a] != part[b] })
+	return o.lines(memnet.Line{Down: true}, func(a, b string) bool { return part[a] != part[b] })
 }
 
 func (o *Site) ring() func() {
@@ -136,7 +136,7 @@ func (o *Site) ring() func() {
 		at[m.host] = i
 	}
 	n := len(o.machines)
-	return o.lines(lan.Line{Down: true}, func(a, b string) bool {
+	return o.lines(memnet.Line{Down: true}, func(a, b string) bool {
 		between := (at[a] - at[b] + n) % n
 		return o.isMember(a) && o.isMember(b) && between != 1 && between != n-1
 	})

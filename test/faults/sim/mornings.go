@@ -11,7 +11,7 @@ import (
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/wire"
-	"okienko/test/faults/sim/lan"
+	"okienko/test/kit/memnet"
 )
 
 // Mornings counts business days that began with a power cut.
@@ -102,7 +102,7 @@ func (o *Site) afternoon() {
 	for _, m := range shuffled(o, o.machines) {
 		m.boot()
 	}
-	mend := o.lines(lan.Line{Delay: 20*time.Millisecond + o.upTo(60*time.Millisecond)}, func(_, _ string) bool { return true })
+	mend := o.lines(memnet.Line{Delay: 20*time.Millisecond + o.upTo(60*time.Millisecond)}, func(_, _ string) bool { return true })
 	o.settle()
 	mend()
 	o.live(3 * o.times.SnapshotEvery)

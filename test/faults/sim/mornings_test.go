@@ -15,10 +15,11 @@ var mornings = flag.Int("mornings", 8, "how many mornings begin with a power cut
 // After a power cut a member may start with yesterday's state, in which the day is open and long over. Every
 // other office is at the previous feature level, where closing does not name its day.
 func TestAPowerCutClosesNoDay(t *testing.T) {
+	t.Parallel()
 	var all sim.Mornings
 	each := min(20, max(2, *mornings/2))
 	for run := 0; all.Lost+all.Zeroed < *mornings && all.Closed == 0 && !t.Failed(); run++ {
-		dir, s := t.TempDir(), sim.Settings{Seed: *seed + uint64(run), Members: 3, Dated: run%2 == 0, Log: logFile(t)}
+		dir, s := t.TempDir(), sim.Settings{Seed: firstSeed() + uint64(run), Members: 3, Dated: run%2 == 0, Log: logFile(t)}
 		synctest.Test(t, func(t *testing.T) {
 			one, err := sim.RunMornings(dir, s, min(each, *mornings-all.Lost-all.Zeroed))
 			if err != nil {

@@ -11,11 +11,12 @@ import (
 
 	"okienko/test/faults/sim"
 	"okienko/test/kit/results"
+	"okienko/test/kit/suite"
 )
 
 var (
-	real    = flag.Duration("time", 10*time.Second, "how long the simulation runs")
-	seed    = flag.Uint64("seed", 0, "of the first run; 0 takes the clock's")
+	runFor  = flag.Duration("time", 0, "how long TestSimulation begins new offices; 0 runs the usual few")
+	seed    = flag.Uint64("seed", 0, "of the first office of a long run; 0 takes the suite's")
 	virtual = flag.Duration("virtual", 5*time.Minute, "how long each run is by its own clock")
 	members = flag.Int("members", 0, "how many members an office begins with; 0 alternates")
 	calm    = flag.Bool("calm", false, "break nothing")
@@ -25,18 +26,25 @@ var (
 	write   = flag.String("write", "", "page whose table is made anew: of simulations from all that is kept")
 )
 
-// TestSimulation is the short form of "make sim", with the same code and faults.
+// usualRuns meets each size of office in settingsOf.
+const usualRuns = 4
+
+func firstSeed() uint64 { return cmp.Or(*seed, suite.Seed()) }
+
+// TestSimulation is also "make sim", which runs it for a time.
 func TestSimulation(t *testing.T) {
-	first := *seed
-	if first == 0 {
-		first = uint64(time.Now().UnixNano() / 1e6 % 1e6)
-	}
-	began := time.Now()
+	t.Parallel()
 	var all sim.Totals
-	for run := uint64(0); time.Since(began) < *real && !t.Failed(); run++ {
-		s := settingsOf(first + run)
+	run := func(seed uint64) {
+		s := settingsOf(seed)
 		s.Virtual, s.Calm, s.Busy = *virtual, *calm, *busy
 		all.Add(simulate(t, s))
+	}
+	if *runFor == 0 {
+		suite.EachSeed(t, usualRuns, run)
+	}
+	for began, seed := time.Now(), firstSeed(); time.Since(began) < *runFor && !t.Failed(); seed++ {
+		run(seed)
 	}
 	t.Log(all)
 	if *keep != "" {
@@ -78,7 +86,6 @@ func simulate(t *testing.T, s sim.Settings) sim.Totals {
 	dir := t.TempDir()
 	defer os.RemoveAll(dir) // now, not with the test: an hour of offices fills a disk
 	s.Log = logFile(t)
-	began := time.Now()
 	var totals sim.Totals
 	synctest.Test(t, func(t *testing.T) {
 		var err error
@@ -86,7 +93,7 @@ func simulate(t *testing.T, s sim.Settings) sim.Totals {
 			t.Error(err)
 		}
 	})
-	t.Logf("%v real: %v", time.Since(began).Round(time.Millisecond), totals)
+	t.Log(totals)
 	return totals
 }
 

@@ -13,21 +13,21 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/officetest"
 	"okienko/office/plan"
-	"okienko/test/faults/sim/lan"
+	"okienko/test/kit/memnet"
 )
 
 // watchHost is where the watchers are. Only a power cut touches its links.
 const watchHost = "watch"
 
 // cable is a sound link. It takes some time, or a loop that waits for the clock would stop the bubble's.
-var cable = lan.Line{Delay: 200 * time.Microsecond}
+var cable = memnet.Line{Delay: 200 * time.Microsecond}
 
 // Site is one office in a bubble. One goroutine injects the faults and plays the technician.
 type Site struct {
 	*books
 	settings Settings
 	dir      string
-	lan      *lan.Lan
+	lan      *memnet.Lan
 	plan     plan.Plan
 	random   *rand.Rand    // the windows have their own
 	rounds   []func(*Site) // see deal
@@ -59,7 +59,7 @@ func newSite(dir string, s Settings) *Site {
 		waits = voters.Scaled(waits.Settle / 8)
 	}
 	return &Site{
-		books: newBooks(), settings: s, dir: dir, lan: lan.New(s.Seed), plan: planOf(s.evening()),
+		books: newBooks(), settings: s, dir: dir, lan: memnet.New(s.Seed), plan: planOf(s.evening()),
 		random: rand.New(rand.NewPCG(s.Seed, 2)), release: 1, times: times, voters: waits, totals: newTotals(s),
 	}
 }
@@ -85,7 +85,7 @@ func (o *Site) silence(host string, on bool) {
 		if other != host {
 			line := cable
 			if on || other == watchHost {
-				line = lan.Line{Down: on}
+				line = memnet.Line{Down: on}
 			}
 			o.lan.Set(host, other, line)
 			o.lan.Set(other, host, line)

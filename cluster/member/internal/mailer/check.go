@@ -57,7 +57,7 @@ func (m *Mailer) trySetup(ctx context.Context, setup cluster.MailSetup) (p *mail
 			return p
 		}
 	}
-	session, p := m.outside.Connect(ctx, setup.Server, setup.Password)
+	session, p := m.cfg.Outside.Connect(ctx, setup.Server, setup.Password)
 	if p != nil {
 		return p
 	}

@@ -5,7 +5,6 @@ package mailer
 import (
 	"context"
 	"log/slog"
-	"net/http"
 	"sync/atomic"
 	"time"
 
@@ -21,7 +20,7 @@ type Config struct {
 	Every time.Duration // between checks
 	Log   *slog.Logger
 
-	Web http.RoundTripper // stands in for the internet, if it is set
+	Outside mail.Outside
 }
 
 // Keys opens addresses and the server's password. See contacts.Keeper.
@@ -36,15 +35,14 @@ type Keys interface {
 
 // Mailer sends the mail of one member.
 type Mailer struct {
-	host    service.Host
-	cfg     Config
-	claims  claims
-	outside mail.Outside
+	host   service.Host
+	cfg    Config
+	claims claims
 }
 
 // New returns a mailer, which does nothing until its Service runs.
 func New(host service.Host, cfg Config) *Mailer {
-	return &Mailer{host: host, cfg: cfg, outside: mail.Outside{Web: cfg.Web}}
+	return &Mailer{host: host, cfg: cfg}
 }
 
 // Service returns the mailer's loops and questions.

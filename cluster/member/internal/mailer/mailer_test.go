@@ -14,11 +14,13 @@ import (
 	"okienko/cluster/member/internal/mailer"
 	"okienko/cluster/member/internal/service"
 	"okienko/cluster/member/internal/service/servicetest"
+	"okienko/internal/mail"
 	"okienko/internal/mail/mailtest"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/virtual"
 )
 
 const address = "ola@home.example"
@@ -61,7 +63,9 @@ func newSender(t *testing.T, k *keys, server booking.MailServer, more string) *s
 	}
 	script.State.Machines.Level, script.State.Bookings.Server = office.Level, server
 	s := &sender{Host: servicetest.NewOffice(script.State).Member("m1")}
-	s.Mailer = mailer.New(s.Host, mailer.Config{Keys: k, Every: time.Second, Log: slog.New(slog.NewTextHandler(&s.log, nil))})
+	s.Mailer = mailer.New(s.Host, mailer.Config{
+		Keys: k, Every: time.Second, Log: slog.New(slog.NewTextHandler(&s.log, nil)), Outside: mail.Outside{Dial: virtual.NetworkOf(t).Dial},
+	})
 	return s
 }
 
@@ -80,21 +84,23 @@ func pass(d time.Duration) {
 }
 
 func TestAMailIsClaimedBeforeTheServerTakesIt(t *testing.T) {
-	server := mailtest.Start(t)
-	s := newSender(t, &keys{password: mailtest.Password}, server.Settings(), "")
-	var before atomic.Int32
-	server.Interfere(func(step mailtest.Step, _ string) error {
-		if step == mailtest.Taken {
-			before.Store(int32(len(s.Sent())))
+	virtual.Test(t, func(t *testing.T) {
+		server := mailtest.Start(t)
+		s := newSender(t, &keys{password: mailtest.Password}, server.Settings(), "")
+		var before atomic.Int32
+		server.Interfere(func(step mailtest.Step, _ string) error {
+			if step == mailtest.Taken {
+				before.Store(int32(len(s.Sent())))
+			}
+			return nil
+		})
+		s.Run(t, s.Service())
+		caught := server.Await(1)
+		s.Finish(time.Minute)
+		if caught[0].To != address || before.Load() != 1 || len(s.Sent()) != 2 || s.waiting() != 0 {
+			t.Errorf("%s is mailed after %d of the commands %v", caught[0].To, before.Load(), s.Sent())
 		}
-		return nil
 	})
-	s.Run(t, s.Service())
-	caught := server.Await(1)
-	s.Finish(time.Minute)
-	if caught[0].To != address || before.Load() != 1 || len(s.Sent()) != 2 || s.waiting() != 0 {
-		t.Errorf("%s is mailed after %d of the commands %v", caught[0].To, before.Load(), s.Sent())
-	}
 }
 
 func TestNothingIsTriedWhileTheMemberIsNotCurrentAndThenEverMoreSeldom(t *testing.T) {

@@ -26,7 +26,7 @@ func (m *Mailer) sendAll(ctx context.Context, server booking.MailServer, ready [
 	if p != nil {
 		return p
 	}
-	session, p := m.outside.Connect(ctx, server, password)
+	session, p := m.cfg.Outside.Connect(ctx, server, password)
 	if p != nil {
 		return p
 	}

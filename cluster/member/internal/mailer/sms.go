@@ -64,7 +64,7 @@ func (m *Mailer) text(ctx context.Context, no uint64, l mail.Letter, phone strin
 	}
 	p := &mail.Problem{Code: mail.SMSNoToken, Again: true}
 	if token, opened := m.unseal(ctx, a.Token, tokenOwner(a)); opened {
-		p = m.outside.SendSMS(ctx, a, token, l.SMS(to))
+		p = m.cfg.Outside.SendSMS(ctx, a, token, l.SMS(to))
 	}
 	if p == nil {
 		log.Info("an SMS was sent")
@@ -121,5 +121,5 @@ func (m *Mailer) tryAccount(ctx context.Context, setup cluster.SMSSetup, token s
 	}
 	var current plan.Plan
 	m.host.Read(func(s *office.State) { current = s.Queue.Plan })
-	return m.outside.SendSMS(ctx, setup.Account, token, mail.TestSMS(&current, to, setup.Lang, booking.Digest(setup.ID)))
+	return m.cfg.Outside.SendSMS(ctx, setup.Account, token, mail.TestSMS(&current, to, setup.Lang, booking.Digest(setup.ID)))
 }

@@ -52,7 +52,10 @@ func (f *store) mark(a manifest.Sum) string { return filepath.Join(f.marks, a.St
 func (f *store) expect(a manifest.Sum) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return durable.WriteFile(f.mark(a), nil, 0o600)
+	if err := durable.WriteFile(f.mark(a), nil, 0o600); err != nil {
+		return err
+	}
+	return os.Chtimes(f.mark(a), time.Time{}, time.Now()) // by the clock that fresh reads, not the file system's
 }
 
 func (f *store) fresh(a manifest.Sum) bool {

@@ -30,7 +30,7 @@ type publisher struct {
 	host service.Host
 	due  chan struct{} // asks makeForecasts for one forecast
 
-	computing sync.Mutex // guards what follows
+	computing chan struct{} // guards what follows; its holder may sleep, which under a mutex would stop virtual time
 	setup     publicPart[setupBasis]
 	usual     usualWaits
 	live      publicPart[liveBasis] // without the tickets in ended
@@ -73,7 +73,10 @@ type publicReply struct {
 }
 
 func newPublisher(host service.Host, cfg Config) *publisher {
-	return &publisher{Config: cfg, host: host, due: make(chan struct{}, 1), forecast: &forecast.Forecast{}, bell: make(chan struct{})}
+	return &publisher{
+		Config: cfg, host: host, due: make(chan struct{}, 1), computing: make(chan struct{}, 1),
+		forecast: &forecast.Forecast{}, bell: make(chan struct{}),
+	}
 }
 
 // tell answers as soon as the view differs from the version that the asker has.
@@ -109,8 +112,8 @@ func (p *publisher) tell(ctx context.Context, _ service.Asker, asked json.RawMes
 
 // reply brings the view up to date. It returns false while the office has no plan.
 func (p *publisher) reply(known cluster.PublicQuestion, f *forecast.Forecast) (r publicReply, planned bool) {
-	p.computing.Lock()
-	defer p.computing.Unlock()
+	p.computing <- struct{}{}
+	defer func() { <-p.computing }()
 	live, read := &p.whole, public.Read
 	if known.Apart {
 		live, read = &p.live, p.ended.Read

@@ -12,12 +12,13 @@ import (
 	"okienko/office/history"
 	"okienko/office/queue"
 	"okienko/office/trace"
+	"okienko/test/kit/property"
 )
 
 // Paging to the end returns every entry once, newest first, even if many share a timestamp. No page
 // exceeds the size limit.
 func TestPagingReturnsEveryEntryOnce(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		days := someDays(t)
 		limit := bounds{rapid.IntRange(20, 30).Draw(t, "days at once"), rapid.IntRange(1, 9).Draw(t, "entries at once")}
 		f := trace.Filter{Machine: rapid.SampledFrom([]string{"", "m1"}).Draw(t, "machine")}

@@ -17,6 +17,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // roomRun runs one room under the real rules and records the history as a client would, to check
@@ -114,7 +115,7 @@ func overlap(list []Operation, pick func(n int) int) {
 }
 
 func TestTheModelMatchesTheRules(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 		l := newRoomRun(t)
 		for range rapid.IntRange(1, 80).Draw(t, "operations") {
@@ -259,9 +260,8 @@ func TestSavedRooms(t *testing.T) {
 		if err := json.Unmarshal(text, &list); err != nil {
 			t.Fatal(err)
 		}
-		began := time.Now()
 		found := Check(list, 4*time.Second)
-		t.Logf("%s: %d operations in %v: %v", filepath.Base(file), len(list), time.Since(began), found)
+		t.Logf("%s: %d operations: %v", filepath.Base(file), len(list), found)
 		if len(found) > 0 {
 			t.Errorf("%s: %v", file, found[0])
 		}

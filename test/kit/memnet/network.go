@@ -1,4 +1,4 @@
-package lan
+package memnet
 
 import (
 	"context"
@@ -18,6 +18,7 @@ type Lan struct {
 	random    *rand.Rand
 	listeners map[string]*listener // by address
 	lines     map[way]Line
+	usual     Line // of a link that was never set
 	conns     map[*conn]bool
 	bell      chan struct{} // closed when a line changes
 }
@@ -47,11 +48,26 @@ func (l *Lan) Set(from, to string, line Line) {
 	l.bell = make(chan struct{})
 }
 
+// SetDefault configures every link that Set has not. Call it before the first connection.
+func (l *Lan) SetDefault(line Line) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.usual = line
+}
+
 // Line returns a link's current settings.
 func (l *Lan) Line(from, to string) Line {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.lines[way{from, to}]
+	return l.line(way{from, to})
+}
+
+// line is Line for a caller that holds mu.
+func (l *Lan) line(w way) Line {
+	if line, set := l.lines[w]; set {
+		return line
+	}
+	return l.usual
 }
 
 // Reset breaks the connections that which selects by host names, and returns the number of
@@ -82,7 +98,8 @@ func (l *Lan) Open() int {
 func (l *Lan) state(w way) (line Line, changed <-chan struct{}, takes time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	line, takes = l.lines[w], l.lines[w].Delay
+	line = l.line(w)
+	takes = line.Delay
 	if line.Jitter > 0 {
 		takes += time.Duration(l.random.Int64N(int64(line.Jitter)))
 	}

@@ -1,4 +1,4 @@
-package lan_test
+package memnet_test
 
 import (
 	"context"
@@ -10,11 +10,11 @@ import (
 	"testing/synctest"
 	"time"
 
-	"okienko/test/faults/sim/lan"
+	"okienko/test/kit/memnet"
 )
 
 // connected opens a connection from a to b.
-func connected(t *testing.T, l *lan.Lan) (near, far net.Conn) {
+func connected(t *testing.T, l *memnet.Lan) (near, far net.Conn) {
 	t.Helper()
 	listener, err := l.Host("b").Listen("b:1")
 	if err != nil {
@@ -41,9 +41,9 @@ func read(t *testing.T, c net.Conn, n int) string {
 
 func TestBytesArriveInOrderAndLate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := lan.New(1)
+		l := memnet.New(1)
 		near, far := connected(t, l)
-		l.Set("a", "b", lan.Line{Delay: time.Second, Jitter: time.Second})
+		l.Set("a", "b", memnet.Line{Delay: time.Second, Jitter: time.Second})
 		began := time.Now()
 		for _, s := range []string{"one", "two", "six"} {
 			near.Write([]byte(s))
@@ -67,9 +67,9 @@ func TestBytesArriveInOrderAndLate(t *testing.T) {
 
 func TestALineThatIsDownDeliversLater(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := lan.New(1)
+		l := memnet.New(1)
 		near, far := connected(t, l)
-		l.Set("a", "b", lan.Line{Down: true})
+		l.Set("a", "b", memnet.Line{Down: true})
 		near.Write([]byte("late"))
 		far.SetReadDeadline(time.Now().Add(time.Minute))
 		if _, err := far.Read(make([]byte, 4)); !errors.Is(err, os.ErrDeadlineExceeded) {
@@ -80,7 +80,7 @@ func TestALineThatIsDownDeliversLater(t *testing.T) {
 		if got := read(t, near, 4); got != "back" {
 			t.Errorf("%q came back", got)
 		}
-		time.AfterFunc(time.Minute, func() { l.Set("a", "b", lan.Line{}) })
+		time.AfterFunc(time.Minute, func() { l.Set("a", "b", memnet.Line{}) })
 		if got := read(t, far, 4); got != "late" {
 			t.Errorf("%q arrived", got)
 		}
@@ -89,14 +89,14 @@ func TestALineThatIsDownDeliversLater(t *testing.T) {
 
 func TestDialling(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := lan.New(1)
+		l := memnet.New(1)
 		if _, err := l.Host("a").Dial(t.Context(), "b:1"); err == nil {
 			t.Error("nobody listens, and somebody was reached")
 		}
 		if _, err := l.Host("a").Listen("b:1"); err == nil {
 			t.Error("a took an address of b")
 		}
-		l.Set("b", "a", lan.Line{Down: true})
+		l.Set("b", "a", memnet.Line{Down: true})
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		if _, err := l.Host("a").Dial(ctx, "b:1"); !errors.Is(err, context.DeadlineExceeded) {
@@ -107,7 +107,7 @@ func TestDialling(t *testing.T) {
 
 func TestAResetIsSeenAtBothEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := lan.New(1)
+		l := memnet.New(1)
 		near, far := connected(t, l)
 		near.Write([]byte("lost"))
 		if n := l.Reset(func(a, b string) bool { return a == "a" && b == "b" }); n != 1 {

@@ -1,0 +1,104 @@
+package suite_test
+
+import (
+	"fmt"
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+const checkout = "../../.."
+
+// allowed says why a test of "make test" may use something unsteady all the same.
+var allowed = map[string]string{
+	"apps/member TestTheOfficeGoesOnWhenItsLeaderIsKilled": "it waits without a deadline",
+	"test/faults/sim TestSimulation":                       "the clock ends only a run with -time",
+	"cluster TestNoAnswer":                                 "it calls its helper only in a bubble",
+	"cluster/member TestWhatAFollowerIsSent":               "it runs its table only in a bubble",
+	"cluster/member TestStoreChild":                        "only a system test starts it",
+}
+
+// ownCommand matches the folders whose tests all need programs that only another command builds.
+var ownCommand = regexp.MustCompile(`test/(system/(e2e|browser)|release/(packages|upgrade|windows))$`)
+
+func TestNoPlainTestDependsOnTheMachine(t *testing.T) {
+	for dir, p := range testPackages(t) {
+		if ownCommand.MatchString(dir) {
+			continue
+		}
+		for _, test := range p.tests {
+			if used := p.unsteadyIn(test); used != "" && allowed[dir+" "+test.Name.Name] == "" {
+				t.Errorf("%s in %s uses %s: run it inside virtual.Test, or begin it with suite.System", test.Name, dir, used)
+			}
+		}
+	}
+}
+
+// .ci/groups finds tests by these calls, and would miss one in a helper.
+func TestATestSaysItselfWhoRunsIt(t *testing.T) {
+	for dir, p := range testPackages(t) {
+		for name, all := range p.declared {
+			for _, f := range all {
+				if !isTest(name) && (mentions(f, "suite.System") || mentions(f, "property.Check")) {
+					t.Errorf("%s in %s calls suite.System or property.Check: move the call into each test", name, dir)
+				}
+				if mentions(f, "rapid.Check") {
+					t.Errorf("%s in %s would draw a new seed at each run: call property.Check", name, dir)
+				}
+			}
+		}
+	}
+}
+
+func TestEachLongRunIsRunBriefly(t *testing.T) {
+	read := func(name string) string {
+		text, err := os.ReadFile(filepath.Join(checkout, name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(text)
+	}
+	// These are in a suite or in another run, or only build.
+	const others = " test-long bench-more accessibility walk handbook install uninstall windows "
+	targets := regexp.MustCompile(`(?m)^([a-z-]+):.*## `)
+	for _, found := range targets.FindAllStringSubmatch(read(".ci/faults.mk")+read(".ci/measure.mk")+read("fyne-cross/packages.mk"), -1) {
+		name := found[1]
+		if !regexp.MustCompile(`(?m)^run `+name+`( |$)`).MatchString(read(".ci/long")) && !strings.Contains(others, " "+name+" ") {
+			t.Errorf("nothing runs \"make %s\": add it to .ci/long", name)
+		}
+	}
+}
+
+func TestTheRuleFindsOrdinaryBreaches(t *testing.T) {
+	const bubble = "virtual.Test(t, func(t *testing.T) { %s })"
+	for body, want := range map[string]string{
+		`exec.Command("ffmpeg").Run()`:              "ffmpeg",
+		`exec.Command("go", "list").Run()`:          "",
+		`httptest.NewServer(nil)`:                   "httptest.NewServer",
+		`rand.Intn(3)`:                              "rand.Intn",
+		`now := time.Now; now()`:                    "time.Now",
+		`print(started)`:                            "time.Now",
+		`helper{}.wait()`:                           "time.Sleep",
+		`suite.System(t, "a clock"); time.Sleep(1)`: "",
+		`time.Sleep(1); t.Run("", func(t *testing.T) { suite.System(t, "a clock") })`: "time.Sleep",
+		fmt.Sprintf(bubble, `helper{}.wait()`):                                        "",
+		fmt.Sprintf(bubble, `exec.LookPath("ffmpeg")`):                                "exec.LookPath",
+	} {
+		file, err := parser.ParseFile(token.NewFileSet(), "", `package p
+			var started = time.Now()
+			func (helper) wait() { time.Sleep(1) }
+			func TestIt(t *testing.T) { `+body+` }`, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var p testPackage
+		p.add(file)
+		if got := p.unsteadyIn(p.tests[0]); got != want {
+			t.Errorf("in %s it finds %q, want %q", body, got, want)
+		}
+	}
+}

@@ -1,0 +1,22 @@
+// Package suite says which command runs a test, and with which seeds.
+//
+// A plain "go test" runs what "make test" runs: tests that need only Go and give the same answer on
+// any machine, however slow. docs/developers/testing.md has the rule.
+package suite
+
+import (
+	"os"
+	"testing"
+)
+
+// System skips a test unless "make test-system" runs it. needs is what "make test" cannot give it, such
+// as "root" or "a screen". Call it in the test function itself, where .ci/groups looks for it.
+func System(t testing.TB, needs string) {
+	t.Helper()
+	switch os.Getenv("OKIENKO_SYSTEM") {
+	case "":
+		t.Skipf(`it needs %s; "make test-system" runs it`, needs)
+	case "later":
+		t.Skip("another step of this suite runs it")
+	}
+}
