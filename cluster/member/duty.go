@@ -55,7 +55,10 @@ func (m *Member) doDuties(ctx context.Context) {
 			_ = m.handOverToAny() // a newer member may understand the log
 		}
 		if m.current() {
-			m.doDue(ctx)
+			was := m.machine.level()
+			if m.doDue(ctx); m.machine.level() > was {
+				m.doDue(ctx) // a plan may have waited for the level, as that of a new office does
+			}
 		}
 	}
 }

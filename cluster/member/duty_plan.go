@@ -86,10 +86,11 @@ func (m *Member) fileHeld() cluster.FileHeld {
 }
 
 // planFitsLevel reports whether the office's feature level allows the file's plan. A plan sent too
-// early would be refused and put off, and a new office has no level until it is founded.
+// early would be refused and put off. A new office has no level until it is founded, so it never
+// serves by the rules of an older one.
 func (m *Member) planFitsLevel(s *machines.State) bool {
 	needs := office.Needs(queue.AdoptPlan{Plan: m.duties.plan})
-	if needs <= max(1, s.Level, m.cfg.Rehearsal.Level) {
+	if needs <= max(s.Level, m.cfg.Rehearsal.Level) {
 		return true
 	}
 	if s.Founded() && !m.duties.waits {
