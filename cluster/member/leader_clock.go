@@ -130,11 +130,9 @@ func middle(list []time.Duration) time.Duration {
 // handOverForClock transfers leadership to a voter whose clock is correct.
 func (m *Member) handOverForClock() {
 	for _, h := range m.overview() {
-		if h.Votes && h.Reachable && !h.Leads && h.ClockOff.Abs() <= feed.MaxClockOff {
+		if h.Votes && h.Reachable && !h.Leads && h.ClockOff.Abs() <= feed.MaxClockOff && m.HandOver(string(h.Machine)) == nil {
 			m.cfg.Log.Warn("this machine's clock is wrong: another one takes the lead", "off", -m.clock.offset())
-			if m.HandOver(string(h.Machine)) == nil {
-				return
-			}
+			return
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // clocked starts an office with a separate clock per machine, and waits until it is at the current
@@ -40,15 +41,17 @@ func TestAClockThatIsAheadForAMoment(t *testing.T) {
 	for members := 1; members <= 3; members++ {
 		t.Run(fmt.Sprint(members), func(t *testing.T) {
 			t.Parallel()
-			o, clocks, w := clocked(t, members)
-			leader := o.Leader()
-			for _, off := range []time.Duration{3 * time.Hour, 40 * 24 * time.Hour, 0} {
-				clocks[leader].off.Store(int64(off))
-				w.Must(clustertest.Issue())
-				if s := w.State(); !isAhead(s, 0) {
-					t.Errorf("a clock is %v ahead, and the log is at %v", off, s.Queue.Now.Time())
+			virtual.Test(t, func(t *testing.T) {
+				o, clocks, w := clocked(t, members)
+				leader := o.Leader()
+				for _, off := range []time.Duration{3 * time.Hour, 40 * 24 * time.Hour, 0} {
+					clocks[leader].off.Store(int64(off))
+					w.Must(clustertest.Issue())
+					if s := w.State(); !isAhead(s, 0) {
+						t.Errorf("a clock is %v ahead, and the log is at %v", off, s.Queue.Now.Time())
+					}
 				}
-			}
+			})
 		})
 	}
 }
@@ -59,28 +62,50 @@ func TestALogThatIsAheadIsCorrected(t *testing.T) {
 	for members := 1; members <= 3; members++ {
 		t.Run(fmt.Sprint(members), func(t *testing.T) {
 			t.Parallel()
-			o, clocks, w := clocked(t, members)
-			w.Must(clustertest.Issue())
-			for _, off := range []time.Duration{2 * time.Hour, 0} {
-				for _, m := range o.Members {
-					o.Drop(m.ID)
-				}
-				for _, m := range o.Members {
-					clocks[m.ID].off.Store(int64(off))
-					o.Start(m.ID)
-				}
-				o.Leader()
-				for deadline := time.Now().Add(time.Minute); !isAhead(w.State(), off); <-time.After(100 * time.Millisecond) {
-					if time.Now().After(deadline) {
-						t.Fatalf("all clocks are %v ahead, and the log is at %v", off, w.State().Queue.Now.Time())
+			virtual.Test(t, func(t *testing.T) {
+				o, clocks, w := clocked(t, members)
+				w.Must(clustertest.Issue())
+				for _, off := range []time.Duration{2 * time.Hour, 0} {
+					for _, m := range o.Members {
+						o.Drop(m.ID)
 					}
-					w.Must(queue.PassTime{})
+					for _, m := range o.Members {
+						clocks[m.ID].off.Store(int64(off))
+						o.Start(m.ID)
+					}
+					o.Leader()
+					for deadline := time.Now().Add(time.Minute); !isAhead(w.State(), off); <-time.After(100 * time.Millisecond) {
+						if time.Now().After(deadline) {
+							t.Fatalf("all clocks are %v ahead, and the log is at %v", off, w.State().Queue.Now.Time())
+						}
+						w.Must(queue.PassTime{})
+					}
 				}
-			}
-			w.Must(clustertest.Issue())
-			if tickets := w.State().Queue.Tickets; time.Since(tickets[0].Issued.Time()).Abs() > time.Minute {
-				t.Errorf("the ticket from before was issued at %v", tickets[0].Issued.Time())
-			}
+				w.Must(clustertest.Issue())
+				if tickets := w.State().Queue.Tickets; time.Since(tickets[0].Issued.Time()).Abs() > time.Minute {
+					t.Errorf("the ticket from before was issued at %v", tickets[0].Issued.Time())
+				}
+			})
+		})
+	}
+}
+
+// One clock is two days from the others, and those two are then put forward. It does not matter which of them leads.
+func TestTheOfficeFollowsTwoClocksOfThree(t *testing.T) {
+	t.Parallel()
+	for _, leader := range []string{"m1", "m3"} {
+		t.Run(leader, func(t *testing.T) {
+			t.Parallel()
+			virtual.Test(t, func(t *testing.T) {
+				o, clocks, w := clocked(t, 3)
+				o.Lead(leader)
+				for _, off := range []time.Duration{47 * time.Hour, 49 * time.Hour} {
+					clocks["m1"].off.Store(int64(off))
+					clocks["m2"].off.Store(int64(off))
+					until(t, fmt.Sprint("the office is ahead by ", off), func() bool { return (time.Until(w.Now().Time()) - off).Abs() < time.Minute })
+				}
+				until(t, "a right clock leads", func() bool { return o.Leader() != "m3" })
+			})
 		})
 	}
 }

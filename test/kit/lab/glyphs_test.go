@@ -7,12 +7,11 @@ import (
 
 const codeSigns = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 
-// The inputs are the golden pictures of the screens' own tests.
 func TestGlyphsAreRead(t *testing.T) {
 	for _, c := range []struct{ picture, signs, want string }{
 		{"code-pl", codeSigns, "7KF2MQX4D"}, {"code-contrast", codeSigns, "7KF2MQX4D"}, {"compare-pl", "0123456789", "482913"},
 	} {
-		p := readPNG(t, "../../../apps/admin/view/testdata/"+c.picture+".png")
+		p := readPNG(t, "testdata/"+c.picture+".png")
 		got, err := ReadRow(p, p.Bounds(), len(c.want), c.signs)
 		if err != nil || got != c.want {
 			t.Errorf("%s: %q is read as %q, %v", c.picture, c.want, got, err)
@@ -23,7 +22,7 @@ func TestGlyphsAreRead(t *testing.T) {
 // Every character of the code alphabet is found at its own key.
 func TestKeysOnTheScreenAreFound(t *testing.T) {
 	for _, look := range []string{"pl", "contrast"} {
-		keys, err := keysIn(readPNG(t, "../../../internal/window/firststart/view/testdata/removed-kiosk-"+look+".png"), image.Rect(0, 0, 1100, 720), codeSigns)
+		keys, err := keysIn(readPNG(t, "testdata/keys-"+look+".png"), image.Rect(0, 0, 1100, 720), codeSigns)
 		if err != nil {
 			t.Fatal(err)
 		}

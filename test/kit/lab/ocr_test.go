@@ -7,21 +7,24 @@ import (
 	"os"
 	"os/exec"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 func TestTextIsFoundInFramesAndOnDarkBackgrounds(t *testing.T) {
+	suite.System(t, "tesseract")
 	if _, err := exec.LookPath("tesseract"); err != nil {
-		t.Skip(err)
+		t.Skip("tesseract is not installed")
 	}
 	ocr := &tesseract{dir: t.TempDir()}
 	defer ocr.stop()
 	for _, c := range []struct{ file, text, primary string }{
-		{"kiosk/view/testdata/before-pl-1080x1920.png", "Mam pierwszeństwo", "Weź bilet"},
-		{"desk/view/testdata/called-pl.png", "Wołaj pomoc", "Przyszła"},
-		{"desk/view/testdata/sign-in-pl.png", "Referat Podatków", "Zacznij"},
-		{"hall/view/testdata/stale-pl.png", "Wzywamy głosem", ""},
+		{"kiosk.png", "Mam pierwszeństwo", "Weź bilet"},
+		{"desk-called.png", "Wołaj pomoc", "Przyszła"},
+		{"desk-sign-in.png", "Referat Podatków", "Zacznij"},
+		{"hall.png", "Wzywamy głosem", ""},
 	} {
-		all, primary, err := wordsOf(readPNG(t, "../../../apps/"+c.file), ocr)
+		all, primary, err := wordsOf(readPNG(t, "testdata/"+c.file), ocr)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -31,7 +32,8 @@ type Machine struct {
 	Data    string
 
 	role    machines.Role
-	section string // of its file
+	section string   // of its file
+	member  *Process // the last that Member has started
 }
 
 // Office is an office of real processes. Kiosk, desk and hall each have a machine with a member,
@@ -43,10 +45,11 @@ type Office struct {
 	Manager                *Machine // it has no member, and shares its name with the observer
 	Web                    *Machine // nil without Settings.Web; it has no member
 	Observer               *Observer
-	MemberEnv              []string // added to the environment of members
+	MemberEnv              []string // added to the environment of members, also of those that windows start
 
-	members []*Machine
-	lang    string // in which the windows begin
+	members   []*Machine
+	addresses map[string]string
+	lang      string // in which the windows begin
 }
 
 // Settings configures a lab office.
@@ -59,11 +62,13 @@ type Settings struct {
 
 	Members  []string // names of clerks' computers that have the members, and no window
 	Language string   // of the windows; if empty, Polish
+
+	Addresses map[string]string // by machine, for an office that has run before; others get unused ones
 }
 
 // Office writes the files of an office and makes its keys. Nothing runs yet.
 func (l *Lab) Office(s Settings) (*Office, error) {
-	o := &Office{Lab: l, Programs: s.Programs, lang: cmp.Or(s.Language, i18n.Fallback)}
+	o := &Office{Lab: l, Programs: s.Programs, addresses: s.Addresses, lang: cmp.Or(s.Language, i18n.Fallback)}
 	if o.lang == "uk" {
 		l.ocr.lang = "ukr" // Polish letters serve for English too
 	}
@@ -101,7 +106,7 @@ func (l *Lab) Office(s Settings) (*Office, error) {
 
 func (o *Office) machine(id string, role machines.Role, section string) *Machine {
 	return &Machine{
-		ID: id, Address: loopback.Address(), File: filepath.Join(o.Dir, id+".machine.yaml"), Data: filepath.Join(o.Dir, "data", id),
+		ID: id, Address: cmp.Or(o.addresses[id], loopback.Address()), File: filepath.Join(o.Dir, id+".machine.yaml"), Data: filepath.Join(o.Dir, "data", id),
 		role: role, section: section,
 	}
 }
@@ -167,18 +172,33 @@ func (o *Office) UntilShowing(ctx context.Context, label string) error {
 }
 
 // Member starts the member of a machine as a process of its own.
-func (o *Office) Member(m *Machine) (*Process, error) {
-	return o.Start("member-"+m.ID, o.MemberEnv, filepath.Join(o.Programs, "okienko-member"), "run", m.File)
+func (o *Office) Member(m *Machine) (p *Process, err error) {
+	m.member, err = o.Start("member-"+m.ID, o.MemberEnv, filepath.Join(o.Programs, "okienko-member"), "run", m.File)
+	return m.member, err
 }
 
-// Window starts a machine's window on a screen. It starts the member as well,
-// if none runs.
+// Window starts a machine's window on a screen. A window starts a member if none answers, so this waits
+// for one that Member has started, whose place the window's would otherwise take at times.
 func (o *Office) Window(app string, m *Machine, env ...[]string) (*Process, error) {
-	var all []string
-	for _, e := range env {
-		all = append(all, e...)
+	if m.member != nil {
+		untilListening(m)
 	}
-	return o.Start(app, all, filepath.Join(o.Programs, "okienko-"+app), m.File)
+	return o.Start(app, slices.Concat(o.MemberEnv, slices.Concat(env...)), filepath.Join(o.Programs, "okienko-"+app), m.File)
+}
+
+// untilListening waits until a machine's member has opened its port, or has ended.
+func untilListening(m *Machine) {
+	for {
+		if conn, err := net.Dial("tcp", m.Address); err == nil {
+			conn.Close()
+			return
+		}
+		select {
+		case <-m.member.Ended():
+			return
+		case <-time.After(50 * time.Millisecond):
+		}
+	}
 }
 
 // dayLength is how long a lab's business day lasts after OpenDay.

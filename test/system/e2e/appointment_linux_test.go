@@ -55,10 +55,10 @@ func TestAnAppointmentFromTheSofaUntilItIsForgotten(t *testing.T) {
 	v.isForgotten()
 }
 
-// morning sets the members' clocks to 08:10 on a coming day, other than a Monday, when the office opens later.
+// morning sets the members' clocks to 08:10 on a coming Tuesday before an ordinary day, so that each run has the same week.
 func (o *town) morning() *wallClock {
 	clock := &wallClock{t: o.t, file: filepath.Join(o.Dir, "clock"), day: calendar.DateOf(time.Now(), time.UTC).AddDays(2)}
-	for !ordinary(clock.day) || clock.day.Weekday() == time.Monday {
+	for clock.day.Weekday() != time.Tuesday || !ordinary(clock.day) || !ordinary(clock.day.AddDays(1)) {
 		clock.day = clock.day.AddDays(1)
 	}
 	clock.set()

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/internal/sys/durable"
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/test/kit/lab"
@@ -255,7 +256,7 @@ func (c *wallClock) at(hour, minute int) time.Time {
 
 func (c *wallClock) setTo(then time.Time) {
 	c.t.Helper()
-	must(c.t, os.WriteFile(c.file, []byte(time.Until(then).String()), 0o600))
+	must(c.t, durable.WriteFile(c.file, []byte(time.Until(then).String()), 0o600)) // an empty file would be the real time
 }
 
 func (c *wallClock) env() string { return "OKIENKO_CLOCK=" + c.file }
