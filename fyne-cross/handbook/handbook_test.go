@@ -126,12 +126,13 @@ func TestLanguagesHaveTheSamePages(t *testing.T) {
 	}
 }
 
-// A view test compares every picture that lies beside the layout of its scene.
+// A view test compares every picture that lies beside the layout of its scene, which is kept in Polish.
 func TestPicturesAreGoldenAndInThePagesLanguage(t *testing.T) {
 	eachPage(t, func(t *testing.T, lang string, p *page) {
 		golden := regexp.MustCompile(`^(apps|internal/window)/\w+/view/testdata/[a-z-]+-` + lang + `(-\w+)*\.png$`)
 		for _, picture := range p.pictures {
-			if _, err := fs.Stat(checkout, strings.TrimSuffix(picture, "png")+"txt"); err != nil || !golden.MatchString(picture) {
+			layout := strings.Replace(strings.TrimSuffix(picture, "png")+"txt", "-"+lang+".", "-pl.", 1)
+			if _, err := fs.Stat(checkout, layout); err != nil || !golden.MatchString(picture) {
 				t.Errorf("%s is not the picture of a scene in this language", picture)
 			}
 		}

@@ -18,7 +18,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
 	"okienko/office/signage"
-	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 
@@ -240,12 +239,10 @@ func checkScenes(t *testing.T, prefix string, scenes map[string]flow.Model, kept
 	for _, name := range kept {
 		w = pagetest.Open(t, widgets.Day, 1366, 768)
 		for _, lang := range []string{"pl", "en"} {
-			w.Show(inLanguage(scenes[name], lang).Page())
-			golden.Screen(t, prefix+name+"-"+lang, w.Canvas, w.Picture)
+			w.Scene(t, prefix+name+"-"+lang, inLanguage(scenes[name], lang).Page())
 		}
 	}
 	w = pagetest.Open(t, widgets.Contrast, 1366, 768)
 	m, _ := flow.Update(scenes[kept[0]], page.Pressed{ID: page.ContrastID})
-	w.Show(m.Page())
-	golden.Screen(t, prefix+kept[0]+"-contrast", w.Canvas, w.Picture)
+	w.Scene(t, prefix+kept[0]+"-contrast", m.Page())
 }

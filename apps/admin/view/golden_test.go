@@ -13,7 +13,6 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
-	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 
@@ -52,8 +51,7 @@ func TestPictures(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := pagetest.Open(t, widgets.Day, 1366, 768)
 			for _, lang := range pagetest.Languages {
-				w.Show(inLanguage(m, lang).Page())
-				golden.Screen(t, name+"-"+lang, w.Canvas, w.Picture)
+				w.Scene(t, name+"-"+lang, inLanguage(m, lang).Page())
 			}
 		})
 	}
@@ -65,10 +63,19 @@ func TestPicturesInContrast(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := pagetest.Open(t, widgets.Contrast, 1366, 768)
 			m, _ = flow.Update(m, page.Pressed{ID: page.ContrastID})
-			w.Show(m.Page())
-			golden.Screen(t, name+"-contrast", w.Canvas, w.Picture)
+			w.Scene(t, name+"-contrast", m.Page())
 		})
 	}
+}
+
+func TestSidebar(t *testing.T) {
+	m := allScenes()["machines"]
+	w := pagetest.Open(t, widgets.Day, 1366, 768)
+	for _, lang := range pagetest.Languages {
+		w.Sidebar(t, "sidebar-"+lang, inLanguage(m, lang).Page())
+	}
+	m, _ = flow.Update(m, page.Pressed{ID: page.ContrastID})
+	pagetest.Open(t, widgets.Contrast, 1366, 768).Sidebar(t, "sidebar-contrast", m.Page())
 }
 
 // The reveal button appears on PIN fields only, not on the name field before sign-in or on any
@@ -77,8 +84,7 @@ func TestOnlyPINFieldsHaveARevealButton(t *testing.T) {
 	all := allScenes()
 	w := pagetest.Open(t, widgets.Day, 1366, 768)
 	for _, name := range []string{"door-names", "door-pin", "trace", "door-locked"} {
-		w.Show(all[name].Page())
-		golden.Screen(t, name+"-pl", w.Canvas, w.Picture)
+		w.Scene(t, name+"-pl", all[name].Page())
 	}
 }
 
@@ -98,7 +104,7 @@ func TestNineDepartmentsFitOnOneScreen(t *testing.T) {
 	}
 }
 
-// widePictures names the golden files of the wide window.
+// widePictures names the scenes of the wide window.
 var widePictures = []string{"now-wide-pl-day", "now-wide-pl-contrast", "now-wide-en-day", "now-wide-uk-day"}
 
 func nineInSight(t *testing.T, w *pagetest.Window, m flow.Model, name string) {
@@ -117,7 +123,7 @@ func nineInSight(t *testing.T, w *pagetest.Window, m flow.Model, name string) {
 		t.Errorf("%s, %v: not in sight: %q", name, w.Canvas.Size(), missing)
 	}
 	if w.Canvas.Size().Width > 1100 && slices.Contains(widePictures, name) {
-		golden.Screen(t, name, w.Canvas, w.Picture)
+		w.Scene(t, name, p)
 	}
 }
 

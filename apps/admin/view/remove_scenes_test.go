@@ -6,7 +6,6 @@ import (
 	"okienko/apps/admin/flow/computers"
 	"okienko/internal/window/pagetest"
 	"okienko/office/queue"
-	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 
@@ -23,7 +22,6 @@ func TestRemovalWithEveryWarningFits(t *testing.T) {
 	w := pagetest.Open(t, widgets.Day, 1000, 680)
 	for _, lang := range pagetest.Languages {
 		w.Check(t, lang, inLanguage(m, lang).Page())
-		w.Show(inLanguage(m, lang).Page())
-		golden.Screen(t, "remove-desk-"+lang, w.Canvas, w.Picture)
+		w.Scene(t, "remove-desk-"+lang, inLanguage(m, lang).Page())
 	}
 }

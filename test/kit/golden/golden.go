@@ -44,7 +44,7 @@ func picturePath(name string) string { return filepath.Join("testdata", name+".p
 
 func needsAMD64(t *testing.T) {
 	if runtime.GOARCH != "amd64" {
-		t.Skip("skipped: drawings are compared on amd64 only, because arm64 fuses multiply and add and rounds differently")
+		t.Skip("drawings are compared on amd64 only, because arm64 fuses multiply and add and rounds differently")
 	}
 }
 

@@ -17,12 +17,17 @@ import (
 // Layout lists what a canvas draws, one shape a line in the order of painting: position on
 // the canvas, size, colours and content. Unlike test.RenderToMarkup it shows the font of a
 // text (bold is a font here) and the content of a raster, and not how widgets are nested.
-func Layout(c fyne.Canvas) string {
+func Layout(c fyne.Canvas) string { return LayoutOf(c, func(float32) bool { return true }) }
+
+// LayoutOf is the part of Layout whose shapes keep accepts by their right edge.
+func LayoutOf(c fyne.Canvas, keep func(right float32) bool) string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "canvas %gx%g %s\n", c.Size().Width, c.Size().Height, hex(theme.Color(theme.ColorNameBackground)))
 	for _, o := range append([]fyne.CanvasObject{c.Content()}, c.Overlays().List()...) {
 		eachShape(o, fyne.Position{}, func(o fyne.CanvasObject, at fyne.Position, what string) {
-			fmt.Fprintf(&out, "%g,%g %gx%g %s\n", round(at.X), round(at.Y), round(o.Size().Width), round(o.Size().Height), what)
+			if keep(at.X + o.Size().Width) {
+				fmt.Fprintf(&out, "%g,%g %gx%g %s\n", round(at.X), round(at.Y), round(o.Size().Width), round(o.Size().Height), what)
+			}
 		})
 	}
 	return out.String()

@@ -15,12 +15,17 @@ import (
 
 var gallery = flag.String("gallery", "", "folder that gets a picture of every screen, to look at")
 
-// Screen compares the Layout of a canvas with testdata/NAME.txt. Where testdata/NAME.png is
-// kept too, it also compares what draw returns; copy a picture from the gallery to keep it.
+// Screen compares the Layout of a canvas with testdata/NAME.txt, and is otherwise like Drawn.
 func Screen(t *testing.T, name string, c fyne.Canvas, draw func() *image.NRGBA) {
 	t.Helper()
+	Text(t, name, Layout(c), draw)
+}
+
+// Text is like Screen, for a part of a layout.
+func Text(t *testing.T, name, got string, draw func() *image.NRGBA) {
+	t.Helper()
 	needsAMD64(t)
-	path, got := filepath.Join("testdata", name+".txt"), Layout(c)
+	path := filepath.Join("testdata", name+".txt")
 	if *update {
 		if err := os.WriteFile(path, []byte(got), 0o644); err != nil {
 			t.Fatal(err)
@@ -33,6 +38,13 @@ func Screen(t *testing.T, name string, c fyne.Canvas, draw func() *image.NRGBA) 
 	if got != string(want) {
 		t.Errorf("%s differs; drawn: %s\n%s", path, keepFailed(t, name, draw()), Changes(string(want), got))
 	}
+	Drawn(t, name, draw)
+}
+
+// Drawn puts a screen into the gallery. If the docs show it, testdata/NAME.png is kept and compared; copy a
+// picture from the gallery to keep it.
+func Drawn(t *testing.T, name string, draw func() *image.NRGBA) {
+	t.Helper()
 	if _, err := os.Stat(picturePath(name)); err == nil {
 		Picture(t, name, draw())
 	}

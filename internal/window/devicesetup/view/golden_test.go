@@ -121,12 +121,10 @@ func TestPictures(t *testing.T) {
 	for name, m := range scenes() {
 		w := pagetest.Open(t, widgets.Day, 1100, 720)
 		for _, lang := range pagetest.Languages {
-			w.Show(inLanguage(m, lang).Page())
-			golden.Screen(t, name+"-"+lang, w.Canvas, w.Picture)
+			w.Scene(t, name+"-"+lang, inLanguage(m, lang).Page())
 		}
 		w = pagetest.Open(t, widgets.Contrast, 1100, 720)
-		w.Show(updated(m, press(page.ContrastID)).Page())
-		golden.Screen(t, name+"-contrast", w.Canvas, w.Picture)
+		w.Scene(t, name+"-contrast", updated(m, press(page.ContrastID)).Page())
 	}
 }
 
@@ -153,6 +151,5 @@ func TestANarrowKioskShowsTheExampleOfAnAddress(t *testing.T) {
 // TestUpright compares the fullest page on a portrait kiosk with its golden file.
 func TestUpright(t *testing.T) {
 	w := pagetest.Open(t, widgets.Day, 1080, 1920)
-	w.Show(scenes()["printers"].Page())
-	golden.Screen(t, "printers-upright", w.Canvas, w.Picture)
+	w.Scene(t, "printers-upright", scenes()["printers"].Page())
 }

@@ -14,7 +14,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/window/firststart/flow"
 	"okienko/internal/window/pagetest"
-	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 
@@ -152,13 +151,11 @@ func TestPictures(t *testing.T) {
 	for name, m := range scenes() {
 		w := pagetest.Open(t, widgets.Day, 1100, 720)
 		for _, lang := range pagetest.Languages {
-			w.Show(inLanguage(m, lang).Page())
-			golden.Screen(t, name+"-"+lang, w.Canvas, w.Picture)
+			w.Scene(t, name+"-"+lang, inLanguage(m, lang).Page())
 		}
 		w = pagetest.Open(t, widgets.Contrast, 1100, 720)
 		m, _ = flow.Update(m, page.Pressed{ID: page.ContrastID})
-		w.Show(m.Page())
-		golden.Screen(t, name+"-contrast", w.Canvas, w.Picture)
+		w.Scene(t, name+"-contrast", m.Page())
 	}
 }
 
@@ -174,8 +171,7 @@ func TestContrastReachesEveryPage(t *testing.T) {
 		m, _ := flow.Update(all[name], page.Pressed{ID: page.ContrastID})
 		// Two scenes of one page would share what is selected on it.
 		w.Show(page.Page{Name: "another", Left: []page.Block{{Kind: page.List, Rows: []page.Row{{ID: "another"}}}}})
-		w.Show(m.Page())
-		golden.Screen(t, name+"-contrast", w.Canvas, w.Picture)
+		w.Scene(t, name+"-contrast", m.Page())
 	}
 }
 

@@ -1,0 +1,56 @@
+package pagetest
+
+import (
+	"fmt"
+	"testing"
+
+	"okienko/internal/ui/page"
+	"okienko/test/kit/golden"
+)
+
+// sidebarWidth is that of a window wide enough for one.
+const sidebarWidth = 208
+
+// Scene shows a page, and compares it with the golden file NAME if it is in Polish. In another language it is
+// checked for fit. The sidebar is left to Sidebar, so that a change of it rewrites four files and not all.
+func (w *Window) Scene(t *testing.T, name string, p page.Page) {
+	t.Helper()
+	w.Show(p)
+	switch {
+	case p.Lang != Languages[0]:
+		w.checkPlaces(t, name)
+		golden.Drawn(t, name, w.Picture)
+	case p.Frame == nil:
+		golden.Screen(t, name, w.Canvas, w.Picture)
+	default:
+		body := golden.LayoutOf(w.Canvas, func(right float32) bool { return right > sidebarWidth })
+		golden.Text(t, name, marksOfSidebar(p.Frame)+body, w.Picture)
+	}
+}
+
+// Sidebar shows a page with a frame, and compares its sidebar with the golden file NAME.
+func (w *Window) Sidebar(t *testing.T, name string, p page.Page) {
+	t.Helper()
+	w.Show(p)
+	golden.Text(t, name, golden.LayoutOf(w.Canvas, func(right float32) bool { return right <= sidebarWidth }), w.Picture)
+}
+
+// marksOfSidebar returns a line with what differs in the sidebar from page to page.
+func marksOfSidebar(f *page.Frame) string {
+	line, off := "sidebar", 0
+	for _, e := range f.Entries {
+		if e.On {
+			line += fmt.Sprintf(" [%s]", e.ID)
+		}
+		if e.Off {
+			off++
+		}
+		if e.Badge > 0 {
+			line += fmt.Sprintf(" %s=%d", e.ID, e.Badge)
+		}
+	}
+	if off > 0 {
+		line += fmt.Sprintf(" (%d off)", off)
+	}
+	return line + "\n"
+}
