@@ -122,6 +122,14 @@ func (m Model) nextLabels() (full, brief phrase.Text) {
 
 // otherSteps returns the actions that may stand below the main button, the most used first.
 func (m Model) otherSteps() []Action {
+	steps := m.stepsBeside()
+	if _, waits := m.nextTicket(); m.nextStep() == Next && !waits { // the main button says "Finish"
+		return slices.DeleteFunc(steps, func(a Action) bool { return a == Finish })
+	}
+	return steps
+}
+
+func (m Model) stepsBeside() []Action {
 	t, busy := m.hand()
 	switch {
 	case m.emergency.on:

@@ -277,3 +277,19 @@ func TestARefusalDoesNotLabelTheMenu(t *testing.T) {
 		t.Errorf("the line is %+v", l)
 	}
 }
+
+func TestNoButtonRepeatsTheMainOne(t *testing.T) {
+	for name, state := range states() {
+		for _, assumed := range []bool{false, true} {
+			d := state()
+			d.Office.Queue.Plan.Rules.AssumeArrival = assumed
+			d.Wait(time.Second)
+			s := d.Screen()
+			for _, it := range s.Actions {
+				if it.Label.Key == s.Step.Label.Key {
+					t.Errorf("%s, arrival assumed: %v: two buttons say %q", name, assumed, it.Label.Key)
+				}
+			}
+		}
+	}
+}
