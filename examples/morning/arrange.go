@@ -6,7 +6,7 @@ import "image"
 type window struct {
 	app   string
 	area  image.Rectangle
-	scale float64 // of a staff's window; the others fit themselves to any size
+	scale float64 // of a staff's window and the guide; the others fit themselves to any size
 }
 
 // staffSize is the room that a staff's window needs at full scale, and titleBar what its frame may take.
@@ -14,7 +14,7 @@ var staffSize = image.Pt(1000, 495)
 
 const titleBar = 32
 
-// arrange shares a screen among the four windows: the residents' stand upright on the left, and
+// arrange shares a screen among the windows: the residents' stand upright on the left, with the guide under the hall, and
 // the staff's lie on the right.
 func arrange(screen image.Rectangle) []window {
 	part := func(x0, y0, x1, y1 int) image.Rectangle { // in per cent
@@ -25,7 +25,8 @@ func arrange(screen image.Rectangle) []window {
 	scale := float64(max(tenths, 5)) / 10
 	return []window{
 		{"kiosk", part(0, 0, 24, 100), 0},
-		{"hall", part(24, 0, 51, 100), 0},
+		{"hall", part(24, 0, 51, 70), 0},
+		{"guide", part(24, 70, 51, 100), scale},
 		{"desk", desk, scale},
 		{"admin", part(51, 45, 100, 100), scale},
 	}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -14,19 +13,8 @@ import (
 	"okienko/test/kit/lab"
 )
 
-// whatToTry is printed before the windows cover the terminal. It fits 80 columns.
-const whatToTry = `
-Four windows will open on %s. All people and figures are invented.
-  1. Kiosk:      take a ticket. The paper is in %s/tickets.
-  2. Desk:       click it. Enter signs in. F2 finishes and calls the next.
-  3. Management: click it. F3 is the queues now, F4 the month, F6 the computers.
-  4. Browser:    %s has the waits, and books a visit.
-  5. Here:       Enter switches the leading computer off, or on. Ctrl+C ends.
-Taxes have a long queue: see the kiosk's offer, and the advice under F3.
-
-`
-
-// onScreen opens the four windows on the user's display, and runs until they are closed.
+// onScreen opens the four windows and the guide on the user's display. It runs until the guide, or all
+// the others, are closed.
 func onScreen(ctx context.Context, lang string) error {
 	e, err := prepare(runFolder, lang, lab.OnScreen)
 	if err != nil {
@@ -37,7 +25,7 @@ func onScreen(ctx context.Context, lang string) error {
 	if err != nil {
 		return fmt.Errorf("no screen is found: %w\nDISPLAY is %q, and has to name one that you may use. With \"make run DISPLAY=\" none is needed", err, os.Getenv("DISPLAY"))
 	}
-	fmt.Printf(whatToTry, e.town.Handover.Time().In(e.town.Zone).Format("Monday at 15:04"), runFolder, e.WebURL())
+	fmt.Printf("\n%s\n%s\n\n", allMadeUp.In(lang), e.whatToTry())
 	if err := e.open(ctx); err != nil {
 		return e.withLogs(err)
 	}
@@ -55,27 +43,25 @@ func onScreen(ctx context.Context, lang string) error {
 			}
 		})
 	}
-	var windows []*lab.Process
-	var desk *lab.Process
-	for _, w := range arrange(area) {
-		p, err := e.startWindow(w, sound)
-		if err != nil {
-			end(err)
-			break
-		}
-		if windows = append(windows, p); w.app == "desk" {
-			desk = p
-		}
-		run(&placing, func(ctx context.Context) error { return e.Desktop().Put(ctx, p, w.area) })
+	started, g, err := e.startWindows(arrange(area), sound)
+	if err != nil {
+		end(err)
+		return e.withLogs(err)
 	}
-	run(&all, func(ctx context.Context) error { return untilClosed(ctx, windows) })
+	for _, w := range arrange(area) {
+		run(&placing, func(ctx context.Context) error { return e.Desktop().Put(ctx, started[w.app], w.area) })
+	}
+	run(&all, func(ctx context.Context) error { return untilClosed(ctx, []*lab.Process{g.Process}) })
+	run(&all, func(ctx context.Context) error {
+		return untilClosed(ctx, []*lab.Process{started["kiosk"], started["hall"], started["desk"], started["admin"]})
+	})
 	run(&all, e.hangUp)
 	run(&all, e.nameComputers)
 	run(&all, e.live)
 	if placing.Wait(); ctx.Err() == nil {
-		_ = e.Desktop().Focus(ctx, desk) // a window manager may refuse
-		fmt.Println("The town hall is open.")
-		run(&all, e.obey)
+		_ = e.Desktop().Focus(ctx, started["desk"]) // a window manager may refuse
+		fmt.Println("The town hall is open. Here, Enter switches the leading computer off or on, and Ctrl+C ends.")
+		run(&all, func(ctx context.Context) error { return e.obey(ctx, g) })
 	}
 	all.Wait()
 	if err := context.Cause(ctx); !errors.Is(err, errClosed) {
@@ -99,38 +85,26 @@ func (e *example) borrowSound(ctx context.Context) ([]string, error) {
 	return sound.Env(), nil
 }
 
-func (e *example) startWindow(w window, env []string) (*lab.Process, error) {
-	machine := map[string]*lab.Machine{"kiosk": e.FrontDoor, "hall": e.Hall, "desk": e.Clerk, "admin": e.Manager}[w.app]
-	args := []string{"-windowed", machine.File}
-	if w.scale > 0 {
-		args, env = args[1:], append([]string{fmt.Sprintf("FYNE_SCALE=%.1f", w.scale)}, env...)
-	}
-	return e.Start(w.app, env, filepath.Join(e.Programs, "okienko-"+w.app), args...)
-}
-
-// obey switches the leader off or on for each line that is typed.
-func (e *example) obey(ctx context.Context) error {
-	typed := make(chan struct{})
-	go func() {
-		for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
-			typed <- struct{}{}
+// startWindows returns the programs by their names, among them the guide.
+func (e *example) startWindows(all []window, sound []string) (started map[string]*lab.Process, g guide, err error) {
+	machines := map[string]*lab.Machine{"kiosk": e.FrontDoor, "hall": e.Hall, "desk": e.Clerk, "admin": e.Manager}
+	started = make(map[string]*lab.Process)
+	for _, w := range all {
+		env, flags := sound, []string{"-windowed"}
+		if w.scale > 0 {
+			env, flags = append([]string{fmt.Sprintf("FYNE_SCALE=%.1f", w.scale)}, sound...), nil
 		}
-	}()
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-typed:
+		if m := machines[w.app]; m != nil {
+			started[w.app], err = e.Start(w.app, env, filepath.Join(e.Programs, "okienko-"+w.app), append(flags, m.File)...)
+		} else {
+			g, err = e.startGuide(env)
+			started[w.app] = g.Process
 		}
-		said, err := e.toggle(ctx)
 		if err != nil {
-			return err
-		}
-		fmt.Println(said)
-		if e.off != nil {
-			fmt.Println("Take a ticket now, and see F6 in Management. Enter switches it on again.")
+			return nil, g, err
 		}
 	}
+	return started, g, nil
 }
 
 var errClosed = errors.New("all windows are closed")
@@ -141,13 +115,15 @@ func untilClosed(ctx context.Context, windows []*lab.Process) error {
 	for _, w := range windows {
 		go func() { <-w.Ended(); ended <- w }()
 	}
-	for range windows {
+	for left := len(windows) - 1; left >= 0; left-- {
 		select {
 		case w := <-ended:
 			if w.ExitCode() != 0 {
 				return fmt.Errorf("the window %q has failed, and %s.log says why", w.Name, w.Name)
 			}
-			fmt.Printf("The window %q is closed. To have it again, end with Ctrl+C and start anew.\n", w.Name)
+			if left > 0 {
+				fmt.Printf("The window %q is closed. To have it again, end the example and start it anew.\n", w.Name)
+			}
 		case <-ctx.Done():
 			return nil
 		}

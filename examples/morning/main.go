@@ -18,6 +18,7 @@ const (
 	programs   = "build/bin/shifted" // built so that their clock can be set
 	runFolder  = "build/run"
 	demoFolder = "build/demo"
+	keptFolder = "build/past" // the month, as it was played last
 )
 
 func main() {
@@ -25,6 +26,8 @@ func main() {
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
+	ctx, cancel := neverGivingUp(ctx)
+	defer cancel()
 	play := onScreen
 	if *headless {
 		play = withoutScreen

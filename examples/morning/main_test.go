@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/suite"
 )
 
 func TestWindowsShareAnyScreen(t *testing.T) {
@@ -14,6 +15,10 @@ func TestWindowsShareAnyScreen(t *testing.T) {
 	for _, screen := range []image.Rectangle{image.Rect(0, 32, 1366, 768), image.Rect(70, 27, 1920, 1080), image.Rect(1920, 0, 5760, 2160)} {
 		all := arrange(screen)
 		for i, w := range all {
+			smallest := smallest
+			if w.app == "guide" {
+				smallest = image.Pt(520, 300)
+			}
 			if !w.area.In(screen) || w.scale*float64(smallest.X) > float64(w.area.Dx()) || w.scale*float64(smallest.Y) > float64(w.area.Dy()-titleBar) {
 				t.Errorf("%v: %+v does not fit", screen, w)
 			}
@@ -46,6 +51,7 @@ func TestEnglishUnlessTheSystemIsPolishOrUkrainian(t *testing.T) {
 }
 
 func TestAFailingWindowIsReported(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	l, err := lab.New(t.TempDir())
 	if err != nil {
 		t.Fatal(err)

@@ -56,6 +56,8 @@ type example struct {
 	members map[*lab.Machine]*lab.Process
 	off     *lab.Machine // the one that is switched off, or nil
 	memory  string       // the folder of the machines' data, if it lies in memory
+	past    keptPast
+	played  bool // the machines have the past already
 }
 
 // prepare empties folder and writes the office's files into it. Close the result.
@@ -77,31 +79,38 @@ func prepare(folder, lang string, open func(string) (*lab.Lab, error)) (*example
 	if err != nil {
 		return nil, err
 	}
-	file := filepath.Join(l.Dir, "office.yaml")
-	settings, err := writeOffice(file, lang)
+	program, err := ownChecksum()
 	if err != nil {
 		return nil, err
 	}
-	o, err := l.Office(lab.Settings{
+	e := &example{lang: lang, members: make(map[*lab.Machine]*lab.Process)}
+	e.past, e.played = findPast(keptFolder, keptPast{Program: program, Lang: lang, Started: time.Now()})
+	file := filepath.Join(l.Dir, "office.yaml")
+	settings, err := writeOffice(file, lang, e.past.Started)
+	if err != nil {
+		return nil, err
+	}
+	e.Office, err = l.Office(lab.Settings{
 		Programs: bin, OfficeFile: file, Printer: "folder:tickets", Desk: visitorsNumber, Web: true, Members: keepers, Language: lang,
+		Addresses: e.past.Addresses,
 	})
 	if err != nil {
 		return nil, err
 	}
 	settings.Display = computerNames["hall"].In(lang)
-	e := &example{Office: o, lang: lang, town: town.New(settings), members: make(map[*lab.Machine]*lab.Process)}
+	e.town = town.New(settings)
 	e.keepDataInMemory()
 	return e, nil
 }
 
 // writeOffice writes the office file, and returns the settings of a town that began a month ago.
-func writeOffice(file, lang string) (town.Settings, error) {
+func writeOffice(file, lang string, started time.Time) (town.Settings, error) {
 	text, err := town.OfficeFile()
 	if err != nil {
 		return town.Settings{}, err
 	}
 	text = slices.Concat(text, screens.Units)
-	s, err := town.Example(text, time.Now(), town.PastDays)
+	s, err := town.Example(text, started, town.PastDays)
 	if err != nil {
 		return s, err
 	}
@@ -140,11 +149,29 @@ func (e *example) Close() {
 // clockFile tells the programs how far the example's morning is from the real time.
 const clockFile = "clock"
 
-// open plays the past, and starts the members and the web program at the morning's time.
-func (e *example) open(ctx context.Context) error {
-	fmt.Println("Playing the month before this morning. It takes about a minute.")
+// getPast gives the machines and the town their month: the one that is kept, or a new one.
+func (e *example) getPast(ctx context.Context) error {
+	if e.played {
+		if err := copyOffice(keptFolder, e.Dir); err != nil {
+			return fmt.Errorf("%w; delete %s, and start again", err, keptFolder)
+		}
+		return e.recallPast(ctx)
+	}
+	fmt.Println("Playing the month before this morning. It takes about a minute, and is kept for the next start.")
 	if err := e.playPast(ctx); err != nil {
-		return fmt.Errorf("play the past month: %w", err)
+		return err
+	}
+	e.past.Addresses = map[string]string{e.Web.ID: e.Web.Address}
+	for _, m := range e.Machines() {
+		e.past.Addresses[m.ID] = m.Address
+	}
+	return e.past.keep(e.Dir, keptFolder)
+}
+
+// open starts the members and the web program at the morning's time.
+func (e *example) open(ctx context.Context) error {
+	if err := e.getPast(ctx); err != nil {
+		return fmt.Errorf("prepare the past month: %w", err)
 	}
 	if err := os.WriteFile(filepath.Join(e.Dir, clockFile), []byte(time.Until(e.town.Handover.Time()).String()), 0o600); err != nil {
 		return err
@@ -171,30 +198,30 @@ func (e *example) switchOn(m *lab.Machine) (err error) {
 }
 
 // toggle cuts the power of the leading machine, or gives it back, and says what it did.
-func (e *example) toggle(ctx context.Context) (string, error) {
+func (e *example) toggle(ctx context.Context) (plan.Names, error) {
 	if m := e.off; m != nil {
 		e.off = nil
-		return e.nameOf(m) + " is on again, and catches up.", e.switchOn(m)
+		return fill(switchedOn, e.nameOf(m)), e.switchOn(m)
 	}
 	leader, err := e.Leader(ctx)
 	if err != nil {
-		return "", err
+		return plan.Names{}, err
 	}
 	if err := lab.UntilSettled(ctx, filepath.Join(e.Programs, "okienko-member"), leader.File, len(keepers)); err != nil {
-		return "", err
+		return plan.Names{}, err
 	}
 	e.members[leader].Kill()
 	e.off = leader
 	lost := time.Now()
 	next, err := e.Leader(ctx)
 	if err != nil {
-		return "", err
+		return plan.Names{}, err
 	}
-	return fmt.Sprintf("%s led, and has lost its power.\n%s took over after %.1f s.", e.nameOf(leader), e.nameOf(next), time.Since(lost).Seconds()), nil
+	return fill(switchedOff, e.nameOf(leader), e.nameOf(next), time.Since(lost).Milliseconds()), nil
 }
 
 func (e *example) nameOf(m *lab.Machine) string {
-	return "“" + computerNames[machines.ID(m.ID)].In(e.lang) + "”"
+	return computerNames[machines.ID(m.ID)].In(e.lang)
 }
 
 // live lets the town go on in real time, until ctx is done.

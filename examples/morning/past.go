@@ -34,10 +34,13 @@ type past struct {
 
 func (p *past) now() time.Time { return queue.Moment(p.clock.Load()).Time() }
 
+// Do gives the town the answer of the rules alone, so that it lives the same month when that is only recalled.
 func (p *past) Do(ctx context.Context, c office.Command) (office.Answer, error) {
+	if _, err := p.client.Do(ctx, c); err != nil {
+		return office.Answer{}, err
+	}
 	p.mirror.Now = queue.At(p.now())
-	_, _ = p.mirror.Do(ctx, c)
-	return p.client.Do(ctx, c)
+	return p.mirror.Do(ctx, c)
 }
 
 func (p *past) Queues() *queue.State { return p.mirror.Queues() }
@@ -90,6 +93,16 @@ func (e *example) playPast(ctx context.Context) error {
 	return e.backUp(ctx)
 }
 
+// recallPast brings the town to the handover without an office, which has its month already.
+func (e *example) recallPast(ctx context.Context) error {
+	rules, err := town.NewRules(e.town.Settings)
+	for err == nil && e.town.Next() <= e.town.Handover {
+		rules.Now = max(rules.Now, e.town.Next())
+		err = e.town.Play(ctx, rules, rules.Now)
+	}
+	return err
+}
+
 // backUp makes the backup for which the nights were too short.
 func (e *example) backUp(ctx context.Context) error {
 	m := e.Addresses()[0]
@@ -98,7 +111,8 @@ func (e *example) backUp(ctx context.Context) error {
 		return err
 	}
 	var made cluster.BackupMade
-	if err := cluster.AskMember(ctx, own, m, cluster.AboutBackup, nil, &made); err != nil || made.Problem == "" {
+	err = untilAnswered(ctx, func() error { return cluster.AskMember(ctx, own, m, cluster.AboutBackup, nil, &made) })
+	if err != nil || made.Problem == "" {
 		return err
 	}
 	return fmt.Errorf("no backup was made: %s", made.Problem)

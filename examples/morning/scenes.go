@@ -25,8 +25,7 @@ const (
 
 // withoutScreen plays the scenes on virtual screens, and prints where they are saved.
 func withoutScreen(ctx context.Context, lang string) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer time.AfterFunc(15*time.Minute, cancel).Stop() // commands would carry a deadline, which the past's clock overtakes
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Minute) // nobody is there to press Ctrl+C
 	defer cancel()
 	e, err := prepare(demoFolder, lang, lab.New)
 	if err != nil {
@@ -302,6 +301,6 @@ func (m *morning) leaderDies(ctx context.Context) error {
 	if err := m.live(living); living.Err() == nil || ctx.Err() != nil {
 		return err
 	}
-	fmt.Printf("%s\n%s was given all the same, and the colleagues call.\n", said, ticket.Number())
+	fmt.Printf("%s\n%s was given all the same, and the colleagues call.\n", said.EN, ticket.Number())
 	return m.manager.WaitStable(ctx, "manager-computer-off")
 }

@@ -21,7 +21,13 @@ func (e *example) hangUp(ctx context.Context) error {
 	}); err != nil {
 		return err
 	}
-	put := func(file []byte) (signage.File, error) { return e.Observer.Client().PutFile(ctx, file) }
+	put := func(data []byte) (file signage.File, err error) {
+		err = untilAnswered(ctx, func() (err error) {
+			file, err = e.Observer.Client().PutFile(ctx, data)
+			return err
+		})
+		return file, err
+	}
 	items, err := screens.Week{Now: e.Observer.Now().Time().In(e.town.Zone), Hall: hall, Put: put}.Items()
 	if err != nil {
 		return err

@@ -101,7 +101,7 @@ var only = map[string]set{
 	"github.com/cloudflare/circl/group":     "cluster/joining",
 	"github.com/ebitengine/oto/v3":          "sounds/device",
 	"github.com/jfreymuth/pulse":            "sounds/device",
-	"fyne.io/fyne/v2/app":                   "apps/kiosk apps/desk apps/hall apps/admin",
+	"fyne.io/fyne/v2/app":                   "apps/kiosk apps/desk apps/hall apps/admin examples/morning/guide",
 	"github.com/go-gl/glfw/v3.4/glfw":       "apps/desk internal/toolkit/...",
 	"github.com/jezek/xgb":                  "internal/window/clipboard internal/window/hotkey internal/window/overlay internal/toolkit/filmpane",
 	"github.com/fsnotify/fsnotify":          "internal/window/appshell",

@@ -1,0 +1,24 @@
+package main
+
+import (
+	"context"
+	"time"
+
+	"okienko/internal/sys/sleep"
+)
+
+// neverGivingUp returns a context in which a command waits for the office however long that takes. The
+// client repeats it meanwhile, and it takes effect once. Without a deadline it would end after ten seconds.
+func neverGivingUp(ctx context.Context) (context.Context, context.CancelFunc) {
+	return context.WithTimeout(ctx, 365*24*time.Hour)
+}
+
+// untilAnswered repeats a question to single members, which the client does not repeat by itself.
+func untilAnswered(ctx context.Context, ask func() error) error {
+	for ask() != nil {
+		if !sleep.For(ctx, time.Second) {
+			return ctx.Err()
+		}
+	}
+	return nil
+}

@@ -1,0 +1,40 @@
+package main
+
+import (
+	"testing"
+	"time"
+
+	"okienko/cluster/clustertest"
+	"okienko/examples/morning/town"
+	"okienko/office"
+	"okienko/test/kit/virtual"
+)
+
+// Nobody answers for five minutes, since two members of three are off.
+func TestTheTownWaitsForTheOffice(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		file, err := town.OfficeFile()
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := town.Example(file, virtual.Today, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		people := town.New(s)
+		defer people.Close()
+		o := clustertest.New(t, 3, s.Plan)
+		w := o.Window()
+		w.Until("the day is open", func(s *office.State) bool { return s.Queue.Day.Open })
+		o.Drop("m1")
+		o.Drop("m2")
+		time.AfterFunc(5*time.Minute, func() { o.Start("m1") })
+
+		ctx, cancel := neverGivingUp(t.Context())
+		defer cancel()
+		began := time.Now()
+		if err := people.Play(ctx, present{w.Client, w.State()}, w.Now()); err != nil || time.Since(began) < 5*time.Minute {
+			t.Errorf("the town ends after %v with %v, want it to go on after five minutes", time.Since(began), err)
+		}
+	})
+}
