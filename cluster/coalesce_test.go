@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"okienko/office/machines"
+	"okienko/test/kit/virtual"
 )
 
 // recordingConn notes the size of each write.
@@ -62,27 +63,29 @@ func TestRecordsShareWrites(t *testing.T) {
 }
 
 func TestFramesSentTogetherShareAWrite(t *testing.T) {
-	keys := t.TempDir()
-	if err := MakeKeys(keys, []Named{{ID: "a", Role: machines.Admin}}, time.Now()); err != nil {
-		t.Fatal(err)
-	}
-	id, err := LoadIdentity(keys, "a")
-	if err != nil {
-		t.Fatal(err)
-	}
-	near, far := net.Pipe()
-	defer near.Close()
-	go io.Copy(io.Discard, tls.Client(far, id.Dialling("a", ProtocolWindow)))
-	under := &recordingConn{Conn: near}
-	server := tls.Server(Coalesce(under), id.Accepting())
-	if err := server.Handshake(); err != nil {
-		t.Fatal(err)
-	}
-	under.sizes = nil
-	entry := Frame{Kind: FrameCommit, Body: make([]byte, 12<<10)}
-	if err := NewConnection(server).Send(entry, entry, entry, entry); err != nil || len(under.sizes) != 1 {
-		t.Errorf("writes of %v bytes: %v", under.sizes, err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		keys := t.TempDir()
+		if err := MakeKeys(keys, []Named{{ID: "a", Role: machines.Admin}}, time.Now()); err != nil {
+			t.Fatal(err)
+		}
+		id, err := LoadIdentity(keys, "a")
+		if err != nil {
+			t.Fatal(err)
+		}
+		near, far := net.Pipe()
+		defer near.Close()
+		go io.Copy(io.Discard, tls.Client(far, id.Dialling("a", ProtocolWindow)))
+		under := &recordingConn{Conn: near}
+		server := tls.Server(Coalesce(under), id.Accepting())
+		if err := server.Handshake(); err != nil {
+			t.Fatal(err)
+		}
+		under.sizes = nil
+		entry := Frame{Kind: FrameCommit, Body: make([]byte, 12<<10)}
+		if err := NewConnection(server).Send(entry, entry, entry, entry); err != nil || len(under.sizes) != 1 {
+			t.Errorf("writes of %v bytes: %v", under.sizes, err)
+		}
+	})
 }
 
 func TestCoalescedWritesOnASlowLink(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/office/machines"
+	"okienko/test/kit/virtual"
 )
 
 // newKeyFiles makes new keys for a machine with the given data folder.
@@ -33,44 +34,50 @@ func newKeyFiles(t *testing.T, data string) (*cluster.Identity, cluster.Credenti
 
 func TestKeyFilesAreNotCopiedBeforeARenewal(t *testing.T) {
 	t.Parallel()
-	data := t.TempDir()
-	_, store := newKeyFiles(t, data)
-	p, err := store.Papers()
-	if err := errors.Join(err, store.Keep(p)); err != nil {
-		t.Fatal(err)
-	}
-	if files, _ := os.ReadDir(data); len(files) > 0 {
-		t.Errorf("the data folder holds %v", files)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		data := t.TempDir()
+		_, store := newKeyFiles(t, data)
+		p, err := store.Papers()
+		if err := errors.Join(err, store.Keep(p)); err != nil {
+			t.Fatal(err)
+		}
+		if files, _ := os.ReadDir(data); len(files) > 0 {
+			t.Errorf("the data folder holds %v", files)
+		}
+	})
 }
 
 func TestARemovalAppliesOnlyToItsKeyFiles(t *testing.T) {
 	t.Parallel()
-	data := t.TempDir()
-	var c member.Config
-	_, store := newKeyFiles(t, data)
-	if err := errors.Join(c.UseCredentials(store), c.Farewell(joining.ReasonRemoved)); err != nil {
-		t.Fatal(err)
-	}
-	if c.UseCredentials(store) == nil {
-		t.Error("a removed member may start")
-	}
-	_, store = newKeyFiles(t, data)
-	if err := c.UseCredentials(store); err != nil {
-		t.Errorf("with new keys: %v", err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		data := t.TempDir()
+		var c member.Config
+		_, store := newKeyFiles(t, data)
+		if err := errors.Join(c.UseCredentials(store), c.Farewell(joining.ReasonRemoved)); err != nil {
+			t.Fatal(err)
+		}
+		if c.UseCredentials(store) == nil {
+			t.Error("a removed member may start")
+		}
+		_, store = newKeyFiles(t, data)
+		if err := c.UseCredentials(store); err != nil {
+			t.Errorf("with new keys: %v", err)
+		}
+	})
 }
 
 // Falling back would trust an authority that may have been retired.
 func TestADamagedRenewalDoesNotFallBackToKeyFiles(t *testing.T) {
 	t.Parallel()
-	data := t.TempDir()
-	identity, store := newKeyFiles(t, data)
-	dir := string(store.Folder)
-	if err := errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(filepath.Join(dir, "papers.json"), []byte("{"), 0o600)); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := cluster.LoadRenewed(identity, data, false); err == nil {
-		t.Error("no error")
-	}
+	virtual.Test(t, func(t *testing.T) {
+		data := t.TempDir()
+		identity, store := newKeyFiles(t, data)
+		dir := string(store.Folder)
+		if err := errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(filepath.Join(dir, "papers.json"), []byte("{"), 0o600)); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := cluster.LoadRenewed(identity, data, false); err == nil {
+			t.Error("no error")
+		}
+	})
 }

@@ -13,11 +13,13 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/office/machines"
 	"okienko/test/kit/lan"
+	"okienko/test/kit/suite"
 )
 
 // Only a live host refuses a connection. A dial to an unused address hangs for seconds, and there
 // may be many such addresses.
 func TestASilentAddressHidesNoOther(t *testing.T) {
+	suite.System(t, "root")
 	if os.Getuid() != 0 {
 		t.Skip("only root can make network namespaces")
 	}

@@ -15,6 +15,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/office/wire"
+	"okienko/test/kit/virtual"
 )
 
 // fake is a scripted member that serves one client at a time.
@@ -40,11 +41,11 @@ func fakesOf(t *testing.T, roles ...machines.Role) (*clustertest.Office, []*fake
 	o := clustertest.PrepareRoles(t, officetest.Plan(), roles...)
 	var all []*fake
 	for _, m := range o.Members {
-		l, err := tls.Listen("tcp", m.Address, o.Identity(m.ID).Accepting())
+		l, err := virtual.NetworkOf(t).Listen(m.Address)
 		if err != nil {
 			t.Fatal(err)
 		}
-		f := &fake{t: t, id: m.ID, listener: l, conns: make(chan *fakeConn, 100)}
+		f := &fake{t: t, id: m.ID, listener: tls.NewListener(l, o.Identity(m.ID).Accepting()), conns: make(chan *fakeConn, 100)}
 		done := make(chan struct{})
 		go func() { defer close(done); f.accept() }()
 		t.Cleanup(func() { l.Close(); <-done })

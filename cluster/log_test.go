@@ -3,7 +3,6 @@ package cluster_test
 import (
 	"bytes"
 	"log/slog"
-	"net"
 	"strings"
 	"sync"
 	"testing"
@@ -14,57 +13,62 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/virtual"
 )
 
 // An office that is unreachable overnight must not fill the disk with a log line per failed dial.
 func TestTheLossOfContactIsLoggedOnce(t *testing.T) {
-	o := clustertest.Prepare(t, 1, officetest.Plan())
-	log := newTimes()
-	c := cluster.Open(cluster.ClientConfig{
-		Identity: o.Identity("window"), Members: o.Members, Log: slog.New(slog.NewTextHandler(log, nil)),
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 1, officetest.Plan())
+		log := newTimes()
+		c := cluster.Open(cluster.ClientConfig{
+			Identity: o.Identity("window"), Members: o.Members, Log: slog.New(slog.NewTextHandler(log, nil)),
+		})
+		defer c.Close()
+		log.wait(t, "contact lost", 1)
+		o.Start("m1")
+		log.wait(t, "in contact", 1)
+		o.Stop("m1")
+		log.wait(t, "contact lost", 2)
+		o.Start("m1")
+		log.wait(t, "in contact", 2)
+		if n := log.count("contact lost"); n != 2 {
+			t.Errorf("two losses were logged %d times", n)
+		}
 	})
-	defer c.Close()
-	log.wait(t, "contact lost", 1)
-	o.Start("m1")
-	log.wait(t, "in contact", 1)
-	o.Stop("m1")
-	log.wait(t, "contact lost", 2)
-	o.Start("m1")
-	log.wait(t, "in contact", 2)
-	if n := log.count("contact lost"); n != 2 {
-		t.Errorf("two losses were logged %d times", n)
-	}
 }
 
 // A window that cycles through the members and reaches only one without a quorum does not log that
 // as contact.
 func TestAMemberAloneIsNoContact(t *testing.T) {
-	o := clustertest.New(t, 3, officetest.Plan())
-	log := newTimes()
-	nobody := cluster.Member{ID: "m4", Address: loopback.Address()}
-	c := cluster.Open(cluster.ClientConfig{
-		Identity: o.Identity("window"), Members: append(o.Members, nobody), Log: slog.New(slog.NewTextHandler(log, nil)),
-	})
-	defer c.Close()
-	log.wait(t, "in contact", 1)
-	o.Stop("m2")
-	o.Stop("m3")
-	rounds := calls(t, nobody.Address) // which only the window knows
-	<-rounds
-	<-rounds // m1 has had time to notice
-	before := log.count("contact")
-	for range 3 {
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 3, officetest.Plan())
+		log := newTimes()
+		nobody := cluster.Member{ID: "m4", Address: loopback.Address()}
+		c := cluster.Open(cluster.ClientConfig{
+			Identity: o.Identity("window"), Members: append(o.Members, nobody), Log: slog.New(slog.NewTextHandler(log, nil)),
+		})
+		defer c.Close()
+		log.wait(t, "in contact", 1)
+		o.Stop("m2")
+		o.Stop("m3")
+		rounds := calls(t, nobody.Address) // which only the window knows
 		<-rounds
-	}
-	if now := log.count("contact"); now != before {
-		t.Errorf("after %d lines, three rounds wrote %d more", before, now-before)
-	}
+		<-rounds // m1 has had time to notice
+		before := log.count("contact")
+		for range 3 {
+			<-rounds
+		}
+		if now := log.count("contact"); now != before {
+			t.Errorf("after %d lines, three rounds wrote %d more", before, now-before)
+		}
+	})
 }
 
 // calls signals each connection to an address and serves none.
 func calls(t *testing.T, address string) <-chan struct{} {
 	t.Helper()
-	l, err := net.Listen("tcp", address)
+	l, err := virtual.NetworkOf(t).Listen(address)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,27 +92,29 @@ func calls(t *testing.T, address string) <-chan struct{} {
 
 // A window's change callback needs the current time.
 func TestCallbacksMayAskForTheTime(t *testing.T) {
-	o := clustertest.New(t, 1, officetest.Plan())
-	opened := make(chan *cluster.Client, 1)
-	answered := make(chan queue.Moment, 2)
-	var once [2]sync.Once
-	ask := func(which int) {
-		once[which].Do(func() {
-			c := <-opened
-			opened <- c
-			answered <- c.Now()
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 1, officetest.Plan())
+		opened := make(chan *cluster.Client, 1)
+		answered := make(chan queue.Moment, 2)
+		var once [2]sync.Once
+		ask := func(which int) {
+			once[which].Do(func() {
+				c := <-opened
+				opened <- c
+				answered <- c.Now()
+			})
+		}
+		c := cluster.Open(cluster.ClientConfig{
+			Identity: o.Identity("window"), Members: o.Members,
+			News:    func(feed.News) { ask(0) },
+			Contact: func(feed.Contact) { ask(1) },
 		})
-	}
-	c := cluster.Open(cluster.ClientConfig{
-		Identity: o.Identity("window"), Members: o.Members,
-		News:    func(feed.News) { ask(0) },
-		Contact: func(feed.Contact) { ask(1) },
+		defer c.Close()
+		opened <- c
+		for range 2 {
+			<-answered
+		}
 	})
-	defer c.Close()
-	opened <- c
-	for range 2 {
-		<-answered
-	}
 }
 
 // times counts how often a text was logged.

@@ -9,19 +9,22 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/virtual"
 )
 
 func TestAQuestionWithoutAConnectionEnds(t *testing.T) {
-	w := clustertest.Prepare(t, 1, officetest.Plan()).Window()
-	ctx, cancel := context.WithCancel(t.Context())
-	cancel()
-	if err := w.Ask(ctx, cluster.AboutFigures, nil, nil); !errors.Is(err, context.Canceled) {
-		t.Errorf("with a cancelled context: %v", err)
-	}
-	w.Close()
-	if err := w.Ask(t.Context(), cluster.AboutFigures, nil, nil); !errors.Is(err, cluster.ErrNoAnswer) {
-		t.Errorf("after Close: %v", err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		w := clustertest.Prepare(t, 1, officetest.Plan()).Window()
+		ctx, cancel := context.WithCancel(t.Context())
+		cancel()
+		if err := w.Ask(ctx, cluster.AboutFigures, nil, nil); !errors.Is(err, context.Canceled) {
+			t.Errorf("with a cancelled context: %v", err)
+		}
+		w.Close()
+		if err := w.Ask(t.Context(), cluster.AboutFigures, nil, nil); !errors.Is(err, cluster.ErrNoAnswer) {
+			t.Errorf("after Close: %v", err)
+		}
+	})
 }
 
 // answerQuestions replies to every question, and keeps the connection alive, until it is closed.
@@ -39,17 +42,19 @@ func (c *fakeConn) answerQuestions(r cluster.Reply) {
 }
 
 func TestAManagerLeavesAKioskThatCannotInvite(t *testing.T) {
-	o, members := fakesOf(t, machines.Kiosk, machines.Admin)
-	w := cluster.Open(cluster.ClientConfig{Identity: o.Identity(members[1].id), Members: o.Members})
-	defer w.Close()
-	go members[0].next().answerQuestions(cluster.Reply{Retry: true})
-	invited := make(chan error, 1)
-	go func() {
-		_, err := w.Invite(t.Context(), cluster.Wanted{})
-		invited <- err
-	}()
-	go members[1].next().answerQuestions(cluster.Reply{Told: []byte("{}")})
-	if err := <-invited; err != nil {
-		t.Error(err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o, members := fakesOf(t, machines.Kiosk, machines.Admin)
+		w := cluster.Open(cluster.ClientConfig{Identity: o.Identity(members[1].id), Members: o.Members})
+		defer w.Close()
+		go members[0].next().answerQuestions(cluster.Reply{Retry: true})
+		invited := make(chan error, 1)
+		go func() {
+			_, err := w.Invite(t.Context(), cluster.Wanted{})
+			invited <- err
+		}()
+		go members[1].next().answerQuestions(cluster.Reply{Told: []byte("{}")})
+		if err := <-invited; err != nil {
+			t.Error(err)
+		}
+	})
 }

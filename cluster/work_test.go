@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
+	"okienko/test/kit/virtual"
 )
 
 func TestWhoFollowsARestore(t *testing.T) {
@@ -57,18 +58,20 @@ func TestALongSpellOutlivesTheProgram(t *testing.T) {
 }
 
 func TestTheLaterOfTwoRestoresWins(t *testing.T) {
-	office, err := joining.NewAuthority("", time.Now())
-	var last joining.Incarnation
-	for n := 0; err == nil && n < 20; n++ {
-		var next joining.Incarnation
-		if next, err = office.Incarnate(1, "fresh", time.Now().Add(time.Duration(n)*time.Second)); err == nil && next.Compare(last) <= 0 {
-			t.Fatal("the earlier one wins")
+	virtual.Test(t, func(t *testing.T) {
+		office, err := joining.NewAuthority("", time.Now())
+		var last joining.Incarnation
+		for n := 0; err == nil && n < 20; n++ {
+			var next joining.Incarnation
+			if next, err = office.Incarnate(1, "fresh", time.Now().Add(time.Duration(n)*time.Second)); err == nil && next.Compare(last) <= 0 {
+				t.Fatal("the earlier one wins")
+			}
+			last = next
 		}
-		last = next
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+		if err != nil {
+			t.Fatal(err)
+		}
+	})
 }
 
 func TestDamagedRecordsOfWorkLetNoCopyTakeOver(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // somebodyIsOffered checks that every waiting ticket is offered at an active desk, if one serves
@@ -42,7 +43,7 @@ func somebodyIsOffered(s *office.State) error {
 // "Next" calls a ticket only to a desk whose calls reach its waiting area, and a wait is estimated
 // only where some desk is calling.
 func TestResidentsHearWhoCallsThem(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		log := badDay(t).log
 		if rapid.Bool().Draw(t, "any day") {
 			log = walk(t)
@@ -140,7 +141,7 @@ func (w *walker) mishap(t *rapid.T) queue.Command {
 // After any bad day, four clerks who only press "next", "has come" and "finished" serve every
 // waiting ticket. The figures count each ticket and each person once.
 func TestEverybodyIsServedAfterABadDay(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		w := badDay(t)
 		if err := somebodyIsOffered(w.state); err != nil {
 			t.Fatal(err)

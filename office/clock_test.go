@@ -8,13 +8,14 @@ import (
 
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // The clock is ahead for part of a log. The invariants hold throughout; afterwards the time is
 // right and nothing is in the future. Only the duration of a visit that spans the jump is wrong.
 func TestAClockThatWasAhead(t *testing.T) {
 	holding := []func(*office.State) error{numbersAreUnique, desksAndTicketsAgree, nothingIsLost, historyGoesOn, phaseFieldsAreCleared, breaksAreIdle}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		log := walk(t)
 		from := rapid.IntRange(1, len(log)).Draw(t, "from")
 		to := rapid.IntRange(from, len(log)).Draw(t, "to")

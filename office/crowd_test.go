@@ -10,6 +10,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // oneDesk is an open office in which only desk 1 calls.
@@ -53,7 +54,7 @@ func (o *oneDesk) visit() queue.TicketID {
 
 // TestPeopleAheadComeTrue checks that every way of asking tells the order in which a desk then calls.
 func TestPeopleAheadComeTrue(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		o, services := newOneDesk(t, queue.CrowdLevel), []plan.ServiceID{"id-card", "id-card"}
 		helps := rapid.Bool().Draw(t, "helps")
 		if helps {

@@ -15,13 +15,14 @@ import (
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // TestErasingChangesNoFigureWithoutNames asks every question about the day of a random walk, before and
 // after each step.
 func TestErasingChangesNoFigureWithoutNames(t *testing.T) {
 	zone := time.FixedZone("", 3600)
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := run(walk(t), nil)
 		s.Queue.Apply(queue.CloseDay{}, s.Queue.Now.Add(time.Minute))
 		day := history.Of(s.Queue.Today())

@@ -19,13 +19,14 @@ import (
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // TestFiguresMatchNaiveCounts computes the figures of a random walk twice, for every grouping: with
 // package figures via encoded summaries, and with a naive implementation that lists every duration
 // and inspects every minute. One of the two reads the day's file.
 func TestFiguresMatchNaiveCounts(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := run(walk(t), nil)
 		for _, day := range daysOf(t, s) {
 			sum := figures.Summarize(day, time.UTC, s.Queue.Now)

@@ -7,12 +7,13 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office/history"
+	"okienko/test/kit/property"
 )
 
 // TestNamelessDaysNameNobody searches the anonymized day of a random walk for staff names. The
 // original day keeps them.
 func TestNamelessDaysNameNobody(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		day := history.Of(run(walk(t), nil).Queue.Today())
 		named := encoded(t, day)
 		nameless := encoded(t, day.Nameless())

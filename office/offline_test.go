@@ -12,6 +12,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // counter models a kiosk that is sometimes offline: what it has printed, and what it has yet to
@@ -152,7 +153,7 @@ func (o *outage) step() {
 // TestOutages checks the offline guarantees under any order of events: no number is printed twice,
 // blocks are disjoint, no reported ticket is lost, and each kiosk's order is preserved.
 func TestOutages(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		o := &outage{t: t, office: office.New(), now: start, papers: make(map[string]queue.TicketID)}
 		for _, machine := range []string{"k1", "k2"} {
 			o.counters = append(o.counters, &counter{machine: machine, used: make(map[string]bool)})

@@ -14,6 +14,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/trace"
+	"okienko/test/kit/property"
 )
 
 // A new command must declare its required right in permission.go and docs/reference/rights.md.
@@ -58,7 +59,7 @@ func guarded(t interface{ Fatal(...any) }) *officetest.Script {
 // TestWithoutARightNothingChanges generates rights, a window and a command. If the person lacks the
 // required right, the command is refused and the state is unchanged.
 func TestWithoutARightNothingChanges(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := guarded(t).State
 		rights := draw(t, s)
 		for i, c := range drawn(t, s) {
@@ -170,7 +171,7 @@ func TestAutomaticCommandsNeedNoSignIn(t *testing.T) {
 // another machine. A locked PIN is refused everywhere, even if correct, and there are at most five
 // attempts between two locks.
 func TestLocksAreTheSameEverywhere(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		script := guarded(t)
 		s, log := script.State, slices.Clone(script.Log)
 		now, wrong := s.Queue.Now, 0

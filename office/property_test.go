@@ -20,6 +20,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/wire"
+	"okienko/test/kit/property"
 )
 
 // invariants lists the invariants that hold after every command.
@@ -29,7 +30,7 @@ var invariants = []func(*office.State) error{
 }
 
 func TestInvariants(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		run(walk(t), func(s *office.State, e office.Envelope, step office.Step) {
 			if step.Fault != "" {
 				t.Fatalf("the rules failed: %s", step.Fault)
@@ -262,7 +263,7 @@ func phaseFieldsAreCleared(s *office.State) error {
 // TestNobodyIsLostOverNight checks that every issued ticket is in exactly one place: the state, a
 // day awaiting its seal, or a sealed day's file.
 func TestNobodyIsLostOverNight(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s, given, sealed := office.New(), map[queue.TicketID]bool{}, []queue.TicketID{}
 		s.Machines = machines.State{Office: strings.Repeat("0", 32), Level: 1}
 		for i, e := range walk(t) {
@@ -321,7 +322,7 @@ func seal(t *rapid.T, s *office.State, seq uint64) (ids []queue.TicketID) {
 }
 
 func TestCloseAddsUp(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		run(walk(t), func(s *office.State, _ office.Envelope, step office.Step) {
 			for _, e := range step.Events() {
 				if d, ok := e.(queue.DayClosed); ok && d.Issued+d.Carried != d.Finished+d.Missed+d.Cancelled+d.Left+d.Kept {
@@ -333,7 +334,7 @@ func TestCloseAddsUp(t *testing.T) {
 }
 
 func TestReplayGivesTheSameBytes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		log := walk(t)
 		want := stateBytes(t, run(log, nil))
 		if got := stateBytes(t, run(roundTripped(t, log), nil)); !bytes.Equal(got, want) {
@@ -368,7 +369,7 @@ func roundTripped(t *rapid.T, log []office.Envelope) []office.Envelope {
 }
 
 func TestRefusedChangesNothing(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := office.New()
 		for _, e := range walk(t) {
 			timers := restored(t, s)
@@ -389,7 +390,7 @@ func TestRefusedChangesNothing(t *testing.T) {
 }
 
 func TestRepeatChangesNothing(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		log := walk(t)
 		i := rapid.IntRange(max(0, len(log)-20), len(log)-1).Draw(t, "which")
 		var first office.Answer
@@ -412,7 +413,7 @@ func TestRepeatChangesNothing(t *testing.T) {
 }
 
 func TestUndoRestores(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := run(walk(t), nil)
 		d := rapid.SampledFrom([]plan.DeskID{"d1", "d2", "d3", ""}).Draw(t, "desk")
 		command := rapid.SampledFrom(undoable(t, s, d)).Draw(t, "move")
@@ -498,7 +499,7 @@ func next(log []office.Envelope, see func(s *office.State, at queue.Moment, call
 // TestEqualsAreNotSwapped checks that "next" never skips an earlier ticket of the same service and
 // class that the desk could call and that was not held back, unless staff put the later one first.
 func TestEqualsAreNotSwapped(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		next(walk(t), func(s *office.State, at queue.Moment, called queue.Ticket, why queue.Reason) {
 			if why.Rail == order.Returned || why.Rail == order.Sent {
 				return
@@ -517,7 +518,7 @@ func TestEqualsAreNotSwapped(t *testing.T) {
 // earlier ordinary one, or a favoured one. The last is not allowed after two favoured tickets in a
 // row, both at that desk and for that service. Help for another department is tested in package order.
 func TestNobodyIsLeftToWait(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		shifts := make(map[plan.DeskID]order.Shift)
 		run(walk(t), func(s *office.State, e office.Envelope, step office.Step) {
 			c, isNext := e.Command.(queue.CallNext)
@@ -554,7 +555,7 @@ func earlier(a, b queue.Ticket) bool {
 
 // TestWindowsShowWhoIsNext checks that the first ticket in the list is the one called.
 func TestWindowsShowWhoIsNext(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := run(walk(t), nil)
 		s.Queue.Apply(queue.PassTime{}, s.Queue.Now)
 		for _, d := range []plan.DeskID{"d1", "d2", "d3"} {
@@ -568,7 +569,7 @@ func TestWindowsShowWhoIsNext(t *testing.T) {
 }
 
 func TestFutureCommands(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := run(walk(t), nil)
 		s.Queue.Apply(queue.PassTime{}, s.Queue.Now)
 		before, all := queueBytes(t, s), stateBytes(t, s)

@@ -16,16 +16,17 @@ import (
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/wire"
+	"okienko/test/kit/property"
 )
 
 func TestWalksEndAsTheOldRelease(t *testing.T) {
 	old := startOldRules(t)
-	rapid.Check(t, func(t *rapid.T) { old.compare(t, walk(t)) })
+	property.Check(t, func(t *rapid.T) { old.compare(t, walk(t)) })
 }
 
 func TestStaffWalksEndAsTheOldRelease(t *testing.T) {
 	old := startOldRules(t)
-	rapid.Check(t, func(t *rapid.T) { old.compare(t, staffWalk(t)) })
+	property.Check(t, func(t *rapid.T) { old.compare(t, staffWalk(t)) })
 }
 
 func TestScenariosEndAsTheOldRelease(t *testing.T) {
@@ -59,7 +60,7 @@ type oldRules struct {
 func startOldRules(t *testing.T) *oldRules {
 	program := os.Getenv("OKIENKO_OLD_RULES")
 	if program == "" {
-		t.Skip(`skipped: it needs the rules of an earlier release; "make test-upgrade" builds them`)
+		t.Skip(`it needs the rules of an earlier release; "make test-upgrade" builds them`)
 	}
 	cmd := exec.Command(program)
 	cmd.Stderr = os.Stderr

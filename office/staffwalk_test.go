@@ -16,6 +16,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/trace"
+	"okienko/test/kit/property"
 )
 
 // staffWalk generates the log of an office with PINs: arbitrary commands, permitted or not, from
@@ -122,7 +123,7 @@ func (w *walker) staffPlan(t *rapid.T) office.Command {
 
 // TestStaffReplayGivesTheSameBytes is TestReplayGivesTheSameBytes with people.
 func TestStaffReplayGivesTheSameBytes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		log := staffWalk(t)
 		want := stateBytes(t, run(log, nil))
 		if !bytes.Equal(stateBytes(t, run(roundTripped(t, log), nil)), want) {
@@ -141,7 +142,7 @@ func TestStaffReplayGivesTheSameBytes(t *testing.T) {
 
 // A refused command changes nothing but timers and the stored answer.
 func TestRefusedStaffChangesNothing(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := office.New()
 		for _, e := range staffWalk(t) {
 			timers := restored(t, s)
@@ -166,7 +167,7 @@ func TestRefusedStaffChangesNothing(t *testing.T) {
 // Members and windows retain parts of the state and read them while later commands are applied.
 // They copy lists shallowly, so the data in entries must be replaced, never mutated.
 func TestRetainedStateIsNotMutated(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		w := staffWalker(t)
 		for range rapid.IntRange(1, 60).Draw(t, "steps") {
 			kept := keep(w.state)
@@ -203,7 +204,7 @@ func inWords(t fataler, v any) string {
 
 // Every state change, other than to a ticket, has a trace entry with who, where and when.
 func TestEveryChangeIsTraced(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		log := staffWalk(t)
 		if rapid.Bool().Draw(t, "without people") {
 			log = walk(t)

@@ -4,7 +4,6 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"okienko/apps/admin/flow/saving"
 )
@@ -18,11 +17,15 @@ func TestOnlyOldPrintsAreRemoved(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	removeOldPrints(temp, time.Now())
+	written, err := os.Stat(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	removeOldPrints(temp, written.ModTime())
 	if _, err := os.Stat(path); err != nil {
 		t.Errorf("a new print: %v", err)
 	}
-	removeOldPrints(temp, time.Now().Add(2*printKept))
+	removeOldPrints(temp, written.ModTime().Add(2*printKept))
 	if left, _ := os.ReadDir(temp); len(left) != 1 || left[0].Name() != "other" {
 		t.Errorf("left: %v", left)
 	}

@@ -15,6 +15,7 @@ import (
 	"okienko/internal/window/apploop"
 	"okienko/internal/window/appshell"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 // printingKiosk is a kiosk's flow and print queue, with a printer that has no sensor for low paper.
@@ -86,6 +87,7 @@ func dataWithRoll(t *testing.T, text string) string {
 }
 
 func TestDesksAreToldOfLowPaperUntilTheRollIsChanged(t *testing.T) {
+	suite.System(t, "real deadlines")
 	data := dataWithRoll(t, `{"length_mm":30000,"printed_mm":8999}`)
 	k := startPrinting(t, data, 10)
 	k.awaitReport(printerstate.OK)
@@ -102,11 +104,13 @@ func TestDesksAreToldOfLowPaperUntilTheRollIsChanged(t *testing.T) {
 }
 
 func TestARollChangedWithThePowerOffIsNew(t *testing.T) {
+	suite.System(t, "real deadlines")
 	k := startPrinting(t, dataWithRoll(t, `{"length_mm":10000,"printed_mm":9900,"sensed":"paper-out"}`), 0)
 	k.awaitReport(printerstate.OK)
 }
 
 func TestADamagedCountStartsAnew(t *testing.T) {
+	suite.System(t, "real deadlines")
 	for _, text := range []string{"", "\x00\x00", `{"printed_mm": 70`, `{"printed_mm": 70, "sensed": 1}`, `{"printed_mm": -70}`} {
 		k := startPrinting(t, dataWithRoll(t, text), 80)
 		k.awaitReport(printerstate.OK)

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 // found creates an office on a computer and saves its recovery key in a file.
@@ -26,9 +28,7 @@ func found(t *testing.T, c *computer) (key string) {
 // TestABackupByCommand makes a backup while the member runs, copies it to a memory stick, and
 // verifies it with either key.
 func TestABackupByCommand(t *testing.T) {
-	if testing.Short() {
-		t.Skip("skipped: it starts processes")
-	}
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	back, other := newComputer(t, "back office"), newComputer(t, "other")
 	key := found(t, back)

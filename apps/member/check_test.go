@@ -7,14 +7,13 @@ import (
 	"testing"
 
 	"okienko/cluster/joining"
+	"okienko/test/kit/suite"
 )
 
 // The check reports the errors that a member would report, and problems that residents would hit.
 func TestCheckReportsWhatAMemberWould(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("skipped: it starts processes")
-	}
 	c := newComputer(t, "door")
 	write := func(file, text string) {
 		t.Helper()

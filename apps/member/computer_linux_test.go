@@ -25,6 +25,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 )
 
 // installation is a computer with a package. Its own machine file is the service's.
@@ -188,6 +189,7 @@ func isRefused(err error) bool {
 }
 
 func TestAWindowOfAMemberIsOnlyAWindow(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	back, desk := install(t, "back office").boot(), install(t, "desk").boot()
 	back.founds()
@@ -256,6 +258,7 @@ func TestAWindowOfAMemberIsOnlyAWindow(t *testing.T) {
 }
 
 func TestTheServiceRestoresAndIsAdmittedByTheRecoveryKey(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	old := install(t, "old").boot()
 	key := old.founds()
@@ -283,6 +286,7 @@ func TestTheServiceRestoresAndIsAdmittedByTheRecoveryKey(t *testing.T) {
 
 // The only voter is in a user's home. The other member is off, and later knows only its old key.
 func TestAMemberMovesToTheServiceAndChangesItsKeys(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	i := install(t, "back office")
 	anna := i.account()
@@ -355,6 +359,7 @@ people: {anna: {name: Anna, grants: [{role: manager}]}}
 
 // Older members know no pass, so the windows get the member's own keys until the last of them is gone.
 func TestKeysThatWereLentInAnOlderOfficeAreReplaced(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	i := install(t, "back office")
 	succeed(t, os.WriteFile(filepath.Join(i.dir, "office.yaml"), []byte(olderOffice), 0o600))
@@ -383,6 +388,7 @@ func TestKeysThatWereLentInAnOlderOfficeAreReplaced(t *testing.T) {
 }
 
 func TestADeskMovesAtOnceAndJoinsAgainWhenItsOfficeIsGone(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	back, other, i := newComputer(t, "back office"), newComputer(t, "other office"), install(t, "desk").boot()
 	back.must("new", "-anyway", "-empty")
@@ -418,6 +424,7 @@ func TestADeskMovesAtOnceAndJoinsAgainWhenItsOfficeIsGone(t *testing.T) {
 
 // The offer decides which of two copies is the machine, whenever the power fails.
 func TestAMoveThatWasCutOff(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	for _, offered := range []bool{false, true} {
 		i := install(t, "back office")
@@ -445,6 +452,7 @@ func TestAMoveThatWasCutOff(t *testing.T) {
 }
 
 func TestTheAnswerFileReachesEveryAccount(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	back, desk := newComputer(t, "back office"), install(t, "desk")
 	back.must("new", "-anyway", "-empty")

@@ -20,6 +20,7 @@ import (
 	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/feed"
 	"okienko/office/machines"
+	"okienko/test/kit/suite"
 )
 
 // beat returns what the computer's member tells a window, or nothing.
@@ -38,11 +39,12 @@ func (i *installation) restores(path, key string) {
 }
 
 func TestTheServiceRestoresPictures(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
-	old, i := unpack(t, release882), install(t, "fresh").boot()
+	old, i := unpack(t, "testdata/0.3.882.zip"), install(t, "fresh").boot()
 	key, err := recoveryKey(filepath.Join(old.dir, "recovery.txt"))
 	succeed(t, err)
-	i.restores(filepath.Join(old.dir, backup882), key)
+	i.restores(filepath.Join(old.dir, samples[0].backup), key)
 	if found, _ := filepath.Glob(filepath.Join(i.machine().Data, "files", "*.blob")); len(found) != 1 {
 		t.Errorf("the restored office has the pictures %v", found)
 	}
@@ -50,6 +52,7 @@ func TestTheServiceRestoresPictures(t *testing.T) {
 
 // A window changes the secrets and chooses a folder. The backup there is restored, and turns out to be a copy.
 func TestACopyIsStoppedAndJoinsTheWorkingOffice(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	live, copied, stick := install(t, "live").boot(), install(t, "copy").boot(), t.TempDir()
 	key, manager := live.founds(), live.account()
@@ -100,6 +103,7 @@ func TestACopyIsStoppedAndJoinsTheWorkingOffice(t *testing.T) {
 }
 
 func TestAMachineOfTheSameNameTakesNothingOver(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	for _, removed := range []bool{false, true} {
 		i := install(t, "back office").boot()
@@ -126,6 +130,7 @@ func TestAMachineOfTheSameNameTakesNothingOver(t *testing.T) {
 }
 
 func TestAComputerWithDamagedKeysJoinsAgain(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	back, i := newComputer(t, "back office"), install(t, "desk").boot()
 	back.must("new", "-anyway", "-empty")
@@ -151,6 +156,7 @@ func TestAComputerWithDamagedKeysJoinsAgain(t *testing.T) {
 }
 
 func TestAMachineStaysWhoseOfficeIsBackBeforeAnotherAdmitsIt(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	back, other, i := newComputer(t, "back office"), newComputer(t, "other office"), install(t, "desk").boot()
 	back.must("new", "-anyway", "-empty")
@@ -178,6 +184,7 @@ func TestAMachineStaysWhoseOfficeIsBackBeforeAnotherAdmitsIt(t *testing.T) {
 }
 
 func TestAnInstalledManagementIsReplaced(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	old, next := install(t, "old"), install(t, "next")
 	for _, i := range []*installation{old, next} {
@@ -204,6 +211,7 @@ func TestAnInstalledManagementIsReplaced(t *testing.T) {
 }
 
 func TestADamagedMachineIsRestoredFromItsOwnBackup(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	i := install(t, "alone").boot()
 	key, account := i.founds(), i.account()

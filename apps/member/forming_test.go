@@ -20,6 +20,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/version"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 )
 
 // asProgram makes the test binary act as the program under test. This gives real processes, with
@@ -184,10 +185,8 @@ func (c *computer) refuses(why, order string, flags ...string) {
 }
 
 func TestAnOfficeOfRealProcesses(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("skipped: it starts seven processes")
-	}
 	office, err := os.ReadFile("../../examples/lesznowola/office.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -1,8 +1,13 @@
 package main
 
-import "testing"
+import (
+	"testing"
+
+	"okienko/test/kit/suite"
+)
 
 func TestARollOutThatCannotBeIsRefusedWithItsCause(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	c := newComputer(t, "back office")
 	c.says(c.start("invite", "-name", "desks", "-places", "201"), "-places is 201: .* from 1 to 200")

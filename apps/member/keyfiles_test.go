@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"okienko/office"
+	"okienko/test/kit/suite"
 )
 
 func readFiles(t *testing.T, dir string) map[string]string {
@@ -28,6 +29,7 @@ func readFiles(t *testing.T, dir string) map[string]string {
 }
 
 func TestKeyFilesSurviveAChangeOfAuthority(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	back, _, keys := fromFiles(t)
 	before := readFiles(t, keys)

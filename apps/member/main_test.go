@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 // Help goes to standard output with a zero exit code. A usage error names what is wrong.
@@ -39,6 +41,7 @@ func TestHelpIsNotAnError(t *testing.T) {
 
 // Stopping a service while it starts is not a failure.
 func TestStopDuringStart(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	c := newComputer(t, "back office")
 	c.must("new", "-anyway", "-empty", "-name", "back office")
 	t.Setenv(asProgram, "1")

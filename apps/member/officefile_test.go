@@ -4,15 +4,15 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 // An office file can become invalid through a stricter release or a bad edit. Neither stops an
 // existing office.
 func TestAnOfficeSurvivesAnInvalidFile(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("skipped: it starts processes")
-	}
 	c := newComputer(t, "back office")
 	c.must("new", "-anyway", "-empty", "-name", "back office")
 	runs := func(says string) {

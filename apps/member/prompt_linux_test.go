@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"okienko/test/kit/suite"
+
 	"golang.org/x/sys/unix"
 )
 
@@ -41,6 +43,7 @@ func terminal(t *testing.T) (person, program *os.File) {
 
 // Echo is off while a secret is typed, and back on afterwards.
 func TestASecretIsNotShown(t *testing.T) {
+	suite.System(t, "a terminal")
 	person, program := terminal(t)
 	read := make(chan string, 1)
 	go func() {

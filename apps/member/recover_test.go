@@ -7,15 +7,15 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"okienko/test/kit/suite"
 )
 
 // TestTheStandByTakesOver loses the only voter of two machines. The other takes over, but only with
 // the recovery key. When the first one reappears, it reloads everything.
 func TestTheStandByTakesOver(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("skipped: it starts a dozen processes")
-	}
 	office, err := os.ReadFile("../../examples/lesznowola/office.yaml")
 	if err != nil {
 		t.Fatal(err)

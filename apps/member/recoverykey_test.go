@@ -12,6 +12,7 @@ import (
 	"okienko/internal/machine/secrets"
 	"okienko/office"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 )
 
 // fromFiles sets up an office with "okienko-member keys": a member, and a manager's computer that
@@ -45,6 +46,7 @@ func (c *computer) asZofia(subcommand string, flags ...string) *program {
 // TestAnOfficeSetUpFromFilesHasEveryFeature starts with office.key in a safe, and ends with the
 // office restored on another computer, where the same PIN works.
 func TestAnOfficeSetUpFromFilesHasEveryFeature(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	back, manager, keys := fromFiles(t)
 	safe := t.TempDir()

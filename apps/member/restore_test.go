@@ -20,6 +20,7 @@ import (
 	"okienko/office/history"
 	"okienko/office/manifest"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 // quiet returns an office file whose calendar opens no day while a test runs.
@@ -100,9 +101,7 @@ func (c *computer) end(p *program) {
 // key remain. A fresh machine restores the office and admits a new one. An old machine that was
 // merely off follows.
 func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
-	if testing.Short() {
-		t.Skip("skipped: it starts many processes")
-	}
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	warsaw, err := time.LoadLocation("Europe/Warsaw")
 	if err != nil {

@@ -5,15 +5,15 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 // An unsupervised member retries until its files can be opened. The test replaces one with a
 // symlink loop, because permissions do not stop root.
 func TestAMemberWaitsForItsFiles(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("skipped: it starts processes")
-	}
 	c := newComputer(t, "back office")
 	c.must("new", "-anyway", "-empty", "-name", "back office")
 	for _, file := range []string{"machine.yaml", "data/identity/papers.json", "data/log.db"} {

@@ -14,10 +14,12 @@ import (
 	"okienko/internal/machine/machinefile"
 	"okienko/internal/machine/supervisor"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 )
 
 // A computer without a screen has only its service, and gets an answer file.
 func TestTheServiceJoinsByAnAnswerFile(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	back, cellar := newComputer(t, "back office"), newComputer(t, "cellar")
 	back.must("new", "-anyway", "-empty")
 	back.says(back.start("run"), "running")
@@ -68,6 +70,7 @@ func TestTheServiceJoinsByAnAnswerFile(t *testing.T) {
 }
 
 func TestTheServiceSaysWhatIsWrongWithAnAnswerFile(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	c := newComputer(t, "kiosk")
 	t.Setenv("OKIENKO_HOME", c.dir)
 	answers := filepath.Join(c.dir, "answers.yaml")

@@ -10,6 +10,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/office"
 	"okienko/office/figures"
+	"okienko/test/kit/suite"
 )
 
 // format1 unpacks a test office that release 0.3-dev (bcc9c14) wrote, with keys that belong to no
@@ -38,12 +39,14 @@ func unpack(t *testing.T, path string) *computer {
 }
 
 func TestADataFolderOfFormat1Opens(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	c := format1(t)
 	c.must("check")
 	c.startsWith(map[string]tickets{"2024-01-17": {3, 2}, "2024-01-18": {6, 1}})
 }
 
 func TestABackupOfFormat1IsRestored(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	old, fresh := format1(t), newComputer(t, "fresh")
 	fresh.must("restore", "-name", "fresh", "-from", filepath.Join(old.dir, "office.backup"), "-key", filepath.Join(old.dir, "recovery.txt"))
 	fresh.startsWith(map[string]tickets{"2024-01-17": {3, 2}, "2024-01-18": {4, 0}})

@@ -17,6 +17,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/test/kit/authority"
 	"okienko/test/kit/issuer"
+	"okienko/test/kit/suite"
 )
 
 // No test of this package can reach a real authority.
@@ -49,6 +50,7 @@ func servesSecurely(t *testing.T, ca *authority.Authority) {
 }
 
 func TestTheManagerHasTheCertificateOrdered(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	m, ca := manage(t, "web:\n"), authority.Start(t, 160*time.Hour)
 	automatic := func(name string) remote.WebChange {
@@ -86,6 +88,7 @@ func TestTheManagerHasTheCertificateOrdered(t *testing.T) {
 }
 
 func TestTheMachineFileHasTheCertificateOrderedWhilePort80IsTaken(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	ca := authority.Start(t, 90*24*time.Hour)
 	l, err := net.Listen("tcp", ca.HTTP)

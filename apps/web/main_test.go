@@ -29,6 +29,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 )
 
 var quiet = slog.New(slog.DiscardHandler)
@@ -75,6 +76,7 @@ func servesOffice(t *testing.T, address string) {
 }
 
 func TestFromTheAnswerFileToTheRemoval(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	f, _ := clustertest.Found(t, officetest.Plan())
 	w, dir, address := f.Window(), t.TempDir(), loopback.Address()
@@ -120,6 +122,7 @@ func TestFromTheAnswerFileToTheRemoval(t *testing.T) {
 }
 
 func TestWithKeysFromFiles(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	o, dir, address := clustertest.New(t, 1, officetest.Plan()), t.TempDir(), loopback.Address()
 	as := func(id string) string {
@@ -137,6 +140,7 @@ func TestWithKeysFromFiles(t *testing.T) {
 }
 
 func TestItJoinsInNoOtherRole(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	f, _ := clustertest.Found(t, officetest.Plan())
 	w, dir := f.Window(), t.TempDir()
@@ -201,6 +205,7 @@ func proxiedFrom(network string) config.Web {
 }
 
 func TestPlainHTTPIsOnlyForTheProxy(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	for network, served := range map[string]bool{"127.0.0.0/8": true, "192.0.2.1/32": false} {
 		w := proxiedFrom(network)
@@ -212,6 +217,7 @@ func TestPlainHTTPIsOnlyForTheProxy(t *testing.T) {
 }
 
 func TestNeitherASlowVisitorNorALivePageHoldsTheServer(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	w := proxiedFrom("127.0.0.0/8")
 	stop := serveHello(t, w, func(s *server) { s.http.ReadHeaderTimeout /= 10 })
@@ -225,6 +231,7 @@ func TestNeitherASlowVisitorNorALivePageHoldsTheServer(t *testing.T) {
 }
 
 func TestOneAddressCannotTakeAllConnections(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	l, err := net.Listen("tcp", loopback.Address())
 	if err != nil {
@@ -254,6 +261,7 @@ func TestOneAddressCannotTakeAllConnections(t *testing.T) {
 }
 
 func TestARenewedCertificateIsTakenUp(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	dir := t.TempDir()
 	if err := cluster.MakeKeys(dir, []cluster.Named{{ID: "old"}, {ID: "new"}}, time.Now()); err != nil {

@@ -25,6 +25,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/test/kit/issuer"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 )
 
 // managed is a web program that has joined by the manager's file, and that manager's window.
@@ -89,6 +90,7 @@ func (m *managed) holders(o issuer.Order) (names []string) {
 }
 
 func TestTheManagerSetsThePagesUp(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	m, host := manage(t, "web:\r\n"), loopback.Host()
 	o, own := issuer.Buy(t, host), &remote.Serving{Listen: host + ":8443", HTTPS: true}
@@ -132,6 +134,7 @@ func TestTheManagerSetsThePagesUp(t *testing.T) {
 }
 
 func TestTheMachineFileWins(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	address, other := loopback.Address(), proxiedFrom("127.0.0.0/8")
 	m := manage(t, "web: {listen: \""+address+"\", statement: {contact: Sekretariat}}\n")

@@ -20,6 +20,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 )
 
 // standIn makes the test's binary the web program. Its value is a push service's address and certificate.
@@ -51,6 +52,7 @@ func fetch(r *http.Response, err error) string {
 }
 
 func TestAPhoneIsToldOnceThoughTheProgramIsKilled(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	o, service, dir, address := clustertest.New(t, 1, officetest.Plan()), pushtest.Start(t), t.TempDir(), loopback.Address()
 	staff := o.Window()

@@ -9,6 +9,7 @@ import (
 
 	"okienko/cluster/backup"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 func warsaw(t interface{ Fatal(...any) }) *time.Location {
@@ -99,7 +100,7 @@ func without(all, drop []backup.File) []backup.File {
 func TestPruningKeepsWhatItPromises(t *testing.T) {
 	t.Parallel()
 	zone := warsaw(t)
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var all []backup.File
 		for i, hours := range rapid.SliceOfDistinct(rapid.IntRange(0, 3*365*24), rapid.ID[int]).Draw(t, "hours") {
 			at := time.Date(2024, 1, 1, 0, 0, 0, 0, zone).Add(time.Duration(hours) * time.Hour)

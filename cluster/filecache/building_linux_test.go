@@ -8,10 +8,12 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office/signage"
 	"okienko/test/kit/buildings"
+	"okienko/test/kit/suite"
 )
 
 // All three screens want each film at the same moment. The line is cut in the middle of the second, for a day.
 func TestAFilmTravelsOnceIntoAnotherBuilding(t *testing.T) {
+	suite.System(t, "root")
 	t.Parallel()
 	const filmSize = 4 << 20
 	w := buildings.New(t)

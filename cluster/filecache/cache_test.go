@@ -21,6 +21,8 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
+	"okienko/test/kit/virtual"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -78,80 +80,91 @@ func (s *screen) stored(f signage.File) string { return filepath.Join(s.dir, f.S
 
 // officeWith returns an office of one member that has a film.
 func officeWith(t *testing.T) (o *clustertest.Office, w *clustertest.Window, film []byte, file signage.File) {
-	t.Parallel()
 	o = clustertest.New(t, 1, officetest.Plan())
 	w, film = o.Window(), clustertest.Film(1, 600<<10)
 	return o, w, film, w.Put(film)
 }
 
 func TestItKeepsWhatIsWantedThroughDamageAndRestart(t *testing.T) {
-	o, w, film, file := officeWith(t)
-	poster, lost := w.Put([]byte("a poster")), signage.File{Sum: file.Sum[1:] + "0", Size: 1}
-	s := screenOf(t, o, "s1").run()
-	s.Want([]signage.File{lost, file, poster}) // one that nobody has holds up no other
-	s.untilHas(poster, []byte("a poster"))
-	s.untilHas(file, film)
-	clustertest.Eventually(t, "both are announced", func() bool { return s.changes.Load() == 2 })
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o, w, film, file := officeWith(t)
+		poster, lost := w.Put([]byte("a poster")), signage.File{Sum: file.Sum[1:] + "0", Size: 1}
+		s := screenOf(t, o, "s1").run()
+		s.Want([]signage.File{lost, file, poster}) // one that nobody has holds up no other
+		s.untilHas(poster, []byte("a poster"))
+		s.untilHas(file, film)
+		clustertest.Eventually(t, "both are announced", func() bool { return s.changes.Load() == 2 })
 
-	if err := os.Truncate(s.stored(file), 300<<10); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := s.Get(file); !errors.Is(err, blob.ErrDamaged) {
-		t.Fatalf("a damaged file: %v", err)
-	}
-	s.untilHas(file, film)
+		if err := os.Truncate(s.stored(file), 300<<10); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := s.Get(file); !errors.Is(err, blob.ErrDamaged) {
+			t.Fatalf("a damaged file: %v", err)
+		}
+		s.untilHas(file, film)
 
-	s.stop()
-	o.Stop("m1")
-	s.reopen(nil)
-	if err := s.dropUnwanted(); err != nil || !s.Has(poster) {
-		t.Fatalf("a file was dropped before anything was wanted: %v", err)
-	}
-	s.run().Want([]signage.File{file})
-	clustertest.Eventually(t, "the poster is gone", func() bool { return !s.Has(poster) })
-	s.untilHas(file, film)
+		s.stop()
+		o.Stop("m1")
+		s.reopen(nil)
+		if err := s.dropUnwanted(); err != nil || !s.Has(poster) {
+			t.Fatalf("a file was dropped before anything was wanted: %v", err)
+		}
+		s.run().Want([]signage.File{file})
+		clustertest.Eventually(t, "the poster is gone", func() bool { return !s.Has(poster) })
+		s.untilHas(file, film)
+	})
 }
 
 func TestItLeavesRoomOnTheDisk(t *testing.T) {
-	o, w, _, file := officeWith(t)
-	poster := w.Put([]byte("a poster"))
-	s := screenOf(t, o, "s1")
-	s.reopen(func(string) (uint64, error) { return spare + 500<<10, nil })
-	s.run().Want([]signage.File{file, poster})
-	s.untilHas(poster, []byte("a poster"))
-	if s.Has(file) {
-		t.Error("the film has taken the spare room")
-	}
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o, w, _, file := officeWith(t)
+		poster := w.Put([]byte("a poster"))
+		s := screenOf(t, o, "s1")
+		s.reopen(func(string) (uint64, error) { return spare + 500<<10, nil })
+		s.run().Want([]signage.File{file, poster})
+		s.untilHas(poster, []byte("a poster"))
+		if s.Has(file) {
+			t.Error("the film has taken the spare room")
+		}
+	})
 }
 
 func TestTheOfficeTellsWhichFilesItLacks(t *testing.T) {
-	o, _, _, file := officeWith(t)
-	editor := newScreen(t, cluster.ClientConfig{Identity: o.Identity("window"), Members: o.Members})
-	lost := signage.File{Sum: file.Sum[1:] + "0", Size: 1}
-	if missing, err := editor.client.MissingFiles(t.Context(), []signage.File{lost, file}); err != nil || len(missing) != 1 || missing[0] != lost {
-		t.Errorf("missing: %v, %v", missing, err)
-	}
-	o.Stop("m1")
-	if missing, err := editor.client.MissingFiles(t.Context(), []signage.File{file}); err == nil {
-		t.Errorf("missing while nobody answers: %v", missing)
-	}
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o, _, _, file := officeWith(t)
+		editor := newScreen(t, cluster.ClientConfig{Identity: o.Identity("window"), Members: o.Members})
+		lost := signage.File{Sum: file.Sum[1:] + "0", Size: 1}
+		if missing, err := editor.client.MissingFiles(t.Context(), []signage.File{lost, file}); err != nil || len(missing) != 1 || missing[0] != lost {
+			t.Errorf("missing: %v, %v", missing, err)
+		}
+		o.Stop("m1")
+		if missing, err := editor.client.MissingFiles(t.Context(), []signage.File{file}); err == nil {
+			t.Errorf("missing while nobody answers: %v", missing)
+		}
+	})
 }
 
 func TestAPreviewLeavesNothingBehind(t *testing.T) {
-	o, _, film, file := officeWith(t)
-	editor := newScreen(t, cluster.ClientConfig{Identity: o.Identity("window"), Members: o.Members})
-	var previews sync.WaitGroup
-	for range 3 {
-		previews.Go(func() {
-			if got, err := editor.Fetch(t.Context(), file); err != nil || !bytes.Equal(got, film) {
-				t.Errorf("the preview has other bytes: %v", err)
-			}
-		})
-	}
-	previews.Wait()
-	if left, _ := os.ReadDir(editor.dir); len(left) > 0 {
-		t.Errorf("%v is left", left)
-	}
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o, _, film, file := officeWith(t)
+		editor := newScreen(t, cluster.ClientConfig{Identity: o.Identity("window"), Members: o.Members})
+		var previews sync.WaitGroup
+		for range 3 {
+			previews.Go(func() {
+				if got, err := editor.Fetch(t.Context(), file); err != nil || !bytes.Equal(got, film) {
+					t.Errorf("the preview has other bytes: %v", err)
+				}
+			})
+		}
+		previews.Wait()
+		if left, _ := os.ReadDir(editor.dir); len(left) > 0 {
+			t.Errorf("%v is left", left)
+		}
+	})
 }
 
 // sharing returns a screen that has the film, once a second screen knows of it.
@@ -164,6 +177,8 @@ func sharing(t *testing.T, o *clustertest.Office, film []byte, file signage.File
 }
 
 func TestANeighbourGivesWhatTheOfficeCannot(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	t.Parallel()
 	o, _, film, file := officeWith(t)
 	_, second := sharing(t, o, film, file)
 	if err := os.Remove(filepath.Join(o.Dir("m1"), "files", file.Sum+".blob")); err != nil {
@@ -174,6 +189,8 @@ func TestANeighbourGivesWhatTheOfficeCannot(t *testing.T) {
 }
 
 func TestTheOfficeGivesWhatANeighbourHasDamaged(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	t.Parallel()
 	o, _, film, file := officeWith(t)
 	first, second := sharing(t, o, film, file)
 	if err := os.Truncate(first.stored(file), 300<<10); err != nil {
@@ -184,6 +201,8 @@ func TestTheOfficeGivesWhatANeighbourHasDamaged(t *testing.T) {
 }
 
 func TestANeighbourThatIsStuckIsNotAwaitedForEver(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	t.Parallel()
 	o, w, film, file := officeWith(t)
 	first, second := sharing(t, o, film, file)
 	poster := w.Put([]byte("a poster"))
@@ -198,6 +217,8 @@ func TestANeighbourThatIsStuckIsNotAwaitedForEver(t *testing.T) {
 }
 
 func TestAScreenGivesNothingToKiosksOrRemovedMachines(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	t.Parallel()
 	o, w, film, file := officeWith(t)
 	first, second := sharing(t, o, film, file)
 	at := second.near.exchange(t.Context())[0]

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"okienko/test/kit/property"
+
 	"pgregory.net/rapid"
 )
 
@@ -81,7 +83,7 @@ func TestTheChangeOfTheAuthority(t *testing.T) {
 func TestARenewalComesInTime(t *testing.T) {
 	a := must(NewAuthority("o-1", noon))
 	c := must(a.Issue(&newKey().PublicKey, Subject{Machine: "m-1", Office: "o-1"}, noon))
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		at := RenewAt(c, rapid.Float64Range(0, 1).Draw(t, "chance"))
 		lived := float64(at.Sub(c.NotBefore)) / float64(c.NotAfter.Sub(c.NotBefore))
 		if lived < 0.499 || lived > 0.801 {

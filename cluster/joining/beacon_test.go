@@ -13,6 +13,9 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"okienko/test/kit/suite"
+	"okienko/test/kit/virtual"
 )
 
 // caller is a member that sends beacons.
@@ -23,7 +26,7 @@ type caller struct {
 
 func newCaller(a Authority) caller {
 	key := newKey()
-	return caller{key, must(a.Issue(&key.PublicKey, Subject{Machine: "m-00112233445566ff", Role: "desk", Office: a.Office()}, time.Now()))}
+	return caller{key, must(a.Issue(&key.PublicKey, Subject{Machine: "m-00112233445566ff", Role: "desk", Office: a.Office()}, a.Certificate.NotBefore))}
 }
 
 func (c caller) beacon() Beacon {
@@ -35,48 +38,52 @@ func (c caller) beacon() Beacon {
 }
 
 func TestABeaconIsSignedAndFits(t *testing.T) {
-	a := must(NewAuthority(officeID, time.Now()))
-	c := newCaller(a)
-	p, err := EncodeBeacon(c.beacon(), c.cert.Raw, c.key)
-	if err != nil {
-		t.Fatal(err)
-	}
-	b, cert, err := DecodeBeacon(p)
-	if err != nil || b.Name != c.beacon().Name || !cert.Equal(c.cert) {
-		t.Fatalf("%+v, %v", b, err)
-	}
-	if !VerifyBeacon(cert, pool(a.Certificate), time.Now()) || VerifyBeacon(cert, pool(must(NewAuthority(officeID, time.Now())).Certificate), time.Now()) {
-		t.Error("the office is not told from another one")
-	}
-	for i := range p {
-		bad := bytes.Clone(p)
-		bad[i] ^= 1
-		if got, _, err := DecodeBeacon(bad); err == nil && !reflect.DeepEqual(got, b) {
-			t.Fatalf("with byte %d changed it is %+v", i, got)
+	virtual.Test(t, func(t *testing.T) {
+		a := must(NewAuthority(officeID, time.Now()))
+		c := newCaller(a)
+		p, err := EncodeBeacon(c.beacon(), c.cert.Raw, c.key)
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
+		b, cert, err := DecodeBeacon(p)
+		if err != nil || b.Name != c.beacon().Name || !cert.Equal(c.cert) {
+			t.Fatalf("%+v, %v", b, err)
+		}
+		if !VerifyBeacon(cert, pool(a.Certificate), time.Now()) || VerifyBeacon(cert, pool(must(NewAuthority(officeID, time.Now())).Certificate), time.Now()) {
+			t.Error("the office is not told from another one")
+		}
+		for i := range p {
+			bad := bytes.Clone(p)
+			bad[i] ^= 1
+			if got, _, err := DecodeBeacon(bad); err == nil && !reflect.DeepEqual(got, b) {
+				t.Fatalf("with byte %d changed it is %+v", i, got)
+			}
+		}
+	})
 }
 
 func TestABeaconCannotSpeakForOthers(t *testing.T) {
-	a := must(NewAuthority(officeID, time.Now()))
-	c := newCaller(a)
-	for what, change := range map[string]func(*Beacon){
-		"another machine": func(b *Beacon) { b.Machine = "m-1" },
-		"another office":  func(b *Beacon) { b.Office = strings.Repeat("0", 32) },
-		"many addresses":  func(b *Beacon) { b.Addresses = make([]string, maxAddresses+1) },
-		"a long name":     func(b *Beacon) { b.Name = strings.Repeat("x", maxBeaconName+1) },
-	} {
-		b := c.beacon()
-		b.Addresses = nil
-		change(&b)
-		p, err := EncodeBeacon(b, c.cert.Raw, c.key)
-		if err != nil {
-			continue // too large for a packet
+	virtual.Test(t, func(t *testing.T) {
+		a := must(NewAuthority(officeID, time.Now()))
+		c := newCaller(a)
+		for what, change := range map[string]func(*Beacon){
+			"another machine": func(b *Beacon) { b.Machine = "m-1" },
+			"another office":  func(b *Beacon) { b.Office = strings.Repeat("0", 32) },
+			"many addresses":  func(b *Beacon) { b.Addresses = make([]string, maxAddresses+1) },
+			"a long name":     func(b *Beacon) { b.Name = strings.Repeat("x", maxBeaconName+1) },
+		} {
+			b := c.beacon()
+			b.Addresses = nil
+			change(&b)
+			p, err := EncodeBeacon(b, c.cert.Raw, c.key)
+			if err != nil {
+				continue // too large for a packet
+			}
+			if _, _, err := DecodeBeacon(p); err == nil {
+				t.Errorf("%s is believed", what)
+			}
 		}
-		if _, _, err := DecodeBeacon(p); err == nil {
-			t.Errorf("%s is believed", what)
-		}
-	}
+	})
 }
 
 // onLoopback returns a listener on its own loopback port.
@@ -106,6 +113,7 @@ func until(t *testing.T, l *Listener, send func(), ok func([]Seen) bool) {
 }
 
 func TestAnOfficeIsDiscovered(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	a := must(NewAuthority(officeID, time.Now()))
 	l, send := onLoopback(t, pool(a.Certificate))
 	mine, others := newCaller(a), newCaller(must(NewAuthority(officeID, time.Now())))
@@ -125,35 +133,39 @@ func TestAnOfficeIsDiscovered(t *testing.T) {
 }
 
 func TestACrowdOfBeaconsCostsLittle(t *testing.T) {
-	l := &Listener{}
-	now := time.Now()
-	for n := range 3 * maxSeen {
-		l.note(Seen{Office: fmt.Sprint(n), Last: now})
-	}
-	for n := range 3 * maxOfOne {
-		l.note(Seen{Office: "0", Addresses: []string{fmt.Sprint(n)}, Last: now})
-	}
-	if list := l.Offices(); len(list) != maxSeen || len(list[0].Addresses) != maxOfOne {
-		t.Errorf("%d offices, the first with %d addresses", len(list), len(list[0].Addresses))
-	}
-	passed := 0
-	var packets rateLimiter
-	for range 3 * maxPerSecond {
-		if !packets.tooMany(noon) {
-			passed++
+	virtual.Test(t, func(t *testing.T) {
+		l := &Listener{}
+		now := time.Now()
+		for n := range 3 * maxSeen {
+			l.note(Seen{Office: fmt.Sprint(n), Last: now})
 		}
-	}
-	if passed != maxPerSecond {
-		t.Errorf("%d of a second's packets are read", passed)
-	}
+		for n := range 3 * maxOfOne {
+			l.note(Seen{Office: "0", Addresses: []string{fmt.Sprint(n)}, Last: now})
+		}
+		if list := l.Offices(); len(list) != maxSeen || len(list[0].Addresses) != maxOfOne {
+			t.Errorf("%d offices, the first with %d addresses", len(list), len(list[0].Addresses))
+		}
+		passed := 0
+		var packets rateLimiter
+		for range 3 * maxPerSecond {
+			if !packets.tooMany(noon) {
+				passed++
+			}
+		}
+		if passed != maxPerSecond {
+			t.Errorf("%d of a second's packets are read", passed)
+		}
+	})
 }
 
 func TestOfficesThatFallSilentLeaveTheList(t *testing.T) {
-	l := &Listener{}
-	l.note(Seen{Office: "o", Last: time.Now().Add(-2 * seenFor)})
-	if list := l.Offices(); len(list) != 0 {
-		t.Errorf("still there: %+v", list)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		l := &Listener{}
+		l.note(Seen{Office: "o", Last: time.Now().Add(-2 * seenFor)})
+		if list := l.Offices(); len(list) != 0 {
+			t.Errorf("still there: %+v", list)
+		}
+	})
 }
 
 func TestBeaconDestinationsOfAnInterface(t *testing.T) {
@@ -195,7 +207,7 @@ func TestOnlyReachableAddressesAreAnnounced(t *testing.T) {
 }
 
 func FuzzDecodeBeacon(f *testing.F) {
-	c := newCaller(must(NewAuthority(officeID, time.Now())))
+	c := newCaller(must(NewAuthority(officeID, virtual.Today)))
 	f.Add(must(EncodeBeacon(c.beacon(), c.cert.Raw, c.key)))
 	f.Add([]byte(beaconMagic))
 	f.Add([]byte(beaconMagic + "\x02{}\x00\x00"))
@@ -208,19 +220,21 @@ func FuzzDecodeBeacon(f *testing.F) {
 
 // An office set up from files sends beacons only for its own machines, so they carry no name.
 func TestAnOfficeThatNobodyJoinsIsNotListed(t *testing.T) {
-	a := must(NewAuthority(officeID, time.Now()))
-	key := newKey()
-	byHand := must(sign(&x509.Certificate{
-		SerialNumber: serial(), Subject: pkix.Name{CommonName: "m1"}, NotAfter: time.Now().Add(time.Hour),
-	}, a.Certificate, &key.PublicKey, a.Key))
-	p := must(EncodeBeacon(Beacon{Machine: "m1", Addresses: []string{"10.0.0.5:7411"}}, byHand.Raw, key))
-	b, cert, err := DecodeBeacon(p)
-	if err != nil || b.Machine != "m1" {
-		t.Fatalf("%+v, %v", b, err)
-	}
-	l := &Listener{}
-	l.hear(b, cert, nil)
-	if list := l.Offices(); len(list) != 0 {
-		t.Errorf("a newcomer is offered %+v", list)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		a := must(NewAuthority(officeID, time.Now()))
+		key := newKey()
+		byHand := must(sign(&x509.Certificate{
+			SerialNumber: serial(), Subject: pkix.Name{CommonName: "m1"}, NotAfter: time.Now().Add(time.Hour),
+		}, a.Certificate, &key.PublicKey, a.Key))
+		p := must(EncodeBeacon(Beacon{Machine: "m1", Addresses: []string{"10.0.0.5:7411"}}, byHand.Raw, key))
+		b, cert, err := DecodeBeacon(p)
+		if err != nil || b.Machine != "m1" {
+			t.Fatalf("%+v, %v", b, err)
+		}
+		l := &Listener{}
+		l.hear(b, cert, nil)
+		if list := l.Offices(); len(list) != 0 {
+			t.Errorf("a newcomer is offered %+v", list)
+		}
+	})
 }

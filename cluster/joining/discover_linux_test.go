@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"okienko/test/kit/lan"
+	"okienko/test/kit/suite"
 )
 
 // cable is two directly connected computers: a network without a router.
@@ -55,12 +56,14 @@ func (c cable) heard(l *Listener) {
 }
 
 func TestDiscoveryWithoutARouter(t *testing.T) {
+	suite.System(t, "root")
 	c := newCable(t)
 	c.heard(c.listen(always))
 }
 
 // The program of a new computer often starts before its network does.
 func TestDiscoveryWhenTheNetworkStartsLate(t *testing.T) {
+	suite.System(t, "root")
 	c := newCable(t)
 	kiosk := c.Host("kiosk")
 	if err := kiosk.Unplug(); err != nil {
@@ -79,6 +82,7 @@ func TestDiscoveryWhenTheNetworkStartsLate(t *testing.T) {
 // Some networks pass only multicast, and without a router no route selects the interface on which
 // to join the group.
 func TestMulticastIsReceivedOnEveryInterface(t *testing.T) {
+	suite.System(t, "root")
 	c := newCable(t)
 	other, err := c.SecondNetwork(2, "hall", "kiosk")
 	if err != nil {

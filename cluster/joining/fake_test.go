@@ -5,10 +5,11 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
-	"net"
 	"sync"
 	"testing"
 	"time"
+
+	"okienko/test/kit/virtual"
 
 	"go.uber.org/goleak"
 )
@@ -47,10 +48,7 @@ func newOffice(t *testing.T) *fakeOffice {
 func openOffice(t *testing.T, by, now Authority, known ...[]byte) *fakeOffice {
 	t.Helper()
 	o := prepareOffice(t, by, now, known...)
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	l := virtual.Listen(t)
 	o.address = l.Addr().String()
 	ctx, cancel := context.WithCancel(context.Background())
 	var open sync.WaitGroup
@@ -166,12 +164,12 @@ func wrong(right ShortCode) ShortCode {
 	return ShortCode{string(s) + string(checkSymbol(string(s)))}
 }
 
-func newcomer() Newcomer {
+func newcomer(t *testing.T) Newcomer {
 	_, recipient, err := NewSealingKey()
 	if err != nil {
 		panic(err)
 	}
-	return Newcomer{Key: newKey(), Recipient: recipient, Addresses: []string{"127.0.0.1:7411"}}
+	return Newcomer{Key: newKey(), Recipient: recipient, Addresses: []string{"127.0.0.1:7411"}, Dial: virtual.NetworkOf(t).Dial}
 }
 
 // expect asserts that err is a refusal with the given code.

@@ -7,41 +7,45 @@ import (
 	"runtime"
 	"testing"
 	"time"
+
+	"okienko/test/kit/virtual"
 )
 
 func TestAMachineKeepsItsIdentity(t *testing.T) {
-	f := FolderIn(t.TempDir())
-	if f.Joined() {
-		t.Error("it belongs to an office before it joined")
-	}
-	first, err := f.Keys()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if f.Joined() {
-		t.Error("it belongs to an office because it has a key")
-	}
-	again, err := f.Keys()
-	if err != nil || !again.Machine.Equal(first.Machine) || again.Sealing != first.Sealing || again.Recipient != first.Recipient {
-		t.Fatalf("the keys have changed: %v", err)
-	}
-	o := closedOffice(t)
-	id := must(MachineID(&first.Machine.PublicKey))
-	want := must(o.papers(Applicant{Machine: id, Key: &first.Machine.PublicKey}))
-	if err := f.Keep(want); err != nil {
-		t.Fatal(err)
-	}
-	if got, err := f.Papers(); err != nil || !reflect.DeepEqual(got, want) {
-		t.Errorf("%v\n got %+v\nwant %+v", err, got, want)
-	}
-	if !f.Joined() || want.check(&first.Machine.PublicKey, time.Now()) != nil {
-		t.Error("it does not belong to an office")
-	}
+	virtual.Test(t, func(t *testing.T) {
+		f := FolderIn(t.TempDir())
+		if f.Joined() {
+			t.Error("it belongs to an office before it joined")
+		}
+		first, err := f.Keys()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if f.Joined() {
+			t.Error("it belongs to an office because it has a key")
+		}
+		again, err := f.Keys()
+		if err != nil || !again.Machine.Equal(first.Machine) || again.Sealing != first.Sealing || again.Recipient != first.Recipient {
+			t.Fatalf("the keys have changed: %v", err)
+		}
+		o := closedOffice(t)
+		id := must(MachineID(&first.Machine.PublicKey))
+		want := must(o.papers(Applicant{Machine: id, Key: &first.Machine.PublicKey}))
+		if err := f.Keep(want); err != nil {
+			t.Fatal(err)
+		}
+		if got, err := f.Papers(); err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("%v\n got %+v\nwant %+v", err, got, want)
+		}
+		if !f.Joined() || want.check(&first.Machine.PublicKey, time.Now()) != nil {
+			t.Error("it does not belong to an office")
+		}
+	})
 }
 
 func TestAKeyIsForItsMachineOnly(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("skipped: Windows has no such rights")
+		t.Skip("Windows has no such rights")
 	}
 	f := FolderIn(t.TempDir())
 	if _, err := f.Keys(); err != nil {
@@ -77,18 +81,20 @@ func TestADamagedIdentityIsNotTreatedAsNew(t *testing.T) {
 }
 
 func TestAMachineRemembersThatItWasRemoved(t *testing.T) {
-	dir := filepath.Join(t.TempDir(), "data")
-	f := FolderIn(dir)
-	if _, err := f.Keys(); err != nil {
-		t.Fatal(err)
-	}
-	if f.Removed() {
-		t.Error("it was removed before anybody said so")
-	}
-	if err := f.SaveRemoval(ReasonRemoved); err != nil || !f.Removed() {
-		t.Fatalf("it has forgotten: %v", err)
-	}
-	if _, err := SetAside(dir, time.Now()); err != nil || f.Removed() {
-		t.Errorf("it is still removed when its data are set aside: %v", err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		dir := filepath.Join(t.TempDir(), "data")
+		f := FolderIn(dir)
+		if _, err := f.Keys(); err != nil {
+			t.Fatal(err)
+		}
+		if f.Removed() {
+			t.Error("it was removed before anybody said so")
+		}
+		if err := f.SaveRemoval(ReasonRemoved); err != nil || !f.Removed() {
+			t.Fatalf("it has forgotten: %v", err)
+		}
+		if _, err := SetAside(dir, time.Now()); err != nil || f.Removed() {
+			t.Errorf("it is still removed when its data are set aside: %v", err)
+		}
+	})
 }

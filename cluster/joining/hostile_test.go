@@ -14,56 +14,64 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"okienko/test/kit/virtual"
 )
 
 func TestFiveWrongCodesLockIt(t *testing.T) {
-	o := newOffice(t)
-	code := o.show(func(Waiting) bool { t.Error("a person was asked"); return true })
-	for try := 1; try <= ShortCodeTries; try++ {
-		_, err := newcomer().ByCode(t.Context(), wrong(code), o.address)
-		want := WrongCode
-		if try == ShortCodeTries {
-			want = CodeLocked
+	virtual.Test(t, func(t *testing.T) {
+		o := newOffice(t)
+		code := o.show(func(Waiting) bool { t.Error("a person was asked"); return true })
+		for try := 1; try <= ShortCodeTries; try++ {
+			_, err := newcomer(t).ByCode(t.Context(), wrong(code), o.address)
+			want := WrongCode
+			if try == ShortCodeTries {
+				want = CodeLocked
+			}
+			expect(t, "a wrong code", err, want)
 		}
-		expect(t, "a wrong code", err, want)
-	}
-	_, err := newcomer().ByCode(t.Context(), code, o.address)
-	expect(t, "the right code afterwards", err, CodeLocked)
-	if o.tries != ShortCodeTries {
-		t.Errorf("the log counts %d tries", o.tries)
-	}
+		_, err := newcomer(t).ByCode(t.Context(), code, o.address)
+		expect(t, "the right code afterwards", err, CodeLocked)
+		if o.tries != ShortCodeTries {
+			t.Errorf("the log counts %d tries", o.tries)
+		}
+	})
 }
 
 // Concurrent connections share the limit of five attempts.
 func TestConcurrentGuessesShareTheLimit(t *testing.T) {
-	o := newOffice(t)
-	code := o.show(func(Waiting) bool { return true })
-	var all sync.WaitGroup
-	for range 12 {
-		all.Go(func() {
-			if _, err := newcomer().ByCode(t.Context(), wrong(code), o.address); err == nil {
-				t.Error("a wrong code joined")
-			}
-		})
-	}
-	all.Wait()
-	if o.tries != ShortCodeTries {
-		t.Errorf("%d guesses were judged", o.tries)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o := newOffice(t)
+		code := o.show(func(Waiting) bool { return true })
+		var all sync.WaitGroup
+		for range 12 {
+			all.Go(func() {
+				if _, err := newcomer(t).ByCode(t.Context(), wrong(code), o.address); err == nil {
+					t.Error("a wrong code joined")
+				}
+			})
+		}
+		all.Wait()
+		if o.tries != ShortCodeTries {
+			t.Errorf("%d guesses were judged", o.tries)
+		}
+	})
 }
 
 func TestACodeExpires(t *testing.T) {
-	o := newOffice(t)
-	now := time.Now()
-	o.reception.Clock = func() time.Time { return now }
-	code := o.show(func(Waiting) bool { return true })
-	now = now.Add(ShortCodeFor + time.Second)
-	_, err := newcomer().ByCode(t.Context(), code, o.address)
-	expect(t, "too late", err, CodeExpired)
-	next := o.show(func(Waiting) bool { return true })
-	o.reception.Withdraw(next)
-	_, err = newcomer().ByCode(t.Context(), next, o.address)
-	expect(t, "withdrawn", err, WrongCode)
+	virtual.Test(t, func(t *testing.T) {
+		o := newOffice(t)
+		now := time.Now()
+		o.reception.Clock = func() time.Time { return now }
+		code := o.show(func(Waiting) bool { return true })
+		now = now.Add(ShortCodeFor + time.Second)
+		_, err := newcomer(t).ByCode(t.Context(), code, o.address)
+		expect(t, "too late", err, CodeExpired)
+		next := o.show(func(Waiting) bool { return true })
+		o.reception.Withdraw(next)
+		_, err = newcomer(t).ByCode(t.Context(), next, o.address)
+		expect(t, "withdrawn", err, WrongCode)
+	})
 }
 
 // between is a man in the middle: it terminates TLS on both sides and chooses what to relay.
@@ -79,10 +87,7 @@ func newBetween(t *testing.T, to string, change func(k kind, body []byte) []byte
 	key := newKey()
 	leaf := must(other.Issue(&key.PublicKey, Subject{Machine: "m-0", Office: officeID}, time.Now()))
 	own := tls.Certificate{Certificate: [][]byte{leaf.Raw, other.Certificate.Raw}, PrivateKey: key}
-	l, err := tls.Listen("tcp", "127.0.0.1:0", Accepting(own))
-	if err != nil {
-		t.Fatal(err)
-	}
+	l := tls.NewListener(virtual.Listen(t), Accepting(own))
 	b := &between{address: l.Addr().String()}
 	var open sync.WaitGroup
 	open.Go(func() {
@@ -91,16 +96,16 @@ func newBetween(t *testing.T, to string, change func(k kind, body []byte) []byte
 			if err != nil {
 				return
 			}
-			open.Go(func() { b.pass(left, to, change) })
+			open.Go(func() { b.pass(t, left, to, change) })
 		}
 	})
 	t.Cleanup(func() { l.Close(); open.Wait() })
 	return b
 }
 
-func (b *between) pass(left net.Conn, to string, change func(kind, []byte) []byte) {
+func (b *between) pass(t *testing.T, left net.Conn, to string, change func(kind, []byte) []byte) {
 	defer left.Close()
-	right, err := tls.Dial("tcp", to, &tls.Config{InsecureSkipVerify: true, NextProtos: []string{Protocol}})
+	right, err := dialAsStranger(t, to)
 	if err != nil {
 		return
 	}
@@ -135,100 +140,118 @@ func unchanged(_ kind, body []byte) []byte { return body }
 
 // A relay that does not know the code gets nothing and uses up an attempt.
 func TestARelayThatDoesNotKnowTheCode(t *testing.T) {
-	o := newOffice(t)
-	code := o.show(func(Waiting) bool { t.Error("a person was asked"); return true })
-	b := newBetween(t, o.address, unchanged)
-	_, err := newcomer().ByCode(t.Context(), code, b.address)
-	expect(t, "through a relay", err, WrongCode)
-	if o.tries != 1 {
-		t.Errorf("%d tries were counted", o.tries)
-	}
-	_, err = newcomer().ByInvitation(t.Context(), o.invite(), b.address)
-	if err != nil {
-		t.Fatal("the office itself:", err)
-	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	for _, body := range b.seen {
-		if bytes.Contains(body, []byte(`"secret"`)) {
-			t.Error("the relay was told the secret of an invitation")
+	virtual.Test(t, func(t *testing.T) {
+		o := newOffice(t)
+		code := o.show(func(Waiting) bool { t.Error("a person was asked"); return true })
+		b := newBetween(t, o.address, unchanged)
+		_, err := newcomer(t).ByCode(t.Context(), code, b.address)
+		expect(t, "through a relay", err, WrongCode)
+		if o.tries != 1 {
+			t.Errorf("%d tries were counted", o.tries)
 		}
-	}
+		_, err = newcomer(t).ByInvitation(t.Context(), o.invite(), b.address)
+		if err != nil {
+			t.Fatal("the office itself:", err)
+		}
+		b.mu.Lock()
+		defer b.mu.Unlock()
+		for _, body := range b.seen {
+			if bytes.Contains(body, []byte(`"secret"`)) {
+				t.Error("the relay was told the secret of an invitation")
+			}
+		}
+	})
 }
 
 // A relay that overheard the code can talk to both sides, but their screens show different digits.
 func TestARelayThatKnowsTheCodeShowsOtherDigits(t *testing.T) {
-	o := newOffice(t)
-	var here, there string
-	code := o.show(func(w Waiting) bool { here = w.Digits; return w.Digits == there })
-	evil := newOffice(t)
-	met := make(chan struct{})
-	evil.reception.offers = map[string]*offer{code.Slot(): {
-		tries: ShortCodeTries, Offer: Offer{Invitation: "i", Code: code, Expires: time.Now().Add(time.Hour),
-			Confirm: func(context.Context, Waiting) bool { <-met; return true }},
-	}}
-	var both sync.WaitGroup
-	both.Go(func() {
-		n := newcomer()
-		n.Digits = func(d string) { there = d; close(met) }
-		_, _ = n.ByCode(t.Context(), code, evil.address)
+	virtual.Test(t, func(t *testing.T) {
+		o := newOffice(t)
+		var here, there string
+		code := o.show(func(w Waiting) bool { here = w.Digits; return w.Digits == there })
+		evil := newOffice(t)
+		met := make(chan struct{})
+		evil.reception.offers = map[string]*offer{code.Slot(): {
+			tries: ShortCodeTries, Offer: Offer{Invitation: "i", Code: code, Expires: time.Now().Add(time.Hour),
+				Confirm: func(context.Context, Waiting) bool { <-met; return true }},
+		}}
+		var both sync.WaitGroup
+		both.Go(func() {
+			n := newcomer(t)
+			n.Digits = func(d string) { there = d; close(met) }
+			_, _ = n.ByCode(t.Context(), code, evil.address)
+		})
+		both.Go(func() {
+			<-met
+			_, err := newcomer(t).ByCode(t.Context(), code, o.address)
+			expect(t, "the one between", err, SaidNo)
+		})
+		both.Wait()
+		if here == "" || here == there {
+			t.Errorf("the screens show %q and %q", here, there)
+		}
 	})
-	both.Go(func() {
-		<-met
-		_, err := newcomer().ByCode(t.Context(), code, o.address)
-		expect(t, "the one between", err, SaidNo)
-	})
-	both.Wait()
-	if here == "" || here == there {
-		t.Errorf("the screens show %q and %q", here, there)
-	}
 }
 
 // A party that could choose its share of the digits last could make them match.
 func TestANewcomerIsBoundToItsPartOfTheDigits(t *testing.T) {
-	o := newOffice(t)
-	code := o.show(func(Waiting) bool { t.Error("a person was asked"); return true })
-	c := o.call(t)
-	ask := must(newcomer().newJoinRequest())
-	ask.Slot, ask.Commit = code.Slot(), commitment(newNonce())
-	p := must(newPake(code.secret(), channel(must(binding(c))), ask.Commit))
-	ask.Share = p.Share
-	mine := must(send(c, kindTyped, ask))
-	var their shared
-	theirs := must(receive(c, kindShare, &their))
-	key := must(p.finish(their.Share, transcriptPart(p.Share, mine), transcriptPart(their.Share, theirs)))
-	must(send(c, kindProof, proven{Tag: tag(key, newcomerSide), Nonce: newNonce()}))
-	_, err := receive(c, kindChecked, &proven{})
-	expect(t, "another number than the one it was bound to", err, WrongCode)
+	virtual.Test(t, func(t *testing.T) {
+		o := newOffice(t)
+		code := o.show(func(Waiting) bool { t.Error("a person was asked"); return true })
+		c := o.call(t)
+		ask := must(newcomer(t).newJoinRequest())
+		ask.Slot, ask.Commit = code.Slot(), commitment(newNonce())
+		p := must(newPake(code.secret(), channel(must(binding(c))), ask.Commit))
+		ask.Share = p.Share
+		mine := must(send(c, kindTyped, ask))
+		var their shared
+		theirs := must(receive(c, kindShare, &their))
+		key := must(p.finish(their.Share, transcriptPart(p.Share, mine), transcriptPart(their.Share, theirs)))
+		must(send(c, kindProof, proven{Tag: tag(key, newcomerSide), Nonce: newNonce()}))
+		_, err := receive(c, kindChecked, &proven{})
+		expect(t, "another number than the one it was bound to", err, WrongCode)
+	})
 }
 
 // A message recorded on one connection is invalid on another.
 func TestAReplayedRenewalIsRefused(t *testing.T) {
-	o := newOffice(t)
-	n := newcomer()
-	o.usedBy = must(MachineID(&n.Key.PublicKey))
-	ask := must(n.newJoinRequest())
-	c := o.call(t)
-	for what, bound := range map[string][]byte{"another line": bytes.Repeat([]byte{7}, 32), "this line": must(binding(c))} {
-		ask.Bound = must(possession(n.Key, bound, ask.Request))
-		line := c
-		if what == "another line" {
-			line = o.call(t)
+	virtual.Test(t, func(t *testing.T) {
+		o := newOffice(t)
+		n := newcomer(t)
+		o.usedBy = must(MachineID(&n.Key.PublicKey))
+		ask := must(n.newJoinRequest())
+		c := o.call(t)
+		for what, bound := range map[string][]byte{"another line": bytes.Repeat([]byte{7}, 32), "this line": must(binding(c))} {
+			ask.Bound = must(possession(n.Key, bound, ask.Request))
+			line := c
+			if what == "another line" {
+				line = o.call(t)
+			}
+			must(send(line, kindRenew, ask))
+			_, err := receive(line, kindPapers, &Papers{})
+			if what == "this line" && err != nil {
+				t.Error(err)
+			} else if what == "another line" {
+				expect(t, what, err, UnknownHere)
+			}
 		}
-		must(send(line, kindRenew, ask))
-		_, err := receive(line, kindPapers, &Papers{})
-		if what == "this line" && err != nil {
-			t.Error(err)
-		} else if what == "another line" {
-			expect(t, what, err, UnknownHere)
-		}
+	})
+}
+
+// dialAsStranger connects without a certificate, and checks none.
+func dialAsStranger(t *testing.T, address string) (*tls.Conn, error) {
+	raw, err := virtual.NetworkOf(t).Dial(t.Context(), address)
+	if err != nil {
+		return nil, err
 	}
+	c := tls.Client(raw, &tls.Config{InsecureSkipVerify: true, NextProtos: []string{Protocol}})
+	return c, c.Handshake()
 }
 
 // call opens an unauthenticated connection to the office.
 func (o *fakeOffice) call(t *testing.T) *tls.Conn {
 	t.Helper()
-	c, err := tls.Dial("tcp", o.address, &tls.Config{InsecureSkipVerify: true, NextProtos: []string{Protocol}})
+	c, err := dialAsStranger(t, o.address)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -237,75 +260,81 @@ func (o *fakeOffice) call(t *testing.T) *tls.Conn {
 }
 
 func TestGarbledNewcomersHarmNobody(t *testing.T) {
-	o := newOffice(t)
-	code := o.show(func(Waiting) bool { return true })
-	good := must(newcomer().newJoinRequest())
-	ask := func(change func(*joinRequest)) []byte {
-		bad := good
-		bad.Request = bytes.Clone(good.Request)
-		change(&bad)
-		return must(json.Marshal(bad))
-	}
-	for what, m := range map[string]struct {
-		kind kind
-		body []byte
-		want Code
-	}{
-		"no text":            {kindInvited, []byte("{"), Misunderstood},
-		"null":               {kindTyped, []byte("null"), Misunderstood},
-		"an unknown message": {77, ask(func(*joinRequest) {}), Misunderstood},
-		"a member's message": {kindPapers, ask(func(*joinRequest) {}), Misunderstood},
-		"no request":         {kindInvited, ask(func(a *joinRequest) { a.Request = nil }), Misunderstood},
-		"a changed request":  {kindInvited, ask(func(a *joinRequest) { a.Request[len(a.Request)-1] ^= 1 }), Misunderstood},
-		"a short secret":     {kindInvited, ask(func(a *joinRequest) { a.Secret = []byte{1} }), Misunderstood},
-		"a wrong secret":     {kindInvited, ask(func(a *joinRequest) { a.Secret = make([]byte, 16) }), WrongCode},
-		"no commitment":      {kindTyped, ask(func(a *joinRequest) { a.Slot = code.Slot() }), Misunderstood},
-		"a share that is none": {kindTyped, ask(func(a *joinRequest) {
-			a.Slot, a.Commit, a.Share = code.Slot(), make([]byte, 32), []byte{4}
-		}), Misunderstood},
-	} {
-		c := o.call(t)
-		if err := write(c, m.kind, m.body); err != nil {
-			t.Fatal(err)
+	virtual.Test(t, func(t *testing.T) {
+		o := newOffice(t)
+		code := o.show(func(Waiting) bool { return true })
+		good := must(newcomer(t).newJoinRequest())
+		ask := func(change func(*joinRequest)) []byte {
+			bad := good
+			bad.Request = bytes.Clone(good.Request)
+			change(&bad)
+			return must(json.Marshal(bad))
 		}
-		_, err := receive(c, kindPapers, &Papers{})
-		if m.kind == kindTyped && CodeOf(err) == Misunderstood {
-			// The member's share may have come first.
-			var r *Refusal
-			if !errors.As(err, &r) {
-				t.Error(err)
+		for what, m := range map[string]struct {
+			kind kind
+			body []byte
+			want Code
+		}{
+			"no text":            {kindInvited, []byte("{"), Misunderstood},
+			"null":               {kindTyped, []byte("null"), Misunderstood},
+			"an unknown message": {77, ask(func(*joinRequest) {}), Misunderstood},
+			"a member's message": {kindPapers, ask(func(*joinRequest) {}), Misunderstood},
+			"no request":         {kindInvited, ask(func(a *joinRequest) { a.Request = nil }), Misunderstood},
+			"a changed request":  {kindInvited, ask(func(a *joinRequest) { a.Request[len(a.Request)-1] ^= 1 }), Misunderstood},
+			"a short secret":     {kindInvited, ask(func(a *joinRequest) { a.Secret = []byte{1} }), Misunderstood},
+			"a wrong secret":     {kindInvited, ask(func(a *joinRequest) { a.Secret = make([]byte, 16) }), WrongCode},
+			"no commitment":      {kindTyped, ask(func(a *joinRequest) { a.Slot = code.Slot() }), Misunderstood},
+			"a share that is none": {kindTyped, ask(func(a *joinRequest) {
+				a.Slot, a.Commit, a.Share = code.Slot(), make([]byte, 32), []byte{4}
+			}), Misunderstood},
+		} {
+			c := o.call(t)
+			if err := write(c, m.kind, m.body); err != nil {
+				t.Fatal(err)
 			}
-			continue
+			_, err := receive(c, kindPapers, &Papers{})
+			if m.kind == kindTyped && CodeOf(err) == Misunderstood {
+				// The member's share may have come first.
+				var r *Refusal
+				if !errors.As(err, &r) {
+					t.Error(err)
+				}
+				continue
+			}
+			expect(t, what, err, m.want)
 		}
-		expect(t, what, err, m.want)
-	}
-	if _, err := newcomer().ByCode(t.Context(), code, o.address); err != nil {
-		t.Error("afterwards nobody can join:", err)
-	}
+		if _, err := newcomer(t).ByCode(t.Context(), code, o.address); err != nil {
+			t.Error("afterwards nobody can join:", err)
+		}
+	})
 }
 
 func TestAMessageThatIsTooLong(t *testing.T) {
-	o := newOffice(t)
-	c := o.call(t)
-	if _, err := c.Write([]byte{byte(kindInvited), 0x7f, 0xff, 0xff, 0xff}); err != nil {
-		t.Fatal(err)
-	}
-	_, err := receive(c, kindPapers, &Papers{})
-	expect(t, "two gigabytes", err, Misunderstood)
+	virtual.Test(t, func(t *testing.T) {
+		o := newOffice(t)
+		c := o.call(t)
+		if _, err := c.Write([]byte{byte(kindInvited), 0x7f, 0xff, 0xff, 0xff}); err != nil {
+			t.Fatal(err)
+		}
+		_, err := receive(c, kindPapers, &Papers{})
+		expect(t, "two gigabytes", err, Misunderstood)
+	})
 }
 
 // Many idle connections neither block others for long nor hold memory.
 func TestACrowdIsTurnedAway(t *testing.T) {
-	o := newOffice(t)
-	i := o.invite()
-	for range maxGuests {
-		o.call(t)
-	}
-	for o.guests() < maxGuests {
-		time.Sleep(time.Millisecond)
-	}
-	_, err := newcomer().ByInvitation(t.Context(), i)
-	expect(t, "while the crowd stands there", err, OfficeBusy)
+	virtual.Test(t, func(t *testing.T) {
+		o := newOffice(t)
+		i := o.invite()
+		for range maxGuests {
+			o.call(t)
+		}
+		for o.guests() < maxGuests {
+			time.Sleep(time.Millisecond)
+		}
+		_, err := newcomer(t).ByInvitation(t.Context(), i)
+		expect(t, "while the crowd stands there", err, OfficeBusy)
+	})
 }
 
 func (o *fakeOffice) guests() int {
@@ -333,23 +362,25 @@ func TestASilentPeerTimesOut(t *testing.T) {
 
 // A member must prove with its tag that it knows the code, or the newcomer rejects its papers.
 func TestAMemberThatDoesNotKnowTheCode(t *testing.T) {
-	evil := newOffice(t)
-	code := must(NewShortCode(rand.Reader))
-	evil.reception.offers = map[string]*offer{code.Slot(): {
-		tries: 1000, Offer: Offer{Code: wrong(code), Expires: time.Now().Add(time.Hour), Confirm: func(context.Context, Waiting) bool { return true }},
-	}}
-	n := newcomer()
-	n.Digits = func(string) { t.Error("digits are shown") }
-	if _, err := n.ByCode(t.Context(), code, evil.address); err == nil {
-		t.Error("it joined")
-	}
-	left, right := net.Pipe()
-	defer left.Close()
-	var open sync.WaitGroup
-	open.Go(func() { defer right.Close(); liar(right) })
-	defer open.Wait()
-	_, err := n.prove(left, nil, code)
-	expect(t, "a wrong tag", err, OtherOffice)
+	virtual.Test(t, func(t *testing.T) {
+		evil := newOffice(t)
+		code := must(NewShortCode(rand.Reader))
+		evil.reception.offers = map[string]*offer{code.Slot(): {
+			tries: 1000, Offer: Offer{Code: wrong(code), Expires: time.Now().Add(time.Hour), Confirm: func(context.Context, Waiting) bool { return true }},
+		}}
+		n := newcomer(t)
+		n.Digits = func(string) { t.Error("digits are shown") }
+		if _, err := n.ByCode(t.Context(), code, evil.address); err == nil {
+			t.Error("it joined")
+		}
+		left, right := net.Pipe()
+		defer left.Close()
+		var open sync.WaitGroup
+		open.Go(func() { defer right.Close(); liar(right) })
+		defer open.Wait()
+		_, err := n.prove(left, nil, code)
+		expect(t, "a wrong tag", err, OtherOffice)
+	})
 }
 
 // liar is a member that accepts any proof.

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"okienko/test/kit/virtual"
 )
 
 func incarnate(t *testing.T, a Authority, number int) Incarnation {
@@ -18,68 +20,76 @@ func incarnate(t *testing.T, a Authority, number int) Incarnation {
 
 // Anyone who knows the authority can tell a real proof from a forged one.
 func TestAnIncarnationIsProvenByItsOffice(t *testing.T) {
-	ours, theirs := must(NewAuthority("o-1", noon)), must(NewAuthority("o-1", noon))
-	path := filepath.Join(t.TempDir(), "incarnation.pem")
-	if err := incarnate(t, ours, 2).Write(path); err != nil {
-		t.Fatal(err)
-	}
-	i, err := ReadIncarnation(path)
-	switch {
-	case err != nil:
-		t.Fatal(err)
-	case i.Number != 2 || i.Machine != "m-1":
-		t.Errorf("it is %+v", i)
-	case !i.SignedBy([]*x509.Certificate{theirs.Certificate, ours.Certificate}):
-		t.Error("its own office does not know it")
-	case i.SignedBy([]*x509.Certificate{theirs.Certificate}):
-		t.Error("another office takes it for its own")
-	}
+	virtual.Test(t, func(t *testing.T) {
+		ours, theirs := must(NewAuthority("o-1", noon)), must(NewAuthority("o-1", noon))
+		path := filepath.Join(t.TempDir(), "incarnation.pem")
+		if err := incarnate(t, ours, 2).Write(path); err != nil {
+			t.Fatal(err)
+		}
+		i, err := ReadIncarnation(path)
+		switch {
+		case err != nil:
+			t.Fatal(err)
+		case i.Number != 2 || i.Machine != "m-1":
+			t.Errorf("it is %+v", i)
+		case !i.SignedBy([]*x509.Certificate{theirs.Certificate, ours.Certificate}):
+			t.Error("its own office does not know it")
+		case i.SignedBy([]*x509.Certificate{theirs.Certificate}):
+			t.Error("another office takes it for its own")
+		}
+	})
 }
 
 // An incarnation keeps its identity when a new authority signs it.
 func TestAnIncarnationOutlivesItsAuthority(t *testing.T) {
-	old := must(NewAuthority("o-1", noon))
-	i := incarnate(t, old, 1)
-	next, _, err := old.Succeed(time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	both, err := next.Confirm(i)
-	if err != nil {
-		t.Fatal(err)
-	}
-	read, err := ParseIncarnation(both.Proof())
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, root := range []*x509.Certificate{old.Certificate, next.Certificate} {
-		if !read.SignedBy([]*x509.Certificate{root}) {
-			t.Error("who knows one authority alone does not know it")
+	virtual.Test(t, func(t *testing.T) {
+		old := must(NewAuthority("o-1", noon))
+		i := incarnate(t, old, 1)
+		next, _, err := old.Succeed(time.Now())
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
-	if read.Compare(i) != 0 {
-		t.Error("it has become another one")
-	}
+		both, err := next.Confirm(i)
+		if err != nil {
+			t.Fatal(err)
+		}
+		read, err := ParseIncarnation(both.Proof())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, root := range []*x509.Certificate{old.Certificate, next.Certificate} {
+			if !read.SignedBy([]*x509.Certificate{root}) {
+				t.Error("who knows one authority alone does not know it")
+			}
+		}
+		if read.Compare(i) != 0 {
+			t.Error("it has become another one")
+		}
+	})
 }
 
 // A higher number is newer, and ties are broken the same way everywhere.
 func TestIncarnationsAreOrdered(t *testing.T) {
-	a := must(NewAuthority("o-1", noon))
-	one, other, later := incarnate(t, a, 1), incarnate(t, a, 1), incarnate(t, a, 2)
-	switch {
-	case Incarnation{}.Compare(Incarnation{}) != 0 || Incarnation{}.Compare(one) >= 0 || one.Compare(Incarnation{}) <= 0:
-		t.Error("the first life is not before the others")
-	case one.Compare(later) >= 0 || other.Compare(later) >= 0:
-		t.Error("the second is not before the third")
-	case one.Compare(other) == 0 || one.Compare(other) != -other.Compare(one):
-		t.Error("two that were begun by mistake cannot be told apart")
-	}
+	virtual.Test(t, func(t *testing.T) {
+		a := must(NewAuthority("o-1", noon))
+		one, other, later := incarnate(t, a, 1), incarnate(t, a, 1), incarnate(t, a, 2)
+		switch {
+		case Incarnation{}.Compare(Incarnation{}) != 0 || Incarnation{}.Compare(one) >= 0 || one.Compare(Incarnation{}) <= 0:
+			t.Error("the first life is not before the others")
+		case one.Compare(later) >= 0 || other.Compare(later) >= 0:
+			t.Error("the second is not before the third")
+		case one.Compare(other) == 0 || one.Compare(other) != -other.Compare(one):
+			t.Error("two that were begun by mistake cannot be told apart")
+		}
+	})
 }
 
 func TestAProofOfTwoIncarnationsIsInvalid(t *testing.T) {
-	a := must(NewAuthority("o-1", noon))
-	both := append(incarnate(t, a, 1).Proof(), incarnate(t, a, 2).Proof()...)
-	if i, err := ParseIncarnation(both); err == nil {
-		t.Errorf("it is read as %+v", i)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		a := must(NewAuthority("o-1", noon))
+		both := append(incarnate(t, a, 1).Proof(), incarnate(t, a, 2).Proof()...)
+		if i, err := ParseIncarnation(both); err == nil {
+			t.Errorf("it is read as %+v", i)
+		}
+	})
 }

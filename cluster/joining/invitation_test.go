@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"okienko/test/kit/property"
+
 	"pgregory.net/rapid"
 )
 
@@ -43,7 +45,7 @@ func invitations() *rapid.Generator[Invitation] {
 }
 
 func TestAnInvitationIsReadAsItWasWritten(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		want := invitations().Draw(t, "invitation")
 		got, err := ParseInvitation(want.Text())
 		if err != nil || !reflect.DeepEqual(got, want) {
@@ -53,7 +55,7 @@ func TestAnInvitationIsReadAsItWasWritten(t *testing.T) {
 }
 
 func TestATornInvitationIsNoticed(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		whole := invitations().Draw(t, "invitation").Text()
 		at := rapid.IntRange(0, len(whole)-1).Draw(t, "at")
 		other := whole[:at] + string(rapid.SampledFrom([]byte(symbols)).Draw(t, "symbol")) + whole[at+1:]

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"okienko/test/kit/virtual"
 )
 
 // certified returns the credentials of a machine with these keys.
@@ -36,62 +38,66 @@ func joinedFolder(t *testing.T) (Folder, Keys, *x509.Certificate) {
 }
 
 func TestAPassCountsOnlyForTheMachineThatSignedIt(t *testing.T) {
-	f, _, own := joinedFolder(t)
-	_, _, other := joinedFolder(t)
-	files, err := f.KeysForWindows(Papers{Certificate: own.Raw})
-	pass, passErr := x509.ParseCertificate(files.Pass)
-	if err := errors.Join(err, passErr); err != nil {
-		t.Fatal(err)
-	}
-	if rest, window, err := WithoutPass([]*x509.Certificate{pass, own}); err != nil || !window || rest[0] != own {
-		t.Errorf("its own pass: window %t, %v", window, err)
-	}
-	for _, shown := range [][]*x509.Certificate{{pass, other}, {pass}} {
-		if _, _, err := WithoutPass(shown); err == nil {
-			t.Errorf("a pass counts among %d certificates of others", len(shown)-1)
+	virtual.Test(t, func(t *testing.T) {
+		f, _, own := joinedFolder(t)
+		_, _, other := joinedFolder(t)
+		files, err := f.KeysForWindows(Papers{Certificate: own.Raw})
+		pass, passErr := x509.ParseCertificate(files.Pass)
+		if err := errors.Join(err, passErr); err != nil {
+			t.Fatal(err)
 		}
-	}
-	if account := Folder(t.TempDir()); account.Adopt(files, Papers{Certificate: other.Raw}) == nil || account.Joined() {
-		t.Error("an account adopts a pass with another machine's certificate")
-	}
+		if rest, window, err := WithoutPass([]*x509.Certificate{pass, own}); err != nil || !window || rest[0] != own {
+			t.Errorf("its own pass: window %t, %v", window, err)
+		}
+		for _, shown := range [][]*x509.Certificate{{pass, other}, {pass}} {
+			if _, _, err := WithoutPass(shown); err == nil {
+				t.Errorf("a pass counts among %d certificates of others", len(shown)-1)
+			}
+		}
+		if account := Folder(t.TempDir()); account.Adopt(files, Papers{Certificate: other.Raw}) == nil || account.Joined() {
+			t.Error("an account adopts a pass with another machine's certificate")
+		}
+	})
 }
 
 func TestAKeyChangeSurvivesAPowerCutAtEveryStep(t *testing.T) {
-	steps := []string{machineKey, sealingKey, successionFile, papersFile}
-	for done := range len(steps) + 1 {
-		f, old, leaf := joinedFolder(t)
-		next, succession, err := f.NextKeys()
-		if err := errors.Join(err, f.MarkOpen(), f.FinishKeyChange()); err != nil {
-			t.Fatal(err)
-		}
-		if _, open := f.OpenKeys(); !open {
-			t.Fatal("the keys have changed before that was decided")
-		}
-		papers := certified(t, next)
-		err = f.ChangeKeys(papers, old.Sealing)
-		for _, name := range steps[:done] {
-			err = errors.Join(err, os.Rename(filepath.Join(string(f), nextFolder, name), f.path(name)))
-		}
-		if done < len(steps) {
-			if _, _, err := f.NextKeys(); err == nil {
-				t.Errorf("after %d steps a second change begins", done)
+	virtual.Test(t, func(t *testing.T) {
+		steps := []string{machineKey, sealingKey, successionFile, papersFile}
+		for done := range len(steps) + 1 {
+			f, old, leaf := joinedFolder(t)
+			next, succession, err := f.NextKeys()
+			if err := errors.Join(err, f.MarkOpen(), f.FinishKeyChange()); err != nil {
+				t.Fatal(err)
+			}
+			if _, open := f.OpenKeys(); !open {
+				t.Fatal("the keys have changed before that was decided")
+			}
+			papers := certified(t, next)
+			err = f.ChangeKeys(papers, old.Sealing)
+			for _, name := range steps[:done] {
+				err = errors.Join(err, os.Rename(filepath.Join(string(f), nextFolder, name), f.path(name)))
+			}
+			if done < len(steps) {
+				if _, _, err := f.NextKeys(); err == nil {
+					t.Errorf("after %d steps a second change begins", done)
+				}
+			}
+			if _, open := f.OpenKeys(); open && done > 0 {
+				t.Errorf("after %d steps a new key would be lent", done)
+			}
+			err = errors.Join(err, f.FinishKeyChange())
+			now, keysErr := f.Keys()
+			kept, papersErr := f.Papers()
+			proof, proofErr := x509.ParseCertificate(succession)
+			if err := errors.Join(err, keysErr, papersErr, proofErr); err != nil {
+				t.Fatal(err)
+			}
+			if !now.Machine.Equal(next.Machine) || now.Sealing != next.Sealing || string(kept.Certificate) != string(papers.Certificate) || f.FormerSealingKey() != old.Sealing {
+				t.Errorf("after %d steps the folder mixes old and new", done)
+			}
+			if want, _ := keyName(leaf.PublicKey); FormerKey(&next.Machine.PublicKey, proof) != want || FormerKey(leaf.PublicKey, proof) != "" {
+				t.Error("the succession does not lead from the old key to the new one alone")
 			}
 		}
-		if _, open := f.OpenKeys(); open && done > 0 {
-			t.Errorf("after %d steps a new key would be lent", done)
-		}
-		err = errors.Join(err, f.FinishKeyChange())
-		now, keysErr := f.Keys()
-		kept, papersErr := f.Papers()
-		proof, proofErr := x509.ParseCertificate(succession)
-		if err := errors.Join(err, keysErr, papersErr, proofErr); err != nil {
-			t.Fatal(err)
-		}
-		if !now.Machine.Equal(next.Machine) || now.Sealing != next.Sealing || string(kept.Certificate) != string(papers.Certificate) || f.FormerSealingKey() != old.Sealing {
-			t.Errorf("after %d steps the folder mixes old and new", done)
-		}
-		if want, _ := keyName(leaf.PublicKey); FormerKey(&next.Machine.PublicKey, proof) != want || FormerKey(leaf.PublicKey, proof) != "" {
-			t.Error("the succession does not lead from the old key to the new one alone")
-		}
-	}
+	})
 }

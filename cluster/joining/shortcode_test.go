@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/test/kit/property"
+
 	"pgregory.net/rapid"
 )
 
@@ -34,7 +36,7 @@ func TestAShortCodeIsReadAsItIsShown(t *testing.T) {
 
 // A mistake must not cost one of the five tries.
 func TestOneWrongOrTwoSwappedSymbolsAreNoticed(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		right := codes().Draw(t, "code").s
 		wrong := []byte(right)
 		at := rapid.IntRange(0, codeSymbols-1).Draw(t, "at")

@@ -8,30 +8,33 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/office/officetest"
+	"okienko/test/kit/virtual"
 )
 
 // A computer that was off for a month starts with a new version. Its backup must not pass for the newest.
 func TestABackupOfOldDataIsDatedByThem(t *testing.T) {
 	t.Parallel()
-	var later atomic.Bool
-	f, _ := clustertest.FoundTuned(t, officetest.Plan(), func(cfg *member.Config) {
-		cfg.Version, cfg.BackupEvery = "1.0", time.Hour
-		if later.Load() {
-			cfg.Version, cfg.Clock = "1.1", func() time.Time { return time.Now().AddDate(0, 1, 0) }
+	virtual.Test(t, func(t *testing.T) {
+		var later atomic.Bool
+		f, _ := clustertest.FoundTuned(t, officetest.Plan(), func(cfg *member.Config) {
+			cfg.Version, cfg.BackupEvery = "1.0", time.Hour
+			if later.Load() {
+				cfg.Version, cfg.Clock = "1.1", func() time.Time { return time.Now().AddDate(0, 1, 0) }
+			}
+		})
+		w := f.Window()
+		began := time.Now()
+		w.OpenDay()
+		w.Must(clustertest.Issue())
+		f.Stop()
+		later.Store(true)
+		f.Start()
+		list := backupsOf(t, f)
+		if len(list) == 0 || !list[len(list)-1].Update {
+			t.Fatalf("the backups are %v", list)
+		}
+		if made := list[len(list)-1].Made.Time(); made.Before(began.Truncate(time.Second)) || made.After(time.Now()) {
+			t.Errorf("it is dated %v, and holds everything until about %v", made, began)
 		}
 	})
-	w := f.Window()
-	began := time.Now()
-	w.OpenDay()
-	w.Must(clustertest.Issue())
-	f.Stop()
-	later.Store(true)
-	f.Start()
-	list := backupsOf(t, f)
-	if len(list) == 0 || !list[len(list)-1].Update {
-		t.Fatalf("the backups are %v", list)
-	}
-	if made := list[len(list)-1].Made.Time(); made.Before(began.Truncate(time.Second)) || made.After(time.Now()) {
-		t.Errorf("it is dated %v, and holds everything until about %v", made, began)
-	}
 }

@@ -21,6 +21,8 @@ import (
 	"okienko/office/queue"
 	"okienko/office/signage"
 	"okienko/office/wire"
+	"okienko/test/kit/suite"
+	"okienko/test/kit/virtual"
 )
 
 // withEditor starts an office with a ticket, people without PINs, and an editor's computer.
@@ -48,6 +50,7 @@ func switchPINsOn(t *testing.T, o *clustertest.Office, w *clustertest.Window) {
 }
 
 func TestAnEditorsComputerMayOnlyEdit(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	o, w, editor := withEditor(t)
 	site := httptest.NewServer(http.NotFoundHandler())
@@ -100,52 +103,56 @@ func TestAnEditorsComputerMayOnlyEdit(t *testing.T) {
 
 func TestAMemberChecksThePINsOfAnEditorsComputer(t *testing.T) {
 	t.Parallel()
-	o, w, editor := withEditor(t)
-	switchPINsOn(t, o, w)
-	enters := func(digits string) bool {
-		_, in := editor.Must(cluster.SignInWith("zofia", digits))[0].(people.SignedIn)
-		return in
-	}
-	if enters("918273") || !enters("735281") {
-		t.Fatal("the given PIN does not decide")
-	}
-	if editor.Must(cluster.SetPINWith("zofia", "918273")); enters("735281") || !enters("918273") {
-		t.Error("the new PIN does not decide")
-	}
-	if o.Running("m1").LogHolds(base64.StdEncoding.EncodeToString([]byte("918273"))) {
-		t.Error("the PIN is in the log")
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o, w, editor := withEditor(t)
+		switchPINsOn(t, o, w)
+		enters := func(digits string) bool {
+			_, in := editor.Must(cluster.SignInWith("zofia", digits))[0].(people.SignedIn)
+			return in
+		}
+		if enters("918273") || !enters("735281") {
+			t.Fatal("the given PIN does not decide")
+		}
+		if editor.Must(cluster.SetPINWith("zofia", "918273")); enters("735281") || !enters("918273") {
+			t.Error("the new PIN does not decide")
+		}
+		if o.Running("m1").LogHolds(base64.StdEncoding.EncodeToString([]byte("918273"))) {
+			t.Error("the PIN is in the log")
+		}
+	})
 }
 
 func TestAnEditorsComputerGetsOnlyContent(t *testing.T) {
 	t.Parallel()
-	o, w, editor := withEditor(t)
-	w.Must(clustertest.Hang("poster", w.Put(clustertest.Film(1, 1000))))
-	switchPINsOn(t, o, w)
-	editor.Until("it has both", func(s *office.State) bool { return len(s.Signage.Items)+len(s.People.PINs) == 2 })
-	got := editor.State()
-	rest := &office.State{Queue: queue.State{Plan: got.Queue.Plan}, Machines: got.Machines, Signage: got.Signage}
-	rest.People.PINs, rest.Queue.Tickets = []people.PIN{{Person: "zofia"}}, got.Queue.Tickets[:0]
-	var has, may bytes.Buffer
-	if wire.WriteState(&has, got) != nil || wire.WriteState(&may, rest) != nil || has.String() != may.String() {
-		t.Errorf("it has %s", &has)
-	}
-	for _, private := range []string{"anna", `"window"`, "sealed\":\"", string(w.State().Queue.Plan.Services[0].ID) + `"`} {
-		if bytes.Contains(has.Bytes(), []byte(private)) {
-			t.Errorf("it learns %s from %s", private, &has)
+	virtual.Test(t, func(t *testing.T) {
+		o, w, editor := withEditor(t)
+		w.Must(clustertest.Hang("poster", w.Put(clustertest.Film(1, 1000))))
+		switchPINsOn(t, o, w)
+		editor.Until("it has both", func(s *office.State) bool { return len(s.Signage.Items)+len(s.People.PINs) == 2 })
+		got := editor.State()
+		rest := &office.State{Queue: queue.State{Plan: got.Queue.Plan}, Machines: got.Machines, Signage: got.Signage}
+		rest.People.PINs, rest.Queue.Tickets = []people.PIN{{Person: "zofia"}}, got.Queue.Tickets[:0]
+		var has, may bytes.Buffer
+		if wire.WriteState(&has, got) != nil || wire.WriteState(&may, rest) != nil || has.String() != may.String() {
+			t.Errorf("it has %s", &has)
 		}
-	}
-	if !reflect.DeepEqual(cluster.LinkRecipients(&got.Machines), cluster.LinkRecipients(&w.State().Machines)) {
-		t.Error("it would encrypt a source's address to others than the manager's window does")
-	}
+		for _, private := range []string{"anna", `"window"`, "sealed\":\"", string(w.State().Queue.Plan.Services[0].ID) + `"`} {
+			if bytes.Contains(has.Bytes(), []byte(private)) {
+				t.Errorf("it learns %s from %s", private, &has)
+			}
+		}
+		if !reflect.DeepEqual(cluster.LinkRecipients(&got.Machines), cluster.LinkRecipients(&w.State().Machines)) {
+			t.Error("it would encrypt a source's address to others than the manager's window does")
+		}
 
-	c, err := cluster.Dial(t.Context(), o.Identity("editor"), o.Members[0])
-	if err != nil || c.Send(cluster.FollowFrame(1, cluster.Process{})) != nil {
-		t.Fatal("no connection", err)
-	}
-	defer c.Close()
-	frames := submitAs(t, c, office.Envelope{Client: w.Name(), Seq: 2, Command: people.SignOut{}})
-	if framesOf(frames, cluster.FrameCommit)+framesOf(frames, cluster.FrameAnswer) > 0 {
-		t.Error("it gets the log, or another client's answer")
-	}
+		c, err := cluster.Dial(t.Context(), o.Identity("editor"), o.Members[0])
+		if err != nil || c.Send(cluster.FollowFrame(1, cluster.Process{})) != nil {
+			t.Fatal("no connection", err)
+		}
+		defer c.Close()
+		frames := submitAs(t, c, office.Envelope{Client: w.Name(), Seq: 2, Command: people.SignOut{}})
+		if framesOf(frames, cluster.FrameCommit)+framesOf(frames, cluster.FrameAnswer) > 0 {
+			t.Error("it gets the log, or another client's answer")
+		}
+	})
 }

@@ -19,6 +19,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // twoDays returns a one-member office with three tickets on Monday, one of them served, and one on
@@ -65,30 +66,32 @@ func ask(t *testing.T, w *clustertest.Window, q figures.Question) figures.Report
 // TestFiguresOfDaysPastAndPresent queries one sealed day and one that is still in the state.
 func TestFiguresOfDaysPastAndPresent(t *testing.T) {
 	t.Parallel()
-	o, w := twoDays(t)
-	r := ask(t, w, week)
-	if len(r.Rows) != 2 || r.Rows[0].Issued != 3 || r.Rows[0].Served != 1 || r.Rows[0].Left != 2 || r.Rows[1].Open != 1 || r.Missing != 0 {
-		t.Fatalf("told was %+v", r)
-	}
-	day, nameless, err := w.PastDay(t.Context(), w.State().History.Sealed[0])
-	if err != nil || nameless {
-		t.Fatal(err)
-	}
-	monday := figures.Question{From: "2026-11-23", To: "2026-11-23"}
-	fold, sum := figures.NewFold(monday), figures.Summarize(day, warsaw(t), 0)
-	fold.Add(&sum)
-	if told, counted := ask(t, w, monday), fold.Report(); !reflect.DeepEqual(told, counted) {
-		t.Errorf("told was\n%+v\nand the day's file gives\n%+v", told, counted)
-	}
-	o.Stop("m1") // derived data may be lost
-	if err := os.Remove(filepath.Join(o.Dir("m1"), "summaries")); err != nil {
-		t.Fatal(err)
-	}
-	o.Start("m1")
-	w.Until(dayIs("2026-11-24", true))
-	if again := ask(t, w, monday); !reflect.DeepEqual(again, fold.Report()) {
-		t.Errorf("counted anew it is\n%+v", again)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o, w := twoDays(t)
+		r := ask(t, w, week)
+		if len(r.Rows) != 2 || r.Rows[0].Issued != 3 || r.Rows[0].Served != 1 || r.Rows[0].Left != 2 || r.Rows[1].Open != 1 || r.Missing != 0 {
+			t.Fatalf("told was %+v", r)
+		}
+		day, nameless, err := w.PastDay(t.Context(), w.State().History.Sealed[0])
+		if err != nil || nameless {
+			t.Fatal(err)
+		}
+		monday := figures.Question{From: "2026-11-23", To: "2026-11-23"}
+		fold, sum := figures.NewFold(monday), figures.Summarize(day, warsaw(t), 0)
+		fold.Add(&sum)
+		if told, counted := ask(t, w, monday), fold.Report(); !reflect.DeepEqual(told, counted) {
+			t.Errorf("told was\n%+v\nand the day's file gives\n%+v", told, counted)
+		}
+		o.Stop("m1") // derived data may be lost
+		if err := os.Remove(filepath.Join(o.Dir("m1"), "summaries")); err != nil {
+			t.Fatal(err)
+		}
+		o.Start("m1")
+		w.Until(dayIs("2026-11-24", true))
+		if again := ask(t, w, monday); !reflect.DeepEqual(again, fold.Report()) {
+			t.Errorf("counted anew it is\n%+v", again)
+		}
+	})
 }
 
 func warsaw(t *testing.T) *time.Location {
@@ -103,54 +106,58 @@ func warsaw(t *testing.T) *time.Location {
 // Figures that lack a day must not look complete.
 func TestMissingDaysAreReported(t *testing.T) {
 	t.Parallel()
-	o, w := twoDays(t)
-	if r := ask(t, w, week); r.Missing != 0 || !r.Today {
-		t.Errorf("told was %+v", r)
-	}
-	if err := o.Running("m1").LoseDay(w.State().History.Sealed[0]); err != nil {
-		t.Fatal(err)
-	}
-	if r := ask(t, w, week); r.Missing != 1 || r.Days != 1 {
-		t.Errorf("told was %+v", r)
-	}
-	days, err := w.PastDays(t.Context())
-	if err != nil || len(days) != 1 || days[0].Date != "2026-11-23" || days[0].Here {
-		t.Errorf("the days are %+v, %v", days, err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o, w := twoDays(t)
+		if r := ask(t, w, week); r.Missing != 0 || !r.Today {
+			t.Errorf("told was %+v", r)
+		}
+		if err := o.Running("m1").LoseDay(w.State().History.Sealed[0]); err != nil {
+			t.Fatal(err)
+		}
+		if r := ask(t, w, week); r.Missing != 1 || r.Days != 1 {
+			t.Errorf("told was %+v", r)
+		}
+		days, err := w.PastDays(t.Context())
+		if err != nil || len(days) != 1 || days[0].Date != "2026-11-23" || days[0].Here {
+			t.Errorf("the days are %+v, %v", days, err)
+		}
+	})
 }
 
 // Only staff computers may query figures, and clerks get no per-clerk figures.
 func TestWhoMayAskForFigures(t *testing.T) {
 	t.Parallel()
-	o, w := twoDays(t)
-	byClerk := week
-	byClerk.By = figures.ByClerk
-	if r := ask(t, w, byClerk); len(r.Rows) != 2 || r.Rows[1].Key != "Anna" {
-		t.Errorf("the manager is told %+v", r.Rows)
-	}
-	seal := w.State().History.Sealed[0]
-	clerk := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity("clerk"), Members: o.Members})
-	if r := ask(t, clerk, week); r.All.Issued != 4 {
-		t.Errorf("a clerk is told %+v", r)
-	}
-	if _, err := clerk.Figures(t.Context(), byClerk); !refusedWith(err, "not_allowed") {
-		t.Errorf("a clerk asks for clerks: %v", err)
-	}
-	day, nameless, err := clerk.PastDay(t.Context(), seal)
-	if err != nil || !nameless || len(day.Tickets) != 3 || day.Attended[0].Clerk != "" {
-		t.Errorf("a clerk fetches %+v, %v", day, err)
-	}
-	for _, who := range []string{"door", "board"} {
-		public := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity(who), Members: o.Members})
-		_, figuresErr := public.Figures(t.Context(), week)
-		_, daysErr := public.PastDays(t.Context())
-		_, _, dayErr := public.PastDay(t.Context(), seal)
-		for _, err := range []error{figuresErr, daysErr, dayErr} {
-			if !refusedWith(err, "not_allowed") {
-				t.Errorf("%s asks: %v", who, err)
+	virtual.Test(t, func(t *testing.T) {
+		o, w := twoDays(t)
+		byClerk := week
+		byClerk.By = figures.ByClerk
+		if r := ask(t, w, byClerk); len(r.Rows) != 2 || r.Rows[1].Key != "Anna" {
+			t.Errorf("the manager is told %+v", r.Rows)
+		}
+		seal := w.State().History.Sealed[0]
+		clerk := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity("clerk"), Members: o.Members})
+		if r := ask(t, clerk, week); r.All.Issued != 4 {
+			t.Errorf("a clerk is told %+v", r)
+		}
+		if _, err := clerk.Figures(t.Context(), byClerk); !refusedWith(err, "not_allowed") {
+			t.Errorf("a clerk asks for clerks: %v", err)
+		}
+		day, nameless, err := clerk.PastDay(t.Context(), seal)
+		if err != nil || !nameless || len(day.Tickets) != 3 || day.Attended[0].Clerk != "" {
+			t.Errorf("a clerk fetches %+v, %v", day, err)
+		}
+		for _, who := range []string{"door", "board"} {
+			public := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity(who), Members: o.Members})
+			_, figuresErr := public.Figures(t.Context(), week)
+			_, daysErr := public.PastDays(t.Context())
+			_, _, dayErr := public.PastDay(t.Context(), seal)
+			for _, err := range []error{figuresErr, daysErr, dayErr} {
+				if !refusedWith(err, "not_allowed") {
+					t.Errorf("%s asks: %v", who, err)
+				}
 			}
 		}
-	}
+	})
 }
 
 func refusedWith(err error, code string) bool {
@@ -161,57 +168,61 @@ func refusedWith(err error, code string) bool {
 // An invalid request is refused rather than left unanswered.
 func TestInvalidPastDayRequests(t *testing.T) {
 	t.Parallel()
-	_, w := twoDays(t)
-	for _, q := range []figures.Question{
-		{}, {From: "2026-11-23", To: "2026-11-22"}, {From: "yesterday", To: "z"}, {From: "2026-11-23", To: "2026-11-23", By: "shoe size"},
-	} {
-		if _, err := w.Figures(t.Context(), q); !refusedWith(err, "wrong_request") {
-			t.Errorf("%+v: %v", q, err)
+	virtual.Test(t, func(t *testing.T) {
+		_, w := twoDays(t)
+		for _, q := range []figures.Question{
+			{}, {From: "2026-11-23", To: "2026-11-22"}, {From: "yesterday", To: "z"}, {From: "2026-11-23", To: "2026-11-23", By: "shoe size"},
+		} {
+			if _, err := w.Figures(t.Context(), q); !refusedWith(err, "wrong_request") {
+				t.Errorf("%+v: %v", q, err)
+			}
 		}
-	}
-	for about, asked := range map[string]any{
-		cluster.AboutFigures: "all", cluster.AboutPastDays: 7, cluster.AboutPastDay: cluster.PastDayAsked{Date: "2026-11-23", From: -1},
-	} {
-		if err := w.Ask(t.Context(), about, asked, nil); !refusedWith(err, "wrong_request") {
-			t.Errorf("%s %v: %v", about, asked, err)
+		for about, asked := range map[string]any{
+			cluster.AboutFigures: "all", cluster.AboutPastDays: 7, cluster.AboutPastDay: cluster.PastDayAsked{Date: "2026-11-23", From: -1},
+		} {
+			if err := w.Ask(t.Context(), about, asked, nil); !refusedWith(err, "wrong_request") {
+				t.Errorf("%s %v: %v", about, asked, err)
+			}
 		}
-	}
-	if err := w.Ask(t.Context(), cluster.AboutPastDay, cluster.PastDayAsked{Date: "2020-02-29"}, nil); !refusedWith(err, "unknown_day") {
-		t.Errorf("a day that never was: %v", err)
-	}
-	var part cluster.PastDayPart
-	if err := w.Ask(t.Context(), cluster.AboutPastDay, cluster.PastDayAsked{Date: "2026-11-23", From: 1 << 40}, &part); err != nil || len(part.Bytes) != 0 {
-		t.Errorf("behind the end of a file there are %d bytes, %v", len(part.Bytes), err)
-	}
+		if err := w.Ask(t.Context(), cluster.AboutPastDay, cluster.PastDayAsked{Date: "2020-02-29"}, nil); !refusedWith(err, "unknown_day") {
+			t.Errorf("a day that never was: %v", err)
+		}
+		var part cluster.PastDayPart
+		if err := w.Ask(t.Context(), cluster.AboutPastDay, cluster.PastDayAsked{Date: "2026-11-23", From: 1 << 40}, &part); err != nil || len(part.Bytes) != 0 {
+			t.Errorf("behind the end of a file there are %d bytes, %v", len(part.Bytes), err)
+		}
+	})
 }
 
 // Zofia may edit people everywhere, but may see the figures of only one department.
 func TestFiguresRequirePermissionPerDepartment(t *testing.T) {
 	t.Parallel()
-	first, _ := clustertest.Found(t, officetest.Plan(officetest.WithPeople, func(p *plan.Plan) {
-		p.Roles = []plan.Role{{ID: "staff", Name: plan.Names{PL: "Kadry"}, Rights: []plan.Right{plan.EditPeople}}}
-		p.People[3].Grants = []plan.Grant{{Role: "staff"}, {Role: plan.Supervisor, Departments: []plan.DepartmentID{"tax"}}}
-	}))
-	w := first.Window()
-	w.Until("the secret", func(s *office.State) bool { return s.People.Pepper.Shared() })
-	keeper, pepper := secrets.New(first.Keys.Sealing), w.State().People.Pepper
-	set, err := keeper.SetPIN("zofia", pepper, "735281")
-	if err != nil {
-		t.Fatal(err)
-	}
-	w.Must(set)
-	known, _ := w.State().People.PIN("zofia")
-	proof, err := keeper.SignIn(known, pepper, "735281", first.Papers().Machine, w.Name())
-	if err != nil {
-		t.Fatal(err)
-	}
-	w.Must(proof)
-	for department, want := range map[plan.DepartmentID]bool{"tax": true, "civil": false, "": false} {
-		q := week
-		q.Department = department
-		_, err := w.Figures(t.Context(), q)
-		if want && err != nil || !want && !refusedWith(err, string(office.NoRight)) {
-			t.Errorf("figures of %q: %v", department, err)
+	virtual.Test(t, func(t *testing.T) {
+		first, _ := clustertest.Found(t, officetest.Plan(officetest.WithPeople, func(p *plan.Plan) {
+			p.Roles = []plan.Role{{ID: "staff", Name: plan.Names{PL: "Kadry"}, Rights: []plan.Right{plan.EditPeople}}}
+			p.People[3].Grants = []plan.Grant{{Role: "staff"}, {Role: plan.Supervisor, Departments: []plan.DepartmentID{"tax"}}}
+		}))
+		w := first.Window()
+		w.Until("the secret", func(s *office.State) bool { return s.People.Pepper.Shared() })
+		keeper, pepper := secrets.New(first.Keys.Sealing), w.State().People.Pepper
+		set, err := keeper.SetPIN("zofia", pepper, "735281")
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
+		w.Must(set)
+		known, _ := w.State().People.PIN("zofia")
+		proof, err := keeper.SignIn(known, pepper, "735281", first.Papers().Machine, w.Name())
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.Must(proof)
+		for department, want := range map[plan.DepartmentID]bool{"tax": true, "civil": false, "": false} {
+			q := week
+			q.Department = department
+			_, err := w.Figures(t.Context(), q)
+			if want && err != nil || !want && !refusedWith(err, string(office.NoRight)) {
+				t.Errorf("figures of %q: %v", department, err)
+			}
+		}
+	})
 }

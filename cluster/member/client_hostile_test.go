@@ -15,6 +15,8 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
+	"okienko/test/kit/virtual"
 )
 
 // gone waits until the other side has closed a connection.
@@ -35,7 +37,7 @@ func speak(t *testing.T, o *clustertest.Office, config *tls.Config) (*tls.Conn, 
 
 func speakTo(t *testing.T, o *clustertest.Office, member string, config *tls.Config) (*tls.Conn, error) {
 	t.Helper()
-	raw, err := net.Dial("tcp", o.Address(member))
+	raw, err := virtual.NetworkOf(t).Dial(t.Context(), o.Address(member))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -46,60 +48,64 @@ func speakTo(t *testing.T, o *clustertest.Office, member string, config *tls.Con
 
 func TestStrangersAreTurnedAway(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 1, officetest.Plan())
-	w := o.Window()
-	w.OpenDay()
-	strange := filepath.Join(t.TempDir(), "keys")
-	if err := cluster.MakeKeys(strange, []cluster.Named{{ID: "window"}, {ID: "m1"}}, time.Now()); err != nil {
-		t.Fatal(err)
-	}
-	stranger, err := cluster.LoadIdentity(strange, "m1")
-	if err != nil {
-		t.Fatal(err)
-	}
-	foreign := stranger.Dialling("m1", cluster.ProtocolWindow)
-	foreign.InsecureSkipVerify = true
-	for name, config := range map[string]*tls.Config{
-		"no certificate":       {InsecureSkipVerify: true, NextProtos: []string{cluster.ProtocolWindow}},
-		"another office":       foreign,
-		"another protocol":     o.Identity("window").Dialling("m1", "h2"),
-		"no protocol":          o.Identity("window").Dialling("m1", ""),
-		"raft by a non-member": o.Identity("window").Dialling("m1", cluster.ProtocolRaft),
-	} {
-		if config.NextProtos[0] == "" {
-			config.NextProtos = nil
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 1, officetest.Plan())
+		w := o.Window()
+		w.OpenDay()
+		strange := filepath.Join(t.TempDir(), "keys")
+		if err := cluster.MakeKeys(strange, []cluster.Named{{ID: "window"}, {ID: "m1"}}, time.Now()); err != nil {
+			t.Fatal(err)
 		}
-		if c, err := speak(t, o, config); err == nil {
-			gone(t, name, c) // TLS 1.3 tells a client late that it was refused
+		stranger, err := cluster.LoadIdentity(strange, "m1")
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
-	if _, err := cluster.Dial(t.Context(), stranger, o.Members[0]); err == nil {
-		t.Error("a machine of another office took ours for its own")
-	}
-	plain, err := net.Dial("tcp", o.Address("m1"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer plain.Close()
-	plain.Write(bytes.Repeat([]byte("GET / HTTP/1.0\r\n"), 100))
-	gone(t, "plain text", plain)
-	w.Must(clustertest.Issue())
+		foreign := stranger.Dialling("m1", cluster.ProtocolWindow)
+		foreign.InsecureSkipVerify = true
+		for name, config := range map[string]*tls.Config{
+			"no certificate":       {InsecureSkipVerify: true, NextProtos: []string{cluster.ProtocolWindow}},
+			"another office":       foreign,
+			"another protocol":     o.Identity("window").Dialling("m1", "h2"),
+			"no protocol":          o.Identity("window").Dialling("m1", ""),
+			"raft by a non-member": o.Identity("window").Dialling("m1", cluster.ProtocolRaft),
+		} {
+			if config.NextProtos[0] == "" {
+				config.NextProtos = nil
+			}
+			if c, err := speak(t, o, config); err == nil {
+				gone(t, name, c) // TLS 1.3 tells a client late that it was refused
+			}
+		}
+		if _, err := cluster.Dial(t.Context(), stranger, o.Members[0]); err == nil {
+			t.Error("a machine of another office took ours for its own")
+		}
+		plain, err := virtual.NetworkOf(t).Dial(t.Context(), o.Address("m1"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer plain.Close()
+		plain.Write(bytes.Repeat([]byte("GET / HTTP/1.0\r\n"), 100))
+		gone(t, "plain text", plain)
+		w.Must(clustertest.Issue())
+	})
 }
 
 func TestSilentNewcomersAreTurnedAway(t *testing.T) {
 	t.Parallel() // it waits for the handshake timeout
-	o := clustertest.New(t, 1, officetest.Plan())
-	silent, err := net.Dial("tcp", o.Address("m1"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer silent.Close()
-	gone(t, "silence", silent)
-	known, err := speak(t, o, o.Identity("window").Dialling("m1", cluster.ProtocolWindow))
-	if err != nil {
-		t.Fatal(err)
-	}
-	gone(t, "silence after the handshake", known)
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 1, officetest.Plan())
+		silent, err := virtual.NetworkOf(t).Dial(t.Context(), o.Address("m1"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer silent.Close()
+		gone(t, "silence", silent)
+		known, err := speak(t, o, o.Identity("window").Dialling("m1", cluster.ProtocolWindow))
+		if err != nil {
+			t.Fatal(err)
+		}
+		gone(t, "silence after the handshake", known)
+	})
 }
 
 func head(size uint32, kind cluster.FrameKind, number uint64) []byte {
@@ -108,47 +114,49 @@ func head(size uint32, kind cluster.FrameKind, number uint64) []byte {
 }
 
 func TestGarbledWindowsHarmNobody(t *testing.T) {
-	o := clustertest.New(t, 1, officetest.Plan())
-	w := o.Window()
-	w.OpenDay()
-	open := func() *tls.Conn {
-		c, err := speak(t, o, o.Identity("window").Dialling("m1", cluster.ProtocolWindow))
-		if err != nil {
-			t.Fatal(err)
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 1, officetest.Plan())
+		w := o.Window()
+		w.OpenDay()
+		open := func() *tls.Conn {
+			c, err := speak(t, o, o.Identity("window").Dialling("m1", cluster.ProtocolWindow))
+			if err != nil {
+				t.Fatal(err)
+			}
+			return c
 		}
-		return c
-	}
-	before := heap()
-	for range 20 { // announce four megabytes, send nothing, and stay connected
-		c := open()
-		c.Write(head(0, cluster.FrameFollow, 0))
-		c.Write(head(4<<20, cluster.FrameSubmit, 1))
-	}
-	for name, first := range map[string][]byte{
-		"a command first":   head(0, cluster.FrameSubmit, 1),
-		"more than allowed": append(head(0, cluster.FrameFollow, 0), head(5<<20, cluster.FrameSubmit, 1)...),
-		"a first of 4 GB":   head(1<<32-1, cluster.FrameFollow, 0),
-	} {
-		c := open()
-		c.Write(first)
-		gone(t, name, c)
-	}
-	c := cluster.NewConnection(open())
-	c.Send(cluster.Frame{Kind: cluster.FrameFollow}, cluster.Frame{Kind: 99}, cluster.Frame{Kind: cluster.FrameCommit, Number: 9, Body: []byte("mine")},
-		cluster.Frame{Kind: cluster.FrameSubmit, Number: 5, Body: []byte("no envelope")})
-	for {
-		f, err := c.Receive(true)
-		if err != nil {
-			t.Fatal("a wrong command is no reason to hang up: ", err)
+		before := heap()
+		for range 20 { // announce four megabytes, send nothing, and stay connected
+			c := open()
+			c.Write(head(0, cluster.FrameFollow, 0))
+			c.Write(head(4<<20, cluster.FrameSubmit, 1))
 		}
-		if f.Kind == cluster.FrameRejected && f.Number == 5 {
-			break
+		for name, first := range map[string][]byte{
+			"a command first":   head(0, cluster.FrameSubmit, 1),
+			"more than allowed": append(head(0, cluster.FrameFollow, 0), head(5<<20, cluster.FrameSubmit, 1)...),
+			"a first of 4 GB":   head(1<<32-1, cluster.FrameFollow, 0),
+		} {
+			c := open()
+			c.Write(first)
+			gone(t, name, c)
 		}
-	}
-	w.Must(clustertest.Issue())
-	if grown := heap() - before; grown > 24<<20 {
-		t.Errorf("the hostile ones hold %d MB", grown>>20)
-	}
+		c := cluster.NewConnection(open())
+		c.Send(cluster.Frame{Kind: cluster.FrameFollow}, cluster.Frame{Kind: 99}, cluster.Frame{Kind: cluster.FrameCommit, Number: 9, Body: []byte("mine")},
+			cluster.Frame{Kind: cluster.FrameSubmit, Number: 5, Body: []byte("no envelope")})
+		for {
+			f, err := c.Receive(true)
+			if err != nil {
+				t.Fatal("a wrong command is no reason to hang up: ", err)
+			}
+			if f.Kind == cluster.FrameRejected && f.Number == 5 {
+				break
+			}
+		}
+		w.Must(clustertest.Issue())
+		if grown := heap() - before; grown > 24<<20 {
+			t.Errorf("the hostile ones hold %d MB", grown>>20)
+		}
+	})
 }
 
 func heap() int64 {
@@ -160,11 +168,12 @@ func heap() int64 {
 
 // A window that does not read is dropped, and holds no more memory than its last write.
 func TestAWindowThatNeverReads(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	o := clustertest.New(t, 1, officetest.Plan())
 	w := o.Window()
 	w.OpenDay()
-	raw, err := net.Dial("tcp", o.Address("m1"))
+	raw, err := virtual.NetworkOf(t).Dial(t.Context(), o.Address("m1"))
 	if err != nil {
 		t.Fatal(err)
 	}

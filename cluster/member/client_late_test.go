@@ -11,6 +11,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // clerk returns a window that reaches only m3, signed in at the first desk with tickets waiting.
@@ -36,51 +37,55 @@ func call(ctx context.Context, t *testing.T, w *clustertest.Window) (envelope []
 // window knows that the command will never take effect.
 func TestACallWithoutAnswerStaysUndone(t *testing.T) {
 	t.Parallel()
-	o, _ := trio(t)
-	w := clerk(t, o)
-	o.Drop("m1")
-	o.Drop("m2")
-	w.UntilContact("nobody leads", func(c feed.Contact) bool { return !c.Current })
-	ctx, cancel := context.WithTimeoutCause(t.Context(), time.Second, cluster.ErrNoAnswer)
-	defer cancel()
-	envelope := call(ctx, t, w)
-	o.Start("m1")
-	w.UntilContact("somebody leads", func(c feed.Contact) bool { return c.Current })
-	w.Must(queue.PassTime{})
-	if d, _ := w.State().Queue.Desk("d1"); d.Ticket != "" {
-		t.Error("somebody was called after the clerk was told that it failed")
-	}
-	if a, err := w.Withdraw(t.Context(), envelope); err != nil || a.Refusal == nil || a.Refusal.Code != office.Expired {
-		t.Errorf("taken back it comes to %+v, %v", a, err)
-	}
-	// A delayed copy arrives, as from a machine that was frozen.
-	if a, err := w.Resend(t.Context(), envelope); err != nil || a.Refusal == nil || a.Refusal.Code != office.Expired {
-		t.Errorf("a late copy comes to %+v, %v", a, err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o, _ := trio(t)
+		w := clerk(t, o)
+		o.Drop("m1")
+		o.Drop("m2")
+		w.UntilContact("nobody leads", func(c feed.Contact) bool { return !c.Current })
+		ctx, cancel := context.WithTimeoutCause(t.Context(), time.Second, cluster.ErrNoAnswer)
+		defer cancel()
+		envelope := call(ctx, t, w)
+		o.Start("m1")
+		w.UntilContact("somebody leads", func(c feed.Contact) bool { return c.Current })
+		w.Must(queue.PassTime{})
+		if d, _ := w.State().Queue.Desk("d1"); d.Ticket != "" {
+			t.Error("somebody was called after the clerk was told that it failed")
+		}
+		if a, err := w.Withdraw(t.Context(), envelope); err != nil || a.Refusal == nil || a.Refusal.Code != office.Expired {
+			t.Errorf("taken back it comes to %+v, %v", a, err)
+		}
+		// A delayed copy arrives, as from a machine that was frozen.
+		if a, err := w.Resend(t.Context(), envelope); err != nil || a.Refusal == nil || a.Refusal.Code != office.Expired {
+			t.Errorf("a late copy comes to %+v, %v", a, err)
+		}
+	})
 }
 
 // The leader has logged the call when it loses its quorum. When the others return, the call
 // inevitably commits, and the window is notified.
 func TestALateCommittedCallIsReported(t *testing.T) {
 	t.Parallel()
-	o, ctx := cutOffAt(t, func(c office.Command) bool { _, is := c.(queue.CallNext); return is })
-	w := clerk(t, o)
-	envelope := call(ctx, t, w)
-	powerCut(o)
-	if d, _ := w.State().Queue.Desk("d1"); d.Ticket != "" {
-		t.Error("somebody was called without a majority")
-	}
-	o.Start("m3")
-	o.Start("m1")
-	a, err := w.Withdraw(t.Context(), envelope)
-	for errors.Is(err, cluster.ErrNoAnswer) {
-		a, err = w.Withdraw(t.Context(), envelope)
-	}
-	if err != nil || a.Refusal != nil || len(a.Events) == 0 {
-		t.Errorf("taken back it comes to %+v, %v", a, err)
-	}
-	w.Until("the call is there", func(s *office.State) bool {
-		d, _ := s.Queue.Desk("d1")
-		return d.Ticket != ""
+	virtual.Test(t, func(t *testing.T) {
+		o, ctx := cutOffAt(t, func(c office.Command) bool { _, is := c.(queue.CallNext); return is })
+		w := clerk(t, o)
+		envelope := call(ctx, t, w)
+		powerCut(o)
+		if d, _ := w.State().Queue.Desk("d1"); d.Ticket != "" {
+			t.Error("somebody was called without a majority")
+		}
+		o.Start("m3")
+		o.Start("m1")
+		a, err := w.Withdraw(t.Context(), envelope)
+		for errors.Is(err, cluster.ErrNoAnswer) {
+			a, err = w.Withdraw(t.Context(), envelope)
+		}
+		if err != nil || a.Refusal != nil || len(a.Events) == 0 {
+			t.Errorf("taken back it comes to %+v, %v", a, err)
+		}
+		w.Until("the call is there", func(s *office.State) bool {
+			d, _ := s.Queue.Desk("d1")
+			return d.Ticket != ""
+		})
 	})
 }

@@ -12,6 +12,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/public"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // publicUntil follows the public view until ok accepts it.
@@ -28,87 +29,93 @@ func publicUntil(t *testing.T, web *clustertest.Window, known cluster.Public, ok
 
 func TestPublicViewSendsOnlyWhatChangedAtAnyMember(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 3, officetest.Plan())
-	staff, web := o.Window(), o.Web("m1")
-	staff.OpenDay()
-	before := publicUntil(t, web, cluster.Public{}, func(p cluster.Public) bool { return p.Live.Day.Open })
-	staff.Must(clustertest.Issue())
-	after := publicUntil(t, web, before, func(p cluster.Public) bool { return len(p.Live.Tickets) == 1 })
-	if after.Setup != before.Setup {
-		t.Error("a ticket made the set-up travel again")
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 3, officetest.Plan())
+		staff, web := o.Window(), o.Web("m1")
+		staff.OpenDay()
+		before := publicUntil(t, web, cluster.Public{}, func(p cluster.Public) bool { return p.Live.Day.Open })
+		staff.Must(clustertest.Issue())
+		after := publicUntil(t, web, before, func(p cluster.Public) bool { return len(p.Live.Tickets) == 1 })
+		if after.Setup != before.Setup {
+			t.Error("a ticket made the set-up travel again")
+		}
 
-	other := o.Web("m2")
-	publicUntil(t, other, cluster.Public{}, func(p cluster.Public) bool { return p.Version == after.Version })
-	began := time.Now()
-	same, err := other.Public(t.Context(), after)
-	if err != nil || same.Live != after.Live || same.At <= after.At || time.Since(began) < cluster.PublicPoll {
-		t.Errorf("without a change, after %v: %+v, %v", time.Since(began), same, err)
-	}
+		other := o.Web("m2")
+		publicUntil(t, other, cluster.Public{}, func(p cluster.Public) bool { return p.Version == after.Version })
+		began := time.Now()
+		same, err := other.Public(t.Context(), after)
+		if err != nil || same.Live != after.Live || same.At <= after.At || time.Since(began) < cluster.PublicPoll {
+			t.Errorf("without a change, after %v: %+v, %v", time.Since(began), same, err)
+		}
 
-	var refused *cluster.RefusedError
-	kiosk := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity("door"), Members: o.Members})
-	if _, err := kiosk.Public(t.Context(), cluster.Public{}); !errors.As(err, &refused) {
-		t.Errorf("a kiosk gets %v", err)
-	}
+		var refused *cluster.RefusedError
+		kiosk := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity("door"), Members: o.Members})
+		if _, err := kiosk.Public(t.Context(), cluster.Public{}); !errors.As(err, &refused) {
+			t.Errorf("a kiosk gets %v", err)
+		}
+	})
 }
 
 func TestEndedTicketsStayInThePublicView(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 1, officetest.Plan())
-	staff, web := o.Window(), o.Web("m1")
-	staff.OpenDay()
-	var known cluster.Public
-	for n := 1; n <= 3; n++ {
-		issue := clustertest.Issue()
-		staff.Must(issue)
-		staff.Must(queue.CancelTicket{Ticket: issue.Ticket})
-		known = publicUntil(t, web, known, func(p cluster.Public) bool {
-			return len(p.Live.Tickets) == n && !slices.ContainsFunc(p.Live.Tickets, func(t public.Ticket) bool { return t.Phase != queue.Cancelled })
-		})
-	}
-	var earlier cluster.Public // as a web program of an earlier release asks
-	if err := web.Ask(t.Context(), cluster.AboutPublic, cluster.PublicVersion{}, &earlier); err != nil || len(earlier.Live.Tickets) != 3 {
-		t.Errorf("an earlier release gets %+v, %v", earlier.Live, err)
-	}
-	kept := cluster.Public{Version: known.Version, Setup: known.Setup, Live: known.Live} // as a caller may store it
-	staff.Must(clustertest.Issue())
-	waits := func(t public.Ticket) bool { return t.Phase == queue.Waiting }
-	known = publicUntil(t, web, kept, func(p cluster.Public) bool { return p != kept && slices.ContainsFunc(p.Live.Tickets, waits) })
-	if len(known.Live.Tickets) != 4 {
-		t.Errorf("a caller that kept the exported fields gets %+v", known.Live.Tickets)
-	}
-	staff.Must(queue.CloseDay{})
-	publicUntil(t, web, known, func(p cluster.Public) bool { return len(p.Live.Tickets) == 0 })
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 1, officetest.Plan())
+		staff, web := o.Window(), o.Web("m1")
+		staff.OpenDay()
+		var known cluster.Public
+		for n := 1; n <= 3; n++ {
+			issue := clustertest.Issue()
+			staff.Must(issue)
+			staff.Must(queue.CancelTicket{Ticket: issue.Ticket})
+			known = publicUntil(t, web, known, func(p cluster.Public) bool {
+				return len(p.Live.Tickets) == n && !slices.ContainsFunc(p.Live.Tickets, func(t public.Ticket) bool { return t.Phase != queue.Cancelled })
+			})
+		}
+		var earlier cluster.Public // as a web program of an earlier release asks
+		if err := web.Ask(t.Context(), cluster.AboutPublic, cluster.PublicVersion{}, &earlier); err != nil || len(earlier.Live.Tickets) != 3 {
+			t.Errorf("an earlier release gets %+v, %v", earlier.Live, err)
+		}
+		kept := cluster.Public{Version: known.Version, Setup: known.Setup, Live: known.Live} // as a caller may store it
+		staff.Must(clustertest.Issue())
+		waits := func(t public.Ticket) bool { return t.Phase == queue.Waiting }
+		known = publicUntil(t, web, kept, func(p cluster.Public) bool { return p != kept && slices.ContainsFunc(p.Live.Tickets, waits) })
+		if len(known.Live.Tickets) != 4 {
+			t.Errorf("a caller that kept the exported fields gets %+v", known.Live.Tickets)
+		}
+		staff.Must(queue.CloseDay{})
+		publicUntil(t, web, known, func(p cluster.Public) bool { return len(p.Live.Tickets) == 0 })
+	})
 }
 
 func TestUsualWaitsComeFromSealedDays(t *testing.T) {
 	t.Parallel()
-	var c clock
-	c.set("2026-11-16 12:00")
-	o := clustertest.Prepare(t, 1, officetest.Plan(nineToFive))
-	o.Tune("m1", func(cfg *member.Config) {
-		cfg.Clock, cfg.History, cfg.Rehearsal.OwnTime = c.now, 50*time.Millisecond, true
-	})
-	o.Start("m1")
-	w := o.Window()
-	for i, dates := range [][2]string{{"2026-11-16", "2026-11-17"}, {"2026-11-23", "2026-11-24"}} {
-		c.set(dates[0] + " 12:00")
-		w.Until(dayIs(dates[0], true))
-		w.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
-		for range 2 {
-			w.Must(clustertest.Issue())
-			w.Must(queue.CallNext{Desk: "d1"})
-			w.Must(queue.StartServing{Desk: "d1"})
-			w.Must(queue.FinishServing{Desk: "d1"})
+	virtual.Test(t, func(t *testing.T) {
+		var c clock
+		c.set("2026-11-16 12:00")
+		o := clustertest.Prepare(t, 1, officetest.Plan(nineToFive))
+		o.Tune("m1", func(cfg *member.Config) {
+			cfg.Clock, cfg.History, cfg.Rehearsal.OwnTime = c.now, 50*time.Millisecond, true
+		})
+		o.Start("m1")
+		w := o.Window()
+		for i, dates := range [][2]string{{"2026-11-16", "2026-11-17"}, {"2026-11-23", "2026-11-24"}} {
+			c.set(dates[0] + " 12:00")
+			w.Until(dayIs(dates[0], true))
+			w.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+			for range 2 {
+				w.Must(clustertest.Issue())
+				w.Must(queue.CallNext{Desk: "d1"})
+				w.Must(queue.StartServing{Desk: "d1"})
+				w.Must(queue.FinishServing{Desk: "d1"})
+			}
+			w.Must(queue.CloseDay{})
+			c.set(dates[1] + " 03:00")
+			w.Until(sealed(i + 1))
 		}
-		w.Must(queue.CloseDay{})
-		c.set(dates[1] + " 03:00")
-		w.Until(sealed(i + 1))
-	}
-	ask(t, w, week) // makes the summary that would otherwise follow in the background
-	usual := publicUntil(t, o.Web(), cluster.Public{}, func(p cluster.Public) bool { return p.Setup.Usual != nil }).Setup.Usual
-	if len(usual) != 1 || usual[0].Weekday != time.Monday || usual[0].Hour != 12 {
-		t.Errorf("the usual waits are %+v", usual)
-	}
+		ask(t, w, week) // makes the summary that would otherwise follow in the background
+		usual := publicUntil(t, o.Web(), cluster.Public{}, func(p cluster.Public) bool { return p.Setup.Usual != nil }).Setup.Usual
+		if len(usual) != 1 || usual[0].Weekday != time.Monday || usual[0].Hour != 12 {
+			t.Errorf("the usual waits are %+v", usual)
+		}
+	})
 }

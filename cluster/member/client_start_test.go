@@ -13,6 +13,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/office/wire"
+	"okienko/test/kit/suite"
 )
 
 // busyDay returns a state in which the given number of tickets were issued and served today.
@@ -71,6 +72,7 @@ func BenchmarkSixtyWindowsBegin(b *testing.B) {
 
 // Without a sign of progress, a window would time out on a slow member, reconnect, and wait again.
 func TestAWindowHearsThatItsStateIsBeingMade(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	o := clustertest.New(t, 1, officetest.Plan())
 	o.Window().Must(queue.PassTime{})
 	release := o.Running("m1").HoldCopies()

@@ -3,6 +3,8 @@ package member
 import (
 	"sync"
 	"testing"
+
+	"okienko/test/kit/virtual"
 )
 
 func TestTheStreamKeepsTheEndOfTheLog(t *testing.T) {
@@ -52,36 +54,38 @@ func TestTheStreamIsBounded(t *testing.T) {
 
 // Windows that start together share one copy of the state.
 func TestOneCopyForMany(t *testing.T) {
-	m := newFSM(nil, nil)
-	m.index = 5
-	m.stream.reset(5)
-	var all sync.WaitGroup
-	first := make([]*byte, 57)
-	for i := range first {
-		all.Go(func() {
-			_, state, err := m.copyState()
-			if err != nil {
-				t.Error(err)
-			}
-			first[i] = &state[0]
-		})
-	}
-	all.Wait()
-	for _, p := range first {
-		if p != first[0] {
-			t.Fatal("it was encoded more than once")
+	virtual.Test(t, func(t *testing.T) {
+		m := newFSM(nil, nil)
+		m.index = 5
+		m.stream.reset(5)
+		var all sync.WaitGroup
+		first := make([]*byte, 57)
+		for i := range first {
+			all.Go(func() {
+				_, state, err := m.copyState()
+				if err != nil {
+					t.Error(err)
+				}
+				first[i] = &state[0]
+			})
 		}
-	}
-	for i := uint64(6); i <= 6+copyLasts; i++ {
-		m.index = i
-		m.stream.append(i, []byte{1})
-	}
-	if at, _, _ := m.copyState(); at != 6+copyLasts {
-		t.Errorf("a copy of %d is too old for %d", at, m.index)
-	}
-	m.stream.reset(100000)
-	m.index = 100000
-	if at, _, _ := m.copyState(); at != 100000 {
-		t.Error("a copy from before a jump was used")
-	}
+		all.Wait()
+		for _, p := range first {
+			if p != first[0] {
+				t.Fatal("it was encoded more than once")
+			}
+		}
+		for i := uint64(6); i <= 6+copyLasts; i++ {
+			m.index = i
+			m.stream.append(i, []byte{1})
+		}
+		if at, _, _ := m.copyState(); at != 6+copyLasts {
+			t.Errorf("a copy of %d is too old for %d", at, m.index)
+		}
+		m.stream.reset(100000)
+		m.index = 100000
+		if at, _, _ := m.copyState(); at != 100000 {
+			t.Error("a copy from before a jump was used")
+		}
+	})
 }

@@ -26,6 +26,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 const (
@@ -161,38 +162,40 @@ func wantFound(t *testing.T, w *clustertest.Window, number string, want ...booki
 
 func TestAContactOpensOnlyForItsBookingAndForStaff(t *testing.T) {
 	t.Parallel()
-	b := startBooked(t, nil, machines.Admin)
-	id, err := b.bookOnline(booking.Contact{Mail: " resident@Home.example", Phone: "+48601234567"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	b.admin.Until("it is booked", func(s *office.State) bool { return len(s.Bookings.Keys()) == 1 })
-	first, _ := b.admin.State().Bookings.Booking(id)
-	copied := newToken().ID()
-	b.admin.Must(booking.BookByStaff{Booking: copied, Service: "id-card", At: b.slot(), Contact: first.Contact})
-	wantContacts(t, b.admin, []booking.ID{id, copied, "unknown"}, id)
-	wantFound(t, b.admin, "+48 601-234-567", id)
-	wantFound(t, b.admin, "601234568")
-	door := clustertest.Watch(t, cluster.ClientConfig{Identity: b.Identity("door"), Members: b.Members})
-	for name, w := range map[string]*clustertest.Window{"the web": b.web, "a kiosk": door, "a manager's window": b.admin} {
-		if _, err := w.OpenContacts(t.Context(), []booking.ID{id}); w != b.admin && !refusedWith(err, "not_allowed") {
-			t.Errorf("%s opens a contact: %v", name, err)
+	virtual.Test(t, func(t *testing.T) {
+		b := startBooked(t, nil, machines.Admin)
+		id, err := b.bookOnline(booking.Contact{Mail: " resident@Home.example", Phone: "+48601234567"})
+		if err != nil {
+			t.Fatal(err)
 		}
-		if _, err := w.FindPhone(t.Context(), residentPhone); w != b.admin && !refusedWith(err, "not_allowed") {
-			t.Errorf("%s searches for a number: %v", name, err)
+		b.admin.Until("it is booked", func(s *office.State) bool { return len(s.Bookings.Keys()) == 1 })
+		first, _ := b.admin.State().Bookings.Booking(id)
+		copied := newToken().ID()
+		b.admin.Must(booking.BookByStaff{Booking: copied, Service: "id-card", At: b.slot(), Contact: first.Contact})
+		wantContacts(t, b.admin, []booking.ID{id, copied, "unknown"}, id)
+		wantFound(t, b.admin, "+48 601-234-567", id)
+		wantFound(t, b.admin, "601234568")
+		door := clustertest.Watch(t, cluster.ClientConfig{Identity: b.Identity("door"), Members: b.Members})
+		for name, w := range map[string]*clustertest.Window{"the web": b.web, "a kiosk": door, "a manager's window": b.admin} {
+			if _, err := w.OpenContacts(t.Context(), []booking.ID{id}); w != b.admin && !refusedWith(err, "not_allowed") {
+				t.Errorf("%s opens a contact: %v", name, err)
+			}
+			if _, err := w.FindPhone(t.Context(), residentPhone); w != b.admin && !refusedWith(err, "not_allowed") {
+				t.Errorf("%s searches for a number: %v", name, err)
+			}
+			if err := w.Ask(t.Context(), "keys", []string{first.Contact.Key}, nil); !refusedWith(err, "not_allowed") {
+				t.Errorf("%s fetches a key: %v", name, err)
+			}
 		}
-		if err := w.Ask(t.Context(), "keys", []string{first.Contact.Key}, nil); !refusedWith(err, "not_allowed") {
-			t.Errorf("%s fetches a key: %v", name, err)
+		for code, c := range map[string]booking.Contact{contact.WrongMail: {Mail: "resident@"}, contact.WrongPhone: {Phone: "112"}} {
+			if _, err := b.bookOnline(c); !refusedWith(err, code) {
+				t.Errorf("%+v: %v", c, err)
+			}
 		}
-	}
-	for code, c := range map[string]booking.Contact{contact.WrongMail: {Mail: "resident@"}, contact.WrongPhone: {Phone: "112"}} {
-		if _, err := b.bookOnline(c); !refusedWith(err, code) {
-			t.Errorf("%+v: %v", c, err)
+		if sealed := b.seal(b.web, booking.Contact{Token: newToken()}); !sealed.IsZero() {
+			t.Errorf("nothing was sealed as %+v", sealed)
 		}
-	}
-	if sealed := b.seal(b.web, booking.Contact{Token: newToken()}); !sealed.IsZero() {
-		t.Errorf("nothing was sealed as %+v", sealed)
-	}
+	})
 }
 
 // guarded is an office with one booking, in which PINs have come into use and nobody is signed in.
@@ -230,27 +233,31 @@ func (g guarded) signIn(person plan.PersonID) {
 
 func TestAContactViewNeedsTheRightAndIsRecorded(t *testing.T) {
 	t.Parallel()
-	g := startGuarded(t)
-	if _, err := g.OpenContacts(t.Context(), []booking.ID{g.booking}); !refusedWith(err, string(office.NotSignedIn)) {
-		t.Errorf("nobody is signed in: %v", err)
-	}
-	g.signIn("zofia")
-	wantContacts(t, g.Window, []booking.ID{g.booking}, g.booking)
-	g.Until("the view is recorded", viewedBy(g.self, "zofia"))
+	virtual.Test(t, func(t *testing.T) {
+		g := startGuarded(t)
+		if _, err := g.OpenContacts(t.Context(), []booking.ID{g.booking}); !refusedWith(err, string(office.NotSignedIn)) {
+			t.Errorf("nobody is signed in: %v", err)
+		}
+		g.signIn("zofia")
+		wantContacts(t, g.Window, []booking.ID{g.booking}, g.booking)
+		g.Until("the view is recorded", viewedBy(g.self, "zofia"))
+	})
 }
 
 func TestASearchByTelephoneNeedsTheRightAndIsRecorded(t *testing.T) {
 	t.Parallel()
-	g := startGuarded(t)
-	if _, err := g.FindPhone(t.Context(), residentPhone); !refusedWith(err, string(office.NotSignedIn)) {
-		t.Errorf("nobody is signed in: %v", err)
-	}
-	g.signIn("zofia")
-	wantFound(t, g.Window, residentPhone, g.booking)
-	g.Until("the search is recorded", viewedBy(g.self, "zofia"))
-	g.setPIN("jan") // of another department
-	g.signIn("jan")
-	wantFound(t, g.Window, residentPhone)
+	virtual.Test(t, func(t *testing.T) {
+		g := startGuarded(t)
+		if _, err := g.FindPhone(t.Context(), residentPhone); !refusedWith(err, string(office.NotSignedIn)) {
+			t.Errorf("nobody is signed in: %v", err)
+		}
+		g.signIn("zofia")
+		wantFound(t, g.Window, residentPhone, g.booking)
+		g.Until("the search is recorded", viewedBy(g.self, "zofia"))
+		g.setPIN("jan") // of another department
+		g.signIn("jan")
+		wantFound(t, g.Window, residentPhone)
+	})
 }
 
 func viewedBy(machine, person string) func(*office.State) bool {
@@ -263,104 +270,114 @@ func viewedBy(machine, person string) func(*office.State) bool {
 
 func TestTheWebsLimitsPerContact(t *testing.T) {
 	t.Parallel()
-	b := startBooked(t, nil, machines.Admin)
-	try := func(c booking.Contact, refused bool) booking.ID {
-		t.Helper()
-		id, err := b.bookOnline(c)
-		if refused != refusedWith(err, contact.TooManyBookings) || !refused && err != nil {
-			t.Fatalf("%+v: %v", c, err)
+	virtual.Test(t, func(t *testing.T) {
+		b := startBooked(t, nil, machines.Admin)
+		try := func(c booking.Contact, refused bool) booking.ID {
+			t.Helper()
+			id, err := b.bookOnline(c)
+			if refused != refusedWith(err, contact.TooManyBookings) || !refused && err != nil {
+				t.Fatalf("%+v: %v", c, err)
+			}
+			return id
 		}
-		return id
-	}
-	first := try(booking.Contact{Mail: residentMail, Phone: residentPhone}, false)
-	try(booking.Contact{Mail: "Resident+2@home.example", Phone: "601234567"}, false)
-	b.bookAtDesk(b.admin, residentMail)
-	try(booking.Contact{Mail: residentMail}, true)
-	try(booking.Contact{Phone: residentPhone}, true)
-	b.web.Must(booking.Cancel{Booking: first})
-	try(booking.Contact{Mail: residentMail}, false)
-	b.bookAtDesk(b.admin, residentMail)
+		first := try(booking.Contact{Mail: residentMail, Phone: residentPhone}, false)
+		try(booking.Contact{Mail: "Resident+2@home.example", Phone: "601234567"}, false)
+		b.bookAtDesk(b.admin, residentMail)
+		try(booking.Contact{Mail: residentMail}, true)
+		try(booking.Contact{Phone: residentPhone}, true)
+		b.web.Must(booking.Cancel{Booking: first})
+		try(booking.Contact{Mail: residentMail}, false)
+		b.bookAtDesk(b.admin, residentMail)
 
-	looped := booking.Contact{Mail: "neighbour@home.example"}
-	for range 10 {
-		b.web.Must(booking.Cancel{Booking: try(looped, false)})
-	}
-	try(looped, true)
-	b.clock.set("2026-11-24 12:01")
-	try(looped, false)
+		looped := booking.Contact{Mail: "neighbour@home.example"}
+		for range 10 {
+			b.web.Must(booking.Cancel{Booking: try(looped, false)})
+		}
+		try(looped, true)
+		b.clock.set("2026-11-24 12:01")
+		try(looped, false)
+	})
 }
 
 func TestKeysReachTrustedMembersAndNoKiosk(t *testing.T) {
 	t.Parallel()
-	b := startBooked(t, nil, machines.Admin, machines.Desk, machines.Kiosk)
-	b.Lead("m3")
-	atKiosk := b.Window("m3")
-	first := b.bookAtDesk(atKiosk, residentMail)
-	if one, two := b.keyFiles("m1"), b.keyFiles("m2"); len(one) != 1 || len(two) != 1 {
-		t.Errorf("after the answer there are the keys %v and %v", one, two)
-	}
-	b.Stop("m2")
-	second := b.bookAtDesk(atKiosk, residentMail)
-	b.Start("m2")
-	b.untilKeys(2, "m1", "m2")
-	b.Drop("m1")
-	b.await("m2 has flushed the key whose file it shows", func() bool {
-		shown, _ := atKiosk.OpenContacts(t.Context(), []booking.ID{second})
-		return len(shown) == 1
+	virtual.Test(t, func(t *testing.T) {
+		b := startBooked(t, nil, machines.Admin, machines.Desk, machines.Kiosk)
+		b.Lead("m3")
+		atKiosk := b.Window("m3")
+		first := b.bookAtDesk(atKiosk, residentMail)
+		if one, two := b.keyFiles("m1"), b.keyFiles("m2"); len(one) != 1 || len(two) != 1 {
+			t.Errorf("after the answer there are the keys %v and %v", one, two)
+		}
+		b.Stop("m2")
+		second := b.bookAtDesk(atKiosk, residentMail)
+		b.Start("m2")
+		b.untilKeys(2, "m1", "m2")
+		b.Drop("m1")
+		b.await("m2 has flushed the key whose file it shows", func() bool {
+			shown, _ := atKiosk.OpenContacts(t.Context(), []booking.ID{second})
+			return len(shown) == 1
+		})
+		wantContacts(t, atKiosk, []booking.ID{first, second}, first, second)
+		atKiosk.Until("the view is recorded", viewedBy("window", ""))
+		if keys := b.keyFiles("m3"); len(keys) > 0 {
+			t.Errorf("the kiosk has %v", keys)
+		}
 	})
-	wantContacts(t, atKiosk, []booking.ID{first, second}, first, second)
-	atKiosk.Until("the view is recorded", viewedBy("window", ""))
-	if keys := b.keyFiles("m3"); len(keys) > 0 {
-		t.Errorf("the kiosk has %v", keys)
-	}
 }
 
 func TestAKeyWaitsForItsCommandAndNoLonger(t *testing.T) {
 	t.Parallel()
-	b := startBooked(t, nil, machines.Admin)
-	b.seal(b.web, booking.Contact{Mail: residentMail, Token: newToken()})
-	b.clock.set("2026-11-23 12:10")
-	token := newToken()
-	sealed := b.seal(b.admin, booking.Contact{Mail: residentMail, Phone: residentPhone, Token: token})
-	b.clock.set("2026-11-23 12:20")
-	b.untilKeys(1, "m1")
-	b.admin.Must(booking.BookByStaff{Booking: token.ID(), Service: "id-card", At: b.slot(), Contact: sealed})
-	wantContacts(t, b.admin, []booking.ID{token.ID()}, token.ID())
-	b.admin.Must(booking.Cancel{Booking: token.ID(), ByStaff: true})
-	b.clock.set("2026-11-23 12:26") // in case it came and went between two checks
-	b.untilKeys(0, "m1")
+	virtual.Test(t, func(t *testing.T) {
+		b := startBooked(t, nil, machines.Admin)
+		b.seal(b.web, booking.Contact{Mail: residentMail, Token: newToken()})
+		b.clock.set("2026-11-23 12:10")
+		token := newToken()
+		sealed := b.seal(b.admin, booking.Contact{Mail: residentMail, Phone: residentPhone, Token: token})
+		b.clock.set("2026-11-23 12:20")
+		b.untilKeys(1, "m1")
+		b.admin.Must(booking.BookByStaff{Booking: token.ID(), Service: "id-card", At: b.slot(), Contact: sealed})
+		wantContacts(t, b.admin, []booking.ID{token.ID()}, token.ID())
+		b.admin.Must(booking.Cancel{Booking: token.ID(), ByStaff: true})
+		b.clock.set("2026-11-23 12:26") // in case it came and went between two checks
+		b.untilKeys(0, "m1")
+	})
 }
 
 // The member's state does not list the key, and the key is older than its grace.
 func TestAMemberThatIsBehindKeepsItsKeys(t *testing.T) {
 	t.Parallel()
-	b := startBooked(t, nil, threeAdmins...)
-	token := newToken()
-	sealed := b.seal(b.admin, booking.Contact{Mail: residentMail, Phone: residentPhone, Token: token})
-	b.untilKeys(1, "m1", "m2", "m3")
-	b.Drop("m3")
-	b.admin.Must(booking.BookByStaff{Booking: token.ID(), Service: "id-card", At: b.slot(), Contact: sealed})
-	b.clock.set("2026-11-23 14:00")
-	b.loseKeys("m1")
-	b.untilKeys(1, "m1")
-	b.Stop("m2")
-	b.loseKeys("m1")
-	b.Start("m3")
-	wantContacts(t, b.Reaching("m1"), []booking.ID{token.ID()}, token.ID())
+	virtual.Test(t, func(t *testing.T) {
+		b := startBooked(t, nil, threeAdmins...)
+		token := newToken()
+		sealed := b.seal(b.admin, booking.Contact{Mail: residentMail, Phone: residentPhone, Token: token})
+		b.untilKeys(1, "m1", "m2", "m3")
+		b.Drop("m3")
+		b.admin.Must(booking.BookByStaff{Booking: token.ID(), Service: "id-card", At: b.slot(), Contact: sealed})
+		b.clock.set("2026-11-23 14:00")
+		b.loseKeys("m1")
+		b.untilKeys(1, "m1")
+		b.Stop("m2")
+		b.loseKeys("m1")
+		b.Start("m3")
+		wantContacts(t, b.Reaching("m1"), []booking.ID{token.ID()}, token.ID())
+	})
 }
 
 func TestUnusedKeysAreBounded(t *testing.T) {
 	t.Parallel()
-	b := startBooked(t, nil, machines.Admin)
-	b.Stop("m1")
-	b.seedKeys("m1", 999)
-	b.Start("m1")
-	one := booking.Contact{Phone: residentPhone, Token: newToken()}
-	b.seal(b.web, one)
-	if _, err := b.web.SealContact(t.Context(), one); !refusedWith(err, "vault_full") {
-		t.Errorf("the web adds a key to a thousand unused ones: %v", err)
-	}
-	b.seal(b.admin, one)
+	virtual.Test(t, func(t *testing.T) {
+		b := startBooked(t, nil, machines.Admin)
+		b.Stop("m1")
+		b.seedKeys("m1", 999)
+		b.Start("m1")
+		one := booking.Contact{Phone: residentPhone, Token: newToken()}
+		b.seal(b.web, one)
+		if _, err := b.web.SealContact(t.Context(), one); !refusedWith(err, "vault_full") {
+			t.Errorf("the web adds a key to a thousand unused ones: %v", err)
+		}
+		b.seal(b.admin, one)
+	})
 }
 
 // seedKeys writes new keys into a stopped member's vault, without the time that flushing takes.
@@ -380,10 +397,12 @@ func (b *booked) seedKeys(id string, n int) {
 
 func TestARemovedComputerKeepsNoKeys(t *testing.T) {
 	t.Parallel()
-	b := startBooked(t, nil, threeAdmins...)
-	b.bookAtDesk(b.admin, residentMail)
-	b.untilKeys(1, "m1", "m2", "m3")
-	b.admin.Until("it is registered", func(s *office.State) bool { _, known := s.Machines.Machine("m3"); return known })
-	b.admin.Must(machines.RevokeMachine{Machine: "m3"})
-	b.untilKeys(0, "m3")
+	virtual.Test(t, func(t *testing.T) {
+		b := startBooked(t, nil, threeAdmins...)
+		b.bookAtDesk(b.admin, residentMail)
+		b.untilKeys(1, "m1", "m2", "m3")
+		b.admin.Until("it is registered", func(s *office.State) bool { _, known := s.Machines.Machine("m3"); return known })
+		b.admin.Must(machines.RevokeMachine{Machine: "m3"})
+		b.untilKeys(0, "m3")
+	})
 }

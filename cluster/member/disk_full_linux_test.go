@@ -14,14 +14,21 @@ import (
 	"okienko/cluster/member"
 	"okienko/internal/status/feed"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 )
 
 // TestAFullDisk fills the disk of one member.
-func TestAFullDisk(t *testing.T) { withMounts(t, onASmallDisk) }
+func TestAFullDisk(t *testing.T) {
+	suite.System(t, "root")
+	withMounts(t, onASmallDisk)
+}
 
 // TestAnUnwritableDisk makes every member's disk read-only, or exhausts its inodes, while all
 // are off.
-func TestAnUnwritableDisk(t *testing.T) { withMounts(t, onDisksThatTakeNothing) }
+func TestAnUnwritableDisk(t *testing.T) {
+	suite.System(t, "root")
+	withMounts(t, onDisksThatTakeNothing)
+}
 
 // withMounts runs a test again in a mount namespace of its own, where it may mount small
 // disks.

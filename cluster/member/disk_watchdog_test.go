@@ -10,85 +10,90 @@ import (
 	"okienko/cluster/member"
 	"okienko/internal/status/feed"
 	"okienko/office/officetest"
+	"okienko/test/kit/virtual"
 )
 
 // The leader's disk hangs without an error. It stops responding, the others continue, and no
 // answered command is lost.
 func TestALeaderWhoseDiskHangs(t *testing.T) {
 	t.Parallel()
-	o := clustertest.Prepare(t, 3, officetest.Plan())
-	var hangs atomic.Bool
-	goOn := make(chan struct{})
-	o.Tune("m1", func(c *member.Config) {
-		member.HoldWrites(c, func() {
-			if hangs.Load() {
-				<-goOn
-			}
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 3, officetest.Plan())
+		var hangs atomic.Bool
+		goOn := make(chan struct{})
+		o.Tune("m1", func(c *member.Config) {
+			member.HoldWrites(c, func() {
+				if hangs.Load() {
+					<-goOn
+				}
+			})
 		})
-	})
-	for _, m := range o.Members {
-		patient(o, steady, m.ID)
-		o.Start(m.ID)
-	}
-	t.Cleanup(func() { close(goOn) }) // before the members are stopped
-	o.Lead("m1")
-	w := o.Window("m2", "m3")
-	w.OpenDay()
-	w.Must(clustertest.Issue())
-	hangs.Store(true)
-	select {
-	case f := <-o.Running("m1").Failed():
-		if f.Trouble != feed.DiskStuck || f.Remedy == "" {
-			t.Errorf("got %v", f)
+		for _, m := range o.Members {
+			patient(o, steady, m.ID)
+			o.Start(m.ID)
 		}
-	case <-time.After(30 * time.Second):
-		t.Fatal("nobody noticed")
-	}
-	until(t, "another one leads", func() bool { return o.Leader("m2", "m3") != "m1" })
-	w.Must(clustertest.Issue())
-	w.Until(tickets(2))
+		t.Cleanup(func() { close(goOn) }) // before the members are stopped
+		o.Lead("m1")
+		w := o.Window("m2", "m3")
+		w.OpenDay()
+		w.Must(clustertest.Issue())
+		hangs.Store(true)
+		select {
+		case f := <-o.Running("m1").Failed():
+			if f.Trouble != feed.DiskStuck || f.Remedy == "" {
+				t.Errorf("got %v", f)
+			}
+		case <-time.After(30 * time.Second):
+			t.Fatal("nobody noticed")
+		}
+		until(t, "another one leads", func() bool { return o.Leader("m2", "m3") != "m1" })
+		w.Must(clustertest.Issue())
+		w.Until(tickets(2))
+	})
 }
 
 // A leader whose disk is nearly full hands over and does not lead again.
 func TestALeaderWhoseDiskIsNearlyFull(t *testing.T) {
 	t.Parallel()
-	o := clustertest.Prepare(t, 3, officetest.Plan())
-	const nearlyFull, roomy = 200 << 20, 10 << 30
-	var free, others atomic.Uint64
-	var looks atomic.Int64 // free-space checks on m1
-	free.Store(roomy)
-	others.Store(nearlyFull)
-	for _, m := range o.Members {
-		o.Tune(m.ID, func(c *member.Config) {
-			c.FreeSpace = func(string) (uint64, error) {
-				if m.ID == "m1" {
-					looks.Add(1)
-					return free.Load(), nil
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 3, officetest.Plan())
+		const nearlyFull, roomy = 200 << 20, 10 << 30
+		var free, others atomic.Uint64
+		var looks atomic.Int64 // free-space checks on m1
+		free.Store(roomy)
+		others.Store(nearlyFull)
+		for _, m := range o.Members {
+			o.Tune(m.ID, func(c *member.Config) {
+				c.FreeSpace = func(string) (uint64, error) {
+					if m.ID == "m1" {
+						looks.Add(1)
+						return free.Load(), nil
+					}
+					return others.Load(), nil
 				}
-				return others.Load(), nil
-			}
+			})
+			patient(o, steady, m.ID)
+			o.Start(m.ID)
+		}
+		o.Lead("m1")
+		w := o.Window()
+		w.OpenDay()
+		free.Store(nearlyFull)
+		looks.Store(0)
+		until(t, "it has looked at its disk again and again", func() bool { return looks.Load() > 40 || o.Leader() != "m1" })
+		if o.Leader() != "m1" {
+			t.Error("the lead goes round among disks that are all nearly full")
+		}
+		others.Store(roomy)
+		until(t, "another one leads", func() bool { return o.Leader() != "m1" })
+		until(t, "the windows of its machine hear of it", func() bool {
+			b, err := cluster.Ask(t.Context(), o.Identity("m1"), o.Members[0])
+			return err == nil && b.Trouble == feed.DiskScarce
 		})
-		patient(o, steady, m.ID)
-		o.Start(m.ID)
-	}
-	o.Lead("m1")
-	w := o.Window()
-	w.OpenDay()
-	free.Store(nearlyFull)
-	looks.Store(0)
-	until(t, "it has looked at its disk again and again", func() bool { return looks.Load() > 40 || o.Leader() != "m1" })
-	if o.Leader() != "m1" {
-		t.Error("the lead goes round among disks that are all nearly full")
-	}
-	others.Store(roomy)
-	until(t, "another one leads", func() bool { return o.Leader() != "m1" })
-	until(t, "the windows of its machine hear of it", func() bool {
-		b, err := cluster.Ask(t.Context(), o.Identity("m1"), o.Members[0])
-		return err == nil && b.Trouble == feed.DiskScarce
+		until(t, "those of another one do not", func() bool {
+			b, err := cluster.Ask(t.Context(), o.Identity("m2"), o.Members[1])
+			return err == nil && b.Trouble == feed.NoTrouble
+		})
+		w.Must(clustertest.Issue())
 	})
-	until(t, "those of another one do not", func() bool {
-		b, err := cluster.Ask(t.Context(), o.Identity("m2"), o.Members[1])
-		return err == nil && b.Trouble == feed.NoTrouble
-	})
-	w.Must(clustertest.Issue())
 }

@@ -10,9 +10,11 @@ import (
 	"okienko/cluster"
 	"okienko/office"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 func TestALinkOfAnEarlierReleaseIsSealedAndStillAsked(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	a := startAsking(t, allOnline)
 	a.serves(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != secretPath+"/basic.ics" {

@@ -16,6 +16,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // clock is a settable clock that keeps running.
@@ -61,154 +62,166 @@ func dayIs(date string, open bool) (string, func(*office.State) bool) {
 
 func TestTheDayOpensAndClosesByTheCalendar(t *testing.T) {
 	t.Parallel()
-	o, c := ticking(t, 1, officetest.Plan(nineToFive), "2026-11-23 08:30")
-	w := o.Window()
-	w.Until("the plan is there", func(s *office.State) bool { return s.Queue.Plan.Revision == 1 })
-	c.set("2026-11-23 08:41") // a Monday, and clerks sign in before the doors open
-	w.Until(dayIs("2026-11-23", true))
-	c.set("2026-11-23 12:00")
-	w.Must(clustertest.Issue())
-	c.set("2026-11-23 17:11") // grace is over, but somebody still waits
-	w.Must(queue.TakeDesk{Desk: "d1", Clerk: "Ewa"})
-	w.Must(queue.CallNext{Desk: "d1"})
-	w.Must(queue.StartServing{Desk: "d1"})
-	w.Must(queue.FinishServing{Desk: "d1"})
-	w.Until(dayIs("2026-11-23", false))
-	c.set("2026-11-24 08:45")
-	w.Until(dayIs("2026-11-24", true))
+	virtual.Test(t, func(t *testing.T) {
+		o, c := ticking(t, 1, officetest.Plan(nineToFive), "2026-11-23 08:30")
+		w := o.Window()
+		w.Until("the plan is there", func(s *office.State) bool { return s.Queue.Plan.Revision == 1 })
+		c.set("2026-11-23 08:41") // a Monday, and clerks sign in before the doors open
+		w.Until(dayIs("2026-11-23", true))
+		c.set("2026-11-23 12:00")
+		w.Must(clustertest.Issue())
+		c.set("2026-11-23 17:11") // grace is over, but somebody still waits
+		w.Must(queue.TakeDesk{Desk: "d1", Clerk: "Ewa"})
+		w.Must(queue.CallNext{Desk: "d1"})
+		w.Must(queue.StartServing{Desk: "d1"})
+		w.Must(queue.FinishServing{Desk: "d1"})
+		w.Until(dayIs("2026-11-23", false))
+		c.set("2026-11-24 08:45")
+		w.Until(dayIs("2026-11-24", true))
+	})
 }
 
 func TestADayThatPeopleOpenedStays(t *testing.T) {
 	t.Parallel()
-	o, c := ticking(t, 1, officetest.Plan(nineToFive), "2026-11-22 10:00") // a Sunday
-	w := o.Window()
-	w.Until("the plan is there", func(s *office.State) bool { return s.Queue.Plan.Revision == 1 })
-	now := queue.At(c.now())
-	w.Must(queue.OpenDay{Date: "2026-11-22", Opens: now, Closes: now.Add(3 * time.Hour)})
-	w.Must(queue.TakeDesk{Desk: "d1", Clerk: "Ewa"})
-	w.Must(clustertest.Issue())
-	w.Must(queue.CallNext{Desk: "d1"})
-	w.Must(queue.StartServing{Desk: "d1"})
-	w.Must(queue.ParkTicket{Desk: "d1", Until: now.Add(time.Hour)})
-	c.set("2026-11-22 11:01") // no commands, so the leader fires the timer
-	w.Until("the ticket waits again", func(s *office.State) bool { return s.Queue.Tickets[0].Phase == queue.Waiting })
-	if s := w.State(); !s.Queue.Day.Open {
-		t.Error("the day was closed, and its own hours are not over")
-	}
-	w.Must(queue.CloseDay{})
-	c.set("2026-11-23 09:01")
-	w.Until(dayIs("2026-11-23", true))
-	w.Must(queue.CloseDay{}) // manually, early
-	w.Must(queue.PassTime{})
-	c.set("2026-11-24 09:01")
-	w.Until(dayIs("2026-11-24", true))
-	for _, e := range w.Events() {
-		if opened, ok := e.(queue.DayOpened); ok && opened.Again {
-			t.Errorf("%s was opened again, and people had closed it", opened.Date)
+	virtual.Test(t, func(t *testing.T) {
+		o, c := ticking(t, 1, officetest.Plan(nineToFive), "2026-11-22 10:00") // a Sunday
+		w := o.Window()
+		w.Until("the plan is there", func(s *office.State) bool { return s.Queue.Plan.Revision == 1 })
+		now := queue.At(c.now())
+		w.Must(queue.OpenDay{Date: "2026-11-22", Opens: now, Closes: now.Add(3 * time.Hour)})
+		w.Must(queue.TakeDesk{Desk: "d1", Clerk: "Ewa"})
+		w.Must(clustertest.Issue())
+		w.Must(queue.CallNext{Desk: "d1"})
+		w.Must(queue.StartServing{Desk: "d1"})
+		w.Must(queue.ParkTicket{Desk: "d1", Until: now.Add(time.Hour)})
+		c.set("2026-11-22 11:01") // no commands, so the leader fires the timer
+		w.Until("the ticket waits again", func(s *office.State) bool { return s.Queue.Tickets[0].Phase == queue.Waiting })
+		if s := w.State(); !s.Queue.Day.Open {
+			t.Error("the day was closed, and its own hours are not over")
 		}
-	}
+		w.Must(queue.CloseDay{})
+		c.set("2026-11-23 09:01")
+		w.Until(dayIs("2026-11-23", true))
+		w.Must(queue.CloseDay{}) // manually, early
+		w.Must(queue.PassTime{})
+		c.set("2026-11-24 09:01")
+		w.Until(dayIs("2026-11-24", true))
+		for _, e := range w.Events() {
+			if opened, ok := e.(queue.DayOpened); ok && opened.Again {
+				t.Errorf("%s was opened again, and people had closed it", opened.Date)
+			}
+		}
+	})
 }
 
 // A plan that conflicts with a live ticket must neither block the day nor flood the log with
 // retries.
 func TestARefusedPlanHoldsUpNothing(t *testing.T) {
 	t.Parallel()
-	o, c := ticking(t, 1, officetest.Plan(nineToFive), "2026-11-23 12:00")
-	w := o.Window()
-	w.Until(dayIs("2026-11-23", true))
-	w.Must(clustertest.Issue())
-	o.Stop("m1")
-	o.Plan = officetest.Plan(nineToFive, officetest.WithoutService("id-card"), func(p *plan.Plan) { p.Revision = 2 })
-	o.Start("m1")
-	c.set("2026-11-23 19:11")
-	w.Until(dayIs("2026-11-23", false))
-	asked := 0
-	o.Entries(func(e office.Envelope) bool {
-		if a, ok := e.Command.(queue.AdoptPlan); ok && a.Plan.Revision == 2 {
-			asked++
+	virtual.Test(t, func(t *testing.T) {
+		o, c := ticking(t, 1, officetest.Plan(nineToFive), "2026-11-23 12:00")
+		w := o.Window()
+		w.Until(dayIs("2026-11-23", true))
+		w.Must(clustertest.Issue())
+		o.Stop("m1")
+		o.Plan = officetest.Plan(nineToFive, officetest.WithoutService("id-card"), func(p *plan.Plan) { p.Revision = 2 })
+		o.Start("m1")
+		c.set("2026-11-23 19:11")
+		w.Until(dayIs("2026-11-23", false))
+		asked := 0
+		o.Entries(func(e office.Envelope) bool {
+			if a, ok := e.Command.(queue.AdoptPlan); ok && a.Plan.Revision == 2 {
+				asked++
+			}
+			_, closed := e.Command.(queue.CloseDay)
+			return closed
+		})
+		if asked != 1 {
+			t.Errorf("the plan was asked about %d times", asked)
 		}
-		_, closed := e.Command.(queue.CloseDay)
-		return closed
 	})
-	if asked != 1 {
-		t.Errorf("the plan was asked about %d times", asked)
-	}
 }
 
 func TestPlansAreAdoptedByRevision(t *testing.T) {
 	t.Parallel()
-	o := clustertest.Prepare(t, 3, officetest.Plan())
-	logs := &record{}
-	with := func(change func(*plan.Plan)) func(*member.Config) {
-		return func(c *member.Config) {
-			c.Plan, c.Log = officetest.Plan(change), slog.New(slog.NewTextHandler(logs, nil))
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 3, officetest.Plan())
+		logs := &record{}
+		with := func(change func(*plan.Plan)) func(*member.Config) {
+			return func(c *member.Config) {
+				c.Plan, c.Log = officetest.Plan(change), slog.New(slog.NewTextHandler(logs, nil))
+			}
 		}
-	}
-	o.Tune("m2", with(func(p *plan.Plan) { p.Revision = 3; p.Name.PL = "Nowy" }))
-	for _, m := range o.Members {
-		o.Start(m.ID)
-	}
-	w := o.Window("m1")
-	w.Until("the higher revision holds", func(s *office.State) bool { return s.Queue.Plan.Revision == 3 })
-	o.Lead("m1") // the new file must come through a follower
-	o.Stop("m3")
-	o.Tune("m3", with(func(p *plan.Plan) { p.Revision = 5; p.Name.PL = "Piąty" }))
-	o.Start("m3")
-	w.Until("a follower's file counts as well", func(s *office.State) bool { return s.Queue.Plan.Revision == 5 })
-	o.Stop("m3")
-	o.Tune("m3", with(func(p *plan.Plan) { p.Revision = 5; p.Name.PL = "Inny" }))
-	o.Start("m3")
-	logs.wait(t, "not its revision")
-	w.Must(queue.PassTime{})
-	if s := w.State(); s.Queue.Plan.Name.PL != "Piąty" {
-		t.Errorf("the office is called %q", s.Queue.Plan.Name.PL)
-	}
-	if n := strings.Count(logs.text(), "not its revision"); n != 1 {
-		t.Errorf("warned %d times", n)
-	}
+		o.Tune("m2", with(func(p *plan.Plan) { p.Revision = 3; p.Name.PL = "Nowy" }))
+		for _, m := range o.Members {
+			o.Start(m.ID)
+		}
+		w := o.Window("m1")
+		w.Until("the higher revision holds", func(s *office.State) bool { return s.Queue.Plan.Revision == 3 })
+		o.Lead("m1") // the new file must come through a follower
+		o.Stop("m3")
+		o.Tune("m3", with(func(p *plan.Plan) { p.Revision = 5; p.Name.PL = "Piąty" }))
+		o.Start("m3")
+		w.Until("a follower's file counts as well", func(s *office.State) bool { return s.Queue.Plan.Revision == 5 })
+		o.Stop("m3")
+		o.Tune("m3", with(func(p *plan.Plan) { p.Revision = 5; p.Name.PL = "Inny" }))
+		o.Start("m3")
+		logs.wait(t, "not its revision")
+		w.Must(queue.PassTime{})
+		if s := w.State(); s.Queue.Plan.Name.PL != "Piąty" {
+			t.Errorf("the office is called %q", s.Queue.Plan.Name.PL)
+		}
+		if n := strings.Count(logs.text(), "not its revision"); n != 1 {
+			t.Errorf("warned %d times", n)
+		}
+	})
 }
 
 func TestAWrongClockBreaksNothing(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 3, officetest.Plan())
-	w := o.Window()
-	w.OpenDay()
-	for _, off := range []time.Duration{time.Minute, -time.Minute} {
-		leader := o.Leader()
-		o.Stop(leader)
-		o.Tune(leader, func(c *member.Config) { c.Clock = func() time.Time { return time.Now().Add(off) } })
-		o.Start(leader)
-		o.Lead(leader)
-		w.Must(clustertest.Issue())
-		o.Stop(leader)
-		w.Must(clustertest.Issue())
-		o.Tune(leader, nil)
-		o.Start(leader)
-		w.Must(clustertest.Issue())
-	}
-	w.Until(tickets(6))
-	var last queue.Moment
-	for i, ticket := range w.State().Queue.Tickets {
-		if ticket.Issued < last || ticket.No != i+1 {
-			t.Errorf("ticket %s was issued at %d, and the one before at %d", ticket.Number(), ticket.Issued, last)
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 3, officetest.Plan())
+		w := o.Window()
+		w.OpenDay()
+		for _, off := range []time.Duration{time.Minute, -time.Minute} {
+			leader := o.Leader()
+			o.Stop(leader)
+			o.Tune(leader, func(c *member.Config) { c.Clock = func() time.Time { return time.Now().Add(off) } })
+			o.Start(leader)
+			o.Lead(leader)
+			w.Must(clustertest.Issue())
+			o.Stop(leader)
+			w.Must(clustertest.Issue())
+			o.Tune(leader, nil)
+			o.Start(leader)
+			w.Must(clustertest.Issue())
 		}
-		last = ticket.Issued
-	}
+		w.Until(tickets(6))
+		var last queue.Moment
+		for i, ticket := range w.State().Queue.Tickets {
+			if ticket.Issued < last || ticket.No != i+1 {
+				t.Errorf("ticket %s was issued at %d, and the one before at %d", ticket.Number(), ticket.Issued, last)
+			}
+			last = ticket.Issued
+		}
+	})
 }
 
 // A follower reports the leader's time regardless of its own clock.
 func TestAWrongClockOfAFollowerIsCorrected(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 3, officetest.Plan())
-	follower := o.Others(o.Leader())[0]
-	o.Stop(follower)
-	o.Tune(follower, func(c *member.Config) { c.Clock = func() time.Time { return time.Now().Add(time.Minute) } })
-	o.Start(follower)
-	w := o.Window(follower)
-	w.UntilContact("it is current", isCurrent)
-	if d := time.Until(w.Now().Time()).Abs(); d > 5*time.Second {
-		t.Errorf("the office's time is %v off", d)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 3, officetest.Plan())
+		follower := o.Others(o.Leader())[0]
+		o.Stop(follower)
+		o.Tune(follower, func(c *member.Config) { c.Clock = func() time.Time { return time.Now().Add(time.Minute) } })
+		o.Start(follower)
+		w := o.Window(follower)
+		w.UntilContact("it is current", isCurrent)
+		if d := time.Until(w.Now().Time()).Abs(); d > 5*time.Second {
+			t.Errorf("the office's time is %v off", d)
+		}
+	})
 }
 
 // record is log output that a test can wait on.

@@ -18,6 +18,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // namedOnDisk reports whether a day's file or summary in a data folder has a name.
@@ -62,90 +63,95 @@ func keepsNamesForAMonth(p *plan.Plan) { p.Rules.KeepNamesMonths = 1 }
 // One member is off while the names go, and another replays the day's sealing after a restart.
 func TestNamesLeaveEveryDisk(t *testing.T) {
 	t.Parallel()
-	var c clock
-	c.set("2026-11-23 12:00")
-	o := clustertest.Prepare(t, 3, officetest.Plan(nineToFive, keepsNamesForAMonth))
-	for _, m := range o.Members {
-		o.Tune(m.ID, func(cfg *member.Config) {
-			cfg.Clock, cfg.History, cfg.Rehearsal.OwnTime = c.now, 50*time.Millisecond, true
-		})
-		o.Start(m.ID)
-	}
-	o.Lead("m1")
-	w := o.Window("m1")
-	w.Until("all are registered", func(s *office.State) bool { return len(s.Machines.Machines) >= 4 })
-	works(w, &c, "2026-11-23", "2026-11-24", "Zofia")
-	before := firstDay(t, w)
-	dayFile(t, o.Running("m3"), w.State().History.Sealed[0])
-	o.Stop("m3")
-	works(w, &c, "2026-12-09", "2026-12-10", "Marek")
-	if h := w.State().History; h.Erased != nil || !namedOnDisk(o.Dir("m1"), "Zofia") || !namedOnDisk(o.Dir("m3"), "Zofia") {
-		t.Fatalf("the name is gone too early: %+v", h)
-	}
-	works(w, &c, "2026-12-28", "2026-12-29", "Marek")
-	w.Until("the first day is erased", func(s *office.State) bool { return s.History.ErasedUntil(history.Names) == "2026-11-23" })
-	o.Start("m3")
-	for _, id := range []string{"m1", "m3", "m2", "m2"} {
-		if id == "m2" {
-			o.Stop(id)
-			o.Start(id)
+	virtual.Test(t, func(t *testing.T) {
+		var c clock
+		c.set("2026-11-23 12:00")
+		o := clustertest.Prepare(t, 3, officetest.Plan(nineToFive, keepsNamesForAMonth))
+		for _, m := range o.Members {
+			o.Tune(m.ID, func(cfg *member.Config) {
+				cfg.Clock, cfg.History, cfg.Rehearsal.OwnTime = c.now, 50*time.Millisecond, true
+			})
+			o.Start(m.ID)
 		}
-		for _, seal := range w.State().History.Sealed {
-			dayFile(t, o.Running(id), seal)
+		o.Lead("m1")
+		w := o.Window("m1")
+		w.Until("all are registered", func(s *office.State) bool { return len(s.Machines.Machines) >= 4 })
+		works(w, &c, "2026-11-23", "2026-11-24", "Zofia")
+		before := firstDay(t, w)
+		dayFile(t, o.Running("m3"), w.State().History.Sealed[0])
+		o.Stop("m3")
+		works(w, &c, "2026-12-09", "2026-12-10", "Marek")
+		if h := w.State().History; h.Erased != nil || !namedOnDisk(o.Dir("m1"), "Zofia") || !namedOnDisk(o.Dir("m3"), "Zofia") {
+			t.Fatalf("the name is gone too early: %+v", h)
 		}
-		until(t, id+" has forgotten", func() bool { return !namedOnDisk(o.Dir(id), "Zofia") })
-		if !namedOnDisk(o.Dir(id), "Marek") {
-			t.Errorf("%s has lost a later name", id)
+		works(w, &c, "2026-12-28", "2026-12-29", "Marek")
+		w.Until("the first day is erased", func(s *office.State) bool { return s.History.ErasedUntil(history.Names) == "2026-11-23" })
+		o.Start("m3")
+		for _, id := range []string{"m1", "m3", "m2", "m2"} {
+			if id == "m2" {
+				o.Stop(id)
+				o.Start(id)
+			}
+			for _, seal := range w.State().History.Sealed {
+				dayFile(t, o.Running(id), seal)
+			}
+			until(t, id+" has forgotten", func() bool { return !namedOnDisk(o.Dir(id), "Zofia") })
+			if !namedOnDisk(o.Dir(id), "Marek") {
+				t.Errorf("%s has lost a later name", id)
+			}
 		}
-	}
-	if after := firstDay(t, w); before.All.Served != 1 || !reflect.DeepEqual(before, after) {
-		t.Errorf("%+v\nbecame\n%+v", before, after)
-	}
+		if after := firstDay(t, w); before.All.Served != 1 || !reflect.DeepEqual(before, after) {
+			t.Errorf("%+v\nbecame\n%+v", before, after)
+		}
+	})
 }
 
 // A restored office goes on erasing, and a backup made right after that lacks no day.
 func TestNamesLeaveARestoredOffice(t *testing.T) {
 	t.Parallel()
-	var c clock
-	c.set("2026-11-23 12:00")
-	tune := func(cfg *member.Config) {
-		cfg.Clock, cfg.History, cfg.BackupEvery, cfg.Rehearsal.OwnTime = c.now, 50*time.Millisecond, time.Hour, true
-	}
-	f, recovery := clustertest.FoundTuned(t, officetest.Plan(nineToFive, keepsNamesForAMonth), tune)
-	w := f.Window()
-	moves := func() {
-		var made cluster.BackupMade
-		if err := w.Ask(t.Context(), cluster.AboutBackup, nil, &made); err != nil || made.Problem != "" {
-			t.Fatalf("%+v, %v", made, err)
+	virtual.Test(t, func(t *testing.T) {
+		var c clock
+		c.set("2026-11-23 12:00")
+		tune := func(cfg *member.Config) {
+			cfg.Clock, cfg.History, cfg.BackupEvery, cfg.Rehearsal.OwnTime = c.now, 50*time.Millisecond, time.Hour, true
 		}
-		text, err := os.ReadFile(made.Path)
-		if err != nil {
-			t.Fatal(err)
+		f, recovery := clustertest.FoundTuned(t, officetest.Plan(nineToFive, keepsNamesForAMonth), tune)
+		w := f.Window()
+		moves := func() {
+			var made cluster.BackupMade
+			if err := w.Ask(t.Context(), cluster.AboutBackup, nil, &made); err != nil || made.Problem != "" {
+				t.Fatalf("%+v, %v", made, err)
+			}
+			text, err := os.ReadFile(made.Path)
+			if err != nil {
+				t.Fatal(err)
+			}
+			f.Stop()
+			f = clustertest.Machine(t)
+			f.Tune = tune
+			h, _, err := member.Restore(bytes.NewReader(text), member.Restoring{
+				Network: virtual.NetworkOf(t),
+				Dir:     f.Dir, Key: recovery, Machine: made.Made.Time().Format("m0102"), Addresses: []string{f.Address}, Now: c.now(),
+			})
+			if err != nil || h.Lacks > 0 {
+				t.Fatalf("the backup lacks %d days: %v", h.Lacks, err)
+			}
+			f.Start()
+			w = f.Window()
 		}
-		f.Stop()
-		f = clustertest.Machine(t)
-		f.Tune = tune
-		h, _, err := member.Restore(bytes.NewReader(text), member.Restoring{
-			Dir: f.Dir, Key: recovery, Machine: made.Made.Time().Format("m0102"), Addresses: []string{f.Address}, Now: c.now(),
-		})
-		if err != nil || h.Lacks > 0 {
-			t.Fatalf("the backup lacks %d days: %v", h.Lacks, err)
+		works(w, &c, "2026-11-23", "2026-11-24", "Zofia")
+		before := firstDay(t, w)
+		works(w, &c, "2026-12-09", "2026-12-10", "Marek")
+		if moves(); !namedOnDisk(f.Dir, "Zofia") {
+			t.Fatal("the name is gone too early")
 		}
-		f.Start()
-		w = f.Window()
-	}
-	works(w, &c, "2026-11-23", "2026-11-24", "Zofia")
-	before := firstDay(t, w)
-	works(w, &c, "2026-12-09", "2026-12-10", "Marek")
-	if moves(); !namedOnDisk(f.Dir, "Zofia") {
-		t.Fatal("the name is gone too early")
-	}
-	works(w, &c, "2026-12-28", "2026-12-29", "Marek")
-	w.Until("the first day is erased", func(s *office.State) bool { return s.History.ErasedUntil(history.Names) == "2026-11-23" })
-	if moves(); namedOnDisk(f.Dir, "Zofia") || !namedOnDisk(f.Dir, "Marek") {
-		t.Error("the backup has the wrong names")
-	}
-	if after := firstDay(t, w); !reflect.DeepEqual(before, after) {
-		t.Errorf("%+v\nbecame\n%+v", before, after)
-	}
+		works(w, &c, "2026-12-28", "2026-12-29", "Marek")
+		w.Until("the first day is erased", func(s *office.State) bool { return s.History.ErasedUntil(history.Names) == "2026-11-23" })
+		if moves(); namedOnDisk(f.Dir, "Zofia") || !namedOnDisk(f.Dir, "Marek") {
+			t.Error("the backup has the wrong names")
+		}
+		if after := firstDay(t, w); !reflect.DeepEqual(before, after) {
+			t.Errorf("%+v\nbecame\n%+v", before, after)
+		}
+	})
 }

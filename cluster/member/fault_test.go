@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,6 +16,8 @@ import (
 	"okienko/cluster/member"
 	"okienko/internal/status/feed"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
+	"okienko/test/kit/virtual"
 )
 
 // refuses expects a member's start to fail with the given trouble and an explanation.
@@ -73,23 +74,23 @@ func contents(t *testing.T, dir string) map[string]string {
 
 func TestFoldersThatAreRefusedAreNotTouched(t *testing.T) {
 	t.Parallel()
-	o, dir := filled(t)
-	label := filepath.Join(dir, "okienko.json")
-	good, err := os.ReadFile(label)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range []struct {
-		name, label string
-		want        feed.Trouble
-	}{
-		{"of a newer version", `{"format":2,"member":"m1","more":[]}`, feed.DataNewer},
-		{"of another member", `{"format":1,"member":"m9"}`, feed.WrongOffice},
-		{"with half a label", `{"format":1,"mem`, feed.DataDamaged},
-		{"with an empty label", `{}`, feed.DataDamaged},
-		{"without a label", "", feed.DataDamaged},
-	} {
-		t.Run(c.name, func(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		o, dir := filled(t)
+		label := filepath.Join(dir, "okienko.json")
+		good, err := os.ReadFile(label)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, c := range []struct {
+			name, label string
+			want        feed.Trouble
+		}{
+			{"of a newer version", `{"format":2,"member":"m1","more":[]}`, feed.DataNewer},
+			{"of another member", `{"format":1,"member":"m9"}`, feed.WrongOffice},
+			{"with half a label", `{"format":1,"mem`, feed.DataDamaged},
+			{"with an empty label", `{}`, feed.DataDamaged},
+			{"without a label", "", feed.DataDamaged},
+		} {
 			os.Remove(label)
 			if c.label != "" {
 				if err := os.WriteFile(label, []byte(c.label), 0o600); err != nil {
@@ -100,26 +101,27 @@ func TestFoldersThatAreRefusedAreNotTouched(t *testing.T) {
 			refuses(t, o, "m1", c.want)
 			after := contents(t, dir)
 			if len(before) != len(after) {
-				t.Errorf("%d files before, %d after", len(before), len(after))
+				t.Errorf("%s: %d files before, %d after", c.name, len(before), len(after))
 			}
 			for name, b := range before {
 				if after[name] != b {
-					t.Errorf("%s was changed", name)
+					t.Errorf("%s: %s was changed", c.name, name)
 				}
 			}
-		})
-	}
-	if err := os.WriteFile(label, good, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	o.Start("m1")
-	o.Window().Until(tickets(40))
+		}
+		if err := os.WriteFile(label, good, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		o.Start("m1")
+		o.Window().Until(tickets(40))
+	})
 }
 
 func TestAPortOrFolderInUseAndTooLittleSpace(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	o, dir := filled(t)
-	l, err := net.Listen("tcp", o.Address("m1"))
+	l, err := virtual.NetworkOf(t).Listen(o.Address("m1"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -163,6 +165,7 @@ func TestCheckStoreChild(t *testing.T) {
 }
 
 func TestDamagedStoresAreFound(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	// No journal: its copy of the last entries would hide damage to them. TestDamagedFiles covers
 	// repair from the journal.
@@ -229,22 +232,24 @@ func flipped(b, text []byte) []byte {
 // continue.
 func TestADamagedEntryEndsOneMember(t *testing.T) {
 	t.Parallel()
-	o := clustertest.Prepare(t, 3, officetest.Plan())
-	for _, m := range o.Members {
-		o.Tune(m.ID, func(c *member.Config) { c.PlainStore = true })
-		o.Start(m.ID)
-	}
-	w := o.Window()
-	w.OpenDay()
-	w.Must(clustertest.Issue())
-	w.Must(clustertest.Issue())
-	bad := o.Others(o.Leader())[0]
-	o.Window(bad).Until(tickets(2))
-	w.Close()
-	o.Stop(bad)
-	damageEntry(t, filepath.Join(o.Dir(bad), "log.db"), []byte("issue_ticket"))
-	refuses(t, o, bad, feed.DataDamaged)
-	o.Window(o.Others(bad)...).Must(clustertest.Issue())
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 3, officetest.Plan())
+		for _, m := range o.Members {
+			o.Tune(m.ID, func(c *member.Config) { c.PlainStore = true })
+			o.Start(m.ID)
+		}
+		w := o.Window()
+		w.OpenDay()
+		w.Must(clustertest.Issue())
+		w.Must(clustertest.Issue())
+		bad := o.Others(o.Leader())[0]
+		o.Window(bad).Until(tickets(2))
+		w.Close()
+		o.Stop(bad)
+		damageEntry(t, filepath.Join(o.Dir(bad), "log.db"), []byte("issue_ticket"))
+		refuses(t, o, bad, feed.DataDamaged)
+		o.Window(o.Others(bad)...).Must(clustertest.Issue())
+	})
 }
 
 // damageEntry flips a byte of the log entry that contains text, as a bad disk would.

@@ -14,6 +14,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // smallOffice returns an open office of three voters, in which silence takes nobody's vote.
@@ -61,16 +62,18 @@ func TestTheLastMachineOfTheEveningKeepsTheOfficeGoing(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			o, w := smallOffice(t, c.leader)
-			w.Must(clustertest.Issue())
-			c.evening(o)
-			w.Must(clustertest.Issue())
-			o.Start("m3")
-			o.Start("m2")
-			health(t, w, "the protection is back", settledOn("m1", "m2", "m3"))
-			o.Drop("m1")
-			w.Must(clustertest.Issue())
-			w.Until(ticketsAre(3))
+			virtual.Test(t, func(t *testing.T) {
+				o, w := smallOffice(t, c.leader)
+				w.Must(clustertest.Issue())
+				c.evening(o)
+				w.Must(clustertest.Issue())
+				o.Start("m3")
+				o.Start("m2")
+				health(t, w, "the protection is back", settledOn("m1", "m2", "m3"))
+				o.Drop("m1")
+				w.Must(clustertest.Issue())
+				w.Until(ticketsAre(3))
+			})
 		})
 	}
 }
@@ -78,74 +81,82 @@ func TestTheLastMachineOfTheEveningKeepsTheOfficeGoing(t *testing.T) {
 // m2 went off first and still believes in three voters. With m3 it would be a majority of those.
 func TestTheMorningNamesTheMachineThatWentOffLast(t *testing.T) {
 	t.Parallel()
-	o, w := smallOffice(t, "m1")
-	o.Stop("m2")
-	o.Stop("m3")
-	w.Must(clustertest.Issue())
-	o.Stop("m1")
-	o.Start("m2")
-	o.Start("m3")
-	early := o.Window("m2")
-	early.UntilContact("m1 is awaited", func(c feed.Contact) bool { return !c.Current && c.Awaits == "m1" })
-	o.Start("m1")
-	early.Must(clustertest.Issue())
-	early.Until(ticketsAre(2))
+	virtual.Test(t, func(t *testing.T) {
+		o, w := smallOffice(t, "m1")
+		o.Stop("m2")
+		o.Stop("m3")
+		w.Must(clustertest.Issue())
+		o.Stop("m1")
+		o.Start("m2")
+		o.Start("m3")
+		early := o.Window("m2")
+		early.UntilContact("m1 is awaited", func(c feed.Contact) bool { return !c.Current && c.Awaits == "m1" })
+		o.Start("m1")
+		early.Must(clustertest.Issue())
+		early.Until(ticketsAre(2))
+	})
 }
 
 func TestAnyTwoStartAnOfficeThatWasClosedForTheNight(t *testing.T) {
 	t.Parallel()
-	o, w := smallOffice(t, "m1")
-	w.Must(queue.CloseDay{})
-	for _, id := range []string{"m2", "m3", "m1"} {
-		o.Stop(id)
-	}
-	o.Start("m2")
-	o.Start("m3")
-	w.Must(queue.PassTime{})
+	virtual.Test(t, func(t *testing.T) {
+		o, w := smallOffice(t, "m1")
+		w.Must(queue.CloseDay{})
+		for _, id := range []string{"m2", "m3", "m1"} {
+			o.Stop(id)
+		}
+		o.Start("m2")
+		o.Start("m3")
+		w.Must(queue.PassTime{})
+	})
 }
 
 func TestMarkedMachinesMayLoseTheirPower(t *testing.T) {
 	t.Parallel()
-	o, w := smallOffice(t, "m3")
-	w.Must(machines.MarkStaysOn{Machine: "m2"})
-	w.Must(machines.MarkStaysOn{Machine: "m3"})
-	health(t, w, "the one that stays on votes alone", settledOn("m1"))
-	o.Drop("m2")
-	o.Drop("m3")
-	w.Must(clustertest.Issue())
+	virtual.Test(t, func(t *testing.T) {
+		o, w := smallOffice(t, "m3")
+		w.Must(machines.MarkStaysOn{Machine: "m2"})
+		w.Must(machines.MarkStaysOn{Machine: "m3"})
+		health(t, w, "the one that stays on votes alone", settledOn("m1"))
+		o.Drop("m2")
+		o.Drop("m3")
+		w.Must(clustertest.Issue())
+	})
 }
 
 // The empty members answer the leader's probes, and a young office's log is short enough for them not to
 // seem far behind.
 func TestAMemberThatHoldsNothingGetsNoVote(t *testing.T) {
 	t.Parallel()
-	o := clustertest.Prepare(t, 3, officetest.Plan())
-	o.SetBootstrap(o.Members[:1])
-	disk := make(chan struct{})
-	mend := sync.OnceFunc(func() { close(disk) })
-	defer mend()
-	hasty(o, "m1", "m2")
-	o.Tune("m3", also(hasten, func(c *member.Config) { member.HoldWrites(c, func() { <-disk }) }))
-	for _, m := range o.Members {
-		o.Start(m.ID)
-	}
-	w := o.Window("m1")
-	w.Until("the office is founded", func(s *office.State) bool { return s.Machines.Founded() })
-	for _, id := range []string{"m2", "m3"} {
-		w.Until(registered(machines.ID(id)))
-	}
-	looks := 0
-	health(t, w, "the leader has had many rounds", func(h cluster.Health) bool {
-		if slices.Contains(votersOf(h), "m3") {
-			t.Fatalf("the empty member votes: %+v", h)
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 3, officetest.Plan())
+		o.SetBootstrap(o.Members[:1])
+		disk := make(chan struct{})
+		mend := sync.OnceFunc(func() { close(disk) })
+		defer mend()
+		hasty(o, "m1", "m2")
+		o.Tune("m3", also(hasten, func(c *member.Config) { member.HoldWrites(c, func() { <-disk }) }))
+		for _, m := range o.Members {
+			o.Start(m.ID)
 		}
-		if len(h.Machines) == 3 && h.Machines[2].Listed && h.Machines[2].Reachable && !h.Machines[1].Lacks && h.Machines[1].Index > 0 {
-			w.Must(queue.PassTime{})
-			looks++
-			time.Sleep(25 * time.Millisecond) // half a round
+		w := o.Window("m1")
+		w.Until("the office has begun", hasBegun)
+		for _, id := range []string{"m2", "m3"} {
+			w.Until(registered(machines.ID(id)))
 		}
-		return looks == 20
+		looks := 0
+		health(t, w, "the leader has had many rounds", func(h cluster.Health) bool {
+			if slices.Contains(votersOf(h), "m3") {
+				t.Fatalf("the empty member votes: %+v", h)
+			}
+			if len(h.Machines) == 3 && h.Machines[2].Listed && h.Machines[2].Reachable && !h.Machines[1].Lacks && h.Machines[1].Index > 0 {
+				w.Must(queue.PassTime{})
+				looks++
+				time.Sleep(25 * time.Millisecond) // half a round
+			}
+			return looks == 20
+		})
+		mend()
+		health(t, w, "it votes once it has the log", settledOn("m1", "m2", "m3"))
 	})
-	mend()
-	health(t, w, "it votes once it has the log", settledOn("m1", "m2", "m3"))
 }

@@ -10,6 +10,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 func (b *booked) untilBooking(what string, id booking.ID, ok func(booking.Booking) bool) {
@@ -43,42 +44,48 @@ func TestNoMailIsLostWhileTheServerThinksAboutItsRecipient(t *testing.T) {
 	for name, end := range map[string]func(*mailing){"killed": func(m *mailing) { m.Drop("m1") }, "shut down": func(m *mailing) { m.Stop("m1") }} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			m := startMailingAlone(t)
-			asked, release := m.holdRecipient()
-			m.bookAtDesk(m.admin, residentMail)
-			m.await("the server is asked", asked)
-			end(m)
-			release()
-			m.Start("m1")
-			m.untilIdle(2)
-			m.wantMailed(residentMail)
+			virtual.Test(t, func(t *testing.T) {
+				m := startMailingAlone(t)
+				asked, release := m.holdRecipient()
+				m.bookAtDesk(m.admin, residentMail)
+				m.await("the server is asked", asked)
+				end(m)
+				release()
+				m.Start("m1")
+				m.untilIdle(2)
+				m.wantMailed(residentMail)
+			})
 		})
 	}
 }
 
 func TestAMailThatTheServerDidNotConfirmIsRecorded(t *testing.T) {
 	t.Parallel()
-	m := startMailingAlone(t)
-	m.server.Interfere(func(step mailtest.Step, _ string) error {
-		if step == mailtest.Taken {
-			return mailtest.ErrHangUp
-		}
-		return nil
+	virtual.Test(t, func(t *testing.T) {
+		m := startMailingAlone(t)
+		m.server.Interfere(func(step mailtest.Step, _ string) error {
+			if step == mailtest.Taken {
+				return mailtest.ErrHangUp
+			}
+			return nil
+		})
+		m.untilBooking("it is doubtful", m.bookAtDesk(m.admin, residentMail), func(b booking.Booking) bool { return b.Trouble == booking.MailDoubtful })
+		m.wantMailed(residentMail)
 	})
-	m.untilBooking("it is doubtful", m.bookAtDesk(m.admin, residentMail), func(b booking.Booking) bool { return b.Trouble == booking.MailDoubtful })
-	m.wantMailed(residentMail)
 }
 
 func TestAMailThatIsOvertakenBeforeItsEndIsNotDelivered(t *testing.T) {
 	t.Parallel()
-	m := startMailingAlone(t)
-	asked, release := m.holdRecipient()
-	id := m.bookAtDesk(m.admin, residentMail)
-	m.await("the server is asked", asked)
-	m.admin.Must(booking.Cancel{Booking: id, ByStaff: true})
-	release()
-	m.untilIdle(3)
-	if caught := m.server.Caught(); len(caught) != 1 || caught[0].Method != "CANCEL" {
-		t.Errorf("delivered were %+v", caught)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		m := startMailingAlone(t)
+		asked, release := m.holdRecipient()
+		id := m.bookAtDesk(m.admin, residentMail)
+		m.await("the server is asked", asked)
+		m.admin.Must(booking.Cancel{Booking: id, ByStaff: true})
+		release()
+		m.untilIdle(3)
+		if caught := m.server.Caught(); len(caught) != 1 || caught[0].Method != "CANCEL" {
+			t.Errorf("delivered were %+v", caught)
+		}
+	})
 }

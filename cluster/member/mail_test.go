@@ -24,6 +24,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/machines"
+	"okienko/test/kit/virtual"
 )
 
 // mailing is an office with a mail server. Its members share one log file.
@@ -141,194 +142,212 @@ func (m *mailing) wantNowhere(texts ...string) {
 
 func TestAVisitIsMailedAndThenForgotten(t *testing.T) {
 	t.Parallel()
-	m := startMailing(t, threeAdmins...)
-	id, err := m.bookOnline(booking.Contact{Mail: residentMail, Phone: residentPhone})
-	if err != nil {
-		t.Fatal(err)
-	}
-	secret, _, _ := strings.Cut(path.Base(m.server.Await(1)[0].Links()[0]), "?")
-	m.web.Must(booking.Confirm{Booking: id, Secret: secret})
-	token, _, _ := strings.Cut(path.Base(m.server.Await(2)[1].Links()[0]), "?")
-	m.web.Must(booking.Move{Booking: booking.Token(token).ID(), At: m.slot()})
-	m.server.Await(3)
-	m.clock.set("2026-11-24 10:00")
-	if reminder := m.server.Await(4)[3]; !strings.HasPrefix(reminder.Subject, "Reminder") {
-		t.Errorf("a day before came %q", reminder.Subject)
-	}
-	m.web.Must(booking.Cancel{Booking: id})
-	caught := m.server.Await(5)
-	for i, want := range map[int]string{1: "REQUEST 0 20261125T081500Z", 2: "REQUEST 1 20261125T083000Z", 4: "CANCEL 2 20261125T083000Z"} {
-		value := func(of int, name string) string { return caught[of].Event.Props.Get(name).Value }
-		got := fmt.Sprint(caught[i].Method, " ", value(i, ical.PropSequence), " ", value(i, ical.PropDateTimeStart))
-		if got != want || value(i, ical.PropUID) != value(1, ical.PropUID) {
-			t.Errorf("mail %d has %s of %s, not %s", i, got, value(i, ical.PropUID), want)
+	virtual.Test(t, func(t *testing.T) {
+		m := startMailing(t, threeAdmins...)
+		id, err := m.bookOnline(booking.Contact{Mail: residentMail, Phone: residentPhone})
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
-	m.untilKeys(1, m.Up()...) // the password's
+		secret, _, _ := strings.Cut(path.Base(m.server.Await(1)[0].Links()[0]), "?")
+		m.web.Must(booking.Confirm{Booking: id, Secret: secret})
+		token, _, _ := strings.Cut(path.Base(m.server.Await(2)[1].Links()[0]), "?")
+		m.web.Must(booking.Move{Booking: booking.Token(token).ID(), At: m.slot()})
+		m.server.Await(3)
+		m.clock.set("2026-11-24 10:00")
+		if reminder := m.server.Await(4)[3]; !strings.HasPrefix(reminder.Subject, "Reminder") {
+			t.Errorf("a day before came %q", reminder.Subject)
+		}
+		m.web.Must(booking.Cancel{Booking: id})
+		caught := m.server.Await(5)
+		for i, want := range map[int]string{1: "REQUEST 0 20261125T081500Z", 2: "REQUEST 1 20261125T083000Z", 4: "CANCEL 2 20261125T083000Z"} {
+			value := func(of int, name string) string { return caught[of].Event.Props.Get(name).Value }
+			got := fmt.Sprint(caught[i].Method, " ", value(i, ical.PropSequence), " ", value(i, ical.PropDateTimeStart))
+			if got != want || value(i, ical.PropUID) != value(1, ical.PropUID) {
+				t.Errorf("mail %d has %s of %s, not %s", i, got, value(i, ical.PropUID), want)
+			}
+		}
+		m.untilKeys(1, m.Up()...) // the password's
 
-	m.bookAtDesk(m.admin, residentMail)
-	m.server.Await(6)
-	m.untilKeys(2, m.Up()...)
-	m.Stop("m3")
-	m.clock.set("2026-12-02 10:00")
-	m.Start("m3")
-	m.untilKeys(1, m.Up()...)
-	for _, id := range m.Up() {
-		m.Stop(id)
-	}
-	m.wantMailed(slices.Repeat([]string{residentMail}, 6)...)
-	m.wantNowhere(residentMail, residentPhone, token, mailtest.Password, booking.Digest(residentMail))
+		m.bookAtDesk(m.admin, residentMail)
+		m.server.Await(6)
+		m.untilKeys(2, m.Up()...)
+		m.Stop("m3")
+		m.clock.set("2026-12-02 10:00")
+		m.Start("m3")
+		m.untilKeys(1, m.Up()...)
+		for _, id := range m.Up() {
+			m.Stop(id)
+		}
+		m.wantMailed(slices.Repeat([]string{residentMail}, 6)...)
+		m.wantNowhere(residentMail, residentPhone, token, mailtest.Password, booking.Digest(residentMail))
+	})
 }
 
 func TestMailSurvivesACrashBeforeItIsSent(t *testing.T) {
 	t.Parallel()
-	m := startMailing(t, threeAdmins...)
-	m.Lead("m1")
-	attempts := m.down()
-	m.bookAtDesk(m.Window("m1"), residentMail)
-	m.await("the server is tried", func() bool { return attempts.Load() > 0 })
-	m.untilKeys(2, "m2", "m3")
-	m.Drop("m1")
-	m.server.Interfere(nil)
-	m.untilIdle(2)
-	m.Start("m1")
-	m.Lead("m1")
-	m.bookAtDesk(m.admin, "second@home.example")
-	m.untilIdle(4)
-	m.wantMailed(residentMail, "second@home.example")
+	virtual.Test(t, func(t *testing.T) {
+		m := startMailing(t, threeAdmins...)
+		m.Lead("m1")
+		attempts := m.down()
+		m.bookAtDesk(m.Window("m1"), residentMail)
+		m.await("the server is tried", func() bool { return attempts.Load() > 0 })
+		m.untilKeys(2, "m2", "m3")
+		m.Drop("m1")
+		m.server.Interfere(nil)
+		m.untilIdle(2)
+		m.Start("m1")
+		m.Lead("m1")
+		m.bookAtDesk(m.admin, "second@home.example")
+		m.untilIdle(4)
+		m.wantMailed(residentMail, "second@home.example")
+	})
 }
 
 func TestNobodyIsMailedTwiceWhenTheSenderDies(t *testing.T) {
 	t.Parallel()
-	m := startMailing(t, threeAdmins...)
-	release := m.holdTaken()
-	m.bookAtDesk(m.admin, "a@home.example")
-	m.server.Await(1)
-	m.bookAtDesk(m.admin, "b@home.example")
-	m.bookAtDesk(m.admin, "c@home.example")
-	m.untilKeys(4, m.Up()...)
-	m.Drop(m.sender())
-	release()
-	m.clock.set("2026-11-23 12:05")
-	m.untilIdle(6)
-	m.wantMailed("a@home.example", "b@home.example", "c@home.example")
+	virtual.Test(t, func(t *testing.T) {
+		m := startMailing(t, threeAdmins...)
+		release := m.holdTaken()
+		m.bookAtDesk(m.admin, "a@home.example")
+		m.server.Await(1)
+		m.bookAtDesk(m.admin, "b@home.example")
+		m.bookAtDesk(m.admin, "c@home.example")
+		m.untilKeys(4, m.Up()...)
+		m.Drop(m.sender())
+		release()
+		m.clock.set("2026-11-23 12:05")
+		m.untilIdle(6)
+		m.wantMailed("a@home.example", "b@home.example", "c@home.example")
+	})
 }
 
 func TestShuttingDownFinishesTheMailInHand(t *testing.T) {
 	t.Parallel()
-	m := startMailing(t, threeAdmins...)
-	release := m.holdTaken()
-	m.bookAtDesk(m.admin, residentMail)
-	m.server.Await(1)
-	sender := m.sender()
-	running := m.Running(sender)
-	var stopping sync.WaitGroup
-	stopping.Go(func() { m.Stop(sender) })
-	m.await("it shuts down", running.ClaimsClosed)
-	release()
-	stopping.Wait()
-	m.untilIdle(2)
-	m.wantMailed(residentMail)
+	virtual.Test(t, func(t *testing.T) {
+		m := startMailing(t, threeAdmins...)
+		release := m.holdTaken()
+		m.bookAtDesk(m.admin, residentMail)
+		m.server.Await(1)
+		sender := m.sender()
+		running := m.Running(sender)
+		var stopping sync.WaitGroup
+		stopping.Go(func() { m.Stop(sender) })
+		m.await("it shuts down", running.ClaimsClosed)
+		release()
+		stopping.Wait()
+		m.untilIdle(2)
+		m.wantMailed(residentMail)
+	})
 }
 
 func TestARefusedAddressBlocksNobodyAndKeepsItsBooking(t *testing.T) {
 	t.Parallel()
-	m := startMailing(t, machines.Admin)
-	var full atomic.Bool
-	full.Store(true)
-	m.server.Interfere(func(step mailtest.Step, to string) error {
-		switch {
-		case step == mailtest.Recipient && to == "unknown@home.example":
-			return mailtest.Reply(550, "5.1.1 <"+to+"> is unknown")
-		case step == mailtest.Recipient && to == "full@home.example" && full.Swap(false):
-			return mailtest.Reply(452, "4.2.2 <"+to+"> is full")
+	virtual.Test(t, func(t *testing.T) {
+		m := startMailing(t, machines.Admin)
+		var full atomic.Bool
+		full.Store(true)
+		m.server.Interfere(func(step mailtest.Step, to string) error {
+			switch {
+			case step == mailtest.Recipient && to == "unknown@home.example":
+				return mailtest.Reply(550, "5.1.1 <"+to+"> is unknown")
+			case step == mailtest.Recipient && to == "full@home.example" && full.Swap(false):
+				return mailtest.Reply(452, "4.2.2 <"+to+"> is full")
+			}
+			return nil
+		})
+		refused := m.bookAtDesk(m.admin, "unknown@home.example")
+		m.bookAtDesk(m.admin, "full@home.example")
+		m.bookAtDesk(m.admin, residentMail)
+		m.server.Await(1)
+		m.wantMailed(residentMail)
+		m.clock.set("2026-11-23 12:05")
+		m.untilIdle(6)
+		m.wantMailed("full@home.example", residentMail)
+		if b, _ := m.admin.State().Bookings.Booking(refused); b.Phase != booking.Booked {
+			t.Errorf("the booking is %+v", b)
 		}
-		return nil
+		m.Stop("m1")
+		m.wantNowhere("@home.example")
 	})
-	refused := m.bookAtDesk(m.admin, "unknown@home.example")
-	m.bookAtDesk(m.admin, "full@home.example")
-	m.bookAtDesk(m.admin, residentMail)
-	m.server.Await(1)
-	m.wantMailed(residentMail)
-	m.clock.set("2026-11-23 12:05")
-	m.untilIdle(6)
-	m.wantMailed("full@home.example", residentMail)
-	if b, _ := m.admin.State().Bookings.Booking(refused); b.Phase != booking.Booked {
-		t.Errorf("the booking is %+v", b)
-	}
-	m.Stop("m1")
-	m.wantNowhere("@home.example")
 }
 
 func TestStaleMailIsDroppedWhileTheServerIsDown(t *testing.T) {
 	t.Parallel()
-	m := startMailing(t, machines.Admin)
-	m.down()
-	m.bookAtDesk(m.admin, residentMail)
-	m.clock.set("2026-11-25 10:00")
-	m.admin.Until("it is dropped", func(s *office.State) bool { return s.Bookings.LastMail == 2 && len(s.Bookings.Outbox) == 0 })
-	m.wantMailed()
+	virtual.Test(t, func(t *testing.T) {
+		m := startMailing(t, machines.Admin)
+		m.down()
+		m.bookAtDesk(m.admin, residentMail)
+		m.clock.set("2026-11-25 10:00")
+		m.admin.Until("it is dropped", func(s *office.State) bool { return s.Bookings.LastMail == 2 && len(s.Bookings.Outbox) == 0 })
+		m.wantMailed()
+	})
 }
 
 // This is what a restore from a backup leaves.
 func TestLostKeysLoseTheContactAndNothingElse(t *testing.T) {
 	t.Parallel()
-	m := startMailing(t, machines.Admin)
-	m.down()
-	lost := m.bookAtDesk(m.admin, "lost@home.example")
-	m.loseKeys("m1")
-	m.server.Interfere(nil)
-	kept := m.bookAtDesk(m.admin, residentMail)
-	wantContacts(t, m.admin, []booking.ID{lost, kept}, kept)
-	m.check(cluster.MailSetup{Server: m.admin.State().Bookings.Server}, mail.PasswordNeeded)
-	m.setServer()
-	m.untilIdle(4)
-	m.wantMailed(residentMail)
-	m.admin.Must(booking.Move{Booking: lost, At: m.slot(), ByStaff: true})
+	virtual.Test(t, func(t *testing.T) {
+		m := startMailing(t, machines.Admin)
+		m.down()
+		lost := m.bookAtDesk(m.admin, "lost@home.example")
+		m.loseKeys("m1")
+		m.server.Interfere(nil)
+		kept := m.bookAtDesk(m.admin, residentMail)
+		wantContacts(t, m.admin, []booking.ID{lost, kept}, kept)
+		m.check(cluster.MailSetup{Server: m.admin.State().Bookings.Server}, mail.PasswordNeeded)
+		m.setServer()
+		m.untilIdle(4)
+		m.wantMailed(residentMail)
+		m.admin.Must(booking.Move{Booking: lost, At: m.slot(), ByStaff: true})
+	})
 }
 
 func TestCheckingAMailServer(t *testing.T) {
 	t.Parallel()
-	m := startMailing(t, machines.Admin)
-	m.admin.Until("the server is set", func(s *office.State) bool { return s.Bookings.Server.Address != "" })
-	stored := m.admin.State().Bookings.Server
-	again := m.check(cluster.MailSetup{Server: stored, TestTo: "manager@office.example", Lang: "en"}, "")
-	if test := m.server.Await(1)[0]; test.Subject != "Test message from Okienko" || again.Server.Password.Key != stored.Password.Key {
-		t.Errorf("%q was sent, and the server is %+v", test.Subject, again.Server)
-	}
-	m.check(cluster.MailSetup{Server: stored, Password: "wrong"}, mail.Login)
-	m.check(cluster.MailSetup{Server: stored, TestTo: "manager"}, mail.WrongRecipient)
+	virtual.Test(t, func(t *testing.T) {
+		m := startMailing(t, machines.Admin)
+		m.admin.Until("the server is set", func(s *office.State) bool { return s.Bookings.Server.Address != "" })
+		stored := m.admin.State().Bookings.Server
+		again := m.check(cluster.MailSetup{Server: stored, TestTo: "manager@office.example", Lang: "en"}, "")
+		if test := m.server.Await(1)[0]; test.Subject != "Test message from Okienko" || again.Server.Password.Key != stored.Password.Key {
+			t.Errorf("%q was sent, and the server is %+v", test.Subject, again.Server)
+		}
+		m.check(cluster.MailSetup{Server: stored, Password: "wrong"}, mail.Login)
+		m.check(cluster.MailSetup{Server: stored, TestTo: "manager"}, mail.WrongRecipient)
 
-	other := mailtest.Start(t).Settings()
-	for _, change := range []func(*booking.MailServer){
-		func(s *booking.MailServer) { s.Address = other.Address },
-		func(s *booking.MailServer) { s.Trust = other.Trust },
-		func(s *booking.MailServer) { s.User = "another" },
-	} {
-		changed := stored
-		change(&changed)
-		m.check(cluster.MailSetup{Server: changed}, mail.PasswordNeeded)
-	}
-	stored.Address = other.Address
-	if unknown := m.check(cluster.MailSetup{Server: stored, Password: mailtest.Password}, mail.Certificate); unknown.Offered != other.Trust {
-		t.Errorf("offered is %q", unknown.Offered)
-	}
-	clerk := clustertest.Watch(t, cluster.ClientConfig{Identity: m.Identity("clerk"), Members: m.Members})
-	if _, err := clerk.CheckMailServer(t.Context(), cluster.MailSetup{Server: other}); !refusedWith(err, "not_allowed") {
-		t.Errorf("a desk checks: %v", err)
-	}
+		other := mailtest.Start(t).Settings()
+		for _, change := range []func(*booking.MailServer){
+			func(s *booking.MailServer) { s.Address = other.Address },
+			func(s *booking.MailServer) { s.Trust = other.Trust },
+			func(s *booking.MailServer) { s.User = "another" },
+		} {
+			changed := stored
+			change(&changed)
+			m.check(cluster.MailSetup{Server: changed}, mail.PasswordNeeded)
+		}
+		stored.Address = other.Address
+		if unknown := m.check(cluster.MailSetup{Server: stored, Password: mailtest.Password}, mail.Certificate); unknown.Offered != other.Trust {
+			t.Errorf("offered is %q", unknown.Offered)
+		}
+		clerk := clustertest.Watch(t, cluster.ClientConfig{Identity: m.Identity("clerk"), Members: m.Members})
+		if _, err := clerk.CheckMailServer(t.Context(), cluster.MailSetup{Server: other}); !refusedWith(err, "not_allowed") {
+			t.Errorf("a desk checks: %v", err)
+		}
+	})
 }
 
 func TestAnEarlierTimeIsMailed(t *testing.T) {
 	t.Parallel()
-	m := startMailing(t, machines.Admin)
-	tuesday := newToken().ID()
-	m.admin.Must(booking.BookByStaff{Booking: tuesday, Service: "id-card", At: m.slot().Add(-24 * time.Hour)})
-	m.web.Must(booking.WaitForEarlier{Booking: m.bookAtDesk(m.admin, residentMail), Wanted: true})
-	m.server.Await(1)
-	m.admin.Must(booking.Cancel{Booking: tuesday, ByStaff: true})
-	m.clock.set("2026-11-23 12:45")
-	if got := m.server.Await(2)[1].Subject; got != "An earlier time is free: Tuesday, 24 November, at 9:15" {
-		t.Error(got)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		m := startMailing(t, machines.Admin)
+		tuesday := newToken().ID()
+		m.admin.Must(booking.BookByStaff{Booking: tuesday, Service: "id-card", At: m.slot().Add(-24 * time.Hour)})
+		m.web.Must(booking.WaitForEarlier{Booking: m.bookAtDesk(m.admin, residentMail), Wanted: true})
+		m.server.Await(1)
+		m.admin.Must(booking.Cancel{Booking: tuesday, ByStaff: true})
+		m.clock.set("2026-11-23 12:45")
+		if got := m.server.Await(2)[1].Subject; got != "An earlier time is free: Tuesday, 24 November, at 9:15" {
+			t.Error(got)
+		}
+	})
 }

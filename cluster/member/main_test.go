@@ -19,6 +19,9 @@ func isCurrent(c feed.Contact) bool { return c.Current }
 
 func isLost(c feed.Contact) bool { return !c.Current }
 
+// hasBegun reports whether an office is founded and has its plan, which comes second.
+func hasBegun(s *office.State) bool { return s.Queue.Plan.Revision > 0 }
+
 func atLeast(n int) func(*office.State) bool {
 	return func(s *office.State) bool { return len(s.Queue.Tickets) >= n }
 }

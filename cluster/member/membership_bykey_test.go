@@ -24,6 +24,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 const zofiasPIN = "735281"
@@ -63,16 +64,14 @@ func managedOffice(t *testing.T, kiosks int) (manager *clustertest.Formed, other
 // windowOnOwn returns a window that begins with its own machine's member.
 func windowOnOwn(t *testing.T, f *clustertest.Formed) *clustertest.Window {
 	t.Helper()
-	identity, papers, err := cluster.LoadJoined(f.Folder)
-	if err != nil {
-		t.Fatal(err)
-	}
+	identity, papers := f.Joined()
 	return clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: []cluster.Member{{ID: papers.Machine, Address: f.Address}}})
 }
 
 func admitWithKey(f *clustertest.Formed, key string, rescue bool, at *clustertest.Formed) (member.KeyAdmitted, error) {
 	return member.AdmitWithKey(f.T.Context(), member.KeyAdmission{
-		Folder: f.Folder, Key: key, Name: "new office", Addresses: []string{f.Address}, At: []string{at.Address}, Rescue: rescue,
+		Network: virtual.NetworkOf(f.T),
+		Folder:  f.Folder, Key: key, Name: "new office", Addresses: []string{f.Address}, At: []string{at.Address}, Rescue: rescue,
 	})
 }
 
@@ -109,59 +108,63 @@ func manages(t *testing.T, f, lost *clustertest.Formed) {
 // Two kiosks keep the queue going, and have neither the office's key nor the pepper.
 func TestTheRecoveryKeyAdmitsAManagersComputer(t *testing.T) {
 	t.Parallel()
-	lost, kiosks, key := managedOffice(t, 2)
-	lost.Member.Drop()
-	lost.Member = nil
+	virtual.Test(t, func(t *testing.T) {
+		lost, kiosks, key := managedOffice(t, 2)
+		lost.Member.Drop()
+		lost.Member = nil
 
-	fresh := clustertest.Machine(t)
-	other, _, err := joining.NewSealingKey()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := admitWithKey(fresh, other, true, kiosks[0]); joining.CodeOf(err) != joining.WrongKey || fresh.Folder.Joined() {
-		t.Fatalf("another key comes to %v", err)
-	}
-	got, err := admitWithKey(fresh, key, false, kiosks[0])
-	if err != nil || got.Rescued || !slices.Equal(got.Lacks, []member.Lack{member.LacksMailPassword, member.LacksSMSToken}) {
-		t.Fatalf("%+v, %v", got, err)
-	}
-	manages(t, fresh, lost)
+		fresh := clustertest.Machine(t)
+		other, _, err := joining.NewSealingKey()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := admitWithKey(fresh, other, true, kiosks[0]); joining.CodeOf(err) != joining.WrongKey || fresh.Folder.Joined() {
+			t.Fatalf("another key comes to %v", err)
+		}
+		got, err := admitWithKey(fresh, key, false, kiosks[0])
+		if err != nil || got.Rescued || !slices.Equal(got.Lacks, []member.Lack{member.LacksMailPassword, member.LacksSMSToken}) {
+			t.Fatalf("%+v, %v", got, err)
+		}
+		manages(t, fresh, lost)
+	})
 }
 
 // The lost computer was the only voter. The office goes on from the kiosk's copy, but only on request.
 func TestTheRecoveryKeyRescuesWhatStandsStill(t *testing.T) {
 	t.Parallel()
-	lost, kiosks, key := managedOffice(t, 1)
-	kiosk, w := kiosks[0], windowOnOwn(t, kiosks[0])
-	w.UntilContact("the kiosk has a leader", func(c feed.Contact) bool { return c.Current })
-	lost.Member.Drop()
-	lost.Member = nil
+	virtual.Test(t, func(t *testing.T) {
+		lost, kiosks, key := managedOffice(t, 1)
+		kiosk, w := kiosks[0], windowOnOwn(t, kiosks[0])
+		w.UntilContact("the kiosk has a leader", func(c feed.Contact) bool { return c.Current })
+		lost.Member.Drop()
+		lost.Member = nil
 
-	fresh := clustertest.Machine(t)
-	var stands *member.NoMajorityError
-	w.UntilContact("the kiosk misses its leader", func(c feed.Contact) bool { return !c.Current })
-	_, err := admitWithKey(fresh, key, false, kiosk)
-	if !errors.As(err, &stands) || !slices.Equal(stands.Silent, []string{"back office"}) || stands.Newest == 0 || fresh.Folder.Joined() {
-		t.Fatalf("without leave to rescue it comes to %v", err)
-	}
-	admitted := make(chan error, 1)
-	go func() { _, err := admitWithKey(fresh, key, true, kiosk); admitted <- err }()
-	select {
-	case err := <-admitted:
-		t.Fatalf("the kiosk was not asked to take over: %v", err)
-	case f := <-kiosk.Member.Failed():
-		if f.Trouble != feed.BeingRepaired {
-			t.Fatal(f)
+		fresh := clustertest.Machine(t)
+		var stands *member.NoMajorityError
+		w.UntilContact("the kiosk misses its leader", func(c feed.Contact) bool { return !c.Current })
+		_, err := admitWithKey(fresh, key, false, kiosk)
+		if !errors.As(err, &stands) || !slices.Equal(stands.Silent, []string{"back office"}) || stands.Newest == 0 || fresh.Folder.Joined() {
+			t.Fatalf("without leave to rescue it comes to %v", err)
 		}
-	}
-	restartRescued(t, kiosk)
-	if err := <-admitted; err != nil {
-		t.Fatal(err)
-	}
-	manages(t, fresh, lost)
+		admitted := make(chan error, 1)
+		go func() { _, err := admitWithKey(fresh, key, true, kiosk); admitted <- err }()
+		select {
+		case err := <-admitted:
+			t.Fatalf("the kiosk was not asked to take over: %v", err)
+		case f := <-kiosk.Member.Failed():
+			if f.Trouble != feed.BeingRepaired {
+				t.Fatal(f)
+			}
+		}
+		restartRescued(t, kiosk)
+		if err := <-admitted; err != nil {
+			t.Fatal(err)
+		}
+		manages(t, fresh, lost)
+	})
 }
 
-// beforeDial is the real network, with a hook.
+// beforeDial is a network with a hook.
 type beforeDial struct {
 	cluster.Network
 	do func(address string)
@@ -175,26 +178,33 @@ func (n beforeDial) Dial(ctx context.Context, address string) (net.Conn, error) 
 // The only voter dies after the kiosk has said that the office works.
 func TestTheRecoveryKeyNoticesAMajorityLostMeanwhile(t *testing.T) {
 	t.Parallel()
-	lost, kiosks, key := managedOffice(t, 1)
-	windowOnOwn(t, kiosks[0]).UntilContact("the kiosk has a leader", func(c feed.Contact) bool { return c.Current })
-	dies := sync.OnceFunc(func() {
-		time.Sleep(500 * time.Millisecond) // the kiosk is asked meanwhile
-		lost.Member.Drop()
-		lost.Member = nil
-	})
-	network := beforeDial{new(cluster.Identity).Via(), func(address string) {
-		if address == lost.Address {
-			dies()
+	virtual.Test(t, func(t *testing.T) {
+		lost, kiosks, key := managedOffice(t, 1)
+		windowOnOwn(t, kiosks[0]).UntilContact("the kiosk has a leader", func(c feed.Contact) bool { return c.Current })
+		var dies sync.Once
+		dead := make(chan struct{})
+		network := beforeDial{virtual.NetworkOf(t), func(address string) {
+			if address != lost.Address {
+				return
+			}
+			dies.Do(func() {
+				time.AfterFunc(500*time.Millisecond, func() { // the kiosk is asked meanwhile
+					lost.Member.Drop()
+					lost.Member = nil
+					close(dead)
+				})
+			})
+			<-dead
+		}}
+		fresh := clustertest.Machine(t)
+		_, err := member.AdmitWithKey(t.Context(), member.KeyAdmission{
+			Folder: fresh.Folder, Key: key, Name: "new office", Addresses: []string{fresh.Address}, At: []string{kiosks[0].Address}, Network: network,
+		})
+		var stands *member.NoMajorityError
+		if !errors.As(err, &stands) || !slices.Equal(stands.Silent, []string{"back office"}) || stands.Newest == 0 || fresh.Folder.Joined() {
+			t.Errorf("it comes to %v", err)
 		}
-	}}
-	fresh := clustertest.Machine(t)
-	_, err := member.AdmitWithKey(t.Context(), member.KeyAdmission{
-		Folder: fresh.Folder, Key: key, Name: "new office", Addresses: []string{fresh.Address}, At: []string{kiosks[0].Address}, Network: network,
 	})
-	var stands *member.NoMajorityError
-	if !errors.As(err, &stands) || !slices.Equal(stands.Silent, []string{"back office"}) || stands.Newest == 0 || fresh.Folder.Joined() {
-		t.Errorf("it comes to %v", err)
-	}
 }
 
 // restartRescued starts a member that was told to go on alone, as its program does.
@@ -202,7 +212,7 @@ func restartRescued(t *testing.T, f *clustertest.Formed) {
 	t.Helper()
 	f.Stop()
 	cfg := member.Config{Dir: f.Dir}
-	if err := cfg.FromFolder(f.Folder); err != nil {
+	if err := f.Configure(&cfg); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := member.CarryOut(cfg); err != nil {
@@ -214,83 +224,90 @@ func restartRescued(t *testing.T, f *clustertest.Formed) {
 // The first attempt ends after the admission, before the credentials are stored.
 func TestAnAdmissionWithTheKeyIsRepeated(t *testing.T) {
 	t.Parallel()
-	manager, key := clustertest.Found(t, officetest.Plan())
-	w := manager.Window()
-	w.OpenDay()
-	fresh := clustertest.Machine(t)
-	for range 2 {
-		if err := os.RemoveAll(filepath.Join(string(fresh.Folder), "papers.json")); err != nil {
-			t.Fatal(err)
+	virtual.Test(t, func(t *testing.T) {
+		manager, key := clustertest.Found(t, officetest.Plan())
+		w := manager.Window()
+		w.OpenDay()
+		fresh := clustertest.Machine(t)
+		for range 2 {
+			if err := os.RemoveAll(filepath.Join(string(fresh.Folder), "papers.json")); err != nil {
+				t.Fatal(err)
+			}
+			if _, err := admitWithKey(fresh, key, false, manager); err != nil {
+				t.Fatal(err)
+			}
 		}
-		if _, err := admitWithKey(fresh, key, false, manager); err != nil {
-			t.Fatal(err)
-		}
-	}
-	w.Until("it is listed once, as a member", func(s *office.State) bool {
-		all := s.Machines.Machines
-		return len(s.Machines.KeyUses) == 2 && len(all) == 2 && all[1].Keeps && all[1].Name == "new office"
+		w.Until("it is listed once, as a member", func(s *office.State) bool {
+			all := s.Machines.Machines
+			return len(s.Machines.KeyUses) == 2 && len(all) == 2 && all[1].Keeps && all[1].Name == "new office"
+		})
 	})
 }
 
 func TestAnAdmissionUnderATakenNameTellsTheRealOne(t *testing.T) {
 	t.Parallel()
-	manager, _, key := managedOffice(t, 0)
-	fresh, taken := clustertest.Machine(t), manager.Papers().Name
-	got, err := member.AdmitWithKey(t.Context(), member.KeyAdmission{
-		Folder: fresh.Folder, Key: key, Name: taken, Addresses: []string{fresh.Address}, At: []string{manager.Address},
+	virtual.Test(t, func(t *testing.T) {
+		manager, _, key := managedOffice(t, 0)
+		fresh, taken := clustertest.Machine(t), manager.Papers().Name
+		got, err := member.AdmitWithKey(t.Context(), member.KeyAdmission{
+			Network: virtual.NetworkOf(t),
+			Folder:  fresh.Folder, Key: key, Name: taken, Addresses: []string{fresh.Address}, At: []string{manager.Address},
+		})
+		if err != nil || got.Papers.Name != taken+" 2" {
+			t.Errorf("beside %q it is called %q: %v", taken, got.Papers.Name, err)
+		}
 	})
-	if err != nil || got.Papers.Name != taken+" 2" {
-		t.Errorf("beside %q it is called %q: %v", taken, got.Papers.Name, err)
-	}
 }
 
 // The office stays at the previous level for one computer that has not been upgraded.
 func TestTheRecoveryKeyNamesWhatAnUpgradeWaitsFor(t *testing.T) {
 	t.Parallel()
-	const placeholder = "older-window"
-	lost, key := clustertest.FoundTuned(t, officetest.Plan(), func(c *member.Config) {
-		hasten(c)
-		c.Found.Level = queue.WayBackLevel - 1
-		c.Found.Machines = append(c.Found.Machines, machines.Machine{
-			ID: placeholder, Name: placeholder, Role: machines.Desk, Key: strings.Repeat("0", 64), Level: c.Found.Level,
-			Processes: []machines.Process{{Place: "desk-1", Life: strings.Repeat("0", 16), Count: 1}},
+	virtual.Test(t, func(t *testing.T) {
+		const placeholder = "older-window"
+		lost, key := clustertest.FoundTuned(t, officetest.Plan(), func(c *member.Config) {
+			hasten(c)
+			c.Found.Level = queue.WayBackLevel - 1
+			c.Found.Machines = append(c.Found.Machines, machines.Machine{
+				ID: placeholder, Name: placeholder, Role: machines.Desk, Key: strings.Repeat("0", 64), Level: c.Found.Level,
+				Processes: []machines.Process{{Place: "desk-1", Life: strings.Repeat("0", 16), Count: 1}},
+			})
 		})
-	})
-	w := lost.Window()
-	left, older := clustertest.Machine(t), clustertest.Machine(t)
-	for _, f := range []*clustertest.Formed{left, clustertest.Machine(t)} {
-		f.Tune = hasten
-		f.Join(w.Invite("door", machines.Kiosk, true).Text)
-		f.Start()
-	}
-	health(t, w, "three vote", func(h cluster.Health) bool { return h.Settled && h.Tolerated == 1 })
-	invitation, err := joining.ParseInvitation(w.Invite("archive", machines.Desk, true).Text)
-	if err != nil {
-		t.Fatal(err)
-	}
-	newcomer := older.Newcomer()
-	newcomer.Level = queue.WayBackLevel - 1
-	papers, err := newcomer.ByInvitation(t.Context(), invitation)
-	if err := errors.Join(err, older.Folder.Keep(papers)); err != nil {
-		t.Fatal(err)
-	}
-	w.Must(machines.RevokeMachine{Machine: placeholder})
-	w = windowOnOwn(t, left)
-	w.Until("the kiosk knows who is left", func(s *office.State) bool {
-		entry, known := s.Machines.Machine(placeholder)
-		return known && !entry.Belongs()
-	})
-	lost.Member.Drop()
-	lost.Member = nil
+		w := lost.Window()
+		left, older := clustertest.Machine(t), clustertest.Machine(t)
+		for _, f := range []*clustertest.Formed{left, clustertest.Machine(t)} {
+			f.Tune = hasten
+			f.Join(w.Invite("door", machines.Kiosk, true).Text)
+			f.Start()
+		}
+		health(t, w, "three vote", func(h cluster.Health) bool { return h.Settled && h.Tolerated == 1 })
+		invitation, err := joining.ParseInvitation(w.Invite("archive", machines.Desk, true).Text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		newcomer := older.Newcomer()
+		newcomer.Level = queue.WayBackLevel - 1
+		papers, err := newcomer.ByInvitation(t.Context(), invitation)
+		if err := errors.Join(err, older.Folder.Keep(papers)); err != nil {
+			t.Fatal(err)
+		}
+		w.Must(machines.RevokeMachine{Machine: placeholder})
+		w = windowOnOwn(t, left)
+		w.Until("the kiosk knows who is left", func(s *office.State) bool {
+			entry, known := s.Machines.Machine(placeholder)
+			return known && !entry.Belongs()
+		})
+		lost.Member.Drop()
+		lost.Member = nil
 
-	fresh := clustertest.Machine(t)
-	var upgrading *member.UpgradingError
-	if _, err := admitWithKey(fresh, key, false, left); !errors.As(err, &upgrading) || !slices.Equal(upgrading.Older, []string{"archive"}) {
-		t.Fatalf("the key comes to %v", err)
-	}
-	older.Start() // with this release
-	w.Until("the level rises without the lost computer", func(s *office.State) bool { return s.Machines.Level >= queue.WayBackLevel })
-	if got, err := admitWithKey(fresh, key, false, left); err != nil || got.Rescued {
-		t.Fatalf("%+v, %v", got, err)
-	}
+		fresh := clustertest.Machine(t)
+		var upgrading *member.UpgradingError
+		if _, err := admitWithKey(fresh, key, false, left); !errors.As(err, &upgrading) || !slices.Equal(upgrading.Older, []string{"archive"}) {
+			t.Fatalf("the key comes to %v", err)
+		}
+		older.Start() // with this release
+		w.Until("the level rises without the lost computer", func(s *office.State) bool { return s.Machines.Level >= queue.WayBackLevel })
+		if got, err := admitWithKey(fresh, key, false, left); err != nil || got.Rescued {
+			t.Fatalf("%+v, %v", got, err)
+		}
+	})
 }

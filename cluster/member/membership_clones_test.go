@@ -13,6 +13,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/virtual"
 )
 
 func isCopied(c feed.Contact) bool { return c.Trouble == feed.Copied }
@@ -54,88 +55,96 @@ func mayGive(s *office.State, machine string) (n int) {
 // withdrawn.
 func TestTwoKiosksWithOneKey(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 3, officetest.Plan())
-	w := o.Window()
-	w.OpenDay()
-	one := at(o, "door", "kiosk-1", o.Members[0])
-	one.UntilContact("the office", isCurrent)
-	w.Until(seen("door", "kiosk-1", 1))
-	one.Must(queue.LeaseNumbers{Machine: "door"})
-	w.Until("it has numbers", func(s *office.State) bool { return mayGive(s, "door") > 0 })
-	other := at(o, "door", "kiosk-1", o.Members[1], o.Members[2])
-	w.Until(copied("door"))
-	one.UntilContact("two live with its key", isCopied)
-	other.UntilContact("two live with its key", isCopied)
-	w.Until("nobody has its numbers", func(s *office.State) bool { return mayGive(s, "door") == 0 })
-	at(o, "door", "kiosk-1", o.Members...).UntilContact("a new start changes nothing", isCopied)
-	w.Must(machines.RevokeMachine{Machine: "door"})
-	one.UntilContact("it is removed", isRemoved)
-	other.UntilContact("it is removed", isRemoved)
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 3, officetest.Plan())
+		w := o.Window()
+		w.OpenDay()
+		one := at(o, "door", "kiosk-1", o.Members[0])
+		one.UntilContact("the office", isCurrent)
+		w.Until(seen("door", "kiosk-1", 1))
+		one.Must(queue.LeaseNumbers{Machine: "door"})
+		w.Until("it has numbers", func(s *office.State) bool { return mayGive(s, "door") > 0 })
+		other := at(o, "door", "kiosk-1", o.Members[1], o.Members[2])
+		w.Until(copied("door"))
+		one.UntilContact("two live with its key", isCopied)
+		other.UntilContact("two live with its key", isCopied)
+		w.Until("nobody has its numbers", func(s *office.State) bool { return mayGive(s, "door") == 0 })
+		at(o, "door", "kiosk-1", o.Members...).UntilContact("a new start changes nothing", isCopied)
+		w.Must(machines.RevokeMachine{Machine: "door"})
+		one.UntilContact("it is removed", isRemoved)
+		other.UntilContact("it is removed", isRemoved)
+	})
 }
 
 // The clone also has the log, and a different address.
 func TestTwoMembersWithOneKey(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 3, officetest.Plan())
-	w := o.Window("m1", "m2")
-	w.OpenDay()
-	w.Until(seen("m3", "member", 1))
-	o.Stop("m3")
-	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS(o.Dir("m3"))); err != nil {
-		t.Fatal(err)
-	}
-	o.Start("m3")
-	w.Until(seen("m3", "member", 2))
-	c := o.Config("m3")
-	c.Dir, c.Listen, c.Members = dir, loopback.Address(), o.Members
-	clone, err := member.Open(c)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer clone.Close()
-	failsWith(t, o.Running("m3"), feed.Copied)
-	failsWith(t, clone, feed.Copied)
-	w.Until(copied("m3"))
-	w.Must(clustertest.Issue())
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 3, officetest.Plan())
+		w := o.Window("m1", "m2")
+		w.OpenDay()
+		w.Until(seen("m3", "member", 1))
+		o.Stop("m3")
+		dir := t.TempDir()
+		if err := os.CopyFS(dir, os.DirFS(o.Dir("m3"))); err != nil {
+			t.Fatal(err)
+		}
+		o.Start("m3")
+		w.Until(seen("m3", "member", 2))
+		c := o.Config("m3")
+		c.Dir, c.Listen, c.Members = dir, loopback.Address(), o.Members
+		clone, err := member.Open(c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer clone.Close()
+		failsWith(t, o.Running("m3"), feed.Copied)
+		failsWith(t, clone, feed.Copied)
+		w.Until(copied("m3"))
+		w.Must(clustertest.Issue())
+	})
 }
 
 // A cloned leader hands over its leadership and its vote before it exits.
 func TestAClonedLeader(t *testing.T) {
 	t.Parallel()
-	o := beginning(t, 2, 1)
-	w := o.Window("m2")
-	health(t, w, "the second stands by", vote("m1"))
-	w.OpenDay()
-	w.Until(seen("m1", "member", 1))
-	at(o, "m1", "member", o.Members[1])
-	failsWith(t, o.Running("m1"), feed.Copied)
-	o.Stop("m1")
-	w.Must(clustertest.Issue())
+	virtual.Test(t, func(t *testing.T) {
+		o := beginning(t, 2, 1)
+		w := o.Window("m2")
+		health(t, w, "the second stands by", vote("m1"))
+		w.OpenDay()
+		w.Until(seen("m1", "member", 1))
+		at(o, "m1", "member", o.Members[1])
+		failsWith(t, o.Running("m1"), feed.Copied)
+		o.Stop("m1")
+		w.Must(clustertest.Issue())
+	})
 }
 
 // Windows and members that are killed, restart and connect elsewhere are not mistaken for clones.
 func TestRestartsAreNotClones(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 3, officetest.Plan())
-	w := o.Window("m1", "m2")
-	w.OpenDay()
-	w.Until(seen("m3", "member", 1))
-	for i := range 4 {
-		kiosk := at(o, "door", "kiosk-1", o.Members[i%3], o.Members[(i+1)%3])
-		hall := at(o, "door", "hall-1", o.Members[(i+2)%3])
-		kiosk.UntilContact("the office", isCurrent)
-		w.Until(seen("door", "kiosk-1", i+1))
-		w.Until(seen("door", "hall-1", i+1))
-		o.Drop("m3")
-		kiosk.Close()
-		hall.Close()
-		o.Start("m3")
-		w.Until(seen("m3", "member", i+2))
-	}
-	for _, m := range w.State().Machines.Machines {
-		if m.Copied > 0 {
-			t.Errorf("%s is taken for two: %+v", m.ID, m.Processes)
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 3, officetest.Plan())
+		w := o.Window("m1", "m2")
+		w.OpenDay()
+		w.Until(seen("m3", "member", 1))
+		for i := range 4 {
+			kiosk := at(o, "door", "kiosk-1", o.Members[i%3], o.Members[(i+1)%3])
+			hall := at(o, "door", "hall-1", o.Members[(i+2)%3])
+			kiosk.UntilContact("the office", isCurrent)
+			w.Until(seen("door", "kiosk-1", i+1))
+			w.Until(seen("door", "hall-1", i+1))
+			o.Drop("m3")
+			kiosk.Close()
+			hall.Close()
+			o.Start("m3")
+			w.Until(seen("m3", "member", i+2))
 		}
-	}
+		for _, m := range w.State().Machines.Machines {
+			if m.Copied > 0 {
+				t.Errorf("%s is taken for two: %+v", m.ID, m.Processes)
+			}
+		}
+	})
 }

@@ -6,14 +6,17 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/virtual"
 )
 
 func TestUnusedInvitationsBlockNoNewOne(t *testing.T) {
 	t.Parallel()
-	first, _ := clustertest.Found(t, officetest.Plan())
-	w := first.Window()
-	for range 12 {
-		w.Invite("forgotten", machines.Desk, false)
-	}
-	clustertest.Machine(t).Join(w.Invite("wanted", machines.Desk, false).Text)
+	virtual.Test(t, func(t *testing.T) {
+		first, _ := clustertest.Found(t, officetest.Plan())
+		w := first.Window()
+		for range 12 {
+			w.Invite("forgotten", machines.Desk, false)
+		}
+		clustertest.Machine(t).Join(w.Invite("wanted", machines.Desk, false).Text)
+	})
 }

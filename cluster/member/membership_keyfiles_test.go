@@ -18,6 +18,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/virtual"
 )
 
 // fromKeyFiles starts n members as the program does with keys from MakeKeys, and waits until all
@@ -86,52 +87,58 @@ func hasRenewed(o *clustertest.Office, id string) bool {
 
 func TestKeyFilesFollowAChangeOfAuthority(t *testing.T) {
 	t.Parallel()
-	o, w := fromKeyFiles(t, 3, func(*member.Config) {})
-	old := w.State().Machines.Authorities[0].Certificate
-	o.Stop("m3")
-	if err := changeWithRecoveryKey(t, o, w); err != nil {
-		t.Fatal(err)
-	}
-	until(t, "the running members renew", func() bool { return hasRenewed(o, "m1") && hasRenewed(o, "m2") })
-	o.Window().UntilContact("a window that knows only office.pem connects", isCurrent)
+	virtual.Test(t, func(t *testing.T) {
+		o, w := fromKeyFiles(t, 3, func(*member.Config) {})
+		old := w.State().Machines.Authorities[0].Certificate
+		o.Stop("m3")
+		if err := changeWithRecoveryKey(t, o, w); err != nil {
+			t.Fatal(err)
+		}
+		until(t, "the running members renew", func() bool { return hasRenewed(o, "m1") && hasRenewed(o, "m2") })
+		o.Window().UntilContact("a window that knows only office.pem connects", isCurrent)
 
-	o.Start("m3")
-	w.Until("the old authority is dropped", func(s *office.State) bool {
-		a := s.Machines.Authorities
-		return len(a) == 1 && !bytes.Equal(a[0].Certificate, old)
+		o.Start("m3")
+		w.Until("the old authority is dropped", func(s *office.State) bool {
+			a := s.Machines.Authorities
+			return len(a) == 1 && !bytes.Equal(a[0].Certificate, old)
+		})
+		until(t, "the original certificate is rejected", func() bool {
+			_, err := cluster.Ask(t.Context(), o.Identity("window"), o.Members[0])
+			return err != nil
+		})
+		until(t, "m3 has stored its certificate", func() bool { return hasRenewed(o, "m3") })
+		for _, m := range o.Members {
+			o.Stop(m.ID)
+		}
+		for _, m := range o.Members {
+			o.Start(m.ID)
+		}
+		renewing(t, o, "window").UntilContact("the office works after a restart", isCurrent)
 	})
-	until(t, "the original certificate is rejected", func() bool {
-		_, err := cluster.Ask(t.Context(), o.Identity("window"), o.Members[0])
-		return err != nil
-	})
-	until(t, "m3 has stored its certificate", func() bool { return hasRenewed(o, "m3") })
-	for _, m := range o.Members {
-		o.Stop(m.ID)
-	}
-	for _, m := range o.Members {
-		o.Start(m.ID)
-	}
-	renewing(t, o, "window").UntilContact("the office works after a restart", isCurrent)
 }
 
 func TestKeyFilesAreRenewedBeforeTheyExpire(t *testing.T) {
 	t.Parallel()
-	clock := time.Now
-	o, _ := fromKeyFiles(t, 1, func(c *member.Config) { c.Clock, c.Identity.Clock = clock, clock })
-	o.Stop("m1")
-	if hasRenewed(o, "m1") {
-		t.Error("a new certificate was renewed")
-	}
-	clock = func() time.Time { return time.Now().AddDate(8, 6, 0) }
-	o.Start("m1")
-	until(t, "m1 renews", func() bool { return hasRenewed(o, "m1") })
+	virtual.Test(t, func(t *testing.T) {
+		clock := time.Now
+		o, _ := fromKeyFiles(t, 1, func(c *member.Config) { c.Clock, c.Identity.Clock = clock, clock })
+		o.Stop("m1")
+		if hasRenewed(o, "m1") {
+			t.Error("a new certificate was renewed")
+		}
+		clock = func() time.Time { return time.Now().AddDate(8, 6, 0) }
+		o.Start("m1")
+		until(t, "m1 renews", func() bool { return hasRenewed(o, "m1") })
+	})
 }
 
 func TestKeyFilesChangeTheirAuthorityDuringAnUpgrade(t *testing.T) {
 	t.Parallel()
-	o, w := fromKeyFiles(t, 2, func(c *member.Config) { c.Version = "version of " + c.ID })
-	if err := changeWithRecoveryKey(t, o, w); err != nil {
-		t.Fatal(err)
-	}
-	until(t, "both renew", func() bool { return hasRenewed(o, "m1") && hasRenewed(o, "m2") })
+	virtual.Test(t, func(t *testing.T) {
+		o, w := fromKeyFiles(t, 2, func(c *member.Config) { c.Version = "version of " + c.ID })
+		if err := changeWithRecoveryKey(t, o, w); err != nil {
+			t.Fatal(err)
+		}
+		until(t, "both renew", func() bool { return hasRenewed(o, "m1") && hasRenewed(o, "m2") })
+	})
 }

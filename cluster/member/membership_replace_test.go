@@ -11,6 +11,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/virtual"
 )
 
 // joins adds a machine by an invitation and starts its member.
@@ -46,57 +47,63 @@ func settledWith(n int) func(cluster.Health) bool {
 
 func TestADeadVoterIsReplaced(t *testing.T) {
 	t.Parallel()
-	first, _ := clustertest.FoundTuned(t, officetest.Plan(), hasten)
-	w := first.Window()
-	w.OpenDay()
-	joins(t, w, cluster.Wanted{Name: "desk", Role: machines.Desk, Keeps: true, StaysOn: true})
-	dead, old := joins(t, w, cluster.Wanted{Name: "kiosk", Role: machines.Kiosk, Keeps: true, StaysOn: true})
-	health(t, w, "three vote", settledWith(3))
-	dead.Member.Drop()
-	dead.Member = nil
+	virtual.Test(t, func(t *testing.T) {
+		first, _ := clustertest.FoundTuned(t, officetest.Plan(), hasten)
+		w := first.Window()
+		w.OpenDay()
+		joins(t, w, cluster.Wanted{Name: "desk", Role: machines.Desk, Keeps: true, StaysOn: true})
+		dead, old := joins(t, w, cluster.Wanted{Name: "kiosk", Role: machines.Kiosk, Keeps: true, StaysOn: true})
+		health(t, w, "three vote", settledWith(3))
+		dead.Member.Drop()
+		dead.Member = nil
 
-	_, next := joins(t, w, cluster.Wanted{Replaces: old})
-	w.Until(isReplaced(old, next, "kiosk"))
-	health(t, w, "three vote again", settledWith(3))
-	w.Must(clustertest.Issue())
+		_, next := joins(t, w, cluster.Wanted{Replaces: old})
+		w.Until(isReplaced(old, next, "kiosk"))
+		health(t, w, "three vote again", settledWith(3))
+		w.Must(clustertest.Issue())
+	})
 }
 
 // The old one is the only voter, and the only holder of the office's key.
 func TestTheOnlyMachineIsReplaced(t *testing.T) {
 	t.Parallel()
-	first, _ := clustertest.FoundTuned(t, officetest.Plan(), hasten)
-	w := first.Window()
-	w.OpenDay()
-	w.Must(clustertest.Issue())
-	old := machines.ID(first.Papers().Machine)
-	second, next := joins(t, w, cluster.Wanted{Replaces: old})
-	w = second.Window()
-	w.Until(isReplaced(old, next, "back office"))
-	first.Stop()
-	w.Must(clustertest.Issue())
-	w.Until(ticketsAre(2))
-	w.Invite("another", machines.Desk, false)
+	virtual.Test(t, func(t *testing.T) {
+		first, _ := clustertest.FoundTuned(t, officetest.Plan(), hasten)
+		w := first.Window()
+		w.OpenDay()
+		w.Must(clustertest.Issue())
+		old := machines.ID(first.Papers().Machine)
+		second, next := joins(t, w, cluster.Wanted{Replaces: old})
+		w = second.Window()
+		w.Until(isReplaced(old, next, "back office"))
+		first.Stop()
+		w.Must(clustertest.Issue())
+		w.Until(ticketsAre(2))
+		w.Invite("another", machines.Desk, false)
+	})
 }
 
 // People unplug the old one as soon as the new one works, long before a stand-by has proved itself.
 func TestASuccessorTakesTheVoteWithoutDelay(t *testing.T) {
 	t.Parallel()
-	patient := func(c *member.Config) {
-		hasten(c)
-		c.Voters.Settle, c.Voters.Healthy = time.Hour, time.Hour
-	}
-	first, _ := clustertest.FoundTuned(t, officetest.Plan(), patient)
-	w := first.Window()
-	w.OpenDay()
-	second, next := joinsTuned(t, w, cluster.Wanted{Replaces: machines.ID(first.Papers().Machine)}, patient)
-	w = second.Window()
-	health(t, w, "only the new one votes", func(h cluster.Health) bool {
-		return h.Settled && !slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool { return m.Votes != (m.Machine == next) })
-	})
-	first.Member.Drop()
-	first.Member = nil
-	w.Must(clustertest.Issue())
-	w.Until("the old one still belongs, as it may have files to hand over", func(s *office.State) bool {
-		return s.Queue.CountWaiting() == 1 && len(s.Machines.Replacements) == 1
+	virtual.Test(t, func(t *testing.T) {
+		patient := func(c *member.Config) {
+			hasten(c)
+			c.Voters.Settle, c.Voters.Healthy = time.Hour, time.Hour
+		}
+		first, _ := clustertest.FoundTuned(t, officetest.Plan(), patient)
+		w := first.Window()
+		w.OpenDay()
+		second, next := joinsTuned(t, w, cluster.Wanted{Replaces: machines.ID(first.Papers().Machine)}, patient)
+		w = second.Window()
+		health(t, w, "only the new one votes", func(h cluster.Health) bool {
+			return h.Settled && !slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool { return m.Votes != (m.Machine == next) })
+		})
+		first.Member.Drop()
+		first.Member = nil
+		w.Must(clustertest.Issue())
+		w.Until("the old one still belongs, as it may have files to hand over", func(s *office.State) bool {
+			return s.Queue.CountWaiting() == 1 && len(s.Machines.Replacements) == 1
+		})
 	})
 }

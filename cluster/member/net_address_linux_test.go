@@ -21,6 +21,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/test/kit/lan"
+	"okienko/test/kit/suite"
 )
 
 // computer is a machine of an office formed by joining, with its own network stack.
@@ -165,6 +166,7 @@ func (o routed) movedOverNight(t *testing.T, first int, some ...computer) {
 
 // All cases share one office, because forming it is the slowest part.
 func TestTheOfficeIsFoundAgain(t *testing.T) {
+	suite.System(t, "root")
 	o := newRouted(t)
 	t.Run("one member has a new address", func(t *testing.T) { o.movedOverNight(t, 77, o.members[2]) })
 	t.Run("all have", func(t *testing.T) { o.movedOverNight(t, 87, o.members...) })

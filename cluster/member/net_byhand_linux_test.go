@@ -16,11 +16,13 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/kit/lan"
+	"okienko/test/kit/suite"
 )
 
 // The machine files stay unchanged while addresses change: first that of a stopped member, then
 // those of running ones.
 func TestAnOfficePreparedByHandHasNewAddresses(t *testing.T) {
+	suite.System(t, "root")
 	if os.Getuid() != 0 {
 		t.Skip("only root can make network namespaces")
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"okienko/cluster"
+	"okienko/test/kit/suite"
 )
 
 // nameless is a network without name resolution, in which only some addresses are local.
@@ -21,7 +22,7 @@ func (n *nameless) Listen(address string) (net.Listener, error) {
 	case err != nil:
 		return nil, err
 	case host == "":
-		return net.Listen("tcp", net.JoinHostPort("127.0.0.1", port))
+		return new(cluster.Identity).Via().Listen(net.JoinHostPort("127.0.0.1", port))
 	case net.ParseIP(host) == nil:
 		return nil, &net.OpError{Op: "listen", Err: &net.DNSError{Err: "server misbehaving", Name: host, IsTemporary: true}}
 	}
@@ -44,6 +45,7 @@ func TestAMemberNeedsNoDNSForItsOwnName(t *testing.T) {
 }
 
 func TestAForeignAddressIsNotReportedAsPortInUse(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	_, err := listen(&nameless{}, "198.18.0.7:7411")
 	if !cluster.AddressMissing(err) {
 		t.Errorf("%v is not told from a port in use", err)

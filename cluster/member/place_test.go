@@ -29,6 +29,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/virtual"
 )
 
 const (
@@ -86,7 +87,7 @@ func startGuardedOffice(t *testing.T, place machines.Place) *guardedOffice {
 func (o *guardedOffice) add(wanted cluster.Wanted) *clustertest.Formed {
 	o.t.Helper()
 	wanted.Name, wanted.Keeps, wanted.StaysOn = string(wanted.Role), true, true
-	o.w.Until("the office", func(s *office.State) bool { return s.Machines.Founded() })
+	o.w.Until("the office has begun", hasBegun)
 	invited, err := o.w.Client.Invite(o.t.Context(), wanted)
 	if err != nil {
 		o.t.Fatal(err)
@@ -201,40 +202,42 @@ func loot(t *testing.T, f *clustertest.Formed, states ...*office.State) (found [
 
 func TestAPublicDisplayHoldsNothingWhileItLeads(t *testing.T) {
 	t.Parallel()
-	o := startGuardedOffice(t, machines.PublicPlace)
-	before := o.w.State()
-	o.lead(o.display)
+	virtual.Test(t, func(t *testing.T) {
+		o := startGuardedOffice(t, machines.PublicPlace)
+		before := o.w.State()
+		o.lead(o.display)
 
-	o.signIn(managerPIN)
-	o.book()
-	until(t, "staff see both contacts", func() bool {
-		contacts, _ := o.w.OpenContacts(t.Context(), o.booked)
-		return len(contacts) == 2
+		o.signIn(managerPIN)
+		o.book()
+		until(t, "staff see both contacts", func() bool {
+			contacts, _ := o.w.OpenContacts(t.Context(), o.booked)
+			return len(contacts) == 2
+		})
+		desk := o.add(cluster.Wanted{Role: machines.Desk})
+		o.w.Until("the new desk has the secrets", func(s *office.State) bool { return slices.Contains(s.People.Pepper.To, desk.Keys.Recipient) })
+		until(t, "and the keys of contacts", func() bool { return keysIn(desk) == 2 })
+
+		for _, f := range []*clustertest.Formed{o.display, o.door} {
+			w := f.Window()
+			w.Until("it has caught up", func(s *office.State) bool { return len(s.Bookings.Bookings) == 2 })
+			backedUp(t, w)
+			openBackup(t, backupsOf(t, f)[0], o.recovery)
+			if found := loot(t, f, before, o.w.State()); len(found) > 0 {
+				t.Errorf("the folder of the %s gives away %q", f.Papers().Role, found)
+			}
+		}
+		for _, c := range []office.Command{
+			machines.RenameMachine{Machine: idOf(o.pc), Name: "mine"}, machines.SetPlace{Machine: idOf(o.display), Place: machines.StaffRoom},
+			people.ClearPIN{Person: "zofia"},
+		} {
+			e := office.Envelope{Origin: string(idOf(o.display)), Client: c.Kind(), Seq: 1, Level: office.Needs(c), Own: true, Command: c}
+			var f cluster.Frame
+			until(t, "an answer", func() bool { f, _ = o.display.Member.Pass(t.Context(), e); return f.Kind == cluster.FrameAnswer })
+			if !bytes.Contains(f.Body, []byte(office.NotAllowed)) {
+				t.Errorf("its own %s is answered with %s", c.Kind(), f.Body)
+			}
+		}
 	})
-	desk := o.add(cluster.Wanted{Role: machines.Desk})
-	o.w.Until("the new desk has the secrets", func(s *office.State) bool { return slices.Contains(s.People.Pepper.To, desk.Keys.Recipient) })
-	until(t, "and the keys of contacts", func() bool { return keysIn(desk) == 2 })
-
-	for _, f := range []*clustertest.Formed{o.display, o.door} {
-		w := f.Window()
-		w.Until("it has caught up", func(s *office.State) bool { return len(s.Bookings.Bookings) == 2 })
-		backedUp(t, w)
-		openBackup(t, backupsOf(t, f)[0], o.recovery)
-		if found := loot(t, f, before, o.w.State()); len(found) > 0 {
-			t.Errorf("the folder of the %s gives away %q", f.Papers().Role, found)
-		}
-	}
-	for _, c := range []office.Command{
-		machines.RenameMachine{Machine: idOf(o.pc), Name: "mine"}, machines.SetPlace{Machine: idOf(o.display), Place: machines.StaffRoom},
-		people.ClearPIN{Person: "zofia"},
-	} {
-		e := office.Envelope{Origin: string(idOf(o.display)), Client: c.Kind(), Seq: 1, Level: office.Needs(c), Own: true, Command: c}
-		var f cluster.Frame
-		until(t, "an answer", func() bool { f, _ = o.display.Member.Pass(t.Context(), e); return f.Kind == cluster.FrameAnswer })
-		if !bytes.Contains(f.Body, []byte(office.NotAllowed)) {
-			t.Errorf("its own %s is answered with %s", c.Kind(), f.Body)
-		}
-	}
 }
 
 // secretsChanged reports whether all secrets are newer than the last exposure, and no older key is trusted.
@@ -245,112 +248,115 @@ func secretsChanged(s *office.State) bool {
 
 func TestADemotedDisplayForgetsAndNobodyIsLockedOut(t *testing.T) {
 	t.Parallel()
-	o := startGuardedOffice(t, "")
-	o.lead(o.display)
-	until(t, "the display has the contact's key", func() bool { return keysIn(o.display) == 1 })
-	backedUp(t, o.display.Window())
-	before := o.w.State()
-	if found := loot(t, o.display, before); len(found) != 6 {
-		t.Fatalf("a trusted display gives away only %q", found)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o := startGuardedOffice(t, "")
+		o.lead(o.display)
+		until(t, "the display has the contact's key", func() bool { return keysIn(o.display) == 1 })
+		backedUp(t, o.display.Window())
+		before := o.w.State()
+		if found := loot(t, o.display, before); len(found) != 6 {
+			t.Fatalf("a trusted display gives away only %q", found)
+		}
 
-	o.w.Must(machines.SetPlace{Machine: idOf(o.display), Place: machines.PublicPlace})
-	o.w.Until("the secrets are changed, and the display has erased its own", func(s *office.State) bool {
-		display, _ := s.Machines.Machine(idOf(o.display))
-		return secretsChanged(s) && !display.MustErase()
+		o.w.Must(machines.SetPlace{Machine: idOf(o.display), Place: machines.PublicPlace})
+		o.w.Until("the secrets are changed, and the display has erased its own", func(s *office.State) bool {
+			display, _ := s.Machines.Machine(idOf(o.display))
+			return secretsChanged(s) && !display.MustErase()
+		})
+		after := o.w.State()
+		if found := loot(t, o.display, before, after); len(found) > 0 {
+			t.Errorf("its folder still gives away %q", found)
+		}
+		openBackup(t, backupsOf(t, o.display)[0], o.recovery)
+		if bytes.Equal(before.Machines.Authorities[0].Certificate, after.Machines.Authorities[0].Certificate) ||
+			before.People.Pepper.ID == after.People.Pepper.ID || before.People.DayKey.ID == after.People.DayKey.ID {
+			t.Error("a secret is the old one")
+		}
+		paper, _, _ := joining.ParseRecoveryKey(o.recovery)
+		_, err := cluster.OpenOffice(&after.Machines, o.recovery)
+		for _, box := range [][]byte{after.People.Pepper.Box, after.People.DayKey.Box, after.Signage.Sources[0].Link.Box} {
+			_, closed := joining.Open(box, paper)
+			err = errors.Join(err, closed)
+		}
+		if err != nil {
+			t.Errorf("the recovery key no longer opens everything: %v", err)
+		}
+
+		if text, err := o.keeper().OpenNote(after.People.DayKey, "t", o.note); text != "words" {
+			t.Errorf("the morning's note is lost: %v", err)
+		}
+		if !o.signIn(managerPIN).Given {
+			t.Error("the manager is not asked for a new PIN")
+		}
+		o.setPIN("904172")
+		if o.signIn("904172").Given || o.w.State().People.OldPINs() > 0 {
+			t.Error("the new PIN counts as an old one")
+		}
+		wantContacts(t, o.w, o.booked, o.booked...)
+
+		o.w.Must(machines.SetPlace{Machine: idOf(o.display), Place: machines.StaffRoom})
+		until(t, "moved to a staff room, it holds secrets again", func() bool { return len(loot(t, o.display, o.w.State())) == 5 })
 	})
-	after := o.w.State()
-	if found := loot(t, o.display, before, after); len(found) > 0 {
-		t.Errorf("its folder still gives away %q", found)
-	}
-	openBackup(t, backupsOf(t, o.display)[0], o.recovery)
-	if bytes.Equal(before.Machines.Authorities[0].Certificate, after.Machines.Authorities[0].Certificate) ||
-		before.People.Pepper.ID == after.People.Pepper.ID || before.People.DayKey.ID == after.People.DayKey.ID {
-		t.Error("a secret is the old one")
-	}
-	paper, _, _ := joining.ParseRecoveryKey(o.recovery)
-	_, err := cluster.OpenOffice(&after.Machines, o.recovery)
-	for _, box := range [][]byte{after.People.Pepper.Box, after.People.DayKey.Box, after.Signage.Sources[0].Link.Box} {
-		_, closed := joining.Open(box, paper)
-		err = errors.Join(err, closed)
-	}
-	if err != nil {
-		t.Errorf("the recovery key no longer opens everything: %v", err)
-	}
-
-	if text, err := o.keeper().OpenNote(after.People.DayKey, "t", o.note); text != "words" {
-		t.Errorf("the morning's note is lost: %v", err)
-	}
-	if !o.signIn(managerPIN).Given {
-		t.Error("the manager is not asked for a new PIN")
-	}
-	o.setPIN("904172")
-	if o.signIn("904172").Given || o.w.State().People.OldPINs() > 0 {
-		t.Error("the new PIN counts as an old one")
-	}
-	wantContacts(t, o.w, o.booked, o.booked...)
-
-	o.w.Must(machines.SetPlace{Machine: idOf(o.display), Place: machines.StaffRoom})
-	until(t, "moved to a staff room, it holds secrets again", func() bool { return len(loot(t, o.display, o.w.State())) == 5 })
 }
 
 func TestADemotedDisplayHandsOverTheKeysThatOnlyItHas(t *testing.T) {
 	t.Parallel()
-	b := startBooked(t, nil, machines.Admin, machines.Hall, machines.Kiosk)
-	b.admin.Until("both hold secrets", func(s *office.State) bool {
-		return s.Machines.Level == office.Level && len(s.People.DayKey.To) == 2
+	virtual.Test(t, func(t *testing.T) {
+		b := startBooked(t, nil, machines.Admin, machines.Hall, machines.Kiosk)
+		b.admin.Until("both hold secrets", func(s *office.State) bool {
+			return s.Machines.Level == office.Level && len(s.People.DayKey.To) == 2
+		})
+		id := b.bookAtDesk(b.admin, residentMail)
+		b.untilKeys(1, "m1", "m2")
+		b.Stop("m1")
+		if err := vault.Erase(b.Dir("m1")); err != nil {
+			t.Fatal(err)
+		}
+		b.admin.Must(machines.SetPlace{Machine: "m2", Place: machines.PublicPlace})
+		b.admin.Must(queue.PassTime{})
+		if len(b.keyFiles("m2")) != 1 {
+			t.Fatal("the only key is gone")
+		}
+		b.Start("m1")
+		b.untilKeys(0, "m2")
+		wantContacts(t, b.admin, []booking.ID{id}, id)
 	})
-	id := b.bookAtDesk(b.admin, residentMail)
-	b.untilKeys(1, "m1", "m2")
-	b.Stop("m1")
-	if err := vault.Erase(b.Dir("m1")); err != nil {
-		t.Fatal(err)
-	}
-	b.admin.Must(machines.SetPlace{Machine: "m2", Place: machines.PublicPlace})
-	b.admin.Must(queue.PassTime{})
-	if len(b.keyFiles("m2")) != 1 {
-		t.Fatal("the only key is gone")
-	}
-	b.Start("m1")
-	b.untilKeys(0, "m2")
-	wantContacts(t, b.admin, []booking.ID{id}, id)
 }
 
 func TestAStolenKeyAdmitsNobodyOnceTheSecretsAreChanged(t *testing.T) {
 	t.Parallel()
-	o := startGuardedOffice(t, machines.StaffRoom)
-	stolen, err := cluster.OpenOffice(&o.w.State().Machines, o.recovery)
-	if err != nil {
-		t.Fatal(err)
-	}
-	away := o.add(cluster.Wanted{Role: machines.Desk})
-	away.Stop() // so the old key stays trusted
-	f := clustertest.Machine(t)
-	papers := o.pc.Papers()
-	papers.Machine, papers.Keeps = "stranger", false
-	cert, err := stolen.Issue(&f.Keys.Machine.PublicKey, joining.Subject{Machine: papers.Machine, Role: papers.Role, Office: papers.Office}, time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	papers.Certificate = cert.Raw
-	if err := f.Folder.Keep(papers); err != nil {
-		t.Fatal(err)
-	}
-	stranger, _, err := cluster.LoadJoined(f.Folder)
-	if err != nil {
-		t.Fatal(err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o := startGuardedOffice(t, machines.StaffRoom)
+		stolen, err := cluster.OpenOffice(&o.w.State().Machines, o.recovery)
+		if err != nil {
+			t.Fatal(err)
+		}
+		away := o.add(cluster.Wanted{Role: machines.Desk})
+		away.Stop() // so the old key stays trusted
+		f := clustertest.Machine(t)
+		papers := o.pc.Papers()
+		papers.Machine, papers.Keeps = "stranger", false
+		cert, err := stolen.Issue(&f.Keys.Machine.PublicKey, joining.Subject{Machine: papers.Machine, Role: papers.Role, Office: papers.Office}, time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		papers.Certificate = cert.Raw
+		if err := f.Folder.Keep(papers); err != nil {
+			t.Fatal(err)
+		}
+		stranger, _ := f.Joined()
 
-	o.w.Must(machines.ChangeSecrets{})
-	o.w.Until("only the computer that is off has not renewed", func(s *office.State) bool {
-		return len(s.Machines.Authorities) == 2 && len(s.Machines.NotRenewed()) == 1
+		o.w.Must(machines.ChangeSecrets{})
+		o.w.Until("only the computer that is off has not renewed", func(s *office.State) bool {
+			return len(s.Machines.Authorities) == 2 && len(s.Machines.NotRenewed()) == 1
+		})
+		if _, err := cluster.Ask(t.Context(), stranger, cluster.Member{ID: string(idOf(o.pc)), Address: o.pc.Address}); err == nil {
+			t.Error("a certificate from the stolen key is served")
+		}
+		away.Start()
+		o.w.Until("the old key is dropped", secretsChanged)
+		if _, known := o.w.State().Machines.Machine("stranger"); known {
+			t.Error("the stranger is in the register")
+		}
 	})
-	if _, err := cluster.Ask(t.Context(), stranger, cluster.Member{ID: string(idOf(o.pc)), Address: o.pc.Address}); err == nil {
-		t.Error("a certificate from the stolen key is served")
-	}
-	away.Start()
-	o.w.Until("the old key is dropped", secretsChanged)
-	if _, known := o.w.State().Machines.Machine("stranger"); known {
-		t.Error("the stranger is in the register")
-	}
 }

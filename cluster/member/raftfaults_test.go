@@ -8,6 +8,8 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/office"
+	"okienko/test/kit/suite"
+	"okienko/test/kit/virtual"
 )
 
 func withoutWatchdogs(o *clustertest.Office) {
@@ -19,6 +21,7 @@ func withoutWatchdogs(o *clustertest.Office) {
 // The old leader's lease outlasts its pause, as in a paused virtual machine. The first that it hears is
 // its successor's heartbeat, while a command is on its way to raft.
 func TestADeposedLeaderWritesNothingInTheNewTerm(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	t.Parallel()
 	o, given := trio(t, withoutWatchdogs, func(o *clustertest.Office) {
 		o.Tune("m3", also(o.Tuned("m3"), func(c *member.Config) {
@@ -55,18 +58,20 @@ func TestADeposedLeaderWritesNothingInTheNewTerm(t *testing.T) {
 // A leader with a wrong clock or a full disk tries again and again to hand over.
 func TestFailedHandOversStopNothing(t *testing.T) {
 	t.Parallel()
-	o, given := trio(t, withoutWatchdogs)
-	o.Lead("m3")
-	w := o.Reaching("m3")
-	o.Drop("m1")
-	leader := o.Running("m3")
-	for range 3 {
-		w.Must(clustertest.Issue()) // m1 lacks it, so raft waits for m1 in the hand-over
-		if leader.HandOver("m1") == nil {
-			t.Fatal("a machine that is off has taken over")
+	virtual.Test(t, func(t *testing.T) {
+		o, given := trio(t, withoutWatchdogs)
+		o.Lead("m3")
+		w := o.Reaching("m3")
+		o.Drop("m1")
+		leader := o.Running("m3")
+		for range 3 {
+			w.Must(clustertest.Issue()) // m1 lacks it, so raft waits for m1 in the hand-over
+			if leader.HandOver("m1") == nil {
+				t.Fatal("a machine that is off has taken over")
+			}
 		}
-	}
-	w.Until("all tickets", hasTickets(given+3))
-	o.Start("m1")
-	o.Lead("m1")
+		w.Until("all tickets", hasTickets(given+3))
+		o.Start("m1")
+		o.Lead("m1")
+	})
 }

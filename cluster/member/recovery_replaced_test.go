@@ -11,6 +11,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/machines"
+	"okienko/test/kit/virtual"
 )
 
 func lacksBookings(id string, n int) func(cluster.Health) bool {
@@ -23,53 +24,55 @@ func lacksBookings(id string, n int) func(cluster.Health) bool {
 
 func TestAppointmentsMadeAfterTheBackupComeBack(t *testing.T) {
 	t.Parallel()
-	o := foundFormer(t)
-	desk := o.add("desk", machines.Desk)
-	id := desk.Papers().Machine
-	cancelled := o.book()
-	text := backedUp(t, o.w)
-	lost := o.book()
-	until(t, "the desk has both keys", func() bool { return keysOn(desk) == 2 })
-	o.w.Must(booking.Cancel{Booking: cancelled, ByStaff: true})
-	var before booking.Booking
-	desk.Window().Until("the desk has both changes", func(s *office.State) bool {
-		before, _ = s.Bookings.Booking(lost)
-		b, _ := s.Bookings.Booking(cancelled)
-		return b.Phase == booking.Cancelled
-	})
-	desk.Stop()
-	o.manager.Stop()
+	virtual.Test(t, func(t *testing.T) {
+		o := foundFormer(t)
+		desk := o.add("desk", machines.Desk)
+		id := desk.Papers().Machine
+		cancelled := o.book()
+		text := backedUp(t, o.w)
+		lost := o.book()
+		until(t, "the desk has both keys", func() bool { return keysOn(desk) == 2 })
+		o.w.Must(booking.Cancel{Booking: cancelled, ByStaff: true})
+		var before booking.Booking
+		desk.Window().Until("the desk has both changes", func(s *office.State) bool {
+			before, _ = s.Bookings.Booking(lost)
+			b, _ := s.Bookings.Booking(cancelled)
+			return b.Phase == booking.Cancelled
+		})
+		desk.Stop()
+		o.manager.Stop()
 
-	var silent []string
-	fresh := o.startRestored(text, member.Restoring{Silent: func(names []string) { silent = names }})
-	if !slices.Contains(silent, "desk") || len(silent) != 2 {
-		t.Errorf("the restore missed %q", silent)
-	}
-	o.w = fresh.Window()
-	o.w.Until("the office is restored", takesBookings)
-	since := o.book()
-	desk.Start()
-	follows(t, desk)
-	health(t, o.w, "the desk offers two appointments", lacksBookings(id, 2))
+		var silent []string
+		fresh := o.startRestored(text, member.Restoring{Silent: func(names []string) { silent = names }})
+		if !slices.Contains(silent, "desk") || len(silent) != 2 {
+			t.Errorf("the restore missed %q", silent)
+		}
+		o.w = fresh.Window()
+		o.w.Until("the office is restored", takesBookings)
+		since := o.book()
+		desk.Start()
+		follows(t, desk)
+		health(t, o.w, "the desk offers two appointments", lacksBookings(id, 2))
 
-	desk.Stop() // past the grace of a key that no booking has
-	desk.Tune = func(c *member.Config) {
-		briskly(c)
-		c.Clock = func() time.Time { return time.Now().Add(2 * vault.Grace) }
-	}
-	desk.Start()
-	health(t, o.w, "it offers them after a restart", lacksBookings(id, 2))
-	if err := o.w.ReturnBookings(t.Context(), []cluster.Member{{ID: id, Address: desk.Address}}); err != nil {
-		t.Fatal(err)
-	}
-	o.w.Until("all three are as their holders know them", func(s *office.State) bool {
-		back, _ := s.Bookings.Booking(lost)
-		gone, _ := s.Bookings.Booking(cancelled)
-		kept, _ := s.Bookings.Booking(since)
-		return back.Phase == booking.Booked && back.Code == before.Code && back.At == before.At &&
-			gone.Phase == booking.Cancelled && kept.Phase == booking.Booked
+		desk.Stop() // past the grace of a key that no booking has
+		desk.Tune = func(c *member.Config) {
+			briskly(c)
+			c.Clock = func() time.Time { return time.Now().Add(2 * vault.Grace) }
+		}
+		desk.Start()
+		health(t, o.w, "it offers them after a restart", lacksBookings(id, 2))
+		if err := o.w.ReturnBookings(t.Context(), []cluster.Member{{ID: id, Address: desk.Address}}); err != nil {
+			t.Fatal(err)
+		}
+		o.w.Until("all three are as their holders know them", func(s *office.State) bool {
+			back, _ := s.Bookings.Booking(lost)
+			gone, _ := s.Bookings.Booking(cancelled)
+			kept, _ := s.Bookings.Booking(since)
+			return back.Phase == booking.Booked && back.Code == before.Code && back.At == before.At &&
+				gone.Phase == booking.Cancelled && kept.Phase == booking.Booked
+		})
+		health(t, o.w, "nothing is left to offer", lacksBookings(id, 0))
+		until(t, "the key is handed over", func() bool { return keysOn(fresh) == 2 })
+		wantContacts(t, o.w, []booking.ID{lost}, lost)
 	})
-	health(t, o.w, "nothing is left to offer", lacksBookings(id, 0))
-	until(t, "the key is handed over", func() bool { return keysOn(fresh) == 2 })
-	wantContacts(t, o.w, []booking.ID{lost}, lost)
 }

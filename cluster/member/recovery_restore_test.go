@@ -18,6 +18,7 @@ import (
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/virtual"
 )
 
 // saved returns an office's backup and its recovery key.
@@ -48,9 +49,10 @@ func backedUp(t *testing.T, w *clustertest.Window) []byte {
 }
 
 // into restores into a folder of a fresh machine.
-func into(dir, recovery string, text []byte) error {
+func into(t *testing.T, dir, recovery string, text []byte) error {
 	_, _, err := member.Restore(bytes.NewReader(text), member.Restoring{
-		Dir: dir, Key: recovery, Machine: "new", Addresses: []string{loopback.Address()}, Now: time.Now(),
+		Network: virtual.NetworkOf(t),
+		Dir:     dir, Key: recovery, Machine: "new", Addresses: []string{loopback.Address()}, Now: time.Now(),
 	})
 	return err
 }
@@ -63,6 +65,7 @@ func restored(t *testing.T, dir string) (w *clustertest.Window, folder joining.F
 	if err := cfg.FromFolder(folder); err != nil {
 		t.Fatal(err)
 	}
+	cfg.Identity.Network = virtual.NetworkOf(t)
 	m, err := member.Open(cfg)
 	if err != nil {
 		t.Fatal(err)
@@ -72,6 +75,7 @@ func restored(t *testing.T, dir string) (w *clustertest.Window, folder joining.F
 	if err != nil {
 		t.Fatal(err)
 	}
+	identity.Network = virtual.NetworkOf(t)
 	return clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: []cluster.Member{{ID: cfg.ID, Address: m.Address()}}}), folder, cfg.ID
 }
 
@@ -88,59 +92,63 @@ func nothingIn(t *testing.T, folder string) {
 // data.
 func TestARestoreIsAllOrNothing(t *testing.T) {
 	t.Parallel()
-	text, recovery := saved(t)
-	folder := t.TempDir()
-	dir := filepath.Join(folder, "data")
-	for at := 0; at < len(text); at += len(text)/8 + 1 {
-		b := bytes.Clone(text)
-		b[at] ^= 1
-		if err := into(dir, recovery, b); err == nil {
-			t.Errorf("a flipped bit at byte %d of %d", at, len(text))
+	virtual.Test(t, func(t *testing.T) {
+		text, recovery := saved(t)
+		folder := t.TempDir()
+		dir := filepath.Join(folder, "data")
+		for at := 0; at < len(text); at += len(text)/8 + 1 {
+			b := bytes.Clone(text)
+			b[at] ^= 1
+			if err := into(t, dir, recovery, b); err == nil {
+				t.Errorf("a flipped bit at byte %d of %d", at, len(text))
+			}
+			if err := into(t, dir, recovery, text[:at]); err == nil {
+				t.Errorf("cut at byte %d of %d", at, len(text))
+			}
 		}
-		if err := into(dir, recovery, text[:at]); err == nil {
-			t.Errorf("cut at byte %d of %d", at, len(text))
+		nothingIn(t, folder)
+		stranger, _, err := joining.NewSealingKey()
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
-	nothingIn(t, folder)
-	stranger, _, err := joining.NewSealingKey()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := into(dir, stranger, text); !errors.Is(err, backup.ErrKey) {
-		t.Errorf("another key: %v", err)
-	}
-	nothingIn(t, folder)
+		if err := into(t, dir, stranger, text); !errors.Is(err, backup.ErrKey) {
+			t.Errorf("another key: %v", err)
+		}
+		nothingIn(t, folder)
 
-	if err := os.MkdirAll(filepath.Join(dir, "snapshots"), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	var fault *member.Fault
-	if err := into(dir, recovery, text); !errors.As(err, &fault) || fault.Trouble != feed.WrongOffice {
-		t.Errorf("a folder with data: %v", err)
-	}
+		if err := os.MkdirAll(filepath.Join(dir, "snapshots"), 0o700); err != nil {
+			t.Fatal(err)
+		}
+		var fault *member.Fault
+		if err := into(t, dir, recovery, text); !errors.As(err, &fault) || fault.Trouble != feed.WrongOffice {
+			t.Errorf("a folder with data: %v", err)
+		}
+	})
 }
 
 // The target folder already contains backups.
 func TestARestoredOfficeGoesOn(t *testing.T) {
 	t.Parallel()
-	text, recovery := saved(t)
-	dir := filepath.Join(t.TempDir(), "data")
-	kept := filepath.Join(dir, "backups", "okienko.backup")
-	if err := errors.Join(os.MkdirAll(filepath.Dir(kept), 0o700), os.WriteFile(kept, text, 0o600)); err != nil {
-		t.Fatal(err)
-	}
-	if err := into(dir, recovery, text); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := os.Stat(kept); err != nil {
-		t.Error(err)
-	}
-	w, _, _ := restored(t, dir)
-	w.Until(tickets(2))
-	w.Must(clustertest.Issue())
-	w.Until("it has begun its next life", func(s *office.State) bool { return s.Machines.Incarnation > 0 && len(s.Queue.Tickets) == 3 })
-	next := clustertest.Machine(t)
-	next.Join(w.Invite("hall", "hall", true).Text) // with the office's key from the backup
-	next.Start()
-	next.Window().Until(tickets(3))
+	virtual.Test(t, func(t *testing.T) {
+		text, recovery := saved(t)
+		dir := filepath.Join(t.TempDir(), "data")
+		kept := filepath.Join(dir, "backups", "okienko.backup")
+		if err := errors.Join(os.MkdirAll(filepath.Dir(kept), 0o700), os.WriteFile(kept, text, 0o600)); err != nil {
+			t.Fatal(err)
+		}
+		if err := into(t, dir, recovery, text); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := os.Stat(kept); err != nil {
+			t.Error(err)
+		}
+		w, _, _ := restored(t, dir)
+		w.Until(tickets(2))
+		w.Must(clustertest.Issue())
+		w.Until("it has begun its next life", func(s *office.State) bool { return s.Machines.Incarnation > 0 && len(s.Queue.Tickets) == 3 })
+		next := clustertest.Machine(t)
+		next.Join(w.Invite("hall", "hall", true).Text) // with the office's key from the backup
+		next.Start()
+		next.Window().Until(tickets(3))
+	})
 }

@@ -23,6 +23,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/virtual"
 )
 
 // formerOffice is an office that is about to be restored.
@@ -92,6 +93,9 @@ func (o *formerOffice) restore(text []byte, r member.Restoring) (*clustertest.Fo
 	f := clustertest.Machine(o.t) // with keys, as after a failed join
 	f.Tune = briskly
 	r.Dir, r.Key, r.Machine, r.Addresses, r.Now = f.Dir, o.key, "fresh", []string{f.Address}, time.Now()
+	if r.Network == nil {
+		r.Network = virtual.NetworkOf(o.t)
+	}
 	_, _, err := member.Restore(bytes.NewReader(text), r)
 	return f, err
 }
@@ -118,7 +122,7 @@ func follows(t *testing.T, f *clustertest.Formed) {
 func comesBack(t *testing.T, f *clustertest.Formed) {
 	t.Helper()
 	cfg := member.Config{Dir: f.Dir, Log: slog.New(slog.DiscardHandler)}
-	err := cfg.FromFolder(f.Folder)
+	err := f.Configure(&cfg)
 	if _, outlived := member.Mend(f.Dir, func(order string) error { return member.DoOrder(order, f.Dir) }); outlived != nil && err == nil {
 		_, err = member.SetAside(f.Dir, cfg.ID, outlived, time.Now())
 	}
@@ -140,209 +144,215 @@ func keysOn(f *clustertest.Formed) int {
 // One old member is in the backup. The other joined after it, and hears of the restore from the first.
 func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
 	t.Parallel()
-	o := foundFormer(t)
-	desk := o.add("desk", machines.Desk)
-	kept := o.book()
-	text := backedUp(t, o.w)
-	late := o.add("late", machines.Desk)
-	o.book()
-	until(t, "both have both keys", func() bool { return keysOn(desk) == 2 && keysOn(late) == 2 })
-	window := desk.Window()
-	window.Until("it knows the office", takesBookings)
-	for _, f := range []*clustertest.Formed{late, desk, o.manager} {
-		f.Stop()
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o := foundFormer(t)
+		desk := o.add("desk", machines.Desk)
+		kept := o.book()
+		text := backedUp(t, o.w)
+		late := o.add("late", machines.Desk)
+		o.book()
+		until(t, "both have both keys", func() bool { return keysOn(desk) == 2 && keysOn(late) == 2 })
+		window := desk.Window()
+		window.Until("it knows the office", takesBookings)
+		for _, f := range []*clustertest.Formed{late, desk, o.manager} {
+			f.Stop()
+		}
 
-	fresh := o.startRestored(text, member.Restoring{})
-	desk.Start()
-	follows(t, desk)
-	window.Until("the old window follows", afterIncarnation(0))
-	late.Start()
-	follows(t, late)
-	w := fresh.Window()
-	health(t, w, "both have caught up and vote", func(h cluster.Health) bool {
-		return following(desk.Papers().Machine, late.Papers().Machine)(h) && len(votersOf(h)) == 3
-	})
-	register := w.State().Machines
-	if entry, _ := register.Machine(machines.ID(late.Papers().Machine)); entry.Name != "late" || entry.Expires == 0 {
-		t.Errorf("the late machine is registered as %+v", entry)
-	}
-	health(t, w, "the desk tells of its newer data", func(h cluster.Health) bool {
-		return slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool {
-			_, err := os.Stat(filepath.Join(desk.Dir, m.Replaced.Folder, "log.db"))
-			return string(m.Machine) == desk.Papers().Machine && m.Replaced.Backup > 0 && m.Replaced.Until > m.Replaced.Backup && err == nil
+		fresh := o.startRestored(text, member.Restoring{})
+		desk.Start()
+		follows(t, desk)
+		window.Until("the old window follows", afterIncarnation(0))
+		late.Start()
+		follows(t, late)
+		w := fresh.Window()
+		health(t, w, "both have caught up and vote", func(h cluster.Health) bool {
+			return following(desk.Papers().Machine, late.Papers().Machine)(h) && len(votersOf(h)) == 3
 		})
-	})
-	until(t, "the key is handed over", func() bool { return keysOn(fresh) == 1 })
-	wantContacts(t, w, []booking.ID{kept}, kept)
+		register := w.State().Machines
+		if entry, _ := register.Machine(machines.ID(late.Papers().Machine)); entry.Name != "late" || entry.Expires == 0 {
+			t.Errorf("the late machine is registered as %+v", entry)
+		}
+		health(t, w, "the desk tells of its newer data", func(h cluster.Health) bool {
+			return slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool {
+				_, err := os.Stat(filepath.Join(desk.Dir, m.Replaced.Folder, "log.db"))
+				return string(m.Machine) == desk.Papers().Machine && m.Replaced.Backup > 0 && m.Replaced.Until > m.Replaced.Backup && err == nil
+			})
+		})
+		until(t, "the key is handed over", func() bool { return keysOn(fresh) == 1 })
+		wantContacts(t, w, []booking.ID{kept}, kept)
 
-	desk.Stop() // once the lost booking can no longer be brought back, its key is erased
-	desk.Tune = func(c *member.Config) {
-		briskly(c)
-		c.Clock = func() time.Time { return time.Now().Add(cluster.ReplacedFor + vault.Grace) }
-	}
-	desk.Start()
-	until(t, "the key of the lost booking is erased", func() bool { return keysOn(desk) == 1 })
-	fresh.Stop()
-	o.w = window
-	o.book()
+		desk.Stop() // once the lost booking can no longer be brought back, its key is erased
+		desk.Tune = func(c *member.Config) {
+			briskly(c)
+			c.Clock = func() time.Time { return time.Now().Add(cluster.ReplacedFor + vault.Grace) }
+		}
+		desk.Start()
+		until(t, "the key of the lost booking is erased", func() bool { return keysOn(desk) == 1 })
+		fresh.Stop()
+		o.w = window
+		o.book()
+	})
 }
 
 // The old member has only heard of the restore when the restored computer is switched off.
 func TestAnOldMemberNamesTheRestoredComputer(t *testing.T) {
 	t.Parallel()
-	o := foundFormer(t)
-	desk := o.add("desk", machines.Desk)
-	text := backedUp(t, o.w)
-	desk.Stop()
-	o.manager.Stop()
-	fresh, err := o.restore(text, member.Restoring{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	in, err := joining.Known(fresh.Dir)
-	if err := errors.Join(err, joining.Hear(desk.Dir, in)); err != nil {
-		t.Fatal(err)
-	}
-	comesBack(t, desk)
-	identity, papers, err := cluster.LoadJoined(desk.Folder)
-	if err != nil {
-		t.Fatal(err)
-	}
-	until(t, "it asks for the restored computer, and reports no damage", func() bool {
-		beat, err := cluster.Ask(t.Context(), knowing(t, identity, desk), cluster.Member{ID: papers.Machine, Address: desk.Address})
-		return err == nil && beat.Awaits == "fresh" && beat.Trouble == feed.NoTrouble
+	virtual.Test(t, func(t *testing.T) {
+		o := foundFormer(t)
+		desk := o.add("desk", machines.Desk)
+		text := backedUp(t, o.w)
+		desk.Stop()
+		o.manager.Stop()
+		fresh, err := o.restore(text, member.Restoring{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		in, err := joining.Known(fresh.Dir)
+		if err := errors.Join(err, joining.Hear(desk.Dir, in)); err != nil {
+			t.Fatal(err)
+		}
+		comesBack(t, desk)
+		identity, papers := desk.Joined()
+		until(t, "it asks for the restored computer, and reports no damage", func() bool {
+			beat, err := cluster.Ask(t.Context(), knowing(t, identity, desk), cluster.Member{ID: papers.Machine, Address: desk.Address})
+			return err == nil && beat.Awaits == "fresh" && beat.Trouble == feed.NoTrouble
+		})
+		fresh.Start()
+		health(t, fresh.Window(), "it has followed", following(papers.Machine))
 	})
-	fresh.Start()
-	health(t, fresh.Window(), "it has followed", following(papers.Machine))
 }
 
 func TestADisplayThatTheBackupLacksReturnsWithoutSecrets(t *testing.T) {
 	t.Parallel()
-	o := foundFormer(t)
-	desk := o.add("desk", machines.Desk)
-	text := backedUp(t, o.w)
-	display := o.add("display", machines.Hall)
-	for _, f := range []*clustertest.Formed{display, desk, o.manager} {
-		f.Stop()
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o := foundFormer(t)
+		desk := o.add("desk", machines.Desk)
+		text := backedUp(t, o.w)
+		display := o.add("display", machines.Hall)
+		for _, f := range []*clustertest.Formed{display, desk, o.manager} {
+			f.Stop()
+		}
 
-	w := o.startRestored(text, member.Restoring{}).Window()
-	for _, f := range []*clustertest.Formed{desk, display} {
-		f.Start()
-		follows(t, f)
-	}
-	id := display.Papers().Machine
-	health(t, w, "the display has caught up", following(id))
-	w.Until(registered(machines.ID(id)))
-	if entry, _ := w.State().Machines.Machine(machines.ID(id)); !entry.Keeps || entry.Trusted() {
-		t.Errorf("the display is registered as %+v", entry)
-	}
+		w := o.startRestored(text, member.Restoring{}).Window()
+		for _, f := range []*clustertest.Formed{desk, display} {
+			f.Start()
+			follows(t, f)
+		}
+		id := display.Papers().Machine
+		health(t, w, "the display has caught up", following(id))
+		w.Until(registered(machines.ID(id)))
+		if entry, _ := w.State().Machines.Machine(machines.ID(id)); !entry.Keeps || entry.Trusted() {
+			t.Errorf("the display is registered as %+v", entry)
+		}
+	})
 }
 
 // The member that was off knows nobody who votes, only a stand-by.
 func TestAMemberFollowsALeaderThatJoinedWhileItWasOff(t *testing.T) {
 	t.Parallel()
-	o := foundFormer(t)
-	off, standBy := o.add("off", machines.Desk), o.add("stand-by", machines.Desk)
-	for _, f := range []*clustertest.Formed{off, standBy} {
-		o.w.Must(machines.MarkStaysOn{Machine: machines.ID(f.Papers().Machine)})
-	}
-	health(t, o.w, "one votes", func(h cluster.Health) bool { return len(votersOf(h)) == 1 })
-	off.Stop()
-	w := o.add("successor", machines.Admin).Window()
-	w.UntilContact("the successor is current", isCurrent)
-	w.Must(machines.RevokeMachine{Machine: machines.ID(o.manager.Papers().Machine)})
-	off.Start()
-	health(t, w, "it has caught up", following(off.Papers().Machine))
+	virtual.Test(t, func(t *testing.T) {
+		o := foundFormer(t)
+		off, standBy := o.add("off", machines.Desk), o.add("stand-by", machines.Desk)
+		for _, f := range []*clustertest.Formed{off, standBy} {
+			o.w.Must(machines.MarkStaysOn{Machine: machines.ID(f.Papers().Machine)})
+		}
+		health(t, o.w, "one votes", func(h cluster.Health) bool { return len(votersOf(h)) == 1 })
+		off.Stop()
+		w := o.add("successor", machines.Admin).Window()
+		w.UntilContact("the successor is current", isCurrent)
+		w.Must(machines.RevokeMachine{Machine: machines.ID(o.manager.Papers().Machine)})
+		off.Start()
+		health(t, w, "it has caught up", following(off.Papers().Machine))
+	})
 }
 
 func TestARestoreNoticesTheOffice(t *testing.T) {
 	t.Parallel()
-	o := foundFormer(t)
-	desk := o.add("desk", machines.Desk)
-	text := backedUp(t, o.w)
-	o.book()
-	refused := func(want error) {
-		t.Helper()
-		f, err := o.restore(text, member.Restoring{})
-		if entries, _ := os.ReadDir(f.Dir); !errors.Is(err, want) || len(entries) != 1 {
-			t.Fatalf("%v, and the folder holds %v", err, entries)
+	virtual.Test(t, func(t *testing.T) {
+		o := foundFormer(t)
+		desk := o.add("desk", machines.Desk)
+		text := backedUp(t, o.w)
+		o.book()
+		refused := func(want error) {
+			t.Helper()
+			f, err := o.restore(text, member.Restoring{})
+			if entries, _ := os.ReadDir(f.Dir); !errors.Is(err, want) || len(entries) != 1 {
+				t.Fatalf("%v, and the folder holds %v", err, entries)
+			}
 		}
-	}
-	refused(cluster.ErrOfficeRuns)
-	o.book()
-	if s := o.w.State().Machines; len(s.Machines) != 2 || s.Incarnation != 0 {
-		t.Errorf("the attempt has left a trace: %+v", s.Machines)
-	}
-	o.manager.Member.Drop()
-	o.manager.Member = nil
-	o.w.UntilContact("the office stands", func(c feed.Contact) bool { return !c.Current })
-	refused(cluster.ErrNewerData)
+		refused(cluster.ErrOfficeRuns)
+		o.book()
+		if s := o.w.State().Machines; len(s.Machines) != 2 || s.Incarnation != 0 {
+			t.Errorf("the attempt has left a trace: %+v", s.Machines)
+		}
+		o.manager.Member.Drop()
+		o.manager.Member = nil
+		o.w.UntilContact("the office stands", func(c feed.Contact) bool { return !c.Current })
+		refused(cluster.ErrNewerData)
 
-	o.manager.Start()
-	o.w.UntilContact("it works again", isCurrent)
-	fresh := o.startRestored(text, member.Restoring{Anyway: true})
-	follows(t, o.manager)
-	follows(t, desk)
-	health(t, fresh.Window(), "the working office has yielded", following(o.manager.Papers().Machine, desk.Papers().Machine))
+		o.manager.Start()
+		o.w.UntilContact("it works again", isCurrent)
+		fresh := o.startRestored(text, member.Restoring{Anyway: true})
+		follows(t, o.manager)
+		follows(t, desk)
+		health(t, fresh.Window(), "the working office has yielded", following(o.manager.Papers().Machine, desk.Papers().Machine))
+	})
 }
 
 // The restore is rehearsed without a network, and its computer is then plugged in.
 func TestAWorkingOfficeDoesNotYieldToARehearsal(t *testing.T) {
 	t.Parallel()
-	o := foundFormer(t)
-	asleep := o.add("asleep", machines.Desk)
-	text := backedUp(t, o.w)
-	asleep.Stop()
-	roots, err := joining.Roots(o.manager.Papers().Authorities)
-	if err != nil {
-		t.Fatal(err)
-	}
-	until(t, "the office has worked for a whole second", func() bool {
-		s, err := cluster.Sight(t.Context(), new(cluster.Identity).Via(), roots, o.manager.Address)
-		return err == nil && s.Spells[0].Until.After(s.Spells[0].From)
-	})
-	rehearsal, err := o.restore(text, member.Restoring{Network: unplugged{}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	asleep.Start() // it has no memory of work, so only the copy's silence protects it
-	rehearsal.Start()
-	identity, papers, err := cluster.LoadJoined(rehearsal.Folder)
-	if err != nil {
-		t.Fatal(err)
-	}
-	members := cluster.MembersOf(papers)
-	until(t, "the copy stands apart", func() bool {
-		beat, err := cluster.Ask(t.Context(), knowing(t, identity, rehearsal), members[0])
-		return err == nil && beat.Trouble == feed.Apart
-	})
-	o.book()
-	health(t, o.w, "the office is whole", following(asleep.Papers().Machine))
-	if s := o.w.State(); s.Machines.Incarnation != 0 || len(o.manager.Member.Failed())+len(asleep.Member.Failed()) > 0 {
-		t.Fatal("the office has yielded")
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o := foundFormer(t)
+		asleep := o.add("asleep", machines.Desk)
+		text := backedUp(t, o.w)
+		asleep.Stop()
+		roots, err := joining.Roots(o.manager.Papers().Authorities)
+		if err != nil {
+			t.Fatal(err)
+		}
+		until(t, "the office has worked for a whole second", func() bool {
+			s, err := cluster.Sight(t.Context(), virtual.NetworkOf(t), roots, o.manager.Address)
+			return err == nil && s.Spells[0].Until.After(s.Spells[0].From)
+		})
+		rehearsal, err := o.restore(text, member.Restoring{Network: unplugged{}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		asleep.Start() // it has no memory of work, so only the copy's silence protects it
+		rehearsal.Start()
+		identity, papers := rehearsal.Joined()
+		members := cluster.MembersOf(papers)
+		until(t, "the copy stands apart", func() bool {
+			beat, err := cluster.Ask(t.Context(), knowing(t, identity, rehearsal), members[0])
+			return err == nil && beat.Trouble == feed.Apart
+		})
+		o.book()
+		health(t, o.w, "the office is whole", following(asleep.Papers().Machine))
+		if s := o.w.State(); s.Machines.Incarnation != 0 || len(o.manager.Member.Failed())+len(asleep.Member.Failed()) > 0 {
+			t.Fatal("the office has yielded")
+		}
 
-	// The person decides for the copy after all.
-	w := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: members})
-	w.Until("the copy", afterIncarnation(0))
-	register, rescued := w.State().Machines, make(chan error, 1)
-	go func() {
-		rescued <- cluster.Rescue(t.Context(), identity, &register, cluster.MembersIn(&register), machines.ID(papers.Machine), o.key)
-	}()
-	failsWith(t, rehearsal.Member, feed.BeingRepaired)
-	rehearsal.Stop()
-	cfg := member.Config{Dir: rehearsal.Dir}
-	if err = cfg.FromFolder(rehearsal.Folder); err == nil {
-		_, err = member.CarryOut(cfg)
-	}
-	rehearsal.Start()
-	if err := errors.Join(err, <-rescued); err != nil {
-		t.Fatal(err)
-	}
-	follows(t, o.manager)
-	o.w.Until("the old window follows", afterIncarnation(register.Incarnation))
+		// The person decides for the copy after all.
+		w := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: members})
+		w.Until("the copy", afterIncarnation(0))
+		register, rescued := w.State().Machines, make(chan error, 1)
+		go func() {
+			rescued <- cluster.Rescue(t.Context(), identity, &register, cluster.MembersIn(&register), machines.ID(papers.Machine), o.key)
+		}()
+		failsWith(t, rehearsal.Member, feed.BeingRepaired)
+		rehearsal.Stop()
+		cfg := member.Config{Dir: rehearsal.Dir}
+		if err = rehearsal.Configure(&cfg); err == nil {
+			_, err = member.CarryOut(cfg)
+		}
+		rehearsal.Start()
+		if err := errors.Join(err, <-rescued); err != nil {
+			t.Fatal(err)
+		}
+		follows(t, o.manager)
+		o.w.Until("the old window follows", afterIncarnation(register.Incarnation))
+	})
 }
 
 func afterIncarnation(n int) func(*office.State) bool {
@@ -363,33 +373,35 @@ func knowing(t *testing.T, id *cluster.Identity, f *clustertest.Formed) *cluster
 // Two of three voters answer, but cannot reach each other.
 func TestAMajorityWithoutALeaderIsRescued(t *testing.T) {
 	t.Parallel()
-	o, given := trio(t)
-	w := o.Window("m3")
-	w.Until("the office", hasTickets(given))
-	register := wholeRegister(o, w)
-	o.Drop("m1")
-	o.Cut("m3")
-	until(t, "a majority answers without a leader", func() bool {
-		found := cluster.Survey(t.Context(), o.Identity("window"), o.Members)
-		return cluster.HasQuorum(found) && !cluster.Works(found)
+	virtual.Test(t, func(t *testing.T) {
+		o, given := trio(t)
+		w := o.Window("m3")
+		w.Until("the office", hasTickets(given))
+		register := wholeRegister(o, w)
+		o.Drop("m1")
+		o.Cut("m3")
+		until(t, "a majority answers without a leader", func() bool {
+			found := cluster.Survey(t.Context(), o.Identity("window"), o.Members)
+			return cluster.HasQuorum(found) && !cluster.Works(found)
+		})
+		rescued := make(chan error, 1)
+		go func() {
+			rescued <- cluster.Rescue(t.Context(), o.Identity("window"), &register, o.Members, "m3", officeKey(t, o))
+		}()
+		select {
+		case err := <-rescued:
+			t.Fatal(err)
+		case <-o.Running("m3").Failed():
+		}
+		o.Stop("m3")
+		if _, err := member.CarryOut(o.Config("m3")); err != nil {
+			t.Fatal(err)
+		}
+		o.Start("m3")
+		if err := <-rescued; err != nil {
+			t.Fatal(err)
+		}
+		w.Must(clustertest.Issue())
+		w.Until("nothing is lost", func(s *office.State) bool { return incarnation(1)(s) && hasTickets(given+1)(s) })
 	})
-	rescued := make(chan error, 1)
-	go func() {
-		rescued <- cluster.Rescue(t.Context(), o.Identity("window"), &register, o.Members, "m3", officeKey(t, o))
-	}()
-	select {
-	case err := <-rescued:
-		t.Fatal(err)
-	case <-o.Running("m3").Failed():
-	}
-	o.Stop("m3")
-	if _, err := member.CarryOut(o.Config("m3")); err != nil {
-		t.Fatal(err)
-	}
-	o.Start("m3")
-	if err := <-rescued; err != nil {
-		t.Fatal(err)
-	}
-	w.Must(clustertest.Issue())
-	w.Until("nothing is lost", func(s *office.State) bool { return incarnation(1)(s) && hasTickets(given+1)(s) })
 }

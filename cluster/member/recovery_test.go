@@ -20,6 +20,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // officeKey returns the office key, which can stand in for the recovery key in an office set up
@@ -147,24 +148,26 @@ func endsOutlived(t *testing.T, o *clustertest.Office, id string) {
 // other two catch up from empty stores.
 func TestTheLastOneGoesOnAlone(t *testing.T) {
 	t.Parallel()
-	o, given := busy(t)
-	o.Stop("m3")
-	recoverOn(t, o, "m3")
-	o.Start("m3")
-	w := o.Window("m3")
-	w.Until("the next life has begun", incarnation(1))
-	w.Must(clustertest.Issue())
-	w.Until("nothing is lost", hasTickets(given+1))
-	// A machine with an empty disk, under its old name.
-	for _, id := range []string{"m1", "m2"} {
-		if err := os.RemoveAll(o.Dir(id)); err != nil {
-			t.Fatal(err)
+	virtual.Test(t, func(t *testing.T) {
+		o, given := busy(t)
+		o.Stop("m3")
+		recoverOn(t, o, "m3")
+		o.Start("m3")
+		w := o.Window("m3")
+		w.Until("the next life has begun", incarnation(1))
+		w.Must(clustertest.Issue())
+		w.Until("nothing is lost", hasTickets(given+1))
+		// A machine with an empty disk, under its old name.
+		for _, id := range []string{"m1", "m2"} {
+			if err := os.RemoveAll(o.Dir(id)); err != nil {
+				t.Fatal(err)
+			}
+			o.Tune(id, also(o.Tuned(id), func(c *member.Config) { c.Joined = true }))
+			o.Start(id)
 		}
-		o.Tune(id, also(o.Tuned(id), func(c *member.Config) { c.Joined = true }))
-		o.Start(id)
-	}
-	health(t, w, "all are part of it again", belong("m1", "m2", "m3"))
-	o.Window("m1").Until("a new machine has everything", hasTickets(given+1))
+		health(t, w, "all are part of it again", belong("m1", "m2", "m3"))
+		o.Window("m1").Until("a new machine has everything", hasTickets(given+1))
+	})
 }
 
 // also combines configuration changes, applied in order.
@@ -210,41 +213,45 @@ func powerCut(o *clustertest.Office) {
 // have been answered.
 func TestRecoveryAppliesUncommittedEntries(t *testing.T) {
 	t.Parallel()
-	issue := clustertest.Issue()
-	o, ctx := cutOffAt(t, func(c office.Command) bool {
-		issued, is := c.(queue.IssueTicket)
-		return is && issued.Ticket == issue.Ticket
-	})
-	w := o.Reaching("m3")
-	if a, err := w.Do(ctx, issue); !errors.Is(err, cluster.ErrNoAnswer) {
-		t.Fatalf("without a majority it comes to %+v, %v", a, err)
-	}
-	powerCut(o)
-	recoverOn(t, o, "m3")
-	o.Start("m3")
-	w.Until("the ticket is there", func(s *office.State) bool {
-		_, known := s.Queue.Ticket(issue.Ticket)
-		return known && incarnation(1)(s)
+	virtual.Test(t, func(t *testing.T) {
+		issue := clustertest.Issue()
+		o, ctx := cutOffAt(t, func(c office.Command) bool {
+			issued, is := c.(queue.IssueTicket)
+			return is && issued.Ticket == issue.Ticket
+		})
+		w := o.Reaching("m3")
+		if a, err := w.Do(ctx, issue); !errors.Is(err, cluster.ErrNoAnswer) {
+			t.Fatalf("without a majority it comes to %+v, %v", a, err)
+		}
+		powerCut(o)
+		recoverOn(t, o, "m3")
+		o.Start("m3")
+		w.Until("the ticket is there", func(s *office.State) bool {
+			_, known := s.Queue.Ticket(issue.Ticket)
+			return known && incarnation(1)(s)
+		})
 	})
 }
 
 // The machine's old store is quarantined, and it reloads everything from the recovered office.
 func TestAMachinePresumedLostRejoins(t *testing.T) {
 	t.Parallel()
-	o, given := busy(t)
-	o.Stop("m3")
-	recoverOn(t, o, "m3")
-	o.Start("m3")
-	w := o.Window("m3")
-	w.Must(clustertest.Issue())
-	o.Start("m1")
-	endsOutlived(t, o, "m1")
-	comeBack(t, o, "m1")
-	if _, err := os.Stat(filepath.Join(o.Dir("m1"), "damaged-"+time.Now().UTC().Format("2006-01-02")+"-1", "log.db")); err != nil {
-		t.Errorf("its old store is gone: %v", err)
-	}
-	o.Window("m1").Until("it has everything", hasTickets(given+1))
-	health(t, w, "it belongs to the office", belong("m1"))
+	virtual.Test(t, func(t *testing.T) {
+		o, given := busy(t)
+		o.Stop("m3")
+		recoverOn(t, o, "m3")
+		o.Start("m3")
+		w := o.Window("m3")
+		w.Must(clustertest.Issue())
+		o.Start("m1")
+		endsOutlived(t, o, "m1")
+		comeBack(t, o, "m1")
+		if _, err := os.Stat(filepath.Join(o.Dir("m1"), "damaged-"+time.Now().UTC().Format("2006-01-02")+"-1", "log.db")); err != nil {
+			t.Errorf("its old store is gone: %v", err)
+		}
+		o.Window("m1").Until("it has everything", hasTickets(given+1))
+		health(t, w, "it belongs to the office", belong("m1"))
+	})
 }
 
 // belong returns the condition that these machines are in the office and responding.
@@ -265,161 +272,171 @@ func belong(ids ...machines.ID) func(cluster.Health) bool {
 // them.
 func TestAnOldMajorityIsTurnedAway(t *testing.T) {
 	t.Parallel()
-	o, given := busy(t)
-	o.Stop("m3")
-	recoverOn(t, o, "m3")
-	o.Start("m3")
-	seen := o.Window()
-	seen.Until("it knows the new life", incarnation(1))
-	o.Cut("m3") // from the other members; windows reach it
-	o.Start("m1")
-	o.Start("m2")
-	old := o.Window("m1", "m2")
-	old.Until("the old majority serves whom nobody has told", hasTickets(given))
-	old.Must(clustertest.Issue())
-	old.Until("it goes on", hasTickets(given+1))
-	o.Stop("m3") // windows can now reach only the old majority
-	seen.UntilContact("it has nobody", func(c feed.Contact) bool { return !c.Current })
-	// They learn of the new incarnation as soon as the window dials them.
-	endsOutlived(t, o, "m1")
-	endsOutlived(t, o, "m2")
-	if s := seen.State(); s.Machines.Incarnation != 1 || len(s.Queue.Tickets) != given {
-		t.Errorf("the window went back to incarnation %d with %d tickets", s.Machines.Incarnation, len(s.Queue.Tickets))
-	}
-	o.Join("m3")
-	o.Start("m3")
-	seen.Must(clustertest.Issue())
-	comeBack(t, o, "m1")
-	comeBack(t, o, "m2")
-	old.Until("the other window is with the new office", incarnation(1))
-	health(t, seen, "all of them are with the new office", belong("m1", "m2", "m3"))
+	virtual.Test(t, func(t *testing.T) {
+		o, given := busy(t)
+		o.Stop("m3")
+		recoverOn(t, o, "m3")
+		o.Start("m3")
+		seen := o.Window()
+		seen.Until("it knows the new life", incarnation(1))
+		o.Cut("m3") // from the other members; windows reach it
+		o.Start("m1")
+		o.Start("m2")
+		old := o.Window("m1", "m2")
+		old.Until("the old majority serves whom nobody has told", hasTickets(given))
+		old.Must(clustertest.Issue())
+		old.Until("it goes on", hasTickets(given+1))
+		o.Stop("m3") // windows can now reach only the old majority
+		seen.UntilContact("it has nobody", func(c feed.Contact) bool { return !c.Current })
+		// They learn of the new incarnation as soon as the window dials them.
+		endsOutlived(t, o, "m1")
+		endsOutlived(t, o, "m2")
+		if s := seen.State(); s.Machines.Incarnation != 1 || len(s.Queue.Tickets) != given {
+			t.Errorf("the window went back to incarnation %d with %d tickets", s.Machines.Incarnation, len(s.Queue.Tickets))
+		}
+		o.Join("m3")
+		o.Start("m3")
+		seen.Must(clustertest.Issue())
+		comeBack(t, o, "m1")
+		comeBack(t, o, "m2")
+		old.Until("the other window is with the new office", incarnation(1))
+		health(t, seen, "all of them are with the new office", belong("m1", "m2", "m3"))
+	})
 }
 
 // Tries another office's key and a proof signed by another office.
 func TestTheWrongKeyChangesNothing(t *testing.T) {
 	t.Parallel()
-	o, given := busy(t)
-	o.Stop("m3")
-	known, err := member.Inspect(o.Config("m3"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	stranger := clustertest.Prepare(t, 1, officetest.Plan())
-	if _, err := cluster.OpenOffice(&known.State.Machines, officeKey(t, stranger)); !errors.Is(err, cluster.ErrWrongKey) {
-		t.Errorf("another office's key opens this one: %v", err)
-	}
-	theirs, err := joining.NewAuthority("", time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	in, err := theirs.Incarnate(1, "m3", time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := member.Recover(o.Config("m3"), in); err == nil {
-		t.Fatal("another office's signature counts")
-	}
-	if _, err := member.Recover(o.Config("m3"), incarnateOn(t, o, "m3", "m1")); err == nil {
-		t.Fatal("a life that begins on another machine begins on this one")
-	}
-	o.Start("m1")
-	o.Start("m2")
-	o.Start("m3")
-	w := o.Window()
-	w.Must(clustertest.Issue())
-	w.Until("all is as it was", func(s *office.State) bool { return hasTickets(given+1)(s) && incarnation(0)(s) })
+	virtual.Test(t, func(t *testing.T) {
+		o, given := busy(t)
+		o.Stop("m3")
+		known, err := member.Inspect(o.Config("m3"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		stranger := clustertest.Prepare(t, 1, officetest.Plan())
+		if _, err := cluster.OpenOffice(&known.State.Machines, officeKey(t, stranger)); !errors.Is(err, cluster.ErrWrongKey) {
+			t.Errorf("another office's key opens this one: %v", err)
+		}
+		theirs, err := joining.NewAuthority("", time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		in, err := theirs.Incarnate(1, "m3", time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := member.Recover(o.Config("m3"), in); err == nil {
+			t.Fatal("another office's signature counts")
+		}
+		if _, err := member.Recover(o.Config("m3"), incarnateOn(t, o, "m3", "m1")); err == nil {
+			t.Fatal("a life that begins on another machine begins on this one")
+		}
+		o.Start("m1")
+		o.Start("m2")
+		o.Start("m3")
+		w := o.Window()
+		w.Must(clustertest.Issue())
+		w.Until("all is as it was", func(s *office.State) bool { return hasTickets(given+1)(s) && incarnation(0)(s) })
+	})
 }
 
 // The printed recovery key, in either letter case, decrypts the office key. No other key does.
 func TestTheRecoveryKeyOpensTheOffice(t *testing.T) {
 	t.Parallel()
-	f, printed := clustertest.Found(t, officetest.Plan())
-	w := f.Window()
-	w.Until("the office", func(s *office.State) bool { return s.Machines.Founded() })
-	s := w.State().Machines
-	if _, err := cluster.OpenOffice(&s, printed); err != nil {
-		t.Errorf("it does not open: %v", err)
-	}
-	other, _, err := joining.NewSealingKey()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := cluster.OpenOffice(&s, joining.PrintedRecoveryKey(other)); !errors.Is(err, cluster.ErrWrongKey) {
-		t.Errorf("another key: %v", err)
-	}
-	wrong := "Q"
-	if strings.HasSuffix(strings.ToUpper(printed), wrong) {
-		wrong = "P"
-	}
-	if _, err := cluster.OpenOffice(&s, printed[:len(printed)-1]+wrong); err == nil || errors.Is(err, cluster.ErrWrongKey) {
-		t.Errorf("a typing mistake is no other key: %v", err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		f, printed := clustertest.Found(t, officetest.Plan())
+		w := f.Window()
+		w.Until("the office has begun", hasBegun)
+		s := w.State().Machines
+		if _, err := cluster.OpenOffice(&s, printed); err != nil {
+			t.Errorf("it does not open: %v", err)
+		}
+		other, _, err := joining.NewSealingKey()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := cluster.OpenOffice(&s, joining.PrintedRecoveryKey(other)); !errors.Is(err, cluster.ErrWrongKey) {
+			t.Errorf("another key: %v", err)
+		}
+		wrong := "Q"
+		if strings.HasSuffix(strings.ToUpper(printed), wrong) {
+			wrong = "P"
+		}
+		if _, err := cluster.OpenOffice(&s, printed[:len(printed)-1]+wrong); err == nil || errors.Is(err, cluster.ErrWrongKey) {
+			t.Errorf("a typing mistake is no other key: %v", err)
+		}
+	})
 }
 
 // Recovery should use the machine with the newest log, and not at all while the office has a
 // quorum.
 func TestRecoveryPrefersTheNewestLog(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 3, officetest.Plan())
-	w := o.Window("m3")
-	w.OpenDay()
-	o.Lead("m1")
-	o.Stop("m2")
-	w.Must(clustertest.Issue())
-	found := cluster.Survey(t.Context(), o.Identity("window"), o.Members)
-	if !cluster.HasQuorum(found) || len(found) != 2 {
-		t.Errorf("two of three answer, and it has to be recovered: %+v", found)
-	}
-	o.Drop("m1")
-	o.Drop("m3")
-	o.Start("m2")
-	alone := cluster.Survey(t.Context(), o.Identity("window"), o.Members)
-	o.Start("m3")
-	o.Cut("m2")
-	until(t, "m3, which knows more than m2, is the newest", func() bool {
-		return cluster.Newest(cluster.Survey(t.Context(), o.Identity("window"), o.Members)).Machine == "m3"
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 3, officetest.Plan())
+		w := o.Window("m3")
+		w.OpenDay()
+		o.Lead("m1")
+		o.Stop("m2")
+		w.Must(clustertest.Issue())
+		found := cluster.Survey(t.Context(), o.Identity("window"), o.Members)
+		if !cluster.HasQuorum(found) || len(found) != 2 {
+			t.Errorf("two of three answer, and it has to be recovered: %+v", found)
+		}
+		o.Drop("m1")
+		o.Drop("m3")
+		o.Start("m2")
+		alone := cluster.Survey(t.Context(), o.Identity("window"), o.Members)
+		o.Start("m3")
+		o.Cut("m2")
+		until(t, "m3, which knows more than m2, is the newest", func() bool {
+			return cluster.Newest(cluster.Survey(t.Context(), o.Identity("window"), o.Members)).Machine == "m3"
+		})
+		if s := alone[machines.ID("m2")]; len(alone) != 1 || cluster.HasQuorum(alone) || s.At == 0 || len(s.Voters) != 3 {
+			t.Errorf("m2 alone is %+v", alone)
+		}
 	})
-	if s := alone[machines.ID("m2")]; len(alone) != 1 || cluster.HasQuorum(alone) || s.At == 0 || len(s.Voters) != 3 {
-		t.Errorf("m2 alone is %+v", alone)
-	}
 }
 
 // Before the commit point the old store is untouched. After it, the next start finishes installing
 // the new one.
 func TestARecoveryThatIsKilledAnywhere(t *testing.T) {
 	t.Parallel()
-	o, given := busy(t)
-	o.Stop("m3")
-	in := incarnate(t, o, "m3")
-	data, kept := o.Dir("m3"), o.Dir("kept")
-	if err := os.Rename(data, kept); err != nil {
-		t.Fatal(err)
-	}
-	var steps []string
-	for k := 0; k == 0 || k <= len(steps); k++ {
-		if err := errors.Join(os.RemoveAll(data), os.CopyFS(data, os.DirFS(kept))); err != nil {
+	virtual.Test(t, func(t *testing.T) {
+		o, given := busy(t)
+		o.Stop("m3")
+		in := incarnate(t, o, "m3")
+		data, kept := o.Dir("m3"), o.Dir("kept")
+		if err := os.Rename(data, kept); err != nil {
 			t.Fatal(err)
 		}
-		if k == 0 { // the uninterrupted run
-			if err := member.RecoverInSteps(o.Config("m3"), in, func(s string) { steps = append(steps, s) }); err != nil {
+		var steps []string
+		for k := 0; k == 0 || k <= len(steps); k++ {
+			if err := errors.Join(os.RemoveAll(data), os.CopyFS(data, os.DirFS(kept))); err != nil {
 				t.Fatal(err)
 			}
+			if k == 0 { // the uninterrupted run
+				if err := member.RecoverInSteps(o.Config("m3"), in, func(s string) { steps = append(steps, s) }); err != nil {
+					t.Fatal(err)
+				}
+				known(t, o, 1, given)
+				continue
+			}
+			killedAt(t, o, in, k)
+			if decided := slices.Index(steps, "decide") + 1; k <= decided {
+				known(t, o, 0, given)
+				recoverOn(t, o, "m3")
+			}
 			known(t, o, 1, given)
-			continue
+			if _, err := member.CarryOut(o.Config("m3")); err != nil {
+				t.Errorf("killed before %q: %v", steps[k-1], err)
+			}
+			known(t, o, 1, given)
 		}
-		killedAt(t, o, in, k)
-		if decided := slices.Index(steps, "decide") + 1; k <= decided {
-			known(t, o, 0, given)
-			recoverOn(t, o, "m3")
-		}
-		known(t, o, 1, given)
-		if _, err := member.CarryOut(o.Config("m3")); err != nil {
-			t.Errorf("killed before %q: %v", steps[k-1], err)
-		}
-		known(t, o, 1, given)
-	}
-	o.Start("m3")
-	o.Window("m3").Must(clustertest.Issue())
+		o.Start("m3")
+		o.Window("m3").Must(clustertest.Issue())
+	})
 }
 
 // killedAt aborts a recovery before step n.
@@ -452,54 +469,56 @@ func known(t *testing.T, o *clustertest.Office, number, given int) {
 // A running member receives a recovery order, which can be signed only with the recovery key.
 func TestAnOrderIsCarriedOutAtTheNextStart(t *testing.T) {
 	t.Parallel()
-	o, given := busy(t)
-	at := cluster.Member{ID: "m3", Address: o.Address("m3")}
-	ask := func(in joining.Incarnation) error {
-		return cluster.AskMember(t.Context(), o.Identity("window"), at, cluster.AboutRecover, cluster.Recover{Proof: in.Proof()}, nil)
-	}
-	w := o.Window("m3")
-	w.Until("the office", hasTickets(given))
-	register := wholeRegister(o, w)
-	authority, err := cluster.OpenOffice(&register, officeKey(t, o))
-	if err != nil {
-		t.Fatal(err)
-	}
-	theirs, err := joining.NewAuthority("", time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	for what, a := range map[string]struct {
-		by      joining.Authority
-		machine string
-	}{"of another office": {theirs, "m3"}, "for another machine": {authority, "m1"}} {
-		in, err := a.by.Incarnate(1, a.machine, time.Now())
+	virtual.Test(t, func(t *testing.T) {
+		o, given := busy(t)
+		at := cluster.Member{ID: "m3", Address: o.Address("m3")}
+		ask := func(in joining.Incarnation) error {
+			return cluster.AskMember(t.Context(), o.Identity("window"), at, cluster.AboutRecover, cluster.Recover{Proof: in.Proof()}, nil)
+		}
+		w := o.Window("m3")
+		w.Until("the office", hasTickets(given))
+		register := wholeRegister(o, w)
+		authority, err := cluster.OpenOffice(&register, officeKey(t, o))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := ask(in); err == nil {
-			t.Errorf("it follows an order %s", what)
+		theirs, err := joining.NewAuthority("", time.Now())
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
-	in, err := authority.Incarnate(1, "m3", time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	// At first the member still believes there is a quorum. Eventually it exits, perhaps before
-	// answering.
-	ordered := make(chan struct{})
-	go func() {
-		defer close(ordered)
-		for t.Context().Err() == nil && ask(in) != nil && !written(o.Dir("m3")) {
+		for what, a := range map[string]struct {
+			by      joining.Authority
+			machine string
+		}{"of another office": {theirs, "m3"}, "for another machine": {authority, "m1"}} {
+			in, err := a.by.Incarnate(1, a.machine, time.Now())
+			if err != nil {
+				t.Fatal(err)
+			}
+			if err := ask(in); err == nil {
+				t.Errorf("it follows an order %s", what)
+			}
 		}
-	}()
-	endsOutlived(t, o, "m3")
-	<-ordered
-	if _, err := member.CarryOut(o.Config("m3")); err != nil {
-		t.Fatal(err)
-	}
-	o.Start("m3")
-	w.Until("it goes on", func(s *office.State) bool { return incarnation(1)(s) && hasTickets(given)(s) })
-	w.Must(clustertest.Issue())
+		in, err := authority.Incarnate(1, "m3", time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		// At first the member still believes there is a quorum. Eventually it exits, perhaps before
+		// answering.
+		ordered := make(chan struct{})
+		go func() {
+			defer close(ordered)
+			for t.Context().Err() == nil && ask(in) != nil && !written(o.Dir("m3")) {
+			}
+		}()
+		endsOutlived(t, o, "m3")
+		<-ordered
+		if _, err := member.CarryOut(o.Config("m3")); err != nil {
+			t.Fatal(err)
+		}
+		o.Start("m3")
+		w.Until("it goes on", func(s *office.State) bool { return incarnation(1)(s) && hasTickets(given)(s) })
+		w.Must(clustertest.Issue())
+	})
 }
 
 // written reports whether a folder holds a recovery order.
@@ -511,158 +530,168 @@ func written(dir string) bool {
 // The manager's window sends the order. The member exits and is restarted, as by its supervisor.
 func TestAWindowRescuesTheOffice(t *testing.T) {
 	t.Parallel()
-	o, given := busy(t)
-	w := o.Window("m3")
-	register := wholeRegister(o, w)
-	kept := make(chan struct{})
-	go func() {
-		defer close(kept)
-		select {
-		case <-o.Running("m3").Failed():
-		case <-t.Context().Done():
-			return
+	virtual.Test(t, func(t *testing.T) {
+		o, given := busy(t)
+		w := o.Window("m3")
+		register := wholeRegister(o, w)
+		kept := make(chan struct{})
+		go func() {
+			defer close(kept)
+			select {
+			case <-o.Running("m3").Failed():
+			case <-t.Context().Done():
+				return
+			}
+			o.Stop("m3")
+			if _, err := member.CarryOut(o.Config("m3")); err != nil {
+				t.Error(err)
+			}
+			if err := o.TryStart("m3"); err != nil {
+				t.Error(err)
+			}
+		}()
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		err := cluster.ErrOfficeLives
+		for errors.Is(err, cluster.ErrOfficeLives) { // until it notices the loss
+			err = cluster.Rescue(ctx, o.Identity("window"), &register, o.Members, "m3", officeKey(t, o))
 		}
-		o.Stop("m3")
-		if _, err := member.CarryOut(o.Config("m3")); err != nil {
-			t.Error(err)
+		if err != nil {
+			t.Fatal(err)
 		}
-		if err := o.TryStart("m3"); err != nil {
-			t.Error(err)
-		}
-	}()
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	err := cluster.ErrOfficeLives
-	for errors.Is(err, cluster.ErrOfficeLives) { // until it notices the loss
-		err = cluster.Rescue(ctx, o.Identity("window"), &register, o.Members, "m3", officeKey(t, o))
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	<-kept
-	w.Until("it goes on", func(s *office.State) bool { return incarnation(1)(s) && hasTickets(given)(s) })
-	w.Must(clustertest.Issue())
+		<-kept
+		w.Until("it goes on", func(s *office.State) bool { return incarnation(1)(s) && hasTickets(given)(s) })
+		w.Must(clustertest.Issue())
+	})
 }
 
 func TestAnOfficeThatWorksIsNotRecovered(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 3, officetest.Plan())
-	w := o.Window("m1")
-	w.Until("the office", func(s *office.State) bool { return s.Machines.Founded() })
-	register := w.State().Machines
-	authority, err := cluster.OpenOffice(&register, officeKey(t, o))
-	if err != nil {
-		t.Fatal(err)
-	}
-	in, err := authority.Incarnate(1, "m1", time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	o.Leader()
-	at := cluster.Member{ID: "m1", Address: o.Address("m1")}
-	if err := cluster.Rescue(t.Context(), o.Identity("window"), &register, o.Members, "m1", officeKey(t, o)); !errors.Is(err, cluster.ErrOfficeLives) {
-		t.Errorf("a window rescues it: %v", err)
-	}
-	err = cluster.AskMember(t.Context(), o.Identity("window"), at, cluster.AboutRecover, cluster.Recover{Proof: in.Proof()}, nil)
-	var refused *cluster.RefusedError
-	if !errors.As(err, &refused) || refused.Code != "office_lives" {
-		t.Errorf("it says %v", err)
-	}
-	if _, err := member.Inspect(o.Config("m1")); err == nil {
-		t.Error("the folder of a member that runs is opened")
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 3, officetest.Plan())
+		w := o.Window("m1")
+		w.Until("the office has begun", hasBegun)
+		register := w.State().Machines
+		authority, err := cluster.OpenOffice(&register, officeKey(t, o))
+		if err != nil {
+			t.Fatal(err)
+		}
+		in, err := authority.Incarnate(1, "m1", time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		o.Leader()
+		at := cluster.Member{ID: "m1", Address: o.Address("m1")}
+		if err := cluster.Rescue(t.Context(), o.Identity("window"), &register, o.Members, "m1", officeKey(t, o)); !errors.Is(err, cluster.ErrOfficeLives) {
+			t.Errorf("a window rescues it: %v", err)
+		}
+		err = cluster.AskMember(t.Context(), o.Identity("window"), at, cluster.AboutRecover, cluster.Recover{Proof: in.Proof()}, nil)
+		var refused *cluster.RefusedError
+		if !errors.As(err, &refused) || refused.Code != "office_lives" {
+			t.Errorf("it says %v", err)
+		}
+		if _, err := member.Inspect(o.Config("m1")); err == nil {
+			t.Error("the folder of a member that runs is opened")
+		}
+	})
 }
 
 // A compromised machine presents a forged incarnation. Its connections are refused, and no member
 // exits.
 func TestAForgedIncarnationIsRejected(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 1, officetest.Plan())
-	theirs, err := joining.NewAuthority("", time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	in, err := theirs.Incarnate(7, "m1", time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	turned := o.Identity("clerk")
-	turned.SetIncarnation(in)
-	var s cluster.Stored
-	at := cluster.Member{ID: "m1", Address: o.Address("m1")}
-	if err := cluster.AskMember(t.Context(), turned, at, cluster.AboutStored, nil, &s); err == nil {
-		t.Error("it is spoken with")
-	}
-	w := o.Window()
-	w.OpenDay()
-	w.Must(clustertest.Issue())
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 1, officetest.Plan())
+		theirs, err := joining.NewAuthority("", time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		in, err := theirs.Incarnate(7, "m1", time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		turned := o.Identity("clerk")
+		turned.SetIncarnation(in)
+		var s cluster.Stored
+		at := cluster.Member{ID: "m1", Address: o.Address("m1")}
+		if err := cluster.AskMember(t.Context(), turned, at, cluster.AboutStored, nil, &s); err == nil {
+			t.Error("it is spoken with")
+		}
+		w := o.Window()
+		w.OpenDay()
+		w.Must(clustertest.Issue())
+	})
 }
 
 // A machine that joins after both events knows only the new authority, and still accepts the
 // incarnation.
 func TestAnIncarnationSurvivesAnAuthorityChange(t *testing.T) {
 	t.Parallel()
-	f, printed := clustertest.Found(t, officetest.Plan())
-	w := f.Window()
-	w.Until("the office", func(s *office.State) bool { return s.Machines.Founded() })
-	register := w.State().Machines
-	authority, err := cluster.OpenOffice(&register, printed)
-	if err != nil {
-		t.Fatal(err)
-	}
-	in, err := authority.Incarnate(1, string(register.Machines[0].ID), time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	f.Stop()
-	c := member.Config{Dir: f.Dir}
-	if err := c.FromFolder(f.Folder); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := member.Recover(c, in); err != nil {
-		t.Fatal(err)
-	}
-	f.Start()
-	w.Until("the next life", incarnation(1))
-	if err := f.Member.ChangeAuthority(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	w.Until("the old authority is dropped", func(s *office.State) bool {
-		return len(s.Machines.Authorities) == 1 && string(s.Machines.Authorities[0].Certificate) != string(register.Authorities[0].Certificate)
+	virtual.Test(t, func(t *testing.T) {
+		f, printed := clustertest.Found(t, officetest.Plan())
+		w := f.Window()
+		w.Until("the office has begun", hasBegun)
+		register := w.State().Machines
+		authority, err := cluster.OpenOffice(&register, printed)
+		if err != nil {
+			t.Fatal(err)
+		}
+		in, err := authority.Incarnate(1, string(register.Machines[0].ID), time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		f.Stop()
+		c := member.Config{Dir: f.Dir}
+		if err := f.Configure(&c); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := member.Recover(c, in); err != nil {
+			t.Fatal(err)
+		}
+		f.Start()
+		w.Until("the next life", incarnation(1))
+		if err := f.Member.ChangeAuthority(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		w.Until("the old authority is dropped", func(s *office.State) bool {
+			return len(s.Machines.Authorities) == 1 && string(s.Machines.Authorities[0].Certificate) != string(register.Authorities[0].Certificate)
+		})
+		n := clustertest.Machine(t)
+		n.Join(f.Window().Invite("hall", machines.Hall, true).Text)
+		n.Start()
+		n.Window().Until("it has everything", incarnation(1))
 	})
-	n := clustertest.Machine(t)
-	n.Join(f.Window().Invite("hall", machines.Hall, true).Text)
-	n.Start()
-	n.Window().Until("it has everything", incarnation(1))
 }
 
 // The office is recovered on two machines independently. All pick the same winner, and the other
 // machine reloads.
 func TestTwoRecoveriesMeet(t *testing.T) {
 	t.Parallel()
-	o, given := busy(t)
-	o.Stop("m3")
-	lives := map[string]joining.Incarnation{}
-	for _, id := range []string{"m2", "m3"} {
-		lives[id] = incarnate(t, o, id)
-		if _, err := member.Recover(o.Config(id), lives[id]); err != nil {
-			t.Fatal(err)
+	virtual.Test(t, func(t *testing.T) {
+		o, given := busy(t)
+		o.Stop("m3")
+		lives := map[string]joining.Incarnation{}
+		for _, id := range []string{"m2", "m3"} {
+			lives[id] = incarnate(t, o, id)
+			if _, err := member.Recover(o.Config(id), lives[id]); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
-	later, earlier := "m2", "m3"
-	if lives["m3"].Compare(lives["m2"]) > 0 {
-		later, earlier = "m3", "m2"
-	}
-	o.Cut(later)
-	o.Start(earlier)
-	w := o.Window(earlier)
-	w.Must(clustertest.Issue()) // while the window can reach no other incarnation
-	o.Start(later)
-	o.Join(later)
-	endsOutlived(t, o, earlier)
-	comeBack(t, o, earlier)
-	w.Until("it is as on the other one", func(s *office.State) bool { return incarnation(1)(s) && hasTickets(given)(s) })
-	o.Window(later).Must(clustertest.Issue())
+		later, earlier := "m2", "m3"
+		if lives["m3"].Compare(lives["m2"]) > 0 {
+			later, earlier = "m3", "m2"
+		}
+		o.Cut(later)
+		o.Start(earlier)
+		w := o.Window(earlier)
+		w.Must(clustertest.Issue()) // while the window can reach no other incarnation
+		o.Start(later)
+		o.Join(later)
+		endsOutlived(t, o, earlier)
+		comeBack(t, o, earlier)
+		w.Until("it is as on the other one", func(s *office.State) bool { return incarnation(1)(s) && hasTickets(given)(s) })
+		o.Window(later).Must(clustertest.Issue())
+	})
 }
 
 // wholeRegister waits until a new window has caught up with the register, which may be younger than the tickets.
@@ -677,8 +706,10 @@ func wholeRegister(o *clustertest.Office, w *clustertest.Window) machines.State 
 // arrive between them.
 func TestAnIncarnationThatIsToldTwiceStopsNobody(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 1, officetest.Plan())
-	if o.Running(o.Leader()).HearOwnIncarnation() {
-		t.Error("the member has stopped")
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 1, officetest.Plan())
+		if o.Running(o.Leader()).HearOwnIncarnation() {
+			t.Error("the member has stopped")
+		}
+	})
 }

@@ -9,69 +9,72 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/test/kit/virtual"
 )
 
 // No computer that survives knows of the removal.
 func TestAManagementThatTheBackupLacksHasToJoinAgain(t *testing.T) {
 	t.Parallel()
-	o := foundFormer(t)
-	desk := o.add("desk", machines.Desk)
-	text := backedUp(t, o.w)
-	late := o.add("late", machines.Admin)
-	id := machines.ID(late.Papers().Machine)
-	for _, f := range []*clustertest.Formed{late, desk, o.manager} {
-		f.Stop()
-	}
-
-	fresh := o.startRestored(text, member.Restoring{})
-	for _, f := range []*clustertest.Formed{desk, late} {
-		f.Start()
-		follows(t, f)
-	}
-	identity, _, err := cluster.LoadJoined(late.Folder)
-	if err != nil {
-		t.Fatal(err)
-	}
-	client := cluster.Open(cluster.ClientConfig{Identity: knowing(t, identity, late), Members: cluster.MembersOf(fresh.Papers())})
-	defer client.Close()
-	go func() {
-		_, _ = client.Do(t.Context(), machines.RenameMachine{Machine: machines.ID(desk.Papers().Machine), Name: "taken"})
-	}()
-	failsWith(t, late.Member, feed.Removed)
-
-	w := fresh.Window()
-	w.Until("the office", afterIncarnation(0))
-	w.Must(machines.RenameMachine{Machine: machines.ID(fresh.Papers().Machine), Name: "restored"})
-	for _, entry := range w.State().Machines.Machines {
-		if entry.ID == id || entry.Name == "taken" {
-			t.Errorf("the register has %+v", entry)
+	virtual.Test(t, func(t *testing.T) {
+		o := foundFormer(t)
+		desk := o.add("desk", machines.Desk)
+		text := backedUp(t, o.w)
+		late := o.add("late", machines.Admin)
+		id := machines.ID(late.Papers().Machine)
+		for _, f := range []*clustertest.Formed{late, desk, o.manager} {
+			f.Stop()
 		}
-	}
-	if _, err := member.AdmitWithKey(t.Context(), member.KeyAdmission{
-		Folder: clustertest.Machine(t).Folder, Key: o.key, Name: "by key", At: []string{fresh.Address},
-	}); err != nil {
-		t.Errorf("the recovery key admits nobody: %v", err)
-	}
+
+		fresh := o.startRestored(text, member.Restoring{})
+		for _, f := range []*clustertest.Formed{desk, late} {
+			f.Start()
+			follows(t, f)
+		}
+		identity, _ := late.Joined()
+		client := cluster.Open(cluster.ClientConfig{Identity: knowing(t, identity, late), Members: cluster.MembersOf(fresh.Papers())})
+		defer client.Close()
+		go func() {
+			_, _ = client.Do(t.Context(), machines.RenameMachine{Machine: machines.ID(desk.Papers().Machine), Name: "taken"})
+		}()
+		failsWith(t, late.Member, feed.Removed)
+
+		w := fresh.Window()
+		w.Until("the office", afterIncarnation(0))
+		w.Must(machines.RenameMachine{Machine: machines.ID(fresh.Papers().Machine), Name: "restored"})
+		for _, entry := range w.State().Machines.Machines {
+			if entry.ID == id || entry.Name == "taken" {
+				t.Errorf("the register has %+v", entry)
+			}
+		}
+		if _, err := member.AdmitWithKey(t.Context(), member.KeyAdmission{
+			Network: virtual.NetworkOf(t),
+			Folder:  clustertest.Machine(t).Folder, Key: o.key, Name: "by key", At: []string{fresh.Address},
+		}); err != nil {
+			t.Errorf("the recovery key admits nobody: %v", err)
+		}
+	})
 }
 
 func TestAnOldMemberRepeatsTheRemovalsThatARestoreForgot(t *testing.T) {
 	t.Parallel()
-	o := foundFormer(t)
-	desk, gone := o.add("desk", machines.Desk), o.add("gone", machines.Admin)
-	text, id := backedUp(t, o.w), machines.ID(gone.Papers().Machine)
-	removed := func(s *office.State) bool {
-		entry, known := s.Machines.Machine(id)
-		return known && !entry.Belongs()
-	}
-	gone.Stop()
-	o.w.Must(machines.RevokeMachine{Machine: id})
-	o.book()
-	health(t, o.w, "the desk knows of it", following(desk.Papers().Machine))
-	desk.Stop()
-	o.manager.Stop()
+	virtual.Test(t, func(t *testing.T) {
+		o := foundFormer(t)
+		desk, gone := o.add("desk", machines.Desk), o.add("gone", machines.Admin)
+		text, id := backedUp(t, o.w), machines.ID(gone.Papers().Machine)
+		removed := func(s *office.State) bool {
+			entry, known := s.Machines.Machine(id)
+			return known && !entry.Belongs()
+		}
+		gone.Stop()
+		o.w.Must(machines.RevokeMachine{Machine: id})
+		o.book()
+		health(t, o.w, "the desk knows of it", following(desk.Papers().Machine))
+		desk.Stop()
+		o.manager.Stop()
 
-	w := o.startRestored(text, member.Restoring{}).Window()
-	desk.Start()
-	follows(t, desk)
-	w.Until("the computer is removed again", removed)
+		w := o.startRestored(text, member.Restoring{}).Window()
+		desk.Start()
+		follows(t, desk)
+		w.Until("the computer is removed again", removed)
+	})
 }

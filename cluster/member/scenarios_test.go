@@ -18,6 +18,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/wire"
+	"okienko/test/kit/virtual"
 )
 
 // stageEvery is the number of commands between leadership transfers.
@@ -51,17 +52,19 @@ func TestScenariosOnThreeMembers(t *testing.T) {
 		}
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := newStage(t)
-			script := officetest.NewScript()
-			script.Warsaw, script.Heard = warsaw, s.play
-			told, err := script.Run(string(text))
-			if err != nil {
-				t.Fatal(err)
-			}
-			if told != string(text) {
-				t.Error("the scenario came otherwise by the rules alone")
-			}
-			s.compare(script.State)
+			virtual.Test(t, func(t *testing.T) {
+				s := newStage(t)
+				script := officetest.NewScript()
+				script.Warsaw, script.Heard = warsaw, s.play
+				told, err := script.Run(string(text))
+				if err != nil {
+					t.Fatal(err)
+				}
+				if told != string(text) {
+					t.Error("the scenario came otherwise by the rules alone")
+				}
+				s.compare(script.State)
+			})
 		})
 	}
 }

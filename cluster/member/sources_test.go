@@ -20,6 +20,7 @@ import (
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 const (
@@ -99,6 +100,7 @@ func (a *asking) alertsInForce() int {
 }
 
 func TestAStormWarningBecomesAnAlertAndGoesWhenCalledOff(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	a := startAsking(t, allOnline)
 	if lease := a.admin.State().Signage.Lease; lease.Machine != "" {
 		t.Errorf("there is no source, but a lease: %+v", lease)
@@ -131,6 +133,7 @@ func TestAStormWarningBecomesAnAlertAndGoesWhenCalledOff(t *testing.T) {
 }
 
 func TestMembersWithoutInternetDoNotSilenceTheWarnings(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	a := startAsking(t, func(n int) bool { return n == 2 })
 	a.Lead(a.Members[0].ID)
 	a.add("imgw")
@@ -147,6 +150,7 @@ func TestMembersWithoutInternetDoNotSilenceTheWarnings(t *testing.T) {
 }
 
 func TestAHangingSourceBlocksNoOtherAndOutlivesItsAsker(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	a := startAsking(t, allOnline)
 	hangs := make(chan struct{}, len(a.Members))
 	a.serves(func(w http.ResponseWriter, r *http.Request) {
@@ -174,6 +178,7 @@ func TestAHangingSourceBlocksNoOtherAndOutlivesItsAsker(t *testing.T) {
 }
 
 func TestAStorysPhotographReachesAllMembersAndGoesWithItsSource(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	a := startAsking(t, allOnline)
 	a.serves(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/bal.png" {

@@ -74,8 +74,8 @@ func FuzzDecodeCommits(f *testing.F) {
 		if c == (commit{}) {
 			return
 		}
-		at := (1 - next) * commitPlace
-		if !bytes.HasPrefix(b[at:], c.encode()) {
+		offset := (1 - next) * commitPlace
+		if !bytes.HasPrefix(b[offset:], c.encode()) {
 			t.Errorf("%v stands nowhere in %x", c, b)
 		}
 	})

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"okienko/test/kit/suite"
 )
 
 // The diary for the damage matrix has two snapshots, several terms, a conflict, and entries that
@@ -208,6 +210,7 @@ func outcome(t *testing.T, dir string) (string, string) {
 // checking child processes may crash. OKIENKO_LONG=1 tries many more positions and prints every
 // outcome.
 func TestDamagedFiles(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	tries := 1
 	if long() {

@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"testing"
 	"time"
+
+	"okienko/test/kit/suite"
 )
 
 // writeAndTell writes a diary until it is killed, printing what it is about to do and what it has
@@ -85,6 +87,7 @@ func (w *witness) hear(line string) error {
 // TestKilledWriters repeatedly kills a process that writes a store. No acknowledged entry may be
 // lost or changed. OKIENKO_KILLS sets the number of kills.
 func TestKilledWriters(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	kills := 12
 	if n, err := strconv.Atoi(os.Getenv("OKIENKO_KILLS")); err == nil {
@@ -139,6 +142,7 @@ func runAndKill(t *testing.T, dir string, w *witness) {
 
 // A writer may be killed while raft deletes a snapshot that two newer ones have replaced.
 func TestAHalfDeletedSnapshotIsNoDamage(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	for _, deleted := range []string{stateFile, metaFile} {
 		dir := t.TempDir()
 		extend(t, dir, soundSnapshot)
@@ -161,6 +165,7 @@ func TestAHalfDeletedSnapshotIsNoDamage(t *testing.T) {
 }
 
 func TestAStartDeletesNoFolderOfSomebodyElse(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	dir := t.TempDir()
 	extend(t, dir, soundSnapshot)
 	extend(t, dir, soundSnapshot)
@@ -181,6 +186,7 @@ func TestAStartDeletesNoFolderOfSomebodyElse(t *testing.T) {
 }
 
 func TestSnapshotsAreFoundUnderAnyPath(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	dir := filepath.Join(t.TempDir(), "urząd [stary]")
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/office/machines"
+	"okienko/test/kit/virtual"
 )
 
 // extend adds five entries to a diary and then calls end, which usually takes a snapshot.
@@ -56,71 +57,79 @@ func restoredAt(t *testing.T, dir string, p *Preloaded) (uint64, error) {
 }
 
 func TestAStartDecodesTheSnapshotOnce(t *testing.T) {
-	dir := t.TempDir()
-	extend(t, dir, soundSnapshot)
-	p, orders, _ := preload(t, dir)
-	if !slices.Equal(orders, []string{OrderScan}) {
-		t.Errorf("orders %v", orders)
-	}
-	ids, _ := snapshotIDs(dir)
-	if err := os.Truncate(filepath.Join(dir, "snapshots", ids[0], stateFile), 0); err != nil {
-		t.Fatal(err)
-	}
-	if at, err := restoredAt(t, dir, p); at != 5 || err != nil {
-		t.Errorf("restored to entry %d: %v", at, err)
-	}
-	if _, err := restoredAt(t, dir, p); err == nil {
-		t.Error("a second member got the state that the first has changed")
-	}
+	virtual.Test(t, func(t *testing.T) {
+		dir := t.TempDir()
+		extend(t, dir, soundSnapshot)
+		p, orders, _ := preload(t, dir)
+		if !slices.Equal(orders, []string{OrderScan}) {
+			t.Errorf("orders %v", orders)
+		}
+		ids, _ := snapshotIDs(dir)
+		if err := os.Truncate(filepath.Join(dir, "snapshots", ids[0], stateFile), 0); err != nil {
+			t.Fatal(err)
+		}
+		if at, err := restoredAt(t, dir, p); at != 5 || err != nil {
+			t.Errorf("restored to entry %d: %v", at, err)
+		}
+		if _, err := restoredAt(t, dir, p); err == nil {
+			t.Error("a second member got the state that the first has changed")
+		}
+	})
 }
 
 func TestAPreloadedSnapshotYieldsToANewerOne(t *testing.T) {
-	dir := t.TempDir()
-	extend(t, dir, soundSnapshot)
-	p, _, _ := preload(t, dir)
-	extend(t, dir, soundSnapshot)
-	if at, err := restoredAt(t, dir, p); at != 10 || err != nil {
-		t.Errorf("restored to entry %d: %v", at, err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		dir := t.TempDir()
+		extend(t, dir, soundSnapshot)
+		p, _, _ := preload(t, dir)
+		extend(t, dir, soundSnapshot)
+		if at, err := restoredAt(t, dir, p); at != 10 || err != nil {
+			t.Errorf("restored to entry %d: %v", at, err)
+		}
+	})
 }
 
 // The files' checksums are right, so the scan alone would pass this store.
 func TestASnapshotThatDoesNotLoadIsMended(t *testing.T) {
-	dir := t.TempDir()
-	extend(t, dir, soundSnapshot)
-	extend(t, dir, func(d *diary) error {
-		_, transport := raft.NewInmemTransport("m1")
-		sink, err := d.store.snapshots.Create(1, d.last, d.term, raft.Configuration{}, 1, transport)
-		if err != nil {
-			return err
+	virtual.Test(t, func(t *testing.T) {
+		dir := t.TempDir()
+		extend(t, dir, soundSnapshot)
+		extend(t, dir, func(d *diary) error {
+			_, transport := raft.NewInmemTransport("m1")
+			sink, err := d.store.snapshots.Create(1, d.last, d.term, raft.Configuration{}, 1, transport)
+			if err != nil {
+				return err
+			}
+			return snapshot("this is not a state").Persist(sink)
+		})
+		if err := DoOrder(OrderScan, dir); err != nil {
+			t.Fatal(err)
 		}
-		return snapshot("this is not a state").Persist(sink)
+		p, orders, wrong := preload(t, dir)
+		if wrong == nil {
+			t.Errorf("no damage was found by %v", orders)
+		}
+		if at, err := restoredAt(t, dir, p); at != 5 || err != nil {
+			t.Errorf("restored to entry %d: %v", at, err)
+		}
 	})
-	if err := DoOrder(OrderScan, dir); err != nil {
-		t.Fatal(err)
-	}
-	p, orders, wrong := preload(t, dir)
-	if wrong == nil {
-		t.Errorf("no damage was found by %v", orders)
-	}
-	if at, err := restoredAt(t, dir, p); at != 5 || err != nil {
-		t.Errorf("restored to entry %d: %v", at, err)
-	}
 }
 
 func TestAnOlderChildDoesNotCondemnTheStore(t *testing.T) {
-	dir := t.TempDir()
-	extend(t, dir, soundSnapshot)
-	_, _, err := MendAndLoad(dir, func(order string) error {
-		if order == OrderRebuild {
-			t.Error("a sound store is rebuilt")
+	virtual.Test(t, func(t *testing.T) {
+		dir := t.TempDir()
+		extend(t, dir, soundSnapshot)
+		_, _, err := MendAndLoad(dir, func(order string) error {
+			if order == OrderRebuild {
+				t.Error("a sound store is rebuilt")
+			}
+			if order == OrderScan {
+				return errors.New("there is no such order")
+			}
+			return DoOrder(order, dir)
+		})
+		if err != nil {
+			t.Error(err)
 		}
-		if order == OrderScan {
-			return errors.New("there is no such order")
-		}
-		return DoOrder(order, dir)
 	})
-	if err != nil {
-		t.Error(err)
-	}
 }

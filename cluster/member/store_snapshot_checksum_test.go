@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"okienko/test/kit/virtual"
 )
 
 func TestTheQuickSealOnlySavesTime(t *testing.T) {
@@ -28,26 +30,28 @@ func TestTheQuickSealOnlySavesTime(t *testing.T) {
 		{"damaged seal of the metadata", metaSeal, alter, false, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			dir := t.TempDir()
-			extend(t, dir, soundSnapshot)
-			store, id := snapshotToLoad(dir)
-			folder := filepath.Join(store.dir, id)
-			if err := c.change(filepath.Join(folder, c.file)); err != nil {
-				t.Fatal(err)
-			}
-			state, err := os.ReadFile(filepath.Join(folder, stateFile))
-			if err != nil {
-				t.Fatal(err)
-			}
-			if _, quick := checkQuickly(folder, state); quick != c.quick {
-				t.Errorf("the quick check passes: %v", quick)
-			}
-			if err := store.verify(id); (err == nil) != c.sound {
-				t.Errorf("verify: %v", err)
-			}
-			if loaded, err := store.load(id); c.sound && (err != nil || loaded.covered != 5) {
-				t.Errorf("loaded up to entry %d: %v", loaded.covered, err)
-			}
+			virtual.Test(t, func(t *testing.T) {
+				dir := t.TempDir()
+				extend(t, dir, soundSnapshot)
+				store, id := snapshotToLoad(dir)
+				folder := filepath.Join(store.dir, id)
+				if err := c.change(filepath.Join(folder, c.file)); err != nil {
+					t.Fatal(err)
+				}
+				state, err := os.ReadFile(filepath.Join(folder, stateFile))
+				if err != nil {
+					t.Fatal(err)
+				}
+				if _, quick := checkQuickly(folder, state); quick != c.quick {
+					t.Errorf("the quick check passes: %v", quick)
+				}
+				if err := store.verify(id); (err == nil) != c.sound {
+					t.Errorf("verify: %v", err)
+				}
+				if loaded, err := store.load(id); c.sound && (err != nil || loaded.covered != 5) {
+					t.Errorf("loaded up to entry %d: %v", loaded.covered, err)
+				}
+			})
 		})
 	}
 }

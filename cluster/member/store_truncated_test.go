@@ -12,6 +12,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // twoWhoForgot returns a stopped three-member office in which two members lack the last two
@@ -73,28 +74,30 @@ func TestAnsweredCommandsSurviveARollback(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			o := twoWhoForgot(t, harm)
-			for _, id := range []string{"m2", "m3"} {
-				if err := begin(o, id); err != nil {
+			virtual.Test(t, func(t *testing.T) {
+				o := twoWhoForgot(t, harm)
+				for _, id := range []string{"m2", "m3"} {
+					if err := begin(o, id); err != nil {
+						t.Fatal(err)
+					}
+				}
+				for began := time.Now(); time.Since(began) < 10*clustertest.Times.Election; time.Sleep(clustertest.Times.Lease) {
+					if stored(t, o, "m2").Works || stored(t, o, "m3").Works {
+						t.Fatal("two that forgot go on")
+					}
+				}
+				if err := begin(o, "m1"); err != nil {
 					t.Fatal(err)
 				}
-			}
-			for began := time.Now(); time.Since(began) < 10*clustertest.Times.Election; time.Sleep(clustertest.Times.Lease) {
-				if stored(t, o, "m2").Works || stored(t, o, "m3").Works {
-					t.Fatal("two that forgot go on")
+				for _, id := range []string{"m2", "m3"} {
+					w := o.Window(id)
+					w.Until(tickets(3))
+					w.Close()
 				}
-			}
-			if err := begin(o, "m1"); err != nil {
-				t.Fatal(err)
-			}
-			for _, id := range []string{"m2", "m3"} {
-				w := o.Window(id)
-				w.Until(tickets(3))
-				w.Close()
-			}
-			regains(t, o, "m3")
-			o.Drop("m1")
-			o.Window("m2", "m3").Must(clustertest.Issue())
+				regains(t, o, "m3")
+				o.Drop("m1")
+				o.Window("m2", "m3").Must(clustertest.Issue())
+			})
 		})
 	}
 }
@@ -128,100 +131,108 @@ func regains(t *testing.T, o *clustertest.Office, id string) {
 // there.
 func TestAllWereRolledBack(t *testing.T) {
 	t.Parallel()
-	o := clustertest.Prepare(t, 3, officetest.Plan())
-	serveOneTicket(t, o)
-	yesterday := t.TempDir()
-	for _, m := range o.Members {
-		if err := os.CopyFS(filepath.Join(yesterday, m.ID), os.DirFS(o.Dir(m.ID))); err != nil {
-			t.Fatal(err)
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 3, officetest.Plan())
+		serveOneTicket(t, o)
+		yesterday := t.TempDir()
+		for _, m := range o.Members {
+			if err := os.CopyFS(filepath.Join(yesterday, m.ID), os.DirFS(o.Dir(m.ID))); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
-	for _, m := range o.Members {
-		o.Start(m.ID)
-	}
-	o.Window().Must(clustertest.Issue())
-	for _, m := range o.Members {
-		o.Drop(m.ID)
-		replace(t, o.Dir(m.ID), filepath.Join(yesterday, m.ID))
-	}
-	goesOn(t, o)
-	for _, m := range o.Members {
-		regains(t, o, m.ID)
-	}
+		for _, m := range o.Members {
+			o.Start(m.ID)
+		}
+		o.Window().Must(clustertest.Issue())
+		for _, m := range o.Members {
+			o.Drop(m.ID)
+			replace(t, o.Dir(m.ID), filepath.Join(yesterday, m.ID))
+		}
+		goesOn(t, o)
+		for _, m := range o.Members {
+			regains(t, o, m.ID)
+		}
+	})
 }
 
 // A rolled-back member still votes for one that has everything it had acknowledged.
 func TestARolledBackMemberVotesForACompleteOne(t *testing.T) {
 	t.Parallel()
-	o := clustertest.Prepare(t, 3, officetest.Plan())
-	serveOneTicket(t, o)
-	yesterday := filepath.Join(t.TempDir(), "yesterday")
-	if err := os.CopyFS(yesterday, os.DirFS(o.Dir("m3"))); err != nil {
-		t.Fatal(err)
-	}
-	for _, m := range o.Members {
-		o.Start(m.ID)
-	}
-	for _, m := range o.Members {
-		w := o.Window(m.ID)
-		if m.ID == "m1" {
-			w.Must(clustertest.Issue())
-		}
-		w.Until(tickets(2))
-		w.Close()
-	}
-	o.Drop("m3")
-	last := o.Window("m1", "m2")
-	last.Must(queue.PassTime{}) // it needs m2, whose log then ends after all that m3 has acknowledged
-	last.Close()
-	o.Drop("m1")
-	o.Drop("m2")
-	replace(t, o.Dir("m3"), yesterday)
-	for _, id := range []string{"m2", "m3"} {
-		if err := begin(o, id); err != nil {
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 3, officetest.Plan())
+		serveOneTicket(t, o)
+		yesterday := filepath.Join(t.TempDir(), "yesterday")
+		if err := os.CopyFS(yesterday, os.DirFS(o.Dir("m3"))); err != nil {
 			t.Fatal(err)
 		}
-	}
-	w := o.Window("m3")
-	w.Until(tickets(2))
-	w.Must(clustertest.Issue())
+		for _, m := range o.Members {
+			o.Start(m.ID)
+		}
+		for _, m := range o.Members {
+			w := o.Window(m.ID)
+			if m.ID == "m1" {
+				w.Must(clustertest.Issue())
+			}
+			w.Until(tickets(2))
+			w.Close()
+		}
+		o.Drop("m3")
+		last := o.Window("m1", "m2")
+		last.Must(queue.PassTime{}) // it needs m2, whose log then ends after all that m3 has acknowledged
+		last.Close()
+		o.Drop("m1")
+		o.Drop("m2")
+		replace(t, o.Dir("m3"), yesterday)
+		for _, id := range []string{"m2", "m3"} {
+			if err := begin(o, id); err != nil {
+				t.Fatal(err)
+			}
+		}
+		w := o.Window("m3")
+		w.Until(tickets(2))
+		w.Must(clustertest.Issue())
+	})
 }
 
 // A folder from an older release has no record of what its member acknowledged.
 func TestAnOldFolderHasLostNothing(t *testing.T) {
 	t.Parallel()
-	o := clustertest.Prepare(t, 3, officetest.Plan())
-	serveOneTicket(t, o)
-	for _, m := range o.Members {
-		dir := o.Dir(m.ID)
-		if err := errors.Join(os.Remove(filepath.Join(dir, "acknowledged")), os.Remove(dir+".acknowledged")); err != nil {
-			t.Fatal(err)
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 3, officetest.Plan())
+		serveOneTicket(t, o)
+		for _, m := range o.Members {
+			dir := o.Dir(m.ID)
+			if err := errors.Join(os.Remove(filepath.Join(dir, "acknowledged")), os.Remove(dir+".acknowledged")); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
-	for _, m := range o.Members {
-		if err := begin(o, m.ID); err != nil {
-			t.Fatal(err)
+		for _, m := range o.Members {
+			if err := begin(o, m.ID); err != nil {
+				t.Fatal(err)
+			}
+			if stored(t, o, m.ID).Lacks {
+				t.Errorf("%s believes that it has lost something", m.ID)
+			}
 		}
-		if stored(t, o, m.ID).Lacks {
-			t.Errorf("%s believes that it has lost something", m.ID)
-		}
-	}
-	o.Window().Until(tickets(1))
+		o.Window().Until(tickets(1))
+	})
 }
 
 // A sole member continues, since no other can have a longer log.
 func TestAnOfficeOfOneGoesOn(t *testing.T) {
 	t.Parallel()
-	o := clustertest.Prepare(t, 1, officetest.Plan())
-	serveOneTicket(t, o)
-	before := filepath.Join(t.TempDir(), "before")
-	if err := os.CopyFS(before, os.DirFS(o.Dir("m1"))); err != nil {
-		t.Fatal(err)
-	}
-	o.Start("m1")
-	o.Window().Must(clustertest.Issue())
-	o.Drop("m1")
-	zeroJournal(t, o.Dir("m1"), before)
-	goesOn(t, o)
-	regains(t, o, "m1")
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 1, officetest.Plan())
+		serveOneTicket(t, o)
+		before := filepath.Join(t.TempDir(), "before")
+		if err := os.CopyFS(before, os.DirFS(o.Dir("m1"))); err != nil {
+			t.Fatal(err)
+		}
+		o.Start("m1")
+		o.Window().Must(clustertest.Issue())
+		o.Drop("m1")
+		zeroJournal(t, o.Dir("m1"), before)
+		goesOn(t, o)
+		regains(t, o, "m1")
+	})
 }

@@ -11,6 +11,7 @@ import (
 	"okienko/cluster/member"
 	"okienko/internal/status/feed"
 	"okienko/office/officetest"
+	"okienko/test/kit/virtual"
 )
 
 // begin starts a member as its program does: the store is checked first, and quarantined if it
@@ -85,22 +86,24 @@ func goesOn(t *testing.T, o *clustertest.Office) {
 // replaces it with a folder, because permissions do not stop root.
 func TestAnOpenErrorIsNotDamage(t *testing.T) {
 	t.Parallel()
-	o := clustertest.Prepare(t, 3, officetest.Plan())
-	serveOneTicket(t, o)
-	for _, file := range []string{"journal-a", "log.db", "okienko.json", "committed"} {
-		for _, m := range o.Members {
-			path := filepath.Join(o.Dir(m.ID), file)
-			if err := errors.Join(os.Rename(path, path+".away"), os.Mkdir(path, 0o700)); err != nil {
-				t.Fatal(err)
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 3, officetest.Plan())
+		serveOneTicket(t, o)
+		for _, file := range []string{"journal-a", "log.db", "okienko.json", "committed"} {
+			for _, m := range o.Members {
+				path := filepath.Join(o.Dir(m.ID), file)
+				if err := errors.Join(os.Rename(path, path+".away"), os.Mkdir(path, 0o700)); err != nil {
+					t.Fatal(err)
+				}
+			}
+			waitsFor(t, o, feed.DataClosed)
+			for _, m := range o.Members {
+				path := filepath.Join(o.Dir(m.ID), file)
+				if err := errors.Join(os.Remove(path), os.Rename(path+".away", path)); err != nil {
+					t.Fatal(err)
+				}
 			}
 		}
-		waitsFor(t, o, feed.DataClosed)
-		for _, m := range o.Members {
-			path := filepath.Join(o.Dir(m.ID), file)
-			if err := errors.Join(os.Remove(path), os.Rename(path+".away", path)); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	goesOn(t, o)
+		goesOn(t, o)
+	})
 }

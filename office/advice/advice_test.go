@@ -13,6 +13,7 @@ import (
 	"okienko/office/forecast"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 var (
@@ -130,7 +131,7 @@ func TestNothingIsSaidWithoutAClearGain(t *testing.T) {
 func TestAdviceDoesNotFlicker(t *testing.T) {
 	s := crowd(t, "desk 2 is left")
 	moves := []forecast.Move{openTwo, cashHelp, {Department: "tax", Helps: "civil"}}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var a Advisor
 		at, changed, gone := s.Now, queue.Moment(0), map[forecast.Move]queue.Moment{}
 		for range 60 {
@@ -160,7 +161,7 @@ func TestAdviceDoesNotFlicker(t *testing.T) {
 // A gain that wavers about the threshold, or about a rival's, is said once and never changed.
 func TestSmallWaveringChangesNothing(t *testing.T) {
 	s := crowd(t, "desk 2 works without residents")
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var a Advisor
 		about := time.Duration(rapid.IntRange(5, 40).Draw(t, "about")) * time.Minute
 		for step := range 60 {

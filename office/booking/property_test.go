@@ -14,6 +14,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/wire"
+	"okienko/test/kit/property"
 )
 
 // randomCommand favours collisions: few people, and few times.
@@ -48,7 +49,7 @@ func walk(t *rapid.T, check func(*scene)) *scene {
 }
 
 func TestNeverTwoOnOnePlace(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		walk(t, func(s *scene) {
 			taken := map[string]int{}
 			for _, b := range s.Bookings.Bookings {
@@ -75,7 +76,7 @@ func TestNeverTwoOnOnePlace(t *testing.T) {
 }
 
 func TestWhatIsShownFreeCanBeHeldAndNothingElse(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := walk(t, func(*scene) {})
 		for _, when := range []string{"23 09:30", "24 09:00", "25 09:00", "25 09:30"} {
 			shown := slices.Contains(s.Bookings.Free(&s.Queue, booking.Search{Service: "id-card"}, date(at(when)), s.now), at(when))
@@ -93,7 +94,7 @@ func TestSnapshotsAndTicksChangeNothing(t *testing.T) {
 		}
 		return b.Bytes()
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s, other := walk(t, func(*scene) {}), office.New()
 		cut := rapid.IntRange(0, len(s.log)-1).Draw(t, "snapshot")
 		for i, e := range s.log {

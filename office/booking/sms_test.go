@@ -10,6 +10,7 @@ import (
 
 	"okienko/office/booking"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 func account(token string, daily int) booking.SetSMSAccount {
@@ -182,7 +183,7 @@ func TestWrongSMSAccounts(t *testing.T) {
 }
 
 func TestNoDayHasMoreSMSThanItsLimit(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s, gone, perDay := withSMS(t, 3), map[uint64]bool{}, map[string]int{}
 		for range 80 {
 			s.now = s.now.Add(time.Duration(rapid.SampledFrom([]int{0, 0, 0, 1, 9, 300}).Draw(t, "minutes")) * time.Minute)

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"okienko/test/kit/property"
+
 	"pgregory.net/rapid"
 )
 
@@ -21,7 +23,7 @@ func anySpan(t *rapid.T) Span {
 }
 
 func TestSpansCombineMinuteByMinute(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		a, b := anySpan(t), anySpan(t)
 		both, either := a.Within(b), Cover(a, b)
 		for _, s := range []Span{a, both, either} {

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"okienko/test/kit/property"
+
 	"pgregory.net/rapid"
 )
 
@@ -135,7 +137,7 @@ func anyDate(t *rapid.T) Date {
 
 func TestOpensBeforeItCloses(t *testing.T) {
 	loc := warsaw(t)
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		c, d := anyCalendar(t), anyDate(t)
 		opens, closes, ok := c.On(d, loc)
 		if !ok {
@@ -156,7 +158,7 @@ func TestOpensBeforeItCloses(t *testing.T) {
 
 func TestNextOpeningIsAheadAndOpen(t *testing.T) {
 	loc := warsaw(t)
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		c := anyCalendar(t)
 		now := anyDate(t).utc().Add(time.Duration(rapid.IntRange(0, 24*60).Draw(t, "minute")) * time.Minute)
 		next, ok := c.NextOpening(now, loc)

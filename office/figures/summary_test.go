@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office/figures"
+	"okienko/test/kit/property"
 )
 
 // summaries generates plausible days.
@@ -58,7 +59,7 @@ func summaries(t *rapid.T, days int) []figures.Summary {
 
 // Also checks decoding into a reused summary.
 func TestSummaryRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var back figures.Summary
 		for _, s := range summaries(t, 3) {
 			if err := back.Decode(s.Encode()); err != nil {
@@ -87,7 +88,7 @@ func nonNil(s figures.Summary) figures.Summary {
 
 // A report's rows add up to its total, and days add up to the month.
 func TestPartsMakeTheWhole(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		days := summaries(t, 4)
 		for _, by := range figures.Bys() {
 			q := figures.Question{From: "2026-10-30", To: "2026-11-03", By: by}
@@ -129,7 +130,7 @@ func folded(q figures.Question, days []figures.Summary) figures.Report {
 
 // Merging the tallies of any partition gives the tally of all visits.
 func TestTalliesMerge(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var whole figures.Tally
 		parts := make([]figures.Tally, 3)
 		for _, s := range summaries(t, 4) {
@@ -162,7 +163,7 @@ func TestTalliesMerge(t *testing.T) {
 
 // TestSpread compares percentiles with those of a sorted list.
 func TestSpread(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var d, first, second figures.Durations
 		var list []int
 		most := rapid.SampledFrom([]int{3, 4000, 1 << 22}).Draw(t, "most")

@@ -11,6 +11,7 @@ import (
 
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // desk1 is the town with one open desk, which serves only cards.
@@ -166,7 +167,7 @@ func experienced(t *rapid.T, s *queue.State) {
 // Whatever was learned, there is one answer: after a snapshot, and for one service alone. Nobody is told a
 // call during the break, and whether one is expected at all does not depend on steps or corrections.
 func TestWhatWasLearnedKeepsThePromises(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := morning(t)
 		experienced(t, s)
 		rests := rapid.SampledFrom([]int{0, 0, 45}).Draw(t, "break")

@@ -10,6 +10,7 @@ import (
 
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // town is an office with two departments; one desk serves both.
@@ -77,7 +78,7 @@ func morning(t *rapid.T) *queue.State {
 // The forecast considers only the head of each line, and each pool separately. It must make the
 // same calls as considering every waiting ticket each time.
 func TestLinesMatchTheCallingOrder(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := morning(t)
 		quick, plain := newModel(s, s.Now), newModel(s, s.Now)
 		one := pool{targets: plain.targets}

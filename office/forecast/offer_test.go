@@ -8,6 +8,7 @@ import (
 
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // TestPlentyIsEnough checks the shortcut: when the simulation is skipped, it would not have
@@ -15,7 +16,7 @@ import (
 // already waiting, not arrivals beyond the office's capacity. Hours of inactivity during a break or
 // a visit make no difference.
 func TestPlentyIsEnough(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := morning(t)
 		s.Apply(queue.PassTime{}, s.Now.Add(time.Duration(rapid.IntRange(0, 300).Draw(t, "minutes idle"))*time.Minute))
 		for _, service := range s.Plan.Services {

@@ -11,6 +11,7 @@ import (
 
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 var morning = queue.At(time.Date(2026, time.November, 24, 8, 0, 0, 0, time.UTC))
@@ -221,7 +222,7 @@ func TestWhatNoHonestProgramSends(t *testing.T) {
 
 // TestInvariants checks the invariants after every command of a random walk.
 func TestInvariants(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s, at := founded(t), morning
 		for range rapid.IntRange(1, 60).Draw(t, "steps") {
 			at = at.Add(time.Duration(rapid.IntRange(0, 900).Draw(t, "later")) * time.Second)

@@ -8,6 +8,7 @@ import (
 
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 func runID(n int) string { return fmt.Sprintf("%016x", n) }
@@ -121,7 +122,7 @@ func TestARetainedMachineIsNotMutated(t *testing.T) {
 // reconnected, and however late their proofs arrive. A connection may deliver a very old proof, but
 // a dead program makes no new ones.
 func TestOneMachineIsNeverACopy(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := withDoor(t)
 		now := 1
 		var onTheWay []machines.SeeProcess
@@ -145,7 +146,7 @@ func TestOneMachineIsNeverACopy(t *testing.T) {
 
 // A clone is detected once both have proved to be running, and then the first does so again.
 func TestTwoMachinesAreAlwaysFound(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := withDoor(t)
 		lives := [2]int{1, 1000}
 		for range rapid.IntRange(0, 12).Draw(t, "steps") {

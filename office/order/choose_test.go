@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office/order"
+	"okienko/test/kit/property"
 )
 
 const minute = 60_000
@@ -189,7 +190,7 @@ func hall(t *rapid.T) ([]order.Candidate, order.Shift, order.Rules) {
 }
 
 func TestTheLineBeginsWithTheChoice(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		all, sh, r := hall(t)
 		choice, line := order.Choose(all, &sh, &r, now), order.Line(all, &sh, &r, now)
 		if choice.Index >= 0 && line[0] != choice.Index {
@@ -204,7 +205,7 @@ func TestTheLineBeginsWithTheChoice(t *testing.T) {
 }
 
 func TestTheOrderOfTheListDoesNotMatter(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		all, sh, r := hall(t)
 		choice, mixed := order.Choose(all, &sh, &r, now), rapid.Permutation(all).Draw(t, "mixed")
 		again := order.Choose(mixed, &sh, &r, now)
@@ -215,7 +216,7 @@ func TestTheOrderOfTheListDoesNotMatter(t *testing.T) {
 }
 
 func TestEqualsAreNotSwapped(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		all, sh, r := hall(t)
 		choice := order.Choose(all, &sh, &r, now)
 		if choice.Index < 0 {
@@ -236,7 +237,7 @@ func TestEqualsAreNotSwapped(t *testing.T) {
 // for a ticket that staff put first, an earlier ordinary one, or a favoured one that is also
 // overdue. The last happens at most as often in a row as the office allows.
 func TestNobodyIsLeftToWait(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		all, sh, r := hall(t)
 		choice := order.Choose(all, &sh, &r, now)
 		if choice.Index < 0 || choice.Rail == order.Returned || choice.Rail == order.Sent {

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office/order"
+	"okienko/test/kit/property"
 )
 
 // room is a crowded department with services 0 and 1. Its first desk may help with service 2.
@@ -77,7 +78,7 @@ func (h *room) due(c order.Candidate) bool { return c.Class.Favoured() && c.Refe
 // A desk passes over its own priority ticket for one ordinary ticket at most, unless another priority
 // ticket is called meanwhile, and never for a helped one.
 func TestPriorityIsAmongTheNextTwoCalls(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		h, passed := newRoom(t, rapid.IntRange(1, 3).Draw(t, "desks")), map[int]bool{}
 		h.play(t, func(desk int, called order.Candidate) {
 			sh := &h.desks[desk]
@@ -97,7 +98,7 @@ func TestPriorityIsAmongTheNextTwoCalls(t *testing.T) {
 }
 
 func TestNeitherKindOfPriorityHoldsUpTheOther(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		h, passed := newRoom(t, 1), map[order.Class]int{}
 		h.rules.Strict, h.desks[0].Helps = false, nil
 		h.play(t, func(_ int, called order.Candidate) {
@@ -119,7 +120,7 @@ func TestNeitherKindOfPriorityHoldsUpTheOther(t *testing.T) {
 // While an overdue ordinary ticket waits, no desk of its own calls three priority tickets without an
 // earlier ordinary one being called, there or at another of its desks.
 func TestEveryThirdCallGoesToTheOverdue(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		h, passed := newRoom(t, rapid.IntRange(1, 3).Draw(t, "desks")), map[int][3]int{}
 		h.play(t, func(desk int, called order.Candidate) {
 			for _, c := range h.waiting {
@@ -141,7 +142,7 @@ func TestEveryThirdCallGoesToTheOverdue(t *testing.T) {
 }
 
 func TestHelpingStarvesNobody(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		h, helped, passed := newRoom(t, 1), false, 0
 		sh := &h.desks[0]
 		sh.Helps = []order.Help{{Weights: []int64{0, 0, 100}, Opened: true}}
@@ -165,7 +166,7 @@ func TestHelpingStarvesNobody(t *testing.T) {
 
 // Calls looks only at the first of equal tickets. It must tell what calling one by one does.
 func TestCallsComeTrue(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		h := newRoom(t, 1)
 		sh := &h.desks[0]
 		sh.Takes = []int64{4 * minute, 9 * minute, minute}

@@ -12,10 +12,11 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/public"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 func TestEndedTicketsAndTheRestMakeTheWholeView(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		d := open(t, nil)
 		d.must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
 		var (

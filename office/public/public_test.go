@@ -17,6 +17,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // day is an office on 23 November, open from 8:00 to 16:00.
@@ -87,7 +88,7 @@ func TestTheViewHoldsNothingPrivate(t *testing.T) {
 }
 
 func TestPlacesAreThoseOfTheKiosk(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		d := open(t, nil, func(p *plan.Plan) { p.Series[1].Last = 99 })
 		for range rapid.IntRange(1, 30).Draw(t, "tickets") {
 			d.now = d.now.Add(time.Duration(rapid.IntRange(0, 9).Draw(t, "minutes")) * time.Minute)

@@ -11,6 +11,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // TestPlannedDays generates hours of buildings and services, and dates that include daylight-saving
@@ -21,7 +22,7 @@ func TestPlannedDays(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		p := officetest.Plan(func(p *plan.Plan) {
 			p.Sites = append(p.Sites, plan.Site{ID: "annex", Name: plan.Names{PL: "Oficyna"}})
 			p.Departments[1].Site = "annex"

@@ -10,6 +10,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/signage"
+	"okienko/test/kit/property"
 )
 
 func gallery(digits string) change {
@@ -60,7 +61,7 @@ func TestOneChildsConsentTakesOnlyThatChildsWorks(t *testing.T) {
 }
 
 func TestAWithdrawnWorkIsInNoEditionOfWhatHangsOrNeedsConsent(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		anyScene(t, func(s *scene, c office.Command) {
 			end, ends := c.(signage.EndConsent)
 			if s.do(c) != nil || !ends {

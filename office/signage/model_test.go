@@ -12,6 +12,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/property"
 )
 
 // These tests compare the rules with a naive reading of docs/reference/screens.md, which shares no code with them.
@@ -91,7 +92,7 @@ func anySchedule(t *rapid.T, around queue.Moment) signage.Schedule {
 }
 
 func TestAnyScheduleFollowsTheWallClockAndSaysWhy(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s, start := newScene(t), at(pick(t, "2027-03-26", "2027-10-29", "2027-05-01", "2027-07-06", "2027-12-22")+" 00:00")
 		schedule := anySchedule(t, start)
 		s.publish("a", when(schedule))
@@ -132,7 +133,7 @@ func TestOnlyTheHighestRankThatIsOnIsShownAndTheRestSayWhy(t *testing.T) {
 		}
 		return []int{p.Priority, map[signage.Class]int{signage.Campaign: 1}[p.Class]}
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s, top := newScene(t), []int(nil)
 		for i := range rapid.IntRange(1, 6).Draw(t, "items") {
 			id := fmt.Sprint("item ", i)

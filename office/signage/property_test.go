@@ -14,6 +14,7 @@ import (
 	"okienko/office/queue"
 	"okienko/office/signage"
 	"okienko/office/wire"
+	"okienko/test/kit/property"
 )
 
 func pick[T any](t *rapid.T, from ...T) T { return rapid.SampledFrom(from).Draw(t, "pick") }
@@ -77,7 +78,7 @@ func text(v any) string {
 }
 
 func TestWhatIsShownHoldsUntilItsEndAndHasNotExpired(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		s := anyScene(t, func(s *scene, c office.Command) { s.do(c) })
 		periods := s.Signage.Timeline(s.query("foyer", s.now), s.now.Add(80*time.Hour))
 		for i, p := range periods {
@@ -119,7 +120,7 @@ func (s *scene) checkMoment(m queue.Moment, p signage.Period) {
 }
 
 func TestSnapshotsAndCopiesStayTrue(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		anyScene(t, func(s *scene, c office.Command) {
 			var snapshot bytes.Buffer
 			if err := wire.WriteState(&snapshot, s.State); err != nil {

@@ -11,6 +11,7 @@ import (
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // planChanges lists the differences between two plans.
@@ -75,7 +76,7 @@ func TestPlanChangesAreTracedUpToALimit(t *testing.T) {
 
 // TestAnEntryIsBounded also covers truncating text with two-byte characters.
 func TestAnEntryIsBounded(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := rapid.StringN(0, 500, 1000).Draw(t, "text")
 		got := clip(text)
 		if len(got) > longest+len("…") || !strings.HasPrefix(text, strings.TrimSuffix(got, "…")) {

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"okienko/sounds"
+	"okienko/test/kit/suite"
 )
 
 // longest is how long a test of a real device may take on a busy machine.
@@ -69,6 +70,7 @@ func expect(t *testing.T, child *bufio.Reader, want string) time.Duration {
 // TestWithoutADevice takes all sound away from a process: no service, and an
 // ALSA that knows no device.
 func TestWithoutADevice(t *testing.T) {
+	suite.System(t, "a sound server")
 	if runtime.GOOS != "linux" {
 		t.Skipf("sound cannot be taken away from a process on %s", runtime.GOOS)
 	}
@@ -104,9 +106,6 @@ const (
 
 func startSoundService(t *testing.T, ctx context.Context, loudspeaker string) soundService {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("no real sound is tested: the tests are to be short")
-	}
 	for _, program := range []string{"pulseaudio", "parec"} {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skipf("no real sound is tested: %s is not installed", program)
@@ -225,6 +224,7 @@ func heard(t *testing.T, recording io.Reader) sounds.PCM {
 
 // TestTheChimeIsHeard plays the chime on a real sound service and listens.
 func TestTheChimeIsHeard(t *testing.T) {
+	suite.System(t, "a sound server")
 	ctx, cancel := context.WithTimeout(t.Context(), longest)
 	defer cancel()
 	service := startSoundService(t, ctx, recorded)
@@ -241,6 +241,7 @@ func TestTheChimeIsHeard(t *testing.T) {
 
 // A television that falls asleep swallows the start of the next chime.
 func TestARestingPlayerKeepsTheLoudspeakerAwake(t *testing.T) {
+	suite.System(t, "a sound server")
 	ctx, cancel := context.WithTimeout(t.Context(), longest)
 	defer cancel()
 	service := startSoundService(t, ctx, recorded)
@@ -257,6 +258,7 @@ func TestARestingPlayerKeepsTheLoudspeakerAwake(t *testing.T) {
 
 // The first call after a restart of the service is heard, and so are later ones and films.
 func TestSoundOutlivesARestartOfTheService(t *testing.T) {
+	suite.System(t, "a sound server")
 	ctx, cancel := context.WithTimeout(t.Context(), 2*longest)
 	defer cancel()
 	service := startSoundService(t, ctx, recorded)
@@ -275,6 +277,7 @@ func TestSoundOutlivesARestartOfTheService(t *testing.T) {
 
 // Staff must learn of it before a call is missed.
 func TestARestingPlayerNoticesThatTheServiceIsGone(t *testing.T) {
+	suite.System(t, "a sound server")
 	ctx, cancel := context.WithTimeout(t.Context(), longest)
 	defer cancel()
 	service := startSoundService(t, ctx, recorded)
@@ -334,6 +337,7 @@ func strength(p sounds.PCM, frequency float64) float64 {
 
 // TestTheServiceGoesAway stops the sound service under a player that is open.
 func TestTheServiceGoesAway(t *testing.T) {
+	suite.System(t, "a sound server")
 	ctx, cancel := context.WithTimeout(t.Context(), longest)
 	defer cancel()
 	service := startSoundService(t, ctx, recorded)
@@ -350,6 +354,7 @@ func TestTheServiceGoesAway(t *testing.T) {
 
 // Without a loudspeaker, the service offers an inaudible dummy sink.
 func TestALoudspeakerIsPluggedIn(t *testing.T) {
+	suite.System(t, "a sound server")
 	ctx, cancel := context.WithTimeout(t.Context(), longest)
 	defer cancel()
 	service := startSoundService(t, ctx, fallback)

@@ -12,6 +12,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // Forty people wait: each takes exactly three keys.
@@ -52,7 +53,7 @@ type walker struct {
 // TestRandomWalk checks that an enabled action is never refused, a disabled one sends nothing,
 // window and office agree on the ticket in hand, and there is no dead end.
 func TestRandomWalk(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		w := walker{t, desktest.New()}
 		w.d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan"})
 		w.d.SignIn("d1")
@@ -79,7 +80,7 @@ func TestRandomWalk(t *testing.T) {
 // TestRandomWalkAmongAppointments checks the same while the clerk and others change the calendar.
 func TestRandomWalkAmongAppointments(t *testing.T) {
 	keys := []Action{Agenda, Book, Accept, Accept, Accept, Stay, DayBefore, DayAfter, OtherTime, Tongue, CheckIn, Rebook, CallOff, Reveal, OnPaper, Next, Undo}
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		w := walker{t, offering()}
 		w.d.Book("id", desktest.At(0, 11, 0))
 		w.d.Press(rapid.SampledFrom([]Action{Agenda, Book}).Draw(t, "first"))

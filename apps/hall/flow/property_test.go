@@ -11,6 +11,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // A witness records what the display announces.
@@ -25,7 +26,7 @@ type witness struct {
 // TestAnnouncer runs random calls, recalls, undos, lost updates, long pauses, and chimes that
 // succeed, fail or never report back.
 func TestAnnouncer(t *testing.T) {
-	rapid.Check(t, func(r *rapid.T) {
+	property.Check(t, func(r *rapid.T) {
 		s := newTown(t)
 		s.state.Queue.Plan.Rules.AssumeArrival = rapid.Bool().Draw(r, "assumed")
 		if rapid.Bool().Draw(r, "voice") {

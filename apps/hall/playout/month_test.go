@@ -20,6 +20,7 @@ import (
 	"okienko/office/signage"
 	"okienko/test/kit/fynecache"
 	"okienko/test/kit/golden"
+	"okienko/test/kit/suite"
 )
 
 var (
@@ -56,6 +57,7 @@ func hold(c fyne.Canvas) holdings {
 
 // Each day has a new notice and poster, a film, a call, an alert and a night.
 func TestAMonth(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	film := shortFilm(t)
 	golden.UseApp(view.Theme(false))
 	board := view.New(false)

@@ -10,6 +10,7 @@ import (
 	"okienko/apps/hall/flow/player"
 	"okienko/apps/hall/view"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 func fading(l view.Layers) bool { return l.Before != nil }
@@ -47,6 +48,7 @@ func TestAStillPageIsPaintedOnlyForItsClock(t *testing.T) {
 }
 
 func TestAFilmWaitsSilentlyForACall(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	film := shortFilm(t)
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t, signage.Beside)

@@ -234,7 +234,7 @@ func poster(c color.Color) []byte {
 // shortFilm returns four seconds with sound, whose red rises by two with each frame.
 func shortFilm(t *testing.T) []byte {
 	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("skipped: ffmpeg is not installed")
+		t.Skip("ffmpeg is not installed")
 	}
 	encode := func(source string, args ...string) []byte {
 		out, err := exec.Command("ffmpeg", append(append([]string{"-f", "lavfi", "-i", source, "-t", "4"}, args...), "-")...).Output()

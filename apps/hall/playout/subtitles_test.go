@@ -6,9 +6,11 @@ import (
 	"time"
 
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 func TestSubtitlesKeepTimeWithTheFilm(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	film := shortFilm(t)
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t, signage.Beside)

@@ -16,6 +16,7 @@ import (
 	"okienko/internal/text/spoken"
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 var fiveKeys = []flow.Key{flow.Next, flow.Prev, flow.Select, flow.Back, flow.Help}
@@ -87,7 +88,7 @@ func TestSpeechBeginsWithoutSight(t *testing.T) {
 }
 
 func TestWhoOnlyTouchesIsNeverSpokenTo(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		k := speaking()
 		for range 20 {
 			r := rapid.SampledFrom(k.Screen().Items).Draw(t, "item").Rect
@@ -107,7 +108,7 @@ var unspeakable = regexp.MustCompile(`[0-9{}_<>]|\b[a-z]+\.[a-z]+\b`)
 // R14, R23, R42: whatever happens, every key gets an answer in the screen's language, which names
 // the screen if that is new and the focus if that has moved.
 func TestEveryKeyIsAnswered(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		k := listening()
 		if rapid.Bool().Draw(t, "appointment") {
 			k.Office = kiosktest.Booked()

@@ -14,13 +14,14 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 // TestRandomWalks makes random touches amid late answers, lost contact and printer failures. The
 // kiosk must always show something, issue at most one ticket per visit, print or report every
 // ticket, and reset to the start screen when idle.
 func TestRandomWalks(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		machine := rapid.SampledFrom(kiosktest.Machines()).Draw(t, "machine")
 		k := kiosktest.NewKiosk(machine.Config, anyOffice(t))
 		visits := 1

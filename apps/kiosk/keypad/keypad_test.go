@@ -5,6 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"okienko/test/kit/property"
+	"okienko/test/kit/virtual"
+
 	"pgregory.net/rapid"
 )
 
@@ -32,7 +35,7 @@ func TestEveryKeypadHasTheFiveKeys(t *testing.T) {
 
 func TestAScanIsNeverAKey(t *testing.T) {
 	strokes := rapid.SampledFrom([]Stroke{"A", "7", "/", "Return", "Tab", "Escape", "F10", "F12", "F15", "LeftShift", "KP5"})
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		var f Filter
 		var text strings.Builder
 		for _, s := range rapid.SliceOfN(strokes, 2, 500).Draw(t, "scan") {
@@ -40,7 +43,7 @@ func TestAScanIsNeverAKey(t *testing.T) {
 				text.WriteString(string(s))
 			}
 		}
-		if key, scan := f.Flush(time.Now()); key != "" || len(scan) > maxScan || !strings.HasSuffix(text.String(), scan) {
+		if key, scan := f.Flush(virtual.Today); key != "" || len(scan) > maxScan || !strings.HasSuffix(text.String(), scan) {
 			t.Fatalf("key %q, scan %q", key, scan)
 		}
 	})
@@ -48,7 +51,7 @@ func TestAScanIsNeverAKey(t *testing.T) {
 
 func TestKeysAroundAScan(t *testing.T) {
 	var f Filter
-	now := time.Now()
+	now := virtual.Today
 	press := func(after time.Duration, all ...Stroke) string {
 		now = now.Add(after)
 		for _, s := range all {

@@ -19,6 +19,7 @@ import (
 	"okienko/internal/status/remote"
 	"okienko/test/kit/authority"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 )
 
 const day = 24 * time.Hour
@@ -96,6 +97,7 @@ func (r *rig) leaf() *x509.Certificate {
 }
 
 func TestEitherPortIsEnough(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	for name, open := range map[string]func(*rig) func(){"80": (*rig).open80, "443": (*rig).open443} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t, 90*day)
@@ -116,6 +118,7 @@ func TestEitherPortIsEnough(t *testing.T) {
 }
 
 func TestLongAndShortCertificatesAreRenewedInTime(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	for _, life := range []time.Duration{90 * day, 45 * day, 160 * time.Hour} {
 		t.Run(life.String(), func(t *testing.T) {
 			r := newRig(t, life)
@@ -138,6 +141,7 @@ func TestLongAndShortCertificatesAreRenewedInTime(t *testing.T) {
 }
 
 func TestTheAuthorityMayAskForAnEarlyRenewal(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	r := newRig(t, 90*day)
 	r.open443()
 	r.open80()
@@ -150,6 +154,7 @@ func TestTheAuthorityMayAskForAnEarlyRenewal(t *testing.T) {
 }
 
 func TestAFailedRenewalKeepsTheCertificateAndIsRepeatedSlowly(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	r := newRig(t, 90*day)
 	r.open80()
 	r.open443()
@@ -182,6 +187,7 @@ func refuse(status int, kind, retry string) http.HandlerFunc {
 }
 
 func TestEachFailureHasItsAdvice(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	for want, spoil := range map[string]func(*rig){
 		"acme.ports": func(*rig) {},
 		"acme.name":  func(r *rig) { r.want.Name = authority.Blocked },
@@ -219,6 +225,7 @@ func TestEachFailureHasItsAdvice(t *testing.T) {
 }
 
 func TestALimitIsWaitedOut(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	r := newRig(t, 90*day)
 	r.ca.AnswerOrders(refuse(http.StatusTooManyRequests, "rateLimited", "86400"))
 	r.at(0)

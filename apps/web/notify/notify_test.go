@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"okienko/apps/web/webpush/pushtest"
+	"okienko/test/kit/suite"
 )
 
 type bench struct {
@@ -20,7 +21,6 @@ type bench struct {
 }
 
 func newBench(t *testing.T) *bench {
-	t.Parallel()
 	b := &bench{t: t, data: t.TempDir(), service: pushtest.Start(t)}
 	b.restart()
 	return b
@@ -66,6 +66,8 @@ func (b *bench) keeps(phones int) {
 }
 
 func TestARestartKeepsTheKeyAndRepeatsNothing(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	t.Parallel()
 	b := newBench(t)
 	p := b.subscribe()
 	for _, mark := range []string{"soon", "soon", "call", "call"} {
@@ -81,6 +83,8 @@ func TestARestartKeepsTheKeyAndRepeatsNothing(t *testing.T) {
 }
 
 func TestARetrySaysWhatIsTrueThen(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	t.Parallel()
 	b, start := newBench(t), time.Now()
 	p := b.subscribe()
 	p.Status.Store(http.StatusServiceUnavailable)
@@ -98,6 +102,8 @@ func TestARetrySaysWhatIsTrueThen(t *testing.T) {
 }
 
 func TestPhonesAreForgotten(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	t.Parallel()
 	b := newBench(t)
 	for _, end := range []func(*pushtest.Phone){
 		func(*pushtest.Phone) { b.round(time.Now(), "ended") },
@@ -119,6 +125,7 @@ func TestPhonesAreForgotten(t *testing.T) {
 }
 
 func TestOnlyAFewPhonesThatCanBeToldAreKept(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	b := newBench(t)
 	p := b.service.Subscribe(b.Key())
 	p.Status.Store(http.StatusForbidden)
@@ -135,6 +142,7 @@ func TestOnlyAFewPhonesThatCanBeToldAreKept(t *testing.T) {
 }
 
 func TestDamagedFilesAreDropped(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	b := newBench(t)
 	b.subscribe()
 	for _, c := range []struct {

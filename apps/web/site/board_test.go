@@ -16,101 +16,108 @@ import (
 	"okienko/office/public"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/virtual"
 )
 
 func TestABoardSaysWhatTheHallSays(t *testing.T) {
 	t.Parallel()
-	s := newStage(t, 1, stagePlan())
-	const hall, desk = "/tv/ground?lang=en", "/tv/1?lang=en"
-	s.get("/TV", "Accept-Language", "en").is(http.StatusOK, `lang="pl"`, `href="/tv/ground"`, `href="/tv/4"`)
-	s.get("/tv/9").is(http.StatusNotFound, "Nie ma takiej tablicy", "board.js")
-	s.get("/TV/GROUND").is(http.StatusOK, "Weź numer")
-	s.get(desk).is(http.StatusOK, "Closed")
-	s.staff.Until("alerts are known", func(o *office.State) bool { return o.Machines.Level == office.Level })
-	s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
-	s.issue()
-	s.issue()
-	s.shows(hall, "2 people · ")
-	for _, step := range []struct {
-		command    office.Command
-		hall, desk string
-	}{
-		{queue.CallNext{Desk: "d1"}, `"awaited new"><b class="number">A001`, "Now calling"},
-		{queue.Undo{Desk: "d1"}, `"withdrawn"><b class="number">A001`, "We will call the next person"},
-		{queue.CallNext{Desk: "d1"}, `"awaited new"><b class="number">A001`, "Now calling"},
-		{queue.ReportAbsent{Desk: "d1"}, "Called again later", "We will call the next person"},
-		{queue.CallNext{Desk: "d1"}, `"awaited new"><b class="number">A002`, "A002"},
-		{signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Napastnik"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10}, "Emergency!", "Emergency!"},
-		{signage.EndAlert{Alert: "one"}, "A002", "A002"},
-		{queue.StartServing{Desk: "d1"}, `"served"><b class="number">A002`, "Now serving"},
-		{queue.FinishServing{Desk: "d1"}, "Called again later", "We will call the next person"},
-	} {
-		s.staff.Must(step.command)
-		s.shows(desk, step.desk).lacks("Anna", "Napastnik")
-		if p := s.shows(hall, step.hall); step.hall == "Emergency!" {
-			p.is(http.StatusOK, `lang="pl">Alarm!`, `lang="uk">Тривога!`).lacks("A002", "Napastnik")
+	virtual.Test(t, func(t *testing.T) {
+		s := newStage(t, 1, stagePlan())
+		const hall, desk = "/tv/ground?lang=en", "/tv/1?lang=en"
+		s.get("/TV", "Accept-Language", "en").is(http.StatusOK, `lang="pl"`, `href="/tv/ground"`, `href="/tv/4"`)
+		s.get("/tv/9").is(http.StatusNotFound, "Nie ma takiej tablicy", "board.js")
+		s.get("/TV/GROUND").is(http.StatusOK, "Weź numer")
+		s.get(desk).is(http.StatusOK, "Closed")
+		s.staff.Until("alerts are known", func(o *office.State) bool { return o.Machines.Level == office.Level })
+		s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+		s.issue()
+		s.issue()
+		s.shows(hall, "2 people · ")
+		for _, step := range []struct {
+			command    office.Command
+			hall, desk string
+		}{
+			{queue.CallNext{Desk: "d1"}, `"awaited new"><b class="number">A001`, "Now calling"},
+			{queue.Undo{Desk: "d1"}, `"withdrawn"><b class="number">A001`, "We will call the next person"},
+			{queue.CallNext{Desk: "d1"}, `"awaited new"><b class="number">A001`, "Now calling"},
+			{queue.ReportAbsent{Desk: "d1"}, "Called again later", "We will call the next person"},
+			{queue.CallNext{Desk: "d1"}, `"awaited new"><b class="number">A002`, "A002"},
+			{signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Napastnik"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10}, "Emergency!", "Emergency!"},
+			{signage.EndAlert{Alert: "one"}, "A002", "A002"},
+			{queue.StartServing{Desk: "d1"}, `"served"><b class="number">A002`, "Now serving"},
+			{queue.FinishServing{Desk: "d1"}, "Called again later", "We will call the next person"},
+		} {
+			s.staff.Must(step.command)
+			s.shows(desk, step.desk).lacks("Anna", "Napastnik")
+			if p := s.shows(hall, step.hall); step.hall == "Emergency!" {
+				p.is(http.StatusOK, `lang="pl">Alarm!`, `lang="uk">Тривога!`).lacks("A002", "Napastnik")
+			}
 		}
-	}
-	var o officeJSON
-	if err := json.Unmarshal([]byte(s.get("/now.json").body), &o); err != nil {
-		t.Fatal(err)
-	}
-	d := o.Departments[0]
-	if len(d.LastCalls) != 2 || d.LastCalls[0].Number != "A002" || d.LastCalls[0].Desk != 1 || *d.OpenDesks != 1 || d.Services[0].Left != nil || *d.Services[1].Left != 3 {
-		t.Errorf("the JSON has %+v", d)
-	}
-	for _, c := range s.staff.State().Queue.Calls {
-		if c.Shown != nil {
-			t.Errorf("the board has acknowledged %+v", c)
+		var o officeJSON
+		if err := json.Unmarshal([]byte(s.get("/now.json").body), &o); err != nil {
+			t.Fatal(err)
 		}
-	}
-	s.office.Stop("m1")
-	s.until("the numbers are gone", func() bool { return !s.get(hall).has("A001") })
+		d := o.Departments[0]
+		if len(d.LastCalls) != 2 || d.LastCalls[0].Number != "A002" || d.LastCalls[0].Desk != 1 || *d.OpenDesks != 1 || d.Services[0].Left != nil || *d.Services[1].Left != 3 {
+			t.Errorf("the JSON has %+v", d)
+		}
+		for _, c := range s.staff.State().Queue.Calls {
+			if c.Shown != nil {
+				t.Errorf("the board has acknowledged %+v", c)
+			}
+		}
+		s.office.Stop("m1")
+		s.until("the numbers are gone", func() bool { return !s.get(hall).has("A001") })
+	})
 }
 
 func TestABoardSpeaksTheOfficesLanguage(t *testing.T) {
 	t.Parallel()
-	s := newStage(t, 1, stagePlan())
-	n := *s.site.latest.Load()
-	english := *n.office
-	english.Language, n.office = "en", &english
-	pages := New(s.site.cfg)
-	ask := func(path string) *httptest.ResponseRecorder {
-		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, path, nil)
-		r.Header.Set("Accept-Language", "pl")
-		pages.ServeHTTP(w, r)
-		return w
-	}
-	if w := ask("/tv/1/next"); w.Code != http.StatusServiceUnavailable {
-		t.Errorf("a program that does not know the office yet replaces an open board by %s", w.Body)
-	}
-	pages.publish(n)
-	for path, lang := range map[string]string{"/tv": "en", "/tv/1": "en", "/tv/1?lang=uk": "uk"} {
-		if body := ask(path).Body.String(); !strings.Contains(body, `<html lang="`+lang) {
-			t.Errorf("%s is not in %s:\n%s", path, lang, body)
+	virtual.Test(t, func(t *testing.T) {
+		s := newStage(t, 1, stagePlan())
+		n := *s.site.latest.Load()
+		english := *n.office
+		english.Language, n.office = "en", &english
+		pages := New(s.site.cfg)
+		ask := func(path string) *httptest.ResponseRecorder {
+			w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, path, nil)
+			r.Header.Set("Accept-Language", "pl")
+			pages.ServeHTTP(w, r)
+			return w
 		}
-	}
+		if w := ask("/tv/1/next"); w.Code != http.StatusServiceUnavailable {
+			t.Errorf("a program that does not know the office yet replaces an open board by %s", w.Body)
+		}
+		pages.publish(n)
+		for path, lang := range map[string]string{"/tv": "en", "/tv/1": "en", "/tv/1?lang=uk": "uk"} {
+			if body := ask(path).Body.String(); !strings.Contains(body, `<html lang="`+lang) {
+				t.Errorf("%s is not in %s:\n%s", path, lang, body)
+			}
+		}
+	})
 }
 
 func TestAnAlertOutlastsTheOfficeByAnHour(t *testing.T) {
 	t.Parallel()
-	s := newStage(t, 1, stagePlan())
-	s.staff.Until("alerts are known", func(o *office.State) bool { return o.Machines.Level == office.Level })
-	s.staff.Must(queue.CloseDay{})
-	s.staff.Must(signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Pożar"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10})
-	s.shows("/tv/1", "Alarm!")
-	for silent, alarm := range map[time.Duration]bool{50 * time.Minute: true, 70 * time.Minute: false} {
-		r := httptest.NewRequest(http.MethodGet, "/tv/1/next", nil)
-		r.SetPathValue("name", "1")
-		v := s.site.visit(httptest.NewRecorder(), r)
-		v.stale, v.asOf, v.cache = true, v.asOf.Add(-silent), new(sync.Map)
-		if a, err := v.boardAnswer(); err != nil || strings.Contains(a.HTML, "Alarm!") != alarm {
-			t.Errorf("after %v: %s, %v", silent, a.HTML, err)
+	virtual.Test(t, func(t *testing.T) {
+		s := newStage(t, 1, stagePlan())
+		s.staff.Until("alerts are known", func(o *office.State) bool { return o.Machines.Level == office.Level })
+		s.staff.Must(queue.CloseDay{})
+		s.staff.Must(signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Pożar"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10})
+		s.shows("/tv/1", "Alarm!")
+		for silent, alarm := range map[time.Duration]bool{50 * time.Minute: true, 70 * time.Minute: false} {
+			r := httptest.NewRequest(http.MethodGet, "/tv/1/next", nil)
+			r.SetPathValue("name", "1")
+			v := s.site.visit(httptest.NewRecorder(), r)
+			v.stale, v.asOf, v.cache = true, v.asOf.Add(-silent), new(sync.Map)
+			if a, err := v.boardAnswer(); err != nil || strings.Contains(a.HTML, "Alarm!") != alarm {
+				t.Errorf("after %v: %s, %v", silent, a.HTML, err)
+			}
+			for key := range v.cache.Range {
+				t.Errorf("%v is kept for as long as the office is silent", key)
+			}
 		}
-		for key := range v.cache.Range {
-			t.Errorf("%v is kept for as long as the office is silent", key)
-		}
-	}
+	})
 }
 
 func TestNoUnansweredCallIsLeftOut(t *testing.T) {
@@ -136,12 +143,14 @@ func TestNoUnansweredCallIsLeftOut(t *testing.T) {
 
 func TestBoardsHaveALimitOfTheirOwn(t *testing.T) {
 	t.Parallel()
-	s := newStage(t, 1, stagePlan(), func(site *Site) { site.limits.officeOfAddress, site.limits.boardsOfAddress = 0, 1 })
-	s.get("/tv/1/next").is(http.StatusOK)
-	held := []quota{{streamGroup{page: "board"}, 1}}
-	s.until("its place is free again", func() bool { return s.site.streams.take(held) })
-	s.site.limits.boards, s.site.times.hold = 1, time.Hour
-	s.get("/tv/1/next").is(http.StatusTooManyRequests)
+	virtual.Test(t, func(t *testing.T) {
+		s := newStage(t, 1, stagePlan(), func(site *Site) { site.limits.officeOfAddress, site.limits.boardsOfAddress = 0, 1 })
+		s.get("/tv/1/next").is(http.StatusOK)
+		held := []quota{{streamGroup{page: "board"}, 1}}
+		s.until("its place is free again", func() bool { return s.site.streams.take(held) })
+		s.site.limits.boards, s.site.times.hold = 1, time.Hour
+		s.get("/tv/1/next").is(http.StatusTooManyRequests)
+	})
 }
 
 // The browser of a television of 2020 is Chromium 68. These lists have only what is older; look a word up before

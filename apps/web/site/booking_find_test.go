@@ -8,61 +8,74 @@ import (
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 func TestAnAppointmentIsFoundByItsCodeAndDay(t *testing.T) {
-	w := newTown(t, 1)
-	booked := w.resident().book("24 09:00", "phone", "601234567")
-	w.calendarIs("24 09:00 booked")
-	code := w.Staff.State().Bookings.Bookings[0].Code
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		w := newTown(t, 1)
+		booked := w.resident().book("24 09:00", "phone", "601234567")
+		w.calendarIs("24 09:00 booked")
+		code := w.Staff.State().Bookings.Bookings[0].Code
 
-	form := w.resident().open("/t/?code="+code).says(200, "I already have an appointment", `value="`+code+`"`)
-	form.send("code", "12<i>", "day", "soon").says(422, `href="#code"`, `href="#day"`)
-	form.send("code", code, "day", "1.1.2020").says(422, "That day is over")
-	form.send("code", code, "day", "25.11").says(404, "We expect nobody")
-	var found seen
-	for _, day := range []string{"24.11", "24 listopada", "24 November", "24 листопада", "2026-11-24", "tomorrow", "wtorek"} {
-		found = form.send("code", code[:3]+" "+code[3:], "day", day).says(200, isBooked, "Keep the code")
-	}
-	found.lacks(string(booked.token()), "601")
-	found.below("/contact").lacks("601234567")
-	_, entry, _ := strings.Cut(booked.below("/visit.ics").body, "UID:")
-	found.below("/visit.ics").says(200, "UID:"+entry[:32]).lacks(string(found.token()), string(booked.token()))
-	found.below("/move").pick(novemberAt("25 12:15")).says(200, "We moved your appointment")
-	found.below("/cancel").send().says(200, "The appointment is cancelled")
-	w.calendarIs("25 12:15 cancelled")
+		form := w.resident().open("/t/?code="+code).says(200, "I already have an appointment", `value="`+code+`"`)
+		form.send("code", "12<i>", "day", "soon").says(422, `href="#code"`, `href="#day"`)
+		form.send("code", code, "day", "1.1.2020").says(422, "That day is over")
+		form.send("code", code, "day", "25.11").says(404, "We expect nobody")
+		var found seen
+		for _, day := range []string{"24.11", "24 listopada", "24 November", "24 листопада", "2026-11-24", "tomorrow", "wtorek"} {
+			found = form.send("code", code[:3]+" "+code[3:], "day", day).says(200, isBooked, "Keep the code")
+		}
+		found.lacks(string(booked.token()), "601")
+		found.below("/contact").lacks("601234567")
+		_, entry, _ := strings.Cut(booked.below("/visit.ics").body, "UID:")
+		found.below("/visit.ics").says(200, "UID:"+entry[:32]).lacks(string(found.token()), string(booked.token()))
+		found.below("/move").pick(novemberAt("25 12:15")).says(200, "We moved your appointment")
+		found.below("/cancel").send().says(200, "The appointment is cancelled")
+		w.calendarIs("25 12:15 cancelled")
+	})
 }
 
 func TestAnAddressHasFewWrongCodes(t *testing.T) {
-	w := newTown(t, 1)
-	w.Book(novemberAt("24 09:00"))
-	w.calendarIs("24 09:00 booked")
-	code := w.Staff.State().Bookings.Bookings[0].Code
-	form := w.resident().open("/b/")
-	for range codeMisses {
-		form.send("code", code, "day", "25.11").says(404)
-	}
-	form.send("code", code, "day", "24.11").says(429, "still works at the kiosk")
-	w.resident().open("/b/").send("code", code, "day", "24.11").says(200, isBooked)
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		w := newTown(t, 1)
+		w.Book(novemberAt("24 09:00"))
+		w.calendarIs("24 09:00 booked")
+		code := w.Staff.State().Bookings.Bookings[0].Code
+		form := w.resident().open("/b/")
+		for range codeMisses {
+			form.send("code", code, "day", "25.11").says(404)
+		}
+		form.send("code", code, "day", "24.11").says(429, "still works at the kiosk")
+		w.resident().open("/b/").send("code", code, "day", "24.11").says(200, isBooked)
+	})
 }
 
 func TestNeedsAreBookedAndNotShownAgain(t *testing.T) {
-	w := newTown(t, 1)
-	w.Staff.Until("the level", func(s *office.State) bool { return s.Machines.Level >= queue.CrowdLevel })
-	form := w.resident().hold("24 09:00").says(200, "I need support")
-	form.send("need", "coffee").says(200, "We store no personal data")
-	form.send("need", "sign_language", "phone", "12").says(422, `value="sign_language" checked`)
-	check := form.send("need", "sign_language").says(200, "Sign language interpreter", "and your rights")
-	check.send().says(200, isBooked).lacks("sign_language", "interpreter")
-	w.calendarIs("24 09:00 booked")
-	if got := w.Staff.State().Bookings.Bookings[0].Needs; !slices.Equal(got, []queue.Need{queue.SignLanguage}) {
-		t.Errorf("the booking has the needs %v", got)
-	}
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		w := newTown(t, 1)
+		w.Staff.Until("the level", func(s *office.State) bool { return s.Machines.Level >= queue.CrowdLevel })
+		form := w.resident().hold("24 09:00").says(200, "I need support")
+		form.send("need", "coffee").says(200, "We store no personal data")
+		form.send("need", "sign_language", "phone", "12").says(422, `value="sign_language" checked`)
+		check := form.send("need", "sign_language").says(200, "Sign language interpreter", "and your rights")
+		check.send().says(200, isBooked).lacks("sign_language", "interpreter")
+		w.calendarIs("24 09:00 booked")
+		if got := w.Staff.State().Bookings.Bookings[0].Needs; !slices.Equal(got, []queue.Need{queue.SignLanguage}) {
+			t.Errorf("the booking has the needs %v", got)
+		}
+	})
 }
 
 func TestTheSearchKnowsTheOfficesOwnWords(t *testing.T) {
-	r := newTown(t, 1, func(p *plan.Plan) { p.Services[0].Keywords = plan.Names{PL: "awizo, koperta"} }).resident()
-	for typed, want := range map[string]string{"koperty": "Hand in a letter", "dowodu": "Identity card", "zameldowanie": "Register your address", "%C5%9Blub": "arri"} {
-		r.open("/book?q="+typed).says(200, want).lacks("PESEL")
-	}
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		r := newTown(t, 1, func(p *plan.Plan) { p.Services[0].Keywords = plan.Names{PL: "awizo, koperta"} }).resident()
+		for typed, want := range map[string]string{"koperty": "Hand in a letter", "dowodu": "Identity card", "zameldowanie": "Register your address", "%C5%9Blub": "arri"} {
+			r.open("/book?q="+typed).says(200, want).lacks("PESEL")
+		}
+	})
 }

@@ -35,9 +35,6 @@ type town struct {
 }
 
 func newTown(t *testing.T, members int, changes ...func(*plan.Plan)) *town {
-	if members == 1 { // a majority needs the processor to itself
-		t.Parallel()
-	}
 	w := &town{Office: onlineoffice.Start(t, members, changes...), t: t}
 	w.site = w.siteAt()
 	return w

@@ -3,30 +3,35 @@ package site
 import (
 	"strings"
 	"testing"
+
+	"okienko/test/kit/virtual"
 )
 
 func TestThePagesSayWhetherAnSMSComes(t *testing.T) {
-	w := newTown(t, 1)
-	w.resident().hold("24 08:45").lacks("SMS")
-	w.SendSMS(1)
-	w.Until("the site knows of SMS", func() bool { return w.site.latest.Load().office.SMSCountry == "48" })
-	for _, lang := range languages {
-		w.resident().open("/privacy?lang="+lang).says(200, "SMSAPI")
-	}
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		w := newTown(t, 1)
+		w.resident().hold("24 08:45").lacks("SMS")
+		w.SendSMS(1)
+		w.Until("the site knows of SMS", func() bool { return w.site.latest.Load().office.SMSCountry == "48" })
+		for _, lang := range languages {
+			w.resident().open("/privacy?lang="+lang).says(200, "SMSAPI")
+		}
 
-	form := w.resident().hold("24 09:00").says(200, "A mobile number (+48) gets the code")
-	form.send().says(200).lacks("SMS")
-	form.send("phone", "22 123 45 67").says(200, "We send no SMS to this number")
-	form.send("phone", "+380501234567").says(200, "We send no SMS to this number")
-	late := w.resident().hold("24 09:15").send("phone", "500 600 701").says(200, "we send its code by SMS")
-	form.send("phone", "601234567").says(200, "we send its code by SMS").send().says(200, isBooked, "We also send you the code by SMS")
-	w.Until("the SMS has gone out", func() bool { return len(w.Outside.Texts()) == 2 })
-	if got := w.Outside.Texts()[1]; got.To != "48601234567" || !strings.Contains(got.Text, w.Staff.State().Bookings.Bookings[1].Code) {
-		t.Errorf("sent was %+v", got)
-	}
+		form := w.resident().hold("24 09:00").says(200, "A mobile number (+48) gets the code")
+		form.send().says(200).lacks("SMS")
+		form.send("phone", "22 123 45 67").says(200, "We send no SMS to this number")
+		form.send("phone", "+380501234567").says(200, "We send no SMS to this number")
+		late := w.resident().hold("24 09:15").send("phone", "500 600 701").says(200, "we send its code by SMS")
+		form.send("phone", "601234567").says(200, "we send its code by SMS").send().says(200, isBooked, "We also send you the code by SMS")
+		w.Until("the SMS has gone out", func() bool { return len(w.Outside.Texts()) == 2 })
+		if got := w.Outside.Texts()[1]; got.To != "48601234567" || !strings.Contains(got.Text, w.Staff.State().Bookings.Bookings[1].Code) {
+			t.Errorf("sent was %+v", got)
+		}
 
-	late.send().says(200, isBooked, "Our SMS may not reach you") // the day's only one is used up
-	last := w.resident().hold("24 09:30")
-	last.lacks("SMS")
-	last.send("phone", "500 600 702").says(200, "We cannot send an SMS now")
+		late.send().says(200, isBooked, "Our SMS may not reach you") // the day's only one is used up
+		last := w.resident().hold("24 09:30")
+		last.lacks("SMS")
+		last.send("phone", "500 600 702").says(200, "We cannot send an SMS now")
+	})
 }

@@ -15,68 +15,75 @@ import (
 	"okienko/office/public"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/virtual"
 )
 
 func TestOfficeNowAsPageJSONAndEmbed(t *testing.T) {
 	t.Parallel()
-	s := newStage(t, 1, stagePlan())
-	desk, frame := s.listen("/events?lang=en"), s.listen("/embed/events?lang=en")
-	s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
-	s.issue()
-	s.issue()
-	desk.tells("queues", "2 people")
-	frame.tells("queues", "2 people")
-	s.staff.Must(queue.StopService{Service: "passport", Reason: plan.Names{PL: "Awaria", EN: "Breakdown"}})
-	s.shows("/?lang=en", "Breakdown").
-		is(http.StatusOK, "<dt>Paszport</dt><dd>not today</dd>", "<dd>2 people · ", "Tickets today until", "No one is serving now").lacks("A001", "Anna", "Sprawy obywatelskie", "Book an appointment")
-	s.get("/", "Accept-Language", "uk").is(http.StatusOK, "Черги зараз")
+	virtual.Test(t, func(t *testing.T) {
+		s := newStage(t, 1, stagePlan())
+		desk, frame := s.listen("/events?lang=en"), s.listen("/embed/events?lang=en")
+		s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+		s.issue()
+		s.issue()
+		desk.tells("queues", "2 people")
+		frame.tells("queues", "2 people")
+		s.staff.Must(queue.StopService{Service: "passport", Reason: plan.Names{PL: "Awaria", EN: "Breakdown"}})
+		s.shows("/?lang=en", "Breakdown").
+			is(http.StatusOK, "<dt>Paszport</dt><dd>not today</dd>", "<dd>2 people · ", "Tickets today until", "No one is serving now").lacks("A001", "Anna", "Sprawy obywatelskie", "Book an appointment")
+		s.get("/", "Accept-Language", "uk").is(http.StatusOK, "Черги зараз")
 
-	p := s.shows("/now.json", "wait_minutes")
-	var o officeJSON
-	if err := json.Unmarshal([]byte(p.body), &o); err != nil {
-		t.Fatal(err)
-	}
-	if d := o.Departments[0]; !o.Current || d.ID != "civil" || d.Waiting != 2 || d.Status != public.Open || d.Until.IsZero() || d.Services[1].Reason != "Awaria" {
-		t.Errorf("the JSON is %s", p.body)
-	}
-	if p.Header.Get("Access-Control-Allow-Origin") != "*" {
-		t.Error("other sites cannot read the JSON")
-	}
-	s.staff.Must(queue.CloseDay{})
-	desk.tells("queues", "Closed now")
+		p := s.shows("/now.json", "wait_minutes")
+		var o officeJSON
+		if err := json.Unmarshal([]byte(p.body), &o); err != nil {
+			t.Fatal(err)
+		}
+		if d := o.Departments[0]; !o.Current || d.ID != "civil" || d.Waiting != 2 || d.Status != public.Open || d.Until.IsZero() || d.Services[1].Reason != "Awaria" {
+			t.Errorf("the JSON is %s", p.body)
+		}
+		if p.Header.Get("Access-Control-Allow-Origin") != "*" {
+			t.Error("other sites cannot read the JSON")
+		}
+		s.staff.Must(queue.CloseDay{})
+		desk.tells("queues", "Closed now")
+	})
 }
 
 func TestNoPageLeadsIntoABuildingUnderAlert(t *testing.T) {
 	t.Parallel()
-	s := newStage(t, 1, stagePlan())
-	s.staff.Until("alerts are known", func(o *office.State) bool { return o.Machines.Level == office.Level })
-	s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
-	_, called := s.issue()
-	_, waiting := s.issue()
-	s.staff.Must(queue.CallNext{Desk: "d1"})
-	phone := s.listen(waiting + "/events")
-	s.staff.Must(signage.RaiseAlert{
-		Alert: "one", Title: signage.Words{PL: "Napastnik"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
+	virtual.Test(t, func(t *testing.T) {
+		s := newStage(t, 1, stagePlan())
+		s.staff.Until("alerts are known", func(o *office.State) bool { return o.Machines.Level == office.Level })
+		s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+		_, called := s.issue()
+		_, waiting := s.issue()
+		s.staff.Must(queue.CallNext{Desk: "d1"})
+		phone := s.listen(waiting + "/events")
+		s.staff.Must(signage.RaiseAlert{
+			Alert: "one", Title: signage.Words{PL: "Napastnik"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
+		})
+		phone.tells("standing", "Do not set out")
+		for _, path := range []string{"/", "/embed", called, waiting} {
+			s.shows(path+"?lang=en", "Do not set out").lacks("Napastnik", "Tickets today until", "Your wait", "Go to")
+		}
+		s.shows("/now.json", `"status":"alert"`).lacks(`"status":"open"`, "wait_minutes")
+		s.staff.Must(signage.EndAlert{Alert: "one"})
+		phone.tells("standing", "Your wait")
+		s.shows("/?lang=en", "Tickets today until")
 	})
-	phone.tells("standing", "Do not set out")
-	for _, path := range []string{"/", "/embed", called, waiting} {
-		s.shows(path+"?lang=en", "Do not set out").lacks("Napastnik", "Tickets today until", "Your wait", "Go to")
-	}
-	s.shows("/now.json", `"status":"alert"`).lacks(`"status":"open"`, "wait_minutes")
-	s.staff.Must(signage.EndAlert{Alert: "one"})
-	phone.tells("standing", "Your wait")
-	s.shows("/?lang=en", "Tickets today until")
 }
 
 func TestPagesLiveUnderTheOfficesWebAddress(t *testing.T) {
 	t.Parallel()
-	s := newStage(t, 1, stagePlan(func(p *plan.Plan) { p.StatusAddress = "https://town.example/queue/t/" }))
-	_, path := s.issue()
-	for _, prefix := range []string{"/queue", ""} { // a proxy may cut it off
-		s.get(prefix+path).is(http.StatusOK, `href="/queue/assets/`, `href="/queue`+path+`?lang=uk"`, `action="/queue`+path+`?lang=en"`)
-	}
-	s.do("/queue"+path, "postpone").is(http.StatusOK, "Please be back by")
-	s.get("/robots.txt").is(http.StatusOK, "Disallow: /queue/t/\n", "Disallow: /queue/b/\n")
+	virtual.Test(t, func(t *testing.T) {
+		s := newStage(t, 1, stagePlan(func(p *plan.Plan) { p.StatusAddress = "https://town.example/queue/t/" }))
+		_, path := s.issue()
+		for _, prefix := range []string{"/queue", ""} { // a proxy may cut it off
+			s.get(prefix+path).is(http.StatusOK, `href="/queue/assets/`, `href="/queue`+path+`?lang=uk"`, `action="/queue`+path+`?lang=en"`)
+		}
+		s.do("/queue"+path, "postpone").is(http.StatusOK, "Please be back by")
+		s.get("/robots.txt").is(http.StatusOK, "Disallow: /queue/t/\n", "Disallow: /queue/b/\n")
+	})
 }
 
 // closedOnFriday is an office after its hours.
@@ -103,18 +110,19 @@ func fridayEvening(t *testing.T, path string) served {
 
 func TestAPageLeftOpenOvernightDropsYesterday(t *testing.T) {
 	t.Parallel()
-	site, friday := New(Config{}), closedOnFriday()
-	site.hear(cluster.Public{}, friday)
-	server := httptest.NewServer(site)
-	t.Cleanup(server.Close)
-	page := (&stage{t: t, url: server.URL, client: server.Client()}).listen("/events?lang=en")
-	page.tells("week", "Saturday, 7 November")
-	sunday := friday
-	sunday.At = friday.At.Add(36 * time.Hour)
-	site.hear(friday, sunday)
-	if week := page.tells("week", "Saturday, 14 November").Parts["week"]; strings.Contains(week, "Saturday, 7 November") {
-		t.Errorf("on Sunday the days are %s", week)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		site, friday := New(Config{}), closedOnFriday()
+		site.hear(cluster.Public{}, friday)
+		server := virtual.Serve(t, site)
+		page := (&stage{t: t, url: server.URL, client: server.Client()}).listen("/events?lang=en")
+		page.tells("week", "Saturday, 7 November")
+		sunday := friday
+		sunday.At = friday.At.Add(36 * time.Hour)
+		site.hear(friday, sunday)
+		if week := page.tells("week", "Saturday, 14 November").Parts["week"]; strings.Contains(week, "Saturday, 7 November") {
+			t.Errorf("on Sunday the days are %s", week)
+		}
+	})
 }
 
 func recorded(t *testing.T, site *Site, r *http.Request) served {

@@ -9,6 +9,7 @@ import (
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // phoneStage returns an office whose display shows a code.
@@ -39,43 +40,47 @@ func (s *stage) hasTickets(n int) {
 
 func TestAPhoneTakesOneTicketHoweverOftenItAsks(t *testing.T) {
 	t.Parallel()
-	s, code := phoneStage(t)
-	p, path := s.scan(code)
-	p.is(http.StatusOK, "Dokumenty", "Dowód osobisty", "Podatek", "priority")
-	s.get(path + "&service=tax")
-	s.choose(path, "tax", "Sec-Fetch-Site", "cross-site").is(http.StatusForbidden)
-	s.hasTickets(0)
-	var tabs sync.WaitGroup
-	for range 4 {
-		tabs.Go(func() {
-			if p := s.choose(path, "tax").is(http.StatusOK, "B001", "Give up"); !strings.HasPrefix(p.Request.URL.Path, "/t/") {
-				t.Errorf("the form leads to %s", p.Request.URL)
-			}
-		})
-	}
-	tabs.Wait()
-	s.choose(path, "pay").is(http.StatusOK, "You already have a ticket", "B001")
-	s.get(path).is(http.StatusOK, "You already have a ticket").lacks("Podatek")
-	s.hasTickets(1)
+	virtual.Test(t, func(t *testing.T) {
+		s, code := phoneStage(t)
+		p, path := s.scan(code)
+		p.is(http.StatusOK, "Dokumenty", "Dowód osobisty", "Podatek", "priority")
+		s.get(path + "&service=tax")
+		s.choose(path, "tax", "Sec-Fetch-Site", "cross-site").is(http.StatusForbidden)
+		s.hasTickets(0)
+		var tabs sync.WaitGroup
+		for range 4 {
+			tabs.Go(func() {
+				if p := s.choose(path, "tax").is(http.StatusOK, "B001", "Give up"); !strings.HasPrefix(p.Request.URL.Path, "/t/") {
+					t.Errorf("the form leads to %s", p.Request.URL)
+				}
+			})
+		}
+		tabs.Wait()
+		s.choose(path, "pay").is(http.StatusOK, "You already have a ticket", "B001")
+		s.get(path).is(http.StatusOK, "You already have a ticket").lacks("Podatek")
+		s.hasTickets(1)
+	})
 }
 
 func TestAPhoneIsToldWhyItGetsNoTicket(t *testing.T) {
 	t.Parallel()
-	s, code := phoneStage(t)
-	_, path := s.scan(code)
-	s.staff.Must(queue.StopService{Service: "tax", Reason: plan.Names{PL: "Awaria <systemu>"}})
-	s.choose(path, "tax").is(http.StatusConflict, "cannot give a ticket")
-	s.shows(path, "Awaria <systemu>").lacks(`value="tax"`)
-	s.choose(path, "nothing").is(http.StatusConflict)
-	s.get("/q/SHORT").is(http.StatusNotFound)
-	s.get("/q/" + string(code) + "/BKDF-GHJT").is(http.StatusNotFound)
-	unknown, other := s.scan(queue.NewPhoneCode("never shown", 1))
-	unknown.is(http.StatusGone, "no longer valid")
-	s.choose(other, "pay").is(http.StatusGone, "no longer valid")
-	s.hasTickets(0)
+	virtual.Test(t, func(t *testing.T) {
+		s, code := phoneStage(t)
+		_, path := s.scan(code)
+		s.staff.Must(queue.StopService{Service: "tax", Reason: plan.Names{PL: "Awaria <systemu>"}})
+		s.choose(path, "tax").is(http.StatusConflict, "cannot give a ticket")
+		s.shows(path, "Awaria <systemu>").lacks(`value="tax"`)
+		s.choose(path, "nothing").is(http.StatusConflict)
+		s.get("/q/SHORT").is(http.StatusNotFound)
+		s.get("/q/" + string(code) + "/BKDF-GHJT").is(http.StatusNotFound)
+		unknown, other := s.scan(queue.NewPhoneCode("never shown", 1))
+		unknown.is(http.StatusGone, "no longer valid")
+		s.choose(other, "pay").is(http.StatusGone, "no longer valid")
+		s.hasTickets(0)
 
-	off := s.staff.State().Queue.Plan
-	off.Revision, off.Rules.PhoneTickets = off.Revision+1, false
-	s.staff.Must(queue.AdoptPlan{Plan: off})
-	s.choose(path, "pay").is(http.StatusGone, "kiosk")
+		off := s.staff.State().Queue.Plan
+		off.Revision, off.Rules.PhoneTickets = off.Revision+1, false
+		s.staff.Must(queue.AdoptPlan{Plan: off})
+		s.choose(path, "pay").is(http.StatusGone, "kiosk")
+	})
 }

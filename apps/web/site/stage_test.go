@@ -9,7 +9,6 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
-	"net/http/httptest"
 	"net/netip"
 	"net/url"
 	"strings"
@@ -21,6 +20,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // stagePatience limits each wait. It is long because tests share the processor.
@@ -74,15 +74,12 @@ func newStage(t testing.TB, members int, p plan.Plan, tune ...func(*Site)) *stag
 	for _, f := range tune {
 		f(s.site)
 	}
-	server := httptest.NewServer(s.site)
+	server := virtual.Serve(t, s.site)
 	s.url, s.client = server.URL, server.Client()
 	var ctx context.Context
 	ctx, s.stop = context.WithCancel(context.Background())
 	go s.site.Run(ctx)
-	t.Cleanup(func() {
-		s.stop()
-		server.Close()
-	})
+	t.Cleanup(s.stop)
 	s.until("the site knows the open day", func() bool { return s.site.Ready() && s.site.latest.Load().live.Day.Open })
 	return s
 }

@@ -18,6 +18,7 @@ import (
 	"okienko/office/public"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 // pushStage is a stage whose site notifies through a stand-in.
@@ -28,7 +29,6 @@ type pushStage struct {
 }
 
 func newPushStage(t *testing.T, p plan.Plan) pushStage {
-	t.Parallel()
 	service := pushtest.Start(t)
 	n, err := notify.Open(t.TempDir(), service.Services(), slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -77,6 +77,8 @@ func (s pushStage) forgets(id queue.TicketID, p pocket) {
 }
 
 func TestAPhoneInAPocketFollowsAVisit(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	t.Parallel()
 	s := newPushStage(t, stagePlan())
 	s.staff.Until("alerts are known", func(o *office.State) bool { return o.Machines.Level == office.Level })
 	id, path := s.issue()
@@ -114,6 +116,8 @@ func TestAPhoneInAPocketFollowsAVisit(t *testing.T) {
 }
 
 func TestAPhoneIsForgottenWithItsTicket(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	t.Parallel()
 	s := newPushStage(t, stagePlan())
 	for _, end := range []func(queue.TicketID, string, pocket){
 		func(_ queue.TicketID, path string, _ pocket) { s.do(path, "give-up") },
@@ -132,6 +136,8 @@ func TestAPhoneIsForgottenWithItsTicket(t *testing.T) {
 }
 
 func TestSubscriptionsThatAreRefused(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	t.Parallel()
 	s := newPushStage(t, stagePlan())
 	_, path := s.issue()
 	s.get(path).is(http.StatusOK, `rel="manifest"`, `data-scope="`+path+`"`)
@@ -151,6 +157,8 @@ func TestSubscriptionsThatAreRefused(t *testing.T) {
 }
 
 func TestNoNotificationsWithoutHTTPS(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	t.Parallel()
 	s := newPushStage(t, stagePlan(func(p *plan.Plan) { p.StatusAddress = "http://queue.example.pl/t/" }))
 	_, path := s.issue()
 	s.get(path).is(http.StatusOK, `data-address=""`).lacks(`rel="manifest"`)

@@ -17,6 +17,7 @@ import (
 
 	"okienko/apps/web/webpush"
 	"okienko/apps/web/webpush/pushtest"
+	"okienko/test/kit/suite"
 )
 
 func must[T any](value T, err error) T {
@@ -78,6 +79,7 @@ func TestTokenIsLikeTheExampleOfRFC8292(t *testing.T) {
 }
 
 func TestOnlyKnownServicesAreTaken(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	good := pushtest.Start(t).Subscribe("").Subscription
 	for endpoint, want := range map[string]bool{
 		"https://fcm.googleapis.com/fcm/send/a:b":               true,
@@ -106,6 +108,7 @@ func TestOnlyKnownServicesAreTaken(t *testing.T) {
 }
 
 func TestPrivateAddressesAreNotDialled(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	for address := range strings.FieldsSeq("127.0.0.1 ::1 10.1.2.3 172.16.0.1 192.168.0.1 169.254.0.1 100.64.0.1 0.1.2.3 224.0.0.1 fd00::1 fe80::1%a ::ffff:10.0.0.1") {
 		if webpush.IsPublic(netip.MustParseAddr(address)) {
 			t.Errorf("%s counts as public", address)
@@ -122,6 +125,7 @@ func TestPrivateAddressesAreNotDialled(t *testing.T) {
 }
 
 func TestSending(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	service, key := pushtest.Start(t), newKey()
 	phone, client := service.Subscribe(key.Public()), webpush.NewClient(service.Services(), key)
 	m := hello
@@ -146,6 +150,7 @@ func TestSending(t *testing.T) {
 }
 
 func TestAFaultyServiceNeitherRedirectsNorHoldsTheSender(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, _ = io.Copy(io.Discard, r.Body)
 		switch r.URL.Path {
@@ -176,6 +181,7 @@ func TestAFaultyServiceNeitherRedirectsNorHoldsTheSender(t *testing.T) {
 }
 
 func TestAProxyMayBePrivate(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	service, key := pushtest.Start(t), newKey()
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		far := must(net.Dial("tcp", service.Listener.Addr().String()))

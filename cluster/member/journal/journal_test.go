@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"okienko/test/kit/virtual"
+
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.uber.org/goleak"
@@ -78,21 +80,23 @@ func holds(t *testing.T, s raft.LogStore, want []*raft.Log) {
 }
 
 func TestEntriesAreMovedAutomatically(t *testing.T) {
-	store := newPlain()
-	cfg := Config{Dir: t.TempDir(), Owner: "m1", Size: 1 << 16, Wait: time.Millisecond}
-	must(t, Create(cfg))
-	j := open(t, cfg, store)
-	defer j.Close()
-	must(t, j.StoreLogs(entries(1, 10, 1)))
-	for deadline := time.Now().Add(20 * time.Second); ; time.Sleep(time.Millisecond) {
-		if waiting, _ := j.mem.ends(); waiting == 0 {
-			break
+	virtual.Test(t, func(t *testing.T) {
+		store := newPlain()
+		cfg := Config{Dir: t.TempDir(), Owner: "m1", Size: 1 << 16, Wait: time.Millisecond}
+		must(t, Create(cfg))
+		j := open(t, cfg, store)
+		defer j.Close()
+		must(t, j.StoreLogs(entries(1, 10, 1)))
+		for deadline := time.Now().Add(20 * time.Second); ; time.Sleep(time.Millisecond) {
+			if waiting, _ := j.mem.ends(); waiting == 0 {
+				break
+			}
+			if time.Now().After(deadline) {
+				t.Fatal("nothing was moved")
+			}
 		}
-		if time.Now().After(deadline) {
-			t.Fatal("nothing was moved")
-		}
-	}
-	holds(t, store, entries(1, 10, 1))
+		holds(t, store, entries(1, 10, 1))
+	})
 }
 
 // A later term replaces an earlier one at the same index and discards the entries after it, even if

@@ -6,6 +6,8 @@ import (
 	"os"
 	"testing"
 
+	"okienko/test/kit/property"
+
 	"github.com/hashicorp/raft"
 	"pgregory.net/rapid"
 )
@@ -27,7 +29,7 @@ type harness struct {
 // the power at any write. Acknowledged writes survive, complete and in order; writes in flight may
 // or may not.
 func TestAJournalSurvivesPowerCuts(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		dir, err := os.MkdirTemp("", "journal-*")
 		if err != nil {
 			t.Fatal(err)

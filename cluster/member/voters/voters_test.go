@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/cluster/member/voters"
+	"okienko/test/kit/property"
 )
 
 func healthy(id string, votes bool) voters.Machine {
@@ -183,7 +184,7 @@ func TestHowManyFailuresAreTolerated(t *testing.T) {
 // and applies each decision. Afterwards the responding voters must form a quorum, and three voters
 // never become fewer by silence alone.
 func TestDecisionsPreserveTheQuorum(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		v := set(rapid.SampledFrom([]string{"A", "Ab", "Abc", "ABC", "ABCd", "ABCde", "ABCDEfg"}).Draw(t, "office"))
 		meant := false
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
@@ -217,7 +218,7 @@ func TestDecisionsPreserveTheQuorum(t *testing.T) {
 
 // A healthy office converges in a few steps.
 func TestDecisionsConverge(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		v := set(rapid.SampledFrom([]string{"A", "Ab", "Abc", "ABC", "ABCd", "ABCde", "ABCDEfg"}).Draw(t, "office"))
 		for range rapid.IntRange(0, 20).Draw(t, "steps") {
 			happens(t, &v)

@@ -17,6 +17,7 @@ import (
 	"okienko/internal/devices/printer"
 	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/internal/status/printerstate"
+	"okienko/test/kit/suite"
 )
 
 // cupsBackend hands a job to the fake, as CUPS's socket backend would. It reports no paper, and
@@ -56,7 +57,7 @@ func startCUPS(t *testing.T, ctx context.Context, fake *fakeprinter.Printer) cup
 	program, _ := exec.LookPath("cupsd")
 	program, err := exec.LookPath(cmp.Or(program, "/usr/sbin/cupsd"))
 	if err != nil {
-		t.Skip(err)
+		t.Skip("CUPS is not installed")
 	}
 	dir, err := os.MkdirTemp("", "cups") // t.TempDir is too long for a socket
 	must(t, err)
@@ -76,7 +77,7 @@ func startCUPS(t *testing.T, ctx context.Context, fake *fakeprinter.Printer) cup
 	for _, name := range []string{"spool/tmp", "cache", "state"} {
 		must(t, os.MkdirAll(filepath.Join(dir, name), 0o700))
 	}
-	must(t, os.Symlink("/usr/lib/cups/daemon", filepath.Join(dir, "daemon")))
+	must(t, os.Symlink(filepath.Join(filepath.Dir(program), "../lib/cups/daemon"), filepath.Join(dir, "daemon")))
 	cmd := exec.Command(program, "-f", "-c", dir+"/cupsd.conf", "-s", dir+"/cups-files.conf")
 	cmd.Env = append(os.Environ(), "DBUS_SYSTEM_BUS_ADDRESS=unix:path="+dir+"/no-bus")
 	cmd.Stderr, cmd.SysProcAttr = t.Output(), &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM}
@@ -130,6 +131,7 @@ func awaitCondition(t *testing.T, ctx context.Context, p printer.Printer, want p
 }
 
 func TestATicketThroughCUPS(t *testing.T) {
+	suite.System(t, "CUPS")
 	fake, _, ctx := start(t)
 	job := sample("A012")
 	must(t, startCUPS(t, ctx, fake).queue(t, "tickets").Print(ctx, job))
@@ -137,6 +139,7 @@ func TestATicketThroughCUPS(t *testing.T) {
 }
 
 func TestQueuesOfCUPSThatCannotPrint(t *testing.T) {
+	suite.System(t, "CUPS")
 	fake, _, ctx := start(t)
 	cups := startCUPS(t, ctx, fake)
 	check := func(queue string, want printer.Condition, says string) {
@@ -162,6 +165,7 @@ func TestQueuesOfCUPSThatCannotPrint(t *testing.T) {
 }
 
 func TestCUPSDoesNotPrintAFailedTicketLater(t *testing.T) {
+	suite.System(t, "CUPS")
 	fake, _, ctx := start(t)
 	cups := startCUPS(t, ctx, fake)
 	p := cups.queue(t, "tickets")
@@ -184,6 +188,7 @@ func TestCUPSDoesNotPrintAFailedTicketLater(t *testing.T) {
 }
 
 func TestCUPSDoesNotPrintTheTicketOfACrashedKiosk(t *testing.T) {
+	suite.System(t, "CUPS")
 	fake, _, ctx := start(t)
 	cups := startCUPS(t, ctx, fake)
 	must(t, os.WriteFile(cups.dir+"/empty", nil, 0o600))

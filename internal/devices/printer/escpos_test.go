@@ -14,6 +14,7 @@ import (
 	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/internal/devices/ticket"
 	"okienko/internal/status/printerstate"
+	"okienko/test/kit/suite"
 )
 
 // soon is the timeout for a hung test.
@@ -49,6 +50,7 @@ func short() printer.Job {
 }
 
 func TestTicketArrivesUnchanged(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := start(t)
 	job := sample("A012")
 	if err := p.Print(ctx, job); err != nil {
@@ -81,6 +83,7 @@ var conditions = []struct {
 }
 
 func TestConditions(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	for _, c := range conditions {
 		t.Run(string(c.want), func(t *testing.T) {
 			fake, p, ctx := start(t)
@@ -120,6 +123,7 @@ func refused(t *testing.T, err error, want printer.Condition, started bool) {
 
 // After a roll change the next ticket is printed, not the one that was reported as failed.
 func TestPaperEndsInTheMiddle(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := start(t)
 	fake.RunOutAfter(300)
 	refused(t, p.Print(ctx, sample("A012")), printerstate.PaperOut, true)
@@ -144,6 +148,7 @@ func nextIsWhole(t *testing.T, ctx context.Context, fake *fakeprinter.Printer, p
 
 // With Epson's factory settings, a printer that cannot print receives no status queries.
 func TestBehindAnInterfaceBoard(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	for name, c := range map[string]struct {
 		status fakeprinter.Status
 		want   printer.Condition
@@ -164,6 +169,7 @@ func TestBehindAnInterfaceBoard(t *testing.T) {
 }
 
 func TestPaperEndsBehindAnInterfaceBoard(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := startEpson(t)
 	fake.RunOutAfter(300)
 	refused(t, p.Print(ctx, sample("A012")), printerstate.PaperOut, true)
@@ -184,6 +190,7 @@ func startEpson(t *testing.T) (*fakeprinter.Printer, printer.Printer, context.Co
 
 // The ticket is printed once the head has cooled down.
 func TestAHotHead(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := start(t)
 	fake.Set(fakeprinter.Status{Hot: true})
 	if got := p.Condition(ctx); got != printerstate.OK {
@@ -203,6 +210,7 @@ func TestAHotHead(t *testing.T) {
 }
 
 func TestPaperEndsInTheMiddleOfAClone(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := start(t)
 	fake.Set(fakeprinter.Status{NoFence: true})
 	fake.RunOutAfter(20)
@@ -212,6 +220,7 @@ func TestPaperEndsInTheMiddleOfAClone(t *testing.T) {
 // The printer has accepted the whole ticket and still reports ready. Only waiting for the fence
 // reveals that it was not printed.
 func TestPaperEndsAfterAllWasSent(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	for name, clone := range map[string]bool{"fence": false, "clone": true} {
 		t.Run(name, func(t *testing.T) {
 			fake, p, ctx := start(t)
@@ -224,6 +233,7 @@ func TestPaperEndsAfterAllWasSent(t *testing.T) {
 }
 
 func TestCloneWithoutFence(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := start(t)
 	fake.Set(fakeprinter.Status{NoFence: true})
 	if err := p.Print(ctx, short()); err != nil {
@@ -232,6 +242,7 @@ func TestCloneWithoutFence(t *testing.T) {
 }
 
 func TestUnpluggedInTheMiddle(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := start(t)
 	fake.UnplugAfter(20_000)
 	refused(t, p.Print(ctx, sample("A012")), printerstate.NoAnswer, true)
@@ -248,6 +259,7 @@ func TestUnpluggedInTheMiddle(t *testing.T) {
 }
 
 func TestSwitchedOff(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := start(t)
 	fake.Close()
 	refused(t, p.Print(ctx, short()), printerstate.NoAnswer, false)
@@ -257,6 +269,7 @@ func TestSwitchedOff(t *testing.T) {
 }
 
 func TestSilentPrinter(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, _, ctx := start(t)
 	fake.Set(fakeprinter.Status{Silent: true})
 	p, err := printer.Open(fake.Config() + ",silent")
@@ -275,6 +288,7 @@ func TestSilentPrinter(t *testing.T) {
 }
 
 func TestTwoJobsAtOnce(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := start(t)
 	jobs := []printer.Job{sample("A012"), sample("B900")}
 	var group sync.WaitGroup
@@ -299,6 +313,7 @@ func TestTwoJobsAtOnce(t *testing.T) {
 
 // A cancelled call returns, and the next one succeeds.
 func TestCancelledContext(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := start(t)
 	fake.Set(fakeprinter.Status{Silent: true})
 	brief, cancel := context.WithTimeout(ctx, 50*time.Millisecond)
@@ -316,6 +331,7 @@ func TestCancelledContext(t *testing.T) {
 
 // TestMute connects to something that accepts and never reads nor answers.
 func TestMute(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -326,6 +342,7 @@ func TestMute(t *testing.T) {
 
 // Raster data that looks like a real-time command must not be executed.
 func TestDangerousDots(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := start(t)
 	fake.Set(fakeprinter.Status{PaperLow: true}) // an answer too many would show
 	r := ticket.NewRaster(576, 300)

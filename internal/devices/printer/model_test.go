@@ -15,9 +15,11 @@ import (
 
 	"okienko/internal/devices/printer"
 	"okienko/internal/devices/printer/fakeprinter"
+	"okienko/test/kit/suite"
 )
 
 func TestEveryModelPrintsTheSamePicture(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	var models map[string]any
 	if _, err := toml.DecodeFile("models.toml", &models); err != nil || len(models) < 4 {
 		t.Fatalf("%d models, %v", len(models), err)
@@ -71,6 +73,7 @@ func modelFile(t *testing.T, text string) string {
 const ownModel = "# Drukarka przy wejściu\ncut = \"1B 64 02 1d5600\"\nband_rows = 16\nsilent = true\n"
 
 func TestAModelOfOnesOwn(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	sent := sentBy(t, modelFile(t, ownModel), short())
 	band := func(rows byte) int { return bytes.Count(sent, []byte{0x1d, 'v', '0', 0, 72, 0, rows, 0}) }
 	if band(16) != 2 || band(8) != 1 || !bytes.HasSuffix(sent, []byte{0x1b, 0x64, 2, 0x1d, 0x56, 0}) {

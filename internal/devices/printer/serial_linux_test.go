@@ -5,9 +5,11 @@ import (
 
 	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/internal/status/printerstate"
+	"okienko/test/kit/suite"
 )
 
 func TestATicketThroughASerialPort(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, _, ctx := start(t)
 	job := sample("A012")
 	must(t, open(t, "serial:"+terminal(t, fake, false), "").Print(ctx, job))
@@ -15,6 +17,7 @@ func TestATicketThroughASerialPort(t *testing.T) {
 }
 
 func TestConditionsThroughASerialPort(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, _, ctx := start(t)
 	p := open(t, "serial:"+terminal(t, fake, false)+",230400", "")
 	for _, c := range conditions {
@@ -29,6 +32,7 @@ func TestConditionsThroughASerialPort(t *testing.T) {
 }
 
 func TestPaperEndsOnASerialPort(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, _, ctx := start(t)
 	p := open(t, "serial:"+terminal(t, fake, false), "")
 	fake.RunOutAfter(300)

@@ -10,6 +10,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"okienko/test/kit/virtual"
+
 	"go.bug.st/serial"
 )
 
@@ -46,13 +48,15 @@ func (p *stuckPort) ResetOutputBuffer() error { return nil }
 func (p *stuckPort) Close() error             { p.closed.Store(true); return nil }
 
 func TestASignalDoesNotFailASerialWrite(t *testing.T) {
-	port := &stuckPort{flows: make(chan struct{})}
-	close(port.flows)
-	line := newSerialLine(port, usualBaud)
-	line.SetWriteDeadline(time.Now().Add(time.Minute))
-	if n, err := line.Write(make([]byte, 1000)); n != 1000 || err != nil || port.written.Load() != 1000 {
-		t.Errorf("wrote %d bytes, %v", port.written.Load(), err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		port := &stuckPort{flows: make(chan struct{})}
+		close(port.flows)
+		line := newSerialLine(port, usualBaud)
+		line.SetWriteDeadline(time.Now().Add(time.Minute))
+		if n, err := line.Write(make([]byte, 1000)); n != 1000 || err != nil || port.written.Load() != 1000 {
+			t.Errorf("wrote %d bytes, %v", port.written.Load(), err)
+		}
+	})
 }
 
 func TestASerialWriteThatWasGivenUpStops(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"okienko/internal/devices/printer"
 	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/internal/status/printerstate"
+	"okienko/test/kit/suite"
 )
 
 // cable returns a device file, a raw terminal, that is relayed to the fake network printer.
@@ -59,6 +60,7 @@ func terminal(t *testing.T, fake *fakeprinter.Printer, isRaw bool) string {
 
 // Status queries and printing work as over the network.
 func TestAPrinterOnACable(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, _, ctx := start(t)
 	p, err := printer.Open("usb:" + cable(t, fake))
 	if err != nil {
@@ -82,6 +84,7 @@ func TestAPrinterOnACable(t *testing.T) {
 }
 
 func TestAPulledCable(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	_, _, ctx := start(t)
 	p := printer.NewUSB(t.TempDir() + "/lp0")
 	refused(t, p.Print(ctx, short()), printerstate.NoAnswer, false)

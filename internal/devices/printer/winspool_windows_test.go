@@ -18,6 +18,7 @@ import (
 	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/internal/devices/printer/search"
 	"okienko/internal/status/printerstate"
+	"okienko/test/kit/suite"
 )
 
 var spoolerDLL = windows.NewLazySystemDLL("winspool.drv")
@@ -29,7 +30,7 @@ type wineQueue struct{ name, file string }
 func addWineQueue(t *testing.T) wineQueue {
 	t.Helper()
 	if windows.NewLazySystemDLL("ntdll.dll").NewProc("wine_get_version").Find() != nil {
-		t.Skip("skipped: it installs a printer, and does so only under Wine")
+		t.Skip("it installs a printer, and does so only under Wine")
 	}
 	dir := t.TempDir()
 	q := wineQueue{"Bilety żółte " + rand.Text()[:6], filepath.Join(dir, "port")}
@@ -88,6 +89,7 @@ func (q wineQueue) forward(t *testing.T, fake *fakeprinter.Printer) {
 }
 
 func TestATicketThroughTheWindowsSpooler(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, _, ctx := start(t)
 	queue, job := addWineQueue(t), sample("A012")
 	must(t, open(t, "windows:"+queue.name, "").Print(ctx, job))

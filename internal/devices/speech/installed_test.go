@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"okienko/sounds"
+	"okienko/test/kit/suite"
 )
 
 // modules returns the installed modules of Speech Dispatcher with the given names.
@@ -43,7 +44,7 @@ func forEachRealVoice(t *testing.T, test func(*testing.T, Voice)) {
 func need(t *testing.T, debian string, voices []Voice) Voice {
 	t.Helper()
 	if len(voices) == 0 {
-		t.Skipf("skipped: %s is not installed", debian)
+		t.Skipf("%s is not installed", debian)
 	}
 	return voices[0]
 }
@@ -53,7 +54,7 @@ func render(t *testing.T, voice Voice, s Sentence) sounds.PCM {
 	t.Helper()
 	sound, err := voice.Render(t.Context(), s)
 	if errors.Is(err, errLanguage) && voice.Name() != "espeak-ng" {
-		t.Skipf("skipped: %s has no voice for %s", voice.Name(), s.Lang)
+		t.Skipf("%s has no voice for %s", voice.Name(), s.Lang)
 	}
 	if err != nil {
 		t.Fatalf("%s, %+v: %v", voice.Name(), s, err)
@@ -69,6 +70,7 @@ func forEachCall(t *testing.T, test func(*testing.T, Sentence)) {
 
 // TestEveryVoiceIsEquallyLoud checks R36 with the synthesisers that are installed.
 func TestEveryVoiceIsEquallyLoud(t *testing.T) {
+	suite.System(t, "an installed voice")
 	forEachRealVoice(t, func(t *testing.T, voice Voice) {
 		forEachCall(t, func(t *testing.T, call Sentence) {
 			sound := render(t, voice, call)
@@ -84,6 +86,7 @@ func TestEveryVoiceIsEquallyLoud(t *testing.T) {
 }
 
 func TestEveryVoiceFollowsTheRate(t *testing.T) {
+	suite.System(t, "an installed voice")
 	forEachRealVoice(t, func(t *testing.T, voice Voice) {
 		takes := func(rate int) time.Duration {
 			return render(t, voice, Sentence{Lang: "en", Text: calls[1].Text, Rate: rate}).Duration()
@@ -95,6 +98,7 @@ func TestEveryVoiceFollowsTheRate(t *testing.T) {
 }
 
 func TestTextIsNeverAnOrder(t *testing.T) {
+	suite.System(t, "an installed voice")
 	const words = "one two three four five"
 	forEachRealVoice(t, func(t *testing.T, voice Voice) {
 		plain := render(t, voice, Sentence{Lang: "en", Text: words}).Duration()
@@ -107,6 +111,7 @@ func TestTextIsNeverAnOrder(t *testing.T) {
 }
 
 func TestAnInterruptedVoiceGivesUpAndSpeaksAgain(t *testing.T) {
+	suite.System(t, "an installed voice")
 	forEachRealVoice(t, func(t *testing.T, voice Voice) {
 		usual := render(t, voice, calls[1]).Duration()
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Millisecond)
@@ -123,6 +128,7 @@ func TestAnInterruptedVoiceGivesUpAndSpeaksAgain(t *testing.T) {
 }
 
 func TestRHVoiceIsChosenUnlessAnotherIsPreferred(t *testing.T) {
+	suite.System(t, "an installed voice")
 	best, plain := need(t, "rhvoice", rhVoice()), need(t, "espeak-ng", espeak())
 	forEachCall(t, func(t *testing.T, call Sentence) {
 		for preferred, want := range map[string]Voice{"": best, "espeak-ng": plain} {
@@ -134,6 +140,7 @@ func TestRHVoiceIsChosenUnlessAnotherIsPreferred(t *testing.T) {
 }
 
 func TestTextThatRHVoiceCannotReadDoesNotRetireIt(t *testing.T) {
+	suite.System(t, "an installed voice")
 	best, plain := need(t, "rhvoice", rhVoice()), need(t, "espeak-ng", espeak())
 	want, voices := render(t, best, calls[0]), Of(best, plain)
 	if sound, err := voices.Render(t.Context(), Sentence{Lang: "pl", Text: "Талон"}); err != nil || len(sound) == 0 {
@@ -146,6 +153,7 @@ func TestTextThatRHVoiceCannotReadDoesNotRetireIt(t *testing.T) {
 
 // RHVoice 1.8 has a module that can only play by itself.
 func TestAModuleThatKeepsItsSamplesSaysSo(t *testing.T) {
+	suite.System(t, "an installed voice")
 	voice := need(t, "speech-dispatcher-rhvoice", modules("rhvoice"))
 	if _, err := voice.Render(t.Context(), calls[1]); err != nil && !errors.Is(err, errPlaysItself) {
 		t.Error(err)

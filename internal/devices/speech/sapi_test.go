@@ -9,13 +9,14 @@ import (
 	"testing"
 
 	"okienko/sounds"
+	"okienko/test/kit/suite"
 )
 
 // sapiWithStandIn runs the script itself in PowerShell, with a stand-in for System.Speech.
 func sapiWithStandIn(t *testing.T) *resident {
 	path, err := exec.LookPath("pwsh")
 	if err != nil || runtime.GOOS == "windows" { // there the library could not be removed
-		t.Skip("skipped: it needs PowerShell for Linux (pwsh)")
+		t.Skip("it needs PowerShell for Linux (pwsh)")
 	}
 	t.Setenv("POWERSHELL_TELEMETRY_OPTOUT", "1")
 	t.Setenv("STAND_IN", filepath.Join(t.TempDir(), "StandIn.dll"))
@@ -30,6 +31,7 @@ func sapiWithStandIn(t *testing.T) *resident {
 }
 
 func TestTheWindowsScriptInPowerShell(t *testing.T) {
+	suite.System(t, "PowerShell")
 	voice := sapiWithStandIn(t)
 	var heard []byte
 	voice.speak = func(s *session, say Sentence) (_ sounds.PCM, err error) {

@@ -25,7 +25,7 @@ var calls = []Sentence{
 func script(t *testing.T, path, text string) string {
 	t.Helper()
 	if runtime.GOOS == "windows" {
-		t.Skip("skipped: it needs a shell")
+		t.Skip("it needs a shell")
 	}
 	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte("#!/bin/sh\n"+text), 0o700)); err != nil {
 		t.Fatal(err)

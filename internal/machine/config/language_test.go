@@ -11,6 +11,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/test/kit/plantest"
+	"okienko/test/kit/property"
 )
 
 const englishOffice = `revision: 1
@@ -56,7 +57,7 @@ func TestAnEnglishOfficeFile(t *testing.T) {
 }
 
 func TestAnOfficeAbroadIsReadAsItIsWritten(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		p, lang := plantest.Any(t), rapid.SampledFrom([]string{"en", "uk"}).Draw(t, "language")
 		if rapid.Bool().Draw(t, "alone") {
 			plantest.Abroad(lang)(&p)

@@ -11,11 +11,12 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/test/kit/plantest"
+	"okienko/test/kit/property"
 )
 
 // What is written is read as the same, whatever the office is.
 func TestWhatIsWrittenIsRead(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		p := plantest.Any(t)
 		if problems := p.Check(); len(problems) > 0 {
 			t.Fatalf("no valid plan: %v", problems)

@@ -15,6 +15,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/property"
 )
 
 var morning = queue.At(time.Date(2026, time.November, 23, 8, 0, 0, 0, time.UTC))
@@ -263,7 +264,7 @@ func TestATicketIsHandedToOneMachine(t *testing.T) {
 // and the office eventually has every ticket.
 func TestABookThatIsKilledAnywhere(t *testing.T) {
 	dir, runs := t.TempDir(), 0
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		runs++
 		sub := filepath.Join(dir, fmt.Sprint(runs))
 		if err := os.Mkdir(sub, 0o700); err != nil {

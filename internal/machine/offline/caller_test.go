@@ -7,6 +7,7 @@ import (
 	"okienko/internal/sys/localstore"
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // desk is a caller with an office behind it, which holds a ticket for it.
@@ -73,25 +74,27 @@ func (d *desk) phase(id queue.TicketID) queue.Phase {
 }
 
 func TestRecordedCallsAreReported(t *testing.T) {
-	for came, want := range map[bool]queue.Phase{true: queue.Finished, false: queue.Missed} {
-		d, id := newDesk(t)
-		d.SetCalling(true)
-		if err := d.Note(queue.EmergencyCall{Ticket: id, At: d.office.Queue.Now, Came: came}); err != nil {
-			t.Fatal(err)
+	virtual.Test(t, func(t *testing.T) {
+		for came, want := range map[bool]queue.Phase{true: queue.Finished, false: queue.Missed} {
+			d, id := newDesk(t)
+			d.SetCalling(true)
+			if err := d.Note(queue.EmergencyCall{Ticket: id, At: d.office.Queue.Now, Came: came}); err != nil {
+				t.Fatal(err)
+			}
+			if d.Learn(&d.office.Queue); len(d.told) != 0 {
+				t.Error("it tells of a person who is being called")
+			}
+			d.crash(nil)
+			if d.Learn(&d.office.Queue); d.phase(id) != want {
+				t.Errorf("came %v: it is %s", came, d.phase(id))
+			}
+			eventually(t, "the answer is noted", func() bool { return d.calls()[0].Told })
+			d.crash(nil)
+			if d.Learn(&d.office.Queue); len(d.told) != 1 || !d.Known()[id] {
+				t.Errorf("told %d times, known: %v", len(d.told), d.Known())
+			}
 		}
-		if d.Learn(&d.office.Queue); len(d.told) != 0 {
-			t.Error("it tells of a person who is being called")
-		}
-		d.crash(nil)
-		if d.Learn(&d.office.Queue); d.phase(id) != want {
-			t.Errorf("came %v: it is %s", came, d.phase(id))
-		}
-		eventually(t, "the answer is noted", func() bool { return d.calls()[0].Told })
-		d.crash(nil)
-		if d.Learn(&d.office.Queue); len(d.told) != 1 || !d.Known()[id] {
-			t.Errorf("told %d times, known: %v", len(d.told), d.Known())
-		}
-	}
+	})
 }
 
 func TestATicketNeverShownIsReturned(t *testing.T) {
@@ -116,8 +119,10 @@ func TestAPossiblyCalledTicketIsNotReturned(t *testing.T) {
 }
 
 func TestAnUnansweredReportIsRetried(t *testing.T) {
-	d, _ := newDesk(t)
-	d.silent = true
-	d.Learn(&d.office.Queue)
-	eventually(t, "it is told again", func() bool { d.Learn(&d.office.Queue); return len(d.told) > 1 })
+	virtual.Test(t, func(t *testing.T) {
+		d, _ := newDesk(t)
+		d.silent = true
+		d.Learn(&d.office.Queue)
+		eventually(t, "it is told again", func() bool { d.Learn(&d.office.Queue); return len(d.told) > 1 })
+	})
 }

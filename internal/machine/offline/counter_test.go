@@ -18,6 +18,7 @@ import (
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -118,53 +119,55 @@ func (p *program) give() Paper {
 // TestQuorumIsLostAndRestored uses real members. Without a quorum the kiosk issues offline
 // numbers and is killed midway. When the quorum returns, the office has every ticket exactly once.
 func TestQuorumIsLostAndRestored(t *testing.T) {
-	o := clustertest.New(t, 3, officetest.Plan())
-	path := filepath.Join(t.TempDir(), "kiosk.journal")
-	kiosk := startProgram(t, o, path)
-	o.Window().OpenDay()
-	online := kiosk.window.Must(clustertest.Issue())[0].(queue.TicketIssued)
-	eventually(t, "the kiosk has numbers", kiosk.hasNumbers)
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 3, officetest.Plan())
+		path := filepath.Join(t.TempDir(), "kiosk.journal")
+		kiosk := startProgram(t, o, path)
+		o.Window().OpenDay()
+		online := kiosk.window.Must(clustertest.Issue())[0].(queue.TicketIssued)
+		eventually(t, "the kiosk has numbers", kiosk.hasNumbers)
 
-	o.Drop("m2")
-	o.Drop("m3")
-	kiosk.window.UntilContact("the office is gone", func(c feed.Contact) bool { return !c.Current })
-	papers := map[string]Paper{}
-	for range 5 {
-		p := kiosk.give()
-		papers[p.Number()] = p
-	}
-	kiosk.end()
-	if papers[online.Number].Issue.No != 0 {
-		t.Errorf("%s is on two papers", online.Number)
-	}
-
-	// After the restart, the state comes from the remaining member and the issued tickets from the
-	// book.
-	kiosk = startProgram(t, o, path)
-	if n := len(kiosk.counter.Book.Unreported()); n != len(papers) {
-		t.Fatalf("%d papers are in the book", n)
-	}
-	eventually(t, "the kiosk has numbers again", kiosk.hasNumbers)
-	p := kiosk.give()
-	if _, twice := papers[p.Number()]; twice {
-		t.Errorf("%s is on two papers", p.Number())
-	}
-	papers[p.Number()] = p
-	o.Start("m2")
-	o.Start("m3")
-
-	kiosk.window.Until("the office has every paper", func(s *office.State) bool {
-		for number, p := range papers {
-			if k, ok := s.Queue.Ticket(p.Issue.Ticket); !ok || k.Number() != number || !k.Offline {
-				return false
-			}
+		o.Drop("m2")
+		o.Drop("m3")
+		kiosk.window.UntilContact("the office is gone", func(c feed.Contact) bool { return !c.Current })
+		papers := map[string]Paper{}
+		for range 5 {
+			p := kiosk.give()
+			papers[p.Number()] = p
 		}
-		return true
+		kiosk.end()
+		if papers[online.Number].Issue.No != 0 {
+			t.Errorf("%s is on two papers", online.Number)
+		}
+
+		// After the restart, the state comes from the remaining member and the issued tickets from the
+		// book.
+		kiosk = startProgram(t, o, path)
+		if n := len(kiosk.counter.Book.Unreported()); n != len(papers) {
+			t.Fatalf("%d papers are in the book", n)
+		}
+		eventually(t, "the kiosk has numbers again", kiosk.hasNumbers)
+		p := kiosk.give()
+		if _, twice := papers[p.Number()]; twice {
+			t.Errorf("%s is on two papers", p.Number())
+		}
+		papers[p.Number()] = p
+		o.Start("m2")
+		o.Start("m3")
+
+		kiosk.window.Until("the office has every paper", func(s *office.State) bool {
+			for number, p := range papers {
+				if k, ok := s.Queue.Ticket(p.Issue.Ticket); !ok || k.Number() != number || !k.Offline {
+					return false
+				}
+			}
+			return true
+		})
+		eventually(t, "the book is told", func() bool { return len(kiosk.counter.Book.Unreported()) == 0 })
+		if s := kiosk.window.State(); len(s.Queue.Tickets) != len(papers)+1 {
+			t.Errorf("%d tickets for %d papers", len(s.Queue.Tickets), len(papers)+1)
+		}
 	})
-	eventually(t, "the book is told", func() bool { return len(kiosk.counter.Book.Unreported()) == 0 })
-	if s := kiosk.window.State(); len(s.Queue.Tickets) != len(papers)+1 {
-		t.Errorf("%d tickets for %d papers", len(s.Queue.Tickets), len(papers)+1)
-	}
 }
 
 // The backup is older than the day and the lease.

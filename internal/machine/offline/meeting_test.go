@@ -14,6 +14,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // clerk is a desk that calls without the office.
@@ -114,48 +115,50 @@ func (c *clerk) want(id queue.TicketID) {
 // the desk requests two through the remaining member and calls one. When the quorum returns, the
 // office knows the outcome of both and any desk may call the third.
 func TestADeskCallsWhatAKioskHandsOver(t *testing.T) {
-	o := clustertest.New(t, 3, officetest.Plan())
-	kiosk := startProgram(t, o, filepath.Join(t.TempDir(), "kiosk.journal"))
-	running := make(chan struct{})
-	ctx, cancel := context.WithCancel(context.Background())
-	go func() { defer close(running); kiosk.counter.Meet(o.Identity("door"), o.Members).Run(ctx) }()
-	t.Cleanup(func() { cancel(); <-running })
-	desk := startClerk(t, o)
-	o.Window().OpenDay()
-	eventually(t, "the kiosk has numbers", kiosk.hasNumbers)
-	desk.window.Until("the desk knows the day", func(s *office.State) bool { return s.Queue.Day.Open })
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 3, officetest.Plan())
+		kiosk := startProgram(t, o, filepath.Join(t.TempDir(), "kiosk.journal"))
+		running := make(chan struct{})
+		ctx, cancel := context.WithCancel(context.Background())
+		go func() { defer close(running); kiosk.counter.Meet(o.Identity("door"), o.Members).Run(ctx) }()
+		t.Cleanup(func() { cancel(); <-running })
+		desk := startClerk(t, o)
+		o.Window().OpenDay()
+		eventually(t, "the kiosk has numbers", kiosk.hasNumbers)
+		desk.window.Until("the desk knows the day", func(s *office.State) bool { return s.Queue.Day.Open })
 
-	o.Drop("m1")
-	o.Drop("m2")
-	kiosk.window.UntilContact("the office is gone", func(c feed.Contact) bool { return !c.Current })
-	desk.window.UntilContact("it is gone for the desk, too", func(c feed.Contact) bool { return !c.Current })
-	called, handed, free := kiosk.give(), kiosk.give(), kiosk.give()
-	desk.SetCalling(true)
-	eventually(t, "the desk sees the first", desk.sees(called.Issue.Ticket, ""))
-	desk.want(called.Issue.Ticket)
-	eventually(t, "it is handed over", desk.sees(called.Issue.Ticket, "clerk"))
-	if err := desk.Note(queue.EmergencyCall{Ticket: called.Issue.Ticket, Desk: "d1", Clerk: "Anna", At: desk.window.Now(), Came: true}); err != nil {
-		t.Fatal(err)
-	}
-	desk.want(handed.Issue.Ticket)
-	eventually(t, "the second is handed over", desk.sees(handed.Issue.Ticket, "clerk"))
-	desk.want("")
-	if kiosk.counter.Book.Hand(handed.Issue.Ticket, "another") == nil {
-		t.Error("two machines have it")
-	}
+		o.Drop("m1")
+		o.Drop("m2")
+		kiosk.window.UntilContact("the office is gone", func(c feed.Contact) bool { return !c.Current })
+		desk.window.UntilContact("it is gone for the desk, too", func(c feed.Contact) bool { return !c.Current })
+		called, handed, free := kiosk.give(), kiosk.give(), kiosk.give()
+		desk.SetCalling(true)
+		eventually(t, "the desk sees the first", desk.sees(called.Issue.Ticket, ""))
+		desk.want(called.Issue.Ticket)
+		eventually(t, "it is handed over", desk.sees(called.Issue.Ticket, "clerk"))
+		if err := desk.Note(queue.EmergencyCall{Ticket: called.Issue.Ticket, Desk: "d1", Clerk: "Anna", At: desk.window.Now(), Came: true}); err != nil {
+			t.Fatal(err)
+		}
+		desk.want(handed.Issue.Ticket)
+		eventually(t, "the second is handed over", desk.sees(handed.Issue.Ticket, "clerk"))
+		desk.want("")
+		if kiosk.counter.Book.Hand(handed.Issue.Ticket, "another") == nil {
+			t.Error("two machines have it")
+		}
 
-	o.Start("m1")
-	o.Start("m2")
-	kiosk.window.Until("the office has all three", func(s *office.State) bool { return len(s.Queue.Tickets) == 3 })
-	desk.SetCalling(false)
-	o.Window().Must(queue.TakeDesk{Desk: plan.DeskID("d2"), Clerk: "Jan"}) // some news
-	desk.window.Until("it knows what came of them", func(s *office.State) bool {
-		one, _ := s.Queue.Ticket(called.Issue.Ticket)
-		two, _ := s.Queue.Ticket(handed.Issue.Ticket)
-		three, _ := s.Queue.Ticket(free.Issue.Ticket)
-		return one.Phase == queue.Finished && one.Desk == "d1" && !two.Held() && two.Phase == queue.Waiting && !three.Held()
+		o.Start("m1")
+		o.Start("m2")
+		kiosk.window.Until("the office has all three", func(s *office.State) bool { return len(s.Queue.Tickets) == 3 })
+		desk.SetCalling(false)
+		o.Window().Must(queue.TakeDesk{Desk: plan.DeskID("d2"), Clerk: "Jan"}) // some news
+		desk.window.Until("it knows what came of them", func(s *office.State) bool {
+			one, _ := s.Queue.Ticket(called.Issue.Ticket)
+			two, _ := s.Queue.Ticket(handed.Issue.Ticket)
+			three, _ := s.Queue.Ticket(free.Issue.Ticket)
+			return one.Phase == queue.Finished && one.Desk == "d1" && !two.Held() && two.Phase == queue.Waiting && !three.Held()
+		})
+		if !desk.Known()[handed.Issue.Ticket] {
+			t.Error("what was given back may be called again")
+		}
 	})
-	if !desk.Known()[handed.Issue.Ticket] {
-		t.Error("what was given back may be called again")
-	}
 }

@@ -12,6 +12,7 @@ import (
 	"okienko/internal/machine/secrets"
 	"okienko/office/people"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 // shared is a secret, and keepers that can open it.
@@ -93,6 +94,7 @@ func TestWithoutTheSecretThePINCannotBeTried(t *testing.T) {
 
 // An attempt is slow enough to hinder guessing, but does not keep a clerk waiting.
 func TestCostOfAnAttempt(t *testing.T) {
+	suite.System(t, "a real clock")
 	pepper, k := shared(t, 1)
 	began := time.Now()
 	if _, err := k[0].SetPIN("anna", pepper, "246801"); err != nil {

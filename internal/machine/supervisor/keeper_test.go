@@ -15,6 +15,7 @@ import (
 	"okienko/internal/sys/sleep"
 	"okienko/office/machines"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 )
 
 // patience bounds a wait for something that other processes do.
@@ -120,6 +121,7 @@ func (s *fixture) until(what string, n int) {
 }
 
 func TestKeeperStartsAMemberAndStopsItCleanly(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{})
 	s.keep()
 	s.wantReport(feed.NoTrouble)
@@ -144,6 +146,7 @@ func (s *fixture) serveInProcess() (end func()) {
 }
 
 func TestKeeperLeavesARunningMemberAlone(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{})
 	defer s.serveInProcess()()
 	s.keep()
@@ -158,6 +161,7 @@ func TestKeeperLeavesARunningMemberAlone(t *testing.T) {
 }
 
 func TestKeeperTakesOverWhenAnotherMemberStops(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{})
 	end := s.serveInProcess()
 	s.keep()
@@ -170,6 +174,7 @@ func TestKeeperTakesOverWhenAnotherMemberStops(t *testing.T) {
 }
 
 func TestKeeperRestartsAKilledMemberSilently(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{})
 	s.keep()
 	s.wantReport(feed.NoTrouble)
@@ -185,6 +190,7 @@ func TestKeeperRestartsAKilledMemberSilently(t *testing.T) {
 }
 
 func TestKeeperExplainsExitCodes(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	for _, trouble := range feed.Troubles() {
 		if trouble == feed.MemberStopped {
 			continue
@@ -199,12 +205,14 @@ func TestKeeperExplainsExitCodes(t *testing.T) {
 }
 
 func TestKeeperForwardsAMembersTrouble(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{Trouble: feed.DiskScarce})
 	s.keep()
 	s.wantReport(feed.DiskScarce)
 }
 
 func TestKeeperReportsRepeatedCrashes(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{Exits: slices.Repeat([]int{2}, crashThreshold)})
 	s.keep()
 	s.wantReport(feed.MemberStopped)
@@ -215,6 +223,7 @@ func TestKeeperReportsRepeatedCrashes(t *testing.T) {
 }
 
 func TestKeeperBacksOff(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{Exits: []int{2, 2, 2}})
 	began := time.Now()
 	s.keep()
@@ -225,6 +234,7 @@ func TestKeeperBacksOff(t *testing.T) {
 }
 
 func TestKeeperReportsAMissingProgram(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{})
 	k := &Keeper{File: s.file, Tell: func(feed.Trouble) {}, Log: slog.New(slog.DiscardHandler)}
 	if _, err := k.program(); err == nil {
@@ -239,6 +249,7 @@ func TestKeeperReportsAMissingProgram(t *testing.T) {
 // Two windows start the machine's member simultaneously. One finds the port taken, which must not
 // be reported.
 func TestTwoKeepersOfOneMachine(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	one := newFixture(t, fakeConfig{})
 	two := &fixture{fakeConfig: one.fakeConfig, t: t, file: one.file}
 	one.keep()
@@ -248,6 +259,7 @@ func TestTwoKeepersOfOneMachine(t *testing.T) {
 }
 
 func TestKeeperStopsAnUnresponsiveMember(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{Unresponsive: true})
 	s.keep()
 	s.until("started", 1)

@@ -11,6 +11,7 @@ import (
 	"okienko/cluster"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/sleep"
+	"okienko/test/kit/suite"
 )
 
 // serves waits until the member answers or, if want is false, stops answering.
@@ -40,6 +41,7 @@ func (s *fixture) kill() {
 }
 
 func TestTheMemberKeepsRunningWhenItsWindowIsClosed(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{})
 	s.keep()
 	s.wantReport(feed.NoTrouble)
@@ -54,6 +56,7 @@ func TestTheMemberKeepsRunningWhenItsWindowIsClosed(t *testing.T) {
 }
 
 func TestTheNextWindowAdoptsTheMemberAndStopsItAtShutdown(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{})
 	s.keep()
 	s.wantReport(feed.NoTrouble)
@@ -67,6 +70,7 @@ func TestTheNextWindowAdoptsTheMemberAndStopsItAtShutdown(t *testing.T) {
 }
 
 func TestChangedSettingsRestartTheMember(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{})
 	s.keep()
 	s.wantReport(feed.NoTrouble)
@@ -87,6 +91,7 @@ func TestChangedSettingsRestartTheMember(t *testing.T) {
 }
 
 func TestARejectedMemberIsNotRestarted(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	for _, trouble := range []feed.Trouble{feed.Removed, feed.Copied} {
 		t.Run(string(trouble), func(t *testing.T) {
 			s := newFixture(t, fakeConfig{Exits: []int{ExitCode(feed.DiskFull), ExitCode(trouble)}})
@@ -99,6 +104,7 @@ func TestARejectedMemberIsNotRestarted(t *testing.T) {
 }
 
 func TestNothingRunsWithoutItsDataFolder(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{})
 	s.Journal = filepath.Join(t.TempDir(), "journal")
 	s.write()
@@ -115,6 +121,7 @@ func TestNothingRunsWithoutItsDataFolder(t *testing.T) {
 }
 
 func TestASecondWindowGetsTheMembersTrouble(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{})
 	note := Supervisor{Data: filepath.Dir(s.file)}
 	note.writeStatus(feed.DiskFull)
@@ -130,6 +137,7 @@ func TestASecondWindowGetsTheMembersTrouble(t *testing.T) {
 
 // An orphaned member would hold the port and folder, and nothing would restart it.
 func TestNoMemberOutlivesItsSupervisor(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{})
 	s.keep()
 	s.wantReport(feed.NoTrouble)
@@ -147,6 +155,7 @@ func TestNoMemberOutlivesItsSupervisor(t *testing.T) {
 
 // A full or locked disk is reported in the usual way.
 func TestAnUnusableFolderIsReportedAsTrouble(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	s := newFixture(t, fakeConfig{Exits: []int{ExitCode(feed.DiskFull)}})
 	inAFile := filepath.Join(s.file, "data")
 	alone := Supervisor{Program: os.Args[0], File: s.file, Data: inAFile, Window: strings.NewReader("")}

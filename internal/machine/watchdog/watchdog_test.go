@@ -11,6 +11,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"okienko/test/kit/suite"
 )
 
 const beat = 100 * time.Millisecond
@@ -85,6 +87,7 @@ func (w *watched) started(want string) {
 }
 
 func TestAWindowComesBackUntilStaffEndIt(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	w := run(t, "crash hang again end")
 	if !<-w.byStaff {
 		t.Error("the watchdog does not say that staff have ended it")
@@ -96,6 +99,7 @@ func TestAWindowComesBackUntilStaffEndIt(t *testing.T) {
 }
 
 func TestFiveCrashesPutUpTheNotice(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	const five = "crash crash crash crash crash "
 	for name, mend := range map[string]func(*watched){
 		"until the manager restarts it": func(w *watched) { w.Restart() },

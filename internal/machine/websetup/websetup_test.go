@@ -13,6 +13,7 @@ import (
 	"okienko/cluster"
 	"okienko/internal/status/remote"
 	"okienko/test/kit/issuer"
+	"okienko/test/kit/suite"
 )
 
 func pairOf(o issuer.Order) tls.Certificate {
@@ -35,6 +36,7 @@ func TestOnlyTheRegisteredKeySignsAReport(t *testing.T) {
 }
 
 func TestWhatABrowserWouldWarnOf(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	o := issuer.Buy(t, "*.gmina.example")
 	chain := []*x509.Certificate{o.Leaf.Certificate, o.Intermediate.Certificate}
 	for want, c := range map[string]struct {
@@ -51,6 +53,7 @@ func TestWhatABrowserWouldWarnOf(t *testing.T) {
 }
 
 func TestAVisitTellsWhatAnswers(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	o := issuer.Buy(t, "127.0.0.1")
 	echo := func(secret, host string, unnamed bool) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {

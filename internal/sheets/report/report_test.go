@@ -23,6 +23,7 @@ import (
 	"okienko/internal/sheets/report"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
+	"okienko/test/kit/virtual"
 	"okienko/widgets/fonts"
 )
 
@@ -421,24 +422,26 @@ func TestAWorkbookSaysWhatIsMissing(t *testing.T) {
 
 // Names can contain anything that can be typed on Windows, including emoji.
 func TestAnyNameCanBeWritten(t *testing.T) {
-	for _, name := range []string{"Rejestracja pojazdów 🚗", "Dowody 𝐀", strings.Repeat("👶", 40)} {
-		d := document(3)
-		for i := range d.Tables {
-			d.Tables[i].Title = phrase.Words(fmt.Sprint(i, name))
-			d.Tables[i].Rows[0][0] = phrase.Word(phrase.Words(name))
-		}
-		d.Title = phrase.Words(name)
-		page := func(n, of int) phrase.Text { return phrase.Words(fmt.Sprint(n, "/", of)) }
-		for kind, err := range map[string]error{
-			"pages": report.PDF(io.Discard, d, "pl", time.Now(), page, say),
-			"book":  report.XLSX(io.Discard, d, say),
-			"CSV":   report.CSV(io.Discard, d, "pl", say),
-		} {
-			if err != nil {
-				t.Errorf("%s with %q: %v", kind, name, err)
+	virtual.Test(t, func(t *testing.T) {
+		for _, name := range []string{"Rejestracja pojazdów 🚗", "Dowody 𝐀", strings.Repeat("👶", 40)} {
+			d := document(3)
+			for i := range d.Tables {
+				d.Tables[i].Title = phrase.Words(fmt.Sprint(i, name))
+				d.Tables[i].Rows[0][0] = phrase.Word(phrase.Words(name))
+			}
+			d.Title = phrase.Words(name)
+			page := func(n, of int) phrase.Text { return phrase.Words(fmt.Sprint(n, "/", of)) }
+			for kind, err := range map[string]error{
+				"pages": report.PDF(io.Discard, d, "pl", time.Now(), page, say),
+				"book":  report.XLSX(io.Discard, d, say),
+				"CSV":   report.CSV(io.Discard, d, "pl", say),
+			} {
+				if err != nil {
+					t.Errorf("%s with %q: %v", kind, name, err)
+				}
 			}
 		}
-	}
+	})
 }
 
 // TestTimesAreTimes: a spreadsheet sorts days and hours, and shows them as people write them.

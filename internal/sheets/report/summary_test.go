@@ -12,31 +12,34 @@ import (
 	"okienko/internal/sheets/report"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
+	"okienko/test/kit/virtual"
 )
 
 func TestTheFullestSummaryStaysAboveTheFoot(t *testing.T) {
-	long := phrase.Words(strings.Repeat("Referat Gospodarki Nieruchomościami 🚗 ", 12))
-	table := func(rows int) screen.Table {
-		row := []phrase.Cell{phrase.Word(long), phrase.Count(123456)}
-		return screen.Table{Title: phrase.Words("Referaty"), Columns: []screen.Column{{}, {Head: long}}, Rows: slices.Repeat([][]phrase.Cell{row}, rows), Chart: charts()[1]}
-	}
-	s := &screen.Summary{
-		Office: long, Subject: long, Warnings: []phrase.Text{long, long}, Cards: make([]screen.Card, 4),
-		Numbers: table(9), Timeline: table(1), Heat: table(7), Rankings: []screen.Table{table(screen.RankingRows)}, Terms: table(6),
-	}
-	s.Rankings[0].Total = s.Rankings[0].Rows[0]
-	var b bytes.Buffer
-	if err := report.PDF(&b, screen.Document{Summary: s}, "pl", time.Now(), func(int, int) phrase.Text { return phrase.Text{} }, say); err != nil {
-		t.Fatal(err)
-	}
-	kept(t, "raport.pdf", b.Bytes())
-	texts := regexp.MustCompile(`BT \S+ (\S+) Td`).FindAllSubmatch(bytes.Join(streams(t, b.Bytes()), nil), -1)
-	if len(texts) < 3*screen.RankingRows {
-		t.Errorf("only %d lines are written", len(texts))
-	}
-	for _, at := range texts {
-		if points, _ := strconv.ParseFloat(string(at[1]), 64); points*25.4/72 < 18 {
-			t.Errorf("a line stands %.0f points above the edge", points)
+	virtual.Test(t, func(t *testing.T) {
+		long := phrase.Words(strings.Repeat("Referat Gospodarki Nieruchomościami 🚗 ", 12))
+		table := func(rows int) screen.Table {
+			row := []phrase.Cell{phrase.Word(long), phrase.Count(123456)}
+			return screen.Table{Title: phrase.Words("Referaty"), Columns: []screen.Column{{}, {Head: long}}, Rows: slices.Repeat([][]phrase.Cell{row}, rows), Chart: charts()[1]}
 		}
-	}
+		s := &screen.Summary{
+			Office: long, Subject: long, Warnings: []phrase.Text{long, long}, Cards: make([]screen.Card, 4),
+			Numbers: table(9), Timeline: table(1), Heat: table(7), Rankings: []screen.Table{table(screen.RankingRows)}, Terms: table(6),
+		}
+		s.Rankings[0].Total = s.Rankings[0].Rows[0]
+		var b bytes.Buffer
+		if err := report.PDF(&b, screen.Document{Summary: s}, "pl", time.Now(), func(int, int) phrase.Text { return phrase.Text{} }, say); err != nil {
+			t.Fatal(err)
+		}
+		kept(t, "raport.pdf", b.Bytes())
+		texts := regexp.MustCompile(`BT \S+ (\S+) Td`).FindAllSubmatch(bytes.Join(streams(t, b.Bytes()), nil), -1)
+		if len(texts) < 3*screen.RankingRows {
+			t.Errorf("only %d lines are written", len(texts))
+		}
+		for _, at := range texts {
+			if points, _ := strconv.ParseFloat(string(at[1]), 64); points*25.4/72 < 18 {
+				t.Errorf("a line stands %.0f points above the edge", points)
+			}
+		}
+	})
 }

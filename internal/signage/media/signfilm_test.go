@@ -17,6 +17,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"okienko/test/kit/suite"
 )
 
 // frame returns a JPEG image whose width tells it from others.
@@ -124,6 +126,7 @@ func TestWithoutFFmpegOtherFormatsAreLeftOut(t *testing.T) {
 
 // The stand-in for ffmpeg never ends by itself, so LoopSignFilm returns only if it ends it.
 func TestOtherFormatsPlayThroughFFmpeg(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	if runtime.GOOS == "windows" {
 		t.Skip("the stand-in is a shell script")
 	}

@@ -175,7 +175,7 @@ func lostCell(c signage.Content, pages []*page) string {
 // TestCorpusSheets draws every page as it looks from five metres. -run chooses screens and groups.
 func TestCorpusSheets(t *testing.T) {
 	if *gallery == "" {
-		t.Skip("no -gallery")
+		t.Skip("it only draws pictures, for -gallery")
 	}
 	groups := map[string][]sample{"samples": samples(), "words": wordItems(), "tables": append(tableItems(), listItems()...), "charts": chartItems()}
 	for name, on := range corpusScreens() {
@@ -198,7 +198,7 @@ func TestCorpusSheets(t *testing.T) {
 // TestTemplatesPicture draws docs/pictures/screen-templates.png.
 func TestTemplatesPicture(t *testing.T) {
 	if *gallery == "" {
-		t.Skip("no -gallery")
+		t.Skip("it only draws pictures, for -gallery")
 	}
 	var all []*image.RGBA
 	l := lookAt(landscape)

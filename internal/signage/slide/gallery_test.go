@@ -55,7 +55,7 @@ func TestGolden(t *testing.T) {
 // TestGallery draws a sheet for each screen and variant. -run chooses among them.
 func TestGallery(t *testing.T) {
 	if *gallery == "" {
-		t.Skip("no -gallery")
+		t.Skip("it only draws pictures, for -gallery")
 	}
 	screens := maps.Clone(usual)
 	maps.Copy(screens, far)

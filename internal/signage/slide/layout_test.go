@@ -10,6 +10,7 @@ import (
 
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/property"
 )
 
 // disorder returns the first thing that leaves a page or covers another, or "".
@@ -154,7 +155,7 @@ func anyContent(t *rapid.T) signage.Content {
 }
 
 func TestWhateverIsTypedStaysInOrderAndIsLegibleOrReported(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		l := lookAt(anyScreen(t))
 		l.Picture = nil
 		s := sample{unit: "teal", content: anyContent(t), credit: signage.Credit{Name: typed(signage.MaxCell).Draw(t, "source"), Silent: at(1, 9, 10)}}
@@ -173,7 +174,7 @@ func TestWhateverIsTypedStaysInOrderAndIsLegibleOrReported(t *testing.T) {
 }
 
 func TestWhateverAnAlertSaysIsShownInOrder(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		l := lookAt(anyScreen(t))
 		a := signage.Alert{
 			Title: anyWords(t, signage.MaxTitle), Text: anyWords(t, signage.MaxText), Drill: rapid.Bool().Draw(t, "drill"),

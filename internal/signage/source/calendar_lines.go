@@ -9,17 +9,17 @@ import (
 )
 
 // component is a block of an iCalendar file, such as an event, with its properties by name.
-type component map[string][]property
+type component map[string][]icalProperty
 
-// property is a value with those of its parameters that matter.
-type property struct {
+// icalProperty is a value with those of its parameters that matter.
+type icalProperty struct {
 	value, zone     string
 	date, andFuture bool
 }
 
-func (c component) first(name string) property {
+func (c component) first(name string) icalProperty {
 	if len(c[name]) == 0 {
-		return property{}
+		return icalProperty{}
 	}
 	return c[name][0]
 }
@@ -63,7 +63,7 @@ func parseCalendar(body []byte) (calendarFile, error) {
 		case len(inside) == 0:
 		case name == "END":
 			if open = open[:len(open)-1]; inside[0] == "VEVENT" && cancels {
-				file.events[len(file.events)-1]["STATUS"] = []property{{value: "CANCELLED"}}
+				file.events[len(file.events)-1]["STATUS"] = []icalProperty{{value: "CANCELLED"}}
 			}
 			cancels = cancels && len(open) > 0
 		case inside[0] == "VEVENT":
@@ -87,9 +87,9 @@ func parseCalendar(body []byte) (calendarFile, error) {
 // with no quotes around a zone that has a colon.
 var zoneAndTime = regexp.MustCompile(`^([A-Z-]+);TZID="?([^";]*):(\d{8}T\d{6})"?$`)
 
-func parseProperty(line string) (name string, p property) {
+func parseProperty(line string) (name string, p icalProperty) {
 	if part := zoneAndTime.FindStringSubmatch(line); part != nil {
-		return part[1], property{zone: part[2], value: part[3]}
+		return part[1], icalProperty{zone: part[2], value: part[3]}
 	}
 	quoted, start := false, 0
 	for i, r := range line {

@@ -70,7 +70,7 @@ func (c *calendar) parseRule(rule string, start stamp) (o rrule.ROption, until t
 	var parts []string
 	for part := range strings.SplitSeq(strings.ToUpper(strings.ReplaceAll(rule, " ", "")), ";") {
 		if value, is := strings.CutPrefix(part, "UNTIL="); is {
-			end, err := c.stamp(property{}, value, start.zone)
+			end, err := c.stamp(icalProperty{}, value, start.zone)
 			if err != nil {
 				return o, until, err
 			}

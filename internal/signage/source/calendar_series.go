@@ -71,7 +71,7 @@ func (c *calendar) changeLater(s *series, changed component, at stamp) {
 	}
 }
 
-func (c *calendar) eachStamp(list []property, start stamp, use func(stamp)) error {
+func (c *calendar) eachStamp(list []icalProperty, start stamp, use func(stamp)) error {
 	for _, p := range list {
 		for value := range strings.FieldsFuncSeq(p.value, func(r rune) bool { return r == ',' }) {
 			value, _, _ = strings.Cut(value, "/") // of a period

@@ -167,7 +167,7 @@ func (s stamp) instant() time.Time {
 var withoutSeparators = strings.NewReplacer("-", "", ":", "", " ", "")
 
 // stamp reads one value of a property. A date, or a time that names no zone, is in floating.
-func (z zones) stamp(p property, value string, floating *time.Location) (s stamp, err error) {
+func (z zones) stamp(p icalProperty, value string, floating *time.Location) (s stamp, err error) {
 	bare, utc := strings.CutSuffix(withoutSeparators.Replace(value), "Z")
 	if p.date {
 		bare, _, _ = strings.Cut(bare, "T")

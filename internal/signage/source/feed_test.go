@@ -9,6 +9,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 func TestAStoryKeepsItsMeaningWithoutItsMarkup(t *testing.T) {
@@ -74,6 +75,7 @@ func TestWhatAPageLeadsTo(t *testing.T) {
 }
 
 func TestASitesAddressIsEnough(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	site := http.NewServeMux()
 	site.Handle("/", http.RedirectHandler("/pl/", http.StatusFound))
 	site.Handle("/pl/", saying(200, `<!-- cached --><!DOCTYPE html><link type="application/atom+xml" href="news"><a href="plan.ics">`))

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 func serve(t *testing.T, h http.HandlerFunc) string {
@@ -42,6 +43,7 @@ func ask(t *testing.T, f *Fetcher, format signage.Format, address string, want s
 }
 
 func TestEveryFormatAtAFaultyServer(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	for _, format := range signage.Formats() {
 		body := examples[format].body
 		wantLines(t, ask(t, NewFetcher(true), format, serve(t, saying(200, body)), "").Data, examples[format].want...)
@@ -81,11 +83,13 @@ func TestEveryFormatAtAFaultyServer(t *testing.T) {
 }
 
 func TestIMGWsNotFoundMeansNoWarnings(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	wantLines(t, ask(t, NewFetcher(true), signage.IMGWWarnings, serve(t, saying(404, noWarning)), "").Data)
 	ask(t, NewFetcher(true), signage.IMGWWeather, serve(t, saying(404, noWarning)), signage.Declined)
 }
 
 func TestAnAnswerThatNeverEndsIsTooSlow(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	f := NewFetcher(true)
 	f.askFor = 20 * time.Millisecond
 	silent := serve(t, func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
@@ -102,6 +106,7 @@ func TestAnAnswerThatNeverEndsIsTooSlow(t *testing.T) {
 }
 
 func TestTheOrderOfAnAnswerDoesNotMatter(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	type answer struct {
 		whole func(parts ...string) string
 		parts []string
@@ -156,6 +161,7 @@ func TestTheOrderOfAnAnswerDoesNotMatter(t *testing.T) {
 }
 
 func TestSizeIsCountedAfterDecompression(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	ask(t, NewFetcher(true), signage.Feed, serve(t, func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Encoding", "gzip")
 		z, _ := gzip.NewWriterLevel(w, gzip.BestSpeed)
@@ -165,6 +171,7 @@ func TestSizeIsCountedAfterDecompression(t *testing.T) {
 }
 
 func TestComingEventsMoveOnThoughTheFileDoesNot(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	for header, condition := range map[string]string{"ETag": "If-None-Match", "Last-Modified": "If-Modified-Since"} {
 		var sent atomic.Int32
 		o := signage.Origin{Format: signage.ICalendar, Address: serve(t, func(w http.ResponseWriter, r *http.Request) {
@@ -186,6 +193,7 @@ func TestComingEventsMoveOnThoughTheFileDoesNot(t *testing.T) {
 }
 
 func TestAirIsThatOfTheNearestStationWithAnIndex(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	station := func(id int, name, latitude string) string {
 		return fmt.Sprintf(`{"Identyfikator stacji":%d,"Nazwa stacji":%q,"Nazwa miasta":%[2]q,"WGS84 φ N":%q,"WGS84 λ E":"21.0"}`, id, name, latitude)
 	}
@@ -226,6 +234,7 @@ func TestWhichAddressesAreAllowed(t *testing.T) {
 }
 
 func TestTheOwnMachineIsNotAskedEvenAfterARedirect(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	inner := serve(t, func(http.ResponseWriter, *http.Request) { t.Error("it was asked") })
 	ask(t, NewFetcher(false), signage.Feed, inner, signage.Forbidden)
 
@@ -238,6 +247,7 @@ func TestTheOwnMachineIsNotAskedEvenAfterARedirect(t *testing.T) {
 }
 
 func TestARedirectDoesNotTellTheAddress(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	second := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		if r.Referer() != "" || r.Header.Get("Accept") != "*/*" {
 			t.Errorf("the headers are %v", r.Header)
@@ -248,6 +258,7 @@ func TestARedirectDoesNotTellTheAddress(t *testing.T) {
 }
 
 func TestAProxyMayBeLocalButIsNoWayRound(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	proxy, _ := url.Parse(serve(t, saying(200, "[]")))
 	f := NewFetcher(false)
 	g := f.guard

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 func forecast(hours ...string) string { return `{"properties":{"timeseries":` + list(hours...) + `}}` }
@@ -32,6 +33,7 @@ func TestTheSkyIsNeverGuessed(t *testing.T) {
 }
 
 func TestAForecastIsNotAskedForBeforeItExpires(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	var asked atomic.Int32
 	f, address := NewFetcher(true), serve(t, func(w http.ResponseWriter, r *http.Request) {
 		if asked.Add(1) > 1 || r.FormValue("lat") != "52.08" || r.FormValue("lon") != "20.93" {

@@ -16,6 +16,7 @@ import (
 
 	"okienko/office/manifest"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 type shelf struct{ sync.Map }
@@ -45,6 +46,7 @@ func withPictures(t *testing.T, story string, sent *atomic.Int32) string {
 }
 
 func TestAStoryGetsItsPhotographOrStaysWithout(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	for story, want := range map[string]struct{ width, notes int }{
 		`<enclosure type="audio/mpeg" url="/200x200"/><enclosure type="image/png" url="/2400x200"/>`:                        {1920, 0},
 		`<media:group><media:content url="/200x200" width="200"/><media:content url="/400x200" width="400"/></media:group>`: {400, 0},
@@ -63,6 +65,7 @@ func TestAStoryGetsItsPhotographOrStaysWithout(t *testing.T) {
 }
 
 func TestAPhotographIsFetchedAgainOnlyIfItIsLost(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	var sent atomic.Int32
 	f, files := NewFetcher(true), &shelf{}
 	album, r := NewAlbum(f, files), ask(t, f, signage.Feed, withPictures(t, `<enclosure url="/300x200.png"/>`, &sent), "")
@@ -75,6 +78,7 @@ func TestAPhotographIsFetchedAgainOnlyIfItIsLost(t *testing.T) {
 }
 
 func TestAFeedDoesNotLeadIntoTheOfficesNetwork(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	f := NewFetcher(true)
 	if camera := netip.MustParseAddrPort("10.0.0.6:80"); f.public.allows(camera) || !f.guard.allows(camera) {
 		t.Error("only an editor may name a private address")

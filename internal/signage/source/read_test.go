@@ -13,6 +13,7 @@ import (
 	"okienko/internal/text/places"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/property"
 )
 
 // friday is noon two days before the clocks go back.
@@ -228,7 +229,7 @@ func TestDamagedAnswersGiveFitDataOrAnError(t *testing.T) {
 		"\x00", "\xff", "\u0085", "&#1;", `\u0007`, `"`, "\n", "9999", "0000", "-", ":", ";", "<", strings.Repeat("żółw ", 200), strings.Repeat("é", 700),
 	}))
 	for _, f := range signage.Formats() {
-		rapid.Check(t, func(t *rapid.T) {
+		property.Check(t, func(t *rapid.T) {
 			body := examples[f].body
 			for range rapid.IntRange(1, 3).Draw(t, "edits") {
 				at := int(rapid.Uint32().Draw(t, "at") * 2654435761 % uint32(len(body)+1)) // spread, as rapid prefers small numbers

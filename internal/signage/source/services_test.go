@@ -8,9 +8,11 @@ import (
 	"testing"
 
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 func TestACalendarPublishedByMicrosoft365(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	server := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		browser := strings.HasPrefix(r.UserAgent(), "Mozilla/5.0") && strings.Contains(r.UserAgent(), "Chrome/")
 		switch {
@@ -61,6 +63,7 @@ func meteoalarmRecord(id, kind, references, event, county, padding string) strin
 }
 
 func TestMeteoalarmsAtomAddressLeadsToItsWholeList(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	server := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != "/api/v1/warnings/feeds-poland" {
 			t.Errorf("%s was asked", r.URL)
@@ -73,6 +76,7 @@ func TestMeteoalarmsAtomAddressLeadsToItsWholeList(t *testing.T) {
 
 // Ten warnings for each of the 380 counties, of about 2.5 kB each.
 func TestMeteoalarmInAWeekOfStorms(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	records := []string{meteoalarmRecord("ours", "Alert", "", "Wichura", "PL1418", "")}
 	for i := range 10 * 380 {
 		records = append(records, meteoalarmRecord(fmt.Sprint(i), "Alert", "", "Orkan", "PL0201", strings.Repeat("x", 2200)))
@@ -83,6 +87,7 @@ func TestMeteoalarmInAWeekOfStorms(t *testing.T) {
 }
 
 func TestTheRouteThatWasCheckedIsTaken(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	through, _ := url.Parse(serve(t, saying(200, "[]")))
 	f := NewFetcher(true)
 	f.guard.proxy = func(*http.Request) (to *url.URL, _ error) {
@@ -93,6 +98,7 @@ func TestTheRouteThatWasCheckedIsTaken(t *testing.T) {
 }
 
 func TestAProxyThatWantsASignIn(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	through, _ := url.Parse(serve(t, saying(http.StatusProxyAuthRequired, "")))
 	f := NewFetcher(true)
 	f.guard.proxy = http.ProxyURL(through)

@@ -53,7 +53,7 @@ func TestWriteNeedsItsFolder(t *testing.T) {
 
 func TestWriteSetsPermissions(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("skipped: Windows has other permissions")
+		t.Skip("Windows has other permissions")
 	}
 	path := filepath.Join(t.TempDir(), "ticket.png")
 	if err := durable.WriteFile(path, nil, 0o644); err != nil {

@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 // TestMain also runs the test binary as the child process to be killed.
@@ -42,6 +44,7 @@ func fill(path string) {
 
 // TestKillLosesNothing kills the program again and again while it writes.
 func TestKillLosesNothing(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	path := filepath.Join(t.TempDir(), "journal")
 	last := 0
 	for round := range 12 {

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/test/kit/property"
+
 	"pgregory.net/rapid"
 )
 
@@ -246,7 +248,7 @@ func TestAFailedWriteLeavesNoEntry(t *testing.T) {
 func TestStoreBehavesLikeAMap(t *testing.T) {
 	dir := t.TempDir()
 	runs := 0
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		runs++
 		path := filepath.Join(dir, fmt.Sprint(runs))
 		j := open(t, path)

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"okienko/test/kit/virtual"
 )
 
 // write writes a line, and waits for it even on a slow disk.
@@ -57,20 +59,22 @@ func TestALineDoesNotWaitBehindAHungOne(t *testing.T) {
 }
 
 func TestASupportFileNamesNoUser(t *testing.T) {
-	data, home := t.TempDir(), filepath.Join(t.TempDir(), "Anna Kowalska")
-	t.Setenv("HOME", home)
-	t.Setenv("USERPROFILE", home)
-	write(Open(data, "desk"), fmt.Sprintf("data=%q and %s", filepath.Join(home, "data"), home))
-	var file bytes.Buffer
-	if err := WriteZip(&file, Tails(data), time.Now()); err != nil {
-		t.Fatal(err)
-	}
-	z, err := zip.NewReader(bytes.NewReader(file.Bytes()), int64(file.Len()))
-	if err != nil {
-		t.Fatal(err)
-	}
-	text, err := fs.ReadFile(z, "desk.log")
-	if err != nil || !bytes.HasPrefix(text, []byte(`data="~`)) || bytes.Contains(text, []byte("Kowalska")) {
-		t.Errorf("%q, %v", text, err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		data, home := t.TempDir(), filepath.Join(t.TempDir(), "Anna Kowalska")
+		t.Setenv("HOME", home)
+		t.Setenv("USERPROFILE", home)
+		write(Open(data, "desk"), fmt.Sprintf("data=%q and %s", filepath.Join(home, "data"), home))
+		var file bytes.Buffer
+		if err := WriteZip(&file, Tails(data), time.Now()); err != nil {
+			t.Fatal(err)
+		}
+		z, err := zip.NewReader(bytes.NewReader(file.Bytes()), int64(file.Len()))
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := fs.ReadFile(z, "desk.log")
+		if err != nil || !bytes.HasPrefix(text, []byte(`data="~`)) || bytes.Contains(text, []byte("Kowalska")) {
+			t.Errorf("%q, %v", text, err)
+		}
+	})
 }

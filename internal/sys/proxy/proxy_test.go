@@ -11,6 +11,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"okienko/test/kit/suite"
 )
 
 func to(address string) *http.Request {
@@ -51,6 +53,7 @@ func TestTheEnvironmentComesBeforeTheSystem(t *testing.T) {
 }
 
 func TestWhatAProxyAnswers(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Proxy-Authorization") == "" {
 			w.WriteHeader(http.StatusProxyAuthRequired)

@@ -5,9 +5,12 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 func TestWindowsRunsAScript(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != "/proxy.pac" {
 			http.NotFound(w, r)

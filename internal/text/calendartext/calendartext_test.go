@@ -6,6 +6,7 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office/calendar"
+	"okienko/test/kit/property"
 )
 
 func TestHoursAsPeopleWriteThem(t *testing.T) {
@@ -81,7 +82,7 @@ func TestDaysAsPeopleWriteThem(t *testing.T) {
 
 // A form displays the value it parsed, and later parses that text again.
 func TestFormatAndParseRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		from := calendar.TimeOfDay(rapid.IntRange(0, 24*60-1).Draw(t, "from"))
 		span := calendar.Span{From: from, To: calendar.TimeOfDay(rapid.IntRange(int(from)+1, 24*60).Draw(t, "to"))}
 		if got, ok := ReadHours(Hours(span)); !ok || got != span {

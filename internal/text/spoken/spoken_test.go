@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/test/kit/property"
+
 	"pgregory.net/rapid"
 )
 
@@ -70,7 +72,7 @@ func TestNoTwoTicketsSoundAlike(t *testing.T) {
 }
 
 func TestAnyTextIsSaid(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		text := rapid.StringMatching(`([0-9]{1,5}|[:.– ]|I|do |osoby| maja| piętro){1,8}`).Draw(t, "text")
 		for lang := range languages {
 			if Text(lang, text, nil) == "" && strings.TrimSpace(text) != "" {

@@ -9,6 +9,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"okienko/test/kit/suite"
+
 	"fyne.io/fyne/v2"
 )
 
@@ -108,6 +110,7 @@ func TestAStillWindowSleeps(t *testing.T) {
 }
 
 func TestAChangeIsDrawnAtOnce(t *testing.T) {
+	suite.System(t, "real deadlines")
 	for name, change := range map[string]func(*fakeToolkit, *driver){
 		"by a function":          func(k *fakeToolkit, d *driver) { d.DoFromGoroutine(k.canvas.SetDirty, false) },
 		"by input":               func(k *fakeToolkit, _ *driver) { k.input <- k.canvas.SetDirty },
@@ -125,6 +128,7 @@ func TestAChangeIsDrawnAtOnce(t *testing.T) {
 }
 
 func TestFunctionsKeepTheirOrder(t *testing.T) {
+	suite.System(t, "real deadlines")
 	stillWindow(t, func(t *testing.T, _ *fakeToolkit, d *driver) {
 		const n = 300
 		ran := make(chan int, n)
@@ -145,6 +149,7 @@ func TestFunctionsKeepTheirOrder(t *testing.T) {
 }
 
 func TestTheToolkitStaysAwakeForADoubleTap(t *testing.T) {
+	suite.System(t, "real deadlines")
 	stillWindow(t, func(t *testing.T, k *fakeToolkit, _ *driver) {
 		k.input <- func() {}
 		time.Sleep(k.DoubleTapDelay())

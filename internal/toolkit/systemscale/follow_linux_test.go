@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 // child makes the test binary read a display's scale instead of running tests. The toolkit's
@@ -25,6 +27,7 @@ func TestMain(m *testing.M) {
 
 // TestTheScaleOfTheDesktop sets the scale as desktops do, on a screen of its own.
 func TestTheScaleOfTheDesktop(t *testing.T) {
+	suite.System(t, "a screen")
 	for _, program := range []string{"Xvfb", "xprop"} {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skipf("%s is not installed", program)

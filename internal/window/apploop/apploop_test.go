@@ -12,6 +12,7 @@ import (
 	"go.uber.org/goleak"
 
 	"okienko/internal/window/apploop"
+	"okienko/test/kit/virtual"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -76,36 +77,40 @@ func start(t *testing.T, parts ...func(context.Context)) {
 }
 
 func TestTheLastModelIsDrawn(t *testing.T) {
-	test.NewTempApp(t)
-	s := newScreen()
-	p := apploop.New[[]int, int, int](nil, tally, s.draw)
-	start(t, p.Paint)
-	for i := range 1000 {
-		p.Send(i)
-	}
-	drawings := s.until(t, 1000)
-	t.Logf("1000 messages took %d drawings", drawings)
+	virtual.Test(t, func(t *testing.T) {
+		test.NewTempApp(t)
+		s := newScreen()
+		p := apploop.New[[]int, int, int](nil, tally, s.draw)
+		start(t, p.Paint)
+		for i := range 1000 {
+			p.Send(i)
+		}
+		drawings := s.until(t, 1000)
+		t.Logf("1000 messages took %d drawings", drawings)
+	})
 }
 
 // While drawing is blocked, any number of messages causes only one more draw.
 func TestMessagesShareADrawing(t *testing.T) {
-	test.NewTempApp(t)
-	s := newScreen()
-	s.hold = make(chan struct{}, 1)
-	p := apploop.New[[]int, int, int](nil, tally, s.draw)
-	start(t, p.Paint)
-	t.Cleanup(func() { close(s.hold) }) // unblock drawing before the loop stops
-	p.Send(0)
-	s.hold <- struct{}{}
-	s.until(t, 1)
-	for i := range 500 {
-		p.Send(i) // at most the first is already being drawn
-	}
-	s.hold <- struct{}{}
-	s.hold <- struct{}{}
-	if drawings := s.until(t, 501); drawings > 3 {
-		t.Errorf("501 messages took %d drawings", drawings)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		test.NewTempApp(t)
+		s := newScreen()
+		s.hold = make(chan struct{}, 1)
+		p := apploop.New[[]int, int, int](nil, tally, s.draw)
+		start(t, p.Paint)
+		t.Cleanup(func() { close(s.hold) }) // unblock drawing before the loop stops
+		p.Send(0)
+		s.hold <- struct{}{}
+		s.until(t, 1)
+		for i := range 500 {
+			p.Send(i) // at most the first is already being drawn
+		}
+		s.hold <- struct{}{}
+		s.hold <- struct{}{}
+		if drawings := s.until(t, 501); drawings > 3 {
+			t.Errorf("501 messages took %d drawings", drawings)
+		}
+	})
 }
 
 func TestIntentsRunOnceAndInOrder(t *testing.T) {
@@ -129,28 +134,30 @@ func TestIntentsRunOnceAndInOrder(t *testing.T) {
 
 // The cluster, the clock and user input all send from their own goroutines.
 func TestConcurrentSendsAreNotLost(t *testing.T) {
-	test.NewTempApp(t)
-	s := newScreen()
-	p := apploop.New[[]int, int, int](nil, tally, s.draw)
-	start(t, p.Paint)
-	var senders sync.WaitGroup
-	for sender := range 8 {
-		senders.Go(func() {
-			for i := range 50 {
-				p.Send(sender*1000 + i)
+	virtual.Test(t, func(t *testing.T) {
+		test.NewTempApp(t)
+		s := newScreen()
+		p := apploop.New[[]int, int, int](nil, tally, s.draw)
+		start(t, p.Paint)
+		var senders sync.WaitGroup
+		for sender := range 8 {
+			senders.Go(func() {
+				for i := range 50 {
+					p.Send(sender*1000 + i)
+				}
+			})
+		}
+		senders.Wait()
+		p.Read(func(model []int) {
+			for sender := range 8 {
+				own := slices.DeleteFunc(slices.Clone(model), func(v int) bool { return v/1000 != sender })
+				if len(own) != 50 || !slices.IsSorted(own) {
+					t.Errorf("of the sender %d came %v", sender, own)
+				}
 			}
 		})
-	}
-	senders.Wait()
-	p.Read(func(model []int) {
-		for sender := range 8 {
-			own := slices.DeleteFunc(slices.Clone(model), func(v int) bool { return v/1000 != sender })
-			if len(own) != 50 || !slices.IsSorted(own) {
-				t.Errorf("of the sender %d came %v", sender, own)
-			}
-		}
+		s.until(t, 400)
 	})
-	s.until(t, 400)
 }
 
 func TestTicksComeUntilTheEnd(t *testing.T) {
@@ -172,18 +179,20 @@ func TestTicksComeUntilTheEnd(t *testing.T) {
 // TestDrawingMaySend: a layout that learns its size while it is drawn tells the
 // flow at once.
 func TestDrawingMaySend(t *testing.T) {
-	test.NewTempApp(t)
-	s := newScreen()
-	var p *apploop.Loop[[]int, int, int]
-	p = apploop.New[[]int, int, int](nil, tally, func(model []int) {
-		if len(model) == 1 {
-			p.Send(2)
-		}
-		s.draw(model)
+	virtual.Test(t, func(t *testing.T) {
+		test.NewTempApp(t)
+		s := newScreen()
+		var p *apploop.Loop[[]int, int, int]
+		p = apploop.New[[]int, int, int](nil, tally, func(model []int) {
+			if len(model) == 1 {
+				p.Send(2)
+			}
+			s.draw(model)
+		})
+		start(t, p.Paint)
+		p.Send(1)
+		s.until(t, 2)
 	})
-	start(t, p.Paint)
-	p.Send(1)
-	s.until(t, 2)
 }
 
 // Pending draws are dropped at shutdown, because the toolkit's thread is gone.

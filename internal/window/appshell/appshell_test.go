@@ -10,6 +10,7 @@ import (
 	"okienko/cluster"
 	"okienko/internal/machine/config"
 	"okienko/office/machines"
+	"okienko/test/kit/virtual"
 )
 
 func TestOpenListsAllMistakes(t *testing.T) {
@@ -48,20 +49,22 @@ func TestAFailureToOpenIsLoggedWithoutQuotingFiles(t *testing.T) {
 
 // A clerk's computer is only a client.
 func TestAClientNeedsNoOfficeFile(t *testing.T) {
-	dir := t.TempDir()
-	keys := filepath.Join(dir, "keys")
-	if err := cluster.MakeKeys(keys, []cluster.Named{{ID: "clerk", Role: machines.Desk}}, time.Now()); err != nil {
-		t.Fatal(err)
-	}
-	file := filepath.Join(dir, "machine.yaml")
-	write(t, file, "id: clerk\nmember: false\nkeys: keys\nmembers:\n  one: 10.0.0.1:7411\n  two: 10.0.0.2:7411\ndesk: {}\n")
-	s, err := Open([]string{file})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if s.Zone.String() != fallbackZone || s.Identity.Machine != "clerk" {
-		t.Errorf("the station is %+v", s)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		dir := t.TempDir()
+		keys := filepath.Join(dir, "keys")
+		if err := cluster.MakeKeys(keys, []cluster.Named{{ID: "clerk", Role: machines.Desk}}, time.Now()); err != nil {
+			t.Fatal(err)
+		}
+		file := filepath.Join(dir, "machine.yaml")
+		write(t, file, "id: clerk\nmember: false\nkeys: keys\nmembers:\n  one: 10.0.0.1:7411\n  two: 10.0.0.2:7411\ndesk: {}\n")
+		s, err := Open([]string{file})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if s.Zone.String() != fallbackZone || s.Identity.Machine != "clerk" {
+			t.Errorf("the station is %+v", s)
+		}
+	})
 }
 
 func TestTheLocalMemberIsDialledFirst(t *testing.T) {

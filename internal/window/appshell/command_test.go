@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/internal/machine/config"
+	"okienko/test/kit/suite"
 )
 
 func TestACommandReachesTheOpenWindowOnce(t *testing.T) {
@@ -38,14 +39,15 @@ func TestACommandThatIsNotObeyedSaysSoAndIsWithdrawn(t *testing.T) {
 }
 
 func TestOnlyAFreshCommandOfTheSameUserCounts(t *testing.T) {
+	suite.System(t, "root")
 	for what, change := range map[string]func(string) error{
-		"left yesterday":  func(path string) error { return os.Chtimes(path, time.Time{}, time.Now().Add(-24*time.Hour)) },
+		"left long ago":   func(path string) error { return os.Chtimes(path, time.Time{}, time.Unix(1, 0)) },
 		"of another user": func(path string) error { return os.Chown(path, os.Getuid()+1, -1) },
 	} {
 		t.Run(what, func(t *testing.T) {
 			request := t.TempDir()
 			if err := change(request); err != nil {
-				t.Skip(err) // only root gives files away
+				t.Skip("only root can give a file away: ", err)
 			}
 			if take(request) || exists(request) {
 				t.Error("it is obeyed, or stays in the way")

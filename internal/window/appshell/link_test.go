@@ -12,66 +12,71 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/virtual"
 )
 
 // TestALinkCarriesCommandsAndNews runs end to end with a real member. The callbacks read the time
 // and send commands, which must not deadlock.
 func TestALinkCarriesCommandsAndNews(t *testing.T) {
-	o := clustertest.New(t, 1, officetest.Plan())
-	m := config.Machine{ID: "window", Data: t.TempDir(), Members: []config.Member{config.Member(o.Members[0])}}
-	s := &Shell{Machine: m, Identity: o.Identity("window"), Log: slog.New(slog.DiscardHandler)}
-	opened := make(chan struct{})
-	answered := make(chan feed.Answered, 10)
-	planned := make(chan struct{})
-	var l *Link
-	var once, plan sync.Once
-	l = s.Connect("desk", func(n feed.News) {
-		<-opened
-		if n.State.Queue.Plan.Revision > 0 && l.Now() > 0 {
-			plan.Do(func() { close(planned) })
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 1, officetest.Plan())
+		m := config.Machine{ID: "window", Data: t.TempDir(), Members: []config.Member{config.Member(o.Members[0])}}
+		s := &Shell{Machine: m, Identity: o.Identity("window"), Log: slog.New(slog.DiscardHandler)}
+		opened := make(chan struct{})
+		answered := make(chan feed.Answered, 10)
+		planned := make(chan struct{})
+		var l *Link
+		var once, plan sync.Once
+		l = s.Connect("desk", func(n feed.News) {
+			<-opened
+			if n.State.Queue.Plan.Revision > 0 && l.Now() > 0 {
+				plan.Do(func() { close(planned) })
+			}
+		}, func(c feed.Contact) {
+			<-opened
+			if c.Current && l.Now() > 0 {
+				once.Do(func() {
+					l.Send(feed.Send{Tag: "from the callback", Command: queue.PassTime{}}, func(a feed.Answered) { answered <- a })
+				})
+			}
+		})
+		close(opened)
+		defer l.Close()
+		if a := <-answered; a.Tag != "from the callback" || a.Lost {
+			t.Errorf("the answer is %+v", a)
 		}
-	}, func(c feed.Contact) {
-		<-opened
-		if c.Current && l.Now() > 0 {
-			once.Do(func() {
-				l.Send(feed.Send{Tag: "from the callback", Command: queue.PassTime{}}, func(a feed.Answered) { answered <- a })
-			})
-		}
+		<-planned
 	})
-	close(opened)
-	defer l.Close()
-	if a := <-answered; a.Tag != "from the callback" || a.Lost {
-		t.Errorf("the answer is %+v", a)
-	}
-	<-planned
 }
 
 // The window remembers addresses from earlier contact. The host name contains a space, so that no
 // DNS query is made.
 func TestAWindowNeedsNoNameServer(t *testing.T) {
-	o := clustertest.New(t, 1, officetest.Plan())
-	m := config.Machine{ID: "window", Data: t.TempDir(), Members: []config.Member{config.Member(o.Members[0])}}
-	connect := func() (current chan struct{}, l *Link) {
-		current = make(chan struct{})
-		var once sync.Once
-		s := &Shell{Machine: m, Identity: o.Identity("window"), Log: slog.New(slog.DiscardHandler)}
-		return current, s.Connect("desk", func(feed.News) {}, func(c feed.Contact) {
-			if c.Current {
-				once.Do(func() { close(current) })
-			}
-		})
-	}
-	_, l := connect()
-	for kept := identity.LastKnown(m); len(kept.Read()) == 0; {
-		time.Sleep(10 * time.Millisecond)
-	}
-	l.Close()
-	m.Members[0].Address = "no name:7411"
-	current, l := connect()
-	defer l.Close()
-	select {
-	case <-current:
-	case <-time.After(30 * time.Second):
-		t.Error("it finds nobody")
-	}
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.New(t, 1, officetest.Plan())
+		m := config.Machine{ID: "window", Data: t.TempDir(), Members: []config.Member{config.Member(o.Members[0])}}
+		connect := func() (current chan struct{}, l *Link) {
+			current = make(chan struct{})
+			var once sync.Once
+			s := &Shell{Machine: m, Identity: o.Identity("window"), Log: slog.New(slog.DiscardHandler)}
+			return current, s.Connect("desk", func(feed.News) {}, func(c feed.Contact) {
+				if c.Current {
+					once.Do(func() { close(current) })
+				}
+			})
+		}
+		_, l := connect()
+		for kept := identity.LastKnown(m); len(kept.Read()) == 0; {
+			time.Sleep(10 * time.Millisecond)
+		}
+		l.Close()
+		m.Members[0].Address = "no name:7411"
+		current, l := connect()
+		defer l.Close()
+		select {
+		case <-current:
+		case <-time.After(30 * time.Second):
+			t.Error("it finds nobody")
+		}
+	})
 }

@@ -13,6 +13,8 @@ import (
 	"syscall"
 	"testing"
 
+	"okienko/test/kit/suite"
+
 	"github.com/jezek/xgb/xproto"
 )
 
@@ -84,6 +86,7 @@ func (r requestor) serve(formats map[string]string) {
 }
 
 func TestWhatOtherProgramsCopy(t *testing.T) {
+	suite.System(t, "a screen")
 	display(t)
 	large := strings.Repeat("picture", partSize)
 	for _, c := range []struct {

@@ -9,6 +9,7 @@ import (
 	"github.com/godbus/dbus/v5"
 
 	"okienko/internal/ui/page"
+	"okienko/test/kit/suite"
 )
 
 // portal stands in for the desktop's. The dialog's title says what its user does.
@@ -29,6 +30,7 @@ func (p portal) SaveFile(_, title string, options map[string]dbus.Variant) (dbus
 }
 
 func TestTheDesktopsDialog(t *testing.T) {
+	suite.System(t, "D-Bus")
 	daemon := exec.CommandContext(t.Context(), "dbus-daemon", "--session", "--print-address", "--address=unix:dir="+t.TempDir())
 	out, _ := daemon.StdoutPipe()
 	if err := daemon.Start(); err != nil {

@@ -14,9 +14,11 @@ import (
 	"okienko/internal/window/firststart/flow"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 )
 
 func TestJoiningAgainChangesNothingUntilItsOwnOfficeAdmits(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	own, _ := clustertest.Found(t, officetest.Plan())
 	foreign, _ := clustertest.Found(t, officetest.Plan())
 	kiosk := clustertest.Machine(t)

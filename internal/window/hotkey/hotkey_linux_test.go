@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"okienko/internal/text/shortcut"
+	"okienko/test/kit/suite"
 )
 
 // display gives the test an X server of its own.
@@ -42,6 +43,7 @@ func display(t *testing.T) {
 }
 
 func TestEachPressCountsOnce(t *testing.T) {
+	suite.System(t, "a screen")
 	display(t)
 	const last = 3
 	presses := make(chan int, 1000)
@@ -79,6 +81,7 @@ func TestEachPressCountsOnce(t *testing.T) {
 }
 
 func TestAKeyHasOneHolderAtATime(t *testing.T) {
+	suite.System(t, "a screen")
 	display(t)
 	keys := []shortcut.Key{{Name: "F13"}, {Name: "F14"}}
 	release, _ := Hold(keys[:1], func(int) {})
@@ -96,6 +99,7 @@ func TestAKeyHasOneHolderAtATime(t *testing.T) {
 }
 
 func TestWaylandGivesNoKeys(t *testing.T) {
+	suite.System(t, "a screen")
 	display(t)
 	t.Setenv("WAYLAND_DISPLAY", "wayland-0")
 	release, failed := Hold([]shortcut.Key{{Name: "F13"}}, func(int) {})

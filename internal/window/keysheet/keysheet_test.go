@@ -9,43 +9,48 @@ import (
 
 	"okienko/cluster/joining"
 	"okienko/internal/ui/keypaper"
+	"okienko/test/kit/virtual"
 )
 
 // In a recovery, the user may have the file but not the printout.
 func TestTheSavedSheetIsTakenAsTheKey(t *testing.T) {
-	home := t.TempDir()
-	t.Setenv("HOME", home)
-	secret, _, err := joining.NewSealingKey()
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, lang := range []string{"pl", "en", "uk"} {
-		saved := Save(keypaper.Save{Key: joining.PrintedRecoveryKey(secret), Office: "Urząd Gminy w Łęcznej 👶", Lang: lang}, time.Now())
-		text, err := os.ReadFile(saved.Path)
+	virtual.Test(t, func(t *testing.T) {
+		home := t.TempDir()
+		t.Setenv("HOME", home)
+		secret, _, err := joining.NewSealingKey()
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, _, err := joining.ParseRecoveryKey(string(text)); err != nil || got != secret {
-			t.Errorf("%s: %v", lang, err)
+		for _, lang := range []string{"pl", "en", "uk"} {
+			saved := Save(keypaper.Save{Key: joining.PrintedRecoveryKey(secret), Office: "Urząd Gminy w Łęcznej 👶", Lang: lang}, time.Now())
+			text, err := os.ReadFile(saved.Path)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got, _, err := joining.ParseRecoveryKey(string(text)); err != nil || got != secret {
+				t.Errorf("%s: %v", lang, err)
+			}
 		}
-	}
+	})
 }
 
 func TestTheSheetIsNeverWrittenOverAnother(t *testing.T) {
-	home := t.TempDir()
-	t.Setenv("HOME", home)
-	k := keypaper.Save{Key: "AGE-SECRET-KEY-1 AAAA BBBB", Office: `Town/Hall: "New"`, Lang: "en"}
-	first, second := Save(k, time.Now()), Save(k, time.Now())
-	if first.Path == "" || second.Path == "" || first == second || filepath.Dir(first.Path) != home {
-		t.Errorf("%s and %s", first.Path, second.Path)
-	}
-	if strings.ContainsAny(filepath.Base(first.Path), `/:"`) {
-		t.Errorf("some system does not take %s", first.Path)
-	}
-	if err := os.RemoveAll(home); err != nil {
-		t.Fatal(err)
-	}
-	if s := Save(k, time.Now()); s.Path != "" {
-		t.Errorf("without a folder it is at %s", s.Path)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		home := t.TempDir()
+		t.Setenv("HOME", home)
+		k := keypaper.Save{Key: "AGE-SECRET-KEY-1 AAAA BBBB", Office: `Town/Hall: "New"`, Lang: "en"}
+		first, second := Save(k, time.Now()), Save(k, time.Now())
+		if first.Path == "" || second.Path == "" || first == second || filepath.Dir(first.Path) != home {
+			t.Errorf("%s and %s", first.Path, second.Path)
+		}
+		if strings.ContainsAny(filepath.Base(first.Path), `/:"`) {
+			t.Errorf("some system does not take %s", first.Path)
+		}
+		if err := os.RemoveAll(home); err != nil {
+			t.Fatal(err)
+		}
+		if s := Save(k, time.Now()); s.Path != "" {
+			t.Errorf("without a folder it is at %s", s.Path)
+		}
+	})
 }

@@ -13,6 +13,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/test/kit/plantest"
+	"okienko/test/kit/property"
 )
 
 func text(p plan.Plan) string {
@@ -22,7 +23,7 @@ func text(p plan.Plan) string {
 
 // Changing a clone does not change the original.
 func TestACloneIsIndependent(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		p := plantest.Any(t)
 		before, clone := text(p), edit.Clone(p)
 		if !reflect.DeepEqual(p, clone) {
@@ -46,7 +47,7 @@ func TestACloneIsIndependent(t *testing.T) {
 
 // A removal leaves no references to the item, and the rest of the plan stays valid.
 func TestRemovalLeavesNoReferences(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		p := plantest.Any(t)
 		s, h, d := p.Services[0].ID, p.Halls[0].ID, p.Departments[0].ID
 		edit.RemoveService(&p, s)
@@ -67,7 +68,7 @@ func TestRemovalLeavesNoReferences(t *testing.T) {
 }
 
 func TestOffersStayValidWithoutADesk(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		p := plantest.Any(t)
 		if len(p.Desks) == 0 {
 			return
@@ -152,7 +153,7 @@ func TestNewIDsAreDerivedFromNames(t *testing.T) {
 }
 
 func TestMerge(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		began := plantest.Any(t)
 		changed := edit.Clone(began)
 		changed.Services[0].Minutes = began.Services[0].Minutes%240 + 1

@@ -10,6 +10,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/test/kit/plantest"
+	"okienko/test/kit/property"
 )
 
 // add puts a new service of a department into a plan.
@@ -23,7 +24,7 @@ func add(p *plan.Plan, id plan.ServiceID, department plan.DepartmentID) {
 // Any plan stays valid when a service is added. The service gets a tile, and a desk if its
 // department has one. Nothing is removed.
 func TestANewServiceFitsAnywhere(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		p := plantest.Any(t)
 		before, desks := edit.Clone(p), 0
 		for range rapid.IntRange(1, 60).Draw(t, "services") {

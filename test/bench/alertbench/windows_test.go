@@ -24,7 +24,7 @@ var windows = flag.Int("windows", 4, "how many of the screens BenchmarkWindows r
 func BenchmarkWindows(b *testing.B) {
 	programs := os.Getenv("OKIENKO_PROGRAMS")
 	if missing := lab.Missing(); programs == "" || len(missing) > 0 {
-		b.Skipf("skipped: it needs OKIENKO_PROGRAMS, and these installed: %v", missing)
+		b.Skipf("it needs OKIENKO_PROGRAMS, and these installed: %v", missing)
 	}
 	o, _, m := open(b, screens-*windows)
 	displays := openWindows(b, o, filepath.Join(programs, "okienko-hall"))

@@ -17,9 +17,6 @@ const (
 // TestBars checks a few settings against the targets that docs/developers/forecast.md states for all. Seeds
 // are fixed, so the result is deterministic.
 func TestBars(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays days of offices for a few seconds")
-	}
 	settings := officesim.Settings()
 	var rows []row
 	for _, s := range []officesim.Setting{settings[3], settings[5], settings[9], settings[12]} {

@@ -5,9 +5,6 @@ import "testing"
 // TestAppointmentsOnACrowdedDay holds the rule to the figures in docs/developers/figures.md. Seeds are
 // fixed, so the result is deterministic.
 func TestAppointmentsOnACrowdedDay(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays days of offices for a few seconds")
-	}
 	old, now := measure(setting(1.1, 0.15, before), 12), measure(setting(1.1, 0.15, after), 12)
 	if got := now.staffed.share(); got < 0.9 {
 		t.Errorf("with three desks open, %.2f of the appointments start within ten minutes", got)

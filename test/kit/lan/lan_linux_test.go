@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"okienko/test/kit/suite"
+
 	"go.uber.org/goleak"
 )
 
@@ -99,11 +101,13 @@ func (p *pair) must(text string) time.Duration {
 }
 
 func TestHostsReachEachOther(t *testing.T) {
+	suite.System(t, "root")
 	p := newPair(t)
 	p.must("hello")
 }
 
 func TestDelayIsAddedInBothDirections(t *testing.T) {
+	suite.System(t, "root")
 	p := newPair(t)
 	p.must("hello")
 	p.Between("near", "far", func(l *Line) { l.Delay = 50 * time.Millisecond })
@@ -113,6 +117,7 @@ func TestDelayIsAddedInBothDirections(t *testing.T) {
 }
 
 func TestACutIsSilentAndHeals(t *testing.T) {
+	suite.System(t, "root")
 	for _, cut := range []struct {
 		what string
 		do   func(*pair)
@@ -138,6 +143,7 @@ func TestACutIsSilentAndHeals(t *testing.T) {
 }
 
 func TestLossAndDoublingOnlySlowTCPDown(t *testing.T) {
+	suite.System(t, "root")
 	p := newPair(t)
 	p.Between("near", "far", func(l *Line) { l.Loss, l.Double, l.Jitter = 0.05, 0.05, time.Millisecond })
 	for i := range 20 {
@@ -146,6 +152,7 @@ func TestLossAndDoublingOnlySlowTCPDown(t *testing.T) {
 }
 
 func TestAMovedHostIsFoundAtItsNewAddress(t *testing.T) {
+	suite.System(t, "root")
 	p := newPair(t)
 	if err := p.Host("far").Move(Address(77)); err != nil {
 		t.Fatal(err)
@@ -157,6 +164,7 @@ func TestAMovedHostIsFoundAtItsNewAddress(t *testing.T) {
 
 // A host can reach only its own network.
 func TestThereIsNoWayOut(t *testing.T) {
+	suite.System(t, "root")
 	p := newPair(t)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 	defer cancel()

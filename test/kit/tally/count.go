@@ -2,28 +2,45 @@ package main
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 )
 
 // count is the outcome of tests. Subtests count as part of their test.
 type count struct {
-	Passed, Skipped int
-	Failed          []string // tests, and packages or commands that failed outside any test
+	Passed  int
+	Skipped map[string]int // by reason
+	Failed  []string       // tests, and packages or commands that failed outside any test
 }
 
 func (c *count) add(other count) {
 	c.Passed += other.Passed
-	c.Skipped += other.Skipped
+	for reason, n := range other.Skipped {
+		c.skip(reason, n)
+	}
 	c.Failed = append(c.Failed, other.Failed...)
+}
+
+func (c *count) skip(reason string, n int) {
+	if c.Skipped == nil {
+		c.Skipped = make(map[string]int)
+	}
+	c.Skipped[reason] += n
 }
 
 // String returns the closing lines of a run.
 func (c count) String() string {
 	var text strings.Builder
 	text.WriteString("\n")
+	skipped := 0
+	for _, reason := range slices.Sorted(maps.Keys(c.Skipped)) {
+		fmt.Fprintf(&text, "skipped %d: %s\n", c.Skipped[reason], reason)
+		skipped += c.Skipped[reason]
+	}
 	for _, name := range c.Failed {
 		fmt.Fprintln(&text, "FAILED", name)
 	}
-	fmt.Fprintf(&text, "%d passed, %d failed, %d skipped\n", c.Passed, len(c.Failed), c.Skipped)
+	fmt.Fprintf(&text, "%d passed, %d failed, %d skipped\n", c.Passed, len(c.Failed), skipped)
 	return text.String()
 }

@@ -3,10 +3,13 @@ package main
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"io"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // event is a line of "go test -json"; see "go doc test2json".
@@ -20,6 +23,7 @@ func (e event) of(test string) bool { return e.Test == test || strings.HasPrefix
 // reader counts the events that are written to it. It prints the output of failed tests, a line for
 // each package, and whatever is no event.
 type reader struct {
+	mu       sync.Mutex // guards what follows
 	out      io.Writer
 	partial  []byte // of a line
 	packages map[string]*progress
@@ -38,6 +42,8 @@ func newReader(out io.Writer) *reader {
 }
 
 func (r *reader) Write(data []byte) (int, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	r.partial = append(r.partial, data...)
 	whole := bytes.LastIndexByte(r.partial, '\n') + 1
 	for line := range bytes.Lines(r.partial[:whole]) {
@@ -93,8 +99,9 @@ func (r *reader) see(e event) {
 }
 
 func (r *reader) seeTest(p *progress, e event) {
+	var output []event
 	if e.Action == "pass" || e.Action == "skip" {
-		p.take(e.Test)
+		output = p.take(e.Test)
 	}
 	if strings.Contains(e.Test, "/") {
 		return
@@ -106,7 +113,11 @@ func (r *reader) seeTest(p *progress, e event) {
 	case "pass":
 		p.Passed++
 	case "skip":
-		p.Skipped++
+		if reason := reasonIn(output); reason != "" {
+			p.skip(reason, 1)
+		} else {
+			p.Failed = append(p.Failed, e.Package+" "+e.Test+" (skipped without saying why)")
+		}
 	case "fail":
 		p.Failed = append(p.Failed, e.Package+" "+e.Test)
 		r.show(p.take(e.Test))
@@ -115,6 +126,33 @@ func (r *reader) seeTest(p *progress, e event) {
 		return
 	}
 	delete(p.running, e.Test)
+}
+
+var logged = regexp.MustCompile(`^\s+\S+\.go:\d+: (.*)`)
+
+// reasonIn returns the last line that a skipped test has logged.
+func reasonIn(output []event) (reason string) {
+	for _, e := range output {
+		if found := logged.FindStringSubmatch(e.Output); found != nil {
+			reason = found[1]
+		}
+	}
+	return reason
+}
+
+// status says how far the tests have come. It is empty before the first, and for a command without tests.
+func (r *reader) status() string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	all, running := count{}, slices.Sorted(maps.Keys(r.packages))
+	all.add(r.total)
+	for _, p := range r.packages {
+		all.add(p.count)
+	}
+	if len(running) == 0 && all.Passed == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d tests done, %d of them failed; %s", all.Passed+len(all.Failed), len(all.Failed), strings.Join(running, ", "))
 }
 
 // failPackage ends a package that has failed. A panic, a timeout or a kill leaves tests running,

@@ -1,5 +1,5 @@
 // Command tally runs a command, shows the failures in any "go test -json" output that it prints, and
-// ends with the names of the failed tests and a count.
+// ends with the reasons of skipped tests, the names of failed ones and a count. Meanwhile it says how far they have come.
 //
 //	tally NAME COMMAND [ARGUMENT...]
 //
@@ -14,12 +14,15 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"time"
 
 	"okienko/test/kit/results"
 )
 
 // outerFile is the environment variable that names the file in which the outermost tally collects results.
 const outerFile = "OKIENKO_TALLY"
+
+const statusEvery = 30 * time.Second
 
 func main() {
 	if len(os.Args) < 3 {
@@ -69,8 +72,23 @@ func collect(name string, command *exec.Cmd) (total count, err error) {
 func run(name string, command *exec.Cmd, out io.Writer) count {
 	events := newReader(out)
 	command.Stdin, command.Stdout, command.Stderr = os.Stdin, events, os.Stderr
-	err := command.Run()
+	began, ended := time.Now(), make(chan error)
+	go func() { ended <- command.Run() }()
+	var err error
+	for running := true; running; {
+		select {
+		case err = <-ended:
+			running = false
+		case <-time.After(statusEvery):
+			if status := events.status(); status != "" {
+				fmt.Fprintf(out, "... %s, %v: %s\n", name, time.Since(began).Round(time.Second), status)
+			}
+		}
+	}
 	c := events.finish()
+	if took := time.Since(began); took > statusEvery {
+		fmt.Fprintf(out, "%s took %v.\n", name, took.Round(time.Second))
+	}
 	if err != nil && (len(c.Failed) == 0 || !command.ProcessState.Exited()) {
 		c.Failed = append(c.Failed, fmt.Sprintf("%s (%v)", name, err))
 	}

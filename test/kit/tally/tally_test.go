@@ -40,7 +40,8 @@ func TestTheEndOfARun(t *testing.T) {
 		begun  = `echo "{\"Action\":\"run\",\"Package\":\"p\",\"Test\":\"TestLong\"}"`
 	)
 	for name, c := range map[string]struct{ script, shows, ends string }{
-		"passes":    {goTest + "./passes", "ok  \tsample/passes", "1 passed, 0 failed, 1 skipped"},
+		"passes":    {goTest + "./passes", "ok  \tsample/passes", "skipped 1: it needs a moon\n1 passed, 0 failed, 1 skipped"},
+		"no reason": {goTest + "./silent", "", "FAILED sample/silent TestSkips (skipped without saying why)\n0 passed, 1 failed, 0 skipped"},
 		"fails":     {goTest + "./fails", "two and two are five", "FAILED sample/fails TestFails\n1 passed, 1 failed, 0 skipped"},
 		"no build":  {goTest + "./nobuild", "undefined: missing", "FAILED sample/nobuild (does not build)\n0 passed, 1 failed, 0 skipped"},
 		"panic":     {goTest + "./panics", "in a goroutine", "FAILED sample/panics TestPanics (did not finish)\n0 passed, 1 failed, 0 skipped"},
@@ -66,7 +67,7 @@ func TestTheEndOfARun(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			output, passed := tally(t, c.script)
-			if !strings.HasSuffix(output, "\n\n"+c.ends+"\n") && output != "\n"+c.ends+"\n" || strings.Count(output, " passed, ") != 1 {
+			if !strings.HasSuffix(output, "\n"+c.ends+"\n") || strings.Count(output, " passed, ") != 1 {
 				t.Errorf("want one count, and the end\n%s\ngot\n%s", c.ends, output)
 			}
 			if !strings.Contains(output, c.shows) || strings.Contains(output, "hidden") {

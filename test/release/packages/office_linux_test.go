@@ -46,6 +46,7 @@ func TestMemberFromInstallationToPurge(t *testing.T) {
 	m := newMachines(t, newLab(t), "server")[0]
 	m.fetch(deb(t, "member"))
 	m.boot()
+	m.run(`apt-get -o Debug::NoLocking=1 satisfy -y --no-install-recommends "$(dpkg-deb -f /srv/okienko-member.deb Depends)"`) // a purge leaves those
 	const accounts = "cat /etc/passwd /etc/group /etc/shadow /etc/gshadow"
 	files, users := m.paths(), m.run(accounts)
 

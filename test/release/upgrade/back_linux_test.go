@@ -38,7 +38,7 @@ func TestGoingBackBeforeTheLevelRises(t *testing.T) {
 func TestGoingBackAfterTheLevelHasRisen(t *testing.T) {
 	s := newSite(t, 3)
 	if s.founded == office.Level {
-		t.Skipf("skipped: the old program has level %d too, so none can rise", s.founded)
+		t.Skipf("the old program has level %d too, so none can rise", s.founded)
 	}
 	window := s.openOldWindow()
 	s.upgradeFollower()

@@ -28,7 +28,7 @@ type site struct {
 // newSite founds an office, and returns when all members vote and the load runs.
 func newSite(t *testing.T, members int) *site {
 	if older.program() == "" {
-		t.Skip(`skipped: it needs the programs of two releases; "make test-upgrade" builds them`)
+		t.Skip(`it needs the programs of two releases; "make test-upgrade" builds them`)
 	}
 	t.Parallel()
 	s := &site{t: t}

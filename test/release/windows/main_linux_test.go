@@ -65,7 +65,7 @@ type trial struct {
 
 func begin(t *testing.T) trial {
 	if built == "" {
-		t.Skip("skipped: OKIENKO_WINDOWS does not name the folder of the installers; \"make test-windows\" does")
+		t.Skip("OKIENKO_WINDOWS does not name the folder of the installers; \"make test-windows\" does")
 	}
 	tr := trial{T: t}
 	dir := filepath.Join(built, t.Name())

@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"okienko/test/kit/suite"
+
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/log"
@@ -44,6 +46,10 @@ type Tab struct {
 // Open opens a tab, which is closed when the test ends.
 func Open(t testing.TB) *Tab {
 	t.Helper()
+	suite.System(t, "a browser")
+	if _, err := find(); err != nil {
+		t.Skip(err)
+	}
 	ctx, cancel, err := newWindow()
 	if err != nil {
 		t.Fatal(err)

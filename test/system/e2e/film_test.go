@@ -27,7 +27,7 @@ func film(t testing.TB, client *cluster.Client, width, height, seconds int) sign
 func lively(t testing.TB, width, height, seconds int) []byte {
 	t.Helper()
 	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("skipped: ffmpeg is not installed")
+		t.Skip("ffmpeg is not installed")
 	}
 	stripe := func(y string, c color.RGBA) string {
 		return fmt.Sprintf("drawbox=y=%s:h=32:t=fill:c=0x%02x%02x%02x", y, c.R, c.G, c.B)

@@ -39,7 +39,7 @@ func BenchmarkFilm(b *testing.B) {
 		b.Run(peer.name, func(b *testing.B) {
 			command := strings.Fields(peer.command)
 			if _, err := exec.LookPath(command[0]); err != nil {
-				b.Skipf("skipped: %s is not installed", command[0])
+				b.Skipf("%s is not installed", command[0])
 			}
 			player, err := s.Start(peer.name, screen.Env(), command[0], append(command[1:], path)...)
 			must(b, err)

@@ -35,8 +35,8 @@ const smallWidth, smallHeight = 640, 360
 
 // longRun returns a lab, and the hall's program built with a clock that OKIENKO_CLOCK shifts.
 func longRun(t *testing.T) (l *lab.Lab, program string) {
-	if missing := lab.Missing(); !*long || len(missing) > 0 {
-		t.Skipf("skipped: it needs -long, and these installed: %v", missing)
+	if !*long || len(lab.Missing()) > 0 {
+		t.Skip(`it takes minutes; "make screens" runs it`)
 	}
 	l = newLab(t)
 	t.Cleanup(func() { readLogs(t, l.Dir) })

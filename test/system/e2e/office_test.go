@@ -46,10 +46,10 @@ func programs(t testing.TB) string {
 	t.Helper()
 	dir := os.Getenv("OKIENKO_PROGRAMS")
 	if dir == "" {
-		t.Skip("skipped: OKIENKO_PROGRAMS does not name the folder of the programs; \"make test\" does")
+		t.Skip("OKIENKO_PROGRAMS does not name the folder of the programs; \"make test-system\" does")
 	}
 	if missing := lab.Missing(); len(missing) > 0 {
-		t.Skipf("skipped: these programs are not installed: %v; \"make test\" installs them", missing)
+		t.Skipf("these programs are not installed: %v; \"make test-system\" installs them", missing)
 	}
 	return dir
 }

@@ -24,6 +24,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/queue"
 	"okienko/office/staffing"
+	"okienko/test/kit/virtual"
 )
 
 var gallery = flag.String("gallery", "", "a folder for the printed pages")
@@ -142,18 +143,20 @@ func TestTheWeekNeedsTheRightToTheStatistics(t *testing.T) {
 }
 
 func TestTheWeekPrintsOnOnePage(t *testing.T) {
-	for name, departments := range map[string]int{"en": 3, "pl": 12, "uk": screen.RotaRows} {
-		g := open(t, departments)
-		g.w.Lang = name
-		g.answer()
-		var pdf bytes.Buffer
-		pages := 0
-		err := report.PDF(&pdf, g.m.document(), name, time.Now(), func(_, of int) phrase.Text { pages = of; return phrase.Text{} }, func(t phrase.Text) string { return i18n.Say(name, t) })
-		if err == nil && *gallery != "" {
-			err = os.WriteFile(filepath.Join(*gallery, "next-week-"+name+".pdf"), pdf.Bytes(), 0o644)
+	virtual.Test(t, func(t *testing.T) {
+		for name, departments := range map[string]int{"en": 3, "pl": 12, "uk": screen.RotaRows} {
+			g := open(t, departments)
+			g.w.Lang = name
+			g.answer()
+			var pdf bytes.Buffer
+			pages := 0
+			err := report.PDF(&pdf, g.m.document(), name, time.Now(), func(_, of int) phrase.Text { pages = of; return phrase.Text{} }, func(t phrase.Text) string { return i18n.Say(name, t) })
+			if err == nil && *gallery != "" {
+				err = os.WriteFile(filepath.Join(*gallery, "next-week-"+name+".pdf"), pdf.Bytes(), 0o644)
+			}
+			if err != nil || pages != 1 {
+				t.Errorf("%d departments take %d pages: %v", departments, pages, err)
+			}
 		}
-		if err != nil || pages != 1 {
-			t.Errorf("%d departments take %d pages: %v", departments, pages, err)
-		}
-	}
+	})
 }

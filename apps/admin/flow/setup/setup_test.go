@@ -24,6 +24,7 @@ import (
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
 	"okienko/test/kit/plantest"
+	"okienko/test/kit/property"
 )
 
 var warsaw = time.FixedZone("CET", 3600)
@@ -343,7 +344,7 @@ func TestWhatIsWrongIsNotApplied(t *testing.T) {
 
 // TestEveryChangeIsTold for any two plans; TestEachFieldOfAPlanIsOnAForm has each field alone.
 func TestEveryChangeIsTold(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		a, b := plantest.Any(t), plantest.Any(t)
 		b.Revision = a.Revision
 		told := len(Changes(&a, &b, Live{}, "pl")) > 0
@@ -359,7 +360,7 @@ func TestEveryChangeIsTold(t *testing.T) {
 // A person may press, type and pick anything: the pages always stand, and what
 // is applied is a plan that the office takes.
 func TestAnyWayThroughThePages(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		w := sit(t, plantest.Any(t))
 		w.open(rapid.SampledFrom(parts()).Draw(t, "part").id)
 		for range rapid.IntRange(1, 15).Draw(t, "steps") {

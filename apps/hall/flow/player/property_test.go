@@ -10,6 +10,7 @@ import (
 	"okienko/apps/hall/flow/player"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/property"
 )
 
 func span(t *rapid.T, most time.Duration) time.Duration {
@@ -18,7 +19,7 @@ func span(t *rapid.T, most time.Duration) time.Duration {
 
 // After a power cut the clock is right, or before the last time that was stored.
 func TestNothingExpiredIsEverShown(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		r := newRig(t, signage.ContentAlone)
 		r.pass(time.Second)
 		ends := map[string]queue.Moment{}
@@ -51,7 +52,7 @@ func TestNothingExpiredIsEverShown(t *testing.T) {
 }
 
 func TestCallsOnlyDelayTheRotation(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		called, quiet := newRig(t, signage.ContentAlone), newRig(t, signage.ContentAlone)
 		for _, r := range []*rig{called, quiet} {
 			r.publish("a")
@@ -73,7 +74,7 @@ func TestCallsOnlyDelayTheRotation(t *testing.T) {
 
 // No second is counted twice. A restart loses none, and a power cut about a minute at most.
 func TestPlaysAddUp(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	property.Check(t, func(t *rapid.T) {
 		const slide = signage.ShortestPage
 		r := newRig(t, signage.ContentAlone)
 		r.publish("a")

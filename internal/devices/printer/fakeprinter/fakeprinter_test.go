@@ -7,10 +7,13 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"okienko/test/kit/suite"
 )
 
 // The picture is saved before the ticket is reported.
 func TestSavesPictures(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	folder := filepath.Join(t.TempDir(), "paper")
 	p, err := Start(folder)
 	if err != nil {

@@ -13,10 +13,12 @@ import (
 	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/internal/devices/printer/search"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 )
 
 // The search finds the printer without sending it anything.
 func TestAPrinterInTheNetwork(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
 	fake, err := fakeprinter.Listen(loopback.Address(), "")
 	if err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 	"okienko/internal/signage/media"
 	"okienko/internal/text/i18n"
 	"okienko/office/signage"
+	"okienko/test/kit/virtual"
 )
 
 func must[T any](value T, err error) T {
@@ -203,13 +204,15 @@ func FuzzContacts(f *testing.F) {
 }
 
 func TestACalendarWithoutAZoneIsInTheGivenOne(t *testing.T) {
-	zone := time.FixedZone("office", 5*3600+1800)
-	day := time.Now().AddDate(0, 0, 7).Format("20060102")
-	text := "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:1\nSUMMARY:Koncert\nDTSTART:" + day + "T180000\nEND:VEVENT\nEND:VCALENDAR\n"
-	got := must(Import(t.Context(), save(t, "a.ics", []byte(text)), zone, nil))
-	if at := got.Data.Events[0].From.Time().In(zone).Format("15:04"); at != "18:00" {
-		t.Errorf("it begins at %s", at)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		zone := time.FixedZone("office", 5*3600+1800)
+		day := time.Now().AddDate(0, 0, 7).Format("20060102")
+		text := "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:1\nSUMMARY:Koncert\nDTSTART:" + day + "T180000\nEND:VEVENT\nEND:VCALENDAR\n"
+		got := must(Import(t.Context(), save(t, "a.ics", []byte(text)), zone, nil))
+		if at := got.Data.Events[0].From.Time().In(zone).Format("15:04"); at != "18:00" {
+			t.Errorf("it begins at %s", at)
+		}
+	})
 }
 
 func TestTitles(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"okienko/internal/signage/media"
+	"okienko/test/kit/suite"
 )
 
 // withFFmpeg puts a script before the real ffmpeg.
@@ -32,6 +33,7 @@ const crest = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 50 60"><styl
 <path class="a" fill-rule="evenodd" transform="scale(5)" d="M0 0H10V7L5 12L0 7Z M4 4H6V6H4Z"/></svg>`
 
 func TestAnSVGIsDrawnWithItsTransparency(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	withFFmpeg(t, "")
 	withOffice(t)
 	for _, before := range []string{"", "\ufeff<?xml version=\"1.0\"?>\r\n<!--" + strings.Repeat("Licencja, ", 900) + "-->"} {

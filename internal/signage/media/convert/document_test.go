@@ -16,6 +16,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 // withOffice lets a test find LibreOffice only in some places.
@@ -92,6 +93,7 @@ func TestWhatIsNotConvertedGetsOneStep(t *testing.T) {
 }
 
 func TestCancellingEndsAllOfLibreOfficeAndLeavesNoCopy(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	// Like the real one, it works in a child. That holds a pipe open for as long as it lives.
 	pipe := filepath.Join(withStandIn(t, nil, `(echo "$out"; sleep 60; echo survived) >pipe & wait`), "pipe")
 	must(0, exec.Command("mkfifo", pipe).Run())

@@ -18,6 +18,7 @@ import (
 	"okienko/internal/signage/media"
 	"okienko/office/signage"
 	"okienko/sounds"
+	"okienko/test/kit/suite"
 )
 
 // made returns the path of a file that ffmpeg has made.
@@ -48,6 +49,7 @@ func opened(t testing.TB, path string) (*media.Film, Imported) {
 }
 
 func TestAFilmGivesEachFrameAtItsPosition(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	// Each of the 50 frames is a grey of its own.
 	film, got := opened(t, filmed(t, "color=s=64x48:d=2:r=25,format=rgb24,geq=r=5*N:g=5*N:b=5*N"))
 	if f := got.Files[0]; got.Kind != signage.Film || f.Millis != 2000 || f.Width != 64 || f.Height != 48 || film.HasSound() || notes(got) != "" {
@@ -75,6 +77,7 @@ func TestAFilmGivesEachFrameAtItsPosition(t *testing.T) {
 }
 
 func TestFilmsKeepTheirShapeAndColour(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	for filters, want := range map[string]string{
 		"s=1920x1080":                     "1280×720",
 		"s=1080x1920":                     "720×1280",
@@ -90,6 +93,7 @@ func TestFilmsKeepTheirShapeAndColour(t *testing.T) {
 }
 
 func TestContainersAreRecognised(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	for _, container := range [][]string{{"mp4"}, {"avi"}, {"asf"}, {"mpeg"}, {"flv"}, {"mpegts"}, {"mpegts", "-mpegts_m2ts_mode", "1"}} {
 		path := made(t, append([]string{"-filter_complex", "testsrc=s=64x48:d=0.2", "-f"}, container...)...)
 		if got, err := recognise(must(os.ReadFile(path))); got != filmFormat || err != nil {
@@ -99,6 +103,7 @@ func TestContainersAreRecognised(t *testing.T) {
 }
 
 func TestSoundIsLevelledAndKeepsItsPlace(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	film, _ := opened(t, filmed(t, "color=s=32x32:d=4;sine=d=3,volume=6,adelay=1000"))
 	before, tone := film.Sound(0, 950*time.Millisecond), film.Sound(1050*time.Millisecond, time.Hour)
 	if loudness := sounds.Loudness(tone); slices.Max(before) > 0.001 || math.Abs(loudness+23) > 2 || slices.Max(tone[:200]) < 0.02 {
@@ -115,6 +120,7 @@ func TestSoundIsLevelledAndKeepsItsPlace(t *testing.T) {
 }
 
 func TestFilmsThatAreRefused(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	whole := filmed(t, "color=s=32x32:d=1")
 	for path, want := range map[string]fault{
 		filmed(t, "color=s=32x32:d=610:r=1/10"):            longFilm,
@@ -130,6 +136,7 @@ func TestFilmsThatAreRefused(t *testing.T) {
 }
 
 func TestFFmpegIsFoundBesideTheProgramAndMustStart(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	if runtime.GOOS == "windows" {
 		t.Skip("it needs links and scripts")
 	}
@@ -154,6 +161,7 @@ func TestFFmpegIsFoundBesideTheProgramAndMustStart(t *testing.T) {
 }
 
 func TestFFmpegFollowsNoPlaylist(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	list := filepath.Join(filepath.Dir(save(t, "other.mkv", must(os.ReadFile(filmed(t, "color=s=32x32:d=1"))))), "list.mp4")
 	if err := os.WriteFile(list, []byte("ffconcat version 1.0\nfile other.mkv\n"), 0o600); err != nil {
 		t.Fatal(err)
@@ -164,6 +172,7 @@ func TestFFmpegFollowsNoPlaylist(t *testing.T) {
 }
 
 func TestAFilmThatWasCopiedInPartSaysSo(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	whole := must(os.ReadFile(filmed(t, "testsrc=s=64x48:d=6")))
 	if got := imported(t, whole[:len(whole)/2]); notes(got) != "film_ends" {
 		t.Errorf("%d ms, notes %q", got.Files[0].Millis, notes(got))
@@ -171,6 +180,7 @@ func TestAFilmThatWasCopiedInPartSaysSo(t *testing.T) {
 }
 
 func FuzzFilm(f *testing.F) {
+	suite.System(f, "ffmpeg")
 	_, seed := opened(f, filmed(f, "testsrc=s=32x32:d=0.2;sine=d=0.1"))
 	f.Add(seed.Files[0].Bytes)
 	f.Add(seed.Files[0].Bytes[:100])
@@ -199,6 +209,7 @@ func BenchmarkFilmFrame(b *testing.B) {
 }
 
 func TestAFilmInHDRKeepsItsColourOrSaysSo(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	path := made(t, "-filter_complex", "color=0xc03060:s=64x64:d=0.2,format=gbrp,zscale=tin=709:pin=709:t=arib-std-b67:p=2020:m=2020_ncl:r=tv:npl=203,format=yuv420p10le",
 		"-color_trc", "arib-std-b67", "-color_primaries", "bt2020", "-colorspace", "bt2020nc", "-c:v", "ffv1", "-f", "matroska")
 	film, got := opened(t, path)

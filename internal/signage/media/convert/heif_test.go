@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"okienko/test/kit/suite"
 )
 
 func u16(n int) string { return string(binary.BigEndian.AppendUint16(nil, uint16(n))) }
@@ -47,6 +49,7 @@ func telephonePhotograph(t testing.TB) []byte {
 }
 
 func TestATelephonesPhotographIsJoinedAndTurned(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	data := telephonePhotograph(t)
 	got := decoded(t, imported(t, data).Files[0])
 	if got.Bounds().Max != image.Pt(50, 120) || !near(got.At(25, 40), red) || !near(got.At(25, 110), blue) {
@@ -60,6 +63,7 @@ func TestATelephonesPhotographIsJoinedAndTurned(t *testing.T) {
 }
 
 func TestAnAVIFPictureIsRead(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	path := made(t, "-filter_complex", "color=0xc03060:s=64x48", "-frames:v", "1", "-cpu-used", "8", "-f", "avif")
 	if got := must(DecodeFile(t.Context(), path, 32)); got.Rect.Dy() != 24 || !near(got.At(9, 9), color.RGBA{0xc0, 0x30, 0x60, 255}) {
 		t.Errorf("%v in %v", got.Rect, got.At(9, 9))
@@ -67,6 +71,7 @@ func TestAnAVIFPictureIsRead(t *testing.T) {
 }
 
 func FuzzHEIF(f *testing.F) {
+	suite.System(f, "ffmpeg")
 	f.Add(telephonePhotograph(f))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		for _, item := range indexHEIF(data).items {

@@ -8,11 +8,13 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 func needLibreOffice(t *testing.T) {
-	if _, err := findLibreOffice(); err != nil || testing.Short() {
-		t.Skip("it needs LibreOffice, and some seconds for each file")
+	if _, err := findLibreOffice(); err != nil {
+		t.Skip("LibreOffice is not installed")
 	}
 }
 
@@ -30,6 +32,7 @@ func flat(kind, styles, body string) []byte {
 }
 
 func TestRealLibreOfficeDrawsSlides(t *testing.T) {
+	suite.System(t, "LibreOffice")
 	needLibreOffice(t)
 	slides := flat("presentation",
 		`<style:style style:name="red" style:family="graphic"><style:graphic-properties draw:fill="solid" draw:fill-color="#ff0000"/></style:style>`,
@@ -41,6 +44,7 @@ func TestRealLibreOfficeDrawsSlides(t *testing.T) {
 }
 
 func TestRealLibreOfficeKeepsPolishFormats(t *testing.T) {
+	suite.System(t, "LibreOffice")
 	needLibreOffice(t)
 	words := func(text string) string { return `<table:table-cell><text:p>` + text + `</text:p></table:table-cell>` }
 	book := flat("spreadsheet", `
@@ -59,6 +63,7 @@ func TestRealLibreOfficeKeepsPolishFormats(t *testing.T) {
 }
 
 func TestRealLibreOfficeFollowsNoLink(t *testing.T) {
+	suite.System(t, "LibreOffice")
 	needLibreOffice(t)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		t.Errorf("it has asked for %s %s", r.Method, r.URL)
@@ -80,6 +85,7 @@ func TestRealLibreOfficeFollowsNoLink(t *testing.T) {
 }
 
 func TestRealLibreOfficeDrawsAnSVGIfFFmpegCannot(t *testing.T) {
+	suite.System(t, "LibreOffice")
 	needLibreOffice(t)
 	withFFmpeg(t, "exit 1")
 	got := must(Decode(t.Context(), []byte(crest), 240))

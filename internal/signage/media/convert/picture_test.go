@@ -18,6 +18,7 @@ import (
 	"golang.org/x/image/tiff"
 
 	"okienko/internal/signage/media"
+	"okienko/test/kit/suite"
 )
 
 // flagged is a white picture of 64×32 with a red corner at the top left and a blue one at the top right.
@@ -87,6 +88,7 @@ func TestOtherFormatsBecomePNG(t *testing.T) {
 }
 
 func TestTheWhiteOfAWebPStaysWhite(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	path := made(t, "-f", "lavfi", "-i", "color=white:s=32x32", "-frames:v", "1", "-c:v", "libwebp", "-f", "webp")
 	if got := decoded(t, imported(t, must(os.ReadFile(path))).Files[0]).At(9, 9); !near(got, white) {
 		t.Errorf("white is %v", got)

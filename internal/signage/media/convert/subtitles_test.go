@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 const srt = "1\n00:00:00,200 --> 00:00:01,500\nŚwięto plonów,\ndzieci <7 lat są gośćmi\n\n2\n00:00:02,000 --> 00:01:03,040\n2027\n"
@@ -58,6 +59,7 @@ func TestALongSubtitleIsDivided(t *testing.T) {
 }
 
 func TestAFilmsPolishSubtitlesAreTakenOut(t *testing.T) {
+	suite.System(t, "ffmpeg")
 	track := func(text string) string {
 		return save(t, "a.srt", []byte("1\n00:00:00,200 --> 00:00:00,800\n"+text+"\n"))
 	}

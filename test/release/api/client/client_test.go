@@ -11,6 +11,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/office"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 )
 
 const (
@@ -19,6 +20,7 @@ const (
 )
 
 func TestAnotherModuleTakesATicket(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	program := build(t)
 	o := clustertest.New(t, 1, officetest.Plan())
 	window := o.Window()

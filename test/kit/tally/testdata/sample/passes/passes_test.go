@@ -7,4 +7,4 @@ func TestPasses(t *testing.T) {
 	t.Run("part", func(t *testing.T) {})
 }
 
-func TestSkips(t *testing.T) { t.Skip("hidden") }
+func TestSkips(t *testing.T) { t.Log("hidden"); t.Skip("it needs a moon") }

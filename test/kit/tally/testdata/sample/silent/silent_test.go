@@ -1,0 +1,5 @@
+package silent
+
+import "testing"
+
+func TestSkips(t *testing.T) { t.SkipNow() }
