@@ -1,25 +1,30 @@
-# The eight everyday targets. "make help" also lists the others, which are in the files included below.
+# The everyday targets. "make help" also lists the others, which are in the files included below.
+
+EXAMPLE := member kiosk desk hall admin web
 
 # Neither "go run" nor a shell may stand between make and the example: they would report Ctrl+C as a failure.
 run: ## a town hall at work: three members, four windows and the web pages
-	@.ci/setup $(if $(DISPLAY),run,test)
+	@.ci/setup $(if $(DISPLAY),run,scenes)
 	@echo "Building. The first time the toolkit is compiled, which takes three or four minutes."
-	@for a in member kiosk desk hall admin web; do $(SHIFTED) -o $(BIN)/shifted/okienko-$$a ./apps/$$a || exit 1; done
-	@$(SHIFTED) -o $(BIN)/example ./examples/morning
-	@exec $(BIN)/example $(if $(DISPLAY),,-headless)
+	@$(LESS_GC) $(SHIFTED) -o $(BIN)/shifted/ $(EXAMPLE:%=./apps/%) ./examples/morning/guide ./examples/morning
+	@for a in $(EXAMPLE) guide; do ln -f $(BIN)/shifted/$$a $(BIN)/shifted/okienko-$$a; done
+	@exec $(BIN)/shifted/morning $(if $(DISPLAY),,-headless)
 
-check: tally ## two minutes, without root or cgo: formatting, vet, imports, API, docs, rules and flows
+check: tally ## two minutes: formatting, imports, API, docs, rules and flows
 	@$(TALLY) 'make check' $(MAKE) check-steps
 
-test: setup-test tally ## the whole suite, real programs included
-	@$(TALLY) 'make test' $(MAKE) test-groups
+test: tally ## all that needs only Go, with the same answer every time
+	@$(TALLY) 'make test' $(MAKE) test-steps
+
+test-system: setup-test tally ## the rest: windows, browser, sound, namespaces, the race detector. Run nothing beside it
+	@$(TALLY) 'make test-system' $(MAKE) test-system-steps
 
 lint: setup formatted ## formatting, vet and staticcheck
 	@$(MAKE) lint-steps
 
 pictures: ## rewrite what screens are compared with, and draw them all into build/gallery
 	@.ci/setup pictures
-	$(TEST) $(call group,pictures | grep -v /internal/window/page/) -update -gallery $(CURDIR)/build/gallery
+	$(TEST) $(call group,pictures | grep -v /internal/window/page/view) -update -gallery "$(CURDIR)/build/gallery"
 	$(TEST) ./internal/devices/ticket -update
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
@@ -42,7 +47,7 @@ clean: ## remove what was built
 help:
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {if ($$1 == "clean") print "\nLess often:"; printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-.PHONY: run check test lint pictures bench build packages clean help
+.PHONY: run check test test-system lint pictures bench build packages clean help
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
 

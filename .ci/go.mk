@@ -4,8 +4,8 @@ GO    ?= go
 BIN   := build/bin
 APPS  := kiosk desk hall admin watchdog web
 
-# .ci/setup puts Go into build/go when the system's is too old.
-export PATH := $(CURDIR)/build/go/bin:$(PATH):/usr/local/go/bin
+# .ci/setup links Go to build/go if the system has none that will do, and unpacks servers into build/tools.
+export PATH := $(CURDIR)/build/go/bin:$(PATH):/usr/local/go/bin:/usr/sbin:$(CURDIR)/build/tools/usr/wrapped
 
 # One set of tags everywhere: any other set recompiles the toolkit, which
 # takes minutes. x11: touch works there and not on Wayland. hashicorpmetrics:
@@ -14,6 +14,8 @@ export PATH := $(CURDIR)/build/go/bin:$(PATH):/usr/local/go/bin
 TAGS  := x11,hashicorpmetrics,no_animations,no_emoji,no_metadata
 # Release builds omit Fyne's checks for calls from the wrong thread.
 FINAL := $(TAGS),migrated_fynedo
+# For tests, linters and the example. With Go's own resolver, what is compiled without cgo serves with it too.
+SHARED := $(FINAL),netgo,osusergo
 
 # The version that programs report. It comes from the commit alone, so that builds are reproducible.
 stamp  = -X okienko/internal/sys/version.$(1)=$(shell git $(2) 2>/dev/null)
@@ -32,9 +34,12 @@ export CGO_CPPFLAGS ?= -D__cgo_undefined__2=__builtin_trap
 LESS_GC := GOGC=400 GOMEMLIMIT=2GiB
 
 # Programs whose clock can be set from outside. They are never shipped.
-SHIFTED = $(GO) build -tags $(FINAL),shiftedclock -ldflags "-w $(VERSION)"
+SHIFTED = $(GO) build -tags $(SHARED),shiftedclock -ldflags "-w $(VERSION)"
 
-.PHONY: setup setup-test setup-bench
+.PHONY: setup-go setup setup-test setup-bench
+
+setup-go:
+	@.ci/setup go
 
 setup:
 	@.ci/setup build

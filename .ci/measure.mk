@@ -1,11 +1,14 @@
 # Benchmarks, and the targets that write tables and pictures into docs/.
 
-.PHONY: bench-steps bench-more forecast walkins advice accessibility walk
+.PHONY: bench-steps bench-more bench-once forecast walkins advice accessibility walk
 
 # BUSY=1 repeats each measure on a day of 10,000 tickets with 60 windows. The reference needs these too.
 BUSY  ?= $(WRITE)
-BENCH  = OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -vet=off -tags $(FINAL) -timeout 0 -run '^$$' -bench
+BENCH  = OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)" $(GO) test -vet=off -tags $(FINAL) -timeout 0 -run '^$$' -bench
 OFFICE = $(if $(BUSY),.,small)
+
+# OFFICES=1 shortens a simulation.
+simulate = CGO_ENABLED=0 $(GO) run -tags $(SHARED) ./test/bench/$(1) $(if $(OFFICES),-offices $(OFFICES))
 
 bench-steps:
 	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .
@@ -32,23 +35,26 @@ bench-more: setup-bench build ## the other benchmarks: rules, statistics, web pa
 	$(BENCH) 'KioskSpeech|Viewer' -skip 'KioskSpeech/./_to_' ./test/system/e2e
 	$(BENCH) 'Film$$' -benchtime 30x ./test/system/e2e
 
-forecast: setup ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
-	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/forecastaccuracy $(if $(WRITE),-write docs/developers/figures.md)
+bench-once: setup-bench build ## every benchmark once, to see that it still runs
+	$(BENCH) . -benchtime 1x -p 1 ./...
 
-walkins: setup ## what appointments, preferential and ordinary tickets wait, on simulated weeks. WRITE=1 keeps the table
-	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/walkins $(if $(WRITE),-write docs/developers/figures.md)
+forecast: setup-go ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
+	$(call simulate,forecastaccuracy) $(if $(WRITE),-write docs/developers/figures.md)
+
+walkins: setup-go ## what appointments, preferential and ordinary tickets wait, on simulated weeks. WRITE=1 keeps the table
+	$(call simulate,walkins) $(if $(WRITE),-write docs/developers/figures.md)
 
 .PHONY: rehearsals
-rehearsals: setup ## whether rehearsed changes come true in simulated offices; minutes. RECORDS=folder adds real queues; WRITE=1 keeps the table
-	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/rehearsals $(if $(RECORDS),-records $(RECORDS)) $(if $(WRITE),-write docs/developers/simulator.md)
+rehearsals: setup-go ## whether rehearsed changes come true in simulated offices; minutes. RECORDS=folder adds real queues; WRITE=1 keeps the table
+	$(call simulate,rehearsals) $(if $(RECORDS),-records $(RECORDS)) $(if $(WRITE),-write docs/developers/simulator.md)
 
-advice: setup ## what following the overview's advice does to waits, on simulated weeks; minutes. WRITE=1 keeps the table
-	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/advicegain $(if $(WRITE),-write docs/developers/advice.md)
+advice: setup-go ## what following the overview's advice does to waits, on simulated weeks; minutes. WRITE=1 keeps the table
+	$(call simulate,advicegain) $(if $(WRITE),-write docs/developers/advice.md)
 
 accessibility: setup-test build ## run the tests of each requirement, and write the results into docs/reference/accessibility.md
-	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) run ./test/release/requirements -tags $(FINAL) docs/reference/accessibility.md
+	OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)" $(GO) run ./test/release/requirements -tags $(FINAL) docs/reference/accessibility.md
 
 walk: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into docs/pictures
-	OKIENKO_PROGRAMS=$(CURDIR)/$(RACE) OKIENKO_PICTURES=$(CURDIR)/docs/pictures $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/system/e2e
+	OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(RACE)" OKIENKO_PICTURES="$(CURDIR)/docs/pictures" $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/system/e2e
 	@.ci/setup pictures
 	git ls-files --modified --others --exclude-standard 'docs/*.png' | xargs -r optipng -quiet

@@ -1,4 +1,4 @@
-# The steps of "make test", "make check" and "make lint". .ci/groups sorts the packages into groups.
+# The steps of "make test", "make test-system", "make check" and "make lint". .ci/groups sorts the packages into groups.
 
 RACE := build/race
 
@@ -15,9 +15,9 @@ UNWATCHED := compress/flate image/... golang.org/x/image/... golang.org/x/crypto
 	$(addprefix github.com/go-text/typesetting/,font/... harfbuzz shaping) $(addprefix okienko/,office/forecast office/order sounds) github.com/jfreymuth/pulse
 WITH_RACE := -race $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
 
-# There are two builds: with the race detector, and that of the release, which the linters share.
+# There are two builds: with the race detector, and without, which the linters share.
 # "make lint" has vetted everything; go test would do it again.
-TEST      := $(GO) test -vet=off -tags $(FINAL)
+TEST      := $(GO) test -vet=off -tags $(SHARED)
 TEST_RACE := $(GO) test -vet=off -tags $(TAGS) $(WITH_RACE)
 
 group = $$(TAGS=$(TAGS) .ci/groups $(1))
@@ -32,20 +32,36 @@ CONCURRENT := TestLanguagesAtTheSameTime|TestSameBytes|FromAnyGoroutine
 
 # This test of cluster/member starts hundreds of processes that each read one store. The race detector
 # finds nothing there, and makes them slow to start.
-SEQUENTIAL := TestDamagedFiles
+MANY_PROCESSES := TestDamagedFiles
 
 # These tests of test/faults/sim only compute, in virtual time. TestSimulation runs the same code with the race detector.
 VIRTUAL := TestNothingThatPeopleDoStopsTheOffice|TestAPowerCutClosesNoDay
 
-.PHONY: tally programs-to-test test-groups test-realtime test-background check-steps lint-steps formatted vuln
+# These packages run whole offices or record sound, one at a time: under load, members lose contact and a chime has gaps.
+ALONE := ./sounds/device ./cluster/member ./test/faults/chaos
 
-# Only the two halves of the suite run side by side.
+# The timeout only ends a test that hangs.
+EVERY_TIME := -json -count 1 -timeout 1h
+
+.PHONY: tally programs-to-test test-steps test-system-steps test-realtime test-race check-steps lint-steps formatted vuln
+
+# Only the two halves of the system suite run side by side.
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
 
-tally:
-	@CGO_ENABLED=0 $(GO) build -o $(TALLY) ./test/kit/tally
+tally: setup-go
+	@CGO_ENABLED=0 $(GO) build -tags $(SHARED) -o $(TALLY) ./test/kit/tally
+
+# Nothing of the caller's surroundings may change the answer.
+test-steps check-steps: export CGO_ENABLED = 0
+test-steps check-steps: export TZ = UTC
+test-steps check-steps: export OKIENKO_SEED =
+test-steps check-steps: export OKIENKO_SYSTEM =
+test-steps check-steps: export OKIENKO_REAL_TIME =
+
+test-steps:
+	@$(LESS_GC) $(TEST) $(EVERY_TIME) -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(call group,plain)
 
 programs-to-test:
 	@echo "Building the programs with the race detector. The first time takes minutes."
@@ -53,40 +69,39 @@ programs-to-test:
 	@$(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS),shiftedclock -o $(RACE)/okienko-member ./apps/member
 	@for a in $(APPS); do $(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS) -o $(RACE)/okienko-$$a ./apps/$$a || exit 1; done
 
-test-groups:
+test-system-steps:
 	@$(TALLY) 'building the programs' $(MAKE) programs-to-test
-	@$(MAKE) -j2 test-realtime test-background
+	@$(MAKE) -j2 test-realtime test-race
 
-# In test/system/e2e the race detector watches the programs, not the test, which only reads pictures. In
-# test/system/browser the work is Chromium's, which misses its deadlines at a low priority.
+# The tests that call suite.System, and those of test/system that use the programs. In test/system/e2e the race
+# detector watches the programs, not the test, which only reads pictures.
+SYSTEM = -run "$(call group,names suite.System)"
+
+test-realtime: export OKIENKO_SYSTEM = yes
 test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
 test-realtime:
-	@$(TALLY) 'end-to-end tests' $(TEST) -json -timeout 30m -p 1 -parallel 2 ./test/system/e2e ./test/system/browser
-	@$(TALLY) 'tests that run alone' $(TEST_RACE) -json -timeout 30m -p 1 -parallel 4 -skip $(SEQUENTIAL) $(call group,alone)
-	@$(TALLY) 'waiting tests' $(TEST_RACE) -json -timeout 20m -p 3 -parallel 4 -skip '$(VIRTUAL)' $(call group,waiting)
+	@$(TALLY) 'end-to-end tests' $(TEST) $(EVERY_TIME) -p 1 -parallel 3 ./test/system/e2e ./test/system/browser
+	@$(TALLY) 'tests that run alone' $(TEST_RACE) $(EVERY_TIME) -p 1 -parallel 4 $(SYSTEM) -skip $(MANY_PROCESSES) $(ALONE)
+	@$(TALLY) 'tests that wait' $(TEST_RACE) $(EVERY_TIME) -p 3 -parallel 4 $(SYSTEM) $(call group,with suite.System | grep -vxF $(ALONE:%=-e %))
+	@$(TALLY) $(MANY_PROCESSES) $(TEST) $(EVERY_TIME) -run $(MANY_PROCESSES) ./cluster/member
 
-# Real-time tests leave half of the processor idle. These use it, at the lowest priority. The
-# first line only compiles what the real-time tests need later; they report its errors.
-test-background:
-	@$(BACKGROUND) $(GO) list $(WITH_RACE) -tags $(TAGS) -test -export $(call group,alone waiting) >/dev/null 2>&1 || true
-	@$(BACKGROUND) $(TALLY) 'tests without deadlines' $(TEST) -json -timeout 40m $(call group,pictures pure computing)
-	@$(BACKGROUND) $(TALLY) $(SEQUENTIAL) $(TEST) -json -timeout 40m -run $(SEQUENTIAL) ./cluster/member
-	@$(BACKGROUND) $(TALLY) 'simulated people and mornings' $(TEST) -json -timeout 40m -run '$(VIRTUAL)' ./test/faults/sim
-	@$(BACKGROUND) $(TALLY) 'concurrent tests' $(TEST_RACE) -json -timeout 40m -run '$(CONCURRENT)' $(call group,computing)
-	@$(BACKGROUND) $(TALLY) 'tests of the lab' $(TEST_RACE) -json -timeout 40m ./test/kit/lab
+# The tests of "make test" again, with the race detector and cgo. They have no deadlines, so they take what the
+# others leave of the processor.
+test-race: export OKIENKO_SYSTEM = later
+test-race:
+	@$(BACKGROUND) $(TALLY) 'race detector' $(TEST_RACE) $(EVERY_TIME) -skip '$(VIRTUAL)' $(call group,concurrent)
+	@$(BACKGROUND) $(TALLY) 'race detector in computing tests' $(TEST_RACE) $(EVERY_TIME) -run '$(CONCURRENT)' $(call group,computing)
 
-check-steps: export CGO_ENABLED = 0
 check-steps:
 	@$(TALLY) gofmt $(MAKE) formatted
 	@$(LESS_GC) $(TALLY) 'quick tests' $(TEST) -json $(call group,quick)
-	@$(LESS_GC) $(TALLY) 'go vet' $(GO) vet -tags $(FINAL) $(call group,without-cgo)
 
 lint-steps:
 	@mkdir -p build
 	cd .ci/lint && $(LESS_GC) $(GO) build -o ../../build/staticcheck honnef.co/go/tools/cmd/staticcheck
-	$(LESS_GC) $(GO) vet -tags $(FINAL) ./...
-	$(LESS_GC) build/staticcheck -tags $(FINAL) ./...
-	cd examples/client && $(GO) vet -tags $(FINAL) . && ../../build/staticcheck -tags $(FINAL) .
+	$(LESS_GC) $(GO) vet -tags $(SHARED) ./...
+	$(LESS_GC) build/staticcheck -tags $(SHARED) ./...
+	cd examples/client && $(GO) vet -tags $(SHARED) . && ../../build/staticcheck -tags $(SHARED) .
 	CGO_ENABLED=0 GOOS=windows $(LESS_GC) $(GO) vet -tags hashicorpmetrics ./apps/member ./apps/web/... ./cluster/... ./office/... ./internal/... ./test/...
 
 vuln: setup ## known vulnerabilities that the programs reach. Without a network: VULNDB=FOLDER

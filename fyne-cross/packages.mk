@@ -21,7 +21,7 @@ uninstall: ## remove them again; the office's data stay
 test-packages: setup ## as root: install, run, upgrade and purge the packages in a bare Debian. ONLY=Kiosk
 	@.ci/setup test-packages
 	@$(MAKE) packages FOR=linux-amd64,linux-arm64
-	OKIENKO_PACKAGES=$(CURDIR)/build/packages $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' ./test/release/packages -args -tags $(FINAL)
+	OKIENKO_SYSTEM=yes OKIENKO_PACKAGES="$(CURDIR)/build/packages" $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' ./test/release/packages -args -tags $(FINAL)
 
 windows: setup ## cross-build the programs for Windows, into build/windows, and their installers
 	@.ci/setup packages windows-amd64
@@ -40,4 +40,4 @@ test-windows: setup-test ## install, join, serve, upgrade and remove under Wine;
 	@$(subst $(VERSION),$(VERSION) $(OLDER),$(PACK)) -for windows-amd64 -roles kiosk -out $(TRIAL)/older
 	@$(PACK) -for windows-amd64 -out $(TRIAL)/newer
 	@$(GO) build -tags $(FINAL) $(STAMP) -o $(TRIAL)/okienko-member ./apps/member
-	OKIENKO_WINDOWS=$(CURDIR)/$(TRIAL) WINEPREFIX=$(CURDIR)/build/wine/prefix $(TEST) -count 1 -timeout 30m -v ./test/release/windows
+	OKIENKO_SYSTEM=yes OKIENKO_WINDOWS="$(CURDIR)/$(TRIAL)" WINEPREFIX="$(CURDIR)/build/wine/prefix" $(TEST) -count 1 -timeout 30m -v ./test/release/windows
