@@ -10,7 +10,7 @@ run: ## a town hall at work: three members, four windows and the web pages
 	@for a in $(EXAMPLE) guide; do ln -f $(BIN)/shifted/$$a $(BIN)/shifted/okienko-$$a; done
 	@exec $(BIN)/shifted/morning $(if $(DISPLAY),,-headless)
 
-check: tally ## two minutes: formatting, imports, API, docs, rules and flows
+check: tally ## two minutes: formatting, imports, API, docs and the rules
 	@$(TALLY) 'make check' $(MAKE) check-steps
 
 test: tally ## all that needs only Go, with the same answer every time
