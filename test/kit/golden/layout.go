@@ -7,11 +7,15 @@ import (
 	"image/color"
 	"math"
 	"strings"
+	"unicode"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 	"fyne.io/fyne/v2/theme"
+	"golang.org/x/image/font/sfnt"
+
+	"okienko/widgets/fonts"
 )
 
 // Layout lists what a canvas draws, one shape a line in the order of painting: position on
@@ -26,11 +30,25 @@ func LayoutOf(c fyne.Canvas, keep func(right float32) bool) string {
 	for _, o := range append([]fyne.CanvasObject{c.Content()}, c.Overlays().List()...) {
 		eachShape(o, fyne.Position{}, func(o fyne.CanvasObject, at fyne.Position, what string) {
 			if keep(at.X + o.Size().Width) {
-				fmt.Fprintf(&out, "%g,%g %gx%g %s\n", round(at.X), round(at.Y), round(o.Size().Width), round(o.Size().Height), what)
+				fmt.Fprintf(&out, "%g,%g %sx%g %s\n", round(at.X), round(at.Y), widthOf(o), round(o.Size().Height), what)
 			}
 		})
 	}
 	return out.String()
+}
+
+var typeface, _ = sfnt.Parse(fonts.Regular) // the programs could not start without it
+
+// widthOf gives "?" for a text with a sign that our typeface lacks, since the machine's own fonts decide its width.
+func widthOf(o fyne.CanvasObject) string {
+	lacks := func(r rune) bool {
+		glyph, _ := typeface.GlyphIndex(nil, r)
+		return glyph == 0 && !unicode.IsSpace(r) && unicode.IsGraphic(r)
+	}
+	if text, is := o.(*canvas.Text); is && strings.ContainsFunc(text.Text, lacks) {
+		return "?"
+	}
+	return fmt.Sprint(round(o.Size().Width))
 }
 
 // Shapes is like Layout, but positions are not rounded and rendered icons have a checksum. Equal
