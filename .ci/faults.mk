@@ -53,10 +53,12 @@ soak: setup-test ## watch memory and descriptors with 57 clients for TIME, an ho
 	@CGO_ENABLED=0 $(GO) build -tags $(FINAL) $(STAMP) -o $(BIN)/okienko-member ./apps/member
 	OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)" $(LONG) -run '^TestSoak$$' -v ./test/faults/chaos -args -soak $(TIME) $(if $(WRITE),-write "$(FIGURES)")
 
-KILLS ?= 400
+# EVERY_WAY= tries only the damage that the system suite does.
+KILLS     ?= 400
+EVERY_WAY ?= 1
 
 damage: setup-go ## corrupt every file of a store in every way, and kill 400 writers
-	OKIENKO_LONG=1 OKIENKO_KILLS=$(KILLS) $(LONG) -v -run '^(TestDamagedFiles|TestKilledWriters)$$' ./cluster/member
+	OKIENKO_LONG=$(EVERY_WAY) OKIENKO_KILLS=$(KILLS) $(LONG) -v -run '^(TestDamagedFiles|TestKilledWriters)$$' ./cluster/member
 
 SCREEN_DAYS ?= 30
 

@@ -279,17 +279,17 @@ func TestARefusalDoesNotLabelTheMenu(t *testing.T) {
 }
 
 func TestNoButtonRepeatsTheMainOne(t *testing.T) {
-	for name, state := range states() {
-		for _, assumed := range []bool{false, true} {
-			d := state()
-			d.Office.Queue.Plan.Rules.AssumeArrival = assumed
-			d.Wait(time.Second)
+	for _, assumed := range []bool{false, true} {
+		d := crowd(2, queue.CrowdLevel, assumed)
+		for step := range 6 {
 			s := d.Screen()
 			for _, it := range s.Actions {
 				if it.Label.Key == s.Step.Label.Key {
-					t.Errorf("%s, arrival assumed: %v: two buttons say %q", name, assumed, it.Label.Key)
+					t.Errorf("arrival assumed: %v; after %d steps two buttons say %q", assumed, step, it.Label.Key)
 				}
 			}
+			d.Press(Step)
+			d.Wait(5 * time.Minute)
 		}
 	}
 }
