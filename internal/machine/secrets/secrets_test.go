@@ -6,6 +6,7 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"testing/cryptotest"
 	"time"
 
 	"okienko/cluster/joining"
@@ -106,6 +107,7 @@ func TestCostOfAnAttempt(t *testing.T) {
 }
 
 func TestGeneratedPINs(t *testing.T) {
+	cryptotest.SetGlobalRandom(t, 1) // by chance, two of 200 PINs are equal in one run of fifty
 	seen := make(map[string]bool)
 	for range 200 {
 		p := secrets.RandomPIN()
