@@ -8,10 +8,11 @@ import (
 const codeSigns = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 
 func TestGlyphsAreRead(t *testing.T) {
+	const golden = "../../../apps/admin/view/testdata/" // these follow the screens
 	for _, c := range []struct{ picture, signs, want string }{
-		{"code-pl", codeSigns, "7KF2MQX4D"}, {"code-contrast", codeSigns, "7KF2MQX4D"}, {"compare-pl", "0123456789", "482913"},
+		{golden + "code-pl", codeSigns, "7KF2MQX4D"}, {"testdata/code-contrast", codeSigns, "7KF2MQX4D"}, {golden + "compare-pl", "0123456789", "482913"},
 	} {
-		p := readPNG(t, "testdata/"+c.picture+".png")
+		p := readPNG(t, c.picture+".png")
 		got, err := ReadRow(p, p.Bounds(), len(c.want), c.signs)
 		if err != nil || got != c.want {
 			t.Errorf("%s: %q is read as %q, %v", c.picture, c.want, got, err)
