@@ -2,8 +2,10 @@ package main
 
 import (
 	"context"
+	"errors"
 	"time"
 
+	"okienko/cluster"
 	"okienko/internal/sys/sleep"
 )
 
@@ -14,11 +16,15 @@ func neverGivingUp(ctx context.Context) (context.Context, context.CancelFunc) {
 }
 
 // untilAnswered repeats a question to single members, which the client does not repeat by itself.
+// A refusal is an answer.
 func untilAnswered(ctx context.Context, ask func() error) error {
-	for ask() != nil {
+	for {
+		err := ask()
+		if _, refused := errors.AsType[*cluster.RefusedError](err); err == nil || refused {
+			return err
+		}
 		if !sleep.For(ctx, time.Second) {
 			return ctx.Err()
 		}
 	}
-	return nil
 }

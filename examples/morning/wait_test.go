@@ -1,9 +1,11 @@
 package main
 
 import (
+	"errors"
 	"testing"
 	"time"
 
+	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/examples/morning/town"
 	"okienko/office"
@@ -35,6 +37,21 @@ func TestTheTownWaitsForTheOffice(t *testing.T) {
 		began := time.Now()
 		if err := people.Play(ctx, present{w.Client, w.State()}, w.Now()); err != nil || time.Since(began) < 5*time.Minute {
 			t.Errorf("the town ends after %v with %v, want it to go on after five minutes", time.Since(began), err)
+		}
+	})
+}
+
+func TestAQuestionIsRepeatedAfterSilenceButNotAfterARefusal(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		refusal := &cluster.RefusedError{Code: cluster.FileNoSpace}
+		answers := []error{cluster.ErrNoAnswer, cluster.ErrNoAnswer, refusal, nil}
+		err := untilAnswered(t.Context(), func() error {
+			next := answers[0]
+			answers = answers[1:]
+			return next
+		})
+		if !errors.Is(err, refusal) {
+			t.Errorf("it ends with %v, want the refusal", err)
 		}
 	})
 }
