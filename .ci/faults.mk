@@ -45,8 +45,9 @@ level: setup-go ## watch memory and descriptors with 57 windows for three virtua
 # Business days of a month of four weeks with one holiday or two.
 DAYS ?= 20
 
-month: setup-go ## a month's business days on real members, in virtual time
-	$(LONG) -run '^TestMonth$$' -v ./test/faults/month -args -days $(DAYS) $(if $(WRITE),-write "$(FIGURES)")
+# In real time, since virtual time has no sockets whose descriptors could leak.
+month: setup-go ## a month's business days at 1000 times real time, on real members; 40 minutes
+	OKIENKO_REAL_TIME=yes $(LONG) -run '^TestMonth$$' -v ./test/faults/month -args -days $(DAYS) $(if $(WRITE),-write "$(FIGURES)")
 
 soak: setup-test ## watch memory and descriptors with 57 clients for TIME, an hour say
 	@mkdir -p $(BIN)
