@@ -24,7 +24,7 @@ lint: setup formatted ## formatting, vet and staticcheck
 
 pictures: ## rewrite what screens are compared with, and draw them all into build/gallery
 	@.ci/setup pictures
-	$(TEST) $(call group,pictures | grep -v /internal/window/page/view) -update -gallery "$(CURDIR)/build/gallery"
+	$(TEST) $(call group,pictures) -update -gallery "$(CURDIR)/build/gallery"
 	$(TEST) ./internal/devices/ticket -update
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
