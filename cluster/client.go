@@ -205,7 +205,7 @@ func (c *Client) runSession(ctx context.Context, member string, hasUntried bool)
 		return err
 	}
 	c.resetIndex()
-	if err := conn.Send(FollowFrame(c.index, c.cfg.Identity.Process)); err != nil {
+	if err := conn.Send(resumeFrame(c.index, c.state.Queue.Now, c.cfg.Identity.Process)); err != nil {
 		return err
 	}
 	c.requests.setConn(conn)
@@ -235,9 +235,9 @@ func (c *Client) runSession(ctx context.Context, member string, hasUntried bool)
 	}
 }
 
-// resetIndex drops the log position if the cluster was recovered since, as indexes restart in each
-// incarnation, or if the next member may have other entries at the same indexes. After a fork it does so until
-// a member is current, since an old copy that has just restarted does not know that it is one.
+// resetIndex drops the log position if the next member's log may be shorter and still be the right one: after a
+// recovery, as indexes restart in each incarnation, and after a fork. After a fork it does so until a member is
+// current, since an old copy that has just restarted does not know that it is one.
 func (c *Client) resetIndex() {
 	c.unconfirmed = c.unconfirmed || c.forked
 	if c.unconfirmed || c.incarnation.Compare(c.cfg.Identity.Incarnation()) < 0 {
@@ -285,6 +285,8 @@ func (c *Client) onBeat(f Frame) error {
 		c.logContact(b)
 		c.lastCurrent = time.Now()
 	case time.Since(c.lastCurrent) > isolationTimeout && len(machineIDs(c.members)) > 1:
+		// A current member that stays behind a state which was never current shows that the state is of an old copy.
+		c.forked = c.forked || b.Current && !c.contact.wasEverCurrent()
 		return errIsolated
 	}
 	return nil

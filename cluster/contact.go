@@ -44,6 +44,12 @@ func (c *contact) onBeat(b Beat, index uint64) bool {
 	return current
 }
 
+func (c *contact) wasEverCurrent() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return !c.lastCurrent.IsZero()
+}
+
 func (c *contact) setTrouble(t feed.Trouble) {
 	c.mu.Lock()
 	c.trouble = t

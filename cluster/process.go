@@ -4,6 +4,8 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"encoding/json"
+
+	"okienko/office/queue"
 )
 
 // Process identifies a running program on a machine. Members compare processes to detect two
@@ -26,17 +28,31 @@ func (p Process) Told() bool { return p.Place != "" && p.Life != "" }
 // followBody is the body of a FrameFollow.
 type followBody struct {
 	Process
-	Unpacks bool `json:"unpacks,omitempty"` // it reads FramePacked
+	Unpacks  bool         `json:"unpacks,omitempty"`   // it reads FramePacked
+	CopyTime queue.Moment `json:"copy_time,omitempty"` // see ReadCopyTime
 }
 
 // FollowFrame returns the first frame of a connection, which requests the log after an index and
 // identifies the sender.
-func FollowFrame(after uint64, sender Process) Frame {
+func FollowFrame(after uint64, sender Process) Frame { return resumeFrame(after, 0, sender) }
+
+// resumeFrame is FollowFrame for a sender that has a copy of the state, whose time is copyTime.
+func resumeFrame(after uint64, copyTime queue.Moment, sender Process) Frame {
 	f := Frame{Kind: FrameFollow, Number: after}
-	if sender.Told() {
-		f.Body, _ = json.Marshal(followBody{sender, true}) // plain fields: it cannot fail
+	if sender.Told() || copyTime != 0 {
+		f.Body, _ = json.Marshal(followBody{sender, true, copyTime}) // plain fields: it cannot fail
 	}
 	return f
+}
+
+// ReadCopyTime returns the time of the state that the sender of a FrameFollow has, or zero if it names none.
+// Two logs that have forked have different times at the same index.
+func ReadCopyTime(f Frame) queue.Moment {
+	var body followBody
+	if json.Unmarshal(f.Body, &body) != nil {
+		return 0
+	}
+	return body.CopyTime
 }
 
 // Unpacks reports whether the sender of a FrameFollow accepts compressed states. Programs of the

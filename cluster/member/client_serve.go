@@ -9,6 +9,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 // Per-connection limits. Further commands wait in the network, so a client that does not read its
@@ -30,6 +31,7 @@ type clientConn struct {
 	web               *webQuota     // nil unless the peer is the web program
 	sentOutline       sentOutline   // owned by the writer
 	excerpt           *office.State // the last that an editor's computer got; owned by the writer
+	copyTime          queue.Moment  // of the state that the window came with, until it is sent anything; owned by the writer
 	burst             []submission  // commands read from one packet and not yet enqueued; owned by the reader
 
 	slots      chan struct{}      // one is taken for each command
@@ -50,6 +52,9 @@ func (m *Member) serveWindow(c *tls.Conn) {
 		return
 	}
 	client.process, client.acceptsCompressed = cluster.ReadProcess(first), cluster.Unpacks(first)
+	if first.Number > 0 {
+		client.copyTime = cluster.ReadCopyTime(first)
+	}
 	if presented, _, _ := joining.WithoutPass(c.ConnectionState().PeerCertificates); m.mayBeForged(client.peer, presented[0]) { // the handshake has checked them
 		return
 	}
@@ -180,7 +185,10 @@ func (client *clientConn) catchUp(index uint64) (uint64, <-chan struct{}, error)
 		switch {
 		case !known || index == 0 && len(entries) > 0:
 			// A new window needs the state, not each past entry.
-			index, err = client.sendState()
+			index, err = client.sendState(index)
+		case client.copyTime != 0 && client.m.fsm.stream.contradicts(index, client.copyTime):
+			// The window comes from a log that has forked, so these entries do not fit its state.
+			index, err = client.sendState(index)
 		case len(entries) > 0:
 			index, err = client.sendEntries(entries)
 		default:
@@ -189,11 +197,13 @@ func (client *clientConn) catchUp(index uint64) (uint64, <-chan struct{}, error)
 		if err != nil {
 			return index, nil, err
 		}
+		client.copyTime = 0
 	}
 }
 
-func (client *clientConn) sendState() (uint64, error) {
-	index, packed, err := client.awaitStateCopy()
+// sendState sends a state that is not behind minIndex, since a window refuses to go back.
+func (client *clientConn) sendState(minIndex uint64) (uint64, error) {
+	index, packed, err := client.awaitStateCopy(minIndex)
 	if err != nil {
 		return index, err
 	}
@@ -210,9 +220,9 @@ func (client *clientConn) sendState() (uint64, error) {
 // awaitStateCopy calls copyState and sends keep-alives meanwhile. On a slow machine, encoding a busy
 // day outlasts a window's timeout, and all windows would reconnect repeatedly. A heartbeat cannot
 // be used, because it would imply that the window's state is current.
-func (client *clientConn) awaitStateCopy() (index uint64, packed []byte, err error) {
+func (client *clientConn) awaitStateCopy(minIndex uint64) (index uint64, packed []byte, err error) {
 	done := make(chan struct{})
-	go func() { defer close(done); index, packed, err = client.m.fsm.copyState() }()
+	go func() { defer close(done); index, packed, err = client.m.fsm.copyState(minIndex) }()
 	ticker := time.NewTicker(cluster.BeatEvery)
 	defer ticker.Stop()
 	for {
@@ -225,7 +235,7 @@ func (client *clientConn) awaitStateCopy() (index uint64, packed []byte, err err
 	}
 }
 
-func (client *clientConn) sendEntries(entries []entry) (uint64, error) {
+func (client *clientConn) sendEntries(entries []streamEntry) (uint64, error) {
 	frames := make([]cluster.Frame, len(entries))
 	for i, e := range entries {
 		frames[i] = cluster.Frame{Kind: cluster.FrameCommit, Number: e.index, Body: e.data}

@@ -1,6 +1,12 @@
 package member
 
-import "sync"
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	"okienko/office/queue"
+)
 
 // Limits on the log kept in memory for reconnecting windows. A window that is further behind gets
 // the whole state instead, so memory stays bounded.
@@ -14,43 +20,44 @@ type stream struct {
 	pacer *streamPacer
 
 	mu      sync.Mutex // guards what follows
-	entries []entry
+	entries []streamEntry
 	bytes   int
-	floor   uint64        // every entry after this one is in entries
+	floor   streamEntry   // every entry after this one is in entries; it has no data
 	last    uint64        // the newest entry
 	wake    chan struct{} // closed at the next change
 }
 
-type entry struct {
+type streamEntry struct {
 	index uint64
+	time  queue.Moment // of the state after it
 	data  []byte
 }
 
 func newStream() *stream { return &stream{pacer: newStreamPacer(), wake: make(chan struct{})} }
 
 // append adds a committed entry and wakes the followers.
-func (s *stream) append(index uint64, data []byte) {
+func (s *stream) append(e streamEntry) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.entries = append(s.entries, entry{index, data})
-	s.bytes += len(data)
-	s.last = index
+	s.entries = append(s.entries, e)
+	s.bytes += len(e.data)
+	s.last = e.index
 	for len(s.entries) > maxStreamEntries || s.bytes > maxStreamBytes {
 		s.bytes -= len(s.entries[0].data)
-		s.floor = s.entries[0].index
-		s.entries[0] = entry{}
+		s.floor = streamEntry{index: s.entries[0].index, time: s.entries[0].time}
+		s.entries[0] = streamEntry{}
 		s.entries = s.entries[1:]
 	}
 	s.wakeAll()
 }
 
-// reset drops all entries after the state has jumped to index.
-func (s *stream) reset(index uint64) {
+// reset drops all entries after the state has jumped to index and time.
+func (s *stream) reset(index uint64, time queue.Moment) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.entries = nil
 	s.bytes = 0
-	s.floor = index
+	s.floor = streamEntry{index: index, time: time}
 	s.last = index
 	s.wakeAll()
 }
@@ -70,22 +77,34 @@ func (s *stream) changed() <-chan struct{} {
 
 // after returns up to limit entries after index, and a channel that is closed soon after the next change.
 // known is false if index precedes the retained entries; the follower then needs the whole state.
-func (s *stream) after(index uint64, limit int) (entries []entry, known bool, changed <-chan struct{}) {
+func (s *stream) after(index uint64, limit int) (entries []streamEntry, known bool, changed <-chan struct{}) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if index < s.floor {
+	if index < s.floor.index {
 		return nil, false, s.pacer.next()
 	}
-	lo, hi := 0, len(s.entries)
-	for lo < hi {
-		if mid := (lo + hi) / 2; s.entries[mid].index <= index {
-			lo = mid + 1
-		} else {
-			hi = mid
-		}
+	start, found := s.search(index)
+	if found {
+		start++
 	}
-	end := min(lo+limit, len(s.entries))
-	return s.entries[lo:end:end], true, s.pacer.next()
+	end := min(start+limit, len(s.entries))
+	return s.entries[start:end:end], true, s.pacer.next()
+}
+
+// search returns where the entry at index is or would be. The caller holds mu.
+func (s *stream) search(index uint64) (position int, found bool) {
+	return slices.BinarySearchFunc(s.entries, index, func(e streamEntry, index uint64) int { return cmp.Compare(e.index, index) })
+}
+
+// contradicts reports whether this log has reached index, and cannot show that it had a state of that time there.
+func (s *stream) contradicts(index uint64, time queue.Moment) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	own := s.floor
+	if i, found := s.search(index); found {
+		own = s.entries[i]
+	}
+	return index <= s.last && (own.index != index || own.time != time)
 }
 
 // isWithin reports whether a copy of the state at index can be brought up to date with no more than

@@ -39,7 +39,7 @@ func (m *Member) Become(s *office.State) {
 	m.fsm.mu.Lock()
 	defer m.fsm.mu.Unlock()
 	m.fsm.state, m.fsm.stateCopy = s, stateCopy{}
-	m.fsm.stream.reset(m.fsm.index)
+	m.fsm.stream.reset(m.fsm.index, m.fsm.state.Queue.Now)
 }
 
 // HoldCopies blocks copying of the state until release is called.
@@ -154,6 +154,12 @@ func (m *Member) SealedDays() (n int) {
 func (m *Member) HearOwnIncarnation() (fails bool) {
 	m.onNewerIncarnation(m.cfg.Identity.Incarnation())
 	return m.failing.Load()
+}
+
+// HearSide tells the member what another has said of itself.
+func (m *Member) HearSide(s cluster.Side) {
+	entry, _ := m.directory.machine(s.Machine)
+	m.compareWith(s, cluster.Peer{Machine: entry.ID, Key: entry.Key})
 }
 
 // Term returns raft's term.

@@ -13,6 +13,7 @@ import (
 	"okienko/cluster/member"
 	"okienko/internal/status/feed"
 	"okienko/office"
+	"okienko/office/queue"
 	"okienko/test/kit/virtual"
 )
 
@@ -124,21 +125,18 @@ func TestNoMemberGivesUpWhatItHasApplied(t *testing.T) {
 		if stored(t, o, "m1").Works {
 			t.Error("the copy serves again after a restart without its cable")
 		}
+		for _, id := range []string{"m2", "m3"} { // they have restarted, and have not yet compared their logs with it
+			o.Running("m1").HearSide(cluster.Side{Machine: id, Run: "next", Served: w.State().Served()})
+			o.Running("m1").HearSide(cluster.Side{Machine: id, Run: "next but one", Served: w.State().Served()})
+		}
+		if stored(t, o, "m1").Works {
+			t.Error("the copy serves again after the others have restarted")
+		}
 		o.Start("m2")
 		o.Start("m3")
 		moving.Until(ticketsAre(3)) // it has held the copy's state meanwhile
 		moving.Close()
 		o.Join("m1")
-		for _, id := range []string{"m2", "m3"} {
-			o.Drop(id)
-			o.Start(id)
-		}
-		for range 200 { // several comparisons of the two sides
-			if stored(t, o, "m1").Works {
-				t.Fatal("the copy serves again after the others have restarted")
-			}
-			time.Sleep(50 * time.Millisecond)
-		}
 		w.Must(clustertest.Issue())
 		w.Until(ticketsAre(4))
 
@@ -155,6 +153,43 @@ func TestNoMemberGivesUpWhatItHasApplied(t *testing.T) {
 			return len(h.Machines) == 3 && h.Machines[0].Replaced.At != 0 && h.Settled && len(votersOf(h)) == 3
 		})
 	})
+}
+
+// The copy has met nobody, and so cannot warn the window.
+func TestAWindowThatStartsAtAnOldCopyGetsTheOfficesState(t *testing.T) {
+	t.Parallel()
+	for name, entries := range map[string]struct{ copy, office int }{
+		"the office's log is longer": {0, 40},
+		"the copy's log is longer":   {40, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			virtual.Test(t, func(t *testing.T) {
+				o, w := afterANight(t)
+				o.Window("m2").Until(ticketsAre(3)) // starting windows now share a state that is behind the copy's
+				o.Cut("m1")
+				o.Start("m1")
+				until(t, "it leads", func() bool { return stored(t, o, "m1").Works })
+				old := o.Reaching("m1")
+				old.Must(clustertest.Issue())
+				for range entries.copy + 20 {
+					old.Must(queue.PassTime{})
+				}
+				for range entries.office {
+					w.Must(queue.PassTime{})
+				}
+				old.Close()
+				o.Drop("m1")
+				o.Start("m1") // it asks the others before it leads again
+				late := o.Window("m1", "m2")
+				late.Until(ticketsAre(1))
+				o.Drop("m1")
+				late.Until(ticketsAre(3))
+				late.Must(clustertest.Issue())
+				late.Until(ticketsAre(4))
+			})
+		})
+	}
 }
 
 // restartsAfterARescue plays a member's supervisor, once.

@@ -113,7 +113,7 @@ func (f *fsm) apply(entry *raft.Log) any {
 	f.index = entry.Index
 	f.last.Store(entry)
 	f.checksum(entry.Index, sealed)
-	f.stream.append(entry.Index, entry.Data)
+	f.stream.append(streamEntry{index: entry.Index, time: f.state.Queue.Now, data: entry.Data})
 	if _, stopped := f.state.Stopped(); stopped {
 		return errTooOld // a newer member must answer
 	}
@@ -166,15 +166,15 @@ func (f *fsm) replace(index uint64, state *office.State) {
 	f.raftIndex = index
 	f.last.Store(nil)
 	f.onRegisterChange(&f.state.Machines)
-	f.stream.reset(index)
+	f.stream.reset(index, state.Queue.Now)
 }
 
 // copyState returns the compressed state and the index of its last entry. The copy may lag
-// slightly; the stream holds the rest.
-func (f *fsm) copyState() (uint64, []byte, error) {
+// slightly, but not behind minIndex; the stream holds the rest.
+func (f *fsm) copyState(minIndex uint64) (uint64, []byte, error) {
 	f.copyMu.Lock()
 	defer f.copyMu.Unlock()
-	if f.stateCopy.packed != nil && f.stream.isWithin(f.stateCopy.index, maxCopyLag) {
+	if f.stateCopy.packed != nil && f.stateCopy.index >= minIndex && f.stream.isWithin(f.stateCopy.index, maxCopyLag) {
 		return f.stateCopy.index, f.stateCopy.packed, nil
 	}
 	index, body, err := f.encodeUnlessStuck()
