@@ -156,11 +156,17 @@ func (m *Member) HearOwnIncarnation() (fails bool) {
 	return m.failing.Load()
 }
 
-// HearSide tells the member what another has said of itself.
-func (m *Member) HearSide(s cluster.Side) {
+// HearSide tells the member what another has said of itself, and whether that one refuses it.
+func (m *Member) HearSide(s cluster.Side, refuses bool) {
+	if refuses {
+		s.Refuses = map[string]string{m.cfg.ID: m.cfg.Identity.Process.Life}
+	}
 	entry, _ := m.directory.machine(s.Machine)
 	m.compareWith(s, cluster.Peer{Machine: entry.ID, Key: entry.Key})
 }
+
+// IsElected reports whether raft has made the member its leader.
+func (m *Member) IsElected() bool { return m.isLeader() }
 
 // Term returns raft's term.
 func (m *Member) Term() uint64 { return m.raft.CurrentTerm() }

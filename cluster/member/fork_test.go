@@ -125,13 +125,6 @@ func TestNoMemberGivesUpWhatItHasApplied(t *testing.T) {
 		if stored(t, o, "m1").Works {
 			t.Error("the copy serves again after a restart without its cable")
 		}
-		for _, id := range []string{"m2", "m3"} { // they have restarted, and have not yet compared their logs with it
-			o.Running("m1").HearSide(cluster.Side{Machine: id, Run: "next", Served: w.State().Served()})
-			o.Running("m1").HearSide(cluster.Side{Machine: id, Run: "next but one", Served: w.State().Served()})
-		}
-		if stored(t, o, "m1").Works {
-			t.Error("the copy serves again after the others have restarted")
-		}
 		o.Start("m2")
 		o.Start("m3")
 		moving.Until(ticketsAre(3)) // it has held the copy's state meanwhile
@@ -152,6 +145,32 @@ func TestNoMemberGivesUpWhatItHasApplied(t *testing.T) {
 		health(t, w, "what it had is shown", func(h cluster.Health) bool {
 			return len(h.Machines) == 3 && h.Machines[0].Replaced.At != 0 && h.Settled && len(votersOf(h)) == 3
 		})
+	})
+}
+
+func TestAnOldCopyStandsStillUntilTheOtherSideIsGone(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o, w := afterANight(t)
+		o.Cut("m1")
+		o.Start("m1")
+		works := func() bool { return stored(t, o, "m1").Works }
+		until(t, "it leads", works)
+		served := w.State().Served()
+		o.Running("m1").HearSide(cluster.Side{Machine: "m2", Run: "first", Served: served}, true)
+		if works() {
+			t.Fatal("the copy serves although another member refuses it")
+		}
+		o.Drop("m1")
+		o.Start("m1")
+		until(t, "raft has elected it", o.Running("m1").IsElected)
+		o.Running("m1").HearSide(cluster.Side{Machine: "m2", Run: "restarted", Served: served}, false)
+		time.Sleep(5 * time.Second)
+		if works() {
+			t.Fatal("the copy serves again after both have restarted")
+		}
+		o.Running("m1").HearSide(cluster.Side{Machine: "m2", Run: "emptied"}, false)
+		until(t, "it serves once the other has nothing to lose", works)
 	})
 }
 
