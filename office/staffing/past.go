@@ -39,12 +39,16 @@ type team struct {
 	breaks                            [][]calendar.Break  // each entry holds the breaks of one desk on one day
 	gaps, answers                     []time.Duration     // see forecast.Script
 	keptAppointments, allAppointments int                 // appointments that were kept, and all that were made
+
+	slower int // see fitPace
 }
 
 type teamDay struct {
-	seated         [24]int // by hour: seconds at desks, breaks included
+	seated         map[plan.DeskID][24]int // by hour: seconds at the desk, breaks included
 	open           calendar.Span
+	waits          waits
 	isAfterClosure bool // it followed a closure
+	isRearranged   bool // it had other opening hours, or desks that are gone or offer other services now
 }
 
 // stream is the visits to one service, in one team.
@@ -86,6 +90,7 @@ func readPast(p *plan.Plan, zone *time.Location, days []history.Day) *past {
 			all.dates = append(all.dates, date)
 			all.readHours(d, date)
 			all.readVisits(d, date)
+			all.readWaits(d)
 			all.readBreaks(d)
 			all.readGaps(d)
 		}
@@ -101,7 +106,8 @@ func (p *past) timeOfDay(m queue.Moment) calendar.TimeOfDay {
 // readHours notes when each service was open, and the desks were staffed.
 func (p *past) readHours(d history.Day, date calendar.Date) {
 	whole := calendar.Span{From: p.timeOfDay(d.Opens), To: p.timeOfDay(d.Closes-1) + 1}
-	_, planned := queue.PlannedDay(p.plan, date, p.zone)
+	day, planned := queue.PlannedDay(p.plan, date, p.zone)
+	hadOtherHours := !planned || (day.Closes.Since(day.Opens)-d.Closes.Since(d.Opens)).Abs() > 30*time.Minute
 	for _, t := range p.teams {
 		var spans []calendar.Span
 		for _, s := range t.streams {
@@ -111,15 +117,37 @@ func (p *past) readHours(d history.Day, date calendar.Date) {
 			}
 			s.open, spans = append(s.open, open), append(spans, open)
 		}
-		t.days = append(t.days, teamDay{open: calendar.Cover(spans...), isAfterClosure: followsClosure(t.hours, date)})
+		t.days = append(t.days, teamDay{
+			seated: map[plan.DeskID][24]int{}, open: calendar.Cover(spans...),
+			isAfterClosure: followsClosure(t.hours, date), isRearranged: hadOtherHours || t.hadOtherDesks(&d.Arranged),
+		})
 	}
 	for _, h := range figures.DeskHours(d, p.zone) {
 		if t := p.teamOf[h.Desk]; t != nil {
 			seconds := h.Break + h.Busy + h.Idle + h.Empty
-			t.days[len(t.days)-1].seated[h.Hour] += seconds
+			hours := t.days[len(t.days)-1].seated[h.Desk]
+			hours[h.Hour] += seconds
+			t.days[len(t.days)-1].seated[h.Desk] = hours
 			t.seated[h.Desk] += seconds
 		}
 	}
+}
+
+// hadOtherDesks reports whether a desk that the team had on a past day is gone, or offers other services.
+func (t *team) hadOtherDesks(past *queue.Arrangement) bool {
+	return slices.ContainsFunc(past.Desks, func(was queue.ArrangedDesk) bool {
+		now, _ := t.plan.Desk(was.ID)
+		return was.Department == t.id &&
+			(t.teamOf[was.ID] != t || !slices.Equal(slices.Sorted(slices.Values(was.Services)), slices.Sorted(slices.Values(now.Services))))
+	})
+}
+
+// teamFor returns the team that a visit counts for, or nil.
+func (p *past) teamFor(service plan.ServiceID, desk plan.DeskID) *team {
+	if t := p.teamOf[desk]; t != nil && t.stream(service) != nil {
+		return t
+	}
+	return p.homeTeam[service]
 }
 
 // goneAfter is the wait after which somebody who does not answer the call has probably given up.
@@ -131,10 +159,7 @@ func (p *past) readVisits(d history.Day, date calendar.Date) {
 	for i := range d.Tickets {
 		ticket := &d.Tickets[i]
 		for n, leg := range ticket.Legs {
-			t := p.homeTeam[leg.Service]
-			if other := p.teamOf[leg.Desk]; other != nil && other.stream(leg.Service) != nil {
-				t = other
-			}
+			t := p.teamFor(leg.Service, leg.Desk)
 			if t == nil || leg.FirstCalled == 0 && (leg.How == queue.LegCancelled || leg.How == queue.LegTransferred) {
 				continue
 			}
@@ -239,7 +264,11 @@ func (t *team) usualDesks(weekday time.Weekday, hour int) int {
 	var all []float64
 	for i, d := range t.days {
 		if open := partOf(d.open, 60*hour, 60).Minutes(); open > 0 && t.dates[i].Weekday() == weekday {
-			all = append(all, float64(d.seated[hour])/60/float64(open))
+			seated := 0
+			for _, desk := range t.desks {
+				seated += d.seated[desk.ID][hour]
+			}
+			all = append(all, float64(seated)/60/float64(open))
 		}
 	}
 	if all == nil {
@@ -249,20 +278,33 @@ func (t *team) usualDesks(weekday time.Weekday, hour int) int {
 	return min(len(t.desks), int((all[len(all)/2]+all[(len(all)-1)/2])/2+0.5))
 }
 
+// staffedShare returns the share of some hours of a weekday in which a desk was staffed.
+func (t *team) staffedShare(desk plan.DeskID, weekday time.Weekday, hours []Hour) float64 {
+	var seated, open int
+	for i, d := range t.days {
+		for _, h := range hours {
+			if t.dates[i].Weekday() == weekday {
+				seated, open = seated+d.seated[desk][h.Clock()], open+60*partOf(d.open, 60*h.Clock(), 60).Minutes()
+			}
+		}
+	}
+	return float64(seated) / float64(max(1, open))
+}
+
 // partOf returns the part of s within a period, which is given in minutes from midnight.
 func partOf(s calendar.Span, from, minutes int) calendar.Span {
 	return s.Within(calendar.Span{From: calendar.TimeOfDay(from), To: calendar.TimeOfDay(from + minutes)})
 }
 
-// openingOrder returns the desks as they should be opened: first those that add a service, then those with the
-// most work to share. Of equals, the one that is staffed more often comes first.
+// openingOrder returns the desks as they should be opened: first those that add a service, and among equals those
+// that are staffed most. So the first desks are the usual ones, and a simulated day with them is like a real one.
 func (t *team) openingOrder() (ids []plan.DeskID) {
 	left, sharing := slices.Clone(t.desks), map[plan.ServiceID]int{}
 	worth := func(d plan.Desk) (adds, shares int) {
 		for _, s := range t.streams {
 			if work := len(s.arrivals) * s.Minutes; d.Offers(s.ID) {
 				if shares += work / (1 + sharing[s.ID]); sharing[s.ID] == 0 {
-					adds += work
+					adds = max(adds, min(1, work))
 				}
 			}
 		}
@@ -272,7 +314,7 @@ func (t *team) openingOrder() (ids []plan.DeskID) {
 		best := slices.MaxFunc(left, func(a, b plan.Desk) int {
 			aAdds, aShares := worth(a)
 			bAdds, bShares := worth(b)
-			return cmp.Or(aAdds-bAdds, aShares-bShares, t.seated[a.ID]-t.seated[b.ID])
+			return cmp.Or(aAdds-bAdds, t.seated[a.ID]-t.seated[b.ID], aShares-bShares)
 		})
 		for _, id := range best.Services {
 			sharing[id]++

@@ -11,11 +11,12 @@ import (
 	"okienko/office/queue"
 )
 
-// Shares of those who come in an hour and wait too long.
+// Shares of people who wait too long.
 const (
-	allowedLateShare = 0.10 // by the target
-	targetLateShare  = 0.07 // desks are added above it, since the past lacks those whom a queue kept away
-	safeLateShare    = 0.04 // a desk is spare only if the share stays below this without it
+	largeLateShare   = 0.25 // of a day: above it, the target is missed by far
+	allowedLateShare = 0.10 // of a day, by the target
+	targetLateShare  = 0.07 // of an hour: desks are added above it, since the past lacks those whom a queue kept away
+	safeLateShare    = 0.04 // of an hour: a desk is spare only if the share stays below this without it
 )
 
 // A small department needs more possible days than a large one to show its bad ones.
@@ -29,14 +30,16 @@ const (
 // only what it must.
 type search struct {
 	*team
-	stage     *forecast.Stage
-	deskOrder []plan.DeskID // in which desks are opened
-	minDesks  int           // the first so many desks offer all expected services between them
-	hours     []Hour
-	open      []queue.Interval // parallel to hours
-	draws     []drawnDay
-	arrivals  []float64 // arrivals in each of hours, summed over all draws
-	cancelled func() bool
+	date       calendar.Date
+	isOrdinary bool // see team.isLikePast
+	stage      *forecast.Stage
+	deskOrder  []plan.DeskID // in which desks are opened
+	minDesks   int           // the first so many desks offer all expected services between them
+	hours      []Hour
+	open       []queue.Interval // parallel to hours
+	draws      []drawnDay
+	arrivals   []float64 // arrivals in each of hours, summed over all draws
+	cancelled  func() bool
 }
 
 // drawnDay is one possible day, drawn at random.
@@ -48,12 +51,13 @@ type drawnDay struct {
 
 // deadline is the last moment at which a visitor is called in time.
 type deadline struct {
-	at   queue.Moment
-	hour int // of the arrival, as an index into search.hours
+	byTarget queue.Moment // by the longest acceptable wait
+	at       queue.Moment // that, or sooner if the visit would otherwise end long after closing
+	hour     int          // of the arrival, as an index into search.hours
 }
 
 func newSearch(t *team, order []plan.DeskID, d demand, cancelled func() bool) *search {
-	s := &search{team: t, deskOrder: order, stage: t.stage(), minDesks: 1, cancelled: cancelled}
+	s := &search{team: t, date: d.date, isOrdinary: t.isLikePast(&d), deskOrder: order, stage: t.stage(), minDesks: 1, cancelled: cancelled}
 	if cancelled == nil {
 		s.cancelled = func() bool { return false }
 	}
@@ -104,10 +108,11 @@ func (s *search) addDay(script forecast.Script, date calendar.Date, rng *random)
 	day := queue.Day{Opens: d.Day.Opens, Closes: d.Day.Closes, Hours: d.Day.Hours, Break: d.Day.Break}
 	for _, v := range d.Visitors {
 		service, hours := s.stream(v.Service), day.Of(v.Service)
-		due := deadline{at: v.Arrives.Add(time.Duration(cmp.Or(service.LongestWait, rules.LongestWait)) * time.Minute)}
+		due := deadline{at: v.Arrives.Add(s.longestWait(v.Service))}
 		if b := hours.Break; v.Arrives < b.To && b.From <= due.at { // no desk can shorten the midday break
 			due.at = due.at.Add(b.To.Since(max(b.From, v.Arrives)))
 		}
+		due.byTarget = due.at
 		// Whoever would be served long after closing gets no ticket.
 		due.at = min(due.at, max(v.Arrives.Add(negligibleWait), hours.Closes.Add(rules.Grace()-time.Duration(service.Minutes)*time.Minute)))
 		for due.hour < len(s.open)-1 && v.Arrives >= s.open[due.hour].To {
@@ -147,6 +152,7 @@ type trial struct {
 	desks  []int
 	late   []float64 // by hour: the share of visitors called after their deadline
 	excess float64   // total minutes beyond the deadlines
+	waits  waits     // of all draws together
 }
 
 func (s *search) try(desks []int) trial {
@@ -159,15 +165,19 @@ func (s *search) try(desks []int) trial {
 				from := shift.From
 				for _, b := range d.breaks[place] {
 					if from <= b.From && b.To < shift.To {
-						d.Stints, from = append(d.Stints, forecast.Stint{Desk: id, From: from, To: b.From}), b.To
+						d.Stints, from = append(d.Stints, forecast.Stint{Desk: id, From: from, To: b.From, Slower: s.slower}), b.To
 					}
 				}
-				d.Stints = append(d.Stints, forecast.Stint{Desk: id, From: from, To: shift.To, Stays: shift.To == closes})
+				d.Stints = append(d.Stints, forecast.Stint{Desk: id, From: from, To: shift.To, Stays: shift.To == closes, Slower: s.slower})
 			}
 		}
 		stints = d.Stints
 		for i, o := range s.stage.Play(&d.Script) {
-			if due, called := d.deadlines[i], cmp.Or(o.Called, closes.Add(12*time.Hour)); called > due.at {
+			due, called := d.deadlines[i], cmp.Or(o.Called, closes.Add(12*time.Hour))
+			if o.Called != 0 {
+				t.waits.add(o.Wait, called > due.byTarget)
+			}
+			if called > due.at {
 				t.late[due.hour] += 1 / s.arrivals[due.hour]
 				t.excess += called.Since(due.at).Minutes()
 			}
@@ -185,19 +195,47 @@ func withDesksAdded(desks []int, from, to, by int) []int {
 	return desks
 }
 
-func (s *search) run() []Hour {
-	if s.hours == nil {
-		return nil
-	}
+// usual returns the desks that are usually staffed in each hour, and at least one for each service.
+func (s *search) usual() []int {
 	desks := make([]int, len(s.hours))
 	for i, h := range s.hours {
 		desks[i] = max(s.minDesks, h.Usual)
 	}
-	t := s.fillGaps(s.removeSpareDesks(s.addDesks(s.try(desks))))
-	for i := range s.hours {
-		s.hours[i].Needed, s.hours[i].Short = t.desks[i], t.late[i] > allowedLateShare
+	return desks
+}
+
+// keepUsual says that each hour needs its usual desks.
+func (s *search) keepUsual() {
+	for i, desks := range s.usual() {
+		s.hours[i].Needed = desks
 	}
-	return s.hours
+}
+
+// run fills in the desks that each hour needs. It returns the day as it would go with the usual ones, and by how much
+// that misses the target. In an hour that has no usual number, the needed one stands in.
+func (s *search) run() (trial, Miss) {
+	usual := s.try(s.usual())
+	isNew, misses := slices.ContainsFunc(s.hours, func(h Hour) bool { return h.Usual == Unknown }), usual.waits.miss() != NoMiss
+	if missed := s.realWaits(s.date.Weekday()).miss() != NoMiss; s.isOrdinary && !isNew && misses != missed {
+		s.keepUsual() // the simulation and the past disagree, so neither is a reason to change the rota
+		return usual, NoMiss
+	}
+	t := usual
+	if isNew || misses {
+		t = s.addDesks(t)
+	}
+	t = s.fillGaps(s.removeSpareDesks(t))
+	desks := s.usual()
+	for i := range s.hours {
+		h := &s.hours[i]
+		if h.Needed, h.Short = t.desks[i], t.waits.miss() != NoMiss && t.late[i] > allowedLateShare; h.Usual == Unknown {
+			desks[i] = h.Needed
+		}
+	}
+	if isNew {
+		usual = s.try(desks)
+	}
+	return usual, usual.waits.miss()
 }
 
 // addDesks adds desks to each hour that misses the target, or beside it, where they help most.

@@ -1,5 +1,5 @@
-// Package staffing says how many desks each department needs in each hour of a coming week, so that nine
-// in ten of those who come in that hour are called within the plan's longest acceptable wait:
+// Package staffing says how long people will wait on each day of a coming week, and how many desks each department
+// needs in each hour so that nine in ten of a day's people are called within the plan's longest acceptable wait:
 //
 //	week, done := staffing.Plan(staffing.Request{Plan: &p, Zone: zone, Past: days, First: monday, Booked: booked})
 //
@@ -8,6 +8,7 @@
 package staffing
 
 import (
+	"cmp"
 	"time"
 
 	"okienko/office/calendar"
@@ -22,6 +23,9 @@ const (
 	FewestDays   = 10
 	FewestVisits = 20 // of a department
 )
+
+// MinSpareMinutes is the shortest time for which it is worth giving a clerk other work.
+const MinSpareMinutes = 120
 
 // Request asks for a week. Plan changes nothing in it.
 type Request struct {
@@ -40,6 +44,19 @@ type Week struct {
 	PastDays    int          // how many past days were used; with fewer than FewestDays there are no Departments
 	Days        []Day        // on which the office opens
 	Departments []Department // that have desks
+
+	Open  Move // the one desk more that saves most waiting
+	Spare Move // the desk that can be spared for longest
+}
+
+// Move is one desk more, or one fewer, than usual for some hours of a day. It is zero if there is none to advise.
+type Move struct {
+	Department plan.DepartmentID
+	Day        int         // an index into Week.Days
+	Desk       plan.DeskID // "" if the past does not show which desks are usually staffed then
+	From, To   calendar.TimeOfDay
+	Wait       time.Duration // the department's mean wait on that day after the move
+	Saved      time.Duration // by all its people together; negative if they wait longer
 }
 
 // Day is a date, and what sets it apart.
@@ -55,17 +72,39 @@ type Department struct {
 	Desks     []plan.DeskID // the order in which to open them; the first ones offer all services between them
 	TooLittle bool          // it had too few visits, and has no hours
 	Hours     [][]Hour      // for each of the week's days, those in which it is open
+	Days      []Outlook     // for each of the week's days
+
+	// Unexplained says that the simulation does not arrive at the department's real waits. Its days then have
+	// only those, and its hours need the usual desks.
+	Unexplained bool
 }
+
+// Outlook is how a department's day will go with the usual desks.
+type Outlook struct {
+	Expected time.Duration // the mean wait, or Unknown
+	Real     time.Duration // the mean wait on the past days of that weekday, or Unknown
+	Miss     Miss          // NoMiss for an ordinary day whose weekday has kept the target so far
+}
+
+// Miss says by how much a day misses the target.
+type Miss int
+
+// The misses.
+const (
+	NoMiss    Miss = iota
+	SmallMiss      // over a tenth of its people wait too long
+	LargeMiss      // over a quarter do
+)
 
 // Hour is the open part of one hour of the clock.
 type Hour struct {
 	Open   calendar.Span
 	Needed int  // staffed desks, whose clerks take their usual breaks
 	Usual  int  // desks usually staffed in this hour, or Unknown
-	Short  bool // even all desks do not keep the target
+	Short  bool // even all desks do not keep the day's target, and this hour is to blame
 }
 
-// Unknown is the usual number of desks in an hour in which the department was never open on that weekday.
+// Unknown stands for a figure that cannot be given, such as the usual desks of an hour that was never open on that weekday.
 const Unknown = -1
 
 // Clock returns the hour of the day.
@@ -109,9 +148,10 @@ func Plan(request Request) (Week, bool) {
 	}
 	for n, t := range past.teams {
 		d := Department{ID: t.id, Desks: t.openingOrder(), TooLittle: t.visits < FewestVisits}
+		d.Unexplained = !d.TooLittle && !t.fitPace(d.Desks, request.Cancelled)
 		for i := 0; i < len(w.Days) && !d.TooLittle; i++ {
 			s := newSearch(t, d.Desks, t.expectedDemand(w.Days[i].Date, rush, request.bookedOn(w.Days[i].Date)), request.Cancelled)
-			if d.Hours = append(d.Hours, s.run()); s.cancelled() {
+			if w.addDay(&d, s); s.cancelled() {
 				return Week{}, false
 			}
 		}
@@ -120,6 +160,30 @@ func Plan(request Request) (Week, bool) {
 		}
 	}
 	return w, true
+}
+
+// addDay works out a department's next day, and keeps its moves if they are the best so far.
+func (w *Week) addDay(d *Department, s *search) {
+	day, outlook := len(d.Days), Outlook{Expected: Unknown, Real: s.realWaits(s.date.Weekday()).mean()}
+	switch {
+	case s.hours == nil:
+	case d.Unexplained:
+		s.keepUsual()
+	default:
+		usual, miss := s.run()
+		outlook.Expected, outlook.Miss = usual.waits.mean(), miss
+		for _, m := range s.moves(day, usual, 1) {
+			if m.Saved > w.Open.Saved {
+				w.Open = m
+			}
+		}
+		for _, m := range s.moves(day, usual, -1) {
+			if cmp.Or(cmp.Compare(m.To-m.From, w.Spare.To-w.Spare.From), cmp.Compare(m.Saved, w.Spare.Saved)) > 0 {
+				w.Spare = m
+			}
+		}
+	}
+	d.Hours, d.Days = append(d.Hours, s.hours), append(d.Days, outlook)
 }
 
 func (request *Request) bookedOn(date calendar.Date) (all []queue.Appointment) {
@@ -140,43 +204,4 @@ func followsClosure(c calendar.Calendar, date calendar.Date) bool {
 		}
 	}
 	return false
-}
-
-// Stretch is a run of hours in which a department has too few desks, or more than it needs.
-type Stretch struct {
-	Date     calendar.Date
-	From, To calendar.TimeOfDay
-	Minutes  int // desk-minutes that are missing or spare
-}
-
-// Longest returns the stretch of a department with the most missing desk time, or for a sign of -1 with
-// the most spare. Its Minutes are zero if there is none.
-func (w *Week) Longest(d *Department, sign int) (most Stretch) {
-	for i, hours := range d.Hours {
-		var s Stretch
-		for _, h := range hours {
-			if sign*h.Missing() <= 0 {
-				s.Minutes = 0
-				continue
-			}
-			if s.Minutes == 0 || s.To != h.Open.From {
-				s = Stretch{Date: w.Days[i].Date, From: h.Open.From}
-			}
-			if s.To, s.Minutes = h.Open.To, s.Minutes+sign*h.Missing()*h.Open.Minutes(); s.Minutes > most.Minutes {
-				most = s
-			}
-		}
-	}
-	return most
-}
-
-// Minutes returns a department's desk time that is missing and spare in the week.
-func (d *Department) Minutes() (missing, spare int) {
-	for _, hours := range d.Hours {
-		for _, h := range hours {
-			missing += max(0, h.Missing()) * h.Open.Minutes()
-			spare += max(0, -h.Missing()) * h.Open.Minutes()
-		}
-	}
-	return missing, spare
 }

@@ -74,11 +74,11 @@ func TestDesksGoWhereThePeopleAre(t *testing.T) {
 	if got := needed(q); got[:2] < "33" || got[4:] != "11" || d.Hours[0][0].Usual != 2 || d.Desks[0] != "d2" {
 		t.Errorf("%s are needed in %+v", got, d)
 	}
-	if s := w.Longest(d, 1); s.From != 8*60 || s.To != 10*60 {
-		t.Errorf("desks are missing most in %+v; want From %v and To %v", s, 8*60, 10*60)
+	if m := w.Open; m.Desk != "d0" || m.From != 8*60 || m.To != 10*60 || m.Wait >= d.Days[m.Day].Expected/2 || m.Saved <= 0 {
+		t.Errorf("got the move %+v on a day like %+v, want d0 from 8 to 10, and under half the wait", m, d.Days[m.Day])
 	}
-	if s := w.Longest(d, -1); s.To != 14*60 {
-		t.Errorf("desks are spare most in %+v, want To %v", s, 14*60)
+	if w.Spare != (staffing.Move{}) {
+		t.Errorf("got the spare desk %+v, want none on days that miss the target", w.Spare)
 	}
 	if again, _ := staffing.Plan(q); !reflect.DeepEqual(w, again) {
 		t.Error("the same request gave another week")
@@ -88,6 +88,38 @@ func TestDesksGoWhereThePeopleAre(t *testing.T) {
 	}
 	if got := needed(request(10, 1, 1, 1, 1, 40, 1)); got[4:6] != "4!" {
 		t.Errorf("%s are needed for a crowd", got)
+	}
+}
+
+func TestAQuietDeskIsSpared(t *testing.T) {
+	w, _ := staffing.Plan(request(10, 6, 6, 6, 1, 1, 1))
+	if m := w.Spare; m.Desk != "d3" || m.From != 11*60 && m.From != 12*60 || m.To != 14*60 || m.Saved > 0 || w.Open != (staffing.Move{}) {
+		t.Errorf("got %+v to spare and %+v to open, want d3 in the quiet hours until 14, and nothing to open", m, w.Open)
+	}
+}
+
+// withWaits gives every past ticket a wait that the statistics count.
+func withWaits(q staffing.Request, wait time.Duration) staffing.Request {
+	for _, d := range q.Past {
+		for i := range d.Tickets {
+			ticket := &d.Tickets[i]
+			leg := &ticket.Legs[0]
+			leg.FirstCalled = leg.Began.Add(wait)
+			leg.Ended = leg.FirstCalled.Add(10 * time.Minute)
+			ticket.Moves = []queue.Move{{At: leg.Began, Phase: queue.Waiting}, {At: leg.FirstCalled, Phase: queue.Called}}
+		}
+	}
+	return q
+}
+
+func TestWaitsThatTheSimulationCannotExplainGiveNoAdvice(t *testing.T) {
+	w, _ := staffing.Plan(withWaits(request(10, 2, 2, 2, 2, 2, 2), 30*time.Minute))
+	d := w.Departments[0]
+	if want := (staffing.Outlook{Expected: staffing.Unknown, Real: 30 * time.Minute}); !d.Unexplained || d.Days[0] != want {
+		t.Errorf("long waits at idle desks: got Unexplained %v and %+v, want true and %+v", d.Unexplained, d.Days[0], want)
+	}
+	if w.Spare != (staffing.Move{}) || d.Hours[0][0].Needed != 2 {
+		t.Errorf("got %+v to spare and the hours %+v, want the usual desks", w.Spare, d.Hours[0])
 	}
 }
 
@@ -103,14 +135,11 @@ func TestBookingsAndTheCalendarCount(t *testing.T) {
 		t.Fatalf("the days are %+v", w.Days)
 	}
 	days := w.Departments[0].Hours
-	total := func(day int) (n int) {
-		for _, h := range days[day] {
-			n += h.Needed
-		}
-		return n
+	if waits := w.Departments[0].Days; waits[0].Expected < waits[1].Expected*3/2 {
+		t.Errorf("got a wait of %v after the closure, want half as much again as the usual %v", waits[0].Expected, waits[1].Expected)
 	}
-	if total(0) <= total(1) || days[2][2].Needed != 4 || days[1][2].Needed == 4 {
-		t.Errorf("after the closure %v, usually %v, with bookings %v", days[0], days[1], days[2])
+	if days[2][2].Needed != 4 || days[1][2].Needed == 4 {
+		t.Errorf("got %v usually and %v with bookings, want all desks at 10 only with bookings", days[1], days[2])
 	}
 	if saturday := days[4]; len(saturday) != 2 || saturday[0].Usual != staffing.Unknown || saturday[0].Open.Minutes() != 30 || saturday[0].Needed < 2 {
 		t.Errorf("on Saturday %+v", saturday)

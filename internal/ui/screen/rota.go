@@ -2,47 +2,26 @@ package screen
 
 import "okienko/internal/text/phrase"
 
-// Rota is a week's staffing by the hour, with two numbers in each cell: desks needed, and desks usually open. It
-// prints on one page for up to RotaRows rows.
+// Rota is a week's advice on staffing, above a table of departments and days.
 type Rota struct {
-	Under  phrase.Text   // beside the title
-	Lead   []phrase.Text // one paragraph
-	Days   []RotaDay
+	Under  phrase.Text   // the title
+	Lead   []phrase.Text // each on a line of its own
+	Legend []phrase.Text // one paragraph above the table
+	Days   []phrase.Text
 	Rows   []RotaRow
-	Upper  phrase.Text // what the two numbers are
-	Lower  phrase.Text
-	Legend [3]phrase.Text // of RotaMissing, RotaSpare and RotaShort
-	Notes  []phrase.Text  // one paragraph
-	Made   phrase.Text    // when it was made
+	Notes  []phrase.Text // one paragraph below it
+	Made   phrase.Text   // when it was made
 }
 
-// RotaRows is how many rows a page holds.
-const RotaRows = 20
-
-// RotaDay heads the columns of one day.
-type RotaDay struct {
-	Name  phrase.Text
-	Hours []int
-}
-
-// RotaRow has a cell for each hour of each day, or else a text that says why it has none.
+// RotaRow is a department, with a cell for each day or fewer.
 type RotaRow struct {
-	Name, Instead phrase.Text // Instead is shown in place of the cells
-	Cells         []RotaCell
+	Name  phrase.Text
+	Cells []RotaCell
 }
 
-// RotaCell holds the two numbers of one hour. It is blank if Upper is empty.
+// RotaCell is a department's day.
 type RotaCell struct {
-	Upper, Lower string
-	Mark         RotaMark
+	Wait     phrase.Text
+	Desks    string // the hours that need more or fewer than usual
+	IsMissed bool   // the target, by far
 }
-
-// RotaMark is how a cell stands out.
-type RotaMark int
-
-// The marks.
-const (
-	RotaMissing RotaMark = iota + 1 // more desks are needed than are usually open
-	RotaSpare                       // fewer desks are needed than are usually open
-	RotaShort                       // even all desks would not meet the target for the wait
-)

@@ -1,58 +1,61 @@
 package nextweek
 
 import (
-	"slices"
-	"strconv"
+	"fmt"
+	"strings"
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
+	"okienko/office/calendar"
 	"okienko/office/staffing"
 )
 
-// document returns the whole week for one page of paper.
+// document returns the whole week for paper.
 func (m Model) document() screen.Document {
 	r := &screen.Rota{
-		Under: phrase.Words(m.plan.Name.In(m.w.Lang) + " · " + m.say(m.joined(m.targetText()))),
-		Lead:  m.lead(), Upper: phrase.T("nextweek.needed"), Lower: phrase.T("nextweek.usual"),
-		Legend: [3]phrase.Text{phrase.T("nextweek.mark_missing"), phrase.T("nextweek.mark_spare")},
-		Notes:  slices.Concat([]phrase.Text{phrase.T("nextweek.columns")}, m.basisOf(m.week.Days)),
-		Made:   phrase.T("figures.made", "Date", calendartext.Date(m.today())),
+		Under: phrase.Words(m.plan.Name.In(m.w.Lang)), Lead: m.advice(), Legend: m.waitsLegend(),
+		Notes: m.basisText(), Made: phrase.T("figures.made", "Date", calendartext.Date(m.today())),
 	}
-	if m.tooFewDesksText() != nil {
-		r.Legend[2] = phrase.T("nextweek.mark_short")
+	for _, d := range m.week.Days {
+		r.Days = append(r.Days, m.dayName(d.Date))
 	}
-	for i, d := range m.week.Days {
-		r.Days = append(r.Days, screen.RotaDay{Name: phrase.Words(capitalized(m.weekday(d.Date)) + " " + strconv.Itoa(d.Date.Day)), Hours: m.clockHours(i)})
-	}
-	for i := range m.week.Departments {
-		d := &m.week.Departments[i]
-		row := screen.RotaRow{Name: phrase.Words(m.nameOf(d))}
+	hasChanges := false
+	for _, d := range m.week.Departments {
+		row := screen.RotaRow{Name: phrase.Words(m.nameOf(d.ID))}
 		if d.TooLittle {
-			row.Instead = phrase.T("nextweek.few_visits")
+			row.Cells = []screen.RotaCell{{Wait: phrase.T("nextweek.few_visits")}}
 		}
-		for day := range r.Days {
-			for _, clock := range r.Days[day].Hours {
-				row.Cells = append(row.Cells, rotaCell(hourOf(d, day, clock)))
+		for day, o := range d.Days {
+			cell := screen.RotaCell{Wait: m.waitsText(o), IsMissed: o.Miss == staffing.LargeMiss}
+			if isSimulated(d) {
+				cell.Desks = changesText(d.Hours[day])
 			}
+			row.Cells, hasChanges = append(row.Cells, cell), hasChanges || cell.Desks != ""
 		}
 		r.Rows = append(r.Rows, row)
+	}
+	if hasChanges {
+		r.Legend = append(r.Legend, phrase.T("nextweek.changes_legend"))
 	}
 	return screen.Document{Title: phrase.T("nextweek.title", "Period", m.period(m.lastWork.First)), Rota: r}
 }
 
-func rotaCell(h staffing.Hour, open bool) (c screen.RotaCell) {
-	if !open {
-		return c
+// changesText returns "9–12: +1, 14–16: −1". It leaves out a desk that is spare only briefly.
+func changesText(hours []staffing.Hour) string {
+	change := func(i int) int { return hours[i].Needed - max(0, hours[i].Usual) }
+	brief := func(t calendar.TimeOfDay) string { return strings.TrimSuffix(calendartext.Time(t), ":00") }
+	var all []string
+	for first, last := 0, 0; first < len(hours); first = last + 1 {
+		for last = first; last+1 < len(hours) && change(last+1) == change(first); {
+			last++
+		}
+		switch from, to, by := hours[first].Open.From, hours[last].Open.To, change(first); {
+		case by > 0:
+			all = append(all, fmt.Sprintf("%s–%s: +%d", brief(from), brief(to), by))
+		case by < 0 && to-from >= staffing.MinSpareMinutes:
+			all = append(all, fmt.Sprintf("%s–%s: −%d", brief(from), brief(to), -by))
+		}
 	}
-	c.Upper, c.Lower = strconv.Itoa(h.Needed), usualDesks(h)
-	switch {
-	case h.Short:
-		c.Mark = screen.RotaShort
-	case h.Missing() > 0:
-		c.Mark = screen.RotaMissing
-	case h.Missing() < 0:
-		c.Mark = screen.RotaSpare
-	}
-	return c
+	return strings.Join(all, ", ")
 }

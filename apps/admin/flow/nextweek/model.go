@@ -1,4 +1,4 @@
-// Package nextweek is the section of the manager's window that shows and prints the desks needed next week.
+// Package nextweek is the section of the manager's window that says where to open a desk next week, and where to spare one.
 package nextweek
 
 import (

@@ -5,10 +5,12 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/nextweek/nextweektest"
 	"okienko/apps/admin/flow/saving"
 	"okienko/apps/admin/flow/section"
@@ -22,6 +24,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/staffing"
 	"okienko/test/kit/virtual"
@@ -74,7 +77,7 @@ func (g *manager) reads(id, want string) {
 	}
 }
 
-func TestTheWeekSaysWhereDesksAreMissingAndSpare(t *testing.T) {
+func TestTheWeekIsThreeSentences(t *testing.T) {
 	g := open(t, 3)
 	if w := g.work[0]; w.First.String() != "2026-11-30" || len(w.Booked) != 1 {
 		t.Errorf("got a request for %s with bookings %v, want 2026-11-30 with one", w.First, w.Booked)
@@ -82,40 +85,78 @@ func TestTheWeekSaysWhereDesksAreMissingAndSpare(t *testing.T) {
 	g.tell(Progress{g.work[0].No, 40})
 	g.reads("why", "40%")
 	g.answer()
-	g.reads("lead", "Desks are missing most in Citizens’ affairs: Monday 9:00–12:00. Most are spare in Taxes and fees: Friday 13:00–16:00.")
-	g.reads("aim", "at most 45 minutes. Even all desks are too few in some hours: Citizens’ affairs.")
+	g.reads("advice_0", "Citizens’ affairs: open one more desk on Monday, 9:00–12:00.")
+	g.reads("advice_1", "That day’s average wait will fall from about 34 to 9 minutes (on past Mondays: 31 minutes).")
+	g.reads("advice_2", "Taxes and fees: one desk can close on Friday, 13:00–16:00 (average wait that day: 7 minutes).")
+	g.reads("legend", "More people are expected after a day off: Thursday.")
+	g.reads("basis", "at most 45 minutes.")
+	if got, want := g.cells("week", page.Bad), []string{"34 min (so far 31) !"}; !slices.Equal(got, want) {
+		t.Errorf("got the red waits %q, want %q", got, want)
+	}
+	g.tell(page.Pressed{ID: "2026-12-03"})
+	if red, strong := g.cells("day", page.Bad), g.cells("day", page.Strong); red != nil || !slices.Contains(strong, "3 (2)") {
+		t.Errorf("after a small miss, got the red hours %q and the bold ones %q, want none and 3 (2)", red, strong)
+	}
 	g.tell(page.Pressed{ID: "2026-11-30"})
-	b, _ := g.m.Page(g.w).Block("day")
-	if cells := b.Rows[0].Cells; cells[0].Text.Words != "2" || cells[1].Text.Words != "3 (2)" || cells[2].Text.Words != "3! (2)" {
-		t.Errorf("Monday begins with %+v, want 2, 3 (2) and 3! (2)", cells[:3])
+	if got, want := g.cells("day", page.Bad), []string{"3 (2) !", "over 3 (2) !", "3 (2) !"}; !slices.Equal(got, want) {
+		t.Errorf("got the red hours %q, want %q", got, want)
 	}
 	if g.tell(page.Pressed{ID: "print"}); len(g.sent) != 1 {
 		t.Fatalf("printing gave the intents %v, want one", g.sent)
 	}
 	g.tell(feed.Answered{Tag: g.sent[0].(feed.Send).Tag})
-	if p, is := g.sent[0].(saving.Print); !is || len(p.Document.Rota.Rows) != 3 {
-		t.Errorf("after the audit trail's answer, got %+v, want a Print of three rows", g.sent)
+	p, is := g.sent[0].(saving.Print)
+	if !is || len(p.Document.Rota.Rows) != 3 || len(p.Document.Rota.Lead) != 3 {
+		t.Fatalf("after the audit trail's answer, got %+v, want a Print of three sentences and three rows", g.sent)
+	}
+	for row, want := range [][]string{{"9–12: +1", "", "", "9–11: +1", ""}, {"", "", "", "14–16: −1", "13–16: −1"}} {
+		if got := builder.Map(p.Document.Rota.Rows[row].Cells, func(c screen.RotaCell) string { return c.Desks }); !slices.Equal(got, want) {
+			t.Errorf("the sheet's row %d has the desks %q, want %q", row, got, want)
+		}
 	}
 }
 
-func TestTheWeekSaysWhatARotaCanMendAndWhichDayIsOff(t *testing.T) {
-	g := open(t, 3)
-	week := nextweektest.Week(g.work[0].Request)
-	for i := range week.Departments[1].Hours[0] {
-		h := &week.Departments[1].Hours[0][i]
-		h.Needed, h.Short = h.Usual, true
-	}
-	g.work[0].Plan.Hours.Week[time.Friday] = calendar.Span{From: 8 * 60, To: 16 * 60}
-	week.Days = week.Days[:4]
-	for i := range week.Departments {
-		if d := &week.Departments[i]; !d.TooLittle {
-			d.Hours = d.Hours[:4]
+// cells returns the texts of a table that have a tone.
+func (g *manager) cells(table string, tone page.Tone) (all []string) {
+	b, _ := g.m.Page(g.w).Block(table)
+	for _, row := range b.Rows {
+		for _, c := range row.Cells {
+			if c.Tone == tone {
+				all = append(all, g.m.say(c.Text))
+			}
 		}
 	}
+	return all
+}
+
+func TestTheWeekNamesTheDeskAndTheDayOff(t *testing.T) {
+	g := open(t, 3)
+	p := g.work[0].Plan
+	p.Desks, p.Hours.Week[time.Saturday] = []plan.Desk{{ID: "seven", Number: 7}}, calendar.Span{From: 8 * 60, To: 12 * 60}
+	week := nextweektest.Week(g.work[0].Request)
+	week.Open.Desk = "seven"
 	g.tell(Done{No: g.work[0].No, Week: week})
-	g.reads("lead", "Desks are missing most in Taxes and fees: Monday")
-	g.reads("lead", "More are worth opening in Citizens’ affairs: Monday 9:00–12:00.")
-	g.reads("basis", "Friday is a day off.")
+	g.reads("advice_0", "Citizens’ affairs: open desk 7 on Monday, 9:00–12:00.")
+	g.reads("basis", "Saturday is a day off.")
+}
+
+func TestAWeekWithoutMovesSaysWhy(t *testing.T) {
+	g := open(t, 3)
+	week := nextweektest.Week(g.work[0].Request)
+	week.Open, week.Spare = staffing.Move{}, staffing.Move{}
+	g.tell(Done{No: g.work[0].No, Week: week})
+	g.reads("advice_0", "no desk is left to open")
+	g.reads("advice_1", "Citizens’ affairs: the average wait on Monday will be about 34 minutes (on past Mondays: 31 minutes).")
+	g.reads("advice_2", "No desk can be spared")
+
+	g.m.week.Departments[0].Unexplained = true
+	g.reads("advice_0", "no more desks than usual")
+	g.reads("legend", "does not match the real waits: Citizens’ affairs.")
+
+	g.m.week.Departments[1].Unexplained, g.m.week.Departments[2].Unexplained = true, true
+	if b, found := g.m.Page(g.w).Block("advice_0"); found {
+		t.Errorf("with nothing simulated, got the advice %q, want none", g.m.say(b.Text))
+	}
 }
 
 func TestTheWeekIsWorkedOutOnlyWhenItIsOutOfDate(t *testing.T) {
@@ -142,10 +183,10 @@ func TestTheWeekNeedsTheRightToTheStatistics(t *testing.T) {
 	g.reads("why", "needs the right")
 }
 
-func TestTheWeekPrintsOnOnePage(t *testing.T) {
+func TestTheWeekPrintsOnOnePageUnlessTheOfficeIsLarge(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		for name, departments := range map[string]int{"en": 3, "pl": 12, "uk": screen.RotaRows} {
-			g := open(t, departments)
+		for name, departments := range map[string]int{"en": 30, "pl": 9, "uk": 12} {
+			g, want := open(t, departments), 1+departments/30
 			g.w.Lang = name
 			g.answer()
 			var pdf bytes.Buffer
@@ -154,8 +195,8 @@ func TestTheWeekPrintsOnOnePage(t *testing.T) {
 			if err == nil && *gallery != "" {
 				err = os.WriteFile(filepath.Join(*gallery, "next-week-"+name+".pdf"), pdf.Bytes(), 0o644)
 			}
-			if err != nil || pages != 1 {
-				t.Errorf("%d departments: got %d pages and error %v, want one page", departments, pages, err)
+			if err != nil || pages != want {
+				t.Errorf("%d departments: got %d pages and error %v, want %d", departments, pages, err, want)
 			}
 		}
 	})

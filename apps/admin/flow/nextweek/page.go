@@ -39,7 +39,14 @@ func (m *Model) buildPage() *pageBuilder {
 	day := slices.IndexFunc(m.week.Days, func(d staffing.Day) bool { return d.Date.String() == m.day })
 	pb.addExportButtons()
 	pb.addTabs(day)
-	pb.addFigures(day)
+	pb.Page.Menu = append(pb.Page.Menu, pb.Button("target", phrase.T("nextweek.change"), func() {
+		pb.intents = []Intent{section.Open{Entry: section.Settings, Item: "rules/order"}}
+	}))
+	if day < 0 {
+		pb.addWeek()
+	} else {
+		pb.addDay(day)
+	}
 	return pb
 }
 
@@ -65,26 +72,25 @@ func (pb *pageBuilder) addTabs(shown int) {
 	}
 }
 
-// addFigures adds the table of a day, or of the whole week if day is -1.
-func (pb *pageBuilder) addFigures(day int) {
-	change := pb.Button("target", phrase.T("nextweek.change"), func() {
-		pb.intents = []Intent{section.Open{Entry: section.Settings, Item: "rules/order"}}
-	})
-	target := page.Block{Kind: page.Note, ID: "aim", Text: pb.joined(append(pb.targetText(), pb.tooFewDesksText()...)), Items: []screen.Item{change}}
-	legend := []phrase.Text{phrase.T("nextweek.legend")}
-	if pb.tooFewDesksText() != nil {
-		target.Weight, legend = page.Warning, append(legend, phrase.T("nextweek.legend_short"))
+// addWeek adds the advice, and the waits that it rests on.
+func (pb *pageBuilder) addWeek() {
+	pb.UseColumn(&pb.Page.Top)
+	for i, sentence := range pb.advice() {
+		pb.Add(page.Block{Kind: page.Lead, ID: "advice_" + strconv.Itoa(i), Text: sentence})
 	}
-	days := pb.week.Days
-	if day < 0 {
-		pb.Page.Top = []page.Block{{Kind: page.Lead, ID: "lead", Text: pb.joined(pb.lead())}, target}
-		pb.Add(pb.weekTable())
-	} else {
-		pb.Page.Top = []page.Block{{Kind: page.Body, ID: "legend", Text: pb.joined(legend)}, target}
-		pb.Add(pb.dayTable(day))
-		days = days[day : day+1]
-	}
-	pb.Add(page.Block{Kind: page.Quiet, ID: "basis", Text: pb.joined(pb.basisOf(days))})
+	pb.Add(page.Block{Kind: page.Body, ID: "legend", Text: pb.joined(pb.waitsLegend())})
+	pb.UseColumn(&pb.Page.Left)
+	pb.Add(pb.weekTable())
+	pb.Add(page.Block{Kind: page.Quiet, ID: "basis", Text: pb.joined(pb.basisText())})
+}
+
+// addDay adds the desks of a day, hour by hour.
+func (pb *pageBuilder) addDay(day int) {
+	days := pb.week.Days[day : day+1]
+	legend := slices.Concat([]phrase.Text{phrase.T("nextweek.legend")}, pb.afterClosures(days), pb.redLegend(day, day+1))
+	pb.Page.Top = []page.Block{{Kind: page.Body, ID: "legend", Text: pb.joined(legend)}}
+	pb.Add(pb.dayTable(day))
+	pb.Add(page.Block{Kind: page.Quiet, ID: "basis", Text: pb.joined(pb.basisText())})
 }
 
 // whyNoFigures says why there are no figures, if so.
@@ -116,32 +122,24 @@ func tooFewDaysText(days int) phrase.Text {
 }
 
 func (m Model) weekTable() page.Block {
-	b := page.Block{Kind: page.Table, ID: "week", Bare: true, Text: phrase.T("nextweek.whole"), Columns: []page.Column{
-		{Head: phrase.T("nextweek.department")},
-		{Head: phrase.T("nextweek.hours_missing"), Number: true}, {Head: phrase.T("nextweek.when_missing")},
-		{Head: phrase.T("nextweek.hours_spare"), Number: true}, {Head: phrase.T("nextweek.when_spare"), Extra: true},
-	}}
+	b := page.Block{Kind: page.Table, ID: "week", Bare: true, Text: phrase.T("nextweek.whole"), Columns: []page.Column{{Head: phrase.T("nextweek.department")}}}
+	for _, d := range m.week.Days {
+		b.Columns = append(b.Columns, page.Column{Head: m.dayName(d.Date)})
+	}
 	for i := range m.week.Departments {
 		d := &m.week.Departments[i]
-		row := page.Row{Text: phrase.Words(m.nameOf(d))}
-		missing, spare := d.Minutes()
-		row.Cells = append(m.stretchCells(missing, m.week.Longest(d, 1), page.Bad), m.stretchCells(spare, m.week.Longest(d, -1), page.Plain)...)
+		row := page.Row{Text: phrase.Words(m.nameOf(d.ID)), Cells: make([]page.Cell, len(m.week.Days))}
 		if d.TooLittle {
-			row.Cells = []page.Cell{{}, {Text: phrase.T("nextweek.few_visits"), Tone: page.Dim}, {}, {}}
+			row.Cells[0] = page.Cell{Text: phrase.T("nextweek.few_visits"), Tone: page.Dim}
+		}
+		for day, o := range d.Days {
+			if row.Cells[day] = (page.Cell{Text: m.waitsText(o), Order: int64(o.Expected)}); o.Miss == staffing.LargeMiss {
+				row.Cells[day].Tone = page.Bad
+			}
 		}
 		b.Rows = append(b.Rows, row)
 	}
 	return b
-}
-
-func (m Model) stretchCells(minutes int, s staffing.Stretch, tone page.Tone) []page.Cell {
-	if minutes == 0 {
-		return []page.Cell{{Text: phrase.Words("0"), Tone: page.Dim}, {}}
-	}
-	return []page.Cell{
-		{Text: phrase.Words(strconv.Itoa(max(1, (minutes+30)/60))), Order: int64(minutes), Tone: tone},
-		{Text: phrase.Words(m.stretchText(s)), Order: noon(s.Date).Unix() + int64(s.From)},
-	}
 }
 
 func (m Model) dayTable(day int) page.Block {
@@ -155,28 +153,39 @@ func (m Model) dayTable(day int) page.Block {
 	}
 	for i := range m.week.Departments {
 		d := &m.week.Departments[i]
-		if d.TooLittle {
+		if !isSimulated(*d) {
 			continue
 		}
-		row := page.Row{Text: phrase.Words(m.nameOf(d))}
-		for _, clock := range clocks {
-			h, open := hourOf(d, day, clock)
-			text, tone := strconv.Itoa(h.Needed), page.Plain
-			if h.Short {
-				text += "!"
-			}
-			if h.Usual != h.Needed {
-				text, tone = text+" ("+usualDesks(h)+")", page.Strong
-			}
-			if h.Missing() > 0 {
-				tone = page.Bad
-			}
-			if !open {
-				text = ""
-			}
-			row.Cells = append(row.Cells, page.Cell{Text: phrase.Words(text), Order: int64(h.Needed), Tone: tone})
+		row := page.Row{Text: phrase.Words(m.nameOf(d.ID)), Cells: make([]page.Cell, len(clocks))}
+		for _, h := range d.Hours[day] {
+			row.Cells[slices.Index(clocks, h.Clock())] = m.hourCell(h, d.Days[day].Miss)
 		}
 		b.Rows = append(b.Rows, row)
 	}
 	return b
+}
+
+func (m Model) hourCell(h staffing.Hour, miss staffing.Miss) page.Cell {
+	text, tone := strconv.Itoa(h.Needed), page.Plain
+	if miss == staffing.LargeMiss && h.Short {
+		text = m.say(phrase.T("nextweek.over", "Desks", text))
+	}
+	if h.Usual != h.Needed {
+		text, tone = text+" ("+strconv.Itoa(max(0, h.Usual))+")", page.Strong
+	}
+	if miss == staffing.LargeMiss && h.Missing() > 0 {
+		text, tone = text+redMark, page.Bad
+	}
+	return page.Cell{Text: phrase.Words(text), Order: int64(h.Needed), Tone: tone}
+}
+
+// clockHours returns the hours in which any department is open on a day of the week.
+func (m Model) clockHours(day int) (all []int) {
+	for _, d := range m.week.Departments {
+		for i := 0; isSimulated(d) && i < len(d.Hours[day]); i++ {
+			all = append(all, d.Hours[day][i].Clock())
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
 }

@@ -8,7 +8,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -22,8 +21,8 @@ func (m Model) joined(texts []phrase.Text) phrase.Text {
 	return phrase.Words(i18n.SayAll(m.w.Lang, texts))
 }
 
-func (m Model) nameOf(d *staffing.Department) string {
-	department, _ := m.lastWork.Plan.Department(d.ID)
+func (m Model) nameOf(id plan.DepartmentID) string {
+	department, _ := m.lastWork.Plan.Department(id)
 	if department.Short.Main() != "" {
 		return department.Short.In(m.w.Lang)
 	}
@@ -43,56 +42,77 @@ func (m Model) period(first calendar.Date) string {
 	return i18n.DayOfMonth(m.w.Lang, noon(first)) + " – " + i18n.DayOfMonth(m.w.Lang, noon(first.AddDays(6)))
 }
 
-// stretchText returns "Monday 9:00–12:00".
-func (m Model) stretchText(s staffing.Stretch) string {
-	return m.weekday(s.Date) + " " + calendartext.Time(s.From) + "–" + calendartext.Time(s.To)
+// dayName returns "Monday 4".
+func (m Model) dayName(d calendar.Date) phrase.Text {
+	return phrase.Words(capitalized(m.weekday(d)) + " " + strconv.Itoa(d.Day))
 }
 
-// longestStretch says in which of some departments, and when, most desks are missing (sign 1) or spare (sign -1).
-func (m Model) longestStretch(key string, among []staffing.Department, sign int) (text phrase.Text, where plan.DepartmentID) {
-	var longest staffing.Stretch
-	for i := range among {
-		d := &among[i]
-		if s := m.week.Longest(d, sign); s.Minutes > longest.Minutes {
-			longest, where = s, d.ID
-			text = phrase.T(key, "Department", m.nameOf(d), "When", m.stretchText(s))
+func isSimulated(d staffing.Department) bool { return !d.TooLittle && !d.Unexplained }
+
+func minutes(wait time.Duration) int { return int(wait.Round(time.Minute).Minutes()) }
+
+// inMinutes returns "7 minutes".
+func (m Model) inMinutes(wait time.Duration) string {
+	return m.say(phrase.Plural("common.minutes", minutes(wait)))
+}
+
+// redMark follows what is red, for those who cannot see the colour.
+const redMark = " !"
+
+// waitsText sets a day's expected wait beside the real one.
+func (m Model) waitsText(o staffing.Outlook) phrase.Text {
+	unit, real := " "+m.say(phrase.T("common.brief.in_minutes")), strconv.Itoa(minutes(o.Real))
+	text := strconv.Itoa(minutes(o.Expected)) + unit
+	switch {
+	case o.Expected == staffing.Unknown && o.Real == staffing.Unknown:
+		return phrase.Text{}
+	case o.Expected == staffing.Unknown:
+		return phrase.T("nextweek.real_wait", "Real", real+unit)
+	case o.Real != staffing.Unknown:
+		text = m.say(phrase.T("nextweek.waits", "Expected", text, "Real", real))
+	}
+	if o.Miss == staffing.LargeMiss {
+		text += redMark
+	}
+	return phrase.Words(text)
+}
+
+// waitsLegend says what the table of waits shows, and why some of its figures stand out or are absent.
+func (m Model) waitsLegend() []phrase.Text {
+	all := slices.Concat([]phrase.Text{phrase.T("nextweek.waits_legend")}, m.afterClosures(m.week.Days), m.redLegend(0, len(m.week.Days)))
+	var unexplained []string
+	for _, d := range m.week.Departments {
+		if d.Unexplained {
+			unexplained = append(unexplained, m.nameOf(d.ID))
 		}
 	}
-	return text, where
-}
-
-// withinDesks returns the departments as if no hour lacked more desks than there are to open.
-func (m Model) withinDesks() []staffing.Department {
-	all := slices.Clone(m.week.Departments)
-	for i, d := range all {
-		all[i].Hours = nil
-		for _, day := range d.Hours {
-			day = slices.Clone(day)
-			for h := range day {
-				day[h].Short = false
-			}
-			all[i].Hours = append(all[i].Hours, day)
-		}
+	if unexplained != nil {
+		all = append(all, phrase.T("nextweek.unexplained", "Departments", strings.Join(unexplained, "; ")))
 	}
 	return all
 }
 
-// lead says where desks are missing and where they are spare. The worst shortage may be in a department
-// whose desks are all open, so it also says where more could be opened.
-func (m Model) lead() []phrase.Text {
-	missing, worst := m.longestStretch("nextweek.missing", m.week.Departments, 1)
-	if missing.Empty() {
-		missing = phrase.T("nextweek.enough")
+// redLegend explains the red figures, if some days have any.
+func (m Model) redLegend(from, to int) []phrase.Text {
+	for _, d := range m.week.Departments {
+		if isSimulated(d) && slices.ContainsFunc(d.Days[from:to], func(o staffing.Outlook) bool { return o.Miss == staffing.LargeMiss }) {
+			return []phrase.Text{phrase.T("nextweek.red")}
+		}
 	}
-	all := []phrase.Text{missing}
-	if more, where := m.longestStretch("nextweek.open_more", m.withinDesks(), 1); !more.Empty() && where != worst {
-		all = append(all, more)
+	return nil
+}
+
+func (m Model) afterClosures(days []staffing.Day) []phrase.Text {
+	var names []string
+	for _, d := range days {
+		if d.AfterClosure {
+			names = append(names, m.weekday(d.Date))
+		}
 	}
-	spare, _ := m.longestStretch("nextweek.spare", m.week.Departments, -1)
-	if spare.Empty() {
-		spare = phrase.T("nextweek.none_spare")
+	if names == nil {
+		return nil
 	}
-	return append(all, spare)
+	return []phrase.Text{phrase.T("nextweek.after_closure", "Days", strings.Join(names, ", "))}
 }
 
 // daysOff names the usual working days on which the office is closed that week.
@@ -107,74 +127,23 @@ func (m Model) daysOff() (all []phrase.Text) {
 	return all
 }
 
-// tooFewDesksText names the departments in which even all desks do not keep the target.
-func (m Model) tooFewDesksText() []phrase.Text {
-	var names []string
-	for i := range m.week.Departments {
-		d := &m.week.Departments[i]
-		if slices.ContainsFunc(slices.Concat(d.Hours...), func(h staffing.Hour) bool { return h.Short }) {
-			names = append(names, m.nameOf(d))
-		}
-	}
-	switch {
-	case names == nil:
-		return nil
-	case len(names) > 2:
-		return []phrase.Text{phrase.Plural("nextweek.too_few_many", len(names))}
-	}
-	return []phrase.Text{phrase.T("nextweek.too_few", "Departments", strings.Join(names, "; "))}
-}
-
 func (m Model) targetText() []phrase.Text {
-	minutes := m.plan.Rules.Filled().LongestWait
-	all := []phrase.Text{phrase.Plural("nextweek.target", minutes)}
-	if slices.ContainsFunc(m.plan.Services, func(s plan.Service) bool { return s.LongestWait != 0 && s.LongestWait != minutes }) {
+	limit := m.plan.Rules.Filled().LongestWait
+	all := []phrase.Text{phrase.Plural("nextweek.target", limit)}
+	if slices.ContainsFunc(m.plan.Services, func(s plan.Service) bool { return s.LongestWait != 0 && s.LongestWait != limit }) {
 		all = append(all, phrase.T("nextweek.own_targets"))
 	}
 	return all
 }
 
-// basisOf says what the numbers of some days rest on.
-func (m Model) basisOf(days []staffing.Day) []phrase.Text {
-	all, booked := []phrase.Text{phrase.Plural("nextweek.basis", m.week.PastDays)}, 0
-	if len(days) == len(m.week.Days) {
-		all = append(all, m.daysOff()...)
-	}
-	for _, d := range days {
+// basisText says what the figures rest on.
+func (m Model) basisText() []phrase.Text {
+	all, booked := append(m.targetText(), phrase.Plural("nextweek.basis", m.week.PastDays)), 0
+	for _, d := range m.week.Days {
 		booked += d.Booked
-		if d.AfterClosure {
-			all = append(all, phrase.T("nextweek.after_closure", "Day", capitalized(m.weekday(d.Date))))
-		}
 	}
 	if booked > 0 {
-		all = slices.Insert(all, 1, phrase.T("nextweek.booked", "Booked", strconv.Itoa(booked)))
+		all = append(all, phrase.T("nextweek.booked", "Booked", strconv.Itoa(booked)))
 	}
-	return append(all, phrase.T("nextweek.breaks"))
-}
-
-// clockHours returns the hours in which any department is open on a day of the week.
-func (m Model) clockHours(day int) (all []int) {
-	for _, d := range m.week.Departments {
-		for i := 0; !d.TooLittle && i < len(d.Hours[day]); i++ {
-			all = append(all, d.Hours[day][i].Clock())
-		}
-	}
-	slices.Sort(all)
-	return slices.Compact(all)
-}
-
-func hourOf(d *staffing.Department, day, clock int) (staffing.Hour, bool) {
-	for i := 0; !d.TooLittle && i < len(d.Hours[day]); i++ {
-		if h := d.Hours[day][i]; h.Clock() == clock {
-			return h, true
-		}
-	}
-	return staffing.Hour{}, false
-}
-
-func usualDesks(h staffing.Hour) string {
-	if h.Usual == staffing.Unknown {
-		return "–"
-	}
-	return strconv.Itoa(h.Usual)
+	return append(all, m.daysOff()...)
 }

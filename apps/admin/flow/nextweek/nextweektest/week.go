@@ -2,6 +2,8 @@
 package nextweektest
 
 import (
+	"time"
+
 	"okienko/office/calendar"
 	"okienko/office/staffing"
 )
@@ -27,9 +29,22 @@ func Week(q staffing.Request) staffing.Week {
 				}
 				hours = append(hours, h)
 			}
-			d.Hours = append(d.Hours, hours)
+			d.Hours, d.Days = append(d.Hours, hours), append(d.Days, outlook(n, day))
 		}
 		w.Departments = append(w.Departments, d)
 	}
+	w.Open = staffing.Move{Department: w.Departments[0].ID, From: 9 * 60, To: 12 * 60, Wait: 9 * time.Minute, Saved: 20 * time.Hour}
+	w.Spare = staffing.Move{Department: w.Departments[1].ID, Day: 4, From: 13 * 60, To: 16 * 60, Wait: 7 * time.Minute, Saved: -time.Hour}
 	return w
+}
+
+func outlook(department, day int) staffing.Outlook {
+	switch {
+	case department == 0 && day == 0:
+		return staffing.Outlook{Expected: 34 * time.Minute, Real: 31 * time.Minute, Miss: staffing.LargeMiss}
+	case department%5 == 0 && (day == 0 || day == 3):
+		return staffing.Outlook{Expected: 21 * time.Minute, Real: 17 * time.Minute, Miss: staffing.SmallMiss}
+	}
+	expected := time.Duration(3+(5*department+3*day)%8) * time.Minute
+	return staffing.Outlook{Expected: expected, Real: expected + time.Duration((department+day)%3-1)*time.Minute}
 }

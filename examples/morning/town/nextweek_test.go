@@ -1,0 +1,119 @@
+package town_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/examples/morning/town"
+	"okienko/office/calendar"
+	"okienko/office/figures"
+	"okienko/office/history"
+	"okienko/office/plan"
+	"okienko/office/staffing"
+	"okienko/test/kit/quirksim"
+)
+
+// exampleMonth returns a request with the past of the example, as it is when started on a date.
+func exampleMonth(t *testing.T, started time.Time) staffing.Request {
+	file, err := town.OfficeFile()
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := town.Example(file, started, town.PastDays)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := &rules{town: town.New(s), accepted: map[string]int{}}
+	defer r.town.Close()
+	if r.Rules, err = town.NewRules(s); err != nil {
+		t.Fatal(err)
+	}
+	q := staffing.Request{Plan: &s.Plan, Zone: s.Zone, First: staffing.NextMonday(calendar.DateOf(started, s.Zone))}
+	for date := s.First; len(q.Past) < town.PastDays; date = date.AddDays(1) {
+		if r.play(t, town.Night(date.AddDays(1), s.Zone)); r.Queue.Day.Date == date.String() {
+			day := history.Of(r.Queue.Today())
+			day.Attended = slices.Clone(day.Attended)
+			q.Past = append(q.Past, day)
+		}
+	}
+	return q
+}
+
+// Its next week has a holiday, and two days that follow one.
+func TestTheExamplesNextWeekAgreesWithItsStatistics(t *testing.T) {
+	t.Parallel()
+	q := exampleMonth(t, time.Date(2026, time.December, 29, 12, 0, 0, 0, time.UTC))
+	w := checkWeek(t, q)
+	if w.Open.Desk != town.SpareDesk || w.Spare.Department == "" {
+		t.Errorf("got %+v to open and %+v to spare, want %s and some desk", w.Open, w.Spare, town.SpareDesk)
+	}
+	q.First = q.First.AddDays(7)
+	checkWeek(t, q)
+}
+
+func TestNextWeekAgreesWithTheStatisticsOfSimulatedOffices(t *testing.T) {
+	for i, load := range []float64{0.6, 0.75, 0.9} {
+		t.Run(fmt.Sprint("load ", load), func(t *testing.T) {
+			t.Parallel()
+			o := quirksim.New(uint64(1+i), quirksim.Setting{Departments: 2, Load: load, SpareDesks: 2, Booking: i == 1})
+			p := o.Plan()
+			q := staffing.Request{Plan: &p, Zone: time.UTC}
+			for range staffing.FewestDays {
+				q.Past = append(q.Past, o.Day(quirksim.Hooks{}).File)
+			}
+			q.First = staffing.NextMonday(o.Date())
+			checkWeek(t, q)
+		})
+	}
+}
+
+// checkWeek plans a week, and compares all that it says with the statistics of the same past.
+func checkWeek(t *testing.T, q staffing.Request) staffing.Week {
+	w, _ := staffing.Plan(q)
+	var summaries []figures.Summary
+	for _, day := range q.Past {
+		summaries = append(summaries, figures.Summarize(day, q.Zone, 0))
+	}
+	statistics := func(department plan.DepartmentID, weekday time.Weekday) figures.Spread {
+		fold := figures.NewFold(figures.Question{From: q.Past[0].Date, To: q.First.String(), Department: department})
+		for i := range summaries {
+			if date, _ := calendar.ParseDate(summaries[i].Date); date.Weekday() == weekday {
+				fold.Add(&summaries[i])
+			}
+		}
+		return fold.Report().All.Wait
+	}
+	target := 60 * q.Plan.Rules.Filled().LongestWait
+	for _, d := range w.Departments {
+		if d.TooLittle || d.Unexplained {
+			t.Errorf("%s: got TooLittle %v and Unexplained %v, want an estimate", d.ID, d.TooLittle, d.Unexplained)
+			continue
+		}
+		var people, expected, real float64
+		for i, o := range d.Days {
+			date := w.Days[i].Date
+			wait := statistics(d.ID, date.Weekday())
+			if got := int(o.Real.Round(time.Second).Seconds()); got != wait.Mean {
+				t.Errorf("%s, %v: got a real wait of %d s, want the statistics' %d s", d.ID, date, got, wait.Mean)
+			}
+			if w.Days[i].AfterClosure { // the page says that more people are expected
+				continue
+			}
+			n := float64(wait.Count)
+			people, expected, real = people+n, expected+n*o.Expected.Minutes(), real+n*o.Real.Minutes()
+			lacks := slices.ContainsFunc(d.Hours[i], func(h staffing.Hour) bool { return h.Missing() > 0 })
+			spares := slices.ContainsFunc(d.Hours[i], func(h staffing.Hour) bool { return h.Missing() < 0 })
+			if isKept := wait.Ninetieth <= target; isKept && (lacks || o.Miss != staffing.NoMiss) || !isKept && spares && o.Miss == staffing.NoMiss {
+				t.Errorf("%s, %v: nine in ten waited up to %d min; got %+v and the hours %v, want the same verdict", d.ID, date, wait.Ninetieth/60, o, d.Hours[i])
+			}
+		}
+		// A few days of one weekday are mostly chance, so only a whole ordinary week is compared.
+		if expected, real = expected/people, real/people; !slices.ContainsFunc(w.Days, func(d staffing.Day) bool { return d.AfterClosure }) &&
+			max(expected-real, real-expected) > max(2, real/5) {
+			t.Errorf("%s: got an expected wait of %.1f min, want about the real %.1f", d.ID, expected, real)
+		}
+	}
+	return w
+}

@@ -1,0 +1,133 @@
+package staffing
+
+import (
+	"cmp"
+	"time"
+
+	"okienko/office/figures"
+	"okienko/office/history"
+	"okienko/office/plan"
+)
+
+// waits adds up the waits of people who were called.
+type waits struct {
+	people, late int // all, and those who waited longer than is acceptable
+	total        time.Duration
+}
+
+func (w *waits) add(wait time.Duration, isLate bool) {
+	if w.people, w.total = w.people+1, w.total+wait; isLate {
+		w.late++
+	}
+}
+
+func (w *waits) merge(other waits) {
+	w.people, w.late, w.total = w.people+other.people, w.late+other.late, w.total+other.total
+}
+
+// miss judges whole days, and by their waits alone, as the statistics do. Single hours cannot decide: a small
+// department nearly always has one in which a tenth wait too long.
+func (w waits) miss() Miss {
+	switch share := float64(w.late) / float64(max(1, w.people)); {
+	case share > largeLateShare:
+		return LargeMiss
+	case share > allowedLateShare:
+		return SmallMiss
+	}
+	return NoMiss
+}
+
+// mean returns the mean wait, or Unknown.
+func (w waits) mean() time.Duration {
+	if w.people == 0 {
+		return Unknown
+	}
+	return w.total / time.Duration(w.people)
+}
+
+// readWaits notes a day's waits as the statistics count them.
+func (p *past) readWaits(d history.Day) {
+	s := figures.Summarize(d, p.zone, 0)
+	for _, v := range s.Visits {
+		service, wait := plan.ServiceID(s.Words[v.Service]), time.Duration(v.Wait)*time.Second
+		if t := p.teamFor(service, plan.DeskID(s.Words[v.Desk])); t != nil && v.Called && !v.Flag {
+			t.days[len(t.days)-1].waits.add(wait, wait > t.longestWait(service))
+		}
+	}
+}
+
+// longestWait returns the longest acceptable wait for one of the team's services.
+func (t *team) longestWait(id plan.ServiceID) time.Duration {
+	return time.Duration(cmp.Or(t.stream(id).LongestWait, t.plan.Rules.Filled().LongestWait)) * time.Minute
+}
+
+// realWaits returns the waits on the past days of a weekday.
+func (t *team) realWaits(weekday time.Weekday) (all waits) {
+	for i, d := range t.days {
+		if t.dates[i].Weekday() == weekday {
+			all.merge(d.waits)
+		}
+	}
+	return all
+}
+
+// isLikePast reports whether nothing sets a coming day apart from the past days of its weekday.
+func (t *team) isLikePast(d *demand) bool {
+	for i, past := range t.days {
+		if t.dates[i].Weekday() == d.date.Weekday() && past.isRearranged {
+			return false
+		}
+	}
+	const manyMore = 1.5
+	isBookedUp := t.turnout()*float64(len(d.booked)) > manyMore*(1+d.toBook.expected())
+	return d.walkInFactor == 1 && !isBookedUp && t.realWaits(d.date.Weekday()).people > 0
+}
+
+// By how many per cent fitPace changes the length of visits: at a time, and at most.
+const (
+	paceStep = 2
+	maxPace  = 24
+)
+
+// fitPace simulates the team's ordinary past days with the usual desks, and makes visits just so much longer or shorter
+// that the mean wait is the real one. That stands in for what the simulation does not know: clerks hurry or slip away,
+// others help, and a long queue keeps people away. It reports whether it came close.
+func (t *team) fitPace(order []plan.DeskID, cancelled func() bool) bool {
+	var real waits
+	var people [7]int
+	var searches [7]*search
+	for i := len(t.days) - 1; i >= 0; i-- {
+		d, weekday := t.days[i], t.dates[i].Weekday()
+		if d.isAfterClosure || d.isRearranged {
+			continue
+		}
+		if searches[weekday] == nil || searches[weekday].hours == nil {
+			searches[weekday] = newSearch(t, order, t.expectedDemand(t.dates[i], 1, nil), cancelled)
+		}
+		if searches[weekday].hours != nil {
+			real.merge(d.waits)
+			people[weekday] += d.waits.people
+		}
+	}
+	if real.people < FewestVisits {
+		return true // nothing speaks against the simulation
+	}
+	excess := func() time.Duration { // of the simulated mean wait over the real one
+		var simulated waits
+		for weekday, s := range searches {
+			if n := people[weekday]; n > 0 && !s.cancelled() {
+				simulated.merge(waits{people: n, total: time.Duration(n) * s.try(s.usual()).waits.mean()})
+			}
+		}
+		return simulated.mean() - real.mean()
+	}
+	off, step := excess(), paceStep
+	if off > 0 {
+		step = -paceStep
+	}
+	for off.Abs() > max(time.Minute, real.mean()/10) && off > 0 == (step < 0) && max(t.slower, -t.slower) < maxPace {
+		t.slower += step
+		off = excess()
+	}
+	return off.Abs() <= max(3*time.Minute, real.mean()/4)
+}
