@@ -36,12 +36,13 @@ func figureScenes() map[string]flow.Model {
 	erased := town()
 	erased.History.Erased = []history.Erased{history.Names}
 	return map[string]flow.Model{
-		"figures-names": countedIn(erased, press("people"), page.Picked{ID: "by", Row: "=clerk"}),
-		"figures":       counted(),
-		"figures-wait":  counted(press("waiting")),
-		"figures-days":  counted(press("desks"), page.Picked{ID: "period", Row: "own"}, page.Picked{ID: "by", Row: "=day"}),
-		"figures-queue": counted(press("queue"), saving.Saved{ID: "statistics", Path: "/home/anna/Dokumenty/okienko-2026-11-01-2026-11-30.pdf"}),
-		"figures-fair":  counted(press("fair")),
-		"figures-empty": counted(page.Picked{ID: "period", Row: "2026-11-22/2026-11-22"}),
+		"figures-names":    countedIn(erased, press("people"), page.Picked{ID: "by", Row: "=clerk"}),
+		"figures":          counted(),
+		"figures-wait":     counted(press("waiting")),
+		"figures-days":     counted(press("desks"), page.Picked{ID: "period", Row: "own"}, page.Picked{ID: "by", Row: "=day"}),
+		"figures-queue":    counted(press("queue"), saving.Saved{ID: "statistics", Path: "/home/anna/Dokumenty/okienko-2026-11-01-2026-11-30.pdf"}),
+		"figures-fair":     counted(press("advanced"), page.Picked{ID: "topic", Row: "fair"}),
+		"figures-estimate": counted(press("advanced"), page.Picked{ID: "period", Row: "own"}),
+		"figures-empty":    counted(page.Picked{ID: "period", Row: "2026-11-22/2026-11-22"}),
 	}
 }

@@ -101,14 +101,22 @@ func TestTopicsShowRoundedFigures(t *testing.T) {
 	g.tell(c)
 	for topic, want := range map[string]string{
 		"people": "Identity card | 40 | 35 | 3 | 2 | 0", "outcome": "Identity card | 20 | 4 | 12 | 31", queueID: "9:00 | 1.3 | 2",
-		"waiting": "Identity card | 12.6 | 10.0 | 30.1 | 45.0", "estimate": "Identity card | 0.0 | −1.5 | 66.7 | 0.0 | 0.0",
+		"waiting": "Identity card | 12.6 | 10.0 | 30.1 | 45.0",
 	} {
 		g.press(topic)
 		same(t, g.row(topic, 1), want)
 	}
 	g.press(servingID)
 	same(t, g.m.say(g.page().Left[1].Text), "Visits timed from the call, walk included: 30 of 36.")
-	g.press(fairID)
+	for _, id := range []string{"estimate", fairID} {
+		_, hasTab := g.page().Item(id)
+		same(t, hasTab, false)
+	}
+	g.press(advancedID)
+	same(t, g.row("estimate", 1), "Identity card | 0.0 | −1.5 | 66.7 | 0.0 | 0.0")
+	g.tell(page.Picked{ID: "topic", Row: fairID})
+	tab, _ := g.page().Item(advancedID)
+	same(t, tab.On, true)
 	same(t, strings.HasPrefix(g.m.say(g.page().Right[1].Text), "23.11.2026: B012 went before A031, but came 23 minutes later. "), true)
 }
 

@@ -16,7 +16,7 @@ import (
 // The measures of the summary: on cards, and in the table below them.
 var (
 	headlineMeasures = []measure{peopleServed, waitMean, servingMean, unserved}
-	furtherMeasures  = []measure{issued, waitMedian, waitNinetieth, booked, noShows}
+	furtherMeasures  = []measure{issued, waitNinetieth, booked, noShows}
 )
 
 // summary returns what the printed report and the workbook's first sheet hold.
@@ -28,7 +28,7 @@ func (m Model) summary() *screen.Summary {
 		Made: phrase.T("figures.made", "Date", calendartext.Date(m.today())), Basis: m.comparisonText(), Warnings: m.warnings(),
 		Cards: m.cards(), Numbers: m.numbers(), Timeline: m.timeline(), Heat: m.heat(),
 		Rankings: []screen.Table{m.ranking(parts, screen.RankingRows)},
-		Terms:    terms(recordedIn(&r.All, slices.Concat(headlineMeasures, []measure{waitMedian, waitNinetieth}))),
+		Terms:    terms(recordedIn(&r.All, slices.Concat(headlineMeasures, []measure{waitNinetieth}))),
 	}
 	const minRows, maxRows = 3, 10
 	if room := screen.RankingRows - screen.RankingHead - len(r.Rows); r.By != figures.ByService && len(r.Rows) > 0 && room >= minRows {

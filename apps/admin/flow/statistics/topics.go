@@ -18,6 +18,7 @@ type topic struct {
 	charted          []measure
 	unfitGroupings   []figures.By // groupings that cannot divide it
 	fallbackGrouping figures.By
+	isAdvanced       bool // it shares one tab with the other such topics
 }
 
 // The topics that are treated in their own way.
@@ -31,7 +32,7 @@ const (
 var topics = []topic{
 	{id: summaryID},
 	{id: "people", columns: []measure{issued, peopleServed, missed, leftQueue, cancelled}, charted: []measure{peopleServed, issued}},
-	{id: "waiting", columns: []measure{waitMean, waitMedian, waitNinetieth, waitLongest}, charted: []measure{waitMedian, waitNinetieth}},
+	{id: "waiting", columns: []measure{waitMean, waitMedian, waitNinetieth, waitLongest}, charted: []measure{waitMean, waitNinetieth}},
 	{id: servingID, columns: []measure{servingMean, servingNinetieth, wayMean, parkedMean, stayMean}, charted: []measure{servingMean, servingNinetieth}},
 	{id: "outcome", columns: []measure{done, notPossible, notRecorded, servicesDone}, charted: []measure{done}},
 	{
@@ -43,8 +44,8 @@ var topics = []topic{
 		id: "appointments", columns: []measure{booked, onTime, cameLate, noShows}, charted: []measure{noShows, booked},
 		unfitGroupings: []figures.By{figures.ByDesk, figures.ByClerk, figures.ByClass}, fallbackGrouping: figures.ByService,
 	},
-	{id: "estimate", columns: []measure{estimateError, estimateBias, estimateWithin, estimateUnder, estimateCovered}, charted: []measure{estimateWithin}},
-	{id: fairID},
+	{id: "estimate", columns: []measure{estimateError, estimateBias, estimateWithin, estimateUnder, estimateCovered}, charted: []measure{estimateWithin}, isAdvanced: true},
+	{id: fairID, isAdvanced: true},
 }
 
 func (t topic) name() phrase.Text { return phrase.T("figures.topic." + t.id) }
@@ -84,7 +85,7 @@ func (m Model) tableOf(of topic) (t screen.Table) {
 		for _, one := range r.Fair {
 			classes.Rows = append(classes.Rows, figures.Row{Key: one.Class, Figures: figures.Figures{Wait: one.Wait}})
 		}
-		t = m.table(&classes, []measure{waitMedian, waitNinetieth, waitLongest})
+		t = m.table(&classes, []measure{waitMean, waitNinetieth, waitLongest})
 	default:
 		if t = m.table(r, of.columns); len(t.Rows) > 0 && len(recordedIn(&r.All, of.charted)) > 0 {
 			t.Chart = m.chart(r, of.charted)
