@@ -16,6 +16,8 @@ type Change struct {
 	Detail        phrase.Text // the field, or "added" or "removed"
 	Before, After string
 	Stops         bool // blocks applying the plan; Detail says why
+
+	fields func() []Change // the main ones of an added item; only the review needs them
 }
 
 // Changes lists the differences between two plans, in page order and in language lang.
@@ -71,7 +73,10 @@ func (c *comparison) compareList(part string, l list) {
 		if i, there := was[l.key(c.new, j)]; there {
 			c.compareItem(l, i, j)
 		} else if !l.isDerived {
-			c.add(Change{Path: l.item(j), What: l.fullName(c.new, j, c.lang), Detail: phrase.T("setup.change_added")})
+			c.add(Change{
+				Path: l.item(j), What: l.fullName(c.new, j, c.lang), Detail: phrase.T("setup.change_added"),
+				fields: func() []Change { return c.mainFields(l, j) },
+			})
 		}
 	}
 	if l.isDerived {
@@ -81,6 +86,21 @@ func (c *comparison) compareList(part string, l list) {
 	if !slices.Equal(sharedKeys(l, c.old, is), sharedKeys(l, c.new, was)) {
 		c.add(Change{Path: l.path, What: phrase.T("setup.part." + part), Detail: phrase.T("setup.change_order")})
 	}
+}
+
+// mainFields returns what the form of a new item shows unfolded, apart from its name and what is empty.
+func (c *comparison) mainFields(l list, j int) (all []Change) {
+	what, name := l.fullName(c.new, j, c.lang), say(c.lang, l.row(c.new, j, c.lang).Text)
+	for k, f := range l.form(c.new, j) {
+		if f.rare || f.lang != "" && f.lang != c.new.Lang() || f.kind == checkField && f.chosen(c.new)[0] == yesID(false) {
+			continue
+		}
+		text := f.displayText(c.new, c.lang)
+		if isName := f.label == "name" || k == 0 && strings.HasSuffix(name, text); text != "" && !isName {
+			all = append(all, Change{Path: f.id, What: what, Detail: f.title(), After: inOneLine(text)})
+		}
+	}
+	return all
 }
 
 // compareTiles adds a change for each service whose tile was added, moved or removed, and reports whether

@@ -112,6 +112,9 @@ func (pb *pageBuilder) reviewPage(isSimulated bool) {
 	} else {
 		pb.displacementNote()
 	}
+	for _, why := range ownChangeReasons(&pb.base, &pb.draft) {
+		pb.Note(page.Info, why)
+	}
 	pb.effectNotes(&pb.draft, isSimulated)
 	pb.Page.Buttons = []screen.Item{pb.backButton(pb.goBack)}
 	pb.applyBar()
@@ -162,9 +165,27 @@ func changeRowsOf(changes []Change) (rows []page.Row) {
 		if c.Stops {
 			row.Warn, row.Cells[0].Tone = true, page.Bad
 		}
-		rows = append(rows, row)
+		if rows = append(rows, row); c.fields != nil {
+			for _, field := range changeRowsOf(c.fields()) {
+				field.Glyph = row.Glyph
+				rows = append(rows, field)
+			}
+		}
 	}
 	return rows
+}
+
+// ownChangeReasons says why the program has changed something that nobody typed.
+func ownChangeReasons(old, new *plan.Plan) (all []phrase.Text) {
+	lowered := *old
+	lowerBookedWeight(&lowered)
+	if weight := lowered.Rules.WeightBooked; len(new.Appointments) > 0 && weight != old.Rules.WeightBooked && weight == new.Rules.WeightBooked {
+		all = append(all, phrase.T("review.why_weight"))
+	}
+	if len(old.ParkReasons) == 0 && slices.ContainsFunc(defaultParkReasons(), func(r plan.Reason) bool { return slices.Contains(new.ParkReasons, r) }) {
+		all = append(all, phrase.T("review.why_reasons"))
+	}
+	return all
 }
 
 // problemRows returns what holds the draft back: texts that did not parse, and faults of the plan.
