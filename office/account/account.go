@@ -25,6 +25,8 @@ type Answer struct {
 	Missing bool           `json:"missing,omitempty"` // the member lacks the file of a day that is needed
 	Issued  []queue.Moment `json:"issued,omitempty"`  // of each ticket with the number: a short series repeats
 	Account *Account       `json:"account,omitempty"`
+
+	Gaps []queue.Interval `json:"gaps,omitempty"` // without an Account: when that day's tickets may have been lost in a failure
 }
 
 // Account is what happened to one ticket.
@@ -39,6 +41,8 @@ type Account struct {
 	Steps   []Step       `json:"steps"`            // oldest first
 	Ahead   []Ahead      `json:"ahead,omitempty"`  // in the order called
 	Others  int          `json:"others,omitempty"` // later tickets of other queues that were called while it waited
+
+	Gaps []queue.Interval `json:"gaps,omitempty"` // when its steps may have been lost in a failure
 }
 
 // Of returns the account of a ticket. days are those on which it was in the queue.

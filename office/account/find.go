@@ -19,8 +19,20 @@ type Shelf struct {
 // maxNights is how far a ticket that stayed in the queue overnight is followed, in business days.
 const maxNights = 10
 
-// Find answers a question. A ticket is kept with the day on which it ended, which may be a later one.
+// Find answers a question.
 func (s Shelf) Find(q Question) Answer {
+	a := s.findTicket(q)
+	switch {
+	case a.Account != nil:
+		a.Account.Gaps = a.Account.gapsWhileQueued(s.gapsOn(q.Date))
+	case !a.Missing:
+		a.Gaps = s.gapsOn(q.Date)
+	}
+	return a
+}
+
+// findTicket looks for a ticket. It is kept with the day on which it ended, which may be a later one.
+func (s Shelf) findTicket(q Question) Answer {
 	first := slices.Index(s.Dates, q.Date)
 	if first < 0 {
 		return Answer{}
@@ -68,7 +80,7 @@ func Unsealed(q *queue.State) (days []history.Day) {
 	today.Tickets = q.Tickets
 	for _, past := range append(slices.Clone(q.Past), today) {
 		d := history.Of(past)
-		days = append(days, history.Day{Date: d.Date, Arranged: d.Arranged, Tickets: d.Tickets})
+		days = append(days, history.Day{Date: d.Date, Opens: d.Opens, Closes: d.Closes, Arranged: d.Arranged, Tickets: d.Tickets, Traced: gapEntries(d.Traced)})
 	}
 	return days
 }

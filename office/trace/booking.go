@@ -71,8 +71,14 @@ func smsFacts(o Office) []Fact {
 	return []Fact{{"mail/sms_sender", a.Sender}, {"mail/sms_country", a.Country}, {"mail/sms_daily", daily}, {"mail/sms_token", a.Token.Key}}
 }
 
-// floodFacts returns a fact for each booking that is cancelled when on-line booking is opened again.
+// AboutFlood is the subject of the entry that ends an alarm about a flood of on-line bookings.
+const AboutFlood = "day/flood"
+
+// floodFacts returns whether on-line booking is stopped, and a fact for each booking that is cancelled as it is opened again.
 func floodFacts(o Office, c booking.EndFlood) (facts []Fact) {
+	if o.Queue.AtLevel(completeLevel) {
+		facts = []Fact{{AboutFlood, map[bool]string{true: "flood_stopped", false: "flood_open"}[o.Bookings.Flood != 0]}}
+	}
 	for _, id := range c.Cancel {
 		facts = append(facts, bookingFacts(o, id, booking.ByStaff)...)
 	}

@@ -16,11 +16,12 @@ type Before struct {
 	facts []Fact
 	plan  plan.Plan // set only for the commands that can change the plan
 	by    queue.Actor
+	since queue.Moment // of the previous command
 }
 
 // Look captures the values that c may change. Call it before c is applied, and Compare afterwards.
 func Look(o Office, c namedCommand) Before {
-	b := Before{rule: ruleOf[c.Kind()], by: o.Queue.By}
+	b := Before{rule: ruleOf[c.Kind()], by: o.Queue.By, since: o.Queue.Now}
 	switch c.(type) {
 	case queue.AdoptPlan, people.SetPINWithKey:
 		b.plan = o.Queue.Plan
@@ -52,6 +53,14 @@ func (b Before) Compare(o Office, c namedCommand, at queue.Moment) []queue.Trace
 		comparePlans(b.plan, o.Queue.Plan, add)
 	case machines.InviteMachine: // sent by a member on behalf of a window's user
 		entry.Machine, entry.Person = string(c.Invitation.By), c.Invitation.Person
+	case machines.AdmitMachine: // sent by a member, for whoever made the invitation
+		if i, _ := o.Machines.Invitation(c.Invitation); i.By != "" && o.Queue.AtLevel(completeLevel) {
+			entry.Machine, entry.Person = string(i.By), i.Person
+		}
+	case machines.BeginIncarnation:
+		if b.since < at && o.Queue.AtLevel(completeLevel) {
+			add(AboutGap, "", formatGap(queue.Interval{From: b.since, To: at}))
+		}
 	case people.SignIn:
 		entry.Person = o.signedIn(c)
 	}

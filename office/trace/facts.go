@@ -82,6 +82,14 @@ func messageFacts(o Office, id plan.HallID) []Fact {
 	return []Fact{f}
 }
 
+// burstFacts returns what staff decided about a burst of tickets from one address.
+func burstFacts(_ Office, c queue.EndBurst) []Fact {
+	if c.Cancel {
+		return []Fact{{"day/burst", "burst_cancelled"}}
+	}
+	return []Fact{{"day/burst", "burst_real"}}
+}
+
 // helpDesks returns the calling and responding desks of a call for help.
 func helpDesks(o Office, no uint64) string {
 	for _, v := range o.Queue.HelpCalls {
@@ -264,7 +272,14 @@ func secretChangeFacts(o Office) []Fact {
 func setupFacts(o Office, id machines.ID) []Fact {
 	v, _ := o.Machines.Setup(id)
 	parts := strings.Fields(strings.Join([]string{v.Kiosk, v.Printer, v.Hall, v.Layout, v.Unit}, " "))
-	return []Fact{{"machine/" + string(id) + "/setup", strings.Join(parts, ", ")}}
+	path := "machine/" + string(id)
+	facts := []Fact{{path + "/setup", strings.Join(parts, ", ")}}
+	if o.Queue.AtLevel(completeLevel) {
+		facts = append(facts,
+			Fact{path + "/paper_mm", formatNumber(v.Paper)}, Fact{path + "/over_desk", formatNumber(v.Desk)},
+			Fact{path + "/diagonal_mm", formatNumber(v.Diagonal * 254 / 100)}, Fact{path + "/distance_mm", formatNumber(v.Distance)})
+	}
+	return facts
 }
 
 // invitationFacts returns the status of an invitation, under the name of the invited machine.

@@ -54,7 +54,7 @@ const (
 
 // rules has one row for each command. noEntry, ifChanged, always and merged, below, make the rows.
 var rules = []Rule{
-	noEntry[queue.PassTime](changesNothing), noEntry[queue.ConfirmTime](automatic), noEntry[queue.EndBurst](inTickets),
+	noEntry[queue.PassTime](changesNothing), noEntry[queue.ConfirmTime](automatic),
 	noEntry[queue.IssueTicket](inTickets), noEntry[queue.IssueOffline](inTickets), noEntry[queue.ReplayCalls](inTickets),
 	noEntry[queue.TicketPrinted](inTickets), noEntry[queue.CallNext](inTickets), noEntry[queue.CallTicket](inTickets),
 	noEntry[queue.Recall](inTickets), noEntry[queue.StartServing](inTickets), noEntry[queue.FinishServing](inTickets),
@@ -124,6 +124,7 @@ var rules = []Rule{
 	ifChanged(func(o Office, c queue.EndHelp) []Fact {
 		return []Fact{{"help/" + formatNumber(int(c.Help)), helpDesks(o, c.Help)}}
 	}),
+	always(burstFacts),
 	ifChanged(func(o Office, c queue.TakeDesk) []Fact { return deskFacts(o, c.Desk) }),
 	ifChanged(func(o Office, c queue.LeaveDesk) []Fact { return deskFacts(o, c.Desk) }),
 	ifChanged(func(o Office, c queue.PrintFailed) []Fact { return printFacts(o, c.Ticket) }),

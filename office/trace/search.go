@@ -20,7 +20,15 @@ type Filter struct {
 	What    string       `json:"what,omitempty"`   // the kind of a command or event
 	From    queue.Moment `json:"from,omitempty"`
 	To      queue.Moment `json:"to,omitempty"` // exclusive
+
+	NoTickets bool `json:"no_tickets,omitempty" level:"14"` // leaves out what happened to tickets, which would bury the rest
 }
+
+// NoTickets stands in the place of a Kind in the text of a Filter that leaves tickets out.
+const NoTickets = "no_tickets"
+
+// IsOfTicket reports whether an entry tells what happened to a ticket.
+func IsOfTicket(e queue.Traced) bool { return strings.HasPrefix(e.About, "ticket/") }
 
 // Cursor marks where to continue a search whose results did not fit in one answer.
 type Cursor struct {
@@ -62,6 +70,9 @@ func (f Filter) String() string {
 	add("desk", f.Desk)
 	add("ticket", f.Ticket)
 	add("kind", string(f.Kind))
+	if f.NoTickets {
+		add("kind", NoTickets)
+	}
 	add("what", f.What)
 	if f.From > 0 {
 		add("from", formatMoment(f.From))
@@ -81,6 +92,9 @@ func Search(f Filter, days ...history.Day) []queue.Traced {
 			if f.matches(e) {
 				found = append(found, e)
 			}
+		}
+		if f.NoTickets {
+			continue
 		}
 		for _, t := range d.Tickets {
 			for _, e := range OfTicket(t) {
@@ -127,7 +141,7 @@ func (f Filter) matches(e queue.Traced) bool {
 		return false
 	case f.Desk != "" && e.Desk != f.Desk && !strings.HasPrefix(e.About+"/", "desk/"+f.Desk+"/"):
 		return false
-	case f.Kind != "" && KindOf(e) != f.Kind:
+	case f.Kind != "" && KindOf(e) != f.Kind, f.NoTickets && IsOfTicket(e):
 		return false
 	case f.Ticket != "" && e.About != "ticket/"+f.Ticket:
 		return false

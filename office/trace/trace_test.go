@@ -115,6 +115,7 @@ func TestSearching(t *testing.T) {
 		"at a desk":                         {Filter{Desk: "d1"}, []queue.Moment{20}},
 		"at another desk":                   {Filter{Desk: "d"}, nil},
 		"about something":                   {Filter{Kind: OfPINs}, []queue.Moment{50, 30}},
+		"without tickets":                   {Filter{NoTickets: true}, []queue.Moment{50, 40, 30, 5}},
 		"a ticket":                          {Filter{Ticket: "A012"}, []queue.Moment{20, 10}},
 		"another ticket":                    {Filter{Ticket: "A01"}, nil},
 		"a kind":                            {Filter{What: "set_pin"}, []queue.Moment{50, 30}},

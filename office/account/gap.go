@@ -1,0 +1,68 @@
+package account
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/queue"
+	"okienko/office/trace"
+)
+
+// gapsOn returns the times that a restore or a rescue may have lost, and in which the office was open on a date. The
+// entry is in the day that the office went on with, which may be the one before that date or the one after.
+func (s Shelf) gapsOn(date string) (gaps []queue.Interval) {
+	day, err := calendar.ParseDate(date)
+	if err != nil {
+		return nil
+	}
+	var open queue.Interval
+	first, _ := slices.BinarySearch(s.Dates, date)
+	for i := max(0, first-1); i < len(s.Dates) && (i <= first || s.Dates[i-1] == date); i++ {
+		d, _ := s.Read(i)
+		if d.Date == date {
+			open = queue.Interval{From: d.Opens, To: d.Closes}
+		}
+		for _, e := range d.Traced {
+			if gap, is := trace.GapOf(e); is {
+				gaps = append(gaps, gap)
+			}
+		}
+	}
+	if gaps != nil && open.IsZero() { // the whole day may be lost, with its hours
+		start := time.Date(day.Year, day.Month, day.Day, 0, 0, 0, 0, s.Zone)
+		open = queue.Interval{From: queue.At(start), To: queue.At(start.AddDate(0, 0, 1))}
+	}
+	return overlapping(gaps, open)
+}
+
+// gapsWhileQueued returns the gaps in which something may have happened to the ticket.
+func (a Account) gapsWhileQueued(gaps []queue.Interval) (during []queue.Interval) {
+	for _, gap := range gaps {
+		// A gap is recorded in whole seconds, and begins with the last command that was kept.
+		hadEnded := !a.Phase.Live() && len(a.Steps) > 0 && a.Steps[len(a.Steps)-1].At.Since(gap.From) < time.Second
+		if a.Issued < gap.To && !hadEnded {
+			during = append(during, gap)
+		}
+	}
+	return during
+}
+
+func overlapping(all []queue.Interval, with queue.Interval) (kept []queue.Interval) {
+	for _, one := range all {
+		if one.From < with.To && with.From < one.To {
+			kept = append(kept, one)
+		}
+	}
+	return kept
+}
+
+// gapEntries copies the entries about gaps, since the rules change a day's trail in place.
+func gapEntries(trail []queue.Traced) (entries []queue.Traced) {
+	for _, e := range trail {
+		if e.About == trace.AboutGap {
+			entries = append(entries, e)
+		}
+	}
+	return entries
+}

@@ -1,0 +1,5 @@
+package trace
+
+// completeLevel is the feature level from which the trail names who admitted a machine, and records lost time, a
+// reopened booking and all of a device's set-up.
+const completeLevel = 14
