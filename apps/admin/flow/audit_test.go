@@ -63,7 +63,7 @@ func afterSearch(t *testing.T) *guarded {
 	g := guard(t)
 	g.signInAs("zofia", pins["zofia"])
 	g.press("tab_trace")
-	g.write("ticket", "A12")
+	g.write("words", "A012")
 	g.does(nextID)
 	g.listsChanges(true)
 	return g
@@ -79,7 +79,7 @@ func TestSearchResultsAreOnlyForTheSearcher(t *testing.T) {
 		leave(g)
 		g.on("sign_in_name")
 		g.signInAs("anna", pins["anna"])
-		if g.listsChanges(false); strings.Contains(g.all(), "A12") {
+		if g.listsChanges(false); strings.Contains(g.all(), "A012") {
 			t.Errorf("%s: Anna reads what Zofia asked:\n%s", name, g.all())
 		}
 	}
@@ -103,10 +103,10 @@ func TestLosingTheRightClearsSearchResults(t *testing.T) {
 	g.apply(office.Envelope{Origin: "a", Client: "w", Command: queue.AdoptPlan{Plan: p}})
 	g.tell(feed.News{State: g.s, Now: g.now})
 	g.listsChanges(false)
-	g.write("ticket", "A13")
+	g.write("words", "A13")
 	g.tell(feed.News{State: g.s, Now: g.now})
-	if b, _ := g.m.Page().Block("ticket"); b.Value != "A13" {
-		t.Errorf("the ticket field holds %q, want A13", b.Value)
+	if b, _ := g.m.Page().Block("words"); b.Value != "A13" {
+		t.Errorf("the field holds %q, want A13", b.Value)
 	}
 }
 

@@ -48,5 +48,8 @@ func explained(a account.Answer) flow.Model {
 func skippedScenes() map[string]flow.Model {
 	many := unheard(60)
 	many.Issued = append(many.Issued, morning)
-	return map[string]flow.Model{"skipped": explained(unheard(4)), "skipped-many": explained(many), "skipped-none": explained(account.Answer{})}
+	lost := account.Answer{Gaps: []queue.Interval{{From: morning.Add(-time.Hour), To: morning.Add(-53 * time.Minute)}}}
+	return map[string]flow.Model{
+		"skipped": explained(unheard(4)), "skipped-many": explained(many), "skipped-none": explained(account.Answer{}), "skipped-lost": explained(lost),
+	}
 }

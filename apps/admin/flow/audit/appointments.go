@@ -8,6 +8,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/office/trace"
 )
 
 // appointment formats the log's "date time service".
@@ -28,7 +29,7 @@ func (m Model) appointment(logged string) phrase.Text {
 func (m Model) isByResident(e queue.Traced) bool {
 	for _, one := range m.machines {
 		if one.ID == machines.ID(e.Machine) {
-			return one.Role == machines.Web && strings.HasPrefix(e.About, "ticket/")
+			return one.Role == machines.Web && trace.IsOfTicket(e)
 		}
 	}
 	return false

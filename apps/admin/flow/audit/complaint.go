@@ -15,7 +15,6 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/account"
 	"okienko/office/calendar"
-	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/trace"
 )
@@ -33,9 +32,10 @@ type Explained struct {
 	Why    phrase.Text
 }
 
-// complaint is the tab that answers "I was skipped". It shares the first day and the ticket with the search.
+// complaint is the tab that answers "I was skipped". It shares the first day with the search.
 type complaint struct {
 	isShown    bool
+	ticket     string // as typed
 	question   account.Question
 	awaitedTag string // the tag of the question, until it is answered
 
@@ -44,7 +44,7 @@ type complaint struct {
 	lang   string          // of the paper
 }
 
-func (c *complaint) forget() { *c = complaint{isShown: c.isShown} }
+func (c *complaint) forget() { *c = complaint{isShown: c.isShown, ticket: c.ticket} }
 
 func (c *complaint) show(a access) {
 	if c.answer, c.filter = &a.explained.Answer, a.filter; c.answer.Account != nil {
@@ -66,9 +66,7 @@ func Hits(lang string) []section.Hit {
 // TicketHit returns the hit for a typed text that is a number of one of the office's series.
 func (m Model) TicketHit(typed string) (section.Hit, bool) {
 	number := ticketNumber(typed)
-	letters := strings.TrimRight(number, "0123456789")
-	known := letters != number && slices.ContainsFunc(m.plan.Series, func(s plan.Series) bool { return s.Letters == letters })
-	return section.Hit{Open: section.Open{Entry: section.History, Item: complaintItem + number}, Name: phrase.T("skipped.title", "Number", number)}, known
+	return section.Hit{Open: section.Open{Entry: section.History, Item: complaintItem + number}, Name: phrase.T("skipped.title", "Number", number)}, m.isOfASeries(number)
 }
 
 // OfTicket reports whether an item is that of a TicketHit.
@@ -79,7 +77,7 @@ func OfTicket(item string) bool {
 func (m *Model) onOpen(item string, w section.Window) {
 	if number, is := strings.CutPrefix(item, complaintItem); is {
 		if m.complaint.isShown = true; number != "" {
-			m.ticket, m.hasTypedDays = number, false
+			m.complaint.ticket, m.hasTypedDays = number, false
 		}
 	}
 	if m.complaint.isShown {
@@ -92,6 +90,9 @@ func (m *Model) onOpen(item string, w section.Window) {
 func (pb *pageBuilder) tabs(w section.Window) {
 	for i, label := range []string{"skipped.tab_changes", "skipped.tab"} {
 		tab := pb.Button("tab"+strconv.Itoa(i), phrase.T(label), func() {
+			if number := pb.typedTicket(); number != "" && !pb.complaint.isShown {
+				pb.complaint.ticket = number
+			}
 			pb.complaint.isShown = i == 1
 			pb.onOpen("", w)
 		})
@@ -103,7 +104,7 @@ func (pb *pageBuilder) tabs(w section.Window) {
 // question returns what the form asks for. The number may be empty.
 func (m Model) question(nth int) (_ account.Question, dated bool) {
 	date, dated := calendartext.ReadPastDate(m.typedDays()[0], m.today())
-	return account.Question{Date: date.String(), Number: ticketNumber(m.ticket), Nth: nth}, dated
+	return account.Question{Date: date.String(), Number: ticketNumber(m.complaint.ticket), Nth: nth}, dated
 }
 
 func (m *Model) explainIfChanged(w section.Window) {
@@ -158,7 +159,7 @@ func (pb *pageBuilder) complaintPage(w section.Window) {
 	if pb.fault == fromID {
 		day.Fault = phrase.T("trace.fault_date")
 	}
-	pb.Field(ticketID, phrase.T("trace.field_ticket"), pb.ticket, builder.Setter(&pb.ticket)).Half = true
+	pb.Field(ticketID, phrase.T("trace.field_ticket"), pb.complaint.ticket, builder.Setter(&pb.complaint.ticket)).Half = true
 	switch a := pb.complaint.answer; {
 	case pb.complaint.awaitedTag != "":
 		pb.Page.Subtitle = phrase.T("trace.searching")
@@ -166,6 +167,12 @@ func (pb *pageBuilder) complaintPage(w section.Window) {
 		pb.SmallPrint(phrase.T("skipped.how"))
 	case a.Missing:
 		pb.Caution(phrase.T("skipped.missing"))
+	case a.Account == nil && len(a.Gaps) > 0:
+		pb.Heading(phrase.T("skipped.lost", "Number", pb.complaint.question.Number))
+		for _, gap := range a.Gaps {
+			from, to := gapTimes(gap, pb.zone)
+			pb.Body(phrase.T("skipped.lost_span", "From", from, "To", to))
+		}
 	case a.Account == nil:
 		pb.Add(page.Block{Kind: page.Body, Text: phrase.T("skipped.none", "Number", pb.complaint.question.Number)})
 	default:

@@ -23,9 +23,6 @@ func (m Model) document() screen.Document {
 
 // gaps describes the entries left out: those over the limit, and days that could not be searched.
 func (m Model) gaps() (all []phrase.Text) {
-	if len(m.pages) == 0 && len(m.found.Entries) < m.found.Found {
-		all = append(all, m.foundText())
-	}
 	if m.found.Older != nil {
 		all = append(all, m.olderText())
 	}

@@ -20,7 +20,8 @@ func (m Model) filterText(filter string) phrase.Text {
 		label, text := m.conditionText(name, value)
 		texts = append(texts, m.say(label)+": "+text)
 	}
-	return phrase.Words(strings.Join(texts, " · "))
+	// A person is searched for by ID and by name, which read alike.
+	return phrase.Words(strings.Join(slices.Compact(texts), " · "))
 }
 
 // conditions are the keys of the key=value pairs that trace.Filter writes.

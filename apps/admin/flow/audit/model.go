@@ -14,6 +14,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
+	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/history"
 	"okienko/office/machines"
@@ -53,6 +54,7 @@ type Model struct {
 	lang     string
 	now      queue.Moment
 	plan     *plan.Plan
+	level    int
 	machines []machines.Machine
 	kiosks   map[string]string // the names of their computers
 	reader   plan.PersonID     // the signed-in person
@@ -60,16 +62,18 @@ type Model struct {
 
 	days         [2]string // first and last day, as typed
 	hasTypedDays bool      // the user has typed one; until then both are today
-	ticket       string
+	words        string    // they narrow the rows, unless they are a ticket's number
 	person       plan.PersonID
 	desk         plan.DeskID
-	kind         trace.Kind
-	fault        string // ID of the invalid field
+	kind         trace.Kind // or allKinds; if empty, all but tickets
+	fault        string     // ID of the invalid field
 
-	results                // that are shown
-	rows        []page.Row // of found, in lang
-	chosen      int
-	lastSearch  results // it awaits a member's answer while found has a tag
+	results                       // that are shown
+	acts        []act             // of found, in lang
+	formerNames map[string]string // of what the plan no longer has, by its path, as far as found tells
+	chosen      int               // index into acts
+	findCount   int               // how often the key that leads to the words was pressed
+	lastSearch  results           // it awaits a member's answer while found has a tag
 	searchCount int
 
 	complaint complaint // the second tab
@@ -100,7 +104,7 @@ func New(zone *time.Location) Model {
 func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	if m.now = w.Now; m.lang != w.Lang {
 		m.lang = w.Lang
-		m.formatRows()
+		m.describeActs()
 	}
 	if outcome, _ := m.nav.Update(msg); outcome != nil && outcome.Done { // each job is one command
 		m.onRecorded(outcome.Job)
@@ -109,7 +113,7 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	case feed.News:
 		if m.zone = msg.In(m.zone); msg.State != nil {
 			p := msg.State.Queue.Plan
-			m.plan = &p
+			m.plan, m.level = &p, msg.State.Machines.Level
 			m.machines, m.kiosks = slices.Clone(msg.State.Machines.Machines), msg.State.Machines.KioskNames()
 			m.namesErasedUntil = msg.State.History.ErasedUntil(history.Names)
 		}
@@ -152,13 +156,13 @@ func (m Model) ForReader(who plan.PersonID, forbids refusal.Check) Model {
 	if who != m.reader {
 		m.nav.Reset()
 		return Model{
-			zone: m.zone, lang: m.lang, now: m.now, plan: m.plan, machines: m.machines, kiosks: m.kiosks,
+			zone: m.zone, lang: m.lang, now: m.now, plan: m.plan, level: m.level, machines: m.machines, kiosks: m.kiosks,
 			nav: m.nav, searchCount: m.searchCount, reader: who,
 		}
 	}
 	if (m.lastSearch.filter.To != 0 || m.complaint.question.Number != "") && forbids(trace.RecordAuditView{}) != nil {
 		m.nav.Reset()
-		m.results, m.rows = results{}, nil
+		m.results, m.acts = results{}, nil
 		m.lastSearch = results{}
 		m.complaint.forget()
 	}
@@ -186,13 +190,28 @@ func (m Model) typedFilter() (f trace.Filter, fault string) {
 		return f, toID
 	}
 	f = trace.Filter{
-		Person: string(m.person), Desk: string(m.desk), Ticket: ticketNumber(m.ticket), Kind: m.kind,
+		Person: string(m.person), Desk: string(m.desk), Ticket: m.typedTicket(),
 		From: queue.At(startOf(from, m.zone)), To: queue.At(startOf(to.AddDays(1), m.zone)),
+	}
+	if m.kind != allKinds {
+		f.Kind, f.NoTickets = m.kind, m.kind == "" && f.Ticket == ""
 	}
 	if p, known := m.plan.Person(m.person); known {
 		f.Name = p.Name
 	}
 	return f, ""
+}
+
+// allKinds is the category that lets tickets pass too.
+const allKinds trace.Kind = "all"
+
+// typedTicket returns the ticket's number that the words are, or "". Among tickets, it may be of a series that is gone.
+func (m Model) typedTicket() string {
+	number := ticketNumber(m.words)
+	if m.isOfASeries(number) || m.kind == trace.OfTickets && ticketShape.MatchString(number) {
+		return number
+	}
+	return ""
 }
 
 func (m *Model) search(w section.Window) {
@@ -219,7 +238,7 @@ func (m *Model) requestSearch(f trace.Filter, pages []trace.Cursor) {
 		return
 	}
 	if f != m.filter { // what is shown must match the filters
-		m.results, m.rows = results{}, nil
+		m.results, m.acts = results{}, nil
 	}
 	m.searchCount++
 	m.lastSearch = results{f, pages, Found{Tag: strconv.Itoa(m.searchCount)}}
@@ -245,14 +264,19 @@ func (m *Model) onFound(f Found) {
 		m.nav.Warn(f.Why)
 		return
 	}
-	// A member of an earlier release adds what the other tab tells.
-	kept := slices.DeleteFunc(slices.Clone(f.Entries), func(e queue.Traced) bool { return e.What == "ticket_overtaken" })
+	// A member of an earlier release adds what the other tab tells, and cannot leave tickets out.
+	kept := slices.DeleteFunc(slices.Clone(f.Entries), func(e queue.Traced) bool {
+		return e.What == "ticket_overtaken" || m.lastSearch.filter.NoTickets && trace.IsOfTicket(e)
+	})
 	f.Entries, f.Found = kept, f.Found-len(f.Entries)+len(kept)
 	m.record(access{results: results{m.lastSearch.filter, m.lastSearch.pages, f}})
 }
 
 func (m *Model) record(a access) {
 	c := trace.RecordAuditView{Filter: question(a.filter, a.pages).Filter, Found: a.found.Found, Exported: a.export != nil}
+	if m.level < office.Needs(c) {
+		c.Filter.NoTickets = false // the record then covers more than was shown
+	}
 	m.intents = append(m.intents, m.nav.Send(a, c)...)
 }
 
@@ -264,6 +288,6 @@ func (m *Model) onRecorded(a access) {
 		m.complaint.show(a)
 	default:
 		m.results, m.chosen = a.results, 0
-		m.formatRows()
+		m.describeActs()
 	}
 }

@@ -2,7 +2,6 @@ package audit
 
 import (
 	"slices"
-	"strconv"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/saving"
@@ -12,15 +11,15 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/queue"
 	"okienko/office/trace"
 )
 
 // The controls that more than the page refers to.
 const (
-	fromID = "from"
-	toID   = "to"
-	saveID = "trace_save"
+	fromID  = "from"
+	toID    = "to"
+	saveID  = "trace_save"
+	wordsID = "words"
 )
 
 // pageBuilder is the page under construction, with what each of its controls does to the model.
@@ -51,11 +50,12 @@ func (m *Model) buildPage(w section.Window) *pageBuilder {
 		pb.Caution(phrase.Plural("trace.missing", m.found.Missing))
 	}
 	pb.UseColumn(&pb.Page.Left)
-	pb.entries()
+	shown := pb.shownActs()
+	pb.entries(shown)
 	pb.saveButton(w.Folder)
 	pb.HeaderButton(button, page.ForwardKey)
-	if pb.UseRightColumn(); len(m.rows) > 0 {
-		pb.details(groupByAction(m.found.Entries)[m.chosen])
+	if pb.UseRightColumn(); len(shown) > 0 {
+		pb.details(m.acts[m.selected(shown)])
 	}
 	pb.SmallPrint(phrase.T("trace.recorded"))
 	if last, err := calendar.ParseDate(m.namesErasedUntil); err == nil {
@@ -77,7 +77,7 @@ func (pb *pageBuilder) filters(search func()) {
 			b.Fault = phrase.T("trace.fault_date")
 		}
 	}
-	pb.Field("ticket", phrase.T("trace.field_ticket"), pb.ticket, builder.Setter(&pb.ticket)).Half = true
+	pb.wordsField()
 	people := builder.Map(pb.plan.People, func(p plan.Person) plan.PersonID { return p.ID })
 	pb.Select("person", "trace.field_person", anyOr(&pb.person, search, pb.personText, people)).Half = true
 	desks := anyOr(&pb.desk, search, pb.deskText, builder.Map(pb.plan.Desks, func(d plan.Desk) plan.DeskID { return d.ID }))
@@ -85,10 +85,20 @@ func (pb *pageBuilder) filters(search func()) {
 		desks[i+1].Detail = phrase.Words(pb.nameOf("departments", string(d.Department)))
 	}
 	pb.Select("desk", "trace.field_desk", desks).Half = true
-	pb.Select("kind", "trace.field_kind", anyOr(&pb.kind, search, kindText, trace.Kinds())).Half = true
+	pb.Select("kind", "trace.field_kind", anyOr(&pb.kind, search, kindText, append([]trace.Kind{allKinds}, trace.Kinds()...))).Half = true
 }
 
-// anyOr returns the options of a filter, of which the first lets everything pass.
+// wordsField stands in for a table's own filter, which could neither search the values nor keep the details in step.
+func (pb *pageBuilder) wordsField() {
+	pb.Field(wordsID, phrase.T("trace.field_words"), pb.words, builder.Setter(&pb.words)).Half = true
+	find := pb.Button("find", phrase.T("trace.field_words"), func() { pb.findCount++ })
+	pb.Page.Keys = append(pb.Page.Keys, builder.WithKey(find, "Ctrl+F"))
+	if pb.Page.Focus = wordsID; pb.findCount > 0 {
+		pb.Page.Name += "-" + itoa(pb.findCount) // a new name resets the focus
+	}
+}
+
+// anyOr returns the options of a filter, of which the first is the zero value.
 func anyOr[T ~string](to *T, search func(), name func(T) phrase.Text, values []T) []builder.Option {
 	return builder.OneOf(*to, func(v T) {
 		*to = v
@@ -96,26 +106,19 @@ func anyOr[T ~string](to *T, search func(), name func(T) phrase.Text, values []T
 	}, name, append([]T{""}, values...)...)
 }
 
-// formatRows formats the table's rows once for each search, since there may be thousands.
-func (m *Model) formatRows() {
-	m.rows = nil
-	for i, action := range groupByAction(m.found.Entries) {
-		e := action[0]
-		m.rows = append(m.rows, page.Row{ID: strconv.Itoa(i), Text: phrase.Words(m.moment(e.At)), Order: int64(e.At), Cells: []page.Cell{
-			{Text: actionText(e)}, {Text: m.subjectsText(action)}, {Text: m.authorText(e)},
-		}})
-	}
-}
-
-func (pb *pageBuilder) entries() {
-	table := pb.Table("found", slices.Clone(pb.rows), builder.Setter(&pb.chosen), "trace.head_when", "trace.head_what", "trace.head_about", "trace.head_who")
-	if table.Filter = true; len(pb.rows) > 0 {
-		table.Rows[pb.chosen].On = true
-	}
+// entries lists the acts with the given indexes.
+func (pb *pageBuilder) entries(shown []int) {
+	selected := pb.selected(shown)
+	rows := builder.Map(shown, func(i int) page.Row {
+		row := pb.acts[i].row
+		row.On = i == selected
+		return row
+	})
+	table := pb.Table("found", rows, func(i int) { pb.chosen = shown[i] }, "trace.head_when", "trace.head_what", "trace.head_about", "trace.head_who")
 	if pb.isSearching() {
 		pb.Page.Subtitle = phrase.T("trace.searching")
 	} else if pb.filter.To != 0 {
-		pb.Page.Subtitle, table.Empty = pb.foundText(), phrase.T("trace.nothing")
+		pb.Page.Subtitle, table.Empty = pb.foundText(len(shown)), phrase.T("trace.nothing")
 	}
 	if n := len(pb.pages); n > 0 {
 		pb.HeaderButton(pb.Button("newer", phrase.T("trace.do_newer"), func() { pb.requestSearch(pb.filter, pb.pages[:n-1]) }), "F7")
@@ -130,7 +133,7 @@ func (pb *pageBuilder) saveButton(folder string) {
 	save := pb.Button(saveID, phrase.T("trace.do_save"), func() {
 		pb.intents = append(pb.intents, saving.Choose(saveID, pb.Page.Title, folder, pb.fileName(), saving.CSV))
 	})
-	save.Off = len(pb.rows) == 0
+	save.Off = len(pb.acts) == 0
 	pb.HeaderButton(save, "F2")
 	builder.On(pb.Builder, saveID, func(f page.FileChosen) {
 		pb.record(access{results: pb.results, export: saving.Save{ID: saveID, Path: f.Path, Format: saving.CSV, Document: pb.document(), Lang: pb.lang}})
@@ -142,32 +145,35 @@ func (m Model) olderText() phrase.Text {
 	return phrase.T("trace.older_there", "Time", m.longMoment(m.found.Older.To))
 }
 
-// foundText describes how many entries were found and how many are shown.
-func (m Model) foundText() phrase.Text {
-	if len(m.pages) > 0 {
-		return phrase.Plural("trace.found_older", len(m.found.Entries))
+// foundText counts the rows, and says so if they are not all.
+func (m Model) foundText(rows int) phrase.Text {
+	switch {
+	case len(m.pages) > 0:
+		return phrase.Plural("trace.found_older", rows)
+	case m.found.Older != nil:
+		return phrase.Plural("trace.found_newest", rows)
 	}
-	if n := len(m.found.Entries); n < m.found.Found {
-		return phrase.Plural("trace.found_more", m.found.Found, "Shown", strconv.Itoa(n))
-	}
-	return phrase.Plural("trace.found", m.found.Found)
+	return phrase.Plural("trace.found", rows)
 }
 
-// details shows the selected row in full.
-func (pb *pageBuilder) details(action []queue.Traced) {
-	e := action[0]
-	pb.Heading(actionText(e))
-	pb.Fact("trace.head_when", phrase.Words(pb.longMoment(e.At)))
-	pb.Fact("trace.head_who", pb.authorText(e))
-	pb.Fact("trace.head_where", pb.placeText(e))
-	for _, e := range action {
-		pb.change(e)
+// details shows an act in full. The fields of a new thing take a line each, under its name.
+func (pb *pageBuilder) details(a act) {
+	pb.Heading(actionText(a.first))
+	pb.Fact("trace.head_when", phrase.Words(pb.longMoment(a.first.At)))
+	pb.Fact("trace.head_who", pb.authorText(a.first))
+	if a.first.Person != "" || a.first.Desk != "" || !isByComputer(a.first) {
+		pb.Fact("trace.head_where", pb.placeText(a.first))
 	}
-}
-
-func (pb *pageBuilder) change(e queue.Traced) {
-	pb.Add(page.Block{Kind: page.Facts}) // sets it off from the one before
-	pb.Fact("trace.head_about", pb.subjectText(e))
-	pb.Fact("trace.head_from", pb.valueText(e, e.From))
-	pb.Fact("trace.head_to", pb.valueText(e, e.To))
+	for i, c := range a.changes {
+		if i > 0 && c.isNew && c.field != "" && c.thing == a.changes[i-1].thing && a.changes[i-1].isNew {
+			if c.to != "" {
+				pb.Facts(page.Row{Text: phrase.Words(capitalised(c.field)), End: phrase.Words(c.to)})
+			}
+			continue
+		}
+		pb.Add(page.Block{Kind: page.Facts}) // sets it off from the one before
+		pb.Fact("trace.head_about", phrase.Words(c.subject.String()))
+		pb.Fact("trace.head_from", phrase.Words(c.from))
+		pb.Fact("trace.head_to", phrase.Words(c.to))
+	}
 }

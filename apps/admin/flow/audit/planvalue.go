@@ -110,11 +110,13 @@ func (m Model) labelled(field, text string) string {
 	return m.say(fieldText(field)) + ": " + text
 }
 
-// listOfField maps each field that holds an ID to the plan list that it refers to.
+// listOfField maps each field that holds an ID, or whose items go by one, to the plan list that it refers to.
 var listOfField = map[string]string{
 	"department": "departments", "front_office": "departments", "departments": "departments", "service": "services",
 	"services": "services", "serves": "services", "site": "sites", "sites": "sites", "also_for": "sites", "halls": "halls",
-	"desks": "desks", "desk": "desks", "people": "people", "kiosks": "kiosks", "units": "units", "menu": "services",
+	"desks": "desks", "desk": "desks", "people": "people", "kiosks": "kiosks", "units": "units", "menu": "tiles",
+	"entries": "tiles", "weights": "services", "helps": "departments", "appointments": "appointments", "series": "series",
+	"role": "roles", "roles": "roles", "park_reasons": "park_reasons", "break_reasons": "break_reasons",
 }
 
 // formatScalar formats a scalar value of a field.
@@ -123,13 +125,6 @@ func (m Model) formatScalar(field, v string) string {
 		return m.nameOf(list, v)
 	}
 	switch field {
-	case "role":
-		if r, known := m.plan.Role(plan.RoleID(v)); known && r.Name.Main() != "" {
-			return r.Name.In(m.lang)
-		}
-		if slices.ContainsFunc(plan.UsualRoles(), func(r plan.Role) bool { return string(r.ID) == v }) {
-			return m.say(phrase.T("usualrole." + v))
-		}
 	case "colour":
 		if slices.Contains(plan.Colours(), plan.Colour(v)) {
 			return m.say(phrase.T("setup.colour." + v))

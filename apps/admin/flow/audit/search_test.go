@@ -86,14 +86,14 @@ func TestOnlyTheLastSearchIsShownHoweverLate(t *testing.T) {
 // A file is called after what was looked for, and is written only once that is recorded.
 func TestAFileSaysWhatIsNotInIt(t *testing.T) {
 	m := knowing()
-	record := m.finds(m.between("23.11.2026", "24.11.2026"), Found{Entries: make([]queue.Traced, 3), Found: 4200, Missing: 2})
+	record := m.finds(m.between("23.11.2026", "24.11.2026"), Found{Entries: make([]queue.Traced, 3), Found: 4200, Missing: 2, Older: &trace.Cursor{To: window.Now}})
 	dialog := m.tell(feed.Answered{Tag: record.Tag}, page.Typed{ID: fromID, Text: "1.11.2026"}, page.Pressed{ID: saveID}).(page.ChooseFile)
 	if dialog.Name != "changes-2026-11-23-2026-11-24.csv" || m.moment(window.Now) != "24.11.2026, 10:42" {
 		t.Errorf("the file is called %q, and times read %q", dialog.Name, m.moment(window.Now))
 	}
 	record = m.tell(page.FileChosen{ID: dialog.ID, Path: "a.csv"}).(feed.Send)
 	save := m.tell(page.Left{ID: fromID}, feed.Answered{Tag: record.Tag}).(saving.Save)
-	if said := i18n.SayAll("en", save.Document.Gaps); !strings.Contains(said, "4200") || !strings.Contains(said, "2 days") || !record.Command.(trace.RecordAuditView).Exported {
+	if said := i18n.SayAll("en", save.Document.Gaps); !strings.Contains(said, "older entries") || !strings.Contains(said, "2 days") || !record.Command.(trace.RecordAuditView).Exported {
 		t.Errorf("after %+v the file says %q", record, said)
 	}
 	if m.found = some(3); len(m.document().Gaps) > 0 {
@@ -110,7 +110,7 @@ func TestOlderEntriesArePagesOfTheirOwn(t *testing.T) {
 	if q := older.Question; q.To != at || q.Skip != 2 || q.From != newest.Question.From || record.Command.(trace.RecordAuditView).Filter.To != at {
 		t.Errorf("asked is %+v, recorded %+v", q, record)
 	}
-	m.lists(t, 2, "Newest 2 of 7 entries")
+	m.lists(t, 2, "2 newest entries")
 	m.tell(feed.Answered{Tag: record.Tag})
 	m.lists(t, 1, "1 older entry")
 	if got := m.fileName(); got != "changes-2026-09-01-2026-10-05" {
@@ -118,34 +118,5 @@ func TestOlderEntriesArePagesOfTheirOwn(t *testing.T) {
 	}
 	if q := m.tell(page.Pressed{ID: "newer"}).(Search).Question; q != newest.Question {
 		t.Errorf("asked is %+v", q)
-	}
-}
-
-func TestOneApplyIsOneRow(t *testing.T) {
-	m := knowing()
-	applied := func(at queue.Moment, about, to string) queue.Traced {
-		return queue.Traced{At: at, What: "adopt_plan", About: "plan/" + about, To: to}
-	}
-	record := m.finds(m.tell(section.Open{}), Found{Found: 4, Entries: []queue.Traced{
-		applied(2, "services/tax/minutes", "31"), applied(2, "revision", "3"), applied(2, "desks/d1/room", "32"), applied(1, "desks/d1/room", "33"),
-	}})
-	m.tell(feed.Answered{Tag: record.Tag})
-	m.lists(t, 2, "4 entries")
-	for row, want := range map[string]string{"0": "31 3 32 ", "1": "33 "} {
-		m.tell(page.Picked{ID: "found", Row: row})
-		got := ""
-		for _, b := range m.Page(window).Right {
-			for _, fact := range b.Rows {
-				if fact.Text.Key == "trace.head_to" {
-					got += m.say(fact.End) + " "
-				}
-			}
-		}
-		if got != want {
-			t.Errorf("row %s shows %q, want %q", row, got, want)
-		}
-	}
-	if n := len(m.document().Tables[0].Rows); n != 4 {
-		t.Errorf("the file has %d of 4 entries, want all", n)
 	}
 }

@@ -45,7 +45,7 @@ func (t statementWriter) document() screen.Document {
 }
 
 func (t statementWriter) statement() screen.Statement {
-	sentences := t.answer()
+	sentences := append(t.gapSentences(), t.answer()...)
 	s := screen.Statement{
 		Office: phrase.Words(t.office.In(t.lang)), Lead: sentences[0], Body: t.join(sentences[1:]...),
 		Note: phrase.T("skipped.note"), Shortened: phrase.T("skipped.shortened"), Made: phrase.T("skipped.made", "Time", t.dateAndClock(t.now)),
@@ -73,6 +73,15 @@ func (t statementWriter) clock(at queue.Moment) string {
 		return phrase.Clock(at.Time().In(t.zone)) + " (" + at.Time().In(t.zone).Format(dateLayout) + ")"
 	}
 	return phrase.Clock(at.Time().In(t.zone))
+}
+
+// gapSentences come first, since all that follows may be only a part of what happened.
+func (t statementWriter) gapSentences() (all []phrase.Text) {
+	for _, gap := range t.Gaps {
+		from, to := gapTimes(gap, t.zone)
+		all = append(all, phrase.T("skipped.gap", "From", from, "To", to))
+	}
+	return all
 }
 
 // answer returns the sentences that reply to the complaint, the one that matters most first.

@@ -2,7 +2,6 @@ package audit
 
 import (
 	"strconv"
-	"strings"
 	"time"
 
 	"okienko/internal/text/phrase"
@@ -38,16 +37,11 @@ func (m Model) longMoment(at queue.Moment) string {
 	return t.Format(dateLayout) + ", " + phrase.Clock(t)
 }
 
-// ticketNumber normalises a typed ticket number to the log's form: "a12" becomes A012.
-func ticketNumber(typed string) string {
-	typed = strings.ToUpper(strings.ReplaceAll(typed, " ", ""))
-	i := strings.IndexAny(typed, "0123456789")
-	if i < 0 {
-		return typed
+// gapTimes returns when a gap began and ended, with the dates unless it lies within one day.
+func gapTimes(gap queue.Interval, zone *time.Location) (from, to string) {
+	first, last := gap.From.Time().In(zone), gap.To.Time().In(zone)
+	if first.Format(dateLayout) == last.Format(dateLayout) {
+		return phrase.Clock(first), phrase.Clock(last)
 	}
-	no, err := strconv.Atoi(typed[i:])
-	if err != nil {
-		return typed
-	}
-	return queue.Ticket{Series: typed[:i], No: no}.Number()
+	return first.Format(dateLayout) + ", " + phrase.Clock(first), last.Format(dateLayout) + ", " + phrase.Clock(last)
 }

@@ -1,0 +1,146 @@
+package audit
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+	"okienko/office/queue"
+	"okienko/office/trace"
+)
+
+// act is a row of the history: all that one command has changed.
+type act struct {
+	first   queue.Traced // it tells what, when, who and where
+	changes []change
+	row     page.Row
+	text    string // all its words, folded for searching
+}
+
+// change is an entry in the window's language.
+type change struct {
+	subject
+	from, to string
+	isNew    bool // there was no value before
+}
+
+// groupByAct gathers the entries that each command has left, in the order in which it wrote them. entries and the
+// result have the newest first.
+func groupByAct(entries []queue.Traced) (all [][]queue.Traced) {
+	for len(entries) > 0 {
+		n := 1
+		for n < len(entries) && continues(entries[:n], entries[n]) {
+			n++
+		}
+		group := slices.Clone(entries[:n])
+		slices.Reverse(group)
+		all, entries = append(all, group), entries[n:]
+	}
+	return all
+}
+
+// continues reports whether e is of the same command as group. One command changes nothing twice.
+func continues(group []queue.Traced, e queue.Traced) bool {
+	a := group[0]
+	return a.What == e.What && a.At == e.At && a.Machine == e.Machine && a.Person == e.Person && a.Desk == e.Desk &&
+		!slices.ContainsFunc(group, func(other queue.Traced) bool { return other.About == e.About })
+}
+
+// isBookkeeping reports whether an entry only counts, or only follows from the rest of its act.
+func isBookkeeping(e queue.Traced) bool {
+	switch e.About {
+	case "plan/revision", "secret/changes", "office/incarnation":
+		return true
+	}
+	return e.What == (machines.AdmitMachine{}).Kind() && strings.HasPrefix(e.About, "invitation/")
+}
+
+// describeActs puts the results into words once for each search, since there may be a thousand.
+func (m *Model) describeActs() {
+	m.acts, m.formerNames = nil, formerNames(m.found.Entries, m.lang)
+	for i, entries := range groupByAct(m.found.Entries) {
+		a := m.describe(entries)
+		a.row.ID = strconv.Itoa(i)
+		m.acts = append(m.acts, a)
+	}
+}
+
+func (m Model) describe(entries []queue.Traced) act {
+	if main := slices.DeleteFunc(slices.Clone(entries), isBookkeeping); len(main) > 0 {
+		entries = main
+	}
+	e := entries[0]
+	a := act{first: e}
+	author := page.Cell{Text: m.authorText(e)}
+	if e.Person == "" {
+		author.Tone = page.Dim
+	}
+	words := []string{m.moment(e.At), m.say(actionText(e)), m.say(author.Text), m.say(m.placeText(e))}
+	for _, e := range entries {
+		c := change{subject: m.subjectOf(e), from: m.say(m.valueText(e, e.From)), to: m.say(m.valueText(e, e.To)), isNew: e.From == ""}
+		a.changes, words = append(a.changes, c), append(words, c.thing, c.field, c.from, c.to)
+	}
+	a.text = textmatch.Fold(strings.Join(words, " "))
+	a.row = page.Row{Text: phrase.Words(m.moment(e.At)), Order: int64(e.At), Cells: []page.Cell{
+		{Text: actionText(e)}, {Text: phrase.Words(summary(a.changes))}, author,
+	}}
+	return a
+}
+
+// maxNamed is more things than a cell can show.
+const maxNamed = 8
+
+// summary names the field that an act changed, or else each thing once.
+func summary(changes []change) string {
+	if len(changes) == 1 {
+		return changes[0].subject.String()
+	}
+	var things []string
+	for _, c := range changes {
+		if slices.Contains(things, c.thing) {
+			continue
+		}
+		if len(things) == maxNamed {
+			return strings.Join(things, " · ") + "…"
+		}
+		things = append(things, c.thing)
+	}
+	return strings.Join(things, " · ")
+}
+
+// shownActs returns the indexes of the acts that have all the typed words.
+func (m Model) shownActs() (shown []int) {
+	var words []string
+	if m.typedTicket() == "" {
+		words = strings.Fields(textmatch.Fold(m.words))
+	}
+	for i, a := range m.acts {
+		if !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(a.text, word) }) {
+			shown = append(shown, i)
+		}
+	}
+	return shown
+}
+
+// selected returns the act whose details are shown: the chosen one, or the first while that is hidden.
+func (m Model) selected(shown []int) int {
+	if len(shown) == 0 || slices.Contains(shown, m.chosen) {
+		return m.chosen
+	}
+	return shown[0]
+}
+
+// actionText returns a short description of an entry's action.
+func actionText(e queue.Traced) phrase.Text {
+	switch {
+	case e.What == "sign_in" && e.To != trace.SignedIn && e.To != "":
+		return phrase.T("trace.try." + e.To)
+	case e.About == trace.AboutFlood:
+		return phrase.T("trace.booking_reopened")
+	}
+	return phrase.T("trace.what." + e.What)
+}

@@ -1,0 +1,155 @@
+package audit
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+func (m Model) personText(id plan.PersonID) phrase.Text {
+	if id == "" {
+		return phrase.T("trace.all_people")
+	}
+	return phrase.Words(m.nameOf("people", string(id)))
+}
+
+func (m Model) deskText(id plan.DeskID) phrase.Text {
+	if id == "" {
+		return phrase.T("trace.all_desks")
+	}
+	return phrase.Words(m.nameOf("desks", string(id)))
+}
+
+// machineName returns the name of a computer. The register keeps removed ones.
+func (m Model) machineName(id string) string {
+	if i := slices.IndexFunc(m.machines, func(one machines.Machine) bool { return string(one.ID) == id }); i >= 0 {
+		return m.machines[i].Title()
+	}
+	return id
+}
+
+// kioskName returns the name of a place with a printer, which need not be one of the plan's kiosks.
+func (m Model) kioskName(id string) string {
+	name, _ := m.currentName("kiosks", id)
+	return cmp.Or(name, m.machineName(id))
+}
+
+// nameOf returns the name of an item in a list of the plan. The trail is evidence, so a removed item whose name it does
+// not tell keeps its ID, marked as such.
+func (m Model) nameOf(list, id string) string {
+	if name, known := m.currentName(list, id); known || id == "" {
+		return name
+	}
+	if name := m.formerNames["plan/"+list+"/"+id]; name != "" {
+		return name
+	}
+	return m.say(phrase.T("trace.removed", "Name", id))
+}
+
+func (m Model) currentName(list, id string) (string, bool) {
+	switch p := m.plan; list {
+	case "services":
+		v, ok := p.Service(plan.ServiceID(id))
+		return v.Name.In(m.lang), ok
+	case "tiles": // a group of tiles goes by its name
+		name, _ := m.currentName("services", id)
+		return cmp.Or(name, m.formerNames["plan/services/"+id], id), true
+	case "series":
+		return id, true
+	case "departments":
+		v, ok := p.Department(plan.DepartmentID(id))
+		return v.Name.In(m.lang), ok
+	case "halls":
+		v, ok := p.Hall(plan.HallID(id))
+		return v.Name.In(m.lang), ok
+	case "sites":
+		v, ok := p.Site(plan.SiteID(id))
+		return v.Name.In(m.lang), ok
+	case "units":
+		v, ok := p.Unit(plan.UnitID(id))
+		return v.Name.In(m.lang), ok
+	case "people":
+		v, ok := p.Person(plan.PersonID(id))
+		return v.Name, ok
+	case "desks":
+		if v, ok := p.Desk(plan.DeskID(id)); ok {
+			return deskName(v.Number, m.lang), true
+		}
+	case "roles":
+		v, ok := p.Role(plan.RoleID(id))
+		if key := "usualrole." + id; v.Name.Main() == "" && i18n.Has(key) {
+			return m.say(phrase.T(key)), true
+		}
+		return v.Name.In(m.lang), ok
+	case "kiosks":
+		v, ok := find(p.Kiosks, func(v plan.Kiosk) bool { return string(v.ID) == id })
+		return v.Name.In(m.lang), ok
+	case "park_reasons":
+		v, ok := find(p.ParkReasons, func(v plan.Reason) bool { return string(v.ID) == id })
+		return v.Name.In(m.lang), ok
+	case "break_reasons":
+		v, ok := p.BreakReason(plan.ReasonID(id))
+		return v.Name.In(m.lang), ok
+	case "appointments":
+		if v, _ := find(p.Appointments, func(v plan.Offer) bool { return string(v.ID) == id }); len(v.Services) > 0 {
+			return m.nameOf("services", string(v.Services[0])), true
+		}
+	}
+	return "", false
+}
+
+func find[T any](list []T, is func(T) bool) (v T, found bool) {
+	if i := slices.IndexFunc(list, is); i >= 0 {
+		return list[i], true
+	}
+	return v, false
+}
+
+func deskName(number int, lang string) string {
+	return i18n.Say(lang, phrase.T("desk.title_desk", "Number", itoa(number)))
+}
+
+// formerNames returns the names in the entries that add or remove an item of the plan, by the item's path.
+func formerNames(entries []queue.Traced, lang string) map[string]string {
+	names := make(map[string]string)
+	for _, e := range entries {
+		if strings.HasPrefix(e.About, "plan/") && strings.Count(e.About, "/") == 2 && names[e.About] == "" {
+			names[e.About] = nameIn(cmp.Or(e.From, e.To), lang)
+		}
+	}
+	return names
+}
+
+// nameIn returns the name of an item in the log's JSON, or "" if the log has cut the text before it.
+func nameIn(item, lang string) string {
+	d := json.NewDecoder(strings.NewReader(item))
+	if token, _ := d.Token(); token != json.Delim('{') {
+		return ""
+	}
+	for d.More() {
+		key, _ := d.Token()
+		var value json.RawMessage
+		if d.Decode(&value) != nil {
+			return ""
+		}
+		var names plan.Names
+		var name string
+		var number int
+		switch {
+		case key == "name" && json.Unmarshal(value, &name) == nil:
+			return name
+		case key == "name" && json.Unmarshal(value, &names) == nil:
+			return names.In(lang)
+		case key == "number" && json.Unmarshal(value, &number) == nil:
+			return deskName(number, lang)
+		}
+	}
+	return ""
+}

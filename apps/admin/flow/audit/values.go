@@ -1,0 +1,190 @@
+package audit
+
+import (
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/queue"
+	"okienko/office/trace"
+)
+
+// valueText formats an entry's old or new value. Opaque fingerprints are omitted.
+func (m Model) valueText(e queue.Traced, v string) phrase.Text {
+	if v == "" || hasOpaqueValues(e) {
+		return phrase.Text{}
+	}
+	of, rest, _ := strings.Cut(e.About, "/")
+	_, field, _ := strings.Cut(rest, "/")
+	words := strings.Split(v, " ")
+	switch {
+	case e.What == (trace.RecordAuditView{}).Kind():
+		return m.filterText(v)
+	case of == "plan" && rest != "":
+		return phrase.Words(m.planValue(strings.Split(rest, "/"), v))
+	case of == "booking", of == "contact":
+		return m.appointment(v)
+	case e.About == trace.AboutGap:
+		gap, _ := trace.GapOf(e)
+		from, to := gapTimes(gap, m.zone)
+		return phrase.T("trace.gap", "From", from, "To", to)
+	case of == "day" && len(words) == 1 && isEmptyRange(v):
+		return closedText
+	case of == "export":
+		return phrase.Words(m.localTimes(strings.ReplaceAll(v, "..", "/")))
+	case of == "source":
+		return phrase.Words(strings.Join(words[1:], " ")) // after a fingerprint
+	case of == "invitation" && len(words) == 2:
+		return phrase.T("trace.code_open", "Tries", words[1])
+	case of == "help":
+		return m.helpText(words)
+	case of == "person" && field == "pin":
+		return m.pinText(words)
+	case of == "screen" && field == "unit":
+		return phrase.Words(m.nameOf("units", v))
+	case of == "machine" && field == "role":
+		return phrase.T("role." + v)
+	case of == "machine" && field == "setup":
+		return m.setupText(v)
+	case of == "machine" && strings.HasSuffix(field, "_mm"):
+		return phrase.T("trace.millimetres", "Number", v)
+	case of == "service" && field == "stopped":
+		words[0] = "stopped"
+	case of == "item" && len(words) > 1:
+		words = slices.Delete(words, 1, 2) // the revision
+		if len(words) > 1 {
+			return phrase.Words(m.word(words[0]) + ": " + strings.Join(words[1:], " "))
+		}
+	case of == "alert" && len(words) > 1:
+		return phrase.Words(m.word(words[0]) + " " + m.localTimes(words[1]))
+	case of == "ticket" && len(words) > 1:
+		return phrase.Words(m.word(words[0]) + ": " + m.word(strings.Join(words[1:], " ")))
+	}
+	return m.generatedText(e.About, words)
+}
+
+// isEmptyRange reports whether a range of timestamps ends as it begins, as the hours of a closed service do.
+func isEmptyRange(v string) bool {
+	from, to, _ := strings.Cut(v, "/")
+	return from == to
+}
+
+// opaque lists the subjects whose values are fingerprints or serial numbers, as patterns of package path.
+var opaque = []string{
+	"history/*", "secret/*", "mail/password", "mail/sms_token", "screen/*/more", "screen/*/round", "machine/*/certificate",
+	"office", "office/authority", "office/authority/*", "office/recovery", "office/incarnation",
+}
+
+func hasOpaqueValues(e queue.Traced) bool {
+	return slices.ContainsFunc(opaque, func(pattern string) bool {
+		matches, _ := path.Match(pattern, e.About)
+		return matches
+	})
+}
+
+// word translates a word that the program has generated.
+func (m Model) word(generated string) string {
+	if key := "trace.value." + strings.ReplaceAll(generated, "-", "_"); i18n.Has(key) {
+		return m.say(phrase.T(key))
+	}
+	return m.localTimes(generated)
+}
+
+// generatedText translates the words of a value that the program generated. Text typed by a user is never translated,
+// because the audit trail is evidence.
+func (m Model) generatedText(about string, words []string) phrase.Text {
+	generated, hasEnd := len(words), false
+	switch of, what := about[:strings.Index(about+"/", "/")], path.Base(about); {
+	case of == "mail", of == "support", of == "machine" && what == "name", about == "office/night", about == "desk/"+what:
+		generated = 0
+	case of == "hall" && what == "message":
+		generated, hasEnd = 0, true
+	case of == "service" && what == "stopped":
+		generated, hasEnd = 1, true
+	case of == "desk" && what == "break":
+		generated = 1
+	}
+	for i, word := range words {
+		switch _, err := time.Parse(time.RFC3339, word); {
+		case i < generated:
+			words[i] = m.word(word)
+		case hasEnd && i == len(words)-1 && err == nil:
+			words[i] = m.say(phrase.T("trace.until", "Time", m.localTimes(word)))
+		}
+	}
+	if generated == 1 && len(words) > 1 {
+		words[0] += ":"
+	}
+	return phrase.Words(strings.Join(slices.DeleteFunc(words, func(w string) bool { return w == "" }), " "))
+}
+
+// helpText names the desk that calls for help, and who answers.
+func (m Model) helpText(words []string) phrase.Text {
+	desk := func(word string) string { return m.nameOf("desks", strings.TrimPrefix(word, "desk/")) }
+	switch {
+	case len(words) == 1:
+		return phrase.Words(desk(words[0]))
+	case strings.HasPrefix(words[1], "desk/"):
+		return phrase.Words(desk(words[0]) + ", " + m.say(phrase.T("trace.helped_by", "Name", desk(words[1]))))
+	}
+	return phrase.Words(desk(words[0]) + ", " + m.word(words[1]))
+}
+
+// pinText says whose choice a PIN is, how often a wrong one was typed, and whether it is locked.
+func (m Model) pinText(words []string) phrase.Text {
+	var parts []string
+	for i, word := range words {
+		switch {
+		case i > 0 && words[i-1] == trace.WrongPIN:
+			parts = append(parts, m.say(phrase.T("trace.wrong_tries", "Tries", word)))
+		case word != trace.WrongPIN:
+			parts = append(parts, m.word(word))
+		}
+	}
+	return phrase.Words(strings.Join(parts, ", "))
+}
+
+// setupText names a kiosk's place and printer, or a display's hall, layout and unit.
+func (m Model) setupText(v string) phrase.Text {
+	parts := strings.Split(v, ", ")
+	for i, part := range parts {
+		lists := []string{"units"}
+		if i == 0 {
+			lists = []string{"kiosks", "halls"}
+		}
+		if key := "trace.layout." + part; i18n.Has(key) {
+			parts[i] = m.say(phrase.T(key))
+		}
+		for _, list := range lists {
+			if name, known := m.currentName(list, part); known {
+				parts[i] = name
+			}
+		}
+	}
+	return phrase.Words(strings.Join(parts, ", "))
+}
+
+// localTimes converts a date or timestamp of the log, or a range of them, to the office's. It leaves other words as they are.
+func (m Model) localTimes(word string) string {
+	parts := strings.Split(word, "/")
+	for i, p := range parts {
+		if date, err := calendar.ParseDate(p); err == nil {
+			parts[i] = calendartext.Date(date)
+			continue
+		}
+		t, err := time.Parse(time.RFC3339, p)
+		if err != nil {
+			return word
+		}
+		parts[i] = phrase.Clock(t.In(m.zone))
+		if i > 0 && parts[i] == "0:00" {
+			parts[i] = "24:00" // the end of a day
+		}
+	}
+	return strings.Join(parts, "–")
+}
