@@ -52,7 +52,7 @@ var icon []byte
 
 func main() {
 	launch.Program{
-		Role: machines.Admin, Icon: icon, NewApp: app.NewWithID,
+		Role: machines.Admin, Icon: icon, NewApp: app.NewWithID, Views: view.New,
 		About: "The manager's window: set-up, computers, live queues and figures.",
 	}.Window(run)
 }
@@ -137,7 +137,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	go m.bell.Run(ctx, func(bool) {}) // without sound, a call for help is still visible
 	go m.watchPrograms(ctx)
 	go removeOldPrints(os.TempDir(), time.Now())
-	go firststart.OfferJoining(ctx, a, w, s, m.link, machines.Admin)
+	go firststart.OfferJoining(ctx, a, w, s, m.link, machines.Admin, view.New)
 	go m.link.TakeOrders(ctx, w)
 	appshell.EndWith(a, w, m.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { m.sendInput(flow.CloseAsked{}) })

@@ -35,6 +35,7 @@ import (
 	"okienko/internal/window/bell"
 	"okienko/internal/window/firststart"
 	"okienko/internal/window/launch"
+	"okienko/internal/window/page/framed"
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/widgets"
@@ -45,7 +46,7 @@ var icon []byte
 
 func main() {
 	launch.Program{
-		Role: machines.Desk, Icon: icon, NewApp: app.NewWithID, Commands: commands,
+		Role: machines.Desk, Icon: icon, NewApp: app.NewWithID, Views: framed.NewView, Commands: commands,
 		About: "The clerk's window for calling and serving tickets.",
 	}.SingleWindow(run)
 }
@@ -146,7 +147,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 		d.loop.Send(flow.SoundState{On: on})
 		d.link.Report(func(s *remote.Status) { s.Sound = remote.SoundOf(on, true) })
 	})
-	go firststart.OfferJoining(ctx, a, w, s, d.link, machines.Desk)
+	go firststart.OfferJoining(ctx, a, w, s, d.link, machines.Desk, framed.NewView)
 	go d.link.TakeOrders(ctx, w)
 	d.loop.Send(d.keys.hold(config.Keys))
 	go instance.Serve(ctx, func() { d.onInput(globalkeys.WindowJob) })

@@ -138,7 +138,7 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 	go h.sound.run(ctx)
 	go h.playout.Run(ctx)
 	go h.files.run(ctx, func(held player.Held) { h.loop.Send(held) })
-	go firststart.OfferJoining(ctx, a, w, s, h.link, machines.Hall)
+	go firststart.OfferJoining(ctx, a, w, s, h.link, machines.Hall, nil)
 	go h.link.TakeOrders(ctx, w)
 	go appshell.HeartbeatPlain(ctx, w, func() bool { return h.frame().MayBePlain() })
 	appshell.EndWith(a, w, h.link.Ended(), cancel)

@@ -103,7 +103,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	go k.remember(ctx)
 	go k.serveOfflineDesks(ctx, s)
 	k.reportPIN()
-	go firststart.OfferJoining(ctx, a, w, s, k.link, machines.Kiosk)
+	go firststart.OfferJoining(ctx, a, w, s, k.link, machines.Kiosk, nil)
 	go k.link.TakeOrders(ctx, w, k.onPINOrder)
 	go appshell.Heartbeat(ctx, w, k.loop.Ping)
 	appshell.EndWith(a, w, k.link.Ended(), func() { k.ended.Store(true); cancel() })

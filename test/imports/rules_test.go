@@ -124,5 +124,4 @@ var only = map[string]set{
 
 // keptInInternal stays in internal/ although one program uses it.
 const keptInInternal set = "internal/sys/filemap " + // package cluster/member imports it, and cannot import from apps
-	"internal/toolkit/filmpane " + // all that relies on the insides of Fyne stands together
-	"internal/window/page/framed internal/window/page/surface" // they share their tests' helpers with page/view
+	"internal/toolkit/filmpane" // all that relies on the insides of Fyne stands together

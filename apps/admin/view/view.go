@@ -8,8 +8,4 @@ import (
 )
 
 // New returns the window's content. User input is passed to send.
-func New(send func(any)) *view.View {
-	v := view.New(send)
-	v.UseFrames(func() view.Framed { return framed.New(send) })
-	return v
-}
+func New(send func(any)) *view.View { return framed.NewView(send) }

@@ -57,7 +57,7 @@ type wizard struct {
 // Begin shows the first start if the machine belongs to no office, and reports whether it did; if
 // so, the caller should exit. When the user completes it, the program restarts as part of the
 // office.
-func Begin(a fyne.App, args []string, role machines.Role) bool {
+func Begin(a fyne.App, args []string, role machines.Role, views view.Maker) bool {
 	if err := finishJoining(args); err != nil {
 		fmt.Fprintln(os.Stderr, "the old data is not set aside yet; close the other windows and start again:", err)
 	}
@@ -66,7 +66,7 @@ func Begin(a fyne.App, args []string, role machines.Role) bool {
 		return false
 	}
 	s := &wizard{app: a, role: role, file: file, machine: machine, cancelTask: func() {}}
-	s.run()
+	s.run(views)
 	if s.mustRestart {
 		restartProgram()
 	}
@@ -104,12 +104,12 @@ func Explain(a fyne.App, args []string, role machines.Role, err error) {
 // pollInterval is how often the list of discovered offices is polled.
 const pollInterval = time.Second
 
-func (s *wizard) run() {
+func (s *wizard) run(views view.Maker) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	s.app.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 	w := appshell.NewWindow(s.app, s.role, s.machine.Language)
-	v := view.New(func(m any) { s.loop.Send(m) })
+	v := views.New(func(m any) { s.loop.Send(m) })
 	s.files = filedialog.New(w, appshell.Documents(), func(m any) { s.loop.Send(m) })
 	contrast := false
 	s.loop = apploop.New(flow.New(s.flowConfig()), flow.Update, func(m flow.Model) {
@@ -239,6 +239,8 @@ func (s *wizard) execute(ctx context.Context, i flow.Intent) {
 		if appshell.OpenFile(s.app, i.Path) != nil {
 			s.loop.Send(keypaper.Saved(i)) // shows the path instead
 		}
+	case keypaper.Delete:
+		s.loop.Send(keysheet.Delete(i))
 	case page.ChooseFile:
 		s.files.Choose(i)
 	case flow.ForDevice:

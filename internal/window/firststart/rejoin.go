@@ -36,15 +36,16 @@ type rejoining struct {
 	shell  *appshell.Shell
 	link   *appshell.Link
 	role   machines.Role
+	views  view.Maker
 }
 
 // OfferJoining lets a window that has long been out of contact join again, until ctx is done. The
 // program runs on meanwhile, and gets its screen back as soon as the office answers.
-func OfferJoining(ctx context.Context, a fyne.App, w fyne.Window, s *appshell.Shell, l *appshell.Link, role machines.Role) {
+func OfferJoining(ctx context.Context, a fyne.App, w fyne.Window, s *appshell.Shell, l *appshell.Link, role machines.Role, views view.Maker) {
 	if !s.Machine.Joins {
 		return
 	}
-	r := &rejoining{a, w, s, l, role}
+	r := &rejoining{a, w, s, l, role, views}
 	accepted := make(chan struct{}, 1)
 	var offer *shellview.Offer // owned by the toolkit's thread
 	accept := func() {
@@ -105,7 +106,7 @@ func (r *rejoining) showPages(program context.Context) {
 	s.machine.Language = r.shell.Language()
 	cfg := flow.Config{Role: string(r.role), Lost: true, Damaged: r.mayRestore(), Languages: s.languages(), LongDate: i18n.LongDate}
 	cfg.Machine, _ = os.Hostname()
-	v := view.New(func(m any) { s.loop.Send(m) })
+	v := r.views.New(func(m any) { s.loop.Send(m) })
 	s.files = filedialog.New(r.window, appshell.Documents(), func(m any) { s.loop.Send(m) })
 	var uncover func() // owned by the toolkit's thread
 	contrast := false

@@ -3,8 +3,10 @@
 package keysheet
 
 import (
+	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -35,6 +37,12 @@ func Save(k keypaper.Save, now time.Time) keypaper.Saved {
 		return keypaper.Saved{}
 	}
 	return keypaper.Saved{Path: path}
+}
+
+// Delete deletes a saved sheet. The user may have done so already.
+func Delete(d keypaper.Delete) keypaper.Deleted {
+	err := os.Remove(d.Path)
+	return keypaper.Deleted{Failed: err != nil && !errors.Is(err, fs.ErrNotExist)}
 }
 
 // IsSheet reports whether a file is named as Save names the sheets of recovery keys.

@@ -46,6 +46,14 @@ func TestTheSheetIsNeverWrittenOverAnother(t *testing.T) {
 		if strings.ContainsAny(filepath.Base(first.Path), `/:"`) {
 			t.Errorf("some system does not take %s", first.Path)
 		}
+		for range 2 { // a sheet that is gone counts as deleted
+			if d := Delete(keypaper.Delete(first)); d.Failed {
+				t.Errorf("got %+v, want it deleted", d)
+			}
+		}
+		if left, _ := filepath.Glob(filepath.Join(home, "*.pdf")); len(left) != 1 || left[0] != second.Path {
+			t.Errorf("got the sheets %v, want only %s", left, second.Path)
+		}
 		if err := os.RemoveAll(home); err != nil {
 			t.Fatal(err)
 		}

@@ -17,6 +17,7 @@ import (
 	"okienko/internal/toolkit/wholescreen"
 	"okienko/internal/window/appshell"
 	"okienko/internal/window/firststart"
+	"okienko/internal/window/firststart/view"
 	"okienko/internal/window/outoforder"
 	"okienko/office/machines"
 )
@@ -27,6 +28,7 @@ type Program struct {
 	About  string // one sentence, for -help
 	Icon   []byte
 	NewApp func(id string) fyne.App // app.NewWithID, which only programs import
+	Views  view.Maker               // of the first start; nil on a public screen
 
 	// Commands are flags, with their help, that are passed to the open window instead of opening one.
 	Commands map[string]string
@@ -133,7 +135,7 @@ func (p Program) app() fyne.App {
 
 // open returns the machine's shell, or nil if the first start was shown instead.
 func (p Program) open(a fyne.App) *appshell.Shell {
-	if firststart.Begin(a, flag.Args(), p.Role) {
+	if firststart.Begin(a, flag.Args(), p.Role, p.Views) {
 		return nil
 	}
 	s, err := appshell.Open(flag.Args())

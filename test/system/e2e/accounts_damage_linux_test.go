@@ -45,7 +45,7 @@ func TestALoneManagementIsRestoredFromItsOwnBackup(t *testing.T) {
 		manager.sees("Wpisz kod z drugiego", "ctrl+g")
 		manager.points("urząd z kopii")
 		manager.sees(time.Now().Format("2006"))
-		must(t, manager.Touch(manager.ctx, 550, 315)) // the only row
+		manager.presses("Return") // takes the newest
 		manager.typesKey(filepath.Join(home, "paper"))
 		manager.sees(words("restore.question"))
 		manager.points(words("welcome.do_restore"))

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -67,15 +66,8 @@ func byKeyRow() page.Row {
 
 func (m Model) enterRecoveryKeyPage() page.Page {
 	return page.Page{
-		Title: phrase.T("bykey.title"), Share: 0.56,
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("rescue.key_lead")},
-			{Kind: page.Body, Text: phrase.T("rescue.key_where")},
-			{Kind: page.Field, ID: secretID, Text: phrase.T("rescue.field_key"), Value: m.fields[secretID]},
-			{Kind: page.Field, ID: machineID, Text: phrase.T("welcome.field_machine"), Value: m.fields[machineID]},
-			{Kind: page.Field, ID: addressID, Text: phrase.T("welcome.field_address"), Value: m.fields[addressID]},
-		},
-		Right:   m.officeBlocks(),
+		Title:   phrase.T("bykey.title"),
+		Left:    slices.Concat(m.keyBlocks(), []page.Block{m.machineField(), m.addressField()}, m.officeBlocks()),
 		Buttons: []screen.Item{backButton(), nextButton("bykey.do_manage", "arrow-right")},
 	}
 }
@@ -199,13 +191,6 @@ func (m Model) afterAdmission() []page.Block {
 		blocks = append(blocks, page.Block{Kind: page.Note, ID: "lacks_" + lack, Weight: page.Warning, Text: phrase.T("bykey.lacks." + lack)})
 	}
 	return blocks
-}
-
-// isRecoveryKey reports whether what was typed as a code is a recovery key, with or without its prefix.
-func isRecoveryKey(typed string) bool {
-	const prefix, length = "AGESECRETKEY", 58
-	letters := strings.Join(strings.FieldsFunc(strings.ToUpper(typed), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "")
-	return strings.Contains(letters, prefix) || len(letters) == length && !strings.Contains(typed, ":")
 }
 
 // onKeyTypedAsCode moves the key to its own page. Other programs only clear it from the screen.

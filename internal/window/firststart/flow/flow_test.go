@@ -549,8 +549,50 @@ func TestABackupIsChosenInADialog(t *testing.T) {
 	p := begin(t, Config{Role: "admin"})
 	p.pick(restoreRowID)
 	p.sent = nil
-	p.press(browseID)
-	p.tell(page.FileChosen{ID: p.asked().(page.ChooseFile).ID, Path: "/stick/a.backup"})
+	field, _ := p.m.Page().Block(pathID)
+	if p.tell(*field.Browse); p.asked().(page.ChooseFile).Endings[0] != ".backup" {
+		t.Errorf("got the dialog %+v, want one for backups", field.Browse)
+	}
+	p.tell(page.Typed{ID: pathID, Text: "/stick/a.backup"}, page.Left{ID: pathID})
 	p.tell(BackupsFound{In: p.asked().(FindBackups).In, File: true, Files: []Backup{{Path: "/stick/a.backup"}}})
 	p.on(stepEnterBackupKey)
+}
+
+func TestNextTakesTheNewestBackupOfTheList(t *testing.T) {
+	p := begin(t, Config{Role: "admin"})
+	p.pick(restoreRowID)
+	p.tell(BackupsFound{Files: []Backup{saved, {Path: "/older.backup"}}})
+	p.press(nextID)
+	if p.on(stepEnterBackupKey); p.m.restore.path != saved.Path {
+		t.Errorf("got the backup %q, want %q", p.m.restore.path, saved.Path)
+	}
+	p.press(backID)
+	p.write(pathID, "/share")
+	p.press(nextID)
+	p.on(stepChooseBackup) // the typed folder comes first
+	p.tell(BackupsFound{In: "/share", Files: []Backup{{Path: "/share/a.backup"}}})
+	p.press(nextID)
+	if p.on(stepEnterBackupKey); p.m.restore.path != "/share/a.backup" {
+		t.Errorf("got the backup %q, want the one in the typed folder", p.m.restore.path)
+	}
+}
+
+func TestTheSavedSheetIsMentionedUntilItIsDeleted(t *testing.T) {
+	const path = "/home/anna/key.pdf"
+	p := atRecoveryKey(t, 3)
+	p.tell(keypaper.Saved{Path: path})
+	p.press(nextID)
+	p.typeBack(printed)
+	p.press(nextID)
+	p.asked()
+	p.tell(Finished{})
+	for _, failed := range []bool{true, false} {
+		if p.press(keypaper.DeleteID); p.asked() != (keypaper.Delete{Path: path}) {
+			t.Fatalf("got another intent, want to delete %s", path)
+		}
+		p.tell(keypaper.Deleted{Failed: failed})
+		if _, shown := p.m.Page().Item(keypaper.DeleteID); shown != failed {
+			t.Errorf("got the reminder: %v, want %v", shown, failed)
+		}
+	}
 }

@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"slices"
 	"strings"
 
 	"okienko/internal/text/phrase"
@@ -30,7 +29,7 @@ func (m Model) nameOfficePage() page.Page {
 		Title: phrase.T("welcome.title_found"),
 		Left: []page.Block{
 			{Kind: page.Field, ID: officeID, Text: phrase.T("welcome.field_office"), Value: m.fields[officeID], Required: true},
-			{Kind: page.Field, ID: machineID, Text: phrase.T("welcome.field_machine"), Value: m.fields[machineID], Required: true},
+			m.machineField(),
 			{
 				Kind: page.Choice, ID: planID, Text: phrase.T("welcome.field_plan"), Chosen: m.planChoice,
 				Options: []phrase.Text{phrase.T("welcome.plan_steps"), phrase.T("welcome.plan_example"), phrase.T("welcome.plan_file")},
@@ -40,12 +39,11 @@ func (m Model) nameOfficePage() page.Page {
 	}
 	switch m.planChoice {
 	case planFromFile:
-		p.Left = append(p.Left, page.Block{Kind: page.Field, ID: fileID, Text: phrase.T("welcome.field_file"), Value: m.fields[fileID]})
-		p.Buttons = slices.Insert(p.Buttons, 1, browseButton())
+		p.Left = append(p.Left, m.fileField(fileID, "welcome.field_file", ".yaml", ".yml"))
 	case planExample:
-		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.plan_later")})
+		p.Left = append(p.Left, page.Block{Kind: page.Quiet, Text: phrase.T("welcome.plan_later")})
 	default:
-		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.plan_then")})
+		p.Left = append(p.Left, page.Block{Kind: page.Quiet, Text: phrase.T("welcome.plan_then")})
 	}
 	if len(m.discovered) > 0 && m.planChoice != planFromFile {
 		p.Top = []page.Block{{
@@ -55,12 +53,19 @@ func (m Model) nameOfficePage() page.Page {
 	return p
 }
 
+func (m Model) machineField() page.Block {
+	return page.Block{Kind: page.Field, ID: machineID, Text: phrase.T("welcome.field_machine"), Value: m.fields[machineID], Required: true}
+}
+
+// fileField returns a field for a path, with the button that opens the file dialog.
+func (m Model) fileField(id, label string, endings ...string) page.Block {
+	return page.Block{Kind: page.Field, ID: id, Text: phrase.T(label), Value: m.fields[id], Browse: &page.ChooseFile{Title: phrase.T(label), Endings: endings}}
+}
+
 func (m Model) onNameOffice(id string) (Model, []Intent) {
 	switch {
 	case id == backID:
 		return m.goTo(stepStart), nil
-	case id == browseID:
-		return m, []Intent{page.ChooseFile{ID: fileID, Title: phrase.T("welcome.field_file"), Endings: []string{".yaml", ".yml"}}}
 	case id != nextID:
 		return m, nil
 	case m.field(officeID) == "":
@@ -70,11 +75,7 @@ func (m Model) onNameOffice(id string) (Model, []Intent) {
 	case m.planChoice == planFromFile && m.field(fileID) == "":
 		return m.warn("welcome.line_no_file"), nil
 	case m.cfg.Belongs && !m.setAside:
-		m = m.goTo(stepFailed)
-		m.failureKey = "welcome.other_data"
-		m.failureDetails = nil
-		m.returnTo = stepNameOffice
-		return m, nil
+		return m.askToSetAside(stepNameOffice), nil
 	}
 	return m.createOffice()
 }

@@ -8,6 +8,7 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/keypaper"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 )
@@ -33,18 +34,22 @@ func (m Model) enterCodePage() page.Page {
 	if m.cfg.Damaged {
 		buttons = slices.Insert(buttons, 1, page.Button(restoreRowID, phrase.T("welcome.way_restore"), "document"))
 	}
-	return page.Page{
-		Title: phrase.T("welcome.title_join"), Share: 0.56,
-		Left: append(m.removedNotice(), []page.Block{
-			{Kind: page.Lead, Text: phrase.T("welcome.code_lead")},
-			{Kind: page.Body, Text: phrase.T("welcome.code_where")},
-			{Kind: page.Field, ID: codeID, Text: phrase.T("welcome.field_code"), Value: m.fields[codeID]},
-			{Kind: page.Quiet, Text: phrase.T("welcome.code_text")},
-			{Kind: page.Field, ID: addressID, Text: phrase.T("welcome.field_address"), Value: m.fields[addressID]},
-		}...),
-		Right:   offices,
-		Buttons: buttons,
+	form := append(m.removedNotice(), []page.Block{
+		{Kind: page.Lead, Text: phrase.T("welcome.code_lead")},
+		{Kind: page.Body, Text: phrase.T("welcome.code_where")},
+		{Kind: page.Field, ID: codeID, Text: phrase.T("welcome.field_code"), Value: m.fields[codeID]},
+		{Kind: page.Quiet, Text: phrase.T("welcome.code_text")},
+		m.addressField(),
+	}...)
+	p := page.Page{Title: phrase.T("welcome.title_join"), Left: slices.Concat(form, offices), Buttons: buttons}
+	if m.cfg.isPublic() { // controls for fingers do not fit one column
+		p.Left, p.Right, p.Share = form, offices, 0.56
 	}
+	return p
+}
+
+func (m Model) addressField() page.Block {
+	return page.Block{Kind: page.Field, ID: addressID, Text: phrase.T("welcome.field_address"), Value: m.fields[addressID]}
 }
 
 // officeBlocks lists the discovered offices.
@@ -217,6 +222,9 @@ func (m Model) failedPage() page.Page {
 		p.Left[0].Text = phrase.T("welcome.not_restored")
 		return p
 	}
+	if m.returnTo == stepNameOffice || m.returnTo == stepConfirmKey {
+		p.Left[0].Text = phrase.T("welcome.not_founded")
+	}
 	if m.failedOnOtherData() {
 		aside := page.Button(setAsideID, phrase.T("welcome.do_set_aside"), "warning")
 		p.Left[0].Text = phrase.T("welcome.belongs")
@@ -266,6 +274,7 @@ func (m Model) donePage() page.Page {
 			p.Left[1].Text = phrase.T("welcome.done_steps")
 			p.Left = p.Left[:2]
 		}
+		p.Left = append(p.Left, m.sheet.Reminder()...)
 	}
 	if m.admission.done {
 		p.Left = append(p.Left[:1], m.afterAdmission()...)
@@ -283,8 +292,11 @@ func (m Model) donePage() page.Page {
 }
 
 func (m Model) onDone(id string) (Model, []Intent) {
-	if id != nextID {
-		return m, nil
+	switch id {
+	case keypaper.DeleteID:
+		return m, []Intent{keypaper.Delete(m.sheet)}
+	case nextID:
+		return m, []Intent{m.start}
 	}
-	return m, []Intent{m.start}
+	return m, nil
 }

@@ -38,6 +38,7 @@ func (c Config) MayFound() bool { return c.Role == "admin" }
 type Model struct {
 	cfg             Config
 	look            page.Look
+	extraZoom       int   // per cent
 	start           Start // with the look that the user has chosen
 	step            step
 	line            page.Line
@@ -63,8 +64,9 @@ type Model struct {
 	device      deviceSetup
 	admission   admission
 	restore     restoreState
-	wasFounded  bool // the office was created here
-	wasRestored bool // the office was restored
+	wasFounded  bool           // the office was created here
+	wasRestored bool           // the office was restored
+	sheet       keypaper.Sheet // of the office that was created
 }
 
 // step is a page.
@@ -139,6 +141,9 @@ func update(m Model, msg Msg) (Model, []Intent) {
 	case page.Pressed:
 		return m.onPressed(msg.ID)
 	case page.Typed:
+		if m.endsKey(msg) {
+			return m.onPressed(nextID)
+		}
 		return m.onTyped(msg), nil
 	case page.Picked:
 		return m.onPicked(msg)
@@ -160,8 +165,12 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		}
 	case Joined:
 		return m.onJoined(msg)
-	case page.FileChosen:
-		return m.onFileChosen(msg)
+	case page.ChooseFile:
+		return m, []Intent{msg}
+	case page.Left:
+		if m.step == stepChooseBackup { // only the file dialog sends this
+			return m, []Intent{FindBackups{In: m.field(pathID)}}
+		}
 	case Founded:
 		m = m.goTo(stepShowKey)
 		m.keyReplaced = m.paper.Key != ""
@@ -169,10 +178,12 @@ func update(m Model, msg Msg) (Model, []Intent) {
 	case Finished:
 		if m.step == stepFinishing {
 			m = m.goTo(stepDone)
-			m.wasFounded, m.paper = true, keypaper.Model{}
+			m.wasFounded, m.sheet, m.paper = true, keypaper.Sheet{Path: m.paper.Path}, keypaper.Model{}
 		}
 	case keypaper.Saved:
 		return m.onKeySaved(msg), nil
+	case keypaper.Deleted:
+		m.sheet, m.line = m.sheet.WithDeleted(msg)
 	case BackupsFound:
 		return m.onBackupsFound(msg), nil
 	case Progress:
@@ -242,6 +253,9 @@ func (m Model) onPressed(id string) (Model, []Intent) {
 		m.start.Lang = look.Chosen()
 		m.start.Contrast = look.Contrast
 		return m, nil
+	}
+	if zoomed, is := m.zoomed(id); is {
+		return zoomed, nil
 	}
 	if handle := buttonHandlers[m.step]; handle != nil {
 		return handle(m, id)
@@ -314,8 +328,8 @@ func (m Model) Page() page.Page {
 	if m.cfg.Lost && m.step == stepEnterCode {
 		p.Left = append([]page.Block{m.lostNote()}, p.Left...)
 	}
-	p.Line, p.Narrow = m.line, true
-	return m.look.On(p)
+	p.Line = m.line
+	return m.withControls(p)
 }
 
 // The buttons.

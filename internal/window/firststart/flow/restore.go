@@ -14,7 +14,6 @@ import (
 const (
 	pathID    = "path"
 	backupsID = "backups"
-	secretID  = "secret"
 	aboutID   = "about"
 	sureID    = "sure"
 )
@@ -23,6 +22,7 @@ const (
 type restoreState struct {
 	found      []Backup
 	searchDone bool   // the search has returned
+	searchedIn string // the folder that was typed for it, if any
 	path       string // the backup that was chosen
 	summary    BackupSummary
 	percent    int
@@ -35,13 +35,14 @@ func (m Model) chooseBackupPage() page.Page {
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("welcome.restore_lead")},
 			{Kind: page.Body, Text: phrase.T("welcome.restore_when")},
-			{Kind: page.Field, ID: pathID, Text: phrase.T("welcome.field_backup"), Value: m.fields[pathID]},
+			m.fileField(pathID, "welcome.field_backup", ".backup"),
 		},
-		Buttons: []screen.Item{backButton(), browseButton(), nextButton("welcome.do_next", "arrow-right")},
+		Buttons: []screen.Item{backButton(), nextButton("welcome.do_next", "arrow-right")},
 	}
 	var rows []page.Row
+	proposed, _ := m.proposedBackup()
 	for _, b := range m.restore.found {
-		rows = append(rows, page.Row{ID: b.Path, Glyph: "document", Text: m.momentText(b.Made), Detail: phrase.Words(b.Name + ", " + b.Folder)})
+		rows = append(rows, page.Row{ID: b.Path, Glyph: "document", Text: m.momentText(b.Made), Detail: phrase.Words(b.Name + ", " + b.Folder), On: b.Path == proposed})
 	}
 	switch {
 	case rows != nil:
@@ -52,6 +53,14 @@ func (m Model) chooseBackupPage() page.Page {
 	return p
 }
 
+// proposedBackup returns the one that Enter takes: the newest of the list, unless another path has been typed since.
+func (m Model) proposedBackup() (path string, ok bool) {
+	if typed := m.field(pathID); len(m.restore.found) == 0 || typed != "" && typed != m.restore.searchedIn {
+		return "", false
+	}
+	return m.restore.found[0].Path, true
+}
+
 // formatMoment formats a date and time in the current language.
 func (m Model) formatMoment(t time.Time) string {
 	return m.cfg.LongDate(m.look.Lang, t) + ", " + phrase.Clock(t)
@@ -60,31 +69,17 @@ func (m Model) formatMoment(t time.Time) string {
 func (m Model) momentText(t time.Time) phrase.Text { return phrase.Words(m.formatMoment(t)) }
 
 func (m Model) onChooseBackup(id string) (Model, []Intent) {
-	switch {
+	switch proposed, isProposed := m.proposedBackup(); {
 	case id == backID:
 		return m.goTo(stepStart), nil
-	case id == browseID:
-		return m, []Intent{page.ChooseFile{ID: pathID, Title: phrase.T("welcome.restore_lead"), Endings: []string{".backup"}}}
 	case id != nextID:
 		return m, nil
+	case isProposed:
+		return m.chooseBackup(proposed), nil
 	case m.field(pathID) == "":
 		return m.warn("welcome.line_no_backup"), nil
 	}
 	return m, []Intent{FindBackups{In: m.field(pathID)}}
-}
-
-const browseID = "browse"
-
-func browseButton() screen.Item {
-	return page.Button(browseID, phrase.T("welcome.do_browse"), "document")
-}
-
-func (m Model) onFileChosen(f page.FileChosen) (Model, []Intent) {
-	m = m.onTyped(page.Typed{ID: f.ID, Text: f.Path})
-	if m.step == stepChooseBackup {
-		return m.onChooseBackup(nextID)
-	}
-	return m, nil
 }
 
 // chooseBackup selects a backup and asks for its key.
@@ -103,7 +98,7 @@ func (m Model) onBackupsFound(f BackupsFound) Model {
 	case f.File && f.In == m.field(pathID) && len(f.Files) == 1:
 		return m.chooseBackup(f.Files[0].Path)
 	}
-	m.restore.found, m.restore.searchDone = f.Files, true
+	m.restore.found, m.restore.searchDone, m.restore.searchedIn = f.Files, true, f.In
 	if f.In != "" && len(f.Files) == 0 {
 		return m.warn("welcome.line_no_backup_there")
 	}
@@ -113,12 +108,10 @@ func (m Model) onBackupsFound(f BackupsFound) Model {
 func (m Model) enterBackupKeyPage() page.Page {
 	return page.Page{
 		Title: phrase.T("welcome.title_restore"),
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("rescue.key_lead")},
-			{Kind: page.Body, Text: phrase.T("rescue.key_where")},
-			{Kind: page.Field, ID: secretID, Text: phrase.T("rescue.field_key"), Value: m.fields[secretID]},
-			{Kind: page.Quiet, Text: phrase.Words(m.restore.path)},
-		},
+		Left: append(m.keyBlocks(),
+			page.Block{Kind: page.Quiet, Text: phrase.T("welcome.older_key")},
+			page.Block{Kind: page.Quiet, Text: phrase.Words(m.restore.path)},
+		),
 		Buttons: []screen.Item{backButton(), nextButton("welcome.do_read_backup", "arrow-right")},
 	}
 }
@@ -136,13 +129,6 @@ func (m Model) onEnterBackupKey(id string) (Model, []Intent) {
 	m.returnTo, m.restore.percent = stepEnterBackupKey, 0
 	return m, []Intent{OpenBackup{Path: m.restore.path, Key: m.typedKey()}}
 }
-
-// typedKey returns the text entered as the recovery key, which may be a whole pasted sheet.
-func (m Model) typedKey() string { return m.field(secretID) }
-
-// minKeyLength is below the length of any recovery key. It only catches an empty field or an
-// omitted line.
-const minKeyLength = 50
 
 func (m Model) readingBackupPage() page.Page {
 	return m.progressPage("welcome.reading", cancelButton())
@@ -193,7 +179,7 @@ func (m Model) confirmRestorePage() page.Page {
 			{Kind: page.Lead, Text: phrase.T("restore.question")},
 			{Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.agree_lost")},
 			{Kind: page.Body, Text: phrase.T("restore.only_checking")},
-			{Kind: page.Field, ID: machineID, Text: phrase.T("welcome.field_machine"), Value: m.fields[machineID]},
+			m.machineField(),
 		},
 		Buttons: []screen.Item{backButton(), yes},
 	}
@@ -278,6 +264,7 @@ func (m Model) afterRestore() []page.Block {
 		{Kind: page.Body, Text: phrase.T("restore.done_follow")},
 		{Kind: page.Body, Text: phrase.T("restored.managers")},
 		{Kind: page.Body, Text: phrase.T("restore.done_remove")},
+		{Kind: page.Note, ID: "numbers", Weight: page.Warning, Text: phrase.T("restore.done_numbers")},
 	}
 	if m.restore.summary.NoPINs {
 		blocks = append(blocks, page.Block{Kind: page.Note, ID: "pins", Weight: page.Warning, Text: phrase.T("restored.no_pins")})

@@ -79,6 +79,8 @@ func restore(msgs ...flow.Msg) flow.Model {
 	return window(flow.Config{Machine: "Sekretariat"}, append([]flow.Msg{pick("restore"), backups}, msgs...)...)
 }
 
+var sheet = keypaper.Saved{Path: "/home/anna/Dokumenty/Klucz odzyskiwania Urząd Gminy Lesznowola.pdf"}
+
 // badFile is the failure for an invalid office file.
 var badFile = flow.Failed{Why: "welcome.bad_file", Details: []flow.Detail{
 	{Line: 3, Column: 1, Says: []phrase.Text{phrase.T("mistake.unknown_key", "Key", "nmae"), phrase.T("mistake.did_you_mean", "Name", "name")}},
@@ -101,6 +103,8 @@ func scenes() map[string]flow.Model {
 		"closed":        window(flow.Config{Role: "kiosk", Belongs: true, Removed: true}),
 		"stopped":       window(flow.Config{Belongs: true, Stopped: true}),
 		"join":          join(),
+		"join-desk":     window(flow.Config{Role: "desk"}, lesznowola, pick("join")),
+		"digits-desk":   window(flow.Config{Role: "desk"}, pick("join"), write("code", "7KF"), press("next"), flow.Compare{Digits: "482913"}),
 		"nobody":        window(flow.Config{Role: "kiosk"}, flow.Discovered{}, pick("join"), press("next")),
 		"joining":       join(press("next")),
 		"digits":        join(press("next"), flow.Compare{Digits: "482913"}),
@@ -132,9 +136,9 @@ func scenes() map[string]flow.Model {
 		"found":         found(),
 		"found-file":    found(lesznowola, page.Chose{ID: "plan", Option: 2}, press("next")),
 		"bad-file":      found(page.Chose{ID: "plan", Option: 2}, write("file", "/media/anna/urzad.yaml"), press("next"), badFile),
-		"key":           found(press("next"), flow.Founded{Key: key}, keypaper.Saved{Path: "/home/anna/Dokumenty/Klucz odzyskiwania Urząd Gminy Lesznowola.pdf"}),
+		"key":           found(press("next"), flow.Founded{Key: key}, sheet),
 		"check":         found(press("next"), flow.Founded{Key: key}, press("next"), press("next")),
-		"founded":       found(press("next"), flow.Founded{Key: key}, press("next"), write("group_a", "6YSM"), write("group_b", "0Q4R"), press("next"), flow.Finished{}),
+		"founded":       found(press("next"), flow.Founded{Key: key}, sheet, press("next"), write("group_a", "6YSM"), write("group_b", "0Q4R"), press("next"), flow.Finished{}),
 		"key-left":      found(press("next"), flow.Founded{Key: key}, press("back"), press("back")),
 		"key-anew":      window(flow.Config{Machine: "Sekretariat", Office: "Urząd Gminy Lesznowola", Key: key}),
 	}
