@@ -3,6 +3,7 @@ package flow_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
@@ -37,6 +38,27 @@ func TestAVisitIsFinishedBeforeThePINIsAskedFor(t *testing.T) {
 	pressed(d, Finish)
 	if ticket, _ := d.Office.Queue.Ticket(id); ticket.Phase != queue.Finished || len(d.Refusals) > 0 {
 		t.Errorf("the ticket is %s, refused %v, want it finished", ticket.Phase, d.Refusals)
+	}
+	shows(t, d, Locked)
+}
+
+func TestTheMainButtonFinishesTheVisitInWhichPINsBegan(t *testing.T) {
+	d := desktest.Known()
+	d.Adopt(func(p *plan.Plan) { p.Rules.AssumeArrival = true })
+	served, waiting := d.Issue("id", 20, queue.Ordinary), d.Issue("id", 10, queue.Ordinary)
+	d.Send(ChoseDesk{Desk: "d1"})
+	d.Send(signin.Chose{Person: "anna"})
+	pressed(d, Next)
+	requirePINs(d)
+	d.Wait(time.Minute)
+	if step := d.Screen().Step; step.Off || step.Label.Key != "desk.do.finish" {
+		t.Fatalf("got the main button %+v, want one that finishes", step)
+	}
+	pressed(d, Next)
+	first, _ := d.Office.Queue.Ticket(served)
+	second, _ := d.Office.Queue.Ticket(waiting)
+	if first.Phase != queue.Finished || second.Phase != queue.Waiting || len(d.Refusals) > 0 {
+		t.Errorf("got tickets that are %s and %s, and the refusals %v, want one finished and one waiting", first.Phase, second.Phase, d.Refusals)
 	}
 	shows(t, d, Locked)
 }

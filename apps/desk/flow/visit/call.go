@@ -96,9 +96,29 @@ func Call(w part.Window, id queue.TicketID) []part.Intent {
 	return w.Send(queue.CallTicket{Desk: w.Seat.Desk, Ticket: id})
 }
 
+// nextCalled returns the ticket that Next would call, if somebody waits and this clerk may call now.
+func nextCalled(w part.Window) (queue.Ticket, bool) {
+	t, waits := w.NextTicket()
+	return t, waits && !w.CallsStopped() && !onlyFinishes(w)
+}
+
+// onlyFinishes reports whether the clerk may end the visit but not call, as when PINs became required during it.
+func onlyFinishes(w part.Window) bool {
+	_, busy := w.CurrentTicket()
+	return busy && w.AssumesArrival() && w.Auth.NeedsPIN() && w.CheckRight(callNext(w)) != nil
+}
+
+// nextCommand returns the command whose right Next needs.
+func nextCommand(w part.Window) office.Command {
+	if onlyFinishes(w) {
+		return finishServing(w)
+	}
+	return callNext(w)
+}
+
 // finishAndCall ends the visit, and calls the next person if somebody may be called.
 func finishAndCall(w part.Window) []part.Intent {
-	if _, waits := w.NextTicket(); !waits || w.CallsStopped() {
+	if _, calls := nextCalled(w); !calls {
 		return finishNow(w)
 	}
 	return finishThen(w, callNext(w))

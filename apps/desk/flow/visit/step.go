@@ -95,8 +95,7 @@ func FillSteps(w part.Window, s *viewmodel.Screen) {
 // nextLabels says what Next does now, with the number and without.
 func nextLabels(w part.Window) (full, brief phrase.Text) {
 	_, busy := w.CurrentTicket()
-	t, waits := w.NextTicket()
-	calls := waits && !w.CallsStopped()
+	t, calls := nextCalled(w)
 	switch {
 	case busy && calls:
 		return phrase.T("desk.do.switch.serving_other", "Number", t.Number()), phrase.T("desk.do.finish_next")
@@ -117,7 +116,7 @@ func nextLabels(w part.Window) (full, brief phrase.Text) {
 // OtherSteps returns the actions that may stand below the main button, the most used first.
 func OtherSteps(w part.Window) []action.Action {
 	steps := stepsOfPhase(w)
-	if _, waits := w.NextTicket(); NextStep(w) == action.Next && !waits { // the main button says "Finish"
+	if _, waits := w.NextTicket(); NextStep(w) == action.Next && (!waits || onlyFinishes(w)) { // the main button says "Finish"
 		return slices.DeleteFunc(steps, func(a action.Action) bool { return a == action.Finish })
 	}
 	return steps

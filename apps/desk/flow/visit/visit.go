@@ -25,7 +25,7 @@ func (m *Model) Rule(a action.Action) part.Rule {
 	working := part.WhileWorking
 	switch a {
 	case action.Next:
-		return part.Rule{When: working(mayCallNext), Command: callNext, Do: m.onNext}
+		return part.Rule{When: working(mayCallNext), Command: nextCommand, Do: m.onNext}
 	case action.Came:
 		return part.Rule{When: working(hasCalled), Command: startServing}
 	case action.Again:
