@@ -7,9 +7,11 @@ import (
 	"okienko/apps/desk/desktest"
 	"okienko/apps/desk/flow/health"
 	"okienko/internal/status/feed"
+	"okienko/internal/status/printerstate"
 	"okienko/internal/status/remote"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 var (
@@ -76,6 +78,24 @@ func TestAKioskThatNeedNotReportIsNotCalledDead(t *testing.T) {
 	} {
 		if dead := hears(deskWithKiosk(change), time.Minute, ownReport); dead != "" {
 			t.Errorf("%s: dead is %q, want none", what, dead)
+		}
+	}
+}
+
+func TestARemovedKioskLeavesNoNotice(t *testing.T) {
+	door := machines.Machine{ID: "door", Name: "Door", Role: machines.Kiosk}
+	removed := machines.Machine{ID: "old", Name: "Old", Role: machines.Kiosk, Revoked: 1}
+	for name, c := range map[string]struct {
+		kiosks []machines.Machine
+		want   int
+	}{"it stands": {[]machines.Machine{door}, 1}, "removed": {[]machines.Machine{removed}, 0}, "replaced": {[]machines.Machine{removed, door}, 1}} {
+		for _, report := range []office.Command{queue.ReportSpeech{Place: "k"}, queue.ReportPrinter{Place: "k", Condition: string(printerstate.PaperOut)}} {
+			d := states()["waiting"]()
+			d.Office.Machines.Machines = c.kiosks
+			d.Do(report)
+			if got := len(d.Screen().Notices); got != c.want {
+				t.Errorf("%s, after %s: got %d notices, want %d", name, report.Kind(), got, c.want)
+			}
 		}
 	}
 }

@@ -33,6 +33,7 @@ func (m *Model) copyOffice(n feed.News) {
 		station.DecryptNotes(w.Office, n.State.People.DayKey, m.openNote)
 	}
 	w.Level = max(1, n.State.Machines.Level)
+	w.EmptyPlaces = station.PlacesWithoutKiosk(&n.State.Queue.Plan, &n.State.Machines)
 	w.Zone = n.In(w.Zone)
 	w.Auth = w.Auth.In(w.Zone).WithState(n.State, w.Now)
 

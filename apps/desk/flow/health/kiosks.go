@@ -77,7 +77,7 @@ func (m *Model) printerNotices(w part.Window) []viewmodel.Notice {
 	var all []viewmodel.Notice
 	for _, p := range w.Office.Printers {
 		condition := printerstate.Condition(p.Condition)
-		if !condition.InTrouble() {
+		if !condition.InTrouble() || w.LacksKiosk(plan.KioskID(p.Place)) {
 			continue
 		}
 		all = append(all, viewmodel.Notice{
@@ -91,6 +91,9 @@ func (m *Model) printerNotices(w part.Window) []viewmodel.Notice {
 func (m *Model) EquipmentNotices(w part.Window) []viewmodel.Notice {
 	var all []viewmodel.Notice
 	for _, k := range w.Office.Plan.Kiosks {
+		if w.LacksKiosk(k.ID) {
+			continue
+		}
 		name := m.kioskName(w, string(k.ID))
 		if w.LacksPrinter(k.ID) {
 			all = append(all, viewmodel.Notice{Weight: viewmodel.Info, Glyph: "printer-off", Where: name, Text: phrase.T("printer.no_printer")})

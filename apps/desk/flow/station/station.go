@@ -18,8 +18,9 @@ import (
 
 // Station is the desk's place in the office. Parts only read it, except that the entrance sets Seat and Auth.
 type Station struct {
-	Office        *queue.State // an Excerpt; nil until the first news
-	Level         int          // the feature level of the office
+	Office        *queue.State   // an Excerpt; nil until the first news
+	Level         int            // the feature level of the office
+	EmptyPlaces   []plan.KioskID // see PlacesWithoutKiosk
 	Contact       feed.Contact
 	ContactLostAt queue.Moment
 	Now           queue.Moment
