@@ -246,7 +246,7 @@ func TestAMachinePresumedLostRejoins(t *testing.T) {
 		o.Start("m1")
 		endsOutlived(t, o, "m1")
 		comeBack(t, o, "m1")
-		if _, err := os.Stat(filepath.Join(o.Dir("m1"), "damaged-"+time.Now().UTC().Format("2006-01-02")+"-1", "log.db")); err != nil {
+		if _, err := os.Stat(filepath.Join(o.Dir("m1"), "replaced-"+time.Now().UTC().Format("2006-01-02")+"-1", "log.db")); err != nil {
 			t.Errorf("its old store is gone: %v", err)
 		}
 		o.Window("m1").Until("it has everything", hasTickets(given+1))

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"okienko/cluster/joining"
 	"okienko/cluster/member/journal"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/durable"
@@ -16,6 +17,13 @@ import (
 
 // asideFile marks a folder whose store was quarantined.
 const asideFile = "aside.json"
+
+// The beginnings of the names of folders for old stores. One that has given way to a restore or rescue is whole, and
+// must not pass for damaged.
+const (
+	damagedPrefix  = "damaged"
+	replacedPrefix = "replaced"
+)
 
 // Aside describes a quarantined store: one that could not be repaired and was moved, never
 // deleted. Its machine has no record of its entries and votes, so it must not continue until the
@@ -33,14 +41,25 @@ type Aside struct {
 // stays in place.
 func SetAside(dir, member string, why error, now time.Time) (Aside, error) {
 	a := Aside{Member: member, When: now.UTC(), Why: why.Error()}
+	reason := damagedPrefix
+	if isSuperseded(dir) {
+		reason = replacedPrefix
+	}
 	var err error
-	if a.Where, err = moveAside(dir, now, storeNames()...); err != nil {
+	if a.Where, err = moveAside(dir, reason, now, storeNames()...); err != nil {
 		return a, err
 	}
 	if err := a.write(dir); err != nil {
 		return a, err
 	}
 	return a, noteReplaced(dir, a)
+}
+
+// isSuperseded reports whether the office has begun a later incarnation than that of a folder's store.
+func isSuperseded(dir string) bool {
+	ofStore, err := joining.Lived(dir)
+	known, unread := joining.Known(dir)
+	return err == nil && unread == nil && known.Compare(ofStore) > 0
 }
 
 func (a Aside) write(dir string) error {
@@ -87,10 +106,10 @@ func journalNames() []string {
 
 // moveAside moves those of names that exist in dir into a new, dated subfolder, and returns its
 // path.
-func moveAside(dir string, now time.Time, names ...string) (string, error) {
+func moveAside(dir, prefix string, now time.Time, names ...string) (string, error) {
 	where := ""
 	for n := 1; ; n++ {
-		where = filepath.Join(dir, fmt.Sprintf("damaged-%s-%d", now.UTC().Format("2006-01-02"), n))
+		where = filepath.Join(dir, fmt.Sprintf("%s-%s-%d", prefix, now.UTC().Format("2006-01-02"), n))
 		err := os.Mkdir(where, 0o700)
 		if err == nil {
 			break

@@ -127,7 +127,7 @@ func mendSnapshots(dir string) (covered uint64, err error) {
 	for _, id := range ids {
 		index, err := checkSnapshot(dir, id)
 		if err != nil {
-			if _, err := moveAside(dir, time.Now(), filepath.Join("snapshots", id)); err != nil {
+			if _, err := moveAside(dir, damagedPrefix, time.Now(), filepath.Join("snapshots", id)); err != nil {
 				return 0, err
 			}
 		}
@@ -190,7 +190,7 @@ func rebuildStore(dir string) error {
 	if err := errors.Join(err, logs.Close()); err != nil {
 		return err
 	}
-	if _, err := moveAside(dir, time.Now(), logFile); err != nil {
+	if _, err := moveAside(dir, damagedPrefix, time.Now(), logFile); err != nil {
 		return err
 	}
 	return durable.Rename(newPath, filepath.Join(dir, logFile))
