@@ -37,6 +37,19 @@ func TestJoiningWithAnInvitation(t *testing.T) {
 	})
 }
 
+func TestANewcomerLearnsThatItReplacesAnother(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		for _, want := range []bool{true, false} {
+			o, n, got := newOffice(t), newcomer(t), false
+			shown := must(o.reception.ShowOffer(Offer{Invitation: "i", Replaces: want, Confirm: func(context.Context, Waiting) bool { return true }}))
+			n.Replaces = func() { got = true }
+			if _, err := n.ByCode(t.Context(), shown.Code, o.address); err != nil || got != want {
+				t.Errorf("got %v and the error %v, want %v", got, err, want)
+			}
+		}
+	})
+}
+
 func TestJoiningWithAShortCode(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o := newOffice(t)

@@ -69,6 +69,8 @@ type shareMessage struct {
 type proofMessage struct {
 	Tag   []byte `json:"tag"`
 	Nonce []byte `json:"nonce,omitempty"` // the newcomer's nonce for the digits
+
+	Replaces bool `json:"replaces,omitempty"` // from a member, as in its Offer; older programs do not say
 }
 
 type refusalMessage struct {

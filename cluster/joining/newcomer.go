@@ -25,9 +25,10 @@ type Newcomer struct {
 
 	Succession []byte // if Key replaces the one that the office knows
 
-	Digits func(string)     // receives the six digits to compare
-	Clock  func() time.Time // nil means time.Now
-	Dial   func(ctx context.Context, address string) (net.Conn, error)
+	Replaces func()           // is called before Digits if the machine will take the place of another
+	Digits   func(string)     // receives the six digits to compare
+	Clock    func() time.Time // nil means time.Now
+	Dial     func(ctx context.Context, address string) (net.Conn, error)
 }
 
 // dialTimeout is how long one address may take to answer.
@@ -107,6 +108,9 @@ func (n Newcomer) prove(c net.Conn, bound []byte, code ShortCode) (Papers, error
 	}
 	if !hmac.Equal(proof.Tag, tag(key, memberSide)) {
 		return Papers{}, Refuse(OtherOffice, "", errors.New("it does not know the code"))
+	}
+	if proof.Replaces && n.Replaces != nil {
+		n.Replaces()
 	}
 	if n.Digits != nil {
 		n.Digits(digits(key, nonce, peerShare.Nonce))

@@ -51,6 +51,7 @@ type Offer struct {
 	Invitation string
 	Code       ShortCode
 	Expires    time.Time
+	Replaces   bool // the newcomer takes the place of another machine
 	// Confirm asks a person whether the digits are the same. It may take minutes.
 	Confirm func(ctx context.Context, w Waiting) (yes bool)
 }
@@ -94,6 +95,11 @@ func Accepting(own tls.Certificate) *tls.Config {
 // Show creates a short code for an invitation. It is valid until it expires, is used or is
 // withdrawn.
 func (r *Reception) Show(invitation string, confirm func(context.Context, Waiting) bool) (Offer, error) {
+	return r.ShowOffer(Offer{Invitation: invitation, Confirm: confirm})
+}
+
+// ShowOffer is like Show, for an offer that lacks only its Code and Expires.
+func (r *Reception) ShowOffer(shown Offer) (Offer, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.dropExpired()
@@ -108,9 +114,8 @@ func (r *Reception) Show(invitation string, confirm func(context.Context, Waitin
 		if r.offers[code.Slot()] != nil {
 			continue
 		}
-		o := &offer{triesLeft: ShortCodeTries, Offer: Offer{
-			Invitation: invitation, Code: code, Expires: r.now().Add(ShortCodeFor), Confirm: confirm,
-		}}
+		shown.Code, shown.Expires = code, r.now().Add(ShortCodeFor)
+		o := &offer{triesLeft: ShortCodeTries, Offer: shown}
 		if r.offers == nil {
 			r.offers = make(map[string]*offer)
 		}
@@ -308,7 +313,7 @@ func (r *Reception) serveShortCode(ctx context.Context, c *tls.Conn, req joinReq
 		return Papers{}, err
 	}
 	defer r.Withdraw(o.Code) // used or compromised
-	if _, err := send(c, kindChecked, proofMessage{Tag: tag(key, memberSide)}); err != nil {
+	if _, err := send(c, kindChecked, proofMessage{Tag: tag(key, memberSide), Replaces: o.Replaces}); err != nil {
 		return Papers{}, err
 	}
 	return r.awaitConfirmation(ctx, c, o, a, digits(key, proof.Nonce, nonce))

@@ -77,13 +77,13 @@ func (m *Member) answerInvitation(ctx context.Context, from service.Asker, args 
 	case wanted.Places > 0:
 		return cluster.Invited{ID: invitation.ID(), Text: invitation.Text(), Expires: invitation.Expires, Addresses: invitation.Addresses}, nil
 	}
-	return m.showInvitation(invitation)
+	return m.showInvitation(invitation, wanted.Replaces != "")
 }
 
 // showInvitation creates and activates the short code for an invitation.
-func (m *Member) showInvitation(i joining.Invitation) (cluster.Invited, error) {
+func (m *Member) showInvitation(i joining.Invitation, replaces bool) (cluster.Invited, error) {
 	shown := &shownInvitation{expires: i.Expires, waiting: make(chan joining.Waiting), answer: make(chan cluster.Confirmed)}
-	offer, err := m.reception.Show(i.ID(), shown.confirm)
+	offer, err := m.reception.ShowOffer(joining.Offer{Invitation: i.ID(), Replaces: replaces, Confirm: shown.confirm})
 	if err != nil {
 		return cluster.Invited{}, service.ErrRetry
 	}

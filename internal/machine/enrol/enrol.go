@@ -73,7 +73,8 @@ func newcomer(m config.Machine) (joining.Newcomer, error) {
 	keys, err := joining.Folder(m.Identity).Keys()
 	return joining.Newcomer{
 		Key: keys.Machine, Recipient: keys.Recipient, Addresses: cluster.Reachable(m.Listen), Level: office.Level,
-		Version: version.Text(),
+		Version:  version.Text(),
+		Replaces: func() { fmt.Println("Replaces: another machine, whose name and set-up this one takes.") },
 		Digits: func(d string) {
 			fmt.Printf("Digits: %s\nCompare them with those on the other machine, and confirm there.\n", d)
 		},

@@ -16,7 +16,10 @@ type questions struct {
 	answers flow.Device
 }
 
-func askDevice(look page.Look) (flow.Questions, []flow.ForDevice) {
+func askDevice(look page.Look, onlyPIN bool) (flow.Questions, []flow.ForDevice) {
+	if onlyPIN {
+		return questions{Model: device.EarlyPIN(look)}, nil
+	}
 	return questions{}.applyIntents(device.Early(look))
 }
 

@@ -26,6 +26,7 @@ func TestAKioskStartsWithWhatItWasToldWhileItWaited(t *testing.T) {
 		"gone back":      {[][]any{code, {next, page.Pressed{ID: "back"}}, printer, pin, admitted}, told},
 		"not answered":   {steps: [][]any{code, twoMinutes, passerBy, admitted}},
 		"left halfway":   {steps: [][]any{code, printer, twoMinutes, pin, admitted}},
+		"a replacement":  {[][]any{code[:3], {flow.Replaces{}}, code[3:], {next, page.Pressed{ID: "back"}, next}, pin, admitted}, flow.Device{PIN: "481527"}},
 		"refused before": {steps: [][]any{code, printer, pin, {flow.Failed{Why: "joining.said_no"}, next}, code, admitted}},
 	} {
 		m := flow.New(flow.Config{Role: "kiosk", Languages: []string{"en"}, AskDevice: askDevice})

@@ -40,6 +40,8 @@ func (s *wizard) join(ctx context.Context, j flow.Join) {
 func (s *wizard) showDigits(line string) {
 	if digits, ok := strings.CutPrefix(line, "Digits: "); ok {
 		s.loop.Send(flow.Compare{Digits: digits})
+	} else if strings.HasPrefix(line, "Replaces: ") {
+		s.loop.Send(flow.Replaces{})
 	}
 }
 

@@ -16,9 +16,9 @@ func TestAComputerOnlyForEditing(t *testing.T) {
 	editor.signsInWithPIN("Zofia", given)
 	editor.choosesPIN("735281")
 	editor.publishesPoster(foyer)
-	editor.sees(words("screens.order.picture"), "ctrl+e")
+	editor.sees(words("admin.order.picture"), "ctrl+e")
 	editor.sees("Koncert")
-	editor.points(words("screens.order.picture"))
+	editor.points(words("admin.order.picture"))
 	editor.sees("Ekran o ")
 	if editor.reads(words("frame.statistics")) {
 		t.Error("the manager has her other pages here")

@@ -125,6 +125,10 @@ func (o *flowOffice) setUp(line string, kind int) {
 		if o.state.Queue.Plan.Revision > 0 {
 			return
 		}
+		if _, asks := o.setup.Page(inPolish).Block("first_service.pl"); asks { // an office from scratch
+			o.tell(o.manager, page.Typed{ID: "name.pl", Text: "Obsługa"})
+			o.tell(o.manager, page.Typed{ID: "first_service.pl", Text: "Sprawa"})
+		}
 		for _, b := range o.setup.Page(inPolish).Buttons {
 			if b.Value == page.ForwardKey {
 				o.tell(o.manager, page.Pressed{ID: b.ID})

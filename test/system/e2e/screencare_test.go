@@ -27,7 +27,7 @@ func (n *newcomer) looksAfter(screen *newcomer) {
 	n.t.Helper()
 	n.sees(words("screens.page.plays"), "ctrl+e")
 	n.sees("Koncert")
-	n.points(words("screens.order.picture"))
+	n.points(words("admin.order.picture"))
 	n.sees("Ekran o ")
 	n.seesPoster()
 
@@ -49,9 +49,9 @@ func (n *newcomer) looksAfter(screen *newcomer) {
 	screen.seesLight(0, 0)
 	n.sees("ciemny, poza godzinami")
 
-	n.points(words("screens.order.restart"))
+	n.points(words("admin.order.restart"))
 	n.sees("Naciśnij jeszcze raz")
-	n.points(words("screens.order.restart"))
+	n.points(words("admin.order.restart"))
 	n.sees(words("screens.ordered.restart"))
 	n.presses("Escape")
 }

@@ -26,7 +26,7 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	defer cancel()
 	manager := sitAt(t, ctx, l, "admin", "")
 	manager.foundsAnOffice()
-	manager.sees("Jak nazywa")
+	manager.sees("Jaki to urząd")
 	began, strokes, letters := time.Now(), manager.strokes, manager.letters
 
 	manager.opensAnOffice()
@@ -74,8 +74,8 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 // opensAnOffice goes through the guide, which proposes nine departments.
 func (n *newcomer) opensAnOffice() {
 	n.t.Helper()
-	n.sees("Jak nazywa")
-	n.presses("Return") // the name and the hours are filled in
+	n.sees("Jaki to urząd")
+	n.presses("Return") // the kind and the hours are filled in
 	n.sees("Ile stanowisk ma")
 	n.presses("Return")
 	n.sees("Następny krok")

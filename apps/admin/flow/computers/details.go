@@ -1,6 +1,7 @@
 package computers
 
 import (
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -10,10 +11,11 @@ import (
 
 // The controls beside the table. The machine's ID follows nameOfID, so that a late letter renames no other.
 const (
-	nameFieldPrefix = "name:"
-	staysOnID       = "stays_on"
-	replaceID       = "replace"
-	removeID        = "remove"
+	nameFieldPrefix  = "name:"
+	staysOnID        = "stays_on"
+	replaceID        = "replace"
+	screenSettingsID = "screen_settings"
+	removeID         = "remove"
 )
 
 // details adds the form of the selected machine.
@@ -46,6 +48,10 @@ func (pb *pageBuilder) machineButtons(one machines.Machine) (all []screen.Item) 
 		add(string(a), "admin.order."+string(a), machines.RenameMachine{}, func() { pb.sendOrder(one, a) })
 	}
 	pb.bindConfirmation(one)
+	if one.Role == machines.Hall {
+		settings := section.Open{Entry: section.Screens, Item: "screen_settings:" + string(one.ID)}
+		all = append(all, pb.Button(screenSettingsID, phrase.T("screens.do_settings"), func() { pb.request(settings) }))
+	}
 	if pb.hasPlace(one.Role, one.Keeps) {
 		add(displayPlaceID, "place.do_open", machines.SetPlace{}, func() { pb.show(choosingPlace) })
 	}

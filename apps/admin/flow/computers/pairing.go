@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -41,7 +42,7 @@ func (pb *pageBuilder) codePage() {
 	}
 	pb.page.Share = 0.66
 	pb.Heading(phrase.T("admin.code_lead"))
-	pb.Body(phrase.T("admin.code_how", "Program", "okienko-"+string(program)))
+	pb.Body(phrase.T("admin.code_how", "Program", "Okienko – "+i18n.Say(pb.w.Lang, phrase.T("welcome.program."+string(program)))))
 	pb.Add(page.Block{Kind: page.Code, ID: "code", Value: code.Code})
 	pb.SmallPrint(pb.invite.timeLeft(pb.now))
 	pb.Body(phrase.T("admin.code_then"))

@@ -156,7 +156,7 @@ func (pb *pageBuilder) screenDetails(v signage.Screen) []screen.Item {
 		actions, why = []remote.Action{remote.Picture}, phrase.Text{}
 	}
 	orders := builder.Map(actions, func(a remote.Action) screen.Item {
-		b := pb.buttonUnless(why, string(a), "screens.order."+string(a), func() { pb.sendOrder(pb.outside.Computers.OrderFor(v.ID, a)) })
+		b := pb.buttonUnless(why, string(a), "admin.order."+string(a), func() { pb.sendOrder(pb.outside.Computers.OrderFor(v.ID, a)) })
 		b.Off = b.Off || !slices.Contains(d.Takes, a)
 		return b
 	})
@@ -164,7 +164,7 @@ func (pb *pageBuilder) screenDetails(v signage.Screen) []screen.Item {
 	if len(d.Takes) == 0 {
 		pb.SmallPrint(phrase.T("screens.silent_how"))
 	} else if pb.screenshot.screen == v.ID {
-		taken := phrase.T("screens.picture_at", "Time", pb.momentText(pb.screenshot.at))
+		taken := phrase.T("admin.picture_at", "Time", pb.momentText(pb.screenshot.at))
 		pb.Add(page.Block{Kind: page.Photo, ID: "picture", Text: taken, Image: pb.screenshot.image, Whole: true})
 		pb.SmallPrint(taken)
 	}
@@ -174,11 +174,13 @@ func (pb *pageBuilder) screenDetails(v signage.Screen) []screen.Item {
 	}
 	pb.SmallPrint(why)
 	_, key := pb.firstKeys()
-	pb.FooterButton(pb.buttonUnless(why, string(settingsPlace), "screens.do_settings", func() {
-		pb.screen, pb.settings = v.ID, formOf(v.Settings)
-		pb.nav.Open(settingsPlace)
-	}), key)
+	pb.FooterButton(pb.buttonUnless(why, string(settingsPlace), "screens.do_settings", func() { pb.openSettings(v) }), key)
 	return slices.Concat(pb.Page.Buttons, orders)
+}
+
+func (m *Model) openSettings(v signage.Screen) {
+	m.screen, m.settings = v.ID, formOf(v.Settings)
+	m.nav.Open(settingsPlace)
 }
 
 func (pb *pageBuilder) screenFacts(v signage.Screen, d computers.Display) {

@@ -51,6 +51,13 @@ func (m *Model) onOpen(hit string) {
 	switch place(name) {
 	case homePlace:
 		m.chooseScreen(signage.ScreenID(id))
+	case settingsPlace: // the list of computers leads here
+		v, known := m.state.Screen(signage.ScreenID(id))
+		if !known {
+			m.nav.Warn(phrase.T("screens.line_not_reported"))
+		} else if m.chooseScreen(v.ID); m.refusalText(signage.SetScreen{Screen: v.ID, Settings: v.Settings}).Empty() {
+			m.openSettings(v)
+		}
 	case addSourcePlace:
 		m.addSource()
 	case sourcesPlace, playsPlace, alertsPlace:

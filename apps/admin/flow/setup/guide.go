@@ -19,6 +19,7 @@ type Guide struct {
 	Hours  page.Fields   `json:",omitempty"` // by weekday, where they are not the usual ones
 	Desks  page.Fields   `json:",omitempty"` // by department; 0 leaves it out
 	Own    []page.Fields `json:",omitempty"` // the forms of added departments
+	Front  string        `json:",omitempty"` // ID of the department that helps residents, if no name tells
 	Second bool          `json:",omitempty"` // the step
 }
 
@@ -74,6 +75,17 @@ func (g Guide) week() (w calendar.Week) {
 		w[d.day], _ = calendartext.ReadHours(g.hoursOn(d.name))
 	}
 	return w
+}
+
+// frontOffice returns the department to which p must send residents for help, or "" if a name already tells.
+func (g Guide) frontOffice(p *plan.Plan) plan.DepartmentID {
+	if _, named := p.FrontDepartment(); named || len(p.Departments) == 0 {
+		return ""
+	}
+	if chosen, ok := p.Department(plan.DepartmentID(g.Front)); ok {
+		return chosen.ID
+	}
+	return p.Departments[0].ID
 }
 
 func (g Guide) tooLong() []plan.Problem {

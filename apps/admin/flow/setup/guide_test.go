@@ -2,6 +2,7 @@ package setup
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 	"time"
 
@@ -110,5 +111,50 @@ func TestNoGroupOfTilesIsNamedLikeItsPage(t *testing.T) {
 	groups, _ := edit.TilePlace(p.Menu, p.Services[len(p.Services)-1].ID)
 	if len(groups) != 2 || groups[0] == groups[1] {
 		t.Errorf("the tile is under %v, want two groups of different names", groups)
+	}
+}
+
+func TestTheGuideDoesNotAskForAKnownName(t *testing.T) {
+	for name, want := range map[string]bool{"Urząd Gminy": false, strings.Repeat("Urząd ", 100): true} {
+		w := sit(t, plan.Plan{})
+		w.m = New(Config{Office: name})
+		w.hear()
+		if _, got := w.page().Block(nameID); got != want {
+			t.Errorf("a name of %d bytes: got a field: %v, want %v", len(name), got, want)
+		}
+	}
+}
+
+func TestAnOfficeFromScratchHasOnlyItsOwnDepartments(t *testing.T) {
+	w := sit(t, plan.Plan{})
+	w.m = New(Config{Office: "Biblioteka"})
+	w.hear()
+	w.tell(page.Chose{ID: "kind", Option: len(presets) - 1})
+	w.press(nextID)
+	w.write("name.pl", "Czytelnia")
+	w.write("first_service.pl", "Karta")
+	w.press(nextID)
+	w.addDepartment("Informacja", "Pytanie")
+	w.pick("front_office", "informacja")
+	w.press(nextID)
+	w.carry(0)
+	p := w.office.Queue.Plan
+	if len(p.Departments) != 2 || p.Services[0].Series != "A" {
+		t.Errorf("got the departments %+v and services %+v, want two, from the letter A", p.Departments, p.Services)
+	}
+	if front, _ := p.FrontDepartment(); front.ID != "informacja" {
+		t.Errorf("got help at %q, want it at informacja", front.ID)
+	}
+}
+
+func TestAKiosksPlaceIsListedOnlyAmongSeveral(t *testing.T) {
+	w := sit(t, guided(0))
+	w.open("places")
+	if got := len(w.block("places").Rows); got != 1 {
+		t.Errorf("got %d rows, want only the hall", got)
+	}
+	w.press(addID + "kiosks")
+	if got := len(w.block("places").Rows); got != 3 {
+		t.Errorf("got %d rows, want the hall and two places", got)
 	}
 }

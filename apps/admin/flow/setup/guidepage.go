@@ -27,12 +27,7 @@ func (pb *pageBuilder) guidePage() {
 // guideOffice is the first step: the office's name, kind, language and hours.
 func (pb *pageBuilder) guideOffice() {
 	g := &pb.guide
-	name := pb.Field("name", phrase.T("setup.field.guide_name"), g.Name, builder.Setter(&g.Name))
-	name.Form, name.Fault = true, unprintableFault(g.Name)
-	if long := g.tooLong(); len(long) > 0 {
-		name.Fault = faultText(long[0])
-	}
-	pb.Page.Focus = name.ID
+	pb.guideName()
 	pb.Choice("kind", "setup.field.guide_kind", builder.Map(presets, func(p preset) builder.Option {
 		return builder.Option{Label: phrase.T("setup.preset." + p.id), On: p.id == presets[g.kind()].id, Choose: func() { g.Kind = p.id }}
 	}))
@@ -49,6 +44,23 @@ func (pb *pageBuilder) guideOffice() {
 	pb.weekFoot(g.copyMonday)
 	pb.Page.Bar = phrase.T("setup.guide_later")
 	pb.Page.Buttons = []screen.Item{pb.backButton(pb.goBack), pb.nextButton("setup.do_next", pb.finishGuideStep)}
+}
+
+// guideName asks for the office's name, unless the first start has been given a usable one.
+func (pb *pageBuilder) guideName() {
+	g := &pb.guide
+	fault := unprintableFault(g.Name)
+	if long := g.tooLong(); len(long) > 0 {
+		fault = faultText(long[0])
+	}
+	if g.Name != "" && g.Name == pb.cfg.Office && fault.Empty() {
+		pb.Heading(phrase.Words(g.Name))
+		pb.Page.Focus = "kind"
+		return
+	}
+	name := pb.Field("name", phrase.T("setup.field.guide_name"), g.Name, builder.Setter(&g.Name))
+	name.Form, name.Fault = true, fault
+	pb.Page.Focus = name.ID
 }
 
 func (pb *pageBuilder) guideHours(day string) {
@@ -74,7 +86,14 @@ func (pb *pageBuilder) guideDepartments() {
 		desks := g.desksOf(ownID(i), numberIn(form, "desks"))
 		pb.deskCount(ownID(i), namesIn(form, "name").In(pb.lang), desks, namesIn(form, "first_service").In(pb.lang))
 	}
-	pb.SmallPrint(phrase.T("setup.guide_departments_how"))
+	if len(g.preset()) > 0 {
+		pb.SmallPrint(phrase.T("setup.guide_departments_how"))
+	} else {
+		pb.SmallPrint(phrase.T("places.guide_add"))
+	}
+	if front := g.frontOffice(&composed); front != "" && len(composed.Departments) > 1 {
+		pb.dropDown("front_office", phrase.T("setup.field.front_office"), departmentOptions(&composed), []string{string(front)}, builder.Setter(&g.Front))
+	}
 	pb.UseRightColumn()
 	pb.Heading(phrase.T("setup.looks_kiosk"))
 	pb.Add(view{plan: &composed, lang: pb.lang}.tiles(composed.Menu))
@@ -104,8 +123,13 @@ func (m *Model) finishGuideStep() {
 	case why != "":
 		m.nav.Warn(phrase.T(why))
 	case m.guide.Second:
-		m.adoptFirst(m.guide.compose())
+		p := m.guide.compose()
+		p.FrontOffice = m.guide.frontOffice(&p)
+		m.adoptFirst(p)
 	default:
 		m.guide.Second = true
+		if len(m.guide.preset())+len(m.guide.Own) == 0 {
+			m.beginDepartment()
+		}
 	}
 }

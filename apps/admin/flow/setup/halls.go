@@ -1,8 +1,12 @@
 package setup
 
 import (
+	"slices"
+
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -70,13 +74,29 @@ func hallOptions(p *plan.Plan) (all []option) {
 	return all
 }
 
+// withoutOnlyPlace leaves the kiosk's place out of a table while there is nothing to tell apart, since it would pass
+// for a second name of the kiosk.
+func (m Model) withoutOnlyPlace(lists []list) []list {
+	if selected, _, _ := m.selectedItem(); len(m.draft.Kiosks) > 1 || len(m.draft.Sites) > 1 || selected.path == "kiosks" {
+		return lists
+	}
+	return slices.DeleteFunc(slices.Clone(lists), func(l list) bool { return l.path == "kiosks" })
+}
+
+// computersNote says where the kiosks and displays themselves are.
+func (pb *pageBuilder) computersNote() page.Block {
+	open := pb.button("show_computers", "frame.computers", "", func() { pb.request(section.Open{Entry: section.Computers}) })
+	return page.Block{Kind: page.Note, ID: "computers", Text: phrase.T("places.computers_elsewhere"), Items: []screen.Item{open}}
+}
+
+// kiosksList returns the places at which kiosks stand. The kiosks themselves are computers.
 func kiosksList() list {
 	at := func(p *plan.Plan, i int) *plan.Kiosk { return &p.Kiosks[i] }
 	return listOf(list{
-		path: "kiosks", kind: "kiosk", glyph: "ticket",
+		path: "kiosks", kind: "kiosk_place", glyph: "ticket",
 		key: func(p *plan.Plan, i int) string { return string(p.Kiosks[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
-			return page.Row{Text: nameOrPlaceholder("kiosk", kioskName(p.Kiosks[i], lang))}
+			return page.Row{Text: nameOrPlaceholder("kiosk_place", kioskName(p.Kiosks[i], lang))}
 		},
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: itemPath("kiosks", i)}

@@ -76,7 +76,10 @@ func (pb *pageBuilder) tableAndForm(lists []list, isSelected bool) {
 		pb.Page.Share = 0.5
 	}
 	if !pb.isForTyping {
-		pb.itemTable(lists, problems)
+		pb.itemTable(pb.withoutOnlyPlace(lists), problems)
+	}
+	if pb.part == "places" {
+		pb.Add(pb.computersNote())
 	}
 	if !isSelected {
 		return

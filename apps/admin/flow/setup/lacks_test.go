@@ -16,7 +16,11 @@ import (
 
 // guided is an office as the guide makes it, of each kind.
 func guided(kind int) plan.Plan {
-	return Guide{Name: "Urząd Gminy", Kind: presets[kind].id}.compose()
+	g := Guide{Name: "Urząd Gminy", Kind: presets[kind].id}
+	if len(g.preset()) == 0 {
+		g.Own = append(g.Own, map[string]string{"name.pl": "Obsługa", "first_service.pl": "Sprawa", "letters": "A", "minutes": "10", "desks": "1", "site": "main"})
+	}
+	return g.compose()
 }
 
 // A name is all that a new service needs: residents find it, and a clerk calls them.

@@ -128,12 +128,5 @@ var presets = []preset{
 			},
 		},
 	}},
-	{"own", []presetDepartment{
-		{
-			id: "office", letter: "A", name: translated("Obsługa", "Service", "Обслуговування"),
-			services: []presetService{
-				{"matter", translated("Sprawa", "A matter", "Справа"), 10, true},
-			},
-		},
-	}},
+	{"own", nil},
 }

@@ -187,8 +187,8 @@ func TestWhoBeginsAnOfficeIsLedAtOnce(t *testing.T) {
 		m, _ := Update(New(Config{Office: "Urząd Gminy"}), feed.News{State: s, Now: morning}, section.Window{})
 		return m
 	}
-	if b, ok := begin(office.New()).Page(section.Window{}).Block(nameID); !ok || b.Value != "Urząd Gminy" {
-		t.Errorf("the first page of a new office is %+v, want the guide with its name", begin(office.New()).Page(section.Window{}))
+	if p := begin(office.New()).Page(section.Window{}); p.Name != "guide-1" || p.Left[0].Text.Words != "Urząd Gminy" {
+		t.Errorf("got the first page %s, beginning with %+v, want the guide with the office's name", p.Name, p.Left[0].Text)
 	}
 	if !begin(sit(t, town()).office).Home() {
 		t.Error("an office that has a plan shows the guide")

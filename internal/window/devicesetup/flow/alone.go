@@ -14,6 +14,11 @@ func Early(look page.Look) (Model, []Intent) {
 	return Model{cfg: Config{Role: "kiosk", NeedsPIN: true}, look: look, early: true, draft: Answers{}.withDefaults()}.askPrinter()
 }
 
+// EarlyPIN is like Early for a kiosk that will get its printer from the one that it replaces. The PIN never leaves a kiosk.
+func EarlyPIN(look page.Look) Model {
+	return Model{cfg: Config{Role: "kiosk", NeedsPIN: true}, look: look, early: true, onlyPIN: true, step: stepStaffPIN}
+}
+
 func (m Model) isUnattended() bool { return m.cfg.Unattended && !m.hasApplied }
 
 // setUpUnattendedKiosk asks only which kiosk this is, and only if nothing tells. It never asks for the staff

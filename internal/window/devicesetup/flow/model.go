@@ -41,6 +41,7 @@ type Model struct {
 	applied    Answers // the settings in effect
 	hasApplied bool    // applied is set
 	early      bool    // see Early
+	onlyPIN    bool    // see EarlyPIN
 
 	record   record
 	reported machines.Setup // the last one sent to the office
@@ -355,7 +356,7 @@ func (m Model) buttons(on ...screen.Item) []screen.Item {
 // previousStep returns the previous question, or stepNone for the program's own screen.
 func (m Model) previousStep() step {
 	switch {
-	case m.step == stepChoosePaper || m.step == stepStaffPIN:
+	case m.step == stepChoosePaper || m.step == stepStaffPIN && !m.onlyPIN:
 		return stepChoosePrinter
 	case m.step == stepChooseDesk || m.step == stepChooseUnit:
 		return stepChooseLayout

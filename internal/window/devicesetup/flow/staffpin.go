@@ -44,7 +44,10 @@ func (m Model) staffPINPage() page.Page {
 		{Kind: page.Field, ID: pinID, Text: phrase.T("settings.field_pin"), Value: m.fields[pinID], Secret: true},
 		onScreenKeys("1234567890"),
 	}
-	p.Buttons = m.buttons(page.Button(laterID, phrase.T("desk.do.later"), "clock"), next)
+	p.Buttons = m.buttons(next)
+	if !m.onlyPIN { // otherwise the page before offers to skip it
+		p.Buttons = m.buttons(page.Button(laterID, phrase.T("desk.do.later"), "clock"), next)
+	}
 	return p
 }
 

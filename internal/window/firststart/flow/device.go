@@ -34,6 +34,7 @@ const stepDeviceQuestions step = "device"
 // deviceSetup is the state of those questions.
 type deviceSetup struct {
 	questions Questions
+	onlyPIN   bool // the printer comes from the kiosk that this one replaces
 	isOver    bool // answered, skipped, or left alone for so long that a resident might answer
 }
 
@@ -42,14 +43,15 @@ func (m Model) hasDeviceQuestions() bool { return m.cfg.AskDevice != nil && !m.d
 const skipID = "skip"
 
 // offerQuestionsPage stands in for the digits until the questions are over.
-func offerQuestionsPage() page.Page {
+func (m Model) offerQuestionsPage() page.Page {
+	why, do, glyph := "welcome.printer_first", "welcome.do_printer", "printer"
+	if m.device.onlyPIN {
+		why, do, glyph = "welcome.pin_first", "welcome.do_pin", "key"
+	}
 	return page.Page{
-		Title: phrase.T("welcome.do_printer"), Focus: nextID,
-		Left: []page.Block{{Kind: page.Body, Text: phrase.T("welcome.printer_first")}},
-		Buttons: []screen.Item{
-			cancelButton(), page.Button(skipID, phrase.T("welcome.do_skip_printer"), "arrow-right"),
-			nextButton("welcome.do_printer", "printer"),
-		},
+		Title: phrase.T(do), Focus: nextID,
+		Left:    []page.Block{{Kind: page.Body, Text: phrase.T(why)}},
+		Buttons: []screen.Item{cancelButton(), page.Button(skipID, phrase.T("welcome.do_skip_printer"), "arrow-right"), nextButton(do, glyph)},
 	}
 }
 
@@ -58,7 +60,7 @@ func (m Model) onCompareDigits(id string) (Model, []Intent) {
 	case id == skipID:
 		m.device.isOver = true
 	case id == nextID && m.hasDeviceQuestions():
-		return m.goTo(stepDeviceQuestions).showQuestions(m.cfg.AskDevice(m.look))
+		return m.goTo(stepDeviceQuestions).showQuestions(m.cfg.AskDevice(m.look, m.device.onlyPIN))
 	}
 	return m.onJoining(id)
 }

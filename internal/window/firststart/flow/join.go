@@ -166,7 +166,7 @@ func (m Model) onJoining(id string) (Model, []Intent) {
 // compareDigitsPage shows the digits, which the user at the inviting machine confirms.
 func (m Model) compareDigitsPage() page.Page {
 	if m.hasDeviceQuestions() {
-		return offerQuestionsPage()
+		return m.offerQuestionsPage()
 	}
 	return page.Page{
 		Title: phrase.T("welcome.title_compare"),

@@ -39,6 +39,9 @@ type Join struct {
 	SetAside  bool     // quarantine another office's data on this machine
 }
 
+// Replaces comes before Compare if the machine will take the place of another, and with it the printer.
+type Replaces struct{}
+
 // Compare says which digits the other screen has to show.
 type Compare struct{ Digits string }
 

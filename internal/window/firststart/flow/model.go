@@ -22,7 +22,7 @@ type Config struct {
 	Damaged   bool     // it has lost its data too, so Management offers a restore
 	Random    int      // selects the key groups to retype
 
-	AskDevice func(page.Look) (Questions, []ForDevice) // only for a kiosk whose file names no printer
+	AskDevice func(_ page.Look, onlyPIN bool) (Questions, []ForDevice) // only for a kiosk whose file names no printer
 
 	// The name and new recovery key of an office whose creation was left unfinished.
 	Office, Key string
@@ -158,6 +158,8 @@ func update(m Model, msg Msg) (Model, []Intent) {
 			return m, []Intent{m.start}
 		}
 		return m.closeIfIdle(), nil
+	case Replaces:
+		m.device.onlyPIN = m.step == stepJoining
 	case Compare:
 		if m.step == stepJoining {
 			m = m.goTo(stepCompareDigits)
@@ -322,9 +324,6 @@ func (m Model) Page() page.Page {
 	}
 	p := pageBuilders[m.step](m)
 	p.Name = string(m.step)
-	if p.Subtitle.Empty() {
-		p.Subtitle = phrase.T("welcome.program." + m.cfg.Role)
-	}
 	if m.cfg.Lost && m.step == stepEnterCode {
 		p.Left = append([]page.Block{m.lostNote()}, p.Left...)
 	}
