@@ -1,6 +1,7 @@
 package view_test
 
 import (
+	"slices"
 	"time"
 
 	"okienko/apps/admin/flow"
@@ -8,6 +9,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/people"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -42,7 +44,18 @@ func placeScenes() map[string]flow.Model {
 	planted.Machines[2].FileHeld = "public"
 	adrift := health()
 	adrift.Machines[2].Adrift, adrift.Machines[2].Votes = time.Hour, false
+	oneBuilding := example()
+	oneBuilding.Sites, oneBuilding.Halls, oneBuilding.Kiosks = oneBuilding.Sites[:1], oneBuilding.Halls[:1], oneBuilding.Kiosks[:1]
+	own := func(name, service string) []flow.Msg {
+		return []flow.Msg{write("name.pl", name), write("first_service.pl", service), press("next")}
+	}
+	fromScratch := slices.Concat(
+		[]flow.Msg{pickIn("ways", "guide"), write("name", "Powiatowy Urząd Pracy"), page.Chose{ID: "kind", Option: 2}, press("next")},
+		own("Rejestracja bezrobotnych", "Zarejestrować się"), []flow.Msg{press("add departments")}, own("Informacja", "Zadać pytanie"),
+	)
 	return map[string]flow.Model{
+		"places-one":    openIn(oneBuilding, "places"),
+		"guide-own":     setting(plan.Plan{}, fromScratch...),
 		"adrift":        window(town(), adrift, pick("m-3")),
 		"secrets-known": window(stolen, health(), press("secrets")),
 		"office-files":  window(replaced, planted, pick("m-3")),
