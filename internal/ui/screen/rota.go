@@ -4,7 +4,7 @@ import "okienko/internal/text/phrase"
 
 // Rota is a week's advice on staffing, above a table of departments and days.
 type Rota struct {
-	Under  phrase.Text   // the title
+	Under  phrase.Text   // below the title
 	Lead   []phrase.Text // each on a line of its own
 	Legend []phrase.Text // one paragraph above the table
 	Days   []phrase.Text

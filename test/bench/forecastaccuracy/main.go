@@ -1,4 +1,4 @@
-// Command forecastaccuracy measures the accuracy of our wait forecast and of four common baselines
+// Command forecastaccuracy measures the accuracy of our wait forecast and of five baselines
 // on simulated days (officesim), or on the records of real queues.
 //
 //	go run ./test/bench/forecastaccuracy                          # prints the table
@@ -25,16 +25,16 @@ func main() {
 	level := flag.Int("level", 0, "the feature level of the simulated offices; 0 for the newest")
 	folder := flag.String("records", "", records.Flag)
 	flag.Parse()
-	var table, madeBy string
+	var text, madeBy string
 	var err error
 	if *folder != "" {
 		madeBy = "go run ./test/bench/forecastaccuracy -records FOLDER"
-		table, err = measureReal(*folder, max(1, *every))
+		text, err = measureReal(*folder, max(1, *every))
 	} else {
-		madeBy, table = "make forecast", measureSimulated(*offices, *every, *level)
+		madeBy, text = "make forecast", measureSimulated(*offices, *every, *level)
 	}
 	if err == nil && *page != "" {
-		err = results.Rewrite(*page, madeBy, table)
+		err = results.Rewrite(*page, madeBy, text)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)

@@ -16,15 +16,17 @@ const (
 	byService         // the same, counting only that service's queue
 	lastIn            // the wait of the service's last called ticket
 	lastTen           // the mean of the last ten
+	table             // see pastWaits
 	methodCount
 )
 
 // forecasts holds the forecasts for one ticket.
 type forecasts struct {
-	minutes  [methodCount]float64 // the wait, by method
-	from, to int                  // our range, in minutes
-	ends     queue.Moment         // when we expect the visit to be over
-	service  plan.ServiceID
+	minutes            [methodCount]float64 // the wait, by method
+	from, to           int                  // our range, in minutes
+	tableFrom, tableTo float64              // the table's range
+	ends               queue.Moment         // when we expect the visit to be over
+	service            plan.ServiceID
 }
 
 // kiosk shows the forecast to every nth resident, or to none. That is enough for the office to correct its ranges, and
@@ -50,12 +52,14 @@ func (k *kiosk) forecast(s *queue.State, id plan.ServiceID, class queue.Class, a
 	return &w
 }
 
-// observer scores the measured day.
+// observer fills the table of past waits, and scores the measured day.
 type observer struct {
-	office    *officesim.Office
-	score     score
-	forecasts map[queue.TicketID]*forecasts
-	waits     map[plan.ServiceID][]float64 // of tickets called today
+	office      *officesim.Office
+	isMeasuring bool
+	past        pastWaits
+	score       score
+	forecasts   map[queue.TicketID]*forecasts
+	waits       map[plan.ServiceID][]float64 // of tickets called today
 }
 
 // measure plays the days of several offices and scores the last day of each.
@@ -70,37 +74,48 @@ func measure(s officesim.Setting, offices, daysBefore, every int) score {
 			}
 			return nil
 		}
+		w := &observer{office: o}
 		for day := range daysBefore {
 			o.Reseed(uint64(100*i + day))
-			o.Day(1, officesim.Hooks{Tell: tell})
+			w.beginDay(false)
+			o.Day(1, officesim.Hooks{Tell: tell, Issued: w.onIssued, Called: w.onCalled})
 		}
 		o.Reseed(uint64(100*i + daysBefore)) // the same arrivals and illnesses, whatever the rules call first
-		w := &observer{office: o, forecasts: map[queue.TicketID]*forecasts{}, waits: map[plan.ServiceID][]float64{}}
+		w.beginDay(true)
 		o.Day(s.Pace, officesim.Hooks{Issued: w.onIssued, Called: w.onCalled, Ended: w.onEnded})
 		all.merge(w.score)
 	}
 	return all
 }
 
+func (w *observer) beginDay(isMeasured bool) {
+	w.isMeasuring, w.forecasts, w.waits = isMeasured, map[queue.TicketID]*forecasts{}, map[plan.ServiceID][]float64{}
+	w.past.beginDay()
+}
+
 func (w *observer) onIssued(t queue.Ticket) {
-	s := w.office.State
-	f := forecast.OfService(s, t.Service, t.Issued)
-	ours, _ := f.Ticket(t.ID)
-	m := &forecasts{from: ours.From, to: ours.To, ends: ours.Ends, service: t.Service}
+	s, m := w.office.State, &forecasts{service: t.Service}
 	minutesEach := w.office.Mean(t.Service) / float64(max(1, w.office.OpenDesks(t.Service)))
 	m.minutes = [methodCount]float64{
-		forecasted: ours.Middle.Minutes(),
-		classic:    float64(s.Ahead(t.ID, t.Issued)) * minutesEach,
-		byService:  float64(w.sameService(t)) * minutesEach,
-		lastIn:     mean(w.waits[t.Service], 1),
-		lastTen:    mean(w.waits[t.Service], 10),
+		classic:   float64(s.Ahead(t.ID, t.Issued)) * minutesEach,
+		byService: float64(w.sameService(t)) * minutesEach,
+		lastIn:    mean(w.waits[t.Service], 1),
+		lastTen:   mean(w.waits[t.Service], 10),
 	}
 	w.forecasts[t.ID] = m
+	if w.isMeasuring {
+		f := forecast.OfService(s, t.Service, t.Issued)
+		ours, _ := f.Ticket(t.ID)
+		m.minutes[forecasted], m.from, m.to, m.ends = ours.Middle.Minutes(), ours.From, ours.To, ours.Ends
+		w.past.tell(m)
+	}
 }
 
 func (w *observer) onCalled(id queue.TicketID, wait time.Duration) {
 	m := w.forecasts[id]
-	w.score.add(m, wait.Minutes())
+	if w.past.add(m, wait.Minutes()); w.isMeasuring {
+		w.score.add(m, wait.Minutes())
+	}
 	w.waits[m.service] = append(w.waits[m.service], wait.Minutes())
 }
 

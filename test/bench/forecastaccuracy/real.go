@@ -12,8 +12,8 @@ import (
 	"okienko/test/kit/records"
 )
 
-const realHeader = `| queue | tickets | mean wait | ours | classic | by service | last one | last ten | in the range | over its end | width | called early | range score |
-|---|---|---|---|---|---|---|---|---|---|---|---|---|
+const realHeader = `| queue | tickets | mean wait | ours | classic | by service | last one | last ten | table | in the range | over its end | width | called early | range score | table: in the range | table: width | table: range score |
+|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|
 `
 
 // measureReal prints and returns the table of the real queues.
@@ -22,8 +22,8 @@ func measureReal(folder string, every int) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	var table strings.Builder
-	add := func(line string) { fmt.Print(line); table.WriteString(line) }
+	var text strings.Builder
+	add := func(line string) { fmt.Print(line); text.WriteString(line) }
 	add(realHeader)
 	for _, q := range queues {
 		scorer := &replayScorer{kiosk: kiosk{every: every}}
@@ -34,32 +34,40 @@ func measureReal(folder string, every int) (string, error) {
 			return "", fmt.Errorf("%s: nothing to measure: it needs more than %d days", q.Name, records.WarmUp)
 		}
 		n := float64(scorer.tickets)
-		add(fmt.Sprintf("| %s | %d | %.1f | **%.2f** | %.2f | %.2f | %.2f | %.2f | %.0f %% | %.0f %% | %.1f | %.0f %% | %.1f |\n",
+		add(fmt.Sprintf("| %s | %d | %.1f | **%.2f** | %.2f | %.2f | %.2f | %.2f | %.2f | %.0f %% | %.0f %% | %.1f | %.0f %% | %.1f | %.0f %% | %.1f | %.1f |\n",
 			q.Name, scorer.tickets, scorer.waited/n,
-			scorer.mean(forecasted), scorer.mean(classic), scorer.mean(byService), scorer.mean(lastIn), scorer.mean(lastTen),
-			100*float64(scorer.covered)/n, 100*float64(scorer.over)/n, scorer.width/n, scorer.earlyShare(), scorer.rangeScore()))
+			scorer.mean(forecasted), scorer.mean(classic), scorer.mean(byService), scorer.mean(lastIn), scorer.mean(lastTen), scorer.mean(table),
+			100*float64(scorer.covered)/n, 100*float64(scorer.over)/n, scorer.width/n, scorer.earlyShare(), scorer.rangeScore(),
+			100*float64(scorer.tableCovered)/n, scorer.tableWidth/n, scorer.tableRangeScore()))
 	}
-	return table.String(), nil
+	return text.String(), nil
 }
 
 // replayScorer scores what the kiosk tells during the replay of a record.
 type replayScorer struct {
 	kiosk
 	score
+	past pastWaits
+	days int // that past has begun
 }
 
 // tell scores those who were served, except in the first days and in each day's first hour, when the
 // replay does not yet know which desks are open.
 func (scorer *replayScorer) tell(s *queue.State, day int, v records.Visit, at queue.Moment) *queue.Range {
+	for ; scorer.days <= day; scorer.days++ {
+		scorer.past.beginDay()
+	}
 	ours := scorer.forecast(s, v.Service, queue.Ordinary, at)
+	if v.Desk > 0 && v.Arrived >= time.Hour {
+		m, wait := baselines(s, v.Service, at), (v.Called - v.Arrived).Minutes()
+		if scorer.past.add(m, wait); ours != nil && day >= records.WarmUp {
+			m.minutes[forecasted], m.from, m.to = ours.Middle.Minutes(), ours.From, ours.To
+			scorer.past.tell(m)
+			scorer.add(m, wait)
+		}
+	}
 	if ours == nil {
 		return nil
-	}
-	if v.Desk > 0 && day >= records.WarmUp && v.Arrived >= time.Hour {
-		m := baselines(s, v.Service, at)
-		m.minutes[forecasted] = ours.Middle.Minutes()
-		m.from, m.to = ours.From, ours.To
-		scorer.add(m, (v.Called - v.Arrived).Minutes())
 	}
 	return &ours.Range
 }
@@ -89,7 +97,7 @@ func baselines(s *queue.State, id plan.ServiceID, at queue.Moment) *forecasts {
 	}
 	service, _ := s.Plan.Service(id)
 	minutesEach := float64(service.Minutes) / float64(max(1, open))
-	return &forecasts{minutes: [methodCount]float64{
+	return &forecasts{service: id, minutes: [methodCount]float64{
 		classic: float64(s.AheadOfNew(id, queue.Ordinary, at)) * minutesEach, byService: float64(waiting) * minutesEach,
 		lastIn: mean(waits, 1), lastTen: mean(waits, 10),
 	}}

@@ -18,6 +18,9 @@ type score struct {
 	close       int                  // forecasts within five minutes or 25 % of the wait
 	ended       int                  // visits that are over
 	endedInTime int                  // visits over by the forecast end
+
+	tableCovered             int // as covered, width and outside, for the range of the table of past waits
+	tableWidth, tableOutside float64
 }
 
 // maxUnderestimate is the number of minutes beyond which an underestimate counts as too low.
@@ -42,6 +45,10 @@ func (s *score) add(m *forecasts, wait float64) {
 		s.over++
 	}
 	s.outside += max(0, float64(m.from)-wait, wait-float64(max(1, m.to)))
+	missed := max(0, m.tableFrom-wait, wait-max(1, m.tableTo))
+	if s.tableWidth, s.tableOutside = s.tableWidth+m.tableTo-m.tableFrom, s.tableOutside+missed; missed == 0 {
+		s.tableCovered++
+	}
 	if m.to > longWait {
 		s.longRanges++
 		if wait < float64(m.from) {
@@ -74,6 +81,9 @@ func (s *score) merge(other score) {
 	s.close += other.close
 	s.ended += other.ended
 	s.endedInTime += other.endedInTime
+	s.tableCovered += other.tableCovered
+	s.tableWidth += other.tableWidth
+	s.tableOutside += other.tableOutside
 }
 
 // mean returns a method's mean absolute error.
@@ -87,6 +97,10 @@ func (s *score) earlyShare() float64 {
 // rangeScore returns Winkler's score for ranges that are to hold four waits in five: their width, and ten
 // times the minutes by which they miss. Widening a range more than it needs makes it worse.
 func (s *score) rangeScore() float64 { return (s.width + 10*s.outside) / float64(s.tickets) }
+
+func (s *score) tableRangeScore() float64 {
+	return (s.tableWidth + 10*s.tableOutside) / float64(s.tickets)
+}
 
 // ratio returns our mean absolute error divided by another method's.
 func (s *score) ratio(method int) float64 { return s.errorSums[forecasted] / s.errorSums[method] }

@@ -11,8 +11,8 @@ type row struct {
 	score
 }
 
-const header = `| days | tickets | mean wait | ours | classic | by service | last one | last ten | ours to classic | in the range | width | called early | range score | bias | 10 min too low | close | ended by then |
-|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|
+const header = `| days | tickets | mean wait | ours | classic | by service | last one | last ten | table | ours to classic | in the range | width | called early | range score | table: range score | bias | 10 min too low | close | ended by then |
+|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|
 `
 
 func (r row) line() string {
@@ -21,9 +21,9 @@ func (r row) line() string {
 	cells := []string{
 		r.name, fmt.Sprint(r.tickets), fmt.Sprintf("%.1f", r.waited/n),
 		fmt.Sprintf("**%.2f**", r.mean(forecasted)), fmt.Sprintf("%.2f", r.mean(classic)), fmt.Sprintf("%.2f", r.mean(byService)),
-		fmt.Sprintf("%.2f", r.mean(lastIn)), fmt.Sprintf("%.2f", r.mean(lastTen)), fmt.Sprintf("%.2f", r.ratio(classic)),
+		fmt.Sprintf("%.2f", r.mean(lastIn)), fmt.Sprintf("%.2f", r.mean(lastTen)), fmt.Sprintf("%.2f", r.mean(table)), fmt.Sprintf("%.2f", r.ratio(classic)),
 		percent(r.covered, n), fmt.Sprintf("%.1f", r.width/n), percent(r.calledEarly, float64(max(1, r.longRanges))), fmt.Sprintf("%.1f", r.rangeScore()),
-		fmt.Sprintf("%+.1f", r.bias/n), percent(r.tooLow, n), percent(r.close, n),
+		fmt.Sprintf("%.1f", r.tableRangeScore()), fmt.Sprintf("%+.1f", r.bias/n), percent(r.tooLow, n), percent(r.close, n),
 		percent(r.endedInTime, float64(max(1, r.ended))),
 	}
 	return "| " + strings.Join(cells, " | ") + " |"

@@ -20,6 +20,14 @@ func TestARehearsedDeskDoesWhatARealOneDoes(t *testing.T) {
 	}
 }
 
+func TestCommonSenseIsScoredWhereAFigureChanged(t *testing.T) {
+	right, wrong, same := trial{before: 9, after: 4, guessed: -1}, trial{before: 9, after: 14, guessed: -1}, trial{before: 9, after: 9, guessed: -1}
+	right.Changed = rehearsal.Range{Low: 3, Middle: 4, High: 5}
+	if s := scoreOf([]trial{right, wrong, same}); s.guessed != (share{1, 2}) || s.changedInRange != (share{1, 2}) {
+		t.Errorf("got %v guessed right and %v in range, want one of two each", s.guessed, s.changedInRange)
+	}
+}
+
 // BenchmarkRehearsal rehearses one more desk on twenty days of about 500 visits, and in an office with
 // ten times the departments, desks and visits.
 func BenchmarkRehearsal(b *testing.B) {

@@ -12,8 +12,8 @@ import (
 	"okienko/test/kit/records"
 )
 
-const header = `| | figures | direction right | called clear, and right | truth in range | range, ± | error |
-| --- | --- | --- | --- | --- | --- | --- |
+const header = `| | figures | direction right | by common sense | called clear, and right | truth in range | where it changed | range, ± | error |
+| --- | --- | --- | --- | --- | --- | --- | --- | --- |
 `
 
 var quantities = []string{"mean wait", "long wait", "turned away", "overtime"}
@@ -34,12 +34,20 @@ func (s share) String() string {
 	if s.all == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%.0f %% of %d", 100*float64(s.yes)/float64(s.all), s.all)
+	return fmt.Sprintf("%s of %d", s.percent(), s.all)
+}
+
+func (s share) percent() string {
+	if s.all == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%.0f %%", 100*float64(s.yes)/float64(s.all))
 }
 
 // score sums up trials.
 type score struct {
 	direction, clear, inRange share     // shares of trials: right direction; a clear verdict that was right; truth in the range
+	guessed, changedInRange   share     // of the trials that count for direction: the guess was right; truth in the range
 	widths, errors            []float64 // of waits, relative to the truth
 }
 
@@ -48,6 +56,8 @@ func scoreOf(trials []trial) (s score) {
 		effect := t.after - t.before
 		if math.Abs(effect) >= minEffect[t.quantity] {
 			s.direction.add(effect*(t.Changed.Middle-t.Unchanged.Middle) > 0)
+			s.guessed.add(effect*t.guessed > 0)
+			s.changedInRange.add(t.Changed.Holds(t.after))
 		}
 		if t.Verdict != rehearsal.Unclear {
 			s.clear.add(effect != 0 && effect < 0 == (t.Verdict == rehearsal.Better))
@@ -71,8 +81,8 @@ func median(list []float64) string {
 
 func row(name string, trials []trial) string {
 	s := scoreOf(trials)
-	return fmt.Sprintf("| %s | %d | %s | %s | %.0f %% | %s | %s |\n", name, s.inRange.all, s.direction, s.clear,
-		100*float64(s.inRange.yes)/float64(s.inRange.all), median(s.widths), median(s.errors))
+	return fmt.Sprintf("| %s | %d | %s | %s | %s | %s | %s | %s | %s |\n", name, s.inRange.all, s.direction, s.guessed.percent(), s.clear,
+		s.inRange.percent(), s.changedInRange.percent(), median(s.widths), median(s.errors))
 }
 
 // simulatedRows returns the rows of each change, of each quantity and of all.
@@ -116,7 +126,7 @@ func errorRow(name string, figures []rehearsal.Figure) string {
 		real[i%2] += 2 * f.Real / float64(len(figures))
 		played[i%2] += 2 * f.Unchanged.Middle / float64(len(figures))
 	}
-	return fmt.Sprintf("| %s (mean %.1f for a real %.1f, long %.0f for %.0f) | %d | | | | | %s |\n",
+	return fmt.Sprintf("| %s (mean %.1f for a real %.1f, long %.0f for %.0f) | %d | | | | | | | %s |\n",
 		name, played[0], real[0], played[1], real[1], len(figures), median(errors))
 }
 

@@ -80,6 +80,7 @@ type trial struct {
 	rehearsal.Figure
 	quantity      int
 	before, after float64 // the true figure without and with the change
+	guessed       float64 // see guess
 }
 
 func figuresOf(r rehearsal.Result) []rehearsal.Figure {
@@ -94,7 +95,7 @@ func try(c change, usual, changed month) (trials []trial) {
 			break
 		}
 		for q, f := range figuresOf(result) {
-			t := trial{f, q, usual.Truths[i][q], changed.Truths[i][q]}
+			t := trial{f, q, usual.Truths[i][q], changed.Truths[i][q], c.guessFor(&usual.Plan)[q]}
 			if q == turnedAway { // a rehearsal cannot know who was refused already, so only the difference is compared
 				t.before, t.after = f.Real, max(0, f.Real+t.after-t.before)
 			}
