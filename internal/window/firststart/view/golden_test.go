@@ -164,9 +164,11 @@ func TestPictures(t *testing.T) {
 	}
 }
 
-// This includes objects that were created earlier and were hidden when the palette changed.
-func TestContrastReachesEveryPage(t *testing.T) {
+// This includes objects that were created earlier and were hidden when the palette changed. A page with a frame
+// sets its own colours.
+func TestContrastReachesEveryPageForFingers(t *testing.T) {
 	all := scenes()
+	maps.DeleteFunc(all, func(_ string, m flow.Model) bool { return m.Page().Frame != nil })
 	w := pagetest.OpenAsAProgram(t, widgets.Day, 1100, 720)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		w.Show(all[name].Page())
