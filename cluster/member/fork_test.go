@@ -177,7 +177,7 @@ func TestAnOldCopyStandsStillUntilTheOtherSideIsGone(t *testing.T) {
 // The copy has met nobody, and so cannot warn the window.
 func TestAWindowThatStartsAtAnOldCopyGetsTheOfficesState(t *testing.T) {
 	t.Parallel()
-	for name, entries := range map[string]struct{ copy, office int }{
+	for name, extra := range map[string]struct{ atCopy, atOffice int }{
 		"the office's log is longer": {0, 40},
 		"the copy's log is longer":   {40, 0},
 	} {
@@ -191,10 +191,10 @@ func TestAWindowThatStartsAtAnOldCopyGetsTheOfficesState(t *testing.T) {
 				until(t, "it leads", func() bool { return stored(t, o, "m1").Works })
 				old := o.Reaching("m1")
 				old.Must(clustertest.Issue())
-				for range entries.copy + 20 {
+				for range extra.atCopy + 20 {
 					old.Must(queue.PassTime{})
 				}
-				for range entries.office {
+				for range extra.atOffice {
 					w.Must(queue.PassTime{})
 				}
 				old.Close()
