@@ -31,6 +31,9 @@ func (c context) count(n int, inGenitive bool) string {
 		// Polish leaves the "jeden" of 21 as it is.
 		if other, has := c.feminine[words[last]]; has && (last == 0 || words[last] != "jeden") {
 			words[last] = other
+			if n%10 == 1 && strings.HasSuffix(c.after, c.accusativeEnding) {
+				words[last] = c.accusativeOne
+			}
 		}
 	}
 	return strings.Join(words, " ")

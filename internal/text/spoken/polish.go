@@ -22,8 +22,9 @@ var polish = language{
 		}
 		return polishCardinal[0][n] + " tysięcy"
 	},
-	feminine:      map[string]string{"jeden": "jedna", "dwa": "dwie", "jednego": "jednej"},
-	feminineNouns: []string{"osob", "minut", "godzin", "spraw", "fotografi", "kopi"},
+	feminine:         map[string]string{"jeden": "jedna", "dwa": "dwie", "jednego": "jednej"},
+	feminineNouns:    []string{"osob", "minut", "godzin", "spraw", "fotografi", "kopi", "prób", "prośb", "sekund"},
+	accusativeEnding: "ę", accusativeOne: "jedną",
 	genitiveAfter: []string{"od", "do", "z", "około"},
 	afterRange:    map[string]string{"minuty": "minut", "godziny": "godzin"},
 	letters:       alphabet("a,be,ce,de,e,ef,gie,ha,i,jot,ka,el,em,en,o,pe,ku,er,es,te,u,fał,wu,iks,igrek,zet"),
@@ -36,12 +37,12 @@ var polish = language{
 	floors:     [5]string{"pierwsze", "drugie", "trzecie", "czwarte", "piąte"},
 	floorNouns: []string{"piętro"},
 	from:       "od", to: "do", by: "na",
-	clockForms: map[string]form{"o": locative, "godzinie": locative, "od": genitive, "do": genitive, "z": genitive},
+	clockForms: map[string]form{
+		"o": locative, "po": locative, "godzinie": locative, "od": genitive, "do": genitive, "z": genitive, "około": genitive,
+		"na": accusative, "przed": accusative,
+	},
 	clock: func(hour, minute int, f form) string {
-		ending := "ej"
-		if f == nominative {
-			ending = "a"
-		}
+		ending := [...]string{nominative: "a", genitive: "ej", locative: "ej", accusative: "ą"}[f]
 		return polishOrdinal(hour, ending) + minutes(polishCardinal, "zero", minute)
 	},
 	date: func(day int, month string) string { return polishOrdinal(day, "ego") + " " + month },
@@ -51,7 +52,10 @@ var polishOrdinals = numberWords(
 	"zerow pierwsz drugi trzeci czwart piąt szóst siódm ósm dziewiąt dziesiąt jedenast dwunast trzynast czternast piętnast szesnast siedemnast osiemnast dziewiętnast",
 	"dwudziest trzydziest", "")
 
+// hardSecond corrects "second", whose stem ends in "i" only before "e".
+var hardSecond = strings.NewReplacer("drugia", "druga", "drugią", "drugą")
+
 // polishOrdinal inflects every word of an ordinal.
 func polishOrdinal(n int, ending string) string {
-	return strings.ReplaceAll(strings.Join(compose(polishOrdinals, n), ending+" ")+ending, "drugia", "druga")
+	return hardSecond.Replace(strings.Join(compose(polishOrdinals, n), ending+" ") + ending)
 }

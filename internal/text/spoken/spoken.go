@@ -32,6 +32,8 @@ type language struct {
 	thousands          func(n int) string
 	feminine           map[string]string // of the cardinals that have such a form
 	feminineNouns      []string          // stems
+	accusativeEnding   string            // of a feminine noun, which "one" then takes too
+	accusativeOne      string
 	genitiveAfter      []string          // prepositions
 	afterRange         map[string]string // nouns in the genitive that "from 2 to 4" needs
 	letters            map[rune]string
@@ -52,6 +54,7 @@ const (
 	nominative form = iota
 	genitive
 	locative
+	accusative // in Polish also the instrumental, which sounds the same
 )
 
 var languages = map[string]*language{"pl": &polish, "en": &english, "uk": &ukrainian}

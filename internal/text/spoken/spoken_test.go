@@ -23,6 +23,8 @@ func TestText(t *testing.T) {
 		{"pl", "Otwieramy o godzinie 9:30.", "Otwieramy o godzinie dziewiątej trzydzieści."},
 		{"pl", "Dziś 8:00–22:05", "Dziś od ósmej do dwudziestej drugiej zero pięć"},
 		{"pl", "2:00", "druga"},
+		{"pl", "na 2:00, na 23:15, po 9:00", "na drugą, na dwudziestą trzecią piętnaście, po dziewiątej"},
+		{"pl", "za 1 minutę, za 21 minut, 2 próby", "za jedną minutę, za dwadzieścia jeden minut, dwie próby"},
 		{"pl", "Przyjdź w środę 23 grudnia", "Przyjdź w środę dwudziestego trzeciego grudnia"},
 		{"pl", "piątek 2.01", "piątek drugiego stycznia"},
 		{"pl", "pokój 104, I piętro", "pokój sto cztery, pierwsze piętro"},
@@ -41,6 +43,8 @@ func TestText(t *testing.T) {
 		{"uk", "21 особа, 2 особи", "двадцять одна особа, дві особи"},
 		{"uk", "до 5 хвилин, 3 з 7", "до п'яти хвилин, три з семи"},
 		{"uk", "о 9:30, 3:00–23:00", "о дев'ятій тридцять, від третьої до двадцять третьої"},
+		{"uk", "на 3:00, після 10:30", "на третю, після десятої тридцять"},
+		{"uk", "за 21 хвилину, 1 спроба", "за двадцять одну хвилину, одна спроба"},
 		{"uk", "23 грудня", "двадцять третього грудня"},
 	} {
 		if got := Text(c.lang, c.written, nil); got != c.said {

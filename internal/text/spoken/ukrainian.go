@@ -19,8 +19,9 @@ var ukrainian = language{
 		}
 		return ukrainianCardinal[0][n] + " тисяч"
 	},
-	feminine:      map[string]string{"один": "одна", "два": "дві", "одного": "однієї"},
-	feminineNouns: []string{"особ", "хвилин", "годин", "справ", "копі"},
+	feminine:         map[string]string{"один": "одна", "два": "дві", "одного": "однієї"},
+	feminineNouns:    []string{"особ", "людин", "хвилин", "годин", "справ", "копі", "спроб", "секунд"},
+	accusativeEnding: "у", accusativeOne: "одну",
 	genitiveAfter: []string{"від", "до", "з", "із", "близько"},
 	afterRange:    map[string]string{"хвилини": "хвилин", "години": "годин"},
 	// Tickets have Latin letters, named as in mathematics.
@@ -31,9 +32,12 @@ var ukrainian = language{
 	},
 	months: [12]string{"січня", "лютого", "березня", "квітня", "травня", "червня", "липня", "серпня", "вересня", "жовтня", "листопада", "грудня"},
 	from:   "від", to: "до", by: "на",
-	clockForms: map[string]form{"о": locative, "об": locative, "від": genitive, "до": genitive, "з": genitive},
+	clockForms: map[string]form{
+		"о": locative, "об": locative, "від": genitive, "до": genitive, "з": genitive, "після": genitive, "близько": genitive,
+		"раніше": genitive, "на": accusative,
+	},
 	clock: func(hour, minute int, f form) string {
-		return ukrainianOrdinal(hour, [...]string{nominative: "а", genitive: "ої", locative: "ій"}[f]) + minutes(ukrainianCardinal, "нуль", minute)
+		return ukrainianOrdinal(hour, [...]string{nominative: "а", genitive: "ої", locative: "ій", accusative: "у"}[f]) + minutes(ukrainianCardinal, "нуль", minute)
 	},
 	date: func(day int, month string) string { return ukrainianOrdinal(day, "ого") + " " + month },
 }
@@ -43,7 +47,7 @@ var ukrainianOrdinals = numberWords(
 	"двадцят тридцят", "")
 
 // softThird corrects "third", the only ordinal with a soft stem.
-var softThird = strings.NewReplacer("трета", "третя", "трето", "третьо")
+var softThird = strings.NewReplacer("трета", "третя", "трето", "третьо", "трету", "третю")
 
 func ukrainianOrdinal(n int, ending string) string {
 	return softThird.Replace(strings.Join(lastInflected(ukrainianCardinal, ukrainianOrdinals, n), " ") + ending)
