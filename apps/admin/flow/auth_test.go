@@ -201,7 +201,7 @@ func TestForbiddenActionsAreDisabled(t *testing.T) {
 	g.press("tab_office")
 	g.shows("You may look at this, but not change it")
 	g.press("tab_staff")
-	g.shows("You may not change people or PINs")
+	g.shows("You may not change the staff list or PINs")
 	g.press("tab_trace")
 	if it, ok := g.m.Page().Item(nextID); !ok || !it.Off {
 		t.Errorf("got the search button %+v, want it disabled", it)

@@ -27,7 +27,7 @@ func TestACallForHelpIsSeenOnEveryPage(t *testing.T) {
 			t.Errorf("above page %q, got %+v, want the alarm %q", p.Name, p.Top, want)
 		}
 	}
-	const calls = "Desk 1, room 12: Anna Kowalska calls for help!"
+	const calls = "Desk 1, room 12: Anna Kowalska is calling for help!"
 	reads(calls) // before sign-in
 	g.signInAs("zofia", pins["zofia"])
 	for _, tab := range g.m.offeredEntries() {

@@ -186,7 +186,7 @@ func TestTheDayFollowsTheTicket(t *testing.T) {
 	got := listedTimes(d)
 	d.Do(queue.GiveUpOnline{Ticket: id})
 	got = append(got, listedTimes(d)...)
-	if want := []string{"11:00 here as A001 · your desk", "11:00 A001 no longer waits · your desk"}; !slices.Equal(got, want) {
+	if want := []string{"11:00 has ticket A001 · your desk", "11:00 A001 is no longer waiting · your desk"}; !slices.Equal(got, want) {
 		t.Errorf("listed %q, want %q", got, want)
 	}
 }

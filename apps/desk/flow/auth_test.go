@@ -120,7 +120,7 @@ func TestAGivenPINIsChanged(t *testing.T) {
 	}
 	d.Type("830194")
 	d.Type("830195")
-	wantStatus(t, d, "dwa różne kody")
+	wantStatus(t, d, "Kody się różnią")
 	d.Type("830194")
 	d.Type("830194")
 	shows(t, d, Working)
@@ -175,7 +175,7 @@ func TestFreeingADeskNeedsTheRight(t *testing.T) {
 	d := desktest.Guarded()
 	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
 	d.Prove("anna", "d2")
-	wantStatus(t, d, "Tu pracuje Jan Nowak. Wybierz inne stanowisko. To może zwolnić zarządzający.")
+	wantStatus(t, d, "To stanowisko zajmuje Jan Nowak. Może je zwolnić zarządzający. Wybierz inne.")
 	d.Press(Cancel) // somebody else
 	d.Prove("ewa", "d2")
 	wantStatus(t, d, "Możesz je zwolnić")

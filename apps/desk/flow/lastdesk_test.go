@@ -31,7 +31,7 @@ func sitsAt3(d *desktest.Desk) bool {
 func TestTheLastClerkLeaves(t *testing.T) {
 	d := threeForTax()
 	d.Press(Leave)
-	if said := i18n.Say("en", d.Screen().Line.Text); !sitsAt3(d) || said != "3 people wait, and nobody else serves them. Leave?" {
+	if said := i18n.Say("en", d.Screen().Line.Text); !sitsAt3(d) || said != "3 people are waiting, and nobody else can serve them. Leave?" {
 		t.Fatalf("the window says %q; somebody sits there: %v, want the warning about 3 people, and the clerk still there", said, sitsAt3(d))
 	}
 	d.Press(Cancel)

@@ -301,7 +301,7 @@ func TestForbiddenActionsAreDisabled(t *testing.T) {
 	wantStatus(t, d, "Nie możesz przekazać tej sprawy dalej.")
 	pressed(d, Finish)
 	d.Send(MenuOpened{Ticket: d.Screen().List.Rows[1].ID})
-	wantStatus(t, d, "Nie wszystko z tego wolno Ci zrobić.")
+	wantStatus(t, d, "Do części czynności nie masz uprawnień.")
 	for _, it := range d.Screen().Line.Items {
 		if off := it.ID != string(Cancel) && it.ID != string(RowNeeds); it.Off != off {
 			t.Errorf("in the menu %s is off: %v, want %v", it.ID, it.Off, off)

@@ -69,13 +69,13 @@ func TestAnOldExplanationDoesNotHideThatPINsHaveBegun(t *testing.T) {
 	d.Send(ChoseDesk{Desk: "d1"})
 	d.Send(signin.Chose{Person: "anna"})
 	pressed(d, Next, Came, Came)
-	wantStatus(t, d, "przyszła")
+	wantStatus(t, d, "obsługa już trwa")
 	requirePINs(d)
 	wantStatus(t, d, "potem się zaloguj")
 
 	pressed(d, Came)
 	d.Issue("id", 20, queue.Ordinary)
-	wantStatus(t, d, "przyszła") // a newer one stays
+	wantStatus(t, d, "obsługa już trwa") // a newer one stays
 }
 
 func TestAClerkWhoIsNotListedFinishesAndLeaves(t *testing.T) {

@@ -84,8 +84,8 @@ func (l listener) comes(n int, lang string, needs ...queue.Need) {
 
 func TestAVisitByEar(t *testing.T) {
 	for lang, w := range map[string]struct{ call, called, service, language, need, next, done, nobody string }{
-		"pl": {"Wezwij A001, F2", "Wezwano A001", "Dowód osobisty", "język ukraiński", "Włącz pętlę", "Zakończ i wezwij A002", "A002: zakończona", "nikt nie czeka"},
-		"en": {"Call A001, F2", "Called A001", "Identity card", "Ukrainian language", "hearing loop", "Finish and call A002", "A002 is finished", "nobody waits"},
+		"pl": {"Wezwij A001, F2", "Wezwano A001", "Dowód osobisty", "język ukraiński", "Włącz pętlę", "Zakończ i wezwij A002", "A002: zakończono", "nikt nie czeka"},
+		"en": {"Call A001, F2", "Called A001", "Identity card", "Ukrainian language", "hearing loop", "Finish and call A002", "A002 is finished", "nobody waiting"},
 		"uk": {"A001, F2", "Викликано A001", "Посвідчення", "країнська", "петл", "A002", "A002:", "ніхто"},
 	} {
 		t.Run(lang, func(t *testing.T) {

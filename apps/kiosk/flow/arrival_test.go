@@ -302,7 +302,7 @@ func TestAnAppointmentGivesOneTicket(t *testing.T) {
 
 	k = kiosktest.NewKiosk(panel, k.Office) // after a crash
 	k.ScanCode(kiosktest.OnTime)
-	reads(t, k, "appointment", "You are B006 already", "Appointment at 10:00")
+	reads(t, k, "appointment", "You already have B006", "Appointment at 10:00")
 	if offers(k, "take") || offers(k, "ordinary") {
 		t.Error("a second ticket is offered")
 	}
@@ -343,7 +343,7 @@ func TestAnAppointmentChangesWhileItIsOnTheScreen(t *testing.T) {
 	k.Touch("take")
 	kiosktest.Do(k.Office, booking.Arrive{Code: k.Code(kiosktest.OnTime), Ticket: kiosktest.ID(700), Place: "d2"}, k.Now)
 	k.Settle()
-	reads(t, k, "appointment", "You are B006 already")
+	reads(t, k, "appointment", "You already have B006")
 
 	k.ScanCode(kiosktest.Wedding)
 	k.TellEvents(kiosktest.Do(k.Office, booking.Cancel{Booking: kiosktest.Wedding.ID()}, k.Now)...)
@@ -409,7 +409,7 @@ func TestArrivingWithoutContact(t *testing.T) {
 		k.Tell(feed.Contact{Current: contact})
 		k.Wait(time.Minute)
 		k.ScanCode(kiosktest.OnTime)
-		reads(t, k, "appointment", "You are B950 already")
+		reads(t, k, "appointment", "You already have B950")
 	}
 }
 

@@ -26,7 +26,7 @@ func TestAnAppointmentIsFoundByItsCodeAndDay(t *testing.T) {
 		form := w.resident().open("/t/?code="+code).says(200, "I already have an appointment", `value="`+code+`"`)
 		form.send("code", "12<i>", "day", "soon").says(422, `href="#code"`, `href="#day"`)
 		form.send("code", code, "day", "1.1.2020").says(422, "That day is over")
-		form.send("code", code, "day", "25.11").says(404, "We expect nobody")
+		form.send("code", code, "day", "25.11").says(404, "We found no appointment")
 		var found seen
 		for _, day := range []string{"24.11", "24 listopada", "24 November", "24 листопада", "2026-11-24", "tomorrow", "wtorek"} {
 			found = form.send("code", code[:3]+" "+code[3:], "day", day, "contact", "601 234 567").says(200, isBooked, "Keep the code")

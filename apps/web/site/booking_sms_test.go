@@ -20,8 +20,8 @@ func TestThePagesSayWhetherAnSMSComes(t *testing.T) {
 
 		form := w.resident().hold("24 09:00").says(200, "A mobile number (+48) gets the code")
 		form.send().says(200).lacks("SMS")
-		form.send("phone", "22 123 45 67").says(200, "We send no SMS to this number")
-		form.send("phone", "+380501234567").says(200, "We send no SMS to this number")
+		form.send("phone", "22 123 45 67").says(200, "We do not send SMS to this number")
+		form.send("phone", "+380501234567").says(200, "We do not send SMS to this number")
 		late := w.resident().hold("24 09:15").send("phone", "500 600 701").says(200, "we send its code by SMS")
 		form.send("phone", "601234567").says(200, "we send its code by SMS").send().says(200, isBooked, "We also send you the code by SMS")
 		w.Until("the SMS has gone out", func() bool { return len(w.Outside.Texts()) == 2 })

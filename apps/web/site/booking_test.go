@@ -42,7 +42,7 @@ func TestBookMoveAndCancelWithoutAnyData(t *testing.T) {
 		booked := contact.send().says(200, "We store no personal data").send()
 		w.calendarIs("24 09:00 booked")
 		code := w.Staff.State().Bookings.Bookings[0].Code
-		booked.says(200, isBooked, code[:3]+"</span> <span>"+code[3:], qrOf(booking.ScanText(code)).Path, "from 8:30 to 9:10").lacks("waiting list")
+		booked.says(200, isBooked, code[:3]+"</span> <span>"+code[3:], qrOf(booking.ScanText(code)).Path, "between 8:30 and 9:10").lacks("waiting list")
 		booked.below("/visit.ics").says(200, "DTSTART:20261124T080000Z", "SEQUENCE:0", phrase.Code(code))
 
 		w.Book(novemberAt("25 12:00"))
@@ -78,14 +78,14 @@ func TestBookingWithMail(t *testing.T) {
 			t.Errorf("the browser may keep what was typed: %s, want %q", got, "no-store")
 		}
 		waiting := wrong.send("mail", "typo@example.org", "phone", "+48601234567").says(200, "601 234 567", "7 days after").send()
-		waiting.says(200, "Look in your mail", "typo@example.org")
+		waiting.says(200, "Check your e-mail", "typo@example.org")
 		old := w.ConfirmPath(waiting.token())
 		waiting.send("do", "correct").says(200, `value="typo@example.org"`).send("mail", "resident@example.org").send().says(200, "resident@example.org")
 		w.Until("the second mail came", func() bool { return w.ConfirmPath(waiting.token()) != old })
 
 		r.open(old).send().says(404, "This link does not work")
 		link := w.resident().open(w.ConfirmPath(waiting.token())).says(200, "Confirm your appointment")
-		waiting.below("").says(200, "Look in your mail") // opening the link did nothing
+		waiting.below("").says(200, "Check your e-mail") // opening the link did nothing
 		for range 2 {
 			link.send().says(200, isBooked, "Join the waiting list")
 		}
@@ -208,9 +208,9 @@ func TestOfficeChangesBetweenTwoPages(t *testing.T) {
 		check.send().says(409, "no longer free", "New card", "Choose Wednesday, 25 November, 8:30")
 
 		w.Change(func(p *plan.Plan) { p.Appointments = nil })
-		w.Until("the site offers nothing", func() bool { return day.by.open("/book").has("We take no appointments on-line") })
-		day.pick(novemberAt("27 09:00")).says(404, "cannot be booked on-line now", "22 000 00 00")
-		other.send().says(404, "cannot be booked on-line now")
+		w.Until("the site offers nothing", func() bool { return day.by.open("/book").has("We do not take appointments online") })
+		day.pick(novemberAt("27 09:00")).says(404, "cannot be booked online now", "22 000 00 00")
+		other.send().says(404, "cannot be booked online now")
 		booked.below("").says(200, "This time is no longer available", "Please move the appointment", "22 000 00 00")
 		booked.below("/move").says(409, "We cannot see you at your old time")
 		booked.below("/cancel").send().says(200, "The appointment is cancelled")
@@ -412,7 +412,7 @@ func TestRobotThatWantsEverySlot(t *testing.T) {
 				days := next().open(cardPath)
 				p := days.send("at", offeredTime.FindStringSubmatch(days.body)[1])
 				if p.StatusCode != http.StatusOK {
-					p.says(429, "We cannot take your booking on-line now", refusal, "22 000 00 00")
+					p.says(429, "We cannot take your booking online now", refusal, "22 000 00 00")
 					return got
 				}
 				p.send().send().says(200, isBooked)

@@ -70,7 +70,7 @@ func TestAPhoneIsToldWhyItGetsNoTicket(t *testing.T) {
 		s, code := phoneStage(t)
 		_, path := s.scan(code)
 		s.staff.Must(queue.StopService{Service: "tax", Reason: plan.Names{PL: "Awaria <systemu>"}})
-		s.choose(path, "tax").is(http.StatusConflict, "cannot give a ticket")
+		s.choose(path, "tax").is(http.StatusConflict, "cannot issue a ticket")
 		s.shows(path, "Awaria <systemu>").lacks(`value="tax"`)
 		s.choose(path, "nothing").is(http.StatusConflict)
 		s.get("/q/SHORT").is(http.StatusNotFound)

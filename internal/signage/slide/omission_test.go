@@ -139,9 +139,9 @@ func TestAStoryKeepsTheSentenceThatCallsItOffOrSaysThatThereIsMore(t *testing.T)
 	const invitation = "W czwartek 7 stycznia o godz. 18:00 w filii przy ul. Przyszłości 8 mieliśmy gościć autorkę reportaży o Mazowszu. "
 	for text, want := range map[string]string{
 		invitation + "Niestety, spotkanie zostaje odwołane.":       "odwołane.",
-		strings.Repeat(invitation, 3) + "Spotkanie jest odwołane.": "autorskie … Całość pod kodem",
-		strings.Repeat(invitation, 3) + "Wstęp wolny.":             "Mazowszu… Całość pod kodem",
-		ellipsis: "… Całość pod kodem",
+		strings.Repeat(invitation, 3) + "Spotkanie jest odwołane.": "autorskie … Całość pod kodem QR",
+		strings.Repeat(invitation, 3) + "Wstęp wolny.":             "Mazowszu… Całość pod kodem QR",
+		ellipsis: "… Całość pod kodem QR",
 	} {
 		story := signage.Story{Title: "Spotkanie autorskie", Text: text, Link: "https://gmina.example/a", Picture: media("wide")[0]}
 		s := sample{content: signage.Content{Kind: signage.News, Source: "feed", Data: signage.Data{News: []signage.Story{story}}}}

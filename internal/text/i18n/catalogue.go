@@ -30,6 +30,7 @@ type texts struct {
 	mu       sync.RWMutex // guards what follows
 	bundle   *goi18n.Bundle
 	unparsed map[string][][]byte // the tables of each group
+	hasZero  map[string]bool     // by key
 }
 
 // textsOf returns the texts by the code of their language.
@@ -42,7 +43,7 @@ var textsOf = func() map[string]func() *texts {
 }()
 
 func newTexts(lang string) *texts {
-	t := &texts{lang: lang, bundle: goi18n.NewBundle(language.Make(lang)), unparsed: make(map[string][][]byte)}
+	t := &texts{lang: lang, bundle: goi18n.NewBundle(language.Make(lang)), unparsed: make(map[string][][]byte), hasZero: make(map[string]bool)}
 	t.bundle.RegisterUnmarshalFunc("toml", toml.Unmarshal)
 	t.localizer = goi18n.NewLocalizer(t.bundle, lang)
 	for _, path := range filesOf(lang) {
@@ -72,10 +73,26 @@ func (t *texts) parse(group string) (err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, table := range t.unparsed[group] {
-		_, failed := t.bundle.ParseMessageFileBytes(table, t.lang+".toml")
+		file, failed := t.bundle.ParseMessageFileBytes(table, t.lang+".toml")
+		if failed == nil {
+			failed = t.addZeros(file)
+		}
 		err = errors.Join(err, failed)
 	}
 	delete(t.unparsed, group)
+	return err
+}
+
+const zeroSuffix = ".zero"
+
+// addZeros makes each form "zero" a text of its own, since the plural rules of our languages never select it.
+func (t *texts) addZeros(file *goi18n.MessageFile) (err error) {
+	for _, m := range file.Messages {
+		if m.Zero != "" {
+			t.hasZero[m.ID] = true
+			err = errors.Join(err, t.bundle.AddMessages(file.Tag, &goi18n.Message{ID: m.ID + zeroSuffix, Other: m.Zero}))
+		}
+	}
 	return err
 }
 
@@ -89,6 +106,9 @@ func (t *texts) localize(c *goi18n.LocalizeConfig) string {
 		t.mu.RLock()
 	}
 	defer t.mu.RUnlock()
+	if c.PluralCount == 0 && t.hasZero[c.MessageID] {
+		c = &goi18n.LocalizeConfig{MessageID: c.MessageID + zeroSuffix, TemplateData: c.TemplateData}
+	}
 	text, _ := t.localizer.Localize(c) // the error may come with a usable text that has no plural forms
 	return text
 }

@@ -7,8 +7,9 @@
 //	i18n.Translate("pl", "common.people", 5, nil)      // "5 osób"
 //	i18n.Say("uk", phrase.Plural("common.people", 5))  // "5 осіб"
 //
-// {{.Count}} is always the number that selected the plural form. Translation never fails: a
-// missing text falls back to Polish, and then to its key.
+// {{.Count}} is always the number that selected the plural form. A text with plural forms may also have
+// the form "zero", which words a count of 0: "Nikt nie czeka". Translation never fails: a missing text
+// falls back to Polish, and then to its key.
 package i18n
 
 import (
@@ -75,6 +76,10 @@ func Translate(lang, key string, n int, with map[string]string) string {
 	}
 	if text == "" {
 		return key
+	}
+	if lang == "uk" {
+		// "At" takes a consonant before a vowel, and eleven is the only hour that begins with one.
+		text = strings.ReplaceAll(text, " о 11:", " об 11:")
 	}
 	// Residents should not see the template's placeholder for a missing value.
 	return strings.ReplaceAll(text, "<no value>", "…")

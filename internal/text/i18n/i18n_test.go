@@ -27,9 +27,9 @@ func TestGroupsHoldEveryTextOfTheFiles(t *testing.T) {
 
 func TestPluralForms(t *testing.T) {
 	want := map[string]map[int]string{
-		"pl": {0: "0 osób", 1: "1 osoba", 2: "2 osoby", 5: "5 osób", 12: "12 osób", 21: "21 osób", 22: "22 osoby", 25: "25 osób", 112: "112 osób"},
-		"en": {0: "0 people", 1: "1 person", 2: "2 people", 21: "21 people"},
-		"uk": {0: "0 осіб", 1: "1 особа", 2: "2 особи", 5: "5 осіб", 11: "11 осіб", 12: "12 осіб", 21: "21 особа", 22: "22 особи", 112: "112 осіб"},
+		"pl": {0: "nikt", 1: "1 osoba", 2: "2 osoby", 5: "5 osób", 12: "12 osób", 21: "21 osób", 22: "22 osoby", 25: "25 osób", 112: "112 osób"},
+		"en": {0: "nobody", 1: "1 person", 2: "2 people", 21: "21 people"},
+		"uk": {0: "нікого", 1: "1 особа", 2: "2 особи", 5: "5 осіб", 11: "11 осіб", 12: "12 осіб", 21: "21 особа", 22: "22 особи", 112: "112 осіб"},
 	}
 	for lang, forms := range want {
 		for n, text := range forms {
@@ -50,6 +50,9 @@ func TestSay(t *testing.T) {
 		{"key", "en", phrase.T("common.yes"), "Yes"},
 		{"plural", "uk", phrase.Plural("common.people", 3), "3 особи"},
 		{"values", "pl", phrase.Plural("common.minutes_range", 25, "From", "15"), "15–25 minut"},
+		{"zero without a form of its own", "pl", phrase.Plural("common.minutes", 0), "0 minut"},
+		{"at ten", "uk", phrase.T("answer.booked", "Time", "10:11"), "Візит о 10:11"},
+		{"at eleven", "uk", phrase.T("answer.booked", "Time", "11:10"), "Візит об 11:10"},
 		{"words as they are", "en", phrase.Words("Urząd Stanu Cywilnego {{.Count}}"), "Urząd Stanu Cywilnego {{.Count}}"},
 		{"nothing", "en", phrase.Text{}, ""},
 		{"unknown language", "fr", phrase.T("common.yes"), "Tak"},

@@ -127,6 +127,9 @@ func TestAllPluralForms(t *testing.T) {
 			if len(model[key]) > 1 {
 				want = pluralForms[lang]
 			}
+			if model[key]["zero"] != "" {
+				want = append([]string{"zero"}, want...)
+			}
 			got := slices.Sorted(maps.Keys(forms))
 			if !slices.Equal(got, slices.Sorted(slices.Values(want))) {
 				t.Errorf("%s has the forms %v, want %v", key, got, want)
@@ -142,7 +145,8 @@ func TestSamePlaceholders(t *testing.T) {
 			want := placeholders(t, key, model[key]["other"])
 			for form, text := range forms {
 				got := placeholders(t, key, text)
-				if form == "one" && oneIsOnlyOne[lang] && slices.Contains(want, "Count") && !slices.Contains(got, "Count") {
+				isOneNumber := form == "zero" || form == "one" && oneIsOnlyOne[lang]
+				if isOneNumber && slices.Contains(want, "Count") && !slices.Contains(got, "Count") {
 					got = slices.Sorted(slices.Values(append(got, "Count")))
 				}
 				if !slices.Equal(got, want) {

@@ -109,7 +109,7 @@ func (o *town) call(desk *computer, ticket queue.Ticket) {
 		now, _ := s.Queue.Ticket(ticket.ID)
 		return now.Phase == queue.Called
 	}))
-	o.must(desk.screen.Shows(o.step(), "desk", "Wezwana"))
+	o.must(desk.screen.Shows(o.step(), "desk", "Wezwano"))
 }
 
 func TestHallAndManagerOpenAndLeaveNothing(test *testing.T) {

@@ -116,7 +116,7 @@ func TestTheWorkerShowsWhatTheOfficeSends(t *testing.T) {
 	shows(o.phone.Next().Text, `n.body.startsWith("Notifications are on.")`)
 	o.tab.Go(o.server.URL + "/accessibility") // the ticket's page is closed
 	serve()
-	shows(o.phone.Next().Text, `n.renotify && n.body.startsWith("Come back, your turn is near.")`)
+	shows(o.phone.Next().Text, `n.renotify && n.body.startsWith("Come back, it is nearly your turn.")`)
 	o.staff.Must(queue.CallNext{Desk: citizensDesk})
 	call := o.phone.Next().Text
 	shows(call, `n.renotify && n.body.startsWith("It is your turn. Go to")`)

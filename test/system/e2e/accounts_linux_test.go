@@ -114,7 +114,7 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 	o.step("learn that the secrets are open", func() {
 		manager.startsService()
 		usersService()
-		manager.sees("odczytać sekrety", "F6")
+		manager.sees("odczytać klucze", "F6")
 	})
 	o.step("restart that computer", func() {
 		must(t, o.all[manager.name].TurnOff(manager.ctx))
@@ -132,7 +132,7 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 			return strings.Contains(since, "msg=started")
 		}))
 		manager.seesComputers()
-		if !manager.seesGone(manager.ctx, "odczytać sekrety") {
+		if !manager.seesGone(manager.ctx, "odczytać klucze") {
 			t.Fatal("the warning stays")
 		}
 	})

@@ -229,7 +229,7 @@ func (o *badDay) majorityGone() {
 	}
 	o.check(o.Observer.UntilContact(o.ctx, true))
 	o.eventually("the hall to be current again", func() bool { // it then says nothing of its contact
-		stale, err := o.hall.Reads(o.ctx, "hall", "Stan z")
+		stale, err := o.hall.Reads(o.ctx, "hall", "Stan na")
 		o.check(err)
 		return !stale
 	})

@@ -53,7 +53,7 @@ func TestWorkingByEar(t *testing.T) {
 	o.after(o.key("ctrl+n"), "Notatka do "+number+":")
 	o.after(o.key("at"), "małpa.")
 	o.after(o.key("Escape"), "Zamknięto.")
-	o.after(o.key("F8"), number+": zakończona.")
+	o.after(o.key("F8"), number+": zakończono.")
 	o.isLoudEnough()
 
 	window.Stop()

@@ -31,7 +31,7 @@ func TestFourWindowsShareADesktop(t *testing.T) {
 	}{
 		{"kiosk", "Kiosk", "How can we help", []string{"-windowed", o.FrontDoor.File}},
 		{"hall", "Screen", "Waiting", []string{"-windowed", o.Hall.File}},
-		{"desk", "Clerk’s desk", "Where do you work", []string{o.Clerk.File}},
+		{"desk", "Clerk’s desk", "Where are you working", []string{o.Clerk.File}},
 		{"admin", "Management – Lesznowola Commune Office", "History of changes", []string{o.Manager.File}},
 	} {
 		area := image.Rect(0, 0, d.Width/2, d.Height/2).Add(image.Pt(i%2*d.Width/2, i/2*d.Height/2))

@@ -89,7 +89,7 @@ type step struct {
 
 // The steps of a visit after the call.
 var (
-	come  = step{"Wezwana", "F4", queue.Serving}
+	come  = step{"Wezwano", "F4", queue.Serving}
 	leave = step{"Obsługa trwa", "F8", queue.Finished}
 )
 

@@ -52,7 +52,7 @@ func TestACrowdedDesk(t *testing.T) {
 			o.check(o.desk.Key(o.ctx, "F2"))
 			o.until("the next call", func(s *office.State) bool { hand, _ := s.Queue.InHand("desk-3"); return hand.ID == id })
 		}
-		o.steps(o.desk, "desk", ids[2], step{"Wezwana", "F8", queue.Finished})
+		o.steps(o.desk, "desk", ids[2], step{"Wezwano", "F8", queue.Finished})
 		o.until("three visits, and nobody absent", func(s *office.State) bool {
 			return !slices.ContainsFunc(ids[:3], func(id queue.TicketID) bool {
 				t, _ := s.Queue.Ticket(id)

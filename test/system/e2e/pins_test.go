@@ -95,7 +95,7 @@ func (n *newcomer) preparesManagersPIN() string {
 	n.sees("ten PIN")
 	pin := n.copies(6, "0123456789", six)
 	n.presses("Return")
-	n.sees("Wpisz PIN, kt")
+	n.sees("PIN z poprzedniej")
 	n.types(pin)
 	n.presses("Return")
 	n.sees("nadal dzia")

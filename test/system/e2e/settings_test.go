@@ -84,7 +84,7 @@ func (n *newcomer) findsAPrinter() {
 	n.presses("Tab", "Return")
 	_, err = paper.Wait(n.ctx, 1)
 	must(n.t, err)
-	n.sees("Bilet wyszed")
+	n.sees("Bilet się wydrukowa")
 	n.presses("Return")
 }
 

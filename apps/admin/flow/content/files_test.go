@@ -23,7 +23,7 @@ func TestAGalleryOfAWholeFolderAsksForConsent(t *testing.T) {
 	w.ChooseFile("/klasa")
 	w.Type("title", "Rysunki", "consent", "Segregator 4", "consent_until", "1.01.2026")
 	w.Press("publish")
-	w.Says("Zgoda kończy się, zanim", "Zdjęcie 2")
+	w.Says("Zgoda wygasa, zanim", "Zdjęcie 2")
 	w.Type("consent_until", "30.06")
 	w.Press("publish")
 	equal(t, "consent", w.Item("Rysunki").Live.Consent.Record, "Segregator 4")
@@ -37,7 +37,7 @@ func TestChoosingColumns(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	drop(w, "Wyniki.xlsx")
 	w.Pick("shown_columns", "Q")
-	w.Says("Mieści się 16 kolumn")
+	w.Says("Limit kolumn to 16")
 	for _, column := range strings.Fields("B C D E F G H I J K L M N O P A") {
 		w.Pick("shown_columns", column)
 	}
@@ -105,7 +105,7 @@ func TestALostFileIsToldAndCanBeAddedAgain(t *testing.T) {
 	w.Says("brak pliku")
 	w.Pick("items", "a")
 	w.Press("why")
-	w.Says("„a”: Jego plik przepadł")
+	w.Says("„a”: Brakuje pliku")
 	w.Press("back", "edit")
 	drop(w, "b.jpg")
 	w.Press("publish")

@@ -686,7 +686,7 @@ func TestApplyIsGreyRightByRight(t *testing.T) {
 	w.edit(func(d *plan.Plan) { d.Services[0].Minutes -= 5 })
 	apply(false, "")
 	w.edit(func(d *plan.Plan) { d.People = d.People[:1] })
-	apply(true, "You may not change people or PINs. Ask the manager.")
+	apply(true, "You may not change the staff list or PINs. Ask the manager.")
 	w.press(discardID)
 	if line := w.line(); line != "2 changes will be lost. Press again to discard them." || !w.m.validation.differs {
 		t.Errorf("after one press: got the notice %q, want a question", line)

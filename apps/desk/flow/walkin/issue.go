@@ -73,12 +73,7 @@ func (m *Model) issue(w part.Window) []part.Intent {
 }
 
 // aheadText returns the text for n people ahead in the queue.
-func aheadText(n int) phrase.Text {
-	if n == 0 {
-		return phrase.T("desk.ahead_nobody")
-	}
-	return phrase.Plural("desk.ahead", n)
-}
+func aheadText(n int) phrase.Text { return phrase.Plural("desk.ahead", n) }
 
 // ShowIssued shows the number of a ticket issued here.
 func ShowIssued(w part.Window, a office.Answer) {
