@@ -163,9 +163,9 @@ func (m *manager) flowConfig(s *appshell.Shell) flow.Config {
 	return c
 }
 
-// sendInput sends user input to the flow, preceded by the current time.
+// sendInput sends user input to the flow, preceded by the current time. The two share one drawing.
 func (m *manager) sendInput(msg flow.Msg) {
-	m.loop.Send(feed.Tick{Now: m.link.Now()})
+	m.loop.Note(feed.Tick{Now: m.link.Now()})
 	m.loop.Send(msg)
 }
 
