@@ -32,7 +32,12 @@ type Entry struct {
 type Search struct {
 	Text string
 	Hits []Row // Detail says where each is
+
+	Found string // the block to which it has led; it is closed then, and that block gets the focus
 }
+
+// IsOpen reports whether the search is shown.
+func (s *Search) IsOpen() bool { return s != nil && s.Found == "" }
 
 // The IDs of the search.
 const (

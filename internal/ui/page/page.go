@@ -131,6 +131,11 @@ type Block struct {
 	Browse  *ChooseFile // gives a field a button that sends this; the flow gets Typed, then Left
 }
 
+// IsLabelledInput reports whether a block is a field of any kind whose label is drawn.
+func (b Block) IsLabelledInput() bool {
+	return (b.Kind == Field || b.Kind == Choice || b.Kind == Select || b.Kind == Check) && !b.Bare && !b.Text.Empty()
+}
+
 // Ticket is the content of a ticket preview, as drawn by package ticket.
 type Ticket struct {
 	Office   string

@@ -49,9 +49,13 @@ func (w *Window) label(b page.Block, width float32) piece {
 	})
 }
 
+// fieldTabs draws the tabs beside a field's label. Tab passes them by, so that what is typed next goes into a field. The
+// tabs of a page turn together, so keys need only the first: Shift+Tab leads there from their field.
 func (w *Window) fieldTabs(r rect, b page.Block) {
 	key := b.ID + " tabs"
-	state := w.Target(r, w.chooser(key, b))
+	tabs := w.chooser(key, b)
+	tabs.Stop = tabs.Stop && (w.Focused() == key || w.Focused() == b.ID && w.firstFieldWithTabs() == b.ID)
+	state := w.Target(r, tabs)
 	for i, label := range w.sayAll(b.Options) {
 		tab := r.CutLeft(w.Width(label, labelStyle))
 		s := w.Target(tab.Inset(-smallGap/2, -2), target{Key: RowKey(key, strconv.Itoa(i)), Label: label, Press: func() {
@@ -62,6 +66,15 @@ func (w *Window) fieldTabs(r rect, b page.Block) {
 		w.tab(tab, label, smallStyle, i == b.Chosen, s)
 		r.CutLeft(smallGap)
 	}
+}
+
+func (w *Window) firstFieldWithTabs() (id string) {
+	for _, b := range w.page.Blocks() {
+		if b.Kind == page.Field && len(b.Options) > 0 {
+			return b.ID
+		}
+	}
+	return ""
 }
 
 // labelled returns a control between its label and its small print.

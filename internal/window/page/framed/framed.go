@@ -85,7 +85,7 @@ func New(send func(any)) *Window {
 func (w *Window) Show(p page.Page) {
 	previous, choosingKey := w.page, w.choosingKey
 	w.choosingKey = ""
-	if !w.hasSentAction && (w.search != nil) == (p.Frame.Search != nil) && reflect.DeepEqual(p, previous) {
+	if !w.hasSentAction && (w.search != nil) == p.Frame.Search.IsOpen() && reflect.DeepEqual(p, previous) {
 		return
 	}
 	w.page = p
@@ -103,9 +103,11 @@ func (w *Window) Show(p page.Page) {
 	if pageChanged && choosingKey == "" {
 		w.closePopup()
 	}
-	w.syncSearch()
+	found := w.syncSearch()
 	switch {
 	case w.search != nil || w.popup != nil:
+	case found != "":
+		w.Restart(append(stopsOf(p, found), firstStops(p)...)...)
 	case pageChanged:
 		w.Restart(append([]string{choosingKey}, firstStops(p)...)...)
 	case p.Focus != previous.Focus && p.Focus != "" && choosingKey == "":

@@ -38,6 +38,8 @@ func (w *Window) onShortcut(key string) {
 			w.closePopup()
 			w.Focus(filterKey(b.ID))
 		}
+	case "Ctrl+C":
+		w.copyTable()
 	case "Ctrl+" + surface.PageDown:
 		w.nextTab(+1)
 	case "Ctrl+" + surface.PageUp:
@@ -76,14 +78,17 @@ func (w *Window) press(id string) {
 }
 
 // namedStops returns the targets that the page's Focus may mean.
-func namedStops(p page.Page) []string {
+func namedStops(p page.Page) []string { return stopsOf(p, p.Focus) }
+
+// stopsOf returns the targets that the ID of a block, a button or a tab may mean.
+func stopsOf(p page.Page, id string) []string {
 	for _, tab := range p.Tabs {
-		if tab.ID == p.Focus {
+		if tab.ID == id {
 			return []string{TabsKey}
 		}
 	}
-	stops := []string{p.Focus, ButtonKey(p.Focus)}
-	if b, ok := p.Block(p.Focus); ok && p.Focus != "" && len(b.Items) > 0 {
+	stops := []string{id, ButtonKey(id)}
+	if b, ok := p.Block(id); ok && id != "" && len(b.Items) > 0 {
 		stops = append(stops, ButtonKey(b.Items[0].ID))
 	}
 	return stops

@@ -19,15 +19,20 @@ func (w *Window) openSearch() {
 	w.Focus(page.SearchID)
 }
 
-func (w *Window) syncSearch() {
-	switch open := w.page.Frame.Search != nil; {
+// syncSearch opens or closes the search as the page says. It returns the block that a search has just led to, if any.
+func (w *Window) syncSearch() (found string) {
+	switch open := w.page.Frame.Search.IsOpen(); {
 	case open && w.search == nil:
 		w.closePopup()
 		w.openSearch()
 	case !open && w.search != nil:
 		w.Focus(append([]string{w.search.previousFocus}, firstStops(w.page)...)...)
 		w.search = nil
+		if s := w.page.Frame.Search; s != nil {
+			return s.Found
+		}
 	}
+	return ""
 }
 
 func (w *Window) drawSearch() {
@@ -36,7 +41,7 @@ func (w *Window) drawSearch() {
 	if s == nil {
 		return
 	}
-	hasResults := w.page.Frame.Search != nil
+	hasResults := w.page.Frame.Search.IsOpen()
 	if hasResults {
 		found = *w.page.Frame.Search
 	}

@@ -1,0 +1,26 @@
+package plaintext
+
+import (
+	"regexp"
+	"strings"
+)
+
+// ForSpreadsheet escapes text that a spreadsheet would treat as a formula, or reformat as a number or
+// date: a room may be called 012 or 3-5.
+func ForSpreadsheet(text string) string {
+	formula := strings.IndexAny(text, "=+-@\t\r\n＝＋－＠") == 0
+	if formula || reformattedBySpreadsheets.MatchString(text) && !keptBySpreadsheets.MatchString(text) {
+		return "'" + text
+	}
+	return text
+}
+
+var (
+	reformattedBySpreadsheets = regexp.MustCompile(`(?i)^[\d\s\x{a0}.,:/%+e-]*\d[\d\s\x{a0}.,:/%+e-]*$|^\d\d?[ .-]*(?:` + months + `)\p{L}*\.?(?: \d+)?$`)
+	keptBySpreadsheets        = regexp.MustCompile(`^(?:0|[1-9]\d{0,14}|\d\d?:\d\d|\d\d?\.\d\d\.\d{4}|\d{4}-\d\d-\d\d)$`)
+)
+
+// months matches the prefixes of month names in the supported languages.
+const months = "sty|lut|mar|kwi|maj|cze|lip|sie|wrz|paź|lis|gru|" +
+	"jan|feb|apr|may|jun|jul|aug|sep|oct|nov|dec|" +
+	"січ|лют|бер|кві|тра|чер|лип|сер|вер|жов|гру"

@@ -1,0 +1,59 @@
+package framed
+
+import (
+	"encoding/csv"
+	"regexp"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/text/plaintext"
+	"okienko/internal/ui/page"
+)
+
+// copyTable puts the table that has the focus, or else the page's first, on the clipboard.
+func (w *Window) copyTable() {
+	tables := slices.DeleteFunc(w.page.Blocks(), func(b page.Block) bool { return b.Kind != page.Table || len(b.Rows) == 0 })
+	if len(tables) == 0 || w.search != nil || w.popup != nil {
+		return
+	}
+	focused := slices.IndexFunc(tables, func(b page.Block) bool { return b.ID == w.Focused() })
+	fyne.CurrentApp().Clipboard().SetContent(w.tableText(w.tableOf(tables[max(0, focused)])))
+}
+
+// tableText returns the headings and the rows as the user has sorted and filtered them, with tabs between the cells.
+func (w *Window) tableText(t *table) string {
+	var lines [][]string
+	var heads []string
+	for _, column := range t.block.Columns {
+		heads = append(heads, copiedCell(w.say(column.Head), false))
+	}
+	if strings.Join(heads, "") != "" {
+		lines = append(lines, heads)
+	}
+	for _, i := range t.shown {
+		cells, row := slices.Clone(t.texts[i]), t.block.Rows[i]
+		cells[0] = row.Number + " " + cells[0] + " " + w.say(row.Detail)
+		for c, column := range t.block.Columns {
+			cells[c] = copiedCell(cells[c], column.Number)
+		}
+		lines = append(lines, cells)
+	}
+	var text strings.Builder
+	out := csv.NewWriter(&text)
+	out.Comma, out.UseCRLF = '\t', true
+	_ = out.WriteAll(lines) // a strings.Builder does not fail
+	return text.String()
+}
+
+var amount = regexp.MustCompile(`^[-−+]?\d+( \d{3})*([.,]\d+)? ?%?$`)
+
+// copiedCell returns a cell in one line. A spreadsheet takes it as text, unless it is an amount in a column of numbers.
+func copiedCell(text string, isNumberColumn bool) string {
+	text = strings.Join(strings.Fields(text), " ")
+	if isNumberColumn && amount.MatchString(text) {
+		return strings.NewReplacer(" ", "", "−", "-", "+", "").Replace(text)
+	}
+	return plaintext.ForSpreadsheet(text)
+}
