@@ -40,6 +40,14 @@ var allPlaces = sync.OnceValue(func() (places []Place) {
 	return places
 })
 
+// foldedNames has the name and county of each of allPlaces, so that most are ruled out cheaply.
+var foldedNames = sync.OnceValue(func() (names []string) {
+	for _, p := range allPlaces() {
+		names = append(names, textmatch.Fold(p.Name+" "+p.County))
+	}
+	return names
+})
+
 var officeWords = regexp.MustCompile(`\b(urzad|gmin[ay]|gm|miast[ao]|miejski|i|m|st|powiat|pow)\b`)
 
 // searchKey returns the words that tell one place from another.
@@ -55,9 +63,12 @@ func Find(typed string) (found []Place, exact int) {
 		return nil, 0
 	}
 	var same, named, around []Place
-	for _, p := range allPlaces() {
+	names := foldedNames()
+	firstWord, _, _ := strings.Cut(typed, " ")
+	for i, p := range allPlaces() {
+		isNamed := strings.Contains(names[i], firstWord) && textmatch.Begins(names[i], typed)
 		switch {
-		case !textmatch.Begins(p.Name+" "+p.County, typed) && !strings.HasPrefix(typed, p.Area.Code):
+		case !isNamed && !strings.HasPrefix(typed, p.Area.Code):
 		case searchKey(p.Name) == typed:
 			same = append(same, p)
 		case textmatch.Begins(p.Name, typed):
