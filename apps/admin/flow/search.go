@@ -12,12 +12,16 @@ import (
 	"okienko/internal/ui/page"
 )
 
-// searchState is the search over pages, services, people, computers and content.
+// searchState is the search over pages, services, people, computers and content, and over the labels of fields.
 type searchState struct {
 	isOpen bool
 	text   string
 	all    []findable // collected on opening, so that nothing moves under the pointer
 	found  []int      // indexes of all, the best first
+
+	fields      []fieldHit
+	foundFields []int  // likewise; they follow the other hits
+	ledTo       string // the ID of the field that was picked, once the search is closed
 }
 
 // findable is a hit with its name in the window's language.
@@ -26,8 +30,13 @@ type findable struct {
 	name string
 }
 
-// maxHits is as many as fit; typing on narrows them.
-const maxHits = 14
+const (
+	maxHits      = 14 // as many as fit; typing on narrows them
+	minFieldHits = 4  // of these, so that a word in many names does not hide the fields
+)
+
+// fieldRow begins the row of a field.
+const fieldRow = "field "
 
 func isForSearch(msg Msg) bool {
 	switch msg := msg.(type) {
@@ -59,12 +68,19 @@ func (m Model) updateSearch(msg Msg) (Model, []Intent) {
 				return m.open(s.all[i].Open)
 			}
 		}
+		for _, i := range s.foundFields {
+			if msg.Row == "" || msg.Row == fieldRow+strconv.Itoa(i) {
+				m.search = searchState{ledTo: s.fields[i].id}
+				return m.follow(s.fields[i].route...)
+			}
+		}
 	}
 	return m, nil
 }
 
 func (m Model) newSearch(text string) searchState {
-	return searchState{isOpen: true, all: m.findables()}.narrowed(text)
+	all := m.findables()
+	return searchState{isOpen: true, all: all, fields: m.fieldHits(all)}.narrowed(text)
 }
 
 func (m Model) findables() (all []findable) {
@@ -88,32 +104,46 @@ func (m Model) findables() (all []findable) {
 	return all
 }
 
-// narrowed keeps the hits that match text. An exact name comes first, then names that begin with the text,
-// then names with a word that does, then hits whose synonyms match.
+// narrowed keeps the hits that match text.
 func (s searchState) narrowed(text string) searchState {
-	var ranks [4][]int
 	typed := textmatch.Fold(strings.TrimSpace(text))
-	for i, f := range s.all {
+	found := bestMatches(s.all, typed, func(f findable) (string, string) { return f.name, f.Also })
+	var fields []int
+	if typed != "" {
+		fields = bestMatches(s.fields, typed, func(f fieldHit) (string, string) { return f.label, "" })
+	}
+	s.text, s.found = text, found[:min(len(found), maxHits-min(len(fields), minFieldHits))]
+	s.foundFields = fields[:min(len(fields), maxHits-len(s.found))]
+	return s
+}
+
+// bestMatches returns the indexes of what matches a folded text. An exact name comes first, then names that begin with
+// the text, then names with a word that does, then those whose synonyms match.
+func bestMatches[T any](all []T, typed string, words func(T) (name, also string)) []int {
+	var ranks [4][]int
+	for i, one := range all {
+		name, also := words(one)
 		rank := 0
-		switch name := textmatch.Fold(f.name); {
+		switch name = textmatch.Fold(name); {
 		case name == typed:
 		case strings.HasPrefix(name, typed):
 			rank = 1
 		case textmatch.Begins(name, typed):
 			rank = 2
-		case f.Also != "" && textmatch.Begins(name+" "+f.Also, typed):
+		case also != "" && textmatch.Begins(name+" "+also, typed):
 			rank = 3
 		default:
 			continue
 		}
 		ranks[rank] = append(ranks[rank], i)
 	}
-	found := slices.Concat(ranks[:]...)
-	s.text, s.found = text, found[:min(len(found), maxHits)]
-	return s
+	return slices.Concat(ranks[:]...)
 }
 
 func (m Model) searchBox() *page.Search {
+	if m.search.ledTo != "" {
+		return &page.Search{Found: m.search.ledTo}
+	}
 	if !m.search.isOpen {
 		return nil
 	}
@@ -125,6 +155,10 @@ func (m Model) searchBox() *page.Search {
 			row.Detail = phrase.T(e.label)
 		}
 		shown.Hits = append(shown.Hits, row)
+	}
+	for _, i := range m.search.foundFields {
+		f := m.search.fields[i]
+		shown.Hits = append(shown.Hits, page.Row{ID: fieldRow + strconv.Itoa(i), Text: phrase.Words(f.label), Detail: phrase.Words(f.where)})
 	}
 	return shown
 }

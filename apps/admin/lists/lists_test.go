@@ -69,12 +69,12 @@ func read(t *testing.T, data []byte) (plan.Plan, []Line) {
 
 func TestServices(t *testing.T) {
 	p, lines := read(t, []byte(matters))
-	want := `0 left Uwagi| Te kolumny pominięto.
+	want := `0 left Uwagi| Te kolumny zostały pominięte.
 4 added Podatek od gruntu|Podatki i opłaty Powstanie nowy referat „Podatki i opłaty”.
 5 added Opłata za śmieci|Podatki i opłaty 
-7 added Dowód osobisty|sprawy obywatelskie Czasu „kwadrans” nie odczytano. Wpisz minuty: 15. Godzin „co drugi wtorek” nie odczytano.
+7 added Dowód osobisty|sprawy obywatelskie Nie można odczytać czasu „kwadrans”. Wpisz liczbę minut, na przykład 15. Nie można odczytać godzin „co drugi wtorek”.
 8 same Zapytać|Sprawy obywatelskie 
-9 left Razem:|Sprawy obywatelskie Nie ma tu nazwy.
+9 left Razem:|Sprawy obywatelskie Brakuje nazwy.
 `
 	if got := outcomes(lines); got != want {
 		t.Errorf("got:\n%swant:\n%s", got, want)
@@ -135,7 +135,7 @@ func TestAsProgramsSaveThem(t *testing.T) {
 
 func TestPeople(t *testing.T) {
 	p, lines := read(t, []byte("Nazwisko,Imię,Stanowisko,Referat\nLis,Ewa,Zarządzający,\nKowalska,Anna,Kierownik,Podatki\nNowak,Jan,inspektor,\nnowak,jan,,podatki\n"))
-	want := "2 added Ewa Lis| \n3 added Anna Kowalska|Podatki Powstanie nowy referat „Podatki”.\n4 added Jan Nowak|Podatki Roli „inspektor” nie ma. To będzie pracownik.\n5 same jan nowak|podatki \n"
+	want := "2 added Ewa Lis| \n3 added Anna Kowalska|Podatki Powstanie nowy referat „Podatki”.\n4 added Jan Nowak|Podatki Nie ma roli „inspektor”. Ta osoba dostanie rolę pracownika.\n5 same jan nowak|podatki \n"
 	if got := outcomes(lines); got != want {
 		t.Errorf("got:\n%swant:\n%s", got, want)
 	}

@@ -11,6 +11,8 @@ import (
 	"okienko/office/plan"
 )
 
+const swatchesID = "swatches"
+
 // brandPage shows the crest and colour of the office or of a unit, beside what they will look like.
 func (pb *pageBuilder) brandPage(l list, i int) {
 	pb.Page.Share, pb.Page.Focus = 0.42, partID+pb.part
@@ -68,7 +70,7 @@ func (pb *pageBuilder) crestControls(i int, fault phrase.Text, isOff bool) {
 
 func (pb *pageBuilder) swatchChoice(i int) *page.Block {
 	swatches, current := pb.swatches(i), brand.ParseColour(*colourAt(&pb.draft, i))
-	b := pb.Choice("swatches", "setup.field.colour", builder.Map(swatches, func(one swatch) builder.Option {
+	b := pb.Choice(swatchesID, "setup.field.colour", builder.Map(swatches, func(one swatch) builder.Option {
 		return builder.Option{Label: one.name, On: one.colour == current, Choose: func() { pb.setColour(i, one.colour) }}
 	}))
 	b.Swatches = builder.Map(swatches, func(one swatch) brand.Colour { return one.colour })

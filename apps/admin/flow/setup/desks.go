@@ -87,7 +87,7 @@ func moveDesk(p *plan.Plan, i int, to plan.DepartmentID) {
 func weightsList(of string, at func(*plan.Plan) *[]plan.Weight) list {
 	path := of + ".weights"
 	return listOf(list{
-		path: path, kind: "weight", columns: []string{"service", "weight"},
+		path: path, kind: "weight", columns: []string{"service", "weight"}, emptyKey: "setup.service_weight_hint",
 		key: func(p *plan.Plan, i int) string { return string((*at(p))[i].Service) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			w := (*at(p))[i]
@@ -97,7 +97,8 @@ func weightsList(of string, at func(*plan.Plan) *[]plan.Weight) list {
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: itemPath(path, i)}
 			f.selectOne("service", serviceOptions, func(p *plan.Plan) *string { return (*string)(&(*at(p))[i].Service) })
-			f.number("percent", func(p *plan.Plan) *int { return &(*at(p))[i].Percent })
+			percent := f.number("percent", func(p *plan.Plan) *int { return &(*at(p))[i].Percent })
+			percent.half, percent.hintKey = false, "setup.service_weight_hint"
 			return f.fields
 		},
 	}, at, func(*plan.Plan, string, plan.Weight) plan.Weight { return plan.Weight{Percent: 150} })

@@ -58,10 +58,6 @@ func (pb *pageBuilder) homePage() {
 func (pb *pageBuilder) singleForm(l list, i int) {
 	pb.Page.Focus = partID + pb.part // in a field, a stray key would replace what is in force
 	pb.itemForm(l, i, pb.visibleProblems())
-	if pb.entry == section.Settings { // people look for these buttons here, and not in a menu
-		pb.Actions("whole", pb.Page.Menu...)
-		pb.Page.Menu = nil
-	}
 	pb.UseRightColumn()
 	pb.itemPreview(l, i)
 }

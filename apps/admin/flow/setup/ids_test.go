@@ -15,7 +15,6 @@ const (
 	noCrestID   = "remove_crest"
 	pasteID     = "paste"
 	removeID    = "remove"
-	swatchesID  = "swatches"
 	unitBrandID = "unit_brand"
 	upID        = "up"
 	waysID      = "ways"

@@ -1,16 +1,19 @@
 package setup
 
 import (
+	"strings"
+
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
 
-// officeList returns the form with the office's name.
+// officeList returns the form with the office's name and address.
 func officeList() list {
-	l := topLevelList("office", func(f *form) {
+	l := topLevelList("office", func(f *form, p *plan.Plan) {
 		f.names("name", func(p *plan.Plan) *plan.Names { return &p.Name })
+		f.officeAddress(p)
 		f.language()
 		f.selectOne("front_office", frontOffices, func(p *plan.Plan) *string { return (*string)(&p.FrontOffice) })
 	})
@@ -22,9 +25,25 @@ func officeList() list {
 	return l
 }
 
+// officeAddress adds the address and telephone of the first building, which are the office's.
+func (f *form) officeAddress(p *plan.Plan) {
+	if len(p.Sites) == 0 {
+		return
+	}
+	first := len(f.fields)
+	f.address(0)
+	for k := range f.fields[first:] {
+		one := &f.fields[first+k]
+		one.path, one.isMirror = itemPath("sites", 0)+"."+one.label, true
+	}
+	if len(p.Sites) > 1 {
+		f.fields[len(f.fields)-1].hintKey = "setup.first_building"
+	}
+}
+
 // weekList returns the form with the office's opening hours.
 func weekList() list {
-	l := topLevelList("week", func(f *form) {
+	l := topLevelList("week", func(f *form, _ *plan.Plan) {
 		f.hours("hours", wholeOffice)
 		for i := range f.fields { // there is room for one day a line
 			f.fields[i].half = false
@@ -35,16 +54,16 @@ func weekList() list {
 }
 
 // topLevelList returns a part's only form, whose fields are at the top level of a plan.
-func topLevelList(part string, fill func(*form)) list {
+func topLevelList(part string, fill func(*form, *plan.Plan)) list {
 	return fixedList("top_"+part, part, 1, list{
 		isSingle: true,
 		key:      func(*plan.Plan, int) string { return part },
 		row:      func(*plan.Plan, int, string) page.Row { return page.Row{Text: phrase.T("setup.part." + part)} },
-		form: func(*plan.Plan, int) []field {
+		form: func(p *plan.Plan, _ int) []field {
 			f := &form{path: "office"}
-			fill(f)
+			fill(f, p)
 			for i := range f.fields {
-				f.fields[i].path = f.fields[i].path[len(f.path)+1:]
+				f.fields[i].path = strings.TrimPrefix(f.fields[i].path, f.path+".")
 			}
 			return f.fields
 		},
@@ -67,6 +86,7 @@ func sitesList() list {
 			f := &form{path: itemPath("sites", i)}
 			f.names("name", func(p *plan.Plan) *plan.Names { return &p.Sites[i].Name })
 			f.address(i)
+			f.link("map", func(p *plan.Plan) *string { return &p.Sites[i].Map }).emptyKey = "setup.map_from_address"
 			f.ownCalendar(p, siteHours(i))
 			return f.fields
 		},

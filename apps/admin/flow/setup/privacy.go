@@ -8,11 +8,10 @@ import (
 	"okienko/office/plan"
 )
 
-// address adds what residents are told about a building.
+// address adds a building's address and telephone.
 func (f *form) address(i int) {
 	f.text("address", func(p *plan.Plan) *string { return &p.Sites[i].Address }).emptyKey = "setup.like_address"
 	f.text("phone", func(p *plan.Plan) *string { return &p.Sites[i].Phone })
-	f.link("map", func(p *plan.Plan) *string { return &p.Sites[i].Map }).emptyKey = "setup.map_from_address"
 }
 
 // link adds a field for a link, which people often copy without its "https://".

@@ -29,8 +29,8 @@ func rulesList() list {
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: "rules"}
-			rule := func(name string, at func(*plan.Rules) *int) {
-				f.number(name, func(p *plan.Plan) *int { return at(&p.Rules) })
+			rule := func(name string, at func(*plan.Rules) *int) *field {
+				return f.number(name, func(p *plan.Plan) *int { return at(&p.Rules) })
 			}
 			orNone := func(name string, at func(*plan.Rules) *int) {
 				f.numberOrNone(name, func(p *plan.Plan) *int { return at(&p.Rules) })
@@ -39,9 +39,10 @@ func rulesList() list {
 			case "order":
 				f.selectFixed("order", orders, func(p *plan.Plan) string { return orderOf(p.Rules) }, func(p *plan.Plan, id string) { p.Rules.Order = id })
 				rule("longest_wait", func(r *plan.Rules) *int { return &r.LongestWait })
-				rule("weight_preferential", func(r *plan.Rules) *int { return &r.WeightPreferential })
-				rule("weight_booked", func(r *plan.Rules) *int { return &r.WeightBooked })
 				orNone("favoured_in_a_row", func(r *plan.Rules) *int { return &r.FavouredInARow })
+				f.rare = true
+				rule("weight_preferential", func(r *plan.Rules) *int { return &r.WeightPreferential })
+				rule("weight_booked", func(r *plan.Rules) *int { return &r.WeightBooked }).hintKey = "setup.weights_hint"
 			case "calls":
 				f.check("assume_arrival", func(p *plan.Plan) *bool { return &p.Rules.AssumeArrival })
 				orNone("calls_before_missed", func(r *plan.Rules) *int { return &r.CallsBeforeMissed })

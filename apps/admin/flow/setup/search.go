@@ -48,23 +48,22 @@ func (m Model) partWords(p part) []string {
 	return []string{say(m.lang, phrase.T("brand.crest"))}
 }
 
-// otherWords lets a service be found in every language, and a group of rules by each of them.
-func (m Model) otherWords(l list, i int) (words []string) {
-	if l.kind == "service" {
-		s := m.draft.Services[i]
-		return []string{s.Name.PL, s.Name.EN, s.Name.UK, cmp.Or(s.Keywords.Only(m.lang), s.Keywords.Only(m.draft.Lang()))}
+// otherWords lets a service be found in every language.
+func (m Model) otherWords(l list, i int) []string {
+	if l.kind != "service" {
+		return nil
 	}
-	if l.isFixed {
-		for _, f := range l.form(&m.draft, i) {
-			words = append(words, say(m.lang, f.title()))
-		}
-	}
-	return words
+	s := m.draft.Services[i]
+	return []string{s.Name.PL, s.Name.EN, s.Name.UK, cmp.Or(s.Keywords.Only(m.lang), s.Keywords.Only(m.draft.Lang()))}
 }
 
-// onOpen shows the Item of a hit, or "offers".
+// onOpen shows the Item of a hit or of a FieldHit, or "offers".
 func (m *Model) onOpen(item string, w section.Window) {
 	if item == "" || m.base.Revision == 0 {
+		return
+	}
+	if path, isPath := strings.CutPrefix(item, pathItem); isPath {
+		m.goTo(path)
 		return
 	}
 	if item == "offers" {

@@ -1,0 +1,154 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+)
+
+// fieldHit is a field that the search finds by its label.
+type fieldHit struct {
+	label, where string // in the window's language
+	route        []Msg  // leads to the page on which it is unfolded
+	id           string
+}
+
+// waysToFields names the controls that show further fields and do nothing else, besides tabs and folds.
+var waysToFields = map[section.Entry][]string{
+	section.Screens:   {"screen_settings", "source_kinds", "service"},
+	section.Online:    {"way", "provider", "sms_site"},
+	section.Computers: {"role"},
+}
+
+// fieldFinder learns a section's fields from its pages, so that no list of them has to be kept. It turns the pages in
+// copies of the model, and drops what those ask for.
+type fieldFinder struct {
+	lang  string
+	entry entry
+	known map[string]bool // the section's labels so far, and the names of its other hits
+	taken map[Msg]bool    // the steps that were tried
+	hits  []fieldHit
+}
+
+// fieldHits returns the fields of the pages that the person at the window can open. others are the remaining hits.
+func (m Model) fieldHits(others []findable) (all []fieldHit) {
+	if !m.hasState {
+		return nil
+	}
+	lang, described := m.look.Lang, append(setupTab().entries, section.People)
+	for _, f := range m.setup.FieldHits() {
+		if e, _ := entryOf(f.Entry); m.offers(f.Entry) {
+			all = append(all, fieldHit{i18n.Say(lang, f.Label), placeName(lang, e, f.Part), []Msg{f.Open}, f.ID})
+		}
+	}
+	for _, e := range m.offeredEntries() {
+		if !slices.Contains(described, e.id) {
+			finder := fieldFinder{lang: lang, entry: e, known: map[string]bool{}, taken: map[Msg]bool{}}
+			finder.search(m, slices.DeleteFunc(slices.Clone(others), func(f findable) bool { return f.Entry != e.id || f.Name.Key == "" }))
+			all = append(all, finder.hits...)
+		}
+	}
+	return all
+}
+
+// search looks at the page that the user has left open, at the first page, and at the pages that hits lead to.
+func (f *fieldFinder) search(m Model, pages []findable) {
+	for _, hit := range pages {
+		f.known[hit.name] = true
+	}
+	open := section.Open{Entry: f.entry.id}
+	if left, p := f.visit(m, nil, open, phrase.Text{}); len(p.Path) > 0 {
+		f.visit(left, []Msg{open}, page.Pressed{ID: p.Path[0].ID}, phrase.Text{})
+	}
+	hasNoFields := map[string]bool{} // by the key of a name: of the departments' queues, one is enough to look at
+	for _, hit := range pages {
+		if hit.Item != "" && !hasNoFields[hit.Name.Key] {
+			_, p := f.visit(m, nil, hit.Open, hit.Name)
+			hasNoFields[hit.Name.Key] = !slices.ContainsFunc(p.Blocks(), page.Block.IsLabelledInput)
+		}
+	}
+}
+
+// visit takes one more step of a route, notes the fields there, and goes on to those that are hidden. A tab or a fold
+// that was tried elsewhere is tried again only on a page that has something new.
+func (f *fieldFinder) visit(m Model, route []Msg, step Msg, where phrase.Text) (Model, page.Page) {
+	m, _ = m.follow(step)
+	route = append(slices.Clip(route), step)
+	p, _ := tabOf(m.tab).page(m)
+	if where.Empty() && len(p.Path) > 0 {
+		where = p.Title
+	}
+	before := len(f.hits)
+	for _, b := range p.Blocks() {
+		if !b.IsLabelledInput() {
+			continue
+		}
+		if label := i18n.Say(f.lang, b.Text); !f.known[label] {
+			f.known[label] = true
+			f.hits = append(f.hits, fieldHit{label, placeName(f.lang, f.entry, where), route, b.ID})
+		}
+	}
+	isNew := len(f.hits) > before
+	var steps []Msg
+	for _, next := range stepsToFields(p, waysToFields[f.entry.id]) {
+		if _, isPress := next.(page.Pressed); !f.taken[next] || isNew && isPress && !slices.Contains(route, next) {
+			f.taken[next], steps = true, append(steps, next)
+		}
+	}
+	for _, next := range steps {
+		f.visit(m, route, next, where)
+	}
+	return m, p
+}
+
+// stepsToFields returns the input that would show other fields: a tab, a fold, or one of the named controls.
+func stepsToFields(p page.Page, ways []string) (steps []Msg) {
+	for _, it := range p.Items() {
+		isTab := it.Role == screen.Tab && !it.On
+		if !it.Off && (isTab || slices.Contains(ways, it.ID)) {
+			steps = append(steps, page.Pressed{ID: it.ID})
+		}
+	}
+	for _, b := range p.Blocks() {
+		if b.Kind == page.Fold && !b.On {
+			steps = append(steps, page.Pressed{ID: b.ID})
+		}
+		if !slices.Contains(ways, b.ID) {
+			continue
+		}
+		for i := range b.Options {
+			steps = append(steps, page.Chose{ID: b.ID, Option: i})
+		}
+		for _, row := range b.Rows {
+			steps = append(steps, page.Picked{ID: b.ID, Row: row.ID})
+		}
+	}
+	return steps
+}
+
+// follow opens entries and gives input, as the user would.
+func (m Model) follow(route ...Msg) (_ Model, all []Intent) {
+	for _, step := range route {
+		var more []Intent
+		if o, opens := step.(section.Open); opens {
+			m, more = m.open(o)
+		} else {
+			m, more = m.handleInput(step)
+		}
+		all = append(all, more...)
+	}
+	return m, all
+}
+
+// placeName names an entry of the sidebar, and a page in it unless that has the same name or none.
+func placeName(lang string, e entry, inner phrase.Text) string {
+	name := i18n.Say(lang, phrase.T(e.label))
+	if rest := i18n.Say(lang, inner); rest != "" && rest != name {
+		return name + " › " + rest
+	}
+	return name
+}
