@@ -115,7 +115,7 @@ var listOfField = map[string]string{
 	"department": "departments", "front_office": "departments", "departments": "departments", "service": "services",
 	"services": "services", "serves": "services", "site": "sites", "sites": "sites", "also_for": "sites", "halls": "halls",
 	"desks": "desks", "desk": "desks", "people": "people", "kiosks": "kiosks", "units": "units", "menu": "tiles",
-	"entries": "tiles", "weights": "services", "helps": "departments", "appointments": "appointments", "series": "series",
+	"entries": "tiles", "weights": "services", "helps": "departments", "can_help": "departments", "appointments": "appointments", "series": "series",
 	"role": "roles", "roles": "roles", "park_reasons": "park_reasons", "break_reasons": "break_reasons",
 }
 

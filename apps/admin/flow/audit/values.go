@@ -99,8 +99,11 @@ func (m Model) word(generated string) string {
 // because the audit trail is evidence.
 func (m Model) generatedText(about string, words []string) phrase.Text {
 	generated, hasEnd := len(words), false
-	switch of, what := about[:strings.Index(about+"/", "/")], path.Base(about); {
-	case of == "mail", of == "support", of == "machine" && what == "name", about == "office/night", about == "desk/"+what:
+	of, _, _ := strings.Cut(about, "/")
+	switch what := path.Base(about); {
+	case about == of && of != "day" && of != "pins": // a single setting, or the name of a computer
+		generated = 0
+	case of == "mail", of == "machine" && what == "name", about == "office/night", about == "desk/"+what:
 		generated = 0
 	case of == "hall" && what == "message":
 		generated, hasEnd = 0, true
