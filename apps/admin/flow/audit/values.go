@@ -16,7 +16,7 @@ import (
 
 // valueText formats an entry's old or new value. Opaque fingerprints are omitted.
 func (m Model) valueText(e queue.Traced, v string) phrase.Text {
-	if v == "" || hasOpaqueValues(e) {
+	if v == "" || hasOpaqueValues(e) || holdsAComputer(e) {
 		return phrase.Text{}
 	}
 	of, rest, _ := strings.Cut(e.About, "/")
@@ -101,7 +101,7 @@ func (m Model) generatedText(about string, words []string) phrase.Text {
 	generated, hasEnd := len(words), false
 	of, _, _ := strings.Cut(about, "/")
 	switch what := path.Base(about); {
-	case about == of && of != "day" && of != "pins": // a single setting, or the name of a computer
+	case about == of && of != "day" && of != "pins": // a single setting
 		generated = 0
 	case of == "mail", of == "machine" && what == "name", about == "office/night", about == "desk/"+what:
 		generated = 0

@@ -98,6 +98,8 @@ func (m Model) subjectOf(e queue.Traced) subject {
 	switch {
 	case first == "plan":
 		return m.planSubject(rest)
+	case holdsAComputer(e):
+		return subject{word("trace.about." + first), e.To}
 	case rest == "":
 		return subject{thing: word("trace.about." + first)}
 	}
@@ -139,6 +141,11 @@ func (m Model) subjectOf(e queue.Traced) subject {
 		return subject{thing: m.say(firstKnown(id, "trace.office."+id))}
 	}
 	return subject{thing: m.say(firstKnown(e.About, "trace.about."+first))}
+}
+
+// holdsAComputer reports whether an entry's value is no new state, but the name of the computer that it concerns.
+func holdsAComputer(e queue.Traced) bool {
+	return strings.HasPrefix(e.About, "notice_") || strings.HasPrefix(e.About, "web_")
 }
 
 // titleOf returns the title of a content item, a source or an alert. It follows the generated words of a value.

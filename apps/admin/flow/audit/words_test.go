@@ -131,3 +131,15 @@ func TestAKioskHasItsComputersName(t *testing.T) {
 		t.Errorf("it is called %q", got)
 	}
 }
+
+func TestUpkeepNamesItsComputerAndFolder(t *testing.T) {
+	m := knowing()
+	certificate := queue.Traced{What: "record_web_change", About: "web_certificate", To: "Strony"}
+	if got, value := m.subjectOf(certificate), m.valueText(certificate, certificate.To); got.field != "Strony" || !value.Empty() {
+		t.Errorf("got %q with the value %v, want the computer in the subject and no value", got, value)
+	}
+	const folder = "Z:/own open backups"
+	if got := m.say(m.valueText(queue.Traced{What: "set_backup_folder", About: "backup_folder"}, folder)); got != folder {
+		t.Errorf("got the folder %q, want %q", got, folder)
+	}
+}
