@@ -44,6 +44,7 @@ departments:
   registry:
     name: {pl: Urząd Stanu Cywilnego, en: Civil Registry Office, uk: Відділ реєстрації актів цивільного стану}
     short: {pl: Stan cywilny, en: Civil registry, uk: Цивільний стан}
+    can_help: [citizens] # its clerks know those matters, so the manager may be advised to ask them
   citizens:
     name:
       pl: Referat Spraw Obywatelskich, Ewidencji i Dowodów Osobistych
@@ -60,6 +61,7 @@ departments:
       en: Department of Land Survey and Real Estate
       uk: Відділ геодезії та управління нерухомістю
     short: {pl: Geodezja, en: Land survey, uk: Геодезія}
+    can_help: [planning]
   environment:
     name:
       pl: Referat Ochrony Środowiska i Rolnictwa
@@ -72,6 +74,7 @@ departments:
       en: Department of Town Planning
       uk: Відділ містобудування та просторового планування
     short: {pl: Urbanistyka, en: Town planning, uk: Містобудування}
+    can_help: [land]
   roads:
     name: {pl: Referat Dróg i Mostów, en: Department of Roads and Bridges, uk: Відділ доріг і мостів}
     short: {pl: Drogi i mosty, en: Roads and bridges, uk: Дороги і мости}

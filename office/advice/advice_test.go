@@ -1,6 +1,7 @@
 package advice_test
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	. "okienko/office/advice"
 	"okienko/office/forecast"
 	"okienko/office/officetest"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/property"
 )
@@ -21,45 +23,57 @@ var (
 	cashHelp = forecast.Move{Department: "cash", Helps: "civil"}
 )
 
-// crowd is a morning on which twelve have come for identity cards, and desk 1 has called the first.
-func crowd(t *testing.T, before string, after ...string) *queue.State {
-	t.Helper()
+func run(t interface{ Fatal(...any) }, lines ...string) *queue.State {
 	s := officetest.NewScript()
-	lines := slices.Concat([]string{"the office opens", before, "at 9:00"}, slices.Repeat([]string{"kiosk issues id-card"}, 12), []string{"desk 1 calls next"}, after)
 	if _, err := s.Run(strings.Join(append(lines, "time passes"), "\n")); err != nil {
 		t.Fatal(err)
 	}
 	return &s.State.Queue
 }
 
-func tried(s *queue.State) []forecast.Trial {
-	if later := Read(s, s.Now); later != nil {
-		return later(forecast.Move{})
-	}
-	return nil
+func come(n int, service string) string { return strings.Repeat("kiosk issues "+service+"\n", n) }
+
+// crowd is a morning on which twelve have come for identity cards, and desk 1 has called the first.
+func crowd(t *testing.T, before string, after ...string) *queue.State {
+	return run(t, append([]string{"the office opens", before, "at 9:00", come(12, "id-card"), "desk 1 calls next"}, after...)...)
 }
 
-func trialOf(s *queue.State, m forecast.Move) (forecast.Trial, bool) {
-	all := tried(s)
-	if i := slices.IndexFunc(all, func(t forecast.Trial) bool { return t.Move == m }); i >= 0 {
-		return all[i], true
-	}
-	return forecast.Trial{}, false
+// markAll marks the other departments as able to help with identity cards.
+func markAll(s *queue.State) *queue.State {
+	s.Plan.Departments[1].CanHelp, s.Plan.Departments[2].CanHelp = []plan.DepartmentID{"civil"}, []plan.DepartmentID{"civil"}
+	return s
 }
 
-const alone = "desk 3 is left\ndesk 4 is left\n"
+func choose(s *queue.State) Advisor { return Advisor{}.Choose(Options(s, s.Now), s.Now) }
 
 func TestASecondDeskHalvesTheWait(t *testing.T) {
-	s := crowd(t, alone+"desk 2 is left")
-	a := Advisor{}.Consider(tried(s), s, s.Now).Advice
-	if a.Move != openTwo || a.Minutes%5 != 0 {
-		t.Fatalf("%+v", a)
+	s := crowd(t, "desk 2 is left")
+	trial := ReadTrial(s, s.Now)(openTwo)
+	a := choose(s).WithTrial(trial).Advice
+	if a.Move != openTwo || a.Waiting != 11 || a.Minutes < 20 || a.Minutes%5 != 0 {
+		t.Fatalf("got %+v, want desk 2 for 11 people, and a round saving", a)
 	}
-	if e := a.Effects[0]; e.Department != "civil" || e.Waiting != 11 || e.Coming == 0 || e.With > e.Without*6/10 || e.With < e.Without*3/10 {
-		t.Errorf("%+v", e)
+	if e := a.Effects[0]; e.Department != "civil" || e.Coming == 0 || e.With > e.Without*6/10 || e.With < e.Without*3/10 {
+		t.Errorf("got %+v, want about half the wait", e)
 	}
-	if again := tried(s); !reflect.DeepEqual(again, tried(s)) {
-		t.Error("the same state gives other trials")
+	if again := ReadTrial(s, s.Now)(openTwo); !reflect.DeepEqual(again, trial) {
+		t.Errorf("got %+v from the same state, want %+v", again, trial)
+	}
+}
+
+func TestHowManyMustWait(t *testing.T) {
+	taxHelp := forecast.Move{Department: "tax", Helps: "civil"}
+	for _, c := range []struct {
+		deskTwo string
+		waiting int
+		want    forecast.Move
+	}{
+		{"is left", 1, forecast.Move{}}, {"is left", 2, openTwo}, {"takes a break", 1, forecast.Move{}}, {"takes a break", 2, taxHelp},
+	} {
+		s := markAll(run(t, "the office opens", "at 9:00", "desk 2 "+c.deskTwo, come(1+c.waiting, "id-card"), "desk 1 calls next"))
+		if got := choose(s).Advice.Move; got != c.want {
+			t.Errorf("desk 2 %s and %d wait: got %+v, want %+v", c.deskTwo, c.waiting, got, c.want)
+		}
 	}
 }
 
@@ -74,134 +88,165 @@ func TestWhichDesksAreAsked(t *testing.T) {
 		"about to call":       {"", []string{"at 9:04"}, false},
 		"idle":                {"", []string{"at 9:06"}, true},
 		"serving":             {"", []string{"desk 2 calls next", "at 9:06"}, false},
+		"for other services":  {"desk 2 is left\nadopt plan 2 where desk 2 serves only passport", nil, false},
 		"asked":               {"desk 2 is left", []string{"desk 2 is asked to open"}, false},
 		"has declined":        {"desk 2 is left", []string{"desk 2 is asked to open", "desk 2 declines the request", "at 9:29"}, false},
 		"declined long since": {"desk 2 is left", []string{"desk 2 is asked to open", "desk 2 declines the request", "at 9:30"}, true},
 	} {
-		s := crowd(t, alone+c.before, c.after...)
-		if a := (Advisor{}).Consider(tried(s), s, s.Now).Advice; (a.Move == openTwo) != c.asked {
-			t.Errorf("a desk that is %s: %+v", name, a)
+		if a := choose(crowd(t, c.before, c.after...)).Advice; (a.Move == openTwo) != c.asked {
+			t.Errorf("a desk that is %s: got %+v, want it asked: %v", name, a, c.asked)
 		}
 	}
 }
 
-func TestHelpCountsWhatTheHelpersOwnPeopleLose(t *testing.T) {
-	s := crowd(t, "desk 3 is left\ndesk 2 takes a break", "kiosk issues pay", "kiosk issues pay", "kiosk issues pay", "desk 4 calls next")
-	trial, _ := trialOf(s, cashHelp)
-	at := slices.IndexFunc(trial.Effects, Loses)
-	if at < 0 || trial.Effects[at].Department != "cash" || trial.Effects[at].Coming == 0 || Net(trial) >= trial.Effects[0].Total() {
-		t.Fatalf("%+v", trial)
-	}
-	if _, _, refusal := s.Apply(queue.OpenOverflow{Department: "cash", Helps: "civil", On: true}, s.Now); refusal != nil {
-		t.Fatal(refusal)
-	}
-	// With the same people and the same chances, ending the help is exactly its opposite.
-	back := forecast.ReadTrials(s, s.Now, nil)().Try(forecast.Move{Department: "cash", Helps: "civil", Ends: true})
-	if Net(back) != -Net(trial) {
-		t.Errorf("help gains %v, and ending it %v", Net(trial), Net(back))
-	}
-}
-
-func TestNothingIsSaidWithoutAClearGain(t *testing.T) {
-	s := crowd(t, "desk 2 is left")
-	gain := func(n int, without, with time.Duration) forecast.Effect {
-		return forecast.Effect{Department: "civil", Waiting: n, Without: without * time.Minute, With: with * time.Minute}
-	}
-	for name, c := range map[string]struct {
-		better  int
-		effects []forecast.Effect
-		said    bool
-	}{
-		"clear":                  {90, []forecast.Effect{gain(10, 30, 20), gain(4, 5, 10)}, true},
-		"little for each":        {90, []forecast.Effect{gain(30, 30, 26)}, false},
-		"little for all":         {90, []forecast.Effect{gain(2, 30, 15)}, false},
-		"a matter of luck":       {70, []forecast.Effect{gain(10, 30, 20)}, false},
-		"mostly others' loss":    {90, []forecast.Effect{gain(20, 30, 20), gain(11, 5, 15)}, false},
-		"worse for somebody":     {90, []forecast.Effect{gain(20, 30, 20), gain(1, 5, 35)}, false},
-		"only for those to come": {90, []forecast.Effect{{Coming: 10, Without: time.Hour}}, false},
-	} {
-		trials := []forecast.Trial{{Move: cashHelp, Effects: c.effects, Better: c.better}}
-		if a := (Advisor{}).Consider(trials, s, s.Now).Advice; a.Given() != c.said {
-			t.Errorf("%s: %+v", name, a)
-		}
-	}
-}
-
-// However the trials waver, what is said changes at most once in Steady, and what has gone stays away.
-func TestAdviceDoesNotFlicker(t *testing.T) {
-	s := crowd(t, "desk 2 is left")
-	moves := []forecast.Move{openTwo, cashHelp, {Department: "tax", Helps: "civil"}}
+// Whatever the queues and the desks, help comes only from a marked department, and never while a desk of one's own is empty.
+func TestHelpIsMarkedAndComesAfterOwnDesks(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
-		var a Advisor
-		at, changed, gone := s.Now, queue.Moment(0), map[forecast.Move]queue.Moment{}
-		for range 60 {
-			at = at.Add(time.Duration(rapid.IntRange(1, 90).Draw(t, "seconds")) * time.Second)
-			var trials []forecast.Trial
-			for _, m := range moves {
-				saves := time.Duration(rapid.IntRange(-2, 30).Draw(t, "saves")) * time.Minute
-				trials = append(trials, forecast.Trial{Move: m, Better: 100, Effects: []forecast.Effect{{Waiting: 9, Without: time.Hour, With: time.Hour - saves}}})
+		lines := []string{"the office opens", "at 9:00"}
+		for _, service := range []string{"id-card", "tax", "pay"} {
+			lines = append(lines, come(rapid.IntRange(0, 3).Draw(t, service), service))
+		}
+		for desk := range 4 {
+			if does := rapid.SampledFrom([]string{"", "", "is left", "takes a break"}).Draw(t, "desk"); does != "" {
+				lines = append(lines, fmt.Sprint("desk ", desk+1, " ", does))
 			}
-			before := a.Advice
-			if a = a.Consider(trials, s, at); a.Advice.Move == before.Move && a.Advice.Minutes == before.Minutes {
-				continue
-			}
-			if at.Since(changed) < Steady {
-				t.Fatalf("%+v follows %+v after %v, want at least %v", a.Advice, before, at.Since(changed), Steady)
-			}
-			if changed = at; a.Advice.Move != before.Move {
-				if left, was := gone[a.Advice.Move]; was && a.Advice.Given() && at.Since(left) < Rests {
-					t.Fatalf("%+v is back after %v", a.Advice, at.Since(left))
+		}
+		s, marked := run(t, lines...), map[forecast.Move]bool{}
+		for i, helper := range s.Plan.Departments {
+			for _, helped := range s.Plan.Departments {
+				if helper.ID != helped.ID && rapid.Bool().Draw(t, "marked") {
+					s.Plan.Departments[i].CanHelp = append(s.Plan.Departments[i].CanHelp, helped.ID)
+					marked[forecast.Move{Department: helper.ID, Helps: helped.ID}] = true
 				}
-				gone[before.Move] = at
+			}
+		}
+		a := choose(s).Advice
+		if a.Helps != "" && !marked[a.Move] {
+			t.Fatalf("got %+v, want one of %v", a.Move, marked)
+		}
+		for i, d := range s.Desks {
+			if !d.Taken() && s.Plan.Desks[i].Department == a.Helps {
+				t.Fatalf("got %+v, want the empty desk %s first", a.Move, d.ID)
 			}
 		}
 	})
 }
 
-// A gain that wavers about the threshold, or about a rival's, is said once and never changed.
-func TestSmallWaveringChangesNothing(t *testing.T) {
-	s := crowd(t, "desk 2 works without residents")
+func TestWhoCannotHelpIsNotAsked(t *testing.T) {
+	for name, c := range map[string]struct {
+		before string
+		after  []string
+		asked  bool
+	}{
+		"is free":              {"", nil, true},
+		"has a crowd":          {"", []string{come(2, "pay")}, false},
+		"has nobody at a desk": {"desk 4 is left", nil, false},
+		"will help by itself":  {"adopt plan 2 where cash helps civil after 20 min", nil, true},
+		"helps by itself":      {"adopt plan 2 where cash helps civil after 20 min", []string{"at 9:21", "desk 4 calls next"}, false},
+	} {
+		s := markAll(crowd(t, "desk 2 takes a break\ndesk 3 is left\n"+c.before, c.after...))
+		if a := choose(s).Advice; (a.Move == cashHelp) != c.asked {
+			t.Errorf("a department that %s: got %+v, want it asked: %v", name, a, c.asked)
+		}
+	}
+}
+
+func TestAClerkWhoMayNotServeTheQueueIsNoHelp(t *testing.T) {
+	s := markAll(crowd(t, "desk 2 takes a break\ndesk 3 is left"))
+	d, _ := s.Desk("d4")
+	s.Plan.People = []plan.Person{{ID: plan.PersonID(d.Who()), Serves: []plan.ServiceID{"pay"}}}
+	if a := choose(s).Advice; a.Given() {
+		t.Errorf("got %+v, want no advice", a)
+	}
+}
+
+func TestHelpCountsWhatTheHelpersOwnPeopleLose(t *testing.T) {
+	s := crowd(t, "desk 3 is left\ndesk 2 takes a break", come(3, "pay"), "desk 4 calls next")
+	trial := ReadTrial(s, s.Now)(cashHelp)
+	if i := slices.IndexFunc(trial.Effects, Loses); i < 0 || trial.Effects[i].Department != "cash" || trial.Effects[i].Coming == 0 {
+		t.Fatalf("got %+v, want a loss for those who come to pay", trial)
+	}
+}
+
+// However the queues waver, new advice comes at most once in Steady, and what has gone stays away.
+func TestAdviceDoesNotFlicker(t *testing.T) {
+	moves := []forecast.Move{openTwo, cashHelp, {Desk: "d3", Department: "tax"}}
 	property.Check(t, func(t *rapid.T) {
 		var a Advisor
-		about := time.Duration(rapid.IntRange(5, 40).Draw(t, "about")) * time.Minute
-		for step := range 60 {
-			var trials []forecast.Trial
-			for _, m := range []forecast.Move{openTwo, cashHelp} {
-				saves := about + time.Duration(rapid.IntRange(-59, 59).Draw(t, "noise"))*time.Second
-				trials = append(trials, forecast.Trial{
-					Move: m, Better: rapid.IntRange(70, 100).Draw(t, "better"), Effects: []forecast.Effect{{Waiting: 9, Without: time.Hour, With: time.Hour - saves}},
-				})
+		at, changed, gone := queue.Moment(0).Add(time.Hour), queue.Moment(0), map[forecast.Move]queue.Moment{}
+		for range 60 {
+			at = at.Add(time.Duration(rapid.IntRange(1, 90).Draw(t, "seconds")) * time.Second)
+			var options []Option
+			for _, m := range moves {
+				if waiting := rapid.IntRange(0, 9).Draw(t, "waiting"); waiting > 0 {
+					options = append(options, Option{Move: m, Waiting: waiting, Open: 1, Longest: time.Duration(waiting) * time.Minute})
+				}
 			}
 			before := a.Advice
-			a = a.Consider(trials, s, s.Now.Add(time.Duration(step)*time.Minute))
+			if a = a.Choose(options, at); a.Advice.Move == before.Move {
+				continue
+			}
+			if a.Advice.Given() && at.Since(changed) < Steady {
+				t.Fatalf("got %+v after %v, want at least %v", a.Advice, at.Since(changed), Steady)
+			}
+			if left, was := gone[a.Advice.Move]; was && a.Advice.Given() && at.Since(left) < Rests {
+				t.Fatalf("got %+v back after %v, want at least %v", a.Advice, at.Since(left), Rests)
+			}
+			changed, gone[before.Move] = at, at
+		}
+	})
+}
+
+// A queue that wavers about the threshold or about a rival, and a saving that wavers a little, are said once.
+func TestSmallWaveringChangesNothing(t *testing.T) {
+	property.Check(t, func(t *rapid.T) {
+		var a Advisor
+		about := time.Duration(rapid.IntRange(5, 60).Draw(t, "about")) * time.Minute
+		for step := range 60 {
+			var options []Option
+			for _, m := range []forecast.Move{openTwo, {Desk: "d3", Department: "tax"}} {
+				waiting := rapid.IntRange(3, 5).Draw(t, "waiting")
+				options = append(options, Option{Move: m, Waiting: waiting, Open: 2, Longest: time.Duration(waiting) * time.Minute})
+			}
+			before := a.Advice
+			a = a.Choose(options, queue.Moment(0).Add(time.Duration(60+step)*time.Minute))
+			saves := about + time.Duration(rapid.IntRange(-20, 20).Draw(t, "noise"))*time.Second
+			a = a.WithTrial(forecast.Trial{Move: a.Advice.Move, Effects: []forecast.Effect{{Department: a.Advice.Department, Without: saves}}})
 			if before.Given() && (a.Advice.Move != before.Move || a.Advice.Minutes != before.Minutes) {
-				t.Fatalf("%+v follows %+v", a.Advice, before)
+				t.Fatalf("got %+v, want %+v still", a.Advice, before)
 			}
 		}
 	})
 }
 
 func TestImpossibleAdviceGoesAtOnce(t *testing.T) {
-	s := crowd(t, alone+"desk 2 is left")
-	trials := tried(s)
-	a := Advisor{}.Consider(trials, s, s.Now)
+	s := markAll(crowd(t, "desk 2 is left"))
+	a := choose(s)
 	s.Apply(queue.AskDesk{Desk: "d2"}, s.Now)
-	if after := a.Consider(trials, s, s.Now); !a.Advice.Given() || after.Advice.Given() {
-		t.Errorf("%+v, and then %+v", a.Advice, after.Advice)
+	if after := a.Choose(Options(s, s.Now), s.Now); !a.Advice.Given() || after.Advice.Given() {
+		t.Errorf("got %+v and then %+v, want advice and then none", a.Advice, after.Advice)
 	}
 }
 
-func TestDeclinedHelpIsNotOfferedFromAnotherDepartment(t *testing.T) {
-	s := crowd(t, "desk 2 is left")
-	gain := []forecast.Effect{{Waiting: 9, Without: time.Hour, With: 30 * time.Minute}}
-	trials := []forecast.Trial{
-		{Move: cashHelp, Better: 100, Effects: gain}, {Move: forecast.Move{Department: "tax", Helps: "civil"}, Better: 100, Effects: gain}, {Move: openTwo, Better: 100, Effects: gain},
+func TestDecliningADeskBringsHelpAndDecliningThatBringsSilence(t *testing.T) {
+	s := markAll(crowd(t, "desk 2 is left"))
+	a, at := choose(s), s.Now
+	for _, want := range []forecast.Move{{Department: "tax", Helps: "civil"}, {}} {
+		a, at = a.Decline(at), at.Add(Steady)
+		if a = a.Choose(Options(s, s.Now), at); a.Advice.Move != want {
+			t.Errorf("got %+v, want %+v", a.Advice.Move, want)
+		}
 	}
-	if !Possible(s, trials[1].Move, s.Now) {
-		t.Fatal("there is no other helper")
-	}
-	a := Advisor{}.Consider(trials, s, s.Now).Decline(s.Now)
-	if next := a.Consider(trials, s, s.Now.Add(Steady)).Advice; next.Move != openTwo {
-		t.Errorf("next comes %+v, want Move %v", next, openTwo)
+}
+
+func TestTheReleasedCallsGiveTheSameAdvice(t *testing.T) {
+	for _, before := range []string{"desk 2 is left", "desk 2 takes a break"} {
+		s := markAll(crowd(t, before))
+		want := choose(s)
+		want = want.WithTrial(ReadTrial(s, s.Now)(want.Advice.Move))
+		got := Advisor{}.Consider(Read(s, s.Now)(forecast.Move{}), s, s.Now).Advice
+		if !reflect.DeepEqual(got, want.Advice) || Net(got.Trial) <= 0 {
+			t.Errorf("got %+v, want %+v, which gains time", got, want.Advice)
+		}
 	}
 }

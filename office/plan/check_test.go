@@ -115,6 +115,13 @@ func TestCheck(t *testing.T) {
 		{"departments[0].calls_before_missed", "-1 for none", func(p *plan.Plan) { p.Departments[0].CallsBeforeMissed = 21 }},
 		{"departments[0].helps[0].department", `of the same building "civil": allowed are tax, cash`, helps("civil", 10)},
 		{"departments[0].helps[0].department", "unknown department", helps("zoo", 10)},
+		{"departments[0].can_help[0]", `of the same building "civil": allowed are tax, cash`, canHelp("civil")},
+		{"departments[0].can_help[1]", "already defined", canHelp("tax", "tax")},
+		{"departments[0].can_help[0]", `who waits for "tax" does not hear it`, func(p *plan.Plan) {
+			canHelp("tax")(p)
+			p.Halls = append(p.Halls, plan.Hall{ID: "upstairs", Site: "house", Name: p.Name})
+			p.Desks[2].Halls = []plan.HallID{"ground", "upstairs"}
+		}},
 		{"departments[0].helps[0].after", "1 to 480", helps("tax", 0)},
 		{"departments[0].helps[1].department", "already defined", func(p *plan.Plan) {
 			helps("tax", 5)(p)
@@ -152,6 +159,10 @@ func TestCheck(t *testing.T) {
 
 func helps(id plan.DepartmentID, after int) func(*plan.Plan) {
 	return func(p *plan.Plan) { p.Departments[0].Helps = []plan.Help{{Department: id, After: after}} }
+}
+
+func canHelp(ids ...plan.DepartmentID) func(*plan.Plan) {
+	return func(p *plan.Plan) { p.Departments[0].CanHelp = ids }
 }
 
 func role(id plan.RoleID, rights ...plan.Right) func(*plan.Plan) {

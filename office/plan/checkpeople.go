@@ -1,23 +1,28 @@
 package plan
 
-// helps checks a department's overflow, which must be for other departments of the same building.
+// helps checks whom a department helps or can help, which must be other departments of the same building.
 func (c *checker) helps(path string, d Department) {
 	var sameBuilding []Department
 	for _, o := range c.plan.Departments {
-		if len(d.Helps) > 0 && o.Site == d.Site && o.ID != d.ID {
+		if len(d.Helps)+len(d.CanHelp) > 0 && o.Site == d.Site && o.ID != d.ID {
 			sameBuilding = append(sameBuilding, o)
 		}
 	}
 	others := idSetOf(sameBuilding, func(d Department) string { return string(d.ID) })
+	checkHelped := func(list, at string, id DepartmentID) {
+		c.uniqueIn(list, at, "help for", string(id))
+		c.defined(at, "department of the same building", string(id), others)
+		if !c.plan.Heard(d.ID, id) {
+			c.report(at, NotHeard, "who waits for %q does not hear it when desks of %q call: let them call into the same halls", id, d.ID)
+		}
+	}
 	for i, h := range d.Helps {
 		at := itemPath(path+".helps", i)
-		c.uniqueIn(path, at+".department", "help for", string(h.Department))
-		c.defined(at+".department", "department of the same building", string(h.Department), others)
-		if !c.plan.Heard(d.ID, h.Department) {
-			c.report(at+".department", NotHeard, "who waits for %q does not hear it when desks of %q call: let them call into the same halls",
-				h.Department, d.ID)
-		}
+		checkHelped(path, at+".department", h.Department)
 		c.inRange(at+".after", h.After, 1, 480, "the wait after which to help must be 1 to 480 minutes")
+	}
+	for i, id := range d.CanHelp {
+		checkHelped(path+".can_help", itemPath(path+".can_help", i), id)
 	}
 }
 

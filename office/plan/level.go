@@ -7,3 +7,6 @@ const TownLevel = 12
 // WaitsLevel is the feature level of what shortens waits: a forecast that its own record corrects,
 // requests to open a desk, appointments from the kiosk, and the displays' reports in day files.
 const WaitsLevel = 13
+
+// CanHelpLevel is the feature level at which a department names those that it is able to help.
+const CanHelpLevel = 14

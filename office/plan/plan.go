@@ -82,6 +82,8 @@ type Department struct {
 	Room              string       `json:"room,omitempty" text:"place"`
 	CallsBeforeMissed int          `json:"calls_before_missed,omitempty"` // 0 uses Rules; None means at the first absence
 	Helps             []Help       `json:"helps,omitempty"`
+
+	CanHelp []DepartmentID `json:"can_help,omitempty" level:"14"` // see AbleToHelp
 }
 
 // Help is overflow: the desks of one department also call the tickets of another
@@ -282,6 +284,12 @@ func (d Desk) Offers(id ServiceID) bool {
 // long.
 func (d Department) MayHelp(id DepartmentID) bool {
 	return slices.ContainsFunc(d.Helps, func(h Help) bool { return h.Department == id })
+}
+
+// AbleToHelp reports whether the manager has said that the department's clerks can settle another's matters, by
+// marking it or by setting up help that starts by itself. Only such help is advised.
+func (d Department) AbleToHelp(id DepartmentID) bool {
+	return slices.Contains(d.CanHelp, id) || d.MayHelp(id)
 }
 
 // Heard reports whether the residents of one department hear when desks of another

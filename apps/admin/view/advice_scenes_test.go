@@ -1,19 +1,14 @@
 package view_test
 
 import (
-	"time"
-
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/now"
-	"okienko/internal/status/feed"
 	"okienko/office/queue"
 )
 
-// advised returns the overview once its trials are back, and then after msgs.
+// advised returns the overview once its trial is back, and then after msgs.
 func advised(d day, msgs ...flow.Msg) flow.Model {
-	m, _ := flow.Update(watching(d), now.Tried{}) // watching has left the first round unanswered
-	m, _ = flow.Update(m, feed.News{State: d.State, Now: morning})
-	m, intents := flow.Update(m, feed.Tick{Now: morning.Add(now.TryEvery + time.Second)})
+	m, intents := flow.Update(watching(d), now.Tried{}) // watching has left the first trial unanswered, so the window asks again
 	for _, i := range intents {
 		if try, is := i.(now.Try); is {
 			m, _ = flow.Update(m, try.Answer())
@@ -32,8 +27,9 @@ func adviceScenes() map[string]flow.Model {
 		d.ago(8, queue.AnswerRequest{Desk: "desk-4"})
 	}
 	return map[string]flow.Model{
-		"advice":     advised(aMorning(resting)),
-		"advice-why": advised(aMorning(resting, declined), press("why")),
+		"advice":       advised(aMorning(resting)),
+		"advice-why":   advised(aMorning(resting, declined), press("why")),
+		"advice-marks": open("departments", pickIn("departments", "departments[0]"), press("more")),
 		"advice-followed": advised(aMorning(func(d day) {
 			d.ago(1, queue.AskDesk{Desk: "desk-4"})
 			d.ago(1, queue.OpenOverflow{Department: "front-office", Helps: "taxes", On: true})

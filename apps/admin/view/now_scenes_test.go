@@ -171,7 +171,7 @@ func mondays(c now.Count) (told now.Counted) {
 				r.Rows, r.All.Issued = append(r.Rows, row), r.All.Issued+row.Issued
 			}
 		}
-		r.All.People, r.All.Wait = r.All.Issued-28, figures.Spread{Count: 40, Median: 840 - 50*week}
+		r.All.People, r.All.Wait = r.All.Issued-28, figures.Spread{Count: 40, Mean: 840 - 50*week}
 		told.Days = append(told.Days, r)
 	}
 	return told

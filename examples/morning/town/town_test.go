@@ -8,6 +8,7 @@ import (
 
 	"okienko/examples/morning/town"
 	"okienko/office"
+	"okienko/office/advice"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/forecast"
@@ -96,6 +97,9 @@ func TestEveryStartFindsAMorningInProgress(t *testing.T) {
 		f := forecast.Of(q, r.Now)
 		if busy, _ := f.Service(town.BusyService); busy.Ordinary.From < 35 {
 			t.Errorf("%v: the busy department's wait is only %v, want at least 35 minutes", started, busy.Ordinary.Range)
+		}
+		if got := (advice.Advisor{}).Choose(advice.Options(q, r.Now), r.Now).Advice; got.Desk != town.SpareDesk {
+			t.Errorf("%v: got the advice %+v, want the busy department's spare desk", started, got)
 		}
 		r.must(t, queue.TakeDesk{Desk: visitor, Clerk: "You"})
 		r.must(t, queue.CallNext{Desk: visitor})

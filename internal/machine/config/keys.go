@@ -18,6 +18,7 @@ func departmentKeys(d *plan.Department) []field {
 		readWrite("room", &d.Room, parseRoom, textNode),
 		readWrite("calls_before_missed", &d.CallsBeforeMissed, noneOr(intBetween(1, 20)), numberOrNone),
 		readWrite("helps", &d.Helps, parseHelps, helpsNode),
+		readWrite("can_help", &d.CanHelp, parseRefs[plan.DepartmentID], textsNode),
 	}
 }
 

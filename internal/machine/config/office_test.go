@@ -73,7 +73,7 @@ func TestFullOffice(t *testing.T) {
 		}}, {ID: "east", Name: name("Wschód")}},
 		Departments: []plan.Department{
 			{ID: "help", Site: "east", Name: name("Pomoc"), Short: name("P"), Floor: name("parter"), Room: "1A",
-				CallsBeforeMissed: plan.None, Helps: []plan.Help{{Department: "pay", After: 20}}},
+				CallsBeforeMissed: plan.None, Helps: []plan.Help{{Department: "pay", After: 20}}, CanHelp: []plan.DepartmentID{"pay"}},
 			{ID: "pay", Site: "east", Name: plan.Names{PL: "Kasa"}},
 		},
 		Series: []plan.Series{{Letters: "A", First: 1, Last: 499}, {Letters: "ZZ", First: 1, Last: 999}},

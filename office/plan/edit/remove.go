@@ -80,6 +80,7 @@ func RemoveDepartment(p *plan.Plan, id plan.DepartmentID) {
 	for i := range p.Departments {
 		d := &p.Departments[i]
 		d.Helps = without(d.Helps, func(h plan.Help) bool { return h.Department == id })
+		d.CanHelp = without(d.CanHelp, func(helped plan.DepartmentID) bool { return helped == id })
 	}
 	for i := range p.People {
 		p.People[i].Grants = withoutDepartment(p.People[i].Grants, id)

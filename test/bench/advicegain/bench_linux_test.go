@@ -7,18 +7,17 @@ import (
 
 	"okienko/apps/admin/flow/now"
 	"okienko/office/advice"
-	"okienko/office/forecast"
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/kit/busyday"
 	"okienko/test/kit/quirksim"
 )
 
-// BenchmarkAdvice measures the most that advice can cost an overview: a round of trials as often as the window
-// allows, and the advisor at each of five ticks a second. Without news there are no trials at all.
+// BenchmarkAdvice measures the most that advice can cost an overview: a trial as often as the window
+// allows, and the advisor at each of five ticks a second. Without news there is no trial at all.
 func BenchmarkAdvice(b *testing.B) {
 	b.Run("nine departments", func(b *testing.B) {
-		o := quirksim.New(1, quirksim.Setting{Departments: 9, Load: 1.2, SpareDesks: 1})
+		o := newOffice(1, quirksim.Setting{Departments: 9, Load: 1.2, SpareDesks: 1}, markedHelp)
 		o.Day(quirksim.Hooks{})
 		o.Day(quirksim.Hooks{Minute: func(d *quirksim.Day, at queue.Moment) {
 			if at.Since(d.Hours.Opens) == 3*time.Hour {
@@ -36,22 +35,21 @@ func BenchmarkAdvice(b *testing.B) {
 }
 
 func cost(b *testing.B, s *queue.State) {
-	var trials []forecast.Trial
 	var reading time.Duration
 	start := used(b)
 	for b.Loop() {
 		began := used(b)
-		later := advice.Read(s, s.Now)
+		options, try := advice.Options(s, s.Now), advice.ReadTrial(s, s.Now)
 		reading += used(b) - began
-		trials = later(forecast.Move{})
-		for a, ticks := (advice.Advisor{}), 5*int(now.TryEvery.Seconds()); ticks > 0; ticks-- {
-			a = a.Consider(trials, s, s.Now)
+		var a advice.Advisor
+		for range 5 * int(now.TryEvery.Seconds()) {
+			a = a.Choose(options, s.Now)
 		}
+		a.WithTrial(try(a.Advice.Move))
 	}
 	share := 100 * (used(b) - start).Seconds() / float64(b.N) / now.TryEvery.Seconds()
 	b.ReportMetric(share, "%core")
 	b.ReportMetric(reading.Seconds()*1000/float64(b.N), "ms-reading")
-	b.ReportMetric(float64(len(trials)), "trials")
 	b.ReportMetric(float64(s.CountWaiting()), "waiting")
 	if share >= 1 {
 		b.Errorf("advice takes %.2f %% of a core, want under 1 %%", share)

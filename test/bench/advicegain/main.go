@@ -1,5 +1,5 @@
-// Command advicegain measures what following the overview's advice does to waits, at the same staff hours.
-// It simulates the same offices and residents (quirksim) with and without a manager who follows it.
+// Command advicegain measures what following the overview's advice does to waits and to staff hours. It simulates the same
+// offices and residents (quirksim) under a manager who does nothing, one who follows a rule of thumb, and one who follows the advice.
 //
 //	go run ./test/bench/advicegain                                     # prints the table
 //	go run ./test/bench/advicegain -write docs/developers/figures.md   # and updates the docs
@@ -32,8 +32,8 @@ func main() {
 	}
 }
 
-const header = `| load | the manager | mean wait | ninth decile | not served | hours at desks | clicks a day |
-| --- | --- | --- | --- | --- | --- | --- |
+const header = `| load | help | the manager | mean wait | ninth decile | not served | hours at desks | clicks a day |
+| --- | --- | --- | --- | --- | --- | --- | --- |
 `
 
 // weeks is how long each office is measured, after the days from which it has learned.
@@ -51,7 +51,7 @@ func table(offices int) string {
 				}
 				return fmt.Sprintf("%.1f (%+.0f %%)", of(o), 100*(of(o)/of(all[0])-1))
 			}
-			fmt.Fprintf(&b, "| %.2f | %s | %s | %s | %.1f %% | %.1f %% | %.1f |\n", load, policies[i].name,
+			fmt.Fprintf(&b, "| %.2f | %s | %s | %s | %s | %.1f %% | %.1f %% | %.1f |\n", load, policies[i].help, policies[i].name,
 				compared(outcome.mean), compared(outcome.ninthDecile),
 				100*float64(o.came-o.served)/float64(o.came), 100*o.worked.Hours()/all[0].worked.Hours(), float64(o.clicks)/float64(offices*5*weeks))
 		}

@@ -12,19 +12,38 @@ import (
 	"okienko/test/kit/quirksim"
 )
 
-// policy is the advice that a manager can follow.
+// help is what the office's settings say of help, for every pair of departments.
+type help string
+
+const (
+	noHelp       help = "none"
+	markedHelp   help = "marked as able"
+	standingHelp help = "starts by itself" // once somebody has waited a minute
+)
+
+// policy is what a manager does, and in what kind of office.
 type policy struct {
-	name        string
-	desks, help bool // follows advice to open a desk; follows advice that one department help another
-	alwaysHelps bool // every department helps every other all day, without any advice
+	name     string
+	act      func(m *manager, d *quirksim.Day, at queue.Moment) // is called each minute
+	help     help
+	paysBack bool // time at extra desks is made up for at other times
 }
 
+var doNothing = policy{"does nothing", func(*manager, *quirksim.Day, queue.Moment) {}, noHelp, false}
+
+func byRuleOfThumb(h help) policy {
+	return policy{"rule of thumb, same hours", (*manager).followRuleOfThumb, h, true}
+}
+
+func byAdvice(h help) policy { return policy{"advice, same hours", (*manager).followAdvice, h, true} }
+
+func byAdviceAlone(h help) policy { return policy{"advice alone", (*manager).followAdvice, h, false} }
+
 var policies = []policy{
-	{name: "does nothing"},
-	{name: "follows advice on desks", desks: true},
-	{name: "follows advice on help", help: true},
-	{name: "follows all advice", desks: true, help: true},
-	{name: "leaves all help on, unadvised", alwaysHelps: true},
+	doNothing,
+	byRuleOfThumb(noHelp), byAdvice(noHelp), byAdviceAlone(noHelp),
+	byRuleOfThumb(markedHelp), byAdvice(markedHelp), byAdviceAlone(markedHelp),
+	byAdvice(standingHelp),
 }
 
 const (
@@ -35,16 +54,17 @@ const (
 	backOfficeDuration = 30 * time.Minute // that a clerk takes at a time
 )
 
-// manager follows advice. An extra desk is taken by somebody from the back office, and that time is paid
-// back: while a department owes any and nobody waits there, an idle clerk leaves the desk for other work.
+// manager follows a policy. An extra desk is taken by somebody from the back office, who leaves once nobody waits. If that
+// time is paid back, then while a department owes any and nobody waits there, an idle clerk leaves the desk for other work.
 type manager struct {
 	policy
 	advisor advice.Advisor
+	actedAt queue.Moment                 // when advice was last followed
 	owed    hours                        // extra time at desks that is still to be paid back
 	limit   time.Duration                // the most that a department may owe today
-	extra   map[plan.DeskID]queue.Moment // desks opened on advice, and since when
+	extra   map[plan.DeskID]queue.Moment // desks opened on request, and since when
 	away    map[plan.DeskID]queue.Moment // desks whose clerks are paying time back, and until when
-	clicks  int                          // pieces of advice followed
+	clicks  int                          // requests to desks, and help turned on
 }
 
 // begin starts a day, and returns what is owed from earlier ones.
@@ -55,50 +75,83 @@ func (m *manager) begin(daysLeft int) hours {
 }
 
 func (m *manager) onMinute(d *quirksim.Day, at queue.Moment) {
-	s := &d.State.Queue
-	if m.alwaysHelps && at == d.Hours.Opens {
-		for _, a := range s.Plan.Departments {
-			for _, b := range s.Plan.Departments {
-				d.Do(queue.OpenOverflow{Department: a.ID, Helps: b.ID, On: true}, at)
-			}
-		}
-	}
-	if m.desks {
-		m.balanceHours(d, at)
-	}
-	if (m.desks || m.help) && at.Since(d.Hours.Opens)%checkInterval == 0 {
-		m.followAdvice(d, at)
-	}
+	m.balanceHours(d, at)
+	m.act(m, d, at)
 }
 
-// followAdvice does what the overview advises.
+func isTimeToLook(d *quirksim.Day, at queue.Moment) bool {
+	return at.Since(d.Hours.Opens)%checkInterval == 0
+}
+
+// followAdvice does what the overview advises, and then goes on looking for as long as a desk takes to open.
 func (m *manager) followAdvice(d *quirksim.Day, at queue.Moment) {
 	s := &d.State.Queue
-	var trials []forecast.Trial
-	if runTrials := advice.Read(s, at); runTrials != nil {
-		trials = slices.DeleteFunc(runTrials(m.advisor.Advice.Move), func(t forecast.Trial) bool {
-			return t.Desk != "" && !m.desks || t.Desk == "" && !m.help
-		})
-	}
-	m.advisor = m.advisor.Consider(trials, s, at)
+	m.advisor = m.advisor.Choose(advice.Options(s, at), at)
 	a := m.advisor.Advice
-	if !a.Given() {
+	if !a.Given() || !isTimeToLook(d, at) && at.Since(m.actedAt) > answerDelay {
 		return
 	}
-	m.clicks++
 	if a.Desk == "" {
-		d.Do(queue.OpenOverflow{Department: a.Department, Helps: a.Helps, On: !a.Ends}, at)
+		m.startHelp(d, a.Move, at)
 	} else {
 		m.ask(d, a.Move, at)
 	}
-	m.advisor = m.advisor.Consider(trials, s, at)
+	m.advisor, m.actedAt = m.advisor.Choose(advice.Options(s, at), at), at
+}
+
+// followRuleOfThumb needs no program. It leaves all help on from the morning, and opens a desk wherever two wait for
+// each open one.
+func (m *manager) followRuleOfThumb(d *quirksim.Day, at queue.Moment) {
+	s := &d.State.Queue
+	if at == d.Hours.Opens {
+		for _, helper := range s.Plan.Departments {
+			for _, helped := range helper.CanHelp {
+				m.startHelp(d, forecast.Move{Department: helper.ID, Helps: helped}, at)
+			}
+		}
+	}
+	if !isTimeToLook(d, at) {
+		return
+	}
+	waiting, open := countWaiting(s), map[plan.DepartmentID]int{}
+	for i, desk := range s.Desks {
+		if desk.Open() {
+			open[s.Plan.Desks[i].Department]++
+		}
+	}
+	for i, desk := range s.Desks {
+		id := s.Plan.Desks[i].Department
+		if _, away := m.away[desk.ID]; !desk.Taken() && waiting[id] >= 2*max(1, open[id]) && (away || m.maySpend(id)) {
+			waiting[id] = 0 // one desk at a time
+			m.ask(d, forecast.Move{Department: id, Desk: desk.ID}, at)
+		}
+	}
+}
+
+func countWaiting(s *queue.State) map[plan.DepartmentID]int {
+	waiting := map[plan.DepartmentID]int{}
+	s.Live(func(t queue.Ticket) {
+		if service, _ := s.Plan.Service(t.Service); t.Phase == queue.Waiting {
+			waiting[service.Department]++
+		}
+	})
+	return waiting
+}
+
+// maySpend reports whether a department may have more time at extra desks.
+func (m *manager) maySpend(id plan.DepartmentID) bool { return !m.paysBack || m.owed[id] < m.limit }
+
+func (m *manager) startHelp(d *quirksim.Day, move forecast.Move, at queue.Moment) {
+	m.clicks++
+	d.Do(queue.OpenOverflow{Department: move.Department, Helps: move.Helps, On: true}, at)
 }
 
 // ask asks for a desk. A clerk who is paying time back returns; another comes unless too much is owed.
 func (m *manager) ask(d *quirksim.Day, move forecast.Move, at queue.Moment) {
+	m.clicks++
 	desk, _ := d.State.Queue.Desk(move.Desk)
 	_, returns := m.away[move.Desk]
-	agrees := returns || desk.Taken() || m.owed[move.Department] < m.limit
+	agrees := returns || desk.Taken() || m.maySpend(move.Department)
 	d.Do(queue.AskDesk{Desk: move.Desk}, at)
 	d.Do(queue.AnswerRequest{Desk: move.Desk, Yes: agrees}, at)
 	switch opens := at.Add(answerDelay); {
@@ -115,12 +168,7 @@ func (m *manager) ask(d *quirksim.Day, move forecast.Move, at queue.Moment) {
 // balanceHours ends extra desks, pays their time back, and keeps the account.
 func (m *manager) balanceHours(d *quirksim.Day, at queue.Moment) {
 	s := &d.State.Queue
-	waiting, open := map[plan.DepartmentID]int{}, map[plan.DepartmentID]int{}
-	s.Live(func(t queue.Ticket) {
-		if service, _ := s.Plan.Service(t.Service); t.Phase == queue.Waiting {
-			waiting[service.Department]++
-		}
-	})
+	waiting, open := countWaiting(s), map[plan.DepartmentID]int{}
 	for i, desk := range s.Desks {
 		if _, away := m.away[desk.ID]; desk.Open() && !away {
 			open[s.Plan.Desks[i].Department]++
@@ -135,7 +183,7 @@ func (m *manager) balanceHours(d *quirksim.Day, at queue.Moment) {
 			delete(m.extra, desk.ID)
 		case extra:
 			m.owed[id] += time.Minute
-			if at.Since(since) >= minExtraShift && (waiting[id] == 0 || m.owed[id] >= m.limit) {
+			if at.Since(since) >= minExtraShift && (waiting[id] == 0 || !m.maySpend(id)) {
 				d.Close(desk.ID)
 			}
 		case away && (at >= until || d.Hours.Closes.Since(at) <= time.Minute):
@@ -143,7 +191,7 @@ func (m *manager) balanceHours(d *quirksim.Day, at queue.Moment) {
 			d.Open(desk.ID, at, d.Hours.Closes)
 		case away:
 			m.owed[id] -= time.Minute
-		case m.owed[id] > 0 && waiting[id] == 0 && open[id] > 1 && desk.Open() && desk.Ticket == "" && d.Hours.Closes.Since(at) > time.Minute:
+		case m.paysBack && m.owed[id] > 0 && waiting[id] == 0 && open[id] > 1 && desk.Open() && desk.Ticket == "" && d.Hours.Closes.Since(at) > time.Minute:
 			m.away[desk.ID] = at.Add(backOfficeDuration)
 			open[id]--
 			d.Close(desk.ID)

@@ -38,7 +38,7 @@ func measure(s quirksim.Setting, policies []policy, offices, days int) []outcome
 	for seed := range offices {
 		allowed := make([]hours, days)
 		for i, p := range policies {
-			o, m := quirksim.New(uint64(seed), s), &manager{policy: p, owed: hours{}}
+			o, m := newOffice(uint64(seed), s, p.help), &manager{policy: p, owed: hours{}}
 			for range warmUpDays {
 				o.Day(quirksim.Hooks{})
 			}
@@ -57,6 +57,25 @@ func measure(s quirksim.Setting, policies []policy, offices, days int) []outcome
 		}
 	}
 	return all
+}
+
+// newOffice returns an office with the same kind of help between all its departments.
+func newOffice(seed uint64, s quirksim.Setting, h help) *quirksim.Office {
+	o := quirksim.New(seed, s)
+	p := o.Plan()
+	for i := range p.Departments {
+		for _, other := range p.Departments {
+			switch helper := &p.Departments[i]; {
+			case other.ID == helper.ID:
+			case h == markedHelp:
+				helper.CanHelp = append(helper.CanHelp, other.ID)
+			case h == standingHelp:
+				helper.Helps = append(helper.Helps, plan.Help{Department: other.ID, After: 1})
+			}
+		}
+	}
+	o.Adopt(p)
+	return o
 }
 
 // hours is time at desks, by department.

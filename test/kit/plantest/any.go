@@ -75,6 +75,9 @@ func (m generator) helps(p *plan.Plan) {
 		helper := &p.Departments[i]
 		if helper.Site == helped.Site && p.Heard(helper.ID, helped.ID) && m.flip("helps") {
 			helper.Helps = []plan.Help{{Department: helped.ID, After: m.number("after", 1, 480)}}
+			if m.flip("can help") {
+				helper.CanHelp = []plan.DepartmentID{helped.ID}
+			}
 		}
 	}
 }

@@ -20,7 +20,7 @@ func (v *visit) followsAdvice() {
 	for _, c := range append(commands, queue.CallNext{Desk: "desk-4"}) {
 		v.check(v.Observer.Do(v.ctx, c))
 	}
-	v.manager.sees("Otwarcie stanowiska 3")
+	v.manager.sees("otworzyć stanowisko 3")
 	v.manager.points("Poproś stanowisko")
 	v.manager.sees("jest na ekranie stanowiska 3")
 	v.shows(v.desk, "desk", "prosi o otwarcie")

@@ -15,83 +15,80 @@ import (
 	"okienko/office/queue"
 )
 
-// Try asks to simulate what could be done now. Its Answer is too much work for the window's own loop.
+// Try asks to simulate what the advice would save. Its Answer is too much work for the window's own loop.
 type Try struct {
-	runTrials advice.Later
-	advised   forecast.Move
+	simulate func(forecast.Move) forecast.Trial
+	move     forecast.Move
 }
 
 // Tried is the answer to Try.
-type Tried struct{ trials []forecast.Trial }
+type Tried struct{ trial forecast.Trial }
 
 // Answer does the work.
-func (t Try) Answer() Tried { return Tried{t.runTrials(t.advised)} }
+func (t Try) Answer() Tried { return Tried{t.simulate(t.move)} }
 
-// TryEvery is the least time between two Try intents. None is sent unless there is news from the office.
+// TryEvery is the least time between two Try intents about the same advice. The second also needs news from the office.
 const TryEvery = 30 * time.Second
 
 // advisorState is the advice, and what it is made from.
 type advisorState struct {
 	advice.Advisor
-	runTrials  advice.Later // simulates the newest state; nil once that has been tried
-	trials     []forecast.Trial
-	askedAt    queue.Moment
-	isBusy     bool
-	isObsolete bool // nobody waits, so an answer that is on its way is out of date
+	options  []advice.Option
+	simulate func(forecast.Move) forecast.Trial // from the newest state
+	tried    forecast.Move                      // the advised move, once its trial is back
+	askedAt  queue.Moment
+	hasNews  bool // since the last Try
+	isBusy   bool
 }
 
-func (c advisorState) withState(s *queue.State) advisorState {
-	c.runTrials = advice.Read(s, s.Now)
-	c.isObsolete = c.runTrials == nil
-	if c.isObsolete {
-		c.trials = nil
+func (c advisorState) withState(s *queue.State, level int) advisorState {
+	c.options, c.simulate, c.hasNews = advice.Options(s, s.Now), nil, true
+	if level < office.Needs(queue.AskDesk{}) {
+		c.options = slices.DeleteFunc(c.options, func(o advice.Option) bool { return o.Desk != "" })
+	}
+	if len(c.options) > 0 {
+		c.simulate = advice.ReadTrial(s, s.Now)
 	}
 	return c
 }
 
-func (c advisorState) withTrials(t Tried) advisorState {
-	c.isBusy = false
-	if !c.isObsolete {
-		c.trials = t.trials
+func (c advisorState) withTrial(t Tried) advisorState {
+	if c.isBusy = false; t.trial.Move == c.Advice.Move {
+		c.Advisor, c.tried = c.WithTrial(t.trial), t.trial.Move
 	}
 	return c
 }
 
-// AskForAdvice asks for trials if the overview is shown and something has happened.
+// isReady reports whether there is advice, and what it would save is known.
+func (c advisorState) isReady() bool { return c.Advice.Given() && c.tried == c.Advice.Move }
+
+// AskForAdvice chooses the advice, and asks what it would save if the overview is shown.
 func (m Model) AskForAdvice(current bool) (Model, []Intent) {
 	c := &m.advisor
 	if m.office == nil {
 		return m, nil
 	}
-	if m.isHidden && c.runTrials != nil || !current { // old trials must not pass for present ones
-		c.trials, c.askedAt = nil, 0
+	options := c.options
+	if !current { // old advice must not pass for present
+		options = nil
+	}
+	if c.Advisor = c.Choose(options, m.now); c.tried != c.Advice.Move {
+		c.tried = forecast.Move{}
 	}
 	if m.isHidden || !current {
-		c.Advice = advice.Advice{}
+		c.Advisor, c.askedAt = c.Unseen(), 0
 		return m, nil
-	}
-	if c.trials != nil || !c.isBusy {
-		c.Advisor = c.Consider(m.followable(c.trials), &m.office.Queue, m.now)
 	}
 	if m.nav.Current() == atAdvice && c.Advice.Move != m.explainedMove && !m.nav.Busy() {
 		m.nav.GoHome()
 		m.nav.Inform(phrase.T("advice.gone"))
 	}
-	if c.runTrials == nil || c.isBusy || m.now.Since(c.askedAt).Abs() < TryEvery {
+	isDue := !c.isReady() || c.hasNews && m.now.Since(c.askedAt).Abs() >= TryEvery
+	if !c.Advice.Given() || c.isBusy || !isDue {
 		return m, nil
 	}
-	try := Try{c.runTrials, c.Advice.Move}
-	c.runTrials = nil
-	c.askedAt, c.isBusy = m.now, true
-	return m, []Intent{try}
-}
-
-// followable leaves out the trials about desks if the office's feature level has no command to ask a desk.
-func (m Model) followable(trials []forecast.Trial) []forecast.Trial {
-	if m.level >= office.Needs(queue.AskDesk{}) {
-		return trials
-	}
-	return slices.DeleteFunc(slices.Clone(trials), func(t forecast.Trial) bool { return t.Desk != "" })
+	c.askedAt, c.hasNews, c.isBusy = m.now, false, true
+	return m, []Intent{Try{c.simulate, c.Advice.Move}}
 }
 
 func (m Model) deskNumber(id plan.DeskID) string {
@@ -104,7 +101,7 @@ func (m Model) shortNameOf(id plan.DepartmentID) string {
 	return m.shortName(d)
 }
 
-// moveDecision returns the decision that carries out an advised move.
+// moveDecision returns the decision that carries out a move.
 func (m Model) moveDecision(move forecast.Move) decision {
 	m.form.helper, m.department = move.Department, move.Helps
 	switch {
@@ -116,32 +113,34 @@ func (m Model) moveDecision(move forecast.Move) decision {
 	return decision{commands: m.overflowCommands(true)} // the overview reports it, with a button to end it
 }
 
-// adviceAndButton returns the advice in a sentence, and the button that follows it.
+// adviceAndButton returns the advice with its reason, and the button that follows it.
 func (pb *pageBuilder) adviceAndButton() (phrase.Text, screen.Item) {
 	a := pb.advisor.Advice
-	args := []string{"Desk", pb.deskNumber(a.Desk), "Helper", pb.shortNameOf(a.Department), "Helped", pb.shortNameOf(a.Helps)}
+	args := []string{"Desk", pb.deskNumber(a.Desk), "Helper", pb.shortNameOf(a.Department)}
 	key, label := "advice.help", phrase.T("now.yes.help")
 	switch desk, isAboutDesk := pb.office.Queue.Desk(a.Desk); {
 	case isAboutDesk && desk.Open():
 		key, label = "advice.call", phrase.T("advice.do.ask", args...)
 	case isAboutDesk:
 		key, label = "advice.open", phrase.T("advice.do.ask", args...)
-	case a.Ends:
-		key, label = "advice.end", phrase.T("now.yes.help_over")
 	}
 	d := pb.moveDecision(a.Move)
 	follow := pb.Button("follow", label, func() {
 		pb.nav.GoHome()
 		pb.sendAtOnce(d)
 	})
-	return phrase.Plural(key, a.Minutes, args...), primary(disabledBy(pb.whyForbidden(d), follow))
+	reason := phrase.Plural("advice.queue", a.Waiting, "Department", pb.shortNameOf(advice.QueueOf(a.Move)))
+	return phrase.Words(pb.say(reason) + " " + pb.say(phrase.T(key, args...))), primary(disabledBy(pb.whyForbidden(d), follow))
 }
 
-// gainsAndLosses says who gains and who loses.
+// gainsAndLosses says what the advice would save, and who would lose by it.
 func (m Model) gainsAndLosses() string {
-	effects := m.advisor.Advice.Effects
-	text := m.say(phrase.T("advice.gains", "Department", m.shortNameOf(effects[0].Department)))
-	for _, e := range effects {
+	a := m.advisor.Advice
+	text := m.say(phrase.Plural("advice.saves", a.Minutes))
+	if a.Minutes == 0 {
+		text = m.say(phrase.T("advice.saves_little"))
+	}
+	for _, e := range a.Effects {
 		if advice.Loses(e) {
 			text += " " + m.say(phrase.Plural("advice.loses", wholeMinutes(-e.Saves()), "Department", m.shortNameOf(e.Department)))
 		}
@@ -152,7 +151,7 @@ func (m Model) gainsAndLosses() string {
 func wholeMinutes(d time.Duration) int { return int(d.Round(time.Minute).Minutes()) }
 
 func (pb *pageBuilder) addAdviceNote() {
-	if !pb.advisor.Advice.Given() {
+	if !pb.advisor.isReady() {
 		return
 	}
 	text, follow := pb.adviceAndButton()
@@ -174,7 +173,7 @@ func (pb *pageBuilder) addAdviceNote() {
 func (pb *pageBuilder) advicePage() {
 	pb.FooterButton(pb.backButton(), page.BackKey)
 	a := pb.advisor.Advice
-	if !a.Given() { // it has just been followed
+	if !pb.advisor.isReady() { // it has just been followed
 		return
 	}
 	text, follow := pb.adviceAndButton()
@@ -189,6 +188,7 @@ func (pb *pageBuilder) advicePage() {
 	pb.Heading(text)
 	pb.Body(phrase.Words(effects))
 	pb.Add(pb.effectsTable(a))
+	pb.SmallPrint(phrase.T("advice.rule"))
 	pb.SmallPrint(phrase.T("advice.how"))
 	pb.SmallPrint(assumption)
 	pb.FooterButton(follow, "")

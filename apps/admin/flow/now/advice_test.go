@@ -8,6 +8,8 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/office"
+	"okienko/office/officetest"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -60,7 +62,7 @@ var oneDesk = []string{"desk 2 works without residents", "desk 3 finishes", "des
 
 func TestOneClickAsksADeskAndTheOverviewTellsTheRest(t *testing.T) {
 	w := crowded(t, oneDesk...)
-	w.reads("Opening desk 2 would save about")
+	w.reads("Sprawy obywatelskie: 11 people are waiting. Open desk 2.\nThat would save about")
 	w.press(whyID)
 	w.reads("Nobody would wait noticeably longer")
 	for _, d := range w.queue().Desks {
@@ -102,7 +104,10 @@ func TestARequestCanEndWithoutADesk(t *testing.T) {
 
 func TestOneClickTurnsHelpOnAndOff(t *testing.T) {
 	w := crowded(t, "desk 2 calls next")
-	w.reads("Help from “Kasa” would save about")
+	w.lacks("can help")
+	marked := officetest.Plan(func(p *plan.Plan) { p.Revision, p.Departments[2].CanHelp = 2, []plan.DepartmentID{"civil"} })
+	w.happens(queue.AdoptPlan{Plan: marked})
+	w.reads("“Kasa” can help.\nThat would save about")
 	w.press(followID)
 	w.reads("“Kasa” is helping “Sprawy obywatelskie” today")
 	w.press("end_help:cash/civil")
@@ -123,7 +128,7 @@ func TestAdviceIsPutOffOrGoesFromUnderItsExplanation(t *testing.T) {
 	w := crowded(t, oneDesk...)
 	w.press(notNowID)
 	w.wait(59 * time.Minute)
-	w.lacks("Opening desk 2")
+	w.lacks("Open desk 2")
 	w.wait(time.Minute)
 	w.press(whyID)
 	w.happens(queue.BeginBreak{Desk: "d2", What: queue.Rest})
@@ -150,5 +155,32 @@ func TestNoDeskIsAdvisedThatCannotBeAskedYet(t *testing.T) {
 	w.office.State.Machines.Level = office.Needs(queue.AskDesk{}) - 1
 	w.hear()
 	w.wait(0)
-	w.lacks("Opening desk")
+	w.lacks("Open desk")
+}
+
+func TestAdviceIsThereOnReturn(t *testing.T) {
+	for name, meanwhile := range map[string][]office.Command{
+		"nothing happens":         nil,
+		"time passes":             {queue.PassTime{}},
+		"it goes, and comes back": {queue.BeginBreak{Desk: "d2", What: queue.Rest}, queue.EndBreak{Desk: "d2"}, queue.LeaveDesk{Desk: "d2"}},
+	} {
+		w := crowded(t, oneDesk...)
+		w.m = w.m.Shown(false)
+		w.wait(time.Second)
+		for _, c := range meanwhile {
+			w.happens(c)
+		}
+		w.m = w.m.Shown(true)
+		if w.wait(0); !strings.Contains(w.pageText(), "Open desk 2") {
+			t.Errorf("if %s while another page is shown, got no advice, want desk 2", name)
+		}
+	}
+}
+
+func TestAdviceIsAwayOnlyWhileTheConnectionIs(t *testing.T) {
+	w := crowded(t, oneDesk...)
+	w.m, _ = w.m.AskForAdvice(false)
+	w.lacks("Open desk 2")
+	w.wait(time.Second)
+	w.reads("Open desk 2")
 }

@@ -79,11 +79,11 @@ func (m Model) cards() []page.Row {
 		all := &f.today.All
 		tickets.End, served.End = phrase.Words(itoa(all.Issued)), phrase.Words(itoa(all.People))
 		if all.Wait.Count > 0 {
-			wait.End = briefMinutes((all.Wait.Median + 30) / 60)
+			wait.End = briefMinutes((all.Wait.Mean + 30) / 60)
 		}
 	}
 	if n, known := f.usual(func(r *figures.Report) int { return issuedBetween(r, 0, m.minuteOfDay(m.now)) }); known {
-		seconds, _ := f.usual(func(r *figures.Report) int { return r.All.Wait.Median })
+		seconds, _ := f.usual(func(r *figures.Report) int { return r.All.Wait.Mean })
 		people, _ := f.usual(func(r *figures.Report) int { return r.All.People })
 		tickets.Detail = phrase.T("now.figures.usually_by_now", "Value", itoa(n))
 		wait.Detail = phrase.T("now.figures.usually", "Value", m.say(briefMinutes((seconds+30)/60)))

@@ -59,7 +59,6 @@ type Model struct {
 	ranking   ranking
 	figures   dayFigures
 	advisor   advisorState
-	level     int // the office's feature level
 
 	department    plan.DepartmentID
 	service       plan.ServiceID
@@ -98,7 +97,7 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	case Counted:
 		m.figures = m.figures.withReports(msg)
 	case Tried:
-		m.advisor = m.advisor.withTrials(msg)
+		m.advisor = m.advisor.withTrial(msg)
 	case section.Open:
 		if m.office != nil {
 			m = m.open(msg.Item)
@@ -119,13 +118,12 @@ func (m Model) onNews(n feed.News) Model {
 	}
 	q := &n.State.Queue
 	m.office = excerpt(n.State)
-	m.level = n.State.Machines.Level
 	m.calendar = m.calendar.WithState(n.State, m.now)
 	m.recent = recentOf(q, m.now)
 	m.forecasts = m.forecasts.Update(q, m.now, !m.isHidden)
 	m.waits = newExpectedWaits(q, m.forecasts.Forecast())
 	m.figures = m.figures.withNews(n)
-	m.advisor = m.advisor.withState(q)
+	m.advisor = m.advisor.withState(q, n.State.Machines.Level)
 	return m.dropStaleUndo().leaveWhatIsGone().rankIfDue()
 }
 

@@ -256,7 +256,7 @@ var interventions = []struct {
 		w.open("civil")
 		w.press(helpID)
 		w.pick(helpersID, "tax")
-	}, []string{"Podatki will also help: Sprawy obywatelskie"}, "Podatki now helps: Sprawy obywatelskie.", func(w *supervisor) bool {
+	}, []string{"“Podatki” will also call from the queue of “Sprawy obywatelskie”"}, "“Podatki” now helps “Sprawy obywatelskie”.", func(w *supervisor) bool {
 		return len(w.queue().Overflows) == 1 && w.queue().Overflows[0].Department == "tax" && w.queue().Overflows[0].Helps == "civil"
 	}, true},
 	{"message", func(w *supervisor) { w.press(messageID); w.write(textID+"pl", " Kasa do 14. ") },
@@ -473,7 +473,7 @@ func TestInvalidInputIsRejected(t *testing.T) {
 	w.press(backID)
 	w.press(hoursID)
 	for typed, want := range map[string]string{
-		"": "Type the hours like this", "half past two": "Type the hours like this", "18-17": "Type the hours like this", "8-16": "These are the hours already.",
+		"": "Type the hours like this", "half past two": "Type the hours like this", "18-17": "Type the hours like this", "8-16": "These hours already apply.",
 	} {
 		w.write(spanID, typed)
 		w.press(doID)

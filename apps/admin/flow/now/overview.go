@@ -43,17 +43,18 @@ func (pb *pageBuilder) overviewPage() {
 // summary describes the office in one line.
 func (m Model) summary() phrase.Text {
 	s := &m.office.Queue
+	hours := phrase.T("now.under", "Time", m.closingTime(s.Day.Closes))
 	switch {
 	case !s.Day.Open:
 		return phrase.T("now.under_closed")
 	case m.now < s.Day.Opens:
-		return m.joined(phrase.T("now.under_before", "Time", m.clock(s.Day.Opens)), phrase.Plural("now.waiting_lead", s.CountWaiting()))
+		hours = phrase.T("now.under_before", "Time", m.clock(s.Day.Opens))
 	case s.Day.Break.Has(m.now):
-		return m.joined(phrase.T("now.under_break", "Time", m.clock(s.Day.Break.To)), phrase.Plural("now.waiting_lead", s.CountWaiting()))
+		hours = phrase.T("now.under_break", "Time", m.clock(s.Day.Break.To))
 	case m.now >= s.Day.Closes:
-		return phrase.Plural("now.under_after", s.CountWaiting(), "Time", m.closingTime(s.Day.Closes))
+		hours = phrase.T("now.under_after", "Time", m.closingTime(s.Day.Closes))
 	}
-	return phrase.Plural("now.under", s.CountWaiting(), "Time", m.closingTime(s.Day.Closes))
+	return m.joined(hours, waitingText(s.CountWaiting()))
 }
 
 func (pb *pageBuilder) addDepartmentTable() {

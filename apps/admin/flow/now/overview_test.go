@@ -112,6 +112,7 @@ func (w *supervisor) count(tickets ...int) {
 	for i, q := range w.asked[len(w.asked)-1].Days {
 		r := figures.Report{Question: q, Rows: []figures.Row{{Key: "08"}, {Key: "09"}}}
 		r.All.Issued, r.Rows[0].Issued, r.Rows[1].Issued = 2*tickets[i], tickets[i], tickets[i]
+		r.All.Wait = figures.Spread{Count: r.All.Issued, Mean: 60 * tickets[i]} // over half did not wait at all
 		c.Days = append(c.Days, r)
 	}
 	w.tell(c)
@@ -125,7 +126,7 @@ func TestTodayBesideAUsualDay(t *testing.T) {
 		t.Error("a usual day is shown, although only two earlier days had tickets")
 	}
 	w.count(4, 10, 0, 20, 900, 0, 0)
-	w.wantText("usually 30 by now")
+	w.wantText("usually 30 by now", "Average wait\nusually 20 min for the day\n4 min")
 	if w.after(time.Hour); len(w.asked) != 1 || w.asked[0].Days[1].From != "2026-11-16" {
 		t.Fatalf("without news, got questions %+v, want one that goes back to 2026-11-16", w.asked)
 	}

@@ -29,7 +29,10 @@ func (m Model) stopDecision() decision {
 
 // ticketHoldersText describes what happens to residents who already have a ticket.
 func ticketHoldersText(waiting int, served bool) phrase.Text {
-	if waiting > 0 && !served {
+	if waiting == 0 {
+		return phrase.T("now.nobody_waits")
+	}
+	if !served {
 		return phrase.T("now.effect.stop_stranded", "Waiting", itoa(waiting))
 	}
 	return phrase.Plural("now.effect.stop_waiting", waiting)

@@ -12,11 +12,12 @@ import (
 // frontDecision returns the decision to move a ticket to the front of its queue.
 func (m Model) frontDecision() decision {
 	t, _ := m.office.Queue.Ticket(m.ticket)
+	effects := []phrase.Text{phrase.T("now.effect.front", "Number", t.Number())}
+	if ahead := m.office.Queue.Ahead(t.ID, m.now); ahead > 0 {
+		effects = append(effects, phrase.Plural("now.effect.front_others", ahead))
+	}
 	return m.withUndo(t, decision{
-		effects: []phrase.Text{
-			phrase.T("now.effect.front", "Number", t.Number()),
-			phrase.Plural("now.effect.front_others", m.office.Queue.Ahead(t.ID, m.now)),
-		},
+		effects:  effects,
 		commands: []office.Command{queue.TransferTicket{Ticket: t.ID, Service: t.Service, ToDesk: t.ForDesk, ToPerson: t.ForPerson, Where: queue.AtFront}},
 		done:     phrase.T("now.done.front", "Number", t.Number()),
 	})

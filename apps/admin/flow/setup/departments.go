@@ -1,6 +1,8 @@
 package setup
 
 import (
+	"slices"
+
 	"okienko/apps/admin/lists"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -26,6 +28,7 @@ func departmentsList() list {
 			f.names("floor", func(p *plan.Plan) *plan.Names { return &at(p, i).Floor })
 			f.rare = true
 			f.numberOrNone("calls_before_missed", func(p *plan.Plan) *int { return &at(p, i).CallsBeforeMissed }).half = false
+			f.canHelp(p, i)
 			f.nestedList("helps", func(p *plan.Plan, lang string) phrase.Text {
 				return joinOrCount(at(p, i).Helps, func(h plan.Help) string { return departmentName(p, h.Department, lang) })
 			})
@@ -60,6 +63,16 @@ func letterOf(p *plan.Plan, id plan.DepartmentID) string {
 		}
 	}
 	return ""
+}
+
+// canHelp adds the field in which department i is marked as able to help others, if there are any.
+func (f *form) canHelp(p *plan.Plan, i int) {
+	if len(p.Departments) == 1 {
+		return
+	}
+	others := func(p *plan.Plan) []option { return slices.Delete(departmentOptions(p), i, i+1) }
+	one := selectMany(f, "can_help", others, func(p *plan.Plan) *[]plan.DepartmentID { return &p.Departments[i].CanHelp })
+	one.hintKey, one.emptyKey, one.minLevel = "advice.can_help_hint", "advice.can_help_none", plan.CanHelpLevel
 }
 
 // helpsList returns the list of departments that department i helps when their wait is long.

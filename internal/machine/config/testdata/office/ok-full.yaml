@@ -33,6 +33,7 @@ departments:
     room: 1A
     calls_before_missed: none
     helps: {pay: 20}
+    can_help: [pay]
   pay:
     site: east
     name: Kasa

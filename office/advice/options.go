@@ -1,0 +1,143 @@
+package advice
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"okienko/office/forecast"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+const (
+	// crowdPerDesk is how many people must wait for each open desk before another desk is advised.
+	crowdPerDesk = 2
+	// idleAfter is how long an open desk may leave somebody waiting before it counts as idle.
+	idleAfter = 5 * time.Minute
+)
+
+// Option is a move that would shorten a department's queue, with the size of that queue.
+type Option struct {
+	forecast.Move
+	Waiting int           // people whom a desk could call now
+	Open    int           // the department's desks
+	Longest time.Duration // of those people's waits
+}
+
+// QueueOf returns the department whose queue a move is meant to shorten.
+func QueueOf(m forecast.Move) plan.DepartmentID { return cmp.Or(m.Helps, m.Department) }
+
+// line is a department's queue, and its open desks.
+type line struct {
+	waiting, open int
+	longest       time.Duration
+	services      []plan.ServiceID // for which somebody waits
+}
+
+func perDesk(waiting, open int) float64 { return float64(waiting) / float64(max(1, open)) }
+
+func (l line) perDesk() float64 { return perDesk(l.waiting, l.open) }
+
+// Options returns what could be done for each queue in which somebody waits for every open desk. A department's own
+// desks come before any help.
+func Options(s *queue.State, at queue.Moment) (all []Option) {
+	if !s.Day.Open || at < s.Day.Opens {
+		return nil
+	}
+	lines := linesOf(s, at)
+	for _, d := range s.Plan.Departments {
+		if l := lines[d.ID]; l.perDesk() >= 1 {
+			for _, m := range slices.Concat(ownDesks(s, d.ID, l, at), helpers(s, d.ID, lines, at)) {
+				all = append(all, Option{m, l.waiting, l.open, l.longest})
+			}
+		}
+	}
+	return all
+}
+
+func linesOf(s *queue.State, at queue.Moment) map[plan.DepartmentID]line {
+	waiting, longest := make(map[plan.ServiceID]int), make(map[plan.ServiceID]time.Duration)
+	s.Live(func(t queue.Ticket) {
+		if t.Phase == queue.Waiting && !t.Held() && t.ForDesk == "" && t.ForPerson == "" && max(t.Reference, s.OfferedAgain(t)) <= at {
+			waiting[t.Service]++
+			longest[t.Service] = max(longest[t.Service], at.Since(t.Reference))
+		}
+	})
+	lines := make(map[plan.DepartmentID]line)
+	for i := range s.Plan.Services {
+		if v := &s.Plan.Services[i]; waiting[v.ID] > 0 && !s.BreakOf(v.ID).Has(at) {
+			l := lines[v.Department]
+			l.waiting, l.services = l.waiting+waiting[v.ID], append(l.services, v.ID)
+			l.longest = max(l.longest, longest[v.ID])
+			lines[v.Department] = l
+		}
+	}
+	for i := range s.Desks {
+		if id := s.Plan.Desks[i].Department; s.Desks[i].Open() {
+			l := lines[id]
+			l.open++
+			lines[id] = l
+		}
+	}
+	return lines
+}
+
+// ownDesks returns the department's desks that could be asked and would have somebody to call. Those with a clerk come
+// first, since nobody may be free to take an empty one.
+func ownDesks(s *queue.State, id plan.DepartmentID, l line, at queue.Moment) []forecast.Move {
+	var staffed, empty []forecast.Move
+	for i, d := range s.Desks {
+		m := forecast.Move{Desk: d.ID, Department: id}
+		switch {
+		case s.Plan.Desks[i].Department != id || d.Open() && !isIdle(s, d, at) || !Possible(s, m, at):
+		case !slices.ContainsFunc(l.services, func(v plan.ServiceID) bool { return s.Serves(d.ID, v, at) }):
+		case d.There():
+			staffed = append(staffed, m)
+		default:
+			empty = append(empty, m)
+		}
+	}
+	return append(staffed, empty...)
+}
+
+// helpers returns the departments that could start to help and have no crowd of their own, the least busy first.
+func helpers(s *queue.State, id plan.DepartmentID, lines map[plan.DepartmentID]line, at queue.Moment) (moves []forecast.Move) {
+	for _, d := range s.Plan.Departments {
+		m := forecast.Move{Department: d.ID, Helps: id}
+		if !d.AbleToHelp(id) || lines[d.ID].perDesk() >= crowdPerDesk || !Possible(s, m, at) || !hasClerkFor(s, d.ID, lines[id].services) {
+			continue
+		}
+		if !d.MayHelp(id) || !slices.Contains(s.HelpingNow(at), queue.Helping{Department: d.ID, Helps: id}) { // or it has started by itself
+			moves = append(moves, m)
+		}
+	}
+	slices.SortStableFunc(moves, func(a, b forecast.Move) int {
+		return cmp.Compare(lines[a.Department].perDesk(), lines[b.Department].perDesk())
+	})
+	return moves
+}
+
+// hasClerkFor reports whether somebody at a department's open desks is allowed to serve one of the services.
+func hasClerkFor(s *queue.State, id plan.DepartmentID, services []plan.ServiceID) bool {
+	for i, d := range s.Desks {
+		if d.Open() && s.Plan.Desks[i].Department == id {
+			if person, isInPlan := s.Plan.Person(plan.PersonID(d.Who())); !isInPlan || slices.ContainsFunc(services, person.MayServe) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isIdle reports whether an open desk has called nobody for a while, although it could.
+func isIdle(s *queue.State, d queue.Desk, at queue.Moment) bool {
+	idleSince := at.Add(-idleAfter)
+	if d.Ticket != "" || d.Since > idleSince || d.Last != nil && d.Last.At > idleSince ||
+		slices.ContainsFunc(s.Attended, func(a queue.Attendance) bool { return a.Desk == d.ID && a.Began > idleSince }) {
+		return false
+	}
+	next, found := s.Next(d.ID, at)
+	midday := s.BreakOf(next.Service)
+	return found && max(next.Reference, s.OfferedAgain(next)) <= idleSince && !midday.Has(at) && !midday.Has(idleSince)
+}

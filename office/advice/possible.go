@@ -1,0 +1,56 @@
+package advice
+
+import (
+	"slices"
+
+	"okienko/office/forecast"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Possible reports whether a move can be made, and is fair to ask for. It needs only the plan, the day, the
+// desks, the overflows and the requests of s.
+func Possible(s *queue.State, m forecast.Move, at queue.Moment) bool {
+	helper, known := s.Plan.Department(m.Department)
+	helped, helpedKnown := s.Plan.Department(m.Helps)
+	switch {
+	case !s.Day.Open || !known:
+		return false
+	case m.Desk != "":
+		return mayAsk(s, m.Desk, at) && !awaitsDesk(s, m.Department, at)
+	case m.Ends:
+		return isHelping(s, m.Department, m.Helps)
+	}
+	return helpedKnown && helper.AbleToHelp(helped.ID) && helper.Site == helped.Site && !isHelping(s, m.Department, m.Helps) &&
+		!awaitsDesk(s, m.Helps, at) && openDesks(s, m.Department) > 0 && s.Plan.Heard(helper.ID, helped.ID)
+}
+
+// mayAsk reports whether a desk may be asked to open. It may not if its clerk rests or serves, if its window has gone
+// silent, or if it was lately asked in vain.
+func mayAsk(s *queue.State, id plan.DeskID, at queue.Moment) bool {
+	d, known := s.Desk(id)
+	r, asked := s.Request(id)
+	inVain := asked && r.Fate != queue.RequestMet && at.Since(r.Over()) < queue.RequestKept
+	return known && d.Break.What != queue.Rest && d.Ticket == "" && d.Silent == 0 && !inVain
+}
+
+// awaitsDesk reports whether one of a department's desks has been asked, and may yet open.
+func awaitsDesk(s *queue.State, id plan.DepartmentID, at queue.Moment) bool {
+	return slices.ContainsFunc(s.Requests, func(r queue.Request) bool {
+		planned, _ := s.Plan.Desk(r.Desk)
+		return planned.Department == id && r.Stands(at)
+	})
+}
+
+func openDesks(s *queue.State, id plan.DepartmentID) (n int) {
+	for i := range s.Desks {
+		if s.Desks[i].Open() && s.Plan.Desks[i].Department == id {
+			n++
+		}
+	}
+	return n
+}
+
+func isHelping(s *queue.State, helper, helped plan.DepartmentID) bool {
+	return slices.ContainsFunc(s.Overflows, func(o queue.Overflow) bool { return o.Department == helper && o.Helps == helped })
+}
