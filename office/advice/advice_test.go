@@ -132,6 +132,22 @@ func TestHelpIsMarkedAndComesAfterOwnDesks(t *testing.T) {
 	})
 }
 
+// A desk that is not advised, because the queue is too short for it or its advice has just gone, still comes first.
+func TestHelpNeverPassesADeskThatCouldBeAsked(t *testing.T) {
+	property.Check(t, func(t *rapid.T) {
+		var a Advisor
+		for minute := range 30 {
+			var options []Option
+			if waiting := rapid.IntRange(0, 8).Draw(t, "waiting"); waiting >= 3 {
+				options = []Option{{Move: openTwo, Waiting: waiting, Open: 3}, {Move: cashHelp, Waiting: waiting, Open: 3}}
+			}
+			if a = a.Choose(options, queue.Moment(0).Add(time.Duration(60+minute)*time.Minute)); a.Advice.Move == cashHelp {
+				t.Fatalf("got %+v, want desk 2 or nothing", a.Advice)
+			}
+		}
+	})
+}
+
 func TestWhoCannotHelpIsNotAsked(t *testing.T) {
 	for name, c := range map[string]struct {
 		before string
