@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/plaintext"
 	"okienko/internal/ui/screen"
 )
 
@@ -34,7 +34,7 @@ func CSV(to io.Writer, d screen.Document, lang string, say Say) error {
 	t := d.Tables[0]
 	head := make([]string, 0, len(t.Columns))
 	for _, c := range t.Columns {
-		head = append(head, escapeCell(header(c, say)))
+		head = append(head, plaintext.ForSpreadsheet(header(c, say)))
 	}
 	_ = w.Write(head)
 	for _, row := range t.Rows {
@@ -46,7 +46,7 @@ func CSV(to io.Writer, d screen.Document, lang string, say Say) error {
 	}
 	for _, note := range d.Gaps {
 		line := make([]string, max(1, len(t.Columns)))
-		line[0] = escapeCell(say(note))
+		line[0] = plaintext.ForSpreadsheet(say(note))
 		_ = w.Write(line)
 	}
 	w.Flush()
@@ -62,29 +62,9 @@ func cellOf(c phrase.Cell, lang string, say Say) string {
 		if c.Format != "" { // a date or time that spreadsheets should recognise
 			return say(c.Words)
 		}
-		return escapeCell(say(c.Words))
+		return plaintext.ForSpreadsheet(say(c.Words))
 	case phrase.NumberCell:
 		return strings.Replace(i18n.Number(lang, c.Number, c.Digits), "−", "-", 1) // every program reads an ASCII minus
 	}
 	return ""
 }
-
-// escapeCell escapes text that a spreadsheet would treat as a formula, or reformat as a number or
-// date: a room may be called 012 or 3-5.
-func escapeCell(text string) string {
-	formula := strings.IndexAny(text, "=+-@\t\r\n＝＋－＠") == 0
-	if formula || reformattedBySpreadsheets.MatchString(text) && !keptBySpreadsheets.MatchString(text) {
-		return "'" + text
-	}
-	return text
-}
-
-var (
-	reformattedBySpreadsheets = regexp.MustCompile(`(?i)^[\d\s\x{a0}.,:/%+e-]*\d[\d\s\x{a0}.,:/%+e-]*$|^\d\d?[ .-]*(?:` + months + `)\p{L}*\.?(?: \d+)?$`)
-	keptBySpreadsheets        = regexp.MustCompile(`^(?:0|[1-9]\d{0,14}|\d\d?:\d\d|\d\d?\.\d\d\.\d{4}|\d{4}-\d\d-\d\d)$`)
-)
-
-// months matches the prefixes of month names in the supported languages.
-const months = "sty|lut|mar|kwi|maj|cze|lip|sie|wrz|paź|lis|gru|" +
-	"jan|feb|apr|may|jun|jul|aug|sep|oct|nov|dec|" +
-	"січ|лют|бер|кві|тра|чер|лип|сер|вер|жов|гру"
