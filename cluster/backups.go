@@ -26,6 +26,7 @@ type BackupMade struct {
 	Made    queue.Moment `json:"made,omitempty"`
 	Current bool         `json:"current,omitempty"` // the member was in touch with the others
 	Problem string       `json:"problem,omitempty"`
+	Away    bool         `json:"away,omitempty"` // for AboutBackupFolder: the folder is not on the member's own disk
 }
 
 // BackupFailed is the reason why a machine's last backup attempt failed.

@@ -196,6 +196,9 @@ var commandTable = []commandRow{
 	{everywhere[machines.ChangeSecrets](plan.EditMachines), managers, trusted, briefly},
 	{everywhere[machines.SetSupport](plan.EditMachines), managers, trusted, briefly},
 	{everywhere[machines.SetNight](plan.EditMachines), managers, trusted, briefly},
+	{everywhere[machines.AcknowledgeNotice](plan.EditMachines), managers, trusted, briefly},
+	{everywhere[machines.SetBackupFolder](plan.EditMachines), managers, trusted, awaited},
+	{everywhere[machines.RecordWebChange](plan.EditMachines), managers, trusted, asFact},
 
 	// The recovery key's signature, which the rules verify, stands for every right.
 	{free[machines.AdmitWithKey](), managers, trusted, briefly},

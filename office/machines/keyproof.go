@@ -14,8 +14,8 @@ import (
 // A command that needs the recovery key carries a signature by it. The rules verify that on every
 // machine, so no member has to be trusted with the decision, and the key stays where it was typed.
 
-// KeyUseShownFor is how long the manager's window shows that the recovery key was used. Nobody can dismiss that
-// notice, since an intruder would.
+// KeyUseShownFor is how long the manager's window shows that the recovery key was used. Each person acknowledges
+// that notice alone, since an intruder would hide it from the others.
 const KeyUseShownFor = 7 * 24 * time.Hour
 
 // maxKeyUses is how many uses are kept. The audit trail has all of them.

@@ -19,8 +19,10 @@ type State struct {
 
 	Replacements []Replacement `json:"replacements,omitempty"` // under way
 	Setups       []Setup       `json:"setups,omitempty"`
-	Support      string        `json:"support,omitempty"` // whom the office calls
-	Night        Night         `json:"night,omitzero"`    // see Nights
+	Support      string        `json:"support,omitempty"`       // whom the office calls
+	Night        Night         `json:"night,omitzero"`          // see Nights
+	BackupFolder string        `json:"backup_folder,omitempty"` // see SetBackupFolder
+	Acknowledged []Notice      `json:"acknowledged,omitempty"`  // the last of each kind, machine and reader; replaced as a whole
 }
 
 // KeyUse records that somebody has used the recovery key, for the notice in the manager's window.

@@ -54,6 +54,19 @@ var computerSentences = []sentence{
 	officeSentence(`(?:`+aMachine+`|nobody) works at night`, func(_ *Script, w []string) office.Command {
 		return machines.SetNight{Machine: machines.ID(w[0])}
 	}),
+	officeSentence(`acknowledge (\w+)(?: of `+aMachine+`)?`, func(s *Script, w []string) office.Command {
+		return machines.AcknowledgeNotice{Notice: machines.Notice{Kind: machines.NoticeKind(w[0]), Machine: machines.ID(w[1]), At: s.now}}
+	}),
+	newSentence(`how many notices are acknowledged`, func(s *Script, _ []string) (string, error) {
+		return fmt.Sprint(len(s.State.Machines.Acknowledged)), nil
+	}),
+	officeSentence(`backups go to (?:(/\S+)|no folder)`, func(_ *Script, w []string) office.Command { return machines.SetBackupFolder{Folder: w[0]} }),
+	newSentence(`where do backups go`, func(s *Script, _ []string) (string, error) {
+		return firstNonEmpty(s.State.Machines.BackupFolder, "nowhere"), nil
+	}),
+	officeSentence(aMachine+` has taken a new (\w+)`, func(_ *Script, w []string) office.Command {
+		return machines.RecordWebChange{Machine: machines.ID(w[0]), Setting: machines.WebSetting(w[1])}
+	}),
 	newSentence(`who works at night`, func(s *Script, _ []string) (string, error) {
 		return firstNonEmpty(string(s.State.Machines.Night.Machine), "nobody"), nil
 	}),

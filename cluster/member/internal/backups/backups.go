@@ -45,6 +45,8 @@ type Maker struct {
 	cfg  Config
 	kind folderKind // whether the folder is on a local disk
 
+	isLocal func(dir string) bool // disk.IsLocal, except in tests
+
 	makeMu         sync.Mutex // held while one is made; guards consentsFailed
 	consentsFailed bool       // followConsents has failed, and has said so
 
@@ -57,7 +59,7 @@ type Maker struct {
 
 // New finds the backup folder and its newest backup.
 func New(host service.Host, cfg Config) *Maker {
-	b := &Maker{host: host, cfg: cfg}
+	b := &Maker{host: host, cfg: cfg, isLocal: disk.IsLocal}
 	b.setFolder(backup.Folder{Dir: backupDir(cfg), Machine: host.ID(), Free: cfg.FreeSpace, Media: cfg.Media})
 	b.findNewest()
 	return b
@@ -66,8 +68,9 @@ func New(host service.Host, cfg Config) *Maker {
 // Service returns what the member runs and answers.
 func (m *Maker) Service() service.Service {
 	return service.Service{
-		Name:  "backups",
-		Loops: []func(context.Context){m.backupLoop},
+		Name:    "backups",
+		Loops:   []func(context.Context){m.backupLoop},
+		Trusted: []func(context.Context){m.officeFolderLoop},
 		Questions: map[string]service.Question{
 			cluster.AboutBackup:       {Roles: machines.Roles(), Answer: m.answerBackup},
 			cluster.AboutBackupFolder: m.forManagers(m.chooseBackupFolder),

@@ -19,8 +19,11 @@ import (
 // DefaultFolder is the default location of backups within the data folder.
 const DefaultFolder = "backups"
 
-// chosenFolderFile holds the path of the backup folder that the manager has chosen.
-const chosenFolderFile = "backup-folder"
+// These files hold the path of a backup folder. The first counts even if it is empty, which means the default.
+const (
+	chosenFolderFile = "backup-folder"        // the manager has chosen it for this machine
+	officeFolderFile = "office-backup-folder" // it is the office's, and a backup has been made there
+)
 
 // backupDir returns the folder for backups: that of the machine file, the manager's, or the default.
 func backupDir(cfg Config) string {
@@ -30,12 +33,20 @@ func backupDir(cfg Config) string {
 	return cmp.Or(ChosenFolder(cfg.Dir), filepath.Join(cfg.Dir, DefaultFolder))
 }
 
-// ChosenFolder returns the folder that the manager has chosen for a data folder's backups, or "".
+// ChosenFolder returns the folder that the manager has chosen for a data folder's backups, or else for the office's, or "".
 func ChosenFolder(dir string) string {
-	chosen, _ := durable.ReadFile(filepath.Join(dir, chosenFolderFile)) // most have none
+	if own, isChosen := readFolder(dir, chosenFolderFile); isChosen {
+		return own
+	}
+	folder, _ := readFolder(dir, officeFolderFile)
+	return folder
+}
+
+func readFolder(dir, file string) (folder string, found bool) {
+	text, err := durable.ReadFile(filepath.Join(dir, file))
 	// An editor adds a line end, and perhaps a byte-order mark.
-	line, _, _ := strings.Cut(strings.TrimPrefix(string(chosen), "\ufeff"), "\n")
-	return strings.TrimSuffix(line, "\r")
+	line, _, _ := strings.Cut(strings.TrimPrefix(string(text), "\ufeff"), "\n")
+	return strings.TrimSuffix(line, "\r"), err == nil
 }
 
 // chooseBackupFolder answers AboutBackupFolder. The choice counts once a backup has been made there.
@@ -56,11 +67,14 @@ func (m *Maker) chooseBackupFolder(ctx context.Context, args json.RawMessage) (a
 	if m.checkCanBackUp() != nil {
 		return nil, refuse(cluster.BackupNeedsKey)
 	}
-	made, err := m.moveBackups(ctx, dir, chosen)
+	m.makeMu.Lock()
+	defer m.makeMu.Unlock()
+	made, err := m.moveBackups(ctx, dir, chosenFolderFile, chosen)
 	if err != nil {
 		m.cfg.Log.Warn("the backup folder stays as it was", "error", err)
 		return nil, refuse(cluster.BackupFolderClosed)
 	}
+	made.Away = chosen != "" && !m.isLocal(chosen)
 	return made, nil
 }
 
@@ -69,15 +83,14 @@ func isFolder(path string) bool {
 	return filepath.IsAbs(path) && err == nil && info.IsDir()
 }
 
-// moveBackups makes a backup in dir, and then stores the choice. Earlier backups stay where they are.
-func (m *Maker) moveBackups(ctx context.Context, dir, chosen string) (cluster.BackupMade, error) {
-	m.makeMu.Lock()
-	defer m.makeMu.Unlock()
+// moveBackups makes a backup in dir, and then stores the choice in a file. Earlier backups stay where they are.
+// The caller holds makeMu.
+func (m *Maker) moveBackups(ctx context.Context, dir, choiceFile, chosen string) (cluster.BackupMade, error) {
 	folder, now := m.currentFolder(), m.host.Now()
 	folder.Dir = dir
 	file, err := m.writeBackup(ctx, folder, now, false)
 	if err == nil {
-		err = durable.WriteFile(filepath.Join(m.cfg.Dir, chosenFolderFile), []byte(chosen), 0o600)
+		err = durable.WriteFile(filepath.Join(m.cfg.Dir, choiceFile), []byte(chosen), 0o600)
 	}
 	if err != nil {
 		return cluster.BackupMade{}, err

@@ -1,0 +1,32 @@
+package machines
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"okienko/office/queue"
+)
+
+// SetBackupFolder names the office's folder for backups, which is on none of its machines. A trusted member
+// that has no folder of its own writes there if it can, so the choice outlives the machine that it was made for.
+type SetBackupFolder struct {
+	Folder string `json:"folder,omitempty"` // empty for none
+}
+
+// maxFolder is the longest path, in bytes.
+const maxFolder = 4096
+
+// Kind names the command in the log.
+func (SetBackupFolder) Kind() string { return "set_backup_folder" }
+
+// FeatureLevel returns the level that brought the command.
+func (SetBackupFolder) FeatureLevel() int { return queue.AloneLevel }
+
+func (c SetBackupFolder) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.Refusal) {
+	if len(c.Folder) > maxFolder || !utf8.ValidString(c.Folder) || strings.ContainsFunc(c.Folder, unicode.IsControl) {
+		return nil, wrongField("folder")
+	}
+	s.BackupFolder = c.Folder
+	return nil, nil
+}

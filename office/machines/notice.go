@@ -1,0 +1,66 @@
+package machines
+
+import (
+	"slices"
+
+	"okienko/office/queue"
+)
+
+// NoticeKind says what a Notice tells.
+type NoticeKind string
+
+// The kinds of notices.
+const (
+	KeyUsed        NoticeKind = "key_used"         // somebody has used the recovery key
+	HolderRemoved  NoticeKind = "holder_removed"   // a removed machine knew the secrets
+	LastRemoved    NoticeKind = "last_removed"     // residents have lost the last machine of a role
+	FileAdopted    NoticeKind = "file_adopted"     // an office file has replaced the plan
+	DataLost       NoticeKind = "data_lost"        // a machine was put back from an old copy
+	DataReplaced   NoticeKind = "data_replaced"    // a restore or a rescue has set newer data aside
+	DataRepaired   NoticeKind = "data_repaired"    // a machine has repaired its store
+	BookingPaused  NoticeKind = "booking_paused"   // the web pages could not book for a while
+	SoundMissing   NoticeKind = "sound_missing"    // a kiosk or display cannot speak
+	OpenWithoutPIN NoticeKind = "open_without_pin" // every account of a machine can manage the office
+)
+
+// NoticeKinds lists the kinds of notices.
+func NoticeKinds() []NoticeKind {
+	return []NoticeKind{KeyUsed, HolderRemoved, LastRemoved, FileAdopted, DataLost, DataReplaced, DataRepaired, BookingPaused, SoundMissing, OpenWithoutPIN}
+}
+
+// Notice names something that the manager's window tells, and that need not be mended.
+type Notice struct {
+	Kind    NoticeKind   `json:"kind"`
+	Machine ID           `json:"machine,omitempty"` // that it is about, if any
+	At      queue.Moment `json:"at,omitempty"`      // when it happened; the next time is another notice
+	For     string       `json:"for,omitempty"`     // the person who is told, if each must read it
+}
+
+// AcknowledgeNotice records that a notice has been read, so that no window shows it again.
+type AcknowledgeNotice struct {
+	Notice Notice `json:"notice"`
+}
+
+// maxAcknowledged is how many notices are remembered. Beyond it the oldest is shown again.
+const maxAcknowledged = 1000
+
+// Kind names the command in the log.
+func (AcknowledgeNotice) Kind() string { return "acknowledge_notice" }
+
+// FeatureLevel returns the level that brought the command.
+func (AcknowledgeNotice) FeatureLevel() int { return queue.AloneLevel }
+
+func (c AcknowledgeNotice) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.Refusal) {
+	n := c.Notice
+	switch {
+	case !slices.Contains(NoticeKinds(), n.Kind) || len(n.For) > maxName:
+		return nil, wrongField("notice")
+	case n.Machine != "" && s.machine(n.Machine) == nil:
+		return nil, refuse(UnknownMachine, "machine", string(n.Machine))
+	}
+	others := slices.DeleteFunc(slices.Clone(s.Acknowledged), func(old Notice) bool {
+		return old.Kind == n.Kind && old.Machine == n.Machine && old.For == n.For
+	})
+	s.Acknowledged = append(others[max(0, len(others)+1-maxAcknowledged):], n)
+	return nil, nil
+}

@@ -1,0 +1,19 @@
+package trace
+
+import "okienko/office/machines"
+
+// noticeFacts names a notice, and the machine that it is about.
+func noticeFacts(o Office, c machines.AcknowledgeNotice) []Fact {
+	m, _ := o.Machines.Machine(c.Notice.Machine)
+	return []Fact{{"notice_" + string(c.Notice.Kind), m.Title()}}
+}
+
+func backupFolderFacts(o Office, _ machines.SetBackupFolder) []Fact {
+	return []Fact{{"backup_folder", o.Machines.BackupFolder}}
+}
+
+// webChangeFacts names a setting, and the machine that has taken it.
+func webChangeFacts(o Office, c machines.RecordWebChange) []Fact {
+	m, _ := o.Machines.Machine(c.Machine)
+	return []Fact{{"web_" + string(c.Setting), m.Title()}}
+}
