@@ -61,7 +61,7 @@ func (m *manager) backUp(ctx context.Context, i backups.Make) {
 	}
 	var made cluster.BackupMade
 	why := m.askBackupMaker(ctx, backupTimeout, i.Machine, about, i.Folder, &made)
-	m.loop.Send(backups.Made{Make: i, Current: made.Current, Why: why, Problem: made.Problem})
+	m.loop.Send(backups.Made{Make: i, Current: made.Current, Away: made.Away, Why: why, Problem: made.Problem})
 }
 
 func (m *manager) tryBackup(ctx context.Context, i backups.Try) {

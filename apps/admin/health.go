@@ -40,7 +40,7 @@ func (m *manager) health(ctx context.Context) (computers.Health, error) {
 		return computers.Health{}, err
 	}
 	m.loop.Note(backupStatus(h))
-	answer := computers.Health{Known: true, BackupsLocal: h.BackupsLocal(), Failures: h.Tolerated}
+	answer := computers.Health{Known: true, Failures: h.Tolerated}
 	for _, one := range h.Machines {
 		answer.Backup = max(answer.Backup, one.BackupAt)
 		answer.Machines = append(answer.Machines, conditionOf(one))
@@ -64,5 +64,6 @@ func conditionOf(h cluster.MachineHealth) computers.Condition {
 		Repairing: h.Trouble == feed.BeingRepaired || h.Trouble == feed.DataDamaged, Replaced: computers.Replaced(h.Replaced), Repaired: h.Repaired,
 		LostSince: h.Lost.Since, LostFound: h.Lost.Found,
 		Uncalled: h.Uncalled, OnlyKeys: h.OnlyKeys, OnlyFiles: h.OnlyFiles,
+		Silent: h.Silent, WasHeard: h.Now != 0,
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"okienko/apps/admin/flow/audit"
 	"okienko/apps/admin/flow/now"
+	"okienko/apps/admin/flow/online"
 	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/status/feed"
@@ -94,7 +95,7 @@ func (g *guarded) runIntents() {
 		case screens.Draw:
 			g.tell(screens.Drawn{Image: image.NewGray(image.Rect(0, 0, 16, 9))})
 			continue
-		case helpcall.Ring, now.Count:
+		case helpcall.Ring, now.Count, online.Test:
 			continue
 		default:
 			g.t.Fatalf("unexpected intent %T", i)
@@ -126,6 +127,9 @@ func (g *guarded) signInAs(id plan.PersonID, digits string) {
 func (g *guarded) all() string {
 	p := g.m.Page()
 	said := []string{i18n.Say("en", p.Title), i18n.Say("en", p.Line.Text)}
+	for _, c := range g.m.concerns() { // the status line leads to them
+		said = append(said, i18n.Say("en", c.Text), i18n.Say("en", c.Detail))
+	}
 	for _, b := range p.Blocks() {
 		said = append(said, i18n.Say("en", b.Text), b.Value, i18n.Say("en", b.Fault), i18n.Say("en", b.Empty))
 		for _, r := range b.Rows {

@@ -22,6 +22,14 @@ func (m Model) awaitedNote() []page.Block {
 	return []page.Block{{Kind: page.Note, ID: "awaited", Glyph: "message", Text: phrase.Plural("approval.note", n), Items: []screen.Item{show}}}
 }
 
+// dropAwaitedNote keeps the note from appearing later, under the pointer. The sidebar counts what comes then.
+func (m Model) dropAwaitedNote() Model {
+	if m.showsAwaited && !m.isSignedOut() && m.awaitedNote() == nil {
+		m.showsAwaited = false
+	}
+	return m
+}
+
 func (m Model) showAwaited() (Model, []Intent) {
 	_, first := m.content.Awaiting(m.window())
 	m.showsAwaited = false

@@ -83,7 +83,7 @@ func (f *forgotState) reset() { *f = forgotState{} }
 
 func (pb *pageBuilder) forgotPage() {
 	f := &pb.auth.forgot
-	pb.Page = page.Page{Name: string(f.step), Title: phrase.T("bykey.pin_title"), Top: pb.offlineAlarm()}
+	pb.Page = page.Page{Name: string(f.step), Title: phrase.T("bykey.pin_title")}
 	switch f.step {
 	case forgotKey:
 		pb.askForKey(f)

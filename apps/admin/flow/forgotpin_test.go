@@ -82,7 +82,7 @@ func TestAForgottenPINIsReplacedAndToldForAWeek(t *testing.T) {
 		f.press(string(tab))
 		f.shows("the recovery key gave a PIN to Zofia")
 	}
-	if f.tell(feed.Tick{Now: f.now.Add(machines.KeyUseShownFor)}); f.m.computers.WithNotices(nil, f.m.window()) != nil {
+	if f.tell(feed.Tick{Now: f.now.Add(machines.KeyUseShownFor)}); f.isListed("key_used") {
 		t.Error("the notice outlasts its week")
 	}
 }

@@ -25,6 +25,7 @@ const (
 	findID      = "frame_find"
 	helpID      = "frame_help"
 	aboutID     = "frame_about"
+	upkeepID    = "frame_upkeep"
 	draftID     = "frame_draft"
 	zoomInID    = "zoom_in"
 	zoomOutID   = "zoom_out"
@@ -33,7 +34,7 @@ const (
 
 // Page describes what the window shows now.
 func (m Model) Page() page.Page {
-	p := m.tabPage()
+	p := m.withWayBack(m.tabPage())
 	if m.runsOffice() {
 		p.Top = append(m.helpNotes(), p.Top...)
 	}
@@ -53,7 +54,7 @@ func (m Model) tabPage() (p page.Page) {
 		p.Help = "pins"
 	case m.screens.Alerting():
 		p, _ = m.screensPage()
-		p.Top, p.Help = append(m.offlineAlarm(), p.Top...), "alerts"
+		p.Help = "alerts"
 	default:
 		p, _ = m.sectionPage()
 	}
@@ -62,28 +63,19 @@ func (m Model) tabPage() (p page.Page) {
 
 // sectionPage returns the current section's page and whether it is the top-level one.
 func (m Model) sectionPage() (p page.Page, isHome bool) {
-	p, isHome = tabOf(m.tab).page(m)
-	if m.tab == section.Computers { // it has these notes already
-		return p, isHome
-	}
-	p.Top = append(m.offlineAlarm(), p.Top...)
-	if isHome {
+	if p, isHome = tabOf(m.tab).page(m); isHome {
 		p.Top = append(p.Top, m.awaitedNote()...)
-	}
-	if isHome && m.runsOffice() {
-		p.Top = append(m.screenAlarm(), p.Top...)
-	}
-	if isHome && m.tab == section.Now {
-		p.Top = m.computers.WithNotices(p.Top, m.window())
 	}
 	return p, isHome
 }
 
 func (m Model) frame() *page.Frame {
+	concerns := m.concerns()
 	f := &page.Frame{
-		Office: phrase.Words(m.OfficeName()), Entries: m.entries(), Account: phrase.T("frame.menu"),
+		Office: phrase.Words(m.OfficeName()), Status: m.status(concerns), Account: phrase.T("frame.menu"),
 		Search: m.searchBox(), Zoom: zooms[usualZoom+m.zoom],
 	}
+	f.Entries, f.Fold = m.entries(concerns)
 	for _, a := range m.accountActions() {
 		f.Menu = append(f.Menu, a.button)
 	}

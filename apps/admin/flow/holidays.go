@@ -3,20 +3,14 @@ package flow
 import (
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
-	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 )
 
-const holidaysID = "open_holidays"
-
-// holidaysNote warns those who can mend it that the list of public holidays runs out.
-func (m Model) holidaysNote() []page.Block {
+// holidayConcerns tells that the list of public holidays runs out.
+func (m Model) holidayConcerns() []section.Concern {
 	why := setup.HolidayWarning(&m.office.plan, calendar.DateOf(m.now.Time(), m.cfg.Zone))
-	if why.Empty() || !m.offers(section.Hours) {
+	if why.Empty() || !m.hasState {
 		return nil
 	}
-	open := page.Button(holidaysID, phrase.T("setup.row.holidays"), "")
-	return []page.Block{{Kind: page.Note, ID: "holidays_note", Weight: page.Warning, Glyph: "star", Text: why, Items: []screen.Item{open}}}
+	return []section.Concern{section.NewConcern("holidays", section.Risk, why, section.Link("setup.row.holidays", section.Hours, setup.HolidaysItem))}
 }

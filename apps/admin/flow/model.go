@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/appointments"
+	"okienko/apps/admin/flow/attention"
 	"okienko/apps/admin/flow/audit"
 	"okienko/apps/admin/flow/backups"
 	"okienko/apps/admin/flow/computers"
@@ -61,13 +62,15 @@ type Model struct {
 	hasNoPlan bool
 
 	// The frame.
-	tab       section.Entry
-	openedTab section.Entry // the last whose section was told that it is shown
-	search    searchState
-	help      helpCalls
-	visitors  visitors
-	hasInput  bool // there has been user input
-	isSteady  bool // see Steady
+	tab         section.Entry
+	openedTab   section.Entry // the last whose section was told that it is shown
+	search      searchState
+	help        helpCalls
+	visitors    visitors
+	wayBack     wayBack
+	showsUpkeep bool // that group of the sidebar is unfolded
+	hasInput    bool // there has been user input
+	isSteady    bool // see Steady
 
 	// The person at the window.
 	auth         authState
@@ -93,6 +96,7 @@ type Model struct {
 	computers    computers.Model
 	backups      backups.Model
 	audit        audit.Model
+	attention    attention.Model
 }
 
 // New returns the initial model.
@@ -101,13 +105,12 @@ func New(cfg Config) Model {
 		cfg.Zone = time.UTC
 	}
 	m := Model{
-		cfg:      cfg,
-		look:     page.NewLook(cfg.Languages).Remembered(cfg.Look.Lang, cfg.Look.Contrast),
-		zoom:     zoomWithin(cfg.Look.Zoom),
-		tab:      section.Computers,
-		help:     newHelpCalls(),
-		visitors: newVisitors(),
-		auth:     authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
+		cfg:  cfg,
+		look: page.NewLook(cfg.Languages).Remembered(cfg.Look.Lang, cfg.Look.Contrast),
+		zoom: zoomWithin(cfg.Look.Zoom),
+		tab:  section.Computers,
+		help: newHelpCalls(),
+		auth: authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
 
 		overview:     now.New(now.Config{Zone: cfg.Zone, Self: string(cfg.Self), Read: cfg.Read}),
 		appointments: appointments.New(),
@@ -121,6 +124,7 @@ func New(cfg Config) Model {
 		computers:    computers.New(computers.Config{CanRescue: cfg.CanRescue, Build: cfg.Build}),
 		backups:      backups.New(),
 		audit:        audit.New(cfg.Zone),
+		attention:    attention.New(),
 	}
 	if cfg.OnlyEdits {
 		m.tab = section.Content

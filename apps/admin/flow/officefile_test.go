@@ -21,7 +21,7 @@ func TestAnAdoptedFileIsToldUntilItIsUndone(t *testing.T) {
 		g.press(string(tab))
 		g.shows("a file on Office replaced the office’s settings")
 	}
-	told := func(m Model) bool { return len(m.computers.WithNotices(nil, m.window())) > 0 }
+	told := func(m Model) bool { return (&manager{m: m}).isListed("file_adopted/a") }
 	if later, _ := Update(g.m, feed.Tick{Now: g.now.Add(24 * time.Hour)}); told(later) {
 		t.Error("the notice outlasts its day")
 	}

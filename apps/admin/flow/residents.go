@@ -4,33 +4,35 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/appointments"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
-// outageNoteDuration is how long the overview tells that the web pages could not book: a working day.
-const outageNoteDuration = 8 * time.Hour
+// outageNoticePeriod is how long the window tells that the web pages could not book: a working day.
+const outageNoticePeriod = 8 * time.Hour
 
-// bookingNotes returns what is amiss with residents' appointments.
-func (m Model) bookingNotes() []page.Block {
-	c, notes := m.overview.Calendar(), append(m.outageNote(), m.strandedNote()...)
+// bookingConcerns returns what is amiss with residents' appointments.
+func (m Model) bookingConcerns() (all []section.Concern) {
+	c := m.overview.Calendar()
+	add := func(list string, s section.Severity, text phrase.Text, label string) {
+		all = append(all, section.NewConcern(list, s, text, section.Link(label, section.Appointments, list)))
+	}
+	if n := len(c.Stranded(m.now)); n > 0 {
+		add(appointments.Stranded, section.Risk, phrase.Plural("displaced.are", n), "displaced.do_open")
+	}
 	if c.Flood() != 0 {
-		notes = append(notes, listNote(appointments.Flooded, phrase.T("flood.note", "When", m.dateAndTime(c.Flood())), "flood.do_open"))
+		add(appointments.Flooded, section.Broken, phrase.T("flood.note", "When", m.dateAndTime(c.Flood())), "flood.do_open")
 	} else if n := len(c.Unreached(m.now)); n > 0 { // a robot's addresses would only add to these
-		notes = append(notes, listNote(appointments.Unreached, phrase.Plural("unreached.note", n), "unreached.do_open"))
+		add(appointments.Unreached, section.Risk, phrase.Plural("unreached.note", n), "unreached.do_open")
 	}
-	return notes
-}
-
-// outageNote tells when the web pages could not book.
-func (m Model) outageNote() []page.Block {
-	o := m.overview.Calendar().Outage()
-	if o.To == 0 || m.now.Since(o.To) > outageNoteDuration {
-		return nil
+	if o := c.Outage(); o.To != 0 && m.now.Since(o.To) <= outageNoticePeriod {
+		text := phrase.T("outage.note", "From", m.dateAndTime(o.From), "To", m.dateAndTime(o.To))
+		all = append(all, section.NewNotice(machines.Notice{Kind: machines.BookingPaused, At: o.To}, text, section.Link("attention.do_computers", section.Computers, "")))
 	}
-	text := phrase.T("outage.note", "From", m.dateAndTime(o.From), "To", m.dateAndTime(o.To))
-	return []page.Block{{Kind: page.Note, ID: "outage_note", Weight: page.Warning, Glyph: "globe", Text: text}}
+	return all
 }
 
 func (m Model) dateAndTime(at queue.Moment) string {

@@ -18,17 +18,12 @@ func (g *guarded) happens(commands ...office.Command) {
 	g.tell(feed.News{State: g.s, Now: g.now})
 }
 
-func (g *guarded) hasBlock(id string) bool {
-	_, has := g.m.Page().Block(id)
-	return has
-}
-
 func TestTheOverviewTellsOfANightWithoutBooking(t *testing.T) {
 	g := withAppointments(t)
 	g.happens(booking.ReportPages{Since: noon.Add(-time.Hour), Down: noon.Add(-15 * time.Hour)})
 	g.shows("The web pages could not book from 14.01.2027")
-	g.m.now = noon.Add(outageNoteDuration)
-	if g.m.outageNote() != nil {
+	g.m.now = noon.Add(outageNoticePeriod)
+	if g.isListed("booking_paused") {
 		t.Error("the outage is still shown in the evening")
 	}
 }
@@ -43,7 +38,7 @@ func TestARobotsBookingsAreCancelledTogether(t *testing.T) {
 	}
 	g.happens(booking.ReportFlood{Suspects: ids[:2]})
 	g.shows("It may be a robot.")
-	g.press(floodID)
+	g.follows("flooded")
 	g.tell(page.Picked{ID: "flood", Row: string(ids[1])})
 	g.tell(page.Picked{ID: "flood", Row: string(ids[2])})
 	if g.does("reopen"); g.s.Bookings.Flood == 0 {
@@ -56,7 +51,7 @@ func TestARobotsBookingsAreCancelledTogether(t *testing.T) {
 			t.Errorf("booking %d: got %s, want %s", i, b.Phase, want)
 		}
 	}
-	if g.press(string(section.Now)); g.hasBlock("flooded_note") {
+	if g.press(string(section.Now)); g.isListed("flooded") {
 		t.Error("the alarm stays")
 	}
 }
@@ -66,12 +61,12 @@ func TestLostContactsAreListedUntilDismissed(t *testing.T) {
 	all := g.s.Bookings.Bookings
 	g.happens(booking.ReportContacts{Lost: []booking.ID{all[0].ID, all[1].ID}})
 	g.shows("2 people may have missed a message")
-	g.press(unreachedID)
+	g.follows("unreached")
 	g.shows("contact lost")
 	g.does("dismiss")
 	g.press(string(section.Now))
 	g.shows("One person may have missed a message")
-	g.press(unreachedID)
+	g.follows("unreached")
 	g.does("dismiss_all")
 	g.shows("Nobody is left on this list.")
 }
@@ -80,8 +75,9 @@ func TestOneButtonReopensTheSearchByCode(t *testing.T) {
 	g := withAppointments(t)
 	g.happens(booking.ReportGuesses{})
 	g.shows("many wrong codes")
-	g.does("search_reopen")
-	if g.hasBlock("code_search") || g.s.Bookings.CodeSearch.IsClosed(g.now) {
+	g.follows("code_search")
+	g.runIntents()
+	if g.isListed("code_search") || g.s.Bookings.CodeSearch.IsClosed(g.now) {
 		t.Errorf("got the search %+v, want it open and its note gone", g.s.Bookings.CodeSearch)
 	}
 }

@@ -258,8 +258,8 @@ func TestTheCrisisRoleRaisesADrillInItsUnitFromALockedWindow(t *testing.T) {
 	if !a.Drill || a.Title != (signage.Words{PL: "Próba"}) || len(g.s.Signage.Reached(a.Audience)) != 2 || a.Until.Time().UTC().Hour() != 0 {
 		t.Errorf("got the alert %+v, want a drill on two screens until midnight", a)
 	}
-	if g.press(backID); g.m.Page().Name != "screens" || len(g.m.entries()) != 1 {
-		t.Errorf("got page %s and the sidebar %v, want only the screens", g.m.Page().Name, g.m.entries())
+	if g.press(backID); g.m.Page().Name != "screens" || len(g.m.Page().Frame.Entries) != 1 {
+		t.Errorf("got page %s and the sidebar %v, want only the screens", g.m.Page().Name, g.m.Page().Frame.Entries)
 	}
 }
 
@@ -299,11 +299,11 @@ func TestASilentScreenIsAnAlarmOnlyInItsLitHours(t *testing.T) {
 	since := phrase.Clock(g.now.Time().In(g.m.cfg.Zone))
 	g.wait(time.Minute)
 	g.tell(computers.Programs{Running: others})
-	if g.reads("not responding since " + since); len(g.m.screenAlarm()) != 1 {
+	if g.reads("not responding since " + since); !g.isListed("fault/gate") {
 		t.Error("a silent screen raises no alarm during its hours")
 	}
 	g.wait(time.Hour)
-	if g.tell(computers.Programs{Running: others}); len(g.m.screenAlarm()) > 0 {
+	if g.tell(computers.Programs{Running: others}); g.isListed("fault/gate") {
 		t.Error("a silent screen raises an alarm after its hours")
 	}
 }
@@ -311,7 +311,7 @@ func TestASilentScreenIsAnAlarmOnlyInItsLitHours(t *testing.T) {
 func TestAScreenIsAddedFromItsTab(t *testing.T) {
 	g := managingScreens(t)
 	g.press("add_screen")
-	g.reads("in Screen settings")
+	g.reads("later, in its settings")
 	g.write("name", "Library")
 	g.press(nextID)
 	if want := (computers.Invite{Name: "Library", Role: machines.Hall}); len(g.sent) != 1 || g.sent[0] != want {

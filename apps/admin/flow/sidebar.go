@@ -18,6 +18,10 @@ type entry struct {
 	isOffered    func(Model) bool // to the person at the window
 }
 
+// upkeepGroup is folded away until it is needed. It comes last, so that unfolding it moves nothing.
+const upkeepGroup = "frame.group_upkeep"
+
+// sidebar begins with the pages of every day. The list of what needs attention has the status line in place of a line here.
 var sidebar = []entry{
 	{id: section.Now, label: "frame.now", key: "F3", help: "now", isOffered: Model.runsOffice},
 	{id: section.Appointments, label: "frame.appointments", help: "appointments", isOffered: Model.runsOffice},
@@ -29,11 +33,12 @@ var sidebar = []entry{
 	{id: section.Departments, label: "frame.departments", group: "frame.group_office", help: "departments", isOffered: Model.runsOffice},
 	{id: section.Hours, label: "frame.hours", group: "frame.group_office", help: "hours", isOffered: Model.runsOffice},
 	{id: section.People, label: "frame.people", group: "frame.group_office", key: "F10", help: "people", isOffered: Model.runsOffice},
-	{id: section.Online, label: "frame.online", group: "frame.group_office", help: "web", isOffered: Model.runsOffice},
-	{id: section.Settings, label: "frame.settings", group: "frame.group_office", help: "settings", isOffered: Model.runsOffice},
-	{id: section.Computers, label: "frame.computers", group: "frame.group_upkeep", key: "F6", help: "monitoring", isOffered: Model.runsOffice},
-	{id: section.Backups, label: "frame.backups", group: "frame.group_upkeep", help: "backup", isOffered: Model.runsOffice},
-	{id: section.History, label: "frame.history", group: "frame.group_upkeep", key: "F12", help: "history", isOffered: Model.runsOffice},
+	{id: section.History, label: "frame.history", group: "frame.group_office", key: "F12", help: "history", isOffered: Model.runsOffice},
+	{id: section.Settings, label: "frame.settings", group: upkeepGroup, help: "settings", isOffered: Model.runsOffice},
+	{id: section.Online, label: "frame.online", group: upkeepGroup, help: "web", isOffered: Model.runsOffice},
+	{id: section.Computers, label: "frame.computers", group: upkeepGroup, key: "F6", help: "monitoring", isOffered: Model.runsOffice},
+	{id: section.Backups, label: "frame.backups", group: upkeepGroup, help: "backup", isOffered: Model.runsOffice},
+	{id: section.Attention, label: "attention.title", help: "monitoring", isOffered: func(Model) bool { return true }},
 }
 
 func entryOf(id section.Entry) (entry, bool) {
@@ -46,33 +51,51 @@ func entryOf(id section.Entry) (entry, bool) {
 }
 
 // offers reports whether the person at the window can use an entry. Until the office has answered,
-// only Computers has something to show.
+// only Computers and that list have something to show.
 func (m Model) offers(id section.Entry) bool {
 	e, found := entryOf(id)
 	if !found || m.needsSignIn() || m.isSignedOut() && id != section.People {
 		return false
 	}
-	return e.isOffered(m) && (m.hasState || m.cfg.OnlyEdits || id == section.Computers)
+	return e.isOffered(m) && (m.hasState || m.cfg.OnlyEdits || id == section.Computers || id == section.Attention)
 }
 
 func (m Model) offeredEntries() []entry {
 	return slices.DeleteFunc(slices.Clone(sidebar), func(e entry) bool { return !m.offers(e.id) })
 }
 
-// entries returns the sidebar. It is disabled while an alert is being raised, so that no stray key leaves that half done.
-func (m Model) entries() (all []page.Entry) {
+// entries returns the sidebar, and the line that folds its upkeep. It is disabled while an alert is being raised,
+// so that no stray key leaves that half done.
+func (m Model) entries(concerns []section.Concern) (all []page.Entry, fold page.Entry) {
 	group, alerting := "", m.screens.Alerting()
 	for _, e := range m.offeredEntries() {
-		line := page.Entry{Item: screen.Item{
+		if e.id == section.Attention {
+			continue
+		}
+		line := page.Entry{Folds: e.group == upkeepGroup && m.hasState, Item: screen.Item{
 			ID: string(e.id), Role: screen.Tab, Label: phrase.T(e.label), Value: e.key, On: e.id == m.tab && !alerting, Off: alerting,
 		}}
-		if e.group != group {
+		line.Badge, line.Weight = m.badge(e.id, concerns)
+		if line.Folds {
+			fold.Item = screen.Item{ID: upkeepID, Role: screen.Button, Label: phrase.T(upkeepGroup), On: m.showsUpkeep, Off: alerting}
+			fold.Badge, fold.Weight = fold.Badge+line.Badge, max(fold.Weight, line.Weight)
+		} else if e.group != group {
 			line.Group, group = phrase.T(e.group), e.group
-		}
-		if badge := tabOf(e.id).badge; badge != nil {
-			line.Badge = badge(m, e.id)
 		}
 		all = append(all, line)
 	}
-	return all
+	return all, fold
+}
+
+// badge returns how many things wait at an entry, and the weight of the worst. Notices do not count.
+func (m Model) badge(e section.Entry, concerns []section.Concern) (n int, weight page.Weight) {
+	for _, c := range concerns {
+		if c.Entry == e && c.Severity != section.Notice {
+			n, weight = n+1, max(weight, c.Severity.Weight())
+		}
+	}
+	if count := tabOf(e).badge; count != nil {
+		n = count(m, e)
+	}
+	return n, weight
 }

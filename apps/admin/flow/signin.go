@@ -58,7 +58,7 @@ func (pb *pageBuilder) toSignIn(msg signin.Msg) { *pb.Model, pb.intents = pb.upd
 func (pb *pageBuilder) askingPage() {
 	step := pb.auth.Step()
 	pb.Page.Name = []string{signin.Name: "sign_in_name", signin.PIN: "sign_in_pin", signin.New: "sign_in_new", signin.Again: "sign_in_again"}[step]
-	pb.Page.Title, pb.Page.Top = phrase.T("signin.title"), append(pb.offlineAlarm(), pb.screenAlarm()...)
+	pb.Page.Title = phrase.T("signin.title")
 	if !pb.contact.Current {
 		pb.addRescueButton()
 	}

@@ -21,8 +21,6 @@ import (
 	"okienko/office/queue"
 )
 
-const strandedID, unreachedID, floodID = listPrefix + "stranded", listPrefix + "unreached", listPrefix + "flooded"
-
 // withAppointments is a manager's window on an open day, with appointments in one and in two hours.
 func withAppointments(t *testing.T) *guarded {
 	t.Helper()
@@ -60,14 +58,14 @@ func (g *guarded) withdrawToday() {
 	g.replan(func(p *plan.Plan) { p.Appointments[0].Hours[noon.Time().Weekday()] = calendar.Span{} })
 }
 
-func TestTheDisplacedStayOnTheOverviewUntilMovedOrCancelled(t *testing.T) {
+func TestTheDisplacedStayListedUntilMovedOrCancelled(t *testing.T) {
 	g := withAppointments(t)
-	if _, noted := g.m.Page().Block("stranded_note"); noted {
+	if noted := g.isListed("stranded"); noted {
 		t.Fatal("somebody is without a place before any change")
 	}
 	g.withdrawToday()
 	g.shows("2 people with an appointment have no place.")
-	g.press(strandedID)
+	g.follows("stranded")
 	g.does("move")
 	g.shows("Booked for: Friday, 15 January, 9:00")
 	g.does("move_to")
@@ -90,7 +88,7 @@ func TestTheDisplacedStayOnTheOverviewUntilMovedOrCancelled(t *testing.T) {
 		t.Errorf("got the bookings %+v, want the first cancelled and the second moved", all)
 	}
 	g.press(string(section.Now))
-	if _, noted := g.m.Page().Block("stranded_note"); noted {
+	if noted := g.isListed("stranded"); noted {
 		t.Errorf("page %s still has the note (%t), want it gone", g.m.Page().Name, noted)
 	}
 }
@@ -108,7 +106,7 @@ func TestShorterHoursForTodayNameTheDisplacedFirst(t *testing.T) {
 func TestALockedWindowForgetsContacts(t *testing.T) {
 	g := withAppointments(t)
 	g.withdrawToday()
-	g.press(strandedID)
+	g.follows("stranded")
 	g.press("contacts")
 	asked := g.last().(displaced.OpenContacts).Bookings
 	g.tell(displaced.Contacts{Asked: asked, Found: map[booking.ID]booking.Contact{asked[0]: {Phone: "600100200", Mail: "ola@example.pl"}}})
@@ -118,7 +116,7 @@ func TestALockedWindowForgetsContacts(t *testing.T) {
 	g.press(lockID)
 	g.write(pinID, pins["zofia"])
 	g.does(nextID)
-	g.press(strandedID)
+	g.follows("stranded")
 	if g.shows("contact hidden"); strings.Contains(g.all(), "600100200") {
 		t.Errorf("a contact is still shown after the lock: %s", g.all())
 	}
@@ -148,7 +146,7 @@ func TestAMoveIsFirstOfferedNoEarlierThanTheOldTime(t *testing.T) {
 	g := withAppointments(t)
 	g.give(booking.BookByStaff{Booking: booking.Token("later").ID(), Service: "id-card", At: noon.Add(48 * time.Hour), Lang: "pl"})
 	g.replan(func(p *plan.Plan) { p.Appointments[0].Hours[time.Sunday] = calendar.Span{} })
-	g.press(strandedID)
+	g.follows("stranded")
 	g.press("move")
 	days, _ := g.m.Page().Block("days")
 	for _, day := range days.Rows {
@@ -183,7 +181,7 @@ func TestADaysAppointmentsShowOneContactAtATime(t *testing.T) {
 func TestALateCancellationIsStillReported(t *testing.T) {
 	g := withAppointments(t)
 	g.withdrawToday()
-	g.press(strandedID)
+	g.follows("stranded")
 	g.press("cancel")
 	g.press("cancel")
 	g.tell(feed.Answered{Tag: g.last().(feed.Send).Tag, Lost: true})

@@ -17,13 +17,13 @@ type tab struct {
 
 	// These may be nil.
 	hits  func(Model) []section.Hit      // for the search
-	badge func(Model, section.Entry) int // how many things wait
+	badge func(Model, section.Entry) int // how many things wait; otherwise its concerns are counted
 }
 
 func tabs() []tab {
 	return []tab{
 		nowTab(), appointmentsTab(), statisticsTab(), nextWeekTab(), contentTab(), screensTab(),
-		setupTab(), staffTab(), onlineTab(), computersTab(), backupsTab(), auditTab(),
+		setupTab(), staffTab(), onlineTab(), computersTab(), backupsTab(), auditTab(), attentionTab(),
 	}
 }
 
@@ -74,6 +74,16 @@ func (m Model) open(o section.Open) (Model, []Intent) {
 	if !m.offers(o.Entry) {
 		return m, nil
 	}
+	switch {
+	case o.Entry == m.openedTab:
+	case o.Entry == section.Attention:
+		m.wayBack = wayBack{to: m.tab}
+	default:
+		m.wayBack = wayBack{}
+	}
+	if e, _ := entryOf(o.Entry); e.group == upkeepGroup {
+		m.showsUpkeep = true
+	}
 	m.tab, m.openedTab = o.Entry, o.Entry
 	return m.updateShown(o)
 }
@@ -84,7 +94,7 @@ func (m Model) followOpens(intents []Intent) (_ Model, rest []Intent) {
 		var more []Intent
 		switch o := i.(type) {
 		case section.Open:
-			m, more = m.open(o)
+			m, more = m.openForSection(o)
 		default:
 			more = []Intent{i}
 		}

@@ -13,8 +13,7 @@ func backupsTab() tab {
 			m.backups, intents = backups.Update(m.backups, msg, m.window())
 			return m, intents
 		},
-		page:  func(m Model) (page.Page, bool) { return m.backups.Page(m.window()), m.backups.Home() },
-		hits:  func(Model) []section.Hit { return backups.Hits() },
-		badge: func(m Model, _ section.Entry) int { return m.backups.Badge(m.window()) },
+		page: func(m Model) (page.Page, bool) { return m.backups.Page(m.window()), m.backups.Home() },
+		hits: func(Model) []section.Hit { return backups.Hits() },
 	}
 }

@@ -14,7 +14,6 @@ func computersTab() tab {
 		update:  Model.updateComputers,
 		page:    func(m Model) (page.Page, bool) { return m.computers.Page(m.window()), m.computers.Home() },
 		hits:    func(m Model) []section.Hit { return m.computers.Hits(m.window()) },
-		badge:   func(m Model, _ section.Entry) int { return m.computers.Badge(m.window()) },
 	}
 }
 
@@ -30,7 +29,3 @@ func (m Model) updateComputers(msg Msg) (_ Model, intents []Intent) {
 func (m Model) rescues() bool {
 	return m.tab == section.Computers && m.computers.Rescuing() && !m.screens.Alerting()
 }
-
-func (m Model) offlineAlarm() []page.Block { return m.computers.OfflineAlarm(m.window()) }
-
-func (m Model) screenAlarm() []page.Block { return m.computers.ScreenAlarm(m.window()) }

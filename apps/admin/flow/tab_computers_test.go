@@ -24,7 +24,7 @@ func TestTheLockedWindowShowsAKioskThatIsOutOfOrder(t *testing.T) {
 	g := guard(t)
 	g.s.Machines.Machines = append(g.s.Machines.Machines, entrance)
 	g.tell(feed.News{State: g.s, Now: g.now}, running(remote.Status{Program: remote.Watchdog, GaveUp: true}))
-	if said := g.textOf("screen_alarm"); !g.m.needsSignIn() || !strings.HasPrefix(said, "Door: out of order") {
+	if said := g.status(); !g.m.needsSignIn() || !strings.HasPrefix(said, "Door: out of order") {
 		t.Errorf("page %s has the alarm %q", g.m.Page().Name, said)
 	}
 }
@@ -33,11 +33,11 @@ func TestTheLossOfTheLastDisplayIsTold(t *testing.T) {
 	gone := machines.Machine{ID: "b", Role: machines.Hall, Revoked: noon}
 	w := open(t, keeper("a", "Back office"), gone)
 	w.press(string(section.Now))
-	if w.textOf("no_display") == "" {
+	if w.status() == "" {
 		t.Error("nothing says that the hall has no display")
 	}
 	w.hear(machines.State{Machines: []machines.Machine{keeper("a", "Back office"), gone, {ID: "c", Role: machines.Hall}}})
-	if says := w.textOf("no_display"); says != "" {
+	if says := w.status(); says != "" {
 		t.Errorf("with a new one: %q", says)
 	}
 }
@@ -66,7 +66,7 @@ func TestAKioskOutOfOrderIsToldOnOtherPages(t *testing.T) {
 	w := open(t, keeper("a", "Office"), entrance)
 	w.tell(running(remote.Status{Program: remote.Watchdog, GaveUp: true}))
 	for _, e := range []section.Entry{section.Now, section.Statistics} {
-		if w.press(string(e)); w.textOf("screen_alarm") == "" {
+		if w.press(string(e)); w.status() == "" {
 			t.Errorf("%s does not tell", e)
 		}
 	}

@@ -21,10 +21,6 @@ func onlineTab() tab {
 			p := m.online.WithDraft(m.setup.Draft()).Page(m.window())
 			return p, p.Path == nil
 		},
-		hits:  func(m Model) []section.Hit { return online.Hits(m.look.Lang) },
-		badge: func(m Model, _ section.Entry) int { return len(m.mailAlarm()) },
+		hits: func(m Model) []section.Hit { return online.Hits(m.look.Lang) },
 	}
 }
-
-// mailAlarm returns the warnings about mail and HTTPS.
-func (m Model) mailAlarm() []page.Block { return m.online.Alarms(m.window()) }

@@ -41,7 +41,7 @@ func (m Model) updateSetup(msg Msg) (_ Model, intents []Intent) {
 func (m Model) setupPage() (page.Page, bool) {
 	p, first := m.setup.Page(m.window()), m.setup.Home()
 	if first {
-		p.Top = slices.Concat(m.onlyRead(), m.strandedNote(), m.nextStep(), p.Top)
+		p.Top = slices.Concat(m.onlyRead(), m.nextStep(), p.Top)
 	}
 	return p, first
 }

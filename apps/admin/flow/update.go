@@ -5,11 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/nav"
 	"okienko/apps/admin/flow/section"
-	"okienko/apps/admin/flow/setup"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/signin"
@@ -23,6 +21,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	m, intents := dispatch(m, msg)
 	m = m.followSignedIn().ownDraft().leaveUnofferedTab().forgetPrivate()
 	m, intents = m.followOpens(intents)
+	m, onReturn := m.returnOnceApplied()
+	m = m.followConcerns().dropAwaitedNote()
 	if m.isSignedOut() || m.screens.Alerting() {
 		m.search = searchState{}
 	} else if m.search.isOpen && m.hasState && !hadState {
@@ -33,7 +33,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	m.overview, forAdvice = m.overview.AskForAdvice(m.contact.Current)
 	isRedrawDue := !before.Time().Truncate(restingRedrawInterval).Equal(m.now.Time().Truncate(restingRedrawInterval))
 	m.isSteady = wasResting && m.isResting() && !isRedrawDue
-	return m, slices.Concat(intents, forFigures, forAdvice)
+	return m, slices.Concat(intents, onReturn, forFigures, forAdvice)
 }
 
 // restingRedrawInterval is how often the resting overview is rebuilt. It divides a minute, so that the clock is on time.
@@ -94,8 +94,11 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.onSignInInput(msg)
 	case m.screens.Alerting():
 		return m.updateScreens(msg)
-	case remedies[id] != nil:
-		return m.sendRemedy(id)
+	case id == upkeepID:
+		m.showsUpkeep = !m.showsUpkeep
+		return m, nil
+	case id == wayBackID:
+		return m.open(section.Open{Entry: m.wayBack.to})
 	case id == awaitedID:
 		return m.showAwaited()
 	case id == draftID:
@@ -110,13 +113,6 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.open(section.Open{Entry: section.Entry(id)})
 	case isForSearch(msg):
 		return m.updateSearch(msg)
-	case id == holidaysID:
-		return m.open(section.Open{Entry: section.Hours, Item: setup.HolidaysItem})
-	case strings.HasPrefix(id, listPrefix):
-		return m.open(section.Open{Entry: section.Appointments, Item: id[len(listPrefix):]})
-	}
-	if to, isLink := computers.Link(pressed.ID); isLink {
-		return m.open(to)
 	}
 	switch msg := msg.(type) {
 	case content.Dropped:

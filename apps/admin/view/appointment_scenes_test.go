@@ -89,8 +89,8 @@ func appointmentScenes() map[string]flow.Model {
 		"setup-displaced": closingTomorrow(press("apply")),
 		"now-stranded":    closedTomorrow(),
 		"now-displaces":   watching(bookedMorning(), press("hours"), write("span", "8-14")),
-		"stranded":        closedTomorrow(press("appointments:stranded"), press("contacts"), contacts),
-		"stranded-move":   closedTomorrow(press("appointments:stranded"), press("contacts"), contacts, press("move")),
+		"stranded":        closedTomorrow(press("tab_attention"), press("stranded:0"), press("contacts"), contacts),
+		"stranded-move":   closedTomorrow(press("tab_attention"), press("stranded:0"), press("contacts"), contacts, press("move")),
 		"now-outage":      befallen(func(s *booking.State) { s.Outage = booking.Outage{From: today(-8, 5), To: today(7, 40)} }),
 		"now-troubles": befallen(func(s *booking.State) {
 			missedMail(s)
@@ -98,8 +98,8 @@ func appointmentScenes() map[string]flow.Model {
 		}),
 		"appointments":   watching(bookedMorning(), press("tab_appointments"), press("later")),
 		"now-flood":      befallen(flood),
-		"flood":          befallen(flood, press("appointments:flooded")),
-		"unreached":      befallen(missedMail, press("appointments:unreached"), press("contacts"), contacts),
+		"flood":          befallen(flood, press("tab_attention"), press("flooded:0")),
+		"unreached":      befallen(missedMail, press("tab_attention"), press("unreached:0"), press("contacts"), contacts),
 		"web":            withWeb(),
 		"web-invite":     window(town(), health(), inviteWeb...),
 		"web-code":       window(town(), health(), append(inviteWeb, press("next"), code)...),

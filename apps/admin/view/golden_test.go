@@ -39,6 +39,7 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	maps.Copy(all, onlineScenes())
 	maps.Copy(all, replaceScenes())
 	maps.Copy(all, keyScenes())
+	maps.Copy(all, attentionScenes())
 	maps.Copy(all, restoredScenes())
 	maps.Copy(all, placeScenes())
 	maps.Copy(all, appointmentScenes())

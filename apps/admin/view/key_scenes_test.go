@@ -8,21 +8,20 @@ import (
 	"okienko/office/machines"
 )
 
-// keyScenes returns the way to a PIN by the recovery key, and what the overview says of its uses.
+// keyScenes returns the way to a PIN by the recovery key, and what the list says of its uses.
 func keyScenes() map[string]flow.Model {
 	door := func(msgs ...flow.Msg) flow.Model {
 		s := withPINs()
 		s.Machines.Recovery = "age1paper"
 		return window(s, health(), msgs...)
 	}
-	used, risky := staffed(), health()
+	used := staffed()
 	used.Machines.KeyUses = []machines.KeyUse{
 		{At: morning.Add(-time.Hour), Machine: "m-1"}, {At: morning.Add(-time.Minute), Machine: "m-1", Person: "zofia"},
 	}
-	risky.BackupsLocal = true
 	return map[string]flow.Model{
 		"forgot-key": door(press("forgot"), write("recovery_key", "AGE-SECRET-KEY-1 7K2F MQ4D"), computers.Key{Why: "rescue.why_part"}),
 		"forgot-who": door(press("forgot"), computers.Key{Recipient: "age1paper"}, write("who", "Zof")),
-		"key-used":   window(used, risky),
+		"key-used":   window(used, health(), press("tab_attention")),
 	}
 }

@@ -23,10 +23,6 @@ func replaceScenes() map[string]flow.Model {
 	books.Queue.Plan.Appointments = make([]plan.Offer, 1)
 	marked := town()
 	marked.Machines.Machines[2].StaysOn = false
-	ailing := health()
-	for i := range ailing.Machines {
-		ailing.Machines[i].DiskWarning = true
-	}
 	stopped := feed.Contact{Awaits: "Biletomat przy wejściu"}
 	twins := town()
 	next := twins.Machines.Machines[1]
@@ -37,8 +33,6 @@ func replaceScenes() map[string]flow.Model {
 		"replace-awaited": window(twins, health(), feed.Contact{Awaits: next.Name, AwaitsOld: true}, feed.Tick{Now: morning.Add(time.Minute)}),
 		"mark":            window(town(), dead, pick("m-3"), press("stays_on")),
 		"keep-on":         window(marked, dead, pick("m-3")),
-		"warnings-more":   window(town(), ailing),
-		"warnings":        window(town(), ailing, press("warnings")),
 		"remove-stopped":  window(town(), health(), stopped, pick("m-2"), press("remove")),
 		"last-seen":       window(town(), dead, running, pick("m-2")),
 		"replace":         window(town(), dead, pick("m-2"), press("replace")),

@@ -37,7 +37,7 @@ func restoredScenes() map[string]flow.Model {
 		"twice":         window(town(), alone, twice(true)),
 		"twice-rescue":  window(town(), alone, twice(true), press("lost")),
 		"restored-bare": window(town(), fromKiosk, page.Pressed{ID: "tab_now"}, computers.BookingsReturned{}),
-		"restored-over": window(town(), followed),
+		"restored-over": window(town(), followed, press("tab_attention")),
 		"restored-now":  window(town(), followed, page.Pressed{ID: "tab_now"}),
 		"restored-copy": window(town(), alone, twice(false)),
 	}

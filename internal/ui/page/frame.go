@@ -12,19 +12,31 @@ type Frame struct {
 	Office  phrase.Text
 	Find    screen.Item   // opens the search; none without an ID
 	Entries []Entry       // of the sidebar
+	Fold    Entry         // heads the entries that fold, and is On while they are shown; none without an ID
 	Foot    []screen.Item // buttons at the sidebar's foot
 	Account phrase.Text   // names who is signed in, below those buttons; a click opens Menu
 	Menu    []screen.Item
 	Help    screen.Item // opens the page's Help from the header; none without an ID
 	Search  *Search     // floats over the page while it is open
+	Status  *Status     // none if nil
 	Zoom    int         // per cent
 }
 
 // Entry is a line of the sidebar. The entry of the section being shown has On set.
 type Entry struct {
 	screen.Item
-	Group phrase.Text // heading above it, if it begins a group
-	Badge int         // how many things wait there
+	Group  phrase.Text // heading above it, if it begins a group
+	Badge  int         // how many things wait there
+	Weight Weight      // of the worst of them
+	Folds  bool        // it is below Frame.Fold, and such entries come last; its key works while it is folded away
+}
+
+// Status is the line at the foot of a window. Its height never changes, so nothing moves when it has something to say.
+type Status struct {
+	Weight Weight
+	Text   phrase.Text // of the first thing that needs attention
+	Count  int         // how many things do
+	Open   screen.Item // a click on the line presses it; none without an ID
 }
 
 // Search is the search over the whole window. It sends Typed and Picked with SearchID, and
@@ -49,7 +61,10 @@ func (f *Frame) items() []screen.Item {
 	if f == nil {
 		return nil
 	}
-	all := []screen.Item{f.Find, f.Help}
+	all := []screen.Item{f.Find, f.Help, f.Fold.Item}
+	if f.Status != nil {
+		all = append(all, f.Status.Open)
+	}
 	for _, e := range f.Entries {
 		all = append(all, e.Item)
 	}

@@ -114,7 +114,7 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 	o.step("learn that the secrets are open", func() {
 		manager.startsService()
 		usersService()
-		manager.sees("odczytać klucze", "F6")
+		manager.isTold("mogą odczytać")
 	})
 	o.step("restart that computer", func() {
 		must(t, o.all[manager.name].TurnOff(manager.ctx))

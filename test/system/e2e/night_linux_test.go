@@ -120,5 +120,6 @@ func (v *visit) findsAllInTheMorning() {
 	_, err = v.Window("admin", v.Manager, screen.Env())
 	v.check(err)
 	v.manager = &newcomer{Display: screen, t: v.t, ctx: v.ctx, name: "admin"}
-	v.manager.sees("Umawianie przez internet nie działało")
+	v.manager.isTold("Umawianie przez internet nie działało")
+	v.manager.presses("F3")
 }

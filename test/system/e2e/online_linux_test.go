@@ -55,7 +55,7 @@ func TestTheChecklistLeadsToABookingOverHTTPS(t *testing.T) {
 		n.presses("Return")
 	}
 
-	n.sees(words("frame.backups"))
+	n.sees(words("frame.history"))
 	step("privacy", "E-mail inspektora")
 	n.points(words("online.do_fill_in"))
 	n.points("ulica i numer")

@@ -28,7 +28,7 @@ func TestADeadKioskIsReplaced(t *testing.T) {
 	member.Kill()
 
 	kiosk := sitAt(t, ctx, o.lab, "kiosk", "kiosk: {}\n")
-	manager.sees("Nie odpowiada", "F6")
+	manager.isTold("Parter: nie odpowiada")
 	manager.selects("Parter")
 	manager.pointsBelow("computers.do_replace")
 	manager.sees("Wymiana: Parter")

@@ -54,7 +54,7 @@ var shownStaffPIN = regexp.MustCompile(`(\d{6})\. Wida`)
 // givesStaffPIN follows the warning about a kiosk without a staff PIN, and returns the new one.
 func (n *newcomer) givesStaffPIN() string {
 	n.t.Helper()
-	n.sees("nie ma kodu PIN", "F6")
+	n.isTold("nie ma kodu PIN")
 	n.selects("Wejscie")
 	n.sees("PIN do menu")
 	n.points("PIN do menu")

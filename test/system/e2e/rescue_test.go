@@ -26,7 +26,7 @@ func TestTheManagerRescuesTheOffice(t *testing.T) {
 	o.kiosk.sees(words("kiosk.question"))
 	o.burns()
 
-	manager.sees("Brak łączności z urzędem")
+	manager.isTold("Brak łączności z urzędem")
 	manager.opens(words("admin.do_rescue"))
 	manager.sees("przepadły na zawsze")
 	manager.presses("Return")
@@ -60,7 +60,7 @@ func TestTheManagerRescuesADamagedOffice(t *testing.T) {
 	}
 
 	manager := o.manages(damaged)
-	manager.sees("Kopia jest na", "F6")
+	manager.isTold("Kopia jest na")
 	manager.sees("Ratuj urząd po awarii")
 	manager.opens(words("admin.do_rescue"))
 	manager.sees("może ruszyć z kopii")

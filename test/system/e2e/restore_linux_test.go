@@ -72,12 +72,11 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	}
 	must(t, lab.UntilSettled(ctx, program, manager.file, 3))
 	manager.sees(words("admin.state_current"), "F6")
-	manager.sees("Nowsze dane odłożono")
+	manager.isTold("Nowsze dane odłożono")
 	must(t, lab.Until(ctx, "the desk to be listed by its name", func() bool {
 		return strings.Contains(does(t, ctx, program, "machines", manager.file), "Pokoj")
 	}))
-	manager.sees("tydzień", "F3")
-	manager.points(words("restore.do_return"))
+	manager.follows("restore.do_return")
 	manager.sees("ale bez telefonów") // only the kiosk and a public display had them
 	o.witness(manager.file).Until("the appointment is back, with its code", func(s *office.State) bool {
 		b, _ := s.Bookings.ByCode(appointment.Code)

@@ -17,7 +17,7 @@ func (v *visit) mendsTheMail() {
 	v.sendsBooking()
 	v.until("its mail to wait", func(s *office.State) bool { return len(s.Bookings.Outbox) > 0 })
 	v.setClocks(0, 8, 35) // the mail is late, and the appointment still to come
-	v.manager.sees("Poczta do mieszkańców nie wychodzi")
+	v.manager.isTold("Poczta do mieszkańców nie wychodzi")
 
 	v.mail.Interfere(func(step mailtest.Step, _ string) error {
 		if step == mailtest.Recipient {
@@ -25,7 +25,7 @@ func (v *visit) mendsTheMail() {
 		}
 		return nil
 	})
-	v.manager.points(words("unreached.do_open"))
+	v.manager.follows("unreached.do_open")
 	v.manager.sees(words("unreached.refused"))
 	v.manager.points(words("unreached.do_dismiss_all"))
 	v.manager.sees(words("unreached.nobody"))
@@ -45,7 +45,7 @@ func (v *visit) endsAFlood() {
 	defer pages.Close()
 	v.check(pages.Do(v.ctx, booking.ReportFlood{Suspects: []booking.ID{robots}}))
 
-	v.manager.points(words("flood.do_open"))
+	v.manager.follows("flood.do_open")
 	v.manager.points("1 i wznów")
 	v.manager.sees("Tego nie można cofnąć")
 	v.manager.points("1 i wznów")

@@ -128,7 +128,7 @@ func TestWithoutTheRightNothingIsAsked(t *testing.T) {
 	w.shows("Nobody is signed in")
 }
 
-func TestAlarms(t *testing.T) {
+func TestConcerns(t *testing.T) {
 	for _, c := range []struct {
 		founded queue.Moment
 		maker   Maker
@@ -138,13 +138,34 @@ func TestAlarms(t *testing.T) {
 		{1, Maker{Newest: noon.Add(-37 * time.Hour)}, "13.01.2027, 23:00"},
 		{noon.Add(-37 * time.Hour), Maker{}, "no backup yet"},
 		{noon.Add(-35 * time.Hour), Maker{}, ""},
-		{noon, Maker{Reachable: true, Fails: true}, "PC: the last backup failed"},
+		{1, Maker{Reachable: true, Fails: true}, "PC: the last backup failed"},
 		{noon, Maker{Reachable: true, Fails: true, NoSpace: true}, "PC: no room"},
+		{noon, Maker{Reachable: true, Folder: "/data", Local: true}, "only on the office’s own computers"},
+		{noon, Maker{Reachable: true, Folder: "/mnt/nas"}, ""},
 	} {
 		w := open(t)
+		w.Current = true
 		w.m.founded, w.m.status = c.founded, Status{"pc": c.maker}
-		if w.shows(c.want); w.m.Badge(w.Window) != min(1, len(c.want)) {
-			t.Errorf("%+v: got the badge %d, want %d", c, w.m.Badge(w.Window), min(1, len(c.want)))
+		all := w.m.Concerns(w.Window)
+		if len(all) != min(1, len(c.want)) || all != nil && !strings.Contains(i18n.Say("en", all[0].Text), c.want) {
+			t.Errorf("%+v: got %+v, want only %q", c, all, c.want)
 		}
 	}
+}
+
+func TestAnOfficeWithoutARecoveryKeyIsToldSo(t *testing.T) {
+	w, s := open(t), office.New()
+	s.Machines.Authorities = []machines.Authority{{}}
+	w.tell(feed.News{State: s, Now: noon})
+	if all := w.m.Concerns(w.Window); len(all) != 1 || all[0].Remedies[0].Open.Item != "new_key" {
+		t.Errorf("got %+v, want one concern that leads to a new key", all)
+	}
+}
+
+func TestAFolderAwayFromItsComputerBecomesTheOffices(t *testing.T) {
+	w, move := open(t), Make{"pc", true, "/mnt/nas"}
+	w.tell(Made{Make: move, Away: true}, List{"pc", noon}) // the office is not upgraded
+	w.m.level = office.Level
+	w.tell(Made{Make: move}, List{"pc", noon})
+	w.tell(Made{Make: move, Away: true}, feed.Send{Command: machines.SetBackupFolder{Folder: move.Folder}}, List{"pc", noon})
 }

@@ -4,7 +4,9 @@ import (
 	"maps"
 	"slices"
 
+	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
+	"okienko/office"
 	"okienko/office/machines"
 )
 
@@ -31,6 +33,15 @@ func (m *Model) onMade(r Made) {
 	default:
 		m.nav.Inform(phrase.T("backups.made", "Name", name))
 	}
+}
+
+// shareFolder makes a new folder the office's, if it outlives the computer that it was chosen for.
+func (m Model) shareFolder(r Made) []Intent {
+	set := machines.SetBackupFolder{Folder: r.Folder}
+	if !r.Moves || !r.Away || r.Folder == m.officeFolder || m.level < office.Needs(set) {
+		return nil
+	}
+	return []Intent{feed.Send{Command: set}}
 }
 
 // acceptFolder shows a computer's new folder without waiting for the next Status. It copies the maps, which older models share.

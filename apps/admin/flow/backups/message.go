@@ -8,7 +8,7 @@ import (
 	"okienko/office/queue"
 )
 
-// Intent is a side effect that Update requests: List, Make, Try or section.Open. In their results,
+// Intent is a side effect that Update requests: List, Make, Try, feed.Send or section.Open. In their results,
 // Why is empty on success, and otherwise a Reason.
 type Intent = any
 
@@ -57,6 +57,7 @@ type Make struct {
 type Made struct {
 	Make
 	Current bool // the member was in touch with the office
+	Away    bool // Folder is not on its own disk
 	Why     string
 	Problem string // in the member's own words
 }

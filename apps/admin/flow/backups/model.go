@@ -1,5 +1,5 @@
 // Package backups is the manager's section about backups: where each member keeps them, which it has,
-// making one now, and a trial restore. All of it is questions to one member; nothing enters the log.
+// making one now, and a trial restore. All of it is questions to one member; only the office's folder enters the log.
 //
 // It is also the short example of a section. Update takes events here, pagebuilder.go builds the page that
 // is shown, and overview.go and trial.go write each control together with what it does.
@@ -28,12 +28,15 @@ type computer struct {
 
 // Model is the state of the section. It is a value type.
 type Model struct {
-	nav       nav.State[place, struct{}]
-	who       plan.PersonID
-	computers []computer
-	founded   queue.Moment
-	hasKey    bool
-	status    Status // nil until a member has answered
+	nav          nav.State[place, struct{}]
+	who          plan.PersonID
+	computers    []computer
+	founded      queue.Moment
+	isFounded    bool
+	hasKey       bool
+	level        int
+	officeFolder string
+	status       Status // nil until a member has answered
 
 	chosenComputer machines.ID
 	chosenFile     string
@@ -70,6 +73,7 @@ func Update(m Model, msg any, w section.Window) (_ Model, intents []Intent) {
 		}
 	case Made:
 		m.onMade(msg)
+		intents = m.shareFolder(msg)
 	case Tried:
 		if msg.Try == m.trying {
 			m.tried = msg
@@ -99,6 +103,7 @@ func (m *Model) resetFor(who plan.PersonID) {
 
 func (m *Model) onMachines(s *machines.State) {
 	m.computers, m.hasKey = nil, s.Recovery != ""
+	m.isFounded, m.level, m.officeFolder = len(s.Authorities) > 0, s.Level, s.BackupFolder
 	for i := range s.Machines {
 		if one := &s.Machines[i]; one.Keeps && one.Belongs() {
 			m.computers = append(m.computers, computer{one.ID, cmp.Or(strings.TrimSpace(one.Name), string(one.ID))})

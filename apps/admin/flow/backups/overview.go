@@ -42,18 +42,13 @@ func (pb *pageBuilder) overviewPage() {
 
 	pb.UseRightColumn()
 	pb.folderForm(c)
+	pb.Heading(phrase.T("backups.key"))
 	if pb.hasKey {
-		pb.Heading(phrase.T("backups.key"))
 		pb.SmallPrint(phrase.T("backups.key_why"))
 		pb.Actions("", pb.keyButton("check_key"), pb.restricted(pb.keyButton("new_key")))
-	}
-
-	pb.UseColumn(&pb.page.Top)
-	for _, alarm := range pb.alarms(pb.w) {
-		note := pb.Note(page.Warning, alarm)
-		if alarm.Key == noKeyAlarm {
-			note.Items = []screen.Item{pb.restricted(pb.keyButton("new_key"))}
-		}
+	} else {
+		pb.Body(phrase.T("backups.no_key"))
+		pb.Actions("", pb.restricted(pb.keyButton("new_key")))
 	}
 }
 
@@ -148,8 +143,8 @@ func (pb *pageBuilder) folderForm(c computer) {
 	pb.Actions("", builder.WithKey(move, page.ForwardKey))
 	if isNew {
 		pb.Note(page.Warning, phrase.T("backups.folder_unused"))
-	} else if pb.allLocal() {
-		pb.Note(page.Info, phrase.T("backups.all_local"))
+	} else if pb.officeFolder != "" {
+		pb.SmallPrint(phrase.T("backups.office_folder", "Folder", pb.officeFolder))
 	}
 }
 

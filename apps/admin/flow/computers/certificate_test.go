@@ -1,6 +1,7 @@
 package computers
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -25,7 +26,7 @@ func TestAnExpiringCertificateIsAnAlarm(t *testing.T) {
 		w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}}})
 		w.tell(feed.Contact{Current: true, Trouble: c.trouble})
 		var keys string
-		for _, b := range w.m.alarms() {
+		for _, b := range slices.Concat(w.m.ownConcerns(), w.m.machineRisks(one)) {
 			keys += b.Text.Key
 		}
 		if keys != c.want {

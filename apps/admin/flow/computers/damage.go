@@ -52,7 +52,7 @@ func (f fleet) damageText() phrase.Text {
 	return phrase.T("admin.damaged")
 }
 
-// repairNoticePeriod is how long a repair is a warning. The machine's details keep its date.
+// repairNoticePeriod is how long a repair is a notice. The machine's details keep its date.
 const repairNoticePeriod = 7 * 24 * time.Hour
 
 func (f fleet) wasRepairedLately(c Condition) bool {

@@ -10,12 +10,15 @@ import (
 	"okienko/internal/ui/page"
 )
 
-// says checks that the page has each of the texts, in English.
+// says checks that the page or its concerns have each of the texts, in English.
 func (w *manager) says(texts ...string) (all string) {
 	w.t.Helper()
 	p := w.page()
 	for _, b := range append(p.Top, p.Left...) {
 		all += i18n.Say("en", b.Text) + "\n"
+	}
+	for _, c := range w.m.Concerns(w.window) {
+		all += i18n.Say("en", c.Text) + "\n"
 	}
 	for _, text := range texts {
 		if !strings.Contains(all, text) {
@@ -37,7 +40,7 @@ func TestDamageThatStopsTheOfficeLeadsToRescue(t *testing.T) {
 		if strings.Contains(all, "being repaired") || strings.Contains(all, "Check that these are on") {
 			t.Errorf("%s: wrong advice in:\n%s", trouble, all)
 		}
-		if note := w.m.OfflineAlarm(w.window)[0].Text; note.Key != "admin.damaged_names" {
+		if note := w.m.Outage(w.window)[0].Text; note.Key != "admin.damaged_names" {
 			t.Errorf("got %v on other pages, want admin.damaged_names", note)
 		}
 		first := w.page().Header[0]
@@ -80,12 +83,12 @@ func TestNoRescueFromAComputerThatLostItsData(t *testing.T) {
 	w.on(rescueKey)
 }
 
-func TestARepairIsAWarningForAWeekAndAFactForGood(t *testing.T) {
-	for ago, badge := range map[time.Duration]int{time.Hour: 1, repairNoticePeriod: 0} {
+func TestARepairIsANoticeForAWeekAndAFactForGood(t *testing.T) {
+	for ago, want := range map[time.Duration]bool{time.Hour: true, repairNoticePeriod: false} {
 		w := open(t, keeper("a", "Back office"))
 		w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true, Repaired: noon.Add(-ago)}}})
-		if got := w.m.Badge(w.window); got != badge || w.fact("computers.fact_repaired") != w.m.dateTime(noon.Add(-ago)) {
-			t.Errorf("after %v: got the badge %d and the details %+v, want %d and the repair's date", ago, got, w.page().Right, badge)
+		if got := w.told("data_repaired/a") != ""; got != want || w.fact("computers.fact_repaired") != w.m.dateTime(noon.Add(-ago)) {
+			t.Errorf("after %v: got a notice: %t, and the details %+v, want %t and the repair's date", ago, got, w.page().Right, want)
 		}
 	}
 }

@@ -24,6 +24,7 @@ type fleet struct {
 	list     []machines.Machine // see relist
 	contact  feed.Contact
 	health   Health
+	healthAt queue.Moment // when that came
 	programs programs
 }
 

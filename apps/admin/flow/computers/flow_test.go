@@ -88,15 +88,16 @@ func (w *manager) textOf(id string) string {
 }
 
 func TestProtectionIsSaidInWords(t *testing.T) {
+	const fragile = "One computer’s failure could stop the office now."
 	for _, c := range []struct {
 		keepers, failures int
-		want              string
+		line, concern     string
 	}{
-		{1, 0, "One failure would stop the office. Add 2 more computers that stay on. Only one computer manages the office: add a second."},
-		{2, 0, "One failure would stop the office. Add one more computer that stays on."},
-		{3, 0, "The computers are catching up. Until then the failure of one of them would stop the office. Switch none off."},
-		{3, 1, "The office is protected. If one computer fails, the others keep working."},
-		{5, 2, "The office is protected. If 2 computers fail at once, the others keep working."},
+		{1, 0, fragile, "One failure would stop the office. Add 2 more computers that stay on."},
+		{2, 0, fragile, "One failure would stop the office. Add one more computer that stays on."},
+		{3, 0, fragile, "The computers are catching up. Until then the failure of one of them would stop the office. Switch none off."},
+		{3, 1, "If one computer fails, the others keep working.", ""},
+		{5, 2, "If 2 computers fail at once, the others keep working.", ""},
 	} {
 		var list []machines.Machine
 		for i := range c.keepers {
@@ -107,8 +108,8 @@ func TestProtectionIsSaidInWords(t *testing.T) {
 			t.Errorf("before any health: got %q, want that it is still checking", got)
 		}
 		w.tell(Health{Known: true, Failures: c.failures})
-		if got := w.textOf("protection"); got != c.want {
-			t.Errorf("%d members, %d may fail: got %q, want %q", c.keepers, c.failures, got, c.want)
+		if line, concern := w.textOf("protection"), w.told("protection"); line != c.line || concern != c.concern {
+			t.Errorf("%d members, %d may fail: got %q and %q, want %q and %q", c.keepers, c.failures, line, concern, c.line, c.concern)
 		}
 	}
 }
@@ -125,27 +126,16 @@ func TestSwitchingOnIsAdvisedBeforeAdding(t *testing.T) {
 	}
 	w := open(t, all[:3]...)
 	w.tell(off(0, "b"))
-	if says := w.textOf("protection"); !strings.HasPrefix(says, "Not responding: Front door. Check its power and network cable") || !strings.Contains(says, "If it is broken, replace it") {
-		t.Errorf("one of three is off: got %q, want advice to check or replace Front door", says)
+	if says := w.told("fault/b"); !strings.HasPrefix(says, "Front door: does not answer. Switch it on") || !strings.Contains(says, "The next failure") || w.told("protection") != "" {
+		t.Errorf("one of three is off: got %q and %q, want only advice to check Front door", says, w.told("protection"))
 	}
 	w = open(t, all...)
 	w.tell(off(1, "c"))
-	if says := w.textOf("protection"); says != "The office is protected. If one computer fails, the others keep working." {
-		t.Errorf("one of five is off: got %q, want that the office is protected", says)
-	}
-	said := false
-	for _, b := range w.page().Blocks() {
-		said = said || b.Text.Key == "admin.alarm_silent" && b.Text.With["Name"] == "Cellar"
-	}
-	if !said {
-		t.Error("nobody is told which of five computers to switch on")
-	}
-	w.tell(off(0, "c", "d"))
-	if says := w.textOf("protection"); !strings.HasPrefix(says, "Not responding: Cellar, Attic. Switch them on") {
-		t.Errorf("two of five are off: got %q, want advice to switch on Cellar and Attic", says)
+	if says := w.told("fault/c"); !strings.HasPrefix(says, "Cellar: ") || strings.Contains(says, "The next failure") {
+		t.Errorf("one of five is off: got %q, want its name, and no fear of the next failure", says)
 	}
 	w.tell(feed.Contact{Since: noon})
-	if says := w.textOf("protection"); !strings.Contains(says, "these are on: Front door, Cellar, Attic, Cash desk.") {
+	if says := w.told("outage"); !strings.Contains(says, "these are on: Front door, Cellar, Attic, Cash desk.") {
 		t.Errorf("without contact: got %q, want the names of the other four", says)
 	}
 }
@@ -193,12 +183,9 @@ func TestAMachineIsRemovedOnlyByItsName(t *testing.T) {
 func TestARemovedMachineSaysSo(t *testing.T) {
 	w := open(t, keeper("a", "Back office"), keeper("b", "Front door"))
 	w.tell(feed.Contact{Trouble: feed.Removed})
-	for _, b := range w.page().Blocks() {
-		if b.Text.Key == "trouble.removed" && b.Weight == page.Alarm {
-			return
-		}
+	if c := w.concern("trouble"); c.Text.Key != "trouble.removed" || c.Severity != section.Broken || w.told("outage") != "" {
+		t.Errorf("got the concerns %+v, want only that it was removed", w.m.Concerns(w.window))
 	}
-	t.Error("the window of a removed machine looks like any other")
 }
 
 // If two computers use the same key, the window says what to do.
@@ -206,9 +193,8 @@ func TestACopiedMachineIsAnAlarm(t *testing.T) {
 	copied := keeper("b", "Front door")
 	copied.Copied = noon
 	w := open(t, keeper("a", "Back office"), copied)
-	alarm, state := false, false
+	alarm, state := w.concern("fault/b").Text.Key == "admin.alarm_copied", false
 	for _, b := range w.page().Blocks() {
-		alarm = alarm || b.Text.Key == "admin.alarm_copied" && b.Weight == page.Alarm
 		for _, r := range b.Rows {
 			state = state || b.ID == listID && r.Cells[0].Text.Key == "admin.state_copied" && r.Cells[0].Tone == page.Bad
 		}
@@ -233,8 +219,8 @@ func TestLocalTroublesAreShown(t *testing.T) {
 		w := open(t, keeper("a", "Back office"), keeper("b", "Front door"))
 		w.tell(c.contact)
 		said := false
-		for _, b := range w.page().Blocks() {
-			said = said || b.Text.Key == c.key && b.Weight == c.weight
+		for _, one := range w.m.Concerns(w.window) {
+			said = said || one.Text.Key == c.key && one.Severity.Weight() == c.weight
 		}
 		if !said {
 			t.Errorf("%+v: got no such note, want %s", c.contact, c.key)

@@ -5,29 +5,33 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
 
-// keyUseNotice tells of the latest use of the recovery key, for a week.
-func (f fleet) keyUseNotice() []page.Block {
+// keyUseNotice tells of the latest use of the recovery key, for a week. Each person acknowledges it alone, so an
+// intruder cannot hide it from the others.
+func (f fleet) keyUseNotice() []section.Concern {
 	uses := slices.DeleteFunc(slices.Clone(f.office.keyUses), func(u machines.KeyUse) bool { return f.now.Since(u.At) >= machines.KeyUseShownFor })
 	if len(uses) == 0 {
 		return nil
 	}
-	texts := []phrase.Text{f.keyUseText(uses[len(uses)-1])}
+	var details []phrase.Text
 	if len(uses) > 1 {
-		texts = append(texts, phrase.T("bykey.used_more", "Number", strconv.Itoa(len(uses)-1)))
+		details = append(details, phrase.T("bykey.used_more", "Number", strconv.Itoa(len(uses)-1)))
 	}
-	texts = append(texts, phrase.T("bykey.used_remedy"))
+	details = append(details, phrase.T("bykey.used_remedy"))
 	if others := f.otherManagers(uses); len(others) > 0 {
-		texts = append(texts, phrase.T("bykey.used_others", "Names", joinFewNames(others)))
+		details = append(details, phrase.T("bykey.used_others", "Names", joinFewNames(others)))
 	}
-	text := i18n.SayAll(f.w.Lang, texts)
-	return []page.Block{{Kind: page.Note, ID: "key_used", Weight: page.Warning, Glyph: "key", Text: phrase.Words(text)}}
+	last := uses[len(uses)-1]
+	n := machines.Notice{Kind: machines.KeyUsed, At: last.At, For: string(f.w.Who)}
+	c := section.NewNotice(n, f.keyUseText(last), remedy("admin.way_new_key", string(replacingKey)))
+	c.Detail = phrase.Words(i18n.SayAll(f.w.Lang, details))
+	return []section.Concern{c}
 }
 
 func (f fleet) keyUseText(u machines.KeyUse) phrase.Text {

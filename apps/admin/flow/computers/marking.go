@@ -45,7 +45,7 @@ func (pb *pageBuilder) markPage() {
 		after.Text = phrase.T("computers.mark_leaves_enough")
 	}
 	if len(others) > 0 && pb.isIndispensable(one) {
-		pb.Note(page.Alarm, phrase.T("computers.mark_wait")).ID = "needed"
+		pb.Note(page.Warning, phrase.T("computers.mark_wait")).ID = "needed"
 	}
 	pb.Body(phrase.T("computers.mark_undo"))
 	pb.buttons(pb.backTo(overview), pb.dangerButton("computers.do_mark", func() { pb.send(machines.MarkStaysOn{Machine: one.ID}, overview) }))
@@ -69,18 +69,3 @@ func (f fleet) isIndispensable(one machines.Machine) bool {
 
 // mustStayOn reports whether a machine is needed although its mark says that it may go off.
 func (f fleet) mustStayOn(one machines.Machine) bool { return !one.StaysOn && f.isIndispensable(one) }
-
-func (f fleet) keepOnAlarms() (all []page.Block) {
-	for _, one := range f.list {
-		if !f.mustStayOn(one) {
-			continue
-		}
-		key := "computers.keep_on_until"
-		if len(f.otherAlwaysOnNames(one)) == 0 {
-			key = "computers.keep_on_alone"
-		}
-		text := phrase.T(key, "Name", one.Title())
-		all = append(all, page.Block{Kind: page.Note, ID: "keep_on_" + string(one.ID), Weight: page.Alarm, Glyph: "warning", Text: text})
-	}
-	return all
-}

@@ -16,8 +16,6 @@ type Health struct {
 	Failures int  // how many machines may fail before work stops
 	Machines []Condition
 	Backup   queue.Moment // when the newest backup was made; zero when there is none
-
-	BackupsLocal bool // all backups are on the disks of the machines that make them
 }
 
 // Condition is the status of one machine.
@@ -44,6 +42,8 @@ type Condition struct {
 	Uncalled    []machines.ID // members that it has failed to call
 	OnlyKeys    bool          // no other computer that is on is sure to have all its keys of contacts
 	OnlyFiles   bool          // or all its pictures and films
+	Silent      time.Duration // how long it has not answered the leader
+	WasHeard    bool          // it has answered this leader; otherwise its silence may be longer
 }
 
 // DiskWarning is the free space below which a warning is shown, days before the disk is full.

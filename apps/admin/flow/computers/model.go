@@ -1,7 +1,7 @@
 // Package computers is the section about the office's computers: how they are, adding, replacing and
 // removing them, the recovery key, upgrades, and rescuing an office that has lost most of them.
 //
-// A fleet is what the window knows of the computers, and works out their states and alarms. Model adds
+// A fleet is what the window knows of the computers, and works out their states and concerns. Model adds
 // what the user is doing, with a type for each longer task. A pageBuilder builds the page that is shown.
 package computers
 
@@ -103,7 +103,7 @@ func (m *Model) onEvent(msg any) {
 	case section.Open:
 		m.open(msg.Item)
 	case Health:
-		m.health = msg
+		m.health, m.healthAt = msg, m.now
 	case Programs:
 		m.onPrograms(msg)
 	case Invited:

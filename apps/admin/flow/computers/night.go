@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/machines"
@@ -13,25 +14,27 @@ import (
 // nightID is the question of the page on which the manager names the computer for the night.
 const nightID = "night_computer"
 
-// nightAlarm asks an office that has not chosen yet, and warns while its choice cannot be kept.
-func (f fleet) nightAlarm() []page.Block {
-	b := page.Block{Kind: page.Note, ID: "night", Weight: page.Warning, Glyph: "clock", Items: link(string(choosingNight), "nights.do_choose")}
+// nightConcern asks an office that has not chosen yet, and warns while its choice cannot be kept.
+func (f fleet) nightConcern() []section.Concern {
+	var text phrase.Text
 	named, _ := f.office.machine(f.office.night.Machine)
 	switch c, _ := f.condition(named.ID); {
 	case f.office.level < queue.AloneLevel:
 		return nil
 	case f.office.night.Unasked:
-		b.Text = phrase.T("nights.unasked")
+		text = phrase.T("nights.unasked")
 	case named.ID == "":
 		return nil
 	case !named.SuitsNights():
-		b.Text = phrase.T("nights.unsuited", "Name", named.Title())
+		text = phrase.T("nights.unsuited", "Name", named.Title())
 	case c.DiskWarning:
-		b.Text = phrase.T("nights.no_space", "Name", named.Title())
+		text = phrase.T("nights.no_space", "Name", named.Title())
 	default:
 		return nil
 	}
-	return []page.Block{b}
+	choose := remedy("nights.do_choose", string(choosingNight))
+	choose.Needs = machines.SetNight{}
+	return []section.Concern{section.NewConcern("night", section.Risk, text, choose)}
 }
 
 // nightChoices returns the answers: nobody, and then each computer that may be named.

@@ -17,12 +17,7 @@ func TestTheManagerNamesTheComputerForTheNight(t *testing.T) {
 	w := open(t)
 	w.hear(s)
 	w.tell(Health{Known: true, Failures: 1, Machines: []Condition{{ID: "b", Reachable: true, DiskWarning: true}}})
-	asks := func() string {
-		if all := w.m.nightAlarm(); all != nil {
-			return all[0].Text.Key
-		}
-		return ""
-	}
+	asks := func() string { return w.concern("night").Text.Key }
 	if asks() != "nights.unasked" {
 		t.Errorf("before the office has chosen: got %q, want nights.unasked", asks())
 	}
@@ -48,7 +43,7 @@ func TestTheAwaitedComputerIsNamedWithItsCause(t *testing.T) {
 	for why, want := range map[feed.Trouble]string{feed.NoTrouble: "Switch on", feed.DiskFull: "is full", feed.BeingRepaired: "has lost", feed.PortTaken: "cannot start"} {
 		w := open(t, keeper("a", "Office"), keeper("b", "Cellar"))
 		w.tell(feed.Contact{Since: noon, Awaits: "Cellar", AwaitsWhy: why})
-		if got := w.textOf("protection"); !strings.Contains(got, want) || !strings.Contains(got, "Cellar") {
+		if got := w.told("outage"); !strings.Contains(got, want) || !strings.Contains(got, "Cellar") {
 			t.Errorf("for %q it says %q, want %q", why, got, want)
 		}
 	}

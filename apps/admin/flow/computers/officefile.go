@@ -3,8 +3,8 @@ package computers
 import (
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/office/machines"
 )
 
@@ -12,12 +12,13 @@ import (
 const officeFileNoticePeriod = 24 * time.Hour
 
 // officeFileNotice tells whose office file replaced the plan, while that is the change that can be undone.
-func (f fleet) officeFileNotice() []page.Block {
+func (f fleet) officeFileNotice() []section.Concern {
 	from := f.office.fromFile
 	one, known := f.office.machine(machines.ID(from.Machine))
 	if !known || f.now.Since(from.At) >= officeFileNoticePeriod {
 		return nil
 	}
 	text := phrase.T("place.file.adopted", "Date", f.date(from.At), "Time", f.clock(from.At), "Name", one.Title())
-	return []page.Block{{Kind: page.Note, ID: "file_adopted", Weight: page.Warning, Glyph: "document", Text: text}}
+	n := machines.Notice{Kind: machines.FileAdopted, Machine: one.ID, At: from.At}
+	return []section.Concern{section.NewNotice(n, text, section.Link("attention.do_settings", section.Settings, ""))}
 }

@@ -17,7 +17,6 @@ type officeState struct {
 	invitations        []machines.Invitation
 	level              int
 	support            string
-	isFounded          bool
 	requiresPINs       bool
 	hasKeyInLog        bool   // the log holds a key for a recovery key to decrypt
 	recovery           string // the recipient of the recovery key; without one there are no backups
@@ -46,7 +45,6 @@ func newOfficeState(s *office.State) officeState {
 		invitations:        slices.Clone(all.Invitations),
 		level:              all.Level,
 		support:            all.Support,
-		isFounded:          len(all.Authorities) > 0,
 		requiresPINs:       s.People.Guarded(&q.Plan),
 		hasKeyInLog:        len(all.SealedKey()) > 0,
 		recovery:           all.Recovery,

@@ -23,12 +23,12 @@ const (
 
 const linkPrefix = "computers:"
 
-// link returns a note's button that opens an item. It works on the pages of other sections too.
+// link returns a button that opens an item.
 func link(item, label string) []screen.Item {
 	return []screen.Item{page.Button(linkPrefix+item, phrase.T(label), "")}
 }
 
-// Link reports whether a button belongs to one of this section's notes, and where it leads.
+// Link reports whether a button is one of this section's links, and where it leads.
 func Link(id string) (section.Open, bool) {
 	item, is := strings.CutPrefix(id, linkPrefix)
 	return section.Open{Entry: section.Computers, Item: item}, is

@@ -2,25 +2,75 @@ package computers
 
 import (
 	"slices"
+	"strings"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
 )
 
 // isCutOff reports whether the office does not answer, and should have by now.
 func (f fleet) isCutOff() bool { return !f.contact.Current && !f.isStarting() }
 
-// outageText says what to switch on, and what to do if it is gone.
-func (f fleet) outageText() phrase.Text {
-	if !f.cfg.CanRescue || f.isStoppedByDamage() { // which has its own remedy
-		return f.noContactText()
+// Outage returns the concern of an office that does not answer.
+func (m Model) Outage(w section.Window) []section.Concern { return m.withWindow(w).outageConcern() }
+
+// outageConcern says what to switch on, and what to do if it is gone.
+func (f fleet) outageConcern() []section.Concern {
+	if !f.isCutOff() {
+		return nil
 	}
-	gone := "computers.rescue_if_gone_many"
-	if f.contact.Awaits != "" {
-		gone = "computers.rescue_if_gone"
+	c := section.NewConcern("outage", section.Broken, f.noContactText(), remedy("attention.do_computers", ""))
+	if f.contact.Trouble.TurnedAway() { // the office does answer, and ownConcerns says how
+		c.Cause = "trouble"
 	}
-	return phrase.Words(i18n.SayAll(f.w.Lang, []phrase.Text{f.noContactText(), phrase.T(gone)}))
+	if f.cfg.CanRescue {
+		c.Remedies = append(c.Remedies, remedy("admin.do_rescue", string(rescueIntro)))
+	}
+	switch {
+	case !f.cfg.CanRescue || f.isStoppedByDamage(): // which has its own remedy
+	case f.contact.Awaits != "":
+		c.Detail = phrase.T("computers.rescue_if_gone")
+	default:
+		c.Detail = phrase.T("computers.rescue_if_gone_many")
+	}
+	return []section.Concern{c}
+}
+
+// connectionNotes says why the office has never answered. The page has nothing else to show then.
+func (f fleet) connectionNotes() (notes []page.Block) {
+	for _, c := range slices.Concat(f.ownConcerns(), f.outageConcern()) {
+		notes = append(notes, page.Block{Kind: page.Note, Weight: c.Severity.Weight(), Text: c.Text})
+	}
+	return notes
+}
+
+// noContactText says since when the office has been unreachable, if it was ever reached in this run,
+// and which machines must be on. Damaged data is told instead.
+func (f fleet) noContactText() phrase.Text {
+	if f.isStoppedByDamage() {
+		return f.damageText()
+	}
+	var names []string
+	for _, one := range f.list {
+		if one.Keeps && one.StaysOn && one.ID != f.w.Self {
+			names = append(names, one.Title())
+		}
+	}
+	all, since := strings.Join(names, ", "), f.clock(f.contact.Since)
+	switch answered := f.contact.Since > 0; {
+	case f.contact.Awaits != "":
+		return refusal.Awaits(f.contact)
+	case answered && all != "":
+		return phrase.T("admin.stale_names", "Time", since, "Names", all)
+	case answered:
+		return phrase.T("admin.stale_since", "Time", since)
+	case all != "":
+		return phrase.T("admin.no_contact_names", "Names", all)
+	}
+	return phrase.T("admin.no_contact")
 }
 
 // statusLine returns the notice. On a page that changes a machine, it says what to switch on instead
@@ -30,7 +80,8 @@ func (m *Model) statusLine() page.Line {
 	changesMachine := slices.Contains([]place{removing, inviting, markingOff}, m.nav.Current())
 	isUnhelpful := line.Text.Empty() || line.Text.Key == "sending.offline" || line.Text.Key == "admin.line_no_code"
 	if changesMachine && isUnhelpful && m.isCutOff() {
-		return page.Line{Weight: page.Alarm, Text: m.outageText()}
+		c := m.outageConcern()[0]
+		return page.Line{Weight: page.Alarm, Text: phrase.Words(strings.TrimSpace(i18n.SayAll(m.w.Lang, []phrase.Text{c.Text, c.Detail})))}
 	}
 	return line
 }

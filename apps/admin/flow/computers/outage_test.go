@@ -20,7 +20,7 @@ func TestAStoppedOfficeShowsTheWayBackAndNoOldHealth(t *testing.T) {
 			t.Errorf("%s: got %q, want advice to switch on only Cellar, or to rescue the office", where, says)
 		}
 	}
-	wayBack("on top", w.textOf("protection"))
+	wayBack("in the list", w.told("outage"))
 	if rows := w.m.rows(); rows[0].Cells[0].Text.Key != "computers.state_not_known" || rows[2].Cells[0].Text.Key != "admin.state_silent" {
 		t.Errorf("got the rows %+v, want the first not known and the third silent", rows)
 	}

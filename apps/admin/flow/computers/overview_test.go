@@ -55,9 +55,9 @@ func BenchmarkTwoHundredComputers(b *testing.B) {
 			w.page()
 		}
 	})
-	b.Run("badge", func(b *testing.B) {
+	b.Run("concerns", func(b *testing.B) {
 		for b.Loop() {
-			w.m.Badge(w.window)
+			w.m.Concerns(w.window)
 		}
 	})
 }

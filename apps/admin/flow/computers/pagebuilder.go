@@ -21,7 +21,6 @@ const (
 	viewingScreen   place = "screen"
 	removing        place = "remove"
 	markingOff      place = "mark"
-	warnings        place = "warnings"
 	inviting        place = "invite"
 	showingCode     place = "code"
 	comparingDigits place = "compare"
@@ -55,7 +54,6 @@ var pages = map[place]struct {
 	viewingScreen:   {(*pageBuilder).screenshotPage, "monitoring"},
 	removing:        {(*pageBuilder).removePage, "removal"},
 	markingOff:      {(*pageBuilder).markPage, "monitoring"},
-	warnings:        {(*pageBuilder).warningsPage, "monitoring"},
 	inviting:        {(*pageBuilder).invitePage, "install"},
 	showingCode:     {(*pageBuilder).codePage, "install"},
 	comparingDigits: {(*pageBuilder).comparePage, "install"},

@@ -5,11 +5,9 @@ import (
 	"maps"
 	"time"
 
-	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/printerstate"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -117,6 +115,21 @@ func (p programs) printerTrouble(one machines.Machine) phrase.Text {
 	return phrase.Text{}
 }
 
+// isPrinterStopped reports whether a machine's printer gives no tickets now.
+func (p programs) isPrinterStopped(one machines.Machine) bool {
+	s, _ := p.report(one.ID, string(machines.Kiosk))
+	c := printerstate.Condition(s.Printer)
+	return c.InTrouble() && !c.CanPrint()
+}
+
+// soundTrouble returns why a kiosk or display cannot speak, if it cannot.
+func (p programs) soundTrouble(one machines.Machine) phrase.Text {
+	if s, _ := p.windowReport(one); isPublic(s.Program) && !s.InSetUp && s.Sound != "" && s.Sound != remote.SoundOK {
+		return phrase.T("admin.sound." + string(s.Sound))
+	}
+	return phrase.Text{}
+}
+
 // programState returns the trouble of a machine's programs in a few words, if there is any.
 func (f fleet) programState(one machines.Machine) phrase.Text {
 	s, _ := f.programs.windowReport(one)
@@ -129,39 +142,6 @@ func (f fleet) programState(one machines.Machine) phrase.Text {
 		return phrase.T("admin.state_set_up")
 	case !f.programs.printerTrouble(one).Empty():
 		return phrase.T("admin.state_printer")
-	case isPublic(s.Program) && s.Sound != "" && s.Sound != remote.SoundOK:
-		return phrase.T("admin.sound." + string(s.Sound))
 	}
-	return phrase.Text{}
-}
-
-// ScreenAlarm returns an alarm for the first kiosk or display that residents cannot use. Every tab
-// shows it, and so does the locked window.
-func (m Model) ScreenAlarm(w section.Window) []page.Block {
-	all := m.withWindow(w).screenAlarms()
-	return all[:min(len(all), 1)]
-}
-
-func (f fleet) screenAlarms() (all []page.Block) {
-	for _, one := range f.list {
-		var key string
-		switch _, isOn := f.programs.mainReport(one); {
-		case f.programs.isOutOfOrder(one):
-			key = "admin.alarm_out_of_order"
-		case !f.isScreenDark(one):
-			continue
-		case isOn:
-			key = "admin.alarm_ended"
-		case one.Role == machines.Kiosk:
-			key = "computers.kiosk_silent"
-		default:
-			key = "admin.alarm_dark"
-		}
-		id := "screen_alarm"
-		if len(all) > 0 {
-			id += "_" + string(one.ID)
-		}
-		all = append(all, page.Block{Kind: page.Note, ID: id, Weight: page.Alarm, Glyph: "warning", Text: phrase.T(key, "Name", one.Title())})
-	}
-	return all
+	return f.programs.soundTrouble(one)
 }

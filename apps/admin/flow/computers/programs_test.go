@@ -42,7 +42,7 @@ func TestADarkKioskIsAnAlarmDuringOfficeHours(t *testing.T) {
 		n.State.Queue.Day.Open = true
 		c.change(n.State)
 		w.tell(n, running(remote.Status{Program: "kiosk"}), feed.Tick{Now: noon.Add(c.after)}, running(remote.Status{Program: remote.Service}))
-		if said := w.textOf("screen_alarm"); strings.HasPrefix(said, "Door: the computer is on, but") != c.alarm {
+		if said := w.told("fault/k"); strings.HasPrefix(said, "Door: the computer is on, but") != c.alarm {
 			t.Errorf("%s: got the alarm %q, want one: %t", c.what, said, c.alarm)
 		}
 		if _, can := w.m.programFor(entrance, remote.Restart); can == c.alarm && c.what != "never started" {
@@ -54,7 +54,7 @@ func TestADarkKioskIsAnAlarmDuringOfficeHours(t *testing.T) {
 func TestAKioskThatIsOutOfOrderIsRestartedThroughItsWatchdog(t *testing.T) {
 	w := open(t, keeper("a", "Office"), entrance)
 	w.tell(running(remote.Status{Program: "kiosk"}, remote.Status{Program: remote.Watchdog, Crashes: 5, GaveUp: true}))
-	if said := w.textOf("screen_alarm"); !strings.HasPrefix(said, "Door: out of order") {
+	if said := w.told("fault/k"); !strings.HasPrefix(said, "Door: out of order") {
 		t.Errorf("got the alarm %q, want that Door is out of order", said)
 	}
 	w.tell(page.Picked{ID: listID, Row: "k"})
@@ -74,7 +74,7 @@ func TestAPrinterThatNeedsPaperIsNamed(t *testing.T) {
 	for condition, alarm := range map[string]bool{"paper-low": true, "no-answer": true, "ok": false, "no-printer": false} {
 		w := open(t, keeper("a", "Office"), entrance)
 		w.tell(running(remote.Status{Program: "kiosk", Printer: condition}))
-		if said := i18n.Say("en", w.m.machineAlarm(entrance)); strings.HasPrefix(said, "Door: ") != alarm {
+		if said := w.told("fault/k") + w.told("paper/k"); strings.HasPrefix(said, "Door: ") != alarm {
 			t.Errorf("%s: got the alarm %q, want one: %t", condition, said, alarm)
 		}
 	}
@@ -83,7 +83,7 @@ func TestAPrinterThatNeedsPaperIsNamed(t *testing.T) {
 func TestAKioskThatStillAsksIsNotShownAsReady(t *testing.T) {
 	w := open(t, entrance)
 	w.tell(running(remote.Status{Program: "kiosk", InSetUp: true, Sound: remote.NoSound}))
-	if state, warn := w.m.stateText(entrance); state.Key != "admin.state_set_up" || !warn {
+	if state, _ := w.m.stateText(entrance); state.Key != "admin.state_set_up" || w.told("fault/k") == "" {
 		t.Errorf("got the state %v, want the warning admin.state_set_up", state)
 	}
 }
@@ -141,7 +141,7 @@ func TestAWindowThatHearsNoProgramRaisesNoAlarm(t *testing.T) {
 	w, n := open(t), news(machines.State{Level: office.Level, Machines: []machines.Machine{keeper("a", "Office"), entrance}})
 	n.State.Queue.Day.Open = true
 	w.tell(n, Programs{}, feed.Tick{Now: noon.Add(time.Minute)}, Programs{})
-	if said := w.textOf("screen_alarm"); said != "" {
+	if said := w.told("fault/k"); said != "" {
 		t.Errorf("got the alarm %q, want none", said)
 	}
 }

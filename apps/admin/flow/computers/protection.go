@@ -2,59 +2,45 @@ package computers
 
 import (
 	"slices"
-	"strings"
+	"time"
 
-	"okienko/internal/text/i18n"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
-// protectionNote returns a note on how many failures the office tolerates. If none, it advises
-// switching on silent machines before adding new ones. Other risks wait until those are back.
-// Without contact it says how to get the office back.
+// protectionNote says how many failures the queue survives. Without contact it has the button for a rescue.
 func (f fleet) protectionNote() page.Block {
-	b := page.Block{Kind: page.Note, ID: "protection", Glyph: "check"}
-	risks := f.risks()
-	withRisks := func(t phrase.Text) phrase.Text {
-		return phrase.Words(i18n.SayAll(f.w.Lang, append([]phrase.Text{t}, risks...)))
-	}
-	switch off := f.silentNames(); {
+	b := page.Block{Kind: page.Note, ID: "protection", Text: phrase.T("attention.one_failure")}
+	switch {
 	case f.isCutOff():
-		b.Weight, b.Glyph = page.Alarm, "warning"
-		b.Text, b.Items = f.outageText(), f.rescueLink()
-		return b
+		b.Text, b.Items = phrase.Text{}, f.rescueLink()
 	case !f.health.Known:
-		b.Glyph, b.Text = "clock", phrase.T("admin.protection_unknown")
-		return b
-	case f.health.Failures > 0 && len(risks) > 0:
-		b.Text = withRisks(phrase.T("risk.queue_survives"))
-		b.Glyph = "info"
-		return b
+		b.Text = phrase.T("admin.protection_unknown")
 	case f.health.Failures > 0:
 		b.Text = phrase.Plural("admin.protected", f.health.Failures)
-		return b
-	case len(off) == 1:
-		b.Text = phrase.T("admin.protected_off", "Names", off[0])
-	case len(off) > 1:
-		b.Text = phrase.T("admin.protected_off_many", "Names", strings.Join(off, ", "))
-	case f.countAlwaysOn() < minAlwaysOn:
-		b.Text = withRisks(phrase.Plural("admin.protected_none", minAlwaysOn-f.countAlwaysOn()))
-	default: // catching up, or an alarm below gives the cause
-		b.Text = phrase.T("admin.protected_soon")
 	}
-	b.Weight, b.Glyph = page.Warning, "warning"
 	return b
 }
 
-// silentNames returns the names of unreachable machines that should always be on.
-func (f fleet) silentNames() (names []string) {
-	for _, one := range f.list {
-		if f.isSilent(one) {
-			names = append(names, one.Title())
-		}
+// protectionConcern warns that one failure would stop the office. A machine that is silent, or must stay on, has
+// its own concern, and is to be seen to before any is added.
+func (f fleet) protectionConcern() []section.Concern {
+	hasCause := func(one machines.Machine) bool {
+		c, _ := f.condition(one.ID)
+		return f.isSilent(one) || f.mustStayOn(one) || c.NeedsUpdate || isAdrift(c)
 	}
-	return names
+	switch missing := minAlwaysOn - f.countAlwaysOn(); {
+	case !f.health.Known || f.health.Failures > 0 || slices.ContainsFunc(f.list, hasCause):
+		return nil
+	case missing > 0:
+		c := section.NewConcern("protection", section.Risk, phrase.Plural("admin.protected_none", missing), addRemedy("admin.do_add"))
+		c.Lasts = true
+		return []section.Concern{c}
+	}
+	return []section.Concern{section.NewConcern("protection", section.Notice, phrase.T("admin.protected_soon"), remedy("attention.do_computers", ""))}
 }
 
 func (f fleet) isSilent(one machines.Machine) bool {
@@ -76,20 +62,43 @@ func (f fleet) countAlwaysOn() int {
 	return n
 }
 
-// risks returns what one loss would cost although the queue went on, each with its remedy.
-func (f fleet) risks() (all []phrase.Text) {
-	if len(f.managerMachines()) == 1 {
-		all = append(all, phrase.T("risk.one_manager"))
+// managerConcern warns if one computer alone manages the office, or holds what only staff rooms may. A second
+// one with Management mends both, so they are one concern.
+func (f fleet) managerConcern() []section.Concern {
+	holders := slices.DeleteFunc(slices.Clone(f.list), func(one machines.Machine) bool { return !one.Keeps || !one.Trusted() })
+	running := slices.DeleteFunc(slices.Clone(holders), f.isAbsent)
+	isSilentManager := func(one machines.Machine) bool { return one.Role == machines.Admin && f.isSilent(one) }
+	c := section.NewConcern("one_manager", section.Risk, phrase.Text{}, addRemedy("attention.do_add_manager"))
+	c.Lasts = true
+	switch {
+	case !f.health.Known:
+		return nil
+	case len(f.managerMachines()) == 1 && !slices.ContainsFunc(f.list, isSilentManager): // which has its own concern
+		c.Text = phrase.T("risk.one_manager")
+		if f.office.level >= queue.WayBackLevel && f.office.recovery != "" {
+			c.Detail = phrase.T("attention.one_manager_loss")
+		}
+	case len(holders) == 1 && f.office.level >= queue.WayBackLevel:
+		c.Text = phrase.T("place.alarm_one_holder", "Name", holders[0].Title())
+	case len(running) == 1 && (f.office.hasContacts || f.office.hasPictures) && !slices.ContainsFunc(holders, f.isSilent):
+		c.Text = phrase.T("copies.alarm", "Name", running[0].Title())
+	default:
+		return nil
 	}
-	if f.health.BackupsLocal {
-		all = append(all, phrase.T("risk.local_backups"))
-	}
-	return all
+	return []section.Concern{c}
 }
 
-// managerMachines returns the machines from which the office can be managed.
+// maxManagerAbsence is how long a manager's computer that may be off still counts as one.
+const maxManagerAbsence = 7 * 24 * time.Hour
+
+// managerMachines returns the machines from which the office can be managed, without those that seem dead.
 func (f fleet) managerMachines() []machines.Machine {
 	return slices.DeleteFunc(slices.Clone(f.list), func(one machines.Machine) bool {
-		return one.Role != machines.Admin || one.Copied > 0 || !one.RunsProgram()
+		if one.Role != machines.Admin || one.Copied > 0 || !one.RunsProgram() {
+			return true
+		}
+		seen, isExact := f.lastSeen(one)
+		isLongAbsent := f.isAbsent(one) && !f.isNewcomer(one) && (!isExact || f.now.Since(seen) > maxManagerAbsence)
+		return one.ID != f.w.Self && (f.isSilent(one) || isLongAbsent)
 	})
 }

@@ -37,18 +37,12 @@ type keyDraft struct {
 
 func (k keyDraft) isNew() bool { return k.paper.Key != "" }
 
-// paperAlarm returns a warning until a paper copy of the recovery key has been confirmed.
-func (f fleet) paperAlarm() []page.Block {
-	b := page.Block{Kind: page.Note, ID: "no_paper", Weight: page.Warning, Glyph: "warning"}
-	switch {
-	case f.office.paperConfirmedAt > 0 || !f.cfg.CanRescue || f.office.recovery == "" && !f.office.isFounded:
+// paperConcern warns until a paper copy of the recovery key has been confirmed. Backups tells of an office without a key.
+func (f fleet) paperConcern() []section.Concern {
+	if f.office.paperConfirmedAt > 0 || !f.cfg.CanRescue || f.office.recovery == "" {
 		return nil
-	case f.office.recovery != "":
-		b.Text, b.Items = phrase.T("admin.alarm_no_paper"), link(string(checkingKey), "admin.do_check_key")
-	default:
-		b.Text, b.Items = phrase.T("admin.alarm_no_key"), link(string(replacingKey), "admin.way_new_key")
 	}
-	return []page.Block{b}
+	return []section.Concern{section.NewConcern("no_paper", section.Risk, phrase.T("admin.alarm_no_paper"), remedy("admin.do_check_key", string(checkingKey)))}
 }
 
 // whyNoKeyPage says why a page about the key does not open.

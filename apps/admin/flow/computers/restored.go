@@ -4,10 +4,9 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/machines"
@@ -33,22 +32,12 @@ const restoreNoticePeriod = 7 * 24 * time.Hour
 
 const returnBookingsID = "return_bookings"
 
-// lostDataNotices says, for each computer that was put back from an old copy, which span of data is lost.
-func (f fleet) lostDataNotices() (notes []page.Block) {
-	for _, one := range f.list {
-		if c, _ := f.condition(one.ID); c.LostFound != 0 && f.now.Since(c.LostFound) < restoreNoticePeriod {
-			text := phrase.T("restore.lost", "Name", one.Title(), "From", f.dateTime(c.LostSince), "Until", f.dateTime(c.LostFound))
-			notes = append(notes, page.Block{Kind: page.Note, ID: "lost:" + string(one.ID), Weight: page.Warning, Glyph: "warning", Text: text})
-		}
-	}
-	return notes
-}
-
-// replacedDataNotice says which computers have lost data to a restore, and where the newest of it lies.
-func (f fleet) replacedDataNotice() []page.Block {
+// replacedDataConcern says which computers have lost data to a restore, and where the newest of it lies. It cannot
+// be acknowledged while appointments wait to be brought back.
+func (f fleet) replacedDataConcern() []section.Concern {
 	var names []string
 	var newest Replaced
-	var holder string
+	var holder machines.Machine
 	for _, one := range f.list {
 		c, _ := f.condition(one.ID)
 		if c.Replaced.At == 0 || f.now.Since(c.Replaced.At) >= restoreNoticePeriod {
@@ -56,29 +45,29 @@ func (f fleet) replacedDataNotice() []page.Block {
 		}
 		names = append(names, one.Title())
 		if c.Replaced.Until > newest.Until {
-			newest, holder = c.Replaced, one.Title()
+			newest, holder = c.Replaced, one
 		}
 	}
 	if names == nil {
 		return nil
 	}
-	texts := []phrase.Text{
+	text := phrase.T("restore.replaced_span", "From", f.dateTime(newest.Backup), "Until", f.dateTime(newest.Until))
+	c := section.NewNotice(machines.Notice{Kind: machines.DataReplaced, At: newest.Until}, text, showRemedy(holder))
+	details := []phrase.Text{
 		phrase.T("restore.replaced", "Names", strings.Join(names, ", ")),
-		phrase.T("restore.replaced_span", "From", f.dateTime(newest.Backup), "Until", f.dateTime(newest.Until)),
-		phrase.T("restore.replaced_where", "Name", holder, "Folder", newest.Folder),
+		phrase.T("restore.replaced_where", "Name", holder.Title(), "Folder", newest.Folder),
 	}
-	var buttons []screen.Item
-	switch _, n := f.lostBookings(); {
-	case n == 0:
-	case !f.canReturnBookings():
-		texts = append(texts, phrase.Plural("restore.bookings", n), phrase.T("restore.bookings_upgrade"))
-	default:
-		texts = append(texts, phrase.Plural("restore.bookings", n), phrase.T("restore.bookings_week"))
-		buttons = link(returnBookingsID, "restore.do_return")
-		buttons[0].Off = f.w.Forbids(booking.ReturnBookings{}) != nil
+	if _, n := f.lostBookings(); n > 0 {
+		r, how := remedy("admin.way_upgrade", string(upgrading)), "restore.bookings_upgrade"
+		if f.canReturnBookings() {
+			r, how = remedy("restore.do_return", returnBookingsID), "restore.bookings_week"
+			r.Needs = booking.ReturnBookings{}
+		}
+		c = section.NewConcern(c.Cause, section.Risk, text, r)
+		details = append([]phrase.Text{phrase.Plural("restore.bookings", n), phrase.T(how)}, details...)
 	}
-	text := phrase.Words(i18n.SayAll(f.w.Lang, texts))
-	return []page.Block{{Kind: page.Note, ID: "replaced", Weight: page.Warning, Glyph: "warning", Text: text, Items: buttons}}
+	c.Detail = phrase.Words(i18n.SayAll(f.w.Lang, details))
+	return []section.Concern{c}
 }
 
 // lostBookings returns the computer with the newest data of those that have appointments to bring back, and

@@ -1,14 +1,11 @@
 package computers
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"okienko/internal/text/i18n"
-	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
+	"okienko/apps/admin/flow/section"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -22,13 +19,7 @@ func TestDataThatARestoreReplacedIsToldForAWeek(t *testing.T) {
 		{ID: "a", Reachable: true}, {ID: "b", Reachable: true, Replaced: lost(-time.Hour, "newest")},
 		{ID: "c", Reachable: true, Replaced: lost(-2*time.Hour, "older")},
 	}})
-	told := func() string {
-		all := w.m.alarms()
-		if i := slices.IndexFunc(all, func(b page.Block) bool { return b.ID == "replaced" }); i >= 0 {
-			return i18n.Say("pl", all[i].Text)
-		}
-		return ""
-	}
+	told := func() string { return w.told(string(machines.DataReplaced)) }
 	for _, want := range []string{"Kiosk", "Hall", "newest", w.m.clock(noon.Add(-time.Hour))} {
 		if !strings.Contains(told(), want) || strings.Contains(told(), "Fresh") {
 			t.Errorf("about %s it says %q", want, told())
@@ -47,19 +38,16 @@ func TestAppointmentsAreBroughtBackFromTheNewestData(t *testing.T) {
 			{ID: "c", Reachable: true, Replaced: Replaced{Until: noon.Add(-time.Hour), At: noon, Bookings: n}},
 		}}
 	}
-	offered := func() bool {
-		return slices.ContainsFunc(w.page().Top, func(b page.Block) bool {
-			return slices.ContainsFunc(b.Items, func(it screen.Item) bool { return it.ID == linkPrefix+returnBookingsID })
-		})
-	}
+	concern := func() section.Concern { return w.concern(string(machines.DataReplaced)) }
+	offered := func() bool { return concern().Remedies[0].Open.Item == returnBookingsID }
 	w.tell(has(4))
-	if w.m.office.level = queue.WayBackLevel - 1; offered() || !strings.Contains(w.m.replacedDataNotice()[0].Text.Words, "upgrade") {
-		t.Errorf("in mid-upgrade: got the notes %+v, want advice to upgrade and no button", w.page().Top)
+	if w.m.office.level = queue.WayBackLevel - 1; offered() || !strings.Contains(concern().Detail.Words, "upgrade") {
+		t.Errorf("in mid-upgrade: got the notes %+v, want advice to upgrade and no button", concern())
 	}
-	if w.m.office.level = queue.WayBackLevel; !offered() {
-		t.Fatalf("got the notes %+v, want the button that brings appointments back", w.page().Top)
+	if w.m.office.level = queue.WayBackLevel; !offered() || concern().Notice.Kind != "" {
+		t.Fatalf("got the notes %+v, want the button that brings appointments back, and none that hides it", concern())
 	}
-	if w.tell(page.Pressed{ID: linkPrefix + returnBookingsID}); w.last() != (ReturnBookings{From: "c"}) {
+	if w.tell(concern().Remedies[0].Open); w.last() != (ReturnBookings{From: "c"}) {
 		t.Errorf("got %+v, want ReturnBookings from c", w.last())
 	}
 	w.tell(BookingsReturned{})

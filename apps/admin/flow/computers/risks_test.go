@@ -3,7 +3,10 @@ package computers
 import (
 	"strings"
 	"testing"
+	"time"
 
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/machines"
 )
@@ -17,17 +20,34 @@ func withManagers(n int) []machines.Machine {
 	return all
 }
 
-func TestTheHealthLineCountsEveryRisk(t *testing.T) {
-	const one, local = "Only one computer manages the office: add a second.", "choose a network folder"
-	for managers := 1; managers <= 2; managers++ {
-		for _, backupsLocal := range []bool{false, true} {
-			w := open(t, withManagers(managers)...)
-			w.tell(Health{Known: true, Failures: 1, BackupsLocal: backupsLocal})
-			says := w.textOf("protection")
-			if strings.Contains(says, one) != (managers == 1) || strings.Contains(says, local) != backupsLocal ||
-				strings.Contains(says, "is protected") != (managers > 1 && !backupsLocal) {
-				t.Errorf("%d managers' computers, local backups %v: got %q, want exactly these risks", managers, backupsLocal, says)
-			}
+func TestADeadManagementIsNotTheSecondOne(t *testing.T) {
+	laptop := machines.Machine{ID: "l", Role: machines.Admin, Processes: []machines.Process{{Place: "admin-1"}}}
+	for name, c := range map[string]struct {
+		gone    map[machines.ID]time.Duration
+		isAlone bool
+	}{
+		"off since yesterday": {map[machines.ID]time.Duration{"l": 20 * time.Hour}, false},
+		"off for a month":     {map[machines.ID]time.Duration{"l": 720 * time.Hour}, true},
+		"never heard":         {nil, true},
+	} {
+		w := open(t)
+		w.hear(machines.State{Level: office.Level, Machines: append(withManagers(1), laptop)})
+		w.tell(Health{Known: true, Failures: 1}, Programs{Running: []remote.Status{{Machine: "a", Program: "admin"}}, Gone: c.gone})
+		if says := w.told("one_manager"); strings.Contains(says, "only one computer") != c.isAlone {
+			t.Errorf("the second is %s: got %q, want the risk: %t", name, says, c.isAlone)
+		}
+	}
+}
+
+func TestAComputerThatDiedBeforeTheWindowOpenedWasLastSeen(t *testing.T) {
+	for c, want := range map[struct {
+		silent   time.Duration
+		wasHeard bool
+	}]string{{time.Hour, true}: "7:00", {time.Hour, false}: "before 7:00", {48 * time.Hour, true}: "13.01.2027", {}: "unknown"} {
+		w := open(t, keeper("a", "Office"), keeper("b", "Cellar"))
+		w.tell(Health{Known: true, Machines: []Condition{{ID: "b", Silent: c.silent, WasHeard: c.wasHeard}}})
+		if got := i18n.Say("en", w.m.seenCell(w.m.list[1]).Text); got != want {
+			t.Errorf("%+v: got %q, want %q", c, got, want)
 		}
 	}
 }

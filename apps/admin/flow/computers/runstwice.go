@@ -1,6 +1,7 @@
 package computers
 
 import (
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -8,13 +9,21 @@ import (
 	"okienko/internal/ui/screen"
 )
 
-// runsTwiceNote is the only note while the office runs twice. Every other would be about computers of the other side.
-func (f fleet) runsTwiceNote() []page.Block {
-	t := f.contact.Twice
-	texts := []phrase.Text{phrase.T("trouble.apart")}
-	if t.There.Name != "" {
-		texts[0] = phrase.T("twice.runs", "Name", t.There.Name)
+func (f fleet) runsTwiceText() phrase.Text {
+	if name := f.contact.Twice.There.Name; name != "" {
+		return phrase.T("twice.runs", "Name", name)
 	}
+	return phrase.T("trouble.apart")
+}
+
+// runsTwiceConcern is the only concern while the office runs twice. Every other would be about computers of the other side.
+func (f fleet) runsTwiceConcern() []section.Concern {
+	return []section.Concern{section.NewConcern("twice", section.Broken, f.runsTwiceText(), remedy("attention.do_computers", ""))}
+}
+
+// runsTwiceNote says what each side has done, beside the buttons that end one of them.
+func (f fleet) runsTwiceNote() []page.Block {
+	t, texts := f.contact.Twice, []phrase.Text{f.runsTwiceText()}
 	if t != (feed.Twice{}) {
 		here, there := f.lastServedText(t.Here), f.lastServedText(t.There)
 		texts = append(texts, phrase.T("twice.here", "Facts", here), phrase.T("twice.there", "Facts", there), runsTwiceAdvice(t))

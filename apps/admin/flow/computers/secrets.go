@@ -5,16 +5,16 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
-// How long the overview tells of a removed computer that knew the secrets, and of PINs switched off.
+// How long the window tells of a removed computer that knew the secrets, and of PINs switched off.
 const (
 	removalNoticePeriod = 7 * 24 * time.Hour
 	pinsOffNoticePeriod = 30 * 24 * time.Hour
@@ -59,62 +59,37 @@ func newSecretsState(s *office.State) secretsState {
 	return v
 }
 
-// secretsAlarms returns the warnings about where the secrets are, the most pressing first.
-func (f fleet) secretsAlarms() (all []page.Block) {
-	add := func(t phrase.Text, buttons ...screen.Item) {
-		all = append(all, page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "key", Text: t, Items: buttons})
-	}
-	for _, one := range f.list {
-		c, _ := f.condition(one.ID)
-		switch {
-		case c.Reachable && c.FileHeld != "":
-			add(phrase.T("place.file."+c.FileHeld, "Name", one.Title()))
-		case one.PlaceUnsaid() && f.hasPlace(one.Role, one.Keeps):
-			add(phrase.T("place.alarm_unsaid", "Name", one.Title()))
-		case one.OpenToAccounts():
-			add(phrase.T("accounts.alarm_open", "Name", one.Title()))
-		}
-	}
+// secretsConcerns returns the concerns about the office's secrets and PINs.
+func (f fleet) secretsConcerns() (all []section.Concern) {
 	if gone, ok := f.removedWithSecrets(); ok && f.now.Since(gone.Revoked) < removalNoticePeriod {
-		add(phrase.T("place.alarm_removed", "Name", gone.Title()), link(string(changingSecrets), "place.way")...)
-	} else if slices.ContainsFunc(f.secretSteps(), func(step page.Row) bool { return step.Warn }) {
-		add(phrase.T("place.alarm_unfinished"), link(string(changingSecrets), "computers.do_progress")...)
+		name := f.displayName(gone.Title(), f.isNameTaken(gone.Title(), gone.ID))
+		n := machines.Notice{Kind: machines.HolderRemoved, Machine: gone.ID, At: gone.Revoked}
+		all = append(all, section.NewNotice(n, phrase.T("place.alarm_removed", "Name", name), remedy("place.way", string(changingSecrets))))
 	}
-	return append(all, f.accountsAlarm()...)
+	if slices.ContainsFunc(f.secretSteps(), func(step page.Row) bool { return step.Warn }) {
+		all = append(all, section.NewConcern("secrets", section.Risk, phrase.T("place.alarm_unfinished"), remedy("computers.do_progress", string(changingSecrets))))
+	}
+	return append(all, f.pinsConcern()...)
 }
 
-// accountsAlarm says that without PINs an installed Management is open to every account of its computer.
-func (f fleet) accountsAlarm() []page.Block {
+// pinsConcern tells that PINs were switched off. That cannot be acknowledged, since anybody could do it now. Otherwise
+// it says that without PINs an installed Management is open to every account of its computer.
+func (f fleet) pinsConcern() []section.Concern {
+	switchOn := section.Link("attention.do_pins", section.People, "")
+	if at := f.office.secrets.pinsOffAt; at != 0 && f.now.Since(at) <= pinsOffNoticePeriod {
+		return []section.Concern{section.NewConcern("pins_off", section.Risk, phrase.T("place.pins_off", "Date", f.date(at), "Time", f.clock(at)), switchOn)}
+	}
 	var names []string
+	n := machines.Notice{Kind: machines.OpenWithoutPIN}
 	for _, one := range f.list {
 		if one.Role == machines.Admin && one.Keys.Windows != "" {
-			names = append(names, one.Title())
+			names, n.At = append(names, one.Title()), max(n.At, one.Joined)
 		}
 	}
 	if names == nil || f.office.requiresPINs {
 		return nil
 	}
-	return []page.Block{{Kind: page.Note, Glyph: "key", Text: phrase.T("accounts.alarm_no_pins", "Names", joinFewNames(names))}}
-}
-
-// soleHolderAlarm warns if one machine alone holds the secrets. With a single member, protectionNote says more.
-func (f fleet) soleHolderAlarm() []page.Block {
-	members := slices.DeleteFunc(slices.Clone(f.list), func(one machines.Machine) bool { return !one.Keeps })
-	holders := slices.DeleteFunc(slices.Clone(members), func(one machines.Machine) bool { return !one.Trusted() })
-	if len(holders) != 1 || len(members) == 1 || f.office.level < queue.WayBackLevel {
-		return nil
-	}
-	return []page.Block{{Kind: page.Note, Weight: page.Warning, Glyph: "key", Text: phrase.T("place.alarm_one_holder", "Name", holders[0].Title())}}
-}
-
-// pinsOffNotice tells that PINs were switched off. Anybody could dismiss it now, so nobody can.
-func (f fleet) pinsOffNotice() []page.Block {
-	at := f.office.secrets.pinsOffAt
-	if at == 0 || f.now.Since(at) > pinsOffNoticePeriod {
-		return nil
-	}
-	text := phrase.T("place.pins_off", "Date", f.date(at), "Time", f.clock(at))
-	return []page.Block{{Kind: page.Note, ID: "pins_off", Weight: page.Warning, Glyph: "key", Text: text}}
+	return []section.Concern{section.NewNotice(n, phrase.T("accounts.alarm_no_pins", "Names", joinFewNames(names)), switchOn)}
 }
 
 // removedWithSecrets returns the last removed machine that knew the present secrets.

@@ -40,9 +40,12 @@ func TestTheOverviewTellsWhereSecretsAreAtRisk(t *testing.T) {
 		"nobody has said":    {nothing, []string{"place.alarm_unsaid"}},
 		"before the upgrade": {func(s *office.State) { s.Machines.Level = 7 }, nil},
 		"in a staff room":    {stands(machines.StaffRoom, nothing), nil},
-		"in public":          {stands(machines.PublicPlace, nothing), []string{"place.alarm_one_holder"}},
-		"a holder removed":   {stands(machines.StaffRoom, removed), []string{"place.alarm_removed"}},
-		"a public one gone":  {stands(machines.PublicPlace, removed), nil},
+		"in public":          {stands(machines.PublicPlace, nothing), nil},
+		"the second Management keeps nothing": {stands(machines.PublicPlace, func(s *office.State) {
+			s.Machines.Machines = append(s.Machines.Machines, machines.Machine{ID: "l", Role: machines.Admin, Processes: []machines.Process{{Place: "admin-1"}}})
+		}), []string{"place.alarm_one_holder"}},
+		"a holder removed":  {stands(machines.StaffRoom, removed), []string{"place.alarm_removed"}},
+		"a public one gone": {stands(machines.PublicPlace, removed), nil},
 		"the change waits": {stands(machines.StaffRoom, func(s *office.State) {
 			removed(s)
 			s.Machines.Exposure = machines.Exposure{Count: 1, At: noon}
@@ -59,7 +62,9 @@ func TestTheOverviewTellsWhereSecretsAreAtRisk(t *testing.T) {
 		"PINs were switched off": {stands(machines.StaffRoom, func(s *office.State) { s.People.SwitchedOff = noon }), []string{"place.pins_off"}},
 	} {
 		var got []string
-		for _, b := range withDisplay(t, c.change).page().Top {
+		w := withDisplay(t, c.change)
+		w.tell(Health{Known: true})
+		for _, b := range w.m.Concerns(w.window) {
 			if strings.HasPrefix(b.Text.Key, "place.") {
 				got = append(got, b.Text.Key)
 			}
@@ -76,7 +81,7 @@ func TestTheOverviewSaysThatEveryAccountManages(t *testing.T) {
 			installed := &s.Machines.Machines[1]
 			installed.Role, installed.Keys.Windows = role, "age1windows"
 		})
-		told := slices.ContainsFunc(w.m.alarms(), func(b page.Block) bool { return b.Text.Key == "accounts.alarm_no_pins" })
+		told := w.told(string(machines.OpenWithoutPIN)) != ""
 		if told != (role == machines.Admin) {
 			t.Errorf("at an installed %s: got the note: %t, want %t", role, told, !told)
 		}
@@ -133,5 +138,15 @@ func TestDemotingADisplayLeadsToTheChangeOfSecrets(t *testing.T) {
 	}
 	if w.press(nextID); w.last().(feed.Send).Command != (machines.ChangeSecrets{}) {
 		t.Errorf("got %+v, want ChangeSecrets", w.last())
+	}
+}
+
+func TestAReplacedComputerIsNotTakenForItsSuccessor(t *testing.T) {
+	w := withDisplay(t, func(s *office.State) {
+		s.Machines.Machines[1].Revoked = noon
+		s.Machines.Machines = append(s.Machines.Machines, keeper("c", "Hall"))
+	})
+	if says := w.told(string(machines.HolderRemoved) + "/b"); !strings.Contains(says, "Hall (old)") {
+		t.Errorf("got %q, want it to name the old one", says)
 	}
 }

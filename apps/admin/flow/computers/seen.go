@@ -8,6 +8,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 // isAbsent reports whether nothing runs on a machine, as far as the members that answer can tell.
@@ -24,21 +25,36 @@ func (f fleet) isOnline(one machines.Machine) bool {
 	return f.contact.Current && (c.Reachable || f.programs.running[one.ID] != nil && !f.isAbsent(one))
 }
 
-// seenCell says when a machine's programs last reported: the time if that was today, or else the date.
-// It is empty if no member has heard them since it started.
+// lastSeen returns when a machine was last heard. Members forget that when they restart, so it may be known only
+// to lie before that time, or not at all.
+func (f fleet) lastSeen(one machines.Machine) (at queue.Moment, isExact bool) {
+	at = f.programs.seen.Last(one.ID)
+	if ago, heard := f.programs.gone[one.ID]; heard {
+		at = max(at, f.programs.at.Add(-ago.Round(time.Second)))
+	}
+	if c, _ := f.condition(one.ID); c.Silent > 0 && (c.WasHeard || at == 0) { // its reports went to its own member
+		return max(at, f.healthAt.Add(-c.Silent.Round(time.Second))), c.WasHeard
+	}
+	return at, at != 0
+}
+
+// seenCell says when a machine was last heard: the time if that was today, or else the date.
 func (f fleet) seenCell(one machines.Machine) page.Cell {
 	if f.isOnline(one) {
 		return page.Cell{Text: phrase.T("computers.seen_now"), Tone: page.Dim, Order: math.MaxInt64}
 	}
-	at := f.programs.seen.Last(one.ID)
-	if ago, heard := f.programs.gone[one.ID]; heard {
-		at = max(at, f.programs.at.Add(-ago.Round(time.Second)))
+	at, isExact := f.lastSeen(one)
+	when := f.date(at)
+	if when == f.date(f.now) {
+		when = f.clock(at)
 	}
 	switch {
+	case at == 0 && f.isAbsent(one):
+		return page.Cell{Text: phrase.T("computers.seen_unknown"), Tone: page.Dim}
 	case at == 0:
 		return page.Cell{}
-	case f.date(at) == f.date(f.now):
-		return page.Cell{Text: phrase.Words(f.clock(at)), Order: int64(at)}
+	case !isExact:
+		return page.Cell{Text: phrase.T("computers.seen_before", "When", when), Order: int64(at)}
 	}
-	return page.Cell{Text: phrase.Words(f.date(at)), Order: int64(at)}
+	return page.Cell{Text: phrase.Words(when), Order: int64(at)}
 }

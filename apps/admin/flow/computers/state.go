@@ -29,52 +29,59 @@ func (f fleet) isNewcomer(one machines.Machine) bool {
 	return one.Joined > f.startedAt && f.now.Since(one.Joined) < firstStartTimeout && f.programs.seen.Last(one.ID) == 0
 }
 
-// stateText returns a machine's status in a few words.
-func (f fleet) stateText(one machines.Machine) (t phrase.Text, warn bool) {
+// stateText returns a machine's status in a few words, and whether it is broken now.
+func (f fleet) stateText(one machines.Machine) (t phrase.Text, isBroken bool) {
+	if f.isCutOff() {
+		return f.state(one), one.Copied > 0 || f.awaitedName() == one.Title()
+	}
+	return f.state(one), !f.faultText(one).Empty()
+}
+
+func (f fleet) state(one machines.Machine) phrase.Text {
 	c, known := f.condition(one.ID)
 	switch trouble := f.programState(one); {
 	case one.Copied > 0:
-		return phrase.T("admin.state_copied"), true
+		return phrase.T("admin.state_copied")
 	case f.isCutOff() && f.awaitedName() == one.Title():
-		return phrase.T("admin.state_silent"), true
+		return phrase.T("admin.state_silent")
 	case f.isCutOff():
-		return phrase.T("computers.state_not_known"), false
+		return phrase.T("computers.state_not_known")
 	case f.mustStayOn(one):
-		return phrase.T("computers.state_keep_on"), true
+		return phrase.T("computers.state_keep_on")
 	case f.isBeingReplaced(one.ID):
-		return phrase.T("computers.state_replaced"), false
+		return phrase.T("computers.state_replaced")
 	case one.Role == machines.Web:
 		return f.webState(one)
 	case !trouble.Empty() && (c.Reachable || !one.Keeps):
-		return trouble, true
+		return trouble
 	case f.isNewcomer(one) && !f.isOnline(one):
-		return phrase.T("computers.state_starting"), false
+		return phrase.T("computers.state_starting")
 	case f.isAbsent(one) && !(one.Keeps && one.StaysOn):
-		return phrase.T("computers.state_absent"), false
+		return phrase.T("computers.state_absent")
 	case !one.Keeps && f.isOnline(one):
 	case !one.Keeps:
-		return phrase.T("computers.state_not_known"), false
+		return phrase.T("computers.state_not_known")
 	case !known:
-		return phrase.T("admin.state_unknown"), false
+		return phrase.T("admin.state_unknown")
 	case !c.Reachable:
-		return phrase.T("admin.state_silent"), true
+		return phrase.T("admin.state_silent")
 	case c.NeedsUpdate:
-		return phrase.T("admin.state_update"), true
+		return phrase.T("admin.state_update")
 	case c.Repairing:
-		return phrase.T("admin.state_repairing"), true
+		return phrase.T("admin.state_repairing")
 	case isAdrift(c):
-		return phrase.T("adrift.state"), true
+		return phrase.T("adrift.state")
 	case c.DiskWarning:
-		return phrase.T("admin.state_disk"), true
+		return phrase.T("admin.state_disk")
 	case hasWrongClock(c):
-		return phrase.T("admin.state_clock"), true
+		return phrase.T("admin.state_clock")
 	case c.Behind > maxLag:
-		return phrase.T("admin.state_catching_up"), false
+		return phrase.T("admin.state_catching_up")
 	}
 	if s, _ := f.programs.report(one.ID, string(machines.Kiosk)); s.Printer == string(printerstate.NoPrinter) {
-		return phrase.T("computers.state_no_printer"), false
+		return phrase.T("computers.state_no_printer")
 	}
-	return phrase.T("admin.state_current"), false
+	return phrase.T("admin.state_current")
 }
 
 // maxLag is how many commands a machine may lag and still count as up to date, since they may be

@@ -12,11 +12,11 @@ func TestAComputerJustAdmittedHasTimeToStart(t *testing.T) {
 	added.Joined = noon.Add(time.Hour)
 	w := open(t, keeper("a", "Office"), added)
 	w.tell(feed.Tick{Now: added.Joined}, Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b"}}})
-	if state, warn := w.m.stateText(added); warn || w.m.Badge(w.window) != 0 {
-		t.Errorf("at once: got the state %v and the note %q, want no warning", state, w.textOf("protection"))
+	if state, warn := w.m.stateText(added); warn || w.told("fault/b") != "" {
+		t.Errorf("at once: got the state %v and the note %q, want no warning", state, w.told("fault/b"))
 	}
 	w.tell(feed.Tick{Now: added.Joined.Add(firstStartTimeout)})
-	if state, warn := w.m.stateText(added); !warn || w.m.Badge(w.window) != 1 {
-		t.Errorf("it has never started: got the state %v, want a warning and a badge", state)
+	if state, warn := w.m.stateText(added); !warn || w.told("fault/b") == "" {
+		t.Errorf("it has never started: got the state %v, want it red and in the list", state)
 	}
 }

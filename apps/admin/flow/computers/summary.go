@@ -35,44 +35,8 @@ func (m Model) Card(w section.Window) page.Row {
 	return card
 }
 
-// Badge counts what needs somebody soon, but not advice, which a small office may live with for years.
-func (m Model) Badge(w section.Window) (n int) {
-	m.fleet = m.withWindow(w)
-	if m.contact.RunsTwice() {
-		return 1
-	}
-	for _, b := range m.alarms() {
-		if urgency(b) > 0 && b.ID != "copies_alarm" {
-			n++
-		}
-	}
-	if m.health.Failures <= 0 { // otherwise they are among the alarms
-		n += len(m.silentNames())
-	}
-	if m.nav.Current() == comparingDigits || m.isCutOff() {
-		n++
-	}
-	return n
-}
-
 // List returns the office's computers. The caller must not change it.
 func (m Model) List() []machines.Machine { return m.list }
-
-// NoDisplayAlarm tells for some days that the last display was removed.
-func (m Model) NoDisplayAlarm(w section.Window) []page.Block { return m.withWindow(w).noDisplayAlarm() }
-
-// WithNotices adds what no manager should miss to the notes of the page that stays open all day.
-func (m Model) WithNotices(notes []page.Block, w section.Window) []page.Block {
-	m.fleet = m.withWindow(w)
-	if m.contact.RunsTwice() {
-		return m.runsTwiceNote()
-	}
-	return slices.Concat(notes, m.notices(), m.lostDataNotices(), m.replacedDataNotice(), m.nightAlarm())
-}
-
-func (f fleet) notices() []page.Block {
-	return slices.Concat(f.officeFileNotice(), f.keyUseNotice(), f.pinsOffNotice())
-}
 
 // Display is the computer behind a screen.
 type Display struct {

@@ -35,8 +35,8 @@ func TestTheUpgradeIsLedStepByStep(t *testing.T) {
 		}, next("Door")},
 		{func() { w.tell(running(remote.Status{Program: remote.Watchdog, Version: "0.3.500"})) }, next("Stand-by")},
 		{func() { standBy.Reachable = false }, next("Voter")}, // it has failed, and holds nobody up
-		{func() { voter.Reachable, h.Failures = false, 0 }, "Wait until this one is back: Voter. Another installation would stop the office now."},
-		{func() { voter.Reachable, voter.Version, voter.Behind = true, newVersion, 5000 }, "Wait until this one is back: Voter. Another installation would stop the office now."},
+		{func() { voter.Reachable, h.Failures = false, 0 }, "Wait until “Voter” is back. Another installation would stop the office now."},
+		{func() { voter.Reachable, voter.Version, voter.Behind = true, newVersion, 5000 }, "Wait until “Voter” is back. Another installation would stop the office now."},
 		{func() { voter.Behind, h.Failures = 0, 1 }, next("Leader")},
 		{func() { h.Failures = 0 }, "Next: Leader. Install version 0.3.540 there after hours. The office stops during the installation."},
 		{func() { leader.Version, standBy.Version = newVersion, newVersion }, "All computers run the same version, 0.3.540."},

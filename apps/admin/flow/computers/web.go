@@ -10,30 +10,19 @@ import (
 )
 
 // webState says whether the web program runs. It has no window, and no copy of the office's data.
-func (f fleet) webState(one machines.Machine) (t phrase.Text, warn bool) {
+func (f fleet) webState(one machines.Machine) phrase.Text {
 	switch _, runs := f.programs.windowReport(one); {
 	case runs:
-		return phrase.T("admin.state_web"), false
+		return phrase.T("admin.state_web")
 	case f.isWebDown(one):
-		return phrase.T("admin.state_dark"), true
+		return phrase.T("admin.state_dark")
 	}
-	return phrase.T("admin.state_unknown"), false
+	return phrase.T("admin.state_unknown")
 }
 
 // isWebDown reports whether the web program has not reported for a while, at any hour.
 func (f fleet) isWebDown(one machines.Machine) bool {
 	return one.Role == machines.Web && f.contact.Current && f.programs.seen.Misses(one, f.now)
-}
-
-// WebAlarm returns a warning while residents cannot reach a computer with the office's pages.
-func (m Model) WebAlarm(w section.Window) []page.Block {
-	m.fleet = m.withWindow(w)
-	for _, one := range m.list {
-		if m.isWebDown(one) {
-			return []page.Block{{Kind: page.Note, ID: "web_alarm", Weight: page.Warning, Glyph: "warning", Text: m.machineAlarm(one)}}
-		}
-	}
-	return nil
 }
 
 // webCode shows the command by which the web program joins.

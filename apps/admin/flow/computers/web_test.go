@@ -43,12 +43,7 @@ func TestAnAnswerFileCanBeForTheWebProgram(t *testing.T) {
 func TestASilentWebProgramRaisesAnAlarm(t *testing.T) {
 	w := open(t, keeper("a", "Office"), machines.Machine{ID: "w", Name: "Pages", Role: machines.Web, Processes: []machines.Process{{Place: "web"}}})
 	own := remote.Status{Machine: "a", Program: "admin"}
-	said := func() (all string) {
-		for _, b := range w.page().Top {
-			all += i18n.Say("en", b.Text)
-		}
-		return all + i18n.Say("en", w.m.rows()[1].Cells[0].Text)
-	}
+	said := func() string { return w.told("fault/w") + i18n.Say("en", w.m.rows()[1].Cells[0].Text) }
 	w.tell(Programs{Running: []remote.Status{own, {Machine: "w", Program: "web"}}})
 	if got := said(); !strings.HasSuffix(got, "serves the pages") {
 		t.Errorf("while it runs: got %q, want that it serves the pages", got)
@@ -73,7 +68,7 @@ func TestAFastClockAtTheStartDelaysNoAlarm(t *testing.T) {
 	for _, after := range []time.Duration{time.Hour, 0, time.Minute} {
 		w.tell(feed.Tick{Now: noon.Add(after)}, Programs{Running: []remote.Status{{Machine: "a", Program: "admin"}}})
 	}
-	if w.m.WebAlarm(w.window) == nil {
+	if w.told("fault/w") == "" {
 		t.Error("no alarm after a minute of silence")
 	}
 }

@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"maps"
 
+	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
@@ -70,4 +73,19 @@ func (m *Model) onChanged(c Changed) {
 		m.tests.Reports[c.Change.Computer.ID] = r
 	}
 	m.onSaved(job{phrase.T("online.saved"), c.Change.saved})
+	if record := c.Change.record(); m.level >= office.Needs(record) {
+		m.request(feed.Send{Command: record})
+	}
+}
+
+// record returns the entry for the history. The web computer keeps these settings, so no other command tells of them.
+func (c Change) record() machines.RecordWebChange {
+	r := machines.RecordWebChange{Machine: c.Computer.ID, Setting: machines.WebServing}
+	switch {
+	case c.Statement != nil:
+		r.Setting = machines.WebStatement
+	case c.Files != nil || c.Serving != nil && c.Serving.Automatic.Name != "":
+		r.Setting = machines.WebCertificate
+	}
+	return r
 }

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"okienko/apps/admin/flow/section"
-	"okienko/internal/status/remote"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -125,30 +124,4 @@ func Hits(lang string) (hits []section.Hit) {
 		})
 	}
 	return append(hits, boardsHit(lang))
-}
-
-// Alarms returns what goes wrong by itself or breaks the law, for pages that people look at every day.
-func (m Model) Alarms(w section.Window) (notes []page.Block) {
-	if m.w = w; !w.Current {
-		return nil
-	}
-	warn := func(id string, t phrase.Text) {
-		notes = append(notes, page.Block{Kind: page.Note, ID: id, Weight: page.Warning, Glyph: "warning", Text: t})
-	}
-	if m.isMailStuck() {
-		warn("mail_alarm", phrase.T("admin.alarm_mail"))
-	}
-	if m.booksWithoutNotice() {
-		warn("privacy_alarm", phrase.T("online.alarm_privacy"))
-	}
-	if m.smsVerdict().state == failing {
-		warn("sms_alarm", phrase.T("online.alarm_sms"))
-	}
-	if slices.ContainsFunc(m.running, func(s remote.Status) bool { return s.PortClosed }) {
-		warn("port_alarm", phrase.T("online.alarm_port"))
-	}
-	if i := slices.IndexFunc(m.running, func(s remote.Status) bool { return m.expiresSoon(s.CertificateEnds) }); i >= 0 {
-		warn("https_alarm", phrase.T("online.alarm_certificate", "Date", m.date(m.running[i].CertificateEnds)))
-	}
-	return notes
 }

@@ -220,8 +220,8 @@ func TestNothingIsChangedWithoutTheRightOrTheLevel(t *testing.T) {
 func TestAnEndingCertificateRaisesAnAlarm(t *testing.T) {
 	for days, want := range map[int]int{15: 0, 13: 1, -1: 1} {
 		g := open(t)
-		if g.tell(Running{{Program: "web", CertificateEnds: noon.Time().AddDate(0, 0, days)}, {Program: "web"}}); len(g.m.Alarms(g.w)) != want {
-			t.Errorf("ending in %d days: got the alarms %v, want %d", days, g.m.Alarms(g.w), want)
+		if g.tell(Running{{Program: "web", CertificateEnds: noon.Time().AddDate(0, 0, days)}, {Program: "web"}}); len(g.m.Concerns(g.w)) != want {
+			t.Errorf("ending in %d days: got the alarms %v, want %d", days, g.m.Concerns(g.w), want)
 		}
 	}
 }

@@ -135,8 +135,8 @@ func TestStuckMailRaisesAnAlarm(t *testing.T) {
 	} {
 		g := open(t)
 		g.s.Bookings.Outbox = []booking.Mail{c.mail}
-		if g.news(); (g.m.Alarms(g.w) != nil) != c.stuck {
-			t.Errorf("%s: got the alarms %v, want any: %t", name, g.m.Alarms(g.w), c.stuck)
+		if g.news(); (g.m.Concerns(g.w) != nil) != c.stuck {
+			t.Errorf("%s: got the alarms %v, want any: %t", name, g.m.Concerns(g.w), c.stuck)
 		}
 	}
 }

@@ -33,8 +33,8 @@ func noticed(p *plan.Plan) {
 func TestAnOfficeThatBooksIsWarnedAndLedToWhatIsMissing(t *testing.T) {
 	g := at(t, privacyStep, served, remote.Visit{})
 	g.shows("cannot start without it")
-	if g.adopts(offering); len(g.m.Alarms(g.w)) != 1 {
-		t.Errorf("got the alarms %v, want one", g.m.Alarms(g.w))
+	if g.adopts(offering); len(g.m.Concerns(g.w)) != 1 {
+		t.Errorf("got the alarms %v, want one", g.m.Concerns(g.w))
 	}
 	for _, step := range []struct {
 		shows string
@@ -51,8 +51,8 @@ func TestAnOfficeThatBooksIsWarnedAndLedToWhatIsMissing(t *testing.T) {
 		}
 		g.adopts(step.mend)
 	}
-	if g.m.Alarms(g.w) != nil {
-		t.Errorf("got the alarms %v, want none", g.m.Alarms(g.w))
+	if g.m.Concerns(g.w) != nil {
+		t.Errorf("got the alarms %v, want none", g.m.Concerns(g.w))
 	}
 }
 
@@ -75,8 +75,8 @@ func TestNobodyIsWarnedOfWhatAnOlderComputerCannotStore(t *testing.T) {
 	g := at(t, privacyStep, served, remote.Visit{})
 	g.adopts(offering)
 	g.m.level = plan.TownLevel - 1
-	if g.shows("First upgrade"); g.m.Alarms(g.w) != nil {
-		t.Errorf("got the alarms %v, want none", g.m.Alarms(g.w))
+	if g.shows("First upgrade"); g.m.Concerns(g.w) != nil {
+		t.Errorf("got the alarms %v, want none", g.m.Concerns(g.w))
 	}
 }
 

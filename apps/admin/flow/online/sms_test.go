@@ -80,8 +80,8 @@ func TestTheManagerIsToldWhySMSDoNotGoOut(t *testing.T) {
 		g := atSMS(t, gateway)
 		g.s.Bookings.Texts = record
 		g.news()
-		if g.shows(want); (g.m.Alarms(g.w) == nil) != (want == "SMS work") {
-			t.Errorf("%s: alarms %v", want, g.m.Alarms(g.w))
+		if g.shows(want); (g.m.Concerns(g.w) == nil) != (want == "SMS work") {
+			t.Errorf("%s: alarms %v", want, g.m.Concerns(g.w))
 		}
 	}
 }

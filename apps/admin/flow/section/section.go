@@ -54,6 +54,8 @@ const (
 	Computers    Entry = "tab_machines"
 	Backups      Entry = "tab_backups"
 	History      Entry = "tab_trace"
+
+	Attention Entry = "tab_attention" // the status line opens it
 )
 
 // Open tells a section that the window has turned to one of its entries. Without an Item, it

@@ -133,6 +133,7 @@ func (w *Window) draw(r rect) {
 		w.popup.draw = nil // its owner sets it, if it is still there
 	}
 	w.sidebar(&r)
+	status := w.statusArea(&r)
 	bar := w.bar(r.W)
 	foot := r.CutBottom(bar.minHeight)
 	if p := w.page; len(p.Frame.Entries)+len(p.Right) == 0 { // signing in is all that there is to do
@@ -143,6 +144,7 @@ func (w *Window) draw(r rect) {
 	w.tabs(&r)
 	room, end := w.body(r)
 	bar.draw(foot)
+	w.status(status)
 	w.notice(room, end)
 	w.drawPopup()
 	w.drawSearch()

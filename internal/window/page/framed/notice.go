@@ -16,7 +16,7 @@ func iconOf(weight page.Weight) widgets.Icon {
 	return widgets.IconWarning
 }
 
-// note returns a Note block's banner. Only an alarm is coloured all over.
+// note returns a Note block's banner. Only an alarm is red. One that is Off is over, and keeps its size.
 func (w *Window) note(b page.Block, width float32, where placement) piece {
 	fill := w.Card
 	edge := w.Rule
@@ -28,12 +28,15 @@ func (w *Window) note(b page.Block, width float32, where placement) piece {
 		edge = w.Alert
 		accent = w.Alert
 		t = strongStyle.In(w.Alert)
-	case b.Weight == page.Warning && w.page.Contrast:
-		edge, accent = w.Alert, w.Alert
 	case b.Weight == page.Warning:
-		edge, accent = surface.Mix(w.Alert, w.Card, 0.6), w.Alert
+		fill, edge, accent = surface.Mix(w.CautionWash, w.Card, 0.6), surface.Mix(w.Caution, w.CautionWash, 0.5), w.Caution
 	case where == onCard:
 		fill, edge = w.Hover, colour{}
+	}
+	icon := cmp.Or(widgets.Icon(b.Glyph), iconOf(b.Weight))
+	if b.Off {
+		fill, edge, accent = colour{}, w.Rule, w.Good
+		icon, t.Colour = widgets.IconCheck, w.Faint
 	}
 	const indent, rim = gap + iconRoom, 5
 	words := w.textWithButtons(w.say(b.Text), t, b.Items, width-indent-smallGap)
@@ -42,7 +45,7 @@ func (w *Window) note(b page.Block, width float32, where placement) piece {
 	}
 	return fixed(words.minHeight+2*rim, func(r rect) {
 		w.Box(r, fill, edge, cardRadius)
-		w.Icon(area(r.X+gap, r.Y+rim, surface.IconSide, rowHeight), cmp.Or(widgets.Icon(b.Glyph), iconOf(b.Weight)), accent)
+		w.Icon(area(r.X+gap, r.Y+rim, surface.IconSide, rowHeight), icon, accent)
 		words.draw(area(r.X+indent, r.Y+rim, r.W-indent-smallGap, words.minHeight))
 	})
 }

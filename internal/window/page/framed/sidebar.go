@@ -15,6 +15,7 @@ const (
 	railWidth          = 48
 	minWidthForSidebar = 800 // a narrower window has the sidebar in a menu
 	sidePad            = 10
+	footRows           = 2 // kept free, so that the entries stand still when a button appears at the foot
 )
 
 // sidebar takes its room from the left of the window.
@@ -33,8 +34,7 @@ func (w *Window) sidebar(window *rect) {
 
 func (w *Window) fullSidebar(r rect) {
 	f := w.page.Frame
-	w.office(r.CutTop(46).Inset(sidePad, 0))
-	r.CutTop(6)
+	w.office(r.CutTop(52).Inset(sidePad, 0))
 	if f.Find.ID != "" {
 		box := r.CutTop(rowHeight).Inset(sidePad, 0)
 		w.sidebarHighlight(box, w.Target(box, target{Key: ButtonKey(f.Find.ID), Label: w.say(f.Find.Label), Press: func() { w.press(f.Find.ID) }}))
@@ -44,7 +44,7 @@ func (w *Window) fullSidebar(r rect) {
 		r.CutTop(6)
 	}
 	foot := r.CutBottom(float32(len(f.Foot)+1)*rowHeight).Inset(sidePad, 0)
-	r.CutBottom(4)
+	r.CutBottom(float32(max(0, footRows-len(f.Foot))) * rowHeight)
 	w.entries(r)
 	for _, it := range f.Foot {
 		row := foot.CutTop(rowHeight)
@@ -71,7 +71,15 @@ func (w *Window) office(r rect) {
 	if name == "" {
 		name = "Okienko"
 	}
-	w.Middle(r, name, strongStyle.In(w.OnSide).Cuttable())
+	t := strongStyle.In(w.OnSide).Cuttable()
+	for t.Size > tinyStyle.Size && w.Height(name, t, r.W) > r.H { // the town comes last, and must not be cut
+		t.Size--
+	}
+	if w.Height(name, t, r.W) > r.H {
+		w.TwoLines(r, name, t)
+	} else {
+		w.Middle(r, name, t)
+	}
 }
 
 func (w *Window) sidebarHighlight(r rect, s surface.State) {
@@ -83,13 +91,27 @@ func (w *Window) sidebarHighlight(r rect, s surface.State) {
 	}
 }
 
-// entries draws the sections as one stop of Tab. They move closer together before they scroll.
+// shownEntries returns the lines of the sidebar that are not folded away, with the fold's own.
+func shownEntries(f *page.Frame) []page.Entry {
+	first := slices.IndexFunc(f.Entries, func(e page.Entry) bool { return e.Folds })
+	switch {
+	case first < 0:
+		return f.Entries
+	case f.Fold.On:
+		return slices.Concat(f.Entries[:first], []page.Entry{f.Fold}, f.Entries[first:])
+	}
+	return append(slices.Clip(f.Entries[:first]), f.Fold)
+}
+
+// entries draws the sections as one stop of Tab. They move closer together before they scroll, and are as close
+// while some are folded away.
 func (w *Window) entries(r rect) {
-	all, at := w.page.Frame.Entries, stateOf[cursor](w, SidebarKey)
+	f := w.page.Frame
+	all, at := shownEntries(f), stateOf[cursor](w, SidebarKey)
 	if len(all) == 0 {
 		return
 	}
-	if shown := max(0, slices.IndexFunc(all, func(e page.Entry) bool { return e.On })); w.Focused() != SidebarKey && at.row != shown || at.row >= len(all) {
+	if shown := max(0, slices.IndexFunc(all, func(e page.Entry) bool { return e.On && e.ID != f.Fold.ID })); w.Focused() != SidebarKey && at.row != shown || at.row >= len(all) {
 		at.moveTo(shown)
 	}
 	state := w.Target(r, target{
@@ -108,7 +130,11 @@ func (w *Window) entries(r rect) {
 			lines++
 		}
 	}
-	pitch := max(26, min(rowHeight, float32(int((r.H-smallGap)/lines))))
+	unfolded := lines
+	if f.Fold.ID != "" {
+		unfolded += float32(len(f.Entries) + 1 - len(all))
+	}
+	pitch := max(26, min(rowHeight, float32(int((r.H-smallGap)/unfolded))))
 	w.Scroll(SidebarKey, r, lines*pitch+smallGap, func(r rect) {
 		r = r.Inset(sidePad, smallGap/2)
 		for i, e := range all {
@@ -130,7 +156,10 @@ func (w *Window) entry(r rect, e page.Entry, hasFocusRing bool) {
 	s := w.Target(r, target{Key: ButtonKey(e.ID), Label: w.say(e.Label), Tip: w.tip(e.Item), Press: func() { w.press(e.ID) }})
 	w.sidebarHighlight(r, surface.State{Hovered: s.Hovered && !e.Off, Ringed: hasFocusRing})
 	t, ground := bodyStyle.In(w.OnSide), w.Side
+	isFold := e.ID == w.page.Frame.Fold.ID
 	switch {
+	case isFold:
+		t = smallStyle.In(w.SideSoft)
 	case e.On:
 		t, ground = strongStyle.In(w.Side), w.OnSide
 		w.Fill(r, ground, radius)
@@ -138,12 +167,23 @@ func (w *Window) entry(r rect, e page.Entry, hasFocusRing bool) {
 		t.Colour = surface.Mix(w.SideSoft, w.Side, 0.35)
 	}
 	r = r.Inset(gap, 0)
+	if isFold {
+		icon := widgets.IconChevronRight
+		if e.On {
+			icon, e.Badge = widgets.IconChevronDown, 0 // its entries show their own
+		}
+		w.Icon(area(r.X+w.Width(w.say(e.Label), t)+4, r.Y, surface.IconSide, r.H), icon, t.Colour)
+	}
 	if e.Badge > 0 {
 		count, small := strconv.Itoa(e.Badge), surface.Type{Size: 12, Bold: true, Colour: ground}
 		badgeWidth := max(20, w.Width(count, small)+gap)
 		r.W += 4
 		badge := r.CutRight(badgeWidth).Centre(badgeWidth, 18)
-		w.Fill(badge, t.Colour, 9)
+		fill := t.Colour
+		if e.Weight != page.Info && !w.page.Contrast {
+			fill, small.Colour = w.weightColours(e.Weight)
+		}
+		w.Box(badge, fill, t.Colour, 9)
 		w.Text(badge, count, small.Centred())
 	}
 	w.Text(r, w.say(e.Label), t.Cuttable())

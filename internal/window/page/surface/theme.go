@@ -21,6 +21,7 @@ type Colours struct {
 	Alert, Good, Plate, OnPlate         Colour // Plate is the square behind the letter of a series
 
 	Hover, Rule, Faint, Pale, AlertWash, Ring   Colour // Rule is a thin line, Faint disabled text, Pale a chart's second series, Ring the focus
+	Caution, CautionWash                        Colour // of a warning; only what is broken or does harm is Alert
 	Side, SideHover, OnSide, SideSoft, SideRing Colour // of the sidebar
 }
 
@@ -42,6 +43,7 @@ func coloursOf(p widgets.Palette) Colours {
 		Alert: p[widgets.Alert], Good: p[widgets.Good], Plate: p[widgets.Plate], OnPlate: p[widgets.OnPlate],
 
 		Hover: rgb(0xF1F5F8), Rule: rgb(0xE2DDD1), Faint: rgb(0x616D84), Pale: rgb(0xC5D5E3), AlertWash: rgb(0xFCEEEC), Ring: rgb(0x1769E0),
+		Caution: rgb(0x7A4B00), CautionWash: p[widgets.Notice],
 		Side: p[widgets.Ink], SideHover: rgb(0x213A5E), OnSide: rgb(0xFFFFFF), SideSoft: rgb(0xC3CFE0), SideRing: rgb(0x7DB4FF),
 	}
 	if p == widgets.Contrast {
@@ -50,6 +52,8 @@ func coloursOf(p widgets.Palette) Colours {
 		c.Faint = rgb(0xA6A6A6)
 		c.Pale = rgb(0x6E6E6E)
 		c.AlertWash = c.Card
+		c.Caution = c.Ink
+		c.CautionWash = c.Card
 		c.Ring = p[widgets.Focus]
 		c.Side = c.Ground
 		c.SideHover = c.Wash

@@ -1,0 +1,150 @@
+// Package attention is the window's one list of what needs attention. The other sections say what does, each as
+// a section.Concern; this one orders them, shows their remedies, and lets notices be acknowledged.
+package attention
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/nav"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
+	"okienko/internal/ui/screen"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// Intent is a side effect that Update requests: feed.Send or section.Open.
+type Intent = any
+
+// Model is the state of the section. It is a value type.
+type Model struct {
+	nav          nav.State[string, struct{}]
+	level        int
+	acknowledged []machines.Notice
+	shown        []entry // while the list is open
+}
+
+// entry is a place in the open list. It stays when its concern is over, so that no other moves under the pointer.
+type entry struct {
+	section.Concern
+	isOver bool
+}
+
+// New returns the initial model.
+func New() Model { return Model{nav: nav.New[string, struct{}]("attention", "attention")} }
+
+// Update applies a message.
+func Update(m Model, msg any, w section.Window) (Model, []Intent) {
+	m.nav.Update(msg)
+	if news, is := msg.(feed.News); is && news.State != nil {
+		m.level, m.acknowledged = news.State.Machines.Level, news.State.Machines.Acknowledged
+	}
+	if builder.ControlID(msg) == "" {
+		return m, nil
+	}
+	pb := m.buildPage(w)
+	pb.Dispatch(msg)
+	return m, pb.intents
+}
+
+// Pending returns one concern for each cause that has not been acknowledged, the most severe first, and those
+// that last at the end. It reorders all.
+func (m Model) Pending(all []section.Concern) []section.Concern {
+	slices.SortStableFunc(all, func(a, b section.Concern) int { return cmp.Compare(rank(b), rank(a)) })
+	listed := map[string]bool{}
+	return slices.DeleteFunc(all, func(c section.Concern) bool {
+		isRepeat := listed[c.Cause]
+		listed[c.Cause] = true
+		return isRepeat || c.Notice.Kind != "" && slices.Contains(m.acknowledged, c.Notice)
+	})
+}
+
+func rank(c section.Concern) int {
+	if c.Lasts {
+		return -1
+	}
+	return int(c.Severity)
+}
+
+// Showing returns the open list with the pending concerns. Those that it has keep their places, and new ones follow.
+func (m Model) Showing(pending []section.Concern) Model {
+	m.shown = slices.Clone(m.shown)
+	for i := range m.shown {
+		m.shown[i].isOver = true
+	}
+	for _, c := range pending {
+		if i := slices.IndexFunc(m.shown, func(e entry) bool { return e.Cause == c.Cause }); i >= 0 {
+			m.shown[i] = entry{Concern: c}
+		} else {
+			m.shown = append(m.shown, entry{Concern: c})
+		}
+	}
+	return m
+}
+
+// Closed returns the list as it is once the user has left it.
+func (m Model) Closed() Model {
+	m.shown = nil
+	m.nav.Clear()
+	return m
+}
+
+// Page describes what is shown.
+func (m Model) Page(w section.Window) page.Page {
+	return m.nav.Complete(m.buildPage(w).page, func(string) phrase.Text { return phrase.T("attention.title") })
+}
+
+// pageBuilder is the page under construction, with what each of its controls does to the model.
+type pageBuilder struct {
+	*Model
+	*builder.Builder
+	w       section.Window
+	page    page.Page
+	intents []Intent
+}
+
+func (m *Model) buildPage(w section.Window) *pageBuilder {
+	pb := &pageBuilder{Model: m, w: w}
+	pb.Builder = builder.New(&pb.page)
+	pb.UseColumn(&pb.page.Top) // the whole width keeps each entry low
+	if m.shown == nil {
+		pb.Body(phrase.T("attention.nothing"))
+	}
+	for _, e := range m.shown {
+		note := page.Block{Kind: page.Note, ID: e.Cause, Weight: e.Severity.Weight(), Text: e.Text, Hint: e.Detail, Off: e.isOver}
+		for i, r := range e.Remedies {
+			note.Items = append(note.Items, pb.remedyButton(e, strconv.Itoa(i), r))
+		}
+		if c := (machines.AcknowledgeNotice{Notice: e.Notice}); e.Notice.Kind != "" && m.level >= office.Needs(c) {
+			note.Items = append(note.Items, pb.remedyButton(e, "acknowledge", section.Remedy{Label: phrase.T("attention.do_acknowledge"), Command: c}))
+		}
+		pb.Add(note)
+	}
+	return pb
+}
+
+func (pb *pageBuilder) remedyButton(e entry, name string, r section.Remedy) screen.Item {
+	b := pb.Button(e.Cause+":"+name, r.Label, func() {
+		if r.Command != nil {
+			pb.intents = pb.nav.Send(struct{}{}, r.Command)
+		} else {
+			pb.intents = []Intent{r.Open}
+		}
+	})
+	b.Off = e.isOver
+	for _, c := range []office.Command{r.Command, r.Needs} {
+		if c == nil {
+			continue
+		}
+		if why := pb.w.Forbids(c); why != nil {
+			b.Off, b.Detail = true, []phrase.Text{refusal.Text(why)}
+		}
+	}
+	return b
+}

@@ -1,0 +1,275 @@
+package flow
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/backups"
+	"okienko/apps/admin/flow/computers"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+func (w *manager) isListed(cause string) bool {
+	return slices.ContainsFunc(w.m.concerns(), func(c section.Concern) bool { return c.Cause == cause })
+}
+
+// follows opens the list, and presses the first remedy of a concern.
+func (w *manager) follows(cause string) {
+	w.press(string(section.Attention))
+	w.press(cause + ":0")
+}
+
+// status returns the text of the status line, if that tells of a concern.
+func (w *manager) status() string {
+	if s := w.m.Page().Frame.Status; s.Count > 0 {
+		return i18n.Say("en", s.Text)
+	}
+	return ""
+}
+
+// smallOffice is what the handbook's planning and installation make of a small office, with what its computers report.
+type smallOffice struct {
+	*guarded
+	health   computers.Health
+	programs computers.Programs
+	backups  backups.Status
+}
+
+func byTheHandbook(t *testing.T) *smallOffice {
+	o := &smallOffice{guarded: guard(t), health: computers.Health{Known: true, Failures: 1}, backups: backups.Status{}}
+	register := &o.s.Machines
+	register.Level, register.Authorities = office.Level, []machines.Authority{{}}
+	register.Recovery, register.Confirmed = "age1paper", noon
+	register.Machines = nil
+	for _, one := range []machines.Machine{
+		{ID: "a", Name: "Manager", Role: machines.Admin, Keys: machines.Keys{Windows: "age1a"}},
+		{ID: "b", Name: "Deputy", Role: machines.Admin, Keys: machines.Keys{Windows: "age1b"}},
+		{ID: "k", Name: "Kiosk", Role: machines.Kiosk},
+		{ID: "h", Name: "Display", Role: machines.Hall, Place: machines.PublicPlace},
+	} {
+		one.Keeps, one.StaysOn, one.Level = true, true, office.Level
+		one.Joined, one.Expires = noon, noon.Add(365*24*time.Hour)
+		one.Processes = []machines.Process{{Place: string(one.Role) + "-1"}}
+		register.Machines = append(register.Machines, one)
+		o.health.Machines = append(o.health.Machines, computers.Condition{ID: one.ID, Reachable: true, Votes: one.ID != "h", DiskFree: 50 << 30})
+		o.programs.Running = append(o.programs.Running, remote.Status{Machine: one.ID, Program: string(one.Role), Sound: remote.SoundOK})
+		o.backups[one.ID] = backups.Maker{Reachable: true, Folder: "/data/backups", Local: true}
+	}
+	o.programs.Running[2].Printer, o.programs.Running[2].StaffPIN = "ok", remote.HasPIN
+	o.backups["a"] = backups.Maker{Reachable: true, Folder: "/mnt/backups", Newest: noon}
+	o.s.Queue.Day.Open = true
+	o.report()
+	o.signInAs("zofia", pins["zofia"])
+	return o
+}
+
+// report lets the window hear the computers for long enough to miss one.
+func (o *smallOffice) report() {
+	for range 2 {
+		o.wait(time.Minute)
+		o.tell(feed.News{State: o.s, Now: o.now}, o.health, o.programs, maps.Clone(o.backups))
+	}
+}
+
+func (o *smallOffice) loseKiosk() {
+	o.health.Failures, o.health.Machines[2].Reachable = 0, false
+	o.programs.Running = slices.Delete(o.programs.Running, 2, 3)
+	o.report()
+}
+
+func (o *smallOffice) takeRisks() {
+	o.s.Machines.Machines[1].Role = machines.Desk
+	o.backups["a"] = o.backups["k"]
+	o.report()
+}
+
+func (o *smallOffice) useKey() {
+	o.s.Machines.KeyUses = []machines.KeyUse{{At: o.now, Machine: "a", Person: "zofia"}}
+	o.report()
+}
+
+func TestAnOfficeSetUpByTheHandbookShowsNoWarning(t *testing.T) {
+	o := byTheHandbook(t)
+	if all := o.m.concerns(); len(all) > 0 || o.m.Page().Frame.Status.Text.Key != "attention.nothing" {
+		t.Errorf("got the concerns %+v and the status %+v, want that nothing needs attention", all, o.m.Page().Frame.Status)
+	}
+	for _, e := range []section.Entry{section.Now, section.Computers, section.Backups} {
+		o.press(string(e))
+		for _, b := range o.m.Page().Blocks() {
+			if b.Kind == page.Note && b.Weight != page.Info {
+				t.Errorf("%s: got the warning %+v, want none", e, b.Text)
+			}
+		}
+	}
+}
+
+func TestOneDeadKioskIsOneRedEntry(t *testing.T) {
+	o := byTheHandbook(t)
+	o.loseKiosk()
+	if s := o.m.Page().Frame.Status; s.Count != 1 || s.Weight != page.Alarm || !strings.HasPrefix(o.status(), "Kiosk: does not answer") {
+		t.Fatalf("got the status %+v, want only that the kiosk is broken", s)
+	}
+	o.follows("fault/k")
+	if name, _ := o.m.Page().Block("name:k"); name.Value != "Kiosk" {
+		t.Errorf("got the page %s, want the kiosk's details", o.m.Page().Name)
+	}
+}
+
+func TestRisksCountInTheFoldedSidebarAndAreNotRed(t *testing.T) {
+	o := byTheHandbook(t)
+	o.takeRisks()
+	if f := o.m.Page().Frame; f.Fold.On || f.Fold.Badge != 2 || f.Fold.Weight != page.Warning || f.Status.Weight != page.Warning || f.Status.Count != 2 {
+		t.Errorf("got the fold %+v and the status %+v, want two risks counted", f.Fold, f.Status)
+	}
+	o.press(string(section.Attention))
+	for _, cause := range []string{"one_manager", "local_backups"} {
+		if _, canHide := o.m.Page().Item(cause + ":acknowledge"); canHide || !o.isListed(cause) {
+			t.Errorf("%s: got that it is listed: %t, and can be acknowledged: %t, want only the first", cause, o.isListed(cause), canHide)
+		}
+	}
+}
+
+func TestALastingRiskHidesNoNews(t *testing.T) {
+	o := byTheHandbook(t)
+	o.takeRisks()
+	if o.useKey(); !strings.Contains(o.status(), "the recovery key") || o.m.Page().Frame.Fold.Badge != 2 {
+		t.Errorf("got the status %q and the fold %+v, want the use of the key, and only the risks counted", o.status(), o.m.Page().Frame.Fold)
+	}
+}
+
+// The search for a banner: no trouble may add a block above the content of any page, or a line to the sidebar.
+func TestTroubleMovesNothingOnAnyPage(t *testing.T) {
+	layout := func(o *smallOffice) map[section.Entry][2]int {
+		all := map[section.Entry][2]int{}
+		for _, e := range sidebar[:len(sidebar)-1] {
+			m, _ := Update(o.m, page.Pressed{ID: string(e.id)})
+			all[e.id] = [2]int{len(m.Page().Top), len(m.Page().Frame.Entries)}
+		}
+		return all
+	}
+	for name, befall := range map[string]func(*smallOffice){
+		"a dead kiosk": (*smallOffice).loseKiosk,
+		"risks":        (*smallOffice).takeRisks,
+		"a notice":     (*smallOffice).useKey,
+		"no contact":   func(o *smallOffice) { o.tell(feed.Contact{Since: o.now}) },
+		"a full disk":  func(o *smallOffice) { o.tell(feed.Contact{Current: true, Trouble: feed.DiskFull}) },
+		"no backup":    func(o *smallOffice) { o.tell(backups.Status{"a": {Reachable: true, Fails: true}}) },
+		"a robot":      func(o *smallOffice) { o.s.Bookings.Flood = o.now; o.report() },
+	} {
+		o := byTheHandbook(t)
+		before := layout(o)
+		if befall(o); o.status() == "" || !maps.Equal(layout(o), before) {
+			t.Errorf("%s: got the status %q and the layout %v, want a status and still %v", name, o.status(), layout(o), before)
+		}
+	}
+}
+
+func TestEntriesKeepTheirPlacesWhileTheListIsOpen(t *testing.T) {
+	o := byTheHandbook(t)
+	listed := func() (all []string) {
+		for _, b := range o.m.Page().Top {
+			all = append(all, b.ID+map[bool]string{true: " over"}[b.Off])
+		}
+		return all
+	}
+	o.useKey()
+	o.press(string(section.Attention))
+	o.loseKiosk()
+	o.does("key_used:acknowledge")
+	if want := []string{"key_used over", "fault/k"}; !slices.Equal(listed(), want) {
+		t.Errorf("got %q, want %q", listed(), want)
+	}
+	back, _ := o.m.Page().Bound(page.BackKey)
+	if o.press(back.ID); o.m.tab != section.Now {
+		t.Errorf("after Esc: got %s, want the page that the list was opened from", o.m.tab)
+	}
+	if o.press(string(section.Attention)); !slices.Equal(listed(), []string{"fault/k"}) {
+		t.Errorf("opened again: got %q, want only the kiosk", listed())
+	}
+}
+
+func TestAnAcknowledgedKeyUseIsInTheHistoryAndStillToldToOthers(t *testing.T) {
+	o := byTheHandbook(t)
+	o.useKey()
+	o.press(string(section.Attention))
+	o.does("key_used:acknowledge")
+	if last := o.s.Queue.Traced[len(o.s.Queue.Traced)-1]; o.isListed("key_used") || last.Person != "zofia" || last.About != "notice_key_used" {
+		t.Errorf("got the entry %+v and the status %q, want Zofia's acknowledgement and no notice", last, o.status())
+	}
+	annas := *o.manager
+	if annas.m.auth.who = "anna"; !annas.isListed("key_used") {
+		t.Error("got no notice for another person, want one")
+	}
+	if o.useKey(); !o.isListed("key_used") {
+		t.Error("got no notice of the next use, want one")
+	}
+}
+
+func TestAnOfficeThatIsNotUpgradedCannotAcknowledge(t *testing.T) {
+	o := byTheHandbook(t)
+	o.s.Machines.Level = office.Needs(machines.AcknowledgeNotice{}) - 1
+	o.useKey()
+	o.press(string(section.Attention))
+	if b, _ := o.m.Page().Block("key_used"); len(b.Items) != 1 {
+		t.Errorf("got the buttons %+v, want only the remedy", b.Items)
+	}
+}
+
+func TestALockedWindowTellsOnlyWhatIsBroken(t *testing.T) {
+	o := byTheHandbook(t)
+	o.takeRisks()
+	o.lockNow()
+	if s := o.m.Page().Frame.Status; !s.Text.Empty() {
+		t.Errorf("got the status %+v, want none", s)
+	}
+	o.loseKiosk()
+	if o.press(string(section.Attention)); o.status() == "" || o.m.Page().Frame.Status.Open.ID != "" || o.m.tab == section.Attention {
+		t.Errorf("got the status %+v on %s, want the kiosk, and no way to the list", o.m.Page().Frame.Status, o.m.tab)
+	}
+}
+
+func TestAKeyOpensAFoldedPage(t *testing.T) {
+	o := byTheHandbook(t)
+	it, _ := o.m.Page().Bound("F6")
+	if o.press(it.ID); o.m.tab != section.Computers || !o.m.Page().Frame.Fold.On {
+		t.Errorf("got %s and the fold %+v, want Computers, unfolded", o.m.tab, o.m.Page().Frame.Fold)
+	}
+	if o.press(upkeepID); o.m.Page().Frame.Fold.On {
+		t.Error("got it unfolded after a click, want it folded")
+	}
+}
+
+func TestOnlineBringsOneBack(t *testing.T) {
+	o := withAppointments(t)
+	errand := func() {
+		o.press(string(section.Online))
+		o.sent = nil
+		o.m, _ = o.m.followOpens([]Intent{section.Open{Entry: section.Settings}})
+	}
+	errand()
+	if o.press(o.m.Page().Path[0].ID); o.m.tab != section.Online {
+		t.Errorf("by the path: got %s, want Online", o.m.tab)
+	}
+	errand()
+	o.write("office.name.pl", "Inny Urząd")
+	for range 2 { // the review, and then the change
+		apply, _ := o.m.Page().Bound("F7")
+		o.does(apply.ID)
+	}
+	if o.s.Queue.Plan.Name.PL != "Inny Urząd" || o.m.tab != section.Online {
+		t.Errorf("after applying: got the name %q on %s, want the new one on Online", o.s.Queue.Plan.Name.PL, o.m.tab)
+	}
+	errand()
+	if o.press(string(section.Hours)); len(o.m.Page().Path) > 0 {
+		t.Errorf("after a click in the sidebar: got the path %+v, want none", o.m.Page().Path)
+	}
+}

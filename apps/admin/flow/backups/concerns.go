@@ -1,0 +1,75 @@
+package backups
+
+import (
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/office/queue"
+)
+
+// maxAge is how old the newest backup may be. Backups are nightly, and a computer that was off may miss a night.
+const maxAge = 36 * time.Hour
+
+func (m Model) newest() (at queue.Moment) {
+	for _, s := range m.status {
+		at = max(at, s.Newest)
+	}
+	return at
+}
+
+// Concerns returns what is wrong with the backups.
+func (m Model) Concerns(w section.Window) (all []section.Concern) {
+	if m.isFounded && !m.hasKey {
+		return []section.Concern{section.NewConcern("no_key", section.Risk, phrase.T("backups.no_key"), section.Link("admin.way_new_key", section.Computers, "new_key"))}
+	}
+	if !w.Current { // the last reports may be old
+		return nil
+	}
+	for _, c := range m.computers {
+		show := section.Link("attention.do_backups", section.Backups, string(c.id))
+		switch s := m.status[c.id]; {
+		case s.Reachable && s.NoSpace && s.Local: // Computers tells of that disk too
+			all = append(all, section.NewConcern("disk/"+string(c.id), section.Broken, phrase.T("backups.alarm_space", "Name", c.name), show))
+		case s.Reachable && s.NoSpace:
+			all = append(all, section.NewConcern("backup/"+string(c.id), section.Broken, phrase.T("backups.alarm_space", "Name", c.name), show))
+		case s.Reachable && s.Fails:
+			all = append(all, section.NewConcern("backup/"+string(c.id), section.Broken, phrase.T("backups.alarm_failed", "Name", c.name), show))
+		}
+	}
+	if text := m.ageWarning(w); all == nil && !text.Empty() { // a failure is the cause of that
+		all = append(all, section.NewConcern("backup_age", section.Risk, text, section.Link("attention.do_backups", section.Backups, makeID)))
+	}
+	if m.allLocal() {
+		c := section.NewConcern("local_backups", section.Risk, phrase.T("risk.local_backups"), section.Link("attention.do_folder", section.Backups, folderID))
+		c.Detail, c.Lasts = phrase.T("attention.local_backups_loss"), true
+		if m.officeFolder != "" {
+			c.Detail = phrase.T("attention.folder_unreached", "Folder", m.officeFolder)
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+func (m Model) ageWarning(w section.Window) phrase.Text {
+	switch newest := m.newest(); {
+	case m.status == nil || w.Now.Since(max(newest, m.founded)) <= maxAge: // a new office need have none yet
+		return phrase.Text{}
+	case newest == 0:
+		return phrase.T("backups.alarm_none")
+	default:
+		return phrase.T("backups.alarm_old", "When", dateTime(newest, w))
+	}
+}
+
+// allLocal reports whether every member that has said where its backups go keeps them on its own disk.
+func (m Model) allLocal() (isLocal bool) {
+	for _, c := range m.computers {
+		s := m.status[c.id]
+		if s.Folder != "" && !s.Local {
+			return false
+		}
+		isLocal = isLocal || s.Local
+	}
+	return isLocal
+}

@@ -1,0 +1,210 @@
+package computers
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// Concerns returns what needs attention among the computers.
+func (m Model) Concerns(w section.Window) []section.Concern {
+	f := m.withWindow(w)
+	if f.contact.RunsTwice() {
+		return f.runsTwiceConcern()
+	}
+	all := slices.Concat(f.ownConcerns(), f.outageConcern())
+	if m.nav.Current() == comparingDigits && w.Entry != section.Computers {
+		all = append(all, section.NewConcern("digits", section.Risk, phrase.T("attention.awaits_digits"), remedy("attention.do_compare", "")))
+	}
+	for _, one := range f.list {
+		all = slices.Concat(all, f.faultConcern(one), f.machineRisks(one), f.machineNotices(one))
+	}
+	return slices.Concat(all,
+		f.paperConcern(), f.protectionConcern(), f.managerConcern(), f.secretsConcerns(), f.nightConcern(), f.kioskPINConcern(),
+		f.replacedDataConcern(), f.keyUseNotice(), f.officeFileNotice(), f.lastRemovedNotice(),
+	)
+}
+
+// KnowsHealth reports whether the computers have said how they are, so that no concern means none.
+func (m Model) KnowsHealth() bool { return m.health.Known }
+
+// remedy returns a button that opens an item of this section.
+func remedy(label, item string) section.Remedy { return section.Link(label, section.Computers, item) }
+
+func showRemedy(one machines.Machine) section.Remedy {
+	return remedy("attention.do_computer", machineItem+":"+string(one.ID))
+}
+
+func addRemedy(label string) section.Remedy {
+	r := remedy(label, addID)
+	r.Needs = machines.InviteMachine{}
+	return r
+}
+
+// ownConcerns returns what this computer reports of itself.
+func (f fleet) ownConcerns() (all []section.Concern) {
+	show := showRemedy(machines.Machine{ID: f.w.Self})
+	if trouble := f.contact.Trouble; trouble != feed.NoTrouble && !f.isStoppedByDamage() { // noContactText tells of damage
+		c := section.NewConcern("trouble", section.Risk, phrase.T("trouble."+string(trouble)), show)
+		if trouble == feed.DiskFull || trouble == feed.DiskScarce {
+			c.Cause = "disk/" + string(f.w.Self)
+		}
+		if trouble.Hinders() && !f.contact.ViaOtherMembers() {
+			c.Severity = section.Broken
+		}
+		all = append(all, c)
+	}
+	if f.contact.ClockIsWrong() {
+		text := phrase.T("desk.clock_off", "By", i18n.Say(f.w.Lang, phrase.Difference(f.contact.ClockOff)))
+		all = append(all, section.NewConcern("clock/"+string(f.w.Self), section.Risk, text, show))
+	}
+	return all
+}
+
+// faultConcern returns why a machine does not do its work. It names the first fault alone, which causes the others.
+func (f fleet) faultConcern(one machines.Machine) []section.Concern {
+	text := f.faultText(one)
+	if text.Empty() {
+		return nil
+	}
+	c := section.NewConcern("fault/"+string(one.ID), section.Broken, text, showRemedy(one))
+	if f.isSilent(one) && f.health.Failures <= 0 {
+		c.Detail = phrase.T("attention.next_failure")
+	}
+	return []section.Concern{c}
+}
+
+func (f fleet) faultText(one machines.Machine) phrase.Text {
+	c, _ := f.condition(one.ID)
+	_, isOn := f.programs.mainReport(one)
+	var key string
+	switch {
+	case one.ID == f.w.Self && f.contact.Trouble.Hinders(): // ownConcerns has the cause
+		return phrase.Text{}
+	case one.Copied > 0:
+		key = "admin.alarm_copied"
+	case f.programs.isOutOfOrder(one):
+		key = "admin.alarm_out_of_order"
+	case f.isScreenDark(one) && isOn:
+		key = "admin.alarm_ended"
+	case (f.isScreenDark(one) || f.isSilent(one) && !isOn) && one.Role == machines.Kiosk:
+		key = "computers.kiosk_silent"
+	case f.isSilent(one):
+		key = "admin.alarm_silent"
+	case f.isScreenDark(one):
+		key = "admin.alarm_dark"
+	case f.isWebDown(one):
+		key = "admin.alarm_web"
+	case c.NeedsUpdate:
+		key = "admin.alarm_update"
+	case isAdrift(c):
+		key = "adrift.alarm"
+	case f.programs.isPrinterStopped(one):
+		return f.printerText(one)
+	default:
+		return phrase.Text{}
+	}
+	return phrase.T(key, "Name", one.Title())
+}
+
+func (f fleet) printerText(one machines.Machine) phrase.Text {
+	return phrase.T("admin.alarm_printer", "Name", one.Title(), "Trouble", i18n.Say(f.w.Lang, f.programs.printerTrouble(one)))
+}
+
+// machineRisks returns what can do harm on a machine. What this computer reports of itself has the same cause.
+func (f fleet) machineRisks(one machines.Machine) (all []section.Concern) {
+	c, known := f.condition(one.ID)
+	add := func(cause, key string, pairs ...string) {
+		text := phrase.T(key, append(pairs, "Name", one.Title())...)
+		all = append(all, section.NewConcern(cause+"/"+string(one.ID), section.Risk, text, showRemedy(one)))
+	}
+	switch {
+	case !f.mustStayOn(one):
+	case len(f.otherAlwaysOnNames(one)) == 0:
+		add("keep_on", "computers.keep_on_alone")
+	default:
+		add("keep_on", "computers.keep_on_until")
+	}
+	if s, _ := f.programs.windowReport(one); s.InSetUp {
+		add("fault", "attention.in_set_up")
+	} else if !f.programs.printerTrouble(one).Empty() && !f.programs.isPrinterStopped(one) {
+		all = append(all, section.NewConcern("paper/"+string(one.ID), section.Risk, f.printerText(one), showRemedy(one)))
+	}
+	if c.Reachable && c.DiskWarning && one.ID != f.office.night.Machine { // nightConcern tells of that one
+		add("disk", "admin.alarm_disk")
+	}
+	if c.Reachable && hasWrongClock(c) {
+		add("clock", "admin.alarm_clock")
+	}
+	switch {
+	case !known || one.Expires == 0 || one.ID == f.w.Self && f.contact.Trouble == feed.CertificateExpired:
+	case one.Expires < f.now:
+		add("certificate", "admin.alarm_certificate_ended")
+	case one.Expires < f.now.Add(certificateWarningPeriod):
+		add("certificate", "admin.alarm_certificate")
+	}
+	if other := f.unreachablePeerName(c); other != "" {
+		add("uncalled", "computers.alarm_uncalled", "Other", other)
+	}
+	if c.Reachable && c.FileHeld != "" {
+		add("office_file", "place.file."+c.FileHeld)
+	}
+	if one.PlaceUnsaid() && f.hasPlace(one.Role, one.Keeps) {
+		add("place", "place.alarm_unsaid")
+	}
+	if one.OpenToAccounts() {
+		add("accounts", "accounts.alarm_open")
+	}
+	return all
+}
+
+// machineNotices returns what is worth knowing of a machine.
+func (f fleet) machineNotices(one machines.Machine) (all []section.Concern) {
+	add := func(kind machines.NoticeKind, at queue.Moment, r section.Remedy, key string, pairs ...string) {
+		text := phrase.T(key, append(pairs, "Name", one.Title())...)
+		all = append(all, section.NewNotice(machines.Notice{Kind: kind, Machine: one.ID, At: at}, text, r))
+	}
+	c, _ := f.condition(one.ID)
+	if c.LostFound != 0 && f.now.Since(c.LostFound) < restoreNoticePeriod {
+		add(machines.DataLost, c.LostFound, showRemedy(one), "restore.lost", "From", f.dateTime(c.LostSince), "Until", f.dateTime(c.LostFound))
+	}
+	if f.wasRepairedLately(c) {
+		add(machines.DataRepaired, c.Repaired, showRemedy(one), "computers.alarm_repaired", "When", f.dateTime(c.Repaired))
+	}
+	if trouble := f.programs.soundTrouble(one); !trouble.Empty() { // an office may do without sound
+		add(machines.SoundMissing, 0, showRemedy(one), "attention.no_sound", "Trouble", i18n.Say(f.w.Lang, trouble))
+	}
+	return all
+}
+
+func (f fleet) kioskPINConcern() []section.Concern {
+	text := f.kioskPINWarning()
+	i := slices.IndexFunc(f.list, func(one machines.Machine) bool { return one.Title() == text.With["Name"] })
+	if text.Empty() || i < 0 {
+		return nil
+	}
+	return []section.Concern{section.NewConcern("kiosk_pin", section.Risk, text, showRemedy(f.list[i]))}
+}
+
+// lastRemovedNotice tells that residents have lost something with the last machine of its role.
+func (f fleet) lastRemovedNotice() []section.Concern {
+	var texts []phrase.Text
+	for _, b := range f.noDisplayAlarm() {
+		texts = append(texts, b.Text)
+	}
+	if texts == nil {
+		return nil
+	}
+	n := machines.Notice{Kind: machines.LastRemoved}
+	for _, one := range f.office.machines {
+		if isPublic(string(one.Role)) {
+			n.At = max(n.At, one.Revoked)
+		}
+	}
+	return []section.Concern{section.NewNotice(n, phrase.Words(i18n.SayAll(f.w.Lang, texts)), addRemedy("admin.do_add"))}
+}

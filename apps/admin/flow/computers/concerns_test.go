@@ -1,0 +1,107 @@
+package computers
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// concern returns the first concern with a cause, or an empty one.
+func (w *manager) concern(cause string) section.Concern {
+	all := w.m.Concerns(w.window)
+	if i := slices.IndexFunc(all, func(c section.Concern) bool { return c.Cause == cause }); i >= 0 {
+		return all[i]
+	}
+	return section.Concern{}
+}
+
+// told returns all that it says.
+func (w *manager) told(cause string) string {
+	c := w.concern(cause)
+	return strings.TrimSpace(i18n.Say("en", c.Text) + " " + i18n.Say("en", c.Detail))
+}
+
+// Whatever ails a kiosk, it is one concern, and its row is red exactly if that concern is.
+func TestOneAilmentIsOneConcern(t *testing.T) {
+	kiosk := func(s remote.Status) []remote.Status { s.Machine, s.Program = "k", "kiosk"; return []remote.Status{s} }
+	well, on := kiosk(remote.Status{}), Condition{Reachable: true}
+	for name, c := range map[string]struct {
+		condition Condition
+		programs  []remote.Status
+		want      section.Severity
+	}{
+		"dead":           {Condition{}, nil, section.Broken},
+		"program ended":  {on, []remote.Status{{Machine: "k", Program: remote.Service}}, section.Broken},
+		"out of order":   {on, []remote.Status{{Machine: "k", Program: remote.Watchdog, GaveUp: true}}, section.Broken},
+		"too old":        {Condition{Reachable: true, NeedsUpdate: true}, well, section.Broken},
+		"adrift":         {Condition{Reachable: true, Adrift: time.Hour}, well, section.Broken},
+		"no printing":    {on, kiosk(remote.Status{Printer: "no-answer"}), section.Broken},
+		"little paper":   {on, kiosk(remote.Status{Printer: "paper-low"}), section.Risk},
+		"in set-up":      {on, kiosk(remote.Status{InSetUp: true}), section.Risk},
+		"little space":   {Condition{Reachable: true, DiskWarning: true}, well, section.Risk},
+		"wrong clock":    {Condition{Reachable: true, ClockOff: time.Hour}, well, section.Risk},
+		"no loudspeaker": {on, kiosk(remote.Status{Sound: remote.NoSound}), section.Notice},
+		"repaired":       {Condition{Reachable: true, Repaired: noon}, well, section.Notice},
+	} {
+		door := entrance
+		door.Keeps, door.StaysOn, c.condition.ID = true, true, door.ID
+		w, n := open(t), news(machines.State{Level: office.Level, Machines: []machines.Machine{keeper("a", "Office"), keeper("b", "Cellar"), door}})
+		n.State.Queue.Day.Open = true
+		reports := Programs{Running: append(slices.Clone(c.programs), remote.Status{Machine: "a", Program: "admin"})}
+		health := Health{Known: true, Failures: 1, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b", Reachable: true}, c.condition}}
+		if !c.condition.Reachable {
+			health.Failures = 0
+		}
+		w.tell(n, reports, feed.Tick{Now: noon.Add(time.Minute)}, reports, health)
+		all := w.m.Concerns(w.window)
+		if _, isRed := w.m.stateText(door); len(all) != 1 || all[0].Severity != c.want || all[0].Remedies == nil || isRed != (c.want == section.Broken) {
+			t.Errorf("%s: got %+v and a red row: %t, want one concern of severity %d with a remedy", name, all, isRed, c.want)
+		}
+	}
+}
+
+func TestAWrongClockIsToldInHumanUnits(t *testing.T) {
+	const day = 24 * time.Hour
+	for off, want := range map[time.Duration]string{
+		-9 * time.Second: "9 sekund", 95 * time.Second: "95 sekund", 5 * time.Minute: "5 minut", time.Hour - time.Second: "1 godzinę",
+		90 * time.Minute: "90 minut", -2 * time.Hour: "2 godziny", day: "1 dzień", 40 * day: "40 dni", 366 * day: "1 rok",
+		math.MinInt64: "292 lata",
+	} {
+		m := New(Config{}).withWindow(section.Window{Lang: "pl"})
+		m.contact = feed.Contact{Current: true, ClockOff: off}
+		alarm, fact := i18n.Say("pl", m.ownConcerns()[0].Text), i18n.Say("pl", m.clockAndDiskFacts(Condition{ClockOff: off})[0].End)
+		if !strings.Contains(alarm, " o "+want+".") || !strings.HasSuffix(fact, " o "+want) {
+			t.Errorf("%v: %q and %q, want %q", off, alarm, fact, want)
+		}
+	}
+}
+
+func TestContactsOnOneRunningComputerAreAWarning(t *testing.T) {
+	w := open(t, keeper("a", "Office"), keeper("b", "Cellar"), machines.Machine{ID: "c", Role: machines.Admin, Processes: []machines.Process{{Place: "admin-1"}}}, machines.Machine{ID: "k", Role: machines.Kiosk, Keeps: true})
+	for _, c := range []struct{ contacts, second, warns bool }{{true, false, true}, {true, true, false}, {false, false, false}} {
+		w.m.office.hasContacts, w.m.list[1].StaysOn = c.contacts, false
+		w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b", Reachable: c.second}, {ID: "k", Reachable: true}}})
+		if said := w.told("one_manager"); (said != "") != c.warns {
+			t.Errorf("%+v: got the warning %q, want one: %t", c, said, c.warns)
+		}
+	}
+}
+
+func TestTwoMembersThatCannotCallEachOtherAreNamed(t *testing.T) {
+	w := open(t, keeper("a", "Office"), keeper("b", "Cellar"))
+	for on, want := range map[bool]string{true: "computers.alarm_uncalled", false: ""} {
+		w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true, Uncalled: []machines.ID{"b"}}, {ID: "b", Reachable: on}}})
+		if got := w.concern("uncalled/a").Text.Key; got != want {
+			t.Errorf("while the other is on (%t) it says %q, want %q", on, got, want)
+		}
+	}
+}

@@ -1,0 +1,39 @@
+package online
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/phrase"
+)
+
+// Concerns returns what goes wrong by itself or breaks the law. Each leads to the step that mends it.
+func (m Model) Concerns(w section.Window) (all []section.Concern) {
+	if m.w = w; !w.Current {
+		return nil
+	}
+	add := func(cause string, s section.Severity, t phrase.Text, step stepID) {
+		all = append(all, section.NewConcern(cause, s, t, section.Link("attention.do_check", section.Online, string(step))))
+	}
+	if m.isMailStuck() {
+		add("mail", section.Broken, phrase.T("admin.alarm_mail"), mailStep)
+	}
+	if m.booksWithoutNotice() {
+		add("privacy", section.Risk, phrase.T("online.alarm_privacy"), privacyStep)
+	}
+	if m.smsVerdict().state == failing {
+		add("sms", section.Broken, phrase.T("online.alarm_sms"), smsStep)
+	}
+	if slices.ContainsFunc(m.running, func(s remote.Status) bool { return s.PortClosed }) {
+		add("port", section.Broken, phrase.T("online.alarm_port"), certificateStep)
+	}
+	if i := slices.IndexFunc(m.running, func(s remote.Status) bool { return m.expiresSoon(s.CertificateEnds) }); i >= 0 {
+		ends, severity := m.running[i].CertificateEnds, section.Risk
+		if ends.Before(w.Now.Time()) {
+			severity = section.Broken
+		}
+		add("https", severity, phrase.T("online.alarm_certificate", "Date", m.date(ends)), certificateStep)
+	}
+	return all
+}

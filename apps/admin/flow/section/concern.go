@@ -1,0 +1,63 @@
+package section
+
+import (
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// Concern is an entry of the window's one list of what needs attention. A section puts no lasting warning on its
+// own pages, which would move under the pointer when it comes.
+type Concern struct {
+	Cause    string // of concerns with one cause, only the most severe is listed
+	Severity Severity
+	Text     phrase.Text // the status line shows it, so it is whole by itself
+	Detail   phrase.Text
+	Remedies []Remedy        // at least one, unless it can be acknowledged
+	Lasts    bool            // an office may live with it for months, so it must not hide news
+	Notice   machines.Notice // if it has a Kind, the concern can be acknowledged
+	Entry    Entry           // where the sidebar counts it; the frame fills it in
+}
+
+// Severity says how a concern is shown.
+type Severity int
+
+// The severities.
+const (
+	Notice Severity = iota // worth knowing
+	Risk                   // it can do harm, and counts in the sidebar until it is mended
+	Broken                 // it does not work now; nothing else is red
+)
+
+// Weight returns the look of a severity.
+func (s Severity) Weight() page.Weight {
+	return []page.Weight{Notice: page.Info, Risk: page.Warning, Broken: page.Alarm}[s]
+}
+
+// Remedy is a button of a concern. It sends Command if it has one, and otherwise turns to Open.
+type Remedy struct {
+	Label   phrase.Text
+	Open    Open
+	Command office.Command
+	Needs   office.Command // the right to give it is needed where Open leads; may be nil
+}
+
+// Link returns a remedy that turns to a page.
+func Link(label string, to Entry, item string) Remedy {
+	return Remedy{Label: phrase.T(label), Open: Open{Entry: to, Item: item}}
+}
+
+// NewConcern returns a concern with its remedies.
+func NewConcern(cause string, s Severity, text phrase.Text, remedies ...Remedy) Concern {
+	return Concern{Cause: cause, Severity: s, Text: text, Remedies: remedies}
+}
+
+// NewNotice returns a concern that can be acknowledged.
+func NewNotice(n machines.Notice, text phrase.Text, remedies ...Remedy) Concern {
+	c := NewConcern(string(n.Kind), Notice, text, remedies...)
+	if c.Notice = n; n.Machine != "" {
+		c.Cause += "/" + string(n.Machine)
+	}
+	return c
+}

@@ -1,0 +1,60 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+)
+
+// wayBack leads from an errand to the page that it began on: from the list of what needs attention, and from the
+// pages that a step of Online sends one to.
+type wayBack struct {
+	to       section.Entry // empty if there is no errand
+	revision int           // of the plan, when the settings were first changed; zero until then
+}
+
+const wayBackID = "frame_way_back"
+
+// openForSection turns to an entry that a section has asked for.
+func (m Model) openForSection(o section.Open) (_ Model, intents []Intent) {
+	back := m.wayBack
+	switch m.tab {
+	case section.Online:
+		back = wayBack{to: section.Online}
+	case section.Attention:
+		back = wayBack{}
+	}
+	if m, intents = m.open(o); m.tab == o.Entry && m.tab != back.to {
+		m.wayBack = back
+	}
+	return m, intents
+}
+
+// returnOnceApplied turns back to Online when the settings that it sent for are in force, unless their page has more to say.
+func (m Model) returnOnceApplied() (Model, []Intent) {
+	switch back := m.wayBack; {
+	case back.to != section.Online || !slices.Contains(setupTab().entries, m.tab):
+	case m.setup.Changed():
+		if back.revision == 0 {
+			m.wayBack.revision = m.office.plan.Revision
+		}
+	case back.revision != 0 && m.office.plan.Revision > back.revision && m.setup.Home():
+		return m.open(section.Open{Entry: section.Online})
+	}
+	return m, nil
+}
+
+// withWayBack begins a page's path with the page that the errand began on. Esc leaves the list, which has no other use for it.
+func (m Model) withWayBack(p page.Page) page.Page {
+	if e, found := entryOf(m.wayBack.to); found && m.offers(e.id) && !m.screens.Alerting() {
+		back := page.Button(wayBackID, phrase.T(e.label), "")
+		if m.tab == section.Attention {
+			back.Value = page.BackKey
+		}
+		p.Path = append([]screen.Item{back}, p.Path...)
+	}
+	return p
+}

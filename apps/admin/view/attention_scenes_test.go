@@ -1,0 +1,27 @@
+package view_test
+
+import (
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/backups"
+	"okienko/apps/admin/flow/computers"
+	"okienko/office/machines"
+)
+
+// attentionScenes returns the list of what needs attention, and the status line that leads to it.
+func attentionScenes() map[string]flow.Model {
+	s, ailing := staffed(), health()
+	s.Queue.Plan.Name.PL = "Urząd Miejski w Brzezinach Dolnych"
+	s.Machines.Recovery, s.Machines.Confirmed = "age1", morning
+	s.Machines.KeyUses = []machines.KeyUse{{At: morning.Add(-time.Hour), Machine: "m-1", Person: "zofia"}}
+	ailing.Failures, ailing.Machines[2].Repaired = 0, morning.Add(-26*time.Hour)
+	ailing.Machines[1] = computers.Condition{ID: "m-2", Votes: true, Silent: 40 * time.Minute, WasHeard: true}
+	local := backups.Status{"m-1": {Reachable: true, Folder: "/var/lib/okienko/data/backups", Local: true, Newest: morning}}
+	list := press("tab_attention")
+	return map[string]flow.Model{
+		"attention":        window(s, ailing, local, press("tab_now"), press("frame_upkeep"), list),
+		"attention-mended": window(s, ailing, local, list, health()),
+		"attention-line":   window(s, ailing, local),
+	}
+}

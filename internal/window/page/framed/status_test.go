@@ -1,0 +1,77 @@
+package framed_test
+
+import (
+	"maps"
+	"strings"
+	"testing"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/framed"
+	"okienko/internal/window/page/surface"
+	"okienko/internal/window/pagetest"
+	"okienko/widgets"
+)
+
+// folding returns a page with as many entries as the manager has, of which the last four fold.
+func folding() page.Page {
+	p := services(40, 0)
+	for _, name := range strings.Fields("A B C D E F G H I J K L") {
+		p.Frame.Entries = append(p.Frame.Entries, page.Entry{Item: item(name, ""), Folds: name >= "I"})
+	}
+	p.Frame.Entries[len(p.Frame.Entries)-1].Value = "F6"
+	p.Frame.Fold, p.Frame.Foot = page.Entry{Item: item("Upkeep", "")}, nil
+	p.Frame.Status = &page.Status{}
+	return p
+}
+
+func TestNothingMovesWhenTheFrameHasNews(t *testing.T) {
+	w := pagetest.Open(t, widgets.Day, 1366, 768)
+	targets := func(p page.Page) map[string]surface.Rect {
+		w.Show(p)
+		all := map[string]surface.Rect{}
+		for _, m := range w.Framed().Marks() {
+			if m.Key != "" {
+				all[m.Key] = m.Rect
+			}
+		}
+		return all
+	}
+	before := targets(folding())
+	for name, change := range map[string]func(*page.Frame){
+		"buttons at the foot": func(f *page.Frame) { f.Foot = append(f.Foot, item("Changes", ""), item("Alert", "F1")) },
+		"unfolding":           func(f *page.Frame) { f.Fold.On = true },
+		"a long alarm": func(f *page.Frame) {
+			*f.Status = page.Status{Weight: page.Alarm, Text: words(strings.Repeat("The kiosk does not answer. ", 30)), Count: 2, Open: item("Show", "")}
+		},
+	} {
+		p := folding()
+		change(p.Frame)
+		after := targets(p)
+		moved := maps.Clone(before)
+		maps.DeleteFunc(moved, func(key string, r surface.Rect) bool { return after[key] == r })
+		if len(moved) > 0 || len(after) <= len(before) {
+			t.Errorf("%s: got %d new targets, and these moved: %v, want some new and none moved", name, len(after)-len(before), moved)
+		}
+	}
+}
+
+func TestAFoldedEntryKeepsItsKey(t *testing.T) {
+	w := open(t, folding())
+	for _, m := range w.Framed().Marks() {
+		if m.Key == framed.ButtonKey("L") {
+			t.Errorf("got the entry L at %v, want it folded away", m.Rect)
+		}
+	}
+	w.Press("F6")
+	sent(t, w, pressed("L"))
+}
+
+func TestTheOfficesNameKeepsItsTown(t *testing.T) {
+	for _, name := range []string{"Urząd Miejski w Brzezinach Dolnych", "Urząd Miasta i Gminy w Konstancinie-Jeziornie", "Starostwo Powiatowe w Ostrowcu Świętokrzyskim"} {
+		p := framing()
+		p.Frame.Office = words(name)
+		if cut := open(t, p).Cut(); cut != nil {
+			t.Errorf("got %q cut, want the whole name", cut)
+		}
+	}
+}
