@@ -148,7 +148,7 @@ func (d sealedDay) completeFrom(zone *time.Location) queue.Moment {
 func (a *archive) searchUnsealed(f trace.Filter) (sealed []sealedDay, found []queue.Traced, zone *time.Location) {
 	a.host.Read(func(s *office.State) {
 		zone = zoneOf(s.Queue.Plan.Zone)
-		within := datesOf(f, zone)
+		within := datesOf(f, zone, s.History.Sealed)
 		for _, seal := range s.History.Sealed {
 			if file, err := manifest.ParseSum(seal.Sum); err == nil && within(seal.Date) {
 				sealed = append(sealed, sealedDay{seal.Date, file})
@@ -172,12 +172,17 @@ func zoneOf(name string) *time.Location {
 }
 
 // datesOf returns a predicate for the days whose files may hold matches of f. Changes made after a
-// day was sealed are in the next day's file, so the range extends one day back and maxClosureDays days
-// forward.
-func datesOf(f trace.Filter, zone *time.Location) func(date string) bool {
+// day was sealed are in the next day's file, so the range extends maxClosureDays days forward. It begins at the
+// last sealed day before f, which may have stayed open for long, as after the restore of an old backup.
+func datesOf(f trace.Filter, zone *time.Location, seals []history.Seal) func(date string) bool {
 	from, to := "", "9999"
 	if f.From > 0 {
-		from = calendar.DateOf(f.From.Time(), zone).AddDays(-1).String()
+		first := calendar.DateOf(f.From.Time(), zone).String()
+		for _, seal := range seals {
+			if seal.Date < first {
+				from = max(from, seal.Date)
+			}
+		}
 	}
 	if f.To > 0 {
 		to = calendar.DateOf(f.To.Time(), zone).AddDays(maxClosureDays).String()

@@ -73,9 +73,25 @@ func someDays(t *rapid.T) (days []history.Day) {
 	return days
 }
 
+// A restore is recorded in the day on which the backup was made, however long ago that was.
+func TestASearchReadsTheLastDayBeforeItsRange(t *testing.T) {
+	from := queue.At(time.Date(2026, 11, 20, 0, 0, 0, 0, time.UTC))
+	seals := []history.Seal{{Date: "2026-11-09"}, {Date: "2026-11-10"}, {Date: "2026-11-20"}}
+	within := datesOf(trace.Filter{From: from}, time.UTC, seals)
+	for i, want := range []bool{false, true, true} {
+		if got := within(seals[i].Date); got != want {
+			t.Errorf("the file of %s is read: got %v, want %v", seals[i].Date, got, want)
+		}
+	}
+}
+
 // answer returns a member's answer to q when all the days are sealed.
 func answer(t *rapid.T, limit bounds, q trace.Question, days []history.Day) cluster.Traces {
-	within, named := datesOf(q.Filter, time.UTC), map[string]history.Day{}
+	var seals []history.Seal
+	for _, d := range days {
+		seals = append(seals, history.Seal{Date: d.Date})
+	}
+	within, named := datesOf(q.Filter, time.UTC, seals), map[string]history.Day{}
 	var sealed []sealedDay
 	for _, d := range days {
 		if named[d.Date] = d; within(d.Date) {
