@@ -102,18 +102,20 @@ func (f fleet) bookingLossNote(one machines.Machine) []page.Block {
 	return []page.Block{{Kind: page.Note, ID: "bookings", Weight: page.Alarm, Text: phrase.T(key)}}
 }
 
-// noDisplayAlarm tells for some days that the last display was removed. An office may do without one.
-func (f fleet) noDisplayAlarm() []page.Block {
-	removed := func(one machines.Machine) bool {
-		return one.Role == machines.Hall && one.Revoked > 0 && f.now.Since(one.Revoked) < removalNoticePeriod
+// noDisplayAlarm tells for some days that the last kiosk or display was removed. An office may do without either.
+func (f fleet) noDisplayAlarm() (all []page.Block) {
+	add := func(role machines.Role, key string) {
+		removed := func(one machines.Machine) bool {
+			return one.Role == role && one.Revoked > 0 && f.now.Since(one.Revoked) < removalNoticePeriod
+		}
+		serves := func(one machines.Machine) bool { return one.Role == role || one.HasRun(role) }
+		if slices.ContainsFunc(f.office.machines, removed) && !slices.ContainsFunc(f.list, serves) {
+			all = append(all, page.Block{Kind: page.Note, Text: phrase.T(key)})
+		}
 	}
-	shows := func(one machines.Machine) bool { return one.Role == machines.Hall || one.HasRun(machines.Hall) }
-	if !slices.ContainsFunc(f.office.machines, removed) || slices.ContainsFunc(f.list, shows) {
-		return nil
-	}
-	return []page.Block{{
-		Kind: page.Note, ID: "no_display", Weight: page.Warning, Glyph: "warning", Text: phrase.T("computers.no_display"), Items: link(addID, "admin.do_add"),
-	}}
+	add(machines.Kiosk, "places.no_kiosk")
+	add(machines.Hall, "computers.no_display")
+	return all
 }
 
 // afterRemovalText says what the office loses.
