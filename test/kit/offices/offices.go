@@ -85,11 +85,15 @@ func kinds() int {
 }
 
 // guided returns the plan that the set-up guide creates for a kind of office, by its index, if every default is
-// accepted.
+// accepted. An office from scratch gets one department.
 func guided(kind int) plan.Plan {
 	m := newGuide()
 	m, _ = setup.Update(m, page.Chose{ID: "kind", Option: kind}, polishWindow)
 	for range 10 {
+		if _, asks := m.Page(polishWindow).Block("first_service.pl"); asks {
+			m, _ = setup.Update(m, page.Typed{ID: "name.pl", Text: "Obsługa"}, polishWindow)
+			m, _ = setup.Update(m, page.Typed{ID: "first_service.pl", Text: "Sprawa"}, polishWindow)
+		}
 		next, intents := setup.Update(m, page.Pressed{ID: "next"}, polishWindow)
 		for _, i := range intents {
 			if send, ok := i.(feed.Send); ok {
