@@ -22,7 +22,7 @@ func (m Model) Concerns(w section.Window) []section.Concern {
 		all = append(all, section.NewConcern("digits", section.Risk, phrase.T("attention.awaits_digits"), remedy("attention.do_compare", "")))
 	}
 	for _, one := range f.list {
-		all = slices.Concat(all, f.faultConcern(one), f.machineRisks(one), f.machineNotices(one))
+		all = append(all, slices.Concat(f.faultConcern(one), f.machineRisks(one), f.machineNotices(one))...)
 	}
 	return slices.Concat(all,
 		f.paperConcern(), f.protectionConcern(), f.managerConcern(), f.secretsConcerns(), f.nightConcern(), f.kioskPINConcern(),
