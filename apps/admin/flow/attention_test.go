@@ -197,6 +197,16 @@ func TestEntriesKeepTheirPlacesWhileTheListIsOpen(t *testing.T) {
 	}
 }
 
+func TestLostContactMendsNothing(t *testing.T) {
+	o := byTheHandbook(t)
+	o.loseKiosk()
+	o.press(string(section.Attention))
+	o.tell(feed.Contact{Since: o.now})
+	if b, found := o.m.Page().Block("fault/k"); !found || b.Off {
+		t.Errorf("got the entry %+v, want it still open", b)
+	}
+}
+
 func TestAnAcknowledgedKeyUseIsInTheHistoryAndStillToldToOthers(t *testing.T) {
 	o := byTheHandbook(t)
 	o.useKey()

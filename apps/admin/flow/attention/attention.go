@@ -73,10 +73,11 @@ func rank(c section.Concern) int {
 }
 
 // Showing returns the open list with the pending concerns. Those that it has keep their places, and new ones follow.
-func (m Model) Showing(pending []section.Concern) Model {
+// One that is missing counts as over only if the window knows how the office is.
+func (m Model) Showing(pending []section.Concern, isKnown bool) Model {
 	m.shown = slices.Clone(m.shown)
 	for i := range m.shown {
-		m.shown[i].isOver = true
+		m.shown[i].isOver = m.shown[i].isOver || isKnown
 	}
 	for _, c := range pending {
 		if i := slices.IndexFunc(m.shown, func(e entry) bool { return e.Cause == c.Cause }); i >= 0 {

@@ -98,6 +98,9 @@ func hasWrongClock(c Condition) bool {
 
 // unreachablePeerName names a member that is on, and that another cannot call. The two could not elect a leader.
 func (f fleet) unreachablePeerName(c Condition) string {
+	if len(c.Uncalled) == 0 {
+		return ""
+	}
 	for _, one := range f.list {
 		other, _ := f.condition(one.ID)
 		settled := f.now.Since(max(c.Started, other.Started)) > firstStartTimeout
