@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"slices"
 	"strings"
 
 	"okienko/internal/text/phrase"
@@ -72,7 +73,11 @@ func topLevelList(part string, fill func(*form, *plan.Plan)) list {
 
 // frontOffices returns the departments to which residents can be referred.
 func frontOffices(p *plan.Plan) []option {
-	return append([]option{{text: phrase.T("language.front_office." + p.Lang())}}, departmentOptions(p)...)
+	byDefault := phrase.T("setup.none")
+	if slices.ContainsFunc(p.Departments, func(d plan.Department) bool { return d.Name.IsFrontOffice() }) {
+		byDefault = phrase.T("language.front_office." + p.Lang())
+	}
+	return append([]option{{text: byDefault}}, departmentOptions(p)...)
 }
 
 func sitesList() list {
