@@ -1,8 +1,6 @@
 package flow
 
 import (
-	"slices"
-
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/ui/page"
@@ -27,12 +25,6 @@ func (m Model) updateOverview(msg Msg) (Model, []Intent) {
 
 func (m Model) overviewPage() (page.Page, bool) {
 	p, isHome := m.overview.Page(m.window()), m.overview.Home()
-	if isHome {
-		p.Top = slices.Concat(
-			m.computers.WebAlarm(m.window()), m.computers.NoDisplayAlarm(m.window()), m.mailAlarm(),
-			m.bookingNotes(), m.visitorNotes(), m.holidaysNote(), p.Top,
-		)
-	}
 	for i, b := range p.Bottom {
 		if b.ID == now.CardsID {
 			p.Bottom[i].Rows = append(b.Rows, m.computers.Card(m.window()))

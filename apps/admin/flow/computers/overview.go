@@ -18,9 +18,7 @@ const listID = "machines"
 
 func (pb *pageBuilder) connectingPage() {
 	pb.page.Name, pb.page.Title = "connecting", phrase.T("admin.title_connecting")
-	alarms, _ := pb.firstAlarms()
-	pb.AddAll(alarms...)
-	pb.AddAll(pb.OfflineAlarm(pb.w)...)
+	pb.AddAll(pb.connectionNotes()...)
 	pb.Body(phrase.T("admin.connecting"))
 	pb.buttons(pb.RescueButton()...)
 }
@@ -40,7 +38,7 @@ func (pb *pageBuilder) overviewPage() {
 	if pb.contact.RunsTwice() {
 		pb.page.Top, pb.page.Header = pb.runsTwiceNote(), pb.runsTwiceButtons()
 	} else {
-		pb.notesAndHeader()
+		pb.headerAndFoot()
 	}
 	table := pb.Table(listID, pb.rows(), func(i int) { pb.chosen = pb.list[i].ID },
 		"computers.computer", "admin.fact_state", "computers.fact_seen", "admin.fact_address", "admin.fact_version")
@@ -53,27 +51,15 @@ func (pb *pageBuilder) overviewPage() {
 	}
 }
 
-// notesAndHeader adds the notes around the table, and the buttons beside the title.
-func (pb *pageBuilder) notesAndHeader() {
-	alarms, hidden := pb.firstAlarms()
-	if hidden > 0 {
-		more := page.Button(string(warnings), phrase.Plural("computers.do_warnings", hidden), "info")
-		pb.HeaderButton(pb.Bind(more, func() { pb.show(warnings) }), "")
-	}
-	protection := pb.protectionNote()
-	if pb.isStoppedByDamage() && pb.otherMemberNames() != nil && protection.Items != nil { // waiting does not help, and nothing can be added
-		rescue := protection.Items[0]
-		rescue.Primary, protection.Items = true, nil
-		pb.HeaderButton(rescue, "")
+// headerAndFoot adds the button beside the title, and the line below the table.
+func (pb *pageBuilder) headerAndFoot() {
+	if rescue := pb.rescueLink(); pb.isCutOff() && pb.isStoppedByDamage() && pb.otherMemberNames() != nil { // waiting does not help, and nothing can be added
+		rescue[0].Primary = true
+		pb.HeaderButton(rescue[0], "")
 	} else {
 		pb.page.Header = append(pb.page.Header, pb.opener(pb.addButton()))
 	}
-	if protection.Weight == page.Info {
-		pb.page.Bottom = []page.Block{{Kind: page.Quiet, ID: protection.ID, Text: protection.Text}}
-	} else {
-		pb.page.Top = []page.Block{protection}
-	}
-	pb.page.Top = slices.Concat(pb.page.Top, alarms, pb.notices())
+	pb.page.Bottom = []page.Block{{Kind: page.Quiet, ID: "protection", Text: pb.protectionText()}}
 }
 
 func (m Model) rows() []page.Row {

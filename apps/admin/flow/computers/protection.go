@@ -6,23 +6,21 @@ import (
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
-// protectionNote says how many failures the queue survives. Without contact it has the button for a rescue.
-func (f fleet) protectionNote() page.Block {
-	b := page.Block{Kind: page.Note, ID: "protection", Text: phrase.T("attention.one_failure")}
+// protectionText says how many failures the queue survives.
+func (f fleet) protectionText() phrase.Text {
 	switch {
 	case f.isCutOff():
-		b.Text, b.Items = phrase.Text{}, f.rescueLink()
+		return phrase.Text{}
 	case !f.health.Known:
-		b.Text = phrase.T("admin.protection_unknown")
+		return phrase.T("admin.protection_unknown")
 	case f.health.Failures > 0:
-		b.Text = phrase.Plural("admin.protected", f.health.Failures)
+		return phrase.Plural("admin.protected", f.health.Failures)
 	}
-	return b
+	return phrase.T("attention.one_failure")
 }
 
 // protectionConcern warns that one failure would stop the office. A machine that is silent, or must stay on, has
