@@ -22,6 +22,7 @@ var unreachable = map[string][]string{
 	"internal/window/firststart/rejoin.go": {
 		"internal/window/firststart/flow.Found", "internal/window/firststart/flow.Finish", "internal/window/firststart/flow.Admit",
 		"internal/window/firststart/flow.ResumeCopy", "internal/window/firststart/flow.ForDevice", "internal/ui/keypaper.Save", "internal/ui/keypaper.Open",
+		"internal/ui/keypaper.Delete",
 	},
 	// Only updateLost returns it.
 	"internal/window/firststart/firststart.go": {"internal/window/firststart/flow.Leave"},

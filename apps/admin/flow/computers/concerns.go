@@ -193,10 +193,7 @@ func (f fleet) kioskPINConcern() []section.Concern {
 
 // lastRemovedNotice tells that residents have lost something with the last machine of its role.
 func (f fleet) lastRemovedNotice() []section.Concern {
-	var texts []phrase.Text
-	for _, b := range f.noDisplayAlarm() {
-		texts = append(texts, b.Text)
-	}
+	texts := f.lastRemovedTexts()
 	if texts == nil {
 		return nil
 	}

@@ -102,15 +102,15 @@ func (f fleet) bookingLossNote(one machines.Machine) []page.Block {
 	return []page.Block{{Kind: page.Note, ID: "bookings", Weight: page.Alarm, Text: phrase.T(key)}}
 }
 
-// noDisplayAlarm tells for some days that the last kiosk or display was removed. An office may do without either.
-func (f fleet) noDisplayAlarm() (all []page.Block) {
+// lastRemovedTexts tell for some days that the last kiosk or display was removed. An office may do without either.
+func (f fleet) lastRemovedTexts() (all []phrase.Text) {
 	add := func(role machines.Role, key string) {
 		removed := func(one machines.Machine) bool {
 			return one.Role == role && one.Revoked > 0 && f.now.Since(one.Revoked) < removalNoticePeriod
 		}
 		serves := func(one machines.Machine) bool { return one.Role == role || one.HasRun(role) }
 		if slices.ContainsFunc(f.office.machines, removed) && !slices.ContainsFunc(f.list, serves) {
-			all = append(all, page.Block{Kind: page.Note, Text: phrase.T(key)})
+			all = append(all, phrase.T(key))
 		}
 	}
 	add(machines.Kiosk, "places.no_kiosk")
