@@ -114,6 +114,9 @@ func (s *State) authorize(e Envelope, at queue.Moment) *queue.Refusal {
 	if r := s.checkEditor(e); r != nil {
 		return r
 	}
+	if r := s.checkReader(e.Command); r != nil {
+		return r
+	}
 	if r := checkOrigin(e); r != nil {
 		return r
 	}
@@ -121,6 +124,15 @@ func (s *State) authorize(e Envelope, at queue.Moment) *queue.Refusal {
 		return s.checkAutomatic(e)
 	}
 	return s.checkPermission(e.Command, e.Origin, plan.PersonID(s.Queue.By.Person), at)
+}
+
+// checkReader refuses to acknowledge another person's notice, which would hide a use of the recovery key from them.
+func (s *State) checkReader(c Command) *queue.Refusal {
+	ack, ok := c.(machines.AcknowledgeNotice)
+	if sender := s.Queue.By.Person; !ok || sender == "" || ack.Notice.For == "" || ack.Notice.For == sender {
+		return nil
+	}
+	return &queue.Refusal{Code: queue.NotYours, Facts: map[string]string{"person": ack.Notice.For}}
 }
 
 // stop stops the state and records the kind of the unsupported command.

@@ -54,8 +54,8 @@ var computerSentences = []sentence{
 	officeSentence(`(?:`+aMachine+`|nobody) works at night`, func(_ *Script, w []string) office.Command {
 		return machines.SetNight{Machine: machines.ID(w[0])}
 	}),
-	officeSentence(`acknowledge (\w+)(?: of `+aMachine+`)?`, func(s *Script, w []string) office.Command {
-		return machines.AcknowledgeNotice{Notice: machines.Notice{Kind: machines.NoticeKind(w[0]), Machine: machines.ID(w[1]), At: s.now}}
+	officeSentence(`acknowledge (\w+)(?: of `+aMachine+`)?(?: for (\w+))?`, func(s *Script, w []string) office.Command {
+		return machines.AcknowledgeNotice{Notice: machines.Notice{Kind: machines.NoticeKind(w[0]), Machine: machines.ID(w[1]), At: s.now, For: w[2]}}
 	}),
 	newSentence(`how many notices are acknowledged`, func(s *Script, _ []string) (string, error) {
 		return fmt.Sprint(len(s.State.Machines.Acknowledged)), nil

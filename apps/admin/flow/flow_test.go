@@ -6,7 +6,6 @@ import (
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
-	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
@@ -70,11 +69,6 @@ func (w *manager) last() Intent {
 		w.t.Fatal("the window has asked for nothing")
 	}
 	return w.sent[len(w.sent)-1]
-}
-
-func (w *manager) textOf(id string) string {
-	b, _ := w.m.Page().Block(id)
-	return i18n.Say("en", b.Text)
 }
 
 func TestTheFirstComputerShowsTheNextStep(t *testing.T) {
