@@ -1,6 +1,7 @@
 package backups
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
@@ -41,6 +42,24 @@ func TestASuccessorWritesToTheOfficesFolderOnceItIsThere(t *testing.T) {
 		list, err := (backup.Folder{Dir: share, Machine: "boss"}).List()
 		if after := New(m.Host, m.cfg).currentFolder().Dir; len(list) != 1 || after != share {
 			t.Errorf("got the backups %v (%v), and after a restart the folder %s, want one backup and %s", list, err, after, share)
+		}
+	})
+}
+
+func TestAConsentEndsAlsoInTheFolderThatWasLeft(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		share := t.TempDir()
+		m := seeing(t, share)
+		m.Read(func(s *office.State) { s.Machines.BackupFolder = share })
+		m.Run(t, m.Service())
+		pass(2 * time.Minute)
+		picture := filepath.Join(m.cfg.Dir, DefaultFolder, "okienko-boss-media", "abc.key.consent")
+		if err := errors.Join(os.MkdirAll(filepath.Dir(picture), 0o700), os.WriteFile(picture, nil, 0o600)); err != nil {
+			t.Fatal(err)
+		}
+		pass(2 * time.Minute)
+		if _, err := os.Stat(picture); m.health().BackupDir != share || !errors.Is(err, os.ErrNotExist) {
+			t.Errorf("got backups in %s, and for the old picture %v; want them in %s, and the picture gone", m.health().BackupDir, err, share)
 		}
 	})
 }

@@ -42,7 +42,12 @@ func (m *Maker) followConsents() {
 	defer m.makeMu.Unlock()
 	var named, underConsent []signage.File
 	m.host.Read(func(s *office.State) { named, underConsent = s.Signage.Files(), s.Signage.FilesUnderConsent() })
-	err := m.currentFolder().FollowConsents(named, underConsent)
+	folder := m.currentFolder()
+	err := folder.FollowConsents(named, underConsent)
+	if own := filepath.Join(m.cfg.Dir, DefaultFolder); folder.Dir != own { // it keeps what was made before a move
+		folder.Dir = own
+		err = errors.Join(err, folder.FollowConsents(named, underConsent))
+	}
 	if err != nil && !m.consentsFailed {
 		m.cfg.Log.Warn("the backup folder may hold pictures whose consent has ended", "error", err)
 	}
