@@ -25,7 +25,7 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	defer cancel()
 	manager := sitAt(t, ctx, l, "admin", "")
 	manager.foundsAnOffice()
-	manager.sees("Jaki to urząd")
+	manager.sees("Starostwo")
 	manager.presses("Escape") // later
 
 	hall := sitAt(t, ctx, l, "hall", "hall: {}\n")
@@ -34,7 +34,7 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	manager.presses("Return")
 	manager.sees("jeszcze pusty", "F5")
 	manager.presses("Return") // step by step
-	manager.sees("Jaki to urząd")
+	manager.sees("Starostwo")
 	manager.presses("Return")
 	manager.sees("Ile stanowisk ma")
 	manager.presses("Return") // with a second computer there, no next step is proposed

@@ -26,7 +26,7 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	defer cancel()
 	manager := sitAt(t, ctx, l, "admin", "")
 	manager.foundsAnOffice()
-	manager.sees("Jaki to urząd")
+	manager.sees("Starostwo")
 	began, strokes, letters := time.Now(), manager.strokes, manager.letters
 
 	manager.opensAnOffice()
@@ -74,7 +74,7 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 // opensAnOffice goes through the guide, which proposes nine departments.
 func (n *newcomer) opensAnOffice() {
 	n.t.Helper()
-	n.sees("Jaki to urząd")
+	n.sees("Starostwo")
 	n.presses("Return") // the kind and the hours are filled in
 	n.sees("Ile stanowisk ma")
 	n.presses("Return")
