@@ -173,7 +173,7 @@ func (w *Week) addDay(d *Department, s *search) {
 		usual, miss := s.run()
 		outlook.Expected, outlook.Miss = usual.waits.mean(), miss
 		for _, m := range s.moves(day, usual, 1) {
-			if m.Saved > w.Open.Saved {
+			if m.Saved > w.Open.Saved && m.Wait.Round(time.Minute) < outlook.Expected.Round(time.Minute) {
 				w.Open = m
 			}
 		}

@@ -207,6 +207,18 @@ func TestLostContactMendsNothing(t *testing.T) {
 	}
 }
 
+func TestWithoutContactTheListDoesNotSayThatAllIsWell(t *testing.T) {
+	o := byTheHandbook(t)
+	o.press(string(section.Attention))
+	if got := len(o.m.Page().Top); got != 1 {
+		t.Errorf("in contact: got %d blocks, want the one sentence", got)
+	}
+	o.tell(feed.Contact{Since: o.now})
+	if slices.ContainsFunc(o.m.Page().Top, func(b page.Block) bool { return b.Text.Key == "attention.nothing" }) {
+		t.Error("without contact: got the sentence that all is well, want none")
+	}
+}
+
 func TestAnAcknowledgedKeyUseIsInTheHistoryAndStillToldToOthers(t *testing.T) {
 	o := byTheHandbook(t)
 	o.useKey()

@@ -55,7 +55,7 @@ func (m Model) concerns() (all []section.Concern) {
 // followConcerns keeps the list up to date while it is shown.
 func (m Model) followConcerns() Model {
 	if m.tab == section.Attention && !m.isSignedOut() {
-		m.attention = m.attention.Showing(m.concerns(), m.contact.Current && (m.computers.KnowsHealth() || !m.runsOffice()))
+		m.attention = m.attention.Showing(m.concerns(), m.contact.Current && (m.computers.KnowsHealth() || !m.runsOffice()), m.runsOffice())
 	} else {
 		m.attention = m.attention.Closed()
 	}

@@ -28,6 +28,7 @@ type Model struct {
 	level        int
 	acknowledged []machines.Notice
 	shown        []entry // while the list is open
+	isComplete   bool    // the open list would have any concern that there is
 }
 
 // entry is a place in the open list. It stays when its concern is over, so that no other moves under the pointer.
@@ -73,9 +74,10 @@ func rank(c section.Concern) int {
 }
 
 // Showing returns the open list with the pending concerns. Those that it has keep their places, and new ones follow.
-// One that is missing counts as over only if the window knows how the office is.
-func (m Model) Showing(pending []section.Concern, isKnown bool) Model {
-	m.shown = slices.Clone(m.shown)
+// One that is missing counts as over only if the window knows how the office is. Only a person who is told of
+// everything may read that all is well.
+func (m Model) Showing(pending []section.Concern, isKnown, isToldAll bool) Model {
+	m.shown, m.isComplete = slices.Clone(m.shown), isKnown && isToldAll
 	for i := range m.shown {
 		m.shown[i].isOver = m.shown[i].isOver || isKnown
 	}
@@ -114,7 +116,7 @@ func (m *Model) buildPage(w section.Window) *pageBuilder {
 	pb := &pageBuilder{Model: m, w: w}
 	pb.Builder = builder.New(&pb.page)
 	pb.UseColumn(&pb.page.Top) // the whole width keeps each entry low
-	if m.shown == nil {
+	if m.shown == nil && m.isComplete {
 		pb.Body(phrase.T("attention.nothing"))
 	}
 	for _, e := range m.shown {

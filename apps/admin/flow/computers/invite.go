@@ -50,6 +50,8 @@ func (m *Model) beginAdding(role machines.Role) {
 		m.invite = invite{role: role, returnTo: section.Screens}
 	case machines.Web:
 		m.invite = invite{role: role, returnTo: section.Online}
+	case machines.Admin:
+		m.invite.setRole(role)
 	}
 	m.show(inviting)
 }

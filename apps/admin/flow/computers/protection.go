@@ -1,6 +1,7 @@
 package computers
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -66,7 +67,9 @@ func (f fleet) managerConcern() []section.Concern {
 	holders := slices.DeleteFunc(slices.Clone(f.list), func(one machines.Machine) bool { return !one.Keeps || !one.Trusted() })
 	running := slices.DeleteFunc(slices.Clone(holders), f.isAbsent)
 	isSilentManager := func(one machines.Machine) bool { return one.Role == machines.Admin && f.isSilent(one) }
-	c := section.NewConcern("one_manager", section.Risk, phrase.Text{}, addRemedy("attention.do_add_manager"))
+	addManager := remedy("attention.do_add_manager", addID+":"+string(machines.Admin))
+	addManager.Needs = machines.InviteMachine{}
+	c := section.NewConcern("one_manager", section.Risk, phrase.Text{}, addManager)
 	c.Lasts = true
 	switch {
 	case !f.health.Known:
@@ -95,8 +98,9 @@ func (f fleet) managerMachines() []machines.Machine {
 		if one.Role != machines.Admin || one.Copied > 0 || !one.RunsProgram() {
 			return true
 		}
-		seen, isExact := f.lastSeen(one)
-		isLongAbsent := f.isAbsent(one) && !f.isNewcomer(one) && (!isExact || f.now.Since(seen) > maxManagerAbsence)
+		seen, _ := f.lastSeen(one)
+		seen = cmp.Or(seen, f.earliestStart()) // members forget at a restart whom they have heard
+		isLongAbsent := f.isAbsent(one) && !f.isNewcomer(one) && seen != 0 && f.now.Since(seen) > maxManagerAbsence
 		return one.ID != f.w.Self && (f.isSilent(one) || isLongAbsent)
 	})
 }

@@ -24,15 +24,18 @@ func TestADeadManagementIsNotTheSecondOne(t *testing.T) {
 	laptop := machines.Machine{ID: "l", Role: machines.Admin, Processes: []machines.Process{{Place: "admin-1"}}}
 	for name, c := range map[string]struct {
 		gone    map[machines.ID]time.Duration
+		uptime  time.Duration
 		isAlone bool
 	}{
-		"off since yesterday": {map[machines.ID]time.Duration{"l": 20 * time.Hour}, false},
-		"off for a month":     {map[machines.ID]time.Duration{"l": 720 * time.Hour}, true},
-		"never heard":         {nil, true},
+		"off since yesterday":                 {map[machines.ID]time.Duration{"l": 20 * time.Hour}, 900 * time.Hour, false},
+		"off for a month":                     {map[machines.ID]time.Duration{"l": 720 * time.Hour}, 900 * time.Hour, true},
+		"not heard in a month":                {nil, 720 * time.Hour, true},
+		"not heard since the morning's start": {nil, time.Hour, false},
 	} {
 		w := open(t)
 		w.hear(machines.State{Level: office.Level, Machines: append(withManagers(1), laptop)})
-		w.tell(Health{Known: true, Failures: 1}, Programs{Running: []remote.Status{{Machine: "a", Program: "admin"}}, Gone: c.gone})
+		member := Condition{ID: "a", Reachable: true, Started: w.window.Now.Add(-c.uptime)}
+		w.tell(Health{Known: true, Failures: 1, Machines: []Condition{member}}, Programs{Running: []remote.Status{{Machine: "a", Program: "admin"}}, Gone: c.gone})
 		if says := w.told("one_manager"); strings.Contains(says, "only one computer") != c.isAlone {
 			t.Errorf("the second is %s: got %q, want the risk: %t", name, says, c.isAlone)
 		}

@@ -58,3 +58,13 @@ func (f fleet) seenCell(one machines.Machine) page.Cell {
 	}
 	return page.Cell{Text: phrase.Words(when), Order: int64(at)}
 }
+
+// earliestStart returns since when the longest-running member has run, or zero if that is unknown.
+func (f fleet) earliestStart() (at queue.Moment) {
+	for _, c := range f.health.Machines {
+		if c.Reachable && c.Started != 0 && (at == 0 || c.Started < at) {
+			at = c.Started
+		}
+	}
+	return at
+}

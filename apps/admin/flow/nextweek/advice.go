@@ -33,7 +33,17 @@ func (m Model) advice() []phrase.Text {
 		why = phrase.T("nextweek.all_open")
 	}
 	longest := phrase.Plural("nextweek.longest", minutes(o.Expected), "Department", m.nameOf(department), "Day", m.onDay(day), "Past", m.pastText(o, day))
+	if m.needsMoreThanUsual() { // for a new hour, or a service without a desk, which the days' tables show
+		return []phrase.Text{longest, spare}
+	}
 	return []phrase.Text{why, longest, spare}
+}
+
+func (m Model) needsMoreThanUsual() bool {
+	needsMore := func(h staffing.Hour) bool { return h.Needed > max(0, h.Usual) }
+	return slices.ContainsFunc(m.week.Departments, func(d staffing.Department) bool {
+		return isSimulated(d) && slices.ContainsFunc(slices.Concat(d.Hours...), needsMore)
+	})
 }
 
 // worstDay returns the day that misses the target most, and of equals the one with the longest wait.

@@ -145,6 +145,14 @@ func TestAWeekWithoutMovesSaysWhy(t *testing.T) {
 	week := nextweektest.Week(g.work[0].Request)
 	week.Open, week.Spare = staffing.Move{}, staffing.Move{}
 	g.tell(Done{No: g.work[0].No, Week: week})
+	g.reads("advice_0", "the average wait on Monday") // the days' tables ask for desks, so nothing says that there are enough
+	for _, d := range week.Departments {
+		for _, hours := range d.Hours {
+			for i, h := range hours {
+				hours[i].Needed = min(h.Needed, h.Usual)
+			}
+		}
+	}
 	g.reads("advice_0", "no desk is left to open")
 	g.reads("advice_1", "Citizens’ affairs: the average wait on Monday will be about 34 minutes (on past Mondays: 31 minutes).")
 	g.reads("advice_2", "No desk can be spared")
