@@ -34,7 +34,7 @@ func TestADeadManagementIsNotTheSecondOne(t *testing.T) {
 	} {
 		w := open(t)
 		w.hear(machines.State{Level: office.Level, Machines: append(withManagers(1), laptop)})
-		member := Condition{ID: "a", Reachable: true, Started: w.window.Now.Add(-c.uptime)}
+		member := Condition{ID: "a", Reachable: true, Started: noon.Add(-c.uptime)}
 		w.tell(Health{Known: true, Failures: 1, Machines: []Condition{member}}, Programs{Running: []remote.Status{{Machine: "a", Program: "admin"}}, Gone: c.gone})
 		if says := w.told("one_manager"); strings.Contains(says, "only one computer") != c.isAlone {
 			t.Errorf("the second is %s: got %q, want the risk: %t", name, says, c.isAlone)
