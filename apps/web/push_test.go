@@ -113,7 +113,7 @@ func TestAPhoneIsToldOnceThoughTheProgramIsKilled(t *testing.T) {
 	kill()
 	staff.Must(queue.CallNext{Desk: "d1"})
 	restart(true)
-	hears("Twoja kolej. Idź: pokój 12, stanowisko 1.")
+	hears("Twoja kolej. Zapraszamy: pokój 12, stanowisko 1.")
 
 	log, err := os.ReadFile(filepath.Join(dir, "data", "logs", "web.log"))
 	if code := queue.StatusCode(ticket.Ticket); err != nil || strings.Contains(stored()+string(log), code) || strings.Contains(string(log), phone.Endpoint) {

@@ -17,7 +17,7 @@ func Destination(c public.Call, lang string) phrase.Text {
 	return join(lang, ", ", Room(c, lang), desk(c))
 }
 
-// Turn tells the holder of a called ticket where to go: "Twoja kolej. Idź: pokój 3, stanowisko 4."
+// Turn tells the holder of a called ticket where to go: "Twoja kolej. Zapraszamy: pokój 3, stanowisko 4."
 func Turn(c public.Call, lang string) phrase.Text {
 	return phrase.T("answer.turn", "Where", i18n.Say(lang, Destination(c, lang)))
 }
