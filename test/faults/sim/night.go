@@ -170,7 +170,11 @@ func (site *Site) removedInTheMorning(n night) {
 	for _, m := range n.others {
 		m.start()
 	}
-	removed := site.waitUntil(site.votersSettleTime(), func() bool { site.sleep(time.Second); return site.revoke(machines.ID(n.loneVoter.id)) == nil })
+	removed := site.waitUntil(site.votersSettleTime()+settleTimeout, func() bool {
+		site.sleep(time.Second)
+		// A window that removes its own computer may get no answer.
+		return site.revoke(machines.ID(n.loneVoter.id)) == nil || !n.loneVoter.registerEntry().Belongs()
+	})
 	if removed {
 		site.discard(n.loneVoter)
 	}

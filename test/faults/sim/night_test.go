@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -29,7 +30,7 @@ func TestEachNight(t *testing.T) {
 				round(site)
 				site.settle()
 				if err := site.close(); err != nil || site.totals.Actions[action] != 1 {
-					t.Errorf("it happened %d times, want once: %v", site.totals.Actions[action], err)
+					t.Errorf("it happened %d times, want once: %v\n%s", site.totals.Actions[action], err, strings.Join(site.journal, "\n"))
 				}
 			})
 		})
