@@ -18,9 +18,11 @@ uninstall: ## remove them again; the office's data stay
 			share/applications/pl.okienko.*.desktop share/icons/hicolor/*/apps/pl.okienko.* && \
 		{ [ ! -d lib/okienko ] || rmdir --ignore-fail-on-non-empty lib/okienko; }
 
-test-packages: setup ## as root: install, run, upgrade and purge the packages in a bare Debian. ONLY=Kiosk
+LINUX := linux-amd64,linux-arm64
+
+test-packages: setup ## as root: install, run, upgrade and purge the packages in a bare Debian. Fewer: ONLY=Kiosk FOR=linux-amd64
 	@.ci/setup test-packages
-	@$(MAKE) packages FOR=linux-amd64,linux-arm64
+	@$(MAKE) packages FOR=$(or $(FOR),$(LINUX))
 	OKIENKO_SYSTEM=yes OKIENKO_PACKAGES="$(CURDIR)/build/packages" $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' ./test/release/packages -args -tags $(FINAL)
 
 windows: setup ## cross-build the programs for Windows, into build/windows, and their installers
