@@ -26,7 +26,7 @@ func TestTheManagerRescuesTheOffice(t *testing.T) {
 	o.kiosk.sees(words("kiosk.question"))
 	o.burns()
 
-	manager.isTold("Brak łączności z urzędem")
+	manager.isTold("Brak łączności")
 	manager.opens(words("admin.do_rescue"))
 	manager.sees("przepadły na zawsze")
 	manager.presses("Return")

@@ -47,8 +47,7 @@ func (f fleet) connectionNotes() (notes []page.Block) {
 	return notes
 }
 
-// noContactText says since when the office has been unreachable, if it was ever reached in this run,
-// and which machines must be on. Damaged data is told instead.
+// noContactText says which machines must be on, or else that the data is damaged.
 func (f fleet) noContactText() phrase.Text {
 	if f.isStoppedByDamage() {
 		return f.damageText()
@@ -59,18 +58,7 @@ func (f fleet) noContactText() phrase.Text {
 			names = append(names, one.Title())
 		}
 	}
-	all, since := strings.Join(names, ", "), f.clock(f.contact.Since)
-	switch answered := f.contact.Since > 0; {
-	case f.contact.Awaits != "":
-		return refusal.Awaits(f.contact)
-	case answered && all != "":
-		return phrase.T("admin.stale_names", "Time", since, "Names", all)
-	case answered:
-		return phrase.T("admin.stale_since", "Time", since)
-	case all != "":
-		return phrase.T("admin.no_contact_names", "Names", all)
-	}
-	return phrase.T("admin.no_contact")
+	return refusal.NoContact(f.contact, f.w.Zone, names)
 }
 
 // statusLine returns the notice. On a page that changes a machine, it says what to switch on instead
@@ -78,7 +66,7 @@ func (f fleet) noContactText() phrase.Text {
 func (m *Model) statusLine() page.Line {
 	line := m.nav.Line()
 	changesMachine := slices.Contains([]place{removing, inviting, markingOff}, m.nav.Current())
-	isUnhelpful := line.Text.Empty() || line.Text.Key == "sending.offline" || line.Text.Key == "admin.line_no_code"
+	isUnhelpful := line.Text.Key == "sending.offline" || line.Text.Key == "admin.line_no_code"
 	if changesMachine && isUnhelpful && m.isCutOff() {
 		c := m.outageConcern()[0]
 		return page.Line{Weight: page.Alarm, Text: phrase.Words(strings.TrimSpace(i18n.SayAll(m.w.Lang, []phrase.Text{c.Text, c.Detail})))}

@@ -26,6 +26,9 @@ func TestAStoppedOfficeShowsTheWayBackAndNoOldHealth(t *testing.T) {
 	}
 	w.tell(page.Picked{ID: listID, Row: "c"})
 	w.press(removeID)
+	if line := w.page().Line; !line.Text.Empty() {
+		t.Errorf("before a try: got the line %+v, want none, since the status line tells", line)
+	}
 	w.write(nameID, "Cellar")
 	w.press(nextID)
 	wayBack("after Remove", i18n.Say("en", w.page().Line.Text))

@@ -1,7 +1,6 @@
 package health
 
 import (
-	"strings"
 	"time"
 
 	"okienko/apps/desk/flow/action"
@@ -64,18 +63,7 @@ func (m *Model) NoContactNotice(w part.Window, mayStartEmergency bool) []viewmod
 // NoContactText returns a text stating when contact was lost, if there was any in this run, and which
 // computers must be on.
 func (m *Model) NoContactText(w part.Window) phrase.Text {
-	names, since := strings.Join(m.keepers, ", "), w.Clock(w.Contact.Since)
-	switch answered := w.Contact.Since > 0; {
-	case w.Contact.Awaits != "":
-		return refusal.Awaits(w.Contact)
-	case answered && names != "":
-		return phrase.T("desk.stale_names", "Time", since, "Names", names)
-	case answered:
-		return phrase.T("desk.stale_since", "Time", since)
-	case names != "":
-		return phrase.T("desk.no_contact_names", "Names", names)
-	}
-	return phrase.T("desk.no_contact")
+	return refusal.NoContact(w.Contact, w.Zone, m.keepers)
 }
 
 // ClockNotice says that this computer's clock is wrong, if it is.
