@@ -420,3 +420,12 @@ func TestSwitchingOffShowsTheConsequences(t *testing.T) {
 		t.Errorf("got the line %v, want admin.line_service", w.page().Line)
 	}
 }
+
+// The sentence follows the code and its time, so "it" would mean the code.
+func TestThePageWithACodeSaysWhatShowsTheDigits(t *testing.T) {
+	blocks := atJoinCode(t).page().Left
+	i := slices.IndexFunc(blocks, func(b page.Block) bool { return strings.Contains(i18n.Say("en", b.Text), "six digits") })
+	if i < 0 || !strings.HasPrefix(i18n.Say("en", blocks[i].Text), "The new computer") {
+		t.Errorf("got the blocks %+v, want that the new computer shows six digits", blocks)
+	}
+}
