@@ -6,10 +6,12 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/computers"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/keypaper"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/signin"
@@ -103,15 +105,25 @@ func (pb *pageBuilder) forgotPage() {
 }
 
 func (pb *pageBuilder) askForKey(f *forgotState) {
+	entry := keypaper.Entry(f.typed)
+	next := func() {
+		f.key = entry.Key()
+		pb.intents = []Intent{computers.ReadKey{Text: f.key}}
+	}
 	pb.Heading(phrase.T("rescue.key_lead"))
-	pb.Body(phrase.T("rescue.key_where"))
-	pb.Field("recovery_key", phrase.T("rescue.field_key"), f.typed, f.setTyped).Fault = f.fault
+	pb.Body(phrase.T("welcome.key_where"))
+	field := pb.Add(entry.Field("recovery_key"))
+	field.Fault = f.fault
+	builder.On(pb.Builder, field.ID, func(t page.Typed) {
+		if entry.IsEndedBy(t.Text) {
+			next()
+		} else {
+			f.setTyped(t.Text)
+		}
+	})
 	pb.SmallPrint(phrase.T("bykey.pin_loud"))
 	pb.addBack("admin.do_back", f.reset)
-	pb.addNext(func() {
-		f.key = f.typed
-		pb.intents = []Intent{computers.ReadKey{Text: f.key}}
-	})
+	pb.addNext(next)
 }
 
 func (pb *pageBuilder) askForPerson(f *forgotState) {

@@ -220,7 +220,7 @@ func scenes() map[string]flow.Model {
 		"weak":           singleMachine(),
 		"off":            off(),
 		"no-paper":       keyed(),
-		"key-check":      keyed(press("check_key"), write("recovery_key", "AGE-SECRET-KEY-1 7K2F"), press("next"), computers.Key{Recipient: "age1other"}),
+		"key-check":      keyed(press("check_key"), write("recovery_key", "AGE-SECRET-KEY-1"+strings.Repeat(" 7K2F MQ4D", 7)+" 7K"), press("next"), computers.Key{Recipient: "age1other"}),
 		"key-none":       keyless("key"),
 		"key-no-file":    keyless("", press("new_key")),
 		"key-first":      keyless("key", press("new_key")),

@@ -1,14 +1,13 @@
 package computers
 
 import (
-	"strings"
-
 	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/keypaper"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
+	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 )
 
@@ -63,14 +62,31 @@ func (pb *pageBuilder) checkKeyPage() {
 	}
 	pb.Heading(phrase.T("rescue.key_lead"))
 	pb.Body(phrase.T("admin.check_key_why"))
-	pb.onlyField(keyID, phrase.T("rescue.field_key"))
-	pb.buttons(pb.backButton(pb.leave), pb.nextButton("admin.do_check_key", "check", func() {
-		if strings.TrimSpace(pb.typed) == "" {
+	pb.askForKey(pb.backButton(pb.leave), "admin.do_check_key", "check", func(key string) { pb.request(ReadKey{Text: key}) })
+}
+
+// keyID is the field for the recovery key.
+const keyID = "recovery_key"
+
+// askForKey adds that field and the page's buttons. take gets a key that is long enough.
+func (pb *pageBuilder) askForKey(back screen.Item, label, glyph string, take func(key string)) {
+	entry := keypaper.Entry(pb.typed)
+	next := func() {
+		if entry.IsShort() {
 			pb.reject("rescue.line_key_short")
 			return
 		}
-		pb.request(ReadKey{Text: pb.typed})
-	}))
+		take(entry.Key())
+	}
+	pb.Add(entry.Field(keyID)).Fault = pb.fault
+	builder.On(pb.Builder, keyID, func(t page.Typed) {
+		if entry.IsEndedBy(t.Text) {
+			next()
+		} else {
+			pb.typed = t.Text
+		}
+	})
+	pb.buttons(back, pb.nextButton(label, glyph, next))
 }
 
 func (pb *pageBuilder) replaceKeyPage() {

@@ -34,9 +34,9 @@ func TestThePaperIsCheckedAgainstTheOffice(t *testing.T) {
 	w.press(string(checkingKey))
 	w.press(nextID)
 	w.on(checkingKey) // nothing was typed
-	w.write(keyID, "from the safe")
+	w.write(keyID, newPaper)
 	w.press(nextID)
-	if w.last() != (ReadKey{Text: "from the safe"}) {
+	if w.last() != (ReadKey{Text: newPaper}) {
 		t.Errorf("got %v, want ReadKey with the typed text", w.last())
 	}
 	for _, wrong := range []Key{{Why: "rescue.why_typo"}, {Recipient: "age1other"}} {

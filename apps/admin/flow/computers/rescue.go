@@ -2,7 +2,6 @@ package computers
 
 import (
 	"slices"
-	"strings"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
@@ -43,13 +42,6 @@ func (r rescue) countAnswering() (n int) {
 }
 
 func (r rescue) allAnswer() bool { return r.countAnswering() == len(r.survey.Machines) }
-
-// keyID is the field for the recovery key.
-const keyID = "recovery_key"
-
-// minKeyLength is less than the length of any recovery key. It only catches an empty field or a
-// missing line; the key is verified when it is used.
-const minKeyLength = 50
 
 // RescueButton returns the button that starts recovery, if this machine supports it.
 func (m Model) RescueButton() []screen.Item { return m.rescueLink() }
@@ -150,17 +142,11 @@ func (pb *pageBuilder) lossWarning() phrase.Text {
 func (pb *pageBuilder) rescueKeyPage() {
 	pb.page.Title = phrase.T("rescue.title")
 	pb.Heading(phrase.T("rescue.key_lead"))
-	pb.Body(phrase.T("rescue.key_where"))
-	pb.onlyField(keyID, phrase.T("rescue.field_key"))
-	pb.buttons(pb.backTo(rescueSurvey), pb.nextButton("rescue.do_check", "arrow-right", func() {
-		key := strings.TrimSpace(pb.typed) // may be the whole pasted printout
-		if len(key) < minKeyLength {
-			pb.reject("rescue.line_key_short")
-			return
-		}
+	pb.Body(phrase.T("welcome.key_where"))
+	pb.askForKey(pb.backTo(rescueSurvey), "rescue.do_check", "arrow-right", func(key string) {
 		pb.rescue.key = key
 		pb.show(rescueConfirm)
-	}))
+	})
 }
 
 func (pb *pageBuilder) rescueConfirmPage() {

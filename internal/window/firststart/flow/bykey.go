@@ -78,7 +78,7 @@ func (m Model) onEnterRecoveryKey(id string) (Model, []Intent) {
 		return m.goTo(stepStart), nil
 	case id != nextID:
 		return m, nil
-	case len(m.typedKey()) < minKeyLength:
+	case m.keyEntry().IsShort():
 		return m.warn("rescue.line_key_short"), nil
 	case m.field(machineID) == "":
 		return m.warn("welcome.line_no_machine"), nil
@@ -100,7 +100,7 @@ func (m Model) admit(rescue bool) (Model, []Intent) {
 	}
 	m = m.goTo(stepAdmitting)
 	m.returnTo = stepEnterRecoveryKey
-	return m, []Intent{Admit{Key: m.typedKey(), Machine: m.field(machineID), Addresses: addresses, Rescue: rescue, SetAside: m.setAside}}
+	return m, []Intent{Admit{Key: m.keyEntry().Key(), Machine: m.field(machineID), Addresses: addresses, Rescue: rescue, SetAside: m.setAside}}
 }
 
 // admittingPage has no way back: the office may be rescued, or the machine admitted, at any moment.

@@ -33,7 +33,7 @@ func TestOnlyAPersonsWordRescuesTheOffice(t *testing.T) {
 	}
 	p.tell(Admitted{Name: "Front office", Lacks: []string{"contacts"}})
 	p.on(stepDone)
-	if _, said := p.m.Page().Block("lacks_contacts"); !said || p.m.typedKey() != "" {
+	if _, said := p.m.Page().Block("lacks_contacts"); !said || p.m.keyEntry().Key() != "" {
 		t.Error("the loss is not told, or the key is still in memory")
 	}
 }
@@ -81,7 +81,7 @@ func TestARecoveryKeyIsNoMistypedCode(t *testing.T) {
 			p.write(codeID, typed)
 			p.press(nextID)
 			p.on(want)
-			if len(p.sent) > 0 || p.m.fields[codeID] != "" || (p.m.typedKey() == typed) != (role == "admin") {
+			if len(p.sent) > 0 || p.m.fields[codeID] != "" || (p.m.keyEntry().Key() == typed) != (role == "admin") {
 				t.Errorf("%q at a %s: the window wants %v, and shows %v", typed, role, p.sent, p.m.fields)
 			}
 		}

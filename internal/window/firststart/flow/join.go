@@ -101,7 +101,7 @@ func (m Model) onEnterCode(id string) (Model, []Intent) {
 		return m, nil
 	case code == "":
 		return m.warn("welcome.line_no_code"), nil
-	case isRecoveryKey(code):
+	case keypaper.Entry(code).LooksLikeKey():
 		return m.onKeyTypedAsCode(code), nil
 	case m.cfg.Belongs && !m.setAside:
 		return m.askToSetAside(stepEnterCode), nil

@@ -141,7 +141,7 @@ func update(m Model, msg Msg) (Model, []Intent) {
 	case page.Pressed:
 		return m.onPressed(msg.ID)
 	case page.Typed:
-		if m.endsKey(msg) {
+		if msg.ID == secretID && m.keyEntry().IsEndedBy(msg.Text) {
 			return m.onPressed(nextID)
 		}
 		return m.onTyped(msg), nil

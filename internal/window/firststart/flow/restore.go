@@ -122,12 +122,12 @@ func (m Model) onEnterBackupKey(id string) (Model, []Intent) {
 		return m.goTo(stepChooseBackup), nil
 	case id != nextID:
 		return m, nil
-	case len(m.typedKey()) < minKeyLength:
+	case m.keyEntry().IsShort():
 		return m.warn("rescue.line_key_short"), nil
 	}
 	m = m.goTo(stepReadingBackup)
 	m.returnTo, m.restore.percent = stepEnterBackupKey, 0
-	return m, []Intent{OpenBackup{Path: m.restore.path, Key: m.typedKey()}}
+	return m, []Intent{OpenBackup{Path: m.restore.path, Key: m.keyEntry().Key()}}
 }
 
 func (m Model) readingBackupPage() page.Page {
@@ -221,7 +221,7 @@ func (m Model) onConfirmRestore(id string) (Model, []Intent) {
 	m = m.goTo(stepRestoring)
 	m.returnTo, m.restore.percent = stepConfirmRestore, 0
 	return m, []Intent{Restore{
-		Path: m.restore.path, Key: m.typedKey(), Machine: m.field(machineID), Anyway: m.overridesLiveOffice(),
+		Path: m.restore.path, Key: m.keyEntry().Key(), Machine: m.field(machineID), Anyway: m.overridesLiveOffice(),
 		SetAside: m.holdsOldData(),
 	}}
 }
