@@ -295,3 +295,30 @@ func TestOnlineBringsOneBack(t *testing.T) {
 		t.Errorf("after a click in the sidebar: got the path %+v, want none", o.m.Page().Path)
 	}
 }
+
+func TestSoundThatFailsAnewIsListedAgain(t *testing.T) {
+	o := byTheHandbook(t)
+	display := &o.programs.Running[3]
+	display.Sound = remote.NoSound
+	o.report()
+	o.press(string(section.Attention))
+	o.does("sound_missing/h:acknowledge")
+	if o.report(); o.isListed("sound_missing/h") {
+		t.Error("acknowledged: got the notice, want none")
+	}
+	display.SoundWorked = o.now
+	if o.report(); !o.isListed("sound_missing/h") {
+		t.Error("after it has worked: got no notice, want one")
+	}
+}
+
+func TestAddASecondProposesManagementThatStaysOn(t *testing.T) {
+	o := byTheHandbook(t)
+	o.takeRisks()
+	o.follows("one_manager")
+	o.write("name", "Second")
+	o.press(nextID)
+	if want := (computers.Invite{Name: "Second", Role: machines.Admin, Keeps: true, StaysOn: true}); o.last() != want {
+		t.Errorf("got %+v, want %+v", o.last(), want)
+	}
+}

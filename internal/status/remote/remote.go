@@ -59,7 +59,8 @@ type Status struct {
 	Crashes  int           `json:"crashes,omitempty"`   // of the watchdog's window, in ten minutes
 	GaveUp   bool          `json:"gave_up,omitempty"`   // the watchdog shows "out of order"
 
-	StaffPIN StaffPIN `json:"staff_pin,omitempty"` // of a kiosk
+	StaffPIN    StaffPIN     `json:"staff_pin,omitempty"`    // of a kiosk
+	SoundWorked queue.Moment `json:"sound_worked,omitempty"` // when the sound last began to work; it tells one failure from the next
 
 	// Of the web program.
 	CertificateEnds time.Time `json:"certificate_ends,omitzero"` // for HTTPS, unless it is renewed by itself

@@ -177,7 +177,8 @@ func (f fleet) machineNotices(one machines.Machine) (all []section.Concern) {
 		add(machines.DataRepaired, c.Repaired, showRemedy(one), "computers.alarm_repaired", "When", f.dateTime(c.Repaired))
 	}
 	if trouble := f.programs.soundTrouble(one); !trouble.Empty() { // an office may do without sound
-		add(machines.SoundMissing, 0, showRemedy(one), "attention.no_sound", "Trouble", i18n.Say(f.w.Lang, trouble))
+		s, _ := f.programs.windowReport(one)
+		add(machines.SoundMissing, s.SoundWorked, showRemedy(one), "attention.no_sound", "Trouble", i18n.Say(f.w.Lang, trouble))
 	}
 	return all
 }

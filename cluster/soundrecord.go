@@ -1,0 +1,44 @@
+package cluster
+
+import (
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/durable"
+	"okienko/office/queue"
+)
+
+// minSoundSpell is how long sound must work to count. A display reports sound before it has looked for a voice.
+const minSoundSpell = time.Minute
+
+// soundRecord knows when a program's sound last began to work. A file keeps that, so that a restart does not
+// turn an old failure into a new one.
+type soundRecord struct {
+	file    string
+	worked  queue.Moment
+	okSince time.Time // zero while the sound does not work
+}
+
+func openSoundRecord(dir, program string) *soundRecord {
+	r := &soundRecord{file: filepath.Join(dir, program+"-sound-worked")}
+	text, _ := durable.ReadFile(r.file) // there is none until the sound has worked
+	n, _ := strconv.ParseInt(string(text), 10, 64)
+	r.worked = queue.Moment(n)
+	return r
+}
+
+// follow takes the present state of the sound, and returns Status.SoundWorked.
+func (r *soundRecord) follow(sound remote.Sound, now time.Time) queue.Moment {
+	switch {
+	case sound != remote.SoundOK:
+		r.okSince = time.Time{}
+	case r.okSince.IsZero():
+		r.okSince = now
+	case now.Sub(r.okSince) >= minSoundSpell && r.worked != queue.At(r.okSince):
+		r.worked = queue.At(r.okSince)
+		_ = durable.WriteFile(r.file, strconv.AppendInt(nil, int64(r.worked), 10), 0o600) // without it, only a notice comes twice
+	}
+	return r.worked
+}

@@ -1,0 +1,38 @@
+package cluster
+
+import (
+	"testing"
+	"time"
+
+	"okienko/internal/status/remote"
+)
+
+func TestOnlyMendedSoundFailsAnew(t *testing.T) {
+	dir, now := t.TempDir(), time.Date(2027, 1, 15, 7, 0, 0, 0, time.UTC)
+	r := openSoundRecord(dir, "hall")
+	last := r.follow(remote.NoVoice, now)
+	for _, c := range []struct {
+		name     string
+		restarts bool
+		works    time.Duration
+		isNew    bool
+	}{
+		{"a restart", true, 0, false},
+		{"a moment of sound at the start", true, 10 * time.Second, false},
+		{"a repair", false, time.Hour, true},
+		{"a restart after the next failure", true, 0, false},
+		{"a second repair", true, time.Hour, true},
+	} {
+		if c.restarts {
+			r = openSoundRecord(dir, "hall")
+		}
+		for end := now.Add(c.works); now.Before(end); now = now.Add(ReportEvery) {
+			r.follow(remote.SoundOK, now)
+		}
+		worked := r.follow(remote.NoVoice, now)
+		if got := worked != last; got != c.isNew {
+			t.Errorf("after %s: got a new failure: %t, want %t", c.name, got, c.isNew)
+		}
+		last = worked
+	}
+}
