@@ -16,6 +16,8 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 func (w *manager) isListed(cause string) bool {
@@ -28,9 +30,9 @@ func (w *manager) follows(cause string) {
 	w.press(cause + ":0")
 }
 
-// status returns the text of the status line, if that tells of a concern.
+// status returns the text of the status line, if that tells of a concern or an emergency.
 func (w *manager) status() string {
-	if s := w.m.Page().Frame.Status; s.Count > 0 {
+	if s := w.m.Page().Frame.Status; s.Count > 0 || s.IsEmergency {
 		return i18n.Say("en", s.Text)
 	}
 	return ""
@@ -89,6 +91,12 @@ func (o *smallOffice) loseKiosk() {
 func (o *smallOffice) takeRisks() {
 	o.s.Machines.Machines[1].Role = machines.Desk
 	o.backups["a"] = o.backups["k"]
+	o.report()
+}
+
+// raise begins an alert, which is a warning if it has a source.
+func (o *smallOffice) raise(source signage.SourceID) {
+	o.s.Signage.Alerts = []signage.Alert{{ID: "1", Source: source, Title: signage.Words{PL: "Burze"}, From: o.now, Until: o.now.Add(time.Hour)}}
 	o.report()
 }
 
@@ -163,7 +171,18 @@ func TestTroubleMovesNothingOnAnyPage(t *testing.T) {
 		"no contact":   func(o *smallOffice) { o.tell(feed.Contact{Since: o.now}) },
 		"a full disk":  func(o *smallOffice) { o.tell(feed.Contact{Current: true, Trouble: feed.DiskFull}) },
 		"no backup":    func(o *smallOffice) { o.tell(backups.Status{"a": {Reachable: true, Fails: true}}) },
-		"a robot":      func(o *smallOffice) { o.s.Bookings.Flood = o.now; o.report() },
+		"two offices":  func(o *smallOffice) { o.tell(feed.Contact{Current: true, Trouble: feed.Apart}) },
+		"a call for help": func(o *smallOffice) {
+			o.s.Queue.HelpCalls = []queue.HelpCall{{No: 1, Desk: "d1", Clerk: "Anna"}}
+			o.report()
+		},
+		"an alert":  func(o *smallOffice) { o.raise("") },
+		"a warning": func(o *smallOffice) { o.raise("weather") },
+		"a silent source": func(o *smallOffice) {
+			o.s.Signage.Sources = []signage.Source{{Origin: signage.Origin{ID: "news", Name: "News"}, Failing: o.now}}
+			o.report()
+		},
+		"a robot": func(o *smallOffice) { o.s.Bookings.Flood = o.now; o.report() },
 	} {
 		o := byTheHandbook(t)
 		before := layout(o)
@@ -320,5 +339,42 @@ func TestAddASecondProposesManagementThatStaysOn(t *testing.T) {
 	o.press(nextID)
 	if want := (computers.Invite{Name: "Second", Role: machines.Admin, Keeps: true, StaysOn: true}); o.last() != want {
 		t.Errorf("got %+v, want %+v", o.last(), want)
+	}
+}
+
+func TestTheStatusLineDoesNotRepeatTheOpenList(t *testing.T) {
+	o := byTheHandbook(t)
+	o.loseKiosk()
+	if o.press(string(section.Attention)); o.status() != "" {
+		t.Errorf("got the status %q, want none", o.status())
+	}
+	if o.raise(""); !strings.HasPrefix(o.status(), "Alert in force") || len(o.m.Page().Top) != 1 {
+		t.Errorf("got the status %q and the list %+v, want an alert in the first alone", o.status(), o.m.Page().Top)
+	}
+}
+
+func TestALockedWindowTellsOfEveryEmergencyBeforeAFault(t *testing.T) {
+	o := byTheHandbook(t)
+	o.loseKiosk()
+	o.s.Queue.HelpCalls = []queue.HelpCall{{No: 1, Desk: "d1", Clerk: "Anna", By: "d2", ByClerk: "Ewa"}, {No: 2, Desk: "d2", Clerk: "Jan"}}
+	o.raise("")
+	o.lockNow()
+	for _, want := range []string{"Jan is calling for help! Help for desk 1 (Anna)", "Alert in force"} {
+		if s := o.m.Page().Frame.Status; !strings.Contains(o.status(), want) || !s.IsEmergency || s.Action.ID != helpCallPrefix+"2" {
+			t.Errorf("got the status %+v, want %q, and the button for Jan", s, want)
+		}
+	}
+}
+
+func TestAnOfficeThatRunsTwiceMendsNothingAndACopyCanBeStopped(t *testing.T) {
+	o := byTheHandbook(t)
+	o.loseKiosk()
+	o.press(string(section.Attention))
+	o.tell(feed.Contact{Current: true, Trouble: feed.Apart})
+	if b, found := o.m.Page().Block("fault/k"); !found || b.Off {
+		t.Errorf("got the entry %+v, want it still open", b)
+	}
+	if o.press("twice:1"); o.last() != (computers.SwitchOff{}) {
+		t.Errorf("got %+v, want SwitchOff", o.last())
 	}
 }

@@ -126,7 +126,7 @@ func (g *guarded) signInAs(id plan.PersonID, digits string) {
 // all returns all text on the page.
 func (g *guarded) all() string {
 	p := g.m.Page()
-	said := []string{i18n.Say("en", p.Title), i18n.Say("en", p.Line.Text)}
+	said := []string{i18n.Say("en", p.Title), i18n.Say("en", p.Line.Text), g.status()}
 	for _, c := range g.m.concerns() { // the status line leads to them
 		said = append(said, i18n.Say("en", c.Text), i18n.Say("en", c.Detail))
 	}

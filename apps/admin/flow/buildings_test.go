@@ -62,8 +62,8 @@ func TestAUnitsEvacuationIsNotTakenForTheOffices(t *testing.T) {
 		t.Error("it says that calls stop, though the queue is in another building")
 	}
 	g.does("raise")
-	if said := g.m.screens.Banner(g.m.window())[0].Text.Words; !strings.Contains(said, "Evacuation (GOK)") {
-		t.Errorf("the banner says %q, want it to name the building", said)
+	if g.press(backID); !strings.Contains(g.status(), "Evacuation (GOK)") {
+		t.Errorf("got the status %q, want it to name the building", g.status())
 	}
 }
 

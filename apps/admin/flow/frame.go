@@ -35,13 +35,10 @@ const (
 // Page describes what the window shows now.
 func (m Model) Page() page.Page {
 	p := m.withWayBack(m.tabPage())
-	if m.runsOffice() {
-		p.Top = append(m.helpNotes(), p.Top...)
-	}
 	e, _ := entryOf(m.tab)
 	p.Lang, p.Contrast = m.look.Lang, m.look.Contrast
 	p.Frame, p.Help = m.frame(), cmp.Or(p.Help, e.help)
-	return m.withAlerts(p)
+	return p
 }
 
 // tabPage returns the current page without its frame.
@@ -52,6 +49,9 @@ func (m Model) tabPage() (p page.Page) {
 	case m.needsSignIn():
 		p = m.signInPage()
 		p.Help = "pins"
+		if m.screens.Alerting() {
+			p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "alert_sign_in", Weight: page.Warning, Glyph: "key", Text: phrase.T("alert.sign_in")})
+		}
 	case m.screens.Alerting():
 		p, _ = m.screensPage()
 		p.Help = "alerts"

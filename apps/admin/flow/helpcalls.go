@@ -16,7 +16,7 @@ import (
 	"okienko/office/queue"
 )
 
-// helpCalls holds the open calls for help in all buildings. Every page shows them, even the PIN
+// helpCalls holds the open calls for help in all buildings. The status line shows them, even at the PIN
 // prompt, and they ring until someone responds.
 type helpCalls struct {
 	open []queue.HelpCall
@@ -69,9 +69,7 @@ func (m Model) helpButton(h queue.HelpCall) (screen.Item, bool) {
 	case h.ByManager:
 		label = "desk.do.help_end"
 	}
-	b := page.Button(helpCallPrefix+strconv.FormatUint(h.No, 10), phrase.T(label), "")
-	b.Primary = !h.Accepted()
-	return b, true
+	return page.Button(helpCallPrefix+strconv.FormatUint(h.No, 10), phrase.T(label), ""), true
 }
 
 func (m Model) answerHelp(id string) (_ Model, intents []Intent) {
@@ -97,18 +95,28 @@ func (m Model) ringHelp(now queue.Moment) (Model, []Intent) {
 	return m, []Intent{ring}
 }
 
-// helpNotes returns the alarms shown at the top of every page.
-func (m Model) helpNotes() []page.Block {
-	var all []page.Block
-	for _, h := range m.help.open {
-		note := page.Block{Kind: page.Note, Weight: page.Alarm, Glyph: "warning", Text: helpcall.Text(&m.help.plan, h, m.look.Lang)}
-		if b, isOffered := m.helpButton(h); isOffered {
-			note.Items = []screen.Item{b}
+// helpTexts describes the open calls, and returns the button of the first. Unanswered calls come first, and
+// then those that the manager can end.
+func (m Model) helpTexts() (texts []phrase.Text, button screen.Item) {
+	if len(m.help.open) == 0 || !m.runsOffice() {
+		return nil, button
+	}
+	rank := func(h queue.HelpCall) int {
+		switch {
+		case !h.Accepted():
+			return 0
+		case h.ByManager:
+			return 1
 		}
-		all = append(all, note)
+		return 2
 	}
-	if line := m.help.nav.Line(); all != nil && line.Weight != page.Info {
-		all = append(all, page.Block{Kind: page.Note, Weight: line.Weight, Text: line.Text})
+	calls := slices.SortedStableFunc(slices.Values(m.help.open), func(a, b queue.HelpCall) int { return rank(a) - rank(b) })
+	for _, h := range calls {
+		texts = append(texts, helpcall.Text(&m.help.plan, h, m.look.Lang))
 	}
-	return all
+	if line := m.help.nav.Line(); line.Weight != page.Info {
+		texts = slices.Insert(texts, 1, line.Text)
+	}
+	button, _ = m.helpButton(calls[0])
+	return texts, button
 }

@@ -1,18 +1,15 @@
 package flow
 
 import (
-	"slices"
 	"testing"
 	"time"
 
 	"okienko/internal/status/feed"
-	"okienko/internal/text/i18n"
 	"okienko/internal/ui/helpcall"
-	"okienko/internal/ui/page"
 	"okienko/office/queue"
 )
 
-// A call for help is at the top of every page, including the PIN prompt, and rings until somebody
+// A call for help is in the status line of every page, including the PIN prompt, and rings until somebody
 // responds.
 func TestACallForHelpIsSeenOnEveryPage(t *testing.T) {
 	g := guard(t)
@@ -22,9 +19,8 @@ func TestACallForHelpIsSeenOnEveryPage(t *testing.T) {
 	g.tell(feed.News{State: g.s, Now: g.now})
 	reads := func(want string) {
 		t.Helper()
-		p := g.m.Page()
-		if len(p.Top) == 0 || p.Top[0].Weight != page.Alarm || i18n.Say(p.Lang, p.Top[0].Text) != want {
-			t.Errorf("above page %q, got %+v, want the alarm %q", p.Name, p.Top, want)
+		if p := g.m.Page(); !p.Frame.Status.IsEmergency || g.status() != want {
+			t.Errorf("below page %q, got %+v, want the emergency %q", p.Name, p.Frame.Status, want)
 		}
 	}
 	const calls = "Desk 1, room 12: Anna Kowalska is calling for help!"
@@ -60,8 +56,8 @@ func TestACallForHelpIsSeenOnEveryPage(t *testing.T) {
 	}
 	g.give(queue.EndHelp{Help: 1, Desk: "d1"})
 	g.tell(feed.News{State: g.s, Now: g.now})
-	if p := g.m.Page(); slices.ContainsFunc(p.Top, func(b page.Block) bool { return b.Weight == page.Alarm }) {
-		t.Errorf("got the notes %+v, want no alarm", p.Top)
+	if s := g.m.Page().Frame.Status; s.IsEmergency {
+		t.Errorf("got the status %+v, want no emergency", s)
 	}
 }
 

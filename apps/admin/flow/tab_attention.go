@@ -6,6 +6,7 @@ import (
 
 	"okienko/apps/admin/flow/attention"
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 )
@@ -29,6 +30,7 @@ func (m Model) concerns() (all []section.Concern) {
 	add := func(e section.Entry, more []section.Concern) {
 		for _, c := range more {
 			c.Entry = e
+			c.Remedies = slices.DeleteFunc(c.Remedies, func(r section.Remedy) bool { return r.Command == nil && !m.offers(r.Open.Entry) })
 			all = append(all, c)
 		}
 	}
@@ -36,10 +38,8 @@ func (m Model) concerns() (all []section.Concern) {
 	case m.isSignedOut(): // anybody may be at the window, so it tells only what does not work
 		add(section.Computers, slices.DeleteFunc(m.computers.Concerns(w), func(c section.Concern) bool { return c.Severity != section.Broken }))
 	case !m.runsOffice():
-		for _, c := range m.computers.Outage(w) {
-			c.Remedies = nil // they are on pages that this person has not got
-			all = append(all, c)
-		}
+		add(section.Computers, m.computers.Outage(w))
+		add(section.Screens, m.screenConcerns())
 	case m.contact.RunsTwice(): // any other concern might be about the other side
 		add(section.Computers, m.computers.Concerns(w))
 	default:
@@ -47,6 +47,7 @@ func (m Model) concerns() (all []section.Concern) {
 		add(section.Backups, m.backups.Concerns(w))
 		add(section.Online, slices.Concat(m.online.Concerns(w), m.visitorConcerns()))
 		add(section.Appointments, m.bookingConcerns())
+		add(section.Screens, m.screenConcerns())
 		add(section.Hours, m.holidayConcerns())
 	}
 	return m.attention.Pending(all)
@@ -55,30 +56,41 @@ func (m Model) concerns() (all []section.Concern) {
 // followConcerns keeps the list up to date while it is shown.
 func (m Model) followConcerns() Model {
 	if m.tab == section.Attention && !m.isSignedOut() {
-		m.attention = m.attention.Showing(m.concerns(), m.contact.Current && (m.computers.KnowsHealth() || !m.runsOffice()), m.runsOffice())
+		isKnown := m.contact.Current && !m.contact.RunsTwice() && (m.computers.KnowsHealth() || !m.runsOffice())
+		m.attention = m.attention.Showing(m.concerns(), isKnown, m.runsOffice())
 	} else {
 		m.attention = m.attention.Closed()
 	}
 	return m
 }
 
-// status returns the status line. It says that all is well only to somebody who would be told if it were not.
+// status returns the status line. Calls for help and alerts take it from everything else. It says that all is well
+// only to somebody who would be told if it were not, and does not repeat the open list.
 func (m Model) status(concerns []section.Concern) *page.Status {
-	s, label := &page.Status{}, phrase.T("attention.do_show")
-	switch {
+	s := &page.Status{Count: len(concerns), IsRare: !m.isSignedOut() && !m.runsOffice()}
+	label, number := phrase.T("attention.do_show"), strconv.Itoa(len(concerns))
+	if len(concerns) > 1 {
+		label = phrase.T("attention.do_show_all", "Number", number)
+	}
+	hasList := m.offers(section.Attention) && !m.screens.Alerting()
+	isListOpen := hasList && m.tab == section.Attention
+	calls, answer := m.helpTexts()
+	switch emergencies := append(calls, m.screens.AlertTexts(m.window())...); {
+	case len(emergencies) > 0:
+		s.Weight, s.Text = page.Alarm, phrase.Words(i18n.SayAll(m.look.Lang, emergencies))
+		s.IsEmergency, s.Action = true, answer
+		label = phrase.T("attention.do_show_others", "Number", number)
+	case isListOpen:
 	case len(concerns) > 0:
-		s.Weight, s.Text, s.Count = concerns[0].Severity.Weight(), concerns[0].Text, len(concerns)
+		s.Weight, s.Text = concerns[0].Severity.Weight(), concerns[0].Text
 	case !m.isSignedOut() && m.runsOffice() && m.hasState && m.computers.KnowsHealth():
 		s.Text = phrase.T("attention.nothing")
 	default:
 		return s
 	}
-	if len(concerns) > 1 {
-		label = phrase.T("attention.do_show_all", "Number", strconv.Itoa(len(concerns)))
-	}
-	if m.offers(section.Attention) && !m.screens.Alerting() {
+	if hasList {
 		s.Open = page.Button(string(section.Attention), label, "")
-		s.Open.Value, s.Open.On = attentionKey, m.tab == section.Attention
+		s.Open.Value, s.Open.On = attentionKey, isListOpen
 	}
 	return s
 }

@@ -3,7 +3,6 @@ package flow
 import (
 	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/section"
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
 )
@@ -36,23 +35,20 @@ func (m Model) screensPage() (page.Page, bool) {
 	return m.forScreens().Page(m.window()), m.screens.Home()
 }
 
+// screenConcerns tells of a weather warning, and of sources only to somebody who has their page.
+func (m Model) screenConcerns() []section.Concern {
+	all := m.screens.WarningConcern(m.window())
+	if m.offers(section.Screens) {
+		all = append(all, m.screens.SourceConcerns(m.window())...)
+	}
+	return all
+}
+
 // offersAlert reports whether the window has the button for an emergency. A locked one has it too,
 // and asks for the PIN first. Without screens, an alert still reaches desks and kiosks.
 func (m Model) offersAlert() bool {
 	canReachAnybody := len(m.office.screens) > 0 || m.hasScreens() && len(m.office.plan.Desks) > 0
 	return canReachAnybody && !m.cfg.OnlyEdits && (m.needsSignIn() || m.mayAny(plan.RaiseAlerts))
-}
-
-// withAlerts adds the note about an alert in force.
-func (m Model) withAlerts(p page.Page) page.Page {
-	switch alerting := m.screens.Alerting(); {
-	case alerting && !m.needsSignIn():
-		return p
-	case alerting:
-		p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "alert_sign_in", Weight: page.Warning, Glyph: "key", Text: phrase.T("alert.sign_in")})
-	}
-	p.Top = append(m.screens.Banner(m.window()), p.Top...)
-	return p
 }
 
 // followSignedIn gives a person who has signed in fresh pages about screens, and turns to them if they are

@@ -229,7 +229,12 @@ func withPreview(t *testing.T, w *contenttest.Window, example signage.ItemID) fl
 }
 
 func TestContentPages(t *testing.T) {
-	checkScenes(t, "content-", contentScenes(t), "list", "notice", "when", "mark", "approve", "calendar", "erase", "round")
+	scenes := contentScenes(t)
+	checkScenes(t, "content-", scenes, "list", "notice", "when", "mark", "approve", "calendar", "erase", "round")
+	w := pagetest.Open(t, widgets.Day, 1366, 768)
+	if w.Show(inLanguage(scenes["notice"], "pl").Page()); w.Scrolls() {
+		t.Error("got an editor's notice that scrolls at 768 pixels, want all of its form in sight")
+	}
 }
 
 // checkScenes checks that every scene fits in each language. Only the named ones have golden files, which are slow.

@@ -39,6 +39,6 @@ func restoredScenes() map[string]flow.Model {
 		"restored-bare": window(town(), fromKiosk, page.Pressed{ID: "tab_now"}, computers.BookingsReturned{}),
 		"restored-over": window(town(), followed, press("tab_attention")),
 		"restored-now":  window(town(), followed, page.Pressed{ID: "tab_now"}),
-		"restored-copy": window(town(), alone, twice(false)),
+		"restored-copy": window(town(), alone, twice(false), press("tab_attention")),
 	}
 }

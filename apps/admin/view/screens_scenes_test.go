@@ -136,7 +136,7 @@ func TestCautionsAboutAChangedSource(t *testing.T) {
 	s.Signage.Items = []signage.Item{{ID: "i", Version: signage.Version{Live: &signage.Post{Content: signage.Content{Kind: signage.Chart, Shape: signage.Shares, Source: "gok"}}}}}
 	checkScenes(t, "", map[string]flow.Model{
 		"screens-reshaped": amongScreens(s),
-		"source-reshaped":  amongScreens(s, press("unconfirmed"), press("source_form")),
+		"source-reshaped":  amongScreens(s, press("sources"), press("source_form")),
 	}, "source-reshaped", "screens-reshaped")
 }
 

@@ -34,9 +34,13 @@ type Entry struct {
 // Status is the line at the foot of a window. Its height never changes, so nothing moves when it has something to say.
 type Status struct {
 	Weight Weight
-	Text   phrase.Text // of the first thing that needs attention
+	Text   phrase.Text // of the first thing that needs attention, or of an emergency
 	Count  int         // how many things do
 	Open   screen.Item // a click on the line presses it; none without an ID
+
+	IsEmergency bool        // the page gets a red edge too
+	Action      screen.Item // answers the emergency; none without an ID
+	IsRare      bool        // no room is kept: with a text, it shortens the page above the Bar, which stands still
 }
 
 // Search is the search over the whole window. It sends Typed and Picked with SearchID, and
@@ -63,7 +67,7 @@ func (f *Frame) items() []screen.Item {
 	}
 	all := []screen.Item{f.Find, f.Help, f.Fold.Item}
 	if f.Status != nil {
-		all = append(all, f.Status.Open)
+		all = append(all, f.Status.Action, f.Status.Open)
 	}
 	for _, e := range f.Entries {
 		all = append(all, e.Item)

@@ -60,7 +60,7 @@ func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
 	works := func(c *installed) bool { return strings.Contains(c.lists(c.ctx, "status"), "current: true") }
 	seesCopy := func() {
 		manager.sees("dodaj komputer od nowa") // that offer moves the buttons
-		manager.sees(words("restore.do_stop_copy"), "F6")
+		manager.isTold(words("restore.do_stop_copy"))
 	}
 
 	o.step("begin an office", func() {

@@ -21,10 +21,9 @@ func TestARestoredCopyIsStopped(t *testing.T) {
 	must(t, syscall.Kill(o.member.Pid(), syscall.SIGCONT))
 
 	manager := o.manages(spare)
-	manager.sees("Urząd działa podwójnie", "F6")
+	manager.isTold("Urząd działa podwójnie")
 	manager.sees("dodaj komputer od nowa") // that offer moves the buttons
-	manager.sees(words("restore.do_stop_copy"), "F6")
-	manager.points(words("restore.do_stop_copy"))
+	manager.follows("restore.do_stop_copy")
 	manager.sees(words("stopped.title"))
 	manager.window.Stop()
 	manager.start()

@@ -183,15 +183,6 @@ func (f fleet) machineNotices(one machines.Machine) (all []section.Concern) {
 	return all
 }
 
-func (f fleet) kioskPINConcern() []section.Concern {
-	text := f.kioskPINWarning()
-	i := slices.IndexFunc(f.list, func(one machines.Machine) bool { return one.Title() == text.With["Name"] })
-	if text.Empty() || i < 0 {
-		return nil
-	}
-	return []section.Concern{section.NewConcern("kiosk_pin", section.Risk, text, showRemedy(f.list[i]))}
-}
-
 // lastRemovedNotice tells that residents have lost something with the last machine of its role.
 func (f fleet) lastRemovedNotice() []section.Concern {
 	texts := f.lastRemovedTexts()

@@ -1,6 +1,7 @@
 package computers
 
 import (
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -60,12 +61,12 @@ func (p kioskPIN) note(of machines.ID) []page.Block {
 	return []page.Block{{Kind: page.Note, ID: "kiosk_pin", Glyph: "key", Text: phrase.T("admin.line_kiosk_pin", "PIN", p.digits)}}
 }
 
-// kioskPINWarning returns a warning about the first kiosk whose staff menu nobody can open.
-func (f fleet) kioskPINWarning() phrase.Text {
+// kioskPINConcern names the first kiosk whose staff menu nobody can open.
+func (f fleet) kioskPINConcern() []section.Concern {
 	for _, one := range f.list {
 		if s, _ := f.kioskReport(one); s.StaffPIN == remote.NoPIN && !s.InSetUp {
-			return phrase.T("admin.alarm_kiosk_pin", "Name", one.Title())
+			return []section.Concern{section.NewConcern("kiosk_pin", section.Risk, phrase.T("admin.alarm_kiosk_pin", "Name", one.Title()), showRemedy(one))}
 		}
 	}
-	return phrase.Text{}
+	return nil
 }

@@ -11,11 +11,11 @@ import (
 func TestTheManagerGivesAKioskItsStaffPIN(t *testing.T) {
 	w := open(t, keeper("a", "Office"), entrance)
 	w.tell(running(remote.Status{Program: "kiosk", StaffPIN: remote.NoPIN}))
-	if said := w.m.kioskPINWarning(); said.With["Name"] != "Door" {
+	if said := w.told("kiosk_pin"); !strings.Contains(said, "Door") {
 		t.Errorf("got the warning %+v, want one about Door", said)
 	}
 	w.tell(running(remote.Status{Program: "kiosk", StaffPIN: remote.HasPIN}), page.Picked{ID: "machines", Row: "k"})
-	if said := w.m.kioskPINWarning(); !said.Empty() {
+	if said := w.told("kiosk_pin"); said != "" {
 		t.Errorf("with a PIN: got the warning %+v, want none", said)
 	}
 	w.sent = nil

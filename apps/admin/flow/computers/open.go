@@ -86,6 +86,8 @@ func (m *Model) open(item string) {
 		m.beginAdding(machines.Role(which))
 	case item == returnBookingsID:
 		m.returnBookings()
+	case item == stopCopyID && m.contact.IsSpareCopy():
+		m.request(SwitchOff{})
 	case item == supportID:
 		m.requestAndWait(m.supportRequest())
 	case item == string(about):

@@ -35,9 +35,7 @@ func (pb *pageBuilder) overviewPage() {
 	pb.page.Title, pb.page.Subtitle = phrase.T("frame.computers"), phrase.Words(strconv.Itoa(len(pb.list)))
 	pb.page.Share, pb.page.Focus = 0.66, listID
 	pb.page.Menu = builder.Map(pb.menu(), pb.opener)
-	if pb.contact.RunsTwice() {
-		pb.page.Top, pb.page.Header = pb.runsTwiceNote(), pb.runsTwiceButtons()
-	} else {
+	if !pb.contact.RunsTwice() { // this side may be given up, with any computer that is added to it
 		pb.headerAndFoot()
 	}
 	table := pb.Table(listID, pb.rows(), func(i int) { pb.chosen = pb.list[i].ID },

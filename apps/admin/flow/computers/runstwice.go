@@ -5,8 +5,6 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 )
 
 func (f fleet) runsTwiceText() phrase.Text {
@@ -16,19 +14,24 @@ func (f fleet) runsTwiceText() phrase.Text {
 	return phrase.T("trouble.apart")
 }
 
-// runsTwiceConcern is the only concern while the office runs twice. Every other would be about computers of the other side.
-func (f fleet) runsTwiceConcern() []section.Concern {
-	return []section.Concern{section.NewConcern("twice", section.Broken, f.runsTwiceText(), remedy("attention.do_computers", ""))}
-}
+// stopCopyID is the item that stops a copy of the office which has served nobody.
+const stopCopyID = "stop_copy"
 
-// runsTwiceNote says what each side has done, beside the buttons that end one of them.
-func (f fleet) runsTwiceNote() []page.Block {
-	t, texts := f.contact.Twice, []phrase.Text{f.runsTwiceText()}
-	if t != (feed.Twice{}) {
-		here, there := f.lastServedText(t.Here), f.lastServedText(t.There)
-		texts = append(texts, phrase.T("twice.here", "Facts", here), phrase.T("twice.there", "Facts", there), runsTwiceAdvice(t))
+// runsTwiceConcern says what each side has done, and offers to end one. It is the only concern while the office runs
+// twice, since every other would be about computers of the other side.
+func (f fleet) runsTwiceConcern() []section.Concern {
+	c := section.NewConcern("twice", section.Broken, f.runsTwiceText(), remedy("attention.do_computers", ""))
+	if f.cfg.CanRescue {
+		c.Remedies[0] = remedy("admin.do_rescue", string(rescueIntro))
 	}
-	return []page.Block{{Kind: page.Note, ID: "twice", Weight: page.Alarm, Glyph: "warning", Text: phrase.Words(i18n.SayAll(f.w.Lang, texts))}}
+	if f.contact.IsSpareCopy() {
+		c.Remedies = append(c.Remedies, remedy("restore.do_stop_copy", stopCopyID))
+	}
+	if t := f.contact.Twice; t != (feed.Twice{}) {
+		here, there := phrase.T("twice.here", "Facts", f.lastServedText(t.Here)), phrase.T("twice.there", "Facts", f.lastServedText(t.There))
+		c.Detail = phrase.Words(i18n.SayAll(f.w.Lang, []phrase.Text{here, there, runsTwiceAdvice(t)}))
+	}
+	return []section.Concern{c}
 }
 
 // lastServedText says what a side has last done for residents.
@@ -55,12 +58,4 @@ func runsTwiceAdvice(t feed.Twice) phrase.Text {
 		return phrase.T("twice.unused_there")
 	}
 	return phrase.T("twice.both_used")
-}
-
-func (pb *pageBuilder) runsTwiceButtons() []screen.Item {
-	all := pb.RescueButton()
-	if pb.contact.IsSpareCopy() {
-		all = append(all, pb.Bind(page.Primary("stop_copy", phrase.T("restore.do_stop_copy"), "warning"), func() { pb.request(SwitchOff{}) }))
-	}
-	return all
 }

@@ -1,10 +1,12 @@
 package computers
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/office/queue"
 )
@@ -24,22 +26,16 @@ func TestAnOfficeThatRunsTwiceNeverAdvisesGivingUpAUsedSide(t *testing.T) {
 		w := open(t, keeper("a", "Spare"), keeper("b", "Kiosk"))
 		w.tell(feed.Contact{Current: true, Trouble: c.trouble, Twice: feed.Twice{Here: side("A107", c.here), There: side("A002", c.there)}})
 		for _, want := range []string{"A107", "A002", w.m.dateTime(noon.Add(-time.Hour)), c.advice} {
-			if got := w.textOf("twice"); !strings.Contains(got, want) || len(w.page().Top) != 1 {
-				t.Errorf("%+v: it says %q, want only a note with %q", c, got, want)
+			if got := w.told("twice"); !strings.Contains(got, want) {
+				t.Errorf("%+v: got %q, want %q in it", c, got, want)
 			}
 		}
-		if stop, offered := w.page().Item("stop_copy"); offered == c.here {
-			t.Errorf("%+v: got the button %+v, want one only if this side is unused", c, stop)
+		remedies := w.m.Concerns(w.window)[0].Remedies
+		w.tell(section.Open{Item: stopCopyID})
+		if isOffered, stops := len(remedies) == 2, slices.Contains(w.sent, any(SwitchOff{})); isOffered == c.here || stops == c.here {
+			t.Errorf("%+v: got the remedies %+v and the intents %+v, want a stop only if this side is unused", c, remedies, w.sent)
 		}
-		w.press(linkPrefix + string(rescueIntro))
+		w.tell(remedies[0].Open)
 		w.on(rescueIntro)
-	}
-}
-
-func TestARestoredCopyCanBeStopped(t *testing.T) {
-	w := open(t, keeper("a", "Spare"), keeper("b", "Kiosk"))
-	w.tell(feed.Contact{Current: true, Trouble: feed.Apart})
-	if w.press("stop_copy"); w.last() != (SwitchOff{}) {
-		t.Errorf("got %+v, want SwitchOff", w.last())
 	}
 }

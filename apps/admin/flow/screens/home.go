@@ -43,7 +43,6 @@ func (pb *pageBuilder) homePage() {
 		empty = phrase.T("screens.none")
 		pb.HeaderButton(pb.Button("add_screen", phrase.T("screens.do_add"), func() { pb.request(addScreen) }), "")
 	}
-	pb.failingSource()
 	all, running := pb.sortedByUnit(pb.state.Screens), 0
 	chosen := selectedIndex(all, func(v signage.Screen) bool { return v.ID == pb.screen })
 	rows := builder.Map(all, func(v signage.Screen) page.Row {
@@ -79,25 +78,6 @@ func (m *Model) offers(p place) bool { return !m.win.OnlyEdits || p != playsPlac
 
 // maxUnfilteredRows is the number of rows that need no filter.
 const maxUnfilteredRows = 12
-
-// failingSource names the first source that cannot be read, and the first that is not charted. It leads to all.
-func (pb *pageBuilder) failingSource() {
-	warn := func(id string, v signage.Source, text phrase.Text) {
-		pb.UseColumn(&pb.Page.Top)
-		pb.Caution(text, pb.Button(id, phrase.T("screens.do_show"), func() {
-			pb.open(sourcesPlace)
-			pb.source = v.ID
-		}))
-		pb.UseColumn(&pb.Page.Left)
-	}
-	if i := slices.IndexFunc(pb.state.Sources, func(v signage.Source) bool { return v.Failing != 0 }); i >= 0 {
-		v := pb.state.Sources[i]
-		warn("failing", v, phrase.T("screens.source_trouble", "Name", v.Name, "Time", pb.momentText(v.Failing)))
-	}
-	if i := slices.IndexFunc(pb.state.Sources, pb.isUnconfirmed); i >= 0 {
-		warn("unconfirmed", pb.state.Sources[i], phrase.T("table.form.unconfirmed", "Name", pb.state.Sources[i].Name))
-	}
-}
 
 func (m *Model) isUnconfirmed(v signage.Source) bool { return tableform.Unconfirmed(v, m.state.Items) }
 

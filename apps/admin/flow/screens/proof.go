@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/builder"
-	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -29,31 +28,6 @@ func (m *Model) alertsInForce() (own []signage.Alert) {
 		}
 	}
 	return append(own, warnings...)
-}
-
-// Banner returns the note about the alerts in force, which every page shows.
-func (m Model) Banner(w section.Window) []page.Block {
-	m.win = w
-	open := m.alertsInForce()
-	if len(open) == 0 {
-		return nil
-	}
-	a := open[0]
-	weight, key := page.Alarm, "alert.banner"
-	if a.Source != "" {
-		weight, key = page.Warning, "alert.banner_warning"
-	} else if a.UntilEnded() {
-		key = "alert.banner_open"
-	}
-	title := m.titleOf(a).Words
-	if places := m.placesOf(a).Words; places != "" && !a.Audience.Everywhere && len(m.buildings()) > 1 {
-		title += " (" + places + ")" // the reader may be in another building
-	}
-	said := []phrase.Text{phrase.T(key, "Title", title, "Time", m.momentText(a.Until)), m.litText(a)}
-	if len(open) > 1 {
-		said = append(said, phrase.T("alert.banner_more", "Number", strconv.Itoa(len(open)-1)))
-	}
-	return []page.Block{{Kind: page.Note, ID: "alert_banner", Weight: weight, Glyph: "warning", Text: phrase.Words(i18n.SayAll(w.Lang, said))}}
 }
 
 func (m *Model) titleOf(a signage.Alert) phrase.Text {
@@ -141,7 +115,6 @@ func (pb *pageBuilder) proofPage() {
 	pb.alertFacts(a)
 	pb.FooterButton(pb.Back(func() { pb.isAlerting = false }), page.BackKey)
 	if pb.isOver(a) {
-		pb.Page.Top = pb.Banner(pb.win) // another may still fill the screens
 		return
 	}
 	end, question := signage.EndAlert{Alert: a.ID}, "alert.line_end_sure"

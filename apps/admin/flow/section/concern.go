@@ -14,7 +14,7 @@ type Concern struct {
 	Severity Severity
 	Text     phrase.Text // the status line shows it, so it is whole by itself
 	Detail   phrase.Text
-	Remedies []Remedy        // at least one, unless it can be acknowledged
+	Remedies []Remedy        // the frame drops those that lead to a page which the person has not got
 	Lasts    bool            // an office may live with it for months, so it must not hide news
 	Notice   machines.Notice // if it has a Kind, the concern can be acknowledged
 	Entry    Entry           // where the sidebar counts it; the frame fills it in

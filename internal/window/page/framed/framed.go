@@ -133,9 +133,8 @@ func (w *Window) draw(r rect) {
 		w.popup.draw = nil // its owner sets it, if it is still there
 	}
 	w.sidebar(&r)
-	status := w.statusArea(&r)
-	bar := w.bar(r.W)
-	foot := r.CutBottom(bar.minHeight)
+	whole, bar := r, w.bar(r.W)
+	status, foot := w.footAreas(&r, bar.minHeight)
 	if p := w.page; len(p.Frame.Entries)+len(p.Right) == 0 { // signing in is all that there is to do
 		r = r.Inset(max(0, float32(int(r.W-signInWidth)/2)), 0)
 		r.CutTop(max(0, float32(int(r.H-signInWidth)/3)))
@@ -145,6 +144,7 @@ func (w *Window) draw(r rect) {
 	room, end := w.body(r)
 	bar.draw(foot)
 	w.status(status)
+	w.emergencyEdge(whole)
 	w.notice(room, end)
 	w.drawPopup()
 	w.drawSearch()

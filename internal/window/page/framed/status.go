@@ -9,12 +9,27 @@ import (
 // statusHeight has room for two lines of tinyStyle.
 const statusHeight = 34
 
-// statusArea takes the room of the status line from the foot of the window.
-func (w *Window) statusArea(window *rect) rect {
-	if w.page.Frame.Status == nil {
-		return rect{}
+// footAreas takes the room of the status line and of the page's bar from the foot of the window.
+func (w *Window) footAreas(window *rect, barHeight float32) (status, bar rect) {
+	s := w.page.Frame.Status
+	if s != nil && !s.IsRare {
+		status = window.CutBottom(statusHeight)
 	}
-	return window.CutBottom(statusHeight)
+	bar = window.CutBottom(barHeight)
+	if s != nil && s.IsRare && !s.Text.Empty() {
+		status = window.CutBottom(statusHeight)
+	}
+	return status, bar
+}
+
+// emergencyEdge frames the page in red. It lies in the margins, so it hides and moves nothing.
+func (w *Window) emergencyEdge(r rect) {
+	const width = 8
+	if s := w.page.Frame.Status; s != nil && s.IsEmergency {
+		for _, side := range []rect{r.CutTop(width), r.CutLeft(width), r.CutRight(width)} {
+			w.Fill(side, w.Alert, 0)
+		}
+	}
 }
 
 // weightColours returns the colours of something that needs attention.
@@ -28,41 +43,52 @@ func (w *Window) weightColours(weight page.Weight) (fill, ink colour) {
 	return w.Card, w.Ink
 }
 
-// status draws the status line, all of which is one button.
+// status draws the status line. All of it opens the list, unless it tells of an emergency, which is not in there.
 func (w *Window) status(r rect) {
 	s := w.page.Frame.Status
 	if s == nil || s.Text.Empty() {
 		return
 	}
-	text, icon := w.say(s.Text), iconOf(s.Weight)
+	text, icon, t := w.say(s.Text), iconOf(s.Weight), bodyStyle
 	fill, ink := w.weightColours(s.Weight)
-	if s.Count == 0 {
+	if s.IsEmergency {
+		t = leadStyle
+	} else if s.Count == 0 {
 		fill, ink, icon = w.Ground, w.Soft, widgets.IconCheck
 	}
 	w.Fill(r, fill, 0)
 	w.Fill(area(r.X, r.Y, r.W, 1), w.Rule, 0)
-	var state surface.State
-	if it := s.Open; it.ID != "" {
-		state = w.Target(r, target{Key: ButtonKey(it.ID), Label: text + " " + w.say(it.Label), Tip: w.tip(it), Stop: s.Count > 0, Press: func() { w.press(it.ID) }})
-	}
-	if state.Ringed {
-		w.Outline(r.Inset(3, 3), ink, radius)
-	}
+	link, label := r, w.say(s.Open.Label)
 	r = r.Inset(margin, 0)
 	w.Icon(r.CutLeft(surface.IconSide), icon, ink)
 	r.CutLeft(smallGap)
+	var box rect
 	if s.Open.ID != "" && s.Count > 0 && !s.Open.On {
-		label := w.say(s.Open.Label)
-		w.Icon(r.CutRight(surface.IconSide), widgets.IconChevronRight, ink)
-		box := r.CutRight(w.Width(label, labelStyle) + 4)
+		box = r.CutRight(w.Width(label, labelStyle) + 4 + surface.IconSide)
+		r.CutRight(pad)
+	}
+	if it := s.Action; it.ID != "" {
+		w.button(r.CutRight(w.buttonWidth(it)).Inset(0, 3), it, false)
+		r.CutRight(pad)
+	}
+	if s.IsEmergency {
+		link = box
+	}
+	var state surface.State
+	if it := s.Open; it.ID != "" && !link.Empty() {
+		state = w.Target(link, target{Key: ButtonKey(it.ID), Label: text + " " + label, Tip: w.tip(it), Stop: s.Count > 0, Press: func() { w.press(it.ID) }})
+	}
+	if state.Ringed {
+		w.Outline(link.Inset(3, 3), ink, radius)
+	}
+	if !box.Empty() {
+		w.Icon(box.CutRight(surface.IconSide), widgets.IconChevronRight, ink)
 		if width := w.Text(box, label, labelStyle.In(ink)); state.Hovered {
 			w.Fill(area(box.X, box.Bottom()-smallGap, width, 1), ink, 0)
 		}
-		r.CutRight(pad)
 	}
-	t := bodyStyle
 	if w.Width(text, t) > r.W {
-		t = tinyStyle
+		t.Size = tinyStyle.Size
 	}
 	w.TwoLines(r, text, t.In(ink).Cuttable())
 }

@@ -40,6 +40,9 @@ func TestNothingMovesWhenTheFrameHasNews(t *testing.T) {
 	for name, change := range map[string]func(*page.Frame){
 		"buttons at the foot": func(f *page.Frame) { f.Foot = append(f.Foot, item("Changes", ""), item("Alert", "F1")) },
 		"unfolding":           func(f *page.Frame) { f.Fold.On = true },
+		"an emergency": func(f *page.Frame) {
+			*f.Status = page.Status{Weight: page.Alarm, Text: words("Desk 1 is calling for help!"), IsEmergency: true, Action: item("I am coming", "")}
+		},
 		"a long alarm": func(f *page.Frame) {
 			*f.Status = page.Status{Weight: page.Alarm, Text: words(strings.Repeat("The kiosk does not answer. ", 30)), Count: 2, Open: item("Show", "")}
 		},
@@ -72,6 +75,26 @@ func TestTheOfficesNameKeepsItsTown(t *testing.T) {
 		p.Frame.Office = words(name)
 		if cut := open(t, p).Cut(); cut != nil {
 			t.Errorf("got %q cut, want the whole name", cut)
+		}
+	}
+}
+
+func TestARareStatusLeavesTheBarInItsPlace(t *testing.T) {
+	p := folding()
+	p.Bar, p.Buttons = words("Not published yet."), append(p.Buttons[:0:0], item("Publish", "F7"))
+	place := func(s *page.Status) surface.Rect {
+		frame := *p.Frame
+		frame.Status, p.Frame = s, &frame
+		button, found := open(t, p).Find("Publish")
+		if !found {
+			t.Fatal("got no button, want Publish")
+		}
+		return button.Rect
+	}
+	want := place(nil)
+	for _, s := range []*page.Status{{IsRare: true}, {IsRare: true, Weight: page.Alarm, Text: words("No contact."), Count: 1}} {
+		if got := place(s); got != want {
+			t.Errorf("with %+v: got the button at %v, want %v", s, got, want)
 		}
 	}
 }

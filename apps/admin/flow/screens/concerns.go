@@ -1,0 +1,80 @@
+package screens
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+// AlertTexts tells of the alerts that people have raised, except the one whose own page is shown.
+func (m Model) AlertTexts(w section.Window) []phrase.Text {
+	m.win = w
+	open := slices.DeleteFunc(m.alertsInForce(), func(a signage.Alert) bool {
+		return a.Source != "" || m.Proving() && a.ID == m.alert && w.Entry != ""
+	})
+	if len(open) == 0 {
+		return nil
+	}
+	key := "alert.banner"
+	if open[0].UntilEnded() {
+		key = "alert.banner_open"
+	}
+	return append([]phrase.Text{m.inForceText(key, open[0]), m.litText(open[0])}, moreAlertsText(len(open)-1)...)
+}
+
+// WarningConcern tells of the newest warning that a source has raised.
+func (m Model) WarningConcern(w section.Window) []section.Concern {
+	m.win = w
+	open := slices.DeleteFunc(m.alertsInForce(), func(a signage.Alert) bool { return a.Source == "" })
+	if len(open) == 0 {
+		return nil
+	}
+	c := section.NewConcern("warning", section.Risk, m.inForceText("alert.banner_warning", open[0]))
+	c.Detail = phrase.Words(i18n.SayAll(w.Lang, append([]phrase.Text{m.litText(open[0])}, moreAlertsText(len(open)-1)...)))
+	if m.offers(alertsPlace) {
+		c.Remedies = []section.Remedy{showRemedy(alertsPlace, "")}
+	}
+	return []section.Concern{c}
+}
+
+func (m *Model) inForceText(key string, a signage.Alert) phrase.Text {
+	title := m.titleOf(a).Words
+	if places := m.placesOf(a).Words; places != "" && !a.Audience.Everywhere && len(m.buildings()) > 1 {
+		title += " (" + places + ")" // the reader may be in another building
+	}
+	return phrase.T(key, "Title", title, "Time", m.momentText(a.Until))
+}
+
+func moreAlertsText(n int) []phrase.Text {
+	if n == 0 {
+		return nil
+	}
+	return []phrase.Text{phrase.T("alert.banner_more", "Number", strconv.Itoa(n))}
+}
+
+// SourceConcerns names the first source that cannot be read, and the first that is not charted. Their page has all.
+func (m Model) SourceConcerns(w section.Window) (all []section.Concern) {
+	m.win = w
+	add := func(cause string, v signage.Source, text phrase.Text) {
+		c := section.NewConcern(cause, section.Risk, text, showRemedy(sourcesPlace, string(v.ID)))
+		c.Lasts = true
+		all = append(all, c)
+	}
+	if i := slices.IndexFunc(m.state.Sources, func(v signage.Source) bool { return v.Failing != 0 }); i >= 0 {
+		v := m.state.Sources[i]
+		add("source_failing", v, phrase.T("screens.source_trouble", "Name", v.Name, "Time", m.momentText(v.Failing)))
+	}
+	if i := slices.IndexFunc(m.state.Sources, m.isUnconfirmed); i >= 0 {
+		v := m.state.Sources[i]
+		add("source_unconfirmed", v, phrase.T("table.form.unconfirmed", "Name", v.Name))
+	}
+	return all
+}
+
+func showRemedy(p place, id string) section.Remedy {
+	return section.Link("attention.do_show", section.Screens, string(p)+":"+id)
+}
