@@ -103,7 +103,7 @@ func TestAnEditorsComputerShowsAManagerOnlyContent(t *testing.T) {
 	if len(p.Frame.Entries) != 2 || len(p.Frame.Foot) > 0 {
 		t.Errorf("the sidebar has the entries %+v and buttons %+v, want two entries and no buttons", p.Frame.Entries, p.Frame.Foot)
 	}
-	for id, want := range map[string]bool{"picture": true, "sources": true, "restart": false, "screen_settings": false, "add_screen": false, "plays": false} {
+	for id, want := range map[string]bool{"picture": true, "sources": true, "restart": false, "screen_settings": false, "computer": false, "plays": false} {
 		if _, has := p.Item(id); has != want {
 			t.Errorf("%s is offered: got %v, want %v", id, has, want)
 		}

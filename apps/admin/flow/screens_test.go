@@ -275,16 +275,20 @@ func TestATechnicianLooksAfterAScreen(t *testing.T) {
 		{Machine: "foyer", Program: "hall", Member: "a", Reason: signage.ByList, Showing: "Concert"},
 		{Machine: "gate", Program: "hall", FilesMissing: 2},
 	}})
-	g.reads("2 of 3 running", "shows: Concert", "2 files missing", "not responding")
+	g.reads("shows: Concert", "2 files missing", "not known")
 	g.picks("screens", "foyer")
-	g.press("restart")
-	g.press("picture")
-	g.press("restart")
+	g.press("computer")
+	if own, _ := g.m.Page().Item("restart"); !own.Off {
+		t.Errorf("got the button %+v, want that the clerk's window cannot be restarted", own)
+	}
+	g.press("display_restart")
+	g.press("display_picture")
+	g.press("display_restart")
 	if want := (computers.Order{Order: remote.Order{Machine: "foyer", Program: "hall", Action: remote.Picture, Text: "foyer"}, Via: "a"}); len(g.sent) != 1 || g.sent[0] != want {
 		t.Errorf("got intents %v, want only %v", g.sent, want)
 	}
 	g.tell(computers.Ordered{Machine: "foyer", Action: remote.Picture, Picture: image.NewGray(image.Rect(0, 0, 2, 1))})
-	if _, shown := g.m.Page().Block("picture"); !shown {
+	if _, shown := g.m.Page().Block("screen"); !shown {
 		t.Error("the screen's picture is not shown")
 	}
 }
@@ -296,26 +300,14 @@ func TestASilentScreenIsAnAlarmOnlyInItsLitHours(t *testing.T) {
 	g.screenSays(signage.SetScreen{Screen: "gate", Settings: signage.Settings{Lit: lit}})
 	others := []remote.Status{{Machine: "foyer", Program: "hall"}, {Machine: "stairs", Program: "hall"}}
 	g.tell(computers.Programs{Running: append(others, remote.Status{Machine: "gate", Program: "hall"})})
-	since := phrase.Clock(g.now.Time().In(g.m.cfg.Zone))
 	g.wait(time.Minute)
 	g.tell(computers.Programs{Running: others})
-	if g.reads("not responding since " + since); !g.isListed("fault/gate") {
+	if g.reads("gate not known"); !g.isListed("fault/gate") {
 		t.Error("a silent screen raises no alarm during its hours")
 	}
 	g.wait(time.Hour)
 	if g.tell(computers.Programs{Running: others}); g.isListed("fault/gate") {
 		t.Error("a silent screen raises an alarm after its hours")
-	}
-}
-
-func TestAScreenIsAddedFromItsTab(t *testing.T) {
-	g := managingScreens(t)
-	g.press("add_screen")
-	g.reads("later, in its settings")
-	g.write("name", "Library")
-	g.press(nextID)
-	if want := (computers.Invite{Name: "Library", Role: machines.Hall}); len(g.sent) != 1 || g.sent[0] != want {
-		t.Errorf("got intents %v, want only %v", g.sent, want)
 	}
 }
 
@@ -552,7 +544,7 @@ func TestTheSearchFindsScreensAndSourcesAndLosesNoSettings(t *testing.T) {
 	find("imprezy")
 	g.reads("gok.example")
 	find("stairs")
-	g.tell(page.Opened{ID: "screens"})
+	g.press("screen_settings")
 	g.write("tags", "first floor")
 	find("proof of play")
 	g.reads("stairs", "first floor", "Save or discard")

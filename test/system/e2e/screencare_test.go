@@ -27,9 +27,11 @@ func (n *newcomer) looksAfter(screen *newcomer) {
 	n.t.Helper()
 	n.sees(words("screens.page.plays"), "ctrl+e")
 	n.sees("Koncert")
+	n.points(words("attention.do_computer"))
 	n.points(words("admin.order.picture"))
 	n.sees("Ekran o ")
 	n.seesPoster()
+	n.presses("Escape")
 
 	n.points(words("screens.do_settings"))
 	n.points("50%")
@@ -49,11 +51,10 @@ func (n *newcomer) looksAfter(screen *newcomer) {
 	screen.seesLight(0, 0)
 	n.sees("ciemny, poza godzinami")
 
-	n.points(words("admin.order.restart"))
-	n.sees("Naciśnij jeszcze raz")
-	n.points(words("admin.order.restart"))
-	n.sees(words("screens.ordered.restart"))
-	n.presses("Escape")
+	n.points(words("attention.do_computer"))
+	n.pointsBelow("admin.order.restart")
+	n.pointsBelow("computers.do_confirm")
+	n.sees(words("admin.line_restarted"))
 }
 
 // seesLight waits until the brightest green of any pixel is within a range.

@@ -32,6 +32,7 @@ func (pb *pageBuilder) details(one machines.Machine, buttons []screen.Item) {
 		pb.staysOnCheck(one)
 	}
 	pb.Actions("actions", buttons...)
+	pb.secondDisplay(one)
 	pb.Add(pb.machineFacts(one)) // last, since notes above may push it out of sight
 	if one.Keeps && pb.office.offersAppointments && (one.ID == pb.office.night.Machine || pb.health.Known && pb.health.Failures <= 0) {
 		pb.Add(page.Block{Kind: page.Quiet, ID: "one_copy", Text: phrase.T("computers.one_copy")})
@@ -39,16 +40,25 @@ func (pb *pageBuilder) details(one machines.Machine, buttons []screen.Item) {
 	pb.nameButtons(one)
 }
 
+// secondDisplay adds the actions of a display that a desk or a kiosk drives.
+func (pb *pageBuilder) secondDisplay(one machines.Machine) {
+	if one.Role == machines.Hall {
+		return
+	}
+	if orders := pb.orderButtons(one, true); orders != nil {
+		pb.SmallPrint(phrase.T("computers.its_display"))
+		pb.Actions("display_actions", orders...)
+	}
+}
+
 // machineButtons returns what can be done with a machine.
 func (pb *pageBuilder) machineButtons(one machines.Machine) (all []screen.Item) {
 	add := func(id, label string, needs office.Command, do func()) {
 		all = append(all, pb.restricted(pb.Button(id, phrase.T(label), pb.choosing(one, do)), needs))
 	}
-	for _, a := range pb.actionsFor(one) {
-		add(string(a), "admin.order."+string(a), machines.RenameMachine{}, func() { pb.sendOrder(one, a) })
-	}
+	all = pb.orderButtons(one, false)
 	pb.bindConfirmation(one)
-	if one.Role == machines.Hall {
+	if _, isScreen := pb.screenOf(one); isScreen || one.Role == machines.Hall {
 		settings := section.Open{Entry: section.Screens, Item: "screen_settings:" + string(one.ID)}
 		all = append(all, pb.Button(screenSettingsID, phrase.T("screens.do_settings"), func() { pb.request(settings) }))
 	}

@@ -42,16 +42,13 @@ func (i invite) decision(yes bool) Decide {
 	return Decide{Invitation: i.code.Invitation, Machine: i.arrival.Machine, Yes: yes}
 }
 
-// beginAdding opens the form. Other sections name a role; an information screen often hangs in another
-// building, so like the web program it keeps no data by default.
+// beginAdding opens the form. A step of Online or a remedy may name the role.
 func (m *Model) beginAdding(role machines.Role) {
-	switch role {
-	case machines.Hall:
-		m.invite = invite{role: role, returnTo: section.Screens}
-	case machines.Web:
-		m.invite = invite{role: role, returnTo: section.Online}
-	case machines.Admin:
+	if role != "" {
 		m.invite.setRole(role)
+	}
+	if role == machines.Web {
+		m.invite.returnTo = section.Online
 	}
 	m.show(inviting)
 }

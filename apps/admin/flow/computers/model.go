@@ -36,6 +36,8 @@ type Model struct {
 	typed      string      // text of an inner page's only field
 	fault      phrase.Text // of that field
 
+	ordersDisplay bool // the last order went to a display that the chosen machine drives besides its own work
+
 	// The tasks.
 	night      machines.ID // as selected on its page
 	screenshot screenshot

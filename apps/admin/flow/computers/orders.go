@@ -8,8 +8,11 @@ import (
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Order asks a program for an action, through the member that it reports to.
@@ -62,6 +65,59 @@ func (f fleet) actionsFor(one machines.Machine) (all []remote.Action) {
 	return all
 }
 
+// asDisplay returns a machine whose orders go to its display's program, even if a clerk works at it too.
+func asDisplay(one machines.Machine) machines.Machine {
+	one.Role = machines.Hall
+	return one
+}
+
+// screenOrdered returns the screen that an action on a machine would reach, if it would.
+func (f fleet) screenOrdered(one machines.Machine, a remote.Action) (signage.Screen, bool) {
+	s, runs := f.programFor(one, a)
+	v, isScreen := f.screenOf(one)
+	return v, isScreen && runs && a != remote.NewStaffPIN && (s.Program == string(machines.Hall) || s.Program == remote.Watchdog)
+}
+
+func (f fleet) screenOf(one machines.Machine) (signage.Screen, bool) {
+	return (&signage.State{Screens: f.office.screens}).Screen(signage.ScreenID(one.ID))
+}
+
+// rightFor returns a command whose right an action needs. Whoever may set up a screen may look after it, and
+// whoever publishes there may see its picture.
+func (f fleet) rightFor(one machines.Machine, a remote.Action) office.Command {
+	v, isScreen := f.screenOrdered(one, a)
+	set, publish := signage.SetScreen{Screen: v.ID, Settings: v.Settings}, signage.OrderRound{Screen: v.ID}
+	switch {
+	case isScreen && f.w.Forbids(set) == nil:
+		return set
+	case isScreen && a == remote.Picture && f.w.Forbids(publish) == nil:
+		return publish
+	}
+	return machines.RenameMachine{}
+}
+
+// orderButtons returns a button for each action of a machine's own program, or of a display that it drives besides.
+func (pb *pageBuilder) orderButtons(one machines.Machine, toDisplay bool) (all []screen.Item) {
+	to, prefix := one, ""
+	if toDisplay {
+		to, prefix = asDisplay(one), "display_"
+	}
+	for _, a := range pb.actionsFor(to) {
+		if _, reachesScreen := pb.screenOrdered(to, a); toDisplay && !reachesScreen {
+			continue
+		}
+		b := pb.Button(prefix+string(a), phrase.T("admin.order."+string(a)), pb.choosing(one, func() {
+			if pb.ordersDisplay != toDisplay { // a question was about the other program
+				pb.nav.Clear()
+				pb.ordersDisplay = toDisplay
+			}
+			pb.sendOrder(one, a)
+		}))
+		all = append(all, pb.restricted(b, pb.rightFor(to, a)))
+	}
+	return all
+}
+
 // sendOrder asks first if the action does harm.
 func (m *Model) sendOrder(one machines.Machine, a remote.Action) {
 	switch {
@@ -69,6 +125,8 @@ func (m *Model) sendOrder(one machines.Machine, a remote.Action) {
 		m.orderKioskPIN(one)
 	case a == remote.Restart && !m.isAsking("admin.line_restart_sure"):
 		m.askToConfirm("admin.line_restart_sure", a)
+	case m.ordersDisplay:
+		m.requestAndWait(m.newOrder(asDisplay(one), a))
 	default:
 		m.requestAndWait(m.newOrder(one, a))
 	}

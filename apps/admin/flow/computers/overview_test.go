@@ -21,7 +21,7 @@ func TestALocationNamesANewDisplay(t *testing.T) {
 	n.State.Queue.Plan.Halls = []plan.Hall{{Name: plan.Names{EN: "Lobby"}}, {Name: plan.Names{EN: "Upstairs"}}}
 	w.tell(n, section.Open{Item: "add:hall"}, page.Picked{ID: "post", Row: "Upstairs"})
 	w.press(nextID)
-	if b, _ := w.page().Block("post"); !b.Rows[1].On || w.last() != (Invite{Name: "Upstairs 2", Role: machines.Hall}) {
+	if b, _ := w.page().Block("post"); !b.Rows[1].On || w.last() != (Invite{Name: "Upstairs 2", Role: machines.Hall, Keeps: true, StaysOn: true}) {
 		t.Errorf("got the rows %+v and %+v, want Upstairs chosen and an Invite for Upstairs 2", b.Rows, w.last())
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/machines"
-	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -40,46 +39,31 @@ func (m Model) List() []machines.Machine { return m.list }
 
 // Display is the computer behind a screen.
 type Display struct {
-	Name    string
-	Heard   queue.Moment
-	Missed  bool
-	Runs    bool
-	Status  remote.Status
-	Trouble phrase.Text
-	Facts   func() []page.Row
-	Takes   []remote.Action
+	Name   string
+	Runs   bool
+	Status remote.Status
+	Page   section.Open // where it is looked after
 }
 
 // Display describes the computer of a screen.
 func (m Model) Display(id signage.ScreenID, w section.Window) Display {
-	m.fleet = m.withWindow(w)
-	one := m.machineOf(id)
-	d := Display{Name: one.Title(), Heard: m.programs.seen.Last(one.ID), Missed: m.isScreenDark(one) || m.programs.isOutOfOrder(one)}
+	one := m.withWindow(w).machineOf(id)
+	d := Display{Name: one.Title(), Page: showRemedy(one).Open}
 	d.Status, d.Runs = m.programs.report(one.ID, string(machines.Hall))
-	if d.Status.InSetUp {
-		d.Trouble = phrase.T("admin.state_set_up")
-	}
-	d.Facts = func() []page.Row { return m.healthFacts(one) }
-	for _, a := range []remote.Action{remote.Identify, remote.Picture, remote.Restart} {
-		if s, can := m.programFor(one, a); can && (s.Program == string(machines.Hall) || s.Program == remote.Watchdog) {
-			d.Takes = append(d.Takes, a)
-		}
-	}
 	return d
 }
 
-// OrderFor addresses an action to the program of a screen.
-func (m Model) OrderFor(id signage.ScreenID, a remote.Action) Order {
-	return m.newOrder(m.machineOf(id), a)
+// PictureOrder asks for a picture of a screen.
+func (m Model) PictureOrder(id signage.ScreenID) Order {
+	return m.newOrder(asDisplay(m.machineOf(id)), remote.Picture)
 }
 
-// machineOf returns the machine of a screen, which may have left the office. It is taken for a
-// display even if a clerk works at it too, so that orders go to the display's program.
+// machineOf returns the machine of a screen under its name in the list. It may have left the office.
 func (f fleet) machineOf(id signage.ScreenID) machines.Machine {
-	one := machines.Machine{ID: machines.ID(id)}
-	if i := slices.IndexFunc(f.office.machines, func(v machines.Machine) bool { return v.ID == one.ID }); i >= 0 {
-		one = f.office.machines[i]
+	for _, all := range [][]machines.Machine{f.list, f.office.machines} {
+		if i := slices.IndexFunc(all, func(one machines.Machine) bool { return one.ID == machines.ID(id) }); i >= 0 {
+			return all[i]
+		}
 	}
-	one.Role = machines.Hall
-	return one
+	return machines.Machine{ID: machines.ID(id)}
 }

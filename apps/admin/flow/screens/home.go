@@ -7,7 +7,6 @@ import (
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/computers"
-	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/tableform"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
@@ -18,16 +17,14 @@ import (
 	"okienko/office/signage"
 )
 
-// addScreen asks for the pages that admit the computer of a new screen.
-var addScreen = section.Open{Entry: section.Computers, Item: "add:hall"}
-
-// screenshot is the last picture of a screen.
+// screenshot is the last picture of a screen, for somebody who has not got the list of computers.
 type screenshot struct {
 	screen signage.ScreenID
 	image  image.Image
 	at     queue.Moment
 }
 
+// homePage says what each screen shows. The devices themselves are looked after in the list of computers.
 func (pb *pageBuilder) homePage() {
 	key, _ := pb.firstKeys()
 	for _, to := range []struct {
@@ -41,30 +38,23 @@ func (pb *pageBuilder) homePage() {
 	empty := phrase.T("screens.add_who")
 	if pb.win.Forbids(machines.InviteMachine{}) == nil {
 		empty = phrase.T("screens.none")
-		pb.HeaderButton(pb.Button("add_screen", phrase.T("screens.do_add"), func() { pb.request(addScreen) }), "")
 	}
-	all, running := pb.sortedByUnit(pb.state.Screens), 0
+	all := pb.sortedByUnit(pb.state.Screens)
 	chosen := selectedIndex(all, func(v signage.Screen) bool { return v.ID == pb.screen })
 	rows := builder.Map(all, func(v signage.Screen) page.Row {
 		d := pb.display(v.ID)
-		if d.Runs {
-			running++
-		}
 		return page.Row{
 			ID: string(v.ID), Text: phrase.Words(d.Name), On: v.ID == all[chosen].ID,
-			Cells: []page.Cell{stateCell(pb.screenState(v, d)), {Text: pb.unitName(v.Settings.Unit)}},
+			Cells: []page.Cell{stateCell(pb.shownNow(v, d)), {Text: pb.unitName(v.Settings.Unit)}},
 		}
 	})
-	table := pb.Table("screens", rows, func(i int) { pb.chooseScreen(all[i].ID) }, "plays.head_screen", "screens.head_state", "screens.field_unit")
+	table := pb.Table("screens", rows, func(i int) { pb.chooseScreen(all[i].ID) }, "plays.head_screen", "screens.fact_now", "screens.field_unit")
 	table.Empty, table.Filter = empty, len(all) > maxUnfilteredRows
 	table.Columns[2].Extra = true
 	if len(all) == 0 {
 		return
 	}
 	pb.Page.Share, pb.Page.Focus = 0.6, "screens"
-	if pb.win.Current {
-		pb.Page.Subtitle = phrase.T("screens.running", "Some", strconv.Itoa(running), "All", strconv.Itoa(len(all)))
-	}
 	pb.PressOnOpen("screens", string(settingsPlace))
 	pb.UseRightColumn()
 	table.Items = pb.screenDetails(all[chosen])
@@ -91,25 +81,25 @@ func (m *Model) sortedByUnit(list []signage.Screen) []signage.Screen {
 	})
 }
 
-// screenState returns the most important thing about a screen, and whether somebody must act.
-func (m *Model) screenState(s signage.Screen, d computers.Display) (_ phrase.Text, warn bool) {
+// shownNow says what a screen shows, or what content it cannot show and somebody must see to.
+func (m *Model) shownNow(s signage.Screen, d computers.Display) (_ phrase.Text, warn bool) {
 	switch {
-	case !m.win.Current:
-		return phrase.T("screens.state_unknown"), false
-	case !d.Runs && !(signage.Query{Screen: s, At: m.win.Now, Zone: m.win.Zone, Holidays: m.plan.Hours.Holidays}).IsLit():
-		return phrase.T("screens.state_off"), false
-	case !d.Runs && d.Heard != 0:
-		return phrase.T("screens.state_silent_since", "Time", m.momentText(d.Heard)), d.Missed
-	case !d.Runs:
-		return phrase.T("screens.state_silent"), d.Missed
+	case m.win.Current && !d.Runs && !m.isLit(s):
+		return phrase.T("screens.shows.dark"), false
+	case !m.win.Current || !d.Runs:
+		return phrase.T("screens.shows_unknown"), false
 	case d.Status.Broken != "":
 		return phrase.T("screens.state_broken", "Title", d.Status.Broken), true
 	case d.Status.FilesMissing > 0:
 		return phrase.Plural("screens.state_files", d.Status.FilesMissing), true
-	case !d.Trouble.Empty():
-		return d.Trouble, true
+	case d.Status.InSetUp:
+		return phrase.T("admin.state_set_up"), false
 	}
 	return showingText(d.Status), false
+}
+
+func (m *Model) isLit(s signage.Screen) bool {
+	return signage.Query{Screen: s, At: m.win.Now, Zone: m.win.Zone, Holidays: m.plan.Hours.Holidays}.IsLit()
 }
 
 // showingText says what a screen reports that it shows.
@@ -118,7 +108,7 @@ func showingText(s remote.Status) phrase.Text {
 	case signage.Emergency, signage.Call, signage.Dark, signage.QueueOnly, signage.Nothing:
 		return phrase.T("screens.shows." + string(s.Reason))
 	case "":
-		return phrase.T("screens.state_runs")
+		return phrase.T("screens.shows_unknown")
 	}
 	if s.Showing == "" {
 		return phrase.T("screens.shows_unnamed")
@@ -130,18 +120,16 @@ func showingText(s remote.Status) phrase.Text {
 func (pb *pageBuilder) screenDetails(v signage.Screen) []screen.Item {
 	d, why := pb.display(v.ID), pb.refusalText(signage.SetScreen{Screen: v.ID, Settings: v.Settings})
 	pb.Heading(phrase.Words(d.Name))
-	actions := []remote.Action{remote.Identify, remote.Picture, remote.Restart}
-	onlyViews := !why.Empty() && pb.win.Forbids(signage.OrderRound{Screen: v.ID}) == nil // a publisher, who is no technician
-	if onlyViews {
-		actions, why = []remote.Action{remote.Picture}, phrase.Text{}
+	whyNoPicture := pb.refusalText(signage.OrderRound{Screen: v.ID})
+	var look screen.Item
+	if pb.outside.HasComputers {
+		look = pb.Button("computer", phrase.T("attention.do_computer"), func() { pb.request(d.Page) })
+	} else {
+		look = pb.buttonUnless(whyNoPicture, string(remote.Picture), "admin.order.picture", func() { pb.orderPicture(v.ID) })
+		look.Off = look.Off || !d.Runs
 	}
-	orders := builder.Map(actions, func(a remote.Action) screen.Item {
-		b := pb.buttonUnless(why, string(a), "admin.order."+string(a), func() { pb.sendOrder(pb.outside.Computers.OrderFor(v.ID, a)) })
-		b.Off = b.Off || !slices.Contains(d.Takes, a)
-		return b
-	})
-	pb.Actions("orders", orders...)
-	if len(d.Takes) == 0 {
+	pb.Actions("look", look)
+	if pb.win.Current && !d.Runs && pb.isLit(v) {
 		pb.SmallPrint(phrase.T("screens.silent_how"))
 	} else if pb.screenshot.screen == v.ID {
 		taken := phrase.T("admin.picture_at", "Time", pb.momentText(pb.screenshot.at))
@@ -149,13 +137,13 @@ func (pb *pageBuilder) screenDetails(v signage.Screen) []screen.Item {
 		pb.SmallPrint(taken)
 	}
 	pb.screenFacts(v, d)
-	if onlyViews {
-		return orders
+	if !why.Empty() && whyNoPicture.Empty() { // a publisher, who is no technician
+		return []screen.Item{look}
 	}
 	pb.SmallPrint(why)
 	_, key := pb.firstKeys()
 	pb.FooterButton(pb.buttonUnless(why, string(settingsPlace), "screens.do_settings", func() { pb.openSettings(v) }), key)
-	return slices.Concat(pb.Page.Buttons, orders)
+	return append(slices.Clone(pb.Page.Buttons), look)
 }
 
 func (m *Model) openSettings(v signage.Screen) {
@@ -164,12 +152,13 @@ func (m *Model) openSettings(v signage.Screen) {
 }
 
 func (pb *pageBuilder) screenFacts(v signage.Screen, d computers.Display) {
-	state, warn := pb.screenState(v, d)
-	pb.Facts(page.Row{Text: phrase.T("screens.head_state"), End: state, Warn: warn})
-	if warn && d.Runs {
-		pb.Fact("screens.fact_now", showingText(d.Status))
+	now, warn := pb.shownNow(v, d)
+	if warn { // the facts below say what is wrong
+		now = showingText(d.Status)
 	}
+	pb.Fact("screens.fact_now", now)
 	if d.Status.Broken != "" {
+		pb.Facts(page.Row{Text: phrase.T("screens.head_state"), End: phrase.T("screens.state_broken", "Title", d.Status.Broken), Warn: true})
 		pb.Fact("screens.fact_remedy", phrase.T("screens.broken_how"))
 	}
 	if n := d.Status.FilesMissing; n > 0 {
@@ -178,29 +167,23 @@ func (pb *pageBuilder) screenFacts(v signage.Screen, d computers.Display) {
 	pb.Fact("screens.field_layout", layoutName(v.Settings.Layout))
 	pb.Fact("screens.field_hours", phrase.Words(pb.hoursInBrief(v.Settings)))
 	pb.Fact("screens.fact_panel", phrase.Words(strconv.Itoa(v.Panel.Width)+" × "+strconv.Itoa(v.Panel.Height)))
-	pb.Facts(d.Facts()...)
 }
 
-func (m *Model) sendOrder(o computers.Order) {
-	if o.Action != remote.Restart || m.confirm(string(o.Action), phrase.T("screens.line_restart_sure")) {
-		m.pendingOrder = o.Order
-		m.nav.Inform(phrase.T("sending.running"))
-		m.request(o)
-	}
+func (m *Model) orderPicture(id signage.ScreenID) {
+	m.awaitedPicture = id
+	m.nav.Inform(phrase.T("sending.running"))
+	m.request(m.outside.Computers.PictureOrder(id))
 }
 
 func (m *Model) onOrdered(o computers.Ordered) {
-	if o.Machine != m.pendingOrder.Machine || o.Action != m.pendingOrder.Action {
+	if signage.ScreenID(o.Machine) != m.awaitedPicture || o.Action != remote.Picture {
 		return
 	}
-	switch m.pendingOrder = (remote.Order{}); {
-	case o.Why != "":
+	m.awaitedPicture = ""
+	if o.Why != "" {
 		m.nav.Warn(phrase.T(o.Why))
-	case o.Action == remote.Picture:
-		m.screenshot = screenshot{signage.ScreenID(o.Machine), o.Picture, m.win.Now}
-		m.nav.Clear()
-	default:
-		m.screenshot = screenshot{}
-		m.nav.Inform(phrase.T("screens.ordered." + string(o.Action)))
+		return
 	}
+	m.screenshot = screenshot{signage.ScreenID(o.Machine), o.Picture, m.win.Now}
+	m.nav.Clear()
 }

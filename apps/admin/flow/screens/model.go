@@ -1,5 +1,5 @@
-// Package screens implements the section from which people look after the information screens: their
-// state and settings, outside sources and the proof of play. It also has the pages for an
+// Package screens implements the section about what the information screens show: their
+// settings, outside sources and the proof of play. It also has the pages for an
 // emergency, which open over any section.
 package screens
 
@@ -15,7 +15,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/sourceform"
 	"okienko/internal/status/feed"
-	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/machines"
@@ -31,7 +30,8 @@ type Intent = any
 
 // Outside is what the pages need beyond the log.
 type Outside struct {
-	Computers *computers.Model
+	Computers    *computers.Model
+	HasComputers bool // the person at the window has their list
 }
 
 // Model is the state of the pages. It is a value type.
@@ -50,16 +50,16 @@ type Model struct {
 	isPicked   bool                  // the user has picked the table's row, so firstKey changes it
 	idCount    int
 
-	screen       signage.ScreenID
-	pendingOrder remote.Order // whose result is awaited
-	screenshot   screenshot
-	settings     settingsForm
-	source       signage.SourceID
-	sourceForm   sourceform.Form
-	report       report
-	draft        alertDraft
-	preview      preview
-	alert        signage.AlertID // whose proof is shown
+	screen         signage.ScreenID
+	awaitedPicture signage.ScreenID
+	screenshot     screenshot
+	settings       settingsForm
+	source         signage.SourceID
+	sourceForm     sourceform.Form
+	report         report
+	draft          alertDraft
+	preview        preview
+	alert          signage.AlertID // whose proof is shown
 
 	intents []Intent // what Update will return
 }

@@ -7,7 +7,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/sourceform"
 	"okienko/internal/text/phrase"
-	"okienko/office/machines"
 	"okienko/office/signage"
 )
 
@@ -25,11 +24,10 @@ func (m Model) Hits(w section.Window) (all []section.Hit) {
 	if len(m.unitsForSources()) > 0 {
 		add(addSourcePlace, "", title(addSourcePlace), "")
 	}
-	if w.Forbids(machines.InviteMachine{}) == nil {
-		all = append(all, section.Hit{Open: addScreen, Name: phrase.T("screens.do_add")})
-	}
 	for _, v := range m.state.Screens {
-		add(homePlace, string(v.ID), m.screenName(v.ID), m.unitName(v.Settings.Unit).Words+" "+strings.Join(v.Settings.Tags, " "))
+		if !m.outside.HasComputers { // which finds them too
+			add(homePlace, string(v.ID), m.screenName(v.ID), m.unitName(v.Settings.Unit).Words+" "+strings.Join(v.Settings.Tags, " "))
+		}
 	}
 	for _, v := range m.state.Sources {
 		add(sourcesPlace, string(v.ID), phrase.Words(v.Name), m.say(sourceform.FormatName(v.Format)))
