@@ -364,6 +364,9 @@ func TestALockedWindowTellsOfEveryEmergencyBeforeAFault(t *testing.T) {
 			t.Errorf("got the status %+v, want %q, and the button for Jan", s, want)
 		}
 	}
+	if o.tell(feed.Contact{Since: o.now}); !strings.Contains(o.status(), "No contact since") {
+		t.Errorf("without contact: got the status %q, want that told too", o.status())
+	}
 }
 
 func TestAnOfficeThatRunsTwiceMendsNothingAndACopyCanBeStopped(t *testing.T) {

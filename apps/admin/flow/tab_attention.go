@@ -77,6 +77,9 @@ func (m Model) status(concerns []section.Concern) *page.Status {
 	calls, answer := m.helpTexts()
 	switch emergencies := append(calls, m.screens.AlertTexts(m.window())...); {
 	case len(emergencies) > 0:
+		for _, c := range m.computers.Outage(m.window()) { // what is said of them may be old
+			emergencies = append(emergencies, c.Text)
+		}
 		s.Weight, s.Text = page.Alarm, phrase.Words(i18n.SayAll(m.look.Lang, emergencies))
 		s.IsEmergency, s.Action = true, answer
 		label = phrase.T("attention.do_show_others", "Number", number)
