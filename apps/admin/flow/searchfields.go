@@ -12,6 +12,7 @@ import (
 
 // fieldHit is a field that the search finds by its label.
 type fieldHit struct {
+	entry        section.Entry
 	label, where string // in the window's language
 	route        []Msg  // leads to the page on which it is unfolded
 	id           string
@@ -42,7 +43,7 @@ func (m Model) fieldHits(others []findable) (all []fieldHit) {
 	lang, described := m.look.Lang, append(setupTab().entries, section.People)
 	for _, f := range m.setup.FieldHits() {
 		if e, _ := entryOf(f.Entry); m.offers(f.Entry) {
-			all = append(all, fieldHit{i18n.Say(lang, f.Label), placeName(lang, e, f.Part), []Msg{f.Open}, f.ID})
+			all = append(all, fieldHit{e.id, i18n.Say(lang, f.Label), placeName(lang, e, f.Part), []Msg{f.Open}, f.ID})
 		}
 	}
 	for _, e := range m.offeredEntries() {
@@ -52,7 +53,7 @@ func (m Model) fieldHits(others []findable) (all []fieldHit) {
 			all = append(all, finder.hits...)
 		}
 	}
-	return all
+	return m.withLaterFields(all, others)
 }
 
 // search looks at the page that the user has left open, at the first page, and at the pages that hits lead to.
@@ -89,7 +90,7 @@ func (f *fieldFinder) visit(m Model, route []Msg, step Msg, where phrase.Text) (
 		}
 		if label := i18n.Say(f.lang, b.Text); !f.known[label] {
 			f.known[label] = true
-			f.hits = append(f.hits, fieldHit{label, placeName(f.lang, f.entry, where), route, b.ID})
+			f.hits = append(f.hits, fieldHit{f.entry.id, label, placeName(f.lang, f.entry, where), route, b.ID})
 		}
 	}
 	isNew := len(f.hits) > before

@@ -13,27 +13,18 @@ import (
 	"okienko/apps/admin/flow/saving"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
 	"okienko/office/officetest"
 	"okienko/widgets"
 )
 
-// No search can lead to a field for which something must be chosen or done first. These are the beginnings of the names
-// of such pages, and of the keys of such labels on other pages.
-var (
-	taskPages = []string{
-		"guide", "list", "holidays", // a new office, and what a file holds
-		"remove", "agree", "new_key_check", "prove_pin", // confirmations
-		"appointments-move", "content_row", "content_return", "content_library", // about one appointment or item
-	}
-	taskLabels = []string{
-		"now.field_aim", "now.field_where", "now.field_helper", "now.field_reason", // about one ticket or queue
-		"skipped.field_lang", "skipped.field_nth", // about the ticket that was looked up
-		"editor.field.alt", "editor.film_description", "editor.name_in_list", // about an item's file
-		"table.field.", "editor.field.shown_columns", "editor.field.station", "feeds.field_days", "feeds.field_shown_place", // about its data
-	}
-)
+// taskPages are the beginnings of the names of pages whose fields are steps of a task, which nobody looks up.
+var taskPages = []string{
+	"guide", "list", "holidays", // a new office, and what a file holds
+	"remove", "agree", "new_key_check", "prove_pin", // confirmations
+}
 
 func beginsWithAny(text string, beginnings []string) bool {
 	return slices.ContainsFunc(beginnings, func(b string) bool { return strings.HasPrefix(text, b) })
@@ -93,8 +84,10 @@ func oneStep(p page.Page) (all []flow.Msg) {
 	return all
 }
 
-// Every field of every scene, and of every page one step from it, is sought from its section's first page.
+// Every field of every scene, and of every page one step from it, is sought from its section's first page. It is also
+// sought in a plain office, where nothing has been chosen that would bring it.
 func TestTheSearchFindsEveryField(t *testing.T) {
+	plain := searchFor(setting(example()), "")
 	found, missed, tried := map[string]bool{}, map[string]string{}, map[string]bool{}
 	check := func(m flow.Model) {
 		p := m.Page()
@@ -103,11 +96,11 @@ func TestTheSearchFindsEveryField(t *testing.T) {
 		})
 		for _, b := range p.Blocks() {
 			name := b.Text.Key + b.Text.Words
-			isExempt := beginsWithAny(p.Name, taskPages) || beginsWithAny(b.Text.Key, taskLabels)
-			if !b.IsLabelledInput() || !canSearch(p) || found[name] || missed[name] == p.Name || isExempt {
+			isCell := b.Text.Key == "" && strings.HasPrefix(p.Name, "content_row") // its label is the editor's own heading
+			if !b.IsLabelledInput() || !canSearch(p) || found[name] || missed[name] == p.Name || isCell || beginsWithAny(p.Name, taskPages) {
 				continue
 			}
-			if leadsTo(t, searching(), i18n.Say(p.Lang, b.Text)) {
+			if leadsTo(t, searching(), shownEntry(p), b.Text) && (b.Text.Key == "" || leadsTo(t, plain, shownEntry(p), b.Text)) {
 				found[name] = true
 			} else {
 				missed[name] = p.Name
@@ -126,7 +119,7 @@ func TestTheSearchFindsEveryField(t *testing.T) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(missed)) {
 		if !found[name] {
-			t.Errorf("%s, on the page %s: got no hit, want one; see waysToFields", name, missed[name])
+			t.Errorf("%s, on the page %s: got no hit, want one; see waysToFields and allLaterFields", name, missed[name])
 		}
 	}
 	if t.Logf("%d labels were found", len(found)); len(found) < 150 {
@@ -134,12 +127,14 @@ func TestTheSearchFindsEveryField(t *testing.T) {
 	}
 }
 
-// leadsTo reports whether a hit of the open search shows the present section at a field with this label. No hit may change anything.
-func leadsTo(t *testing.T, m flow.Model, label string) bool {
+// leadsTo reports whether a hit of the open search shows an entry at the field with this label, or at what brings that
+// field. No hit may change anything.
+func leadsTo(t *testing.T, m flow.Model, entry string, text phrase.Text) bool {
+	lang := m.Page().Lang
+	label := i18n.Say(lang, text)
 	m = after(m, write(page.SearchID, label))
-	from := m.Page()
-	for _, hit := range from.Frame.Search.Hits {
-		if i18n.Say(from.Lang, hit.Text) != label {
+	for _, hit := range m.Page().Frame.Search.Hits {
+		if i18n.Say(lang, hit.Text) != label {
 			continue
 		}
 		next, intents := flow.Update(m, pickIn(page.SearchID, hit.ID))
@@ -150,9 +145,22 @@ func leadsTo(t *testing.T, m flow.Model, label string) bool {
 			}
 		}
 		p := next.Page()
+		if shownEntry(p) != entry {
+			continue
+		}
+		focused := ""
+		if p.Frame.Search != nil {
+			focused = p.Frame.Search.Found
+		}
+		_, isBlock := p.Block(focused)
+		_, isButton := p.Item(focused)
+		isLater := strings.HasSuffix(hit.Detail.Words, i18n.Say(lang, phrase.T("search.later", "Place", "")))
+		if isLater && (focused == "" || isBlock) || isButton { // the fields of an empty list lead to its button
+			return true
+		}
 		for _, b := range p.Blocks() {
-			isFocused := p.Frame.Search == nil || p.Frame.Search.Found == b.ID // an action that is named like its field has its own focus
-			if shownEntry(p) == shownEntry(from) && b.IsLabelledInput() && i18n.Say(p.Lang, b.Text) == label && isFocused {
+			isFocused := focused == "" || focused == b.ID // an action that is named like its field has its own focus
+			if b.IsLabelledInput() && i18n.Say(lang, b.Text) == label && isFocused {
 				return true
 			}
 		}
@@ -181,6 +189,7 @@ func TestOpeningTheSearchChangesNothing(t *testing.T) {
 func TestAFoundFieldIsReadyForTyping(t *testing.T) {
 	for typed, want := range map[string]string{
 		"głośność w": "halls[0].volume", "limit dzienny": "services[0].quota", "waga pierwsz": "rules.weight_preferential",
+		"lista świąt": "holidays[0].holidays_from", // the choice that brings it
 	} {
 		w, m := pagetest.Open(t, widgets.Day, 1366, 768), searchFor(open("week"), typed)
 		w.Show(m.Page())

@@ -212,6 +212,7 @@ func setupScenes() map[string]flow.Model {
 		"setup-weights":       open("rules", press("more")),
 		"setup-desk-weights":  open("desks", press("more"), press("desks[0].weights"), press("add desks[0].weights")),
 		"setup-search":        searchFor(open("services"), "ile minut"),
+		"setup-search-later":  searchFor(open("services"), "kolumn"),
 		"setup-phone":         openIn(unreachable, "rules", pickIn("rules", "rules[4]")),
 		"setup-names":         open("rules", pickIn("rules", "rules[6]"), write("rules.keep_names_months", "12")),
 		"setup-names-apply":   open("rules", pickIn("rules", "rules[6]"), write("rules.keep_names_months", "12"), press("changes"), press("apply")),

@@ -1,0 +1,118 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+)
+
+// laterFields are fields that no page has until something is chosen, added or loaded. The search does none of that for
+// the user, so it leads to where that is done.
+type laterFields struct {
+	entry   section.Entry
+	field   string   // the label of the field that brings them, or else
+	page    string   // the Item of the hit whose page does; "" is the entry itself
+	control string   // on that page, if one control is the next step
+	labels  []string // in the catalogue
+}
+
+var weekdayLabels = []string{
+	"setup.field.mon", "setup.field.tue", "setup.field.wed", "setup.field.thu", "setup.field.fri", "setup.field.sat", "setup.field.sun",
+}
+
+var allLaterFields = []laterFields{
+	{entry: section.Now, labels: []string{"now.field_aim", "now.field_where", "now.field_helper", "now.field_reason", "now.field_hours"}},
+	{entry: section.Appointments, labels: []string{"appointments.date", "appointments.time"}},
+	{entry: section.History, page: "skipped/", labels: []string{"skipped.field_nth", "skipped.field_lang"}},
+
+	{entry: section.Content, labels: []string{
+		"editor.fact.status", "editor.field.unit", "editor.field.screen", "editor.preview_on", "editor.row.media", "editor.field.note",
+	}},
+	{entry: section.Content, page: "new:weather", control: "source_add", labels: []string{"editor.field.source", "feeds.field_shown_place"}},
+	{entry: section.Content, page: "new:picture", control: "choose_file", labels: []string{"editor.field.alt", "editor.name_in_list"}},
+	{entry: section.Content, page: "new:picture", control: "library", labels: []string{"editor.field.sought"}},
+	{entry: section.Content, page: "new:gallery", control: "choose_file", labels: []string{"editor.field.caption"}},
+	{entry: section.Content, page: "new:film", control: "choose_file", labels: []string{"editor.film_description"}},
+	{entry: section.Content, page: "new:map", control: "choose_file", labels: []string{"editor.field.label", "editor.field.door", "editor.field.mark"}},
+	{entry: section.Content, page: "new:table", control: "choose_file", labels: []string{
+		"editor.field.shown_columns", "editor.field.column", "editor.field.cell", "table.field.sheet", "table.field.headings", "table.field.aside",
+		"table.field.labels", "table.field.series", "table.field.sums", "table.field.decimal", "table.field.highlight", "table.field.column",
+	}},
+	{entry: section.Content, page: "new:events", control: "add_events", labels: []string{"editor.field.name", "editor.field.begins", "editor.field.ends"}},
+	{entry: section.Content, page: "new:contacts", control: "add_contacts", labels: []string{
+		"editor.field.person", "editor.field.role", "editor.field.room", "editor.field.phone", "editor.field.mail",
+	}},
+	{entry: section.Content, page: "new:news", control: "add_news", labels: []string{"editor.field.day"}},
+	{entry: section.Content, page: "new:news", labels: []string{"feeds.field_days"}},
+	{entry: section.Content, page: "new:warnings", control: "add_warnings", labels: []string{"editor.field.level", "editor.field.issuer"}},
+	{entry: section.Content, field: "editor.field.air", labels: []string{"editor.field.station"}},
+
+	{entry: section.Screens, labels: []string{
+		"screens.field_unit", "building.field", "screens.field_layout", "screens.field_tags", "distance.field", "screens.field_brightness",
+		"screens.field_volume", "screens.field_versions", "screens.do_contrast", "screens.do_still",
+	}},
+	{entry: section.Screens, field: "feeds.field_place", labels: []string{"feeds.field_found", "feeds.field_service", "feeds.field_shown_place"}},
+
+	{entry: section.Services, field: "setup.field.own_hours", labels: weekdayLabels},
+	{entry: section.Services, field: "setup.field.what", labels: []string{"setup.field.entries"}},
+	{entry: section.Services, page: "appointments", labels: []string{"setup.field.keywords"}},
+	{entry: section.Departments, field: "setup.field.own_hours", labels: slices.Concat(weekdayLabels, []string{"setup.field.closures", "setup.field.special"})},
+	{entry: section.Departments, page: "sites", labels: []string{"setup.field.site", "setup.field.also_for", "setup.field.unit_site"}},
+	{entry: section.Hours, field: "setup.field.holidays_from", labels: []string{"setup.field.days"}},
+	{entry: section.People, field: "setup.field.role", labels: []string{"setup.field.departments", "setup.field.units"}},
+	{entry: section.Settings, page: "brand", labels: []string{"brand.whose"}},
+
+	{entry: section.Online, page: "certificate", labels: []string{
+		"online.field.way", "online.field.port", "acme.consent", "online.field.certificate", "online.field.key", "online.field.chain",
+		"online.field.key_password", "online.field.proxies", "online.field.proxy_port",
+	}},
+	{entry: section.Online, page: "statement", labels: []string{
+		"online.field.contact", "online.field.email", "online.field.phone", "online.field.published", "online.field.reviewed",
+		"online.field.buildings", "online.field.sign_language", "online.field.easy_to_read",
+	}},
+	{entry: section.Computers, labels: []string{"rescue.field_key"}},
+}
+
+// withLaterFields adds the later fields that are not among the fields yet. Each takes the route of what brings it, and
+// is left out with it.
+func (m Model) withLaterFields(fields []fieldHit, others []findable) []fieldHit {
+	lang := m.look.Lang
+	inOfficeLang := i18n.InLanguage(lang, m.office.plan.Lang())
+	for _, later := range allLaterFields {
+		hit, isOffered := later.origin(lang, fields, others)
+		if !isOffered {
+			continue
+		}
+		hit.where = i18n.Say(lang, phrase.T("search.later", "Place", hit.where))
+		for _, key := range later.labels {
+			hit.label = i18n.Say(lang, phrase.T(key, "In", inOfficeLang))
+			if indexOfField(fields, later.entry, hit.label) < 0 {
+				fields = append(fields, hit)
+			}
+		}
+	}
+	return fields
+}
+
+// origin returns a hit that leads to what brings the fields.
+func (l laterFields) origin(lang string, fields []fieldHit, others []findable) (fieldHit, bool) {
+	if l.field != "" {
+		if i := indexOfField(fields, l.entry, i18n.Say(lang, phrase.T(l.field))); i >= 0 {
+			return fields[i], true
+		}
+		return fieldHit{}, false
+	}
+	for _, f := range others {
+		if f.Open == (section.Open{Entry: l.entry, Item: l.page}) {
+			e, _ := entryOf(l.entry)
+			return fieldHit{entry: l.entry, where: placeName(lang, e, f.Name), route: []Msg{f.Open}, id: l.control}, true
+		}
+	}
+	return fieldHit{}, false
+}
+
+func indexOfField(fields []fieldHit, e section.Entry, label string) int {
+	return slices.IndexFunc(fields, func(f fieldHit) bool { return f.entry == e && f.label == label })
+}
