@@ -45,7 +45,8 @@ type Figure struct {
 	Verdict   Verdict
 }
 
-// Range is an interval that contains the true value about four times in five.
+// Range is an interval that contains the true value about four times in five, but far less often for a change
+// of Appointments.
 type Range struct{ Low, Middle, High float64 }
 
 // Holds reports whether v is in the range.

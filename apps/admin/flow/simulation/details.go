@@ -87,10 +87,14 @@ func (m Model) reliabilityBlocks(lang string) []page.Block {
 		}
 		return i18n.Say(lang, phrase.Plural("common.minutes", rounded(v)))
 	}
+	ranges := phrase.T("simulation.ranges")
+	if m.isRough() {
+		ranges = phrase.T("simulation.rough_ranges")
+	}
 	check := []phrase.Text{
 		phrase.T("simulation.check"),
 		phrase.T("simulation.error", "Simulated", amount(f.Unchanged.Middle), "Real", amount(f.Real)),
-		phrase.T("simulation.ranges"),
+		ranges,
 	}
 	days := []phrase.Text{phrase.T("simulation.days", "From", date(r.From), "To", date(r.To), "Visits", strconv.Itoa(r.Visits))}
 	blocks := []page.Block{
@@ -103,6 +107,14 @@ func (m Model) reliabilityBlocks(lang string) []page.Block {
 			"Desk", m.deskNumber(a.Desk), "Like", m.deskNumber(a.Like), "Number", strconv.Itoa(a.Count))})
 	}
 	return blocks
+}
+
+// isRough reports whether the change bears on appointments. The benchmark's ranges miss far more often then.
+func (m Model) isRough() bool {
+	return slices.Contains(m.changes.Rehearsed, rehearsal.Appointments) || slices.ContainsFunc(m.result.Report.Assumptions,
+		func(a rehearsal.Assumption) bool {
+			return a.Kind == rehearsal.MoreBook || a.Kind == rehearsal.FewerBook
+		})
 }
 
 // deskNumber returns the number of a desk that either plan has.

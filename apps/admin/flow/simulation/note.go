@@ -113,6 +113,9 @@ func (m Model) headline(lang string) []page.Block {
 		notes = append(notes, page.Block{Kind: page.Note, Glyph: "clock", Text: phrase.T("simulation.no_difference")})
 	}
 	hint := []phrase.Text{phrase.Plural("simulation.basis", r.Days)}
+	if m.isRough() {
+		hint = append(hint, phrase.T("simulation.rough"))
+	}
 	if slices.ContainsFunc(found, func(f finding) bool { return f.measure == turnedAway }) {
 		hint = append(hint, phrase.T("simulation.away_is"))
 	}

@@ -121,3 +121,22 @@ func TestEveryMeasureAndAssumptionHasItsWords(t *testing.T) {
 		}
 	}
 }
+
+func TestAChangeOfAppointmentsIsCalledRough(t *testing.T) {
+	for name, c := range map[string]struct {
+		changed rehearsal.Kind
+		assumed rehearsal.Assumed
+		isRough bool
+	}{
+		"a desk":                      {rehearsal.Desks, rehearsal.NewDeskStaffed, false},
+		"appointments":                {rehearsal.Appointments, rehearsal.SamePeople, true},
+		"hours that take places away": {rehearsal.Hours, rehearsal.FewerBook, true},
+	} {
+		m := finished(Finished{Report: rehearsal.Report{Assumptions: []rehearsal.Assumption{{Kind: c.assumed}}}})
+		m.changes.Rehearsed = []rehearsal.Kind{c.changed}
+		said, more := read(note(m)), read(details(m))
+		if strings.Contains(said, "only rough") != c.isRough || strings.Contains(more, "one time in five") == c.isRough {
+			t.Errorf("%s: got %q and %q, want the result called rough: %t", name, said, more, c.isRough)
+		}
+	}
+}
