@@ -266,3 +266,31 @@ func TestTheReleasedCallsGiveTheSameAdvice(t *testing.T) {
 		}
 	}
 }
+
+// A program of the first releases reads the minutes and the first effect of any advice that is given.
+func TestTheReleasedCallsGiveNoAdviceWithoutItsGain(t *testing.T) {
+	s, given := markAll(crowd(t, "desk 2 is left")), 0
+	property.Check(t, func(t *rapid.T) {
+		var a Advisor
+		for step := range 20 {
+			var trials []forecast.Trial
+			for _, m := range []forecast.Move{openTwo, cashHelp} {
+				trial := forecast.Trial{Move: m}
+				for _, id := range rapid.Permutation([]plan.DepartmentID{"civil", "tax"}).Draw(t, "order")[:rapid.IntRange(0, 2).Draw(t, "effects")] {
+					saves := time.Duration(rapid.IntRange(-60, 300).Draw(t, "seconds")) * time.Second
+					trial.Effects = append(trial.Effects, forecast.Effect{Department: id, Waiting: 11, Without: time.Hour, With: time.Hour - saves})
+				}
+				trials = append(trials, trial)
+			}
+			a = a.Consider(trials, s, s.Now.Add(time.Duration(step)*Rests))
+			if got := a.Advice; got.Given() != (got.Minutes > 0) || got.Given() && got.Effects[0].Department != "civil" {
+				t.Fatalf("got %+v, want no advice, or minutes and the gain of its queue first", got)
+			} else if got.Given() {
+				given++
+			}
+		}
+	})
+	if given == 0 {
+		t.Error("got no advice at all, want some")
+	}
+}

@@ -25,7 +25,7 @@ type Advice struct {
 	Waiting        int // in that queue
 }
 
-// Given reports whether there is any advice.
+// Given reports whether there is any advice. Its Minutes may be zero: before Advisor.WithTrial, or if it saves next to nothing.
 func (a Advice) Given() bool { return a.Move != forecast.Move{} }
 
 // Advisor turns options, which come and go with every ticket, into steady advice. Its methods return a changed copy.

@@ -30,13 +30,13 @@ func Read(s *queue.State, at queue.Moment) Later {
 }
 
 // Consider returns the advisor after seeing the newest trials. The state may be newer than they are, and needs only
-// what Possible does.
+// what Possible does. The advice that it gives always has Minutes, and its first effect is the gain that they name.
 //
 // Deprecated: use [Advisor.Choose] and [Advisor.WithTrial].
 func (a Advisor) Consider(trials []forecast.Trial, s *queue.State, at queue.Moment) Advisor {
 	var options []Option
 	for _, t := range trials {
-		if gain := gainOf(t); gain.Saves() >= time.Minute && Possible(s, t.Move, at) {
+		if gain := gainOf(t); gain.Saves() >= time.Minute && gain == t.Effects[0] && Possible(s, t.Move, at) {
 			options = append(options, Option{t.Move, gain.Waiting, openDesks(s, gain.Department), gain.Without})
 		}
 	}
