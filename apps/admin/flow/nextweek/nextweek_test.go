@@ -116,6 +116,17 @@ func TestTheWeekIsThreeSentences(t *testing.T) {
 	}
 }
 
+func TestTheSheetSparesNoDeskOnADayThatMissesTheTarget(t *testing.T) {
+	for miss, want := range map[staffing.Miss]string{staffing.NoMiss: "13–16: −1", staffing.SmallMiss: "", staffing.LargeMiss: ""} {
+		g := open(t, 3)
+		g.answer()
+		g.m.week.Departments[1].Days[4].Miss = miss
+		if got := g.m.document().Rota.Rows[1].Cells[4].Desks; got != want {
+			t.Errorf("with the miss %d, got the desks %q, want %q", miss, got, want)
+		}
+	}
+}
+
 // cells returns the texts of a table that have a tone.
 func (g *manager) cells(table string, tone page.Tone) (all []string) {
 	b, _ := g.m.Page(g.w).Block(table)

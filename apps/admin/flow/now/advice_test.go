@@ -8,6 +8,7 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/office"
+	"okienko/office/forecast"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -183,4 +184,15 @@ func TestAdviceIsAwayOnlyWhileTheConnectionIs(t *testing.T) {
 	w.lacks("Open desk 2")
 	w.wait(time.Second)
 	w.reads("Open desk 2")
+}
+
+func TestAdviceThatSavesUnderAMinutePromisesNone(t *testing.T) {
+	for _, saves := range []time.Duration{20 * time.Second, 0, -20 * time.Second} {
+		w := crowded(t, oneDesk...)
+		trial := w.m.advisor.Advice.Trial
+		trial.Effects = []forecast.Effect{{Department: "civil", Waiting: 11, Without: time.Hour, With: time.Hour - saves}}
+		w.tell(Tried{trial})
+		w.reads("Open desk 2.\nThe program expects little gain from it.")
+		w.lacks("would save")
+	}
 }

@@ -48,7 +48,7 @@ func (m Model) headcount(status departmentStatus) phrase.Text {
 	for _, t := range status.waiting {
 		classes[t.Class]++
 	}
-	text := waitingText(len(status.waiting))
+	text := phrase.Plural("now.waiting_lead", len(status.waiting))
 	if n := classes[queue.Preferential]; n > 0 {
 		text = m.joined(text, phrase.T("now.favoured", "Number", itoa(n)))
 	}

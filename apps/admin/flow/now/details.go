@@ -36,7 +36,7 @@ func (pb *pageBuilder) ticketPage() {
 	facts := []page.Row{
 		fact("now.head.service", phrase.Words(pb.serviceName(t.Service))),
 		fact("now.fact_since", phrase.Words(pb.clock(t.Reference))),
-		fact("now.fact_ahead", peopleText(pb.office.Queue.Ahead(t.ID, pb.now))),
+		fact("now.fact_ahead", phrase.Plural("common.people", pb.office.Queue.Ahead(t.ID, pb.now))),
 		fact("now.head.note", pb.ticketNote(t)),
 	}
 	if t.Class == queue.Preferential || t.Class == queue.Booked {
@@ -57,7 +57,7 @@ func (pb *pageBuilder) servicePage() {
 	issuing, isWarning := pb.issuingText(pb.service)
 	facts := []page.Row{
 		{Text: phrase.T("now.fact_issued"), End: issuing, Warn: isWarning},
-		fact("now.head.waiting", peopleText(pb.countWaiting(pb.service))),
+		fact("now.head.waiting", phrase.Plural("common.people", pb.countWaiting(pb.service))),
 		fact("now.head.wait", pb.expectedWait(status, pb.service)),
 	}
 	action := stopService

@@ -54,7 +54,7 @@ func (m Model) summary() phrase.Text {
 	case m.now >= s.Day.Closes:
 		hours = phrase.T("now.under_after", "Time", m.closingTime(s.Day.Closes))
 	}
-	return m.joined(hours, waitingText(s.CountWaiting()))
+	return m.joined(hours, phrase.Plural("now.waiting_lead", s.CountWaiting()))
 }
 
 func (pb *pageBuilder) addDepartmentTable() {

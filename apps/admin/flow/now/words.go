@@ -54,22 +54,6 @@ func (m Model) personName(id string) string {
 
 func briefMinutes(n int) phrase.Text { return phrase.Plural("common.brief.minutes", n) }
 
-// waitingText says how many people wait.
-func waitingText(n int) phrase.Text {
-	if n == 0 {
-		return phrase.T("now.waiting_none")
-	}
-	return phrase.Plural("now.waiting_lead", n)
-}
-
-// peopleText returns a number of people, as the value of a fact.
-func peopleText(n int) phrase.Text {
-	if n == 0 {
-		return phrase.T("now.nobody")
-	}
-	return phrase.Plural("common.people", n)
-}
-
 func outOf(n, all int) phrase.Text {
 	return phrase.T("now.out_of", "Number", itoa(n), "All", itoa(all))
 }

@@ -24,3 +24,18 @@ func TestADepartmentIsMarkedAsAbleToHelpOthers(t *testing.T) {
 		t.Errorf("after a removal, got %v, want %v", got, want)
 	}
 }
+
+func TestTheExampleMarksHelpOnlyWhereEveryComputerUnderstandsIt(t *testing.T) {
+	for level, want := range map[int][]plan.DepartmentID{plan.CanHelpLevel - 1: nil, plan.CanHelpLevel: {"civil"}} {
+		w := sit(t, plan.Plan{})
+		w.m.level, w.m.cfg.Example.Departments[1].CanHelp = level, []plan.DepartmentID{"civil"}
+		w.pick(waysID, exampleID)
+		w.carry(0)
+		if got := w.office.Queue.Plan.Departments[1].CanHelp; !slices.Equal(got, want) {
+			t.Errorf("at level %d, got %v, want %v", level, got, want)
+		}
+		if got := w.m.cfg.Example.Departments[1].CanHelp; len(got) != 1 {
+			t.Errorf("at level %d, got %v in the example itself, want its mark kept", level, got)
+		}
+	}
+}
