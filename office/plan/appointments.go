@@ -24,7 +24,7 @@ type Offer struct {
 
 	Places  int `json:"places,omitempty"`  // appointments at once; default 1
 	Online  int `json:"online,omitempty"`  // how many of these residents may book themselves, or None; default all
-	Notice  int `json:"notice,omitempty"`  // minutes between booking on-line and the visit, or None; default 30
+	Notice  int `json:"notice,omitempty"`  // minutes between booking online and the visit, or None; default 30
 	Horizon int `json:"horizon,omitempty"` // days ahead; default 30
 	WalkIn  int `json:"walk_in,omitempty"` // percent of the desks' time in each hour kept for walk-ins, or None; default 50
 }
@@ -123,7 +123,7 @@ func (c *checker) offeredServices(path string, o Offer) {
 func (c *checker) offerNumbers(path string, o Offer) {
 	c.inRange(path+".minutes", o.Minutes, 5, 240, "a slot must be 5 to 240 minutes long")
 	c.inRange(path+".places", o.Places, 0, 50, "the places at once must be 1 to 50, or left out for 1")
-	c.inRange(path+".online", o.Online, None, max(1, o.Places), "the places on-line must be at most the places at once, -1 for none, or left out for all")
+	c.inRange(path+".online", o.Online, None, max(1, o.Places), "the places online must be at most the places at once, -1 for none, or left out for all")
 	c.inRange(path+".notice", o.Notice, None, 14*24*60, "the notice must be at most 14 days in minutes, -1 for none, or left out for 30")
 	c.inRange(path+".horizon", o.Horizon, 0, MaxHorizon, "the horizon must be 1 to %d days, or left out for 30", MaxHorizon)
 	c.inRange(path+".walk_in", o.WalkIn, None, 90, "the share for walk-ins must be 1 to 90 percent, -1 for none, or left out for 50")

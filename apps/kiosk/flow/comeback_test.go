@@ -79,12 +79,12 @@ func TestWithoutATicketTodayThePaperNamesTheDay(t *testing.T) {
 
 func TestComingBackIsOfferedOnlyWhereItIsAGainAndTrue(t *testing.T) {
 	for name, spoil := range map[string]func(*kiosktest.Kiosk){
-		"a short wait":      func(k *kiosktest.Kiosk) { *k = *queuedKiosk(kiosktest.Booked()) },
-		"turned off":        func(k *kiosktest.Kiosk) { k.Office.Queue.Plan.Rules.NoComeBack = true },
-		"no on-line places": func(k *kiosktest.Kiosk) { k.Office.Queue.Plan.Appointments[0].Online = plan.None },
-		"only tomorrow":     func(k *kiosktest.Kiosk) { k.Office.Queue.Plan.Appointments[0].Notice = 12 * 60 },
-		"an older member":   func(k *kiosktest.Kiosk) { k.Office.Machines.Level = plan.WaitsLevel - 1 },
-		"priority":          func(k *kiosktest.Kiosk) { k.Touch("favour") },
+		"a short wait":     func(k *kiosktest.Kiosk) { *k = *queuedKiosk(kiosktest.Booked()) },
+		"turned off":       func(k *kiosktest.Kiosk) { k.Office.Queue.Plan.Rules.NoComeBack = true },
+		"no online places": func(k *kiosktest.Kiosk) { k.Office.Queue.Plan.Appointments[0].Online = plan.None },
+		"only tomorrow":    func(k *kiosktest.Kiosk) { k.Office.Queue.Plan.Appointments[0].Notice = 12 * 60 },
+		"an older member":  func(k *kiosktest.Kiosk) { k.Office.Machines.Level = plan.WaitsLevel - 1 },
+		"priority":         func(k *kiosktest.Kiosk) { k.Touch("favour") },
 		"no majority": func(k *kiosktest.Kiosk) {
 			k.Numbers(10, "B")
 			k.Tell(feed.Contact{Since: k.Now})

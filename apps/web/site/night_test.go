@@ -45,7 +45,7 @@ func TestANightWithoutAMajority(t *testing.T) {
 		restarted := w.resident()
 		restarted.site = w.siteAt()
 		for _, r := range []*resident{r, restarted} {
-			r.open("/").says(200, "You cannot book on-line now.", tomorrowAtEight).lacks(`id="book"`)
+			r.open("/").says(200, "You cannot book online now.", tomorrowAtEight).lacks(`id="book"`)
 			for _, path := range []string{"/book", cardPath, "/" + known.Page() + "/cancel", "/b/AAAAAAAAAAAAAAAAAAAAAAAAAA"} {
 				r.open(path).says(503, tomorrowAtEight, "22 000 00 00")
 			}

@@ -33,7 +33,7 @@ func TestTheFirstOnlineOfferWaitsForTheNotice(t *testing.T) {
 	w.apply()
 	p := &w.office.Queue.Plan
 	if s := p.Sites[0]; !p.BooksOnline() || s.Address != "Rynek 1" || s.Map != "https://map.example/o'hara" {
-		t.Errorf("got the building %+v, want the typed address and map, and on-line booking", s)
+		t.Errorf("got the building %+v, want the typed address and map, and online booking", s)
 	}
 }
 
