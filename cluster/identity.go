@@ -342,8 +342,7 @@ func (i *Identity) verifyChain(presented []*x509.Certificate, p Peer, member str
 	_, err := leaf.Verify(options)
 	var invalid x509.CertificateInvalidError
 	if errors.As(err, &invalid) && invalid.Reason == x509.Expired && (p.Key == i.Self().Key || i.Knows != nil && i.Knows(p)) {
-		options.CurrentTime = leaf.NotAfter
-		_, err = leaf.Verify(options)
+		return verifyAtAnyDate(presented, i.proof.Load().Roots, options)
 	}
 	return err
 }

@@ -81,9 +81,7 @@ func signedByOffice(presented, roots []*x509.Certificate) error {
 	if len(presented) == 0 || PeerWith(presented[0]).Role.Confined() {
 		return errors.New("the other side is no member")
 	}
-	office, others := Proof{Roots: roots}, Proof{Roots: presented[1:]}
-	_, err := presented[0].Verify(x509.VerifyOptions{Roots: office.pool(), Intermediates: others.pool(), CurrentTime: presented[0].NotAfter})
-	return err
+	return verifyAtAnyDate(presented, roots, x509.VerifyOptions{})
 }
 
 // SameOffice reports whether papers were issued by this machine's office.

@@ -64,10 +64,6 @@ func (i *Identity) verifySameOffice(own tls.Certificate, presented []*x509.Certi
 	return verifyErr
 }
 
-// maxChain is the most certificates that are examined: a machine's own, and three authorities, each also
-// cross-signed.
-const maxChain = 7
-
 // CompareSides dials an address and exchanges sides with the member there.
 func (i *Identity) CompareSides(ctx context.Context, address string, presented tls.Certificate, own Side) (Side, Peer, error) {
 	ctx, cancel := context.WithTimeout(ctx, sightingTimeout)
