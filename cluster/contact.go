@@ -14,6 +14,10 @@ import (
 // enough for a change of leader, and well under three seconds.
 const staleAfter = 2 * time.Second
 
+// lostTicketsNotice is how long a window says that tickets have vanished from its state. It cannot tell which of
+// the two members was right, and so does not learn when the cause is mended.
+const lostTicketsNotice = 15 * time.Minute
+
 // contact tracks the office's time and whether the client's state is current.
 type contact struct {
 	onChange func(feed.Contact)
@@ -28,6 +32,7 @@ type contact struct {
 	offset        time.Duration // the office's time minus this machine's clock
 	trouble       feed.Trouble
 	lastBeat      Beat
+	lostTickets   time.Time // when tickets last vanished from the state, in local time
 }
 
 // onBeat records a heartbeat and reports whether the member is current. A member whose index is
@@ -53,6 +58,13 @@ func (c *contact) wasEverCurrent() bool {
 func (c *contact) setTrouble(t feed.Trouble) {
 	c.mu.Lock()
 	c.trouble = t
+	c.mu.Unlock()
+	c.report()
+}
+
+func (c *contact) noteLostTickets() {
+	c.mu.Lock()
+	c.lostTickets = time.Now()
 	c.mu.Unlock()
 	c.report()
 }
@@ -99,6 +111,7 @@ func (c *contact) status() feed.Contact {
 	status := feed.Contact{
 		Current: !c.lastCurrent.IsZero() && time.Since(c.lastCurrent) < staleAfter,
 		Trouble: c.trouble, ClockOff: -c.offset, Twice: c.lastBeat.Twice,
+		LostTickets: !c.lostTickets.IsZero() && time.Since(c.lostTickets) < lostTicketsNotice,
 	}
 	if !status.Current {
 		status.Since = c.lastCurrentAt

@@ -18,6 +18,9 @@ type Replaced struct {
 	Folder string       `json:"folder"` // which holds it, within the data folder
 
 	Bookings int `json:"bookings,omitempty"` // appointments in it that the office lacks, or has only in an earlier form
+
+	// Rescued means that it gave way to a rescue. Its log may have forked long before Backup.
+	Rescued bool `json:"rescued,omitempty"`
 }
 
 // ReplacedFor is how long the manager can bring those appointments back. The member keeps the keys of their

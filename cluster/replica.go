@@ -27,6 +27,11 @@ func (c *Client) loadState(index uint64, encoded io.Reader) error {
 	if incarnation.Compare(c.cfg.Identity.Incarnation()) < 0 {
 		return ErrOlderLife // the member has not loaded the current one yet
 	}
+	continues := c.index > 0 && incarnation.Compare(c.incarnation) == 0
+	if old := &c.state.Queue; continues && state.Queue.LacksTicket(old.LastTicket(), old.Day.Date) {
+		c.cfg.Log.Warn("this member lacks tickets that the previous one had, as when a computer was put back from an old copy")
+		c.contact.noteLostTickets()
+	}
 	c.publish() // flush the changes before the jump
 	c.state = state
 	c.incarnation = incarnation

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -32,6 +33,8 @@ type Stored struct {
 	Applied uint64 `json:"applied,omitempty"` // the last entry that it knows to be committed
 	Twice   bool   `json:"twice,omitempty"`   // it knows that the office has split into two sides that both serve
 	Rival   int    `json:"rival,omitempty"`   // the incarnation of the other side, if Twice is set
+
+	Served queue.Served `json:"served,omitzero"` // what it has last done for residents
 }
 
 // NewerThan reports whether s has a more up-to-date log than other, by Raft's election rule.
@@ -66,11 +69,12 @@ func Survey(ctx context.Context, id *Identity, members []Member) map[machines.ID
 	return found
 }
 
-// Newest returns the machine in found with the most up-to-date log.
+// Newest returns the machine in found with the most up-to-date log. If the office runs twice, that is one of the
+// side that works or, failing that, has served a resident last.
 func Newest(found map[machines.ID]Stored) (newest Stored) {
 	newer := Stored.NewerThan
-	if runsTwice(found) { // an old copy that has elected itself has the higher term
-		newer = func(a, b Stored) bool { return a.Works && !b.Works || a.Works == b.Works && a.Index > b.Index }
+	if RunsTwice(found) {
+		newer = Stored.outweighs
 	}
 	for _, s := range found {
 		if s.Apart { // the only one that takes an order to recover
@@ -83,8 +87,17 @@ func Newest(found map[machines.ID]Stored) (newest Stored) {
 	return newest
 }
 
-// runsTwice reports whether any machine found knows that the office runs twice.
-func runsTwice(found map[machines.ID]Stored) bool {
+// outweighs compares two sides of an office. An old copy that has elected itself has the higher term, and may have the
+// longer log, so neither tells which side has served people.
+func (s Stored) outweighs(other Stored) bool {
+	if s.Works != other.Works {
+		return s.Works
+	}
+	return cmp.Or(cmp.Compare(s.Served.Last(), other.Served.Last()), cmp.Compare(s.Index, other.Index)) > 0
+}
+
+// RunsTwice reports whether any machine found knows that the office runs twice.
+func RunsTwice(found map[machines.ID]Stored) bool {
 	for _, s := range found {
 		if s.Apart || s.Twice {
 			return true
@@ -124,7 +137,7 @@ func Works(found map[machines.ID]Stored) (works bool) {
 	for _, s := range found {
 		works = works || s.Works
 	}
-	return works && !runsTwice(found)
+	return works && !RunsTwice(found)
 }
 
 // electTimeout is how long a majority may take to elect a leader.
@@ -138,7 +151,7 @@ func AwaitLeader(ctx context.Context, id *Identity, members []Member) (found map
 		if ctx.Err() != nil && found != nil {
 			return found, false
 		}
-		if found = next; Works(found) || runsTwice(found) || !HasQuorum(found) || time.Now().After(until) {
+		if found = next; Works(found) || RunsTwice(found) || !HasQuorum(found) || time.Now().After(until) {
 			return found, Works(found)
 		}
 	}

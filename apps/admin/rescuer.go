@@ -64,7 +64,7 @@ func (r *rescuer) survey(ctx context.Context) {
 }
 
 func surveyed(register machines.State, found map[machines.ID]cluster.Stored, self machines.ID) computers.Surveyed {
-	s := computers.Surveyed{Best: cluster.Newest(found).Machine, Lives: cluster.Works(found)}
+	s := computers.Surveyed{Best: cluster.Newest(found).Machine, Lives: cluster.Works(found), Twice: cluster.RunsTwice(found)}
 	for _, m := range register.Present() {
 		if !m.Keeps {
 			continue
@@ -73,7 +73,7 @@ func surveyed(register machines.State, found map[machines.ID]cluster.Stored, sel
 		s.Expected++
 		s.Machines = append(s.Machines, computers.Survivor{
 			ID: m.ID, Name: m.Name, Answers: answers, Newest: stored.At, Here: m.ID == self,
-			Empty: answers && stored.At == 0, Old: register.Outgoing(m.ID),
+			Empty: answers && stored.At == 0, Old: register.Outgoing(m.ID), Served: stored.Served,
 		})
 	}
 	return s

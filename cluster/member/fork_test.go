@@ -143,7 +143,7 @@ func TestNoMemberGivesUpWhatItHasApplied(t *testing.T) {
 		}
 		old.Until("the copy follows", func(s *office.State) bool { return incarnation(1)(s) && len(s.Queue.Tickets) == 4 })
 		health(t, w, "what it had is shown", func(h cluster.Health) bool {
-			return len(h.Machines) == 3 && h.Machines[0].Replaced.At != 0 && h.Settled && len(votersOf(h)) == 3
+			return len(h.Machines) == 3 && h.Machines[0].Replaced.Rescued && h.Settled && len(votersOf(h)) == 3
 		})
 	})
 }
@@ -209,6 +209,29 @@ func TestAWindowThatStartsAtAnOldCopyGetsTheOfficesState(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAWindowThatMovesToAnOldCopySaysThatTicketsHaveVanished(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o, _ := afterANight(t)
+		desk := o.Window("m2", "m1")
+		desk.Until(ticketsAre(3))
+		desk.UntilContact("all is well", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
+		o.Cut("m1")
+		o.Start("m1")
+		until(t, "it leads", func() bool { return stored(t, o, "m1").Works })
+		old := o.Reaching("m1")
+		for range 60 {
+			old.Must(queue.PassTime{})
+		}
+		o.Drop("m2")
+		o.Drop("m3")
+		o.Join("m1")
+		desk.UntilContact("it warns", func(c feed.Contact) bool { return c.LostTickets })
+		time.Sleep(15 * time.Minute)
+		desk.UntilContact("the warning ends", func(c feed.Contact) bool { return !c.LostTickets })
+	})
 }
 
 // restartsAfterARescue plays a member's supervisor, once.

@@ -192,6 +192,7 @@ func (m *Member) stored() (cluster.Stored, error) {
 	if twice := m.twiceStatus(); twice != (feed.Twice{}) {
 		s.Twice, s.Rival = true, twice.Incarnation
 	}
+	m.fsm.withState(func(state *office.State) { s.Served = state.Served() })
 	s.At = max(s.At, lastCommandTime(m.store.logs, last.index, last.index-min(last.index, maxLookBack)))
 	return s, nil
 }

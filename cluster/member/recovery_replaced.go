@@ -66,12 +66,11 @@ func noteReplaced(dir string, aside Aside) error {
 			}
 		}
 		r.Older = old.At <= keptUntil
-		r.Ticket = ""
+		r.Ticket = old.State.Queue.LastTicket()
 		r.Date = old.State.Queue.Day.Date
-		if all := old.State.Queue.Tickets; len(all) > 0 {
-			r.Ticket = all[len(all)-1].ID
+		r.Replaced = cluster.Replaced{
+			Backup: min(keptUntil, old.At), Until: old.At, At: queue.At(aside.When), Folder: filepath.Base(aside.Where), Rescued: !known.Until.IsZero(),
 		}
-		r.Replaced = cluster.Replaced{Backup: min(keptUntil, old.At), Until: old.At, At: queue.At(aside.When), Folder: filepath.Base(aside.Where)}
 		r.Undated = true
 	})
 }
@@ -114,10 +113,7 @@ func (m *Member) reportReplaced() cluster.Replaced {
 
 // lacksTicketOf reports whether the office's present day lacks the last ticket of the replaced store.
 func (m *Member) lacksTicketOf(r *replacedData) (lacks bool) {
-	m.fsm.withState(func(s *office.State) {
-		_, known := s.Queue.Ticket(r.Ticket)
-		lacks = !known && r.Ticket != "" && s.Queue.Day.Date == r.Date && !s.Queue.Day.Sealed
-	})
+	m.fsm.withState(func(s *office.State) { lacks = s.Queue.LacksTicket(r.Ticket, r.Date) })
 	return lacks && m.isCurrent()
 }
 

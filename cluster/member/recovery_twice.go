@@ -62,10 +62,9 @@ func (r *rivals) note(s cluster.Side, apart bool) {
 func (r *rivals) newest(countsAtOnce func(id string) bool) (s cluster.Side, found bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	lastServedAt := func(s cluster.Side) queue.Moment { return max(s.Served.TicketAt, s.Served.BookedAt) }
 	for id, candidate := range r.seen {
 		counts := time.Since(candidate.last) <= twiceAlarmDuration && (candidate.last.Sub(candidate.first) >= twiceAlarmDelay || countsAtOnce(id))
-		if counts && (!found || cmp.Or(cmp.Compare(lastServedAt(candidate.Side), lastServedAt(s)), cmp.Compare(s.Machine, id)) > 0) {
+		if counts && (!found || cmp.Or(cmp.Compare(candidate.Served.Last(), s.Served.Last()), cmp.Compare(s.Machine, id)) > 0) {
 			s, found = candidate.Side, true
 		}
 	}

@@ -8,5 +8,22 @@ type Served struct {
 	BookedAt Moment `json:"booked_at,omitempty"` // when an appointment was last made, moved or cancelled
 }
 
+// Last returns when anybody was last served.
+func (s Served) Last() Moment { return max(s.TicketAt, s.BookedAt) }
+
 // Since reports whether anybody was served after a moment.
-func (s Served) Since(m Moment) bool { return max(s.TicketAt, s.BookedAt) > m }
+func (s Served) Since(m Moment) bool { return s.Last() > m }
+
+// LastTicket returns the ID of the day's last ticket, if there is one.
+func (s *State) LastTicket() TicketID {
+	if len(s.Tickets) == 0 {
+		return ""
+	}
+	return s.Tickets[len(s.Tickets)-1].ID
+}
+
+// LacksTicket reports whether a ticket that another copy of the office issued on a date should be here, and is not.
+func (s *State) LacksTicket(id TicketID, date string) bool {
+	_, known := s.Ticket(id)
+	return !known && id != "" && s.Day.Date == date && !s.Day.Sealed
+}

@@ -23,11 +23,11 @@ func restoredScenes() map[string]flow.Model {
 	fromKiosk := health()
 	fromKiosk.Machines[1].Replaced = followed.Machines[1].Replaced
 	fromKiosk.Machines[1].Replaced.Bookings = 0
-	served := func(ticket string, ago time.Duration, used bool) feed.Side {
-		return feed.Side{Name: "Biletomat przy wejściu", Used: used, Served: queue.Served{Ticket: ticket, TicketAt: morning.Add(-ago), BookedAt: morning.Add(-ago - time.Hour)}}
+	served := func(name, ticket string, ago time.Duration, used bool) feed.Side {
+		return feed.Side{Name: name, Used: used, Served: queue.Served{Ticket: ticket, TicketAt: morning.Add(-ago), BookedAt: morning.Add(-ago - time.Hour)}}
 	}
 	twice := func(usedHere bool) feed.Contact {
-		return feed.Contact{Current: true, Trouble: feed.Apart, Twice: feed.Twice{Here: served("A107", time.Minute, usedHere), There: served("A002", 72*time.Hour, !usedHere)}}
+		return feed.Contact{Current: true, Trouble: feed.Apart, Twice: feed.Twice{Here: served("Sekretariat", "A107", time.Minute, usedHere), There: served("Biletomat przy wejściu", "A002", 72*time.Hour, !usedHere)}}
 	}
 	unasked := town()
 	unasked.Machines.Night.Unasked = true

@@ -54,7 +54,8 @@ type Contact struct {
 	AwaitsOld bool    // that computer is being replaced by one of the same name
 	AwaitsWhy Trouble // why it does not help, although it is on
 
-	Twice Twice // zero unless the office runs twice
+	Twice       Twice // zero unless the office runs twice
+	LostTickets bool  // a member has lately sent a state that lacks tickets of the one before
 }
 
 // RunsTwice reports whether the office has two sides.

@@ -109,6 +109,7 @@ type Survivor struct {
 	Empty   bool         // it answers, but has lost its data
 	Here    bool         // it is this computer
 	Old     bool         // its successor has the same name
+	Served  queue.Served // what it has last done for residents
 }
 
 // Surveyed is the answer to Survey.
@@ -117,6 +118,7 @@ type Surveyed struct {
 	Best     machines.ID // has the most recent data
 	Expected int         // number of machines that stored the data
 	Lives    bool        // the office has a leader: nothing is lost
+	Twice    bool        // the office runs twice
 }
 
 // Rescue asks to recover the office from one machine's data.

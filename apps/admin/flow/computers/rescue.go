@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"okienko/apps/admin/flow/builder"
+	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -115,6 +116,9 @@ func (pb *pageBuilder) survivorRow(one Survivor) page.Row {
 		row.Detail, row.Warn = phrase.T("rescue.silent"), true
 	case one.Empty:
 		row.Detail, row.Warn = phrase.T("rescue.empty"), true
+	case pb.rescue.survey.Twice: // neither side has all data, so the manager chooses by what each has served
+		row.Detail = phrase.Words(pb.lastServedText(feed.Side{Served: one.Served}))
+		return row
 	case one.ID == pb.rescue.survey.Best && pb.rescue.isPossible():
 		row.Detail = phrase.T("rescue.newest")
 	case one.Here:
@@ -126,8 +130,12 @@ func (pb *pageBuilder) survivorRow(one Survivor) page.Row {
 	return row
 }
 
-// lossWarning says that data newer than the source machine's may be lost.
+// lossWarning says that data newer than the source machine's may be lost. If the office runs twice, nobody knows
+// since when the sides differ.
 func (pb *pageBuilder) lossWarning() phrase.Text {
+	if pb.rescue.survey.Twice {
+		return phrase.T("twice.rescue_first")
+	}
 	for _, one := range pb.rescue.survey.Machines {
 		if one.ID == pb.rescue.from && one.Newest > 0 {
 			return phrase.T("rescue.may_be_lost", "Date", pb.date(one.Newest), "Time", pb.clock(one.Newest))

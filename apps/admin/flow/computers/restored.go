@@ -19,6 +19,7 @@ type Replaced struct {
 	At            queue.Moment // when it was set aside
 	Folder        string       // which holds it, within the computer's data folder
 	Bookings      int          // appointments in it that the office lacks, or has as they were before
+	Rescued       bool         // it gave way to a rescue, and may reach back before Backup
 }
 
 // ReturnBookings asks to bring those appointments of a computer back.
@@ -52,6 +53,9 @@ func (f fleet) replacedDataConcern() []section.Concern {
 		return nil
 	}
 	text := phrase.T("restore.replaced_span", "From", f.dateTime(newest.Backup), "Until", f.dateTime(newest.Until))
+	if newest.Rescued {
+		text = phrase.T("restore.replaced_until", "Name", holder.Title(), "Until", f.dateTime(newest.Until))
+	}
 	c := section.NewNotice(machines.Notice{Kind: machines.DataReplaced, At: newest.Until}, text, showRemedy(holder))
 	details := []phrase.Text{
 		phrase.T("restore.replaced", "Names", strings.Join(names, ", ")),

@@ -8,8 +8,8 @@ import (
 )
 
 func (f fleet) runsTwiceText() phrase.Text {
-	if name := f.contact.Twice.There.Name; name != "" {
-		return phrase.T("twice.runs", "Name", name)
+	if t := f.contact.Twice; t.There.Name != "" {
+		return phrase.T("twice.runs", "Here", t.Here.Name, "There", t.There.Name)
 	}
 	return phrase.T("trouble.apart")
 }
@@ -28,10 +28,17 @@ func (f fleet) runsTwiceConcern() []section.Concern {
 		c.Remedies = append(c.Remedies, remedy("restore.do_stop_copy", stopCopyID))
 	}
 	if t := f.contact.Twice; t != (feed.Twice{}) {
-		here, there := phrase.T("twice.here", "Facts", f.lastServedText(t.Here)), phrase.T("twice.there", "Facts", f.lastServedText(t.There))
-		c.Detail = phrase.Words(i18n.SayAll(f.w.Lang, []phrase.Text{here, there, runsTwiceAdvice(t)}))
+		c.Detail = phrase.Words(i18n.SayAll(f.w.Lang, []phrase.Text{f.sideText(t.Here), f.sideText(t.There), runsTwiceAdvice(t)}))
 	}
 	return []section.Concern{c}
+}
+
+// sideText names a side by one of its computers. "Here" would mislead, since this window may be served by either.
+func (f fleet) sideText(s feed.Side) phrase.Text {
+	if s.Name == "" {
+		return phrase.T("twice.other_side", "Facts", f.lastServedText(s))
+	}
+	return phrase.T("twice.side", "Name", s.Name, "Facts", f.lastServedText(s))
 }
 
 // lastServedText says what a side has last done for residents.
@@ -51,11 +58,10 @@ func (f fleet) lastServedText(s feed.Side) string {
 
 // runsTwiceAdvice advises giving up a side only if it has served nobody.
 func runsTwiceAdvice(t feed.Twice) phrase.Text {
-	switch {
-	case !t.Here.Used:
-		return phrase.T("twice.unused_here")
-	case !t.There.Used:
-		return phrase.T("twice.unused_there")
+	for _, side := range []feed.Side{t.Here, t.There} {
+		if !side.Used {
+			return phrase.T("twice.unused", "Name", side.Name)
+		}
 	}
 	return phrase.T("twice.both_used")
 }

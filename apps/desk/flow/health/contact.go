@@ -17,6 +17,8 @@ import (
 func ComputerNotices(w part.Window) (all []viewmodel.Notice) {
 	if w.Contact.RunsTwice() {
 		all = append(all, viewmodel.Notice{Weight: viewmodel.Warning, Glyph: "warning", Text: phrase.T("twice.at_desk")})
+	} else if w.Contact.LostTickets {
+		all = append(all, viewmodel.Notice{Weight: viewmodel.Warning, Glyph: "warning", Text: phrase.T("twice.lost_tickets")})
 	}
 	if w.Contact.Trouble != feed.NoTrouble && w.Contact.Trouble != feed.Apart {
 		all = append(all, troubleNotice(w))

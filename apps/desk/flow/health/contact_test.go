@@ -18,3 +18,14 @@ func TestTheDeskSaysWhichOfTwoNamesakesToSwitchOn(t *testing.T) {
 		t.Errorf("got %q, want it to name Kiosk (old)", got)
 	}
 }
+
+func TestTheDeskWarnsOnceOfAnotherCopyOfTheOffice(t *testing.T) {
+	for want, contact := range map[string]feed.Contact{
+		"twice.lost_tickets": {Current: true, LostTickets: true},
+		"twice.at_desk":      {Current: true, LostTickets: true, Twice: feed.Twice{Incarnation: 1}},
+	} {
+		if got := ComputerNotices(part.Window{Station: &station.Station{Contact: contact}}); len(got) != 1 || got[0].Text.Key != want {
+			t.Errorf("with %+v: got the notices %+v, want only %s", contact, got, want)
+		}
+	}
+}
