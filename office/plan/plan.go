@@ -86,6 +86,14 @@ type Department struct {
 	CanHelp []DepartmentID `json:"can_help,omitempty" level:"14"` // see AbleToHelp
 }
 
+// Brief returns the short name, or the full one if there is none.
+func (d Department) Brief() Names {
+	if d.Short.Main() == "" {
+		return d.Name
+	}
+	return d.Short
+}
+
 // Help is overflow: the desks of one department also call the tickets of another
 // while its wait is long.
 type Help struct {

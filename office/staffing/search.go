@@ -19,6 +19,10 @@ const (
 	safeLateShare    = 0.04 // of an hour: a desk is spare only if the share stays below this without it
 )
 
+// maxSpareLoad is the share of their time for which the desks that stay may be busy. With a long acceptable wait the
+// target alone would close a desk in the rush hour, and let the queue drain afterwards.
+const maxSpareLoad = 0.8
+
 // A small department needs more possible days than a large one to show its bad ones.
 const (
 	minDraws    = 24
@@ -39,6 +43,7 @@ type search struct {
 	open       []queue.Interval // parallel to hours
 	draws      []drawnDay
 	arrivals   []float64 // arrivals in each of hours, summed over all draws
+	work       []float64 // likewise, the minutes that their visits take
 	cancelled  func() bool
 }
 
@@ -67,7 +72,7 @@ func newSearch(t *team, order []plan.DeskID, d demand, cancelled func() bool) *s
 			s.open = append(s.open, queue.Interval{From: t.moment(d.date, open.From), To: t.moment(d.date, open.To)})
 		}
 	}
-	if s.arrivals = make([]float64, len(s.hours)); s.hours == nil {
+	if s.arrivals, s.work = make([]float64, len(s.hours)), make([]float64, len(s.hours)); s.hours == nil {
 		return s
 	}
 	day, _ := queue.PlannedDay(t.plan, d.date, t.zone)
@@ -119,6 +124,7 @@ func (s *search) addDay(script forecast.Script, date calendar.Date, rng *random)
 			due.hour++
 		}
 		s.arrivals[due.hour]++
+		s.work[due.hour] += v.Takes.Minutes()
 		d.deadlines = append(d.deadlines, due)
 		s.minDesks = max(s.minDesks, 1+slices.IndexFunc(s.deskOrder, func(id plan.DeskID) bool {
 			return slices.ContainsFunc(s.desks, func(d plan.Desk) bool { return d.ID == id && d.Offers(v.Service) })
@@ -300,9 +306,15 @@ func (s *search) isGoodEnough(fewer, former trial, from int) bool {
 		limit = targetLateShare
 	}
 	for h, late := range fewer.late {
-		if late > max(limit, former.late[h]) {
+		isSpared := fewer.desks[h] < min(former.desks[h], s.hours[h].Usual)
+		if late > max(limit, former.late[h]) || isSpared && s.load(h, fewer.desks[h]) > maxSpareLoad {
 			return false
 		}
 	}
 	return true
+}
+
+// load returns the share of an hour for which its arrivals keep so many desks busy, on an average day.
+func (s *search) load(hour, desks int) float64 {
+	return s.work[hour] / float64(len(s.draws)*desks*s.hours[hour].Open.Minutes())
 }

@@ -98,6 +98,14 @@ func TestAQuietDeskIsSpared(t *testing.T) {
 	}
 }
 
+func TestNoDeskIsSparedInAnHourThatFillsTheOthers(t *testing.T) {
+	q := request(10, 1, 6, 1, 1, 1, 1)
+	q.Plan.Rules.LongestWait = 90
+	if got := needed(q); got[1] != '2' || got[5] != '1' {
+		t.Errorf("got the desks %s, want both in the second hour, which has work for one, and one in the last", got)
+	}
+}
+
 // withWaits gives every past ticket a wait that the statistics count.
 func withWaits(q staffing.Request, wait time.Duration) staffing.Request {
 	for _, d := range q.Past {

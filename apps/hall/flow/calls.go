@@ -60,7 +60,7 @@ func callAtDesk(s *queue.State, desk plan.Desk) (call, bool) {
 	}
 	department, _ := s.Plan.Department(desk.Department)
 	c := call{
-		ticket: t.ID, number: t.Number(), to: public.CallOf(&s.Plan, t, desk.ID), department: shortName(department),
+		ticket: t.ID, number: t.Number(), to: public.CallOf(&s.Plan, t, desk.ID), department: department.Brief(),
 		wording: wording{lang: t.Lang, desk: desk.Spoken, voiceless: t.Needing(queue.WithoutVoice)},
 	}
 	if t.Phase != queue.Called {

@@ -65,7 +65,7 @@ func (m Model) queuesIn(s *queue.State, answers public.Answers) (lines []departm
 		if !slices.ContainsFunc(s.Plan.Desks, func(desk plan.Desk) bool { return desk.Department == d.ID && desk.CallsInto(m.config.Hall) }) {
 			continue
 		}
-		l := departmentQueue{department: d.ID, name: shortName(d)}
+		l := departmentQueue{department: d.ID, name: d.Brief()}
 		for _, service := range s.Plan.Services {
 			if service.Department == d.ID && s.Served(service.ID) && !slices.Contains(l.letters, service.Series) {
 				l.letters = append(l.letters, service.Series)
@@ -98,11 +98,4 @@ func (m Model) noteLastCalls(s *queue.State) {
 func (m Model) queueIndex(s *queue.State, t queue.Ticket) int {
 	service, _ := s.Plan.Service(t.Service)
 	return slices.IndexFunc(m.queues, func(l departmentQueue) bool { return l.department == service.Department })
-}
-
-func shortName(d plan.Department) plan.Names {
-	if d.Short.Main() == "" {
-		return d.Name
-	}
-	return d.Short
 }

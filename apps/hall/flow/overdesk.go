@@ -26,7 +26,7 @@ func (m Model) readDesk(s *queue.State) deskState {
 		}
 		d, _ := s.Plan.Department(place.Department)
 		desk, _ := s.Desk(place.ID)
-		p.department = shortName(d)
+		p.department = d.Brief()
 		p.open = s.Day.Open && desk.Open()
 		p.onBreak = desk.OnBreak()
 		p.midday = hours.Break(s, m.config.Zone, func(id plan.DepartmentID) bool { return id == d.ID })

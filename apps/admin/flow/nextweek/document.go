@@ -29,7 +29,7 @@ func (m Model) document() screen.Document {
 		for day, o := range d.Days {
 			cell := screen.RotaCell{Wait: m.waitsText(o), IsMissed: o.Miss == staffing.LargeMiss}
 			if isSimulated(d) {
-				cell.Desks = changesText(d.Hours[day], o.Miss)
+				cell.Desks = changesText(advisedHours(d, day))
 			}
 			row.Cells, hasChanges = append(row.Cells, cell), hasChanges || cell.Desks != ""
 		}
@@ -41,19 +41,15 @@ func (m Model) document() screen.Document {
 	return screen.Document{Title: phrase.T("nextweek.title", "Period", m.period(m.lastWork.First)), Rota: r}
 }
 
-// changesText returns "9–12: +1, 14–16: −1". It leaves out a desk that is spare only briefly, or on a day that misses the target.
-func changesText(hours []staffing.Hour, miss staffing.Miss) string {
-	change := func(i int) int { return hours[i].Needed - max(0, hours[i].Usual) }
+// changesText returns "9–12: +1, 14–16: −1".
+func changesText(hours []staffing.Hour) string {
 	brief := func(t calendar.TimeOfDay) string { return strings.TrimSuffix(calendartext.Time(t), ":00") }
 	var all []string
-	for first, last := 0, 0; first < len(hours); first = last + 1 {
-		for last = first; last+1 < len(hours) && change(last+1) == change(first); {
-			last++
-		}
-		switch from, to, by := hours[first].Open.From, hours[last].Open.To, change(first); {
+	for _, run := range runsOf(hours) {
+		switch from, to, by := run[0].Open.From, run[len(run)-1].Open.To, change(run[0]); {
 		case by > 0:
 			all = append(all, fmt.Sprintf("%s–%s: +%d", brief(from), brief(to), by))
-		case by < 0 && miss == staffing.NoMiss && to-from >= staffing.MinSpareMinutes:
+		case by < 0:
 			all = append(all, fmt.Sprintf("%s–%s: −%d", brief(from), brief(to), -by))
 		}
 	}

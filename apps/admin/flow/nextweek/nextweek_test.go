@@ -124,6 +124,10 @@ func TestTheSheetSparesNoDeskOnADayThatMissesTheTarget(t *testing.T) {
 		if got := g.m.document().Rota.Rows[1].Cells[4].Desks; got != want {
 			t.Errorf("with the miss %d, got the desks %q, want %q", miss, got, want)
 		}
+		spares := func(c page.Cell) bool { return c.Tone == page.Strong }
+		if cells := g.m.dayTable(4).Rows[1].Cells; slices.ContainsFunc(cells, spares) != (want != "") {
+			t.Errorf("with the miss %d, the day's table has %+v, want it to agree with the sheet", miss, cells)
+		}
 	}
 }
 

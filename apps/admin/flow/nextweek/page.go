@@ -133,8 +133,11 @@ func (m Model) weekTable() page.Block {
 			row.Cells[0] = page.Cell{Text: phrase.T("nextweek.few_visits"), Tone: page.Dim}
 		}
 		for day, o := range d.Days {
-			if row.Cells[day] = (page.Cell{Text: m.waitsText(o), Order: int64(o.Expected)}); o.Miss == staffing.LargeMiss {
+			row.Cells[day] = page.Cell{Text: m.waitsText(o), Order: int64(o.Expected)}
+			if o.Miss == staffing.LargeMiss {
 				row.Cells[day].Tone = page.Bad
+			} else if open := m.week.Open; open.Department == d.ID && open.Day == day { // the advice is about it
+				row.Cells[day].Tone = page.Strong
 			}
 		}
 		b.Rows = append(b.Rows, row)
@@ -157,7 +160,7 @@ func (m Model) dayTable(day int) page.Block {
 			continue
 		}
 		row := page.Row{Text: phrase.Words(m.nameOf(d.ID)), Cells: make([]page.Cell, len(clocks))}
-		for _, h := range d.Hours[day] {
+		for _, h := range advisedHours(*d, day) {
 			row.Cells[slices.Index(clocks, h.Clock())] = m.hourCell(h, d.Days[day].Miss)
 		}
 		b.Rows = append(b.Rows, row)

@@ -23,10 +23,7 @@ func (m Model) joined(texts []phrase.Text) phrase.Text {
 
 func (m Model) nameOf(id plan.DepartmentID) string {
 	department, _ := m.lastWork.Plan.Department(id)
-	if department.Short.Main() != "" {
-		return department.Short.In(m.w.Lang)
-	}
-	return department.Name.In(m.w.Lang)
+	return department.Brief().In(m.w.Lang)
 }
 
 func noon(d calendar.Date) time.Time { return time.Date(d.Year, d.Month, d.Day, 12, 0, 0, 0, time.UTC) }
@@ -39,7 +36,11 @@ func capitalized(text string) string {
 func (m Model) weekday(d calendar.Date) string { return i18n.Weekday(m.w.Lang, d.Weekday()) }
 
 func (m Model) period(first calendar.Date) string {
-	return i18n.DayOfMonth(m.w.Lang, noon(first)) + " – " + i18n.DayOfMonth(m.w.Lang, noon(first.AddDays(6)))
+	last := first.AddDays(6)
+	if first.Month == last.Month {
+		return strconv.Itoa(first.Day) + "–" + i18n.DayOfMonth(m.w.Lang, noon(last))
+	}
+	return i18n.DayOfMonth(m.w.Lang, noon(first)) + " – " + i18n.DayOfMonth(m.w.Lang, noon(last))
 }
 
 // dayName returns "Monday 4".

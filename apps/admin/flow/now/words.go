@@ -27,12 +27,7 @@ func (m Model) localized(n plan.Names) phrase.Text { return phrase.Words(n.In(m.
 // shortText returns a department's short name.
 func (m Model) shortText(d plan.Department) phrase.Text { return phrase.Words(m.shortName(d)) }
 
-func (m Model) shortName(d plan.Department) string {
-	if d.Short.Main() != "" {
-		return d.Short.In(m.lang)
-	}
-	return d.Name.In(m.lang)
-}
+func (m Model) shortName(d plan.Department) string { return d.Brief().In(m.lang) }
 
 func (m Model) serviceName(id plan.ServiceID) string {
 	s, _ := m.office.Queue.Plan.Service(id)

@@ -137,14 +137,10 @@ func (m Model) sentence(group string, f finding, lang string) phrase.Text {
 }
 
 func (m Model) departmentName(id plan.DepartmentID, lang string) string {
-	switch d, known := m.subject.Changed.Department(id); {
-	case !known:
-		return i18n.Say(lang, phrase.T("simulation.office"))
-	case d.Short.Main() != "":
-		return d.Short.In(lang)
-	default:
-		return d.Name.In(lang)
+	if d, known := m.subject.Changed.Department(id); known {
+		return d.Brief().In(lang)
 	}
+	return i18n.Say(lang, phrase.T("simulation.office"))
 }
 
 func sentences(lang string, all []phrase.Text) phrase.Text {
