@@ -198,6 +198,7 @@ var commandTable = []commandRow{
 	{everywhere[machines.SetNight](plan.EditMachines), managers, trusted, briefly},
 	{everywhere[machines.AcknowledgeNotice](plan.EditMachines), managers, trusted, briefly},
 	{everywhere[machines.SetBackupFolder](plan.EditMachines), managers, trusted, awaited},
+	{everywhere[machines.RecordBackupMove](plan.EditMachines), managers, trusted, asFact},
 	{everywhere[machines.RecordWebChange](plan.EditMachines), managers, trusted, asFact},
 
 	// The recovery key's signature, which the rules verify, stands for every right.

@@ -90,6 +90,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 			a.Settings().SetTheme(v.Theme())
 			repaint.SetContent(w, v.Object())
 			k.setup.Keys(k.onKeyDown)
+			k.reportPIN() // not sooner, since the questions ask for one
 		}}, s, machines.Kiosk, k.applySetup)
 	k.link = s.Connect("kiosk", k.onNews, k.onContact)
 	defer k.link.Close()
@@ -102,7 +103,6 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	go k.reportOfflineTickets(ctx)
 	go k.remember(ctx)
 	go k.serveOfflineDesks(ctx, s)
-	k.reportPIN()
 	go firststart.OfferJoining(ctx, a, w, s, k.link, machines.Kiosk, nil)
 	go k.link.TakeOrders(ctx, w, k.onPINOrder)
 	go appshell.Heartbeat(ctx, w, k.loop.Ping)

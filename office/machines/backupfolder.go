@@ -30,3 +30,23 @@ func (c SetBackupFolder) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.
 	s.BackupFolder = c.Folder
 	return nil, nil
 }
+
+// RecordBackupMove tells the audit trail that a machine's backups go to another folder, where that does not change
+// the office's. It changes nothing else.
+type RecordBackupMove struct {
+	Machine ID   `json:"machine"`
+	Away    bool `json:"away,omitempty"` // the folder is not on the machine's own disks
+}
+
+// Kind names the command in the log.
+func (RecordBackupMove) Kind() string { return "record_backup_move" }
+
+// FeatureLevel returns the level that brought the command.
+func (RecordBackupMove) FeatureLevel() int { return queue.AloneLevel }
+
+func (c RecordBackupMove) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.Refusal) {
+	if s.machine(c.Machine) == nil {
+		return nil, refuse(UnknownMachine, "machine", string(c.Machine))
+	}
+	return nil, nil
+}

@@ -16,7 +16,7 @@ func Commands() []Command {
 		InviteMachine{}, CountTry{}, AdmitMachine{}, CancelInvitation{},
 		RenewCertificate{}, ChangeAuthority{}, SealAuthority{}, DropAuthority{}, RaiseLevel{}, BeginIncarnation{}, SeeProcess{},
 		ConfirmRecoveryKey{}, ReportSetup{}, AdmitWithKey{}, SetPlace{}, ChangeSecrets{}, ReportKeys{}, SetSupport{}, SetNight{},
-		AcknowledgeNotice{}, SetBackupFolder{}, RecordWebChange{},
+		AcknowledgeNotice{}, SetBackupFolder{}, RecordBackupMove{}, RecordWebChange{},
 	}
 }
 

@@ -64,6 +64,9 @@ var computerSentences = []sentence{
 	newSentence(`where do backups go`, func(s *Script, _ []string) (string, error) {
 		return firstNonEmpty(s.State.Machines.BackupFolder, "nowhere"), nil
 	}),
+	officeSentence(`backups of `+aMachine+` have moved( away)?`, func(_ *Script, w []string) office.Command {
+		return machines.RecordBackupMove{Machine: machines.ID(w[0]), Away: w[1] != ""}
+	}),
 	officeSentence(aMachine+` has taken a new (\w+)`, func(_ *Script, w []string) office.Command {
 		return machines.RecordWebChange{Machine: machines.ID(w[0]), Setting: machines.WebSetting(w[1])}
 	}),

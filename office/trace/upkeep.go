@@ -12,6 +12,15 @@ func backupFolderFacts(o Office, _ machines.SetBackupFolder) []Fact {
 	return []Fact{{"backup_folder", o.Machines.BackupFolder}}
 }
 
+// backupMoveFacts names the kind of folder, and the machine whose backups go there.
+func backupMoveFacts(o Office, c machines.RecordBackupMove) []Fact {
+	m, _ := o.Machines.Machine(c.Machine)
+	if c.Away {
+		return []Fact{{"backups_away", m.Title()}}
+	}
+	return []Fact{{"backups_local", m.Title()}}
+}
+
 // webChangeFacts names a setting, and the machine that has taken it.
 func webChangeFacts(o Office, c machines.RecordWebChange) []Fact {
 	m, _ := o.Machines.Machine(c.Machine)

@@ -120,6 +120,24 @@ func TestAnOfficeSetUpByTheHandbookShowsNoWarning(t *testing.T) {
 	}
 }
 
+func TestAQueueThatNobodyCallsNeedsAttention(t *testing.T) {
+	o := byTheHandbook(t)
+	service := o.s.Queue.Plan.Services[0]
+	o.s.Queue.Tickets = []queue.Ticket{{ID: "1", Service: service.ID, Phase: queue.Waiting, Reference: o.now}}
+	o.s.Queue.Index()
+	o.report()
+	if s := o.m.Page().Frame.Status; s.Weight != page.Info || !strings.Contains(o.status(), "nobody is calling") {
+		t.Errorf("after two minutes: got the status %+v, want a notice that nobody calls", s)
+	}
+	o.s.Queue.Tickets[0].Reference = o.now.Add(-10 * time.Minute)
+	if o.report(); o.m.Page().Frame.Status.Weight != page.Alarm {
+		t.Errorf("after ten minutes: got the status %+v, want it red", o.m.Page().Frame.Status)
+	}
+	if o.follows("department:" + string(service.Department)); o.m.tab != section.Now || o.m.overview.Home() {
+		t.Errorf("got the page %s, want the department's", o.m.Page().Name)
+	}
+}
+
 func TestOneDeadKioskIsOneRedEntry(t *testing.T) {
 	o := byTheHandbook(t)
 	o.loseKiosk()
@@ -151,6 +169,10 @@ func TestALastingRiskHidesNoNews(t *testing.T) {
 	o.takeRisks()
 	if o.useKey(); !strings.Contains(o.status(), "the recovery key") || o.m.Page().Frame.Fold.Badge != 2 {
 		t.Errorf("got the status %q and the fold %+v, want the use of the key, and only the risks counted", o.status(), o.m.Page().Frame.Fold)
+	}
+	bySeverity := func(a, b section.Concern) int { return int(b.Severity - a.Severity) }
+	if list := o.m.concerns(); !slices.IsSortedFunc(list, bySeverity) {
+		t.Errorf("got the list %+v, want the risks before the notice", list)
 	}
 }
 

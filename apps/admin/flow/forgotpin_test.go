@@ -80,7 +80,7 @@ func TestAForgottenPINIsReplacedAndToldForAWeek(t *testing.T) {
 	}
 	for _, tab := range []section.Entry{section.Now, section.Computers} {
 		f.press(string(tab))
-		f.shows("the recovery key gave a PIN to Zofia")
+		f.shows("Zofia has a new PIN and a manager’s rights")
 	}
 	if f.tell(feed.Tick{Now: f.now.Add(machines.KeyUseShownFor)}); f.isListed("key_used") {
 		t.Error("the notice outlasts its week")

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"os"
+	"slices"
 	"testing"
 
 	"okienko/apps/admin/flow/section"
@@ -22,6 +23,14 @@ func TestTheSearchFindsEachKindOfThing(t *testing.T) {
 		if g.tell(page.Picked{ID: page.SearchID}); g.m.tab != want || g.m.Page().Frame.Search != nil {
 			t.Errorf("%q leads to %s, want %s and the search closed", typed, g.m.tab, want)
 		}
+	}
+}
+
+func TestTheSearchIgnoresEndingsLast(t *testing.T) {
+	names := []string{"Waga pierwszeństwa", "Pierwsza sprawa", "Bilet: pierwszeństwo", "Głośność"}
+	got := bestMatches(names, "pierwszenstwo", func(name string) (string, string) { return name, "" })
+	if want := []int{2, 0}; !slices.Equal(got, want) {
+		t.Errorf("got the hits %v, want %v", got, want)
 	}
 }
 

@@ -118,9 +118,10 @@ func (s searchState) narrowed(text string) searchState {
 }
 
 // bestMatches returns the indexes of what matches a folded text. An exact name comes first, then names that begin with
-// the text, then names with a word that does, then those whose synonyms match.
+// the text, then names with a word that does, then those whose synonyms match, then those that match but for endings.
 func bestMatches[T any](all []T, typed string, words func(T) (name, also string)) []int {
-	var ranks [4][]int
+	var ranks [5][]int
+	stems := textmatch.Stems(typed)
 	for i, one := range all {
 		name, also := words(one)
 		rank := 0
@@ -132,6 +133,8 @@ func bestMatches[T any](all []T, typed string, words func(T) (name, also string)
 			rank = 2
 		case also != "" && textmatch.Begins(name+" "+also, typed):
 			rank = 3
+		case stems != typed && textmatch.Begins(name, stems):
+			rank = 4
 		default:
 			continue
 		}

@@ -44,6 +44,7 @@ func (m Model) concerns() (all []section.Concern) {
 		add(section.Computers, m.computers.Concerns(w))
 	default:
 		add(section.Computers, m.computers.Concerns(w))
+		add(section.Now, m.overview.Concerns(w))
 		add(section.Backups, m.backups.Concerns(w))
 		add(section.Online, slices.Concat(m.online.Concerns(w), m.visitorConcerns()))
 		add(section.Appointments, m.bookingConcerns())
@@ -85,7 +86,8 @@ func (m Model) status(concerns []section.Concern) *page.Status {
 		label = phrase.T("attention.do_show_others", "Number", number)
 	case isListOpen:
 	case len(concerns) > 0:
-		s.Weight, s.Text = concerns[0].Severity.Weight(), concerns[0].Text
+		headline := attention.Headline(concerns)
+		s.Weight, s.Text = headline.Severity.Weight(), headline.Text
 	case !m.isSignedOut() && m.runsOffice() && m.hasState && m.computers.KnowsHealth():
 		s.Text = phrase.T("attention.nothing")
 	default:

@@ -19,6 +19,19 @@ func Begins(text, typed string) bool {
 	return true
 }
 
+// Stems returns a text without the last two letters of each long word. Polish and Ukrainian decline words, so a
+// label may have another ending than the word that was typed.
+func Stems(text string) string {
+	const ending, minStem = 2, 5
+	words := strings.Fields(text)
+	for i, word := range words {
+		if letters := []rune(word); len(letters) > minStem && unicode.IsLetter(letters[len(letters)-1]) {
+			words[i] = string(letters[:max(minStem, len(letters)-ending)])
+		}
+	}
+	return strings.Join(words, " ")
+}
+
 // Fold returns a text in lower case and without Polish diacritics.
 func Fold(text string) string { return plain.Replace(strings.ToLower(text)) }
 

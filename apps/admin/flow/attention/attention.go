@@ -54,8 +54,7 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	return m, pb.intents
 }
 
-// Pending returns one concern for each cause that has not been acknowledged, the most severe first, and those
-// that last at the end. It reorders all.
+// Pending returns one concern for each cause that has not been acknowledged, the most severe first. It reorders all.
 func (m Model) Pending(all []section.Concern) []section.Concern {
 	slices.SortStableFunc(all, func(a, b section.Concern) int { return cmp.Compare(rank(b), rank(a)) })
 	listed := map[string]bool{}
@@ -68,9 +67,14 @@ func (m Model) Pending(all []section.Concern) []section.Concern {
 
 func rank(c section.Concern) int {
 	if c.Lasts {
-		return -1
+		return 2 * int(c.Severity)
 	}
-	return int(c.Severity)
+	return 2*int(c.Severity) + 1
+}
+
+// Headline returns the pending concern that the status line shows. One that lasts gives way to any news.
+func Headline(pending []section.Concern) section.Concern {
+	return pending[max(0, slices.IndexFunc(pending, func(c section.Concern) bool { return !c.Lasts }))]
 }
 
 // Showing returns the open list with the pending concerns. Those that it has keep their places, and new ones follow.

@@ -82,7 +82,9 @@ func (m Model) describe(entries []queue.Traced) act {
 	words := []string{m.moment(e.At), m.say(actionText(e)), m.say(author.Text), m.say(m.placeText(e))}
 	for _, e := range entries {
 		c := change{subject: m.subjectOf(e), from: m.say(m.valueText(e, e.From)), to: m.say(m.valueText(e, e.To)), isNew: e.From == ""}
-		a.changes, words = append(a.changes, c), append(words, c.thing, c.field, c.from, c.to)
+		if !slices.Contains(a.changes, c) { // several entries may read alike
+			a.changes, words = append(a.changes, c), append(words, c.thing, c.field, c.from, c.to)
+		}
 	}
 	a.text = textmatch.Fold(strings.Join(words, " "))
 	a.row = page.Row{Text: phrase.Words(m.moment(e.At)), Order: int64(e.At), Cells: []page.Cell{

@@ -104,7 +104,7 @@ var weekdays = [7]string{"date.sunday", "date.monday", "date.tuesday", "date.wed
 
 // labelled prefixes a value with its field name, unless the value is self-explanatory.
 func (m Model) labelled(field, text string) string {
-	if slices.Contains([]string{"pl", "en", "uk", "name", "date", "reason", "hours", "week"}, field) {
+	if slices.Contains([]string{"pl", "en", "uk", "name", "role", "date", "reason", "hours", "week"}, field) {
 		return text
 	}
 	return m.say(fieldText(field)) + ": " + text

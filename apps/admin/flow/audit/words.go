@@ -145,7 +145,7 @@ func (m Model) subjectOf(e queue.Traced) subject {
 
 // holdsAComputer reports whether an entry's value is no new state, but the name of the computer that it concerns.
 func holdsAComputer(e queue.Traced) bool {
-	return strings.HasPrefix(e.About, "notice_") || strings.HasPrefix(e.About, "web_")
+	return strings.HasPrefix(e.About, "notice_") || strings.HasPrefix(e.About, "web_") || strings.HasPrefix(e.About, "backups_")
 }
 
 // titleOf returns the title of a content item, a source or an alert. It follows the generated words of a value.

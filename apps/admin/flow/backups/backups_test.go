@@ -166,6 +166,7 @@ func TestAFolderAwayFromItsComputerBecomesTheOffices(t *testing.T) {
 	w, move := open(t), Make{"pc", true, "/mnt/nas"}
 	w.tell(Made{Make: move, Away: true}, List{"pc", noon}) // the office is not upgraded
 	w.m.level = office.Level
-	w.tell(Made{Make: move}, List{"pc", noon})
+	w.tell(Made{Make: move, Why: "backups.no_key"}, List{"pc", noon})
+	w.tell(Made{Make: move}, feed.Send{Command: machines.RecordBackupMove{Machine: "pc"}}, List{"pc", noon})
 	w.tell(Made{Make: move, Away: true}, feed.Send{Command: machines.SetBackupFolder{Folder: move.Folder}}, List{"pc", noon})
 }

@@ -35,13 +35,16 @@ func (m *Model) onMade(r Made) {
 	}
 }
 
-// shareFolder makes a new folder the office's, if it outlives the computer that it was chosen for.
-func (m Model) shareFolder(r Made) []Intent {
-	set := machines.SetBackupFolder{Folder: r.Folder}
-	if !r.Moves || !r.Away || r.Folder == m.officeFolder || m.level < office.Needs(set) {
+// reportMove tells the office of a new folder. It becomes the office's if it outlives the computer that it was chosen for.
+func (m Model) reportMove(r Made) []Intent {
+	var c office.Command = machines.RecordBackupMove{Machine: r.Machine, Away: r.Away}
+	if r.Away && r.Folder != m.officeFolder {
+		c = machines.SetBackupFolder{Folder: r.Folder}
+	}
+	if !r.Moves || r.Why != "" || r.Problem != "" || m.level < office.Needs(c) {
 		return nil
 	}
-	return []Intent{feed.Send{Command: set}}
+	return []Intent{feed.Send{Command: c}}
 }
 
 // acceptFolder shows a computer's new folder without waiting for the next Status. It copies the maps, which older models share.

@@ -73,7 +73,7 @@ func Update(m Model, msg any, w section.Window) (_ Model, intents []Intent) {
 		}
 	case Made:
 		m.onMade(msg)
-		intents = m.shareFolder(msg)
+		intents = m.reportMove(msg)
 	case Tried:
 		if msg.Try == m.trying {
 			m.tried = msg

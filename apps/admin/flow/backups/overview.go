@@ -141,9 +141,12 @@ func (pb *pageBuilder) folderForm(c computer) {
 	move := pb.makeButton("move", Make{Machine: c.id, Moves: true, Folder: unquoted(folder)}, isNew)
 	move.Off = move.Off || !isNew
 	pb.Actions("", builder.WithKey(move, page.ForwardKey))
-	if isNew {
+	switch {
+	case isNew:
 		pb.Note(page.Warning, phrase.T("backups.folder_unused"))
-	} else if pb.officeFolder != "" {
+	case pb.officeFolder != "" && pb.allLocal():
+		pb.Note(page.Warning, phrase.T("attention.folder_unreached", "Folder", pb.officeFolder))
+	case pb.officeFolder != "":
 		pb.SmallPrint(phrase.T("backups.office_folder", "Folder", pb.officeFolder))
 	}
 }

@@ -95,7 +95,7 @@ func TestProtectionIsSaidInWords(t *testing.T) {
 	}{
 		{1, 0, fragile, "One failure would stop the office. Add 2 more computers that stay on."},
 		{2, 0, fragile, "One failure would stop the office. Add one more computer that stays on."},
-		{3, 0, fragile, "The computers are catching up. Until then the failure of one of them would stop the office. Switch none off."},
+		{3, 0, fragile, "The computers are catching up. Until they finish, the failure of one would stop the office. Switch none off."},
 		{3, 1, "If one computer fails, the others keep working.", ""},
 		{5, 2, "If 2 computers fail at once, the others keep working.", ""},
 	} {

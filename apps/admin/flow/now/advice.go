@@ -140,13 +140,23 @@ func (m Model) gainsAndLosses() string {
 	if a.Minutes == 0 {
 		text = m.say(phrase.T("advice.saves_little"))
 	}
+	gaining, losing := 0, 0
 	for _, e := range a.Effects {
-		if advice.Loses(e) {
+		switch {
+		case advice.Loses(e):
+			losing += peopleOf(e)
 			text += " " + m.say(phrase.Plural("advice.loses", wholeMinutes(-e.Saves()), "Department", m.shortNameOf(e.Department)))
+		case e.Department == advice.QueueOf(a.Move) && a.Minutes > 0:
+			gaining += peopleOf(e)
 		}
+	}
+	if losing > 0 { // minutes alone read as a loss when many gain a little
+		text += " " + m.say(phrase.T("advice.people", "Gaining", itoa(gaining), "Losing", itoa(losing)))
 	}
 	return text
 }
+
+func peopleOf(e forecast.Effect) int { return e.Waiting + e.Coming }
 
 func wholeMinutes(d time.Duration) int { return int(d.Round(time.Minute).Minutes()) }
 
@@ -197,17 +207,15 @@ func (pb *pageBuilder) advicePage() {
 // effectsTable shows the waits with and without the advised move, in the departments that it concerns.
 func (m Model) effectsTable(a advice.Advice) page.Block {
 	table := page.Block{Kind: page.Table, ID: "effects", Whole: true, Columns: []page.Column{column("department")}}
-	for _, head := range []string{"waiting", "coming", "without", "with"} {
+	for _, head := range []string{"people", "without", "with"} {
 		table.Columns = append(table.Columns, page.Column{Head: phrase.T("advice.head." + head), Number: true})
 	}
 	for _, e := range a.Effects {
-		if e.Department != a.Department && e.Department != a.Helps && e.Saves().Abs() < time.Minute {
+		if e.Department != a.Department && e.Department != a.Helps && !advice.Loses(e) {
 			continue
 		}
 		row := page.Row{ID: string(e.Department), Text: phrase.Words(m.shortNameOf(e.Department))}
-		for _, n := range []int{e.Waiting, e.Coming} {
-			row.Cells = append(row.Cells, page.Cell{Text: phrase.Words(itoa(n)), Order: int64(n)})
-		}
+		row.Cells = []page.Cell{{Text: phrase.Words(itoa(peopleOf(e))), Order: int64(peopleOf(e))}}
 		for _, wait := range []time.Duration{e.Without, e.With} {
 			row.Cells = append(row.Cells, page.Cell{Text: briefMinutes(wholeMinutes(wait)), Order: int64(wait)})
 		}

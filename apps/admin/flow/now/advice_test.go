@@ -117,6 +117,15 @@ func TestOneClickTurnsHelpOnAndOff(t *testing.T) {
 	}
 }
 
+func TestAdviceWithALossCountsThePeople(t *testing.T) {
+	w := crowded(t, oneDesk...)
+	w.m.advisor.Advice.Effects = []forecast.Effect{
+		{Department: "civil", Waiting: 7, Coming: 9, Without: 35 * time.Minute, With: 28 * time.Minute},
+		{Department: "cash", Coming: 2, Without: 12 * time.Minute, With: 27 * time.Minute},
+	}
+	w.reads("People who would gain: 16; who would lose: 2.")
+}
+
 func TestAdviceDoesNotTakeThePlaceOfAnotherButton(t *testing.T) {
 	w := crowded(t, oneDesk...)
 	w.happens(queue.AskDesk{Desk: "d3"})

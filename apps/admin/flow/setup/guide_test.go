@@ -92,7 +92,7 @@ func TestEachNewDepartmentCanServeUnderItsOwnLetter(t *testing.T) {
 }
 
 func TestADepartmentsFormLeadsToItsMistake(t *testing.T) {
-	for _, c := range [][2]string{{"name.pl", ""}, {"first_service.pl", " "}, {"letters", "a"}, {"letters", "7"}, {"letters", ""}, {"minutes", "x"}, {"desks", "0"}} {
+	for _, c := range [][2]string{{"name.pl", ""}, {"name.pl", town().Departments[0].Name.Main()}, {"first_service.pl", " "}, {"letters", "a"}, {"letters", "7"}, {"letters", ""}, {"minutes", "x"}, {"desks", "0"}} {
 		w := sit(t, town())
 		w.open("departments")
 		w.press(addID + "departments")

@@ -2,6 +2,7 @@ package setup
 
 import (
 	"slices"
+	"strings"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
@@ -120,10 +121,24 @@ func (m Model) departmentFaults() map[string]phrase.Text {
 	if servicesWith(m.departmentPlan(), form.Series[0].Letters) > 0 {
 		faults["letters"] = phrase.T("setup.fault_letters")
 	}
+	if m.hasDepartmentLike(form.Departments[0]) {
+		faults["name"] = phrase.T("setup.fault_department_name")
+	}
 	if n := numberIn(m.department, "desks"); n < 1 || n > maxDesks {
 		faults["desks"] = phrase.T("problem.out_of_range", "From", "1", "To", itoa(maxDesks))
 	}
 	return faults
+}
+
+// hasDepartmentLike reports whether d's building has a department of its name, which nobody could tell from it.
+func (m Model) hasDepartmentLike(d plan.Department) bool {
+	all := m.draft.Departments
+	if m.base.Revision == 0 {
+		all = m.guide.compose().Departments
+	}
+	return slices.ContainsFunc(all, func(other plan.Department) bool {
+		return other.Site == d.Site && strings.EqualFold(other.Name.Main(), d.Name.Main())
+	})
 }
 
 func (pb *pageBuilder) departmentPage() {

@@ -200,7 +200,24 @@ func (m Model) problemRows() (rows []page.Row) {
 }
 
 func (m Model) warningRow(path string, why phrase.Text, text string) page.Row {
+	if f, found := m.fieldOf(path); found {
+		why = phrase.Words(say(m.lang, f.title()) + ": " + say(m.lang, why))
+	}
 	return page.Row{ID: path, Warn: true, Text: m.nameAt(path), Cells: []page.Cell{{Text: why, Tone: page.Bad}, {}, {Text: phrase.Words(inOneLine(text))}}}
+}
+
+// fieldOf returns the field that edits a path.
+func (m Model) fieldOf(path string) (field, bool) {
+	at, found := m.locate(path)
+	if !found {
+		return field{}, false
+	}
+	m.part, m.trail = at.part, at.trail
+	fields := m.selectedFields()
+	if k := m.fieldAt(fields, path); k >= 0 {
+		return fields[k], true
+	}
+	return field{}, false
 }
 
 // nameAt returns the name of the item at a path.

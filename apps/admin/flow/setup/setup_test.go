@@ -349,8 +349,8 @@ func TestWhatIsWrongIsNotApplied(t *testing.T) {
 		t.Fatal("an invalid plan is sent")
 	}
 	rows := w.block(changesTableID).Rows
-	if len(rows) < 2 || !rows[0].Warn || rows[0].Cells[0].Text.Key != "problem.out_of_range" {
-		t.Errorf("got the rows %+v, want the problem first", rows)
+	if len(rows) < 2 || !rows[0].Warn || rows[0].Cells[0].Text.Words != "Minutes per visit: Enter a number from 1 to 240." {
+		t.Errorf("got the rows %+v, want the problem first, with its field", rows)
 	}
 	w.pick(changesTableID, rows[0].ID)
 	if w.block("services[0].minutes").Fault.Empty() {
@@ -651,7 +651,7 @@ func TestANameIsJudgedAsItIsTyped(t *testing.T) {
 	}
 	w.write("services[0].name.en", "Crèche 👶")
 	w.press(changesID)
-	if rows := w.block(changesTableID).Rows; !rows[0].Warn || rows[0].Cells[0].Text.Key != "setup.fault_sign" {
+	if rows := w.block(changesTableID).Rows; !rows[0].Warn || !strings.HasPrefix(rows[0].Cells[0].Text.Words, "Name: Remove the character") {
 		t.Errorf("got the rows %+v, want a warning about the character first", rows)
 	}
 }

@@ -29,12 +29,13 @@ type Model struct {
 
 	isManagerReady bool // a manager could sign in if PINs were required
 
-	nav    nav.State[place, job]
-	chosen plan.PersonID
-	draws  int    // its number is the tag of the last Draw
-	drawn  Drawn  // the PIN being issued
-	typed  string // the retyped PIN
-	isSent bool   // the office may have that PIN
+	nav        nav.State[place, job]
+	chosen     plan.PersonID
+	draws      int    // its number is the tag of the last Draw
+	drawn      Drawn  // the PIN being issued
+	typed      string // the retyped PIN
+	isMistyped bool   // the last one was not the PIN
+	isSent     bool   // the office may have that PIN
 
 	intents []Intent // of the message in hand
 }
@@ -158,7 +159,7 @@ func (m *Model) open(to place) {
 // stepTo shows another step of issuing the same PIN.
 func (m *Model) stepTo(to place) {
 	m.nav.Replace(to)
-	m.typed = ""
+	m.typed, m.isMistyped = "", false
 }
 
 func (m *Model) send(c office.Command) {

@@ -98,10 +98,13 @@ func (pb *pageBuilder) retypePage(one plan.Person) {
 	pb.page.Title = phrase.T("staff.title_give", "Name", one.Name)
 	pb.Heading(phrase.T("staff.prove_lead"))
 	field := pb.Field(digitsID, phrase.T("pin.field"), pb.typed, func(text string) {
-		pb.typed = text
+		pb.typed, pb.isMistyped = text, false
 		pb.nav.Clear()
 	})
 	field.Secret = true
+	if pb.isMistyped {
+		field.Fault = phrase.T("staff.line_other_pin")
+	}
 	if pb.isPreparing() {
 		pb.Body(phrase.T("staff.prove_keep"))
 	} else {
@@ -113,8 +116,7 @@ func (pb *pageBuilder) retypePage(one plan.Person) {
 // confirmPIN sends the PIN to the office if it was retyped correctly.
 func (m *Model) confirmPIN() {
 	if strings.Join(strings.Fields(m.typed), "") != m.drawn.Digits {
-		m.typed = ""
-		m.nav.Warn(phrase.T("staff.line_other_pin"))
+		m.typed, m.isMistyped = "", true
 		return
 	}
 	m.send(m.drawn.Command)

@@ -81,7 +81,7 @@ func (m Model) onEnterRecoveryKey(id string) (Model, []Intent) {
 	case m.keyEntry().IsShort():
 		return m.warn("rescue.line_key_short"), nil
 	case m.field(machineID) == "":
-		return m.warn("welcome.line_no_machine"), nil
+		return m.warnAt(machineID, "welcome.line_no_machine"), nil
 	case len(m.addresses()) == 0:
 		return m.warn("bykey.line_no_office"), nil
 	case m.cfg.Belongs && !m.setAside:

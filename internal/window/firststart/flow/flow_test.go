@@ -389,7 +389,13 @@ func TestAnOfficeFileHasToBeNamed(t *testing.T) {
 	p.tell(page.Chose{ID: planID, Option: planFromFile})
 	p.press(nextID)
 	p.on(stepNameOffice)
-	p.write(fileID, "/media/stick/office.yaml")
+	fault := func() string { return p.m.Page().Left[3].Fault.Key }
+	if line := p.m.Page().Line; fault() != "welcome.line_no_file" || !line.Text.Empty() {
+		t.Errorf("got %q under the field and the line %+v, want the warning under the field alone", fault(), line)
+	}
+	if p.write(fileID, "/media/stick/office.yaml"); fault() != "" {
+		t.Errorf("after typing: got %q under the field, want nothing", fault())
+	}
 	p.press(nextID)
 	if f := p.asked().(Found); f.File != "/media/stick/office.yaml" {
 		t.Errorf("it asked for %+v, want the chosen file", f)

@@ -69,11 +69,11 @@ func (m Model) onNameOffice(id string) (Model, []Intent) {
 	case id != nextID:
 		return m, nil
 	case m.field(officeID) == "":
-		return m.warn("welcome.line_no_office"), nil
+		return m.warnAt(officeID, "welcome.line_no_office"), nil
 	case m.field(machineID) == "":
-		return m.warn("welcome.line_no_machine"), nil
+		return m.warnAt(machineID, "welcome.line_no_machine"), nil
 	case m.planChoice == planFromFile && m.field(fileID) == "":
-		return m.warn("welcome.line_no_file"), nil
+		return m.warnAt(fileID, "welcome.line_no_file"), nil
 	case m.cfg.Belongs && !m.setAside:
 		return m.askToSetAside(stepNameOffice), nil
 	}

@@ -100,7 +100,7 @@ func (m Model) onEnterCode(id string) (Model, []Intent) {
 	case id != nextID:
 		return m, nil
 	case code == "":
-		return m.warn("welcome.line_no_code"), nil
+		return m.warnAt(codeID, "welcome.line_no_code"), nil
 	case keypaper.Entry(code).LooksLikeKey():
 		return m.onKeyTypedAsCode(code), nil
 	case m.cfg.Belongs && !m.setAside:
@@ -271,6 +271,7 @@ func (m Model) donePage() page.Page {
 		p.Left[0].Text = phrase.T("welcome.done_founded", "Name", m.fields[officeID])
 		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.done_add")})
 		if m.pendingOffice.Empty {
+			p.Title = phrase.T("welcome.title_found") // the questions are still to come
 			p.Left[1].Text = phrase.T("welcome.done_steps")
 			p.Left = p.Left[:2]
 		}

@@ -42,6 +42,7 @@ type Model struct {
 	start           Start // with the look that the user has chosen
 	step            step
 	line            page.Line
+	fault           fieldFault
 	discovered      []Office
 	hasDiscovered   bool   // a Discovered message has arrived
 	selectedOffice  string // ID of the selected office
@@ -239,9 +240,18 @@ func (m Model) goTo(to step) Model {
 }
 
 func (m Model) warn(key string, pairs ...string) Model {
+	return m.warnAt("", key, pairs...)
+}
+
+// warnAt puts a warning under a field, if the page shows that field.
+func (m Model) warnAt(id, key string, pairs ...string) Model {
 	m.line = page.Warn(key, pairs...)
+	m.fault = fieldFault{id, m.line.Text.Key}
 	return m
 }
+
+// fieldFault ties the line of a catalogue key to a field.
+type fieldFault struct{ id, key string }
 
 func (m Model) onTyped(t page.Typed) Model {
 	m.paper, m.fields = m.paper.Write(t), m.fields.With(t)
@@ -328,6 +338,13 @@ func (m Model) Page() page.Page {
 		p.Left = append([]page.Block{m.lostNote()}, p.Left...)
 	}
 	p.Line = m.line
+	for _, column := range [][]page.Block{p.Left, p.Right} {
+		for i, b := range column {
+			if b.Kind == page.Field && m.fault == (fieldFault{b.ID, m.line.Text.Key}) {
+				column[i].Fault, p.Line = m.line.Text, page.Line{}
+			}
+		}
+	}
 	return m.withControls(p)
 }
 

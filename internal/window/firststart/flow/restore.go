@@ -77,7 +77,7 @@ func (m Model) onChooseBackup(id string) (Model, []Intent) {
 	case isProposed:
 		return m.chooseBackup(proposed), nil
 	case m.field(pathID) == "":
-		return m.warn("welcome.line_no_backup"), nil
+		return m.warnAt(pathID, "welcome.line_no_backup"), nil
 	}
 	return m, []Intent{FindBackups{In: m.field(pathID)}}
 }
@@ -214,9 +214,9 @@ func (m Model) onConfirmRestore(id string) (Model, []Intent) {
 	case id != nextID:
 		return m, nil
 	case m.overridesLiveOffice() && !strings.EqualFold(m.field(sureID), name):
-		return m.warn("admin.line_other_name", "Name", name), nil
+		return m.warnAt(sureID, "admin.line_other_name", "Name", name), nil
 	case m.field(machineID) == "":
-		return m.warn("welcome.line_no_machine"), nil
+		return m.warnAt(machineID, "welcome.line_no_machine"), nil
 	}
 	m = m.goTo(stepRestoring)
 	m.returnTo, m.restore.percent = stepConfirmRestore, 0
