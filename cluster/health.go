@@ -56,6 +56,9 @@ type MachineHealth struct {
 	Lacks   bool `json:"lacks,omitempty"`   // it has not caught up with the log
 	Leaving bool `json:"leaving,omitempty"` // it is shutting down
 
+	MaySleep    bool `json:"may_sleep,omitempty"`    // it should stay on, and could not keep its computer awake
+	FastStartup bool `json:"fast_startup,omitempty"` // Windows would shut down without letting it hand its vote over
+
 	Keys     Copies        `json:"keys,omitzero"`      // of contact data
 	Files    Copies        `json:"files,omitzero"`     // pictures and films
 	Uncalled []machines.ID `json:"uncalled,omitempty"` // members that it has failed to connect to

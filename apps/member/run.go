@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"time"
 
+	"okienko/apps/member/power"
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
@@ -112,6 +113,9 @@ func configure(file string) (settings, member.Config, error) {
 		Identity: s.identity, Members: identity.MembersAsListed(s.machine), Plan: s.office, Log: log.With("member", s.machine.ID), Beacon: true,
 		Version: version.Text(), Backups: s.machine.Backup, Clock: clock.Now, LocalSources: s.machine.LocalSources,
 		PINs: func(sealing string) member.PINKeeper { return secrets.New(sealing) },
+	}
+	if !s.machine.ServesOnlyItself() { // a trial on one computer must not change how that sleeps
+		c.Power = member.Power{KeepAwake: power.KeepAwake, FastStartup: power.FastStartup}
 	}
 	_, c.AccountsRead = accounts.Of(file).Offer()
 	if settle, err := time.ParseDuration(os.Getenv(settleVariable)); err == nil && settle > 0 {

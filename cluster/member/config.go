@@ -62,6 +62,7 @@ type Config struct {
 
 	Watch Watch // disk watchdog timeouts
 	Room  Room  // free space thresholds
+	Power Power
 
 	Rehearsal Rehearsal // zero in production
 

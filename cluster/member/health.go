@@ -102,6 +102,7 @@ func (m *Member) ownHealth() cluster.MachineHealth {
 	if ids := m.unreachablePeers.Load(); ids != nil {
 		h.Uncalled = *ids
 	}
+	h.MaySleep, h.FastStartup = m.maySleep.Load(), m.hasFastStartup.Load()
 	m.backups.Report(&h)
 	h.Replaced = m.reportReplaced()
 	h.Repaired = m.repairedAt

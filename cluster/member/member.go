@@ -54,13 +54,15 @@ type Member struct {
 	control            *control
 	ready              readiness
 	diskLatency        diskLatency
-	replaced           atomic.Pointer[replacedData]  // what the last restore or rescue set aside
-	lost               atomic.Pointer[cluster.Lost]  // commands that this member had answered, and that are gone
-	repairedAt         queue.Moment                  // when the store was last found damaged; see NoteDamage
-	forks              forks                         // members whose logs differ from this one's
-	rivals             rivals                        // members of the other side, if the office runs twice
-	electionsSuspended atomic.Bool                   // it does not stand for election
-	isOvertaken        atomic.Bool                   // it votes alone by its own log, and another member has more
+	replaced           atomic.Pointer[replacedData] // what the last restore or rescue set aside
+	lost               atomic.Pointer[cluster.Lost] // commands that this member had answered, and that are gone
+	repairedAt         queue.Moment                 // when the store was last found damaged; see NoteDamage
+	forks              forks                        // members whose logs differ from this one's
+	rivals             rivals                       // members of the other side, if the office runs twice
+	electionsSuspended atomic.Bool                  // it does not stand for election
+	isOvertaken        atomic.Bool                  // it votes alone by its own log, and another member has more
+	maySleep           atomic.Bool                  // it could not keep its computer awake
+	hasFastStartup     atomic.Bool
 	unreachablePeers   atomic.Pointer[[]machines.ID] // the members that it has failed to connect to
 	blobs              *blob.Store
 	media              *media.Keeper

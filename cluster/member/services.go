@@ -64,7 +64,7 @@ func (m *Member) replication() []service.Service {
 		},
 		{
 			Name:  "voters",
-			Loops: loops{m.controlLoop, m.measureDisk, m.logLeaderless, m.findAwaited},
+			Loops: loops{m.controlLoop, m.measureDisk, m.logLeaderless, m.findAwaited, m.stayAwake},
 			Questions: questions{
 				cluster.AboutSelf:    {Roles: machines.Roles(), Answer: m.answerSelf},
 				cluster.AboutHealth:  {Roles: machines.Roles(), Answer: m.answerHealth},

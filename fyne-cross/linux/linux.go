@@ -7,7 +7,7 @@ import (
 	"text/template"
 )
 
-//go:embed *.service *.desktop *.sh session xorg.conf ufw.ini firewalld.xml
+//go:embed *.service *.desktop *.sh session xorg.conf ufw.ini firewalld.xml polkit.rules
 var files embed.FS
 
 var templates = template.Must(template.ParseFS(files, "*"))

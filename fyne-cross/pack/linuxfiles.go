@@ -118,7 +118,8 @@ func (b *builder) documentFiles(target platform, folder string, apps []string) (
 	return all, err
 }
 
-// systemFiles returns what only a package installs: units, the session and firewall profiles.
+// systemFiles returns what only a package installs: units, the session, firewall profiles and the right to
+// keep the computer awake.
 func (p linuxProduct) systemFiles() []file {
 	filled := func(path, template string) file { return file{path: path, mode: 0o644, template: template} }
 	copyright := file{path: "/usr/share/doc/" + p.Package() + "/copyright", link: p.Folder + "/NOTICES.txt"}
@@ -129,6 +130,7 @@ func (p linuxProduct) systemFiles() []file {
 		copyright,
 		filled("/etc/ufw/applications.d/"+p.Package(), "ufw.ini"),
 		filled("/usr/lib/firewalld/services/"+p.Package()+".xml", "firewalld.xml"),
+		filled("/usr/share/polkit-1/rules.d/60-"+p.Package()+".rules", "polkit.rules"),
 	}
 	if p.HasWindow() {
 		all = append(all, filled(p.Folder+"/handbook.desktop", "handbook.desktop"))

@@ -156,3 +156,6 @@ func isWildcard(address string) bool {
 	ip := net.ParseIP(host)
 	return ip != nil && ip.IsUnspecified()
 }
+
+// ServesOnlyItself reports whether no other computer can reach this machine's member.
+func (m Machine) ServesOnlyItself() bool { return isLoopback(m.Listen) }

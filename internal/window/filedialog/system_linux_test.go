@@ -1,14 +1,13 @@
 package filedialog
 
 import (
-	"bufio"
-	"os/exec"
 	"strings"
 	"testing"
 
 	"github.com/godbus/dbus/v5"
 
 	"okienko/internal/ui/page"
+	"okienko/test/kit/privatebus"
 	"okienko/test/kit/suite"
 )
 
@@ -31,26 +30,8 @@ func (p portal) SaveFile(_, title string, options map[string]dbus.Variant) (dbus
 
 func TestTheDesktopsDialog(t *testing.T) {
 	suite.System(t, "D-Bus")
-	daemon := exec.CommandContext(t.Context(), "dbus-daemon", "--session", "--print-address", "--address=unix:dir="+t.TempDir())
-	out, _ := daemon.StdoutPipe()
-	if err := daemon.Start(); err != nil {
-		t.Skipf("make setup-test installs dbus: %v", err)
-	}
-	t.Cleanup(func() { _ = daemon.Wait() })
-	address, _ := bufio.NewReader(out).ReadString('\n')
-	address = strings.TrimSpace(address)
-	t.Setenv("DBUS_SESSION_BUS_ADDRESS", address)
-	bus, err := dbus.Connect(address)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer bus.Close()
-	if err := bus.Export(portal{bus}, portalPath, portalChooser); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := bus.RequestName(portalName, 0); err != nil {
-		t.Fatal(err)
-	}
+	bus := privatebus.Start(t, "DBUS_SESSION_BUS_ADDRESS")
+	bus.Serve(portal{bus.Conn}, portalName, portalPath, portalChooser)
 	for _, c := range []struct{ user, want string }{{"saves", "/urząd /800+.csv"}, {"closes", ""}, {"sees it crash", ""}} {
 		paths, err := askSystem("", c.user, page.ChooseFile{Purpose: page.SaveFile, Name: "800+.csv", Endings: []string{".csv"}})
 		if path := strings.Join(paths, "|"); path != c.want || (err != nil) != (c.user == "sees it crash") {

@@ -1,0 +1,43 @@
+package member
+
+import (
+	"context"
+	"time"
+
+	"okienko/internal/sys/sleep"
+)
+
+// Power is how a member controls its computer's sleep. Its zero value leaves that alone.
+type Power struct {
+	KeepAwake   func(why string) (release func(), err error)
+	FastStartup func() bool
+}
+
+// awakeInterval is how often a member checks whether its computer must stay awake.
+const awakeInterval = 5 * time.Second
+
+// stayAwake keeps the computer awake for as long as it is marked as always on.
+func (m *Member) stayAwake(ctx context.Context) {
+	power := m.cfg.Power
+	if power.KeepAwake == nil {
+		return
+	}
+	var release func() // nil unless the computer is being kept awake
+	for ; ctx.Err() == nil; sleep.For(ctx, awakeInterval) {
+		var err error
+		switch entry, _ := m.directory.machine(m.cfg.ID); {
+		case entry.StaysOn && release == nil:
+			release, err = power.KeepAwake("This computer keeps the office's queue running.")
+		case !entry.StaysOn && release != nil:
+			release()
+			release = nil
+		}
+		if knewAlready := m.maySleep.Swap(err != nil); err != nil && !knewAlready {
+			m.cfg.Log.Warn("this computer may fall asleep, although it is marked as always on; turn sleep off in the system's settings", "error", err)
+		}
+		m.hasFastStartup.Store(power.FastStartup())
+	}
+	if release != nil {
+		release()
+	}
+}
