@@ -2,6 +2,7 @@ package disk
 
 import (
 	"os"
+	"path"
 	"slices"
 	"strings"
 )
@@ -11,24 +12,40 @@ var shares = []string{"nfs", "nfs4", "cifs", "smb3", "ceph", "9p", "virtiofs", "
 
 func isLocal(folder string) bool {
 	mounts, err := os.ReadFile("/proc/self/mounts")
-	return err == nil && isLocalAmong(string(mounts), folder)
+	return err == nil && isLocalAmong(string(mounts), folder, usbDiskOf)
 }
 
 var unescape = strings.NewReplacer(`\040`, " ", `\011`, "\t", `\134`, `\`)
 
-func isLocalAmong(mounts, folder string) bool {
-	point, kind := "", ""
+// usbDiskOf returns a name for the USB disk that a device is part of, or "".
+func usbDiskOf(device string) string {
+	place, _ := os.Readlink("/sys/class/block/" + path.Base(device))
+	if disk, _, found := strings.Cut(place, "/block/"); found && strings.Contains(disk, "/usb") {
+		return disk
+	}
+	return ""
+}
+
+func isLocalAmong(mounts, folder string, usbDiskOf func(device string) string) bool {
+	device, point, kind := mountOf(mounts, folder)
+	system, _, _ := mountOf(mounts, "/")
+	isPluggedIn := usbDiskOf(device) != "" && usbDiskOf(device) != usbDiskOf(system) // a small computer may run from USB
+	return !slices.Contains(shares, kind) && !isPluggedIn && !within(point, "/media") && !within(point, "/run/media")
+}
+
+// mountOf returns the file system that holds a folder.
+func mountOf(mounts, folder string) (device, point, kind string) {
 	for line := range strings.Lines(mounts) {
 		fields := strings.Fields(line)
 		if len(fields) < 3 {
 			continue
 		}
 		if at := unescape.Replace(fields[1]); within(folder, at) && len(at) >= len(point) {
-			point, kind = at, fields[2]
+			device, point, kind = fields[0], at, fields[2]
 		}
 	}
 	kind, _, _ = strings.Cut(kind, ".") // fuse.sshfs
-	return !slices.Contains(shares, kind) && !within(point, "/media") && !within(point, "/run/media")
+	return device, point, kind
 }
 
 func within(path, folder string) bool {

@@ -10,12 +10,16 @@ server:/okienko /srv/nas nfs4 rw 0 0
 /dev/sda3 /srv/nas/cache ext4 rw 0 0
 backup@server: /mnt/ssh fuse.sshfs rw 0 0
 /dev/sdc1 /media/zofia/STICK vfat rw 0 0
+/dev/sdd1 /mnt/usb ext4 rw 0 0
 `
+	usbDiskOf := func(device string) string { // the system runs from one
+		return map[string]string{"/dev/sda1": "first", "/dev/sda3": "first", "/dev/sdd1": "second"}[device]
+	}
 	for folder, local := range map[string]bool{
 		"/var/lib/okienko/backups": true, "/srv/nas2": true, "/srv/nas/cache/x": true, "/media/zofia/UNPLUGGED": true,
-		"/mnt/kopie urzędu/okienko": false, "/srv/nas": false, "/mnt/ssh/a": false, "/media/zofia/STICK/kopie": false,
+		"/mnt/kopie urzędu/okienko": false, "/srv/nas": false, "/mnt/ssh/a": false, "/media/zofia/STICK/kopie": false, "/mnt/usb/kopie": false,
 	} {
-		if got := isLocalAmong(mounts, folder); got != local {
+		if got := isLocalAmong(mounts, folder, usbDiskOf); got != local {
 			t.Errorf("%s is local: got %v, want %v", folder, got, local)
 		}
 	}
