@@ -24,7 +24,8 @@ type Services struct {
 // Known returns the services of Google, Mozilla, Apple and Microsoft.
 func Known() Services {
 	return Services{
-		hosts:    []string{"fcm.googleapis.com", "updates.push.services.mozilla.com", "web.push.apple.com"},
+		// Builds of Chromium outside its stable channel use the second.
+		hosts:    []string{"fcm.googleapis.com", "jmt17.google.com", "updates.push.services.mozilla.com", "web.push.apple.com"},
 		regional: regexp.MustCompile(`^[a-z0-9-]{1,63}\.notify\.windows\.com$`), // Microsoft has no single host
 		allows:   isPublic,
 		proxy:    proxy.Proxy,

@@ -82,6 +82,7 @@ func TestOnlyKnownServicesAreTaken(t *testing.T) {
 	suite.System(t, "real sockets and deadlines")
 	good := pushtest.Start(t).Subscribe("").Subscription
 	for endpoint, want := range map[string]bool{
+		"https://jmt17.google.com/fcm/send/a":                   true,
 		"https://fcm.googleapis.com/fcm/send/a:b":               true,
 		"https://updates.push.services.mozilla.com/wpush/v2/a":  true,
 		"https://web.push.apple.com/a":                          true,

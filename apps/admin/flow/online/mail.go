@@ -154,6 +154,8 @@ func (m Model) mailVerdict() verdict {
 		return underWay.because("online.testing")
 	case s.savedCheck.Tag == 0:
 		return waiting.because("online.mail_untested", "Sender", s.server.From)
+	case s.server.OAuth.Provider != "": // it gives a token also to an application that may not send
+		return working.because("online.mail_signs_in", "Sender", s.server.From)
 	}
 	return working.because("online.mail_is_on", "Sender", m.mail.server.From)
 }

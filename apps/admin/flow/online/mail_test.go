@@ -74,6 +74,16 @@ func TestTheSavedServerIsTriedOnceAndOnRequest(t *testing.T) {
 	g.shows("The server works.")
 }
 
+func TestAProvidersTokenShowsOnlyThatTheSignInWorks(t *testing.T) {
+	server := relay
+	server.OAuth = booking.OAuth{Provider: booking.Microsoft}
+	m := open(t).m
+	m.mail.server, m.mail.savedCheck = server, MailChecked{Tag: 1, Server: server}
+	if got := m.mailVerdict(); got.text.Key != "online.mail_signs_in" {
+		t.Errorf("got %+v, want no claim that mail is sent", got)
+	}
+}
+
 func TestAServerThatFailsIsNotSaved(t *testing.T) {
 	g := atMail(t, relay)
 	g.write(senderID, "inny@example.pl")
