@@ -32,6 +32,7 @@ import (
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
+	"okienko/internal/toolkit/native"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/toolkit/wholescreen"
 	"okienko/internal/ui/helpcall"
@@ -102,7 +103,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 	w := appshell.NewWindow(a, machines.Admin, s.Machine.Language)
 	m.closeWindow = func() { fyne.Do(w.Close) }
-	m.raiseWindow = func() { fyne.Do(w.RequestFocus) }
+	m.raiseWindow = func() { fyne.Do(func() { native.ComeForward(w) }) }
 	m.files = filedialog.New(w, appshell.Documents(), m.sendInput)
 	m.files.Thumbnail = preview.OfFile
 	v := view.New(m.sendInput)

@@ -24,8 +24,8 @@ var commands = map[string]string{
 }
 
 // keysConfig gathers the system-wide keys of the machine file and of the clerk.
-func keysConfig(s *appshell.Shell, chosen globalkeys.KeyNames) globalkeys.Config {
-	c := globalkeys.Config{Chosen: chosen}
+func keysConfig(s *appshell.Shell, stored remembered) globalkeys.Config {
+	c := globalkeys.Config{Chosen: stored.Keys, KnowsCommands: stored.KnowsCommands}
 	if d := s.Machine.Desk; d != nil {
 		c.Fixed = globalkeys.KeyNames{globalkeys.StepJob: d.Keys.Next, globalkeys.AlarmJob: d.Keys.Alarm, globalkeys.WindowJob: d.Keys.Window}
 	}

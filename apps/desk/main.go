@@ -27,6 +27,7 @@ import (
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
+	"okienko/internal/toolkit/native"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/ui/helpcall"
 	"okienko/internal/ui/signin"
@@ -161,9 +162,9 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 
 // showWindowOrBar shows either the full window or the bar.
 func showWindowOrBar(full *window, bar *barWindow, m flow.Model, shown viewmodel.Screen) {
-	defer full.recoverShutdown()
+	defer native.RecoverShutdown()
 	switch {
-	case !full.isCreated():
+	case !native.Exists(full.Window):
 	case shown.AsBar:
 		bar.show(m.BarScreen(shown))
 		full.hide()
@@ -182,7 +183,7 @@ func (d *desk) flowConfig(s *appshell.Shell) flow.Config {
 		Version: version.Text(), Machine: s.Machine.ID, CanCallOffline: d.caller != nil, OpenNote: d.notes.Open, Keepers: stored.Keepers,
 		Contrast: stored.contrast(s.Machine.Desk), Voice: stored.Voice,
 	}
-	c.Keys = keysConfig(s, stored.Keys)
+	c.Keys = keysConfig(s, stored)
 	if s.Machine.Desk != nil && s.Machine.Desk.Number != 0 {
 		c.Desk = s.Machine.Desk.Number
 	}
@@ -239,6 +240,8 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 	case globalkeys.HoldKeys:
 		d.remember(s, func(r *remembered) { r.Keys = i.Chosen })
 		d.loop.Send(d.keys.hold(i.Config))
+	case globalkeys.RememberCommands:
+		d.remember(s, func(r *remembered) { r.KnowsCommands = true })
 	case globalkeys.CopyCommand:
 		fyne.Do(func() { fyne.CurrentApp().Clipboard().SetContent(i.Text) })
 	case flow.ComeForward:

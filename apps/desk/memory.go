@@ -18,6 +18,8 @@ type remembered struct {
 	Keys     globalkeys.KeyNames // the system-wide ones that the clerk chose
 	Voice    speech.Voice
 	Contrast bool // chosen at the first start
+
+	KnowsCommands bool // see globalkeys.Config
 }
 
 // contrast reports whether the desk has high contrast. The machine file takes precedence.

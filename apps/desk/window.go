@@ -4,11 +4,11 @@ import (
 	"cmp"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/driver"
 	"fyne.io/fyne/v2/driver/desktop"
 	"github.com/go-gl/glfw/v3.4/glfw"
 
 	"okienko/internal/sys/statefile"
+	"okienko/internal/toolkit/native"
 )
 
 // window is the desk's full window, which is hidden while the bar stands in for it. It remembers its
@@ -62,31 +62,24 @@ func (w *window) hide() {
 
 // comeForward puts the window in front of the others, also if it is minimised, but not instead of the bar.
 func (w *window) comeForward() {
-	defer w.recoverShutdown()
-	if !w.isCreated() || w.isHidden {
-		return
+	if !w.isHidden {
+		native.ComeForward(w.Window)
 	}
-	w.withNative(func(g *glfw.Window) {
-		if g.GetAttrib(glfw.Iconified) == glfw.True {
-			g.Restore()
-		}
-	})
-	w.RequestFocus()
 }
 
 // drawAttention marks a window that is behind others in the task bar. The keyboard stays where it is.
 func (w *window) drawAttention() {
-	defer w.recoverShutdown()
+	defer native.RecoverShutdown()
 	if w.isInBackground() {
-		w.withNative((*glfw.Window).RequestAttention)
+		native.With(w.Window, (*glfw.Window).RequestAttention)
 	}
 }
 
 // isInBackground reports whether the window is shown while another has the keyboard.
 func (w *window) isInBackground() (behind bool) {
-	defer w.recoverShutdown()
-	if w.isCreated() && !w.isHidden {
-		w.withNative(func(g *glfw.Window) { behind = g.GetAttrib(glfw.Focused) == glfw.False })
+	defer native.RecoverShutdown()
+	if native.Exists(w.Window) && !w.isHidden {
+		native.With(w.Window, func(g *glfw.Window) { behind = g.GetAttrib(glfw.Focused) == glfw.False })
 	}
 	return behind
 }
@@ -94,48 +87,10 @@ func (w *window) isInBackground() (behind bool) {
 // lostKeyboard reports, once, that another window has taken the keyboard from this one. The toolkit's own
 // event does not tell this window from the bar.
 func (w *window) lostKeyboard() bool {
-	defer w.recoverShutdown()
+	defer native.RecoverShutdown()
 	had := w.wasFocused
-	w.wasFocused = w.isCreated() && !w.isHidden && !w.isInBackground()
+	w.wasFocused = native.Exists(w.Window) && !w.isHidden && !w.isInBackground()
 	return had && !w.wasFocused
-}
-
-// recoverShutdown recovers from the panic of calling GLFW after it has terminated. The toolkit can shut down
-// before this code is notified.
-func (w *window) recoverShutdown() {
-	fault := recover()
-	if e, ok := fault.(*glfw.Error); ok && e.Code.String() == "NotInitialized" {
-		return
-	}
-	if fault != nil {
-		panic(fault)
-	}
-}
-
-// isCreated reports whether the native window exists yet.
-func (w *window) isCreated() bool {
-	exists := false
-	w.Window.(driver.NativeWindow).RunNative(func(context any) {
-		switch c := context.(type) {
-		case driver.X11WindowContext:
-			exists = c.WindowHandle != 0
-		case driver.WindowsWindowContext:
-			exists = c.HWND != 0
-		}
-	})
-	return exists
-}
-
-// withNative calls f with the GLFW window. The toolkit itself can neither maximise a window nor
-// report its position.
-func (w *window) withNative(f func(*glfw.Window)) {
-	if c, ok := w.Window.(interface{ RunWithContext(func()) }); ok {
-		c.RunWithContext(func() {
-			if g := glfw.GetCurrentContext(); g != nil {
-				f(g)
-			}
-		})
-	}
 }
 
 // setGeometry gives the window a geometry. Its position counts only if that is still on a screen.
@@ -148,7 +103,7 @@ func (w *window) setGeometry(p place) {
 		w.Window.(desktop.Window).RequestPosition(p.X, p.Y)
 	}
 	if p.Maximized {
-		w.withNative(func(g *glfw.Window) { g.Maximize() })
+		native.With(w.Window, func(g *glfw.Window) { g.Maximize() })
 	}
 	w.lastPolled, w.resizing = place{}, resizeTo(p)
 }
@@ -157,7 +112,7 @@ func (w *window) setGeometry(p place) {
 // reaches it. It also draws only before the system has resized the window, which clips the content.
 func (w *window) repeatResize() {
 	var width, height int
-	w.withNative(func(g *glfw.Window) { width, height = g.GetSize() })
+	native.With(w.Window, func(g *glfw.Window) { width, height = g.GetSize() })
 	scale := w.Canvas().Scale()
 	if w.resizing.missed(float32(width)/scale, float32(height)/scale) {
 		w.Resize(fyne.NewSize(w.resizing.Width, w.resizing.Height))
@@ -194,7 +149,7 @@ func (w *window) save(now place) {
 
 // geometry returns the window's geometry; ok is false if it is minimised.
 func (w *window) geometry() (p place, ok bool) {
-	w.withNative(func(g *glfw.Window) {
+	native.With(w.Window, func(g *glfw.Window) {
 		if g.GetAttrib(glfw.Iconified) == glfw.True {
 			return
 		}

@@ -2,6 +2,7 @@ package flow_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	. "okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/globalkeys"
+	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/status/feed"
 	"okienko/office/queue"
 )
@@ -102,11 +104,26 @@ func TestAKeyOfTheMachineFileStays(t *testing.T) {
 func TestADesktopWithoutKeysGetsCommands(t *testing.T) {
 	d := withKeys(globalkeys.Config{Commands: [...]string{"desk -next", "desk -alarm", "desk -window"}})
 	d.Send(globalkeys.KeysHeld{globalkeys.KeysForbidden, globalkeys.KeysForbidden, globalkeys.KeysForbidden})
+	if n := d.Screen().Notices; len(n) != 1 || n[0].Text.Key != "desk.anywhere.forbidden" {
+		t.Errorf("got the notices %+v, want one that the key for help does not work", n)
+	}
 	d.Press(GlobalKeys)
-	if s := d.Screen(); len(s.Notices) > 0 || s.Choices[1].Detail.Words != "desk -alarm" || s.Line.Field.Label.Key != "desk.anywhere.ask_commands" {
-		t.Errorf("got %+v, want the commands in place of the keys, and no notice", s)
+	if s := d.Screen(); s.Choices[1].Detail.Words != "desk -alarm" || s.Line.Field.Label.Key != "desk.anywhere.ask_commands" {
+		t.Errorf("got %+v, want the commands in place of the keys", s)
 	}
 	if chooseRow(d, "alarm"); d.Intents[len(d.Intents)-1] != (globalkeys.CopyCommand{Text: "desk -alarm"}) {
 		t.Errorf("got %+v, want the alarm's command copied", d.Intents)
+	}
+	if n := d.Screen().Notices; len(n) > 0 || d.Intents[len(d.Intents)-2] != (globalkeys.RememberCommands{}) {
+		t.Errorf("got the notices %+v and the intents %+v, want the warning ended for good", n, d.Intents)
+	}
+}
+
+func TestACallForHelpByCommandEndsTheWarningAboutItsKey(t *testing.T) {
+	d := withKeys(globalkeys.Config{})
+	d.Send(globalkeys.KeysHeld{globalkeys.KeysForbidden, globalkeys.KeysForbidden, globalkeys.KeysForbidden})
+	d.Send(globalkeys.AlarmJob)
+	if slices.ContainsFunc(d.Screen().Notices, func(n viewmodel.Notice) bool { return n.Text.Key == "desk.anywhere.forbidden" }) {
+		t.Errorf("got the notices %+v, want none about the key", d.Screen().Notices)
 	}
 }

@@ -124,7 +124,7 @@ func (m *Model) onGlobalKey(job globalkeys.Job) []Intent {
 	m.bar.CloseTray()
 	switch {
 	case job == globalkeys.AlarmJob && w.HasSeat():
-		return help.Raise(w)
+		return append(help.Raise(w), m.globalkeys.OnCommandUsed()...)
 	case job == globalkeys.StepJob && w.IsAtWork():
 		return m.press(action.Step)
 	case w.IsAtWork() && m.bar.IsChosen():

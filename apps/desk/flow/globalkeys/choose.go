@@ -129,7 +129,7 @@ func (m *Model) accept(w part.Window) []part.Intent {
 		switch {
 		case m.areForbidden():
 			w.Status = part.Note("desk.anywhere.copied")
-			return []part.Intent{CopyCommand{m.config.Commands[job]}}
+			return append(m.OnCommandUsed(), CopyCommand{m.config.Commands[job]})
 		case m.config.Fixed[job] != "":
 			w.Status = part.Note("desk.anywhere.fixed")
 			return nil

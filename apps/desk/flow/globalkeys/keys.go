@@ -50,6 +50,10 @@ type Config struct {
 	Fixed    KeyNames // by the machine file
 	Chosen   KeyNames // by the clerk
 	Commands [jobCount]string
+
+	// KnowsCommands ends the warning that the desktop allows no keys. The clerk has copied a command, or called for
+	// help by one.
+	KnowsCommands bool
 }
 
 // Keys returns the key of each job. One that is wanted twice goes to the machine file, and then to the clerk's choice.
@@ -90,6 +94,18 @@ type HoldKeys struct{ Config }
 // CopyCommand asks to put a command on the clipboard.
 type CopyCommand struct{ Text string }
 
+// RememberCommands asks to store Config.KnowsCommands.
+type RememberCommands struct{}
+
+// OnCommandUsed ends the warning that the desktop allows no keys.
+func (m *Model) OnCommandUsed() []part.Intent {
+	if m.config.KnowsCommands || !m.areForbidden() {
+		return nil
+	}
+	m.config.KnowsCommands = true
+	return []part.Intent{RememberCommands{}}
+}
+
 // WorkingKey returns the name of a job's key, if it works.
 func (m *Model) WorkingKey(job Job) string {
 	if key := m.config.Keys()[job]; m.held[job] == KeyHeld && key != (shortcut.Key{}) {
@@ -100,6 +116,11 @@ func (m *Model) WorkingKey(job Job) string {
 
 // Notices reports the keys that could not be taken.
 func (m *Model) Notices(w part.Window) (all []viewmodel.Notice) {
+	if m.areForbidden() && !m.config.KnowsCommands {
+		show := w.Button(action.GlobalKeys)
+		show.Label = phrase.T("desk.anywhere.show_commands")
+		return []viewmodel.Notice{{Weight: viewmodel.Warning, Glyph: "key", Text: phrase.T("desk.anywhere.forbidden"), Item: show}}
+	}
 	for job := range jobCount {
 		if why := m.trouble(job); !why.Empty() {
 			change := w.Button(action.GlobalKeys)
