@@ -41,9 +41,21 @@ func Send(s Session, m Message) *Problem {
 	return s.Commit()
 }
 
+// TrySender reports whether a server refuses the office's mail, without sending any. It follows Ready.
+// Postfix accepts every sender at first, and gives its verdict only when a recipient is named.
+func TrySender(session Session) *Problem {
+	if s, ok := session.(*smtpSession); ok {
+		if p := s.nameRecipient(s.from); p != nil && p.Code != Recipient { // the sender may have no mailbox
+			return p
+		}
+	}
+	return nil
+}
+
 // smtpSession is an encrypted connection to a server.
 type smtpSession struct {
 	from   string
+	user   string // "" if it has not signed in
 	conn   net.Conn
 	client *smtp.Client
 	used   bool        // a message was begun
@@ -79,7 +91,7 @@ func (o Outside) openSMTP(ctx context.Context, server booking.MailServer, passwo
 	if err != nil {
 		return nil, failure(Unreachable, err)
 	}
-	s := &smtpSession{from: server.From, conn: conn, unhook: context.AfterFunc(ctx, func() { conn.Close() })}
+	s := &smtpSession{from: server.From, user: server.User, conn: conn, unhook: context.AfterFunc(ctx, func() { conn.Close() })}
 	s.setTimeout(stepTimeout)
 	host, _, _ := net.SplitHostPort(server.Address)
 	p := s.encrypt(tlsConfig(host, server.Trust), tlsFirst)
@@ -197,9 +209,8 @@ func (s *smtpSession) Offer(m Message) *Problem {
 	if err != nil {
 		return &Problem{Code: Refused, Detail: err.Error()}
 	}
-	s.setTimeout(stepTimeout)
-	if err := s.client.Rcpt("<" + m.To + ">"); err != nil {
-		return refusal(Recipient, err)
+	if p := s.nameRecipient(m.To); p != nil {
+		return p
 	}
 	body, err := s.client.Data()
 	if err == nil {
@@ -210,6 +221,22 @@ func (s *smtpSession) Offer(m Message) *Problem {
 		return refusal(Refused, err)
 	}
 	return nil
+}
+
+// nameRecipient tells a refusal of the recipient from one of the sender that comes only now.
+func (s *smtpSession) nameRecipient(to string) *Problem {
+	s.setTimeout(stepTimeout)
+	err := s.client.Rcpt("<" + to + ">")
+	if err == nil {
+		return nil
+	}
+	p := refusal(Recipient, err)
+	words := strings.ToLower(p.Detail)
+	needsAccount := s.user == "" && strings.Contains(words, ".7.1 ") && strings.Contains(words, "access denied")
+	if needsAccount || strings.Contains(words, "sender address rejected") {
+		p.Code, p.Again = Sender, true
+	}
+	return p
 }
 
 // Commit ends the message that was offered, which lets the server deliver it.

@@ -121,6 +121,7 @@ func TestOnlyMailThatCertainlyStayedIsTriedAgain(t *testing.T) {
 		}{
 			{mailtest.Recipient, mailtest.Reply(550, "5.1.1 <"+resident+"> is unknown"), mail.Recipient, false},
 			{mailtest.Recipient, mailtest.Reply(554, "5.7.1 relaying denied"), mail.Recipient, true},
+			{mailtest.Recipient, mailtest.Reply(553, "5.7.1 <a@b.example>: Sender address rejected: not owned by user c"), mail.Sender, true},
 			{mailtest.Recipient, mailtest.Reply(451, "4.2.0 later"), mail.Recipient, true},
 			{mailtest.Recipient, mailtest.ErrHangUp, mail.Broken, true},
 			{mailtest.Taken, mailtest.Reply(452, "4.3.1 disk full"), mail.Refused, true},
@@ -136,6 +137,32 @@ func TestOnlyMailThatCertainlyStayedIsTriedAgain(t *testing.T) {
 			p := deliver(t, server.Settings(), mailtest.Password, hello)
 			if wantProblem(t, p, c.code); p.Again != c.again || strings.Contains(p.Error(), resident) {
 				t.Errorf("%v: %v, again: %v", c.reply, p, p.Again)
+			}
+		}
+	})
+}
+
+func TestASenderIsTriedWithoutAMail(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		server := mailtest.Start(t)
+		for reply, refused := range map[error]bool{
+			nil: false,
+			mailtest.Reply(550, "5.1.1 Recipient address rejected: User unknown"):     false,
+			mailtest.Reply(553, "5.7.1 Sender address rejected: not owned by user c"): true,
+		} {
+			server.Interfere(func(step mailtest.Step, _ string) error {
+				if step == mailtest.Recipient {
+					return reply
+				}
+				return nil
+			})
+			session, p := outside(t, nil).Connect(t.Context(), server.Settings(), mailtest.Password)
+			if p != nil {
+				t.Fatal(p)
+			}
+			ready, tried := session.Ready(), mail.TrySender(session)
+			if session.Close(); ready != nil || (tried != nil) != refused || len(server.Caught()) > 0 {
+				t.Errorf("after %v: got %v, %v and %d mails, want no mail and refused: %v", reply, ready, tried, len(server.Caught()), refused)
 			}
 		}
 	})

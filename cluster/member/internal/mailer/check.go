@@ -62,8 +62,11 @@ func (m *Mailer) trySetup(ctx context.Context, setup cluster.MailSetup) (problem
 		return problem
 	}
 	defer session.Close()
-	if problem := session.Ready(); problem != nil || to == "" {
+	if problem := session.Ready(); problem != nil {
 		return problem
+	}
+	if to == "" {
+		return mail.TrySender(session)
 	}
 	var current plan.Plan
 	m.host.Read(func(s *office.State) { current = s.Queue.Plan })
