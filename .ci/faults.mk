@@ -1,6 +1,6 @@
 # The long runs with faults, which are part of neither suite.
 
-.PHONY: explore test-long chaos sim mornings level month soak damage screens wine fuzz test-upgrade
+.PHONY: explore test-long chaos sim mornings level month soak damage screens wine fuzz test-upgrade test-real
 
 # Duration, seed (by default from the clock) and number of members. ONLY selects faults by their names in
 # docs/developers/figures.md, separated by commas.
@@ -80,3 +80,18 @@ fuzz: setup-go ## fuzz every decoder: TIME=1m for each
 
 test-upgrade: setup-go ## as root: upgrade offices from each release, and go back. Fewer: FROM=bcc9c14 RUN=FiveMembers
 	@FROM='$(FROM)' RUN='$(RUN)' TAGS=$(FINAL) VERSION='$(VERSION)' .ci/upgrade
+
+REAL = $(LONG) -v -p 1 -exec "'$(CURDIR)/.ci/real' run"
+
+# The converters' own tests run here too, since CI has no LibreOffice and an older ffmpeg.
+test-real: setup-go ## as root: real Postfix, proxies, browsers and converters. Fewer: ONLY="mail proxies firefox webkit files"
+	@.ci/setup bare
+	@.ci/real install $(ONLY)
+	@CGO_ENABLED=0 $(GO) build -tags $(SHARED) -o $(BIN)/real/okienko-web ./apps/web
+	$(REAL) -run "$$(.ci/real tests $(ONLY))" ./test/system/real
+ifneq ($(filter files,$(or $(ONLY),files)),)
+	$(REAL) -run "$(call group,names suite.System)" ./apps/admin/convert
+	@if [ -e build/real/newest/bin/ffmpeg ]; then \
+		FFMPEG=newest $(REAL) -run "^TestFiles|$(call group,names suite.System)" -skip 'LibreOffice|Documents|Tables' ./test/system/real ./apps/admin/convert; \
+	else echo "The newest ffmpeg was not tried: that takes micromamba."; fi
+endif

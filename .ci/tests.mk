@@ -80,7 +80,7 @@ SYSTEM = -run "$(call group,names suite.System)"
 test-realtime: export OKIENKO_SYSTEM = yes
 test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
 test-realtime:
-	@$(TALLY) 'end-to-end tests' $(TEST) $(EVERY_TIME) -p 1 -parallel 3 ./test/system/e2e ./test/system/browser
+	@$(TALLY) 'end-to-end tests' $(TEST) $(EVERY_TIME) -p 1 -parallel 3 ./test/system/e2e ./test/system/browser ./test/system/real
 	@$(TALLY) 'tests that run alone' $(TEST_RACE) $(EVERY_TIME) -p 1 -parallel 4 $(SYSTEM) -skip $(MANY_PROCESSES) $(ALONE)
 	@$(TALLY) 'tests that wait' $(TEST_RACE) $(EVERY_TIME) -p 3 -parallel 4 $(SYSTEM) $(call group,with suite.System | grep -vxF $(ALONE:%=-e %))
 	@$(TALLY) $(MANY_PROCESSES) $(TEST) $(EVERY_TIME) -run $(MANY_PROCESSES) ./cluster/member

@@ -20,3 +20,11 @@ func System(t testing.TB, needs string) {
 		t.Skip("another step of this suite runs it")
 	}
 }
+
+// Real skips a test unless "make test-real" runs it, in the Debian that it makes. needs names the real program.
+func Real(t testing.TB, needs string) {
+	t.Helper()
+	if os.Getenv("OKIENKO_REAL") == "" {
+		t.Skipf(`it needs %s; "make test-real" runs it`, needs)
+	}
+}
