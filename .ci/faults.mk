@@ -83,7 +83,8 @@ test-upgrade: setup-go ## as root: upgrade offices from each release, and go bac
 
 REAL = $(LONG) -v -p 1 -exec "'$(CURDIR)/.ci/real' run"
 
-# The converters' own tests run here too, since CI has no LibreOffice and an older ffmpeg.
+# The converters' own tests run here too, since CI has no LibreOffice and an older ffmpeg. The newest
+# ffmpeg lacks the filter with which their test of HDR makes its film.
 test-real: setup-go ## as root: real Postfix, proxies, browsers and converters. Fewer: ONLY="mail proxies firefox webkit files"
 	@.ci/setup bare
 	@.ci/real install $(ONLY)
@@ -92,6 +93,6 @@ test-real: setup-go ## as root: real Postfix, proxies, browsers and converters. 
 ifneq ($(filter files,$(or $(ONLY),files)),)
 	$(REAL) -run "$(call group,names suite.System)" ./apps/admin/convert
 	@if [ -e build/real/newest/bin/ffmpeg ]; then \
-		FFMPEG=newest $(REAL) -run "^TestFiles|$(call group,names suite.System)" -skip 'LibreOffice|Documents|Tables' ./test/system/real ./apps/admin/convert; \
+		FFMPEG=newest $(REAL) -run "^TestFiles|$(call group,names suite.System)" -skip 'LibreOffice|Documents|Tables|^TestAFilmInHDR' ./test/system/real ./apps/admin/convert; \
 	else echo "The newest ffmpeg was not tried: that takes micromamba."; fi
 endif

@@ -108,4 +108,4 @@ vuln: setup ## known vulnerabilities that the programs reach. Without a network:
 	@$(LESS_GC) .ci/vuln/check $(FINAL) "$(VULNDB)"
 
 formatted:
-	@files=$$(gofmt -l .) && test -z "$$files" || { echo "Run gofmt -w" $$files; exit 1; }
+	@files=$$(find . -path ./build -prune -o -name '*.go' -exec gofmt -l {} +) && test -z "$$files" || { echo "Run gofmt -w" $$files; exit 1; }

@@ -151,6 +151,18 @@ func TestFilesAPhonesFilmStandsUpright(t *testing.T) {
 	}
 }
 
+func TestFilesAFilmInHDRKeepsItsColoursOrSaysSo(t *testing.T) {
+	suite.Real(t, "ffmpeg")
+	const toHDR = ",format=gbrp,zscale=tin=709:pin=709:t=arib-std-b67:p=2020:m=2020_ncl:r=tv:npl=203,format=yuv420p10le"
+	got := imported(t, byFFmpeg(t, "mov", "-filter_complex", flag+toHDR, "-c:v", "libx265"), signage.Film)
+	noted := len(got.Notes) == 1 && got.Notes[0].Key == "convert.note_hdr"
+	if canMap := strings.Contains(run(t, "ffmpeg", "-filters"), " zscale "); noted == canMap {
+		t.Errorf("the notes are %v, want one on HDR only without zscale (has it: %v)", got.Notes, canMap)
+	} else if canMap {
+		filmOf(t, got)
+	}
+}
+
 func TestFilesSubtitles(t *testing.T) {
 	suite.Real(t, "ffmpeg")
 	source := write(t, t.TempDir()+"/napisy.srt", "1\n00:00:00,200 --> 00:00:00,900\nZażółć gęślą jaźń\n")

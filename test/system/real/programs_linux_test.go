@@ -16,7 +16,7 @@ import (
 const checkout = "../../.."
 
 // timeout limits each wait. It is long because browsers start slowly on a busy machine.
-const timeout = time.Minute
+const timeout = 2 * time.Minute
 
 func check(t *testing.T, err error) {
 	t.Helper()
