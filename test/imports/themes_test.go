@@ -13,6 +13,9 @@ import (
 func TestNoPartHasAThemeOfTheToolkit(t *testing.T) {
 	looked := 0
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
+		if path == filepath.FromSlash("../../build") {
+			return fs.SkipDir
+		}
 		if err != nil || d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return err
 		}
