@@ -24,6 +24,8 @@ type (
 	ProgramSound = remote.Sound
 	// ProgramStaffPIN says whether a kiosk's staff menu has a PIN.
 	ProgramStaffPIN = remote.StaffPIN
+	// ProgramTrial is how something went that only using it can show.
+	ProgramTrial = remote.Trial
 	// ProgramOrder asks one program for an action; see [Reporter].
 	ProgramOrder = remote.Order
 	// ProgramAction is something that a program does on request.
@@ -67,12 +69,20 @@ const (
 	NoStaffPIN  = remote.NoPIN
 )
 
+// The values of [ProgramTrial].
+const (
+	TrialPassed    = remote.Passed
+	TrialFailed    = remote.Failed
+	TrialForbidden = remote.Forbidden
+)
+
 // The values of [ProgramAction].
 const (
 	ActionIdentify  = remote.Identify
 	ActionPicture   = remote.Picture
 	ActionRestart   = remote.Restart
 	ActionLogs      = remote.Logs
+	ActionTest      = remote.Test
 	ActionStaffPIN  = remote.NewStaffPIN
 	ActionReportWeb = remote.ReportWeb
 	ActionChangeWeb = remote.ChangeWeb

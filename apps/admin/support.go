@@ -52,7 +52,7 @@ func (m *manager) saveSupport(ctx context.Context, s computers.SaveSupport) {
 	}
 	text, _ := json.MarshalIndent(m.summary(ctx), "", "  ") // plain fields: it cannot fail
 	all.Wait()
-	files["office.json"] = string(text)
+	files["office.json"], files["check.txt"] = string(text), s.Checks
 	now := time.Now()
 	m.saveDocument(logfile.SupportName(now), func(w io.Writer) error { return logfile.WriteZip(w, files, now) })
 }

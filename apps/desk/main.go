@@ -150,7 +150,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	})
 	go firststart.OfferJoining(ctx, a, w, s, d.link, machines.Desk, framed.NewView)
 	go d.link.TakeOrders(ctx, w)
-	d.loop.Send(d.keys.hold(config.Keys))
+	d.holdKeys(config.Keys)
 	go instance.Serve(ctx, func() { d.onInput(globalkeys.WindowJob) })
 	go instance.Obey(ctx, globalkeys.JobNames[:], func(name string) { d.onInput(globalkeys.Job(slices.Index(globalkeys.JobNames[:], name))) })
 	appshell.EndWith(a, w, d.link.Ended(), cancel)
@@ -239,7 +239,7 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 		go func() { d.loop.Send(findPhone(d.link.Client(), s.Log, i)) }()
 	case globalkeys.HoldKeys:
 		d.remember(s, func(r *remembered) { r.Keys = i.Chosen })
-		d.loop.Send(d.keys.hold(i.Config))
+		d.holdKeys(i.Config)
 	case globalkeys.RememberCommands:
 		d.remember(s, func(r *remembered) { r.KnowsCommands = true })
 	case globalkeys.CopyCommand:

@@ -74,7 +74,7 @@ func newHall(s *appshell.Shell, board *view.View) *hall {
 	h.sound = &loudspeaker{
 		calls: make(chan flow.PlayChime, maxQueuedCalls), alarms: make(chan alarm, 1), hasQueue: make(chan bool, 1),
 		voices: speech.Installed(s.Machine.Voice), log: s.Log,
-		send: func(m flow.Msg) { h.loop.Send(m) }, report: func(sound remote.Sound) { h.link.Report(func(s *remote.Status) { s.Sound = sound }) },
+		send: h.onSound, report: func(sound remote.Sound) { h.link.Report(func(s *remote.Status) { s.Sound = sound }) },
 	}
 	first := flow.Display{Queue: flow.New(flowConfig(s)), Player: player.New(playerConfig(s, h.disk))}
 	h.loop = apploop.New(first, h.update, func(d flow.Display) {
@@ -139,7 +139,7 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 	go h.playout.Run(ctx)
 	go h.files.run(ctx, func(held player.Held) { h.loop.Send(held) })
 	go firststart.OfferJoining(ctx, a, w, s, h.link, machines.Hall, nil)
-	go h.link.TakeOrders(ctx, w)
+	go h.link.TakeOrders(ctx, w, h.onTestOrder)
 	go appshell.HeartbeatPlain(ctx, w, func() bool { return h.frame().MayBePlain() })
 	appshell.EndWith(a, w, h.link.Ended(), cancel)
 	placer.Place(ctx, w)

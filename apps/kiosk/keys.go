@@ -8,6 +8,7 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/keypad"
+	"okienko/internal/status/remote"
 	"okienko/internal/window/appshell"
 )
 
@@ -58,4 +59,5 @@ func (k *kiosk) flushKeys() {
 
 func (k *kiosk) sendKey(s keypad.Stroke) {
 	k.loop.Send(flow.KeyTyped{Stroke: s, Now: k.link.Now(), NewID: appshell.NewTicketID()})
+	k.link.Report(func(s *remote.Status) { s.Keys = remote.Passed })
 }

@@ -79,7 +79,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	k.view, v.Finger = v, k.onFinger
 	k.loop = apploop.New(flow.New(k.flowConfig(s)), flow.Update, k.draw)
 	k.printing = k.newPrintQueue(s, func(c printer.Condition) {
-		k.link.Report(func(s *remote.Status) { s.Printer = string(c) })
+		k.link.Report(func(s *remote.Status) { s.Printer, s.TestTicket = string(c), "" })
 	})
 	k.openVoice(s)
 	k.openCounter(s)
@@ -90,7 +90,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 			a.Settings().SetTheme(v.Theme())
 			repaint.SetContent(w, v.Object())
 			k.setup.Keys(k.onKeyDown)
-			k.reportPIN() // not sooner, since the questions ask for one
+			k.reportSettings() // not sooner, since the questions ask for one
 		}}, s, machines.Kiosk, k.applySetup)
 	k.link = s.Connect("kiosk", k.onNews, k.onContact)
 	defer k.link.Close()
@@ -104,7 +104,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	go k.remember(ctx)
 	go k.serveOfflineDesks(ctx, s)
 	go firststart.OfferJoining(ctx, a, w, s, k.link, machines.Kiosk, nil)
-	go k.link.TakeOrders(ctx, w, k.onPINOrder)
+	go k.link.TakeOrders(ctx, w, k.onPINOrder, k.onTestOrder)
 	go appshell.Heartbeat(ctx, w, k.loop.Ping)
 	appshell.EndWith(a, w, k.link.Ended(), func() { k.ended.Store(true); cancel() })
 	screen.Place(ctx, w)
@@ -169,7 +169,7 @@ func (k *kiosk) execute(ctx context.Context, i flow.Intent) {
 	case flow.PrintSlip:
 		k.printing.slip(i)
 	case flow.PrintTest:
-		k.printing.test(i)
+		k.printing.test(i, k.reportTestTicket)
 	case flow.NewRoll:
 		k.printing.newRoll()
 	case flow.Speak:
@@ -249,4 +249,16 @@ func (k *kiosk) send(i feed.Send) {
 
 func (k *kiosk) reportSetUp(asking bool) {
 	k.link.Report(func(s *remote.Status) { s.InSetUp = asking })
+}
+
+func (k *kiosk) reportTestTicket(printed bool) {
+	k.link.Report(func(s *remote.Status) { s.TestTicket = remote.TrialOf(printed) })
+}
+
+// onTestOrder carries out the manager's order to try the printer and the speech.
+func (k *kiosk) onTestOrder(o remote.Order) bool {
+	if o.Action == remote.Test {
+		k.loop.Send(flow.TestOrdered{})
+	}
+	return o.Action == remote.Test
 }

@@ -90,8 +90,9 @@ func (q *printQueue) slip(s flow.PrintSlip) {
 	}})
 }
 
-func (q *printQueue) test(t flow.PrintTest) {
+func (q *printQueue) test(t flow.PrintTest, done func(printed bool)) {
 	q.enqueue(printJob{devicesetup.SampleTicket(t.Office, t.Lang, time.Now().In(q.zone)), func(c printer.Condition) flow.Msg {
+		done(c == printerstate.OK)
 		return flow.TestPrinted{Condition: string(c)}
 	}})
 }

@@ -127,3 +127,19 @@ func wantRoll(t *testing.T, data, want string) {
 		t.Errorf("the file holds %s, want %s: %v", got, want, err)
 	}
 }
+
+func TestATestTicketSaysWhetherItWasPrinted(t *testing.T) {
+	k, results := startPrinting(t, t.TempDir(), 80), make(chan bool, 1)
+	printed := func() bool {
+		k.printing.test(flow.PrintTest{Lang: "pl"}, func(printed bool) { results <- printed })
+		return <-results
+	}
+	if !printed() {
+		t.Error("a test ticket that went into its folder is reported as failed")
+	}
+	k.stop()
+	k.printing.jobs = nil // as a full queue
+	if printed() {
+		t.Error("a test ticket that was dropped is reported as printed")
+	}
+}

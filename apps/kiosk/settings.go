@@ -25,7 +25,7 @@ func (k *kiosk) store(change func(*settingsFile)) bool {
 	if err != nil {
 		k.log.Warn("the kiosk's settings will be lost at the next start", "error", err)
 	}
-	k.reportPIN()
+	k.reportSettings()
 	return err == nil
 }
 
@@ -35,13 +35,14 @@ func (k *kiosk) hashPIN(i flow.HashPIN) {
 
 func (k *kiosk) hasPIN() bool { return k.settings.Read().Settings.PINHash != "" }
 
-// reportPIN lets the manager's window know whether the staff menu has a PIN.
-func (k *kiosk) reportPIN() {
+// reportSettings lets the manager's window know whether the staff menu has a PIN, and how the touch test went.
+func (k *kiosk) reportSettings() {
 	state := remote.NoPIN
 	if k.hasPIN() {
 		state = remote.HasPIN
 	}
-	k.link.Report(func(s *remote.Status) { s.StaffPIN = state })
+	touch := k.settings.Read().Settings.Touch
+	k.link.Report(func(s *remote.Status) { s.StaffPIN, s.Touch = state, touch })
 }
 
 // setUpPINHandler returns the function that takes the staff PIN from the set-up, or nil if there is one already.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"okienko/apps/kiosk/flow"
@@ -48,7 +49,9 @@ func (k *kiosk) watchSpeech(ctx context.Context) {
 	for ctx.Err() == nil {
 		output := device.HasOutput()
 		k.loop.Send(flow.SpeechReady{Languages: languages, Output: output, Now: k.link.Now()})
-		k.link.Report(func(s *remote.Status) { s.Sound = remote.SoundOf(output, len(languages) > 0) })
+		k.link.Report(func(s *remote.Status) {
+			s.Sound, s.Voices = remote.SoundOf(output, len(languages) > 0), strings.Join(languages, " ")
+		})
 		select {
 		case languages = <-found: // closed when ctx is done
 		case <-check.C:

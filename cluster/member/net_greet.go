@@ -9,13 +9,14 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster"
+	"okienko/internal/status/remote"
 	"okienko/internal/sys/sleep"
 	"okienko/office/machines"
 )
 
 // A failed call is repeated sooner, since the other member may only have been starting.
 const (
-	greetInterval      = 5 * time.Minute
+	greetInterval      = remote.MembersCallEvery
 	greetRetryInterval = 20 * time.Second
 )
 

@@ -36,6 +36,7 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	maps.Copy(all, staffScenes())
 	maps.Copy(all, skippedScenes())
 	maps.Copy(all, careScenes())
+	maps.Copy(all, computerCheckScenes())
 	maps.Copy(all, onlineScenes())
 	maps.Copy(all, replaceScenes())
 	maps.Copy(all, keyScenes())

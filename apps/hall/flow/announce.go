@@ -43,6 +43,11 @@ func (m Model) announce(msg Msg) (Model, []Intent) {
 	if m.halted {
 		return m, intents
 	}
+	if _, ordered := msg.(TestOrdered); ordered && !m.voice.isBusy() { // a call that is being heard is test enough
+		play := m.soundTest()
+		m.voice = voice{calls: []uint64{testCall}, since: m.now, chimed: true, sentences: len(play.Speech)}
+		intents = append(intents, play)
+	}
 	var line []queuedCall
 	var sounded []call
 	var shown []Intent
@@ -92,6 +97,8 @@ func (m Model) trackLoudspeaker(msg Msg) (_ Model, intents []Intent) {
 		if v.sentences == 0 {
 			m.voice = voice{}
 		}
+	case said.Call == testCall && last == testCall:
+		m.voice = voice{}
 	case v.chimed && said.Call == last:
 		for _, no := range slices.Compact(slices.Clone(said.Spoken)) {
 			intents = append(intents, m.acknowledge(no, true, true))

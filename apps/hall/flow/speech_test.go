@@ -159,6 +159,20 @@ func TestSpeechThatFailsDoesNotStopTheCalls(t *testing.T) {
 	}
 }
 
+func TestTheManagersTestTakesItsTurnAmongTheCalls(t *testing.T) {
+	s := speakingTown(t, nil)
+	s.tell(VoicesFound{Languages: []string{"pl", "en"}})
+	s.tell(TestOrdered{})
+	s.hears(fullChime, "pl: To jest próba dźwięku.", "en: This is a sound test.")
+	s.callIn("pl", "d1")
+	s.tell(ChimeDone{Call: testCall, Heard: true})
+	s.hears("shown 1")
+	s.tell(SpeechDone{Call: testCall, Spoken: []uint64{testCall, testCall}})
+	s.hears(fullChime, firstCall)
+	s.tell(TestOrdered{})
+	s.hears()
+}
+
 func TestALanguageWithoutAVoiceIsLeftOut(t *testing.T) {
 	s := speakingTown(t, nil)
 	s.tell(VoicesFound{Languages: []string{"pl", "en"}})

@@ -117,7 +117,7 @@ func (m *Model) onFingerUp(f Finger) []Intent {
 	tap := !p.slid && m.now.Since(p.downAt) < maxTapDuration
 	switch {
 	case !m.visit.voice.exploring:
-		m.onStaffTap(f)
+		return m.onStaffTap(f)
 	case tap && p.isSecondTap:
 		return m.onDoubleTap(f.NewID)
 	case tap:

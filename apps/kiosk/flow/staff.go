@@ -5,6 +5,7 @@ import (
 
 	"okienko/apps/kiosk/keypad"
 	"okienko/internal/status/printerstate"
+	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
@@ -21,6 +22,7 @@ type Settings struct {
 	Keypad      string        `json:"keypad,omitempty"` // a preset, or empty for keys that were taught
 	Keys        keypad.Layout `json:"keys,omitempty"`
 	PluggedAt   queue.Moment  `json:"plugged_at,omitempty"` // while a keypad reports headphones
+	Touch       remote.Trial  `json:"touch,omitempty"`      // the last touch test
 
 	Dismissed []signage.AlertID `json:"dismissed,omitempty"` // by staff, until contact is back
 }
@@ -47,6 +49,9 @@ type (
 
 // TestPrinted reports the printer's condition after a test ticket.
 type TestPrinted struct{ Condition string }
+
+// TestOrdered says that the manager wants the printer and the speech tried.
+type TestOrdered struct{}
 
 func (m Model) saveSettings() []Intent { return []Intent{SaveSettings{m.settings}} }
 
@@ -128,7 +133,7 @@ func (m *Model) onStaffButton(name string) []Intent {
 		return []Intent{NewRoll{}}
 	case "test":
 		s.result = phrase.T("kiosk.printing")
-		return []Intent{PrintTest{Office: m.facts.officeName.In(m.visit.lang), Lang: m.visit.lang}}
+		return []Intent{m.testTicket()}
 	case "about":
 		s.result = phrase.T("common.version", "Version", m.cfg.Version)
 	case "printer":
@@ -153,6 +158,20 @@ func (m *Model) onStaffButton(name string) []Intent {
 }
 
 var staffButtonPages = map[string]page{"loudness": pageLoudness, "keypad": pageKeypad, "teach": pageTeach, "touch": pageTouchTest, "pin": pagePIN}
+
+func (m Model) testTicket() PrintTest {
+	return PrintTest{Office: m.facts.officeName.In(m.visit.lang), Lang: m.visit.lang}
+}
+
+// onTestOrdered prints a test ticket, and says a sentence with each voice after what a resident is hearing.
+func (m Model) onTestOrdered() []Intent {
+	sample := m.script()
+	sample.m.visit.voice.volume = m.settings.volume()
+	for _, lang := range m.audio.ready.Languages {
+		sample.sayIn(lang, phrase.T("check.spoken"))
+	}
+	return append(sample.intents(true), m.testTicket())
+}
 
 func (m *Model) onTestPrinted(t TestPrinted) {
 	m.visit.staff.result = phrase.T("settings.test_done")

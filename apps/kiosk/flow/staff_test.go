@@ -9,6 +9,7 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/keypad"
 	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/status/remote"
 )
 
 var staffPages = []string{"pin", "staff", "loudness", "keypad", "teach", "touch-test"}
@@ -211,6 +212,24 @@ func TestTheTouchTestMeasuresTheMiss(t *testing.T) {
 		if shows(t, k, "staff"); note(k) != want {
 			t.Errorf("%v mm: %s, want %s", missMM, note(k), want)
 		}
+		if saved, _ := k.Other[len(k.Other)-1].(flow.SaveSettings); saved.Touch != remote.TrialOf(missMM == 1) {
+			t.Errorf("%v mm: the result is kept as %q", missMM, saved.Touch)
+		}
+	}
+}
+
+func TestTheManagersTestPrintsAndTriesEachVoice(t *testing.T) {
+	k := newKiosk()
+	k.InstallVoices("pl", "en")
+	k.Tell(flow.TestOrdered{})
+	if len(k.Said) != 1 || !k.Said[0].After {
+		t.Errorf("got %+v, want one utterance that interrupts nobody", k.Said)
+	}
+	if got, want := k.Heard(), "To jest próba dźwięku. This is a sound test."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if _, prints := k.Other[len(k.Other)-1].(flow.PrintTest); !prints {
+		t.Errorf("got %+v, want a test ticket", k.Other)
 	}
 }
 

@@ -55,12 +55,14 @@ func (c *corners) add(f Finger, cfg Config, now queue.Moment) bool {
 }
 
 // onStaffTap handles a tap that may be meant for the touch test or for the way in.
-func (m *Model) onStaffTap(f Finger) {
+func (m *Model) onStaffTap(f Finger) []Intent {
 	if m.visit.page == pageTouchTest {
-		m.onTestTouch(f)
-	} else if m.corners.add(f, m.cfg, m.now) {
+		return m.onTestTouch(f)
+	}
+	if m.corners.add(f, m.cfg, m.now) {
 		m.askPIN()
 	}
+	return nil
 }
 
 func (m *Model) askPIN() {

@@ -3,6 +3,7 @@ package flow
 import (
 	"math"
 
+	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 )
@@ -29,8 +30,10 @@ func (t *touchTest) record(missMM float32) {
 	t.step++
 }
 
+func (t touchTest) isAccurate() bool { return t.worstMissMM <= maxMissMM }
+
 func (t touchTest) verdict() phrase.Text {
-	if t.worstMissMM > maxMissMM {
+	if !t.isAccurate() {
 		return phrase.Plural("service.touch_off", int(math.Round(float64(t.worstMissMM))))
 	}
 	return phrase.T("service.touch_good")
@@ -49,18 +52,20 @@ func (f *frame) touchTestPage() {
 }
 
 // onTestTouch measures how far from the target the screen reports a touch.
-func (m *Model) onTestTouch(f Finger) {
+func (m *Model) onTestTouch(f Finger) []Intent {
 	shown, s := m.unfocusedScreen(), &m.visit.staff
 	target, there := shown.Item(idTarget)
 	if other, hit := shown.At(f.X, f.Y); !there || hit && other.ID != idTarget {
-		return
+		return nil
 	}
 	r := target.Rect
 	s.touchTest.record(m.cfg.millimetres(f.X-r.X-r.W/2, f.Y-r.Y-r.H/2))
 	if !s.touchTest.isDone() {
-		return
+		return nil
 	}
+	m.settings.Touch = remote.TrialOf(s.touchTest.isAccurate())
 	*s = staff{admitted: true, result: s.touchTest.verdict()}
 	m.finger.consumed = true // this tap is not for the menu
 	m.goTo(pageStaff)
+	return m.saveSettings()
 }

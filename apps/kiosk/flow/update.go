@@ -85,6 +85,8 @@ func (m *Model) onMachineMsg(msg Msg) []Intent {
 		return m.onPrintDone(msg)
 	case SlipPrinted:
 		m.onSlipPrinted(msg)
+	case TestOrdered:
+		return m.onTestOrdered()
 	case TestPrinted:
 		m.onTestPrinted(msg)
 	case PINGiven:

@@ -46,6 +46,27 @@ const (
 	NoPIN  StaffPIN = "none"
 )
 
+// Trial is how something went that only using it can show. It is empty until it has been used.
+type Trial string
+
+// The results of a trial.
+const (
+	Passed    Trial = "passed"
+	Failed    Trial = "failed"
+	Forbidden Trial = "forbidden" // the system does not let the program try
+)
+
+// TrialOf returns Passed or Failed.
+func TrialOf(passed bool) Trial {
+	if passed {
+		return Passed
+	}
+	return Failed
+}
+
+// MembersCallEvery is how often a member tries whether it can call each of the others.
+const MembersCallEvery = 5 * time.Minute
+
 // Status is a program's report about itself.
 type Status struct {
 	Program  string        `json:"program"`
@@ -61,6 +82,11 @@ type Status struct {
 
 	StaffPIN    StaffPIN     `json:"staff_pin,omitempty"`    // of a kiosk
 	SoundWorked queue.Moment `json:"sound_worked,omitempty"` // when the sound last began to work; it tells one failure from the next
+
+	Voices     string `json:"voices,omitempty"`      // the languages that a voice has spoken, separated by spaces
+	Keys       Trial  `json:"keys,omitempty"`        // a desk has taken its system-wide keys, or a key has reached a kiosk
+	Touch      Trial  `json:"touch,omitempty"`       // a kiosk's last touch test
+	TestTicket Trial  `json:"test_ticket,omitempty"` // the last one since Printer changed
 
 	// Of the web program.
 	CertificateEnds time.Time `json:"certificate_ends,omitzero"` // for HTTPS, unless it is renewed by itself
@@ -90,6 +116,7 @@ const (
 	Picture  Action = "picture"  // return the screen as a JPEG; kiosks and displays only
 	Restart  Action = "restart"
 	Logs     Action = "logs" // return the machine's logs, as a JSON object by file name
+	Test     Action = "test" // a kiosk prints a test ticket and speaks; a display chimes and speaks
 
 	NewStaffPIN Action = "staff_pin" // of a kiosk; the order's Text is the salt, a space and the hash
 )

@@ -60,6 +60,9 @@ func TestADisplayLivesUnattended(t *testing.T) {
 	if !strings.Contains(logs, "watchdog.log") || !strings.Contains(logs, "signal: killed") || !strings.Contains(logs, `"role": "hall"`) {
 		t.Errorf("the file for support lacks the display:\n%s", logs)
 	}
+	if !strings.Contains(logs, "--- check.txt") || !strings.Contains(logs, "(hall)\n  graphics") {
+		t.Errorf("the file for support lacks the display's check:\n%s", logs)
+	}
 	if strings.Contains(logs, "Parter") {
 		t.Errorf("the file for support has a name in it:\n%s", logs)
 	}

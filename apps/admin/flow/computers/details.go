@@ -65,6 +65,7 @@ func (pb *pageBuilder) machineButtons(one machines.Machine) (all []screen.Item) 
 	if pb.hasPlace(one.Role, one.Keeps) {
 		add(displayPlaceID, "place.do_open", machines.SetPlace{}, func() { pb.show(choosingPlace) })
 	}
+	all = append(all, pb.Button(string(checking), phrase.T("check.do_open"), pb.choosing(one, func() { pb.show(checking) })))
 	if pb.canReplace(one) {
 		add(replaceID, "computers.do_replace", machines.InviteMachine{}, func() { pb.beginReplacing(one) })
 	}

@@ -42,14 +42,10 @@ func (f fleet) healthFacts(one machines.Machine) (rows []page.Row) {
 			rows = append(rows, page.Row{Text: phrase.T(label), End: value, Warn: warn})
 		}
 	}
-	c, _ := f.condition(one.ID)
+	c := f.measured(one)
 	s, runs := f.programs.mainReport(one)
 	if runs {
 		c.Started = s.Started
-	}
-	if !c.Reachable { // only members measure themselves for the leader
-		c.DiskFree, c.ClockOff = s.DiskFree, s.ClockOff
-		c.DiskWarning = s.DiskFree > 0 && s.DiskFree < DiskWarning
 	}
 	if c.Reachable || runs {
 		add("admin.fact_up_since", phrase.Words(f.dateTime(c.Started)), false)
@@ -70,6 +66,16 @@ func (f fleet) healthFacts(one machines.Machine) (rows []page.Row) {
 	add("admin.fact_address", phrase.Words(strings.Join(f.addresses(one), ", ")), false)
 	add("computers.fact_repaired", phrase.Words(f.dateTime(c.Repaired)), f.wasRepairedLately(c))
 	return append(rows, f.placeFact(one)...)
+}
+
+// measured returns a machine's condition, with its program's disk and clock unless a member has told them.
+func (f fleet) measured(one machines.Machine) Condition {
+	c, _ := f.condition(one.ID)
+	if s, _ := f.programs.mainReport(one); !c.Reachable {
+		c.DiskFree, c.ClockOff = s.DiskFree, s.ClockOff
+		c.DiskWarning = s.DiskFree > 0 && s.DiskFree < DiskWarning
+	}
+	return c
 }
 
 // dataFact says what a machine does for the office's data.

@@ -301,6 +301,10 @@ func TestAMachineJoinsOnlyAfterConfirmation(t *testing.T) {
 	if w.on(overview); w.page().Line.Text.Key != "admin.welcome_lead" {
 		t.Errorf("got the line %v, want admin.welcome_lead", w.page().Line)
 	}
+	w.press(w.page().Line.Action.ID)
+	if w.on(checking); w.m.chosen != "n" {
+		t.Errorf("the set-up ends with the check of %q, want the new computer's", w.m.chosen)
+	}
 }
 
 func TestAStrangerIsRefused(t *testing.T) {

@@ -40,6 +40,8 @@ type Condition struct {
 	Repaired    queue.Moment  // when it last set damaged data aside
 	Adrift      time.Duration // how long it has answered without following the office
 	Uncalled    []machines.ID // members that it has failed to call
+	MaySleep    bool          // it should stay on, and could not keep its computer awake
+	FastStartup bool          // Windows would shut down without letting it hand its vote over
 	OnlyKeys    bool          // no other computer that is on is sure to have all its keys of contacts
 	OnlyFiles   bool          // or all its pictures and films
 	Silent      time.Duration // how long it has not answered the leader

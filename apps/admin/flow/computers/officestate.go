@@ -15,6 +15,7 @@ import (
 type officeState struct {
 	machines           []machines.Machine
 	invitations        []machines.Invitation
+	setups             []machines.Setup
 	level              int
 	support            string
 	requiresPINs       bool
@@ -43,6 +44,7 @@ func newOfficeState(s *office.State) officeState {
 	return officeState{
 		machines:           slices.Clone(all.Machines),
 		invitations:        slices.Clone(all.Invitations),
+		setups:             slices.Clone(all.Setups),
 		level:              all.Level,
 		support:            all.Support,
 		requiresPINs:       s.People.Guarded(&q.Plan),

@@ -14,7 +14,7 @@ import (
 )
 
 // What section.Open can name, besides the pages of the menu. After a colon, addID may have a role, and
-// machineItem has an ID.
+// machineItem and the page checking have an ID.
 const (
 	addID       = "add"
 	supportID   = "support"
@@ -82,6 +82,9 @@ func (m *Model) open(item string) {
 	switch kind, which, _ := strings.Cut(item, ":"); {
 	case kind == machineItem:
 		m.chosen = machines.ID(which)
+	case kind == string(checking):
+		m.chosen = machines.ID(which)
+		m.show(checking)
 	case kind == addID && m.isKnown:
 		m.beginAdding(machines.Role(which))
 	case item == returnBookingsID:
@@ -111,6 +114,9 @@ func (m Model) Hits(w section.Window) (all []section.Hit) {
 		if !b.Off {
 			add(b.ID, b.Label, "")
 		}
+	}
+	if m.isKnown {
+		add(checkItem(m.w.Self), phrase.T("check.title"), "")
 	}
 	for _, one := range m.list {
 		add(machineItem+":"+string(one.ID), phrase.Words(one.Title()), strings.Join(m.addresses(one), " "))

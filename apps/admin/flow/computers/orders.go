@@ -41,7 +41,7 @@ func (f fleet) programFor(one machines.Machine, a remote.Action) (remote.Status,
 	switch a {
 	case remote.Identify:
 		return s, runs && isWindow(s) && one.Role != machines.Web
-	case remote.Picture:
+	case remote.Picture, remote.Test:
 		return s, runs && isPublic(s.Program) && isPublic(string(one.Role))
 	}
 	return s, runs && !(s.Program == remote.Service && f.isScreenDark(one)) // a service cannot bring a window back
@@ -159,7 +159,7 @@ func (pb *pageBuilder) bindConfirmation(one machines.Machine) {
 
 func (m *Model) onOrdered(o Ordered) {
 	switch {
-	case m.w.Entry != section.Computers || o.Machine != m.chosen || !m.Home() && m.nav.Current() != viewingScreen: // the user has moved on
+	case m.w.Entry != section.Computers || o.Machine != m.chosen || !m.Home() && m.nav.Current() != viewingScreen && m.nav.Current() != checking: // the user has moved on
 	case o.Why != "":
 		m.warn(o.Why)
 	case o.Action == remote.Picture:
@@ -167,6 +167,8 @@ func (m *Model) onOrdered(o Ordered) {
 		m.show(viewingScreen)
 	case o.Action == remote.Identify:
 		m.nav.Inform(phrase.T("admin.line_identified"))
+	case o.Action == remote.Test:
+		m.nav.Inform(phrase.T("check.line_tested"))
 	case o.Action == remote.Restart:
 		m.nav.Inform(phrase.T("admin.line_restarted"))
 	}

@@ -19,6 +19,7 @@ type place string
 const (
 	overview        place = "machines"
 	viewingScreen   place = "screen"
+	checking        place = "check"
 	removing        place = "remove"
 	markingOff      place = "mark"
 	inviting        place = "invite"
@@ -52,6 +53,7 @@ var pages = map[place]struct {
 }{
 	overview:        {(*pageBuilder).overviewPage, "monitoring"},
 	viewingScreen:   {(*pageBuilder).screenshotPage, "monitoring"},
+	checking:        {(*pageBuilder).checkPage, "check"},
 	removing:        {(*pageBuilder).removePage, "removal"},
 	markingOff:      {(*pageBuilder).markPage, "monitoring"},
 	inviting:        {(*pageBuilder).invitePage, "install"},

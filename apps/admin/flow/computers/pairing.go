@@ -139,7 +139,7 @@ func (m *Model) checkInvitation() {
 	}
 	one, _ := m.selected()
 	m.show(overview)
-	m.nav.Inform(phrase.T("admin.welcome_lead", "Name", one.Title()))
+	m.nav.SetNotice(page.Line{Text: phrase.T("admin.welcome_lead", "Name", one.Title()), Action: checkLink(one.ID)})
 	if m.invite.returnTo != "" && m.w.Entry == section.Computers {
 		m.request(section.Open{Entry: m.invite.returnTo})
 	}

@@ -102,11 +102,15 @@ func (f fleet) unreachablePeerName(c Condition) string {
 		return ""
 	}
 	for _, one := range f.list {
-		other, _ := f.condition(one.ID)
-		settled := f.now.Since(max(c.Started, other.Started)) > firstStartTimeout
-		if c.Reachable && other.Reachable && settled && slices.Contains(c.Uncalled, one.ID) {
+		if other, _ := f.condition(one.ID); f.cannotCall(c, other) {
 			return one.Title()
 		}
 	}
 	return ""
+}
+
+// cannotCall reports whether a member fails to call another, although both have been on for a while.
+func (f fleet) cannotCall(from, to Condition) bool {
+	settled := f.now.Since(max(from.Started, to.Started)) > firstStartTimeout
+	return from.Reachable && to.Reachable && settled && slices.Contains(from.Uncalled, to.ID)
 }

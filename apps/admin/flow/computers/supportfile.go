@@ -1,19 +1,28 @@
 package computers
 
 import (
+	"fmt"
+	"slices"
+	"strings"
+
 	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/machines"
 )
 
 // SaveSupport asks for a file for support, with the logs of the given programs' machines. The result
 // is FileSaved.
-type SaveSupport struct{ Logs []Order }
+type SaveSupport struct {
+	Logs   []Order
+	Checks string // of every computer, in English and without names
+}
 
 // FileSaved reports where a file was saved, or with a catalogue key why it was not.
 type FileSaved struct{ Path, Why string }
 
 func (f fleet) supportRequest() (s SaveSupport) {
+	s.Checks = f.checksForSupport()
 	if f.w.Forbids(machines.RenameMachine{}) != nil {
 		return s // only this computer's logs
 	}
@@ -29,6 +38,22 @@ func (f fleet) supportRequest() (s SaveSupport) {
 		}
 	}
 	return s
+}
+
+// checksForSupport calls the computers by their IDs, since they are often named after people.
+func (f fleet) checksForSupport() string {
+	f.w.Lang, f.list = "en", slices.Clone(f.list)
+	for i, one := range f.list {
+		f.list[i].Name = string(one.ID)
+	}
+	var text strings.Builder
+	for _, one := range f.list {
+		fmt.Fprintf(&text, "%s (%s)\n", one.ID, one.Role)
+		for _, l := range f.check(one) {
+			fmt.Fprintf(&text, "  %-9s %-9s %s\n", l.topic, l.verdict, i18n.Say(f.w.Lang, l.text))
+		}
+	}
+	return text.String()
 }
 
 func (m *Model) onFileSaved(f FileSaved) {

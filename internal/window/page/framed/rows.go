@@ -143,14 +143,22 @@ func (w *Window) drawRowPrefix(r *rect, row page.Row) {
 		w.plate(room.CutLeft(width).Centre(width, plateSide), row.Letter, labelStyle)
 		return
 	}
-	ink, icon := w.Soft, widgets.Icon(row.Glyph)
-	switch {
-	case row.Warn || icon == widgets.IconWarning:
+	icon := widgets.Icon(row.Glyph)
+	ink := w.inkOfIcon(icon)
+	if row.Warn {
 		ink = w.Alert
-	case icon == widgets.IconCheck || icon == widgets.IconCircleCheck:
-		ink = w.Good
 	}
 	w.Icon(room.CutLeft(plateSide), icon, ink)
+}
+
+func (w *Window) inkOfIcon(icon widgets.Icon) colour {
+	switch icon {
+	case widgets.IconWarning:
+		return w.Alert
+	case widgets.IconCheck, widgets.IconCircleCheck:
+		return w.Good
+	}
+	return w.Soft
 }
 
 // plate draws the letter of a ticket series on its dark square.

@@ -29,6 +29,8 @@ func (w *Window) facts(b page.Block, width float32) piece {
 		value := w.text(w.say(r.End), bodyStyle.In(w.Ink), valueWidth)
 		if r.Warn {
 			value = w.warning(w.say(r.End), strongStyle, valueWidth)
+		} else if icon := widgets.Icon(r.Glyph); icon != widgets.NoIcon {
+			value = w.signed(icon, w.inkOfIcon(icon), w.say(r.End), bodyStyle.In(w.Ink), valueWidth)
 		}
 		value = stack(0, value, w.text(w.say(r.Detail), smallStyle.In(w.Soft), valueWidth))
 		rows = append(rows, sideBySide([]float32{labelWidth, valueWidth}, []piece{w.text(w.say(r.Text), bodyStyle.In(w.Soft), labelWidth), value}))
@@ -38,10 +40,15 @@ func (w *Window) facts(b page.Block, width float32) piece {
 
 // warning returns text with a sign, so that colour is not the only cue.
 func (w *Window) warning(text string, t surface.Type, width float32) piece {
+	return w.signed(widgets.IconWarning, w.Alert, text, t.In(w.Alert), width)
+}
+
+// signed returns text after an icon.
+func (w *Window) signed(icon widgets.Icon, ink colour, text string, t surface.Type, width float32) piece {
 	const indent = surface.IconSide + 5
-	words := w.text(text, t.In(w.Alert), width-indent)
+	words := w.text(text, t, width-indent)
 	return fixed(words.minHeight, func(r rect) {
-		w.Icon(area(r.X, r.Y, surface.IconSide, t.Pitch()), widgets.IconWarning, w.Alert)
+		w.Icon(area(r.X, r.Y, surface.IconSide, t.Pitch()), icon, ink)
 		r.CutLeft(indent)
 		words.draw(r)
 	})

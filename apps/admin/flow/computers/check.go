@@ -1,0 +1,281 @@
+package computers
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"okienko/internal/status/printerstate"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/machines"
+)
+
+// verdict is what the check of a computer says of one thing. Only a report makes it good, never the lack of one.
+type verdict string
+
+const (
+	good     verdict = "good"
+	faulty   verdict = "FAULTY" // it stands out in the file for support
+	unknown  verdict = "unknown"
+	optional verdict = "optional" // it is missing, and the job can do without it
+)
+
+// finding is a verdict, with what was found and the remedy.
+type finding struct {
+	verdict verdict
+	text    phrase.Text
+}
+
+func (v verdict) because(key string, pairs ...string) finding {
+	return finding{v, phrase.T(key, pairs...)}
+}
+
+// notReported is the finding about a program that is off, starting, or too old to tell.
+var notReported = unknown.because("check.not_reported")
+
+// checkLine is one thing that a computer's job needs.
+type checkLine struct {
+	topic string
+	finding
+}
+
+// checkedLevel is the feature level from which a member reports its sleep and its calls.
+const checkedLevel = 14
+
+// check returns a line for each thing that a machine's job needs.
+func (f fleet) check(one machines.Machine) (lines []checkLine) {
+	add := func(needed bool, topic string, found finding) {
+		if needed {
+			lines = append(lines, checkLine{topic, found})
+		}
+	}
+	s, _ := f.programs.report(one.ID, string(one.Role))
+	isKiosk, hasWindow := one.Role == machines.Kiosk, one.Role != machines.Web && !f.isScreenless(one)
+	isDesk := one.Role == machines.Desk && hasWindow
+	speaks := isPublic(string(one.Role)) && !f.isMute(one)
+	isUnattended := one.StaysOn || isPublic(string(one.Role)) || one.Role == machines.Web
+
+	add(hasWindow, "graphics", f.checkGraphics(one))
+	add(speaks || isDesk, "sound", checkSound(s, isDesk))
+	add(speaks, "voice", f.checkVoice(s))
+	add(isKiosk, "printer", f.checkPrinter(s))
+	add(isKiosk, "touch", checkTouch(s))
+	add(isKiosk, "keypad", checkKeypad(s))
+	add(isDesk, "keys", checkKeys(s))
+	add(isUnattended, "sleep", f.checkSleep(one))
+	add(true, "clock", f.checkClock(one))
+	add(true, "disk", f.checkDisk(one))
+	add(isUnattended, "start", f.checkStart(one))
+	add(true, "network", f.checkNetwork(one))
+	return lines
+}
+
+// isMute reports whether a display announces no calls: it hangs over a desk, or in no hall.
+func (f fleet) isMute(one machines.Machine) bool {
+	setup, _ := (&machines.State{Setups: f.office.setups}).Setup(one.ID)
+	return setup.Layout == "desk" || setup.Layout == "information" && setup.Hall == ""
+}
+
+// checkGraphics relies on a window's own test of OpenGL before it opens, and on the watchdog's of its picture.
+func (f fleet) checkGraphics(one machines.Machine) finding {
+	_, isOpen := f.programs.windowReport(one)
+	switch watchdog, _ := f.programs.report(one.ID, remote.Watchdog); {
+	case watchdog.Crashes > 0:
+		return faulty.because("check.graphics.crashes")
+	case isOpen:
+		return good.because("check.graphics.good")
+	case f.isScreenDark(one):
+		return faulty.because("check.graphics.dark")
+	}
+	return unknown.because("check.graphics.closed")
+}
+
+func checkSound(s remote.Status, isDesk bool) finding {
+	switch {
+	case s.Sound == "":
+		return notReported
+	case s.Sound != remote.NoSound:
+		return good.because("check.sound.good")
+	case isDesk:
+		return optional.because("check.sound.none_at_desk")
+	}
+	return faulty.because("check.sound.none")
+}
+
+func (f fleet) checkVoice(s remote.Status) finding {
+	if s.Voices == "" && s.Sound != remote.NoVoice {
+		return notReported
+	}
+	var missing []string
+	for _, lang := range i18n.Codes() {
+		if !slices.Contains(strings.Fields(s.Voices), lang) {
+			missing = append(missing, i18n.Say(f.w.Lang, phrase.T("setup.language."+lang)))
+		}
+	}
+	if missing != nil {
+		return faulty.because("check.voice.missing", "Languages", strings.Join(missing, ", "))
+	}
+	return good.because("check.voice.good")
+}
+
+func (f fleet) checkPrinter(s remote.Status) finding {
+	switch c := printerstate.Condition(s.Printer); {
+	case c == "":
+		return notReported
+	case c == printerstate.NoPrinter:
+		return faulty.because("check.printer.none")
+	case c.InTrouble():
+		return faulty.because("check.printer.trouble", "Trouble", i18n.Say(f.w.Lang, phrase.T(c.Key())))
+	case s.TestTicket == remote.Failed:
+		return faulty.because("check.printer.failed")
+	case c == printerstate.Unknown:
+		return unknown.because("check.printer.mute")
+	case s.TestTicket == remote.Passed:
+		return good.because("check.printer.printed")
+	}
+	return good.because("check.printer.ready")
+}
+
+func checkTouch(s remote.Status) finding {
+	switch {
+	case s.Program == "":
+		return notReported
+	case s.Touch == remote.Passed:
+		return good.because("check.touch.good")
+	case s.Touch == remote.Failed:
+		return faulty.because("check.touch.off")
+	}
+	return unknown.because("check.touch.untested")
+}
+
+func checkKeypad(s remote.Status) finding {
+	switch {
+	case s.Program == "":
+		return notReported
+	case s.Keys == remote.Passed:
+		return good.because("check.keypad.good")
+	}
+	return unknown.because("check.keypad.untested")
+}
+
+func checkKeys(s remote.Status) finding {
+	switch s.Keys {
+	case remote.Passed:
+		return good.because("check.keys.good")
+	case remote.Failed:
+		return faulty.because("check.keys.failed")
+	case remote.Forbidden: // shortcuts that were set by hand may work
+		return unknown.because("check.keys.forbidden")
+	}
+	return notReported
+}
+
+func (f fleet) checkSleep(one machines.Machine) finding {
+	c, _ := f.condition(one.ID)
+	isShutDownAtNight := f.office.night.Machine != "" && f.office.night.Machine != one.ID
+	switch {
+	case !one.Keeps || !one.StaysOn:
+		return unknown.because("check.sleep.not_held")
+	case !c.Reachable || one.Level < checkedLevel:
+		return notReported
+	case c.MaySleep:
+		return faulty.because("check.sleep.may")
+	case c.FastStartup && isShutDownAtNight:
+		return faulty.because("check.sleep.fast_startup")
+	case c.FastStartup:
+		return good.because("check.sleep.good_while_on")
+	}
+	return good.because("check.sleep.good")
+}
+
+// checkClock names the time, because the office's may be wrong too.
+func (f fleet) checkClock(one machines.Machine) finding {
+	c := f.measured(one)
+	s, runs := f.programs.mainReport(one)
+	switch {
+	case !f.contact.Current || !c.Reachable && !(runs && isWindow(s)):
+		return notReported
+	case hasWrongClock(c):
+		return faulty.because("check.clock.off", "By", i18n.Say(f.w.Lang, phrase.Difference(c.ClockOff)))
+	}
+	return good.because("check.clock.good", "Time", f.clock(f.now))
+}
+
+func (f fleet) checkDisk(one machines.Machine) finding {
+	switch c := f.measured(one); {
+	case c.DiskWarning:
+		return faulty.because("check.disk.full")
+	case f.wasRepairedLately(c):
+		return faulty.because("check.disk.repaired")
+	case c.DiskFree > 0:
+		return good.because("check.disk.good", "Size", formatSize(f.w.Lang, c.DiskFree))
+	}
+	return notReported
+}
+
+// checkStart is never good: no program can see whether the computer switches itself on.
+func (f fleet) checkStart(one machines.Machine) finding {
+	lacks := func(starter string) bool {
+		_, runs := f.programs.report(one.ID, starter)
+		return !runs && len(f.programs.running) > 0
+	}
+	c, _ := f.condition(one.ID)
+	s, isOpen := f.programs.report(one.ID, string(one.Role))
+	switch {
+	case c.Reachable && f.now.Since(c.Started) > firstStartTimeout && lacks(remote.Service):
+		return faulty.because("check.start.no_service")
+	case isOpen && isPublic(s.Program) && f.now.Since(s.Started) > firstStartTimeout && lacks(remote.Watchdog):
+		return faulty.because("check.start.no_watchdog")
+	}
+	return unknown.because("check.start.try")
+}
+
+func (f fleet) checkNetwork(one machines.Machine) finding {
+	c, known := f.condition(one.ID)
+	s, runs := f.programs.mainReport(one)
+	switch {
+	case !f.contact.Current || one.Keeps && !known:
+		return notReported
+	case c.Reachable:
+		return f.checkCalls(one, c)
+	case runs && !one.Keeps:
+		return good.because("check.network.connected")
+	case runs && f.now.Since(s.Started) > firstStartTimeout:
+		return faulty.because("check.network.closed")
+	case runs || f.isNewcomer(one):
+		return notReported
+	case f.isSilent(one):
+		return faulty.because("computers.nothing_runs")
+	}
+	return unknown.because("check.network.off")
+}
+
+// checkCalls says whether each other member can call one that is on.
+func (f fleet) checkCalls(one machines.Machine, c Condition) finding {
+	var failing, untried, callers []string
+	for _, other := range f.list {
+		// A member reports only the calls that failed, so it must have had time for one.
+		switch from, _ := f.condition(other.ID); {
+		case !other.Keeps || other.ID == one.ID:
+		case f.cannotCall(from, c):
+			failing = append(failing, other.Title())
+		case !from.Reachable || other.Level < checkedLevel || slices.Contains(from.Uncalled, one.ID),
+			f.now.Since(cmp.Or(c.Started, f.now)) < remote.MembersCallEvery+firstStartTimeout,
+			f.now.Since(from.Started) < firstStartTimeout:
+			untried = append(untried, other.Title())
+		default:
+			callers = append(callers, other.Title())
+		}
+	}
+	switch {
+	case failing != nil:
+		return faulty.because("check.network.uncalled", "Names", strings.Join(failing, "; "))
+	case untried != nil:
+		return unknown.because("check.network.untried", "Names", strings.Join(untried, "; "))
+	case callers == nil:
+		return unknown.because("check.network.alone")
+	}
+	return good.because("check.network.called")
+}

@@ -1,0 +1,222 @@
+package computers
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/signage"
+)
+
+// checkedOffice is a small office that was set up by the handbook an hour ago.
+type checkedOffice struct {
+	state   machines.State
+	health  map[machines.ID]*Condition
+	reports map[string]*remote.Status // by machine and program
+}
+
+func byTheHandbook() *checkedOffice {
+	started := noon.Add(-time.Hour)
+	o := &checkedOffice{state: machines.State{Level: office.Level}, health: map[machines.ID]*Condition{}, reports: map[string]*remote.Status{}}
+	add := func(id machines.ID, name string, role machines.Role, keeps bool, window remote.Status, others ...string) {
+		one := machines.Machine{ID: id, Name: name, Role: role, Keeps: keeps, StaysOn: keeps, Level: office.Level}
+		one.Processes = []machines.Process{{Place: string(role) + "-1"}}
+		o.state.Machines = append(o.state.Machines, one)
+		if keeps {
+			o.health[id] = &Condition{ID: id, Reachable: true, Started: started, DiskFree: 50e9}
+		}
+		for _, program := range append(others, string(role)) {
+			s := remote.Status{}
+			if program == string(role) {
+				s = window
+			}
+			s.Machine, s.Program, s.Started, s.DiskFree = id, program, started, 50e9
+			o.reports[string(id)+"/"+program] = &s
+		}
+	}
+	speaking := remote.Status{Sound: remote.SoundOK, Voices: "pl en uk"}
+	kiosk := speaking
+	kiosk.Printer, kiosk.Touch, kiosk.Keys = "ok", remote.Passed, remote.Passed
+	add("a", "Zofia Nowak", machines.Admin, true, remote.Status{}, remote.Service)
+	add("k", "Front door", machines.Kiosk, true, kiosk, remote.Service, remote.Watchdog)
+	add("h", "Ground floor", machines.Hall, true, speaking, remote.Service, remote.Watchdog)
+	add("d", "Anna Kowalska", machines.Desk, false, remote.Status{Sound: remote.SoundOK, Keys: remote.Passed})
+	return o
+}
+
+func (o *checkedOffice) switchOff(id machines.ID) {
+	for key, s := range o.reports {
+		if s.Machine == id {
+			delete(o.reports, key)
+		}
+	}
+	if c := o.health[id]; c != nil {
+		c.Reachable = false // the rest stays as it was last reported
+	}
+}
+
+func (o *checkedOffice) open(t *testing.T) *manager {
+	w, h, p := open(t), Health{Known: true}, Programs{}
+	w.hear(o.state)
+	for _, c := range o.health {
+		h.Machines = append(h.Machines, *c)
+	}
+	for _, s := range o.reports {
+		p.Running = append(p.Running, *s)
+	}
+	w.tell(h, p)
+	return w
+}
+
+// verdicts returns a machine's check as "topic:verdict", with the topic alone if it is good.
+func (w *manager) verdicts(id machines.ID) string {
+	var all []string
+	for _, l := range w.m.check(w.m.machineOf(signage.ScreenID(id))) {
+		all = append(all, strings.TrimSuffix(l.topic+":"+string(l.verdict), ":good"))
+	}
+	return strings.Join(all, " ")
+}
+
+func TestAnOfficeSetUpByTheHandbookHasNoFault(t *testing.T) {
+	o := byTheHandbook()
+	o.health["a"].FastStartup = true // as Windows comes
+	o.reports["d/desk"].Sound = remote.NoSound
+	w := o.open(t)
+	for id, want := range map[machines.ID]string{
+		"a": "graphics sleep clock disk start:unknown network",
+		"k": "graphics sound voice printer touch keypad sleep clock disk start:unknown network",
+		"h": "graphics sound voice sleep clock disk start:unknown network",
+		"d": "graphics sound:optional keys clock disk network",
+	} {
+		if got := w.verdicts(id); got != want {
+			t.Errorf("%s: got %q, want %q", id, got, want)
+		}
+	}
+}
+
+func TestEachFindingNamesItsRemedy(t *testing.T) {
+	type o = *checkedOffice
+	for _, c := range []struct {
+		id      machines.ID
+		topic   string
+		verdict verdict
+		says    string
+		change  func(o)
+	}{
+		{"k", "graphics", faulty, "graphics driver", func(o o) { o.reports["k/watchdog"].Crashes = 1 }},
+		{"h", "sound", faulty, "Connect a loudspeaker", func(o o) { o.reports["h/hall"].Sound = remote.NoSound }},
+		{"h", "voice", faulty, "for: Ukrainian. Add it", func(o o) { o.reports["h/hall"].Voices = "pl en" }},
+		{"h", "voice", faulty, "Polish, English", func(o o) { o.reports["h/hall"].Voices, o.reports["h/hall"].Sound = "", remote.NoVoice }},
+		{"h", "voice", unknown, "not reported", func(o o) { o.reports["h/hall"].Voices = "" }},
+		{"k", "printer", faulty, "put in a new roll", func(o o) { o.reports["k/kiosk"].Printer = "paper-out" }},
+		{"k", "printer", faulty, "staff menu", func(o o) { o.reports["k/kiosk"].Printer = "no-printer" }},
+		{"k", "printer", faulty, "try again", func(o o) { o.reports["k/kiosk"].TestTicket = remote.Failed }},
+		{"k", "printer", good, "test ticket", func(o o) { o.reports["k/kiosk"].TestTicket = remote.Passed }},
+		{"k", "printer", unknown, "comes out", func(o o) { o.reports["k/kiosk"].Printer, o.reports["k/kiosk"].TestTicket = "unknown", remote.Passed }},
+		{"k", "touch", faulty, "Calibrate", func(o o) { o.reports["k/kiosk"].Touch = remote.Failed }},
+		{"k", "touch", unknown, "Touch test", func(o o) { o.reports["k/kiosk"].Touch = "" }},
+		{"k", "keypad", unknown, "press one", func(o o) { o.reports["k/kiosk"].Keys = "" }},
+		{"d", "keys", faulty, "choose another", func(o o) { o.reports["d/desk"].Keys = remote.Failed }},
+		{"d", "keys", unknown, "by hand", func(o o) { o.reports["d/desk"].Keys = remote.Forbidden }},
+		{"a", "sleep", faulty, "Turn off sleep", func(o o) { o.health["a"].MaySleep = true }},
+		{"a", "sleep", unknown, "not reported", func(o o) { o.state.Machines[0].Level = 13 }},
+		{"h", "sleep", unknown, "sleep is off", func(o o) { o.state.Machines[2].StaysOn = false }},
+		{"k", "sleep", faulty, "Fast Startup", func(o o) { o.health["k"].FastStartup, o.state.Night.Machine = true, "a" }},
+		{"a", "sleep", good, "not fall asleep", func(o o) { o.health["a"].FastStartup, o.state.Night.Machine = true, "a" }},
+		{"k", "clock", faulty, "set the time", func(o o) { o.health["k"].ClockOff = time.Minute }},
+		{"d", "clock", faulty, "set the time", func(o o) { o.reports["d/desk"].ClockOff = -time.Minute }},
+		{"d", "disk", faulty, "Delete", func(o o) { o.reports["d/desk"].DiskFree = 1e6 }},
+		{"a", "disk", faulty, "disk checked", func(o o) { o.health["a"].Repaired = noon.Add(-time.Hour) }},
+		{"a", "start", faulty, "Install its package", func(o o) { delete(o.reports, "a/service") }},
+		{"a", "start", unknown, "BIOS", func(o o) { delete(o.reports, "a/service"); o.health["a"].Started = noon }},
+		{"k", "start", faulty, "okienko-watchdog", func(o o) { delete(o.reports, "k/watchdog") }},
+		{"k", "network", faulty, "to it: Ground floor. Check the firewalls", func(o o) { o.health["h"].Uncalled = []machines.ID{"k"} }},
+		{"k", "network", faulty, "its firewall", func(o o) { o.health["k"].Reachable = false }},
+		{"k", "network", faulty, "its power", func(o o) { o.switchOff("k") }},
+		{"k", "network", unknown, "for: Ground floor. Keep", func(o o) { o.switchOff("h") }},
+		{"k", "network", unknown, "for: Ground floor. Keep", func(o o) { o.state.Machines[2].Level = 13 }},
+		{"k", "network", unknown, "wait", func(o o) { o.health["k"].Started = noon.Add(-4 * time.Minute) }},
+		{"a", "network", unknown, "No other", func(o o) { o.state.Machines = o.state.Machines[:1] }},
+	} {
+		o := byTheHandbook()
+		c.change(o)
+		m := o.open(t).m
+		lines := m.check(m.machineOf(signage.ScreenID(c.id)))
+		l := lines[slices.IndexFunc(lines, func(l checkLine) bool { return l.topic == c.topic })]
+		if text := i18n.Say("en", l.text); l.verdict != c.verdict || !strings.Contains(text, c.says) {
+			t.Errorf("%s of %s: got %s %q, want %s with %q", c.topic, c.id, l.verdict, text, c.verdict, c.says)
+		}
+	}
+}
+
+func TestNothingIsGoodWithoutAReport(t *testing.T) {
+	for _, one := range byTheHandbook().state.Machines {
+		o := byTheHandbook()
+		o.switchOff(one.ID)
+		off, cutOff := o.open(t), byTheHandbook().open(t)
+		cutOff.tell(feed.Contact{Since: noon}, Programs{})
+		for _, w := range []*manager{off, cutOff} {
+			for _, l := range w.m.check(one) {
+				if l.verdict == good {
+					t.Errorf("%s is silent, and its %s is called good", one.Name, l.topic)
+				}
+			}
+		}
+	}
+}
+
+func TestADisplayThatAnnouncesNothingNeedsNoSound(t *testing.T) {
+	for _, setup := range []machines.Setup{{Machine: "h", Layout: "desk", Desk: 1}, {Machine: "h", Layout: "information"}} {
+		o := byTheHandbook()
+		o.state.Setups, o.reports["h/hall"].Sound = []machines.Setup{setup}, remote.NoSound
+		if got, want := o.open(t).verdicts("h"), "graphics sleep clock disk start:unknown network"; got != want {
+			t.Errorf("%s: got %q, want %q", setup.Layout, got, want)
+		}
+	}
+}
+
+func TestTheCheckHasAKioskTryItsPrinter(t *testing.T) {
+	o := byTheHandbook()
+	o.reports["k/kiosk"].Member = "h"
+	w := o.open(t)
+	w.press("check")
+	if _, offered := w.page().Item("test"); offered {
+		t.Error("the manager's computer is offered a test that it cannot make")
+	}
+	w.tell(section.Open{Entry: section.Computers, Item: checkItem("k")})
+	w.press("test")
+	if got, _ := w.last().(Order); got.Action != remote.Test || got.Machine != "k" || got.Program != "kiosk" || got.Via != "h" {
+		t.Fatalf("got %+v, want a test at the kiosk", w.last())
+	}
+	w.tell(Ordered{Machine: "k", Action: remote.Test})
+	if w.on(checking); w.page().Line.Text.Key != "check.line_tested" {
+		t.Errorf("got the line %v, want that the test has begun", w.page().Line)
+	}
+}
+
+func TestTheFileForSupportHasTheChecksWithoutNames(t *testing.T) {
+	o := byTheHandbook()
+	o.health["a"].Uncalled = []machines.ID{"k"}
+	w := o.open(t)
+	w.window.Lang = "pl"
+	w.press(supportID)
+	got := w.last().(SaveSupport).Checks
+	if !strings.Contains(got, "k (kiosk)\n  graphics  good") || !strings.Contains(got, "FAULTY    These cannot connect to it: a.") {
+		t.Errorf("got %s, want the kiosk's check in English", got)
+	}
+	for _, one := range o.state.Machines {
+		if strings.Contains(got, one.Name) {
+			t.Errorf("the file names %q", one.Name)
+		}
+	}
+	if w.m.list[0].Name != "Zofia Nowak" {
+		t.Errorf("the list now calls a computer %q", w.m.list[0].Name)
+	}
+}
