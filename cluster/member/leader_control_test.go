@@ -89,7 +89,7 @@ func health(t *testing.T, w *clustertest.Window, what string, ok func(cluster.He
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	defer cancel()
 	var last cluster.Health
-	for ctx.Err() == nil {
+	for ; ctx.Err() == nil; time.Sleep(pollEvery) {
 		var h cluster.Health
 		if err := w.Ask(ctx, cluster.AboutHealth, nil, &h); err == nil && ok(h) {
 			return h
