@@ -76,6 +76,7 @@ type Client struct {
 	index       uint64              // of the last log entry applied to state
 	forked      bool                // the state may have entries of a member whose log has forked
 	unconfirmed bool                // the state was reloaded after a fork, and no member has been current since
+	beforeJump  progress            // of a state that was replaced, until a member is current
 	lastCurrent time.Time           // when the present member was last current
 	unpublished pendingNews
 	inContact   bool            // in contact since the last logged loss
@@ -283,10 +284,12 @@ func (c *Client) onBeat(f Frame) error {
 	switch {
 	case current:
 		c.logContact(b)
+		c.checkContinuity()
 		c.lastCurrent = time.Now()
 	case time.Since(c.lastCurrent) > isolationTimeout && len(machineIDs(c.members)) > 1:
-		// A current member that stays behind a state which was never current shows that the state is of an old copy.
-		c.forked = c.forked || b.Current && !c.contact.wasEverCurrent()
+		// A current member stays behind, so either it or this state is of an old copy. It is believed if other voters
+		// back it, or if this state was never current.
+		c.forked = c.forked || b.Backed || b.Current && !c.contact.wasEverCurrent()
 		return errIsolated
 	}
 	return nil

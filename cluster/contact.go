@@ -62,11 +62,10 @@ func (c *contact) setTrouble(t feed.Trouble) {
 	c.report()
 }
 
-func (c *contact) noteLostTickets() {
+func (c *contact) setLostTickets(at time.Time) {
 	c.mu.Lock()
-	c.lostTickets = time.Now()
+	c.lostTickets = at // the next heartbeat reports it
 	c.mu.Unlock()
-	c.report()
 }
 
 // watch reports a loss of contact, which no message announces.

@@ -124,6 +124,7 @@ type Beat struct {
 
 	Twice  feed.Twice `json:"twice,omitzero"`   // set if the office has split into two sides that both serve
 	Forked bool       `json:"forked,omitempty"` // it has stopped serving, because another member's log differs from its own
+	Backed bool       `json:"backed,omitempty"` // it is current among several voters, so it is no old copy of a lone one
 
 	// Deprecated: use Trouble.
 	Ails feed.Trouble `json:"-"`

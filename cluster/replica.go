@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"io"
+	"time"
 
 	"okienko/internal/status/feed"
 	"okienko/office/machines"
@@ -27,10 +28,11 @@ func (c *Client) loadState(index uint64, encoded io.Reader) error {
 	if incarnation.Compare(c.cfg.Identity.Incarnation()) < 0 {
 		return ErrOlderLife // the member has not loaded the current one yet
 	}
-	continues := c.index > 0 && incarnation.Compare(c.incarnation) == 0
-	if old := &c.state.Queue; continues && state.Queue.LacksTicket(old.LastTicket(), old.Day.Date) {
-		c.cfg.Log.Warn("this member lacks tickets that the previous one had, as when a computer was put back from an old copy")
-		c.contact.noteLostTickets()
+	if incarnation.Compare(c.incarnation) != 0 { // a person has chosen this state, and is told what it lacks
+		c.beforeJump = progress{}
+		c.contact.setLostTickets(time.Time{})
+	} else if old := &c.state.Queue; c.beforeJump == (progress{}) {
+		c.beforeJump = progress{old.Day.Date, old.LastTicket(), old.LastCall}
 	}
 	c.publish() // flush the changes before the jump
 	c.state = state
@@ -43,6 +45,23 @@ func (c *Client) loadState(index uint64, encoded io.Reader) error {
 	}
 	c.cfg.News(feed.News{State: state, Now: c.Now(), Jump: true})
 	return nil
+}
+
+// progress is how far a state has come in serving people.
+type progress struct {
+	date   string
+	ticket queue.TicketID // the last one
+	call   uint64
+}
+
+// checkContinuity warns if the state, now that it is current, lacks what it had before it was last replaced.
+func (c *Client) checkContinuity() {
+	had, q := c.beforeJump, &c.state.Queue
+	if q.LacksTicket(had.ticket, had.date) || q.LastCall < had.call {
+		c.cfg.Log.Warn("this member lacks tickets or calls that the previous one had, as when a computer was put back from an old copy")
+		c.contact.setLostTickets(time.Now())
+	}
+	c.beforeJump = progress{}
 }
 
 // applyEntry applies one entry of the log to the client's copy.

@@ -211,26 +211,34 @@ func TestAWindowThatStartsAtAnOldCopyGetsTheOfficesState(t *testing.T) {
 	}
 }
 
-func TestAWindowThatMovesToAnOldCopySaysThatTicketsHaveVanished(t *testing.T) {
+func TestAWindowThatMovesToAnOldCopySaysSoAndFindsItsWayBack(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
-		o, _ := afterANight(t)
+		o, w := afterANight(t)
+		w.Close()
 		desk := o.Window("m2", "m1")
 		desk.Until(ticketsAre(3))
 		desk.UntilContact("all is well", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
+		o.Drop("m2")
+		o.Drop("m3")
 		o.Cut("m1")
 		o.Start("m1")
 		until(t, "it leads", func() bool { return stored(t, o, "m1").Works })
 		old := o.Reaching("m1")
-		for range 60 {
+		for range 200 {
 			old.Must(queue.PassTime{})
 		}
-		o.Drop("m2")
-		o.Drop("m3")
+		old.Close()
 		o.Join("m1")
-		desk.UntilContact("it warns", func(c feed.Contact) bool { return c.LostTickets })
+		desk.UntilContact("it warns", func(c feed.Contact) bool { return c.Current && c.LostTickets })
+
+		o.Drop("m1")
+		o.Start("m2")
+		o.Start("m3")
+		desk.Until(ticketsAre(3)) // although the office's log is the shorter one
+		desk.Must(clustertest.Issue())
 		time.Sleep(15 * time.Minute)
-		desk.UntilContact("the warning ends", func(c feed.Contact) bool { return !c.LostTickets })
+		desk.UntilContact("the warning ends", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
 	})
 }
 

@@ -55,7 +55,7 @@ type Contact struct {
 	AwaitsWhy Trouble // why it does not help, although it is on
 
 	Twice       Twice // zero unless the office runs twice
-	LostTickets bool  // a member has lately sent a state that lacks tickets of the one before
+	LostTickets bool  // a member has lately sent a state that lacks tickets or calls of the one before
 }
 
 // RunsTwice reports whether the office has two sides.

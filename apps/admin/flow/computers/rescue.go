@@ -159,10 +159,16 @@ func (pb *pageBuilder) rescueKeyPage() {
 
 func (pb *pageBuilder) rescueConfirmPage() {
 	pb.page.Title = phrase.T("rescue.title")
-	pb.Heading(phrase.T("rescue.agree_lead"))
+	for _, one := range pb.rescue.survey.Machines {
+		if one.ID == pb.rescue.from {
+			pb.Heading(phrase.T("rescue.agree_lead", "Name", pb.displayName(one.Name, one.Old)))
+		}
+	}
 	pb.Body(phrase.T("rescue.agree_others"))
 	pb.Note(page.Warning, pb.lossWarning())
-	pb.Body(phrase.T("rescue.agree_apart"))
+	if !pb.rescue.allAnswer() {
+		pb.Body(phrase.T("rescue.agree_apart"))
+	}
 	pb.buttons(pb.backTo(rescueKey))
 	pb.confirmByName(pb.officeName(), "rescue.do_rescue", func() {
 		pb.show(rescueRunning)
@@ -192,7 +198,9 @@ func (pb *pageBuilder) rescueResultPage() {
 		return
 	}
 	pb.Note(page.Info, phrase.T("rescue.done")).Glyph = "check"
-	pb.Body(phrase.T("rescue.done_next"))
+	if !pb.rescue.survey.Twice { // two sides have lost no computer
+		pb.Body(phrase.T("rescue.done_next"))
+	}
 	pb.buttons(pb.nextButton("admin.do_machines", "arrow-right", pb.leave))
 	pb.escapeLeaves()
 }

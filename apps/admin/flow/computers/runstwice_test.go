@@ -46,7 +46,7 @@ func TestARescueOfTwoSidesShowsWhatEachHasServed(t *testing.T) {
 	w.press(string(rescueIntro))
 	w.press(nextID)
 	side := func(id machines.ID, ticket string) Survivor {
-		return Survivor{ID: id, Answers: true, Newest: noon, Served: queue.Served{Ticket: ticket, TicketAt: noon}}
+		return Survivor{ID: id, Name: string(id), Answers: true, Newest: noon, Served: queue.Served{Ticket: ticket, TicketAt: noon}}
 	}
 	w.tell(Surveyed{Best: "b", Twice: true, Machines: []Survivor{side("a", "A002"), side("b", "A107")}})
 	w.says("The other side’s tickets leave the queue")
@@ -54,6 +54,10 @@ func TestARescueOfTwoSidesShowsWhatEachHasServed(t *testing.T) {
 		if row := w.page().Left[1].Rows[i]; !strings.Contains(row.Detail.Words, want) || row.On != (i == 1) {
 			t.Errorf("got the row %+v, want %q in it, and the second chosen", row, want)
 		}
+	}
+	w.m.show(rescueConfirm)
+	if all := w.says("from the data of “b”"); strings.Contains(all, "silent") {
+		t.Errorf("got %q, want no word of silent computers", all)
 	}
 }
 
