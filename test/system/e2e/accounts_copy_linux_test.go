@@ -120,7 +120,7 @@ func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
 		manager.presses("Return")
 		manager.sees("Odpowiada jeden komputer")
 		manager.confirmsRescue(paper)
-		manager.sees("Teraz dodaj komputery")
+		manager.sees(words("admin.do_machines"))
 	})
 	o.step("serve at the old computers", func() {
 		desk.startsService()

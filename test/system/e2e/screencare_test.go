@@ -53,7 +53,8 @@ func (n *newcomer) looksAfter(screen *newcomer) {
 
 	n.points(words("attention.do_computer"))
 	n.pointsBelow("admin.order.restart")
-	n.pointsBelow("computers.do_confirm")
+	n.sees("Uruchomić program ponownie")
+	n.points(words("computers.do_confirm")) // the status line below may have that word too
 	n.sees(words("admin.line_restarted"))
 }
 
