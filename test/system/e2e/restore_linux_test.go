@@ -72,7 +72,7 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	}
 	must(t, lab.UntilSettled(ctx, program, manager.file, 3))
 	manager.sees(words("admin.state_current"), "F6")
-	manager.isTold("Dane odłożono na tych")
+	manager.isTold("Nowsze dane odłożono")
 	must(t, lab.Until(ctx, "the desk to be listed by its name", func() bool {
 		return strings.Contains(does(t, ctx, program, "machines", manager.file), "Pokoj")
 	}))

@@ -53,14 +53,14 @@ func (f fleet) replacedDataConcern() []section.Concern {
 		return nil
 	}
 	text := phrase.T("restore.replaced_span", "From", f.dateTime(newest.Backup), "Until", f.dateTime(newest.Until))
-	if newest.Rescued {
-		text = phrase.T("restore.replaced_until", "Name", holder.Title(), "Until", f.dateTime(newest.Until))
-	}
-	c := section.NewNotice(machines.Notice{Kind: machines.DataReplaced, At: newest.Until}, text, showRemedy(holder))
 	details := []phrase.Text{
 		phrase.T("restore.replaced", "Names", strings.Join(names, ", ")),
 		phrase.T("restore.replaced_where", "Name", holder.Title(), "Folder", newest.Folder),
 	}
+	if newest.Rescued { // it need not be newer than what the office kept
+		text, details = phrase.T("restore.replaced_until", "Name", holder.Title(), "Until", f.dateTime(newest.Until)), details[1:]
+	}
+	c := section.NewNotice(machines.Notice{Kind: machines.DataReplaced, At: newest.Until}, text, showRemedy(holder))
 	if _, n := f.lostBookings(); n > 0 {
 		r, how := remedy("admin.way_upgrade", string(upgrading)), "restore.bookings_upgrade"
 		if f.canReturnBookings() {
