@@ -129,6 +129,7 @@ func wantRoll(t *testing.T, data, want string) {
 }
 
 func TestATestTicketSaysWhetherItWasPrinted(t *testing.T) {
+	suite.System(t, "real deadlines")
 	k, results := startPrinting(t, t.TempDir(), 80), make(chan bool, 1)
 	printed := func() bool {
 		k.printing.test(flow.PrintTest{Lang: "pl"}, func(printed bool) { results <- printed })
