@@ -13,15 +13,15 @@ import (
 
 // logind stands in for the system's. As there, an inhibitor is one end of a pipe.
 type logind struct {
-	inhibitor *os.File // nil if it is refused
+	inhibitor dbus.UnixFD // 0 if it is refused
 	canSleep  string
 }
 
 func (l logind) Inhibit(what, _, _, mode string) (dbus.UnixFD, *dbus.Error) {
-	if l.inhibitor == nil || what != "sleep" || mode != "block" {
+	if l.inhibitor == 0 || what != "sleep" || mode != "block" {
 		return 0, dbus.MakeFailedError(os.ErrPermission)
 	}
-	return dbus.UnixFD(l.inhibitor.Fd()), nil
+	return l.inhibitor, nil
 }
 
 func (l logind) CanSuspend() (string, *dbus.Error) { return l.canSleep, nil }
@@ -44,7 +44,7 @@ func TestKeepingAwake(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer watched.Close()
-	bus.Serve(logind{inhibitor, "challenge"}, logindName, logindPath, logindManager)
+	bus.Serve(logind{dbus.UnixFD(inhibitor.Fd()), "challenge"}, logindName, logindPath, logindManager)
 	release, err := KeepAwake("a test")
 	if err != nil {
 		t.Fatal(err)
