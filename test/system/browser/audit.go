@@ -17,6 +17,9 @@ import (
 //go:embed audit.js
 var auditScript string
 
+//go:embed hold.js
+var holdScript string
+
 // axeScript reads axe-core from the repository. It searches upwards from the working folder, which in a test is that of
 // its package.
 var axeScript = sync.OnceValues(func() ([]byte, error) {
@@ -70,7 +73,7 @@ func (tab *Tab) Audit(name string) {
 // controls without an edge and faults of a walk with the Tab key. The walk moves the focus.
 func (tab *Tab) Faults() []string {
 	tab.t.Helper()
-	tab.Eval(auditScript, nil)
+	defer tab.beginAudit()()
 	tab.Run(media())
 	var faults []string
 	if !tab.noScript {
@@ -85,6 +88,14 @@ func (tab *Tab) Faults() []string {
 	faults = append(faults, tab.walk()...)
 	tab.Run(media(), phone.set())
 	return faults
+}
+
+// beginAudit loads the checks, and keeps the page as it is until end is called.
+func (tab *Tab) beginAudit() (end func()) {
+	tab.t.Helper()
+	tab.Eval(auditScript, nil)
+	tab.Eval("void window.holdUpdates?.()", nil) // a page without scripts has no updates
+	return func() { tab.Eval("void window.releaseUpdates?.()", nil) }
 }
 
 func (tab *Tab) check(condition, script string) (faults []string) {
@@ -111,7 +122,7 @@ func (tab *Tab) axe() []string {
 // FaultsInTheDark returns the page's faults of contrast for a person who prefers dark colours.
 func (tab *Tab) FaultsInTheDark() []string {
 	tab.t.Helper()
-	tab.Eval(auditScript, nil)
+	defer tab.beginAudit()()
 	tab.Run(media("prefers-color-scheme", "dark"))
 	defer tab.Run(media())
 	return tab.axe()

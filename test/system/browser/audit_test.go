@@ -40,6 +40,29 @@ func TestAuditFindsFaults(t *testing.T) {
 	}
 }
 
+func TestAPageStandsStillDuringItsAudit(t *testing.T) {
+	t.Parallel()
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/events" {
+			fmt.Fprint(w, `<!doctype html><html lang="en"><title>Page</title><main><h1>Page</h1><p id="live"></p></main><script>
+				const source = new EventSource("/events");
+				source.onmessage = e => { live.innerHTML = "<button>" + e.data + "</button>"; };
+				addEventListener("keyup", () => source.dispatchEvent(new MessageEvent("message", {data: "Second"})));</script>`)
+			return
+		}
+		w.Header().Set("Content-Type", "text/event-stream")
+		fmt.Fprint(w, "data: First\n\n")
+		w.(http.Flusher).Flush()
+		<-r.Context().Done()
+	}))
+	t.Cleanup(server.Close)
+	tab := browser.Open(t)
+	tab.Go(server.URL)
+	tab.UntilText("First")
+	tab.Audit("live")
+	tab.UntilText("Second")
+}
+
 func TestWithoutScript(t *testing.T) {
 	t.Parallel()
 	tab := browser.Open(t).WithoutScript()

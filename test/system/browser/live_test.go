@@ -151,7 +151,7 @@ func pageOfTicket(id queue.TicketID, lang string) string {
 
 // fixedText returns the text of a catalogue key, up to its first value.
 func fixedText(lang, key string) string {
-	text, _, _ := strings.Cut(i18n.Translate(lang, key, 0, map[string]string{"Day": "|", "Until": "|", "Time": "|", "Desk": "|", "Where": "|"}), "|")
+	text, _, _ := strings.Cut(i18n.Translate(lang, key, 0, map[string]string{"Day": "|", "Until": "|", "Time": "|", "Desk": "|", "Where": "|", "Wait": "|"}), "|")
 	return strings.TrimSpace(text)
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -64,7 +65,10 @@ func Open(t testing.TB) *Tab {
 			t.Errorf("the browser reports: %s", e)
 		}
 	})
-	tab.Run(emulation.SetFocusEmulationEnabled(true), phone.set())
+	tab.Run(emulation.SetFocusEmulationEnabled(true), phone.set(), chromedp.ActionFunc(func(ctx context.Context) error {
+		_, err := page.AddScriptToEvaluateOnNewDocument(holdScript).Do(ctx)
+		return err
+	}))
 	return tab
 }
 

@@ -50,7 +50,7 @@ func TestTicketPageIsAccessibleInEveryState(t *testing.T) {
 func (h holder) auditVisit() {
 	ahead := []queue.TicketID{h.issue("identity-card"), h.issue("residence")}
 	id := h.take("identity-card")
-	h.audit("waiting", "site.sound")
+	h.audit("waiting", "answer.wait") // until the forecast knows the ticket, its turn may be near
 	h.tab.Printout("ticket-waiting." + h.lang)
 	h.tab.Follow("#give-up")
 	h.audit("give-up", "site.give_up_yes")
