@@ -12,7 +12,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/sleep"
 	"okienko/office"
@@ -71,13 +70,9 @@ type Client struct {
 	routes       routes
 
 	// Owned by the follow goroutine.
-	state       *office.State
-	incarnation joining.Incarnation // the incarnation of state
-	index       uint64              // of the last log entry applied to state
-	forked      bool                // the state may have entries of a member whose log has forked
-	unconfirmed bool                // the state was reloaded after a fork, and no member has been current since
-	beforeJump  progress            // of a state that was replaced, until a member is current
-	lastCurrent time.Time           // when the present member was last current
+	replica
+	continuity
+	lastCurrent time.Time // when the present member was last current
 	unpublished pendingNews
 	inContact   bool            // in contact since the last logged loss
 	members     []Member        // members it may dial
@@ -93,7 +88,7 @@ type Client struct {
 func Open(cfg ClientConfig) *Client {
 	cfg = cfg.withDefaults()
 	ctx, cancel := context.WithCancel(context.Background())
-	c := &Client{cfg: cfg, name: newName(), cancel: cancel, closed: ctx.Done(), state: office.New(), members: cfg.Members, addressBook: NewAddressBook()}
+	c := &Client{cfg: cfg, name: newName(), cancel: cancel, closed: ctx.Done(), replica: replica{state: office.New()}, members: cfg.Members, addressBook: NewAddressBook()}
 	c.questions.asker, c.questions.waiting = cfg.Identity, make(map[uint64]chan Reply)
 	c.requests.waiting = make(map[uint64]*request)
 	c.routes.update(cfg.Members, nil)
@@ -153,6 +148,7 @@ func (c *Client) follow(ctx context.Context) {
 		start := time.Now()
 		err := c.runSession(ctx, member, next < len(all)-1)
 		c.logLoss(ctx, member, next, err)
+		c.noteOldCopy(member, errors.Is(err, errOldCopy))
 		if c.handleRemoval(ctx, err) {
 			return
 		}
@@ -205,11 +201,9 @@ func (c *Client) runSession(ctx context.Context, member string, hasUntried bool)
 	if err := c.checkMember(conn.peer); err != nil {
 		return err
 	}
-	c.resetIndex()
-	if err := conn.Send(resumeFrame(c.index, c.state.Queue.Now, c.cfg.Identity.Process)); err != nil {
+	if err := c.resume(conn); err != nil {
 		return err
 	}
-	c.requests.setConn(conn)
 	c.questions.setConn(conn)
 	defer c.questions.setConn(nil)
 	c.lastCurrent = time.Now()
@@ -229,20 +223,10 @@ func (c *Client) runSession(ctx context.Context, member string, hasUntried bool)
 			return err
 		}
 		c.publishUnless(conn.Buffered(FrameCommit))
-		if c.index > 0 && c.wantsRefresh.Swap(false) {
+		if (c.index > 0 || c.unconfirmed) && c.wantsRefresh.Swap(false) {
 			c.publish() // flush earlier changes
 			c.cfg.News(feed.News{State: c.state, Now: c.Now(), Jump: true})
 		}
-	}
-}
-
-// resetIndex drops the log position if the next member's log may be shorter and still be the right one: after a
-// recovery, as indexes restart in each incarnation, and after a fork. After a fork it does so until a member is
-// current, since an old copy that has just restarted does not know that it is one.
-func (c *Client) resetIndex() {
-	c.unconfirmed = c.unconfirmed || c.forked
-	if c.unconfirmed || c.incarnation.Compare(c.cfg.Identity.Incarnation()) < 0 {
-		c.index, c.forked = 0, false
 	}
 }
 
@@ -267,30 +251,24 @@ func (c *Client) onFrame(f Frame) error {
 	return nil
 }
 
-// onBeat handles a member's heartbeat. It returns errIsolated if the member is isolated, so that the
-// client tries another, which may be with the majority.
+// onBeat handles a member's heartbeat. It returns an error if the client should try another member, which may be with
+// the majority.
 func (c *Client) onBeat(f Frame) error {
 	b, err := ReadBeat(f)
 	if err != nil {
 		return err
 	}
-	c.forked = c.forked || b.Forked
-	c.unconfirmed = c.unconfirmed && !b.Current
-	before := c.contact.now()
-	current := c.contact.onBeat(b, c.index)
+	before, current := c.contact.now(), c.judgeMember(b)
+	c.contact.onBeat(b, current)
 	if c.contact.now().Since(before).Abs() > feed.MaxClockOff {
 		c.wantsRefresh.Store(true) // earlier news used the wrong time
 	}
 	switch {
 	case current:
 		c.logContact(b)
-		c.checkContinuity()
 		c.lastCurrent = time.Now()
-	case time.Since(c.lastCurrent) > isolationTimeout && len(machineIDs(c.members)) > 1:
-		// A current member stays behind, so either it or this state is of an old copy. It is believed if other voters
-		// back it, or if this state was never current.
-		c.forked = c.forked || b.Backed || b.Current && !c.contact.wasEverCurrent()
-		return errIsolated
+	case time.Since(c.lastCurrent) > isolationTimeout:
+		return c.reasonToLeave(b)
 	}
 	return nil
 }

@@ -33,26 +33,29 @@ type contact struct {
 	trouble       feed.Trouble
 	lastBeat      Beat
 	lostTickets   time.Time // when tickets last vanished from the state, in local time
+	oldCopy       string    // the name of a computer whose state the client refuses
 }
 
-// onBeat records a heartbeat and reports whether the member is current. A member whose index is
-// behind the client's does not count as current.
-func (c *contact) onBeat(b Beat, index uint64) bool {
-	current := b.Current && b.Index >= index
+// onBeat records a heartbeat, and whether the client takes its member as current.
+func (c *contact) onBeat(b Beat, current bool) {
 	c.mu.Lock()
 	c.offset, c.lastBeat = b.Now.Time().Sub(c.clock()), b
 	if current {
-		c.lastCurrent, c.lastCurrentAt = time.Now(), b.Now
+		c.lastCurrent, c.lastCurrentAt, c.oldCopy = time.Now(), b.Now, ""
 	}
 	c.mu.Unlock()
 	c.report()
-	return current
 }
 
-func (c *contact) wasEverCurrent() bool {
+func (c *contact) noteOldCopy(name string, isOld bool) {
 	c.mu.Lock()
-	defer c.mu.Unlock()
-	return !c.lastCurrent.IsZero()
+	if isOld {
+		c.oldCopy = name
+	} else if c.oldCopy == name {
+		c.oldCopy = ""
+	}
+	c.mu.Unlock()
+	c.report()
 }
 
 func (c *contact) setTrouble(t feed.Trouble) {
@@ -64,7 +67,7 @@ func (c *contact) setTrouble(t feed.Trouble) {
 
 func (c *contact) setLostTickets(at time.Time) {
 	c.mu.Lock()
-	c.lostTickets = at // the next heartbeat reports it
+	c.lostTickets = at // the heartbeat reports it
 	c.mu.Unlock()
 }
 
@@ -117,6 +120,7 @@ func (c *contact) status() feed.Contact {
 		status.Awaits = c.lastBeat.Awaits
 		status.AwaitsOld = c.lastBeat.AwaitsOld
 		status.AwaitsWhy = c.lastBeat.AwaitsWhy
+		status.OldCopy = c.oldCopy
 	}
 	return status
 }

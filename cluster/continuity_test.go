@@ -4,15 +4,28 @@ import (
 	"testing"
 
 	"okienko/office"
+	"okienko/office/queue"
 )
 
-func TestAStateWithFewerCallsHasGoneBack(t *testing.T) {
+func TestWhatAStateMayLack(t *testing.T) {
 	t.Parallel()
-	for calls, want := range map[uint64]bool{3: true, 4: false, 5: false} {
-		c := &Client{cfg: ClientConfig{}.withDefaults(), state: office.New(), beforeJump: progress{call: 4}}
-		c.state.Queue.LastCall = calls
-		if c.checkContinuity(); c.contact.status().LostTickets != want {
-			t.Errorf("with %d calls after 4: got the warning: %t, want %t", calls, !want, want)
+	had := progress{date: "2027-01-15", ticket: "last", call: 4}
+	for _, c := range []struct {
+		name  string
+		day   queue.Day
+		calls uint64
+		want  bool
+	}{
+		{"the same day without the ticket", queue.Day{Date: "2027-01-15"}, 4, true},
+		{"the day before", queue.Day{Date: "2027-01-14", Sealed: true}, 4, true},
+		{"the same day, sealed", queue.Day{Date: "2027-01-15", Sealed: true}, 4, false},
+		{"the next day", queue.Day{Date: "2027-01-16"}, 5, false},
+		{"the next day with fewer calls", queue.Day{Date: "2027-01-16"}, 3, true},
+	} {
+		s := office.New()
+		s.Queue.Day, s.Queue.LastCall = c.day, c.calls
+		if got := had.isMissingFrom(s); got != c.want {
+			t.Errorf("%s lacks something: %t, want %t", c.name, got, c.want)
 		}
 	}
 }

@@ -124,7 +124,7 @@ type Beat struct {
 
 	Twice  feed.Twice `json:"twice,omitzero"`   // set if the office has split into two sides that both serve
 	Forked bool       `json:"forked,omitempty"` // it has stopped serving, because another member's log differs from its own
-	Backed bool       `json:"backed,omitempty"` // it is current among several voters, so it is no old copy of a lone one
+	Voters int        `json:"voters,omitempty"` // how many members vote, as far as it knows; earlier releases do not say
 
 	// Deprecated: use Trouble.
 	Ails feed.Trouble `json:"-"`

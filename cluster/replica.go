@@ -5,14 +5,23 @@ import (
 	"io"
 	"time"
 
+	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
+	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/office/wire"
 )
 
-// loadState replaces the client's copy with a member's state. It rejects a state that is behind or from
-// an older incarnation: the copy never goes back.
+// replica is a copy of the office's state.
+type replica struct {
+	state       *office.State
+	incarnation joining.Incarnation
+	index       uint64 // of the last log entry applied
+}
+
+// loadState reads a member's state. It rejects one that is behind or from an older incarnation. One that lacks what
+// several voters had stays unpublished until the member's heartbeat; see continuity.go.
 func (c *Client) loadState(index uint64, encoded io.Reader) error {
 	if index < c.index {
 		return fmt.Errorf("the member's state %d lies before %d", index, c.index)
@@ -28,59 +37,62 @@ func (c *Client) loadState(index uint64, encoded io.Reader) error {
 	if incarnation.Compare(c.cfg.Identity.Incarnation()) < 0 {
 		return ErrOlderLife // the member has not loaded the current one yet
 	}
-	if incarnation.Compare(c.incarnation) != 0 { // a person has chosen this state, and is told what it lacks
-		c.beforeJump = progress{}
-		c.contact.setLostTickets(time.Time{})
-	} else if old := &c.state.Queue; c.beforeJump == (progress{}) {
-		c.beforeJump = progress{old.Day.Date, old.LastTicket(), old.LastCall}
+	loaded := replica{state, incarnation, index}
+	if incarnation.Compare(c.incarnation) == 0 && c.backed.isMissingFrom(state) {
+		c.doubtful = &loaded
+		return nil
 	}
-	c.publish() // flush the changes before the jump
-	c.state = state
-	c.incarnation = incarnation
-	c.index = index
-	c.logFacts.update(state)
-	c.learnMembers()
-	if _, stopped := state.Stopped(); stopped {
-		c.contact.setTrouble(feed.UpdateNeeded)
-	}
-	c.cfg.News(feed.News{State: state, Now: c.Now(), Jump: true})
+	c.adopt(loaded)
 	return nil
 }
 
-// progress is how far a state has come in serving people.
-type progress struct {
-	date   string
-	ticket queue.TicketID // the last one
-	call   uint64
+// adopt replaces the client's copy, and publishes the new one.
+func (c *Client) adopt(r replica) {
+	if r.incarnation.Compare(c.incarnation) != 0 { // a person has chosen this state, and is told what it lacks
+		c.backed, c.beforeJump = progress{}, progress{}
+		c.contact.setLostTickets(time.Time{})
+	} else if c.beforeJump == (progress{}) {
+		c.beforeJump = progressOf(c.state)
+	}
+	c.publish() // flush the changes before the jump
+	c.replica, c.doubtful = r, nil
+	c.logFacts.update(c.state)
+	c.learnMembers()
+	if _, stopped := c.state.Stopped(); stopped {
+		c.contact.setTrouble(feed.UpdateNeeded)
+	}
+	c.cfg.News(feed.News{State: c.state, Now: c.Now(), Jump: true})
 }
 
-// checkContinuity warns if the state, now that it is current, lacks what it had before it was last replaced.
-func (c *Client) checkContinuity() {
-	had, q := c.beforeJump, &c.state.Queue
-	if q.LacksTicket(had.ticket, had.date) || q.LastCall < had.call {
-		c.cfg.Log.Warn("this member lacks tickets or calls that the previous one had, as when a computer was put back from an old copy")
-		c.contact.setLostTickets(time.Now())
-	}
-	c.beforeJump = progress{}
-}
-
-// applyEntry applies one entry of the log to the client's copy.
-func (c *Client) applyEntry(f Frame) error {
-	if f.Number <= c.index {
-		return nil
-	}
+// apply applies one entry of the log.
+func (r *replica) apply(f Frame) (events []queue.Event, registerChanged bool, err error) {
 	batch, err := DecodeBatch(f.Body)
 	if err != nil {
-		return err
+		return nil, false, err
 	}
-	events := make([]queue.Event, 0, len(batch))
-	registerChanged := false
+	events = make([]queue.Event, 0, len(batch))
 	for _, e := range batch {
 		_, changesRegister := e.Command.(machines.Command)
 		registerChanged = registerChanged || changesRegister
-		events = c.state.Apply(e).AppendEvents(events)
+		events = r.state.Apply(e).AppendEvents(events)
 	}
-	c.index = f.Number
+	r.index = f.Number
+	return events, registerChanged, nil
+}
+
+// applyEntry applies one entry of the log to the state that the member has sent.
+func (c *Client) applyEntry(f Frame) error {
+	if c.doubtful != nil {
+		_, _, err := c.doubtful.apply(f)
+		return err
+	}
+	if f.Number <= c.index {
+		return nil
+	}
+	events, registerChanged, err := c.apply(f)
+	if err != nil {
+		return err
+	}
 	c.logFacts.update(c.state)
 	if registerChanged {
 		c.learnMembers()

@@ -138,7 +138,7 @@ func (client *clientConn) beatFrame() cluster.Frame {
 		Leader: leader.ID, Index: index, Stopped: m.fsm.unknownCommand(), Trouble: m.currentWarning(),
 	}
 	b.Forked = !b.Current && len(m.forkedFrom()) > 0
-	b.Backed = b.Current && len(m.voterIDs()) > 1
+	b.Voters = len(m.voterIDs())
 	if client.peer.Role != machines.Web {
 		voter := m.awaitedMachine()
 		b.Awaits = voter.name

@@ -211,32 +211,78 @@ func TestAWindowThatStartsAtAnOldCopyGetsTheOfficesState(t *testing.T) {
 	}
 }
 
-func TestAWindowThatMovesToAnOldCopySaysSoAndFindsItsWayBack(t *testing.T) {
+func TestAWindowRefusesAnOldCopyAndFindsItsWayBack(t *testing.T) {
+	t.Parallel()
+	for name, entries := range map[string]int{"the office's log is longer": 0, "the copy's log is longer": 200} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			virtual.Test(t, func(t *testing.T) {
+				o, w := afterANight(t)
+				w.Close()
+				desk := backedWindow(o, 3, "m2", "m1")
+				o.Drop("m2")
+				o.Drop("m3")
+				o.Cut("m1")
+				o.Start("m1")
+				until(t, "it leads", func() bool { return stored(t, o, "m1").Works })
+				old := o.Reaching("m1")
+				for range entries {
+					old.Must(queue.PassTime{})
+				}
+				o.Join("m1")
+				jumps := desk.Jumps()
+				if _, err := desk.Client.Do(t.Context(), clustertest.Issue()); !errors.Is(err, cluster.ErrNoAnswer) {
+					t.Errorf("a ticket from the old copy: got %v, want no answer", err)
+				}
+				desk.UntilContact("it names the copy", func(c feed.Contact) bool { return !c.Current && c.OldCopy != "" })
+				if given, shown := len(old.State().Queue.Tickets), desk.Jumps()-jumps; given != 0 || shown != 0 {
+					t.Errorf("the copy gave %d tickets and was shown %d times, want neither", given, shown)
+				}
+				old.Close()
+
+				o.Drop("m1")
+				desk.UntilContact("it no longer names the copy", func(c feed.Contact) bool { return c.OldCopy == "" })
+				o.Start("m2")
+				o.Start("m3")
+				desk.Must(clustertest.Issue())
+				desk.Until(ticketsAre(4))
+				desk.UntilContact("all is well", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
+			})
+		})
+	}
+}
+
+// backedWindow returns a window that has had a number of tickets from several voters.
+func backedWindow(o *clustertest.Office, tickets int, members ...string) *clustertest.Window {
+	w := o.Window(members...)
+	w.Until(ticketsAre(tickets))
+	w.UntilContact("it is current", func(c feed.Contact) bool { return c.Current })
+	time.Sleep(2 * cluster.BeatEvery)
+	return w
+}
+
+// Nobody else has these tickets, so waiting would bring nothing back.
+func TestAWindowSaysThatTheLoneVoterHasLostItsOwnTickets(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
-		o, w := afterANight(t)
+		o, w := smallOffice(t, "m1")
+		w.Must(clustertest.Issue())
+		desk := backedWindow(o, 1, "m1")
+		evening(o, w)
 		w.Close()
-		desk := o.Window("m2", "m1")
-		desk.Until(ticketsAre(3))
-		desk.UntilContact("all is well", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
-		o.Drop("m2")
-		o.Drop("m3")
-		o.Cut("m1")
+		o.Drop("m1")
+		putBack := wholeDisk(t, o, "m1")
 		o.Start("m1")
 		until(t, "it leads", func() bool { return stored(t, o, "m1").Works })
-		old := o.Reaching("m1")
-		for range 200 {
-			old.Must(queue.PassTime{})
+		for range 20 {
+			desk.Must(clustertest.Issue())
 		}
-		old.Close()
-		o.Join("m1")
-		desk.UntilContact("it warns", func(c feed.Contact) bool { return c.Current && c.LostTickets })
-
 		o.Drop("m1")
-		o.Start("m2")
-		o.Start("m3")
-		desk.Until(ticketsAre(3)) // although the office's log is the shorter one
+		putBack()
+		o.Start("m1")
+		desk.UntilContact("it warns", func(c feed.Contact) bool { return c.Current && c.LostTickets })
 		desk.Must(clustertest.Issue())
+		desk.Until(ticketsAre(2))
 		time.Sleep(15 * time.Minute)
 		desk.UntilContact("the warning ends", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
 	})
