@@ -213,7 +213,7 @@ func TestAWindowThatStartsAtAnOldCopyGetsTheOfficesState(t *testing.T) {
 
 func TestAWindowRefusesAnOldCopyAndFindsItsWayBack(t *testing.T) {
 	t.Parallel()
-	for name, entries := range map[string]int{"the office's log is longer": 0, "the copy's log is longer": 200} {
+	for name, atCopy := range map[string]int{"the office's log is longer": 0, "the copy's log is longer": 200} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			virtual.Test(t, func(t *testing.T) {
@@ -226,7 +226,7 @@ func TestAWindowRefusesAnOldCopyAndFindsItsWayBack(t *testing.T) {
 				o.Start("m1")
 				until(t, "it leads", func() bool { return stored(t, o, "m1").Works })
 				old := o.Reaching("m1")
-				for range entries {
+				for range atCopy {
 					old.Must(queue.PassTime{})
 				}
 				o.Join("m1")
