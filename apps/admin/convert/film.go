@@ -57,7 +57,9 @@ func readFilm(ctx context.Context, path string, progress func(done, total int)) 
 	}
 	still, err := stillOf(film)
 	imported := Imported{Kind: signage.Film, Files: []Converted{{data, film.Width, film.Height, int(film.Length.Milliseconds())}, still}}
-	if film.Length < info.length*9/10-time.Second {
+	if film.SoundLength() > film.Length+time.Second {
+		imported.Notes = append(imported.Notes, phrase.T("convert.note_sound_cut"))
+	} else if film.Length < info.length*9/10-time.Second {
 		imported.Notes = append(imported.Notes, phrase.T("convert.note_film_ends"))
 	}
 	if lacksToneMapping {

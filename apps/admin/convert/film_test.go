@@ -179,6 +179,13 @@ func TestAFilmThatWasCopiedInPartSaysSo(t *testing.T) {
 	}
 }
 
+func TestAFilmWhoseSoundOutlastsItsPicturesSaysSo(t *testing.T) {
+	suite.System(t, "ffmpeg")
+	if _, got := opened(t, filmed(t, "color=s=32x32:d=18;sine=d=20")); notes(got) != "sound_cut" {
+		t.Errorf("got the notes %q, want that of the cut sound", notes(got))
+	}
+}
+
 func FuzzFilm(f *testing.F) {
 	suite.System(f, "ffmpeg")
 	_, seed := opened(f, filmed(f, "testsrc=s=32x32:d=0.2;sine=d=0.1"))

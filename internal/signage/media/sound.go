@@ -16,6 +16,11 @@ const blockBytes = mpeg.SamplesPerFrame * SoundBitRate / 8 / sounds.Rate
 // HasSound reports whether the film has a sound track.
 func (f *Film) HasSound() bool { return len(f.sound) >= blockBytes }
 
+// SoundLength returns the length of the sound track. What follows the last frame is not played.
+func (f *Film) SoundLength() time.Duration {
+	return time.Duration(len(f.sound)) * 8 * time.Second / SoundBitRate
+}
+
 // Sound returns the sound between two positions; it is shorter or empty where the track ends or is
 // damaged. Adjoining pieces join without a click. A minute takes 23 MB.
 func (f *Film) Sound(from, until time.Duration) sounds.PCM {
