@@ -57,6 +57,7 @@ type MachineHealth struct {
 	Leaving bool `json:"leaving,omitempty"` // it is shutting down
 
 	MaySleep    bool `json:"may_sleep,omitempty"`    // it should stay on, and could not keep its computer awake
+	LeavesSleep bool `json:"leaves_sleep,omitempty"` // it does not try to, as in a trial on one computer
 	FastStartup bool `json:"fast_startup,omitempty"` // Windows would shut down without letting it hand its vote over
 
 	Keys     Copies        `json:"keys,omitzero"`      // of contact data

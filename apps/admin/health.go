@@ -64,6 +64,6 @@ func conditionOf(h cluster.MachineHealth) computers.Condition {
 		Repairing: h.Trouble == feed.BeingRepaired || h.Trouble == feed.DataDamaged, Replaced: computers.Replaced(h.Replaced), Repaired: h.Repaired,
 		LostSince: h.Lost.Since, LostFound: h.Lost.Found,
 		Uncalled: h.Uncalled, OnlyKeys: h.OnlyKeys, OnlyFiles: h.OnlyFiles,
-		MaySleep: h.MaySleep, FastStartup: h.FastStartup, Silent: h.Silent, WasHeard: h.Now != 0,
+		MaySleep: h.MaySleep, LeavesSleep: h.LeavesSleep, FastStartup: h.FastStartup, Silent: h.Silent, WasHeard: h.Now != 0,
 	}
 }

@@ -103,6 +103,7 @@ func (m *Member) ownHealth() cluster.MachineHealth {
 		h.Uncalled = *ids
 	}
 	h.MaySleep, h.FastStartup = m.maySleep.Load(), m.hasFastStartup.Load()
+	h.LeavesSleep = m.cfg.Power.KeepAwake == nil
 	m.backups.Report(&h)
 	h.Replaced = m.reportReplaced()
 	h.Repaired = m.repairedAt

@@ -33,7 +33,8 @@ func TestOnlyAnAlwaysOnComputerIsKeptAwake(t *testing.T) {
 		w := o.Window()
 		reports := func(maySleep bool) func(cluster.Health) bool {
 			return func(h cluster.Health) bool {
-				return len(h.Machines) == 3 && h.Machines[0].MaySleep == maySleep && h.Machines[0].FastStartup && !h.Machines[1].MaySleep
+				return len(h.Machines) == 3 && h.Machines[0].MaySleep == maySleep && h.Machines[0].FastStartup &&
+					!h.Machines[0].LeavesSleep && h.Machines[1].LeavesSleep
 			}
 		}
 		health(t, w, "the refusal is reported", reports(true))

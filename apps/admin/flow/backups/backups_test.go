@@ -170,3 +170,14 @@ func TestAFolderAwayFromItsComputerBecomesTheOffices(t *testing.T) {
 	w.tell(Made{Make: move}, feed.Send{Command: machines.RecordBackupMove{Machine: "pc"}}, List{"pc", noon})
 	w.tell(Made{Make: move, Away: true}, feed.Send{Command: machines.SetBackupFolder{Folder: move.Folder}}, List{"pc", noon})
 }
+
+func TestAnOfficesFolderThatNobodyWritesToIsNamed(t *testing.T) {
+	w := open(t)
+	w.Current, w.m.officeFolder = true, "/mnt/nas"
+	w.tell(Status{"pc": {Reachable: true, Newest: night, Folder: "/data", Local: true}}, List{"pc", noon})
+	const want = "No computer writes to the office’s folder, /mnt/nas."
+	w.shows(want)
+	if all := w.m.Concerns(w.Window); len(all) != 1 || !strings.Contains(i18n.Say("en", all[0].Detail), want) {
+		t.Errorf("got %+v, want one concern that names the folder", all)
+	}
+}

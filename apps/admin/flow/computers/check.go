@@ -176,7 +176,7 @@ func (f fleet) checkSleep(one machines.Machine) finding {
 	c, _ := f.condition(one.ID)
 	isShutDownAtNight := f.office.night.Machine != "" && f.office.night.Machine != one.ID
 	switch {
-	case !one.Keeps || !one.StaysOn:
+	case !one.Keeps || !one.StaysOn || c.LeavesSleep:
 		return unknown.because("check.sleep.not_held")
 	case !c.Reachable || one.Level < checkedLevel:
 		return notReported

@@ -127,6 +127,7 @@ func TestEachFindingNamesItsRemedy(t *testing.T) {
 		{"d", "keys", unknown, "by hand", func(o o) { o.reports["d/desk"].Keys = remote.Forbidden }},
 		{"a", "sleep", faulty, "Turn off sleep", func(o o) { o.health["a"].MaySleep = true }},
 		{"a", "sleep", unknown, "not reported", func(o o) { o.state.Machines[0].Level = 13 }},
+		{"a", "sleep", unknown, "sleep is off", func(o o) { o.health["a"].LeavesSleep = true }},
 		{"h", "sleep", unknown, "sleep is off", func(o o) { o.state.Machines[2].StaysOn = false }},
 		{"k", "sleep", faulty, "Fast Startup", func(o o) { o.health["k"].FastStartup, o.state.Night.Machine = true, "a" }},
 		{"a", "sleep", good, "not fall asleep", func(o o) { o.health["a"].FastStartup, o.state.Night.Machine = true, "a" }},

@@ -41,6 +41,7 @@ type Condition struct {
 	Adrift      time.Duration // how long it has answered without following the office
 	Uncalled    []machines.ID // members that it has failed to call
 	MaySleep    bool          // it should stay on, and could not keep its computer awake
+	LeavesSleep bool          // it does not try to
 	FastStartup bool          // Windows would shut down without letting it hand its vote over
 	OnlyKeys    bool          // no other computer that is on is sure to have all its keys of contacts
 	OnlyFiles   bool          // or all its pictures and films
