@@ -54,9 +54,8 @@ type Contact struct {
 	AwaitsOld bool    // that computer is being replaced by one of the same name
 	AwaitsWhy Trouble // why it does not help, although it is on
 
-	Twice       Twice  // zero unless the office runs twice
-	OldCopy     string // when not current: the name of a computer that would serve, but lacks tickets or calls that this window has seen
-	LostTickets bool   // a member has lately sent a state that lacks tickets or calls of the one before
+	Twice       Twice // zero unless the office runs twice
+	LostTickets bool  // a member has lately sent a state that lacks tickets or calls of the one before
 }
 
 // RunsTwice reports whether the office has two sides.

@@ -13,8 +13,6 @@ import (
 func NoContact(c feed.Contact, zone *time.Location, alwaysOn []string) phrase.Text {
 	names, since := strings.Join(alwaysOn, ", "), phrase.Clock(c.Since.Time().In(zone))
 	switch answered := c.Since > 0; {
-	case c.OldCopy != "":
-		return phrase.T("twice.old_copy", "Name", c.OldCopy)
 	case c.Awaits != "":
 		return awaits(c)
 	case answered && names != "":

@@ -23,7 +23,6 @@ func TestLostContactSaysWhatIsKnown(t *testing.T) {
 		{feed.Contact{}, both, "No contact with the office. Check that these are on: Kiosk, Display."},
 		{feed.Contact{Since: lost}, nil, "Not current since 9:42. Waiting for contact."},
 		{feed.Contact{Since: lost}, both, "No contact since 9:42. Check that these are on: Kiosk, Display."},
-		{feed.Contact{Since: lost, OldCopy: "Kiosk"}, both, "No contact with the office. “Kiosk” has old data. Switch the other computers on, and check the network."},
 		{feed.Contact{Since: lost, Awaits: "Kiosk", AwaitsWhy: feed.DiskFull}, both, "No contact with the office. The disk of “Kiosk” is full. Free some space on it."},
 	} {
 		if got := i18n.Say("en", refusal.NoContact(c.contact, zone, c.alwaysOn)); got != c.want {

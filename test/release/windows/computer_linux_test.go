@@ -90,9 +90,7 @@ func (c *computer) install(version, role string, properties ...string) {
 	if code := c.msiexec("/i", c.installer(version, role), properties...); code != 0 {
 		c.Fatalf("installing the %s %s ended with %d", version, role, code)
 	}
-	if !c.serviceRuns(role) {
-		c.Fatalf("the service of the %s %s does not run", version, role)
-	}
+	c.until("the service of the "+version+" "+role+" to run", func() bool { return c.serviceRuns(role) })
 	number := strings.Split(filepath.Base(c.installer(version, role)), "-")[2]
 	if said, _ := c.wine(c.program(role, role), "--version"); !strings.Contains(said, "okienko-"+role+" "+number+" (") {
 		c.Fatalf("after installing %s, the %s says %q", number, role, said)

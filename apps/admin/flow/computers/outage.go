@@ -26,10 +26,6 @@ func (f fleet) outageConcern() []section.Concern {
 	if f.contact.Trouble.TurnedAway() { // the office does answer, and ownConcerns says how
 		c.Cause = "trouble"
 	}
-	if f.contact.OldCopy != "" { // it works, and so takes no order to rescue
-		c.Detail = phrase.T("twice.accept_old_copy")
-		return []section.Concern{c}
-	}
 	if f.cfg.CanRescue {
 		c.Remedies = append(c.Remedies, remedy("admin.do_rescue", string(rescueIntro)))
 	}
