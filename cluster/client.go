@@ -148,7 +148,6 @@ func (c *Client) follow(ctx context.Context) {
 		start := time.Now()
 		err := c.runSession(ctx, member, next < len(all)-1)
 		c.logLoss(ctx, member, next, err)
-		c.noteOldCopy(member, errors.Is(err, errOldCopy))
 		if c.handleRemoval(ctx, err) {
 			return
 		}

@@ -33,7 +33,6 @@ type contact struct {
 	trouble       feed.Trouble
 	lastBeat      Beat
 	lostTickets   time.Time // when tickets last vanished from the state, in local time
-	oldCopy       string    // the name of a computer whose state the client refuses
 }
 
 // onBeat records a heartbeat, and whether the client takes its member as current.
@@ -41,18 +40,7 @@ func (c *contact) onBeat(b Beat, current bool) {
 	c.mu.Lock()
 	c.offset, c.lastBeat = b.Now.Time().Sub(c.clock()), b
 	if current {
-		c.lastCurrent, c.lastCurrentAt, c.oldCopy = time.Now(), b.Now, ""
-	}
-	c.mu.Unlock()
-	c.report()
-}
-
-func (c *contact) noteOldCopy(name string, isOld bool) {
-	c.mu.Lock()
-	if isOld {
-		c.oldCopy = name
-	} else if c.oldCopy == name {
-		c.oldCopy = ""
+		c.lastCurrent, c.lastCurrentAt = time.Now(), b.Now
 	}
 	c.mu.Unlock()
 	c.report()
@@ -120,7 +108,6 @@ func (c *contact) status() feed.Contact {
 		status.Awaits = c.lastBeat.Awaits
 		status.AwaitsOld = c.lastBeat.AwaitsOld
 		status.AwaitsWhy = c.lastBeat.AwaitsWhy
-		status.OldCopy = c.oldCopy
 	}
 	return status
 }

@@ -1,25 +1,23 @@
 package cluster
 
 import (
-	"cmp"
 	"errors"
 	"time"
 
 	"okienko/office"
-	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
 // A member that votes alone may be an old copy of itself, and cannot know that while it reaches no other member. A
-// window can: what several voters once had is still on another disk. So it neither shows the state of a lone voter that
-// lacks it, nor sends that voter commands.
+// window can: what several voters once had is still on another disk. So it tells each member how far that went. It
+// neither shows the state of a lone voter that lacks it, nor sends that voter commands.
 
-var errOldCopy = errors.New("the member votes alone, and lacks tickets or calls that several voters had")
+var errOldCopy = errors.New("the member votes alone, and lacks what several voters had")
 
 // continuity is what a client knows about the states that it has had. The follow goroutine owns it.
 type continuity struct {
-	backed      progress // of the last state that several voters had
-	beforeJump  progress // of a state that was replaced, until a member is current
+	backed      Progress // of the last state that several voters had
+	beforeJump  Progress // of a state that was replaced, until a member is current
 	forked      bool     // the next member's log may differ from the one that the state came from
 	unconfirmed bool     // the state was requested anew after a fork, and no member has been current since
 
@@ -29,34 +27,40 @@ type continuity struct {
 	withheld  *Connection // the connection, until commands may use it
 }
 
-// progress is how far a state has come in serving people.
-type progress struct {
-	date   string
-	ticket queue.TicketID // the last one
-	call   uint64
+// Progress is how far a state has come.
+type Progress struct {
+	Index  uint64         `json:"index"`
+	Date   string         `json:"date,omitempty"`
+	Ticket queue.TicketID `json:"ticket,omitempty"` // the last one
+	Call   uint64         `json:"call,omitempty"`
 }
 
-func progressOf(s *office.State) progress {
-	return progress{s.Queue.Day.Date, s.Queue.LastTicket(), s.Queue.LastCall}
+// MissingFrom reports whether a state lacks the last ticket or call.
+func (p Progress) MissingFrom(s *office.State) bool {
+	return s.Queue.LacksTicket(p.Ticket, p.Date) || s.Queue.LastCall < p.Call
 }
 
-func (p progress) isMissingFrom(s *office.State) bool {
-	return s.Queue.LacksTicket(p.ticket, p.date) || s.Queue.LastCall < p.call
+func (r *replica) progress() Progress {
+	return Progress{r.index, r.state.Queue.Day.Date, r.state.Queue.LastTicket(), r.state.Queue.LastCall}
 }
+
+func (r *replica) lacks(p Progress) bool { return r.index < p.Index || p.MissingFrom(r.state) }
 
 // resume asks a member for the log. It asks for the whole state if that log may be shorter and still be the right one:
 // after a recovery, as indexes restart in each incarnation, and after a fork. After a fork it does so until a member is
 // current, since an old copy that has just restarted does not know that it is one.
 func (c *Client) resume(conn *Connection) error {
-	c.unconfirmed = c.unconfirmed || c.forked
-	if c.unconfirmed || c.incarnation.Compare(c.cfg.Identity.Incarnation()) < 0 {
-		c.index, c.forked = 0, false
+	if c.incarnation.Compare(c.cfg.Identity.Incarnation()) < 0 { // a person has chosen another state
+		c.index, c.backed = 0, Progress{}
+	}
+	if c.unconfirmed, c.forked = c.unconfirmed || c.forked, false; c.unconfirmed {
+		c.index = 0
 	}
 	c.resumedAt, c.doubtful, c.withheld = c.index, nil, conn
-	if err := conn.Send(resumeFrame(c.index, c.state.Queue.Now, c.cfg.Identity.Process)); err != nil {
+	if err := conn.Send(resumeFrame(c.index, followBody{Process: c.cfg.Identity.Process, CopyTime: c.state.Queue.Now, Backed: c.backed})); err != nil {
 		return err
 	}
-	if c.backed == (progress{}) {
+	if c.backed == (Progress{}) {
 		c.releaseCommands()
 	}
 	return nil
@@ -73,7 +77,7 @@ func (c *Client) releaseCommands() {
 // whether the member is current, with a state that the client has taken.
 func (c *Client) judgeMember(b Beat) (current bool) {
 	alone := b.Voters == 1
-	if d := c.doubtful; d != nil && (b.Current && !alone || !c.backed.isMissingFrom(d.state)) {
+	if d := c.doubtful; d != nil && (b.Current && !alone || !d.lacks(c.backed)) {
 		c.adopt(*d)
 	}
 	if !alone || c.doubtful == nil && b.Index >= c.resumedAt {
@@ -83,13 +87,13 @@ func (c *Client) judgeMember(b Beat) (current bool) {
 	if current = b.Current && c.doubtful == nil && b.Index >= c.index; !current {
 		return false
 	}
-	if c.beforeJump.isMissingFrom(c.state) {
-		c.cfg.Log.Warn("this member lacks tickets or calls that the previous one had, as when a computer was put back from an old copy")
+	if c.beforeJump.MissingFrom(c.state) {
+		c.cfg.Log.Warn("tickets or calls have vanished, as after a rescue, or when a computer was put back from an old copy")
 		c.contact.setLostTickets(time.Now())
 	}
-	c.beforeJump, c.unconfirmed = progress{}, false
+	c.beforeJump, c.unconfirmed = Progress{}, false
 	if b.Voters > 1 {
-		c.backed = progressOf(c.state)
+		c.backed = c.progress()
 	}
 	return true
 }
@@ -105,10 +109,4 @@ func (c *Client) reasonToLeave(b Beat) error {
 		return nil
 	}
 	return errIsolated
-}
-
-// noteOldCopy names a member that was refused as an old copy, until the next try of that member ends otherwise.
-func (c *Client) noteOldCopy(member string, isOld bool) {
-	entry, _ := c.register().Machine(machines.ID(member))
-	c.contact.noteOldCopy(cmp.Or(entry.Title(), member), isOld)
 }

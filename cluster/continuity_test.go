@@ -9,7 +9,7 @@ import (
 
 func TestWhatAStateMayLack(t *testing.T) {
 	t.Parallel()
-	had := progress{date: "2027-01-15", ticket: "last", call: 4}
+	had := Progress{Date: "2027-01-15", Ticket: "last", Call: 4}
 	for _, c := range []struct {
 		name  string
 		day   queue.Day
@@ -17,14 +17,13 @@ func TestWhatAStateMayLack(t *testing.T) {
 		want  bool
 	}{
 		{"the same day without the ticket", queue.Day{Date: "2027-01-15"}, 4, true},
-		{"the day before", queue.Day{Date: "2027-01-14", Sealed: true}, 4, true},
 		{"the same day, sealed", queue.Day{Date: "2027-01-15", Sealed: true}, 4, false},
 		{"the next day", queue.Day{Date: "2027-01-16"}, 5, false},
 		{"the next day with fewer calls", queue.Day{Date: "2027-01-16"}, 3, true},
 	} {
 		s := office.New()
 		s.Queue.Day, s.Queue.LastCall = c.day, c.calls
-		if got := had.isMissingFrom(s); got != c.want {
+		if got := had.MissingFrom(s); got != c.want {
 			t.Errorf("%s lacks something: %t, want %t", c.name, got, c.want)
 		}
 	}

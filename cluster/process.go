@@ -30,43 +30,43 @@ type followBody struct {
 	Process
 	Unpacks  bool         `json:"unpacks,omitempty"`   // it reads FramePacked
 	CopyTime queue.Moment `json:"copy_time,omitempty"` // see ReadCopyTime
+	Backed   Progress     `json:"backed,omitzero"`     // see ReadBacked
 }
 
 // FollowFrame returns the first frame of a connection, which requests the log after an index and
 // identifies the sender.
-func FollowFrame(after uint64, sender Process) Frame { return resumeFrame(after, 0, sender) }
+func FollowFrame(after uint64, sender Process) Frame {
+	return resumeFrame(after, followBody{Process: sender})
+}
 
-// resumeFrame is FollowFrame for a sender that has a copy of the state, whose time is copyTime.
-func resumeFrame(after uint64, copyTime queue.Moment, sender Process) Frame {
+// resumeFrame is FollowFrame for a sender that has a copy of the state, and describes it in body.
+func resumeFrame(after uint64, body followBody) Frame {
 	f := Frame{Kind: FrameFollow, Number: after}
-	if sender.Told() || copyTime != 0 {
-		f.Body, _ = json.Marshal(followBody{sender, true, copyTime}) // plain fields: it cannot fail
+	if body.Told() || body.CopyTime != 0 {
+		body.Unpacks = true
+		f.Body, _ = json.Marshal(body) // plain fields: it cannot fail
 	}
 	return f
 }
 
+// readFollow returns the body of a FrameFollow, or the zero value if it has none.
+func readFollow(f Frame) (body followBody) {
+	if json.Unmarshal(f.Body, &body) != nil {
+		return followBody{}
+	}
+	return body
+}
+
 // ReadCopyTime returns the time of the state that the sender of a FrameFollow has, or zero if it names none.
 // Two logs that have forked have different times at the same index.
-func ReadCopyTime(f Frame) queue.Moment {
-	var body followBody
-	if json.Unmarshal(f.Body, &body) != nil {
-		return 0
-	}
-	return body.CopyTime
-}
+func ReadCopyTime(f Frame) queue.Moment { return readFollow(f).CopyTime }
+
+// ReadBacked returns the newest state that the sender of a FrameFollow knows several voters to have had.
+func ReadBacked(f Frame) Progress { return readFollow(f).Backed }
 
 // Unpacks reports whether the sender of a FrameFollow accepts compressed states. Programs of the
 // first release do not.
-func Unpacks(f Frame) bool {
-	var body followBody
-	return json.Unmarshal(f.Body, &body) == nil && body.Unpacks
-}
+func Unpacks(f Frame) bool { return readFollow(f).Unpacks }
 
 // ReadProcess returns the sender of a FrameFollow, or the zero Process if it names none.
-func ReadProcess(f Frame) Process {
-	var p Process
-	if json.Unmarshal(f.Body, &p) != nil {
-		return Process{}
-	}
-	return p
-}
+func ReadProcess(f Frame) Process { return readFollow(f).Process }

@@ -3,7 +3,6 @@ package cluster
 import (
 	"fmt"
 	"io"
-	"time"
 
 	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
@@ -38,7 +37,7 @@ func (c *Client) loadState(index uint64, encoded io.Reader) error {
 		return ErrOlderLife // the member has not loaded the current one yet
 	}
 	loaded := replica{state, incarnation, index}
-	if incarnation.Compare(c.incarnation) == 0 && c.backed.isMissingFrom(state) {
+	if incarnation.Compare(c.incarnation) == 0 && loaded.lacks(c.backed) {
 		c.doubtful = &loaded
 		return nil
 	}
@@ -48,11 +47,11 @@ func (c *Client) loadState(index uint64, encoded io.Reader) error {
 
 // adopt replaces the client's copy, and publishes the new one.
 func (c *Client) adopt(r replica) {
-	if r.incarnation.Compare(c.incarnation) != 0 { // a person has chosen this state, and is told what it lacks
-		c.backed, c.beforeJump = progress{}, progress{}
-		c.contact.setLostTickets(time.Time{})
-	} else if c.beforeJump == (progress{}) {
-		c.beforeJump = progressOf(c.state)
+	if c.beforeJump == (Progress{}) {
+		c.beforeJump = c.progress()
+	}
+	if r.incarnation.Compare(c.incarnation) != 0 || r.lacks(c.backed) {
+		c.backed = Progress{}
 	}
 	c.publish() // flush the changes before the jump
 	c.replica, c.doubtful = r, nil

@@ -103,7 +103,7 @@ func (m *Member) enqueue(e office.Envelope, answer reply) {
 
 // admit passes a checked command to the next log entry.
 func (m *Member) admit(s submission) {
-	if m.isForkedLoneVoter() {
+	if m.standsStill() {
 		s.answer.retry()
 		return
 	}

@@ -181,10 +181,6 @@ func (m *Member) forkedFrom() (ids []string) {
 	return ids
 }
 
-// isForkedLoneVoter reports whether this member is the only voter, and another member's log has forked from its
-// own. It then serves nobody.
-func (m *Member) isForkedLoneVoter() bool { return len(m.forkedFrom()) > 0 && m.votesAlone() }
-
 // lastApplied returns the newest entry that this member is known to have applied.
 func (m *Member) lastApplied() (entryMark, error) {
 	var mark entryMark

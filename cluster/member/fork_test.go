@@ -2,9 +2,12 @@ package member_test
 
 import (
 	"cmp"
+	"context"
 	"errors"
+	"net"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -211,54 +214,116 @@ func TestAWindowThatStartsAtAnOldCopyGetsTheOfficesState(t *testing.T) {
 	}
 }
 
-func TestAWindowRefusesAnOldCopyAndFindsItsWayBack(t *testing.T) {
+// cable is a window's network, which opens no connection while it is unplugged.
+type cable struct {
+	cluster.Network
+	unplugged atomic.Bool
+}
+
+func (c *cable) Dial(ctx context.Context, address string) (net.Conn, error) {
+	if c.unplugged.Load() {
+		return nil, errors.New("the cable is unplugged")
+	}
+	return c.Network.Dial(ctx, address)
+}
+
+// oldCopyAlone returns an office whose members are all off, m1 with an old disk, and a desk that has seen three tickets.
+func oldCopyAlone(t *testing.T) (*clustertest.Office, *clustertest.Window, *cable) {
+	o, w := afterANight(t)
+	w.Close()
+	identity := o.Identity("window")
+	line := &cable{Network: identity.Network}
+	identity.Network = line
+	desk := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: o.Members})
+	awaitBacking(desk, 3)
+	o.Drop("m2")
+	o.Drop("m3")
+	return o, desk, line
+}
+
+func namesTheOldCopy(c feed.Contact) bool {
+	return !c.Current && c.Awaits != "" && c.AwaitsWhy == feed.BeingRepaired
+}
+
+func TestAnOldCopyLearnsFromAWindowThatItMustWait(t *testing.T) {
 	t.Parallel()
-	for name, atCopy := range map[string]int{"the office's log is longer": 0, "the copy's log is longer": 200} {
+	virtual.Test(t, func(t *testing.T) {
+		o, desk, _ := oldCopyAlone(t)
+		o.Start("m1")
+		desk.UntilContact("it names the copy", namesTheOldCopy)
+		desk.Close()
+		time.Sleep(time.Minute)
+		reopened := o.Window("m1", "m2")
+		reopened.UntilContact("it names the copy", namesTheOldCopy)
+		o.Start("m2")
+		o.Start("m3")
+		reopened.Until(ticketsAre(3))
+		reopened.Must(clustertest.Issue())
+		health(t, reopened, "the copy has joined the others", settledOn("m1", "m2", "m3"))
+	})
+}
+
+func TestAWindowStopsAnOldCopyThatLeadsAlready(t *testing.T) {
+	t.Parallel()
+	othersReturn := func(_ *testing.T, o *clustertest.Office, desk *clustertest.Window) {
+		o.Start("m2")
+		o.Start("m3")
+		desk.Must(clustertest.Issue())
+		desk.Until(ticketsAre(4))
+		desk.UntilContact("nothing is lost", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
+	}
+	rescue := func(t *testing.T, o *clustertest.Office, desk *clustertest.Window) {
+		register := desk.State().Machines
+		go restartsAfterARescue(t, o, "m1")
+		if err := cluster.Rescue(t.Context(), o.Identity("window"), &register, o.Members, "m1", officeKey(t, o)); err != nil {
+			t.Fatal(err)
+		}
+		desk.UntilContact("it tells of the loss", func(c feed.Contact) bool { return c.Current && c.LostTickets })
+		desk.Must(clustertest.Issue())
+		desk.Until(ticketsAre(1))
+	}
+	for name, c := range map[string]struct {
+		atCopy int
+		then   func(*testing.T, *clustertest.Office, *clustertest.Window)
+	}{
+		"the office's log is longer": {0, othersReturn},
+		"the copy's log is longer":   {200, othersReturn},
+		"the others are gone":        {0, rescue},
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			virtual.Test(t, func(t *testing.T) {
-				o, w := afterANight(t)
-				w.Close()
-				desk := backedWindow(o, 3, "m2", "m1")
-				o.Drop("m2")
-				o.Drop("m3")
-				o.Cut("m1")
+				o, desk, line := oldCopyAlone(t)
+				line.unplugged.Store(true)
+				time.Sleep(10 * time.Second) // calls that were under way end
 				o.Start("m1")
 				until(t, "it leads", func() bool { return stored(t, o, "m1").Works })
 				old := o.Reaching("m1")
-				for range atCopy {
+				for range c.atCopy {
 					old.Must(queue.PassTime{})
 				}
-				o.Join("m1")
 				jumps := desk.Jumps()
+				line.unplugged.Store(false)
 				if _, err := desk.Client.Do(t.Context(), clustertest.Issue()); !errors.Is(err, cluster.ErrNoAnswer) {
 					t.Errorf("a ticket from the old copy: got %v, want no answer", err)
 				}
-				desk.UntilContact("it names the copy", func(c feed.Contact) bool { return !c.Current && c.OldCopy != "" })
+				desk.UntilContact("it names the copy", namesTheOldCopy)
+				old.UntilContact("the copy's own window names it", namesTheOldCopy)
 				if given, shown := len(old.State().Queue.Tickets), desk.Jumps()-jumps; given != 0 || shown != 0 {
 					t.Errorf("the copy gave %d tickets and was shown %d times, want neither", given, shown)
 				}
 				old.Close()
-
-				o.Drop("m1")
-				desk.UntilContact("it no longer names the copy", func(c feed.Contact) bool { return c.OldCopy == "" })
-				o.Start("m2")
-				o.Start("m3")
-				desk.Must(clustertest.Issue())
-				desk.Until(ticketsAre(4))
-				desk.UntilContact("all is well", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
+				c.then(t, o, desk)
 			})
 		})
 	}
 }
 
-// backedWindow returns a window that has had a number of tickets from several voters.
-func backedWindow(o *clustertest.Office, tickets int, members ...string) *clustertest.Window {
-	w := o.Window(members...)
+// awaitBacking waits until a window knows that several voters have a number of tickets.
+func awaitBacking(w *clustertest.Window, tickets int) {
 	w.Until(ticketsAre(tickets))
 	w.UntilContact("it is current", func(c feed.Contact) bool { return c.Current })
 	time.Sleep(2 * cluster.BeatEvery)
-	return w
 }
 
 // Nobody else has these tickets, so waiting would bring nothing back.
@@ -267,7 +332,8 @@ func TestAWindowSaysThatTheLoneVoterHasLostItsOwnTickets(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o, w := smallOffice(t, "m1")
 		w.Must(clustertest.Issue())
-		desk := backedWindow(o, 1, "m1")
+		desk := o.Window("m1")
+		awaitBacking(desk, 1)
 		evening(o, w)
 		w.Close()
 		o.Drop("m1")

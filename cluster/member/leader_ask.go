@@ -10,12 +10,10 @@ import (
 	"okienko/cluster"
 	"okienko/internal/sys/sleep"
 	"okienko/internal/sys/statefile"
+	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
-
-// A lone voter needs nobody's vote, so nothing in raft keeps an old copy of it from leading. It therefore asks
-// the others first. Meanwhile its election timeout is too long ever to end.
 
 // endlessTimeout is an election timeout that never ends. A lone voter needs nobody's vote, so nothing in raft
 // keeps an old copy of its disk from leading. It therefore starts with this timeout, until it has asked the other
@@ -53,7 +51,51 @@ func (m *Member) lacksEntries() bool {
 	return m.store.logs.acks.lostUpTo() != logEnd{} || m.isOvertaken.Load()
 }
 
-// regainEntries runs after a start until the member has got back the entries that it had lost, or given them up,
+// hearWindow lets a lone voter learn from a window that it lacks what several voters had.
+func (m *Member) hearWindow(window cluster.Peer, backed cluster.Progress) {
+	if backed == (cluster.Progress{}) || !m.votesAlone() || window.Role.Confined() || !m.port.sameIncarnation(window.Incarnation) {
+		return
+	}
+	end, err := m.store.end()
+	lacks := err == nil && end.index < backed.Index
+	if !lacks && m.isReadyLeader() { // its own entries may have made its log the longer one
+		m.fsm.withState(func(s *office.State) { lacks = backed.MissingFrom(s) })
+	}
+	if lacks {
+		m.noteOvertaken(window.Machine)
+	}
+}
+
+// noteOvertaken records that a machine has more of the log than this lone voter.
+func (m *Member) noteOvertaken(by machines.ID) {
+	if m.isOvertaken.Swap(true) {
+		return
+	}
+	m.cfg.Log.Error("another computer has more of the log than this member, which is the only voter by its own data, and so serves nobody. Switch the other members on, or rescue the office",
+		"machine", by)
+	select {
+	case m.overtaken <- struct{}{}:
+	default:
+	}
+}
+
+// standsStill reports whether this member is the only voter, and knows that it must serve nobody.
+func (m *Member) standsStill() bool {
+	return (m.isOvertaken.Load() || len(m.forkedFrom()) > 0) && m.votesAlone()
+}
+
+// watchEntries regains entries after a start, and whenever the member learns that it lacks some.
+func (m *Member) watchEntries(ctx context.Context) {
+	for ctx.Err() == nil {
+		m.regainEntries(ctx)
+		select {
+		case <-m.overtaken:
+		case <-ctx.Done():
+		}
+	}
+}
+
+// regainEntries runs until the member has got back the entries that it had lost, or given them up,
 // and so may stand for election like any other.
 func (m *Member) regainEntries(ctx context.Context) {
 	acks := m.store.logs.acks
@@ -107,9 +149,8 @@ func (m *Member) askOthers(ctx context.Context, end logEnd) (mayLead bool) {
 		return false
 	}
 	for _, other := range found { // a longer log alone says nothing, since entries travel before they are flushed
-		if (other.Works || other.Applied > end.index) && !m.isOvertaken.Swap(true) {
-			m.cfg.Log.Error("another member has more of the log than this one, which is the only voter by its own data, and so does not lead",
-				"machine", other.Machine)
+		if other.Works || other.Applied > end.index {
+			m.noteOvertaken(other.Machine)
 		}
 	}
 	allAnswered = allAnswered && (len(found) > 1 || hasWaitedEnough) // an old copy may not know of the others

@@ -59,6 +59,9 @@ func (f fleet) ownConcerns() (all []section.Concern) {
 		}
 		all = append(all, c)
 	}
+	if f.contact.LostTickets {
+		all = append(all, section.NewConcern("lost_tickets", section.Risk, phrase.T("twice.lost_tickets"), remedy("attention.do_computers", "")))
+	}
 	if f.contact.ClockIsWrong() {
 		text := phrase.T("desk.clock_off", "By", i18n.Say(f.w.Lang, phrase.Difference(f.contact.ClockOff)))
 		all = append(all, section.NewConcern("clock/"+string(f.w.Self), section.Risk, text, show))

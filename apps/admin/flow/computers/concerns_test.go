@@ -105,3 +105,11 @@ func TestTwoMembersThatCannotCallEachOtherAreNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestVanishedTicketsAreAConcern(t *testing.T) {
+	m := New(Config{}).withWindow(section.Window{Lang: "en"})
+	m.contact = feed.Contact{Current: true, LostTickets: true}
+	if all := m.ownConcerns(); len(all) != 1 || !strings.Contains(i18n.Say("en", all[0].Text), "vanished") {
+		t.Errorf("got %+v, want one concern about the vanished tickets", all)
+	}
+}
