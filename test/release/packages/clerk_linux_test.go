@@ -9,13 +9,14 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/machine/accounts"
 	"okienko/office"
+	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
 )
 
 // clerk is this test's program under another name, run on a machine of the office. It does what a
-// desk would, and prints the tickets, as in "B001 waiting". The jobs "backups FOLDER" and "restore FILE KEY"
-// are Management's.
+// desk would, and prints the tickets, as in "B001 waiting". The jobs "night", "backups FOLDER" and
+// "restore FILE KEY" are Management's.
 func clerk(data, job string, args ...string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
@@ -42,8 +43,9 @@ func clerk(data, job string, args ...string) error {
 		"issue": {queue.IssueTicket{
 			Ticket: queue.TicketID(strings.Repeat("a", 32)), Service: "identity-card", Class: queue.Ordinary, Source: queue.FromClerk, Lang: "pl", Place: "desk-3",
 		}},
-		"call": {queue.TakeDesk{Desk: "desk-3", Clerk: "Anna"}, queue.CallNext{Desk: "desk-3"}},
-		"list": {queue.PassTime{}}, // its answer comes after all that was before
+		"call":  {queue.TakeDesk{Desk: "desk-3", Clerk: "Anna"}, queue.CallNext{Desk: "desk-3"}},
+		"night": {machines.SetNight{Machine: identity.Self().Machine}},
+		"list":  {queue.PassTime{}}, // its answer comes after all that was before
 	}[job] {
 		if err := o.Do(ctx, command); err != nil {
 			return err

@@ -31,19 +31,23 @@ var archives = filepath.Join(checkout, "build", "test-packages", "archives")
 // nspawn needs no systemd on this machine.
 var nspawn = []string{"systemd-nspawn", "--quiet", "--register=no", "--keep-unit", "--link-journal=no", "--timezone=off", "--console=pipe"}
 
-// bareDebian returns the root of the smallest Debian 12 that boots.
-func bareDebian(t *testing.T) string {
+// bareDebian returns the root of the smallest Debian of a release that boots.
+func bareDebian(t *testing.T, release string) string {
 	if *debian != "" {
 		return *debian
 	}
-	root := filepath.Join(checkout, "build", "test-packages", "debian")
+	root := filepath.Join(checkout, "build", "test-packages", release)
 	sh(t, `[ -e "$1.done" ] && exit; rm -rf "$1"; mkdir -p "$2"
-		debootstrap --variant=minbase --include=systemd-sysv,dbus --cache-dir="$2" bookworm "$1"; touch "$1.done"`, root, archives)
+		debootstrap --variant=minbase --include=systemd-sysv,dbus --cache-dir="$2" "$3" "$1"; touch "$1.done"`, root, archives, release)
 	return root
 }
 
-// newMachines returns machines on one network, switched off.
-func newMachines(t *testing.T, l *lab.Lab, names ...string) (all []*machine) {
+// newMachines returns machines with Debian 12 on one network, switched off.
+func newMachines(t *testing.T, l *lab.Lab, names ...string) []*machine {
+	return newMachinesOf(t, l, "bookworm", names...)
+}
+
+func newMachinesOf(t *testing.T, l *lab.Lab, release string, names ...string) (all []*machine) {
 	network, err := lan.New(1, names...)
 	must(t, err)
 	t.Cleanup(network.Close)
@@ -54,7 +58,7 @@ func newMachines(t *testing.T, l *lab.Lab, names ...string) (all []*machine) {
 		m := &machine{t: t, lab: l, host: network.Host(name), root: filepath.Join(dir, "root")}
 		sh(t, `mount -t tmpfs tmpfs "$1"; cd "$1"; mkdir root upper work
 			mount -t overlay overlay -o "lowerdir=$2,upperdir=upper,workdir=work" root
-			echo "$3" >root/etc/hostname; rm -f root/etc/machine-id; systemd-machine-id-setup --root=root`, dir, bareDebian(t), name)
+			echo "$3" >root/etc/hostname; rm -f root/etc/machine-id; systemd-machine-id-setup --root=root`, dir, bareDebian(t, release), name)
 		t.Cleanup(func() { sh(t, `umount --recursive --lazy "$1"`, dir) })
 		t.Cleanup(m.switchOff)
 		m.copyIn(self, "/usr/local/bin/clerk")

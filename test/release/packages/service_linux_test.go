@@ -17,11 +17,11 @@ const (
 	forAccounts = "/var/lib/okienko-accounts"
 )
 
-// homePackage returns that release's package of Management, which stays between runs.
-func homePackage(t *testing.T) string {
-	file := filepath.Join(checkout, "build", "test-packages", "home_"+homeRelease+".deb")
+// releasedPackage returns a package of an earlier release, which stays between runs. A machine has it as released.deb.
+func releasedPackage(t *testing.T, commit, role string) string {
+	file := filepath.Join(checkout, "build", "test-packages", "released_"+commit+"_"+role+".deb")
 	sh(t, `[ -e "$1" ] && exit; git clone -q . "$2"; cd "$2"; git checkout -q "$3"
-		make packages FOR=linux-amd64 ROLES=admin; install -D build/packages/*.deb "$1"`, file, t.TempDir(), homeRelease)
+		make packages FOR=linux-amd64 ROLES="$4"; install -D build/packages/*.deb "$1"`, file, t.TempDir(), commit, role)
 	return file
 }
 
@@ -42,9 +42,9 @@ func TestTheServiceFromAnUpgradeToARestore(t *testing.T) {
 	)
 	packages(t)
 	m := newMachines(t, newLab(t), "manager")[0]
-	m.fetch(deb(t, "admin"), deb(t, "desk"), homePackage(t), "libpam-systemd", "xvfb")
+	m.fetch(deb(t, "admin"), deb(t, "desk"), releasedPackage(t, homeRelease, "admin"), "libpam-systemd", "xvfb")
 	m.boot()
-	m.install("./home.deb libpam-systemd")
+	m.install("./released.deb libpam-systemd")
 	m.run("useradd -m anna; useradd -m jan; systemd-run --unit=signed-in --uid=anna -p PAMName=login sleep infinity")
 	key := regexp.MustCompile(`AGE-SECRET-KEY-1.+`).FindString(m.foundFrom("anna", annas, exampleOffice()))
 	m.run("clerk " + annas + "/data open")
@@ -102,7 +102,7 @@ func TestTheServiceFromAnUpgradeToARestore(t *testing.T) {
 	m.run("rm -r " + annas + " " + jans)
 	m.install("./okienko-admin.deb")
 	m.until("test -e " + forAccounts + "/offer.json")
-	m.install("--allow-downgrades ./home.deb")
+	m.install("--allow-downgrades ./released.deb")
 	m.until("systemctl show --value -p ActiveState okienko-admin | grep -x inactive")
 	m.install("./okienko-admin.deb")
 	m.expect("systemctl is-active okienko-admin", "active")

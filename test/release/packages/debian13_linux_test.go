@@ -1,0 +1,69 @@
+package packages
+
+import "testing"
+
+func TestAnOfficeOnDebian13FromAnUpgradeThroughANight(t *testing.T) {
+	const (
+		lastRelease = "15907904" // 0.3.1467
+		status      = asOkienko + "okienko-member status" + machineFile
+		voters      = status + " | awk '$1 == \"voters:\" { print NF - 1 }' | grep -x "
+	)
+	all := newMachinesOf(t, newLab(t), "trixie", "first", "second", "third", "desk")
+	members, first, desk := all[:3], all[0], all[3]
+	for _, m := range members {
+		m.fetch(deb(t, "member"), releasedPackage(t, lastRelease, "member"), "polkitd")
+		m.boot()
+	}
+	first.expect("cut -d. -f1 /etc/debian_version", "13")
+
+	t.Log("install the last release, and join")
+	first.install("./released.deb polkitd")
+	first.found("okienko", "/var/lib/okienko")
+	first.run(clerkThere + "open")
+	answers := first.run(asOkienko + "okienko-member invite -name members -role desk -places 2" + machineFile)
+	for _, m := range members[1:] {
+		m.write("/etc/okienko/answers.yaml", answers+"\n")
+		m.install("./released.deb")
+	}
+	first.until(voters + "3")
+	members[1].expect(clerkThere+"issue", "B001 waiting")
+
+	t.Log("upgrade one by one")
+	for _, m := range members {
+		before := m.run("systemctl show --value -p MainPID okienko-member")
+		m.install("./okienko-member.deb")
+		m.until("! systemctl show --value -p MainPID okienko-member | grep -x -e 0 -e " + before)
+		m.until(status + " | grep -x 'current: true'")
+	}
+	first.until(voters + "3")
+	members[2].expect(clerkThere+"list", "B001 waiting")
+	first.until("systemd-inhibit --list --no-pager | grep 'Okienko.*sleep.*block'")
+
+	t.Log("add a desk")
+	desk.fetch(deb(t, "desk"), "xvfb")
+	desk.write("/etc/okienko/answers.yaml", first.run(asOkienko+"okienko-member invite -name desks -role desk -keeps-log=false -places 1"+machineFile)+"\n")
+	desk.boot()
+	desk.install("./okienko-desk.deb")
+	desk.until(`grep -q '"pass"' ` + forAccounts + "/offer.json")
+	screen := desk.plugsScreen()
+	desk.run("useradd -m jan; systemd-run --uid=jan -E DISPLAY=:1 okienko-desk")
+	must(t, screen.Shows(soon(t), "desk", polish("desk.title_sign_in")))
+
+	t.Log("shut two down for the night")
+	first.expect(clerkThere+"call", "B001 called") // while people wait, one may go on alone unasked
+	first.until(clerkThere + "night")
+	members[1].switchOff()
+	members[2].switchOff()
+	first.until(voters + "1")
+	first.expect(clerkThere+"list", "B001 called")
+	members[1].boot()
+	members[2].boot()
+	members[2].until(status + " | grep -x 'current: true'")
+	members[2].expect(clerkThere+"list", "B001 called")
+
+	t.Log("purge")
+	for _, m := range all {
+		m.run("apt-get purge -y 'okienko-*'")
+		m.expect("find /etc /usr /var/lib -name '*okienko*'; getent passwd okienko", "")
+	}
+}
