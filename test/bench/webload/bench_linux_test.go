@@ -133,7 +133,8 @@ type news struct {
 	called bool
 }
 
-var standing = regexp.MustCompile(`"title":"\w+: (Ahead of you: \d+|No one is waiting|It is your turn)`)
+// standing captures a place or a call. The first place is empty, since its words change while a desk is busy.
+var standing = regexp.MustCompile(`"title":"\w+: (?:(Ahead of you: \d+|It is your turn)|No one is waiting|You are next)`)
 
 // watch opens the stream of a ticket's page, from one of a hundred addresses.
 func (h hall) watch(i int, heard chan<- news) {
@@ -145,7 +146,7 @@ func (h hall) watch(i int, heard chan<- news) {
 	}
 	go func() {
 		defer response.Body.Close()
-		last := ""
+		last := "none"
 		for lines := bufio.NewScanner(response.Body); lines.Scan(); {
 			if found := standing.FindSubmatch(lines.Bytes()); found != nil && string(found[1]) != last {
 				last = string(found[1])
