@@ -53,7 +53,7 @@ func (e *Ended) Read(s *office.State, at queue.Moment) Reading {
 	if len(q.Tickets) > 0 {
 		day.first = q.Tickets[0].ID
 	}
-	if day != e.day || len(q.Tickets) < len(e.listed) {
+	if day != e.day || len(q.Tickets) < len(e.listed) || e.listsHidden(q) {
 		*e = Ended{day: day}
 	}
 	e.listed = append(e.listed, make([]ending, len(q.Tickets)-len(e.listed))...)
@@ -73,6 +73,20 @@ func (e *Ended) Read(s *office.State, at queue.Moment) Reading {
 		}
 	}
 	return read(s, live, at)
+}
+
+// listsHidden reports whether the list has a ticket that a closed day does not show. That happens if the day was
+// reopened and closed again between two readings.
+func (e *Ended) listsHidden(q *queue.State) bool {
+	if q.Day.Open {
+		return false
+	}
+	for i := range e.listed {
+		if t := &q.Tickets[i]; e.listed[i].phase != "" && !t.Phase.Live() && !t.Dropped() {
+			return true
+		}
+	}
+	return false
 }
 
 // addEntry queues an entry for the ticket at index i, unless it is listed already as it is now.
