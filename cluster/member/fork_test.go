@@ -36,13 +36,13 @@ func wholeDisk(t *testing.T, o *clustertest.Office, id string) (putBack func()) 
 	}
 }
 
-// afterANight returns an office that has given three tickets since m1 voted alone. m1 is off, with that night's disk.
-func afterANight(t *testing.T) (*clustertest.Office, *clustertest.Window) {
-	o, w := smallOffice(t, "m1")
+// dayAfterANight returns an office that has given three tickets since m1 voted alone, and what puts that night's disk back.
+func dayAfterANight(t *testing.T) (o *clustertest.Office, w *clustertest.Window, putBack func()) {
+	o, w = smallOffice(t, "m1")
 	evening(o, w)
 	w.Close()
 	o.Drop("m1")
-	putBack := wholeDisk(t, o, "m1")
+	putBack = wholeDisk(t, o, "m1")
 	for _, m := range o.Members {
 		o.Start(m.ID)
 	}
@@ -51,6 +51,12 @@ func afterANight(t *testing.T) (*clustertest.Office, *clustertest.Window) {
 	for range 3 {
 		w.Must(clustertest.Issue())
 	}
+	return o, w, putBack
+}
+
+// afterANight is dayAfterANight with m1 off, and that night's disk put back.
+func afterANight(t *testing.T) (*clustertest.Office, *clustertest.Window) {
+	o, w, putBack := dayAfterANight(t)
 	o.Drop("m1")
 	putBack()
 	return o, w
@@ -228,16 +234,24 @@ func (c *cable) Dial(ctx context.Context, address string) (net.Conn, error) {
 }
 
 // oldCopyAlone returns an office whose members are all off, m1 with an old disk, and a desk that has seen three tickets.
-func oldCopyAlone(t *testing.T) (*clustertest.Office, *clustertest.Window, *cable) {
-	o, w := afterANight(t)
+// Those in missing have gone off before a fourth. Nobody has been elected since m1, whose copy would win the same term.
+func oldCopyAlone(t *testing.T, missing ...string) (*clustertest.Office, *clustertest.Window, *cable) {
+	o, w, putBack := dayAfterANight(t)
 	w.Close()
 	identity := o.Identity("window")
 	line := &cable{Network: identity.Network}
 	identity.Network = line
 	desk := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: o.Members})
 	awaitBacking(desk, 3)
-	o.Drop("m2")
-	o.Drop("m3")
+	for _, id := range missing {
+		o.Drop(id)
+		desk.Must(clustertest.Issue())
+		awaitBacking(desk, 4)
+	}
+	for _, id := range o.Up() {
+		o.Drop(id)
+	}
+	putBack()
 	return o, desk, line
 }
 
@@ -263,14 +277,37 @@ func TestAnOldCopyLearnsFromAWindowThatItMustWait(t *testing.T) {
 	})
 }
 
+func TestAnOldCopyVotesForNobodyWhoLacksWhatAWindowHasSeen(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o, desk, _ := oldCopyAlone(t, "m2")
+		o.Start("m1")
+		desk.UntilContact("it names the copy", namesTheOldCopy)
+		o.Start("m2")
+		time.Sleep(time.Minute)
+		if stored(t, o, "m2").Works {
+			t.Fatal("the office works without the fourth ticket")
+		}
+		o.Start("m3")
+		desk.Must(clustertest.Issue())
+		desk.Until(ticketsAre(5))
+	})
+}
+
 func TestAWindowStopsAnOldCopyThatLeadsAlready(t *testing.T) {
 	t.Parallel()
-	othersReturn := func(_ *testing.T, o *clustertest.Office, desk *clustertest.Window) {
+	othersReturn := func(t *testing.T, o *clustertest.Office, desk *clustertest.Window) {
 		o.Start("m2")
 		o.Start("m3")
 		desk.Must(clustertest.Issue())
 		desk.Until(ticketsAre(4))
 		desk.UntilContact("nothing is lost", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
+		o.Drop("m1")
+		o.Start("m1")
+		time.Sleep(time.Minute)
+		if stored(t, o, "m1").Works { // it has rejoined, which it may if it has applied nothing of its own
+			o.Reaching("m1").Until(ticketsAre(4))
+		}
 	}
 	rescue := func(t *testing.T, o *clustertest.Office, desk *clustertest.Window) {
 		register := desk.State().Machines

@@ -1,6 +1,7 @@
 package member
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -62,6 +63,7 @@ func (m *Member) hearWindow(window cluster.Peer, backed cluster.Progress) {
 		m.fsm.withState(func(s *office.State) { lacks = backed.MissingFrom(s) })
 	}
 	if lacks {
+		m.seenByWindow.Store(max(m.seenByWindow.Load(), backed.Index))
 		m.noteOvertaken(window.Machine)
 	}
 }
@@ -104,6 +106,7 @@ func (m *Member) regainEntries(ctx context.Context) {
 		switch {
 		case err != nil:
 		case m.caughtUp(end):
+			m.seenByWindow.Store(0)
 			if m.isOvertaken.Store(false); acks.lostUpTo() != (logEnd{}) {
 				acks.resetTo(end)
 				m.cfg.Log.Info("this member has all of the log that any member has", "last", end.index, "term", end.term)
@@ -196,6 +199,14 @@ func (m *Member) startupRaftConfig() (*raft.Config, error) {
 	m.forks.load(m.cfg.Dir, m.cfg.Identity.Incarnation().Number, ask)
 	if m.electionsSuspended.Store(ask); ask {
 		c.HeartbeatTimeout, c.ElectionTimeout = endlessTimeout, endlessTimeout
+		err = cmp.Or(err, m.skipTerms())
 	}
 	return c, err
+}
+
+// skipTerms moves a lone voter's term on by an amount that differs with each start. Otherwise an old copy would win
+// the term that its original has had, and raft takes entries with the same index and term for the same entries.
+func (m *Member) skipTerms() error {
+	term, _ := m.store.logs.GetUint64([]byte(termKey)) // zero if absent
+	return m.store.logs.SetUint64([]byte(termKey), term+uint64(time.Now().UnixMilli())%(1<<30))
 }

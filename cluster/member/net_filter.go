@@ -101,7 +101,7 @@ func (t *filterTransport) filter(request any) (answer any, err error) {
 
 // lacksLostEntries reports whether a log that ends at end lacks entries that this member once had and has lost.
 func (t *filterTransport) lacksLostEntries(end logEnd) bool {
-	return end.before(t.m.store.logs.acks.lostUpTo())
+	return end.before(t.m.store.logs.acks.lostUpTo()) || end.index < t.m.seenByWindow.Load()
 }
 
 // isNewerNonVoter reports whether a candidate has no vote by this member's configuration, but has a newer log.
