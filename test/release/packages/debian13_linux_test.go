@@ -18,7 +18,7 @@ func TestAnOfficeOnDebian13FromAnUpgradeThroughANight(t *testing.T) {
 
 	t.Log("install the last release, and join")
 	first.install("./released.deb polkitd")
-	first.found("okienko", "/var/lib/okienko")
+	first.foundFrom("okienko", "/var/lib/okienko", releasedOffice(t, lastRelease))
 	first.run(clerkThere + "open")
 	answers := first.run(asOkienko + "okienko-member invite -name members -role desk -places 2" + machineFile)
 	for _, m := range members[1:] {

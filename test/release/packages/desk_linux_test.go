@@ -19,13 +19,6 @@ func firstPackage(t *testing.T) string {
 	return filepath.Join(dir, "first_0.3.deb")
 }
 
-// firstOffice returns the example without the keys that the first release does not know.
-func firstOffice(t *testing.T) string {
-	file := filepath.Join(t.TempDir(), "office.yaml")
-	sh(t, `sed '/^appointments:/,$d' "$1" >"$2"`, exampleOffice(), file)
-	return file
-}
-
 func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 	const (
 		home      = "/home/anna/.config/okienko"
@@ -41,7 +34,7 @@ func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 	m.boot()
 	m.install("./first.deb libpam-systemd polkitd")
 	m.run("useradd -m anna; systemd-run --unit=signed-in --uid=anna -p PAMName=login sleep infinity")
-	m.foundFrom("anna", home, firstOffice(t))
+	m.foundFrom("anna", home, releasedOffice(t, firstRelease))
 	m.run("systemd-run --unit=first --uid=anna okienko-member run" + file)
 	m.run(clerkHere + "open")
 	m.expect(clerkHere+"issue", "B001 waiting")

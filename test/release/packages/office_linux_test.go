@@ -14,6 +14,13 @@ const (
 
 func exampleOffice() string { return filepath.Join(checkout, "examples", "lesznowola", "office.yaml") }
 
+// releasedOffice returns the example as an earlier release had it, and can read it.
+func releasedOffice(t *testing.T, commit string) string {
+	file := filepath.Join(t.TempDir(), "office.yaml")
+	sh(t, `git show "$1:examples/lesznowola/office.yaml" >"$2"`, commit, file)
+	return file
+}
+
 // found creates the example office in a folder of a user.
 func (m *machine) found(user, folder string) {
 	m.t.Helper()

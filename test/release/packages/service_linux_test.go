@@ -46,7 +46,7 @@ func TestTheServiceFromAnUpgradeToARestore(t *testing.T) {
 	m.boot()
 	m.install("./released.deb libpam-systemd")
 	m.run("useradd -m anna; useradd -m jan; systemd-run --unit=signed-in --uid=anna -p PAMName=login sleep infinity")
-	key := regexp.MustCompile(`AGE-SECRET-KEY-1.+`).FindString(m.foundFrom("anna", annas, exampleOffice()))
+	key := regexp.MustCompile(`AGE-SECRET-KEY-1.+`).FindString(m.foundFrom("anna", annas, releasedOffice(t, homeRelease)))
 	m.run("clerk " + annas + "/data open")
 	m.expect("clerk "+annas+"/data issue", "B001 waiting")
 	const register = " | awk 'NR > 1 { print $1, $2, $3 }'"
