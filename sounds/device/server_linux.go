@@ -121,7 +121,7 @@ func (s *server) play(ctx context.Context, sink uint32, data io.Reader) error {
 		return &Error{NoDevice, err}
 	}
 	piece := make([]byte, bytesIn(sinkLatency))
-	sent, more := int64(0), true
+	var sent, length int64 // of the stream, and of the sound in it
 	ticks := time.NewTicker(2 * playPollInterval)
 	defer ticks.Stop()
 	for position, moved := int64(0), time.Now(); ; {
@@ -131,17 +131,20 @@ func (s *server) play(ctx context.Context, sink uint32, data io.Reader) error {
 		} else if time.Since(moved) >= stallTimeout+sinkWakeUpTimeout {
 			return &Error{Stalled, context.DeadlineExceeded}
 		}
-		for err == nil && more && sent-played < int64(bytesIn(streamLead)) {
-			n, ended := io.ReadFull(data, piece)
-			if n -= n % frameBytes; n > 0 {
-				err = s.Send(stream.StreamIndex, piece[:n])
+		for err == nil && sent-played < int64(bytesIn(streamLead)) {
+			n := 0
+			if length == sent {
+				n, _ = io.ReadFull(data, piece) // whatever ends the data ends the sound
+				n -= n % frameBytes
 			}
-			sent, more = sent+int64(n), ended == nil
+			clear(piece[n:]) // silence follows the sound, since PipeWire keeps a rest that is shorter than its cycle
+			err = s.Send(stream.StreamIndex, piece)
+			sent, length = sent+int64(len(piece)), length+int64(n)
 		}
 		if err != nil {
 			return &Error{Lost, err}
 		}
-		if !more && played >= sent {
+		if length < sent && played >= length {
 			return pause(ctx, tail)
 		}
 		select {
