@@ -103,7 +103,7 @@ var only = map[string]set{
 	"github.com/jfreymuth/pulse":            "sounds/device",
 	"fyne.io/fyne/v2/app":                   "apps/kiosk apps/desk apps/hall apps/admin examples/morning/guide",
 	"github.com/go-gl/glfw/v3.4/glfw":       "apps/desk internal/toolkit/...",
-	"github.com/jezek/xgb":                  "apps/admin/clipboard apps/desk/hotkey apps/desk/overlay internal/toolkit/filmpane",
+	"github.com/jezek/xgb":                  "apps/admin/clipboard apps/desk/hotkey apps/desk/overlay internal/toolkit/filmpane internal/toolkit/xwindow",
 	"github.com/fsnotify/fsnotify":          "internal/window/appshell",
 	"github.com/go-gl/gl/v2.1/gl":           "internal/toolkit/repaint",
 	"github.com/skip2/go-qrcode":            "internal/devices/ticket internal/signage/slide internal/mail apps/web/site apps/hall/view apps/kiosk/view internal/window/page/framed",

@@ -3,10 +3,23 @@
 package native
 
 import (
+	"log/slog"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver"
 	"github.com/go-gl/glfw/v3.4/glfw"
+
+	"okienko/internal/toolkit/xwindow"
 )
+
+// NameWindows tells the desktop to which entry of its menu the windows to come belong. It shows that entry's name
+// and icon for them. Call it before the toolkit runs.
+func NameWindows(app string) {
+	if glfw.Init() == nil { // the toolkit calls Init again and reports the error
+		glfw.WindowHintString(glfw.X11InstanceName, app)
+		glfw.WindowHintString(glfw.X11ClassName, "Okienko")
+	}
+}
 
 // Exists reports whether the system's window exists yet.
 func Exists(w fyne.Window) (exists bool) {
@@ -44,17 +57,36 @@ func RecoverShutdown() {
 	}
 }
 
-// ComeForward puts a window in front of the others, also if it is minimised, and asks for the keyboard. A desktop
-// refuses the keyboard to a program while its user types in another, but lets any window be topmost for a moment.
+// Restore shows a window again if it is minimised, and reports whether it was. On X11, GLFW's own way may wait for ever
+// for an event that GNOME does not send.
+func Restore(w fyne.Window) (wasMinimised bool) {
+	id := xwindow.ID(w)
+	With(w, func(g *glfw.Window) {
+		switch wasMinimised = g.GetAttrib(glfw.Iconified) == glfw.True; {
+		case !wasMinimised:
+		case id == 0:
+			g.Restore()
+		default:
+			if err := xwindow.Map(id); err != nil {
+				slog.Warn("the window may stay minimised", "error", err)
+			}
+		}
+	})
+	return wasMinimised
+}
+
+// ComeForward puts a window in front of the others, also if it is minimised or on another workspace, and asks for the
+// keyboard. A desktop may refuse that while its user types in another program, but lets any window be topmost for a moment.
 func ComeForward(w fyne.Window) {
 	defer RecoverShutdown()
 	if !Exists(w) {
 		return
 	}
+	if err := xwindow.ToCurrentWorkspace(xwindow.ID(w)); err != nil {
+		slog.Warn("the window may stay on another workspace", "error", err)
+	}
+	Restore(w)
 	With(w, func(g *glfw.Window) {
-		if g.GetAttrib(glfw.Iconified) == glfw.True {
-			g.Restore()
-		}
 		if g.GetAttrib(glfw.Floating) == glfw.False { // or its user has pinned it
 			g.SetAttrib(glfw.Floating, glfw.True)
 			g.SetAttrib(glfw.Floating, glfw.False)

@@ -17,6 +17,7 @@ import (
 	"github.com/go-gl/glfw/v3.4/glfw"
 
 	"okienko/internal/devices/touch"
+	"okienko/internal/toolkit/native"
 )
 
 // checkInterval is how often the window is checked.
@@ -172,14 +173,12 @@ func (k *keeper) hidePointer() {
 func (k *keeper) restore() {
 	all := monitors()
 	k.placer.monitorCount.Store(int32(len(all)))
-	k.Window.(interface{ RunWithContext(func()) }).RunWithContext(func() {
-		native := glfw.GetCurrentContext()
-		if native.GetAttrib(glfw.Iconified) == glfw.True {
-			native.Restore()
-			return
-		}
-		x, y := native.GetPos()
-		width, height := native.GetSize()
+	if native.Restore(k.Window) {
+		return
+	}
+	native.With(k.Window, func(g *glfw.Window) {
+		x, y := g.GetPos()
+		width, height := g.GetSize()
 		current := image.Rect(x, y, x+width, y+height)
 		to, found := target(all, int(k.placer.chosenMonitor.Load()), current)
 		move := [2]image.Rectangle{current, to.area}
@@ -188,7 +187,7 @@ func (k *keeper) restore() {
 			k.lastMove = [2]image.Rectangle{}
 		case move != k.lastMove: // do not fight a window manager that insists
 			k.lastMove, k.filled = move, true
-			fill(native, to)
+			fill(g, to)
 		}
 	})
 }

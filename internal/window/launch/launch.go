@@ -12,6 +12,7 @@ import (
 	"okienko/internal/machine/watchdog"
 	"okienko/internal/sys/cmdline"
 	"okienko/internal/toolkit/idle"
+	"okienko/internal/toolkit/native"
 	"okienko/internal/toolkit/opengl"
 	"okienko/internal/toolkit/systemscale"
 	"okienko/internal/toolkit/wholescreen"
@@ -128,6 +129,7 @@ func (p Program) app() fyne.App {
 	appshell.Prepare()
 	opengl.Require()
 	a := p.NewApp("pl.okienko." + string(p.Role))
+	native.NameWindows(a.UniqueID())
 	a.SetIcon(fyne.NewStaticResource("Icon.png", p.Icon))
 	idle.Start(a)
 	return a
