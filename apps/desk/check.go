@@ -7,9 +7,9 @@ import (
 	"okienko/internal/status/remote"
 )
 
-// holdKeys takes the system-wide keys, and tells the flow and the manager's window how that went.
-func (d *desk) holdKeys(c globalkeys.Config) {
-	held := d.keys.hold(c)
+// onKeysHeld tells the flow and the manager's window how taking the system-wide keys went.
+func (d *desk) onKeysHeld(held globalkeys.KeysHeld, given globalkeys.KeysGiven) {
+	d.loop.Send(given)
 	d.loop.Send(held)
 	d.link.Report(func(s *remote.Status) { s.Keys = trialOfKeys(held) })
 }
@@ -18,5 +18,5 @@ func trialOfKeys(held globalkeys.KeysHeld) remote.Trial {
 	if slices.Contains(held[:], globalkeys.KeysForbidden) {
 		return remote.Forbidden
 	}
-	return remote.TrialOf(!slices.Contains(held[:], globalkeys.KeyTaken) && !slices.Contains(held[:], globalkeys.KeyMissing))
+	return remote.TrialOf(!slices.ContainsFunc(held[:], globalkeys.Hold.Failed))
 }

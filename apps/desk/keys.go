@@ -3,16 +3,19 @@ package main
 import (
 	"errors"
 	"flag"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
 	"sync"
 
+	"fyne.io/fyne/v2"
+
 	"okienko/apps/desk/flow"
 	"okienko/apps/desk/flow/globalkeys"
 	"okienko/apps/desk/hotkey"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/shortcut"
+	"okienko/internal/toolkit/xwindow"
 	"okienko/internal/window/appshell"
 )
 
@@ -47,29 +50,52 @@ func quoted(path string) string {
 
 // systemKeys holds the system-wide keys.
 type systemKeys struct {
-	log     *slog.Logger
+	shell   *appshell.Shell
 	onPress func(flow.Msg)
+	onHeld  func(globalkeys.KeysHeld, globalkeys.KeysGiven)
 
-	mu      sync.Mutex // guards release
+	mu      sync.Mutex // guards what follows
+	window  uint32     // X11's number of the full window
 	release func()
 }
 
+// begin takes the first keys. It waits for the window, over which a desktop may ask its user about them.
+func (k *systemKeys) begin(w fyne.Window, c globalkeys.Config) {
+	fyne.DoAndWait(func() {
+		k.mu.Lock()
+		defer k.mu.Unlock()
+		k.window = xwindow.ID(w)
+	})
+	k.hold(c)
+}
+
 // hold gives up the keys that it had, and takes those of c.
-func (k *systemKeys) hold(c globalkeys.Config) (held globalkeys.KeysHeld) {
+func (k *systemKeys) hold(c globalkeys.Config) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if k.release != nil {
 		k.release()
 	}
-	keys := c.Keys()
-	var failed []error
-	k.release, failed = hotkey.Hold(keys[:], func(i int) { k.onPress(globalkeys.Job(i)) })
-	for job, err := range failed {
-		if held[job] = holdOf(err); err != nil && keys[job] != (shortcut.Key{}) {
-			k.log.Warn("a system-wide key does not work", "key", keys[job].String(), "error", err)
+	var wants []hotkey.Want
+	for job, key := range c.Keys() {
+		wants = append(wants, hotkey.Want{Key: key, Job: globalkeys.JobNames[job], Label: i18n.Say(k.shell.Language(), globalkeys.JobText(globalkeys.Job(job)))})
+	}
+	k.release = hotkey.Holder{
+		App: fyne.CurrentApp().UniqueID(), Window: k.window,
+		Pressed: func(i int) { k.onPress(globalkeys.Job(i)) },
+		Told:    func(results []hotkey.Result) { k.onResults(wants, results) },
+	}.Hold(wants)
+}
+
+func (k *systemKeys) onResults(wants []hotkey.Want, results []hotkey.Result) {
+	var held globalkeys.KeysHeld
+	var given globalkeys.KeysGiven
+	for job, r := range results {
+		if held[job], given[job] = holdOf(r.Err), r.Name; r.Err != nil && wants[job].Key != (shortcut.Key{}) {
+			k.shell.Log.Warn("a system-wide key does not work", "key", wants[job].Key.String(), "error", r.Err)
 		}
 	}
-	return held
+	k.onHeld(held, given)
 }
 
 func holdOf(err error) globalkeys.Hold {
@@ -80,6 +106,8 @@ func holdOf(err error) globalkeys.Hold {
 		return globalkeys.KeyTaken
 	case errors.Is(err, hotkey.ErrMissing):
 		return globalkeys.KeyMissing
+	case errors.Is(err, hotkey.ErrRefused):
+		return globalkeys.KeyRefused
 	}
 	return globalkeys.KeysForbidden
 }

@@ -109,7 +109,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	bar := &barWindow{log: s.Log, send: d.onInput, saved: d.stored.Read().Places.Bar, save: func(p place) {
 		d.remember(s, func(r *remembered) { r.Places.Bar = p })
 	}}
-	d.keys = &systemKeys{log: s.Log, onPress: d.onInput}
+	d.keys = &systemKeys{shell: s, onPress: d.onInput, onHeld: d.onKeysHeld}
 	config := d.flowConfig(s)
 	d.loop = apploop.New(flow.New(config), d.update, func(m flow.Model) {
 		shown := m.Screen()
@@ -150,7 +150,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	})
 	go firststart.OfferJoining(ctx, a, w, s, d.link, machines.Desk, framed.NewView)
 	go d.link.TakeOrders(ctx, w)
-	d.holdKeys(config.Keys)
+	go d.keys.begin(w, config.Keys)
 	go instance.Serve(ctx, func() { d.onInput(globalkeys.WindowJob) })
 	go instance.Obey(ctx, globalkeys.JobNames[:], func(name string) { d.onInput(globalkeys.Job(slices.Index(globalkeys.JobNames[:], name))) })
 	appshell.EndWith(a, w, d.link.Ended(), cancel)
@@ -239,7 +239,7 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 		go func() { d.loop.Send(findPhone(d.link.Client(), s.Log, i)) }()
 	case globalkeys.HoldKeys:
 		d.remember(s, func(r *remembered) { r.Keys = i.Chosen })
-		d.holdKeys(i.Config)
+		d.keys.hold(i.Config)
 	case globalkeys.RememberCommands:
 		d.remember(s, func(r *remembered) { r.KnowsCommands = true })
 	case globalkeys.CopyCommand:

@@ -119,6 +119,18 @@ func TestADesktopWithoutKeysGetsCommands(t *testing.T) {
 	}
 }
 
+func TestTheDeskNamesTheKeysThatTheDesktopGave(t *testing.T) {
+	d := withKeys(globalkeys.Config{})
+	d.Send(globalkeys.KeysGiven{globalkeys.StepJob: "Win+F7"})
+	d.Send(globalkeys.KeysHeld{globalkeys.KeyHeld, globalkeys.KeyRefused, globalkeys.KeyHeld})
+	if n := d.Screen().Notices; len(n) != 1 || n[0].Text.With["Key"] != "Win+F12" || n[0].Also.Key != "desk.anywhere.refused" {
+		t.Errorf("got the notices %+v, want one that Win+F12 was not given", n)
+	}
+	if d.Press(GlobalKeys); d.Screen().Choices[0].End.Words != "Win+F7" {
+		t.Errorf("got %+v, want Win+F7 for the step", d.Screen().Choices)
+	}
+}
+
 func TestACallForHelpByCommandEndsTheWarningAboutItsKey(t *testing.T) {
 	d := withKeys(globalkeys.Config{})
 	d.Send(globalkeys.KeysHeld{globalkeys.KeysForbidden, globalkeys.KeysForbidden, globalkeys.KeysForbidden})

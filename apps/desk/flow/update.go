@@ -75,6 +75,8 @@ func (m *Model) dispatch(msg Msg) []Intent {
 		m.health.SetSound(msg.On)
 	case globalkeys.KeysHeld:
 		m.globalkeys.OnKeysHeld(msg)
+	case globalkeys.KeysGiven:
+		m.globalkeys.OnKeysGiven(msg)
 	case Interrupted:
 		m.ignoreUntil = w.Now.Add(typingPause)
 	case KeyboardLost:

@@ -12,13 +12,55 @@ import (
 var (
 	ErrTaken       = errors.New("another program holds the key")
 	ErrMissing     = errors.New("the keyboard's layout has no such key")
+	ErrRefused     = errors.New("the desktop has not given the key")
 	ErrUnavailable = errors.New("this desktop gives programs no system-wide keys")
 )
 
-// Hold takes keys until release is called, and returns for each why it could not. Zero keys are
-// skipped. pressed gets a key's index on another goroutine: once for a press, however long it is held.
-func Hold(keys []shortcut.Key, pressed func(index int)) (release func(), failed []error) {
-	release, failed, err := hold(slices.Clone(keys), pressed)
+// Want is a key for a job. The zero Key is skipped.
+type Want struct {
+	Key        shortcut.Key
+	Job, Label string // for a desktop that asks its user: a lasting name, and the words that it shows
+}
+
+// Result is what became of a Want.
+type Result struct {
+	Name string // of the key that is held. A desktop's user may choose another than was wanted
+	Err  error
+}
+
+// Holder is the program that wants keys.
+type Holder struct {
+	App    string // its name in the desktop's menu
+	Window uint32 // X11's number of the window over which the desktop may ask
+
+	// Pressed gets a key's index on another goroutine: once for a press, however long it is held.
+	Pressed func(index int)
+	// Told gets the results, at once or later on another goroutine, and again when they change.
+	Told func([]Result)
+}
+
+// Hold takes keys until release is called.
+func (h Holder) Hold(wants []Want) (release func()) {
+	if release, asked := h.askDesktop(slices.Clone(wants)); asked {
+		return release
+	}
+	keys, results := make([]shortcut.Key, len(wants)), make([]Result, len(wants))
+	for i, w := range wants {
+		keys[i] = w.Key
+	}
+	release, failed := take(keys, h.Pressed)
+	for i, err := range failed {
+		if results[i].Err = err; err == nil && keys[i] != (shortcut.Key{}) {
+			results[i].Name = keys[i].String()
+		}
+	}
+	h.Told(results)
+	return release
+}
+
+// take takes keys without asking, and returns for each why it could not.
+func take(keys []shortcut.Key, pressed func(index int)) (release func(), failed []error) {
+	release, failed, err := hold(keys, pressed)
 	if err != nil {
 		return func() {}, slices.Repeat([]error{errors.Join(ErrUnavailable, err)}, len(keys))
 	}

@@ -38,8 +38,6 @@ func display(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Setenv("DISPLAY", name)
-	t.Setenv("WAYLAND_DISPLAY", "")
-	t.Setenv("XDG_SESSION_TYPE", "x11")
 }
 
 func TestEachPressCountsOnce(t *testing.T) {
@@ -47,7 +45,7 @@ func TestEachPressCountsOnce(t *testing.T) {
 	display(t)
 	const last = 3
 	presses := make(chan int, 1000)
-	release, failed := Hold([]shortcut.Key{{Win: true, Name: "F8"}, {Name: "F13"}, {Ctrl: true, Shift: true, Name: "N"}, last: {Name: shortcut.Pause}, {}},
+	release, failed := take([]shortcut.Key{{Win: true, Name: "F8"}, {Name: "F13"}, {Ctrl: true, Shift: true, Name: "N"}, last: {Name: shortcut.Pause}, {}},
 		func(i int) { presses <- i })
 	defer release()
 	if err := errors.Join(failed...); err != nil {
@@ -84,27 +82,16 @@ func TestAKeyHasOneHolderAtATime(t *testing.T) {
 	suite.System(t, "a screen")
 	display(t)
 	keys := []shortcut.Key{{Name: "F13"}, {Name: "F14"}}
-	release, _ := Hold(keys[:1], func(int) {})
-	second, failed := Hold(keys, func(int) {})
+	release, _ := take(keys[:1], func(int) {})
+	second, failed := take(keys, func(int) {})
 	if !errors.Is(failed[0], ErrTaken) || failed[1] != nil {
 		t.Errorf("a second holder is told %v, want ErrTaken for the first key only", failed)
 	}
 	release()
 	second()
-	release, failed = Hold(keys, func(int) {})
+	release, failed = take(keys, func(int) {})
 	defer release()
 	if err := errors.Join(failed...); err != nil {
 		t.Errorf("after the release: %v, want no error", err)
-	}
-}
-
-func TestWaylandGivesNoKeys(t *testing.T) {
-	suite.System(t, "a screen")
-	display(t)
-	t.Setenv("WAYLAND_DISPLAY", "wayland-0")
-	release, failed := Hold([]shortcut.Key{{Name: "F13"}}, func(int) {})
-	defer release()
-	if !errors.Is(failed[0], ErrUnavailable) {
-		t.Errorf("it is told %v, want ErrUnavailable", failed)
 	}
 }

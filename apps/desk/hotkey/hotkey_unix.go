@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -49,9 +48,6 @@ type layout struct {
 }
 
 func hold(keys []shortcut.Key, pressed func(int)) (release func(), failed []error, err error) {
-	if os.Getenv("WAYLAND_DISPLAY") != "" || os.Getenv("XDG_SESSION_TYPE") == "wayland" {
-		return nil, nil, errors.New("it runs Wayland") // a grab would succeed, and see only X11's windows
-	}
 	conn, err := xgb.NewConn()
 	if err != nil {
 		return nil, nil, fmt.Errorf("connect to the display: %w", err)

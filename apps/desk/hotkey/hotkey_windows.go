@@ -46,6 +46,9 @@ type message struct {
 	_      [4]uint32
 }
 
+// askDesktop asks nobody: Windows lets programs take keys.
+func (Holder) askDesktop([]Want) (release func(), asked bool) { return nil, false }
+
 // hold registers the keys on a thread of their own, to which Windows posts them.
 func hold(keys []shortcut.Key, pressed func(int)) (release func(), failed []error, err error) {
 	failed = make([]error, len(keys))

@@ -41,9 +41,11 @@ func (m *Model) areForbidden() bool { return slices.Contains(m.held[:], KeysForb
 
 // jobChoices lists the jobs with their keys, or with their commands where the desktop allows no keys.
 func (m *Model) jobChoices(w part.Window) (all []viewmodel.Choice) {
-
 	for job, key := range m.config.Keys() {
-		c := viewmodel.Choice{ID: JobNames[job], Glyph: "key", Text: jobText(Job(job)), End: keyText(key), Detail: m.trouble(Job(job))}
+		c := viewmodel.Choice{ID: JobNames[job], Glyph: "key", Text: JobText(Job(job)), End: keyText(key), Detail: m.trouble(Job(job))}
+		if name := m.WorkingKey(Job(job)); name != "" {
+			c.End = phrase.Words(name)
+		}
 		switch {
 		case m.areForbidden():
 			c.End, c.Detail = phrase.Text{}, phrase.Words(m.config.Commands[job])

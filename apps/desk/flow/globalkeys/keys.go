@@ -3,6 +3,7 @@
 package globalkeys
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/apps/desk/flow/action"
@@ -17,6 +18,7 @@ import (
 type Model struct {
 	config Config
 	held   KeysHeld
+	given  KeysGiven
 }
 
 // New returns a model whose keys have not been tried yet.
@@ -24,6 +26,9 @@ func New(c Config) Model { return Model{config: c} }
 
 // OnKeysHeld records how taking the keys went.
 func (m *Model) OnKeysHeld(held KeysHeld) { m.held = held }
+
+// OnKeysGiven records which keys are held.
+func (m *Model) OnKeysGiven(given KeysGiven) { m.given = given }
 
 // Job is what a system-wide key does. As a message it reports a press of that key, or its command.
 type Job int
@@ -82,11 +87,18 @@ const (
 	KeyHeld
 	KeyTaken      // by another program
 	KeyMissing    // on this keyboard
+	KeyRefused    // by the desktop or its user, who gave the others
 	KeysForbidden // by the desktop
 )
 
+// Failed reports whether this one key does not work.
+func (h Hold) Failed() bool { return h == KeyTaken || h == KeyMissing || h == KeyRefused }
+
 // KeysHeld reports how taking the keys went.
 type KeysHeld [jobCount]Hold
+
+// KeysGiven names the keys that are held. Where the desktop asks its user, they may differ from those of Config.
+type KeysGiven KeyNames
 
 // HoldKeys asks to store the clerk's choice and to take the keys anew. KeysHeld answers it.
 type HoldKeys struct{ Config }
@@ -109,7 +121,7 @@ func (m *Model) OnCommandUsed() []part.Intent {
 // WorkingKey returns the name of a job's key, if it works.
 func (m *Model) WorkingKey(job Job) string {
 	if key := m.config.Keys()[job]; m.held[job] == KeyHeld && key != (shortcut.Key{}) {
-		return key.String()
+		return cmp.Or(m.given[job], key.String())
 	}
 	return ""
 }
@@ -127,7 +139,7 @@ func (m *Model) Notices(w part.Window) (all []viewmodel.Notice) {
 			change.Label = phrase.T("desk.anywhere.change")
 			all = append(all, viewmodel.Notice{
 				Weight: viewmodel.Warning, Glyph: "key", Also: why, Item: change,
-				Text: phrase.T("desk.anywhere.notice", "Job", i18n.Say(w.Lang, jobText(job)), "Key", m.config.Keys()[job].String()),
+				Text: phrase.T("desk.anywhere.notice", "Job", i18n.Say(w.Lang, JobText(job)), "Key", m.config.Keys()[job].String()),
 			})
 		}
 	}
@@ -136,9 +148,11 @@ func (m *Model) Notices(w part.Window) (all []viewmodel.Notice) {
 
 // trouble says why a job's key does not work, and what to do.
 func (m *Model) trouble(job Job) phrase.Text {
-	switch failed := m.held[job] == KeyTaken || m.held[job] == KeyMissing; {
-	case !failed:
+	switch {
+	case !m.held[job].Failed():
 		return phrase.Text{}
+	case m.held[job] == KeyRefused:
+		return phrase.T("desk.anywhere.refused")
 	case m.config.Fixed[job] != "":
 		return phrase.T("desk.anywhere.fixed_fails")
 	case m.held[job] == KeyTaken:
@@ -147,4 +161,5 @@ func (m *Model) trouble(job Job) phrase.Text {
 	return phrase.T("desk.anywhere.missing")
 }
 
-func jobText(job Job) phrase.Text { return phrase.T("desk.anywhere.job." + JobNames[job]) }
+// JobText names a job.
+func JobText(job Job) phrase.Text { return phrase.T("desk.anywhere.job." + JobNames[job]) }

@@ -1,0 +1,212 @@
+//go:build unix
+
+package hotkey
+
+import (
+	"context"
+	"errors"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/godbus/dbus/v5"
+
+	"okienko/internal/sys/portal"
+	"okienko/internal/text/shortcut"
+)
+
+const shortcuts = portal.Prefix + "GlobalShortcuts"
+
+const (
+	// portalStartTimeout is long, because the desk may start with the session.
+	portalStartTimeout = time.Minute
+	// answerTimeout is how long the desktop may take before the keys are said not to work yet.
+	answerTimeout = 10 * time.Second
+	// maxRepeatDelay is longer than a held key waits before it repeats.
+	maxRepeatDelay = time.Second
+)
+
+var errNoAnswer = errors.New("it has not answered yet")
+
+// portalKey is a shortcut as the portal lists it.
+type portalKey struct {
+	ID     string
+	Values portal.Values
+}
+
+// request holds keys through the desktop's portal.
+type request struct {
+	Holder
+	wants []Want
+	ctx   context.Context // ends with the release
+
+	mu         sync.Mutex // orders the calls of Told, and guards isAnswered
+	isAnswered bool
+}
+
+// askDesktop asks for the keys on Wayland, where a grab would succeed and see only X11's windows.
+func (h Holder) askDesktop(wants []Want) (release func(), asked bool) {
+	if os.Getenv("WAYLAND_DISPLAY") == "" && os.Getenv("XDG_SESSION_TYPE") != "wayland" {
+		return nil, false
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	r := &request{Holder: h, wants: wants, ctx: ctx}
+	late := time.AfterFunc(answerTimeout, func() { r.tell(r.unavailable(errNoAnswer), false) })
+	go func() { r.tell(r.unavailable(r.run()), true) }()
+	return func() {
+		late.Stop()
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		cancel()
+	}, true
+}
+
+func (r *request) unavailable(why error) []Result {
+	return slices.Repeat([]Result{{Err: errors.Join(ErrUnavailable, why)}}, len(r.wants))
+}
+
+func (r *request) tell(results []Result, isAnswer bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.ctx.Err() == nil && (isAnswer || !r.isAnswered) {
+		r.isAnswered = isAnswer
+		r.Told(results)
+	}
+}
+
+// run holds the keys for as long as it can, and returns why it has ended.
+func (r *request) run() error {
+	c, err := portal.Dial(portalStartTimeout)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	defer context.AfterFunc(r.ctx, c.Close)()
+	given, err := r.bind(c)
+	if err != nil {
+		return err
+	}
+	r.tell(r.resultsOf(given), true)
+	return r.listen(c)
+}
+
+// bind returns the keys that the desktop has given. It asks its user about those that are new to it.
+func (r *request) bind(c *portal.Conn) (given []portalKey, err error) {
+	none := portal.Values{}
+	c.Call("org.freedesktop.host.portal.Registry.Register", r.App, none) // an older portal finds the name by itself
+	created, granted, err := c.Ask(shortcuts+".CreateSession", map[string]any{"session_handle_token": "keys"})
+	if !granted {
+		return nil, errors.Join(errors.New("it has opened no session"), err)
+	}
+	var session dbus.ObjectPath
+	if err := dbus.Store([]any{created["session_handle"]}, &session); err != nil {
+		return nil, err
+	}
+	var wanted []portalKey
+	for _, w := range r.wants {
+		if w.Key != (shortcut.Key{}) {
+			wanted = append(wanted, portalKeyOf(w))
+		}
+	}
+	if wanted == nil {
+		return nil, nil
+	}
+	// GNOME 48 reports a failure although it has bound the keys, so only the list counts.
+	if _, _, err := c.Ask(shortcuts+".BindShortcuts", session, wanted, portal.Parent(r.Window), none); err != nil {
+		return nil, err
+	}
+	listed, _, err := c.Ask(shortcuts+".ListShortcuts", session, none)
+	if list, ok := listed["shortcuts"]; ok {
+		err = list.Store(&given)
+	}
+	if len(given) == 0 {
+		return nil, errors.Join(errors.New("it has bound no key"), err)
+	}
+	return given, err
+}
+
+// idOf includes the key, because a desktop keeps the key of a shortcut that it knows.
+func idOf(w Want) string { return w.Job + "-" + w.Key.String() }
+
+func portalKeyOf(w Want) portalKey {
+	values := portal.Values{"description": dbus.MakeVariant(w.Label)}
+	if w.Key.Function() < 13 { // the others would be bound, but the usual layouts lack them: the user must press the key
+		name := w.Key.String()
+		if w.Key.Character() {
+			name = name[:len(name)-1] + strings.ToLower(w.Key.Name)
+		}
+		values["preferred_trigger"] = dbus.MakeVariant(toPortal.Replace(name))
+	}
+	return portalKey{idOf(w), values}
+}
+
+var (
+	toPortal   = strings.NewReplacer("Win", "LOGO", "Ctrl", "CTRL", "Alt", "ALT", "Shift", "SHIFT", shortcut.ScrollLock, "Scroll_Lock")
+	fromPortal = strings.NewReplacer("<", "", ">", "+", "_", "", ",", "", "meta", "win", "control", "ctrl", "primary", "ctrl")
+)
+
+// nameIn returns our name for the key that a desktop describes, as in "Press <Super>F8" or "Meta+F8", or else its words.
+func nameIn(description string) string {
+	for word := range strings.FieldsSeq(fromPortal.Replace(strings.ToLower(description))) {
+		if key, err := shortcut.Parse(word); err == nil {
+			return key.String()
+		}
+	}
+	return description
+}
+
+func (r *request) resultsOf(given []portalKey) []Result {
+	results := make([]Result, len(r.wants))
+	for i, w := range r.wants {
+		if at := slices.IndexFunc(given, func(k portalKey) bool { return k.ID == idOf(w) }); at >= 0 {
+			description, _ := given[at].Values["trigger_description"].Value().(string)
+			results[i].Name = nameIn(description)
+		}
+		if results[i].Name == "" && w.Key != (shortcut.Key{}) {
+			results[i].Err = ErrRefused
+		}
+	}
+	return results
+}
+
+func (r *request) listen(c *portal.Conn) error {
+	down := make(keysDown)
+	for {
+		s, err := c.Next()
+		if err != nil {
+			return err
+		}
+		if s.Name == portal.Prefix+"Session.Closed" {
+			return errors.New("it has taken the keys back")
+		}
+		if len(s.Body) < 2 { // the session, and then a shortcut or all of them
+			continue
+		}
+		id, _ := s.Body[1].(string)
+		switch s.Name {
+		case shortcuts + ".Activated":
+			if i := slices.IndexFunc(r.wants, func(w Want) bool { return idOf(w) == id }); i >= 0 && down.isPress(id, time.Now()) {
+				r.Pressed(i)
+			}
+		case shortcuts + ".Deactivated":
+			delete(down, id)
+		case shortcuts + ".ShortcutsChanged":
+			var given []portalKey
+			if dbus.Store(s.Body[1:], &given) == nil {
+				r.tell(r.resultsOf(given), true)
+			}
+		}
+	}
+}
+
+// keysDown holds when each key was last reported, until it is let go.
+type keysDown map[string]time.Time
+
+// isPress tells a press from a held key's repetition. GNOME reports no release if the modifier is let go first.
+func (k keysDown) isPress(id string, now time.Time) bool {
+	last := k[id]
+	k[id] = now
+	return now.Sub(last) > maxRepeatDelay
+}
