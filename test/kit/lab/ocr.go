@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,11 +32,16 @@ func (d *Display) Finds(ctx context.Context, name string, wanted func(text strin
 
 // LastText returns the text of the last capture, if it was read.
 func (d *Display) LastText() string {
+	if d.lastCapture == nil {
+		return ""
+	}
+	return textOf(d.lastCapture.words)
+}
+
+func textOf(words []word) string {
 	var text []string
-	if d.lastCapture != nil {
-		for _, w := range d.lastCapture.words {
-			text = append(text, w.text)
-		}
+	for _, w := range words {
+		text = append(text, w.text)
 	}
 	return strings.Join(text, " ")
 }
@@ -50,6 +56,12 @@ func (d *Display) read(ctx context.Context, name string) (*capture, error) {
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
 	return now, nil
+}
+
+// Find returns the bounds of text in a picture of any screen, which are empty if it is not there, and all its words.
+func (l *Lab) Find(picture *image.RGBA, text string) (at image.Rectangle, all string, err error) {
+	words, primary, err := wordsOf(picture, l.ocr)
+	return cmp.Or(boundsOf(primary, text), boundsOf(words, text)), textOf(words), err
 }
 
 // wordsOf returns all words of a screen, and those on the main action's button.

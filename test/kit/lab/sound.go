@@ -35,21 +35,25 @@ func (l *Lab) Sound(ctx context.Context) (*Sound, error) {
 	return s, s.startRecording(ctx)
 }
 
+// Output adds a sink to a sound server that runs already, and records it. The options are those of module-null-sink.
+func (l *Lab) Output(ctx context.Context, server, sink string, options ...string) (*Sound, error) {
+	s := &Sound{lab: l, server: server, sink: sink}
+	load := []string{"load-module", "module-null-sink", "sink_name=" + sink, "rate=48000", "channels=2"}
+	if _, err := l.run(ctx, s.Env(), "pactl", append(load, options...)...); err != nil {
+		return nil, err
+	}
+	return s, s.startRecording(ctx)
+}
+
 // headphones is the sink that a kiosk's machine file names for its headphones.
 const headphones = "headphones"
 
 // Headphones adds a second sink to the server, and records it apart from the first.
 func (s *Sound) Headphones(ctx context.Context) (*Sound, error) {
-	for _, args := range [][]string{
-		{"set-default-sink", s.sink},
-		{"load-module", "module-null-sink", "sink_name=" + headphones, "rate=48000", "channels=2"},
-	} {
-		if _, err := s.lab.run(ctx, s.Env(), "pactl", args...); err != nil {
-			return nil, err
-		}
+	if _, err := s.lab.run(ctx, s.Env(), "pactl", "set-default-sink", s.sink); err != nil {
+		return nil, err
 	}
-	h := &Sound{lab: s.lab, server: s.server, sink: headphones}
-	return h, h.startRecording(ctx)
+	return s.lab.Output(ctx, s.server, headphones)
 }
 
 // parecArgs returns the arguments for recording the sink.
