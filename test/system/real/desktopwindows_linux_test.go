@@ -168,15 +168,16 @@ func TestDesktopKeepsTheBarOnTop(t *testing.T) {
 	d.untilWindow(deskTitle, func(w window, _ int) bool { return w.Width == monitorWidth })
 	d.press("Control_L+0")
 	d.typeInEditor()
-	d.clickOn("Następna")
-	d.untilState("the call", func(s *office.State) bool { return len(s.Queue.Calls) == 1 })
-	d.typeInEditor()
-	bar := d.untilWindow(barTitle, onTop)
+	d.sees("Następna")
 	d.until(func() string { return `GNOME does not say that the bar "is ready"` }, func() bool {
 		var notifications int
 		d.eval("Main.messageTray.getSources().length", &notifications)
 		return notifications == 0
 	})
+	d.clickOn("Następna")
+	d.untilState("the call", func(s *office.State) bool { return len(s.Queue.Calls) == 1 })
+	d.typeInEditor()
+	bar := d.untilWindow(barTitle, onTop)
 
 	grip, by := bar.area().Min.Add(image.Pt(200, 20)), image.Pt(-300, -500)
 	d.eval(fmt.Sprintf("test.drag(%d, %d, %d, %d)", grip.X, grip.Y, by.X, by.Y), nil)
