@@ -194,3 +194,8 @@ func (m *Member) Propose(e office.Envelope, answered func()) {
 	entry, sent, _ := m.encodeEntry([]submission{{e, func(cluster.Frame) { answered() }}})
 	m.propose(entry, sent)
 }
+
+// AdoptTerm moves the member to a term, as years of elections would.
+func (m *Member) AdoptTerm(term uint64) {
+	m.filter.adoptTerm(raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, Addr: []byte(m.cfg.ID)}, term)
+}

@@ -1,7 +1,6 @@
 package member
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -199,14 +198,8 @@ func (m *Member) startupRaftConfig() (*raft.Config, error) {
 	m.forks.load(m.cfg.Dir, m.cfg.Identity.Incarnation().Number, ask)
 	if m.electionsSuspended.Store(ask); ask {
 		c.HeartbeatTimeout, c.ElectionTimeout = endlessTimeout, endlessTimeout
-		err = cmp.Or(err, m.skipTerms())
+		m.loneStart = &loneStart{}
+		m.loneStart.term, _ = m.store.logs.GetUint64([]byte(termKey)) // zero if absent
 	}
 	return c, err
-}
-
-// skipTerms moves a lone voter's term on by an amount that differs with each start. Otherwise an old copy would win
-// the term that its original has had, and raft takes entries with the same index and term for the same entries.
-func (m *Member) skipTerms() error {
-	term, _ := m.store.logs.GetUint64([]byte(termKey)) // zero if absent
-	return m.store.logs.SetUint64([]byte(termKey), term+uint64(time.Now().UnixMilli())%(1<<30))
 }

@@ -61,6 +61,7 @@ type Member struct {
 	rivals             rivals                       // members of the other side, if the office runs twice
 	electionsSuspended atomic.Bool                  // it does not stand for election
 	isOvertaken        atomic.Bool                  // it votes alone by its own log, and another computer has more
+	loneStart          *loneStart                   // nil unless it has started as the only voter; set before raft runs
 	seenByWindow       atomic.Uint64                // an index that several voters had by a window's word, and this member lacks
 	overtaken          chan struct{}                // signals that isOvertaken was set
 	maySleep           atomic.Bool                  // it could not keep its computer awake

@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
@@ -145,7 +146,25 @@ func (t *filterTransport) AppendEntries(id raft.ServerID, at raft.ServerAddress,
 	if t.m.forks.refuses(string(id)) {
 		return errForked
 	}
-	return t.network.AppendEntries(id, at, args, resp)
+	if err := t.m.checkOlderTerm(string(id)); err != nil {
+		return err
+	}
+	err := t.network.AppendEntries(id, at, args, resp)
+	if err == nil && resp.Term > args.Term {
+		t.adoptTerm(args.RPCHeader, resp.Term)
+	}
+	return err
+}
+
+// adoptTerm makes raft take a newer term, by a request for a vote that it must refuse. By itself raft only steps down,
+// and learns terms from voters alone. A returning member without a vote would depose it once for each term between them.
+func (t *filterTransport) adoptTerm(own raft.RPCHeader, term uint64) {
+	own.ID = nil
+	request := &raft.RequestVoteRequest{RPCHeader: own, Term: term, LeadershipTransfer: true}
+	select {
+	case t.calls <- raft.RPC{Command: request, RespChan: make(chan raft.RPCResponse, 1)}:
+	case <-time.After(t.m.cfg.Raft.Heartbeat): // raft may be shutting down
+	}
 }
 
 // Close closes the transport.

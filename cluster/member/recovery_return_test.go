@@ -23,6 +23,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/office/queue"
 	"okienko/test/kit/virtual"
 )
 
@@ -267,6 +268,22 @@ func TestAMemberFollowsALeaderThatJoinedWhileItWasOff(t *testing.T) {
 		w.Must(machines.RevokeMachine{Machine: machines.ID(o.manager.Papers().Machine)})
 		off.Start()
 		health(t, w, "it has caught up", following(off.Papers().Machine))
+	})
+}
+
+// A backup has no term, so the restored office begins far behind the members that return.
+func TestARestoredOfficeTakesBackAMemberOfAMuchLaterTerm(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o := foundFormer(t)
+		text := backedUp(t, o.w)
+		o.manager.Member.AdoptTerm(5000)
+		o.w.Must(queue.PassTime{})
+		o.manager.Stop()
+		w := o.startRestored(text, member.Restoring{}).Window()
+		o.manager.Start()
+		follows(t, o.manager)
+		health(t, w, "it has caught up", following(o.manager.Papers().Machine))
 	})
 }
 
