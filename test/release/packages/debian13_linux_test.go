@@ -12,6 +12,7 @@ func TestAnOfficeOnDebian13FromAnUpgradeThroughANight(t *testing.T) {
 	members, first, desk := all[:3], all[0], all[3]
 	for _, m := range members {
 		m.fetch(deb(t, "member"), releasedPackage(t, lastRelease, "member"), "polkitd")
+		m.write("/etc/systemd/system.conf.d/hurry.conf", "[Manager]\nDefaultEnvironment=OKIENKO_SETTLE=3s\n")
 		m.boot()
 	}
 	first.expect("cut -d. -f1 /etc/debian_version", "13")
@@ -26,7 +27,7 @@ func TestAnOfficeOnDebian13FromAnUpgradeThroughANight(t *testing.T) {
 		m.install("./released.deb")
 	}
 	first.until(voters + "3")
-	members[1].expect(clerkThere+"issue", "B001 waiting")
+	first.expect(clerkThere+"issue", "B001 waiting")
 
 	t.Log("upgrade one by one")
 	for _, m := range members {
@@ -44,7 +45,7 @@ func TestAnOfficeOnDebian13FromAnUpgradeThroughANight(t *testing.T) {
 	desk.write("/etc/okienko/answers.yaml", first.run(asOkienko+"okienko-member invite -name desks -role desk -keeps-log=false -places 1"+machineFile)+"\n")
 	desk.boot()
 	desk.install("./okienko-desk.deb")
-	desk.until(`grep -q '"pass"' ` + forAccounts + "/offer.json")
+	desk.until(`grep -q '"keys"' ` + forAccounts + "/offer.json")
 	screen := desk.plugsScreen()
 	desk.run("useradd -m jan; systemd-run --uid=jan -E DISPLAY=:1 okienko-desk")
 	must(t, screen.Shows(soon(t), "desk", polish("desk.title_sign_in")))
