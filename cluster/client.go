@@ -72,7 +72,7 @@ type Client struct {
 	// Owned by the follow goroutine.
 	replica
 	continuity
-	lastCurrent time.Time // when the present member was last current
+	lastCurrent time.Time // when the present member was last current, or sent its state
 	unpublished pendingNews
 	inContact   bool            // in contact since the last logged loss
 	members     []Member        // members it may dial

@@ -62,6 +62,24 @@ func TestAClientResumesWhereItWas(t *testing.T) {
 	})
 }
 
+// A member makes its first heartbeat before the state, so on a busy day that heartbeat is behind.
+func TestAClientStaysWithAMemberWhoseStateTakesLong(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o, members := fakes(t, 2)
+		w := o.Window()
+		one := members[0].next()
+		for range 8 {
+			time.Sleep(cluster.BeatEvery)
+			one.Send(cluster.Frame{Kind: cluster.FrameSoon})
+		}
+		one.Send(stateFrame(t, 10, office.New()))
+		one.beat(9)
+		one.beat(10)
+		w.UntilContact("the client is current", isCurrent)
+	})
+}
+
 func TestAClientNeverGoesBack(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {

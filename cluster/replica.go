@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"io"
+	"time"
 
 	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
@@ -36,6 +37,7 @@ func (c *Client) loadState(index uint64, encoded io.Reader) error {
 	if incarnation.Compare(c.cfg.Identity.Incarnation()) < 0 {
 		return ErrOlderLife // the member has not loaded the current one yet
 	}
+	c.lastCurrent = time.Now() // a large state takes long, which is no sign of isolation
 	loaded := replica{state, incarnation, index}
 	if incarnation.Compare(c.incarnation) == 0 && loaded.lacks(c.backed) {
 		c.doubtful = &loaded
