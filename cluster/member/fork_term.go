@@ -24,8 +24,8 @@ type peerCheck struct {
 }
 
 // checkOlderTerm returns an error if this member may not send entries to another yet, or at all.
-func (m *Member) checkOlderTerm(id string) error {
-	start := m.loneStart
+func (t *filterTransport) checkOlderTerm(id string) error {
+	m, start := t.m, t.m.loneStart
 	if start == nil || m.forks.matchingLeader() != (leaderTerm{}) { // once it has followed a leader, it knows the later terms
 		return nil
 	}

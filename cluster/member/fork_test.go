@@ -294,38 +294,40 @@ func TestAnOldCopyVotesForNobodyWhoLacksWhatAWindowHasSeen(t *testing.T) {
 	})
 }
 
+func othersReturn(t *testing.T, o *clustertest.Office, desk *clustertest.Window) {
+	o.Start("m2")
+	o.Start("m3")
+	desk.Must(clustertest.Issue())
+	desk.Until(ticketsAre(4))
+	desk.UntilContact("nothing is lost", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
+	o.Drop("m1")
+	o.Start("m1")
+	time.Sleep(time.Minute)
+	if stored(t, o, "m1").Works { // it has rejoined, which it may if it has applied nothing of its own
+		o.Reaching("m1").Until(ticketsAre(4))
+	}
+}
+
+func rescueOldCopy(t *testing.T, o *clustertest.Office, desk *clustertest.Window) {
+	register := desk.State().Machines
+	go restartsAfterARescue(t, o, "m1")
+	if err := cluster.Rescue(t.Context(), o.Identity("window"), &register, o.Members, "m1", officeKey(t, o)); err != nil {
+		t.Fatal(err)
+	}
+	desk.UntilContact("it tells of the loss", func(c feed.Contact) bool { return c.Current && c.LostTickets })
+	desk.Must(clustertest.Issue())
+	desk.Until(ticketsAre(1))
+}
+
 func TestAWindowStopsAnOldCopyThatLeadsAlready(t *testing.T) {
 	t.Parallel()
-	othersReturn := func(t *testing.T, o *clustertest.Office, desk *clustertest.Window) {
-		o.Start("m2")
-		o.Start("m3")
-		desk.Must(clustertest.Issue())
-		desk.Until(ticketsAre(4))
-		desk.UntilContact("nothing is lost", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
-		o.Drop("m1")
-		o.Start("m1")
-		time.Sleep(time.Minute)
-		if stored(t, o, "m1").Works { // it has rejoined, which it may if it has applied nothing of its own
-			o.Reaching("m1").Until(ticketsAre(4))
-		}
-	}
-	rescue := func(t *testing.T, o *clustertest.Office, desk *clustertest.Window) {
-		register := desk.State().Machines
-		go restartsAfterARescue(t, o, "m1")
-		if err := cluster.Rescue(t.Context(), o.Identity("window"), &register, o.Members, "m1", officeKey(t, o)); err != nil {
-			t.Fatal(err)
-		}
-		desk.UntilContact("it tells of the loss", func(c feed.Contact) bool { return c.Current && c.LostTickets })
-		desk.Must(clustertest.Issue())
-		desk.Until(ticketsAre(1))
-	}
 	for name, c := range map[string]struct {
-		atCopy int
-		then   func(*testing.T, *clustertest.Office, *clustertest.Window)
+		atCopy     int
+		othersGone bool
 	}{
-		"the office's log is longer": {0, othersReturn},
-		"the copy's log is longer":   {200, othersReturn},
-		"the others are gone":        {0, rescue},
+		"the office's log is longer": {0, false},
+		"the copy's log is longer":   {200, false},
+		"the others are gone":        {0, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -350,7 +352,11 @@ func TestAWindowStopsAnOldCopyThatLeadsAlready(t *testing.T) {
 					t.Errorf("the copy gave %d tickets and was shown %d times, want neither", given, shown)
 				}
 				old.Close()
-				c.then(t, o, desk)
+				if c.othersGone {
+					rescueOldCopy(t, o, desk)
+				} else {
+					othersReturn(t, o, desk)
+				}
 			})
 		})
 	}

@@ -10,7 +10,6 @@ import (
 	"okienko/cluster"
 	"okienko/internal/sys/sleep"
 	"okienko/internal/sys/statefile"
-	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -48,52 +47,12 @@ func (m *Member) suspendElections(suspend bool) {
 
 // lacksEntries reports whether this member knows that it has had, or should have, more of the log.
 func (m *Member) lacksEntries() bool {
-	return m.store.logs.acks.lostUpTo() != logEnd{} || m.isOvertaken.Load()
-}
-
-// hearWindow lets a lone voter learn from a window that it lacks what several voters had.
-func (m *Member) hearWindow(window cluster.Peer, backed cluster.Progress) {
-	if backed == (cluster.Progress{}) || !m.votesAlone() || window.Role.Confined() || !m.port.sameIncarnation(window.Incarnation) {
-		return
-	}
-	end, err := m.store.end()
-	lacks := err == nil && end.index < backed.Index
-	if !lacks && m.isReadyLeader() { // its own entries may have made its log the longer one
-		m.fsm.withState(func(s *office.State) { lacks = backed.MissingFrom(s) })
-	}
-	if lacks {
-		m.seenByWindow.Store(max(m.seenByWindow.Load(), backed.Index))
-		m.noteOvertaken(window.Machine)
-	}
-}
-
-// noteOvertaken records that a machine has more of the log than this lone voter.
-func (m *Member) noteOvertaken(by machines.ID) {
-	if m.isOvertaken.Swap(true) {
-		return
-	}
-	m.cfg.Log.Error("another computer has more of the log than this member, which is the only voter by its own data, and so serves nobody. Switch the other members on, or rescue the office",
-		"machine", by)
-	select {
-	case m.overtaken <- struct{}{}:
-	default:
-	}
+	return m.store.logs.acks.lostUpTo() != logEnd{} || m.overtaken.isSet.Load()
 }
 
 // standsStill reports whether this member is the only voter, and knows that it must serve nobody.
 func (m *Member) standsStill() bool {
-	return (m.isOvertaken.Load() || len(m.forkedFrom()) > 0) && m.votesAlone()
-}
-
-// watchEntries regains entries after a start, and whenever the member learns that it lacks some.
-func (m *Member) watchEntries(ctx context.Context) {
-	for ctx.Err() == nil {
-		m.regainEntries(ctx)
-		select {
-		case <-m.overtaken:
-		case <-ctx.Done():
-		}
-	}
+	return (m.overtaken.isSet.Load() || len(m.forkedFrom()) > 0) && m.votesAlone()
 }
 
 // regainEntries runs until the member has got back the entries that it had lost, or given them up,
@@ -105,8 +64,7 @@ func (m *Member) regainEntries(ctx context.Context) {
 		switch {
 		case err != nil:
 		case m.caughtUp(end):
-			m.seenByWindow.Store(0)
-			if m.isOvertaken.Store(false); acks.lostUpTo() != (logEnd{}) {
+			if m.overtaken.clear(); acks.lostUpTo() != (logEnd{}) {
 				acks.resetTo(end)
 				m.cfg.Log.Info("this member has all of the log that any member has", "last", end.index, "term", end.term)
 			}
@@ -152,14 +110,14 @@ func (m *Member) askOthers(ctx context.Context, end logEnd) (mayLead bool) {
 	}
 	for _, other := range found { // a longer log alone says nothing, since entries travel before they are flushed
 		if other.Works || other.Applied > end.index {
-			m.noteOvertaken(other.Machine)
+			m.overtaken.note(m.cfg.Log, other.Machine)
 		}
 	}
 	allAnswered = allAnswered && (len(found) > 1 || hasWaitedEnough) // an old copy may not know of the others
-	if allAnswered && !m.isOvertaken.Load() && acks.limitLossTo(end) {
+	if allAnswered && !m.overtaken.isSet.Load() && acks.limitLossTo(end) {
 		m.noteLost(found[machines.ID(m.cfg.ID)].At)
 	}
-	return (allAnswered || hasWaitedEnough) && !m.isOvertaken.Load() && !end.before(acks.lostUpTo())
+	return (allAnswered || hasWaitedEnough) && !m.overtaken.isSet.Load() && !end.before(acks.lostUpTo())
 }
 
 func lostFile(dir string) *statefile.File[cluster.Lost] {

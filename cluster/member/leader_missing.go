@@ -62,7 +62,7 @@ func (m *Member) findAwaited(ctx context.Context) {
 }
 
 // isStalled reports whether this member has no leader, or leads without the entries that the office needs.
-func (m *Member) isStalled() bool { return !m.hasLeader() || m.isLeader() && m.isOvertaken.Load() }
+func (m *Member) isStalled() bool { return !m.hasLeader() || m.isLeader() && m.overtaken.isSet.Load() }
 
 // missingVoter surveys the members, and returns the one voter that keeps them from a majority, or the zero value.
 func (m *Member) missingVoter(ctx context.Context) (result awaitedVoter) {

@@ -60,10 +60,8 @@ type Member struct {
 	forks              forks                        // members whose logs differ from this one's
 	rivals             rivals                       // members of the other side, if the office runs twice
 	electionsSuspended atomic.Bool                  // it does not stand for election
-	isOvertaken        atomic.Bool                  // it votes alone by its own log, and another computer has more
+	overtaken          overtaken                    // whether it is an old copy of a lone voter
 	loneStart          *loneStart                   // nil unless it has started as the only voter; set before raft runs
-	seenByWindow       atomic.Uint64                // an index that several voters had by a window's word, and this member lacks
-	overtaken          chan struct{}                // signals that isOvertaken was set
 	maySleep           atomic.Bool                  // it could not keep its computer awake
 	hasFastStartup     atomic.Bool
 	unreachablePeers   atomic.Pointer[[]machines.ID] // the members that it has failed to connect to
@@ -107,7 +105,7 @@ func Open(cfg Config) (*Member, error) {
 	}
 	m := &Member{
 		cfg: cfg, incoming: make(chan submission, 4*maxBatchCommands), failed: make(chan *Fault, 1), started: time.Now(),
-		overtaken: make(chan struct{}, 1),
+		overtaken: overtaken{wasSet: make(chan struct{}, 1)},
 	}
 	m.loadOwnKeys()
 	m.forwarder.waiting = make(map[uint64]reply)

@@ -102,7 +102,7 @@ func (t *filterTransport) filter(request any) (answer any, err error) {
 
 // lacksLostEntries reports whether a log that ends at end lacks entries that this member once had and has lost.
 func (t *filterTransport) lacksLostEntries(end logEnd) bool {
-	return end.before(t.m.store.logs.acks.lostUpTo()) || end.index < t.m.seenByWindow.Load()
+	return end.before(t.m.store.logs.acks.lostUpTo()) || end.index < t.m.overtaken.seenByWindow.Load()
 }
 
 // isNewerNonVoter reports whether a candidate has no vote by this member's configuration, but has a newer log.
@@ -146,7 +146,7 @@ func (t *filterTransport) AppendEntries(id raft.ServerID, at raft.ServerAddress,
 	if t.m.forks.refuses(string(id)) {
 		return errForked
 	}
-	if err := t.m.checkOlderTerm(string(id)); err != nil {
+	if err := t.checkOlderTerm(string(id)); err != nil {
 		return err
 	}
 	err := t.network.AppendEntries(id, at, args, resp)
