@@ -300,6 +300,10 @@ func othersReturn(t *testing.T, o *clustertest.Office, desk *clustertest.Window)
 	desk.Must(clustertest.Issue())
 	desk.Until(ticketsAre(4))
 	desk.UntilContact("nothing is lost", func(c feed.Contact) bool { return c.Current && !c.LostTickets })
+	time.Sleep(time.Minute)
+	if voters := stored(t, o, "m1").Voters; len(voters) > 1 && !stored(t, o, "m1").Works {
+		t.Errorf("the copy has made %v voters, and would forget the fork at a restart", voters)
+	}
 	o.Drop("m1")
 	o.Start("m1")
 	time.Sleep(time.Minute)

@@ -147,7 +147,7 @@ const maxChangesPerRound = voters.MaxVotes
 // changeMembership makes the next membership change, and reports whether there was one.
 func (m *Member) changeMembership() bool {
 	c, due := m.voterView().Next()
-	if !due || !m.isReadyLeader() { // an older register may lack marks and removals
+	if !due || !m.isReadyLeader() || m.standsStill() { // an older register may lack marks and removals
 		return false
 	}
 	m.control.changing.Store(true)
