@@ -63,9 +63,17 @@ func (m *machine) knownMachines() (ids []string, err error) {
 	return ids, nil
 }
 
-// shownAdrift reports whether the office's health says that a member follows no leader.
+// shownAdrift reports whether the office's health says that a member follows no leader. A kiosk or a manager that was
+// cut off with that member has lost the office too, so each window is asked.
 func (site *Site) shownAdrift(m *machine) bool {
-	return slices.ContainsFunc(site.health().Machines, func(one cluster.MachineHealth) bool {
-		return string(one.Machine) == m.id && one.Adrift >= time.Minute
+	isShownBy := func(w *window) bool {
+		return slices.ContainsFunc(w.health().Machines, func(one cluster.MachineHealth) bool {
+			return string(one.Machine) == m.id && one.Adrift >= time.Minute
+		})
+	}
+	return slices.ContainsFunc(site.standaloneWindows(), isShownBy) || slices.ContainsFunc(site.managers(), func(at *machine) bool {
+		at.manager.open()
+		defer at.manager.close()
+		return isShownBy(at.manager)
 	})
 }

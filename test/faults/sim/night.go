@@ -186,12 +186,7 @@ func (site *Site) removedInTheMorning(n night) {
 }
 
 // health returns the leader's view of the members, or nothing.
-func (site *Site) health() (h cluster.Health) {
-	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
-	defer cancel()
-	_ = site.probeKiosk.client.Ask(ctx, cluster.AboutHealth, nil, &h) // after an error h stays empty
-	return h
-}
+func (site *Site) health() cluster.Health { return site.probeKiosk.health() }
 
 func (site *Site) currentVoters() (ids []machines.ID) {
 	for _, h := range site.health().Machines {

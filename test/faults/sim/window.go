@@ -297,3 +297,13 @@ func (w *window) status() string {
 	defer w.mu.Unlock()
 	return fmt.Sprintf("%s has the contact %+v in incarnation %d, and waits to see %d commands", w.name, w.contact, w.incarnation.number, len(w.unverified))
 }
+
+// health returns the office's health, which is empty if the window is closed or gets no answer.
+func (w *window) health() (h cluster.Health) {
+	if w.client != nil {
+		ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
+		defer cancel()
+		_ = w.client.Ask(ctx, cluster.AboutHealth, nil, &h)
+	}
+	return h
+}
