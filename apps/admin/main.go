@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/app"
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/audit"
@@ -32,6 +31,7 @@ import (
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
+	"okienko/internal/toolkit/application"
 	"okienko/internal/toolkit/native"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/toolkit/wholescreen"
@@ -53,7 +53,7 @@ var icon []byte
 
 func main() {
 	launch.Program{
-		Role: machines.Admin, Icon: icon, NewApp: app.NewWithID, Views: view.New,
+		Role: machines.Admin, Icon: icon, NewApp: application.New, Views: view.New,
 		About: "The manager's window: set-up, computers, live queues and figures.",
 	}.Window(run)
 }

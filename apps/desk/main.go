@@ -11,7 +11,6 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/app"
 
 	"okienko/apps/desk/flow"
 	"okienko/apps/desk/flow/appointments"
@@ -27,6 +26,7 @@ import (
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
+	"okienko/internal/toolkit/application"
 	"okienko/internal/toolkit/native"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/ui/helpcall"
@@ -47,7 +47,7 @@ var icon []byte
 
 func main() {
 	launch.Program{
-		Role: machines.Desk, Icon: icon, NewApp: app.NewWithID, Views: framed.NewView, Commands: commands,
+		Role: machines.Desk, Icon: icon, NewApp: application.New, Views: framed.NewView, Commands: commands,
 		About: "The clerk's window for calling and serving tickets.",
 	}.SingleWindow(run)
 }

@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/app"
 	"fyne.io/fyne/v2/container"
 
 	"okienko/apps/hall/flow"
@@ -26,6 +25,7 @@ import (
 	"okienko/internal/machine/config"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
+	"okienko/internal/toolkit/application"
 	"okienko/internal/toolkit/filmpane"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/toolkit/wholescreen"
@@ -44,7 +44,7 @@ var icon []byte
 
 func main() {
 	launch.Program{
-		Role: machines.Hall, Icon: icon, NewApp: app.NewWithID,
+		Role: machines.Hall, Icon: icon, NewApp: application.New,
 		About: "The hall display, which shows and speaks calls, and shows information.",
 	}.WholeScreen(960, 540, run)
 }

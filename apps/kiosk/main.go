@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/app"
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/view"
@@ -25,6 +24,7 @@ import (
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
+	"okienko/internal/toolkit/application"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/toolkit/wholescreen"
 	"okienko/internal/window/apploop"
@@ -42,7 +42,7 @@ var icon []byte
 
 func main() {
 	launch.Program{
-		Role: machines.Kiosk, Icon: icon, NewApp: app.NewWithID,
+		Role: machines.Kiosk, Icon: icon, NewApp: application.New,
 		About: "The ticket kiosk, where residents choose a service and get a ticket.",
 	}.WholeScreen(540, 960, run)
 }

@@ -70,6 +70,17 @@ func TestExternalImportsAreConfined(t *testing.T) {
 	}
 }
 
+// A test with Fyne's own application would now and then never end.
+func TestNoTestMakesAnApplicationByItself(t *testing.T) {
+	for _, field := range []string{"TestImports", "XTestImports"} {
+		for from, imports := range list(t, field) {
+			if slices.Contains(imports, "fyne.io/fyne/v2/app") {
+				t.Errorf("the tests of %s import Fyne's package app, want internal/toolkit/application", from)
+			}
+		}
+	}
+}
+
 // A rule would silently stop guarding a package that is moved or renamed.
 func TestEveryPatternIsAboutAPackage(t *testing.T) {
 	var all []string
@@ -109,7 +120,7 @@ func TestInternalAndTestDescribeTheirGroupsInOrder(t *testing.T) {
 	}
 }
 
-// list returns a field of "go list", Imports or Deps, for every package of ours. It leaves out test files.
+// list returns a field of "go list" for every package of ours. Imports and Deps leave out test files.
 func list(t *testing.T, field string) map[string][]string {
 	t.Helper()
 	format := "{{.ImportPath}} {{join ." + field + ` " "}}`

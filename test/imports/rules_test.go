@@ -67,7 +67,7 @@ var rules = []struct {
 			"!apps/admin !apps/desk !apps/hall !apps/kiosk !apps/*/view/... !apps/hall/playout !apps/desk/overlay",
 		fyne, "only windows draw",
 	},
-	{product + " !apps/*", "fyne.io/fyne/v2/app/...", "only a program opens a window"},
+	{product + " !apps/* !internal/toolkit/application", "fyne.io/fyne/v2/app/...", "only a program opens a window"},
 	{
 		".../flow/...",
 		fyne + " widgets/... !widgets/fonts cluster/... internal/machine/... internal/signage/...",
@@ -101,7 +101,7 @@ var only = map[string]set{
 	"github.com/cloudflare/circl/group":     "cluster/joining",
 	"github.com/ebitengine/oto/v3":          "sounds/device",
 	"github.com/jfreymuth/pulse":            "sounds/device",
-	"fyne.io/fyne/v2/app":                   "apps/kiosk apps/desk apps/hall apps/admin examples/morning/guide",
+	"fyne.io/fyne/v2/app":                   "internal/toolkit/application",
 	"github.com/go-gl/glfw/v3.4/glfw":       "apps/desk internal/toolkit/...",
 	"github.com/jezek/xgb":                  "apps/admin/clipboard apps/desk/hotkey apps/desk/overlay internal/toolkit/filmpane internal/toolkit/xwindow",
 	"github.com/fsnotify/fsnotify":          "internal/window/appshell",

@@ -10,10 +10,10 @@ import (
 	"os"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/app"
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/widget"
 
+	"okienko/internal/toolkit/application"
 	"okienko/widgets"
 )
 
@@ -21,7 +21,7 @@ type texts struct{ Title, Text, News, Switch, End string }
 
 func main() {
 	shown, presses := json.NewDecoder(os.NewFile(3, "texts")), os.NewFile(4, "presses")
-	a := app.NewWithID("pl.okienko.guide")
+	a := application.New("pl.okienko.guide")
 	a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 	w := a.NewWindow("Okienko")
 

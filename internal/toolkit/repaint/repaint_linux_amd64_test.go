@@ -14,11 +14,11 @@ import (
 	"testing"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/app"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 	"github.com/go-gl/gl/v2.1/gl"
 
+	"okienko/internal/toolkit/application"
 	"okienko/internal/toolkit/opengl"
 	"okienko/internal/toolkit/repaint"
 	"okienko/test/kit/lab"
@@ -42,7 +42,7 @@ func TestMain(m *testing.M) {
 		exitOn(os.Setenv(name, value))
 	}
 	opengl.Require()
-	a := app.NewWithID("pl.okienko.repaint")
+	a := application.New("pl.okienko.repaint")
 	a.NewWindow("") // the toolkit ends with its last window
 	code := make(chan int, 1)
 	a.Lifecycle().SetOnStarted(func() {

@@ -16,7 +16,6 @@ import (
 // toolkit's OnStopped is unreliable: it is queued while the queue is being drained, and sometimes
 // never runs.)
 func EndWith(a fyne.App, w fyne.Window, closing <-chan struct{}, ended func()) {
-	forgetStopped(a.Lifecycle())
 	w.SetOnClosed(ended)
 	asked := make(chan os.Signal, 1)
 	signal.Notify(asked, os.Interrupt, syscall.SIGTERM)
@@ -29,13 +28,4 @@ func EndWith(a fyne.App, w fyne.Window, closing <-chan struct{}, ended func()) {
 		ended()
 		fyne.Do(a.Quit)
 	}()
-}
-
-// forgetStopped removes the hook with which Fyne 2.8 saves preferences on exit; Okienko has none.
-// Fyne queues the hook and immediately closes the queue, so sometimes it never runs and the
-// program hangs, ignoring SIGTERM.
-func forgetStopped(l fyne.Lifecycle) {
-	if hooked, ok := l.(interface{ SetOnStoppedHookExecuted(func()) }); ok {
-		hooked.SetOnStoppedHookExecuted(nil)
-	}
 }

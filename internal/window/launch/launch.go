@@ -28,7 +28,7 @@ type Program struct {
 	Role   machines.Role
 	About  string // one sentence, for -help
 	Icon   []byte
-	NewApp func(id string) fyne.App // app.NewWithID, which only programs import
+	NewApp func(id string) fyne.App // application.New, which only programs import
 	Views  view.Maker               // of the first start; nil on a public screen
 
 	// Commands are flags, with their help, that are passed to the open window instead of opening one.

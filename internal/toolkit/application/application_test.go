@@ -1,4 +1,4 @@
-package appshell
+package application
 
 import (
 	"testing"
