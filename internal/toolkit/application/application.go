@@ -1,3 +1,5 @@
+//go:build cgo
+
 // Package application makes a Fyne application that ends when it is told to.
 package application
 
