@@ -145,7 +145,7 @@ func (s *store) loadAll(cfg Config) (k Knowledge, err error) {
 	k.Machine = machines.ID(cfg.ID)
 	k.Incarnation = machine.state.Machines.Incarnation
 	k.At = machine.state.Queue.Now
-	k.highestTerm, _ = s.logs.GetUint64([]byte("CurrentTerm")) // zero if absent
+	k.highestTerm, _ = s.logs.GetUint64([]byte(termKey)) // zero if absent
 	if k.Index == 0 || !k.State.Machines.Founded() {
 		return k, fault(feed.WrongOffice, cfg.Dir, errors.New("nothing of the office is stored on this machine"),
 			"Recover the office on a machine that has kept its data.")

@@ -278,6 +278,7 @@ func TestARestoredOfficeTakesBackAMemberOfAMuchLaterTerm(t *testing.T) {
 		o := foundFormer(t)
 		text := backedUp(t, o.w)
 		o.manager.Member.AdoptTerm(5000)
+		clustertest.Eventually(t, "it leads in a later term", func() bool { return o.manager.Member.Term() > 5000 })
 		o.w.Must(queue.PassTime{})
 		o.manager.Stop()
 		w := o.startRestored(text, member.Restoring{}).Window()

@@ -208,7 +208,7 @@ func checkJournalSuffices(history journal.Changes, covered uint64) error {
 			return fmt.Errorf("the journal does not hold entry %d", i)
 		}
 	}
-	if history.Values["CurrentTerm"] == nil {
+	if history.Values[termKey] == nil {
 		return errors.New("the journal does not hold the present term")
 	}
 	return nil

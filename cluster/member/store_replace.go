@@ -104,7 +104,7 @@ func (a Anew) write(dir string) error {
 		return err
 	}
 	// Start a new term, so that no vote from the old incarnation counts.
-	if err := errors.Join(logs.SetUint64([]byte("CurrentTerm"), a.Term+1), logs.Close()); err != nil {
+	if err := errors.Join(logs.SetUint64([]byte(termKey), a.Term+1), logs.Close()); err != nil {
 		return err
 	}
 	return writeLabel(dir, freshLabel(a.Machine))

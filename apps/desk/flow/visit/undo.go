@@ -60,7 +60,7 @@ func undoDetail(w part.Window) []phrase.Text {
 	last, _ := w.UndoableMove()
 	what := []phrase.Text{phrase.T("desk.undo."+last.What, "Number", last.Before.Number())}
 	left := last.At.Add(w.Office.Plan.Rules.UndoFor()).Add(-station.UndoMargin).Since(w.Now)
-	if left < 0 { // the start of serving can be undone without a time limit
+	if left < 0 { // the start of serving can be undone for longer
 		return what
 	}
 	return append(what, phrase.Plural("desk.undo_left", int(left.Seconds())+1))
