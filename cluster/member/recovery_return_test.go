@@ -23,7 +23,6 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/officetest"
-	"okienko/office/queue"
 	"okienko/test/kit/virtual"
 )
 
@@ -271,20 +270,17 @@ func TestAMemberFollowsALeaderThatJoinedWhileItWasOff(t *testing.T) {
 	})
 }
 
-// A backup has no term, so the restored office begins far behind the members that return.
-func TestARestoredOfficeTakesBackAMemberOfAMuchLaterTerm(t *testing.T) {
+// A restored office begins at its backup's term, which may be far behind the members that return without a vote.
+func TestTheLeaderTakesAMuchLaterTermFromAMemberWithoutAVote(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
-		text := backedUp(t, o.w)
-		o.manager.Member.AdoptTerm(5000)
-		clustertest.Eventually(t, "it leads in a later term", func() bool { return o.manager.Member.Term() > 5000 })
-		o.w.Must(queue.PassTime{})
-		o.manager.Stop()
-		w := o.startRestored(text, member.Restoring{}).Window()
-		o.manager.Start()
-		follows(t, o.manager)
-		health(t, w, "it has caught up", following(o.manager.Papers().Machine))
+		standBy := o.add("desk", machines.Desk)
+		health(t, o.w, "it has caught up", following(standBy.Papers().Machine))
+		standBy.Member.AdoptTerm(5000)
+		clustertest.Eventually(t, "the leader has a later term", func() bool { return o.manager.Member.Term() > 5000 })
+		o.book()
+		health(t, o.w, "it follows again", following(standBy.Papers().Machine))
 	})
 }
 
