@@ -10,7 +10,7 @@ import (
 	"okienko/office/machines"
 )
 
-// computerCheckScenes returns the checks of a kiosk that works, of one that needs mending, and of a desk.
+// computerCheckScenes returns the checks of a kiosk that works, of one that needs mending, and of a desk that is on or off.
 func computerCheckScenes() map[string]flow.Model {
 	s, started := town(), morning.Add(-2*time.Hour)
 	for i := range s.Machines.Machines {
@@ -36,5 +36,6 @@ func computerCheckScenes() map[string]flow.Model {
 			h.Machines[1].MaySleep, h.Machines[1].ClockOff, h.Machines[2].Uncalled = true, 95*time.Second, []machines.ID{"m-2"}
 		}, service, remote.Status{Program: "kiosk", Sound: remote.SoundOK, Voices: "pl en", Printer: "paper-out", Touch: remote.Failed}),
 		"check-desk": check("m-4", well, remote.Status{Program: "desk", Sound: remote.NoSound, Keys: remote.Passed}),
+		"check-off":  check("m-4", well),
 	}
 }

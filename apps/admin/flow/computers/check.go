@@ -20,6 +20,8 @@ const (
 	faulty   verdict = "FAULTY" // it stands out in the file for support
 	unknown  verdict = "unknown"
 	optional verdict = "optional" // it is missing, and the job can do without it
+	// unheard is for what the computer would report if it could, and unknown for what only a person can find out.
+	unheard verdict = "unheard"
 )
 
 // finding is a verdict, with what was found and the remedy.
@@ -33,7 +35,7 @@ func (v verdict) because(key string, pairs ...string) finding {
 }
 
 // notReported is the finding about a program that is off, starting, or too old to tell.
-var notReported = unknown.because("check.not_reported")
+var notReported = unheard.because("check.not_reported")
 
 // checkLine is one thing that a computer's job needs.
 type checkLine struct {
@@ -44,8 +46,12 @@ type checkLine struct {
 // checkedLevel is the feature level from which a member reports its sleep and its calls.
 const checkedLevel = 14
 
-// check returns a line for each thing that a machine's job needs.
+// check returns a line for each thing that a machine's job needs. Of a machine that does not answer it says only
+// why, since any other line would take a lost report for a fault.
 func (f fleet) check(one machines.Machine) (lines []checkLine) {
+	if !f.isOnline(one) {
+		return []checkLine{{"network", f.checkSilence(one)}}
+	}
 	add := func(needed bool, topic string, found finding) {
 		if needed {
 			lines = append(lines, checkLine{topic, found})
@@ -80,16 +86,18 @@ func (f fleet) isMute(one machines.Machine) bool {
 
 // checkGraphics relies on a window's own test of OpenGL before it opens, and on the watchdog's of its picture.
 func (f fleet) checkGraphics(one machines.Machine) finding {
-	_, isOpen := f.programs.windowReport(one)
+	s, isOpen := f.programs.windowReport(one)
 	switch watchdog, _ := f.programs.report(one.ID, remote.Watchdog); {
 	case watchdog.Crashes > 0:
 		return faulty.because("check.graphics.crashes")
+	case s.InSetUp:
+		return faulty.because("check.graphics.in_set_up")
 	case isOpen:
 		return good.because("check.graphics.good")
 	case f.isScreenDark(one):
 		return faulty.because("check.graphics.dark")
 	}
-	return unknown.because("check.graphics.closed")
+	return unheard.because("check.graphics.closed")
 }
 
 func checkSound(s remote.Status, isDesk bool) finding {
@@ -195,7 +203,7 @@ func (f fleet) checkClock(one machines.Machine) finding {
 	c := f.measured(one)
 	s, runs := f.programs.mainReport(one)
 	switch {
-	case !f.contact.Current || !c.Reachable && !(runs && isWindow(s)):
+	case !c.Reachable && !(runs && isWindow(s)):
 		return notReported
 	case hasWrongClock(c):
 		return faulty.because("check.clock.off", "By", i18n.Say(f.w.Lang, phrase.Difference(c.ClockOff)))
@@ -232,28 +240,36 @@ func (f fleet) checkStart(one machines.Machine) finding {
 	return unknown.because("check.start.try")
 }
 
-func (f fleet) checkNetwork(one machines.Machine) finding {
-	c, known := f.condition(one.ID)
-	s, runs := f.programs.mainReport(one)
+// checkSilence says why a machine does not answer.
+func (f fleet) checkSilence(one machines.Machine) finding {
+	_, known := f.condition(one.ID)
+	_, runs := f.programs.mainReport(one)
 	switch {
-	case !f.contact.Current || one.Keeps && !known:
-		return notReported
-	case c.Reachable:
-		return f.checkCalls(one, c)
-	case runs && !one.Keeps:
-		return good.because("check.network.connected")
-	case runs && f.now.Since(s.Started) > firstStartTimeout:
+	case !f.contact.Current:
+		return unheard.because("check.network.no_contact")
+	case f.isOnButSilent(one):
 		return faulty.because("check.network.closed")
 	case runs || f.isNewcomer(one):
+		return unheard.because("check.network.starting")
+	case one.Keeps && !known:
 		return notReported
 	case f.isSilent(one):
 		return faulty.because("computers.nothing_runs")
 	}
-	return unknown.because("check.network.off")
+	return unheard.because("check.network.off")
 }
 
-// checkCalls says whether each other member can call one that is on.
-func (f fleet) checkCalls(one machines.Machine, c Condition) finding {
+// checkNetwork says whether a machine that answers can call each other member, and be called by it.
+func (f fleet) checkNetwork(one machines.Machine) finding {
+	c, _ := f.condition(one.ID)
+	switch other := f.unreachablePeerName(c); {
+	case !one.Keeps:
+		return good.because("check.network.connected")
+	case !c.Reachable:
+		return notReported
+	case other != "":
+		return faulty.because("check.network.cannot_call", "Name", other)
+	}
 	var failing, untried, callers []string
 	for _, other := range f.list {
 		// A member reports only the calls that failed, so it must have had time for one.

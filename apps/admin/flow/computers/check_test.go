@@ -10,6 +10,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/signage"
@@ -114,7 +115,7 @@ func TestEachFindingNamesItsRemedy(t *testing.T) {
 		{"h", "sound", faulty, "Connect a loudspeaker", func(o o) { o.reports["h/hall"].Sound = remote.NoSound }},
 		{"h", "voice", faulty, "for: Ukrainian. Add it", func(o o) { o.reports["h/hall"].Voices = "pl en" }},
 		{"h", "voice", faulty, "Polish, English", func(o o) { o.reports["h/hall"].Voices, o.reports["h/hall"].Sound = "", remote.NoVoice }},
-		{"h", "voice", unknown, "not reported", func(o o) { o.reports["h/hall"].Voices = "" }},
+		{"h", "voice", unheard, "not reported", func(o o) { o.reports["h/hall"].Voices = "" }},
 		{"k", "printer", faulty, "put in a new roll", func(o o) { o.reports["k/kiosk"].Printer = "paper-out" }},
 		{"k", "printer", faulty, "staff menu", func(o o) { o.reports["k/kiosk"].Printer = "no-printer" }},
 		{"k", "printer", faulty, "try again", func(o o) { o.reports["k/kiosk"].TestTicket = remote.Failed }},
@@ -126,7 +127,7 @@ func TestEachFindingNamesItsRemedy(t *testing.T) {
 		{"d", "keys", faulty, "choose another", func(o o) { o.reports["d/desk"].Keys = remote.Failed }},
 		{"d", "keys", unknown, "by hand", func(o o) { o.reports["d/desk"].Keys = remote.Forbidden }},
 		{"a", "sleep", faulty, "Turn off sleep", func(o o) { o.health["a"].MaySleep = true }},
-		{"a", "sleep", unknown, "not reported", func(o o) { o.state.Machines[0].Level = 13 }},
+		{"a", "sleep", unheard, "not reported", func(o o) { o.state.Machines[0].Level = 13 }},
 		{"a", "sleep", unknown, "sleep is off", func(o o) { o.health["a"].LeavesSleep = true }},
 		{"h", "sleep", unknown, "sleep is off", func(o o) { o.state.Machines[2].StaysOn = false }},
 		{"k", "sleep", faulty, "Fast Startup", func(o o) { o.health["k"].FastStartup, o.state.Night.Machine = true, "a" }},
@@ -138,7 +139,9 @@ func TestEachFindingNamesItsRemedy(t *testing.T) {
 		{"a", "start", faulty, "Install its package", func(o o) { delete(o.reports, "a/service") }},
 		{"a", "start", unknown, "BIOS", func(o o) { delete(o.reports, "a/service"); o.health["a"].Started = noon }},
 		{"k", "start", faulty, "okienko-watchdog", func(o o) { delete(o.reports, "k/watchdog") }},
-		{"k", "network", faulty, "to it: Ground floor. Check the firewalls", func(o o) { o.health["h"].Uncalled = []machines.ID{"k"} }},
+		{"k", "network", faulty, "to it: Ground floor. Open its TCP port", func(o o) { o.health["h"].Uncalled = []machines.ID{"k"} }},
+		{"h", "network", faulty, "to “Front door”. Open", func(o o) { o.health["h"].Uncalled = []machines.ID{"k"} }},
+		{"k", "graphics", faulty, "Answer the question", func(o o) { o.reports["k/kiosk"].InSetUp = true }},
 		{"k", "network", faulty, "its firewall", func(o o) { o.health["k"].Reachable = false }},
 		{"k", "network", faulty, "its power", func(o o) { o.switchOff("k") }},
 		{"k", "network", unknown, "for: Ground floor. Keep", func(o o) { o.switchOff("h") }},
@@ -157,19 +160,54 @@ func TestEachFindingNamesItsRemedy(t *testing.T) {
 	}
 }
 
-func TestNothingIsGoodWithoutAReport(t *testing.T) {
+func TestTheCheckOfAComputerThatDoesNotAnswerSaysOnlyWhy(t *testing.T) {
 	for _, one := range byTheHandbook().state.Machines {
-		o := byTheHandbook()
-		o.switchOff(one.ID)
-		off, cutOff := o.open(t), byTheHandbook().open(t)
-		cutOff.tell(feed.Contact{Since: noon}, Programs{})
-		for _, w := range []*manager{off, cutOff} {
-			for _, l := range w.m.check(one) {
-				if l.verdict == good {
-					t.Errorf("%s is silent, and its %s is called good", one.Name, l.topic)
-				}
+		off, blocked := byTheHandbook(), byTheHandbook()
+		off.switchOff(one.ID)
+		windows := map[string]*manager{"network cable": off.open(t), "no contact": byTheHandbook().open(t)}
+		windows["no contact"].tell(feed.Contact{Since: noon}, Programs{})
+		if one.Keeps { // the watchdog reports only to the member that nobody can reach
+			blocked.health[one.ID].Reachable = false
+			delete(blocked.reports, string(one.ID)+"/"+remote.Watchdog)
+			windows["firewall"] = blocked.open(t)
+		}
+		for cause, w := range windows {
+			lines := w.m.check(one)
+			if len(lines) != 1 || !strings.Contains(i18n.Say("en", lines[0].text), cause) || checkSummary(lines).Weight != page.Warning {
+				t.Errorf("%s: got %v under %v, want a warning and one line with %q", one.Name, lines, checkSummary(lines).Text, cause)
+			}
+			if alarm := i18n.Say("en", w.m.faultText(one)); cause == "firewall" && !strings.Contains(alarm, cause) {
+				t.Errorf("%s: got the alarm %q, want the same cause as in its check", one.Name, alarm)
 			}
 		}
+	}
+}
+
+func TestNoFaultIsSaidOnlyOfACompleteCheck(t *testing.T) {
+	o := byTheHandbook()
+	o.reports["k/kiosk"].Printer = ""
+	if got := checkSummary(o.open(t).m.check(o.state.Machines[1])).Text.Key; got != "check.some_unheard" {
+		t.Errorf("got %s before the printer is reported, want that the check is not complete", got)
+	}
+}
+
+func TestMembersThatCannotCallEachOtherAreNotCalledProtected(t *testing.T) {
+	o := byTheHandbook()
+	o.health["h"].Uncalled = []machines.ID{"k"}
+	w := o.open(t)
+	w.m.health.Failures = 1
+	if got := w.m.protectionText(); !got.Empty() {
+		t.Errorf("got %v, want no promise", got)
+	}
+}
+
+func TestANewComputerIsStartingUntilItsMemberHasAnswered(t *testing.T) {
+	o := byTheHandbook()
+	o.state.Machines[2].Joined, o.health["h"].Reachable = noon, false
+	w := o.open(t)
+	w.m.startedAt = noon.Add(-time.Hour)
+	if state, isBroken := w.m.stateText(o.state.Machines[2]); state.Key != "computers.state_starting" || isBroken {
+		t.Errorf("got %v and broken: %t, want that it is starting", state, isBroken)
 	}
 }
 

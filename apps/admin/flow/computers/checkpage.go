@@ -15,7 +15,7 @@ func checkItem(id machines.ID) string { return string(checking) + ":" + string(i
 // checkLink ends the set-up of a computer. That is in this window: nobody stands at a kiosk when it is admitted.
 func checkLink(id machines.ID) screen.Item { return link(checkItem(id), "check.title")[0] }
 
-var verdictGlyphs = map[verdict]string{good: "circle-check", unknown: "help", optional: "info"}
+var verdictGlyphs = map[verdict]string{good: "circle-check", unknown: "help", unheard: "help", optional: "info"}
 
 // checkPage shows the check of the selected machine. It follows the reports, so a line turns good once it is mended.
 func (pb *pageBuilder) checkPage() {
@@ -42,6 +42,8 @@ func checkSummary(lines []checkLine) page.Block {
 	switch {
 	case has(faulty):
 		note.Weight, note.Text = page.Warning, phrase.T("check.some_faulty")
+	case has(unheard):
+		note.Weight, note.Text = page.Warning, phrase.T("check.some_unheard")
 	case has(unknown):
 		note.Text = phrase.T("check.some_unknown")
 	default:

@@ -97,6 +97,8 @@ func (f fleet) faultText(one machines.Machine) phrase.Text {
 		key = "admin.alarm_ended"
 	case (f.isScreenDark(one) || f.isSilent(one) && !isOn) && one.Role == machines.Kiosk:
 		key = "computers.kiosk_silent"
+	case f.isSilent(one) && f.isOnButSilent(one):
+		key = "admin.alarm_closed"
 	case f.isSilent(one):
 		key = "admin.alarm_silent"
 	case f.isScreenDark(one):

@@ -25,6 +25,8 @@ func (pb *pageBuilder) details(one machines.Machine, buttons []screen.Item) {
 	pb.nameField(one).Off = !why.Empty()
 	if !why.Empty() {
 		pb.Add(page.Block{Kind: page.Quiet, ID: "why", Text: why})
+	} else if pb.isOnButSilent(one) {
+		pb.Add(page.Block{Kind: page.Quiet, ID: "why", Text: phrase.T("check.network.closed")})
 	} else if pb.isAbsent(one) && !pb.isNewcomer(one) {
 		pb.Add(page.Block{Kind: page.Quiet, ID: "why", Text: phrase.T("computers.nothing_runs")})
 	}

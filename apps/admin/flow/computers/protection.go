@@ -13,8 +13,9 @@ import (
 
 // protectionText says how many failures the queue survives.
 func (f fleet) protectionText() phrase.Text {
+	cannotCall := func(c Condition) bool { return f.unreachablePeerName(c) != "" }
 	switch {
-	case f.isCutOff():
+	case f.isCutOff(), slices.ContainsFunc(f.health.Machines, cannotCall): // a concern says what is at risk
 		return phrase.Text{}
 	case !f.health.Known:
 		return phrase.T("admin.protection_unknown")
@@ -45,6 +46,12 @@ func (f fleet) protectionConcern() []section.Concern {
 func (f fleet) isSilent(one machines.Machine) bool {
 	c, known := f.condition(one.ID)
 	return known && !c.Reachable && one.Keeps && one.StaysOn && !f.isNewcomer(one)
+}
+
+// isOnButSilent reports whether a machine's member does not answer, although a program has run there for a while.
+func (f fleet) isOnButSilent(one machines.Machine) bool {
+	s, runs := f.programs.mainReport(one)
+	return one.Keeps && f.isAbsent(one) && runs && f.now.Since(s.Started) > firstStartTimeout && !f.isNewcomer(one)
 }
 
 // minAlwaysOn is the number of always-on machines needed to tolerate one failure.

@@ -24,9 +24,12 @@ func (f fleet) isStarting() bool {
 // firstStartTimeout is how long a computer that has just been admitted may take to start.
 const firstStartTimeout = time.Minute
 
-// isNewcomer reports whether a machine has just joined and its window has not been heard yet. Its silence is no fault.
+// isNewcomer reports whether a machine has just joined and its window or its member has not been heard yet. Its
+// silence is no fault.
 func (f fleet) isNewcomer(one machines.Machine) bool {
-	return one.Joined > f.startedAt && f.now.Since(one.Joined) < firstStartTimeout && f.programs.seen.Last(one.ID) == 0
+	c, _ := f.condition(one.ID)
+	isHeard := f.programs.seen.Last(one.ID) != 0 && (!one.Keeps || c.Reachable || c.WasHeard)
+	return one.Joined > f.startedAt && f.now.Since(one.Joined) < firstStartTimeout && !isHeard
 }
 
 // stateText returns a machine's status in a few words, and whether it is broken now.
