@@ -37,7 +37,7 @@ type Progress struct {
 
 // MissingFrom reports whether a state lacks the last ticket or call.
 func (p Progress) MissingFrom(s *office.State) bool {
-	return s.Queue.LacksTicket(p.Ticket, p.Date) || s.Queue.LastCall < p.Call
+	return s.LacksTicket(p.Ticket, p.Date) || s.Queue.LastCall < p.Call
 }
 
 func (r *replica) progress() Progress {

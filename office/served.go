@@ -1,6 +1,8 @@
 package office
 
 import (
+	"slices"
+
 	"okienko/office/booking"
 	"okienko/office/queue"
 )
@@ -33,4 +35,23 @@ func (s *State) Served() queue.Served {
 		served.BookedAt = max(served.BookedAt, b.Made, b.Kiosk.At)
 	}
 	return served
+}
+
+// LacksTicket reports whether a ticket that another copy of the office issued on a date should be here, and is not.
+func (s *State) LacksTicket(id queue.TicketID, date string) bool {
+	_, known := s.Queue.Ticket(id)
+	return !known && id != "" && s.Queue.Day.Date == date && !s.Queue.Day.Sealed && !s.hasPassed(date)
+}
+
+// hasPassed reports whether the office has been beyond a date before. After a clock that ran ahead the same day begins
+// again, without its tickets.
+func (s *State) hasPassed(date string) bool {
+	var ended []string
+	for _, seal := range s.History.Sealed {
+		ended = append(ended, seal.Date)
+	}
+	for _, past := range s.Queue.Past {
+		ended = append(ended, past.Day.Date)
+	}
+	return slices.Contains(ended, date) || len(ended) > 0 && ended[len(ended)-1] > date
 }

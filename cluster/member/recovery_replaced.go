@@ -113,7 +113,7 @@ func (m *Member) reportReplaced() cluster.Replaced {
 
 // lacksTicketOf reports whether the office's present day lacks the last ticket of the replaced store.
 func (m *Member) lacksTicketOf(r *replacedData) (lacks bool) {
-	m.fsm.withState(func(s *office.State) { lacks = s.Queue.LacksTicket(r.Ticket, r.Date) })
+	m.fsm.withState(func(s *office.State) { lacks = s.LacksTicket(r.Ticket, r.Date) })
 	return lacks && m.isCurrent()
 }
 

@@ -21,9 +21,3 @@ func (s *State) LastTicket() TicketID {
 	}
 	return s.Tickets[len(s.Tickets)-1].ID
 }
-
-// LacksTicket reports whether a ticket that another copy of the office issued on a date should be here, and is not.
-func (s *State) LacksTicket(id TicketID, date string) bool {
-	_, known := s.Ticket(id)
-	return !known && id != "" && s.Day.Date == date && !s.Day.Sealed
-}

@@ -124,6 +124,8 @@ func (site *Site) clockJump(n night) {
 	for _, w := range site.windows {
 		w.open()
 	}
+	site.lan.Reset(func(a, b string) bool { return a == site.probeKiosk.host || b == site.probeKiosk.host })
+	site.mustServe("a wrong clock, to a kiosk that remembers the day from before it", 0)
 	site.endNight(n)
 	if site.mustFindBooking(appointment, "a wrong clock") {
 		site.totals.Actions[ClockJumped]++

@@ -13,6 +13,7 @@ import (
 func TestEachNight(t *testing.T) {
 	atNight := func(trouble func(*Site, night)) func(*Site) {
 		return func(site *Site) {
+			site.mustServe("the founding", 0) // a ticket that all voters have
 			if n, alone := site.beginNight(); alone {
 				trouble(site, n)
 			}

@@ -50,7 +50,8 @@ func TestARM64Member(t *testing.T) {
 	m := newMachines(t, newLab(t), "board")[0]
 	sh(t, `dpkg --root="$1" --add-architecture arm64`, m.root)
 	m.fetch(built(t, "okienko-member_*_arm64.deb"))
-	m.copyIn(sh(t, "command -v qemu-aarch64-static"), "/usr/local/bin/qemu")
+	// Under build/tools the name belongs to a script that starts the program.
+	m.copyIn(strings.Replace(sh(t, "command -v qemu-aarch64-static"), "/usr/wrapped/", "/usr/bin/", 1), "/usr/local/bin/qemu")
 	m.write("/usr/local/bin/okienko-member", "#!/bin/sh\nexec qemu /usr/bin/okienko-member \"$@\"\n")
 	m.write("/etc/systemd/system/okienko-member.service.d/emulated.conf", emulatedMember)
 	m.boot()
