@@ -44,7 +44,7 @@ func TestTheServiceFromAnUpgradeToARestore(t *testing.T) {
 	m := newMachines(t, newLab(t), "manager")[0]
 	m.fetch(deb(t, "admin"), deb(t, "desk"), releasedPackage(t, homeRelease, "admin"), "libpam-systemd", "xvfb")
 	m.boot()
-	m.install("./released.deb libpam-systemd")
+	m.install("./released.deb libpam-systemd ca-certificates") // dpkg alone would not fetch the last for the upgrade
 	m.run("useradd -m anna; useradd -m jan; systemd-run --unit=signed-in --uid=anna -p PAMName=login sleep infinity")
 	key := regexp.MustCompile(`AGE-SECRET-KEY-1.+`).FindString(m.foundFrom("anna", annas, releasedOffice(t, homeRelease)))
 	m.run("clerk " + annas + "/data open")

@@ -13,7 +13,7 @@ func TestWebFromInstallationToPurge(t *testing.T) {
 	server.openOffice()
 	m.fetch(deb(t, "web"), "curl", "openssl")
 	m.boot()
-	m.install("curl openssl")
+	m.install("curl openssl ca-certificates") // a purge leaves what the package depends on
 	const accounts = "cat /etc/passwd /etc/group /etc/shadow /etc/gshadow"
 	files, users := m.paths(), m.run(accounts)
 
