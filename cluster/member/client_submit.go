@@ -101,9 +101,10 @@ func (m *Member) enqueue(e office.Envelope, answer reply) {
 	m.admit(submission{e, answer})
 }
 
-// admit passes a checked command to the next log entry.
+// admit passes a checked command to the next log entry. After a cold start the clocks must be compared first,
+// or the command would be dated, and judged, at the time of the log's last entry.
 func (m *Member) admit(s submission) {
-	if m.standsStill() {
+	if m.standsStill() || !m.clock.isKnown() {
 		s.answer.retry()
 		return
 	}

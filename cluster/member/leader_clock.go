@@ -52,8 +52,15 @@ func (c *officeClock) isConfirmed() bool {
 	return c.isSure && c.isAgreed || c.isUncorrected
 }
 
-// stamp returns the timestamp for the entry after one stamped last. A leader that has not compared
-// clocks yet reuses last.
+// isKnown reports whether the office's time has been set since the start, by a comparison or by a leader.
+func (c *officeClock) isKnown() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.hasCorrection || c.isUncorrected
+}
+
+// stamp returns the timestamp for the entry after one stamped last. That is last itself while the office's
+// time is not known.
 func (c *officeClock) stamp(last queue.Moment) queue.Moment {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -90,6 +90,31 @@ func TestALogThatIsAheadIsCorrected(t *testing.T) {
 	}
 }
 
+// After a power cut one member stays silent, so the new leader's first comparison of clocks takes its whole timeout.
+func TestTheFirstTicketAfterAPowerCutHasTheRightTime(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o, _, w := clocked(t, 3)
+		for _, m := range o.Members {
+			o.Drop(m.ID)
+		}
+		time.Sleep(30 * time.Minute)
+		powerOn := queue.At(time.Now())
+		o.Cut("m3")
+		for _, m := range o.Members {
+			o.Start(m.ID)
+		}
+		o.Leader("m1", "m2")
+		w.Close()
+		w = o.Window("m1", "m2")
+		w.Must(clustertest.Issue())
+		w.Until(tickets(1))
+		if issued := w.State().Queue.Tickets[0].Issued; issued < powerOn {
+			t.Errorf("the ticket is dated %v before the power came back", powerOn.Since(issued))
+		}
+	})
+}
+
 // One clock is two days from the others, and those two are then put forward. It does not matter which of them leads.
 func TestTheOfficeFollowsTwoClocksOfThree(t *testing.T) {
 	t.Parallel()
