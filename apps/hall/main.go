@@ -222,7 +222,7 @@ func (h *hall) onKeyDown(e *fyne.KeyEvent) {
 	case fyne.KeyL:
 		h.loop.Send(flow.NextLanguage{})
 	case fyne.KeyF10:
-		h.setup.Open()
+		h.setup.Open("")
 	case fyne.KeyF11:
 		h.loop.Send(player.Dismiss{})
 	}

@@ -187,7 +187,7 @@ func (k *kiosk) execute(ctx context.Context, i flow.Intent) {
 	case flow.Log:
 		k.log.Info(i.Event)
 	case flow.OpenSetup:
-		k.setup.Open()
+		k.setup.Open(i.Lang)
 	case flow.Quit:
 		if i.Restart {
 			k.link.Restart()

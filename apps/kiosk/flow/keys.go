@@ -28,7 +28,7 @@ func (m *Model) onKeyTyped(s KeyTyped) []Intent {
 		return m.onJackKey(key == keypad.JackIn)
 	case keypad.Setup, keypad.Staff:
 		if key == keypad.Setup && m.settings.PINHash == "" {
-			return []Intent{OpenSetup{}}
+			return []Intent{OpenSetup{Lang: m.visit.lang}}
 		}
 		m.askPIN()
 	default:

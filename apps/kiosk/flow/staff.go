@@ -39,8 +39,8 @@ type (
 	NewRoll struct{}
 	// PrintTest asks for a test ticket. The result is reported as TestPrinted.
 	PrintTest struct{ Office, Lang string }
-	// OpenSetup asks for the questions about the printer.
-	OpenSetup struct{}
+	// OpenSetup asks for the questions about the printer, in the language of the screen.
+	OpenSetup struct{ Lang string }
 	// Quit ends the program, or starts it again.
 	Quit struct{ Restart bool }
 	// Log records an event in the machine's log.
@@ -137,8 +137,9 @@ func (m *Model) onStaffButton(name string) []Intent {
 	case "about":
 		s.result = phrase.T("common.version", "Version", m.cfg.Version)
 	case "printer":
+		open := OpenSetup{Lang: m.visit.lang}
 		m.endVisit()
-		return []Intent{OpenSetup{}}
+		return []Intent{open}
 	case "restart", "end":
 		return []Intent{Log{"staff chose to " + name + " the kiosk"}, Quit{Restart: name == "restart"}}
 	case "louder":

@@ -143,7 +143,7 @@ func TestThePINIsNeitherSaidNorShown(t *testing.T) {
 func TestTheStaffMenu(t *testing.T) {
 	for name, want := range map[string]flow.Intent{
 		"paper": flow.NewRoll{}, "test": flow.PrintTest{Office: "Urząd Gminy Lesznowola", Lang: "pl"},
-		"printer": flow.OpenSetup{}, "restart": flow.Quit{Restart: true}, "end": flow.Quit{},
+		"printer": flow.OpenSetup{Lang: "pl"}, "restart": flow.Quit{Restart: true}, "end": flow.Quit{},
 	} {
 		k := guarded()
 		if k.Touch("staff:" + name); len(k.Other) > 0 {
@@ -158,6 +158,16 @@ func TestTheStaffMenu(t *testing.T) {
 		if k.Touch("staff:" + name); k.Other[len(k.Other)-1] != want {
 			t.Errorf("%s: %+v", name, k.Other)
 		}
+	}
+}
+
+func TestThePrinterIsChosenInTheLanguageOfTheStaffMenu(t *testing.T) {
+	k := guarded()
+	k.Touch("lang:en")
+	k.Admit()
+	k.Touch("staff:printer")
+	if want := (flow.OpenSetup{Lang: "en"}); !slices.Contains(k.Other, flow.Intent(want)) {
+		t.Errorf("got %+v, want %+v", k.Other, want)
 	}
 }
 

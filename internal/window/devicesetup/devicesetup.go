@@ -162,10 +162,10 @@ func (q *Questions) draw(m flow.Model) {
 	}
 }
 
-// Open asks the questions again.
-func (q *Questions) Open() {
+// Open asks the questions again, in a language unless it is "".
+func (q *Questions) Open(lang string) {
 	q.loop.Send(q.monitors())
-	q.loop.Send(flow.Change{})
+	q.loop.Send(flow.Change{Lang: lang})
 }
 
 // GiveWay shows the program's own screen in place of any question, or the question again.

@@ -216,6 +216,16 @@ func TestAKioskAsksForItsPrinter(t *testing.T) {
 	a.wantAnswers(flow.Answers{Kiosk: "entrance", Printer: "tcp:10.0.0.9", Layout: "hall", Paper: 58, Inches: 43})
 }
 
+func TestTheQuestionsReopenInTheLanguageThatStaffWereReading(t *testing.T) {
+	a := begin(t, flow.Config{Role: "kiosk", Languages: []string{"pl", "en"}, FollowsOfficeLang: true})
+	a.receivePlan(town())
+	a.tell(pick("none"), flow.Change{Lang: "en"})
+	a.receivePlan(town())
+	if got := a.m.Page().Lang; got != "en" {
+		t.Errorf("they are in %q, want en", got)
+	}
+}
+
 // The printer is tested before the kiosk adopts it.
 func TestAPrinterIsFoundAndTried(t *testing.T) {
 	a := begin(t, flow.Config{Role: "kiosk"})

@@ -13,7 +13,9 @@ type Intent = any
 type Begin struct{}
 
 // Change reports that staff pressed the key that reopens the questions.
-type Change struct{}
+type Change struct {
+	Lang string // the language that they were reading, if it is known
+}
 
 // GiveWay says whether the program needs the screen for an emergency. An open question waits meanwhile.
 type GiveWay struct{ On bool }
