@@ -230,6 +230,9 @@ func TestTheCheckHasAKioskTryItsPrinter(t *testing.T) {
 		t.Error("the manager's computer is offered a test that it cannot make")
 	}
 	w.tell(section.Open{Entry: section.Computers, Item: checkItem("k")})
+	if _, exists := w.page().Item(w.page().Focus); !exists {
+		t.Errorf("the focus starts on %q, want a button", w.page().Focus)
+	}
 	w.press("test")
 	if got, _ := w.last().(Order); got.Action != remote.Test || got.Machine != "k" || got.Program != "kiosk" || got.Via != "h" {
 		t.Fatalf("got %+v, want a test at the kiosk", w.last())

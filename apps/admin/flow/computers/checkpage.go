@@ -21,6 +21,7 @@ var verdictGlyphs = map[verdict]string{good: "circle-check", unknown: "help", un
 func (pb *pageBuilder) checkPage() {
 	one, _ := pb.selected()
 	pb.page.Title, pb.page.Subtitle = phrase.T("check.title"), phrase.Words(one.Title())
+	pb.page.Focus = backID
 	lines := pb.check(one)
 	var rows []page.Row
 	for _, l := range lines {
