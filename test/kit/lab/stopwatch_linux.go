@@ -107,12 +107,13 @@ func (s *Stopwatch) Time(act func() error, quietPeriod time.Duration) (changes [
 func (s *Stopwatch) Seen() Change { return Change{rows: s.sample()} }
 
 // TimeUntil calls act and returns how long the screen takes to look like want, or 0 if it does not within limit.
-func (s *Stopwatch) TimeUntil(act func() error, want Change, limit time.Duration) (time.Duration, error) {
+// The share of the picture that may differ is tolerance.
+func (s *Stopwatch) TimeUntil(act func() error, want Change, tolerance float64, limit time.Duration) (time.Duration, error) {
 	began := time.Now()
 	if err := act(); err != nil {
 		return 0, err
 	}
-	for ; !s.shows(want.rows); time.Sleep(2 * time.Millisecond) {
+	for ; !s.resembles(want.rows, tolerance); time.Sleep(2 * time.Millisecond) {
 		if time.Since(began) > limit {
 			return 0, nil
 		}
@@ -133,6 +134,21 @@ func (s *Stopwatch) sample() []byte {
 		rows[i] = s.row(i)
 	}
 	return bytes.Join(rows, nil)
+}
+
+func (s *Stopwatch) resembles(sample []byte, tolerance float64) bool {
+	allowed := int(tolerance * float64(len(sample)))
+	for i := 0; i < s.layout.height/sampleStride && allowed >= 0; i++ {
+		want := sample[i*s.layout.row:]
+		if row := s.row(i); !bytes.HasPrefix(want, row) {
+			for x := range row {
+				if row[x] != want[x] {
+					allowed--
+				}
+			}
+		}
+	}
+	return allowed >= 0
 }
 
 func (s *Stopwatch) shows(sample []byte) bool {

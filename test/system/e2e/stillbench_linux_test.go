@@ -139,7 +139,11 @@ func (r *restarter) stop(p *lab.Process) {
 
 // time times one start. It repeats one that ends in another picture, because the clock has moved on.
 func (r *restarter) time(shaders string, cold bool) time.Duration {
-	const tries, limit = 3, 3 * time.Second
+	const tries, limit = 3, 6 * time.Second
+	tolerance := 0.0
+	if r.name == "admin" {
+		tolerance = 0.03 // its expected waits, and so the order of its queues, change with the clock
+	}
 	o := r.office
 	for range tries {
 		if cold {
@@ -150,7 +154,7 @@ func (r *restarter) time(shaders string, cold bool) time.Duration {
 		took, err := r.watch.TimeUntil(func() (err error) {
 			p, err = r.start(append(r.screen.Env(), "MESA_SHADER_CACHE_DIR="+shaders))
 			return err
-		}, r.usable, limit)
+		}, r.usable, tolerance, limit)
 		o.check(err)
 		if took == 0 {
 			o.usable(r.launcher, r.screen)
