@@ -28,7 +28,9 @@ func (g *gnome) startPipeWire() *lab.Sound {
 	})
 	loudspeaker, err := g.Output(g.t.Context(), g.sound, "loudspeaker")
 	check(g.t, err)
-	g.run("pactl", "set-default-sink", "loudspeaker")
+	until(g.t, "WirePlumber takes a default output", func() bool {
+		return exec.Command("pactl", "-s", g.sound, "set-default-sink", "loudspeaker").Run() == nil
+	})
 	return loudspeaker
 }
 
