@@ -296,6 +296,7 @@ func TestAnOldMajorityIsTurnedAway(t *testing.T) {
 		}
 		o.Join("m3")
 		o.Start("m3")
+		seen.UntilContact("m3 leads, after waiting for any member that it has listed", isCurrent)
 		seen.Must(clustertest.Issue())
 		comeBack(t, o, "m1")
 		comeBack(t, o, "m2")
