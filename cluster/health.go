@@ -52,9 +52,10 @@ type MachineHealth struct {
 	Lost     Lost         `json:"lost,omitzero"`      // commands that it had answered and that no computer has any more
 	Repaired queue.Moment `json:"repaired,omitempty"` // when its store was last found damaged
 
-	Unled   bool `json:"unled,omitempty"`   // it is in touch with no leader
-	Lacks   bool `json:"lacks,omitempty"`   // it has not caught up with the log
-	Leaving bool `json:"leaving,omitempty"` // it is shutting down
+	Follows machines.ID `json:"follows,omitempty"` // the last leader whose log was found to agree with its own
+	Unled   bool        `json:"unled,omitempty"`   // it is in touch with no leader
+	Lacks   bool        `json:"lacks,omitempty"`   // it has not caught up with the log
+	Leaving bool        `json:"leaving,omitempty"` // it is shutting down
 
 	MaySleep    bool `json:"may_sleep,omitempty"`    // it should stay on, and could not keep its computer awake
 	LeavesSleep bool `json:"leaves_sleep,omitempty"` // it does not try to, as in a trial on one computer

@@ -130,10 +130,14 @@ func minority(sums map[string][]string) (wrong, undecided []string) {
 	return wrong, undecided
 }
 
-// compareStates checks that all members have the same state. One that differs from the majority is
+// compareStates checks that this leader and its followers have the same state. One that differs from the majority is
 // told to stop, so that it neither serves wrong data nor leads.
 func (m *Member) compareStates(ctx context.Context) {
-	wrong, undecided := divergent(m.allHealth())
+	// Any other member's state may differ because the log has forked, which is no damage.
+	followers := slices.DeleteFunc(m.allHealth(), func(h cluster.MachineHealth) bool {
+		return string(h.Machine) != m.cfg.ID && string(h.Follows) != m.cfg.ID
+	})
+	wrong, undecided := divergent(followers)
 	if len(undecided) > 0 {
 		m.cfg.Log.Error("the members' states differ, and nobody can tell which is right", "machines", undecided)
 	}

@@ -96,6 +96,7 @@ func (m *Member) ownHealth() cluster.MachineHealth {
 	}
 	h.Started = queue.At(m.officeTime().Add(-time.Since(m.started)))
 	h.Unled, h.Leaving = !m.hasLeader(), m.control.departures.Load() > 0
+	h.Follows = machines.ID(m.forks.matchingLeader().leader)
 	h.Lacks = !m.isCurrent() || m.lacksEntries()
 	h.DaysLack, h.FileHeld = int(m.days.missing.Load()), m.fileHeld()
 	h.Keys, h.Files = m.contacts.Copies(), m.media.Copies()
