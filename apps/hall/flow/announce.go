@@ -40,13 +40,10 @@ func (v voice) isBusy() bool { return len(v.calls) > 0 }
 // announce follows the loudspeaker, gives it the next call when it is free, and acknowledges the others.
 func (m Model) announce(msg Msg) (Model, []Intent) {
 	m, intents := m.trackLoudspeaker(msg)
+	m, test := m.testSound(msg)
+	intents = append(intents, test...)
 	if m.halted {
 		return m, intents
-	}
-	if _, ordered := msg.(TestOrdered); ordered && !m.voice.isBusy() { // a call that is being heard is test enough
-		play := m.soundTest()
-		m.voice = voice{calls: []uint64{testCall}, since: m.now, chimed: true, sentences: len(play.Speech)}
-		intents = append(intents, play)
 	}
 	var line []queuedCall
 	var sounded []call

@@ -82,6 +82,7 @@ type Model struct {
 	lastCallNo uint64       // the newest call processed
 	voiceQueue []queuedCall // oldest first
 	voice      voice
+	soundTest  soundTest
 	halted     bool // by an alert; new calls wait
 	blinkFrom  queue.Moment
 }
@@ -136,10 +137,11 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	return m, append(intents, renewal...)
 }
 
-// setTime updates the clock. If the clock was ahead, the announcement's start is clamped to now.
+// setTime updates the clock. If the clock was ahead, the start of the last sound is clamped to now.
 func (m Model) setTime(now queue.Moment) Model {
 	m.now = feed.SteadyTime(m.now, now)
 	m.voice.since = min(m.voice.since, m.now)
+	m.soundTest.playedAt = min(m.soundTest.playedAt, m.now)
 	return m
 }
 

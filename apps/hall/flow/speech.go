@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"math"
 	"slices"
 
 	"okienko/internal/text/answer"
@@ -27,18 +26,6 @@ func (m Model) announcement(calls []call) PlayChime {
 	play := PlayChime{Call: calls[len(calls)-1].no, Gain: m.gain()}
 	for _, c := range calls {
 		play.Speech = append(play.Speech, m.sentences(c)...)
-	}
-	return play
-}
-
-// testCall is the number of the sound test, of which the office is not told.
-const testCall = math.MaxUint64
-
-// soundTest returns the chime and a sentence for each voice, as loud as a call.
-func (m Model) soundTest() PlayChime {
-	play := PlayChime{Call: testCall, Gain: m.gain()}
-	for _, lang := range m.voices {
-		play.Speech = append(play.Speech, Sentence{Call: testCall, Lang: lang, Text: i18n.Say(lang, phrase.T("check.spoken"))})
 	}
 	return play
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
@@ -170,6 +171,24 @@ func TestTheManagersTestTakesItsTurnAmongTheCalls(t *testing.T) {
 	s.tell(SpeechDone{Call: testCall, Spoken: []uint64{testCall, testCall}})
 	s.hears(fullChime, firstCall)
 	s.tell(TestOrdered{})
+	s.hears()
+	s.tell(ChimeDone{Call: 1, Heard: true})
+	s.pass(time.Hour)
+	s.hears("sounded 1")
+}
+
+func TestTheManagersTestIsRepeatedForSomebodyWhoWalksThere(t *testing.T) {
+	s := speakingTown(t, nil)
+	s.tell(VoicesFound{Languages: []string{"pl"}})
+	s.tell(TestOrdered{})
+	for range 3 {
+		s.hears(fullChime, "pl: To jest próba dźwięku.")
+		s.tell(SpeechDone{Call: testCall})
+		s.pass(29 * time.Second)
+		s.hears()
+		s.pass(time.Second)
+	}
+	s.pass(time.Hour)
 	s.hears()
 }
 

@@ -65,7 +65,7 @@ func TrialOf(passed bool) Trial {
 }
 
 // MembersCallEvery is how often a member tries whether it can call each of the others.
-const MembersCallEvery = 5 * time.Minute
+const MembersCallEvery = time.Minute
 
 // Status is a program's report about itself.
 type Status struct {

@@ -146,7 +146,7 @@ func TestEachFindingNamesItsRemedy(t *testing.T) {
 		{"k", "network", faulty, "its power", func(o o) { o.switchOff("k") }},
 		{"k", "network", unknown, "for: Ground floor. Keep", func(o o) { o.switchOff("h") }},
 		{"k", "network", unknown, "for: Ground floor. Keep", func(o o) { o.state.Machines[2].Level = 13 }},
-		{"k", "network", unknown, "wait", func(o o) { o.health["k"].Started = noon.Add(-4 * time.Minute) }},
+		{"k", "network", unknown, "wait", func(o o) { o.health["k"].Started = noon.Add(-90 * time.Second) }},
 		{"a", "network", unknown, "No other", func(o o) { o.state.Machines = o.state.Machines[:1] }},
 	} {
 		o := byTheHandbook()
@@ -238,7 +238,7 @@ func TestTheCheckHasAKioskTryItsPrinter(t *testing.T) {
 		t.Fatalf("got %+v, want a test at the kiosk", w.last())
 	}
 	w.tell(Ordered{Machine: "k", Action: remote.Test})
-	if w.on(checking); w.page().Line.Text.Key != "check.line_tested" {
+	if w.on(checking); w.page().Line.Text.Key != "check.line_tested.kiosk" {
 		t.Errorf("got the line %v, want that the test has begun", w.page().Line)
 	}
 }

@@ -168,7 +168,8 @@ func (m *Model) onOrdered(o Ordered) {
 	case o.Action == remote.Identify:
 		m.nav.Inform(phrase.T("admin.line_identified"))
 	case o.Action == remote.Test:
-		m.nav.Inform(phrase.T("check.line_tested"))
+		one, _ := m.selected()
+		m.nav.Inform(phrase.T("check.line_tested." + string(one.Role)))
 	case o.Action == remote.Restart:
 		m.nav.Inform(phrase.T("admin.line_restarted"))
 	}

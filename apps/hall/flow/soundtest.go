@@ -1,0 +1,46 @@
+package flow
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/queue"
+)
+
+// testCall is the number of the sound test, of which the office is not told.
+const testCall = math.MaxUint64
+
+// The test is repeated, so that whoever has ordered it can walk to the display.
+const (
+	soundTestPlays    = 3
+	soundTestInterval = 30 * time.Second
+)
+
+// soundTest is the manager's test of the chime and the voices.
+type soundTest struct {
+	playsLeft int
+	playedAt  queue.Moment
+}
+
+// testSound plays the test when it is due. An alert ends it, and so does a call, which is test enough.
+func (m Model) testSound(msg Msg) (Model, []Intent) {
+	if _, ordered := msg.(TestOrdered); ordered {
+		m.soundTest = soundTest{playsLeft: soundTestPlays}
+	}
+	if m.halted || len(m.voiceQueue) > 0 || m.voice.isBusy() && !slices.Contains(m.voice.calls, testCall) {
+		m.soundTest = soundTest{}
+	}
+	if m.soundTest.playsLeft == 0 || m.voice.isBusy() || m.now.Since(m.soundTest.playedAt) < soundTestInterval {
+		return m, nil
+	}
+	play := PlayChime{Call: testCall, Gain: m.gain()}
+	for _, lang := range m.voices {
+		play.Speech = append(play.Speech, Sentence{Call: testCall, Lang: lang, Text: i18n.Say(lang, phrase.T("check.spoken"))})
+	}
+	m.soundTest = soundTest{playsLeft: m.soundTest.playsLeft - 1, playedAt: m.now}
+	m.voice = voice{calls: []uint64{testCall}, since: m.now, chimed: true, sentences: len(play.Speech)}
+	return m, []Intent{play}
+}
