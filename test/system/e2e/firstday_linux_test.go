@@ -43,6 +43,20 @@ func TestTheFirstTwoDays(t *testing.T) {
 	o.step("take a ticket on the next day", func() { number = kiosk.takesTicket("Złożyć pismo") })
 	o.step("sit out an evacuation", func() { o.evacuates(manager, kiosk, hall, jan) })
 	o.step("be served after it", func() { o.serves(number, hall, jan) })
+	o.step("check the display", func() { o.checksDisplay(manager, hall) })
+}
+
+// checksDisplay opens a display's check, and has it try its sound.
+func (o *computers) checksDisplay(manager, hall *newcomer) {
+	o.t.Helper()
+	manager.presses("Escape") // from the alert's report
+	manager.selects(hall.name)
+	manager.pointsBelow("check.do_open")
+	manager.sees(words("check.graphics.good"))
+	manager.sees(words("check.voice.good"))
+	manager.pointsBelow("check.do_test.hall")
+	manager.sees("trzy razy")
+	must(o.t, lab.Until(hall.ctx, "the test's chime", func() bool { return chimesIn(o.sound) > o.heard }))
 }
 
 // evacuates raises an evacuation, which stops the kiosk and the clerk's calls, and ends it.
