@@ -63,9 +63,12 @@ func TestTheServiceFromAnUpgradeToARestore(t *testing.T) {
 	m.run("dpkg --configure okienko-admin")
 	m.until("test -e " + annas + "/data/identity/open")
 	m.expect("clerk "+annas+"/data list", "B001 waiting")
+	openAuthority := m.run(`grep -A1 '"authorities"' ` + annas + `/data/identity/papers.json | grep -o 'MII[^"]*'`)
 	m.switchOff()
 	m.boot()
 	m.until(`grep -q '"pass"' ` + forAccounts + "/offer.json")
+	// The office now replaces the secrets that anna could read. A window follows that, and the clerk does not.
+	m.until("! grep -qF " + openAuthority + " " + forAccounts + "/offer.json")
 	id, _, _ := strings.Cut(known, " ")
 	m.until(asOkienko + "okienko-member status " + ofService + "/machine.yaml | grep -x 'voters: " + id + "'")
 	m.expect(asOkienko+"okienko-member machines "+ofService+"/machine.yaml"+register, known)
