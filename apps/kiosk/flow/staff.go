@@ -153,6 +153,9 @@ func (m *Model) onStaffButton(name string) []Intent {
 	if to, opens := staffButtonPages[name]; opens {
 		s.teaching, m.visit.part = keyTeaching{}, 0
 		m.goTo(to)
+		if to == pageLoudness {
+			return m.playSample()
+		}
 		return nil
 	}
 	return m.usePreset(name)
@@ -195,9 +198,14 @@ func (f *frame) loudnessPage() {
 // setLoudness changes the volume with which speech begins, and plays a sample.
 func (m *Model) setLoudness(by int) []Intent {
 	m.settings.Volume = max(minVolume, min(m.settings.volume()+by, maxVolume))
+	return append(m.saveSettings(), m.playSample()...)
+}
+
+// playSample speaks as loudly as a visit begins.
+func (m Model) playSample() []Intent {
 	sample := m.script()
-	sample.m.visit.voice.volume = m.settings.Volume
-	sample.say(volumeText(m.settings.Volume))
+	sample.m.visit.voice.volume = m.settings.volume()
+	sample.say(volumeText(m.settings.volume()))
 	sample.say(phrase.T("kiosk.question"))
-	return append(m.saveSettings(), sample.intents(false)...)
+	return sample.intents(false)
 }

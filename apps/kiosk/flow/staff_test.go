@@ -177,6 +177,10 @@ func TestStaffSetTheVolumeWithWhichSpeechBegins(t *testing.T) {
 	k := speaking()
 	k.Admit()
 	k.Touch("staff:loudness")
+	if len(k.Said) == 0 || k.Said[0].Gain != usual.Said[0].Gain {
+		t.Fatalf("the page opens with %v, want a sample at the present volume", k.Said)
+	}
+	k.Said = nil
 	k.Touch("staff:louder")
 	restarted := kiosktest.NewKiosk(withSettings(k), kiosktest.Office())
 	restarted.InstallVoices(languages...)

@@ -10,6 +10,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 // verdict is what the check of a computer says of one thing. Only a report makes it good, never the lack of one.
@@ -20,7 +21,7 @@ const (
 	faulty   verdict = "FAULTY" // it stands out in the file for support
 	unknown  verdict = "unknown"
 	optional verdict = "optional" // it is missing, and the job can do without it
-	// unheard is for what the computer would report if it could, and unknown for what only a person can find out.
+	// unheard is for what a computer has yet to report, and unknown for what only a person can find out.
 	unheard verdict = "unheard"
 )
 
@@ -36,6 +37,9 @@ func (v verdict) because(key string, pairs ...string) finding {
 
 // notReported is the finding about a program that is off, starting, or too old to tell.
 var notReported = unheard.because("check.not_reported")
+
+// starting is the finding about a computer whose reports may still come.
+var starting = unheard.because("check.network.starting")
 
 // checkLine is one thing that a computer's job needs.
 type checkLine struct {
@@ -231,11 +235,17 @@ func (f fleet) checkStart(one machines.Machine) finding {
 	}
 	c, _ := f.condition(one.ID)
 	s, isOpen := f.programs.report(one.ID, string(one.Role))
+	lacksStarter := func(started queue.Moment, key string) finding {
+		if f.now.Since(started) <= firstStartTimeout { // its report may be on the way
+			return starting
+		}
+		return faulty.because(key)
+	}
 	switch {
-	case c.Reachable && f.now.Since(c.Started) > firstStartTimeout && lacks(remote.Service):
-		return faulty.because("check.start.no_service")
-	case isOpen && isPublic(s.Program) && f.now.Since(s.Started) > firstStartTimeout && lacks(remote.Watchdog):
-		return faulty.because("check.start.no_watchdog")
+	case c.Reachable && lacks(remote.Service):
+		return lacksStarter(c.Started, "check.start.no_service")
+	case isOpen && isPublic(s.Program) && lacks(remote.Watchdog):
+		return lacksStarter(s.Started, "check.start.no_watchdog")
 	}
 	return unknown.because("check.start.try")
 }
@@ -250,7 +260,7 @@ func (f fleet) checkSilence(one machines.Machine) finding {
 	case f.isOnButSilent(one):
 		return faulty.because("check.network.closed")
 	case runs || f.isNewcomer(one):
-		return unheard.because("check.network.starting")
+		return starting
 	case one.Keeps && !known:
 		return notReported
 	case f.isSilent(one):
@@ -289,7 +299,7 @@ func (f fleet) checkNetwork(one machines.Machine) finding {
 	case failing != nil:
 		return faulty.because("check.network.uncalled", "Names", strings.Join(failing, "; "))
 	case untried != nil:
-		return unknown.because("check.network.untried", "Names", strings.Join(untried, "; "))
+		return unheard.because("check.network.untried", "Names", strings.Join(untried, "; "))
 	case callers == nil:
 		return unknown.because("check.network.alone")
 	}
