@@ -1,11 +1,13 @@
 package sim
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"okienko/cluster/backup"
 	"okienko/office/machines"
 )
 
@@ -36,6 +38,35 @@ func TestEachNight(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The restored office knows that computer's address, under the name that it had before it joined again.
+func TestAComputerThatIsNewerThanTheBackupComesBackFromRepair(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	synctest.Test(t, func(t *testing.T) {
+		site := smallSite(dir, machines.Admin, machines.Admin)
+		site.mustServe("the founding", 0)
+		site.backUp()
+		older, _ := backup.In(site.backupDir()) // a restore fails without them
+		for _, m := range slices.Clone(site.machines) {
+			site.waitUntil(settleTimeout, func() bool { return site.revoke(machines.ID(m.id)) == nil || m.removed() })
+			if site.discard(m); site.mustAdmit(m.computer, true) {
+				site.install(m.computer)
+			}
+			site.sleep(site.votersSettleTime())
+			site.settle()
+		}
+		if n, alone := site.beginNight(); alone {
+			all, _ := backup.In(site.backupDir())
+			site.outdatedBackups = all[:len(all)-len(older)]
+			site.restoreDuringRepair(n)
+		}
+		site.settle()
+		if err := site.close(); err != nil || site.totals.Actions[BackFromRepair] != 1 {
+			t.Errorf("it happened %d times, want once: %v\n%s", site.totals.Actions[BackFromRepair], err, strings.Join(site.journal, "\n"))
+		}
+	})
 }
 
 func TestTheRecoveryKeyRescuesOnAKioskAfterAChangeOfSecrets(t *testing.T) {

@@ -17,6 +17,11 @@ import (
 // repairer's, and is then plugged in again. Both offices must then report that the office runs twice.
 func (site *Site) backFromRepair(n night) {
 	site.backUp()
+	site.restoreDuringRepair(n)
+}
+
+// restoreDuringRepair is backFromRepair without a fresh backup.
+func (site *Site) restoreDuringRepair(n night) {
 	for _, m := range site.machines {
 		m.cutPower()
 		m.away = true
@@ -40,8 +45,10 @@ func (site *Site) backFromRepair(n night) {
 	site.logf("%s is back from the repairer's", old.name)
 	site.setCutOff(old.host, false)
 	site.sleep(time.Minute)
-	isRegistered := old.registerEntry().ID != "" // otherwise the two would meet only by beacons, which this network lacks
-	if isRegistered && old.fetchBeat().Current && old.knownIncarnation().Compare(site.machines[0].knownIncarnation()) != 0 {
+	// The restored office must know the machine or its address, since this network has no beacons.
+	isKnown := old.registerEntry().ID != "" ||
+		slices.ContainsFunc(site.keepers(), func(e machines.Machine) bool { return slices.Contains(e.Addresses, old.address()) })
+	if isKnown && old.fetchBeat().Current && old.knownIncarnation().Compare(site.machines[0].knownIncarnation()) != 0 {
 		site.mustReportTwoOffices(old, site.machines[0])
 		site.totals.Actions[BackFromRepair]++
 		site.rescue()
