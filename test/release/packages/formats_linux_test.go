@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // opensWindow starts a window on a machine that has not joined, and waits for its first question.
@@ -21,7 +22,7 @@ func opensWindow(t *testing.T, l *lab.Lab, program string, args ...string) {
 	window, err := c.Begin(script)
 	must(t, err)
 	defer window.Stop()
-	must(t, c.Shows(soon(t), "welcome", polish("welcome.way_join")))
+	must(t, c.Shows(soon(t), "welcome", label.Of("welcome.way_join")))
 }
 
 func TestARM64Window(t *testing.T) {

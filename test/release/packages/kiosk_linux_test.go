@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/text/i18n"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // A container has no console, so the session gets an X server that draws into a file.
@@ -33,8 +33,6 @@ ExecStart=/bin/sleep infinity
 Alias=display-manager.service
 `
 
-func polish(key string) string { return i18n.Translate("pl", key, 0, nil) }
-
 // kiosk is a machine with the kiosk's package.
 type kiosk struct{ *machine }
 
@@ -57,19 +55,19 @@ func mustRead(t *testing.T, path string) string {
 
 func (k kiosk) showsStart() {
 	k.t.Helper()
-	k.atScreen(func(d *lab.Display) error { return d.Shows(soon(k.t), "start", polish("kiosk.question")) })
+	k.atScreen(func(d *lab.Display) error { return d.Shows(soon(k.t), "start", label.Of("kiosk.question")) })
 }
 
 func (k kiosk) takeTicket() {
 	k.t.Helper()
 	k.showsStart()
 	k.atScreen(func(d *lab.Display) error {
-		for _, text := range []string{"Dowód osobisty", polish("kiosk.take")} {
+		for _, text := range []string{"Dowód osobisty", label.Of("kiosk.take")} {
 			if err := d.TouchText(soon(k.t), "kiosk", text); err != nil {
 				return err
 			}
 		}
-		return d.Shows(soon(k.t), "ticket", polish("kiosk.your_number"))
+		return d.Shows(soon(k.t), "ticket", label.Of("kiosk.your_number"))
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // Folders on drive C.
@@ -138,7 +139,7 @@ func (c *computer) startsAtSignIn(role string) bool {
 func (c *computer) signIn() { c.start("wineboot") }
 
 func (c *computer) openFromMenu(role string) {
-	c.start("start", "/unix", c.path(startMenu, "Okienko – "+polish("welcome.program."+role)+".lnk"))
+	c.start("start", "/unix", c.path(startMenu, "Okienko – "+label.Of("welcome.program."+role)+".lnk"))
 }
 
 func (c *computer) menu() (names []string) {

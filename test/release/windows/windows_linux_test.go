@@ -13,13 +13,12 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/test/kit/label"
 	"okienko/test/kit/loopback"
 )
 
 const kioskSettings = `kiosk: {id: entrance, printer: "folder:tickets", head: 80, diagonal_inch: 21.5, orientation: portrait, mount_bottom_mm: 800}
 `
-
-func polish(key string) string { return i18n.Translate("pl", key, 0, nil) }
 
 // TestFromRollOutToRemoval follows a kiosk through its life, with a desk that calls its ticket.
 func TestFromRollOutToRemoval(test *testing.T) {
@@ -83,7 +82,7 @@ func (c *computer) windowReturnsAfter(what string, disturb func(window int)) {
 		now := c.processes("okienko-kiosk.exe")
 		return len(now) == 1 && now[0] != before[0]
 	})
-	c.must(c.screen.Shows(c.step(), "kiosk after "+what, polish("kiosk.question")))
+	c.must(c.screen.Shows(c.step(), "kiosk after "+what, label.Of("kiosk.question")))
 }
 
 func (o *town) take(kiosk *computer) queue.Ticket {
@@ -103,13 +102,13 @@ func (o *town) call(desk *computer, ticket queue.Ticket) {
 	o.must(desk.screen.Shows(o.step(), "desk", "Kancelaria"))
 	o.must(desk.screen.Type(o.step(), "Anna Nowak"))
 	o.must(desk.screen.Key(o.step(), "Return"))
-	o.must(desk.screen.Shows(o.step(), "desk", "wzywa nast"))
+	o.must(desk.screen.Shows(o.step(), "desk", label.Start(2, "desk.hint.next")))
 	o.must(desk.screen.Key(o.step(), "F2"))
 	o.must(o.Observer.Until(o.step(), "the call", func(s *office.State) bool {
 		now, _ := s.Queue.Ticket(ticket.ID)
 		return now.Phase == queue.Called
 	}))
-	o.must(desk.screen.Shows(o.step(), "desk", "Wezwano"))
+	o.must(desk.screen.Shows(o.step(), "desk", label.Of("desk.hand_called")))
 }
 
 func TestHallAndManagerOpenAndLeaveNothing(test *testing.T) {
@@ -120,7 +119,7 @@ func TestHallAndManagerOpenAndLeaveNothing(test *testing.T) {
 	}{{"hall", c.signIn}, {"admin", func() { c.openFromMenu("admin") }}} {
 		c.install("newer", product.role)
 		product.open()
-		c.must(c.screen.Shows(c.step(), product.role, polish("welcome.way_join")))
+		c.must(c.screen.Shows(c.step(), product.role, label.Of("welcome.way_join")))
 		if n := len(c.processes("okienko-" + product.role + ".exe")); n != 1 {
 			c.Errorf("%d windows of the %s run", n, product.role)
 		}
@@ -136,7 +135,8 @@ func TestProductsShareAComputer(test *testing.T) {
 	c := begin(test).computer("shared", 800, 600)
 	c.install("newer", "member")
 	c.install("newer", "kiosk", "AUTOSTART=0")
-	want := []string{"Okienko – Biletomat (podręcznik)", "Okienko – Biletomat", "Okienko – podręcznik"}
+	kiosk := i18n.ProgramName("pl", "kiosk")
+	want := []string{kiosk + " (podręcznik)", kiosk, "Okienko – podręcznik"}
 	if got := c.menu(); !slices.Equal(got, want) {
 		c.Errorf("the start menu has %q, want %q", got, want)
 	}
@@ -218,7 +218,7 @@ func TestOldOpenGLIsExplained(test *testing.T) {
 	c := begin(test).computer("old", 1100, 720, "MESA_GL_VERSION_OVERRIDE=1.1")
 	c.install("newer", "desk")
 	window := c.start(c.program("desk", "desk"))
-	c.must(c.screen.Shows(c.step(), "message", "graphics card"))
+	c.must(c.screen.Shows(c.step(), "message", label.Start(2, "opengl.remedy_windows")))
 	c.must(c.screen.Key(c.step(), "Return"))
 	c.until("the program to end", func() bool { return len(c.processes("okienko-desk.exe")) == 0 })
 	if code := window.ExitCode(); code != 1 {

@@ -26,6 +26,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/label"
 	"okienko/test/system/browser"
 )
 
@@ -100,7 +101,7 @@ func shows(tab *browser.Tab, text, not string) {
 	tab.Until(fmt.Sprintf("document.body.innerText.includes(%q) && !document.body.innerText.includes(%q)", text, not))
 }
 
-const reconnecting = "Przywracamy łączność"
+var reconnecting = label.Of("hall.reconnecting")
 
 func TestABoardIsLeftThroughFaultsAndANight(t *testing.T) {
 	t.Parallel()
@@ -128,16 +129,16 @@ func TestABoardIsLeftThroughFaultsAndANight(t *testing.T) {
 	b.serve()
 	b.issue("identity-card")
 	b.staff.Must(queue.CloseDay{})
-	shows(tab, "Dziś już nie wezwiemy", "B001")
+	shows(tab, label.Of("hall.dropped"), "B001")
 	fits(t, tab, "closed")
 	b.members.Stop("m1")
-	shows(tab, "Zamknięte", "B002")
+	shows(tab, label.Of("hall.closed"), "B002")
 	b.setClock("2026-11-25", 10, 0)
 	b.members.Start("m1")
 	b.beginDay("2026-11-25")
 	b.issue("identity-card")
 	b.staff.Must(queue.CallNext{Desk: citizensDesk})
-	shows(tab, "B001", "Zamknięte")
+	shows(tab, "B001", label.Of("hall.closed"))
 	if !tab.Is(`window.left && /10:0\d/.test(document.body.innerText)`) {
 		t.Errorf("the page was loaded anew, or has not the office's time:\n%s", tab.Text("body"))
 	}
@@ -216,8 +217,8 @@ func TestBoardsFitAndAreAccessible(t *testing.T) {
 	}
 	began := time.Now().Add(time.Duration(b.offset.Load()))
 	b.still.Store(&began) // or calls would count as answered while a slow machine looks
-	look("welcome", "/tv/main", "Dzień dobry")
-	look("desk-free", "/tv/3?lang=uk", "Віконце 3")
+	look("welcome", "/tv/main", label.Of("hall.welcome"))
+	look("desk-free", "/tv/3?lang=uk", label.In("uk", "hall.desk", "Number", "3"))
 	for i, d := range b.plan.Desks {
 		if d.ID != citizensDesk {
 			b.staff.Must(queue.TakeDesk{Desk: d.ID, Clerk: fmt.Sprint("Clerk ", i)})
@@ -242,7 +243,7 @@ func TestBoardsFitAndAreAccessible(t *testing.T) {
 			if mm := capital * 685; mm < 61 {
 				t.Errorf("on 55 inches a number is %.0f mm high: under 0.7 degrees from five metres", mm)
 			}
-			look("desk", "/tv/3", "Zapraszamy")
+			look("desk", "/tv/3", label.Of("hall.now"))
 		case 9:
 			look("some", "/tv/main", "calls some")
 		}
@@ -260,7 +261,7 @@ func TestBoardsFitAndAreAccessible(t *testing.T) {
 	look("long", "/tv/main", "Konstancin")
 	look("desk-long", "/tv/3", "Konstancin")
 	b.staff.Must(signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Pożar"}, Level: signage.Red, Drill: true, Audience: signage.Audience{Everywhere: true}, Minutes: 10})
-	look("alarm", "/tv/main?lang=uk", "Тривога")
+	look("alarm", "/tv/main?lang=uk", label.In("uk", "board.alarm"))
 	tab.Go(b.server.URL + "/tv")
 	tab.Audit("boards")
 }

@@ -21,6 +21,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/plan"
+	"okienko/test/kit/label"
 	"okienko/test/kit/onlineoffice"
 	"okienko/test/system/browser"
 )
@@ -86,7 +87,7 @@ func (b *booker) open(path string) int {
 // expect checks that the page has the text of a catalogue key.
 func (b *booker) expect(key string) {
 	b.t.Helper()
-	if text := fixedText(b.lang, key); !strings.Contains(b.Text("main"), text) {
+	if text := label.In(b.lang, key); !strings.Contains(b.Text("main"), text) {
 		b.t.Fatalf("%s lacks %q:\n%s", b.Address(), text, b.Text("main"))
 	}
 }
@@ -147,8 +148,8 @@ func TestBookingByKeyboard(t *testing.T) {
 	b.open(b.office.ConfirmPath(b.token()))
 	press(submit)
 	b.expect("book.booked_heading")
-	if !strings.Contains(b.Text(".pass"), "24 listopada 2026, 9:00") {
-		t.Errorf("booked is %q, want 24 listopada 2026, 9:00", b.Text(".pass"))
+	if want := "24 " + label.Of("date.november") + " 2026, 9:00"; !strings.Contains(b.Text(".pass"), want) {
+		t.Errorf("booked is %q, want %s", b.Text(".pass"), want)
 	}
 	if faults := b.FaultsInTheDark(); len(faults) > 0 {
 		t.Errorf("in the dark: %q", faults)

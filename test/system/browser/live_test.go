@@ -22,6 +22,7 @@ import (
 	"okienko/office/figures"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/label"
 	"okienko/test/system/browser"
 )
 
@@ -149,12 +150,6 @@ func pageOfTicket(id queue.TicketID, lang string) string {
 	return "/t/" + queue.StatusCode(id) + "?lang=" + lang
 }
 
-// fixedText returns the text of a catalogue key, up to its first value.
-func fixedText(lang, key string) string {
-	text, _, _ := strings.Cut(i18n.Translate(lang, key, 0, map[string]string{"Day": "|", "Until": "|", "Time": "|", "Desk": "|", "Where": "|", "Wait": "|"}), "|")
-	return strings.TrimSpace(text)
-}
-
 func noFaultsInTheDark(t *testing.T, tab *browser.Tab) {
 	t.Helper()
 	for _, fault := range tab.FaultsInTheDark() {
@@ -180,8 +175,8 @@ func TestOfficeNowIsAccessible(t *testing.T) {
 	plain := browser.Open(t).WithoutScript()
 	plain.Go(l.server.URL + "/quiet/tuesday?lang=en")
 	plain.Follow(".weekdays a")
-	if says := plain.Text(".quiet strong"); !strings.Contains(says, "Usually quiet 14:00–15:00") {
-		t.Errorf("on Monday: %s, want \"Usually quiet 14:00–15:00\"", says)
+	if says, want := plain.Text(".quiet strong"), label.In("en", "quiet.come", "Hours", "14:00–15:00"); !strings.Contains(says, want) {
+		t.Errorf("on Monday: %s, want %q", says, want)
 	}
 	tab.Go(plain.Address())
 	tab.Audit("quiet.en")
@@ -209,10 +204,10 @@ func TestOfficeNowIsAccessible(t *testing.T) {
 	tab.Go(l.server.URL + "/?lang=en")
 	noFaultsInTheDark(t, tab)
 	l.issue("identity-card")
-	tab.UntilText("4 people")
+	tab.UntilText(label.In("en", "common.people", "Count", "4"))
 	tab.TabTo("#follow")
 	tab.Press(browser.Space)
-	tab.UntilText("Not current since")
+	tab.UntilText(label.In("en", "site.not_current"))
 }
 
 // spies records what the page does to be noticed.
@@ -236,12 +231,12 @@ func TestTicketPageRingsOnceAndSurvivesALostLine(t *testing.T) {
 	tab.Eval("rung = []", nil)
 
 	l.staff.Must(queue.CallNext{Desk: citizensDesk})
-	tab.Until(`rung.includes("tone") && rung.includes("vibration 5") && document.title.startsWith("B001: It is your turn")`)
+	tab.Until(fmt.Sprintf(`rung.includes("tone") && rung.includes("vibration 5") && document.title.startsWith(%q)`, "B001: "+label.StartIn("en", 4, "answer.turn")))
 	tab.Eval("rung = []; announced = 0", nil)
 
 	l.broken.Store(true)
 	l.server.CloseClientConnections()
-	tab.UntilText("Not current since 10:")
+	tab.UntilText(label.In("en", "site.not_current", "Time", "10:…"))
 	l.broken.Store(false)
 	tab.Until(`!document.querySelector(".notice")`)
 	if tab.Is("rung.length || announced") {
@@ -260,16 +255,18 @@ func TestTicketPageByKeyboardWithoutScriptOnASlowLine(t *testing.T) {
 	tab.Submit()
 	tab.TabTo("#code")
 	tab.Press(strings.ToLower(queue.ShortCode(id)))
-	if tab.Submit(); !strings.Contains(tab.Text("#standing"), "Ahead of you: 1 person") || tab.Has("#give-up") {
+	if tab.Submit(); !strings.Contains(tab.Text("#standing"), label.In("en", "answer.ahead", "Count", "1")) || tab.Has("#give-up") {
 		t.Fatalf("the typed code leads to:\n%s", tab.Text("main"))
 	}
 
 	tab.Go(address)
 	tab.Audit("ticket-without-script.en")
 	l.staff.Must(queue.CallNext{Desk: citizensDesk})
-	l.await(pageOfTicket(id, "en"), "You are next")
+	l.await(pageOfTicket(id, "en"), label.In("en", "answer.next"))
 	for _, step := range [][2]string{
-		{"#reload a", "You are next"}, {"#give-up", "Give up ticket B002?"}, {".danger", "You have given up your place."},
+		{"#reload a", label.In("en", "answer.next")},
+		{"#give-up", label.In("en", "site.give_up_title", "Number", "B002")},
+		{".danger", label.In("en", "standing.gave_up")},
 	} {
 		tab.TabTo(step[0])
 		if tab.Submit(); !strings.Contains(tab.Text("main"), step[1]) {

@@ -6,6 +6,7 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/office/queue"
+	"okienko/test/kit/label"
 	"okienko/test/system/browser"
 )
 
@@ -20,7 +21,7 @@ func TestQueuesOfACrowdedLunchAreAccessible(t *testing.T) {
 	now := queue.At(time.Now().Add(time.Duration(l.offset.Load())))
 	l.staff.Must(queue.BeginBreak{Desk: citizensDesk, What: queue.Rest, Until: now.Add(30 * time.Minute)})
 	for _, lang := range i18n.Codes() {
-		tab.Go(l.await("/?lang="+lang, fixedText(lang, "answer.break_until")))
+		tab.Go(l.await("/?lang="+lang, label.In(lang, "answer.break_until")))
 		tab.Audit("now-lunch." + lang)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/label"
 	"okienko/test/system/browser"
 )
 
@@ -42,7 +43,7 @@ func TestEveryPageOfATicketOnThePhone(t *testing.T) {
 	noFaultsInTheDark(t, tab)
 	audit := func(name, key string, status, want int) {
 		t.Helper()
-		if text := tab.Text("main"); status != want || !strings.Contains(text, fixedText("en", key)) {
+		if text := tab.Text("main"); status != want || !strings.Contains(text, label.In("en", key)) {
 			t.Fatalf("%s answers %d, want %d with %s:\n%s", name, status, want, key, text)
 		}
 		tab.Audit("phone-" + name + ".en")

@@ -17,6 +17,7 @@ import (
 	"okienko/apps/web/webpush/pushtest"
 	"okienko/internal/text/i18n"
 	"okienko/office/queue"
+	"okienko/test/kit/label"
 	"okienko/test/system/browser"
 )
 
@@ -96,30 +97,32 @@ func TestTheWorkerShowsWhatTheOfficeSends(t *testing.T) {
 	o := openPushOffice(t, "en")
 	serve := o.crowd()
 	id := o.take("identity-card")
-	o.tab.UntilText("Notify me")
+	o.tab.UntilText(label.In("en", "push.on"))
 	o.press("#push-on", browser.Enter)
-	o.tab.UntilText("You can put your phone away.")
+	o.tab.UntilText(label.In("en", "push.is_on"))
 	if !o.tab.Is(`document.activeElement.id === "push-off" && document.getElementById("lit").hidden`) {
 		t.Error("the focus is lost, or the page still asks for a lit screen")
 	}
 	o.tab.Go(o.tab.Address())
-	o.tab.UntilText("You can put your phone away.")
+	o.tab.UntilText(label.In("en", "push.is_on"))
 
 	scope := o.server.URL + "/t/" + queue.StatusCode(id)
 	worker := o.tab.Worker(scope)
 	worker.Eval(shownByWorker, nil)
+	title := label.In("en", "push.title", "Number", "B009")
+	says := func(key string) string { return fmt.Sprintf("n.body.startsWith(%q)", label.In("en", key)) }
 	shows := func(message []byte, condition string) {
 		t.Helper()
 		worker.Push(message)
-		worker.Until(`shown.length && ((n) => n.title === "Ticket B009" && n.lang === "en" && ` + condition + `)(shown.at(-1))`)
+		worker.Until(fmt.Sprintf(`shown.length && ((n) => n.title === %q && n.lang === "en" && %s)(shown.at(-1))`, title, condition))
 	}
-	shows(o.phone.Next().Text, `n.body.startsWith("Notifications are on.")`)
+	shows(o.phone.Next().Text, says("push.first"))
 	o.tab.Go(o.server.URL + "/accessibility") // the ticket's page is closed
 	serve()
-	shows(o.phone.Next().Text, `n.renotify && n.body.startsWith("Come back, it is nearly your turn.")`)
+	shows(o.phone.Next().Text, `n.renotify && `+says("push.come_back"))
 	o.staff.Must(queue.CallNext{Desk: citizensDesk})
 	call := o.phone.Next().Text
-	shows(call, `n.renotify && n.body.startsWith("It is your turn. Go to")`)
+	shows(call, `n.renotify && `+says("answer.turn"))
 	shows(call, `n.silent && !n.renotify`)
 
 	const tap = `void dispatchEvent(Object.assign(new Event("notificationclick"), { waitUntil() {}, notification: { close() {}, ...shown.at(-1) } }))`
@@ -129,7 +132,7 @@ func TestTheWorkerShowsWhatTheOfficeSends(t *testing.T) {
 	worker.Eval(tap, nil)
 	worker.Until(`opened.startsWith("open: ")`)
 
-	o.tab.UntilText("You can put your phone away.")
+	o.tab.UntilText(label.In("en", "push.is_on"))
 	o.serve()
 	o.tab.Until(`!sessionStorage.sender`)
 }
@@ -142,7 +145,7 @@ func TestThePageSaysWhatAPhoneCanDo(t *testing.T) {
 			o := openPushOffice(t, lang)
 			serve := o.crowd()
 			id := o.take("identity-card")
-			o.tab.UntilText(fixedText(lang, "push.offer"))
+			o.tab.UntilText(label.In(lang, "push.offer"))
 			o.tab.Picture("ticket-push-ready." + lang)
 			o.audit("push-data", "push.data")
 			o.phone.Status.Store(http.StatusForbidden)
@@ -153,24 +156,24 @@ func TestThePageSaysWhatAPhoneCanDo(t *testing.T) {
 			o.audit("push-on", "push.is_on")
 			noFaultsInTheDark(t, o.tab)
 			o.press("#push-off", browser.Enter)
-			o.tab.UntilText(fixedText(lang, "push.offer"))
+			o.tab.UntilText(label.In(lang, "push.offer"))
 
 			o.tab.Eval(`void (sessionStorage.answer = "denied")`, nil)
 			o.press("#push-on", browser.Enter)
-			o.tab.UntilText(fixedText(lang, "push.denied"))
+			o.tab.UntilText(label.In(lang, "push.denied"))
 			for _, c := range [][3]string{
 				{"denied", "push.denied", ""}, {"browser", "push.browser", "delete window.PushManager"}, {"iphone", "push.iphone", "navigator.standalone = false"},
 			} {
 				o.beforePages(c[2] + ";")
 				o.tab.Go(o.tab.Address())
-				o.tab.UntilText(fixedText(lang, c[1]))
+				o.tab.UntilText(label.In(lang, c[1]))
 				o.tab.Picture("ticket-push-" + c[0] + "." + lang)
 				if !o.tab.Is(`document.getElementById("push-on").hidden && document.getElementById("sound").checkVisibility()`) {
 					t.Errorf("%s: the page offers the wrong thing", c[0])
 				}
 			}
 			o.tab.WithoutScript().Go(o.tab.Address())
-			if text := o.tab.Text("main"); !strings.Contains(text, fixedText(lang, "push.no_script")) || strings.Contains(text, fixedText(lang, "push.on")) {
+			if text := o.tab.Text("main"); !strings.Contains(text, label.In(lang, "push.no_script")) || strings.Contains(text, label.In(lang, "push.on")) {
 				t.Errorf("without script:\n%s", text)
 			}
 			o.tab.Picture("ticket-push-no-script." + lang)
@@ -178,7 +181,7 @@ func TestThePageSaysWhatAPhoneCanDo(t *testing.T) {
 			o.tab.Go(o.await(pageOfTicket(id, lang), `id="postpone"`))
 			o.tab.TabTo("#postpone")
 			o.tab.Submit()
-			o.tab.UntilText(fixedText(lang, "standing.postponed"))
+			o.tab.UntilText(label.In(lang, "standing.postponed"))
 		})
 	}
 }
@@ -195,9 +198,9 @@ func TestThePageSaysThatNotificationsAreStuck(t *testing.T) {
 	t.Parallel()
 	o := openPushOffice(t, "en")
 	id := o.take("identity-card")
-	o.tab.UntilText("Notify me")
+	o.tab.UntilText(label.In("en", "push.on"))
 	o.press("#push-on", browser.Enter)
-	o.tab.UntilText("You can put your phone away.")
+	o.tab.UntilText(label.In("en", "push.is_on"))
 	o.phone.Status.Store(http.StatusServiceUnavailable)
 	o.call(id)
 	o.tab.Until(`dispatchEvent(new Event("online")) && document.body.innerText.includes("may not arrive")`)
@@ -209,7 +212,7 @@ func TestALitPageRingsBeforehandAndAfterMoreTimeWasAskedFor(t *testing.T) {
 	h := holder{openLiveOffice(t, "2026-11-24"), browser.Open(t), "en"}
 	serve := h.crowd()
 	id := h.take("identity-card")
-	h.tab.UntilText("The office is not sending notifications now.")
+	h.tab.UntilText(label.In("en", "push.office"))
 	h.tab.Eval(spies, nil)
 	h.press("#sound", browser.Space)
 	serve()
@@ -221,7 +224,7 @@ func TestALitPageRingsBeforehandAndAfterMoreTimeWasAskedFor(t *testing.T) {
 	h.audit("not-postponed", "push.not_postponed")
 	h.broken.Store(false)
 	h.press("#postpone", browser.Enter)
-	h.tab.UntilText("Please be back by")
+	h.tab.UntilText(label.In("en", "standing.postponed"))
 	h.call(id)
 	h.tab.Until(`rung.filter((r) => r !== "tone").join() === "vibration 1,vibration 3,vibration 5" && !document.querySelector("#not-postponed p")`)
 }

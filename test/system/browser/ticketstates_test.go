@@ -7,6 +7,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/label"
 	"okienko/test/system/browser"
 )
 
@@ -26,7 +27,7 @@ func (h holder) take(service plan.ServiceID, needs ...queue.Need) queue.TicketID
 
 func (h holder) audit(name, key string) {
 	h.t.Helper()
-	h.tab.UntilText(fixedText(h.lang, key))
+	h.tab.UntilText(label.In(h.lang, key))
 	h.tab.Audit("ticket-" + name + "." + h.lang)
 }
 
@@ -109,7 +110,7 @@ func (h holder) auditEvening() {
 	for range 40 { // more wrong codes than an address may try
 		h.await("/t/AAAA-AAAA", "")
 	}
-	h.tab.Go(h.await("/t/AAAA-AAAA?lang="+h.lang, fixedText(h.lang, "site.too_many")))
+	h.tab.Go(h.await("/t/AAAA-AAAA?lang="+h.lang, label.In(h.lang, "site.too_many")))
 	h.audit("too-many", "site.too_many")
 
 	h.tab.Go(h.server.URL + pageOfTicket(kept, h.lang))

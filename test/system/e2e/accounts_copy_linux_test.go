@@ -11,6 +11,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // terminal is a computer that is set up from the command line.
@@ -59,8 +60,8 @@ func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
 	data := filepath.Join(filepath.Dir(old.file), "data")
 	works := func(c *installed) bool { return strings.Contains(c.lists(c.ctx, "status"), "current: true") }
 	seesCopy := func() {
-		manager.sees("dodaj komputer od nowa") // that offer moves the buttons
-		manager.isTold(words("restore.do_stop_copy"))
+		manager.sees(label.End(4, "rejoin.offer")) // that offer moves the buttons
+		manager.isTold(label.Of("restore.do_stop_copy"))
 	}
 
 	o.step("begin an office", func() {
@@ -84,8 +85,8 @@ func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
 	o.step("restore it", func() {
 		manager.startsService()
 		manager.start()
-		manager.points(words("welcome.way_restore"))
-		manager.sees("Plik kopii albo folder")
+		manager.points(label.Of("welcome.way_restore"))
+		manager.sees(label.Start(4, "welcome.field_backup"))
 		backups, err := filepath.Glob(filepath.Join(stick, "*.backup"))
 		if err != nil || len(backups) != 1 {
 			t.Fatalf("got %v, %v, want one backup", backups, err)
@@ -93,10 +94,10 @@ func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
 		manager.types(backups[0])
 		manager.presses("Return")
 		manager.typesKey(paper)
-		manager.points("Przywróć bez nich")
-		manager.sees(words("restore.question"))
-		manager.points(words("welcome.do_restore"))
-		manager.sees("Włącz pozostałe komputery")
+		manager.points(label.Of("restore.do_without"))
+		manager.sees(label.Of("restore.question"))
+		manager.points(label.Of("welcome.do_restore"))
+		manager.sees(label.Start(3, "restore.done_follow"))
 		manager.presses("Return")
 		manager.sees("Archiwum", "F6")
 	})
@@ -106,21 +107,21 @@ func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
 		must(t, os.WriteFile(filepath.Join(data, "worked.json"), worked, 0o600))
 		old.starts(os.DevNull, "service")
 		seesCopy()
-		manager.points(words("restore.do_stop_copy"))
-		manager.sees(words("stopped.title"))
+		manager.points(label.Of("restore.do_stop_copy"))
+		manager.sees(label.Of("stopped.title"))
 		if works(manager) {
 			t.Fatal("the copy still runs, want it stopped")
 		}
 	})
 	o.step("keep the copy after all", func() {
-		manager.points(words("stopped.do_resume"))
+		manager.points(label.Of("stopped.do_resume"))
 		seesCopy()
-		manager.opens(words("admin.do_rescue"))
-		manager.sees("z dwóch stron")
+		manager.opens(label.Of("admin.do_rescue"))
+		manager.sees(label.Start(5, "twice.rescue_lead"))
 		manager.presses("Return")
-		manager.sees("Odpowiada jeden komputer")
+		manager.sees(label.Of("rescue.answer", "Count", "1"))
 		manager.confirmsRescue(paper)
-		manager.sees(words("admin.do_machines"))
+		manager.sees(label.Of("admin.do_machines"))
 	})
 	o.step("serve at the old computers", func() {
 		desk.startsService()

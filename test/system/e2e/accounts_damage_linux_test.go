@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // The only computer with the office's data is an installed Management, whose backups lie in the service's closed folder.
@@ -41,14 +42,14 @@ func TestALoneManagementIsRestoredFromItsOwnBackup(t *testing.T) {
 	o.step("restore it", func() {
 		manager.startsService()
 		manager.start()
-		manager.sees("uszkodzone")
-		manager.sees("Wpisz kod z drugiego", "ctrl+g")
-		manager.points("urząd z kopii")
+		manager.sees(label.Start(6, "admin.damaged_alone"))
+		manager.sees(label.Start(4, "welcome.code_lead"), "ctrl+g")
+		manager.points(label.End(4, "welcome.way_restore"))
 		manager.sees(time.Now().Format("2006"))
 		manager.presses("Return") // takes the newest
 		manager.typesKey(filepath.Join(home, "paper"))
-		manager.sees(words("restore.question"))
-		manager.points(words("welcome.do_restore"))
+		manager.sees(label.Of("restore.question"))
+		manager.points(label.Of("welcome.do_restore"))
 		manager.sees("Archiwum", "F6")
 		must(t, lab.Until(manager.ctx, "the office to work", func() bool { return strings.Contains(manager.lists(manager.ctx, "status"), "current: true") }))
 	})

@@ -11,6 +11,7 @@ import (
 
 	"okienko/office/machines"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // The accounts of an installed computer.
@@ -114,7 +115,7 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 	o.step("learn that the secrets are open", func() {
 		manager.startsService()
 		usersService()
-		manager.isTold("mogą odczytać")
+		manager.isTold(label.AfterValue(2, "accounts.alarm_open"))
 	})
 	o.step("restart that computer", func() {
 		must(t, o.all[manager.name].TurnOff(manager.ctx))
@@ -132,14 +133,14 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 			return strings.Contains(since, "msg=started")
 		}))
 		manager.seesComputers()
-		if !manager.seesGone(manager.ctx, "odczytać klucze") {
+		if !manager.seesGone(manager.ctx, label.AfterValue(2, "accounts.alarm_open")) {
 			t.Fatal("the warning stays")
 		}
 	})
 	o.step("add a desk that stays on", func() {
 		desk.startsService()
 		manager.admits(desk.newcomer, machines.Desk, manager.saysItStaysOn)
-		desk.sees(words("desk.title_sign_in"))
+		desk.sees(label.Of("desk.title_sign_in"))
 		must(t, lab.Until(desk.ctx, "the voters to settle", func() bool { return strings.Contains(desk.lists(desk.ctx, "status"), "settled: true") }))
 	})
 	o.step("serve under another account", func() {
@@ -151,8 +152,8 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 		if called := desk.readsNumber(); called != number {
 			t.Errorf("%s is called, and %s has come", called, number)
 		}
-		desk.sees(words("desk.hand_serving"), "F4")
-		desk.sees(words("desk.hand_empty"), "F8")
+		desk.sees(label.Of("desk.hand_serving"), "F4")
+		desk.sees(label.Of("desk.hand_empty"), "F8")
 	})
 
 	if list := desk.lists(o.ctx, "machines"); strings.Count(list, "m-") != 3 {

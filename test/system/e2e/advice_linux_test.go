@@ -5,6 +5,7 @@ import (
 
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/test/kit/label"
 )
 
 // followsAdvice lets a queue grow while desk 3 does other work. The manager asks it with one click, and its
@@ -20,11 +21,11 @@ func (v *visit) followsAdvice() {
 	for _, c := range append(commands, queue.CallNext{Desk: "desk-4"}) {
 		v.check(v.Observer.Do(v.ctx, c))
 	}
-	v.manager.sees("otworzyć stanowisko 3")
-	v.manager.points("Poproś stanowisko")
-	v.manager.sees("jest na ekranie stanowiska 3")
-	v.shows(v.desk, "desk", "prosi o otwarcie")
+	v.manager.sees(label.End(3, "advice.open", "Desk", "3"))
+	v.manager.points(label.Of("advice.do.ask"))
+	v.manager.sees(label.Start(6, "advice.request.shown", "Desk", "3"))
+	v.shows(v.desk, "desk", label.Start(4, "desk.request.open"))
 	v.check(v.desk.Key(v.ctx, "shift+F2"))
 	v.until("the desk to open", func(s *office.State) bool { r, _ := s.Queue.Request("desk-3"); return r.Fate == queue.RequestMet })
-	v.manager.sees("jest otwarte od")
+	v.manager.sees(label.End(3, "advice.request.met", "Desk", "3"))
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // TestAfterTheFirstStart chooses a language and contrast at the first start of manager and desk.
@@ -22,15 +23,15 @@ func TestAfterTheFirstStart(t *testing.T) {
 	desk := at(t, ctx, l, "desk", "desk", "desk: {number: 3}\n", deskWidth, deskHeight)
 	for _, n := range []*newcomer{manager, desk} {
 		n.start()
-		n.sees("Dodaj ten komputer")
+		n.sees(label.Of("welcome.way_join"))
 		n.presses("F9", "F8")
-		n.sees("Add this computer")
+		n.sees(label.StartIn("en", 3, "welcome.way_join"))
 	}
 	office, err := os.ReadFile(officeFile(t))
 	must(t, err)
 	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), office, 0o600))
 	manager.order("new", "-anyway", "-name", "Sekretariat")
-	manager.sees("Computers")
+	manager.sees(label.In("en", "frame.computers"))
 	current(t, ctx, filepath.Join(programs(t), "okienko-member"), manager.file)
 	manager.invites(desk, "Pokoj 1")
 	desk.sees("Front office")

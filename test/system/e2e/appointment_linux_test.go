@@ -23,6 +23,7 @@ import (
 	"okienko/office/figures"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 	"okienko/test/system/browser"
 )
 
@@ -139,8 +140,8 @@ func (v *visit) arrives() {
 		v.check(v.kiosk.Scan(v.ctx, decode(v.t, picture)))
 		soon, cancel := context.WithTimeout(v.ctx, timeout/3)
 		defer cancel()
-		if v.kiosk.Shows(soon, "kiosk", "godzinie 10:00") == nil {
-			_ = v.kiosk.TouchText(soon, "kiosk", words("kiosk.take"))
+		if v.kiosk.Shows(soon, "kiosk", label.End(2, "arrival.today_at", "Time", "10:00")) == nil {
+			_ = v.kiosk.TouchText(soon, "kiosk", label.Of("kiosk.take"))
 		}
 		return v.within(3*time.Second, func(s *office.State) bool {
 			s.Queue.Live(func(t queue.Ticket) { v.ticket = t })
@@ -159,7 +160,7 @@ func (v *visit) arrives() {
 func (v *visit) isCalled() {
 	v.setClocks(0, 10, 0)
 	v.calls(v.ticket, 1)
-	v.phone.UntilText("stanowisko 3")
+	v.phone.UntilText(label.Of("answer.desk", "Number", "3"))
 	v.comesAndGoes(v.ticket)
 }
 

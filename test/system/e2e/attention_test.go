@@ -1,5 +1,7 @@
 package e2e
 
+import "okienko/test/kit/label"
+
 // isTold opens the manager's list of what needs attention, and waits for a text in it.
 func (n *newcomer) isTold(text string) {
 	n.t.Helper()
@@ -10,6 +12,6 @@ func (n *newcomer) isTold(text string) {
 // follows presses a remedy in that list.
 func (n *newcomer) follows(key string) {
 	n.t.Helper()
-	n.isTold(words(key))
-	n.points(words(key))
+	n.isTold(label.Of(key))
+	n.points(label.Of(key))
 }

@@ -8,6 +8,7 @@ import (
 
 	"okienko/cluster/backup"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // TestBackupsFromTheWindow sends a new office's backups to another folder, makes one more, and restores it for a trial.
@@ -33,17 +34,17 @@ func TestBackupsFromTheWindow(t *testing.T) {
 			newest = files[0].Path
 			return true
 		}))
-		n.sees("zapisana i sprawdzona")
+		n.sees(label.End(3, "backups.made"))
 	}
 
-	n.sees(words("frame.history")) // the office has answered
-	n.opens("Folder kopii")
-	n.sees("Klucz odzyskiwania")
+	n.sees(label.Of("frame.history")) // the office has answered
+	n.opens(label.Of("backups.control.folder"))
+	n.sees(label.Of("backups.key"))
 	n.presses("ctrl+a")
 	n.types(share)
 	backsUp("Return")
-	n.sees("jest kompletna", "F7")
+	n.sees(label.Start(3, "backups.whole"), "F7")
 	n.presses("Escape")
-	n.sees("Klucz odzyskiwania")
+	n.sees(label.Of("backups.key"))
 	backsUp("F2")
 }

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"okienko/internal/devices/printer/fakeprinter"
-	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // badDay is an office whose members run separately from its windows, as services do, so nothing
@@ -34,8 +34,8 @@ func TestABadDay(t *testing.T) {
 		do   func()
 	}{
 		{"printer off at the start", o.printerOff},
-		{"out of paper", func() { o.noPaper(fakeprinter.Status{PaperOut: true}, "paper-out", "paper_out") }},
-		{"cover open", func() { o.noPaper(fakeprinter.Status{CoverOpen: true}, "cover-open", "cover_open") }},
+		{"out of paper", func() { o.noPaper(fakeprinter.Status{PaperOut: true}, "paper-out", "printer.paper_out") }},
+		{"cover open", func() { o.noPaper(fakeprinter.Status{CoverOpen: true}, "cover-open", "printer.cover_open") }},
 		{"unplugged in the middle of a ticket", o.unplugged},
 		{"touched twice", o.touchedTwice},
 		{"two desks at the same instant", o.twoDesks},
@@ -84,9 +84,9 @@ func (o *badDay) takesWithoutPaper() queue.Ticket {
 	o.t.Helper()
 	ticket := o.take("identity-card")
 	o.until("the word that there is no paper", printed(ticket, queue.NotPrinted))
-	o.shows(o.kiosk, "kiosk", "wydrukował")
+	o.shows(o.kiosk, "kiosk", label.Start(4, "kiosk.print_failed"))
 	o.eventually("the kiosk to show "+ticket.Number(), func() bool { return kioskNumber(o.t, o.ctx, o.kiosk, "kiosk") == ticket.Number() })
-	o.shows(o.desk, "desk", ticket.Number()+" nie wydru")
+	o.shows(o.desk, "desk", label.Start(4, "desk.unprinted", "Count", "1", "Number", ticket.Number()))
 	return ticket
 }
 
@@ -101,7 +101,7 @@ func printed(ticket queue.Ticket, want queue.PrintState) func(*office.State) boo
 func (o *badDay) printsAgain(ticket queue.Ticket) {
 	o.t.Helper()
 	papers := len(o.paper.Tickets())
-	o.shows(o.desk, "desk", "Drukuj")
+	o.shows(o.desk, "desk", label.Start(1, "desk.do.print"))
 	o.check(o.desk.Key(o.ctx, "ctrl+p"))
 	o.paperOf(ticket, papers+1)
 	o.backToStart()
@@ -109,7 +109,7 @@ func (o *badDay) printsAgain(ticket queue.Ticket) {
 
 func (o *badDay) printerOff() {
 	o.printerIs("no-answer")
-	o.shows(o.desk, "desk", "drukarka nie odpowiada")
+	o.shows(o.desk, "desk", label.Start(3, "printer.no_answer"))
 	ticket := o.takesWithoutPaper()
 	o.paper.PlugIn()
 	o.printerIs("ok")
@@ -119,7 +119,7 @@ func (o *badDay) printerOff() {
 func (o *badDay) noPaper(s fakeprinter.Status, condition, key string) {
 	o.paper.Set(s)
 	o.printerIs(condition)
-	o.shows(o.desk, "desk", i18n.Translate("pl", "printer."+key, 0, nil))
+	o.shows(o.desk, "desk", label.Of(key))
 	ticket := o.takesWithoutPaper()
 	o.paper.Set(fakeprinter.Status{})
 	o.printerIs("ok")
@@ -139,7 +139,7 @@ func (o *badDay) unplugged() {
 			return true
 		}
 		// Meanwhile the kiosk may show its inactivity prompt, which any key dismisses.
-		if o.kioskReads(words("kiosk.more_time")) {
+		if o.kioskReads(label.Of("kiosk.more_time")) {
 			o.check(o.kiosk.Key(o.ctx, "Return"))
 		} else {
 			o.touchesIfOffered("kiosk.print_again")
@@ -147,7 +147,7 @@ func (o *badDay) unplugged() {
 		return false
 	})
 	o.paperOf(ticket, papers+1)
-	o.shows(o.kiosk, "kiosk", "wydrukowany")
+	o.shows(o.kiosk, "kiosk", label.Start(2, "kiosk.take_paper"))
 	o.backToStart()
 }
 
@@ -172,7 +172,7 @@ func (o *badDay) touchedTwice() {
 // twoDesks presses the call key at two desks at once. Each must get a different ticket.
 func (o *badDay) twoDesks() {
 	o.sits(o.second, "second", "Jan Kowalski", "desk-4")
-	o.shows(o.second, "second", "Stanowisko 4")
+	o.shows(o.second, "second", label.Of("desk.title_desk", "Number", "4"))
 	var both sync.WaitGroup
 	for _, d := range []*lab.Display{o.desk, o.second} {
 		both.Go(func() {
@@ -193,12 +193,12 @@ func (o *badDay) twoDesks() {
 		o.t.Errorf("both desks called %s", one.Number())
 	}
 	// An error would replace the hint for the next step.
-	o.shows(o.desk, "desk", "Gdy sprawa jest")
-	o.shows(o.second, "second", "Gdy sprawa jest")
+	o.shows(o.desk, "desk", label.Start(3, "desk.hint.finish"))
+	o.shows(o.second, "second", label.Start(3, "desk.hint.finish"))
 }
 
 func (o *badDay) noSound() {
-	o.shows(o.hall, "hall", "Bez d")
+	o.shows(o.hall, "hall", label.Of("hall.sound_off"))
 	o.until("the calls to be shown, unheard", func(s *office.State) bool {
 		for _, c := range s.Queue.Calls {
 			if len(c.Shown) == 0 || c.Shown[0].Sounded {
@@ -218,8 +218,8 @@ func (o *badDay) majorityGone() {
 	o.members[o.Hall.ID].Kill()
 	o.check(o.Observer.UntilContact(o.ctx, false))
 	o.takesOffline()
-	o.shows(o.desk, "desk", "Brak łączności od")
-	o.shows(o.desk, "desk", "brak") // the main button shows why it is disabled
+	o.shows(o.desk, "desk", label.Of("desk.stale_names"))
+	o.shows(o.desk, "desk", label.Of("desk.reason_stale")) // the main button shows why it is disabled
 	o.check(o.desk.Key(o.ctx, "F4"))
 	o.callsOffline()
 
@@ -229,7 +229,7 @@ func (o *badDay) majorityGone() {
 	}
 	o.check(o.Observer.UntilContact(o.ctx, true))
 	o.eventually("the hall to be current again", func() bool { // it then says nothing of its contact
-		stale, err := o.hall.Reads(o.ctx, "hall", "Stan na")
+		stale, err := o.hall.Reads(o.ctx, "hall", label.Of("hall.as_of"))
 		o.check(err)
 		return !stale
 	})
@@ -249,9 +249,9 @@ func (o *badDay) majorityGone() {
 func (o *badDay) takesOffline() {
 	o.eventually("the kiosk's own ticket", func() bool {
 		switch {
-		case o.kioskReads("wysoki numer"):
+		case o.kioskReads(label.Start(6, "kiosk.own_ask")):
 			return true
-		case o.kioskReads(words("kiosk.question")):
+		case o.kioskReads(label.Of("kiosk.question")):
 			_, err := o.Resident(o.kiosk).Choose(o.ctx, "identity-card")
 			o.check(err)
 		default:
@@ -271,24 +271,24 @@ func (o *badDay) kioskReads(text string) bool {
 
 // touchesIfOffered touches a button of the kiosk, unless the screen changes first.
 func (o *badDay) touchesIfOffered(key string) {
-	if o.kioskReads(words(key)) {
+	if o.kioskReads(label.Of(key)) {
 		ctx, cancel := context.WithTimeout(o.ctx, 10*time.Second)
 		defer cancel()
-		_ = o.kiosk.TouchText(ctx, "kiosk", words(key))
+		_ = o.kiosk.TouchText(ctx, "kiosk", label.Of(key))
 	}
 }
 
 // callsOffline has one desk call the number that the kiosk issued offline.
 func (o *badDay) callsOffline() {
-	o.shows(o.hall, "hall", "Wzywamy g")
-	o.shows(o.desk, "desk", "Wzywaj bez")
+	o.shows(o.hall, "hall", label.Of("hall.aloud"))
+	o.shows(o.desk, "desk", label.Start(2, "desk.do.emergency"))
 	o.check(o.desk.Key(o.ctx, "F11"))
-	o.shows(o.desk, "desk", "Czy przełożony")
+	o.shows(o.desk, "desk", label.Start(3, "desk.ask_emergency"))
 	o.check(o.desk.Key(o.ctx, "F11"))
-	o.shows(o.desk, "desk", "z nowym biletem")
-	o.asks("F2", "Wezwij ten numer") // the kiosk may be slow to list its ticket, or to hand it over
+	o.shows(o.desk, "desk", label.End(3, "desk.emergency_list", "Count", "1"))
+	o.asks("F2", label.Start(3, "desk.emergency_call")) // the kiosk may be slow to list its ticket, or to hand it over
 	o.check(o.desk.Key(o.ctx, "F4"))
-	o.shows(o.desk, "desk", "Nikogo nie wezwano")
+	o.shows(o.desk, "desk", label.Of("desk.emergency_empty"))
 }
 
 // nothingLost checks that the tickets are unchanged since before: disabled keys had no effect.

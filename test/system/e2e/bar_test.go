@@ -19,6 +19,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // sideBySide is a clerk's desktop with a window manager, the desk and another program.
@@ -31,7 +32,7 @@ type sideBySide struct {
 }
 
 // The beginnings of the windows' titles.
-const wholeTitle, barTitle = "Okienko – Stanowisko", "Okienko – Wąski"
+var wholeTitle, barTitle = "Okienko – " + label.Start(1, "welcome.program.desk"), "Okienko – " + label.Start(1, "desk.do.bar")
 
 func (o *sideBySide) start(env ...string) {
 	var err error
@@ -113,12 +114,12 @@ func TestAMorningInAnotherProgram(t *testing.T) {
 	o.commands("-window", 0)
 	o.stands(wholeTitle, wholeAt)
 	o.check(o.d.Key(o.ctx, "ctrl+9"))
-	o.shows(o.d, "desk", "Przypisz te polecenia")
+	o.shows(o.d, "desk", label.Start(3, "desk.anywhere.ask_commands"))
 	o.check(o.d.Key(o.ctx, "Escape", "F8"))
 	o.until("the last visit to end", func(s *office.State) bool { _, busy := s.Queue.InHand("desk-3"); return !busy })
-	o.shows(o.d, "desk", "Nikogo nie obsługujesz") // until the desk knows, closing asks another question
+	o.shows(o.d, "desk", label.Of("desk.hand_empty")) // until the desk knows, closing asks another question
 	o.check(o.d.Quit(o.ctx))
-	o.touches(o.d, "desk", words("desk.do.close_only"))
+	o.touches(o.d, "desk", label.Of("desk.do.close_only"))
 	select {
 	case <-o.window.Ended():
 	case <-time.After(timeout):
@@ -254,9 +255,9 @@ func (o *sideBySide) hearsAnAlarmAndRaisesOne(at image.Rectangle) {
 // opensAMenu gets the full window until the menu is closed, or the clerk clicks into the other program.
 func (o *sideBySide) opensAMenu(at image.Rectangle) {
 	for _, leave := range []func(){o.key("Escape"), func() { o.check(o.d.Touch(o.ctx, 5, 600)) }} {
-		o.picks(words("desk.do.more"), func() { o.check(o.d.Touch(o.ctx, at.Max.X-150, at.Min.Y+20)) })
+		o.picks(label.Of("desk.do.more"), func() { o.check(o.d.Touch(o.ctx, at.Max.X-150, at.Min.Y+20)) })
 		o.eventually("the window to have the keyboard", func() bool { return strings.HasPrefix(o.d.Active(o.ctx), wholeTitle) })
-		o.shows(o.d, "desk", words("desk.do.contrast"))
+		o.shows(o.d, "desk", label.Of("desk.do.contrast"))
 		leave()
 		o.barAlone()
 		o.types("g")
@@ -277,11 +278,11 @@ func (o *sideBySide) picks(text string, open func()) {
 
 func (o *sideBySide) changesTheKey() {
 	o.eventually("the window to have the keyboard", func() bool { return strings.HasPrefix(o.d.Active(o.ctx), wholeTitle) })
-	o.picks("Następny krok", o.key("ctrl+9"))
+	o.picks(label.Of("desk.anywhere.job.next"), o.key("ctrl+9"))
 	o.shows(o.d, "desk", "ScrollLock")
 	o.check(o.d.Type(o.ctx, "pause"))
 	o.check(o.d.Key(o.ctx, "Return"))
-	o.shows(o.d, "desk", "Pełne okno")
+	o.shows(o.d, "desk", label.Of("desk.anywhere.job.window"))
 	o.check(o.d.Keep(o.ctx, filepath.Join(o.Dir, "keys.png")))
 }
 

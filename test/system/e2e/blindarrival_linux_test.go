@@ -12,6 +12,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/label"
 )
 
 // TestArrivingByEar gives a code with the keypad alone. Each key waits until the headphones have
@@ -33,12 +34,13 @@ func TestArrivingByEar(t *testing.T) {
 		return b.Code != ""
 	})
 
-	o.shows(o.kiosk, "kiosk", words("arrival.button"))
-	o.answers("pl", words("kiosk.say_keys"), jackIn)
-	o.answers("pl", "Mam wizytę, przycisk, jeden z pięciu.", moves(tiles)...)
-	o.answers("pl", "Wpisz kod wizyty.", keypadSelect)
+	o.shows(o.kiosk, "kiosk", label.Of("arrival.button"))
+	o.answers("pl", label.Of("kiosk.say_keys"), jackIn)
+	place := label.Of("speech.place", "At", "1", "Of", "5")
+	o.answers("pl", label.Of("arrival.button")+", "+label.Of("speech.button")+", "+place+".", moves(tiles)...)
+	o.answers("pl", label.Of("arrival.code_title")+".", keypadSelect)
 	o.entersCode(b.Code)
-	o.answers("en", "Your appointment: today at 8:30.", keypadSelect)
+	o.answers("en", label.In("en", "arrival.yours")+": "+label.In("en", "arrival.today_at", "Time", "8:30")+".", keypadSelect)
 
 	from := len(heardIn(o.headphones))
 	o.check(o.kiosk.Key(o.ctx, keypadSelect))
@@ -48,7 +50,7 @@ func TestArrivingByEar(t *testing.T) {
 		ticket, _ = s.Queue.Ticket(b.Ticket)
 		return ticket.Print.State == queue.Printed
 	})
-	o.hears(from, "en", "Your number: "+ticket.Number()+".")
+	o.hears(from, "en", label.In("en", "kiosk.your_number")+": "+ticket.Number()+".")
 	if ticket.Booked != at || ticket.Lang != "en" {
 		t.Errorf("the ticket is %+v, want one in English, booked for %v", ticket, at)
 	}
@@ -65,11 +67,11 @@ func (o *speaking) comesBackLater() {
 		}))
 	}
 	o.check(o.kiosk.Key(o.ctx, keypadSelect, jackOut))
-	o.shows(o.kiosk, "kiosk", words("arrival.button"))
-	o.answers("pl", words("kiosk.say_keys"), jackIn)
+	o.shows(o.kiosk, "kiosk", label.Of("arrival.button"))
+	o.answers("pl", label.Of("kiosk.say_keys"), jackIn)
 	o.check(o.kiosk.Key(o.ctx, keypadSelect))
-	o.shows(o.kiosk, "kiosk-come-back", "Umów wizytę na")
-	o.answers("pl", words("comeback.title")+".", keypadPrevious, keypadSelect)
+	o.shows(o.kiosk, "kiosk-come-back", label.Of("comeback.today"))
+	o.answers("pl", label.Of("comeback.title")+".", keypadPrevious, keypadSelect)
 	b := o.untilBooking("from the kiosk", func(b booking.Booking) bool { return b.Kiosk.Machine == o.FrontDoor.ID })
 	papers, err := o.paper.Wait(o.ctx, 2)
 	o.check(err)
@@ -118,7 +120,7 @@ func (o *speaking) entersCode(code string) {
 	focus := 0
 	for _, digit := range code {
 		next := strings.IndexRune("1234567890", digit)
-		o.answers("pl", "Wpisano "+string(digit)+".", append(moves(next-focus), keypadSelect)...)
+		o.answers("pl", label.Of("arrival.typed", "Digit", string(digit))+".", append(moves(next-focus), keypadSelect)...)
 		focus = next
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"okienko/office/queue"
 	"okienko/office/signage"
 	"okienko/sounds"
+	"okienko/test/kit/label"
 )
 
 // blindClerk works at a desk whose window nobody looks at.
@@ -40,25 +41,25 @@ func TestWorkingByEar(t *testing.T) {
 		t.Fatalf("%.2f s of sound before speech was asked for", seconds(heard))
 	}
 
-	o.after(o.key("ctrl+8"), "Mowa włączona.", "Nikogo nie obsługujesz.")
+	o.after(o.key("ctrl+8"), label.Of("desk.voice.on"), label.Of("desk.hand_empty")+".")
 	o.after(o.key("Escape"))
 	o.after(o.does(queue.IssueTicket{
 		Ticket: officetest.ID(1), Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk,
 		Lang: "uk", Needs: []queue.Need{queue.HearingLoop}, Place: "entrance", NoPaper: true,
-	}), "Włącz pętlę indukcyjną.")
+	}), label.Of("desk.how.hearing_loop"))
 	state, err := o.Observer.State(o.ctx)
 	o.check(err)
 	number := state.Queue.Tickets[0].Number()
-	o.after(o.key("F2"), "Wezwano "+number+".", "język ukraiński.")
-	o.after(o.key("ctrl+n"), "Notatka do "+number+":")
-	o.after(o.key("at"), "małpa.")
-	o.after(o.key("Escape"), "Zamknięto.")
-	o.after(o.key("F8"), number+": zakończono.")
+	o.after(o.key("F2"), label.Of("desk.voice.called", "Number", number), label.Of("desk.voice.language.uk")+".")
+	o.after(o.key("ctrl+n"), label.Of("desk.ask_note", "Number", number))
+	o.after(o.key("at"), label.Of("desk.voice.sign.at")+".")
+	o.after(o.key("Escape"), label.Of("desk.voice.closed"))
+	o.after(o.key("F8"), label.Of("desk.did.finish", "Number", number))
 	o.isLoudEnough()
 
 	window.Stop()
-	o.after(func() error { _, err := o.Window("desk", o.Clerk, o.desk.Env(), o.sound.Env()); return err }, "Zacznij pracę, Enter.")
-	o.after(o.key("Return"), "Nikogo nie obsługujesz.")
+	o.after(func() error { _, err := o.Window("desk", o.Clerk, o.desk.Env(), o.sound.Env()); return err }, label.Of("desk.do.sign_in")+", Enter.")
+	o.after(o.key("Return"), label.Of("desk.hand_empty")+".")
 	const leave = "Wyjdź z budynku najbliższym wyjściem."
 	o.after(o.does(signage.RaiseAlert{
 		Alert: "fire", Title: signage.Words{PL: "Ewakuacja"}, Text: signage.Words{PL: leave},

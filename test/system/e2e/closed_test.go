@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/machine/supervisor"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // outlivesWindow closes the window as a user does. The member keeps running, and is restarted
@@ -22,7 +23,7 @@ func (o *supervisedOffice) outlivesWindow() {
 	o.sits()
 	pid := o.MemberPid(o.Clerk)
 	o.check(o.desk.Quit(o.ctx))
-	o.shows(o.desk, "desk", "Kończysz pracę")
+	o.shows(o.desk, "desk", label.Start(2, "desk.ask_leave"))
 	o.check(o.desk.Key(o.ctx, "1")) // closes the window, and keeps the desk
 	o.eventually("the window to be closed", func() bool { return ended(o.window) })
 	o.memberRuns()

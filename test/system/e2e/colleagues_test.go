@@ -9,6 +9,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // colleagues is an office with two clerks at desks of one department. Only the second clerk's
@@ -82,20 +83,20 @@ func (o *town) sits(d *lab.Display, window, clerk string, desk plan.DeskID) {
 // callsForHelp raises the alarm. The colleague's window shows and sounds it, she responds, both
 // windows show that, and one of them ends it.
 func (o *colleagues) callsForHelp() {
-	o.shows(o.desk, "desk", "Stanowisko 3")
-	o.shows(o.second, "second", "Stanowisko 4")
+	o.shows(o.desk, "desk", label.Of("desk.title_desk", "Number", "3"))
+	o.shows(o.second, "second", label.Of("desk.title_desk", "Number", "4"))
 	began := time.Now()
 	o.check(o.desk.Key(o.ctx, "ctrl+h"))
 	o.eventually("the alarm in the recording", func() bool { return len(heardIn(o.sound)) > 0 })
 	o.t.Logf("it sounded %v after the key, as the recording tells", time.Since(began).Round(10*time.Millisecond))
-	o.shows(o.second, "second", "Anna Nowak woła o pomoc")
+	o.shows(o.second, "second", label.Of("desk.help.calls", "Clerk", "Anna Nowak"))
 	o.check(o.second.Key(o.ctx, "ctrl+h"))
 	o.until("the colleague to come", func(s *office.State) bool {
 		calls := s.Queue.HelpCalls
 		return len(calls) == 1 && calls[0].ByClerk == "Jan Lis"
 	})
-	o.shows(o.desk, "desk", "Pomoc idzie")
-	o.asks("ctrl+h", words("desk.help.ask_end"))
+	o.shows(o.desk, "desk", label.Of("desk.help.comes"))
+	o.asks("ctrl+h", label.Of("desk.help.ask_end"))
 	o.check(o.desk.Key(o.ctx, "Return"))
 	o.until("the end of the alarm", func(s *office.State) bool { return len(s.Queue.HelpCalls) == 0 })
 }
@@ -113,14 +114,14 @@ func (o *town) asks(key, want string) {
 }
 
 func (o *colleagues) takesABreak() {
-	o.asks("ctrl+b", "Praca bez interes")
+	o.asks("ctrl+b", label.Of("desk.break.back_office"))
 	o.check(o.desk.Type(o.ctx, "obiad"))
 	o.check(o.desk.Key(o.ctx, "Return"))
 	o.until("the break", func(s *office.State) bool {
 		d, _ := s.Queue.Desk("desk-3")
 		return d.OnBreak() && d.Break.Reason == "obiad"
 	})
-	o.shows(o.desk, "desk", "Koniec przerwy") // the answer has arrived
+	o.shows(o.desk, "desk", label.Of("desk.do.break_end")) // the answer has arrived
 	o.check(o.desk.Key(o.ctx, "ctrl+b"))
 	o.until("the end of the break", func(s *office.State) bool {
 		d, _ := s.Queue.Desk("desk-3")
@@ -130,7 +131,7 @@ func (o *colleagues) takesABreak() {
 
 func (o *colleagues) tellsTheHall() {
 	shown := func(s *office.State) bool { _, shown := s.Queue.Message("main", s.Queue.Now); return shown }
-	o.asks("ctrl+m", "nie pokazuje komunikatu")
+	o.asks("ctrl+m", label.Of("desk.shows_nothing"))
 	o.check(o.desk.Type(o.ctx, "Winda nie jedzie"))
 	o.check(o.desk.Key(o.ctx, "Return"))
 	o.until("the message", shown)
@@ -147,7 +148,7 @@ func (o *colleagues) transfers() {
 		Ticket: id, Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "entrance",
 	}))
 	ticket := func(s *office.State) queue.Ticket { t, _ := s.Queue.Ticket(id); return t }
-	o.steps(o.desk, "desk", id, step{"wzywa nast", "F2", queue.Called}, come)
+	o.steps(o.desk, "desk", id, step{label.Start(2, "desk.hint.next"), "F2", queue.Called}, come)
 	o.asks("F7", "Numer PESEL") // one of the transfer targets
 	o.check(o.desk.Type(o.ctx, "pesel"))
 	o.shows(o.desk, "desk", "Numer PESEL")
@@ -155,7 +156,7 @@ func (o *colleagues) transfers() {
 	o.until("the ticket to wait for the other service", func(s *office.State) bool {
 		return ticket(s).Phase == queue.Waiting && ticket(s).Service == "pesel"
 	})
-	o.shows(o.second, "second", "wzywa nast")
+	o.shows(o.second, "second", label.Start(2, "desk.hint.next"))
 	o.check(o.second.Key(o.ctx, "F2"))
 	o.until("the colleague to call it", func(s *office.State) bool {
 		return ticket(s).Phase == queue.Called && ticket(s).Desk == "desk-4"
@@ -170,12 +171,12 @@ func (o *colleagues) startKiosk() *lab.Process {
 	o.t.Helper()
 	w, err := o.Window("kiosk", o.FrontDoor, o.kiosk.Env())
 	o.check(err)
-	o.shows(o.kiosk, "kiosk", "W czym możemy")
+	o.shows(o.kiosk, "kiosk", label.Of("kiosk.question"))
 	return w
 }
 
 func (o *colleagues) missesTheKiosk() {
-	const notice = "wydawaj bilety tutaj"
+	notice := label.End(3, "computers.desk_kiosk_silent")
 	o.shows(o.desk, "desk", notice)
 	o.startKiosk()
 	o.eventually("the notice to go", func() bool {

@@ -14,6 +14,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // computers is a network of fresh machines with a user at each. The test observes only their
@@ -133,10 +134,10 @@ func (n *newcomer) admits(other *newcomer, role machines.Role, answers ...func()
 	code := n.asksForCode(other.name, role, answers...)
 
 	other.start()
-	other.points(words("welcome.way_join"))
+	other.points(label.Of("welcome.way_join"))
 	other.sees("Urzad Gminy") // discovered on the network
 	other.enters(code)
-	other.points(words("welcome.do_join"))
+	other.points(label.Of("welcome.do_join"))
 	n.compares(other)
 }
 
@@ -154,42 +155,42 @@ func (n *newcomer) enters(code string) {
 // takesDesk signs a clerk in. For a returning clerk the form is already filled in.
 func (n *newcomer) takesDesk(name, desk string) {
 	n.t.Helper()
-	n.sees(words("desk.title_sign_in"))
+	n.sees(label.Of("desk.title_sign_in"))
 	if name != "" {
 		n.types(name)
 		n.points(desk)
 	}
-	n.sees(words("desk.hand_empty"), "Return")
+	n.sees(label.Of("desk.hand_empty"), "Return")
 }
 
 // takesTicket takes a ticket at the kiosk, and returns its number.
 func (n *newcomer) takesTicket(matter string) (number string) {
 	n.t.Helper()
 	n.points(matter)
-	n.points(words("kiosk.take"))
+	n.points(label.Of("kiosk.take"))
 	ctx, cancel := context.WithTimeout(n.ctx, timeout)
 	defer cancel()
 	if number = n.readsTicket(ctx); number == "" {
 		n.t.Fatal(n.name + " shows no number")
 	}
-	n.sees(words("kiosk.question"), "Escape") // a printed ticket gives way by itself
+	n.sees(label.Of("kiosk.question"), "Escape") // a printed ticket gives way by itself
 	return number
 }
 
 // serves runs one visit: the resident is called, finds the number in the hall, and is served.
 func (o *computers) serves(number string, hall, clerk *newcomer) {
 	o.t.Helper()
-	clerk.sees("wzywa nast")
+	clerk.sees(label.Start(2, "desk.hint.next"))
 	clerk.sees(come.shown, "F2")
-	clerk.sees(words("desk.shown_spoken"))
+	clerk.sees(label.Of("desk.shown_spoken"))
 	if called := clerk.readsNumber(); called != number {
 		o.t.Errorf("%s is called, and %s has come", called, number)
 	}
 	must(o.t, lab.Until(hall.ctx, "the hall to show "+number, func() bool { return hall.readsNumber() == number }))
 	must(o.t, lab.Until(hall.ctx, "a chime", func() bool { return chimesIn(o.sound) > o.heard }))
 	o.heard = chimesIn(o.sound)
-	clerk.sees(words("desk.hand_serving"), "F4")
-	clerk.sees(words("desk.hand_empty"), "F8")
+	clerk.sees(label.Of("desk.hand_serving"), "F4")
+	clerk.sees(label.Of("desk.hand_empty"), "F8")
 }
 
 // readsNumber returns the number highlighted on the screen.

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"okienko/test/kit/label"
 )
 
 // TestARestoredCopyIsStopped restores a backup while the running office cannot be reached. The copy's window
@@ -21,17 +23,17 @@ func TestARestoredCopyIsStopped(t *testing.T) {
 	must(t, syscall.Kill(o.member.Pid(), syscall.SIGCONT))
 
 	manager := o.manages(spare)
-	manager.isTold("Urząd działa podwójnie")
-	manager.sees("dodaj komputer od nowa") // that offer moves the buttons
+	manager.isTold(label.Start(3, "twice.runs"))
+	manager.sees(label.End(4, "rejoin.offer")) // that offer moves the buttons
 	manager.follows("restore.do_stop_copy")
-	manager.sees(words("stopped.title"))
+	manager.sees(label.Of("stopped.title"))
 	manager.window.Stop()
 	manager.start()
-	manager.sees(words("stopped.title"))
+	manager.sees(label.Of("stopped.title"))
 	if isCurrent(o.ctx, o.program, spare) {
 		t.Fatal("the copy still runs, want it stopped")
 	}
-	manager.sees("Wpisz kod z drugiego", "Return")
+	manager.sees(label.Start(4, "welcome.code_lead"), "Return")
 	manager.types(o.invitation(o.file, "Nowy", "admin", "-keeps-log=false"))
 	manager.presses("Return")
 	manager.sees("Nowy", "F6")

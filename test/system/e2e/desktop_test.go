@@ -5,7 +5,9 @@ import (
 	"path/filepath"
 	"testing"
 
+	"okienko/internal/text/i18n"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // On one desktop, as under "make run", each window has its own title and place, and begins in the
@@ -26,13 +28,13 @@ func TestFourWindowsShareADesktop(t *testing.T) {
 		t.Errorf("the work area is %v, want the whole screen", screen)
 	}
 	for i, w := range []struct {
-		app, title, says string
-		args             []string
+		app, titleEnd, says string
+		args                []string
 	}{
-		{"kiosk", "Kiosk", "How can we help", []string{"-windowed", o.FrontDoor.File}},
-		{"hall", "Screen", "Waiting", []string{"-windowed", o.Hall.File}},
-		{"desk", "Clerk’s desk", "Where are you working", []string{o.Clerk.File}},
-		{"admin", "Management – Lesznowola Commune Office", "History of changes", []string{o.Manager.File}},
+		{"kiosk", "", label.StartIn("en", 4, "kiosk.question"), []string{"-windowed", o.FrontDoor.File}},
+		{"hall", "", label.StartIn("en", 3, "hall.queues"), []string{"-windowed", o.Hall.File}},
+		{"desk", "", label.StartIn("en", 4, "desk.title_sign_in"), []string{o.Clerk.File}},
+		{"admin", " – Lesznowola Commune Office", label.In("en", "frame.history"), []string{o.Manager.File}},
 	} {
 		area := image.Rect(0, 0, d.Width/2, d.Height/2).Add(image.Pt(i%2*d.Width/2, i/2*d.Height/2))
 		p, err := o.Start(w.app, d.Env(), filepath.Join(o.Programs, "okienko-"+w.app), w.args...)
@@ -41,7 +43,7 @@ func TestFourWindowsShareADesktop(t *testing.T) {
 		o.eventually(w.app+" to stand in its place under its own title", func() bool {
 			o.check(d.Put(o.ctx, p, area))
 			at, title, err := d.Window(o.ctx, p)
-			return err == nil && title == "Okienko – "+w.title && at.In(area) && at.Dy() > area.Dy()*9/10
+			return err == nil && title == i18n.ProgramName("en", w.app)+w.titleEnd && at.In(area) && at.Dy() > area.Dy()*9/10
 		})
 	}
 }

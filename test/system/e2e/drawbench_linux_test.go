@@ -13,6 +13,7 @@ import (
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 	"okienko/widgets"
 )
 
@@ -54,7 +55,7 @@ func (o *benchOffice) lit(changes []lab.Change, light color.NRGBA) time.Duration
 
 func (o *benchOffice) kiosk() (*lab.Display, *lab.Process) {
 	d, p := o.window("kiosk", o.FrontDoor, kioskWidth, kioskHeight, nil)
-	o.check(d.Shows(o.ctx, "kiosk", words("kiosk.question")))
+	o.check(d.Shows(o.ctx, "kiosk", label.Of("kiosk.question")))
 	return d, p
 }
 

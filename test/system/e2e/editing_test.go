@@ -1,6 +1,10 @@
 package e2e
 
-import "testing"
+import (
+	"testing"
+
+	"okienko/test/kit/label"
+)
 
 // A computer that has joined for editing signs in with a PIN, publishes a poster and sees it on the screen.
 func TestAComputerOnlyForEditing(t *testing.T) {
@@ -9,18 +13,18 @@ func TestAComputerOnlyForEditing(t *testing.T) {
 	editor := at(t, manager.ctx, manager.lab, "admin", "editor", "", 1100, 720)
 	manager.invitesAs(editor, "Dom kultury", "editor")
 	editor.start()
-	manager.sees("bez kod", "F10")
+	manager.sees(label.Start(4, "staff.prepare"), "F10")
 	given := manager.assignsFirstPIN()
 
-	editor.sees("Kto tu pracuje")
+	editor.sees(label.Of("signin.title"))
 	editor.signsInWithPIN("Zofia", given)
 	editor.choosesPIN("735281")
 	editor.publishesPoster(foyer)
-	editor.sees(words("admin.order.picture"), "ctrl+e")
+	editor.sees(label.Of("admin.order.picture"), "ctrl+e")
 	editor.sees("Koncert")
-	editor.points(words("admin.order.picture"))
-	editor.sees("Ekran o ")
-	if editor.reads(words("frame.statistics")) {
+	editor.points(label.Of("admin.order.picture"))
+	editor.sees(label.Of("admin.picture_at"))
+	if editor.reads(label.Of("frame.statistics")) {
 		t.Error("the manager has her other pages here")
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"okienko/office/machines"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // TestTheFirstTwoDays is the acceptance test. Users set up five fresh computers through their
@@ -52,10 +53,10 @@ func (o *computers) checksDisplay(manager, hall *newcomer) {
 	manager.presses("Escape") // from the alert's report
 	manager.selects(hall.name)
 	manager.pointsBelow("check.do_open")
-	manager.sees(words("check.graphics.good"))
-	manager.sees(words("check.voice.good"))
+	manager.sees(label.Of("check.graphics.good"))
+	manager.sees(label.Of("check.voice.good"))
 	manager.pointsBelow("check.do_test.hall")
-	manager.sees("trzy razy")
+	manager.sees(label.Start(2, "check.line_tested.hall"))
 	must(o.t, lab.Until(hall.ctx, "the test's chime", func() bool { return chimesIn(o.sound) > o.heard }))
 }
 
@@ -63,14 +64,14 @@ func (o *computers) checksDisplay(manager, hall *newcomer) {
 func (o *computers) evacuates(manager, kiosk, hall, clerk *newcomer) {
 	o.t.Helper()
 	manager.raisesEvacuation()
-	hall.sees("ALARM")
-	kiosk.sees(words("kiosk.alert_no_tickets"))
-	clerk.sees(words("alert.at_desk_stopped"))
-	clerk.sees(words("alert.at_desk_refused"), "F2")
-	manager.sees(words("alert.all_lit"))
-	manager.points(words("allclear.do_without")) // its chime would be counted as a call's
-	manager.sees("Naciśnij jeszcze raz")
-	manager.points(words("allclear.do_without"))
+	hall.sees(label.Of("slide.alarm"))
+	kiosk.sees(label.Of("kiosk.alert_no_tickets"))
+	clerk.sees(label.Of("alert.at_desk_stopped"))
+	clerk.sees(label.Of("alert.at_desk_refused"), "F2")
+	manager.sees(label.Of("alert.all_lit"))
+	manager.points(label.Of("allclear.do_without")) // its chime would be counted as a call's
+	manager.sees(label.Start(2, "alert.line_end_sure"))
+	manager.points(label.Of("allclear.do_without"))
 	kiosk.sees("Złożyć pismo")
 	must(o.t, lab.Until(hall.ctx, "the hall to fall silent", func() bool { return endsInSilence(o.sound) }))
 	o.heard = chimesIn(o.sound) // speech may pass for one

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // front is a kiosk and desk 3 of the example office, with a person at each. Every test of a handbook
@@ -55,21 +56,21 @@ func (f *front) sitsDown() {
 	case f.pin == "":
 		d.sees("Kancelaria")
 		d.types("Anna Nowak")
-		d.sees(words("desk.hand_empty"), "Return")
+		d.sees(label.Of("desk.hand_empty"), "Return")
 	default:
 		d.sees("Zofia Maj")
 		d.signsInWithPIN("Zofia", f.pin)
 		typed := time.Now()
 		d.until("the clerk to sit down", func() bool {
 			switch {
-			case d.reads("Nowy PIN"):
+			case d.reads(label.Of("desk.title_change")):
 				d.presses("Escape") // later
-			case time.Since(typed) > timeout/4 && d.reads("Inna osoba"): // a desk drops the PIN while it moves to another member
+			case time.Since(typed) > timeout/4 && d.reads(label.Of("desk.do.somebody_else")): // a desk drops the PIN while it moves to another member
 				d.types(f.pin)
 				d.presses("Return")
 				typed = time.Now()
 			}
-			return d.reads(words("desk.hand_empty"))
+			return d.reads(label.Of("desk.hand_empty"))
 		})
 	}
 	f.seated = true
@@ -84,17 +85,17 @@ func (f *front) takes() (number string) {
 		if number = kioskNumber(k.t, k.ctx, k.Display, k.name); len(number) == 4 {
 			return true
 		}
-		if k.reads(words("kiosk.question")) {
+		if k.reads(label.Of("kiosk.question")) {
 			k.pointsIfOffered("Dowód osobisty")
 			return false
 		}
-		k.pointsIfOffered(words("kiosk.take"))
+		k.pointsIfOffered(label.Of("kiosk.take"))
 		soon, cancel := context.WithTimeout(k.ctx, 5*time.Second)
 		defer cancel()
 		number = k.readsTicket(soon)
 		return number != ""
 	})
-	k.sees(words("kiosk.question"), "Escape")
+	k.sees(label.Of("kiosk.question"), "Escape")
 	return number
 }
 
@@ -102,14 +103,14 @@ func (f *front) takes() (number string) {
 func (f *front) serves(number string) {
 	d := f.desk
 	d.t.Helper()
-	d.until("the desk to list "+number, func() bool { return d.reads(words("desk.hand_empty")) && d.reads("Dowód osobisty") })
+	d.until("the desk to list "+number, func() bool { return d.reads(label.Of("desk.hand_empty")) && d.reads("Dowód osobisty") })
 	d.sees(come.shown, "F2")
 	d.until("the desk to have called "+number, func() bool { return litNumber(d.t, d.ctx, d.Display, d.name) == number })
 	if h := f.hall; h != nil {
 		h.until("the hall to show "+number, func() bool { return litNumber(h.t, h.ctx, h.Display, h.name) == number })
 	}
-	d.sees(words("desk.hand_serving"), "F4")
-	d.sees(words("desk.hand_empty"), "F8")
+	d.sees(label.Of("desk.hand_serving"), "F4")
+	d.sees(label.Of("desk.hand_empty"), "F8")
 }
 
 // until waits for something that depends on the screen.

@@ -14,25 +14,26 @@ import (
 	"okienko/internal/ui/keypaper"
 	"okienko/office/machines"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // foundsAnOffice creates an office. The given keys choose its initial contents.
 func (n *newcomer) foundsAnOffice(choose ...string) {
 	n.t.Helper()
-	n.sees("Uruchom nowy urząd")
+	n.sees(label.Of("welcome.way_new"))
 	n.presses("Down", "Return")
-	n.sees("Nazwa urzędu")
+	n.sees(label.Of("welcome.field_office"))
 	n.types("Urzad Gminy")
 	n.presses(append(choose, "Return")...)
 	n.copiesTheKey()
-	n.sees("Urząd działa")
+	n.sees(label.Of("welcome.done_founded"))
 	clicks := n.clicks
 	must(n.t, lab.Until(n.ctx, "the office to be opened", func() bool {
 		n.clicks = clicks
 		n.presses("Return") // retried after a long wait if it came too early
 		ctx, cancel := context.WithTimeout(n.ctx, 15*time.Second)
 		defer cancel()
-		return n.seesGone(ctx, "Urząd działa")
+		return n.seesGone(ctx, label.Of("welcome.done_founded"))
 	}))
 }
 
@@ -40,16 +41,16 @@ func (n *newcomer) foundsAnOffice(choose ...string) {
 // groups. It returns the sheet's path.
 func (n *newcomer) copiesTheKey() (sheet string) {
 	n.t.Helper()
-	n.sees("Przepisz ten klucz")
+	n.sees(label.Start(3, "welcome.key_lead"))
 	n.savePicture("first-key")
-	n.points(words("welcome.do_save_key"))
-	n.sees(words("welcome.line_saved"))
-	sheets, err := filepath.Glob(filepath.Join(n.home, "Klucz*.pdf"))
+	n.points(label.Of("welcome.do_save_key"))
+	n.sees(label.Of("welcome.line_saved"))
+	sheets, err := filepath.Glob(filepath.Join(n.home, label.Start(1, "welcome.sheet_title")+"*.pdf"))
 	if err != nil || len(sheets) != 1 {
 		n.t.Fatalf("the sheets are %v, %v, want one", sheets, err)
 	}
-	n.points(words("welcome.do_written"))
-	n.sees("dwie grupy")
+	n.points(label.Of("welcome.do_written"))
+	n.sees(label.End(3, "welcome.check_why"))
 	first, second := n.groups(sheets[0])
 	n.types(first)
 	n.presses("Tab")
@@ -58,7 +59,8 @@ func (n *newcomer) copiesTheKey() (sheet string) {
 	return sheets[0]
 }
 
-var asked = regexp.MustCompile(`Wiersz\s+(\d).\s+grupa\s+(\d)`)
+// asked matches the label of a group. OCR may misread its comma.
+var asked = regexp.MustCompile(strings.NewReplacer(" ", `\s+`, ",", ".").Replace(label.Of("welcome.field_group", "Line", `(\d)`, "Place", `(\d)`)))
 
 // groups returns the two groups of the key sheet that the screen asks for.
 func (n *newcomer) groups(sheet string) (first, second string) {
@@ -95,7 +97,7 @@ func (n *newcomer) letsIn(other *newcomer, address string, meanwhile ...func()) 
 		name, role = "Ekran", machines.Hall
 	}
 	code := n.asksForCode(name, role)
-	other.sees("Dodaj ten komputer")
+	other.sees(label.Of("welcome.way_join"))
 	other.presses("Return")
 	other.typesCode(code, address)
 	n.compares(other, meanwhile...)
@@ -106,7 +108,7 @@ func (n *newcomer) asksForCode(name string, role machines.Role, answers ...func(
 	n.t.Helper()
 	n.seesComputers()
 	n.presses("F2")
-	n.sees("będzie zawsze")
+	n.sees(label.Start(3, "admin.field_power"))
 	n.types(name)
 	n.presses("Tab")
 	for range slices.Index(machines.Roles(), role) + 1 {
@@ -116,16 +118,16 @@ func (n *newcomer) asksForCode(name string, role machines.Role, answers ...func(
 		answer()
 	}
 	n.presses("Return")
-	n.sees("wpisz ten kod")
+	n.sees(label.End(3, "admin.code_lead"))
 	return n.copies(9, codeAlphabet, isCode)
 }
 
 // saysItStaysOn overrules a desk's default, once the form shows that.
 func (n *newcomer) saysItStaysOn() {
 	n.t.Helper()
-	n.sees("korzystał z danych")
+	n.sees(label.Start(4, "admin.invite_guest"))
 	n.presses("Tab", "Left")
-	n.sees("przechowywał dane")
+	n.sees(label.Start(3, "admin.invite_keeper"))
 }
 
 // codeAlphabet is the alphabet of codes.
@@ -138,7 +140,7 @@ func isCode(s string) bool {
 
 func (n *newcomer) typesCode(code, address string) {
 	n.t.Helper()
-	n.sees("Wpisz kod z drugiego")
+	n.sees(label.Start(4, "welcome.code_lead"))
 	n.types(code)
 	n.presses("Tab")
 	n.types(address)
@@ -155,23 +157,23 @@ func (n *newcomer) compares(other *newcomer, meanwhile ...func()) {
 		do()
 	}
 	must(n.t, lab.Until(n.ctx, other.name+" to show its digits", func() bool {
-		shown, _ := other.Reads(n.ctx, other.name, words("welcome.compare_lead"))
+		shown, _ := other.Reads(n.ctx, other.name, label.Of("welcome.compare_lead"))
 		if !shown {
-			if asks, _ := other.Reads(n.ctx, other.name, "Zanim odejdziesz"); asks {
-				other.points(words("welcome.do_skip_printer"))
-				other.sees(words("welcome.compare_lead"))
+			if other.reads(label.Start(2, "welcome.printer_first")) || other.reads(label.Start(2, "welcome.pin_first")) {
+				other.points(label.Of("welcome.do_skip_printer"))
+				other.sees(label.Of("welcome.compare_lead"))
 			}
 		}
 		return shown
 	}))
 	there := other.copies(6, "0123456789", six)
-	n.sees("te same cyfry")
+	n.sees(label.End(3, "admin.compare_lead"))
 	here := n.copies(6, "0123456789", six)
 	if here != there {
 		n.t.Fatalf("the screens show %s and %s, want the same digits", here, there)
 	}
-	n.points(words("admin.do_same"))
-	if !n.seesGone(n.ctx, "te same cyfry") {
+	n.points(label.Of("admin.do_same"))
+	if !n.seesGone(n.ctx, label.End(3, "admin.compare_lead")) {
 		n.t.Fatal("the computer does not join")
 	}
 }
@@ -179,7 +181,7 @@ func (n *newcomer) compares(other *newcomer, meanwhile ...func()) {
 // seesComputers turns to the list of computers.
 func (n *newcomer) seesComputers() {
 	n.t.Helper()
-	n.sees(words("computers.fact_seen"), "F6")
+	n.sees(label.Of("computers.fact_seen"), "F6")
 }
 
 // selects shows a computer's details.
@@ -198,5 +200,5 @@ func (n *newcomer) pointsBelow(key string) {
 	n.strokes++
 	ctx, cancel := context.WithTimeout(n.ctx, 2*timeout)
 	defer cancel()
-	must(n.t, n.TouchLastText(ctx, n.name, words(key)))
+	must(n.t, n.TouchLastText(ctx, n.name, label.Of(key)))
 }

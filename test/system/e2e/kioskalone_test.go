@@ -12,6 +12,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // TestAKioskRestartedWithoutContactGivesTickets kills a kiosk that is no member twice, while all members
@@ -50,7 +51,7 @@ func TestAKioskRestartedWithoutContactGivesTickets(t *testing.T) {
 	for papers := 2; papers <= 3; papers++ {
 		window.Kill()
 		window = start()
-		o.shows(o.kiosk, "kiosk", words("kiosk.question"))
+		o.shows(o.kiosk, "kiosk", label.Of("kiosk.question"))
 		o.takesOffline()
 		_, err = o.paper.Wait(o.ctx, papers)
 		o.check(err)

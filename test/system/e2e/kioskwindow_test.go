@@ -4,7 +4,9 @@ import (
 	"image"
 	"testing"
 
+	"okienko/internal/text/i18n"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // A kiosk is unattended, so nobody would restart it. Neither the keyboard nor a window manager may
@@ -24,7 +26,7 @@ func TestAKioskWindowStaysOpen(t *testing.T) {
 	begin := func() *lab.Process {
 		w, err := o.Window("kiosk", o.FrontDoor, d.Env())
 		o.check(err)
-		o.shows(d, "kiosk", "W czym możemy")
+		o.shows(d, "kiosk", label.Of("kiosk.question"))
 		return w
 	}
 	fills := func() {
@@ -38,18 +40,18 @@ func TestAKioskWindowStaysOpen(t *testing.T) {
 	o.check(d.Quit(o.ctx))
 	o.eventually("the kiosk to respond", func() bool {
 		o.check(d.Key(o.ctx, "F1")) // dropped if it arrives together with the keys before it
-		helps, err := d.Reads(o.ctx, "kiosk", "Podejdź do pracownika")
+		helps, err := d.Reads(o.ctx, "kiosk", label.Start(3, "kiosk.help_staff"))
 		o.check(err)
 		return helps
 	})
 
 	o.check(d.Minimise(o.ctx, "Okienko"))
-	o.shows(d, "kiosk", "Podejdź do pracownika")
+	o.shows(d, "kiosk", label.Start(3, "kiosk.help_staff"))
 
 	o.check(d.Resize(o.ctx, kioskWidth-20, kioskHeight-40))
 	fills()
 	o.check(d.Minimise(o.ctx, "Okienko"))
-	o.shows(d, "kiosk", "Polski")
+	o.shows(d, "kiosk", i18n.Languages[0].Name)
 	fills()
 
 	d.Unmanage()

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"okienko/test/kit/label"
 )
 
 // TestAKeyThatNobodyCopiedIsReplaced ends the window while it shows the recovery key. After a
@@ -18,18 +20,18 @@ func TestAKeyThatNobodyCopiedIsReplaced(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
 	defer cancel()
 	n := sitAt(t, ctx, l, "admin", "")
-	n.sees("Uruchom nowy urząd")
+	n.sees(label.Of("welcome.way_new"))
 	n.presses("Down", "Return")
-	n.sees("Nazwa urzędu")
+	n.sees(label.Of("welcome.field_office"))
 	n.types("Urzad Gminy")
 	n.presses("Return")
-	n.sees("Przepisz ten klucz")
+	n.sees(label.Start(3, "welcome.key_lead"))
 	n.window.Kill()
 
 	n.start()
-	n.sees("nikt nie potwierdzi")
+	n.sees(label.Start(4, "welcome.key_anew"))
 	sheet := n.copiesTheKey()
-	n.sees("Urząd działa")
+	n.sees(label.Of("welcome.done_founded"))
 	n.presses("Return")
 	current(t, ctx, member, n.file)
 	lines := strings.Fields(backsUp(t, ctx, member, n.file))

@@ -11,6 +11,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // BenchmarkManager measures from a key or the wheel until the manager's window shows all that follows from
@@ -26,7 +27,7 @@ func BenchmarkManager(b *testing.B) {
 			m, err := o.ManagersMachine()
 			o.check(err)
 			d, _ := o.window("admin", m, 1366, 768, nil)
-			o.check(d.Shows(o.ctx, "manager", "Ostatnia godzina"))
+			o.check(d.Shows(o.ctx, "manager", label.Of("now.head.trend")))
 			o.manage(d).report(b)
 		})
 	}

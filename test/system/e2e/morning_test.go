@@ -9,6 +9,7 @@ import (
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // TestFromTouchToChime covers the main path from the kiosk's screen to the hall's loudspeaker, once
@@ -62,7 +63,7 @@ func (o *town) paperOf(ticket queue.Ticket, n int) {
 // the chime.
 func (o *town) calls(ticket queue.Ticket, n int) {
 	o.t.Helper()
-	o.steps(o.desk, "desk", ticket.ID, step{"wzywa nast", "F2", queue.Called})
+	o.steps(o.desk, "desk", ticket.ID, step{label.Start(2, "desk.hint.next"), "F2", queue.Called})
 	o.eventually("the hall to show "+ticket.Number(), func() bool { return o.numberInHall() == ticket.Number() })
 	o.until("the display's word that it was shown and heard", func(s *office.State) bool {
 		for _, c := range s.Queue.Calls {
@@ -89,8 +90,8 @@ type step struct {
 
 // The steps of a visit after the call.
 var (
-	come  = step{"Wezwano", "F4", queue.Serving}
-	leave = step{"Obsługa trwa", "F8", queue.Finished}
+	come  = step{label.Of("desk.hand_called"), "F4", queue.Serving}
+	leave = step{label.Of("desk.hand_serving"), "F8", queue.Finished}
 )
 
 // steps presses a clerk's keys, each when the window prompts for it. The test may see a step's

@@ -13,9 +13,9 @@ import (
 
 	"golang.org/x/image/draw"
 
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/textmatch"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 	"okienko/test/kit/loopback"
 )
 
@@ -144,7 +144,7 @@ func (n *newcomer) copies(count int, signs string, sense func(string) bool) stri
 // opens goes to a page or a thing in the manager's window by its search.
 func (n *newcomer) opens(name string) {
 	n.t.Helper()
-	n.sees(words("frame.search"))
+	n.sees(label.Of("frame.search"))
 	n.presses("ctrl+k")
 	must(n.t, n.Key(n.ctx, "ctrl+a")) // a busy window may not have closed the last search yet
 	n.types(textmatch.Fold(name))
@@ -154,7 +154,7 @@ func (n *newcomer) opens(name string) {
 // choosesFile answers the file dialog of a desktop that has none of its own. No path accepts the proposal.
 func (n *newcomer) choosesFile(path string) {
 	n.t.Helper()
-	n.sees(words("filedialog.path"))
+	n.sees(label.Of("filedialog.path"))
 	if path != "" {
 		n.presses("ctrl+a")
 		n.types(path)
@@ -186,12 +186,6 @@ func (n *newcomer) savePicture(picture string) {
 	f, err := os.Create(filepath.Join(dir, picture+".png"))
 	must(n.t, err)
 	must(n.t, errors.Join(png.Encode(f, small), f.Close()))
-}
-
-// words returns the Polish text for a key, up to its first placeholder.
-func words(key string) string {
-	text, _, _ := strings.Cut(i18n.Translate("pl", key, 0, nil), "…")
-	return text
 }
 
 // current waits until a machine's member has caught up.

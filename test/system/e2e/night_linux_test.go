@@ -13,6 +13,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 	"okienko/test/system/browser"
 )
 
@@ -69,7 +70,7 @@ func (v *visit) booksByMail(nth int) string {
 
 func (v *visit) sendsBooking() {
 	v.t.Helper()
-	v.opens(v.WebURL()+"book/identity-card?lang=pl", words("book.first_free"))
+	v.opens(v.WebURL()+"book/identity-card?lang=pl", label.Of("book.first_free"))
 	v.phone.TabTo(postButton)
 	v.phone.Submit()
 	v.phone.TabTo("#mail")
@@ -87,7 +88,7 @@ func (v *visit) booksAtNight() {
 	v.phone.Go(v.booksByMail(1))
 	v.phone.Follow(postButton)
 	v.page = v.mail.Await(2)[1].Links()[0]
-	v.opens(v.page, words("book.booked_heading"))
+	v.opens(v.page, label.Of("book.booked_heading"))
 	v.switchesOn(v.FrontDoor, v.Hall)
 	v.settles()
 }
@@ -97,15 +98,15 @@ func (v *visit) isToldToComeBack() {
 	v.until("the link to be sent", func(s *office.State) bool { return s.Bookings.Lapsed(s.Queue.Now.Add(booking.ConfirmFor)) })
 	v.members[v.Clerk.ID].Kill()
 	v.members[v.Hall.ID].Kill()
-	v.opens(v.WebURL()+"?lang=pl", words("night.no_booking"))
+	v.opens(v.WebURL()+"?lang=pl", label.Of("night.no_booking"))
 	if v.phone.Has("#book") {
 		v.t.Error("the front page offers booking")
 	}
-	if status := v.opens(v.WebURL()+"book?lang=pl", words("night.come_back")); status != http.StatusServiceUnavailable {
+	if status := v.opens(v.WebURL()+"book?lang=pl", label.Of("night.come_back")); status != http.StatusServiceUnavailable {
 		v.t.Errorf("booking answers with status %d, want 503", status)
 	}
-	v.opens(v.page, words("book.code"))
-	v.opens(link, words("night.kept_heading"))
+	v.opens(v.page, label.Of("book.code"))
+	v.opens(link, label.Of("night.kept_heading"))
 	v.page = link
 }
 
@@ -113,13 +114,13 @@ func (v *visit) findsAllInTheMorning() {
 	v.members[v.FrontDoor.ID].Stop()
 	v.clock.nextMorning()
 	v.switchesOn(v.Machines()...)
-	v.opens(v.page, words("book.booked_heading"))
+	v.opens(v.page, label.Of("book.booked_heading"))
 
 	screen, err := v.Display("admin", 1100, 720)
 	v.check(err)
 	_, err = v.Window("admin", v.Manager, screen.Env())
 	v.check(err)
 	v.manager = &newcomer{Display: screen, t: v.t, ctx: v.ctx, name: "admin"}
-	v.manager.isTold("Umawianie przez internet nie działało")
+	v.manager.isTold(label.Start(5, "outage.note"))
 	v.manager.presses("F3")
 }

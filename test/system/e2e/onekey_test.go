@@ -8,6 +8,7 @@ import (
 
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/test/kit/label"
 )
 
 // TestACrowdedDesk works at a laptop's desk with forty people waiting, by one key and by mouse.
@@ -39,7 +40,7 @@ func TestACrowdedDesk(t *testing.T) {
 
 	o.run("one key a visit", func() {
 		o.shows(o.desk, "desk", "English")
-		o.steps(o.desk, "desk", ids[0], step{"wzywa nast", "F2", queue.Called})
+		o.steps(o.desk, "desk", ids[0], step{label.Start(2, "desk.hint.next"), "F2", queue.Called})
 		for _, id := range ids[1:3] {
 			o.eventually("the visit to last", func() bool { // a press right after the call is taken for a slip
 				o.check(o.Observer.Do(o.ctx, queue.PassTime{}))
@@ -48,11 +49,11 @@ func TestACrowdedDesk(t *testing.T) {
 					return s.Queue.Now.Since(hand.CalledAt) > 4*time.Second
 				})
 			})
-			o.shows(o.desk, "desk", "Zakończ i wezwij")
+			o.shows(o.desk, "desk", label.Of("desk.do.finish_next"))
 			o.check(o.desk.Key(o.ctx, "F2"))
 			o.until("the next call", func(s *office.State) bool { hand, _ := s.Queue.InHand("desk-3"); return hand.ID == id })
 		}
-		o.steps(o.desk, "desk", ids[2], step{"Wezwano", "F8", queue.Finished})
+		o.steps(o.desk, "desk", ids[2], step{label.Of("desk.hand_called"), "F8", queue.Finished})
 		o.until("three visits, and nobody absent", func(s *office.State) bool {
 			return !slices.ContainsFunc(ids[:3], func(id queue.TicketID) bool {
 				t, _ := s.Queue.Ticket(id)
@@ -61,19 +62,19 @@ func TestACrowdedDesk(t *testing.T) {
 		})
 	})
 	o.run("a ticket by mouse", func() {
-		o.shows(o.desk, "desk", words("desk.hand_empty"))
-		clicks(words("desk.do.more"))
-		o.shows(o.desk, "desk", words("desk.do.contrast"))
-		clicks(words("agenda.close"))
-		clicks(words("desk.do.walk_in"))
+		o.shows(o.desk, "desk", label.Of("desk.hand_empty"))
+		clicks(label.Of("desk.do.more"))
+		o.shows(o.desk, "desk", label.Of("desk.do.contrast"))
+		clicks(label.Of("agenda.close"))
+		clicks(label.Of("desk.do.walk_in"))
 		clicks("Numer PESEL")
 		o.until("the ticket", func(s *office.State) bool { return len(s.Queue.Tickets) == crowd+1 })
 	})
 	o.run("the last clerk's break", func() {
-		o.shows(o.desk, "desk", words("desk.do.told"))
-		clicks(words("desk.do.break"))
-		o.shows(o.desk, "desk", "nikt inny ich nie")
-		clicks("Praca bez interes")
-		o.shows(o.desk, "desk", words("desk.do.break_end"))
+		o.shows(o.desk, "desk", label.Of("desk.do.told"))
+		clicks(label.Of("desk.do.break"))
+		o.shows(o.desk, "desk", label.End(5, "desk.break_alone", "Count", "38"))
+		clicks(label.Of("desk.break.back_office"))
+		o.shows(o.desk, "desk", label.Of("desk.do.break_end"))
 	})
 }

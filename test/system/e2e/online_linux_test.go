@@ -14,6 +14,7 @@ import (
 	"okienko/internal/mail/mailtest"
 	"okienko/test/kit/issuer"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 	"okienko/test/kit/loopback"
 	"okienko/test/system/browser"
 )
@@ -41,7 +42,7 @@ func TestTheChecklistLeadsToABookingOverHTTPS(t *testing.T) {
 	n.foundsAnOffice("Tab", "Tab", "Right")
 	step := func(id, shows string) {
 		t.Helper()
-		n.opens(words("online.step." + id))
+		n.opens(label.Of("online.step." + id))
 		n.sees(shows)
 	}
 	fills := func(values ...string) {
@@ -55,54 +56,54 @@ func TestTheChecklistLeadsToABookingOverHTTPS(t *testing.T) {
 		n.presses("Return")
 	}
 
-	n.sees(words("frame.history"))
-	step("privacy", "E-mail inspektora")
-	n.points(words("online.do_fill_in"))
-	n.points("ulica i numer")
+	n.sees(label.Of("frame.history"))
+	step("privacy", label.Start(2, "setup.field.officer_email"))
+	n.points(label.Of("online.do_fill_in"))
+	n.points(label.Start(3, "setup.like_address"))
 	fills("Rynek 1", "22 000 00 00")
-	step("privacy", "wpisano")
-	n.points(words("online.do_fill_in"))
-	n.points("albo burmistrz")
+	step("privacy", label.Start(1, "online.privacy_typed"))
+	n.points(label.Of("online.do_fill_in"))
+	n.points(label.End(2, "setup.like_controller"))
 	fills("Burmistrz", "", "", "iod@gmina.example")
 	n.presses("F7")
 	n.sees("Rynek 1")
 	n.presses("F7")
-	step("privacy", "Strony i wiadomo")
-	step("address", "Adres dla")
+	step("privacy", label.Start(3, "online.privacy_works"))
+	step("address", label.Start(2, "online.field.web_address"))
 	fills(address)
-	n.sees("Zapisano")
+	n.sees(label.Of("online.saved"))
 
 	_, err := l.Start("web", nil, filepath.Join(dir, "okienko-web"), put("machine.yaml", []byte("web:\n"))) // as its package does
 	must(t, err)
-	step("computer", "Zainstaluj na nim")
-	n.points(words("online.do_join_file"))
+	step("computer", label.End(2, "online.join_install"))
+	n.points(label.Of("online.do_join_file"))
 	n.choosesFile(folder)
-	n.sees("ma połączenie")
+	n.sees(label.AfterValue(4, "online.computer_works"))
 
-	step("certificate", "wymagają HTTPS")
+	step("certificate", label.Start(3, "online.certificate_none"))
 	fills(put("other.pem", issuer.Buy(t, "other.example").Pair()))
-	n.sees("dla innego adresu")
+	n.sees(label.End(3, "online.cert.other_name"))
 	n.presses("ctrl+a")
 	n.types(put("ours.pem", bought.Leaf.KeyPEM, bought.Intermediate.PEM, bought.Leaf.PEM))
 	n.points("8443")
 	fills(address)
 	n.sees("Test Issuer")
 
-	step("mail", "Serwer poczty")
+	step("mail", label.Of("online.field.address"))
 	fills(mail.Settings().Address, mail.Settings().From, mail.Settings().User, mailtest.Password)
-	n.sees(words("online.title_trust"))
+	n.sees(label.Of("online.title_trust"))
 	n.presses("Tab", "Return")
-	n.sees("wychodzą z adresu")
+	n.sees(label.End(3, "online.mail_is_on"))
 
-	step("statement", "jest gotowa")
+	step("statement", label.Start(3, "online.statement_none"))
 	fills("Sekretariat", "dostepnosc@gmina.example", "22 000 00 00")
-	n.sees("jest opublikowana")
-	n.points(words("board.page"))
-	n.sees("Zeskanuj kod")
+	n.sees(label.End(2, "online.statement_works"))
+	n.points(label.Of("board.page"))
+	n.sees(label.Start(2, "board.how"))
 	n.presses("Escape")
-	n.sees(words("online.step.offers"))
-	step("offers", "na przykład")
-	step("booking", "nie ma wizyty")
+	n.sees(label.Of("online.step.offers"))
+	step("offers", label.End(2, "online.offers_work"))
+	step("booking", label.Start(5, "online.booking_none"))
 
 	phone := browser.Open(t)
 	phone.Run(security.SetIgnoreCertificateErrors(true)) // the window has verified the chain
@@ -117,5 +118,5 @@ func TestTheChecklistLeadsToABookingOverHTTPS(t *testing.T) {
 	}
 	phone.Go(link)
 	phone.Follow(postButton)
-	n.sees("trafiła do kalendarza")
+	n.sees(label.Start(4, "online.booking_works"))
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 	"okienko/test/kit/loopback"
 )
 
@@ -72,8 +73,8 @@ func (n *newcomer) invitesAs(other *newcomer, name, role string) {
 // assignsPIN assigns a PIN to the selected person and reads it off the screen.
 func (n *newcomer) assignsPIN() string {
 	n.t.Helper()
-	n.asksForPIN()
-	n.sees("To jest nowy PIN")
+	n.asksForPIN(label.End(2, "staff.give_lead"))
+	n.sees(label.Start(4, "staff.given_lead"))
 	pin := n.copies(6, "0123456789", six)
 	n.presses("Return")
 	return pin
@@ -83,7 +84,7 @@ func (n *newcomer) assignsPIN() string {
 func (n *newcomer) assignsFirstPIN() string {
 	n.t.Helper()
 	pin := n.preparesManagersPIN()
-	n.opens("Włącz kody")
+	n.opens(label.Start(2, "staff.do_require"))
 	n.choosesNow()
 	return pin
 }
@@ -91,21 +92,21 @@ func (n *newcomer) assignsFirstPIN() string {
 // preparesManagersPIN prepares the only manager's PIN, which has to be typed back.
 func (n *newcomer) preparesManagersPIN() string {
 	n.t.Helper()
-	n.asksForPIN()
-	n.sees("ten PIN")
+	n.asksForPIN(label.Start(4, "staff.copy_first"))
+	n.sees(label.Start(3, "staff.copy_lead"))
 	pin := n.copies(6, "0123456789", six)
 	n.presses("Return")
-	n.sees("PIN z poprzedniej")
+	n.sees(label.Start(4, "staff.prove_lead"))
 	n.types(pin)
 	n.presses("Return")
-	n.sees("nadal dzia")
+	n.sees(label.Start(3, "staff.prepared"))
 	return pin
 }
 
 // asksForPIN has the window generate a PIN for the selected person.
-func (n *newcomer) asksForPIN() {
+func (n *newcomer) asksForPIN(heading string) {
 	n.t.Helper()
-	n.sees("tylko raz", "F11")
+	n.sees(heading, "F11")
 	n.presses("Return")
 }
 
@@ -114,7 +115,7 @@ func (n *newcomer) signsInWithPIN(name, pin string) {
 	n.t.Helper()
 	n.types(name)
 	n.presses("Return")
-	n.sees("Inna osoba")
+	n.sees(label.Of("desk.do.somebody_else"))
 	n.types(pin)
 	n.presses("Return")
 }
@@ -122,13 +123,13 @@ func (n *newcomer) signsInWithPIN(name, pin string) {
 // choosesPIN replaces a PIN that was assigned, at the first sign-in.
 func (n *newcomer) choosesPIN(pin string) {
 	n.t.Helper()
-	n.sees("Wybierz teraz")
+	n.sees(label.Start(4, "pin.given"))
 	n.types(pin)
 	n.presses("Return")
-	n.sees("jeszcze raz") // earlier input is lost on a slow machine
+	n.sees(label.End(2, "pin.field_again")) // earlier input is lost on a slow machine
 	n.types(pin)
 	n.presses("Return")
-	n.sees(words("frame.search"))
+	n.sees(label.Of("frame.search"))
 }
 
 // managesPeople starts the manager's window of a new office that lists people.
@@ -140,7 +141,7 @@ func managesPeople(t *testing.T, ctx context.Context, l *lab.Lab) *newcomer {
 	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), []byte(string(office)+people), 0o600))
 	manager.order("new", "-anyway", "-name", "Sekretariat")
 	manager.start()
-	manager.sees(words("frame.history"))
+	manager.sees(label.Of("frame.history"))
 	return manager
 }
 
@@ -161,37 +162,37 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	one.start()
 	two.start()
 
-	manager.sees("bez kod", "F10") // the office works without PINs
-	manager.sees("Anna Nowak")     // the office file has been adopted
+	manager.sees(label.Start(4, "staff.prepare"), "F10") // the office works without PINs
+	manager.sees("Anna Nowak")                           // the office file has been adopted
 	pin := manager.assignsFirstPIN()
-	manager.sees("Kto tu pracuje")
+	manager.sees(label.Of("signin.title"))
 	manager.signsInWithPIN("Zofia", pin)
 	manager.choosesPIN("735281")
-	manager.sees("Własne role", "F10")
+	manager.sees(label.Of("setup.part.roles"), "F10")
 	manager.presses("Down")
 	annas := manager.assignsPIN()
-	manager.sees("Własne role")
+	manager.sees(label.Of("setup.part.roles"))
 
 	one.sees("Anna Nowak")
 	one.signsInWithPIN("Anna", "111222")
-	for _, left := range []string{"4 pr", "3 pr", "2 pr", "1 pr"} {
-		one.sees(left)
+	for _, left := range []string{"4", "3", "2", "1"} {
+		one.sees(label.End(2, "pin.wrong", "Count", left))
 		one.types("111222")
 		one.presses("Return")
 	}
 	one.sees("Zofia Maj") // the person who can unlock
-	two.sees("zablokowany")
+	two.sees(label.Start(2, "pin.is_locked"))
 	two.signsInWithPIN("Anna", annas)
 	two.sees("Zofia Maj")
 
-	manager.sees("zablokowany do")
-	manager.points("Odblokuj")
-	manager.sees("tymczasowy")
+	manager.sees(label.Of("staff.pin_locked"))
+	manager.points(label.Of("staff.do_unlock"))
+	manager.sees(label.Of("staff.pin_given"))
 	two.types(annas)
 	two.presses("Return")
-	two.sees("Nowy PIN")
+	two.sees(label.Of("desk.title_change"))
 	two.presses("Escape") // later
-	two.sees("Stanowisko 4")
+	two.sees(label.Of("desk.title_desk", "Number", "4"))
 	refused := exec.CommandContext(ctx, filepath.Join(programs(t), "okienko-member"), "open-day", manager.file)
 	if out, err := refused.CombinedOutput(); err == nil || !strings.Contains(string(out), "-as") {
 		t.Errorf("an order without a person gives %v, want a refusal that names -as: %s", err, out)
@@ -206,6 +207,6 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 // choosesNow requires PINs at once. It goes by keys, because the page's text has the button's word too.
 func (n *newcomer) choosesNow() {
 	n.t.Helper()
-	n.sees("Od kiedy")
+	n.sees(label.Start(2, "staff.require_lead"))
 	n.presses("shift+Tab", "Return")
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // writers is the staff of the office: the manager approves what an author submits.
@@ -38,7 +39,7 @@ func managerAndScreen(t *testing.T, settings string, width, height int) (manager
 	must(t, os.WriteFile(filepath.Join(downloads, "plakat.png"), posterFile(posterGreen), 0o600))
 	manager.order("new", "-anyway", "-name", "Sekretariat")
 	manager.start()
-	manager.sees(words("frame.screens"))
+	manager.sees(label.Of("frame.screens"))
 	foyer = at(t, ctx, l, "hall", "foyer", settings, width, height)
 	manager.invites(foyer, "Foyer")
 	foyer.start()
@@ -47,15 +48,15 @@ func managerAndScreen(t *testing.T, settings string, width, height int) (manager
 
 func (n *newcomer) publishesPoster(foyer *newcomer) {
 	n.t.Helper()
-	n.sees(words("editor.do.new"), "ctrl+t")
+	n.sees(label.Of("editor.do.new"), "ctrl+t")
 	n.presses("F2")
-	n.sees(words("editor.choose.picture"))
+	n.sees(label.Of("editor.choose.picture"))
 	n.types("Koncert")
 	n.presses("F11")
 	n.choosesFile(filepath.Join(n.lab.Dir, "home", "Downloads", "plakat.png"))
-	n.sees(words("editor.do.remove_picture"))
+	n.sees(label.Of("editor.do.remove_picture"))
 	n.presses("F7")
-	n.sees("Opublikowano")
+	n.sees(label.Of("editor.done.published"))
 	foyer.seesPoster()
 	foyer.sees("Koncert")
 }
@@ -67,9 +68,9 @@ func TestFromTheManagersWindowToAScreen(t *testing.T) {
 	manager.publishesPoster(foyer)
 
 	manager.raisesEvacuation()
-	foyer.sees("ALARM")
+	foyer.sees(label.Of("slide.alarm"))
 	manager.endsAlert()
-	foyer.sees("All clear")
+	foyer.sees(label.In("en", "allclear.title"))
 
 	must(t, os.WriteFile(filepath.Join(manager.lab.Dir, "home", "Downloads", "rysunek.png"), blankPicture(), 0o600))
 	manager.hasAGalleryApproved(foyer)
@@ -77,20 +78,20 @@ func TestFromTheManagersWindowToAScreen(t *testing.T) {
 
 func (n *newcomer) raisesEvacuation() {
 	n.t.Helper()
-	n.sees(words("alert.name.evacuation"), "F1")
-	n.points(words("alert.name.evacuation"))
-	n.sees(words("alert.field_duration"))
+	n.sees(label.Of("alert.name.evacuation"), "F1")
+	n.points(label.Of("alert.name.evacuation"))
+	n.sees(label.Of("alert.field_duration"))
 	n.presses("Return")
-	n.sees(words("alert.sure"))
+	n.sees(label.Of("alert.sure"))
 	n.presses("F7")
 }
 
 // endsAlert ends the alert just raised, once every screen has confirmed it.
 func (n *newcomer) endsAlert() {
 	n.t.Helper()
-	n.sees(words("alert.all_lit"))
+	n.sees(label.Of("alert.all_lit"))
 	n.presses("F11")
-	n.sees("Naciśnij jeszcze raz")
+	n.sees(label.Start(2, "allclear.sure"))
 	n.presses("F11")
 }
 
@@ -99,45 +100,45 @@ func (n *newcomer) endsAlert() {
 func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 	n.t.Helper()
 	const own = "735281"
-	n.sees(words("editor.fact.changed"), "Escape")
+	n.sees(label.Of("editor.fact.changed"), "Escape")
 	n.presses("F11")
-	n.sees(words("editor.do.week_after"))
+	n.sees(label.Of("editor.do.week_after"))
 	n.presses("Escape")
-	n.points(words("editor.do.withdraw")) // so that the gallery need not wait for its turn
-	n.sees("Zdjęto")
-	n.sees("bez kod", "F10")
+	n.points(label.Of("editor.do.withdraw")) // so that the gallery need not wait for its turn
+	n.sees(label.Of("editor.done.withdraw"))
+	n.sees(label.Start(4, "staff.prepare"), "F10")
 	given := n.assignsFirstPIN()
-	n.sees("Kto tu pracuje")
+	n.sees(label.Of("signin.title"))
 	n.signsInWithPIN("Zofia", given)
 	n.choosesPIN(own)
-	n.sees("Własne role", "F10")
+	n.sees(label.Of("setup.part.roles"), "F10")
 	n.presses("Down")
 	given = n.assignsPIN()
-	n.sees("Własne role")
+	n.sees(label.Of("setup.part.roles"))
 
 	n.handsOverTo("Anna", given)
 	n.choosesPIN(own)
-	n.sees(words("editor.do.new"))
-	n.opens(words("editor.kind.gallery"))
-	n.sees(words("editor.choose.pictures"))
+	n.sees(label.Of("editor.do.new"))
+	n.opens(label.Of("editor.kind.gallery"))
+	n.sees(label.Of("editor.choose.pictures"))
 	n.types("Wystawa rysunkow")
-	n.points(words("editor.do.choose_folder"))
+	n.points(label.Of("editor.do.choose_folder"))
 	n.choosesFile(filepath.Join(n.lab.Dir, "home", "Downloads"))
-	n.sees("Zdjęcie 2")
+	n.sees(label.Of("editor.picture_number", "Number", "2"))
 	n.presses("F7")
-	n.sees("czeka na zatwierdzenie")
+	n.sees(label.Of("editor.done.submitted"))
 
 	n.handsOverTo("Zofia", own)
-	n.sees(words("editor.do.new"), "ctrl+t")
+	n.sees(label.Of("editor.do.new"), "ctrl+t")
 	n.sees("Wystawa")
 	n.presses("F7")
 	foyer.sees("Wystawa")
 	foyer.seesPoster()
 
 	n.opens("Wystawa")
-	n.sees(words("editor.do.withdraw"))
+	n.sees(label.Of("editor.do.withdraw"))
 	n.presses("F2")
-	n.sees(words("editor.choose.pictures"))
+	n.sees(label.Of("editor.choose.pictures"))
 	n.types("Pokaz")
 	n.presses("F7")
 	foyer.sees("Pokaz")
@@ -147,8 +148,8 @@ func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 func (n *newcomer) handsOverTo(name, pin string) {
 	n.t.Helper()
 	n.presses("ctrl+l")
-	n.points(words("desk.do.somebody_else"))
-	n.sees(words("desk.form_name"))
+	n.points(label.Of("desk.do.somebody_else"))
+	n.sees(label.Of("desk.form_name"))
 	n.signsInWithPIN(name, pin)
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"okienko/office"
+	"okienko/test/kit/label"
 )
 
 // TestTheManagersComputerIsLost follows the handbook's section of that name. The lost computer was the
@@ -28,27 +29,27 @@ func TestTheManagersComputerIsLost(t *testing.T) {
 	o.burns()
 
 	manager := sitAt(t, o.ctx, o.lab, "admin", "")
-	manager.sees("z kluczem odzyskiwania")
+	manager.sees(label.End(3, "bykey.way"))
 	manager.presses("Down", "Down", "Down", "Return")
-	manager.sees("Wpisz klucz odzyskiwania")
+	manager.sees(label.Of("rescue.key_lead"))
 	key, err := os.ReadFile(o.paper)
 	must(t, err)
 	manager.types(strings.TrimSpace(string(key)))
 	manager.presses("Tab", "Tab")
 	manager.types(address)
 	manager.presses("Return")
-	manager.sees("od: Archiwum")
-	manager.points(words("bykey.do_without"))
-	manager.sees("Teraz usuń utracony")
+	manager.sees(label.End(2, "bykey.stands_silent", "Names", "Archiwum"))
+	manager.points(label.Of("bykey.do_without"))
+	manager.sees(label.Start(3, "bykey.done_remove"))
 	manager.presses("Return")
 
-	manager.sees("Kto tu pracuje")
+	manager.sees(label.Of("signin.title"))
 	manager.awaitsOwnMember()
 	manager.signsInWithPIN("Zofia", zofiasFirstPIN)
-	manager.sees("Wybierz teraz")
+	manager.sees(label.Start(4, "pin.given"))
 	manager.presses("Escape") // later
-	manager.isTold("dodano komputer")
-	manager.sees("Archiwum: nie odpowiada")
+	manager.isTold(label.End(2, "bykey.used_machine"))
+	manager.sees(label.Start(3, "admin.alarm_silent", "Name", "Archiwum"))
 	manager.removes("Archiwum")
 	copied = o.witness(manager.file)
 	copied.Until("the lost computer is removed", func(s *office.State) bool { return !s.Machines.Machines[0].Belongs() })
@@ -81,28 +82,28 @@ func TestTheOnlyManagerHasForgottenThePIN(t *testing.T) {
 	o.addsFront(o.file)
 	o.requiresPINs()
 	manager := o.manages(o.file)
-	manager.sees("Kto tu pracuje")
+	manager.sees(label.Of("signin.title"))
 	manager.signsInWithPIN("Zofia", "111222")
-	manager.sees("4 pr")
+	manager.sees(label.End(2, "pin.wrong", "Count", "4"))
 	manager.presses("Escape")
 	manager.sees("Anna Nowak")
-	manager.points("Nie pamiętasz")
+	manager.points(label.Start(2, "bykey.do_forgot"))
 	manager.typesKey(o.paper)
-	manager.sees("Kto będzie")
+	manager.sees(label.Start(2, "bykey.pin_who"))
 	manager.presses("Return")
-	manager.sees("nikt nie zgadnie")
+	manager.sees(label.End(3, "pin.rule"))
 	manager.types(zofiasFirstPIN)
 	manager.presses("Return")
-	manager.sees("jeszcze raz")
+	manager.sees(label.End(2, "pin.field_again"))
 	manager.types(zofiasFirstPIN)
 	manager.presses("Return")
-	manager.sees("dotychczasowy PIN")
+	manager.sees(label.Start(4, "pin.same"))
 	manager.types("580317")
 	manager.presses("Return")
-	manager.sees("jeszcze raz")
+	manager.sees(label.End(2, "pin.field_again"))
 	manager.types("580317")
 	manager.presses("Return")
-	manager.isTold("ma nowy PIN")
+	manager.isTold(label.Of("bykey.used_pin"))
 	manager.checksTheSheet(o.paper)
 	sheet := manager.replacesRecoveryKey()
 	lines := strings.Fields(backsUp(t, o.ctx, o.program, o.file))
@@ -114,18 +115,18 @@ func TestTheOnlyManagerHasForgottenThePIN(t *testing.T) {
 // checksTheSheet has the office confirm its recovery key.
 func (n *newcomer) checksTheSheet(paper string) {
 	n.t.Helper()
-	n.opens(words("admin.way_check_key"))
+	n.opens(label.Of("admin.way_check_key"))
 	n.typesKey(paper)
-	n.sees(words("admin.key_kept"))
+	n.sees(label.Of("admin.key_kept"))
 	n.presses("Return")
 }
 
 // replacesRecoveryKey makes a new recovery key, and returns its sheet.
 func (n *newcomer) replacesRecoveryKey() (sheet string) {
 	n.t.Helper()
-	n.opens(words("admin.way_new_key"))
-	n.points(words("admin.do_new_key"))
+	n.opens(label.Of("admin.way_new_key"))
+	n.points(label.Of("admin.do_new_key"))
 	sheet = n.copiesTheKey()
-	n.sees(words("admin.title_key_kept"))
+	n.sees(label.Of("admin.title_key_kept"))
 	return sheet
 }

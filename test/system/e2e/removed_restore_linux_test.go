@@ -4,6 +4,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"testing"
+
+	"okienko/test/kit/label"
 )
 
 // TestARemovedManagementRestoresABackup loses the office after it has removed a manager's computer. That one
@@ -31,16 +33,16 @@ func TestARemovedManagementRestoresABackup(t *testing.T) {
 	manager.start()
 	manager.sees(removedText)
 	manager.presses("Escape")
-	manager.points(words("welcome.way_restore"))
-	manager.sees("Plik kopii albo folder")
+	manager.points(label.Of("welcome.way_restore"))
+	manager.sees(label.Start(4, "welcome.field_backup"))
 	manager.types(backups[0])
 	manager.presses("Return")
 	manager.typesKey(o.paper)
-	manager.sees("Te komputery nie odpowiadają")
-	manager.points("Przywróć bez nich")
-	manager.sees("Stare dane tego komputera")
-	manager.points(words("welcome.do_restore"))
-	manager.sees("Włącz pozostałe komputery")
+	manager.sees(label.Of("restore.silent"))
+	manager.points(label.Of("restore.do_without"))
+	manager.sees(label.Start(4, "computers.restore_sets_aside"))
+	manager.points(label.Of("welcome.do_restore"))
+	manager.sees(label.Start(3, "restore.done_follow"))
 	manager.presses("Return")
 	current(t, ctx, program, manager.file)
 	if kept, err := filepath.Glob(filepath.Join(filepath.Dir(manager.file), "data-aside-*")); err != nil || len(kept) != 1 {

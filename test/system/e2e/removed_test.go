@@ -7,10 +7,11 @@ import (
 	"testing"
 
 	"okienko/office/machines"
+	"okienko/test/kit/label"
 )
 
 // removedText is shown by a window whose machine was removed.
-const removedText = "nie należy już do urzędu"
+var removedText = label.Start(7, "trouble.removed")
 
 // TestARemovedComputerRejoins removes one of two computers. Its window reports that at once, and
 // again after a restart with no member reachable. With a new code it rejoins.
@@ -20,7 +21,7 @@ func TestARemovedComputerRejoins(t *testing.T) {
 	ctx, l, member := o.ctx, o.lab, o.program
 	manager := sitAt(t, ctx, l, "admin", "")
 	manager.foundsAnOffice("Tab", "Tab", "Right")
-	manager.sees(words("admin.state_current"), "F6")
+	manager.sees(label.Of("admin.state_current"), "F6")
 	kiosk := sitAt(t, ctx, l, "kiosk", kioskSettings)
 	manager.letsIn(kiosk, manager.address)
 	current(t, ctx, member, kiosk.file)
@@ -37,7 +38,7 @@ func TestARemovedComputerRejoins(t *testing.T) {
 	kiosk.sees(removedText)
 
 	manager.start()
-	manager.sees(words("admin.state_current"), "F6")
+	manager.sees(label.Of("admin.state_current"), "F6")
 	code := manager.asksForCode("Kiosk", machines.Kiosk)
 	kiosk.presses("Return") // from the page for residents to the form
 	kiosk.typesCode(code, manager.address)

@@ -4,8 +4,10 @@ import (
 	"testing"
 
 	"okienko/internal/devices/printer/fakeprinter"
+	"okienko/internal/text/textmatch"
 	"okienko/office"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // TestADeadKioskIsReplaced follows the handbook's "Replace a computer". Afterwards the manager removes both
@@ -28,14 +30,14 @@ func TestADeadKioskIsReplaced(t *testing.T) {
 	member.Kill()
 
 	kiosk := sitAt(t, ctx, o.lab, "kiosk", "kiosk: {}\n")
-	manager.isTold("Parter: nie odpowiada")
+	manager.isTold(label.Start(3, "computers.kiosk_silent", "Name", "Parter"))
 	manager.selects("Parter")
 	manager.pointsBelow("computers.do_replace")
-	manager.sees("Wymiana: Parter")
+	manager.sees(label.Of("computers.title_replace", "Name", "Parter"))
 	manager.presses("Return")
-	manager.sees("wpisz ten kod")
+	manager.sees(label.End(3, "admin.code_lead"))
 	code := manager.copies(9, codeAlphabet, isCode)
-	kiosk.sees("Dodaj ten komputer")
+	kiosk.sees(label.Of("welcome.way_join"))
 	kiosk.presses("Return")
 	_, members := o.papers(first)
 	kiosk.typesCode(code, members[0].Address)
@@ -62,10 +64,10 @@ func (n *newcomer) removes(name string) {
 	n.t.Helper()
 	n.selects(name)
 	n.presses("shift+F10")
-	n.types("Usu")
+	n.types(textmatch.Fold(label.Start(1, "admin.do_remove")))
 	n.presses("Return")
-	n.sees("Usunięcie: " + name)
+	n.sees(label.Of("admin.title_remove", "Name", name))
 	n.types(name)
 	n.presses("Return")
-	n.sees(words("computers.fact_seen"))
+	n.sees(label.Of("computers.fact_seen"))
 }

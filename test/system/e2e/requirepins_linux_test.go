@@ -3,6 +3,8 @@ package e2e
 import (
 	"regexp"
 	"testing"
+
+	"okienko/test/kit/label"
 )
 
 // The handbook's chapter on PINs: the manager gives the kiosk its staff PIN, prepares the people's, and
@@ -25,23 +27,23 @@ func TestPINsBeginWhileAClerkServes(t *testing.T) {
 	anna.sees("Anna Nowak")
 	anna.types("Anna")
 	anna.presses("Return")
-	anna.sees("wzywa nast")
+	anna.sees(label.Start(2, "desk.hint.next"))
 	anna.sees(come.shown, "F2")
-	anna.sees(words("desk.hand_serving"), "F4")
+	anna.sees(label.Of("desk.hand_serving"), "F4")
 
-	manager.sees("bez kod", "F10")
+	manager.sees(label.Start(4, "staff.prepare"), "F10")
 	manager.preparesManagersPIN()
 	pin := manager.assignsPIN() // the window has gone on to Anna
-	manager.opens("Włącz kody")
-	manager.sees("Wszyscy maj")
+	manager.opens(label.Start(2, "staff.do_require"))
+	manager.sees(label.Start(2, "staff.require_ready"))
 	manager.choosesNow()
-	manager.sees("Kto tu pracuje")
+	manager.sees(label.Of("signin.title"))
 
-	anna.sees("potem się zaloguj")
-	anna.sees("Inna osoba", "F8") // the visit is over, and the window asks for the PIN
+	anna.sees(label.End(3, "desk.line_pins_after_visit"))
+	anna.sees(label.Of("desk.do.somebody_else"), "F8") // the visit is over, and the window asks for the PIN
 	anna.types(pin)
 	anna.presses("Return")
-	anna.sees("Nowy PIN")
+	anna.sees(label.Of("desk.title_change"))
 	anna.presses("Escape") // later
 
 	o.front = front{kiosk: kiosk, desk: anna, seated: true}
@@ -49,16 +51,17 @@ func TestPINsBeginWhileAClerkServes(t *testing.T) {
 	kiosk.opensStaffMenu(staffPIN)
 }
 
-var shownStaffPIN = regexp.MustCompile(`(\d{6})\. Wida`)
+// shownStaffPIN finds the last number of six digits, since the status line is read last.
+var shownStaffPIN = regexp.MustCompile(`.*\b(\d{6})\b`)
 
 // givesStaffPIN follows the warning about a kiosk without a staff PIN, and returns the new one.
 func (n *newcomer) givesStaffPIN() string {
 	n.t.Helper()
-	n.isTold("nie ma kodu PIN")
+	n.isTold(label.Start(7, "admin.alarm_kiosk_pin"))
 	n.selects("Wejscie")
-	n.sees("PIN do menu")
-	n.points("PIN do menu")
-	n.sees("tylko teraz")
+	n.sees(label.End(3, "admin.order.staff_pin"))
+	n.points(label.End(3, "admin.order.staff_pin"))
+	n.sees(label.AfterValue(4, "admin.line_kiosk_pin"))
 	found := shownStaffPIN.FindStringSubmatch(n.LastText())
 	if found == nil {
 		n.t.Fatalf("no PIN in %q", n.LastText())

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // TestTheManagerRescuesTheOffice destroys the only voter. The manager recovers the office from the
@@ -23,16 +24,16 @@ func TestTheManagerRescuesTheOffice(t *testing.T) {
 	current(t, o.ctx, o.program, lives)
 	manager.sees("Pokoj", "F6")
 	o.desk.sees("Kancelaria")
-	o.kiosk.sees(words("kiosk.question"))
+	o.kiosk.sees(label.Of("kiosk.question"))
 	o.burns()
 
-	manager.isTold("Brak łączności")
-	manager.opens(words("admin.do_rescue"))
-	manager.sees("przepadły na zawsze")
+	manager.isTold(label.Start(2, "computers.awaits"))
+	manager.opens(label.Of("admin.do_rescue"))
+	manager.sees(label.End(3, "rescue.lead"))
 	manager.presses("Return")
-	manager.sees("Odpowiada jeden komputer")
+	manager.sees(label.Of("rescue.answer", "Count", "1"))
 	manager.confirmsRescue(o.paper)
-	manager.sees("Teraz dodaj komputery")
+	manager.sees(label.Start(3, "rescue.done_next"))
 	o.servesATicket(lives, 1)
 	if old, err := filepath.Glob(filepath.Join(filepath.Dir(lives), "data", "before-incarnation-1-*", "log.db")); err != nil || len(old) != 1 {
 		t.Errorf("the old store was not kept: %v, %v", old, err)
@@ -60,12 +61,12 @@ func TestTheManagerRescuesADamagedOffice(t *testing.T) {
 	}
 
 	manager := o.manages(damaged)
-	manager.isTold("Kopia jest na")
-	manager.sees("Ratuj urząd po awarii")
-	manager.opens(words("admin.do_rescue"))
-	manager.sees("może ruszyć z kopii")
+	manager.isTold(label.End(3, "admin.damaged_names"))
+	manager.sees(label.Of("admin.do_rescue"))
+	manager.opens(label.Of("admin.do_rescue"))
+	manager.sees(label.Start(5, "rescue.damaged_when"))
 	manager.presses("Return")
-	manager.sees("ma najnowsze dane")
+	manager.sees(label.Start(3, "rescue.newest"))
 	manager.confirmsRescue(o.paper)
 	select {
 	case <-other.Ended():
@@ -73,10 +74,10 @@ func TestTheManagerRescuesADamagedOffice(t *testing.T) {
 		t.Fatal("the other member was not told to begin anew")
 	}
 	o.runs(sound) // as its service would
-	manager.sees("Teraz dodaj komputery")
+	manager.sees(label.Start(3, "rescue.done_next"))
 	o.servesATicket(damaged, 1)
 	manager.selects("Sekretariat")
-	manager.sees(words("computers.fact_repaired"))
+	manager.sees(label.Of("computers.fact_repaired"))
 }
 
 // confirmsRescue goes from the list of computers that answer to the start of the rescue.
@@ -84,7 +85,7 @@ func (n *newcomer) confirmsRescue(paper string) {
 	n.t.Helper()
 	n.presses("Return")
 	n.typesKey(paper)
-	n.sees("Aby potwierdzić")
+	n.sees(label.Start(2, "admin.field_type_name"))
 	n.types("Lesznowola")
 	n.presses("Return")
 }
@@ -92,7 +93,7 @@ func (n *newcomer) confirmsRescue(paper string) {
 // typesKey types the recovery key from its sheet.
 func (n *newcomer) typesKey(paper string) {
 	n.t.Helper()
-	n.sees("Wpisz klucz odzyskiwania")
+	n.sees(label.Of("rescue.key_lead"))
 	key, err := os.ReadFile(paper)
 	must(n.t, err)
 	n.types(strings.TrimSpace(string(key)))

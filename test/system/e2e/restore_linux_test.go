@@ -13,6 +13,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // TestAnOfficeIsRestoredByScreenAlone follows the handbook. A restore beside the running office only
@@ -32,8 +33,8 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	appointment := o.books("residence")
 
 	manager := sitAt(t, ctx, o.lab, "admin", "")
-	manager.points(words("welcome.way_restore"))
-	manager.sees("Plik kopii albo folder")
+	manager.points(label.Of("welcome.way_restore"))
+	manager.sees(label.Start(4, "welcome.field_backup"))
 	backups, err := filepath.Glob(filepath.Join(stick, "*.backup"))
 	if err != nil || len(backups) != 1 {
 		t.Fatalf("got %v, %v, want one backup", backups, err)
@@ -41,9 +42,9 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	manager.types(backups[0])
 	manager.presses("Return")
 	manager.typesKey(o.paper)
-	manager.sees("Ten urząd teraz działa")
-	manager.sees("Kopia jest cała")
-	manager.sees(words("restore.do_manage"))
+	manager.sees(label.Start(4, "restore.runs"))
+	manager.sees(label.Start(3, "restore.whole"))
+	manager.sees(label.Of("restore.do_manage"))
 	if out := does(t, ctx, program, "status", o.file); !strings.Contains(out, "current: true") {
 		t.Fatalf("after the check the office says %s, want \"current: true\"", out)
 	}
@@ -53,17 +54,17 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 		n.window.Stop()
 	}
 	manager.presses("Escape")
-	manager.sees("Wpisz klucz odzyskiwania")
+	manager.sees(label.Of("rescue.key_lead"))
 	manager.presses("Return")
-	manager.sees("Te komputery nie odpowiadają")
-	manager.points("Przywróć bez nich")
-	manager.sees(words("restore.question"))
+	manager.sees(label.Of("restore.silent"))
+	manager.points(label.Of("restore.do_without"))
+	manager.sees(label.Of("restore.question"))
 	manager.sees("Archiwum")
 	if left, err := filepath.Glob(filepath.Join(filepath.Dir(manager.file), "data", "*")); err != nil || len(left) != 0 {
 		t.Errorf("before the confirmation the data folder holds %v, %v, want nothing", left, err)
 	}
-	manager.points(words("welcome.do_restore"))
-	manager.sees("Włącz pozostałe komputery")
+	manager.points(label.Of("welcome.do_restore"))
+	manager.sees(label.Start(3, "restore.done_follow"))
 	manager.presses("Return")
 	current(t, ctx, program, manager.file)
 
@@ -71,13 +72,13 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 		n.start()
 	}
 	must(t, lab.UntilSettled(ctx, program, manager.file, 3))
-	manager.sees(words("admin.state_current"), "F6")
-	manager.isTold("Nowsze dane odłożono")
+	manager.sees(label.Of("admin.state_current"), "F6")
+	manager.isTold(label.Start(3, "restore.replaced"))
 	must(t, lab.Until(ctx, "the desk to be listed by its name", func() bool {
 		return strings.Contains(does(t, ctx, program, "machines", manager.file), "Pokoj")
 	}))
 	manager.follows("restore.do_return")
-	manager.sees("ale bez telefonów") // only the kiosk and a public display had them
+	manager.sees(label.Start(5, "restore.line_no_contacts")) // only the kiosk and a public display had them
 	o.witness(manager.file).Until("the appointment is back, with its code", func(s *office.State) bool {
 		b, _ := s.Bookings.ByCode(appointment.Code)
 		return b.ID == appointment.Booking && b.At == appointment.At && b.Phase == booking.Booked
@@ -118,11 +119,11 @@ func TestAnAbandonedKioskJoinsAgain(t *testing.T) {
 	o.founds("second", "")
 	o.kiosk = kiosk
 	o.addsFront(o.file)
-	kiosk.points("dodaj komputer od nowa")
-	kiosk.sees("Ta strona jest dla")
+	kiosk.points(label.End(4, "rejoin.offer"))
+	kiosk.sees(label.Start(4, "rejoin.for_staff"))
 	kiosk.presses("Escape")
-	kiosk.sees(words("kiosk.question"))
-	kiosk.sees("Wpisz kod z drugiego", "ctrl+g")
+	kiosk.sees(label.Of("kiosk.question"))
+	kiosk.sees(label.Start(4, "welcome.code_lead"), "ctrl+g")
 	kiosk.types(o.invitation(o.file, "Nowy", "kiosk"))
 	kiosk.presses("Return")
 	current(t, o.ctx, o.program, kiosk.file)

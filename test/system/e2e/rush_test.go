@@ -12,6 +12,7 @@ import (
 	"okienko/office/queue"
 	"okienko/office/signage"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // rush is an office with a display of the queue, which speaks, and one that has content beside it.
@@ -53,7 +54,7 @@ func TestFourCallsAtOnce(t *testing.T) {
 			Ticket: officetest.ID(1 + i), Service: desk.Services[0], Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", NoPaper: true,
 		}))
 	}
-	o.shows(o.hall, "hall", "1 osoba")
+	o.shows(o.hall, "hall", label.Of("common.people", "Count", "1"))
 	for i, id := range desks {
 		o.check(o.Observer.Do(o.ctx, queue.CallTicket{Desk: id, Ticket: officetest.ID(1 + i)}))
 	}

@@ -10,6 +10,7 @@ import (
 	"okienko/office/queue"
 	"okienko/office/signage"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 	"okienko/widgets"
 )
 
@@ -48,7 +49,7 @@ func (o *benchOffice) timeFourCalls(d *lab.Display, withPoster bool) {
 		o.do(queue.TakeDesk{Desk: id, Clerk: string(id)})
 	}
 	if !withPoster {
-		o.check(d.Shows(o.ctx, "hall", words("hall.welcome")))
+		o.check(d.Shows(o.ctx, "hall", label.Of("hall.welcome")))
 	}
 	watch, took := o.stopwatch(d), times{}
 	for o.b.Loop() {

@@ -9,13 +9,14 @@ import (
 	"time"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 func TestAnUprightScreenIsSetUpAndLookedAfter(t *testing.T) {
 	t.Parallel()
 	manager, foyer := managerAndScreen(t, "", 720, 1280)
-	foyer.points("ekran informacyjny")
-	foyer.points(words("settings.do_finish"))
+	foyer.points(label.End(2, "viewer.no_hall"))
+	foyer.points(label.Of("settings.do_finish"))
 	manager.publishesPoster(foyer)
 	manager.looksAfter(foyer)
 	manager.provesPlaysOfDeleted("Koncert")
@@ -25,18 +26,18 @@ func TestAnUprightScreenIsSetUpAndLookedAfter(t *testing.T) {
 // looksAfter fetches a screen's picture, dims it, darkens it and restarts it.
 func (n *newcomer) looksAfter(screen *newcomer) {
 	n.t.Helper()
-	n.sees(words("screens.page.plays"), "ctrl+e")
+	n.sees(label.Of("screens.page.plays"), "ctrl+e")
 	n.sees("Koncert")
-	n.points(words("attention.do_computer"))
-	n.points(words("admin.order.picture"))
-	n.sees("Ekran o ")
+	n.points(label.Of("attention.do_computer"))
+	n.points(label.Of("admin.order.picture"))
+	n.sees(label.Of("admin.picture_at"))
 	n.seesPoster()
 	n.presses("Escape")
 
-	n.points(words("screens.do_settings"))
+	n.points(label.Of("screens.do_settings"))
 	n.points("50%")
 	n.presses("Return")
-	n.sees(words("screens.line_saved"))
+	n.sees(label.Of("screens.line_saved"))
 	screen.seesLight(100, 140)
 
 	n.presses("Return")
@@ -49,13 +50,13 @@ func (n *newcomer) looksAfter(screen *newcomer) {
 	}
 	n.presses("Return")
 	screen.seesLight(0, 0)
-	n.sees("ciemny, poza godzinami")
+	n.sees(label.Start(3, "screens.shows.dark"))
 
-	n.points(words("attention.do_computer"))
+	n.points(label.Of("attention.do_computer"))
 	n.pointsBelow("admin.order.restart")
-	n.sees("Uruchomić program ponownie")
-	n.points(words("computers.do_confirm")) // the status line below may have that word too
-	n.sees(words("admin.line_restarted"))
+	n.sees(label.Start(3, "admin.line_restart_sure"))
+	n.points(label.Of("computers.do_confirm")) // the status line below may have that word too
+	n.sees(label.Of("admin.line_restarted"))
 }
 
 // seesLight waits until the brightest green of any pixel is within a range.
@@ -78,20 +79,20 @@ func (n *newcomer) seesLight(least, most uint8) {
 // restarted screen reports its plays at once.
 func (n *newcomer) provesPlaysOfDeleted(title string) {
 	n.t.Helper()
-	n.sees(words("editor.do.new"), "ctrl+t")
-	n.sees(words("editor.fact.changed"))
+	n.sees(label.Of("editor.do.new"), "ctrl+t")
+	n.sees(label.Of("editor.fact.changed"))
 	n.presses("shift+F10")
-	n.sees(words("editor.do.delete"))
+	n.sees(label.Of("editor.do.delete"))
 	n.presses("End", "Return") // by keys, which need not aim while news of the restart change the page
-	n.sees("Usunięto")
-	n.sees(words("screens.page.plays"), "ctrl+e")
+	n.sees(label.Of("editor.done.delete"))
+	n.sees(label.Of("screens.page.plays"), "ctrl+e")
 	n.presses("F7")
-	n.sees(words("plays.head_cut"))
+	n.sees(label.Of("plays.head_cut"))
 	n.sees(title)
 	n.presses("F2")
 	n.choosesFile("")
-	n.sees(words("saving.open"))
-	files, err := filepath.Glob(filepath.Join(n.lab.Dir, "home", "okienko-emisje-*.csv"))
+	n.sees(label.Of("saving.open"))
+	files, err := filepath.Glob(filepath.Join(n.lab.Dir, "home", "okienko-"+label.Of("plays.file_name")+"-*.csv"))
 	if err != nil || len(files) != 1 {
 		n.t.Fatalf("the files are %v, %v, want one", files, err)
 	}
@@ -107,17 +108,17 @@ func (n *newcomer) missesInADrill(screen *newcomer) {
 	n.t.Helper()
 	drill := func(name string) {
 		n.presses("F1")
-		n.points(words("alert.name." + name))
-		n.points(words("alert.do_drill"))
-		n.points(words("screens.do_next"))
-		n.sees(words("alert.sure_drill"))
+		n.points(label.Of("alert.name." + name))
+		n.points(label.Of("alert.do_drill"))
+		n.points(label.Of("screens.do_next"))
+		n.sees(label.Of("alert.sure_drill"))
 		n.presses("F7")
 	}
 	drill("shelter")
-	screen.sees("ĆWICZENIE")
-	n.sees(words("alert.all_lit"))
+	screen.sees(label.Of("slide.drill"))
+	n.sees(label.Of("alert.all_lit"))
 	screen.window.Kill()
 	drill("storm")
-	n.sees("NIE pokazały")
+	n.sees(label.Start(4, "alert.unlit"))
 	n.sees("Foyer")
 }

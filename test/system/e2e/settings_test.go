@@ -11,6 +11,7 @@ import (
 	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/internal/devices/printer/search"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // TestAKioskAndADisplayAskOnTheirScreens starts with machine files that hold only the role, as the
@@ -25,39 +26,39 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	defer cancel()
 	manager := sitAt(t, ctx, l, "admin", "")
 	manager.foundsAnOffice()
-	manager.sees("Starostwo")
+	manager.sees(label.Of("setup.preset.county"))
 	manager.presses("Escape") // later
 
 	hall := sitAt(t, ctx, l, "hall", "hall: {}\n")
 	manager.letsIn(hall, manager.address)
-	hall.sees("jest właśnie ustawiany")
+	hall.sees(label.End(3, "settings.forming"))
 	manager.presses("Return")
-	manager.sees("jeszcze pusty", "F5")
+	manager.sees(label.End(2, "setup.begin_lead"), "F5")
 	manager.presses("Return") // step by step
-	manager.sees("Starostwo")
+	manager.sees(label.Of("setup.preset.county"))
 	manager.presses("Return")
-	manager.sees("Ile stanowisk ma")
+	manager.sees(label.Start(3, "setup.guide_desks_how"))
 	manager.presses("Return") // with a second computer there, no next step is proposed
 	hall.seesOwnHall()        // the only one, so there is no choice
 
 	kiosk := sitAt(t, ctx, l, "kiosk", "kiosk: {}\n")
 	manager.letsIn(kiosk, manager.address, func() {
-		kiosk.sees("Zanim odejdziesz")
+		kiosk.sees(label.Start(2, "welcome.printer_first"))
 		kiosk.presses("Return")
-		kiosk.sees("Na czym drukować")
+		kiosk.sees(label.Start(3, "settings.which_printer"))
 		kiosk.findsAPrinter()
-		for _, asks := range []string{"Wybierz PIN", "Powtórz"} {
+		for _, asks := range []string{label.Start(2, "settings.pin_choose"), label.Start(1, "service.pin_again")} {
 			kiosk.sees(asks)
 			kiosk.types("481527")
 			kiosk.presses("Return")
 		}
-		kiosk.sees(words("welcome.compare_lead"))
+		kiosk.sees(label.Of("welcome.compare_lead"))
 	})
 	kiosk.sees(ownKiosk)
 	kiosk.opensStaffMenu("481527")
 
 	hall.presses("F10")
-	hall.sees("Co ma pokazywać")
+	hall.sees(label.Start(3, "settings.which_layout"))
 	hall.presses("Return") // accept the defaults
 	hall.seesOwnHall()
 
@@ -80,11 +81,11 @@ func (n *newcomer) findsAPrinter() {
 	n.presses("F5")
 	n.sees(host)
 	n.presses("Up", "Return")
-	n.sees("rolkę papieru")
+	n.sees(label.Start(3, "settings.which_paper"))
 	n.presses("Tab", "Return")
 	_, err = paper.Wait(n.ctx, 1)
 	must(n.t, err)
-	n.sees("Bilet się wydrukowa")
+	n.sees(label.Start(3, "settings.test_done"))
 	n.presses("Return")
 }
 
@@ -92,16 +93,16 @@ func (n *newcomer) findsAPrinter() {
 func (n *newcomer) opensStaffMenu(pin string) {
 	n.t.Helper()
 	n.presses("F12")
-	n.sees("PIN")
+	n.sees(label.End(1, "service.pin"))
 	for _, digit := range pin {
 		n.presses(string(digit))
 		time.Sleep(300 * time.Millisecond) // faster digits are taken for a scanner's
 	}
-	n.sees("Nowa rolka")
+	n.sees(label.Of("service.do.paper"))
 }
 
 // ownKiosk is on the kiosk's main screen at any time of day.
-const ownKiosk = "Duże litery"
+var ownKiosk = label.Of("kiosk.large")
 
 // seesOwnHall waits for the display's board, which lists either the queues or the next days.
 func (n *newcomer) seesOwnHall() {
@@ -110,7 +111,7 @@ func (n *newcomer) seesOwnHall() {
 	defer cancel()
 	must(n.t, lab.Until(ctx, n.name+" to show its board", func() bool {
 		return slices.ContainsFunc([]string{"hall.queues", "hall.hours"}, func(key string) bool {
-			found, err := n.Reads(ctx, n.name, words(key))
+			found, err := n.Reads(ctx, n.name, label.Of(key))
 			return err == nil && found
 		})
 	}))

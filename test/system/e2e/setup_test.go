@@ -12,6 +12,7 @@ import (
 
 	"okienko/internal/machine/config"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // TestAnEmptyOfficeIsOpenedByScreenAlone goes from an empty data folder to a working office without
@@ -26,7 +27,7 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	defer cancel()
 	manager := sitAt(t, ctx, l, "admin", "")
 	manager.foundsAnOffice()
-	manager.sees("Starostwo")
+	manager.sees(label.Of("setup.preset.county"))
 	began, strokes, letters := time.Now(), manager.strokes, manager.letters
 
 	manager.opensAnOffice()
@@ -37,21 +38,21 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 		t.Errorf("%v: %s, want \"current: true\"", err, out)
 	}
 
-	manager.opens("Dodaj referat")
-	manager.sees("Pierwsza sprawa")
+	manager.opens(label.Of("setup.add.department"))
+	manager.sees(label.Of("setup.field.first_service"))
 	manager.types("Kultura")
 	manager.presses("Return") // leads to the field that is still needed
 	manager.types("Dotacja")
 	manager.presses("Return")
-	manager.sees("na zastosowanie")
+	manager.sees(label.End(2, "setup.not_applied"))
 	manager.presses("F7")
-	manager.sees("Przegląd zmian")
-	manager.sees(words("simulation.too_little")) // a new desk bears on waits
+	manager.sees(label.Of("setup.page.review"))
+	manager.sees(label.Of("simulation.too_little")) // a new desk bears on waits
 	manager.presses("F7")
-	manager.sees("Dodaj referat")
+	manager.sees(label.Of("setup.add.department"))
 
 	saved := filepath.Join(l.Dir, "saved.yaml")
-	manager.opens("Zapisz ustawienia")
+	manager.opens(label.Start(2, "setup.do_export"))
 	manager.choosesFile(saved)
 	must(t, lab.Until(ctx, "a file with the tenth department", func() bool {
 		p, err := config.ReadOffice(saved)
@@ -59,7 +60,7 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	}))
 
 	manager.presses("F9", "F8") // the next language, and more contrast
-	manager.sees("Statistics")
+	manager.sees(label.In("en", "frame.statistics"))
 	black := func() bool {
 		red, _, _, _ := manager.corner().RGBA()
 		return red == 0
@@ -67,18 +68,18 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	must(t, lab.Until(ctx, "high contrast", black))
 	manager.window.Stop()
 	manager.start()
-	manager.sees("Statistics")
+	manager.sees(label.In("en", "frame.statistics"))
 	must(t, lab.Until(ctx, "the contrast with which it was left", black))
 }
 
 // opensAnOffice goes through the guide, which proposes nine departments.
 func (n *newcomer) opensAnOffice() {
 	n.t.Helper()
-	n.sees("Starostwo")
+	n.sees(label.Of("setup.preset.county"))
 	n.presses("Return") // the kind and the hours are filled in
-	n.sees("Ile stanowisk ma")
+	n.sees(label.Start(3, "setup.guide_desks_how"))
 	n.presses("Return")
-	n.sees("Następny krok")
+	n.sees(label.Start(2, "admin.next_step"))
 }
 
 // corner returns the window's background colour.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // The times in this file begin before xdotool is started and end when the recorder has delivered
@@ -62,7 +63,7 @@ func BenchmarkKioskSpeech(b *testing.B) {
 	headphones, err := loudspeaker.Headphones(o.ctx)
 	o.check(err)
 	d, kiosk := o.window("kiosk", o.FrontDoor, kioskWidth, kioskHeight, loudspeaker.Env())
-	o.check(d.Shows(o.ctx, "kiosk", words("kiosk.question")))
+	o.check(d.Shows(o.ctx, "kiosk", label.Of("kiosk.question")))
 	o.run("off", func() { o.cost(kiosk, func() {}) })
 	for _, out := range []struct {
 		name, begin string

@@ -12,6 +12,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // The X key codes of an accessible keypad, which reports its headphone socket as keys too.
@@ -97,7 +98,7 @@ func (o *speaking) listens() {
 // callsTwo makes the second call as soon as the first is heard.
 func (o *speaking) callsTwo() {
 	o.check(o.Observer.Do(o.ctx, queue.TakeDesk{Desk: "desk-4", Clerk: "Jan Lis"}))
-	o.shows(o.desk, "desk", "wzywa nast")
+	o.shows(o.desk, "desk", label.Start(2, "desk.hint.next"))
 	o.check(o.desk.Key(o.ctx, "F2")) // once: a second press, after a slow answer, would be a further step
 	o.eventually("the chime", func() bool { return len(heardIn(o.sound)) > 0 })
 	o.check(o.Observer.Do(o.ctx, queue.CallNext{Desk: "desk-4"}))
@@ -112,19 +113,19 @@ func (o *speaking) scans() {
 		o.check(o.kiosk.Scan(o.ctx, state.Queue.Plan.StatusAddress+queue.StatusCode(firstCalled))) // ignored while it issues
 		ctx, cancel := context.WithTimeout(o.ctx, timeout/3)
 		defer cancel()
-		return o.kiosk.Shows(ctx, "kiosk", "Twoja kolej") == nil
+		return o.kiosk.Shows(ctx, "kiosk", label.Start(2, "answer.turn")) == nil
 	})
 }
 
 func (o *speaking) heardBoth() {
-	o.shows(o.desk, "desk", words("desk.shown_spoken"))
+	o.shows(o.desk, "desk", label.Of("desk.shown_spoken"))
 	o.until("both calls to be spoken", func(s *office.State) bool {
 		return len(s.Queue.Calls) == 2 && slices.ContainsFunc(s.Queue.Calls[1].Shown, func(s queue.Shown) bool { return s.Spoken })
 	})
-	first := rendered(o.t, "pl", "Bilet be, zero zero jeden, pokój trzy, stanowisko trzy.")
+	first := rendered(o.t, "pl", spokenCall("pl", "be, zero zero jeden", "trzy", "trzy"))
 	second := slices.Concat(
-		rendered(o.t, "pl", "Bilet be, zero zero dwa, pokój trzy, stanowisko cztery."), make([]float64, sampleRate/4),
-		rendered(o.t, "uk", "Талон бе, нуль нуль два, кабінет три, віконце чотири."),
+		rendered(o.t, "pl", spokenCall("pl", "be, zero zero dwa", "trzy", "cztery")), make([]float64, sampleRate/4),
+		rendered(o.t, "uk", spokenCall("uk", "бе, нуль нуль два", "три", "чотири")),
 	)
 	var got []passage
 	o.eventually("the end of the recording", func() bool { // a passage that is still growing can look like two
@@ -138,6 +139,12 @@ func (o *speaking) heardBoth() {
 	for i, want := range [][]float64{first, second} {
 		o.isCall(got[2*i], got[2*i+1], want)
 	}
+}
+
+// spokenCall returns the sentence of a call, given its numbers in words.
+func spokenCall(lang, number, room, desk string) string {
+	where := label.In(lang, "answer.room", "Rooms", room) + ", " + label.In(lang, "answer.desk", "Number", desk)
+	return label.In(lang, "hall.say_call", "Number", number, "Where", where)
 }
 
 // tolerance is for the edges of a passage, in seconds. A sound that is cut or overlaps another is

@@ -9,6 +9,9 @@ import (
 	"time"
 
 	"github.com/xuri/excelize/v2"
+
+	"okienko/internal/text/textmatch"
+	"okienko/test/kit/label"
 )
 
 // The handbook's chapter on statistics: a visit that was finished with F8 is in the summary and in the workbook.
@@ -20,26 +23,26 @@ func TestAVisitReachesTheMonthsReport(t *testing.T) {
 	number := o.servesATicket(manager.file, 1)
 	manager.answersAComplaint(number)
 
-	manager.sees(words("figures.heat"), "F4")
-	manager.sees(words("figures.timeline.day"))
+	manager.sees(label.Of("figures.heat"), "F4")
+	manager.sees(label.Of("figures.timeline.day"))
 	path := filepath.Join(t.TempDir(), "raport.xlsx")
 	manager.presses("F2")
 	manager.choosesFile(path)
-	manager.sees(words("saving.saved"))
+	manager.sees(label.Of("saving.saved"))
 
 	book, err := excelize.OpenFile(path)
 	must(t, err)
 	defer book.Close()
 	rows, err := book.GetRows(book.GetSheetName(0))
 	must(t, err)
-	if !slices.ContainsFunc(rows, func(row []string) bool { return slices.Equal(row, []string{words("figures.head.people"), "1"}) }) {
+	if !slices.ContainsFunc(rows, func(row []string) bool { return slices.Equal(row, []string{label.Of("figures.head.people"), "1"}) }) {
 		t.Errorf("the first sheet is %q, want a row with one person", rows)
 	}
-	if sheets := book.GetSheetList(); slices.Contains(sheets, words("figures.topic.outcome")) {
+	if sheets := book.GetSheetList(); slices.Contains(sheets, label.Of("figures.topic.outcome")) {
 		t.Errorf("no outcome was recorded, and the sheets are %q", sheets)
 	}
 
-	manager.types("zakres") // the period has the focus
+	manager.types(textmatch.Fold(label.End(1, "figures.period.own"))) // the period has the focus
 	manager.presses("Return")
 	zone, err := time.LoadLocation("Europe/Warsaw")
 	must(t, err)
@@ -47,7 +50,7 @@ func TestAVisitReachesTheMonthsReport(t *testing.T) {
 	manager.presses("Tab", "ctrl+a")
 	manager.types("1.01.2999")
 	manager.presses("Return")
-	manager.sees("Wpisz daty")
+	manager.sees(label.Start(2, "figures.line_wrong_date"))
 }
 
 // answersAComplaint is the handbook's chapter "I was skipped".
@@ -55,11 +58,11 @@ func (n *newcomer) answersAComplaint(number string) {
 	t := n.t
 	t.Helper()
 	n.opens(number)
-	n.sees(words("skipped.part_course"))
+	n.sees(label.Of("skipped.part_course"))
 	path := filepath.Join(t.TempDir(), "bilet.pdf")
 	n.presses("F2")
 	n.choosesFile(path)
-	n.sees(words("saving.saved"))
+	n.sees(label.Of("saving.saved"))
 	if paper, err := os.ReadFile(path); err != nil || !bytes.Contains(paper, []byte("/Count 1\n")) {
 		t.Errorf("%d bytes are no PDF of one page: %v", len(paper), err)
 	}

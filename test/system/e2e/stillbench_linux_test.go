@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // calm is how long after its start or any input a window counts as still.
@@ -60,10 +61,10 @@ func (o *benchOffice) launchers(bare string, sound *lab.Sound) []launcher {
 	}
 	return []launcher{
 		{"bare", deskWidth, deskHeight, "", func(env []string) (*lab.Process, error) { return o.Start("bare", env, bare) }},
-		ours("kiosk", o.FrontDoor, kioskWidth, kioskHeight, words("kiosk.question")),
+		ours("kiosk", o.FrontDoor, kioskWidth, kioskHeight, label.Of("kiosk.question")),
 		ours("desk", o.Clerk, deskWidth, deskHeight, "Kancelaria"),
-		ours("hall", o.Hall, hallWidth, hallHeight, words("hall.queues")),
-		ours("admin", manager, 1100, 720, "Godziny dzisiaj"),
+		ours("hall", o.Hall, hallWidth, hallHeight, label.Of("hall.queues")),
+		ours("admin", manager, 1100, 720, label.Of("now.do.hours")),
 	}
 }
 

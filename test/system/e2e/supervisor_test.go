@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"okienko/internal/status/feed"
-	"okienko/internal/text/i18n"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // supervisedOffice is an office in which the clerk's window supervises its machine's member. The
@@ -87,8 +87,8 @@ func (o *supervisedOffice) works() {
 	o.check(o.Observer.Do(o.ctx, queue.IssueTicket{
 		Ticket: id, Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "entrance",
 	}))
-	o.steps(o.desk, "desk", id, step{"wzywa nast", "F2", queue.Called}, come, leave)
-	o.shows(o.desk, "desk", "Nikogo nie obsługujesz")
+	o.steps(o.desk, "desk", id, step{label.Start(2, "desk.hint.next"), "F2", queue.Called}, come, leave)
+	o.shows(o.desk, "desk", label.Of("desk.hand_empty"))
 }
 
 // sits signs the clerk in; the name is remembered from the first time.
@@ -96,15 +96,14 @@ func (o *supervisedOffice) sits() {
 	o.t.Helper()
 	o.shows(o.desk, "desk", "Anna Nowak")
 	o.check(o.desk.Key(o.ctx, "Return"))
-	o.shows(o.desk, "desk", "Stanowisko 3")
+	o.shows(o.desk, "desk", label.Of("desk.title_desk", "Number", "3"))
 }
 
 // showsTrouble waits for a trouble's message. It matches only the start, because lines may wrap
 // anywhere.
 func (o *supervisedOffice) showsTrouble(trouble feed.Trouble) {
 	o.t.Helper()
-	words := strings.Fields(i18n.Translate("pl", "trouble."+string(trouble), 0, nil))
-	o.shows(o.desk, "desk", strings.Join(words[:4], " "))
+	o.shows(o.desk, "desk", label.Start(4, "trouble."+string(trouble)))
 }
 
 func (o *supervisedOffice) startsItsMember() {
@@ -220,10 +219,10 @@ func (o *supervisedOffice) spoil(name string, part int64) {
 }
 
 func (o *supervisedOffice) newer() {
-	label := filepath.Join(o.Clerk.Data, "okienko.json")
-	text, err := os.ReadFile(label)
+	file := filepath.Join(o.Clerk.Data, "okienko.json")
+	text, err := os.ReadFile(file)
 	o.check(err)
-	o.check(os.WriteFile(label, []byte(strings.Replace(string(text), `"format":1`, `"format":99`, 1)), 0o600))
+	o.check(os.WriteFile(file, []byte(strings.Replace(string(text), `"format":1`, `"format":99`, 1)), 0o600))
 	o.opens()
 	o.showsTrouble(feed.DataNewer)
 	began := time.Now()

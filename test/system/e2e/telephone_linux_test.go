@@ -8,6 +8,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/queue"
 	"okienko/office/trace"
+	"okienko/test/kit/label"
 )
 
 const callersPhone = "601 234 567"
@@ -28,32 +29,32 @@ func TestAppointmentsAtTheDesk(t *testing.T) {
 	o.check(o.Observer.Do(o.ctx, booking.BookByStaff{Booking: other, Service: "residence", At: queue.At(clock.at(12, 0)), Lang: "pl"}))
 	o.signIn("Anna Nowak")
 
-	o.answers("Następna wizyta", "", "ctrl+u")
-	o.answers(words("agenda.new"), "pesel", "Return")
-	o.answers(words("agenda.first_free"), "", "ctrl+k", "Return")
-	o.answers(words("desk.do.other_time"), callersPhone, "Return")
+	o.answers(label.Of("agenda.next"), "", "ctrl+u")
+	o.answers(label.Of("agenda.new"), "pesel", "Return")
+	o.answers(label.Of("agenda.first_free"), "", "ctrl+k", "Return")
+	o.answers(label.Of("desk.do.other_time"), callersPhone, "Return")
 	called := o.untilBooking("booked for a later day", func(b booking.Booking) bool { return b.At > queue.At(clock.at(23, 0)) })
 
-	o.answers(words("agenda.code"), "", "ctrl+6")
-	o.answers(words("agenda.close"), callersPhone)
+	o.answers(label.Of("agenda.code"), "", "ctrl+6")
+	o.answers(label.Of("agenda.close"), callersPhone)
 	o.until("the search in the audit trail", func(s *office.State) bool {
 		return slices.ContainsFunc(s.Queue.Traced, func(e queue.Traced) bool { return e.What == trace.RecordContactView{}.Kind() })
 	})
 	o.answers("Numer PESEL", "", "Return")
-	o.answers(words("agenda.why.other_day"), "", "4")
+	o.answers(label.Of("agenda.why.other_day"), "", "4")
 	o.answers(callersPhone, "", "2")
-	o.answers(words("agenda.first_free"), "", "Return")
+	o.answers(label.Of("agenda.first_free"), "", "Return")
 	o.untilBooking("moved", func(b booking.Booking) bool { return b.Code == called.Code && b.At == queue.At(clock.at(8, 30)) })
 
-	o.answers(words("agenda.code"), "", "ctrl+6")
-	o.answers(words("agenda.close"), called.Code, "Return")
-	o.answers("Wizyta "+called.Code, "", "1")
+	o.answers(label.Of("agenda.code"), "", "ctrl+6")
+	o.answers(label.Of("agenda.close"), called.Code, "Return")
+	o.answers(label.Of("agenda.advice", "Code", called.Code), "", "1")
 	o.untilBooking("checked in", func(b booking.Booking) bool { return b.ID == called.ID && b.Phase == booking.Arrived })
 
-	o.answers(words("desk.do.told"), "", "ctrl+6")
-	o.answers(words("agenda.close"), o.untilBooking("the other", func(b booking.Booking) bool { return b.ID == other }).Code, "Return")
-	o.answers(words("agenda.back"), "", "3")
-	o.answers("Tego nie", "", "Return")
+	o.answers(label.Of("desk.do.told"), "", "ctrl+6")
+	o.answers(label.Of("agenda.close"), o.untilBooking("the other", func(b booking.Booking) bool { return b.ID == other }).Code, "Return")
+	o.answers(label.Of("agenda.back"), "", "3")
+	o.answers(label.AfterValue(2, "agenda.ask_call_off"), "", "Return")
 	o.untilBooking("cancelled", func(b booking.Booking) bool { return b.ID == other && b.Phase == booking.Cancelled })
 	o.noFileHolds(callersPhone)
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"okienko/office"
+	"okienko/test/kit/label"
 )
 
 // TestAComputerWithTheSecretsIsStolen follows the handbook's page on theft. The stolen one is a display
@@ -21,21 +22,21 @@ func TestAComputerWithTheSecretsIsStolen(t *testing.T) {
 	stolen.Kill()
 
 	manager := o.manages(o.file)
-	manager.sees("Kto tu pracuje")
+	manager.sees(label.Of("signin.title"))
 	manager.signsInWithPIN("Zofia", zofiasFirstPIN)
 	manager.choosesPIN("580317")
 	manager.sees("Zaplecze", "F6")
 	manager.removes("Zaplecze")
 	manager.follows("place.way")
-	manager.points(words("place.do_change"))
-	manager.sees("jeszcze raz")
-	manager.points(words("place.do_change"))
-	manager.sees("1 osoba musi")
-	manager.sees(words("place.step_done"))
+	manager.points(label.Of("place.do_change"))
+	manager.sees(label.Start(3, "place.line_sure"))
+	manager.points(label.Of("place.do_change"))
+	manager.sees(label.Start(3, "place.todo_pins", "Count", "1"))
+	manager.sees(label.Of("place.step_done"))
 
 	manager.window.Stop()
 	manager.start()
-	manager.sees("Kto tu pracuje")
+	manager.sees(label.Of("signin.title"))
 	manager.signsInWithPIN("Zofia", "580317")
 	manager.choosesPIN("904172")
 	witness.Until("nothing that the thief has counts any more", func(s *office.State) bool {

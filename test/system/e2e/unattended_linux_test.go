@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 	"okienko/test/kit/loopback"
 )
 
@@ -28,17 +29,17 @@ func TestADisplayLivesUnattended(t *testing.T) {
 	defer cancel()
 	manager := sitAt(t, ctx, l, "admin", "")
 	manager.foundsAnOffice("Tab", "Tab", "Right")
-	manager.sees(words("admin.state_current"), "F6")
+	manager.sees(label.Of("admin.state_current"), "F6")
 	hall := rollOutDisplay(manager, "Parter")
 	hall.seesTheBoard()
 
-	manager.sees(words("admin.sound.no_sound"))
+	manager.sees(label.Of("admin.sound.no_sound"))
 	manager.selects("Parter")
-	manager.points(words("admin.order.picture"))
-	manager.sees("Ekran o ")
+	manager.points(label.Of("admin.order.picture"))
+	manager.sees(label.Of("admin.picture_at"))
 	manager.seesTheBoard()
 	manager.presses("Escape")
-	manager.points("Który to")
+	manager.points(label.Of("admin.order.identify"))
 	hall.sees("Parter")
 
 	for killed, last := 0, 0; killed < 5; killed++ {
@@ -47,11 +48,11 @@ func TestADisplayLivesUnattended(t *testing.T) {
 		must(t, syscall.Kill(pid, syscall.SIGKILL))
 		last = pid
 	}
-	hall.sees("Ten ekran nie działa")
-	manager.sees("5 w ciągu 10 minut")
+	hall.sees(label.Of("broken.hall"))
+	manager.sees(label.Of("admin.crashes", "Count", "5"))
 	manager.pointsBelow("admin.order.restart")
 	manager.pointsBelow("computers.do_confirm")
-	if !hall.seesGone(ctx, "Ten ekran nie działa") {
+	if !hall.seesGone(ctx, label.Of("broken.hall")) {
 		t.Fatal("the display stays out of order")
 	}
 	hall.seesTheBoard()
@@ -72,14 +73,14 @@ func TestADisplayLivesUnattended(t *testing.T) {
 func rollOutDisplay(manager *newcomer, name string) *newcomer {
 	t, l := manager.t, manager.lab
 	t.Helper()
-	manager.opens(words("admin.way_roll_out"))
-	manager.sees(words("admin.field_places"))
+	manager.opens(label.Of("admin.way_roll_out"))
+	manager.sees(label.Of("admin.field_places"))
 	manager.presses("Right", "Right", "Right")
-	manager.sees("Gdzie stoi")
+	manager.sees(label.Start(2, "place.field"))
 	manager.presses("Tab", "Tab", "Tab")
 	manager.types("2")
 	manager.presses("Return")
-	manager.sees("Zapisano")
+	manager.sees(label.Of("admin.line_saved"))
 	manager.presses("Escape")
 	answers := filepath.Join(manager.home, "okienko-answers-hall.yaml")
 	text, err := os.ReadFile(answers)
@@ -131,8 +132,8 @@ func childOf(p *lab.Process) int {
 // savesForSupport saves the file for support, and returns the names and texts in it.
 func (n *newcomer) savesForSupport() string {
 	n.t.Helper()
-	n.opens(words("admin.way_support"))
-	n.sees("Zapisano")
+	n.opens(label.Of("admin.way_support"))
+	n.sees(label.Of("admin.line_saved"))
 	saved, _ := filepath.Glob(filepath.Join(n.home, "okienko-support-*.zip"))
 	if len(saved) != 1 {
 		n.t.Fatalf("the files are %v, want one", saved)

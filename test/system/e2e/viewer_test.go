@@ -19,6 +19,7 @@ import (
 	"okienko/office/queue"
 	"okienko/office/signage"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 func hang(id signage.ItemID, p signage.Post) signage.SaveItem {
@@ -103,13 +104,13 @@ func TestAnInformationScreen(t *testing.T) {
 		desk, _ := state.Queue.Plan.Desk("desk-3")
 		o.check(o.Observer.Do(o.ctx, queue.IssueTicket{Ticket: queue.TicketID(strings.Repeat("a", 32)), Service: desk.Services[0], Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl"}))
 		o.check(o.Observer.Do(o.ctx, queue.CallNext{Desk: "desk-3"}))
-		o.shows(o.hall, "call", "Stanowisko 3")
+		o.shows(o.hall, "call", label.Of("hall.desk", "Number", "3"))
 		showsPoster("call")
 	})
 	o.run("an alert is lit", func() {
 		o.check(o.Observer.Do(o.ctx, signage.RaiseAlert{Alert: "a", Title: signage.Words{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 5}))
 		o.until("the screen's word", func(s *office.State) bool { a, _ := s.Signage.Alert("a"); return a.HasLit("foyer") })
-		o.shows(o.hall, "alert", "ALARM")
+		o.shows(o.hall, "alert", label.Of("slide.alarm"))
 		o.check(o.Observer.Do(o.ctx, signage.EndAlert{Alert: "a"}))
 		showsPoster("poster")
 	})

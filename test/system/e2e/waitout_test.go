@@ -8,6 +8,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // TestComputersThatAreOffAreSwitchedOn follows the handbook's "Wait it out". Two of three members are shut
@@ -22,7 +23,7 @@ func TestComputersThatAreOffAreSwitchedOn(t *testing.T) {
 	o.begin()
 	f := o.front()
 	f.sitsDown()
-	f.kiosk.sees(words("kiosk.question"))
+	f.kiosk.sees(label.Of("kiosk.question"))
 	o.check(lab.UntilSettled(o.ctx, member, o.Clerk.File, 3))
 
 	o.check(o.Observer.Do(o.ctx, machines.SetNight{Machine: machines.ID(o.Clerk.ID)}))
@@ -44,7 +45,7 @@ func TestComputersThatAreOffAreSwitchedOn(t *testing.T) {
 
 	o.members[o.Clerk.ID].Kill()
 	o.switchesOn(o.Hall, o.FrontDoor)
-	f.desk.sees("na pewno ma najnowsze")
+	f.desk.sees(label.Of("computers.awaits"))
 	f.desk.sees(o.Clerk.ID)
 	o.switchesOn(o.Clerk)
 	o.check(lab.UntilSettled(o.ctx, member, o.Clerk.File, 3))

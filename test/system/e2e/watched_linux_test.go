@@ -10,6 +10,7 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 	"okienko/test/kit/loopback"
 )
 
@@ -67,9 +68,9 @@ func TestAWindowShowsWhyTheAnswerFileFails(t *testing.T) {
 	must(t, os.Mkdir(answers, 0o700))
 	u.runs("member", "service", "-answers", answers)
 	u.runs("kiosk")
-	u.sees("To jest folder")
+	u.sees(label.Start(3, "mistake.folder"))
 	must(t, os.Remove(answers))
-	if !u.seesGone(u.ctx, "To jest folder") {
+	if !u.seesGone(u.ctx, label.Start(3, "mistake.folder")) {
 		t.Error("the complaint outlasts the file")
 	}
 }
@@ -80,7 +81,7 @@ func TestAWindowLogsWhyItCannotStart(t *testing.T) {
 	must(t, os.MkdirAll(filepath.Join(u.home, "data"), 0o700))
 	must(t, os.WriteFile(filepath.Join(u.home, "machine.yaml"), []byte("lisen: "+loopback.Address()+"\n"), 0o600))
 	u.runs("hall")
-	u.sees(words("common.cannot_start"))
+	u.sees(label.Of("common.cannot_start"))
 	if log, err := os.ReadFile(filepath.Join(u.home, "data", "logs", "hall.log")); !strings.Contains(string(log), "machine.yaml:1") {
 		t.Errorf("the log is %q, %v, want it to name machine.yaml:1", log, err)
 	}
@@ -93,14 +94,14 @@ func TestThePageOutOfOrderSpeaksOnAKey(t *testing.T) {
 	must(t, err)
 	u.env = append(u.env, sound.Env()...)
 	u.runs("kiosk", "-out-of-order")
-	u.sees("Biletomat nie działa")
+	u.sees(label.Of("broken.kiosk"))
 	if heard := heardIn(sound); len(heard) > 0 {
 		t.Errorf("%.2f s of sound before any key", seconds(heard))
 	}
 	want := -tolerance
 	for _, lang := range i18n.Codes() {
 		for _, key := range []string{"broken.kiosk", "broken.kiosk_instead"} {
-			want += seconds(withoutPauses(rendered(t, lang, i18n.Translate(lang, key, 0, nil))))
+			want += seconds(withoutPauses(rendered(t, lang, label.In(lang, key))))
 		}
 	}
 	// A busy machine can lose a key or drop a piece of sound. Each key says the page from its start.
@@ -129,7 +130,7 @@ func TestTheWatchdogRestartsAWindowThatHasGoneBlank(t *testing.T) {
 	u.xdotool("windowreparent", u.xdotool("search", "--sync", "--onlyvisible", "--name", "^black$"), window)
 	u.logs("watchdog", "the picture has become one colour")
 	u.logs("watchdog", "the picture stands still")
-	u.sees(words("welcome.way_join"))
+	u.sees(label.Of("welcome.way_join"))
 }
 
 func TestThePageOutOfOrderSpeaksAtATouch(t *testing.T) {
@@ -139,6 +140,6 @@ func TestThePageOutOfOrderSpeaksAtATouch(t *testing.T) {
 	must(t, err)
 	u.env = append(u.env, sound.Env()...)
 	u.runs("kiosk", "-out-of-order")
-	u.points("Biletomat nie działa")
+	u.points(label.Of("broken.kiosk"))
 	must(t, lab.Until(u.ctx, "speech", func() bool { return seconds(heardIn(sound)) > 1 }))
 }

@@ -8,6 +8,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // mendsTheMail follows the first two rows of the handbook's table "When something fails".
@@ -17,7 +18,7 @@ func (v *visit) mendsTheMail() {
 	v.sendsBooking()
 	v.until("its mail to wait", func(s *office.State) bool { return len(s.Bookings.Outbox) > 0 })
 	v.setClocks(0, 8, 35) // the mail is late, and the appointment still to come
-	v.manager.isTold("Poczta do mieszkańców nie wychodzi")
+	v.manager.isTold(label.Of("admin.alarm_mail"))
 
 	v.mail.Interfere(func(step mailtest.Step, _ string) error {
 		if step == mailtest.Recipient {
@@ -26,9 +27,9 @@ func (v *visit) mendsTheMail() {
 		return nil
 	})
 	v.manager.follows("unreached.do_open")
-	v.manager.sees(words("unreached.refused"))
-	v.manager.points(words("unreached.do_dismiss_all"))
-	v.manager.sees(words("unreached.nobody"))
+	v.manager.sees(label.Of("unreached.refused"))
+	v.manager.points(label.Of("unreached.do_dismiss_all"))
+	v.manager.sees(label.Of("unreached.nobody"))
 	v.manager.presses("F3")
 	v.mail.Interfere(nil)
 }
@@ -46,10 +47,10 @@ func (v *visit) endsAFlood() {
 	v.check(pages.Do(v.ctx, booking.ReportFlood{Suspects: []booking.ID{robots}}))
 
 	v.manager.follows("flood.do_open")
-	v.manager.points("1 i wznów")
-	v.manager.sees("Tego nie można cofnąć")
-	v.manager.points("1 i wznów")
-	v.manager.sees("znów działa")
+	v.manager.points(label.End(3, "flood.do_cancel", "Count", "1"))
+	v.manager.sees(label.Start(4, "flood.line_again"))
+	v.manager.points(label.End(3, "flood.do_cancel", "Count", "1"))
+	v.manager.sees(label.End(2, "flood.line_done"))
 	v.until("one booking to be cancelled", func(s *office.State) bool {
 		b, _ := s.Bookings.Booking(robots)
 		return s.Bookings.Flood == 0 && b.Phase == booking.Cancelled

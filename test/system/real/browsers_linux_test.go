@@ -9,6 +9,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"
+	"okienko/test/kit/label"
 	"okienko/test/kit/onlineoffice"
 	"okienko/test/kit/suite"
 )
@@ -57,13 +58,13 @@ func (b tab) booksAndCancels(s *site) {
 	token := strings.Trim(b.eval(`location.pathname.split("/")[2]`), `"`)
 	b.open(s.ConfirmPath(booking.Token(token)) + "?lang=pl")
 	b.follow(submit)
-	b.untilText("24 listopada 2026, 9:00")
+	b.untilText("24 " + label.Of("date.november") + " 2026, 9:00")
 	b.until(`!document.getElementById("print").hidden`)
 	b.fitsItsWindow()
 	phaseIs(booking.Booked)
 	b.follow("#cancel")
 	b.follow(submit)
-	b.untilText(fixedText("pl", "book.cancelled_heading"))
+	b.untilText(label.Of("book.cancelled_heading"))
 	phaseIs(booking.Cancelled)
 }
 
@@ -73,7 +74,7 @@ func (b tab) provesWork() {
 		b.open(bookingPath + "?lang=en")
 		b.until(`document.querySelector("[data-challenge]").value`)
 		b.follow(submit)
-		b.untilText(fixedText("en", "book.contact_heading"))
+		b.untilText(label.In("en", "book.contact_heading"))
 	}
 }
 
@@ -85,27 +86,27 @@ const countTones = `(start => {
 func (b tab) followsATicket(s *site) {
 	s.issue()
 	b.open(s.issue() + "?lang=en")
-	b.untilText("Ahead of you: 1 person")
+	b.untilText(label.In("en", "answer.ahead", "Count", "1"))
 	b.until(`document.getElementById("reload").hidden`)
 	b.eval(countTones)
 	b.click("#lit")
 	b.until(`window.tones === 2`)
 	s.callNext()
-	b.untilText("You are next")
+	b.untilText(label.In("en", "answer.next"))
 	s.web.stop()
-	b.untilText("Not current since 10:")
+	b.untilText(label.In("en", "site.not_current", "Time", "10:…"))
 	s.startWeb()
 	b.until(`!document.querySelector("#contact .notice")`)
 	s.Staff.Must(queue.StartServing{Desk: citizensDesk})
 	s.Staff.Must(queue.FinishServing{Desk: citizensDesk})
 	b.eval("window.tones = 0")
 	s.callNext()
-	b.until(`window.tones >= 6 && document.title.startsWith("B002: It is your turn")`)
+	b.until(fmt.Sprintf(`window.tones >= 6 && document.title.startsWith(%q)`, "B002: "+label.StartIn("en", 4, "answer.turn")))
 	b.fitsItsWindow()
 }
 
 func (b tab) showsTheBoard(s *site) {
-	const reconnecting = "Przywracamy łączność"
+	reconnecting := label.Of("hall.reconnecting")
 	shows := func(text, not string) {
 		b.t.Helper()
 		b.until(fmt.Sprintf("document.body.innerText.includes(%q) && !document.body.innerText.includes(%q)", text, not))

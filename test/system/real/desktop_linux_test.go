@@ -4,7 +4,6 @@ import (
 	"context"
 	"image"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"okienko/internal/text/i18n"
@@ -12,6 +11,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 )
 
 // desktop is the example office, with its windows on GNOME.
@@ -82,8 +82,8 @@ func (d *desktop) untilState(what string, ok func(*office.State) bool) {
 }
 
 // Parts of the windows' titles.
-const (
-	deskTitle, barTitle, managerTitle = "Stanowisko pracy", "Wąski pasek", "Zarządzanie"
+var (
+	deskTitle, barTitle, managerTitle = label.Of("welcome.program.desk"), label.Of("desk.do.bar"), label.Of("welcome.program.admin")
 	keysDialogTitle, editorTitle      = "Add Keyboard Shortcuts", "Editor"
 )
 
@@ -99,7 +99,7 @@ func (d *desktop) openDesk() *lab.Process {
 func (d *desktop) addKeys() {
 	d.t.Helper()
 	dialog := d.untilWindow(keysDialogTitle, onTop, hasKeyboard)
-	d.sees(words("desk.anywhere.job.alarm"))
+	d.sees(label.Of("desk.anywhere.job.alarm"))
 	d.click(image.Pt(dialog.area().Max.X-40, dialog.Y+22))
 	d.untilWindow(deskTitle, onTop, hasKeyboard)
 }
@@ -111,7 +111,7 @@ func (d *desktop) signIn() {
 	d.write("Anna Nowak")
 	d.sees("Anna Now") // the cursor spoils the last letter
 	d.press("Return")
-	d.sees(words("desk.hand_empty"))
+	d.sees(label.Of("desk.hand_empty"))
 }
 
 func (d *desktop) openManager() *lab.Process {
@@ -138,10 +138,4 @@ func (d *desktop) typeInEditor() {
 	d.write("a")
 	d.typed += "a"
 	d.untilWindow(editorTitle + " [" + d.typed + "]")
-}
-
-// words returns a text of the windows.
-func words(key string) string {
-	text, _, _ := strings.Cut(i18n.Translate("pl", key, 0, nil), "…")
-	return text
 }

@@ -8,11 +8,12 @@ import (
 	"time"
 
 	"okienko/office"
+	"okienko/test/kit/label"
 	"okienko/test/kit/suite"
 )
 
 // The end of the warning that the desktop has given no keys.
-const keysWarning = "jeszcze nie działa"
+var keysWarning = label.End(3, "desk.anywhere.forbidden")
 
 func TestDesktopGivesTheKeys(t *testing.T) {
 	suite.Real(t, "GNOME")
@@ -38,7 +39,7 @@ func TestDesktopGivesTheKeys(t *testing.T) {
 	d.untilWindow(deskTitle, onTop, hasKeyboard)
 
 	d.press("Control_L+9")
-	d.clickOn(words("desk.anywhere.job.next"))
+	d.clickOn(label.Of("desk.anywhere.job.next"))
 	d.sees("ScrollLock")
 	d.write("pause")
 	d.untilGone("ScrollLock")
@@ -63,8 +64,9 @@ func TestDesktopGivesTheKeys(t *testing.T) {
 func (d *desktop) untilKeysWork() {
 	d.t.Helper()
 	d.press("Control_L+9")
-	d.sees(words("desk.anywhere.works"))
-	d.untilGone("nie działa")
+	d.sees(label.Of("desk.anywhere.works"))
+	d.untilGone(label.End(2, "desk.anywhere.forbidden"))
+	d.untilGone(label.End(2, "desk.anywhere.notice", "Key", ""))
 	d.keep("keys")
 	d.press("Escape")
 }
@@ -100,7 +102,7 @@ func TestDesktopWithoutKeysIsWarnedOf(t *testing.T) {
 	d := startDesktop(t, 1)
 	d.open("desk", d.office.Clerk)
 	d.untilWindow(keysDialogTitle, onTop, hasKeyboard)
-	d.sees(words("desk.anywhere.job.alarm"))
+	d.sees(label.Of("desk.anywhere.job.alarm"))
 	d.press("Escape")
 	d.signIn()
 	d.sees(keysWarning)
@@ -119,7 +121,7 @@ func TestDesktopLearnsAUSBButton(t *testing.T) {
 	write(t, file, strings.Replace(read(t, file), "desk:\n", "desk:\n  keys: {alarm: F14, window: F15}\n", 1))
 	d.open("desk", d.office.Clerk)
 	d.untilWindow(keysDialogTitle, onTop, hasKeyboard)
-	d.clickOn(words("desk.anywhere.job.alarm"))
+	d.clickOn(label.Of("desk.anywhere.job.alarm"))
 	d.sees("Allow inhibiting shortcuts")
 	d.clickOn("Deny") // only keys that GNOME itself uses would need that
 	d.sees("Enter new shortcut")
@@ -129,9 +131,9 @@ func TestDesktopLearnsAUSBButton(t *testing.T) {
 	d.untilGone("Enter new shortcut")
 	d.addKeys()
 	d.signIn()
-	d.sees("klawisz F15 nie działa")
+	d.sees(label.Of("desk.anywhere.notice", "Key", "F15"))
 	d.press("Control_L+9")
-	d.sees(words("desk.anywhere.works"))
+	d.sees(label.Of("desk.anywhere.works"))
 	d.keep("keys")
 	d.openEditor()
 	d.eval(pressButton, nil)

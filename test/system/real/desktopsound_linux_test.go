@@ -12,6 +12,7 @@ import (
 	"okienko/office/queue"
 	"okienko/sounds"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
 	"okienko/test/kit/suite"
 )
 
@@ -84,7 +85,9 @@ func TestDesktopPlaysACallThroughPipeWire(t *testing.T) {
 	})
 	untilSilent(t, loudspeaker)
 
-	said, err := speech.Installed("").Render(t.Context(), speech.Sentence{Lang: "pl", Text: "Bilet be, zero zero jeden, pokój trzy, stanowisko trzy."})
+	where := label.Of("answer.room", "Rooms", "trzy") + ", " + label.Of("answer.desk", "Number", "trzy")
+	call := label.Of("hall.say_call", "Number", "be, zero zero jeden", "Where", where)
+	said, err := speech.Installed("").Render(t.Context(), speech.Sentence{Lang: "pl", Text: call})
 	check(t, err)
 	seconds, energy := heardOn(loudspeaker)
 	wantSeconds, wantEnergy := audible(slices.Concat(leftOf(sounds.Chime()), leftOf(said)))
@@ -123,7 +126,7 @@ func TestDesktopKeepsSpeechInTheHeadphones(t *testing.T) {
 	d := startDesktop(t, 1)
 	loudspeaker := d.startPipeWire()
 	d.open("kiosk", d.office.FrontDoor)
-	d.sees(words("kiosk.question"))
+	d.sees(label.Of("kiosk.question"))
 	headset, err := d.Output(t.Context(), d.sound, "headphones", "sink_properties=device.form_factor=headset")
 	check(t, err)
 	d.untilHeard("kiosk", headset, 2)        // more than one sentence

@@ -13,6 +13,7 @@ import (
 
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/test/kit/label"
 	"okienko/test/kit/suite"
 )
 
@@ -52,11 +53,11 @@ func (d *desktop) follows(text string, width float64) {
 
 func (d *desktop) showsKiosk() {
 	defer d.close(d.open("kiosk", d.office.FrontDoor))
-	d.untilShown("kiosk", "Biletomat", true)
-	d.sees(words("kiosk.question"))
+	d.untilShown("kiosk", label.Of("welcome.program.kiosk"), true)
+	d.sees(label.Of("kiosk.question"))
 	d.keep("kiosk")
 	d.clickOn("Dowód osobisty")
-	d.clickOn(words("kiosk.take"))
+	d.clickOn(label.Of("kiosk.take"))
 	d.untilState("a ticket", func(s *office.State) bool { return len(s.Queue.Tickets) == 2 })
 }
 
@@ -65,14 +66,14 @@ func (d *desktop) showsDesk() {
 	defer d.close(d.openDesk())
 	d.untilShown("desk", deskTitle, false)
 	d.signIn()
-	d.follows(words("desk.hand_empty"), 212)
+	d.follows(label.Of("desk.hand_empty"), 212)
 	d.keep("desk")
 	d.press("Control_L+0")
-	d.untilGone("Wydaj bilet") // the full window
+	d.untilGone(label.Of("desk.do.walk_in")) // the full window
 	d.untilWindow(barTitle, onTop, func(w window, _ int) bool { return w.Height == 40 && w.area().Max.Y == d.monitor().Max.Y })
-	d.clickOn("Następna")
+	d.clickOn(label.Of("desk.do.next"))
 	d.untilState("the call", func(s *office.State) bool { return len(s.Queue.Calls) == 1 })
-	d.sees("Nieobecność")
+	d.sees(label.Of("desk.do.absent"))
 	d.keep("bar")
 }
 
@@ -83,8 +84,8 @@ func (d *desktop) showsHall() {
 		d.t.Error("the desktop itself shows no pointer")
 	}
 	defer d.close(d.open("hall", d.office.Hall))
-	d.untilShown("hall", "Ekran", true)
-	d.sees("pokój 3")
+	d.untilShown("hall", label.Of("welcome.program.hall"), true)
+	d.sees(label.Of("answer.room", "Rooms", "3"))
 	d.until(func() string { return "the pointer is hidden" }, func() bool { return !d.showsPointer(middle) })
 	d.keep("hall")
 }
@@ -102,8 +103,8 @@ func (d *desktop) showsManager() {
 	d.untilShown("admin", managerTitle, false)
 	d.follows("Sprawy obywatelskie", 132)
 	d.keep("admin")
-	d.clickOn("Pracownicy")
-	d.sees("Dodaj")
+	d.clickOn(label.Of("frame.people"))
+	d.sees(label.Start(1, "setup.add.person"))
 }
 
 func TestDesktopShowsAnAlarmOverAnotherProgram(t *testing.T) {
@@ -140,7 +141,7 @@ func (d *desktop) alarmsEverywhere(title string) {
 		d.typeInEditor()
 		d.duringAlarm(func() {
 			d.untilWindow(title, onTop)
-			d.sees("woła o pomoc")
+			d.sees(label.Of("desk.help.calls"))
 		})
 	}
 }
@@ -153,7 +154,7 @@ func (d *desktop) duringAlarm(look func()) {
 	state, err := d.office.Observer.State(d.t.Context())
 	check(d.t, err)
 	d.do(queue.EndHelp{Help: state.Queue.LastHelp, Desk: "desk-4"})
-	d.untilGone("woła o pomoc")
+	d.untilGone(label.Of("desk.help.calls"))
 }
 
 func TestDesktopKeepsTheBarOnTop(t *testing.T) {
@@ -168,13 +169,13 @@ func TestDesktopKeepsTheBarOnTop(t *testing.T) {
 	d.untilWindow(deskTitle, func(w window, _ int) bool { return w.Width == monitorWidth })
 	d.press("Control_L+0")
 	d.typeInEditor()
-	d.sees("Następna")
+	d.sees(label.Of("desk.do.next"))
 	d.until(func() string { return `GNOME does not say that the bar "is ready"` }, func() bool {
 		var notifications int
 		d.eval("Main.messageTray.getSources().length", &notifications)
 		return notifications == 0
 	})
-	d.clickOn("Następna")
+	d.clickOn(label.Of("desk.do.next"))
 	d.untilState("the call", func(s *office.State) bool { return len(s.Queue.Calls) == 1 })
 	d.typeInEditor()
 	bar := d.untilWindow(barTitle, onTop)
@@ -189,7 +190,7 @@ func TestDesktopKeepsTheBarOnTop(t *testing.T) {
 	d.untilWindow(editorTitle, func(w window, _ int) bool { return w.area() == d.monitor() })
 	d.click(image.Pt(100, 900))
 	d.duringAlarm(func() {
-		d.sees("woła o pomoc")
+		d.sees(label.Of("desk.help.calls"))
 		d.untilWindow(barTitle, onTop)
 		d.typeInEditor()
 	})
@@ -202,13 +203,13 @@ func TestDesktopChoosesFiles(t *testing.T) {
 	opensDialog := func(action, title string) {
 		d.untilWindow(managerTitle, hasKeyboard)
 		d.press("Control_L+k")
-		d.write(action)
-		d.sees(strings.Fields(action)[0] + " ustawienia")
+		d.write(label.Start(3, action))
+		d.sees(label.Start(2, action))
 		d.press("Return")
-		d.untilWindow(words(title), onTop, hasKeyboard, func(w window, _ int) bool { return w.App == "org.gnome.Nautilus.desktop" })
+		d.untilWindow(label.Of(title), onTop, hasKeyboard, func(w window, _ int) bool { return w.App == "org.gnome.Nautilus.desktop" })
 		d.sees("Starred")
 	}
-	opensDialog("Zapisz ustawienia do", "setup.title_export")
+	opensDialog("setup.do_export", "setup.title_export")
 	d.keep("save")
 	d.write("800+ 100% #1") // all of which an address spells differently
 	d.sees("100%")
@@ -216,11 +217,11 @@ func TestDesktopChoosesFiles(t *testing.T) {
 	path := filepath.Join(d.Dir, "home", "800+ 100% #1.yaml")
 	d.until(func() string { return path + " is saved" }, func() bool { _, err := os.Stat(path); return err == nil })
 
-	opensDialog("Wczytaj ustawienia z", "setup.title_import")
+	opensDialog("setup.do_import", "setup.title_import")
 	d.press("Escape")
 
 	write(t, path, strings.ReplaceAll(read(t, path), "Urząd Gminy Lesznowola", "Starostwo Powiatowe"))
-	opensDialog("Wczytaj ustawienia z", "setup.title_import")
+	opensDialog("setup.do_import", "setup.title_import")
 	d.clickOn("100%")
 	d.keep("open")
 	d.press("Return")

@@ -10,21 +10,15 @@ import (
 
 	"okienko/cluster"
 	"okienko/internal/mail"
-	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/label"
 	"okienko/test/kit/onlineoffice"
 	"okienko/test/kit/suite"
 )
-
-// fixedText returns the text of a catalogue key, up to its date.
-func fixedText(lang, key string) string {
-	text, _, _ := strings.Cut(i18n.Translate(lang, key, 0, map[string]string{"When": "|"}), "|")
-	return text
-}
 
 // useMailServer does what a manager does with "Test and save".
 func useMailServer(t *testing.T, o *onlineoffice.Office, p *postfix, port string) {
@@ -35,7 +29,7 @@ func useMailServer(t *testing.T, o *onlineoffice.Office, p *postfix, port string
 		t.Fatalf("port %s is refused: %v, %+v", port, err, result)
 	}
 	o.Staff.Must(booking.SetMailServer{Server: result.Server})
-	if got, want := p.next().Subject, fixedText("uk", "mail.test_subject"); got != want {
+	if got, want := p.next().Subject, label.In("uk", "mail.test_subject"); got != want {
 		t.Errorf("the test mail is %q, want %q", got, want)
 	}
 }
@@ -54,7 +48,7 @@ func TestMailOfEachKindArrivesOnceWithItsInvitation(t *testing.T) {
 	arrives := func(kind booking.MailKind, method string, at queue.Moment, street string) letter {
 		t.Helper()
 		l := p.next()
-		if want := fixedText("pl", "mail.subject."+string(kind)); !strings.HasPrefix(l.Subject, want) || l.Office != o.Plan.Name.PL {
+		if want := label.Of("mail.subject." + string(kind)); !strings.HasPrefix(l.Subject, want) || l.Office != o.Plan.Name.PL {
 			t.Fatalf("%q has come from %q, want %q from %q", l.Subject, l.Office, want, o.Plan.Name.PL)
 		}
 		if method == "" {

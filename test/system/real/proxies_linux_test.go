@@ -11,6 +11,7 @@ import (
 	"okienko/internal/status/remote"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/test/kit/label"
 	"okienko/test/kit/onlineoffice"
 	"okienko/test/kit/suite"
 )
@@ -70,8 +71,8 @@ func (s *site) tellsOfACall(ticket string) {
 
 // books returns the path of the appointment's page.
 func (s *site) books() string {
-	p := s.visitor(4).open(bookingPath).submit().shows("Step 4 of 5").submit().shows("Step 5 of 5").submit()
-	p.shows(fixedText("en", "book.booked_heading"))
+	p := s.visitor(4).open(bookingPath).submit().shows(label.In("en", "book.step", "Step", "4", "Steps", "5")).submit().shows(label.In("en", "book.step", "Step", "5", "Steps", "5")).submit()
+	p.shows(label.In("en", "book.booked_heading"))
 	s.Staff.Until("it is booked", func(s *office.State) bool {
 		return len(s.Bookings.Bookings) == 1 && s.Bookings.Bookings[0].Phase == booking.Booked
 	})
@@ -82,7 +83,7 @@ func (s *site) books() string {
 func (s *site) limitsEachVisitorApart() {
 	busy := s.visitor(5)
 	for range abuse.PerAddressUnproved {
-		busy.open(bookingPath).submit().shows("Step 4 of 5")
+		busy.open(bookingPath).submit().shows(label.In("en", "book.step", "Step", "4", "Steps", "5"))
 	}
 	for _, claimed := range []string{"", visitorsNetwork + "99"} {
 		if claimed != "" {
@@ -92,7 +93,7 @@ func (s *site) limitsEachVisitorApart() {
 			s.t.Errorf("a place past the limit, with X-Forwarded-For %q, gives %s, want 429", claimed, p.Status)
 		}
 	}
-	s.visitor(6).open(bookingPath).submit().shows("Step 4 of 5")
+	s.visitor(6).open(bookingPath).submit().shows(label.In("en", "book.step", "Step", "4", "Steps", "5"))
 }
 
 // leadsToHTTPS is for whoever types the address from a ticket.
@@ -112,7 +113,7 @@ func (s *site) logsNoVisitor(secretPages ...string) {
 		}
 	}
 	s.startWeb()
-	s.visitor(8).open(secretPages[1]).shows(fixedText("en", "book.booked_heading"))
+	s.visitor(8).open(secretPages[1]).shows(label.In("en", "book.booked_heading"))
 	s.proxy.stop()
 	logs := []string{s.proxy.output, s.web.output}
 	if s.logs != "" {
