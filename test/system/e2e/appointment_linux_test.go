@@ -47,6 +47,7 @@ type visit struct {
 
 func TestAnAppointmentFromTheSofaUntilItIsForgotten(t *testing.T) {
 	t.Parallel()
+	withRaceDetector(t)
 	v := openForVisits(t)
 	v.books()
 	v.moves()

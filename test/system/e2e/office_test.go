@@ -1,11 +1,13 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"image"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -41,12 +43,23 @@ type town struct {
 	failure error
 }
 
+// raceTests holds the names of the tests that have called withRaceDetector.
+var raceTests sync.Map
+
+// withRaceDetector gives a test the programs that report data races, and calls to Fyne from the wrong thread. They
+// are several times slower, so only a few tests ask for them, before starting anything. readLogs finds the reports.
+func withRaceDetector(t *testing.T) { raceTests.Store(t.Name(), true) }
+
 // programs returns the folder of the programs under test.
 func programs(t testing.TB) string {
 	t.Helper()
 	dir := os.Getenv("OKIENKO_PROGRAMS")
 	if dir == "" {
 		t.Skip("OKIENKO_PROGRAMS does not name the folder of the programs; \"make test-system\" does")
+	}
+	test, _, _ := strings.Cut(t.Name(), "/")
+	if _, asked := raceTests.Load(test); asked {
+		dir = cmp.Or(os.Getenv("OKIENKO_RACE_PROGRAMS"), dir)
 	}
 	if missing := lab.Missing(); len(missing) > 0 {
 		t.Skipf("these programs are not installed: %v; \"make test-system\" installs them", missing)

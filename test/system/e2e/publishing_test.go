@@ -64,6 +64,7 @@ func (n *newcomer) publishesPoster(foyer *newcomer) {
 // What is written and raised in the manager's window reaches a display on another computer.
 func TestFromTheManagersWindowToAScreen(t *testing.T) {
 	t.Parallel()
+	withRaceDetector(t)
 	manager, foyer := managerAndScreen(t, "hall: {layout: information}\n", 1280, 720)
 	manager.publishesPoster(foyer)
 

@@ -32,6 +32,7 @@ type speaking struct {
 // TestSpeech listens to the loudspeaker and to the kiosk's headphones.
 func TestSpeech(t *testing.T) {
 	t.Parallel()
+	withRaceDetector(t)
 	o := &speaking{town: prepare(t)}
 	o.devices()
 	var err error

@@ -22,6 +22,7 @@ import (
 // touches the display: the manager finds it, looks at it, and restarts it after it has given up.
 func TestADisplayLivesUnattended(t *testing.T) {
 	t.Parallel()
+	withRaceDetector(t)
 	l := newLab(t)
 	defer readLogs(t, l.Dir)
 	defer l.Close()

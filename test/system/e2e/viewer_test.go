@@ -70,6 +70,7 @@ func (o *town) withdraw(id signage.ItemID) {
 }
 
 func TestAnInformationScreen(t *testing.T) {
+	withRaceDetector(t)
 	o := prepare(t)
 	var err error
 	for _, m := range o.Machines() {
