@@ -21,8 +21,8 @@ import (
 // endToEnd lists the folders of test/ that read the screens and pages of real programs.
 var endToEnd = []string{"system/e2e", "system/browser", "system/real", "release/packages", "release/windows"}
 
-// data is typed by the tests or stands in the example office, and is in the catalogue only by chance.
-var data = []string{"Anna Nowak", "Anna Now", "Urząd Gminy", "Parter"}
+// data lists names, paths and commands of the tests that the catalogue only happens to mention.
+var data = []string{"Anna Nowak", "Anna Now", "Urząd Gminy", "Parter", "Front office", "sudo -u okienko-web", `C:\Program Files\Okienko\`}
 
 var (
 	takesKey   = regexp.MustCompile(`^label\.|\.(follows|pointsBelow|touchesIfOffered)$`)
@@ -153,11 +153,11 @@ func (c catalogue) breach(text, function string) string {
 // keyOf returns the key of a text that a literal spells out. Several words count wherever they stand, and as
 // any part of a text. One word is often a name, so it counts only as a whole text that a test looks for.
 func (c catalogue) keyOf(text, function string) string {
-	isPhrase, isCapital := len(strings.Fields(text)) > 1, capital.MatchString(text)
+	simplified := simplify(text)
+	isPhrase, isCapital := strings.Contains(text, " ") && len(strings.Fields(simplified)) > 1, capital.MatchString(text)
 	if !longWord.MatchString(text) || !isPhrase && !(isCapital && looksFor.MatchString(function)) {
 		return ""
 	}
-	simplified := simplify(text)
 	for _, lang := range i18n.Codes() {
 		if lang == "en" && !(isPhrase && isCapital) {
 			continue // the tests' own messages and the names of keys are English too
