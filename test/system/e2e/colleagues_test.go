@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/office"
+	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
@@ -37,7 +38,12 @@ func TestColleagues(t *testing.T) {
 		"hall:\n  hall: main\n  display: main-hall-monitor\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n")
 	o.kiosk, err = o.Display("kiosk", kioskWidth, kioskHeight)
 	o.check(err)
-	o.startKiosk().Kill() // now, so that the other parts fill the time until the desks notice
+	kiosk := o.startKiosk()
+	o.until("the kiosk's window to be known, or nobody would miss it", func(s *office.State) bool {
+		m, _ := s.Machines.Machine(machines.ID(o.FrontDoor.ID))
+		return m.HasRun(machines.Kiosk)
+	})
+	kiosk.Kill() // now, so that the other parts fill the time until the desks notice
 	o.sits(o.desk, "desk", "Anna Nowak", "desk-3")
 	o.sits(o.second, "second", "Jan Lis", "desk-4")
 	for _, part := range []struct {
