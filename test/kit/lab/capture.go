@@ -17,7 +17,8 @@ import (
 // repeatedly.
 type capture struct {
 	picture *image.RGBA
-	words   []word // nil until read
+	isRead  bool // a blank screen has no words, and is not read again either
+	words   []word
 	primary []word // the words on the main action's button
 }
 

@@ -191,11 +191,21 @@ var errTimeout = errors.New("timed out")
 
 // Until polls until ok returns true or ctx is done. Tests use it to wait for other processes.
 func Until(ctx context.Context, what string, ok func() bool) error {
+	return poll(ctx, 50*time.Millisecond, what, ok)
+}
+
+// UntilSlowly is like Until for a costly check, such as one that starts a program. Asking often would take the
+// processor from what the test waits for.
+func UntilSlowly(ctx context.Context, what string, ok func() bool) error {
+	return poll(ctx, 300*time.Millisecond, what, ok)
+}
+
+func poll(ctx context.Context, pause time.Duration, what string, ok func() bool) error {
 	for !ok() {
 		select {
 		case <-ctx.Done():
 			return fmt.Errorf("waited for %s: %w", what, errTimeout)
-		case <-time.After(50 * time.Millisecond):
+		case <-time.After(pause):
 		}
 	}
 	return nil

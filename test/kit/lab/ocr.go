@@ -49,12 +49,13 @@ func textOf(words []word) string {
 // read captures the screen and recognises its words.
 func (d *Display) read(ctx context.Context, name string) (*capture, error) {
 	now, err := d.captureScreen(ctx)
-	if err != nil || now.words != nil {
+	if err != nil || now.isRead {
 		return now, err
 	}
 	if now.words, now.primary, err = wordsOf(now.picture, d.lab.ocr); err != nil {
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
+	now.isRead = true
 	return now, nil
 }
 

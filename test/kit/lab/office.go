@@ -61,6 +61,8 @@ type Settings struct {
 	Web        bool   // add a machine for StartWeb, to which the tickets lead
 
 	Members  []string // names of clerks' computers that have the members, and no window
+	Deputy   string   // the one of Members that is a second manager's computer; may be empty
+	Backups  string   // folder for the members' backups; if empty, each keeps its own
 	Language string   // of the windows; if empty, Polish
 
 	Addresses map[string]string // by machine, for an office that has run before; others get unused ones
@@ -81,7 +83,11 @@ func (l *Lab) Office(s Settings) (*Office, error) {
 	o.Hall = o.machine("hall", machines.Hall, "hall:\n  hall: main\n  display: main-hall-monitor\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n")
 	o.Manager = o.machine(observer, machines.Admin, "")
 	for _, id := range s.Members {
-		o.members = append(o.members, o.machine(id, machines.Desk, "desk:\n"))
+		m := o.machine(id, machines.Desk, "desk:\n")
+		if id == s.Deputy {
+			m.role, m.section = machines.Admin, ""
+		}
+		o.members = append(o.members, m)
 	}
 	all := append([]*Machine{o.FrontDoor, o.Clerk, o.Hall, o.Manager}, o.members...)
 	if o.members == nil {
@@ -116,6 +122,9 @@ func (o *Office) machineFile(m *Machine, s Settings) string {
 	switch {
 	case slices.Contains(o.members, m):
 		text += "office: " + s.OfficeFile + "\n"
+		if s.Backups != "" {
+			text += "backup: " + s.Backups + "\n"
+		}
 	case m != o.Web:
 		text += "member: false\n"
 	}

@@ -2,7 +2,7 @@ package lab
 
 import (
 	"context"
-	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 )
@@ -79,18 +79,25 @@ func (s *Sound) Env() []string { return []string{"PULSE_SERVER=" + s.server} }
 // Stop stops the recording and finalises its file.
 func (s *Sound) Stop() { s.record.Stop() }
 
-// Samples returns the samples recorded so far, from -1 to 1. It skips the WAV header, whose
-// lengths are not valid during recording.
-func (s *Sound) Samples() ([]float64, error) {
-	b, err := os.ReadFile(s.File)
+// Samples returns the samples recorded so far, from -1 to 1.
+func (s *Sound) Samples() ([]float64, error) { return s.SamplesFrom(0) }
+
+// SamplesFrom is like Samples without the first n. It skips the WAV header, whose lengths are not valid during
+// recording.
+func (s *Sound) SamplesFrom(n int) ([]float64, error) {
+	file, err := os.Open(s.File)
 	if err != nil {
 		return nil, err
 	}
+	defer file.Close()
 	const header = 44
-	if len(b) < header {
-		return nil, fmt.Errorf("%s: no sound yet", s.File)
+	if _, err := file.Seek(header+2*int64(n), io.SeekStart); err != nil {
+		return nil, err
 	}
-	b = b[header:]
+	b, err := io.ReadAll(file)
+	if err != nil {
+		return nil, err
+	}
 	samples := make([]float64, len(b)/2)
 	for i := range samples {
 		samples[i] = float64(int16(uint16(b[2*i])|uint16(b[2*i+1])<<8)) / 32768

@@ -18,7 +18,7 @@ var settledLines = regexp.MustCompile(`(?m)^voters:(.*)\r?\nsettled: true`)
 // change of them is to come. program is okienko-member.
 func UntilSettled(ctx context.Context, program, file string, voters int) error {
 	var status []byte
-	err := Until(ctx, fmt.Sprintf("%d voters to settle", voters), func() bool {
+	err := UntilSlowly(ctx, fmt.Sprintf("%d voters to settle", voters), func() bool {
 		if out, _ := exec.CommandContext(ctx, program, "status", file).CombinedOutput(); len(out) > 0 {
 			status = out
 		}

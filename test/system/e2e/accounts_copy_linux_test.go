@@ -42,7 +42,7 @@ func (c terminal) starts(out string, args ...string) *lab.Process {
 func (c terminal) does(args ...string) (out string) {
 	c.o.t.Helper()
 	out = filepath.Join(c.o.t.TempDir(), "out.yaml")
-	must(c.o.t, lab.Until(c.o.ctx, args[0], func() bool { return c.starts(out, args...).ExitCode() == 0 }))
+	must(c.o.t, lab.UntilSlowly(c.o.ctx, args[0], func() bool { return c.starts(out, args...).ExitCode() == 0 }))
 	return out
 }
 
@@ -75,7 +75,7 @@ func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
 		answers := old.does("invite", "-name", "any", "-role", "desk", "-places", "2")
 		must(t, exec.Command("install", "-m", "644", answers, filepath.Join(desk.homeOf(serviceUser), "answers.yaml")).Run())
 		desk.startsService()
-		must(t, lab.Until(desk.ctx, "the desk's member", func() bool { return works(desk) }))
+		must(t, lab.UntilSlowly(desk.ctx, "the desk's member", func() bool { return works(desk) }))
 		must(t, os.Mkdir(stick, 0o755))
 		old.does("backup", "-to", stick)
 		must(t, exec.Command("chmod", "-R", "a+rX", stick).Run())
@@ -127,7 +127,7 @@ func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
 		desk.startsService()
 		desk.start()
 		kiosk.start()
-		must(t, lab.Until(desk.ctx, "the desk to follow, and the voters to settle", func() bool {
+		must(t, lab.UntilSlowly(desk.ctx, "the desk to follow, and the voters to settle", func() bool {
 			return strings.Contains(desk.lists(desk.ctx, "status"), "settled: true") && strings.Count(desk.lists(desk.ctx, "machines"), "m-") == 4
 		}))
 		desk.takesDesk("Jan Maj", "Kancelaria")

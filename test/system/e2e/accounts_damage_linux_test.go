@@ -21,7 +21,7 @@ func TestALoneManagementIsRestoredFromItsOwnBackup(t *testing.T) {
 	manager := o.installs("Sekretariat", "admin")
 	home := manager.homeOf(serviceUser)
 	does := func(args ...string) {
-		must(t, lab.Until(manager.ctx, args[0], func() bool {
+		must(t, lab.UntilSlowly(manager.ctx, args[0], func() bool {
 			p, err := manager.as(serviceUser, nil, append(append([]string{manager.member()}, args...), "machine.yaml")...)
 			return err == nil && p.ExitCode() == 0
 		}))
@@ -51,7 +51,7 @@ func TestALoneManagementIsRestoredFromItsOwnBackup(t *testing.T) {
 		manager.sees(label.Of("restore.question"))
 		manager.points(label.Of("welcome.do_restore"))
 		manager.sees("Archiwum", "F6")
-		must(t, lab.Until(manager.ctx, "the office to work", func() bool { return strings.Contains(manager.lists(manager.ctx, "status"), "current: true") }))
+		must(t, lab.UntilSlowly(manager.ctx, "the office to work", func() bool { return strings.Contains(manager.lists(manager.ctx, "status"), "current: true") }))
 	})
 	if kept, _ := filepath.Glob(filepath.Join(home, "data-aside-*", "backups", "*.backup")); len(kept) == 0 {
 		t.Error("the old backups are gone")

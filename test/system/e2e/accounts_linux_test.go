@@ -141,7 +141,7 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 		desk.startsService()
 		manager.admits(desk.newcomer, machines.Desk, manager.saysItStaysOn)
 		desk.sees(label.Of("desk.title_sign_in"))
-		must(t, lab.Until(desk.ctx, "the voters to settle", func() bool { return strings.Contains(desk.lists(desk.ctx, "status"), "settled: true") }))
+		must(t, lab.UntilSlowly(desk.ctx, "the voters to settle", func() bool { return strings.Contains(desk.lists(desk.ctx, "status"), "settled: true") }))
 	})
 	o.step("serve under another account", func() {
 		desk.signsIn(secondUser)

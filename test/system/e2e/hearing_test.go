@@ -4,6 +4,7 @@ import (
 	"math"
 	"math/cmplx"
 	"slices"
+	"sync"
 
 	"okienko/test/kit/lab"
 )
@@ -13,41 +14,58 @@ import (
 // sampleRate is that of the lab's recordings.
 const sampleRate = 48000
 
-// heardIn returns what a sink has played so far, without pauses.
-func heardIn(s *lab.Sound) []float64 {
-	samples, _ := s.Samples() // none yet
-	return withoutPauses(samples)
+// recording is sound without its digital silence. A busy machine inserts some anywhere, so only the rest is
+// the same in every run.
+type recording struct {
+	heard []float64
+	total int // samples so far, with the silence
+	zeros int // silent samples at the end
 }
 
-// withoutPauses removes digital silence. A busy machine inserts some anywhere, so only the rest is
-// the same in every run.
-func withoutPauses(samples []float64) (rest []float64) {
+func (r *recording) add(samples []float64) {
 	const pause = sampleRate / 1000
-	zeros := 0
+	r.total += len(samples)
 	for _, v := range samples {
 		if math.Abs(v) < 0.5/32768 {
-			zeros++
+			r.zeros++
 			continue
 		}
-		if zeros < pause && len(rest) > 0 {
-			rest = append(rest, make([]float64, zeros)...)
+		if r.zeros < pause && len(r.heard) > 0 {
+			r.heard = append(r.heard, make([]float64, r.zeros)...)
 		}
-		rest, zeros = append(rest, v), 0
+		r.heard, r.zeros = append(r.heard, v), 0
 	}
-	return rest
+}
+
+// recordings holds each sink's recording. Tests poll it, and reading minutes of sound each time would take a core.
+var recordings sync.Map
+
+func recordingOf(s *lab.Sound) *recording {
+	kept, _ := recordings.LoadOrStore(s, new(recording))
+	r := kept.(*recording)
+	samples, _ := s.SamplesFrom(r.total) // none yet
+	r.add(samples)
+	return r
+}
+
+// heardIn returns what a sink has played so far, without pauses. The caller must not change it.
+func heardIn(s *lab.Sound) []float64 { return recordingOf(s).heard }
+
+// withoutPauses removes digital silence.
+func withoutPauses(samples []float64) []float64 {
+	var r recording
+	r.add(samples)
+	return r.heard
 }
 
 // endsInSilence reports whether the last second of a recording is empty. It is the recording's own
 // second, however far that lags behind.
-func endsInSilence(s *lab.Sound) bool {
-	samples, _ := s.Samples() // none yet
-	return len(samples) > sampleRate && len(withoutPauses(samples[len(samples)-sampleRate:])) == 0
-}
+func endsInSilence(s *lab.Sound) bool { return recordingOf(s).zeros >= sampleRate }
 
 // likeness returns how well the rise and fall of a sentence matches any stretch of a recording, at
 // any volume: their highest correlation, at most 1.
-func likeness(recording, sentence []float64) (best float64) {
-	got, want := envelope(recording), envelope(sentence)
+func likeness(heard, sentence []float64) (best float64) {
+	got, want := envelope(heard), envelope(sentence)
 	for from := 0; from+len(want) <= len(got); from++ {
 		var x, y, xx, yy, xy float64
 		for i, w := range want {

@@ -191,7 +191,7 @@ func (n *newcomer) savePicture(picture string) {
 // current waits until a machine's member has caught up.
 func current(t *testing.T, ctx context.Context, program, file string) {
 	t.Helper()
-	must(t, lab.Until(ctx, file+" to follow the office", func() bool { return isCurrent(ctx, program, file) }))
+	must(t, lab.UntilSlowly(ctx, file+" to follow the office", func() bool { return isCurrent(ctx, program, file) }))
 }
 
 func isCurrent(ctx context.Context, program, file string) bool {

@@ -113,7 +113,7 @@ func does(t *testing.T, ctx context.Context, program string, args ...string) str
 // backsUp makes a backup as soon as the office is running, and returns the output.
 func backsUp(t *testing.T, ctx context.Context, program string, args ...string) (said string) {
 	t.Helper()
-	must(t, lab.Until(ctx, "a backup", func() bool {
+	must(t, lab.UntilSlowly(ctx, "a backup", func() bool {
 		out, err := exec.CommandContext(ctx, program, append([]string{"backup"}, args...)...).CombinedOutput()
 		said = string(out)
 		return err == nil

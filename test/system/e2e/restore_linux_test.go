@@ -74,7 +74,7 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	must(t, lab.UntilSettled(ctx, program, manager.file, 3))
 	manager.sees(label.Of("admin.state_current"), "F6")
 	manager.isTold(label.Start(3, "restore.replaced"))
-	must(t, lab.Until(ctx, "the desk to be listed by its name", func() bool {
+	must(t, lab.UntilSlowly(ctx, "the desk to be listed by its name", func() bool {
 		return strings.Contains(does(t, ctx, program, "machines", manager.file), "Pokoj")
 	}))
 	manager.follows("restore.do_return")
