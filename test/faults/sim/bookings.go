@@ -33,7 +33,8 @@ func (site *Site) withDesk(ask func(context.Context, *window)) {
 // book makes an appointment with a contact, at the first free time of tomorrow.
 func (site *Site) book() (appointment booked) {
 	site.withDesk(func(ctx context.Context, w *window) {
-		number := site.random.IntN(1_000_000)
+		site.bookingCount++
+		number := site.bookingCount
 		token := booking.Token(strconv.Itoa(number))
 		made := booked{token.ID(), fmt.Sprintf("+48601%06d", number)}
 		contact, err := w.client.SealContact(ctx, booking.Contact{Phone: made.phone, Token: token})

@@ -1,4 +1,4 @@
-package sim_test
+package sim
 
 import (
 	"flag"
@@ -7,7 +7,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"okienko/test/faults/sim"
 	"okienko/test/kit/results"
 )
 
@@ -23,7 +22,7 @@ func TestLevel(t *testing.T) {
 	dir := t.TempDir()
 	var hours []results.Reading
 	synctest.Test(t, func(t *testing.T) {
-		totals, err := sim.Run(dir, sim.Settings{
+		totals, err := Run(dir, Settings{
 			Seed: firstSeed(), Members: 3, Windows: 57, Pace: 250 * time.Second, ClosingHour: 14, Virtual: *days, NoFaults: true,
 			OnSettled: func(at time.Duration) {
 				for len(hours) <= int(at.Hours()) {

@@ -5,17 +5,21 @@ import "slices"
 // Disaster is the fault after which people have to rescue the office or restore it from a backup.
 const Disaster Fault = "computers lost, as it seems for good"
 
-// disaster cuts the power of all machines, all but one, or a random number, and keeps them from being switched on. It
-// reverts nothing; recoverFromDisaster follows it.
+// disaster loses all machines, all but one, or a random number. It reverts nothing; recoverFromDisaster follows it.
 func (site *Site) disaster() (revert func()) {
+	n := len(site.machines)
+	site.lose(shuffled(site, site.machines)[:anyOf(site, []int{n, max(1, n-1), 1 + site.random.IntN(n)})]...)
+	return noop
+}
+
+// lose cuts the power of machines, and keeps them from being switched on.
+func (site *Site) lose(lost ...*machine) {
 	site.totals.Faults[Disaster]++
 	site.logf("%s", Disaster)
-	n := len(site.machines)
-	for _, m := range shuffled(site, site.machines)[:anyOf(site, []int{n, max(1, n-1), 1 + site.random.IntN(n)})] {
+	for _, m := range lost {
 		m.cutPower()
 		m.away = true
 	}
-	return noop
 }
 
 // recoverFromDisaster brings the office back after a disaster, with the recovery key and a survivor or a backup. Some of

@@ -1,8 +1,6 @@
 // Package sim runs a whole office in virtual time. Members, rules, consensus, clients, TLS and
 // data folders are real; only the network (memnet) and the clocks are simulated. In a
-// testing/synctest bubble a day passes in minutes, with faults chosen by a seed.
-//
-//	make sim TIME=10m SEED=7
+// testing/synctest bubble a day passes in minutes.
 //
 // A watcher reads each member's log over a link exempt from network faults. A ledger replays the
 // entries and checks that all members have the same log and state, that windows show only states
@@ -12,6 +10,11 @@
 // calls that the windows make. An office that served before an action must serve after it (serving.go),
 // and a recovery or restore may lose only what it has said that it will lose (incarnations.go).
 //
-// The seed determines faults and user actions but not goroutine scheduling, so reproducing a
-// failure may take a few runs. A failure lists what led to it, and -logs keeps the programs' logs.
+// The suites play scripts: a fixed office meets a fixed fault or action. There is one for each fault (fault_test.go),
+// for each action (people_test.go), and for what the searches have found (finds_test.go). Keys, Raft's timers and the
+// order of goroutines still differ between runs, so a script must hold in any order.
+//
+// "make explore" and "make sim" search: they draw faults and actions at random. What is drawn depends on what the
+// cluster did, so a seed fixes the office's settings, and does not repeat a history. A failure prints its history and
+// keeps the programs' logs. Write a script from those.
 package sim

@@ -78,8 +78,10 @@ func (site *Site) setLinks(line memnet.Line, selects func(from, to string) bool)
 			}
 		}
 	}
-	resetsConnections := site.random.IntN(2) == 0
+	resetsConnections := site.oneIn(2)
+	site.logf("the links %v are %+v", changed, line)
 	return func() {
+		site.logf("%d links are no longer %+v; their connections are reset: %v", len(changed), line, resetsConnections)
 		for _, link := range changed {
 			if resetsConnections {
 				site.lan.Reset(func(a, b string) bool { return a == link[0] && b == link[1] })
@@ -92,25 +94,27 @@ func (site *Site) setLinks(line memnet.Line, selects func(from, to string) bool)
 func (site *Site) slowLinks() func() {
 	line := memnet.Line{Delay: site.upTo(200 * time.Millisecond), Jitter: 1 + site.upTo(200*time.Millisecond)}
 	slowHost := site.anyMachine().host
-	everywhere := site.random.IntN(3) == 0
+	everywhere := site.oneIn(3)
 	return site.setLinks(line, func(from, to string) bool { return everywhere || from == slowHost || to == slowHost })
 }
 
 func (site *Site) breakConnections() func() {
 	one := site.anyHost()
-	site.lan.Reset(func(a, b string) bool {
-		return a != watchHost && b != watchHost && (a == one || site.random.IntN(4) == 0)
+	site.logf("those of %s, and perhaps others", one)
+	site.brokenConnections += site.lan.Reset(func(a, b string) bool {
+		return a != watchHost && b != watchHost && (a == one || site.oneIn(4))
 	})
 	return noop
 }
 
 func (site *Site) separateTwoHosts() func() {
-	one, other := site.anyMachine().host, site.anyHost()
+	one := site.anyMachine().host
+	other := anyOther(site, site.hosts(), one)
 	return site.setLinks(memnet.Line{Down: true}, func(a, b string) bool { return a == one && b == other || a == other && b == one })
 }
 
 func (site *Site) cutOneDirection() func() {
-	one, all := site.anyMachine().host, site.random.IntN(2) == 0
+	one, all := site.anyMachine().host, !site.oneIn(2)
 	other := site.anyMachine().host
 	return site.setLinks(memnet.Line{Down: true}, func(from, to string) bool { return from == one && (all || to == other) })
 }
@@ -127,8 +131,8 @@ func (site *Site) silenceHost() func() {
 
 func (site *Site) splitInTwo() func() {
 	part := make(map[string]bool)
-	for _, name := range site.hosts() {
-		part[name] = site.random.IntN(2) == 0
+	for i, name := range site.hosts() {
+		part[name] = anyOf(site, []bool{i%3 == 0, i%3 != 0}) // a script parts every third host from the rest
 	}
 	return site.setLinks(memnet.Line{Down: true}, func(a, b string) bool { return part[a] != part[b] })
 }
@@ -175,41 +179,54 @@ func (site *Site) cutAllPower() func() {
 }
 
 func (site *Site) stepAnyClock() func() {
-	by := []time.Duration{time.Second, 5 * time.Second, time.Minute, 10 * time.Minute}[site.random.IntN(4)]
-	if site.random.IntN(2) == 0 {
+	by := anyOf(site, []time.Duration{10 * time.Minute, time.Minute, 5 * time.Second, time.Second})
+	if site.oneIn(2) {
 		by = -by
 	}
-	c := site.anyClock()
-	c.step(by)
-	return c.reset
+	c := site.anyComputer()
+	site.logf("the clock of %s is moved by %v", c.name, by)
+	c.clock.step(by)
+	return c.resetClock
 }
 
 func (site *Site) driftAnyClock() func() {
-	c := site.anyClock()
-	c.setDrift((site.random.Float64() - 0.5) / 50)
-	return c.reset
+	c, gain := site.anyComputer(), 10*time.Millisecond-site.upTo(20*time.Millisecond)
+	site.logf("the clock of %s gains %v a second", c.name, gain)
+	c.clock.setDrift(gain.Seconds())
+	return c.resetClock
 }
 
-func (site *Site) anyClock() *clock {
-	if site.random.IntN(4) == 0 && len(site.windows) > 0 {
-		return site.windows[site.random.IntN(len(site.windows))].clock
+func (c *computer) resetClock() {
+	c.site.logf("the clock of %s is right again", c.name)
+	c.clock.reset()
+}
+
+// anyComputer returns that of a member, or now and then that of a window.
+func (site *Site) anyComputer() *computer {
+	if site.oneIn(4) && len(site.windows) > 0 {
+		return anyOf(site, site.windows).computer
 	}
-	return site.anyMachine().clock
+	return site.anyMachine().computer
 }
 
 func (site *Site) closeAnyWindow() func() {
 	if len(site.windows) == 0 {
 		return noop
 	}
-	w := site.windows[site.random.IntN(len(site.windows))]
+	w := anyOf(site, site.windows)
+	site.logf("the window %s is closed", w.name)
 	w.close()
 	return w.open
 }
 
 func (site *Site) handOver() func() {
 	for _, m := range site.machines {
-		if running := m.running.Load(); running != nil {
-			_ = running.HandOver(site.anyMachine().id) // fails on followers
+		to := anyOther(site, site.machines, m)
+		if running := m.running.Load(); running != nil && running.HandOver(to.id) == nil { // it fails on followers
+			site.logf("%s has handed the lead to %s", m.name, to.name)
+			if !site.oneIn(2) { // otherwise the new leader may hand it on at once
+				break
+			}
 		}
 	}
 	return noop

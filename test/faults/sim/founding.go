@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -34,11 +35,12 @@ func (site *Site) foundOffice() {
 	}
 	site.install(first)
 	site.settle()
-	for range site.settings.Members - 1 {
-		c := site.newComputer(site.anyRole())
-		if site.mustAdmit(c, true) {
-			site.install(c)
-		}
+	roles := slices.Clone(site.settings.Roles)
+	for len(roles) < site.settings.Members-1 {
+		roles = append(roles, site.anyRole())
+	}
+	for _, role := range roles {
+		site.mustAddMember(site.newComputer(role))
 	}
 	for i := range site.settings.Windows {
 		w := site.newWindow(site.newComputer([]machines.Role{machines.Kiosk, machines.Desk, machines.Hall}[i%3]))
@@ -56,9 +58,6 @@ func (site *Site) foundOffice() {
 	}
 	site.settle()
 	site.backUp()
-	if !site.oneIn(4) { // otherwise the faults begin while the first computer has the only vote
-		site.sleep(site.votersSettleTime())
-	}
 }
 
 // backdateFounding makes the founding command that of the previous release, if the settings ask for it.

@@ -83,3 +83,19 @@ func TestANewLifeLosesOnlyWhatItHasSaid(t *testing.T) {
 		}
 	}
 }
+
+// A rescued office skips numbers, so its series may wrap around to a ticket from before the rescue.
+func TestOnlyAnInheritedNumberMayBeGivenAgain(t *testing.T) {
+	for incarnation, allowed := range []bool{false, true} {
+		s, _ := tickets(t, 1)
+		s.Machines.Incarnation = incarnation
+		applied := newAppliedCommands()
+		if err := applied.adopt(1, s); err != nil {
+			t.Fatal(err)
+		}
+		again := queue.TicketIssued{Ticket: "another", Number: s.Queue.Tickets[0].Number()}
+		if err := applied.checkUnique(logPosition{index: 2}, []queue.Event{again}); (err == nil) != allowed {
+			t.Errorf("in incarnation %d the verdict is %v, want it allowed: %t", incarnation, err, allowed)
+		}
+	}
+}

@@ -39,6 +39,9 @@ type uptime struct {
 // restartDelay is the pause before a member that has ended is started again.
 const restartDelay = 2 * time.Second
 
+// smallFile is the size of a member's journal and disk reserve. Both are written whole at its first start.
+const smallFile = 1 << 20
+
 // install makes a computer that has joined one of the site's machines, and switches it on.
 func (site *Site) install(c *computer) *machine {
 	m := &machine{computer: c}
@@ -47,7 +50,7 @@ func (site *Site) install(c *computer) *machine {
 		m.manager.hasNoUser = true
 	}
 	site.machines = append(site.machines, m)
-	site.logf("%s is %s", c.name, c.id)
+	site.logf("%s is %s at %s", c.name, c.id, c.host)
 	m.start()
 	return m
 }
@@ -57,6 +60,7 @@ func (m *machine) start() {
 	if m.uptime != nil || m.away {
 		return
 	}
+	m.site.logf("%s is switched on", m.name)
 	ctx, off := context.WithCancel(context.Background())
 	up := &uptime{off: off}
 	m.uptime = up
@@ -70,9 +74,10 @@ func (m *machine) baseConfig() member.Config {
 	site := m.site
 	cfg := member.Config{
 		Listen: m.address(), Dir: m.dir(), Plan: site.plan, Raft: site.raftTimes, Voters: site.voters, Rehearsal: site.rehearsal,
-		Clock: m.clock.Now, Log: m.log(),
+		Clock: m.clock.Now, Log: m.log(), JournalSize: smallFile, Room: member.DefaultRoom,
 		Version: site.version(), FreeSpace: func(string) (uint64, error) { return 1 << 40, nil },
 	}
+	cfg.Room.Reserve = smallFile
 	if !m.rival {
 		cfg.Backups = site.backupDir()
 	}

@@ -91,6 +91,13 @@ func (site *Site) mustAdmit(c *computer, keepsLog bool) bool {
 	return err == nil
 }
 
+// mustAddMember admits a computer as a member that stays on, and switches it on.
+func (site *Site) mustAddMember(c *computer) {
+	if site.mustAdmit(c, true) {
+		site.install(c)
+	}
+}
+
 // discard takes a machine off the site for good.
 func (site *Site) discard(m *machine) {
 	m.kill()

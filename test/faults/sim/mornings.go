@@ -25,7 +25,7 @@ type Mornings struct {
 const morningTickets = 10
 
 // RunMornings lets an office live through a number of mornings, each after an evening on which it was
-// switched off with the day open. It stops at the first day that is closed. Call it inside a synctest bubble.
+// switched off with the day open. The first day that is closed is a violation. Call it inside a synctest bubble.
 func RunMornings(dir string, s Settings, days int) (Mornings, error) {
 	site := newSite(dir, s)
 	site.untilMorning()
@@ -34,10 +34,11 @@ func RunMornings(dir string, s Settings, days int) (Mornings, error) {
 	site.blackOut()
 	site.playAfternoon()
 	var count Mornings
-	for day := 0; day < days && site.violation() == nil && count.Closed == 0; day++ {
+	for day := 0; day < days && site.violation() == nil; day++ {
 		zeroed := day%2 == 1
 		if !site.playMorning(zeroed) {
 			count.Closed++
+			site.failf("the day was closed on morning %d", day+1)
 		}
 		if zeroed {
 			count.Zeroed++

@@ -1,37 +1,51 @@
-package sim_test
+package sim
 
 import (
 	"flag"
 	"fmt"
 	"testing"
-	"testing/synctest"
 
-	"okienko/test/faults/sim"
 	"okienko/test/kit/results"
+	"okienko/test/kit/suite"
 )
 
 var mornings = flag.Int("mornings", 8, "how many mornings begin with a power cut")
 
-// After a power cut a member may start with yesterday's state, in which the day is open and long over. Every
-// other office is at the previous feature level, where closing does not name its day.
-func TestAPowerCutClosesNoDay(t *testing.T) {
+// After a power cut a member may start with yesterday's state, in which the day is open and long over. Each office
+// has one morning with lost writes, and one with zeros.
+func TestEachMorning(t *testing.T) {
 	t.Parallel()
-	var all sim.Mornings
+	offices := map[string]bool{"at the present level": false}
+	if suite.Sweep(t) {
+		offices["at the previous level"] = true
+	}
+	for name, isOld := range offices {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := Settings{Scripted: true, Members: 3, Roles: twoDesks, StartsAtOldLevel: isOld}
+			inBubble(t, s, func(dir string, s Settings) error {
+				_, err := RunMornings(dir, s, 2)
+				return err
+			})
+		})
+	}
+}
+
+// TestAPowerCutClosesNoDay searches such mornings, with random roles, delays and orders of starting.
+func TestAPowerCutClosesNoDay(t *testing.T) {
+	suite.Search(t)
+	t.Parallel()
+	var all Mornings
 	each := min(20, max(2, *mornings/2))
-	for run := 0; all.Lost+all.Zeroed < *mornings && all.Closed == 0 && !t.Failed(); run++ {
-		dir, s := t.TempDir(), sim.Settings{Seed: firstSeed() + uint64(run), Members: 3, StartsAtOldLevel: run%2 == 0, Log: logFile(t)}
-		synctest.Test(t, func(t *testing.T) {
-			one, err := sim.RunMornings(dir, s, min(each, *mornings-all.Lost-all.Zeroed))
-			if err != nil {
-				t.Error(err)
-			}
-			all = sim.Mornings{Lost: all.Lost + one.Lost, Zeroed: all.Zeroed + one.Zeroed, Closed: all.Closed + one.Closed}
+	for run := 0; all.Lost+all.Zeroed < *mornings && !t.Failed(); run++ {
+		s := Settings{Seed: firstSeed() + uint64(run), Members: 3, StartsAtOldLevel: run%2 == 0}
+		inBubble(t, s, func(dir string, s Settings) error {
+			one, err := RunMornings(dir, s, min(each, *mornings-all.Lost-all.Zeroed))
+			all = Mornings{Lost: all.Lost + one.Lost, Zeroed: all.Zeroed + one.Zeroed, Closed: all.Closed + one.Closed}
+			return err
 		})
 	}
 	t.Logf("%+v", all)
-	if all.Closed > 0 {
-		t.Errorf("the day was closed on morning %d", all.Lost+all.Zeroed)
-	}
 	if *write != "" {
 		table := fmt.Sprintf("| mornings with a power cut | |\n|---|---|\n| unflushed writes lost | %d |\n"+
 			"| `committed` of zeros, over yesterday's snapshot | %d |\n| days closed | %d |\n", all.Lost, all.Zeroed, all.Closed)

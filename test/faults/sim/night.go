@@ -112,7 +112,7 @@ func (site *Site) putOldCopyBack(n night) {
 // clockJump sets the lone voter's clock days ahead for a while. No appointment may be lost.
 func (site *Site) clockJump(n night) {
 	appointment := site.book()
-	by := time.Duration(anyOf(site, []int{9, 14, 40})) * 24 * time.Hour
+	by := time.Duration(anyOf(site, []int{40, 14, 9})) * 24 * time.Hour
 	site.logf("the clock of %s is %v ahead", n.loneVoter.name, by)
 	for _, w := range site.windows {
 		w.close() // nobody comes at night

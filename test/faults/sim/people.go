@@ -61,9 +61,9 @@ type chore struct {
 var chores = []chore{
 	{"adding a computer", (*Site).addComputer},
 	{"removing a computer", (*Site).removeComputer},
-	{"replacing a computer", (*Site).replaceComputer},
-	{"a restore beside the office", (*Site).restoreBeside},
-	{"marking a computer", (*Site).toggleStaysOn},
+	{"replacing a computer", func(o *Site) { o.replace(anyOf(o, o.keepers())) }},
+	{"a restore beside the office", func(o *Site) { o.restoreBeside(o.oneIn(2)) }},
+	{"marking a computer", func(o *Site) { o.toggleStaysOn(anyOf(o, o.keepers())) }},
 	{"an upgrade", (*Site).upgrade},
 	{"a backup", (*Site).backUp},
 }
@@ -108,9 +108,8 @@ func (site *Site) removeComputer() {
 	_ = site.revoke(anyOf(site, site.keepers()).ID) // a refusal does no harm
 }
 
-// replaceComputer puts a new computer in the place of any that keeps the log. The office removes the old one by itself.
-func (site *Site) replaceComputer() {
-	old := anyOf(site, site.keepers())
+// replace puts a new computer in the place of one that keeps the log. The office removes the old one by itself.
+func (site *Site) replace(old machines.Machine) {
 	c := site.newComputer(old.Role)
 	if len(site.keepers()) > maxKeepers || site.admit(c, cluster.Wanted{Replaces: old.ID}) != nil {
 		return
@@ -146,9 +145,8 @@ func (site *Site) revoke(id machines.ID) error {
 	return err
 }
 
-// toggleStaysOn marks a random member as staying on, or takes that mark away.
-func (site *Site) toggleStaysOn() {
-	one := anyOf(site, site.keepers())
+// toggleStaysOn marks a member as staying on, or takes that mark away.
+func (site *Site) toggleStaysOn(one machines.Machine) {
 	if site.sendAsManager(machines.MarkStaysOn{Machine: one.ID, StaysOn: !one.StaysOn}) == nil {
 		site.totals.Actions[StaysOnToggled]++
 	}

@@ -5,13 +5,32 @@ import (
 	"time"
 )
 
-// anyOf returns a random item of a list that is not empty.
-func anyOf[T any](site *Site, list []T) T { return list[site.random.IntN(len(list))] }
+// A search draws its choices with the functions below. In a script each has a fixed answer, because the number of
+// draws depends on what the cluster does, and so a seed would not fix them.
 
-// shuffled returns a copy of a list in random order.
+// anyOf returns a random item of a list that is not empty. A script gets the first.
+func anyOf[T any](site *Site, list []T) T {
+	if site.settings.Scripted {
+		return list[0]
+	}
+	return list[site.random.IntN(len(list))]
+}
+
+// anyOther is anyOf without one item, unless that is the only one.
+func anyOther[T comparable](site *Site, list []T, one T) T {
+	others := slices.DeleteFunc(slices.Clone(list), func(item T) bool { return item == one })
+	if len(others) == 0 {
+		return one
+	}
+	return anyOf(site, others)
+}
+
+// shuffled returns a copy of a list in random order. A script gets the list's own order.
 func shuffled[T any](site *Site, list []T) []T {
 	list = slices.Clone(list)
-	site.random.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
+	if !site.settings.Scripted {
+		site.random.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
+	}
 	return list
 }
 
@@ -26,10 +45,13 @@ func nextFromDeck[T any](site *Site, deck *[]T, list []T) T {
 	return next
 }
 
-// oneIn is true once in n times.
-func (site *Site) oneIn(n int) bool { return site.random.IntN(n) == 0 }
+// oneIn is true once in n times, and never in a script.
+func (site *Site) oneIn(n int) bool { return !site.settings.Scripted && site.random.IntN(n) == 0 }
 
-// upTo returns a random duration below d.
+// upTo returns a random duration below d. A script gets a third of d.
 func (site *Site) upTo(d time.Duration) time.Duration {
+	if site.settings.Scripted {
+		return d / 3
+	}
 	return time.Duration(site.random.Int64N(int64(d)))
 }

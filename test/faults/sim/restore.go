@@ -88,9 +88,7 @@ func (site *Site) readmitStrays() {
 		site.discard(m)
 	}
 	for _, m := range strays {
-		if site.mustAdmit(m.computer, true) {
-			site.install(m.computer)
-		}
+		site.mustAddMember(m.computer)
 	}
 	for _, w := range site.standaloneWindows() {
 		if !w.isCurrent() {
@@ -101,12 +99,12 @@ func (site *Site) readmitStrays() {
 
 // restoreBeside tries a backup while the office serves. On the office's network that must be refused. Elsewhere
 // it works, and the copy is then plugged in by mistake: no machine or window may follow it.
-func (site *Site) restoreBeside() {
+func (site *Site) restoreBeside(onOtherNetwork bool) {
 	if site.isDisturbed || !site.serves(5*time.Second) {
 		return
 	}
 	site.sleep(3 * time.Second) // the members that serve have noted that their office works
-	c, onOtherNetwork := site.newComputer(machines.Admin), site.oneIn(2)
+	c := site.newComputer(machines.Admin)
 	site.setCutOff(c.host, onOtherNetwork)
 	_, s, err := site.restoreOn(c, false)
 	if remains := (*cluster.RemainsError)(nil); errors.As(err, &remains) {

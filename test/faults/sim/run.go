@@ -24,6 +24,9 @@ func Run(dir string, settings Settings) (Totals, error) {
 	site.untilMorning()
 	began := time.Now()
 	site.foundOffice()
+	if !settings.NoFaults && !site.oneIn(4) { // otherwise the faults begin while the first computer has the only vote
+		site.sleep(site.votersSettleTime())
+	}
 	for site.settle(); site.violation() == nil && time.Since(began) < settings.Virtual; site.settle() {
 		if settings.OnSettled != nil {
 			settings.OnSettled(time.Since(began))
@@ -77,7 +80,7 @@ func (site *Site) playRound() {
 // end the run.
 func (site *Site) panicIfStuck() {
 	debug.SetTraceback("all")
-	panic(fmt.Sprintf("seed %d: a round has not ended after %v", site.settings.Seed, roundTimeout))
+	panic(fmt.Sprintf("a round has not ended after %v", roundTimeout))
 }
 
 // overlap starts faults and chores in turn, each while the earlier ones last, and reverts them in random order.
@@ -103,13 +106,12 @@ func (site *Site) anyFault() (revert func()) {
 		return site.anyOutage()
 	}
 	site.isDisturbed = true
-	return site.inject(disturbances)
+	return site.inject(anyOf(site, disturbances))
 }
 
-func (site *Site) anyOutage() (revert func()) { return site.inject(outages) }
+func (site *Site) anyOutage() (revert func()) { return site.inject(anyOf(site, outages)) }
 
-func (site *Site) inject(from []injector) (revert func()) {
-	chosen := anyOf(site, from)
+func (site *Site) inject(chosen injector) (revert func()) {
 	site.totals.Faults[chosen.fault]++
 	site.logf("%s", chosen.fault)
 	return chosen.inject(site)
@@ -129,7 +131,10 @@ func (site *Site) sleep(d time.Duration) {
 func (site *Site) waitUntil(timeout time.Duration, condition func() bool) bool {
 	// Poll with jitter: in virtual time, a fixed interval could always hit the same point between
 	// two beats.
-	for deadline := time.Now().Add(timeout); !condition(); site.sleep(100*time.Millisecond + site.upTo(100*time.Millisecond)) {
+	pause := func() {
+		site.sleep(100*time.Millisecond + time.Duration(site.jitter.Int64N(int64(100*time.Millisecond))))
+	}
+	for deadline := time.Now().Add(timeout); !condition(); pause() {
 		if time.Now().After(deadline) || site.violation() != nil {
 			return false
 		}
@@ -185,7 +190,7 @@ func (site *Site) passNight() {
 	}
 	site.settle()
 	site.currentLedger().forget()
-	switchesOff := site.random.IntN(4) > 0
+	switchesOff := !site.oneIn(4)
 	for _, m := range site.machines {
 		if switchesOff {
 			m.stop()

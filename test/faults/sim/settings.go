@@ -3,12 +3,16 @@ package sim
 import (
 	"io"
 	"time"
+
+	"okienko/office/machines"
 )
 
 // Settings configures a simulation.
 type Settings struct {
 	Seed             uint64
-	Members          int // at the start
+	Scripted         bool            // no fault, action, target or duration is drawn; see random.go
+	Members          int             // at the start
+	Roles            []machines.Role // of the members that join the first; those that it lacks are drawn
 	Windows          int
 	Pace             time.Duration // mean time between user actions
 	Virtual          time.Duration // run length in virtual time

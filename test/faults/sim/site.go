@@ -32,7 +32,8 @@ type Site struct {
 	dir      string
 	lan      *memnet.Lan
 	plan     plan.Plan
-	random   *rand.Rand           // the windows have their own
+	random   *rand.Rand           // nil in a script; the windows have their own
+	jitter   *rand.Rand           // only for the pauses of waitUntil
 	rounds   []func(*Site)        // those not yet played; see nextFromDeck
 	chores   []chore              // likewise
 	nights   []func(*Site, night) // likewise
@@ -41,6 +42,7 @@ type Site struct {
 	windows       []*window // with users
 	probeKiosk    *window   // a kiosk without a user, at which the simulation checks that the office gives tickets
 	computerCount int       // computers so far
+	bookingCount  int       // appointments so far
 
 	key         string // the recovery key
 	release     int    // of the program that a member starts with
@@ -51,6 +53,7 @@ type Site struct {
 
 	journal                        []string // what has happened, for the report of a violation
 	totals                         Totals
+	brokenConnections              int // by the fault of that name
 	answers, unanswered, elections atomic.Int64
 
 	outdatedBackups []backup.File // made before the last change of secrets
@@ -64,10 +67,14 @@ func newSite(dir string, s Settings) *Site {
 	if s.FastVoterChanges {
 		voterTimes = voters.Scaled(voterTimes.Settle / 8)
 	}
-	return &Site{
+	site := &Site{
 		ledgerSet: newLedgerSet(), settings: s, dir: dir, lan: memnet.New(s.Seed), plan: planOf(s.closingHour()),
-		random: rand.New(rand.NewPCG(s.Seed, 2)), release: 1, raftTimes: raftTimes, voters: voterTimes, totals: newTotals(s),
+		jitter: rand.New(rand.NewPCG(s.Seed, 3)), release: 1, raftTimes: raftTimes, voters: voterTimes, totals: newTotals(s),
 	}
+	if !s.Scripted {
+		site.random = rand.New(rand.NewPCG(s.Seed, 2))
+	}
+	return site
 }
 
 // planOf returns a plan that is open daily from 06:00 to closingHour.
@@ -132,7 +139,7 @@ func (site *Site) logf(format string, args ...any) {
 	}
 }
 
-// close stops everything, and returns the first violation with what led to it.
+// close stops everything, and returns the first violation with the whole journal.
 func (site *Site) close() error {
 	for _, w := range site.standaloneWindows() {
 		w.close()
@@ -145,6 +152,5 @@ func (site *Site) close() error {
 	if err == nil {
 		return nil
 	}
-	const lines = 40
-	return fmt.Errorf("seed %d: %w\n%s", site.settings.Seed, err, strings.Join(site.journal[max(0, len(site.journal)-lines):], "\n"))
+	return fmt.Errorf("%w\n%s", err, strings.Join(site.journal, "\n"))
 }

@@ -59,9 +59,7 @@ func (site *Site) restoreDuringRepair(n night) {
 // missedSecrets rescues the office on a computer that was off when the secrets were changed. The others do not follow.
 func (site *Site) missedSecrets() {
 	if len(site.managers()) < 2 && len(site.keepers()) < maxKeepers {
-		if c := site.newComputer(machines.Admin); site.mustAdmit(c, true) {
-			site.install(c)
-		}
+		site.mustAddMember(site.newComputer(machines.Admin))
 	}
 	site.sleep(site.votersSettleTime())
 	if len(site.currentVoters()) < 3 || len(site.managers()) < 2 {
@@ -78,8 +76,8 @@ func (site *Site) missedSecrets() {
 		return
 	}
 	site.sleep(time.Minute) // the others renew their certificates
-	site.replaceBackups()
 	site.discard(m)
+	site.replaceBackups()
 	m.away, m.rival = false, true
 	site.setCutOff(m.host, true)
 	m.start()

@@ -81,8 +81,7 @@ func (w *window) open() {
 		return
 	}
 	identity.Process = cluster.NewProcess("window")
-	members := cluster.MembersOf(papers)
-	w.random.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
+	members := shuffled(w.site, cluster.MembersOf(papers))
 	if papers.Keeps {
 		members = append([]cluster.Member{w.self()}, members...)
 	}
@@ -230,30 +229,33 @@ func (w *window) do(ctx context.Context, client *cluster.Client, c office.Comman
 
 // playUser simulates the user until the window is closed.
 func (w *window) playUser(ctx context.Context, client *cluster.Client) {
-	w.pause(ctx, 3*time.Second)
+	sleep.For(ctx, w.around(3*time.Second))
 	for ctx.Err() == nil {
 		switch w.role {
 		case machines.Kiosk:
-			w.pause(ctx, w.site.settings.Pace)
+			sleep.For(ctx, w.around(w.site.settings.Pace))
 			w.do(ctx, client, w.randomTicket())
 		case machines.Desk:
 			w.serve(ctx, client)
 		default:
-			w.pause(ctx, 2*w.site.settings.Pace)
+			sleep.For(ctx, w.around(2*w.site.settings.Pace))
 			w.do(ctx, client, queue.CallShown{Call: w.random.Uint64N(20), Display: w.name})
 		}
 	}
 }
 
-// serve simulates one visit at a desk.
+// serve simulates one visit at a desk. It draws first, so that the office's answers do not change later visits.
 func (w *window) serve(ctx context.Context, client *cluster.Client) {
-	w.pause(ctx, w.site.settings.Pace)
+	pace := w.site.settings.Pace
+	idle, walk, talk := w.around(pace), w.around(pace), w.around(pace)
+	insists, ending := w.random.IntN(4) == 0, w.random.IntN(8)
+	sleep.For(ctx, idle)
 	w.do(ctx, client, queue.TakeDesk{Desk: w.desk, Clerk: "clerk of " + string(w.desk)})
-	if _, ok := w.do(ctx, client, queue.CallNext{Desk: w.desk}); !ok && w.random.IntN(4) > 0 {
+	if _, ok := w.do(ctx, client, queue.CallNext{Desk: w.desk}); !ok && !insists {
 		return
 	}
-	w.pause(ctx, w.site.settings.Pace)
-	switch w.random.IntN(8) {
+	sleep.For(ctx, walk)
+	switch ending {
 	case 0:
 		w.do(ctx, client, queue.ReportAbsent{Desk: w.desk})
 		return
@@ -265,7 +267,7 @@ func (w *window) serve(ctx context.Context, client *cluster.Client) {
 		return
 	}
 	w.do(ctx, client, queue.StartServing{Desk: w.desk})
-	w.pause(ctx, w.site.settings.Pace)
+	sleep.For(ctx, talk)
 	w.do(ctx, client, queue.FinishServing{Desk: w.desk})
 }
 
@@ -286,9 +288,9 @@ func (w *window) randomTicket() queue.Command {
 	}
 }
 
-// pause sleeps for a random time whose mean is given.
-func (w *window) pause(ctx context.Context, mean time.Duration) {
-	sleep.For(ctx, time.Duration(w.random.Int64N(int64(2*mean))))
+// around returns a random duration whose mean is given.
+func (w *window) around(mean time.Duration) time.Duration {
+	return time.Duration(w.random.Int64N(int64(2 * mean)))
 }
 
 // status describes what the window is waiting for.

@@ -29,6 +29,9 @@ func Seed() uint64 {
 // EachSeed calls run with each seed that has once failed the test, and then with count seeds from Seed on.
 // It stops at the first failure. If that seed is a new one, it is kept as an empty file in
 // testdata/seeds/TEST.
+//
+// A kept seed keeps only what the seed decides. A test whose draws depend on timing gains nothing from it: such a test
+// calls Search, and each of its finds needs a scripted case.
 func EachSeed(t testing.TB, count int, run func(seed uint64)) {
 	t.Helper()
 	dir := filepath.Join("testdata", "seeds", t.Name())
