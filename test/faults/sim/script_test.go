@@ -1,6 +1,3 @@
-// Handshakes take a third of these tests' time, and post-quantum keys much of that. Tests of real programs keep them.
-//go:debug tlsmlkem=0
-
 package sim
 
 import (
