@@ -29,6 +29,7 @@ var released = []string{
 	"7ae687f6098716aa403fed2a9a485483eb937122da28e531ee5d9f7d2f6bb2fa",
 	"c23c38e06de041f77dc604e3e9d75ca84c3704b449ba6cc34e5e233afead4b44",
 	"23c0fecda7941b869dcfc30dcd26d40f9ad75ba7d122acaee68c8929042b15ed",
+	"61d272fcca189435b166846d37096c408a959e5c7de19a565d9d81a76cf31681",
 }
 
 // harmlessEarlier matches the released rows for which Needs may return an earlier level.

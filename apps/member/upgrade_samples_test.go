@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -18,6 +19,7 @@ import (
 	"okienko/internal/machine/identity"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/history"
 	"okienko/office/wire"
 	"okienko/test/kit/virtual"
 )
@@ -48,6 +50,8 @@ func inJanuary(day, hour, minute int) time.Time {
 	return time.Date(2024, time.January, day, hour, minute, 0, 0, time.UTC)
 }
 
+func inFebruary(day, hour, minute int) time.Time { return inJanuary(31+day, hour, minute) }
+
 var samples = []sample{
 	{
 		release: "0.3.882", soonAfter: inJanuary(18, 10, 5),
@@ -73,6 +77,19 @@ var samples = []sample{
 			{"436059", inJanuary(26, 9, 30), "", "604 567 890"},
 		},
 	},
+	{ // another week later, at level 14; a day and the state hold characters that JSON can write in several ways
+		release: "0.3.1811", soonAfter: inFebruary(2, 7, 45),
+		backup:       "stick/okienko-m-f3cb206a4925d1b6-20240202T073110Z.backup",
+		stateSum:     "5ef7a437ce64ee04c858787e25eb104f57ec6078e55a89e99c0e56a2d3845611",
+		days:         map[string]tickets{"2024-01-17": {3, 2}, "2024-01-18": {6, 1}, "2024-01-19": {2, 1}, "2024-01-26": {5, 2}, "2024-02-02": {4, 1}},
+		daysInBackup: map[string]tickets{"2024-01-17": {3, 2}, "2024-01-18": {6, 1}, "2024-01-19": {2, 1}, "2024-01-26": {5, 2}, "2024-02-02": {3, 0}},
+		appointments: []appointment{
+			{"052240", inJanuary(26, 9, 20), "olena@home.example", "603 456 789"},
+			{"436059", inJanuary(26, 9, 30), "", "604 567 890"},
+			{"220688", inFebruary(2, 9, 40), "jan@home.example", "605 678 901"},
+			{"478718", inFebruary(2, 9, 50), "", "606 789 012"},
+		},
+	},
 }
 
 // eachSample runs a test on a copy of each sample.
@@ -91,6 +108,24 @@ func TestADataFolderOfEachReleaseOpens(t *testing.T) {
 		c.hasDays(w, s.days)
 		c.hasAppointments(w, s.appointments...)
 		c.hasPicture(w, samplePicture)
+	})
+}
+
+// Members of two releases must seal a day alike, whichever Go has built them.
+func TestTheDaysOfEachReleaseAreWrittenByteForByte(t *testing.T) {
+	eachSample(t, func(t *testing.T, s sample, c *computer) {
+		sealed := c.goesOnAt(s.soonAfter).State().History.Sealed
+		if len(sealed) == 0 {
+			t.Fatal("got no sealed day, want some")
+		}
+		for _, seal := range sealed {
+			want := c.dayFile(seal)
+			day, err := history.Decode(want)
+			c.noError(err)
+			if got, err := day.Encode(); err != nil || !bytes.Equal(got, want) {
+				t.Errorf("got\n%s%v\nwant\n%s", got, err, want)
+			}
+		}
 	})
 }
 

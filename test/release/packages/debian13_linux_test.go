@@ -8,22 +8,22 @@ import (
 
 func TestAnOfficeOnDebian13FromAnUpgradeThroughANight(t *testing.T) {
 	const (
-		lastRelease = "15907904" // 0.3.1467
-		status      = asOkienko + "okienko-member status" + machineFile
-		voters      = status + " | awk '$1 == \"voters:\" { print NF - 1 }' | grep -x "
+		oldRelease = "15907904" // 0.3.1467
+		status     = asOkienko + "okienko-member status" + machineFile
+		voters     = status + " | awk '$1 == \"voters:\" { print NF - 1 }' | grep -x "
 	)
 	all := newMachinesOf(t, newLab(t), "trixie", "first", "second", "third", "desk")
 	members, first, desk := all[:3], all[0], all[3]
 	for _, m := range members {
-		m.fetch(deb(t, "member"), releasedPackage(t, lastRelease, "member"), "polkitd")
+		m.fetch(deb(t, "member"), releasedPackage(t, oldRelease, "member"), "polkitd")
 		m.write("/etc/systemd/system.conf.d/hurry.conf", "[Manager]\nDefaultEnvironment=OKIENKO_SETTLE=3s\n")
 		m.boot()
 	}
 	first.expect("cut -d. -f1 /etc/debian_version", "13")
 
-	t.Log("install the last release, and join")
+	t.Log("install an earlier release, and join")
 	first.install("./released.deb polkitd")
-	first.foundFrom("okienko", "/var/lib/okienko", releasedOffice(t, lastRelease))
+	first.foundFrom("okienko", "/var/lib/okienko", releasedOffice(t, oldRelease))
 	first.run(clerkThere + "open")
 	answers := first.run(asOkienko + "okienko-member invite -name members -role desk -places 2" + machineFile)
 	for _, m := range members[1:] {
