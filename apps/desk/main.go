@@ -1,3 +1,5 @@
+//go:build cgo
+
 // Command okienko-desk is the clerk's window for calling and serving tickets.
 //
 //	okienko-desk [-next | -alarm | -window] [MACHINE-FILE]

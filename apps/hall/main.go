@@ -1,3 +1,5 @@
+//go:build cgo
+
 // Command okienko-hall is the hall display. It shows who is called to which desk and announces
 // it. It is also the viewer of information screens.
 //

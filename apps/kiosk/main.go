@@ -1,3 +1,5 @@
+//go:build cgo
+
 // Command okienko-kiosk is the ticket kiosk, where residents choose a service and get a ticket.
 //
 //	okienko-kiosk [-windowed] [MACHINE-FILE]

@@ -12,7 +12,8 @@ import (
 type intents map[string]string
 
 func nameOf(t types.Type) string {
-	return strings.ReplaceAll(types.TypeString(types.Unalias(t), nil), "okienko/", "")
+	// Versions of Go spell the empty interface differently.
+	return strings.NewReplacer("okienko/", "", "interface{}", "any").Replace(types.TypeString(types.Unalias(t), nil))
 }
 
 func isIntent(t types.Type) bool {

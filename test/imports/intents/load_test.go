@@ -32,7 +32,7 @@ type listed struct {
 // list returns the programs and all that they import, each package after its imports.
 var list = sync.OnceValues(func() (all []listed, err error) {
 	cmd := exec.Command("go", "list", "-e", "-deps", "-buildvcs=false", "-json=ImportPath,Dir,Standard,GoFiles,Deps,ImportMap", "okienko/apps/...")
-	cmd.Env, cmd.Stderr = append(os.Environ(), "CGO_ENABLED=0"), os.Stderr
+	cmd.Env, cmd.Stderr = append(os.Environ(), "CGO_ENABLED=1"), os.Stderr // windows always need cgo
 	out, err := cmd.Output()
 	for d := json.NewDecoder(bytes.NewReader(out)); err == nil && d.More(); {
 		var p listed
