@@ -14,8 +14,8 @@ import (
 // pastCacheLifetime is how long a played month is used again. The example's date stays that of its morning meanwhile.
 const pastCacheLifetime = 30 * 24 * time.Hour
 
-// cachedPast describes a simulated month that is cached from an earlier start. Its folder also has the office's keys
-// and data.
+// cachedPast describes a simulated month that is cached from an earlier start. Its folder also has the office's keys,
+// data and backups.
 type cachedPast struct {
 	Program   string // the checksum of the example's program
 	Lang      string
@@ -26,7 +26,7 @@ type cachedPast struct {
 const cacheIndex = "past.json"
 
 // cachedFolders are the folders of a lab that are cached.
-var cachedFolders = []string{"keys", "data"}
+var cachedFolders = []string{"keys", "data", shareFolder}
 
 // findPast returns the month that is cached in dir, if the same program played it lately in the same language.
 // Otherwise it returns wanted.
@@ -53,7 +53,7 @@ func (p cachedPast) save(labDir, dir string) error {
 	return os.WriteFile(filepath.Join(dir, cacheIndex), text, 0o600)
 }
 
-// copyOffice copies keys and data. It leaves out each member's disk reserve, which is made anew.
+// copyOffice copies keys, data and backups. It leaves out each member's disk reserve, which is made anew.
 func copyOffice(from, to string) error {
 	for _, part := range cachedFolders {
 		source := os.DirFS(filepath.Join(from, part))

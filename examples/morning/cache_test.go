@@ -12,7 +12,7 @@ import (
 
 func TestAMonthIsUsedAgainOnlyIfItWouldBeTheSame(t *testing.T) {
 	lab, dir := t.TempDir(), filepath.Join(t.TempDir(), "past")
-	for _, name := range []string{"keys/office.key", "data/room-1/log.db", "data/room-1/reserve"} {
+	for _, name := range []string{"keys/office.key", "data/room-1/log.db", "data/room-1/reserve", "share/one.backup"} {
 		path := filepath.Join(lab, name)
 		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(name), 0o600)); err != nil {
 			t.Fatal(err)

@@ -3,15 +3,18 @@ package main
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"time"
 
+	"okienko/apps/kiosk/flow"
 	"okienko/cluster"
 	"okienko/examples/lesznowola/screens"
 	"okienko/examples/morning/town"
+	"okienko/internal/machine/secrets"
 	"okienko/internal/sys/disk"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/window/firststart"
@@ -72,7 +75,8 @@ func prepare(folder, lang string, open func(string) (*lab.Lab, error)) (*example
 	if err := os.RemoveAll(folder); err != nil {
 		return nil, err
 	}
-	if err := os.Setenv("OKIENKO_CLOCK", filepath.Join(folder, clockFile)); err != nil {
+	share := filepath.Join(folder, shareFolder)
+	if err := errors.Join(os.Setenv("OKIENKO_CLOCK", filepath.Join(folder, clockFile)), os.Setenv("OKIENKO_SHARE", share)); err != nil {
 		return nil, err
 	}
 	l, err := open(folder)
@@ -92,13 +96,16 @@ func prepare(folder, lang string, open func(string) (*lab.Lab, error)) (*example
 	}
 	e.Office, err = l.Office(lab.Settings{
 		Programs: bin, OfficeFile: file, Printer: "folder:tickets", Desk: visitorsNumber, Web: true, Members: memberIDs, Language: lang,
-		Addresses: e.past.Addresses,
+		Deputy: memberIDs[len(memberIDs)-1], Backups: share, Addresses: e.past.Addresses,
 	})
 	if err != nil {
 		return nil, err
 	}
 	settings.Display = computerNames["hall"].In(lang)
 	e.town = town.New(settings)
+	if err := os.Mkdir(share, 0o700); err != nil {
+		return nil, err
+	}
 	e.keepDataInMemory()
 	return e, nil
 }
@@ -149,6 +156,21 @@ func (e *example) Close() {
 // clockFile tells the programs how far the example's morning is from the real time.
 const clockFile = "clock"
 
+// shareFolder stands for the network share to which an office sends its backups.
+const shareFolder = "share"
+
+// staffPIN opens the kiosk's staff menu. The example's README names it.
+const staffPIN = "275813"
+
+// giveKioskPIN leaves the kiosk as its set-up would.
+func (e *example) giveKioskPIN() error {
+	var settings flow.Settings
+	settings.PINSalt, settings.PINHash = secrets.NewStaffPIN(staffPIN)
+	return statefile.Open[map[string]any](e.FrontDoor.Data, "kiosk-staff").Change(func(file *map[string]any) {
+		*file = map[string]any{"format": 1, "settings": settings}
+	})
+}
+
 // preparePast gives the machines and the town their past month: the cached one, or a newly played one.
 func (e *example) preparePast(ctx context.Context) error {
 	if e.hasPast {
@@ -185,6 +207,9 @@ func (e *example) open(ctx context.Context) error {
 		return err
 	}
 	if _, err := e.StartWeb(ctx); err != nil {
+		return err
+	}
+	if err := e.giveKioskPIN(); err != nil {
 		return err
 	}
 	return statefile.Open[map[string]string](e.Clerk.Data, firststart.DeskState).Change(func(state *map[string]string) {

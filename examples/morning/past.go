@@ -152,7 +152,7 @@ func (p *past) openMember(m *lab.Machine) (*member.Member, error) {
 		return nil, err
 	}
 	c := member.Config{
-		ID: file.ID, Listen: file.Listen, Dir: file.Data, Members: identity.MembersAsListed(file), Version: version.Text(),
+		ID: file.ID, Listen: file.Listen, Dir: file.Data, Backups: file.Backup, Members: identity.MembersAsListed(file), Version: version.Text(),
 		Clock: p.now, Rehearsal: member.Rehearsal{OwnTime: true, DutyEvery: 10 * time.Millisecond},
 		Voters: voters.Scaled(24 * time.Hour), // otherwise, after a slow run, those that close first would give up their votes
 	}

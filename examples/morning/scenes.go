@@ -64,6 +64,7 @@ func (m *morning) play(ctx context.Context) error {
 		{"A resident takes a ticket", m.takeTicket},
 		{"The resident follows it on the web", m.saveTicketPage},
 		{"You call", m.callNext},
+		{"Nothing needs the manager's attention", m.showNoWarning},
 		{"A long queue gets advice and a time to come back", m.showAdvice},
 		{"The manager looks at the morning and the month", m.showManagerPages},
 		{"You serve and finish", m.finishVisit},
@@ -216,6 +217,13 @@ func ticketIs(p queue.Phase) func(*queue.State) bool {
 		t, _ := s.InHand(visitorsDesk)
 		return t.Phase == p
 	}
+}
+
+// showNoWarning comes once every program has had time to report.
+func (m *morning) showNoWarning(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
+	defer cancel()
+	return m.captureText(ctx, m.manager, "manager-start", "attention.nothing")
 }
 
 func (m *morning) showManagerPages(ctx context.Context) error {

@@ -1,0 +1,5 @@
+//go:build !shiftedclock
+
+package disk
+
+func isPretendedShare(string) bool { return false }
