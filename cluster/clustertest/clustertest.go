@@ -109,8 +109,8 @@ func (o *Office) Config(id string) member.Config {
 	identity.Network = linkedNetwork{o, id}
 	c := member.Config{
 		ID: id, Listen: o.Address(id), Dir: o.Dir(id), Identity: identity,
-		Members: o.Members, Plan: o.Plan, Raft: Times, JournalSize: 1 << 20,
-		Room: member.Room{Warn: 1 << 30, HandOver: 300 << 20, Reserve: 1 << 20}, Log: slog.New(slog.DiscardHandler),
+		Members: o.Members, Plan: o.Plan, Raft: Times, JournalSize: smallFile,
+		Room: smallReserve, Log: slog.New(slog.DiscardHandler),
 	}
 	if o.bootstrap != nil {
 		c.Bootstrap = o.bootstrap
@@ -204,3 +204,8 @@ func (o *Office) Running(id string) *member.Member {
 	defer o.mu.Unlock()
 	return o.running[id]
 }
+
+// smallFile is the size of a member's journal and disk reserve, which are written whole at its first start.
+const smallFile = 1 << 20
+
+var smallReserve = member.Room{Warn: member.DefaultRoom.Warn, HandOver: member.DefaultRoom.HandOver, Reserve: smallFile}

@@ -64,7 +64,9 @@ func FoundTuned(t testing.TB, p plan.Plan, tune func(*member.Config)) (f *Formed
 // Start starts the machine's member.
 func (f *Formed) Start() {
 	f.T.Helper()
-	c := member.Config{Listen: f.Address, Dir: f.Dir, Raft: Times, Plan: f.plan, Log: slog.New(slog.DiscardHandler)}
+	c := member.Config{
+		Listen: f.Address, Dir: f.Dir, Raft: Times, Plan: f.plan, JournalSize: smallFile, Room: smallReserve, Log: slog.New(slog.DiscardHandler),
+	}
 	if err := f.Configure(&c); err != nil {
 		f.T.Fatal(err)
 	}

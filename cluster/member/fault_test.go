@@ -157,7 +157,7 @@ func checked(t *testing.T, dir string) error {
 func TestCheckStoreChild(t *testing.T) {
 	dir := os.Getenv("CHECK_STORE")
 	if dir == "" {
-		t.Skip("it is run by the test of damaged stores")
+		t.Skip("it only serves the test of damaged stores")
 	}
 	if err := member.CheckStore(dir); err != nil {
 		t.Fatal(err)

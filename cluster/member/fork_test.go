@@ -17,6 +17,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -104,6 +105,7 @@ func TestWhatOnlyTheLoneVoterHadIsSaidToBeLost(t *testing.T) {
 
 // Without its cable for long, the copy cannot know better, and serves.
 func TestNoMemberGivesUpWhatItHasApplied(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, w := afterANight(t)
@@ -278,6 +280,7 @@ func TestAnOldCopyLearnsFromAWindowThatItMustWait(t *testing.T) {
 }
 
 func TestAnOldCopyVotesForNobodyWhoLacksWhatAWindowHasSeen(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, desk, _ := oldCopyAlone(t, "m2")
@@ -334,6 +337,9 @@ func TestAWindowStopsAnOldCopyThatLeadsAlready(t *testing.T) {
 		"the others are gone":        {0, true},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if !c.othersGone {
+				suite.Long(t)
+			}
 			t.Parallel()
 			virtual.Test(t, func(t *testing.T) {
 				o, desk, line := oldCopyAlone(t)
@@ -375,6 +381,7 @@ func awaitBacking(w *clustertest.Window, tickets int) {
 
 // Nobody else has these tickets, so waiting would bring nothing back.
 func TestAWindowSaysThatTheLoneVoterHasLostItsOwnTickets(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, w := smallOffice(t, "m1")

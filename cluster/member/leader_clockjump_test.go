@@ -10,6 +10,7 @@ import (
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -117,6 +118,7 @@ func TestTheFirstTicketAfterAPowerCutHasTheRightTime(t *testing.T) {
 
 // One clock is two days from the others, and those two are then put forward. It does not matter which of them leads.
 func TestTheOfficeFollowsTwoClocksOfThree(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	for _, leader := range []string{"m1", "m3"} {
 		t.Run(leader, func(t *testing.T) {

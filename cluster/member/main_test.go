@@ -1,3 +1,6 @@
+// These tests make very many handshakes, of which post-quantum keys are a third. Tests of real programs keep them.
+//go:debug tlsmlkem=0
+
 package member_test
 
 import (

@@ -8,10 +8,12 @@ import (
 	"okienko/cluster/member"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
 func TestTheOnlyCopyOfAFilmIsHandedOverBeforeARemoval(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, w := smallOffice(t, "m1")

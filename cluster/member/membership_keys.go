@@ -98,9 +98,11 @@ func (m *Member) keysDuty(s *machines.State) office.Command {
 	c := machines.ReportKeys{Machine: entry.ID, Windows: m.keys.windowsRecipient}
 	c.Open = m.keys.isOpen.Load() || m.cfg.AccountsRead // read in the reverse order of changeKeys
 	c.Key = m.cfg.Identity.Self().Key
-	c.Recipient = joining.RecipientOf(m.sealingKey())
-	if !known || !entry.Belongs() || !entry.Keeps || s.Level < queue.WayBackLevel || c.Recipient == "" ||
+	if !known || !entry.Belongs() || !entry.Keeps || s.Level < queue.WayBackLevel ||
 		c.Key == entry.Key && c.Windows == entry.Keys.Windows && c.Open == entry.Keys.Open {
+		return nil
+	}
+	if c.Recipient = joining.RecipientOf(m.sealingKey()); c.Recipient == "" { // last, since it is dear
 		return nil
 	}
 	return c

@@ -18,6 +18,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/wire"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -43,7 +44,7 @@ func TestScenariosOnThreeMembers(t *testing.T) {
 	}
 	for _, path := range paths {
 		name := filepath.Base(path)
-		if slices.Contains(kept, name) {
+		if slices.Contains(kept, name) || !suite.OneIn(10, name) {
 			continue
 		}
 		text, err := os.ReadFile(path)

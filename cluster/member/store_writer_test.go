@@ -156,7 +156,7 @@ func TestStoreChild(t *testing.T) {
 	order, dir := os.Getenv("STORE_ORDER"), os.Getenv("STORE_DIR")
 	switch order {
 	case "":
-		t.Skip("other tests run it")
+		t.Skip("it only serves other tests")
 	case "read":
 		os.Exit(exitCode(readDiary(dir)))
 	case "write":

@@ -9,6 +9,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 // pass lets seconds go by, and returns how many of them are drawn. Nobody waits in these tests, so
@@ -28,6 +29,7 @@ func (g *guarded) pass(seconds int) (drawn int) {
 }
 
 func TestTheRestingOverviewIsDrawnEveryFiveSeconds(t *testing.T) {
+	suite.Long(t)
 	g := guard(t)
 	change := func(c queue.Command) {
 		t.Helper()

@@ -13,6 +13,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
+	"okienko/test/kit/suite"
 	"okienko/widgets"
 )
 
@@ -132,6 +133,9 @@ func nineInSight(t *testing.T, w *pagetest.Window, m flow.Model, name string) {
 // Every page fits the minimum window size.
 func TestPagesFit(t *testing.T) {
 	for name, m := range allScenes() {
+		if !suite.OneIn(10, name) {
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
 			for _, size := range []fyne.Size{{Width: 1920, Height: 1080}, {Width: 1000, Height: 680}} {
 				w := pagetest.Open(t, widgets.Day, size.Width, size.Height)
@@ -154,6 +158,9 @@ func TestPagesAtTwiceTheSize(t *testing.T) {
 	maps.Copy(scenes, nowScenes())
 	maps.Copy(scenes, backupScenes())
 	for name, m := range scenes {
+		if !suite.OneIn(10, name) {
+			continue
+		}
 		w := pagetest.Open(t, widgets.Day, 960, 500)
 		w.Canvas.SetScale(2)
 		for _, lang := range pagetest.Languages {

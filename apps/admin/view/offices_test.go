@@ -8,12 +8,16 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
 	"okienko/test/kit/offices"
+	"okienko/test/kit/suite"
 	"okienko/widgets"
 )
 
 // Every page renders for any office and any sequence of presses.
 func TestEveryOfficeIsDrawn(t *testing.T) {
 	for name, p := range offices.All() {
+		if !suite.OneIn(4, name) {
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
 			w, any, m := pagetest.Open(t, widgets.Day, 1100, 720), rand.New(rand.NewPCG(1, 2)), setting(p)
 			for range 60 {

@@ -17,6 +17,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 	"okienko/widgets"
 )
 
@@ -54,7 +55,11 @@ func shownEntry(p page.Page) string {
 
 // everyScene returns the scenes of all sections, in the order of their names.
 func everyScene(t *testing.T) (all []flow.Model) {
-	for _, scenes := range []map[string]flow.Model{allScenes(), screensScenes(), contentScenes(t), approvalScenes(t)} {
+	groups := []map[string]flow.Model{allScenes(), screensScenes()}
+	if suite.Whole() { // their previews take long to draw
+		groups = append(groups, contentScenes(t), approvalScenes(t))
+	}
+	for _, scenes := range groups {
 		for _, name := range slices.Sorted(maps.Keys(scenes)) {
 			all = append(all, scenes[name])
 		}
@@ -100,6 +105,9 @@ func TestTheSearchFindsEveryField(t *testing.T) {
 			if !b.IsLabelledInput() || !canSearch(p) || found[name] || missed[name] == p.Name || isCell || beginsWithAny(p.Name, taskPages) {
 				continue
 			}
+			if !suite.OneIn(10, name) {
+				continue
+			}
 			if leadsTo(t, searching(), shownEntry(p), b.Text) && (b.Text.Key == "" || leadsTo(t, plain, shownEntry(p), b.Text)) {
 				found[name] = true
 			} else {
@@ -111,7 +119,7 @@ func TestTheSearchFindsEveryField(t *testing.T) {
 		p := m.Page()
 		check(m)
 		for _, step := range oneStep(p) {
-			if key := fmt.Sprint(shownEntry(p), p.Title.Key, step); !tried[key] {
+			if key := fmt.Sprint(shownEntry(p), p.Title.Key, step); !tried[key] && suite.OneIn(10, key) {
 				tried[key] = true
 				check(after(m, step))
 			}
@@ -122,8 +130,8 @@ func TestTheSearchFindsEveryField(t *testing.T) {
 			t.Errorf("%s, on the page %s: got no hit, want one; see waysToFields and allLaterFields", name, missed[name])
 		}
 	}
-	if t.Logf("%d labels were found", len(found)); len(found) < 150 {
-		t.Errorf("got %d labels, want at least 150", len(found))
+	if want := suite.Count(10, 150); len(found) < want {
+		t.Errorf("got %d labels, want at least %d", len(found), want)
 	}
 }
 
@@ -173,7 +181,7 @@ func TestOpeningTheSearchChangesNothing(t *testing.T) {
 	seen := map[string]bool{}
 	for _, m := range everyScene(t) {
 		p := m.Page()
-		if !canSearch(p) || seen[shownEntry(p)+p.Title.Key] {
+		if !canSearch(p) || seen[shownEntry(p)+p.Title.Key] || !suite.OneIn(10, p.Name) {
 			continue
 		}
 		seen[shownEntry(p)+p.Title.Key] = true

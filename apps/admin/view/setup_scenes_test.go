@@ -23,6 +23,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
+	"okienko/test/kit/suite"
 	"okienko/widgets"
 )
 
@@ -80,6 +81,10 @@ func openIn(p plan.Plan, part string, more ...flow.Msg) flow.Model {
 }
 
 func open(part string, more ...flow.Msg) flow.Model { return openIn(example(), part, more...) }
+
+// greenSquare is a crest for a page that shows its checksum. One that is drawn here would be compressed differently by
+// each version of Go.
+const greenSquare = "iVBORw0KGgoAAAANSUhEUgAAAAgAAAAICAIAAABLbSncAAAAEElEQVR42mNgaLHFjoaWBADLljBBe9LddwAAAABJRU5ErkJggg=="
 
 // crested returns a window in which the office (0) or its unit (1) has just got a crest.
 func crested(whose int, crest string, more ...flow.Msg) flow.Model {
@@ -188,7 +193,7 @@ func setupScenes() map[string]flow.Model {
 		"setup-brand-tall":    crested(0, brandtest.Tall()),
 		"setup-brand-white":   crested(0, brandtest.White(), write("brands[0].colour", "#FFD500")),
 		"setup-brand-unit":    crested(1, brandtest.Wide(), write("brands[1].colour", "#00"), page.Left{ID: "brands[1].colour"}),
-		"setup-brand-changed": crested(0, brandtest.Wide(), press("changes")),
+		"setup-brand-changed": crested(0, greenSquare, press("changes")),
 		"setup-week":          open("week", write("office.hours.sat", "9-"), page.Left{ID: "office.hours.sat"}),
 		"setup-unread":        open("week", write("office.hours.sat", "rano"), press("changes")),
 		"setup-holidays":      open("calendar"),
@@ -244,6 +249,9 @@ func TestFormErrorsMoveNothing(t *testing.T) {
 		for _, row := range list.Rows[:min(4, len(list.Rows))] {
 			m, _ := flow.Update(first, pickIn(list.ID, row.ID))
 			for _, b := range m.Page().Right {
+				if !suite.OneIn(4, row.ID, b.ID) {
+					continue
+				}
 				if b.Kind != page.Field {
 					continue
 				}

@@ -14,6 +14,7 @@ import (
 	"okienko/internal/ui/helpcall"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 // crowd returns a signed-in desk at which some people wait, in an office of the given level.
@@ -104,7 +105,7 @@ func TestFinishAndNextKeepsANoteBeingWritten(t *testing.T) {
 func TestNoOtherKeysReportAnAbsence(t *testing.T) {
 	others := slices.DeleteFunc(All(), func(a Action) bool { return a == Absent || a == Leave })
 	often := []Action{Next, Next, Next, Step, Accept, Finish, Came, Undo}
-	for seed := range uint64(150) {
+	for seed := range suite.Count[uint64](20, 150) {
 		r := rand.New(rand.NewPCG(seed, 32))
 		d := crowd(8, []int{1, queue.CrowdLevel, queue.CrowdLevel}[seed%3], seed%3 == 2)
 		for range 60 {

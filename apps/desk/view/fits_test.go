@@ -13,6 +13,7 @@ import (
 	. "okienko/apps/desk/flow/viewmodel"
 	"okienko/apps/desk/view"
 	"okienko/internal/ui/screen"
+	"okienko/test/kit/suite"
 	"okienko/widgets"
 )
 
@@ -25,6 +26,9 @@ func TestEverySceneInEverySize(t *testing.T) {
 	for name, scene := range scenes() {
 		d := scene()
 		for _, size := range sizes {
+			if !suite.OneIn(5, name, size) {
+				continue
+			}
 			w := open(t, size.Width, size.Height)
 			for _, lang := range []string{"pl", "en", "uk"} {
 				d.Model, _ = Update(d.Model, LanguageChosen{Lang: lang})

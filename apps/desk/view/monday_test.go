@@ -17,6 +17,7 @@ import (
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/widgets"
 )
 
@@ -85,7 +86,7 @@ func (w *window) buttons() (all []*widgets.DeskButton) {
 }
 
 func TestTheMainButtonNeverMoves(t *testing.T) {
-	for _, size := range sizes {
+	for _, size := range sizes[:suite.Count(1, len(sizes))] {
 		w, places := open(t, size.Width, size.Height), make(map[[2]fyne.Vector2]string)
 		for name, scene := range scenes() {
 			w.Show(scene().Screen())

@@ -11,11 +11,15 @@ import (
 	. "okienko/apps/desk/flow/viewmodel"
 	"okienko/office/queue"
 	"okienko/test/kit/offices"
+	"okienko/test/kit/suite"
 )
 
 // The window renders for any office and any sequence of presses, starting at sign-in.
 func TestEveryOfficeIsDrawn(t *testing.T) {
 	for name, p := range offices.All() {
+		if !suite.OneIn(4, name) {
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
 			d, w, any := desktest.In(p), open(t, 1100, 720), rand.New(rand.NewPCG(1, 2))
 			w.Show(d.Screen())

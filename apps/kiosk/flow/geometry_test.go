@@ -11,6 +11,7 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/ui/screen"
+	"okienko/test/kit/suite"
 )
 
 // combinations lists the modes that move things, alone and together. Contrast only changes colours,
@@ -31,6 +32,9 @@ var everyScreen = sync.OnceValue(func() (all []reached) {
 		for _, modes := range combinations {
 			for _, lang := range []string{"pl", "en", "uk"} {
 				for _, scene := range kiosktest.Scenes() {
+					if !suite.OneIn(16, machine.Name, modes, lang, scene.Name) {
+						continue
+					}
 					k := scene.Play(machine.Config, lang, modes...)
 					all = append(all, reached{fmt.Sprint(machine.Name, modes, lang, scene.Name), *k, k.Screen()})
 				}

@@ -17,6 +17,7 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 	"okienko/test/kit/property"
+	"okienko/test/kit/suite"
 )
 
 var fiveKeys = []flow.Key{flow.Next, flow.Prev, flow.Select, flow.Back, flow.Help}
@@ -148,6 +149,9 @@ func TestEveryKeyIsAnswered(t *testing.T) {
 func TestEveryScreenIsReadOut(t *testing.T) {
 	for _, scene := range kiosktest.Scenes() {
 		for _, lang := range languages {
+			if !suite.OneIn(3, scene.Name, lang) {
+				continue
+			}
 			k := scene.Play(panel, lang)
 			if scene.Page == "ticket" { // speech that begins at a ticket does not read it
 				k = scene.Listening().Play(panel, lang)

@@ -18,6 +18,7 @@ import (
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/devices/ticket"
 	"okienko/test/kit/golden"
+	"okienko/test/kit/suite"
 	"okienko/widgets"
 )
 
@@ -32,6 +33,9 @@ var everyScreen = sync.OnceValue(func() (found findings) {
 			v, _ := open(machine.Config)
 			for _, lang := range []string{"pl", "en", "uk"} {
 				for _, scene := range kiosktest.Scenes() {
+					if !suite.OneIn(16, machine.Name, modes, lang, scene.Name) {
+						continue
+					}
 					where := fmt.Sprintf("%s %v %s %s: ", machine.Name, modes, lang, scene.Name)
 					found.inspect(v, scene.Play(machine.Config, lang, modes...), where)
 				}
@@ -192,6 +196,9 @@ func TestNothingIsRebuilt(t *testing.T) {
 func TestCodeIsRead(t *testing.T) {
 	for _, modes := range [][]string{nil, {"contrast"}} {
 		for _, m := range kiosktest.Machines() {
+			if !suite.OneIn(3, m.Name, modes) {
+				continue
+			}
 			k := scene("ticket").Play(m.Config, "pl", modes...)
 			_, c := onCanvas(k)
 			read, err := decode(golden.Paint(c))
@@ -266,6 +273,9 @@ func TestNothingIsAmber(t *testing.T) {
 	panel := machine("768x1366").Config
 	v, c := open(panel)
 	for _, s := range kiosktest.Scenes() {
+		if !suite.OneIn(12, s.Name) {
+			continue
+		}
 		name, k := s.Name, s.Play(panel, "pl")
 		v.Show(k.Screen(), k.Lang(), k.Look())
 		picture := golden.Paint(c)

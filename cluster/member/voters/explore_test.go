@@ -8,10 +8,14 @@ import (
 	"time"
 
 	"okienko/cluster/member/voters"
+	"okienko/test/kit/suite"
 )
 
 // depth returns the number of events whose every order is explored. The office's own steps do not count.
 func (d design) depth() int {
+	if !suite.Whole() && !d.raftAlone { // Raft's fault lies deeper
+		return 7 - len(d.computers)
+	}
 	if len(d.computers) == maxComputers {
 		return 5
 	}

@@ -13,6 +13,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/staffing"
 	"okienko/test/kit/quirksim"
+	"okienko/test/kit/suite"
 )
 
 // exampleMonth returns a request with the past of the example, as it is when started on a date.
@@ -43,6 +44,7 @@ func exampleMonth(t *testing.T, started time.Time) staffing.Request {
 
 // Its next week has a holiday, and two days that follow one.
 func TestTheExamplesNextWeekAgreesWithItsStatistics(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	q := exampleMonth(t, time.Date(2026, time.December, 29, 12, 0, 0, 0, time.UTC))
 	w := checkWeek(t, q)
@@ -54,7 +56,7 @@ func TestTheExamplesNextWeekAgreesWithItsStatistics(t *testing.T) {
 }
 
 func TestNextWeekAgreesWithTheStatisticsOfSimulatedOffices(t *testing.T) {
-	for i, load := range []float64{0.6, 0.75, 0.9} {
+	for i, load := range []float64{0.6, 0.75, 0.9}[:suite.Count(1, 3)] {
 		t.Run(fmt.Sprint("load ", load), func(t *testing.T) {
 			t.Parallel()
 			o := quirksim.New(uint64(1+i), quirksim.Setting{Departments: 2, Load: load, SpareDesks: 2, Booking: i == 1})

@@ -14,6 +14,7 @@ import (
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 const visitor = town.VisitorsDesk
@@ -75,7 +76,7 @@ func firstMorning(t *testing.T, started calendar.Date, daysBefore int) *rules {
 // The dates have every weekday, Christmas, a new year, and a change of the clocks.
 func TestEveryStartFindsAMorningInProgress(t *testing.T) {
 	starts := []calendar.Date{{Year: 2027, Month: time.March, Day: 28}}
-	for day := range 21 {
+	for day := range suite.Count(2, 21) {
 		starts = append(starts, calendar.Date{Year: 2026, Month: time.December, Day: 18}.AddDays(day))
 	}
 	for _, started := range starts {

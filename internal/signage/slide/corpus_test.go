@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 // corpus is what a commune shows, long and short. The samples are its items in several languages.
@@ -52,6 +53,9 @@ func TestCorpus(t *testing.T) {
 	for name, on := range corpusScreens() {
 		t.Run(name, func(t *testing.T) {
 			for _, s := range corpus() {
+				if !suite.OneIn(6, name, s.name) {
+					continue
+				}
 				pages, most := pagesOf(s, on), maxPages[s.name][0]
 				if on.Settings.Layout == signage.Beside {
 					most = maxPages[s.name][1]

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 // longTitled returns rows of every kind under the long titles that offices give them.
@@ -37,6 +38,9 @@ func TestTheTitleGivesWayBeforeTheRowsDo(t *testing.T) {
 	for name, on := range corpusScreens() {
 		var drawn []*image.RGBA
 		for _, s := range longTitled() {
+			if !suite.OneIn(4, name, s.name) {
+				continue
+			}
 			pages := pagesOf(s, on)
 			for _, p := range pages {
 				lines, height, lowest := 0, 0.0, 0.0

@@ -11,6 +11,7 @@ import (
 	"okienko/office/queue"
 	"okienko/office/signage"
 	"okienko/test/kit/property"
+	"okienko/test/kit/suite"
 )
 
 // disorder returns the first thing that leaves a page or covers another, or "".
@@ -61,6 +62,9 @@ func TestSamplesAreLegibleOnUsualScreens(t *testing.T) {
 		l := lookAt(on)
 		for _, v := range signage.Variants() {
 			for _, s := range samples() {
+				if !suite.OneIn(8, name, v, s.name) {
+					continue
+				}
 				for _, slide := range s.slides(on, v) {
 					if p := compose(slide, l); p.smallest() < 0.999*on.Panel.SmallestText() || disorder(p) != "" {
 						t.Errorf("%s on %s in %s: text of %.0f pixels; %s", s.name, name, v, p.smallest(), disorder(p))

@@ -15,9 +15,10 @@ import (
 	"okienko/internal/sheets/table"
 	"okienko/internal/sheets/table/meaning"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
-var knownTables = flag.Uint64("known", 200, "how many tables with a known truth are tried")
+var knownTables = flag.Uint64("known", suite.Count[uint64](40, 200), "how many tables with a known truth are tried")
 
 func TestTablesWithAKnownTruthAreRightOrAsk(t *testing.T) {
 	const maxShown = 2

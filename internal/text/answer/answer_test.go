@@ -13,6 +13,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 var (
@@ -46,10 +47,11 @@ func read(text string) (from, to int) {
 
 // Every longer range is reached by such steps, so they cover all pairs of ranges.
 func TestALongerWaitNeverReadsShorter(t *testing.T) {
-	const step, day = 5, 24 * 60
+	const step = 5
+	longest := suite.Count(4, 24) * 60
 	for _, lang := range i18n.Codes() {
 		for _, word := range []func(int, int) phrase.Text{phrase.Wait, phrase.BriefWait} {
-			for to := 0; to < day; to += step {
+			for to := 0; to < longest; to += step {
 				for from := 0; from <= to; from += step {
 					short := i18n.Say(lang, word(from, to))
 					least, most := read(short)

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"text/template"
 	"text/template/parse"
@@ -39,13 +40,20 @@ var abbreviations = map[string]string{
 // A message is the forms of one text: "other" alone when it has no plural.
 type message map[string]string
 
+// catalogues holds what catalogue has read, by language. No test changes it.
+var catalogues sync.Map
+
 // catalogue reads the files of a language for the tests below.
 func catalogue(t *testing.T, lang string) map[string]message {
 	t.Helper()
+	if all, isRead := catalogues.Load(lang); isRead {
+		return all.(map[string]message)
+	}
 	all := make(map[string]message)
 	for _, path := range filesOf(lang) {
 		readMessages(t, path, all)
 	}
+	catalogues.Store(lang, all)
 	return all
 }
 

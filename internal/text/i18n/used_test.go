@@ -66,7 +66,8 @@ func keyPattern(all map[string]message) *regexp.Regexp {
 		group, _, _ := strings.Cut(k, ".")
 		known = append(known, group)
 	}
-	return regexp.MustCompile(`^(` + strings.Join(known, "|") + `)\.([a-z0-9_]+\.)*[a-z0-9_]*$`)
+	slices.Sort(known)
+	return regexp.MustCompile(`^(` + strings.Join(slices.Compact(known), "|") + `)\.([a-z0-9_]+\.)*[a-z0-9_]*$`)
 }
 
 func isFileName(text string) bool {

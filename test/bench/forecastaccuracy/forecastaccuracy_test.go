@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"okienko/test/kit/officesim"
+	"okienko/test/kit/suite"
 )
 
 // The accuracy targets of docs/developers/simulator.md.
@@ -19,7 +20,7 @@ const (
 func TestBars(t *testing.T) {
 	settings := officesim.Settings()
 	var rows []row
-	for _, s := range []officesim.Setting{settings[3], settings[5], settings[9], settings[12]} {
+	for _, s := range []officesim.Setting{settings[3], settings[5], settings[9], settings[12]}[:suite.Count(1, 4)] {
 		r := row{s.Name, measure(s, 3, warmUpDays, 0)}
 		rows = append(rows, r)
 		if best := r.best(); r.ratio(best) >= 1 {
@@ -28,6 +29,9 @@ func TestBars(t *testing.T) {
 		if share := float64(r.covered) / float64(r.tickets); share < minCovered {
 			t.Errorf("%s: the range holds for %.2f of the tickets, want at least %v", s.Name, share, minCovered)
 		}
+	}
+	if !suite.Whole() {
+		return // the other bars are for all offices together
 	}
 	sum := totalRow(rows)
 	t.Logf("\n%s", formatTable(rows))

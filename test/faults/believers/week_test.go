@@ -88,7 +88,7 @@ func (w *week) playMinute() {
 func TestWhoeverBelievesUsIsServedOrToldInTime(t *testing.T) {
 	t.Parallel()
 	seen := map[string]int{}
-	suite.EachSeed(t, 4, func(seed uint64) {
+	suite.EachSeed(t, suite.Count(1, 4), func(seed uint64) {
 		if faults := playWeek(seed, office.Level, seen); len(faults) > 0 {
 			t.Errorf("seed %d has %d faults, first:\n%s", seed, len(faults), strings.Join(faults[:min(len(faults), 5)], "\n"))
 		}
@@ -98,7 +98,7 @@ func TestWhoeverBelievesUsIsServedOrToldInTime(t *testing.T) {
 		"served", "not today", "reported back", "called again when finished", "checked in",
 		"read reminder", "read withdrawn", "read restored", "read relocated",
 	} {
-		if seen[event] == 0 {
+		if seen[event] == 0 && suite.Whole() {
 			t.Errorf("no week had the event %q, so it was not tried", event)
 		}
 	}

@@ -4,6 +4,7 @@
 // clients issue, call and serve tickets. Afterwards their history must be linearizable (package
 // history), and all members must have the same state.
 //
-// Faults are derived from a seed and printed, so a run can be repeated. "make chaos TIME=30m" does
+// Faults are derived from a seed and printed, so they can be repeated, though not their timing.
+// "make chaos TIME=30m" does
 // a long run; the tests include a short one.
 package chaos

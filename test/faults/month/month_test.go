@@ -19,6 +19,7 @@ import (
 	"okienko/office/figures"
 	"okienko/test/faults/month"
 	"okienko/test/kit/results"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -30,6 +31,7 @@ var (
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 func TestMonth(t *testing.T) {
+	suite.Long(t)
 	virtual.Test(t, func(t *testing.T) {
 		p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
 		if err != nil {

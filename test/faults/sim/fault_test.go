@@ -47,7 +47,7 @@ func (site *Site) lineTo(i int) memnet.Line {
 // TestEachFault lets each fault hit the leader of an office at work, or a kiosk if it is a fault of windows.
 func TestEachFault(t *testing.T) {
 	t.Parallel()
-	whole := suite.Sweep(t)
+	whole := suite.Whole()
 	for _, one := range slices.Concat(outages, disturbances) {
 		c, exists := faultCases[one.fault]
 		if !exists {

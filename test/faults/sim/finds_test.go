@@ -33,7 +33,7 @@ var finds = map[string]script{
 
 func TestEachFind(t *testing.T) {
 	t.Parallel()
-	whole := suite.Sweep(t)
+	whole := suite.Whole()
 	for name, c := range finds {
 		if whole || c.quick {
 			c.run(t, name)

@@ -16,7 +16,7 @@ var mornings = flag.Int("mornings", 8, "how many mornings begin with a power cut
 func TestEachMorning(t *testing.T) {
 	t.Parallel()
 	offices := map[string]bool{"at the present level": false}
-	if suite.Sweep(t) {
+	if suite.Whole() {
 		offices["at the previous level"] = true
 	}
 	for name, isOld := range offices {

@@ -64,7 +64,7 @@ func afterLosing(from, to int) func(*Site) {
 
 func TestEachAction(t *testing.T) {
 	t.Parallel()
-	whole := suite.Sweep(t)
+	whole := suite.Whole()
 	for _, action := range Actions() {
 		c, exists := actionScripts[action]
 		if !exists {

@@ -5,6 +5,7 @@
 package property
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 
@@ -13,14 +14,14 @@ import (
 	"okienko/test/kit/suite"
 )
 
-// rapid takes its seed only from a flag. The command line is parsed later, so it still wins.
+// rapid takes its seed and its number of cases only from flags. The command line is parsed later, so it still wins.
 func init() {
-	if err := flag.Set("rapid.seed", fmt.Sprint(suite.Seed())); err != nil {
+	if err := errors.Join(flag.Set("rapid.seed", fmt.Sprint(suite.Seed())), flag.Set("rapid.checks", suite.Count("15", "100"))); err != nil {
 		panic(err)
 	}
 }
 
-// Check is rapid.Check with the suite's seed.
+// Check is rapid.Check with the suite's seed. It is a sweep.
 func Check(t rapid.TB, holds func(*rapid.T)) {
 	t.Helper()
 	rapid.Check(t, holds)

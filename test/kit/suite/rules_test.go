@@ -16,7 +16,6 @@ const checkout = "../../.."
 // allowed says why a test of "make test" may use something unsteady all the same.
 var allowed = map[string]string{
 	"apps/member TestTheOfficeGoesOnWhenItsLeaderIsKilled": "it waits without a deadline",
-	"test/faults/sim TestSimulation":                       "the clock ends only a run with -time",
 	"cluster TestNoAnswer":                                 "it calls its helper only in a bubble",
 	"cluster/member TestWhatAFollowerIsSent":               "it runs its table only in a bubble",
 	"cluster/member TestStoreChild":                        "only a system test starts it",

@@ -89,7 +89,7 @@ func (p *testPackage) add(file *ast.File) {
 func (p *testPackage) unsteadyIn(test *ast.FuncDecl) string {
 	if len(test.Body.List) > 0 {
 		if first, is := test.Body.List[0].(*ast.ExprStmt); is {
-			if call, is := first.X.(*ast.CallExpr); is && slices.Contains([]string{"suite.System", "suite.Real"}, nameOf(call.Fun)) {
+			if call, is := first.X.(*ast.CallExpr); is && slices.Contains([]string{"suite.System", "suite.Real", "suite.Search"}, nameOf(call.Fun)) {
 				return ""
 			}
 		}

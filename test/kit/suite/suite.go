@@ -1,6 +1,6 @@
 // Package suite says which command runs a test, and with which seeds.
 //
-// A plain "go test" runs what "make test" runs: tests that need only Go and give the same answer on
+// A plain "go test" runs what "make test" runs: tests that need only Go and must pass on
 // any machine, however slow. docs/developers/testing.md has the rule.
 package suite
 
@@ -18,6 +18,15 @@ func System(t testing.TB, needs string) {
 		t.Skipf(`it needs %s; "make test-system" runs it`, needs)
 	case "later":
 		t.Skip("another step of this suite runs it")
+	}
+}
+
+// Search skips a test unless "make explore" or a long run asks for it. Such a test goes another way each time, so its
+// failure says nothing of the last change.
+func Search(t testing.TB) {
+	t.Helper()
+	if os.Getenv("OKIENKO_SEARCH") == "" {
+		t.Skip(`it searches at random; "make explore" runs it`)
 	}
 }
 

@@ -38,14 +38,44 @@ func (c count) String() string {
 	for _, line := range c.Messages {
 		fmt.Fprintln(&text, line)
 	}
-	skipped := 0
+	skipped, expected := 0, make([]int, len(expectedSkips))
 	for _, reason := range slices.Sorted(maps.Keys(c.Skipped)) {
-		fmt.Fprintf(&text, "skipped %d: %s\n", c.Skipped[reason], reason)
-		skipped += c.Skipped[reason]
+		n := c.Skipped[reason]
+		skipped += n
+		if i := slices.IndexFunc(expectedSkips, func(s expectedSkip) bool { return strings.Contains(reason, s.mark) }); i >= 0 {
+			expected[i] += n
+		} else {
+			fmt.Fprintf(&text, "skipped %d: %s\n", n, reason)
+		}
 	}
+	text.WriteString(summarise(expected))
 	for _, name := range c.Failed {
 		fmt.Fprintln(&text, "FAILED", name)
 	}
 	fmt.Fprintf(&text, "%d passed, %d failed, %d skipped\n", c.Passed, len(c.Failed), skipped)
 	return text.String()
+}
+
+// expectedSkip is a kind of test that is skipped on every machine. Its reason holds the mark.
+type expectedSkip struct{ mark, summary string }
+
+var expectedSkips = []expectedSkip{
+	{`"make test-system"`, `in "make test-system" (windows, sound, real processes)`},
+	{`"make explore"`, `in "make explore" (random searches)`},
+	{`"make `, `in "make test-long" (upgrades, packages, outside programs)`},
+	{"it only ", "used only as tools"},
+}
+
+// summarise returns one line for the counts of expectedSkips, or nothing if all are zero.
+func summarise(counts []int) string {
+	var parts []string
+	for i, n := range counts {
+		if n > 0 {
+			parts = append(parts, fmt.Sprint(n, " ", expectedSkips[i].summary))
+		}
+	}
+	if parts == nil {
+		return ""
+	}
+	return "Other tests: " + strings.Join(parts, ", ") + ".\n"
 }

@@ -158,6 +158,9 @@ func (r *reader) status() string {
 	if len(running) == 0 && all.Passed == 0 {
 		return ""
 	}
+	if len(running) == 0 {
+		running = []string{"compiling"}
+	}
 	return fmt.Sprintf("%d tests done, %d of them failed; %s", all.Passed+len(all.Failed), len(all.Failed), strings.Join(running, ", "))
 }
 

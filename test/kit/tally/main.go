@@ -1,5 +1,5 @@
 // Command tally runs a command, shows the failures in any "go test -json" output that it prints, and
-// ends with the reasons of skipped tests, the names of failed ones and a count. Meanwhile it says how far they have come.
+// ends with what was skipped, the names of failed tests and a count. Meanwhile it says how far they have come.
 //
 //	tally NAME COMMAND [ARGUMENT...]
 //
@@ -14,6 +14,7 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"okienko/test/kit/results"
@@ -80,14 +81,19 @@ func run(name string, command *exec.Cmd, out io.Writer) count {
 		case err = <-ended:
 			running = false
 		case <-time.After(statusInterval):
-			if status := events.status(); status != "" {
+			status := events.status()
+			if status == "" && slices.Contains(command.Args, "-json") {
+				status = "compiling"
+			}
+			if status != "" {
 				fmt.Fprintf(out, "... %s, %v: %s\n", name, time.Since(began).Round(time.Second), status)
 			}
 		}
 	}
 	c := events.finish()
-	if took := time.Since(began); took > statusInterval {
-		fmt.Fprintf(out, "%s took %v.\n", name, took.Round(time.Second))
+	if took := time.Since(began); took > statusInterval && command.ProcessState != nil {
+		used := command.ProcessState.UserTime() + command.ProcessState.SystemTime()
+		fmt.Fprintf(out, "%s took %v, and %v of processor time.\n", name, took.Round(time.Second), used.Round(time.Second))
 	}
 	if err != nil && (len(c.Failed) == 0 || !command.ProcessState.Exited()) {
 		c.Failed = append(c.Failed, fmt.Sprintf("%s (%v)", name, err))

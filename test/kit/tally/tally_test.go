@@ -79,3 +79,21 @@ func TestTheEndOfARun(t *testing.T) {
 		})
 	}
 }
+
+func TestWhatOtherSuitesRunTakesOneLine(t *testing.T) {
+	c := count{Passed: 1, Skipped: map[string]int{
+		`it needs root; "make test-system" runs it`:     2,
+		`it needs a screen; "make test-system" runs it`: 3,
+		`it needs Postfix; "make test-real" runs it`:    1,
+		`"make soak TIME=60m" runs it`:                  1,
+		"it needs a moon":                               1,
+	}}
+	const want = `
+skipped 1: it needs a moon
+Other tests: 5 in "make test-system" (windows, sound, real processes), 2 in "make test-long" (upgrades, packages, outside programs).
+1 passed, 0 failed, 8 skipped
+`
+	if got := c.String(); got != want {
+		t.Errorf("got%swant%s", got, want)
+	}
+}

@@ -11,6 +11,7 @@ import (
 
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 // told is what a reader takes from some words. The test reads words, so that it knows nothing of how they are made.
@@ -67,7 +68,7 @@ func (t told) follows(earlier told) bool {
 
 func TestOneAnswerEverywhere(t *testing.T) {
 	seen := make(map[string]int)
-	for seed := range uint64(60) {
+	for seed := range suite.Count[uint64](4, 60) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			o := morning(t, rand.New(rand.NewPCG(seed, 32)))
 			o.compareQueue(seen)
@@ -75,7 +76,7 @@ func TestOneAnswerEverywhere(t *testing.T) {
 		})
 	}
 	for _, kind := range []string{"break", "break with its end", "nobody serves", "hours", "priority", "call", "transfer"} {
-		if seen[kind] == 0 {
+		if seen[kind] == 0 && suite.Whole() {
 			t.Errorf("no seed has: %s", kind)
 		}
 	}

@@ -12,11 +12,12 @@ import (
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 func TestAnAppointmentHasOneAnswerToo(t *testing.T) {
 	timed := 0
-	for seed := range uint64(30) {
+	for seed := range suite.Count[uint64](3, 30) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			o := morning(t, rand.New(rand.NewPCG(seed, 33)))
 			const token booking.Token = "booked"

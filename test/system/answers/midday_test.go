@@ -12,11 +12,12 @@ import (
 	"okienko/internal/text/answer"
 	"okienko/office/forecast"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 )
 
 func TestAMiddayBreakHasOneAnswerAndCostsNoPlace(t *testing.T) {
 	warned := 0
-	for seed := range uint64(20) {
+	for seed := range suite.Count[uint64](2, 20) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			o := morning(t, rand.New(rand.NewPCG(seed, 34)))
 			desk, q := o.desks[len(o.desks)-1], &o.Office.Queue
@@ -48,7 +49,7 @@ func TestAMiddayBreakHasOneAnswerAndCostsNoPlace(t *testing.T) {
 			o.must(queue.CallNext{Desk: desk})
 		})
 	}
-	if warned == 0 || warned == 20 {
+	if suite.Whole() && (warned == 0 || warned == 20) {
 		t.Errorf("%d queues reach into the break, want some but not all", warned)
 	}
 }

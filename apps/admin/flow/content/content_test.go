@@ -22,6 +22,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 )
 
 type window = contenttest.Window
@@ -571,7 +572,7 @@ func TestRanksCalendarAndWhy(t *testing.T) {
 func TestAnyInput(t *testing.T) {
 	texts := []string{"", "7", "Żółw", "jutro 18:00", "8-16", "a.pl", "1,5", "\x00\t", strings.Repeat("y", 700)}
 	files := []string{"a.jpg", "b.pdf", "c.mp4", "d.csv", "e.odt", "f.xlsx"}
-	for seed := range uint64(3) {
+	for seed := range suite.Count[uint64](1, 3) {
 		w, r := as(t, contenttest.Editor), rand.New(rand.NewPCG(seed, 1))
 		for range 250 {
 			before := w.Model

@@ -9,6 +9,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
 	"okienko/test/kit/lab"
+	"okienko/test/kit/suite"
 	"okienko/widgets"
 )
 
@@ -26,7 +27,7 @@ func TestEveryCodeCanBeCopied(t *testing.T) {
 				groups = append(groups, string([]rune{a, b, a}))
 			}
 		}
-		for i := 0; i < len(groups); i += c.groups {
+		for i := 0; i < len(groups); i += c.groups * suite.Count(15, 1) {
 			code := groups[min(i, len(groups)-c.groups):][:c.groups]
 			w.Show(framing(page.Block{Kind: c.kind, Value: strings.Join(code, c.parted)}))
 			shown := w.Picture()

@@ -248,7 +248,7 @@ var again = flag.String("again", "", "folder with saved rooms to check again")
 
 func TestSavedRooms(t *testing.T) {
 	if *again == "" {
-		t.Skip("no folder was given with -again")
+		t.Skip("it only checks a kept history, for -again")
 	}
 	files, err := filepath.Glob(filepath.Join(*again, "*.json"))
 	if err != nil || len(files) == 0 {
