@@ -13,18 +13,18 @@ run: ## a town hall at work: three members, four windows and the web pages
 check: tally ## two minutes: formatting, imports, API, docs and the rules
 	@$(TALLY) 'make check' $(MAKE) check-steps
 
-test: tally ## all that needs only Go, with the same answer every time
+test: tally ## the rules, screens, web pages and cluster; it needs only Go
 	@$(TALLY) 'make test' $(MAKE) test-steps
 
-test-system: setup-test tally ## the rest: windows, browser, sound, namespaces, the race detector. Run nothing beside it
+test-system: setup-test tally ## the rest: windows, browser, sound, long sweeps, the race detector. Run nothing beside it
 	@$(TALLY) 'make test-system' $(MAKE) test-system-steps
 
-lint: setup formatted ## formatting, vet and staticcheck
+lint: setup formatted ## formatting, vet, staticcheck and actionlint
 	@$(MAKE) lint-steps
 
 pictures: ## rewrite what screens are compared with, and draw them all into build/gallery
 	@.ci/setup pictures
-	$(TEST) $(call group,pictures) -update -gallery "$(CURDIR)/build/gallery"
+	$(WHOLE) $(TEST) $(call group,pictures) -update -gallery "$(CURDIR)/build/gallery"
 	$(TEST) ./internal/devices/ticket -update
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
@@ -37,7 +37,7 @@ build: setup ## build the programs into build/bin
 	@$(GO) build -tags $(FINAL) $(STAMP) -o $(BIN)/okienko-member ./apps/member
 	@for a in $(APPS); do echo "  $$a"; $(GO) build -tags $(FINAL) $(STAMP) -o $(BIN)/okienko-$$a ./apps/$$a || exit 1; done
 
-packages: setup ## deb, rpm and MSI into build/packages. Fewer: FOR=linux-amd64,windows-amd64 ROLES=kiosk,admin
+packages: ## deb, rpm and MSI into build/packages. Fewer: FOR=linux-amd64,windows-amd64 ROLES=kiosk,admin
 	@.ci/setup packages "$(FOR)"
 	@$(PACK) -for "$(FOR)" -roles "$(ROLES)"
 

@@ -13,12 +13,12 @@ THINK   ?= 100ms
 KEPT    := $(if $(WRITE),docs/developers/figures,build)
 FIGURES := $(CURDIR)/docs/developers/figures.md
 
-LONG = OKIENKO_SYSTEM=yes CGO_ENABLED=0 $(TEST) -count 1 -timeout 0
+LONG = OKIENKO_SYSTEM=yes OKIENKO_SEARCH=yes $(WHOLE) CGO_ENABLED=0 $(TEST) -count 1 -timeout 0
 SHIFTED_MEMBER = CGO_ENABLED=0 $(SHIFTED) -o $(BIN)/shifted/okienko-member ./apps/member
 
-explore: tally ## properties, simulation and chaos with new seeds; each failure is kept as a case: TIME=30m
+explore: tally ## search for faults with properties, simulations and chaos: TIME=30m
 	@$(SHIFTED_MEMBER)
-	@OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)/shifted" TAGS=$(SHARED) $(LESS_GC) $(TALLY) 'make explore' .ci/explore $(TIME)
+	@OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)/shifted" TEST="$(TEST)" $(WHOLE) $(LESS_GC) $(TALLY) 'make explore' .ci/explore $(TIME)
 
 test-long: tally ## as root: each of the long runs once, briefly. Fewer: ONLY="sim soak"
 	@$(TALLY) 'make test-long' .ci/long $(ONLY)
@@ -67,11 +67,7 @@ screens: setup-test ## as root: real information screens play a month, and bear 
 	OKIENKO_SYSTEM=yes $(TEST) -count 1 -timeout 30m -run 'ScreensMonth|AnotherBuilding' -v ./test/system/e2e -args -long -days $(SCREEN_DAYS)
 
 wine: ## what differs on Windows, under Wine: files in use, a full disk, folders, the spooler, members
-	.ci/wine ./internal/sys/durable ./internal/sys/disk ./internal/sys/localstore ./cluster/backup ./cluster/blob ./cluster/member/journal
-	.ci/wine ./internal/machine/machinefile ./internal/sys/logfile ./internal/machine/watchdog
-	.ci/wine ./internal/devices/printer -run 'Windows|Stale'
-	.ci/wine ./cluster/member -run \
-		'OffAndOnAgain|CatchesUp|BecomesHistory|StoreIsReloaded|GoesOnAlone|RestoredOffice|FolderInUse|EachNight|DeathOfTheLeader'
+	.ci/windows-tests .ci/wine
 
 # Failing inputs are saved as seeds next to their test.
 fuzz: setup-go ## fuzz every decoder: TIME=1m for each

@@ -4,8 +4,13 @@ GO    ?= go
 BIN   := build/bin
 APPS  := kiosk desk hall admin watchdog web
 
-# .ci/setup links Go to build/go if the system has none that will do, and unpacks servers into build/tools.
+# .ci/setup links the Go of .ci/go-version to build/go, and unpacks servers into build/tools.
 export PATH := $(CURDIR)/build/go/bin:$(PATH):/usr/local/go/bin:/usr/sbin:$(CURDIR)/build/tools/usr/wrapped
+unexport GOROOT
+
+# What we ship is built and tested with that Go; go.mod names the oldest that works. This is worked out anew for each
+# recipe, since an earlier one may have fetched it, or said that it could not.
+export GOTOOLCHAIN = $(shell grep -sxF "go$$(cat .ci/go-version)" build/go/VERSION || echo auto)
 
 # One set of tags everywhere: any other set recompiles the toolkit, which
 # takes minutes. x11: touch works there and not on Wayland. hashicorpmetrics:
@@ -15,15 +20,18 @@ TAGS  := x11,hashicorpmetrics,no_animations,no_emoji,no_metadata
 # Release builds omit Fyne's checks for calls from the wrong thread.
 FINAL := $(TAGS),migrated_fynedo
 # For tests, linters and the example. With Go's own resolver, what is compiled without cgo serves with it too.
-SHARED := $(FINAL),netgo,osusergo
+OWN_RESOLVER := ,netgo,osusergo
+SHARED := $(FINAL)$(OWN_RESOLVER)
 
 # The version that programs report. It comes from the commit alone, so that builds are reproducible.
 stamp  = -X okienko/internal/sys/version.$(1)=$(shell git $(2) 2>/dev/null)
 VERSION := $(call stamp,count,rev-list --count HEAD) $(call stamp,commit,describe --always --dirty --abbrev=7 --exclude '*') $(call stamp,seconds,log -1 --format=%ct)
 STAMP := -ldflags "$(VERSION)"
 
-# Allows building in a checkout owned by another user.
-export GOFLAGS ?= -buildvcs=false
+# The first flag allows building in a checkout owned by another user. The second saves the time for a debugger's data,
+# which neither tests nor packages keep. The caller's own flags come last, and win.
+OWN_FLAGS := -buildvcs=false -gcflags=all=-dwarf=false
+export GOFLAGS := $(OWN_FLAGS) $(filter-out $(OWN_FLAGS),$(GOFLAGS))
 
 # cgo probes each C name with an undeclared identifier, and gcc looks for a spelling suggestion
 # every time: five minutes for the OpenGL bindings. With a declared one the probes fail just

@@ -52,9 +52,9 @@ advice: setup-go ## what following the overview's advice does to waits, on simul
 	$(call simulate,advicegain) $(if $(WRITE),-write docs/developers/figures.md)
 
 accessibility: setup-test build ## run the tests of each requirement, and write the results into docs/reference/accessibility.md
-	OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)" $(GO) run ./test/release/requirements -tags $(FINAL) docs/reference/accessibility.md
+	$(WHOLE) OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)" $(GO) run ./test/release/requirements -tags $(FINAL) docs/reference/accessibility.md
 
 walk: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into docs/pictures
-	OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(RACE)" OKIENKO_PICTURES="$(CURDIR)/docs/pictures" $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/system/e2e
+	OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(PLAIN)" OKIENKO_PICTURES="$(CURDIR)/docs/pictures" $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/system/e2e
 	@.ci/setup pictures
 	git ls-files --modified --others --exclude-standard 'docs/*.png' | xargs -r optipng -quiet

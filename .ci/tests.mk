@@ -1,6 +1,7 @@
 # The steps of "make test", "make test-system", "make check" and "make lint". .ci/groups sorts the packages into groups.
 
-RACE := build/race
+PLAIN := build/plain
+RACE  := build/race
 
 # The race detector otherwise sleeps for a second whenever a process ends, and the tests
 # start hundreds.
@@ -15,9 +16,12 @@ UNWATCHED := compress/flate image/... golang.org/x/image/... golang.org/x/crypto
 	$(addprefix github.com/go-text/typesetting/,font/... harfbuzz shaping) $(addprefix okienko/,office/forecast office/order sounds) github.com/jfreymuth/pulse
 WITH_RACE := -race $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
 
+# Inlining takes half of the compiler's time. Of our own packages, only the rules and the reader of screens win that back in a test.
+NO_INLINING := '-gcflags=okienko/...=-dwarf=false -l' $(foreach p,office/... test/kit/lab,-gcflags=okienko/$(p)=-dwarf=false)
+
 # There are two builds: with the race detector, and without, which the linters share.
 # "make lint" has vetted everything; go test would do it again.
-TEST      := $(GO) test -vet=off -tags $(SHARED)
+TEST      := $(GO) test -vet=off -tags $(SHARED) $(NO_INLINING)
 TEST_RACE := $(GO) test -vet=off -tags $(TAGS) $(WITH_RACE)
 
 group = $$(TAGS=$(TAGS) .ci/groups $(1))
@@ -29,21 +33,24 @@ BACKGROUND := $(LESS_GC) nice -n 19
 
 # Only these computing tests start goroutines in the code under test. They run again with the race detector.
 CONCURRENT := TestLanguagesAtTheSameTime|TestSameBytes|FromAnyGoroutine
+# So do three scripts of test/faults/sim. The others would run the same code for minutes.
+CONCURRENT := $(CONCURRENT)|TestEach(Fault|Action)$$/(a_machine_without_power|a_computer_replaced|the_office_recovered)
 
 # This test of cluster/member starts hundreds of processes that each read one store. The race detector
 # finds nothing there, and makes them slow to start.
 MANY_PROCESSES := TestDamagedFiles
 
-# These tests of test/faults/sim only compute, in virtual time. TestSimulation runs the same code with the race detector.
-VIRTUAL := TestNothingThatPeopleDoStopsTheOffice|TestAPowerCutClosesNoDay
-
 # These packages run whole offices or record sound, one at a time: under load, members lose contact and a chime has gaps.
 ALONE := ./sounds/device ./cluster/member ./test/faults/chaos
+
+# A test that makes one of these calls tries only a few cases, unless it is run with $(WHOLE).
+SWEEP := suite.Whole suite.Long suite.Count suite.OneIn property.Check
+WHOLE := OKIENKO_SWEEP=whole
 
 # The timeout only ends a test that hangs.
 EVERY_TIME := -json -count 1 -timeout 1h
 
-.PHONY: tally programs-to-test test-steps test-system-steps test-realtime test-race check-steps lint-steps formatted vuln
+.PHONY: tally programs-to-test test-steps test-system-steps test-realtime test-background check-steps lint-steps formatted vuln
 
 # Only the two halves of the system suite run side by side.
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
@@ -51,6 +58,7 @@ ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 endif
 
 tally: setup-go
+	@[ -e $(TALLY) ] || echo "Building the program that counts the tests."
 	@CGO_ENABLED=0 $(GO) build -tags $(SHARED) -o $(TALLY) ./test/kit/tally
 
 # Nothing of the caller's surroundings may change the answer.
@@ -58,47 +66,60 @@ test-steps check-steps: export CGO_ENABLED = 0
 test-steps check-steps: export TZ = UTC
 test-steps check-steps: export OKIENKO_SEED =
 test-steps check-steps: export OKIENKO_SYSTEM =
+test-steps check-steps: export OKIENKO_SWEEP =
+test-steps check-steps: export OKIENKO_SEARCH =
 test-steps check-steps: export OKIENKO_REAL_TIME =
 
 test-steps:
-	@$(LESS_GC) $(TEST) $(EVERY_TIME) -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(call group,plain)
+	@echo "Testing with $$($(GO) env GOVERSION). The first time, modules are fetched and compiled for some minutes."
+	@$(LESS_GC) $(TALLY) tests $(TEST) $(EVERY_TIME) -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(call group,plain)
 
+# Both sets keep Fyne's checks for calls from the wrong thread.
 programs-to-test:
-	@echo "Building the programs with the race detector. The first time takes minutes."
-	@mkdir -p $(RACE)
-	@$(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS),shiftedclock -o $(RACE)/okienko-member ./apps/member
-	@for a in $(APPS); do $(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS) -o $(RACE)/okienko-$$a ./apps/$$a || exit 1; done
+	@echo "Building the programs, with and without the race detector. The first time takes minutes."
+	@$(call programs,$(PLAIN),-tags $(TAGS)$(OWN_RESOLVER))
+	@$(call programs,$(RACE),$(WITH_RACE) -tags $(TAGS))
+
+# Its arguments are a folder, and flags that end with the tags.
+programs = export $(LESS_GC); $(GO) build -ldflags=-w $(2),shiftedclock -o $(1)/okienko-member ./apps/member && \
+	for a in $(APPS); do $(GO) build -ldflags=-w $(2) -o $(1)/okienko-$$a ./apps/$$a || exit 1; done
 
 test-system-steps:
 	@$(TALLY) 'building the programs' $(MAKE) programs-to-test
-	@$(MAKE) -j2 test-realtime test-race
+	@$(MAKE) -j2 test-realtime test-background
 
-# The tests that call suite.System, and those of test/system that use the programs. In test/system/e2e the race
-# detector watches the programs, not the test, which only reads pictures.
+# The tests that call suite.System, and those of test/system that use the programs. Only a few tests of
+# test/system/e2e ask for the programs with the race detector: three such offices would overload two cores.
 SYSTEM = -run "$(call group,names suite.System)"
 
 test-realtime: export OKIENKO_SYSTEM = yes
 test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
+test-realtime: export OKIENKO_RACE_PROGRAMS = $(CURDIR)/$(RACE)
 test-realtime:
-	@$(TALLY) 'end-to-end tests' $(TEST) $(EVERY_TIME) -p 1 -parallel 3 ./test/system/e2e ./test/system/browser ./test/system/real
+	@OKIENKO_PROGRAMS="$(CURDIR)/$(PLAIN)" $(TALLY) 'end-to-end tests' $(TEST) $(EVERY_TIME) -p 1 -parallel 3 ./test/system/e2e ./test/system/browser ./test/system/real
 	@$(TALLY) 'tests that run alone' $(TEST_RACE) $(EVERY_TIME) -p 1 -parallel 4 $(SYSTEM) -skip $(MANY_PROCESSES) $(ALONE)
 	@$(TALLY) 'tests that wait' $(TEST_RACE) $(EVERY_TIME) -p 3 -parallel 4 $(SYSTEM) $(call group,with suite.System | grep -vxF $(ALONE:%=-e %))
 	@$(TALLY) $(MANY_PROCESSES) $(TEST) $(EVERY_TIME) -run $(MANY_PROCESSES) ./cluster/member
 
-# The tests of "make test" again, with the race detector and cgo. They have no deadlines, so they take what the
-# others leave of the processor.
-test-race: export OKIENKO_SYSTEM = later
-test-race:
-	@$(BACKGROUND) $(TALLY) 'race detector' $(TEST_RACE) $(EVERY_TIME) -skip '$(VIRTUAL)' $(call group,concurrent)
+# The tests of "make test" again and whole, with the race detector and cgo where they start goroutines. They have no
+# deadlines, so they take what the others leave of the processor.
+test-background: export OKIENKO_SYSTEM = later
+test-background: export OKIENKO_SWEEP = whole
+test-background:
+	@$(BACKGROUND) $(TALLY) 'race detector' $(TEST_RACE) $(EVERY_TIME) $(call group,concurrent)
 	@$(BACKGROUND) $(TALLY) 'race detector in computing tests' $(TEST_RACE) $(EVERY_TIME) -run '$(CONCURRENT)' $(call group,computing)
+	@CGO_ENABLED=0 $(BACKGROUND) $(TALLY) 'whole sweeps' $(TEST) $(EVERY_TIME) -run "$(call group,names $(SWEEP))" \
+		$(call group,with $(SWEEP) | grep -vxF "$(call group,concurrent)")
 
 check-steps:
 	@$(TALLY) gofmt $(MAKE) formatted
 	@$(LESS_GC) $(TALLY) 'quick tests' $(TEST) -json $(call group,quick)
 
+lint-steps: export GOFLAGS += $(NO_INLINING)
 lint-steps:
 	@mkdir -p build
-	cd .ci/lint && $(LESS_GC) $(GO) build -o ../../build/staticcheck honnef.co/go/tools/cmd/staticcheck
+	cd .ci/lint && $(LESS_GC) $(GO) build -o ../../build/ tool
+	build/actionlint -shellcheck= -pyflakes= .github/workflows/*.yml
 	$(LESS_GC) $(GO) vet -tags $(SHARED) ./...
 	$(LESS_GC) build/staticcheck -tags $(SHARED) ./...
 	cd examples/client && $(GO) vet -tags $(SHARED) . && ../../build/staticcheck -tags $(SHARED) .

@@ -25,7 +25,7 @@ test-packages: setup ## as root: install, run, upgrade and purge the packages in
 	@$(MAKE) packages FOR=$(or $(FOR),$(LINUX))
 	OKIENKO_SYSTEM=yes OKIENKO_PACKAGES="$(CURDIR)/build/packages" $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' ./test/release/packages -args -tags $(FINAL)
 
-windows: setup ## cross-build the programs for Windows, into build/windows, and their installers
+windows: ## cross-build the programs for Windows, into build/windows, and their installers
 	@.ci/setup packages windows-amd64
 	@$(PACK) -for windows-amd64
 	@mkdir -p build/windows
