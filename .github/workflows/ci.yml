@@ -3,17 +3,25 @@ name: CI
 on:
   push:
     branches: [main]
+    tags: ["v*"]
   pull_request:
+  schedule:
+    - cron: "17 1 * * *"
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.ref }}
+  group: ${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+defaults:
+  run:
+    shell: bash
+
 jobs:
-  ci:
+  linux:
+    if: github.event_name != 'schedule'
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
@@ -21,6 +29,84 @@ jobs:
         with:
           fetch-depth: 0 # the version counts commits
           persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/go/pkg/mod
+            ~/.cache/go-build
+            ~/.cache/staticcheck
+          key: linux-${{ hashFiles('.ci/go-version', '.ci/*.mk', '.ci/*/go.sum', 'go.sum') }}
       # .ci/run works in a bare Debian, whose packages Ubuntu cannot verify without these keys.
       - run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring
-      - run: sudo .ci/run
+      - run: sudo env HOME="$HOME" .ci/run
+      - name: Let the cache read what root has written
+        run: sudo chown -R "$USER" ~/go ~/.cache
+
+  windows:
+    if: github.event_name != 'schedule'
+    runs-on: windows-2022
+    timeout-minutes: 45
+    steps:
+      - name: Keep the line ends of scripts and samples
+        run: git config --global core.autocrlf false
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - id: go
+        run: echo "version=$(cat .ci/go-version)" >>"$GITHUB_OUTPUT"
+      - uses: actions/setup-go@v5 # with a cache of its own
+        with:
+          go-version: ${{ steps.go.outputs.version }}
+      - run: .ci/windows-tests go test -count 1 -tags hashicorpmetrics
+        env:
+          CGO_ENABLED: "0"
+          OKIENKO_SYSTEM: "yes"
+          OKIENKO_REAL_TIME: "yes"
+
+  nightly:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: sudo make vuln
+      - if: ${{ !cancelled() }}
+        run: sudo make explore TIME=60m
+      - name: Let the upload read what root has written
+        if: failure()
+        run: sudo chown -R "$USER" .
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: failing-cases
+          path: |
+            **/testdata/rapid
+            **/testdata/seeds
+            build/explore
+            !build/go
+
+  packages:
+    if: github.ref_type == 'tag'
+    needs: [linux, windows]
+    runs-on: ubuntu-24.04
+    container: debian:12 # its libraries are the oldest with which the packages work
+    timeout-minutes: 120
+    steps:
+      - run: apt-get update && apt-get install -y git make ca-certificates
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2 # for the licences of PDFium
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: make vuln packages
+      - uses: actions/upload-artifact@v4
+        with:
+          name: unsigned-packages
+          path: build/packages
+          if-no-files-found: error
