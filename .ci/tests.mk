@@ -15,6 +15,8 @@ UNWATCHED := compress/flate image/... golang.org/x/image/... golang.org/x/crypto
 	crypto/ecdh $(addprefix crypto/internal/fips140/,edwards25519/field mlkem sha3 nistec/...) \
 	$(addprefix github.com/go-text/typesetting/,font/... harfbuzz shaping) $(addprefix okienko/,office/forecast office/order sounds) github.com/jfreymuth/pulse
 WITH_RACE := -race $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
+# Go 1.27 gives those packages a faster allocator that does not tell the detector, so reused memory would look like a race.
+RACE_GO := env GOEXPERIMENT=nosizespecializedmalloc $(GO)
 
 # Inlining takes half of the compiler's time. Of our own packages, only the rules and the reader of screens win that back in a test.
 NO_INLINING := '-gcflags=okienko/...=-dwarf=false -l' $(foreach p,office/... test/kit/lab,-gcflags=okienko/$(p)=-dwarf=false)
@@ -22,7 +24,7 @@ NO_INLINING := '-gcflags=okienko/...=-dwarf=false -l' $(foreach p,office/... tes
 # There are two builds: with the race detector, and without, which the linters share.
 # "make lint" has vetted everything; go test would do it again.
 TEST      := $(GO) test -vet=off -tags $(SHARED) $(NO_INLINING)
-TEST_RACE := $(GO) test -vet=off -tags $(TAGS) $(WITH_RACE)
+TEST_RACE := $(RACE_GO) test -vet=off -tags $(TAGS) $(WITH_RACE)
 
 group = $$(TAGS=$(TAGS) .ci/groups $(1))
 
@@ -77,12 +79,12 @@ test-steps:
 # Both sets keep Fyne's checks for calls from the wrong thread.
 programs-to-test:
 	@echo "Building the programs, with and without the race detector. The first time takes minutes."
-	@$(call programs,$(PLAIN),-tags $(TAGS)$(OWN_RESOLVER))
-	@$(call programs,$(RACE),$(WITH_RACE) -tags $(TAGS))
+	@$(call programs,$(PLAIN),$(GO) build -tags $(TAGS)$(OWN_RESOLVER))
+	@$(call programs,$(RACE),$(RACE_GO) build $(WITH_RACE) -tags $(TAGS))
 
-# Its arguments are a folder, and flags that end with the tags.
-programs = export $(LESS_GC); $(GO) build -ldflags=-w $(2),shiftedclock -o $(1)/okienko-member ./apps/member && \
-	for a in $(APPS); do $(GO) build -ldflags=-w $(2) -o $(1)/okienko-$$a ./apps/$$a || exit 1; done
+# Its arguments are a folder, and a "go build" that ends with the tags.
+programs = export $(LESS_GC); $(2),shiftedclock -ldflags=-w -o $(1)/okienko-member ./apps/member && \
+	for a in $(APPS); do $(2) -ldflags=-w -o $(1)/okienko-$$a ./apps/$$a || exit 1; done
 
 test-system-steps:
 	@$(TALLY) 'building the programs' $(MAKE) programs-to-test
