@@ -5,6 +5,5 @@
 // history), and all members must have the same state.
 //
 // Faults are derived from a seed and printed, so they can be repeated, though not their timing.
-// "make chaos TIME=30m" does
-// a long run; the tests include a short one.
+// "make chaos TIME=30m" does a long run; the tests include a short one.
 package chaos
