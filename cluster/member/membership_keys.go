@@ -102,7 +102,7 @@ func (m *Member) keysDuty(s *machines.State) office.Command {
 		c.Key == entry.Key && c.Windows == entry.Keys.Windows && c.Open == entry.Keys.Open {
 		return nil
 	}
-	if c.Recipient = joining.RecipientOf(m.sealingKey()); c.Recipient == "" { // last, since it is dear
+	if c.Recipient = joining.RecipientOf(m.sealingKey()); c.Recipient == "" { // last, since it is slow
 		return nil
 	}
 	return c

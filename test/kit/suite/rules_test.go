@@ -37,7 +37,7 @@ func TestNoPlainTestDependsOnTheMachine(t *testing.T) {
 	}
 }
 
-// .ci/groups finds tests by these calls, and would miss one in a helper.
+// .ci/groups finds tests by these calls, and would take one in a helper for all the tests of its folder.
 func TestATestSaysItselfWhoRunsIt(t *testing.T) {
 	for dir, p := range testPackages(t) {
 		for name, all := range p.declared {
