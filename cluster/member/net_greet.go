@@ -3,6 +3,7 @@ package member
 import (
 	"context"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -14,7 +15,7 @@ import (
 	"okienko/office/machines"
 )
 
-// A failed call is repeated sooner, since the other member may only have been starting.
+// A failed call is repeated sooner, and only then reported, since the other member may only have been starting.
 const (
 	greetInterval      = remote.MembersCallEvery
 	greetRetryInterval = 20 * time.Second
@@ -23,9 +24,12 @@ const (
 // greet calls every other member: at the start, so that the leader notices at once that this one is back, and
 // later to find those that it could not ask for their votes.
 func (m *Member) greet(ctx context.Context) {
+	var failedBefore []machines.ID
 	for ctx.Err() == nil {
 		failed := m.dialAllMembers(ctx)
-		m.unreachablePeers.Store(&failed)
+		failedTwice := slices.DeleteFunc(slices.Clone(failed), func(id machines.ID) bool { return !slices.Contains(failedBefore, id) })
+		m.unreachablePeers.Store(&failedTwice)
+		failedBefore = failed
 		if len(failed) > 0 || time.Since(m.started) < greetInterval {
 			sleep.For(ctx, greetRetryInterval)
 		} else {

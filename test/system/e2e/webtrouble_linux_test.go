@@ -26,6 +26,8 @@ func (v *visit) mendsTheMail() {
 		}
 		return nil
 	})
+	v.manager.presses("F3") // an open list adds a warning at its end, perhaps out of sight
+	v.until("the refusal", func(s *office.State) bool { return len(s.Bookings.Troubled(s.Queue.Now)) > 0 })
 	v.manager.follows("unreached.do_open")
 	v.manager.sees(label.Of("unreached.refused"))
 	v.manager.points(label.Of("unreached.do_dismiss_all"))
