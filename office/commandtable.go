@@ -60,6 +60,7 @@ var commandTable = []commandRow{
 	// Calling and serving, at one's own desk.
 	{atDesk(plan.Serve, func(c queue.CallNext) plan.DeskID { return c.Desk }), staff, anyMember, briefly},
 	{byFields[queue.CallTicket](rightsToCall, plan.Serve, plan.CherryPick, plan.RecallMissed), staff, anyMember, briefly},
+	{byFields[queue.ServeNow](rightsToServeNow, plan.Serve, plan.Issue, plan.CherryPick, plan.RecallMissed), staff, anyMember, briefly},
 	{atDesk(plan.Serve, func(c queue.Recall) plan.DeskID { return c.Desk }), staff, anyMember, briefly},
 	{atDesk(plan.Serve, func(c queue.StartServing) plan.DeskID { return c.Desk }), staff, anyMember, briefly},
 	{byFields[queue.FinishServing](rightsToFinish, plan.Serve, plan.SeeNotes), staff, anyMember, briefly},

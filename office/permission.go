@@ -209,7 +209,7 @@ func rightsToIssue(check permissionCheck, c Command) []requiredRight {
 // someone else's. A desk whose window has ended on the sender's own machine counts as one's own.
 func rightsToLeaveDesk(check permissionCheck, c Command) []requiredRight {
 	id := c.(queue.LeaveDesk).Desk
-	if d, _ := check.Queue.Desk(id); !d.Taken() || check.sitsAt(check.by, d) || d.On(check.machine) && !d.There() {
+	if d, _ := check.Queue.Desk(id); !d.Taken() || check.sitsAt(check.by, d) || d.On(check.machine) && d.Silent != 0 {
 		return check.inDepartmentOf(id, plan.Serve)
 	}
 	return check.inDepartmentOf(id, plan.StopIssuing)
@@ -230,6 +230,29 @@ func rightsToCall(check permissionCheck, c Command) []requiredRight {
 		return check.sittingAt(call.Desk, plan.Serve, plan.CherryPick)
 	}
 	return check.sittingAt(call.Desk, plan.Serve)
+}
+
+// rightsToServeNow returns the rights for ServeNow: those for issuing and calling the ticket, and Serve in its
+// department if the desk could not call it.
+func rightsToServeNow(check permissionCheck, c Command) []requiredRight {
+	command := c.(queue.ServeNow)
+	t, _ := check.Queue.Ticket(command.Ticket)
+	rights := []plan.Right{plan.Serve}
+	if command.Service != "" {
+		t, rights = queue.Ticket{Service: command.Service, Phase: queue.Waiting}, append(rights, plan.Issue)
+	}
+	switch next, found := check.Queue.Next(command.Desk, check.at); {
+	case t.Phase == queue.Missed:
+		rights = append(rights, plan.RecallMissed)
+	case t.Phase == queue.Waiting && found && next.ID != t.ID:
+		rights = append(rights, plan.CherryPick)
+	}
+	needs := check.sittingAt(command.Desk, rights...)
+	isHers := t.ForDesk == command.Desk || check.by != "" && (t.ParkedBy == string(check.by) || t.ForPerson == string(check.by))
+	if service, known := check.Queue.Plan.Service(t.Service); known && !isHers && !check.Queue.Serves(command.Desk, t.Service, check.at) {
+		needs = append(needs, requiredRight{right: plan.Serve, department: service.Department})
+	}
+	return needs
 }
 
 // rightsToExport returns the rights for RecordExport: in the exported department, or everywhere for the

@@ -35,7 +35,7 @@ func (s *State) endVisitsWithoutPIN(wereRequired bool, step *Step) {
 		clerk, listed := people.PersonAt(&s.Queue.Plan, d)
 		_, hasPIN := s.People.PIN(clerk.ID)
 		switch inSameVisit := s.People.Finishes(d); {
-		case inSameVisit && (d.There() || hasPIN):
+		case inSameVisit && (d.Silent == 0 || hasPIN):
 			stillFinishing = append(stillFinishing, v)
 		case inSameVisit || !listed:
 			s.vacate(d.ID, step)

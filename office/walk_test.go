@@ -132,7 +132,7 @@ func (w *walker) onward(t *rapid.T, desk plan.DeskID, id queue.TicketID) queue.C
 	if rapid.Bool().Draw(t, "in hand") {
 		id = w.inHand(desk, id)
 	}
-	switch rapid.IntRange(0, 12).Draw(t, "onward kind") {
+	switch rapid.IntRange(0, 14).Draw(t, "onward kind") {
 	case 0:
 		return queue.CancelTicket{Desk: from, Ticket: id, Reason: "mistake"}
 	case 1:
@@ -157,6 +157,10 @@ func (w *walker) onward(t *rapid.T, desk plan.DeskID, id queue.TicketID) queue.C
 		return queue.ChangeClass{Desk: from, Ticket: id, Class: rapid.SampledFrom([]queue.Class{queue.Ordinary, queue.Preferential, queue.Booked}).Draw(t, "class")}
 	case 11:
 		return queue.WaitAgain{Desk: from, Ticket: id, Where: place}
+	case 13:
+		return queue.ServeNow{Desk: desk, Ticket: id}
+	case 14:
+		return queue.ServeNow{Desk: desk, Ticket: officetest.ID(rapid.IntRange(1<<20, 1<<21).Draw(t, "without a ticket")), Service: service}
 	}
 	needs := rapid.SampledFrom([][]queue.Need{nil, {}, {queue.HearingLoop}, {"tea"}}).Draw(t, "new needs")
 	return queue.NoteTicket{Desk: from, Ticket: id, Note: note, Needs: needs}
@@ -174,7 +178,8 @@ func (w *walker) rare(t *rapid.T, desk plan.DeskID, id queue.TicketID) queue.Com
 	switch rapid.IntRange(0, 15).Draw(t, "rare kind") {
 	case 0:
 		clerk := rapid.SampledFrom([]string{"", "Anna", "Jan", "Ola"}).Draw(t, "clerk")
-		return queue.TakeDesk{Desk: desk, Clerk: clerk, Still: rapid.Bool().Draw(t, "still")}
+		presence := rapid.SampledFrom([]queue.Presence{"", queue.Away, queue.Here}).Draw(t, "presence")
+		return queue.TakeDesk{Desk: desk, Clerk: clerk, Still: rapid.Bool().Draw(t, "still"), Presence: presence}
 	case 1:
 		return queue.LeaveDesk{Desk: desk, LetGo: rapid.Bool().Draw(t, "let go")}
 	case 2:

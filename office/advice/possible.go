@@ -31,7 +31,7 @@ func mayAsk(s *queue.State, id plan.DeskID, at queue.Moment) bool {
 	d, known := s.Desk(id)
 	r, asked := s.Request(id)
 	inVain := asked && r.Fate != queue.RequestMet && at.Since(r.Over()) < queue.RequestKept
-	return known && d.Break.What != queue.Rest && d.Ticket == "" && d.Silent == 0 && !inVain
+	return known && d.Break.What != queue.Rest && d.Ticket == "" && d.Silent == 0 && !d.Away && !inVain
 }
 
 // awaitsDesk reports whether one of a department's desks has been asked, and may yet open.

@@ -1,6 +1,8 @@
 package forecast
 
 import (
+	"time"
+
 	"okienko/office/order"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -79,7 +81,7 @@ func (m *model) readPauses(s *queue.State) {
 			d.restedUntil = int64(a.Began.Add(queue.Rested))
 		}
 		lastLeft[i], d.wasStaffed = a.Ended, true
-		if d.state == closed && a.Ended > 0 && s.Now.Since(a.Ended) <= queue.LongestPause {
+		if d.state == closed && a.Ended > 0 && s.Now.Since(a.Ended) <= longestPauseOf(s, a.Desk) {
 			d.state = paused
 			d.spent = m.since(a.Ended)
 			d.leftInHalfHour = s.Day.HabitAt(a.Ended)
@@ -87,10 +89,24 @@ func (m *model) readPauses(s *queue.State) {
 	}
 }
 
+// maxSignedOutPause is how long a clerk who has signed out may still be expected back.
+const maxSignedOutPause = 20 * time.Minute
+
+// longestPauseOf returns for how long after it stopped calling a desk may be in a pause.
+func longestPauseOf(s *queue.State, id plan.DeskID) time.Duration {
+	switch d, _ := s.Desk(id); {
+	case !s.AtLevel(queue.QuietLevel), d.There():
+		return queue.LongestPause
+	case d.Away:
+		return 0
+	}
+	return maxSignedOutPause
+}
+
 // read sets the desk's state. Its current ticket is set by readPeople.
 func (d *desk) read(m *model, current *queue.Desk) {
-	d.priorityInARow, d.willReopen = current.InARow, current.OnBreak()
-	if m.rules.Crowd && current.OnBreak() && int64(current.Break.Until) > m.at {
+	d.priorityInARow, d.willReopen = current.InARow, current.OnBreak() && !current.Away
+	if m.rules.Crowd && d.willReopen && int64(current.Break.Until) > m.at {
 		d.state, d.breakEnd = paused, int64(current.Break.Until)
 	}
 	if !current.Open() {

@@ -43,9 +43,11 @@ func Of(s *queue.State, at queue.Moment) Forecast { return Read(s, at)() }
 
 // OfService is Of for one service and its tickets alone. It gives the same waits with less work.
 func OfService(s *queue.State, id plan.ServiceID, at queue.Moment) Forecast {
-	m := newModel(s, at)
-	m.keepOnly(id)
-	f := m.forecast()
+	f := readAllowingForAway(s, func(s *queue.State) Later {
+		m := newModel(s, at)
+		m.keepOnly(id)
+		return m.forecast
+	})()
 	f.services = slices.DeleteFunc(f.services, func(v Service) bool { return v.Service != id })
 	return f
 }
@@ -55,7 +57,9 @@ type Later func() Forecast
 
 // Read copies the forecast's inputs from s, which is the smaller part of the work. The returned
 // function holds no reference to s.
-func Read(s *queue.State, at queue.Moment) Later { return newModel(s, at).forecast }
+func Read(s *queue.State, at queue.Moment) Later {
+	return readAllowingForAway(s, func(s *queue.State) Later { return newModel(s, at).forecast })
+}
 
 func (m *model) forecast() Forecast {
 	r := newRunner(m, m.chooseStrata())

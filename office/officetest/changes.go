@@ -24,6 +24,11 @@ func newChange(form string, run func(p *plan.Plan, groups []string)) change {
 
 var changes = []change{
 	newChange("arrival is assumed", func(p *plan.Plan, _ []string) { p.Rules.AssumeArrival = true }),
+	newChange(aDesk+`is absent from (\S+) to (\S+)`, func(p *plan.Plan, w []string) {
+		from, _ := calendar.ParseDate(w[1])
+		to, _ := calendar.ParseDate(w[2])
+		p.Absences = append(p.Absences, plan.Absence{Desk: deskOf(w), From: from, To: to})
+	}),
 	newChange("the order is strict", func(p *plan.Plan, _ []string) { p.Rules.Order = plan.Strict }),
 	newChange(aDepartment+" helps "+aDepartment+` after (\d+) min`, func(p *plan.Plan, w []string) {
 		d := department(p, w[0])

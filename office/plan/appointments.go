@@ -29,7 +29,7 @@ type Offer struct {
 	WalkIn  int `json:"walk_in,omitempty"` // percent of the desks' time in each hour kept for walk-ins, or None; default 50
 }
 
-// Absence is a range of days, both inclusive, on which a desk takes no appointments.
+// Absence is a range of days, both inclusive, on which nobody is expected at a desk.
 type Absence struct {
 	Desk DeskID        `json:"desk"`
 	From calendar.Date `json:"from"`
@@ -66,7 +66,7 @@ func (o Offer) Includes(d Desk) bool {
 	return (len(o.Desks) == 0 || contains(o.Desks, d.ID)) && slices.ContainsFunc(o.Services, d.Offers)
 }
 
-// Absent reports whether a desk takes no appointments on a date.
+// Absent reports whether a desk has an absence on a date.
 func (p *Plan) Absent(id DeskID, d calendar.Date) bool {
 	return slices.ContainsFunc(p.Absences, func(a Absence) bool { return a.Desk == id && !d.Before(a.From) && !a.To.Before(d) })
 }

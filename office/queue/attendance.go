@@ -35,13 +35,10 @@ func (s *State) beginAttendance(d *Desk, at Moment) {
 	}
 }
 
-// currentAttendance returns a desk's current attendance, or nil.
-func (s *State) currentAttendance(id plan.DeskID) *Attendance {
+// lastAttendance returns a desk's latest attendance, which may have ended, or nil.
+func (s *State) lastAttendance(id plan.DeskID) *Attendance {
 	for i := len(s.Attended) - 1; i >= 0; i-- {
 		if a := &s.Attended[i]; a.Desk == id {
-			if a.Ended != 0 {
-				return nil
-			}
 			return a
 		}
 	}
@@ -50,7 +47,7 @@ func (s *State) currentAttendance(id plan.DeskID) *Attendance {
 
 // endAttendance ends a desk's current attendance.
 func (s *State) endAttendance(id plan.DeskID, at Moment) {
-	if a := s.currentAttendance(id); a != nil {
+	if a := s.lastAttendance(id); a != nil && a.Ended == 0 {
 		a.Ended = at
 	}
 }

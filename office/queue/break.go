@@ -84,6 +84,7 @@ func (c BeginBreak) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, nil
 	}
 	s.endAttendance(d.ID, at)
+	d.Away = false
 	d.Break = Break{What: c.What, Reason: c.Reason, Why: c.Why, Since: at, Until: c.Until}
 	s.beginAttendance(d, at)
 	return []Event{BreakBegun(c)}, nil
@@ -105,7 +106,7 @@ func (c EndBreak) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	ended := d.Break
 	s.endAttendance(d.ID, at)
-	d.Break = Break{}
+	d.Break, d.Away = Break{}, false
 	s.beginAttendance(d, at)
 	return []Event{BreakEnded{Desk: d.ID, What: ended.What, Since: ended.Since}}, nil
 }

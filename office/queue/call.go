@@ -111,7 +111,7 @@ func (c Recall) apply(s *State, at Moment) ([]Event, *Refusal) {
 	if d.Last != nil && d.Last.Before.ID == t.ID {
 		d.Last.Steps = t.Steps // undoing a call also undoes its recalls
 	}
-	t.CalledAt = at
+	t.CalledAt, d.Away = at, false
 	t.Calls, t.LegCalls = t.Calls+1, t.LegCalls+1
 	return []Event{s.announce(t, at)}, nil
 }
@@ -131,6 +131,14 @@ func (s *State) idleDesk(id plan.DeskID) (*Desk, *Refusal) {
 
 // checkCallable refuses a ticket that this desk may not pick manually.
 func (s *State) checkCallable(t *Ticket, d *Desk, at Moment) *Refusal {
+	if r := s.checkFree(t); r != nil || s.mayCall(d.ID, t, at) {
+		return r
+	}
+	return refuse(NotServedHere, "number", t.Number())
+}
+
+// checkFree refuses a ticket that no desk may pick.
+func (s *State) checkFree(t *Ticket) *Refusal {
 	switch {
 	case t.InHand():
 		return s.heldElsewhereRefusal(t)
@@ -138,8 +146,6 @@ func (s *State) checkCallable(t *Ticket, d *Desk, at Moment) *Refusal {
 		return refuse(HeldElsewhere, "number", t.Number(), "machine", t.HeldBy)
 	case t.Phase == Finished && !s.MayCallAgain(t) || !t.Phase.May(Called) || s.numberReissued(t):
 		return t.wrongPhase()
-	case !s.mayCall(d.ID, t, at):
-		return refuse(NotServedHere, "number", t.Number())
 	}
 	return nil
 }
@@ -153,9 +159,17 @@ func (s *State) heldElsewhereRefusal(t *Ticket) *Refusal {
 func (s *State) callTo(d *Desk, t *Ticket, why Reason, at Moment) ([]Event, *Refusal) {
 	entry := s.historyEntry(d, at, TicketCalled{})
 	entry.Why = &why
-	wasFinished, endedAt := t.Phase == Finished, t.EndedAt
-	if r := s.move("call", d, t, Called, entry); r != nil {
+	if r := s.takeInHand(d, t, entry); r != nil {
 		return nil, r
+	}
+	return []Event{s.announce(t, at)}, nil
+}
+
+// takeInHand makes t the desk's current ticket, by the call in entry.
+func (s *State) takeInHand(d *Desk, t *Ticket, entry Move) *Refusal {
+	at, wasFinished, endedAt := entry.At, t.Phase == Finished, t.EndedAt
+	if r := s.move("call", d, t, Called, entry); r != nil {
+		return r
 	}
 	if wasFinished {
 		t.undoCountFromCall(endedAt)
@@ -172,7 +186,7 @@ func (s *State) callTo(d *Desk, t *Ticket, why Reason, at Moment) ([]Event, *Ref
 		t.FirstCalled = at
 	}
 	s.countCallInRuns(d, t)
-	return []Event{s.announce(t, at)}, nil
+	return nil
 }
 
 // announce records the call that the ticket's last move made, and returns its event for the displays.

@@ -27,7 +27,7 @@ func Commands() []Command {
 		AskDesk{}, RequestShown{}, AnswerRequest{},
 		ChangeHours{}, StopService{}, ResumeService{}, OpenOverflow{}, BeginBreak{}, EndBreak{},
 		ShowMessage{}, ClearMessage{}, CallForHelp{}, AcceptHelp{}, EndHelp{}, AnswerHelp{},
-		GiveUpOnline{}, Postpone{}, ShowPhoneCode{}, IssueToPhone{}, EndBurst{}, ConfirmTime{}, ReportBack{},
+		GiveUpOnline{}, Postpone{}, ShowPhoneCode{}, IssueToPhone{}, EndBurst{}, ConfirmTime{}, ReportBack{}, ServeNow{},
 	}
 }
 

@@ -136,6 +136,7 @@ func (c AdoptPlan) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	s.indexes = indexPlan(&s.Plan)
 	s.arrangeDesks()
+	s.markNewAbsences()
 	s.updateArrangement()
 	events := []Event{PlanAdopted{c.Plan.Revision}}
 	if s.AtLevel(revisedRulesLevel) {

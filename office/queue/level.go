@@ -24,3 +24,7 @@ const AloneLevel = 14
 // NextStepLevel is the feature level that gives every ticket and appointment a next step: calling a finished ticket
 // again, reporting back after parking, undoing a kiosk's booking, and telling those who booked of a changed plan.
 const NextStepLevel = 14
+
+// QuietLevel is the feature level of the rules for a quiet office: desks that are away, visits left open, absences
+// that close a service, and serving without a call.
+const QuietLevel = 15

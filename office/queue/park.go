@@ -158,23 +158,23 @@ func (s *State) fireTimers(at Moment) []Event {
 // PassTime then.
 func (s *State) NextTimer() (Moment, bool) {
 	var next Moment
-	sooner := func(m Moment) {
-		if m != 0 && (next == 0 || m < next) {
-			next = m
+	consider := func(m Moment) {
+		if m != 0 {
+			next = sooner(next, m)
 		}
 	}
 	for _, i := range s.parked {
-		sooner(s.Tickets[i].ParkedUntil)
+		consider(s.Tickets[i].ParkedUntil)
 	}
 	for _, stop := range s.Stops {
-		sooner(stop.Until)
+		consider(stop.Until)
 	}
 	for _, m := range s.Messages {
-		sooner(m.Until)
+		consider(m.Until)
 	}
 	for i := range s.Desks {
-		sooner(s.Desks[i].heartbeatDeadline())
+		consider(s.Desks[i].heartbeatDeadline())
 	}
-	sooner(s.Day.nextChange(s.Now))
+	consider(s.Day.nextChange(s.Now))
 	return next, next != 0
 }

@@ -20,6 +20,7 @@ type Desk struct {
 	Break  Break       `json:"break,omitzero"`
 	Heard  Moment      `json:"heard,omitempty"`  // the window's last heartbeat; 0 if it sends none
 	Silent Moment      `json:"silent,omitempty"` // the last heartbeat if it has timed out, otherwise 0
+	Away   bool        `json:"away,omitempty"`   // its window runs, but nobody answers there; it is kept in no history
 
 	Machine string `json:"machine,omitempty"` // where the clerk's window last ran; empty before WayBackLevel
 }
@@ -27,8 +28,8 @@ type Desk struct {
 // Taken reports whether a clerk is signed in at the desk.
 func (d Desk) Taken() bool { return d.Clerk != "" }
 
-// There reports whether a clerk is signed in at the desk and its window has not timed out.
-func (d Desk) There() bool { return d.Taken() && d.Silent == 0 }
+// There reports whether a clerk is signed in at the desk and is not away, and its window has not timed out.
+func (d Desk) There() bool { return d.Taken() && d.Silent == 0 && !d.Away }
 
 // On reports whether the clerk's window is known to have run on a machine.
 func (d Desk) On(machine string) bool { return machine != "" && d.Machine == machine }
@@ -45,6 +46,8 @@ type TakeDesk struct {
 	Desk  plan.DeskID `json:"desk"`
 	Clerk string      `json:"clerk"`
 	Still bool        `json:"still,omitempty"`
+
+	Presence Presence `json:"presence,omitempty" level:"15"` // of a heartbeat
 }
 
 // DeskTaken reports that a clerk took a desk.
@@ -89,9 +92,12 @@ func (c TakeDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, refuse(UnknownDesk, "desk", string(c.Desk))
 	case c.Clerk == "" || len(c.Clerk) > maxName:
 		return nil, refuse(WrongRequest, "field", "clerk")
+	case !c.Presence.isKnown():
+		return nil, refuse(WrongRequest, "field", "presence")
 	case c.Still:
 		if d.Taken() && d.hasClerk(c.Clerk, person) {
 			d.Heard, d.Silent = at, 0
+			d.Away = c.Presence == Away || d.Away && c.Presence != Here
 			s.noteMachine(d)
 		}
 		return nil, nil

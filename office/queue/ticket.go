@@ -212,7 +212,7 @@ func (s *State) transition(t *Ticket, to Phase, m Move) *Refusal {
 	if !t.Phase.May(to) {
 		return t.wrongPhase()
 	}
-	if t.Phase == Serving && s.longLeapSince(t.ServingSince) || m.FromCall && s.longLeapSince(t.CalledAt) {
+	if t.Phase == Serving && s.longLeapSince(t.ServingSince) || m.FromCall && s.longLeapSince(t.CalledAt) || s.endsForgottenVisit(t, m) {
 		t.Flagged = true
 	}
 	if m.FromCall {

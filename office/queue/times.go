@@ -48,3 +48,12 @@ func (t Times) Sum() int {
 	}
 	return sum
 }
+
+// medianLimit returns the upper limit of the bucket that holds the median.
+func (t Times) medianLimit() time.Duration {
+	i := 0
+	for left := t.Sum() / 2; left > 0; i++ {
+		left -= t[i]
+	}
+	return TimesFrom(i)
+}

@@ -74,7 +74,7 @@ func (s *State) move(what string, d *Desk, t *Ticket, to Phase, entry Move) *Ref
 	if s.AtLevel(revisedRulesLevel) {
 		d.Before = s.stillUndoable(d, entry.At)
 	}
-	d.Last = &last
+	d.Last, d.Away = &last, false
 	return nil
 }
 
@@ -225,6 +225,11 @@ func (c Undo) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	if r := s.restore(d, t, last, at); r != nil {
 		return nil, r
+	}
+	if last.What == "start" {
+		if r := s.undoSilentCall(d, t, at); r != nil {
+			return nil, r
+		}
 	}
 	var events []Event
 	if last.What == "call" {

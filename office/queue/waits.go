@@ -116,7 +116,7 @@ func (t *Ticket) endOfFirstWait() (Move, bool) {
 		return Move{}, false
 	}
 	for i, m := range t.Moves {
-		if m.To != nil {
+		if m.To != nil || m.Phase == Called && m.Reason == CameWithoutTicket {
 			break
 		}
 		if m.Phase != Waiting {

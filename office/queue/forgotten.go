@@ -1,0 +1,54 @@
+package queue
+
+import (
+	"time"
+
+	"okienko/office/plan"
+)
+
+// A visit of three times the usual length is still a true one. Very short services get more room, since one
+// difficult case takes many times their minutes.
+const (
+	longVisitFactor = 3
+	longVisitMargin = 5 * time.Minute
+	minForgotten    = 20 * time.Minute
+)
+
+// The plan's minutes may be a poor guess, so the office's own record can raise them. Older records include
+// forgotten visits, so the longest are left out.
+const (
+	minUsualVisits = 8 * oneObservation
+	maxUsualVisit  = time.Hour
+)
+
+// UsualVisit returns how long a visit for a service usually takes.
+func (s *State) UsualVisit(id plan.ServiceID) time.Duration {
+	service, _ := s.Plan.Service(id)
+	visits := s.Learned.Service(id).Visits
+	for len(visits) > 0 && TimesFrom(len(visits)-1) > maxUsualVisit {
+		visits = visits[:len(visits)-1]
+	}
+	if visits.Sum() < minUsualVisits {
+		return minutes(service.Minutes)
+	}
+	return max(minutes(service.Minutes), visits.medianLimit())
+}
+
+// HeldSince returns when the visit that a desk has in hand began: at its marked start, or else at the last call.
+func (t *Ticket) HeldSince() Moment {
+	if t.Phase == Serving {
+		return t.ServingSince
+	}
+	return t.CalledAt
+}
+
+// ForgottenAt returns from when the visit that a desk has in hand counts as left open. The desk is then signalled
+// like a free one. From QuietLevel on, a visit that ends later is flagged, so that no figure takes it for a true one.
+func (s *State) ForgottenAt(t *Ticket) Moment {
+	return t.HeldSince().Add(max(minForgotten, longVisitFactor*s.UsualVisit(t.Service)+longVisitMargin))
+}
+
+// endsForgottenVisit reports whether a move ends a visit that was left open.
+func (s *State) endsForgottenVisit(t *Ticket, m Move) bool {
+	return s.AtLevel(QuietLevel) && (t.Phase == Serving || m.FromCall) && m.At >= s.ForgottenAt(t)
+}
