@@ -215,8 +215,8 @@ func TestSelectingARow(t *testing.T) {
 func TestParkAndComeBack(t *testing.T) {
 	d := states()["parking"]()
 	items := d.Screen().Line.Items
-	if len(items) != 8 || items[0].ID != string(Park5) || items[7].ID != string(Cancel) {
-		t.Fatalf("asked %+v, want eight answers, from five minutes to Esc", items)
+	if len(items) != 3 || items[0].ID != string(Accept) || items[2].ID != string(Cancel) {
+		t.Fatalf("asked %+v, want three answers, from Enter to Esc", items)
 	}
 	d.Press(Park5)
 	d.Press(ListParked)

@@ -74,7 +74,9 @@ func (m *Model) onResult(done part.Sent, a office.Answer) []Intent {
 	case queue.ReportAbsent:
 		m.visit.OnAbsenceRecorded(w.Now)
 	case queue.TakeDesk:
-		return m.entrance.OnDeskTaken(w, c)
+		intents = m.entrance.OnDeskTaken(w, c)
+		m.refreshAttention()
+		return append(intents, m.attention.OnInput(w)...) // the desk may be away from before a restart
 	}
 	return intents
 }

@@ -63,6 +63,9 @@ type Chose struct {
 // LanguageChosen changes the language of the window.
 type LanguageChosen struct{ Lang string }
 
+// Touched reports any key or click in the window or the bar, also one that does nothing else.
+type Touched struct{}
+
 // TrayToggled opens the bar's other actions, or closes them.
 type TrayToggled struct{}
 

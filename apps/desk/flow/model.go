@@ -6,6 +6,7 @@ import (
 
 	"okienko/apps/desk/flow/alerts"
 	"okienko/apps/desk/flow/appointments"
+	"okienko/apps/desk/flow/attention"
 	"okienko/apps/desk/flow/bar"
 	"okienko/apps/desk/flow/emergency"
 	"okienko/apps/desk/flow/entrance"
@@ -40,6 +41,7 @@ type Config struct {
 	CanCallOffline bool               // emergency calling is available
 	Keepers        []string           // names of the other computers that last hosted the office
 	Voice          speech.Voice       // as it was left
+	Attention      attention.Settings // as they were left
 
 	// OpenNote is nil if notes are not encrypted.
 	OpenNote station.NoteOpener
@@ -63,6 +65,7 @@ type Model struct {
 	alerts       alerts.Model
 	help         help.Model
 	request      request.Model
+	attention    attention.Model
 	health       health.Model
 	globalkeys   globalkeys.Model
 	bar          bar.Model
@@ -94,6 +97,7 @@ func New(cfg Config) Model {
 		entrance:    entrance.New(cfg.Name, cfg.Desk),
 		walkin:      walkin.New(cfg.Read),
 		emergency:   emergency.New(cfg.CanCallOffline),
+		attention:   attention.New(cfg.Attention),
 		health:      health.New(cfg.Keepers),
 		globalkeys:  globalkeys.New(cfg.Keys),
 		bar:         bar.New(cfg.AsBar),

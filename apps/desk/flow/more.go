@@ -40,7 +40,7 @@ func (m *Model) moreChoices(w part.Window) (all []viewmodel.Choice) {
 			continue
 		}
 		c := keyChoice(a)
-		c.Detail = phrase.Text{}
+		c.Detail = m.attention.SettingText(a)
 		if a == action.Language {
 			c.Detail = phrase.Words(describe.LanguageName(m.nextLanguage()))
 		}

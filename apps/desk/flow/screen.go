@@ -28,6 +28,7 @@ func (m Model) Screen() viewmodel.Screen {
 	s := viewmodel.Screen{
 		Lang: w.Lang, Languages: m.languages, Clock: w.Clock(w.Now), Notices: m.speech.WithNotice(m.notices()),
 		Line: m.statusLine(), AsBar: m.bar.IsShown(), Contrast: m.hasContrast, SpeechOn: m.speech.IsOn(),
+		Waiting: m.attention.Summary(w),
 	}
 	s.Items = []screen.Item{m.button(action.Language)}
 	switch {
@@ -47,7 +48,7 @@ func (m Model) Screen() viewmodel.Screen {
 // BarScreen describes the bar, given the model's Screen.
 func (m Model) BarScreen(s viewmodel.Screen) viewmodel.BarScreen {
 	w := m.window()
-	b := request.OnBar(w, bar.Screen(w, s, m.globalkeys.WorkingKey(globalkeys.StepJob)))
+	b := request.OnBar(w, m.attention.OnBar(w, bar.Screen(w, s, m.globalkeys.WorkingKey(globalkeys.StepJob))))
 	if m.help.AsksToEnd(w) {
 		b.Weight = viewmodel.Alarm
 		b.Words, b.Answers = []phrase.Text{s.Line.Text}, s.Line.Items
@@ -75,6 +76,7 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 			s.Items = append(s.Items, m.button(a))
 		}
 	}
+	s.Items = append(s.Items, visit.ParkKeys(w)...)
 	visit.FillSteps(w, s)
 	s.Evacuation = m.alerts.Evacuation(w)
 	if m.emergency.IsOn() {
@@ -107,7 +109,7 @@ func (m *Model) notices() []viewmodel.Notice {
 	} else {
 		all = append(all, m.health.NoContactNotice(w, m.emergency.MayStart(w))...)
 	}
-	all = append(all, health.ClockNotice(w)...)
+	all = slices.Concat(all, m.attention.Notices(w), m.attention.FrontNotices(w), health.ClockNotice(w))
 	if w.IsAtWork() {
 		all = slices.Concat(
 			all, m.appointments.LateBookingNotice(w), openday.Notice(w), m.health.KioskNotices(w), m.globalkeys.Notices(w),

@@ -19,14 +19,23 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		return m, nil
 	}
 	w := m.window()
+	var first []Intent // the office hears that the clerk is here before it gets her command
+	if showsPresence(msg) {
+		first = m.attention.OnInput(w)
+	}
 	intents, answered := m.answerEndOfHelp(msg)
-	if !answered {
+	if !answered && !m.attention.KeepsVisit(w, pressedKey(msg)) {
 		intents = m.dispatch(msg)
 		if isUserInput(msg) {
 			m.bar.CloseTray()
 		}
 		acted, _ := msg.(Acted)
 		m.bar.Follow(w, acted.Action)
+	}
+	intents = append(first, intents...)
+	m.refreshAttention()
+	if _, isTick := msg.(feed.Tick); isTick {
+		intents = append(intents, m.attention.OnTick(w)...)
 	}
 	m.appointments.RefreshFreeTimes(w)
 	m.walkin.RefreshForecast(w)

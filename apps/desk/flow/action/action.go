@@ -36,6 +36,11 @@ const (
 	NewPIN         Action = "new_pin"   // choose another PIN
 	Erase          Action = "erase"     // delete the last digit of a PIN
 
+	Serve     Action = "serve"     // begin a visit without a call; asks whose
+	Resume    Action = "resume"    // go on with a visit that was put aside
+	Chime     Action = "chime"     // switch the signal's sound on or off
+	Autostart Action = "autostart" // switch the start with the computer on or off
+
 	GlobalKeys Action = "own_keys" // show and change the system-wide keys
 	More       Action = "more"     // open the menu of the rarer actions
 	Contrast   Action = "contrast" // switch the high contrast on or off
@@ -102,6 +107,7 @@ const (
 	ShowContact     Action = "reveal"     // show or hide its contact
 
 	RowCall             Action = "row_call"
+	RowServe            Action = "row_serve" // serve another desk's ticket, without a call
 	RowTransfer         Action = "row_send"
 	RowNote             Action = "row_note"
 	RowPrint            Action = "row_print"

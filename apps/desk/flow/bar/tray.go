@@ -32,7 +32,7 @@ func usefulActions(w part.Window) []action.Action {
 		return nil
 	}
 	off := func(a action.Action) bool { _, ok := w.AllowsWhenIdle(a); return !ok }
-	all := []action.Action{action.Break}
+	all := []action.Action{action.Resume, action.Break}
 	if _, busy := w.CurrentTicket(); busy || w.HasPaperTicket() {
 		all = slices.DeleteFunc(visit.OtherSteps(w), off)
 		all = all[:min(2, len(all))]

@@ -42,7 +42,7 @@ func resultText(w part.Window, done part.Sent) phrase.Text {
 		return about("recall")
 	case queue.ParkTicket:
 		if c.Until == 0 {
-			return about("park")
+			return about("park", "Desk", strconv.Itoa(w.Desk().Number))
 		}
 		return about("park_until", "Time", w.Clock(c.Until))
 	case queue.TransferTicket:

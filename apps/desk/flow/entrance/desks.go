@@ -142,7 +142,7 @@ func (m *Model) isTakenByOther(w part.Window, d queue.Desk) bool {
 // mayFree reports whether another clerk's desk may be freed from here. Anybody may free one that was
 // taken on this computer, though with PINs only once its window has timed out.
 func (m *Model) mayFree(w part.Window, d queue.Desk) bool {
-	if d.On(w.Machine) && (!w.Auth.NeedsPIN() || !d.There()) {
+	if d.On(w.Machine) && (!w.Auth.NeedsPIN() || d.Silent != 0) {
 		return true
 	}
 	place, _ := w.Office.Plan.Desk(d.ID)

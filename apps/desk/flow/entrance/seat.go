@@ -5,6 +5,7 @@ import (
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/station"
 	"okienko/internal/status/feed"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -20,6 +21,22 @@ func (m *Model) IntendedSeat(w part.Window) station.Seat {
 		return w.Seat
 	}
 	return station.Seat{Desk: m.form.desk, Clerk: m.clerkName(w)}
+}
+
+// WatchedDesk returns the desk that the window signals for, if any. Before the sign-in that is the one which the form
+// offers, unless it is somebody else's, or at work on another computer.
+func (m *Model) WatchedDesk(w part.Window) plan.DeskID {
+	if w.Office == nil {
+		return ""
+	}
+	if w.IsSignedIn() {
+		return w.Seat.Desk
+	}
+	d, _ := w.Office.Desk(m.ChosenDesk(w))
+	if m.isTakenByOther(w, d) || station.HasWindow(d) && !d.On(w.Machine) {
+		return ""
+	}
+	return d.ID
 }
 
 // OnDeskTaken seats the clerk once the office has given the desk.

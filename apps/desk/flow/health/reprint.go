@@ -1,6 +1,8 @@
 package health
 
 import (
+	"slices"
+
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/viewmodel"
@@ -25,15 +27,19 @@ func reprint(w part.Window) []part.Intent {
 	return w.PrintAgain(unprinted(w)[0].ID)
 }
 
-// unprinted returns the tickets that failed to print, in order of issue.
+// unprinted returns the tickets that failed to print and that nobody has called yet, in order of issue.
 func unprinted(w part.Window) []queue.Ticket {
 	var list []queue.Ticket
 	w.Office.Live(func(t queue.Ticket) {
-		if t.Print.State == queue.NotPrinted {
+		if t.Print.State == queue.NotPrinted && !wasCalled(t) {
 			list = append(list, t)
 		}
 	})
 	return list
+}
+
+func wasCalled(t queue.Ticket) bool {
+	return t.FirstCalled != 0 || slices.ContainsFunc(t.Legs, func(l queue.Leg) bool { return l.FirstCalled != 0 })
 }
 
 func unprintedNotice(w part.Window) []viewmodel.Notice {

@@ -5,6 +5,7 @@ import (
 
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/station"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/helpcall"
@@ -48,7 +49,7 @@ func callText(w part.Window, h queue.HelpCall) phrase.Text {
 func staffedDesks(w part.Window) (n int) {
 	here := siteOf(w, w.Seat.Desk)
 	for _, d := range w.Office.Desks {
-		if d.ID != w.Seat.Desk && d.There() && siteOf(w, d.ID) == here {
+		if d.ID != w.Seat.Desk && station.HasWindow(d) && siteOf(w, d.ID) == here {
 			n++
 		}
 	}

@@ -18,7 +18,7 @@ type Model struct {
 	focus   queue.TicketID // of the focused row
 }
 
-// Rule returns the rule of a tab, of the search, or of an action in a row's menu.
+// Rule returns the rule of a tab, of a search, or of an action in a row's menu.
 func (m *Model) Rule(a action.Action) part.Rule {
 	switch a {
 	case action.ListWaiting, action.ListCalled, action.ListParked, action.ListMissed, action.ListDone:
@@ -26,17 +26,21 @@ func (m *Model) Rule(a action.Action) part.Rule {
 			w.SuspendQuestion()
 			m.openTab = a
 		})}
+	case action.Serve:
+		return part.Rule{When: part.WhileWorking(visit.MayServeNow), Do: part.Edits(askWhomToServe)}
 	case action.Search:
 		return part.Rule{When: part.WhileSeated, Do: part.Asks(question.Search)}
 	}
 	return menuRule(a)
 }
 
-// Prompt returns the prompt of the search or of a row's menu.
+// Prompt returns the prompt of a search or of a row's menu.
 func Prompt(kind question.Kind) part.Prompt {
 	switch kind {
 	case question.Search:
 		return part.Prompt{Line: searchLine, Choices: searchChoices, Accept: acceptSearch}
+	case question.Serve:
+		return part.Prompt{Line: serveLine, Choices: serveChoices, Accept: serveSelected}
 	case question.RowMenu:
 		return part.Prompt{Line: menuLine, Accept: acceptMenu, IsValid: hasMenu}
 	}

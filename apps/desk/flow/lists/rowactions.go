@@ -21,6 +21,12 @@ func menuRule(a action.Action) part.Rule {
 	case action.RowCall, action.RowAgain:
 		r.Command = callRow
 		r.Do = func(w part.Window) []part.Intent { return visit.Call(w, w.Question.Ticket) }
+	case action.RowServe:
+		r.Command = serveRow
+		r.Do = func(w part.Window) []part.Intent {
+			t, _ := w.Office.Ticket(w.Question.Ticket)
+			return visit.ServeTicket(w, t)
+		}
 	case action.RowTransfer:
 		r.Command = transferRow
 		r.Do = part.Edits(func(w part.Window) { w.Ask(question.Transfer, w.Question.Ticket) })
@@ -73,6 +79,10 @@ func adjustPriorityButton(w part.Window, it *screen.Item) {
 
 func callRow(w part.Window) office.Command {
 	return queue.CallTicket{Desk: w.Seat.Desk, Ticket: w.Question.Ticket}
+}
+
+func serveRow(w part.Window) office.Command {
+	return queue.ServeNow{Desk: w.Seat.Desk, Ticket: w.Question.Ticket}
 }
 
 func transferRow(w part.Window) office.Command {

@@ -14,11 +14,11 @@ import (
 
 // menus lists the menu actions for each ticket phase, most common first.
 var menus = map[queue.Phase][]action.Action{
-	queue.Waiting:   {action.RowCall, action.RowTransfer, action.RowNote, action.RowPrint, action.RowCancel, action.RowPriority, action.RowNeeds},
+	queue.Waiting:   {action.RowCall, action.RowServe, action.RowTransfer, action.RowNote, action.RowPrint, action.RowCancel, action.RowPriority, action.RowNeeds},
 	queue.Called:    {action.RowNote, action.RowNeeds},
 	queue.Serving:   {action.RowNote, action.RowNeeds},
-	queue.Parked:    {action.RowCall, action.RowRelease, action.RowNote, action.RowNeeds},
-	queue.Missed:    {action.RowCall, action.RowRequeueLast, action.RowRequeueByArrival, action.RowNote},
+	queue.Parked:    {action.RowCall, action.RowServe, action.RowRelease, action.RowNote, action.RowNeeds},
+	queue.Missed:    {action.RowCall, action.RowServe, action.RowRequeueLast, action.RowRequeueByArrival, action.RowNote},
 	queue.Cancelled: {action.RowRequeueLast, action.RowRequeueByArrival},
 	queue.Left:      {action.RowRequeueLast, action.RowRequeueByArrival},
 	queue.Finished:  {action.RowCorrect, action.RowNote, action.RowAgain},
@@ -34,6 +34,7 @@ func MenuActions(w part.Window, id queue.TicketID) []action.Action {
 	for _, a := range menus[t.Phase] {
 		switch {
 		case a == action.RowCall && !w.CanCall(id):
+		case a == action.RowServe && !mayStandIn(w, t):
 		case a == action.RowAgain && !(w.Office.MayCallAgain(&t) && w.Serves(t.Service)):
 		case a == action.RowCorrect && !visit.CanCorrect(w, id):
 		case a == action.RowPriority && t.Class == queue.Booked:

@@ -24,6 +24,7 @@ const (
 	StartEmergency      // confirmation
 	DismissAlert        // confirmation
 	Search              // for which ticket?
+	Serve               // who stands at the desk?
 	RowMenu             // which action on this ticket?
 	Note                // a note on this ticket
 	Transfer            // where to?
@@ -80,7 +81,8 @@ type State struct {
 
 	// The input for particular questions.
 	Note        string // attached to a transfer or to the end of a visit
-	ParkForMe   bool   // the parked ticket returns to this clerk only
+	ParkForMe   bool   // a ticket parked for a set time returns to this clerk only
+	ShowsForMe  bool   // that option's key was pressed, so it has a button
 	ParkReason  string
 	Transfer    TransferOptions
 	Record      VisitRecord
@@ -115,7 +117,7 @@ func (q State) IsAboutAppointments() bool { return q.Kind >= Agenda }
 // HasField reports whether the question has a field to type in.
 func (q State) HasField() bool {
 	switch q.Kind {
-	case Search, Note, Transfer, Continue, Break, Finish, Correct, Needs, Issue, HallMessage, KeyList,
+	case Search, Serve, Note, Transfer, Continue, Break, Finish, Correct, Needs, Issue, HallMessage, KeyList,
 		More, WhichJob, WhichKey, Agenda, Rebook, Book:
 		return true
 	}

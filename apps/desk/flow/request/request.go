@@ -8,6 +8,7 @@ import (
 
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/station"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
@@ -40,7 +41,7 @@ func current(w part.Window) (queue.Request, bool) {
 		return queue.Request{}, false
 	}
 	id := w.Seat.Desk
-	if d, _ := w.Office.Desk(w.ChosenDesk()); !w.IsSignedIn() && !d.There() {
+	if d, _ := w.Office.Desk(w.ChosenDesk()); !w.IsSignedIn() && !station.HasWindow(d) {
 		id = d.ID
 	}
 	r, some := w.Office.Request(id)

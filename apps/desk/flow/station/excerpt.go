@@ -17,6 +17,10 @@ func Excerpt(s *queue.State, here Seat) *queue.State {
 		Desks: slices.Clone(s.Desks), Calls: slices.Clone(s.Calls),
 		Stops: slices.Clone(s.Stops), Overflows: slices.Clone(s.Overflows),
 		Messages: slices.Clone(s.Messages), HelpCalls: slices.Clone(s.HelpCalls), Requests: slices.Clone(s.Requests),
+		Attended: slices.Clone(s.Attended),
+	}
+	for _, l := range s.Learned.Services { // they say when a visit counts as forgotten
+		c.Learned.Services = append(c.Learned.Services, queue.LearnedService{Service: l.Service, Visits: slices.Clone(l.Visits)})
 	}
 	for i, d := range c.Desks {
 		if d.Last != nil {
@@ -74,10 +78,13 @@ func (s Seat) mayList(t *queue.Ticket) bool {
 	return true
 }
 
-// lastMove returns the only move that the desk needs: the one by which a person gave up, or a visit was finished.
+// lastMove returns the only move that the desk needs: the one by which a person began to wait or gave up, or a
+// visit was finished.
 func lastMove(t *queue.Ticket) []queue.Move {
 	ending := queue.TicketFinished{}.Kind()
 	switch t.Phase {
+	case queue.Waiting:
+		return startOfWait(t)
 	case queue.Left:
 		ending = queue.TicketLeft{}.Kind()
 	case queue.Finished:
@@ -90,6 +97,18 @@ func lastMove(t *queue.Ticket) []queue.Move {
 		}
 	}
 	return nil
+}
+
+// startOfWait returns what State.CallableSince reads of a waiting ticket's moves.
+func startOfWait(t *queue.Ticket) []queue.Move {
+	first := len(t.Moves)
+	for first > 0 && t.Moves[first-1].Phase == queue.Waiting {
+		first--
+	}
+	if first == len(t.Moves) || t.Moves[first].At == t.Issued {
+		return nil
+	}
+	return []queue.Move{{At: t.Moves[first].At, Phase: queue.Waiting}}
 }
 
 // NoteOpener decrypts a note, if this machine can.

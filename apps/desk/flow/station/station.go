@@ -123,3 +123,6 @@ func (s *Station) JoinTexts(texts ...phrase.Text) phrase.Text {
 	}
 	return phrase.Words(strings.Join(all, " · "))
 }
+
+// HasWindow reports whether a clerk's window runs at a desk, even if she is away from it.
+func HasWindow(d queue.Desk) bool { return d.Taken() && d.Silent == 0 }

@@ -47,8 +47,12 @@ func (s *Station) Serves(id plan.ServiceID) bool {
 // CanCall reports whether the desk may call a ticket manually.
 func (s *Station) CanCall(id queue.TicketID) bool {
 	t, ok := s.Office.Ticket(id)
-	free := t.Phase == queue.Waiting || t.Phase == queue.Parked || t.Phase == queue.Missed
-	return ok && free && s.Serves(t.Service) && !s.IsOnBreak() && !t.Held()
+	return ok && s.IsFree(t) && s.Serves(t.Service) && !s.IsOnBreak()
+}
+
+// IsFree reports whether some desk could take a ticket in hand.
+func (*Station) IsFree(t queue.Ticket) bool {
+	return (t.Phase == queue.Waiting || t.Phase == queue.Parked || t.Phase == queue.Missed) && !t.Held()
 }
 
 // UndoMargin is how long before its deadline an undo stops being offered.

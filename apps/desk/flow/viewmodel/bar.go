@@ -12,6 +12,7 @@ type BarScreen struct {
 	Number   string // in hand; may be empty
 	Lit      bool
 	OnBreak  bool
+	Signals  bool // a signal is unanswered
 	Weight   Weight
 	Words    []phrase.Text // the most important first, since the end may be cut off; some may be empty
 	Waiting  phrase.Text

@@ -23,6 +23,7 @@ type Screen struct {
 	Languages   []string
 	Clock       string
 	Subtitle    phrase.Text // who works here
+	Waiting     phrase.Text // how many and for how long, for the title bar; may be empty
 	Notices     []Notice
 	Form        Form
 	Hand        Hand

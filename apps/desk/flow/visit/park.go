@@ -2,6 +2,7 @@ package visit
 
 import (
 	"slices"
+	"strconv"
 	"time"
 
 	"okienko/apps/desk/flow/action"
@@ -23,9 +24,9 @@ var parkDurations = map[action.Action]time.Duration{
 // parkFor returns the command of an answer to question.Park.
 func parkFor(a action.Action) func(part.Window) office.Command {
 	return func(w part.Window) office.Command {
-		c := queue.ParkTicket{Desk: w.Seat.Desk, Mine: w.Question.ParkForMe, Reason: w.Question.ParkReason}
+		c := queue.ParkTicket{Desk: w.Seat.Desk, Mine: true, Reason: w.Question.ParkReason}
 		if d, timed := parkDurations[a]; timed {
-			c.Until = w.Now.Add(d)
+			c.Until, c.Mine = w.Now.Add(d), w.Question.ParkForMe
 		}
 		return c
 	}
@@ -37,7 +38,7 @@ func isParking(w part.Window) bool {
 }
 
 func toggleParkForMe(w part.Window) {
-	w.Question.ParkForMe = !w.Question.ParkForMe
+	w.Question.ParkForMe, w.Question.ShowsForMe = !w.Question.ParkForMe, true
 }
 
 // parkReasons returns the reasons for parking in cycling order, starting with none. Free text is not
@@ -55,10 +56,11 @@ func nextParkReason(w part.Window) {
 	w.Question.ParkReason, w.Question.IsSelected = all[(slices.Index(all, w.Question.ParkReason)+1)%len(all)], false
 }
 
-// parkReasonChoices returns the reasons as choices, or nil in the bar.
+// parkReasonChoices returns the reasons as choices, if the office has its own or the clerk has asked for one.
+// The bar has none.
 func parkReasonChoices(w part.Window) []viewmodel.Choice {
 	var all []viewmodel.Choice
-	if w.UsesBar() {
+	if w.UsesBar() || len(w.Office.Plan.ParkReasons) == 0 && w.Question.ParkReason == "" {
 		return nil
 	}
 	for _, id := range parkReasons(w)[1:] {
@@ -71,7 +73,7 @@ func parkReasonChoices(w part.Window) []viewmodel.Choice {
 // toggleParkReason toggles the selected reason.
 func toggleParkReason(w part.Window) {
 	all := parkReasonChoices(w)
-	if !w.Question.IsSelected || w.Question.Cursor >= len(all) {
+	if w.Question.Cursor >= len(all) {
 		return
 	}
 	why := all[w.Question.Cursor].ID
@@ -81,23 +83,48 @@ func toggleParkReason(w part.Window) {
 	w.Question.ParkReason, w.Question.IsSelected = why, false
 }
 
-// parkLine returns the question how long to park a ticket. The bar has no space for the other
-// options.
+// acceptPark ticks the selected reason, or else parks the ticket until its holder is back.
+func acceptPark(w part.Window) []part.Intent {
+	if w.Question.IsSelected {
+		toggleParkReason(w)
+		return nil
+	}
+	if why, ok := w.Allows(action.ParkBack); !ok {
+		w.Explain(why)
+		return nil
+	}
+	return w.Perform(action.ParkBack)
+}
+
+// parkLine returns the question whether to park a ticket, with what to tell its holder.
 func parkLine(w part.Window) viewmodel.Line {
 	t, _ := w.Office.Ticket(w.Question.CurrentTicket)
-	l := viewmodel.Line{Text: phrase.T("desk.ask_park", "Number", t.Number())}
-	for _, a := range []action.Action{action.Park5, action.Park15, action.Park30, action.Park60} {
-		it := w.Button(a)
-		it.Label = describe.Minutes(int(parkDurations[a].Minutes()))
-		l.Items = append(l.Items, it)
+	yes, timed := w.AcceptButton("desk.do.park_back"), w.Button(action.Park15)
+	if w.Question.IsSelected {
+		yes.Label = phrase.T("desk.do.tick")
 	}
-	l.Items = append(l.Items, w.Button(action.ParkBack))
-	if !w.UsesBar() {
-		mine, why := w.Button(action.ParkForMe), w.Button(action.ParkReason)
+	timed.Label = describe.Minutes(int(parkDurations[action.Park15].Minutes()))
+	l := viewmodel.Line{Text: phrase.T("desk.ask_park", "Number", t.Number(), "Desk", strconv.Itoa(w.Desk().Number))}
+	l.Items = []screen.Item{yes, timed, w.CancelButton()}
+	if w.Question.ShowsForMe {
+		mine := w.Button(action.ParkForMe)
 		mine.Role, mine.On = screen.Toggle, w.Question.ParkForMe
-		// The reason is ticked in the list; naming it here would shift the duration buttons.
-		l.Items = append(l.Items, mine, why)
+		l.Items = append(l.Items, mine)
 	}
-	l.Items = append(l.Items, w.CancelButton())
 	return l
+}
+
+// ParkKeys returns the rarer answers to question.Park, which have a key and no button.
+func ParkKeys(w part.Window) (all []screen.Item) {
+	if w.Question.Kind != question.Park {
+		return nil
+	}
+	for _, a := range []action.Action{action.Park5, action.Park30, action.Park60, action.ParkBack, action.ParkForMe, action.ParkReason} {
+		it := w.Button(a)
+		if d, timed := parkDurations[a]; timed {
+			it.Label = describe.Minutes(int(d.Minutes()))
+		}
+		all = append(all, it)
+	}
+	return all
 }

@@ -46,6 +46,8 @@ func (m *Model) Rule(a action.Action) part.Rule {
 		return part.Rule{When: working(mayParkOrTransfer), Command: parkTicket, Do: part.Asks(question.Park)}
 	case action.Park5, action.Park15, action.Park30, action.Park60, action.ParkBack:
 		return part.Rule{When: working(part.OnlyIf(isParking)), Command: parkFor(a)}
+	case action.Resume:
+		return part.Rule{When: working(mayResume), Do: resume, Adjust: adjustResumeButton}
 	case action.ParkForMe:
 		return part.Rule{When: working(part.OnlyIf(isParking)), Do: part.Edits(toggleParkForMe)}
 	case action.ParkReason:
@@ -72,7 +74,7 @@ func Prompt(kind question.Kind) part.Prompt {
 	case question.ConfirmAbsence:
 		return part.Prompt{Line: absenceLine, Accept: confirmAbsence, IsValid: mayCallChosen}
 	case question.Park:
-		return part.Prompt{Line: parkLine, Choices: parkReasonChoices, Accept: part.Edits(toggleParkReason), IsValid: unchanged}
+		return part.Prompt{Line: parkLine, Choices: parkReasonChoices, Accept: acceptPark, IsValid: unchanged}
 	case question.Transfer:
 		return part.Prompt{Line: transferLine, Choices: destinationChoices, Accept: transferSelected, IsValid: canTransfer}
 	case question.Continue:

@@ -85,7 +85,7 @@ func (b *Bar) Show(s viewmodel.BarScreen) {
 	p := paletteFor(s)
 	b.background.FillColor = p[widgets.Ground]
 	b.background.StrokeColor, b.background.StrokeWidth = p[widgets.Line], 1
-	if showsRequest(s) {
+	if asksForAttention(s) {
 		b.background.StrokeColor, b.background.StrokeWidth = p[widgets.Alert], 3
 	}
 	ink := widgets.Ink
@@ -158,9 +158,9 @@ func joinWords(s viewmodel.BarScreen) string {
 }
 
 // paletteFor is dark, to stand out from documents. Its filled button is white, since amber means "called".
-// The manager's request turns it light, which a clerk who is typing sees from the corner of the eye.
+// A signal or the manager's request turns it light, which a clerk who is typing sees from the corner of the eye.
 func paletteFor(s viewmodel.BarScreen) widgets.Palette {
-	if showsRequest(s) && !s.Contrast {
+	if asksForAttention(s) && !s.Contrast {
 		p := widgets.Day
 		p[widgets.Ground] = p[widgets.Wash]
 		return p
@@ -180,6 +180,6 @@ func paletteFor(s viewmodel.BarScreen) widgets.Palette {
 	return p
 }
 
-func showsRequest(s viewmodel.BarScreen) bool {
-	return len(s.Answers) > 0 && action.Action(s.Answers[0].ID) == action.Agree
+func asksForAttention(s viewmodel.BarScreen) bool {
+	return s.Signals || len(s.Answers) > 0 && action.Action(s.Answers[0].ID) == action.Agree
 }

@@ -1,0 +1,24 @@
+package desktest
+
+import (
+	"time"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Quiet returns a new window in an office with the rules of queue.QuietLevel. Desk 4 is its front office.
+func Quiet() *Desk {
+	d := New()
+	d.Office.Machines.Level = queue.QuietLevel
+	d.Adopt(func(p *plan.Plan) { p.Rules.AssumeArrival, p.FrontOffice = true, "usc" })
+	return d
+}
+
+// Pass lets time pass in ticks. To the window, one long Wait is a computer that has slept.
+func (d *Desk) Pass(t time.Duration) {
+	const step = 30 * time.Second
+	for d.Wait(0); t > 0; t -= step {
+		d.Wait(min(t, step))
+	}
+}

@@ -1,0 +1,88 @@
+// Package attention is the part of the desk that tells a clerk who has other work that somebody waits, and tells the
+// office when she does not answer. A front desk is also told of those whom no desk attends to. The part opens no
+// question and raises no window, since the clerk may be typing.
+package attention
+
+import (
+	"slices"
+	"time"
+
+	"okienko/apps/desk/flow/part"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Model is the state of the signals.
+type Model struct {
+	settings Settings
+
+	// What the office says now.
+	desk      plan.DeskID // that the window signals for; may be empty
+	waiting   queue.Signal
+	unnoticed []queue.Unnoticed // those that are due, at a front desk
+
+	signal   signal
+	presence presence
+	front    front
+
+	checkedAt  queue.Moment // the last tick with contact
+	lastSignal queue.Moment // for this desk, reminders included
+	lastInput  queue.Moment
+	answeredAt queue.Moment // the last input that answered a signal
+}
+
+// New returns the initial model.
+func New(s Settings) Model { return Model{settings: s} }
+
+// Topic is what a signal is about. A signal replaces the last one of its topic.
+type Topic int
+
+// The topics.
+const (
+	OwnDesk    Topic = iota // somebody waits for this desk
+	OtherDesks              // somebody waits unnoticed elsewhere
+)
+
+// Signal asks for the system's notification and a mark in the task bar. Its texts name no person and no service,
+// since a locked screen may show them.
+type Signal struct {
+	Topic       Topic
+	Title, Body string
+	Chimes      bool
+}
+
+// Withdraw asks to take back a Signal that is answered, or no longer true.
+type Withdraw struct{ Topic Topic }
+
+// Refresh reads who waits for a desk, which is empty if the window has none.
+func (m *Model) Refresh(w part.Window, desk plan.DeskID) {
+	m.desk, m.waiting, m.unnoticed = desk, queue.Signal{}, nil
+	if desk != "" && w.Contact.Current && !w.InEmergency() && !w.CallsStopped() {
+		m.waiting, m.unnoticed = w.Office.SignalFor(desk, w.Now), unnoticedFor(w, desk)
+	}
+}
+
+// maxInterruption is the longest sleep or loss of contact that a signal outlasts. After a longer one it begins anew.
+const maxInterruption = 2 * time.Minute
+
+// OnTick gives, repeats and withdraws the signals.
+func (m *Model) OnTick(w part.Window) (intents []part.Intent) {
+	if w.Now.Since(m.checkedAt).Abs() > maxInterruption {
+		intents = append(m.endSignal(), m.front.withdraw()...)
+		m.lastSignal, m.lastInput, m.answeredAt = 0, min(m.lastInput, w.Now), min(m.answeredAt, w.Now) // the clock may have gone back
+	}
+	if w.Office == nil || !w.Contact.Current {
+		return intents
+	}
+	m.checkedAt = w.Now
+	return slices.Concat(intents, m.followQueue(w), m.reportPresence(w), m.followUnnoticed(w))
+}
+
+// OnInput takes any key or click for the answer to the signals.
+func (m *Model) OnInput(w part.Window) []part.Intent {
+	m.lastInput = w.Now
+	if m.signal.isOn() {
+		m.answeredAt = w.Now
+	}
+	return slices.Concat(m.comeBack(w), m.endSignal(), m.front.withdraw())
+}

@@ -1,0 +1,100 @@
+package attention
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// front is the signal about other desks. It has no reminder, and ignoring it makes nobody away.
+type front struct {
+	told   []queue.Unnoticed
+	toldAt queue.Moment
+	isOn   bool
+}
+
+// unnoticedFor returns the tickets that a desk is to be told of, the longest wait first. Its own have their own signal.
+func unnoticedFor(w part.Window, id plan.DeskID) []queue.Unnoticed {
+	desk, _ := w.Office.Plan.Desk(id)
+	if department, exists := w.Office.Plan.FrontDepartment(); !exists || department.ID != desk.Department {
+		return nil
+	}
+	due := slices.DeleteFunc(w.Office.Unnoticed(w.Now), func(u queue.Unnoticed) bool {
+		t, _ := w.Office.Ticket(u.Ticket)
+		return u.Due > w.Now || desk.Offers(t.Service)
+	})
+	slices.SortStableFunc(due, func(a, b queue.Unnoticed) int { return cmp.Compare(a.Since, b.Since) })
+	return due
+}
+
+// followUnnoticed signals another department at once, and further tickets of the same one after a pause.
+func (m *Model) followUnnoticed(w part.Window) []part.Intent {
+	if len(m.unnoticed) == 0 {
+		m.front.told = nil
+		return m.front.withdraw()
+	}
+	isRecent := w.Now.Since(m.front.toldAt) < newcomerPause
+	isNews := func(u queue.Unnoticed) bool {
+		return !slices.ContainsFunc(m.front.told, func(told queue.Unnoticed) bool {
+			return told.Department == u.Department && (isRecent || told.Ticket == u.Ticket)
+		})
+	}
+	if !slices.ContainsFunc(m.unnoticed, isNews) {
+		return nil
+	}
+	m.front = front{told: m.unnoticed, toldAt: w.Now, isOn: true}
+	var places []string
+	for _, n := range m.FrontNotices(w) {
+		places = append(places, n.Where)
+	}
+	title := i18n.Say(w.Lang, phrase.T("desk.signal.elsewhere"))
+	return []part.Intent{Signal{Topic: OtherDesks, Title: title, Body: strings.Join(places, "; "), Chimes: !m.settings.NoChime}}
+}
+
+func (f *front) withdraw() []part.Intent {
+	if !f.isOn {
+		return nil
+	}
+	f.isOn = false
+	return []part.Intent{Withdraw{OtherDesks}}
+}
+
+// FrontNotices returns a notice for each department in which somebody waits unnoticed.
+func (m *Model) FrontNotices(w part.Window) (all []viewmodel.Notice) {
+	count := make(map[plan.DepartmentID]int)
+	for _, u := range m.unnoticed {
+		count[u.Department]++
+	}
+	for _, u := range m.unnoticed {
+		if n := count[u.Department]; n > 0 {
+			delete(count, u.Department)
+			all = append(all, viewmodel.Notice{
+				Weight: viewmodel.Warning, Glyph: "people", Where: placeOf(w, u),
+				Text: phrase.T("desk.signal.unnoticed", "Number", u.Number), Also: waitText(w, n, u.Since),
+			})
+		}
+	}
+	return all
+}
+
+// placeOf names a ticket's department, and the room in which it should be served.
+func placeOf(w part.Window, u queue.Unnoticed) string {
+	department, _ := w.Office.Plan.Department(u.Department)
+	name, room := cmp.Or(department.Short.In(w.Lang), department.Name.In(w.Lang)), department.Room
+	t, _ := w.Office.Ticket(u.Ticket)
+	desks := w.Office.Plan.Desks
+	if i := slices.IndexFunc(desks, func(d plan.Desk) bool { return d.Department == u.Department && d.Offers(t.Service) }); i >= 0 {
+		room = cmp.Or(desks[i].Room, room)
+	}
+	if room == "" {
+		return name
+	}
+	return name + ", " + i18n.Say(w.Lang, phrase.T("desk.room", "Room", room))
+}

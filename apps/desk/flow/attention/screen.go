@@ -1,0 +1,88 @@
+package attention
+
+import (
+	"strconv"
+
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/phrase"
+	"okienko/office/queue"
+)
+
+// Summary says briefly how many wait and for how long. It is empty if nobody does.
+func (m *Model) Summary(w part.Window) phrase.Text {
+	if m.waiting.Waiting == 0 {
+		return phrase.Text{}
+	}
+	count := phrase.T("desk.bar.waiting", "Number", strconv.Itoa(m.waiting.Waiting))
+	return w.JoinTexts(count, phrase.Plural("common.brief.minutes", w.MinutesSince(m.waiting.Since)))
+}
+
+func waitText(w part.Window, waiting int, since queue.Moment) phrase.Text {
+	return phrase.Plural("desk.signal.wait", max(1, w.MinutesSince(since)), "Number", strconv.Itoa(waiting))
+}
+
+func (m *Model) headline(w part.Window) phrase.Text {
+	desk, _ := w.Office.Plan.Desk(m.desk)
+	return phrase.T("desk.signal.waits", "Desk", strconv.Itoa(desk.Number))
+}
+
+// obstacle says what keeps a signalled desk from calling, if anything does.
+func (m *Model) obstacle(w part.Window) phrase.Text {
+	switch t, busy := w.CurrentTicket(); {
+	case !w.IsSignedIn():
+		return phrase.T("desk.signal.sign_in")
+	case busy:
+		return phrase.T("desk.signal.forgotten", "Time", w.Clock(t.HeldSince()))
+	case w.IsOnBreak():
+		return phrase.T("desk.signal.break")
+	}
+	return phrase.Text{}
+}
+
+// Notices says that the desk is away or has a forgotten visit, and who waits while the lists are hidden.
+func (m *Model) Notices(w part.Window) (all []viewmodel.Notice) {
+	warn := func(glyph string, text, also phrase.Text) {
+		all = append(all, viewmodel.Notice{Weight: viewmodel.Warning, Glyph: glyph, Text: text, Also: also})
+	}
+	switch _, busy := w.CurrentTicket(); {
+	case m.isAway(w) && w.IsSignedIn():
+		warn("warning", phrase.T("desk.signal.away"), phrase.T("desk.signal.any_key"))
+	case m.isAway(w):
+		warn("warning", phrase.T("desk.signal.away"), phrase.T("desk.signal.sign_in"))
+	case busy && m.isDue(w) && w.IsAtWork():
+		warn("clock", m.obstacle(w), phrase.Text{})
+	}
+	if m.waiting.Due != 0 && !w.IsAtWork() {
+		warn("people", m.headline(w), waitText(w, m.waiting.Waiting, m.waiting.Since))
+	}
+	return all
+}
+
+// OnBar puts the wait and the signals on the bar, unless an alarm is there.
+func (m *Model) OnBar(w part.Window, b viewmodel.BarScreen) viewmodel.BarScreen {
+	if b.Weight == viewmodel.Alarm {
+		return b
+	}
+	summary := m.Summary(w)
+	if !summary.Empty() && b.Weight == viewmodel.Info {
+		b.Waiting = summary
+	}
+	say := func(words ...phrase.Text) {
+		b.Weight, b.Words = viewmodel.Warning, words
+		b.Waiting, b.Answers = phrase.Text{}, nil
+	}
+	b.Signals = m.signal.isOn() || m.front.isOn || m.isAway(w)
+	switch {
+	case w.Status.Text.Key == backKey:
+		b.Words = []phrase.Text{w.Status.Text}
+	case m.isAway(w):
+		say(phrase.T("desk.signal.away_briefly"), summary)
+	case m.signal.isOn():
+		say(summary, m.obstacle(w))
+	case len(m.unnoticed) > 0 && (m.front.isOn || !w.IsAtWork()): // otherwise it takes its turn among the notices
+		n := m.FrontNotices(w)[0]
+		say(phrase.Words(n.Where), n.Text, n.Also)
+	}
+	return b
+}

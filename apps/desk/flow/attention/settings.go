@@ -1,0 +1,48 @@
+package attention
+
+import (
+	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/part"
+	"okienko/internal/text/phrase"
+)
+
+// Settings is what the clerk has turned off. As an intent, it asks to store that for the next start.
+type Settings struct {
+	NoChime     bool `json:",omitempty"`
+	NoAutostart bool `json:",omitempty"`
+}
+
+// switchOf returns the setting that an action changes, or nil.
+func (m *Model) switchOf(a action.Action) (isOff *bool) {
+	switch a {
+	case action.Chime:
+		return &m.settings.NoChime
+	case action.Autostart:
+		return &m.settings.NoAutostart
+	}
+	return nil
+}
+
+// Rule returns the rule of an action that changes a setting.
+func (m *Model) Rule(a action.Action) part.Rule {
+	isOff := m.switchOf(a)
+	if isOff == nil {
+		return part.Rule{}
+	}
+	return part.Rule{When: part.WhileSeated, Do: func(w part.Window) []part.Intent {
+		*isOff = !*isOff
+		w.Status = w.BriefStatus(w.JoinTexts(phrase.T("desk.do."+string(a)), m.SettingText(a)))
+		return []part.Intent{m.settings}
+	}}
+}
+
+// SettingText says whether the setting of an action is on. It is empty for other actions.
+func (m *Model) SettingText(a action.Action) phrase.Text {
+	switch isOff := m.switchOf(a); {
+	case isOff == nil:
+		return phrase.Text{}
+	case *isOff:
+		return phrase.T("desk.signal.off")
+	}
+	return phrase.T("desk.signal.on")
+}

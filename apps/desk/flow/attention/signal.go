@@ -1,0 +1,82 @@
+package attention
+
+import (
+	"strconv"
+	"time"
+
+	"okienko/apps/desk/flow/part"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/queue"
+)
+
+const (
+	// answeredPause is how long a clerk who has answered, and called nobody, is left in peace.
+	answeredPause = 5 * time.Minute
+	// longVisitPause is the least such time during a visit, which her answer has shown to be a true one.
+	longVisitPause = 20 * time.Minute
+	// newcomerPause is the least time between signals in a room where nobody answers.
+	newcomerPause = 15 * time.Minute
+)
+
+// signal is the unanswered signal for this desk. It lasts while anybody waits, whoever that is.
+type signal struct {
+	givenAt     queue.Moment // 0 if there is none
+	needsRepeat bool         // the one reminder is still to come
+	waiting     int          // at the last tick
+	hasNewcomer bool         // since it last sounded
+}
+
+func (s signal) isOn() bool { return s.givenAt != 0 }
+
+func (s signal) isIgnored(now queue.Moment) bool {
+	return s.isOn() && now.Since(s.givenAt) >= queue.AwayAfter
+}
+
+func (m *Model) isDue(w part.Window) bool { return m.waiting.Due != 0 && m.waiting.Due <= w.Now }
+
+func (m *Model) followQueue(w part.Window) []part.Intent {
+	if !m.isDue(w) {
+		return m.endSignal()
+	}
+	s := &m.signal
+	s.hasNewcomer, s.waiting = s.hasNewcomer || m.waiting.Waiting > s.waiting, m.waiting.Waiting
+	switch {
+	case !s.isOn() && w.Now >= m.quietUntil(w):
+		s.givenAt, s.needsRepeat = w.Now, !m.isAway(w)
+	case s.needsRepeat && w.Now.Since(s.givenAt) >= queue.RemindAfter:
+		s.needsRepeat = false
+	case s.isOn() && s.hasNewcomer && w.Now.Since(m.lastSignal) >= newcomerPause:
+	default:
+		return nil
+	}
+	m.lastSignal, s.hasNewcomer = w.Now, false
+	// The time of day stays true for as long as the notification is shown.
+	body := i18n.Say(w.Lang, phrase.T("desk.signal.since", "Number", strconv.Itoa(s.waiting), "Time", w.Clock(m.waiting.Since)))
+	if why := m.obstacle(w); !why.Empty() {
+		body += " " + i18n.Say(w.Lang, why)
+	}
+	return []part.Intent{Signal{Topic: OwnDesk, Title: i18n.Say(w.Lang, m.headline(w)), Body: body, Chimes: !m.settings.NoChime}}
+}
+
+// quietUntil returns the earliest time for a new signal.
+func (m *Model) quietUntil(w part.Window) queue.Moment {
+	until := max(m.lastInput, m.lastSignal).Add(queue.SignalPause)
+	switch t, busy := w.CurrentTicket(); {
+	case m.isAway(w):
+		return max(until, m.lastSignal.Add(newcomerPause))
+	case busy && m.answeredAt >= w.Office.ForgottenAt(&t):
+		return max(until, m.answeredAt.Add(max(longVisitPause, w.Office.UsualVisit(t.Service))))
+	case m.answeredAt >= m.waiting.Due:
+		return max(until, m.answeredAt.Add(answeredPause))
+	}
+	return until
+}
+
+func (m *Model) endSignal() []part.Intent {
+	wasOn := m.signal.isOn()
+	if m.signal = (signal{}); !wasOn {
+		return nil
+	}
+	return []part.Intent{Withdraw{OwnDesk}}
+}

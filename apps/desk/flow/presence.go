@@ -1,0 +1,37 @@
+package flow
+
+import (
+	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/globalkeys"
+)
+
+func (m *Model) refreshAttention() {
+	w := m.window()
+	m.attention.Refresh(w, m.entrance.WatchedDesk(w))
+}
+
+// showsPresence reports whether only a person at the computer can have caused a message.
+func showsPresence(msg Msg) bool {
+	switch msg.(type) {
+	case Touched, TrayToggled, globalkeys.Job:
+		return true
+	case RowFocused: // a list that changes moves the focus too
+		return false
+	}
+	return isUserInput(msg)
+}
+
+// pressedKey returns the action of a key. A click is none: its button says what it does.
+func pressedKey(msg Msg) action.Action {
+	switch msg := msg.(type) {
+	case Acted:
+		if !msg.Clicked {
+			return msg.Action
+		}
+	case globalkeys.Job:
+		if msg == globalkeys.StepJob {
+			return action.Step
+		}
+	}
+	return ""
+}

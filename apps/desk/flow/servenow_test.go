@@ -1,0 +1,100 @@
+package flow_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow/action"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+func wantServing(t *testing.T, d *desktest.Desk, service plan.ServiceID, calls int) {
+	t.Helper()
+	held, _ := d.Office.Queue.InHand("d1")
+	if got := len(d.Office.Queue.Calls); held.Phase != queue.Serving || held.Service != service || got != calls || len(d.Refusals) > 0 {
+		t.Fatalf("%q is %q after %d calls and refusals %v, want %s served after %d", held.Service, held.Phase, got, d.Refusals, service, calls)
+	}
+}
+
+func TestSomebodyWithoutATicketIsServedSilently(t *testing.T) {
+	d := writingLetters()
+	d.Do(queue.BeginBreak{Desk: "d1", What: queue.BackOffice})
+	pressed(d, Serve, Accept)
+	wantServing(t, d, "id", 0)
+	d.Pass(time.Hour) // and forgotten
+	d.Press(Serve)
+	write(d, "registration")
+	d.Press(Accept)
+	wantServing(t, d, "move", 0)
+	if d.Press(Undo); inPhase(d, queue.Finished) != 1 || inPhase(d, queue.Cancelled) != 1 {
+		t.Errorf("got %+v, want one visit finished and one taken back", d.Office.Queue.Tickets)
+	}
+}
+
+func TestAColleaguesTicketIsServedByItsNumber(t *testing.T) {
+	for _, keys := range [][]Action{{Serve, Accept}, {Search, Serve, Accept}, {Search, Accept, Accept}} {
+		d := writingLetters()
+		comes(d, "tax")
+		d.Press(keys[0])
+		write(d, "1")
+		pressed(d, keys[1:]...)
+		wantServing(t, d, "tax", 0)
+	}
+}
+
+func TestServingNowWithoutTheRightEndsNoVisit(t *testing.T) {
+	d := working()
+	d.Office.Machines.Level = queue.QuietLevel
+	comes(d, "tax")
+	pressed(d, Next, Came, Serve)
+	write(d, newest(d).Number())
+	if c := d.Screen().Choices; len(c) != 1 || !c[0].Off || c[0].Detail.Empty() {
+		t.Errorf("got %+v, want the ticket with the reason against it", c)
+	}
+	d.Press(Accept)
+	wantServing(t, d, "id", 1)
+}
+
+func TestAnOlderOfficeOffersNoServingNow(t *testing.T) {
+	if it, _ := crowd(1, queue.QuietLevel-1, true).Screen().Item(string(Serve)); !it.Off {
+		t.Errorf("got %+v, want it off", it)
+	}
+}
+
+func TestBackFromTheCashDesk(t *testing.T) {
+	d := writingLetters()
+	comes(d, "move")
+	pressed(d, Next, Park)
+	if s := d.Screen(); !strings.Contains(english(s.Line.Text), "Come back to desk 1") || len(s.Line.Items)+len(s.Choices) != 3 {
+		t.Errorf("got %+v, want what to say and three answers", s.Line)
+	}
+	if d.Press(Accept); !newest(d).ParkedMine || newest(d).ParkedUntil != 0 {
+		t.Errorf("got %+v, want it kept for her until its holder is back", newest(d))
+	}
+	d.Press(Resume)
+	wantServing(t, d, "move", 1)
+
+	pressed(d, Park, Accept, Serve)
+	write(d, "identity")
+	pressed(d, Accept, Resume) // it asks before it ends this visit
+	wantServing(t, d, "id", 1)
+	d.Press(Accept)
+	wantServing(t, d, "move", 1)
+}
+
+func TestAFailedPrintIsForgottenOnceTheTicketIsCalled(t *testing.T) {
+	d := writingLetters()
+	id := comes(d, "tax")
+	d.Office.Queue.Tickets[0].Print.State = queue.NotPrinted
+	for i, c := range []queue.Command{
+		queue.TakeDesk{Desk: "d3", Clerk: "Jan Nowak"}, queue.CallNext{Desk: "d3"},
+		queue.TransferTicket{Desk: "d3", Ticket: id, Service: "id", Where: queue.AtEnd},
+	} {
+		if a := d.Do(c); a.Refusal != nil || mentions(d, "desk.unprinted") != (i == 0) {
+			t.Errorf("after %s (%v): %+v, want the notice only before the call", c.Kind(), a.Refusal, d.Screen().Notices)
+		}
+	}
+}

@@ -1,0 +1,313 @@
+package flow_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	. "okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/attention"
+	"okienko/apps/desk/flow/globalkeys"
+	. "okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/status/feed"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// writingLetters returns desk 1 at 10:47, five minutes after its last key.
+func writingLetters() *desktest.Desk {
+	d := inEnglish(desktest.Quiet())
+	d.SignIn("d1")
+	d.Pass(5 * time.Minute)
+	return d
+}
+
+func comes(d *desktest.Desk, service plan.ServiceID) queue.TicketID {
+	defer d.Wait(0)
+	return d.Issue(service, 0, queue.Ordinary)
+}
+
+// startedByItself replaces the window with one that remembers Anna and desk 1.
+func startedByItself(d *desktest.Desk) *desktest.Desk {
+	d.Model, d.Intents = New(Config{Name: "Anna Kowalska", Desk: 1, Machine: "desk-1", Zone: desktest.Warsaw, Languages: []string{"en"}}), nil
+	d.Send(feed.Contact{Current: true})
+	d.Do(queue.PassTime{})
+	return d
+}
+
+func wantSignals(t *testing.T, d *desktest.Desk, count int, away bool) {
+	t.Helper()
+	isAway := slices.ContainsFunc(d.Office.Queue.Desks, func(d queue.Desk) bool { return d.Away })
+	if got := kept[attention.Signal](d); len(got) != count || isAway != away || len(d.Refusals) > 0 {
+		t.Fatalf("got %+v, away %t, refusals %v; want %d signals, away %t", got, isAway, d.Refusals, count, away)
+	}
+}
+
+func wantSignalText(t *testing.T, d *desktest.Desk, want string) {
+	t.Helper()
+	all := kept[attention.Signal](d)
+	if s := all[len(all)-1]; !strings.Contains(strings.ReplaceAll(s.Title+" "+s.Body, "\u00a0", " "), want) {
+		t.Errorf("got %+v, want %q", s, want)
+	}
+}
+
+func TestASignalIsRepeatedOnceAndThenTheDeskIsAway(t *testing.T) {
+	d := writingLetters()
+	wantSignals(t, d, 0, false)
+	comes(d, "move")
+	wantSignals(t, d, 1, false)
+	wantSignalText(t, d, "Somebody is waiting for desk 1. In the queue: 1, since 10:47.")
+	d.Pass(queue.AwayAfter - time.Second)
+	wantSignals(t, d, 2, false)
+	if got := english(d.Screen().Waiting); got != "Waiting: 1 · 9 min" || !bar(d).Signals {
+		t.Errorf("the title says %q and the bar %+v, want the wait and the signal", got, bar(d))
+	}
+	d.Pass(time.Second)
+	wantSignals(t, d, 2, true)
+	d.Pass(time.Hour)
+	wantSignals(t, d, 2, true)
+	if !mentions(d, "desk.signal.any_key") || len(kept[ComeForward](d)) > 0 {
+		t.Errorf("got %+v and %+v, want a notice in a window that stays behind", d.Screen().Notices, d.Intents)
+	}
+	d.Sent = nil
+	d.Send(Acted{Action: Next})
+	if here, _ := d.Sent[0].Command.(queue.TakeDesk); here.Presence != queue.Here || inPhase(d, queue.Called) != 1 {
+		t.Errorf("sent %+v, want Here and then the call", d.Sent)
+	}
+}
+
+func TestAnyInputBringsTheDeskBackAndGivesPeace(t *testing.T) {
+	for _, msg := range []Msg{Touched{}, TrayToggled{}, KeyTyped{Rune: ' '}, Acted{Action: Cancel}, globalkeys.WindowJob} {
+		d := writingLetters()
+		comes(d, "move")
+		d.Pass(queue.AwayAfter)
+		d.Send(RowFocused{})
+		wantSignals(t, d, 2, true)
+		d.Send(msg)
+		d.Pass(4 * time.Minute)
+		wantSignals(t, d, 2, false)
+		if n := len(kept[attention.Withdraw](d)); n != 1 {
+			t.Errorf("%#v withdraws %d signals, want 1", msg, n)
+		}
+		d.Pass(time.Minute)
+		wantSignals(t, d, 3, false)
+	}
+}
+
+func TestALostReturnIsRepeated(t *testing.T) {
+	d := writingLetters()
+	comes(d, "move")
+	d.Pass(queue.AwayAfter)
+	d.Held = true
+	d.Send(Touched{})
+	d.Held, d.InFlight = false, nil
+	d.Pass(time.Minute)
+	wantSignals(t, d, 2, false)
+}
+
+func TestABusyCounterGetsNoSignal(t *testing.T) {
+	d := crowd(8, queue.QuietLevel, true)
+	for _, minutes := range []time.Duration{3, 8, 24, 1, 12} {
+		d.Press(Next)
+		d.Pass(minutes * time.Minute)
+		d.Press(Finish)
+		d.Pass(time.Minute)
+	}
+	wantSignals(t, d, 0, false)
+}
+
+func TestColleaguesCallsDoNotRestartTheTenMinutes(t *testing.T) {
+	d := writingLetters()
+	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
+	comes(d, "move")
+	for range 5 {
+		comes(d, "move")
+		d.Do(queue.CallNext{Desk: "d2"})
+		d.Pass(2 * time.Minute)
+		d.Do(queue.FinishServing{Desk: "d2"})
+	}
+	wantSignals(t, d, 2, true)
+	d.Do(queue.CallNext{Desk: "d2"})
+	if d.Wait(0); len(kept[attention.Withdraw](d)) != 1 || !d.Screen().Waiting.Empty() {
+		t.Errorf("got %+v, want the signal withdrawn once nobody waits", d.Intents)
+	}
+}
+
+func TestTheTenMinutesBeginAnewAfterAnInterruption(t *testing.T) {
+	for name, interrupt := range map[string]func(*desktest.Desk){
+		"sleep": func(d *desktest.Desk) { d.Now = d.Now.Add(time.Hour) },
+		"no contact": func(d *desktest.Desk) {
+			d.Send(feed.Contact{})
+			d.Pass(time.Hour)
+			d.Send(feed.Contact{Current: true})
+		},
+		"evacuation": func(d *desktest.Desk) {
+			d.Evacuate()
+			d.Pass(time.Hour - time.Second)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := writingLetters()
+			comes(d, "move")
+			interrupt(d)
+			wantSignals(t, d, 1, false)
+			d.Pass(9 * time.Minute)
+			wantSignals(t, d, 3, false)
+			d.Pass(2 * time.Minute)
+			wantSignals(t, d, 3, true)
+		})
+	}
+}
+
+func TestNewcomersInAnEmptyRoomMakeNoStream(t *testing.T) {
+	d := writingLetters()
+	for range 40 {
+		comes(d, "move")
+		d.Pass(time.Minute)
+	}
+	wantSignals(t, d, 4, true)
+}
+
+func TestAForgottenVisitSignalsAndOutlastsTheKey(t *testing.T) {
+	for _, key := range []Msg{Acted{Action: Next}, Acted{Action: Finish}, globalkeys.StepJob} {
+		d := writingLetters()
+		comes(d, "id")
+		d.Press(Next)
+		comes(d, "id")
+		d.Pass(40 * time.Minute)
+		wantSignals(t, d, 3, true)
+		wantSignalText(t, d, "Is the visit from 10:47 still going on?")
+		d.Send(key)
+		d.Pass(19 * time.Minute)
+		wantSignals(t, d, 3, false)
+		before := inPhase(d, queue.Finished)
+		if d.Send(key); before != 0 || inPhase(d, queue.Finished) != 1 {
+			t.Errorf("%#v finishes %d and then %d visits, want 0 and 1", key, before, inPhase(d, queue.Finished))
+		}
+	}
+}
+
+func TestABreakSignalsOnlyOnceItIsOver(t *testing.T) {
+	d := writingLetters()
+	d.Do(queue.BeginBreak{Desk: "d1", What: queue.Rest, Until: d.Now.Add(15 * time.Minute)})
+	comes(d, "move")
+	d.Pass(14 * time.Minute)
+	wantSignals(t, d, 0, false)
+	d.Pass(time.Minute)
+	wantSignalText(t, d, "still on your break")
+}
+
+func TestAVisitBackFromParkingWaitsFromThen(t *testing.T) {
+	d := writingLetters()
+	id := comes(d, "move")
+	pressed(d, Next, Park, ParkBack)
+	d.Pass(20 * time.Minute)
+	d.Do(queue.ReleaseParked{Desk: "d1", Ticket: id})
+	d.Pass(3 * time.Minute)
+	wantSignalText(t, d, "since 11:07")
+}
+
+func TestTheChimeAndTheAutostartCanBeTurnedOff(t *testing.T) {
+	d := writingLetters()
+	comes(d, "move")
+	pressed(d, Chime, Autostart)
+	d.Pass(6 * time.Minute)
+	signals, stored := kept[attention.Signal](d), kept[attention.Settings](d)
+	if !signals[0].Chimes || signals[1].Chimes || stored[1] != (attention.Settings{NoChime: true, NoAutostart: true}) {
+		t.Errorf("got %+v and %+v, want the second signal silent and both settings stored", signals, stored)
+	}
+}
+
+func TestAnOlderOfficeIsNotToldOfPresence(t *testing.T) {
+	d := crowd(1, queue.QuietLevel-1, true)
+	d.Pass(20 * time.Minute)
+	wantSignals(t, d, 2, false)
+}
+
+func TestTheUsualDeskSignalsBeforeTheSignIn(t *testing.T) {
+	d := startedByItself(desktest.Quiet())
+	comes(d, "move")
+	d.Pass(20 * time.Minute)
+	wantSignals(t, d, 2, false)
+	if !mentions(d, "desk.signal.waits") || len(d.Sent) > 0 {
+		t.Errorf("shows %+v and sent %+v, want who waits and no command", d.Screen().Notices, d.Sent)
+	}
+	for _, taken := range []plan.DeskID{"d1", "d2"} {
+		d = startedByItself(desktest.Quiet())
+		d.Do(queue.TakeDesk{Desk: taken, Clerk: "Jan Nowak"})
+		comes(d, "move")
+		d.Pass(20 * time.Minute)
+		wantSignals(t, d, 0, false)
+	}
+}
+
+func TestALockedWindowSignalsAndComesBack(t *testing.T) {
+	d := working()
+	d.Office.Machines.Level = queue.QuietLevel
+	d.Do(queue.PassTime{})
+	d.Press(Lock)
+	d.Pass(13 * time.Minute)
+	wantSignals(t, d, 2, true)
+	d.Send(Touched{})
+	wantSignals(t, d, 2, false)
+	shows(t, d, Locked)
+}
+
+func TestAnAbsenceOutlastsARestartAndANight(t *testing.T) {
+	fallsIll := func() *desktest.Desk {
+		d := writingLetters()
+		today, _ := calendar.ParseDate(d.Office.Queue.Day.Date)
+		d.Adopt(func(p *plan.Plan) { p.Absences = []plan.Absence{{Desk: "d1", From: today, To: today.AddDays(3)}} })
+		d.Pass(5 * time.Minute)
+		return d
+	}
+	d := startedByItself(fallsIll())
+	if wantSignals(t, d, 0, true); !mentions(d, "desk.signal.away") {
+		t.Errorf("got %+v, want that the desk is unattended", d.Screen().Notices)
+	}
+	d.Press(SignIn)
+	wantSignals(t, d, 0, false)
+
+	d = fallsIll()
+	d.Wait(22 * time.Hour)
+	d.Do(queue.OpenDay{Date: "2026-11-24", Opens: d.Now, Closes: d.Now.Add(7 * time.Hour)})
+	d.Pass(5 * time.Minute)
+	if desk, _ := d.Office.Queue.Desk("d1"); desk.Taken() {
+		t.Errorf("got %+v in the morning, want an empty desk", desk)
+	}
+}
+
+func TestOnlyTheFrontOfficeIsToldOfTheUnnoticed(t *testing.T) {
+	for _, c := range []struct {
+		desk              plan.DeskID
+		signsIn, attended bool
+		want              int
+	}{{"d4", true, false, 1}, {"d4", false, false, 1}, {"d4", true, true, 0}, {"d1", true, false, 0}} {
+		d := inEnglish(desktest.Quiet())
+		if d.Send(ChoseDesk{c.desk}); c.signsIn {
+			d.SignIn(c.desk)
+		}
+		if c.attended {
+			d.Do(queue.TakeDesk{Desk: "d3", Clerk: "Jan Nowak"})
+		}
+		comes(d, "tax")
+		d.Pass(9 * time.Minute)
+		wantSignals(t, d, 0, false)
+		d.Pass(time.Hour)
+		if wantSignals(t, d, c.want, false); c.want == 0 {
+			continue
+		}
+		wantSignalText(t, d, "Taxes, room 14")
+		if words := bar(d).Words; words[len(words)-1].N != 69 {
+			t.Errorf("the bar says %+v, want a wait of 69 minutes", words)
+		}
+		d.Do(queue.TakeDesk{Desk: "d3", Clerk: "Jan Nowak"})
+		if d.Wait(0); mentions(d, "desk.signal.unnoticed") || len(kept[attention.Withdraw](d)) != 1 {
+			t.Errorf("got %+v, want notice and signal gone", d.Screen().Notices)
+		}
+	}
+}

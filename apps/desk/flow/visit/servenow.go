@@ -1,0 +1,100 @@
+package visit
+
+import (
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/question"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// MayServeNow reports whether a visit can begin without a call.
+func MayServeNow(w part.Window) (phrase.Text, bool) {
+	if w.CallsStopped() {
+		return phrase.T(part.AlertInBrief), false
+	}
+	return phrase.Text{}, w.Level >= queue.QuietLevel
+}
+
+// CheckServeNow returns the refusal that the office would give, so that no visit is finished for nothing.
+func CheckServeNow(w part.Window, c queue.ServeNow) *queue.Refusal {
+	if r := w.CheckRight(c); r != nil {
+		return r
+	}
+	t, _ := w.Office.Ticket(c.Ticket)
+	if c.Service != "" {
+		if r := w.Office.OfferAtDesk(c.Service, w.Now).Refusal; r != nil {
+			return r
+		}
+		t.Service = c.Service
+	}
+	d, _ := w.Office.Desk(w.Seat.Desk)
+	isHers := t.ParkedBy == d.Who() || t.ForPerson == d.Who()
+	if person, known := w.Office.Plan.Person(plan.PersonID(d.Who())); known && !isHers && !person.MayServe(t.Service) {
+		return &queue.Refusal{Code: queue.NotServedBy, Facts: map[string]string{"person": person.Name}}
+	}
+	return nil
+}
+
+// ServeNow begins a visit without a call. It first ends the break, or the visit in hand.
+func ServeNow(w part.Window, c queue.ServeNow) []part.Intent {
+	if r := CheckServeNow(w, c); r != nil {
+		w.Status = part.Refused(r)
+		return nil
+	}
+	switch _, busy := w.CurrentTicket(); {
+	case busy:
+		return finishThen(w, c)
+	case w.IsOnBreak():
+		return w.Send(queue.EndBreak{Desk: w.Seat.Desk}, c)
+	}
+	return w.Send(c)
+}
+
+// AskWhomToServe opens the list of those who could stand at the desk, with a text in its field.
+func AskWhomToServe(w part.Window, typed string) {
+	w.Ask(question.Serve, "")
+	w.Question.Text = typed
+	w.Question.Select(0)
+}
+
+// ServeTicket begins a ticket's visit without a call, asking first if another is in hand.
+func ServeTicket(w part.Window, t queue.Ticket) []part.Intent {
+	if _, busy := w.CurrentTicket(); busy {
+		AskWhomToServe(w, t.Number())
+		return nil
+	}
+	return ServeNow(w, queue.ServeNow{Desk: w.Seat.Desk, Ticket: t.ID})
+}
+
+// ParkedHere returns the visits that this clerk has put aside.
+func ParkedHere(w part.Window) (all []queue.Ticket) {
+	d, _ := w.Office.Desk(w.Seat.Desk)
+	w.Office.Live(func(t queue.Ticket) {
+		if t.Phase == queue.Parked && t.ParkedBy == d.Who() {
+			all = append(all, t)
+		}
+	})
+	return all
+}
+
+func mayResume(w part.Window) (phrase.Text, bool) {
+	why, ok := MayServeNow(w)
+	return why, ok && len(ParkedHere(w)) > 0
+}
+
+// resume goes on with the visit that was put aside, or asks with which.
+func resume(w part.Window) []part.Intent {
+	if parked := ParkedHere(w); len(parked) == 1 {
+		return ServeTicket(w, parked[0])
+	}
+	AskWhomToServe(w, "")
+	return nil
+}
+
+func adjustResumeButton(w part.Window, it *screen.Item) {
+	if parked := ParkedHere(w); len(parked) == 1 {
+		it.Label = phrase.T("desk.serve.resume", "Number", parked[0].Number())
+	}
+}
