@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"okienko/office/forecast"
+	"okienko/office/order"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -41,19 +42,22 @@ type Answers struct {
 	at       queue.Moment
 	callers  queue.Callers
 	waiting  map[plan.ServiceID]int            // the number of waiting tickets
+	callable map[plan.ServiceID]queue.Moment   // their earliest CallableSince
+	helps    []order.Help                      // of the open desks
 	staffing map[plan.ServiceID]staffing       // a cache of staffingOf
 	offers   map[plan.ServiceID]forecast.Offer // a cache of offer
 }
 
 // Ask returns the answers for a state. The forecast may be a little older, or empty.
 func Ask(s *queue.State, f *forecast.Forecast, at queue.Moment) Answers {
-	waiting := make(map[plan.ServiceID]int)
+	waiting, callable := make(map[plan.ServiceID]int), make(map[plan.ServiceID]queue.Moment)
 	s.Live(func(t queue.Ticket) {
 		if t.Phase == queue.Waiting {
 			waiting[t.Service]++
+			callable[t.Service] = earlier(callable[t.Service], s.CallableSince(&t, at))
 		}
 	})
-	return Answers{s, f, at, s.Callers(at), waiting, make(map[plan.ServiceID]staffing), make(map[plan.ServiceID]forecast.Offer)}
+	return Answers{s, f, at, s.Callers(at), waiting, callable, helpsOfOpenDesks(s), make(map[plan.ServiceID]staffing), make(map[plan.ServiceID]forecast.Offer)}
 }
 
 // Service answers somebody who would take an ordinary or a preferential ticket now.
@@ -123,6 +127,9 @@ type staffing struct {
 	closes    queue.Moment // zero if the service has no hours today
 	stopped   bool         // staff have stopped issuing for the rest of the day
 	lastHeard queue.Moment // when the last of its desks fell silent, if one did
+
+	advice     Advice
+	adviceFrom queue.Moment
 }
 
 func (answers Answers) staffingOf(id plan.ServiceID) staffing {
@@ -139,7 +146,7 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 		switch {
 		case staff.isCalling:
 			staff.busy = staff.busy && !(d.Open() && d.Ticket == "" && answers.state.Serves(d.ID, id, answers.at))
-		case !d.Taken() || !answers.state.Serves(d.ID, id, answers.at):
+		case !d.Taken() || d.Away || !answers.state.Serves(d.ID, id, answers.at):
 		case !d.There():
 			staff.lastHeard = max(staff.lastHeard, d.Silent)
 		case d.OnBreak():
@@ -148,6 +155,7 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 			}
 		}
 	}
+	staff.advice, staff.adviceFrom = answers.readAdvice(id, staff)
 	answers.staffing[id] = staff
 	return staff
 }
@@ -162,7 +170,8 @@ func earlier(a, b queue.Moment) queue.Moment {
 
 // at returns the staffing at a moment. During the midday break it does not matter who is signed in.
 func (staff staffing) at(now queue.Moment) staffing {
-	if staff.midday.Has(now) {
+	staff.advice = staff.adviceAt(now)
+	if staff.midday.Has(now) && staff.advice.Cause != Absence {
 		staff.isCalling = false
 		staff.onBreak = true
 		staff.back = max(staff.back, staff.midday.To)
@@ -170,9 +179,17 @@ func (staff staffing) at(now queue.Moment) staffing {
 	return staff
 }
 
+// withOwnClerk returns the staffing for a ticket whose own clerk is there, perhaps at another service's desk.
+func (staff staffing) withOwnClerk() staffing {
+	if staff.dayIsOpen && !staff.isCalling && !staff.onBreak {
+		staff.isCalling, staff.advice = true, Advice{}
+	}
+	return staff
+}
+
 // offer returns an offer with the staffing alone. The end of a break is not told once it has passed.
 func (staff staffing) offer(now queue.Moment) Offer {
-	o := Offer{Staffed: staff.isCalling, Break: staff.onBreak, Busy: staff.isCalling && staff.busy}
+	o := Offer{Staffed: staff.isCalling, Break: staff.onBreak, Busy: staff.isCalling && staff.busy, Advice: staff.advice}
 	if staff.back > now {
 		o.Back = staff.back
 	}
@@ -187,11 +204,11 @@ func (o Offer) reachesBreak(now queue.Moment) bool {
 	return o.Midday.Overlaps(now, now.Add(time.Duration(o.Wait.To)*time.Minute))
 }
 
-// wait turns a forecast made at since into the wait that residents are told. There is none while no desk is staffed,
-// and it never ends before the desks are back from a break.
+// wait turns a forecast made at since into the wait that residents are told. There is none while no desk is staffed
+// or there is advice, and it never ends before the desks are back from a break.
 func (staff staffing) wait(expected forecast.Wait, since queue.Moment) Wait {
 	r := expected.Range
-	if !staff.isCalling && !staff.onBreak || forecast.Never(r) {
+	if !staff.isCalling && !staff.onBreak || staff.advice.Given() || forecast.Never(r) {
 		return Wait{}
 	}
 	if staff.back > since {

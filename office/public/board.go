@@ -37,6 +37,7 @@ func hallsOf(p *plan.Plan) (all []Hall) {
 type Board struct {
 	Desks   []Desk   `json:"desks,omitempty"`   // all of the plan; none from a member of an earlier release
 	Calls   []Shown  `json:"calls,omitempty"`   // the newest first
+	Parked  []Shown  `json:"parked,omitempty"`  // apart from Calls, where an earlier release would take them for calls
 	Last    []Called `json:"last,omitempty"`    // the last few of each department, the newest first
 	Dropped []Called `json:"dropped,omitempty"` // still waiting when the day closed, for an hour
 	Dangers []Danger `json:"dangers,omitempty"`
@@ -50,6 +51,7 @@ type Desk struct {
 	Department plan.DepartmentID `json:"department"`
 	Open       bool              `json:"open,omitempty"`
 	Break      bool              `json:"break,omitempty"`
+	Advice     Advice            `json:"advice,omitzero"`
 }
 
 // Stage says what has become of a call.
@@ -61,8 +63,10 @@ const (
 	Answered  Stage = "answered" // its holder is only taken to be at the desk
 	Served    Stage = "served"
 	Withdrawn Stage = "withdrawn"
-	Absent    Stage = "absent" // and to be called again
-	Missed    Stage = "missed" // and not to be called again
+	Absent    Stage = "absent"    // and to be called again
+	Missed    Stage = "missed"    // and not to be called again
+	ComeBack  Stage = "come_back" // parked, and its holder comes back to the desk
+	OnHold    Stage = "on_hold"   // parked, and its holder tells the staff
 )
 
 // InHand reports whether the desk still has the ticket.
@@ -75,6 +79,8 @@ type Shown struct {
 	Stage Stage  `json:"stage"`
 	New   bool   `json:"new,omitempty"`  // awaited, and made in the last minute
 	Lang  string `json:"lang,omitempty"` // its holder's language, if Call.Stay is set
+
+	Silent bool `json:"silent,omitempty"` // see Unannounced
 }
 
 // Called is a number with the department that it waited for.
@@ -101,13 +107,15 @@ const (
 	maxLastCalls      = 5
 )
 
-func readBoard(s *office.State, at queue.Moment) Board {
-	q := &s.Queue
-	b := Board{Dangers: dangers(s, at)}
+func readBoard(s *office.State, answers Answers) Board {
+	q, at := &s.Queue, answers.at
+	b := Board{Dangers: dangers(s, at), Parked: Parked(q)}
 	for _, planned := range q.Plan.Desks {
 		d, _ := q.Desk(planned.ID)
-		b.Desks = append(b.Desks, Desk{planned.Number, planned.Department, q.Day.Open && d.Open(), q.Day.Open && d.OnBreak()})
-		if t, busy := q.InHand(planned.ID); busy {
+		b.Desks = append(b.Desks, Desk{
+			planned.Number, planned.Department, q.Day.Open && d.Open(), q.Day.Open && d.There() && d.OnBreak(), answers.DeskAdvice(planned).At(at),
+		})
+		if t, busy := VisitAt(q, planned.ID); busy {
 			b.Calls = append(b.Calls, currentShown(q, t, at))
 		}
 	}
@@ -121,8 +129,26 @@ func readBoard(s *office.State, at queue.Moment) Board {
 	return b
 }
 
+// VisitAt returns the ticket that a desk has in hand, unless its clerk is away and has only left the visit open.
+func VisitAt(q *queue.State, id plan.DeskID) (queue.Ticket, bool) {
+	if d, _ := q.Desk(id); d.Away {
+		return queue.Ticket{}, false
+	}
+	return q.InHand(id)
+}
+
+// Unannounced reports whether a visit began with queue.ServeNow. Only the display over its desk shows it.
+func Unannounced(t queue.Ticket) bool {
+	for _, m := range slices.Backward(t.Moves) {
+		if m.What == (queue.TicketCalled{}).Kind() {
+			return t.Phase == queue.Serving && (m.Reason == queue.CameToDesk || m.Reason == queue.CameWithoutTicket)
+		}
+	}
+	return false
+}
+
 func currentShown(q *queue.State, t queue.Ticket, at queue.Moment) Shown {
-	c := Shown{Number: t.Number(), Call: CallOf(&q.Plan, t, t.Desk), Stage: Served}
+	c := Shown{Number: t.Number(), Call: CallOf(&q.Plan, t, t.Desk), Stage: Served, Silent: Unannounced(t)}
 	switch {
 	case q.Unanswered(t, at):
 		c.Stage, c.New = Awaited, at.Since(c.At) < newCallDuration

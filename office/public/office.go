@@ -78,6 +78,8 @@ type Service struct {
 
 	Keywords plan.Names `json:"keywords,omitzero"` // for the search
 	Series   string     `json:"series,omitempty"`  // the letters of its numbers
+
+	Closures []Closure `json:"closures,omitempty"` // present and coming
 }
 
 // OfficeOf returns the public part of the set-up. It shares lists with the plan, which is replaced
@@ -97,7 +99,9 @@ func OfficeOf(s *office.State) Office {
 		o.Departments = append(o.Departments, DepartmentOf(p, d))
 	}
 	for _, service := range p.Services {
-		o.Services = append(o.Services, serviceOf(p, service))
+		shown := serviceOf(p, service)
+		shown.Closures = closuresOf(&s.Queue, service.ID)
+		o.Services = append(o.Services, shown)
 	}
 	o.Halls = hallsOf(p)
 	return o

@@ -149,7 +149,7 @@ func TestOffersSayWhyAndWhen(t *testing.T) {
 		"shorter hours":            {q[1].Offer, {Status: public.NotYet, From: at(10, 0)}},
 		"a stop":                   {q[2].Offer, {Status: public.Paused, From: at(9, 0)}},
 	} {
-		if c[0] != c[1] {
+		if c[0].Advice = (public.Advice{}); c[0] != c[1] {
 			t.Errorf("%s: %+v, not %+v", what, c[0], c[1])
 		}
 	}

@@ -44,6 +44,8 @@ type Offer struct {
 	Busy bool `json:"busy,omitempty"` // every desk that calls has somebody
 	Risk Risk `json:"risk,omitempty"` // for whoever is last in the queue, or would be
 	Last Wait `json:"last,omitzero"`  // of whoever is last in the queue, while no tickets are issued
+
+	Advice Advice `json:"advice,omitzero"` // of a department, only if all its services have the same
 }
 
 // Queue is a department now. Its Offer is the best among its services.
@@ -61,6 +63,8 @@ type ServiceOffer struct {
 	Offer
 	Ahead  int        `json:"ahead,omitempty"` // of an ordinary ticket
 	Reason plan.Names `json:"reason,omitzero"` // why staff have stopped it, in words for residents
+
+	Waiting int `json:"waiting,omitempty"`
 }
 
 // queueReading is what was read of a department from the state. withForecast completes it, without the state.
@@ -78,6 +82,7 @@ type serviceReading struct {
 	at            queue.Moment // when it was read
 	offer         forecast.Offer
 	ahead         int // of a ticket taken then
+	waiting       int
 	staffing      staffing
 	opens, closes queue.Moment
 	grace         time.Duration // how long after closing tickets are still served
@@ -109,6 +114,7 @@ func (answers Answers) readService(id plan.ServiceID, class queue.Class) service
 	s := answers.state
 	r := serviceReading{
 		id: id, class: class, at: answers.at, offer: answers.offer(id), staffing: answers.staffingOf(id), grace: s.Plan.Rules.Grace(),
+		waiting: answers.waiting[id],
 	}
 	if r.ahead = r.offer.Waiting; class != queue.Ordinary || r.offer.Refusal != nil && answers.waiting[id] > 0 {
 		r.ahead = s.AheadOfNew(id, class, answers.at)
@@ -135,14 +141,15 @@ func (r queueReading) ahead() int {
 }
 
 func (r queueReading) withForecast(f *forecast.Forecast, at queue.Moment) Queue {
-	q := Queue{Department: r.department, Waiting: r.waiting, Ahead: r.ahead(), Offer: Offer{Status: Closed}}
+	q := Queue{Department: r.department, Waiting: r.waiting, Ahead: r.ahead()}
 	for _, service := range r.services {
-		o := ServiceOffer{Service: service.id, Offer: service.withForecast(f, at), Ahead: service.ahead, Reason: service.stop.Reason}
+		o := ServiceOffer{Service: service.id, Offer: service.withForecast(f, at), Ahead: service.ahead, Reason: service.stop.Reason, Waiting: service.waiting}
 		if r.alert {
 			o.Offer = Offer{Status: Alert}
 		}
-		q.Offer, q.Services = q.Offer.merge(o.Offer), append(q.Services, o)
+		q.Services = append(q.Services, o)
 	}
+	q.Offer = together(q.Services).Offer
 	return q
 }
 
@@ -160,6 +167,7 @@ func (r serviceReading) withForecast(f *forecast.Forecast, at queue.Moment) Offe
 		resumes = midday.To
 	}
 	switch {
+	case o.Advice.Cause == Absence:
 	case r.at < r.closes && at >= r.closes: // it has closed since the reading
 	case refusal == nil && !midday.Has(at):
 		o.Status, o.Until = Open, r.closes
@@ -226,6 +234,9 @@ func (r serviceReading) expected(f *forecast.Forecast, at queue.Moment) (Wait, q
 
 // merge returns the offer of a department that has both.
 func (o Offer) merge(other Offer) Offer {
+	if o.Advice != other.Advice {
+		o.Advice, other.Advice = Advice{}, Advice{}
+	}
 	staffed := o.Staffed || other.Staffed
 	onBreak := o.Break || other.Break
 	back := earlier(o.Back, other.Back)

@@ -34,7 +34,7 @@ func (staff staffing) risk(call, now queue.Moment) Risk {
 	case !staff.dayIsOpen:
 	case unattended && now >= staff.closes && now.Since(staff.lastHeard) >= restartTimeout:
 		return NotToday
-	case unattended && staff.stopped, call > staff.closes && (call > now || !staff.isCalling || staff.busy):
+	case unattended && (staff.stopped || staff.advice.Cause == Absence), call > staff.closes && (call > now || !staff.isCalling || staff.busy):
 		return MayNotReach
 	}
 	return ""
@@ -50,11 +50,11 @@ type Step string
 // The steps. docs/reference/standings.md has their words.
 const (
 	StepAlert     Step = "alert"     // follow the staff
-	StepWait      Step = "wait"      // and heed Ticket.Risk
+	StepWait      Step = "wait"      // and heed Ticket.Risk and Ticket.Advice
 	StepGo        Step = "go"        // to the desk
 	StepStay      Step = "stay"      // the clerk comes
 	StepServed    Step = "served"    // nothing: the visit is under way
-	StepReport    Step = "report"    // say that you are back
+	StepReport    Step = "report"    // go to Ticket.ReturnTo, or say that you are back
 	StepNextDay   Step = "next_day"  // come on the next working day with this ticket
 	StepNotToday  Step = "not_today" // book, or come for a new ticket
 	StepMissed    Step = "missed"    // ask to be put back
@@ -94,7 +94,7 @@ const (
 // but is not told so beside a long wait.
 func (t *Ticket) Near() bool {
 	switch {
-	case t.Step() != StepWait || t.Postponed != 0:
+	case t.Step() != StepWait || t.Postponed != 0 || t.Advice.Given():
 		return false
 	case t.Ahead == 0 && t.Booked == 0 && !t.Unstaffed:
 		return t.Wait.From < FarFrom

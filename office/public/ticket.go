@@ -52,6 +52,7 @@ type Ticket struct {
 	KeptToNext bool         `json:"kept_to_next,omitempty"` // the day has closed, and it waits for the next
 
 	Midday queue.Interval `json:"midday,omitzero"` // the break in the hours, if Wait reaches into it
+	Advice Advice         `json:"advice,omitzero"`
 
 	Risk      Risk         `json:"risk,omitempty"`      // while it waits or is parked, and once the close has dropped it
 	Closes    queue.Moment `json:"closes,omitempty"`    // of its service, while that is to come and there is a Risk
@@ -61,6 +62,7 @@ type Ticket struct {
 	// While it is parked.
 	Resumes       queue.Moment `json:"resumes,omitempty"`     // when it waits again by itself
 	MayReportBack bool         `json:"report_back,omitempty"` // queue.ReportBack would be accepted
+	ReturnTo      int          `json:"return_to,omitempty"`   // the desk to which its holder simply comes back
 
 	AskAt int `json:"ask_at,omitempty"` // the desk that has parked it, or that can call it again although it is finished
 
@@ -71,7 +73,7 @@ type Ticket struct {
 // Answer returns what Answers.Ticket does, for a reader who has only the public view.
 func (t *Ticket) Answer() Answer {
 	o := Offer{Staffed: !t.Unstaffed, Break: t.Break, Back: t.Back, Wait: t.Wait, Midday: t.Midday, Across: !t.Midday.IsZero()}
-	o.Risk, o.Busy = t.Risk, t.Busy
+	o.Risk, o.Busy, o.Advice = t.Risk, t.Busy, t.Advice
 	return Answer{Offer: o, People: t.Ahead, Booked: t.Booked}
 }
 
@@ -125,6 +127,10 @@ func (answers Answers) readTicket(t *queue.Ticket, ahead int) ticketReading {
 		}
 	case t.Phase == queue.Parked:
 		r.staffing = answers.staffingOf(t.Service)
+		if desk, ok := returnDesk(answers.state, t); ok {
+			r.ReturnTo = desk.Number
+			r.staffing = r.staffing.withOwnClerk()
+		}
 		r.Resumes = t.ParkedUntil
 		r.MayReportBack = answers.state.AtLevel(queue.NextStepLevel)
 	}
@@ -136,6 +142,12 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 	r.Overnight = answers.state.Overnight(*t)
 	r.Ahead = ahead
 	r.staffing = answers.staffingOf(t.Service)
+	if t.ForDesk != "" || t.ForPerson != "" {
+		if c := answers.state.Candidate(t); c.Desk != "" || c.Person != "" {
+			r.staffing = r.staffing.withOwnClerk()
+		}
+	}
+	r.staffing.adviceFrom = max(r.staffing.adviceFrom, answers.state.CallableSince(t, answers.at))
 	r.KeptToNext = !answers.state.Day.Open
 	r.Absent = t.AbsentAt != 0 && t.Calls > 0
 	r.MayGiveUp, r.Stay = !t.Held(), Stays(&answers.state.Plan, *t)
@@ -161,7 +173,7 @@ func (r ticketReading) withForecast(f *forecast.Forecast, at queue.Moment) Ticke
 		t.Back = o.Back
 		t.Wait = o.Wait
 		t.Midday = o.Midday
-		t.Risk, t.Busy = o.Risk, o.Busy
+		t.Risk, t.Busy, t.Advice = o.Risk, o.Busy, o.Advice
 		// Postponing is pointless while the call is far off, and harmful if the day might end first.
 		t.MayPutOff = t.MayPutOff && t.Wait.From <= NearWithin && r.staffing.risk(at.Add(queue.PostponeFor), at) == ""
 	}

@@ -49,7 +49,7 @@ func read(s *office.State, tickets []int, at queue.Moment) Reading {
 	answers := Ask(q, nil, at) // the forecast comes later
 	r.queues, r.tickets = answers.readQueues(), answers.readTickets(tickets)
 	r.noteAlerts(s)
-	r.board = readBoard(s, at)
+	r.board = readBoard(s, answers)
 	return r
 }
 

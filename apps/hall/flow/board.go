@@ -10,6 +10,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
+	"okienko/office/public"
 )
 
 // Scene is the kind of content that the display shows.
@@ -207,14 +208,20 @@ func (m Model) shownCalls() []call {
 	if m.config.Layout == OneNumber {
 		calls = m.oneNumber()
 	}
-	var awaited, others []call
+	showsParked := len(m.parked) > 0 && (m.config.Layout == WholeHall || m.config.Layout == NextTen)
+	var awaited, others, served []call
 	for _, c := range calls {
 		switch {
 		case c.isAwaited(m.now):
 			awaited = append(awaited, c)
+		case showsParked && c.state == serving: // they need their rows least
+			served = append(served, c)
 		case !c.isExpired(m.now):
 			others = append(others, c)
 		}
+	}
+	if showsParked {
+		return slices.Concat(awaited, others, m.parked, served)
 	}
 	return append(awaited, others...)
 }
@@ -223,7 +230,7 @@ func (m Model) shownCalls() []call {
 // resident is being served.
 func (m Model) caption(c call) phrase.Text {
 	switch {
-	case c.state == withdrawn:
+	case c.state == withdrawn, c.state == parked:
 		return phrase.Text{}
 	case m.config.Layout == OneNumber:
 		return phrase.Words(c.department.In(m.config.Lang))
@@ -249,6 +256,8 @@ func (m Model) formatCall(c call) Call {
 		v.Note, v.Place = phrase.T("hall.withdrawn"), phrase.T("hall.withdrawn_advice")
 	case c.state == absent:
 		v.Note, v.Place = phrase.T("hall.again"), phrase.T("hall.again_advice")
+	case c.state == parked:
+		v.Note, v.Place = answer.Parked(public.Shown{Call: c.to, Stage: c.stage})
 	case c.state == missed:
 		v.Note = phrase.T("hall.missed_advice")
 	case c.to.Stay && c.state == serving: // such a row never names a room

@@ -216,7 +216,7 @@ func TestQueues(t *testing.T) {
 		s.mustApply(queue.LeaveDesk{Desk: d.ID})
 	}
 	s.news()
-	if q := s.m.Board().Queues[0]; s.facts() != "11 osób · nikt nie przyjmuje" || q.Last != "A001" {
+	if q := s.m.Board().Queues[0]; s.facts() != "11 osób · nikt nie przyjmuje · zapytaj pracownika" || q.Last != "A001" {
 		t.Errorf("nobody serves, and the board says %+v", q)
 	}
 }
@@ -389,5 +389,21 @@ func TestAnEmptyHallNamesTheEndOfTheMiddayBreak(t *testing.T) {
 			t.Errorf("%v, want %v", got, want)
 		}
 		s.now = day.Break.To
+	}
+}
+
+func TestSomebodySentOnIsNotShownAsAbsent(t *testing.T) {
+	for _, before := range []queue.Command{queue.PassTime{}, queue.ContinueWith{Desk: "d1", Service: "a2"}} {
+		s := newTown(t)
+		id := s.issue("a1")
+		for _, c := range []queue.Command{
+			queue.CallNext{Desk: "d1"}, queue.StartServing{Desk: "d1"}, before, queue.TransferTicket{Desk: "d1", Ticket: id, Service: "b1"},
+		} {
+			s.mustApply(c)
+			s.news()
+		}
+		if got := s.rows(); got != "" {
+			t.Errorf("after %s the board has %q, want no row", before.Kind(), got)
+		}
 	}
 }

@@ -21,6 +21,8 @@ type call struct {
 	answerBy   queue.Moment // where arrival is assumed
 	since      queue.Moment // when it came on the board in this state; 0 if it was not news
 	wording    wording
+	silent     bool         // see public.Unannounced
+	stage      public.Stage // if it is parked
 }
 
 type callState int
@@ -31,6 +33,7 @@ const (
 	withdrawn
 	absent // and to be called again
 	missed // and not to be called again
+	parked // until its holder is back
 )
 
 // noticeDurations is how long a call that came to nothing stays. Whoever was absent must have time to come back and read it.
@@ -54,14 +57,14 @@ func (c call) isExpired(now queue.Moment) bool {
 
 // callAtDesk returns the call of the ticket that a desk has in hand.
 func callAtDesk(s *queue.State, desk plan.Desk) (call, bool) {
-	t, busy := s.InHand(desk.ID)
+	t, busy := public.VisitAt(s, desk.ID)
 	if !busy {
 		return call{}, false
 	}
 	department, _ := s.Plan.Department(desk.Department)
 	c := call{
 		ticket: t.ID, number: t.Number(), to: public.CallOf(&s.Plan, t, desk.ID), department: department.Brief(),
-		wording: wording{lang: t.Lang, desk: desk.Spoken, voiceless: t.Needing(queue.WithoutVoice)},
+		wording: wording{lang: t.Lang, desk: desk.Spoken, voiceless: t.Needing(queue.WithoutVoice)}, silent: public.Unannounced(t),
 	}
 	if t.Phase != queue.Called {
 		c.state = serving
@@ -84,7 +87,7 @@ func (m Model) callsIn(s *queue.State) (list []call) {
 		if !desk.CallsInto(m.config.Hall) {
 			continue
 		}
-		if c, busy := callAtDesk(s, desk); busy {
+		if c, busy := callAtDesk(s, desk); busy && !c.silent {
 			if before, known := m.call(c.no); known && before.isAtDesk() {
 				c.since = before.since
 			}
@@ -107,6 +110,16 @@ func (m Model) callsIn(s *queue.State) (list []call) {
 	return list
 }
 
+// parkedIn returns the hall's parked tickets. They are never announced, so they stay apart from its calls.
+func (m Model) parkedIn(s *queue.State) (list []call) {
+	for _, c := range public.Parked(s) {
+		if slices.ContainsFunc(s.Plan.Desks, func(d plan.Desk) bool { return d.Number == c.Desk && d.CallsInto(m.config.Hall) }) {
+			list = append(list, call{number: c.Number, to: c.Call, state: parked, stage: c.Stage})
+		}
+	}
+	return list
+}
+
 // noticeOf returns what is left to say of a call whose desk has let the ticket go. Without it, somebody who
 // looks up late would think their turn lost.
 func (m Model) noticeOf(s *queue.State, c call) (call, bool) {
@@ -117,7 +130,7 @@ func (m Model) noticeOf(s *queue.State, c call) (call, bool) {
 		return c, false
 	case slices.ContainsFunc(s.Calls, func(o queue.Call) bool { return o.No == c.no && o.Withdrawn }):
 		c.state = withdrawn
-	case t.Phase == queue.Waiting && t.AbsentAt >= c.to.At:
+	case t.Phase == queue.Waiting && t.AbsentAt != 0 && t.AbsentAt >= c.to.At: // a second matter has no time of call
 		c.state = absent
 	case t.Phase == queue.Missed:
 		c.state = missed

@@ -73,12 +73,14 @@ type Model struct {
 	live                 []public.Standing // of its queues
 	dropped              dropped
 	queues               []departmentQueue
+	services             []plan.Service
 	forecasts            forecastcache.Cache
 	desk                 deskState       // of an OverDesk display
 	waiting              []waitingTicket // of a NextTen display
 	phone                phone
 
-	calls      []call       // newest first
+	calls      []call // newest first
+	parked     []call
 	lastCallNo uint64       // the newest call processed
 	voiceQueue []queuedCall // oldest first
 	voice      voice

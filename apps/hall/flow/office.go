@@ -46,6 +46,8 @@ func (m Model) readState(whole *office.State) Model {
 	}
 	m.changedHours, m.midday = hours.Changed(s, m.now, m.config.Zone, here), hours.Break(s, m.config.Zone, here)
 	m.live = m.liveIn(s, answers)
+	m.parked = m.parkedIn(s)
+	m.services = s.Plan.Services
 	m.dropped = m.droppedIn(s)
 	switch m.config.Layout {
 	case WholeHall:

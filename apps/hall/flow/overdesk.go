@@ -5,6 +5,7 @@ import (
 	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -15,6 +16,7 @@ type deskState struct {
 	open, onBreak bool
 	midday        queue.Interval // the break of its department
 	call          call           // its number is empty when the desk has none in hand
+	advice        public.DeskAdvice
 }
 
 // readDesk finds the display's desk. One that the plan does not know is closed.
@@ -28,7 +30,8 @@ func (m Model) readDesk(s *queue.State) deskState {
 		desk, _ := s.Desk(place.ID)
 		p.department = d.Brief()
 		p.open = s.Day.Open && desk.Open()
-		p.onBreak = desk.OnBreak()
+		p.onBreak = desk.There() && desk.OnBreak()
+		p.advice = public.Ask(s, nil, m.now).DeskAdvice(place)
 		p.midday = hours.Break(s, m.config.Zone, func(id plan.DepartmentID) bool { return id == d.ID })
 		p.call, _ = callAtDesk(s, place)
 	}
@@ -63,7 +66,9 @@ func (m Model) overDesk(b Board) Board {
 func (m Model) deskGreeting(department phrase.Text) Greeting {
 	p := m.desk
 	desk := phrase.T("hall.desk", "Number", itoa(p.number))
-	switch {
+	switch advice := p.advice.At(m.now); {
+	case advice.Given() && !p.open:
+		return Greeting{Title: phrase.T("hall.desk_closed"), Lines: append([]phrase.Text{desk}, answer.Advice(advice, m.config.Lang)...)}
 	case p.midday.Has(m.now):
 		return Greeting{Title: answer.BreakUntil(p.midday.To, m.config.Zone), Lines: []phrase.Text{desk, department}}
 	case p.onBreak:

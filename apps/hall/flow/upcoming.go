@@ -50,7 +50,8 @@ func (m Model) upcoming() (shown []Upcoming) {
 	})
 	for _, c := range list[:min(len(list), MaxUpcoming)] {
 		shown = append(shown, Upcoming{
-			Number: c.number, Department: c.department.In(m.config.Lang), Wait: answer.Brief(c.answer.With(forecast, m.now), m.config.Zone),
+			Number: c.number, Department: c.department.In(m.config.Lang),
+			Wait: answer.Displayed(c.answer.With(forecast, m.now), m.config.Lang, m.config.Zone),
 		})
 	}
 	return shown

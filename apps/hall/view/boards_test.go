@@ -324,3 +324,29 @@ func outdated(b flow.Board) flow.Board {
 	b.Stale, b.Faults, b.Calls[0].Lit = s.Stale, s.Faults, false
 	return b
 }
+
+// advised is a board with each kind of advice, and somebody who has gone to pay.
+func advised(lang string) flow.Board {
+	b := sample(lang)
+	b.Caption, b.Calls[0] = phrase.Text{}, flow.Call{Number: "B026"}
+	b.Calls[0].Note, b.Calls[0].Place = answer.Parked(public.Shown{Call: public.Call{Desk: 12}, Stage: public.ComeBack})
+	b.Queues = b.Queues[:3]
+	for i, advice := range []public.Advice{
+		{Cause: public.NobodyAttends}, {Cause: public.Overdue, Room: "104"},
+		{Cause: public.Absence, Room: "104", Returns: calendar.Date{Year: 2027, Month: time.October, Day: 28}},
+	} {
+		a := public.Answer{People: 2, Offer: public.Offer{Advice: advice}}
+		b.Queues[i].Facts = slices.Insert(answer.Displayed(a, lang, time.UTC), 0, answer.People(a))
+	}
+	return b
+}
+
+// advisedNext has the same in a list of calls, and beside upcoming tickets.
+func advisedNext(lang string) flow.Board {
+	b, from := nextTen(lang), advised(lang)
+	b.Calls = slices.Insert(b.Calls, 2, from.Calls[0])
+	for i, q := range from.Queues {
+		b.Upcoming[i].Wait = q.Facts[1:]
+	}
+	return b
+}

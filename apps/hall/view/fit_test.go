@@ -59,6 +59,7 @@ func TestEveryTextFits(t *testing.T) {
 		"calls": busy, "one call": quiet, "four calls": rushOfFour, "three numbers": threeNumbers, "many queues": many,
 		"welcome": welcome, "closed": closed, "midday": beforeMidday, "breaks": closedWithBreaks, "dropped": dropped, "absent": absent, "missed": missed, "fetched": fetched, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
 		"told": withMessage, "told much": withLongMessage, "one number": oneNumber, "over a desk": overDesk, "resting": onBreak, "next ten": nextTen,
+		"advised": advised, "advised next": advisedNext,
 		"priority only": priorityOnly, "most dropped": droppedMost, "told in a rush": rushWithLongMessage,
 	}
 	for name, scene := range scenes {

@@ -166,9 +166,8 @@ func (f *frame) waitBlock(e entry, width float32) block {
 	a := e.answer(f.m.visit.priority)
 	it := f.m.waitItem(a)
 	it.Value = Prominent
-	if a.Unattended() && len(f.m.facts.frontOfficePlaces) > 0 {
+	if a.Advice.Given() {
 		it.Value = ""
-		it.Detail = append(append(it.Detail, phrase.T("kiosk.ask_here")), f.m.frontOfficeDirections()...)
 	}
 	it.Private = f.m.visit.priority // the shorter wait would give it away
 	return f.fact(it, width)

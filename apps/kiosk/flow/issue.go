@@ -132,6 +132,9 @@ func (m *Model) onTicketIssued(e queue.TicketIssued, q *queue.State) []Intent {
 		answer:   p.entry.answer(p.priority), // as on the previous screen
 		issuedAt: e.At, print: queue.PrintQueued, printChangedAt: m.now,
 	}
+	if now := t.answer.With(m.forecasts.Forecast(), e.At); now.Advice.Given() { // it comes with time, and without news
+		t.answer = now
+	}
 	t.answer.Status = "" // it is a ticket's now
 	t.answer.People = e.Ahead
 	if t.onTime { // the wait of people without an appointment says nothing of it

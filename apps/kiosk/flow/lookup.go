@@ -30,6 +30,7 @@ type lookup struct {
 	ticket   public.Standing
 	where    []public.Place
 	stayHint phrase.Text // replaces where, for a person who is not to go there
+	isOwn    bool        // this kiosk issued it, and not for an appointment
 }
 
 // onScanned ends whatever the last person left on the screen, and keeps the modes and speech.
@@ -70,7 +71,7 @@ func (m *Model) updateLookup(q *queue.State) {
 	}
 	service, _ := q.Plan.Service(t.Service)
 	*l = lookup{
-		address: l.address, id: t.ID, done: true, number: t.Number(),
+		address: l.address, id: t.ID, done: true, number: t.Number(), isOwn: t.Machine == m.cfg.Machine && t.Booked == 0,
 		ticket: public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)).Standing(t),
 		where:  public.PlacesOf(&q.Plan, service), stayHint: ticket{needs: t.Needs, entry: entryOf(&q.Plan, service)}.stayHint(),
 	}
@@ -116,6 +117,7 @@ func (m Model) standingMessage() (phrase.Text, screen.Item) {
 	t := m.scannedTicket()
 	lines := answer.Standing(&t, m.visit.lang, m.cfg.Zone)
 	switch step := t.Step(); {
+	case t.Advice.Given(): // a second place or day would only confuse
 	case step == public.StepWait && !l.stayHint.Empty():
 		lines = append(lines, l.stayHint)
 	case step == public.StepWait:

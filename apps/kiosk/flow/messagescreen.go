@@ -38,7 +38,9 @@ func (f *frame) messagePage() {
 	case pageHelp, pageMute:
 		f.actions(backButton(), screen.Item{})
 	case pagePlace:
-		f.actions(backButton(), f.m.reportBackButton())
+		f.actions(backButton(), f.m.orGiveBack(f.m.reportBackButton()))
+	case pageGiveBack:
+		f.actions(backButton(), screen.Item{ID: idGiveBack, Label: phrase.T("site.give_up_yes"), Glyph: "undo"})
 	case pageAppointment, pageNoCode:
 		f.appointmentActions()
 	}
@@ -79,6 +81,10 @@ func (f *frame) messageContent() (phrase.Text, screen.Item) {
 		return phrase.T("kiosk.sorry"), note
 	case pagePlace:
 		return f.m.standingMessage()
+	case pageGiveBack:
+		note.Glyph, note.Label = "ticket", phrase.T("site.give_up_title", "Number", f.m.visit.lookup.number)
+		note.Detail = []phrase.Text{phrase.T("site.give_up_advice")}
+		return phrase.T("kiosk.wrong_ticket"), note
 	case pageAppointment:
 		return f.m.appointmentMessage()
 	case pageTrouble:

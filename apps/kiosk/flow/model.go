@@ -97,6 +97,8 @@ const (
 	pageAlert   page = "alert"
 	pageBooked  page = "booked" // an appointment instead of a ticket
 
+	pageGiveBack page = "give-back" // asks before a ticket is given up
+
 	pageCode        page = "code"        // of an appointment
 	pageNoCode      page = "no-code"     // what to do without one
 	pageAppointment page = "appointment" // why a code gives no ticket now
@@ -104,7 +106,7 @@ const (
 
 // isOverlay reports whether a page opens from others, and returns there.
 func (p page) isOverlay() bool {
-	return slices.Contains([]page{pageHelp, pageVoice, pageMute, pagePlace, pageFilm, pageNoCode}, p)
+	return slices.Contains([]page{pageHelp, pageVoice, pageMute, pagePlace, pageFilm, pageNoCode, pageGiveBack}, p)
 }
 
 // isResult reports whether a page shows what the person came for.

@@ -72,7 +72,7 @@ func (m Model) offlineRefusal(e entry) queue.Code {
 	switch {
 	case !slices.Contains(timedRefusals, e.refusal):
 		return e.refusal
-	case m.now < e.hours.Opens || m.now >= e.hours.Closes:
+	case m.now < e.hours.Opens || m.now >= e.hours.Closes || e.isAbsent():
 		return queue.ServiceIsClosed
 	case e.stop.Service != "" && (e.stop.Until == 0 || m.now < e.stop.Until):
 		return queue.ServiceIsStopped

@@ -73,11 +73,12 @@ func (g grid) roomBeside(r, sidePanel screen.Rect, controls []block) screen.Rect
 	return r
 }
 
-// moreButton is pagingButtons for a page that keeps its main button. The last part has no paging button.
+// moreButton is pagingButtons for a page that keeps its main button. The last part has no paging button,
+// which leaves a place for giving a ticket back.
 func (f *frame) moreButton(part, parts int, back screen.Item) (left, more screen.Item) {
 	left, more = pagingButtons(part, parts, back, screen.Item{})
 	more.Role = screen.Button
-	return left, more
+	return left, f.m.orGiveBack(more)
 }
 
 // secondaryButton returns the block of a button that is not the page's main one.

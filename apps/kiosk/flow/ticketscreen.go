@@ -48,7 +48,7 @@ func (f *frame) ticketPage() {
 	default:
 		f.add(f.layOutColumns(body, left, right)...)
 	}
-	f.actions(again, doneButton())
+	f.actions(f.m.orGiveBack(again), doneButton())
 }
 
 func doneButton() screen.Item {
@@ -84,7 +84,7 @@ func (f *frame) largeTicket(body screen.Rect, number, paper block, facts []block
 	}
 	f.heading(phrase.T("kiosk.your_number"), "")
 	f.add(f.g.stack(cells[0], left)...)
-	f.actions(f.paged(cells[1], aside, facts, nil, again), doneButton())
+	f.actions(f.m.orGiveBack(f.paged(cells[1], aside, facts, nil, again)), doneButton())
 }
 
 var briefKeys = map[string]string{"kiosk.print_failed": "kiosk.print_failed_brief", "kiosk.remember": "kiosk.remember_brief"}

@@ -221,6 +221,9 @@ func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
 func (m Model) briefRefusal(e entry) phrase.Text {
 	switch e.refusal {
 	case queue.ServiceIsClosed:
+		if e.isAbsent() {
+			return answer.WholeReturns(e.ordinary.Advice, m.visit.lang)
+		}
 		if m.isOnBreak(e) {
 			return answer.BreakUntil(e.hours.Break.To, m.cfg.Zone)
 		}

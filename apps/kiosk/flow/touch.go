@@ -40,6 +40,9 @@ const (
 	idTyped      = "typed"       // no control
 	idWait       = "wait"        // no control
 
+	idWrongTicket = "wrong-ticket"
+	idGiveBack    = "give-back"
+
 	tilePrefix  = "tile:"
 	langPrefix  = "lang:"
 	needPrefix  = "need:"
@@ -113,7 +116,7 @@ func (m Model) isSameSpot(r screen.Rect) bool {
 // activate activates an item.
 func (m *Model) activate(id string, newID queue.TicketID) []Intent {
 	it, ok := m.unfocusedScreen().Item(id)
-	isTooSoon := m.visit.page.isResult() && !m.hasSettled() && (id == idDone || id == idPrintAgain || id == idUnbook)
+	isTooSoon := m.visit.page.isResult() && !m.hasSettled() && (id == idDone || id == idPrintAgain || id == idUnbook || id == idWrongTicket)
 	if !ok || it.Off && !respondsWhenOff(id) || isTooSoon {
 		return nil
 	}
@@ -152,6 +155,10 @@ func (m *Model) activate(id string, newID queue.TicketID) []Intent {
 		return m.unbook()
 	case idReportBack:
 		return m.reportBack()
+	case idWrongTicket:
+		m.askToGiveBack()
+	case idGiveBack:
+		return m.giveBack()
 	case idPrintAgain:
 		return m.printAgain()
 	case idDone:

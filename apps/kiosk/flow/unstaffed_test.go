@@ -56,7 +56,7 @@ func TestNothingIsPromisedWhereNobodyServes(t *testing.T) {
 		}
 		s := k.Screen()
 		wait, _ := s.Item("wait")
-		if !wait.Label.Empty() || wait.Detail[0].Key != "answer.whole.nobody_serves" || wait.Detail[1].Key != "kiosk.ask_here" {
+		if !wait.Label.Empty() || wait.Detail[0].Key != "answer.whole.nobody_serves" || wait.Detail[1].Key != "answer.whole.ask_staff" {
 			t.Errorf("%v: it says %+v, want that nobody serves, and whom to ask", modes, wait.Detail)
 		}
 		k.Touch("back")

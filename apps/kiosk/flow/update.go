@@ -72,7 +72,7 @@ func (m *Model) onMachineMsg(msg Msg) []Intent {
 		return m.restoreAlerts()
 	case feed.Answered:
 		m.onUnbookAnswered(msg)
-		return append(m.onAnswered(msg), m.onBookingAnswered(msg)...)
+		return slices.Concat(m.onAnswered(msg), m.onBookingAnswered(msg), m.onGiveBackAnswered(msg))
 	case Resized:
 		if msg.W > 0 && msg.H > 0 {
 			m.cfg.W, m.cfg.H = msg.W, msg.H

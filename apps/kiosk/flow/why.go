@@ -10,6 +10,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -26,10 +27,14 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 	switch {
 	case e.refusal == "": // it became available meanwhile
 		return phrase.T("kiosk.free_again"), nil
+	case e.isAbsent():
+		return answer.WholeReturns(e.ordinary.Advice, m.visit.lang), []phrase.Text{answer.Ask(e.ordinary.Advice, m.visit.lang)}
 	case m.isOnBreak(e):
 		return answer.BreakUntil(e.hours.Break.To, m.cfg.Zone), []phrase.Text{phrase.T("kiosk.service_hours", "Hours", hours)}
 	case e.refusal == queue.ServiceIsClosed && later:
 		return phrase.T("kiosk.service_hours", "Hours", hours), nil
+	case e.isUnattended() && e.ordinary.Advice.Given():
+		return answer.WholePause(e.ordinary, m.cfg.Zone), answer.Advice(e.ordinary.Advice, m.visit.lang)
 	case e.isUnattended():
 		return answer.WholePause(e.ordinary, m.cfg.Zone), append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
 	case notTodayKeys[e.refusal] != "":
@@ -55,6 +60,9 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 // because of the time.
 func (e entry) isUnattended() bool { return e.refusal == queue.TooLate && e.ordinary.Unattended() }
 
+// isAbsent reports whether an absence has closed the service.
+func (e entry) isAbsent() bool { return e.ordinary.Advice.Cause == public.Absence }
+
 // explainStop returns the staff's reason for stopping a service, and until when.
 func (m Model) explainStop(e entry) (phrase.Text, []phrase.Text) {
 	text, more := refusalText(e.refusal), []phrase.Text(nil)
@@ -73,21 +81,15 @@ var comeOnKeys = [...]string{
 	"kiosk.come_thursday", "kiosk.come_friday", "kiosk.come_saturday",
 }
 
-// maxSearchDays is how many days ahead nextOpenDay searches.
-const maxSearchDays = 31
-
 // nextOpenDay returns the next day on which a service is open, with its hours.
 func (m Model) nextOpenDay(id plan.ServiceID) (phrase.Text, bool) {
-	today := calendar.DateOf(m.now.Time(), m.cfg.Zone)
-	service, _ := m.facts.plan.Service(id)
-	for days := 1; days <= maxSearchDays; days++ {
-		day := today.AddDays(days)
-		if hours := queue.PlannedSpan(&m.facts.plan, service, day); hours.Valid() {
-			date := strconv.Itoa(day.Day) + " " + i18n.Month(m.visit.lang, day.Month)
-			return phrase.T(comeOnKeys[day.Weekday()], "Date", date, "Hours", calendartext.Hours(hours)), true
-		}
+	day := queue.DayOfReturn(&m.facts.plan, id, calendar.DateOf(m.now.Time(), m.cfg.Zone))
+	if day.IsZero() {
+		return phrase.Text{}, false
 	}
-	return phrase.Text{}, false
+	service, _ := m.facts.plan.Service(id)
+	date, hours := strconv.Itoa(day.Day)+" "+i18n.Month(m.visit.lang, day.Month), queue.PlannedSpan(&m.facts.plan, service, day)
+	return phrase.T(comeOnKeys[day.Weekday()], "Date", date, "Hours", calendartext.Hours(hours)), true
 }
 
 // frontOfficeDirections returns directions to the front office, for people who need help.

@@ -53,6 +53,16 @@ func Scenes() []Scene {
 			k.ticket()
 		}},
 		{"why", "why", func(k *Kiosk) { k.touchOnAnyPart("tile:4") }},
+		{"start-absent", "start", func(k *Kiosk) { k.SendOnLeave("d4") }},
+		{"why-absent", "why", func(k *Kiosk) {
+			k.SendOnLeave("d4")
+			k.touchOnAnyPart("tile:2")
+		}},
+		{"give-back", "give-back", func(k *Kiosk) {
+			k.ticket()
+			k.Wait(2 * time.Second)
+			k.touchOnAnyPart("wrong-ticket")
+		}},
 		{"start-limited", "start", func(k *Kiosk) { k.limit() }},
 		{"why-stopped", "why", func(k *Kiosk) {
 			k.limit()
@@ -246,6 +256,14 @@ func (k *Kiosk) Lunch() {
 		Try(k.Office, queue.BeginBreak{Desk: d.ID, What: queue.Rest, Until: k.Now.Add(30 * time.Minute)}, k.Now)
 	}
 	k.TellEvents()
+}
+
+// SendOnLeave makes a desk absent from today until Friday of next week.
+func (k *Kiosk) SendOnLeave(desk plan.DeskID) {
+	p, today := edit.Clone(k.Office.Queue.Plan), calendar.DateOf(Morning.Time(), Zone)
+	p.Revision++
+	p.Absences = append(p.Absences, plan.Absence{Desk: desk, From: today, To: today.AddDays(10)})
+	k.TellEvents(Do(k.Office, queue.AdoptPlan{Plan: p}, k.Now)...)
 }
 
 // goHome makes every clerk leave their desk.

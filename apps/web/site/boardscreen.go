@@ -136,7 +136,7 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 }
 
 func (v *visit) callsAt(at boardPlace) []public.Shown {
-	return slices.DeleteFunc(slices.Clone(v.live.Board.Calls), func(c public.Shown) bool {
+	return slices.DeleteFunc(slices.Concat(v.live.Board.Calls, v.live.Board.Parked), func(c public.Shown) bool {
 		return !slices.Contains(at.hall.Desks, c.Desk) && (c.Desk != at.desk.Number || !c.Stage.InHand())
 	})
 }
@@ -197,6 +197,8 @@ func (v *visit) showDesk(s *boardScreen, at boardPlace, calls []public.Shown, qu
 			c.Note, c.Place = boardText(at.name), boardText(department)
 		}
 		s.Only = &c
+	case at.desk.Advice.Given() && !at.desk.Open:
+		s.Greeting = greeting(v.t("hall.desk_closed"), at.name, v.say(answer.WholeReturns(at.desk.Advice, v.lang)), v.say(answer.Ask(at.desk.Advice, v.lang)))
 	case midday != "":
 		s.Greeting = greeting(midday, at.name, department)
 	case at.desk.Break:
@@ -262,14 +264,20 @@ var callLayouts = []struct {
 
 // showCalls leaves out no call that is unanswered. The others get the rows that remain.
 func (v *visit) showCalls(s *boardScreen, calls []public.Shown, turn int) {
-	var awaited, others []boardCall
+	var awaited, others, served []boardCall
+	anyParked := slices.ContainsFunc(calls, isParked)
 	for _, c := range calls {
-		if c.Stage == public.Awaited {
+		switch {
+		case c.Silent:
+		case c.Stage == public.Awaited:
 			awaited = append(awaited, v.boardCall(c))
-		} else {
+		case c.Stage == public.Served && anyParked: // they need their rows least
+			served = append(served, v.boardCall(c))
+		default:
 			others = append(others, v.boardCall(c))
 		}
 	}
+	others = append(others, served...)
 	crowd := callLayouts[0]
 	for _, larger := range callLayouts {
 		if len(awaited) > crowd.most {
@@ -283,6 +291,8 @@ func (v *visit) showCalls(s *boardScreen, calls []public.Shown, turn int) {
 		s.Calls = append(awaited, others[:min(len(others), crowd.most-len(awaited))]...)
 	}
 }
+
+func isParked(c public.Shown) bool { return c.Stage == public.ComeBack || c.Stage == public.OnHold }
 
 func (v *visit) boardCall(c public.Shown) boardCall {
 	b := boardCall{Number: c.Number, Look: string(c.Stage)}
@@ -298,6 +308,9 @@ func (v *visit) boardCall(c public.Shown) boardCall {
 		note(v.t("hall.withdrawn"), v.t("hall.again_advice"))
 	case c.Stage == public.Absent:
 		note(v.t("hall.again"), v.t("hall.again_advice"))
+	case isParked(c):
+		what, advice := answer.Parked(c)
+		note(v.say(what), v.say(advice))
 	case c.Stage == public.Missed:
 		note(v.t("hall.missed"), v.t("hall.missed_advice"))
 	case c.Stay && c.Stage == public.Served:
@@ -320,18 +333,23 @@ func (v *visit) showQueues(s *boardScreen, queues []public.Queue, turn int) {
 	var free []string
 	allRest := v.middayBreak(queues) != "" // which the greeting says
 	for _, q := range queues {
-		a := public.Answer{Offer: q.Offer, People: q.Ahead}
-		if a.People == 0 && (a.Unattended() || a.Status == public.Closed || allRest) {
-			continue
-		}
-		facts := append([]phrase.Text{answer.People(a)}, answer.Brief(a, v.zone)...)
-		letters := v.letters(q)
-		line := boardQueue{strings.Join(letters, " "), boardText(v.shortName(q.Department)), boardText(v.say(answer.Line(v.lang, facts...)))}
-		all = append(all, line)
-		if a.People == 0 && a.Staffed && a.Status == public.Open && a.Wait.From == 0 {
-			free = append(free, letters...)
-		} else {
-			busy = append(busy, line)
+		for _, row := range q.Rows() {
+			a := row.Answer
+			if a.People == 0 && (a.Unattended() || a.Status == public.Closed || allRest) && !a.Advice.Concerns(a.People) {
+				continue
+			}
+			facts := append([]phrase.Text{answer.People(a)}, answer.Displayed(a, v.lang, v.zone)...)
+			letters, name := v.letters(q), v.shortName(q.Department)
+			if service, isApart := v.office.Service(row.Service); isApart {
+				letters, name = []string{service.Series}, service.Name.In(v.lang)
+			}
+			line := boardQueue{strings.Join(letters, " "), boardText(name), boardText(v.say(answer.Line(v.lang, facts...)))}
+			all = append(all, line)
+			if a.People == 0 && a.Staffed && a.Status == public.Open && a.Wait.From == 0 {
+				free = append(free, letters...)
+			} else {
+				busy = append(busy, line)
+			}
 		}
 	}
 	if len(all) > queuesPerPage && free != nil {

@@ -126,6 +126,9 @@ func (v *visit) nowPage() nowPage {
 			b.Alert = false
 			issues = false
 		}
+		if b.Closed {
+			b.Services = v.absentServices(queues)
+		}
 		if !issues {
 			b.Opens = v.nextOpening(site.Hours)
 		}
@@ -150,10 +153,9 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 	var unattended []string
 	for _, q := range queues {
 		for _, o := range q.Services {
-			service, _ := v.office.Service(o.Service)
-			line := v.queueLine(service.Name.In(v.lang), public.Answer{Offer: o.Offer, People: o.Ahead})
-			line.Note = o.Reason.In(v.lang)
+			line := v.serviceLine(o)
 			switch {
+			case o.Advice.Concerns(o.Waiting):
 			case o.Sooner != 0:
 				line.Note = v.t("site.sooner", "Time", v.clock(o.Sooner))
 			case o.Status == public.Open && (o.Until != last || o.Midday != midday):
@@ -193,7 +195,19 @@ func (v *visit) ticketsUntil(last queue.Moment, midday queue.Interval) string {
 	return text + ", " + v.t("answer.midday", "Hours", answer.Interval(midday, v.zone))
 }
 
+func (v *visit) serviceLine(o public.ServiceOffer) queueLine {
+	service, _ := v.office.Service(o.Service)
+	line := v.queueLine(service.Name.In(v.lang), public.Answer{Offer: o.Offer, People: o.Ahead})
+	if line.Note = o.Reason.In(v.lang); line.Note == "" && o.Advice.Concerns(o.Waiting) {
+		line.Note = v.say(answer.Ask(o.Advice, v.lang))
+	}
+	return line
+}
+
 func (v *visit) queueLine(name string, a public.Answer) queueLine {
+	if a.Advice.Cause == public.Absence {
+		return queueLine{Name: name, Says: v.say(answer.Returns(a.Advice, v.lang))}
+	}
 	parts := append([]phrase.Text{answer.People(a)}, answer.Summary(a, v.zone)...)
 	return queueLine{Name: name, Says: v.say(answer.Line(v.lang, parts...))}
 }

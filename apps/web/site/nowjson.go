@@ -1,11 +1,14 @@
 package site
 
 import (
+	"cmp"
 	"encoding/json"
 	"net/http"
 	"strings"
 	"time"
 
+	"okienko/internal/text/answer"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
@@ -48,6 +51,9 @@ type serviceJSON struct {
 	Reason   string `json:"reason,omitempty"`
 	Bookable bool   `json:"bookable"`
 	Left     *int   `json:"tickets_left,omitempty"`
+
+	Returns calendar.Date `json:"reopens_on,omitzero"`
+	Advice  string        `json:"advice,omitempty"`
 }
 
 type offerJSON struct {
@@ -122,9 +128,10 @@ func (v *visit) departmentJSON(q public.Queue) departmentJSON {
 	}
 	for _, o := range q.Services {
 		service, _ := v.office.Service(o.Service)
+		advice := cmp.Or(v.absenceOf(o), o.Advice)
 		j.Services = append(j.Services, serviceJSON{
 			o.Service, service.Name.In(v.lang), v.offerJSON(o.Offer), o.Reason.In(v.lang), service.Bookable,
-			v.ticketsLeft(o),
+			v.ticketsLeft(o), advice.Returns, v.say(answer.Ask(advice, v.lang)),
 		})
 	}
 	return j

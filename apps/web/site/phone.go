@@ -141,9 +141,7 @@ func (v *phoneVisit) list(status int, offer cluster.PhoneOffer, mistakes ...form
 			if !served {
 				continue
 			}
-			service, _ := v.office.Service(id)
-			c := phoneChoice{v.queueLine(service.Name.In(v.lang), public.Answer{Offer: o.Offer, People: o.Ahead}), id, o.Status == public.Open}
-			c.Note = o.Reason.In(v.lang)
+			c := phoneChoice{v.serviceLine(o), id, o.Status == public.Open}
 			p.Open = p.Open || c.Open
 			p.Alert = p.Alert || o.Status == public.Alert
 			group.Services = append(group.Services, c)

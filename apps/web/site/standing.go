@@ -13,11 +13,16 @@ type standing struct {
 }
 
 func (v *visit) standing(t *public.Ticket) standing {
+	isOver := t.Step() == public.StepNotToday || t.Step() == public.StepNextDay
+	if isOver && !t.Advice.Given() {
+		t = new(*t)
+		t.Advice = v.comingAbsence(t.Service)
+	}
 	var lines []string
 	for _, line := range answer.Standing(t, v.lang, v.zone) {
 		lines = append(lines, v.say(line))
 	}
-	if step := t.Step(); step == public.StepNotToday || step == public.StepNextDay {
+	if isOver && !t.Advice.Given() {
 		service, _ := v.office.Service(t.Service)
 		department, _ := v.office.Department(service.Department)
 		site, _ := v.office.Site(department.Site)

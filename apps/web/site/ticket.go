@@ -117,7 +117,7 @@ func (v *visit) ticketPage(h holder) ticketPage {
 		p.MayReportBack = false
 	}
 	p.standing = v.standing(&p.Ticket)
-	p.Stay = p.Stay && t.Step() == public.StepWait // "wait where you are" holds for no other step
+	p.Stay = p.Stay && t.Step() == public.StepWait && !t.Advice.Given() // "wait where you are" holds for no other step
 	if t.Risk != "" && p.ServiceInfo.Bookable && !v.stale {
 		p.Book = v.link("book/" + url.PathEscape(string(t.Service)))
 	}

@@ -88,8 +88,8 @@ func TestTicketPageTellsOfHoldAbsenceAndCancellation(t *testing.T) {
 		s.staff.Must(queue.CallTicket{Desk: "d1", Ticket: id})
 		s.staff.Must(queue.StartServing{Desk: "d1"})
 		s.staff.Must(queue.ParkTicket{Desk: "d1"})
-		s.shows(path, "choose “I am back”").lacks("Give up")
-		s.get("/t/"+queue.ShortCode(id)).is(http.StatusOK, "When you are back, go to desk 1.").lacks("I am back")
+		s.shows(path, "Come back to desk 1").lacks("Give up")
+		s.get("/t/"+queue.ShortCode(id)).is(http.StatusOK, "Come back to desk 1.").lacks("I am back")
 		for range 2 { // a form that is sent twice
 			s.do(path, "back").is(http.StatusOK, "ahead of you").lacks("I am back")
 		}

@@ -18,11 +18,12 @@ const (
 	newsLifetime = 10 * time.Minute
 )
 
-// The marks of notifications. That of a call also has its time.
+// The marks of notifications. That of a call also has its time, and that of an advice its cause.
 const (
 	markWaiting   = "waiting"
 	markSoon      = "soon"
 	markCall      = "call "
+	markAdvice    = "advice "
 	markAbsent    = "absent"
 	markMissed    = "missed"
 	markKept      = "kept"
@@ -49,6 +50,8 @@ func markOf(t *public.Ticket, told string, now queue.Moment) string {
 		return told
 	case step == public.StepNextDay:
 		return markKept
+	case t.Advice.Given():
+		return markAdvice + string(t.Advice.Cause)
 	case t.Absent:
 		return markAbsent
 	case t.Near():
@@ -57,6 +60,8 @@ func markOf(t *public.Ticket, told string, now queue.Moment) string {
 		return told
 	case t.Risk != "":
 		return markRisk
+	case told == markAdvice+string(public.Overdue): // or each long visit would ring the whole queue twice
+		return told
 	}
 	return markWaiting // which takes back whatever else the phone shows
 }

@@ -19,6 +19,8 @@ func Ahead(a public.Answer, zone *time.Location) phrase.Text {
 	switch {
 	case a.Booked != 0:
 		return phrase.T("answer.booked", "Time", clock(a.Booked, zone))
+	case a.Advice.Cause == public.Absence:
+		return phrase.Text{}
 	case a.People > 0:
 		return phrase.Plural("answer.ahead", a.People)
 	case a.Unattended():
@@ -36,6 +38,8 @@ func waitsForDesk(a public.Answer) bool { return a.Busy && a.People == 0 && a.Bo
 // a midday break that the wait reaches into: "przerwa 12:00–13:00".
 func Pause(a public.Answer, zone *time.Location) phrase.Text {
 	switch {
+	case a.Advice.Cause == public.Overdue:
+		return phrase.T("answer.overdue")
 	case a.Staffed && a.Across:
 		return phrase.T("answer.midday", "Hours", Interval(a.Midday, zone))
 	case a.Staffed:
@@ -50,12 +54,14 @@ func Pause(a public.Answer, zone *time.Location) phrase.Text {
 
 var wholeLineKeys = map[string]string{
 	"answer.break_until": "answer.whole.break_until", "answer.break": "answer.whole.break", "answer.nobody_serves": "answer.whole.nobody_serves",
-	"answer.midday": "answer.whole.midday",
+	"answer.midday": "answer.whole.midday", "answer.overdue": "answer.whole.overdue", "answer.ask": "answer.whole.ask",
+	"answer.ask_staff": "answer.whole.ask_staff", "answer.returns": "answer.whole.returns", "answer.no_return": "answer.whole.no_return",
 }
 
 // WholePause is Pause as a line of its own: "Przerwa do 11:00".
-func WholePause(a public.Answer, zone *time.Location) phrase.Text {
-	t := Pause(a, zone)
+func WholePause(a public.Answer, zone *time.Location) phrase.Text { return whole(Pause(a, zone)) }
+
+func whole(t phrase.Text) phrase.Text {
 	t.Key = wholeLineKeys[t.Key]
 	return t
 }
@@ -69,11 +75,16 @@ func BreakUntil(end queue.Moment, zone *time.Location) phrase.Text {
 // "Poczekasz około 45 minut, rzadko ponad 55".
 func Lines(a public.Answer, lang string, zone *time.Location) []phrase.Text {
 	pause := WholePause(a, zone)
+	if a.Advice.Cause == public.Absence {
+		return append(nonEmpty(pause), Advice(a.Advice, lang)...)
+	}
 	if pause.Empty() && waitsForDesk(a) {
 		pause = phrase.T("answer.busy")
 	}
 	var wait phrase.Text
 	switch {
+	case a.Advice.Given():
+		wait = Ask(a.Advice, lang)
 	case a.Wait.Known && a.Wait.AtOnce():
 		wait = phrase.T("answer.at_once")
 	case a.Wait.Known:

@@ -34,14 +34,14 @@ func Standing(t *public.Ticket, lang string, zone *time.Location) []phrase.Text 
 	case public.StepReport:
 		return parked(t, zone)
 	case public.StepNextDay:
-		return texts("standing.not_today", "standing.next_day")
+		return nonEmpty(phrase.T("standing.not_today"), nextDay(t), WholeReturns(t.Advice, lang))
 	case public.StepNotToday:
-		return texts("standing.not_today", "standing.not_today_advice")
+		return nonEmpty(phrase.T("standing.not_today"), phrase.T("standing.not_today_advice"), WholeReturns(t.Advice, lang))
 	case public.StepMissed:
 		return texts("standing.missed", "standing.missed_advice")
 	case public.StepDone:
 		if t.AskAt != 0 {
-			return nonEmpty(phrase.T("standing.done"), askAt(t, "standing.not_served", "standing.not_served_at"))
+			return nonEmpty(phrase.T("standing.done"), notServed(t))
 		}
 		return texts("standing.done", "standing.done_advice")
 	case public.StepGaveUp:
@@ -51,22 +51,23 @@ func Standing(t *public.Ticket, lang string, zone *time.Location) []phrase.Text 
 }
 
 func waiting(t *public.Ticket, lang string, zone *time.Location) (lines []phrase.Text) {
-	if t.Absent {
+	if t.Absent && !t.Advice.Given() {
 		lines = texts("standing.absent")
 	}
 	a := t.Answer()
 	lines = append(lines, Ahead(a, zone))
-	if t.Postponed != 0 {
+	if t.Postponed != 0 && !t.Advice.Given() {
 		lines = append(lines, phrase.T("standing.postponed", "Time", clock(t.Postponed, zone)))
 		return nonEmpty(append(lines, risk(t.Risk))...)
 	}
 	lines = append(lines, Lines(a, lang, zone)...)
 	switch {
+	case t.Advice.Cause == public.Absence:
 	case t.Risk != "" && t.Overnight:
 		lines = append(lines, phrase.T("standing.next_day"))
 	case t.Risk != "":
 		lines = append(lines, closing(t, zone), phrase.T("standing.risk_advice"))
-	case !a.Staffed:
+	case !a.Staffed && !t.Advice.Given():
 		lines = append(lines, phrase.T("standing.place_kept"))
 	case t.Wait.From >= 120:
 		lines = append(lines, phrase.Plural("standing.step_out_hours", t.Wait.From/60))
@@ -82,12 +83,30 @@ func parked(t *public.Ticket, zone *time.Location) []phrase.Text {
 		lines = append(lines, phrase.T("standing.resumes", "Time", clock(t.Resumes, zone)))
 	}
 	switch {
+	case t.ReturnTo != 0:
+		lines = append(lines, phrase.T("standing.report_at", "Desk", strconv.Itoa(t.ReturnTo)))
 	case t.MayReportBack:
 		lines = append(lines, phrase.T("standing.report"))
 	case t.Resumes == 0 || t.Risk != "":
-		lines = append(lines, askAt(t, "standing.report_to_staff", "standing.report_at"))
+		lines = append(lines, phrase.T("standing.report_to_staff"))
 	}
 	return nonEmpty(append(lines, risk(t.Risk), closing(t, zone))...)
+}
+
+// Parked words a parked ticket for a display, in a short line and a longer one.
+func Parked(c public.Shown) (note, advice phrase.Text) {
+	if c.Stage == public.ComeBack {
+		return phrase.T("hall.on_hold"), phrase.T("standing.report_at", "Desk", strconv.Itoa(c.Desk))
+	}
+	return phrase.T("hall.on_hold"), phrase.T("hall.missed_advice")
+}
+
+// nextDay invites nobody for a day on which the service may still be closed.
+func nextDay(t *public.Ticket) phrase.Text {
+	if t.Advice.Cause == public.Absence {
+		return phrase.Text{}
+	}
+	return phrase.T("standing.next_day")
 }
 
 func closing(t *public.Ticket, zone *time.Location) phrase.Text {
@@ -97,12 +116,12 @@ func closing(t *public.Ticket, zone *time.Location) phrase.Text {
 	return phrase.T("standing.closes", "Time", clock(t.Closes, zone))
 }
 
-// askAt sends the holder to the ticket's desk, unless its clerk would have to come to them.
-func askAt(t *public.Ticket, anybody, atDesk string) phrase.Text {
+// notServed sends the holder to the ticket's desk, unless its clerk would have to come to them.
+func notServed(t *public.Ticket) phrase.Text {
 	if t.Stay {
-		return phrase.T(anybody)
+		return phrase.T("standing.not_served")
 	}
-	return phrase.T(atDesk, "Desk", strconv.Itoa(t.AskAt))
+	return phrase.T("standing.not_served_at", "Desk", strconv.Itoa(t.AskAt))
 }
 
 func texts(keys ...string) (all []phrase.Text) {

@@ -52,11 +52,21 @@ func scenes() []scene {
 	const desk = "d3"
 	call, absent, leave := queue.CallNext{Desk: desk}, queue.ReportAbsent{Desk: desk}, queue.LeaveDesk{Desk: desk}
 	start, finish := queue.StartServing{Desk: desk}, queue.FinishServing{Desk: desk}
+	away := queue.TakeDesk{Desk: desk, Clerk: "clerk " + desk, Still: true, Presence: queue.Away}
+	park := queue.ParkTicket{Desk: desk, Mine: true}
 	stairs := []queue.Need{queue.GroundFloor}
 	return []scene{
 		{"waits", 3, nil, then(call)},
 		{"is next", 1, nil, then(call)},
 		{"waits, and nobody serves", 1, nil, then(leave)},
+		{"waits for a desk that ignores its signal", 0, nil, then(away)},
+		{"waits behind a visit that does not end", 1, nil, func(w *week, id queue.TicketID) {
+			then(call, start)(w, id)
+			w.now = w.now.Add(40 * time.Minute)
+		}},
+		{"waits when an absence closes the service", 1, nil, func(w *week, _ queue.TicketID) {
+			w.replan(func(p *plan.Plan) { p.Absences = []plan.Absence{{Desk: desk, From: monday, To: monday.AddDays(6)}} })
+		}},
 		{"has asked for more time", 1, nil, func(w *week, id queue.TicketID) { w.must(queue.Postpone{Ticket: id}) }},
 		{"may wait past closing time", 3, nil, func(w *week, _ queue.TicketID) { w.now = moment(monday, closes-20) }},
 		{"waits after the last desk is left", 1, nil, afterClosing(leave)},
@@ -64,18 +74,21 @@ func scenes() []scene {
 			w.replan(func(p *plan.Plan) { p.Services[1].Overnight = true })
 			afterClosing(leave)(w, id)
 		}},
+		{"waits after closing for a desk that is away", 1, nil, afterClosing(call, start, away)},
 		{"was waiting when the day closed", 1, nil, afterClosing(queue.CloseDay{})},
 		{"is called", 0, nil, then(call)},
 		{"is called, and the clerk comes", 0, stairs, then(call)},
 		{"is being served", 0, nil, then(call, start)},
 		{"is being served where they sit", 0, stairs, then(call, start)},
+		{"is being served without a call", 0, nil, func(w *week, id queue.TicketID) { w.must(queue.ServeNow{Desk: desk, Ticket: id}) }},
 		{"did not come", 0, nil, then(call, absent)},
 		{"did not come, too often", 0, nil, func(w *week, id queue.TicketID) {
 			for t, _ := w.Queue.Ticket(id); t.Live(); t, _ = w.Queue.Ticket(id) {
 				then(queue.CallTicket{Desk: desk, Ticket: id}, absent)(w, id)
 			}
 		}},
-		{"is put aside", 0, nil, then(call, queue.ParkTicket{Desk: desk})},
+		{"is put aside", 0, nil, then(call, park)},
+		{"is put aside, and the desk is left", 0, nil, then(call, park, leave)},
 		{"is put aside for a time", 0, nil, then(call, queue.ParkTicket{Desk: desk, Until: moment(monday, opens+30)})},
 		{"is finished, with no arrival recorded", 0, nil, then(call, finish)},
 		{"is finished", 0, nil, then(call, start, finish)},

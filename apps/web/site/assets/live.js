@@ -38,7 +38,7 @@
     if (!sound) return;
     document.title = update.title;
     showAlarm();
-    if (!byId("choices") || !byId("choices").querySelector("form")) replace(byId("not-postponed"), "");
+    if (!document.querySelector("#choices form, #standing form")) replace(byId("not-postponed"), "");
     if (update.call && update.call !== call && sound.checked) ring();
     if (byId("soon") && !warned && sound.checked) ring(2);
     warned = !update.call && (warned || Boolean(byId("soon")));
@@ -114,14 +114,17 @@
     const trouble = byId("not-postponed"), body = new URLSearchParams({ do: event.target.querySelector("button").value });
     replace(trouble, "");
     const answer = await fetch(event.target.action, { method: "POST", body, redirect: "manual" }).catch(() => ({}));
-    if (answer.type !== "opaqueredirect") return replace(trouble, paragraph("error", trouble.dataset.text));
+    if (answer.type !== "opaqueredirect") {
+      replace(trouble, paragraph("error", trouble.dataset.text));
+      return trouble.scrollIntoView({ block: "nearest" });
+    }
     connect();
     byId("number").scrollIntoView();
   }
 
   if (sound) {
     if (byId("no-script")) byId("no-script").hidden = true;
-    byId("choices").onsubmit = send;
+    byId("choices").onsubmit = byId("standing").onsubmit = send;
     sound.checked = false; // browsers restore the tick, but not the permission to play
     showAlarm();
     sound.onchange = () => {

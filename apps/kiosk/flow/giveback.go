@@ -1,0 +1,53 @@
+package flow
+
+import (
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+const giveBackTag = "give-back:"
+
+// orGiveBack returns a button, or in place of none the offer to take back a ticket that this kiosk has issued.
+func (m Model) orGiveBack(button screen.Item) screen.Item {
+	if button.ID != "" || !m.inContact || !m.mayGiveBack() {
+		return button
+	}
+	return screen.Item{ID: idWrongTicket, Role: screen.Button, Label: phrase.T("kiosk.wrong_ticket"), Glyph: "undo"}
+}
+
+func (m Model) mayGiveBack() bool {
+	v := m.visit
+	if v.page == pagePlace {
+		t := m.scannedTicket()
+		return v.lookup.isOwn && t.MayGiveUp && t.Step() == public.StepWait
+	}
+	return v.page == pageTicket && !v.ticket.offline && v.ticket.bookedFor == 0 && !v.voice.startedAtTicket
+}
+
+// askToGiveBack asks first, since a slip of the finger would cost somebody's place.
+func (m *Model) askToGiveBack() {
+	if t := m.visit.ticket; m.visit.page == pageTicket {
+		m.visit.lookup = lookup{address: t.address, id: t.id, number: t.number}
+	}
+	m.openOverlay(pageGiveBack)
+}
+
+func (m Model) giveBack() []Intent {
+	id := m.visit.lookup.id
+	return []Intent{feed.Send{Tag: giveBackTag + string(id), Command: queue.GiveUp{Ticket: id, Place: m.cfg.Place, Machine: m.cfg.Machine}}}
+}
+
+// onGiveBackAnswered shows where the ticket stands now: it may have been called meanwhile.
+func (m *Model) onGiveBackAnswered(a feed.Answered) []Intent {
+	l := m.visit.lookup
+	if m.visit.page != pageGiveBack || a.Tag != giveBackTag+string(l.id) {
+		return nil
+	}
+	m.goHome()
+	m.openOverlay(pagePlace)
+	m.visit.lookup = lookup{address: l.address, id: l.id}
+	return []Intent{Refresh{}}
+}

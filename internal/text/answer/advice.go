@@ -1,0 +1,66 @@
+package answer
+
+import (
+	"time"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+	"okienko/office/public"
+)
+
+// Ask says where to ask: "Zapytaj: pokój 1, parter".
+func Ask(a public.Advice, lang string) phrase.Text { return whole(ask(a, lang)) }
+
+func ask(a public.Advice, lang string) phrase.Text {
+	switch where := FrontOffice(a, lang); {
+	case !a.Given():
+		return phrase.Text{}
+	case where == "":
+		return phrase.T("answer.ask_staff")
+	default:
+		return phrase.T("answer.ask", "Where", where)
+	}
+}
+
+// FrontOffice names the place of an advice, if it has one: "pokój 1, parter".
+func FrontOffice(a public.Advice, lang string) string {
+	if a.Room == "" {
+		return a.Name.In(lang)
+	}
+	return i18n.Say(lang, Location(a.Room, a.Floor, lang))
+}
+
+// Returns names the end of an absence, as part of a line: "czynne od 7 stycznia".
+func Returns(a public.Advice, lang string) phrase.Text {
+	switch {
+	case a.Cause != public.Absence:
+		return phrase.Text{}
+	case a.Returns.IsZero():
+		return phrase.T("answer.no_return")
+	}
+	day := time.Date(a.Returns.Year, a.Returns.Month, a.Returns.Day, 0, 0, 0, 0, time.UTC)
+	return phrase.T("answer.returns", "Date", i18n.DayOfMonth(lang, day))
+}
+
+// WholeReturns is Returns as a line of its own.
+func WholeReturns(a public.Advice, lang string) phrase.Text { return whole(Returns(a, lang)) }
+
+// Advice returns the lines of an advice: the day of return, if any, and where to ask.
+func Advice(a public.Advice, lang string) []phrase.Text {
+	return nonEmpty(WholeReturns(a, lang), Ask(a, lang))
+}
+
+// Displayed is Brief for a hall. An advice takes the place of all else, since a row has two lines.
+func Displayed(a public.Answer, lang string, zone *time.Location) []phrase.Text {
+	a.Advice.Floor = plan.Names{}
+	switch {
+	case a.Advice.Cause == public.Absence && a.Risk == public.NotToday:
+		return append(Brief(a, zone), Returns(a.Advice, lang))
+	case a.Advice.Cause == public.Absence:
+		return nonEmpty(Returns(a.Advice, lang), ask(a.Advice, lang))
+	case a.Advice.Given():
+		return nonEmpty(Pause(a, zone), ask(a.Advice, lang))
+	}
+	return Brief(a, zone)
+}

@@ -1,0 +1,162 @@
+package public
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+	"okienko/office/order"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Cause says why residents should ask somebody, and not just wait.
+type Cause string
+
+// The causes.
+const (
+	NobodyAttends Cause = "nobody"  // every desk is empty, silent or away
+	Overdue       Cause = "overdue" // every desk should have been free long ago
+	Absence       Cause = "absence" // see queue.State.ClosedByAbsence
+)
+
+// Advice says where to ask, and why. No wait is told beside it. The zero value is no advice.
+type Advice struct {
+	Cause   Cause         `json:"cause"`
+	Returns calendar.Date `json:"returns,omitzero"` // when an Absence ends, if within a year
+
+	// The front office, by its room or else by its name. With neither, any member of staff will do.
+	Room  string     `json:"room,omitempty"`
+	Floor plan.Names `json:"floor,omitzero"`
+	Name  plan.Names `json:"name,omitzero"`
+}
+
+// Given reports whether there is any advice.
+func (a Advice) Given() bool { return a.Cause != "" }
+
+// Concerns reports whether a display should show the advice of a queue in which so many wait.
+func (a Advice) Concerns(waiting int) bool { return a.Cause == Absence || a.Given() && waiting > 0 }
+
+func adviceOn(p *plan.Plan, id plan.ServiceID, date calendar.Date, cause Cause) Advice {
+	a := Advice{Cause: cause}
+	if cause == Absence {
+		a.Returns = queue.DayOfReturn(p, id, date)
+	}
+	service, _ := p.Service(id)
+	own, _ := p.Department(service.Department)
+	front, exists := p.FrontDepartment()
+	if !exists || front.ID == own.ID || front.Site != own.Site || isAllAbsent(p, front.ID, date) {
+		return a
+	}
+	if places := PlacesOfDepartment(p, front); len(places) > 0 && len(places[0].Rooms) > 0 {
+		a.Room, a.Floor = places[0].Rooms[0], places[0].Floor
+	} else {
+		a.Name = front.Brief()
+	}
+	return a
+}
+
+// isAllAbsent reports whether a department has desks, and each has an absence.
+func isAllAbsent(p *plan.Plan, id plan.DepartmentID, date calendar.Date) (absent bool) {
+	for _, d := range p.Desks {
+		if d.Department == id {
+			if absent = p.Absent(d.ID, date); !absent {
+				break
+			}
+		}
+	}
+	return absent
+}
+
+// readAdvice returns the advice that a service gets if nothing more happens, and from when.
+func (answers Answers) readAdvice(id plan.ServiceID, staff staffing) (Advice, queue.Moment) {
+	s := answers.state
+	var cause Cause
+	var from queue.Moment
+	switch {
+	case s.ClosedByAbsence(id):
+		cause = Absence
+	case staff.isCalling || staff.onBreak:
+		if from = answers.overdueFrom(id); from != 0 {
+			cause = Overdue
+		}
+	case !answers.isHelpNear(id):
+		opens, _ := s.HoursOf(id)
+		cause, from = NobodyAttends, max(opens, s.Day.Opens)
+	}
+	if cause == "" {
+		return Advice{}, 0
+	}
+	today, _ := calendar.ParseDate(s.Day.Date)
+	return adviceOn(&s.Plan, id, today, cause), from
+}
+
+// overdueFrom returns when a service becomes Overdue, or zero while nobody waits or a desk is free. A clerk who has
+// gone to lunch with a visit open cannot be told from one with a difficult case.
+func (answers Answers) overdueFrom(id plan.ServiceID) queue.Moment {
+	s, last := answers.state, answers.callable[id]
+	if last == 0 {
+		return 0
+	}
+	for _, d := range s.Desks {
+		if !d.There() || !s.Serves(d.ID, id, answers.at) {
+			continue
+		}
+		switch t, busy := s.InHand(d.ID); {
+		case busy:
+			last = max(last, t.HeldSince().Add(s.UsualVisit(t.Service)))
+		case d.OnBreak():
+			last = max(last, d.Break.ExpectedEnd())
+		default:
+			return 0
+		}
+	}
+	return last.Add(queue.AwayAfter)
+}
+
+// isHelpNear reports whether an open desk of another department takes a service's tickets after a short wait.
+func (answers Answers) isHelpNear(id plan.ServiceID) bool {
+	service := slices.IndexFunc(answers.state.Plan.Services, func(s plan.Service) bool { return s.ID == id })
+	return service >= 0 && slices.ContainsFunc(answers.helps, func(h order.Help) bool {
+		return h.Weights[service] > 0 && h.After <= queue.AwayAfter.Milliseconds()
+	})
+}
+
+func helpsOfOpenDesks(s *queue.State) (all []order.Help) {
+	for _, d := range s.Desks {
+		if d.Open() {
+			all = append(all, s.Shift(d.ID).Helps...)
+		}
+	}
+	return all
+}
+
+// adviceAt returns the advice that holds at a moment.
+func (staff staffing) adviceAt(now queue.Moment) Advice {
+	if staff.advice.Cause != Absence && (now < staff.adviceFrom || staff.midday.Has(now) || staff.risk(now, now) == NotToday) {
+		return Advice{}
+	}
+	return staff.advice
+}
+
+// DeskAdvice is the advice for those who stand before a desk. It holds no reference to the state.
+type DeskAdvice struct{ services []staffing }
+
+// DeskAdvice reads the advice of a desk's services.
+func (answers Answers) DeskAdvice(desk plan.Desk) (d DeskAdvice) {
+	for _, id := range desk.Services {
+		if staff := answers.staffingOf(id); staff.advice.Concerns(answers.waiting[id]) {
+			d.services = append(d.services, staff)
+		}
+	}
+	return d
+}
+
+// At returns the advice at a moment, which may be later than the reading.
+func (d DeskAdvice) At(now queue.Moment) Advice {
+	for _, staff := range d.services {
+		if a := staff.adviceAt(now); a.Given() {
+			return a
+		}
+	}
+	return Advice{}
+}

@@ -1,0 +1,37 @@
+package public
+
+import (
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Closure is a run of days on which all desks of a service are absent. It ends with Advice.Returns.
+type Closure struct {
+	From   calendar.Date `json:"from"`
+	Advice Advice        `json:"advice"`
+}
+
+func closuresOf(q *queue.State, id plan.ServiceID) (all []Closure) {
+	if !q.AtLevel(queue.QuietLevel) {
+		return nil
+	}
+	today, _ := calendar.ParseDate(q.Day.Date)
+	for _, a := range q.Plan.Absences {
+		if a.From.Before(today) {
+			a.From = today
+		}
+		if desk, _ := q.Plan.Desk(a.Desk); !a.To.Before(today) && desk.Offers(id) && queue.AbsentOn(&q.Plan, id, a.From) {
+			all = append(all, Closure{a.From, adviceOn(&q.Plan, id, a.From, Absence)})
+		}
+	}
+	return all
+}
+
+// AdviceOn returns the advice for a day that has not begun. Once it has, Offer.Advice also knows of stand-ins.
+func (s Service) AdviceOn(date calendar.Date) Advice {
+	c, _ := find(s.Closures, func(c Closure) bool {
+		return !date.Before(c.From) && (c.Advice.Returns.IsZero() || date.Before(c.Advice.Returns))
+	})
+	return c.Advice
+}

@@ -1,0 +1,33 @@
+package public
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// returnDesk returns where the clerk who parked a ticket now sits, if its holder should simply go there.
+func returnDesk(q *queue.State, t *queue.Ticket) (plan.Desk, bool) {
+	d, isThere := find(q.Desks, func(d queue.Desk) bool { return d.There() && d.Who() == t.ParkedBy })
+	desk, _ := q.Plan.Desk(d.ID)
+	return desk, isThere && t.ParkedUntil == 0 && !t.AwaitsClerkOf(Located(&q.Plan, desk))
+}
+
+// Parked returns what displays show of the tickets that are parked until their holders are back, the newest first.
+func Parked(q *queue.State) (list []Shown) {
+	q.Live(func(t queue.Ticket) {
+		if t.Phase != queue.Parked || t.ParkedUntil != 0 {
+			return
+		}
+		c := Shown{Number: t.Number(), Call: CallOf(&q.Plan, t, t.Desk), Stage: OnHold}
+		if desk, ok := returnDesk(q, &t); ok {
+			c.Call, c.Stage = CallOf(&q.Plan, t, desk.ID), ComeBack
+		}
+		c.At = t.ParkedSince
+		list = append(list, c)
+	})
+	slices.SortStableFunc(list, func(a, b Shown) int { return cmp.Compare(b.At, a.At) })
+	return list
+}

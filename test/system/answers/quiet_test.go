@@ -1,0 +1,162 @@
+package answers
+
+import (
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	hall "okienko/apps/hall/flow"
+	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/status/feed"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// taxDesk is the only desk of its department.
+const taxDesk = "d4"
+
+const askAtFrontOffice = "zapytaj: kancelaria"
+
+func quietTown(t *testing.T) *town {
+	o := newTown(t, rand.New(rand.NewPCG(1, 1)))
+	o.service, _ = o.Office.Queue.Plan.Service("podatki")
+	o.tile, o.desks = 2, []plan.DeskID{taxDesk}
+	o.must(queue.LeaveDesk{Desk: taxDesk})
+	o.must(queue.TakeDesk{Desk: taxDesk, Clerk: "Ewa"})
+	return o
+}
+
+func (o *town) takePaper() (id queue.TicketID, screen, paper string) {
+	o.kioskQueue()
+	return o.kioskTicket(false)
+}
+
+var everything = regexp.MustCompile(`(?s).+`)
+
+func boardWords(m hall.Model) string {
+	b := m.Board()
+	said := words(b.Greeting.Title) + words(b.Greeting.Lines...)
+	for _, c := range b.Calls {
+		said += c.Number + " " + words(c.Note, c.Place)
+	}
+	for _, q := range b.Queues {
+		said += words(q.Facts...)
+	}
+	return said
+}
+
+type channels map[string]string
+
+func (o *town) halls() channels {
+	return channels{"hall": boardWords(o.hall()), "board": o.page("/tv/h1", everything)}
+}
+
+func (o *town) overDesk() channels {
+	m, _ := hall.Update(hall.New(hall.Config{Layout: hall.OverDesk, Desk: 4, Zone: kiosktest.Zone}), feed.News{State: o.Office, Now: o.Now})
+	return channels{"desk's display": boardWords(m), "desk's board": o.page("/tv/4", everything)}
+}
+
+func (o *town) holder(id queue.TicketID) channels {
+	return channels{"phone": o.phone(id), "scanner": o.scan(id)}
+}
+
+func (o *town) web() channels { return channels{"first page": o.page("/", everything)} }
+
+func (o *town) expect(text string, want bool, all ...channels) {
+	o.t.Helper()
+	for _, some := range all {
+		for name, said := range some {
+			if said = strings.ToLower(strings.Join(strings.Fields(said), " ")); strings.Contains(said, text) != want {
+				o.t.Errorf("the %s says %q; want %q in it: %v", name, said, text, want)
+			}
+		}
+	}
+}
+
+func TestEveryChannelSaysWhereToAsk(t *testing.T) {
+	o := quietTown(t)
+	o.must(queue.TakeDesk{Desk: taxDesk, Clerk: "Ewa", Still: true, Presence: queue.Away})
+	o.expect("zapytaj", false, o.halls(), o.overDesk())
+	id, screen, paper := o.takePaper()
+	o.expect(askAtFrontOffice, true, channels{"number page": screen, "paper": paper}, o.halls(), o.overDesk(), o.holder(id), o.web())
+	o.must(queue.TakeDesk{Desk: taxDesk, Clerk: "Ewa", Still: true, Presence: queue.Here})
+	o.expect("zapytaj", false, o.halls(), o.overDesk(), o.holder(id), o.web())
+	o.pass(queue.SilentAfter)
+	o.expect(askAtFrontOffice, true, o.halls(), o.overDesk(), o.holder(id))
+}
+
+func TestLunchWithAVisitOpenIsToldWithoutNews(t *testing.T) {
+	o := quietTown(t)
+	o.issue(queue.Ordinary)
+	o.must(queue.CallNext{Desk: taxDesk})
+	id, _, paper := o.takePaper()
+	display := o.hall()
+	o.Now = o.Now.Add(21 * time.Minute)
+	o.expect("zapytaj", false, o.halls(), o.holder(id), channels{"paper": paper})
+	o.Now = o.Now.Add(time.Minute)
+	display, _ = hall.Update(display, feed.Tick{Now: o.Now})
+	for _, text := range []string{"dłużej niż zwykle", askAtFrontOffice} {
+		o.expect(text, true, o.halls(), o.holder(id), channels{"running display": boardWords(display)})
+	}
+	for _, promise := range []string{"poczekasz", "zaraz", "zbliża się"} {
+		o.expect(promise, false, o.holder(id))
+	}
+}
+
+func TestEveryChannelNamesTheDayOfReturn(t *testing.T) {
+	const returns = "czynne od 7 grudnia"
+	o := quietTown(t)
+	id, _, _ := o.takePaper()
+	o.atKiosk().SendOnLeave(taxDesk)
+	atKiosk := func(offline bool) (tile, next channels) {
+		k := o.atKiosk()
+		if offline {
+			k.Numbers(10, "C")
+			k.Tell(feed.Contact{Since: k.Now})
+		}
+		onTile, _ := kioskItem(k, "tile:2")
+		k.Tap("tile:2")
+		why, _ := kioskItem(k, "message")
+		return channels{"tile": onTile}, channels{"refusal": why}
+	}
+	tile, why := atKiosk(false)
+	offlineTile, offlineWhy := atKiosk(true)
+	o.expect(returns, true, tile, offlineTile)
+	for _, text := range []string{returns, askAtFrontOffice} {
+		o.expect(text, true, why, offlineWhy, o.halls(), o.overDesk(), o.holder(id), o.web())
+	}
+
+	o.must(queue.LeaveDesk{Desk: taxDesk})
+	o.must(queue.TakeDesk{Desk: taxDesk, Clerk: "a stand-in"})
+	tile, why = atKiosk(false)
+	o.expect(returns, false, tile, why, o.halls(), o.overDesk(), o.holder(id), o.web())
+	o.expect("reopens_on", false, channels{"JSON": o.page("/now.json", everything)})
+
+	o.must(queue.CloseDay{})
+	o.Now = kiosktest.At(7, 0).Add(24 * time.Hour)
+	o.expect(returns, true, o.web(), channels{"phone": o.phone(id)})
+	o.expect(`"reopens_on":"2026-12-07"`, true, channels{"JSON": o.page("/now.json", everything)})
+}
+
+func TestBackFromTheCashDeskWithPaperAlone(t *testing.T) {
+	const comeBack = "wróć do stanowiska 4"
+	o := quietTown(t)
+	id, _, _ := o.takePaper()
+	o.must(queue.CallNext{Desk: taxDesk})
+	o.must(queue.ParkTicket{Desk: taxDesk, Mine: true})
+	o.expect(comeBack, true, o.halls(), o.holder(id))
+	display := o.hall()
+	o.must(queue.ServeNow{Desk: taxDesk, Ticket: id})
+	if shown, said := o.hallCall(display, id); shown+said != "" {
+		t.Errorf("the hall shows %q and says %q, want nothing", shown, said)
+	}
+	o.expect("c001", false, o.halls())
+	o.expect("c001", true, o.overDesk())
+	o.expect("obsługujemy cię przy stanowisku 4", true, o.holder(id))
+	o.must(queue.ParkTicket{Desk: taxDesk, Mine: true})
+	o.must(queue.LeaveDesk{Desk: taxDesk})
+	o.expect(comeBack, false, o.halls(), o.holder(id))
+	o.expect("zapytaj pracownika", true, o.halls())
+}
