@@ -76,6 +76,10 @@ func TestAccounts(t *testing.T) {
 		"absent":        {two + "desk 1 calls next;desk 1 reports absent;at 9:06;desk 1 calls next", "A001", "A002 paused | 09:05 called 09:05 absent"},
 		"more time":     {two + "A001 asks for more time;at 9:06;desk 1 calls next", "A001", "A002 paused | 09:05 postponed"},
 		"unmarked":      {two + "desk 1 calls next;at 9:09;desk 1 finishes", "A001", "| 09:05 called 09:09 ended"},
+		"at the desk":   {two + "desk 1 serves A001 now", "A001", "| 09:05 came_to_desk 09:05 started"},
+		"silent undo":   {two + "desk 1 serves A001 now;desk 1 undoes", "A001", "|"},
+		"no ticket":     {two + "desk 1 serves id-card without a ticket", "A003", "| 09:05 no_ticket 09:05 started"},
+		"walked past":   {two + "desk 1 serves id-card without a ticket;desk 3 serves tax without a ticket", "A001", "A003 at_desk |"},
 		"at the end": {
 			two + "desk 1 cancels A001;at 9:06;desk 1 lets A001 wait again last;at 9:07;desk 1 calls next", "A001", "A002 behind | 09:05 cancelled 09:06 waits_again",
 		},

@@ -7,6 +7,7 @@ import (
 	"okienko/office/history"
 	"okienko/office/order"
 	"okienko/office/queue"
+	"okienko/office/trace"
 )
 
 // Ahead is a ticket that came later and was called first.
@@ -29,6 +30,7 @@ const (
 	Own      Why = "own"      // the desk only helps with the waiting ticket's service
 	Weighted Why = "weighted" // the desk takes the other service first
 	ByHand   Why = "by_hand"  // a clerk chose it
+	AtDesk   Why = "at_desk"  // a clerk served somebody who stood at the desk, without a call
 	Aloud    Why = "aloud"    // a desk had no connection
 	Early    Why = "early"    // its appointment had not come
 	Unknown  Why = "unknown"  // its kiosk had no connection
@@ -39,7 +41,7 @@ const (
 
 // Whys lists the reasons in the order in which they are told.
 func Whys() []Why {
-	return []Why{Favoured, Returned, Sent, TooLong, Turn, Own, Weighted, ByHand, Aloud, Early, Unknown, Behind, Paused, Reserved}
+	return []Why{Favoured, Returned, Sent, TooLong, Turn, Own, Weighted, ByHand, AtDesk, Aloud, Early, Unknown, Behind, Paused, Reserved}
 }
 
 // ticketsAhead returns the tickets that went ahead of t: those that the rules recorded as passing it, and those of its
@@ -112,7 +114,7 @@ func (w waitingTicket) passedBy(other history.Ticket) (_ Ahead, elsewhere bool) 
 		case during < 0 || other.Issued <= w.Issued:
 		case legAt(other, m.At).Service == legAt(w.Ticket, m.At).Service:
 			return Ahead{other.Number(), m.At, w.notOfferedReason(other, i, w.spans[during])}, false
-		default:
+		case !trace.IsSilentCall(m):
 			elsewhere = true
 		}
 	}
@@ -130,6 +132,8 @@ func recordedReason(other history.Ticket, i int) Why {
 	switch before := other.Moves[max(0, i-1)].Phase; {
 	case why == ByHand && (before == queue.Parked || before == queue.Missed): // only a clerk can call these
 		return Returned
+	case trace.IsSilentCall(other.Moves[i]):
+		return AtDesk
 	case (why == "" || why == TooLong) && hadPriorityAt(other, i):
 		return Favoured
 	}
@@ -156,7 +160,7 @@ func (w waitingTicket) notOfferedReason(other history.Ticket, i int, during span
 	switch why := recordedReason(other, i); {
 	case m.At <= w.Moves[0].At:
 		return Unknown
-	case why == Favoured, why == Returned, why == Sent, why == ByHand:
+	case why == Favoured, why == Returned, why == Sent, why == ByHand, why == AtDesk:
 		return why
 	case w.Class == queue.Booked && m.At < w.Booked:
 		return Early

@@ -7,6 +7,7 @@ import (
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/trace"
 )
 
 // Step is one thing that happened to a ticket.
@@ -30,6 +31,8 @@ const (
 	Called      What = "called"
 	Recalled    What = "recalled"
 	CalledAloud What = "called_aloud" // by a desk that had no connection, so no display knew of it
+	CameToDesk  What = "came_to_desk" // served without a call
+	NoTicket    What = "no_ticket"    // likewise, and the desk made the ticket
 	Absent      What = "absent"       // nobody came, and it waits to be called again
 	Missed      What = "missed"       // nobody came, and it has ended
 	Started     What = "started"
@@ -49,7 +52,7 @@ const (
 // Whats lists the kinds, so that tests can check their texts.
 func Whats() []What {
 	return []What{
-		Called, Recalled, CalledAloud, Absent, Missed, Started, Parked, WaitsAgain, Postponed, SentOn, Continued, Kept,
+		Called, Recalled, CalledAloud, CameToDesk, NoTicket, Absent, Missed, Started, Parked, WaitsAgain, Postponed, SentOn, Continued, Kept,
 		Served, Ended, Cancelled, GivenUp, Closed,
 	}
 }
@@ -107,6 +110,10 @@ func stepKindOf(t history.Ticket, i int) What {
 		return Closed
 	case m.What == queue.DayOpened{}.Kind():
 		return map[queue.Phase]What{queue.Waiting: WaitsAgain, queue.Parked: Parked, queue.Serving: Started}[m.Phase]
+	case trace.IsSilentCall(m) && m.Reason == queue.CameWithoutTicket:
+		return NoTicket
+	case trace.IsSilentCall(m):
+		return CameToDesk
 	case stepKinds[m.What] == Served && m.FromCall:
 		return Ended
 	default:

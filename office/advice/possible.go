@@ -3,6 +3,7 @@ package advice
 import (
 	"slices"
 
+	"okienko/office/calendar"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -26,12 +27,14 @@ func Possible(s *queue.State, m forecast.Move, at queue.Moment) bool {
 }
 
 // mayAsk reports whether a desk may be asked to open. It may not if its clerk rests or serves, if its window has gone
-// silent, or if it was lately asked in vain.
+// silent, if it is absent and nobody stands in, or if it was lately asked in vain.
 func mayAsk(s *queue.State, id plan.DeskID, at queue.Moment) bool {
 	d, known := s.Desk(id)
 	r, asked := s.Request(id)
 	inVain := asked && r.Fate != queue.RequestMet && at.Since(r.Over()) < queue.RequestKept
-	return known && d.Break.What != queue.Rest && d.Ticket == "" && d.Silent == 0 && !d.Away && !inVain
+	today, _ := calendar.ParseDate(s.Day.Date)
+	isAbsent := !d.Taken() && s.Plan.Absent(id, today)
+	return known && !isAbsent && d.Break.What != queue.Rest && d.Ticket == "" && d.Silent == 0 && !d.Away && !inVain
 }
 
 // awaitsDesk reports whether one of a department's desks has been asked, and may yet open.

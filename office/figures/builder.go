@@ -13,13 +13,15 @@ import (
 type builder struct {
 	summary  Summary
 	zone     *time.Location
-	midnight time.Time      // midnight on the date, in UTC
-	now      queue.Moment   // what is still in progress is counted up to it
+	midnight time.Time    // midnight on the date, in UTC
+	now      queue.Moment // what is still in progress is counted up to it
+	opens    queue.Moment
 	words    map[string]int // index of each string in Summary.Words
 
 	departmentOf map[plan.ServiceID]int // each service's department, as an index into Summary.Words
 	desks        map[plan.DeskID]queue.ArrangedDesk
 	legs         map[queue.TicketID][]legIndex
+	untimed      []stay
 }
 
 // legIndex links one leg of a ticket to its index in Summary.Visits.
@@ -32,7 +34,7 @@ type legIndex struct {
 func newBuilder(d history.Day, zone *time.Location, now queue.Moment) *builder {
 	midnight, _ := time.Parse(time.DateOnly, d.Date) // zero for an invalid date
 	b := &builder{
-		summary: Summary{Date: d.Date, Words: []string{""}}, zone: zone, midnight: midnight, now: now, words: map[string]int{"": 0},
+		summary: Summary{Date: d.Date, Words: []string{""}}, zone: zone, midnight: midnight, now: now, opens: d.Opens, words: map[string]int{"": 0},
 		departmentOf: make(map[plan.ServiceID]int), desks: make(map[plan.DeskID]queue.ArrangedDesk),
 		legs: make(map[queue.TicketID][]legIndex, len(d.Tickets)),
 	}

@@ -1,6 +1,8 @@
 package figures
 
 import (
+	"time"
+
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -13,6 +15,9 @@ type Course struct {
 	First bool         // was sent to the front, or back to the sender
 	Holds []Hold
 	End   End
+
+	Untimed bool          // the lengths of its holds mean nothing
+	AtHome  time.Duration // the part of the wait between ending and being put back in the queue
 }
 
 // Hold is a period for which a desk had a ticket, from the call on.
@@ -28,7 +33,9 @@ func Courses(t *history.Ticket) []Course {
 	var all []Course
 	for _, s := range new(builder).staysOf(t) {
 		began := s.moves[0]
-		c := Course{Leg: s.leg, From: s.from, End: s.end(s.totals())}
+		totals := s.totals()
+		c := Course{Leg: s.leg, From: s.from, End: s.end(totals), Untimed: s.isUntimed()}
+		c.AtHome = time.Duration(s.millisAtHome(s.wait(totals), 0)) * time.Millisecond
 		c.First = began.What == queue.TicketSentBack{}.Kind() || began.To != nil && began.To.Where == queue.AtFront
 		since, isHeld := s.leg.Began, false
 		s.eachSpan(func(p span) {

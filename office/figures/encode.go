@@ -8,7 +8,7 @@ import (
 
 // Version is the first byte of every encoded summary. A summary of another version is rebuilt from
 // its day.
-const Version = 4
+const Version = 5
 
 // ErrVersion indicates that a summary has a different version.
 var ErrVersion = errors.New("the summary is of another version")
@@ -40,7 +40,7 @@ func (s Summary) Encode() []byte {
 	}
 	w.number(len(s.Presence))
 	for _, p := range s.Presence {
-		w.numbers(p.Desk, p.Clerk, p.Department, p.Hour, p.Break, p.Busy, p.Idle, p.Empty)
+		w.numbers(p.Desk, p.Clerk, p.Department, p.Hour, p.Break, p.Busy, p.Idle, p.Empty, p.Untimed)
 	}
 	w.number(len(s.Done))
 	for _, d := range s.Done {
@@ -80,6 +80,9 @@ const (
 	resultMask  = 1<<2 - 1
 
 	bitFromCall = 1 << 10 // above the outcome
+	bitUntimed  = 1 << 11
+	bitAtDesk   = 1 << 12
+	bitAtHome   = 1 << 13
 )
 
 func bitIf(m int, set bool) int {
@@ -92,10 +95,13 @@ func bitIf(m int, set bool) int {
 func (w *writer) visit(v *Visit) {
 	bits := int(v.End) | bitIf(bitFirst, v.First) | bitIf(bitCalled, v.Called) |
 		bitIf(bitFlagged, v.Flag) | bitIf(bitTold, v.Told) | bitIf(bitHasStay, v.Stay >= 0) | int(v.Result)<<resultShift |
-		bitIf(bitFromCall, v.FromCall)
+		bitIf(bitFromCall, v.FromCall) | bitIf(bitUntimed, v.Untimed) | bitIf(bitAtDesk, v.AtDesk) | bitIf(bitAtHome, v.AtHome > 0)
 	w.numbers(bits, v.Service, v.Department, v.Desk, v.Clerk, v.Class, v.Source)
 	*w = binary.AppendVarint(*w, int64(v.Began))
 	w.numbers(v.Wait, v.Way, v.Serving, v.Parked)
+	if v.AtHome > 0 {
+		w.number(v.AtHome)
+	}
 	if v.Stay >= 0 {
 		w.number(v.Stay)
 	}
@@ -135,6 +141,7 @@ func (s *Summary) Decode(b []byte) error {
 		p.Busy = r.number()
 		p.Idle = r.number()
 		p.Empty = r.number()
+		p.Untimed = r.number()
 	})
 	s.Done = readList(&r, s.Done, func(d *Done) {
 		d.Visit = r.index(len(s.Visits))
@@ -242,9 +249,12 @@ func (r *reader) visit(v *Visit) {
 	*v = Visit{
 		End: End(bits & endMask), First: bits&bitFirst != 0, Called: bits&bitCalled != 0,
 		Flag: bits&bitFlagged != 0, Told: bits&bitTold != 0, Result: Outcome(bits >> resultShift & resultMask), Stay: -1,
-		FromCall: bits&bitFromCall != 0,
-		Service:  r.word(), Department: r.word(), Desk: r.word(), Clerk: r.word(), Class: r.word(), Source: r.word(),
+		FromCall: bits&bitFromCall != 0, Untimed: bits&bitUntimed != 0, AtDesk: bits&bitAtDesk != 0,
+		Service: r.word(), Department: r.word(), Desk: r.word(), Clerk: r.word(), Class: r.word(), Source: r.word(),
 		Began: r.signed(), Wait: r.number(), Way: r.number(), Serving: r.number(), Parked: r.number(),
+	}
+	if bits&bitAtHome != 0 {
+		v.AtHome = r.number()
 	}
 	if bits&bitHasStay != 0 {
 		v.Stay = r.number()
@@ -252,5 +262,5 @@ func (r *reader) visit(v *Visit) {
 	if v.Told {
 		v.From, v.To = r.number(), r.number()
 	}
-	r.failed = r.failed || v.End >= endCount || v.Result >= outcomeCount || bits >= 2*bitFromCall
+	r.failed = r.failed || v.End >= endCount || v.Result >= outcomeCount || bits >= 2*bitAtHome
 }

@@ -124,12 +124,12 @@ func TestOneDepartment(t *testing.T) {
 	}
 }
 
-// A visit in progress when the day closed counts as served, with an unknown duration.
+// A visit in progress when the day closed counts as served, with its wait and an unknown duration.
 func TestFlaggedVisitsCountWithoutTheirTimes(t *testing.T) {
 	all := asked(runScenario(t, append(morning, "desk 1 calls next", "desk 1 starts", "at 16:00", "close the day")...), figures.ByNothing, "").All
-	want := figures.Counts{Issued: 4, People: 3, Visits: 4, Served: 3, Left: 1, Flagged: 1, Overtaken: 1}
-	if all.Counts != want || all.Serving.Longest != 780 || all.Wait.Count != 3 {
-		t.Errorf("counted: got %+v; want Counts %v, Serving.Longest 780 and Wait.Count 3", all, want)
+	want := figures.Counts{Issued: 4, People: 3, Visits: 4, Served: 3, Left: 1, Flagged: 1, Overtaken: 2}
+	if all.Counts != want || all.Serving.Longest != 780 || all.Wait.Count != 4 {
+		t.Errorf("counted: got %+v; want Counts %v, Serving.Longest 780 and Wait.Count 4", all, want)
 	}
 }
 

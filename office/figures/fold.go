@@ -46,6 +46,10 @@ func (f *Fold) Add(s *Summary) {
 		if d.isAsked(v.Department) {
 			row := d.orUngrouped(d.rowOfVisit(v))
 			row.Visit(v)
+			if v.Untimed && f.question.By == ByClerk { // who forgets to finish is not a figure, so it goes under no name
+				row.counts.Flagged--
+				f.group("", "").counts.Flagged++
+			}
 			d.countPerson(v, row)
 			d.queueChanges.add(v)
 			weekday.add(v)

@@ -10,9 +10,9 @@ const (
 // queueChanges holds the change in queue length at each full minute of one day.
 type queueChanges struct{ byMinute [dayMinutes + 1]int32 }
 
-// add counts a visit as waiting from its start until it is called, or ends without a call.
+// add counts a visit as waiting for the length of its wait, up to its call or its end without one.
 func (m *queueChanges) add(v *Visit) {
-	from, to := fullMinute(v.Began), fullMinute(v.Began+v.Wait)
+	from, to := fullMinute(v.Began+v.AtHome), fullMinute(v.Began+v.AtHome+v.Wait)
 	m.byMinute[from]++
 	m.byMinute[to]--
 }

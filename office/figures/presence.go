@@ -141,7 +141,7 @@ func (b *builder) addDeskHour(h history.DeskHour, clerk string) {
 }
 
 // DeskHours adds a sealed day's attendances up by desk and hour, which is all that figures without names
-// need of them.
+// need of them. Erased files store the result, so it must never change: here untimed visits are still busy time.
 func DeskHours(d history.Day, zone *time.Location) (all []history.DeskHour) {
 	b := newBuilder(d, zone, 0)
 	b.addPresence(d)

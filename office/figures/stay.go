@@ -94,6 +94,7 @@ type span struct {
 	move     queue.Move
 	from, to queue.Moment
 	next     queue.Phase // "" when there is none
+	endedBy  string      // the kind of the next move
 }
 
 // eachSpan calls yield for each span of the stay, in order.
@@ -101,7 +102,7 @@ func (s stay) eachSpan(yield func(span)) {
 	for i, m := range s.moves {
 		p := span{move: m, from: m.At, to: max(s.until, m.At)}
 		if i+1 < len(s.moves) {
-			p.to, p.next = s.moves[i+1].At, s.moves[i+1].Phase
+			p.to, p.next, p.endedBy = s.moves[i+1].At, s.moves[i+1].Phase, s.moves[i+1].What
 		}
 		yield(p)
 	}
@@ -111,6 +112,7 @@ func (s stay) eachSpan(yield func(span)) {
 type stayTotals struct {
 	called               bool
 	firstCall            queue.Moment
+	callReason           string // of the first call
 	desk                 plan.DeskID
 	clerk                string
 	served, fromCall     bool
@@ -128,7 +130,7 @@ func (s stay) totals() stayTotals {
 			case totals.served: // no wait: the desk continued with another service
 				totals.called, totals.firstCall = true, s.from
 			default:
-				totals.called, totals.firstCall = true, p.from
+				totals.called, totals.firstCall, totals.callReason = true, p.from, p.move.Reason
 			}
 			totals.desk, totals.clerk = p.move.Desk, p.move.Clerk
 			if p.next == queue.Serving {
@@ -145,6 +147,17 @@ func (s stay) totals() stayTotals {
 		}
 	})
 	return totals
+}
+
+// wait returns the period until the first call, or else until the end.
+func (s stay) wait(totals stayTotals) interval {
+	switch {
+	case totals.called:
+		return interval{s.from, totals.firstCall}
+	case totals.served: // no wait: the desk continued with another service
+		return interval{s.from, s.from}
+	}
+	return interval{s.from, s.until}
 }
 
 // end returns how the stay ended. A served visit counts as Served whatever followed.

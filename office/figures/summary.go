@@ -60,13 +60,16 @@ type Visit struct {
 	First  bool // the ticket's first visit, where it counts as issued
 	Called bool // it was called, so Wait counts as a waiting time
 	Result Outcome
-	Flag   bool // open at closing or called offline: its durations are ignored
+	Flag   bool // called offline: all its durations are ignored, the wait too
 
+	Untimed  bool // left open or interrupted: of its durations only the wait counts
+	AtDesk   bool // the resident stood at the desk already, so there is no Way
 	FromCall bool // nobody marked the arrival: Serving counts from the call, and Way is unknown
 
 	// In seconds. Wait lasts until the call, or else until the end. Way is the walk from the call to the desk.
 	Wait, Way, Serving, Parked int
-	Stay                       int // seconds for the whole ticket, on its last visit if served; otherwise -1
+	AtHome                     int // seconds between Began and the end of the wait that are not part of Wait
+	Stay                       int // seconds for the whole ticket, on its last visit if served and all were timed; otherwise -1
 
 	Told     bool // the resident was shown an estimate
 	From, To int  // that estimate, in minutes
@@ -98,6 +101,7 @@ type Presence struct {
 	Break, Busy             int // seconds
 	Idle                    int // seconds without a ticket while someone waited for the desk's services
 	Empty                   int // seconds without a ticket and with nobody to call
+	Untimed                 int // seconds with a visit that was not timed: neither busy nor free
 }
 
 // Summarize returns the summary of a day in the office's time zone. Anything still in progress is
@@ -109,6 +113,7 @@ func Summarize(d history.Day, zone *time.Location, now queue.Moment) Summary {
 	}
 	b.findOvertakings(d.Tickets)
 	b.addPresence(d)
+	b.discountUntimed(d)
 	b.addAppointments(d)
 	return b.summary
 }

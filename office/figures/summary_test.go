@@ -23,7 +23,7 @@ func summaries(t *rapid.T, days int) []figures.Summary {
 			Began: rapid.IntRange(-90_000, 90_000).Draw(t, "began"), End: figures.End(rapid.IntRange(0, 5).Draw(t, "end")),
 			Result: figures.Outcome(rapid.IntRange(0, 2).Draw(t, "result")), First: rapid.Bool().Draw(t, "first"), Called: rapid.Bool().Draw(t, "called"), Flag: rapid.IntRange(0, 5).Draw(t, "flag") == 0,
 			Wait: seconds.Draw(t, "wait"), Way: seconds.Draw(t, "way"), Serving: seconds.Draw(t, "serving"), Parked: seconds.Draw(t, "parked"),
-			Stay: seconds.Draw(t, "stay") - 1,
+			Stay: seconds.Draw(t, "stay") - 1, AtHome: seconds.Draw(t, "at home"), Untimed: rapid.Bool().Draw(t, "untimed"), AtDesk: rapid.Bool().Draw(t, "at desk"),
 		}
 		if v.Told = rapid.Bool().Draw(t, "told"); v.Told {
 			v.From = 5 * rapid.IntRange(0, 12).Draw(t, "from")
@@ -45,6 +45,7 @@ func summaries(t *rapid.T, days int) []figures.Summary {
 			s.Presence = append(s.Presence, figures.Presence{
 				Desk: word.Draw(t, "at"), Clerk: word.Draw(t, "who"), Department: word.Draw(t, "of"), Hour: rapid.IntRange(0, 23).Draw(t, "hour"),
 				Break: seconds.Draw(t, "break"), Busy: seconds.Draw(t, "busy"), Idle: seconds.Draw(t, "idle"), Empty: seconds.Draw(t, "empty"),
+				Untimed: seconds.Draw(t, "untimed"),
 			})
 		}
 		for range rapid.IntRange(0, 9).Draw(t, "dones") {

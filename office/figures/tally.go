@@ -24,7 +24,7 @@ type Counts struct {
 	Left      int `json:"left,omitempty"`      // gave up, or waited until the close
 	Moved     int `json:"moved,omitempty"`     // transferred before being served
 	Open      int `json:"open,omitempty"`      // still in progress
-	Flagged   int `json:"flagged,omitempty"`   // visits of any kind with unknown durations
+	Flagged   int `json:"flagged,omitempty"`   // visits of any kind that were not timed
 	Overtaken int `json:"overtaken,omitempty"` // overtaken by a later arrival
 	FromCall  int `json:"from_call,omitempty"` // served visits whose time counts from the call, not from arrival
 
@@ -44,7 +44,7 @@ func (c Counts) NotRecorded() int { return c.Served - c.Done - c.NotPossible }
 
 // Desks holds the time clerks spent at desks within opening hours, in seconds.
 type Desks struct {
-	Present int `json:"present,omitempty"`
+	Present int `json:"present,omitempty"` // the four below, and the time of visits that were not timed
 	Break   int `json:"break,omitempty"`
 	Busy    int `json:"busy,omitempty"`  // calling or serving a ticket
 	Idle    int `json:"idle,omitempty"`  // no ticket while someone waited
@@ -63,12 +63,15 @@ func (t *Tally) Visit(v *Visit) {
 	if v.Called && v.Told {
 		t.estimate.add(v)
 	}
+	if v.Untimed {
+		return
+	}
 	if v.End == Served {
 		t.serving.Add(v.Serving)
 		if v.FromCall {
 			t.counts.FromCall++
 		}
-		if v.Called && !v.FromCall {
+		if v.Called && !v.FromCall && !v.AtDesk {
 			t.way.Add(v.Way)
 		}
 	}
@@ -85,7 +88,7 @@ func (c *Counts) addVisit(v *Visit) {
 	if v.First {
 		c.Issued++
 	}
-	if v.Flag {
+	if v.Flag || v.Untimed {
 		c.Flagged++
 	}
 	switch {
@@ -125,7 +128,7 @@ func (t *Tally) Over(o Over) {
 
 // Presence adds a clerk's time at a desk.
 func (t *Tally) Presence(p Presence) {
-	t.desks.merge(Desks{p.Break + p.Busy + p.Idle + p.Empty, p.Break, p.Busy, p.Idle, p.Empty})
+	t.desks.merge(Desks{p.Break + p.Busy + p.Idle + p.Empty + p.Untimed, p.Break, p.Busy, p.Idle, p.Empty})
 }
 
 func (d *Desks) merge(o Desks) {

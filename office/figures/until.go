@@ -37,12 +37,12 @@ func (s *Summary) until(second int) *Summary {
 }
 
 func (v Visit) until(second int) Visit {
-	lasted := second - v.Began
+	lasted := second - v.Began - v.AtHome
 	if v.Wait+v.Way+v.Serving+v.Parked > lasted {
 		v.End, v.Stay = Open, -1
 	}
 	if v.Wait > lasted {
-		v.Called, v.Wait = false, lasted
+		v.Called, v.Wait = false, max(0, lasted)
 	}
 	return v
 }

@@ -8,15 +8,20 @@ import (
 // addTicket adds the visits of a ticket.
 func (b *builder) addTicket(t *history.Ticket) {
 	stays := b.staysOf(t)
+	atHome, isTimed := int64(0), true
 	for i, s := range stays {
 		v := b.visit(t, s)
-		if v.First, v.Stay = i == 0, -1; i == 0 && t.Told != nil {
+		if v.First, v.Stay = i == 0, -1; i == 0 && t.Told != nil && v.AtHome == 0 {
 			v.Told = true
 			v.From = t.Told.From
 			v.To = t.Told.To
 		}
-		if s.last && v.End == Served && !v.Flag {
-			v.Stay = seconds(int64(s.until - stays[0].from))
+		if v.Untimed {
+			b.untimed, isTimed = append(b.untimed, s), false
+		}
+		atHome += s.millisAtHome(interval{stays[0].from, s.until}, b.opens)
+		if s.last && v.End == Served && isTimed {
+			v.Stay = seconds(int64(s.until-stays[0].from) - atHome)
 		}
 		b.legs[t.ID] = append(b.legs[t.ID], legIndex{s.leg.Began, s.leg.Reference, len(b.summary.Visits)})
 		b.addDone(s.leg.Done)
@@ -27,18 +32,16 @@ func (b *builder) addTicket(t *history.Ticket) {
 // visit converts a stay to a Visit.
 func (b *builder) visit(t *history.Ticket, s stay) Visit {
 	totals := s.totals()
-	waitEnded := s.until
-	switch {
-	case totals.called:
-		waitEnded = totals.firstCall
-	case totals.served: // no wait: the desk continued with another service
-		waitEnded = s.from
-	}
+	wait := s.wait(totals)
+	atHome := s.millisAtHome(wait, b.opens)
 	return Visit{
 		Service: b.wordIndex(string(s.leg.Service)), Department: b.departmentOf[s.leg.Service],
 		Desk: b.wordIndex(string(totals.desk)), Clerk: b.wordIndex(totals.clerk), Class: b.wordIndex(string(t.Class)), Source: b.wordIndex(string(t.Source)),
-		Began: b.secondOfDay(s.from), End: s.end(totals), Called: totals.called, Result: results[s.leg.Outcome], Flag: s.leg.Flagged, FromCall: totals.fromCall,
-		Wait: seconds(int64(waitEnded - s.from)), Way: seconds(totals.way), Serving: seconds(totals.serving), Parked: seconds(totals.parked),
+		Began: b.secondOfDay(s.from), End: s.end(totals), Result: results[s.leg.Outcome],
+		Called: totals.called && totals.callReason != queue.CameWithoutTicket, AtDesk: totals.callReason == queue.CameToDesk,
+		Flag: s.wasCalledOffline(), Untimed: s.isUntimed(), FromCall: totals.fromCall,
+		Wait: seconds(int64(wait.to-wait.from) - atHome), AtHome: seconds(atHome),
+		Way: seconds(totals.way), Serving: seconds(totals.serving), Parked: seconds(totals.parked),
 	}
 }
 

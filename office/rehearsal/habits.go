@@ -73,7 +73,7 @@ func (h *habits) noteDelays(desk plan.DeskID, present []queue.Interval, holds []
 			if holds[0].Since == holds[0].From && i.From < holds[0].From { // called as it was issued
 				seen.answers = append(seen.answers, delay{})
 			}
-			if i.From, crowded = max(i.From, holds[0].To), holds[0].crowded; !holds[0].Served {
+			if i.From, crowded = max(i.From, holds[0].To), holds[0].crowded; !holds[0].Served && !holds[0].isUntimed {
 				h.absences = append(h.absences, min(minAwayTime, holds[0].To.Since(holds[0].From)))
 			}
 		}
@@ -135,7 +135,7 @@ func (h *habits) learn(days []*pastDay) {
 	sums := make(map[plan.ServiceID]float64)
 	for _, d := range days {
 		for i := range d.visits {
-			if v := &d.visits[i]; v.Takes > 0 && !v.isResumed {
+			if v := &d.visits[i]; v.Takes > 0 && !v.isResumed && !v.isUntimed {
 				served, h.lengths[v.Service] = append(served, v), append(h.lengths[v.Service], v.Takes)
 				sums[v.Service] += v.Takes.Seconds()
 			}
@@ -177,7 +177,7 @@ func (h *habits) learn(days []*pastDay) {
 
 // unhurriedLength returns how long a visit would have taken at a usual desk that is in no hurry.
 func (h *habits) unhurriedLength(v *visit, hurry int, chance forecast.Chance) time.Duration {
-	if v.Takes > 0 {
+	if v.Takes > 0 && !v.isUntimed {
 		return v.Takes * 100_000 / time.Duration(forecast.Hurried(hurry, v.actual.Wait)*int64(100+h.slowdown[v.desk]))
 	}
 	if list := h.lengths[v.Service]; len(list) > 0 {

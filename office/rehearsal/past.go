@@ -34,13 +34,15 @@ type visit struct {
 	department int  // see setup.department
 	previous   int  // index of the same ticket's previous visit, or -1
 	isResumed  bool // after an errand, so its wait is not counted
+	isUntimed  bool // Takes is a guess, so a length is drawn from the real ones
 }
 
 // hold is a period in which a desk was occupied.
 type hold struct {
 	figures.Hold
-	service plan.ServiceID
-	crowded bool // the ticket had waited forecast.Crowded or longer
+	service   plan.ServiceID
+	crowded   bool // the ticket had waited forecast.Crowded or longer
+	isUntimed bool
 }
 
 // readDay turns a day's file into visits and stints. Services that the plan no longer has are left out.
@@ -99,9 +101,10 @@ func plannedHours(p *plan.Plan, date calendar.Date, zone *time.Location) queue.D
 	return queue.Day{Opens: d.Opens, Closes: d.Closes, Hours: d.Hours, Break: d.Break}
 }
 
-// A visit that nobody ended in time, or that a leap of the clock has spoilt, is given unendedVisitLength.
 const (
-	maxVisit           = 3 * time.Hour
+	// maxVisit finds the visits that were left open on days before queue.QuietLevel, which have no flag.
+	maxVisit = 3 * time.Hour
+	// unendedVisitLength is for how long a visit that was not timed shows that its desk was staffed.
 	unendedVisitLength = 15 * time.Minute
 )
 
@@ -109,21 +112,23 @@ const (
 // the result is that index afterwards.
 func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int) int {
 	holds := slices.DeleteFunc(leg.Holds, func(h figures.Hold) bool { return h.To < past.hours.Opens }) // of a ticket kept overnight
+	leg.Untimed = leg.Untimed || slices.ContainsFunc(holds, func(h figures.Hold) bool { return h.To.Since(h.From) > maxVisit })
 	for i := range holds {
-		if leg.Flagged || leg.How == queue.LegClosed || holds[i].To.Since(holds[i].From) > maxVisit {
+		if leg.Untimed {
 			holds[i].To = min(holds[i].To, holds[i].From.Add(unendedVisitLength))
 		}
-		past.holds[holds[i].Desk] = append(past.holds[holds[i].Desk], hold{holds[i], leg.Service, holds[0].From.Since(leg.From) >= forecast.Crowded})
+		past.holds[holds[i].Desk] = append(past.holds[holds[i].Desk], hold{holds[i], leg.Service, holds[0].From.Since(leg.From)-leg.AtHome >= forecast.Crowded, leg.Untimed})
 	}
 	if len(holds) == 0 && leg.End != figures.Left { // cancelled, or sent on from the queue
 		return previous
 	}
 	if previous >= 0 && len(holds) > 0 && leg.FirstCalled == 0 && holds[0].From == leg.Began && holds[0].Served { // the desk went on with another service
 		past.visits[previous].Takes += holds[0].To.Since(holds[0].From)
+		past.visits[previous].isUntimed = past.visits[previous].isUntimed || leg.Untimed
 		past.visits[previous].actual.Ended = holds[0].To
-		return past.addResumedVisits(holds[1:], leg.Service, previous)
+		return past.addResumedVisits(holds[1:], leg, previous)
 	}
-	v := visit{Visitor: past.visitor(t, leg), previous: previous, waitEnded: leg.Ended}
+	v := visit{Visitor: past.visitor(t, leg), previous: previous, waitEnded: leg.Ended, isUntimed: leg.Untimed}
 	v.Promised = v.Promised || previous >= 0
 	if len(holds) > 0 {
 		v.waitEnded, v.actual.Called = holds[0].From, holds[0].From
@@ -138,7 +143,7 @@ func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int)
 		v.actual.Fate = forecast.Served
 		v.actual.Ended = h.To
 		past.visits = append(past.visits, v)
-		return past.addResumedVisits(holds[v.Absent+1:], leg.Service, len(past.visits)-1)
+		return past.addResumedVisits(holds[v.Absent+1:], leg, len(past.visits)-1)
 	case len(holds) > 0:
 		v.actual.Fate = forecast.Missed
 	case leg.How == queue.LegClosed:
@@ -152,7 +157,7 @@ func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int)
 }
 
 func (past *pastDay) visitor(t *history.Ticket, leg figures.Course) forecast.Visitor {
-	v := forecast.Visitor{Service: leg.Service, Arrives: leg.Began, Reference: leg.Reference, Class: t.Class, First: leg.First}
+	v := forecast.Visitor{Service: leg.Service, Arrives: leg.Began.Add(leg.AtHome), Reference: leg.Reference, Class: t.Class, First: leg.First}
 	if t.Nights > 0 && v.Arrives < past.hours.Opens {
 		v.Arrives = past.hours.Opens
 	}
@@ -161,15 +166,15 @@ func (past *pastDay) visitor(t *history.Ticket, leg figures.Course) forecast.Vis
 }
 
 // addResumedVisits adds the further visits of somebody who was parked.
-func (past *pastDay) addResumedVisits(holds []figures.Hold, service plan.ServiceID, previous int) int {
+func (past *pastDay) addResumedVisits(holds []figures.Hold, leg figures.Course, previous int) int {
 	for _, h := range holds {
 		if !h.Served {
 			continue
 		}
 		past.visits = append(past.visits, visit{
-			Visitor:   forecast.Visitor{Service: service, Arrives: h.Since, Takes: max(time.Second, h.To.Since(h.From)), Promised: true, First: true},
+			Visitor:   forecast.Visitor{Service: leg.Service, Arrives: h.Since, Takes: max(time.Second, h.To.Since(h.From)), Promised: true, First: true},
 			actual:    forecast.Outcome{Fate: forecast.Served, Called: h.From, Wait: h.From.Since(h.Since), Ended: h.To},
-			waitEnded: h.From, desk: h.Desk, previous: previous, isResumed: true,
+			waitEnded: h.From, desk: h.Desk, previous: previous, isResumed: true, isUntimed: leg.Untimed,
 		})
 		previous = len(past.visits) - 1
 	}

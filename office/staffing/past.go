@@ -158,6 +158,7 @@ const goneAfter = 15 * time.Minute
 func (p *past) readVisits(d history.Day, date calendar.Date) {
 	for i := range d.Tickets {
 		ticket := &d.Tickets[i]
+		courses := figures.Courses(ticket)
 		for n, leg := range ticket.Legs {
 			t := p.teamFor(leg.Service, leg.Desk)
 			if t == nil || leg.FirstCalled == 0 && (leg.How == queue.LegCancelled || leg.How == queue.LegTransferred) {
@@ -175,7 +176,7 @@ func (p *past) readVisits(d history.Day, date calendar.Date) {
 				s.arrivals, t.visits = append(s.arrivals, a), t.visits+1
 			}
 			switch takes := time.Duration(leg.WayMillis+leg.ServedMillis) * time.Millisecond; {
-			case leg.Flagged:
+			case n < len(courses) && courses[n].Untimed:
 			case leg.ServedMillis > 0:
 				s.samples = append(s.samples, forecast.Visitor{Takes: takes})
 			case leg.How == queue.LegMissed && leg.FirstCalled.Since(leg.Began) < goneAfter:

@@ -112,12 +112,26 @@ func Search(f Filter, days ...history.Day) []queue.Traced {
 // Newer orders entries, the newest first.
 func Newer(a, b queue.Traced) int { return cmp.Compare(b.At, a.At) }
 
+// silentStarts names the entry that stands for both moves of queue.ServeNow.
+var silentStarts = map[string]string{queue.CameToDesk: "served_at_desk", queue.CameWithoutTicket: "served_without_ticket"}
+
+// IsSilentCall reports whether a move is the call that queue.ServeNow records, which no display announced.
+func IsSilentCall(m queue.Move) bool {
+	return m.What == queue.TicketCalled{}.Kind() && silentStarts[m.Reason] != ""
+}
+
 // OfTicket returns a ticket's history as audit entries whose values are phases.
 func OfTicket(t history.Ticket) []queue.Traced {
 	number := t.Number()
 	var entries []queue.Traced
 	phase := queue.Phase("")
-	for _, m := range t.Moves {
+	for i, m := range t.Moves {
+		switch {
+		case IsSilentCall(m), m.Undoes > 1 && m.Undoes <= i && IsSilentCall(t.Moves[m.Undoes-2]):
+			continue // the ticket only passed through being called
+		case i > 0 && IsSilentCall(t.Moves[i-1]):
+			m.What = silentStarts[t.Moves[i-1].Reason]
+		}
 		entries = append(entries, queue.Traced{
 			At: m.At, Machine: m.Machine, Person: m.Clerk, What: m.What, About: "ticket/" + number,
 			Desk: string(m.Desk), From: string(phase), To: string(m.Phase),

@@ -123,13 +123,13 @@ func TestAnOfficeSetUpByTheHandbookShowsNoWarning(t *testing.T) {
 func TestAQueueThatNobodyCallsNeedsAttention(t *testing.T) {
 	o := byTheHandbook(t)
 	service := o.s.Queue.Plan.Services[0]
-	o.s.Queue.Tickets = []queue.Ticket{{ID: "1", Service: service.ID, Phase: queue.Waiting, Reference: o.now}}
+	o.s.Queue.Tickets = []queue.Ticket{{ID: "1", Service: service.ID, Phase: queue.Waiting, Issued: o.now, Reference: o.now}}
 	o.s.Queue.Index()
 	o.report()
-	if s := o.m.Page().Frame.Status; s.Weight != page.Info || !strings.Contains(o.status(), "nobody is calling") {
-		t.Errorf("after two minutes: got the status %+v, want a notice that nobody calls", s)
+	if s := o.m.Page().Frame.Status; s.Count != 0 {
+		t.Errorf("after two minutes: got the status %+v, want nothing yet", s)
 	}
-	o.s.Queue.Tickets[0].Reference = o.now.Add(-10 * time.Minute)
+	o.s.Queue.Tickets[0].Issued = o.now.Add(-10 * time.Minute)
 	if o.report(); o.m.Page().Frame.Status.Weight != page.Alarm {
 		t.Errorf("after ten minutes: got the status %+v, want it red", o.m.Page().Frame.Status)
 	}

@@ -16,6 +16,7 @@ func TestTheSearchFindsEachKindOfThing(t *testing.T) {
 	g.signInAs("zofia", pins["zofia"])
 	for typed, want := range map[string]section.Entry{
 		"BACKU": section.Backups, "lunch": section.Hours, "anna": section.People, "sekret": section.Computers,
+		"leave": section.Hours, "illness": section.Hours,
 		g.s.Queue.Plan.Services[1].Name.In("en"): section.Services,
 	} {
 		g.press(findID)
@@ -94,5 +95,17 @@ func TestASearchBegunBeforeTheOfficeAnswersFindsItsPages(t *testing.T) {
 	w.hear(machines.State{})
 	if w.tell(page.Picked{ID: page.SearchID}); w.m.tab != section.Statistics {
 		t.Errorf("got the tab %s, want the statistics", w.m.tab)
+	}
+}
+
+func TestTheSearchKnowsLeaveInPolish(t *testing.T) {
+	g := guard(t)
+	g.signInAs("zofia", pins["zofia"])
+	g.m.look.Lang = "pl"
+	g.m, _ = g.m.updateTabs(nil)
+	for _, typed := range []string{"urlop", "choroba", "L4"} {
+		if s := g.m.newSearch(typed); len(s.found) == 0 || s.all[s.found[0]].Item != "absences" {
+			t.Errorf("%q: got the hits %v, want the absences first", typed, s.found)
+		}
 	}
 }

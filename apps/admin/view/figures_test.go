@@ -25,6 +25,9 @@ func countedIn(s *office.State, msgs ...flow.Msg) flow.Model {
 		for _, i := range intents {
 			if ask, is := i.(statistics.Count); is {
 				answer, _ := ask.Answer(autumn.Figures)
+				for n := range answer.Reports {
+					answer.Reports[n].All.Flagged = answer.Reports[n].All.Visits / 100
+				}
 				m, _ = flow.Update(m, answer)
 			}
 		}

@@ -13,6 +13,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/figures"
 	"okienko/office/officetest"
 	"okienko/office/people"
@@ -218,6 +219,17 @@ func abused() day {
 	return d
 }
 
+// shortStaffed is the morning with one clerk on leave, and another who does not answer.
+func shortStaffed() day {
+	d, p := aMorning(), example()
+	monday := calendar.DateOf(morning.Time(), warsaw)
+	p.Revision, p.Absences = p.Revision+1, []plan.Absence{{Desk: "desk-12", From: monday, To: monday.AddDays(4)}}
+	d.ago(0, queue.FinishServing{Desk: "desk-12"})
+	d.ago(0, queue.AdoptPlan{Plan: p})
+	d.ago(0, queue.TakeDesk{Desk: "desk-2", Clerk: "Jan Nowak", Still: true, Presence: queue.Away})
+	return d.run()
+}
+
 // closedDay is an office that was closed early.
 func closedDay() day {
 	d := aMorning()
@@ -232,6 +244,7 @@ func nowScenes() map[string]flow.Model {
 	within := openDepartment("citizens")
 	return map[string]flow.Model{
 		"now":             watching(aMorning()),
+		"now-absent":      watching(shortStaffed()),
 		"now-visitors":    watching(abused()),
 		"now-no-tickets":  watching(crowded()),
 		"now-backlog":     watching(backlog(), within),

@@ -9,6 +9,7 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/lists"
 	"okienko/examples/lesznowola"
@@ -166,6 +167,13 @@ func translatedReason() flow.Model {
 		choose(name+"pl", 2), write(name+"uk", "По заяву до канцелярії"), choose(name+"uk", 0))
 }
 
+// absence is a department's only desk on leave, entered by somebody who may edit nothing but hours.
+func absence(more ...flow.Msg) flow.Model {
+	return as([]plan.Right{plan.EditHours}, append([]flow.Msg{
+		press(string(section.Hours)), press("part absences"), press("add absences"), pickIn("absences[0].desk", "desk-8"), write("absences[0].from", "20.11-4.12"),
+	}, more...)...)
+}
+
 // none is the example without staff.
 var none = func() plan.Plan {
 	p := example()
@@ -181,7 +189,8 @@ func setupScenes() map[string]flow.Model {
 		"setup-offer":         open("appointments"),
 		"setup-offer-none":    openIn(bare, "appointments"),
 		"setup-offer-no-room": openIn(unreachable, "appointments", pickIn("appointments", "appointments[2]"), write("appointments[2].minutes", "60")),
-		"setup-absence":       open("appointments", press("add absences"), pickIn("absences[0].desk", "desk-3"), write("absences[0].from", "21-31.12")),
+		"setup-absence":       absence(),
+		"setup-absence-apply": absence(press("changes")),
 		"setup-more":          open("services", pickIn("services", "services[4]"), choose("services[4].name.pl", 2), press("more")),
 		"setup-department":    open("departments", press("add departments"), write("name.pl", "Kultura i sport"), write("first_service.pl", "Dotacja dla klubu")),
 		"setup-unit":          open("sites", press("add units"), write("units[0].name.pl", "Dom Kultury")),

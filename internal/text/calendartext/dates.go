@@ -29,8 +29,35 @@ func ReadDate(text string, from calendar.Date) (calendar.Date, bool) {
 
 // ReadPastDate is like ReadDate, but a date without a year means its last occurrence up to today.
 func ReadPastDate(text string, today calendar.Date) (calendar.Date, bool) {
-	lastYear := calendar.Date{Year: today.Year - 1, Month: today.Month, Day: today.Day}
-	return ReadDate(text, lastYear.AddDays(1))
+	return ReadDate(text, startOfPastYear(today))
+}
+
+// startOfPastYear returns the first day of the twelve months that end today.
+func startOfPastYear(today calendar.Date) calendar.Date {
+	return calendar.Date{Year: today.Year - 1, Month: today.Month, Day: today.Day}.AddDays(1)
+}
+
+// ReadPastRange parses the two ends of a range as ReadPastDate does, but a range that includes today is the present
+// one. If the first end is at fault, first is zero.
+func ReadPastRange(from, to string, today calendar.Date) (first, last calendar.Date, ok bool) {
+	if first, ok = ReadPastDate(from, today); !ok {
+		return calendar.Date{}, calendar.Date{}, false
+	}
+	if last, ok = ReadDate(to, first); ok && isPresent(first, last, today) {
+		return first, last, true
+	}
+	last, ok = ReadPastDate(to, today)
+	return first, last, ok && !last.Before(first)
+}
+
+// isPresent reports whether a range includes today.
+func isPresent(first, last, today calendar.Date) bool {
+	return !today.Before(first) && !last.Before(today) && !looksSwapped(first, last)
+}
+
+// looksSwapped reports whether a range goes over New Year and nearly all the way round, as "20.11-10.11" does.
+func looksSwapped(first, last calendar.Date) bool {
+	return first.Year != last.Year && first.AddDays(maxDays-recentDays).Before(last)
 }
 
 // maxDays limits a range to one year; a longer one is treated as a typo.
@@ -38,7 +65,7 @@ const maxDays = 366
 
 // ReadDays parses a date as ReadDate does, or a range such as "24–31.12.2026", "24 grudnia - 2
 // stycznia" or "od 24.12 do 2.01.2027". It returns every day covered, or nil if the text is
-// invalid.
+// invalid. A range without a year that includes from is the present one.
 func ReadDays(text string, from calendar.Date) (days []calendar.Date) {
 	if d, ok := ReadDate(text, from); ok {
 		return []calendar.Date{d}
@@ -73,6 +100,17 @@ func ReadDays(text string, from calendar.Date) (days []calendar.Date) {
 	return nil
 }
 
+// ReadNearDays is like ReadDays, but days without a year that have only just passed are in the past.
+func ReadNearDays(text string, today calendar.Date) []calendar.Date {
+	days := ReadDays(text, today)
+	if days != nil && today.AddDays(maxDays/2).Before(days[0]) {
+		if recent := ReadDays(text, today.AddDays(-recentDays)); recent != nil {
+			return recent
+		}
+	}
+	return days
+}
+
 // partialDate is a date as it was written; omitted parts are zero.
 type partialDate struct {
 	year, month, day int
@@ -90,12 +128,17 @@ func resolveRange(a, b partialDate, from calendar.Date) (first, last calendar.Da
 			a.year--
 		}
 	}
+	if began, known := a.resolve(startOfPastYear(from)); known && !from.IsZero() {
+		if last, ok = b.resolve(began); ok && isPresent(began, last, from) {
+			return began, last, true
+		}
+	}
 	first, ok = a.resolve(from)
 	if !ok {
 		return first, last, false
 	}
 	last, ok = b.resolve(first)
-	return first, last, ok && !last.Before(first)
+	return first, last, ok && !last.Before(first) && (a.year != 0 || !looksSwapped(first, last))
 }
 
 // maxLeapGap is the maximum number of years between two leap days.

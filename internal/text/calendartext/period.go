@@ -222,7 +222,8 @@ func (r reader) twoMoments(a, b string) (p Period, ok bool) {
 	next, named := r.moment(a)
 	if nextWeek, _ := ReadMoment(a, today.AddDays(7)); named && nextWeek.Date == next.Date.AddDays(7) { // "jutro", "piątek"
 		p.From = next
-	} else if p.From, ok = ReadMoment(a, p.Until.Date.AddDays(2-maxDays)); !ok || p.From != next && p.From.Date.Before(today.AddDays(-maxDays/2)) {
+	} else if p.From, ok = ReadMoment(a, p.Until.Date.AddDays(2-maxDays)); !ok ||
+		p.From != next && p.From.Date.Before(today.AddDays(-maxDays/2)) && !isPresent(p.From.Date, p.Until.Date, today) {
 		return p, false // more likely the ends are swapped
 	}
 	if _, fromToday := daysAhead[fieldsOf(b)[0]]; !p.isOrdered() && !fromToday {

@@ -181,12 +181,11 @@ func (m Model) typedDays() [2]string {
 // typedFilter returns the filter entered in the form, or the ID of an invalid field.
 func (m Model) typedFilter() (f trace.Filter, fault string) {
 	today, days := m.today(), m.typedDays()
-	from, ok := calendartext.ReadPastDate(days[0], today)
-	if !ok {
+	from, to, ok := calendartext.ReadPastRange(days[0], days[1], today)
+	if from.IsZero() {
 		return f, fromID
 	}
-	to, ok := calendartext.ReadPastDate(days[1], today)
-	if !ok || to.Before(from) {
+	if !ok {
 		return f, toID
 	}
 	f = trace.Filter{

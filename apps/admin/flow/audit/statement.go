@@ -91,7 +91,10 @@ func (t statementWriter) answer() []phrase.Text {
 		order = phrase.Plural("skipped.went_first", len(t.Ahead), "Number", t.Number)
 	}
 	calls, missed := t.Calls(), t.Unanswered()
+	silent := slices.IndexFunc(t.Steps, func(s account.Step) bool { return s.What == account.CameToDesk || s.What == account.NoTicket })
 	switch {
+	case len(calls) == 0 && silent >= 0:
+		return []phrase.Text{order, t.byHandSentence(), phrase.T("skipped.without_call", "Time", t.clock(t.Steps[silent].At)), t.endSentence()}
 	case len(calls) == 0:
 		return []phrase.Text{order, t.byHandSentence(), phrase.T("skipped.never_called"), t.endSentence()}
 	case len(missed) > 0:
@@ -107,7 +110,7 @@ func (t statementWriter) answer() []phrase.Text {
 
 // byHandSentence does not let a choice at a desk pass for the work of the rules.
 func (t statementWriter) byHandSentence() (sentence phrase.Text) {
-	if n := len(t.aheadFor(account.ByHand)); n > 0 {
+	if n := len(t.aheadFor(account.ByHand)) + len(t.aheadFor(account.AtDesk)); n > 0 {
 		return phrase.Plural("skipped.by_hand", n)
 	}
 	return sentence

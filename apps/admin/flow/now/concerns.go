@@ -3,26 +3,40 @@ package now
 import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
-// Concerns names the departments whose people nobody calls. That is only a notice at first, since a clerk may be on
-// the way.
+// Concerns names the departments whose people nobody calls.
 func (m Model) Concerns(w section.Window) (all []section.Concern) {
 	if m.office == nil || !w.Current {
 		return nil
 	}
 	m.lang = w.Lang
 	for _, status := range m.statuses() {
-		if status.state != nobodyCalls {
+		if !m.needsAttention(status) {
 			continue
-		}
-		severity := section.Notice
-		if status.longest >= idleAfter {
-			severity = section.Broken
 		}
 		item := departmentItem + string(status.ID)
 		text := phrase.T("attention.nobody_calls", "Department", m.shortName(status.Department))
-		all = append(all, section.NewConcern(item, severity, text, section.Link("attention.do_queue", section.Now, item)))
+		all = append(all, section.NewConcern(item, section.Broken, text, section.Link("attention.do_queue", section.Now, item)))
 	}
 	return all
+}
+
+// needsAttention follows the rule by which the front office is told. Before queue.QuietLevel no desk reports that its
+// clerk is away, so the length of the wait must show it.
+func (m Model) needsAttention(status departmentStatus) bool {
+	return status.isUnnoticed || !m.office.Queue.AtLevel(queue.QuietLevel) && status.state == nobodyCalls && status.longest >= idleAfter
+}
+
+// unnoticed returns the departments in which somebody has waited too long for a desk that nobody attends.
+func (m Model) unnoticed() map[plan.DepartmentID]bool {
+	due := make(map[plan.DepartmentID]bool)
+	for _, u := range m.office.Queue.Unnoticed(m.now) {
+		if u.Due <= m.now {
+			due[u.Department] = true
+		}
+	}
+	return due
 }

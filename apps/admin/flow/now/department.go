@@ -135,11 +135,16 @@ func (m Model) deskRow(place plan.Desk, selected plan.DeskID) page.Row {
 // deskActivity says what goes on at a desk.
 func (m Model) deskActivity(d queue.Desk) phrase.Text {
 	s := &m.office.Queue
+	today, _ := m.today()
 	switch t, busy := s.InHand(d.ID); {
+	case !d.There() && s.Plan.Absent(d.ID, today):
+		return phrase.T("now.at.absent")
 	case !d.Taken():
 		return phrase.T("now.at.nobody")
-	case !d.There():
+	case d.Silent != 0:
 		return phrase.T("now.at.silent", "Time", m.clock(d.Silent))
+	case d.Away:
+		return phrase.T("now.at.away")
 	case busy && !s.Unanswered(t, m.now):
 		return phrase.T("now.at.serving", "Number", t.Number(), "Time", m.clock(m.now.Add(-s.VisitTime(t, m.now))))
 	case busy:
@@ -188,6 +193,9 @@ func (m Model) issuingText(id plan.ServiceID) (phrase.Text, bool) {
 			return phrase.T("now.stopped_until", "Time", m.clock(stop.Until)), true
 		}
 		return phrase.T("now.stopped_for_today"), true
+	}
+	if m.closedByAbsence(id) {
+		return m.reopeningText(id), false
 	}
 	offer := m.waits.offers[id]
 	return offerText(offer), offer.Refusal != nil && slices.Contains([]queue.Code{queue.NoDesk, queue.TooLate, queue.QuotaUsed}, offer.Refusal.Code)

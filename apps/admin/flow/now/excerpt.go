@@ -17,13 +17,13 @@ func excerpt(o *office.State) *office.State {
 	c.Queue = queue.State{
 		Now: s.Now, Plan: s.Plan, Day: s.Day, Level: s.Level, Desks: slices.Clone(s.Desks), Stops: slices.Clone(s.Stops),
 		Overflows: slices.Clone(s.Overflows), Messages: slices.Clone(s.Messages), InARow: slices.Clone(s.InARow),
-		Requests: slices.Clone(s.Requests),
+		Requests: slices.Clone(s.Requests), Attended: slices.Clone(s.Attended),
 	}
 	for i := range c.Queue.Desks {
 		c.Queue.Desks[i].Last = nil
 	}
 	s.Live(func(t queue.Ticket) {
-		t.Moves = nil
+		t.Moves = slices.Clone(t.Moves)
 		c.Queue.Tickets = append(c.Queue.Tickets, t)
 	})
 	c.Queue.Index()

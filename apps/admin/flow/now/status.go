@@ -22,6 +22,8 @@ type departmentStatus struct {
 	desks, openDesks int
 	isServed         bool         // some desk can call its tickets
 	lastWorked       queue.Moment // when a desk last had a ticket
+	isUnnoticed      bool         // see Model.unnoticed
+	isAbsent         bool         // absences close all its services
 	hasClerkOnBreak  bool
 	isOffered        bool // some service issues tickets
 	hasForecast      bool // wait is known
@@ -39,6 +41,7 @@ type state string
 const (
 	working     state = ""
 	closed      state = "closed"
+	absent      state = "absent"
 	nobodyCalls state = "nobody" // people wait, and are not being called
 	noTickets   state = "no_tickets"
 	onBreak     state = "break"
@@ -49,10 +52,10 @@ const (
 // statuses returns the status of every department, in plan order.
 func (m Model) statuses() []departmentStatus {
 	s := &m.office.Queue
-	callers, waiting := s.Callers(m.now), m.waitingByDepartment()
+	callers, waiting, unnoticed := s.Callers(m.now), m.waitingByDepartment(), m.unnoticed()
 	all := make([]departmentStatus, len(s.Plan.Departments))
 	for i, d := range s.Plan.Departments {
-		all[i] = m.newStatus(d, callers, waiting[d.ID])
+		all[i] = m.newStatus(d, callers, waiting[d.ID], unnoticed[d.ID])
 	}
 	return all
 }
@@ -76,11 +79,11 @@ func (m Model) waitingByDepartment() map[plan.DepartmentID][]*queue.Ticket {
 
 // statusOf computes the status of a department.
 func (m Model) statusOf(d plan.Department) departmentStatus {
-	return m.newStatus(d, m.office.Queue.Callers(m.now), m.waitingByDepartment()[d.ID])
+	return m.newStatus(d, m.office.Queue.Callers(m.now), m.waitingByDepartment()[d.ID], m.unnoticed()[d.ID])
 }
 
-func (m Model) newStatus(d plan.Department, callers queue.Callers, waiting []*queue.Ticket) departmentStatus {
-	s, status := &m.office.Queue, departmentStatus{Department: d, waiting: waiting}
+func (m Model) newStatus(d plan.Department, callers queue.Callers, waiting []*queue.Ticket, isUnnoticed bool) departmentStatus {
+	s, status := &m.office.Queue, departmentStatus{Department: d, waiting: waiting, isUnnoticed: isUnnoticed}
 	for i := range s.Plan.Services {
 		if service := &s.Plan.Services[i]; service.Department == d.ID {
 			m.addService(&status, service)
@@ -104,6 +107,7 @@ func (m Model) newStatus(d plan.Department, callers queue.Callers, waiting []*qu
 	}
 	status.lastWorked = max(status.lastWorked, s.Day.Opens)
 	status.isServed = status.openDesks > 0 || slices.ContainsFunc(status.services, callers.Serve) // another department may help
+	status.isAbsent = m.closedByAbsence(status.services...)
 	status.state = status.stateAt(m.now, s.Day.Open)
 	return status
 }
@@ -153,6 +157,10 @@ const (
 
 func (status *departmentStatus) stateAt(now queue.Moment, isDayOpen bool) state {
 	switch isIdle := status.longest >= idleAfter && status.lastWorked <= now.Add(-idleAfter); {
+	case status.isUnnoticed:
+		return nobodyCalls
+	case status.isAbsent && len(status.waiting) == 0:
+		return absent
 	case isDayOpen && status.breakEnds != 0 && !status.isOffered:
 		return middayBreak
 	case isDayOpen && len(status.waiting) > 0 && (!status.isServed || isIdle):
@@ -206,7 +214,7 @@ func (status *departmentStatus) urgency() int {
 	switch tone := max(status.longestTone(), status.outlookTone()); {
 	case tone >= page.Strong:
 		return int(tone)
-	case status.state == closed && len(status.waiting) == 0:
+	case status.state == absent, status.state == closed && len(status.waiting) == 0:
 		return -1
 	}
 	return 0
@@ -216,6 +224,8 @@ func (status *departmentStatus) urgency() int {
 func (m Model) outlookText(status departmentStatus) phrase.Text {
 	text := status.issuance.notice()
 	switch {
+	case status.state == absent:
+		text = m.reopeningText(status.services...)
 	case status.state == middayBreak:
 		text = phrase.T("now.state.midday", "Time", m.clock(status.breakEnds))
 	case status.state == nobodyCalls, text.Empty() && status.state != working:
@@ -237,7 +247,7 @@ func (status *departmentStatus) notes() []page.Block {
 		return nil
 	case status.outlookTone() == page.Bad:
 		b.Weight = page.Alarm
-	case status.state != closed && status.state != middayBreak:
+	case status.state != closed && status.state != absent && status.state != middayBreak:
 		b.Weight = page.Warning
 	}
 	return []page.Block{b}

@@ -131,9 +131,8 @@ func (r report) span(today calendar.Date) (from, to calendar.Date) {
 	case lastWeek:
 		return today.AddDays(-6), today
 	}
-	from, begins := calendartext.ReadPastDate(r.typed[fromID], today)
-	to, ends := calendartext.ReadPastDate(r.typed[toID], today)
-	if !begins || !ends || to.Before(from) {
+	from, to, ok := calendartext.ReadPastRange(r.typed[fromID], r.typed[toID], today)
+	if !ok {
 		return calendar.Date{}, calendar.Date{}
 	}
 	return from, to

@@ -1,17 +1,23 @@
 package setup
 
 import (
+	"slices"
+	"strings"
+
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
+
+const absencesPart = "absences"
 
 func absencesList() list {
 	at := func(p *plan.Plan, i int) *plan.Absence { return &p.Absences[i] }
 	return listOf(list{
-		path: "absences", kind: "absence", glyph: "pause", isSorted: true,
+		path: "absences", kind: "absence", isSorted: true, columns: []string{"desk", "date"}, emptyKey: "setup.nothing_yet_absences",
 		key: func(p *plan.Plan, i int) string { return string(at(p, i).Desk) + " " + at(p, i).From.String() },
 		row: func(p *plan.Plan, i int, _ string) page.Row {
 			d, known := p.Desk(at(p, i).Desk)
@@ -27,7 +33,7 @@ func absencesList() list {
 				label: "absent", hasCalendar: true, hintKey: "setup.several_days", parseErrorKey: "setup.fault_date",
 				get: func(p *plan.Plan) string { return absenceDays(*at(p, i)) },
 				set: func(p *plan.Plan, text string, today calendar.Date) bool {
-					days := calendartext.ReadDays(text, today)
+					days := calendartext.ReadNearDays(text, today)
 					if days != nil {
 						at(p, i).From, at(p, i).To = days[0], days[len(days)-1]
 					}
@@ -36,7 +42,7 @@ func absencesList() list {
 			})
 			return f.fields
 		},
-		notes: func(pb *pageBuilder, _ int) { pb.SmallPrint(phrase.T("setup.absence_hint")) },
+		notes: (*pageBuilder).absenceNotes,
 	}, func(p *plan.Plan) *[]plan.Absence { return &p.Absences }, func(*plan.Plan, string, plan.Absence) plan.Absence { return plan.Absence{} })
 }
 
@@ -48,4 +54,78 @@ func absenceDays(a plan.Absence) string {
 		return calendartext.Date(a.From)
 	}
 	return calendartext.Date(a.From) + "–" + calendartext.Date(a.To)
+}
+
+// absenceNotes says what the absence of a form closes.
+func (pb *pageBuilder) absenceNotes(i int) {
+	switch a := pb.draft.Absences[i]; {
+	case a.Desk == "" || a.From.IsZero():
+	case a.To.Before(pb.today()):
+		pb.Note(page.Info, phrase.T("setup.absence_over")).ID = closesID
+	case !pb.closingNote(&pb.draft, a):
+		pb.Note(page.Info, phrase.T("setup.absence_closes_nothing")).ID = closesID
+	}
+	pb.SmallPrint(phrase.T("setup.absence_hint"))
+}
+
+// newAbsenceNotes says what the absences close that a plan adds or changes.
+func (pb *pageBuilder) newAbsenceNotes(next *plan.Plan) {
+	pb.closingNote(next, slices.DeleteFunc(slices.Clone(next.Absences), func(a plan.Absence) bool { return slices.Contains(pb.base.Absences, a) })...)
+}
+
+const closesID = "closes"
+
+// closingNote says which services some absences close and when, and reports whether there are any.
+func (pb *pageBuilder) closingNote(p *plan.Plan, absences ...plan.Absence) bool {
+	var periods, sentences []string
+	names := make(map[string][]string)
+	for _, a := range absences {
+		desk, _ := p.Desk(a.Desk)
+		for _, id := range desk.Services {
+			service, _ := p.Service(id)
+			for _, days := range closedPeriods(p, id, a, pb.today()) {
+				if names[days] == nil {
+					periods = append(periods, days)
+				}
+				if name := service.Name.In(pb.lang); !slices.Contains(names[days], name) {
+					names[days] = append(names[days], name)
+				}
+			}
+		}
+	}
+	if periods == nil {
+		return false
+	}
+	for _, days := range periods {
+		sentences = append(sentences, say(pb.lang, phrase.T("setup.absence_closes", "Days", days, "Services", strings.Join(names[days], "; "))))
+	}
+	text := phrase.Words(strings.Join(sentences, " "))
+	if pb.level < queue.QuietLevel {
+		text = phrase.T("setup.absence_needs_upgrade")
+	}
+	pb.Note(page.Info, text).ID = closesID
+	return true
+}
+
+// maxClosedDays bounds the search, since an office file can hold an absence of any length.
+const maxClosedDays = 3 * 366
+
+// closedPeriods returns the ranges of an absence's days, from today on, on which a service has no other desk.
+func closedPeriods(p *plan.Plan, id plan.ServiceID, a plan.Absence, today calendar.Date) (all []string) {
+	if a.From.Before(today) {
+		a.From = today
+	}
+	if limit := a.From.AddDays(maxClosedDays); limit.Before(a.To) {
+		a.To = limit
+	}
+	for day := a.From; !a.To.Before(day); day = day.AddDays(1) {
+		first := day
+		for !a.To.Before(day) && queue.AbsentOn(p, id, day) {
+			day = day.AddDays(1)
+		}
+		if day != first {
+			all = append(all, absenceDays(plan.Absence{From: first, To: day.AddDays(-1)}))
+		}
+	}
+	return all
 }

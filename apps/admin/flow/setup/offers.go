@@ -13,7 +13,7 @@ import (
 
 func offersList() list {
 	return listOf(list{
-		path: "appointments", kind: "offer", glyph: "calendar", columns: []string{"service", "details"}, emptyKey: "setup.nothing_yet_offers",
+		path: "appointments", kind: "offer", columns: []string{"service", "details"}, emptyKey: "setup.nothing_yet_offers",
 		key: func(p *plan.Plan, i int) string { return string(p.Appointments[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			o := p.Appointments[i]

@@ -95,15 +95,15 @@ func TestThePreviewFollowsTheFormAndSaysWhyNobodyFits(t *testing.T) {
 func TestAnAbsenceTakesTheDaysOfAnOffer(t *testing.T) {
 	p := offering()
 	w := sit(t, p)
-	w.open("appointments")
+	w.open(absencesPart)
 	w.press(addID + "absences")
 	w.pick("absences[0].desk", string(p.Desks[0].ID))
 	w.write("absences[0].from", "24.11-31.12")
-	w.row("appointments[0]")
+	w.open("appointments")
 	if got := w.reads("no_room"); !strings.Contains(got, "these desks are absent") {
 		t.Errorf("the preview says %q, want that the desks are absent", got)
 	}
-	w.row("absences[0]")
+	w.open(absencesPart)
 	w.write("absences[0].from", w.block("absences[0].from").Value) // what it shows, it reads
 	w.apply()
 	want := []plan.Absence{{Desk: p.Desks[0].ID, From: nextMonday.AddDays(-6), To: nextMonday.AddDays(31)}}

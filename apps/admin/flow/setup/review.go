@@ -130,9 +130,10 @@ func (pb *pageBuilder) undoPage(isSimulated bool) {
 	pb.Page.Buttons = []screen.Item{pb.backButton(pb.goBack), undo}
 }
 
-// effectNotes says what a plan does to today's hours, to stored names and to waiting times.
+// effectNotes says what a plan does to today's hours, to the services of absent desks, to stored names and to waiting times.
 func (pb *pageBuilder) effectNotes(next *plan.Plan, isSimulated bool) {
 	pb.todayNote(next.Hours)
+	pb.newAbsenceNotes(next)
 	pb.erasureNote(next)
 	if isSimulated {
 		pb.simulationNote()

@@ -40,12 +40,15 @@ func (m Model) Hits() (all []section.Hit) {
 	return all
 }
 
-// partWords lets the crest be found as a logo too.
+// partWords lets the crest be found as a logo too, and absences as leave or illness.
 func (m Model) partWords(p part) []string {
-	if p.id != brandPart {
-		return nil
+	switch p.id {
+	case brandPart:
+		return []string{say(m.lang, phrase.T("brand.crest"))}
+	case absencesPart:
+		return []string{say(m.lang, phrase.T("synonyms.absences"))}
 	}
-	return []string{say(m.lang, phrase.T("brand.crest"))}
+	return nil
 }
 
 // otherWords lets a service be found in every language.

@@ -89,7 +89,7 @@ func (m Model) tablesDocument() screen.Document {
 	q := m.shown.Questions[detail]
 	d := screen.Document{
 		Title: phrase.T("figures.title"), Under: []phrase.Text{m.officeName(), periodOf(q).text(), m.department(q.Department)},
-		Notes: append(m.overtakings(), m.timedFromCall()...), Gaps: m.warnings(),
+		Notes: slices.Concat(m.overtakings(), m.timedFromCall(), m.notTimed()), Gaps: m.warnings(),
 	}
 	for _, t := range topics {
 		if t.id != summaryID && m.hasData(t) {

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -99,6 +100,8 @@ func TestTheReportIsTwoPagesAndTheWorkbookOpensOnIt(t *testing.T) {
 	} {
 		g := open(t, c.town)
 		g.pick(periodID, c.days)
+		all := &g.m.shown.reports[parts].All
+		all.Flagged = all.Visits / 100 // adds a row
 		for _, lang := range i18n.Codes() {
 			g.m.w.Lang = lang
 			var pdf, xlsx bytes.Buffer
@@ -123,5 +126,22 @@ func TestTheReportIsTwoPagesAndTheWorkbookOpensOnIt(t *testing.T) {
 			same(t, strings.Contains(top, g.m.say(card.Label)+"|"+g.m.say(card.Value)+"|"), true)
 			same(t, strings.Contains(top, g.m.say(g.m.asOf())), name == "unfinished")
 		}
+	}
+}
+
+func TestEveryReportCountsTheVisitsThatWereNotTimed(t *testing.T) {
+	for _, untimed := range []int{0, 7} {
+		g := open(t, town)
+		isNote := func(text phrase.Text) bool { return strings.Contains(g.m.say(text), "Visits not timed: ") }
+		for _, topic := range []string{summaryID, servingID, desksID} {
+			g.press(topic)
+			c := g.answer()
+			c.Reports[detail].All.Flagged, c.Reports[parts].All.Flagged = untimed, untimed
+			g.tell(c)
+			same(t, slices.ContainsFunc(g.page().Blocks(), func(b page.Block) bool { return isNote(b.Text) }), untimed > 0)
+		}
+		same(t, slices.ContainsFunc(g.m.tablesDocument().Notes, isNote), untimed > 0)
+		isRow := func(row []phrase.Cell) bool { return g.m.say(row[0].Words) == "Not timed" && row[1].Number == untimed }
+		same(t, slices.ContainsFunc(g.m.summary().Numbers.Rows, isRow), untimed > 0)
 	}
 }

@@ -126,9 +126,8 @@ func (m Model) showPeriod(p period) (Model, []Intent) {
 
 // showTypedPeriod turns to the typed dates. Without a last day, the period is the first alone.
 func (m Model) showTypedPeriod() (Model, []Intent) {
-	from, okFrom := calendartext.ReadPastDate(m.typedDates[fromID], m.today())
-	to, okTo := calendartext.ReadPastDate(cmp.Or(strings.TrimSpace(m.typedDates[toID]), m.typedDates[fromID]), m.today())
-	m.hasWrongDates = !okFrom || !okTo || to.Before(from)
+	from, to, ok := calendartext.ReadPastRange(m.typedDates[fromID], cmp.Or(strings.TrimSpace(m.typedDates[toID]), m.typedDates[fromID]), m.today())
+	m.hasWrongDates = !ok
 	if m.hasWrongDates || periodOf(m.question) == (period{from, to}) {
 		return m, nil
 	}

@@ -163,7 +163,8 @@ func (pb *pageBuilder) addSummary() {
 	cards := builder.Map(pb.cards(), func(c screen.Card) page.Row { return page.Row{Text: c.Label, End: c.Value, Detail: c.Change} })
 	pb.UseColumn(&pb.Page.Top)
 	pb.Add(page.Block{Kind: page.Stats, ID: "cards", Rows: cards})
-	pb.Add(page.Block{Kind: page.Quiet, ID: "basis", Text: pb.comparisonText()})
+	basis := i18n.SayAll(pb.w.Lang, append([]phrase.Text{pb.comparisonText()}, pb.notTimed()...))
+	pb.Add(page.Block{Kind: page.Quiet, ID: "basis", Text: phrase.Words(basis)})
 
 	days := pb.timeline()
 	pb.UseColumn(&pb.Page.Left)
@@ -188,7 +189,11 @@ func (pb *pageBuilder) addTopic() {
 	pb.Add(pb.tableBlock(t))
 	switch pb.topic.id {
 	case servingID:
-		for _, note := range pb.timedFromCall() {
+		for _, note := range append(pb.timedFromCall(), pb.notTimed()...) {
+			pb.SmallPrint(note)
+		}
+	case desksID:
+		for _, note := range pb.notTimed() {
 			pb.SmallPrint(note)
 		}
 	case queueID:

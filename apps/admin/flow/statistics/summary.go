@@ -16,7 +16,7 @@ import (
 // The measures of the summary: on cards, and in the table below them.
 var (
 	headlineMeasures = []measure{peopleServed, waitMean, servingMean, unserved}
-	furtherMeasures  = []measure{issued, waitNinetieth, booked, noShows}
+	furtherMeasures  = []measure{issued, waitNinetieth, booked, noShows, flagged}
 )
 
 // summary returns what the printed report and the workbook's first sheet hold.

@@ -25,6 +25,7 @@ type topic struct {
 const (
 	summaryID = "summary"
 	servingID = "serving"
+	desksID   = "desks"
 	queueID   = "queue"
 	fairID    = "fair"
 )
@@ -36,7 +37,7 @@ var topics = []topic{
 	{id: servingID, columns: []measure{servingMean, servingNinetieth, wayMean, parkedMean, stayMean}, charted: []measure{servingMean, servingNinetieth}},
 	{id: "outcome", columns: []measure{done, notPossible, notRecorded, servicesDone}, charted: []measure{done}},
 	{
-		id: "desks", columns: []measure{deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak}, charted: []measure{deskBusy, deskPresent},
+		id: desksID, columns: []measure{deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak}, charted: []measure{deskBusy, deskPresent},
 		unfitGroupings: []figures.By{figures.ByService, figures.ByClass, figures.BySource}, fallbackGrouping: figures.ByDesk,
 	},
 	{id: queueID},
@@ -130,4 +131,13 @@ func (m Model) timedFromCall() []phrase.Text {
 		return nil
 	}
 	return []phrase.Text{phrase.T("figures.from_call_note", "Some", strconv.Itoa(all.FromCall), "All", strconv.Itoa(all.Serving.Count))}
+}
+
+// notTimed says how many visits were not timed, if there are any.
+func (m Model) notTimed() []phrase.Text {
+	all := &m.shown.reports[detail].All
+	if all.Flagged == 0 {
+		return nil
+	}
+	return []phrase.Text{phrase.T("figures.untimed_note", "Some", strconv.Itoa(all.Flagged), "All", strconv.Itoa(all.Visits))}
 }

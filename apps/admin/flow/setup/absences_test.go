@@ -1,0 +1,77 @@
+package setup
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// atAbsences opens the absences of an office without appointments, whose first two desks alone serve passports.
+func atAbsences(t *testing.T, level int) *manager {
+	p := town()
+	for i := range p.Desks {
+		d := &p.Desks[i]
+		d.Services = slices.DeleteFunc(slices.Clone(d.Services), func(id plan.ServiceID) bool { return id == "passport" })
+		if i < 2 {
+			d.Services = []plan.ServiceID{"passport"}
+		}
+	}
+	w := sit(t, p)
+	w.office.Machines.Level = level
+	w.hear()
+	w.open(absencesPart)
+	return w
+}
+
+func (w *manager) addAbsence(desk int, days string) {
+	path := itemPath("absences", len(w.m.draft.Absences))
+	w.press(addID + "absences")
+	w.pick(path+".desk", string(w.m.draft.Desks[desk].ID))
+	w.write(path+".from", days)
+}
+
+func (w *manager) wantClosing(want string) {
+	w.t.Helper()
+	if got := w.reads(closesID); !strings.Contains(got, want) {
+		w.t.Fatalf("got the note %q, want %q", got, want)
+	}
+}
+
+func TestAnAbsenceThatHasBegunSaysWhatItClosesAndCanEndEarly(t *testing.T) {
+	w := atAbsences(t, queue.QuietLevel)
+	w.addAbsence(0, "16-27.11")
+	w.wantClosing("closes no service")
+	w.addAbsence(1, "20.11-4.12")
+	const want = "Closed 23.11.2026–27.11.2026, unless somebody stands in: Pas"
+	w.wantClosing(want)
+	w.press(changesID)
+	w.wantClosing(want)
+	w.open(absencesPart)
+	before := w.office.Queue.Plan
+	w.apply()
+	p := &w.office.Queue.Plan
+	if !queue.AbsentOn(p, "passport", w.m.today()) {
+		t.Fatalf("got the absences %+v, want both desks absent today", p.Absences)
+	}
+	if before.Absences, before.Revision = p.Absences, p.Revision; !reflect.DeepEqual(before, *p) {
+		t.Errorf("got the plan %+v, want no other change, which could need another right", *p)
+	}
+	w.open(absencesPart)
+	w.row("absences[1]")
+	w.write("absences[1].from", "20-22.11")
+	w.wantClosing("is over")
+	if w.apply(); queue.AbsentOn(p, "passport", w.m.today()) {
+		t.Errorf("got the absences %+v, want a desk back", p.Absences)
+	}
+}
+
+func TestAnAbsencePromisesNoClosingBeforeTheUpgrade(t *testing.T) {
+	w := atAbsences(t, queue.QuietLevel-1)
+	w.addAbsence(0, "24.11")
+	w.addAbsence(1, "24.11")
+	w.wantClosing("upgraded")
+}
