@@ -104,12 +104,23 @@ type timeline struct {
 	desk  plan.DeskID
 	hands []held
 	waits []held
+	home  []held // while it had ended
+	night []held // waits that were kept for the next day
+	calls []call
 
+	longCall []int // legs with a call that was left open
 	fromCall []int // legs with a visit whose start nobody marked
+}
+
+// call is a move that calls a ticket.
+type call struct {
+	queue.Move
+	leg int
 }
 
 // held is an interval at a desk or in a service's queue.
 type held struct {
+	leg      int
 	desk     plan.DeskID
 	service  plan.ServiceID
 	from, to queue.Moment
@@ -133,6 +144,15 @@ func timelineOf(t history.Ticket, until queue.Moment) timeline {
 			continue
 		}
 		now = now.leave(t, m.At)
+		if m.What == "ticket_kept" && now.what != m.What {
+			now.night = append(slices.Clip(now.night), held{from: now.since, to: m.At})
+		}
+		if now.phase == queue.Called && !m.FromCall && m.At.Since(now.since) >= 20*time.Minute {
+			now.longCall = append(slices.Clip(now.longCall), now.leg)
+		}
+		if m.Phase == queue.Called {
+			now.calls = append(slices.Clip(now.calls), call{m, now.leg})
+		}
 		if m.FromCall {
 			now.fromCall = append(slices.Clip(now.fromCall), now.leg)
 		}
@@ -147,9 +167,14 @@ func timelineOf(t history.Ticket, until queue.Moment) timeline {
 
 func (l timeline) leave(t history.Ticket, at queue.Moment) timeline {
 	l.hands, l.waits = l.hands[:len(l.hands):len(l.hands)], l.waits[:len(l.waits):len(l.waits)]
+	if l.what == "ticket_kept" {
+		l.night = append(slices.Clip(l.night), held{from: l.since, to: at})
+	}
 	switch {
+	case l.phase != "" && !l.phase.Live():
+		l.home = append(slices.Clip(l.home), held{from: l.since, to: at})
 	case l.phase == queue.Called || l.phase == queue.Serving:
-		l.hands = append(l.hands, held{desk: l.desk, from: l.since, to: at})
+		l.hands = append(l.hands, held{leg: l.leg, desk: l.desk, from: l.since, to: at})
 	case l.phase == queue.Waiting && l.what != "ticket_absent" && l.leg < len(t.Legs):
 		l.waits = append(l.waits, held{service: t.Legs[l.leg].Service, from: l.since, to: at})
 	}
@@ -162,9 +187,27 @@ type naiveVisit struct {
 	ticket      *history.Ticket
 	first, last bool
 	fromCall    bool
+	untimed     bool
+	allTimed    bool // this leg and those before it
+	offline     bool
+	silent      string // why no display announced its first call
+	home        []held
 }
 
-func (v naiveVisit) called() bool { return v.Calls > 0 }
+// atHome returns how much of a period the resident spent at home.
+func (v naiveVisit) atHome(from, to queue.Moment) (sum queue.Moment) {
+	for _, h := range v.home {
+		sum += max(0, min(to, h.to)-max(from, h.from))
+	}
+	return sum
+}
+
+// inOffice returns the other seconds of the period.
+func (v naiveVisit) inOffice(from, to queue.Moment) int {
+	return max(0, int(to-from-v.atHome(from, to))/1000)
+}
+
+func (v naiveVisit) called() bool { return v.Calls > 0 && v.silent != queue.CameWithoutTicket }
 func (v naiveVisit) served() bool { return v.StartedAt != 0 }
 func (v naiveVisit) open() bool   { return v.Ended == 0 }
 
@@ -177,7 +220,7 @@ func (v naiveVisit) from() queue.Moment {
 }
 
 // wait returns the time until the first call.
-func (v naiveVisit) wait() int { return max(0, int(v.FirstCalled-v.from())/1000) }
+func (v naiveVisit) wait() int { return v.inOffice(v.from(), v.FirstCalled) }
 
 // everything is the key of the total row.
 const everything = "*"
@@ -290,6 +333,9 @@ func (p naiveFigures) report(q figures.Question) figures.Report {
 	seen := map[string]bool{}
 	for _, v := range p.visits() {
 		seen[p.keyOf(q.By, v)] = true
+		if v.untimed && q.By == figures.ByClerk {
+			seen[""] = true
+		}
 	}
 	for _, v := range p.allVisits() {
 		for _, d := range v.Done {
@@ -363,9 +409,24 @@ func (p naiveFigures) allVisits() []naiveVisit {
 	var list []naiveVisit
 	for i := range p.day.Tickets {
 		t := &p.day.Tickets[i]
-		fromCall := timelineOf(*t, p.now).fromCall
+		l, allTimed := timelineOf(*t, p.now), true
+		for _, h := range l.night {
+			l.home = append(l.home, held{from: h.from, to: min(h.to, p.day.Opens)})
+		}
 		for n, leg := range t.Legs {
-			list = append(list, naiveVisit{Leg: leg, ticket: t, first: n == 0, last: n == len(t.Legs)-1, fromCall: slices.Contains(fromCall, n)})
+			v := naiveVisit{Leg: leg, ticket: t, first: n == 0, last: n == len(t.Legs)-1, fromCall: slices.Contains(l.fromCall, n), home: l.home}
+			v.untimed = leg.Flagged || slices.Contains(l.longCall, n)
+			allTimed = allTimed && !v.untimed
+			v.allTimed = allTimed
+			for _, c := range slices.Backward(l.calls) {
+				if c.leg == n {
+					v.silent, v.offline = c.Reason, v.offline || c.What == "call_replayed"
+				}
+			}
+			if n > 0 && t.Legs[n-1].How == queue.LegContinued { // it began without any call
+				v.silent = ""
+			}
+			list = append(list, v)
 		}
 	}
 	return list
@@ -386,6 +447,9 @@ func (p naiveFigures) figures(by figures.By, key string) figures.Figures {
 	var wait, way, serving, parked, stay, off []int
 	people := map[queue.TicketID]bool{}
 	for _, v := range p.visits() {
+		if v.untimed && (by == figures.ByClerk && key == "" || by != figures.ByClerk && p.keyOf(by, v) == key) {
+			f.Flagged++
+		}
 		if p.keyOf(by, v) != key {
 			continue
 		}
@@ -414,28 +478,27 @@ func (p naiveFigures) figures(by figures.By, key string) figures.Figures {
 		default:
 			f.Left++
 		}
-		if v.Flagged {
-			f.Flagged++
+		if v.offline {
 			continue
 		}
 		if v.called() {
 			wait = append(wait, v.wait())
 		}
-		if v.served() && !v.open() {
+		if v.served() && !v.open() && !v.untimed {
 			serving = append(serving, int(v.ServedMillis/1000))
 			if v.fromCall {
 				f.FromCall++
-			} else if v.called() {
+			} else if v.called() && v.silent == "" {
 				way = append(way, int(v.WayMillis/1000))
 			}
-			if v.last {
-				stay = append(stay, max(0, int(v.Ended-max(v.ticket.Issued, v.ticket.Booked))/1000))
+			if v.last && v.allTimed {
+				stay = append(stay, v.inOffice(max(v.ticket.Issued, v.ticket.Booked), v.Ended))
 			}
 		}
-		if v.ParkedMillis >= 1000 && !v.open() {
+		if v.ParkedMillis >= 1000 && !v.open() && !v.untimed {
 			parked = append(parked, int(v.ParkedMillis/1000))
 		}
-		if told := v.ticket.Told; told != nil && v.first && v.called() {
+		if told := v.ticket.Told; told != nil && v.first && v.called() && v.atHome(v.from(), v.FirstCalled) < 1000 {
 			middle := (told.From + told.To) * 30
 			off = append(off, middle-v.wait())
 			if minutes := v.wait() / 60; told.From <= minutes && minutes <= told.To {
@@ -568,6 +631,7 @@ func (p naiveFigures) desks(by figures.By, key string) (all figures.Desks) {
 			}
 			r, b, i, e := int(rest[hour]/1000), int(busy[hour]/1000), int(idle[hour]/1000), int(empty[hour]/1000)
 			all.Present, all.Break, all.Busy, all.Idle, all.Empty = all.Present+r+b+i+e, all.Break+r, all.Busy+b, all.Idle+i, all.Empty+e
+			all.Busy -= p.untimed(seen, a, hour)
 		}
 	}
 	return all
@@ -632,6 +696,20 @@ func (p naiveFigures) busy(seen []timeline, desk plan.DeskID, at queue.Moment) b
 	return false
 }
 
+// untimed returns the seconds of an hour of attendance that went on visits which were not timed.
+func (p naiveFigures) untimed(seen []timeline, a queue.Attendance, hour int) (seconds int) {
+	begins := queue.At(p.day.Opens.Time().Truncate(24 * time.Hour)).Add(time.Duration(hour) * time.Hour)
+	from, to := max(begins, a.Began, p.day.Opens), min(begins.Add(time.Hour), p.ends(a), p.day.Closes)
+	for i, l := range seen {
+		for _, h := range l.hands {
+			if h.desk == a.Desk && (p.day.Tickets[i].Legs[h.leg].Flagged || slices.Contains(l.longCall, h.leg)) {
+				seconds += max(0, int(min(to, h.to)-max(from, h.from))/1000)
+			}
+		}
+	}
+	return seconds
+}
+
 func (p naiveFigures) awaited(seen []timeline, desk plan.DeskID, at queue.Moment) bool {
 	for _, l := range seen {
 		for _, h := range l.waits {
@@ -688,8 +766,8 @@ func (p naiveFigures) waitsAt(v naiveVisit, midnight time.Time, second int) bool
 	case v.served():
 		return false
 	}
-	from := int(v.from().Time().Sub(midnight) / time.Second)
-	return from <= second && second < from+max(0, int(to-v.from())/1000)
+	from := int(v.from().Time().Sub(midnight)/time.Second) + int(v.atHome(v.from(), to)/1000)
+	return from <= second && second < from+v.inOffice(v.from(), to)
 }
 
 func (p naiveFigures) fair() []figures.Fair {
@@ -698,7 +776,7 @@ func (p naiveFigures) fair() []figures.Fair {
 		var waits []int
 		longest, said := -1, figures.Overtaking{}
 		for _, v := range p.visits() {
-			if v.ticket.Class == class && !v.Flagged {
+			if v.ticket.Class == class && !v.offline {
 				if v.called() {
 					waits = append(waits, v.wait())
 				}

@@ -77,7 +77,7 @@ type town struct {
 	live   public.Live // what the web program knows
 	faults []string
 
-	eventful bool // since the last refresh
+	published uint64 // seq at the last refresh
 }
 
 func newTown(seed uint64, level int) *town {
@@ -104,9 +104,7 @@ func (t *town) do(c office.Command) office.Answer {
 		return office.Answer{Refusal: &queue.Refusal{Code: queue.NeedsUpdate}}
 	}
 	t.seq++
-	step := t.Apply(office.Envelope{At: t.now, Client: "town", Seq: t.seq, Level: t.level, Command: c})
-	t.eventful = t.eventful || len(step.Events()) > 0
-	return step.Answer
+	return t.Apply(office.Envelope{At: t.now, Client: "town", Seq: t.seq, Level: t.level, Command: c}).Answer
 }
 
 func (t *town) must(c office.Command) {
@@ -133,10 +131,10 @@ func (t *town) refresh() {
 	if due, some := t.NextTimer(); some && due <= t.now {
 		t.do(queue.PassTime{})
 	}
-	if t.eventful { // a display gets no other news
+	if t.published != t.seq { // a display gets news only after a command
 		t.hall, _ = hallflow.Update(t.hall, feed.News{State: t.State, Now: t.now})
 	}
-	t.eventful = false
+	t.published = t.seq
 	t.hall, _ = hallflow.Update(t.hall, feed.Tick{Now: t.now})
 	f := forecast.Of(&t.Queue, t.now)
 	t.live = public.Read(t.State, t.now).With(&f)

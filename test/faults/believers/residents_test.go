@@ -65,7 +65,7 @@ func (w *week) walkIn(tile int, needs ...queue.Need) *resident {
 }
 
 // forHolders matches all that the hall's line of a queue may say to somebody who will be called.
-var forHolders = regexp.MustCompile(`^\d+ (person|people)$|\d.* (min|h)$|^at once$|break|^no one serving$|new tickets|^tickets from|^we may run out of time$`)
+var forHolders = regexp.MustCompile(`^\d+ (person|people)$|\d.* (min|h)$|^at once$|break|^no one serving$|new tickets|^tickets from|^we may run out of time$|^ask |^longer than usual$`)
 
 // compare checks that all channels tell a holder the same, and tell it in time.
 func (w *week) compare(r *resident) {
@@ -126,7 +126,7 @@ func (w *week) obey(r *resident) {
 		}
 		w.seen["reported back"]++
 		w.refresh()
-	case has("Not served?", "When you are back", "put you back", "ask a member of staff"):
+	case has("Not served?", "When you are back", "Come back to desk", "put you back", "ask a member of staff"):
 		r.asks = true
 	case has("Your visit is over", "no longer valid"):
 		r.gone = true
