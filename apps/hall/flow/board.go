@@ -230,7 +230,9 @@ func (m Model) shownCalls() []call {
 // resident is being served.
 func (m Model) caption(c call) phrase.Text {
 	switch {
-	case c.state == withdrawn, c.state == parked:
+	case c.state == parked:
+		return phrase.T("hall.on_hold")
+	case c.state == withdrawn:
 		return phrase.Text{}
 	case m.config.Layout == OneNumber:
 		return phrase.Words(c.department.In(m.config.Lang))
@@ -257,7 +259,7 @@ func (m Model) formatCall(c call) Call {
 	case c.state == absent:
 		v.Note, v.Place = phrase.T("hall.again"), phrase.T("hall.again_advice")
 	case c.state == parked:
-		v.Note, v.Place = answer.Parked(public.Shown{Call: c.to, Stage: c.stage})
+		v.Note = answer.Parked(public.Shown{Call: c.to, Stage: c.stage})
 	case c.state == missed:
 		v.Note = phrase.T("hall.missed_advice")
 	case c.to.Stay && c.state == serving: // such a row never names a room

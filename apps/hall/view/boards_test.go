@@ -328,8 +328,8 @@ func outdated(b flow.Board) flow.Board {
 // advised is a board with each kind of advice, and somebody who has gone to pay.
 func advised(lang string) flow.Board {
 	b := sample(lang)
-	b.Caption, b.Calls[0] = phrase.Text{}, flow.Call{Number: "B026"}
-	b.Calls[0].Note, b.Calls[0].Place = answer.Parked(public.Shown{Call: public.Call{Desk: 12}, Stage: public.ComeBack})
+	b.Caption, b.Calls[0] = phrase.T("hall.on_hold"), flow.Call{Number: "B026"}
+	b.Calls[0].Note = answer.Parked(public.Shown{Call: public.Call{Desk: 12}, Stage: public.ComeBack})
 	b.Queues = b.Queues[:3]
 	for i, advice := range []public.Advice{
 		{Cause: public.NobodyAttends}, {Cause: public.Overdue, Room: "104"},

@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"time"
+
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
@@ -9,6 +11,14 @@ import (
 )
 
 const giveBackTag = "give-back:"
+
+// maxWrongTicketAge leaves time to read the paper and to come back to the kiosk.
+const maxWrongTicketAge = 5 * time.Minute
+
+// hasJustIssued reports whether a ticket may be a slip at this kiosk's menu.
+func (m Model) hasJustIssued(t queue.Ticket) bool {
+	return t.Machine == m.cfg.Machine && t.Booked == 0 && t.FirstCalled == 0 && len(t.Legs) == 0 && m.now.Since(t.Issued) < maxWrongTicketAge
+}
 
 // orGiveBack returns a button, or in place of none the offer to take back a ticket that this kiosk has issued.
 func (m Model) orGiveBack(button screen.Item) screen.Item {
@@ -22,7 +32,7 @@ func (m Model) mayGiveBack() bool {
 	v := m.visit
 	if v.page == pagePlace {
 		t := m.scannedTicket()
-		return v.lookup.isOwn && t.MayGiveUp && t.Step() == public.StepWait
+		return v.lookup.isJustIssued && t.MayGiveUp && t.Step() == public.StepWait
 	}
 	return v.page == pageTicket && !v.ticket.offline && v.ticket.bookedFor == 0 && !v.voice.startedAtTicket
 }

@@ -55,3 +55,12 @@ func TestATicketCalledMeanwhileIsNotGivenBack(t *testing.T) {
 		t.Errorf("the kiosk says %s, want answer.turn", label(k, "message"))
 	}
 }
+
+func TestAnOlderTicketIsNotCalledWrong(t *testing.T) {
+	k, id := withFreshTicket()
+	k.Wait(5 * time.Minute)
+	k.Scan(id)
+	if _, offered := k.Screen().Item("wrong-ticket"); offered || k.Screen().Name != "place" {
+		t.Errorf("the page %s offers to take it back: %v, want only its place", k.Screen().Name, offered)
+	}
+}

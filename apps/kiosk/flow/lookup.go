@@ -23,14 +23,14 @@ type Refresh struct{}
 
 // lookup is a scanned ticket's place in the queue, as of the latest news.
 type lookup struct {
-	address  queue.Address  // empty if the code is not a ticket's
-	id       queue.TicketID // once it is known
-	done     bool
-	number   string // empty if the office does not know the ticket
-	ticket   public.Standing
-	where    []public.Place
-	stayHint phrase.Text // replaces where, for a person who is not to go there
-	isOwn    bool        // this kiosk issued it, and not for an appointment
+	address      queue.Address  // empty if the code is not a ticket's
+	id           queue.TicketID // once it is known
+	done         bool
+	number       string // empty if the office does not know the ticket
+	ticket       public.Standing
+	where        []public.Place
+	stayHint     phrase.Text // replaces where, for a person who is not to go there
+	isJustIssued bool        // by this kiosk
 }
 
 // onScanned ends whatever the last person left on the screen, and keeps the modes and speech.
@@ -71,7 +71,7 @@ func (m *Model) updateLookup(q *queue.State) {
 	}
 	service, _ := q.Plan.Service(t.Service)
 	*l = lookup{
-		address: l.address, id: t.ID, done: true, number: t.Number(), isOwn: t.Machine == m.cfg.Machine && t.Booked == 0,
+		address: l.address, id: t.ID, done: true, number: t.Number(), isJustIssued: m.hasJustIssued(t),
 		ticket: public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)).Standing(t),
 		where:  public.PlacesOf(&q.Plan, service), stayHint: ticket{needs: t.Needs, entry: entryOf(&q.Plan, service)}.stayHint(),
 	}

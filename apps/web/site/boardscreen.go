@@ -309,8 +309,7 @@ func (v *visit) boardCall(c public.Shown) boardCall {
 	case c.Stage == public.Absent:
 		note(v.t("hall.again"), v.t("hall.again_advice"))
 	case isParked(c):
-		what, advice := answer.Parked(c)
-		note(v.say(what), v.say(advice))
+		note(v.say(answer.Parked(c)), "")
 	case c.Stage == public.Missed:
 		note(v.t("hall.missed"), v.t("hall.missed_advice"))
 	case c.Stay && c.Stage == public.Served:

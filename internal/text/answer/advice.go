@@ -13,7 +13,7 @@ import (
 func Ask(a public.Advice, lang string) phrase.Text { return whole(ask(a, lang)) }
 
 func ask(a public.Advice, lang string) phrase.Text {
-	switch where := FrontOffice(a, lang); {
+	switch where := frontOffice(a, lang); {
 	case !a.Given():
 		return phrase.Text{}
 	case where == "":
@@ -23,12 +23,12 @@ func ask(a public.Advice, lang string) phrase.Text {
 	}
 }
 
-// FrontOffice names the place of an advice, if it has one: "pokój 1, parter".
-func FrontOffice(a public.Advice, lang string) string {
+// frontOffice names the place of an advice, if it has one: "pokój 1, parter".
+func frontOffice(a public.Advice, lang string) string {
 	if a.Room == "" {
 		return a.Name.In(lang)
 	}
-	return i18n.Say(lang, Location(a.Room, a.Floor, lang))
+	return i18n.Say(lang, Places([]public.Place{{Rooms: []string{a.Room}, Floor: a.Floor}}, lang)[0])
 }
 
 // Returns names the end of an absence, as part of a line: "czynne od 7 stycznia".

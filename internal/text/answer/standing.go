@@ -93,12 +93,12 @@ func parked(t *public.Ticket, zone *time.Location) []phrase.Text {
 	return nonEmpty(append(lines, risk(t.Risk), closing(t, zone))...)
 }
 
-// Parked words a parked ticket for a display, in a short line and a longer one.
-func Parked(c public.Shown) (note, advice phrase.Text) {
+// Parked tells the holder of a parked ticket, on a display, what to do when back.
+func Parked(c public.Shown) phrase.Text {
 	if c.Stage == public.ComeBack {
-		return phrase.T("hall.on_hold"), phrase.T("standing.report_at", "Desk", strconv.Itoa(c.Desk))
+		return phrase.T("standing.report_at", "Desk", strconv.Itoa(c.Desk))
 	}
-	return phrase.T("hall.on_hold"), phrase.T("hall.missed_advice")
+	return phrase.T("hall.missed_advice")
 }
 
 // nextDay invites nobody for a day on which the service may still be closed.
