@@ -74,6 +74,15 @@ func TestOnlyAVisitLeftOpenIsNotLearned(t *testing.T) {
 	}
 }
 
+func TestOnlyACallLeftOpenIsNotLearned(t *testing.T) {
+	for ends, want := range map[string]bool{"at 9:05": true, "at 9:40": false} {
+		l := played(t, ends, "desk 1 reports absent", "close the day", "at 8:00 on day 2", "open 2026-11-24").Queue.Learned
+		if got := l.Absences.Sum() > 0; got != want {
+			t.Errorf("a call that is given up %s is learned: %t, want %t", ends, got, want)
+		}
+	}
+}
+
 func TestTheOfficesRecordCorrectsTooFewPlannedMinutes(t *testing.T) {
 	var lines []string
 	for minute := 25; minute <= 250; minute += 25 {

@@ -2,22 +2,17 @@ package figures
 
 import (
 	"slices"
-	"time"
 
 	"okienko/office/history"
 	"okienko/office/queue"
 )
-
-// forgottenCall is the time after which a call was left open: nobody walks so long to a desk. The rules flag only
-// visits, since those are judged by the service's usual length, which a day's file lacks.
-const forgottenCall = 20 * time.Minute
 
 // isUntimed reports whether nobody knows how long the resident was at the desk. A call that has not ended is not
 // judged, since it may be a visit whose start was not marked.
 func (s stay) isUntimed() bool {
 	untimed := s.leg.Flagged
 	s.eachSpan(func(p span) {
-		untimed = untimed || p.move.Phase == queue.Called && p.next != "" && p.to.Since(p.from) >= forgottenCall
+		untimed = untimed || p.move.Phase == queue.Called && p.next != "" && p.to.Since(p.from) >= queue.ForgottenCall
 	})
 	return untimed
 }

@@ -14,6 +14,9 @@ const (
 	minForgotten    = 20 * time.Minute
 )
 
+// ForgottenCall is the time after which an unanswered call was left open: nobody walks so long to a desk.
+const ForgottenCall = 20 * time.Minute
+
 // The plan's minutes may be a poor guess, so the office's own record can raise them. Older records include
 // forgotten visits, so the longest are left out.
 const (

@@ -80,7 +80,7 @@ func (s *State) learn() {
 		t := &tickets[i]
 		l.learnTicket(&s.Plan, t)
 		if t.Nights == 0 { // overnight tickets have moves from another day
-			changes = l.learnMoves(t, changes)
+			changes = l.learnMoves(t, changes, s.AtLevel(QuietLevel))
 		}
 	}
 	working := Working(s.Attended)
@@ -166,9 +166,14 @@ const afterAllGaps Moment = 1 << 62
 
 // learnMoves learns walking times and no-shows from a ticket's history. It appends the desks'
 // changes of activity to changes.
-func (l *Learned) learnMoves(t *Ticket, changes []deskChange) []deskChange {
+func (l *Learned) learnMoves(t *Ticket, changes []deskChange, skipsForgotten bool) []deskChange {
 	previous, calledAt := Move{Phase: Waiting}, Moment(0)
 	wasAbsent, callableSince := false, t.Issued
+	addCall := func(times *Times, ended Moment) {
+		if lasted := ended.Since(calledAt); !skipsForgotten || lasted < ForgottenCall {
+			times.add(lasted)
+		}
+	}
 	for _, m := range effectiveMoves(t.Moves) {
 		switch {
 		case m.What == Recall{}.Kind():
@@ -183,10 +188,10 @@ func (l *Learned) learnMoves(t *Ticket, changes []deskChange) []deskChange {
 				changes = append(changes, deskChange{at: m.At, desk: m.Desk})
 			}
 		case m.Phase == Serving && previous.Phase == Called:
-			l.Ways.add(m.At.Since(calledAt))
+			addCall(&l.Ways, m.At)
 			wasAbsent = false
 		case previous.Phase == Called && m.Desk != "":
-			l.Absences.add(m.At.Since(calledAt))
+			addCall(&l.Absences, m.At)
 			l.showing(wasAbsent).Absent += oneObservation
 			wasAbsent = true
 			changes = append(changes, deskChange{at: m.At, desk: m.Desk})

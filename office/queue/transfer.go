@@ -147,15 +147,18 @@ func (s *State) checkDestination(t *Ticket, to Sent, from *Desk) *Refusal {
 	return s.checkPerson(to)
 }
 
-// OverToday reports whether a ticket sent to a service would never be called: its hours are over,
-// no staffed desk serves it, and its queue is not kept overnight.
+// OverToday reports whether a ticket sent to a service would never be called: an absence has closed it, or its hours
+// are over, its clerks have left or are away, and it keeps no queue overnight.
 func (s *State) OverToday(id plan.ServiceID) bool {
+	if s.ClosedByAbsence(id) {
+		return true
+	}
 	service, _ := s.Plan.Service(id)
 	if _, closes := s.HoursOf(id); s.Now < closes || service.Overnight {
 		return false
 	}
 	for _, d := range s.Desks {
-		if d.Taken() && s.Serves(d.ID, id, s.Now) {
+		if d.Taken() && !d.Away && s.Serves(d.ID, id, s.Now) {
 			return false
 		}
 	}

@@ -142,6 +142,8 @@ func (m Model) Board() Board {
 		if len(b.Queues) > 1 {
 			b.Turn = int(m.now.Since(0) / rotationPeriod)
 		}
+	case layout == OneNumber && !b.Stale.On():
+		b = m.withAdvice(b)
 	case layout == NextTen:
 		b.Upcoming = m.upcoming()
 	}

@@ -77,7 +77,7 @@ func (m Model) queuesIn(s *queue.State, answers public.Answers) (lines []departm
 			continue
 		}
 		_, l.closes, _ = hours.Tickets(s, m.now, func(id plan.DepartmentID) bool { return id == d.ID })
-		if m.config.Layout == WholeHall {
+		if m.config.Layout == WholeHall || m.config.Layout == OneNumber {
 			l.answer = answers.Department(d.ID)
 		}
 		lines = append(lines, l)

@@ -4,6 +4,9 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"okienko/internal/text/answer"
+	"okienko/internal/text/i18n"
 )
 
 // numberDuration is how long each number is shown: enough to find and read it.
@@ -26,4 +29,21 @@ func (m Model) oneNumber() []call {
 	}
 	slices.SortFunc(turns, func(a, b call) int { return cmp.Compare(a.to.Desk, b.to.Desk) })
 	return turns[int(m.now.Since(0)/numberDuration)%len(turns):][:1]
+}
+
+// withAdvice tells those who wait where to ask. This layout lists no queues, so that takes turns with the staff's message.
+func (m Model) withAdvice(b Board) Board {
+	lang, ofStaff := m.config.Lang, len(b.Translations)
+	for _, l := range m.queues {
+		for _, r := range l.answer.Rows(m.forecasts.Forecast(), m.now) {
+			if r.Advice.Given() && r.People > 0 {
+				advice := answer.Line(lang, answer.Displayed(r.Answer, lang, m.config.Zone)...)
+				b.Translations = append(b.Translations, m.formatRow(l, r).Letters+": "+i18n.Say(lang, advice))
+			}
+		}
+	}
+	if n := len(b.Translations); n > ofStaff {
+		b.Message = b.Translations[int(m.now.Since(0)/rotationPeriod)%n]
+	}
+	return b
 }

@@ -41,7 +41,7 @@ func WriteOffice(p plan.Plan) []byte {
 	file.putCommented("pronunciations", "Names that the voice reads wrongly, spelled as they sound.", listNode(p.Pronunciations, pronunciationNode))
 	file.putCommented("menu", "The tiles of the kiosk: at most seven on a page.", menuNode(p.Menu))
 	file.putCommented("appointments", "What can be booked, when, and at which desks.", offersNode(&p))
-	file.putCommented("absences", "Days on which a desk takes no appointments.", absencesNode(&p))
+	file.putCommented("absences", "Days on which nobody is expected at a desk.", absencesNode(&p))
 	file.putCommented("rules", "Only what is not usual.", rulesNode(&p))
 	file.putCommented("park_reasons", "Why somebody is put aside.", parkReasonsNode(p.ParkReasons))
 	file.putCommented("break_reasons", "Why a desk calls nobody for a while.", breakReasonsNode(p.BreakReasons))

@@ -58,6 +58,11 @@ func (o *town) overDesk() channels {
 	return channels{"desk's display": boardWords(m), "desk's board": o.page("/tv/4", everything)}
 }
 
+func (o *town) oneNumber() channels {
+	m, _ := hall.Update(hall.New(hall.Config{Layout: hall.OneNumber, Hall: "h1", Zone: kiosktest.Zone}), feed.News{State: o.Office, Now: o.Now})
+	return channels{"display for one number": m.Board().Message}
+}
+
 func (o *town) holder(id queue.TicketID) channels {
 	return channels{"phone": o.phone(id), "scanner": o.scan(id)}
 }
@@ -78,11 +83,11 @@ func (o *town) expect(text string, want bool, all ...channels) {
 func TestEveryChannelSaysWhereToAsk(t *testing.T) {
 	o := quietTown(t)
 	o.must(queue.TakeDesk{Desk: taxDesk, Clerk: "Ewa", Still: true, Presence: queue.Away})
-	o.expect("zapytaj", false, o.halls(), o.overDesk())
+	o.expect("zapytaj", false, o.halls(), o.overDesk(), o.oneNumber())
 	id, screen, paper := o.takePaper()
-	o.expect(askAtFrontOffice, true, channels{"number page": screen, "paper": paper}, o.halls(), o.overDesk(), o.holder(id), o.web())
+	o.expect(askAtFrontOffice, true, channels{"number page": screen, "paper": paper}, o.halls(), o.overDesk(), o.oneNumber(), o.holder(id), o.web())
 	o.must(queue.TakeDesk{Desk: taxDesk, Clerk: "Ewa", Still: true, Presence: queue.Here})
-	o.expect("zapytaj", false, o.halls(), o.overDesk(), o.holder(id), o.web())
+	o.expect("zapytaj", false, o.halls(), o.overDesk(), o.oneNumber(), o.holder(id), o.web())
 	o.pass(queue.SilentAfter)
 	o.expect(askAtFrontOffice, true, o.halls(), o.overDesk(), o.holder(id))
 }

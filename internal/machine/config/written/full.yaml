@@ -128,7 +128,7 @@ appointments:
     horizon: 14
     walk_in: 40
 
-# Days on which a desk takes no appointments.
+# Days on which nobody is expected at a desk.
 absences:
   - {desk: 13, from: 2026-12-28, to: 2026-12-30}
   - {desk: 12, from: 2026-12-21, to: 2026-12-21}
