@@ -2,7 +2,7 @@
 
 // Command okienko-desk is the clerk's window for calling and serving tickets.
 //
-//	okienko-desk [-next | -alarm | -window] [MACHINE-FILE]
+//	okienko-desk [-next | -alarm | -window | -autostart] [MACHINE-FILE]
 package main
 
 import (
@@ -16,12 +16,14 @@ import (
 
 	"okienko/apps/desk/flow"
 	"okienko/apps/desk/flow/appointments"
+	"okienko/apps/desk/flow/attention"
 	"okienko/apps/desk/flow/entrance"
 	"okienko/apps/desk/flow/globalkeys"
 	"okienko/apps/desk/flow/health"
 	"okienko/apps/desk/flow/request"
 	"okienko/apps/desk/flow/speech"
 	"okienko/apps/desk/flow/viewmodel"
+	"okienko/apps/desk/notify"
 	"okienko/apps/desk/view"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
@@ -49,7 +51,7 @@ var icon []byte
 
 func main() {
 	launch.Program{
-		Role: machines.Desk, Icon: icon, NewApp: application.New, Views: framed.NewView, Commands: commands,
+		Role: machines.Desk, Icon: icon, NewApp: application.New, Views: framed.NewView, Commands: commands, Declines: declinesAutostart,
 		About: "The clerk's window for calling and serving tickets.",
 	}.SingleWindow(run)
 }
@@ -62,7 +64,8 @@ type desk struct {
 	bell   *bell.Bell
 	keys   *systemKeys
 
-	voice voice
+	voice   voice
+	signals *signals
 
 	tickSooner chan struct{} // the next tick is due earlier
 
@@ -108,6 +111,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 			full.comeForward()
 		})
 	}
+	d.signals = newSignals(ctx, full, notify.App{ID: a.UniqueID(), OnClick: d.onNotificationClicked}, s.Log)
 	bar := &barWindow{log: s.Log, send: d.onInput, saved: d.stored.Read().Places.Bar, save: func(p place) {
 		d.remember(s, func(r *remembered) { r.Places.Bar = p })
 	}}
@@ -117,7 +121,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 		shown := m.Screen()
 		v.Show(shown)
 		s.SetLanguage(shown.Lang)
-		appshell.Retitle(w, machines.Desk, shown.Lang, "")
+		full.retitle(shown)
 		showWindowOrBar(full, bar, m, shown)
 		if m.UsesBar() && full.lostKeyboard() { // asking costs a trip to the display server
 			d.onInput(flow.KeyboardLost{})
@@ -157,9 +161,15 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	go instance.Obey(ctx, globalkeys.JobNames[:], func(name string) { d.onInput(globalkeys.Job(slices.Index(globalkeys.JobNames[:], name))) })
 	appshell.EndWith(a, w, d.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { d.onInput(flow.CloseAsked{}) })
-	w.Resize(defaultSize)
-	w.ShowAndRun()
+	full.open(*isAutostart, func() { d.onInput(flow.Touched{}) })
+	a.Run()
 	cancel() // before closing the connection, which takes a moment
+	d.signals.wait()
+}
+
+func (d *desk) onNotificationClicked() {
+	d.onInput(flow.Touched{})
+	d.raise()
 }
 
 // showWindowOrBar shows either the full window or the bar.
@@ -183,7 +193,7 @@ func (d *desk) flowConfig(s *appshell.Shell) flow.Config {
 	c := flow.Config{
 		Name: stored.Name, Desk: stored.Desk, Zone: s.Zone, AsBar: stored.Thin, Lang: cmp.Or(stored.Lang, s.Machine.Language),
 		Version: version.Text(), Machine: s.Machine.ID, CanCallOffline: d.caller != nil, OpenNote: d.notes.Open, Keepers: stored.Keepers,
-		Contrast: stored.contrast(s.Machine.Desk), Voice: stored.Voice,
+		Contrast: stored.contrast(s.Machine.Desk), Voice: stored.Voice, Attention: stored.Attention,
 	}
 	c.Keys = keysConfig(s, stored)
 	if s.Machine.Desk != nil && s.Machine.Desk.Number != 0 {
@@ -248,6 +258,14 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 		fyne.Do(func() { fyne.CurrentApp().Clipboard().SetContent(i.Text) })
 	case flow.ComeForward:
 		d.raise()
+	case attention.Signal:
+		if d.signals.show(i); i.Chimes {
+			d.bell.Chime()
+		}
+	case attention.Withdraw:
+		d.signals.withdraw(i.Topic)
+	case attention.Settings:
+		d.remember(s, func(r *remembered) { r.Attention = i })
 	case request.DrawAttention:
 		d.drawAttention()
 	case entrance.CloseWindow:

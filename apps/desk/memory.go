@@ -4,6 +4,7 @@ package main
 
 import (
 	"okienko/apps/desk/flow"
+	"okienko/apps/desk/flow/attention"
 	"okienko/apps/desk/flow/entrance"
 	"okienko/apps/desk/flow/globalkeys"
 	"okienko/apps/desk/flow/speech"
@@ -20,6 +21,8 @@ type remembered struct {
 	Keys     globalkeys.KeyNames // the system-wide ones that the clerk chose
 	Voice    speech.Voice
 	Contrast bool // chosen at the first start
+
+	Attention attention.Settings `json:",omitzero"`
 
 	KnowsCommands bool // see globalkeys.Config
 }

@@ -9,8 +9,12 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"github.com/go-gl/glfw/v3.4/glfw"
 
+	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/sys/statefile"
+	"okienko/internal/text/i18n"
 	"okienko/internal/toolkit/native"
+	"okienko/internal/toolkit/xwindow"
+	"okienko/office/machines"
 )
 
 // window is the desk's full window, which is hidden while the bar stands in for it. It remembers its
@@ -33,6 +37,17 @@ func newWindow(w fyne.Window, last *statefile.File[remembered], warn func(error)
 	return &window{Window: w, stored: last, warn: warn, saved: last.Read().Places.Whole}
 }
 
+// open shows the window for the first time.
+func (w *window) open(minimised bool, onInput func()) {
+	w.Resize(defaultSize)
+	if minimised {
+		native.ShowMinimised(w.Window)
+	} else {
+		w.Show()
+	}
+	native.OnInput(w.Window, onInput)
+}
+
 // show opens the window if needed, and records any move. It is called on every draw.
 func (w *window) show() {
 	switch {
@@ -42,7 +57,8 @@ func (w *window) show() {
 		w.setGeometry(w.saved)
 		w.comeForward()
 	case !w.isPlaced:
-		if w.isPlaced = true; w.saved != (place{}) { // or else keep the system's placement
+		_, w.isPlaced = w.geometry()            // placing a minimised window might restore it
+		if w.isPlaced && w.saved != (place{}) { // or else keep the system's placement
 			w.setGeometry(w.saved)
 		}
 	default:
@@ -74,6 +90,22 @@ func (w *window) drawAttention() {
 	defer native.RecoverShutdown()
 	if w.isInBackground() {
 		native.With(w.Window, (*glfw.Window).RequestAttention)
+	}
+}
+
+func (w *window) endAttention() {
+	defer native.RecoverShutdown()
+	_ = xwindow.EndAttention(xwindow.ID(w.Window)) // or else the mark goes when the window is next used
+}
+
+// retitle puts those who wait first, since the task bar shows only the beginning of a title.
+func (w *window) retitle(s viewmodel.Screen) {
+	title := i18n.ProgramName(s.Lang, string(machines.Desk))
+	if !s.Waiting.Empty() {
+		title = i18n.Say(s.Lang, s.Waiting) + " – " + title
+	}
+	if title != w.Title() {
+		w.SetTitle(title)
 	}
 }
 

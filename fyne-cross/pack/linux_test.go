@@ -152,3 +152,26 @@ func TestEveryPackageBringsTheCertificateAuthorities(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheDeskStartsAtSignInUnlessAFileForbidsIt(t *testing.T) {
+	var entries []byte
+	for _, one := range linuxBuilder(t).products {
+		for _, f := range packaged(one).systemFiles() {
+			if filepath.Dir(f.path) == "/etc/xdg/autostart" {
+				text, _ := f.content(packaged(one)) // the count below fails
+				entries = append(entries, text...)
+			}
+		}
+	}
+	scripts := regexp.MustCompile(`Exec=sh -c "(.*)"`).FindAllStringSubmatch(string(entries), -1)
+	if len(scripts) != 1 {
+		t.Fatalf("got %q, want one entry", entries)
+	}
+	dir := t.TempDir()
+	for marker, want := range map[string]string{dir: "", dir + "/none": "/usr/lib/okienko/desk/okienko-desk -autostart\n"} {
+		script := strings.NewReplacer("/etc/okienko-no-autostart", marker, "exec ", "echo ").Replace(scripts[0][1])
+		if got, err := exec.Command("sh", "-c", script).Output(); err != nil || string(got) != want {
+			t.Errorf("%s starts %q (%v), want %q", script, got, err, want)
+		}
+	}
+}

@@ -118,7 +118,7 @@ func (b *builder) documentFiles(target platform, folder string, apps []string) (
 	return all, err
 }
 
-// systemFiles returns what only a package installs: units, the session, firewall profiles and the right to
+// systemFiles returns what only a package installs: units, the session or autostart, firewall profiles and the right to
 // keep the computer awake.
 func (p linuxProduct) systemFiles() []file {
 	filled := func(path, template string) file { return file{path: path, mode: 0o644, template: template} }
@@ -134,6 +134,9 @@ func (p linuxProduct) systemFiles() []file {
 	}
 	if p.HasWindow() {
 		all = append(all, filled(p.Folder+"/handbook.desktop", "handbook.desktop"))
+	}
+	if p.Role == "desk" {
+		all = append(all, filled("/etc/xdg/autostart/"+p.ID+".desktop", "autostart.desktop"))
 	}
 	all = append(all, filled("/usr/lib/systemd/system/"+p.MemberUnit(), "member.service"))
 	if !p.System() {

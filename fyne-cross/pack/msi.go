@@ -32,6 +32,17 @@ func newInstaller(p product, build version.Build, files, icon string) (i install
 // Service returns the name of the product's service, and of its firewall rules.
 func (i installer) Service() string { return "Okienko-" + i.Role }
 
+// Autostart returns the command that Windows runs when somebody signs in, if the product has one.
+func (i installer) Autostart() string {
+	switch {
+	case i.Unattended():
+		return `"[ProgramFolder]okienko-watchdog.exe" ` + i.Role
+	case i.Role == "desk":
+		return `"[ProgramFolder]okienko-desk.exe" -autostart`
+	}
+	return ""
+}
+
 // HandbookName returns the handbook's name in the start menu, which all products share.
 func (i installer) HandbookName() string {
 	switch {
@@ -65,7 +76,7 @@ func (i installer) extraQueries() []string {
 		// Other properties do not reach the elevated part of an installation.
 		"UPDATE `Property` SET `Value`='OTHERVERSIONS;ANSWERS;AUTOSTART;PURGE' WHERE `Property`='SecureCustomProperties'",
 	}
-	if i.Unattended() {
+	if i.Autostart() != "" {
 		queries = append(queries, "UPDATE `Component` SET `Condition`='AUTOSTART<>\"0\"' WHERE `Component`='Autostart'")
 	}
 	for _, f := range i.Folder.Files {

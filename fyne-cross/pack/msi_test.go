@@ -139,3 +139,16 @@ func TestAuthenticodeNeedsCertificateAndKey(t *testing.T) {
 		t.Errorf("with both: %q, %v, want -certs and -key", a, err)
 	}
 }
+
+func TestTheDesksInstallerStartsItUnlessToldNotTo(t *testing.T) {
+	for role, want := range map[string]bool{"desk": true, "admin": false} {
+		i := sampleInstaller(t, role, "0.3.7")
+		root := parseWXS(t, i)
+		starts := slices.Contains(root.values("RegistryValue", "Value"), `"[ProgramFolder]okienko-`+role+`.exe" -autostart`)
+		asks := strings.Contains(strings.Join(i.extraQueries(), "\n"), `AUTOSTART<>"0"`)
+		recalls := slices.Contains(root.values("Custom", "Action"), "RecallAutostart")
+		if starts != want || asks != want || recalls != want {
+			t.Errorf("%s starts: %t, has a choice: %t, keeps it: %t; want %t", role, starts, asks, recalls, want)
+		}
+	}
+}

@@ -21,13 +21,11 @@ func showsPresence(msg Msg) bool {
 	return isUserInput(msg)
 }
 
-// pressedKey returns the action of a key. A click is none: its button says what it does.
+// pressedKey returns the action of a key or a button, which the space bar may have pressed.
 func pressedKey(msg Msg) action.Action {
 	switch msg := msg.(type) {
 	case Acted:
-		if !msg.Clicked {
-			return msg.Action
-		}
+		return msg.Action
 	case globalkeys.Job:
 		if msg == globalkeys.StepJob {
 			return action.Step

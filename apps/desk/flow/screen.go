@@ -109,7 +109,10 @@ func (m *Model) notices() []viewmodel.Notice {
 	} else {
 		all = append(all, m.health.NoContactNotice(w, m.emergency.MayStart(w))...)
 	}
-	all = slices.Concat(all, m.attention.Notices(w), m.attention.FrontNotices(w), health.ClockNotice(w))
+	if !slices.ContainsFunc(all, func(n viewmodel.Notice) bool { return n.Weight == viewmodel.Alarm }) {
+		all = slices.Concat(all, m.attention.Notices(w), m.attention.FrontNotices(w))
+	}
+	all = append(all, health.ClockNotice(w)...)
 	if w.IsAtWork() {
 		all = slices.Concat(
 			all, m.appointments.LateBookingNotice(w), openday.Notice(w), m.health.KioskNotices(w), m.globalkeys.Notices(w),

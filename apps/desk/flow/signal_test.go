@@ -173,7 +173,7 @@ func TestNewcomersInAnEmptyRoomMakeNoStream(t *testing.T) {
 }
 
 func TestAForgottenVisitSignalsAndOutlastsTheKey(t *testing.T) {
-	for _, key := range []Msg{Acted{Action: Next}, Acted{Action: Finish}, globalkeys.StepJob} {
+	for _, key := range []Msg{Acted{Action: Next}, Acted{Action: Finish, Clicked: true}, globalkeys.StepJob} {
 		d := writingLetters()
 		comes(d, "id")
 		d.Press(Next)
@@ -219,6 +219,16 @@ func TestTheChimeAndTheAutostartCanBeTurnedOff(t *testing.T) {
 	signals, stored := kept[attention.Signal](d), kept[attention.Settings](d)
 	if !signals[0].Chimes || signals[1].Chimes || stored[1] != (attention.Settings{NoChime: true, NoAutostart: true}) {
 		t.Errorf("got %+v and %+v, want the second signal silent and both settings stored", signals, stored)
+	}
+}
+
+func TestADeskThatCallsForHelpDoesNotChime(t *testing.T) {
+	d := writingLetters()
+	d.Press(Help)
+	comes(d, "move")
+	d.Pass(queue.SignalPause)
+	if got := kept[attention.Signal](d); len(got) != 1 || got[0].Chimes {
+		t.Errorf("got %+v, want one silent signal", got)
 	}
 }
 

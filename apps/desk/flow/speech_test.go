@@ -172,7 +172,7 @@ func TestQuestionsByEar(t *testing.T) {
 	l.Press(Next)
 	l.heard()
 	l.Press(Park)
-	l.hears("Odłożyć A001", "5 minut", "Aż wróci, klawisz 5", "Escape")
+	l.hears("Odłożyć A001", "Aż wróci, Enter", "15 minut", "Escape")
 	l.Press(ParkForMe)
 	l.hears("Tylko do mnie, włącz")
 	l.Press(ParkForMe)

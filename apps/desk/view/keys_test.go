@@ -245,7 +245,7 @@ func TestArrowsChooseADeskAtTheSignIn(t *testing.T) {
 func TestCallingFromTheListByKeys(t *testing.T) {
 	l := start(t, busy())
 	want := l.d.Screen().List.Rows[2].Number
-	for range 8 { // break, more, help, the main button and two others, tabs, list
+	for range 9 { // break, more, help, the main button and three others, tabs, list
 		l.canvas.(interface{ FocusNext() }).FocusNext()
 	}
 	for range 2 {
@@ -281,7 +281,7 @@ func TestShowingTwiceIsShowingOnce(t *testing.T) {
 // The parking buttons do not move while a reason is selected.
 func TestSelectingAReasonMovesNoButton(t *testing.T) {
 	for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 880, Height: 480}} {
-		d, w := pressed(busy(), Next, Came, Park), open(t, size.Width, size.Height)
+		d, w := pressed(busy(), Next, Came, Park, ParkForMe), open(t, size.Width, size.Height)
 		places := func() map[string]fyne.Position {
 			w.Show(d.Screen())
 			all := make(map[string]fyne.Position)

@@ -316,7 +316,13 @@ func queueScenes() map[string]func() *desktest.Desk {
 			}
 			return d
 		},
-		"continue": func() *desktest.Desk { return pressed(busy(), Next, Came, Continue) },
+		"away":      func() *desktest.Desk { return leftAlone(quietVisit(), 55) },
+		"away-uk":   func() *desktest.Desk { return leftAlone(pressed(quietVisit(), Language, Language), 55) },
+		"forgotten": func() *desktest.Desk { return leftAlone(quietVisit(), 45) },
+		"resume":    func() *desktest.Desk { return pressed(quietVisit(), Park, Accept) },
+		"serve":     func() *desktest.Desk { return pressed(quietVisit(), Park, Accept, Next, Serve) },
+		"unnoticed": frontBeforeWork,
+		"continue":  func() *desktest.Desk { return pressed(busy(), Next, Came, Continue) },
 		"park-own": func() *desktest.Desk {
 			d := pressed(ownReasons(pressed(busy(), Next, Came)), Park, ParkReason)
 			d.Send(SelectionMoved{By: 1})
@@ -661,6 +667,14 @@ var shots = []struct {
 	{"serving-en-small", "serving", "en", 900, 600},
 	{"offer-pl", "offer", "pl", 1100, 720},
 	{"absent-offer-uk-small", "absent-offer", "uk", 900, 600},
+	{"away-pl", "away", "pl", 1100, 720},
+	{"away-uk", "away-uk", "uk", 880, 480},
+	{"forgotten-en", "forgotten", "en", 900, 600},
+	{"resume-uk", "resume", "uk", 900, 600},
+	{"serve-pl", "serve", "pl", 1100, 720},
+	{"serve-uk", "serve", "uk", 880, 480},
+	{"unnoticed-en", "unnoticed", "en", 1100, 720},
+	{"unnoticed-uk", "unnoticed", "uk", 900, 600},
 	{"park-pl", "park", "pl", 1100, 720},
 	{"park-uk-small", "park", "uk", 900, 600},
 	{"parked-en", "parked", "en", 1100, 720},
@@ -825,7 +839,7 @@ var shots = []struct {
 // contrasts lists the scenes that also have high-contrast golden files.
 var contrasts = []string{"kiosk-dead", "monday", "evacuation", "on-break", "request",
 	"help", "search", "row", "late-call", "sign-in", "called", "ailing", "cut-off", "emergency-called", "finish-as", "needs", "given",
-	"names", "pin-locked", "covered", "forbidden", "no-sound", "park-own", "agenda", "book-code",
+	"names", "pin-locked", "covered", "forbidden", "no-sound", "park-own", "agenda", "book-code", "unnoticed", "serve",
 }
 
 func TestPicturesInContrast(t *testing.T) {
@@ -856,7 +870,9 @@ func TestPictures(t *testing.T) {
 	for _, shot := range shots {
 		t.Run(shot.name, func(t *testing.T) {
 			d := all[shot.scene]()
-			d.Model, _ = Update(d.Model, LanguageChosen{Lang: shot.lang})
+			if d.Screen().Lang != shot.lang { // any input brings an away desk back
+				d.Model, _ = Update(d.Model, LanguageChosen{Lang: shot.lang})
+			}
 			w := open(t, shot.width, shot.height)
 			w.Show(d.Screen())
 			golden.Screen(t, shot.name, w.canvas, w.picture)

@@ -87,3 +87,14 @@ func ToCurrentWorkspace(id uint32) error {
 	}
 	return w.Request("_NET_WM_DESKTOP", [5]uint32{current})
 }
+
+// EndAttention takes a window's mark off the task bar.
+func EndAttention(id uint32) error {
+	w, err := Open(id)
+	if err != nil {
+		return err
+	}
+	defer w.Conn.Close()
+	const remove = 0
+	return w.Request("_NET_WM_STATE", [5]uint32{remove, w.Atom("_NET_WM_STATE_DEMANDS_ATTENTION")})
+}

@@ -5,3 +5,6 @@ func Map(uint32) error { return nil }
 
 // ToCurrentWorkspace does nothing without X11.
 func ToCurrentWorkspace(uint32) error { return nil }
+
+// EndAttention does nothing without X11.
+func EndAttention(uint32) error { return nil }

@@ -1,4 +1,4 @@
-// Package bell sounds calls for help in a staff window.
+// Package bell sounds calls for help, and the soft signal, in a staff window.
 package bell
 
 import (
@@ -12,23 +12,29 @@ import (
 // Bell sounds other desks' calls for help. A missing loudspeaker is reported but not fatal: the
 // calls are still shown.
 type Bell struct {
-	rings chan struct{}
-	log   *slog.Logger
-	out   device.Output
+	rings  chan struct{}
+	chimes chan struct{}
+	log    *slog.Logger
+	out    device.Output
 }
 
 // New makes a bell, which is silent until Run.
 func New(log *slog.Logger) *Bell {
-	return &Bell{rings: make(chan struct{}, 1), log: log, out: device.Interruptible{Default: device.OpenLater()}}
+	return &Bell{rings: make(chan struct{}, 1), chimes: make(chan struct{}, 1), log: log, out: device.Interruptible{Default: device.OpenLater()}}
 }
 
 // Output returns where the bell sounds, for the other sounds of its program.
 func (b *Bell) Output() device.Output { return b.out }
 
 // Ring asks for the sound. While one plays, the next waits and others are dropped.
-func (b *Bell) Ring() {
+func (b *Bell) Ring() { ask(b.rings) }
+
+// Chime is like Ring for the soft signal that somebody waits.
+func (b *Bell) Chime() { ask(b.chimes) }
+
+func ask(requests chan<- struct{}) {
 	select {
-	case b.rings <- struct{}{}:
+	case requests <- struct{}{}:
 	default:
 	}
 }
@@ -37,9 +43,21 @@ func (b *Bell) Ring() {
 // available. It looks for the loudspeaker at once, so that a missing one is noticed before anyone
 // calls for help.
 func (b *Bell) Run(ctx context.Context, tell func(on bool)) {
+	go b.playChimes(ctx)
 	device.Strike(ctx, b.out, sounds.Alarm(), b.rings, tell, func(_ struct{}, err error) {
 		if err != nil {
 			b.log.Warn("a call for help was shown and made no sound", "error", err)
 		}
 	})
+}
+
+func (b *Bell) playChimes(ctx context.Context) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-b.chimes:
+			_ = b.out.Play(ctx, sounds.Signal()) // many desks have no loudspeaker, which Run reports
+		}
+	}
 }

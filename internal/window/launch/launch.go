@@ -33,6 +33,8 @@ type Program struct {
 
 	// Commands are flags, with their help, that are passed to the open window instead of opening one.
 	Commands map[string]string
+	// Declines reports, once the flags are parsed, whether SingleWindow is to end unseen. It may be nil.
+	Declines func() bool
 }
 
 // Window runs a window on somebody's desktop.
@@ -46,7 +48,7 @@ func (p Program) Window(run func(fyne.App, *appshell.Shell)) {
 
 // SingleWindow is like Window, but if the window is open already, that one comes forward instead.
 func (p Program) SingleWindow(run func(fyne.App, *appshell.Shell, *appshell.Instance)) {
-	if p.passCommand() {
+	if p.passCommand() || p.Declines != nil && p.Declines() {
 		return
 	}
 	a := p.desktopApp()

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// The methods in this file find a window by the beginning of its title.
+// The methods in this file find a window by a part of its title.
 
 // Manage starts a window manager, which provides title bars and stacking as on a clerk's desktop.
 func (d *Display) Manage(ctx context.Context) error {
@@ -79,7 +79,17 @@ func (d *Display) Topmost(ctx context.Context, title string) (bool, error) {
 		return false, fmt.Errorf("the order of the windows is %q: %w", out, err)
 	}
 	name, err := d.lab.run(ctx, d.Env(), "xdotool", "getwindowname", strconv.FormatInt(id, 10))
-	return strings.HasPrefix(string(name), title), err
+	return strings.Contains(string(name), title), err
+}
+
+// States returns the window manager's states of a window, also of a minimised one, or "" if there is none.
+func (d *Display) States(ctx context.Context, title string) string {
+	id, err := d.lab.run(ctx, d.Env(), "xdotool", "search", "--limit", "1", "--name", title)
+	if err != nil {
+		return ""
+	}
+	out, _ := d.lab.run(ctx, d.Env(), "xprop", "-id", strings.TrimSpace(string(id)), "_NET_WM_STATE") // it may have closed
+	return string(out)
 }
 
 // Cover opens another program's window in the centre of the screen, above all but always-on-top

@@ -48,7 +48,8 @@ func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 	m.expect("find "+home+" -iname '*damaged*' -o -iname '*aside*'", "")
 	m.expect("readlink -f /usr/bin/okienko-member /usr/share/applications/pl.okienko.handbook.desktop",
 		"/usr/lib/okienko/admin/okienko-member\n/usr/lib/okienko/admin/handbook.desktop")
-	sh(t, `desktop-file-validate "$1"/usr/lib/okienko/*/*.desktop "$1"/usr/share/applications/pl.okienko.[ad]*`, m.root)
+	sh(t, `desktop-file-validate "$1"/usr/lib/okienko/*/*.desktop "$1"/usr/share/applications/pl.okienko.[ad]* \
+		"$1"/etc/xdg/autostart/pl.okienko.desk.desktop`, m.root)
 
 	screen := m.plugsScreen()
 	m.run("systemd-run --unit=window --uid=anna -E DISPLAY=:1 okienko-admin")

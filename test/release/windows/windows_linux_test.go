@@ -34,6 +34,9 @@ func TestFromRollOutToRemoval(test *testing.T) {
 	desk := t.computer("desk", 1100, 720)
 	desk.install("newer", "desk", o.answers("desk", "desk: {number: 3}\n", "-keeps-log=false"))
 	desk.joins()
+	if !desk.startsAtSignIn("desk") {
+		desk.Error("the desk does not start at sign-in")
+	}
 	desk.openFromMenu("desk")
 	o.call(desk, first)
 	desk.remove("newer", "desk")

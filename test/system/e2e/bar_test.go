@@ -31,7 +31,7 @@ type sideBySide struct {
 	typed   []string // what the other program must have got
 }
 
-// The beginnings of the windows' titles.
+// Parts of the windows' titles.
 var wholeTitle, barTitle = "Okienko – " + label.Start(1, "welcome.program.desk"), "Okienko – " + label.Start(1, "desk.do.bar")
 
 func (o *sideBySide) start(env ...string) {
@@ -256,7 +256,7 @@ func (o *sideBySide) hearsAnAlarmAndRaisesOne(at image.Rectangle) {
 func (o *sideBySide) opensAMenu(at image.Rectangle) {
 	for _, leave := range []func(){o.key("Escape"), func() { o.check(o.d.Touch(o.ctx, 5, 600)) }} {
 		o.picks(label.Of("desk.do.more"), func() { o.check(o.d.Touch(o.ctx, at.Max.X-150, at.Min.Y+20)) })
-		o.eventually("the window to have the keyboard", func() bool { return strings.HasPrefix(o.d.Active(o.ctx), wholeTitle) })
+		o.eventually("the window to have the keyboard", func() bool { return strings.Contains(o.d.Active(o.ctx), wholeTitle) })
 		o.shows(o.d, "desk", label.Of("desk.do.contrast"))
 		leave()
 		o.barAlone()
@@ -277,7 +277,7 @@ func (o *sideBySide) picks(text string, open func()) {
 }
 
 func (o *sideBySide) changesTheKey() {
-	o.eventually("the window to have the keyboard", func() bool { return strings.HasPrefix(o.d.Active(o.ctx), wholeTitle) })
+	o.eventually("the window to have the keyboard", func() bool { return strings.Contains(o.d.Active(o.ctx), wholeTitle) })
 	o.picks(label.Of("desk.anywhere.job.next"), o.key("ctrl+9"))
 	o.shows(o.d, "desk", "ScrollLock")
 	o.check(o.d.Type(o.ctx, "pause"))

@@ -55,7 +55,7 @@ func (m *Model) followUnnoticed(w part.Window) []part.Intent {
 		places = append(places, n.Where)
 	}
 	title := i18n.Say(w.Lang, phrase.T("desk.signal.elsewhere"))
-	return []part.Intent{Signal{Topic: OtherDesks, Title: title, Body: strings.Join(places, "; "), Chimes: !m.settings.NoChime}}
+	return []part.Intent{Signal{Topic: OtherDesks, Title: title, Body: strings.Join(places, "; "), Chimes: m.mayChime(w)}}
 }
 
 func (f *front) withdraw() []part.Intent {

@@ -1,9 +1,12 @@
 package attention
 
 import (
+	"slices"
+
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
 	"okienko/internal/text/phrase"
+	"okienko/office/queue"
 )
 
 // Settings is what the clerk has turned off. As an intent, it asks to store that for the next start.
@@ -45,4 +48,9 @@ func (m *Model) SettingText(a action.Action) phrase.Text {
 		return phrase.T("desk.signal.off")
 	}
 	return phrase.T("desk.signal.on")
+}
+
+// mayChime reports whether a signal has its sound. A desk that calls for help stays silent.
+func (m *Model) mayChime(w part.Window) bool {
+	return !m.settings.NoChime && !slices.ContainsFunc(w.Office.HelpCalls, func(c queue.HelpCall) bool { return c.Desk == m.desk })
 }

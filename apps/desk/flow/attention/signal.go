@@ -56,7 +56,7 @@ func (m *Model) followQueue(w part.Window) []part.Intent {
 	if why := m.obstacle(w); !why.Empty() {
 		body += " " + i18n.Say(w.Lang, why)
 	}
-	return []part.Intent{Signal{Topic: OwnDesk, Title: i18n.Say(w.Lang, m.headline(w)), Body: body, Chimes: !m.settings.NoChime}}
+	return []part.Intent{Signal{Topic: OwnDesk, Title: i18n.Say(w.Lang, m.headline(w)), Body: body, Chimes: m.mayChime(w)}}
 }
 
 // quietUntil returns the earliest time for a new signal.

@@ -72,6 +72,20 @@ var scenes = map[string]func(*desktest.Desk){
 		d.Do(queue.BeginBreak{Desk: "d1", What: queue.BackOffice})
 		d.Do(queue.AskDesk{Desk: "d1"})
 	},
+	"signal": func(d *desktest.Desk) {
+		d.Press(action.Step)
+		d.Pass(30 * time.Minute)
+	},
+	"away": func(d *desktest.Desk) {
+		d.Office.Machines.Level = queue.QuietLevel
+		d.Do(queue.PassTime{})
+		d.Pass(13 * time.Minute)
+	},
+	"unnoticed": func(d *desktest.Desk) {
+		d.Adopt(func(p *plan.Plan) { p.FrontOffice = "people" })
+		d.Issue("tax", 12, queue.Ordinary)
+		d.Wait(0)
+	},
 	"cut-off":   func(d *desktest.Desk) { d.CutOff(5 * time.Minute) },
 	"key-taken": func(d *desktest.Desk) { d.Send(globalkeys.KeysHeld{globalkeys.KeyTaken}) },
 	"freed":     func(d *desktest.Desk) { d.Do(queue.LeaveDesk{Desk: "d1"}) },
@@ -101,9 +115,9 @@ func TestPictures(t *testing.T) {
 		only         []string
 	}{
 		{"pl", "pl", Width, 1, nil},
-		{"en", "en", Width, 1, []string{"called", "tray", "help", "cut-off"}},
-		{"uk", "uk", Width, 1, []string{"called", "tray", "help", "cut-off"}},
-		{"contrast", "pl", Width, 1, []string{"called", "tray", "help", "break", "end-alarm"}},
+		{"en", "en", Width, 1, []string{"called", "tray", "help", "cut-off", "signal", "away"}},
+		{"uk", "uk", Width, 1, []string{"called", "tray", "help", "cut-off", "signal", "away"}},
+		{"contrast", "pl", Width, 1, []string{"called", "tray", "help", "break", "end-alarm", "signal"}},
 		{"uk-200-percent", "uk", 683, 2, []string{"needs", "tray", "help", "absent", "end-alarm", "request"}},
 	} {
 		for scene := range scenes {

@@ -1,0 +1,34 @@
+//go:build cgo
+
+package main
+
+import (
+	"flag"
+	"os"
+
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/sys/statefile"
+	"okienko/internal/window/appshell"
+	"okienko/internal/window/firststart"
+	"okienko/office/machines"
+)
+
+var isAutostart = flag.Bool("autostart", false, "start minimised, unless the clerk has turned that off or the computer is in no office")
+
+// declinesAutostart reports whether a start at the system's sign-in is to end unseen.
+func declinesAutostart() bool {
+	if !*isAutostart {
+		return false
+	}
+	os.Args = append([]string{os.Args[0]}, flag.Args()...) // a restart of this window must not be declined
+	if _, _, isNew := appshell.Newcomer(flag.Args(), machines.Desk); isNew {
+		return true
+	}
+	file, err := machinefile.Find(flag.Args())
+	if err != nil {
+		return true
+	}
+	m, err := config.ReadMachine(file) // the window explains a fault
+	return err == nil && statefile.Open[remembered](m.Data, firststart.DeskState).Read().Attention.NoAutostart
+}
