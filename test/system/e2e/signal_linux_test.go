@@ -51,6 +51,7 @@ func TestTheSignalComesBehindAnotherProgram(t *testing.T) {
 	o.eventually("the window to come forward", func() bool { return strings.Contains(o.d.Active(o.ctx), wholeTitle) })
 	o.eventually("the signal to end", func() bool { return len(notifications.Shown()) == 0 && !o.hasState(wholeTitle, "DEMANDS_ATTENTION") })
 	o.sits(o.d, "desk", "Anna Nowak", "desk-3")
+	o.shows(o.d, "desk", label.Of("desk.hand_empty")) // the end of the sign-in would bring the desk back too
 	o.comesBackBy(label.Start(4, "desk.signal.away"), o.key("Shift_L"))
 	o.check(o.d.Key(o.ctx, "shift+F12"))
 	o.shows(o.d, "desk", label.Of("desk.do.autostart"))
@@ -95,7 +96,7 @@ func (o *sideBySide) hearsTheSignal() {
 		for _, v := range samples {
 			got += v * v
 		}
-		return got > 0.8*want // a sink's monitor may miss the first hundredths of a second
+		return got > 0.8*want && samples[len(samples)-1] == 0 // a sink's monitor may miss the first hundredths of a second
 	})
 	if o.t.Logf("the chime was recorded at %+.1f dB", 10*math.Log10(got/want)); got > 1.1*want {
 		o.t.Error("want it as soft as it was made")
