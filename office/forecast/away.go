@@ -7,7 +7,8 @@ import (
 )
 
 // A desk that is away counts for no wait. But its clerk may be back with one key, so nobody is refused a ticket
-// because of it: Wait.Ends and the safe margin are worked out as if she were there.
+// because of it: Wait.Ends and the safe margin are worked out as if she were there. One key also ends a visit that was
+// left open, so Wait.Ends takes that for finished.
 
 // withAllBack returns a shallow copy of the state in which no desk is away, or s itself if none is.
 func withAllBack(s *queue.State) *queue.State {
@@ -22,13 +23,23 @@ func withAllBack(s *queue.State) *queue.State {
 	return &back
 }
 
-// readAllowingForAway captures a state with read, and captures it again if a desk is away.
-func readAllowingForAway(s *queue.State, read func(*queue.State) Later) Later {
-	back := withAllBack(s)
-	if back == s {
-		return read(s)
+func (m *model) finishVisitsLeftOpen() {
+	for i := range m.desks {
+		if d := &m.desks[i]; d.isLeftOpen {
+			d.state, d.person = free, -1
+		}
 	}
-	asItIs, ifBack := read(s), read(back)
+}
+
+// readAllowingForAway captures a state with read, and captures it again if a desk is away or a visit left open.
+func readAllowingForAway(s *queue.State, at queue.Moment, read func(*model) Later) Later {
+	m, back := newModel(s, at), withAllBack(s)
+	if back == s && !slices.ContainsFunc(m.desks, func(d desk) bool { return d.isLeftOpen }) {
+		return read(m)
+	}
+	hopeful := newModel(back, at)
+	hopeful.finishVisitsLeftOpen()
+	asItIs, ifBack := read(m), read(hopeful)
 	return func() Forecast {
 		f := asItIs()
 		for i, hoped := range ifBack().services {

@@ -70,6 +70,34 @@ func (o *desk1) offer() Wait {
 	return v.Ordinary
 }
 
+func TestAVisitLeftOpenRefusesNobody(t *testing.T) {
+	// lastTicket returns how long before closing the tickets end, with a visit that began so long before it.
+	lastTicket := func(level int, began time.Duration, isFinished bool) (before time.Duration) {
+		o := newDesk1(t, level)
+		id := o.issue(nil)
+		o.do(queue.TakeDesk{Desk: "d1", Clerk: "clerk"}, o.Day.Closes.Since(o.Now)-began)
+		o.do(queue.CallTicket{Desk: "d1", Ticket: id}, 0)
+		o.do(queue.StartServing{Desk: "d1"}, 0)
+		if isFinished {
+			o.do(queue.FinishServing{Desk: "d1"}, 0)
+		}
+		for before < began && TooLate(&o.State, "card", queue.Ordinary, o.Day.Closes.Add(-before)) {
+			before += time.Minute
+		}
+		return before
+	}
+	free := lastTicket(queue.QuietLevel, 3*time.Hour, true)
+	if got := lastTicket(queue.QuietLevel, 3*time.Hour, false); (got - free).Abs() > time.Minute {
+		t.Errorf("tickets end %v before closing, want %v as at a free desk", got, free)
+	}
+	if got := lastTicket(queue.QuietLevel, 30*time.Minute, false); got <= free+time.Minute {
+		t.Errorf("during a true visit tickets end %v before closing, want more than %v", got, free)
+	}
+	if got := lastTicket(queue.QuietLevel-1, 3*time.Hour, false); got <= free+time.Minute {
+		t.Errorf("at an earlier level tickets end %v before closing, want more than %v", got, free)
+	}
+}
+
 func TestASlowAnswerIsLearned(t *testing.T) {
 	for _, c := range []struct {
 		level int

@@ -22,6 +22,7 @@ type desk struct {
 	restedUntil    int64 // until when its clerk counts as rested after a pause
 	breakEnd       int64 // the announced end of its break, if still to come; otherwise 0
 	leftInHalfHour int   // half-hour in which the clerk left, if paused
+	isLeftOpen     bool  // its visit is past queue.State.ForgottenAt
 	wasStaffed     bool  // was staffed earlier today
 	willReopen     bool  // will reopen: on a break, or needed for a service that no other desk serves
 }

@@ -43,8 +43,7 @@ func Of(s *queue.State, at queue.Moment) Forecast { return Read(s, at)() }
 
 // OfService is Of for one service and its tickets alone. It gives the same waits with less work.
 func OfService(s *queue.State, id plan.ServiceID, at queue.Moment) Forecast {
-	f := readAllowingForAway(s, func(s *queue.State) Later {
-		m := newModel(s, at)
+	f := readAllowingForAway(s, at, func(m *model) Later {
 		m.keepOnly(id)
 		return m.forecast
 	})()
@@ -58,7 +57,7 @@ type Later func() Forecast
 // Read copies the forecast's inputs from s, which is the smaller part of the work. The returned
 // function holds no reference to s.
 func Read(s *queue.State, at queue.Moment) Later {
-	return readAllowingForAway(s, func(s *queue.State) Later { return newModel(s, at).forecast })
+	return readAllowingForAway(s, at, func(m *model) Later { return m.forecast })
 }
 
 func (m *model) forecast() Forecast {

@@ -78,6 +78,7 @@ func (m *model) assignToDesk(s *queue.State, personIndex int, t *queue.Ticket) {
 		return // its window closed during the visit
 	}
 	d.person = personIndex
+	d.isLeftOpen = s.AtLevel(queue.QuietLevel) && queue.Moment(m.at) >= s.ForgottenAt(t)
 	d.state = calling
 	d.spent = m.since(t.CalledAt)
 	if t.Phase == queue.Serving || s.ArrivalAssumed() {

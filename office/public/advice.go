@@ -55,6 +55,15 @@ func adviceOn(p *plan.Plan, id plan.ServiceID, date calendar.Date, cause Cause) 
 	return a
 }
 
+// AbsenceOf returns the advice for a service that an absence has closed, and none for any other.
+func AbsenceOf(s *queue.State, id plan.ServiceID) Advice {
+	if !s.ClosedByAbsence(id) {
+		return Advice{}
+	}
+	today, _ := calendar.ParseDate(s.Day.Date)
+	return adviceOn(&s.Plan, id, today, Absence)
+}
+
 // isAllAbsent reports whether a department has desks, and each has an absence.
 func isAllAbsent(p *plan.Plan, id plan.DepartmentID, date calendar.Date) (absent bool) {
 	for _, d := range p.Desks {
@@ -74,7 +83,7 @@ func (answers Answers) readAdvice(id plan.ServiceID, staff staffing) (Advice, qu
 	var from queue.Moment
 	switch {
 	case s.ClosedByAbsence(id):
-		cause = Absence
+		return AbsenceOf(s, id), 0
 	case staff.isCalling || staff.onBreak:
 		if from = answers.overdueFrom(id); from != 0 {
 			cause = Overdue

@@ -80,7 +80,7 @@ type Shown struct {
 	New   bool   `json:"new,omitempty"`  // awaited, and made in the last minute
 	Lang  string `json:"lang,omitempty"` // its holder's language, if Call.Stay is set
 
-	Silent bool `json:"silent,omitempty"` // see Unannounced
+	Silent bool `json:"silent,omitempty"` // see Unannounced and LeftOpen
 }
 
 // Called is a number with the department that it waited for.
@@ -137,6 +137,10 @@ func VisitAt(q *queue.State, id plan.DeskID) (queue.Ticket, bool) {
 	return q.InHand(id)
 }
 
+// LeftOpen reports whether a desk has held a ticket for so long that its holder has probably gone. Only the display over
+// the desk still shows it, since the visit may be a true one.
+func LeftOpen(q *queue.State, t queue.Ticket) bool { return t.InHand() && q.Now >= q.ForgottenAt(&t) }
+
 // Unannounced reports whether a visit began with queue.ServeNow. Only the display over its desk shows it.
 func Unannounced(t queue.Ticket) bool {
 	for _, m := range slices.Backward(t.Moves) {
@@ -148,7 +152,7 @@ func Unannounced(t queue.Ticket) bool {
 }
 
 func currentShown(q *queue.State, t queue.Ticket, at queue.Moment) Shown {
-	c := Shown{Number: t.Number(), Call: CallOf(&q.Plan, t, t.Desk), Stage: Served, Silent: Unannounced(t)}
+	c := Shown{Number: t.Number(), Call: CallOf(&q.Plan, t, t.Desk), Stage: Served, Silent: Unannounced(t) || LeftOpen(q, t)}
 	switch {
 	case q.Unanswered(t, at):
 		c.Stage, c.New = Awaited, at.Since(c.At) < newCallDuration

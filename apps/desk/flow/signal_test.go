@@ -308,6 +308,9 @@ func TestOnlyTheFrontOfficeIsToldOfTheUnnoticed(t *testing.T) {
 		d.Pass(9 * time.Minute)
 		wantSignals(t, d, 0, false)
 		d.Pass(time.Hour)
+		if title := d.Screen().Waiting; title.Empty() != (c.want == 0) {
+			t.Errorf("%+v: the title says %+v", c, title)
+		}
 		if wantSignals(t, d, c.want, false); c.want == 0 {
 			continue
 		}
@@ -319,5 +322,42 @@ func TestOnlyTheFrontOfficeIsToldOfTheUnnoticed(t *testing.T) {
 		if d.Wait(0); mentions(d, "desk.signal.unnoticed") || len(kept[attention.Withdraw](d)) != 1 {
 			t.Errorf("got %+v, want notice and signal gone", d.Screen().Notices)
 		}
+	}
+}
+
+func TestTheFrontOfficeKnowsTheDayOfReturn(t *testing.T) {
+	d := inEnglish(desktest.Quiet())
+	d.SignIn("d4")
+	comes(d, "tax")
+	today, _ := calendar.ParseDate(d.Office.Queue.Day.Date)
+	d.Adopt(func(p *plan.Plan) { p.Absences = []plan.Absence{{Desk: "d3", From: today, To: today.AddDays(2)}} })
+	d.Pass(queue.AwayAfter)
+	const returns = "answer.whole.returns"
+	if !mentions(d, returns) {
+		t.Errorf("got %+v, want the day of return", d.Screen().Notices)
+	}
+	d.Press(WalkIn)
+	write(d, "tax")
+	if c := d.Screen().Choices; len(c) != 1 || c[0].Off || c[0].Detail.Key != returns {
+		t.Fatalf("a ticket is offered for %+v, want the day of return", c)
+	}
+	d.Press(Accept)
+	if got := english(d.Screen().Given.Wait); !strings.Contains(got, "26") {
+		t.Errorf("the new ticket is told %q, want 26 November", got)
+	}
+	d.Press(Cancel)
+
+	desk, _ := d.Office.Queue.Plan.Desk("d4")
+	d.Do(queue.CallTicket{Desk: "d4", Ticket: comes(d, desk.Services[0])})
+	d.Do(queue.StartServing{Desk: "d4"})
+	d.Press(Transfer)
+	write(d, "tax")
+	d.Press(Accept)
+	if c := d.Screen().Choices; len(c) != 1 || !c[0].Off || c[0].Detail.Key != returns || len(d.Refusals) > 0 {
+		t.Fatalf("sending on offers %+v, refused %v; want a disabled row with the day of return", c, d.Refusals)
+	}
+	d.Do(queue.TakeDesk{Desk: "d3", Clerk: "Jan Nowak"})
+	if c := d.Screen().Choices; len(c) == 0 || slices.ContainsFunc(c, func(c Choice) bool { return c.Off }) {
+		t.Errorf("with a stand-in it offers %+v, want the service", c)
 	}
 }

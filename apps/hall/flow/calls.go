@@ -21,7 +21,7 @@ type call struct {
 	answerBy   queue.Moment // where arrival is assumed
 	since      queue.Moment // when it came on the board in this state; 0 if it was not news
 	wording    wording
-	silent     bool         // see public.Unannounced
+	silent     bool         // see public.Unannounced and public.LeftOpen
 	stage      public.Stage // if it is parked
 }
 
@@ -64,7 +64,8 @@ func callAtDesk(s *queue.State, desk plan.Desk) (call, bool) {
 	department, _ := s.Plan.Department(desk.Department)
 	c := call{
 		ticket: t.ID, number: t.Number(), to: public.CallOf(&s.Plan, t, desk.ID), department: department.Brief(),
-		wording: wording{lang: t.Lang, desk: desk.Spoken, voiceless: t.Needing(queue.WithoutVoice)}, silent: public.Unannounced(t),
+		wording: wording{lang: t.Lang, desk: desk.Spoken, voiceless: t.Needing(queue.WithoutVoice)},
+		silent:  public.Unannounced(t) || public.LeftOpen(s, t),
 	}
 	if t.Phase != queue.Called {
 		c.state = serving

@@ -34,7 +34,7 @@ func (m Model) droppedIn(s *queue.State) dropped {
 
 func (m Model) liveIn(s *queue.State, answers public.Answers) (list []public.Standing) {
 	s.Live(func(t queue.Ticket) {
-		if _, isVisit := public.VisitAt(s, t.Desk); m.queueIndex(s, t) >= 0 && (isVisit || !t.InHand()) {
+		if _, isVisit := public.VisitAt(s, t.Desk); m.queueIndex(s, t) >= 0 && (isVisit || !t.InHand()) && !public.LeftOpen(s, t) {
 			list = append(list, answers.StandingOf(t))
 		}
 	})

@@ -34,3 +34,26 @@ func TestClosingListsDroppedTickets(t *testing.T) {
 		t.Errorf("to many it says %+v and %v, want hall.dropped_all and no numbers", g.Lines, g.Dropped)
 	}
 }
+
+// Nobody waits, so the desk gets no signal and is never taken for away.
+func TestAVisitLeftOpenLeavesTheHall(t *testing.T) {
+	s := newTown(t)
+	s.call("d1")
+	s.mustApply(queue.StartServing{Desk: "d1"})
+	for _, c := range []struct {
+		after time.Duration
+		want  Scene
+	}{{30 * time.Minute, Calling}, {40 * time.Minute, Welcome}, {8*time.Hour + time.Minute, Closed}} {
+		for s.now < morning.Add(c.after) {
+			s.now = s.now.Add(time.Minute)
+			s.mustApply(queue.TakeDesk{Desk: "d1", Clerk: "clerk1", Still: true})
+		}
+		if s.news(); s.m.Board().Scene != c.want {
+			t.Errorf("after %v the scene is %v, want %v", c.after, s.m.Board().Scene, c.want)
+		}
+	}
+	s.m.config.Layout, s.m.config.Desk = OverDesk, 1
+	if s.news(); first(s.m.Board()).Number != "A001" {
+		t.Errorf("over the desk stands %+v, want A001", s.m.Board())
+	}
+}

@@ -75,9 +75,14 @@ func (m *Model) FrontNotices(w part.Window) (all []viewmodel.Notice) {
 	for _, u := range m.unnoticed {
 		if n := count[u.Department]; n > 0 {
 			delete(count, u.Department)
+			t, _ := w.Office.Ticket(u.Ticket)
+			also := w.Reopening(t.Service)
+			if also.Empty() {
+				also = waitText(w, n, u.Since)
+			}
 			all = append(all, viewmodel.Notice{
 				Weight: viewmodel.Warning, Glyph: "people", Where: placeOf(w, u),
-				Text: phrase.T("desk.signal.unnoticed", "Number", u.Number), Also: waitText(w, n, u.Since),
+				Text: phrase.T("desk.signal.unnoticed", "Number", u.Number), Also: also,
 			})
 		}
 	}

@@ -9,8 +9,16 @@ import (
 	"okienko/office/queue"
 )
 
-// Summary says briefly how many wait and for how long. It is empty if nobody does.
-func (m *Model) Summary(w part.Window) phrase.Text {
+// Title is what the title and the task bar say: who waits for this desk, or else that somebody waits unnoticed.
+func (m *Model) Title(w part.Window) phrase.Text {
+	if m.waiting.Waiting == 0 && len(m.unnoticed) > 0 {
+		return phrase.T("desk.signal.elsewhere")
+	}
+	return m.summary(w)
+}
+
+// summary says briefly how many wait and for how long. It is empty if nobody does.
+func (m *Model) summary(w part.Window) phrase.Text {
 	if m.waiting.Waiting == 0 {
 		return phrase.Text{}
 	}
@@ -64,7 +72,7 @@ func (m *Model) OnBar(w part.Window, b viewmodel.BarScreen) viewmodel.BarScreen 
 	if b.Weight == viewmodel.Alarm {
 		return b
 	}
-	summary := m.Summary(w)
+	summary := m.summary(w)
 	if !summary.Empty() && b.Weight == viewmodel.Info {
 		b.Waiting = summary
 	}

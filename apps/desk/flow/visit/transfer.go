@@ -64,11 +64,19 @@ func searchText(w part.Window, d destination.Place) string {
 	return strings.Join(words, " ")
 }
 
-// destinationChoices returns the destinations as choices.
+// destinationChoices returns the destinations as choices. Services that an absence has closed follow, to say why
+// they cannot be chosen.
 func destinationChoices(w part.Window) []viewmodel.Choice {
 	var all []viewmodel.Choice
 	for _, d := range destinations(w) {
 		all = append(all, destinationChoice(w, d))
+	}
+	for _, s := range w.MatchingServices() {
+		if reopening := w.Reopening(s.ID); !reopening.Empty() {
+			c := destinationChoice(w, destination.Place{Service: s.ID})
+			c.Off, c.Detail = true, reopening
+			all = append(all, c)
+		}
 	}
 	return all
 }

@@ -28,9 +28,11 @@ func serviceChoices(w part.Window) []viewmodel.Choice {
 	for _, s := range w.MatchingServices() {
 		c := viewmodel.Choice{ID: string(s.ID), Letter: s.Series, Text: w.ServiceName(s.ID), Detail: phrase.Words(w.DepartmentName(s.ID))}
 		offer := w.Office.OfferAtDesk(s.ID, w.Now)
-		switch {
+		switch reopening := w.Reopening(s.ID); {
 		case offer.Refusal != nil:
 			c.Off, c.Detail = true, refusal.Text(offer.Refusal)
+		case !reopening.Empty():
+			c.Detail, c.End = reopening, phrase.T("desk.nobody_there")
 		case w.Office.Refuses(s.ID, w.Now) != nil:
 			c.Detail, c.End = phrase.T("desk.only_here"), aheadText(offer.Waiting)
 		default:
@@ -133,6 +135,9 @@ func (m *Model) IssuedPanel(w part.Window) viewmodel.Given {
 	}
 	if a.Status = ""; a.Wait.Known || !a.Staffed { // it has its ticket, whatever the kiosk would say
 		given.Wait = answer.Line(w.Lang, answer.Summary(a, w.Zone)...)
+	}
+	if reopening := w.Reopening(e.Service); !reopening.Empty() {
+		given.Wait = answer.Line(w.Lang, answer.Pause(a, w.Zone), reopening)
 	}
 	return given
 }
