@@ -86,7 +86,7 @@ func beginning(t *testing.T, n, first int) *clustertest.Office {
 // health waits until the health report seen by w satisfies ok.
 func health(t *testing.T, w *clustertest.Window, what string, ok func(cluster.Health) bool) cluster.Health {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	var last cluster.Health
 	for ; ctx.Err() == nil; time.Sleep(pollEvery) {

@@ -217,6 +217,24 @@ func TestAMemberTellsWhomItCannotCall(t *testing.T) {
 	})
 }
 
+func TestAMemberThatStartsLaterIsNotReportedAsUncalled(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o, w := smallOffice(t, "m1")
+		o.Stop("m3")
+		o.Stop("m2")
+		o.Start("m2")
+		time.Sleep(4 * time.Second) // its first call to m3 fails
+		o.Start("m3")
+		h := health(t, w, "all answer", func(h cluster.Health) bool {
+			return len(h.Machines) == 3 && h.Machines[1].Reachable && h.Machines[2].Reachable
+		})
+		if got := h.Machines[1].Uncalled; len(got) > 0 {
+			t.Errorf("m2 cannot call %v, want nobody", got)
+		}
+	})
+}
+
 // An earlier release could leave a kiosk with the only vote.
 func TestAKioskThatVotesAloneAndHearsNobodySaysSo(t *testing.T) {
 	t.Parallel()
