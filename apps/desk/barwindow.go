@@ -17,7 +17,6 @@ import (
 	"okienko/apps/desk/view/bar"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/toolkit/native"
 )
 
 // barWindow is the bar's window, which is made when it is first needed. Its methods must be called on the
@@ -49,7 +48,6 @@ func (b *barWindow) create() {
 	b.window.Show() // only now does the system's window exist
 	glfw.WindowHint(glfw.FocusOnShow, glfw.True)
 	b.window.Hide()
-	native.OnInput(b.window, func() { b.send(flow.Touched{}) })
 	var err error
 	if b.overlay, err = overlay.Make(b.window); err != nil {
 		b.log.Warn("a click on the bar will take the keyboard", "error", err)

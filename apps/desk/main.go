@@ -161,7 +161,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	go instance.Obey(ctx, globalkeys.JobNames[:], func(name string) { d.onInput(globalkeys.Job(slices.Index(globalkeys.JobNames[:], name))) })
 	appshell.EndWith(a, w, d.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { d.onInput(flow.CloseAsked{}) })
-	full.open(*isAutostart, func() { d.onInput(flow.Touched{}) })
+	full.open(*isAutostart)
 	a.Run()
 	cancel() // before closing the connection, which takes a moment
 	d.signals.wait()

@@ -38,14 +38,13 @@ func newWindow(w fyne.Window, last *statefile.File[remembered], warn func(error)
 }
 
 // open shows the window for the first time.
-func (w *window) open(minimised bool, onInput func()) {
+func (w *window) open(minimised bool) {
 	w.Resize(defaultSize)
 	if minimised {
 		native.ShowMinimised(w.Window)
 	} else {
 		w.Show()
 	}
-	native.OnInput(w.Window, onInput)
 }
 
 // show opens the window if needed, and records any move. It is called on every draw.

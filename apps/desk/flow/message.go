@@ -63,7 +63,7 @@ type Chose struct {
 // LanguageChosen changes the language of the window.
 type LanguageChosen struct{ Lang string }
 
-// Touched reports any key or click in the window or the bar, also one that does nothing else.
+// Touched reports a key in the window, or a click on the bar, that does nothing else.
 type Touched struct{}
 
 // TrayToggled opens the bar's other actions, or closes them.

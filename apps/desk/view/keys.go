@@ -93,6 +93,7 @@ func (v *View) onKey(e *fyne.KeyEvent) {
 	if v.keyWasUsed = v.Key(e.Name, modifiers()); v.keyWasUsed {
 		return
 	}
+	v.send(flow.Touched{})
 	switch {
 	case v.screen.Name == viewmodel.SigningIn:
 		v.onArrow(e.Name)

@@ -102,23 +102,3 @@ func ShowMinimised(w fyne.Window) {
 	glfw.WindowHint(glfw.FocusOnShow, glfw.True)
 	With(w, func(g *glfw.Window) { g.Iconify() })
 }
-
-// OnInput calls f after each key and click in a window that exists, whichever widget has taken it. A modifier is only
-// the beginning of a key, so it counts when it is released.
-func OnInput(w fyne.Window, f func()) {
-	With(w, func(g *glfw.Window) {
-		onKey, onButton := g.SetKeyCallback(nil), g.SetMouseButtonCallback(nil)
-		g.SetKeyCallback(func(g *glfw.Window, key glfw.Key, code int, a glfw.Action, held glfw.ModifierKey) {
-			onKey(g, key, code, a, held)
-			isModifier := key >= glfw.KeyLeftShift && key <= glfw.KeyRightSuper
-			if isModifier && a == glfw.Release || !isModifier && a == glfw.Press {
-				f()
-			}
-		})
-		g.SetMouseButtonCallback(func(g *glfw.Window, button glfw.MouseButton, a glfw.Action, held glfw.ModifierKey) {
-			if onButton(g, button, a, held); a == glfw.Release { // or f might move what is being clicked
-				f()
-			}
-		})
-	})
-}

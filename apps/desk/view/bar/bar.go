@@ -37,7 +37,7 @@ type Bar struct {
 
 // New returns a bar that calls send with the clerk's clicks, and tells mover when it is dragged.
 func New(send func(flow.Msg), mover fyne.Draggable) *Bar {
-	b := &Bar{grip: newGrip(mover), background: canvas.NewRectangle(nil), plate: canvas.NewRectangle(nil)}
+	b := &Bar{grip: newGrip(mover, func() { send(flow.Touched{}) }), background: canvas.NewRectangle(nil), plate: canvas.NewRectangle(nil)}
 	b.plate.CornerRadius = 6
 	b.number, b.sign = widgets.NewParagraph("", widgets.TextStyle{}), widgets.NewIconImage(widgets.IconWarning, widgets.Ink)
 	b.words = widgets.NewParagraph("", widgets.TextStyle{})

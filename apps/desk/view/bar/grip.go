@@ -10,13 +10,17 @@ import (
 type grip struct {
 	widget.BaseWidget
 	fyne.Draggable
+	onTap func()
 }
 
-func newGrip(mover fyne.Draggable) *grip {
-	g := &grip{Draggable: mover}
+func newGrip(mover fyne.Draggable, onTap func()) *grip {
+	g := &grip{Draggable: mover, onTap: onTap}
 	g.ExtendBaseWidget(g)
 	return g
 }
+
+// Tapped implements fyne.Tappable.
+func (g *grip) Tapped(*fyne.PointEvent) { g.onTap() }
 
 // CreateRenderer implements fyne.Widget.
 func (g *grip) CreateRenderer() fyne.WidgetRenderer {
