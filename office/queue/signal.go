@@ -160,6 +160,9 @@ func (s *State) Unnoticed(at Moment) (list []Unnoticed) {
 
 // lastLeft returns when a desk of a service was last left or fell silent. A change of shift and a restart take a while.
 func (s *State) lastLeft(id plan.ServiceID) (last Moment) {
+	if s.ClosedByAbsence(id) { // nobody is about to take over
+		return 0
+	}
 	for i := range s.Desks {
 		if d := &s.Desks[i]; !d.Away && s.plannedDesk(d.ID).Offers(id) {
 			if a := s.lastAttendance(d.ID); a != nil {
