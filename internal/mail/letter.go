@@ -36,7 +36,7 @@ func LetterOf(m booking.Mail, s *booking.State, p *plan.Plan, now queue.Moment) 
 func (l Letter) Stale() bool {
 	b := l.Booking
 	switch {
-	case l.Now >= b.Ends(), l.Kind == booking.ReminderMail && l.Now >= b.At:
+	case b.TooLateFor(l.Kind, l.Now):
 		return true
 	case l.Kind == booking.ConfirmMail:
 		return b.Phase != booking.Unconfirmed || l.Now >= b.ConfirmBy(l.Now) || l.Plan.WebAddress() == ""

@@ -92,7 +92,7 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 	b.Needs = joinNeeds(c.Needs, nil)
 	mailStuck := false
 	if q.AtLevel(queue.WayBackLevel) {
-		b.Made, mailStuck = now, s.MailStuck(now)
+		b.Made, mailStuck = now, s.isMailStuck(now, !q.AtLevel(queue.QuietLevel))
 	}
 	if s.canMailHolder(*b) && q.Plan.WebAddress() != "" && !mailStuck {
 		s.askToConfirm(b, q, now)

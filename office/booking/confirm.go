@@ -69,10 +69,12 @@ func (s *State) waiveConfirmation(b *Booking, q *queue.State, now queue.Moment) 
 	}
 }
 
-// MailStuck reports whether a mail is late, and none has gone out since it fell due.
-func (s *State) MailStuck(now queue.Moment) bool {
+// MailStuck reports whether a mail is late, and none has gone out since it fell due. Outdated mail does not count.
+func (s *State) MailStuck(now queue.Moment) bool { return s.isMailStuck(now, false) }
+
+func (s *State) isMailStuck(now queue.Moment, countsOutdated bool) bool {
 	for _, m := range s.Outbox {
-		if !m.SMS && m.isLate(now) && m.Tries == 0 && m.Due > s.LastSent {
+		if !m.SMS && m.isLate(now) && m.Tries == 0 && m.Due > s.LastSent && (countsOutdated || !s.Outdated(m, now)) {
 			return true
 		}
 	}

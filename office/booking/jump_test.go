@@ -10,14 +10,14 @@ import (
 	"okienko/test/kit/property"
 )
 
-// TestOneClockErasesNothing lets the only clock jump ahead, and run for less than a day.
+// TestOneClockErasesNothing lets the only clock jump a week or more ahead, and run for less than a day.
 func TestOneClockErasesNothing(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		s := newScene(t)
 		s.must(byStaff("a", "id-card", "24 09:00"))
 		s.must(byStaff("b", "id-card", "2026-12-15 10:00"))
 		right := s.now
-		s.now = s.now.Add(time.Duration(rapid.IntRange(24, 24*800).Draw(t, "hours ahead")) * time.Hour)
+		s.now = s.now.Add(time.Duration(rapid.IntRange(24*7, 24*800).Draw(t, "hours ahead")) * time.Hour)
 		for range rapid.IntRange(1, 47).Draw(t, "half hours that it runs") {
 			s.must(queue.PassTime{})
 			s.now = s.now.Add(queue.DoubtStep)

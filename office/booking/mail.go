@@ -119,6 +119,18 @@ func (s *State) DueMail(now queue.Moment) []Mail {
 	return due
 }
 
+// TooLateFor reports whether the booking's time has made a kind of mail useless.
+func (b Booking) TooLateFor(kind MailKind, now queue.Moment) bool {
+	return now >= b.Ends() || kind == ReminderMail && now >= b.At
+}
+
+// Outdated reports whether it is too late for a mail or SMS. Members hold such a message back until the time is
+// certain, and then drop it, so it says nothing about whether sending works.
+func (s *State) Outdated(m Mail, now queue.Moment) bool {
+	b := s.booking(m.Booking)
+	return b != nil && b.TooLateFor(m.Kind, now)
+}
+
 func (c ClaimMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
 	m := s.mail(c.Mail)
 	switch {

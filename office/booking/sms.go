@@ -139,8 +139,8 @@ func (s *State) SMSWorks(by Channel, now queue.Moment) bool {
 
 // SMSStuck reports whether the account has a problem that keeps an SMS waiting, or nobody is sending.
 func (s *State) SMSStuck(now queue.Moment) bool {
-	return s.Texts.Problem != "" && slices.ContainsFunc(s.Outbox, func(m Mail) bool { return m.SMS && m.Tries > 0 }) ||
-		slices.ContainsFunc(s.DueSMS(now), func(m Mail) bool { return now.Since(m.Due) >= MailLate })
+	return s.Texts.Problem != "" && slices.ContainsFunc(s.Outbox, func(m Mail) bool { return m.SMS && m.Tries > 0 && !s.Outdated(m, now) }) ||
+		slices.ContainsFunc(s.DueSMS(now), func(m Mail) bool { return now.Since(m.Due) >= MailLate && !s.Outdated(m, now) })
 }
 
 // canTextHolder reports whether the holder of a booking gets SMS.

@@ -10,6 +10,9 @@ const (
 	// minDoubtedLeap is the shortest leap that is doubted. The doubt ends with ConfirmTime, or after doubtPeriod.
 	minDoubtedLeap = 24 * time.Hour
 	doubtPeriod    = 24 * time.Hour
+	// minUnusualLeap is the shortest leap that holds up erasing, from QuietLevel on. Anything shorter may be a few days
+	// off. It cannot erase a coming appointment, since one is kept for as long after its time.
+	minUnusualLeap = 7 * 24 * time.Hour
 	// minSuspectLeap is longer than any office stays closed. All clocks may have taken such a leap from one wrong time
 	// server, so erasing pauses for doubtPeriod even if a second clock agrees.
 	minSuspectLeap = 21 * 24 * time.Hour
@@ -33,6 +36,9 @@ func (ConfirmTime) apply(s *State, _ Moment) ([]Event, *Refusal) {
 type Doubt struct {
 	From Moment `json:"from"` // the last moment before it
 	Ends Moment `json:"ends"` // when the office will have run for doubtPeriod since the leap
+
+	// Usual marks a leap such as a weekend, which holds up nothing. It is kept so that NoteLeap can add a further one.
+	Usual bool `json:"usual,omitempty"`
 }
 
 // DoubtStep is how often the leader sends PassTime during a doubt. A longer silence could be another leap, and does
@@ -52,7 +58,7 @@ func (s *State) updateDoubts(step Leap) {
 		}
 	}
 	if s.Doubts = remaining; s.isDoubtful(step) {
-		s.Doubts = append(s.Doubts, Doubt{step.From, step.To.Add(doubtPeriod)})
+		s.Doubts = append(s.Doubts, Doubt{From: step.From, Ends: step.To.Add(doubtPeriod), Usual: s.isUsual(step)})
 	}
 }
 
@@ -60,18 +66,23 @@ func (s *State) isDoubtful(l Leap) bool {
 	return s.AtLevel(AloneLevel) && l.From != 0 && l.length() >= minDoubtedLeap
 }
 
+func (s *State) isUsual(l Leap) bool { return s.AtLevel(QuietLevel) && l.length() < minUnusualLeap }
+
 // Doubted reports whether a ConfirmTime is due.
 func (s *State) Doubted() bool { return len(s.Doubts) > 0 }
 
 // Certain returns the latest moment that has surely come, when the clock reads now. It is zero while nothing
 // may be erased.
 func (s *State) Certain(now Moment) Moment {
-	switch {
-	case now < s.ErasingResumes():
+	if now < s.ErasingResumes() {
 		return 0
-	case s.Doubted():
-		return min(now, s.Doubts[0].From)
-	case s.isDoubtful(Leap{From: s.Now, To: now}): // no command has brought this one into the log yet
+	}
+	for _, d := range s.Doubts {
+		if !d.Usual {
+			return min(now, d.From)
+		}
+	}
+	if l := (Leap{From: s.Now, To: now}); s.isDoubtful(l) && !s.isUsual(l) { // no command has brought this one into the log yet
 		return s.Now
 	}
 	return now
@@ -81,7 +92,7 @@ func (s *State) Certain(now Moment) Moment {
 func (s *State) WhenCertain(due Moment) Moment {
 	when := max(due, s.ErasingResumes())
 	for _, d := range s.Doubts {
-		if due > d.From {
+		if due > d.From && !d.Usual {
 			when = max(when, d.Ends)
 		}
 	}

@@ -26,5 +26,5 @@ const AloneLevel = 14
 const NextStepLevel = 14
 
 // QuietLevel is the feature level of the rules for a quiet office: desks that are away, visits left open, absences
-// that close a service, and serving without a call.
+// that close a service, serving without a call, and erasing on time after days off.
 const QuietLevel = 15

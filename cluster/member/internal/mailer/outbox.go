@@ -109,9 +109,9 @@ func (m *Mailer) workOutbox(ctx context.Context, o *outbox, due []booking.Mail, 
 	var ready, keyless []booking.Mail
 	for _, queued := range due {
 		switch letter := m.letter(queued); {
-		case letter.Stale() && m.timeIsCertain():
+		case letter.Booking.TooLateFor(letter.Kind, letter.Now) && !m.timeIsCertain(): // it may be due once the clock is right
+		case letter.Stale():
 			m.dropMail(ctx, queued, "it is out of date")
-		case letter.Stale(): // it may be due once the clock is right
 		case m.cfg.Keys.Lacks(letter.Booking.Contact.Key):
 			keyless = append(keyless, queued)
 		default:
