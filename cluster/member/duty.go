@@ -117,6 +117,9 @@ func (m *Member) dueDuties(s *office.State) []office.Command {
 	}
 	now, isTimeSure := m.clock.time()
 	if !isTimeSure {
+		if c := morningDuty(&s.Queue, now, m.zone(s.Queue.Plan.Zone)); c != nil && m.clock.isOwn() {
+			due = append(due, c)
+		}
 		return due // a wrong clock could close the day for everybody
 	}
 	isTimeConfirmed := m.clock.isConfirmed()

@@ -47,6 +47,37 @@ func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 	return day
 }
 
+// morningDuty is dayDuty for a clock that has just started, and that nothing confirms yet. It only begins a new day
+// whose doors are open, and not at the cost of a day that may still be going on.
+func morningDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
+	if s.Plan.Revision == 0 || zone == nil || wasCutShort(s) {
+		return nil
+	}
+	day, open := queue.PlannedDay(&s.Plan, calendar.DateOf(now, zone), zone)
+	if at := queue.At(now); !open || day.Date <= s.Day.Date || at < day.Opens || at >= day.Closes {
+		return nil
+	}
+	return dayDuty(s, now, zone)
+}
+
+// wasCutShort reports whether the log broke off before the day's last hour with people in the office, as in a power
+// cut.
+func wasCutShort(s *queue.State) bool {
+	brokeOff := s.Now // unless a command since the start has brought the gap into the log
+	for _, l := range s.Leaps {
+		if l.To > s.Day.Closes && !l.Joined {
+			brokeOff = min(brokeOff, l.From)
+		}
+	}
+	return s.Day.Open && s.Day.Closes.Since(brokeOff) > time.Hour && hasVisitors(s)
+}
+
+// hasVisitors reports whether closing the day would end anybody's ticket.
+func hasVisitors(s *queue.State) (found bool) {
+	s.Live(func(t queue.Ticket) { found = found || !s.Overnight(t) })
+	return found
+}
+
 // hoursDuty returns the command, if any, that applies a new plan's hours to the open day. If the
 // plan makes it a closed day, no more tickets are issued from now on.
 func hoursDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
@@ -74,9 +105,7 @@ func closeDuty(s *queue.State, now time.Time) queue.Command {
 	if now.Before(graceEnds) {
 		return nil
 	}
-	hasLiveTickets := false
-	s.Live(func(t queue.Ticket) { hasLiveTickets = hasLiveTickets || !s.Overnight(t) })
-	if hasLiveTickets && now.Before(graceEnds.Add(maxOvertime)) {
+	if hasVisitors(s) && now.Before(graceEnds.Add(maxOvertime)) {
 		return nil
 	}
 	return s.Closing(s.Day.Date)

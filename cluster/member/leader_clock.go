@@ -1,8 +1,10 @@
 package member
 
 import (
+	"cmp"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"okienko/internal/status/feed"
@@ -10,24 +12,42 @@ import (
 )
 
 // maxLeaderClockError is the clock error above which a machine gives up leadership.
-const maxLeaderClockError = time.Minute
+const maxLeaderClockError = feed.MaxClockOff
+
+// clockJitter is the difference between two readings that delays alone can explain.
+const clockJitter = 2 * time.Second
 
 // minSteadyPeriod is how long a clock must run steadily, after a start or a jump, to be trusted
 // without confirmation by another. The network corrects a clock that starts wrong within about ten
 // seconds.
 const minSteadyPeriod = 20 * time.Second
 
+// minBehindPeriod is how long clocks must stay behind the office before they set it back. It outlasts the start of a
+// router after a power cut.
+const minBehindPeriod = 5 * time.Minute
+
+// shortestNight is the least that a clock loses by standing still from one business day to the next.
+const shortestNight = 4 * time.Hour
+
+// logReader returns the time of the last applied entry, and whether the leader has applied all that it inherited.
+type logReader func() (last queue.Moment, isComplete bool)
+
 // officeClock estimates the office's time: the local clock, corrected by the majority of machines.
 // A jump of the local clock is ignored until others confirm it or it persists.
 type officeClock struct {
 	localNow      func() time.Time
 	isUncorrected bool // use the local clock uncorrected
+	started       time.Time
+	readLog       atomic.Pointer[logReader]
 
 	mu            sync.Mutex    // guards what follows
 	correction    time.Duration // the office's time minus the local clock
 	hasCorrection bool          // correction was set by a comparison or by the leader
 	isSure        bool          // confirmed by other clocks, or steady for long enough
 	isAgreed      bool          // a second clock agreed at the last comparison
+	mayGoBack     bool          // the last comparison found the office's time ahead
+	behindSince   time.Time     // since when the clocks have said so; zero if they do not
+	wasSetBack    bool          // the local clock has jumped back since the start
 	steadySince   time.Time     // when the local clock started or last jumped
 	lastReading   time.Time     // last reading of the local clock
 	lastReadAt    time.Time     // monotonic time of that reading
@@ -35,7 +55,7 @@ type officeClock struct {
 
 func newOfficeClock(localNow func() time.Time, isUncorrected bool) *officeClock {
 	now := time.Now()
-	return &officeClock{localNow: localNow, isUncorrected: isUncorrected, steadySince: now, lastReading: localNow().Round(0), lastReadAt: now}
+	return &officeClock{localNow: localNow, isUncorrected: isUncorrected, started: now, steadySince: now, lastReading: localNow().Round(0), lastReadAt: now}
 }
 
 // time returns the office's time and whether it is reliable enough to close a day.
@@ -59,6 +79,13 @@ func (c *officeClock) isKnown() bool {
 	return c.hasCorrection || c.isUncorrected
 }
 
+// isOwn reports whether a comparison has left the office with the local clock's time.
+func (c *officeClock) isOwn() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.hasCorrection && c.correction == 0
+}
+
 // stamp returns the timestamp for the entry after one stamped last. That is last itself while the office's
 // time is not known.
 func (c *officeClock) stamp(last queue.Moment) queue.Moment {
@@ -68,7 +95,7 @@ func (c *officeClock) stamp(last queue.Moment) queue.Moment {
 	switch {
 	case last != 0 && !c.hasCorrection && !c.isUncorrected:
 		return last
-	case (c.isSure || c.isUncorrected) && last.Since(now) > queue.ClockTolerance:
+	case (c.isSure && c.mayGoBack || c.isUncorrected) && last.Since(now) > queue.ClockTolerance:
 		return now
 	}
 	return max(now, last)
@@ -86,9 +113,10 @@ func (c *officeClock) offset() time.Duration {
 // caller holds mu.
 func (c *officeClock) readLocal() time.Time {
 	now, clock := time.Now(), c.localNow().Round(0)
-	if jump := clock.Sub(c.lastReading) - now.Sub(c.lastReadAt); jump.Abs() > feed.MaxClockOff && !c.isUncorrected {
+	if jump := clock.Sub(c.lastReading) - now.Sub(c.lastReadAt); jump.Abs() > clockJitter && !c.isUncorrected {
 		c.correction -= jump
 		c.steadySince = now
+		c.wasSetBack = c.wasSetBack || jump < 0
 	}
 	c.lastReading, c.lastReadAt = clock, now
 	return clock
@@ -101,42 +129,123 @@ func (c *officeClock) adopt(now time.Time) {
 	if !c.isUncorrected {
 		c.correction = now.Sub(c.readLocal())
 		c.hasCorrection = true
-		c.isSure = false
+		c.isSure, c.behindSince = false, time.Time{}
 	}
 }
 
+// watchLog tells the clock where to read the log's time. Until then it compares nothing.
+func (c *officeClock) watchLog(read logReader) { c.readLog.Store(&read) }
+
 // compare sets the leader's time from ahead, the offsets of all machines' clocks from its own
-// (itself first), measured since measuredAt. With three or more it takes the median. With two it trusts
-// the one that agrees with the office's time. A lone clock is trusted once it has run steadily for
-// minSteadyPeriod.
+// (itself first), measured since measuredAt.
 func (c *officeClock) compare(ahead []time.Duration, measuredAt time.Time) {
+	readLog := c.readLog.Load()
+	if readLog == nil {
+		return
+	}
+	last, isComplete := (*readLog)() // before locking, since duties read the clock while they hold the state
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.readLocal(); c.isUncorrected || c.steadySince.After(measuredAt) {
-		return // after a jump, any of the offsets may be wrong
+	local := c.readLocal()
+	if !isComplete || c.isUncorrected || c.steadySince.After(measuredAt) { // after a jump, any of the offsets may be wrong
+		return
 	}
-	agrees := func(off time.Duration) bool {
-		return slices.ContainsFunc(ahead[1:], func(other time.Duration) bool { return (other - off).Abs() <= feed.MaxClockOff })
+	reached := last.Time().Sub(local)
+	if c.isSure || c.hasCorrection && agree(c.correction, 0) { // an idle office is further than its log
+		reached = max(reached, c.correction)
+	}
+	counted := c.countedClocks(ahead, reached)
+	if !c.hasCorrection && time.Since(c.started) < minSteadyPeriod && isDateInDispute(counted) {
+		return // a ticket could go into yesterday's queue
 	}
 	switch {
-	case len(ahead) >= 3:
-		c.correction, c.isSure = lowerMedian(ahead), true
-	case agrees(0):
-		c.correction, c.isSure = 0, true
-	case c.hasCorrection && agrees(c.correction):
-		c.isSure = true
-	case time.Since(c.steadySince) >= minSteadyPeriod:
-		c.correction, c.isSure = 0, true
-	case !c.hasCorrection:
-		c.correction, c.isSure = 0, false
+	case len(counted) > 0:
+		c.follow(counted)
+	case c.hasCorrection:
+		c.correction, c.isSure = max(c.correction, reached), false
 	default:
-		c.isSure = c.isSure && c.correction == 0
+		c.correction = reached
 	}
-	c.isAgreed = len(slices.DeleteFunc(slices.Clone(ahead), func(offset time.Duration) bool { return (offset - c.correction).Abs() > feed.MaxClockOff })) >= 2
-	if c.correction.Abs() <= feed.MaxClockOff { // only network delay: use the local clock
+	c.isAgreed = countNear(counted, c.correction, feed.MaxClockOff) >= 2
+	if c.correction.Abs() <= clockJitter {
 		c.correction = 0
 	}
 	c.hasCorrection = true
+}
+
+// countedClocks leaves out the clocks that are behind the time that the office has reached, unless the office may go
+// back. Clocks that stood still look just like right ones beside a log that ran ahead, but the network soon sets
+// them. So going back needs all clocks, or a majority that is in step, to stay behind for minBehindPeriod. There is no
+// wait if they agree with the local clock, and that has been set back or has run for as long.
+func (c *officeClock) countedClocks(ahead []time.Duration, reached time.Duration) []time.Duration {
+	isBehind := func(off time.Duration) bool { return off < reached-queue.ClockTolerance }
+	onTime, median := slices.DeleteFunc(slices.Clone(ahead), isBehind), lowerMedian(ahead)
+	isInStep := 2*countNear(ahead, median, clockJitter) > len(ahead)
+	if len(onTime) > 0 && !(isInStep && isBehind(median)) {
+		c.behindSince, c.mayGoBack = time.Time{}, false
+		return onTime
+	}
+	if c.behindSince.IsZero() {
+		c.behindSince = time.Now()
+	}
+	isVouchedFor := agree(median, 0) && (c.wasSetBack || isInStep && time.Since(c.started) >= minBehindPeriod)
+	if c.mayGoBack = isVouchedFor || time.Since(c.behindSince) >= minBehindPeriod; c.mayGoBack {
+		return ahead
+	}
+	return onTime
+}
+
+// follow takes the time of the likeliest clock, if a second clock or the office's time bears it out. Otherwise that
+// clock is trusted once the local one has run steadily for minSteadyPeriod.
+func (c *officeClock) follow(clocks []time.Duration) {
+	best := c.likeliest(clocks)
+	switch {
+	case countNear(clocks, best, feed.MaxClockOff) >= 2,
+		best != 0 && c.hasCorrection && agree(best, c.correction),
+		time.Since(c.steadySince) >= minSteadyPeriod:
+		c.correction, c.isSure = best, true
+	case !c.hasCorrection:
+		c.correction = best
+	default:
+		c.isSure = c.isSure && c.correction == 0
+	}
+}
+
+// likeliest returns the median if most clocks agree with it, or else a clock of the largest group that agrees. Among
+// equal groups it prefers the one with the office's time, and then the latest, since clocks stand still more often than
+// they run ahead.
+func (c *officeClock) likeliest(clocks []time.Duration) time.Duration {
+	if median := lowerMedian(clocks); len(clocks) >= 3 && 2*countNear(clocks, median, feed.MaxClockOff) > len(clocks) {
+		return median
+	}
+	weight := func(off time.Duration) int {
+		w := 2 * countNear(clocks, off, feed.MaxClockOff)
+		if c.hasCorrection && agree(off, c.correction) {
+			w++
+		}
+		return w
+	}
+	best := slices.MaxFunc(clocks, func(a, b time.Duration) int { return cmp.Or(weight(a)-weight(b), cmp.Compare(a, b)) })
+	if agree(best, 0) && slices.Contains(clocks, 0) {
+		return 0 // the local clock is as good as any of its group
+	}
+	return best
+}
+
+// isDateInDispute reports whether no clock counts, or some are hours ahead of the median.
+func isDateInDispute(clocks []time.Duration) bool {
+	return len(clocks) == 0 || slices.Max(clocks)-lowerMedian(clocks) >= shortestNight
+}
+
+func agree(a, b time.Duration) bool { return (a - b).Abs() < feed.MaxClockOff }
+
+func countNear(clocks []time.Duration, to, within time.Duration) (count int) {
+	for _, off := range clocks {
+		if (off - to).Abs() < within {
+			count++
+		}
+	}
+	return count
 }
 
 // lowerMedian returns the lower median, which lies within the range of any majority.
@@ -145,10 +254,14 @@ func lowerMedian(list []time.Duration) time.Duration {
 	return sorted[(len(sorted)-1)/2]
 }
 
-// handOverForClock transfers leadership to a voter whose clock is correct.
+// handOverForClock transfers leadership to a voter whose clock is correct, unless that voter is shutting down and
+// would hand it straight back.
 func (m *Member) handOverForClock() {
+	if _, isSure := m.clock.time(); !isSure {
+		return
+	}
 	for _, h := range m.allHealth() {
-		if h.Votes && h.Reachable && !h.Leads && h.ClockOff.Abs() <= feed.MaxClockOff && m.HandOver(string(h.Machine)) == nil {
+		if h.Votes && h.Reachable && !h.Leads && !h.Leaving && agree(h.ClockOff, 0) && m.HandOver(string(h.Machine)) == nil {
 			m.cfg.Log.Warn("this machine's clock is wrong: another one takes the lead", "off", -m.clock.offset())
 			return
 		}

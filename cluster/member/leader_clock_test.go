@@ -13,6 +13,13 @@ type wallClock struct{ off time.Duration }
 
 func (w *wallClock) now() time.Time { return time.Now().Add(w.off) }
 
+// clockAfter returns the clock of a leader that has just started, and whose log ends at last.
+func clockAfter(last queue.Moment, localNow func() time.Time) *officeClock {
+	c := newOfficeClock(localNow, false)
+	c.watchLog(func() (queue.Moment, bool) { return last, true })
+	return c
+}
+
 // isOff asserts that office time differs from real time by want.
 func isOff(t *testing.T, c *officeClock, want time.Duration, what string) {
 	t.Helper()
@@ -29,16 +36,16 @@ func TestMostClocksDecide(t *testing.T) {
 		want  time.Duration
 	}{
 		{"alone", []time.Duration{0}, 0},
-		{"two cannot tell who is wrong", []time.Duration{0, time.Hour}, 0},
+		{"of two, the earlier has probably stood still", []time.Duration{0, time.Hour}, time.Hour},
 		{"one of the others is wrong", []time.Duration{0, time.Hour, 100 * time.Millisecond}, 0},
 		{"the leader is an hour behind", []time.Duration{0, time.Hour, time.Hour + time.Second}, time.Hour},
 		{"the leader is an hour ahead", []time.Duration{0, -time.Hour, -time.Hour - time.Second}, -time.Hour},
 		{"the network makes a difference, too", []time.Duration{0, time.Second, time.Second}, 0},
-		{"two against two", []time.Duration{0, 0, time.Hour, time.Hour}, 0},
+		{"two against two", []time.Duration{0, 0, -time.Hour, -time.Hour}, 0},
 		{"five, and two are wrong", []time.Duration{0, time.Hour, -time.Hour, 10 * time.Second, 11 * time.Second}, 10 * time.Second},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			clock := newOfficeClock(time.Now, false)
+			clock := clockAfter(0, time.Now)
 			clock.compare(c.ahead, time.Now())
 			isOff(t, clock, c.want, c.what)
 		})
@@ -47,10 +54,11 @@ func TestMostClocksDecide(t *testing.T) {
 
 func TestTheOffsetIsKeptUntilMostClocksAreKnown(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		clock := newOfficeClock(time.Now, false)
+		clock := clockAfter(0, time.Now)
 		clock.adopt(time.Now().Add(time.Hour)) // from the previous leader
 		clock.compare([]time.Duration{0, time.Hour}, time.Now())
 		isOff(t, clock, time.Hour, "a new leader with a wrong clock")
+		time.Sleep(minBehindPeriod)
 		clock.compare([]time.Duration{0, 0, 0}, time.Now())
 		isOff(t, clock, 0, "most clocks agree with this one")
 	})
@@ -62,7 +70,7 @@ func TestAClockJumpIsNotTrustedAtOnce(t *testing.T) {
 		for _, leap := range []time.Duration{3 * time.Hour, -3 * time.Hour, 40 * 24 * time.Hour} {
 			synctest.Test(t, func(t *testing.T) {
 				var wall wallClock
-				clock := newOfficeClock(wall.now, false)
+				clock := clockAfter(0, wall.now)
 				look := func() {
 					asked := time.Now()
 					time.Sleep(time.Second)
@@ -106,8 +114,8 @@ func TestAClockJumpIsNotTrustedAtOnce(t *testing.T) {
 // A wrong clock has left the log's time in the future.
 func TestTheLogGoesBackOnlyToAConfirmedTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		clock := newOfficeClock(time.Now, false)
 		last := queue.At(time.Now().Add(2 * time.Hour))
+		clock := clockAfter(last, time.Now)
 		if clock.stamp(last) != last {
 			t.Error("the stamp moved before any clock was compared, want the last one")
 		}
@@ -115,7 +123,7 @@ func TestTheLogGoesBackOnlyToAConfirmedTime(t *testing.T) {
 		if clock.stamp(last) != last {
 			t.Error("a clock that has just started is believed")
 		}
-		time.Sleep(minSteadyPeriod)
+		time.Sleep(minBehindPeriod)
 		clock.compare([]time.Duration{0}, time.Now())
 		if got, now := clock.stamp(last), queue.At(time.Now()); got != now {
 			t.Errorf("the log goes on %v ahead", got.Since(now))

@@ -63,9 +63,13 @@ func TestALogThatIsAheadIsCorrected(t *testing.T) {
 	for members := 1; members <= 3; members++ {
 		t.Run(fmt.Sprint(members), func(t *testing.T) {
 			t.Parallel()
+			if members > 1 {
+				suite.Long(t)
+			}
 			virtual.Test(t, func(t *testing.T) {
 				o, clocks, w := clocked(t, members)
 				w.Must(clustertest.Issue())
+				issued := time.Now()
 				for _, off := range []time.Duration{2 * time.Hour, 0} {
 					for _, m := range o.Members {
 						o.Drop(m.ID)
@@ -75,15 +79,17 @@ func TestALogThatIsAheadIsCorrected(t *testing.T) {
 						o.Start(m.ID)
 					}
 					o.Leader()
-					for deadline := time.Now().Add(time.Minute); !isAhead(w.State(), off); <-time.After(100 * time.Millisecond) {
+					for deadline := time.Now().Add(6 * time.Minute); !isAhead(w.State(), off); {
 						if time.Now().After(deadline) {
 							t.Fatalf("all clocks are %v ahead, and the log is at %v", off, w.State().Queue.Now.Time())
 						}
+						time.Sleep(25 * time.Second) // clocks that start behind the log date nothing at first
 						w.Must(queue.PassTime{})
+						time.Sleep(time.Second)
 					}
 				}
 				w.Must(clustertest.Issue())
-				if tickets := w.State().Queue.Tickets; time.Since(tickets[0].Issued.Time()).Abs() > time.Minute {
+				if tickets := w.State().Queue.Tickets; issued.Sub(tickets[0].Issued.Time()).Abs() > time.Minute {
 					t.Errorf("the ticket from before was issued at %v", tickets[0].Issued.Time())
 				}
 			})

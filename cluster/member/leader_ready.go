@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"okienko/office/queue"
 )
 
 // A new leader has every committed entry, but may not have applied them: after a power cut its state
@@ -47,11 +49,17 @@ func (m *Member) isReadyLeader() bool { return m.isLeader() && m.ready.isReadyIn
 func (m *Member) readinessLoop(ctx context.Context) {
 	changed, stop := m.leaderChanges()
 	defer stop()
+	m.clock.watchLog(func() (queue.Moment, bool) {
+		isReady := m.isReadyLeader()
+		_, last := m.fsm.applied()
+		return last, isReady
+	})
 	for ctx.Err() == nil {
 		var retry <-chan time.Time
 		if term := m.raft.CurrentTerm(); m.isLeader() && !m.ready.isReadyIn(term) {
 			if m.barrier(ctx) == nil {
 				m.ready.markReady(term)
+				m.control.requestRound() // only now can the clocks be compared with the log
 			}
 			retry = time.After(pollInterval) // it may have failed, or the term may have changed
 		}

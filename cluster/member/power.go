@@ -16,6 +16,10 @@ type Power struct {
 // awakeInterval is how often a member checks whether its computer must stay awake.
 const awakeInterval = 5 * time.Second
 
+// renewAwakeAfter is when the request to stay awake is made anew, since Windows ends it when somebody presses Sleep.
+// It is well under a minute, the shortest idle time after which a computer sleeps.
+const renewAwakeAfter = 20 * time.Second
+
 // stayAwake keeps the computer awake for as long as it is marked as always on.
 func (m *Member) stayAwake(ctx context.Context) {
 	power := m.cfg.Power
@@ -23,11 +27,19 @@ func (m *Member) stayAwake(ctx context.Context) {
 		return
 	}
 	var release func() // nil unless the computer is being kept awake
+	var askedAt time.Time
 	for ; ctx.Err() == nil; sleep.For(ctx, awakeInterval) {
 		var err error
 		switch entry, _ := m.directory.machine(m.cfg.ID); {
-		case entry.StaysOn && release == nil:
-			release, err = power.KeepAwake("This computer keeps the office's queue running.")
+		case entry.StaysOn && (release == nil || time.Since(askedAt) >= renewAwakeAfter):
+			var next func()
+			if next, err = power.KeepAwake("This computer keeps the office's queue running."); err != nil {
+				break
+			}
+			if release != nil {
+				release()
+			}
+			release, askedAt = next, time.Now()
 		case !entry.StaysOn && release != nil:
 			release()
 			release = nil

@@ -1,0 +1,136 @@
+package member
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/officetest"
+	"okienko/office/queue"
+)
+
+const lastEvening = -16 * time.Hour
+
+// compareFor compares, once a second, clocks that are off real time by offs. The first is the leader's.
+func compareFor(c *officeClock, period time.Duration, offs ...time.Duration) {
+	var ahead []time.Duration
+	for _, off := range offs {
+		ahead = append(ahead, off-offs[0])
+	}
+	for range period / time.Second {
+		c.compare(ahead, time.Now())
+		time.Sleep(time.Second)
+	}
+}
+
+func TestClocksThatStartBehindTheLogSetNothingBack(t *testing.T) {
+	const fuse = -20 * time.Minute
+	for what, c := range map[string]struct {
+		offs     []time.Duration
+		winLater bool // if they stay behind, the log must have run ahead
+	}{
+		"one against one":         {[]time.Duration{lastEvening, 0}, false},
+		"two against two":         {[]time.Duration{0, 0, lastEvening, lastEvening}, false},
+		"two that differ":         {[]time.Duration{0, lastEvening, lastEvening - 7*time.Minute}, false},
+		"two that nearly agree":   {[]time.Duration{0, fuse, fuse - 5*time.Second}, false},
+		"four against the leader": {[]time.Duration{0, fuse, fuse, fuse, fuse}, true},
+		"the leader and another":  {[]time.Duration{lastEvening, lastEvening, 0}, true},
+		"all":                     {[]time.Duration{fuse, lastEvening, fuse - time.Hour}, true},
+		"the only one":            {[]time.Duration{fuse}, true},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			last := queue.At(time.Now())
+			clock := clockAfter(last, (&wallClock{c.offs[0]}).now)
+			for range minBehindPeriod / time.Second {
+				compareFor(clock, time.Second, c.offs...)
+				if now, _ := clock.time(); clock.stamp(last) < last || clock.isKnown() && queue.At(now) < last {
+					t.Fatalf("%s: the office went back by %v", what, last.Time().Sub(now))
+				}
+			}
+			compareFor(clock, time.Second, c.offs...)
+			if got := clock.stamp(last) < last; got != c.winLater {
+				t.Errorf("%s: the log goes back later: got %t, want %t", what, got, c.winLater)
+			}
+		})
+	}
+}
+
+func TestStoppedClocksDoNotSetAnIdleOfficeBack(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		clock := clockAfter(queue.At(time.Now().Add(lastEvening-time.Hour)), time.Now)
+		for range 3 { // the waits do not add up
+			compareFor(clock, time.Second, 0)
+			compareFor(clock, minBehindPeriod/2, 0, lastEvening, lastEvening)
+			isOff(t, clock, 0, "two clocks are behind the office, but not behind its log")
+		}
+	})
+}
+
+func TestAColdStartWaitsOnlyIfTheDateIsInDispute(t *testing.T) {
+	for what, c := range map[string]struct {
+		offs  []time.Duration
+		waits bool
+	}{
+		"alone":                   {[]time.Duration{0}, false},
+		"drift":                   {[]time.Duration{0, 40 * time.Second}, false},
+		"one has stood still":     {[]time.Duration{lastEvening, 0, 0}, false},
+		"most are behind the log": {[]time.Duration{2 * lastEvening, 2 * lastEvening, 0}, false},
+		"most have stood still":   {[]time.Duration{lastEvening, lastEvening, 0}, true},
+		"all are behind the log":  {[]time.Duration{2 * lastEvening}, true},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			clock := clockAfter(queue.At(time.Now().Add(lastEvening)), (&wallClock{c.offs[0]}).now)
+			if compareFor(clock, time.Second, c.offs...); clock.isKnown() == c.waits {
+				t.Errorf("%s: it waits: got %t, want %t", what, !c.waits, c.waits)
+			}
+			if !c.waits {
+				isOff(t, clock, 0, what)
+			}
+			if compareFor(clock, minSteadyPeriod, c.offs...); !clock.isKnown() {
+				t.Errorf("%s: it still waits after %v", what, minSteadyPeriod)
+			}
+		})
+	}
+}
+
+func TestAClockThatHasDriftedConfirmsTheTime(t *testing.T) {
+	for off, want := range map[time.Duration]bool{59 * time.Second: true, time.Minute: false} {
+		synctest.Test(t, func(t *testing.T) {
+			clock := clockAfter(0, time.Now)
+			if compareFor(clock, time.Minute, 0, off); clock.isConfirmed() != want {
+				t.Errorf("%v apart: confirmed is %t, want %t", off, !want, want)
+			}
+		})
+	}
+}
+
+func TestAnUnconfirmedClockOnlyBeginsAMorning(t *testing.T) {
+	at := func(hour time.Duration) queue.Moment { // since Monday began
+		return queue.At(time.Date(2026, 11, 23, 0, 0, 0, 0, time.UTC).Add(hour * time.Hour))
+	}
+	for what, c := range map[string]struct {
+		off, on     time.Duration
+		waits, acts bool
+	}{
+		"the next morning":         {12, 24 + 9, false, true},
+		"a ticket was left over":   {16, 24 + 9, true, true},
+		"a power cut, people wait": {12, 24 + 9, true, false},
+		"the same evening":         {12, 20, false, false},
+		"the night":                {16, 24 + 3, false, false},
+	} {
+		s := queue.State{Plan: officetest.Plan(), Now: at(c.off), Day: queue.Day{Date: "2026-11-23", Open: true, Opens: at(8), Closes: at(16)}}
+		s.Plan.Hours.Week[time.Tuesday] = calendar.Span{From: 8 * 60, To: 16 * 60}
+		if c.waits {
+			s.Tickets = []queue.Ticket{{ID: "a", Phase: queue.Waiting}}
+		}
+		s.Index()
+		for _, when := range []string{"before", "after"} {
+			if got := morningDuty(&s, at(c.on).Time(), time.UTC); (got != nil) != c.acts {
+				t.Errorf("%s, %s the first command: got %v, want a duty: %t", what, when, got, c.acts)
+			}
+			s.NoteLeap(at(c.on))
+			s.Now = at(c.on)
+		}
+	}
+}

@@ -1,0 +1,79 @@
+package member_test
+
+import (
+	"testing"
+	"time"
+
+	"okienko/cluster/clustertest"
+	"okienko/cluster/member"
+	"okienko/office"
+	"okienko/office/officetest"
+	"okienko/office/queue"
+	"okienko/test/kit/virtual"
+)
+
+// startAt starts members whose clocks show a time, and returns the clock that they share.
+func startAt(o *clustertest.Office, when string, ids ...string) *clock {
+	c := &clock{}
+	c.set(when)
+	for _, id := range ids {
+		o.Tune(id, func(cfg *member.Config) { cfg.Clock = c.now })
+		o.Start(id)
+	}
+	return c
+}
+
+// Two of three computers have no battery clock, and start with yesterday's time while somebody waits.
+func TestStoppedClocksDropNobodyFromTheQueue(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 3, officetest.Plan(nineToFive))
+		c := startAt(o, "2026-11-23 16:00", "m1", "m2", "m3")
+		w := o.Window()
+		w.Until(dayIs("2026-11-23", true))
+		w.Until("the level has risen", func(s *office.State) bool { return s.Machines.Level == office.Level })
+		c.set("2026-11-24 09:30")
+		w.Until(dayIs("2026-11-24", true))
+		w.Must(clustertest.Issue())
+		before := queue.At(c.now()).Add(-time.Second)
+		o.Drop("m2")
+		o.Drop("m3")
+		startAt(o, "2026-11-23 16:55", "m2", "m3")
+		until(t, "the office has run on for five seconds", func() bool {
+			w.Must(queue.PassTime{})
+			now := w.State().Queue.Now
+			if now < before {
+				t.Fatalf("the log went back by %v", before.Since(now))
+			}
+			time.Sleep(time.Second)
+			return now.Since(before) > 6*time.Second
+		})
+		if q := &w.State().Queue; q.Day.Date != "2026-11-24" || q.CountWaiting() != 1 {
+			t.Errorf("%d wait on %s, want 1 on 2026-11-24", q.CountWaiting(), q.Day.Date)
+		}
+		began := time.Now()
+		if o.Stop("m1"); time.Since(began) > 2*time.Second {
+			t.Errorf("the only computer with a right clock took %v to shut down, want it to give up the lead at once", time.Since(began))
+		}
+	})
+}
+
+func TestALoneComputerOpensWithinSeconds(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 1, officetest.Plan(nineToFive))
+		for _, date := range []string{"2026-11-24", "2026-11-25", "2026-11-30"} {
+			began := time.Now()
+			startAt(o, date+" 16:10", "m1")
+			w := o.Window()
+			w.Until(dayIs(date, true))
+			w.Must(clustertest.Issue())
+			if took := time.Since(began); took > 5*time.Second {
+				t.Errorf("the first ticket of %s took %v, want at most five seconds", date, took)
+			}
+			w.Until("the level has risen", func(s *office.State) bool { return s.Machines.Level == office.Level })
+			w.Close()
+			o.Drop("m1")
+		}
+	})
+}
