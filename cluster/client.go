@@ -213,7 +213,7 @@ func (c *Client) runSession(ctx context.Context, member string, hasUntried bool)
 			err = ErrOlderLife // a newer one was seen elsewhere
 		}
 		if err == nil {
-			err = cmp.Or(c.onFrame(f), c.checkMember(conn.peer))
+			err = cmp.Or(c.onFrame(conn.peer, f), c.checkMember(conn.peer))
 		}
 		if err == nil && hasUntried && f.Kind == FrameBeat && c.servesOnlyOwnMachine(conn.peer) {
 			err = errServesOnlyOwnMachine
@@ -230,10 +230,10 @@ func (c *Client) runSession(ctx context.Context, member string, hasUntried bool)
 }
 
 // onFrame handles one frame.
-func (c *Client) onFrame(f Frame) error {
+func (c *Client) onFrame(member Peer, f Frame) error {
 	switch f.Kind {
 	case FrameBeat:
-		return c.onBeat(f)
+		return c.onBeat(member, f)
 	case FrameState:
 		return c.loadState(f.Number, bytes.NewReader(f.Body))
 	case FramePacked:
@@ -252,13 +252,14 @@ func (c *Client) onFrame(f Frame) error {
 
 // onBeat handles a member's heartbeat. It returns an error if the client should try another member, which may be with
 // the majority.
-func (c *Client) onBeat(f Frame) error {
+func (c *Client) onBeat(member Peer, f Frame) error {
 	b, err := ReadBeat(f)
 	if err != nil {
 		return err
 	}
 	before, current := c.contact.now(), c.judgeMember(b)
-	c.contact.onBeat(b, current)
+	moves := c.mustMove(member, b)
+	c.contact.onBeat(b, current, moves)
 	if c.contact.now().Since(before).Abs() > feed.MaxClockOff {
 		c.wantsRefresh.Store(true) // earlier news used the wrong time
 	}
@@ -266,6 +267,8 @@ func (c *Client) onBeat(f Frame) error {
 	case current:
 		c.logContact(b)
 		c.lastCurrent = time.Now()
+	case moves:
+		return errLedElsewhere
 	case time.Since(c.lastCurrent) > isolationTimeout:
 		return c.reasonToLeave(b)
 	}

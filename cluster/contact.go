@@ -29,15 +29,17 @@ type contact struct {
 	mu            sync.Mutex    // guards what follows; never held during onChange
 	lastCurrent   time.Time     // last beat of a current member, in local time
 	lastCurrentAt queue.Moment  // the same in office time
+	movingAt      time.Time     // last beat during a change of member; zero outside one
 	offset        time.Duration // the office's time minus this machine's clock
 	trouble       feed.Trouble
 	lastBeat      Beat
 	lostTickets   time.Time // when tickets last vanished from the state, in local time
 }
 
-// onBeat records a heartbeat, and whether the client takes its member as current.
-func (c *contact) onBeat(b Beat, current bool) {
+// onBeat records a heartbeat, whether the client takes its member as current, and whether it moves to another.
+func (c *contact) onBeat(b Beat, current, moves bool) {
 	c.mu.Lock()
+	c.trackMove(b, current, moves)
 	c.offset, c.lastBeat = b.Now.Time().Sub(c.clock()), b
 	if current {
 		c.lastCurrent, c.lastCurrentAt = time.Now(), b.Now
@@ -72,7 +74,7 @@ func (c *contact) watch(ctx context.Context) {
 func (c *contact) untilStale() time.Duration {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if left := staleAfter - time.Since(c.lastCurrent); left > 0 {
+	if left := c.timeLeft(); left > 0 {
 		return left
 	}
 	return staleAfter
@@ -99,7 +101,7 @@ func (c *contact) status() feed.Contact {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	status := feed.Contact{
-		Current: !c.lastCurrent.IsZero() && time.Since(c.lastCurrent) < staleAfter,
+		Current: !c.lastCurrent.IsZero() && c.timeLeft() > 0,
 		Trouble: c.trouble, ClockOff: -c.offset, Twice: c.lastBeat.Twice,
 		LostTickets: !c.lostTickets.IsZero() && time.Since(c.lostTickets) < lostTicketsNotice,
 	}

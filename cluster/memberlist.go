@@ -48,7 +48,12 @@ var errServesOnlyOwnMachine = errors.New("the member serves only the windows of 
 // Such a member never reports itself as current to it, so waiting there would show the office as silent for over a
 // second.
 func (c *Client) servesOnlyOwnMachine(member Peer) bool {
-	return !c.routes.trusts(member) && member.Machine != c.cfg.Identity.Self().Machine && !c.contact.status().Current
+	return c.isPublicElsewhere(member) && !c.contact.status().Current
+}
+
+// isPublicElsewhere reports whether a member is another machine's, and stands in a public place.
+func (c *Client) isPublicElsewhere(member Peer) bool {
+	return !c.routes.trusts(member) && member.Machine != c.cfg.Identity.Self().Machine
 }
 
 // register returns the machines as this client knows them.

@@ -381,6 +381,20 @@ func TestALostOfficeIsRescuedWithoutAPIN(t *testing.T) {
 	g.on("lost")
 }
 
+func TestAPINEnteredDuringAChangeOfMemberSignsIn(t *testing.T) {
+	g := guard(t)
+	g.tell(feed.Contact{Since: g.now})
+	g.signInAs("zofia", pins["zofia"])
+	g.wait(5 * time.Second)
+	g.on("sign_in_pin")
+	g.tell(feed.Contact{Current: true})
+	g.wait(time.Second)
+	g.runIntents()
+	if g.m.needsSignIn() {
+		t.Error("the window still asks for the PIN, want Zofia signed in")
+	}
+}
+
 // lockNow locks the window manually.
 func (g *guarded) lockNow() {
 	g.t.Helper()

@@ -143,14 +143,12 @@ func (m Model) handleEvent(msg Msg) (Model, []Intent) {
 // updateSession passes an event to the sign-in, which no tab owns.
 func (m Model) updateSession(msg Msg) (Model, []Intent) {
 	switch msg := msg.(type) {
-	case feed.Answered, signin.Unable, signin.Checked:
+	case feed.Answered, feed.Tick, signin.Unable, signin.Checked:
 		return m.updateSignIn(msg)
 	case feed.News:
 		if msg.State != nil {
 			m.auth.Model = m.auth.In(msg.In(m.cfg.Zone)).WithState(msg.State, msg.Now)
 		}
-	case feed.Tick:
-		m.auth.Model = m.auth.Tick(msg.Now, m.contact.Current)
 	case Named:
 		m.auth.Model = m.auth.Named(msg.Client)
 	}

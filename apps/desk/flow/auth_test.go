@@ -226,6 +226,18 @@ func TestTheOfficeIsAskedBeforeTheName(t *testing.T) {
 	d := desktest.Guarded()
 	d.Send(feed.Contact{Since: d.Now})
 	d.Prove("anna", "d1")
+	d.Wait(feed.MaxMoveTime)
 	wantStatus(t, d, "Urząd nie odpowiada")
 	shows(t, d, SigningIn)
+}
+
+func TestAPINEnteredDuringAChangeOfMemberSeatsTheClerk(t *testing.T) {
+	d := desktest.Guarded()
+	d.Send(feed.Contact{Since: d.Now})
+	d.Prove("anna", "d1")
+	d.Wait(5 * time.Second)
+	shows(t, d, SigningIn)
+	d.Send(feed.Contact{Current: true})
+	d.Wait(time.Second)
+	shows(t, d, Working)
 }

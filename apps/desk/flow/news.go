@@ -59,8 +59,8 @@ func (m *Model) onTick(now queue.Moment) []Intent {
 		m.health.OnFirstTick(now)
 		w.ContactLostAt = max(w.ContactLostAt, now)
 	}
-	w.Auth = w.Auth.Tick(now, w.Contact.Current)
-	return slices.Concat(m.entrance.LockIfIdle(w), m.emergency.OnTick(w), m.help.Ring(w), m.entrance.SendHeartbeat(w), m.request.Report(w))
+	forPIN := m.entrance.UpdateAuth(w, feed.Tick{Now: now})
+	return slices.Concat(forPIN, m.entrance.LockIfIdle(w), m.emergency.OnTick(w), m.help.Ring(w), m.entrance.SendHeartbeat(w), m.request.Report(w))
 }
 
 // onContact records the contact state and when contact was lost. Once contact is back, emergency

@@ -86,7 +86,7 @@ func TestContact(t *testing.T) {
 		t.Error("the language cannot be changed without contact")
 	}
 	k.Tell(feed.Contact{Current: true})
-	shows(t, k, "start")
+	shows(t, k, "before")
 }
 
 // A trouble is shown if it prevents issuing tickets.

@@ -182,16 +182,12 @@ func (m *Model) dropStaleChoice() {
 	}
 }
 
-// onContact records the contact state. Losing contact returns the visit to the first page, unless
-// the page is kept or the kiosk can issue offline.
+// onContact records the contact state. The notice of an outage only covers the visit, which goes on if contact
+// is back before the idle timeout.
 func (m *Model) onContact(c feed.Contact) {
 	m.contactKnown = true
 	m.trouble = c.Trouble
-	lost := m.inContact && !c.Current
 	m.inContact = c.Current
-	if lost && !m.isPagePinned() && !m.issuesOffline() {
-		m.goHome()
-	}
 }
 
 // isPagePinned reports whether the page must stay regardless of the office's state.

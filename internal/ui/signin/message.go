@@ -5,7 +5,7 @@ import (
 	"okienko/office/plan"
 )
 
-// Msg is what Update takes: feed.Answered, or one of those below.
+// Msg is what Update takes: feed.Answered, feed.Tick, or one of those below.
 type Msg any
 
 // Intent is a side effect that Update requests: feed.Send, Prove or Make.

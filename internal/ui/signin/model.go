@@ -34,7 +34,8 @@ type Model struct {
 	screens         signage.State
 	bookings        []booking.Booking // their services decide who may change them
 	now             queue.Moment
-	inContact       bool // the office is reachable
+	inContact       bool         // the office is reachable
+	contactLostAt   queue.Moment // or when the window started
 
 	step           Step
 	typed          string        // the name field's text
@@ -97,6 +98,9 @@ func sameService(a, b booking.Booking) bool { return a.ID == b.ID && a.Service =
 
 // Tick updates the time and whether the office is reachable.
 func (m Model) Tick(now queue.Moment, inContact bool) Model {
+	if m.inContact && !inContact || m.contactLostAt == 0 {
+		m.contactLostAt = now
+	}
 	m.now, m.inContact = now, inContact
 	return m.clearStaleMessage()
 }

@@ -117,7 +117,7 @@ func TestOutdatedMessagesAreCleared(t *testing.T) {
 		t.Errorf("with a PIN it says %+v, want nothing", says)
 	}
 
-	m, _, _ = does(window("zofia").Tick(noon, false), signin.Chose{Person: "zofia"}, signin.PINTyped{Digits: "735281"}, signin.Enter{})
+	m, _, _ = does(window("zofia").Tick(noon.Add(-time.Minute), false).Tick(noon, false), signin.Chose{Person: "zofia"}, signin.PINTyped{Digits: "735281"}, signin.Enter{})
 	if says := m.Says(); len(says.Texts) == 0 || says.Texts[0].Key != "pin.no_office" {
 		t.Fatalf("without the office it says %+v, want pin.no_office", says)
 	}

@@ -28,6 +28,8 @@ func (m Model) Update(msg Msg) (Model, []Intent, Outcome) {
 	switch msg := msg.(type) {
 	case feed.Answered:
 		return m.onAnswered(msg)
+	case feed.Tick:
+		return m.Tick(msg.Now, m.inContact).resumeHeldPIN()
 	case Unable:
 		if msg.Tag == m.pendingTag {
 			m.pendingTag, m.digits = "", ""
@@ -187,8 +189,7 @@ func (m Model) prove() (Model, []Intent, Outcome) {
 	case !people.PINShape(m.digits):
 		return m.warn(phrase.T("pin.short")), nil, Nothing
 	case !m.inContact && (m.Present() != m.who || m.isChanging):
-		m.digits = "" // its owner may walk off to see what is wrong
-		return m.warn(phrase.T("pin.no_office")), nil, Nothing
+		return m.holdPIN(), nil, Nothing
 	case !m.inContact && m.offlineTries >= people.Tries:
 		m.digits = ""
 		return m.warn(phrase.T("pin.alone_locked")), nil, Nothing

@@ -1,0 +1,30 @@
+package flow_test
+
+import (
+	"testing"
+	"time"
+
+	"okienko/internal/status/feed"
+)
+
+func TestAVisitGoesOnWhenContactIsBack(t *testing.T) {
+	k := newKiosk()
+	k.Touch("tile:0")
+	k.Tell(feed.Contact{Since: k.Now})
+	k.Wait(5 * time.Second)
+	shows(t, k, "contact")
+	k.Tell(feed.Contact{Current: true})
+	shows(t, k, "before")
+	k.Touch("take")
+	k.Settle()
+	shows(t, k, "ticket")
+}
+
+func TestAVisitThatIsLeftDuringAnOutageEnds(t *testing.T) {
+	k := newKiosk()
+	k.Touch("tile:0")
+	k.Tell(feed.Contact{Since: k.Now})
+	k.Wait(time.Minute)
+	k.Tell(feed.Contact{Current: true})
+	shows(t, k, "start")
+}

@@ -1,0 +1,51 @@
+package signin_test
+
+import (
+	"testing"
+	"time"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/signin"
+)
+
+// entersWithoutContact enters a PIN some time after the contact was lost, at noon.
+func entersWithoutContact(after time.Duration) (signin.Model, []signin.Intent) {
+	m := window("zofia").Tick(noon, false).Tick(noon.Add(after), false)
+	m, intents, _ := does(m, signin.Chose{Person: "zofia"}, signin.PINTyped{Digits: "735281"}, signin.Enter{})
+	return m, intents
+}
+
+func ticks(m signin.Model, after time.Duration, inContact bool) (signin.Model, []signin.Intent) {
+	tick := feed.Tick{Now: noon.Add(after)}
+	m, intents, _ := does(m.Tick(tick.Now, inContact), tick, tick)
+	return m, intents
+}
+
+func TestAPINOutlastsAShortLossOfContact(t *testing.T) {
+	m, atOnce := entersWithoutContact(time.Second)
+	m, later := ticks(m, 8*time.Second, false)
+	if len(atOnce)+len(later) > 0 || !m.Running() || m.Says().Warn {
+		t.Fatalf("it asks for %v and %v, and says %+v; want it to wait", atOnce, later, m.Says())
+	}
+	_, intents := ticks(m, 9*time.Second, true)
+	if len(intents) != 1 {
+		t.Fatalf("it asks for %v, want one proof", intents)
+	}
+	if p := intents[0].(signin.Prove); p.Digits != "735281" || p.Alone {
+		t.Errorf("it asks for %+v, want the office to check the typed PIN", p)
+	}
+}
+
+func TestAPINIsNotKeptThroughAnOutage(t *testing.T) {
+	held, _ := entersWithoutContact(time.Second)
+	waited, _ := ticks(held, 10*time.Second, false)
+	late, _ := entersWithoutContact(10 * time.Second)
+	for _, m := range []signin.Model{waited, late} {
+		if says := m.Says(); m.Digits() > 0 || !says.Warn || says.Texts[0].Key != "pin.no_office" {
+			t.Errorf("it keeps %d digits and says %+v, want none and pin.no_office", m.Digits(), says)
+		}
+	}
+	if m, intents := ticks(held, time.Hour, true); len(intents) > 0 || m.Digits() > 0 {
+		t.Errorf("a computer that has slept asks for %v and keeps %d digits, want neither", intents, m.Digits())
+	}
+}
