@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"testing"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -199,3 +200,19 @@ func (m *Member) Propose(e office.Envelope, answered func()) {
 func (m *Member) AdoptTerm(term uint64) {
 	m.filter.adoptTerm(raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, Addr: []byte(m.cfg.ID)}, term)
 }
+
+// CheckBeforeSending runs the check that precedes each request of a leader to another member.
+func (m *Member) CheckBeforeSending(id string) error { return m.filter.checkOlderTerm(id) }
+
+// OwnStored returns what the member would say of its log, without the cost of a connection.
+func (m *Member) OwnStored(t *testing.T) cluster.Stored {
+	t.Helper()
+	s, err := m.stored()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// RunID returns the ID of this run of the member.
+func (m *Member) RunID() string { return m.cfg.Identity.Process.Life }

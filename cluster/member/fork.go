@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"sync"
+	"time"
 
 	"okienko/internal/sys/statefile"
 
@@ -77,7 +78,9 @@ type leaderTerm struct {
 type forks struct {
 	mu       sync.Mutex        // guards what follows
 	matching leaderTerm        // the last leader that was found to have what this member has applied
+	heardAt  time.Time         // of its last request
 	refused  map[string]string // the members whose logs have forked, each with the ID of its run if that is known
+	loaded   map[string]string // those of them that an earlier run has stored, until they are reviewed
 
 	file        *statefile.File[storedForks] // so that a lone voter does not serve again after a restart
 	incarnation int
@@ -95,7 +98,7 @@ func (f *forks) load(dir string, incarnation int, alone bool) {
 	defer f.mu.Unlock()
 	f.file, f.incarnation = statefile.Open[storedForks](dir, "forks"), incarnation
 	if stored := f.file.Read(); alone && stored.Incarnation == incarnation {
-		f.refused = stored.Refused
+		f.refused, f.loaded = stored.Refused, maps.Clone(stored.Refused)
 	} else if len(stored.Refused) > 0 {
 		f.save()
 	}
@@ -113,7 +116,22 @@ var errForked = errors.New("the two logs have forked")
 func (f *forks) setMatchingLeader(r leaderTerm) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.matching = r
+	f.matching, f.heardAt = r, time.Now()
+}
+
+// hear notes a leader's request, and reports whether its log is known to match. A leader that has been silent is
+// compared again, since an old copy of it can win the same term.
+func (f *forks) hear(from leaderTerm) (matches bool) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.matching != from {
+		return false
+	}
+	if time.Since(f.heardAt) > silenceTimeout {
+		f.matching.term = 0
+	}
+	f.heardAt = time.Now()
+	return f.matching == from
 }
 
 func (f *forks) matchingLeader() leaderTerm {
@@ -127,6 +145,7 @@ func (f *forks) addRefusal(id, run string) (isNew bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	before, known := f.refused[id]
+	delete(f.loaded, id)
 	if f.refused == nil {
 		f.refused = make(map[string]string)
 	}
@@ -147,6 +166,33 @@ func (f *forks) all() map[string]string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return maps.Clone(f.refused)
+}
+
+// announced returns the refusals that other members are told of, and then make their own. A stored one is reviewed first.
+func (f *forks) announced() map[string]string {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	refused := maps.Clone(f.refused)
+	for id := range f.loaded {
+		delete(refused, id)
+	}
+	return refused
+}
+
+// needsReview reports whether a member is refused, and it or this one has restarted since.
+func (f *forks) needsReview(id, run string) bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	before, refused := f.refused[id]
+	_, isLoaded := f.loaded[id]
+	return refused && (isLoaded || before != "" && before != run)
+}
+
+func (f *forks) endRefusal(id string) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	delete(f.refused, id)
+	f.save()
 }
 
 // noteRun ends a refusal once the other member has started again, perhaps with other data. It is then compared anew.
@@ -197,7 +243,7 @@ func (m *Member) lastApplied() (entryMark, error) {
 // filterEntries returns an answer, or an error, for a request that must not reach raft.
 func (m *Member) filterEntries(request *raft.AppendEntriesRequest) (*raft.AppendEntriesResponse, error) {
 	from := leaderTerm{string(request.ID), request.Term}
-	if isHeartbeat(request) || m.forks.matchingLeader() == from {
+	if m.forks.hear(from) || isHeartbeat(request) {
 		return nil, nil
 	}
 	mark, err := m.lastApplied()

@@ -4,18 +4,22 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"okienko/cluster"
+	"okienko/office/machines"
 )
 
 // An old copy of a lone voter wins the terms that its original has had. raft takes two entries with the same index and
 // term for the same entry, and the others would take the copy for their leader. So before a member that started alone
-// sends another anything, it makes sure that the other has no entry of a term after its start.
+// sends another anything, it makes sure that the other has no entry of a term after its start. While it has had the
+// only vote, nobody else can have led or passed its entries on, so such an entry differs from all of its own.
 
 // loneStart is what a member remembers if it has started as the only voter.
 type loneStart struct {
-	term  uint64   // the newest that it knew then
-	peers sync.Map // *peerCheck by the member's ID
+	term      uint64      // the newest that it knew then
+	peers     sync.Map    // *peerCheck by the member's ID
+	hasShared atomic.Bool // it has given another member a vote since
 }
 
 type peerCheck struct {
@@ -23,10 +27,16 @@ type peerCheck struct {
 	passed bool
 }
 
+// isAloneSinceStart reports whether this member has started as the only voter, and no other can have led since.
+func (t *filterTransport) isAloneSinceStart() bool {
+	start := t.m.loneStart
+	return start != nil && !start.hasShared.Load() && t.m.forks.matchingLeader() == leaderTerm{}
+}
+
 // checkOlderTerm returns an error if this member may not send entries to another yet, or at all.
 func (t *filterTransport) checkOlderTerm(id string) error {
 	m, start := t.m, t.m.loneStart
-	if start == nil || m.forks.matchingLeader() != (leaderTerm{}) { // once it has followed a leader, it knows the later terms
+	if !t.isAloneSinceStart() {
 		return nil
 	}
 	stored, _ := start.peers.LoadOrStore(id, &peerCheck{asking: make(chan struct{}, 1)})
@@ -36,19 +46,27 @@ func (t *filterTransport) checkOlderTerm(id string) error {
 	if check.passed {
 		return nil
 	}
+	other, answers := askStored(m, id)
+	switch {
+	case !t.isAloneSinceStart(): // the answer may have taken long
+	case !answers:
+		return fmt.Errorf("the member %s has not said how far its log goes", id)
+	case other.Incarnation == m.cfg.Identity.Incarnation().Number && other.Term > start.term:
+		m.refuseFork(id, "")
+		return errForked
+	}
+	check.passed = true
+	return nil
+}
+
+// askStored asks another member how far its log goes.
+func askStored(m *Member, id string) (other cluster.Stored, answers bool) {
 	ctx, cancel := context.WithTimeout(m.ctx, probeTimeout)
 	defer cancel()
 	var addresses []cluster.Member
 	for _, address := range m.directory.addresses(id) {
 		addresses = append(addresses, cluster.Member{ID: id, Address: address})
 	}
-	for _, other := range cluster.Survey(ctx, m.cfg.Identity, addresses) {
-		if other.Incarnation == m.cfg.Identity.Incarnation().Number && other.Term > start.term {
-			m.refuseFork(id, "")
-			return errForked
-		}
-		check.passed = true
-		return nil
-	}
-	return fmt.Errorf("the member %s has not said how far its log goes", id)
+	other, answers = cluster.Survey(ctx, m.cfg.Identity, addresses)[machines.ID(id)]
+	return other, answers
 }

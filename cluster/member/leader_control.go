@@ -161,6 +161,9 @@ func (m *Member) changeMembership() bool {
 	case voters.Add:
 		future = m.raft.AddNonvoter(id, address, 0, changeTimeout)
 	case voters.Promote:
+		if m.loneStart != nil {
+			m.loneStart.hasShared.Store(true)
+		}
 		future = m.raft.AddVoter(id, address, 0, changeTimeout)
 	case voters.Demote:
 		future = m.raft.DemoteVoter(id, 0, changeTimeout)

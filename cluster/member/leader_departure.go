@@ -12,6 +12,7 @@ import (
 	"okienko/cluster/member/internal/service"
 	"okienko/cluster/member/voters"
 	"okienko/internal/sys/sleep"
+	"okienko/office"
 )
 
 // A member that shuts down hands over the lead, then tells the leader and waits: the leader may need it
@@ -43,27 +44,41 @@ func (m *Member) depart() {
 			m.cfg.Log.Info("this computer leaves with its vote; the office works while most voters are on", "voters", voting, "out of time", ctx.Err() != nil)
 		}
 	}()
+	var night peerConn
+	m.fsm.withState(func(s *office.State) { night.id = string(s.Machines.Nights().Machine) })
+	defer night.close()
 	lastContact := m.raft.LastContact()
 	for ctx.Err() == nil && len(m.servers()) > 1 {
-		leader, known := m.leader()
-		switch {
+		var isStuck bool
+		switch leader, known := m.leader(); {
 		case m.isLeader():
-			if !m.handOverToHeir(ctx) {
-				return
-			}
+			isStuck = !m.handOverToHeir(ctx)
 			lastContact = time.Now()
 		case known && leader.ID != m.cfg.ID:
 			if m.askToLeave(ctx, leader.ID) {
 				return
 			}
-			if lastContact = m.raft.LastContact(); m.isLeaderGone(leader.ID) {
-				return
-			}
-		case time.Since(lastContact) > contactTimeout:
-			return // no election is about to end
+			lastContact, isStuck = m.raft.LastContact(), m.isLeaderGone(leader.ID)
+		default:
+			isStuck = time.Since(lastContact) > contactTimeout // longer than a usual election
+		}
+		if isStuck && !isNeededForNight(ctx, m, &night) {
+			return
 		}
 		sleep.For(ctx, pollInterval)
 	}
+}
+
+// isNeededForNight reports whether a member votes together with the computer for the night, and that one answers and
+// stays. A missing leader then only means that they are busy, and leaving now could stop the office until morning.
+func isNeededForNight(ctx context.Context, m *Member, night *peerConn) bool {
+	if voting := m.voterIDs(); night.id == m.cfg.ID || !slices.Contains(voting, night.id) || !slices.Contains(voting, m.cfg.ID) {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	var h cluster.MachineHealth
+	return night.ask(ctx, m.directory, cluster.AboutSelf, nil, &h) == nil && !h.Leaving
 }
 
 // handOverToHeir transfers leadership to a voter that stays on, and reports whether this member has stopped

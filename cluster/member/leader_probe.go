@@ -65,6 +65,7 @@ func (m *Member) probePeer(ctx context.Context, status *peerStatus) {
 	err := status.conn.ask(ctx, m.directory, cluster.AboutSelf, nil, &h)
 	took := m.cfg.Clock().Sub(began)
 	index, _ := m.fsm.applied()
+	isApart := m.forks.refuses(status.conn.id) // its leader is then not this one
 	m.control.mu.Lock()
 	defer m.control.mu.Unlock()
 	defer status.countMiss()
@@ -77,7 +78,7 @@ func (m *Member) probePeer(ctx context.Context, status *peerStatus) {
 		status.leaderlessSince = time.Now()
 	}
 	status.health, status.answeredAt = h, time.Now()
-	if !h.Unled {
+	if !h.Unled && !isApart {
 		status.hadLeaderAt = status.answeredAt
 	}
 	if !h.Leaving && h.Level >= queue.WayBackLevel { // older programs never say so
@@ -136,8 +137,8 @@ func (c *control) leadingFor() time.Duration {
 }
 
 // probeOutcome reports whether another machine missed the last probe, and for how long it has been silent if that
-// is more than a few seconds. One that answers but follows no leader counts as silent, since its vote is of no
-// use.
+// is more than a few seconds. One that answers but follows no leader, or whose log has forked, counts as silent,
+// since its vote is of no use.
 func (c *control) probeOutcome(id string) (missed bool, silent time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -78,7 +78,7 @@ func (m *Member) ownSide() cluster.Side {
 	_, leader := m.raft.LeaderWithID()
 	s := cluster.Side{
 		Machine: m.cfg.ID, Name: cmp.Or(entry.Name, m.cfg.ID), Run: m.cfg.Identity.Process.Life, Leader: string(leader), Works: m.isCurrent(),
-		Incarnation: incarnation.Number, Origin: incarnation.Machine, Began: queue.At(incarnation.Began), Until: queue.At(incarnation.Keeps()), Refuses: m.forks.all(),
+		Incarnation: incarnation.Number, Origin: incarnation.Machine, Began: queue.At(incarnation.Began), Until: queue.At(incarnation.Keeps()), Refuses: m.forks.announced(),
 	}
 	m.fsm.withState(func(state *office.State) { s.Served = state.Served() })
 	return s
@@ -89,14 +89,13 @@ func (m *Member) compareWith(other cluster.Side, peer cluster.Peer) {
 	own := m.ownSide()
 	sameIncarnation := own.Incarnation == other.Incarnation && own.Origin == other.Origin
 	if m.isMember(other.Machine) && m.directory.checkPeer(peer) == nil { // anybody else can only raise the alarm
-		// A lone voter would serve while the two are compared anew. So a restart of the other ends its refusal only
-		// if the other has come back empty, or has served the same people.
-		staysForked := m.votesAlone() && m.forks.refuses(other.Machine) && other.Served != own.Served && other.Served != (cluster.Side{}).Served
-		if !sameIncarnation || !staysForked {
-			m.forks.noteRun(other.Machine, other.Run)
-		}
-		if sameIncarnation && (staysForked || other.Refuses[own.Machine] == own.Run) {
+		switch {
+		case sameIncarnation && other.Refuses[own.Machine] == own.Run:
 			m.refuseFork(other.Machine, other.Run)
+		case sameIncarnation && m.votesAlone() && m.forks.needsReview(other.Machine, other.Run):
+			reviewRefusal(m, own, other)
+		default:
+			m.forks.noteRun(other.Machine, other.Run)
 		}
 	}
 	bothWork := own.Works && other.Works && (!sameIncarnation || own.Leader != other.Leader)

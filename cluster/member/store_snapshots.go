@@ -160,8 +160,17 @@ func checkSnapshot(dir, id string) (uint64, error) {
 }
 
 // snapshotIDs returns the IDs of a folder's completed snapshots.
-func snapshotIDs(dir string) ([]string, error) {
-	return fs.Glob(os.DirFS(filepath.Join(dir, "snapshots")), "*[0-9]")
+func snapshotIDs(dir string) (ids []string, err error) {
+	entries, err := os.ReadDir(filepath.Join(dir, "snapshots"))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	for _, entry := range entries {
+		if isComplete, _ := filepath.Match("*[0-9]", entry.Name()); isComplete {
+			ids = append(ids, entry.Name())
+		}
+	}
+	return ids, nil
 }
 
 // splitOutdated sorts snapshots as raft does, and separates those that it would delete. If its process was
