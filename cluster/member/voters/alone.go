@@ -7,12 +7,8 @@ import "slices"
 // suitsVotingAlone reports whether the machine may be left as the only voter.
 func (m Machine) suitsVotingAlone() bool { return !m.Public && m.hasRoom() }
 
-// withoutUnsuited returns the view with StaysOn cleared for the machines that may not vote alone, if there are too
-// few machines for three votes.
+// withoutUnsuited returns the view with StaysOn cleared for the machines that may not vote alone.
 func (v View) withoutUnsuited() View {
-	if v.countedMachines() >= 3 {
-		return v
-	}
 	v.Machines = slices.Clone(v.Machines)
 	for i, m := range v.Machines {
 		v.Machines[i].StaysOn = m.StaysOn && m.suitsVotingAlone()

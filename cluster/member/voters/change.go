@@ -22,7 +22,7 @@ type Change struct {
 // Next returns the next change, if one is due. Changes are made one at a time, each from a fresh
 // view.
 func (v View) Next() (Change, bool) {
-	v = v.withReplacements().withoutUnsuited()
+	v = v.withReplacements().withEffectiveMarks()
 	if v.self().Leaving {
 		return v.succession()
 	}

@@ -43,6 +43,9 @@ func TestEveryOrderOfEvents(t *testing.T) {
 		"the night's computer lacks space": {computers: flaws{nil, shortDisk, nil}, night: "b"},
 		"four":                             {computers: flaws{nil, nil, nil, nil}},
 		"four, the stand-by for the night": {computers: flaws{nil, public, lateClock, nil}, night: "d"},
+		"only the hall stays on":           {computers: flaws{off, public, public}, needed: true},
+		"four, only the hall stays on":     {computers: flaws{off, off, public, public}, needed: true},
+		"four, none stays on":              {computers: flaws{off, off, publicAndOff, publicAndOff}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

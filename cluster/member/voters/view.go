@@ -42,7 +42,8 @@ type Machine struct {
 	Public  bool // in a public area, so less suited to vote
 	StaysOn bool // a person has marked it as staying switched on
 
-	Replaces string // the machine whose work it has taken over, and which is about to be removed
+	Replaces   string // the machine whose work it has taken over, and which is about to be removed
+	isReplaced bool   // its successor is ready; see withReplacements
 
 	Missed  bool // it failed the last probe, or followed no leader then
 	Doubted bool // it has missed too few probes to count as off

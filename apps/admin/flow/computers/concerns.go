@@ -130,7 +130,7 @@ func (f fleet) machineRisks(one machines.Machine) (all []section.Concern) {
 	}
 	switch {
 	case !f.mustStayOn(one):
-	case len(f.otherAlwaysOnNames(one)) == 0:
+	case len(f.members()) < minAlwaysOn && len(f.namesOfSuitable(f.otherAlwaysOn(one))) == 0:
 		add("keep_on", "computers.keep_on_alone")
 	default:
 		add("keep_on", "computers.keep_on_until")

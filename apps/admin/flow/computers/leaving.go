@@ -65,7 +65,7 @@ func (m *Model) leave() {
 
 // leaveRemoved closes a page about a machine that has been removed. It would otherwise be about another one.
 func (m *Model) leaveRemoved() {
-	isAboutOne := slices.Contains([]place{viewingScreen, removing, markingOff, choosingPlace}, m.nav.Current())
+	isAboutOne := slices.Contains([]place{viewingScreen, removing, markingOff, markingOn, choosingPlace}, m.nav.Current())
 	if one, _ := m.selected(); isAboutOne && one.ID != m.chosen {
 		m.screenshot = screenshot{}
 		m.show(overview)

@@ -1,26 +1,32 @@
 package computers
 
 import (
+	"slices"
 	"strings"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/machines"
 )
 
-// A member that is marked as switched off at times loses its vote. That can cost the office its
-// protection, and takes a moment in which the member must stay on.
+// A member that is marked as switched off at times loses its vote, unless three must vote because none that stays on
+// may vote alone (cluster/member/voters). So either change of the mark can cost the office its protection.
 
-// staysOnCheck adds the tick box for the mark. It asks first if that takes a vote away.
+// staysOnCheck adds the tick box for the mark. It asks first if that can take a vote away.
 func (pb *pageBuilder) staysOnCheck(one machines.Machine) {
 	box := pb.Add(page.Block{Kind: page.Check, ID: staysOnID, Text: phrase.T("admin.do_stays_on"), On: one.StaysOn})
 	if pb.w.Forbids(machines.MarkStaysOn{}) != nil {
 		box.Off = true
 		return
 	}
+	next := markingOn
+	if one.StaysOn {
+		next = markingOff
+	}
 	pb.OnPress(staysOnID, pb.choosing(one, func() {
-		if one.Keeps && one.StaysOn {
-			pb.show(markingOff)
+		if one.Keeps && (one.StaysOn || pb.wouldVoteAlone(one)) {
+			pb.show(next)
 		} else {
 			pb.send(machines.MarkStaysOn{Machine: one.ID, StaysOn: !one.StaysOn}, overview)
 		}
@@ -30,35 +36,67 @@ func (pb *pageBuilder) staysOnCheck(one machines.Machine) {
 func (pb *pageBuilder) markPage() {
 	one, _ := pb.selected()
 	pb.page.Title = phrase.T("computers.title_mark", "Name", one.Title())
-	pb.Heading(phrase.T("computers.mark_lead"))
-	others := pb.otherAlwaysOnNames(one)
-	after := pb.Add(page.Block{Kind: page.Note, ID: "after", Weight: page.Warning})
-	switch names := strings.Join(others, ", "); {
-	case len(others) == 0:
-		after.Weight, after.Text = page.Alarm, phrase.T("computers.mark_leaves_none")
-	case len(others) == 1:
-		after.Text = phrase.T("computers.mark_leaves_one", "Name", names)
-	case len(others) < minAlwaysOn:
-		after.Text = phrase.T("computers.mark_leaves_two", "Names", names)
+	others := pb.otherAlwaysOn(one)
+	able := pb.namesOfSuitable(others)
+	lead, weight, after := phrase.T("computers.mark_lead"), page.Warning, phrase.Text{}
+	switch {
+	case len(others) >= minAlwaysOn:
+		weight, after = page.Info, phrase.T("computers.mark_leaves_enough")
+	case len(able) == 1:
+		after = phrase.T("computers.mark_leaves_one", "Name", able[0])
+	case len(able) == 2:
+		after = phrase.T("computers.mark_leaves_two", "Names", strings.Join(able, ", "))
+	case len(pb.members()) >= minAlwaysOn:
+		lead, after = phrase.T("computers.mark_lead_needed"), phrase.T("computers.mark_leaves_three")
 	default:
-		after.Weight, after.Glyph = page.Info, "check"
-		after.Text = phrase.T("computers.mark_leaves_enough")
+		lead, weight, after = phrase.T("computers.mark_lead_needed"), page.Alarm, phrase.T("computers.mark_leaves_none")
 	}
-	if len(others) > 0 && pb.isIndispensable(one) {
+	pb.Heading(lead)
+	if note := pb.Add(page.Block{Kind: page.Note, ID: "after", Weight: weight, Text: after}); weight == page.Info {
+		note.Glyph = "check"
+	}
+	if weight != page.Alarm && pb.isIndispensable(one) {
 		pb.Note(page.Warning, phrase.T("computers.mark_wait")).ID = "needed"
 	}
 	pb.Body(phrase.T("computers.mark_undo"))
 	pb.buttons(pb.backTo(overview), pb.dangerButton("computers.do_mark", func() { pb.send(machines.MarkStaysOn{Machine: one.ID}, overview) }))
 }
 
-// otherAlwaysOnNames returns the names of the other members that stay on.
-func (f fleet) otherAlwaysOnNames(one machines.Machine) (names []string) {
-	for _, other := range f.list {
-		if other.Keeps && other.StaysOn && other.ID != one.ID {
-			names = append(names, other.Title())
-		}
-	}
-	return names
+// markOnPage warns that the mark will leave a computer with the only vote.
+func (pb *pageBuilder) markOnPage() {
+	one, _ := pb.selected()
+	pb.page.Title = phrase.T("computers.title_mark_on", "Name", one.Title())
+	pb.Note(page.Warning, phrase.T("computers.mark_leaves_one", "Name", one.Title())).ID = "after"
+	pb.Body(phrase.T("computers.mark_on_three"))
+	pb.buttons(pb.backTo(overview), pb.nextButton("admin.do_save", "check", func() {
+		pb.send(machines.MarkStaysOn{Machine: one.ID, StaysOn: true}, overview)
+	}))
+}
+
+// wouldVoteAlone reports whether marking a member as staying on would turn three voters into that one.
+func (f fleet) wouldVoteAlone(one machines.Machine) bool {
+	others := f.otherAlwaysOn(one)
+	return len(f.members()) >= minAlwaysOn && len(others)+1 < minAlwaysOn && len(f.namesOfSuitable(others)) == 0 && f.suitsVotingAlone(one)
+}
+
+func (f fleet) members() []machines.Machine {
+	return slices.DeleteFunc(slices.Clone(f.list), func(one machines.Machine) bool { return !one.Keeps })
+}
+
+// otherAlwaysOn returns the other members that stay on.
+func (f fleet) otherAlwaysOn(one machines.Machine) []machines.Machine {
+	return slices.DeleteFunc(f.members(), func(other machines.Machine) bool { return !other.StaysOn || other.ID == one.ID })
+}
+
+func (f fleet) suitsVotingAlone(one machines.Machine) bool {
+	c, _ := f.condition(one.ID)
+	return one.Trusted() && !c.DiskWarning
+}
+
+// namesOfSuitable returns the names of those members that may vote alone.
+func (f fleet) namesOfSuitable(members []machines.Machine) []string {
+	suitable := slices.DeleteFunc(slices.Clone(members), func(one machines.Machine) bool { return !f.suitsVotingAlone(one) })
+	return builder.Map(suitable, machines.Machine.Title)
 }
 
 // isIndispensable reports whether the office would stop without a machine right now.

@@ -10,7 +10,7 @@ import (
 
 func TestAMarkSaysItsConsequenceFirst(t *testing.T) {
 	all := []machines.Machine{keeper("a", "Back office"), keeper("b", "Front door"), keeper("c", "Cellar"), keeper("d", "Attic")}
-	for n, want := range []string{"No other computer stays on", "on “Front door” alone", "one of these: Front door, Cellar", "Enough other"} {
+	for n, want := range []string{"one computer that is not always on", "on “Front door” alone", "one of these: Front door, Cellar", "Enough other"} {
 		w := open(t, all[:n+1]...)
 		w.press(staysOnID)
 		if says := w.textOf("after"); len(w.sent) != 0 || !strings.Contains(says, want) {

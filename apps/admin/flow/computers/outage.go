@@ -65,7 +65,7 @@ func (f fleet) noContactText() phrase.Text {
 // of "try again", which does not help while the office stands still.
 func (m *Model) statusLine() page.Line {
 	line := m.nav.Line()
-	changesMachine := slices.Contains([]place{removing, inviting, markingOff}, m.nav.Current())
+	changesMachine := slices.Contains([]place{removing, inviting, markingOff, markingOn}, m.nav.Current())
 	isUnhelpful := line.Text.Key == "sending.offline" || line.Text.Key == "admin.line_no_code"
 	if changesMachine && isUnhelpful && m.isCutOff() {
 		c := m.outageConcern()[0]

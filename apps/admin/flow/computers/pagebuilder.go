@@ -22,6 +22,7 @@ const (
 	checking        place = "check"
 	removing        place = "remove"
 	markingOff      place = "mark"
+	markingOn       place = "mark_on"
 	inviting        place = "invite"
 	showingCode     place = "code"
 	comparingDigits place = "compare"
@@ -56,6 +57,7 @@ var pages = map[place]struct {
 	checking:        {(*pageBuilder).checkPage, "check"},
 	removing:        {(*pageBuilder).removePage, "removal"},
 	markingOff:      {(*pageBuilder).markPage, "monitoring"},
+	markingOn:       {(*pageBuilder).markOnPage, "monitoring"},
 	inviting:        {(*pageBuilder).invitePage, "install"},
 	showingCode:     {(*pageBuilder).codePage, "install"},
 	comparingDigits: {(*pageBuilder).comparePage, "install"},

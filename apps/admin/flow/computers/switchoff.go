@@ -46,6 +46,6 @@ func (f fleet) stopsWithoutSelf() bool {
 func (f fleet) canAnotherGoOnAlone() bool {
 	return f.office.waiting > 0 && slices.ContainsFunc(f.health.Machines, func(c Condition) bool {
 		one, _ := (&machines.State{Machines: f.list}).Machine(c.ID)
-		return c.ID != f.w.Self && one.Trusted() && !c.DiskWarning && c.Votes && c.Reachable && c.Started > 0 && f.now.Since(c.Started) > time.Minute
+		return c.ID != f.w.Self && f.suitsVotingAlone(one) && c.Votes && c.Reachable && c.Started > 0 && f.now.Since(c.Started) > time.Minute
 	})
 }
