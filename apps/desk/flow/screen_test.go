@@ -115,7 +115,7 @@ func TestNotices(t *testing.T) {
 		t.Errorf("nobody has to do anything: %+v, want no notice", n)
 	}
 	d.Do(queue.ReportPrinter{Place: "k", Condition: "paper-out"})
-	d.Send(feed.Contact{Since: d.Now, Trouble: feed.DiskFull, ClockOff: -4 * time.Second})
+	d.Send(feed.Contact{Since: d.Now, Trouble: feed.DiskFull, ClockOff: -4 * time.Minute})
 	want := []string{"trouble.disk_full", "desk.stale_since", "desk.clock_off", "printer.paper_out"}
 	n := d.Screen().Notices
 	if len(n) != len(want) {
@@ -126,8 +126,8 @@ func TestNotices(t *testing.T) {
 			t.Errorf("%q, want %q", n[i].Text.Key, key)
 		}
 	}
-	if n[3].Where != "Biletomat przy wejściu" || n[2].Text.With["By"] != "4 sekundy" {
-		t.Errorf("got %+v, want the kiosk's name and the clock's 4 seconds", n)
+	if n[3].Where != "Biletomat przy wejściu" || n[2].Text.With["By"] != "4 minuty" {
+		t.Errorf("got %+v, want the kiosk's name and the clock's 4 minutes", n)
 	}
 }
 

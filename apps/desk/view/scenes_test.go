@@ -476,7 +476,7 @@ func queueScenes() map[string]func() *desktest.Desk {
 			for _, t := range d.Office.Queue.Tickets[3:5] {
 				d.Do(queue.PrintFailed{Ticket: t.ID, Cause: "paper-out"})
 			}
-			d.Send(feed.Contact{Current: true, ClockOff: 7 * time.Second})
+			d.Send(feed.Contact{Current: true, ClockOff: 7 * time.Minute})
 			return d
 		},
 		"ailing": func() *desktest.Desk {

@@ -271,7 +271,7 @@ func TestLanguages(t *testing.T) {
 }
 
 func TestTroublesAreShown(t *testing.T) {
-	m, _ := Update(New(hallConfig), feed.Contact{Current: true, ClockOff: -3 * time.Second, Trouble: feed.DiskFull})
+	m, _ := Update(New(hallConfig), feed.Contact{Current: true, ClockOff: -3 * time.Minute, Trouble: feed.DiskFull})
 	if list := m.Board().Faults; len(list) != 3 || list[1].Key != "hall.clock_wrong" || list[2].Key != "trouble.disk_full" {
 		t.Errorf("%+v, want three faults, ending with the clock and the disk", list)
 	}

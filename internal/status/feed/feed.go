@@ -79,12 +79,13 @@ type Side struct {
 	Unknown bool   `json:"unknown,omitempty"` // it does not answer now
 }
 
-// MaxClockOff is the largest clock offset that causes no warning.
-const MaxClockOff = 2 * time.Second
+// MaxClockOff is the offset from which a clock counts as wrong. Less is ordinary drift, and does no harm, since
+// windows use the office's time.
+const MaxClockOff = time.Minute
 
-// ClockIsWrong reports whether the clock's offset exceeds MaxClockOff.
+// ClockIsWrong reports whether the clock's offset has reached MaxClockOff.
 func (c Contact) ClockIsWrong() bool {
-	return c.ClockOff > MaxClockOff || c.ClockOff < -MaxClockOff
+	return c.ClockOff.Abs() >= MaxClockOff
 }
 
 // Trouble is a problem on this machine that needs a person's attention. The catalogue gives the

@@ -72,7 +72,7 @@ func TestOneAilmentIsOneConcern(t *testing.T) {
 func TestAWrongClockIsToldInHumanUnits(t *testing.T) {
 	const day = 24 * time.Hour
 	for off, want := range map[time.Duration]string{
-		-9 * time.Second: "9 sekund", 95 * time.Second: "95 sekund", 5 * time.Minute: "5 minut", time.Hour - time.Second: "1 godzinę",
+		-time.Minute: "1 minutę", 95 * time.Second: "95 sekund", 5 * time.Minute: "5 minut", time.Hour - time.Second: "1 godzinę",
 		90 * time.Minute: "90 minut", -2 * time.Hour: "2 godziny", day: "1 dzień", 40 * day: "40 dni", 366 * day: "1 rok",
 		math.MinInt64: "292 lata",
 	} {

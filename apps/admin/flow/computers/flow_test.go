@@ -214,7 +214,7 @@ func TestLocalTroublesAreShown(t *testing.T) {
 		{feed.Contact{Current: true, Trouble: feed.DiskScarce}, "trouble.disk_scarce", page.Warning},
 		{feed.Contact{Current: true, Trouble: feed.DiskFull}, "trouble.disk_full", page.Warning},
 		{feed.Contact{Trouble: feed.DiskFull}, "trouble.disk_full", page.Alarm},
-		{feed.Contact{Current: true, ClockOff: -9 * time.Second}, "desk.clock_off", page.Warning},
+		{feed.Contact{Current: true, ClockOff: -9 * time.Minute}, "desk.clock_off", page.Warning},
 	} {
 		w := open(t, keeper("a", "Back office"), keeper("b", "Front door"))
 		w.tell(c.contact)
