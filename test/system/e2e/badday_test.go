@@ -245,20 +245,13 @@ func (o *badDay) majorityGone() {
 	o.until("its paper", printed(ticket, queue.Printed))
 }
 
-// takesOffline takes a ticket whenever the kiosk notices the loss of contact, which restarts a visit.
+// takesOffline takes a ticket, whether or not the kiosk has noticed the loss of contact yet.
 func (o *badDay) takesOffline() {
-	o.eventually("the kiosk's own ticket", func() bool {
-		switch {
-		case o.kioskReads(label.Start(6, "kiosk.own_ask")):
-			return true
-		case o.kioskReads(label.Of("kiosk.question")):
-			_, err := o.Resident(o.kiosk).Choose(o.ctx, "identity-card")
-			o.check(err)
-		default:
-			o.touchesIfOffered("kiosk.take")
-		}
-		return false
-	})
+	o.shows(o.kiosk, "kiosk", label.Of("kiosk.question"))
+	_, err := o.Resident(o.kiosk).Choose(o.ctx, "identity-card")
+	o.check(err)
+	o.touches(o.kiosk, "kiosk", label.Of("kiosk.take"))
+	o.shows(o.kiosk, "kiosk", label.Start(6, "kiosk.own_ask"))
 	o.backToStart()
 }
 

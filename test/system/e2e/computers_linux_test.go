@@ -163,20 +163,6 @@ func (n *newcomer) takesDesk(name, desk string) {
 	n.sees(label.Of("desk.hand_empty"), "Return")
 }
 
-// takesTicket takes a ticket at the kiosk, and returns its number.
-func (n *newcomer) takesTicket(matter string) (number string) {
-	n.t.Helper()
-	n.points(matter)
-	n.points(label.Of("kiosk.take"))
-	ctx, cancel := context.WithTimeout(n.ctx, timeout)
-	defer cancel()
-	if number = n.readsTicket(ctx); number == "" {
-		n.t.Fatal(n.name + " shows no number")
-	}
-	n.sees(label.Of("kiosk.question"), "Escape") // a printed ticket gives way by itself
-	return number
-}
-
 // serves runs one visit: the resident is called, finds the number in the hall, and is served.
 func (o *computers) serves(number string, hall, clerk *newcomer) {
 	o.t.Helper()

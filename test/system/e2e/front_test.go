@@ -3,7 +3,6 @@ package e2e
 import (
 	"context"
 	"path/filepath"
-	"time"
 
 	"okienko/test/kit/lab"
 	"okienko/test/kit/label"
@@ -42,7 +41,7 @@ func (f *front) servesATicket(file string, voters int) (number string) {
 	t.Helper()
 	must(t, lab.UntilSettled(f.desk.ctx, filepath.Join(programs(t), "okienko-member"), file, voters))
 	f.sitsDown()
-	number = f.takes()
+	number = f.kiosk.takesTicket("Dowód osobisty")
 	f.serves(number)
 	return number
 }
@@ -60,15 +59,9 @@ func (f *front) sitsDown() {
 	default:
 		d.sees("Zofia Maj")
 		d.signsInWithPIN("Zofia", f.pin)
-		typed := time.Now()
 		d.until("the clerk to sit down", func() bool {
-			switch {
-			case d.reads(label.Of("desk.title_change")):
+			if d.reads(label.Of("desk.title_change")) {
 				d.presses("Escape") // later
-			case time.Since(typed) > timeout/4 && d.reads(label.Of("desk.do.somebody_else")): // a desk drops the PIN while it moves to another member
-				d.types(f.pin)
-				d.presses("Return")
-				typed = time.Now()
 			}
 			return d.reads(label.Of("desk.hand_empty"))
 		})
@@ -76,26 +69,17 @@ func (f *front) sitsDown() {
 	f.seated = true
 }
 
-// takes takes a ticket, and returns its number. It goes by what the kiosk shows, because a kiosk that
-// changes members begins the visit again.
-func (f *front) takes() (number string) {
-	k := f.kiosk
-	k.t.Helper()
-	k.until("a ticket", func() bool {
-		if number = kioskNumber(k.t, k.ctx, k.Display, k.name); len(number) == 4 {
-			return true
-		}
-		if k.reads(label.Of("kiosk.question")) {
-			k.pointsIfOffered("Dowód osobisty")
-			return false
-		}
-		k.pointsIfOffered(label.Of("kiosk.take"))
-		soon, cancel := context.WithTimeout(k.ctx, 5*time.Second)
-		defer cancel()
-		number = k.readsTicket(soon)
-		return number != ""
-	})
-	k.sees(label.Of("kiosk.question"), "Escape")
+// takesTicket takes a ticket at the kiosk, and returns its number.
+func (n *newcomer) takesTicket(matter string) (number string) {
+	n.t.Helper()
+	n.points(matter)
+	n.points(label.Of("kiosk.take"))
+	ctx, cancel := context.WithTimeout(n.ctx, timeout)
+	defer cancel()
+	if number = n.readsTicket(ctx); number == "" {
+		n.t.Fatal(n.name + " shows no number")
+	}
+	n.sees(label.Of("kiosk.question"), "Escape") // a printed ticket gives way by itself
 	return number
 }
 
@@ -128,14 +112,4 @@ func (n *newcomer) reads(text string) bool {
 	found, err := n.Reads(n.ctx, n.name, text)
 	must(n.t, err)
 	return found
-}
-
-// pointsIfOffered touches a text, unless the screen changes first.
-func (n *newcomer) pointsIfOffered(text string) {
-	n.t.Helper()
-	if n.reads(text) {
-		ctx, cancel := context.WithTimeout(n.ctx, 10*time.Second)
-		defer cancel()
-		_ = n.TouchText(ctx, n.name, text)
-	}
 }

@@ -1,9 +1,7 @@
 package e2e
 
 import (
-	"bytes"
 	"os"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -44,7 +42,6 @@ func TestTheManagersComputerIsLost(t *testing.T) {
 	manager.presses("Return")
 
 	manager.sees(label.Of("signin.title"))
-	manager.awaitsOwnMember()
 	manager.signsInWithPIN("Zofia", zofiasFirstPIN)
 	manager.sees(label.Start(4, "pin.given"))
 	manager.presses("Escape") // later
@@ -55,23 +52,6 @@ func TestTheManagersComputerIsLost(t *testing.T) {
 	copied.Until("the lost computer is removed", func(s *office.State) bool { return !s.Machines.Machines[0].Belongs() })
 	o.pin = zofiasFirstPIN
 	o.servesATicket(manager.file, 1)
-}
-
-var (
-	runningMember   = regexp.MustCompile(`msg=running member=(\S+)`)
-	contactedMember = regexp.MustCompile(`msg="in contact" member=(\S+)`)
-)
-
-// awaitsOwnMember waits until the window is served by its computer's member. It moves there once the kiosk has
-// handed over the lead, and for those two seconds it refuses every command, saying that it has no contact.
-func (n *newcomer) awaitsOwnMember() {
-	n.t.Helper()
-	n.until("contact with its own member", func() bool {
-		log, err := os.ReadFile(n.lab.Log(n.name))
-		must(n.t, err)
-		own, contacts := runningMember.FindSubmatch(log), contactedMember.FindAllSubmatch(log, -1)
-		return own != nil && contacts != nil && bytes.Equal(own[1], contacts[len(contacts)-1][1])
-	})
 }
 
 // TestTheOnlyManagerHasForgottenThePIN follows the handbook's section of that name. Since the sheet has left

@@ -31,16 +31,11 @@ func TestComputersThatAreOffAreSwitchedOn(t *testing.T) {
 	current(t, o.ctx, member, o.Clerk.File) // the two that are left have a leader
 	o.members[o.FrontDoor.ID].Stop()
 	o.check(lab.UntilSettled(o.ctx, member, o.Clerk.File, 1))
-	// A kiosk gives a reserve number while it changes members, or if an answer is slow.
-	var numbers []string
-	f.kiosk.until("a number that is not from the reserve", func() bool {
-		numbers = append(numbers, f.takes())
+	number := f.kiosk.takesTicket("Dowód osobisty")
+	o.until("the ticket and its paper", func(s *office.State) bool {
 		var last queue.Ticket
-		o.until("the ticket and its paper", func(s *office.State) bool {
-			s.Queue.Live(func(t queue.Ticket) { last = t })
-			return last.Number() == numbers[len(numbers)-1] && last.Print.State == queue.Printed
-		})
-		return !last.Offline
+		s.Queue.Live(func(t queue.Ticket) { last = t })
+		return last.Number() == number && last.Print.State == queue.Printed
 	})
 
 	o.members[o.Clerk.ID].Kill()
@@ -49,9 +44,7 @@ func TestComputersThatAreOffAreSwitchedOn(t *testing.T) {
 	f.desk.sees(o.Clerk.ID)
 	o.switchesOn(o.Clerk)
 	o.check(lab.UntilSettled(o.ctx, member, o.Clerk.File, 3))
-	for _, number := range numbers {
-		f.serves(number)
-	}
+	f.serves(number)
 	f.servesATicket(o.Clerk.File, 3)
 }
 
