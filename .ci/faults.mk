@@ -1,6 +1,6 @@
 # The long runs with faults, which are part of neither suite.
 
-.PHONY: explore test-long chaos sim mornings level month soak damage screens wine fuzz test-upgrade test-real
+.PHONY: explore test-long chaos sim innocent mornings level month soak damage screens wine fuzz test-upgrade test-real
 
 # Duration, seed (by default from the clock) and number of members. ONLY selects faults by their names in
 # docs/developers/figures.md, separated by commas.
@@ -31,6 +31,9 @@ chaos: setup-test ## break an office of real processes: TIME=30m, SEED=7, MEMBER
 sim: setup-go ## whole offices in virtual time, with faults and people: TIME=10m, SEED=7
 	$(LONG) -run '^TestSimulation$$' -v ./test/faults/sim -args -time $(TIME) -seed $(SEED) -virtual 20m \
 		-keep "$(CURDIR)/$(KEPT)/sim.jsonl" $(if $(WRITE),-write "$(FIGURES)")
+
+innocent: setup-go ## ordinary days of whole offices in virtual time, which may raise no alarm: TIME=10m, SEED=7
+	$(LONG) -run '^TestInnocentHistories$$' -v ./test/faults/sim -args -time $(TIME) -seed $(SEED)
 
 MORNINGS ?= 200
 

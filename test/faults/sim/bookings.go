@@ -19,6 +19,7 @@ const bookedService = "id-card"
 type booked struct {
 	id    booking.ID
 	phone string
+	at    queue.Moment
 }
 
 // withDesk calls ask with an open window of a clerk. It does nothing if there is none.
@@ -36,7 +37,7 @@ func (site *Site) book() (appointment booked) {
 		site.bookingCount++
 		number := site.bookingCount
 		token := booking.Token(strconv.Itoa(number))
-		made := booked{token.ID(), fmt.Sprintf("+48601%06d", number)}
+		made := booked{id: token.ID(), phone: fmt.Sprintf("+48601%06d", number)}
 		contact, err := w.client.SealContact(ctx, booking.Contact{Phone: made.phone, Token: token})
 		var free []queue.Moment
 		site.currentLedger().withState(func(s *office.State) {
@@ -49,6 +50,7 @@ func (site *Site) book() (appointment booked) {
 		}
 		command := booking.BookByStaff{Booking: made.id, Service: bookedService, At: free[0], Lang: "pl", Contact: contact}
 		if answer, accepted := w.do(ctx, w.client, command); accepted {
+			made.at = command.At
 			appointment = made
 		} else {
 			site.logf("the booking is %v", answer.Refusal)

@@ -10,11 +10,14 @@
 // calls that the windows make. An office that served before an action must serve after it (serving.go),
 // and a recovery or restore may lose only what it has said that it will lose (incarnations.go).
 //
+// An innocent history (innocent.go) has only ordinary events, such as wall switches and days off. In it every alarm is
+// a violation, and so is a lost ticket, a late erasure or a morning without service.
+//
 // The suites play scripts: a fixed office meets a fixed fault or action. There is one for each fault (fault_test.go),
 // for each action (people_test.go), and for what the searches have found (finds_test.go). Keys, Raft's timers and the
 // order of goroutines still differ between runs, so a script must hold in any order.
 //
-// "make explore" and "make sim" search: they draw faults and actions at random. What is drawn depends on what the
+// "make explore", "make sim" and "make innocent" search: they draw events at random. What is drawn depends on what the
 // cluster did, so a seed fixes the office's settings, and does not repeat a history. A failure prints its history and
 // keeps the programs' logs. Write a script from those.
 package sim

@@ -14,6 +14,8 @@ type verdict struct {
 	once  sync.Once
 	err   error
 	found chan struct{} // closed once err is set
+
+	isInnocent bool // only ordinary things happen, so every alarm is a violation
 }
 
 func newVerdict() *verdict { return &verdict{found: make(chan struct{})} }

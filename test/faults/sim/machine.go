@@ -196,6 +196,11 @@ func (m *machine) memberView() memberView {
 	return memberView{}
 }
 
+func (m *machine) leads() bool {
+	beat := m.memberView().beat
+	return beat.Current && beat.Leader == m.id
+}
+
 // isTurnedAway reports whether the member has ended, and says that its computer must join again.
 func (m *machine) isTurnedAway() bool {
 	fault := m.fault.Load()

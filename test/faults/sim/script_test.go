@@ -33,7 +33,7 @@ func inBubble(t *testing.T, s Settings, run func(dir string, s Settings) error) 
 	}
 	t.Errorf("%v\nThe settings, this history and the programs' logs are in %s.", err, log.Name())
 	if !s.Scripted {
-		t.Logf("Seed %d will not repeat this history. Write it as a script in finds_test.go, and commit that with the fix.", s.Seed)
+		t.Logf("Seed %d will not repeat this history. Write it as a script in finds_test.go or innocent_finds_test.go, and commit that with the fix.", s.Seed)
 	}
 }
 
@@ -105,9 +105,4 @@ func (site *Site) mustSee(what string, condition func() bool) {
 	if !site.waitUntil(settleTimeout, condition) {
 		site.failf("it does not come true that %s", what)
 	}
-}
-
-func (m *machine) leads() bool {
-	beat := m.memberView().beat
-	return beat.Current && beat.Leader == m.id
 }

@@ -125,6 +125,7 @@ func (w *watcher) checkState(frame cluster.Frame) incarnation {
 
 // checkBeat checks a beat against the ledger and records it.
 func (w *watcher) checkBeat(beat cluster.Beat) {
+	w.ledgerSet.checkMemberAlarms(w.name, beat)
 	committedAt, isBehind := w.ledgerSet.ledgerOf(w.snapshot().incarnation).nextCommitTime(beat.Index)
 	switch {
 	case beat.Stopped != "":

@@ -179,6 +179,7 @@ func (w *window) checkConfirmed() {
 }
 
 func (w *window) onContact(c feed.Contact) {
+	w.site.checkWindowAlarms(w.name, c)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.contact = c

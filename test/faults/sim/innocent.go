@@ -1,0 +1,135 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// life is an innocent history: the working days of an office in which nothing is damaged, copied, restored or rescued.
+//
+// A member that runs costs processor time, so a day lasts only minutes. Hours pass only while everything is off.
+type life struct {
+	*Site
+	desk       *window                  // open only while its clerk books or ends the day
+	noBattery  map[*machine]bool        // their clocks stop while they are off
+	timeServer map[*machine]*time.Timer // sets such a clock soon after the start
+	clocksSet  time.Time                // when the last of those timers fires
+	unplugged  map[*machine]bool        // on, but asleep or without a cable
+	waiting    []queue.TicketIssued     // the people who must be in the queue
+	booked     []booked                 // the appointments that have yet to be erased
+
+	doubtsWeekends bool // it began at a level whose rules erase late until a second clock agrees
+}
+
+// RunInnocent lets an office live through a number of ordinary working days, and returns the first violation as its
+// error. Call it inside a synctest bubble.
+func RunInnocent(dir string, s Settings, days int) (Totals, error) {
+	return runLife(dir, s, func(l *life) {
+		if l.oneIn(2) {
+			l.removeBatteries()
+		}
+		anyOf(l.Site, setUps)(l)
+		usual := anyOf(l.Site, evenings) // offices have habits, and some faults take the same evening many times
+		for day := 0; day < days && l.violation() == nil; day++ {
+			l.playDay(anyOf(l.Site, []event{usual, usual, anyOf(l.Site, evenings)}))
+		}
+	})
+}
+
+// runLife founds an office and plays its life. In the end it must work with every computer on.
+func runLife(dir string, s Settings, play func(*life)) (Totals, error) {
+	l := &life{Site: newSite(dir, s), noBattery: map[*machine]bool{}, timeServer: map[*machine]*time.Timer{}, unplugged: map[*machine]bool{}}
+	l.forbidAlarms()
+	l.untilMorning()
+	began := time.Now()
+	for _, step := range []func(*life){(*life).begin, play, (*life).quietHour} {
+		if l.violation() == nil {
+			step(l)
+		}
+	}
+	err := l.close()
+	l.collectTotals(time.Since(began))
+	return l.totals, err
+}
+
+func (l *life) begin() {
+	if l.foundOffice(); l.violation() != nil {
+		return
+	}
+	l.desk = l.newWindow(l.newComputer(machines.Desk))
+	l.desk.hasNoUser = true
+	l.mustAdmit(l.desk.computer, false)
+	l.windows = append(l.windows, l.desk)
+	l.doubtsWeekends = l.currentLedger().register().Level < queue.QuietLevel
+	l.quietHour()
+	if !l.eventually(serveTimeout, func(s *office.State) bool { return s.Bookings.Zone.Covers(l.plan.Zone, s.Queue.Now) }) {
+		l.failf("the new office takes no appointments")
+	}
+}
+
+// playDay goes from one evening to the next.
+func (l *life) playDay(evening event) {
+	l.bookAppointment()
+	if !l.oneIn(4) {
+		l.emptyQueue()
+	}
+	l.play(evening)
+	l.passNights(anyOf(l.Site, []int{1, 1, 3, 3, 4}))
+	l.play(anyOf(l.Site, daybreaks))
+	for range anyOf(l.Site, []int{1, 2, 3}) {
+		l.play(anyOf(l.Site, daytime))
+	}
+}
+
+// play lets an event happen, and then checks the office.
+func (l *life) play(e event) {
+	if l.violation() != nil {
+		return
+	}
+	defer time.AfterFunc(roundTimeout, l.panicIfStuck).Stop()
+	l.logf("== %s", e.name)
+	e.happen(l)
+	l.totals.Actions[e.name]++
+	l.check()
+}
+
+// passNights waits for a later morning. The computers must be off.
+func (l *life) passNights(count int) {
+	l.probeKiosk.close()
+	l.waiting = nil
+	began := time.Now()
+	for range count {
+		l.untilMorning()
+	}
+	l.sleep(l.upTo(3 * time.Hour))
+	l.totals.Nights += count
+	l.totals.Asleep += time.Since(began)
+	l.logf("it is %s", time.Now().UTC().Format(time.DateOnly))
+	l.probeKiosk.open()
+}
+
+func (l *life) machinesThat(match func(*machine) bool) []*machine {
+	return slices.DeleteFunc(slices.Clone(l.machines), func(m *machine) bool { return !match(m) })
+}
+
+func (l *life) isPresent(m *machine) bool { return m.uptime != nil && !l.unplugged[m] }
+
+// present returns the machines that are on and connected.
+func (l *life) present() []*machine { return l.machinesThat(l.isPresent) }
+
+func (l *life) switchedOff() []*machine {
+	return l.machinesThat(func(m *machine) bool { return m.uptime == nil })
+}
+
+// anyPresent prefers the leader, whose absence changes most.
+func (l *life) anyPresent() *machine {
+	present := l.present()
+	if i := slices.IndexFunc(present, (*machine).leads); i >= 0 && !l.oneIn(3) {
+		return present[i]
+	}
+	return anyOf(l.Site, present)
+}

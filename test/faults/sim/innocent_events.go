@@ -1,0 +1,184 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office/machines"
+)
+
+// event is something ordinary that happens to an office.
+type event struct {
+	name   Action
+	happen func(*life)
+}
+
+// evenings end with every computer off.
+var evenings = []event{
+	{"all off at the wall", func(l *life) { l.cutAtWall(l.present()...) }},
+	{"all shut down", func(l *life) { l.shutDown(shuffled(l.Site, l.present())...) }},
+	{"the PCs shut down and the hall off at the wall", (*life).hallGoesOffLast},
+	{"a computer for the night", (*life).leaveOneForTheNight},
+}
+
+// daybreaks begin with every computer off, and end with an office that works.
+var daybreaks = []event{
+	{"all on at the wall", func(l *life) { l.switchOn(l.machines...) }},
+	{"one on after another", func(l *life) { l.arrive(shuffled(l.Site, l.machines)) }},
+	{"the hall on after the PCs", (*life).hallComesOnLast},
+	{"a day off", (*life).dayOff},
+	{"a latecomer who knocks a cable", func(l *life) { l.dayOff(); l.loosenCable() }},
+}
+
+// daytime holds the events of an office that works, perhaps without some of its computers.
+var daytime = []event{
+	{"a restart", func(l *life) { l.restart(l.anyPresent()) }},
+	{"a restart of the hall", func(l *life) { l.restart(l.presentInHall()...) }},
+	{"a blown fuse", (*life).blowFuse},
+	{"a computer asleep", (*life).fallAsleep},
+	{"a loose cable", (*life).loosenCable},
+	{"a mark changed", func(l *life) { anyOf(l.Site, marks)(l) }},
+	{"an upgrade", func(l *life) { l.upgrade() }},
+	{"a quiet hour", (*life).quietHour},
+}
+
+// marks are what a manager can say of a computer. The office may refuse them.
+var marks = []func(*life){
+	func(l *life) { l.toggleStaysOn(l.anyMachine().registerEntry()) },
+	func(l *life) { _ = l.sendAsManager(machines.SetNight{Machine: machines.ID(l.anyMachine().id)}) },
+	func(l *life) { _ = l.sendAsManager(machines.SetNight{}) },
+	(*life).moveDisplays,
+}
+
+// setUps are the marks with which an office begins. Half of the offices leave every computer marked as always on.
+var setUps = []func(*life){
+	func(*life) {}, func(*life) {},
+	func(l *life) { l.clearAlwaysOn(l.machines) },
+	func(l *life) { l.clearAlwaysOn(l.pcs()) },
+}
+
+func (l *life) pcs() []*machine { return l.machinesThat(func(m *machine) bool { return !m.inHall() }) }
+
+func (l *life) presentInHall() []*machine {
+	return l.machinesThat(func(m *machine) bool { return m.inHall() && l.isPresent(m) })
+}
+
+func (l *life) clearAlwaysOn(list []*machine) {
+	for _, m := range list {
+		if err := l.sendAsManager(machines.MarkStaysOn{Machine: machines.ID(m.id)}); err != nil {
+			l.failf("the mark of %s cannot be cleared: %w", m.name, err)
+		}
+	}
+}
+
+// moveDisplays takes each display from a public place to a staff room, or back.
+func (l *life) moveDisplays() {
+	for _, m := range l.machinesThat(func(m *machine) bool { return m.role == machines.Hall }) {
+		place := anyOther(l.Site, []machines.Place{machines.PublicPlace, machines.StaffRoom}, m.registerEntry().Place)
+		_ = l.sendAsManager(machines.SetPlace{Machine: machines.ID(m.id), Place: place}) // a refusal does no harm
+	}
+}
+
+func (l *life) hallGoesOffLast() {
+	l.shutDown(shuffled(l.Site, l.pcs())...)
+	l.check()
+	l.cutAtWall(l.present()...)
+}
+
+// leaveOneForTheNight names a computer, which must serve once the others are shut down. An update then restarts it, and
+// that takes until the morning.
+func (l *life) leaveOneForTheNight() {
+	l.quietHour()
+	if suited := l.machinesThat(func(m *machine) bool { return m.registerEntry().SuitsNights() }); len(suited) > 0 {
+		named := anyOf(l.Site, suited)
+		if err := l.sendAsManager(machines.SetNight{Machine: machines.ID(named.id)}); err != nil {
+			l.failf("%s cannot be named for the night: %w", named.name, err)
+		}
+		l.shutDown(shuffled(l.Site, l.machinesThat(func(m *machine) bool { return m != named }))...)
+		l.mustGiveTicket(named.name + " is named for the night")
+	}
+	l.shutDown(l.present()...)
+}
+
+// arrive switches machines on one after another, while residents come.
+func (l *life) arrive(list []*machine) {
+	for _, m := range list {
+		l.switchOn(m)
+		l.pause()
+		l.check()
+	}
+}
+
+func (l *life) hallComesOnLast() {
+	l.arrive(shuffled(l.Site, l.pcs()))
+	l.switchOn(l.switchedOff()...)
+}
+
+// dayOff leaves one computer off, unless the office cannot do without it.
+func (l *life) dayOff() {
+	order := shuffled(l.Site, l.machines)
+	if l.arrive(order[:len(order)-1]); !l.hasMajority() {
+		l.switchOn(l.switchedOff()...)
+	}
+	l.sleep(l.votersSettleTime())
+}
+
+// restart shuts machines down, and starts them together.
+func (l *life) restart(list ...*machine) {
+	l.shutDown(list...)
+	l.check()
+	l.switchOn(list...)
+}
+
+// blowFuse cuts the power of the hall, or of any computers, for longer than a clock may lag unnoticed.
+func (l *life) blowFuse() {
+	list := l.presentInHall()
+	if len(list) == 0 || l.oneIn(2) {
+		list = slices.DeleteFunc(l.present(), func(*machine) bool { return l.oneIn(2) })
+	}
+	l.cutAtWall(list...)
+	l.sleep(time.Minute + l.upTo(30*time.Second))
+	l.check()
+	l.switchOn(list...)
+}
+
+// fallAsleep imitates sleep, since goroutines cannot be frozen: the machine is silent, and its clock stands still
+// and jumps on waking. Its timers go on.
+func (l *life) fallAsleep() {
+	m := l.anyPresent()
+	plugIn := l.unplug(m)
+	m.clock.setDrift(-1)
+	l.sleep(l.upTo(45 * time.Second))
+	l.check()
+	m.resetClock()
+	plugIn()
+}
+
+// loosenCable disconnects a machine for a moment, in which those who are late switch their computers on.
+// Mostly it returns just as the others have gone on without it, while its own requests are still under way.
+func (l *life) loosenCable() {
+	loose := l.anyPresent()
+	defer l.unplug(loose)()
+	l.switchOn(l.switchedOff()...)
+	if l.oneIn(3) {
+		l.pause()
+		return
+	}
+	l.waitUntil(5*time.Second, func() bool {
+		return !slices.ContainsFunc(l.present(), func(m *machine) bool {
+			beat := m.memberView().beat
+			return beat.Leader == "" || beat.Leader == loose.id
+		})
+	})
+}
+
+// quietHour leaves every computer on until the votes have settled, and then checks what takes time.
+func (l *life) quietHour() {
+	l.switchOn(l.switchedOff()...)
+	l.check()
+	l.sleep(l.voters.Healthy + confirmTimeout)
+	l.mustBeAsStrongAsMarked()
+	if l.violation() == nil {
+		l.settle()
+	}
+}

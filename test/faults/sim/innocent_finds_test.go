@@ -1,0 +1,46 @@
+package sim
+
+import (
+	"testing"
+
+	"okienko/office/machines"
+)
+
+// TestEachInnocentFind plays the ordinary days that once harmed an office.
+func TestEachInnocentFind(t *testing.T) {
+	t.Parallel()
+	smallOffice := []machines.Role{machines.Admin, machines.Kiosk, machines.Hall}
+	playLife(t, "two stopped clocks join two right ones", smallOffice, func(l *life) {
+		l.removeBatteries()
+		l.cutAtWall(l.machines...)
+		l.passNights(1)
+		l.hallComesOnLast()
+		for range 3 {
+			l.sleep(timeServerDelay / 2)
+			l.check()
+		}
+	})
+	playLife(t, "the night's computer misses an election while a latecomer starts", smallOffice, func(l *life) {
+		l.leaveOneForTheNight()
+		l.passNights(1)
+		l.dayOff()
+		l.mustSee("three vote", func() bool { return len(l.currentVoters()) == 3 })
+		l.loosenCable()
+	})
+	playLife(t, "a lone computer is off at weekends", nil, func(l *life) {
+		l.bookAppointment()
+		for range 3 {
+			l.shutDown(l.machines...)
+			l.passNights(3)
+			l.arrive(l.machines)
+		}
+		l.mustSee("the appointment is erased", func() bool { return l.totals.Actions[erasedOnTime] == 1 })
+	})
+	playLife(t, "only the hall is always on and it restarts", kioskAndDisplay, func(l *life) {
+		l.clearAlwaysOn(l.pcs())
+		l.restart(l.presentInHall()...)
+		l.quietHour()
+		l.shutDown(l.pcs()...)
+		l.mustGiveTicket("kiosk and display are on")
+	})
+}
