@@ -260,7 +260,7 @@ func (c *Client) onBeat(member Peer, f Frame) error {
 	before, current := c.contact.now(), c.judgeMember(b)
 	moves := c.mustMove(member, b)
 	c.contact.onBeat(b, current, moves)
-	if c.contact.now().Since(before).Abs() > feed.MaxClockOff {
+	if c.contact.now().Since(before).Abs() > maxClockStep {
 		c.wantsRefresh.Store(true) // earlier news used the wrong time
 	}
 	switch {
@@ -283,3 +283,6 @@ func (c *Client) logContact(b Beat) {
 		c.cfg.Log.Info("in contact", "member", b.Member)
 	}
 }
+
+// maxClockStep is the most by which delays alone change the office's time between two beats.
+const maxClockStep = 2 * time.Second

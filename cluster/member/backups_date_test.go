@@ -54,9 +54,7 @@ func TestABackupByAClockThatWasAheadIsReplaced(t *testing.T) {
 		w := f.Window()
 		w.OpenDay()
 		for _, off := range []time.Duration{9 * 24 * time.Hour, 0} {
-			f.Stop()
 			c.off.Store(int64(off))
-			f.Start()
 			time.Sleep(time.Minute) // until it believes its clock
 			w.Must(queue.PassTime{})
 			until(t, fmt.Sprint("the newest backup is ahead by ", off), func() bool {

@@ -135,7 +135,8 @@ func (client *clientConn) beatFrame() cluster.Frame {
 	index, _ := m.fsm.applied()
 	leader, _ := m.leader()
 	b := cluster.Beat{
-		Member: m.cfg.ID, Now: queue.At(m.officeTime()), Current: m.isCurrent() && client.canServe() && !m.isIsolatedInPublic(),
+		Unchecked: !m.clock.isKnown(), // before the time is read, which a comparison may change
+		Member:    m.cfg.ID, Now: queue.At(m.officeTime()), Current: m.isCurrent() && client.canServe() && !m.isIsolatedInPublic(),
 		Leader: leader.ID, Index: index, Stopped: m.fsm.unknownCommand(), Trouble: m.currentWarning(),
 	}
 	b.Forked = !b.Current && len(m.forkedFrom()) > 0

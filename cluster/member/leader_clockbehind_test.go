@@ -106,7 +106,7 @@ func TestAClockThatHasDriftedConfirmsTheTime(t *testing.T) {
 }
 
 func TestAnUnconfirmedClockOnlyBeginsAMorning(t *testing.T) {
-	at := func(hour time.Duration) queue.Moment { // since Monday began
+	atHour := func(hour time.Duration) queue.Moment { // since Monday began
 		return queue.At(time.Date(2026, 11, 23, 0, 0, 0, 0, time.UTC).Add(hour * time.Hour))
 	}
 	for what, c := range map[string]struct {
@@ -119,18 +119,18 @@ func TestAnUnconfirmedClockOnlyBeginsAMorning(t *testing.T) {
 		"the same evening":         {12, 20, false, false},
 		"the night":                {16, 24 + 3, false, false},
 	} {
-		s := queue.State{Plan: officetest.Plan(), Now: at(c.off), Day: queue.Day{Date: "2026-11-23", Open: true, Opens: at(8), Closes: at(16)}}
+		s := queue.State{Plan: officetest.Plan(), Now: atHour(c.off), Day: queue.Day{Date: "2026-11-23", Open: true, Opens: atHour(8), Closes: atHour(16)}}
 		s.Plan.Hours.Week[time.Tuesday] = calendar.Span{From: 8 * 60, To: 16 * 60}
 		if c.waits {
 			s.Tickets = []queue.Ticket{{ID: "a", Phase: queue.Waiting}}
 		}
 		s.Index()
 		for _, when := range []string{"before", "after"} {
-			if got := morningDuty(&s, at(c.on).Time(), time.UTC); (got != nil) != c.acts {
+			if got := morningDuty(&s, atHour(c.on).Time(), time.UTC); (got != nil) != c.acts {
 				t.Errorf("%s, %s the first command: got %v, want a duty: %t", what, when, got, c.acts)
 			}
-			s.NoteLeap(at(c.on))
-			s.Now = at(c.on)
+			s.NoteLeap(atHour(c.on))
+			s.Now = atHour(c.on)
 		}
 	}
 }

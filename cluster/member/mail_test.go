@@ -362,16 +362,15 @@ func TestOneWrongClockDropsNoReminder(t *testing.T) {
 		m.untilIdle(2)
 		m.Stop("m1")
 		m.Tune("m1", func(c *member.Config) { m.tune(c); c.Rehearsal.OwnTime = false })
+		m.Start("m1")
 		for _, now := range []string{"2026-12-07 12:00", "2026-11-24 10:00"} {
 			m.clock.set(now)
-			m.Start("m1")
 			until(t, "the log is at "+now, func() bool {
 				m.admin.Must(queue.PassTime{})
 				time.Sleep(time.Second)
 				return m.admin.State().Queue.Now.Since(queue.At(m.clock.now())).Abs() < time.Minute
 			})
 			time.Sleep(10 * time.Second) // many checks of the outbox
-			m.Stop("m1")
 		}
 		if caught := m.server.Caught(); len(caught) != 2 || !strings.HasPrefix(caught[1].Subject, "Reminder") {
 			t.Errorf("%d mails were sent, want the confirmation and the reminder", len(caught))

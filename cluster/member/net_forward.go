@@ -84,7 +84,9 @@ func (m *Member) onLeaderFrame(frame cluster.Frame) {
 	}
 	if b, err := cluster.ReadBeat(frame); err == nil {
 		m.forwarder.onBeat(b)
-		m.clock.adopt(b.Now.Time())
+		if !b.Unchecked {
+			m.clock.adopt(b.Now.Time())
+		}
 	}
 }
 

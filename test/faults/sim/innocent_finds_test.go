@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"testing"
 
 	"okienko/office/machines"
@@ -17,6 +18,22 @@ func TestEachInnocentFind(t *testing.T) {
 		l.hallComesOnLast()
 		for range 3 {
 			l.sleep(timeServerDelay / 2)
+			l.check()
+		}
+	})
+	playLife(t, "a stopped clock leads first, and hands over", smallOffice, func(l *life) {
+		voter, standBy := l.machines[2], l.machines[3]
+		if !slices.Contains(l.currentVoters(), machines.ID(voter.id)) {
+			voter, standBy = standBy, voter
+		}
+		l.noBattery[voter] = true
+		l.cutAtWall(l.machines[1])
+		l.check() // a ticket that the second PC lacks, so it cannot be elected
+		l.cutAtWall(l.present()...)
+		l.passNights(1)
+		l.arrive([]*machine{standBy, l.machines[1], voter})
+		for range 5 {
+			l.sleep(timeServerDelay / 10)
 			l.check()
 		}
 	})

@@ -79,7 +79,7 @@ func sameServer(a, b booking.MailServer) bool {
 		a.Trust == b.Trust && a.OAuth == b.OAuth && bytes.Equal(a.Password.Box, b.Password.Box)
 }
 
-func (s mailState) updated(b *booking.State) mailState {
+func (s mailState) updated(b *booking.State, now queue.Moment) mailState {
 	if v := b.Server; !sameServer(s.server, v) {
 		s.savedCheckTag, s.savedCheck = 0, MailChecked{}
 		testTo := s.form.testTo
@@ -89,7 +89,7 @@ func (s mailState) updated(b *booking.State) mailState {
 	s.server = b.Server
 	s.oldestDue, s.isFailing = 0, false
 	for _, one := range b.Outbox {
-		if one.SMS {
+		if one.SMS || one.Due <= now && b.Outdated(one, now) {
 			continue
 		}
 		s.isFailing = s.isFailing || one.Tries >= maxMailTries

@@ -141,9 +141,11 @@ func TestStuckMailRaisesAnAlarm(t *testing.T) {
 		"just due":   {booking.Mail{Due: noon.Add(-time.Minute)}, false},
 		"a reminder": {booking.Mail{Due: noon.Add(time.Hour)}, false},
 		"overdue":    {booking.Mail{Due: noon.Add(-time.Hour)}, true},
+		"held back":  {booking.Mail{Due: noon.Add(-time.Hour), Booking: "past"}, false},
 		"failing":    {booking.Mail{Due: noon.Add(time.Hour), Tries: 3}, true},
 	} {
 		g := open(t)
+		g.s.Bookings.Bookings = []booking.Booking{{ID: "past", At: noon.Add(-time.Hour)}}
 		g.s.Bookings.Outbox = []booking.Mail{c.mail}
 		if g.news(); (g.m.Concerns(g.w) != nil) != c.stuck {
 			t.Errorf("%s: got the alarms %v, want any: %t", name, g.m.Concerns(g.w), c.stuck)

@@ -142,7 +142,7 @@ func (m *Model) onNews(s *office.State) {
 		return
 	}
 	m.plan, m.level = s.Queue.Plan, s.Machines.Level
-	m.mail = m.mail.updated(&s.Bookings)
+	m.mail = m.mail.updated(&s.Bookings, m.w.Now)
 	m.sms = m.sms.updated(&s.Bookings, m.w.Now)
 	m.computers, m.hasOnlineBooking = nil, false
 	for i := range s.Machines.Machines {

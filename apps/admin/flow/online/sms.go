@@ -62,8 +62,11 @@ const defaultDailyLimit = 200
 func (s smsState) updated(b *booking.State, now queue.Moment) smsState {
 	s.account, s.record = b.SMS, b.Texts
 	s.zone, s.oldestDue = b.Zone, 0
-	if due := b.DueSMS(now); len(due) > 0 {
-		s.oldestDue = due[0].Due
+	for _, one := range b.DueSMS(now) {
+		if !b.Outdated(one, now) {
+			s.oldestDue = one.Due
+			break
+		}
 	}
 	return s
 }
