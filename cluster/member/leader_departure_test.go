@@ -211,7 +211,6 @@ func TestAMemberTellsWhomItCannotCall(t *testing.T) {
 		for _, way := range [][2]string{{"m1", "m3"}, {"m3", "m1"}, {"m2", "m3"}} {
 			o.JoinOneWay(way[0], way[1])
 		}
-		time.Sleep(20 * time.Second) // only the second failed call is reported
 		health(t, w, "m3 cannot call m2", func(h cluster.Health) bool {
 			return len(h.Machines) == 3 && slices.Equal(h.Machines[2].Uncalled, []machines.ID{"m2"}) && h.Machines[1].Uncalled == nil
 		})
