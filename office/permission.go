@@ -237,22 +237,24 @@ func rightsToCall(check permissionCheck, c Command) []requiredRight {
 func rightsToServeNow(check permissionCheck, c Command) []requiredRight {
 	command := c.(queue.ServeNow)
 	t, _ := check.Queue.Ticket(command.Ticket)
-	rights := []plan.Right{plan.Serve}
+	var needs []requiredRight
 	if command.Service != "" {
-		t, rights = queue.Ticket{Service: command.Service, Phase: queue.Waiting}, append(rights, plan.Issue)
+		t = queue.Ticket{Service: command.Service, Phase: queue.Waiting}
+		needs = rightsToIssue(check, queue.IssueTicket{Service: command.Service, Source: queue.FromClerk})
 	}
+	rights := []plan.Right{plan.Serve}
 	switch next, found := check.Queue.Next(command.Desk, check.at); {
 	case t.Phase == queue.Missed:
 		rights = append(rights, plan.RecallMissed)
-	case t.Phase == queue.Waiting && found && next.ID != t.ID:
+	case t.Phase != queue.Waiting || found && next.ID == t.ID:
+	case found, t.ID != "" && check.Queue.Callers(check.at).Serve(t.Service): // out of turn here, or in another desk's queue
 		rights = append(rights, plan.CherryPick)
 	}
-	needs := check.sittingAt(command.Desk, rights...)
 	isHers := t.ForDesk == command.Desk || check.by != "" && (t.ParkedBy == string(check.by) || t.ForPerson == string(check.by))
 	if service, known := check.Queue.Plan.Service(t.Service); known && !isHers && !check.Queue.Serves(command.Desk, t.Service, check.at) {
 		needs = append(needs, requiredRight{right: plan.Serve, department: service.Department})
 	}
-	return needs
+	return append(check.sittingAt(command.Desk, rights...), needs...)
 }
 
 // rightsToExport returns the rights for RecordExport: in the exported department, or everywhere for the

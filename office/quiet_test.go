@@ -3,12 +3,16 @@ package office_test
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"okienko/office/calendar"
 	"okienko/office/forecast"
 	"okienko/office/history"
+	"okienko/office/officetest"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -104,5 +108,31 @@ func TestTheDayOfReturnIsAWorkingDayAfterEveryAbsence(t *testing.T) {
 	}
 	if got := queue.DayOfReturn(&q.Plan, "tax", calendar.Date{Year: 2026, Month: time.November, Day: 23}); got.String() != "2026-12-07" {
 		t.Errorf("the day of return is %s, want Monday, 2026-12-07", got)
+	}
+}
+
+func TestServingNowOutOfTurnNeedsItsRight(t *testing.T) {
+	const begin = `people work here
+at 8:10
+a secret a is shared for pins
+boss: zofia gets the PIN 735281
+boss: zofia signs in with 735281
+boss: anna gets the PIN 246801
+pc1: anna signs in with 246801
+pc1: desk 1 taken by Anna
+kiosk issues tax`
+	for before, wantRefusal := range map[string]bool{"time passes": false, "kiosk issues id-card": true, "boss: desk 3 taken by Zofia": true} {
+		script := officetest.NewScript()
+		if told, err := script.Run(begin + "\n" + before); err != nil || strings.Contains(told, "refused") {
+			t.Fatal(told, err)
+		}
+		p := &script.State.Queue.Plan
+		p.Roles = append(p.Roles, plan.Role{ID: "plain", Rights: []plan.Right{plan.Serve}})
+		anna := slices.IndexFunc(p.People, func(one plan.Person) bool { return one.ID == "anna" })
+		p.People[anna].Grants = []plan.Grant{{Role: "plain"}}
+		want := map[bool]string{true: "right=cherry_pick", false: "served at desk 1"}[wantRefusal]
+		if told, err := script.Run("pc1: desk 1 serves B001 now"); err != nil || !strings.Contains(told, want) {
+			t.Errorf("after %q: got %q, %v; want %q", before, told, err, want)
+		}
 	}
 }

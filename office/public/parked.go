@@ -3,16 +3,21 @@ package public
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
+// maxErrand is how long a parked resident is simply sent back to the desk. No desk is signalled for such a ticket, so
+// after that the advice must hold even if the clerk has gone.
+const maxErrand = 15 * time.Minute
+
 // returnDesk returns where the clerk who parked a ticket now sits, if its holder should simply go there.
 func returnDesk(q *queue.State, t *queue.Ticket) (plan.Desk, bool) {
-	d, isThere := find(q.Desks, func(d queue.Desk) bool { return d.There() && d.Who() == t.ParkedBy })
+	d, isThere := find(q.Desks, func(d queue.Desk) bool { return d.Open() && d.Who() == t.ParkedBy })
 	desk, _ := q.Plan.Desk(d.ID)
-	return desk, isThere && t.ParkedUntil == 0 && !t.AwaitsClerkOf(Located(&q.Plan, desk))
+	return desk, isThere && t.ParkedUntil == 0 && q.Now.Since(t.ParkedSince) < maxErrand && !t.AwaitsClerkOf(Located(&q.Plan, desk))
 }
 
 // Parked returns what displays show of the tickets that are parked until their holders are back, the newest first.

@@ -10,10 +10,16 @@ import (
 // maxAbsenceDays is how far ahead a day of return is looked for.
 const maxAbsenceDays = 366
 
-// AbsentOn reports whether every desk of a service has an absence on a date.
+// AbsentOn reports whether every desk of a service has an absence on a date, and so has every desk that the plan lets help.
 func AbsentOn(p *plan.Plan, id plan.ServiceID, date calendar.Date) bool {
-	isPresent := func(d plan.Desk) bool { return d.Offers(id) && !p.Absent(d.ID, date) }
-	return len(p.Absences) > 0 && p.Served(id) && !slices.ContainsFunc(p.Desks, isPresent)
+	if len(p.Absences) == 0 || !p.Served(id) {
+		return false
+	}
+	service, _ := p.Service(id)
+	return !slices.ContainsFunc(p.Desks, func(d plan.Desk) bool {
+		department, _ := p.Department(d.Department)
+		return (d.Offers(id) || department.MayHelp(service.Department)) && !p.Absent(d.ID, date)
+	})
 }
 
 // DayOfReturn returns the first day after a date on which a service has hours and a desk. It is zero if that is
@@ -36,7 +42,7 @@ func (s *State) ClosedByAbsence(id plan.ServiceID) bool {
 	}
 	service := s.serviceIndex(id)
 	return !slices.ContainsFunc(s.Desks, func(d Desk) bool {
-		if !d.There() {
+		if !d.Taken() || d.Away && d.Gone { // a stand-in who misses a signal closes nothing
 			return false
 		}
 		shift := s.Shift(d.ID)
@@ -53,7 +59,7 @@ func (s *State) markNewAbsences() {
 	today := s.Day.date()
 	for i := range s.Desks {
 		if d := &s.Desks[i]; d.Taken() && s.Plan.Absent(d.ID, today) && !s.Previous.Absent(d.ID, today) {
-			d.Away = true
+			d.Away, d.Gone = true, true
 		}
 	}
 }

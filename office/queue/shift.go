@@ -21,6 +21,7 @@ type Desk struct {
 	Heard  Moment      `json:"heard,omitempty"`  // the window's last heartbeat; 0 if it sends none
 	Silent Moment      `json:"silent,omitempty"` // the last heartbeat if it has timed out, otherwise 0
 	Away   bool        `json:"away,omitempty"`   // its window runs, but nobody answers there; it is kept in no history
+	Gone   bool        `json:"gone,omitempty"`   // while Away: an absence is the cause
 
 	Machine string `json:"machine,omitempty"` // where the clerk's window last ran; empty before WayBackLevel
 }
@@ -97,6 +98,7 @@ func (c TakeDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 	case c.Still:
 		if d.Taken() && d.hasClerk(c.Clerk, person) {
 			d.Heard, d.Silent = at, 0
+			d.Gone = d.Gone && d.Away
 			d.Away = c.Presence == Away || d.Away && c.Presence != Here
 			s.noteMachine(d)
 		}

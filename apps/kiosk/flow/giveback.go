@@ -15,6 +15,9 @@ const giveBackTag = "give-back:"
 // maxWrongTicketAge leaves time to read the paper and to come back to the kiosk.
 const maxWrongTicketAge = 5 * time.Minute
 
+// giveBackTimeout keeps the next person from giving back a ticket that was left on the screen.
+const giveBackTimeout = 10 * time.Second
+
 // hasJustIssued reports whether a ticket may be a slip at this kiosk's menu.
 func (m Model) hasJustIssued(t queue.Ticket) bool {
 	return t.Machine == m.cfg.Machine && t.Booked == 0 && t.FirstCalled == 0 && len(t.Legs) == 0 && m.now.Since(t.Issued) < maxWrongTicketAge
@@ -25,7 +28,7 @@ func (m Model) orGiveBack(button screen.Item) screen.Item {
 	if button.ID != "" || !m.inContact || !m.mayGiveBack() {
 		return button
 	}
-	return screen.Item{ID: idWrongTicket, Role: screen.Button, Label: phrase.T("kiosk.wrong_ticket"), Glyph: "undo"}
+	return screen.Item{ID: idWrongTicket, Role: screen.Button, Label: phrase.T("kiosk.wrong_ticket"), Glyph: "undo", Off: m.idleTime() > giveBackTimeout}
 }
 
 func (m Model) mayGiveBack() bool {

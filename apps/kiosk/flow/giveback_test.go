@@ -64,3 +64,12 @@ func TestAnOlderTicketIsNotCalledWrong(t *testing.T) {
 		t.Errorf("the page %s offers to take it back: %v, want only its place", k.Screen().Name, offered)
 	}
 }
+
+func TestTheNextPersonCannotGiveBackATicketLeftOnTheScreen(t *testing.T) {
+	k, id := withFreshTicket()
+	k.Scan(id)
+	k.Wait(11 * time.Second)
+	if it, _ := k.Screen().Item("wrong-ticket"); !it.Off {
+		t.Errorf("got %+v, want the button off", it)
+	}
+}

@@ -89,6 +89,10 @@ func scenes() []scene {
 		}},
 		{"is put aside", 0, nil, then(call, park)},
 		{"is put aside, and the desk is left", 0, nil, then(call, park, leave)},
+		{"was put aside a quarter of an hour ago", 0, nil, func(w *week, id queue.TicketID) {
+			then(call, park)(w, id)
+			w.now = w.now.Add(15 * time.Minute)
+		}},
 		{"is put aside for a time", 0, nil, then(call, queue.ParkTicket{Desk: desk, Until: moment(monday, opens+30)})},
 		{"is finished, with no arrival recorded", 0, nil, then(call, finish)},
 		{"is finished", 0, nil, then(call, start, finish)},
