@@ -205,6 +205,7 @@ func TestAWindowThatStartsAtAnOldCopyGetsTheOfficesState(t *testing.T) {
 				for range extra.atCopy + 20 {
 					old.Must(queue.PassTime{})
 				}
+				time.Sleep(10 * time.Millisecond) // entries with the same index and the same millisecond pass for the same
 				for range extra.atOffice {
 					w.Must(queue.PassTime{})
 				}
