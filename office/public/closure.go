@@ -21,7 +21,7 @@ func closuresOf(q *queue.State, id plan.ServiceID) (all []Closure) {
 		if a.From.Before(today) {
 			a.From = today
 		}
-		if desk, _ := q.Plan.Desk(a.Desk); !a.To.Before(today) && desk.Offers(id) && queue.AbsentOn(&q.Plan, id, a.From) {
+		if !a.To.Before(today) && queue.AbsentOn(&q.Plan, id, a.From) { // the last desk to go may be one that only helps
 			all = append(all, Closure{a.From, adviceOn(&q.Plan, id, a.From, Absence)})
 		}
 	}

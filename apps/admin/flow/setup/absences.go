@@ -81,9 +81,12 @@ func (pb *pageBuilder) closingNote(p *plan.Plan, absences ...plan.Absence) bool 
 	names := make(map[string][]string)
 	for _, a := range absences {
 		desk, _ := p.Desk(a.Desk)
-		for _, id := range desk.Services {
-			service, _ := p.Service(id)
-			for _, days := range closedPeriods(p, id, a, pb.today()) {
+		department, _ := p.Department(desk.Department)
+		for _, service := range p.Services {
+			if !desk.Offers(service.ID) && !department.MayHelp(service.Department) {
+				continue
+			}
+			for _, days := range closedPeriods(p, service.ID, a, pb.today()) {
 				if names[days] == nil {
 					periods = append(periods, days)
 				}
