@@ -30,6 +30,7 @@ var released = []string{
 	"c23c38e06de041f77dc604e3e9d75ca84c3704b449ba6cc34e5e233afead4b44",
 	"23c0fecda7941b869dcfc30dcd26d40f9ad75ba7d122acaee68c8929042b15ed",
 	"61d272fcca189435b166846d37096c408a959e5c7de19a565d9d81a76cf31681",
+	"57f7c2bee6d7f018647c00330ee05e24c65104d1b7bb8c1bbcd5f5f5c65acc32",
 }
 
 // harmlessEarlier matches the released rows for which Needs may return an earlier level.
