@@ -28,3 +28,7 @@ const NextStepLevel = 14
 // QuietLevel is the feature level of the rules for a quiet office: desks that are away, visits left open, absences
 // that close a service, serving without a call, and erasing on time after days off.
 const QuietLevel = 15
+
+// ChoiceLevel is the feature level at which a chosen limit for checking in early holds again, and the night does not
+// count against an offer from the waiting list.
+const ChoiceLevel = 16
