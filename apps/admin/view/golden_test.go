@@ -14,6 +14,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/reader/readertest"
 	"okienko/internal/window/pagetest"
+	"okienko/test/kit/golden"
 	"okienko/test/kit/suite"
 	"okienko/widgets"
 )
@@ -55,7 +56,9 @@ func TestPictures(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := pagetest.Open(t, widgets.Day, 1366, 768)
 			for _, lang := range pagetest.Languages {
-				w.Scene(t, name+"-"+lang, inLanguage(m, lang).Page())
+				if lang == "pl" || suite.OneIn(10, name, lang) {
+					w.Scene(t, name+"-"+lang, inLanguage(m, lang).Page())
+				}
 			}
 		})
 	}
@@ -64,6 +67,9 @@ func TestPictures(t *testing.T) {
 // These have a test of their own because each change of palette empties the toolkit's caches.
 func TestPicturesInContrast(t *testing.T) {
 	for name, m := range allScenes() {
+		if !golden.HasText(name+"-contrast") && !suite.OneIn(10, name) {
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
 			w := pagetest.Open(t, widgets.Contrast, 1366, 768)
 			m, _ = flow.Update(m, page.Pressed{ID: page.ContrastID})

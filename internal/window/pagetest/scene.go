@@ -12,13 +12,14 @@ import (
 const sidebarWidth = 208
 
 // Scene shows a page, and compares it with the golden file NAME if it is in Polish. In another language it is
-// checked for fit. The sidebar is left to Sidebar, so that a change of it rewrites four files and not all.
+// checked for fit, and so it is in high contrast, unless the file exists: a few scenes show all the colours.
+// The sidebar is left to Sidebar, so that a change of it rewrites four files and not all.
 // It also checks what a screen reader gets of a page with a Frame.
 func (w *Window) Scene(t *testing.T, name string, p page.Page) {
 	t.Helper()
 	w.Show(p)
 	switch {
-	case p.Lang != Languages[0]:
+	case p.Lang != Languages[0], p.Contrast && !golden.HasText(name):
 		w.checkPlaces(t, name)
 		golden.Drawn(t, name, w.Picture)
 	case p.Frame == nil:

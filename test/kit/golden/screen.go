@@ -26,7 +26,7 @@ func Screen(t *testing.T, name string, c fyne.Canvas, draw func() *image.NRGBA) 
 func Text(t *testing.T, name, got string, draw func() *image.NRGBA) {
 	t.Helper()
 	needsAMD64(t)
-	path := filepath.Join("testdata", name+".txt")
+	path := textPath(name)
 	if *update {
 		if err := os.WriteFile(path, []byte(got), 0o644); err != nil {
 			t.Fatal(err)
@@ -41,6 +41,14 @@ func Text(t *testing.T, name, got string, draw func() *image.NRGBA) {
 	}
 	Drawn(t, name, draw)
 }
+
+// HasText reports whether testdata/NAME.txt exists.
+func HasText(name string) bool {
+	_, err := os.Stat(textPath(name))
+	return err == nil
+}
+
+func textPath(name string) string { return filepath.Join("testdata", name+".txt") }
 
 // Drawn compares a screen's picture with testdata/NAME.png if that file exists, as it does for screens that the docs
 // show. With -gallery it also saves the picture there; copy it to testdata to have it compared.

@@ -14,6 +14,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/window/firststart/flow"
 	"okienko/internal/window/pagetest"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 
@@ -169,16 +170,25 @@ func TestPictures(t *testing.T) {
 func TestContrastReachesEveryPageForFingers(t *testing.T) {
 	all := scenes()
 	maps.DeleteFunc(all, func(_ string, m flow.Model) bool { return m.Page().Frame != nil })
+	pages, want := map[string]page.Page{}, map[string]string{}
+	for name, m := range all {
+		m, _ = flow.Update(m, page.Pressed{ID: page.ContrastID})
+		fresh := pagetest.Open(t, widgets.Contrast, 1100, 720)
+		fresh.Show(m.Page())
+		pages[name], want[name] = m.Page(), golden.Layout(fresh.Canvas)
+	}
 	w := pagetest.OpenAsAProgram(t, widgets.Day, 1100, 720)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		w.Show(all[name].Page())
 	}
 	w.Recolour(widgets.Contrast)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
-		m, _ := flow.Update(all[name], page.Pressed{ID: page.ContrastID})
 		// Two scenes of one page would share what is selected on it.
 		w.Show(page.Page{Name: "another", Left: []page.Block{{Kind: page.List, Rows: []page.Row{{ID: "another"}}}}})
-		w.Scene(t, name+"-contrast", m.Page())
+		w.Show(pages[name])
+		if changes := golden.Changes(want[name], golden.Layout(w.Canvas)); changes != "" {
+			t.Errorf("%s differs from a window that was opened in high contrast:\n%s", name, changes)
+		}
 	}
 }
 
