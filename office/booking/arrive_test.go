@@ -150,6 +150,29 @@ func TestWhoIsTooEarlyIsToldWhenToComeBelowTheLevel(t *testing.T) {
 	s.want("kept", s.get("today").Phase, booking.Booked)
 }
 
+func TestOnlyAChosenLimitKeepsSomebodyFromCheckingInEarly(t *testing.T) {
+	for _, c := range []struct {
+		level, minutes int
+		from           string // empty if two hours early is allowed
+	}{
+		{queue.ChoiceLevel, 0, ""}, {queue.ChoiceLevel, 30, ""}, {queue.ChoiceLevel, 120, ""},
+		{queue.ChoiceLevel, 15, "10:15"}, {queue.ChoiceLevel, 60, "09:30"}, {queue.ChoiceLevel, plan.None, "10:30"},
+		{queue.FamilyLevel, 15, ""},
+	} {
+		s := newScene(t, func(p *plan.Plan) { p.Rules.EarlyMinutes = c.minutes })
+		s.level = c.level
+		s.book("a", "23 10:30")
+		s.open()
+		if s.until("23 08:30"); c.from != "" {
+			s.want("check-in opens", s.refused(booking.TooEarly, s.arrive("a"))["from"], c.from)
+			s.until("23 " + c.from)
+		}
+		s.must(s.arrive("a"))
+		ticket, _ := s.Queue.Ticket(s.get("a").Ticket)
+		s.want("class", ticket.Class, queue.Booked)
+	}
+}
+
 func TestATicketForAFarHourIsOrdinaryBelowTheLevel(t *testing.T) {
 	s := newScene(t)
 	s.level = queue.FamilyLevel - 1

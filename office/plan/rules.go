@@ -19,7 +19,7 @@ type Rules struct {
 	CallsBeforeMissed  int    `json:"calls_before_missed,omitempty"` // a ticket with more unanswered calls is missed; default 2
 	UndoSeconds        int    `json:"undo_seconds,omitempty"`        // how long a move can be undone; default 30
 	GraceMinutes       int    `json:"grace_minutes,omitempty"`       // after closing, to serve remaining tickets; default 10
-	EarlyMinutes       int    `json:"early_minutes,omitempty"`       // how early a booking may check in; default 30
+	EarlyMinutes       int    `json:"early_minutes,omitempty"`       // how early a booking may check in; default 30, see LimitsEarly
 	LateMinutes        int    `json:"late_minutes,omitempty"`        // how late a booking may check in; default 10
 	LockMinutes        int    `json:"lock_minutes,omitempty"`        // idle time before a window asks for the PIN again; default 10
 
@@ -79,6 +79,10 @@ func (r Rules) UndoFor() time.Duration { return time.Duration(r.UndoSeconds) * t
 
 // Grace returns how long after closing the last ticket may be served.
 func (r Rules) Grace() time.Duration { return time.Duration(max(0, r.GraceMinutes)) * time.Minute }
+
+// LimitsEarly reports whether the office has chosen how early a booking may check in. Every plan stores the default,
+// so that value is no choice, and means any time of the day.
+func (r Rules) LimitsEarly() bool { return r.Filled().EarlyMinutes != defaults.EarlyMinutes }
 
 // Early returns how long before its time a booking may check in.
 func (r Rules) Early() time.Duration { return time.Duration(max(0, r.EarlyMinutes)) * time.Minute }

@@ -17,10 +17,11 @@ func (s *State) OnTime(booked, at Moment) bool {
 	return !s.TooEarly(booked, at) && at.Since(booked) <= s.Plan.Rules.Late()
 }
 
-// TooEarly reports whether a booking of that day cannot check in yet. From FamilyLevel on it always can: its wait
+// TooEarly reports whether a booking of that day cannot check in yet. By default it always can: its wait
 // counts from the booked time, so coming early takes nothing from the others.
 func (s *State) TooEarly(booked, at Moment) bool {
-	return !s.AtLevel(FamilyLevel) && booked.Since(at) > s.Plan.Rules.Early()
+	isLimited := !s.AtLevel(FamilyLevel) || s.AtLevel(ChoiceLevel) && s.Plan.Rules.LimitsEarly()
+	return isLimited && booked.Since(at) > s.Plan.Rules.Early()
 }
 
 // KeepHour records a booked time on a ticket that is not of class Booked. If the ticket was issued on time, its wait

@@ -34,7 +34,6 @@ type field struct {
 	lang        string // of a name; its fields follow each other in the order of languages
 	hintKey     string // catalogue key of the small print
 	minLevel    int    // the feature level from which it is shown
-	goneLevel   int    // if set, the level from which it means nothing
 
 	get           func(p *plan.Plan) string // returns the text
 	set           setter                    // stores valid text
@@ -53,9 +52,7 @@ type field struct {
 	isMirror bool                                        // the value is also on another form, which reports its changes
 }
 
-func (f field) isShownAt(level int) bool {
-	return level >= f.minLevel && (f.goneLevel == 0 || level < f.goneLevel)
-}
+func (f field) isShownAt(level int) bool { return level >= f.minLevel }
 
 func (f field) title() phrase.Text { return phrase.T("setup.field." + f.label) }
 

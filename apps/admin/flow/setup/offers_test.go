@@ -209,8 +209,8 @@ func TestThoseAlreadyWithoutAPlaceHoldUpNoOtherChange(t *testing.T) {
 	}
 }
 
-func TestTheLimitOfPeopleComesWhenTheEarlyMinutesGo(t *testing.T) {
-	for level, hasFamilies := range map[int]bool{queue.FamilyLevel - 1: false, queue.FamilyLevel: true} {
+func TestTheLimitsOfPeopleAndOfEarlyMinutesComeWithTheirLevels(t *testing.T) {
+	for _, level := range []int{queue.FamilyLevel - 1, queue.FamilyLevel, queue.ChoiceLevel} {
 		w := sit(t, offering())
 		w.office.Machines.Level = level
 		w.hear()
@@ -219,7 +219,7 @@ func TestTheLimitOfPeopleComesWhenTheEarlyMinutesGo(t *testing.T) {
 		_, early := w.page().Block("rules.early_minutes")
 		w.open("appointments")
 		w.press(moreID)
-		if _, people := w.page().Block("appointments[0].people"); people != hasFamilies || early == hasFamilies {
+		if _, people := w.page().Block("appointments[0].people"); people != (level >= queue.FamilyLevel) || early != (level >= queue.ChoiceLevel) {
 			t.Errorf("level %d shows the limit: %t, and the early minutes: %t", level, people, early)
 		}
 	}

@@ -59,7 +59,8 @@ func rulesList() list {
 			case "lock":
 				orNone("lock_minutes", func(r *plan.Rules) *int { return &r.LockMinutes })
 			default:
-				orNone("early_minutes", func(r *plan.Rules) *int { return &r.EarlyMinutes }).goneLevel = queue.FamilyLevel
+				early := orNone("early_minutes", func(r *plan.Rules) *int { return &r.EarlyMinutes })
+				early.minLevel, early.hintKey = queue.ChoiceLevel, "setup.early_hint"
 				orNone("late_minutes", func(r *plan.Rules) *int { return &r.LateMinutes })
 				f.derivedCheck("come_back", func(p *plan.Plan) bool { return !p.Rules.NoComeBack }, func(p *plan.Plan, on bool) { p.Rules.NoComeBack = !on })
 			}
