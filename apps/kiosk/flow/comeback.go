@@ -10,6 +10,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -92,7 +93,7 @@ func (m Model) isOverForToday(e entry, priority bool) bool {
 // needsFreeTimes reports whether an appointment could be a gain over a service's ticket.
 func (m Model) needsFreeTimes(e entry) bool {
 	return len(m.facts.plan.OffersOf(e.service)) > 0 && m.facts.level >= plan.WaitsLevel &&
-		(m.isOverForToday(e, false) || e.refusal == "" && isLongWait(e.ordinary.Wait))
+		(m.isOverForToday(e, false) || e.refusal == "" && e.mayWaitLong(false))
 }
 
 // updateFreeTimes keeps the free times of such services. They are costly to compute, so only the
@@ -170,22 +171,42 @@ func (m *Model) checkOffer() []Intent {
 // timeToOffer returns the first free time that is no sooner than a ticket would be called, so that
 // booking does not jump the queue. A time that is on the screen stays while it is free.
 func (m Model) timeToOffer(e entry, times freeTimes, shown queue.Moment) queue.Moment {
-	over, wait := m.isOverForToday(e, m.visit.priority), e.ordinary.Wait
+	over, wait := m.isOverForToday(e, m.visit.priority), m.ordinaryWait(e)
 	switch {
 	case m.now.Since(times.checkedAt).Abs() > freeTimesMargin:
 		return 0
-	case over && (e.refusal != queue.QuotaUsed || !wait.Known): // the rest of today belongs to those who wait
+	case over && (e.refusal != queue.QuotaUsed || !e.ordinary.Wait.Known): // the rest of today belongs to those who wait
 		return times.later
-	case !over && !isLongWait(e.answer(m.visit.priority).Wait):
+	case !over && !e.mayWaitLong(m.visit.priority):
 		return 0
 	case slices.Contains(times.today, shown):
 		return shown
 	}
-	served := m.now.Add(time.Duration(wait.From+wait.To) * time.Minute / 2)
+	served := m.now.Add(wait)
 	if i := slices.IndexFunc(times.today, func(at queue.Moment) bool { return at >= served }); i >= 0 {
 		return times.today[i]
 	}
 	return times.later
+}
+
+// mayWaitLong reports whether a ticket's wait is long, or is not shown although others wait already.
+func (e entry) mayWaitLong(priority bool) bool {
+	if a := e.answer(priority); a.Wait.Known {
+		return isLongWait(a.Wait)
+	}
+	return e.ordinary.People > 0
+}
+
+// ordinaryWait returns how long an ordinary ticket would wait, also where that is too uncertain to be shown.
+func (m Model) ordinaryWait(e entry) time.Duration {
+	r := e.offer.Wait
+	if e.ordinary.Wait.Known {
+		r = e.ordinary.Wait.Range
+	} else if r.To == 0 || forecast.Never(r) {
+		service, _ := m.facts.plan.Service(e.service)
+		return time.Duration(e.ordinary.People*service.Minutes) * time.Minute
+	}
+	return time.Duration(r.From+r.To) * time.Minute / 2
 }
 
 // book asks the office for the offered time.

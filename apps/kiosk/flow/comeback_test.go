@@ -12,7 +12,9 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/forecast"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -99,6 +101,41 @@ func TestComingBackIsOfferedOnlyWhereItIsAGainAndTrue(t *testing.T) {
 		if k.TellEvents(); k.Screen().Name != "before" || textOf(k, "come-back") != "" {
 			t.Errorf("%s: the page %s offers %q, want before, without an offer", name, k.Screen().Name, textOf(k, "come-back"))
 		}
+	}
+}
+
+func TestAWaitThatIsNotShownHidesNoAppointment(t *testing.T) {
+	for name, atEachDesk := range map[string]func(plan.DeskID) office.Command{
+		"long visits":   func(d plan.DeskID) office.Command { return queue.CallNext{Desk: d} },
+		"nobody serves": func(d plan.DeskID) office.Command { return queue.LeaveDesk{Desk: d} },
+	} {
+		o, now := kiosktest.Queued(), kiosktest.Morning.Add(28*time.Minute)
+		for _, d := range o.Queue.Plan.Desks {
+			kiosktest.Try(o, atEachDesk(d.ID), kiosktest.Morning)
+		}
+		if a := public.Ask(&o.Queue, new(forecast.Forecast), now).Service("dowody", queue.Ordinary); a.Wait.Known {
+			t.Fatalf("%s: the wait is %v, want it hidden", name, a.Wait)
+		}
+		k := queuedKiosk(o)
+		k.Now = now
+		k.TellEvents()
+		touchAll(k, "tile:0", "come-back")
+		k.Settle()
+		if booked := kioskBookings(o); len(booked) != 1 || booked[0].At.Since(now) < 30*time.Minute {
+			t.Errorf("%s: got the bookings %+v, want one that comes after those who wait", name, booked)
+		}
+	}
+}
+
+func TestTheFirstOfTheDayIsOfferedOnlyATicket(t *testing.T) {
+	o := kiosktest.Early()
+	o.Queue.Plan.Appointments, o.Bookings.Zone = kiosktest.Queued().Queue.Plan.Appointments, kiosktest.Queued().Bookings.Zone
+	for _, d := range o.Queue.Plan.Desks {
+		kiosktest.Try(o, queue.LeaveDesk{Desk: d.ID}, kiosktest.Morning)
+	}
+	k := queuedKiosk(o)
+	if k.Touch("tile:0"); k.Screen().Name != "before" || textOf(k, "come-back") != "" {
+		t.Errorf("the page %s offers %q, want before, without an offer", k.Screen().Name, textOf(k, "come-back"))
 	}
 }
 
