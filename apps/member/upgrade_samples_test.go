@@ -90,6 +90,26 @@ var samples = []sample{
 			{"478718", inFebruary(2, 9, 50), "", "606 789 012"},
 		},
 	},
+	{ // another week later, at level 15; a family came early on a day of format 4, and another has booked
+		release: "0.3.1981", soonAfter: inFebruary(9, 7, 45),
+		backup:   "stick/okienko-m-f3cb206a4925d1b6-20240209T073201Z.backup",
+		stateSum: "1c22f307e605ab42f72943327cb84d089d4e19d23b7ad719dc2890de1a6bceeb",
+		days: map[string]tickets{
+			"2024-01-17": {3, 2}, "2024-01-18": {6, 1}, "2024-01-19": {2, 1}, "2024-01-26": {5, 2}, "2024-02-02": {4, 2}, "2024-02-09": {4, 1},
+		},
+		daysInBackup: map[string]tickets{
+			"2024-01-17": {3, 2}, "2024-01-18": {6, 1}, "2024-01-19": {2, 1}, "2024-01-26": {5, 2}, "2024-02-02": {4, 2}, "2024-02-09": {3, 0},
+		},
+		appointments: []appointment{
+			{"052240", inJanuary(26, 9, 20), "olena@home.example", "603 456 789"},
+			{"436059", inJanuary(26, 9, 30), "", "604 567 890"},
+			{"220688", inFebruary(2, 9, 40), "jan@home.example", "605 678 901"},
+			{"478718", inFebruary(2, 9, 50), "", "606 789 012"},
+			{"563502", inFebruary(2, 10, 0), "", "607 890 123"},
+			{"522445", inFebruary(9, 9, 0), "ewa@home.example", "608 901 234"},
+			{"465939", inFebruary(9, 10, 30), "", "609 012 345"},
+		},
+	},
 }
 
 // eachSample runs a test on a copy of each sample.
