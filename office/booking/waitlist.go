@@ -100,10 +100,26 @@ func (s *State) proposeTo(q *queue.State, b Booking, at, now queue.Moment) bool 
 	if r != nil {
 		return false
 	}
-	proposal.Phase, proposal.Until = Proposed, min(now.Add(ProposeFor), at.Add(-longestNotice(q, b.Service)))
+	proposal.Phase, proposal.Until = Proposed, min(s.proposalEnd(q, at, now), at.Add(-longestNotice(q, b.Service)))
 	s.put(proposal)
 	s.queueMail(b, EarlierMail, now)
 	return true
+}
+
+// proposalEnd returns until when a place is kept for somebody who is told of it now. The night does not count, unless
+// the place is before the next noon: it would then be gone before anybody else could be asked.
+func (s *State) proposalEnd(q *queue.State, place, now queue.Moment) queue.Moment {
+	end, nextDay := now.Add(ProposeFor), s.Zone.Date(now)
+	if s.Zone.TimeOfDay(now) >= nightTo {
+		nextDay = nextDay.AddDays(1)
+	}
+	evening, _ := s.Zone.Moment(nextDay.AddDays(-1), nightFrom)
+	morning, _ := s.Zone.Moment(nextDay, nightTo)
+	noon, _ := s.Zone.Moment(nextDay, 12*60)
+	if !q.AtLevel(queue.ChoiceLevel) || end <= evening || place < noon {
+		return end
+	}
+	return morning.Add(end.Since(max(now, evening)))
 }
 
 // proposeNewPlaces proposes the times that the plan has and the one before it had not, earliest first. Those who

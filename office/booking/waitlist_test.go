@@ -2,8 +2,10 @@ package booking_test
 
 import (
 	"testing"
+	"time"
 
 	"okienko/office/booking"
+	"okienko/office/queue"
 )
 
 // waiting returns an office in which a place on Tuesday has just become free, and a, b and c wait
@@ -52,4 +54,32 @@ func TestAcceptingAProposalMovesTheBooking(t *testing.T) {
 	view, _ := s.Bookings.View(&s.Queue, id("a"), s.now)
 	s.must(booking.Move{Booking: id("a"), At: view.ProposedAt})
 	s.want("moved", []any{s.get("a").At, s.proposed(), s.send()}, []any{at("24 09:00"), "[]", "moved"})
+}
+
+func TestTheNightDoesNotCountAgainstAProposal(t *testing.T) {
+	for _, c := range []struct {
+		level                  int
+		place, cancelled, want string
+	}{ // a place is proposed half an hour after it was cancelled
+		{queue.ChoiceLevel, "25 09:00", "23 21:30", "24 10:00"},
+		{queue.ChoiceLevel, "25 09:00", "24 03:00", "24 10:00"},
+		{queue.ChoiceLevel, "25 09:00", "23 19:30", "24 09:00"},
+		{queue.ChoiceLevel, "25 09:00", "23 17:30", "23 21:00"},
+		{queue.ChoiceLevel, "25 09:00", "24 06:30", "24 10:00"},
+		{queue.ChoiceLevel, "24 10:30", "23 21:30", "24 01:00"},
+		{queue.ChoiceLevel, "24 10:30", "24 01:30", "24 05:00"},
+		{queue.FamilyLevel, "25 09:00", "23 21:30", "24 01:00"},
+	} {
+		s := newScene(t).withMail()
+		s.level = c.level
+		s.book("gone", c.place)
+		s.must(byStaff("a", "id-card", "27 10:00"))
+		s.must(booking.WaitForEarlier{Booking: id("a"), Wanted: true})
+		s.send()
+		s.until(c.cancelled)
+		s.must(booking.Cancel{Booking: id("gone")})
+		s.until(s.now.Add(30 * time.Minute).Time().In(warsaw).Format("02 15:04"))
+		proposal, _ := s.Bookings.Proposal(id("a"))
+		s.want(c.place+", cancelled on "+c.cancelled, proposal.Until, at(c.want))
+	}
 }
