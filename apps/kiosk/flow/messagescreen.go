@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"okienko/internal/text/hours"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
@@ -227,6 +228,7 @@ func (m Model) week() []screen.Item {
 		}
 		items = append(items, screen.Item{
 			Role: screen.Row, Label: phrase.T(weekdayKeys[day.Date.Weekday()]), Detail: detail, Primary: i == 0,
+			Alt: phrase.Words(i18n.DayOfMonth(m.visit.lang, day.Date)),
 		})
 	}
 	return items

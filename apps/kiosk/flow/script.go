@@ -149,7 +149,9 @@ func (s *script) item(it screen.Item) {
 	case it.ID == idWait:
 		s.say(it.Label)
 		s.say(it.Detail...)
-	case it.Role == screen.Body || it.Role == screen.Row:
+	case it.Role == screen.Row: // a day, whose date is said with the name of its month
+		s.fact(it.Label, append([]phrase.Text{it.Alt}, it.Detail[1:]...)...)
+	case it.Role == screen.Body:
 		s.fact(it.Label, it.Detail...)
 	case !it.Role.Operable():
 		s.say(append([]phrase.Text{it.Label}, it.Detail...)...)

@@ -13,7 +13,7 @@ var english = language{
 	letters:       alphabet("A,B,C,D,E,F,G,H,I,J,K,L,M,N,O,P,Q,R,S,T,U,V,W,X,Y,Z"),
 	abbreviations: map[string]string{"e.g.": "for example", "tel.": "telephone", "mm": "millimetres", "cm": "centimetres", "zł": "zlotys", "ul.": "ulica"},
 	months:        [12]string{"January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"},
-	from:          "from", to: "to", by: "by",
+	from:          "from", to: "to", by: "by", minus: "minus",
 	clock: func(hour, minute int, _ form) string {
 		half := " in the morning"
 		if hour%24 >= 12 {

@@ -64,6 +64,12 @@ func (l *language) digits(code string) string {
 	return strings.Join(append(words, compose(l.cardinal, atoi(code))...), " ")
 }
 
+// pair says two numbers that are joined by a point.
+func (l *language) pair(written string) string {
+	first, second, _ := strings.Cut(written, ".")
+	return l.digits(first) + " " + l.digits(second)
+}
+
 // minutes says the minutes of a time of day, with a space before them; nothing at a full hour.
 func minutes(cardinal [3][]string, zero string, minute int) string {
 	switch {

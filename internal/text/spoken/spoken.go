@@ -29,23 +29,24 @@ func Own(all []plan.Pronunciation, lang string) (own []Pronunciation) {
 
 // language holds the tables of one language.
 type language struct {
-	cardinal, genitive [3][]string // up to 19, tens, hundreds
-	thousands          func(n int) string
-	feminine           map[string]string // of the cardinals that have such a form
-	feminineNouns      []string          // stems
-	accusativeEnding   string            // of a feminine noun, which "one" then takes too
-	accusativeOne      string
-	genitiveAfter      []string          // prepositions
-	afterRange         map[string]string // nouns in the genitive that "from 2 to 4" needs
-	letters            map[rune]string
-	abbreviations      map[string]string
-	months             [12]string // as in a date
-	floors             [5]string  // for the Roman numbers I to V
-	floorNouns         []string
-	from, to, by       string
-	clock              func(hour, minute int, form form) string
-	clockForms         map[string]form // by the word before a time
-	date               func(day int, month string) string
+	cardinal, genitive  [3][]string // up to 19, tens, hundreds
+	thousands           func(n int) string
+	feminine            map[string]string // of the cardinals that have such a form
+	feminineNouns       []string          // stems
+	accusativeEnding    string            // of a feminine noun, which "one" then takes too
+	accusativeOne       string
+	genitiveAfter       []string          // prepositions
+	afterRange          map[string]string // nouns in the genitive that "from 2 to 4" needs
+	letters             map[rune]string
+	abbreviations       map[string]string
+	initialisms         []string   // beside those of every language
+	months              [12]string // as in a date
+	floors              [5]string  // for the Roman numbers I to V
+	floorNouns          []string
+	from, to, by, minus string
+	clock               func(hour, minute int, form form) string
+	clockForms          map[string]form // by the word before a time
+	date                func(day int, month string) string
 }
 
 // form is the grammatical case of a time of day.
@@ -80,7 +81,7 @@ func Text(lang, text string, own []Pronunciation) string {
 	words := strings.Fields(unspoken.Replace(text))
 	var said []string
 	for i := range words {
-		at := context{language: l}
+		at := context{language: l, mayBeWord: mayBeWord(words, i)}
 		if i > 0 {
 			at.before = strings.ToLower(words[i-1])
 		}
@@ -95,10 +96,16 @@ func Text(lang, text string, own []Pronunciation) string {
 		if other, has := l.afterRange[word]; has && strings.Contains(at.before, "–") {
 			word = other
 		}
+		if isNegative.MatchString(words[i]) && !strings.ContainsAny(at.before, "0123456789") {
+			open = l.minus + " "
+		}
 		said = append(said, open+at.say(word)+end)
 	}
 	return strings.Join(said, " ")
 }
+
+// isNegative matches a basement's floor, or a frost.
+var isNegative = regexp.MustCompile(`^[-−]\d\d?[.,]?$`)
 
 // unspoken replaces signs that voices would name.
 var unspoken = strings.NewReplacer("„", "", "”", "", "“", "", "«", "", "»", "", "→", "", "…", ".", " (", ", ", "(", "", ")", "", "[[", "", "]]", "", "’", "'")
@@ -123,6 +130,7 @@ func replaceWord(text, written, said string) string {
 type context struct {
 	*language
 	before, after string
+	mayBeWord     bool
 }
 
 // rules are tried in order on each word.
@@ -135,8 +143,13 @@ var rules = []struct {
 	{regexp.MustCompile(`^(\d\d?):([0-5]\d)[–-](\d\d?):([0-5]\d)$`), func(c context, p []string) string {
 		return c.between(c.time(p[1], p[2], genitive), c.time(p[3], p[4], genitive))
 	}},
-	{regexp.MustCompile(`^([12]?\d|3[01])\.(0[1-9]|1[0-2])(\.\d{4})?$`), func(c context, p []string) string {
-		return c.date(atoi(p[1]), c.months[atoi(p[2])-1])
+	{regexp.MustCompile(`^(0?[1-9]|[12]\d|3[01])\.(0?[1-9]|1[0-2])\.(\d{4})r?$`), func(c context, p []string) string {
+		return c.date(atoi(p[1]), c.months[atoi(p[2])-1]) + " " + context{language: c.language}.integer(p[3])
+	}},
+	// Without a year, 1.05 may be a room, a time, a price or a day. Its two numbers are right for each.
+	{regexp.MustCompile(`^\d\d?\.\d\d$`), func(c context, p []string) string { return c.pair(p[0]) }},
+	{regexp.MustCompile(`^(\d\d?\.\d\d)[–-](\d\d?\.\d\d)$`), func(c context, p []string) string {
+		return c.between(c.pair(p[1]), c.pair(p[2]))
 	}},
 	{regexp.MustCompile(`^(\d{1,3})–(\d{1,3})$`), func(c context, p []string) string {
 		return c.between(c.count(atoi(p[1]), true), c.count(atoi(p[2]), true))
@@ -144,9 +157,9 @@ var rules = []struct {
 	{regexp.MustCompile(`^(\d{1,3})[x×](\d{1,3})(mm|cm)?$`), context.dimensions},
 	{regexp.MustCompile(`^\d+$`), func(c context, p []string) string { return c.integer(p[0]) }},
 	{regexp.MustCompile(`^(\d{1,3})([A-Za-z])$`), func(c context, p []string) string { return c.digits(p[1]) + " " + c.spell(strings.ToUpper(p[2])) }},
-	{regexp.MustCompile(`^(I|II|III|IV|V)$`), context.floor},
-	{regexp.MustCompile(`^([A-Z]{2,3}|[B-DF-HJ-NP-TV-XZ]{1,4})$`), func(c context, p []string) string { return c.initials(p[0]) }},
-	{regexp.MustCompile(`^([A-Z]{4})-([A-Z]{4})$`), func(c context, p []string) string { return c.spell(p[1]) + ", " + c.spell(p[2]) }},
+	{regexp.MustCompile(`^(` + strings.Join(romanNumbers, "|") + `)$`), context.roman},
+	{regexp.MustCompile(`^[B-DF-HJ-NP-TV-XZ]$`), func(c context, p []string) string { return c.consonant(p[0]) }},
+	{regexp.MustCompile(`^([B-DF-HJ-NP-TV-XZ]{4})-([B-DF-HJ-NP-TV-XZ]{4})$`), func(c context, p []string) string { return c.spell(p[1]) + ", " + c.spell(p[2]) }},
 }
 
 func (c context) say(word string) string {
@@ -158,26 +171,27 @@ func (c context) say(word string) string {
 			return rule.say(c, parts)
 		}
 	}
-	return word
-}
-
-// initials spells capitals, except the Polish words "W" and "Z" that begin a sentence.
-func (c context) initials(word string) string {
-	if (word == "W" || word == "Z") && c.after != "" && (c.before == "" || strings.HasSuffix(c.before, ".")) {
-		return word
-	}
-	return c.spell(word)
+	return c.capitals(word)
 }
 
 func (c context) dimensions(parts []string) string {
 	return strings.TrimSpace(strings.Join([]string{c.count(atoi(parts[1]), false), c.by, c.count(atoi(parts[2]), false), c.abbreviations[parts[3]]}, " "))
 }
 
-func (c context) floor(roman []string) string {
-	if !slices.Contains(c.floorNouns, c.after) {
-		return roman[0]
+var romanNumbers = strings.Fields("I II III IV V VI VII VIII IX X XI XII")
+
+// roman says a floor or another small Roman number. A single letter is a number only beside the word for a floor.
+func (c context) roman(parts []string) string {
+	switch i := slices.Index(romanNumbers, parts[0]); {
+	case i < len(c.floors) && (slices.Contains(c.floorNouns, c.after) || slices.Contains(c.floorNouns, c.before)):
+		return c.floors[i]
+	case parts[0] == "I":
+		return parts[0]
+	case len(parts[0]) == 1:
+		return c.spell(parts[0])
+	default:
+		return c.count(i+1, false)
 	}
-	return c.floors[slices.Index([]string{"I", "II", "III", "IV", "V"}, roman[0])]
 }
 
 func (c context) time(hour, minute string, f form) string {

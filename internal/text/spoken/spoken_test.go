@@ -26,11 +26,17 @@ func TestText(t *testing.T) {
 		{"pl", "na 2:00, na 23:15, po 9:00", "na drugą, na dwudziestą trzecią piętnaście, po dziewiątej"},
 		{"pl", "za 1 minutę, za 21 minut, 2 próby", "za jedną minutę, za dwadzieścia jeden minut, dwie próby"},
 		{"pl", "Przyjdź w środę 23 grudnia", "Przyjdź w środę dwudziestego trzeciego grudnia"},
-		{"pl", "piątek 2.01", "piątek drugiego stycznia"},
+		{"pl", "od 01.03.2015", "od pierwszego marca dwa tysiące piętnaście"},
+		{"pl", "pokój 1.05, poziom -1", "pokój jeden zero pięć, poziom minus jeden"},
+		{"pl", "Przerwa do 12.10", "Przerwa do dwanaście dziesięć"},
+		{"pl", "NIE UŻYWAJ WINDY. GAZ W PIWNICY", "nie używaj windy. gaz W piwnicy"},
+		{"pl", "Kolejka W czeka, kolejki W, Z.", "Kolejka wu czeka, kolejki wu, zet."},
+		{"pl", "PIT, ZUS, SMS-em, ePUAP, US", "pit, zus, es em es-em, ePUAP, u es"},
+		{"en", "DON'T WAIT, CALL US", "don't wait, call us"},
 		{"pl", "pokój 104, I piętro", "pokój sto cztery, pierwsze piętro"},
 		{"pl", "USC, pok. 12a, ul. Gminna", "u es ce, pokój dwanaście a, ulica Gminna"},
 		{"pl", "W czym możemy pomóc?", "W czym możemy pomóc?"},
-		{"pl", "zdjęcie 35 na 45 mm, numer PESEL", "zdjęcie trzydzieści pięć na czterdzieści pięć milimetrów, numer PESEL"},
+		{"pl", "zdjęcie 35 na 45 mm, numer PESEL", "zdjęcie trzydzieści pięć na czterdzieści pięć milimetrów, numer pesel"},
 		{"pl", "zdjęcie 35x45mm", "zdjęcie trzydzieści pięć na czterdzieści pięć milimetrów"},
 		{"en", "a photo, 35×45 mm", "a photo, thirty five by forty five millimetres"},
 		{"pl", "rok 2026, tel. 22708", "rok dwa tysiące dwadzieścia sześć, telefon dwa dwa siedem zero osiem"},
@@ -55,7 +61,7 @@ func TestText(t *testing.T) {
 
 func TestAnOfficeSpellsItsOwnNames(t *testing.T) {
 	own := []Pronunciation{{"RGG", "geodezja"}, {"Pok. 1", "sala $1 ślubów"}, {"", "x"}, {"BOM", ""}}
-	if got, want := Text("pl", "RGG, ARGG, pok. 1, pok. 12, BOM", own), "geodezja, ARGG, sala $jeden ślubów, pokój dwanaście, be o em"; got != want {
+	if got, want := Text("pl", "RGG, ARGG, pok. 1, pok. 12, BOM", own), "geodezja, argg, sala $jeden ślubów, pokój dwanaście, bom"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }

@@ -31,7 +31,7 @@ var ukrainian = language{
 		"мм": "міліметрів", "см": "сантиметрів", "zł": "злотих", "№": "номер", "pesel": "песель",
 	},
 	months: [12]string{"січня", "лютого", "березня", "квітня", "травня", "червня", "липня", "серпня", "вересня", "жовтня", "листопада", "грудня"},
-	from:   "від", to: "до", by: "на",
+	from:   "від", to: "до", by: "на", minus: "мінус",
 	clockForms: map[string]form{
 		"о": locative, "об": locative, "від": genitive, "до": genitive, "з": genitive, "після": genitive, "близько": genitive,
 		"раніше": genitive, "на": accusative,
