@@ -478,20 +478,24 @@ appointments:
     desks: [3, 4]
     hours: {mon: "10:00-17:00", tue: "08:30-15:30", wed: "08:30-15:30", thu: "08:30-15:30", fri: "08:30-14:00"}
     minutes: 15
+    people: 5 # each member of a family needs a card of their own
   registry:
     services: [birth, marriage]
     hours: {mon: "13:00-17:00", wed: "09:00-15:00", fri: "09:00-13:00"}
     minutes: 30
+    people: 1 # a wedding or a birth is one matter, however many come
     notice: 120
     horizon: 60
   taxes:
     services: [property-tax]
     hours: {mon: "14:00-17:00", tue: "09:00-13:00", thu: "09:00-13:00"}
     minutes: 15
+    people: 1
   planning:
     services: [local-plan, building-conditions]
     hours: {mon: "12:00-17:00", thu: "09:00-14:00"}
     minutes: 20
+    people: 1
     notice: 1440 # the clerk looks the plot up the day before
     walk_in: 30
 

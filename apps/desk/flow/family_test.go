@@ -50,7 +50,7 @@ func TestAFamilyIsOfferedOnlyTimesThatHoldIt(t *testing.T) {
 	}
 	wantStart(t, d.Screen().Given.Service, "3 people")
 	d.Press(Accept)
-	wantStart(t, atTimes(d).Screen().Line.Items[0].Label, "How many people? 1")
+	wantStart(t, atTimes(d).Screen().Line.Items[0].Label, "How many, without companions? 1")
 }
 
 func TestAFamilyWithoutATimeIsToldWhatToDo(t *testing.T) {
@@ -59,7 +59,7 @@ func TestAFamilyWithoutATimeIsToldWhatToDo(t *testing.T) {
 	d.Press(HowMany)
 	wantStart(t, d.Screen().NoChoice, "No time is free for so many")
 	d.Press(HowMany)
-	wantStart(t, d.Screen().Line.Items[0].Label, "How many people? 1")
+	wantStart(t, d.Screen().Line.Items[0].Label, "How many, without companions? 1")
 }
 
 func TestNobodyIsAskedHowManyWhereOnlyOneCanBook(t *testing.T) {

@@ -93,6 +93,18 @@ func TestTheManagerLowersTheLimitOfPeople(t *testing.T) {
 	})
 }
 
+func TestACoupleBooksOneVisitForTheirWedding(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		r := newTown(t, 1).takingUpTo(5).resident()
+		r.open(cardPath).says(200, "count companions")
+		for _, path := range []string{"/book/marriage", "/book/birth"} {
+			r.open(path).says(200).lacks("How many people", "that many people together")
+		}
+		r.open("/book/marriage").pickFirst().says(200, "about 30 min")
+	})
+}
+
 func TestAFamilyThatFitsNowhereIsToldWhatToDo(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {

@@ -21,7 +21,10 @@ func TestEveryBookingPage(t *testing.T) {
 	t.Parallel()
 	for _, lang := range i18n.Codes() {
 		t.Run(lang, func(t *testing.T) {
-			b := newBooker(t, lang, func(p *plan.Plan) { p.Appointments[1].Hours = calendar.Week{time.Sunday: {From: 540, To: 600}} })
+			b := newBooker(t, lang, func(p *plan.Plan) {
+				p.Appointments[1].Hours = calendar.Week{time.Sunday: {From: 540, To: 600}}
+				p.Appointments[2].People = plan.MaxPeople
+			})
 			b.auditChoosing()
 			b.auditForm()
 			b.auditChanges()

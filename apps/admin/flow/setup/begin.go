@@ -58,6 +58,11 @@ func (m Model) readyNotice(p plan.Plan) phrase.Text {
 
 // limitToLevel drops from a first plan what an older program in the office would not understand.
 func (m Model) limitToLevel(p plan.Plan) plan.Plan {
+	if m.level < queue.FamilyLevel {
+		for i := range p.Appointments {
+			p.Appointments[i].People = 0
+		}
+	}
 	if m.level < plan.CanHelpLevel {
 		for i := range p.Departments {
 			p.Departments[i].CanHelp = nil

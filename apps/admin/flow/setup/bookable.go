@@ -10,6 +10,14 @@ import (
 	"okienko/office/queue"
 )
 
+// beginOffer gives a new offer the defaults that depend on the office's level.
+func (m *Model) beginOffer(p *plan.Plan, o *plan.Offer) {
+	m.takeOpeningHours(p, o)
+	if m.level >= queue.FamilyLevel {
+		o.People = 1
+	}
+}
+
 // takeOpeningHours lets an offer follow the opening hours. An office that cannot store that yet gets a copy of them.
 func (m *Model) takeOpeningHours(p *plan.Plan, o *plan.Offer) {
 	if m.level >= plan.FollowLevel {

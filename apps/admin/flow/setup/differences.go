@@ -28,6 +28,7 @@ type difference struct {
 }
 
 // Concerns shows the differences of the plan in force until they are mended or acknowledged. The review tells of later ones.
+// It also asks what that plan leaves open.
 func (m Model) Concerns(w section.Window) (all []section.Concern) {
 	if m.level < plan.FollowLevel { // they could not be acknowledged
 		return nil
@@ -48,7 +49,7 @@ func (m Model) Concerns(w section.Window) (all []section.Concern) {
 	add(machines.RoomsDiffer, "facts.rooms_differ", m.twoRooms(&m.base, &plan.Plan{}))
 	add(machines.TimesDiffer, "facts.times_differ", m.outdatedOffers())
 	add(machines.DarkWhileOpen, "facts.dark_while_open", m.darkDisplays(&m.base, &plan.Plan{}))
-	return all
+	return append(all, m.familyQuestions()...)
 }
 
 // maxDifferenceNotes keeps the review's table in sight.

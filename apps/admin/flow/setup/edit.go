@@ -70,7 +70,7 @@ func (m *Model) addItem(l list) {
 	}
 	m.editDraft(func(p *plan.Plan) {
 		if l.add(p, beside); l.kind == "offer" {
-			m.takeOpeningHours(p, &p.Appointments[l.size(p)-1])
+			m.beginOffer(p, &p.Appointments[l.size(p)-1])
 		}
 	})
 	n := l.size(&m.draft) - 1

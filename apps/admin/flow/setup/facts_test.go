@@ -136,6 +136,7 @@ func TestTheManagerIsShownBothValues(t *testing.T) {
 		"the example":   {func(_ *manager, p *plan.Plan) { *p = example }, ""},
 	} {
 		w, got := sit(t, offering()), ""
+		w.office.Queue.Plan.Appointments[0].People = 1
 		c.change(w, &w.office.Queue.Plan)
 		w.office.Queue.Plan.Revision++
 		for _, concern := range w.withLevel(plan.FollowLevel).m.Concerns(w.window()) {

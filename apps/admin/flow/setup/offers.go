@@ -89,7 +89,7 @@ func offerForm(p *plan.Plan, i int) []field {
 	number(f.numberOrNone, "notice", func(o *plan.Offer) *int { return &o.Notice })
 	f.fields[len(f.fields)-1].half = false
 	family := f.number("people", func(p *plan.Plan) *int { return &at(p).People })
-	family.label, family.minLevel = "family", queue.FamilyLevel
+	family.label, family.hintKey, family.half, family.minLevel = "family", "facts.family_why", false, queue.FamilyLevel
 	family.defaultText = func(*plan.Plan) string { return itoa(plan.MaxPeople) }
 	return f.fields
 }

@@ -1,0 +1,36 @@
+package setup
+
+import (
+	"testing"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+func TestTheManagerIsAskedOnceForHowManyPeopleAnOfferIs(t *testing.T) {
+	for button, want := range []int{1, plan.MaxPeople} {
+		w := upgraded(t, offering())
+		asked := w.m.Concerns(w.window())
+		if len(asked) != 1 || w.m.base.Appointments[0].People != 0 {
+			t.Fatalf("got %d questions and the offer %+v, want one question that changes nothing", len(asked), w.m.base.Appointments[0])
+		}
+		if _, _, refusal := w.office.Queue.Apply(asked[0].Remedies[button].Command.(queue.AdoptPlan), morning); refusal != nil {
+			t.Fatal(refusal)
+		}
+		w.hear()
+		if got, again := w.m.base.Appointments[0].People, w.m.Concerns(w.window()); got != want || len(again) > 0 {
+			t.Errorf("got %d people and %d further questions, want %d and none", got, len(again), want)
+		}
+	}
+}
+
+func TestANewOfferIsForOnePerson(t *testing.T) {
+	for level, want := range map[int]int{queue.FamilyLevel - 1: 0, queue.FamilyLevel: 1} {
+		w := sit(t, town()).withLevel(level)
+		w.open("appointments")
+		w.m.addItem(offersList())
+		if got := w.m.draft.Appointments[0].People; got != want {
+			t.Errorf("level %d stores %d people, want %d", level, got, want)
+		}
+	}
+}
