@@ -8,6 +8,7 @@ import (
 	"okienko/apps/admin/flow/computers"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/plan/edit"
 )
 
 // attentionScenes returns the list of what needs attention, and the status line that leads to it.
@@ -21,9 +22,14 @@ func attentionScenes() map[string]flow.Model {
 	ailing.Machines[1] = computers.Condition{ID: "m-2", Votes: true, Silent: 40 * time.Minute, WasHeard: true}
 	local := backups.Status{"m-1": {Reachable: true, Folder: "/var/lib/okienko/data/backups", Local: true, Newest: morning}}
 	list := press("tab_attention")
+	upgraded := staffed()
+	upgraded.Machines.Level, upgraded.Queue.Plan = office.Level, edit.Clone(example())
+	upgraded.Queue.Plan.People = nil
+	upgraded.Queue.Plan.Appointments[0].People, upgraded.Queue.Plan.Appointments[1].People = 0, 0
 	return map[string]flow.Model{
-		"attention":        window(s, ailing, local, press("tab_now"), press("frame_upkeep"), list),
-		"attention-mended": window(s, ailing, local, list, health()),
-		"attention-line":   window(s, ailing, local),
+		"attention-families": window(upgraded, health(), list),
+		"attention":          window(s, ailing, local, press("tab_now"), press("frame_upkeep"), list),
+		"attention-mended":   window(s, ailing, local, list, health()),
+		"attention-line":     window(s, ailing, local),
 	}
 }

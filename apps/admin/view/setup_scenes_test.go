@@ -225,6 +225,7 @@ func setupScenes() map[string]flow.Model {
 		"setup-menu":          open("menu", pickIn("menu", "menu[6]")),
 		"setup-group":         open("menu", pickIn("menu", "menu[6]"), press("menu[6].entries")),
 		"setup-rules":         open("rules"),
+		"setup-arriving":      open("rules", pickIn("rules", "rules[3]")),
 		"setup-weights":       open("rules", press("more")),
 		"setup-desk-weights":  open("desks", press("more"), press("desks[0].weights"), press("add desks[0].weights")),
 		"setup-search":        searchFor(open("services"), "ile minut"),
