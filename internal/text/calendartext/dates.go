@@ -2,6 +2,7 @@ package calendartext
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -163,6 +164,9 @@ func (w partialDate) resolve(resolve calendar.Date) (calendar.Date, bool) {
 	return calendar.Date{}, false
 }
 
+// listOfDays matches "4, 5.01", which is not 4 May 2001. A number pad's "4,01,2027" has two commas.
+var listOfDays = regexp.MustCompile(`^\D*\d+ *, *\d+[^\d,]+\d`)
+
 // readPartialDate parses one date from normalised text. The month may be missing.
 func readPartialDate(text string) (w partialDate, ok bool) {
 	text, ok = replaceWords(text, func(word string) (string, bool) {
@@ -178,7 +182,7 @@ func readPartialDate(text string) (w partialDate, ok bool) {
 		return "", false
 	})
 	numbers := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsDigit(r) })
-	if !ok || !isOneDate(text, len(numbers)) {
+	if !ok || listOfDays.MatchString(text) || !isOneDate(text, len(numbers)) {
 		return w, false
 	}
 	if len(numbers) == 3 && len(numbers[0]) == 4 {

@@ -60,11 +60,13 @@ func closuresOf(path string, at func(*plan.Plan) *[]calendar.Closure) list {
 }
 
 func specialList() list {
-	return specialOf("hours.special", func(p *plan.Plan) *[]calendar.Special { return &p.Hours.Special })
+	return specialOf("hours.special", func(p *plan.Plan) *calendar.Calendar { return &p.Hours })
 }
 
 // specialOf returns the list of a calendar's days with special hours.
-func specialOf(path string, at func(*plan.Plan) *[]calendar.Special) list {
+func specialOf(path string, hours ownCalendar) list {
+	at := hours.special
+	copies := copiesOf(at, func(s *calendar.Special) *calendar.Date { return &s.Date })
 	return listOf(list{
 		path: path, kind: "special", glyph: "clock", isSorted: true, columns: dayHeads,
 		key: func(p *plan.Plan, i int) string { return (*at(p))[i].Date.String() },
@@ -92,10 +94,21 @@ func specialOf(path string, at func(*plan.Plan) *[]calendar.Special) list {
 			f.text("reason", func(p *plan.Plan) *string { return &(*at(p))[i].Reason })
 			return f.fields
 		},
-		setCopies: copiesOf(at, func(s *calendar.Special) *calendar.Date { return &s.Date }),
+		setCopies: func(p *plan.Plan, i, had int, days []calendar.Date) int {
+			if open := usuallyOpen(days, *hours(p), p.Hours); len(open) > 0 { // else she means to open them
+				days, (*at(p))[i].Date = open, open[0]
+			}
+			return copies(p, i, had, days)
+		},
 	}, at, func(*plan.Plan, string, calendar.Special) calendar.Special {
 		return calendar.Special{Hours: calendar.Span{From: 8 * 60, To: 12 * 60}}
 	})
+}
+
+// usuallyOpen leaves out the days that are closed without special hours, so that a range opens no Sunday or holiday.
+func usuallyOpen(days []calendar.Date, c, office calendar.Calendar) []calendar.Date {
+	c.Special, c.Holidays = nil, office.Holidays
+	return slices.DeleteFunc(slices.Clone(days), func(d calendar.Date) bool { return !c.Hours(d).Open })
 }
 
 func dayOrder(d calendar.Date) int64 { return int64(d.Year*10000 + int(d.Month)*100 + d.Day) }

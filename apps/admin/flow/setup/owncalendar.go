@@ -31,7 +31,7 @@ func (at ownCalendar) list(path, name string) (list, bool) {
 	case "closures":
 		return closuresOf(path+".closures", at.closures), true
 	case "special":
-		return specialOf(path+".special", at.special), true
+		return specialOf(path+".special", at), true
 	}
 	return list{}, false
 }

@@ -790,6 +790,40 @@ func TestADraftBelongsToWhoMadeIt(t *testing.T) {
 	}
 }
 
+func TestARangeOfSpecialHoursOpensNoSundayOrHoliday(t *testing.T) {
+	for typed, want := range map[string][]int{"2-11.01.2027": {4, 5, 7, 8, 11}, "9.01.2027": {9}, "9-10.01.2027": {9, 10}} {
+		p := town()
+		for day := time.Tuesday; day <= time.Friday; day++ {
+			p.Hours.Week[day] = p.Hours.Week[time.Monday]
+		}
+		w := sit(t, p)
+		w.open("calendar")
+		w.press(addID + "hours.special")
+		w.write("hours.special[0].date", typed)
+		w.write("hours.special[0].hours", "7-13")
+		w.apply()
+		var got []int
+		for _, s := range w.office.Queue.Plan.Hours.Special {
+			got = append(got, s.Date.Day)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s gives special hours to the days %v, want %v", typed, got, want)
+		}
+	}
+}
+
+func TestAListOfDaysIsNotTakenForOneDate(t *testing.T) {
+	for typed, isDate := range map[string]bool{"4, 5.01": false, "4,5 stycznia": false, "4,01,2027": true, "poniedziałek, 4.01": true} {
+		w := sit(t, town())
+		w.open("calendar")
+		w.press(addID + "hours.closures")
+		w.write("hours.closures[0].date", typed)
+		if got := !w.applyButton().Off; got != isDate {
+			t.Errorf("%q can be applied: %t, want %t", typed, got, isDate)
+		}
+	}
+}
+
 // TestADayNeedsADate: one without, and one that does not exist, cannot be applied.
 func TestADayNeedsADate(t *testing.T) {
 	for _, typed := range []string{"", "24.13.2026"} {
