@@ -21,7 +21,7 @@ type Grid struct {
 
 	Omitted Omitted `json:"omitted,omitzero" level:"14"`
 
-	// Caption has the lines above and below a source's table. Those of a file become the item's own title and text.
+	// Caption has the selected lines around a source's table. Those of a file become the item's own title and text.
 	Caption string `json:"caption,omitempty" level:"15"`
 }
 
@@ -58,6 +58,8 @@ type Outline struct {
 	Starts     []SheetRow `json:"starts,omitempty"`      // rows that could hold the headings
 	Aside      []SheetRow `json:"aside,omitempty"`       // rows that are left out unless Reading.Keep names them
 	Headings   []string   `json:"headings,omitempty"`    // of all columns, shown or not
+
+	Lines []string `json:"lines,omitempty" level:"16"` // above and below a source's table, shown or not
 }
 
 // SheetRow is the beginning of a spreadsheet's row. A hidden row has no text.
@@ -132,6 +134,7 @@ func (check *checker) grid(g Grid) {
 func (check *checker) outline(o Outline) {
 	check.require("table", max(len(o.Sheets), len(o.Starts), len(o.Aside), len(o.Headings)) <= maxList)
 	check.cells("table", slices.Concat([]string{o.Sheet}, o.Sheets, o.Headings)...)
+	check.choices("table", o.Lines)
 	for _, r := range slices.Concat(o.Starts, o.Aside) {
 		check.cells("table", r.Text)
 	}

@@ -1,6 +1,7 @@
 package signage
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -27,9 +28,6 @@ func (s *Source) updateSeenShape(next Grid) {
 // shape lists a grid's columns with their roles and units, and what its sums are called. New figures,
 // rows, dates and years leave it as it is.
 func (g Grid) shape() []string {
-	undated := func(text string) string {
-		return strings.Join(strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) }), " ")
-	}
 	var columns, sums []string
 	labels := 0
 	for n, heading := range g.Header {
@@ -50,4 +48,31 @@ func (g Grid) shape() []string {
 	}
 	slices.Sort(sums)
 	return slices.Concat(slices.Compact(columns), slices.Compact(sums))
+}
+
+func undated(text string) string {
+	return strings.Join(strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) }), " ")
+}
+
+// withSeenRoles returns the grid with the roles that its columns had in a shape. So a column that the chart
+// left out does not become one of the chart's before an editor has seen that.
+func (g Grid) withSeenRoles(shape []string) Grid {
+	g.Columns = slices.Clone(g.Columns)
+	for n, c := range g.Columns {
+		var roles []ColumnRole
+		for _, seen := range shape {
+			if parts := strings.Split(seen, "|"); len(parts) > 1 && parts[0] == undated(g.Header[n]) {
+				roles = append(roles, ColumnRole(parts[1]))
+			}
+		}
+		if len(roles) == 0 || slices.Contains(roles, c.Role) {
+			continue
+		}
+		c.Role = cmp.Or(roles[0], NumberColumn) // a chart would take a TextColumn to tell its rows apart
+		if len(c.Values) == 0 && c.Role != LabelColumn {
+			c.Values = make([]string, len(g.Rows))
+		}
+		g.Columns[n] = c
+	}
+	return g
 }

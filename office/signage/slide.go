@@ -21,6 +21,7 @@ type Slide struct {
 	FirstRow int     // where in Whole this page begins
 	TypeSize float64 // if not zero, the pager's limit in pixels, which makes all pages alike
 	ForChart bool    // a table that stands in for a chart, which this screen cannot show legibly
+	Reshaped bool    // a table that stands in for a chart of Content.Shape, whose source has changed its shape
 
 	Agenda Agenda // of a calendar, whose Data hold one event of each series
 }
@@ -67,7 +68,7 @@ func (c candidate) slides(q Query) (slides []Slide) {
 	whole := Slide{Credit: c.credit, Whole: c.data, Agenda: agenda}
 	content := post.Content
 	if content.Data = c.data; c.asTable {
-		content.Kind, content.Shape = Table, Bars
+		content.Kind, whole.Reshaped = Table, true
 	}
 	whole.Edition = Edition{Item: c.item.ID, Unit: c.item.Unit, Switched: c.item.Switched, Label: post.Label()}
 	for _, whole.Variant = range post.Content.variants(q.Screen.Settings.Variants) {

@@ -70,6 +70,8 @@ type Origin struct {
 	Columns []string    `json:"columns,omitempty"` // of a table, by name; if empty, the first ones
 	Reading Reading     `json:"reading,omitzero" level:"11"`
 
+	Selection *Selection `json:"selection,omitempty" level:"16"` // of a table; in a command, nil keeps the stored one
+
 	AlertFrom Level `json:"alert_from,omitempty"` // warnings of this level and above raise an alert; Advice: none does
 }
 
@@ -143,7 +145,7 @@ func (s Source) Due() queue.Moment {
 }
 
 // SetSource adds or changes a source. Without a Link, an unchanged address keeps the one it has.
-// Whoever saves a source has seen its table, which is no longer Reshaped.
+// Whoever saves a source has seen its table, which is no longer Reshaped, unless she changes only its Selection.
 type SetSource struct {
 	Origin Origin `json:"origin"`
 	Link   Link   `json:"link,omitzero"` // the client adds it
@@ -157,6 +159,7 @@ func (c SetSource) apply(s *State, queueState *queue.State, now queue.Moment) *q
 	old, known := s.Source(o.ID)
 	check := checkerAt(queueState)
 	check.origin(o)
+	check.selection(o.Selection)
 	check.sealedLink(c.Link)
 	sameAddress := o.Address == old.Address && !c.Link.Sealed()
 	check.require("address", sameAddress || !queueState.AtLevel(queue.WayBackLevel) || IsHint(o.Address) == c.Link.Sealed())
@@ -175,6 +178,12 @@ func (c SetSource) apply(s *State, queueState *queue.State, now queue.Moment) *q
 	if sameAddress && o.Area == old.Area && slices.Equal(o.Columns, old.Columns) && reflect.DeepEqual(o.Reading, old.Reading) {
 		next = old
 		next.Origin, next.SeenShape = o, nil
+	}
+	if o.Format == Spreadsheet && queueState.AtLevel(SelectionLevel) {
+		next.changeSelection(old)
+		if !reflect.DeepEqual(next.Data, old.Data) {
+			next.Changed = now
+		}
 	}
 	s.Sources = put(s.Sources, next)
 	s.followWarnings(next, now)
@@ -287,7 +296,13 @@ func (c ReportSource) apply(s *State, queueState *queue.State, now queue.Moment)
 		if queueState.AtLevel(ReshapeLevel) {
 			source.updateSeenShape(c.Data.Table)
 		}
-		source.Data, source.Changed = *c.Data, now
+		selects := source.Format == Spreadsheet && queueState.AtLevel(SelectionLevel)
+		if selects {
+			source.storeSelection() // of an answer from before that level
+		}
+		if source.Data, source.Changed = *c.Data, now; selects {
+			source.storeSelection() // of the first answer
+		}
 	}
 	s.Sources = put(s.Sources, source)
 	s.followWarnings(source, now)

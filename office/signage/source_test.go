@@ -1,6 +1,7 @@
 package signage_test
 
 import (
+	"reflect"
 	"testing"
 
 	"okienko/office/signage"
@@ -157,4 +158,35 @@ func TestAReshapedTableIsNotChartedUntilItIsSeen(t *testing.T) {
 	gives("23 09:50", "Dochody (zł)", total, signage.Table)
 	s.must(signage.SetSource{Origin: signage.Origin{ID: "imgw", Name: "Skarbnik", Format: signage.Spreadsheet, Address: address}})
 	gives("23 10:00", "Dochody (zł)", total, signage.Chart)
+}
+
+func TestASelectionIsStoredFromItsLevelAndOutlastsSaving(t *testing.T) {
+	s := newScene(t)
+	s.level = signage.SelectionLevel - 1
+	s.withSource(signage.Spreadsheet, signage.Table, signage.Advice)
+	header := []string{"Opłata", "Kwota"}
+	d := signage.Data{Table: signage.Grid{Header: header, Rows: [][]string{{"Woda", "5"}}, Caption: "Netto\nPoufne", Outline: signage.Outline{Headings: header}}}
+	s.answer("23 09:00", "", &d)
+	o := s.Signage.Sources[0].Origin
+	if o.Selection != nil {
+		t.Fatalf("below its level the source has %+v, want no selection", o.Selection)
+	}
+	s.level = signage.SelectionLevel
+	selected := s.Signage.Sources[0].Selected()
+	selected.Lines, o.Selection = signage.Choice{Shown: []string{"Netto"}, Hidden: []string{"Poufne"}}, &selected
+	s.must(signage.SetSource{Origin: o})
+	if got, due := s.shows("23 09:01", "fed").Slide.Content.Data.Table.Caption, s.Signage.Sources[0].Due(); got != "Netto" || due != 0 {
+		t.Errorf("the caption is %q and the source is due at %d, want the hidden line gone and the sheet read at once", got, due)
+	}
+	o.Selection, o.Reading.Decimal = nil, ","
+	s.must(signage.SetSource{Origin: o})
+	if got := s.Signage.Sources[0].Selected(); !reflect.DeepEqual(got, selected) {
+		t.Errorf("after a correction: got %+v, want %+v", got, selected)
+	}
+	s.answer("23 09:02", "", &d)
+	o.Reading.Sheet = "2028"
+	s.must(signage.SetSource{Origin: o})
+	if got := s.Signage.Sources[0].Selected().Columns; len(got.Shown) > 0 {
+		t.Errorf("after choosing another sheet: got %+v, want its columns left open", got)
+	}
 }

@@ -97,7 +97,9 @@ func (s *State) fillData(c *candidate, zone *time.Location) (found bool) {
 		stable.narrowAt(source.Changed)
 		if source.Answered != 0 && !stable.checkPassed(source.Answered.Add(formats[source.Format].lasts)) {
 			c.data, found = source.Data.recent(content.NewsDays, stable).withoutStaleStories(zone, stable).current(content.Kind, true, stable)
-			c.asTable = found && content.Kind == Chart && source.Reshaped()
+			if c.asTable = found && content.Kind == Chart && source.Reshaped(); c.asTable {
+				c.data.Table = c.data.Table.withSeenRoles(source.SeenShape)
+			}
 		}
 	}
 	if !found {

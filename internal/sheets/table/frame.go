@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/textmatch"
 	"okienko/office/signage"
 )
@@ -60,7 +61,48 @@ func (s Sheet) frame(names []string, reading signage.Reading) (f frame) {
 			f.footnotes = append(f.footnotes, r)
 		}
 	}
+	if last := len(f.titles) - 1; last >= 0 && f.namesFirstSection(f.titles[last], data) {
+		f.titles, f.body = f.titles[:last], slices.Insert(f.body, 0, f.titles[last])
+	}
 	return f
+}
+
+// namesFirstSection reports whether the last line above a table is to its first rows what a later line is to the next
+// ones. As the table's text, it would stand above the other sections too.
+func (f frame) namesFirstSection(line row, data []row) bool {
+	isName := func(r row) bool {
+		return count(r.cells, cell.hasOwnText) == 1 && !IsRemark(r.String()) && !f.repeatsHeader(r)
+	}
+	if !isName(line) || isName(data[0]) {
+		return false
+	}
+	own := meaning.Wording(line.String())
+	ownStart, _, _ := strings.Cut(own, " ")
+	belowTitle := len(f.titles) > 1 && !openStart.MatchString(line.String())
+	for i, r := range data[:len(data)-1] {
+		if !isName(r) {
+			continue
+		}
+		other, headed := meaning.Wording(r.String()), f.repeatsHeader(data[i+1])
+		otherStart, _, _ := strings.Cut(other, " ")
+		isRunningTitle := slices.ContainsFunc(f.titles, func(title row) bool { return strings.HasPrefix(r.String()+" ", title.String()+" ") })
+		switch {
+		case isRunningTitle:
+		case own == other,
+			ownStart == otherStart && (headed || belowTitle),
+			headed && belowTitle && !strings.Contains(own+other, "#"):
+			return true
+		}
+	}
+	return false
+}
+
+// firstDataLine returns the line from which the sheet has the table's cells.
+func (f frame) firstDataLine() int {
+	if len(f.header) > 0 {
+		return max(f.body[0].line, f.header[len(f.header)-1].line+1) // the first section's name may stand above the headings
+	}
+	return f.body[0].line
 }
 
 // repeatsHeader recognises the headings on each printed page.

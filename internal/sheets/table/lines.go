@@ -115,14 +115,3 @@ func (t *Table) takeLines(f frame, shown []column, unit string) {
 	t.note(NoteAside, l.aside...)
 	t.note(NoteLines, slices.DeleteFunc(l.text, func(line string) bool { return strings.Contains(t.Text, line) })...)
 }
-
-// ForSource returns the table as a source reports it at a feature level, where zero is the newest. An office that
-// cannot store its lines yet is warned of them.
-func (t Table) ForSource(level int) signage.Data {
-	if level == 0 || level >= signage.CaptionLevel {
-		t.Grid.Caption = strings.TrimSpace(t.Title + "\n" + t.Text)
-	} else if t.Text != "" {
-		t.Notes = slices.Concat([]signage.Note{noteOf(NoteLines, strings.Split(t.Text, "\n"))}, t.Notes)
-	}
-	return signage.Data{Table: t.Grid, Notes: t.Notes[:min(len(t.Notes), signage.MaxNotes)]}
-}

@@ -53,7 +53,8 @@ func TestOtherTablesAndColumnsStayOutOfTheText(t *testing.T) {
 func TestLinesWithoutRoomAreMarkedAndNamed(t *testing.T) {
 	file := strings.Repeat("Dyżury radnych ", 9) + "w Kątach\n" + duties + strings.Repeat("\nUwaga: weź dowód.", 40) + "\nUwaga: koniec"
 	got, _ := Read([]byte(file), nil, signage.Reading{})
-	if !strings.Contains(got.Text, "w Kątach") || !strings.HasSuffix(got.Text, "…") || namesIn(got.Notes, NoteLines) != "Uwaga: koniec" || got.ForSource(0).Wrong() != "" {
+	data, _ := ReadSource([]byte(file), signage.Origin{})
+	if !strings.Contains(got.Text, "w Kątach") || !strings.HasSuffix(got.Text, "…") || namesIn(got.Notes, NoteLines) != "Uwaga: koniec" || data.Wrong() != "" {
 		t.Errorf("got %q with %v, want the title's end, a mark, and a warning of the last line", got.Text, got.Notes)
 	}
 }
@@ -64,13 +65,36 @@ func TestASourceHasItsLinesAndLongCellsOrWarnsOfThem(t *testing.T) {
 		signage.CaptionLevel:     {"Obwody\nUwaga: weź dowód", streets, ""},
 		signage.CaptionLevel - 1: {"", strings.Repeat("Jaworowa, ", 11) + "Jaworowa…", "!lines!shortened"},
 	} {
-		found, err := Read([]byte("Obwody\nLokal;Ulice\nSzkoła;"+streets+"\nRemiza;Krótka\nUwaga: weź dowód"), nil, signage.Reading{Level: level})
+		d, err := ReadSource([]byte("Obwody\nLokal;Ulice\nSzkoła;"+streets+"\nRemiza;Krótka\nUwaga: weź dowód"), signage.Origin{Reading: signage.Reading{Level: level}})
 		if err != nil {
 			t.Fatal(err)
 		}
-		d := found.ForSource(level)
 		if got := [3]string{d.Table.Caption, d.Table.Rows[0][1], noted(Table{Notes: d.Notes})}; got != want {
 			t.Errorf("at level %d: got %q, want %q", level, got, want)
+		}
+	}
+}
+
+func TestTheFirstSectionsNameIsNoLineOfTheWholeTable(t *testing.T) {
+	const head, rows = "Wieś;Godzina;Miejsce\n", "Wola;8:00-8:30;remiza\nBorek;9:00-9:30;sklep\nKąty;9:30-10:00;szkoła\n"
+	for _, c := range []struct{ above, between, firstRow string }{
+		{"Zbiórka\nCzwartek, 14 stycznia\n" + head, "Piątek, 15 stycznia\n" + head, "Czwartek, 14 stycznia"},
+		{"Zbiórka\nCzwartek\n" + head, "Piątek\n", "Czwartek"},
+		{"Czwartek\n", "Piątek\n", "Czwartek"},
+		{"Zbiórka\nRejon I\n" + head, "Rejon II\n", "Rejon I"},
+		{"Zbiórka\nOpony\n" + head, "Meble\n" + head, "Opony"},
+
+		{"Zbiórka\nCzwartek\n" + head, "", "Wola"},
+		{"Zbiórka\n" + head, "Meble\n" + head, "Wola"},
+		{"Zbiórka opon\n" + head, "Zbiórka dodatkowa\n", "Wola"},
+		{"Zbiórka\n" + head, "Zbiórka (cd.)\n" + head, "Wola"},
+		{"Zbiórka\nObowiązuje od 1 maja\n" + head, "Meble\n" + head, "Wola"},
+		{"Zbiórka\nw gminie Lipowo\n" + head, "Meble\n" + head, "Wola"},
+		{"Zbiórka\nStyczeń 2027\n" + head + "Czwartek\n", "Piątek\n", "Czwartek"},
+	} {
+		got, err := Read([]byte(c.above+rows+c.between+rows), nil, signage.Reading{})
+		if err != nil || got.Grid.Rows[0][0] != c.firstRow || strings.Contains(got.Title+got.Text, c.firstRow) {
+			t.Errorf("got %q, %q and %q, %v; want %q", got.Title, got.Text, got.Grid.Rows, err, c)
 		}
 	}
 }

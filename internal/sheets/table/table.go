@@ -56,6 +56,10 @@ func Read(data []byte, columns []string, r signage.Reading) (Table, error) {
 // Table returns the table that has the named columns, in the order of the names; without names, as many
 // as fit. Unless the reading names a sheet, the one that was open is tried first, and a list of contents last.
 func (b Book) Table(columns []string, r signage.Reading) (Table, error) {
+	return b.table(columns, signage.Choice{}, r)
+}
+
+func (b Book) table(columns []string, choice signage.Choice, r signage.Reading) (Table, error) {
 	var names []string
 	var tried, frontMatter Book
 	for _, s := range b {
@@ -76,7 +80,7 @@ func (b Book) Table(columns []string, r signage.Reading) (Table, error) {
 		err = fmt.Errorf("the workbook has no sheet %q; it has %q", r.Sheet, names)
 	}
 	for _, s := range tried {
-		t, failure := s.table(columns, r, names)
+		t, failure := s.table(columns, choice, r, names)
 		if failure == nil {
 			return t, nil
 		}
@@ -87,16 +91,13 @@ func (b Book) Table(columns []string, r signage.Reading) (Table, error) {
 	return Table{}, err
 }
 
-func (s Sheet) table(names []string, r signage.Reading, sheets []string) (t Table, err error) {
+func (s Sheet) table(names []string, choice signage.Choice, r signage.Reading, sheets []string) (t Table, err error) {
 	r.Level = cmp.Or(r.Level, signage.CaptionLevel)
 	f := s.frame(names, r)
 	if s.isProse || len(f.body) == 0 {
 		return t, ErrNoTable
 	}
-	if len(names) > 0 { // cells of the other columns stay out of the log
-		f.headerCandidates = slices.DeleteFunc(f.headerCandidates, func(r row) bool { return f.body[0].line <= r.line && r.line != f.nextTableLine })
-	}
-	outline := f.outline()
+	outline, firstLine := f.outline(), f.firstDataLine()
 	if len(sheets) > 1 {
 		outline.Sheet, outline.Sheets = s.Name, sheets
 		t.note("table.note.sheet", s.Name)
@@ -109,8 +110,17 @@ func (s Sheet) table(names []string, r signage.Reading, sheets []string) (t Tabl
 		t.note("table.note.shifted", f.shiftedLines()...)
 	}
 	outline.Headings = meaning.Distinct(namesOf(all))
-	if all, err = chooseColumns(all, outline.Headings, names); err != nil {
+	if all, err = selectColumns(all, outline.Headings, names, choice, r); err != nil {
 		return Table{}, err
+	}
+	if len(names) > 0 || len(all) < len(outline.Headings) { // cells of the other columns stay out of the log
+		outline.Starts = slices.DeleteFunc(outline.Starts, func(r signage.SheetRow) bool { return firstLine <= r.Line && r.Line != f.nextTableLine })
+		if len(outline.Starts) == 0 {
+			outline.Starts = nil // as the log returns it
+		}
+	}
+	if len(all) == 0 {
+		return Table{Grid: signage.Grid{Outline: outline}}, nil
 	}
 	if s.Commas || s.usesDecimalPoint {
 		r.Decimal = cmp.Or(r.Decimal, ".")

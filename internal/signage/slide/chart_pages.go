@@ -65,11 +65,7 @@ func (l plot) standsAlone(at int) bool {
 // figure, and so is each whole of shares.
 func chartDivision(s signage.Slide) division {
 	c := chartOf(s)
-	switch {
-	case c.Plain():
-		s.Content.Kind = signage.Table
-		return tableDivision(s)
-	case c.Shape == signage.Line || len(c.Wholes) == 1:
+	if c.Plain() || c.Shape == signage.Line || len(c.Wholes) == 1 {
 		return division{}
 	}
 	var starts []int

@@ -156,6 +156,8 @@ func (p *page) pictureProblems() []Problem {
 		if p.Page <= 2 && p.hasTinyPrint(e) { // the first may be a cover
 			return []Problem{problem(p.look, "media", "slide.check.print", 0)}
 		}
+	case p.Content.Kind == signage.Picture && p.text() == "" && p.Pages <= 1 && p.hasTinyPrint(e): // no text says it legibly
+		return []Problem{problem(p.look, "media", "slide.check.print", 0)}
 	case p.Content.Kind != signage.Film:
 		if coarsest := max(blurred, p.legible/16); e.w > coarsest*float64(e.picture.Width) {
 			return []Problem{problem(p.look, "media", "slide.check.picture", 0, "Width", strconv.Itoa(int(math.Ceil(e.w/blurred/100))*100))}

@@ -21,26 +21,34 @@ func Pages(whole signage.Slide, on signage.Screen, zone *time.Location) (pages [
 			pages = []signage.Slide{whole}
 		}
 	}()
-	pages = paginate(whole, on, zone)
-	if whole.Content.Kind != signage.Chart {
-		return pages
+	if whole.Content.Kind == signage.Chart || whole.Reshaped {
+		if s := standIns.of(pagingKey(whole, on, zone), func() standIn { return standInFor(whole, on, zone) }); len(s.table.Rows) > 0 {
+			whole = asTable(whole, s.table)
+			whole.ForChart = s.illegible
+		}
 	}
-	table := func() []signage.Slide {
-		s := asTable(whole, whole.Content.Data.Table)
-		s.ForChart = true
-		return paginate(s, on, zone)
-	}
-	if illegibleCharts.of(pagingKey(whole, on, zone), func() bool {
-		look := newPager(whole, on, zone).look
-		own := legibility(pages, look)
-		return own < 1 && !chartOf(whole).Plain() && legibility(table(), look) > own
-	}) {
-		return table()
-	}
-	return pages
+	return paginate(whole, on, zone)
 }
 
-var illegibleCharts = memo[[sha256.Size]byte, bool]{size: 4 * signage.MaxItems}
+// standIn is the table that a screen shows in place of a chart. It is zero if the chart is drawn.
+type standIn struct {
+	table     signage.Grid
+	illegible bool // the chart is sound, but not legible on this screen
+}
+
+var standIns = memo[[sha256.Size]byte, standIn]{size: 4 * signage.MaxItems}
+
+func standInFor(chart signage.Slide, on signage.Screen, zone *time.Location) standIn {
+	table := meaning.ChartTable(chart.Content.Data.Table, chart.Content.Shape)
+	if chart.Reshaped || chartOf(chart).Plain() {
+		return standIn{table: table}
+	}
+	look := newPager(chart, on, zone).look
+	if own := legibility(paginate(chart, on, zone), look); own < 1 && legibility(paginate(asTable(chart, table), on, zone), look) > own {
+		return standIn{table, true}
+	}
+	return standIn{}
+}
 
 // legibility returns the smallest text of some pages as a share of the least that can be read, and at most 1.
 func legibility(pages []signage.Slide, l Look) float64 {
@@ -61,7 +69,8 @@ func paginate(whole signage.Slide, on signage.Screen, zone *time.Location) (page
 	found := pagings.of(pagingKey(whole, on, zone), func() paging { return newPager(whole, on, zone).paging() })
 	if found.pictureFirst {
 		picture, c := whole, whole.Content
-		picture.Content = signage.Content{Kind: signage.Picture, Title: c.Title, Untitled: c.Untitled, Media: c.Media, Style: c.Style}
+		untitled := c.Untitled || fillsZone(c.Media[0], on) // the next page has the title
+		picture.Content = signage.Content{Kind: signage.Picture, Title: c.Title, Untitled: untitled, Media: c.Media, Style: c.Style}
 		whole.Content.Media = nil
 		return append([]signage.Slide{picture}, Pages(whole, on, zone)...)
 	}
@@ -193,7 +202,7 @@ func (g pager) byColumns() (narrower []signage.Grid, pages int) {
 func asTable(s signage.Slide, g signage.Grid) signage.Slide {
 	s.Content.Kind, s.Content.Shape = signage.Table, ""
 	s.Content.Data.Table, s.Whole.Table = g, g
-	s.TypeSize = 0
+	s.TypeSize, s.Reshaped = 0, false
 	return s
 }
 

@@ -42,15 +42,18 @@ func isPictureKind(k signage.Kind) bool {
 }
 
 // isPoster reports whether a picture, page or film has the zone to itself. It has if there is nothing to
-// say beside it, or only a title for which it leaves no room.
+// say beside it.
 func (p *page) isPoster() bool {
-	c, m := p.Content, first(p.Content.Media)
-	if !isPictureKind(c.Kind) || len(c.Media) == 0 || p.text()+m.Caption.In(p.Variant)+c.Link != "" {
-		return false
-	}
-	share := p.whole.contain(m).area() / p.whole.area()
-	speaksForItself := c.Kind == signage.Document || m.Height > m.Width
-	return p.title() == "" || c.Kind != signage.Gallery && (share > 0.97 || speaksForItself && share > 0.55)
+	c := p.Content
+	return isPictureKind(c.Kind) && len(c.Media) > 0 && p.title()+p.text()+c.Media[0].Caption.In(p.Variant)+c.Link == ""
+}
+
+// fillsZone reports whether a picture leaves no good room for a title on a screen.
+func fillsZone(m signage.Media, on signage.Screen) bool {
+	width, height := on.Zone()
+	zone := rect{0, 0, float64(width), float64(height)}
+	share := zone.contain(m).area() / zone.area()
+	return share > 0.97 || m.Height > m.Width && share > 0.55
 }
 
 // setUprightPicture gives an upright picture the whole height of a wide page, and leaves the rest as the sheet.

@@ -64,7 +64,7 @@ func TestATransparentPictureHasNoBox(t *testing.T) {
 
 func TestSlidesAndUntitledPostersReachTheEdges(t *testing.T) {
 	name := signage.Words{PL: "Plakat A4 DRUK v3"}
-	deck := sample{content: signage.Content{Kind: signage.Document, Title: name, Media: slices.Repeat(media("screen"), 3)}}
+	deck := sample{content: signage.Content{Kind: signage.Document, Title: name, Untitled: true, Media: slices.Repeat(media("screen"), 3)}}
 	if p := pagesOf(deck, landscape)[1]; p.pictureElement().rect != p.whole {
 		t.Errorf("a slide stands at %v, want the whole page", p.pictureElement().rect)
 	}
@@ -113,6 +113,34 @@ func TestTheCrestStandsBeforeTheUnitsName(t *testing.T) {
 		crest, name := p.elements[i], p.elements[i+1]
 		if got := p.paint(nil).RGBAAt(int(crest.x+crest.w/2), int(crest.y+crest.h/2)); got != rgb(0xFFD040) || name.x < crest.right() {
 			t.Errorf("%v at %v, and the name at %v, want the crest's gold, with the name to its right", got, crest.rect, name.rect)
+		}
+	}
+}
+
+func TestATickedTitleIsAlwaysShown(t *testing.T) {
+	for _, kind := range []signage.Kind{signage.Picture, signage.Document, signage.Film} {
+		for _, picture := range []string{"tall", "screen"} {
+			s := sample{content: signage.Content{Kind: kind, Title: polish("ODWOŁANE"), Media: media(picture)}}
+			for name, on := range corpusScreens() {
+				if p := pagesOf(s, on)[0]; !saysAll(p, "ODWOŁANE") || disorder(p) != "" {
+					t.Errorf("a %s %s on %s says %q %s, want its title", picture, kind, name, said(p), disorder(p))
+				}
+			}
+		}
+	}
+}
+
+func TestAPosterIsWarnedOfTinyPrintUnlessItsTextSaysIt(t *testing.T) {
+	letter := sampleNamed("document").content.Media[:1]
+	for _, c := range []struct {
+		media []signage.Media
+		text  string
+		want  bool
+	}{{letter, "", true}, {letter, "Wnioski do 5 maja.", false}, {media("poster"), "", false}, {media("tall"), "", false}, {media("wide"), "", false}} {
+		s := sample{content: signage.Content{Kind: signage.Picture, Untitled: true, Text: polish(c.text), Media: c.media}}
+		got := Check(s.slides(landscape, signage.Polish), lookAt(landscape))
+		if slices.ContainsFunc(got, func(p Problem) bool { return p.Text.Key == "slide.check.print" }) != c.want {
+			t.Errorf("%s with %q: got %v, want a warning: %t", c.media[0].File.Sum, c.text, got, c.want)
 		}
 	}
 }

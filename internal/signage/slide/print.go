@@ -4,19 +4,18 @@ import (
 	"image"
 	"image/color"
 	"math"
+
+	"okienko/office/signage"
 )
 
 // hasTinyPrint reports whether a page has many lines of print that are not legible, or mostly such lines.
 // A poster has a few among larger things.
-// A page that cannot be seen is taken for a letter.
+// A document's page that cannot be seen is taken for a letter.
 func (p *page) hasTinyPrint(e element) bool {
 	const many, strips = 6, 4 // columns of print need not be level with each other
-	if p.look.Picture == nil {
-		return true
-	}
-	picture, err := p.look.Picture(e.picture.File)
+	picture, err := p.look.load(e.picture.File)
 	if err != nil {
-		return true
+		return p.Content.Kind == signage.Document
 	}
 	b := picture.Bounds()
 	legible := 0.6 * p.legible * float64(b.Dy()) / e.h // a line's ink is lower than its font size

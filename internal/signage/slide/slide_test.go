@@ -274,14 +274,14 @@ func TestAFilmMadeForTheScreenFillsIt(t *testing.T) {
 	if m := mustDraw(t, s, l); area.Dx() >= 1920 || math.Abs(float64(area.Dx()*9-area.Dy()*16)) > 16 || m.RGBAAt(area.Max.X-1, area.Max.Y-1) != rgb(0x27573F) {
 		t.Errorf("with a text, its still should be at %v", area)
 	}
-	s.Content.Text = signage.Words{}
+	s.Content.Text, s.Content.Untitled = signage.Words{}, true
 	if area, _ := FilmArea(s, l); area != image.Rect(0, 0, 1920, 1080) {
 		t.Errorf("got %v, want the whole screen", area)
 	}
 }
 
 func TestAnUprightPosterHasTheWholeHeight(t *testing.T) {
-	for name, on := range map[string][]string{"poster": {"landscape", "beside", "above"}, "invitation-tall": {"landscape"}} {
+	for name, on := range map[string][]string{"poster": {"landscape", "beside"}, "invitation-tall": {"landscape"}} {
 		for _, screen := range on {
 			p := compose(sampleNamed(name).first(signage.Polish), lookAt(usual[screen]))
 			if got := p.pictureElement().pixels().Dy(); got != int(p.whole.h) {

@@ -28,7 +28,9 @@ func (p *page) tableData() tableData {
 		l.Grid = own
 		l.from, l.to = 0, len(own.Rows)
 	}
-	l.Grid = meaning.Of(l.Grid)
+	if l.Grid = meaning.Of(l.Grid); p.Content.Kind == signage.Chart || p.Reshaped { // no pager has narrowed it
+		l.Grid = meaning.ChartTable(l.Grid, p.Content.Shape)
+	}
 	l.label, l.headings = meaning.Labels(l.Grid), l.Header
 	for _, s := range l.Sums {
 		l.sums[s.Row] = s.Kind
@@ -98,7 +100,8 @@ func (p *page) grid(l tableData) block {
 		return p.rowsOf(l, names, rest)
 	}
 	const maxStacked = 3
-	groups := p.columnGroups(names, rest)
+	keys := meaning.KeyColumns(l.Grid, l.places)
+	groups := p.columnGroups(all[:keys], all[keys:])
 	if p.columnPages = groups; len(groups) == 0 || len(groups) > maxStacked {
 		return p.records(l, names, rest)
 	}

@@ -1,7 +1,6 @@
 package slide
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -104,22 +103,11 @@ func (p *page) columnGroups(names, rest []column) [][]column {
 
 // withColumns returns a grid with only some of its columns.
 func withColumns(g signage.Grid, columns []column) signage.Grid {
-	narrow := g
-	narrow.Header, narrow.Columns, narrow.Rows = nil, nil, make([][]string, len(g.Rows))
+	var kept []int
 	for _, c := range columns {
-		narrow.Header, narrow.Columns = append(narrow.Header, g.Header[c.index]), append(narrow.Columns, g.Columns[c.index])
-		for i, row := range g.Rows {
-			narrow.Rows[i] = append(narrow.Rows[i], row[c.index])
-		}
+		kept = append(kept, c.index)
 	}
-	// A row whose cells are all in the other columns must not become the title of a section.
-	places, names := rowPlaces(g), meaning.RowNames(g)
-	for i, row := range narrow.Rows {
-		if !places[i].IsTitle && cmp.Or(row[meaning.Labels(narrow)+1:]...) == "" {
-			narrow.Reading.Parts = append(slices.Clip(narrow.Reading.Parts), names[i])
-		}
-	}
-	return narrow
+	return meaning.WithColumns(g, kept)
 }
 
 // columnWidths gives each column its longest word, or returns nil. What is left goes to cells that

@@ -86,3 +86,32 @@ func TestARowThatIsEmptyInSomeColumnsIsNoSection(t *testing.T) {
 		t.Errorf("got %v, want no title", got)
 	}
 }
+
+func TestEachPageOfAWideTableTellsItsRowsApart(t *testing.T) {
+	rows := []string{"Sala;Godziny;Poniedziałek;Wtorek;Środa;Czwartek;Piątek;Sobota"}
+	for n := range 10 {
+		rows = append(rows, fmt.Sprintf("%s hala;%d:00-%d:00", []string{"Duża", "Mała"}[n/5], 15+n%5, 16+n%5)+strings.Repeat(";Unihokej dla początkujących", 6))
+	}
+	s := sample{content: sheetOf(signage.Table, "", "", "Zajęcia", rows...)}
+	for _, name := range []string{"landscape", "portrait", "beside"} {
+		for _, p := range pagesOf(s, usual[name]) {
+			if !saysEach(p, "hala :00") {
+				t.Errorf("page %d on %s says %q, want rooms and hours", p.Page, name, said(p))
+			}
+		}
+	}
+}
+
+func TestOnlyColumnsThatTellRowsApartAreRepeated(t *testing.T) {
+	for rows, want := range map[string]int{
+		"Wieś;Szkło;Papier|Wola;pn;wt|Borek;śr;pt":                              1,
+		"Wieś;Szkło;Papier|Lato:;;|Wola;pn;wt|Borek;śr;pt|Zima:;;|Wola;sob;czw": 1,
+		"Dzień;Godziny;Co|Wtorek;8:00;Joga|;9:00;Zumba|Środa;8:00;Joga":         2,
+		"Lp.;Kto;Klasa;Co|1;Lis;4a;wolne|2;Lis;5b;basen|3;Kot;4a;wolne":         3,
+	} {
+		g := meaning.Of(sheetOf(signage.Table, "", "", "Plan", strings.Split(rows, "|")...).Data.Table)
+		if got := meaning.KeyColumns(g, rowPlaces(g)); got != want {
+			t.Errorf("%s: got %d columns, want %d", rows, got, want)
+		}
+	}
+}

@@ -93,9 +93,7 @@ func readFormat(o signage.Origin, body []byte, now queue.Moment, loc *time.Locat
 	case signage.ICalendar:
 		r.Data, err = readCalendar(body, now.Time(), loc)
 	case signage.Spreadsheet:
-		var found table.Table
-		found, err = table.Read(body, o.Columns, o.Reading)
-		r.Data = found.ForSource(o.Reading.Level)
+		r.Data, err = table.ReadSource(body, o)
 	case signage.CAP:
 		d.Warnings, err = readCAP(decode(body), o.Area, loc)
 	case signage.IMGWWarnings:

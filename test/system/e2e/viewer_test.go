@@ -49,7 +49,7 @@ func poster(t testing.TB, client *cluster.Client, c color.Color) signage.Content
 	t.Helper()
 	file, err := client.PutFile(t.Context(), posterFile(c))
 	must(t, err)
-	return signage.Content{Kind: signage.Picture, Title: signage.Words{PL: "Plakat"}, Media: []signage.Media{{File: file, Width: 160, Height: 90}}}
+	return signage.Content{Kind: signage.Picture, Title: signage.Words{PL: "Plakat"}, Untitled: true, Media: []signage.Media{{File: file, Width: 160, Height: 90}}}
 }
 
 const newsFeed = `<?xml version="1.0"?><rss version="2.0"><channel><title>Gmina</title>

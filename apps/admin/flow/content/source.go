@@ -90,6 +90,16 @@ func (pb *pageBuilder) sourceButtons(source signage.Source, hasSource bool) {
 	}
 }
 
+// sourceSaver returns what saves a change of the work's source at once, or nil if the user may not.
+func (pb *pageBuilder) sourceSaver(source signage.Source) func(signage.Origin) {
+	if pb.win.Forbids(signage.SetSource{Origin: source.Origin}) != nil {
+		return nil
+	}
+	return func(o signage.Origin) {
+		pb.send(signage.SetSource{Origin: o}, pb.work.Ref, phrase.T("screens.line_source_saved"))
+	}
+}
+
 func (m *Model) setSource(id signage.SourceID) {
 	c := &m.work.Post.Content
 	if c.Source == "" && id != "" && c.Kind == signage.News && m.level >= signage.ContentLevel {

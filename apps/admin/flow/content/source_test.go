@@ -82,3 +82,32 @@ func TestTheEditorIsToldOfStoriesOfOneDay(t *testing.T) {
 	w.SourceAnswers("", &signage.Data{News: []signage.Story{{Title: "Dziś nieczynne", At: w.Now}, {Title: "Jutro bal"}}})
 	w.Says("„Dziś nieczynne” widać tylko w dniu", "pominie wiadomość „Jutro bal”")
 }
+
+func TestASheetsAdditionsWaitForOneAnswer(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	shows := func(file, want string, asks bool) {
+		t.Helper()
+		w.SheetAnswers(file)
+		g := w.State.Signage.Sources[0].Data.Table
+		equal(t, "shown, and asked", []any{strings.Join(append(g.CaptionLines(), g.Header...), ";"), w.Offers("table_show_1")}, []any{want, asks})
+	}
+	begin(w, signage.Table)
+	w.Press("source_add")
+	w.Type("address", "https://gok.example/wydatki.csv")
+	w.Press("source_save")
+	shows("Stan na 1 maja\nCel;2026\nDrogi;21\nSzkoły;18", "Cel;2026", true)
+	w.Press("table_show_1")
+	shows("Stan na 1 lipca\nCel;2026;2027\nDrogi;22;5\nSzkoły;18;4\nWoda;9;3", "Stan na 1 lipca;Cel;2026;2027", false)
+
+	const annotated = "Stan na 2 lipca\nCel;2026;Uwagi\nDrogi;22;spór\nSzkoły;18;aneks\n\nNa razie nie ogłaszać"
+	shows(annotated, "Stan na 2 lipca;Cel;2026", true)
+	w.Says("nowa kolumna „Uwagi”", "tekst: „Na razie nie ogłaszać”")
+	w.Press("table_hide_2", "table_hide_1")
+	shows(annotated, "Stan na 2 lipca;Cel;2026", false)
+
+	w.Press("source_edit")
+	w.Pick("table_columns", "Uwagi")
+	w.Pick("table_lines", "Stan na")
+	w.Press("source_save")
+	shows(annotated, "Cel;2026;Uwagi", false)
+}

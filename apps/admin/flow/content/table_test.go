@@ -96,3 +96,23 @@ func TestTheLinesOfAFileGoWithItsTableOrAreNamed(t *testing.T) {
 	drop(w, "Północ.csv")
 	w.Says("znad tabeli lub spod niej: „Rejon północny”")
 }
+
+func TestNextWeeksFileKeepsHerChoicesAndOffersItsTitle(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "Grafik6.csv")
+	w.Pick("shown_columns", "Tel. prywatny")
+	w.Pick("table_series", "Stawka")
+	w.Type("text", "", "until", "24.12")
+	w.Press("publish")
+	w.Edit("Grafik na 6")
+	drop(w, "Grafik7.csv")
+	w.Says("inny tytuł: „Grafik na 7. tydzień”", "Tel. prywatny.")
+	w.Press("table_title")
+	drop(w, "Grafik7.csv")
+	equal(t, "an offer of the same title", w.Offers("table_title"), false)
+	w.Press("publish")
+	c := w.Item("Grafik na 7. tydzień").Live.Content
+	equal(t, "first row", c.Data.Table.Rows[0], []string{"Joga", "14", "90"})
+	equal(t, "figures to chart", c.Data.Table.Reading.Series, []string{"Miejsca"})
+	equal(t, "text", c.Text.PL, "")
+}

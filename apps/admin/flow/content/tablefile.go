@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/sheets/table"
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/phrase"
@@ -18,6 +19,8 @@ type tableFile struct {
 	found table.Table
 
 	keptText bool // the item had a text of its own, which the file's lines did not replace
+	replaces bool // the item had a table before
+	ownText  bool // the item's text, even an empty one, is the editor's choice for an earlier table
 }
 
 // pasteCells makes a table of copied cells as of a dropped file, and reports whether they hold one.
@@ -35,13 +38,14 @@ func (m *Model) pasteCells(text string) bool {
 	return true
 }
 
-// takeTable reads a file's table into the work. had is the table that it replaces, whose shape stays.
+// takeTable reads a file's table into the work. had is the table that it replaces, whose shape and columns stay.
 func (m *Model) takeTable(f File, had signage.Grid) {
-	before := m.work.file.found
-	m.work.Spare, m.work.file = nil, tableFile{book: f.Book}
+	before, replaces := m.work.file.found, len(had.Rows) > 0
+	ownText := replaces && (m.work.file.ownText || len(before.Grid.Rows) == 0)
+	m.work.Spare, m.work.file = nil, tableFile{book: f.Book, replaces: replaces, ownText: ownText}
 	if len(f.Book) > 0 {
 		m.work.file.found = table.Table{Title: before.Title, Text: before.Text} // they go with the table that they came with
-		m.readTable(signage.Reading{}, len(had.Rows) == 0)
+		m.readTable(signage.Reading{}, !replaces, had)
 	}
 }
 
@@ -49,10 +53,14 @@ func (m *Model) takeTable(f File, had signage.Grid) {
 func (m *Model) rereadTable(r signage.Reading) {
 	c := &m.work.Post.Content
 	kind, shape := meaning.Shape(m.work.file.found.Grid)
-	m.readTable(r, c.Kind == kind && c.Shape == shape)
+	var had signage.Grid
+	if read := m.work.file.found.Grid; r.Sheet == read.Outline.Sheet && r.HeadingRow == read.Reading.HeadingRow {
+		had = m.grid()
+	}
+	m.readTable(r, c.Kind == kind && c.Shape == shape, had)
 }
 
-func (m *Model) readTable(r signage.Reading, suggest bool) {
+func (m *Model) readTable(r signage.Reading, suggest bool, had signage.Grid) {
 	w, c := &m.work, &m.work.Post.Content
 	r.Level = m.level
 	found, err := w.file.book.Table(nil, r)
@@ -64,7 +72,7 @@ func (m *Model) readTable(r signage.Reading, suggest bool) {
 		*m.mainText(&c.Title) = found.Title
 	}
 	_, typed := w.Typed["text"]
-	if w.file.keptText = typed || c.Text.Own(c.Main()) != w.file.found.Text; !w.file.keptText {
+	if w.file.keptText = typed || w.file.ownText || c.Text.Own(c.Main()) != w.file.found.Text; !w.file.keptText {
 		*m.mainText(&c.Text) = found.Text
 	}
 	w.file.found, w.Spare = found, found.Spare
@@ -78,11 +86,46 @@ func (m *Model) readTable(r signage.Reading, suggest bool) {
 	} else if kind, shape := meaning.Shape(found.Grid); suggest && (shape != signage.Bars || c.Shape == signage.Progress || c.Shape == signage.League) {
 		c.Kind, c.Shape = kind, shape
 	}
+	m.keepColumns(had)
 	m.dropUnfitShape()
 	if c.Shape == signage.League {
 		c.Highlight = cmp.Or(c.Highlight, meaning.HomeTeam(found.Grid, m.plan.Name.Main()))
 	}
 	m.markChanged()
+}
+
+// keepColumns shows and charts the columns that the editor chose for an earlier edition of the work's table.
+func (m *Model) keepColumns(had signage.Grid) {
+	all := m.allColumns()
+	kept := table.Successors(builder.Map(all, func(c column) string { return c.Name }), had.Header)
+	if kept == nil {
+		return
+	}
+	room, omitted := m.maxColumns(), []string(nil)
+	for i, c := range all {
+		if all[i].shown = kept[i] && room > 0; all[i].shown {
+			room--
+		} else if m.level >= signage.WideLevel && (kept[i] || slices.Contains(had.Omitted.Columns, c.Name)) {
+			omitted = append(omitted, c.Name)
+		}
+	}
+	m.setColumns(all)
+	m.editGrid(func(g *signage.Grid) {
+		g.Omitted.Columns = omitted
+		g.Reading.Labels, g.Reading.Series = had.Reading.Labels, table.Renamed(had.Reading.Series, g.Header)
+	})
+}
+
+// titleOffer offers the title of a file that has replaced the item's table.
+func (pb *pageBuilder) titleOffer() {
+	c, title := &pb.work.Post.Content, pb.work.file.found.Title
+	if pb.work.file.replaces && len(c.Unsaid(title, c.Main())) > 0 {
+		pb.Caution(phrase.T("table.form.other_title", "Title", title), pb.Button("table_title", phrase.T("table.form.take_title"), func() {
+			*pb.mainText(&c.Title) = title
+			delete(pb.work.Typed, "title")
+			pb.markChanged()
+		}))
+	}
 }
 
 // unsaidLines notes the file's title and lines that the item's own have kept off the slide.
@@ -93,7 +136,10 @@ func (m *Model) unsaidLines() (notes []signage.Note) {
 			notes = append(notes, signage.Note{Key: key, Pairs: []string{"Names", strings.Join(unsaid, "; ")}})
 		}
 	}
-	if note(table.NoteAside, file.found.Title); file.keptText {
+	if !file.replaces { // or else it is offered
+		note(table.NoteAside, file.found.Title)
+	}
+	if file.keptText {
 		note(table.NoteLines, file.found.Text)
 	}
 	return notes

@@ -22,6 +22,10 @@ const maxShortTableRows = 12
 // tableForm is the editor's part for a table or a chart: its shape, what was guessed, and its cells.
 func (pb *pageBuilder) tableForm() {
 	g, shown := pb.grid(), pb.shownGrid()
+	pb.titleOffer()
+	if source, has := pb.signage.Source(pb.work.Post.Content.Source); has {
+		tableform.SelectionQuestions(pb.Builder, source, pb.level, pb.sourceSaver(source))
+	}
 	pb.shapeChoice(shown)
 	asked := pb.chartCheck(shown)
 	tableform.Sheet(pb.Builder, pb.work.file.found.Grid.Outline, g.Reading, pb.rereadTable)
@@ -33,6 +37,7 @@ func (pb *pageBuilder) tableForm() {
 		return
 	}
 	pb.tableNotes(g, asked)
+	pb.columnChoice()
 	if len(g.Rows) <= maxShortTableRows {
 		pb.cellGrid(g)
 		pb.guessControls(g)
@@ -97,12 +102,13 @@ func (pb *pageBuilder) chartCheck(g signage.Grid) (asked meaning.Question) {
 		pb.markChanged()
 	}}
 	if source, _ := pb.signage.Source(c.Source); len(source.Data.Table.Rows) > 0 {
+		saveSource := pb.sourceSaver(source)
 		save := func(r signage.Reading) {
 			source.Reading = r
-			pb.send(signage.SetSource{Origin: source.Origin}, pb.work.Ref, phrase.T("screens.line_source_saved"))
+			saveSource(source.Origin)
 		}
 		var confirm []screen.Item
-		if answers.Reading, answers.Set = source.Reading, nil; pb.win.Forbids(signage.SetSource{Origin: source.Origin}) == nil {
+		if answers.Reading, answers.Set = source.Reading, nil; saveSource != nil {
 			answers.Set, confirm = save, append(confirm, pb.Button("table_seen", phrase.T("table.form.seen"), func() { save(source.Reading) }))
 		}
 		if source.Reshaped() {
@@ -182,7 +188,7 @@ func (pb *pageBuilder) tableNotes(g signage.Grid, asked meaning.Question) {
 			missing = append(missing, c.Name)
 		}
 	}
-	if spare := phrase.T(table.NoteSpare, "Names", pb.joinFew(missing)); len(g.Omitted.Columns) > 0 {
+	if spare := phrase.T(table.NoteSpare, "Names", pb.joinFew(missing)); len(g.Omitted.Columns) > 0 || len(missing) > 0 && pb.work.file.replaces {
 		warnings = append(warnings, spare)
 	} else if len(missing) > 0 {
 		others = append(others, spare)
@@ -198,7 +204,6 @@ func (pb *pageBuilder) guessControls(g signage.Grid) {
 	if pb.supportsTypedTables() {
 		tableform.Meaning(pb.Builder, g, g.Reading, pb.setReading)
 	}
-	pb.columnChoice()
 	outline, r := pb.work.file.found.Grid.Outline, g.Reading
 	if !pb.supportsTypedTables() {
 		r = pb.work.file.found.Grid.Reading

@@ -72,7 +72,7 @@ func (m Model) SourceConcerns(w section.Window) (all []section.Concern) {
 		v := m.state.Sources[i]
 		add("source_unconfirmed", v, phrase.T("table.form.unconfirmed", "Name", v.Name))
 	}
-	return all
+	return append(all, m.selectionConcerns()...)
 }
 
 func showRemedy(p place, id string) section.Remedy {

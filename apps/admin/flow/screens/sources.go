@@ -45,7 +45,7 @@ func (m *Model) sourceState(s signage.Source) phrase.Text {
 		return phrase.T("screens.source_failing", "Time", m.momentText(s.Failing))
 	case s.Answered == 0:
 		return phrase.T("screens.source_new")
-	case m.win.Now > s.Due().Add(overdue):
+	case len(s.Tries) > 0 && m.win.Now > s.Due().Add(overdue):
 		return phrase.T("screens.source_overdue", "Time", m.momentText(s.Answered))
 	}
 	answered := phrase.T("screens.source_answered", "Time", m.momentText(s.Answered), "What", m.say(m.answerSummary(s)))
@@ -81,6 +81,7 @@ func (pb *pageBuilder) sourceDetails(v signage.Source) {
 	if pb.isUnconfirmed(v) {
 		pb.Caution(phrase.T("table.form.unconfirmed", "Name", v.Name))
 	}
+	pb.selectionQuestions(v)
 	sourceform.Notes(pb.Builder, v.Data)
 	pb.sourceFacts(v)
 	if len(v.Tries) > 0 {

@@ -109,7 +109,7 @@ func (f *Form) tableFields(b *builder.Builder, s signage.Source, o Office) {
 		s.Data.Table = tableform.Corrected(last, f.Reading)
 		tableform.Question(b, s.Data.Table, tableform.Doubted(s, o.Items), tableform.Answers{Reading: f.Reading, Set: builder.Setter(&f.Reading), Level: o.Level})
 		Notes(b, s.Data)
-		tableform.Source(b, last, &f.Origin, signage.ColumnsAt(o.Level))
+		tableform.Source(b, last, &f.Origin, o.Level)
 		return
 	}
 	columns := b.Field(columnsID, phrase.T("screens.field_columns"), f.typed[columnsID], func(text string) {

@@ -14,8 +14,8 @@ import (
 )
 
 // Source offers all guesses about the table that a source has last given. It writes into the origin's
-// Reading and Columns.
-func Source(b *builder.Builder, last signage.Grid, o *signage.Origin, maxColumns int) {
+// Reading, Columns and Selection.
+func Source(b *builder.Builder, last signage.Grid, o *signage.Origin, level int) {
 	setReading := func(r signage.Reading) {
 		if r.Sheet != cmp.Or(o.Reading.Sheet, last.Outline.Sheet) || r.HeadingRow != o.Reading.HeadingRow {
 			o.Columns = nil
@@ -24,12 +24,16 @@ func Source(b *builder.Builder, last signage.Grid, o *signage.Origin, maxColumns
 	}
 	Sheet(b, last.Outline, o.Reading, setReading)
 	switch r := o.Reading; {
-	case !last.Typed:
+	case !last.Typed && len(last.Outline.Headings) == 0:
 	case cmp.Or(r.Sheet, last.Outline.Sheet) != last.Outline.Sheet || cmp.Or(r.HeadingRow, last.Outline.HeadingRow) != last.Outline.HeadingRow:
 		b.SmallPrint(phrase.T("table.form.read_again"))
 	default:
 		Rows(b, last.Outline, r, setReading)
-		columnSelect(b, last, o, maxColumns)
+		if level >= signage.SelectionLevel {
+			selectionTicks(b, last, o)
+		} else {
+			columnSelect(b, last, o, signage.ColumnsAt(level))
+		}
 		Meaning(b, Corrected(last, r), r, builder.Setter(&o.Reading))
 	}
 	if len(o.Columns) > 0 || !reflect.DeepEqual(o.Reading, signage.Reading{}) { // the way out when the file has changed
@@ -46,6 +50,7 @@ func Corrected(last signage.Grid, r signage.Reading) signage.Grid {
 	return next
 }
 
+// columnSelect chooses columns by name: below signage.SelectionLevel, and where not all have room.
 func columnSelect(b *builder.Builder, last signage.Grid, o *signage.Origin, maxColumns int) {
 	all, header := last.Outline.Headings, meaning.Distinct(last.Header)
 	isShown := func(name string) bool {
@@ -54,12 +59,16 @@ func columnSelect(b *builder.Builder, last signage.Grid, o *signage.Origin, maxC
 		}
 		return len(all) <= maxColumns || slices.ContainsFunc(header, func(h string) bool { return h == name || meaning.Bare(h) == name })
 	}
-	multiSelect(b, "table_columns", "editor.field.shown_columns", builder.Map(all, func(name string) builder.Option {
+	columnTicks(b, builder.Map(all, func(name string) builder.Option {
 		return builder.Option{ID: "=" + name, Label: phrase.Words(name), On: isShown(name), Choose: func() {
 			next := slices.DeleteFunc(slices.Clone(all), func(one string) bool { return isShown(one) == (one == name) })
 			if 0 < len(next) && len(next) <= maxColumns {
 				o.Columns = next
 			}
 		}}
-	})).Hint = phrase.T("table.form.most_columns", "Most", strconv.Itoa(maxColumns))
+	}), maxColumns)
+}
+
+func columnTicks(b *builder.Builder, options []builder.Option, maxColumns int) {
+	multiSelect(b, "table_columns", "editor.field.shown_columns", options).Hint = phrase.T("table.form.most_columns", "Most", strconv.Itoa(maxColumns))
 }

@@ -22,7 +22,7 @@ func TestASourceIsReadAsItWasCorrected(t *testing.T) {
 	first := read()
 	do := func(msg any) {
 		b := builder.New(&page.Page{})
-		Source(b, first, &o, signage.MaxWideColumns)
+		Source(b, first, &o, signage.CaptionLevel)
 		b.Dispatch(msg)
 	}
 	do(page.Picked{ID: "table_columns", Row: "=Sołtys"})

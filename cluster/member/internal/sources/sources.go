@@ -220,6 +220,10 @@ func (f *fetcher) fetch(ctx context.Context, s signage.Source, v view) source.Re
 	}
 	zone, _ := time.LoadLocation(v.zone) // the rules have checked it
 	origin.Reading.Language, origin.Reading.Level = v.lang, v.level
+	if s.Format == signage.Spreadsheet && (v.level >= signage.SelectionLevel || s.Answered != 0) {
+		selection := s.Selected()
+		origin.Selection = &selection
+	}
 	r := f.cfg.Fetch(ctx, origin, v.now, zone)
 	if v.level < r.Failure.FeatureLevel() {
 		r.Failure = signage.Unreachable

@@ -59,18 +59,25 @@ func (c Chart) Omitted(unnamed string) []string {
 
 // Lay lays a grid out as a chart, and checks the result. It trusts no guess that the grid's Sums hold.
 func Lay(g signage.Grid, shape signage.Shape) Chart {
-	g = withHeadingsJoined(Of(g))
-	t := newTree(g)
-	c := Chart{Grid: g, Total: -1}
+	t := newTree(withHeadingsJoined(Of(g)))
+	c, transpose := t.chart(shape)
+	if transpose {
+		return t.transposed(c)
+	}
+	return c
+}
+
+// chart returns the chart in the grid's own rows and columns, and whether those are to be swapped.
+func (t *tree) chart(shape signage.Shape) (c Chart, transpose bool) {
+	c = Chart{Grid: t.Grid, Total: -1}
 	if len(t.series) == 0 {
-		return c
+		return c, false
 	}
 	c.Series, c.Total = t.series, t.total
 	c.Shape = t.suitableShape(shape)
 	if t.total >= 0 {
 		c.TotalName = t.name(t.total)
 	}
-	transpose := false
 	switch headedByTimes := len(t.series) > 1 && areTimes(t.headings(t.series)); {
 	case c.Shape == signage.Progress:
 		plan, done, _ := t.planAndDone()
@@ -101,10 +108,7 @@ func Lay(g signage.Grid, shape signage.Shape) Chart {
 	c.Unused, c.Unnamed = t.unusedColumns(c)
 	c.LeftOut = t.omittedRows(c)
 	c.Question = t.check(c, transpose)
-	if transpose {
-		return t.transposed(c)
-	}
-	return c
+	return c, transpose
 }
 
 // Value returns a cell's amount, or NaN.
@@ -247,10 +251,7 @@ func (t *tree) lines(c Chart) (all []Line) {
 func (t *tree) unusedColumns(c Chart) (names []string, unnamed bool) {
 	for n, column := range t.Columns {
 		filled := slices.ContainsFunc(t.parts, func(row int) bool { return t.hasValue(row, n) || hasLetters(t.Rows[row][n]) && !isCode(t.Rows[row][n]) })
-		inNames := every(c.Lines, func(l Line) bool {
-			return strings.Contains(l.Name, t.Rows[l.Row][n]) || slices.ContainsFunc(l.Under, func(g Group) bool { return g.Name == t.Rows[l.Row][n] })
-		})
-		if filled && !inNames && column.Role != signage.LabelColumn && !slices.Contains(c.Series, n) && !t.isDerived(c, n) {
+		if filled && !c.hasInNames(n) && column.Role != signage.LabelColumn && !slices.Contains(c.Series, n) && !t.isDerived(c, n) {
 			if name := cmp.Or(Bare(t.Header[n]), t.Header[n]); name == "" {
 				unnamed = true
 			} else if !slices.Contains(names, name) {
@@ -259,6 +260,15 @@ func (t *tree) unusedColumns(c Chart) (names []string, unnamed bool) {
 		}
 	}
 	return names, unnamed
+}
+
+// hasInNames reports whether the names of a chart's lines and groups say all that a column has in their rows.
+func (c Chart) hasInNames(n int) bool {
+	filled := filter(c.Lines, func(l Line) bool { return c.Rows[l.Row][n] != "" })
+	return len(filled) > 0 && every(filled, func(l Line) bool {
+		cell := c.Rows[l.Row][n]
+		return strings.Contains(l.Name, cell) || slices.ContainsFunc(l.Under, func(g Group) bool { return g.Name == cell })
+	})
 }
 
 func (t *tree) omittedRows(c Chart) (names []string) {

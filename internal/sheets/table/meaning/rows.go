@@ -142,7 +142,7 @@ func (t *tree) name(row int) string {
 	return shown
 }
 
-// distinction returns a text that a row has and its namesake lacks: its group's name, or else another cell.
+// distinction returns a text that a row has and its namesake lacks: its group's name, or else another cell that is no remark.
 func (t *tree) distinction(row, namesake int) string {
 	for _, g := range slices.Backward(t.groupsAround(row, false)) {
 		if g.Name != "" && !slices.ContainsFunc(g.Parts, func(other int) bool { return other != row && t.label(other) == t.label(row) }) {
@@ -150,6 +150,9 @@ func (t *tree) distinction(row, namesake int) string {
 		}
 	}
 	for n, cell := range t.Rows[row] {
+		if remarkHeading.MatchString(normalize(t.Header[n])) {
+			continue
+		}
 		if t.Columns[n].Role == signage.TextColumn && cell != t.Rows[namesake][n] && (hasLetters(cell) && !identifier.MatchString(cell) || isTime(cell)) {
 			return cell
 		}

@@ -101,3 +101,15 @@ func cutCommonPrefix(headings []string) (stamps []string, common string) {
 	}
 	return mapSlice(words, func(w []string) string { return strings.Join(w[n:], " ") }), strings.Join(words[0][:n], " ")
 }
+
+// inMonths are the forms that a sentence has, and no heading of a series.
+const inMonths = `styczniu|lutym|marcu|kwietniu|maju|czerwcu|lipcu|sierpniu|pazdzierniku|listopadzie|grudniu|` +
+	`(січ|берез|квіт|трав|черв|лип|серп|верес|жовт|груд)ні|листопаді`
+
+var figureOrTime = regexp.MustCompile(`^(\d+[rр]?|i{1,3}|i?v|vi{1,3}|i?x|xii?|` + monthNames + `|` + inMonths + `|` + dayNames + `)$`)
+
+// Wording returns a text's words with "#" for each number or date. "Stan na 30 maja" and "Stan na 1 czerwca" have the same.
+func Wording(text string) string {
+	words := mapSlice(strings.Fields(normalize(text)), func(word string) string { return figureOrTime.ReplaceAllString(word, "#") })
+	return strings.Join(slices.Compact(words), " ")
+}

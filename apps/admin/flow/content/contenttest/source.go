@@ -1,6 +1,7 @@
 package contenttest
 
 import (
+	"okienko/internal/sheets/table"
 	"okienko/office"
 	"okienko/office/signage"
 )
@@ -16,4 +17,14 @@ func (w *Window) SourceAnswers(failure signage.Failure, d *signage.Data) {
 			w.t.Fatalf("%s is refused: %v", c.Kind(), r)
 		}
 	}
+}
+
+// SheetAnswers lets a member read a file as the office's first source.
+func (w *Window) SheetAnswers(file string) {
+	w.t.Helper()
+	d, err := table.ReadSource([]byte(file), w.State.Signage.Sources[0].Origin)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	w.SourceAnswers("", &d)
 }

@@ -21,6 +21,8 @@ Razem;;210 000;144 300;68,7
 * dane wstępne`}, {"Dochody", "Dochody gminy\nŹródło;Kwota\nPodatki;90 mln zł\nDotacje;850 tys. zł"}, {"Okładka", "Sprawozdanie"}},
 	"Północ.csv":   {{"", "Odśnieżanie\nRejon północny\nUlice;Dzień\nDługa;wtorek\nKrótka;środa\nUwaga: przestaw auto."}},
 	"Południe.csv": {{"", "Odśnieżanie\nRejon południowy\nUlice;Dzień\n" + strings.Repeat("Jaworowa i ", 20) + "Zielna;piątek\nMiła;sobota\nUwaga: przestaw auto."}},
+	"Grafik6.csv":  {{"", "Grafik na 6. tydzień\nZajęcia;Tel. prywatny;Miejsca;Stawka\nJoga;600 000 001;12;90\nZumba;600 000 002;20;80\n\nMarta na L4"}},
+	"Grafik7.csv":  {{"", "Grafik na 7. tydzień\nZajęcia;Tel. prywatny;Miejsca;Stawka\nJoga;600 000 001;14;90\nZumba;600 000 002;20;80\n\nMarta na L4"}},
 	"Liga.csv":     {{"", "Lp.;Drużyna;M;Z;R;P;Bramki;Pkt\n1;Orzeł Baniocha;9;7;1;1;24:8;22\n2;FC Próbna;9;4;1;4;15:12;13\n3;Perła Złotokłos;9;3;0;6;9:20;9"}},
 }
 

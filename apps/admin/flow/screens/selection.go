@@ -1,0 +1,30 @@
+package screens
+
+import (
+	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/tableform"
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+// selectionConcerns names each source that has a question for this person.
+func (m *Model) selectionConcerns() (all []section.Concern) {
+	for _, v := range m.state.Sources {
+		if text := tableform.Undecided(v, m.level); !text.Empty() && m.mayChange(v) {
+			c := section.NewConcern("source_selection/"+string(v.ID), section.Risk, text, showRemedy(sourcesPlace, string(v.ID)))
+			c.Lasts = true
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+func (pb *pageBuilder) selectionQuestions(v signage.Source) {
+	var save func(signage.Origin)
+	if pb.mayChange(v) {
+		save = func(o signage.Origin) {
+			pb.request(pb.nav.Send(job{notice: phrase.T("screens.line_source_saved")}, signage.SetSource{Origin: o})...)
+		}
+	}
+	tableform.SelectionQuestions(pb.Builder, v, pb.level, save)
+}

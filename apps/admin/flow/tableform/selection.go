@@ -1,0 +1,120 @@
+package tableform
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/sheets/table"
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+// selection is a source with the columns and lines of its last answer.
+type selection struct {
+	source         signage.Source
+	columns, lines table.Entries
+}
+
+func selectionOf(s signage.Source) selection {
+	g, selected := s.Data.Table, s.Selected()
+	lines := g.Outline.Lines
+	if len(lines) == 0 { // an answer from before signage.SelectionLevel
+		lines = g.CaptionLines()
+	}
+	return selection{s, table.ColumnsOf(g.Outline.Headings, s.Columns, selected.Columns), table.LinesOf(lines, selected.Lines)}
+}
+
+// withColumns returns the source's origin with an answer about some columns.
+func (s selection) withColumns(status table.Status, names ...string) signage.Origin {
+	o, selected := s.source.Origin, s.source.Selected()
+	selected.Columns = s.columns.Answered(selected.Columns, status, names...)
+	if o.Selection = &selected; status == table.Hidden {
+		o.Columns = slices.DeleteFunc(slices.Clone(o.Columns), func(name string) bool { return table.ColumnIndex(names, name) >= 0 })
+	}
+	return o
+}
+
+// withLines is withColumns for lines.
+func (s selection) withLines(status table.Status, lines ...string) signage.Origin {
+	o, selected := s.source.Origin, s.source.Selected()
+	selected.Lines = s.lines.Answered(selected.Lines, status, lines...)
+	selected.Unreviewed = slices.ContainsFunc(s.unreviewed(), func(line string) bool { return !slices.Contains(lines, line) })
+	o.Selection = &selected
+	return o
+}
+
+// unreviewed returns the lines that screens show although no editor has agreed to them.
+func (s selection) unreviewed() []string {
+	if s.source.Selected().Unreviewed {
+		return s.lines.With(table.Shown)
+	}
+	return nil
+}
+
+// Undecided says what an editor has yet to decide about a source, and is empty if there is nothing.
+func Undecided(source signage.Source, level int) phrase.Text {
+	switch s := selectionOf(source); {
+	case level < signage.SelectionLevel:
+	case len(s.columns.With(table.Waiting)) > 0 && len(source.Data.Table.Rows) == 0:
+		return phrase.T("table.selection.withheld", "Name", source.Name)
+	case len(s.columns.With(table.Waiting))+len(s.lines.With(table.Waiting)) > 0:
+		return phrase.T("table.selection.waiting", "Name", source.Name)
+	case len(s.unreviewed()) > 0:
+		return phrase.T("table.selection.unreviewed", "Name", source.Name)
+	}
+	return phrase.Text{}
+}
+
+// SelectionQuestions asks about the first of a source's columns and lines that are Undecided. Somebody who may
+// not answer, and so has no save, is only told.
+func SelectionQuestions(b *builder.Builder, source signage.Source, level int, save func(signage.Origin)) {
+	const maxQuestions = 3
+	if undecided := Undecided(source, level); undecided.Empty() || save == nil {
+		b.Caution(undecided)
+		return
+	}
+	s, asked := selectionOf(source), 0
+	ask := func(question string, answer func(table.Status, ...string) signage.Origin, texts ...string) {
+		if len(texts) == 0 || asked == maxQuestions {
+			return
+		}
+		asked++
+		id := strconv.Itoa(asked)
+		b.Caution(phrase.T(question, "Names", strings.Join(texts, "; ")),
+			b.Button("table_show_"+id, phrase.T("table.selection.show"), func() { save(answer(table.Shown, texts...)) }),
+			b.Button("table_hide_"+id, phrase.T("table.selection.hide"), func() { save(answer(table.Hidden, texts...)) }))
+	}
+	ask("table.selection.ask_shown", s.withLines, s.unreviewed()...)
+	for _, name := range s.columns.With(table.Waiting) {
+		ask("table.selection.ask_column", s.withColumns, name)
+	}
+	for _, line := range s.lines.With(table.Waiting) {
+		ask("table.selection.ask_line", s.withLines, line)
+	}
+}
+
+// selectionTicks lets any answer about a source's columns and lines be changed.
+func selectionTicks(b *builder.Builder, last signage.Grid, o *signage.Origin) {
+	s := selectionOf(signage.Source{Origin: *o, Data: signage.Data{Table: last}})
+	options := func(all table.Entries, minShown int, answer func(table.Status, ...string) signage.Origin) []builder.Option {
+		return builder.Map(all, func(e table.Entry) builder.Option {
+			return builder.Option{ID: "=" + e.Text, Label: phrase.Words(table.Cell(e.Text)), On: e.Status == table.Shown, Choose: func() {
+				if e.Status != table.Shown {
+					*o = answer(table.Shown, e.Text)
+				} else if len(all.With(table.Shown)) > minShown {
+					*o = answer(table.Hidden, e.Text)
+				}
+			}}
+		})
+	}
+	if len(s.columns) > signage.MaxWideColumns {
+		columnSelect(b, last, o, signage.MaxWideColumns)
+	} else {
+		columnTicks(b, options(s.columns, 1, s.withColumns), signage.MaxWideColumns)
+	}
+	if len(s.lines) > 0 {
+		multiSelect(b, "table_lines", "table.field.lines", options(s.lines, 0, s.withLines))
+	}
+}

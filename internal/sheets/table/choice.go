@@ -1,0 +1,174 @@
+package table
+
+import (
+	"regexp"
+	"slices"
+
+	"okienko/internal/sheets/table/meaning"
+	"okienko/office/signage"
+)
+
+// Status says whether screens show a column or a line of a source.
+type Status int
+
+// The statuses.
+const (
+	Waiting Status = iota // for an editor's answer, and meanwhile not shown
+	Shown
+	Hidden
+)
+
+// Entry is a sheet's heading or line.
+type Entry struct {
+	Text   string
+	Status Status
+}
+
+// Entries is all headings or all lines that a sheet has now.
+type Entries []Entry
+
+// With returns the texts that have a status.
+func (all Entries) With(s Status) (texts []string) {
+	for _, e := range all {
+		if e.Status == s {
+			texts = append(texts, e.Text)
+		}
+	}
+	return texts
+}
+
+// Answered returns a choice with a new status for some texts. It keeps the answers about what the sheet lacks at
+// present, which may come back.
+func (all Entries) Answered(c signage.Choice, s Status, texts ...string) signage.Choice {
+	all = slices.Clone(all)
+	for i, e := range all {
+		if slices.Contains(texts, e.Text) {
+			all[i].Status = s
+		}
+	}
+	renew := func(old []string, s Status) []string {
+		list := append(all.With(s), slices.DeleteFunc(slices.Clone(old), func(text string) bool {
+			return slices.ContainsFunc(all, func(e Entry) bool { return sameWording(e.Text, text) })
+		})...)
+		return list[:min(len(list), signage.MaxChoice)]
+	}
+	return signage.Choice{Shown: renew(c.Shown, Shown), Hidden: renew(c.Hidden, Hidden)}
+}
+
+// numberedName matches what meaning.Distinct makes of an empty or repeated heading. Its number is no date.
+var numberedName = regexp.MustCompile(`^\(\d+\)`)
+
+// sameWording reports whether two texts differ at most in their numbers and dates.
+func sameWording(a, b string) bool {
+	return numberedName.FindString(a) == numberedName.FindString(b) && meaning.Wording(a) == meaning.Wording(b)
+}
+
+// countReplaced counts the old texts that are no longer present, and were worded like a new one.
+func countReplaced(old, present []string, text string) (n int) {
+	for _, one := range old {
+		if sameWording(one, text) && ColumnIndex(present, one) < 0 {
+			n++
+		}
+	}
+	return n
+}
+
+// entriesOf gives each text the answer about that very text.
+func entriesOf(texts []string, c signage.Choice) Entries {
+	all := make(Entries, len(texts))
+	for i, text := range texts {
+		switch all[i].Text = text; {
+		case slices.Contains(c.Shown, text):
+			all[i].Status = Shown
+		case ColumnIndex(c.Hidden, text) >= 0:
+			all[i].Status = Hidden
+		case ColumnIndex(c.Shown, text) >= 0:
+			all[i].Status = Shown
+		}
+	}
+	return all
+}
+
+// LinesOf applies a choice to the lines around a table. A line keeps its answer when its numbers and dates change,
+// but an additional line waits, however it is worded.
+func LinesOf(lines []string, c signage.Choice) Entries {
+	all := entriesOf(lines, c)
+	unknown := all.With(Waiting)
+	for i, e := range all {
+		if e.Status != Waiting {
+			continue
+		}
+		switch shown, hidden := countReplaced(c.Shown, lines, e.Text), countReplaced(c.Hidden, lines, e.Text); {
+		case hidden > 0 && shown == 0:
+			all[i].Status = Hidden
+		case hidden == 0 && shown >= countReplaced(unknown, nil, e.Text):
+			all[i].Status = Shown
+		}
+	}
+	return all
+}
+
+// ColumnsOf applies a choice to a table's headings. A further year or month is treated like the nearest one. Named
+// columns are those of signage.Origin, which are always shown.
+func ColumnsOf(headings, named []string, c signage.Choice) Entries {
+	known := entriesOf(headings, c)
+	for _, name := range named {
+		if at := ColumnIndex(headings, name); at >= 0 {
+			known[at].Status = Shown
+		}
+	}
+	all := slices.Clone(known)
+	for i, e := range known {
+		if e.Status != Waiting {
+			continue
+		}
+		if all[i].Status = known.nearestAlike(i); all[i].Status != Waiting {
+			continue
+		}
+		switch shown, hidden := countReplaced(c.Shown, headings, e.Text), countReplaced(c.Hidden, headings, e.Text); {
+		case hidden > 0 && shown == 0:
+			all[i].Status = Hidden
+		case hidden == 0 && shown > 0:
+			all[i].Status = Shown
+		}
+	}
+	return all
+}
+
+// nearestAlike returns the answer about the nearest entry that is worded like the one at a place.
+func (all Entries) nearestAlike(at int) Status {
+	for distance := 1; distance < len(all); distance++ {
+		for _, i := range []int{at - distance, at + distance} {
+			if 0 <= i && i < len(all) && all[i].Status != Waiting && sameWording(all[i].Text, all[at].Text) {
+				return all[i].Status
+			}
+		}
+	}
+	return Waiting
+}
+
+// Renamed returns the headings that stand for some old names: the same ones, and those whose date has moved on.
+func Renamed(old, headings []string) (names []string) {
+	headings = meaning.Distinct(headings)
+	for _, name := range headings {
+		if ColumnIndex(old, name) >= 0 || countReplaced(old, headings, name) > 0 {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// Successors reports which columns of a new file stand for those of the table that it replaces. It returns nil if the
+// file holds another table.
+func Successors(headings, old []string) (follows []bool) {
+	headings, old = meaning.Distinct(headings), meaning.Distinct(old)
+	found := Renamed(old, headings)
+	if len(found) == 0 || len(found) < min(2, len(old)) {
+		return nil
+	}
+	for i, name := range headings {
+		retitled := len(headings) == len(old) && ColumnIndex(headings, old[i]) < 0
+		follows = append(follows, retitled || slices.Contains(found, name))
+	}
+	return follows
+}
