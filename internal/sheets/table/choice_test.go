@@ -90,3 +90,11 @@ func TestANewFilesColumnsSucceedTheOldOnes(t *testing.T) {
 		}
 	}
 }
+
+func TestAHiddenLineStaysHiddenWhenTheTableReachesIt(t *testing.T) {
+	o := signage.Origin{Selection: &signage.Selection{Lines: signage.Choice{Hidden: listed("Nie ogłaszać")}}}
+	d, err := ReadSource([]byte("Cel;Kwota\nDrogi;21\nSzkoły;18\nPark;\nNie ogłaszać"), o)
+	if got := fmt.Sprint(d.Table.Rows) + d.Table.Caption; got != "[[Drogi 21] [Szkoły 18] [Park ]]" {
+		t.Errorf("got %s, %v; want three rows without the line", got, err)
+	}
+}

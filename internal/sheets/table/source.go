@@ -17,11 +17,11 @@ func ReadSource(data []byte, o signage.Origin) (signage.Data, error) {
 		return signage.Data{}, err
 	}
 	level := cmp.Or(o.Reading.Level, signage.SelectionLevel)
-	var columns signage.Choice
+	var selection signage.Selection
 	if o.Selection != nil && level >= signage.SelectionLevel { // below it, nobody could agree to a further column
-		columns = o.Selection.Columns
+		selection = *o.Selection
 	}
-	t, err := b.table(o.Columns, columns, o.Reading)
+	t, err := b.table(o.Columns, selection, o.Reading)
 	if err != nil {
 		return signage.Data{}, err
 	}
@@ -46,6 +46,17 @@ func (t *Table) setCaption(selection *signage.Selection, level int) {
 		g.Outline.Lines = lines
 	} else if len(missing) > 0 {
 		t.Notes = slices.Insert(t.Notes, 0, noteOf(NoteLines, missing))
+	}
+}
+
+// takeOutLines keeps hidden lines out of a table that has grown up to them, unless the editor keeps their rows.
+func (f *frame) takeOutLines(hidden []string, keep []int) {
+	for i := len(f.body) - 1; i > 0; i-- {
+		r := f.body[i]
+		isLine := func(line string) bool { return sameName(line, r.String()) }
+		if count(r.cells, cell.hasOwnText) == 1 && !slices.Contains(keep, r.line) && slices.ContainsFunc(hidden, isLine) {
+			f.body, f.footnotes, f.leftOut = slices.Delete(f.body, i, i+1), slices.Insert(f.footnotes, 0, r), append(f.leftOut, r)
+		}
 	}
 }
 

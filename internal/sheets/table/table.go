@@ -56,10 +56,10 @@ func Read(data []byte, columns []string, r signage.Reading) (Table, error) {
 // Table returns the table that has the named columns, in the order of the names; without names, as many
 // as fit. Unless the reading names a sheet, the one that was open is tried first, and a list of contents last.
 func (b Book) Table(columns []string, r signage.Reading) (Table, error) {
-	return b.table(columns, signage.Choice{}, r)
+	return b.table(columns, signage.Selection{}, r)
 }
 
-func (b Book) table(columns []string, choice signage.Choice, r signage.Reading) (Table, error) {
+func (b Book) table(columns []string, selection signage.Selection, r signage.Reading) (Table, error) {
 	var names []string
 	var tried, frontMatter Book
 	for _, s := range b {
@@ -80,7 +80,7 @@ func (b Book) table(columns []string, choice signage.Choice, r signage.Reading) 
 		err = fmt.Errorf("the workbook has no sheet %q; it has %q", r.Sheet, names)
 	}
 	for _, s := range tried {
-		t, failure := s.table(columns, choice, r, names)
+		t, failure := s.table(columns, selection, r, names)
 		if failure == nil {
 			return t, nil
 		}
@@ -91,12 +91,13 @@ func (b Book) table(columns []string, choice signage.Choice, r signage.Reading) 
 	return Table{}, err
 }
 
-func (s Sheet) table(names []string, choice signage.Choice, r signage.Reading, sheets []string) (t Table, err error) {
+func (s Sheet) table(names []string, selection signage.Selection, r signage.Reading, sheets []string) (t Table, err error) {
 	r.Level = cmp.Or(r.Level, signage.CaptionLevel)
 	f := s.frame(names, r)
 	if s.isProse || len(f.body) == 0 {
 		return t, ErrNoTable
 	}
+	f.takeOutLines(selection.Lines.Hidden, r.Keep)
 	outline, firstLine := f.outline(), f.firstDataLine()
 	if len(sheets) > 1 {
 		outline.Sheet, outline.Sheets = s.Name, sheets
@@ -110,7 +111,7 @@ func (s Sheet) table(names []string, choice signage.Choice, r signage.Reading, s
 		t.note("table.note.shifted", f.shiftedLines()...)
 	}
 	outline.Headings = meaning.Distinct(namesOf(all))
-	if all, err = selectColumns(all, outline.Headings, names, choice, r); err != nil {
+	if all, err = selectColumns(all, outline.Headings, names, selection.Columns, r); err != nil {
 		return Table{}, err
 	}
 	if len(names) > 0 || len(all) < len(outline.Headings) { // cells of the other columns stay out of the log

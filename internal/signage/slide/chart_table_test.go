@@ -37,8 +37,8 @@ func TestAReshapedSourceShowsNoColumnThatItsChartLeftOut(t *testing.T) {
 		"remarks as better names": "Drogi;214;spór|Drogi;182;aneks|Drogi;91;kara",
 		"no figures":              "Drogi;brak;spór|Szkoły;brak;",
 	} {
-		c := sheetOf(signage.Chart, signage.Bars, "", "Wydatki", strings.Split("Cel;Kwota;Notatki|"+rows, "|")...)
-		source := signage.Source{Origin: signage.Origin{ID: "s", Format: signage.Spreadsheet}, Answered: at(23, 9, 0), SeenShape: []string{"cel|label|", "kwota|series|", "notatki||"}}
+		c := sheetOf(signage.Chart, signage.Bars, "", "Wydatki", strings.Split("Cel;Kwota;Stan|"+rows, "|")...)
+		source := signage.Source{Origin: signage.Origin{ID: "s", Format: signage.Spreadsheet}, Answered: at(23, 9, 0), SeenShape: []string{"cel|label|", "kwota|series|", "stan||"}}
 		source.Data.Table, c.Source = meaning.Of(c.Data.Table), "s"
 		state := signage.State{Sources: []signage.Source{source}}
 		for _, pager := range []signage.Pager{Pages, nil} {

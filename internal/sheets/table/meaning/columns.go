@@ -42,7 +42,7 @@ var (
 	nameHeading   = regexp.MustCompile(`^(nazwa|wyszczegolnienie|tresc|name|назва)`)
 	scoreHeading  = regexp.MustCompile(`\b(bramki|sety|bilans|goals)$`)
 	partHeading   = regexp.MustCompile(`\b(w tym|z tego|of which)\b`)
-	remarkHeading = regexp.MustCompile(`^(uwagi|roznica|zmiana|odchylenie)\b`)
+	remarkHeading = regexp.MustCompile(`^(uwagi|notatki|komentarze?|notes|remarks|comments|примітки|roznica|zmiana|odchylenie)( |$)`)
 
 	year       = regexp.MustCompile(`^(19|20)\d\d\**$`)
 	clockOrDay = regexp.MustCompile(`^(([01]?\d|2[0-4])\.[0-5]\d|([0-2]?\d|3[01])\.(0[1-9]|1[0-2]))\**$`)
