@@ -6,7 +6,8 @@ EXAMPLE := member kiosk desk hall admin web
 run: ## a town hall at work: three members, four windows and the web pages
 	@.ci/setup $(if $(DISPLAY),run,scenes)
 	@echo "Building. The first time the toolkit is compiled, which takes three or four minutes."
-	@$(LESS_GC) $(SHIFTED) -o $(BIN)/shifted/ $(EXAMPLE:%=./apps/%) ./examples/morning/guide ./examples/morning
+	@$(LESS_GC) $(SHIFTED) -o $(BIN)/shifted/ $(EXAMPLE:%=./apps/%) ./examples/morning/guide ./examples/morning/playpast ./examples/morning
+	@$(LESS_GC) $(BIN)/shifted/playpast $(BIN)/shifted/past.gz
 	@for a in $(EXAMPLE) guide; do ln -f $(BIN)/shifted/$$a $(BIN)/shifted/okienko-$$a; done
 	@exec $(BIN)/shifted/morning -folder build $(if $(DISPLAY),,-headless)
 

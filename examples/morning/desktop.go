@@ -49,19 +49,13 @@ func runOnScreen(ctx context.Context, folder, lang string) error {
 		return e.withLogs(err)
 	}
 	defer d.guide.updates.Close()
-	e.onProgress = func(part float64) { d.guide.change(func(s *panel.State) { s.Progress = part }) }
 
 	ctx, cancel := whileRunning(ctx, d.guide.Process)
 	defer cancel()
 	if err = d.play(ctx); ctx.Err() != nil {
 		return failureOf(d.guide.Process)
 	}
-	err = e.withLogs(err)
-	d.guide.change(func(s *panel.State) { // there may be no terminal
-		*s = panel.State{Title: s.Title, Text: err.Error(), News: hasFailed.In(lang), End: s.End}
-	})
-	<-ctx.Done()
-	return err
+	return e.withLogs(err)
 }
 
 // play runs the office until ctx is done or something fails.
@@ -74,7 +68,7 @@ func (d *desktop) play(ctx context.Context) error {
 		return err
 	}
 	fmt.Printf("The town hall is open, and its pages are at %s\nHere, Enter switches the leading computer off or on, and Ctrl+C ends.\n", d.WebURL())
-	for _, job := range []func(context.Context) error{d.handleViews, d.handleSwitch, d.showPaper, d.publishContent, d.nameComputers, d.runTown} {
+	for _, job := range []func(context.Context) error{d.handleViews, d.handleSwitch, d.showPaper, d.publishContent, d.runTown} {
 		running.Go(func() {
 			if err := job(ctx); err != nil {
 				end(err)
@@ -85,32 +79,35 @@ func (d *desktop) play(ctx context.Context) error {
 	return context.Cause(ctx)
 }
 
-// handleViews shows the hall, and then whichever view is chosen in the guide.
+// handleViews shows the hall, and then whichever step or view is chosen in the guide. Management starts only when it
+// is first needed, so that the hall opens sooner.
 func (d *desktop) handleViews(ctx context.Context) error {
-	if err := d.show(ctx, "admin", "kiosk", "hall", "desk"); err != nil {
+	if err := d.show(ctx, appsOf[panel.Hall]...); err != nil {
 		return err
 	}
+	d.guide.showStep(0, panel.Hall, d.lang)
 	var placing sync.WaitGroup // once more: on a busy computer, a starting window may take its own size back
 	for _, p := range append(slices.Collect(maps.Values(d.windows)), d.guide.Process) {
 		placing.Go(func() { d.place(ctx, p) })
 	}
 	placing.Wait()
-	for view := panel.Hall; ; {
-		apps, text := []string{"kiosk", "hall", "desk"}, tryHall
-		if view == panel.Management {
-			apps, text = []string{"admin"}, tryManagement
-		}
-		if err := d.show(ctx, apps...); err != nil {
-			return err
-		}
-		d.guide.change(func(s *panel.State) { s.Preparing, s.View, s.Text = false, view, text.In(d.lang) })
+	for at := 0; ; {
+		var view string
 		select {
 		case <-ctx.Done():
 			return nil
-		case view = <-d.guide.views:
+		case press := <-d.guide.moves:
+			at, view = move(at, press)
+		}
+		d.guide.showStep(at, view, d.lang)
+		if err := d.show(ctx, appsOf[view]...); err != nil {
+			return err
 		}
 	}
 }
+
+// appsOf lists the windows of each view.
+var appsOf = map[string][]string{panel.Hall: {"kiosk", "hall", "desk"}, panel.Management: {"admin"}}
 
 // show brings windows to the front, and first starts those that are not open. The last gets the keyboard.
 func (d *desktop) show(ctx context.Context, apps ...string) (err error) {
@@ -147,14 +144,16 @@ func (d *desktop) place(ctx context.Context, p *lab.Process) {
 // whileRunning returns a context that ends with a process.
 func whileRunning(ctx context.Context, p *lab.Process) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
-	go func() {
-		select {
-		case <-p.Ended():
-			cancel()
-		case <-ctx.Done():
-		}
-	}()
+	go cancelAtEnd(ctx, cancel, p)
 	return ctx, cancel
+}
+
+func cancelAtEnd(ctx context.Context, cancel context.CancelFunc, p *lab.Process) {
+	select {
+	case <-p.Ended():
+		cancel()
+	case <-ctx.Done():
+	}
 }
 
 func hasEnded(p *lab.Process) bool {
@@ -166,10 +165,10 @@ func hasEnded(p *lab.Process) bool {
 	}
 }
 
-// failureOf returns nil for a window that is open or was closed.
+// failureOf returns nil for a program that runs or was closed.
 func failureOf(p *lab.Process) error {
 	if hasEnded(p) && p.ExitCode() != 0 {
-		return fmt.Errorf("the window %q has failed, and %s.log says why", p.Name, p.Name)
+		return fmt.Errorf("the program %q has failed, and %s.log says why", p.Name, p.Name)
 	}
 	return nil
 }

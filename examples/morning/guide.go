@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -19,13 +20,15 @@ import (
 // guide is the window of the program in ./guide. It opens first, and closing it ends the example.
 type guide struct {
 	*lab.Process
-	views    chan string // presses of panel.Hall and panel.Management
+	moves    chan string // presses that choose a step or a view
 	switches chan struct{}
 
 	mu      sync.Mutex // guards what follows
 	state   panel.State
 	updates io.WriteCloser // closing it ends the guide
 }
+
+const guideProgram = "okienko-guide"
 
 func (e *example) startGuide(env []string) (*guide, error) {
 	guideReads, updates, err := os.Pipe()
@@ -38,14 +41,14 @@ func (e *example) startGuide(env []string) (*guide, error) {
 		return nil, err
 	}
 	defer guideWrites.Close()
-	p, err := e.StartWith("guide", env, guideReads, guideWrites, filepath.Join(e.Programs, "okienko-guide"))
+	p, err := e.StartWith("guide", env, guideReads, guideWrites, filepath.Join(e.Programs, guideProgram))
 	if err != nil {
 		return nil, err
 	}
-	g := &guide{Process: p, updates: updates, views: make(chan string), switches: make(chan struct{})}
+	g := &guide{Process: p, updates: updates, moves: make(chan string), switches: make(chan struct{})}
 	g.change(func(s *panel.State) {
 		*s = panel.State{
-			Title: guideTitle.In(e.lang), Text: preparing.In(e.lang), News: allMadeUp.In(e.lang), Preparing: true,
+			Title: guideTitle.In(e.lang), Text: preparing.In(e.lang), News: allMadeUp.In(e.lang), Back: goBack.In(e.lang), Next: goOn.In(e.lang),
 			Hall: showHall.In(e.lang), Management: showManagement.In(e.lang), Switch: switchOff.In(e.lang), End: finish.In(e.lang),
 			Web: showWeb.In(e.lang), Address: e.WebURL() + "?lang=" + e.lang,
 		}
@@ -59,8 +62,8 @@ func (g *guide) readPresses(from io.Reader) {
 		switch press := lines.Text(); press {
 		case panel.Switch:
 			g.switches <- struct{}{}
-		case panel.Hall, panel.Management:
-			g.views <- press
+		case panel.Hall, panel.Management, panel.Back, panel.Next:
+			g.moves <- press
 		}
 	}
 }
@@ -73,6 +76,22 @@ func (g *guide) change(f func(*panel.State)) {
 	if f(&g.state); g.state != before {
 		_ = json.NewEncoder(g.updates).Encode(g.state) // it may have been closed
 	}
+}
+
+func (g *guide) showStep(at int, view, lang string) {
+	g.change(func(s *panel.State) {
+		s.Step, s.Steps, s.View = at+1, len(tour), view
+		s.Heading, s.Text, s.Offers = tour[at].heading.In(lang), tour[at].text.In(lang), tour[at].offers
+	})
+}
+
+// failureState returns what a window says of an error that has ended the example.
+func failureState(err error, lang string) panel.State {
+	s := panel.State{Title: "Okienko Demo", Heading: hasFailed.In(lang), Text: err.Error(), End: closeWindow.In(lang)}
+	if errors.Is(err, errOpenAlready) {
+		s.Heading, s.Text = isOpenAlready.In(lang), ""
+	}
+	return s
 }
 
 // handleSwitch switches the leader off or on for each press in the guide, and for each line typed in the terminal.
@@ -98,7 +117,9 @@ func (d *desktop) handleSwitch(ctx context.Context) error {
 		if d.switchedOff != nil {
 			next = switchOn
 		}
-		d.guide.change(func(s *panel.State) { s.Switching, s.News, s.Switch = false, news.In(d.lang), next.In(d.lang) })
+		d.guide.change(func(s *panel.State) {
+			s.Switching, s.IsOff, s.News, s.Switch = false, d.switchedOff != nil, news.In(d.lang), next.In(d.lang)
+		})
 	}
 }
 

@@ -22,12 +22,13 @@ import (
 const (
 	runFolder  = "run"
 	demoFolder = "demo"
-	pastFolder = "past" // the month, as it was played last
 )
+
+var errOpenAlready = errors.New("the example is open already")
 
 func main() {
 	headless := flag.Bool("headless", false, "save the scenes instead of opening windows")
-	folder := flag.String("folder", "", "where to keep the office, in place of okienko-demo in the user's cache; run, demo and past in it are replaced")
+	folder := flag.String("folder", "", "where to keep the office, in place of okienko-demo in the user's cache; run and demo in it are replaced")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
@@ -35,6 +36,9 @@ func main() {
 	defer cancel()
 	if err := run(ctx, *folder, *headless); err != nil && ctx.Err() == nil {
 		fmt.Fprintln(os.Stderr, err)
+		if !*headless {
+			showFailure(ctx, failureState(err, userLanguage())) // there may be no terminal
+		}
 		os.Exit(1)
 	}
 }
@@ -52,7 +56,7 @@ func run(ctx context.Context, folder string, headless bool) error {
 	}
 	held, err := lock.File(filepath.Join(folder, "example.lock"))
 	if errors.Is(err, lock.ErrTaken) {
-		return errors.New("the example is open already")
+		return errOpenAlready
 	}
 	if err != nil {
 		return err

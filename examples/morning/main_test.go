@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/examples/morning/internal/panel"
 	"okienko/test/kit/lab"
 	"okienko/test/kit/suite"
 )
@@ -73,5 +74,22 @@ func TestAFailingWindowIsReported(t *testing.T) {
 	}
 	if open, closed := failureOf(kiosk), failureOf(desk); open != nil || closed != nil {
 		t.Errorf("an open and a closed window give %v and %v, want no error", open, closed)
+	}
+}
+
+func TestTheGuideKeepsItsStepWhenTheViewChanges(t *testing.T) {
+	last := len(tour) - 1
+	for _, c := range []struct {
+		from  int
+		press string
+		to    int
+		view  string
+	}{
+		{1, panel.Next, 2, panel.Management}, {2, panel.Hall, 2, panel.Hall}, {2, panel.Back, 1, panel.Hall},
+		{0, panel.Back, 0, panel.Hall}, {last, panel.Next, last, panel.Management}, // a double click outruns the disabled button
+	} {
+		if to, view := move(c.from, c.press); to != c.to || view != c.view {
+			t.Errorf("%s at step %d leads to step %d and %s, want %d and %s", c.press, c.from, to, view, c.to, c.view)
+		}
 	}
 }

@@ -1,24 +1,21 @@
 package main
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net"
 	"os"
 	"path/filepath"
-	"slices"
-	"strconv"
 	"time"
 
 	"okienko/apps/kiosk/flow"
 	"okienko/cluster"
-	"okienko/examples/lesznowola/screens"
 	"okienko/examples/morning/town"
+	"okienko/internal/machine/config"
 	"okienko/internal/machine/secrets"
 	"okienko/internal/sys/demo"
-	"okienko/internal/sys/disk"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/window/firststart"
 	"okienko/office"
@@ -51,21 +48,15 @@ var computerNames = map[machines.ID]plan.Names{
 	"web":        {PL: "Strony WWW", EN: "Web pages", UK: "Вебсторінки"},
 }
 
-// officeName is the office's name in the example. It stands on screens, tickets and reports.
-var officeName = plan.Names{PL: "Urząd Gminy (dane zmyślone)", EN: "Town hall (invented data)", UK: "Адміністрація (вигадані дані)"}
-
 // example is the running office.
 type example struct {
 	*lab.Office
-	lang         string
-	town         *town.Town
-	members      map[*lab.Machine]*lab.Process
-	switchedOff  *lab.Machine // the one that is switched off, or nil
-	memoryFolder string       // the folder of the machines' data, if it lies in memory
-	past         cachedPast
-	hasPast      bool // the month was found in the cache
-	lifeline     net.Listener
-	onProgress   func(part float64) // of playing the month
+	lang        string
+	settings    town.Settings
+	town        *town.Town // nil until the office opens
+	members     map[*lab.Machine]*lab.Process
+	switchedOff *lab.Machine // the one that is switched off, or nil
+	lifeline    net.Listener
 }
 
 // prepare empties folder and writes the office's files into it. Close the result.
@@ -97,70 +88,25 @@ func prepare(folder, lang string, open func(string) (*lab.Lab, error)) (*example
 	if err != nil {
 		return nil, err
 	}
-	program, err := ownChecksum()
-	if err != nil {
+	e := &example{lang: lang, members: make(map[*lab.Machine]*lab.Process), lifeline: lifeline}
+	if e.settings, err = town.Example(); err != nil {
 		return nil, err
 	}
-	e := &example{lang: lang, members: make(map[*lab.Machine]*lab.Process), lifeline: lifeline, onProgress: func(float64) {}}
-	e.past, e.hasPast = findPast(pastBeside(folder), cachedPast{Program: program, Lang: lang, Days: pastDays(), Started: time.Now()})
 	file := filepath.Join(l.Dir, "office.yaml")
-	settings, err := writeOffice(file, lang, e.past.Started)
-	if err != nil {
+	if err := os.WriteFile(file, config.WriteOffice(e.settings.Plan), 0o600); err != nil {
 		return nil, err
 	}
 	e.Office, err = l.Office(lab.Settings{
 		Programs: filepath.Dir(self), OfficeFile: file, Printer: "folder:tickets", Desk: visitorsNumber, Web: true, Members: memberIDs, Language: lang,
-		Deputy: memberIDs[len(memberIDs)-1], Backups: share, Addresses: e.past.Addresses,
+		Deputy: memberIDs[len(memberIDs)-1], Backups: share,
 	})
 	if err != nil {
 		return nil, err
 	}
-	settings.Display = computerNames["hall"].In(lang)
-	e.town = town.New(settings)
 	if err := os.Mkdir(share, 0o700); err != nil {
 		return nil, err
 	}
 	return e, nil
-}
-
-func pastBeside(folder string) string { return filepath.Join(filepath.Dir(folder), pastFolder) }
-
-// pastDays returns how many days are played before the morning. Tests on slow machines ask for fewer.
-func pastDays() int {
-	if days, err := strconv.Atoi(os.Getenv("OKIENKO_DEMO_DAYS")); err == nil {
-		return days
-	}
-	return town.PastDays
-}
-
-// writeOffice writes the office file, and returns the settings of a town that began a month ago.
-func writeOffice(file, lang string, started time.Time) (town.Settings, error) {
-	text, err := town.OfficeFile()
-	if err != nil {
-		return town.Settings{}, err
-	}
-	text = slices.Concat(text, screens.Units)
-	s, err := town.Example(text, started, pastDays())
-	if err != nil {
-		return s, err
-	}
-	for _, code := range []string{"pl", "en", "uk"} {
-		text = bytes.Replace(text, []byte(s.Plan.Name.In(code)), []byte(officeName.In(code)), 1)
-	}
-	s.Lang = lang
-	return s, os.WriteFile(file, text, 0o600)
-}
-
-// keepDataInMemory spares the disk, if it can: the month is 35,000 commands on each of three members.
-func (e *example) keepDataInMemory() {
-	const memory, minFree = "/dev/shm", 2 << 30 // with less, the members would warn of a full disk
-	if free, err := disk.Free(memory); err != nil || free < minFree {
-		return
-	}
-	if dir, err := os.MkdirTemp(memory, "okienko-example-"); err == nil {
-		e.memoryFolder = dir
-		_ = os.Symlink(dir, filepath.Dir(e.Hall.Data)) // or else they use the disk
-	}
 }
 
 // Close ends all programs.
@@ -170,10 +116,8 @@ func (e *example) Close() {
 	}
 	_ = e.lifeline.Close()
 	e.Lab.Close()
-	e.town.Close()
-	if e.memoryFolder != "" {
-		_ = os.RemoveAll(e.memoryFolder)
-		_ = os.Remove(filepath.Dir(e.Hall.Data)) // the link
+	if e.town != nil {
+		e.town.Close()
 	}
 }
 
@@ -195,42 +139,32 @@ func (e *example) giveKioskPIN() error {
 	})
 }
 
-// preparePast gives the machines and the town their past month: the cached one, or a newly played one.
-func (e *example) preparePast(ctx context.Context) error {
-	if e.hasPast {
-		if err := copyOffice(pastBeside(e.Dir), e.Dir); err != nil {
-			return fmt.Errorf("%w; delete %s, and start again", err, pastBeside(e.Dir))
-		}
-		return e.replayPast(ctx)
-	}
-	fmt.Println(preparing.In(e.lang))
-	if err := e.playPast(ctx); err != nil {
-		return err
-	}
-	e.past.Addresses = map[string]string{e.Web.ID: e.Web.Address}
-	for _, m := range e.Machines() {
-		e.past.Addresses[m.ID] = m.Address
-	}
-	return e.past.save(e.Dir, pastBeside(e.Dir))
-}
+// openTimeout is far more than a busy computer needs to open the office.
+const openTimeout = 3 * time.Minute
 
 // open starts the members and the web program at the morning's time.
 func (e *example) open(ctx context.Context) error {
-	if err := e.preparePast(ctx); err != nil {
-		return fmt.Errorf("prepare the past month: %w", err)
+	if err := e.loadPast(); err != nil {
+		return fmt.Errorf("load the past month: %w", err)
 	}
 	if err := os.WriteFile(filepath.Join(e.Dir, clockFile), []byte(time.Until(e.town.Handover.Time()).String()), 0o600); err != nil {
 		return err
 	}
+	ctx, cancel := context.WithTimeout(ctx, openTimeout)
+	defer cancel()
 	for _, m := range e.Machines() {
 		if err := e.switchOn(m); err != nil {
 			return err
 		}
+		go cancelAtEnd(ctx, cancel, e.members[m])
 	}
 	if err := e.Watch(); err != nil {
 		return err
 	}
 	if _, err := e.StartWeb(ctx); err != nil {
+		for _, p := range e.members {
+			err = cmp.Or(failureOf(p), err)
+		}
 		return err
 	}
 	if err := e.giveKioskPIN(); err != nil {
@@ -281,7 +215,7 @@ func (e *example) runTown(ctx context.Context) error {
 			return err
 		}
 		now := e.Observer.Now()
-		e.town.Wake(desksWithWork(&state.Queue, now), now)
+		e.town.Wake(&state.Queue, now)
 		if err := e.town.Play(ctx, liveOffice{e.Observer.Client(), state}, now); err != nil {
 			return err
 		}
@@ -300,36 +234,6 @@ type liveOffice struct {
 }
 
 func (o liveOffice) Queues() *queue.State { return &o.state.Queue }
-
-func desksWithWork(s *queue.State, now queue.Moment) (desks []plan.DeskID) {
-	for _, d := range s.Desks {
-		if _, waits := s.Next(d.ID, now); waits {
-			desks = append(desks, d.ID)
-		}
-	}
-	return desks
-}
-
-// nameComputers names each machine once the office has met it, and accepts that no package has set it up.
-func (e *example) nameComputers(ctx context.Context) error {
-	for id, name := range computerNames {
-		if err := e.Observer.Until(ctx, "the computer "+string(id), func(s *office.State) bool {
-			_, known := s.Machines.Machine(id)
-			return known
-		}); err != nil {
-			return err
-		}
-		if err := e.Observer.Do(ctx, machines.RenameMachine{Machine: id, Name: name.In(e.lang)}); err != nil {
-			return err
-		}
-		for _, risk := range []machines.NoticeKind{machines.NoAutostart, machines.MaySleep} {
-			if err := e.Observer.Do(ctx, machines.AcknowledgeNotice{Notice: machines.Notice{Kind: risk, Machine: id}}); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
 
 func (e *example) withLogs(err error) error {
 	return fmt.Errorf("%w\nWhat the programs said is in %s", err, filepath.Join(e.Dir, "*.log"))

@@ -32,7 +32,6 @@ func runHeadless(ctx context.Context, folder, lang string) error {
 		return err
 	}
 	defer e.Close()
-	e.keepDataInMemory()
 	if err := (&morning{example: e}).play(ctx); err != nil {
 		return e.withLogs(err)
 	}
@@ -105,9 +104,6 @@ func (m *morning) start(ctx context.Context) error {
 		if _, err := m.Window(w.app, w.machine, (*w.screen).Env(), sound.Env()); err != nil {
 			return err
 		}
-	}
-	if err := m.nameComputers(ctx); err != nil {
-		return err
 	}
 	return m.captureText(ctx, m.kiosk, "kiosk-start", "kiosk.question")
 }
@@ -196,6 +192,13 @@ func addressOn(paper string) (queue.Address, error) {
 func (m *morning) callNext(ctx context.Context) error {
 	if err := m.pressAndCapture(ctx, "F2", "desk-called", ticketIs(queue.Called)); err != nil {
 		return err
+	}
+	state, err := m.Observer.State(ctx)
+	if err != nil {
+		return err
+	}
+	if called, _ := state.Queue.InHand(visitorsDesk); called.ID != m.ticket.ID {
+		return fmt.Errorf("the desk has called %s, and not the kiosk's ticket %s", called.Number(), m.ticket.Number())
 	}
 	if err := m.hall.WaitStable(ctx, "hall-calling"); err != nil {
 		return err

@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/sys/windows"
 
+	"okienko/examples/morning/internal/panel"
 	"okienko/internal/sys/sleep"
 	"okienko/test/kit/lab"
 )
@@ -44,6 +45,11 @@ func systemScale() float64 {
 }
 
 func usersScreen(*lab.Lab) windowManager { return win32{} }
+
+// showFailure uses the system's own box, which also appears if a virus scanner has blocked the guide.
+func showFailure(_ context.Context, s panel.State) {
+	_, _ = windows.MessageBox(0, windows.StringToUTF16Ptr(s.Heading+"\n\n"+s.Text), windows.StringToUTF16Ptr(s.Title), windows.MB_ICONWARNING|windows.MB_SETFOREGROUND)
+}
 
 // win32 is the windowManager of Windows.
 type win32 struct{}

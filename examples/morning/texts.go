@@ -10,26 +10,24 @@ import (
 var (
 	guideTitle = plan.Names{PL: "Okienko – Co wypróbować", EN: "Okienko – What to try", UK: "Okienko – Що спробувати"}
 	preparing  = plan.Names{
-		PL: "Przygotowujemy przykładowy urząd i miesiąc jego pracy. Za pierwszym razem trwa to około minuty.",
-		EN: "Preparing an example office and a month of its work. The first time, this takes about a minute.",
-		UK: "Готуємо приклад установи та місяць її роботи. Першого разу це триває близько хвилини.",
-	}
-	tryHall = plan.Names{
-		PL: "1. Weź bilet w sprawie dowodu osobistego. Wydruk pojawi się tutaj; jego kod QR nie działa w telefonie.\n2. Kliknij okno stanowiska. Enter zaczyna pracę, a F2 wzywa następną osobę.",
-		EN: "1. Take a ticket for an identity card. Its paper appears here; a phone cannot open its code.\n2. Click the desk’s window. Enter signs in, and F2 calls the next person.",
-		UK: "1. Візьміть талон щодо посвідчення особи. Роздруківка з’явиться тут; її код на телефоні не працює.\n2. Клацніть вікно працівника. Enter починає роботу, а F2 викликає наступну особу.",
-	}
-	tryManagement = plan.Names{
-		PL: "F3 to kolejki i podpowiedź dla podatków, F4 statystyki, a F6 komputery.\nZmieniaj, co chcesz: następne uruchomienie zacznie od nowa.",
-		EN: "F3 has the queues and advice for taxes, F4 the statistics, and F6 the computers.\nChange what you like: the next start begins anew.",
-		UK: "F3 — черги й порада щодо податків, F4 — статистика, F6 — комп’ютери.\nЗмінюйте що завгодно: наступний запуск почне все спочатку.",
+		PL: "Otwieramy przykładowy urząd. To potrwa kilka sekund.",
+		EN: "The example office is opening. This takes a few seconds.",
+		UK: "Відкриваємо приклад установи. Це триватиме кілька секунд.",
 	}
 	hasFailed = plan.Names{
-		PL: "Przykład przestał działać. Zakończ go i uruchom ponownie.",
-		EN: "The example has stopped working. End it and start it again.",
-		UK: "Приклад перестав працювати. Завершіть його й запустіть знову.",
+		PL: "Przykład nie działa. Zamknij to okno i uruchom go ponownie. Oto przyczyna:",
+		EN: "The example has failed. Close this window and start it again. This is the cause:",
+		UK: "Приклад не працює. Закрийте це вікно й запустіть його знову. Ось причина:",
+	}
+	isOpenAlready = plan.Names{
+		PL: "Przykład jest już otwarty. Jego okna znajdziesz na pasku zadań.",
+		EN: "The example is open already. You will find its windows in the task bar.",
+		UK: "Приклад уже відкрито. Його вікна є на панелі завдань.",
 	}
 
+	goBack         = plan.Names{PL: "Wstecz", EN: "Back", UK: "Назад"}
+	goOn           = plan.Names{PL: "Następny krok", EN: "Next step", UK: "Наступний крок"}
+	closeWindow    = plan.Names{PL: "Zamknij", EN: "Close", UK: "Закрити"}
 	showHall       = plan.Names{PL: "Poczekalnia", EN: "Hall", UK: "Зала"}
 	showManagement = plan.Names{PL: "Zarządzanie", EN: "Management", UK: "Керування"}
 	showWeb        = plan.Names{PL: "Otwórz stronę dla mieszkańców", EN: "Open the residents’ web page", UK: "Відкрити сторінку для мешканців"}

@@ -9,20 +9,18 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/examples/morning/town"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/test/kit/virtual"
 )
 
 // Nobody answers for five minutes, since two members of three are off.
 func TestTheTownWaitsForTheOffice(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		file, err := town.OfficeFile()
+		s, err := town.Example()
 		if err != nil {
 			t.Fatal(err)
 		}
-		s, err := town.Example(file, virtual.Today, 0)
-		if err != nil {
-			t.Fatal(err)
-		}
+		s.First = calendar.DateOf(virtual.Today, s.Zone)
 		people := town.New(s)
 		defer people.Close()
 		o := clustertest.New(t, 3, s.Plan)

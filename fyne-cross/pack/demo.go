@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"path"
 	"path/filepath"
 	"slices"
@@ -30,13 +31,26 @@ func isOfDemo(app string) bool { return strings.HasPrefix(app, demoPrefix) }
 // demoFolder lies beside /usr/lib/okienko, where the other packages' scripts look for each other.
 const demoFolder = "/usr/lib/okienko-demo"
 
-// demoFiles returns the demo's programs and its menu entry.
+// demoPast returns the file of the demo's past month. It is the same on every platform, and is installed beside the programs.
+func (b *builder) demoPast() string { return filepath.Join(b.work, "past.gz") }
+
+// playDemoPast writes that file, if the demo is to be packed.
+func (b *builder) playDemoPast() error {
+	if !slices.ContainsFunc(b.products, product.Demo) {
+		return nil
+	}
+	fmt.Println("playing", b.demoPast())
+	return b.run([]string{"CGO_ENABLED=0"}, "go", "run", "-trimpath", "-buildvcs=false", "-tags", b.tags, "./examples/morning/playpast", b.demoPast())
+}
+
+// demoFiles returns the demo's programs, its past and its menu entry.
 func (b *builder) demoFiles(target platform) []file {
 	all := []file{
 		{path: "/usr/bin/okienko-demo", link: demoFolder + "/okienko-demo"},
 		{path: "/usr/share/doc/okienko-demo/copyright", link: demoFolder + "/NOTICES.txt"},
 		{path: "/usr/share/applications/" + demoProduct.ID + ".desktop", mode: 0o644, template: "program.desktop"},
 		{path: "/usr/share/icons/hicolor/256x256/apps/" + demoProduct.ID + ".png", mode: 0o644, from: demoProduct.Icon},
+		{path: path.Join(demoFolder, filepath.Base(b.demoPast())), mode: 0o644, from: b.demoPast()},
 	}
 	for _, program := range b.programs(target, demoPrograms) {
 		all = append(all, file{path: path.Join(demoFolder, filepath.Base(program)), mode: 0o755, from: program})

@@ -55,6 +55,9 @@ func (b *builder) packInstaller(target platform, p product, shipped string, sign
 	if err == nil {
 		err = copyFile(notices, filepath.Join(files, "licences.txt"))
 	}
+	if err == nil && p.Demo() {
+		err = copyFile(b.demoPast(), filepath.Join(files, filepath.Base(b.demoPast())))
+	}
 	if err == nil {
 		err = b.setFileDates(files)
 	}

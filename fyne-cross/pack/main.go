@@ -72,7 +72,7 @@ func (b *builder) packAll(platforms, roles string) error {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(os.MkdirAll(b.out, 0o755), handbook.Write(b.handbook(), b.build.String())); err != nil {
+	if err := errors.Join(os.MkdirAll(b.out, 0o755), handbook.Write(b.handbook(), b.build.String()), b.playDemoPast()); err != nil {
 		return err
 	}
 	for _, target := range chosen {

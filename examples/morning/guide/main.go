@@ -53,28 +53,35 @@ func content(s panel.State, end func()) fyne.CanvasObject {
 		if press == s.View {
 			b.Importance = widget.HighImportance
 		}
-		if press == panel.Switch && s.Switching {
+		if press == panel.Switch && s.Switching || press == panel.Back && s.Step == 1 || press == panel.Next && s.Step == s.Steps {
 			b.Disable()
 		}
 		return b
 	}
-	top := container.NewVBox()
-	bottom := container.NewVBox(&widget.Label{Text: s.News, Wrapping: fyne.TextWrapWord, TextStyle: fyne.TextStyle{Bold: true}})
-	if s.View != "" {
-		top.Add(container.NewGridWithColumns(2, button(s.Hall, panel.Hall), button(s.Management, panel.Management)))
+	top, bottom := container.NewVBox(), container.NewVBox(boldLabel(s.News))
+	if s.Offers == panel.Switch || s.IsOff {
 		bottom.Add(button(s.Switch, panel.Switch))
+	}
+	if s.Offers == panel.Web {
 		bottom.Add(widget.NewButton(s.Web, func() { browse(s.Address) }))
 	}
-	top.Add(&widget.Label{Text: s.Text, Wrapping: fyne.TextWrapWord})
-	if s.Preparing {
-		top.Add(&widget.ProgressBar{Max: 1, Value: s.Progress})
+	if s.View != "" {
+		top.Add(container.NewGridWithColumns(2, button(s.Hall, panel.Hall), button(s.Management, panel.Management)))
+		bottom.Add(container.NewGridWithColumns(2, button(s.Back, panel.Back), button(s.Next, panel.Next)))
+		s.Heading = fmt.Sprintf("%d/%d  %s", s.Step, s.Steps, s.Heading)
 	}
+	top.Add(boldLabel(s.Heading))
+	top.Add(&widget.Label{Text: s.Text, Wrapping: fyne.TextWrapWord})
 	bottom.Add(widget.NewButton(s.End, end))
 	all := container.NewBorder(top, bottom, nil, nil)
-	if s.Paper != "" {
+	if s.Paper != "" && s.View == panel.Hall {
 		all.Add(&canvas.Image{File: s.Paper, FillMode: canvas.ImageFillContain})
 	}
 	return container.NewVScroll(all) // or a text that is not wrapped yet would stretch the window
+}
+
+func boldLabel(text string) *widget.Label {
+	return &widget.Label{Text: text, Wrapping: fyne.TextWrapWord, TextStyle: fyne.TextStyle{Bold: true}}
 }
 
 func browse(address string) {

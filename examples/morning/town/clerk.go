@@ -2,7 +2,6 @@ package town
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"okienko/office/plan"
@@ -22,8 +21,11 @@ type clerk struct {
 
 var clerkNames = []string{"Ewa", "Marek", "Anna", "Piotr", "Zofia", "Adam", "Maria", "Jan", "Agata", "Tomasz", "Ola", "Paweł"}
 
-// simulatedSuffix stands after each name, so that nobody takes the figures for a real person's.
-var simulatedSuffix = plan.Names{PL: "(symulacja)", EN: "(simulated)", UK: "(симуляція)"}
+// One past serves all languages, so these read the same in each.
+const (
+	simulatedSuffix = " (demo)" // after each name, so that nobody takes the figures for a real person's
+	displayName     = "TV 1"    // the hall's display
+)
 
 // staffDesks sends a clerk to each desk. SpareDesk is the exception: in the past it is staffed only on Mondays, and
 // from the handover on only when the manager asks.
@@ -31,11 +33,11 @@ func (t *Town) staffDesks(day queue.OpenDay) {
 	t.clerks = nil
 	for i, desk := range t.Plan.Desks {
 		c := &clerk{
-			desk: desk, name: clerkNames[i%len(clerkNames)] + " " + simulatedSuffix.In(t.Lang), pace: 0.8 + 0.06*float64(i%5),
+			desk: desk, name: clerkNames[i%len(clerkNames)] + simulatedSuffix, pace: 0.8 + 0.06*float64(i%5),
 			lunch: day.Opens.Add(3*time.Hour + time.Duration(i%4)*30*time.Minute), leaves: day.Closes,
 		}
 		if desk.ID == t.Visitor && day.Closes > t.Handover {
-			c.leaves = t.Handover.Add(-rushDuration)
+			c.leaves = t.Handover.Add(-leavingLead)
 		}
 		switch {
 		case desk.ID == SpareDesk && day.Closes > t.Handover:
@@ -74,10 +76,13 @@ func (t *Town) onTicketIssued(ticket queue.TicketID, service plan.ServiceID) {
 	t.wake(func(d plan.Desk) bool { return d.Offers(service) })
 }
 
-// Wake lets the idle clerks at these desks call. It is for tickets that the town does not know of.
-func (t *Town) Wake(desks []plan.DeskID, now queue.Moment) {
+// Wake lets the idle clerks call for whom somebody waits. It is for tickets that the town does not know of.
+func (t *Town) Wake(q *queue.State, now queue.Moment) {
 	t.now = now
-	t.wake(func(d plan.Desk) bool { return slices.Contains(desks, d.ID) })
+	t.wake(func(d plan.Desk) bool {
+		_, waits := q.Next(d.ID, now)
+		return waits
+	})
 }
 
 func (t *Town) wake(selects func(plan.Desk) bool) {
@@ -110,7 +115,7 @@ func (c *clerk) work() {
 }
 
 // handsOver reports whether the clerk leaves this desk to the person at the keyboard.
-func (c *clerk) handsOver() bool { return c.leaves == c.Handover.Add(-rushDuration) }
+func (c *clerk) handsOver() bool { return c.leaves == c.Handover.Add(-leavingLead) }
 
 func (c *clerk) takeLunch() bool {
 	const minutes = 20
@@ -125,6 +130,9 @@ func (c *clerk) takeLunch() bool {
 
 // call serves the next resident, or waits for one. It reports whether the shift goes on.
 func (c *clerk) call() bool {
+	if c.holdsBack() {
+		return c.waitIdle()
+	}
 	a, called := c.do(queue.CallNext{Desk: c.desk.ID})
 	switch {
 	case called:
@@ -138,6 +146,10 @@ func (c *clerk) call() bool {
 	case c.now >= c.leaves:
 		return false
 	}
+	return c.waitIdle()
+}
+
+func (c *clerk) waitIdle() bool {
 	c.idle = true
 	defer func() { c.idle = false }()
 	return c.sleepUntil(min(c.lunch, c.leaves))
@@ -145,8 +157,8 @@ func (c *clerk) call() bool {
 
 // reportShown reports a past call as the hall's display would. Now and then its voice fails.
 func (t *Town) reportShown(call queue.TicketCalled) {
-	if t.Display != "" && t.now < t.Handover {
-		t.do(queue.CallShown{Call: call.Call, Display: t.Display, Sounded: true, Spoken: !t.oneIn(60)})
+	if t.now < t.Handover {
+		t.do(queue.CallShown{Call: call.Call, Display: displayName, Sounded: true, Spoken: !t.oneIn(60)})
 	}
 }
 

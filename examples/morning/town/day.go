@@ -4,21 +4,14 @@ import (
 	"time"
 
 	"okienko/office/calendar"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// firstMorning returns a time well into the morning of the first business day that is not before from.
-func firstMorning(p *plan.Plan, zone *time.Location, from calendar.Date) queue.Moment {
-	for date := from; ; date = date.AddDays(1) {
-		if day, open := queue.PlannedDay(p, date, zone); open {
-			return day.Opens.Add(105 * time.Minute)
-		}
-	}
-}
+// Founded returns when the town's office begins.
+func (s Settings) Founded() queue.Moment { return night(s.First, s.Zone) }
 
-// Night returns a time before a date's business.
-func Night(d calendar.Date, zone *time.Location) queue.Moment {
+// night returns a time before a date's business.
+func night(d calendar.Date, zone *time.Location) queue.Moment {
 	return queue.At(time.Date(d.Year, d.Month, d.Day, 4, 0, 0, 0, zone))
 }
 
@@ -28,8 +21,7 @@ const (
 	afterClosing  = 90 * time.Minute
 )
 
-// runDays opens and closes one business day after another. The leader would do that too, but not in step with a clock
-// that leaps.
+// runDays opens and closes one business day after another. The past has no leader to do that.
 func (s *script) runDays() {
 	firstUnbooked := s.First // the first date without bookings
 	for date := s.First; ; date = date.AddDays(1) {
@@ -48,7 +40,7 @@ func (s *script) runDays() {
 		s.staffDesks(day)
 		s.start(day.Opens, func(s *script) { s.runResidents(day) })
 		if day.Opens < s.Handover && s.Handover < day.Closes {
-			s.start(s.Handover.Add(-rushDuration), func(s *script) { s.rush() })
+			s.start(s.Handover.Add(quietDuration), func(s *script) { s.enliven() })
 			s.start(s.Handover.Add(-crowdLead), func(s *script) { s.crowd() })
 		}
 		if !s.sleepUntil(day.Closes.Add(afterClosing)) {

@@ -3,9 +3,11 @@ package town
 import (
 	"bytes"
 	"errors"
+	"slices"
 	"time"
 
 	"okienko/examples/lesznowola"
+	"okienko/examples/lesznowola/screens"
 	"okienko/internal/machine/config"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -23,39 +25,36 @@ const (
 // VisitorsDesk is the desk that is left to the person at the keyboard.
 const VisitorsDesk plan.DeskID = "desk-3"
 
-// PastDays is how many business days the example has behind it. A rehearsal reads twenty.
-const PastDays = 22
+// The example always shows this morning, so that no date decides what happens in it. It is the last of a month without
+// holidays: the statistics open on a full month, and a rehearsal finds its twenty days.
+var (
+	firstDate   = calendar.Date{Year: 2026, Month: time.September, Day: 1}
+	morningDate = calendar.Date{Year: 2026, Month: time.September, Day: 30}
+)
 
-// OfficeFile returns the example's office file. BusyService can be booked on every day in it, so that
-// the kiosk has a time to offer whenever the example starts.
-func OfficeFile() ([]byte, error) {
+// officeName is the office's name in the example. It stands on screens, tickets and reports.
+var officeName = plan.Names{PL: "Urząd Gminy (dane zmyślone)", EN: "Town hall (invented data)", UK: "Адміністрація (вигадані дані)"}
+
+// Example returns the settings of the example. BusyService can be booked on every day, so that the kiosk
+// has a time to offer.
+func Example() (Settings, error) {
 	const (
 		someDays = `{mon: "14:00-17:00", tue: "09:00-13:00", thu: "09:00-13:00"}`
 		everyDay = `{mon: "10:00-17:00", tue: "09:00-15:00", wed: "09:00-15:00", thu: "09:00-15:00", fri: "09:00-15:00"}`
 	)
 	if !bytes.Contains(lesznowola.Office, []byte(someDays)) {
-		return nil, errors.New("the example office has other hours for appointments about taxes than the town expects")
+		return Settings{}, errors.New("the example office has other hours for appointments about taxes than the town expects")
 	}
-	return bytes.Replace(lesznowola.Office, []byte(someDays), []byte(everyDay), 1), nil
-}
-
-// Example returns the settings for an office file that is started at some time: its next morning, with
-// so many business days behind it.
-func Example(file []byte, started time.Time, pastDays int) (Settings, error) {
+	file := bytes.Replace(slices.Concat(lesznowola.Office, screens.Units), []byte(someDays), []byte(everyDay), 1)
 	p, err := config.ReadOfficeText("office.yaml", file)
 	if err != nil {
 		return Settings{}, err
 	}
+	p.Name = officeName
 	zone, err := time.LoadLocation(p.Zone)
 	if err != nil {
 		return Settings{}, err
 	}
-	s := Settings{Plan: p, Zone: zone, Seed: 1, Visitor: VisitorsDesk, Handover: firstMorning(&p, zone, calendar.DateOf(started, zone))}
-	for s.First = calendar.DateOf(s.Handover.Time(), zone); pastDays > 0; {
-		s.First = s.First.AddDays(-1)
-		if _, open := queue.PlannedDay(&p, s.First, zone); open {
-			pastDays--
-		}
-	}
-	return s, nil
+	day, _ := queue.PlannedDay(&p, morningDate, zone)
+	return Settings{Plan: p, Zone: zone, First: firstDate, Seed: 1, Visitor: VisitorsDesk, Handover: day.Opens.Add(105 * time.Minute)}, nil
 }

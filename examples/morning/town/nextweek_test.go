@@ -9,49 +9,27 @@ import (
 	"okienko/examples/morning/town"
 	"okienko/office/calendar"
 	"okienko/office/figures"
-	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/staffing"
 	"okienko/test/kit/quirksim"
 	"okienko/test/kit/suite"
 )
 
-// exampleMonth returns a request with the past of the example, as it is when started on a date.
-func exampleMonth(t *testing.T, started time.Time) staffing.Request {
-	file, err := town.OfficeFile()
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := town.Example(file, started, town.PastDays)
-	if err != nil {
-		t.Fatal(err)
-	}
-	r := &rules{town: town.New(s), accepted: map[string]int{}}
-	defer r.town.Close()
-	if r.Rules, err = town.NewRules(s); err != nil {
-		t.Fatal(err)
-	}
-	q := staffing.Request{Plan: &s.Plan, Zone: s.Zone, First: staffing.NextMonday(calendar.DateOf(started, s.Zone))}
-	for date := s.First; len(q.Past) < town.PastDays; date = date.AddDays(1) {
-		if r.play(t, town.Night(date.AddDays(1), s.Zone)); r.Queue.Day.Date == date.String() {
-			day := history.Of(r.Queue.Today())
-			day.Attended = slices.Clone(day.Attended)
-			q.Past = append(q.Past, day)
-		}
-	}
-	return q
+// exampleMonth returns a request for the week after the example's morning.
+func exampleMonth(t *testing.T) staffing.Request {
+	s, past := examplePast(t)
+	return staffing.Request{Plan: &s.Plan, Zone: s.Zone, First: staffing.NextMonday(calendar.DateOf(s.Handover.Time(), s.Zone)), Past: daysOf(t, past)}
 }
 
-// Its next week has a holiday, and two days that follow one.
 func TestTheExamplesNextWeekAgreesWithItsStatistics(t *testing.T) {
 	suite.Long(t)
 	t.Parallel()
-	q := exampleMonth(t, time.Date(2026, time.December, 29, 12, 0, 0, 0, time.UTC))
+	q := exampleMonth(t)
 	w := checkWeek(t, q)
 	if w.Open.Desk != town.SpareDesk || w.Spare.Department == "" {
 		t.Errorf("got %+v to open and %+v to spare, want %s and some desk", w.Open, w.Spare, town.SpareDesk)
 	}
-	q.First = q.First.AddDays(7)
+	q.First = calendar.Date{Year: 2026, Month: time.November, Day: 9} // a week with a holiday
 	checkWeek(t, q)
 }
 

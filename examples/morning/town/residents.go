@@ -86,6 +86,9 @@ func (t *Town) toldWait(service plan.ServiceID, class queue.Class) *queue.Range 
 func (t *Town) walkIn(service plan.ServiceID) { t.takeTicket(service, t.oneIn(2)) }
 
 func (t *Town) takeTicket(service plan.ServiceID, patient bool) {
+	if t.isReserved(service, t.now) {
+		return
+	}
 	c := queue.IssueTicket{
 		Ticket: t.newTicket(), Service: service, Class: queue.Ordinary, Source: queue.FromKiosk, Lang: t.language(), Place: t.kiosk(), NoPaper: true,
 	}
@@ -105,27 +108,18 @@ func (t *Town) takeTicket(service plan.ServiceID, patient bool) {
 
 // Around the handover the town is livelier than a real one, where minutes pass without a call.
 const (
-	rushDuration   = 4 * time.Minute  // before it, people come for the visitor's desk, whose clerk calls no more
+	leavingLead    = 4 * time.Minute  // before it, the clerk at the visitor's desk calls no more
 	quietDuration  = 25 * time.Second // after it, the hall is left to the visitor's first call
 	livelyDuration = 10 * time.Minute // after it, visits are short, and idle clerks get somebody to call
 )
 
-// rush brings people for the visitor's desk just before the handover, and then keeps idle clerks busy for a while.
-func (s *script) rush() {
-	const people = 2
-	desk, _ := s.Plan.Desk(s.Visitor)
-	for i := range people {
-		s.walkIn(desk.Services[i%len(desk.Services)])
-		if !s.sleepUntil(s.now.Add(rushDuration / people)) {
-			return
+// enliven keeps idle clerks busy for a while.
+func (s *script) enliven() {
+	for goOn := true; goOn && s.now < s.Handover.Add(livelyDuration); goOn = s.sleepAbout(0.6) {
+		if idle := slices.DeleteFunc(slices.Clone(s.clerks), func(c *clerk) bool { return !c.idle }); len(idle) > 0 {
+			services := idle[s.rand.IntN(len(idle))].desk.Services
+			s.walkIn(services[s.rand.IntN(len(services))])
 		}
-	}
-	for goOn := s.sleepUntil(s.Handover.Add(quietDuration)); goOn && s.now < s.Handover.Add(livelyDuration); goOn = s.sleepAbout(0.6) {
-		target := desk
-		if idle := slices.DeleteFunc(slices.Clone(s.clerks), func(c *clerk) bool { return !c.idle }); len(idle) > 0 && !s.oneIn(4) {
-			target = idle[s.rand.IntN(len(idle))].desk
-		}
-		s.walkIn(target.Services[s.rand.IntN(len(target.Services))])
 	}
 }
 
@@ -153,15 +147,17 @@ func (s *script) crowd() {
 // daysBookedAhead is how many days before their visit people book.
 const daysBookedAhead = 7
 
-// bookFor books some of a day's appointments by telephone, and the next two after the handover.
+// bookFor books some of a day's appointments by telephone.
 func (t *Town) bookFor(date calendar.Date) {
 	const slotsPerBooking = 4
+	if last := t.handoverDate(); t.First.Before(last) && !date.Before(last) {
+		return // the town of the past ends before, so nobody would come
+	}
 	for _, offer := range t.Plan.Appointments {
 		from, to, open := t.Plan.BookableHours(offer, offer.Services[0], date).On(date, t.Zone)
 		slot := time.Duration(offer.Minutes) * time.Minute
 		for at := queue.At(from); open && at.Add(slot) <= queue.At(to); at = at.Add(slot) {
-			isForVisitor := slices.Contains(offer.Desks, t.Visitor) && at > t.Handover && at <= t.Handover.Add(2*slot)
-			if isForVisitor || t.oneIn(slotsPerBooking) {
+			if !t.isReserved(offer.Services[0], at) && t.oneIn(slotsPerBooking) {
 				t.book(offer.Services[t.rand.IntN(len(offer.Services))], at)
 			}
 		}

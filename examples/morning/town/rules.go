@@ -2,6 +2,7 @@ package town
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"okienko/office"
@@ -13,25 +14,42 @@ import (
 type Rules struct {
 	*office.State
 	Now queue.Moment // the time that commands get
-	seq uint64
+
+	client string
+	seq    uint64
 }
 
-// NewRules returns a town's office on the night before its first day.
-func NewRules(s Settings) (*Rules, error) {
-	r := &Rules{State: office.New(), Now: Night(s.First, s.Zone)}
-	r.Machines.Level = office.Level
-	for _, c := range []office.Command{queue.AdoptPlan{Plan: s.Plan}, booking.SetZone{Zone: booking.ZoneOf(s.Zone, r.Now)}} {
-		if a, _ := r.Do(context.Background(), c); a.Refusal != nil {
-			return nil, fmt.Errorf("%s: %w", c.Kind(), a.Refusal)
-		}
-	}
-	return r, nil
+// newRules returns a town's office on the night before its first day.
+func newRules(s Settings) (*Rules, error) {
+	r := &Rules{State: office.New(), Now: s.Founded(), client: "past"}
+	r.Machines.Office, r.Machines.Level = "example", office.Level // only a founded office keeps its days
+	return r, errors.Join(r.Accept(queue.AdoptPlan{Plan: s.Plan}), r.Accept(booking.SetZone{Zone: booking.ZoneOf(s.Zone, r.Now)}))
 }
+
+// Accept applies a command, and treats a refusal as an error.
+func (r *Rules) Accept(c office.Command) error {
+	if a, _ := r.Do(context.Background(), c); a.Refusal != nil {
+		return fmt.Errorf("%s: %w", c.Kind(), a.Refusal)
+	}
+	return nil
+}
+
+// Play lets a town live until some time, by a clock that leaps from one event to the next.
+func (r *Rules) Play(t *Town, until queue.Moment) {
+	for t.Next() <= until {
+		r.Now = max(r.Now, t.Next())
+		_ = t.Play(context.Background(), r, r.Now) // the rules always answer
+	}
+	r.Now = until
+}
+
+// origin is the computer from which the town's commands come in the running example.
+const origin = "observer"
 
 // Do applies a command. It never fails.
 func (r *Rules) Do(_ context.Context, c office.Command) (office.Answer, error) {
 	r.seq++
-	return r.Apply(office.Envelope{At: r.Now, Origin: "town", Client: "town", Seq: r.seq, Level: office.Level, Command: c}).Answer, nil
+	return r.Apply(office.Envelope{At: r.Now, Origin: origin, Client: r.client, Seq: r.seq, Level: office.Level, Command: c}).Answer, nil
 }
 
 // Queues returns the queues as they are now.

@@ -29,14 +29,10 @@ type Office interface {
 type Settings struct {
 	Plan  plan.Plan
 	Zone  *time.Location
-	Lang  string        // of the clerks' names
 	First calendar.Date // the first day to play
 	Seed  uint64
 
-	Display string // the hall's. Until Handover the town reports for it which calls it showed.
-
-	// Visitor is the desk that its clerk leaves at Handover, to the person at the keyboard. A few
-	// people wait for it then, and appointments are due.
+	// Visitor is the desk that its clerk leaves at Handover, to the person at the keyboard.
 	Visitor  plan.DeskID
 	Handover queue.Moment
 }

@@ -1,158 +1,224 @@
 package town_test
 
 import (
-	"context"
 	"fmt"
+	"path/filepath"
+	"reflect"
+	"sync"
 	"testing"
 	"time"
 
+	"okienko/apps/kiosk/flow"
 	"okienko/examples/morning/town"
-	"okienko/office"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/screen"
 	"okienko/office/advice"
-	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/forecast"
+	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/test/kit/suite"
 )
 
 const visitor = town.VisitorsDesk
 
-// rules is an office in memory that counts its commands.
-type rules struct {
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+var playedPast = sync.OnceValues(func() (town.Past, error) {
+	s, err := town.Example()
+	if err != nil {
+		return town.Past{}, err
+	}
+	return town.PlayPast(s)
+})
+
+func examplePast(t *testing.T) (town.Settings, town.Past) {
+	s, err := town.Example()
+	must(t, err)
+	past, err := playedPast()
+	must(t, err)
+	return s, past
+}
+
+func daysOf(t *testing.T, past town.Past) (days []history.Day) {
+	for _, file := range past.Days {
+		day, err := history.Decode(file)
+		must(t, err)
+		days = append(days, day)
+	}
+	return days
+}
+
+// morning is the example's only start: the office at the handover, after its whole past.
+type morning struct {
 	*town.Rules
-	town     *town.Town
-	accepted map[string]int
+	town *town.Town
+	t    *testing.T
 }
 
-func (r *rules) Do(ctx context.Context, c office.Command) (office.Answer, error) {
-	a, err := r.Rules.Do(ctx, c)
-	if a.Refusal == nil {
-		r.accepted[c.Kind()]++
+func newMorning(t *testing.T) morning {
+	s, past := examplePast(t)
+	rules, people, err := past.Morning(s)
+	must(t, err)
+	t.Cleanup(people.Close)
+	return morning{rules, people, t}
+}
+
+// live lets the town go on as it does in the running example.
+func (m morning) live(d time.Duration) {
+	for end := m.Now.Add(d); m.Now < end; {
+		m.town.Wake(&m.Queue, m.Now)
+		m.Play(m.town, m.Now.Add(5*time.Second))
 	}
-	return a, err
 }
 
-func (r *rules) must(t *testing.T, c office.Command) {
-	t.Helper()
-	if a, _ := r.Do(t.Context(), c); a.Refusal != nil {
-		t.Fatalf("%s: %v", c.Kind(), a.Refusal)
+func (m morning) take(service plan.ServiceID) queue.TicketID {
+	id := queue.TicketID(fmt.Sprintf("%032x", len(m.Queue.Tickets)))
+	must(m.t, m.Accept(queue.IssueTicket{Ticket: id, Service: service, Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "en", Place: "entrance"}))
+	return id
+}
+
+func (m morning) signIn() { must(m.t, m.Accept(queue.TakeDesk{Desk: visitor, Clerk: "You"})) }
+
+func (m morning) expectCall(want queue.TicketID) {
+	m.t.Helper()
+	must(m.t, m.Accept(queue.CallNext{Desk: visitor}))
+	if got, _ := m.Queue.InHand(visitor); got.ID != want {
+		m.t.Errorf("after %v F2 calls %s, want the visitor's ticket", m.Now.Since(m.town.Handover), got.Number())
 	}
 }
 
-// play lets the town live for a while.
-func (r *rules) play(t *testing.T, until queue.Moment) {
-	t.Helper()
-	for r.town.Next() <= until {
-		r.Now = max(r.Now, r.town.Next())
-		if err := r.town.Play(t.Context(), r, r.Now); err != nil {
-			t.Fatal(err)
+// kioskScreen returns what the kiosk shows after a touch on a service's tile.
+func (m morning) kioskScreen(lang string, id plan.ServiceID) screen.Screen {
+	cfg := flow.Config{Kiosk: "entrance", W: 1080, H: 1920, DiagonalInch: 21.5, MountMM: 800, DistanceMM: 600}
+	for _, l := range i18n.LanguagesFrom(lang) {
+		cfg.Languages = append(cfg.Languages, flow.Language(l))
+	}
+	kiosk, _ := flow.Update(flow.New(cfg), feed.Contact{Current: true})
+	kiosk, _ = flow.Update(kiosk, feed.News{State: m.State, Now: m.Now, Jump: true})
+	service, _ := m.Queue.Plan.Service(id)
+	for _, item := range kiosk.Screen().Items {
+		if item.Label.Words == service.Name.In(lang) {
+			kiosk, _ = flow.Update(kiosk, flow.Touched{ID: item.ID, Now: m.Now})
 		}
 	}
-	r.Now = until
+	return kiosk.Screen()
 }
 
-// firstMorning returns the example office at the handover, for a start on the given date.
-func firstMorning(t *testing.T, started calendar.Date, daysBefore int) *rules {
-	file, err := town.OfficeFile()
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := town.Example(file, time.Date(started.Year, started.Month, started.Day, 12, 0, 0, 0, time.UTC), daysBefore)
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.Display = "hall"
-	r := &rules{town: town.New(s), accepted: map[string]int{}}
-	t.Cleanup(r.town.Close)
-	if r.Rules, err = town.NewRules(s); err != nil {
-		t.Fatal(err)
-	}
-	r.play(t, s.Handover)
-	return r
-}
-
-// The dates have every weekday, Christmas, a new year, and a change of the clocks.
-func TestEveryStartFindsAMorningInProgress(t *testing.T) {
-	starts := []calendar.Date{{Year: 2027, Month: time.March, Day: 28}}
-	for day := range suite.Count(2, 21) {
-		starts = append(starts, calendar.Date{Year: 2026, Month: time.December, Day: 18}.AddDays(day))
-	}
-	for _, started := range starts {
-		r := firstMorning(t, started, 0)
-		q, due := &r.Queue, 0
-		for _, d := range q.Desks {
-			if d.Open() == (d.ID == visitor || d.ID == town.SpareDesk) {
-				t.Errorf("%v: %s has the clerk %q", started, d.ID, d.Clerk)
+// Without a screen the town holds still, and only the computer's speed decides when a scene comes. The example gives up
+// after half an hour.
+func TestTheScenesHoldHoweverLateTheyCome(t *testing.T) {
+	m := newMorning(t)
+	m.signIn()
+	m.expectCall(m.take("identity-card"))
+	for minute := range 30 {
+		m.Now = m.town.Handover.Add(time.Duration(minute) * time.Minute)
+		must(t, m.Accept(queue.PassTime{}))
+		if got := (advice.Advisor{}).Choose(advice.Options(&m.Queue, m.Now), m.Now).Advice; got.Desk != town.SpareDesk {
+			t.Errorf("minute %d: got advice for %q, want the busy department's spare desk", minute, got.Desk)
+		}
+		lang := i18n.Codes()[minute%len(i18n.Codes())]
+		for service, want := range map[plan.ServiceID]string{"identity-card": "take", "file-letter": "take", town.BusyService: "come-back"} {
+			if _, offered := m.kioskScreen(lang, service).Item(want); !offered {
+				t.Errorf("minute %d, %s: the kiosk does not offer %q for %s", minute, lang, want, service)
 			}
 		}
-		for _, b := range r.Bookings.On(r.Bookings.Zone.Date(r.Now)) {
-			if b.At > r.Now && b.At <= r.Now.Add(30*time.Minute) {
-				due++
+	}
+}
+
+func TestF2CallsEachOfTheVisitorsTickets(t *testing.T) {
+	for _, pause := range []time.Duration{10 * time.Second, 2 * time.Minute, 15 * time.Minute} {
+		m := newMorning(t)
+		for i, service := range []plan.ServiceID{"identity-card", "residence", "identity-card"} {
+			m.live(pause)
+			ticket := m.take(service)
+			if m.live(pause); i == 0 {
+				m.signIn()
+			}
+			m.expectCall(ticket)
+			must(t, m.Accept(queue.FinishServing{Desk: visitor, Outcome: queue.CouldBeDone}))
+		}
+	}
+}
+
+func TestTheMorningIsInProgress(t *testing.T) {
+	m := newMorning(t)
+	for _, d := range m.Queue.Desks {
+		if d.Open() == (d.ID == visitor || d.ID == town.SpareDesk) {
+			t.Errorf("%s has the clerk %q", d.ID, d.Clerk)
+		}
+	}
+	if came := len(m.Queue.Tickets); came < 30 {
+		t.Errorf("%d people have come, want at least 30", came)
+	}
+	calls := m.Queue.LastCall
+	if m.live(5 * time.Minute); m.Queue.LastCall < calls+6 {
+		t.Errorf("%d calls in the first five minutes, want at least 6", m.Queue.LastCall-calls)
+	}
+}
+
+func TestThePastFillsTheMorningsMonth(t *testing.T) {
+	s, past := examplePast(t)
+	days, today := daysOf(t, past), calendar.DateOf(s.Handover.Time(), s.Zone)
+	if len(days) < 20 || s.First.Month != today.Month || s.First.Day != 1 || today.AddDays(1).Day != 1 {
+		t.Errorf("%d days lie between %v and %v, want a whole month with at least 20", len(days), s.First, today)
+	}
+	var came, served, booked int
+	for _, day := range days {
+		for _, ticket := range day.Tickets {
+			if came++; ticket.Phase == queue.Finished {
+				served++
+			}
+			if ticket.Booked != 0 {
+				booked++
 			}
 		}
-		if due < 2 || len(q.Today().Tickets) < 30 {
-			t.Errorf("%v: %d appointments are due, and %d people have come, want at least 2 and 30", started, due, len(q.Today().Tickets))
-		}
-		f := forecast.Of(q, r.Now)
-		if busy, _ := f.Service(town.BusyService); busy.Ordinary.From < 35 {
-			t.Errorf("%v: the busy department's wait is only %v, want at least 35 minutes", started, busy.Ordinary.Range)
-		}
-		if got := (advice.Advisor{}).Choose(advice.Options(q, r.Now), r.Now).Advice; got.Desk != town.SpareDesk {
-			t.Errorf("%v: got the advice %+v, want the busy department's spare desk", started, got)
-		}
-		r.must(t, queue.TakeDesk{Desk: visitor, Clerk: "You"})
-		r.must(t, queue.CallNext{Desk: visitor})
-		calls := q.LastCall
-		if r.play(t, r.Now.Add(5*time.Minute)); q.LastCall < calls+6 {
-			t.Errorf("%v: %d calls in the first five minutes, want at least 6", started, q.LastCall-calls)
-		}
+	}
+	if came < 150*len(days) || served < came*93/100 || served == came || booked == 0 {
+		t.Errorf("%d came, %d of them booked, and %d were served; want 150 a day, some booked, and nearly all served", came, booked, served)
 	}
 }
 
-func TestNearlyEverybodyIsServed(t *testing.T) {
-	did := firstMorning(t, calendar.Date{Year: 2027, Month: time.February, Day: 10}, 6).accepted
-	came, served := did[queue.IssueTicket{}.Kind()]+did[booking.Arrive{}.Kind()], did[queue.FinishServing{}.Kind()]
-	if days := did[queue.CloseDay{}.Kind()]; days != 6 || came < 150*days || served < came*93/100 {
-		t.Errorf("in %d days %d came, and %d were served, want 6 days, 150 people a day and 93%% served", days, came, served)
-	}
-	if did[queue.ReportAbsent{}.Kind()] == 0 || did[booking.Arrive{}.Kind()] == 0 || did[queue.EndBreak{}.Kind()] == 0 {
-		t.Errorf("the month lacks no-shows, appointments or breaks: %v", did)
-	}
-	if shown, called := did[queue.CallShown{}.Kind()], did[queue.CallNext{}.Kind()]; shown < called-1 {
-		t.Errorf("the display showed %d of %d calls", shown, called)
+func TestASavedPastIsTheSameAsOneThatIsPlayedAgain(t *testing.T) {
+	s, err := town.Example()
+	must(t, err)
+	s.First = calendar.DateOf(s.Handover.Time(), s.Zone).AddDays(-1)
+	file := filepath.Join(t.TempDir(), "past.gz")
+	first, err := town.PlayPast(s)
+	must(t, err)
+	must(t, first.Save(file))
+	saved, err := town.LoadPast(file)
+	must(t, err)
+	if again, err := town.PlayPast(s); len(saved.Days) != 1 || !reflect.DeepEqual(saved, again) {
+		t.Errorf("the pasts have %d and %d days, want one equal day: %v", len(saved.Days), len(again.Days), err)
 	}
 }
 
-func TestColleaguesServeTheVisitorsTicketsAndLeaveTheirDeskAlone(t *testing.T) {
-	r := firstMorning(t, calendar.Date{Year: 2027, Month: time.February, Day: 10}, 0)
-	r.must(t, queue.TakeDesk{Desk: visitor, Clerk: "You"})
-	ticket := queue.TicketID(fmt.Sprintf("%032x", 1))
-	r.must(t, queue.IssueTicket{Ticket: ticket, Service: "road-damage", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "en", Place: "entrance"})
-	r.town.Wake([]plan.DeskID{"desk-11"}, r.Now)
-	r.play(t, r.Now.Add(90*time.Minute))
-	if got, _ := r.Queue.Ticket(ticket); got.Phase != queue.Finished {
-		t.Errorf("the ticket is %s, want finished", got.Phase)
+func TestColleaguesServeWhatTheVisitorDoesNotCall(t *testing.T) {
+	m := newMorning(t)
+	m.signIn()
+	tickets := []queue.TicketID{m.take("road-damage"), m.take("identity-card")}
+	m.live(90 * time.Minute)
+	for _, id := range tickets {
+		if got, _ := m.Queue.Ticket(id); got.Phase != queue.Finished {
+			t.Errorf("%s is %s, want finished", got.Number(), got.Phase)
+		}
 	}
-	if d, _ := r.Queue.Desk(visitor); d.Clerk != "You" || d.Ticket != "" {
+	if d, _ := m.Queue.Desk(visitor); d.Clerk != "You" || d.Ticket != "" {
 		t.Errorf("the visitor's desk is %+v, want the clerk You and no ticket", d)
 	}
 }
 
 func TestTheSpareDeskOpensWhenItIsAsked(t *testing.T) {
-	r := firstMorning(t, calendar.Date{Year: 2027, Month: time.February, Day: 8}, 0)
-	r.must(t, queue.AskDesk{Desk: town.SpareDesk})
-	r.play(t, r.Now.Add(2*time.Minute))
-	if d, _ := r.Queue.Desk(town.SpareDesk); !d.Open() || d.Ticket == "" {
+	m := newMorning(t)
+	must(t, m.Accept(queue.AskDesk{Desk: town.SpareDesk}))
+	m.live(2 * time.Minute)
+	if d, _ := m.Queue.Desk(town.SpareDesk); !d.Open() || d.Ticket == "" {
 		t.Errorf("the spare desk is %+v, want it open, with a ticket", d)
-	}
-}
-
-func TestTheExampleCountsBusinessDaysBack(t *testing.T) {
-	file, _ := town.OfficeFile()
-	s, err := town.Example(file, time.Date(2027, time.January, 2, 23, 30, 0, 0, time.UTC), town.PastDays)
-	if want := (calendar.Date{Year: 2026, Month: time.November, Day: 30}); err != nil || s.First != want {
-		t.Errorf("the past begins on %v, want %v: %v", s.First, want, err)
 	}
 }

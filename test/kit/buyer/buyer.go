@@ -41,11 +41,12 @@ type step struct {
 
 var opened = step{"1-open", guide, "Weź bilet", false, ""}
 
-// Waits returns when all windows are open.
+// Waits returns when the hall's windows are open.
 func (b Buyer) Waits(ctx context.Context) error { return b.take(ctx, opened) }
 
-// Tries does what the guide suggests, and leaves the leading computer switched off.
+// Tries takes and calls a ticket, turns the guide's pages, and leaves the leading computer switched off.
 func (b Buyer) Tries(ctx context.Context) error {
+	const next = "Następny krok"
 	for _, s := range []step{
 		opened,
 		{"2-kiosk", kiosk, "Dowód", true, ""},
@@ -53,10 +54,13 @@ func (b Buyer) Tries(ctx context.Context) error {
 		{"4-paper", guide, "Dowód osobisty", false, ""},
 		{"5-desk", desk, label.Start(2, "desk.title_sign_in"), true, "Return"},
 		{"6-ready", desk, label.Start(1, "desk.do.next"), false, "F2"},
-		{"7-called", guide, "Zarządzanie", true, ""},
-		{"8-management", sidebar, label.Of("frame.history"), false, ""},
-		{"9-switch", guide, "Wyłącz komputer", true, ""},
-		{"10-off", guide, "zasilanie", false, ""},
+		{"7-called", guide, next, true, ""},
+		{"8-by-ear", guide, "bez patrzenia", false, ""},
+		{"8-by-ear", guide, next, true, ""},
+		{"9-management", sidebar, label.Of("frame.history"), false, ""},
+		{"9-management", guide, next, true, ""},
+		{"10-switch", guide, "Wyłącz komputer", true, ""},
+		{"11-off", guide, "Włącz go ponownie", false, ""},
 	} {
 		if err := b.take(ctx, s); err != nil {
 			return err
@@ -67,7 +71,7 @@ func (b Buyer) Tries(ctx context.Context) error {
 
 // Ends presses the guide's last button.
 func (b Buyer) Ends(ctx context.Context) error {
-	return b.take(ctx, step{"11-end", guide, "Zakończ przykład", true, ""})
+	return b.take(ctx, step{"12-end", guide, "Zakończ przykład", true, ""})
 }
 
 // zoom makes the small windows' letters large enough for OCR.

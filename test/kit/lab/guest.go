@@ -15,12 +15,12 @@ import (
 // Guest adds a machine that is not a member, like most clerks' computers. section is the part of
 // its machine file that configures its window.
 func (o *Office) Guest(id, section string) (*Machine, error) {
-	return o.GuestOf(o.Addresses(), o.keys(), cluster.Named{ID: id, Role: machines.Desk}, section)
+	return o.GuestOf(o.Addresses(), o.Keys(), cluster.Named{ID: id, Role: machines.Desk}, section)
 }
 
 // ManagersMachine adds a machine for the manager's window.
 func (o *Office) ManagersMachine() (*Machine, error) {
-	return o.GuestOf(o.Addresses(), o.keys(), cluster.Named{ID: "manager", Role: machines.Admin}, "")
+	return o.GuestOf(o.Addresses(), o.Keys(), cluster.Named{ID: "manager", Role: machines.Admin}, "")
 }
 
 // GuestOf is like Guest for an office that the lab does not run, given its members and its folder of keys.

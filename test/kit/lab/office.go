@@ -47,9 +47,8 @@ type Office struct {
 	Observer               *Observer
 	MemberEnv              []string // added to the environment of members, also of those that windows start
 
-	members   []*Machine
-	addresses map[string]string
-	lang      string // in which the windows begin
+	members []*Machine
+	lang    string // in which the windows begin
 }
 
 // Settings configures a lab office.
@@ -64,13 +63,11 @@ type Settings struct {
 	Deputy   string   // the one of Members that is a second manager's computer; may be empty
 	Backups  string   // folder for the members' backups; if empty, each keeps its own
 	Language string   // of the windows; if empty, Polish
-
-	Addresses map[string]string // by machine, for an office that has run before; others get unused ones
 }
 
 // Office writes the files of an office and makes its keys. Nothing runs yet.
 func (l *Lab) Office(s Settings) (*Office, error) {
-	o := &Office{Lab: l, Programs: s.Programs, addresses: s.Addresses, lang: cmp.Or(s.Language, i18n.Fallback)}
+	o := &Office{Lab: l, Programs: s.Programs, lang: cmp.Or(s.Language, i18n.Fallback)}
 	if o.lang == "uk" {
 		l.ocr.lang = "ukr" // Polish letters serve for English too
 	}
@@ -107,12 +104,12 @@ func (l *Lab) Office(s Settings) (*Office, error) {
 			return nil, err
 		}
 	}
-	return o, cluster.MakeKeys(o.keys(), named, time.Now())
+	return o, cluster.MakeKeys(o.Keys(), named, time.Now())
 }
 
 func (o *Office) machine(id string, role machines.Role, section string) *Machine {
 	return &Machine{
-		ID: id, Address: cmp.Or(o.addresses[id], loopback.Address()), File: filepath.Join(o.Dir, id+".machine.yaml"), Data: filepath.Join(o.Dir, "data", id),
+		ID: id, Address: loopback.Address(), File: filepath.Join(o.Dir, id+".machine.yaml"), Data: filepath.Join(o.Dir, "data", id),
 		role: role, section: section,
 	}
 }
@@ -131,14 +128,15 @@ func (o *Office) machineFile(m *Machine, s Settings) string {
 	if s.Language != "" && m != o.Web {
 		text += "language: " + s.Language + "\n"
 	}
-	text += fmt.Sprintf("data: %s\nkeys: %s\nmembers:\n", m.Data, o.keys())
+	text += fmt.Sprintf("data: %s\nkeys: %s\nmembers:\n", m.Data, o.Keys())
 	for _, member := range o.members {
 		text += fmt.Sprintf("  %s: %s\n", member.ID, member.Address)
 	}
 	return text + m.section
 }
 
-func (o *Office) keys() string { return filepath.Join(o.Dir, "keys") }
+// Keys returns the folder of the office's keys.
+func (o *Office) Keys() string { return filepath.Join(o.Dir, "keys") }
 
 // Machines returns the machines that have a member, in the order of the member list.
 func (o *Office) Machines() []*Machine { return slices.Clone(o.members) }
@@ -148,7 +146,7 @@ func (o *Office) Identity() (*cluster.Identity, error) { return o.IdentityOf(obs
 
 // IdentityOf returns a machine's identity.
 func (o *Office) IdentityOf(id string) (*cluster.Identity, error) {
-	return cluster.LoadIdentity(o.keys(), id)
+	return cluster.LoadIdentity(o.Keys(), id)
 }
 
 // Watch opens the observer.

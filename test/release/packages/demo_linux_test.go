@@ -3,7 +3,6 @@ package packages
 import (
 	"context"
 	"debug/buildinfo"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -39,7 +38,7 @@ func TestABuyerTriesTheDemo(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
 	// With this KillMode, systemd does not tidy up after the demo.
-	start := "systemd-run --uid=anna -p KillMode=process -E DISPLAY=:1 -E LANG=pl_PL.UTF-8 -E OKIENKO_DEMO_DAYS=" + os.Getenv("OKIENKO_DEMO_DAYS") + " okienko-demo"
+	start := "systemd-run --uid=anna -p KillMode=process -E DISPLAY=:1 -E LANG=pl_PL.UTF-8 okienko-demo"
 	anna := buyer.Buyer{Lab: m.lab, Screen: screen, Xdotool: func(args ...string) error {
 		_, err := m.try("DISPLAY=:1 xdotool " + strings.Join(args, " "))
 		return err
@@ -54,6 +53,12 @@ func TestABuyerTriesTheDemo(t *testing.T) {
 	m.run(start)
 	m.until("pgrep -x okienko-desk")
 	m.run("kill -KILL $(pgrep -x okienko-demo)")
+	m.until(noneRun)
+
+	m.run("rm /usr/lib/okienko-demo/past.gz")
+	m.run(start)
+	m.until("DISPLAY=:1 xdotool search --onlyvisible --name '^Okienko Demo$'") // the window of a failed start
+	m.run("kill $(pgrep -x okienko-demo)")
 	m.until(noneRun)
 
 	m.run("apt-get purge -y okienko-demo")

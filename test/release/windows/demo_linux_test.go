@@ -12,7 +12,7 @@ import (
 func TestABuyerTriesTheDemo(test *testing.T) {
 	const local = "users/root/AppData/Local"
 	t := begin(test)
-	c := t.computer("laptop", 1366, 768, "OKIENKO_DEMO_DAYS=1") // Wine's sockets are too slow for a month
+	c := t.computer("laptop", 1366, 768)
 	c.speaksPolish()
 	if code := c.msiexec("/i", c.installer("newer", "demo")); code != 0 {
 		t.Fatalf("installing ended with %d", code)

@@ -38,7 +38,12 @@ func Replace(dir, old string, step func(string), build func(next string) error) 
 
 // Create makes a store without entries, whose snapshot holds a state and has member as the only voter.
 func Create(dir, member string, at logpos.Position, state *office.State) error {
-	if err := writeFirstSnapshot(dir, member, at, state); err != nil {
+	return CreateAmong(dir, member, []string{member}, at, state)
+}
+
+// CreateAmong is like Create for one of several voters.
+func CreateAmong(dir, member string, voters []string, at logpos.Position, state *office.State) error {
+	if err := writeFirstSnapshot(dir, voters, at, state); err != nil {
 		return err
 	}
 	logs, err := openBolt(filepath.Join(dir, logFile), false)
@@ -51,7 +56,7 @@ func Create(dir, member string, at logpos.Position, state *office.State) error {
 	return writeLabel(dir, freshLabel(member))
 }
 
-func writeFirstSnapshot(dir, member string, at logpos.Position, state *office.State) error {
+func writeFirstSnapshot(dir string, voters []string, at logpos.Position, state *office.State) error {
 	body, err := EncodeSnapshot(at.Index, state, 0)
 	if err != nil {
 		return err
@@ -60,9 +65,12 @@ func writeFirstSnapshot(dir, member string, at logpos.Position, state *office.St
 	if err != nil {
 		return err
 	}
-	alone := raft.Configuration{Servers: []raft.Server{{ID: raft.ServerID(member), Address: raft.ServerAddress(member)}}}
+	var members raft.Configuration
+	for _, id := range voters {
+		members.Servers = append(members.Servers, raft.Server{ID: raft.ServerID(id), Address: raft.ServerAddress(id)})
+	}
 	_, encoder := raft.NewInmemTransport("") // used only to encode the address
-	sink, err := store.Create(raft.SnapshotVersionMax, at.Index, at.Term, alone, 1, encoder)
+	sink, err := store.Create(raft.SnapshotVersionMax, at.Index, at.Term, members, 1, encoder)
 	if err != nil {
 		return err
 	}
