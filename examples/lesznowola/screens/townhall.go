@@ -76,19 +76,20 @@ func (w *Week) picnic() signage.Post {
 }
 
 func (w *Week) floorPlan() signage.Content {
-	mark := func(x, y float64, label signage.Words) signage.Mark {
-		return signage.Mark{X: int(1000 * x / width), Y: int(1000 * y / height), Label: label}
+	// Each place names its door. Otherwise it would get a letter, which looks like a ticket's.
+	mark := func(x, y float64, room string, label signage.Words) signage.Mark {
+		return signage.Mark{X: int(1000 * x / width), Y: int(1000 * y / height), Room: room, Label: label}
 	}
-	here := mark(240, 215, signage.Words{})
+	here := mark(240, 215, "", signage.Words{})
 	here.Screen = w.Hall
 	return signage.Content{
 		Kind: signage.Map, Style: signage.Light,
 		Title: signage.Words{PL: "Parter", EN: "Ground floor", UK: "Поверх 0 (parter)"},
 		Media: w.illustration(groundFloor),
 		Marks: []signage.Mark{
-			mark(80, 250, signage.Words{PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"}),
-			mark(425, 70, signage.Words{PL: "Toaleta", EN: "Toilet", UK: "Туалет"}),
-			mark(80, 80, signage.Words{PL: "Dowody", EN: "ID cards", UK: "Документи"}),
+			mark(80, 250, "1", signage.Words{PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"}),
+			mark(425, 70, "WC", signage.Words{PL: "Toaleta", EN: "Toilet", UK: "Туалет"}),
+			mark(80, 80, "3", signage.Words{PL: "Dowody", EN: "ID cards", UK: "Документи"}),
 			here,
 		},
 	}
