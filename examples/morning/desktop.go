@@ -68,7 +68,7 @@ func (d *desktop) play(ctx context.Context) error {
 		return err
 	}
 	fmt.Printf("The town hall is open, and its pages are at %s\nHere, Enter switches the leading computer off or on, and Ctrl+C ends.\n", d.WebURL())
-	for _, job := range []func(context.Context) error{d.handleViews, d.handleSwitch, d.showPaper, d.publishContent, d.runTown} {
+	for _, job := range []func(context.Context) error{d.handleViews, d.handleSwitch, d.showPaper, d.openWeb, d.publishContent, d.showFirstNotice, d.runTown} {
 		running.Go(func() {
 			if err := job(ctx); err != nil {
 				end(err)

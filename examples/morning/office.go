@@ -142,7 +142,7 @@ func (e *example) giveKioskPIN() error {
 // openTimeout is far more than a busy computer needs to open the office.
 const openTimeout = 3 * time.Minute
 
-// open starts the members and the web program at the morning's time.
+// open starts the members at the morning's time. Each makes its first backup by itself.
 func (e *example) open(ctx context.Context) error {
 	if err := e.loadPast(); err != nil {
 		return fmt.Errorf("load the past month: %w", err)
@@ -161,7 +161,7 @@ func (e *example) open(ctx context.Context) error {
 	if err := e.Watch(); err != nil {
 		return err
 	}
-	if _, err := e.StartWeb(ctx); err != nil {
+	if err := e.Observer.UntilContact(ctx, true); err != nil {
 		for _, p := range e.members {
 			err = cmp.Or(failureOf(p), err)
 		}
@@ -173,6 +173,14 @@ func (e *example) open(ctx context.Context) error {
 	return statefile.Open[map[string]string](e.Clerk.Data, firststart.DeskState).Change(func(state *map[string]string) {
 		*state = map[string]string{"Name": visitor.In(e.lang)}
 	})
+}
+
+// openWeb starts the web program. No window waits for it.
+func (e *example) openWeb(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, openTimeout)
+	defer cancel()
+	_, err := e.StartWeb(ctx)
+	return err
 }
 
 func (e *example) switchOn(m *lab.Machine) (err error) {

@@ -157,6 +157,9 @@ func (m *morning) takeTicket(ctx context.Context) (err error) {
 
 // saveTicketPage saves the page to which the ticket's code leads.
 func (m *morning) saveTicketPage(ctx context.Context) error {
+	if err := m.openWeb(ctx); err != nil {
+		return err
+	}
 	address, err := addressOn(filepath.Join(m.Dir, ticketPicture))
 	if err != nil {
 		return err

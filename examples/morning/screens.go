@@ -2,15 +2,20 @@ package main
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"okienko/examples/lesznowola/screens"
+	"okienko/examples/morning/internal/panel"
 	"okienko/internal/signage/slide"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/signage"
 	"okienko/test/kit/lab"
 )
+
+// ownUnit is the office itself. The visitor's notices belong to it, and so the hall's display must too.
+const ownUnit plan.UnitID = ""
 
 // publishContent publishes the week's content, and shows it beside the queue on the hall's display.
 func (e *example) publishContent(ctx context.Context) error {
@@ -36,11 +41,29 @@ func (e *example) publishContent(ctx context.Context) error {
 		if item.Post.Content.Title.Own(signage.Variant(e.lang)) == "" {
 			continue // it would be shown in Polish
 		}
+		if audience := &item.Post.Audience; slices.Contains(audience.Units, screens.TownHall) {
+			audience.Units = append(audience.Units, ownUnit)
+		}
 		if err := e.Observer.Do(ctx, item); err != nil {
 			return err
 		}
 	}
-	return e.Observer.Do(ctx, signage.SetScreen{Screen: hall, Settings: e.screenSettings(screens.TownHall, signage.Beside)})
+	return e.Observer.Do(ctx, signage.SetScreen{Screen: hall, Settings: e.screenSettings(ownUnit, signage.Beside)})
+}
+
+// showFirstNotice brings the hall forward when the visitor first publishes. The display shows a new notice at once, so
+// its turn would pass behind Management.
+func (d *desktop) showFirstNotice(ctx context.Context) error {
+	if err := d.Observer.Until(ctx, "the visitor's notice", func(s *office.State) bool {
+		return slices.ContainsFunc(s.Signage.Items, func(i signage.Item) bool { return i.Unit == ownUnit && i.Live != nil })
+	}); err != nil {
+		return err
+	}
+	select {
+	case d.guide.moves <- panel.Hall:
+	case <-ctx.Done():
+	}
+	return nil
 }
 
 func (e *example) screenSettings(unit plan.UnitID, layout signage.Layout) signage.Settings {

@@ -36,9 +36,9 @@ var tour = []step{
 		view:    panel.Management,
 		heading: plan.Names{PL: "Ogłoszenie na ekranie", EN: "A notice on a screen", UK: "Оголошення на екрані"},
 		text: plan.Names{
-			PL: "W oknie zarządzania naciśnij Ctrl+T, a potem F2. Wpisz tytuł ogłoszenia i opublikuj je klawiszem F7.\nNastępnie kliknij u góry „Poczekalnia”. Ogłoszenie za chwilę pojawi się obok kolejki.",
-			EN: "In Management, press Ctrl+T and then F2. Type a title for your notice, and publish it with F7.\nThen click “Hall” above. Your notice soon appears beside the queue.",
-			UK: "У вікні керування натисніть Ctrl+T, а потім F2. Введіть заголовок оголошення й опублікуйте його клавішею F7.\nДалі клацніть угорі «Зала». Оголошення невдовзі з’явиться поруч із чергою.",
+			PL: "W oknie zarządzania naciśnij Ctrl+T, a potem F2. Wpisz tytuł ogłoszenia, wybierz, do kiedy je wyświetlać, i opublikuj je klawiszem F7.\nOd razu zobaczysz je w poczekalni, obok kolejki.",
+			EN: "In Management, press Ctrl+T and then F2. Type a title for your notice, choose until when to show it, and publish it with F7.\nYou will see it at once in the hall, beside the queue.",
+			UK: "У вікні керування натисніть Ctrl+T, а потім F2. Введіть заголовок оголошення, виберіть, доки його показувати, й опублікуйте клавішею F7.\nВи одразу побачите його в залі, поруч із чергою.",
 		},
 	},
 	{
