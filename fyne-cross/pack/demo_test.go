@@ -38,3 +38,11 @@ func TestTheDemosPackagesRunNothing(t *testing.T) {
 		t.Errorf("it has the scripts %v and conflicts with %q, want neither", p.scripts(), p.conflicts())
 	}
 }
+
+func TestTheDemosPastLiesBesideItsPrograms(t *testing.T) {
+	b := &builder{work: "work"}
+	files := b.demoFiles(linuxAMD64)
+	if !slices.ContainsFunc(files, func(f file) bool { return f.path == demoFolder+"/past.gz" && f.from == b.demoPast() }) {
+		t.Errorf("the package holds %+v, want past.gz in %s", files, demoFolder)
+	}
+}
