@@ -22,9 +22,9 @@ const (
 	FurtherNotice Ending = "further_notice" // "from 4 January until further notice"
 )
 
-// Ending returns how the content goes on. An outage that has only a beginning lasts until further notice.
+// Ending returns how the content goes on. An outage that has only a beginning, and names no ending, lasts until further notice.
 func (c Content) Ending() Ending {
-	if c.Kind == Outage && c.At != 0 && c.Until == 0 {
+	if c.Kind == Outage && c.At != 0 && c.Until == 0 && c.Timing.Ending == WithItsDay {
 		return FurtherNotice
 	}
 	return c.Timing.Ending

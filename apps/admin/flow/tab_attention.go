@@ -40,7 +40,7 @@ func (m Model) concerns() (all []section.Concern) {
 	case !m.runsOffice():
 		add(section.Computers, m.computers.Outage(w))
 		add(section.Screens, slices.Concat(m.forContent().DeadScreens(w), m.screenConcerns()))
-		add(section.Content, m.content.OverdueItems(w))
+		add(section.Content, m.content.Concerns(w))
 	case m.contact.RunsTwice(): // any other concern might be about the other side
 		add(section.Computers, m.computers.Concerns(w))
 	default:
@@ -51,7 +51,7 @@ func (m Model) concerns() (all []section.Concern) {
 		add(section.Appointments, m.bookingConcerns())
 		add(section.Screens, m.screenConcerns())
 		add(section.People, m.staff.Concerns())
-		add(section.Content, m.content.OverdueItems(w))
+		add(section.Content, m.content.Concerns(w))
 		add(section.Hours, m.holidayConcerns())
 		add(section.Settings, m.setup.Concerns(w))
 	}

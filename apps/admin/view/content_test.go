@@ -13,6 +13,7 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/preview"
 	"okienko/examples/lesznowola/screens"
 	"okienko/internal/ui/page"
@@ -181,6 +182,61 @@ func upkeepScenes(t *testing.T, all map[string]flow.Model) {
 	all["alone"] = w.Model
 	w.Press("publish")
 	all["versions"] = w.Model
+}
+
+// endScenes asks until when an item is shown, and later whether it is still true.
+func endScenes(t *testing.T) map[string]flow.Model {
+	all, w := map[string]flow.Model{}, contenttest.Open(t, true)
+	w.EndAnswer = ""
+	w.SignIn(contenttest.Editor)
+	w.Press("other_kind")
+	w.Pick("kinds", "outage")
+	w.Type("title", "Woda z wodociągu w Próbnej Górnej i Próbnej Dolnej niezdatna do picia", "at", "od dziś", "text", "Zakaz obowiązuje do odwołania.")
+	w.Press("publish")
+	all["question"] = withPreview(t, w, "")
+	w.Press("end_day")
+	w.Wait(48 * time.Hour)
+	w.SignIn(contenttest.Editor)
+	all["cut-short"] = withPreview(t, w, "")
+	w.Press(string(section.Attention))
+	all["warnings"] = w.Model
+	w.Press(string(section.Content), "keep_for_ever")
+	w.Wait(48 * time.Hour)
+	w.SignIn(contenttest.Editor)
+	all["outage"] = withPreview(t, w, "")
+	return all
+}
+
+func TestEndPages(t *testing.T) {
+	checkScenes(t, "end-", endScenes(t), "question", "cut-short")
+}
+
+// A key that is pressed again chooses no end, and Tab leads to the answers.
+func TestTheEndIsChosenByKeys(t *testing.T) {
+	o, w := contenttest.Open(t, true), pagetest.Open(t, widgets.Day, 1366, 768)
+	o.SignIn(contenttest.Editor)
+	o.Tell(content.Dropped{Paths: []string{"Plakat.jpg"}})
+	press := func(keys ...string) {
+		for _, key := range keys {
+			w.Show(o.Model.Page())
+			w.Sent = nil
+			w.Press(key)
+			o.Tell(w.Sent...)
+		}
+	}
+	if press("F7", "F7", "Enter", "Enter", "Enter"); len(o.State.Signage.Items) > 0 {
+		t.Fatal("got a published poster, want the question still open")
+	}
+	press("Tab", "Tab", "Enter")
+	o.Tell(content.Dropped{Paths: []string{"Ferie.jpg"}})
+	press("F7")
+	o.Type("until", "15.12")
+	press("Enter", "Enter")
+	for title, want := range map[string]string{"Plakat": "2026-12-01", "Ferie": "2026-12-16"} {
+		if got := o.Item(title).Live.Schedule.Until.Time().In(contenttest.Zone).Format(time.DateOnly); got != want {
+			t.Errorf("%s: got an end on %s, want %s", title, got, want)
+		}
+	}
 }
 
 // roundScenes fills the round of screens of three shapes.

@@ -89,7 +89,7 @@ func (w writer) days(a, b time.Time) string {
 	return w.between(w.day(a), w.day(b))
 }
 
-func (w writer) period(kind signage.Kind, today time.Time) meant {
+func (w writer) period(today time.Time) meant {
 	on := func(day time.Time, minutes int) time.Time {
 		return time.Date(day.Year(), day.Month(), day.Day(), 0, minutes, 0, 0, warsaw)
 	}
@@ -105,7 +105,6 @@ func (w writer) period(kind signage.Kind, today time.Time) meant {
 	named := cmp.Or(map[time.Time]string{today: "dziś", today.AddDate(0, 0, 1): "jutro"}[first], i18n.Weekday("pl", first.Weekday())) + ", " + day(first)
 	further := w.word(" do odwołania|, aż do odwołania", " until further notice", " до скасування| до подальшого повідомлення")
 	daily := w.word("|, codziennie", "|, daily", "| щодня")
-	goesOn := map[signage.Kind]string{signage.Outage: " do odwołania"}[kind]
 	all := []meant{
 		{w.day(first), named, first, on(first, 24*60)},
 		{w.day(first) + w.hours(a, b), named + ", " + hours, a, b},
@@ -114,8 +113,8 @@ func (w writer) period(kind signage.Kind, today time.Time) meant {
 		{w.days(first, last) + daily + w.at(a), days + ", codziennie od " + clock(a), a, on(last, 24*60)},
 		{w.between(w.day(first)+w.at(a), w.day(last)+w.at(z)), "od " + day(first) + ", " + clock(a) + " do " + day(last) + ", " + clock(z), a, z},
 		{strings.TrimSpace(w.to()) + " " + w.day(last), "do " + day(last), time.Time{}, on(last, 24*60)},
-		{w.from() + w.day(first), "od " + day(first) + goesOn, first, time.Time{}},
-		{w.from() + w.day(first) + w.at(a), "od " + day(first) + ", " + clock(a) + goesOn, a, time.Time{}},
+		{w.from() + w.day(first), "od " + day(first), first, time.Time{}},
+		{w.from() + w.day(first) + w.at(a), "od " + day(first) + ", " + clock(a), a, time.Time{}},
 		{w.from() + w.day(first) + further, "od " + day(first) + " do odwołania", first, time.Time{}},
 		{w.from() + w.day(first) + further + daily + w.hours(a, b), "od " + day(first) + " do odwołania, codziennie " + hours, a, time.Time{}},
 	}
@@ -134,7 +133,7 @@ func TestAPeriodIsReadShownAndTakenDownAsMeantOrRefused(t *testing.T) {
 	for range *periods {
 		w := writer{r, i18n.Codes()[r.IntN(len(i18n.Codes()))], r.IntN(6), r.IntN(4)}
 		today, kind := time.Date(2026, 12, 1+r.IntN(800), 0, 0, 0, 0, warsaw), []signage.Kind{signage.Notice, signage.Outage}[r.IntN(2)]
-		m, now := w.period(kind, today), today.Add(10*time.Hour)
+		m, now := w.period(today), today.Add(10*time.Hour)
 		c, ok := periodtext.Read(signage.Content{Kind: kind}, m.text, now)
 		if !ok {
 			if refused++; refused <= 20 {

@@ -41,7 +41,7 @@ func (p *page) warnings() {
 func (p *page) validity(w signage.Warning) string {
 	switch begun := w.From <= queue.At(p.now); {
 	case w.Until == 0 && begun:
-		return p.say("slide.until_called_off")
+		return p.say("slide.in_force")
 	case w.Until == 0:
 		return p.say("slide.from", "When", p.moment(w.From))
 	case begun:

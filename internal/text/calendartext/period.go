@@ -21,8 +21,6 @@ type Daily struct {
 }
 
 var (
-	furtherNotice = regexp.MustCompile(`[ ,-]*(?:(?:aż )?do odwo[łl]ania|bezterminowo|na czas nieokreślony|(?:until|till) further notice|indefinitely|` +
-		`до (?:скасування|відкликання|відміни|(?:подальшого|окремого) (?:повідомлення|розпорядження))|безстроково)\.?`)
 	everyDay = regexp.MustCompile(`codziennie|każdego dnia|daily|(?:every|each) day|щоденно|щодня`)
 	// twoDays matches "4 i 5.01", whose "and" would be read as January.
 	twoDays = regexp.MustCompile(`\d i \d\d?(\D|$)`)

@@ -42,7 +42,9 @@ func Read(c signage.Content, text string, now time.Time) (_ signage.Content, ok 
 	switch outage := c.Kind == signage.Outage && c.At != 0; {
 	case outage && c.Until == 0 && !p.Open && !p.From.Timed:
 		c.Until = endOfDay(c.At, zone)
-	case outage: // an outage without an end goes on anyway
+	case outage && c.Until == 0 && !p.FurtherNotice: // it may outlast its first day
+		c.Timing.Midnight, c.Timing.Ending = false, signage.Onwards
+	case outage: // without an end, it says "until further notice" at every feature level
 		c.Timing.Midnight = false
 	case p.FurtherNotice:
 		c.Timing.Ending = signage.FurtherNotice

@@ -92,6 +92,8 @@ func TestASecondProcessReadsAndPressesManagement(test *testing.T) {
 	manager.do("set", title, "Dożynki")
 	manager.reads("text: " + title + " = Dożynki;")
 	manager.do("press", label.Of("editor.do.publish"))
+	manager.reads("push button: " + label.Of("editor.end.today"))
+	manager.do("press", label.Of("editor.end.today"))
 	manager.reads("list item: Dożynki")
 }
 

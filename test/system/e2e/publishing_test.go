@@ -56,6 +56,9 @@ func (n *newcomer) publishesPoster(foyer *newcomer) {
 	n.choosesFile(filepath.Join(n.lab.Dir, "home", "Downloads", "plakat.png"))
 	n.sees(label.Of("editor.do.remove_picture"))
 	n.presses("F7")
+	n.sees(label.Of("editor.end.date"))
+	n.types("jutro")
+	n.presses("F7")
 	n.sees(label.Of("editor.done.published"))
 	foyer.seesPoster()
 	foyer.sees("Koncert")
@@ -127,6 +130,8 @@ func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 	n.choosesFile(filepath.Join(n.lab.Dir, "home", "Downloads"))
 	n.sees(label.Of("editor.picture_number", "Number", "2"))
 	n.presses("F7")
+	n.sees(label.Of("editor.end.date"))
+	n.points(label.Start(2, "editor.end.week"))
 	n.sees(label.Of("editor.done.submitted"))
 
 	n.handsOverTo("Zofia", own)

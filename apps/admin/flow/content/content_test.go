@@ -63,12 +63,13 @@ func TestANoticeWithAPictureTakesUnderTenTouches(t *testing.T) {
 	if p := w.Model.Page(); len(p.Top) > 0 || slices.ContainsFunc(p.Items(), func(it screen.Item) bool { return it.ID == "tab_now" }) {
 		t.Errorf("she is shown %v and %v", p.Top, p.Tabs)
 	}
+	w.Touches = 0
 	w.Press("new")
 	w.Type("title", "Koncert kolęd", "text", "Wstęp wolny.")
 	w.Press("choose_file")
 	w.ChooseFile("koncert.jpg")
 	w.Press("publish")
-	equal(t, "touches, with signing in", w.Touches, 9)
+	equal(t, "touches, with the answer about its end", w.Touches, 7)
 	equal(t, "screens", []string{w.Shown("foyer"), w.Shown("library"), w.Shown("pool")}, []string{"Koncert kolęd", "Koncert kolęd", ""})
 	equal(t, "pictures", len(w.Item("Koncert kolęd").Live.Content.Media), 1)
 	w.Says("Opublikowano")
@@ -347,7 +348,7 @@ func mapKinds(intents []flow.Intent) (names []string) {
 func TestLostContact(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	w.Press("new")
-	w.Type("title", "Koncert")
+	w.Type("title", "Koncert", "at", "19.12")
 	w.Tell(feed.Contact{})
 	w.Press("publish")
 	w.Says("Nic nie wysłano")
@@ -448,8 +449,8 @@ func TestWithdrawnConsentErasesWhatHasTheSamePicture(t *testing.T) {
 		drop(w, "Rysunki.jpg")
 		w.Press("part_more")
 		w.Type("consent", "Segregator 4", "consent_until", "30.11")
-		w.Says("Od teraz do 30 listopada.")
 		w.Press("publish")
+		w.Says("Od teraz do 30 listopada.")
 		w.Pick("items", "Rysunki")
 		c.write(w)
 		w.Give(signage.EndConsent{Item: w.Item("Rysunki").ID})

@@ -64,7 +64,7 @@ func (pb *pageBuilder) editPage() {
 func (m *Model) summary() phrase.Text {
 	p := &m.work.Post
 	when := m.whenText(withinConsent(p))
-	if m.lacksEnd(p) {
+	if m.work.awaitsEnd() {
 		when = phrase.T("editor.lacks.end")
 	}
 	return m.sentences(m.whereText(p.Audience), when, m.otherUnitsText())
@@ -105,6 +105,10 @@ func (pb *pageBuilder) editButtons() {
 		pb.FooterButton(pb.button("discard", pb.discard), "")
 	}
 	pb.FooterButton(pb.button("save", func() { pb.save(signage.Draft) }), saveKey)
+	pb.publishButton()
+}
+
+func (pb *pageBuilder) publishButton() {
 	if pb.furthestPhase() == signage.Published {
 		pb.PrimaryButton(pb.button("publish", func() { pb.save(signage.Published) }), mainKey)
 	} else {

@@ -4,41 +4,51 @@ import (
 	"slices"
 	"time"
 
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
-	"okienko/office/plan"
+	"okienko/internal/ui/page"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
-// How long news stays unless its editor says otherwise. Days are counted after the first.
 const (
-	readingLifetime = 3 * time.Hour
-	outageDays      = 2
-	noticeDays      = 30
+	readingLifetime = 3 * time.Hour // of typed weather or air
+	daysInMonth     = 30
 )
 
-// usualEnd returns when a post that is written at some moment ends by default. It is zero for one that needs no end, and
-// for one whose date only its editor can read.
-func (m *Model) usualEnd(p *signage.Post, written queue.Moment) queue.Moment {
-	c := &p.Content
-	begins := max(written, p.Schedule.From, c.At)
-	after := func(days int) queue.Moment { return m.momentOn(m.dateOf(begins).AddDays(days+1), 0) }
-	switch {
-	case m.eventEnd(c) != 0:
-		return m.eventEnd(c)
-	case c.Timing.AsTyped != "" || !needsEnd(p):
-		return 0
+// impliedEnd returns the end that follows from a post that is written at some moment: that of its date, or of its
+// reading. It is zero where only the editor knows.
+func (m *Model) impliedEnd(p *signage.Post, written queue.Moment) queue.Moment {
+	switch c := &p.Content; {
+	case !needsEnd(p):
 	case c.Source == "" && (c.Kind == signage.Weather || c.Kind == signage.Air):
 		return queue.At(max(measuredAt(&c.Data, written), p.Schedule.From).Add(readingLifetime).Time().Round(time.Hour))
-	case p.HidesOthers():
-		return after(0)
-	case c.Kind == signage.Outage || c.Kind == signage.Warnings:
-		for _, w := range c.Data.Warnings {
-			begins = max(begins, w.From, w.Until)
-		}
-		return after(outageDays)
+	case saysFurtherNotice(c): // its date may be only its first day
+		return 0
 	}
-	return after(noticeDays)
+	return m.eventEnd(&p.Content)
+}
+
+// isDatedFurtherNotice reports whether the field "When" says "until further notice".
+func isDatedFurtherNotice(c *signage.Content) bool {
+	return c.Ending() == signage.FurtherNotice || calendartext.SaysFurtherNotice(c.Timing.AsTyped)
+}
+
+// saysFurtherNotice reports whether the date or any text says so. A text may say it of something else, so this is a
+// reason to ask, and never an answer.
+func saysFurtherNotice(c *signage.Content) bool {
+	return isDatedFurtherNotice(c) || slices.ContainsFunc(textsOf(c), func(w *signage.Words) bool { return calendartext.SaysFurtherNotice(w.Own(c.Main())) })
+}
+
+func impliesNoEnd(p *signage.Post) bool { return isDatedFurtherNotice(&p.Content) && !p.HidesOthers() }
+
+// beginning returns when a post that is published at some moment is both shown and in force.
+func beginning(p *signage.Post, published queue.Moment) queue.Moment {
+	begins := max(published, p.Schedule.From, p.Content.At)
+	for _, w := range p.Content.Data.Warnings {
+		begins = max(begins, w.From)
+	}
+	return begins
 }
 
 func measuredAt(d *signage.Data, otherwise queue.Moment) queue.Moment {
@@ -67,70 +77,76 @@ func needsEnd(p *signage.Post) bool {
 	}
 }
 
-// lacksEnd reports whether a post stays for ever although nobody chose that. An office in mid-upgrade cannot store the
-// choice, so an emptied field is enough there.
-func (m *Model) lacksEnd(p *signage.Post) bool {
-	return m.level >= signage.UpkeepLevel && withinConsent(p).Until == 0 && !p.ForEver && needsEnd(p)
-}
+// lacksEnd reports whether a post stays for ever although nobody chose that.
+func lacksEnd(p *signage.Post) bool { return p.Schedule.Until == 0 && !p.ForEver && needsEnd(p) }
 
-// hasUsualEnd reports whether an item's end was left as the editor proposed it.
-func (m *Model) hasUsualEnd(item signage.Item) bool {
+// awaitsEnd reports whether the editor has yet to say until when the work is shown.
+func (w Work) awaitsEnd() bool { return lacksEnd(&w.Post) && !w.Endless }
+
+// hasImpliedEnd reports whether an item's end, or its lack of one, follows from the rest of it.
+func (m *Model) hasImpliedEnd(item signage.Item) bool {
 	p := item.Post()
-	return !p.ForEver && p.Schedule.Until == m.usualEnd(p, item.Changed)
+	return (!p.ForEver || impliesNoEnd(p)) && p.Schedule.Until == m.impliedEnd(p, item.Changed)
 }
 
 // followEnd keeps the end of the work in step with the rest of it, until the user sets one.
 func (m *Model) followEnd() {
 	if w := &m.work; w.EndFollows {
-		w.Post.Schedule.Until = m.usualEnd(&w.Post, m.now)
+		m.setEnd(m.impliedEnd(&w.Post, m.now), impliesNoEnd(&w.Post))
 	}
 }
 
-func (m *Model) setForEver(on bool) {
+func (m *Model) setEnd(at queue.Moment, forEver bool) {
 	w := &m.work
-	w.Post.ForEver, w.Post.Schedule.Until, w.EndFollows = on, 0, !on
-	delete(w.Typed, "until")
+	w.Post.Schedule.Until, w.Endless = at, forEver
+	w.Post.ForEver = forEver && m.level >= signage.UpkeepLevel
+}
+
+// chooseEnd takes the user's answer. With neither an end nor forEver, it takes the answer back.
+func (m *Model) chooseEnd(at queue.Moment, forEver bool) {
+	m.setEnd(at, forEver)
+	m.work.EndFollows = at == 0 && !forEver && !impliesNoEnd(&m.work.Post)
+	delete(m.work.Typed, "until")
 	m.markChanged()
+}
+
+func (m *Model) setForEver(on bool) { m.chooseEnd(0, on) }
+
+// untilField takes the last day, or words such as "until further notice".
+func (pb *pageBuilder) untilField() *page.Block {
+	w, today := &pb.work, pb.dateOf(pb.now)
+	b := pb.field("until", pb.typedMoment(w.Post.Schedule.Until, dayEnd), func(text string) phrase.Text {
+		at, ok := pb.readMoment(text, dayEnd)
+		switch period, isPeriod := calendartext.ReadPeriod(text, today); {
+		case ok:
+			pb.setEnd(at, false)
+		case isPeriod && period.FurtherNotice && !w.Post.HidesOthers():
+			pb.setEnd(0, true)
+		default:
+			return pb.dateFault(text, phrase.T("editor.fault.date"))
+		}
+		w.EndFollows = false
+		return phrase.Text{}
+	})
+	b.Half, b.Today = true, today.String()
+	if at := w.Post.Schedule.Until; at != 0 && !w.EndFollows { // otherwise nothing was typed that could be misread
+		pb.dateHint(b, phrase.Words(pb.momentInFull(at, dayEnd)))
+	}
+	if w.awaitsEnd() {
+		b.Empty = phrase.T("editor.last_day")
+	}
+	return b
 }
 
 // endFields asks until when the work is shown.
 func (pb *pageBuilder) endFields() {
-	w := &pb.work
-	b := pb.date("until", w.Post.Schedule.Until, dayEnd, func(at queue.Moment) {
-		w.Post.Schedule.Until, w.Post.ForEver, w.EndFollows = at, false, false
-	})
+	w, b := &pb.work, pb.untilField()
 	if w.Part != whenPart {
 		b.Text = phrase.T("editor.until_when")
 	}
-	if w.EndFollows { // nothing was typed that could be misread
-		b.Hint = phrase.Text{}
-	}
-	if pb.lacksEnd(&w.Post) {
-		b.Empty = phrase.T("editor.last_day")
-	}
-	if pb.level >= signage.UpkeepLevel && needsEnd(&w.Post) && !w.Post.HidesOthers() {
-		pb.Check("for_ever", "editor.field.for_ever", w.Post.ForEver, pb.setForEver).Half = w.Part != whenPart
+	if needsEnd(&w.Post) && !w.Post.HidesOthers() {
+		pb.Check("for_ever", "editor.field.for_ever", w.Post.ForEver || w.Endless, pb.setForEver).Half = w.Part != whenPart
 	} else {
 		b.Half = w.Part == whenPart // beside its beginning
 	}
-}
-
-// isOverdue reports whether an item without an end has hung for longer than a new one would.
-func (m *Model) isOverdue(item signage.Item) bool {
-	return item.Live != nil && m.lacksEnd(item.Live) && m.usualEnd(item.Live, item.Switched) <= m.now
-}
-
-// overdueNote asks whether such an item is still true. The usual buttons take it down or give it an end.
-func (pb *pageBuilder) overdueNote(item signage.Item) {
-	if !pb.isOverdue(item) || !pb.may(plan.WriteContent, item.Unit) {
-		return
-	}
-	question := phrase.T("editor.overdue", "Day", pb.momentInSentence(pb.momentOn(pb.dateOf(item.Switched), 0), dayStart))
-	if item.Draft != nil || item.Live.HidesOthers() {
-		pb.Caution(question)
-		return
-	}
-	keep := signage.SaveItem{Ref: item.Ref(), Post: *item.Live, Phase: signage.Published}
-	keep.Post.ForEver = true
-	pb.Caution(question, pb.command("keep_for_ever", item, keep)...)
 }

@@ -1,7 +1,9 @@
 package content_test
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -28,17 +30,32 @@ func inFoyer(w *window) (titles []string) {
 
 func statusLine(w *window) string { return i18n.Say("pl", w.Model.Page().Frame.Status.Text) }
 
-// An editor publishes every kind with its defaults, and stays away for two months.
+// asking returns a window in which the test itself answers "until when?".
+func asking(t *testing.T, who plan.PersonID) *window {
+	w := as(t, who)
+	w.EndAnswer = ""
+	return w
+}
+
+func isAsked(w *window) bool { return w.Offers("end_week") }
+
+// An editor publishes every kind, answers what she is asked, and stays away for two months. Nothing stale is shown, and
+// nothing that is still true has gone.
 func TestWalkAway(t *testing.T) {
-	w, fill := as(t, contenttest.Editor), byHand()
+	w, fill := asking(t, contenttest.Editor), byHand()
+	answers := map[signage.Kind]string{
+		signage.Notice: "end_day", signage.Outage: "end_day", signage.Warnings: "end_week", signage.Picture: "end_week", signage.News: "end_week",
+		signage.Gallery: "end_month", signage.Film: "end_month", signage.Document: "end_none", signage.Table: "end_none", signage.Chart: "end_none",
+	}
 	for _, k := range signage.Kinds() {
 		begin(w, k)
 		if w.Type("title", string(k)); fill[k] != nil {
 			fill[k](w)
 		}
-		asked := w.Offers("until") || k == signage.Countdown
 		w.Press("publish")
-		equal(t, string(k)+" has an end", w.Item(string(k)).Live.Schedule.Until != 0, asked)
+		if equal(t, string(k)+" is asked about", isAsked(w), answers[k] != ""); isAsked(w) {
+			w.Press(answers[k])
+		}
 	}
 	w.Give(signage.SetSource{Origin: signage.Origin{ID: "feed", Unit: "gok", Name: "Strona", Format: signage.Feed, Address: "https://gok.example/rss"}})
 	w.Give(signage.SetSource{Origin: signage.Origin{ID: "dead", Unit: "gok", Name: "Stacja", Format: signage.IMGWWeather, Address: "https://gok.example/synop"}})
@@ -52,14 +69,20 @@ func TestWalkAway(t *testing.T) {
 	w.Press("publish", "closed_today", "publish")
 	publish(w, "later", "at", "14.02")
 	publish(w, "open", "at", "od jutra")
+	w.Press("end_month")
+	publish(w, "tax", "text", "Pierwszą ratę zapłać do 15 marca.")
+	w.Type("until", "15.03")
+	w.Press("publish")
+	publishOutage(w, "water", "od dziś do odwołania")
 	before := inFoyer(w)
-	equal(t, "items at first", len(before), len(signage.Kinds())+4)
+	equal(t, "items at first", len(before), len(signage.Kinds())+6)
 	for _, step := range []struct {
 		wait time.Duration
 		gone []string
 	}{
-		{2 * time.Hour, []string{}}, {2 * time.Hour, []string{"air", "stand-in", "weather"}}, {day, []string{"Nieczynne: Gminny Ośrodek Kultury"}},
-		{2 * day, []string{"outage", "warnings"}}, {27 * day, []string{"events"}},
+		{2 * time.Hour, []string{}}, {2 * time.Hour, []string{"air", "stand-in", "weather"}}, {day, []string{"Nieczynne: Gminny Ośrodek Kultury", "notice", "outage"}},
+		{6 * day, []string{}}, {day, []string{"news", "picture", "warnings"}}, {22 * day, []string{"events"}},
+		{day, []string{"film", "gallery"}}, {day, []string{"open"}},
 	} {
 		w.Wait(step.wait)
 		now := inFoyer(w)
@@ -68,34 +91,119 @@ func TestWalkAway(t *testing.T) {
 	}
 	w.Wait(30 * day)
 	w.SourceAnswers("", &signage.Data{News: []signage.Story{{Title: "Ferie", At: w.Now}}})
-	equal(t, "after two months", inFoyer(w), []string{"contacts", "hours", "later", "live", "map"})
+	equal(t, "after two months", inFoyer(w), []string{"chart", "contacts", "document", "hours", "later", "live", "map", "table", "tax", "water"})
 	w.SignIn(contenttest.Editor)
-	equal(t, "what she is told", statusLine(w), "")
+	equal(t, "what she is told", statusLine(w), "Czy komunikat „water” jest nadal aktualny? Jeśli nie, zdejmij go.")
 }
 
-func TestTheUsualEndFollowsTheItemAndAChosenOneStays(t *testing.T) {
-	w := as(t, contenttest.Editor)
-	publish(w, "Usual")
-	publish(w, "Chosen", "until", "10.12")
-	for title, want := range map[string]queue.Moment{"Usual": at(12, 32, 0), "Chosen": at(12, 11, 0)} {
-		w.Edit(title)
-		w.Press("part_when")
-		w.Type("from", "1.12")
-		w.Press("publish")
-		equal(t, title, w.Item(title).Live.Schedule.Until, want)
-	}
-	publish(w, "Regulamin", "until", "")
-	w.Says("Podaj, do kiedy")
-	w.Press("for_ever")
-	w.Type("at", "od jutra")
+func publishOutage(w *window, title, when string) {
+	begin(w, signage.Outage)
+	w.Type("title", title, "at", when)
 	w.Press("publish")
-	w.Wait(400 * day)
-	equal(t, "a year later", inFoyer(w), []string{"Regulamin"})
+}
+
+func TestEveryWayToAnItemAsksForItsEndOnce(t *testing.T) {
+	for name, write := range map[string]func(*window){
+		"form": func(w *window) { w.Press("new") },
+		"paste": func(w *window) {
+			w.Clipboard.Text = "Dziś kasa nieczynna\nPrzepraszamy."
+			w.Press("paste")
+		},
+		"file": func(w *window) { drop(w, "cennik.csv") },
+		"second poster": func(w *window) {
+			drop(w, "a.jpg", "b.jpg")
+			w.Press("posters", "publish", "end_day")
+			w.Edit("b")
+		},
+		"copy": func(w *window) {
+			publish(w, "Jadłospis", "until", "jutro")
+			w.Press("copy")
+		},
+		"draft": func(w *window) {
+			drop(w, "a.pdf")
+			w.Press("save", "edit")
+		},
+		"consent": func(w *window) {
+			drop(w, "a.jpg")
+			w.Type("consent", "Segregator 4", "consent_until", "30.06")
+		},
+		"a day, and further notice in the text": func(w *window) {
+			w.Press("new")
+			w.Type("at", "dziś", "text", "Basen nieczynny do odwołania.")
+		},
+		"unsaved work with a guessed end": func(w *window) {
+			drop(w, "a.jpg")
+			w.Wait(time.Minute)
+			w.Kept[contenttest.Editor][0].Post.Schedule.Until = at(12, 24, 0)
+			w.Restart()
+			w.SignIn(contenttest.Editor)
+			w.Press("edit")
+			w.Says("Podaj, do kiedy")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := asking(t, contenttest.Editor)
+			write(w)
+			w.Type("title", "Nowe")
+			w.Press("publish", "publish")
+			equal(t, "the focus after the key was pressed twice", w.Model.Page().Focus, "until")
+			w.Press("end_week")
+			w.Wait(day)
+			w.SignIn(contenttest.Editor)
+			w.Edit("Nowe")
+			w.Type("title", "Poprawione")
+			w.Press("publish")
+			equal(t, "the end", w.Item("Poprawione").Live.Schedule.Until, at(12, 1, 0))
+		})
+	}
+}
+
+func TestTheAuthorIsAskedAndALateApproverIsTold(t *testing.T) {
+	w := asking(t, contenttest.Author)
+	drop(w, "Kiermasz.jpg")
+	w.Press("submit", "end_day")
+	w.SignIn(contenttest.Approver)
+	equal(t, "she is told in time", strings.Contains(w.Text(), "Data końca minęła"), false)
+	w.Wait(day)
+	w.SignIn(contenttest.Approver)
+	w.Says("Data końca minęła")
+}
+
+func TestAnImpliedEndFollowsTheItemAndAChosenOneStays(t *testing.T) {
+	for _, c := range []struct {
+		when, until, corrected string
+		want                   queue.Moment
+	}{
+		{"5.12", "", "6.12", at(12, 7, 0)}, {"5.12", "10.12", "6.12", at(12, 11, 0)}, {"5.12", "do odwołania", "6.12", 0},
+		{"do odwołania", "", "do 6.12", at(12, 7, 0)}, {"od jutra", "10.12", "od jutra do odwołania", 0},
+		{"5.12", "", "wtorki, do odwołania", 0}, {"do odwołania", "10.12", "od jutra do odwołania", at(12, 11, 0)},
+	} {
+		w := asking(t, contenttest.Editor)
+		w.Press("new")
+		if w.Type("title", "Kasa", "at", c.when); c.until != "" {
+			w.Type("until", c.until)
+		}
+		w.Press("publish", "edit")
+		w.Type("title", "Kasy", "at", c.corrected)
+		w.Press("publish")
+		p := w.Item("Kasy").Live
+		equal(t, fmt.Sprint(c), []any{p.Schedule.Until, p.ForEver}, []any{c.want, c.want == 0})
+	}
+}
+
+func TestAnOutageSaysFurtherNoticeOnlyIfSheDid(t *testing.T) {
+	w := asking(t, contenttest.Editor)
+	for _, when := range []string{"od jutra", "jutro 8:00", "od jutra 0:00"} {
+		publishOutage(w, when, when)
+		w.Press("end_day")
+		p := w.Item(when).Live
+		equal(t, when, []any{p.Content.Ending(), p.Schedule.Until}, []any{signage.Onwards, at(11, 25, 0)})
+	}
 }
 
 func TestOldItemsWithoutAnEndAreListedAndStay(t *testing.T) {
 	w := contenttest.Open(t, true)
-	for title, k := range map[string]signage.Kind{"Woda": signage.Outage, "Regulamin": signage.Notice, "Godziny": signage.Hours} {
+	for title, k := range map[string]signage.Kind{"Woda": signage.Notice, "Regulamin": signage.Notice, "Godziny": signage.Hours} {
 		post := signage.Post{Content: signage.Content{Kind: k, Title: signage.Words{PL: title}}, Audience: signage.Audience{Units: []plan.UnitID{"gok"}}}
 		w.Give(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Unit: "gok", Post: post, Phase: signage.Published})
 	}
@@ -122,21 +230,25 @@ func TestWhatIsShownAloneEndsAndTheListSaysWhatItHides(t *testing.T) {
 	w.Press("for_ever")
 	w.Press("part_more")
 	w.Pick("importance", "=alone")
+	w.EndAnswer = ""
 	w.Press("publish")
+	equal(t, "it may stay", w.Offers("end_none"), false)
+	w.Press("end_day")
 	w.Says("Zapisy zasłonięte")
 	equal(t, "today", inFoyer(w), []string{"Wybory"})
 	w.Wait(day)
 	equal(t, "tomorrow", inFoyer(w), []string{"Zapisy"})
 }
 
-func TestAnOfficeInMidUpgradeGetsEndsAndNothingThatItCannotStore(t *testing.T) {
+func TestAnOfficeInMidUpgradeIsAskedAndGetsNothingThatItCannotStore(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	w.State.Machines.Level = signage.UpkeepLevel - 1
 	w.Tell(feed.News{State: w.State, Now: w.Now})
 	equal(t, "closing is offered", w.Offers("closed_today"), false)
 	publish(w, "Joga", "at", "wtorki")
-	w.Says("Popraw zaznaczone pole", "23.12.2026")
-	w.Type("at", "", "until", "")
-	w.Press("publish")
+	w.Says("Popraw zaznaczone pole")
+	w.Type("at", "")
+	w.EndAnswer = ""
+	w.Press("publish", "end_none")
 	equal(t, "it needs the new level", office.Needs(signage.SaveItem{Post: *w.Item("Joga").Live}) >= signage.UpkeepLevel, false)
 }

@@ -83,7 +83,7 @@ func TestASlowFileDoesNotDisturbOtherWork(t *testing.T) {
 	w.Press("new")
 	w.Type("title", "Pomyłka")
 	w.Press("discard", "new")
-	w.Type("title", "Brak wody")
+	w.Type("title", "Brak wody", "at", "jutro")
 	w.Press("publish")
 	_, sent := w.Waiting()[len(w.Waiting())-1].(feed.Send)
 	equal(t, "published during the import", sent, true)

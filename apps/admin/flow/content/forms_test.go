@@ -42,7 +42,7 @@ func TestAnOutageHangsUntilItsEnd(t *testing.T) {
 			w.Type("at", typed)
 			w.Press("publish")
 			p := w.Item("Brak wody").Live
-			equal(t, typed, []queue.Moment{p.Content.At, p.Content.Until, p.Schedule.Until}, []queue.Moment{want[0], want[1], cmp.Or(want[1], at(12, 7, 0))})
+			equal(t, typed, []queue.Moment{p.Content.At, p.Content.Until, p.Schedule.Until}, []queue.Moment{want[0], want[1], cmp.Or(want[1], at(12, 35, 0))})
 			w.Edit("Brak wody")
 			b, _ := w.Model.Page().Block("at")
 			typed = b.Value

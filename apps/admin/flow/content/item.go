@@ -30,7 +30,10 @@ func (pb *pageBuilder) details(c listItem) []screen.Item {
 		pb.Caution(phrase.T("editor.returned_with", "Note", c.Note))
 	}
 	pb.approvalNote(c.Item)
-	pb.overdueNote(c.Item)
+	if c.Phase == signage.Submitted && pb.hasEnded(c.Draft) {
+		pb.Caution(phrase.T("editor.ended_waiting"))
+	}
+	pb.doubtNote(c.Item)
 	pb.noScreenNote(c.Item)
 	pb.previewColumn(c.Item)
 	pb.facts(c.Item)
@@ -103,7 +106,7 @@ func (pb *pageBuilder) itemActions(item signage.Item) (all []screen.Item) {
 	p, ref := item.Post(), item.Ref()
 	all = append(all, pb.button("why", func() { pb.openWhy(item) }))
 	if len(pb.writableUnits()) > 0 {
-		all = append(all, pb.button("copy", func() { pb.duplicate(item.Unit, *p, pb.hasUsualEnd(item) || pb.hasEnded(p) || pb.lacksEnd(p)) }))
+		all = append(all, pb.button("copy", func() { pb.duplicate(item.Unit, *p, needsEnd(p) || pb.hasImpliedEnd(item) || pb.hasEnded(p)) }))
 		if days := pb.daysToNextYear(p); days > 0 {
 			all = append(all, pb.button("copy_year", func() {
 				pb.duplicate(item.Unit, pb.withLateStart(p.Shifted(days, pb.zone)), false)
@@ -146,7 +149,7 @@ func (pb *pageBuilder) itemButtons(item signage.Item) {
 	case item.Phase == signage.Submitted && pb.win.Forbids(pb.returnCommand(item)) == nil:
 		pb.FooterButton(pb.button("return", func() { pb.open(returnPlace) }), "")
 		approve = pb.command("approve", item, pb.approveCommand(item))
-	case item.Phase == signage.Withdrawn && item.Draft.Missing() == "" && !pb.hasEnded(item.Draft):
+	case item.Phase == signage.Withdrawn && item.Draft.Missing() == "" && !pb.hasEnded(item.Draft) && !(item.Draft.HidesOthers() && lacksEnd(item.Draft)):
 		approve = pb.command("hang_again", item, pb.approveCommand(item))
 	}
 	for _, it := range approve {
@@ -178,7 +181,7 @@ func (m *Model) withLateStart(p signage.Post) signage.Post {
 	if !needsEnd(&p) || last == 0 || p.Schedule.From != 0 {
 		return p
 	}
-	if from := m.momentOn(m.dateOf(last).AddDays(-noticeDays), 0); from > m.now && (p.Schedule.Until == 0 || from < p.Schedule.Until) {
+	if from := m.momentOn(m.dateOf(last).AddDays(-daysInMonth), 0); from > m.now && (p.Schedule.Until == 0 || from < p.Schedule.Until) {
 		p.Schedule.From = from
 	}
 	return p

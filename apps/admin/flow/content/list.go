@@ -40,6 +40,9 @@ func (m *Model) groupsOf(i signage.Item) (on []group) {
 	if s, found := groupOfPhase[i.Phase]; found {
 		on = append(on, s)
 	}
+	if m.upkeep.doubts[i.ID] != noDoubt {
+		on = append(on, overdueGroup)
+	}
 	switch {
 	case i.Live == nil && len(on) > 0:
 		return on
@@ -47,8 +50,6 @@ func (m *Model) groupsOf(i signage.Item) (on []group) {
 		return append(on, endedGroup)
 	case i.Live.Schedule.From > m.now:
 		return append(on, scheduledGroup)
-	case m.isOverdue(i):
-		on = append(on, overdueGroup)
 	}
 	return append(on, liveGroup)
 }
@@ -97,12 +98,16 @@ func (m *Model) obstacle(i signage.Item) string {
 	if c := &i.Live.Content; c.Kind == signage.Notice || len(c.Media) > 0 { // most items need no data, and asking is slow
 		return ""
 	}
-	only := signage.State{Items: []signage.Item{i}, Sources: m.signage.Sources}
-	why := only.Why(m.queryOn(m.signage.Screens[first], m.now))
-	if why.Items[0].Verdict == signage.NoData {
+	if m.verdictAlone(i, m.signage.Screens[first]) == signage.NoData {
 		return "no_data"
 	}
 	return ""
+}
+
+// verdictAlone says whether a screen would show an item now if there were no others.
+func (m *Model) verdictAlone(i signage.Item, v signage.Screen) signage.Verdict {
+	only := signage.State{Items: []signage.Item{i}, Sources: m.signage.Sources}
+	return only.Why(m.queryOn(v, m.now)).Items[0].Verdict
 }
 
 // listItem is an item as the list shows it, or unsaved work.
@@ -276,8 +281,10 @@ func (m *Model) undoLast() func() {
 	return func() { m.send(c, c.Ref, m.doneText("revert", item.Post())) }
 }
 
-// canRevert reports whether undo would change an item. It would not change a new draft.
-func canRevert(i signage.Item) bool { return i.Revision > 1 || i.Phase != signage.Draft }
+// canRevert reports whether undo would change an item. It would not change a new draft, or what was only confirmed.
+func canRevert(i signage.Item) bool {
+	return i.Before != nil && !reflect.DeepEqual(*i.Before, i.Version)
+}
 
 var kindGlyphs = map[signage.Kind]string{
 	signage.Notice: "message", signage.Outage: "warning", signage.Picture: "star", signage.Gallery: "tiles",

@@ -48,6 +48,7 @@ const (
 	enlargedPlace place = "enlarged"
 	libraryPlace  place = "library"
 	versionsPlace place = "versions"
+	endPlace      place = "end"
 )
 
 // Model is the state of the pages. It is a value type.
@@ -94,6 +95,7 @@ type Model struct {
 	preview       preview
 	rivals        rivals
 	due           due
+	upkeep        upkeep
 	week          week
 	round         round
 	thumbs        thumbs
@@ -234,6 +236,7 @@ func (m *Model) refresh() {
 		m.goHome()
 		m.nav.Warn(phrase.T("editor.line_gone"))
 	}
+	m.findUpkeep()
 	if m.forgetErased(); m.win.Entry != section.Content {
 		return
 	}

@@ -9,7 +9,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/plan"
 	"okienko/office/signage"
 )
 
@@ -98,23 +97,6 @@ func (m Model) DeadScreens(w section.Window) (all []section.Concern) {
 		}
 	}
 	return all
-}
-
-// OverdueItems tells an editor of their units' old items that have no end.
-func (m Model) OverdueItems(w section.Window) []section.Concern {
-	m.win = w
-	n := 0
-	for _, item := range m.signage.Items {
-		if m.isOverdue(item) && m.may(plan.PublishContent, item.Unit) {
-			n++
-		}
-	}
-	if n == 0 {
-		return nil
-	}
-	c := section.NewConcern("overdue_items", section.Notice, phrase.Plural("editor.overdue_items", n), section.Link("attention.do_show", section.Content, overdueHit))
-	c.Lasts = true
-	return []section.Concern{c}
 }
 
 // noScreenNote says why a published item has no screen, and leads to the layout of those that show only the queue.

@@ -45,6 +45,7 @@ func (m *Model) buildPage() *pageBuilder {
 		enlargedPlace: pb.enlargedPage,
 		libraryPlace:  pb.libraryPage,
 		versionsPlace: pb.versionsPage,
+		endPlace:      pb.endPage,
 	}[m.at()]()
 	pb.Page.Focus = cmp.Or(m.focus, pb.Page.Focus)
 	pb.Page = m.nav.Complete(pb.Page, m.title)
@@ -59,6 +60,8 @@ func (m *Model) title(p place) phrase.Text {
 		return phrase.T("frame.content")
 	case editPlace:
 		return kindName(m.work.Post.Content.Kind)
+	case endPlace:
+		return phrase.T("editor.until_when")
 	case sourcePlace:
 		return phrase.T("screens.page.source_form")
 	case rowPlace:

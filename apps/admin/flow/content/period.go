@@ -88,9 +88,12 @@ func (m *Model) periodInFull(c signage.Content) phrase.Text {
 }
 
 // setEvent sets the time of what is announced. Unless it has an end of its own, the item ends with that.
+// "Until further notice" also replaces an end that was stored earlier.
 func (m *Model) setEvent(to signage.Content) {
 	p := &m.work.Post
-	if !p.ForEver && p.Schedule.Until == m.eventEnd(&p.Content) && m.work.Typed["until"].Text == "" {
+	hadEventsEnd := !p.ForEver && !m.work.Endless && p.Schedule.Until == m.eventEnd(&p.Content)
+	becomesEndless := isDatedFurtherNotice(&to) && !isDatedFurtherNotice(&p.Content) && !p.HidesOthers()
+	if (hadEventsEnd || becomesEndless) && m.work.Typed["until"].Text == "" {
 		m.work.EndFollows = true
 		delete(m.work.Typed, "until")
 	}

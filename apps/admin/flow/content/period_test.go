@@ -91,7 +91,7 @@ func TestARefusedPeriodLeavesNoDateInThePreview(t *testing.T) {
 }
 
 func TestADateThatIsNotUnderstoodIsShownAsTypedUntilItsLastDay(t *testing.T) {
-	w := as(t, contenttest.Editor)
+	w := asking(t, contenttest.Editor)
 	for _, typed := range []string{"teraz", "16 i 17 stycznia", "do końca stycznia", "w każdy wtorek o 17", "wtorki 17-18", "w soboty o 10", "Tuesdays 17-18", "по суботах"} {
 		publish(w, typed, "at", typed)
 		equal(t, typed+": the field asked for", w.Model.Page().Focus, "until")

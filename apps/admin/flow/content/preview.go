@@ -27,7 +27,7 @@ type preview struct {
 // previewedItem returns the item that the page shows a picture of.
 func (m *Model) previewedItem() (signage.Item, bool) {
 	switch m.at() {
-	case editPlace, rowPlace:
+	case editPlace, rowPlace, endPlace:
 		return m.work.item(), true
 	case homePlace, enlargedPlace:
 		if m.nav.Contains(editPlace) {

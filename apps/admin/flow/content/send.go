@@ -115,7 +115,10 @@ func (m *Model) save(phase signage.Phase) {
 		m.nav.Warn(phrase.T("editor.line_overtaken"))
 	case wrong != "":
 		m.showWrongField(wrong)
+	case phase != signage.Draft && m.work.awaitsEnd():
+		m.askForEnd()
 	case phase != signage.Draft && m.at() != versionsPlace && len(m.variantsLeftBehind()) > 0:
+		m.open(editPlace) // so that "Back" leads past the question about the end
 		m.open(versionsPlace)
 	default:
 		c := m.saveCommand(phase)
@@ -140,8 +143,6 @@ func (m *Model) unfitField(p *signage.Post) string {
 		return m.endedField(p)
 	case p.Content.Closes && !m.isWholeDays(&p.Content):
 		return "whole_days"
-	case m.lacksEnd(p):
-		return "end"
 	}
 	return ""
 }
@@ -168,7 +169,7 @@ var fieldPositions = map[string]struct {
 	"title": {contentPart, "title"}, "media": {contentPart, "choose_file"}, "at": {contentPart, "at"}, "data": {contentPart, ""},
 	"audience": {whenPart, "audience"}, "until": {whenPart, "until"}, "ended": {whenPart, "until"}, "every_weeks": {whenPart, "from"},
 	"consent": {morePart, "consent"}, "consent_over": {morePart, "consent_until"}, "past": {contentPart, "at"},
-	"whole_days": {contentPart, "at"}, "end": {contentPart, "until"},
+	"whole_days": {contentPart, "at"},
 }
 
 func (m *Model) showWrongField(field string) {

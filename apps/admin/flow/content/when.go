@@ -135,6 +135,8 @@ func (m *Model) spanText(when signage.Schedule) phrase.Text {
 	switch {
 	case when.From == 0 && when.Until == 0:
 		return phrase.T("editor.when.always")
+	case when.From == 0 && when.Until <= m.now:
+		return phrase.T("editor.when.ended", "Until", until)
 	case when.From == 0:
 		return phrase.T("editor.when.until", "Until", until)
 	case when.Until == 0:

@@ -24,7 +24,8 @@ type Work struct {
 	file  tableFile
 	Position
 
-	EndFollows bool              // its end is the usual one, and moves with its kind and dates
+	EndFollows bool              // its end is the implied one, and moves with its kind and dates
+	Endless    bool              // as Post.ForEver, which an office in mid-upgrade cannot store
 	CopyOf     *signage.Content  // what a copy began as
 	Posters    map[string]string // the titles of pictures by their sums, until the user says whether they are one gallery
 
@@ -148,12 +149,15 @@ func (m *Model) homeUnit(wanted plan.UnitID) plan.UnitID {
 func (m *Model) edit(item signage.Item) {
 	w, found := m.unsavedWork(item.ID)
 	if !found {
-		w = Work{Ref: item.Ref(), Unit: item.Unit, Post: *item.Post(), EndFollows: m.hasUsualEnd(item)}
+		w = Work{Ref: item.Ref(), Unit: item.Unit, Post: *item.Post(), EndFollows: m.hasImpliedEnd(item)}
 		w.ErasedWith, w.Works = m.erasedWith(w), m.filesUnderConsent(w)
 	}
 	w = w.clone()
 	maps.DeleteFunc(w.Typed, func(_ string, t Typing) bool { return t.Fault.Empty() }) // "tomorrow" may be another day by now
 	m.openEditor(w)
+	if found { // an earlier release may have guessed its end
+		m.followEnd()
+	}
 }
 
 // duplicate opens a post as a new item.

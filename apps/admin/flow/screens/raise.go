@@ -280,7 +280,7 @@ func (pb *pageBuilder) confirmPage() {
 	pb.Fact("alert.field_where", pb.placesOf(a))
 	pb.Fact("alert.head_lit", phrase.Words(pb.audienceText(a)))
 	if a.UntilEnded() {
-		pb.Fact("alert.field_duration", durationName(untilEnded))
+		pb.Fact("alert.field_duration", phrase.T("screens.alert_at_most", "Time", pb.momentText(a.Until)))
 	} else {
 		pb.Fact("alert.fact_until", phrase.Words(pb.momentText(a.Until)))
 	}

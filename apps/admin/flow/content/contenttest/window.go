@@ -59,6 +59,8 @@ type Window struct {
 	Clipboard content.Pasted
 	Sketches  []content.Sketch // every thumbnail that was drawn
 
+	EndAnswer string // the button that Press goes on to if it is asked until when; "" leaves the question open
+
 	Slow bool // intents wait for Finish
 
 	t       testing.TB
@@ -99,7 +101,7 @@ func Open(t testing.TB, guarded bool) *Window {
 
 // Bare returns a window of an office without units, screens or people.
 func Bare(t testing.TB) *Window {
-	w := &Window{t: t, State: office.New(), Now: Morning}
+	w := &Window{t: t, State: office.New(), Now: Morning, EndAnswer: "end_month"}
 	w.Give(queue.AdoptPlan{Plan: officetest.Plan()})
 	w.Restart()
 	return w
@@ -274,7 +276,11 @@ func (w *Window) Press(ids ...string) {
 	w.t.Helper()
 	for _, id := range ids {
 		w.must(id)
+		mayAnswer := w.EndAnswer != "" && !w.Offers(w.EndAnswer)
 		w.touch(page.Pressed{ID: id})
+		if mayAnswer && w.Offers(w.EndAnswer) {
+			w.touch(page.Pressed{ID: w.EndAnswer})
+		}
 	}
 }
 

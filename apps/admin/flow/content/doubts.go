@@ -1,0 +1,126 @@
+package content
+
+import (
+	"slices"
+	"time"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// doubt is a reason to ask whether a published item is still true. Nothing changes until somebody answers.
+type doubt int
+
+const (
+	noDoubt       doubt = iota
+	oldWithoutEnd       // nobody chose that it stays
+	openOutage          // an outage or a typed warning without an end
+	cutShort            // it says "until further notice", and has an end
+)
+
+const (
+	firstOutageCheck = 2 * 24 * time.Hour
+	nextOutageCheck  = 7 * 24 * time.Hour // roadworks last for months
+	oneMonth         = daysInMonth * 24 * time.Hour
+)
+
+func (m *Model) doubtAbout(item signage.Item) doubt {
+	p := item.Live
+	if p == nil || !needsEnd(p) {
+		return noDoubt
+	}
+	begins := beginning(p, item.Switched)
+	switch end := p.Schedule.Until; {
+	case end != 0: // one that has just gone may be needed back
+		if m.now < end.Add(oneMonth) && saysFurtherNotice(&p.Content) && !isConfirmed(item) {
+			return cutShort
+		}
+	case p.Content.Kind == signage.Outage || p.Content.Kind == signage.Warnings:
+		due := begins.Add(firstOutageCheck)
+		if item.Changed >= due && isConfirmed(item) {
+			due = item.Changed.Add(nextOutageCheck)
+		}
+		if due <= m.now {
+			return openOutage
+		}
+	case m.level >= signage.UpkeepLevel && !p.ForEver && p.Consent.Until == 0: // a lower level cannot store the answer
+		due := begins.Add(oneMonth)
+		if implied := m.impliedEnd(p, item.Switched); implied != 0 {
+			due = implied
+		} else if p.HidesOthers() {
+			due = m.endOfDay(begins)
+		}
+		if due <= m.now {
+			return oldWithoutEnd
+		}
+	}
+	return noDoubt
+}
+
+// isConfirmed reports whether an item was last sent again as it stood, which is how "yes" is stored at any feature level.
+func isConfirmed(i signage.Item) bool {
+	return (i.Phase == signage.Published || i.Phase == signage.Submitted) && i.Before != nil &&
+		samePost(i.Before.Post(), i.Post()) && slices.EqualFunc(i.Before.Hanging(), i.Hanging(), samePost)
+}
+
+// doubtText asks the question about an item that has one.
+func (m *Model) doubtText(item signage.Item) phrase.Text {
+	p, title := item.Live, m.say(titleOf(item.Live))
+	switch d := m.upkeep.doubts[item.ID]; {
+	case d == openOutage:
+		return phrase.T("editor.doubt.outage", "Title", title)
+	case d == cutShort && m.hasEnded(p):
+		return phrase.T("editor.doubt.ended", "Title", title, "Day", m.momentInSentence(p.Schedule.Until, dayEnd))
+	case d == cutShort:
+		return phrase.T("editor.doubt.ends", "Title", title, "Day", m.momentInSentence(p.Schedule.Until, dayEnd))
+	}
+	return phrase.T("editor.overdue", "Day", m.momentInSentence(m.momentOn(m.dateOf(item.Switched), 0), dayStart))
+}
+
+// doubtNote asks it beside the item. The usual buttons take the item down or give it another end.
+func (pb *pageBuilder) doubtNote(item signage.Item) {
+	if item.Live != nil && pb.upkeep.doubts[item.ID] != noDoubt && pb.worksFor(item.Unit) {
+		pb.Caution(pb.doubtText(item), pb.doubtAnswers(item)...)
+	}
+}
+
+func (pb *pageBuilder) doubtAnswers(item signage.Item) (all []screen.Item) {
+	p, d := *item.Live, pb.upkeep.doubts[item.ID]
+	if p.Audience = item.Post().Audience; !samePost(&p, item.Post()) || item.Phase != signage.Published && item.Phase != signage.Submitted {
+		return nil // an answer would replace somebody's correction
+	}
+	if d == openOutage {
+		return pb.resend("still_holds", item, p)
+	}
+	if endless := p; !p.HidesOthers() {
+		endless.Schedule.Until, endless.ForEver = 0, pb.level >= signage.UpkeepLevel
+		if all = pb.resend("keep_for_ever", item, endless); all != nil && pb.hasEnded(&p) {
+			all[0].Label = phrase.T("editor.do.show_again")
+		}
+	}
+	if d == cutShort {
+		all = append(all, pb.resend("keep_end", item, p)...)
+	}
+	return all
+}
+
+// resend returns a button that saves an edition in the item's phase, or submits it if the user may not publish it.
+func (pb *pageBuilder) resend(id string, item signage.Item, p signage.Post) []screen.Item {
+	c, done := signage.SaveItem{Ref: item.Ref(), Post: p, Phase: item.Phase}, id
+	if c.Phase == signage.Submitted || pb.win.Forbids(c) != nil {
+		c.Phase = signage.Submitted
+		c = pb.withOwnApproval(c)
+		done = buttonID(c, string(c.Phase))
+	}
+	if pb.win.Forbids(c) != nil {
+		return nil
+	}
+	return []screen.Item{pb.button(id, func() { pb.send(c, c.Ref, pb.doneText(done, &p)) })}
+}
+
+// answersFor reports whether the user is asked about an item: its author is, and whoever publishes for its unit.
+func (m *Model) answersFor(item signage.Item) bool {
+	return m.may(plan.PublishContent, item.Unit) || item.Author == string(m.win.Who) && m.may(plan.WriteContent, item.Unit)
+}
