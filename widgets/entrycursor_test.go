@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/test"
 
+	"okienko/test/kit/suite"
 	. "okienko/widgets"
 )
 
@@ -141,7 +142,7 @@ func (p *typist) act() {
 // Narrow rows make most edits happen where a row wraps.
 func TestATextAreaHoldsExactlyWhatWasTyped(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(NewTheme(Day))
-	for seed := range uint64(24) {
+	for seed := range suite.Count[uint64](4, 24) {
 		p := &typist{Field: textArea(t, float32(80+13*(seed%12))), random: rand.New(rand.NewPCG(seed, 0))}
 		reported := ""
 		p.OnTyped(func(text string) { reported = text })

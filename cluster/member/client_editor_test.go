@@ -102,6 +102,7 @@ func TestAnEditorsComputerMayOnlyEdit(t *testing.T) {
 }
 
 func TestAMemberChecksThePINsOfAnEditorsComputer(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, w, editor := withEditor(t)
@@ -158,6 +159,7 @@ func TestAnEditorsComputerGetsOnlyContent(t *testing.T) {
 }
 
 func TestWrongPINsAtAnEditorsComputerLockOnlyThere(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.Prepare(t, 1, officetest.Plan(officetest.WithPeople))

@@ -14,6 +14,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/wire"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -145,6 +146,7 @@ func TestTwoDesksPressNextAtOnce(t *testing.T) {
 
 // More concurrent commands than the office stores answers for. None may be mistaken for a repeat.
 func TestManyCallersAtOnce(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.New(t, 3, officetest.Plan())

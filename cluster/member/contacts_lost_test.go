@@ -5,6 +5,7 @@ import (
 
 	"okienko/office/booking"
 	"okienko/office/machines"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -37,6 +38,7 @@ func TestAContactIsLostOnceItsOnlyComputerIsRemoved(t *testing.T) {
 }
 
 func TestAHoldSaysThatNobodyCanStoreAContact(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		b := startBooked(t, nil, machines.Admin, machines.Kiosk, machines.Kiosk)

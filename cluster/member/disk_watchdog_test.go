@@ -10,12 +10,14 @@ import (
 	"okienko/cluster/member"
 	"okienko/internal/status/feed"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
 // The leader's disk hangs without an error. It stops responding, the others continue, and no
 // answered command is lost.
 func TestALeaderWhoseDiskHangs(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.Prepare(t, 3, officetest.Plan())
@@ -54,6 +56,7 @@ func TestALeaderWhoseDiskHangs(t *testing.T) {
 
 // A leader whose disk is nearly full hands over and does not lead again.
 func TestALeaderWhoseDiskIsNearlyFull(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.Prepare(t, 3, officetest.Plan())

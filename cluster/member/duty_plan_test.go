@@ -13,10 +13,12 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
 func TestNoOfficeFileSwitchesPINsOff(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.PrepareRoles(t, officetest.Plan(officetest.WithPeople), machines.Admin, machines.Hall, machines.Kiosk)

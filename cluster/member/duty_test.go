@@ -16,6 +16,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -178,6 +179,7 @@ func TestPlansAreAdoptedByRevision(t *testing.T) {
 }
 
 func TestAWrongClockBreaksNothing(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.New(t, 3, officetest.Plan())

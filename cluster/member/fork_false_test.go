@@ -54,6 +54,7 @@ func untilWorks(t *testing.T, o *clustertest.Office, id string) {
 }
 
 func TestALaterTermIsNoForkOnceTheVoteIsShared(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := nightOfFour(t)
@@ -106,6 +107,7 @@ func TestAnOldCopyThatHasSharedItsVoteIsStillRefused(t *testing.T) {
 
 // Release 0.3.1811 could store such a refusal.
 func TestAStoredRefusalOfAMemberThatOnlyLagsEnds(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	for name, restarted := range map[string]bool{"the other has restarted": true, "the other runs on": false} {
 		t.Run(name, func(t *testing.T) {
@@ -182,6 +184,7 @@ func TestAStoredRefusalOfATrueForkStays(t *testing.T) {
 }
 
 func TestAVoterThatStandsApartIsNoProtection(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, _ := copyApart(t)

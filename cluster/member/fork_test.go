@@ -79,6 +79,7 @@ func TestAnOldCopyOfTheLoneVoterAsksAndFollows(t *testing.T) {
 }
 
 func TestWhatOnlyTheLoneVoterHadIsSaidToBeLost(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, w := smallOffice(t, "m1")
@@ -160,6 +161,7 @@ func TestNoMemberGivesUpWhatItHasApplied(t *testing.T) {
 }
 
 func TestAnOldCopyStandsStillUntilTheOtherSideIsGone(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, w := afterANight(t)
@@ -187,6 +189,7 @@ func TestAnOldCopyStandsStillUntilTheOtherSideIsGone(t *testing.T) {
 
 // The copy has met nobody, and so cannot warn the window.
 func TestAWindowThatStartsAtAnOldCopyGetsTheOfficesState(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	for name, extra := range map[string]struct{ atCopy, atOffice int }{
 		"the office's log is longer": {0, 40},
@@ -263,6 +266,7 @@ func namesTheOldCopy(c feed.Contact) bool {
 }
 
 func TestAnOldCopyLearnsFromAWindowThatItMustWait(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, desk, _ := oldCopyAlone(t)

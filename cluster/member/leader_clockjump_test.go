@@ -99,6 +99,7 @@ func TestALogThatIsAheadIsCorrected(t *testing.T) {
 
 // After a power cut one member stays silent, so the new leader's first comparison of clocks takes its whole timeout.
 func TestTheFirstTicketAfterAPowerCutHasTheRightTime(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, _, w := clocked(t, 3)

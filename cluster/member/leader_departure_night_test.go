@@ -9,6 +9,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -26,6 +27,7 @@ func lastTwo(t *testing.T, leader string) *clustertest.Office {
 }
 
 func TestTheLastLeaverWaitsForAnElection(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := lastTwo(t, "m1")

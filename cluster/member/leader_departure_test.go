@@ -14,6 +14,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -52,6 +53,7 @@ func ticketsAre(n int) (string, func(*office.State) bool) {
 }
 
 func TestTheLastMachineOfTheEveningKeepsTheOfficeGoing(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	together := func(o *clustertest.Office) {
 		var both sync.WaitGroup
@@ -204,6 +206,7 @@ func TestTheMorningSaysThatTheAwaitedDiskIsFull(t *testing.T) {
 }
 
 func TestAMemberTellsWhomItCannotCall(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, w := smallOffice(t, "m1")

@@ -26,6 +26,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -186,6 +187,7 @@ func TestAVisitIsMailedAndThenForgotten(t *testing.T) {
 }
 
 func TestMailSurvivesACrashBeforeItIsSent(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		m := startMailing(t, threeAdmins...)
@@ -355,6 +357,7 @@ func TestAnEarlierTimeIsMailed(t *testing.T) {
 }
 
 func TestOneWrongClockDropsNoReminder(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		m := startMailing(t, machines.Admin)

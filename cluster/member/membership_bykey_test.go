@@ -24,6 +24,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -107,6 +108,7 @@ func manages(t *testing.T, f, lost *clustertest.Formed) {
 
 // Two kiosks keep the queue going, and have neither the office's key nor the pepper.
 func TestTheRecoveryKeyAdmitsAManagersComputer(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		lost, kiosks, key := managedOffice(t, 2)
@@ -131,6 +133,7 @@ func TestTheRecoveryKeyAdmitsAManagersComputer(t *testing.T) {
 
 // The lost computer was the only voter. The office goes on from the kiosk's copy, but only on request.
 func TestTheRecoveryKeyRescuesWhatStandsStill(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		lost, kiosks, key := managedOffice(t, 1)

@@ -13,6 +13,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -78,6 +79,7 @@ func TestTwoKiosksWithOneKey(t *testing.T) {
 
 // The clone also has the log, and a different address.
 func TestTwoMembersWithOneKey(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.New(t, 3, officetest.Plan())

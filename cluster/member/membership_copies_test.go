@@ -35,6 +35,7 @@ func TestTheOnlyCopyOfAFilmIsHandedOverBeforeARemoval(t *testing.T) {
 }
 
 func TestAReplacementEndsWhenTheNewComputerHasEverything(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		first, _ := clustertest.FoundTuned(t, officetest.Plan(), hasten)

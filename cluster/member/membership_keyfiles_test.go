@@ -18,6 +18,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -86,6 +87,7 @@ func hasRenewed(o *clustertest.Office, id string) bool {
 }
 
 func TestKeyFilesFollowAChangeOfAuthority(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, w := fromKeyFiles(t, 3, func(*member.Config) {})
@@ -133,6 +135,7 @@ func TestKeyFilesAreRenewedBeforeTheyExpire(t *testing.T) {
 }
 
 func TestKeyFilesChangeTheirAuthorityDuringAnUpgrade(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, w := fromKeyFiles(t, 2, func(c *member.Config) { c.Version = "version of " + c.ID })

@@ -29,6 +29,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -201,6 +202,7 @@ func loot(t *testing.T, f *clustertest.Formed, states ...*office.State) (found [
 }
 
 func TestAPublicDisplayHoldsNothingWhileItLeads(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := startGuardedOffice(t, machines.PublicPlace)
@@ -247,6 +249,7 @@ func secretsChanged(s *office.State) bool {
 }
 
 func TestADemotedDisplayForgetsAndNobodyIsLockedOut(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := startGuardedOffice(t, "")
@@ -324,6 +327,7 @@ func TestADemotedDisplayHandsOverTheKeysThatOnlyItHas(t *testing.T) {
 }
 
 func TestAStolenKeyAdmitsNobodyOnceTheSecretsAreChanged(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := startGuardedOffice(t, machines.StaffRoom)

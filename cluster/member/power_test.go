@@ -10,10 +10,12 @@ import (
 	"okienko/cluster/member"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
 func TestOnlyAnAlwaysOnComputerIsKeptAwake(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		var isAllowed atomic.Bool

@@ -13,6 +13,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -20,6 +21,7 @@ import (
 
 // Both sides have a checksum of the same entry, so the office's two would outvote the copy's one.
 func TestAForkedCopyDoesNotTakeItsStoreForDamaged(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, w := afterANight(t)
@@ -48,6 +50,7 @@ func TestAForkedCopyDoesNotTakeItsStoreForDamaged(t *testing.T) {
 
 // With m2 dead, the majority would go with m3. Nobody waits in the office, so m1 may not go on alone.
 func TestAVoterThatShutsDownWaitsForALaggingStandBy(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.Prepare(t, 4, officetest.Plan())

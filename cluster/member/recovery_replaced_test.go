@@ -11,6 +11,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/machines"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -23,6 +24,7 @@ func lacksBookings(id string, n int) func(cluster.Health) bool {
 }
 
 func TestAppointmentsMadeAfterTheBackupComeBack(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)

@@ -23,6 +23,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -143,6 +144,7 @@ func keysOn(f *clustertest.Formed) int {
 
 // One old member is in the backup. The other joined after it, and hears of the restore from the first.
 func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
@@ -200,6 +202,7 @@ func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
 
 // The old member has only heard of the restore when the restored computer is switched off.
 func TestAnOldMemberNamesTheRestoredComputer(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
@@ -227,6 +230,7 @@ func TestAnOldMemberNamesTheRestoredComputer(t *testing.T) {
 }
 
 func TestADisplayThatTheBackupLacksReturnsWithoutSecrets(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
@@ -253,6 +257,7 @@ func TestADisplayThatTheBackupLacksReturnsWithoutSecrets(t *testing.T) {
 
 // The member that was off knows nobody who votes, only a stand-by.
 func TestAMemberFollowsALeaderThatJoinedWhileItWasOff(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
@@ -285,6 +290,7 @@ func TestTheLeaderTakesAMuchLaterTermFromAMemberWithoutAVote(t *testing.T) {
 }
 
 func TestARestoreNoticesTheOffice(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
@@ -319,6 +325,7 @@ func TestARestoreNoticesTheOffice(t *testing.T) {
 
 // The restore is rehearsed without a network, and its computer is then plugged in.
 func TestAWorkingOfficeDoesNotYieldToARehearsal(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)

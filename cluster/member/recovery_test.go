@@ -20,6 +20,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -271,6 +272,7 @@ func belong(ids ...machines.ID) func(cluster.Health) bool {
 // they meet the recovered office. A window that has seen the recovered office never goes back to
 // them.
 func TestAnOldMajorityIsTurnedAway(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, given := busy(t)
@@ -403,6 +405,7 @@ func TestRecoveryPrefersTheNewestLog(t *testing.T) {
 // Before the commit point the old store is untouched. After it, the next start finishes installing
 // the new one.
 func TestARecoveryThatIsKilledAnywhere(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, given := busy(t)
@@ -667,6 +670,7 @@ func TestAnIncarnationSurvivesAnAuthorityChange(t *testing.T) {
 // The office is recovered on two machines independently. All pick the same winner, and the other
 // machine reloads.
 func TestTwoRecoveriesMeet(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, given := busy(t)

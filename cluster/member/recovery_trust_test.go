@@ -15,6 +15,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -84,6 +85,7 @@ func TestAMachineThatHasJustStartedDoesNotFollowARehearsal(t *testing.T) {
 
 // Every member that it knew has been removed, so it believes nobody and has to join again.
 func TestAMemberThatKnowsNobodyIsReportedAndMayJoinAgain(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)

@@ -10,10 +10,12 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
 func TestACopyFromBeforeAChangeOfSecretsIsToldOnBothSides(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)

@@ -9,11 +9,13 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
 // No computer that survives knows of the removal.
 func TestAManagementThatTheBackupLacksHasToJoinAgain(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
@@ -56,6 +58,7 @@ func TestAManagementThatTheBackupLacksHasToJoinAgain(t *testing.T) {
 }
 
 func TestAnOldMemberRepeatsTheRemovalsThatARestoreForgot(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)

@@ -10,6 +10,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -32,6 +33,7 @@ func TestAllStoresWereQuarantined(t *testing.T) {
 // Two of three stores are beyond repair. Once all three machines answer, the remaining store is
 // known to be the most complete, and the office continues from it.
 func TestOneStoreIsLeft(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.Prepare(t, 3, officetest.Plan())

@@ -10,6 +10,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -100,6 +101,7 @@ func TestAMemberCatchesUpFromASnapshot(t *testing.T) {
 
 // The followers' election timeout is so long that only a handover keeps commands flowing.
 func TestAPlannedCloseFailsNoCommand(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		const silence = 10 * time.Second

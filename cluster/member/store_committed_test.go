@@ -7,12 +7,14 @@ import (
 	"okienko/cluster/member"
 	"okienko/office"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
 // One of three members restarts alone. It serves the last committed state and does not report
 // itself current.
 func TestALoneMemberShowsTheLastState(t *testing.T) {
+	suite.Long(t)
 	for _, c := range []struct {
 		name string
 		tune func(*member.Config)

@@ -12,6 +12,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -68,6 +69,7 @@ func zeroJournal(t *testing.T, dir, before string) {
 
 // Two members that lack the last tickets must wait for the third, which has them.
 func TestAnsweredCommandsSurviveARollback(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	for name, harm := range map[string]func(t *testing.T, dir, before string){
 		"a folder of yesterday": replace, "a journal of zeros": zeroJournal,
@@ -130,6 +132,7 @@ func regains(t *testing.T, o *clustertest.Office, id string) {
 // If every folder was rolled back, no more complete log exists, and the office continues from
 // there.
 func TestAllWereRolledBack(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.Prepare(t, 3, officetest.Plan())
@@ -157,6 +160,7 @@ func TestAllWereRolledBack(t *testing.T) {
 
 // A rolled-back member still votes for one that has everything it had acknowledged.
 func TestARolledBackMemberVotesForACompleteOne(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.Prepare(t, 3, officetest.Plan())

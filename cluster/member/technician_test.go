@@ -16,10 +16,12 @@ import (
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
 func TestTheTechnicianGetsOneLetterWhoeverLeads(t *testing.T) {
+	suite.Long(t)
 	virtual.Test(t, func(t *testing.T) {
 		const round, halfAnHour = 100 * time.Millisecond, 3 * time.Second
 		var c clock

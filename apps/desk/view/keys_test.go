@@ -17,6 +17,7 @@ import (
 	"okienko/internal/ui/signin"
 	"okienko/office/queue"
 	"okienko/test/kit/golden"
+	"okienko/test/kit/suite"
 	"okienko/widgets"
 )
 
@@ -131,6 +132,9 @@ func (l *live) focusables() []fyne.Focusable {
 // keys work wherever it is.
 func TestFocus(t *testing.T) {
 	for scene, key := range map[string]Action{"called": Came, "offer": Next, "sign-in": Language, "troubles": Print, "closed": OpenDay} {
+		if scene != "called" && !suite.Whole() {
+			continue
+		}
 		l := start(t, scenes()[scene]())
 		l.canvas.Unfocus()
 		plain := l.picture()

@@ -89,9 +89,13 @@ func TestTheMainButtonNeverMoves(t *testing.T) {
 	for _, size := range sizes[:suite.Count(1, len(sizes))] {
 		w, places := open(t, size.Width, size.Height), make(map[[2]fyne.Vector2]string)
 		for name, scene := range scenes() {
-			w.Show(scene().Screen())
+			if !suite.OneIn(5, name) {
+				continue
+			}
+			s := scene().Screen()
+			w.Show(s)
 			for _, b := range w.buttons() {
-				if b.Size().Height == 52 && scene().Screen().Name == Working {
+				if b.Size().Height == 52 && s.Name == Working {
 					places[[2]fyne.Vector2{b.Position(), b.Size()}] = name
 				}
 			}

@@ -15,6 +15,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/offices"
+	"okienko/test/kit/suite"
 	"okienko/widgets/fonts"
 )
 
@@ -87,6 +88,9 @@ func TestLargeLettersEnlargeNames(t *testing.T) {
 		v, _ := open(machine.Config)
 		for name, p := range plans {
 			for _, touches := range [][]string{{"lang:pl"}, {"lang:en"}, {"lang:uk"}, {"lang:pl", "low"}, {"lang:en", "low"}, {"lang:uk", "low"}} {
+				if !suite.OneIn(5, machine.Name, name, touches) {
+					continue
+				}
 				k := kiosktest.NewKiosk(machine.Config, withOneClerk(p))
 				for _, id := range touches {
 					k.Touch(id)

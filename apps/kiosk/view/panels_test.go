@@ -8,6 +8,7 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/ui/reach"
+	"okienko/test/kit/suite"
 )
 
 var panelStride = flag.Int("panelstride", 61, "TestPanelsFrom15To32Inches shows one in so many screens")
@@ -20,6 +21,7 @@ var soldPanels = [][3]float32{
 
 // Each hangs, either way up, as high as the set-up accepts without a warning.
 func TestPanelsFrom15To32Inches(t *testing.T) {
+	suite.Long(t)
 	n, scenes := 0, kiosktest.Scenes()
 	for _, p := range soldPanels {
 		for turned := range 2 {

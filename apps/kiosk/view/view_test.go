@@ -87,7 +87,7 @@ func (p *noticePiece) margin() float32 {
 
 // TestFocusIsSeen checks R13: the focus ring changes many pixels on every side.
 func TestFocusIsSeen(t *testing.T) {
-	for _, modes := range [][]string{nil, {"contrast"}} {
+	for _, modes := range [][]string{nil, {"contrast"}}[:suite.Count(1, 2)] {
 		k := scene("start").Play(machine("1280x1024").Config, "pl", modes...)
 		v, c := onCanvas(k)
 		s, without := k.Screen(), golden.Paint(c)

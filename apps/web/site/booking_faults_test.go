@@ -7,6 +7,7 @@ import (
 	"okienko/internal/mail/mailtest"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -28,6 +29,7 @@ func TestNobodyWaitsForMailThatIsStuck(t *testing.T) {
 }
 
 func TestTheManagerCancelsARobotsBookingsAndReopens(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		w := newTown(t, 1, onlyOn(time.Tuesday, "09:00-12:00", 30)) // six places a day without a proof of work

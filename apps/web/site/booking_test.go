@@ -20,6 +20,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/onlineoffice"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -300,6 +301,7 @@ func TestNobodyIsToldToCallWithoutANumber(t *testing.T) {
 }
 
 func TestTwoHundredWantTheLastPlace(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		w := newTown(t, 3, onlyOn(time.Tuesday, "09:00-09:15", 15))
@@ -406,6 +408,7 @@ func TestLaggingMemberAndLostAnswer(t *testing.T) {
 }
 
 func TestRobotThatWantsEverySlot(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		w := newTown(t, 1, onlyOn(time.Tuesday, "09:00-12:00", 58)) // nine days of 12 places

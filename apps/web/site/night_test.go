@@ -9,6 +9,7 @@ import (
 	"okienko/cluster"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -28,6 +29,7 @@ func (w *town) untilStale() {
 
 // The site's timeout is a minute, so a page that waited for the office would show in the test's time.
 func TestANightWithoutAMajority(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		w := newTown(t, 3).withMail()

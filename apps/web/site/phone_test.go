@@ -11,6 +11,7 @@ import (
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -88,6 +89,7 @@ func TestAPhoneIsToldWhyItGetsNoTicket(t *testing.T) {
 }
 
 func TestOneAddressMakesABurstAndLeavesTheKioskOpen(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		s, _ := phoneStage(t)

@@ -200,6 +200,7 @@ func TestNobodyWaitsUnnoticedForOrdinaryClerks(t *testing.T) {
 }
 
 func TestOrdinaryClerksFindTheFaultsOfTheOlderRules(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	faults := strings.Join(playQuietDays(1, queue.QuietLevel-1, 5, ordinaryClerks).faults, "\n")
 	for _, kind := range []string{atFreeDesk, wrongMeanTime, closedDoor} {

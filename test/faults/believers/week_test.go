@@ -110,6 +110,7 @@ func TestWhoeverBelievesUsIsServedOrToldInTime(t *testing.T) {
 
 // The rules before queue.NextStepLevel still replay, and show that the believers notice dead ends.
 func TestBelieversFindTheFaultsOfTheOlderRules(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	faults := strings.Join(playWeek(1, queue.NextStepLevel-1, map[string]int{}), "\n")
 	for _, kind := range []string{lostTurn, closedDoor} {

@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"okienko/office/machines"
+	"okienko/test/kit/suite"
 )
 
 // TestEachInnocentFind plays the ordinary days that once harmed an office.
 func TestEachInnocentFind(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	smallOffice := []machines.Role{machines.Admin, machines.Kiosk, machines.Hall}
 	playLife(t, "two stopped clocks join two right ones", smallOffice, func(l *life) {

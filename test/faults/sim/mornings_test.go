@@ -14,11 +14,9 @@ var mornings = flag.Int("mornings", 8, "how many mornings begin with a power cut
 // After a power cut a member may start with yesterday's state, in which the day is open and long over. Each office
 // has one morning with lost writes, and one with zeros.
 func TestEachMorning(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
-	offices := map[string]bool{"at the present level": false}
-	if suite.Whole() {
-		offices["at the previous level"] = true
-	}
+	offices := map[string]bool{"at the present level": false, "at the previous level": true}
 	for name, isOld := range offices {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 // windows is how many executors there are at least: the four programs, the set-up of devices, the
@@ -83,6 +85,7 @@ func added(all []Intent, ask func(Intent), hidden func() []any) Intent {
 `
 
 func TestMistakesAreFound(t *testing.T) {
+	suite.Long(t)
 	t.Parallel()
 	edits := map[string]*strings.Replacer{
 		"apps/kiosk/main.go": strings.NewReplacer("case flow.NewRoll:", "case flow.Model:"),
