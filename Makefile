@@ -1,4 +1,4 @@
-# The everyday targets. "make help" also lists the others, which are in the files included below.
+# The everyday targets. "make help-all" also describes the others, which are in the files included below.
 
 EXAMPLE := member kiosk desk hall admin web
 
@@ -14,22 +14,22 @@ run: ## a town hall at work: three members, four windows and the web pages
 check: tally ## two minutes: formatting, imports, API, docs and the rules
 	@$(TALLY) 'make check' $(MAKE) check-steps
 
-test: tally ## the rules, screens, web pages and cluster; it needs only Go
+test: tally ## rules, screens, web pages and cluster; it needs only Go. FRESH=1 also repeats the tests that no change has touched
 	@$(TALLY) 'make test' $(MAKE) test-steps
 
-test-system: setup-test tally ## the rest: windows, browser, sound, long sweeps, the race detector. Run nothing beside it
+test-system: setup-test tally ## windows, browser, sound, long sweeps and the race detector. Run nothing beside it
 	@$(TALLY) 'make test-system' $(MAKE) test-system-steps
 
 lint: setup formatted ## formatting, vet, staticcheck and actionlint
 	@$(MAKE) lint-steps
 
-pictures: ## rewrite what screens are compared with, and draw them all into build/gallery
+pictures: ## rewrite the golden files, and draw screens into build/gallery
 	@.ci/setup pictures
-	$(WHOLE) $(TEST) $(call group,pictures) -update -gallery "$(CURDIR)/build/gallery"
-	$(TEST) ./internal/devices/ticket -update
+	@$(WHOLE) $(TEST) $(call group,pictures) -update -gallery "$(CURDIR)/build/gallery"
+	@$(TEST) ./internal/devices/ticket -update
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
-bench: setup-bench build ## speed beside docs/developers/figures.md, in a quarter of an hour. BUSY=1 adds the busy day; WRITE=1 renews the page
+bench: setup-bench build ## compare the speed with docs/developers/figures.md. It takes a quarter of an hour. BUSY=1 adds the busy day; WRITE=1 renews the page
 	@$(MAKE) bench-steps
 
 build: setup ## build the programs into build/bin
@@ -45,10 +45,19 @@ packages: ## deb, rpm and MSI into build/packages. Fewer: FOR=linux-amd64,window
 clean: ## remove what was built
 	rm -rf build
 
+# It must fit 24 lines of 80 columns, so it has only the first sentence about each everyday target.
 help:
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {if ($$1 == "clean") print "\nLess often:"; printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@echo "Use: make TARGET"; echo
+	@awk -F ':.*## ' '$(DESCRIBED) {sub(/\. .*/, "", $$2); printf "%-11s %s\n", $$1, $$2}' Makefile
+	@echo; echo "Less often:"
+	@awk -F : '$(DESCRIBED) {print $$1}' $(filter %.mk,$(MAKEFILE_LIST)) | sort | fmt -w 78
 
-.PHONY: run check test test-system lint pictures bench build packages clean help
+help-all: ## describe every target, with its options
+	@awk -F ':.*## ' '$(DESCRIBED) {printf "%-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+
+DESCRIBED := /^[a-z-]+:.*\#\# /
+
+.PHONY: run check test test-system lint pictures bench build packages clean help help-all
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
 

@@ -87,7 +87,7 @@ REAL = $(LONG) -v -p 1 -exec "'$(CURDIR)/.ci/real' run"
 test-real: setup-go ## as root: real Postfix, proxies, browsers, converters, GNOME, Xorg and Orca. Fewer: ONLY="mail proxies firefox webkit files desktop session orca"
 	@.ci/setup bare
 	@.ci/real install $(ONLY)
-	@CGO_ENABLED=0 $(GO) build -tags $(SHARED) -o $(BIN)/real/okienko-web ./apps/web
+	@CGO_ENABLED=0 $(GO) build $(NO_INLINING) -tags $(SHARED) -o $(BIN)/real/okienko-web ./apps/web
 ifneq ($(filter desktop session orca,$(or $(ONLY),desktop)),)
 	@.ci/setup build
 	@$(SHIFTED) -o $(BIN)/real/okienko-member ./apps/member

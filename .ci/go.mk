@@ -41,8 +41,17 @@ export CGO_CPPFLAGS ?= -D__cgo_undefined__2=__builtin_trap
 # For steps that allocate much and keep little: compiling, linting, drawing.
 LESS_GC := GOGC=400 GOMEMLIMIT=2GiB
 
+# Inlining takes half of the compiler's time. Tests, linters and the example keep it only where it wins that back:
+# in the rules, and in loops over pixels and samples. What we ship or measure has it everywhere.
+SELDOM_RUN := net/http/... net/rpc debug/... encoding/gob golang.org/x/net/... golang.org/x/oauth2/... golang.org/x/text/... codeberg.org/... gopkg.in/... \
+	$(patsubst %,github.com/%/...,arran4 boltdb emersion go-jose godbus jezek klippa-app letsencrypt mholt miekg mmcdole stretchr wneessen xuri yuin)
+OFTEN_RUN := office/... sounds/... examples/morning/town test/kit/lab apps/admin/convert apps/hall/playout \
+	$(addprefix internal/,brand devices/ticket signage/media signage/slide toolkit/filmpane toolkit/repaint)
+not_inlined = $(foreach p,$(1),'-gcflags=$(p)=-dwarf=false -l')
+NO_INLINING := $(call not_inlined,$(SELDOM_RUN) okienko/...) $(OFTEN_RUN:%=-gcflags=okienko/%=-dwarf=false)
+
 # Programs whose clock can be set from outside. Only the demo ships such programs.
-SHIFTED = $(GO) build -tags $(SHARED),shiftedclock -ldflags "-w $(VERSION)"
+SHIFTED = $(GO) build $(NO_INLINING) -tags $(SHARED),shiftedclock -ldflags "-w $(VERSION)"
 
 .PHONY: setup-go setup setup-test setup-bench
 

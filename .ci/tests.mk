@@ -14,12 +14,9 @@ export GORACE ?= atexit_sleep_ms=0
 UNWATCHED := compress/flate image/... golang.org/x/image/... golang.org/x/crypto/argon2 golang.org/x/crypto/blake2b github.com/srwiley/... \
 	crypto/ecdh $(addprefix crypto/internal/fips140/,edwards25519/field mlkem sha3 nistec/...) \
 	$(addprefix github.com/go-text/typesetting/,font/... harfbuzz shaping) $(addprefix okienko/,office/forecast office/order sounds) github.com/jfreymuth/pulse
-WITH_RACE := -race $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
+WITH_RACE := -race $(call not_inlined,$(SELDOM_RUN)) $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
 # Go 1.27 gives those packages a faster allocator that does not tell the detector, so reused memory would look like a race.
 RACE_GO := env GOEXPERIMENT=nosizespecializedmalloc $(GO)
-
-# Inlining takes half of the compiler's time. Of our own packages, only the rules and the reader of screens win that back in a test.
-NO_INLINING := '-gcflags=okienko/...=-dwarf=false -l' $(foreach p,office/... test/kit/lab,-gcflags=okienko/$(p)=-dwarf=false)
 
 # There are two builds: with the race detector, and without, which the linters share.
 # "make lint" has vetted everything; go test would do it again.
@@ -42,15 +39,22 @@ CONCURRENT := $(CONCURRENT)|TestEach(Fault|Action)$$/(a_machine_without_power|a_
 # finds nothing there, and makes them slow to start.
 MANY_PROCESSES := TestDamagedFiles
 
+# This test's hundred scenarios differ only in the rules, which start no goroutine. The race detector gets a tenth of them.
+MANY_SCENARIOS := TestScenariosOnThreeMembers
+
 # These packages run whole offices or record sound, one at a time: under load, members lose contact and a chime has gaps.
 ALONE := ./sounds/device ./cluster/member ./test/faults/chaos
 
 # A test that makes one of these calls tries only a few cases, unless it is run with $(WHOLE).
-SWEEP := suite.Whole suite.Long suite.Count suite.OneIn property.Check
+SWEEP := suite.Whole suite.Long suite.Count suite.OneIn property.Check pagetest.CheckKeysAreHeard
 WHOLE := OKIENKO_SWEEP=whole
 
 # The timeout only ends a test that hangs.
 EVERY_TIME := -json -count 1 -timeout 1h
+
+# "make test" and "make check" take a package's result from Go's cache if nothing that it uses has changed. CI never does.
+FRESH ?= $(CI)
+IF_CHANGED := $(if $(FRESH),$(EVERY_TIME),-json -timeout 1h)
 
 .PHONY: tally programs-to-test test-steps test-system-steps test-realtime test-background check-steps lint-steps formatted vuln
 
@@ -61,7 +65,7 @@ endif
 
 tally: setup-go
 	@[ -e $(TALLY) ] || echo "Building the program that counts the tests."
-	@CGO_ENABLED=0 $(GO) build -tags $(SHARED) -o $(TALLY) ./test/kit/tally
+	@CGO_ENABLED=0 $(GO) build $(NO_INLINING) -tags $(SHARED) -o $(TALLY) ./test/kit/tally
 
 # Nothing of the caller's surroundings may change the answer.
 test-steps check-steps: export CGO_ENABLED = 0
@@ -74,17 +78,22 @@ test-steps check-steps: export OKIENKO_REAL_TIME =
 
 test-steps:
 	@echo "Testing with $$($(GO) env GOVERSION). The first time, modules are fetched and compiled for some minutes."
-	@$(LESS_GC) $(TALLY) tests $(TEST) $(EVERY_TIME) -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(call group,plain)
+	@$(call test_group,plain)
+
+define test_group
+$(LESS_GC) $(TALLY) tests $(TEST) $(IF_CHANGED) -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(call group,cached $(1))
+$(LESS_GC) $(TALLY) 'tests that start go or git' $(TEST) $(EVERY_TIME) $(call group,uncached $(1))
+endef
 
 # Both sets keep Fyne's checks for calls from the wrong thread.
 programs-to-test:
 	@echo "Building the programs, with and without the race detector. The first time takes minutes."
-	@$(call programs,$(PLAIN),$(GO) build -tags $(TAGS)$(OWN_RESOLVER))
+	@$(call programs,$(PLAIN),$(GO) build $(NO_INLINING) -tags $(TAGS)$(OWN_RESOLVER))
 	@$(call programs,$(RACE),$(RACE_GO) build $(WITH_RACE) -tags $(TAGS))
 
 # Its arguments are a folder, and a "go build" that ends with the tags.
 programs = export $(LESS_GC); $(2),shiftedclock -ldflags=-w -o $(1)/okienko-member ./apps/member && \
-	for a in $(APPS); do $(2) -ldflags=-w -o $(1)/okienko-$$a ./apps/$$a || exit 1; done
+	$(2) -ldflags=-w -o $(1)/ $(APPS:%=./apps/%) && for a in $(APPS); do ln -f $(1)/$$a $(1)/okienko-$$a || exit 1; done
 
 test-system-steps:
 	@$(TALLY) 'building the programs' $(MAKE) programs-to-test
@@ -98,7 +107,7 @@ test-realtime: export OKIENKO_SYSTEM = yes
 test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
 test-realtime: export OKIENKO_RACE_PROGRAMS = $(CURDIR)/$(RACE)
 test-realtime:
-	@OKIENKO_PROGRAMS="$(CURDIR)/$(PLAIN)" $(TALLY) 'end-to-end tests' $(TEST) $(EVERY_TIME) -p 1 -parallel 3 ./test/system/e2e ./test/system/browser ./test/system/real
+	@OKIENKO_PROGRAMS="$(CURDIR)/$(PLAIN)" $(TALLY) 'end-to-end tests' $(TEST) $(EVERY_TIME) -p 1 -parallel 3 ./test/system/e2e ./test/system/browser
 	@$(TALLY) 'tests that run alone' $(TEST_RACE) $(EVERY_TIME) -p 1 -parallel 4 $(SYSTEM) -skip $(MANY_PROCESSES) $(ALONE)
 	@$(TALLY) 'tests that wait' $(TEST_RACE) $(EVERY_TIME) -p 3 -parallel 4 $(SYSTEM) -skip $(MANY_PROCESSES) $(call group,with suite.System | grep -vxF $(ALONE:%=-e %))
 	@$(TALLY) $(MANY_PROCESSES) $(TEST) $(EVERY_TIME) -run $(MANY_PROCESSES) ./cluster/member/internal/store
@@ -108,14 +117,16 @@ test-realtime:
 test-background: export OKIENKO_SYSTEM = later
 test-background: export OKIENKO_SWEEP = whole
 test-background:
-	@$(BACKGROUND) $(TALLY) 'race detector' $(TEST_RACE) $(EVERY_TIME) $(call group,concurrent)
+	@$(BACKGROUND) $(TALLY) 'race detector' $(TEST_RACE) $(EVERY_TIME) -skip $(MANY_SCENARIOS) $(call group,concurrent)
+	@OKIENKO_SWEEP= $(BACKGROUND) $(TALLY) 'race detector in scenarios' $(TEST_RACE) $(EVERY_TIME) -run $(MANY_SCENARIOS) ./cluster/member
+	@CGO_ENABLED=0 $(BACKGROUND) $(TALLY) 'all scenarios' $(TEST) $(EVERY_TIME) -run $(MANY_SCENARIOS) ./cluster/member
 	@$(BACKGROUND) $(TALLY) 'race detector in computing tests' $(TEST_RACE) $(EVERY_TIME) -run '$(CONCURRENT)' $(call group,computing)
 	@CGO_ENABLED=0 $(BACKGROUND) $(TALLY) 'whole sweeps' $(TEST) $(EVERY_TIME) -run "$(call group,names $(SWEEP))" \
 		$(call group,with $(SWEEP) | grep -vxF "$(call group,concurrent)")
 
 check-steps:
 	@$(TALLY) gofmt $(MAKE) formatted
-	@$(LESS_GC) $(TALLY) 'quick tests' $(TEST) -json $(call group,quick)
+	@$(call test_group,quick)
 
 lint-steps: export GOFLAGS += $(NO_INLINING)
 lint-steps:
@@ -125,7 +136,7 @@ lint-steps:
 	$(LESS_GC) $(GO) vet -tags $(SHARED) ./...
 	$(LESS_GC) build/staticcheck -tags $(SHARED) ./...
 	cd examples/client && $(GO) vet -tags $(SHARED) . && ../../build/staticcheck -tags $(SHARED) .
-	CGO_ENABLED=0 GOOS=windows $(LESS_GC) $(GO) vet -tags hashicorpmetrics ./apps/member ./apps/web/... ./cluster/... ./office/... ./internal/... ./test/...
+	CGO_ENABLED=0 GOOS=windows $(LESS_GC) $(GO) vet $(call not_inlined,all) -tags hashicorpmetrics ./apps/member ./apps/web/... ./cluster/... ./office/... ./internal/... ./test/...
 
 vuln: setup ## known vulnerabilities that the programs reach. Without a network: VULNDB=FOLDER
 	@$(LESS_GC) .ci/vuln/check $(FINAL) "$(VULNDB)"

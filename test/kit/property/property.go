@@ -24,5 +24,6 @@ func init() {
 // Check is rapid.Check with the suite's seed. It is a sweep.
 func Check(t rapid.TB, holds func(*rapid.T)) {
 	t.Helper()
+	_, _ = suite.Seed(), suite.Whole() // Go's cache does not see the variables that init reads
 	rapid.Check(t, holds)
 }

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 )
@@ -33,28 +32,37 @@ type testPackage struct {
 
 func testPackages(t *testing.T) map[string]*testPackage {
 	all := make(map[string]*testPackage)
+	eachFile(t, "_test.go", func(dir string, file *ast.File) {
+		if all[dir] == nil {
+			all[dir] = new(testPackage)
+		}
+		all[dir].add(file)
+	})
+	if len(all) == 0 {
+		t.Fatal("no package has tests")
+	}
+	return all
+}
+
+// eachFile parses the checkout's files whose names have a suffix.
+func eachFile(t *testing.T, suffix string, visit func(dir string, file *ast.File)) {
 	err := fs.WalkDir(os.DirFS(checkout), ".", func(path string, entry fs.DirEntry, err error) error {
 		if err == nil && entry.IsDir() && (path == "build" || path == ".git" || entry.Name() == "testdata") {
 			return fs.SkipDir
 		}
-		if err != nil || !strings.HasSuffix(path, "_test.go") {
+		if err != nil || !strings.HasSuffix(path, suffix) {
 			return err
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(checkout, path), nil, parser.SkipObjectResolution)
 		if err != nil {
 			return err
 		}
-		dir := filepath.ToSlash(filepath.Dir(path))
-		if all[dir] == nil {
-			all[dir] = new(testPackage)
-		}
-		all[dir].add(file)
+		visit(filepath.ToSlash(filepath.Dir(path)), file)
 		return nil
 	})
-	if err != nil || len(all) == 0 {
-		t.Fatalf("%d packages with tests: %v", len(all), err)
+	if err != nil {
+		t.Fatal(err)
 	}
-	return all
 }
 
 func isTest(name string) bool {
@@ -164,10 +172,8 @@ func outsideProgram(call *ast.CallExpr) string {
 	if !starts {
 		return ""
 	}
-	if literal, is := call.Args[at].(*ast.BasicLit); is {
-		if name, _ := strconv.Unquote(literal.Value); !slices.Contains(everywhere, name) {
-			return name
-		}
+	if name := textOf(call.Args[at]); !slices.Contains(everywhere, name) {
+		return name
 	}
 	return ""
 }

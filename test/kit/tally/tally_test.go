@@ -28,7 +28,7 @@ func tally(t *testing.T, script string) (output string, passed bool) {
 		t.Fatal(err)
 	}
 	c := exec.Command(self, "all", "sh", "-ec", script, self)
-	c.Dir, c.Env = "testdata/sample", append(os.Environ(), asTally+"=yes", outerFile+"=")
+	c.Dir, c.Env = "testdata/sample", append(os.Environ(), asTally+"=yes", outerFile+"=", "GOEXPERIMENT=") // an experiment recompiles all
 	out, err := c.CombinedOutput()
 	return string(out), err == nil
 }

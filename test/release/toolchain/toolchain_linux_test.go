@@ -1,4 +1,4 @@
-// Package toolchain tests which Go the Makefile uses.
+// Package toolchain tests the Makefile: which Go it uses, how it calls it, and its help.
 package toolchain
 
 import (

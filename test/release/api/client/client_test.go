@@ -75,7 +75,8 @@ func build(t *testing.T) string {
 	}
 	program := filepath.Join(t.TempDir(), "client.exe") // Windows needs the ending
 	cmd := exec.Command("go", "build", "-buildvcs=false", "-mod=readonly", "-o", program, ".")
-	cmd.Dir, cmd.Env = example, append(os.Environ(), "CGO_ENABLED=0")
+	// The race detector's GOEXPERIMENT would have the standard library compiled once more.
+	cmd.Dir, cmd.Env = example, append(os.Environ(), "CGO_ENABLED=0", "GOEXPERIMENT=")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("examples/client does not build: %v\n%s\nIf the main go.mod has changed, run\n\tgo -C examples/client mod tidy", err, out)
 	}
