@@ -180,7 +180,9 @@ func (pb *pageBuilder) contentForm() {
 		}
 		pb.kindForm()
 		pb.soleDescription()
-		pb.paragraph("text", pb.mainText(&c.Text))
+		if c.Kind != signage.Table && c.Kind != signage.Chart { // their text stands above their cells
+			pb.paragraph("text", pb.mainText(&c.Text))
+		}
 	}
 	pb.link("link", &c.Link)
 }

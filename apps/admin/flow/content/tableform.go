@@ -22,6 +22,7 @@ const maxShortTableRows = 12
 // tableForm is the editor's part for a table or a chart: its shape, what was guessed, and its cells.
 func (pb *pageBuilder) tableForm() {
 	g, shown := pb.grid(), pb.shownGrid()
+	text := pb.mainText(&pb.work.Post.Content.Text)
 	pb.titleOffer()
 	if source, has := pb.signage.Source(pb.work.Post.Content.Source); has {
 		tableform.SelectionQuestions(pb.Builder, source, pb.level, pb.sourceSaver(source))
@@ -34,9 +35,11 @@ func (pb *pageBuilder) tableForm() {
 		pb.SmallPrint(phrase.T("table.form.begin"))
 		pb.sourceChoice()
 		pb.rows(pb.columns())
+		pb.paragraph("text", text)
 		return
 	}
 	pb.tableNotes(g, asked)
+	pb.paragraph("text", text)
 	pb.columnChoice()
 	if len(g.Rows) <= maxShortTableRows {
 		pb.cellGrid(g)
