@@ -98,3 +98,16 @@ func TestAHiddenLineStaysHiddenWhenTheTableReachesIt(t *testing.T) {
 		t.Errorf("got %s, %v; want three rows without the line", got, err)
 	}
 }
+
+func TestARemarkStraightUnderASourcesLastRowWaits(t *testing.T) {
+	o := signage.Origin{Selection: &signage.Selection{Columns: signage.Choice{Shown: listed("Cel;Kwota")}}}
+	for last, want := range map[string]string{
+		"Nie ogłaszać": "2 [Nie ogłaszać]", "Park;": "3 []", "Nowy park;7": "3 []", "Inne cele\nPark;7": "4 []",
+		"Nowy park;\nStary most;\nDom kultury;": "5 []",
+	} {
+		d, err := ReadSource([]byte("Cel;Kwota\nDrogi;21\nSzkoły;18\n"+last), o)
+		if got := fmt.Sprint(len(d.Table.Rows), d.Table.Outline.Lines) + d.Table.Caption; got != want {
+			t.Errorf("%q gives the rows and waiting lines %s, %v; want %s", last, got, err, want)
+		}
+	}
+}

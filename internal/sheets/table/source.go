@@ -49,12 +49,19 @@ func (t *Table) setCaption(selection *signage.Selection, level int) {
 	}
 }
 
-// takeOutLines keeps hidden lines out of a table that has grown up to them, unless the editor keeps their rows.
-func (f *frame) takeOutLines(hidden []string, keep []int) {
+// takeOutLines keeps a source's remarks out of its table, unless the editor keeps their rows. Those are the hidden
+// lines that the table has grown up to, and any phrase that stands alone straight under the last row.
+func (f *frame) takeOutLines(selection signage.Selection, keep []int) {
+	withValues := slices.DeleteFunc(slices.Clone(f.body), func(r row) bool { return count(r.cells, cell.hasOwnText) < 2 })
+	rowsHaveValues := len(selection.Columns.Shown) > 0 && 2*len(withValues) > len(f.body)
 	for i := len(f.body) - 1; i > 0; i-- {
 		r := f.body[i]
 		isLine := func(line string) bool { return sameName(line, r.String()) }
-		if count(r.cells, cell.hasOwnText) == 1 && !slices.Contains(keep, r.line) && slices.ContainsFunc(hidden, isLine) {
+		if count(r.cells, cell.hasOwnText) != 1 || slices.Contains(keep, r.line) {
+			continue
+		}
+		isLastPhrase := rowsHaveValues && i == len(f.body)-1 && r.cells[0].hasOwnText() && strings.Contains(r.String(), " ")
+		if isLastPhrase || slices.ContainsFunc(selection.Lines.Hidden, isLine) {
 			f.body, f.footnotes, f.leftOut = slices.Delete(f.body, i, i+1), slices.Insert(f.footnotes, 0, r), append(f.leftOut, r)
 		}
 	}

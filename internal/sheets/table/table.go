@@ -97,7 +97,7 @@ func (s Sheet) table(names []string, selection signage.Selection, r signage.Read
 	if s.isProse || len(f.body) == 0 {
 		return t, ErrNoTable
 	}
-	f.takeOutLines(selection.Lines.Hidden, r.Keep)
+	f.takeOutLines(selection, r.Keep)
 	outline, firstLine := f.outline(), f.firstDataLine()
 	if len(sheets) > 1 {
 		outline.Sheet, outline.Sheets = s.Name, sheets
