@@ -160,7 +160,8 @@ func (m *Model) selected() (listItem, bool) {
 }
 
 func (m *Model) keepOneChosen() {
-	if _, found := m.selected(); found {
+	isComing := m.undo.item == signage.Ref{Item: m.chosen, Revision: 1} // the answer can be here before the new item
+	if _, found := m.selected(); found || isComing {
 		return
 	}
 	for _, c := range m.listItems() {

@@ -126,3 +126,24 @@ func BenchmarkLargeTables(b *testing.B) {
 		})
 	}
 }
+
+func TestANewItemIsSelectedThoughItsAnswerComesFirst(t *testing.T) {
+	w := contenttest.Open(t, false)
+	w.Press("tab_content", "new")
+	w.Type("title", "Woda")
+	w.Press("publish", "new")
+	w.Type("title", "Liga")
+	w.Slow = true
+	w.Press("publish")
+	for _, i := range w.Waiting() {
+		if send, is := i.(feed.Send); is {
+			w.Tell(feed.Answered{Tag: send.Tag})
+			w.Give(send.Command)
+		}
+	}
+	list, _ := w.Model.Page().Block("items")
+	equal(t, "rows", len(list.Rows), 2)
+	for _, row := range list.Rows {
+		equal(t, row.Text.Words+" is selected", row.On, row.Text.Words == "Liga")
+	}
+}
