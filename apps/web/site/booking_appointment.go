@@ -24,7 +24,7 @@ type appointmentFacts struct {
 	Page     string // the path of its page
 	Service  string
 	When     string
-	Party    string // "4 people"
+	Party    string // "4 people"; empty where nobody is asked how many
 	Where    string
 	Building public.Site
 	Bring    []plan.Names
@@ -40,10 +40,14 @@ func (v *bookingVisit) facts(view booking.View) appointmentFacts {
 	if department.Room == "" { // its name is then all that one can ask for
 		where = slices.Insert(where, 1, department.Name.In(v.lang))
 	}
+	var party string
+	if max(service.People, view.People) > 1 {
+		party = v.say(phrase.Plural("common.people", max(1, view.People)))
+	}
 	return appointmentFacts{
 		View: view, Page: v.token.Page(), Service: service.Name.In(v.lang), Bring: service.Bring, Building: building,
 		When:  i18n.LongDate(v.lang, v.local(view.At)) + ", " + v.clock(view.At),
-		Party: v.say(phrase.Plural("common.people", max(1, view.People))),
+		Party: party,
 		Where: strings.Join(slices.DeleteFunc(where, func(s string) bool { return s == "" }), ", "), Until: v.deadline(view.Until),
 		Stranded: view.Displaced && !service.Bookable,
 	}

@@ -89,7 +89,7 @@ func TestTheManagerLowersTheLimitOfPeople(t *testing.T) {
 		w.Change(func(p *plan.Plan) { p.Appointments[0].People = 1 })
 		w.takingUpTo(1)
 		r.open(cardPath).says(200).lacks("How many people?")
-		r.book("26 09:00").says(200, isBooked, "1 person")
+		r.book("26 09:00").says(200, isBooked).lacks("1 person")
 	})
 }
 
@@ -101,7 +101,7 @@ func TestACoupleBooksOneVisitForTheirWedding(t *testing.T) {
 		for _, path := range []string{"/book/marriage", "/book/birth"} {
 			r.open(path).says(200).lacks("How many people", "that many people together")
 		}
-		r.open("/book/marriage").pickFirst().says(200, "about 30 min")
+		r.open("/book/marriage").pickFirst().says(200, "about 30 min").lacks("1 person")
 	})
 }
 
