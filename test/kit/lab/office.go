@@ -74,7 +74,7 @@ func (l *Lab) Office(s Settings) (*Office, error) {
 	o.FrontDoor = o.machine("front-door", machines.Kiosk, "kiosk:\n  id: entrance\n  printer: "+s.Printer+
 		"\n  head: 80\n  diagonal_inch: 21.5\n  orientation: portrait\n  mount_bottom_mm: 800\n  viewing_distance_mm: 600\n")
 	if l.headphones != "" {
-		o.FrontDoor.section += "  headphones: " + l.headphones + "\n"
+		o.FrontDoor.section += fmt.Sprintf("  headphones: %q\n", l.headphones) // a sink may be named null, or @DEFAULT_SINK@
 	}
 	o.Clerk = o.machine("office-1", machines.Desk, fmt.Sprintf("desk:\n  number: %d\n", s.Desk))
 	o.Hall = o.machine("hall", machines.Hall, "hall:\n  hall: main\n  display: main-hall-monitor\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n")
