@@ -110,8 +110,6 @@ func (m *Model) chooseEnd(at queue.Moment, forEver bool) {
 	m.markChanged()
 }
 
-func (m *Model) setForEver(on bool) { m.chooseEnd(0, on) }
-
 // untilField takes the last day, or words such as "until further notice".
 func (pb *pageBuilder) untilField() *page.Block {
 	w, today := &pb.work, pb.dateOf(pb.now)
@@ -145,7 +143,7 @@ func (pb *pageBuilder) endFields() {
 		b.Text = phrase.T("editor.until_when")
 	}
 	if needsEnd(&w.Post) && !w.Post.HidesOthers() {
-		pb.Check("for_ever", "editor.field.for_ever", w.Post.ForEver || w.Endless, pb.setForEver).Half = w.Part != whenPart
+		pb.Check("for_ever", "editor.field.for_ever", w.Post.ForEver || w.Endless, func(on bool) { pb.chooseEnd(0, on) }).Half = w.Part != whenPart
 	} else {
 		b.Half = w.Part == whenPart // beside its beginning
 	}

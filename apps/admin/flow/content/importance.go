@@ -58,7 +58,7 @@ func (m *Model) setImportance(to importance) {
 	p.Class, p.Priority, p.Often = signage.Ordinary, 0, to == often
 	if to == alone {
 		if p.Class = signage.Campaign; p.Schedule.Until == 0 {
-			m.setForEver(false)
+			m.chooseEnd(0, false)
 		}
 	}
 }
