@@ -413,6 +413,7 @@ appointments:
       thu: 08:30-15:30
       fri: 08:30-14:00
     minutes: 15
+    people: 5
   registry:
     services: [birth, marriage]
     hours:
@@ -422,6 +423,7 @@ appointments:
     minutes: 30
     notice: 120
     horizon: 60
+    people: 1
   taxes:
     services: [property-tax]
     hours:
@@ -429,6 +431,7 @@ appointments:
       tue: 09:00-13:00
       thu: 09:00-13:00
     minutes: 15
+    people: 1
   planning:
     services: [local-plan, building-conditions]
     hours:
@@ -437,6 +440,7 @@ appointments:
     minutes: 20
     notice: 1440
     walk_in: 30
+    people: 1
 
 # Only what is not usual.
 rules:
