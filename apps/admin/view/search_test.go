@@ -25,6 +25,7 @@ import (
 var taskPages = []string{
 	"guide", "list", "holidays", // a new office, and what a file holds
 	"remove", "start_over", "agree", "new_key_check", "prove_pin", // confirmations
+	"content_end", // it repeats a field of the form, which the search finds
 }
 
 func beginsWithAny(text string, beginnings []string) bool {
