@@ -39,9 +39,6 @@ CONCURRENT := $(CONCURRENT)|TestEach(Fault|Action)$$/(a_machine_without_power|a_
 # finds nothing there, and makes them slow to start.
 MANY_PROCESSES := TestDamagedFiles
 
-# This test's hundred scenarios differ only in the rules, which start no goroutine. The race detector gets a tenth of them.
-MANY_SCENARIOS := TestScenariosOnThreeMembers
-
 # These packages run whole offices or record sound, one at a time: under load, members lose contact and a chime has gaps.
 ALONE := ./sounds/device ./cluster/member ./test/faults/chaos
 
@@ -112,17 +109,14 @@ test-realtime:
 	@$(TALLY) 'tests that wait' $(TEST_RACE) $(EVERY_TIME) -p 3 -parallel 4 $(SYSTEM) -skip $(MANY_PROCESSES) $(call group,with suite.System | grep -vxF $(ALONE:%=-e %))
 	@$(TALLY) $(MANY_PROCESSES) $(TEST) $(EVERY_TIME) -run $(MANY_PROCESSES) ./cluster/member/internal/store
 
-# The tests of "make test" again and whole, with the race detector and cgo where they start goroutines. They have no
-# deadlines, so they take what the others leave of the processor.
+# The tests of "make test" again: with the race detector and cgo where they start goroutines, and then their whole sweeps.
+# Both at once cost many minutes, and take RACE_SWEEP=whole. They have no deadlines, so they use what the others leave of the processor.
 test-background: export OKIENKO_SYSTEM = later
 test-background: export OKIENKO_SWEEP = whole
 test-background:
-	@$(BACKGROUND) $(TALLY) 'race detector' $(TEST_RACE) $(EVERY_TIME) -skip $(MANY_SCENARIOS) $(call group,concurrent)
-	@OKIENKO_SWEEP= $(BACKGROUND) $(TALLY) 'race detector in scenarios' $(TEST_RACE) $(EVERY_TIME) -run $(MANY_SCENARIOS) ./cluster/member
-	@CGO_ENABLED=0 $(BACKGROUND) $(TALLY) 'all scenarios' $(TEST) $(EVERY_TIME) -run $(MANY_SCENARIOS) ./cluster/member
+	@OKIENKO_SWEEP=$(RACE_SWEEP) $(BACKGROUND) $(TALLY) 'race detector' $(TEST_RACE) $(EVERY_TIME) $(call group,concurrent)
 	@$(BACKGROUND) $(TALLY) 'race detector in computing tests' $(TEST_RACE) $(EVERY_TIME) -run '$(CONCURRENT)' $(call group,computing)
-	@CGO_ENABLED=0 $(BACKGROUND) $(TALLY) 'whole sweeps' $(TEST) $(EVERY_TIME) -run "$(call group,names $(SWEEP))" \
-		$(call group,with $(SWEEP) | grep -vxF "$(call group,concurrent)")
+	@CGO_ENABLED=0 $(BACKGROUND) $(TALLY) 'whole sweeps' $(TEST) $(EVERY_TIME) -run "$(call group,names $(SWEEP))" $(call group,with $(SWEEP))
 
 check-steps:
 	@$(TALLY) gofmt $(MAKE) formatted

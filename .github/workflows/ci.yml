@@ -66,7 +66,7 @@ jobs:
   nightly:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v4
         with:
@@ -74,6 +74,8 @@ jobs:
       - run: sudo make vuln
       - if: ${{ !cancelled() }}
         run: sudo make explore TIME=60m
+      - if: ${{ !cancelled() }}
+        run: sudo make setup-test tally test-background RACE_SWEEP=whole
       - name: Let the upload read what root has written
         if: failure()
         run: sudo chown -R "$USER" .
