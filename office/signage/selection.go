@@ -11,7 +11,7 @@ const SelectionLevel = 16
 // Selection is what screens may show of a spreadsheet source. The member that reads the sheet leaves out the rest.
 type Selection struct {
 	Columns Choice `json:"columns,omitzero"` // by Outline.Headings; while none is shown, the next answer decides
-	Lines   Choice `json:"lines,omitzero"`   // above and below the table
+	Lines   Choice `json:"lines,omitzero"`   // above, below and between the rows
 
 	// Unreviewed says that the lines are shown because an earlier release showed them, and no editor has seen their list.
 	Unreviewed bool `json:"unreviewed,omitempty"`
@@ -35,12 +35,26 @@ func (g Grid) CaptionLines() []string {
 	return without(strings.Split(g.Caption, "\n"), func(line string) bool { return line == "" })
 }
 
+// loneTexts returns the texts that have a row to themselves.
+func (g Grid) loneTexts() (texts []string) {
+	for _, row := range g.Rows {
+		if cells := without(row, func(cell string) bool { return cell == "" }); len(cells) == 1 && len(row) > 1 {
+			texts = append(texts, cells[0])
+		}
+	}
+	return texts
+}
+
 // Selected returns the source's Selection. Where that says nothing yet, it is what screens show now.
 func (s Source) Selected() Selection {
 	g := s.Data.Table
 	selection := Selection{Lines: Choice{Shown: g.CaptionLines()}, Unreviewed: g.Caption != ""}
 	if s.Selection != nil {
 		selection = *s.Selection
+	}
+	if len(selection.Columns.Shown) == 0 {
+		lines := slices.Concat(selection.Lines.Shown, g.loneTexts())
+		selection.Lines.Shown = lines[:min(len(lines), MaxChoice)]
 	}
 	switch all := g.Outline.Headings; {
 	case len(selection.Columns.Shown) > 0 || len(all) == 0:

@@ -99,15 +99,29 @@ func TestAHiddenLineStaysHiddenWhenTheTableReachesIt(t *testing.T) {
 	}
 }
 
-func TestARemarkStraightUnderASourcesLastRowWaits(t *testing.T) {
+func TestANewRemarkAmongASourcesRowsWaits(t *testing.T) {
 	o := signage.Origin{Selection: &signage.Selection{Columns: signage.Choice{Shown: listed("Cel;Kwota")}}}
 	for last, want := range map[string]string{
-		"Nie ogłaszać": "2 [Nie ogłaszać]", "Park;": "3 []", "Nowy park;7": "3 []", "Inne cele\nPark;7": "4 []",
+		"Nie ogłaszać": "2 [Nie ogłaszać]", "Park;": "3 []", "Nowy park;7": "3 []", "Nie ogłaszać\nPark;7": "3 [Nie ogłaszać]",
+		";Nie ogłaszać": "2 [Nie ogłaszać]", ";39 000": "3 []", "5 stycznia;\nPark;7": "4 []",
 		"Nowy park;\nStary most;\nDom kultury;": "5 []",
 	} {
 		d, err := ReadSource([]byte("Cel;Kwota\nDrogi;21\nSzkoły;18\n"+last), o)
 		if got := fmt.Sprint(len(d.Table.Rows), d.Table.Outline.Lines) + d.Table.Caption; got != want {
 			t.Errorf("%q gives the rows and waiting lines %s, %v; want %s", last, got, err, want)
+		}
+	}
+}
+
+func TestASourceKeepsItsSections(t *testing.T) {
+	for first, added := range map[string]string{
+		"Cel;Kwota\nDrogi;21\nSzkoły;18\nInne cele\nPark;7": "\nMost;9\nPlac;2",
+		"Cel;Kwota\nDuże cele\nDrogi;21\nSzkoły;18\nPark;7": "\nInne cele\nMost;9",
+	} {
+		d, _ := ReadSource([]byte(first), signage.Origin{Selection: &signage.Selection{}})
+		selected := signage.Source{Data: d}.Selected()
+		if d, err := ReadSource([]byte(first+added), signage.Origin{Selection: &selected}); len(d.Table.Rows) != 6 {
+			t.Errorf("got %q, %v; want all six rows", d.Table.Rows, err)
 		}
 	}
 }

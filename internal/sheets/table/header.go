@@ -87,9 +87,9 @@ func (r row) isUnits() bool {
 	})
 }
 
-func count(cells []cell, match func(cell) bool) (n int) {
-	for _, c := range cells {
-		if match(c) {
+func count[T any](all []T, match func(T) bool) (n int) {
+	for _, one := range all {
+		if match(one) {
 			n++
 		}
 	}

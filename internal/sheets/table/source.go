@@ -2,6 +2,7 @@ package table
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -49,19 +50,25 @@ func (t *Table) setCaption(selection *signage.Selection, level int) {
 	}
 }
 
+// severalWords matches a phrase, but no date or grouped number.
+var severalWords = regexp.MustCompile(`\pL\pL.* .*\pL\pL`)
+
 // takeOutLines keeps a source's remarks out of its table, unless the editor keeps their rows. Those are the hidden
-// lines that the table has grown up to, and any phrase that stands alone straight under the last row.
+// lines that the table has grown up to, and the phrases that stand alone among rows with values. Between rows, one that
+// she has agreed to keeps its place. So does any in a table of sections, or its rows would fall under another name.
 func (f *frame) takeOutLines(selection signage.Selection, keep []int) {
-	withValues := slices.DeleteFunc(slices.Clone(f.body), func(r row) bool { return count(r.cells, cell.hasOwnText) < 2 })
-	rowsHaveValues := len(selection.Columns.Shown) > 0 && 2*len(withValues) > len(f.body)
+	isAlone := func(r row) bool { return count(r.cells, cell.hasOwnText) == 1 }
+	rowsHaveValues := len(selection.Columns.Shown) > 0 && 2*count(f.body, isAlone) < len(f.body)
 	for i := len(f.body) - 1; i > 0; i-- {
 		r := f.body[i]
-		isLine := func(line string) bool { return sameName(line, r.String()) }
-		if count(r.cells, cell.hasOwnText) != 1 || slices.Contains(keep, r.line) {
+		if !isAlone(r) || slices.Contains(keep, r.line) {
 			continue
 		}
-		isLastPhrase := rowsHaveValues && i == len(f.body)-1 && r.cells[0].hasOwnText() && strings.Contains(r.String(), " ")
-		if isLastPhrase || slices.ContainsFunc(selection.Lines.Hidden, isLine) {
+		text := r.String()
+		isAgreed := slices.ContainsFunc(selection.Lines.Shown, func(line string) bool { return sameWording(line, text) })
+		keepsPlace := i < len(f.body)-1 && (isAgreed || isAlone(f.body[0]))
+		isHidden := slices.ContainsFunc(selection.Lines.Hidden, func(line string) bool { return sameName(line, text) })
+		if isHidden || rowsHaveValues && severalWords.MatchString(text) && !keepsPlace {
 			f.body, f.footnotes, f.leftOut = slices.Delete(f.body, i, i+1), slices.Insert(f.footnotes, 0, r), append(f.leftOut, r)
 		}
 	}

@@ -45,7 +45,7 @@ func (m *Model) sourceState(s signage.Source) phrase.Text {
 		return phrase.T("screens.source_failing", "Time", m.momentText(s.Failing))
 	case s.Answered == 0:
 		return phrase.T("screens.source_new")
-	case len(s.Tries) > 0 && m.win.Now > s.Due().Add(overdue):
+	case m.win.Now > s.Answered.Add(s.Format.Every()+overdue):
 		return phrase.T("screens.source_overdue", "Time", m.momentText(s.Answered))
 	}
 	answered := phrase.T("screens.source_answered", "Time", m.momentText(s.Answered), "What", m.say(m.answerSummary(s)))
