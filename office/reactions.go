@@ -19,6 +19,8 @@ func (s *State) react(events []queue.Event) {
 			s.Bookings.FollowPlan(&s.Queue)
 		case queue.HoursChanged, queue.ServiceStopped, queue.ServiceResumed:
 			s.Bookings.ReviewDay(&s.Queue, s.Queue.Now)
+		case queue.TicketCalled:
+			s.Bookings.NoteCall()
 		case queue.DayOpened:
 			s.Bookings.ForgetNeeds(&s.Queue)
 			s.Bookings.Review(&s.Queue)

@@ -67,9 +67,11 @@ func (s *State) Apply(e Envelope) Step {
 	if !known {
 		e.Command = queue.PassTime{} // a skipped command only advances time
 	}
+	before := s.Queue.Now
 	step.At = s.advanceClock(e)
 	pinsWereRequired := s.requireDuePINs(step.At)
 	s.Queue.By, s.Queue.Level = s.actor(e, step.At), e.Level
+	s.Bookings.FollowClock(&s.Queue, before, step.At)
 	refusal := s.authorize(e, step.At)
 	if refusal != nil {
 		e.Command = queue.PassTime{}

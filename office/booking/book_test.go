@@ -100,6 +100,8 @@ func TestACancelledPlaceIsOfferedAgainAfterHalfAnHour(t *testing.T) {
 func TestLinksDieWithTheDayAndTheRestAWeekLater(t *testing.T) {
 	s := newScene(t)
 	s.must(byStaff("a", "id-card", "24 09:00"))
+	s.until("23 16:00")
+	s.until("24 12:00")
 	s.until("25 00:00")
 	_, shown := s.Bookings.View(&s.Queue, id("a"), s.now)
 	s.want("next day", []any{shown, s.Bookings.Missed(s.get("a"), s.now)}, "[false true]")

@@ -44,5 +44,6 @@ func changedEvents(b Booking) []queue.Event {
 // Apply applies a command. The timers of s and q must have fired.
 func (s *State) Apply(c Command, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
 	defer s.Index()
+	defer s.dropOutdatedCopies()
 	return c.apply(s, q, now)
 }

@@ -43,9 +43,11 @@ func (s *State) Keys() []string {
 	if s.SMS.On() {
 		keys = append(keys, s.SMS.Token.Key)
 	}
-	for _, b := range s.Bookings {
-		if !b.Contact.IsZero() {
-			keys = append(keys, b.Contact.Key)
+	for _, bookings := range [][]Booking{s.Bookings, s.onlyHidden()} {
+		for _, b := range bookings {
+			if !b.Contact.IsZero() {
+				keys = append(keys, b.Contact.Key)
+			}
 		}
 	}
 	return keys

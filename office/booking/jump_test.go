@@ -14,6 +14,7 @@ import (
 func TestOneClockErasesNothing(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		s := newScene(t)
+		s.level = rapid.IntRange(queue.QuietLevel, queue.ChoiceLevel).Draw(t, "level")
 		s.must(byStaff("a", "id-card", "24 09:00"))
 		s.must(byStaff("b", "id-card", "2026-12-15 10:00"))
 		right := s.now
@@ -25,16 +26,17 @@ func TestOneClockErasesNothing(t *testing.T) {
 				s.now = s.now.Add(time.Duration(rapid.IntRange(1, 24*30).Draw(t, "more hours")) * time.Hour)
 			}
 		}
-		s.want("appointments and keys", []int{len(s.Bookings.Bookings), len(s.Bookings.Keys())}, "[2 2]")
+		s.want("keys", len(s.Bookings.Keys()), 2)
 
 		s.now = right // or the office would stand still until the wrong time has come
 		if s.must(queue.PassTime{}); s.Queue.Now != right {
 			t.Fatalf("the log's time is %v after the clock was put right to %v", s.Queue.Now.Time(), right.Time())
 		}
+		s.want("appointments", len(s.Bookings.Bookings), 2)
 	})
 }
 
-func TestErasingGoesOnAfterADayOrWithASecondClock(t *testing.T) {
+func TestAtLevel15ErasingGoesOnAfterADayOrWithASecondClock(t *testing.T) {
 	for name, goOn := range map[string]func(*scene){
 		"a day": func(s *scene) {
 			for range 48 {
@@ -48,6 +50,7 @@ func TestErasingGoesOnAfterADayOrWithASecondClock(t *testing.T) {
 		},
 	} {
 		s := newScene(t)
+		s.level = queue.QuietLevel
 		s.must(byStaff("a", "id-card", "24 09:00"))
 		s.now = at("2026-12-07 07:00")
 		s.must(queue.PassTime{})

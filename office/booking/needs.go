@@ -25,9 +25,9 @@ func (b *Booking) forgetNeeds() {
 	b.Interpreter = false
 }
 
-// ForgetNeeds erases the needs of those who did not come, unless the clock is in doubt.
+// ForgetNeeds erases the needs of those who did not come.
 func (s *State) ForgetNeeds(q *queue.State) {
-	for i := 0; i < len(s.Bookings) && s.Past(s.Bookings[i], q.Certain(q.Now)); i++ {
+	for i := 0; i < len(s.Bookings) && s.Past(s.Bookings[i], erasingTime(q, q.Now)); i++ {
 		s.Bookings[i].forgetNeeds()
 	}
 }

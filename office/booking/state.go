@@ -26,6 +26,8 @@ type State struct {
 	SMS   SMSAccount `json:"sms,omitzero"`
 	Texts SMSRecord  `json:"texts,omitzero"` // counts and problems of sending SMS
 
+	Leaps []Leap `json:"leaps,omitempty"` // oldest first
+
 	nextExpiry queue.Moment // the earliest Until, or zero
 	claimEnds  queue.Moment // when the earliest claim is abandoned, or zero
 }

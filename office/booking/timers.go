@@ -11,7 +11,10 @@ func (s *State) NextTimer(q *queue.State) (queue.Moment, bool) {
 	if len(s.Bookings) == 0 {
 		return 0, false
 	}
-	next := q.WhenCertain(s.Bookings[0].At.Add(KeepFor))
+	next := s.Bookings[0].At.Add(KeepFor)
+	if !q.AtLevel(queue.ChoiceLevel) {
+		next = q.WhenCertain(next)
+	}
 	if end := s.nextEnd(q); end != 0 {
 		next = min(next, end)
 	}
@@ -37,7 +40,7 @@ func (s *State) FireTimers(q *queue.State, now queue.Moment) {
 		s.Index()
 	}
 	if next, found := s.NextTimer(q); found && next <= now {
-		s.eraseBefore(q.Certain(now).Add(-KeepFor))
+		s.eraseBefore(erasingTime(q, now).Add(-KeepFor))
 	}
 }
 

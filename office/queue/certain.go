@@ -3,8 +3,8 @@ package queue
 import "time"
 
 // Erasing cannot be undone, and a leap (a long gap between the times of two commands) may come from a wrong clock. So
-// a long leap is doubted until a second computer's clock confirms it, and all code that erases asks Certain for the
-// time.
+// a long leap is doubted until a second computer's clock confirms it, and code that erases names, items or mail asks
+// Certain for the time. Appointments did so below ChoiceLevel; see booking.Leap.
 
 const (
 	// minDoubtedLeap is the shortest leap that is doubted. The doubt ends with ConfirmTime, or after doubtPeriod.

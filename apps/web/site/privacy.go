@@ -14,14 +14,16 @@ import (
 // which each language has whole. It names only what the office uses.
 type privacyPage struct {
 	public.Privacy
-	Phone                string
-	Mails, Texts, Pushes bool
-	Abroad               bool // Polish law does not apply, and the office may itself be outside the EEA
-	Days                 int  // for which an appointment outlasts its time
+	Phone                  string
+	Mails, Texts, Pushes   bool
+	Abroad                 bool // Polish law does not apply, and the office may itself be outside the EEA
+	Days                   int  // for which an appointment outlasts its time
+	LeapWorkDays, LeapDays int  // for which it stays hidden after a leap of the date
 }
 
 func showPrivacy(v *visit) {
 	p := privacyPage{Privacy: v.office.Privacy, Phone: v.officePhone(), Days: int(booking.KeepFor / (24 * time.Hour))}
+	p.LeapWorkDays, p.LeapDays = booking.LeapWorkDays, booking.LeapDays
 	p.Mails = v.office.Mails
 	p.Texts = v.office.SMSCountry != ""
 	p.Pushes = v.offersPush()
