@@ -358,14 +358,26 @@ func TestAnEarlierTimeIsMailed(t *testing.T) {
 
 func TestOneWrongClockDropsNoReminder(t *testing.T) {
 	suite.Long(t)
+	remindsAfterAWrongDate(t, machines.Admin)
+}
+
+func TestAWrongDateOnAllClocksDropsNoReminder(t *testing.T) {
+	suite.Long(t)
+	remindsAfterAWrongDate(t, threeAdmins...)
+}
+
+// remindsAfterAWrongDate sets the clocks two weeks ahead, and back. The reminder needs the appointment and its key.
+func remindsAfterAWrongDate(t *testing.T, roles ...machines.Role) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
-		m := startMailing(t, machines.Admin)
+		m := startMailing(t, roles...)
 		m.bookAtDesk(m.admin, residentMail)
 		m.untilIdle(2)
-		m.Stop("m1")
-		m.Tune("m1", func(c *member.Config) { m.tune(c); c.Rehearsal.OwnTime = false })
-		m.Start("m1")
+		for _, id := range m.Up() {
+			m.Stop(id)
+			m.Tune(id, func(c *member.Config) { m.tune(c); c.Rehearsal.OwnTime = false })
+			m.Start(id)
+		}
 		for _, now := range []string{"2026-12-07 12:00", "2026-11-24 10:00"} {
 			m.clock.set(now)
 			until(t, "the log is at "+now, func() bool {

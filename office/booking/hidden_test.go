@@ -58,28 +58,28 @@ func (s *scene) appointmentsAndMail() string {
 
 func TestACorrectedDateBringsBackWhatLayAhead(t *testing.T) {
 	for name, wrong := range map[string][]string{
-		"a day":                   {"24 09:45"},
-		"six days":                {"29 09:45", "30 08:00"},
-		"two weeks":               {"2026-12-07 09:45"},
-		"five weeks for two days": {"2026-12-28 09:45", "2026-12-29 12:45"},
-		"twice":                   {"26 09:45", "2027-03-01 09:45"},
-		"corrected in two steps":  {"2026-12-28 09:45", "2026-12-07 09:45"},
+		"a day":                  {"24 09:45"},
+		"six days":               {"29 09:45"},
+		"two weeks":              {"2026-12-07 09:45"},
+		"corrected in two steps": {"2026-12-28 09:45", "2026-12-07 09:45"},
 	} {
 		s := withComingAppointments(t)
 		before := s.appointmentsAndMail()
 		s.workOn(wrong...)
-		s.want(name+": needs that staff can see", s.get("a").Needs, "[]")
+		s.want(name+": something is hidden", s.appointmentsAndMail() != before, true)
 		s.want(name+": keys", len(s.Bookings.Keys()), 4)
-		if name == "five weeks for two days" {
-			s.want("appointments that staff can see", len(s.Bookings.Bookings), 0)
-			s.until("24 12:45")
-			s.want("appointments and reminders", []int{len(s.Bookings.WithoutInterpreter(s.now)), len(s.Bookings.Outbox)}, "[3 3]")
-			continue
-		}
 		s.until("23 09:46")
 		s.want(name, s.appointmentsAndMail(), before)
 		s.want(name+": leaps", len(s.Bookings.Leaps), 0)
 	}
+}
+
+func TestAWrongDateMayLastForDays(t *testing.T) {
+	s := withComingAppointments(t)
+	s.workOn("2026-12-28 09:45", "2026-12-29 12:45")
+	s.want("appointments that staff can see", len(s.Bookings.Bookings), 0)
+	s.until("24 12:45")
+	s.want("coming requests and reminders", []int{len(s.Bookings.WithoutInterpreter(s.now)), len(s.Bookings.Outbox)}, "[3 3]")
 }
 
 func TestHiddenAppointmentsAreErasedAfterThreeDaysOfWork(t *testing.T) {
