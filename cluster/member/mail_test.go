@@ -174,6 +174,10 @@ func TestAVisitIsMailedAndThenForgotten(t *testing.T) {
 		m.bookAtDesk(m.admin, residentMail)
 		m.server.Await(6)
 		m.untilKeys(2, m.Up()...)
+		for _, now := range []string{"2026-11-24 20:00", "2026-11-25 12:00", "2026-11-26 07:00"} { // a leap over its day would only hide it
+			m.clock.set(now)
+			m.admin.Must(queue.PassTime{})
+		}
 		m.Stop("m3")
 		m.clock.set("2026-12-02 10:00")
 		m.Start("m3")
