@@ -74,6 +74,7 @@ type manager struct {
 	look        *statefile.File[flow.RememberLook]
 	drafts      *statefile.File[setup.Drafts]
 	files       *filedialog.Chooser
+	backlog     view.Backlog
 	closeWindow func()
 	raiseWindow func()
 	bell        *bell.Bell
@@ -112,6 +113,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	v := view.New(m.sendInput)
 	v.OnDrawn(screenreader.Attach(w, v.Describe).Changed)
 	m.loop = apploop.New(flow.New(m.flowConfig(s)), flow.Update, func(model flow.Model) {
+		m.backlog.Clear()
 		p := model.Page()
 		m.files.Follow(p) // first, so that the page gets the focus from a dialog that closes
 		v.Show(p)
@@ -147,6 +149,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	appshell.EndWith(a, w, m.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { m.sendInput(flow.CloseAsked{}) })
 	w.Resize(fyne.NewSize(min(max(wholescreen.Width(), 1100), 1366), 720)) // room for a table beside its form
+	a.Lifecycle().SetOnStarted(func() { native.BeforeKeys(w, m.catchUp) })
 	w.ShowAndRun()
 	cancel() // before closing the connection, which takes a moment
 }
@@ -162,7 +165,8 @@ func (m *manager) flowConfig(s *appshell.Shell) flow.Config {
 	c.Look.Lang = cmp.Or(c.Look.Lang, s.Machine.Language)
 	c.Templates = preview.Templates
 	c.Example, _ = config.ReadOfficeText("the example", lesznowola.Office) // a test checks that it parses
-	c.OnlyEdits = s.Identity.Self().Role == machines.Editor
+	c.Purpose = s.Identity.Self().Role
+	c.OnlyEdits = c.Purpose == machines.Editor
 	c.Build, c.Handbook = version.This(), handbookPage("", "") != ""
 	c.Office, c.Writings = os.Getenv(firststart.OfficeName), m.editor.drafts.Read()
 	return c
@@ -172,6 +176,14 @@ func (m *manager) flowConfig(s *appshell.Shell) flow.Config {
 func (m *manager) sendInput(msg flow.Msg) {
 	m.loop.Note(feed.Tick{Now: m.link.Now()})
 	m.loop.Send(msg)
+	m.backlog.Add(msg)
+}
+
+// catchUp draws the page that a key is meant for.
+func (m *manager) catchUp(functionKey int, edits bool) {
+	if m.backlog.OnKey(functionKey, edits) {
+		m.loop.Draw()
+	}
 }
 
 // perform performs an intent of the flow.

@@ -35,6 +35,7 @@ const (
 // Page describes what the window shows now.
 func (m Model) Page() page.Page {
 	p := m.withWayBack(m.tabPage())
+	p.Top = append(m.purposeNote(), p.Top...)
 	e, _ := entryOf(m.tab)
 	p.Lang, p.Contrast = m.look.Lang, m.look.Contrast
 	p.Frame, p.Help = m.frame(), cmp.Or(p.Help, e.help)

@@ -44,6 +44,7 @@ type Config struct {
 	Read        forecastcache.Read // nil: forecast.Read
 	Build       version.Build      // of this program
 	Handbook    bool               // one is installed
+	Purpose     machines.Role      // what this computer was added as; empty counts as Management
 	OnlyEdits   bool               // this is an editor's computer
 }
 

@@ -44,6 +44,8 @@ func (m Model) window() section.Window {
 	}
 	if m.cfg.OnlyEdits {
 		w.OnlyEdits, w.Forbids = true, m.auth.forbidsEditor(m.cfg.Self, m.office.sources)
+	} else if m.hasOtherPurpose() {
+		w.Forbids = forbidsPurpose(m.cfg.Self, m.cfg.Purpose, w.Forbids)
 	}
 	if m.auth.NeedsPIN() {
 		w.Who = m.auth.who

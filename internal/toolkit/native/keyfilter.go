@@ -37,3 +37,22 @@ func FilterKeys(w fyne.Window, takes func(Key) bool) {
 		})
 	})
 }
+
+// BeforeKeys calls prepare at each press of a key, before the toolkit looks for what has the focus. functionKey is 1 for F1
+// and so on, or else 0. edits says that the key types or deletes a character. Modifiers and held keys are left out.
+func BeforeKeys(w fyne.Window, prepare func(functionKey int, edits bool)) {
+	With(w, func(g *glfw.Window) {
+		var onKey glfw.KeyCallback
+		onKey = g.SetKeyCallback(func(g *glfw.Window, key glfw.Key, code int, action glfw.Action, mods glfw.ModifierKey) {
+			switch {
+			case action != glfw.Press, glfw.KeyLeftShift <= key && key <= glfw.KeyRightSuper:
+			case glfw.KeyF1 <= key && key <= glfw.KeyF25:
+				prepare(int(key-glfw.KeyF1)+1, false)
+			default:
+				isCharacter := key <= glfw.KeyWorld2 || glfw.KeyKP0 <= key && key <= glfw.KeyKPAdd
+				prepare(0, key == glfw.KeyBackspace || isCharacter && mods&glfw.ModControl == 0)
+			}
+			onKey(g, key, code, action, mods)
+		})
+	})
+}

@@ -146,7 +146,6 @@ func (n *newcomer) opens(name string) {
 	n.t.Helper()
 	n.sees(label.Of("frame.search"))
 	n.presses("ctrl+k")
-	must(n.t, n.Key(n.ctx, "ctrl+a")) // a busy window may not have closed the last search yet
 	n.types(textmatch.Fold(name))
 	n.presses("Return")
 }
