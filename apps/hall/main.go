@@ -141,7 +141,7 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 	go h.playout.Run(ctx)
 	go h.files.run(ctx, func(held player.Held) { h.loop.Send(held) })
 	go firststart.OfferJoining(ctx, a, w, s, h.link, machines.Hall, nil)
-	go h.link.TakeOrders(ctx, w, h.onTestOrder)
+	go h.link.TakeOrders(ctx, w, h.onTestOrder, h.setup.OnOrder)
 	go appshell.HeartbeatPlain(ctx, w, func() bool { return h.frame().MayBePlain() })
 	appshell.EndWith(a, w, h.link.Ended(), cancel)
 	placer.Place(ctx, w)

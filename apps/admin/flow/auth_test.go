@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/audit"
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/online"
 	"okienko/apps/admin/flow/screens"
@@ -38,6 +39,8 @@ type guarded struct {
 	s   *office.State
 	now queue.Moment
 	seq uint64
+
+	orders []computers.Order
 }
 
 var pins = map[plan.PersonID]string{"zofia": "735281", "anna": "246801", "ewa": "504030"}
@@ -94,6 +97,9 @@ func (g *guarded) runIntents() {
 			continue
 		case screens.Draw:
 			g.tell(screens.Drawn{Image: image.NewGray(image.Rect(0, 0, 16, 9))})
+			continue
+		case computers.Order:
+			g.orders = append(g.orders, i)
 			continue
 		case helpcall.Ring, now.Count, online.Test:
 			continue

@@ -53,6 +53,8 @@ var allLaterFields = []laterFields{
 	{entry: section.Screens, labels: []string{
 		"screens.field_unit", "building.field", "screens.field_layout", "screens.field_tags", "distance.field", "screens.field_brightness",
 		"screens.field_volume", "screens.field_versions", "screens.do_contrast", "screens.do_still", "screens.field_hours",
+		"settings.which_layout", "settings.which_hall", "settings.which_desk", "settings.field_inches",
+		"setup.field.announce", "setup.field.volume", "setup.field.quiet_hours",
 	}},
 	{entry: section.Screens, field: "feeds.field_place", labels: []string{"feeds.field_found", "feeds.field_service", "feeds.field_shown_place"}},
 

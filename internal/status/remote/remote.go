@@ -124,7 +124,8 @@ const (
 	Logs     Action = "logs" // return the machine's logs, as a JSON object by file name
 	Test     Action = "test" // a kiosk prints a test ticket and speaks; a display chimes and speaks
 
-	NewStaffPIN Action = "staff_pin" // of a kiosk; the order's Text is the salt, a space and the hash
+	NewStaffPIN  Action = "staff_pin" // of a kiosk; the order's Text is the salt, a space and the hash
+	SetUpDisplay Action = "set_up"    // of a display; the order's Text is the machines.Setup that it is to have, in JSON
 )
 
 // Order asks one program for an action.

@@ -3,6 +3,7 @@ package devicesetup
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -11,6 +12,7 @@ import (
 	"okienko/internal/devices/outputs"
 	"okienko/internal/machine/secrets"
 	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
@@ -169,6 +171,17 @@ func (q *Questions) draw(m flow.Model) {
 func (q *Questions) Open(lang string) {
 	q.loop.Send(q.monitors())
 	q.loop.Send(flow.Change{Lang: lang})
+}
+
+// OnOrder takes answers that were given in Management, and reports whether it has.
+func (q *Questions) OnOrder(o remote.Order) (isTaken bool) {
+	var ordered flow.Ordered
+	if o.Action != remote.SetUpDisplay || json.Unmarshal([]byte(o.Text), &ordered.Setup) != nil {
+		return false
+	}
+	q.loop.Read(func(m flow.Model) { isTaken = m.Takes(ordered) })
+	q.loop.Send(ordered)
+	return isTaken
 }
 
 // GiveWay shows the program's own screen in place of any question, or the question again.

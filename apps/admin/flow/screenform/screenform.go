@@ -1,5 +1,5 @@
 // Package screenform holds what the forms about information screens share: choosing an audience,
-// and typing lists and hours.
+// and typing lists, hours and a hall's sound.
 package screenform
 
 import (

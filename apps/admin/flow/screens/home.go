@@ -148,6 +148,7 @@ func (pb *pageBuilder) screenDetails(v signage.Screen) []screen.Item {
 
 func (m *Model) openSettings(v signage.Screen) {
 	m.screen, m.settings = v.ID, formOf(v.Settings)
+	m.settings.boardForm = m.boardFormOf(v.ID)
 	m.nav.Open(settingsPlace)
 }
 
@@ -176,6 +177,9 @@ func (m *Model) orderPicture(id signage.ScreenID) {
 }
 
 func (m *Model) onOrdered(o computers.Ordered) {
+	if o.Action == remote.SetUpDisplay {
+		m.onSetupOrdered(o)
+	}
 	if signage.ScreenID(o.Machine) != m.awaitedPicture || o.Action != remote.Picture {
 		return
 	}

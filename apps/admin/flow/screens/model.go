@@ -69,7 +69,8 @@ type Model struct {
 // job is what follows when commands have succeeded.
 type job struct {
 	notice phrase.Text
-	form   any // as it was sent; it closes unless it has changed since
+	form   any            // as it was sent; it closes unless it has changed since
+	setup  machines.Setup // what a display is ordered to take next, if anything
 }
 
 // New returns the initial model.
@@ -166,6 +167,9 @@ func (m *Model) updateNav(n *nav.State[place, job], msg Msg) {
 		n.Back()
 	}
 	n.Inform(outcome.Job.notice)
+	if setup := outcome.Job.setup; setup.Machine != "" {
+		m.orderSetup(setup)
+	}
 }
 
 func (m *Model) onNews(n feed.News) {

@@ -65,7 +65,7 @@ func (m *Model) onOpen(hit string) {
 }
 
 func (m *Model) hasUnsavedForm() bool {
-	return m.nav.Current() == settingsPlace && m.settings.isChanged() || m.nav.Current() == sourcePlace && m.sourceForm.Changed()
+	return m.nav.Current() == settingsPlace && m.hasChangedSettings() || m.nav.Current() == sourcePlace && m.sourceForm.Changed()
 }
 
 // leaveForm goes back, but not at the first press if that would lose what was changed.

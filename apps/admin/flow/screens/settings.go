@@ -25,14 +25,19 @@ type settingsForm struct {
 	tags   string
 	mode   litMode
 	days   form // its own hours
+	sound  form // only the fields that were changed
+	boardForm
 }
 
 func formOf(s signage.Settings) settingsForm {
 	return settingsForm{Settings: s, before: s, tags: strings.Join(s.Tags, ", "), mode: litModeOf(s), days: form{typed: typedHours(s.Lit)}}
 }
 
-func (f settingsForm) isChanged() bool {
-	return !reflect.DeepEqual(f.Settings, f.before) || !slices.Equal(screenform.Listed(f.tags), f.before.Tags) || f.hoursChanged()
+func (m *Model) hasChangedSettings() bool {
+	f := m.settings
+	setup, _ := m.wantedSetup()
+	return setup != f.own || len(f.sound.typed) > 0 ||
+		!reflect.DeepEqual(f.Settings, f.before) || !slices.Equal(screenform.Listed(f.tags), f.before.Tags) || f.hoursChanged()
 }
 
 func (f settingsForm) hoursChanged() bool {
@@ -67,6 +72,7 @@ func (pb *pageBuilder) settingsPage() {
 	why := pb.refusalText(signage.SetScreen{Screen: pb.screen, Settings: f.Settings})
 	pb.Page.Subtitle, pb.Page.Focus = pb.screenName(pb.screen), "layout"
 	pb.Choice("layout", "screens.field_layout", builder.OneOf(f.Layout, builder.Setter(&f.Layout), layoutName, layouts...))
+	pb.boardFields()
 	pb.unitChoice(&f.Unit, pb.units())
 	pb.Caution(why)
 	tags := pb.Field("tags", phrase.T("screens.field_tags"), f.tags, builder.Setter(&f.tags))
@@ -84,6 +90,7 @@ func (pb *pageBuilder) settingsPage() {
 	}
 	pb.UseRightColumn()
 	pb.litChoice()
+	pb.soundFields()
 	pb.FooterButton(pb.Back(pb.leaveForm), page.BackKey)
 	if len(pb.copyToUnitCommands(f.Settings)) > 0 {
 		pb.FooterButton(pb.buttonUnless(why, sameID, "screens.do_same", func() { pb.saveSettings(true) }), secondKey)
@@ -123,7 +130,10 @@ func (m *Model) saveSettings(wholeUnit bool) {
 			set.Lit, f.days.faults = readHours(f.days.typed)
 		}
 	}
-	if len(f.days.faults) > 0 || !f.tagsFault().Empty() {
+	setup, setupFaults := m.wantedSetup()
+	forSound, soundFaults := m.soundCommands()
+	f.answers.faults, f.sound.faults = setupFaults, soundFaults
+	if len(f.days.faults)+len(setupFaults)+len(soundFaults) > 0 || !f.tagsFault().Empty() {
 		return
 	}
 	commands := []office.Command{signage.SetScreen{Screen: m.screen, Settings: set}}
@@ -131,7 +141,11 @@ func (m *Model) saveSettings(wholeUnit bool) {
 		commands = append(commands, m.copyToUnitCommands(set)...)
 	}
 	if !wholeUnit || m.confirm(sameID, phrase.T("screens.line_same_sure", "Number", strconv.Itoa(len(commands)))) {
-		m.request(m.nav.Send(job{notice: phrase.T("screens.line_saved"), form: *f}, commands...)...)
+		saving := job{notice: phrase.T("screens.line_saved"), form: *f}
+		if setup != f.own {
+			saving.setup = setup
+		}
+		m.request(m.nav.Send(saving, append(commands, forSound...)...)...)
 	}
 }
 

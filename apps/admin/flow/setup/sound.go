@@ -1,8 +1,8 @@
 package setup
 
 import (
-	"strings"
-
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -18,29 +18,21 @@ func (f *form) sound(hall func(*plan.Plan) *plan.Hall) {
 		half: true, parseErrorKey: "setup.fault_volume", defaultText: func(*plan.Plan) string { return itoa(plan.FullVolume) },
 		get: func(p *plan.Plan) string { return numberText(hall(p).Volume) },
 		set: func(p *plan.Plan, text string, _ calendar.Date) bool {
-			var volume int
-			ok := setNumber(&volume, strings.TrimRight(text, "% "), 0) && volume <= plan.FullVolume
-			if ok {
-				hall(p).Volume = volume
-			}
-			return ok
+			return screenform.SetVolume(hall(p), text)
 		},
 	})
 	f.add("quiet_hours", field{
 		half: true, parseErrorKey: "setup.fault_quiet_hours", emptyKey: "setup.none",
 		get: func(p *plan.Plan) string { return calendartext.Hours(hall(p).QuietSpan()) },
 		set: func(p *plan.Plan, text string, _ calendar.Date) bool {
-			span, ok := calendartext.ReadHours(text)
-			return (ok || span.From > span.To) && hall(p).SetQuietSpan(span)
+			return screenform.SetQuietHours(hall(p), text)
 		},
 	})
 }
 
-var announcements = []option{
-	{id: string(plan.SpokenOnce), text: phrase.T("setup.announce_once")},
-	{id: string(plan.SpokenTwice), text: phrase.T("setup.announce_twice")},
-	{id: string(plan.ChimeOnly), text: phrase.T("setup.announce_chime")},
-}
+var announcements = builder.Map(screenform.Announcements(), func(a plan.Announcement) option {
+	return option{id: string(a), text: screenform.AnnouncementName(a)}
+})
 
 // pronunciationsList returns the list of names that are spelled for the voice.
 func pronunciationsList() list {

@@ -27,3 +27,21 @@ func TestAPublisherSeesOnlyThePicturesOfHerScreens(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyItsTechnicianSetsADisplayUp(t *testing.T) {
+	for _, c := range []struct {
+		role plan.RoleID
+		unit plan.UnitID
+		may  bool
+	}{{plan.Technician, "gok", true}, {plan.Technician, "", false}, {plan.Approver, "gok", false}} {
+		h, _ := start(t)
+		h.Read(func(s *office.State) {
+			anna := &s.Queue.Plan.People[0]
+			anna.Grants, s.People.SignedIn[0].Person = []plan.Grant{{Role: c.role, Units: []plan.UnitID{"gok"}}}, anna.ID
+			s.Signage.Screens = []signage.Screen{{ID: "foyer", Settings: signage.Settings{Unit: c.unit}}}
+		})
+		if err := (&control{host: h}).permitOrder(manager, remote.Order{Machine: "foyer", Program: "hall", Action: remote.SetUpDisplay}); (err == nil) != c.may {
+			t.Errorf("got %v, want %+v", err, c)
+		}
+	}
+}

@@ -137,7 +137,7 @@ func (c *control) permitOrder(from service.Asker, o remote.Order) error {
 		return nil
 	}
 	_, err = service.Permit(c.host, from, machines.RenameMachine{})
-	if err == nil || !slices.Contains([]remote.Action{remote.Identify, remote.Picture, remote.Restart}, o.Action) {
+	if err == nil || !slices.Contains([]remote.Action{remote.Identify, remote.Picture, remote.Restart, remote.SetUpDisplay}, o.Action) {
 		return err
 	}
 	if isScreen && (o.Program == string(machines.Hall) || o.Program == remote.Watchdog) {

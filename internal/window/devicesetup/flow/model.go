@@ -115,6 +115,8 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		m.monitors = msg.Count
 	case GiveWay:
 		m.isGivingWay = msg.On
+	case Ordered:
+		return m.onOrdered(msg)
 	case Begin:
 		return m.onBegin()
 	case Change:

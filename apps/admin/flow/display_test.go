@@ -1,0 +1,95 @@
+package flow
+
+import (
+	"encoding/json"
+	"testing"
+
+	"okienko/apps/admin/flow/computers"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/plan"
+)
+
+// settingUpGate opens the settings of a running display that shows content, and has a layout of its own.
+func settingUpGate(t *testing.T, level int, layout, hall string) *guarded {
+	t.Helper()
+	g := managingScreens(t)
+	p := &g.s.Queue.Plan
+	p.Halls = append(p.Halls, plan.Hall{ID: "annex", Site: p.Sites[0].ID, Name: plan.Names{PL: "Aneks"}})
+	p.People[0].Grants = []plan.Grant{{Role: plan.Clerk}}
+	g.s.Machines.Level, g.s.Machines.Setups = level, []machines.Setup{{Machine: "gate", Hall: hall, Layout: layout, Diagonal: 430}}
+	g.tell(feed.News{State: g.s, Now: g.now}, computers.Programs{Running: []remote.Status{{Machine: "gate", Program: "hall", Member: "a"}}})
+	g.picks("screens", "gate")
+	g.press("screen_settings")
+	return g
+}
+
+func TestADisplayIsOrderedOnlyWhatItKeepsItself(t *testing.T) {
+	queue, beside := page.Chose{ID: "layout"}, page.Chose{ID: "layout", Option: 1}
+	pick := func(id, row string) Msg { return page.Picked{ID: id, Row: row} }
+	for name, c := range map[string]struct {
+		layout, hall string
+		input        []Msg
+		want         machines.Setup
+	}{
+		"one number":      {"mixed", "annex", []Msg{queue, pick("board", "=window")}, machines.Setup{Layout: "window", Hall: "annex", Diagonal: 430}},
+		"over a desk":     {"hall", "annex", []Msg{queue, pick("board", "=desk"), pick("desk", "=2")}, machines.Setup{Layout: "desk", Hall: "annex", Desk: 2, Diagonal: 430}},
+		"no queue":        {"hall", "annex", []Msg{pick("board", "=information")}, machines.Setup{Layout: "information", Diagonal: 430}},
+		"a queue at last": {"information", "", []Msg{beside, pick("hall", "annex")}, machines.Setup{Layout: "mixed", Hall: "annex", Diagonal: 430}},
+		"a smaller panel": {"mixed", "annex", []Msg{page.Typed{ID: "inches", Text: "21,5"}}, machines.Setup{Layout: "mixed", Hall: "annex", Diagonal: 215}},
+
+		"nothing":                   {layout: "information"},
+		"a hall from its file":      {layout: "information", hall: "annex"},
+		"content beside its number": {layout: "window", hall: "annex", input: []Msg{beside}},
+		"the queue alone":           {layout: "mixed", hall: "annex", input: []Msg{queue}},
+	} {
+		g := settingUpGate(t, office.Level, c.layout, c.hall)
+		g.tell(c.input...)
+		g.does(nextID)
+		g.on("screens")
+		var got machines.Setup
+		for _, o := range g.orders {
+			if err := json.Unmarshal([]byte(o.Text), &got); err != nil || o.Via != "a" || o.Machine != "gate" {
+				t.Errorf("%s: got the order %+v (%v), want one to the gate through its member", name, o, err)
+			}
+		}
+		if got.Machine = ""; got != c.want || g.s.Queue.Plan.Revision != 1 {
+			t.Errorf("%s: got %+v and revision %d, want %+v and the same plan", name, got, g.s.Queue.Plan.Revision, c.want)
+		}
+	}
+}
+
+func TestADisplaysDeskIsAskedAndItsRefusalTold(t *testing.T) {
+	g := settingUpGate(t, office.Level, "hall", "annex")
+	g.tell(page.Chose{ID: "layout"})
+	g.picks("board", "=desk")
+	g.does(nextID)
+	g.reads("Choose one from the list.")
+	g.picks("desk", "=1")
+	g.does(nextID)
+	for why, want := range map[string]string{"": "Settings saved.", "refusal.failed": "The screen refused", "refusal.not_running": "did not answer"} {
+		g.tell(computers.Ordered{Machine: "gate", Action: remote.SetUpDisplay, Why: why})
+		g.reads(want)
+	}
+}
+
+func TestTheSoundOfCallsIsSetAtTheDisplay(t *testing.T) {
+	g := settingUpGate(t, 15, "hall", "annex")
+	if _, offered := g.m.Page().Block("board"); offered {
+		t.Error("the board is offered in an office whose displays cannot be given one")
+	}
+	g.write("call_volume", "140")
+	g.does(nextID)
+	g.reads("Enter 1 to 100.")
+	g.write("call_volume", "40%")
+	g.write("quiet_hours", "8-9")
+	g.picks("announce", "="+string(plan.SpokenTwice))
+	g.does(nextID)
+	g.reads("Settings saved.")
+	if h, _ := g.s.Queue.Plan.Hall("annex"); h.Volume != 40 || h.Announce != plan.SpokenTwice || h.QuietHours.From != 8*60 {
+		t.Errorf("got the hall %+v, want calls twice, at 40%%, and quiet from 8:00", h)
+	}
+}

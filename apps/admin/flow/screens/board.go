@@ -1,0 +1,195 @@
+package screens
+
+import (
+	"cmp"
+	"encoding/json"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/computers"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// A display keeps its board, its hall or desk, and its diagonal itself, since it starts without the office. So the form
+// orders it to change them, and the display reports them as if they had been chosen at its own screen.
+
+// setUpLevel is the feature level at which every program knows remote.SetUpDisplay.
+const setUpLevel = 16
+
+// board is how a display shows the queue, named like the layout in a machine file.
+type board string
+
+const (
+	hallBoard board = "hall"
+	deskBoard board = "desk"
+	noBoard   board = "information"
+
+	mixedLayout = "mixed" // hallBoard beside content
+)
+
+// The fields of a display's own answers.
+const (
+	hallID   = "hall"
+	deskID   = "desk"
+	inchesID = "inches"
+)
+
+func (b board) needsHall() bool { return b != deskBoard && b != noBoard }
+
+func boardOf(v machines.Setup) board {
+	if v.Layout == mixedLayout || board(v.Layout) == noBoard && v.Hall != "" {
+		return hallBoard
+	}
+	return board(v.Layout)
+}
+
+// boardForm is a display's own answers while they are being changed.
+type boardForm struct {
+	own     machines.Setup // as it has reported them; empty if it has not
+	board   board
+	hall    plan.HallID
+	desk    int
+	answers form // the diagonal, and the faults of all
+}
+
+func inchesText(tenths int) string { return strconv.FormatFloat(float64(tenths)/10, 'f', -1, 64) }
+
+func (m *Model) boardFormOf(id signage.ScreenID) boardForm {
+	own, _ := (&machines.State{Setups: m.setups}).Setup(machines.ID(id))
+	if own.Layout == "" { // a kiosk's
+		return boardForm{}
+	}
+	f := boardForm{own: own, board: boardOf(own), hall: plan.HallID(own.Hall), desk: own.Desk}
+	f.answers.write(inchesID, inchesText(own.Diagonal))
+	if len(m.plan.Halls) == 1 {
+		f.hall = m.plan.Halls[0].ID
+	}
+	return f
+}
+
+// boards returns those that go with the form's layout.
+func (f settingsForm) boards() []board {
+	own := boardOf(f.own)
+	switch {
+	case f.Layout == signage.QueueAlone:
+		return []board{hallBoard, "window", deskBoard, "overflow"}
+	case f.Layout == signage.ContentAlone:
+		return slices.Compact([]board{own, noBoard})
+	case own == noBoard:
+		return []board{hallBoard}
+	}
+	return slices.Compact([]board{own, hallBoard})
+}
+
+func (f settingsForm) shownBoard() board {
+	if all := f.boards(); !slices.Contains(all, f.board) {
+		return all[0]
+	}
+	return f.board
+}
+
+func (m *Model) canSetUp() bool { return m.level >= setUpLevel && m.settings.own.Machine != "" }
+
+// wantedSetup returns the answers that the form gives the display.
+func (m *Model) wantedSetup() (machines.Setup, faults) {
+	const minInches, maxInches = 5, 150
+	f, v, wrong := m.settings, m.settings.own, faults{}
+	if !m.canSetUp() {
+		return v, nil
+	}
+	b := f.shownBoard()
+	if b != boardOf(v) { // with a new layout, the display reports its unit and distance anew
+		v.Layout, v.Unit, v.Distance = string(b), string(f.Unit), cmp.Or(f.Distance, v.Distance)
+		if f.Layout == signage.Beside {
+			v.Layout = mixedLayout
+		}
+	}
+	switch b {
+	case noBoard:
+		v.Hall = ""
+	case deskBoard:
+		if v.Desk = f.desk; v.Desk == 0 {
+			wrong[deskID] = phrase.T("displayform.choose")
+		}
+	default:
+		if v.Hall = string(f.hall); v.Hall == "" {
+			wrong[hallID] = phrase.T("displayform.choose")
+		}
+	}
+	if text := f.answers.typed[inchesID]; text != inchesText(v.Diagonal) {
+		inches, err := strconv.ParseFloat(strings.ReplaceAll(strings.Trim(text, ` "`), ",", "."), 64)
+		if err == nil && minInches <= inches && inches <= maxInches {
+			v.Diagonal = int(math.Round(inches * 10))
+		} else {
+			wrong[inchesID] = phrase.T("settings.line_inches")
+		}
+	}
+	return v, wrong
+}
+
+// boardFields asks what the display would ask at its own screen, in the same words.
+func (pb *pageBuilder) boardFields() {
+	if !pb.canSetUp() {
+		return
+	}
+	f, isOff := &pb.settings, !pb.display(pb.screen).Runs
+	choice := func(id, label string, options []builder.Option) {
+		b := pb.Select(id, label, options)
+		if !slices.ContainsFunc(options, func(o builder.Option) bool { return o.On }) {
+			b.Empty, b.Fault = phrase.T("setup.none_chosen"), f.answers.faults[id]
+		} else {
+			b.Off = isOff
+		}
+	}
+	if all := f.boards(); len(all) > 1 {
+		name := func(b board) phrase.Text { return phrase.T("settings.layout." + string(b)) }
+		choice("board", "settings.which_layout", builder.OneOf(f.shownBoard(), builder.Setter(&f.board), name, all...))
+	}
+	switch b := f.shownBoard(); {
+	case b == deskBoard:
+		numbers := builder.Map(pb.plan.Desks, func(d plan.Desk) int { return d.Number })
+		slices.Sort(numbers)
+		name := func(n int) phrase.Text { return phrase.T("hall.desk", "Number", strconv.Itoa(n)) }
+		choice(deskID, "settings.which_desk", builder.OneOf(f.desk, builder.Setter(&f.desk), name, numbers...))
+	case b.needsHall() && len(pb.plan.Halls) != 1:
+		choice(hallID, "settings.which_hall", builder.Map(pb.plan.Halls, func(h plan.Hall) builder.Option {
+			choose := func() { f.hall, f.sound = h.ID, form{} }
+			return builder.Option{ID: string(h.ID), Label: phrase.Words(h.Name.In(pb.win.Lang)), On: h.ID == f.hall, Choose: choose}
+		}))
+	}
+	pb.field(&f.answers, inchesID, "settings.field_inches").Off = isOff
+	if isOff {
+		pb.Add(page.Block{Kind: page.Quiet, ID: "needs_running", Text: phrase.T("displayform.needs_running")})
+	}
+}
+
+// orderSetup gives a display its answers, once the office has the other settings.
+func (m *Model) orderSetup(v machines.Setup) {
+	d := m.display(signage.ScreenID(v.Machine))
+	if !d.Runs {
+		m.nav.Warn(phrase.T("displayform.line_silent"))
+		return
+	}
+	text, _ := json.Marshal(v) // strings and numbers cannot fail
+	m.nav.Inform(phrase.T("sending.running"))
+	m.request(computers.Order{Order: remote.Order{Machine: v.Machine, Program: d.Status.Program, Action: remote.SetUpDisplay, Text: string(text)}, Via: d.Status.Member})
+}
+
+func (m *Model) onSetupOrdered(o computers.Ordered) {
+	switch o.Why {
+	case "":
+		m.nav.Inform(phrase.T("screens.line_saved"))
+	case "refusal.failed":
+		m.nav.Warn(phrase.T("displayform.line_refused"))
+	default:
+		m.nav.Warn(phrase.T("displayform.line_silent"))
+	}
+}

@@ -1,0 +1,98 @@
+package screens
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/screenform"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// The fields for the sound of calls, which belongs to a display's hall.
+const (
+	announceID   = "announce"
+	callVolumeID = "call_volume"
+	quietID      = "quiet_hours"
+)
+
+// soundingHall returns the hall whose calls the form's display announces, if any.
+func (m *Model) soundingHall() (plan.Hall, bool) {
+	f := m.settings
+	switch {
+	case f.own.Machine == "" && len(m.plan.Halls) == 1: // a display on a clerk's computer reports no set-up
+		return m.plan.Halls[0], f.Layout != signage.ContentAlone
+	case f.own.Machine == "" || !f.shownBoard().needsHall():
+		return plan.Hall{}, false
+	}
+	return m.plan.Hall(f.hall)
+}
+
+// withSound returns a hall with what the user has changed, so that others' changes meanwhile stay.
+func withSound(h plan.Hall, typed page.Fields) (plan.Hall, faults) {
+	wrong := faults{}
+	if text, has := typed[announceID]; has {
+		h.Announce = plan.Announcement(text)
+	}
+	if text, has := typed[callVolumeID]; has && !screenform.SetVolume(&h, text) {
+		wrong[callVolumeID] = phrase.T("setup.fault_volume")
+	}
+	if text, has := typed[quietID]; has && !screenform.SetQuietHours(&h, text) {
+		wrong[quietID] = phrase.T("setup.fault_quiet_hours")
+	}
+	return h, wrong
+}
+
+// hallCommand returns the command that changes one hall of the plan.
+func (m *Model) hallCommand(h plan.Hall) queue.AdoptPlan {
+	p := *m.plan
+	p.Revision, p.Halls = p.Revision+1, slices.Clone(p.Halls)
+	p.Halls[slices.IndexFunc(p.Halls, func(one plan.Hall) bool { return one.ID == h.ID })] = h
+	return queue.AdoptPlan{Plan: p}
+}
+
+// soundCommands returns the command that saves the form's sound, if that has changed.
+func (m *Model) soundCommands() ([]office.Command, faults) {
+	hall, sounds := m.soundingHall()
+	if !sounds {
+		return nil, nil
+	}
+	changed, wrong := withSound(hall, m.settings.sound.typed)
+	if changed == hall {
+		return nil, wrong
+	}
+	return []office.Command{m.hallCommand(changed)}, wrong
+}
+
+func (pb *pageBuilder) soundFields() {
+	hall, sounds := pb.soundingHall()
+	if !sounds {
+		return
+	}
+	f, louder := &pb.settings.sound, hall
+	louder.Volume++ // only a change needs the right
+	why := pb.refusalText(pb.hallCommand(louder))
+	hall, _ = withSound(hall, f.typed)
+	field := func(id, label, inForce string) *page.Block {
+		b := pb.field(f, id, label)
+		if _, isTyped := f.typed[id]; !isTyped {
+			b.Value = inForce
+		}
+		b.Half, b.Off = true, !why.Empty()
+		return b
+	}
+	announce := func(a plan.Announcement) { f.write(announceID, string(a)) }
+	pb.Heading(phrase.T("displayform.sound"))
+	pb.Select(announceID, "setup.field.announce", builder.OneOf(hall.Announce, announce, screenform.AnnouncementName, screenform.Announcements()...)).Off = !why.Empty()
+	field(callVolumeID, "setup.field.volume", strconv.Itoa(cmp.Or(hall.Volume, plan.FullVolume)))
+	field(quietID, "setup.field.quiet_hours", calendartext.Hours(hall.QuietSpan())).Empty = phrase.T("setup.none")
+	pb.SmallPrint(phrase.T("displayform.sound_for", "Name", hall.Name.In(pb.win.Lang)))
+	pb.SmallPrint(why)
+}

@@ -1,0 +1,34 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/office/machines"
+	"okienko/office/plan"
+)
+
+// Ordered brings a display's answers from Management. They count as if they had been given at its own screen.
+type Ordered struct{ Setup machines.Setup }
+
+func (m Model) answersOf(o Ordered) Answers {
+	a, v := m.applied, o.Setup
+	a.Hall, a.Layout, a.Desk, a.Unit = plan.HallID(v.Hall), v.Layout, v.Desk, plan.UnitID(v.Unit)
+	a.Inches, a.Distance = float64(v.Diagonal)/10, firstSet(m.cfg.FromFile.Distance, v.Distance)
+	return a.withDefaults()
+}
+
+// Takes reports whether ordered answers are valid, and agree with the machine file.
+func (m Model) Takes(o Ordered) bool {
+	a, file := m.answersOf(o), m.cfg.FromFile
+	fixed := Answers{Hall: file.Hall, Layout: file.Layout, Desk: file.Desk, Unit: file.Unit, Inches: file.Inches}
+	return slices.Contains(Layouts, a.Layout) && minInches <= a.Inches && a.Inches <= maxInches && a.Distance >= 0 &&
+		m.matchesPlan(a) && fixed.or(a) == a
+}
+
+func (m Model) onOrdered(o Ordered) (Model, []Intent) {
+	if !m.Takes(o) {
+		return m, nil
+	}
+	m.draft = m.answersOf(o)
+	return m.finish()
+}

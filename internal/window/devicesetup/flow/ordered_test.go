@@ -1,0 +1,38 @@
+package flow_test
+
+import (
+	"slices"
+	"testing"
+
+	"okienko/internal/window/devicesetup/flow"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+func TestADisplayTakesAnswersFromManagement(t *testing.T) {
+	for name, c := range map[string]struct {
+		file    flow.Answers
+		setup   machines.Setup
+		isTaken bool
+	}{
+		"another hall and board":    {flow.Answers{}, machines.Setup{Hall: "upstairs", Layout: "window", Diagonal: 215}, true},
+		"no queue":                  {flow.Answers{}, machines.Setup{Layout: "information", Diagonal: 430}, true},
+		"what its file leaves open": {flow.Answers{Hall: "main"}, machines.Setup{Hall: "main", Layout: "overflow", Diagonal: 430}, true},
+		"against its file":          {flow.Answers{Layout: "hall"}, machines.Setup{Hall: "main", Layout: "window", Diagonal: 430}, false},
+		"an unknown desk":           {flow.Answers{}, machines.Setup{Layout: "desk", Desk: 9, Diagonal: 430}, false},
+		"an unknown layout":         {flow.Answers{}, machines.Setup{Hall: "main", Layout: "round", Diagonal: 430}, false},
+	} {
+		a := begin(t, flow.Config{Role: "hall", FromFile: c.file, Saved: usualHall("main")})
+		a.receiveSetup(machines.Hall, office.Level)
+		c.setup.Machine = "m-2"
+		order := flow.Ordered{Setup: c.setup}
+		takes := a.m.Takes(order)
+		a.tell(order)
+		a.receiveSetup(machines.Hall, office.Level) // news does not bring the old answers back
+		a.on("")
+		got := []bool{takes, len(a.kept) == 1, len(a.used) == 2, slices.Contains(a.reports(), c.setup)}
+		if slices.Contains(got, !c.isTaken) {
+			t.Errorf("%s: taken, saved, used and reported: got %v, want all %t", name, got, c.isTaken)
+		}
+	}
+}
