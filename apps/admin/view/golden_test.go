@@ -43,6 +43,7 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	maps.Copy(all, onlineScenes())
 	maps.Copy(all, replaceScenes())
 	maps.Copy(all, keyScenes())
+	maps.Copy(all, communeScenes())
 	maps.Copy(all, attentionScenes())
 	maps.Copy(all, restoredScenes())
 	maps.Copy(all, placeScenes())

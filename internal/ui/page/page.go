@@ -41,6 +41,7 @@ type Page struct {
 	Frame  *Frame
 	Path   []screen.Item // breadcrumbs: the pages above this one, shown before the title
 	Tabs   []screen.Item // the parts of a section; the one that is shown is On
+	More   []screen.Item // rare tabs, behind one menu after the others; keys step through them too
 	Menu   []screen.Item // rare actions, behind one button of the header
 	Keys   []screen.Item // actions that have only a key here
 	Bottom []Block       // across both columns, below them
@@ -279,7 +280,7 @@ func (p Page) Item(id string) (screen.Item, bool) {
 
 // Items lists every button of the page. Of two with one key, the earlier gets it.
 func (p Page) Items() []screen.Item {
-	all := slices.Concat(p.Path, p.Header, p.Tabs)
+	all := slices.Concat(p.Path, p.Header, p.Tabs, p.More)
 	for _, b := range p.Blocks() {
 		if b.Kind != Tiles {
 			all = append(all, b.Items...)
@@ -290,6 +291,9 @@ func (p Page) Items() []screen.Item {
 	}
 	return slices.Concat(all, p.Buttons, p.Menu, p.Keys, p.Frame.items())
 }
+
+// AllTabs returns the tabs in the order in which keys step through them.
+func (p Page) AllTabs() []screen.Item { return slices.Concat(p.Tabs, p.More) }
 
 // Bound returns the button that a key presses.
 func (p Page) Bound(key string) (screen.Item, bool) {

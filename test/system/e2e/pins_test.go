@@ -168,10 +168,10 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	manager.sees(label.Of("signin.title"))
 	manager.signsInWithPIN("Zofia", pin)
 	manager.choosesPIN("735281")
-	manager.sees(label.Of("setup.part.roles"), "F10")
+	manager.sees(label.Of("setup.add.person"), "F10")
 	manager.presses("Down")
 	annas := manager.assignsPIN()
-	manager.sees(label.Of("setup.part.roles"))
+	manager.sees(label.Of("setup.add.person"))
 
 	one.sees("Anna Nowak")
 	one.signsInWithPIN("Anna", "111222")

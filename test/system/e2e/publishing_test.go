@@ -115,10 +115,10 @@ func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 	n.sees(label.Of("signin.title"))
 	n.signsInWithPIN("Zofia", given)
 	n.choosesPIN(own)
-	n.sees(label.Of("setup.part.roles"), "F10")
+	n.sees(label.Of("setup.add.person"), "F10")
 	n.presses("Down")
 	given = n.assignsPIN()
-	n.sees(label.Of("setup.part.roles"))
+	n.sees(label.Of("setup.add.person"))
 
 	n.handsOverTo("Anna", given)
 	n.choosesPIN(own)
@@ -141,8 +141,8 @@ func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 	foyer.sees("Wystawa")
 	foyer.seesPoster()
 
-	n.sees(label.Of("editor.do.withdraw"))
-	n.points(label.Of("editor.do.edit"))
+	n.opens("Wystawa")
+	n.presses("F2")
 	n.sees(label.Of("editor.choose.pictures"))
 	n.types("Pokaz")
 	n.presses("F7")

@@ -83,6 +83,15 @@ func (b *Builder) Add(block page.Block) *page.Block {
 // AddAll adds finished blocks.
 func (b *Builder) AddAll(blocks ...page.Block) { *b.column = append(*b.column, blocks...) }
 
+// Tab adds a tab. A rare one lies behind More.
+func (b *Builder) Tab(id string, label phrase.Text, isShown, isRare bool, show func()) {
+	tabs := &b.page.Tabs
+	if isRare {
+		tabs = &b.page.More
+	}
+	*tabs = append(*tabs, b.Bind(screen.Item{ID: id, Role: screen.Tab, Label: label, On: isShown}, show))
+}
+
 // Heading adds a heading.
 func (b *Builder) Heading(t phrase.Text) { b.Add(page.Block{Kind: page.Lead, Text: t}) }
 

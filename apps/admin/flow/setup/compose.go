@@ -19,9 +19,7 @@ func (g Guide) compose() plan.Plan {
 		Kiosks: []plan.Kiosk{{ID: "entrance", Site: "main", Name: kiosk}},
 		Rules:  plan.Rules{AssumeArrival: true}.Filled(),
 	}
-	p.Roles = []plan.Role{{ // the built-in plan.Technician looks after screens only
-		ID: "it", Name: translated("Informatyk", "Technician", "ІТ-фахівець"), Rights: []plan.Right{plan.EditDisplays, plan.EditMachines},
-	}}
+	p.Roles = []plan.Role{technicianRole()}
 	p.SetLang(g.lang())
 	p.Hours.Holidays.Own = !g.inPoland()
 	for _, s := range g.departments() {

@@ -28,10 +28,12 @@ func desksList() list {
 			department := f.selectOne("department", departmentOptions, func(p *plan.Plan) *string { return (*string)(&at(p, i).Department) })
 			department.choose = func(p *plan.Plan, id string) { moveDesk(p, i, plan.DepartmentID(id)) }
 			selectMany(f, "services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Services })
+			f.rare = len(p.Halls) == 1 && len(at(p, i).Halls) == 1
 			selectMany(f, "halls", hallOptions, func(p *plan.Plan) *[]plan.HallID { return &at(p, i).Halls })
 			f.rare = true
 			f.floor(deskLocator(i))
 			f.names("spoken", func(p *plan.Plan) *plan.Names { return &at(p, i).Spoken })
+			f.rare = len(at(p, i).Weights) == 0
 			f.nestedList("weights", weightsSummary(func(p *plan.Plan) *[]plan.Weight { return &at(p, i).Weights }))
 			return f.fields
 		},

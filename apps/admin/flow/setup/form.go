@@ -25,7 +25,7 @@ func (pb *pageBuilder) itemForm(l list, i int, problems []plan.Problem) {
 		if f.lang != "" {
 			faults[k] = pb.nameFault(faults, k, f.lang)
 		}
-		if f.rare {
+		if pb.isFolded(f) {
 			rare, isOpen = append(rare, k), isOpen || !faults[k].Empty()
 		} else {
 			pb.formField(fields, k, faults[k])

@@ -112,8 +112,7 @@ func (pb *pageBuilder) itemPreview(l list, i int) {
 
 func (pb *pageBuilder) tabs() {
 	for _, p := range partsOf(pb.entry) {
-		tab := screen.Item{ID: partID + p.id, Role: screen.Tab, Label: p.name(), On: p.id == pb.part}
-		pb.Page.Tabs = append(pb.Page.Tabs, pb.Bind(tab, func() { pb.show(pb.startOf(p)) }))
+		pb.Tab(partID+p.id, p.name(), p.id == pb.part, pb.isRare(p), func() { pb.show(pb.startOf(p)) })
 	}
 }
 

@@ -37,6 +37,7 @@ func peopleList() list {
 			f.nestedList("grants", func(p *plan.Plan, lang string) phrase.Text { return grantsSummary(p, i, lang) })
 			f.rare = true
 			selectMany(f, "serves", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Serves }).emptyKey = "setup.everything"
+			f.rare = len(at(p, i).Weights) == 0
 			f.nestedList("weights", weightsSummary(func(p *plan.Plan) *[]plan.Weight { return &at(p, i).Weights }))
 			return f.fields
 		},

@@ -44,9 +44,6 @@ func (m *Model) buildPage() *pageBuilder {
 	pb.addTabs()
 	pb.addExportButtons()
 	pb.UseColumn(&pb.Page.Top)
-	if pb.topic.isAdvanced {
-		pb.addTopicSelect()
-	}
 	pb.addFilters()
 	pb.addNotes()
 	pb.UseColumn(&pb.Page.Left)
@@ -90,39 +87,13 @@ func Hits(lang string) (all []section.Hit) {
 	return all
 }
 
-// advancedID is the tab of the advanced topics.
-const advancedID = "advanced"
-
-// offeredTopics returns the everyday or the advanced topics that have something to say, or are shown.
-func (m Model) offeredTopics(advanced bool) []topic {
-	return slices.DeleteFunc(slices.Clone(topics), func(t topic) bool {
-		isOffered := t.id == m.topic.id || t.id == summaryID || m.shown != nil && m.hasData(t)
-		return t.isAdvanced != advanced || !isOffered
-	})
-}
-
-func (pb *pageBuilder) showTopic(id string) { pb.apply(pb.withTopic(id).refresh()) }
-
+// addTabs adds the topics that have something to say, or are shown.
 func (pb *pageBuilder) addTabs() {
-	add := func(id string, label phrase.Text, opens topic) {
-		tab := screen.Item{ID: id, Role: screen.Tab, Label: label, On: opens.id == pb.topic.id}
-		pb.Page.Tabs = append(pb.Page.Tabs, pb.Bind(tab, func() { pb.showTopic(opens.id) }))
+	for _, t := range topics {
+		if isShown := t.id == pb.topic.id; isShown || t.id == summaryID || pb.shown != nil && pb.hasData(t) {
+			pb.Tab(t.id, t.name(), isShown, !slices.Contains(everydayTopics, t.id), func() { pb.apply(pb.withTopic(t.id).refresh()) })
+		}
 	}
-	for _, t := range pb.offeredTopics(false) {
-		add(t.id, t.name(), t)
-	}
-	if advanced := pb.offeredTopics(true); pb.topic.isAdvanced {
-		add(advancedID, phrase.T("figures.advanced"), pb.topic)
-	} else if len(advanced) > 0 {
-		add(advancedID, phrase.T("figures.advanced"), advanced[0])
-	}
-}
-
-// addTopicSelect chooses among the advanced topics.
-func (pb *pageBuilder) addTopicSelect() {
-	pb.Select("topic", "figures.advanced", builder.Map(pb.offeredTopics(true), func(t topic) builder.Option {
-		return builder.Option{ID: t.id, Label: t.name(), On: t.id == pb.topic.id, Choose: func() { pb.showTopic(t.id) }}
-	})).Bare = true
 }
 
 func (pb *pageBuilder) addExportButtons() {

@@ -108,14 +108,10 @@ func TestTopicsShowRoundedFigures(t *testing.T) {
 	}
 	g.press(servingID)
 	same(t, g.m.say(g.page().Left[1].Text), "Visits timed from the call, walk included: 30 of 36.")
-	for _, id := range []string{"estimate", fairID} {
-		_, hasTab := g.page().Item(id)
-		same(t, hasTab, false)
-	}
-	g.press(advancedID)
+	g.press("estimate")
 	same(t, g.row("estimate", 1), "Identity card | 0.0 | −1.5 | 66.7 | 0.0 | 0.0")
-	g.tell(page.Picked{ID: "topic", Row: fairID})
-	tab, _ := g.page().Item(advancedID)
+	g.press(fairID)
+	tab, _ := g.page().Item(fairID)
 	same(t, tab.On, true)
 	same(t, strings.HasPrefix(g.m.say(g.page().Right[1].Text), "23.11.2026: B012 went before A031, but came 23 minutes later. "), true)
 }

@@ -18,7 +18,6 @@ type topic struct {
 	charted          []measure
 	unfitGroupings   []figures.By // groupings that cannot divide it
 	fallbackGrouping figures.By
-	isAdvanced       bool // it shares one tab with the other such topics
 }
 
 // The topics that are treated in their own way.
@@ -45,9 +44,12 @@ var topics = []topic{
 		id: "appointments", columns: []measure{booked, onTime, cameLate, noShows}, charted: []measure{noShows, booked},
 		unfitGroupings: []figures.By{figures.ByDesk, figures.ByClerk, figures.ByClass}, fallbackGrouping: figures.ByService,
 	},
-	{id: "estimate", columns: []measure{estimateError, estimateBias, estimateWithin, estimateUnder, estimateCovered}, charted: []measure{estimateWithin}, isAdvanced: true},
-	{id: fairID, isAdvanced: true},
+	{id: "estimate", columns: []measure{estimateError, estimateBias, estimateWithin, estimateUnder, estimateCovered}, charted: []measure{estimateWithin}},
+	{id: fairID},
 }
+
+// everydayTopics have a tab in sight. The others lie behind More.
+var everydayTopics = []string{summaryID, "waiting", "appointments"}
 
 func (t topic) name() phrase.Text { return phrase.T("figures.topic." + t.id) }
 

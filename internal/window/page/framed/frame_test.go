@@ -221,3 +221,24 @@ func TestAPageMayOpenOnItsTabs(t *testing.T) {
 		t.Errorf("the focus is on %s, want %s", got, framed.TabsKey)
 	}
 }
+
+func TestRareTabsAreReachedByMouseAndKeys(t *testing.T) {
+	p := services(3, 0)
+	p.More, p.Focus = append(p.More, item("Roles", ""), item("Reasons", "")), p.Tabs[0].ID
+	w := open(t, p)
+	if _, inSight := w.Find("Roles"); inSight {
+		t.Error("a rare tab is in sight, want it behind More")
+	}
+	w.Press("Down", "Enter", "Left", "Ctrl+PageUp")
+	w.Click(framed.MoreKey)
+	w.Click("Roles")
+	sent(t, w, page.Pressed{ID: "Roles"}, page.Pressed{ID: "Reasons"}, page.Pressed{ID: "Reasons"}, page.Pressed{ID: "Roles"})
+
+	p.Tabs[0].On, p.More[0].On = false, true
+	w.Show(p)
+	if _, inSight := w.Find("Roles"); !inSight {
+		t.Error("the rare tab that is shown is not in sight")
+	}
+	w.Press("Ctrl+PageDown")
+	sent(t, w, page.Pressed{ID: "Reasons"})
+}

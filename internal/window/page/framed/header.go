@@ -111,28 +111,40 @@ func (w *Window) title(r *rect) {
 	r.CutLeft(w.Text(*r, title, t.In(w.Ink).Cuttable()) + pad)
 }
 
-// tabs draws the parts of a section, as one stop of Tab.
+// tabs draws the parts of a section, as one stop of Tab. A rare one stands among them while it is shown.
 func (w *Window) tabs(rest *rect) {
 	const spacing = 22
-	all := w.page.Tabs
+	all, hasMore := w.page.Tabs, len(w.page.More) > 0
+	if i := slices.IndexFunc(w.page.More, func(it screen.Item) bool { return it.On }); i >= 0 {
+		all, hasMore = append(slices.Clip(all), w.page.More[i]), len(w.page.More) > 1
+	}
 	if len(all) == 0 {
 		return
 	}
 	rest.CutTop(-4)
-	whole := rest.Inset(margin, 0)
-	places, line := make([]rect, len(all)), rest.CutTop(rowHeight).Inset(margin, 0)
+	whole, line := rest.Inset(margin, 0), rect{}
+	var places []rect
+	place := func(width float32) {
+		if width > line.W {
+			line = rest.CutTop(rowHeight).Inset(margin, 0)
+		}
+		places = append(places, line.CutLeft(min(width, line.W)))
+		line.CutLeft(spacing)
+	}
 	var labels []string
 	for i, it := range all {
 		labels = append(labels, w.say(it.Label))
-		width := w.Width(labels[i], strongStyle)
-		if width > line.W && i > 0 {
-			line = rest.CutTop(rowHeight).Inset(margin, 0)
-		}
-		places[i] = line.CutLeft(min(width, line.W))
-		line.CutLeft(spacing)
+		place(w.Width(labels[i], strongStyle))
+	}
+	if hasMore {
+		place(w.Width(w.sayKey("page.more"), strongStyle) + surface.IconSide)
 	}
 	whole.H = rest.Y - whole.Y
 	state := w.Target(whole, target{Key: TabsKey, Role: reader.Group, Label: w.sayKey("page.tabs"), Stop: true, Keys: func(key string) bool {
+		if key == surface.Down && hasMore {
+			w.openPopup(TabsKey)
+			return true
+		}
 		by, moves := map[string]int{surface.Left: -1, surface.Right: 1}[key]
 		if moves {
 			w.nextTab(by)
@@ -152,7 +164,19 @@ func (w *Window) tabs(rest *rect) {
 			w.tab(places[i], labels[i], bodyStyle, it.On, s)
 		}
 	}
+	if hasMore {
+		w.moreTabs(places[len(all)])
+	}
 	rest.CutTop(smallGap)
+}
+
+// moreTabs draws what opens the menu of the rare tabs.
+func (w *Window) moreTabs(r rect) {
+	t := w.menuTarget(r, TabsKey, w.sayKey("page.more"), w.page.More)
+	t.Key, t.Parent, t.Stop = MoreKey, TabsKey, false
+	s := w.Target(r, t)
+	w.Icon(r.CutRight(surface.IconSide), widgets.IconChevronDown, w.Soft)
+	w.tab(r, t.Label, bodyStyle, false, s)
 }
 
 func (w *Window) tab(r rect, label string, t surface.Type, on bool, s surface.State) {
@@ -169,7 +193,7 @@ func (w *Window) tab(r rect, label string, t surface.Type, on bool, s surface.St
 }
 
 func (w *Window) nextTab(by int) {
-	all := slices.DeleteFunc(slices.Clone(w.page.Tabs), func(it screen.Item) bool { return it.Off && !it.On })
+	all := slices.DeleteFunc(w.page.AllTabs(), func(it screen.Item) bool { return it.Off && !it.On })
 	if len(all) > 1 {
 		at := slices.IndexFunc(all, func(it screen.Item) bool { return it.On })
 		w.closePopup()

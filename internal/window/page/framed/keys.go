@@ -14,6 +14,7 @@ const (
 	AccountKey = "(account)"
 	MenuKey    = "(menu)"
 	TabsKey    = "(tabs)"
+	MoreKey    = "(more tabs)"
 	PopupKey   = "(popup)"
 )
 
@@ -82,7 +83,7 @@ func namedStops(p page.Page) []string { return stopsOf(p, p.Focus) }
 
 // stopsOf returns the targets that the ID of a block, a button or a tab may mean.
 func stopsOf(p page.Page, id string) []string {
-	for _, tab := range p.Tabs {
+	for _, tab := range p.AllTabs() {
 		if tab.ID == id {
 			return []string{TabsKey}
 		}

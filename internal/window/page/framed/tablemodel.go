@@ -37,7 +37,7 @@ type table struct {
 // tableOf returns the state of a block, brought up to date.
 func (w *Window) tableOf(b page.Block) *table {
 	key := sectionOf(w.page) + " " + b.ID
-	for _, tab := range w.page.Tabs {
+	for _, tab := range w.page.AllTabs() {
 		if tab.On {
 			key += " " + tab.ID
 		}
