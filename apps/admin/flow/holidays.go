@@ -6,11 +6,17 @@ import (
 	"okienko/office/calendar"
 )
 
-// holidayConcerns tells that the list of public holidays runs out.
-func (m Model) holidayConcerns() []section.Concern {
-	why := setup.HolidayWarning(&m.office.plan, calendar.DateOf(m.now.Time(), m.cfg.Zone))
-	if why.Empty() || !m.hasState {
+// holidayConcerns tells of days off on which the office may be open by mistake.
+func (m Model) holidayConcerns() (all []section.Concern) {
+	if !m.hasState {
 		return nil
 	}
-	return []section.Concern{section.NewConcern("holidays", section.Risk, why, section.Link("setup.row.holidays", section.Hours, setup.HolidaysItem))}
+	today := calendar.DateOf(m.now.Time(), m.cfg.Zone)
+	if why := setup.HolidayWarning(&m.office.plan, today); !why.Empty() {
+		all = append(all, section.NewConcern("holidays", section.Risk, why, section.Link("setup.part.holidays", section.Hours, setup.HolidaysItem)))
+	}
+	if why := setup.SurpriseWarning(&m.office.plan, today, m.look.Lang); !why.Empty() {
+		all = append(all, section.NewConcern("open_days", section.Risk, why, section.Link("setup.part.calendar", section.Hours, setup.CalendarItem)))
+	}
+	return all
 }

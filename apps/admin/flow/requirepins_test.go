@@ -90,6 +90,7 @@ func TestPINsAreRequiredFromTomorrow(t *testing.T) {
 func TestAPersonIsAddedAndGetsAPINOnOnePage(t *testing.T) {
 	g := preparing(t)
 	g.press(string(section.Hours))
+	g.press("part week")
 	g.write("office.hours.mon", "8-16") // a plan without hours is not applied
 	g.press(string(section.People))
 	g.press("add people")

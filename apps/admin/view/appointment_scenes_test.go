@@ -42,7 +42,7 @@ var contacts = displaced.Contacts{Asked: []booking.ID{"2", "4"}, Found: map[book
 // closingTomorrow is a draft that closes the office tomorrow.
 func closingTomorrow(more ...flow.Msg) flow.Model {
 	return watching(bookedMorning(), append([]flow.Msg{
-		press("tab_hours"), press("part calendar"), press("add hours.closures"), write("hours.closures[1].date", "24.11"), press("changes"),
+		press("tab_hours"), write("days", "24.11"), choose("kind", 0), press("changes"),
 	}, more...)...)
 }
 

@@ -25,7 +25,7 @@ func languageScenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"guide-abroad":        setting(plan.Plan{}, pickIn("ways", "guide"), write("name", "Riverside Council"), pickIn("office_language", "en")),
 		"setup-language":      openIn(untranslated, "office", pickIn("office.language", "uk")),
-		"setup-holidays-own":  openIn(abroad, "calendar"),
-		"setup-holidays-file": openIn(abroad, "calendar", page.FileChosen{ID: "holiday_file", Path: "basic.ics"}, file),
+		"setup-holidays-own":  openIn(abroad, "holidays"),
+		"setup-holidays-file": openIn(abroad, "holidays", page.FileChosen{ID: "holiday_file", Path: "basic.ics"}, file),
 	}
 }

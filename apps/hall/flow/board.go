@@ -9,6 +9,7 @@ import (
 	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/public"
 )
@@ -40,6 +41,7 @@ type Board struct {
 
 	Message      string   // of staff to this hall; empty when there is none, or when the board is stale
 	Translations []string // all that take turns as Message, so that its band can keep one height
+	Ahead        string   // the next closed working day or other hours; a Message takes its place
 
 	Calls    []Call      // the awaited ones first, then newest first; the view leaves out only others
 	Caption  phrase.Text // above the first call, if that stands alone
@@ -132,6 +134,7 @@ func (m Model) Board() Board {
 	b.Stale = m.staleWarning(b.Scene)
 	if !b.Stale.On() { // a message may be outdated, and the advice needs its space
 		b.Message, b.Translations = m.messageText(), m.translations()
+		b.Ahead = m.ahead(b.Scene)
 	}
 	switch layout := m.config.Layout; {
 	case layout == OverDesk:
@@ -148,6 +151,14 @@ func (m Model) Board() Board {
 		b.Upcoming = m.upcoming()
 	}
 	return b
+}
+
+// ahead returns the line about the coming week. A closed hall that lists the week needs none.
+func (m Model) ahead(scene Scene) string {
+	if m.config.Layout == OverDesk || scene == Starting || scene == Closed && !m.config.Layout.Alone() {
+		return ""
+	}
+	return hours.Ahead(m.hours, calendar.DateOf(m.now.Time(), m.config.Zone), m.config.Lang)
 }
 
 // rotationPeriod is how long a page of queues is shown, and a message in each language: enough to read two lines twice.

@@ -8,7 +8,7 @@ import (
 	"okienko/widgets"
 )
 
-// message is the bottom band with the staff's message to the hall.
+// message is the bottom band with the staff's message to the hall, or else with the line about the coming week.
 type message struct {
 	box        *fyne.Container
 	body, edge *canvas.Rectangle
@@ -30,16 +30,17 @@ const (
 	minMessageHeight = 116 // its height
 	messageLeft      = margin + 64 + 28
 	messagePad       = 16 // above and below the text
+	aheadTextSize    = 46
 )
 
 // arrange lays out the canvas around the message. That overrules the waits, so it is as large as they are,
 // and its band grows. Only awaited numbers come before it: for them it moves onto the queues, or else shrinks.
 func (m *message) arrange(b flow.Board, size fyne.Size, n constraints) layout {
-	setVisible(m.box, b.Message != "")
-	if b.Message == "" {
-		return computeLayout(size, n)
-	}
 	u := min(size.Width, size.Height) / 1080
+	if b.Message == "" {
+		return m.arrangeAhead(b.Ahead, size, n, u)
+	}
+	setVisible(m.box, true)
 	style := widgets.TextStyle{Size: wordSize(n.minNumberSize, u), Bold: true, Colour: widgets.OnPlate, Middle: true}
 	heightAt := func(width float32) float32 {
 		width -= (messageLeft + margin) * u
@@ -66,6 +67,25 @@ func (m *message) arrange(b flow.Board, size fyne.Size, n constraints) layout {
 	}
 	m.place(b.Message, style, rect{0, size.Height - height, size.Width, height}, u)
 	return above(height)
+}
+
+// arrangeAhead lays out the canvas around the line about the coming week. That can wait, so it gives way while
+// awaited numbers need its room, or it would push the queues out.
+func (m *message) arrangeAhead(text string, size fyne.Size, n constraints, u float32) layout {
+	whole := computeLayout(size, n)
+	if text == "" {
+		setVisible(m.box, false)
+		return whole
+	}
+	style := widgets.TextStyle{Size: aheadTextSize * u, Bold: true, Colour: widgets.OnPlate, Middle: true}
+	n.bottom = widgets.NewParagraph(text, style).HeightFor(size.Width-(messageLeft+margin)*u) + 2*messagePad*u + 1
+	above := computeLayout(size, n)
+	fits := awaitedSize(above, n) >= min(n.minNumberSize, awaitedSize(whole, n)) && (above.list.h > 0 || whole.list.h == 0)
+	if setVisible(m.box, fits); !fits {
+		return whole
+	}
+	m.place(text, style, rect{0, size.Height - n.bottom, size.Width, n.bottom}, u)
+	return above
 }
 
 func (m *message) place(text string, style widgets.TextStyle, r rect, u float32) {

@@ -24,6 +24,7 @@ type boardScreen struct {
 	Office, Hall, Clock string
 	Alarm               bool      // the greeting is a red alert's
 	Warning             boardText // a red one from outside
+	Ahead               boardText // the next closed working day or other hours
 
 	// One of these three.
 	Calls    []boardCall
@@ -134,6 +135,9 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 		s.Greeting = v.welcome(queues, over)
 		v.showQueues(&s, queues, turn)
 		v.showCalls(&s, calls, turn)
+	}
+	if at.desk.Number == 0 && !s.Alarm && s.Warning == "" && s.Greeting.Dropped == "" && (!v.stale || night) {
+		s.Ahead = boardText(hours.Ahead(site.Hours, today, v.lang))
 	}
 	return s
 }

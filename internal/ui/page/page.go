@@ -85,6 +85,7 @@ const (
 	Branded             // previews of Brand for the owner named in Text; with a Ticket and services in Rows, also of the queue's
 	Thumbs              // Rows as pictures to pick; see thumbs.go; fills the remaining height unless Whole
 	Photos              // the Images of Rows side by side, each above its Text; a click sends Picked
+	Month               // Rows as the days of some weeks; see month.go; fills the remaining height
 )
 
 // Block is one element of a column.

@@ -137,10 +137,10 @@ func (o *town) lengthenThursday() {
 }
 
 func (o *town) openOnSaturday() {
-	o.open(section.Hours, "calendar")
-	o.press("add hours.special")
-	o.write("hours.special[0].date", "28.11")
-	o.write("hours.special[0].hours", "9-13")
+	o.press(string(section.Hours))
+	o.write("days", "28.11")
+	o.tell(page.Chose{ID: "kind", Option: 1})
+	o.write("day_hours", "9-13")
 	o.opens(saturday, calendar.TimeOfDay(9+o.random.IntN(4))*60)
 }
 

@@ -96,7 +96,7 @@ func (z *blindEmployee) changesTheHours() {
 		day = label.Of("setup.field.fri")
 	}
 	z.press("ctrl+k", label.Of("frame.search"))
-	z.write(label.Of("frame.hours"), label.Of("frame.hours"))
+	z.write(label.Of("setup.part.week"), label.Of("setup.part.week"))
 	z.press("Return", label.Of("setup.part.week"))
 	z.seek("Tab", day+" entry 8:00–16:00")
 	z.press("ctrl+a")

@@ -11,7 +11,7 @@ import (
 // partNames maps the log's names for the parts of a plan to catalogue keys.
 var partNames = map[string]string{
 	"name": "setup.row.name", "zone": "setup.field.zone", "status_address": "setup.field.status_address",
-	"front_office": "setup.field.front_office", "hours": "frame.hours", "sites": "setup.field.site",
+	"front_office": "setup.field.front_office", "hours": "setup.field.hours", "sites": "setup.field.site",
 	"departments": "setup.part.departments", "series": "setup.part.numbers", "services": "setup.part.services",
 	"desks": "setup.part.desks", "halls": "setup.part.places", "kiosks": "setup.part.places", "pronunciations": "setup.part.speech",
 	"menu": "setup.part.menu", "rules": "setup.part.rules", "park_reasons": "setup.part.reasons",

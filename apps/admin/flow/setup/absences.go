@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
@@ -12,54 +11,9 @@ import (
 	"okienko/office/queue"
 )
 
-const absencesPart = "absences"
-
-func absencesList() list {
-	at := func(p *plan.Plan, i int) *plan.Absence { return &p.Absences[i] }
-	return listOf(list{
-		path: "absences", kind: "absence", isSorted: true, columns: []string{"desk", "date"}, emptyKey: "setup.nothing_yet_absences",
-		key: func(p *plan.Plan, i int) string { return string(at(p, i).Desk) + " " + at(p, i).From.String() },
-		row: func(p *plan.Plan, i int, _ string) page.Row {
-			d, known := p.Desk(at(p, i).Desk)
-			if !known {
-				return page.Row{Text: nameOrPlaceholder("absence", "")}
-			}
-			return page.Row{Text: phrase.T("setup.absent_desk", "Number", itoa(d.Number)), Detail: phrase.Words(absenceDays(*at(p, i)))}
-		},
-		form: func(_ *plan.Plan, i int) []field {
-			f := &form{path: itemPath("absences", i)}
-			f.selectOne("desk", deskOptions, func(p *plan.Plan) *string { return (*string)(&at(p, i).Desk) })
-			f.add("from", field{
-				label: "absent", hasCalendar: true, hintKey: "setup.several_days", parseErrorKey: "setup.fault_date",
-				get: func(p *plan.Plan) string { return absenceDays(*at(p, i)) },
-				set: func(p *plan.Plan, text string, today calendar.Date) bool {
-					days := calendartext.ReadNearDays(text, today)
-					if days != nil {
-						at(p, i).From, at(p, i).To = days[0], days[len(days)-1]
-					}
-					return days != nil
-				},
-			})
-			return f.fields
-		},
-		notes: (*pageBuilder).absenceNotes,
-	}, func(p *plan.Plan) *[]plan.Absence { return &p.Absences }, func(*plan.Plan, string, plan.Absence) plan.Absence { return plan.Absence{} })
-}
-
-func absenceDays(a plan.Absence) string {
-	switch {
-	case a.From.IsZero():
-		return ""
-	case a.From == a.To:
-		return calendartext.Date(a.From)
-	}
-	return calendartext.Date(a.From) + "–" + calendartext.Date(a.To)
-}
-
 // absenceNotes says what the absence of a form closes.
-func (pb *pageBuilder) absenceNotes(i int) {
-	switch a := pb.draft.Absences[i]; {
-	case a.Desk == "" || a.From.IsZero():
+func (pb *pageBuilder) absenceNotes(a plan.Absence) {
+	switch {
 	case a.To.Before(pb.today()):
 		pb.Note(page.Info, phrase.T("setup.absence_over")).ID = closesID
 	case !pb.closingNote(&pb.draft, a):
@@ -127,7 +81,7 @@ func closedPeriods(p *plan.Plan, id plan.ServiceID, a plan.Absence, today calend
 			day = day.AddDays(1)
 		}
 		if day != first {
-			all = append(all, absenceDays(plan.Absence{From: first, To: day.AddDays(-1)}))
+			all = append(all, dateRange(first, day.AddDays(-1)))
 		}
 	}
 	return all

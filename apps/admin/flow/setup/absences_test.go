@@ -6,11 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/apps/admin/flow/exceptions"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// atAbsences opens the absences of an office without appointments, whose first two desks alone serve passports.
+// atAbsences sits before an office without appointments, whose first two desks alone serve passports.
 func atAbsences(t *testing.T, level int) *manager {
 	p := town()
 	for i := range p.Desks {
@@ -23,15 +24,12 @@ func atAbsences(t *testing.T, level int) *manager {
 	w := sit(t, p)
 	w.office.Machines.Level = level
 	w.hear()
-	w.open(absencesPart)
 	return w
 }
 
 func (w *manager) addAbsence(desk int, days string) {
-	path := itemPath("absences", len(w.m.draft.Absences))
-	w.press(addID + "absences")
-	w.pick(path+".desk", string(w.m.draft.Desks[desk].ID))
-	w.write(path+".from", days)
+	w.enter(exceptions.Away, days)
+	w.pick(awayDeskID, string(w.m.draft.Desks[desk].ID))
 }
 
 func (w *manager) wantClosing(want string) {
@@ -50,7 +48,6 @@ func TestAnAbsenceThatHasBegunSaysWhatItClosesAndCanEndEarly(t *testing.T) {
 	w.wantClosing(want)
 	w.press(changesID)
 	w.wantClosing(want)
-	w.open(absencesPart)
 	before := w.office.Queue.Plan
 	w.apply()
 	p := &w.office.Queue.Plan
@@ -60,9 +57,8 @@ func TestAnAbsenceThatHasBegunSaysWhatItClosesAndCanEndEarly(t *testing.T) {
 	if before.Absences, before.Revision = p.Absences, p.Revision; !reflect.DeepEqual(before, *p) {
 		t.Errorf("got the plan %+v, want no other change, which could need another right", *p)
 	}
-	w.open(absencesPart)
-	w.row("absences[1]")
-	w.write("absences[1].from", "20-22.11")
+	w.reopen(w.m.today(), 1)
+	w.write(daysID, "20-22.11")
 	w.wantClosing("is over")
 	if w.apply(); queue.AbsentOn(p, "passport", w.m.today()) {
 		t.Errorf("got the absences %+v, want a desk back", p.Absences)

@@ -3,6 +3,7 @@ package setup
 import (
 	"slices"
 
+	"okienko/apps/admin/flow/exceptions"
 	"okienko/apps/admin/flow/nav"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -84,6 +85,7 @@ func (m *Model) save() {
 	case m.isUndo():
 		m.adopt(m.previous, page.Line{Text: phrase.T("setup.line_undone")})
 	default:
+		m.editDraft(m.pruneDays)
 		m.editDraft(finalize)
 		done := page.Line{Text: phrase.T("setup.line_applied"), Action: page.Button(undoID, phrase.T("setup.do_undo_now"), "")}
 		if m.base.Revision == 0 {
@@ -103,7 +105,7 @@ func finalize(p *plan.Plan) {
 	for i := range p.Units {
 		sortDays(&p.Units[i].Hours)
 	}
-	slices.SortStableFunc(p.Absences, func(a, b plan.Absence) int { return compareDates(a.From, b.From) })
+	slices.SortStableFunc(p.Absences, func(a, b plan.Absence) int { return exceptions.CompareDates(a.From, b.From) })
 }
 
 // adoptCommand returns the command that makes p the office's next plan.

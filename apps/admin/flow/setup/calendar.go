@@ -2,10 +2,10 @@ package setup
 
 import (
 	"slices"
-	"strings"
-	"time"
 
+	"okienko/apps/admin/flow/exceptions"
 	"okienko/internal/text/calendartext"
+	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -36,10 +36,6 @@ func (v view) nextOpenings() []page.Block {
 	return []page.Block{{Kind: page.Lead, Text: phrase.T("setup.next_days")}, facts}
 }
 
-func closuresList() list {
-	return closuresOf("hours.closures", func(p *plan.Plan) *[]calendar.Closure { return &p.Hours.Closures })
-}
-
 // closuresOf returns the list of a calendar's closed days.
 func closuresOf(path string, at func(*plan.Plan) *[]calendar.Closure) list {
 	return listOf(list{
@@ -55,17 +51,14 @@ func closuresOf(path string, at func(*plan.Plan) *[]calendar.Closure) list {
 			f.text("reason", func(p *plan.Plan) *string { return &(*at(p))[i].Reason })
 			return f.fields
 		},
+		notes:     (*pageBuilder).pastDaysNote,
 		setCopies: copiesOf(at, func(c *calendar.Closure) *calendar.Date { return &c.Date }),
 	}, at, func(*plan.Plan, string, calendar.Closure) calendar.Closure { return calendar.Closure{} })
 }
 
-func specialList() list {
-	return specialOf("hours.special", func(p *plan.Plan) *calendar.Calendar { return &p.Hours })
-}
-
 // specialOf returns the list of a calendar's days with special hours.
-func specialOf(path string, hours ownCalendar) list {
-	at := hours.special
+func specialOf(path string, own ownCalendar) list {
+	at := own.special
 	copies := copiesOf(at, func(s *calendar.Special) *calendar.Date { return &s.Date })
 	return listOf(list{
 		path: path, kind: "special", glyph: "clock", isSorted: true, columns: dayHeads,
@@ -94,8 +87,9 @@ func specialOf(path string, hours ownCalendar) list {
 			f.text("reason", func(p *plan.Plan) *string { return &(*at(p))[i].Reason })
 			return f.fields
 		},
+		notes: (*pageBuilder).pastDaysNote,
 		setCopies: func(p *plan.Plan, i, had int, days []calendar.Date) int {
-			if open := usuallyOpen(days, *hours(p), p.Hours); len(open) > 0 { // else she means to open them
+			if open := usuallyOpen(days, *own(p), p.Hours); len(open) > 0 { // else she means to open them
 				days, (*at(p))[i].Date = open, open[0]
 			}
 			return copies(p, i, had, days)
@@ -103,6 +97,15 @@ func specialOf(path string, hours ownCalendar) list {
 	}, at, func(*plan.Plan, string, calendar.Special) calendar.Special {
 		return calendar.Special{Hours: calendar.Span{From: 8 * 60, To: 12 * 60}}
 	})
+}
+
+// pastDaysNote questions the new days of a list if all are over.
+func (pb *pageBuilder) pastDaysNote(int) {
+	for _, t := range pb.typed {
+		if days := calendartext.ReadDays(t.text, pb.today()); t.id == pb.newItem+".date" && days != nil && days[len(days)-1].Before(pb.today()) {
+			pb.pastNote(days[0], days[len(days)-1])
+		}
+	}
 }
 
 // usuallyOpen leaves out the days that are closed without special hours, so that a range opens no Sunday or holiday.
@@ -161,7 +164,7 @@ func (m Model) today() calendar.Date { return calendar.DateOf(m.now.Time(), m.cf
 
 // date formats a date in long form.
 func (v view) date(d calendar.Date) string {
-	return i18n.LongDate(v.lang, time.Date(d.Year, d.Month, d.Day, 12, 0, 0, 0, time.UTC))
+	return i18n.LongDate(v.lang, hours.Noon(d))
 }
 
 func (v view) weekday(d calendar.Date) string {
@@ -174,9 +177,15 @@ func daysSummary[T any](at func(*plan.Plan) *[]T) func(*plan.Plan, string) phras
 
 // sortDays sorts a calendar's closures, holidays and special days by date.
 func sortDays(c *calendar.Calendar) {
-	slices.SortStableFunc(c.Closures, func(a, b calendar.Closure) int { return compareDates(a.Date, b.Date) })
-	slices.SortStableFunc(c.Holidays.Days, func(a, b calendar.Closure) int { return compareDates(a.Date, b.Date) })
-	slices.SortStableFunc(c.Special, func(a, b calendar.Special) int { return compareDates(a.Date, b.Date) })
+	slices.SortStableFunc(c.Closures, func(a, b calendar.Closure) int { return exceptions.CompareDates(a.Date, b.Date) })
+	slices.SortStableFunc(c.Holidays.Days, func(a, b calendar.Closure) int { return exceptions.CompareDates(a.Date, b.Date) })
+	slices.SortStableFunc(c.Special, func(a, b calendar.Special) int { return exceptions.CompareDates(a.Date, b.Date) })
 }
 
-func compareDates(a, b calendar.Date) int { return strings.Compare(a.String(), b.String()) }
+// dateRange writes days as they can be typed.
+func dateRange(from, to calendar.Date) string {
+	if from == to {
+		return calendartext.Date(from)
+	}
+	return calendartext.Date(from) + "–" + calendartext.Date(to)
+}

@@ -28,6 +28,7 @@ func Changes(old, new *plan.Plan, live Live, lang string) []Change {
 			c.compareList(p.id, l)
 		}
 	}
+	c.compareExceptions()
 	if old.StatusAddress != new.StatusAddress { // by a file or an undo
 		c.add(Change{What: phrase.T("frame.online"), Detail: phrase.T("setup.field.status_address"), Before: old.StatusPage(), After: new.StatusPage()})
 	}

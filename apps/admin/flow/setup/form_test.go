@@ -122,9 +122,9 @@ func TestEveryHitLeadsSomewhere(t *testing.T) {
 
 func TestNoPartOpensInAField(t *testing.T) {
 	w := sit(t, town())
-	for _, part := range []string{"week", "office"} {
-		if w.open(part); w.page().Focus != w.page().Tabs[0].ID {
-			t.Errorf("%s opens on %q, want its tab", part, w.page().Focus)
+	for part, want := range map[string]string{calendarPart: monthID, weekPart: backID, "office": partID + "office"} {
+		if w.open(part); w.page().Focus != want {
+			t.Errorf("%s opens on %q, want %q", part, w.page().Focus, want)
 		}
 	}
 }

@@ -14,7 +14,7 @@ import (
 const holidayDays = "holidays[0].days"
 
 // HolidaysItem opens the public holidays, in section.Hours.
-const HolidaysItem = "calendar/holidays"
+const HolidaysItem = holidaysPart
 
 // holidayWarningDays is how many days before the last holiday of an own list the manager is told.
 const holidayWarningDays = 90
@@ -42,9 +42,9 @@ func ownHolidays(p *plan.Plan) *[]calendar.Closure { return &p.Hours.Holidays.Da
 // holidaysList returns the one item that says which days are public holidays.
 func holidaysList() list {
 	return fixedList("holidays", "holidays", 1, list{
-		columns: dayHeads,
+		isSingle: true,
 		row: func(*plan.Plan, int, string) page.Row {
-			return page.Row{Glyph: "star", Text: phrase.T("setup.row.holidays")}
+			return page.Row{Text: phrase.T("setup.part.holidays")}
 		},
 		key: func(*plan.Plan, int) string { return "holidays" },
 		form: func(p *plan.Plan, _ int) []field {

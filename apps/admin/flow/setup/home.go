@@ -43,6 +43,8 @@ func (pb *pageBuilder) homePage() {
 	switch {
 	case pb.part == brandPart:
 		pb.brandPage(l, i)
+	case pb.entry == section.Hours && len(pb.trail) == 1:
+		pb.hoursPage(l)
 	case l.isSingle:
 		pb.singleForm(l, i)
 	default:
@@ -111,6 +113,9 @@ func (pb *pageBuilder) itemPreview(l list, i int) {
 }
 
 func (pb *pageBuilder) tabs() {
+	if pb.entry == section.Hours { // the calendar has buttons for its other parts
+		return
+	}
 	for _, p := range partsOf(pb.entry) {
 		pb.Tab(partID+p.id, p.name(), p.id == pb.part, pb.isRare(p), func() { pb.show(pb.startOf(p)) })
 	}
@@ -120,6 +125,9 @@ func (pb *pageBuilder) tabs() {
 func (pb *pageBuilder) nestedHeader() {
 	p, path := &pb.Page, pb.nav
 	names := map[place]phrase.Text{homePlace: partOf(pb.part).name()}
+	if pb.entry == section.Hours {
+		names[homePlace] = pb.title(homePlace)
+	}
 	for n, inner := range pb.trail[1:] {
 		owner, _ := pb.listAt(n)
 		p.Name, p.Title = inner.list, owner.row(&pb.draft, pb.trail[n].i, pb.lang).Text

@@ -66,7 +66,7 @@ func (l list) removalBlocker(p *plan.Plan, live Live, i int) (why phrase.Text) {
 // fullName returns an item's name together with its kind.
 func (l list) fullName(p *plan.Plan, i int, lang string) phrase.Text {
 	row := l.row(p, i, lang)
-	if l.isFixed || l.kind == "desk" || l.kind == "absence" || l.kind == "person" {
+	if l.isFixed || l.kind == "desk" || l.kind == "person" {
 		return row.Text
 	}
 	return phrase.T("setup.thing."+l.kind, "Name", say(lang, row.Text))

@@ -5,10 +5,12 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/displaced"
+	"okienko/apps/admin/flow/exceptions"
 	"okienko/apps/admin/flow/nav"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/simulation"
 	"okienko/internal/status/feed"
+	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
@@ -90,6 +92,7 @@ type Model struct {
 	confirming    string                     // the button awaiting a second press
 
 	department    page.Fields // the form of a new one; nil if none is begun
+	days          calendarState
 	files         fileState
 	guide         Guide
 	displacedList displaced.Model
@@ -165,7 +168,7 @@ func (m *Model) handle(msg Msg, w section.Window) {
 		}
 	case section.Open:
 		m.onOpen(msg.Item, w)
-	case page.Pressed, page.Typed, page.Chose, page.Picked:
+	case page.Pressed, page.Typed, page.Chose, page.Picked, page.Opened:
 		m.onInput(msg, w)
 	case page.Left:
 		m.editedField, m.visitedFields = "", append(slices.Clone(m.visitedFields), msg.ID)
@@ -198,6 +201,8 @@ func (m *Model) onNews(n feed.News) {
 	m.live, m.calendar = LiveIn(&n.State.Queue), m.calendar.WithState(n.State, n.Now)
 	m.needsPINs, m.level = n.State.People.Guarded(&n.State.Queue.Plan), n.State.Machines.Level
 	m.past, m.displays = simulation.PastOf(&n.State.History), displaysWithHours(n.State)
+	actual := hours.AsChanged(&n.State.Queue, n.Now, m.cfg.Zone)
+	m.days.actual = &actual
 	m.rebase(n.State.Queue.Plan, n.State.Queue.Previous)
 }
 
@@ -219,6 +224,7 @@ func (m *Model) rebase(current, previous plan.Plan) {
 	if m.draft = m.base; differ(m.draftBase, was) {
 		m.draft, conflicts = edit.Merge(m.draftBase, was, m.base)
 	}
+	m.days.form.rebase(m.draftBase, m.base)
 	m.draftBase, m.dayCopies, m.untyped = m.base, 0, untypedDraft{}
 	m.validation, m.countedField = validation{}, ""
 	// Only an invalid text and the one being edited stay. Other fields show what the plan has.
@@ -241,6 +247,7 @@ func (m *Model) rebase(current, previous plan.Plan) {
 func (m *Model) editDraft(change func(*plan.Plan)) {
 	p := edit.Clone(m.draft)
 	change(&p)
+	exceptions.FollowWeek(&m.base, &m.draft, &p)
 	m.followOpeningHours(&p)
 	m.draft, m.validation, m.untyped = p.Marked(), validation{}, untypedDraft{}
 }

@@ -95,16 +95,13 @@ func TestThePreviewFollowsTheFormAndSaysWhyNobodyFits(t *testing.T) {
 func TestAnAbsenceTakesTheDaysOfAnOffer(t *testing.T) {
 	p := offering()
 	w := sit(t, p)
-	w.open(absencesPart)
-	w.press(addID + "absences")
-	w.pick("absences[0].desk", string(p.Desks[0].ID))
-	w.write("absences[0].from", "24.11-31.12")
+	w.addAbsence(0, "24.11-31.12")
 	w.open("appointments")
 	if got := w.reads("no_room"); !strings.Contains(got, "these desks are absent") {
 		t.Errorf("the preview says %q, want that the desks are absent", got)
 	}
-	w.open(absencesPart)
-	w.write("absences[0].from", w.block("absences[0].from").Value) // what it shows, it reads
+	w.reopen(nextMonday, 0)
+	w.write(daysID, w.block(daysID).Value) // what it shows, it reads
 	w.apply()
 	want := []plan.Absence{{Desk: p.Desks[0].ID, From: nextMonday.AddDays(-6), To: nextMonday.AddDays(31)}}
 	if got := w.office.Queue.Plan.Absences; !reflect.DeepEqual(got, want) {

@@ -92,10 +92,9 @@ func sitesList() list {
 			f.names("name", func(p *plan.Plan) *plan.Names { return &p.Sites[i].Name })
 			f.address(i)
 			f.link("map", func(p *plan.Plan) *string { return &p.Sites[i].Map }).emptyKey = "setup.map_from_address"
-			f.ownCalendar(p, siteHours(i))
+			f.siteWeek(p, siteHours(i))
 			return f.fields
 		},
-		nested: func(name string, i int) (list, bool) { return siteHours(i).list(itemPath("sites", i), name) },
 		inUse: func(p *plan.Plan, _ Live, i int) phrase.Text {
 			if len(p.Sites) == 1 {
 				return phrase.T("setup.stays_only_site")

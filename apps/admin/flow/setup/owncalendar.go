@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"okienko/apps/admin/flow/exceptions"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -36,7 +37,22 @@ func (at ownCalendar) list(path, name string) (list, bool) {
 	return list{}, false
 }
 
-// ownCalendar asks whether there are own hours, and if so adds their fields.
+// siteWeek asks whether a building has a week of its own. Its dates are in the calendar.
+func (f *form) siteWeek(p *plan.Plan, at ownCalendar) {
+	if len(p.Sites) == 1 && !at.isUsed(p) { // the only building's hours are the office's
+		return
+	}
+	f.derivedCheck("own_hours", at.isUsed, func(p *plan.Plan, own bool) {
+		if *at(p) = (calendar.Calendar{}); own {
+			*at(p) = exceptions.CopyOfOffice(p)
+		}
+	})
+	if at.isUsed(p) {
+		f.ownHours(p, at.week)
+	}
+}
+
+// ownCalendar asks whether a unit has hours of its own, and if so adds their fields.
 func (f *form) ownCalendar(p *plan.Plan, at ownCalendar) {
 	f.derivedCheck("own_hours", at.isUsed, at.use)
 	if at.isUsed(p) {

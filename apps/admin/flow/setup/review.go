@@ -43,8 +43,12 @@ func (m *Model) openReview() {
 }
 
 func (pb *pageBuilder) reviewButton() screen.Item {
-	b := pb.Bind(page.Primary("changes", phrase.T("setup.do_changes"), ""), pb.openReview)
-	b.Off = !pb.hasChanges()
+	b := pb.Bind(page.Primary("changes", phrase.T("setup.do_changes"), ""), func() {
+		if !pb.isExceptionUnfinished() {
+			pb.openReview()
+		}
+	})
+	b.Off = !pb.hasChanges() && pb.days.form.Kind == ""
 	return b
 }
 
@@ -116,6 +120,7 @@ func (pb *pageBuilder) reviewPage(isSimulated bool) {
 	for _, why := range ownChangeReasons(&pb.base, &pb.draft) {
 		pb.Note(page.Info, why)
 	}
+	pb.newPastNote()
 	pb.effectNotes(&pb.draft, isSimulated)
 	pb.Page.Buttons = []screen.Item{pb.backButton(pb.goBack)}
 	pb.applyBar()

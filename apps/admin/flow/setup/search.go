@@ -31,6 +31,7 @@ func (m Model) Hits() (all []section.Hit) {
 			}
 		}
 	}
+	all = append(all, calendarHits(m.lang)...)
 	s := m.newSheet(section.Window{})
 	for _, it := range append(s.planActions(), s.reviewButton()) {
 		if !it.Off {
@@ -40,13 +41,10 @@ func (m Model) Hits() (all []section.Hit) {
 	return all
 }
 
-// partWords lets the crest be found as a logo too, and absences as leave or illness.
+// partWords lets the crest be found as a logo too.
 func (m Model) partWords(p part) []string {
-	switch p.id {
-	case brandPart:
+	if p.id == brandPart {
 		return []string{say(m.lang, phrase.T("brand.crest"))}
-	case absencesPart:
-		return []string{say(m.lang, phrase.T("synonyms.absences"))}
 	}
 	return nil
 }
@@ -62,7 +60,7 @@ func (m Model) otherWords(l list, i int) []string {
 
 // onOpen shows the Item of a hit or of a FieldHit, or "offers".
 func (m *Model) onOpen(item string, w section.Window) {
-	if item == "" || m.base.Revision == 0 {
+	if item == "" || m.base.Revision == 0 || m.openCalendarAction(item) {
 		return
 	}
 	if path, isPath := strings.CutPrefix(item, pathItem); isPath {

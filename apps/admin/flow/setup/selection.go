@@ -207,6 +207,9 @@ func (m *Model) keepSelection(was *plan.Plan) {
 
 // locate returns where the field, item or list at a plan's path is edited.
 func (m Model) locate(path string) (position, bool) {
+	if isCalendarPath(path) {
+		return m.startOf(partOf(calendarPart)), true
+	}
 	for _, p := range parts() {
 		if trail := trailTo(p.lists, &m.draft, path); trail != nil {
 			return position{p.entry, p.id, trail}, true
@@ -233,6 +236,7 @@ func (m *Model) goTo(path string) {
 		return
 	}
 	m.show(at)
+	m.openExceptionAt(path)
 	fields := m.selectedFields()
 	if k := m.fieldAt(fields, path); k >= 0 {
 		m.isUnfolded, m.langTab = fields[k].rare, max(0, slices.Index(m.tabLanguages(), fields[k].lang))

@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"okienko/apps/admin/flow/exceptions"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/lists"
 	"okienko/internal/status/feed"
@@ -392,6 +393,10 @@ func TestAnyWayThroughThePages(t *testing.T) {
 				case page.Field:
 					text := rapid.SampledFrom([]string{"", "7", "8-16", "Nowy", "X", "24.12.2026", "B"}).Draw(t, "text")
 					acts = append(acts, func() { w.write(b.ID, text) }, func() { w.tell(page.Chose{ID: b.ID, Option: 1}) })
+				case page.Choice:
+					for i := range b.Options {
+						acts = append(acts, func() { w.tell(page.Chose{ID: b.ID, Option: i}) })
+					}
 				case page.Check, page.Fold:
 					acts = append(acts, func() { w.press(b.ID) })
 				case page.Table, page.Select:
@@ -738,9 +743,7 @@ func TestAFormLeadsToWhatWillChange(t *testing.T) {
 	p := town()
 	p.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 1}, Reason: "Remanent"}}
 	w := sit(t, p)
-	w.open("calendar")
-	w.press(addID + "hours.closures")
-	w.write("hours.closures[1].date", "30.11.2026")
+	w.enter(exceptions.Closed, "30.11.2026")
 	if _, there := w.page().Item(applyID); there {
 		t.Error("apply is offered before the review")
 	}
@@ -790,66 +793,15 @@ func TestADraftBelongsToWhoMadeIt(t *testing.T) {
 	}
 }
 
-func TestARangeOfSpecialHoursOpensNoSundayOrHoliday(t *testing.T) {
-	for typed, want := range map[string][]int{"2-11.01.2027": {4, 5, 7, 8, 11}, "9.01.2027": {9}, "9-10.01.2027": {9, 10}} {
-		p := town()
-		for day := time.Tuesday; day <= time.Friday; day++ {
-			p.Hours.Week[day] = p.Hours.Week[time.Monday]
-		}
-		w := sit(t, p)
-		w.open("calendar")
-		w.press(addID + "hours.special")
-		w.write("hours.special[0].date", typed)
-		w.write("hours.special[0].hours", "7-13")
-		w.apply()
-		var got []int
-		for _, s := range w.office.Queue.Plan.Hours.Special {
-			got = append(got, s.Date.Day)
-		}
-		if !slices.Equal(got, want) {
-			t.Errorf("%s gives special hours to the days %v, want %v", typed, got, want)
-		}
-	}
-}
-
-func TestAListOfDaysIsNotTakenForOneDate(t *testing.T) {
-	for typed, isDate := range map[string]bool{"4, 5.01": false, "4,5 stycznia": false, "4,01,2027": true, "poniedziałek, 4.01": true} {
-		w := sit(t, town())
-		w.open("calendar")
-		w.press(addID + "hours.closures")
-		w.write("hours.closures[0].date", typed)
-		if got := !w.applyButton().Off; got != isDate {
-			t.Errorf("%q can be applied: %t, want %t", typed, got, isDate)
-		}
-	}
-}
-
-// TestADayNeedsADate: one without, and one that does not exist, cannot be applied.
-func TestADayNeedsADate(t *testing.T) {
-	for _, typed := range []string{"", "24.13.2026"} {
-		w := sit(t, town())
-		w.open("calendar")
-		w.press(addID + "hours.closures")
-		if typed != "" {
-			w.tell(page.Typed{ID: "hours.closures[0].date", Text: typed})
-		}
-		sent := len(w.sent)
-		w.press(changesID, applyID)
-		if b := w.applyButton(); !b.Off || len(w.sent) != sent {
-			t.Errorf("%q can be applied: %+v", typed, w.sent[sent:])
-		}
-	}
-}
-
 // TestWhatIsTypedWithoutSenseIsNotAppliedAsItWas: a field that makes no sense holds back
 // the whole change, also where the draft itself is sound.
 func TestWhatIsTypedWithoutSenseIsNotAppliedAsItWas(t *testing.T) {
 	p := town()
-	p.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 1}}}
-	w := sit(t, p)
-	w.open("calendar")
-	w.row("hours.closures[0]")
-	w.tell(page.Typed{ID: "hours.closures[0].reason", Text: "Remanent"}, page.Typed{ID: "hours.closures[0].date", Text: "31.11.2026"})
+	p.Hours.Holidays = calendar.HolidayList{Own: true, Days: []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 1}}}}
+	w := upgraded(t, p)
+	w.open(holidaysPart)
+	w.press(holidayDays)
+	w.tell(page.Typed{ID: holidayDays + "[0].reason", Text: "Remanent"}, page.Typed{ID: holidayDays + "[0].date", Text: "31.11.2026"})
 	if b := w.applyButton(); !b.Off {
 		t.Error("a draft with an invalid date can be applied")
 	}
@@ -957,12 +909,11 @@ func TestSeveralDaysAtOnce(t *testing.T) {
 	p := town()
 	p.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 25}, Reason: "Święto"}}
 	w := sit(t, p)
-	w.open("calendar")
-	w.press(addID + "hours.closures")
+	w.enter(exceptions.Closed, "")
 	for _, typed := range []string{"24.12-3", "24.12-31.1", "24.12-31.12"} {
-		w.write("hours.closures[1].date", typed)
+		w.write(daysID, typed)
 	}
-	w.write("hours.closures[1].reason", "Urlop")
+	w.write(dayReasonID, "Urlop")
 	w.apply()
 	var days []string
 	for _, c := range w.office.Queue.Plan.Hours.Closures {
@@ -971,8 +922,7 @@ func TestSeveralDaysAtOnce(t *testing.T) {
 	if got := strings.Join(days, ", "); got != "24 Urlop, 25 Święto, 26 Urlop, 27 Urlop, 28 Urlop, 29 Urlop, 30 Urlop, 31 Urlop" {
 		t.Errorf("closed on %s, want 24 to 31 December, the 25th with its own reason", got)
 	}
-	w.press(addID + "hours.closures")
-	w.write("hours.closures[8].date", "1-3 marca")
+	w.enter(exceptions.Closed, "1-3 marca")
 	w.press(removeID)
 	if n := len(w.m.draft.Hours.Closures); n != 8 {
 		t.Errorf("%d days are left, want 8", n)

@@ -22,7 +22,7 @@ const (
 var (
 	inputKinds   = []page.Kind{page.Field, page.Choice, page.Select, page.Check}
 	pictureKinds = []page.Kind{page.Photo, page.Photos, page.Spot}
-	panelKinds   = []page.Kind{page.Table, page.Chart, page.Heat, page.Stats, page.Week} // have cards of their own
+	panelKinds   = []page.Kind{page.Table, page.Chart, page.Heat, page.Stats, page.Week, page.Month} // have cards of their own
 )
 
 func hasKind(blocks []page.Block, kinds ...page.Kind) bool { return len(idsOf(blocks, kinds...)) > 0 }
@@ -33,7 +33,7 @@ func isOneCard(blocks []page.Block) bool {
 	if hasKind(blocks, panelKinds...) {
 		hasStretchingTable := slices.ContainsFunc(blocks, func(b page.Block) bool { return b.Kind == page.Table && !b.Whole })
 		isForm := hasKind(blocks, inputKinds...) || hasKind(blocks, page.Facts)
-		return !hasKind(blocks, page.Chart, page.Stats, page.Heat, page.Week) &&
+		return !hasKind(blocks, page.Chart, page.Stats, page.Heat, page.Week, page.Month) &&
 			(blocks[0].Kind == page.Lead || isForm && !hasStretchingTable && blocks[0].Kind != page.Table)
 	}
 	return len(idsOf(blocks, page.Note, page.List, page.Thumbs, page.Actions)) < len(blocks)
@@ -281,6 +281,8 @@ func (w *Window) illustration(b page.Block, width float32) piece {
 		return w.heat(b, width)
 	case page.Week:
 		return w.week(b)
+	case page.Month:
+		return w.month(b)
 	case page.Picture:
 		return w.qrCode(b, width)
 	case page.Photo, page.Spot:

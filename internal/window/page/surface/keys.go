@@ -59,6 +59,12 @@ func KeyName(e *fyne.KeyEvent) string {
 	return ""
 }
 
+// IsShiftHeld reports whether Shift is down, which extends a selection.
+func IsShiftHeld() bool {
+	d, ok := fyne.CurrentApp().Driver().(desktop.Driver)
+	return ok && d.CurrentKeyModifiers()&fyne.KeyModifierShift != 0
+}
+
 // Key handles a key that is pressed while nothing has the focus.
 func (s *Surface) Key(e *fyne.KeyEvent) { s.onKey(Target{}, KeyName(e)) }
 

@@ -1,0 +1,225 @@
+package framed
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/reader"
+	"okienko/internal/window/page/surface"
+)
+
+const (
+	monthHeadHeight = 26
+	minWeekHeight   = 64
+	maxWeekHeight   = 150
+	dayPad          = 6
+)
+
+// monthGrid is the state of a Month block.
+type monthGrid struct {
+	block          page.Block
+	version        int
+	anchor, cursor string // dates: where the range was begun, and where it ends
+	isDragged      bool
+	cells          []rect
+}
+
+// sync takes over the flow's range when that changes, and keeps the cursor in sight.
+func (g *monthGrid) sync(b page.Block, version int) {
+	if g.version == version {
+		return
+	}
+	if b.Value != g.block.Value && b.Value != "" && !g.isDragged {
+		g.anchor, g.cursor, _ = strings.Cut(b.Value, page.RangeSeparator)
+	}
+	g.block, g.version = b, version
+	for _, date := range []string{g.cursor, b.Today, b.Rows[0].ID} {
+		if slices.ContainsFunc(b.Rows, func(r page.Row) bool { return r.ID == date }) {
+			g.moveTo(date, b.Value != "" || g.isDragged)
+			return
+		}
+	}
+}
+
+func (g *monthGrid) moveTo(date string, extends bool) {
+	if g.cursor = date; !extends {
+		g.anchor = date
+	}
+}
+
+func (w *Window) pickDays(g *monthGrid) {
+	w.send(page.Picked{ID: g.block.ID, Row: g.anchor + page.RangeSeparator + g.cursor})
+}
+
+// month returns some weeks of days, of which a range can be picked.
+func (w *Window) month(b page.Block) piece {
+	g := stateOf[monthGrid](w, "month "+b.ID)
+	g.sync(b, w.version)
+	lines := float32(len(b.Rows) / weekDays)
+	return piece{minHeight: monthHeadHeight + lines*minWeekHeight + 2*cardInset, stretch: stretchFirst, draw: func(r rect) {
+		w.card(r)
+		state := w.Target(r, w.control(b, reader.List, target{Key: b.ID, Stop: true, Keys: func(key string) bool { return w.onMonthKey(g, key) }}))
+		r = r.Inset(cardInset, cardInset)
+		head, widths := r.CutTop(monthHeadHeight), dayWidths(b.Rows, r.W)
+		w.Mute(func() {
+			for i, name := range strings.Fields(w.sayKey("page.weekdays")) {
+				w.Text(head.CutLeft(widths[i]).Inset(dayPad, 0), name, smallStyle.In(w.Soft))
+			}
+		})
+		g.cells = g.cells[:0]
+		height := float32(int(r.H / lines))
+		for week := range slices.Chunk(b.Rows, weekDays) {
+			line := r.CutTop(height)
+			for i, day := range week {
+				cell := line.CutLeft(widths[i])
+				g.cells = append(g.cells, cell)
+				w.monthDay(cell, g, day, state.Ringed && day.ID == g.cursor)
+			}
+		}
+	}}.atMost(monthHeadHeight + lines*maxWeekHeight)
+}
+
+// dayWidths gives less room to a weekday that is closed in all the weeks.
+func dayWidths(days []page.Row, width float32) (widths [weekDays]float32) {
+	const closedShare = 0.72
+	for i, day := range days {
+		if widths[i%weekDays] = max(widths[i%weekDays], closedShare); !day.Off {
+			widths[i%weekDays] = 1
+		}
+	}
+	var sum float32
+	for _, share := range widths {
+		sum += share
+	}
+	for i, share := range widths {
+		widths[i] = float32(int(width * share / sum))
+	}
+	return widths
+}
+
+func (w *Window) onMonthKey(g *monthGrid, key string) bool {
+	perPage := len(g.block.Rows) - weekDays
+	step, moves := map[string]int{
+		surface.Left: -1, surface.Right: 1, surface.Up: -weekDays, surface.Down: weekDays, surface.PageUp: -perPage, surface.PageDown: perPage, surface.Space: 0,
+	}[key]
+	switch {
+	case moves:
+		g.moveTo(dateIn(g.cursor, time.Time{}).AddDate(0, 0, step).Format(time.DateOnly), surface.IsShiftHeld())
+	case key == surface.Home:
+		g.moveTo(g.block.Today, surface.IsShiftHeld())
+	case key == surface.Enter:
+		if selectedIndex(g.block.Rows) < 0 {
+			g.moveTo(g.cursor, false)
+			w.pickDays(g)
+		}
+		w.send(page.Opened{ID: g.block.ID, Row: g.cursor})
+		return true
+	default:
+		return false
+	}
+	w.pickDays(g)
+	return true
+}
+
+func (w *Window) dayTarget(g *monthGrid, day page.Row, lines []string) target {
+	return target{
+		Key: RowKey(g.block.ID, day.ID), Owner: g.block.ID, HasCursor: day.ID == g.cursor,
+		Role: reader.ListItem, Label: join(", ", w.say(day.Detail), strings.Join(lines, ", ")), States: reader.Selected.If(day.On),
+		Press: func() {
+			g.moveTo(day.ID, surface.IsShiftHeld())
+			w.pickDays(g)
+		},
+		Point: func(at fyne.Position) {
+			if !g.isDragged {
+				g.isDragged = true
+				g.moveTo(day.ID, surface.IsShiftHeld())
+			} else if i := slices.IndexFunc(g.cells, func(r rect) bool { return !r.Intersect(area(at.X, at.Y, 1, 1)).Empty() }); i >= 0 {
+				g.moveTo(g.block.Rows[i].ID, true)
+			}
+		},
+		Drop: func() {
+			if g.isDragged = false; g.cursor != day.ID { // or else it is a click
+				w.pickDays(g)
+			}
+		},
+	}
+}
+
+func (w *Window) monthDay(cell rect, g *monthGrid, day page.Row, hasFocusRing bool) {
+	var lines []string
+	for _, line := range day.Cells {
+		lines = append(lines, w.say(line.Text))
+	}
+	state, r := w.Target(cell, w.dayTarget(g, day, lines)), cell.Inset(1, 1)
+	if g.isDragged {
+		day.On = min(g.anchor, g.cursor) <= day.ID && day.ID <= max(g.anchor, g.cursor)
+	}
+	fill, edge := w.Card, w.Rule
+	switch {
+	case day.Off:
+		fill = w.Ground
+	case day.On:
+		fill = w.Wash
+	case state.Hovered:
+		fill = w.Hover
+	}
+	w.Box(r, fill, edge, 4)
+	if day.On {
+		w.Outline(r, w.Action, 4)
+	}
+	if hasFocusRing {
+		w.Outline(r.Inset(2, 2), w.Ring, 3)
+	}
+	w.Mute(func() {
+		if isWhole := w.dayTexts(r.Inset(dayPad, 4), day, lines, day.ID == g.block.Today); isWhole {
+			return
+		}
+		if w.Tip(cell, strings.Join(lines, "\n")); hasFocusRing {
+			w.Explain(cell, strings.Join(lines, "\n"))
+		}
+	})
+}
+
+// dayTexts draws a day's name and as many of its lines as fit, and reports whether all can be read.
+func (w *Window) dayTexts(r rect, day page.Row, lines []string, isToday bool) (isWhole bool) {
+	top, name, t := r.CutTop(labelStyle.Pitch()), w.say(day.Text), labelStyle.In(w.Ink).Cuttable()
+	if isToday {
+		t = t.In(w.OnAction)
+		w.Fill(area(top.X-3, top.Y, min(top.W, w.Width(name, t))+6, top.H), w.Action, 4)
+	}
+	w.Text(top, name, t)
+	isWhole = true
+	pitch := tinyStyle.Pitch()
+	for i, text := range lines {
+		if r.H < pitch {
+			return false
+		}
+		if r.H < 2*pitch && i < len(lines)-1 {
+			text += " …"
+		}
+		t := tinyStyle.In(w.Ink).Cuttable()
+		t.Bold = day.Cells[i].Tone == page.Strong
+		height := w.Height(text, t, r.W)
+		wraps := height > pitch && height+float32(len(lines)-1-i)*pitch <= r.H && w.widest(strings.Fields(text), t) <= r.W
+		if !wraps {
+			height, isWhole = pitch, isWhole && height == pitch
+		}
+		line := r.CutTop(height)
+		switch day.Cells[i].Tone {
+		case page.Dim:
+			t = t.In(w.Soft)
+		case page.Bad:
+			w.Fill(line.Inset(-2, 0), w.CautionWash, 3)
+		}
+		if wraps {
+			w.Paragraph(line, text, t)
+		} else {
+			w.Text(line, text, t)
+		}
+	}
+	return isWhole
+}
