@@ -23,10 +23,17 @@ const (
 	atClosedDesk  = "unnoticed at a closed desk"
 	behindVisit   = "unnoticed behind a finished visit"
 	wrongMeanTime = "the mean visit is wrong"
+	sentInVain    = "sent to a front office that cannot say why"
+	clerkNotAsked = "sent away before the clerk was asked"
+	discouraged   = "the kiosk discourages a ticket that would ring"
+	nagged        = "too many signals"
 )
 
-// maxUnnoticed is the wait, in minutes, that is a fault. Nothing shows that a visit has ended before its usual length.
-var maxUnnoticed = map[string]int{atFreeDesk: 15, atClosedDesk: 15, behindVisit: 20}
+// maxUnnoticed is the wait, in minutes, that is a fault. It does not run while an open visit may well be a true one.
+const maxUnnoticed = 15
+
+// maxSignals is the most that a clerk should hear in a day of six hours.
+const maxSignals = 18
 
 // The events that the tests count.
 const (
@@ -35,6 +42,9 @@ const (
 	frontOfficeTold = "the front office is told"
 	advisedByEar    = "advised by ear"
 	notTimed        = "a visit is not timed"
+	sentAway        = "a resident is sent to ask"
+	invited         = "a closed desk invites a ticket"
+	visitConfirmed  = "a long visit is confirmed"
 )
 
 // habits is the kind of week that is played.
@@ -49,7 +59,8 @@ type quietDay struct {
 	*week
 	habits
 	staff     []*quietClerk
-	unnoticed map[queue.TicketID]int // minutes in a row with no clerk at work and no advice
+	unnoticed map[queue.TicketID]int // minutes in a row with no clerk at work and no advice that the front office can explain
+	unknown   map[queue.TicketID]int // minutes with no clerk at work, and no word of it at the front office
 	advised   map[queue.TicketID]int // minutes with the advice to ask
 }
 
@@ -72,7 +83,7 @@ func playQuietDays(seed uint64, level, days int, h habits) *week {
 	report := figures.NewFold(figures.Question{From: monday.String(), To: monday.AddDays(days).String()})
 	for day := range days {
 		w.today, w.residents = monday.AddDays(day), nil
-		(&quietDay{week: w, habits: h, unnoticed: map[queue.TicketID]int{}, advised: map[queue.TicketID]int{}}).play()
+		(&quietDay{week: w, habits: h, unknown: map[queue.TicketID]int{}, unnoticed: map[queue.TicketID]int{}, advised: map[queue.TicketID]int{}}).play()
 		report.Add(new(figures.Summarize(history.Of(w.Queue.Today()), zone, w.now)))
 	}
 	all, truth := report.Report().All, w.seen["seconds served"]/max(1, w.seen["served"])
@@ -104,6 +115,8 @@ func (q *quietDay) play() {
 		for _, c := range q.staff {
 			q.work(c)
 		}
+		q.checkAdvice()
+		q.checkKiosk()
 		if slices.ContainsFunc(q.residents, q.listens) {
 			q.refreshHall()
 		}
@@ -118,6 +131,7 @@ func (q *quietDay) play() {
 			q.wait(r, t)
 		}
 	}
+	q.countDay()
 	q.must(queue.CloseDay{})
 }
 
@@ -153,8 +167,17 @@ func (q *quietDay) wait(r *resident, t queue.Ticket) {
 		r.heard += news
 		hall = r.heard
 	}
-	if q.unnoticed[t.ID]++; tellsWhatToDo(phone) && tellsWhatToDo(hall) {
+	isKnown := q.frontOfficeNames(t.Service)
+	if !isKnown {
+		q.unknown[t.ID]++
+	}
+	if q.unnoticed[t.ID]++; q.seemsBusy(t.Service) {
 		q.unnoticed[t.ID] = 0
+	}
+	if tellsWhatToDo(phone) && tellsWhatToDo(hall) {
+		if isKnown {
+			q.unnoticed[t.ID] = 0
+		}
 		q.advised[t.ID]++
 	}
 	kind := atClosedDesk
@@ -170,7 +193,7 @@ func (q *quietDay) wait(r *resident, t queue.Ticket) {
 		}
 		c.hasNews = c.hasNews || q.advised[t.ID] >= 5 || q.now.Since(t.Issued) >= 50*time.Minute
 	}
-	if q.unnoticed[t.ID] == maxUnnoticed[kind] {
+	if q.unnoticed[t.ID] == maxUnnoticed+1 {
 		q.failf(kind, "%s reads %q on the phone and %q in the hall", t.Number(), phone, hall)
 	}
 }
@@ -191,7 +214,7 @@ func TestNobodyWaitsUnnoticedForOrdinaryClerks(t *testing.T) {
 		if len(w.faults) > 0 {
 			t.Errorf("seed %d:\n%s", seed, strings.Join(w.faults, "\n"))
 		}
-		for _, event := range []string{"forgot to open", "forgot to look", "forgot to finish", deskAway, frontOfficeTold, notTimed, advisedByEar} {
+		for _, event := range []string{"forgot to open", "forgot to look", "forgot to finish", deskAway, frontOfficeTold, notTimed, advisedByEar, sentAway, invited} {
 			if w.seen[event] == 0 {
 				t.Errorf("the week of seed %d had no event %q, so it was not tried", seed, event)
 			}
@@ -203,7 +226,7 @@ func TestOrdinaryClerksFindTheFaultsOfTheOlderRules(t *testing.T) {
 	suite.Long(t)
 	t.Parallel()
 	faults := strings.Join(playQuietDays(1, queue.QuietLevel-1, 5, ordinaryClerks).faults, "\n")
-	for _, kind := range []string{atFreeDesk, wrongMeanTime, closedDoor} {
+	for _, kind := range []string{atFreeDesk, wrongMeanTime, closedDoor, discouraged} {
 		if !strings.Contains(faults, kind) {
 			t.Errorf("the fault %q was not found among:\n%s", kind, faults)
 		}
@@ -217,11 +240,12 @@ func TestAttentiveClerksAreNeverTakenForAbsent(t *testing.T) {
 		needs string
 	}{
 		"a quiet day": {habits{arrivals: 4}, signalled},
-		"long visits": {habits{arrivals: 10, longVisits: 30}, "long visit"},
+		"long visits": {habits{arrivals: 10, longVisits: 30}, visitConfirmed},
 		"a crowd":     {habits{arrivals: 35, longVisits: 5}, "served"},
 	} {
 		w := playQuietDays(1, office.Level, suite.Count(1, 2), c.habits)
-		if w.seen[c.needs] == 0 || len(w.faults) > 0 || w.seen[deskAway]+w.seen[frontOfficeTold]+w.seen[notTimed] > 0 {
+		t.Log(name, w.seen)
+		if w.seen[c.needs] == 0 || len(w.faults) > 0 || w.seen[deskAway]+w.seen[frontOfficeTold]+w.seen[sentAway]+w.seen[notTimed] > 0 {
 			t.Errorf("%s: got %v and the faults %q; want %q, and no alarm", name, w.seen, w.faults, c.needs)
 		}
 	}

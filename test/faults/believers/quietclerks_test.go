@@ -22,6 +22,9 @@ type quietClerk struct {
 	leaves  queue.Moment // without signing out
 	ends    queue.Moment // of the true visit under way, or zero
 	hasNews bool         // she has noticed a signal, or somebody has knocked
+
+	signals  int  // that have chimed today
+	wasAsked bool // since she last turned to her window
 }
 
 // noForecast spares the windows a forecast that no clerk here reads.
@@ -64,6 +67,11 @@ func (q *quietDay) tell(c *quietClerk, msg deskflow.Msg) {
 			q.tell(c, feed.News{State: q.State, Events: answer.Events, Now: q.now})
 			q.tell(c, feed.Answered{Tag: intent.Tag, Answer: answer})
 		case attention.Signal:
+			if !intent.Chimes {
+				continue
+			}
+			c.signals++
+			c.wasAsked = c.wasAsked || intent.Topic == attention.OwnDesk
 			if intent.Topic == attention.OtherDesks {
 				q.seen[frontOfficeTold]++
 			} else if q.seen[signalled]++; q.isIn(c) && !q.forgets(35, "to look") {
@@ -85,7 +93,12 @@ func (q *quietDay) work(c *quietClerk) {
 		q.seen[deskAway]++
 	}
 	switch {
-	case c.ends > q.now: // she has a resident before her, and touches nothing
+	case c.ends > q.now: // she has a resident before her, and touches her window only if it asks
+		if c.hasNews {
+			c.hasNews, c.wasAsked = false, false
+			q.seen[visitConfirmed]++
+			q.tell(c, deskflow.Touched{})
+		}
 	case c.ends != 0:
 		if c.ends, c.hasNews = 0, false; !q.forgets(40, "to finish") {
 			q.must(queue.FinishServing{Desk: c.ID})
@@ -101,7 +114,7 @@ func (q *quietDay) look(c *quietClerk) {
 	if !q.isIn(c) {
 		return
 	}
-	c.hasNews = false
+	c.hasNews, c.wasAsked = false, false
 	q.tell(c, deskflow.Touched{})
 	switch d, _ := q.Queue.Desk(c.ID); {
 	case !d.Taken():
