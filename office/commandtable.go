@@ -56,6 +56,7 @@ var commandTable = []commandRow{
 	// Taking and leaving desks.
 	{byFields[queue.TakeDesk](rightsToTakeDesk, plan.Serve), staff, anyMember, briefly},
 	{byFields[queue.LeaveDesk](rightsToLeaveDesk, plan.Serve, plan.StopIssuing), staff, anyMember, briefly},
+	{free[queue.WatchDesk](), staff, anyMember, briefly}, // nobody is signed in yet
 
 	// Calling and serving, at one's own desk.
 	{atDesk(plan.Serve, func(c queue.CallNext) plan.DeskID { return c.Desk }), staff, anyMember, briefly},

@@ -229,7 +229,7 @@ func (w *walker) staff(t *rapid.T, desk plan.DeskID) queue.Command {
 	case 15:
 		return rapid.SampledFrom([]queue.Command{
 			queue.AskDesk{Desk: desk}, queue.AskDesk{Desk: desk}, queue.AskDesk{Desk: desk, Withdraw: true},
-			queue.RequestShown{Desk: desk}, queue.AnswerRequest{Desk: desk}, queue.AnswerRequest{Desk: desk, Yes: true},
+			queue.WatchDesk{Desk: desk}, queue.RequestShown{Desk: desk}, queue.AnswerRequest{Desk: desk}, queue.AnswerRequest{Desk: desk, Yes: true},
 		}).Draw(t, "request")
 	case 0:
 		return queue.StopService{Service: service, Until: until}

@@ -77,6 +77,7 @@ type manager struct {
 	backlog     view.Backlog
 	closeWindow func()
 	raiseWindow func()
+	markWindow  func()
 	bell        *bell.Bell
 	log         *slog.Logger
 	data        string         // the machine's data folder
@@ -108,6 +109,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	w := appshell.NewWindow(a, machines.Admin, s.Machine.Language)
 	m.closeWindow = func() { fyne.Do(w.Close) }
 	m.raiseWindow = func() { fyne.Do(func() { native.ComeForward(w) }) }
+	m.markWindow = func() { fyne.Do(func() { native.DrawAttention(w) }) }
 	m.files = filedialog.New(w, appshell.Documents(), m.sendInput)
 	m.files.Thumbnail = preview.OfFile
 	v := view.New(m.sendInput)
@@ -228,6 +230,9 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		go func() { m.loop.Send(i.Answer()) }()
 	case now.Count:
 		go m.countDays(ctx, i)
+	case now.Signal:
+		m.bell.Chime()
+		m.markWindow()
 	case helpcall.Ring:
 		m.bell.Ring()
 		if i.First {

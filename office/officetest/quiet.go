@@ -20,6 +20,7 @@ var quietSentences = []sentence{
 		s.ticketCount++
 		return queue.ServeNow{Desk: deskOf(w), Ticket: ID(s.ticketCount), Service: plan.ServiceID(w[1])}
 	}),
+	queueSentence(aDesk+"is watched", func(_ *Script, w []string) queue.Command { return queue.WatchDesk{Desk: deskOf(w)} }),
 	newSentence("signal of desk (\\d+)", (*Script).formatSignal),
 	newSentence("who is unnoticed", (*Script).formatUnnoticed),
 }

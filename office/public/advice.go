@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"okienko/office/calendar"
-	"okienko/office/order"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -15,9 +14,13 @@ type Cause string
 // The causes.
 const (
 	NobodyAttends Cause = "nobody"  // every desk is empty, silent or away
-	Overdue       Cause = "overdue" // every desk should have been free long ago
 	Absence       Cause = "absence" // see queue.State.ClosedByAbsence
 )
+
+// Overdue was the advice behind a long visit or break.
+//
+// Deprecated: It is never given. The clerk is asked, and NobodyAttends follows if she does not answer.
+const Overdue Cause = "overdue"
 
 // Advice says where to ask, and why. No wait is told beside it. The zero value is no advice.
 type Advice struct {
@@ -76,72 +79,27 @@ func isAllAbsent(p *plan.Plan, id plan.DepartmentID, date calendar.Date) (absent
 	return absent
 }
 
-// readAdvice returns the advice that a service gets if nothing more happens, and from when.
-func (answers Answers) readAdvice(id plan.ServiceID, staff staffing) (Advice, queue.Moment) {
-	s := answers.state
-	var cause Cause
-	var from queue.Moment
+// readAdvice returns the advice that a service gets once its stage says so.
+func readAdvice(s *queue.State, id plan.ServiceID, stage queue.Stage) Advice {
 	switch {
-	case s.ClosedByAbsence(id):
-		return AbsenceOf(s, id), 0
-	case staff.isCalling || staff.onBreak:
-		if from = answers.overdueFrom(id); from != 0 {
-			cause = Overdue
-		}
-	case !answers.isHelpNear(id):
-		opens, _ := s.HoursOf(id)
-		cause, from = NobodyAttends, max(opens, s.Day.Opens)
+	case stage.Lapse == queue.DeskAbsent:
+		return AbsenceOf(s, id)
+	case stage.Tell == 0:
+		return Advice{}
 	}
-	if cause == "" {
-		return Advice{}, 0
+	// A front office that has no desk works without Okienko, and is still the place to ask.
+	front, _ := s.Plan.FrontDepartment()
+	hasDesk := slices.ContainsFunc(s.Plan.Desks, func(d plan.Desk) bool { return d.Department == front.ID })
+	if service, _ := s.Plan.Service(id); hasDesk && !s.FrontOfficeHears(service.Department) {
+		return Advice{Cause: NobodyAttends}
 	}
 	today, _ := calendar.ParseDate(s.Day.Date)
-	return adviceOn(&s.Plan, id, today, cause), from
-}
-
-// overdueFrom returns when a service becomes Overdue, or zero while nobody waits or a desk is free. A clerk who has
-// gone to lunch with a visit open cannot be told from one with a difficult case.
-func (answers Answers) overdueFrom(id plan.ServiceID) queue.Moment {
-	s, last := answers.state, answers.callable[id]
-	if last == 0 {
-		return 0
-	}
-	for _, d := range s.Desks {
-		if !d.There() || !s.Serves(d.ID, id, answers.at) {
-			continue
-		}
-		switch t, busy := s.InHand(d.ID); {
-		case busy:
-			last = max(last, t.HeldSince().Add(s.UsualVisitOf(&t)))
-		case d.OnBreak():
-			last = max(last, d.Break.ExpectedEnd())
-		default:
-			return 0
-		}
-	}
-	return last.Add(queue.AwayAfter)
-}
-
-// isHelpNear reports whether an open desk of another department takes a service's tickets after a short wait.
-func (answers Answers) isHelpNear(id plan.ServiceID) bool {
-	service := slices.IndexFunc(answers.state.Plan.Services, func(s plan.Service) bool { return s.ID == id })
-	return service >= 0 && slices.ContainsFunc(answers.helps, func(h order.Help) bool {
-		return h.Weights[service] > 0 && h.After <= queue.AwayAfter.Milliseconds()
-	})
-}
-
-func helpsOfOpenDesks(s *queue.State) (all []order.Help) {
-	for _, d := range s.Desks {
-		if d.Open() {
-			all = append(all, s.Shift(d.ID).Helps...)
-		}
-	}
-	return all
+	return adviceOn(&s.Plan, id, today, NobodyAttends)
 }
 
 // adviceAt returns the advice that holds at a moment.
 func (staff staffing) adviceAt(now queue.Moment) Advice {
-	if staff.advice.Cause != Absence && (now < staff.adviceFrom || staff.midday.Has(now) || staff.risk(now, now) == NotToday) {
+	if staff.advice.Cause != Absence && (!staff.stage.IsTold(now) || staff.midday.Has(now) || staff.risk(now, now) == NotToday) {
 		return Advice{}
 	}
 	return staff.advice

@@ -1,6 +1,7 @@
 package public_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -18,6 +19,8 @@ var (
 	seatTaxes = queue.TakeDesk{Desk: "d3", Clerk: "Jan"}
 	away      = queue.TakeDesk{Desk: "d1", Clerk: "Anna", Still: true, Presence: queue.Away}
 	here      = queue.TakeDesk{Desk: "d1", Clerk: "Anna", Still: true, Presence: queue.Here}
+	watch     = queue.WatchDesk{Desk: "d1"}
+	leave     = queue.LeaveDesk{Desk: "d1"}
 	callNext  = queue.CallNext{Desk: "d1"}
 )
 
@@ -43,17 +46,20 @@ func TestAdviceComesWithTimeAloneAndNoSooner(t *testing.T) {
 		cause     public.Cause
 		from      queue.Moment
 	}{
-		"never opened":    {nil, 60, public.NobodyAttends, 0},
-		"away":            {steps{seat, away}, 60, public.NobodyAttends, 0},
-		"back again":      {steps{seat, away, here}, 60, "", 0},
-		"before opening":  {steps{hours(at(9, 0), queue.Interval{})}, 60, public.NobodyAttends, at(9, 0)},
-		"midday break":    {steps{hours(at(7, 0), queue.Interval{From: at(8, 0), To: at(9, 0)})}, 60, public.NobodyAttends, at(9, 0)},
-		"help is near":    {steps{seatTaxes}, 5, "", 0},
-		"help is far":     {steps{seatTaxes}, 180, public.NobodyAttends, 0},
-		"a long visit":    {steps{seat, callNext}, 60, public.Overdue, at(8, 20)},
-		"another is free": {steps{seat, callNext, seatOther}, 60, "", 0},
-		"another rests":   {steps{seat, callNext, seatOther, queue.BeginBreak{Desk: "d2", What: queue.Rest}}, 60, public.Overdue, at(8, 40)},
-		"a named break":   {steps{seat, queue.BeginBreak{Desk: "d1", What: queue.Rest, Until: at(9, 0)}}, 60, public.Overdue, at(9, 10)},
+		"never opened":       {nil, 60, public.NobodyAttends, 0},
+		"a window rings":     {steps{watch}, 60, public.NobodyAttends, at(8, 10)},
+		"away and restarted": {steps{seat, away, watch}, 60, public.NobodyAttends, 0},
+		"a change of shift":  {steps{seat, here, leave}, 60, public.NobodyAttends, at(8, 10)},
+		"away":               {steps{seat, away}, 60, public.NobodyAttends, 0},
+		"back again":         {steps{seat, away, here}, 60, "", 0},
+		"before opening":     {steps{hours(at(9, 0), queue.Interval{})}, 60, public.NobodyAttends, at(9, 0)},
+		"midday break":       {steps{hours(at(7, 0), queue.Interval{From: at(8, 0), To: at(9, 0)})}, 60, public.NobodyAttends, at(9, 0)},
+		"help is near":       {steps{seatTaxes}, 5, "", 0},
+		"help is far":        {steps{seatTaxes}, 180, public.NobodyAttends, 0},
+		"a long visit":       {steps{seat, callNext}, 60, "", 0},
+		"another is free":    {steps{seat, callNext, seatOther}, 60, "", 0},
+		"another rests":      {steps{seat, callNext, seatOther, queue.BeginBreak{Desk: "d2", What: queue.Rest}}, 60, "", 0},
+		"a named break":      {steps{seat, queue.BeginBreak{Desk: "d1", What: queue.Rest, Until: at(9, 0)}}, 60, "", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := open(t, nil, func(p *plan.Plan) { p.Departments[1].Helps = []plan.Help{{Department: "civil", After: c.helpAfter}} })
@@ -73,6 +79,9 @@ func TestAdviceComesWithTimeAloneAndNoSooner(t *testing.T) {
 				if len(rows) != 1 || got.Advice.Cause != want || rows[0].Advice.Cause != want {
 					t.Fatalf("after %v the ticket has %q and the hall %+v, want %q", now.Since(d.now), got.Advice.Cause, rows, want)
 				}
+				if isTold := slices.ContainsFunc(q.Unnoticed(now), func(u queue.Unnoticed) bool { return u.Due <= now }); isTold != (want != "") {
+					t.Fatalf("after %v the front office is told: %t, but the advice is %q", now.Since(d.now), isTold, want)
+				}
 				if want != "" && (got.Wait.Known || got.Near() || rows[0].Wait.Known) {
 					t.Fatalf("a promise stands beside the advice: %+v, %+v", got, rows)
 				}
@@ -81,16 +90,27 @@ func TestAdviceComesWithTimeAloneAndNoSooner(t *testing.T) {
 	}
 }
 
-func TestWhoeverComesDuringALongVisitFirstWaitsAWhile(t *testing.T) {
-	d := open(t, nil)
-	d.issue("id-card", queue.Ordinary)
-	d.must(seat, callNext)
-	d.now = at(8, 30)
-	d.issue("id-card", queue.Ordinary)
-	for minute, want := range map[int]public.Cause{39: "", 40: public.Overdue} {
-		d.now = at(8, minute)
-		if got := d.live().Tickets[1].Advice.Cause; got != want {
-			t.Errorf("at 8:%d: got %q, want %q", minute, got, want)
+func TestATicketIsInvitedWhileItWouldRingAClerk(t *testing.T) {
+	type steps = []office.Command
+	for name, c := range map[string]struct {
+		steps  steps
+		absent plan.DeskID
+		now    queue.Moment
+		want   bool
+	}{
+		"her window runs":     {steps{watch}, "d3", at(8, 4), true},
+		"it never started":    {nil, "d3", at(8, 4), false},
+		"it was switched off": {steps{watch}, "d3", at(8, 5), false},
+		"she is on leave":     {steps{watch}, "d1", at(8, 4), false},
+		"she has signed out":  {steps{seat, leave, watch}, "d3", at(8, 4), false},
+		"she is away":         {steps{seat, away, watch}, "d3", at(8, 4), false},
+	} {
+		d := open(t, nil, onLeave(c.absent, 23, 23))
+		d.must(c.steps...)
+		d.now = c.now
+		d.must(queue.PassTime{})
+		if o := d.live().Queues[0].Services[0]; o.Staffed != c.want || o.Wait.Known || c.want && o.Advice.Given() {
+			t.Errorf("%s: got %+v, want no promised wait, and an invitation: %t", name, o, c.want)
 		}
 	}
 }
@@ -100,15 +120,17 @@ func TestAdviceNamesOnlyAFrontOfficeThatCanHelp(t *testing.T) {
 		change func(*plan.Plan)
 		want   string
 	}{
-		"next door": {func(*plan.Plan) {}, "12"},
-		"no room":   {func(p *plan.Plan) { p.Desks[3].Room = "" }, "Kasa"},
-		"none":      {func(p *plan.Plan) { p.FrontOffice = "" }, ""},
-		"itself":    {func(p *plan.Plan) { p.FrontOffice = "civil" }, ""},
-		"on leave":  {onLeave("d4", 23, 23), ""},
-		"elsewhere": {func(p *plan.Plan) { p.Departments[2].Site = "annexe" }, ""},
+		"next door":           {func(*plan.Plan) {}, "12"},
+		"no room":             {func(p *plan.Plan) { p.Desks[3].Room = "" }, "Kasa"},
+		"none":                {func(p *plan.Plan) { p.FrontOffice = "" }, ""},
+		"its computer is off": {func(p *plan.Plan) { p.FrontOffice = p.Desks[2].Department }, ""},
+		"itself":              {func(p *plan.Plan) { p.FrontOffice = "civil" }, ""},
+		"on leave":            {onLeave("d4", 23, 23), ""},
+		"elsewhere":           {func(p *plan.Plan) { p.Departments[2].Site = "annexe" }, ""},
 	} {
 		d := open(t, nil, func(p *plan.Plan) { p.FrontOffice = "cash" })
 		d.issue("id-card", queue.Ordinary)
+		d.must(queue.WatchDesk{Desk: "d4"})
 		c.change(&d.state.Queue.Plan)
 		if a := d.live().Tickets[0].Advice; !a.Given() || a.Room+a.Name.PL != c.want {
 			t.Errorf("%s: got %+v, want %q", name, a, c.want)

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"okienko/office/forecast"
-	"okienko/office/order"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -41,25 +40,21 @@ type Answers struct {
 	forecast *forecast.Forecast
 	at       queue.Moment
 	callers  queue.Callers
+	stages   queue.Stages
 	waiting  map[plan.ServiceID]int            // the number of waiting tickets, without the early ones
-	callable map[plan.ServiceID]queue.Moment   // their earliest CallableSince
-	helps    []order.Help                      // of the open desks
 	staffing map[plan.ServiceID]staffing       // a cache of staffingOf
 	offers   map[plan.ServiceID]forecast.Offer // a cache of offer
 }
 
 // Ask returns the answers for a state. The forecast may be a little older, or empty.
 func Ask(s *queue.State, f *forecast.Forecast, at queue.Moment) Answers {
-	waiting, callable := make(map[plan.ServiceID]int), make(map[plan.ServiceID]queue.Moment)
+	waiting := make(map[plan.ServiceID]int)
 	s.Live(func(t queue.Ticket) {
-		if t.Phase == queue.Waiting {
-			if !isEarly(bookedTime(&t), at) {
-				waiting[t.Service]++
-			}
-			callable[t.Service] = earlier(callable[t.Service], s.CallableSince(&t, at))
+		if t.Phase == queue.Waiting && !isEarly(bookedTime(&t), at) {
+			waiting[t.Service]++
 		}
 	})
-	return Answers{s, f, at, s.Callers(at), waiting, callable, helpsOfOpenDesks(s), make(map[plan.ServiceID]staffing), make(map[plan.ServiceID]forecast.Offer)}
+	return Answers{s, f, at, s.Callers(at), s.Stages(at), waiting, make(map[plan.ServiceID]staffing), make(map[plan.ServiceID]forecast.Offer)}
 }
 
 // Service answers somebody who would take an ordinary or a preferential ticket now.
@@ -130,8 +125,8 @@ type staffing struct {
 	stopped   bool         // staff have stopped issuing for the rest of the day
 	lastHeard queue.Moment // when the last of its desks fell silent, if one did
 
-	advice     Advice
-	adviceFrom queue.Moment
+	stage  queue.Stage
+	advice Advice
 }
 
 func (answers Answers) staffingOf(id plan.ServiceID) staffing {
@@ -157,7 +152,8 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 			}
 		}
 	}
-	staff.advice, staff.adviceFrom = answers.readAdvice(id, staff)
+	staff.stage = answers.stages.OfService(id)
+	staff.advice = readAdvice(answers.state, id, staff.stage)
 	answers.staffing[id] = staff
 	return staff
 }
@@ -173,6 +169,9 @@ func earlier(a, b queue.Moment) queue.Moment {
 // at returns the staffing at a moment. During the midday break it does not matter who is signed in.
 func (staff staffing) at(now queue.Moment) staffing {
 	staff.advice = staff.adviceAt(now)
+	if staff.stage.Invites && !staff.advice.Given() && now < staff.closes {
+		staff.isCalling = true
+	}
 	if staff.midday.Has(now) && staff.advice.Cause != Absence {
 		staff.isCalling = false
 		staff.onBreak = true
@@ -206,11 +205,11 @@ func (o Offer) reachesBreak(now queue.Moment) bool {
 	return o.Midday.Overlaps(now, now.Add(time.Duration(o.Wait.To)*time.Minute))
 }
 
-// wait turns a forecast made at since into the wait that residents are told. There is none while no desk is staffed
+// wait turns a forecast made at since into the wait that residents are told. There is none while no desk is open
 // or there is advice, and it never ends before the desks are back from a break.
 func (staff staffing) wait(expected forecast.Wait, since queue.Moment) Wait {
 	r := expected.Range
-	if !staff.isCalling && !staff.onBreak || staff.advice.Given() || forecast.Never(r) {
+	if !staff.onBreak && (!staff.isCalling || staff.stage.Invites) || staff.advice.Given() || forecast.Never(r) {
 		return Wait{}
 	}
 	if staff.back > since {

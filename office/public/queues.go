@@ -28,7 +28,7 @@ var statusRank = map[Status]int{Open: 5, Paused: 4, NotYet: 3, TooLate: 2, SoldO
 // Offer is what somebody who came now would find.
 type Offer struct {
 	Status  Status       `json:"status"`
-	Staffed bool         `json:"staffed,omitempty"` // a desk is calling
+	Staffed bool         `json:"staffed,omitempty"` // a desk is calling, or a ticket would ring its clerk
 	Wait    Wait         `json:"wait,omitzero"`     // for a ticket taken now
 	From    queue.Moment `json:"from,omitempty"`    // when tickets will be issued, if Paused or NotYet
 	Until   queue.Moment `json:"until,omitempty"`   // when issuing ends by the hours, if Open

@@ -1,8 +1,6 @@
 package public
 
 import (
-	"slices"
-
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -16,10 +14,6 @@ type Row struct {
 
 // Rows returns a department's line. A service whose advice does not hold for the others gets a line of its own.
 func (q Queue) Rows() (rows []Row) {
-	awaited := together(slices.DeleteFunc(slices.Clone(q.Services), func(o ServiceOffer) bool { return o.Waiting == 0 }))
-	if awaited.Advice.Cause == Overdue { // a service is never overdue while nobody waits for it
-		return []Row{{Answer: awaited}}
-	}
 	var rest []ServiceOffer
 	for i, o := range q.Services {
 		if o.Advice != q.Advice && o.Advice.Concerns(o.Waiting) {

@@ -153,7 +153,7 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 			r.staffing = r.staffing.withOwnClerk()
 		}
 	}
-	r.staffing.adviceFrom = max(r.staffing.adviceFrom, answers.state.CallableSince(t, answers.at))
+	r.staffing.stage = answers.stages.OfTicket(t)
 	r.KeptToNext = !answers.state.Day.Open
 	r.Absent = t.AbsentAt != 0 && t.Calls > 0
 	r.MayGiveUp, r.Stay = !t.Held(), Stays(&answers.state.Plan, *t)

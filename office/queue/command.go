@@ -19,7 +19,7 @@ func Commands() []Command {
 	return []Command{
 		AdoptPlan{}, OpenDay{}, CloseDay{}, PassTime{},
 		IssueTicket{}, TicketPrinted{}, PrintFailed{}, PrintAgain{}, ReportPrinter{}, ReportSpeech{},
-		TakeDesk{}, LeaveDesk{},
+		TakeDesk{}, LeaveDesk{}, WatchDesk{},
 		CallNext{}, CallTicket{}, Recall{}, CallShown{},
 		StartServing{}, FinishServing{}, ReportAbsent{}, ParkTicket{}, Undo{},
 		CancelTicket{}, GiveUp{}, TransferTicket{}, ContinueWith{}, CorrectFinish{}, ReleaseParked{}, WaitAgain{}, NoteTicket{}, ChangeClass{},

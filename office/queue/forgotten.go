@@ -45,8 +45,8 @@ func (t *Ticket) HeldSince() Moment {
 	return t.CalledAt
 }
 
-// ForgottenAt returns from when the visit that a desk has in hand counts as left open. The desk is then signalled
-// like a free one. From QuietLevel on, a visit that ends later is flagged, so that no figure takes it for a true one.
+// ForgottenAt returns from when the visit that a desk has in hand counts as left open.
+// From QuietLevel on, a visit that ends later is flagged, so that no figure takes it for a true one.
 func (s *State) ForgottenAt(t *Ticket) Moment {
 	return t.HeldSince().Add(max(minForgotten, longVisitFactor*s.UsualVisitOf(t)+longVisitMargin))
 }

@@ -15,11 +15,22 @@ func (d *Desk) heartbeatDeadline() Moment {
 	return d.Heard.Add(SilentAfter)
 }
 
+// silentSince returns when the desk's heartbeat timed out, or 0 if it has not.
+func (d *Desk) silentSince() Moment {
+	if d.Silent == 0 {
+		return 0
+	}
+	return d.Silent.Add(SilentAfter)
+}
+
 // expireHeartbeats marks the desks whose heartbeat has timed out. If the log itself stalled, no
 // heartbeat could arrive, so the timeout restarts.
 func (s *State) expireHeartbeats(at Moment) {
 	for i := range s.Desks {
 		d := &s.Desks[i]
+		if d.Watch.deadline() <= at {
+			d.Watch = Watch{}
+		}
 		switch due := d.heartbeatDeadline(); {
 		case due == 0 || due > at:
 		case at.Since(due) > ClockTolerance:

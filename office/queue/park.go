@@ -174,6 +174,7 @@ func (s *State) NextTimer() (Moment, bool) {
 	}
 	for i := range s.Desks {
 		consider(s.Desks[i].heartbeatDeadline())
+		consider(s.Desks[i].Watch.deadline())
 	}
 	consider(s.Day.nextChange(s.Now))
 	return next, next != 0

@@ -24,6 +24,7 @@ type Desk struct {
 	Gone   bool        `json:"gone,omitempty"`   // while Away: an absence is the cause
 
 	Machine string `json:"machine,omitempty"` // where the clerk's window last ran; empty before WayBackLevel
+	Watch   Watch  `json:"watch,omitzero"`
 }
 
 // Taken reports whether a clerk is signed in at the desk.
@@ -207,7 +208,10 @@ func (c LeaveDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 			return nil, r
 		}
 	}
-	return append(events, s.endShift(d, at)), nil
+	watch := s.watchAfterLeaving(d, at)
+	events = append(events, s.endShift(d, at))
+	d.Watch = watch
+	return events, nil
 }
 
 // requeueCurrent returns a desk's current ticket to the front of the queue because the clerk

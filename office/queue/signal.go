@@ -40,18 +40,14 @@ type Signal struct {
 	Due     Moment // from when the clerk should be told, which may be ahead; 0 if there is no need
 }
 
-// SignalFor returns who waits for a desk. A desk that is closed or on a break is told only of those whom no other
-// desk would call.
+// SignalFor returns who waits for a desk, and from when Stages has its clerk asked.
 func (s *State) SignalFor(id plan.DeskID, at Moment) (signal Signal) {
 	d := s.desk(id)
 	if d == nil || !s.Day.Open {
 		return Signal{}
 	}
-	var others Callers
-	if !d.Taken() || d.OnBreak() {
-		others = s.Callers(at)
-	}
-	all, shift := s.Candidates(), s.Shift(id)
+	stages := s.Stages(at)
+	all, shift := stages.all, s.Shift(id)
 	for i := range all {
 		c, t := &all[i], &s.Tickets[all[i].Ticket]
 		since := s.CallableSince(t, at)
@@ -60,8 +56,8 @@ func (s *State) SignalFor(id plan.DeskID, at Moment) (signal Signal) {
 		}
 		signal.Waiting++
 		signal.Since = sooner(signal.Since, since)
-		if len(others.shifts) == 0 || !others.Serve(t.Service) {
-			signal.Due = sooner(signal.Due, max(since, s.signalsFrom(d)))
+		if due := stages.askFrom(d, c, since); due != 0 {
+			signal.Due = sooner(signal.Due, due)
 		}
 	}
 	return signal
@@ -81,8 +77,11 @@ func sooner(a, b Moment) Moment {
 
 // signalsFrom returns from when a desk's clerk has no known reason to let somebody wait.
 func (s *State) signalsFrom(d *Desk) Moment {
+	if d.Silent != 0 { // a window that was restarted needs its sign-in, even during a visit
+		return d.silentSince()
+	}
 	if t, busy := s.InHand(d.ID); busy {
-		return s.ForgottenAt(&t)
+		return s.OverrunAt(&t)
 	}
 	if d.OnBreak() {
 		return d.Break.ExpectedEnd()
@@ -95,6 +94,14 @@ func (s *State) signalsFrom(d *Desk) Moment {
 		last = max(last, a.Began, a.Ended)
 	}
 	return last.Add(SignalPause)
+}
+
+// overrunMargin is by how much a visit may be longer than usual before its clerk is asked about it.
+const overrunMargin = 10 * time.Minute
+
+// OverrunAt returns from when a clerk may be asked whether the visit in hand goes on.
+func (s *State) OverrunAt(t *Ticket) Moment {
+	return t.HeldSince().Add(s.UsualVisitOf(t) + overrunMargin)
 }
 
 // ExpectedEnd returns the end that the clerk gave, or else a usual one.
@@ -126,52 +133,4 @@ func (s *State) CallableSince(t *Ticket, at Moment) Moment {
 		since = max(since, hours.Break.To)
 	}
 	return max(since, t.LegBegan(), s.offeredAgain(t), hours.Opens, s.Day.Opens)
-}
-
-// Unnoticed is a waiting ticket that no desk attends to.
-type Unnoticed struct {
-	Ticket     TicketID
-	Number     string
-	Department plan.DepartmentID
-	Since      Moment // its CallableSince
-	Due        Moment // from when the front office and the manager are told, which may be ahead
-}
-
-// Unnoticed returns the tickets whose desks are all empty, silent or away, in order of issue.
-func (s *State) Unnoticed(at Moment) (list []Unnoticed) {
-	if !s.Day.Open {
-		return nil
-	}
-	var present []order.Shift
-	for _, d := range s.Desks {
-		if d.There() {
-			present = append(present, s.Shift(d.ID))
-		}
-	}
-	all := s.Candidates()
-	for i := range all {
-		if slices.ContainsFunc(present, func(shift order.Shift) bool { return shift.MayCall(all, &all[i], int64(at)) }) {
-			continue
-		}
-		t := &s.Tickets[all[i].Ticket]
-		service, _ := s.Plan.Service(t.Service)
-		since := s.CallableSince(t, at)
-		list = append(list, Unnoticed{t.ID, t.Number(), service.Department, since, max(since, s.lastLeft(t.Service)).Add(AwayAfter)})
-	}
-	return list
-}
-
-// lastLeft returns when a desk of a service was last left or fell silent. A change of shift and a restart take a while.
-func (s *State) lastLeft(id plan.ServiceID) (last Moment) {
-	if s.ClosedByAbsence(id) { // nobody is about to take over
-		return 0
-	}
-	for i := range s.Desks {
-		if d := &s.Desks[i]; !d.Away && s.plannedDesk(d.ID).Offers(id) {
-			if a := s.lastAttendance(d.ID); a != nil {
-				last = max(last, a.Ended, d.Silent)
-			}
-		}
-	}
-	return last
 }

@@ -49,6 +49,7 @@ const (
 	automatic      = "members keep it up to date by themselves"
 	ownRecord      = "the screen's own reports are the record"
 	revealsNeed    = "it would tell of a resident's need"
+	heartbeat      = "it only says that a window runs"
 	changesNothing = "it changes nothing"
 )
 
@@ -125,6 +126,7 @@ var rules = []Rule{
 		return []Fact{{"help/" + formatNumber(int(c.Help)), helpDesks(o, c.Help)}}
 	}),
 	always(burstFacts),
+	noEntry[queue.WatchDesk](heartbeat),
 	ifChanged(func(o Office, c queue.TakeDesk) []Fact { return deskFacts(o, c.Desk) }),
 	ifChanged(func(o Office, c queue.LeaveDesk) []Fact { return deskFacts(o, c.Desk) }),
 	ifChanged(func(o Office, c queue.PrintFailed) []Fact { return printFacts(o, c.Ticket) }),

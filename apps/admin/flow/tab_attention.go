@@ -37,6 +37,7 @@ func (m Model) concerns() (all []section.Concern) {
 	switch {
 	case m.isSignedOut(): // anybody may be at the window, so it tells only what does not work
 		add(section.Computers, slices.DeleteFunc(m.computers.Concerns(w), func(c section.Concern) bool { return c.Severity != section.Broken }))
+		add(section.Now, m.overview.Concerns(w))
 	case !m.runsOffice():
 		add(section.Computers, m.computers.Outage(w))
 		add(section.Screens, slices.Concat(m.forContent().DeadScreens(w), m.screenConcerns()))

@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"slices"
+
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/ui/page"
@@ -20,6 +22,9 @@ func (m Model) updateOverview(msg Msg) (Model, []Intent) {
 	}
 	var intents []Intent
 	m.overview, intents = now.Update(m.overview, msg, m.window())
+	if !m.isSignedOut() && !m.runsOffice() { // an editor could not see what the signal is about
+		intents = slices.DeleteFunc(intents, func(i Intent) bool { return i == Intent(now.Signal{}) })
+	}
 	return m, intents
 }
 

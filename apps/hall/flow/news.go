@@ -142,7 +142,6 @@ var spokenFacts = map[string]string{
 	"answer.break":           "answer.whole.break",
 	"answer.break_until":     "answer.whole.break_until",
 	"answer.nobody_serves":   "answer.whole.nobody_serves",
-	"answer.overdue":         "answer.whole.overdue",
 	"answer.returns":         "answer.whole.returns",
 	"answer.no_return":       "answer.whole.no_return",
 	"answer.ask":             "answer.whole.ask",

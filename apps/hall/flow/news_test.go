@@ -102,10 +102,6 @@ var allNews = map[string]struct {
 		"Bilet a, zero zero jeden. Wezwanie minęło. Zapytaj pracownika.",
 	},
 	"nobody serves": {(*town).leave, saysNobody},
-	"a long visit": {
-		func(s *town) { s.do(queue.StartServing{Desk: "d1"}); s.now = s.now.Add(25 * time.Minute) },
-		saysQueue + "Trwa to dłużej niż zwykle. Zapytaj pracownika.",
-	},
 	"a break": {
 		func(s *town) {
 			s.visit("d1")

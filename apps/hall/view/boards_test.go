@@ -337,7 +337,7 @@ func advised(lang string) flow.Board {
 	b.Calls[0].Note = answer.Parked(public.Shown{Call: public.Call{Desk: 12}, Stage: public.ComeBack}, lang)
 	b.Queues = b.Queues[:3]
 	for i, advice := range []public.Advice{
-		{Cause: public.NobodyAttends}, {Cause: public.Overdue, Room: "104"},
+		{Cause: public.NobodyAttends}, {Cause: public.NobodyAttends, Room: "104"},
 		{Cause: public.Absence, Room: "104", Returns: calendar.Date{Year: 2027, Month: time.October, Day: 28}},
 	} {
 		a := public.Answer{People: 2, Offer: public.Offer{Advice: advice}}

@@ -160,16 +160,20 @@ func (f *frame) paperNotice(width float32) []block {
 	return []block{f.notice(screen.Item{ID: "paper", Glyph: "printer-off", Label: text}, width)}
 }
 
-// waitBlock returns the block for the people ahead and the wait. Where nobody serves, it says whom to ask.
+// waitBlock returns the block for the people ahead and the wait. It says whom to ask only if staff have been told.
 func (f *frame) waitBlock(e entry, width float32) block {
 	a := e.answer(f.m.visit.priority)
+	if !a.Advice.Concerns(e.ordinary.People) {
+		a.Advice = public.Advice{}
+	}
 	it := f.m.waitItem(a)
 	if !a.Advice.Given() || !f.g.landscape { // an advice is too long for half the width
 		it.Value = Leading
 	}
 	if a.People == 0 { // one line is enough
 		// Whoever reads in large words that the call is coming may sit down without a ticket.
-		if i := slices.IndexFunc(it.Detail, func(t phrase.Text) bool { return t.Key == "answer.at_once" }); i >= 0 {
+		isFree := func(t phrase.Text) bool { return t.Key == "answer.at_once" || t.Key == "answer.unknown" && !a.Busy }
+		if i := slices.IndexFunc(it.Detail, isFree); i >= 0 {
 			it.Detail[i] = it.Label
 		}
 		it.Label = phrase.Text{}

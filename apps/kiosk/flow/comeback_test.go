@@ -105,13 +105,15 @@ func TestComingBackIsOfferedOnlyWhereItIsAGainAndTrue(t *testing.T) {
 }
 
 func TestAWaitThatIsNotShownHidesNoAppointment(t *testing.T) {
-	for name, atEachDesk := range map[string]func(plan.DeskID) office.Command{
-		"long visits":   func(d plan.DeskID) office.Command { return queue.CallNext{Desk: d} },
-		"nobody serves": func(d plan.DeskID) office.Command { return queue.LeaveDesk{Desk: d} },
+	for name, atEachDesk := range map[string]func(queue.Desk) office.Command{
+		"nobody answers": func(d queue.Desk) office.Command {
+			return queue.TakeDesk{Desk: d.ID, Clerk: d.Clerk, Still: true, Presence: queue.Away}
+		},
+		"nobody serves": func(d queue.Desk) office.Command { return queue.LeaveDesk{Desk: d.ID} },
 	} {
 		o, now := kiosktest.Queued(), kiosktest.Morning.Add(28*time.Minute)
-		for _, d := range o.Queue.Plan.Desks {
-			kiosktest.Try(o, atEachDesk(d.ID), kiosktest.Morning)
+		for _, d := range o.Queue.Desks {
+			kiosktest.Try(o, atEachDesk(d), kiosktest.Morning)
 		}
 		if a := public.Ask(&o.Queue, new(forecast.Forecast), now).Service("dowody", queue.Ordinary); a.Wait.Known {
 			t.Fatalf("%s: the wait is %v, want it hidden", name, a.Wait)

@@ -60,8 +60,6 @@ func markOf(t *public.Ticket, told string, now queue.Moment) string {
 		return told
 	case t.Risk != "":
 		return markRisk
-	case told == markAdvice+string(public.Overdue): // or each long visit would ring the whole queue twice
-		return told
 	}
 	return markWaiting // which takes back whatever else the phone shows
 }

@@ -15,7 +15,7 @@ func TestAdviceRingsOnce(t *testing.T) {
 		rings bool
 	}{
 		{public.NobodyAttends, 5, true}, {public.NobodyAttends, 5, false}, {"", 5, true},
-		{public.Overdue, 4, true}, {"", 3, false}, {public.Overdue, 3, false}, {"", 0, true},
+		{"", 3, false}, {"", 0, true},
 	} {
 		mark := markOf(&public.Ticket{Phase: queue.Waiting, Ahead: c.ahead, Advice: public.Advice{Cause: c.cause}}, told, 0)
 		if (mark != told) != c.rings {

@@ -37,8 +37,6 @@ func Pause(a public.Answer, zone *time.Location) phrase.Text {
 	switch {
 	case a.Early: // the desks as they are now say nothing of a later hour
 		return phrase.Text{}
-	case a.Advice.Cause == public.Overdue:
-		return phrase.T("answer.overdue")
 	case a.Staffed && a.Across:
 		return phrase.T("answer.midday", "Hours", Interval(a.Midday, zone))
 	case a.Staffed:
@@ -53,7 +51,7 @@ func Pause(a public.Answer, zone *time.Location) phrase.Text {
 
 var wholeLineKeys = map[string]string{
 	"answer.break_until": "answer.whole.break_until", "answer.break": "answer.whole.break", "answer.nobody_serves": "answer.whole.nobody_serves",
-	"answer.midday": "answer.whole.midday", "answer.overdue": "answer.whole.overdue", "answer.ask": "answer.whole.ask",
+	"answer.midday": "answer.whole.midday", "answer.ask": "answer.whole.ask",
 	"answer.ask_staff": "answer.whole.ask_staff", "answer.returns": "answer.whole.returns", "answer.no_return": "answer.whole.no_return",
 }
 

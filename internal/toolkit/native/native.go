@@ -75,6 +75,16 @@ func Restore(w fyne.Window) (wasMinimised bool) {
 	return wasMinimised
 }
 
+// DrawAttention marks a window that is behind others in the task bar. The keyboard stays where it is.
+func DrawAttention(w fyne.Window) {
+	defer RecoverShutdown()
+	With(w, func(window *glfw.Window) {
+		if window.GetAttrib(glfw.Focused) == glfw.False {
+			window.RequestAttention()
+		}
+	})
+}
+
 // ComeForward puts a window in front of the others, also if it is minimised or on another workspace, and asks for the
 // keyboard. A desktop may refuse that while its user types in another program, but lets any window be topmost for a moment.
 func ComeForward(w fyne.Window) {

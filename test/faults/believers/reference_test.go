@@ -61,7 +61,7 @@ func scenes() []scene {
 		{"is next at a free desk", 0, nil, then()},
 		{"waits, and nobody serves", 1, nil, then(leave)},
 		{"waits for a desk that ignores its signal", 0, nil, then(away)},
-		{"waits behind a visit that does not end", 1, nil, func(w *week, id queue.TicketID) {
+		{"waits behind a long visit that its clerk confirms", 1, nil, func(w *week, id queue.TicketID) {
 			then(call, start)(w, id)
 			w.now = w.now.Add(40 * time.Minute)
 		}},

@@ -30,7 +30,7 @@ func read(text string) (t told) {
 		t.people = m[1]
 	}
 	t.pause = pause.FindString(text)
-	if t.pause == "nie przyjmuje" || strings.Contains(text, "dłużej niż zwykle") { // a holder is told only where to ask
+	if t.pause == "nie przyjmuje" { // a holder is told only where to ask
 		t.people = ""
 	}
 	if m := limit.FindStringSubmatch(text); m != nil {

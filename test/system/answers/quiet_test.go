@@ -92,17 +92,17 @@ func TestEveryChannelSaysWhereToAsk(t *testing.T) {
 	o.expect(askAtFrontOffice, true, o.halls(), o.overDesk(), o.holder(id))
 }
 
-func TestLunchWithAVisitOpenIsToldWithoutNews(t *testing.T) {
+func TestADeskThatStaysClosedIsToldWithoutNews(t *testing.T) {
 	o := quietTown(t)
-	o.issue(queue.Ordinary)
-	o.must(queue.CallNext{Desk: taxDesk})
+	o.must(queue.LeaveDesk{Desk: taxDesk})
+	o.must(queue.WatchDesk{Desk: taxDesk})
 	id, _, paper := o.takePaper()
 	display := o.hall()
-	o.Now = o.Now.Add(21 * time.Minute)
+	o.Now = o.Now.Add(9 * time.Minute)
 	o.expect("zapytaj", false, o.halls(), o.holder(id), channels{"paper": paper})
 	o.Now = o.Now.Add(time.Minute)
 	display, _ = hall.Update(display, feed.Tick{Now: o.Now})
-	for _, text := range []string{"dłużej niż zwykle", askAtFrontOffice} {
+	for _, text := range []string{"nie przyjmuje", askAtFrontOffice} {
 		o.expect(text, true, o.halls(), o.holder(id), channels{"running display": boardWords(display)})
 	}
 	for _, promise := range []string{"poczekasz", "zaraz", "zbliża się"} {

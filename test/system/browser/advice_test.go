@@ -16,6 +16,7 @@ func TestOpenPagesFollowAQuietOffice(t *testing.T) {
 	today := calendar.Date{Year: 2026, Month: time.November, Day: 24}
 	b := openBoardOffice(t, func(p *plan.Plan) { p.Absences = []plan.Absence{{Desk: "desk-8", From: today, To: today.AddDays(10)}} })
 	h := holder{b.liveOffice, browser.Open(t), "en"}
+	b.staff.Must(queue.WatchDesk{Desk: "desk-1"}) // the front office
 	h.take("identity-card")
 	h.tab.UntilText(label.In("en", "answer.at_once"))
 	b.staff.Must(queue.TakeDesk{Desk: citizensDesk, Clerk: "Anna", Still: true, Presence: queue.Away})

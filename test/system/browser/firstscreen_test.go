@@ -100,7 +100,7 @@ func standingCases() []standingCase {
 	later := tuesdayAtTen.Add(4 * time.Hour)
 	floor := plan.Names{PL: "1"}
 	call := public.Call{At: tuesdayAtTen, Desk: 12, Room: "104", Floor: floor, Elsewhere: true}
-	overdue := public.Advice{Cause: public.Overdue, Room: "104", Floor: floor}
+	nobody := public.Advice{Cause: public.NobodyAttends, Room: "104", Floor: floor}
 	absence := public.Advice{Cause: public.Absence, Room: "104", Floor: floor, Returns: calendar.Date{Year: 2027, Month: time.October, Day: 28}}
 	sound, book := []string{"#sound"}, []string{"#book"}
 	return []standingCase{
@@ -114,7 +114,7 @@ func standingCases() []standingCase {
 		{"postponed", sound, public.Ticket{Phase: waiting, Ahead: 1, Postponed: later}},
 		{"risk", book, public.Ticket{Phase: waiting, Ahead: 25, Wait: waitOf(120, 200), Risk: risk, Closes: later, Unstaffed: true, Break: true, Stay: true}},
 		{"absent-risk", book, public.Ticket{Phase: waiting, Absent: true, Ahead: 2, Wait: waitOf(5, 20), Risk: risk, Closes: later}},
-		{"advice", book, public.Ticket{Phase: waiting, Advice: overdue, Risk: risk, Closes: later}},
+		{"advice", book, public.Ticket{Phase: waiting, Advice: nobody, Unstaffed: true, Risk: risk, Closes: later}},
 		{"absence", book, public.Ticket{Phase: waiting, Advice: absence, Unstaffed: true, Risk: risk}},
 		{"not-today", book, public.Ticket{Phase: waiting, Risk: public.NotToday, Advice: absence}},
 		{"next-day", book, public.Ticket{Phase: waiting, Risk: public.NotToday, Overnight: true}},

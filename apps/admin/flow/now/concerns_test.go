@@ -6,9 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office/advice"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -27,7 +29,7 @@ func (w *supervisor) wantConcern(want bool) {
 }
 
 func TestTheManagerIsToldAsTimePasses(t *testing.T) {
-	w := quiet(t, "desk 3 is left;kiosk issues tax")
+	w := quiet(t, "desk 3 is left;desk 3 is watched;kiosk issues tax")
 	w.after(queue.AwayAfter - time.Second)
 	w.wantConcern(false)
 	w.after(time.Second)
@@ -47,9 +49,9 @@ func TestOrdinaryWorkNeedsNoAttention(t *testing.T) {
 	const crowd = "kiosk issues tax;kiosk issues tax;desk 3 calls next;at 10:00"
 	for name, lines := range map[string]string{
 		"a crowd and a long visit": crowd,
-		"a change of shift":        crowd + ";desk 3 finishes;desk 3 is left;at 10:05",
+		"a change of shift":        crowd + ";desk 3 finishes;desk 3 is still Ewa's;desk 3 is left;at 10:04",
 		"a break":                  "desk 3 takes a break;kiosk issues tax;at 9:45",
-		"just put back":            "desk 3 is left;kiosk issues tax;desk 1 cancels B002;at 9:50;desk 1 lets B002 wait again last",
+		"just put back":            "desk 3 is left;kiosk issues tax;desk 1 cancels B002;at 9:50;desk 3 is watched;desk 1 lets B002 wait again last",
 	} {
 		t.Run(name, func(t *testing.T) { quiet(t, lines).wantConcern(false) })
 	}
@@ -91,5 +93,22 @@ func TestThoseLeftWaitingAreReportedButAnAbsentDeskIsNotAdvised(t *testing.T) {
 			t.Errorf("advice to open the desk: got %t, want %t", got, want)
 		}
 		w.happens(onLeave)
+	}
+}
+
+func TestTheManagerIsSignalledOnceIfNoFrontOfficeHears(t *testing.T) {
+	for front, want := range map[plan.DepartmentID]int{"": 1, "tax": 1, "civil": 0} {
+		w := quiet(t, "kiosk issues tax")
+		w.queue().Plan.FrontOffice = front
+		w.happens("desk 3 reports Ewa away")
+		got := 0
+		for range 3 {
+			var intents []Intent
+			w.m, intents = Update(w.m, feed.Tick{Now: w.m.now.Add(time.Minute)}, window)
+			got += len(intents)
+		}
+		if got != want {
+			t.Errorf("with the front office %q: got %d signals, want %d", front, got, want)
+		}
 	}
 }

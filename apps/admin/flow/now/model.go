@@ -59,6 +59,7 @@ type Model struct {
 	ranking   ranking
 	figures   dayFigures
 	advisor   advisorState
+	signalled map[plan.DepartmentID]bool // never modified in place
 
 	department    plan.DepartmentID
 	service       plan.ServiceID
@@ -93,7 +94,9 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 		m = m.onNews(msg)
 	case feed.Tick:
 		m.now = feed.SteadyTime(m.now, msg.Now)
-		m = m.refreshForecast().rankIfDue()
+		var signal []Intent
+		m, signal = m.refreshForecast().rankIfDue().signalUnnoticed(w.Current)
+		next = append(next, signal...)
 	case Counted:
 		m.figures = m.figures.withReports(msg)
 	case Tried:

@@ -23,9 +23,11 @@ type Model struct {
 
 	signal   signal
 	early    early
+	closed   closed
 	presence presence
 	front    front
 
+	awakeSince queue.Moment // the first tick after the start or an interruption
 	checkedAt  queue.Moment // the last tick with contact
 	lastSignal queue.Moment // for this desk, reminders included
 	lastInput  queue.Moment
@@ -70,13 +72,14 @@ const maxInterruption = 2 * time.Minute
 func (m *Model) OnTick(w part.Window) (intents []part.Intent) {
 	if w.Now.Since(m.checkedAt).Abs() > maxInterruption {
 		intents = append(m.endSignal(), m.front.withdraw()...)
+		m.awakeSince = w.Now
 		m.lastSignal, m.lastInput, m.answeredAt = 0, min(m.lastInput, w.Now), min(m.answeredAt, w.Now) // the clock may have gone back
 	}
 	if w.Office == nil || !w.Contact.Current {
 		return intents
 	}
 	m.checkedAt = w.Now
-	return slices.Concat(intents, m.followEarly(w), m.followQueue(w), m.reportPresence(w), m.followUnnoticed(w))
+	return slices.Concat(intents, m.followEarly(w), m.followQueue(w), m.followClosed(w), m.reportPresence(w), m.reportWatch(w), m.followUnnoticed(w))
 }
 
 // OnInput takes any key or click for the answer to the signals.
@@ -85,5 +88,5 @@ func (m *Model) OnInput(w part.Window) []part.Intent {
 	if m.signal.isOn() {
 		m.answeredAt = w.Now
 	}
-	return slices.Concat(m.comeBack(w), m.early.withdraw(), m.endSignal(), m.front.withdraw())
+	return slices.Concat(m.comeBack(w), m.early.withdraw(), m.closed.withdraw(), m.endSignal(), m.front.withdraw())
 }

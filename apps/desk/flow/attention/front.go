@@ -82,11 +82,22 @@ func (m *Model) FrontNotices(w part.Window) (all []viewmodel.Notice) {
 			}
 			all = append(all, viewmodel.Notice{
 				Weight: viewmodel.Warning, Glyph: "people", Where: placeOf(w, u),
-				Text: phrase.T("desk.signal.unnoticed", "Number", u.Number), Also: also,
+				Text: phrase.T(lapseKey(u.Lapse), "Number", u.Number), Also: also,
 			})
 		}
 	}
 	return all
+}
+
+// lapseKey returns the text that says why nobody calls.
+func lapseKey(l queue.Lapse) string {
+	switch l {
+	case queue.DeskAway:
+		return "desk.signal.unnoticed_away"
+	case queue.DeskSilent:
+		return "desk.signal.unnoticed_silent"
+	}
+	return "desk.signal.unnoticed"
 }
 
 // placeOf names a ticket's department, and the room in which it should be served.

@@ -3,16 +3,23 @@ package attention
 import (
 	"strconv"
 
+	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 
-// Title is what the title and the task bar say: who waits for this desk, or else that somebody waits unnoticed.
+// Title is what the title and the task bar say: who waits for this desk, or else that somebody waits unnoticed,
+// or that the desk does not count as open.
 func (m *Model) Title(w part.Window) phrase.Text {
 	if m.waiting.Waiting == 0 && len(m.unnoticed) > 0 {
 		return phrase.T("desk.signal.elsewhere")
+	}
+	if m.waiting.Waiting == 0 && m.closed.isOn {
+		why, _ := m.closedTexts(w)
+		return why
 	}
 	return m.summary(w)
 }
@@ -48,18 +55,25 @@ func (m *Model) obstacle(w part.Window) phrase.Text {
 	return phrase.Text{}
 }
 
+// asksAboutVisit reports whether the question about a long visit awaits its answer.
+func (m *Model) asksAboutVisit(w part.Window) bool {
+	_, busy := w.CurrentTicket()
+	return busy && m.signal.isOn() && w.IsAtWork()
+}
+
 // Notices says that the desk is away or has a forgotten visit, and who waits while the lists are hidden.
 func (m *Model) Notices(w part.Window) (all []viewmodel.Notice) {
 	warn := func(glyph string, text, also phrase.Text) {
 		all = append(all, viewmodel.Notice{Weight: viewmodel.Warning, Glyph: glyph, Text: text, Also: also})
 	}
-	switch _, busy := w.CurrentTicket(); {
-	case m.isAway(w) && w.IsSignedIn():
-		warn("warning", phrase.T("desk.signal.away"), phrase.T("desk.signal.any_key"))
+	switch t, busy := w.CurrentTicket(); {
 	case m.isAway(w):
-		warn("warning", phrase.T("desk.signal.away"), phrase.T("desk.signal.sign_in"))
-	case busy && m.isDue(w) && w.IsAtWork():
-		warn("clock", m.obstacle(w), phrase.Text{})
+		why, remedy := m.closedTexts(w)
+		warn("warning", why, remedy)
+	case m.asksAboutVisit(w):
+		all = append(all, viewmodel.Notice{Weight: viewmodel.Warning, Glyph: "clock", Text: m.obstacle(w), Item: w.Button(action.GoesOn)})
+	case busy && m.isDue(w) && w.IsAtWork(): // she may have answered without reading the question
+		all = append(all, viewmodel.Notice{Weight: viewmodel.Info, Glyph: "clock", Text: phrase.T("desk.signal.still_open", "Time", w.Clock(t.HeldSince()))})
 	}
 	if m.waiting.Due != 0 && !w.IsAtWork() {
 		warn("people", m.headline(w), waitText(w, m.waiting.Waiting, m.waiting.Since))
@@ -80,17 +94,22 @@ func (m *Model) OnBar(w part.Window, b viewmodel.BarScreen) viewmodel.BarScreen 
 		b.Weight, b.Words = viewmodel.Warning, words
 		b.Waiting, b.Answers = phrase.Text{}, nil
 	}
-	b.Signals = m.signal.isOn() || m.early.isOn || m.front.isOn || m.isAway(w)
+	b.Signals = m.signal.isOn() || m.early.isOn || m.closed.isOn || m.front.isOn || m.isAway(w)
 	switch {
 	case w.Status.Text.Key == backKey:
 		b.Words = []phrase.Text{w.Status.Text}
 	case m.isAway(w):
 		say(phrase.T("desk.signal.away_briefly"), summary)
+	case m.asksAboutVisit(w):
+		say(m.obstacle(w))
+		b.Answers = []screen.Item{w.Button(action.GoesOn)}
 	case m.signal.isOn():
 		say(summary, m.obstacle(w))
 	case len(m.unnoticed) > 0 && (m.front.isOn || !w.IsAtWork()): // otherwise it takes its turn among the notices
 		n := m.FrontNotices(w)[0]
 		say(phrase.Words(n.Where), n.Text, n.Also)
+	case m.closed.isOn:
+		say(m.closedTexts(w))
 	}
 	return b
 }

@@ -26,8 +26,11 @@ func (m *Model) switchOf(a action.Action) (isOff *bool) {
 	return nil
 }
 
-// Rule returns the rule of an action that changes a setting.
+// Rule returns the rule of an action that changes a setting or answers a signal.
 func (m *Model) Rule(a action.Action) part.Rule {
+	if a == action.GoesOn { // OnInput has taken it for the answer, like any other input
+		return part.Rule{When: part.WhileSeated, Do: func(part.Window) []part.Intent { return nil }}
+	}
 	isOff := m.switchOf(a)
 	if isOff == nil {
 		return part.Rule{}

@@ -65,7 +65,7 @@ func (m *Model) quietUntil(w part.Window) queue.Moment {
 	switch t, busy := w.CurrentTicket(); {
 	case m.isAway(w):
 		return max(until, m.lastSignal.Add(newcomerPause))
-	case busy && m.answeredAt >= w.Office.ForgottenAt(&t):
+	case busy && m.answeredAt >= w.Office.OverrunAt(&t):
 		return max(until, m.answeredAt.Add(max(longVisitPause, w.Office.UsualVisitOf(&t))))
 	case m.answeredAt >= m.waiting.Due:
 		return max(until, m.answeredAt.Add(answeredPause))

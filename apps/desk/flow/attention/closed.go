@@ -1,0 +1,79 @@
+package attention
+
+import (
+	"strconv"
+
+	"okienko/apps/desk/flow/part"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/queue"
+)
+
+// closed is the signal that the desk does not count as open: it is away, or has yet to be opened. It needs nobody
+// to wait, and gives way to the signal that somebody does.
+type closed struct {
+	isOn      bool
+	askedOn   string       // the last day on which the clerk was asked to open the desk
+	watchedAt queue.Moment // when the last WatchDesk was sent
+}
+
+// followClosed asks once a day for the desk to be opened, and says without a chime that it is away.
+func (m *Model) followClosed(w part.Window) []part.Intent {
+	c, today, isAway := &m.closed, w.Office.Day.Date, m.isAway(w) && w.Office.Day.Open
+	switch {
+	case m.signal.isOn(): // it has replaced this one, and asks the same
+		c.isOn, c.askedOn = false, today
+		return nil
+	case !isAway && !m.awaitsOpening(w):
+		return c.withdraw()
+	case c.isOn, !isAway && c.askedOn == today:
+		return nil
+	case w.Now.Since(max(m.lastInput, m.awakeSince)) < queue.SignalPause: // she may be about to sign in
+		return nil
+	}
+	c.isOn, c.askedOn = true, today
+	title, body := m.closedTexts(w)
+	return []part.Intent{Signal{Topic: OwnDesk, Title: i18n.Say(w.Lang, title), Body: i18n.Say(w.Lang, body), Chimes: !isAway && m.mayChime(w)}}
+}
+
+func (m *Model) awaitsOpening(w part.Window) bool {
+	return m.desk != "" && !w.IsSignedIn() && !w.CallsStopped() && w.Office.AwaitsOpening(m.desk, w.Now)
+}
+
+// closedTexts says why the desk does not count as open, and what to do.
+func (m *Model) closedTexts(w part.Window) (why, remedy phrase.Text) {
+	if remedy = phrase.T("desk.signal.sign_in"); w.IsSignedIn() {
+		remedy = phrase.T("desk.signal.any_key")
+	}
+	if m.isAway(w) {
+		return phrase.T("desk.signal.away"), remedy
+	}
+	desk, _ := w.Office.Plan.Desk(m.desk)
+	return phrase.T("desk.signal.not_open", "Desk", strconv.Itoa(desk.Number)), remedy
+}
+
+func (c *closed) withdraw() []part.Intent {
+	if !c.isOn {
+		return nil
+	}
+	c.isOn = false
+	return []part.Intent{Withdraw{OwnDesk}}
+}
+
+// watchPeriod is so short that the office never takes a running window for gone.
+const watchPeriod = queue.SilentAfter / 2
+
+// reportWatch tells the office that a ticket would ring here, although nobody has signed in.
+func (m *Model) reportWatch(w part.Window) []part.Intent {
+	if m.desk == "" || w.IsSignedIn() || w.Level < queue.WatchLevel || !w.Office.Day.Open {
+		return nil
+	}
+	d, _ := w.Office.Desk(m.desk)
+	last := max(m.closed.watchedAt, m.lastInput) // a desk that she only passes in the list is not hers
+	if d.IsWatched() && w.Now.Since(d.Watch.Heard) < watchPeriod || w.Now.Since(last).Abs() < reportRetryPeriod {
+		return nil
+	}
+	m.closed.watchedAt = w.Now
+	return []part.Intent{feed.Send{Tag: "watch", Command: queue.WatchDesk{Desk: m.desk}}}
+}

@@ -1,0 +1,139 @@
+package flow_test
+
+import (
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	. "okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/attention"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+func atWatchLevel(d *desktest.Desk) *desktest.Desk {
+	d.Office.Machines.Level = queue.WatchLevel
+	d.Do(queue.PassTime{})
+	return d
+}
+
+func stageOf(d *desktest.Desk, id plan.ServiceID) queue.Stage {
+	d.Do(queue.PassTime{})
+	return d.Office.Queue.Stages(d.Now).OfService(id)
+}
+
+func TestOneClickConfirmsALongVisit(t *testing.T) {
+	d := atWatchLevel(writingLetters())
+	comes(d, "id")
+	d.Press(Next)
+	comes(d, "id")
+	d.Pass(d.Office.Queue.UsualVisit("id") + 9*time.Minute)
+	wantSignals(t, d, 1, false)
+	d.Pass(time.Minute)
+	wantSignalText(t, d, "still going on?")
+	if n, onBar := d.Screen().Notices[0], bar(d).Answers; n.Item.ID != string(GoesOn) || n.Item.Off || len(onBar) != 1 {
+		t.Fatalf("got %+v and on the bar %+v, want the answer in both", n, onBar)
+	}
+	d.Send(Acted{Action: GoesOn, Clicked: true})
+	d.Pass(19 * time.Minute)
+	wantSignals(t, d, 2, false)
+	if stage := stageOf(d, "id"); stage.Tell != 0 || inPhase(d, queue.Finished) != 0 || !mentions(d, "desk.signal.still_open") {
+		t.Errorf("got %+v and %+v, want an open visit and nobody told", stage, d.Screen().Notices)
+	}
+}
+
+func TestAWindowRestartedDuringAVisitAsksFirst(t *testing.T) {
+	d := atWatchLevel(writingLetters())
+	comes(d, "id")
+	d.Press(Next)
+	comes(d, "id")
+	startedByItself(d)
+	var asked, told int
+	for minute := 1; minute <= 15 && told == 0; minute++ {
+		d.Pass(time.Minute)
+		if stageOf(d, "id").IsTold(d.Now) {
+			told = minute
+		}
+		if d.Wait(0); asked == 0 && len(kept[attention.Signal](d)) > 0 {
+			asked = minute
+		}
+	}
+	if asked == 0 || told != asked+10 {
+		t.Errorf("the clerk is asked in minute %d and the others told in minute %d, want ten between them", asked, told)
+	}
+}
+
+func TestTheUsualDeskAsksOnceToBeOpened(t *testing.T) {
+	d := startedByItself(atWatchLevel(desktest.Quiet()))
+	d.Pass(30 * time.Minute)
+	wantSignals(t, d, 1, false)
+	wantSignalText(t, d, "Desk 1 is not open yet.")
+	if !bar(d).Signals || d.Screen().Waiting.Empty() || !stageOf(d, "id").Invites {
+		t.Errorf("got %+v and %+v, want the signal in sight and tickets invited", bar(d), stageOf(d, "id"))
+	}
+	d.Send(Touched{})
+	d.Pass(30 * time.Minute)
+	if wantSignals(t, d, 1, false); bar(d).Signals {
+		t.Error("the signal outlasts its answer")
+	}
+}
+
+func TestADeskThatNeedNotOpenDoesNotAsk(t *testing.T) {
+	for name, happen := range map[string]func(*desktest.Desk){
+		"she signs in":      func(d *desktest.Desk) { d.Press(SignIn) },
+		"she has left":      func(d *desktest.Desk) { d.Press(SignIn); d.Do(queue.LeaveDesk{Desk: "d1"}) },
+		"a stand-in has it": func(d *desktest.Desk) { d.Do(queue.TakeDesk{Desk: "d1", Clerk: "Jan Nowak"}) },
+		"the day is closed": func(d *desktest.Desk) { d.Do(queue.CloseDay{}) },
+		"it opens later": func(d *desktest.Desk) {
+			d.Do(queue.ChangeHours{Date: d.Office.Queue.Day.Date, Opens: d.Now.Add(time.Hour), Closes: d.Office.Queue.Day.Closes})
+		},
+		"she is on leave": func(d *desktest.Desk) {
+			today, _ := calendar.ParseDate(d.Office.Queue.Day.Date)
+			d.Adopt(func(p *plan.Plan) { p.Absences = []plan.Absence{{Desk: "d1", From: today, To: today}} })
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := startedByItself(atWatchLevel(desktest.Quiet()))
+			d.Pass(time.Minute)
+			happen(d)
+			d.Pass(10 * time.Minute)
+			wantSignals(t, d, 0, false)
+		})
+	}
+}
+
+func TestADeskThatIsAwayGoesOnSayingSo(t *testing.T) {
+	d := writingLetters()
+	id := comes(d, "move")
+	d.Pass(queue.AwayAfter)
+	d.Do(queue.GiveUpOnline{Ticket: id})
+	d.Pass(time.Hour)
+	last, _ := d.Intents[len(d.Intents)-1].(attention.Signal)
+	if title := english(d.Screen().Waiting); title != "This desk now counts as unattended." || last.Title != title || last.Chimes {
+		t.Errorf("got the title %q and %+v, want both to say silently that the desk is unattended", title, last)
+	}
+	d.Send(Touched{})
+	if wantSignals(t, d, 3, false); !d.Screen().Waiting.Empty() {
+		t.Errorf("the title still says %+v", d.Screen().Waiting)
+	}
+}
+
+func TestTheFrontOfficeCanSayWhy(t *testing.T) {
+	for want, last := range map[string]queue.Command{
+		"desk.signal.unnoticed":        queue.LeaveDesk{Desk: "d3"},
+		"desk.signal.unnoticed_away":   queue.TakeDesk{Desk: "d3", Clerk: "Jan Nowak", Still: true, Presence: queue.Away},
+		"desk.signal.unnoticed_silent": queue.TakeDesk{Desk: "d3", Clerk: "Jan Nowak", Still: true},
+	} {
+		d := atWatchLevel(desktest.Quiet())
+		d.SignIn("d4")
+		d.Do(queue.TakeDesk{Desk: "d3", Clerk: "Jan Nowak"})
+		if d.Do(last); want == "desk.signal.unnoticed_silent" {
+			d.Pass(queue.SilentAfter)
+		}
+		if comes(d, "tax"); !mentions(d, want) || len(kept[attention.Signal](d)) != 1 {
+			t.Errorf("got %+v, want %s and a signal at once", d.Screen().Notices, want)
+		}
+	}
+}

@@ -1,0 +1,67 @@
+package queue
+
+import (
+	"slices"
+
+	"okienko/office/plan"
+)
+
+// WatchLevel is the feature level at which the office knows of windows at which nobody has signed in.
+const WatchLevel = 16
+
+// Watch is a window that signals for a desk although nobody is signed in at that window. The zero value is none.
+type Watch struct {
+	Since Moment `json:"since"`
+	Heard Moment `json:"heard"` // it ends SilentAfter later
+}
+
+// IsWatched reports whether the desk has a Watch.
+func (d Desk) IsWatched() bool { return d.Watch.Heard != 0 }
+
+// deadline returns when the watch times out, or zero if there is none.
+func (w Watch) deadline() Moment {
+	if w.Heard == 0 {
+		return 0
+	}
+	return w.Heard.Add(SilentAfter)
+}
+
+// WatchDesk is the heartbeat of a window that waits for its clerk to sign in. It takes no desk, and names no person.
+type WatchDesk struct {
+	Desk plan.DeskID `json:"desk"`
+}
+
+// Kind names the command in the log.
+func (WatchDesk) Kind() string { return "watch_desk" }
+
+// FeatureLevel returns the level that the command needs.
+func (WatchDesk) FeatureLevel() int { return WatchLevel }
+
+func (c WatchDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
+	d := s.desk(c.Desk)
+	if d == nil {
+		return nil, refuse(UnknownDesk, "desk", string(c.Desk))
+	}
+	d.Watch = Watch{Since: sooner(d.Watch.Since, at), Heard: at}
+	return nil, nil
+}
+
+// watchAfterLeaving returns the watch of a desk that its clerk leaves. Her window goes on running, so a change of
+// shift alarms nobody.
+func (s *State) watchAfterLeaving(d *Desk, at Moment) Watch {
+	if !s.AtLevel(WatchLevel) || !d.There() || d.Heard == 0 {
+		return d.Watch
+	}
+	return Watch{Since: at, Heard: at}
+}
+
+// AwaitsOpening reports whether nobody has opened a desk today, although one of its services has its hours now.
+func (s *State) AwaitsOpening(id plan.DeskID, at Moment) bool {
+	if !s.Day.Open || at < s.Day.Opens || at >= s.Day.Closes || s.lastAttendance(id) != nil || s.Plan.Absent(id, s.Day.date()) {
+		return false
+	}
+	return slices.ContainsFunc(s.plannedDesk(id).Services, func(service plan.ServiceID) bool {
+		opens, closes := s.HoursOf(service)
+		return opens <= at && at < closes && !s.BreakOf(service).Has(at)
+	})
+}
