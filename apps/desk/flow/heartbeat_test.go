@@ -41,8 +41,9 @@ func TestAWindowSendsHeartbeats(t *testing.T) {
 	if n := len(d.Sent); d.Sent[n-1].Command.Kind() != "leave_desk" {
 		t.Fatalf("the last word is %s, want leave_desk", d.Sent[n-1].Command.Kind())
 	}
+	d.Sent = nil
 	d.Wait(time.Hour)
-	if c := d.Sent[len(d.Sent)-1].Command; c.Kind() != "leave_desk" {
-		t.Errorf("nobody is there, and the window says %+v, want nothing after leave_desk", c)
+	if len(d.Sent) != 1 || d.Sent[0].Command.Kind() != "watch_desk" {
+		t.Errorf("nobody is there, and the window says %+v, want only that it runs", d.Sent)
 	}
 }

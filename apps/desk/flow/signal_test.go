@@ -111,7 +111,7 @@ func TestALostReturnIsRepeated(t *testing.T) {
 
 func TestABusyCounterGetsNoSignal(t *testing.T) {
 	d := crowd(8, queue.QuietLevel, true)
-	for _, minutes := range []time.Duration{3, 8, 24, 1, 12} {
+	for _, minutes := range []time.Duration{3, 8, 17, 1, 12} {
 		d.Press(Next)
 		d.Pass(minutes * time.Minute)
 		d.Press(Finish)
@@ -132,7 +132,7 @@ func TestColleaguesCallsDoNotRestartTheTenMinutes(t *testing.T) {
 	}
 	wantSignals(t, d, 2, true)
 	d.Do(queue.CallNext{Desk: "d2"})
-	if d.Wait(0); len(kept[attention.Withdraw](d)) != 1 || !d.Screen().Waiting.Empty() {
+	if d.Wait(0); len(kept[attention.Withdraw](d)) != 1 || d.Screen().Waiting.Key != "desk.signal.away" {
 		t.Errorf("got %+v, want the signal withdrawn once nobody waits", d.Intents)
 	}
 }
@@ -246,12 +246,12 @@ func TestTheUsualDeskSignalsBeforeTheSignIn(t *testing.T) {
 	if !mentions(d, "desk.signal.waits") || len(d.Sent) > 0 {
 		t.Errorf("shows %+v and sent %+v, want who waits and no command", d.Screen().Notices, d.Sent)
 	}
-	for _, taken := range []plan.DeskID{"d1", "d2"} {
+	for taken, asksToOpen := range map[plan.DeskID]int{"d1": 0, "d2": 1} {
 		d = startedByItself(desktest.Quiet())
 		d.Do(queue.TakeDesk{Desk: taken, Clerk: "Jan Nowak"})
 		comes(d, "move")
 		d.Pass(20 * time.Minute)
-		wantSignals(t, d, 0, false)
+		wantSignals(t, d, asksToOpen, false)
 	}
 }
 
@@ -301,7 +301,9 @@ func TestOnlyTheFrontOfficeIsToldOfTheUnnoticed(t *testing.T) {
 		if d.Send(ChoseDesk{c.desk}); c.signsIn {
 			d.SignIn(c.desk)
 		}
-		if c.attended {
+		d.Pass(queue.SignalPause)
+		d.Send(Touched{}) // a closed desk has asked to be opened
+		if d.Intents = nil; c.attended {
 			d.Do(queue.TakeDesk{Desk: "d3", Clerk: "Jan Nowak"})
 		}
 		comes(d, "tax")

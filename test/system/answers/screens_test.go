@@ -207,7 +207,9 @@ func (o *town) page(path string, part *regexp.Regexp) string {
 		Version: cluster.PublicVersion{Setup: "1", Live: "1"}, At: o.Now, Setup: &public.Setup{Office: public.OfficeOf(o.Office)}, Live: &live,
 	}}
 	pages := site.New(site.Config{Client: member})
-	go pages.Run(o.t.Context())
+	ctx, stop := context.WithCancel(o.t.Context())
+	defer stop() // or a slow test would outlast its contact with the member
+	go pages.Run(ctx)
 	<-member.heard
 	w := httptest.NewRecorder()
 	pages.ServeHTTP(w, httptest.NewRequest("GET", path+"?lang=pl", nil))

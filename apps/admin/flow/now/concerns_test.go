@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office/advice"
 	"okienko/office/calendar"
@@ -101,13 +100,10 @@ func TestTheManagerIsSignalledOnceIfNoFrontOfficeHears(t *testing.T) {
 		w := quiet(t, "kiosk issues tax")
 		w.queue().Plan.FrontOffice = front
 		w.happens("desk 3 reports Ewa away")
-		got := 0
 		for range 3 {
-			var intents []Intent
-			w.m, intents = Update(w.m, feed.Tick{Now: w.m.now.Add(time.Minute)}, window)
-			got += len(intents)
+			w.after(time.Minute)
 		}
-		if got != want {
+		if got := w.signals; got != want {
 			t.Errorf("with the front office %q: got %d signals, want %d", front, got, want)
 		}
 	}

@@ -35,11 +35,12 @@ const (
 
 // supervisor is a user who monitors an office and intervenes.
 type supervisor struct {
-	t      *testing.T
-	office *officetest.Script
-	m      Model
-	sent   []office.Command
-	asked  []Count
+	t       *testing.T
+	office  *officetest.Script
+	m       Model
+	sent    []office.Command
+	signals int
+	asked   []Count
 }
 
 var window = section.Window{Lang: "en", Client: "script", Current: true}
@@ -78,6 +79,10 @@ func (w *supervisor) tell(msg any) {
 	for _, i := range append(intents, asked...) {
 		if c, ok := i.(Count); ok {
 			w.asked = append(w.asked, c)
+			continue
+		}
+		if _, ok := i.(Signal); ok {
+			w.signals++
 			continue
 		}
 		s := i.(feed.Send)

@@ -61,7 +61,7 @@ var unlisted = []binding{
 	{Keys, "F1", "key"},
 	{SignIn, "Enter", "arrow-right"},
 	{Interpreter, "Ctrl+I", "sign-language"},
-	{GoesOn, "", ""},
+	{GoesOn, "Ctrl+G", ""},
 	{Erase, "BackSpace", ""},
 	{Agree, "Shift+F2", ""},
 	{Decline, "Shift+F5", ""},
