@@ -63,6 +63,20 @@ func TestNothingIsPromisedWhereNobodyServes(t *testing.T) {
 	}
 }
 
+func TestATicketThatWouldRingAClerkIsInvited(t *testing.T) {
+	k := newKiosk()
+	k.Office.Queue.Attended = nil // nobody has signed in yet
+	for i, d := range k.Office.Queue.Desks {
+		k.Office.Queue.Desks[i] = queue.Desk{ID: d.ID}
+		kiosktest.Do(k.Office, queue.WatchDesk{Desk: d.ID}, k.Now)
+	}
+	k.TellEvents()
+	k.Touch("tile:3") // where nobody waits
+	if wait, _ := k.Screen().Item("wait"); len(wait.Detail) != 1 || wait.Detail[0].Key != "answer.nobody_ahead" {
+		t.Errorf("it says %+v, want only that nobody is ahead", wait.Detail)
+	}
+}
+
 // The waiting area comes before the destination, unless the ticket is unknown to the hall display.
 func TestATicketSaysWhereToWait(t *testing.T) {
 	for name, want := range map[string]bool{"ticket-failed": true, "ticket-paperless": true, "own-ticket": false} {

@@ -266,10 +266,14 @@ func (k *Kiosk) SendOnLeave(desk plan.DeskID) {
 	k.TellEvents(Do(k.Office, queue.AdoptPlan{Plan: p}, k.Now)...)
 }
 
-// goHome makes every clerk leave their desk.
+// goHome makes every clerk leave their desk. Only the front office's window goes on running.
 func (k *Kiosk) goHome() {
+	front, _ := k.Office.Queue.Plan.FrontDepartment()
 	for _, d := range k.Office.Queue.Plan.Desks {
 		Do(k.Office, queue.LeaveDesk{Desk: d.ID}, k.Now)
+		if d.Department == front.ID {
+			Do(k.Office, queue.WatchDesk{Desk: d.ID}, k.Now)
+		}
 	}
 	k.Tell(feed.News{State: k.Office, Now: k.Now})
 }
