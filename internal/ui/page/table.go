@@ -5,7 +5,7 @@ import "okienko/internal/text/phrase"
 // The view keeps a Table's order, filter and scroll position, by the block's ID. The flow keeps its selection, by
 // setting On in a row. A click, a right click or an arrow key sends Picked, and a double click or Enter then sends
 // Opened. In a table with no selected row, the rows are links to other pages: arrows only move the cursor, and a
-// click or Enter sends Picked.
+// click or Enter sends Picked. While the filter hides the selected row, the view leaves out its panel and its actions.
 
 // Column heads a column of a Table.
 type Column struct {

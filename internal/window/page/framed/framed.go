@@ -18,11 +18,12 @@ import (
 type Window struct {
 	*surface.Surface
 	send          func(any)
-	page          page.Page
-	version       int  // counts the pages shown; a control's state is out of date if it holds an older number
-	hasSentAction bool // since the last page, input other than a selection or a letter was sent
-	followsAction bool // this page is the answer to such input
-	hasPressed    bool // since the last page, a button was pressed
+	flowPage      page.Page // as the flow has sent it
+	page          page.Page // as it is drawn; see followFilter
+	version       int       // counts the pages shown; a control's state is out of date if it holds an older number
+	hasSentAction bool      // since the last page, input other than a selection or a letter was sent
+	followsAction bool      // this page is the answer to such input
+	hasPressed    bool      // since the last page, a button was pressed
 	news          news
 	translations  map[translationKey]string
 
@@ -88,12 +89,12 @@ func New(send func(any)) *Window {
 
 // Show draws a page, which must have a Frame.
 func (w *Window) Show(p page.Page) {
-	previous, choosingKey := w.page, w.choosingKey
+	previous, choosingKey := w.flowPage, w.choosingKey
 	w.choosingKey = ""
 	if !w.hasSentAction && (w.search != nil) == p.Frame.Search.IsOpen() && reflect.DeepEqual(p, previous) {
 		return
 	}
-	w.page = p
+	w.flowPage, w.page = p, p
 	w.version = w.version + 1
 	w.followsAction = w.hasSentAction
 	w.hasSentAction = false
@@ -111,6 +112,9 @@ func (w *Window) Show(p page.Page) {
 	pageChanged := previous.Frame == nil || pageKey(previous) != pageKey(p)
 	if pageChanged && choosingKey == "" {
 		w.closePopup()
+	}
+	if pageChanged || w.search != nil {
+		w.revealSelection()
 	}
 	found := w.syncSearch()
 	switch {
@@ -138,6 +142,7 @@ func sectionOf(p page.Page) string {
 }
 
 func (w *Window) draw(r rect) {
+	w.followFilter()
 	if w.popup != nil {
 		w.popup.draw = nil // its owner sets it, if it is still there
 	}

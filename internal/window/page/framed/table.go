@@ -293,17 +293,14 @@ func (w *Window) filter(r rect, b page.Block) {
 	w.input(r, surface.Entry{
 		Key: filterKey(b.ID), Label: w.sayKey("page.filter"), Text: t.filter, Version: t.cleared + w.version,
 		Typed: func(text string) {
-			t.filter = text
+			t.filter, t.keptID = text, ""
 			t.rearrange()
 			w.Draw()
 		},
 		Keys: func(key string) bool {
 			switch {
 			case key == surface.Esc && t.filter != "":
-				t.filter = ""
-				t.cleared = t.cleared + 1
-				t.needsScroll = true
-				t.rearrange()
+				t.clearFilter()
 			case key == surface.Down || key == surface.Enter:
 				w.Focus(b.ID)
 				if t.selectedID != "" && t.row < 0 && len(t.shown) > 0 {

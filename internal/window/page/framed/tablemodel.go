@@ -27,8 +27,9 @@ type table struct {
 	orderFrozen  bool // the rows keep an old order meanwhile, so that none jumps from under a click
 
 	filter         string
-	cleared        int // counts how often the program emptied the filter, so that its field is reset
-	sortColumn     int // the column, or -1 for the flow's order
+	keptID         string // the selected row, which stays although a change has made it fail the filter
+	cleared        int    // counts how often the program emptied the filter, so that its field is reset
+	sortColumn     int    // the column, or -1 for the flow's order
 	reversed       bool
 	headCursor     int // the column whose heading the keyboard is on, or -1
 	skippedColumns int // columns after the first that are scrolled away
@@ -106,7 +107,7 @@ func cellOf(r page.Row, column int) page.Cell {
 func (t *table) set(b page.Block, texts [][]string) {
 	topID := t.idAt(t.top)
 	cursorID := t.idAt(t.row)
-	oldSelectedID := t.selectedID
+	oldSelectedID, wasHidden := t.selectedID, t.hidesSelection()
 	inSight := t.row >= t.top && t.row < t.top+t.visibleRows
 	if len(b.Columns) != len(t.block.Columns) {
 		t.sortColumn = -1
@@ -118,6 +119,9 @@ func (t *table) set(b page.Block, texts [][]string) {
 	t.selectedID = ""
 	if i := selectedIndex(b.Rows); i >= 0 {
 		t.selectedID = b.Rows[i].ID
+	}
+	if t.keptID = ""; t.selectedID == oldSelectedID && !wasHidden {
+		t.keptID = t.selectedID
 	}
 	t.arrange()
 	isNewSelection := t.selectedID != "" && t.selectedID != oldSelectedID
@@ -154,14 +158,14 @@ func (t *table) isTotal(row int) bool {
 	return t.block.Rows[row].ID == page.TotalID
 }
 
-// arrange filters and sorts. The selected row is filtered like any other.
+// arrange filters and sorts.
 func (t *table) arrange() {
 	words := strings.Fields(textmatch.Fold(t.filter))
 	t.shown = t.shown[:0]
 	var totals []int
 	for i, r := range t.block.Rows {
 		switch {
-		case len(words) > 0 && !containsAll(r.Letter+" "+r.Number+" "+strings.Join(t.texts[i], " "), words):
+		case len(words) > 0 && (r.ID == "" || r.ID != t.keptID) && !containsAll(t.searchText(i), words):
 		case t.sortColumn >= 0 && t.isTotal(i):
 			totals = append(totals, i)
 		default:
@@ -192,6 +196,23 @@ func (t *table) arrange() {
 	} else {
 		t.shown = append(t.shown, totals...)
 	}
+}
+
+// searchText returns what the filter reads of a row. Digits in groups, as in a code, are also there without the gaps.
+func (t *table) searchText(row int) string {
+	texts := append([]string{t.block.Rows[row].Letter, t.block.Rows[row].Number}, t.texts[row]...)
+	for _, text := range t.texts[row] {
+		if strings.Trim(text, "0123456789 ") == "" {
+			texts = append(texts, strings.ReplaceAll(text, " ", ""))
+		}
+	}
+	return strings.Join(texts, " ")
+}
+
+func (t *table) clearFilter() {
+	t.filter, t.cleared = "", t.cleared+1
+	t.needsScroll = true
+	t.rearrange()
 }
 
 func containsAll(text string, foldedWords []string) bool {

@@ -1,0 +1,46 @@
+package framed
+
+import (
+	"slices"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+)
+
+// hidesSelection reports whether the filter hides the selected row.
+func (t *table) hidesSelection() bool { return t.selectedID != "" && t.positionOf(t.selectedID) < 0 }
+
+// followFilter takes from the flow's page all that is about a selected row which the filter hides, so that neither
+// the eye nor a key reaches it.
+func (w *Window) followFilter() {
+	w.page = w.flowPage
+	if b, ok := w.filterableTable(); ok && w.tableOf(b).hidesSelection() {
+		w.page = withoutSelection(w.page, b)
+	}
+}
+
+// revealSelection empties a filter that hides the selected row, to which a link or the search may have led.
+func (w *Window) revealSelection() {
+	if b, ok := w.filterableTable(); ok && w.tableOf(b).hidesSelection() {
+		w.tableOf(b).clearFilter()
+	}
+}
+
+// withoutSelection returns a page without what stands beside and under its table, and without the actions on a row.
+func withoutSelection(p page.Page, table page.Block) page.Page {
+	if i := slices.IndexFunc(p.Left, func(b page.Block) bool { return b.ID == table.ID }); i >= 0 {
+		p.Left = slices.Clone(p.Left[:i+1])
+		p.Left[i].Items = nil
+	}
+	if len(p.Right) > 0 {
+		p.Right = []page.Block{{Kind: page.Quiet, Text: phrase.T("page.no_selection")}}
+	}
+	if p.Bar.Empty() { // they stand under the panel
+		p.Buttons = nil
+	}
+	p.Menu = slices.DeleteFunc(slices.Clone(p.Menu), func(it screen.Item) bool {
+		return slices.ContainsFunc(table.Items, func(own screen.Item) bool { return own.ID == it.ID })
+	})
+	return p
+}
