@@ -62,12 +62,12 @@ func (f fleet) menu() (all []screen.Item) {
 	add(isMember && f.office.recovery != "", checkingKey, "admin.way_check_key", "check", machines.ConfirmRecoveryKey{})
 	add(isMember, replacingKey, "admin.way_new_key", "key", machines.ConfirmRecoveryKey{})
 	add(f.office.level >= queue.WayBackLevel, changingSecrets, "place.way", "key", nil)
-	add(f.office.level >= machines.TechnicianLevel, mailingOutages, "technician.way", "warning", machines.SetTechnician{})
+	add(f.office.level >= machines.TechnicianLevel, mailingOutages, "technician.way", "message", machines.SetTechnician{})
 	add(true, supportID, "admin.way_support", "save", nil)
 	add(true, about, "frame.about", "info", nil)
 	add(f.cfg.CanRescue, rescueIntro, "admin.do_rescue", "warning", nil)
 	add(isMember, switchingOff, "admin.way_off", "cross", nil)
-	add(f.canStartOver(), startingOver, "startover.way", "repeat", machines.StartOver{})
+	add(f.canStartOver(), startingOver, "startover.way", "warning", machines.StartOver{})
 	return all
 }
 
