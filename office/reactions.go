@@ -3,6 +3,7 @@ package office
 import (
 	"okienko/office/booking"
 	"okienko/office/machines"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -45,17 +46,30 @@ func (s *State) react(events []queue.Event) {
 	}
 }
 
-// vacateRemoved ends the shifts on a machine that the step has removed, since no window could end them.
+// vacateRemoved ends the shifts of the machines and people that the step has removed, since no window could end them.
 func (s *State) vacateRemoved(step *Step) {
 	for _, e := range step.Answer.Events {
-		if removed, ok := e.(machines.MachineRevoked); ok {
-			for _, d := range s.Queue.Desks {
-				if d.On(string(removed.Machine)) {
-					s.vacate(d.ID, step)
-				}
-			}
+		switch e := e.(type) {
+		case machines.MachineRevoked:
+			s.vacateEach(step, func(d queue.Desk) bool { return d.On(string(e.Machine)) })
+		case queue.PlanAdopted:
+			s.vacateEach(step, s.hasRemovedClerk)
 		}
 	}
+}
+
+func (s *State) vacateEach(step *Step, matches func(queue.Desk) bool) {
+	for _, d := range s.Queue.Desks {
+		if matches(d) {
+			s.vacate(d.ID, step)
+		}
+	}
+}
+
+// hasRemovedClerk reports whether a desk's clerk is no longer in the plan, and so cannot work. Without PINs anybody can.
+func (s *State) hasRemovedClerk(d queue.Desk) bool {
+	_, isListed := s.Queue.Plan.Person(plan.PersonID(d.Person))
+	return d.Person != "" && !isListed && s.Queue.AtLevel(plan.RestLevel) && s.People.Guarded(&s.Queue.Plan)
 }
 
 // evict ends the number blocks and sign-ins of a removed or cloned machine.

@@ -54,7 +54,7 @@ func (l Letter) isCalledOff() bool {
 }
 
 // isRetired reports whether the booking's service has no appointments any more, so that no other time can be promised.
-func (l Letter) isRetired() bool { return len(l.Plan.OffersOf(l.Booking.Service)) == 0 }
+func (l Letter) isRetired() bool { return !l.Plan.TakesBookings(l.Booking.Service) }
 
 // Write returns the message to a contact, in the language of the booking.
 func (l Letter) Write(to booking.Contact) Message {

@@ -58,6 +58,8 @@ type Booking struct {
 	Relocated   bool `json:"relocated,omitempty"`   // its address has changed since it was booked, so each SMS names the new one
 	Interpreter bool `json:"interpreter,omitempty"` // staff have arranged one for this time; kept no longer than Needs
 
+	Retired *plan.Names `json:"retired,omitempty"` // the name of its service, once that is removed; never modified in place
+
 	Made    queue.Moment `json:"made,omitempty"`    // when it was booked on-line
 	Suspect bool         `json:"suspect,omitempty"` // booked on-line from an address that has booked many; see ReportFlood
 	Unsent  bool         `json:"unsent,omitempty"`  // while Unconfirmed: its link has not gone out yet
@@ -65,6 +67,18 @@ type Booking struct {
 	Lost    bool         `json:"lost,omitempty"`    // no computer can read its contact
 	Texted  bool         `json:"texted,omitempty"`  // an SMS about its present state has gone out, or waits to
 	Trouble Trouble      `json:"trouble,omitempty"` // why its holder may have missed a message
+}
+
+// ServiceName returns the name of the booking's service, also if that has been removed. It is empty if none was kept.
+func (b Booking) ServiceName(q *queue.State) plan.Names {
+	if service, known := q.Plan.Service(b.Service); known {
+		return service.Name
+	}
+	if b.Retired != nil {
+		return *b.Retired
+	}
+	service, _ := q.Previous.Service(b.Service)
+	return service.Name
 }
 
 // Places returns how many places the booking takes: one for each person.

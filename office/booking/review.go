@@ -31,7 +31,22 @@ func (s *State) FollowPlan(q *queue.State) {
 		}
 	}
 	s.proposeNewPlaces(q)
+	s.keepRetiredNames(q)
 	s.Index()
+}
+
+// keepRetiredNames gives the bookings of a removed service its name, since staff have yet to call their holders.
+func (s *State) keepRetiredNames(q *queue.State) {
+	for _, service := range q.Previous.Services {
+		if _, stays := q.Plan.Service(service.ID); stays || !q.AtLevel(plan.RestLevel) {
+			continue
+		}
+		for i := range s.Bookings {
+			if s.Bookings[i].Service == service.ID {
+				s.Bookings[i].Retired = &service.Name
+			}
+		}
+	}
 }
 
 // Review calls ReviewDay for every coming day that has bookings.

@@ -43,7 +43,7 @@ func (s *State) FreeDays(q *queue.State, search Search, now queue.Moment) []Day 
 func (s *State) Free(q *queue.State, search Search, date calendar.Date, now queue.Moment) []queue.Moment {
 	var free []queue.Moment
 	schedule := s.schedule(&q.Plan, date, search.isBlockedBy)
-	for _, offer := range q.Plan.OffersOf(search.Service) {
+	for _, offer := range s.offersFor(q, search) {
 		pool := schedule.poolOf(q, offer, search.Service)
 		for _, b := range s.slots(q, offer, search, date, now) {
 			if schedule.fits(pool, b) {
@@ -53,6 +53,14 @@ func (s *State) Free(q *queue.State, search Search, date calendar.Date, now queu
 	}
 	slices.Sort(free)
 	return slices.Compact(free)
+}
+
+// offersFor returns the offers in which a search may look. While a service rests, staff can still move its appointments.
+func (s *State) offersFor(q *queue.State, search Search) []plan.Offer {
+	if q.Plan.Rests(search.Service) && (search.ByStaff == Online || s.booking(search.Booking) == nil) {
+		return nil
+	}
+	return q.Plan.OffersOf(search.Service)
 }
 
 // isBlockedBy reports whether b takes up a slot for this search. The booking being moved does not, nor does its
@@ -66,7 +74,7 @@ func (search Search) isBlockedBy(b Booking) bool {
 func (s *State) assignSlot(q *queue.State, b Booking, channel Channel, now queue.Moment) (Booking, *queue.Refusal) {
 	search, date := Search{Service: b.Service, ByStaff: channel, Booking: b.ID, People: b.People}, s.Zone.Date(b.At)
 	schedule := s.schedule(&q.Plan, date, search.isBlockedBy)
-	for _, offer := range q.Plan.OffersOf(b.Service) {
+	for _, offer := range s.offersFor(q, search) {
 		for _, slot := range s.slots(q, offer, search, date, now) {
 			if slot.At == b.At && schedule.fits(schedule.poolOf(q, offer, b.Service), slot) {
 				b.Minutes, b.Online = slot.Minutes, slot.Online

@@ -3,26 +3,33 @@ package plan
 import "slices"
 
 // MenuAt returns a kiosk's menu: the office's menu limited to the services provided in the kiosk's
-// building or its AlsoFor buildings. If that leaves nothing, it returns the whole menu.
-func (p *Plan) MenuAt(id KioskID) []Entry {
+// building or its AlsoFor buildings. If that leaves nothing, it returns the whole menu. Resting services are left out.
+func (p *Plan) MenuAt(id KioskID) []Entry { return p.WithoutResting(p.tilesAt(id)) }
+
+func (p *Plan) tilesAt(id KioskID) []Entry {
 	kiosk, known := p.Kiosk(id)
 	if !known || len(p.Sites) < 2 {
 		return p.Menu
 	}
-	if menu := p.menuOf(p.Menu, append([]SiteID{kiosk.Site}, kiosk.AlsoFor...)); len(menu) > 0 {
+	if menu := p.menuOf(append([]SiteID{kiosk.Site}, kiosk.AlsoFor...)); len(menu) > 0 {
 		return menu
 	}
 	return p.Menu
 }
 
-// menuOf returns menu limited to the services provided at sites, without empty groups.
-func (p *Plan) menuOf(menu []Entry, sites []SiteID) []Entry {
+// menuOf returns the menu limited to the services provided at sites.
+func (p *Plan) menuOf(sites []SiteID) []Entry {
+	return menuWith(p.Menu, func(id ServiceID) bool { return p.isProvidedAt(id, sites) })
+}
+
+// menuWith returns menu limited to some services, without empty groups.
+func menuWith(menu []Entry, keeps func(ServiceID) bool) []Entry {
 	var kept []Entry
 	for _, e := range menu {
 		if e.Service == "" {
-			e.Entries = p.menuOf(e.Entries, sites)
+			e.Entries = menuWith(e.Entries, keeps)
 		}
-		if len(e.Entries) > 0 || e.Service != "" && p.isProvidedAt(e.Service, sites) {
+		if len(e.Entries) > 0 || e.Service != "" && keeps(e.Service) {
 			kept = append(kept, e)
 		}
 	}

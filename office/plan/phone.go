@@ -9,7 +9,7 @@ const PhonePath = "q/"
 func (p *Plan) GivesPhoneTickets() bool { return p.Rules.PhoneTickets && p.WebAddress() != "" }
 
 // MenuIn returns the menu of a phone in a building: the kiosk's, limited to what is provided there.
-func (p *Plan) MenuIn(site SiteID) []Entry { return p.menuOf(p.Menu, []SiteID{site}) }
+func (p *Plan) MenuIn(site SiteID) []Entry { return p.WithoutResting(p.menuOf([]SiteID{site})) }
 
 // ServicesOf returns the services of a menu and its groups, in order, each once.
 func ServicesOf(menu []Entry) (all []ServiceID) {

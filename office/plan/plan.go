@@ -123,6 +123,9 @@ type Service struct {
 	Overnight bool          `json:"overnight,omitempty"` // waiting tickets carry over to the next day
 
 	Keywords Names `json:"keywords,omitzero"` // other words by which residents look for it
+
+	// Resting means that it is not offered now. It keeps its tile and its bookable times for when it returns.
+	Resting bool `json:"resting,omitempty" level:"16"`
 }
 
 // Desk is a numbered place where a clerk serves.

@@ -78,7 +78,7 @@ func (answers Answers) offer(id plan.ServiceID) forecast.Offer {
 	return o
 }
 
-// Department answers for all services of a department that some desk serves. Its wait covers theirs.
+// Department answers for all listed services of a department. Its wait covers theirs.
 func (answers Answers) Department(id plan.DepartmentID) Answer {
 	r := answers.readQueue(id)
 	return Answer{Offer: Offer{Status: Closed}, People: r.ahead(), services: r.services}.With(answers.forecast, answers.at)

@@ -83,6 +83,8 @@ type Service struct {
 	Keywords plan.Names `json:"keywords,omitzero"` // for the search
 	Series   string     `json:"series,omitempty"`  // the letters of its numbers
 
+	Resting bool `json:"resting,omitempty"` // it is not offered now, but may still have tickets and appointments
+
 	Closures []Closure `json:"closures,omitempty"` // present and coming
 
 	Location *plan.Location `json:"location,omitempty"` // if it is not the department's; see Office.DepartmentFor
@@ -132,6 +134,9 @@ func Located(p *plan.Plan, desk plan.Desk) plan.Desk {
 
 func serviceOf(p *plan.Plan, s plan.Service) Service {
 	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: s.Bring, Minutes: s.Minutes, Keywords: s.Keywords, Series: s.Series}
+	if service.Resting = s.Resting; s.Resting {
+		return service
+	}
 	for _, offer := range p.OffersOf(s.ID) {
 		service.ByStaff = true
 		if offer.WhenOpen {

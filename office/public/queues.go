@@ -95,7 +95,7 @@ type serviceReading struct {
 	stop          queue.Stop    // zero unless staff have stopped issuing
 }
 
-// readQueues returns the departments that have a service which some desk serves.
+// readQueues returns the departments that have a listed service.
 func (answers Answers) readQueues() (all []queueReading) {
 	for _, d := range answers.state.Plan.Departments {
 		if r := answers.readQueue(d.ID); len(r.services) > 0 {
@@ -109,7 +109,7 @@ func (answers Answers) readQueues() (all []queueReading) {
 func (answers Answers) readQueue(id plan.DepartmentID) queueReading {
 	r := queueReading{department: id}
 	for _, service := range answers.state.Plan.Services {
-		if service.Department == id && answers.state.Served(service.ID) {
+		if service.Department == id && answers.state.Listed(service) {
 			r.waiting += answers.waiting[service.ID]
 			r.services = append(r.services, answers.readService(service.ID, queue.Ordinary))
 		}
@@ -126,7 +126,7 @@ func (answers Answers) readService(id plan.ServiceID, class queue.Class) service
 	if r.ahead = r.offer.Waiting; class != queue.Ordinary || r.offer.Refusal != nil && answers.waiting[id] > 0 {
 		r.ahead = s.AheadOfNew(id, class, answers.at)
 	}
-	if s.Day.Open {
+	if s.Day.Open && !s.Plan.Rests(id) {
 		opens, closes := s.HoursOf(id)
 		r.opens, r.closes = max(opens, s.Day.Opens), min(closes, s.Day.Closes)
 	}

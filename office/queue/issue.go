@@ -190,7 +190,7 @@ func (s *State) checkService(id plan.ServiceID) *Refusal {
 	return nil
 }
 
-// checkKioskLimits refuses a kiosk ticket because of hours, an absence, a stop or the quota.
+// checkKioskLimits refuses a kiosk ticket because of hours, a rest, an absence, a stop or the quota.
 func (s *State) checkKioskLimits(id plan.ServiceID, at Moment) *Refusal {
 	service, _ := s.Plan.Service(id)
 	opens, closes := s.HoursOf(id)
@@ -198,7 +198,7 @@ func (s *State) checkKioskLimits(id plan.ServiceID, at Moment) *Refusal {
 	switch {
 	case at < s.Day.Opens || at >= s.Day.Closes:
 		return refuse(OutOfHours)
-	case at < opens || at >= closes, s.ClosedByAbsence(id):
+	case at < opens || at >= closes, service.Resting, s.ClosedByAbsence(id):
 		return refuse(ServiceIsClosed, "service", string(id))
 	case stopped:
 		return refuse(ServiceIsStopped, "service", string(id))

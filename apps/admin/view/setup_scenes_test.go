@@ -215,6 +215,8 @@ func setupScenes() map[string]flow.Model {
 		"setup-departments":    open("departments", pickIn("departments", "departments[1]")),
 		"setup-numbers":        open("numbers"),
 		"setup-services":       open("services", pickIn("services", "services[4]"), write("services[4].minutes", "14")),
+		"setup-resting":        open("services", pickIn("services", "services[4]"), pickIn("services[4].offered", "resting")),
+		"setup-first-page":     open("services", pickIn("services", "services[20]"), pickIn("services[20].offered", "first")),
 		"setup-new":            open("services", press("add services")),
 		"setup-not-named":      open("services", press("add services"), page.Left{ID: "services[26].name.pl"}),
 		"setup-sign":           open("services", pickIn("services", "services[4]"), write("services[4].name.pl", "Dowód 👶 osobisty")),

@@ -14,6 +14,7 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/forecast"
 	"okienko/office/plan"
+	"okienko/office/plan/edit"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -142,6 +143,19 @@ func TestATicketForAServiceThatIsStopped(t *testing.T) {
 	d.Press(Accept)
 	if got := newest(d).Service; got != "tax" {
 		t.Errorf("a ticket for %q was given, refused %v, want one for tax", got, d.Refusals)
+	}
+}
+
+func TestARestingServiceComesLastAndIsMarked(t *testing.T) {
+	d := states()["waiting"]()
+	p := edit.Clone(d.Office.Queue.Plan)
+	p.Revision++
+	p.Services[0].Resting = true
+	d.Do(queue.AdoptPlan{Plan: p})
+	d.Press(WalkIn)
+	all := d.Screen().Choices
+	if c := all[len(all)-1]; c.ID != string(p.Services[0].ID) || c.Off || c.Detail.Key != "offered.resting" {
+		t.Errorf("the last choice is %+v, want the resting service, enabled and marked", c)
 	}
 }
 

@@ -64,8 +64,8 @@ func (m Model) readState(whole *office.State) Model {
 	return m.readPhone(whole, answers)
 }
 
-// queuesIn returns the queues of the departments that call into the hall, in plan order. Services that no
-// desk serves are skipped.
+// queuesIn returns the queues of the departments that call into the hall, in plan order. Services that are
+// not listed are skipped.
 func (m Model) queuesIn(s *queue.State, answers public.Answers) (lines []departmentQueue) {
 	for _, d := range s.Plan.Departments {
 		if !slices.ContainsFunc(s.Plan.Desks, func(desk plan.Desk) bool { return desk.Department == d.ID && desk.CallsInto(m.config.Hall) }) {
@@ -73,7 +73,7 @@ func (m Model) queuesIn(s *queue.State, answers public.Answers) (lines []departm
 		}
 		l := departmentQueue{department: d.ID, name: d.Brief()}
 		for _, service := range s.Plan.Services {
-			if service.Department == d.ID && s.Served(service.ID) && !slices.Contains(l.letters, service.Series) {
+			if service.Department == d.ID && s.Listed(service) && !slices.Contains(l.letters, service.Series) {
 				l.letters = append(l.letters, service.Series)
 			}
 		}

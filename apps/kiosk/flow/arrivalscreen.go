@@ -46,7 +46,7 @@ func (m Model) appointmentMessage() (phrase.Text, screen.Item) {
 		return messageWithTitle("arrival.cancelled_title", "cross", phrase.T("arrival.cancelled"), phrase.T("arrival.book_again"))
 	case outcomeWithdrawn:
 		advice := phrase.T("arrival.other_time")
-		if len(m.facts.plan.OffersOf(a.entry.service)) == 0 {
+		if !m.facts.plan.TakesBookings(a.entry.service) {
 			advice = phrase.T("facts.retired_kiosk")
 		}
 		return messageWithTitle("kiosk.sorry", "cross", phrase.T("arrival.withdrawn"),

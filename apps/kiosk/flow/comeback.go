@@ -92,7 +92,7 @@ func (m Model) isOverForToday(e entry, priority bool) bool {
 
 // needsFreeTimes reports whether an appointment could be a gain over a service's ticket.
 func (m Model) needsFreeTimes(e entry) bool {
-	return len(m.facts.plan.OffersOf(e.service)) > 0 && m.facts.level >= plan.WaitsLevel &&
+	return m.facts.plan.TakesBookings(e.service) && m.facts.level >= plan.WaitsLevel &&
 		(m.isOverForToday(e, false) || e.refusal == "" && e.mayWaitLong(false))
 }
 

@@ -163,7 +163,8 @@ func (v *bookingVisit) addArrival(data *appointmentPage) {
 	data.QR = qrOf(booking.ScanText(data.Code))
 	data.Come, data.Last = v.clock(data.At.Add(-time.Duration(min(comeEarlyMinutes, v.office.EarlyMinutes))*time.Minute)), v.clock(last)
 	data.Late = now > last
-	data.CanWait = data.Mails && v.dateOf(now).Before(v.dateOf(data.At))
+	service, _ := v.office.Service(data.View.Service)
+	data.CanWait = data.Mails && !service.Resting && v.dateOf(now).Before(v.dateOf(data.At))
 	if data.ProposedAt != 0 && now < data.ProposedUntil {
 		data.Proposal, data.ProposalEnd = v.formatMoment(data.ProposedAt), v.deadline(data.ProposedUntil)
 	}

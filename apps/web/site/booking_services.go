@@ -87,7 +87,9 @@ func (v *bookingVisit) groups(listed func(public.Service, public.Department) boo
 // requireBookable returns a service, or says that it cannot be booked on-line and returns false.
 func (v *bookingVisit) requireBookable(id plan.ServiceID) (public.Service, bool) {
 	s, _ := v.office.Service(id)
-	if !s.Bookable {
+	if s.Resting {
+		v.showStop(http.StatusNotFound, "offered.not_now", "offered.not_now_advice", "book", "book.other_service")
+	} else if !s.Bookable {
 		v.showStop(http.StatusNotFound, "book.withdrawn", "book.withdrawn_advice", "book", "book.other_service")
 	}
 	return s, s.Bookable

@@ -33,6 +33,7 @@ func serviceKeys(s *plan.Service) []field {
 		readWrite("longest_wait", &s.LongestWait, intBetween(1, 1440), numberNode),
 		readWrite("hours", &s.Hours, parseOpenWeek, weekNode),
 		readWrite("overnight", &s.Overnight, value.boolean, trueNode),
+		readWrite("resting", &s.Resting, value.boolean, trueNode),
 		readWrite("keywords", &s.Keywords, parseKeywords, namesNode),
 	}
 }

@@ -79,7 +79,7 @@ func TestFullOffice(t *testing.T) {
 		Series: []plan.Series{{Letters: "A", First: 1, Last: 499}, {Letters: "ZZ", First: 1, Last: 999}},
 		Services: []plan.Service{{ID: "ask", Department: "help", Name: name("Zapytać"), Series: "ZZ", Minutes: 5,
 			Bring: []plan.Names{{PL: "Dowód."}, name("Pismo.")}, Quota: 20, LongestWait: 30,
-			Hours: calendar.Week{time.Monday: {From: 540, To: 720}}, Overnight: true, Keywords: plan.Names{PL: "pytanie", EN: "question, help", UK: "питання"}}},
+			Hours: calendar.Week{time.Monday: {From: 540, To: 720}}, Overnight: true, Resting: true, Keywords: plan.Names{PL: "pytanie", EN: "question, help", UK: "питання"}}},
 		Halls: []plan.Hall{{ID: "one", Site: "east", Name: name("Jeden"),
 			QuietHours: calendar.Span{From: 360, To: 1320}, QuietOutside: true}, {ID: "two", Site: "west", Name: name("Dwa"),
 			Announce: plan.SpokenTwice, Volume: 60, QuietHours: calendar.Span{From: 720, To: 780}, QuietOutside: true}},

@@ -51,7 +51,7 @@ func Changed(s *queue.State, now queue.Moment, zone *time.Location, selected fun
 func commonBreak(s *queue.State, zone *time.Location, selected func(plan.DepartmentID) bool) calendar.Break {
 	var spans []calendar.Span
 	for _, service := range s.Plan.Services {
-		if selected(service.Department) && s.Served(service.ID) {
+		if selected(service.Department) && s.Listed(service) {
 			spans = append(spans, s.Day.Of(service.ID).Span(zone))
 		}
 	}
@@ -133,7 +133,7 @@ func (t Today) ClosedAt(now time.Time, zone *time.Location) string {
 func Tickets(s *queue.State, now queue.Moment, selected func(plan.DepartmentID) bool) (opens, closes queue.Moment, changed bool) {
 	changed = !s.Day.ByPlan
 	for _, service := range s.Plan.Services {
-		if !selected(service.Department) || !s.Served(service.ID) {
+		if !selected(service.Department) || !s.Listed(service) {
 			continue
 		}
 		from, to := s.HoursOf(service.ID)

@@ -36,7 +36,7 @@ func (c Calendar) WithState(s *office.State, now queue.Moment) Calendar {
 }
 
 func sameState(a, b booking.Booking) bool {
-	return a.ID == b.ID && a.At == b.At && a.Phase == b.Phase && a.Until == b.Until && a.People == b.People &&
+	return a.ID == b.ID && a.At == b.At && a.Phase == b.Phase && a.Until == b.Until && a.People == b.People && slices.Equal(a.Needs, b.Needs) &&
 		a.Trouble == b.Trouble && a.Lost == b.Lost && a.Suspect == b.Suspect && a.Withdrawn == b.Withdrawn && a.Interpreter == b.Interpreter
 }
 
@@ -130,6 +130,9 @@ func (c Calendar) Flooded(now queue.Moment) (list []booking.Booking) {
 	}
 	return list
 }
+
+// ByCode returns the appointment that has a code.
+func (c Calendar) ByCode(code string) (booking.Booking, bool) { return c.bookings.ByCode(code) }
 
 // On returns a day's appointments, without the places that are only held for somebody.
 func (c Calendar) On(d calendar.Date) []booking.Booking {

@@ -37,6 +37,9 @@ type Model struct {
 	failure  phrase.Text                    // why the last question brought no contacts
 }
 
+// Selecting returns a model in which a booking is selected.
+func Selecting(id booking.ID) Model { return Model{chosen: id} }
+
 // TableID is the ID of a list's table.
 const TableID = "displaced"
 

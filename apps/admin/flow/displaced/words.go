@@ -11,7 +11,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -37,20 +36,14 @@ func (c Calendar) Briefly(at queue.Moment) string {
 
 // Matter names an appointment's service, after the number of its people if they are several.
 func (c Calendar) Matter(b booking.Booking, lang string) string {
+	name := b.ServiceName(&c.queue).In(lang)
+	if name == "" {
+		name = i18n.Say(lang, phrase.T("offered.removed"))
+	}
 	if b.People > 1 {
-		return i18n.Say(lang, phrase.Plural("common.people", b.People)) + " · " + c.service(b.Service, lang)
+		return i18n.Say(lang, phrase.Plural("common.people", b.People)) + " · " + name
 	}
-	return c.service(b.Service, lang)
-}
-
-// service names a service, also one that the last change has removed.
-func (c Calendar) service(id plan.ServiceID, lang string) string {
-	for _, p := range []*plan.Plan{&c.queue.Plan, &c.queue.Previous} {
-		if s, known := p.Service(id); known {
-			return s.Name.In(lang)
-		}
-	}
-	return string(id)
+	return name
 }
 
 func code(b booking.Booking) phrase.Text {

@@ -190,6 +190,9 @@ func (m Model) serviceCell(status departmentStatus, id plan.ServiceID) page.Cell
 // issuingText describes whether a service is issuing tickets, and reports whether that calls for a
 // warning.
 func (m Model) issuingText(id plan.ServiceID) (phrase.Text, bool) {
+	if m.office.Queue.Plan.Rests(id) {
+		return phrase.T("offered.resting"), false
+	}
 	if stop, stopped := m.office.Queue.Stopped(id, m.now); stopped {
 		if stop.Until > 0 {
 			return phrase.T("now.stopped_until", "Time", m.clock(stop.Until)), true

@@ -135,6 +135,9 @@ func (m Model) addService(status *departmentStatus, service *plan.Service) {
 			status.breakEnds = min(cmp.Or(status.breakEnds, b.To), b.To)
 		}
 	}
+	if service.Resting {
+		return
+	}
 	status.issuance.add(m.waits.offers[service.ID])
 	if !m.waits.isOffered(service.ID) {
 		return

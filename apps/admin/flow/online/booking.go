@@ -20,7 +20,7 @@ func (m Model) bookable() (all []plan.ServiceID) {
 	seen := map[plan.ServiceID]bool{}
 	for _, o := range m.plan.Appointments {
 		for _, id := range o.Services {
-			if !seen[id] && o.Online != plan.None {
+			if !seen[id] && o.Online != plan.None && !m.plan.Rests(id) {
 				all, seen[id] = append(all, id), true
 			}
 		}

@@ -37,7 +37,7 @@ func (pb *pageBuilder) closingNote(p *plan.Plan, absences ...plan.Absence) bool 
 		desk, _ := p.Desk(a.Desk)
 		department, _ := p.Department(desk.Department)
 		for _, service := range p.Services {
-			if !desk.Offers(service.ID) && !department.MayHelp(service.Department) {
+			if service.Resting || !desk.Offers(service.ID) && !department.MayHelp(service.Department) {
 				continue
 			}
 			for _, days := range closedPeriods(p, service.ID, a, pb.today()) {

@@ -57,7 +57,7 @@ func (c calendarPage) scopeHours(p *plan.Plan, d calendar.Date) calendar.Span {
 }
 
 func (c calendarPage) serviceHours(p *plan.Plan, s plan.Service, d calendar.Date) calendar.Span {
-	if !p.Served(s.ID) || c.level >= queue.QuietLevel && queue.AbsentOn(p, s.ID, d) {
+	if s.Resting || !p.Served(s.ID) || c.level >= queue.QuietLevel && queue.AbsentOn(p, s.ID, d) {
 		return calendar.Span{}
 	}
 	return queue.PlannedSpan(p, s, d)
@@ -69,6 +69,10 @@ func (c calendarPage) dayLines(p *plan.Plan, d calendar.Date) (lines []page.Cell
 		if !t.Empty() {
 			lines = append(lines, page.Cell{Text: phrase.Words(say(c.lang, t)), Tone: tone})
 		}
+	}
+	if p.Rests(c.scope.service) {
+		add(page.Dim, phrase.T("offered.resting"))
+		return lines
 	}
 	building := p.HoursOf(c.shownSite(p))
 	day, open, week, tone := building.Hours(d), c.scopeHours(p, d), building.Week, page.Plain
@@ -118,7 +122,7 @@ func (c calendarPage) closedServices(p *plan.Plan, d calendar.Date) (names []str
 	}
 	for _, s := range p.Services {
 		site := siteOfDepartment(p, s.Department)
-		if c.scope.hasSite(site) && !c.serviceHours(p, s, d).Valid() && p.Served(s.ID) && p.HoursOf(site).Hours(d).Open && p.UsualWeek(s.ID)[d.Weekday()].Valid() {
+		if !s.Resting && c.scope.hasSite(site) && !c.serviceHours(p, s, d).Valid() && p.Served(s.ID) && p.HoursOf(site).Hours(d).Open && p.UsualWeek(s.ID)[d.Weekday()].Valid() {
 			names = append(names, s.Name.In(c.lang))
 		}
 	}

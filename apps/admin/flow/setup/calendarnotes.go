@@ -94,7 +94,7 @@ func (v view) heldToOwnHours(e exceptions.Exception) (names []string) {
 	for _, s := range p.Services {
 		site := siteOfDepartment(p, s.Department)
 		getsLess := func(d calendar.Date) bool { return exceeds(p.HoursOf(site).Hours(d).Hours, queue.PlannedSpan(p, s, d)) }
-		if s.Hours != (calendar.Week{}) && e.Includes(site) && slices.ContainsFunc(days, getsLess) {
+		if !s.Resting && s.Hours != (calendar.Week{}) && e.Includes(site) && slices.ContainsFunc(days, getsLess) {
 			names = append(names, s.Name.In(v.lang))
 		}
 	}

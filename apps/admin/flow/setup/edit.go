@@ -10,17 +10,22 @@ import (
 	"okienko/office/plan"
 )
 
-// write takes the new text of a field.
-func (m *Model) write(f field, text string) {
+// editField changes the draft through a field. If that moves others, its last change is taken back first.
+func (m *Model) editField(f field, change func(*plan.Plan)) {
 	if m.untyped.field == f.id {
 		m.draft = *m.untyped.draft
 	}
 	before := m.draft
-	var isValid bool
-	m.editDraft(func(p *plan.Plan) { isValid = f.set(p, text, m.today()) })
+	m.editDraft(change)
 	if f.movesOthers {
 		m.untyped = untypedDraft{f.id, &before}
 	}
+}
+
+// write takes the new text of a field.
+func (m *Model) write(f field, text string) {
+	var isValid bool
+	m.editField(f, func(p *plan.Plan) { isValid = f.set(p, text, m.today()) })
 	if strings.HasSuffix(f.id, ".bring."+m.draft.Lang()) {
 		s := m.draft.Services[m.trail[0].i]
 		applied, _ := m.base.Service(s.ID)
@@ -43,7 +48,7 @@ func (m *Model) choose(f field, id string) {
 	if f.label == "language" {
 		m.langTab = 0
 	}
-	m.editDraft(func(p *plan.Plan) { f.choose(p, id) })
+	m.editField(f, func(p *plan.Plan) { f.choose(p, id) })
 	m.remapTyped(&was)
 }
 

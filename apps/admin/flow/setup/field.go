@@ -39,7 +39,7 @@ type field struct {
 	set           setter                    // stores valid text
 	parseErrorKey string                    // catalogue key of the error for invalid text
 
-	movesOthers bool // set also changes other items, which a half-typed text must not do
+	movesOthers bool // it also changes other items, which a half-typed text or a corrected choice must not do
 
 	defaultText func(p *plan.Plan) string // the default, shown while the field is empty
 
@@ -75,6 +75,7 @@ type option struct {
 	text        phrase.Text // in place of the name
 	detail      plan.Names
 	description phrase.Text // in place of the detail
+	minLevel    int         // the feature level from which it is offered
 }
 
 func (o option) label(lang string) phrase.Text {

@@ -69,6 +69,9 @@ func (pb *pageBuilder) formField(fields []field, k int, fault phrase.Text) {
 		main := fields[k-slices.Index(languages, f.lang)+slices.Index(languages, pb.officeLang())]
 		pb.languageTabs(b, main.get(&pb.draft))
 	}
+	if f.label == offeredField && pb.untyped.field == f.id {
+		pb.madeRoomNotes(indexIn(f.id, "services"))
+	}
 	if f.label == "sun" {
 		pb.weekFoot(func() { pb.copyMonday(fields) })
 	}
@@ -86,7 +89,8 @@ func (pb *pageBuilder) control(f field) (b *page.Block) {
 	case checkField:
 		b = pb.Check(f.id, f.title().Key, f.chosen(&pb.draft)[0] == yesID(true), func(on bool) { pb.choose(f, yesID(on)) })
 	default:
-		b = pb.dropDown(f.id, f.title(), f.options(&pb.draft), f.chosen(&pb.draft), func(id string) { pb.choose(f, id) })
+		options := slices.DeleteFunc(slices.Clone(f.options(&pb.draft)), func(o option) bool { return pb.level < o.minLevel })
+		b = pb.dropDown(f.id, f.title(), options, f.chosen(&pb.draft), func(id string) { pb.choose(f, id) })
 		b.Ticks, b.Empty = f.kind == multiSelectField, phrase.T(cmp.Or(f.emptyKey, "setup.none_chosen"))
 	}
 	b.Half, b.Hint = f.half, phrase.T(f.hintKey)

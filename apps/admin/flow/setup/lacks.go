@@ -49,7 +49,7 @@ func lacksIn(p *plan.Plan) (all []lack) {
 		if len(p.People) > 0 && !slices.ContainsFunc(p.People, func(one plan.Person) bool { return one.MayServe(s.ID) }) {
 			add(itemPath("services", i), string(s.ID), "person", false) // a person outside the plan might serve it
 		}
-		if !tiled[s.ID] {
+		if !tiled[s.ID] && !s.Resting {
 			add(itemPath("services", i), string(s.ID), "tile", true)
 		}
 	}

@@ -23,7 +23,11 @@ func menuList(path string, at tilesAt) list {
 			e := *entry(p, i)
 			if e.Service != "" {
 				s, _ := p.Service(e.Service)
-				return page.Row{Letter: s.Series, Text: nameOrPlaceholder("tile", s.Name.In(lang))}
+				row := page.Row{Letter: s.Series, Text: nameOrPlaceholder("tile", s.Name.In(lang))}
+				if s.Resting {
+					row.Detail = phrase.T("offered.resting")
+				}
+				return row
 			}
 			return page.Row{Glyph: "document", Text: nameOrPlaceholder("group", e.Name.In(lang)), Detail: phrase.Plural("setup.tiles", len(e.Entries))}
 		},
@@ -46,7 +50,8 @@ func menuList(path string, at tilesAt) list {
 		nested: func(name string, i int) (list, bool) {
 			return menuList(itemPath(path, i)+".entries", func(p *plan.Plan) *[]plan.Entry { return &entry(p, i).Entries }), name == "entries"
 		},
-		preview: func(v view, _ int) []page.Block { return []page.Block{v.tiles(*at(v.plan))} },
+		preview: func(v view, _ int) []page.Block { return []page.Block{v.tiles(v.plan.WithoutResting(*at(v.plan)))} },
+		notes:   func(pb *pageBuilder, _ int) { pb.SmallPrint(phrase.T("offered.how_to_move")) },
 	}, at, newTile)
 }
 

@@ -51,7 +51,7 @@ func rulesList() list {
 				orNone("absent_pause_slow", func(r *plan.Rules) *int { return &r.AbsentPauseSlow })
 				orNone("undo_seconds", func(r *plan.Rules) *int { return &r.UndoSeconds })
 			case "close":
-				orNone("grace_minutes", func(r *plan.Rules) *int { return &r.GraceMinutes })
+				orNone("grace_minutes", func(r *plan.Rules) *int { return &r.GraceMinutes }).hintKey = "setup.grace_hint"
 			case "phone":
 				f.check("phone_tickets", func(p *plan.Plan) *bool { return &p.Rules.PhoneTickets })
 			case "names":

@@ -26,12 +26,15 @@ func servicesList() list {
 			department := f.selectOne("department", departmentOptions, func(p *plan.Plan) *string { return (*string)(&at(p, i).Department) })
 			department.half = true
 			department.choose = func(p *plan.Plan, id string) {
+				where := whereOffered(p, i)
 				edit.MoveService(p, at(p, i).ID, plan.DepartmentID(id))
+				setOffered(p, i, where)
 				if edit.IsNew(string(at(p, i).ID)) {
 					edit.OfferLikeDepartment(p, at(p, i).ID)
 				}
 			}
 			f.number("minutes", func(p *plan.Plan) *int { return &at(p, i).Minutes })
+			f.offered(p, i)
 			f.selectDesks("served_at", func(p *plan.Plan, d *plan.Desk) bool { return d.Offers(at(p, i).ID) }, func(p *plan.Plan, desk int, on bool) {
 				if id := at(p, i).ID; on {
 					edit.Serve(p, desk, id)
@@ -75,6 +78,9 @@ func servicesList() list {
 		remove: func(p *plan.Plan, i int) { edit.RemoveService(p, p.Services[i].ID) },
 		preview: func(v view, i int) []page.Block {
 			s := v.plan.Services[i]
+			if s.Resting {
+				return nil
+			}
 			tile := []page.Block{v.tiles([]plan.Entry{{Service: s.ID}})}
 			if !v.m.isUnfolded {
 				return tile
@@ -102,6 +108,9 @@ func serviceCells(v view) [][]page.Cell {
 	all := make([][]page.Cell, len(v.plan.Services))
 	for i, s := range v.plan.Services {
 		all[i] = []page.Cell{textCell(departmentName(v.plan, s.Department, v.lang)), numberCell(s.Minutes), desksCell(desks[s.ID])}
+		if s.Resting {
+			all[i][0] = page.Cell{Text: phrase.T("offered.resting"), Tone: page.Dim}
+		}
 	}
 	return all
 }

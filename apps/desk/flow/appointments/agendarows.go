@@ -8,6 +8,7 @@ import (
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/booking"
 	"okienko/office/queue"
@@ -55,7 +56,7 @@ func (m *Model) seatChoice(w part.Window, s booking.Seat, dated bool) viewmodel.
 	state := m.stateMark(w, s)
 	c := viewmodel.Choice{
 		ID: string(s.ID), Glyph: state.Glyph, Number: w.Clock(s.At), Detail: state.Text,
-		Text: phrase.Words(cmp.Or(w.ServiceName(s.Service).Words, string(s.Service))), End: phrase.Words(phrase.Code(s.Code)),
+		Text: phrase.Words(cmp.Or(s.ServiceName(w.Office).In(w.Lang), i18n.Say(w.Lang, phrase.T("offered.removed")))), End: phrase.Words(phrase.Code(s.Code)),
 	}
 	c.Text = withPeople(w, s.People, c.Text)
 	switch desk, planned := w.Office.Plan.Desk(s.Desk); {

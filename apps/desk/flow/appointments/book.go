@@ -72,7 +72,7 @@ func sampleBooking(w part.Window) (sample office.Command) {
 // book, this department's first.
 func bookableServices(w part.Window) []plan.Service {
 	return slices.DeleteFunc(w.MatchingServices(), func(s plan.Service) bool {
-		return len(w.Office.Plan.OffersOf(s.ID)) == 0 || w.CheckRight(booking.BookByStaff{Service: s.ID}) != nil
+		return !w.Office.Plan.TakesBookings(s.ID) || w.CheckRight(booking.BookByStaff{Service: s.ID}) != nil
 	})
 }
 

@@ -51,7 +51,7 @@ func (d diary) updated(s *office.State) diary {
 
 func sameBooking(a, b booking.Booking) bool {
 	return a.ID == b.ID && a.At == b.At && a.Service == b.Service && a.Phase == b.Phase && a.Contact.Key == b.Contact.Key && a.Lost == b.Lost &&
-		slices.Equal(a.Needs, b.Needs) && a.Withdrawn == b.Withdrawn && a.Interpreter == b.Interpreter && a.People == b.People
+		slices.Equal(a.Needs, b.Needs) && a.Withdrawn == b.Withdrawn && a.Interpreter == b.Interpreter && a.People == b.People && a.Retired == b.Retired
 }
 
 func (m *Model) today(w part.Window) calendar.Date { return m.diary.Zone.Date(w.Now) }

@@ -1,6 +1,7 @@
 package entrance
 
 import (
+	"cmp"
 	"strconv"
 
 	"okienko/apps/desk/flow/action"
@@ -99,7 +100,7 @@ func (m *Model) fillStaff(w part.Window, f *viewmodel.Form) {
 		return
 	}
 	who, _ := w.Auth.Who()
-	f.Who = phrase.Words(who.Name)
+	f.Who = phrase.Words(cmp.Or(who.Name, w.Seat.Clerk)) // the clerk may have been removed from the plan
 	if w.Auth.NeedsPIN() && m.form.signedIn == "" {
 		f.PIN = viewmodel.PIN{Label: w.Auth.Label(), Typed: w.Auth.Digits()}
 	}

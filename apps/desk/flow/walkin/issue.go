@@ -31,6 +31,8 @@ func serviceChoices(w part.Window) []viewmodel.Choice {
 		switch reopening := w.Reopening(s.ID); {
 		case offer.Refusal != nil:
 			c.Off, c.Detail = true, refusal.Text(offer.Refusal)
+		case s.Resting:
+			c.Detail, c.End = phrase.T("offered.resting"), aheadText(offer.Waiting)
 		case !reopening.Empty():
 			c.Detail, c.End = reopening, phrase.T("desk.nobody_there")
 		case w.Office.Refuses(s.ID, w.Now) != nil:

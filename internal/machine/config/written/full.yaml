@@ -66,6 +66,7 @@ services:
     hours:
       mon: 09:00-12:00
     overnight: true
+    resting: true
     keywords: {pl: pytanie, en: 'question, help', uk: питання}
 
 # Where people wait and see the calls.

@@ -51,6 +51,7 @@ services:
     longest_wait: 30
     hours: {mon: 09:00-12:00}
     overnight: TRUE
+    resting: true
     keywords: {pl: pytanie, en: "question, help", uk: питання}
 halls:
   one: {site: east, name: {pl: Jeden, en: Jeden en, uk: Jeden uk}, quiet_hours: 22:00-06:00}

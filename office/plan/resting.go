@@ -1,0 +1,28 @@
+package plan
+
+// RestLevel is the feature level at which a service can rest, the appointments of a removed service keep its name,
+// and removing a person ends their shift.
+const RestLevel = 16
+
+// Rests reports whether a service is not offered now.
+func (p *Plan) Rests(id ServiceID) bool {
+	service, _ := p.Service(id)
+	return service.Resting
+}
+
+// TakesBookings reports whether new appointments can be made for a service.
+func (p *Plan) TakesBookings(id ServiceID) bool { return !p.Rests(id) && len(p.OffersOf(id)) > 0 }
+
+// WithoutResting returns a menu as residents see it.
+func (p *Plan) WithoutResting(menu []Entry) []Entry {
+	resting := make(map[ServiceID]bool)
+	for i := range p.Services {
+		if p.Services[i].Resting {
+			resting[p.Services[i].ID] = true
+		}
+	}
+	if len(resting) == 0 {
+		return menu
+	}
+	return menuWith(menu, func(id ServiceID) bool { return !resting[id] })
+}
