@@ -47,10 +47,10 @@ func (b Before) Compare(o Office, c namedCommand, at queue.Moment) []queue.Trace
 	}
 	switch c := c.(type) {
 	case queue.AdoptPlan:
-		comparePlans(b.plan, o.Queue.Plan, add)
+		comparePlans(b.plan, o.Queue.Plan, o.Queue.AtLevel(byDateLevel), add)
 	case people.SetPINWithKey: // it may appoint a manager, by the recovery key and not as the signed-in person
 		entry.Person = ""
-		comparePlans(b.plan, o.Queue.Plan, add)
+		comparePlans(b.plan, o.Queue.Plan, o.Queue.AtLevel(byDateLevel), add)
 	case machines.InviteMachine: // sent by a member on behalf of a window's user
 		entry.Machine, entry.Person = string(c.Invitation.By), c.Invitation.Person
 	case machines.AdmitMachine: // sent by a member, for whoever made the invitation

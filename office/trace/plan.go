@@ -15,7 +15,7 @@ const maxPlanChanges = 300
 
 // comparePlans calls add for each difference between two plans, such as
 // "plan/services/id-card/minutes" from "10" to "12". An office's first plan is a single entry.
-func comparePlans(before, after plan.Plan, add func(about, from, to string)) {
+func comparePlans(before, after plan.Plan, byDate bool, add func(about, from, to string)) {
 	if before.Revision == 0 {
 		add("plan", "", strconv.Itoa(after.Revision))
 		return
@@ -26,7 +26,12 @@ func comparePlans(before, after plan.Plan, add func(about, from, to string)) {
 			add(path, from, to)
 		}
 	}}
-	d.compare("plan", toJSONValues(before), toJSONValues(after))
+	a, b := toJSONValues(before), toJSONValues(after)
+	if byDate {
+		nameByDate(a)
+		nameByDate(b)
+	}
+	d.compare("plan", a, b)
 	if n > maxPlanChanges {
 		add("plan", strconv.Itoa(before.Revision), fmt.Sprintf("%d (+%d)", after.Revision, n-maxPlanChanges))
 	}
@@ -48,6 +53,26 @@ func toJSONValues(p plan.Plan) any {
 		return err.Error() // the rules refuse a plan that cannot be encoded
 	}
 	return v
+}
+
+// nameByDate gives an ID to the days off, special days and absences within a value. Otherwise each of their lists is one
+// value, which may be cut short before the day that changed.
+func nameByDate(v any) {
+	switch v := v.(type) {
+	case []any:
+		for _, element := range v {
+			nameByDate(element)
+		}
+	case map[string]any:
+		for _, key := range []string{"sites", "units", "hours", "Closures", "Special", "absences"} {
+			nameByDate(v[key])
+		}
+		if date, isDay := v["Date"].(string); isDay {
+			v["id"] = date
+		} else if from, isAbsence := v["from"].(string); isAbsence {
+			v["id"] = fmt.Sprint(from, " ", v["desk"])
+		}
+	}
 }
 
 // differ walks two values side by side.

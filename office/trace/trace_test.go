@@ -17,7 +17,7 @@ import (
 // planChanges lists the differences between two plans.
 func planChanges(before, after plan.Plan) []string {
 	var said []string
-	comparePlans(before, after, func(about, from, to string) { said = append(said, fmt.Sprintf("%s: %q to %q", about, from, to)) })
+	comparePlans(before, after, false, func(about, from, to string) { said = append(said, fmt.Sprintf("%s: %q to %q", about, from, to)) })
 	return said
 }
 

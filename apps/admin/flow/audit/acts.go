@@ -73,14 +73,16 @@ func (m Model) describe(entries []queue.Traced) act {
 	if main := slices.DeleteFunc(slices.Clone(entries), isBookkeeping); len(main) > 0 {
 		entries = main
 	}
-	e := entries[0]
+	done, effects := splitEffects(entries)
+	what, about := m.headline(done)
+	e := done[0]
 	a := act{first: e}
 	author := page.Cell{Text: m.authorText(e)}
 	if e.Person == "" {
 		author.Tone = page.Dim
 	}
-	words := []string{m.moment(e.At), m.say(actionText(e)), m.say(author.Text), m.say(m.placeText(e))}
-	for _, e := range entries {
+	words := []string{m.moment(e.At), m.say(actionText(e)), m.say(what), about, m.say(author.Text), m.say(m.placeText(e))}
+	for _, e := range slices.Concat(done, effects) {
 		c := change{subject: m.subjectOf(e), from: m.say(m.valueText(e, e.From)), to: m.say(m.valueText(e, e.To)), isNew: e.From == ""}
 		if !slices.Contains(a.changes, c) { // several entries may read alike
 			a.changes, words = append(a.changes, c), append(words, c.thing, c.field, c.from, c.to)
@@ -88,7 +90,7 @@ func (m Model) describe(entries []queue.Traced) act {
 	}
 	a.text = textmatch.Fold(strings.Join(words, " "))
 	a.row = page.Row{Text: phrase.Words(m.moment(e.At)), Order: int64(e.At), Cells: []page.Cell{
-		{Text: actionText(e)}, {Text: phrase.Words(summary(a.changes))}, author,
+		{Text: what}, {Text: phrase.Words(about)}, author,
 	}}
 	return a
 }
@@ -97,9 +99,9 @@ func (m Model) describe(entries []queue.Traced) act {
 const maxNamed = 8
 
 // summary names the field that an act changed, or else each thing once.
-func summary(changes []change) string {
+func summary(changes []subject) string {
 	if len(changes) == 1 {
-		return changes[0].subject.String()
+		return changes[0].String()
 	}
 	var things []string
 	for _, c := range changes {

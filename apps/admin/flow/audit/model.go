@@ -61,7 +61,7 @@ type Model struct {
 	nav      nav.State[string, access]
 
 	days         [2]string // first and last day, as typed
-	hasTypedDays bool      // the user has typed one; until then both are today
+	hasTypedDays bool      // the user has typed one; until then typedDays chooses them
 	words        string    // they narrow the rows, unless they are a ticket's number
 	person       plan.PersonID
 	desk         plan.DeskID
@@ -171,11 +171,19 @@ func (m Model) ForReader(who plan.PersonID, forbids refusal.Check) Model {
 
 func (m Model) today() calendar.Date { return calendar.DateOf(m.now.Time(), m.zone) }
 
+// openingDays is how many days the history opens on, since most days have no change.
+const openingDays = 30
+
+// typedDays returns the texts of the first and the last day. Tickets' numbers repeat daily, so one means today's.
 func (m Model) typedDays() [2]string {
 	if m.hasTypedDays {
 		return m.days
 	}
-	return [2]string{calendartext.Date(m.today()), calendartext.Date(m.today())}
+	first := m.today()
+	if !m.complaint.isShown && m.typedTicket() == "" {
+		first = first.AddDays(1 - openingDays)
+	}
+	return [2]string{calendartext.Date(first), calendartext.Date(m.today())}
 }
 
 // typedFilter returns the filter entered in the form, or the ID of an invalid field.

@@ -88,7 +88,7 @@ func (pb *pageBuilder) filters(search func()) {
 	pb.Select("kind", "trace.field_kind", anyOr(&pb.kind, search, pb.kindText, append([]trace.Kind{allKinds}, trace.Kinds()...))).Half = true
 }
 
-// wordsField stands in for a table's own filter, which could neither search the values nor keep the details in step.
+// wordsField stands in for a table's own filter, which could not search the values.
 func (pb *pageBuilder) wordsField() {
 	pb.Field(wordsID, phrase.T("trace.field_words"), pb.words, builder.Setter(&pb.words)).Half = true
 	find := pb.Button("find", phrase.T("trace.field_words"), func() { pb.findCount++ })

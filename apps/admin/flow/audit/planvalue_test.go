@@ -21,16 +21,16 @@ func TestValuesOfThePlanAreToldInWords(t *testing.T) {
 		{"plan/hours/Closures", `[{"Date":"2026-12-24","Reason":"Wigilia"},{"Date":"2026-12-31","Reason":""}]`, "Hours, Days off", "24.12.2026; Wigilia, 31.12.2026"},
 		{"plan/desks/d1/services", `["tax","gone"]`, "Desk 1, Services", "Podatek, “gone” (no longer exists)"},
 		{"plan/services/new", `{"department":"tax","hours":["-","08:00-12:00"],"id":"new","minutes":12,"name":{"en":"New {matter}","pl":"Nowa","uk":""},"overnight":true,"series":"A"}`,
-			"Services, “new” (no longer exists)", "Department: Podatki; Monday 8:00–12:00; Minutes per visit: 12; New {matter}; Nowa; Keep the queue for the next day: Yes; Ticket numbers: A"},
-		{"plan/services/new", `{"department":"tax","name":{"en":"New mat…`, "Services, “new” (no longer exists)", "Department: Podatki…"},
-		{"plan/services/tax/name/pl", `["true", true]`, "Services, Podatek, name, in Polish", `["true", true]`},
-		{"plan/people/anna/name", `{"x"}`, "People, Anna, name", `{"x"}`},
-		{"plan/people/anna/grants", `[{"departments":["tax"],"role":"clerk"}]`, "People, Anna, Roles", "Departments: Podatki; Clerk"},
+			"Service: “new” (no longer exists)", "Department: Podatki; Monday 8:00–12:00; Minutes per visit: 12; New {matter}; Nowa; Keep the queue for the next day: Yes; Ticket numbers: A"},
+		{"plan/services/new", `{"department":"tax","name":{"en":"New mat…`, "Service: “new” (no longer exists)", "Department: Podatki…"},
+		{"plan/services/tax/name/pl", `["true", true]`, "Service: Podatek, name, in Polish", `["true", true]`},
+		{"plan/people/anna/name", `{"x"}`, "Anna, name", `{"x"}`},
+		{"plan/people/anna/grants", `[{"departments":["tax"],"role":"clerk"}]`, "Anna, Roles", "Departments: Podatki; Clerk"},
 		{"plan/rules/undo_seconds", "-1", "Queue rules, Seconds to undo an action", "0"},
 		{"plan/absences", `[{"desk":"d1","from":"2026-12-28","to":"2026-12-30"}]`, "Absences of desks", "Desk: Desk 1; from: 28.12.2026; to: 30.12.2026"},
 		{"plan/rules/order", "strict", "Queue rules, Calling order", "Priority first"},
 		{"plan/services", "tax, gone", "Services", "Podatek, “gone” (no longer exists)"},
-		{"plan/departments/tax/room", "012", "Departments, Podatki, Room", "012"},
+		{"plan/departments/tax/room", "012", "Department: Podatki, Room", "012"},
 	} {
 		e := queue.Traced{What: "adopt_plan", About: c.about, To: c.logged}
 		if about, got := m.say(m.subjectText(e)), m.say(m.valueText(e, e.To)); got != c.want || about != c.about2 {

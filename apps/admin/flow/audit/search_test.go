@@ -50,14 +50,18 @@ func (m *Model) lists(t *testing.T, rows int, under string) {
 
 func some(n int) Found { return Found{Entries: make([]queue.Traced, n), Found: n} }
 
-func TestItOpensOnToday(t *testing.T) {
+func TestItOpensOnThirtyDays(t *testing.T) {
 	m := knowing()
 	q := m.tell(section.Open{}).(Search).Question
-	if q.From.Time() != time.Date(2026, 11, 23, 23, 0, 0, 0, time.UTC) || q.To.Since(q.From) != 24*time.Hour {
+	if q.From.Time() != time.Date(2026, 10, 25, 23, 0, 0, 0, time.UTC) || q.To.Since(q.From) != 30*24*time.Hour {
 		t.Errorf("from %v to %v", q.From.Time(), q.To.Time())
 	}
 	if again := m.tell(page.Left{ID: toID}); again != nil {
 		t.Errorf("passing through a field asks for %v, want no search", again)
+	}
+	q = m.tell(page.Typed{ID: wordsID, Text: "a12"}, page.Pressed{ID: "next"}).(Search).Question
+	if q.To.Since(q.From) != 24*time.Hour {
+		t.Errorf("a ticket is looked for from %v, want only today", q.From.Time())
 	}
 }
 

@@ -182,15 +182,22 @@ func (m Model) planSubject(path string) subject {
 		return subject{thing: m.say(phrase.T("trace.about.plan"))}
 	}
 	words := strings.Split(path, "/")
+	if item, isDated := datedItemAt(words); isDated {
+		return m.datedSubject(item)
+	}
 	texts, thingEnds := []string{m.say(partText(words[0]))}, 1
 	list := listOfField[words[0]]
 	for i, word := range words[1:] {
 		switch {
 		case list != "":
 			texts, list = append(texts, m.nameOf(list, word)), ""
-			if i == 0 && words[0] == "desks" { // a desk's name says what it is
+			switch kind := itemKinds[words[0]]; {
+			case i > 0:
+			case words[0] == "desks", words[0] == "people": // the name says what it is
 				texts = texts[1:]
-			} else if i == 0 {
+			case kind != "":
+				texts = []string{m.say(phrase.T("setup.thing."+kind, "Name", texts[1]))}
+			default:
 				thingEnds = 2
 			}
 		case i == 0 && words[0] == "rules":

@@ -79,7 +79,7 @@ func TestEntriesAreToldInPlainWords(t *testing.T) {
 		{queue.Traced{What: "rename_machine", About: "machine/pc1/name", Person: "zofia", From: "a", To: "b"},
 			"A computer was renamed|Pokój 12, name|Zofia||a|b"},
 		{queue.Traced{What: "adopt_plan", About: "plan/services/tax/name/en", Person: "zofia", From: "yes", To: "Permit to open a shop of your own"},
-			"The settings were changed|Services, Podatek, name, in English|Zofia||yes|Permit to open a shop of your own"},
+			"The settings were changed|Service: Podatek, name, in English|Zofia||yes|Permit to open a shop of your own"},
 		{queue.Traced{What: "show_message", About: "hall/h1/message", Person: "zofia", From: "closed", To: "break at 2026-11-23T07:00:00Z yes 2026-11-23T13:00:00Z"},
 			"A message in the hall|“h1” (no longer exists)|Zofia||closed|break at 2026-11-23T07:00:00Z yes (until 14:00)"},
 		{queue.Traced{What: "stop_service", About: "service/tax/stopped", Person: "zofia", To: "yes the printer is closed 2026-11-23T13:00:00Z"},

@@ -1,0 +1,153 @@
+package audit
+
+import (
+	"cmp"
+	"encoding/json"
+	"math"
+	"slices"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// The trail has every value that a new plan changed, in alphabetical order. This file tells what the person did from
+// what only followed, and words it as the review of changes does.
+
+// itemKinds maps the lists of a plan to what the review calls their items, after "setup.thing.".
+var itemKinds = map[string]string{
+	"sites": "site", "units": "unit", "departments": "department", "services": "service", "series": "series", "halls": "hall",
+	"kiosks": "kiosk_place", "roles": "role", "appointments": "offer", "park_reasons": "park_reason", "break_reasons": "break_reason",
+}
+
+// leadingLists are the lists of a plan to whose items others refer. Each comes before those that refer to it.
+var leadingLists = []string{"sites", "units", "departments", "services", "halls", "desks", "roles"}
+
+// planPath returns the path in the plan that an entry is about, or nil.
+func planPath(e queue.Traced) []string {
+	if path, is := strings.CutPrefix(e.About, "plan/"); is {
+		return strings.Split(path, "/")
+	}
+	return nil
+}
+
+// isWholeItem reports whether an entry adds an item to a list of the plan, or removes one.
+func isWholeItem(e queue.Traced) bool {
+	path := planPath(e)
+	if item, isDated := datedItemAt(path); isDated {
+		return item.field == ""
+	}
+	return len(path) == 2 && path[0] != "menu" && listOfField[path[0]] != "" && (e.From == "" || e.To == "")
+}
+
+// precedence orders the entries of an act: whole items, then fields, then tiles, then pruned dates.
+func precedence(e queue.Traced) int {
+	switch path := planPath(e); {
+	case isPruning(e):
+		return math.MaxInt
+	case isWholeItem(e) && len(path) == 2 && slices.Contains(leadingLists, path[0]):
+		return slices.Index(leadingLists, path[0]) - len(leadingLists)
+	case isWholeItem(e):
+		return 0
+	case path == nil || path[0] != "menu":
+		return 1
+	default:
+		return 1 + len(path)
+	}
+}
+
+// splitEffects divides the entries of an act into what was done and what followed from it.
+func splitEffects(entries []queue.Traced) (done, effects []queue.Traced) {
+	entries = slices.SortedStableFunc(slices.Values(entries), func(a, b queue.Traced) int { return cmp.Compare(precedence(a), precedence(b)) })
+	var causes []queue.Traced
+	placesTile := slices.ContainsFunc(entries, func(e queue.Traced) bool { return placedTile(e) != "" })
+	for _, e := range entries {
+		makesRoom := placesTile && strings.HasPrefix(e.About, "plan/menu") && placedTile(e) == ""
+		if makesRoom || isPruning(e) && len(done) > 0 || slices.ContainsFunc(causes, func(cause queue.Traced) bool { return followsFrom(e, cause) }) {
+			effects = append(effects, e)
+		} else {
+			done = append(done, e)
+		}
+		if precedence(e) < 0 {
+			causes = append(causes, e)
+		}
+	}
+	return done, effects
+}
+
+// followsFrom reports whether an entry gains or loses a reference to the item that cause adds or removes.
+func followsFrom(e, cause queue.Traced) bool {
+	item, path := planPath(cause), planPath(e)
+	if path == nil || path[0] == item[0] {
+		return false
+	}
+	quoted := `"` + item[1] + `"`
+	return item[0] == "services" && path[0] == "menu" || strings.Contains(e.From, quoted) != strings.Contains(e.To, quoted)
+}
+
+// placedTile returns the service whose tile an entry puts on a page, or "".
+func placedTile(e queue.Traced) plan.ServiceID {
+	var tile plan.Entry
+	if !strings.HasPrefix(e.About, "plan/menu/") || json.Unmarshal([]byte(e.To), &tile) != nil {
+		return ""
+	}
+	return tile.Service
+}
+
+// deed is a line of the review: a thing, and what became of it. A changed field has no outcome.
+type deed struct {
+	subject
+	outcome string
+}
+
+func (m Model) deedOf(e queue.Traced) deed {
+	about, path := m.subjectOf(e), planPath(e)
+	tile := placedTile(e)
+	if tile != "" {
+		about = m.planSubject("services/" + string(tile))
+	}
+	var outcome phrase.Text
+	switch isRest := len(path) == 3 && path[0] == "services" && path[2] == "resting"; {
+	case isWholeItem(e) && e.To == "":
+		outcome = phrase.T("setup.change_removed")
+	case isWholeItem(e):
+		outcome = phrase.T("setup.change_added")
+	case isRest && e.To == "":
+		outcome = phrase.T("offered.again")
+	case isRest:
+		outcome = phrase.T("offered.resting")
+	case tile != "" && len(path) == 2:
+		outcome = phrase.T("setup.change_tile_first")
+	case tile != "":
+		groups := strings.Join(path[1:len(path)-2], "/")
+		outcome = phrase.T("setup.change_tile", "Place", strings.ReplaceAll(groups, "/entries/", " › "))
+	default:
+		return deed{subject: about}
+	}
+	return deed{subject{thing: about.thing}, m.say(outcome)}
+}
+
+// headline returns what an act's row says happened, and to what.
+func (m Model) headline(done []queue.Traced) (what phrase.Text, about string) {
+	var deeds []deed
+	for _, e := range done {
+		if d := m.deedOf(e); !slices.Contains(deeds, d) {
+			deeds = append(deeds, d)
+		}
+	}
+	what = actionText(done[0])
+	shared := deeds[0].outcome
+	if slices.ContainsFunc(deeds, func(d deed) bool { return d.outcome != shared }) {
+		shared = ""
+	} else if shared != "" {
+		what = phrase.Words(capitalised(shared))
+	}
+	subjects := make([]subject, len(deeds))
+	for i, d := range deeds {
+		if subjects[i] = d.subject; d.outcome != shared {
+			subjects[i].thing += " (" + d.outcome + ")"
+		}
+	}
+	return what, summary(subjects)
+}
