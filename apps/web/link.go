@@ -148,7 +148,7 @@ func (l *link) status() remote.Status {
 
 // statusOf names the end of an automatic certificate only while renewing it fails: a short one always ends soon.
 func statusOf(r remote.WebReport) remote.Status {
-	s := remote.Status{Program: program, CertificateEnds: r.Certificate.Ends, PortClosed: r.Problem.Some()}
+	s := remote.Status{Program: program, CertificateEnds: r.Certificate.Ends, PortClosed: r.Problem.Some(), StatementDate: r.Statement.Date()}
 	if o := r.Ordering; r.Serving.Automatic.Name != "" {
 		s.Ordering = fmt.Sprint(o.Held, o.Problem.Key, o.Next.Unix(), o.NoHTTP != "")
 		if o.Held && !o.Problem.Some() {

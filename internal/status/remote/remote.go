@@ -95,7 +95,8 @@ type Status struct {
 	// Of the web program.
 	CertificateEnds time.Time `json:"certificate_ends,omitzero"` // for HTTPS, unless it is renewed by itself
 	PortClosed      bool      `json:"port_closed,omitempty"`
-	Ordering        string    `json:"ordering,omitempty"` // changes with WebReport.Ordering
+	Ordering        string    `json:"ordering,omitempty"`       // changes with WebReport.Ordering
+	StatementDate   string    `json:"statement_date,omitempty"` // see Statement.Date
 
 	// Of a display.
 	Showing      string         `json:"showing,omitempty"` // the label of the item on the screen

@@ -26,6 +26,9 @@ type Statement struct {
 	EasyToRead   string `json:"easy_to_read,omitempty"`  // URL of the easy-to-read text
 }
 
+// Date returns the day on which the statement was last published or reviewed, or "".
+func (s Statement) Date() string { return max(s.Published, s.Reviewed) }
+
 // Serving is how visitors reach the web program: by its own HTTPS, or through reverse proxies.
 type Serving struct {
 	Listen  string         `json:"listen"` // host:port

@@ -61,7 +61,7 @@ func TestAStepIsDoneOnlyIfItsTestPasses(t *testing.T) {
 		{certificateStep, served, remote.Visit{HTTPS: remote.Problem{Key: remote.Untrusted}}, failing, "intermediate"},
 		{certificateStep, filed, ending(90), working, "overrides this window"},
 		{statementStep, fresh, ending(90), toDo, "23.11.2026"},
-		{statementStep, old, ending(90), failing, "over a year old"},
+		{statementStep, old, ending(90), failing, "due for its yearly review"},
 		{statementStep, served, remote.Visit{}, failing, "does not show it"},
 		{statementStep, filed, ending(90), working, "overrides this window"},
 	} {

@@ -35,5 +35,9 @@ func (m Model) Concerns(w section.Window) (all []section.Concern) {
 		}
 		add("https", severity, phrase.T("online.alarm_certificate", "Date", m.date(ends)), certificateStep)
 	}
+	if slices.ContainsFunc(m.running, func(s remote.Status) bool { return m.isReviewDue(s.StatementDate) }) {
+		add("statement", section.Risk, phrase.T("online.statement_old"), statementStep)
+		all[len(all)-1].Lasts = true
+	}
 	return all
 }

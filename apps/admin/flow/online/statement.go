@@ -4,6 +4,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"okienko/apps/admin/flow/builder"
@@ -53,7 +54,7 @@ func (m Model) statementVerdict() verdict {
 		return v
 	case slices.ContainsFunc(statementFields(&s), func(e statementField) bool { return e.isRequired && *e.value == "" }):
 		return toDo.because("online.statement_none")
-	case max(s.Published, s.Reviewed) < m.today().AddDays(-366).String():
+	case m.isReviewDue(s.Date()):
 		return failing.because("online.statement_old")
 	case !m.isReachable():
 		return m.waitingFor(addressStep)
@@ -61,6 +62,20 @@ func (m Model) statementVerdict() verdict {
 		return failing.because("online.statement_unseen")
 	}
 	return working.because("online.statement_works")
+}
+
+// isReviewDue reports whether a statement of some date needs its yearly review. Polish offices owe it by 31 March,
+// so they are told from the first of March.
+func (m Model) isReviewDue(date string) bool {
+	last, err := calendar.ParseDate(date)
+	switch today := m.today(); {
+	case err != nil:
+		return false
+	case m.plan.Abroad():
+		return last.Before(today.AddDays(-366))
+	default:
+		return !today.Before(calendar.Date{Year: last.Year + 1, Month: time.March, Day: 1})
+	}
 }
 
 // savedText returns what an entry's field holds at first.
