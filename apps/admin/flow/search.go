@@ -60,7 +60,7 @@ func (m Model) updateSearch(msg Msg) (Model, []Intent) {
 			m.search = m.newSearch("")
 		}
 	case page.Typed:
-		m.search = s.withTicket(m, msg.Text).narrowed(msg.Text)
+		m.search = s.withTicket(m, msg.Text).withAppointment(m, msg.Text).narrowed(msg.Text)
 	case page.Picked:
 		for _, i := range s.found {
 			if msg.Row == "" || msg.Row == strconv.Itoa(i) {

@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"slices"
+
 	"okienko/apps/admin/flow/appointments"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/ui/page"
@@ -18,4 +20,13 @@ func appointmentsTab() tab {
 		hits:  func(Model) []section.Hit { return appointments.Hits() },
 		badge: func(m Model, _ section.Entry) int { return m.appointments.Badge(m.window()) },
 	}
+}
+
+// withAppointment adds an appointment to what can be found, while text is its code.
+func (s searchState) withAppointment(m Model, text string) searchState {
+	s.all = slices.DeleteFunc(slices.Clone(s.all), func(f findable) bool { return f.Entry == section.Appointments && appointments.OfCode(f.Item) })
+	if hit, found := m.appointments.CodeHit(text, m.window()); found && m.offers(section.Appointments) {
+		s.all = append(s.all, findable{hit, text})
+	}
+	return s
 }

@@ -2,6 +2,7 @@ package appointments
 
 import (
 	"fmt"
+	"strings"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/displaced"
@@ -12,6 +13,7 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/queue"
 )
 
 // tableShare is the tables' part of the width.
@@ -82,6 +84,7 @@ func (pb *pageBuilder) addDay(l displaced.List) {
 		return statusCell(b, stranded[b.ID], isPast, b.At < pb.w.Now)
 	})
 	table.Filter = true
+	pb.addCodes(table, l.People)
 	pb.addDetails(table, empty, "", l)
 	pb.Page.Subtitle = phrase.Words(displaced.Day(pb.w.Lang, day))
 	pb.UseColumn(&pb.Page.Top)
@@ -148,6 +151,10 @@ func (pb *pageBuilder) addDetails(table *page.Block, empty, how string, l displa
 		facts = append(facts, page.Row{Text: phrase.T("appointments.status"), End: phrase.T("agenda.state.unconfirmed")})
 	case b.Code != "" && why.Empty(): // a code is enough to check in, so only those with the right see it
 		facts = append(facts, page.Row{Text: phrase.T("appointments.code"), End: phrase.Words(phrase.InThrees(b.Code))})
+	}
+	if len(b.Needs) > 0 && why.Empty() {
+		needs := builder.Map(b.Needs, func(n queue.Need) string { return i18n.Say(l.Lang, phrase.T("desk.need."+string(n))) })
+		facts = append(facts, page.Row{Text: phrase.T("visit.needs_short"), End: phrase.Words(strings.Join(needs, ", "))})
 	}
 	pb.UseRightColumn()
 	pb.Heading(phrase.Words(l.Matter(b, l.Lang)))

@@ -93,6 +93,8 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	case section.Open:
 		if m = m.WithoutContacts().withoutNotice(); slices.Contains(lists, msg.Item) {
 			m = m.withList(msg.Item)
+		} else if OfCode(msg.Item) {
+			m = m.withCodeHit(msg.Item, w)
 		}
 	case displaced.Contacts:
 		m.people = m.people.WithContacts(msg)

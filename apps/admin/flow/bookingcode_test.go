@@ -1,0 +1,38 @@
+package flow
+
+import (
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/displaced"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
+
+func TestABookingIsFoundByItsCode(t *testing.T) {
+	g := withAppointments(t)
+	for _, after := range []time.Duration{48 * time.Hour, 49 * time.Hour} {
+		g.give(booking.BookByStaff{Booking: booking.Token(after.String()).ID(), Service: "id-card", At: noon.Add(after), Needs: []queue.Need{queue.HearingLoop}})
+	}
+	g.tell(feed.News{State: g.s, Now: g.now})
+	code := phrase.InThrees(g.s.Bookings.Bookings[3].Code)
+	g.press(findID)
+	g.tell(page.Typed{ID: page.SearchID, Text: code})
+	g.tell(page.Picked{ID: page.SearchID})
+	table, _ := g.m.Page().Block(displaced.TableID)
+	if len(table.Rows) != 2 || !table.Rows[1].On || table.Rows[1].Cells[2].Text.Words != code {
+		t.Fatalf("got the rows %+v, want the second selected, with the code %s", table.Rows, code)
+	}
+	g.shows("earing loop")
+
+	w := g.m.window()
+	w.Forbids = func(interface{ Kind() string }) *queue.Refusal { return &queue.Refusal{Code: office.NoRight} }
+	table, _ = g.m.appointments.Page(w).Block(displaced.TableID)
+	if _, found := g.m.appointments.CodeHit(code, w); found || !table.Rows[1].Cells[2].Text.Empty() {
+		t.Error("somebody without the right to appointments finds or sees a code")
+	}
+}
