@@ -126,7 +126,8 @@ type Beat struct {
 	Forked bool       `json:"forked,omitempty"` // it has stopped serving, because another member's log differs from its own
 	Voters int        `json:"voters,omitempty"` // how many members vote, as far as it knows; earlier releases do not say
 
-	Unchecked bool `json:"unchecked,omitempty"` // Now is a clock that has just started, and was compared with no other
+	Unchecked   bool `json:"unchecked,omitempty"`    // Now is a clock that has just started, and was compared with no other
+	ClockBacked bool `json:"clock_backed,omitempty"` // Now is the time of a staff computer's clock, or of one that kept running; told to members only
 
 	// Deprecated: use Trouble.
 	Ails feed.Trouble `json:"-"`

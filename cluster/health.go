@@ -58,7 +58,7 @@ type MachineHealth struct {
 	Leaving bool        `json:"leaving,omitempty"` // it is shutting down
 
 	ClockSetBack bool `json:"clock_set_back,omitempty"` // its clock has been set back since the member started
-	ClockRan     bool `json:"clock_ran,omitempty"`      // its clock went on while the member was off for a night
+	ClockRan     bool `json:"clock_ran,omitempty"`      // its clock is known not to lag from standing still
 
 	MaySleep    bool `json:"may_sleep,omitempty"`    // it should stay on, and could not keep its computer awake
 	LeavesSleep bool `json:"leaves_sleep,omitempty"` // it does not try to, as in a trial on one computer

@@ -136,9 +136,10 @@ func (client *clientConn) beatFrame() cluster.Frame {
 	index, _ := m.fsm.applied()
 	leader, _ := m.leader()
 	verdict := m.standing()
+	isKnown, isBacked := m.clock.IsKnown(), m.clock.IsBacked() // before the time is read, which a comparison may change
 	b := cluster.Beat{
-		Unchecked: !m.clock.IsKnown(), // before the time is read, which a comparison may change
-		Member:    m.cfg.ID, Now: queue.At(m.officeTime()), Current: verdict.Serve == standing.Allowed && client.canServe() && !m.isIsolatedInPublic(),
+		Unchecked: !isKnown, ClockBacked: isBacked && client.isForwarder,
+		Member: m.cfg.ID, Now: queue.At(m.officeTime()), Current: verdict.Serve == standing.Allowed && client.canServe() && !m.isIsolatedInPublic(),
 		Leader: leader.ID, Index: index, Stopped: m.fsm.unknownCommand(), Trouble: m.currentWarning(verdict),
 	}
 	b.Forked = !b.Current && len(m.forkedFrom()) > 0

@@ -96,7 +96,7 @@ func (m *Member) ownHealth() cluster.MachineHealth {
 		CertEnds: queue.At(m.cfg.Identity.Proof().Pair.Leaf.NotAfter), Reachable: true,
 	}
 	h.Started = queue.At(m.officeTime().Add(-time.Since(m.started)))
-	h.ClockSetBack, h.ClockRan = m.clock.WasSetBack(), m.clock.RanWhileOff()
+	h.ClockSetBack, h.ClockRan = m.clock.WasSetBack(), m.clock.KeptRunning()
 	h.Unled, h.Leaving = !m.hasLeader(), m.control.departures.Load() > 0
 	h.Follows = machines.ID(m.forks.MatchingLeader().Leader)
 	verdict := m.standing()

@@ -123,8 +123,7 @@ func (c *control) finishRound() {
 func (m *Member) controlRound(ctx context.Context) {
 	start, exclusions := time.Now(), m.control.takeExclusions()
 	m.probe(ctx)
-	clocks, witnesses := m.control.clocks()
-	m.clock.Compare(clocks, start, witnesses...)
+	m.clock.Compare(m.readClocks(), start)
 	for _, exclusion := range exclusions {
 		m.exclude(exclusion)
 	}
@@ -180,10 +179,8 @@ func (m *Member) changeMembership() bool {
 // voterView returns the input for choosing voters.
 func (m *Member) voterView() voters.View {
 	v := voters.View{Times: m.cfg.Voters, Self: m.cfg.ID, Leading: m.control.leadingFor()}
-	now := queue.At(m.officeTime())
 	var replaces map[machines.ID]string
 	m.fsm.withState(func(s *office.State) {
-		v.Needed = mustStayAvailable(s, now)
 		v.Night = string(s.Machines.Nights().Machine)
 		replaces = replacedMachines(&s.Machines)
 	})
@@ -196,12 +193,14 @@ func (m *Member) voterView() voters.View {
 			ID: id, Listed: h.Listed, Votes: h.Votes, Revoked: entry.ID != "" && !entry.Belongs(),
 			Leaving: leaves || h.Leaving && h.Reachable, Waits: waits, Missed: missed && id != v.Self,
 			Doubted: missed && id != v.Self && m.control.isUndecided(id, m.cfg.Raft.Heartbeat), Lacks: h.Lacks,
-			Public:  entry.Role == machines.Kiosk || entry.Place == machines.PublicPlace,
+			Public:  standsInPublic(entry),
 			StaysOn: entry.StaysOn || entry.ID == "" && h.Votes, // nobody has marked one that is not registered
 			Silent:  max(h.Silent, leaderlessFor), Up: m.uptime(h), Healthy: m.control.healthyFor(id, m.cfg.ID), Behind: h.Behind,
 			Flush: h.Flush, Disk: h.DiskFree, Clock: h.ClockOff, Replaces: replaces[h.Machine],
 		})
 	}
+	now := queue.At(m.officeTime())
+	m.fsm.withState(func(s *office.State) { v.Needed = mustStayAvailable(s, now, v.Machines) })
 	return v
 }
 
@@ -210,10 +209,8 @@ func (m *Member) uptime(h cluster.MachineHealth) time.Duration {
 	return max(m.officeTime().Sub(h.Started.Time()), m.control.healthyFor(string(h.Machine), m.cfg.ID))
 }
 
-// mustStayAvailable reports whether any suitable computer may become the only voter when the others shut down.
-// That is so while residents are waiting, and until the office has chosen which computer stays on at night.
-func mustStayAvailable(s *office.State, now queue.Moment) bool {
-	return s.Machines.Nights().Unasked || s.Queue.Day.Open && now < s.Queue.Day.Closes && s.Queue.CountWaiting() > 0
+func standsInPublic(entry machines.Machine) bool {
+	return entry.Role == machines.Kiosk || entry.Place == machines.PublicPlace
 }
 
 // answerHealth returns the health of all members. Followers forward the question to the leader.

@@ -74,6 +74,7 @@ func TestTheLastMachineOfTheEveningKeepsTheOfficeGoing(t *testing.T) {
 			t.Parallel()
 			virtual.Test(t, func(t *testing.T) {
 				o, w := smallOffice(t, c.leader)
+				attend(o, "clerk")
 				w.Must(clustertest.Issue())
 				c.evening(o)
 				w.Must(clustertest.Issue())

@@ -193,19 +193,18 @@ func (c *control) healthyFor(id, self string) time.Duration {
 	return time.Since(s.healthySince)
 }
 
-// clocks returns the offsets of the healthy machines' clocks from this one's, starting with its
-// own zero, and what the others say of theirs.
-func (c *control) clocks() (all []time.Duration, others []clock.Witness) {
+// clocks returns the clocks of the other machines that are healthy, by ID.
+func (c *control) clocks() map[string]clock.Reading {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	all = []time.Duration{0}
-	for _, s := range c.peers {
-		if !s.healthySince.IsZero() {
-			all = append(all, s.clockAhead)
-			others = append(others, clock.Witness{Ahead: s.clockAhead, WasSetBack: s.health.ClockSetBack, RanWhileOff: s.health.ClockRan})
+	all := make(map[string]clock.Reading)
+	for id, s := range c.peers {
+		if h := &s.health; !s.healthySince.IsZero() {
+			// Earlier releases do not count a clock that was set as running.
+			all[id] = clock.Reading{Ahead: s.clockAhead, KeptRunning: h.ClockRan || h.ClockSetBack, WasSetBack: h.ClockSetBack}
 		}
 	}
-	return all, others
+	return all
 }
 
 // allHealth returns the health of all machines that store the log.

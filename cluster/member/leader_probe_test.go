@@ -1,7 +1,6 @@
 package member
 
 import (
-	"slices"
 	"testing"
 	"time"
 
@@ -17,9 +16,8 @@ func TestTheLeaderForgetsARemovedMachine(t *testing.T) {
 			"removed": {healthySince: earlier, answeredAt: earlier},
 		}}
 		c.beginRound([]string{"self", "present"})
-		want := []time.Duration{0, time.Second}
-		if got, others := c.clocks(); !slices.Equal(got, want) || len(others) != 1 {
-			t.Errorf("got the clocks %v and %d witnesses, want %v and one", got, len(others), want)
+		if got := c.clocks(); len(got) != 1 || got["present"].Ahead != time.Second {
+			t.Errorf("got the clocks %v, want only that of the present machine", got)
 		}
 		if c.hasSilentPeer() {
 			t.Error("the removed machine counts as silent")

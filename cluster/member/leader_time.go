@@ -12,6 +12,18 @@ import (
 // maxLeaderClockError is the clock error above which a machine gives up leadership.
 const maxLeaderClockError = feed.MaxClockOff
 
+// readClocks returns this member's clock, and the others as the last probe found them.
+func (m *Member) readClocks() (list []clock.Reading) {
+	all := m.control.clocks()
+	all[m.cfg.ID] = clock.Reading{KeptRunning: m.clock.KeptRunning(), WasSetBack: m.clock.WasSetBack()}
+	for id, reading := range all {
+		entry, _ := m.directory.Machine(id)
+		reading.IsPublic = standsInPublic(entry)
+		list = append(list, reading)
+	}
+	return list
+}
+
 // handOverForClock transfers leadership to a voter whose clock is correct, unless that voter is shutting down and
 // would hand it straight back.
 func (m *Member) handOverForClock() {

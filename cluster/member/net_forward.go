@@ -84,7 +84,7 @@ func (m *Member) onLeaderFrame(frame cluster.Frame) {
 	if b, err := cluster.ReadBeat(frame); err == nil {
 		m.forwarder.onBeat(b)
 		if !b.Unchecked {
-			m.clock.Adopt(b.Now.Time())
+			m.clock.Adopt(b.Now.Time(), b.ClockBacked)
 		}
 	}
 }

@@ -26,7 +26,7 @@ func (v View) departure() (Change, bool) {
 
 // losesMajority reports whether the voters that stay would be no majority, and are allowed to go on by themselves.
 func (v View) losesMajority() bool {
-	return v.votesThat(Machine.stays) <= v.votes()/2 && v.mayGoOnAlone() && v.self().Up >= v.Times.Healthy
+	return v.votesThat(Machine.stays) <= v.votes()/2 && v.mayGoOnAlone() && v.hasRunEnough(v.self())
 }
 
 // Undecided reports whether a leaver should wait for another probe: a voter that seems to be off may only be busy.
@@ -38,7 +38,7 @@ func (v View) Undecided() bool {
 // go with the leaver, and the stand-by can take its vote in a moment.
 func (v View) AwaitsStandBy() bool {
 	return v.votesThat(Machine.stays) <= v.votes()/2 && slices.ContainsFunc(v.Machines, func(m Machine) bool {
-		return !m.Votes && m.Listed && m.StaysOn && m.stays() && !m.isReady() && m.Up >= v.Times.Healthy
+		return !m.Votes && m.Listed && m.StaysOn && m.stays() && !m.isReady() && v.hasRunEnough(m)
 	})
 }
 
@@ -73,10 +73,16 @@ func (v View) succession() (Change, bool) {
 	return Change{}, false
 }
 
-// successors returns the stand-bys that can take a vote at once, best first. A new leader has not watched them for
-// long, so their own uptime counts instead.
+// successors returns the stand-bys that can take a vote at once, best first.
 func (v View) successors() []Machine {
-	return bestFirst(v.filter(func(m Machine) bool { return !m.Votes && m.Listed && m.isReady() && m.Up >= v.Times.Healthy }))
+	return bestFirst(v.filter(func(m Machine) bool { return !m.Votes && m.Listed && m.isReady() && v.hasRunEnough(m) }))
+}
+
+// hasRunEnough reports whether a machine has run long enough to take over. Its own uptime counts, since a new leader has
+// not watched it for long. Any will do if a lone voter shuts down, because the office would stop otherwise. Half-way
+// through that hand-over there are two voters.
+func (v View) hasRunEnough(m Machine) bool {
+	return m.Up >= v.Times.Healthy || v.votes() <= 2 && v.votesThat(func(m Machine) bool { return m.Leaving }) > 0
 }
 
 // Heirs returns the voters to which the leader can hand over, best first.

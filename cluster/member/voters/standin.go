@@ -34,7 +34,7 @@ func (v View) withStandIns() View {
 			return 1
 		case m.Votes && !m.Leaving && m.Silent < v.Times.Silent:
 			return 2
-		case m.isReady() && m.Up >= v.Times.Healthy:
+		case m.isReady() && v.hasRunEnough(m):
 			return 3
 		case m.Votes:
 			return 4

@@ -39,6 +39,7 @@ var (
 	long    = silent(6 * time.Minute)
 	short   = silent(4 * time.Minute)
 	fresh   = func(m *voters.Machine) { m.Healthy = 30 * time.Second }
+	started = func(m *voters.Machine) { m.Healthy, m.Up = time.Second, time.Second }
 	leaving = func(m *voters.Machine) { m.Leaving, m.Waits = true, true }
 	left    = func(m *voters.Machine) { m.Leaving = true } // it has its answer, and is gone in a moment
 	missed  = func(m *voters.Machine) { m.Missed = true }
@@ -89,6 +90,12 @@ func TestNext(t *testing.T) {
 		{"the leader hands over its lead first", "ABCd", []machine{leaving}, ""},
 		{"the only vote is handed on", "Ab", []machine{leaving}, "promote b"},
 		{"and dropped by the next leader", "BA", []machine{nil, leaving}, "demote A"},
+		{"also to one that has just started", "Ab", []machine{leaving, started}, "promote b"},
+		{"which then takes in the third", "BAc", []machine{started, leaving, started}, "promote c"},
+		{"or goes on alone", "BAc", []machine{started, leaving, short}, "demote A"},
+		{"but not to one that leaves too", "Ab", []machine{leaving, leaving}, ""},
+		{"nor to a kiosk alone", "Abc", []machine{leaving, public, short}, ""},
+		{"one of three votes does not go to one that has just started", "ABCd", []machine{nil, nil, leaving, started}, ""},
 		{"one of the pair holds nothing", "Abc", []machine{nil, nil, lacks}, ""},
 		{"one of the pair has just gone", "Abc", []machine{nil, nil, missed}, ""},
 		{"two votes do not wait for a third that holds nothing", "ABc", []machine{nil, nil, lacks}, "demote B"},

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 // event is something ordinary that happens to an office.
@@ -34,6 +36,7 @@ var daybreaks = []event{
 var daytime = []event{
 	{"a restart", func(l *life) { l.restart(l.anyPresent()) }},
 	{"a restart of the hall", func(l *life) { l.restart(l.presentInHall()...) }},
+	{"the last clerk", (*life).leaveOneForTheClerk},
 	{"a blown fuse", (*life).blowFuse},
 	{"a computer asleep", (*life).fallAsleep},
 	{"a loose cable", (*life).loosenCable},
@@ -98,6 +101,25 @@ func (l *life) leaveOneForTheNight() {
 		l.mustGiveTicket(named.name + " is named for the night")
 	}
 	l.shutDown(l.present()...)
+}
+
+// leaveOneForTheClerk shuts down all but one PC, which must serve while a clerk has a queue. The others then return.
+func (l *life) leaveOneForTheClerk() {
+	l.quietHour()
+	l.desk.open()
+	defer l.desk.close()
+	ticket := l.probeKiosk.randomTicket().(queue.IssueTicket)
+	desk := l.plan.Desks[slices.IndexFunc(l.plan.Desks, func(d plan.Desk) bool { return d.Offers(ticket.Service) })].ID
+	l.mustDo(l.probeKiosk, ticket)
+	l.mustDo(l.desk, queue.TakeDesk{Desk: desk, Clerk: "the last clerk"})
+	if suited := l.machinesThat(func(m *machine) bool { return m.registerEntry().SuitsNights() }); len(suited) > 0 {
+		last := anyOf(l.Site, suited)
+		l.shutDown(shuffled(l.Site, l.machinesThat(func(m *machine) bool { return m != last }))...)
+		l.mustGiveTicket("a clerk has a queue, and " + last.name + " is on")
+	}
+	l.mustDo(l.desk, queue.CancelTicket{Ticket: ticket.Ticket})
+	l.mustDo(l.desk, queue.LeaveDesk{Desk: desk})
+	l.switchOn(l.switchedOff()...)
 }
 
 // arrive switches machines on one after another, while residents come.

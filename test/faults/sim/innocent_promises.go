@@ -101,19 +101,24 @@ func (l *life) mustKeepQueue() {
 	}
 }
 
-// emptyQueue ends the waiting tickets. An office in which people wait moves its votes more readily.
+// emptyQueue ends the waiting tickets.
 func (l *life) emptyQueue() {
 	l.mustKeepQueue()
 	l.desk.open()
 	defer l.desk.close()
-	l.withDesk(func(ctx context.Context, w *window) {
-		for _, given := range l.waiting {
-			if answer, done := w.do(ctx, w.client, queue.CancelTicket{Ticket: given.Ticket}); !done {
-				l.failf("the ticket %s cannot be ended: %v", given.Number, answer.Refusal)
-			}
-		}
-	})
+	for _, given := range l.waiting {
+		l.mustDo(l.desk, queue.CancelTicket{Ticket: given.Ticket})
+	}
 	l.waiting = nil
+}
+
+// mustDo gives a command at an open window.
+func (l *life) mustDo(w *window, c queue.Command) {
+	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
+	defer cancel()
+	if answer, done := w.do(ctx, w.client, c); !done {
+		l.failf("%s %+v is not carried out: %v", c.Kind(), c, answer.Refusal)
+	}
 }
 
 func (l *life) bookAppointment() {

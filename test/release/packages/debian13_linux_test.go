@@ -55,7 +55,7 @@ func TestAnOfficeOnDebian13FromAnUpgradeThroughANight(t *testing.T) {
 	must(t, screen.Shows(soon(t), "desk", label.Of("desk.title_sign_in")))
 
 	t.Log("shut two down for the night")
-	first.run(clerkThere + "call") // while people wait, one may go on alone unasked
+	first.run(clerkThere + "call") // while people wait for a clerk, one may go on alone unasked
 	first.until(clerkThere + "night")
 	members[1].switchOff()
 	members[2].switchOff()

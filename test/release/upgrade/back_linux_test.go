@@ -17,6 +17,9 @@ func TestGoingBackBeforeTheLevelRises(t *testing.T) {
 	s := newSite(t, 3)
 	s.upgradeFollower()
 	s.upgradeFollower()
+	if s.founded < 16 { // such a leader may vote alone by now, and hands over to nobody who has just started
+		s.until("all members vote", func() bool { return s.health().Tolerated == 1 })
+	}
 	away := s.leader()
 	away.stop()
 	had := away.newestSnapshot()

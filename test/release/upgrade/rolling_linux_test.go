@@ -2,11 +2,9 @@ package upgrade
 
 import (
 	"net"
-	"slices"
 	"strings"
 	"testing"
 
-	"okienko/cluster"
 	"okienko/office"
 )
 
@@ -34,18 +32,9 @@ func TestFiveMembersAreUpgradedUnderLoad(t *testing.T) {
 	s.verify()
 }
 
-// upgradeFollower waits until the leader sees the member again, as the handbook tells a technician to. If the next one
-// left earlier, the leader would count both as off, and would go on as the only voter.
 func (s *site) upgradeFollower() {
 	s.t.Helper()
-	m := s.follower(older)
-	m.install(newer)
-	var own cluster.MachineHealth
-	s.until("the leader sees "+m.name+" again", func() bool {
-		return m.ask(cluster.AboutSelf, &own) && slices.ContainsFunc(s.health().Machines, func(h cluster.MachineHealth) bool {
-			return h.Machine == own.Machine && h.Version == own.Version && !h.Unled
-		})
-	})
+	s.follower(older).install(newer)
 }
 
 // mixed works under a leader of the given release: past a checksum, and into the next day.

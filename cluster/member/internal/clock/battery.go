@@ -15,11 +15,30 @@ const (
 	recordCheckInterval = 5 * time.Second
 )
 
-// RanWhileOff reports whether the local clock has gone on by a night since the member last ran. One without a battery
-// starts where it stopped, or earlier.
-func (c *Clock) RanWhileOff() bool { return c.ranWhileOff.Load() }
+// KeptRunning reports whether the local clock is known not to lag from standing still, as one without a battery does. It
+// has gone on by a night since the member last ran, or has been set since the start, or has agreed with a backed time.
+func (c *Clock) KeptRunning() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.readLocal()
+	return c.ranWhileOff.Load() || c.steadySince.After(c.started) || c.wasRight
+}
 
-// KeepRecord compares the local clock with its last reading in a data folder, for RanWhileOff. It then keeps that reading
+// IsBacked reports whether the office's time is that of a staff computer's clock, or of one that kept running.
+func (c *Clock) IsBacked() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.isBacked
+}
+
+// noteBacking records whether the time that was just set is backed. The caller holds mu.
+func (c *Clock) noteBacking(isBacked bool) {
+	if c.isBacked = isBacked; isBacked {
+		c.wasRight = Agree(c.correction, 0)
+	}
+}
+
+// KeepRecord compares the local clock with its last reading in a data folder, for KeptRunning. It then keeps that reading
 // recent until ctx is done.
 func (c *Clock) KeepRecord(ctx context.Context, dir string) {
 	file := statefile.Open[time.Time](dir, "clock")

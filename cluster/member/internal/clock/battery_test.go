@@ -2,6 +2,7 @@ package clock
 
 import (
 	"context"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -34,7 +35,7 @@ func TestOnlyAClockWithABatteryRunsWhileOff(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), run.onFor)
 			clock.KeepRecord(ctx, dir)
 			cancel()
-			if got := clock.RanWhileOff(); got != run.want {
+			if got := clock.ranWhileOff.Load(); got != run.want {
 				t.Errorf("%s: got %t, want %t", run.what, got, run.want)
 			}
 		}
@@ -61,7 +62,9 @@ func TestClocksThatRanOutvoteTheLogOnlyAsAMajority(t *testing.T) {
 			}
 			clock := New(time.Now, false)
 			clock.WatchLog(func() Log { return log })
-			clock.Compare(c.ahead, time.Now(), Witness{Ahead: c.ran, RanWhileOff: true})
+			clocks := staffClocks(clock, c.ahead)
+			clocks[slices.Index(c.ahead, c.ran)].KeptRunning = true
+			clock.Compare(clocks, time.Now())
 			isOff(t, clock, c.want, what)
 		})
 	}

@@ -17,7 +17,7 @@ func compareFor(c *Clock, period time.Duration, offs ...time.Duration) {
 		ahead = append(ahead, off-offs[0])
 	}
 	for range period / time.Second {
-		c.Compare(ahead, time.Now())
+		c.Compare(staffClocks(c, ahead), time.Now())
 		time.Sleep(time.Second)
 	}
 }
@@ -143,7 +143,7 @@ func TestCorrectedClocksOutvoteOneThatStaysAhead(t *testing.T) {
 		wall := wallClock{time.Hour}
 		clock := clockAfter(queue.At(wall.now()), wall.now)
 		for range 2 {
-			clock.Compare([]time.Duration{0, -time.Hour, -time.Hour}, time.Now(), Witness{Ahead: -time.Hour, WasSetBack: true})
+			clock.Compare([]Reading{{}, {Ahead: -time.Hour}, {Ahead: -time.Hour, WasSetBack: true}}, time.Now())
 			time.Sleep(minBehindPeriod)
 		}
 		isOff(t, clock, 0, "two of three clocks are right again")

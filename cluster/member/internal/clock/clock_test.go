@@ -20,6 +20,15 @@ func clockAfter(last queue.Moment, localNow func() time.Time) *Clock {
 	return c
 }
 
+// staffClocks returns the readings of staff computers with these offsets. The first is the leader's.
+func staffClocks(leader *Clock, ahead []time.Duration) []Reading {
+	list := []Reading{{KeptRunning: leader.KeptRunning(), WasSetBack: leader.WasSetBack()}}
+	for _, offset := range ahead[1:] {
+		list = append(list, Reading{Ahead: offset})
+	}
+	return list
+}
+
 // isOff asserts that office time differs from real time by want.
 func isOff(t *testing.T, c *Clock, want time.Duration, what string) {
 	t.Helper()
@@ -46,7 +55,7 @@ func TestMostClocksDecide(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			clock := clockAfter(0, time.Now)
-			clock.Compare(c.ahead, time.Now())
+			clock.Compare(staffClocks(clock, c.ahead), time.Now())
 			isOff(t, clock, c.want, c.what)
 		})
 	}
@@ -55,8 +64,8 @@ func TestMostClocksDecide(t *testing.T) {
 func TestTheOffsetIsKeptUntilMostClocksAreKnown(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		clock := clockAfter(0, time.Now)
-		clock.Adopt(time.Now().Add(time.Hour)) // from the previous leader
-		clock.Compare([]time.Duration{0, time.Hour}, time.Now())
+		clock.Adopt(time.Now().Add(time.Hour), true) // from the previous leader
+		clock.Compare(staffClocks(clock, []time.Duration{0, time.Hour}), time.Now())
 		isOff(t, clock, time.Hour, "a new leader with a wrong clock")
 		compareFor(clock, minBehindPeriod+time.Second, 0, 0, 0)
 		isOff(t, clock, 0, "most clocks agree with this one")
@@ -77,7 +86,7 @@ func TestAClockJumpIsNotTrustedAtOnce(t *testing.T) {
 					for i := range ahead[1:] {
 						ahead[i+1] = -wall.off
 					}
-					clock.Compare(ahead, asked)
+					clock.Compare(staffClocks(clock, ahead), asked)
 				}
 				for range 25 {
 					look()
@@ -118,12 +127,12 @@ func TestTheLogGoesBackOnlyToAConfirmedTime(t *testing.T) {
 		if clock.Stamp(last) != last {
 			t.Error("the stamp moved before any clock was compared, want the last one")
 		}
-		clock.Compare([]time.Duration{0}, time.Now())
+		clock.Compare(staffClocks(clock, []time.Duration{0}), time.Now())
 		if clock.Stamp(last) != last {
 			t.Error("a clock that has just started is believed")
 		}
 		time.Sleep(minBehindPeriod)
-		clock.Compare([]time.Duration{0}, time.Now())
+		clock.Compare(staffClocks(clock, []time.Duration{0}), time.Now())
 		if got, now := clock.Stamp(last), queue.At(time.Now()); got != now {
 			t.Errorf("the log goes on %v ahead", got.Since(now))
 		}
@@ -141,7 +150,7 @@ func TestOffsetsMeasuredAcrossAJumpAreIgnored(t *testing.T) {
 		compareFor(clock, time.Second, lastEvening, 0, 0)
 		asked := time.Now()
 		wall.off = 0
-		clock.Compare([]time.Duration{0, -lastEvening / 2, -lastEvening / 2}, asked)
+		clock.Compare(staffClocks(clock, []time.Duration{0, -lastEvening / 2, -lastEvening / 2}), asked)
 		isOff(t, clock, 0, "half of the jump looks like the others' lead")
 	})
 }

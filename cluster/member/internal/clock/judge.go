@@ -1,0 +1,149 @@
+package clock
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"okienko/internal/status/feed"
+	"okienko/office/queue"
+)
+
+// Reading is what the leader knows of one member's clock.
+type Reading struct {
+	Ahead       time.Duration // of the leader's clock
+	IsPublic    bool          // the computer is a kiosk, or stands in a public place
+	KeptRunning bool          // see Clock.KeptRunning
+	WasSetBack  bool          // since its member started
+}
+
+// Facts is all that decides which clock is believed. Times are offsets from the leader's clock.
+type Facts struct {
+	Clocks      []Reading     // at least the leader's own
+	Reached     time.Duration // how far the log has come, or an idle office
+	Office      time.Duration // the office's time, if HasTime
+	HasTime     bool          // false after a cold start
+	HasWaited   bool          // the verdict has been IsBehind for minBehindPeriod
+	LeavesQueue bool          // people wait, and a clock shows a time before their day opened
+}
+
+// Verdict says which clock is believed, and how firmly.
+type Verdict struct {
+	IsFound  bool          // otherwise no clock is believed, and the office runs on from the time that it has reached
+	Believed time.Duration // that clock's offset
+	GoesBack bool          // it is behind the log
+	IsAgreed bool          // a second clock agrees with it
+	IsBacked bool          // it is a staff computer's, or kept running, or agrees with such a clock
+
+	IsBehind        bool // the clocks may set the office back if they stay as they are
+	IsContested     bool // the believed clock is alone, against one that kept running and has the office's time
+	IsDateInDispute bool // no clock is believed, or some are hours ahead of the median
+}
+
+// Judge says which clock the office believes. The member's DESIGN.md has its table.
+func Judge(f Facts) Verdict {
+	counted, isBehind := f.counted()
+	none := Verdict{IsBehind: isBehind, IsDateInDispute: true}
+	if len(counted) == 0 {
+		return none
+	}
+	best := f.likeliest(f.withoutOutranked(counted))
+	group := counted.near(best.Ahead)
+	v := Verdict{
+		IsFound: true, Believed: best.Ahead, GoesBack: !f.isOnTime(best), IsAgreed: len(group) >= 2,
+		IsBacked: group.has(isStaff) || group.has(keptRunning), IsBehind: isBehind,
+		IsDateInDispute: slices.MaxFunc(counted, byTime).Ahead-counted.median().Ahead >= shortestNight,
+	}
+	if v.GoesBack && !v.IsBacked {
+		return none
+	}
+	v.IsContested = !v.IsAgreed && f.HasTime && !Agree(best.Ahead, f.Office) && counted.near(f.Office).has(keptRunning)
+	return v
+}
+
+func (f Facts) isOnTime(r Reading) bool { return r.Ahead >= f.Reached-queue.ClockTolerance }
+
+func (f Facts) isStaffOnTime(r Reading) bool { return isStaff(r) && f.isOnTime(r) }
+
+// counted leaves out the clocks that are behind the log, unless the office may go back. Clocks that stood still look
+// just like right ones beside a log that ran ahead, so it takes a sign that they did not, or a wait.
+func (f Facts) counted() (counted readings, isBehind bool) {
+	all := readings(f.Clocks)
+	onTime, median := all.filter(f.isOnTime), all.median()
+	inStep := all.filter(func(r Reading) bool { return (r.Ahead - median.Ahead).Abs() < clockJitter })
+	isMajorityBehind := !f.isOnTime(median) && 2*len(inStep) > len(all)
+	isCorrected := all.near(median.Ahead).has(wasSetBack)
+	isBehind = len(onTime) == 0 || isMajorityBehind && isCorrected
+	switch {
+	case len(onTime) > 0 && isMajorityBehind && all.near(median.Ahead).has(keptRunning) && !f.LeavesQueue,
+		isBehind && isCorrected && (f.HasWaited || Agree(median.Ahead, 0)),
+		isBehind && f.HasWaited && !f.LeavesQueue:
+		return all, isBehind
+	}
+	return onTime, isBehind
+}
+
+// withoutOutranked leaves out the public clocks that a staff computer's beats. Two that agree stay if they kept running.
+// It is enough that one knows so, since a clock that stood still would not agree with it.
+func (f Facts) withoutOutranked(clocks readings) readings {
+	if !clocks.has(f.isStaffOnTime) {
+		return clocks
+	}
+	return clocks.filter(func(r Reading) bool {
+		group := clocks.near(r.Ahead)
+		return group.has(isStaff) || len(group) >= 2 && group.has(keptRunning)
+	})
+}
+
+// likeliest returns the median if most clocks agree with it, or else a clock of the largest group that agrees. Among
+// equal groups it prefers one with a staff computer, then the one with the office's time, and then the latest, since
+// clocks stand still more often than they run ahead.
+func (f Facts) likeliest(clocks readings) Reading {
+	if median := clocks.median(); len(clocks) >= 3 && 2*len(clocks.near(median.Ahead)) > len(clocks) {
+		return median
+	}
+	rank := func(r Reading) []int {
+		group := clocks.near(r.Ahead)
+		return []int{len(group), oneIf(group.has(f.isStaffOnTime)), oneIf(f.HasTime && Agree(r.Ahead, f.Office))}
+	}
+	best := slices.MaxFunc(clocks, func(a, b Reading) int { return cmp.Or(slices.Compare(rank(a), rank(b)), byTime(a, b)) })
+	for _, r := range clocks.near(best.Ahead) {
+		if r.Ahead == 0 {
+			return r // the leader's clock is as good as any of its group
+		}
+	}
+	return best
+}
+
+// Agree reports whether two clocks, given by their offsets, are too close for a warning.
+func Agree(a, b time.Duration) bool { return (a - b).Abs() < feed.MaxClockOff }
+
+func isStaff(r Reading) bool     { return !r.IsPublic }
+func keptRunning(r Reading) bool { return r.KeptRunning }
+func wasSetBack(r Reading) bool  { return r.WasSetBack }
+func byTime(a, b Reading) int    { return cmp.Compare(a.Ahead, b.Ahead) }
+
+func oneIf(holds bool) int {
+	if holds {
+		return 1
+	}
+	return 0
+}
+
+type readings []Reading
+
+func (list readings) has(matches func(Reading) bool) bool { return slices.ContainsFunc(list, matches) }
+
+func (list readings) filter(matches func(Reading) bool) readings {
+	return slices.DeleteFunc(slices.Clone(list), func(r Reading) bool { return !matches(r) })
+}
+
+// near returns the clocks that agree with an offset.
+func (list readings) near(offset time.Duration) readings {
+	return list.filter(func(r Reading) bool { return Agree(r.Ahead, offset) })
+}
+
+// median returns the lower median, which lies within the range of any majority.
+func (list readings) median() Reading {
+	return slices.SortedFunc(slices.Values(list), byTime)[(len(list)-1)/2]
+}
