@@ -107,7 +107,7 @@ func (v *View) followPage(before viewmodel.Screen) {
 	}
 }
 
-// followPIN gives the keyboard back to a PIN that is being typed, or a screen reader would echo its digits.
+// followPIN gives the keyboard back to a PIN that is being typed, so that Enter submits it.
 func (v *View) followPIN(before viewmodel.Screen) {
 	if v.canvas != nil && v.screen.Form.PIN.Typed > before.Form.PIN.Typed {
 		v.canvas.Unfocus()

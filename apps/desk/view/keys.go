@@ -50,7 +50,7 @@ func (v *View) isKeyActive(a action.Action) bool {
 	case action.Lock:
 		return v.screen.Name == viewmodel.Working
 	case action.Erase:
-		return !v.screen.Form.PIN.Label.Empty()
+		return v.AsksForPIN()
 	case action.Accept:
 		if len(v.screen.Line.Items) > 1 {
 			return true

@@ -16,14 +16,42 @@ import (
 // Tree describes what is drawn, for a screen reader. Call it after Attach.
 func (v *View) Tree() reader.Node {
 	s := v.screen
+	if s.SpeechOn && v.AsksForPIN() {
+		return v.pinTree()
+	}
 	texts := []phrase.Text{s.Line.Text, s.Line.Field.Label}
 	for _, n := range s.Notices {
 		texts = append(texts, n.Text)
 	}
-	return outline.Drawing{
+	root := outline.Drawing{
 		Objects: v.root.Objects, Canvas: v.canvas, Known: v.knownNodes(), Discreet: speech.DiscreetNames(s.Lang, texts), News: s.News,
 		OnTab: func(i int) { v.keyHandler(action.Tabs()[i])() },
 	}.Tree()
+	if v.AsksForPIN() {
+		keepFocusOnPassword(&root)
+	}
+	return root
+}
+
+// AsksForPIN reports whether a typed digit would go to a PIN.
+func (v *View) AsksForPIN() bool { return !v.screen.Form.PIN.Label.Empty() }
+
+// keepFocusOnPassword lets a password stand in for the focused control, since that passes digits on to the PIN. A
+// reader may hear a key before the window does, and keeps quiet only if a password has the focus by then.
+func keepFocusOnPassword(root *reader.Node) {
+	focus := reader.NewTree(*root).Focused()
+	if focus == nil || focus.Role == reader.Password {
+		return
+	}
+	standIn := *focus
+	standIn.Key, standIn.Role, standIn.Children = "pin "+focus.Key, reader.Password, nil
+	root.Children = append(root.Children, standIn)
+}
+
+// pinTree describes only that a PIN is being typed, for a reader that is to leave the rest to the desk's own voice.
+func (v *View) pinTree() reader.Node {
+	pin := reader.Node{Key: "pin", Role: reader.Password, Name: say(v.screen, v.screen.Form.PIN.Label), States: reader.Focusable | reader.Focused}
+	return reader.Node{Role: reader.Window, Children: []reader.Node{pin}}
 }
 
 // knownNodes tells what a sighted clerk gathers from a widget's place or look.

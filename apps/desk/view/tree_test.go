@@ -96,6 +96,29 @@ func TestAReaderGetsNoPIN(t *testing.T) {
 	}
 }
 
+// A reader hides a key only if a password has the focus when the key is pressed.
+func TestAPasswordHasTheFocusWhereverAPINCanBeTyped(t *testing.T) {
+	for _, ownVoice := range []bool{false, true} {
+		d := atPIN("anna", "")
+		if ownVoice {
+			d.Press(Speech)
+		}
+		l := start(t, d)
+		for _, stop := range l.focusables() {
+			l.canvas.Focus(stop)
+			if tree := l.tree(); tree.Focused().Role != reader.Password || ownVoice != (len(tree.Nodes()) == 2) {
+				t.Errorf("own voice %t, at a %T: want a focused password, alone only with that voice; got\n%s", ownVoice, stop, readertest.Text(tree))
+			}
+		}
+	}
+	l := start(t, desktest.Guarded())
+	for _, stop := range l.focusables() {
+		if l.canvas.Focus(stop); l.tree().Focused().Role == reader.Password {
+			t.Errorf("a %T is a password before any PIN is asked for", stop)
+		}
+	}
+}
+
 func TestAReaderIsDiscreetOnlyAboutTheDesksOwnCallForHelp(t *testing.T) {
 	telling := map[string][]string{"pl": {"pomoc", "alarm"}, "en": {"help", "alarm"}, "uk": {"допомог", "тривог"}}
 	for lang, words := range telling {

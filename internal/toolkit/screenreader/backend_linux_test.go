@@ -105,8 +105,8 @@ func TestAReaderIsGivenNoPINToSay(t *testing.T) {
 	d := newDesktop(t, reader.Node{Role: reader.Password, Name: "PIN", Value: "58", States: reader.Focused})
 	d.startReader()
 	d.answers("[●●]", d.hears(gotFocus), "Text.GetText", 0, -1)
-	d.window.onKey(native.Key{Symbol: '7', Text: "7", IsText: true})
-	if k := <-d.keys; k.Symbol != '*' || k.Text != "*" {
+	d.window.onKey(native.Key{Symbol: '7', Code: 16, Text: "7", IsText: true})
+	if k := <-d.keys; k.Symbol != '*' || k.Text != "*" || k.Code != 0 {
 		t.Errorf("got the key %+v, want an asterisk", k)
 	}
 }

@@ -2,11 +2,11 @@ package screenreader
 
 import (
 	"time"
+	"unicode"
 
 	"github.com/godbus/dbus/v5"
 
 	"okienko/internal/toolkit/native"
-	"okienko/internal/ui/reader"
 )
 
 const controllerPath = registryPath + "/deviceeventcontroller"
@@ -31,8 +31,11 @@ func (a *atspi) takesKey(in *snapshot, k native.Key) (taken bool) {
 	if k.IsRelease {
 		event.IsRelease = 1
 	}
-	if focus := in.tree.Focused(); k.IsText && focus != nil && focus.Role == reader.Password {
+	if k.IsText && in.tree.MayBeSecret(k.Text) {
 		event.Symbol, event.Text = '*', "*"
+		if unicode.IsDigit(rune(k.Text[0])) { // the reader's own commands need the codes of letters
+			event.Code = 0
+		}
 	}
 	l, answer := a.link.Load(), make(chan *dbus.Call, 1)
 	if len(l.overdue) > 0 {

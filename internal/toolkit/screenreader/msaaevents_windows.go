@@ -47,6 +47,7 @@ func winEventsBetween(old, now *snapshot) (events []winEvent) {
 			focusMoved = true
 		case c.Kind == reader.Announced:
 			news = append(news, about(eventAlert, c.New))
+		case now.followsKey && c.IsTyping(): // without a text interface, NVDA would say the whole value at each letter
 		case eventOfChange[c.Kind] != 0:
 			events = append(events, about(eventOfChange[c.Kind], c.New))
 		}
