@@ -206,10 +206,10 @@ func rightsToIssue(check permissionCheck, c Command) []requiredRight {
 }
 
 // rightsToLeaveDesk returns the rights for LeaveDesk: Serve for one's own desk, and StopIssuing to vacate
-// someone else's. A desk whose window has ended on the sender's own machine counts as one's own.
+// someone else's. A desk that the sender may take over counts as one's own.
 func rightsToLeaveDesk(check permissionCheck, c Command) []requiredRight {
 	id := c.(queue.LeaveDesk).Desk
-	if d, _ := check.Queue.Desk(id); !d.Taken() || check.sitsAt(check.by, d) || d.On(check.machine) && d.Silent != 0 {
+	if d, _ := check.Queue.Desk(id); !d.Taken() || check.sitsAt(check.by, d) || check.mayTakeOver(d, check.machine) {
 		return check.inDepartmentOf(id, plan.Serve)
 	}
 	return check.inDepartmentOf(id, plan.StopIssuing)

@@ -1,6 +1,7 @@
 package flow_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -8,7 +9,11 @@ import (
 	. "okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
 	. "okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/signin"
 	"okienko/office"
+	"okienko/office/officetest"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -40,12 +45,8 @@ func TestADeskLeftTakenOnThisComputerIsTakenOver(t *testing.T) {
 	}
 }
 
-func TestWithPINsADeskIsTakenOverOnceItsWindowHasTimedOut(t *testing.T) {
-	d := desktest.Guarded()
-	d.Office.Machines.Level = office.Level // for heartbeats
-	d.Prove("jan", "d1")
-	d.Press(Cancel) // he keeps the PIN that he was given
-	d.Wait(time.Second)
+func TestAnOlderOfficeHandsADeskOverOnceItsWindowHasTimedOut(t *testing.T) {
+	d := janAtDesk1(office.HandoverLevel - 1)
 	d.Reopen("desk-1")
 	if d.Prove("anna", "d1"); d.Screen().Line.Text.Key != "takendesk.times_out" {
 		t.Fatalf("got %+v, want takendesk.times_out", d.Screen().Line)
@@ -63,5 +64,90 @@ func TestWithPINsADeskIsTakenOverOnceItsWindowHasTimedOut(t *testing.T) {
 	}
 	if d.Press(SignIn); d.Screen().Name != Working {
 		t.Errorf("got %s and says %+v, want the desk", d.Screen().Name, d.Screen().Line)
+	}
+}
+
+func janAtDesk1(level int) *desktest.Desk {
+	d := desktest.Guarded()
+	d.Office.Machines.Level = level
+	d.Prove("jan", "d1")
+	d.Press(Cancel) // he keeps the PIN that he was given
+	d.Wait(time.Second)
+	return d
+}
+
+func clerkAt1(d *desktest.Desk) string {
+	desk, _ := d.Office.Queue.Desk("d1")
+	return desk.Clerk
+}
+
+func TestAfterSwitchUserAColleaguesPINTakesTheDesk(t *testing.T) {
+	d := janAtDesk1(office.HandoverLevel)
+	id := d.Issue("id", 0, queue.Ordinary)
+	d.Press(Next)
+	hidden := d.Model
+	d.Reopen("desk-1")
+	if d.Prove("anna", "d1"); d.Screen().Line.Text.Key != "desk.ask_free_in_hand" || clerkAt1(d) != "Jan Nowak" {
+		t.Fatalf("got %+v, want a question first", d.Screen().Line)
+	}
+	d.Press(SignIn)
+	if next, _ := d.Office.Queue.Next("d1", d.Now); clerkAt1(d) != "Anna Kowalska" || next.ID != id {
+		t.Fatalf("%q has the desk and %q is next (%v), want Anna and Jan's resident", clerkAt1(d), next.ID, d.Refusals)
+	}
+	if hidden, _ = Update(hidden, feed.News{State: d.Office, Now: d.Now}); hidden.Screen().Name != SigningIn {
+		t.Errorf("Jan's window shows %s, want the sign-in", hidden.Screen().Name)
+	}
+}
+
+func TestADeskIsNotTakenOverByJustAnybody(t *testing.T) {
+	for name, try := range map[string]func(*desktest.Desk){
+		"a wrong PIN": func(d *desktest.Desk) {
+			d.Send(ChoseDesk{"d1"})
+			d.Send(signin.Chose{Person: "anna"})
+			d.Type("739104")
+		},
+		"another computer": func(d *desktest.Desk) {
+			d.Prove("anna", "d1")
+			d.Office.Queue.Desks[0].Machine = "desk-2" // the window has not heard, so the office must refuse
+		},
+		"another department": func(d *desktest.Desk) {
+			d.Adopt(func(p *plan.Plan) { p.People[0].Grants[0].Departments = []plan.DepartmentID{"usc"} })
+			d.Prove("anna", "d1")
+		},
+	} {
+		d := janAtDesk1(office.HandoverLevel)
+		d.Reopen("desk-1")
+		try(d)
+		if d.Press(SignIn); clerkAt1(d) != "Jan Nowak" {
+			t.Errorf("%s: %q has the desk, want Jan", name, clerkAt1(d))
+		}
+	}
+}
+
+func TestARemovedClerkLosesTheDesk(t *testing.T) {
+	for _, c := range []struct {
+		level         int
+		removed       plan.PersonID
+		screen, clerk string
+		waiting       int
+	}{
+		{office.HandoverLevel, "jan", SigningIn, "", 1},
+		{office.HandoverLevel, "anna", Working, "Jan Nowak", 0},
+		{office.HandoverLevel - 1, "jan", Locked, "Jan Nowak", 0},
+	} {
+		d := janAtDesk1(c.level)
+		d.Issue("id", 0, queue.Ordinary)
+		d.Press(Next)
+		p := d.Office.Queue.Plan
+		p.Revision++
+		p.People = slices.DeleteFunc(slices.Clone(p.People), func(p plan.Person) bool { return p.ID == c.removed })
+		pin, _ := d.Office.People.PIN("zofia")
+		for i, command := range []office.Command{officetest.SignIn(pin, "zofia", "admin", "w", desktest.PINs["zofia"]), queue.AdoptPlan{Plan: p}} {
+			d.Office.Apply(office.Envelope{At: d.Now, Origin: "admin", Client: "w", Seq: uint64(i + 1), Level: c.level, Command: command})
+		}
+		d.Send(feed.News{State: d.Office, Now: d.Now})
+		if s := d.Screen(); s.Name != c.screen || !s.Form.PIN.Label.Empty() || clerkAt1(d) != c.clerk || inPhase(d, queue.Waiting) != c.waiting {
+			t.Errorf("%+v: got %s with %+v, %q at the desk and %d waiting", c, s.Name, s.Form.PIN, clerkAt1(d), inPhase(d, queue.Waiting))
+		}
 	}
 }

@@ -123,7 +123,7 @@ func (m Model) clearStaleMessage() Model {
 	return m
 }
 
-// Begin restarts the sign-in. It asks for the given person's PIN, or for a name if who is empty.
+// Begin restarts the sign-in. It asks for the given person's PIN, or for a name if who is empty or has been removed.
 func (m Model) Begin(who plan.PersonID) Model {
 	m.step, m.who = Name, ""
 	m.typed = ""
@@ -131,7 +131,10 @@ func (m Model) Begin(who plan.PersonID) Model {
 	m.digits, m.oldPIN = "", ""
 	m.firstEntry, m.isChanging = "", false
 	m.status, m.pendingTag = Says{}, ""
-	if who != "" {
+	if m.plan == nil {
+		return m
+	}
+	if _, known := m.plan.Person(who); known {
 		m.who, m.step = who, PIN
 	}
 	return m

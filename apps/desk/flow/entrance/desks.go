@@ -6,6 +6,7 @@ import (
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
+	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -140,9 +141,9 @@ func (m *Model) isTakenByOther(w part.Window, d queue.Desk) bool {
 }
 
 // mayFree reports whether another clerk's desk may be freed from here. Anybody may free one that was
-// taken on this computer, though with PINs only once its window has timed out.
+// taken on this computer. With PINs, an office before HandoverLevel first waits for its window to time out.
 func (m *Model) mayFree(w part.Window, d queue.Desk) bool {
-	if d.On(w.Machine) && (!w.Auth.NeedsPIN() || d.Silent != 0) {
+	if d.On(w.Machine) && (!w.Auth.NeedsPIN() || d.Silent != 0 || w.Level >= office.HandoverLevel) {
 		return true
 	}
 	place, _ := w.Office.Plan.Desk(d.ID)
