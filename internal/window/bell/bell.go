@@ -20,7 +20,7 @@ type Bell struct {
 
 // New makes a bell, which is silent until Run.
 func New(log *slog.Logger) *Bell {
-	return &Bell{rings: make(chan struct{}, 1), chimes: make(chan struct{}, 1), log: log, out: device.Interruptible{Default: device.OpenLater()}}
+	return &Bell{rings: make(chan struct{}, 1), chimes: make(chan struct{}, 1), log: log, out: device.Transient()}
 }
 
 // Output returns where the bell sounds, for the other sounds of its program.
