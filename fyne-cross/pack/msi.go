@@ -85,7 +85,7 @@ func (i installer) packageCode() string { return i.Code("package " + i.Build.Str
 func (i installer) extraQueries() []string {
 	queries := []string{
 		// Other properties do not reach the elevated part of an installation.
-		"UPDATE `Property` SET `Value`='OTHERVERSIONS;ANSWERS;AUTOSTART;PURGE' WHERE `Property`='SecureCustomProperties'",
+		"UPDATE `Property` SET `Value`='OTHERVERSIONS;ANSWERS;AUTOSTART;EARLIERAUTOSTART;PURGE' WHERE `Property`='SecureCustomProperties'",
 	}
 	if i.Autostart() != "" {
 		queries = append(queries, "UPDATE `Component` SET `Condition`='AUTOSTART<>\"0\"' WHERE `Component`='Autostart'")
