@@ -37,7 +37,7 @@ import (
 	"okienko/internal/toolkit/native"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/toolkit/screenreader"
-	"okienko/internal/toolkit/wholescreen"
+	"okienko/internal/toolkit/workarea"
 	"okienko/internal/ui/helpcall"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/signin"
@@ -150,9 +150,9 @@ func run(a fyne.App, s *appshell.Shell) {
 	go m.link.TakeOrders(ctx, w)
 	appshell.EndWith(a, w, m.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { m.sendInput(flow.CloseAsked{}) })
-	w.Resize(fyne.NewSize(min(max(wholescreen.Width(), 1100), 1366), 720)) // room for a table beside its form
 	a.Lifecycle().SetOnStarted(func() { native.BeforeKeys(w, m.catchUp) })
-	w.ShowAndRun()
+	workarea.Show(w, fyne.NewSize(1366, 720)) // room for a table beside its form
+	a.Run()
 	cancel() // before closing the connection, which takes a moment
 }
 

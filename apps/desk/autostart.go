@@ -8,9 +8,7 @@ import (
 
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/machinefile"
-	"okienko/internal/sys/statefile"
 	"okienko/internal/window/appshell"
-	"okienko/internal/window/firststart"
 	"okienko/office/machines"
 )
 
@@ -30,5 +28,5 @@ func declinesAutostart() bool {
 		return true
 	}
 	m, err := config.ReadMachine(file) // the window explains a fault
-	return err == nil && statefile.Open[remembered](m.Data, firststart.DeskState).Read().Attention.NoAutostart
+	return err == nil && openMemory(m.Data).Read().Attention.NoAutostart
 }

@@ -8,7 +8,6 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
-	"github.com/go-gl/glfw/v3.4/glfw"
 
 	"okienko/apps/desk/flow"
 	"okienko/apps/desk/flow/globalkeys"
@@ -17,6 +16,7 @@ import (
 	"okienko/apps/desk/view/bar"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/toolkit/native"
 )
 
 // barWindow is the bar's window, which is made when it is first needed. Its methods must be called on the
@@ -42,18 +42,16 @@ func (b *barWindow) create() {
 	b.view = bar.New(b.send, b)
 	b.readable = readable{window: b.window, tree: b.view.Tree}
 	b.window.SetTitle("Okienko")
-	b.window.SetContent(b.view.Content())
 	b.window.SetCloseIntercept(func() { b.send(globalkeys.WindowJob) })
 	b.window.Resize(fyne.NewSize(bar.Width, bar.Height))
 	b.window.(desktop.Window).RequestAlwaysOnTop()
-	glfw.WindowHint(glfw.FocusOnShow, glfw.False)
-	b.window.Show() // only now does the system's window exist
-	glfw.WindowHint(glfw.FocusOnShow, glfw.True)
+	native.ShowPrepared(b.window, b.view.Content(), func() { // or a window manager would give a new window the keyboard
+		var err error
+		if b.overlay, err = overlay.Make(b.window); err != nil {
+			b.log.Warn("a click on the bar will take the keyboard", "error", err)
+		}
+	})
 	b.window.Hide()
-	var err error
-	if b.overlay, err = overlay.Make(b.window); err != nil {
-		b.log.Warn("a click on the bar will take the keyboard", "error", err)
-	}
 }
 
 // show draws the bar, and opens it if needed.

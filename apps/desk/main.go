@@ -27,7 +27,6 @@ import (
 	"okienko/apps/desk/view"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
-	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
 	"okienko/internal/toolkit/application"
@@ -61,7 +60,7 @@ func main() {
 type desk struct {
 	loop   *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
 	link   *appshell.Link
-	stored *statefile.File[remembered]
+	stored memory
 	bell   *bell.Bell
 	keys   *systemKeys
 
@@ -90,7 +89,7 @@ func (d *desk) update(before flow.Model, msg flow.Msg) (flow.Model, []flow.Inten
 func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	d := &desk{stored: statefile.Open[remembered](s.Machine.Data, firststart.DeskState), bell: bell.New(s.Log), notes: &appshell.Notes{Keeper: s.Keeper}}
+	d := &desk{stored: openMemory(s.Machine.Data), bell: bell.New(s.Log), notes: &appshell.Notes{Keeper: s.Keeper}}
 	d.tickSooner = make(chan struct{}, 1)
 	d.voice = d.newVoice(ctx, s)
 	s.OpenJournal("desk")
@@ -125,7 +124,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 		s.SetLanguage(shown.Lang)
 		full.retitle(shown)
 		showWindowOrBar(full, bar, m, shown)
-		fullReadable.onDrawn(shown.SpeechOn)
+		fullReadable.onDrawn(shown.SpeechOn && !v.AsksForPIN()) // without a password, a reader would echo the digits
 		bar.readable.onDrawn(shown.SpeechOn)
 		if m.UsesBar() && full.lostKeyboard() { // asking costs a trip to the display server
 			d.onInput(flow.KeyboardLost{})
@@ -177,7 +176,7 @@ func (d *desk) onNotificationClicked() {
 	d.raise()
 }
 
-// showWindowOrBar shows either the full window or the bar.
+// showWindowOrBar shows the full window, the bar, or both.
 func showWindowOrBar(full *window, bar *barWindow, m flow.Model, shown viewmodel.Screen) {
 	defer native.RecoverShutdown()
 	switch {
@@ -185,6 +184,9 @@ func showWindowOrBar(full *window, bar *barWindow, m flow.Model, shown viewmodel
 	case shown.AsBar:
 		bar.show(m.BarScreen(shown))
 		full.hide()
+	case m.BarPopsUp(full.isInBackground):
+		bar.show(m.BarScreen(shown))
+		full.show()
 	default:
 		bar.hide()
 		full.show()

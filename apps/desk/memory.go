@@ -3,12 +3,18 @@
 package main
 
 import (
+	"os"
+	"runtime"
+	"strings"
+
 	"okienko/apps/desk/flow"
 	"okienko/apps/desk/flow/attention"
 	"okienko/apps/desk/flow/entrance"
 	"okienko/apps/desk/flow/globalkeys"
 	"okienko/apps/desk/flow/speech"
 	"okienko/internal/machine/config"
+	"okienko/internal/sys/statefile"
+	"okienko/internal/window/firststart"
 )
 
 // remembered is the state stored between runs: the last clerk and desk (so that signing in takes
@@ -25,6 +31,66 @@ type remembered struct {
 	Attention attention.Settings `json:",omitzero"`
 
 	KnowsCommands bool // see globalkeys.Config
+
+	Accounts map[string]personal `json:",omitempty"` // where they share the file; a new one begins with the fields above
+}
+
+// personal is what each account chooses for itself. The desk and the keys, which may be a button under it, are the computer's.
+type personal struct {
+	flow.RememberLook
+	Name      string
+	Voice     speech.Voice
+	Contrast  bool
+	Attention attention.Settings `json:",omitzero"`
+}
+
+func (r *remembered) personal() personal {
+	return personal{r.RememberLook, r.Name, r.Voice, r.Contrast, r.Attention}
+}
+
+func (r *remembered) setPersonal(p personal) {
+	r.RememberLook, r.Name, r.Voice, r.Contrast, r.Attention = p.RememberLook, p.Name, p.Voice, p.Contrast, p.Attention
+}
+
+// memory is the stored state as one of the system's accounts sees it.
+type memory struct {
+	file    *statefile.File[remembered]
+	account string // empty where each account has a data folder of its own
+}
+
+func openMemory(data string) memory {
+	m := memory{file: statefile.Open[remembered](data, firststart.DeskState)}
+	if runtime.GOOS == "windows" {
+		m.account = strings.ToLower(os.Getenv("USERNAME"))
+	}
+	return m
+}
+
+// Read returns the stored state.
+func (m memory) Read() remembered { return m.withOwnChoices(m.file.Read()) }
+
+func (m memory) withOwnChoices(r remembered) remembered {
+	if own, has := r.Accounts[m.account]; has {
+		r.setPersonal(own)
+	}
+	return r
+}
+
+// Change changes the stored state, but no other account's choices.
+func (m memory) Change(change func(*remembered)) error {
+	if m.account == "" {
+		return m.file.Change(change)
+	}
+	return m.file.Change(func(r *remembered) {
+		initial := r.personal()
+		*r = m.withOwnChoices(*r)
+		change(r)
+		if r.Accounts == nil {
+			r.Accounts = make(map[string]personal)
+		}
+		r.Accounts[m.account] = r.personal()
+		r.setPersonal(initial)
+	})
 }
 
 // contrast reports whether the desk has high contrast. The machine file takes precedence.

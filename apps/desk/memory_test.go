@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -58,5 +59,24 @@ func TestTheMachineFileOverridesTheContrastOfTheFirstStart(t *testing.T) {
 		if got := (remembered{Contrast: c.chosen}).contrast(c.file); got != c.want {
 			t.Errorf("%+v gives %t, want %t", c, got, c.want)
 		}
+	}
+}
+
+func TestAccountsShareTheDeskButNotTheirChoices(t *testing.T) {
+	file := statefile.Open[remembered](t.TempDir(), "desk")
+	anna, jan := memory{file, "anna"}, memory{file, "jan"}
+	if err := errors.Join(
+		file.Change(func(r *remembered) { r.Lang = "uk" }), // as the first start does
+		anna.Change(func(r *remembered) { r.Attention.NoChime = true }),
+		anna.Change(func(r *remembered) { r.Name, r.Desk = "Anna", 3 }),
+		jan.Change(func(r *remembered) { r.Thin = true }),
+	); err != nil {
+		t.Fatal(err)
+	}
+	if got := anna.Read(); !got.Attention.NoChime || got.Name != "Anna" || got.Thin {
+		t.Errorf("Anna has %+v, want only her own choices", got)
+	}
+	if got := jan.Read(); got.Attention.NoChime || got.Name != "" || !got.Thin || got.Desk != 3 || got.Lang != "uk" {
+		t.Errorf("Jan has %+v, want his bar, the chime, and the computer's desk and language", got)
 	}
 }

@@ -14,18 +14,6 @@ type place struct {
 // area is a screen's work area, in pixels.
 type area struct{ x, y, width, height int }
 
-// isOnScreen reports whether the middle of the window's top edge, by which it is dragged, is on a
-// screen. Its former screen may have been disconnected.
-func (p place) isOnScreen(screens []area, scale float32) bool {
-	x, y := p.X+int(p.Width*scale/2), p.Y
-	for _, a := range screens {
-		if x >= a.x && x < a.x+a.width && y >= a.y && y < a.y+a.height {
-			return true
-		}
-	}
-	return false
-}
-
 // barAt returns the place nearest to p at which the whole bar is on one screen. At first that is the middle
 // of the lower edge, away from ribbons and tabs.
 func barAt(p place, screens []area, scale float32) place {

@@ -4,30 +4,6 @@ package main
 
 import "testing"
 
-func TestAPlaceIsUsedWhereThereIsAScreen(t *testing.T) {
-	two := []area{{0, 30, 1920, 1050}, {1920, 0, 1280, 1024}}
-	for _, c := range []struct {
-		place place
-		scale float32
-		seen  bool
-	}{
-		{place{X: 100, Y: 100, Width: 960, Height: 122}, 1, true},
-		{place{X: 1800, Y: 500, Width: 960, Height: 122}, 1, true},   // over the edge between the two
-		{place{X: 2700, Y: 500, Width: 1100, Height: 122}, 1, false}, // its middle is on neither
-		{place{X: 2600, Y: 500, Width: 400, Height: 122}, 2, true},
-		{place{X: 3000, Y: 500, Width: 400, Height: 122}, 2, false},
-		{place{X: 100, Y: 1200, Width: 960, Height: 122}, 1, false},
-		{place{X: -32000, Y: -32000, Width: 960, Height: 122}, 1, false},
-	} {
-		if got := c.place.isOnScreen(two, c.scale); got != c.seen {
-			t.Errorf("%+v is seen %v, want %v", c.place, got, c.seen)
-		}
-	}
-	if (place{X: 100, Y: 100, Width: 960}).isOnScreen(nil, 1) {
-		t.Error("without a screen the window counts as visible")
-	}
-}
-
 func TestTheWholeBarIsOnOneScreen(t *testing.T) {
 	two := []area{{0, 30, 1920, 1010}, {1920, 0, 1366, 768}}
 	for what, c := range map[string]struct {

@@ -16,10 +16,10 @@ type readable struct {
 	attached *screenreader.Window
 }
 
-// onDrawn withdraws the window while the desk's own voice is on, so that the two never speak at once.
-func (r *readable) onDrawn(speechOn bool) {
+// onDrawn withdraws the window while it is left to the desk's own voice, so that the two never speak at once.
+func (r *readable) onDrawn(isLeftToVoice bool) {
 	switch {
-	case speechOn:
+	case isLeftToVoice:
 		r.attached.Detach()
 		r.attached = nil
 	case r.attached == nil && r.window != nil:

@@ -4,15 +4,17 @@ package main
 
 import (
 	"cmp"
+	"image"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 	"github.com/go-gl/glfw/v3.4/glfw"
 
 	"okienko/apps/desk/flow/viewmodel"
-	"okienko/internal/sys/statefile"
+	"okienko/apps/desk/overlay"
 	"okienko/internal/text/i18n"
 	"okienko/internal/toolkit/native"
+	"okienko/internal/toolkit/workarea"
 	"okienko/internal/toolkit/xwindow"
 	"okienko/office/machines"
 )
@@ -21,7 +23,7 @@ import (
 // geometry. Its methods must be called on the toolkit's thread.
 type window struct {
 	fyne.Window
-	stored *statefile.File[remembered]
+	stored memory
 	warn   func(error)
 
 	isPlaced, isHidden bool
@@ -33,13 +35,13 @@ type window struct {
 // defaultSize is the default size of the full window.
 var defaultSize = fyne.NewSize(1100, 720)
 
-func newWindow(w fyne.Window, last *statefile.File[remembered], warn func(error)) *window {
+func newWindow(w fyne.Window, last memory, warn func(error)) *window {
 	return &window{Window: w, stored: last, warn: warn, saved: last.Read().Places.Whole}
 }
 
 // open shows the window for the first time.
 func (w *window) open(minimised bool) {
-	w.Resize(defaultSize)
+	workarea.Resize(w.Window, defaultSize)
 	if minimised {
 		native.ShowMinimised(w.Window)
 	} else {
@@ -56,9 +58,11 @@ func (w *window) show() {
 		w.setGeometry(w.saved)
 		w.comeForward()
 	case !w.isPlaced:
-		_, w.isPlaced = w.geometry()            // placing a minimised window might restore it
-		if w.isPlaced && w.saved != (place{}) { // or else keep the system's placement
+		_, w.isPlaced = w.geometry() // placing a minimised window might restore it
+		if w.isPlaced && w.saved != (place{}) {
 			w.setGeometry(w.saved)
+		} else if w.isPlaced {
+			workarea.MoveInside(w.Window)
 		}
 	default:
 		w.pollGeometry()
@@ -112,7 +116,9 @@ func (w *window) retitle(s viewmodel.Screen) {
 func (w *window) isInBackground() (behind bool) {
 	defer native.RecoverShutdown()
 	if native.Exists(w.Window) && !w.isHidden {
-		native.With(w.Window, func(g *glfw.Window) { behind = g.GetAttrib(glfw.Focused) == glfw.False })
+		native.With(w.Window, func(g *glfw.Window) {
+			behind = g.GetAttrib(glfw.Focused) == glfw.False || g.GetAttrib(glfw.Iconified) == glfw.True || overlay.IsProgramBehind()
+		})
 	}
 	return behind
 }
@@ -126,15 +132,15 @@ func (w *window) lostKeyboard() bool {
 	return had && !w.wasFocused
 }
 
-// setGeometry gives the window a geometry. Its position counts only if that is still on a screen.
+// setGeometry gives the window as much of a geometry as the screens now allow.
 func (w *window) setGeometry(p place) {
 	if p.Width == 0 {
 		p.Width, p.Height = defaultSize.Width, defaultSize.Height
 	}
-	w.Resize(fyne.NewSize(p.Width, p.Height))
-	if (p.X != 0 || p.Y != 0) && p.isOnScreen(screens(), w.Canvas().Scale()) {
-		w.Window.(desktop.Window).RequestPosition(p.X, p.Y)
-	}
+	at, size := workarea.Nearest(w.Window, image.Pt(p.X, p.Y), fyne.NewSize(p.Width, p.Height))
+	p.Width, p.Height = size.Width, size.Height
+	w.Resize(size)
+	w.Window.(desktop.Window).RequestPosition(at.X, at.Y)
 	if p.Maximized {
 		native.With(w.Window, func(g *glfw.Window) { g.Maximize() })
 	}
@@ -200,9 +206,8 @@ func (w *window) geometry() (p place, ok bool) {
 
 func screens() []area {
 	var all []area
-	for _, m := range glfw.GetMonitors() {
-		x, y, width, height := m.GetWorkarea()
-		all = append(all, area{x, y, width, height})
+	for _, a := range workarea.All() {
+		all = append(all, area{a.Min.X, a.Min.Y, a.Dx(), a.Dy()})
 	}
 	return all
 }

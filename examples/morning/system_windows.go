@@ -99,15 +99,15 @@ func (win32) Focus(_ context.Context, p *lab.Process) error {
 	return nil
 }
 
-// windowOf returns a program's visible window, or zero.
-func windowOf(p *lab.Process) (w uintptr) {
-	for {
+// windowOf returns a program's lowest visible window, or zero. The desk's bar may lie above it.
+func windowOf(p *lab.Process) (lowest uintptr) {
+	for w := uintptr(0); ; {
 		if w, _, _ = findWindowEx.Call(0, w, 0, 0); w == 0 {
-			return 0
+			return lowest
 		}
 		var owner uint32
 		if _, err := windows.GetWindowThreadProcessId(windows.HWND(w), &owner); err == nil && int(owner) == p.Pid() && windows.IsWindowVisible(windows.HWND(w)) {
-			return w
+			lowest = w
 		}
 	}
 }

@@ -22,6 +22,7 @@ type Intent = part.Intent
 type Acted struct {
 	Action   action.Action
 	Clicked  bool // by pointer rather than by key
+	OnBar    bool // rather than in the full window
 	NewID    queue.TicketID
 	NewToken booking.Token
 }

@@ -78,6 +78,7 @@ type Model struct {
 	chosenLang  string // by the clerk or the machine file; if empty, the window follows the office
 	hasContrast bool
 	ignoreUntil queue.Moment // input until then was meant for another program
+	popUp       popUp
 }
 
 // New returns the initial model.

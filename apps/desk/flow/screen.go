@@ -47,7 +47,8 @@ func (m Model) Screen() viewmodel.Screen {
 // BarScreen describes the bar, given the model's Screen.
 func (m Model) BarScreen(s viewmodel.Screen) viewmodel.BarScreen {
 	w := m.window()
-	b := request.OnBar(w, m.attention.OnBar(w, bar.Screen(w, s, m.globalkeys.WorkingKey(globalkeys.StepJob))))
+	b := bar.Screen(w, s, m.globalkeys.WorkingKey(globalkeys.StepJob))
+	b = request.OnBar(w, m.attention.OnBar(w, m.popUp.onBar(b)))
 	if m.help.AsksToEnd(w) {
 		b.Weight = viewmodel.Alarm
 		b.Words, b.Answers = []phrase.Text{s.Line.Text}, s.Line.Items

@@ -16,7 +16,8 @@ import (
 
 // Update applies a message and returns the new model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
-	if m.ignoresStray(msg) {
+	msg, isMeant := m.translatePopUpClick(msg)
+	if !isMeant || m.ignoresStray(msg) {
 		return m, nil
 	}
 	w := m.window()
@@ -41,6 +42,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	m.appointments.RefreshFreeTimes(w)
 	m.walkin.RefreshForecast(w)
 	m.dropStaleReason()
+	intents = append(intents, m.followPopUp(msg, intents)...)
 	intents = append(intents, m.narrate(msg, intents)...)
 	return m, intents
 }

@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2/driver"
 )
 
-// Make changes a window that has been shown once, and is hidden now.
+// Make changes a window that the system has made, and does not show now.
 func Make(w fyne.Window) (*Window, error) {
 	var handle uintptr
 	if native, ok := w.(driver.NativeWindow); ok {

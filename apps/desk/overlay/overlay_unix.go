@@ -63,3 +63,6 @@ func (w *Window) Pointer() (at image.Point, ok bool) {
 	}
 	return image.Pt(int(reply.RootX), int(reply.RootY)), reply.Mask&(xproto.KeyButMaskButton1|xproto.KeyButMaskButton2|xproto.KeyButMaskButton3) != 0
 }
+
+// IsProgramBehind adds nothing under X11, where a window's focus tells the truth.
+func IsProgramBehind() bool { return false }

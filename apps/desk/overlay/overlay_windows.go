@@ -95,3 +95,11 @@ func (w *Window) Pointer() (at image.Point, ok bool) {
 	right, _, _ := getAsyncKeyState.Call(rightButton)
 	return image.Pt(int(p.x), int(p.y)), done != 0 && (left|right)&down != 0
 }
+
+// IsProgramBehind reports whether another program has the foreground. A window that was refused it may still count
+// as focused, within its own program.
+func IsProgramBehind() bool {
+	var owner uint32
+	_, err := windows.GetWindowThreadProcessId(windows.GetForegroundWindow(), &owner)
+	return err == nil && owner != windows.GetCurrentProcessId()
+}

@@ -107,8 +107,6 @@ func ComeForward(w fyne.Window) {
 
 // ShowMinimised opens a window in the task bar, and does not ask for the keyboard.
 func ShowMinimised(w fyne.Window) {
-	glfw.WindowHint(glfw.FocusOnShow, glfw.False)
-	w.Show()
-	glfw.WindowHint(glfw.FocusOnShow, glfw.True)
+	showUnfocused(w)
 	With(w, func(g *glfw.Window) { g.Iconify() })
 }

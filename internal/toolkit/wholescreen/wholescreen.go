@@ -100,16 +100,6 @@ func primarySize() fyne.Size {
 	return fyne.NewSize(960, 960)
 }
 
-// Width returns how wide a window can be on the primary screen, at the system's scale.
-func Width() float32 {
-	if glfw.Init() != nil || glfw.GetPrimaryMonitor() == nil {
-		return 0
-	}
-	_, _, width, _ := glfw.GetPrimaryMonitor().GetWorkarea()
-	scale, _ := glfw.GetPrimaryMonitor().GetContentScale()
-	return float32(width) / max(scale, 1)
-}
-
 // monitor is a connected screen and its place on the desktop.
 type monitor struct {
 	*glfw.Monitor

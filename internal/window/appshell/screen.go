@@ -17,6 +17,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/disk"
 	"okienko/internal/text/i18n"
+	"okienko/internal/toolkit/workarea"
 	"okienko/widgets"
 )
 
@@ -94,8 +95,8 @@ func Explain(a fyne.App, lang string, err error) (mended bool) {
 			}
 		}()
 	}
-	w.Resize(fyne.NewSize(1000, 600))
-	w.ShowAndRun()
+	workarea.Show(w, fyne.NewSize(1000, 600))
+	a.Run()
 	return isOpenable(err)
 }
 

@@ -22,6 +22,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/toolkit/screenreader"
+	"okienko/internal/toolkit/workarea"
 	"okienko/internal/ui/keypaper"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/apploop"
@@ -133,8 +134,8 @@ func (s *wizard) run(views view.Maker) {
 	go appshell.Heartbeat(ctx, w, s.loop.Ping)
 	appshell.EndWith(s.app, w, nil, cancel)
 	w.SetFullScreen(isFullScreen())
-	w.Resize(fyne.NewSize(1100, 720))
-	w.ShowAndRun()
+	workarea.Show(w, fyne.NewSize(1100, 720))
+	s.app.Run()
 	cancel()
 	s.cancel()
 	s.tasks.Wait()

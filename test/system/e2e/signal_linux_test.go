@@ -45,11 +45,13 @@ func TestTheSignalComesBehindAnotherProgram(t *testing.T) {
 	})
 	o.eventually("title and mark", func() bool { return o.hasState("^"+label.Of("desk.bar.waiting", "Number", "1"), "DEMANDS_ATTENTION") })
 	o.hearsTheSignal()
+	o.eventually("the bar on top", func() bool { top, err := o.d.Topmost(o.ctx, barTitle); return err == nil && top })
 	o.types("b")
 
 	o.startsDesk()
 	o.eventually("the window to come forward", func() bool { return strings.Contains(o.d.Active(o.ctx), wholeTitle) })
 	o.eventually("the signal to end", func() bool { return len(notifications.Shown()) == 0 && !o.hasState(wholeTitle, "DEMANDS_ATTENTION") })
+	o.eventually("the bar to go", func() bool { _, err := o.d.Place(o.ctx, barTitle); return err != nil })
 	o.sits(o.d, "desk", "Anna Nowak", "desk-3")
 	o.shows(o.d, "desk", label.Of("desk.hand_empty")) // the end of the sign-in would bring the desk back too
 	o.comesBackBy(label.Start(4, "desk.signal.away"), o.key("Shift_L"))

@@ -140,7 +140,12 @@ func (d *desktop) alarmsEverywhere(title string) {
 		}
 		d.typeInEditor()
 		d.duringAlarm(func() {
-			d.untilWindow(title, onTop)
+			wantDepth := 0
+			if title == deskTitle {
+				d.untilWindow(barTitle, onTop)
+				wantDepth = 1
+			}
+			d.untilWindow(title, func(_ window, depth int) bool { return depth == wantDepth })
 			d.sees(label.Of("desk.help.calls"))
 		})
 	}

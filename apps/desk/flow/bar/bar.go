@@ -1,6 +1,6 @@
 // Package bar is the part of the desk that shows it as a window of one line, which lies above other programs and never
 // has the keyboard. The full window takes its place only when the clerk asks for something that needs it. If it came
-// by itself, it would catch what the clerk is typing elsewhere.
+// by itself, it would catch what the clerk is typing elsewhere. The bar also pops up unasked, to keep an unanswered signal in sight.
 package bar
 
 import (
@@ -60,12 +60,21 @@ func (m *Model) Suspend() { m.isReady = false }
 // every message; pressed is empty unless that was an action.
 func (m *Model) Follow(w part.Window, pressed action.Action) {
 	switch {
-	case !w.IsAtWork() || w.Question.IsOpen():
-		m.isReady = m.IsShown() && (pressed == "" || pressed == action.Help || pressed == action.Decline)
+	case NeedsWindow(w, pressed):
+		m.isReady = false
+	case windowAsks(w):
+		m.isReady = m.IsShown()
 	case !w.HasPending():
 		m.isReady = true
 	}
 }
+
+// NeedsWindow reports whether what was pressed on the bar goes on in the full window.
+func NeedsWindow(w part.Window, pressed action.Action) bool {
+	return windowAsks(w) && pressed != "" && pressed != action.Help && pressed != action.Decline
+}
+
+func windowAsks(w part.Window) bool { return !w.IsAtWork() || w.Question.IsOpen() }
 
 // OnKeyboardLost gives up a question that was opened from the bar. The window stays while it holds what no draft
 // would bring back, such as a code that is being copied.

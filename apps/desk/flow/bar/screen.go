@@ -11,7 +11,10 @@ import (
 
 // Screen condenses the full window's screen to the bar. stepKey names the system-wide key for its button, if one works.
 func Screen(w part.Window, s viewmodel.Screen, stepKey string) viewmodel.BarScreen {
-	b := viewmodel.BarScreen{Lang: s.Lang, Contrast: s.Contrast, Help: w.Button(action.Help), Key: stepKey, News: s.News}
+	b := viewmodel.BarScreen{Lang: s.Lang, Contrast: s.Contrast, Help: w.Button(action.Help), Key: stepKey}
+	if s.AsBar { // or else the full window tells it
+		b.News = s.News
+	}
 	if !w.IsAtWork() {
 		b.Step = screen.Item{ID: string(action.Bar), Role: screen.Button, Label: phrase.T("desk.do.unlock")}
 		if b.Words = []phrase.Text{s.Title}; !w.HasSeat() {

@@ -8,6 +8,7 @@ import (
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/apps/desk/flow/visit"
+	"okienko/internal/text/phrase"
 )
 
 // trayLifetime is how long the other actions wait for a click.
@@ -15,13 +16,16 @@ const trayLifetime = 10 * time.Second
 
 // ToggleTray opens the bar's other actions, or closes them.
 func (m *Model) ToggleTray(w part.Window) {
-	if w.Now < m.trayUntil {
+	if m.IsTrayOpen(w) {
 		m.trayUntil = 0
 	} else {
 		m.trayUntil = w.Now.Add(trayLifetime)
 		m.trayActions = usefulActions(w)
 	}
 }
+
+// IsTrayOpen reports whether the other actions wait for a click.
+func (m *Model) IsTrayOpen(w part.Window) bool { return w.Now < m.trayUntil }
 
 // CloseTray closes the bar's other actions.
 func (m *Model) CloseTray() { m.trayUntil = 0 }
@@ -45,11 +49,15 @@ func usefulActions(w part.Window) []action.Action {
 
 // AddTray puts the other actions in place of the words, while the tray is open.
 func (m *Model) AddTray(w part.Window, b *viewmodel.BarScreen) {
-	if !w.IsAtWork() || w.Now >= m.trayUntil {
+	if !w.IsAtWork() || !m.IsTrayOpen(w) {
 		return
 	}
 	b.Answers = nil
 	for _, a := range m.trayActions {
-		b.Tray = append(b.Tray, w.Button(a))
+		it := w.Button(a)
+		if a == action.Bar { // also on a bar that has popped up
+			it.Label = phrase.T("desk.do.bar_whole")
+		}
+		b.Tray = append(b.Tray, it)
 	}
 }

@@ -43,7 +43,7 @@ func New(send func(flow.Msg), mover fyne.Draggable) *Bar {
 	b.words = widgets.NewParagraph("", widgets.TextStyle{})
 	b.waiting = widgets.NewParagraph("", widgets.TextStyle{Size: textSize, Colour: widgets.Ink, Lines: 1, Middle: true})
 	button := func(item func() screen.Item) *widgets.Button {
-		return widgets.NewButton(widgets.ButtonView{Compact: true}, func() { send(flow.Acted{Action: action.Action(item().ID), Clicked: true}) })
+		return widgets.NewButton(widgets.ButtonView{Compact: true}, func() { send(flow.Acted{Action: action.Action(item().ID), Clicked: true, OnBar: true}) })
 	}
 	b.step, b.help = button(func() screen.Item { return b.screen.Step }), button(func() screen.Item { return b.screen.Help })
 	b.more = widgets.NewButton(widgets.ButtonView{Compact: true}, func() { send(flow.TrayToggled{}) })

@@ -147,7 +147,7 @@ func TestTheButtonsStayPutAndAct(t *testing.T) {
 			if b.Show(s); b.step.Position() != step || b.help.Position() != help {
 				t.Errorf("%s in %s moves a button", scene, lang)
 			}
-			if b.step.Tapped(nil); !s.Step.Off && sent != (flow.Acted{Action: action.Action(s.Step.ID), Clicked: true}) {
+			if b.step.Tapped(nil); !s.Step.Off && sent != (flow.Acted{Action: action.Action(s.Step.ID), Clicked: true, OnBar: true}) {
 				t.Errorf("%s: the button sends %+v, want a click on its step", scene, sent)
 			}
 		}

@@ -1,0 +1,127 @@
+package flow_test
+
+import (
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	. "okienko/apps/desk/flow/action"
+	. "okienko/apps/desk/flow/viewmodel"
+	"okienko/office/queue"
+)
+
+// wantPopUp checks the bar with the full window behind another program, and in front.
+func wantPopUp(t *testing.T, d *desktest.Desk, behind, inFront bool) {
+	t.Helper()
+	for isBehind, want := range map[bool]bool{true: behind, false: inFront} {
+		if got := d.Model.BarPopsUp(func() bool { return isBehind }); got != want {
+			t.Fatalf("window behind %t: the bar pops up %t, want %t; it has %+v", isBehind, got, want, bar(d))
+		}
+	}
+}
+
+func clickOnBar(d *desktest.Desk, id string) {
+	d.Wait(2 * time.Second)
+	d.Send(Acted{Action: Action(id), Clicked: true, OnBar: true})
+}
+
+func signalledAtHerDesk() *desktest.Desk {
+	d := writingLetters()
+	comes(d, "move")
+	return d
+}
+
+func colleagueCallsForHelp(d *desktest.Desk) {
+	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
+	d.Do(queue.CallForHelp{Desk: "d2"})
+}
+
+func TestASignalStaysInSightUntilItIsAnswered(t *testing.T) {
+	d := signalledAtHerDesk()
+	for range 30 {
+		wantPopUp(t, d, true, false)
+		d.Pass(time.Minute)
+	}
+	d.Send(Touched{})
+	wantPopUp(t, d, false, false)
+}
+
+func TestOrdinaryLifeBringsNoBar(t *testing.T) {
+	for name, then := range map[string]func(*desktest.Desk){
+		"she calls in the window": func(d *desktest.Desk) { d.Send(Acted{Action: Next, Clicked: true}) },
+		"a newcomer during a visit": func(d *desktest.Desk) {
+			d.Press(Next)
+			d.Pass(3 * time.Minute)
+			comes(d, "move")
+		},
+		"the resident was called": func(d *desktest.Desk) { d.Do(queue.CallNext{Desk: "d1"}) },
+		"her own call for help":   func(d *desktest.Desk) { d.Do(queue.CallForHelp{Desk: "d1"}) },
+		"somebody else helps": func(d *desktest.Desk) {
+			d.Press(Next)
+			colleagueCallsForHelp(d)
+			d.Do(queue.AnswerHelp{Help: d.Office.Queue.LastHelp})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := signalledAtHerDesk()
+			then(d)
+			d.Wait(time.Second)
+			wantPopUp(t, d, false, false)
+		})
+	}
+}
+
+func TestTheBarShowsWhomItHasCalledAndGoes(t *testing.T) {
+	d := signalledAtHerDesk()
+	if d.Send(Acted{Action: Step, Clicked: true, OnBar: true}); inPhase(d, queue.Called) > 0 {
+		t.Fatal("a click that was meant for the program beneath has called somebody")
+	}
+	d.Held = true
+	clickOnBar(d, bar(d).Step.ID)
+	for range 8 {
+		d.Wait(time.Second)
+	}
+	d.Answer()
+	if wantPopUp(t, d, true, false); bar(d).Number == "" || len(kept[ComeForward](d)) > 0 {
+		t.Errorf("got %+v and %+v, want the number, and the window left behind", bar(d), d.Intents)
+	}
+	d.Wait(5 * time.Second)
+	wantPopUp(t, d, false, false)
+}
+
+func TestABarThatHasPoppedUpLeadsToTheWindow(t *testing.T) {
+	signedOut := startedByItself(desktest.Quiet())
+	comes(signedOut, "move")
+	for d, a := range map[*desktest.Desk]Action{signedOut: Action(bar(signedOut).Step.ID), signalledAtHerDesk(): More, signalledAtHerDesk(): Bar} {
+		d.Send(TrayToggled{})
+		wantPopUp(t, d, true, false)
+		if clickOnBar(d, string(a)); len(kept[ComeForward](d)) != 1 || d.Model.UsesBar() {
+			t.Errorf("%s: got %+v, want the window in front and the bar not chosen", a, d.Intents)
+		}
+	}
+}
+
+func TestAnAlarmRaisesTheWindowAndGetsTheBar(t *testing.T) {
+	for answer, raise := range map[Msg]func(*desktest.Desk){Acted{Action: Help}: colleagueCallsForHelp, Touched{}: (*desktest.Desk).Evacuate} {
+		d := writingLetters()
+		raise(d)
+		wantPopUp(t, d, true, false)
+		d.Send(Interrupted{})
+		d.Send(Touched{}) // meant for the other program
+		d.Pass(time.Minute)
+		if wantPopUp(t, d, true, true); bar(d).Weight != Alarm || d.Screen().AsBar {
+			t.Errorf("got %+v, want the alarm on a bar beside the window", bar(d))
+		}
+		d.Send(answer)
+		wantPopUp(t, d, false, false)
+	}
+}
+
+func TestTheManagersRequestGetsTheBar(t *testing.T) {
+	d := askedToOpen(atOtherWork())
+	wantPopUp(t, d, true, false)
+	clickOnBar(d, string(Decline))
+	d.Wait(5 * time.Second)
+	wantPopUp(t, d, false, false)
+}

@@ -1,0 +1,41 @@
+//go:build cgo
+
+package native
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
+	"github.com/go-gl/glfw/v3.4/glfw"
+)
+
+// ShowPrepared opens a window without asking for the keyboard. It calls prepare once the system's window exists, and before that
+// appears. The toolkit has no hook there, but measures the content.
+func ShowPrepared(w fyne.Window, content fyne.CanvasObject, prepare func()) {
+	w.SetContent(container.New(&preparingLayout{layout.NewStackLayout(), w, prepare}, content))
+	showUnfocused(w)
+}
+
+func showUnfocused(w fyne.Window) {
+	glfw.WindowHint(glfw.FocusOnShow, glfw.False)
+	w.Show()
+	glfw.WindowHint(glfw.FocusOnShow, glfw.True)
+}
+
+type preparingLayout struct {
+	stack   fyne.Layout
+	window  fyne.Window
+	prepare func() // nil once it is done
+}
+
+func (l *preparingLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	l.stack.Layout(objects, size)
+}
+
+func (l *preparingLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	if prepare := l.prepare; prepare != nil && Exists(l.window) {
+		l.prepare = nil
+		prepare()
+	}
+	return l.stack.MinSize(objects)
+}
