@@ -1,6 +1,7 @@
 package flow_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -8,6 +9,7 @@ import (
 	. "okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
 	. "okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/phrase"
 	"okienko/office/queue"
 )
 
@@ -124,4 +126,44 @@ func TestTheManagersRequestGetsTheBar(t *testing.T) {
 	clickOnBar(d, string(Decline))
 	d.Wait(5 * time.Second)
 	wantPopUp(t, d, false, false)
+}
+
+func TestEachSignalIsReadAndAnsweredOnTheBar(t *testing.T) {
+	goAway := func(d *desktest.Desk) {
+		d.Office.Queue.Desks[0].Away = true
+		d.Do(queue.PassTime{})
+	}
+	for want, happen := range map[string]func(*desktest.Desk){
+		"desk.signal.forgotten": func(d *desktest.Desk) {
+			d.SignIn("d1")
+			comes(d, "id")
+			d.Press(Next)
+			d.Press(More) // a question that is left open must not raise the window
+			comes(d, "id")
+			d.Pass(d.Office.Queue.UsualVisit("id") + 10*time.Minute)
+		},
+		"desk.signal.not_open":     func(d *desktest.Desk) { startedByItself(d) },
+		"desk.signal.away_briefly": func(d *desktest.Desk) { d.SignIn("d1"); goAway(d) },
+		"desk.signal.sign_in":      func(d *desktest.Desk) { d.SignIn("d1"); goAway(startedByItself(d)) },
+		"desk.signal.unnoticed":    func(d *desktest.Desk) { d.SignIn("d4"); comes(d, "tax") },
+	} {
+		t.Run(want, func(t *testing.T) {
+			d := atWatchLevel(desktest.Quiet())
+			happen(d)
+			d.Pass(3 * time.Minute)
+			b := bar(d)
+			if wantPopUp(t, d, true, false); !b.Signals || !slices.ContainsFunc(b.Words, func(w phrase.Text) bool { return w.Key == want }) {
+				t.Fatalf("got %+v, want that signal", b)
+			}
+			if len(b.Answers) > 0 {
+				clickOnBar(d, b.Answers[0].ID)
+			} else {
+				d.Send(Touched{})
+			}
+			d.Pass(time.Minute)
+			if wantPopUp(t, d, false, false); len(kept[ComeForward](d)) > 0 {
+				t.Error("the answer has raised the window")
+			}
+		})
+	}
 }

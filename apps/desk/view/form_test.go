@@ -56,7 +56,7 @@ func TestPicturesOfADeskLeftTakenOnThisComputer(t *testing.T) {
 	byName.Press(action.SignIn)
 
 	withPIN := desktest.Guarded()
-	withPIN.Office.Machines.Level = office.Level // for heartbeats
+	withPIN.Office.Machines.Level = office.HandoverLevel - 1 // which waits for the first window to time out
 	withPIN.Prove("ewa", "d1")
 	withPIN.Wait(time.Second)
 	withPIN.Reopen("desk-1")

@@ -98,7 +98,7 @@ func (m *Model) OnBar(w part.Window, b viewmodel.BarScreen) viewmodel.BarScreen 
 	switch {
 	case w.Status.Text.Key == backKey:
 		b.Words = []phrase.Text{w.Status.Text}
-	case m.isAway(w):
+	case m.isAway(w) && w.IsSignedIn(): // or else no click would bring it back
 		say(phrase.T("desk.signal.away_briefly"), summary)
 	case m.asksAboutVisit(w):
 		say(m.obstacle(w))

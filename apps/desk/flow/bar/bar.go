@@ -71,7 +71,11 @@ func (m *Model) Follow(w part.Window, pressed action.Action) {
 
 // NeedsWindow reports whether what was pressed on the bar goes on in the full window.
 func NeedsWindow(w part.Window, pressed action.Action) bool {
-	return windowAsks(w) && pressed != "" && pressed != action.Help && pressed != action.Decline
+	switch pressed {
+	case "", action.Help, action.Decline, action.GoesOn:
+		return false
+	}
+	return windowAsks(w)
 }
 
 func windowAsks(w part.Window) bool { return !w.IsAtWork() || w.Question.IsOpen() }
