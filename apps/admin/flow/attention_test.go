@@ -133,6 +133,9 @@ func TestAQueueThatNobodyCallsNeedsAttention(t *testing.T) {
 	service := o.s.Queue.Plan.Services[0]
 	o.s.Queue.Tickets = []queue.Ticket{{ID: "1", Service: service.ID, Phase: queue.Waiting, Issued: o.now, Reference: o.now}}
 	o.s.Queue.Index()
+	for i := range o.s.Queue.Desks { // their windows run, so the clerks are asked first
+		o.s.Queue.Desks[i].Watch = queue.Watch{Since: o.now.Add(-time.Hour), Heard: o.now}
+	}
 	o.report()
 	if s := o.m.Page().Frame.Status; s.Count != 0 {
 		t.Errorf("after two minutes: got the status %+v, want nothing yet", s)
