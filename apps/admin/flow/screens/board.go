@@ -21,9 +21,6 @@ import (
 // A display keeps its board, its hall or desk, and its diagonal itself, since it starts without the office. So the form
 // orders it to change them, and the display reports them as if they had been chosen at its own screen.
 
-// setUpLevel is the feature level at which every program knows remote.SetUpDisplay.
-const setUpLevel = 16
-
 // board is how a display shows the queue, named like the layout in a machine file.
 type board string
 
@@ -96,7 +93,7 @@ func (f settingsForm) shownBoard() board {
 	return f.board
 }
 
-func (m *Model) canSetUp() bool { return m.level >= setUpLevel && m.settings.own.Machine != "" }
+func (m *Model) canSetUp() bool { return m.level >= remote.SetUpLevel && m.settings.own.Machine != "" }
 
 // wantedSetup returns the answers that the form gives the display.
 func (m *Model) wantedSetup() (machines.Setup, faults) {

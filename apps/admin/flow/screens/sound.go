@@ -27,7 +27,7 @@ const (
 func (m *Model) soundingHall() (plan.Hall, bool) {
 	f := m.settings
 	switch {
-	case f.own.Machine == "" && len(m.plan.Halls) == 1: // a display on a clerk's computer reports no set-up
+	case f.own.Machine == "" && len(m.plan.Halls) == 1: // below remote.SetUpLevel, one on a staff computer reports none
 		return m.plan.Halls[0], f.Layout != signage.ContentAlone
 	case f.own.Machine == "" || !f.shownBoard().needsHall():
 		return plan.Hall{}, false

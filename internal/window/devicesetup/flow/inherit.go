@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -17,7 +18,7 @@ import (
 // record is what the office has of this machine's answers.
 type record struct {
 	setup      machines.Setup
-	isAccepted bool   // the office accepts a copy: its level allows it, and this window is what the machine is for
+	isAccepted bool   // the office accepts a copy: its level allows it, and this window is what the machine is for, or a staff computer's display
 	name       string // the machine's
 	level      int
 }
@@ -26,7 +27,9 @@ func (m Model) recordIn(s *machines.State) record {
 	id := machines.ID(m.cfg.Machine)
 	entry, _ := s.Machine(id)
 	kept, _ := s.Setup(id)
-	return record{kept, s.Level >= queue.WayBackLevel && string(entry.Role) == m.cfg.Role, entry.Name, s.Level}
+	isStaffs := entry.Role == machines.Desk || entry.Role == machines.Admin
+	isItsDisplay := isStaffs && m.cfg.Role == string(machines.Hall) && s.Level >= remote.SetUpLevel
+	return record{kept, s.Level >= queue.WayBackLevel && string(entry.Role) == m.cfg.Role || isItsDisplay, entry.Name, s.Level}
 }
 
 // inherited returns the office's copy of the answers, if this machine has given none of its own.
