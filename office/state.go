@@ -86,7 +86,6 @@ func (s *State) Apply(e Envelope) Step {
 	}
 	s.vacateRemoved(&step)
 	s.endVisitsWithoutPIN(pinsWereRequired, &step)
-	s.vacateUnlisted(revision, &step)
 	s.storeAnswer(e.Client, e.Seq, step.At, step.Answer)
 	return step
 }
