@@ -92,8 +92,8 @@ var commandTable = []commandRow{
 	{everywhere[queue.EndBurst](plan.StopIssuing), staff, anyMember, briefly},
 
 	// Staff decisions for the day. Someone in danger need not sign in to call for help.
-	{inService(plan.StopIssuing, func(c queue.StopService) plan.ServiceID { return c.Service }), staff, anyMember, briefly},
-	{inService(plan.StopIssuing, func(c queue.ResumeService) plan.ServiceID { return c.Service }), staff, anyMember, briefly},
+	{byFields[queue.StopService](rightsToStop, plan.StopIssuing, plan.Serve, plan.Issue), staff, anyMember, briefly},
+	{byFields[queue.ResumeService](rightsToResume, plan.StopIssuing, plan.Serve), staff, anyMember, briefly},
 	{byFields[queue.OpenOverflow](rightsToOpenOverflow, plan.StopIssuing), staff, anyMember, briefly},
 	{byFields[queue.AskDesk](rightsToAskDesk, plan.StopIssuing), staff, anyMember, briefly},
 	{free[queue.RequestShown](), staff, anyMember, briefly}, // nobody is signed in at a closed desk

@@ -69,16 +69,20 @@ func atDesk[C Command](r plan.Right, desk func(C) plan.DeskID) Permission {
 	return Permission{kind[C](), []plan.Right{r}, func(check permissionCheck, c Command) []requiredRight { return check.sittingAt(desk(c.(C)), r) }}
 }
 
-// inService returns a permission that requires r in the service's department. An unknown service
-// requires nothing, since the rules refuse it.
+// inService returns a permission that requires r in the service's department.
 func inService[C Command](r plan.Right, service func(C) plan.ServiceID) Permission {
 	return Permission{kind[C](), []plan.Right{r}, func(check permissionCheck, c Command) []requiredRight {
-		s, known := check.Queue.Plan.Service(service(c.(C)))
-		if !known {
-			return nil
-		}
-		return []requiredRight{{right: r, department: s.Department}}
+		return check.inService(service(c.(C)), r)
 	}}
+}
+
+// inService requires r in a service's department. An unknown service requires nothing, since the rules refuse it.
+func (check permissionCheck) inService(id plan.ServiceID, r plan.Right) []requiredRight {
+	s, known := check.Queue.Plan.Service(id)
+	if !known {
+		return nil
+	}
+	return []requiredRight{{right: r, department: s.Department}}
 }
 
 // inHall returns a permission that requires r in one of the departments that call into the hall,
@@ -311,6 +315,26 @@ func rightsToCorrectFinish(check permissionCheck, c Command) []requiredRight {
 func rightsToReleaseParked(check permissionCheck, c Command) []requiredRight {
 	command := c.(queue.ReleaseParked)
 	return check.forTicket(command.Desk, command.Ticket, plan.Serve)
+}
+
+// rightsToStop returns the rights for StopService. A clerk who withdraws appointments needs the right to cancel them.
+func rightsToStop(check permissionCheck, c Command) []requiredRight {
+	switch stop := c.(queue.StopService); {
+	case stop.Desk == "":
+		return check.inService(stop.Service, plan.StopIssuing)
+	case stop.Pause:
+		return check.sittingAt(stop.Desk, plan.Serve)
+	default:
+		return append(check.sittingAt(stop.Desk, plan.Serve), check.inService(stop.Service, plan.Issue)...)
+	}
+}
+
+func rightsToResume(check permissionCheck, c Command) []requiredRight {
+	resume := c.(queue.ResumeService)
+	if resume.Desk == "" {
+		return check.inService(resume.Service, plan.StopIssuing)
+	}
+	return check.sittingAt(resume.Desk, plan.Serve)
 }
 
 func rightsToOpenOverflow(_ permissionCheck, c Command) []requiredRight {

@@ -232,9 +232,10 @@ func (w *walker) staff(t *rapid.T, desk plan.DeskID) queue.Command {
 			queue.WatchDesk{Desk: desk}, queue.RequestShown{Desk: desk}, queue.AnswerRequest{Desk: desk}, queue.AnswerRequest{Desk: desk, Yes: true},
 		}).Draw(t, "request")
 	case 0:
-		return queue.StopService{Service: service, Until: until}
+		by := rapid.SampledFrom([]plan.DeskID{"", desk}).Draw(t, "stopped at")
+		return queue.StopService{Service: service, Until: until, Desk: by, Pause: rapid.Bool().Draw(t, "pause")}
 	case 1:
-		return queue.ResumeService{Service: service}
+		return queue.ResumeService{Service: service, Desk: rapid.SampledFrom([]plan.DeskID{"", desk}).Draw(t, "resumed at")}
 	case 2, 3, 4:
 		return queue.OpenOverflow{
 			Department: department.Draw(t, "helper"), Helps: department.Draw(t, "helped"), On: rapid.IntRange(0, 2).Draw(t, "on") > 0,

@@ -16,6 +16,7 @@ type Letter struct {
 	Kind     booking.MailKind
 	Booking  booking.Booking
 	Proposal booking.Booking // zero if there is none
+	Reason   plan.Names      // why its time was withdrawn, if staff said so
 	Plan     plan.Plan
 	Zone     booking.Zone
 	From     string
@@ -23,9 +24,10 @@ type Letter struct {
 }
 
 // LetterOf collects what a mail needs from the state.
-func LetterOf(m booking.Mail, s *booking.State, p *plan.Plan, now queue.Moment) Letter {
-	l := Letter{Kind: m.Kind, Plan: *p, Zone: s.Zone, From: s.Server.From, Now: now}
+func LetterOf(m booking.Mail, s *booking.State, q *queue.State, now queue.Moment) Letter {
+	l := Letter{Kind: m.Kind, Plan: q.Plan, Zone: s.Zone, From: s.Server.From, Now: now}
 	l.Booking, _ = s.Booking(m.Booking)
+	l.Reason = s.WhyWithdrawn(q, l.Booking)
 	if m.Kind == booking.EarlierMail {
 		l.Proposal, _ = s.Proposal(m.Booking)
 	}

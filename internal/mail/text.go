@@ -74,6 +74,9 @@ func (w writer) text() string {
 	if w.Booking.Relocated && w.Kind != booking.RelocatedMail && !w.isCalledOff() {
 		news += " " + w.translate("mail.new_address")
 	}
+	if reason := w.Reason.In(w.lang); reason != "" && w.Kind == booking.WithdrawnMail {
+		news = lines(news, w.translate("pause.reason", "Reason", reason))
+	}
 	return paragraphs(w.translate("mail.greeting"), news, w.body(), w.signature()) + "\n"
 }
 

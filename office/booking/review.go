@@ -83,6 +83,14 @@ func (s *State) ReviewDay(q *queue.State, on queue.Moment) {
 	}
 }
 
+// WhyWithdrawn returns the reason that staff gave for the stop that has taken an appointment's time, if any.
+func (s *State) WhyWithdrawn(q *queue.State, b Booking) plan.Names {
+	if stop, _ := q.Stopped(b.Service, b.At); b.Withdrawn && !stop.Pause && q.Day.Date == s.Zone.Date(b.At).String() {
+		return stop.Reason
+	}
+	return plan.Names{}
+}
+
 func (s *State) notifyOfChange(b *Booking, mailKind MailKind, now queue.Moment) {
 	b.Changes++
 	b.Trouble = b.troubleAfter(ByStaff)

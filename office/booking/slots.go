@@ -106,7 +106,7 @@ func (s *State) slots(q *queue.State, offer plan.Offer, search Search, date cale
 		for t := part.From; t+length <= part.To; t += calendar.TimeOfDay(offer.Minutes) {
 			at, exists := s.Zone.Moment(date, t)
 			b := Booking{Service: search.Service, At: at, Minutes: int(length), Online: search.ByStaff == Online}
-			if exists && at > earliest && open.Holds(t, t+length) && !isCalledOff(q, b, date) {
+			if exists && at > earliest && open.Holds(t, t+length) && !isClosedToNew(q, b, date) {
 				list = append(list, b)
 			}
 		}
@@ -154,8 +154,14 @@ func isCalledOff(q *queue.State, b Booking, date calendar.Date) bool {
 		return false
 	}
 	opens, closes := q.HoursOf(b.Service)
+	stop, stopped := q.Stopped(b.Service, b.At)
+	return !q.Day.Open || stopped && !stop.Pause || b.At < opens || b.Ends() > closes || q.BreakOf(b.Service).Overlaps(b.At, b.Ends())
+}
+
+// isClosedToNew reports whether today's slot can no longer be booked. A pause keeps its appointments, but takes no more.
+func isClosedToNew(q *queue.State, b Booking, date calendar.Date) bool {
 	_, stopped := q.Stopped(b.Service, b.At)
-	return !q.Day.Open || stopped || b.At < opens || b.Ends() > closes || q.BreakOf(b.Service).Overlaps(b.At, b.Ends())
+	return stopped && q.Day.Date == date.String() || isCalledOff(q, b, date)
 }
 
 // longestNotice returns the longest notice of a service's offers.

@@ -22,7 +22,8 @@ type View struct {
 
 	People int `json:"people,omitempty"` // zero means one
 
-	Displaced bool `json:"displaced,omitempty"` // the office has since given up that time
+	Displaced bool       `json:"displaced,omitempty"` // the office has since given up that time
+	Reason    plan.Names `json:"reason,omitzero"`     // why, in the words of staff
 
 	Lost     bool `json:"lost,omitempty"`      // the office can no longer read the holder's contact
 	MailLate bool `json:"mail_late,omitempty"` // the holder should not count on mail
@@ -52,7 +53,7 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 		Service: b.Service, At: b.At, Minutes: b.Minutes, People: b.People, Phase: b.Phase, Until: b.Until, Code: b.Code, Changes: b.Changes,
 		Mails: s.canMailHolder(b), Earlier: b.Earlier != 0, Ticket: b.Ticket, ProposedAt: proposal.At, ProposedUntil: proposal.Until,
 		Displaced: b.Phase == Booked && b.Withdrawn || s.isDisplaced(q, b, now), Lost: b.Lost, Kept: b.completesOnTimeout(), SMS: s.smsPromise(b, now),
-		MailLate: s.isMailLate(b, now) && (b.Phase != Held || q.AtLevel(queue.WayBackLevel)),
+		MailLate: s.isMailLate(b, now) && (b.Phase != Held || q.AtLevel(queue.WayBackLevel)), Reason: s.WhyWithdrawn(q, b),
 	}, true
 }
 

@@ -24,6 +24,12 @@ var decisionSentences = []sentence{
 	queueSentence("stop "+aService+toTime+"(?: because (.+))?", func(_ *Script, w []string) queue.Command {
 		return queue.StopService{Service: plan.ServiceID(w[0]), Until: optionalTime(w[1]), Reason: plan.Names{PL: w[2]}}
 	}),
+	queueSentence(aDesk+"pauses "+aService+toTime, func(_ *Script, w []string) queue.Command {
+		return queue.StopService{Desk: deskOf(w), Service: plan.ServiceID(w[1]), Until: optionalTime(w[2]), Pause: true}
+	}),
+	queueSentence(aDesk+"resumes "+aService, func(_ *Script, w []string) queue.Command {
+		return queue.ResumeService{Desk: deskOf(w), Service: plan.ServiceID(w[1])}
+	}),
 	queueSentence("resume "+aService, func(_ *Script, w []string) queue.Command {
 		return queue.ResumeService{Service: plan.ServiceID(w[0])}
 	}),

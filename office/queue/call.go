@@ -19,6 +19,8 @@ type Call struct {
 // CallNext calls the next ticket for a desk.
 type CallNext struct {
 	Desk plan.DeskID `json:"desk"`
+
+	DueOnly bool `json:"due_only,omitempty" level:"16"` // call nobody who IsLongEarly
 }
 
 // CallTicket calls a specific waiting, parked or missed ticket, or one that State.MayCallAgain.
@@ -72,7 +74,7 @@ func (c CallNext) apply(s *State, at Moment) ([]Event, *Refusal) {
 	planned, _ := s.Plan.Desk(c.Desk)
 	next, why, paused := s.pick(planned, at)
 	switch {
-	case next != nil:
+	case next != nil && !(c.DueOnly && next.IsLongEarly(at)):
 		return s.callTo(d, next, why, at)
 	case paused != nil && s.BreakOf(paused.Service).Has(at):
 		return nil, refuse(MiddayBreak)

@@ -1,12 +1,19 @@
 package queue
 
-import "okienko/office/plan"
+import (
+	"slices"
+
+	"okienko/office/plan"
+)
 
 // From FamilyLevel on, the holder of an appointment may check in hours before its time. Until then nobody owes anything:
 // a desk may call the ticket but need not, and its holder may step out.
 
 // IsEarly reports whether a ticket's wait has yet to begin, because the time of its appointment is still to come.
 func (t *Ticket) IsEarly(at Moment) bool { return t.CameEarly && t.StartedAt == 0 && at < t.Reference }
+
+// IsLongEarly reports whether a ticket is so early that only a clerk who chooses to should call it.
+func (t *Ticket) IsLongEarly(at Moment) bool { return t.IsEarly(at.Add(appointmentLead)) }
 
 // LongBefore reports whether a moment is so long before a booked time that the appointment gives no priority yet. Below
 // FamilyLevel it is false.
@@ -20,7 +27,15 @@ func (s *State) EarlyFor(id plan.DeskID, at Moment) (Ticket, bool) {
 		return Ticket{}, false
 	}
 	t, _ := s.Next(id, at)
-	return t, t.IsEarly(at) && t.AbsentAt == 0
+	return t, t.IsEarly(at) && t.AbsentAt == 0 && !s.delaysAppointment(id, &t, at)
+}
+
+// delaysAppointment reports whether a visit that began long before its time would run into an earlier appointment
+// whose holder may still come.
+func (s *State) delaysAppointment(id plan.DeskID, t *Ticket, at Moment) bool {
+	return t.IsLongEarly(at) && slices.ContainsFunc(s.Expected, func(a Appointment) bool {
+		return a.Booked < min(t.Booked, at.Add(s.UsualVisitOf(t))) && at.Since(a.Booked) <= s.Plan.Rules.Late() && s.Serves(id, a.Service, at)
+	})
 }
 
 func (s *State) noteEarlyArrival(t *Ticket) {

@@ -62,6 +62,7 @@ const (
 	MiddayBreak       Code = "midday_break"       // those who wait are called after the break in the hours
 	ServiceIsClosed   Code = "service_closed"     // the office is open, but this service is not now
 	ServiceIsStopped  Code = "service_stopped"    // staff have stopped issuing
+	ServedElsewhere   Code = "served_elsewhere"   // another desk serves it, so a clerk may not stop it
 	NotStopped        Code = "not_stopped"        // the service is not stopped
 	UnknownDepartment Code = "unknown_department" // no such department
 	OtherSite         Code = "other_site"         // the two are in different buildings
@@ -87,7 +88,7 @@ func Codes() []Code {
 		NoNumberLeft, DeskTakenBy, BusyElsewhere, DeskEmpty, DeskBusy, NothingInHand, NobodyWaiting, OnlyAbsent, TicketElse,
 		NotServedHere, NotFromHere, NothingToUndo, UnknownPerson, NotServedThere, NotServedBy, NotYourVisit, NotesFull,
 		PrintedAlready, PostponedAlready, NoPhoneTickets, PhoneCodeIsOld, PhoneCodeUsedUp, PhoneShareUsed,
-		NoDesk, MiddayBreak, ServiceIsClosed, ServiceIsStopped, NotStopped, UnknownDepartment, OtherSite, NotHeard, NotHelping, OnBreak, NoBreak,
+		NoDesk, MiddayBreak, ServiceIsClosed, ServiceIsStopped, ServedElsewhere, NotStopped, UnknownDepartment, OtherSite, NotHeard, NotHelping, OnBreak, NoBreak,
 		UnknownHall, NoMessage, HelpIsOver, HelpComes, ManagerComes, OwnHelp, NotYourHelp,
 		NotYourNumber, NumberTaken, HeldElsewhere, NotYours, NeedsUpdate, TooOld,
 	}

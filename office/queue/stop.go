@@ -12,14 +12,20 @@ type Stop struct {
 	Reason  plan.Names     `json:"reason,omitzero"` // for residents to read
 	Since   Moment         `json:"since"`
 	Until   Moment         `json:"until,omitempty"` // 0: until it is resumed or the day is over
+
+	Desk  plan.DeskID `json:"desk,omitempty"`  // whose clerk stopped it
+	Pause bool        `json:"pause,omitempty"` // see StopService
 }
 
 // StopService suspends issuing for a service. If it is already stopped, the reason and end time
-// are updated.
+// are updated. It withdraws the appointments of that time, unless it is a pause.
 type StopService struct {
 	Service plan.ServiceID `json:"service"`
 	Reason  plan.Names     `json:"reason,omitzero"`
 	Until   Moment         `json:"until,omitempty"`
+
+	Desk  plan.DeskID `json:"desk,omitempty" level:"16"`  // set by a clerk, for a service that is StoppableAt her desk
+	Pause bool        `json:"pause,omitempty" level:"16"` // appointments that are already booked stand
 }
 
 // ServiceStopped reports that issuing was suspended for a service.
@@ -32,6 +38,7 @@ type ServiceStopped struct {
 // ResumeService resumes issuing for a service.
 type ResumeService struct {
 	Service plan.ServiceID `json:"service"`
+	Desk    plan.DeskID    `json:"desk,omitempty" level:"16"` // set by a clerk who serves it, for a stop that IsByClerk
 }
 
 // ServiceResumed reports that issuing resumed for a service.
@@ -63,8 +70,14 @@ func (c StopService) apply(s *State, at Moment) ([]Event, *Refusal) {
 	case !s.Day.Open:
 		return nil, refuse(DayIsClosed)
 	}
+	if c.Desk != "" {
+		if r := s.checkStopAt(c.Desk, c.Service, at); r != nil {
+			return nil, r
+		}
+		c.Until = s.endOfPause(c.Service, c.Until)
+	}
 	c.Reason = c.Reason.Marked(s.Plan.Language)
-	stop := Stop{Service: c.Service, Reason: c.Reason, Since: at, Until: c.Until}
+	stop := Stop{Service: c.Service, Reason: c.Reason, Since: at, Until: c.Until, Desk: c.Desk, Pause: c.Pause}
 	if before, stopped := s.Stopped(c.Service, at); stopped {
 		if stop.Since = before.Since; stop == before { // the same stop again changes nothing
 			return nil, nil
@@ -72,15 +85,21 @@ func (c StopService) apply(s *State, at Moment) ([]Event, *Refusal) {
 		s.resume(c.Service)
 	}
 	s.Stops = append(s.Stops, stop)
-	return []Event{ServiceStopped(c)}, nil
+	return []Event{ServiceStopped{Service: c.Service, Reason: c.Reason, Until: c.Until}}, nil
 }
 
 func (c ResumeService) apply(s *State, at Moment) ([]Event, *Refusal) {
-	if _, stopped := s.Stopped(c.Service, at); !stopped {
+	stop, stopped := s.Stopped(c.Service, at)
+	if !stopped {
 		return nil, refuse(NotStopped)
 	}
+	if c.Desk != "" {
+		if r := s.checkResumeAt(c.Desk, stop, at); r != nil {
+			return nil, r
+		}
+	}
 	s.resume(c.Service)
-	return []Event{ServiceResumed(c)}, nil
+	return []Event{ServiceResumed{c.Service}}, nil
 }
 
 // stopAddedServices stops the services that a new plan adds to departments whose services were all

@@ -41,7 +41,11 @@ func stopFacts(o Office, id plan.ServiceID) []Fact {
 	f := Fact{About: "service/" + string(id) + "/stopped"}
 	for _, v := range o.Queue.Stops {
 		if v.Service == id {
-			f.Value = formatWords("yes", v.Reason.Only(o.Queue.Plan.Lang()), formatUntil(v.Until))
+			what := "yes"
+			if v.Pause {
+				what = "paused"
+			}
+			f.Value = formatWords(what, v.Reason.Only(o.Queue.Plan.Lang()), formatUntil(v.Until))
 		}
 	}
 	return []Fact{f}

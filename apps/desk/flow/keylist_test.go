@@ -11,7 +11,7 @@ import (
 // unlistedActions are the actions whose keys are shown next to their question or apply only before
 // work starts.
 var unlistedActions = []Action{
-	Accept, Cancel, SignIn, NewPIN, CloseOnly, StopLeave, Agree, Decline, Erase, Keys, Park5, Park15, Park30, Park60, ParkBack, ParkForMe, ParkReason,
+	Accept, Cancel, SignIn, NewPIN, CloseOnly, StopLeave, TellLeave, ResumeTickets, Agree, Decline, Erase, Keys, Park5, Park15, Park30, Park60, ParkBack, ParkForMe, ParkReason,
 	TransferPosition, TransferBack, AttachNote, Outcome, Priority, AppointmentTime, OnPaper, Duration, ClearMessage, MessageLanguage,
 	DayBefore, DayAfter, OtherTime, HowMany, BookingLanguage, CheckIn, Rebook, CancelBooking, ShowContact,
 	RowCall, RowServe, RowTransfer, RowNote, RowPrint, RowCancel, RowRelease, RowRequeueLast, RowRequeueByArrival, RowCorrect, RowAgain, Interpreter, RowNeeds, RowPriority,

@@ -10,6 +10,7 @@ import (
 	"okienko/apps/desk/flow/notes"
 	"okienko/apps/desk/flow/openday"
 	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/pause"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/apps/desk/flow/visit"
@@ -31,7 +32,7 @@ func (m *Model) rule(a action.Action) part.Rule {
 	for _, ruleOf := range []func(action.Action) part.Rule{
 		m.visit.Rule, m.lists.Rule, m.ownRule, notes.Rule, breaks.Rule, walkin.Rule, m.appointments.Rule, hallmessage.Rule,
 		m.help.Rule, m.entrance.Rule, openday.Rule, m.emergency.Rule, health.Rule, globalkeys.Rule, m.bar.Rule, m.speech.Rule,
-		m.attention.Rule,
+		m.attention.Rule, pause.Rule,
 	} {
 		if r := ruleOf(a); r.When != nil {
 			return r
@@ -43,7 +44,7 @@ func (m *Model) rule(a action.Action) part.Rule {
 // prompt returns the prompt of a question, from the part that owns it.
 func (m *Model) prompt(kind question.Kind) part.Prompt {
 	for _, promptOf := range []func(question.Kind) part.Prompt{
-		visit.Prompt, lists.Prompt, m.ownPrompt, notes.Prompt, breaks.Prompt, m.walkin.Prompt, m.appointments.Prompt,
+		visit.Prompt, lists.Prompt, m.ownPrompt, notes.Prompt, breaks.Prompt, pause.Prompt, m.walkin.Prompt, m.appointments.Prompt,
 		hallmessage.Prompt, m.entrance.Prompt, openday.Prompt, m.emergency.Prompt, m.alerts.Prompt, m.globalkeys.Prompt,
 	} {
 		if p := promptOf(kind); p.Line != nil {
@@ -102,6 +103,10 @@ func (f frame) UsesBar() bool                                      { return f.m.
 func (f frame) ChosenDesk() plan.DeskID                            { return f.m.entrance.ChosenDesk(f.m.window()) }
 func (f frame) FocusedTicket() (queue.Ticket, bool)                { return f.m.lists.FocusedTicket(f.m.window()) }
 func (f frame) DueBookings() []booking.Booking                     { return f.m.appointments.Due(f.m.window()) }
+
+func (f frame) BookingsLeftBehind() []viewmodel.Choice {
+	return f.m.appointments.LeftBehind(f.m.window())
+}
 
 func (f frame) MenuActions() []action.Action {
 	return lists.MenuActions(f.m.window(), f.m.dialog.Question.Ticket)

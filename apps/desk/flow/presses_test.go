@@ -45,7 +45,7 @@ func TestTheJobsTakeAsManyKeysAsTheHandbookSays(t *testing.T) {
 		{"what helps somebody", "waiting", strokes{Needs, '2', Accept}, func(d *desktest.Desk) bool {
 			return len(d.Screen().Next.Marks) == 3
 		}},
-		{"a break", "waiting", strokes{Break, SelectionMoved{1}, Accept}, func(d *desktest.Desk) bool { b, _ := d.Office.Queue.Desk("d1"); return b.OnBreak() }},
+		{"a break", "waiting", strokes{Break, Accept}, func(d *desktest.Desk) bool { b, _ := d.Office.Queue.Desk("d1"); return b.OnBreak() }},
 		{"an appointment at the first free time", "offering", strokes{Book, 'm', Accept, Accept, Accept}, func(d *desktest.Desk) bool {
 			return len(d.Office.Bookings.Bookings) == 1
 		}},

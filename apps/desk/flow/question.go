@@ -61,9 +61,6 @@ func (m *Model) accept(w part.Window) []Intent {
 	}
 	if n := len(m.choices()); n > 0 && w.Question.NeedsSelection() && !w.Question.HasSelection(n) {
 		w.Status = part.Warn("desk.line_choose")
-		if w.Question.Kind == question.Break {
-			w.Status = part.Warn("desk.line_choose_break")
-		}
 		return nil
 	}
 	if accept := m.currentPrompt().Accept; accept != nil {
@@ -108,8 +105,9 @@ func (m *Model) onFieldChanged(text string) []Intent {
 		q.Text = question.Truncate(text, question.MaxNoteBytes)
 		q.SelectionLost = false
 		switch q.Kind {
-		case question.Break: // the text is a remark on the default break, unless another is selected
-			q.IsSelected = q.IsSelected || question.IsSearchText(text)
+		case question.Break: // the text is a remark on the selected break
+		case question.Pause:
+			q.Text, q.Cursor, q.IsSelected = hallmessage.Truncate(q.Text), 0, q.Page == question.UntilPage
 		case question.HallMessage:
 			q.Text, q.IsSelected = hallmessage.Truncate(q.Text), false
 		default:

@@ -106,7 +106,6 @@ func TestABreakSaysUntilWhen(t *testing.T) {
 			d.Press(Duration)
 			d.Wait(time.Second) // avoid a double press
 		}
-		d.Send(SelectionMoved{1})
 		d.Press(Accept)
 		want := queue.Moment(0)
 		if c.until > 0 {

@@ -12,6 +12,7 @@ import (
 	"okienko/apps/desk/flow/health"
 	"okienko/apps/desk/flow/help"
 	"okienko/apps/desk/flow/openday"
+	"okienko/apps/desk/flow/pause"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/request"
 	"okienko/apps/desk/flow/viewmodel"
@@ -95,6 +96,7 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 		s.Given = m.appointments.BookedPanel(w)
 	}
 	s.Notices = breaks.WithLastClerkNotice(w, s.Notices)
+	pause.FillScreen(w, s)
 	m.appointments.FillScreen(w, s)
 	s.WaitTitle, s.Wait = phrase.T("desk.taken_now"), m.walkin.ExpectedWait(w)
 	s.Overrun = m.walkin.Overrun(w)

@@ -93,7 +93,7 @@ func TestAMenuClosesWhenItsFirstEntryChanges(t *testing.T) {
 // Without a selection, Enter only explains how to select. Spaces and dashes do not count as a
 // search. A single option needs no selection.
 func TestEnterNeedsASelection(t *testing.T) {
-	for key, state := range map[Action]string{Transfer: "serving", Continue: "serving", WalkIn: "waiting", Break: "waiting", Search: "waiting"} {
+	for key, state := range map[Action]string{Transfer: "serving", Continue: "serving", WalkIn: "waiting", Search: "waiting"} {
 		for _, typed := range []string{"", " ", "-"} {
 			d := states()[state]()
 			d.Press(key)
@@ -104,7 +104,7 @@ func TestEnterNeedsASelection(t *testing.T) {
 			if len(d.Sent) > sent || slices.ContainsFunc(s.Choices, func(c Choice) bool { return c.On }) {
 				t.Errorf("%s, %q: sends %+v, shows %+v, want nothing sent or selected", key, typed, d.Sent[sent:], s.Choices)
 			}
-			if says := s.Line.Field.Label.Key; len(s.Choices) > 0 && says != "desk.line_choose" && says != "desk.line_choose_break" {
+			if says := s.Line.Field.Label.Key; len(s.Choices) > 0 && says != "desk.line_choose" {
 				t.Errorf("%s, %q: it says %q, want a request to choose", key, typed, says)
 			}
 			if len(s.Choices) == 0 {

@@ -121,7 +121,6 @@ func TestABreak(t *testing.T) {
 	}
 	d = states()["nobody"]()
 	d.Press(Break)
-	d.Send(SelectionMoved{1})
 	d.Press(Accept)
 	d.Press(Next)
 	if b, _ := d.Office.Queue.Desk("d1"); b.OnBreak() || len(d.Refusals) > 0 {
@@ -129,7 +128,6 @@ func TestABreak(t *testing.T) {
 	}
 	d = states()["waiting"]()
 	d.Press(Break)
-	d.Send(SelectionMoved{1})
 	d.Press(Accept)
 	d.Press(Break)
 	if it, _ := d.Screen().Item(string(Next)); it.Off || len(d.Refusals) > 0 {

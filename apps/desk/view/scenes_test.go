@@ -141,6 +141,7 @@ func unansweredCall(d *desktest.Desk) *desktest.Desk {
 func scenes() map[string]func() *desktest.Desk {
 	all := queueScenes()
 	maps.Copy(all, appointmentScenes())
+	maps.Copy(all, pauseScenes())
 	maps.Copy(all, mondayScenes())
 	maps.Copy(all, requestScenes())
 	return all
@@ -330,18 +331,18 @@ func queueScenes() map[string]func() *desktest.Desk {
 			return d
 		},
 		"ask-break-own": func() *desktest.Desk {
-			return moved(ownReasons(pressed(busy(), Break)), 3)
+			return moved(ownReasons(pressed(busy(), Break)), 2)
 		},
 		"on-break-own": func() *desktest.Desk {
-			return pressed(moved(ownReasons(pressed(busy(), Break)), 3), Accept)
+			return pressed(moved(ownReasons(pressed(busy(), Break)), 2), Accept)
 		},
 		"break-over": func() *desktest.Desk {
-			d := pressed(moved(pressed(busy(), Break), 1), Accept)
+			d := pressed(busy(), Break, Accept)
 			d.Wait(20 * time.Minute)
 			return d
 		},
 		"ask-break": func() *desktest.Desk { return pressed(busy(), Break) },
-		"on-break":  func() *desktest.Desk { return pressed(moved(pressed(busy(), Break), 1), Accept) },
+		"on-break":  func() *desktest.Desk { return pressed(busy(), Break, Accept) },
 		"help": func() *desktest.Desk {
 			d := pressed(busy(), Next, Came)
 			d.Do(queue.CallForHelp{Desk: "d2"})
@@ -653,6 +654,11 @@ var shots = []struct {
 }{
 	{"sign-in-pl", "sign-in", "pl", 1100, 720},
 	{"sign-in-uk", "sign-in", "uk", 900, 600},
+	{"pause-pl", "pause", "pl", 1100, 720},
+	{"pause-until-en", "pause-until", "en", 900, 600},
+	{"paused-pl", "paused", "pl", 900, 600},
+	{"leave-booked-uk", "leave-booked", "uk", 900, 600},
+	{"leave-tell-pl", "leave-tell", "pl", 1100, 720},
 	{"request-pl", "request", "pl", 1100, 720},
 	{"request-uk-small", "request", "uk", 900, 600},
 	{"request-closed-en", "request-closed", "en", 900, 600},
@@ -840,7 +846,7 @@ var shots = []struct {
 }
 
 // contrasts lists the scenes that also have high-contrast golden files.
-var contrasts = []string{"kiosk-dead", "monday", "evacuation", "on-break", "request",
+var contrasts = []string{"paused", "kiosk-dead", "monday", "evacuation", "on-break", "request",
 	"help", "search", "row", "late-call", "sign-in", "called", "ailing", "cut-off", "emergency-called", "finish-as", "needs", "given",
 	"names", "pin-locked", "covered", "forbidden", "no-sound", "park-own", "agenda", "book-code", "unnoticed", "serve",
 }

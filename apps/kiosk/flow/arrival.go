@@ -36,6 +36,7 @@ type appointment struct {
 	refusal  queue.Code     // of notServedMessage
 	ticket   queue.TicketID // of outcomeArrived
 	number   string
+	reason   plan.Names // why it was withdrawn, if staff said so
 }
 
 // outcome is the answer to a code.
@@ -49,7 +50,7 @@ const (
 	outcomeElsewhere // in another building
 	outcomeArrived
 	outcomeCancelled
-	outcomeWithdrawn // the office has given up its time, which is still to come
+	outcomeWithdrawn // the office has given up its time, which is still to come or within a stop
 	outcomeUnknownCode
 	outcomeNotServed // the day is not open, or no desk has the service
 	outcomeUnchecked // no contact, and not among today's codes as last known
@@ -130,8 +131,9 @@ func (m *Model) findAppointment(s *office.State) {
 		found.outcome, found.refusal = cmp.Or(refusalOutcomes[refusal.Code], outcomeNotServed), refusal.Code
 	}
 	isStillToCome := found.outcome == outcomeDue && m.now < m.checkInOpens(found)
-	if b.Withdrawn && (isStillToCome || found.outcome == outcomeTooEarly || found.outcome == outcomeOtherDay) {
-		found.outcome = outcomeWithdrawn
+	isStopped := found.outcome == outcomeDue && found.entry.stop.Service != "" && !found.entry.stop.Pause
+	if b.Withdrawn && (isStillToCome || isStopped || found.outcome == outcomeTooEarly || found.outcome == outcomeOtherDay) {
+		found.outcome, found.reason = outcomeWithdrawn, s.Bookings.WhyWithdrawn(q, b)
 	}
 	m.showAppointment(found)
 }

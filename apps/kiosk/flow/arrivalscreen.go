@@ -49,8 +49,11 @@ func (m Model) appointmentMessage() (phrase.Text, screen.Item) {
 		if !m.facts.plan.TakesBookings(a.entry.service) {
 			advice = phrase.T("facts.retired_kiosk")
 		}
-		return messageWithTitle("kiosk.sorry", "cross", phrase.T("arrival.withdrawn"),
-			append([]phrase.Text{advice}, m.frontOfficeDirections()...)...)
+		more := append([]phrase.Text{advice}, m.frontOfficeDirections()...)
+		if reason := a.reason.In(m.visit.lang); reason != "" {
+			more = append([]phrase.Text{phrase.Words(reason)}, more...)
+		}
+		return messageWithTitle("kiosk.sorry", "cross", phrase.T("arrival.withdrawn"), more...)
 	case outcomeUnknownCode:
 		return messageWithTitle("arrival.unknown_title", "warning", phrase.T("arrival.unknown"), staff...)
 	case outcomeNotServed:

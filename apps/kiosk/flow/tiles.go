@@ -231,6 +231,9 @@ func (m Model) briefRefusal(e entry) phrase.Text {
 	case queue.NoDesk:
 		return phrase.T("kiosk.off_no_desk")
 	case queue.ServiceIsStopped:
+		if e.stop.Until == 0 && e.stop.Pause { // "closed" would turn away those who have booked
+			return phrase.T("kiosk.off_quota_used")
+		}
 		if e.stop.Until == 0 { // for the rest of the day
 			return phrase.T("kiosk.off_today")
 		}

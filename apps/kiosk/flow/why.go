@@ -41,6 +41,8 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 		if day, ok := m.nextOpenDay(e.service); ok {
 			return phrase.T(notTodayKeys[e.refusal]), []phrase.Text{day}
 		}
+	case e.refusal == queue.ServiceIsStopped && e.stop.IsByClerk():
+		return m.explainPause(e)
 	case e.refusal == queue.ServiceIsStopped:
 		return m.explainStop(e)
 	case e.refusal == queue.NoDesk && len(e.where) > 0:
@@ -74,6 +76,26 @@ func (m Model) explainStop(e entry) (phrase.Text, []phrase.Text) {
 		more = append(more, phrase.T("kiosk.again_at", "Time", phrase.Clock(e.stop.Until.Time().In(m.cfg.Zone))))
 	}
 	return text, more
+}
+
+// explainPause returns a clerk's reason, and when to come back. The front office would know no more, so nobody is sent there.
+func (m Model) explainPause(e entry) (phrase.Text, []phrase.Text) {
+	var texts []phrase.Text
+	if reason := e.stop.Reason.In(m.visit.lang); reason != "" {
+		texts = append(texts, phrase.Words(reason))
+	}
+	if e.stop.Until > 0 {
+		texts = append(texts, phrase.T("kiosk.again_at", "Time", m.formatTime(e.stop.Until)))
+	} else {
+		texts = append(texts, phrase.T("kiosk.none_left"))
+		if day, ok := m.nextOpenDay(e.service); ok {
+			texts = append(texts, day)
+		}
+	}
+	if e.stop.Pause && len(m.facts.plan.OffersOf(e.service)) > 0 {
+		texts = append(texts, phrase.T("pause.appointments_stand"))
+	}
+	return texts[0], texts[1:]
 }
 
 var comeOnKeys = [...]string{

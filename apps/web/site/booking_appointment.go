@@ -29,6 +29,7 @@ type appointmentFacts struct {
 	Building public.Site
 	Bring    []plan.Names
 	Until    string // the end of a hold or of the time to confirm
+	Reason   string // why it has lost its time; may be empty
 	Stranded bool   // it has lost its time, and cannot be moved on these pages
 }
 
@@ -49,7 +50,7 @@ func (v *bookingVisit) facts(view booking.View) appointmentFacts {
 		When:  i18n.LongDate(v.lang, v.local(view.At)) + ", " + v.clock(view.At),
 		Party: party,
 		Where: strings.Join(slices.DeleteFunc(where, func(s string) bool { return s == "" }), ", "), Until: v.deadline(view.Until),
-		Stranded: view.Displaced && !service.Bookable,
+		Stranded: view.Displaced && !service.Bookable, Reason: view.Reason.In(v.lang),
 	}
 }
 

@@ -65,7 +65,7 @@ func (w *week) book() {
 // deliver does a member's work on the outbox.
 func (w *week) deliver() {
 	for _, m := range slices.Concat(w.Bookings.DueMail(w.now), w.Bookings.DueSMS(w.now)) {
-		l := mail.LetterOf(m, &w.Bookings, &w.Queue.Plan, w.now)
+		l := mail.LetterOf(m, &w.Bookings, &w.Queue, w.now)
 		if w.do(booking.ClaimMail{Mail: m.No}).Refusal != nil {
 			continue // the answer to an earlier one has replaced it
 		}

@@ -101,7 +101,7 @@ func (o *town) isDisplayDark(date calendar.Date, t calendar.TimeOfDay) bool {
 }
 
 func (o *town) letter(kind booking.MailKind, lang string) mail.Letter {
-	l := mail.LetterOf(booking.Mail{Kind: kind, Booking: token.ID()}, &o.office.Bookings, &o.office.Queue.Plan, now)
+	l := mail.LetterOf(booking.Mail{Kind: kind, Booking: token.ID()}, &o.office.Bookings, &o.office.Queue, now)
 	l.Booking.Lang = lang
 	return l
 }

@@ -53,7 +53,7 @@ func (m Model) valueText(e queue.Traced, v string) phrase.Text {
 		return m.setupText(v)
 	case of == "machine" && strings.HasSuffix(field, "_mm"):
 		return phrase.T("trace.millimetres", "Number", v)
-	case of == "service" && field == "stopped":
+	case of == "service" && field == "stopped" && words[0] != "paused":
 		words[0] = "stopped"
 	case of == "item" && len(words) > 1:
 		words = slices.Delete(words, 1, 2) // the revision

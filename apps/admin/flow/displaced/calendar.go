@@ -93,7 +93,7 @@ func (c Calendar) ByCommands(commands []office.Command, now queue.Moment) []book
 			after.Day.Opens, after.Day.Closes = command.Opens, command.Closes
 			after.Day.Break, after.Day.Hours = command.Break, command.Hours
 		case queue.StopService:
-			after.Stops = append([]queue.Stop{{Service: command.Service, Until: command.Until}}, after.Stops...)
+			after.Stops = append([]queue.Stop{{Service: command.Service, Until: command.Until, Pause: command.Pause}}, after.Stops...)
 		}
 	}
 	return except(c.bookings.CalledOff(&after, now), c.Stranded(now))

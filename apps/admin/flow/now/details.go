@@ -67,6 +67,12 @@ func (pb *pageBuilder) servicePage() {
 	action := stopService
 	if stop, stopped := pb.office.Queue.Stopped(pb.service, pb.now); stopped {
 		facts = append(facts, fact("now.fact_stopped", phrase.Words(pb.clock(stop.Since))), fact("now.fact_reason", pb.localized(stop.Reason)))
+		if desk, known := pb.office.Queue.Plan.Desk(stop.Desk); known {
+			facts = append(facts, fact("pause.fact_by", phrase.T("hall.desk", "Number", itoa(desk.Number))))
+		}
+		if stop.Pause && len(pb.office.Queue.Plan.OffersOf(pb.service)) > 0 {
+			facts = append(facts, fact("pause.fact_appointments", phrase.T("pause.fact_stand")))
+		}
 		action = resumeService
 	}
 	pb.addDetails(pb.serviceTable(status, pb.service), phrase.Words(pb.serviceName(pb.service)), facts, pb.actionButton("stop", action, firstKey))

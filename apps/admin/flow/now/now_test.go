@@ -818,3 +818,26 @@ func TestClosingAnUnstaffedDepartmentPromisesNothing(t *testing.T) {
 		t.Errorf("want no promise that people will be called, got\n%s", says)
 	}
 }
+
+func TestAClerksPauseIsShownAndUndoKeepsItAPause(t *testing.T) {
+	for _, button := range []string{stopID, shutID} {
+		w := watch(t)
+		w.queue().Stops = []queue.Stop{{Service: "passport", Desk: "d1", Pause: true, Reason: plan.Names{PL: "Brak druków"}}}
+		w.hear()
+		if w.open("civil"); button == stopID {
+			w.pick(servicesID, "passport")
+			w.wantText("Stopped by", "Brak druków")
+		}
+		if w.press(button); button == shutID {
+			w.choose(untilID, 1)
+		}
+		w.press(doID)
+		if stop, _ := w.queue().Stopped("passport", w.queue().Now); stop.Pause {
+			t.Errorf("%s: got %+v, want the pause ended", button, stop)
+		}
+		w.press(undoID)
+		if stop, _ := w.queue().Stopped("passport", w.queue().Now); !stop.Pause {
+			t.Errorf("%s: after undo, got %+v, want the pause", button, stop)
+		}
+	}
+}

@@ -52,10 +52,15 @@ func (m Model) resumeDecision() decision {
 		isInEffect: func(s *queue.State) bool { return !isStopped(s, id) },
 	}
 	if stop, stopped := m.office.Queue.Stopped(m.service, m.now); stopped {
-		d.undo = []office.Command{queue.StopService{Service: m.service, Reason: stop.Reason, Until: stop.Until}}
+		d.undo = []office.Command{stopAgain(stop)}
 		d.undone = phrase.T("now.done.stop", "Service", name)
 	}
 	return d
+}
+
+// stopAgain returns the command that puts a stop back. A pause stays one, so that it withdraws no appointment.
+func stopAgain(stop queue.Stop) queue.StopService {
+	return queue.StopService{Service: stop.Service, Reason: stop.Reason, Until: stop.Until, Pause: stop.Pause}
 }
 
 // splitByStop splits the department's services into those that staff have not stopped and those that
@@ -74,7 +79,7 @@ func (m Model) splitByStop() (running []plan.ServiceID, stops []queue.Stop) {
 	return running, stops
 }
 
-// closeDepartmentDecision returns the decision to stop all of a department's running services.
+// closeDepartmentDecision returns the decision to stop all of a department's running and paused services.
 func (m Model) closeDepartmentDecision() decision {
 	args := m.titleArgs()
 	d := decision{
@@ -91,7 +96,13 @@ func (m Model) closeDepartmentDecision() decision {
 	if status.isServed {
 		d.effects = append(d.effects, phrase.T("now.effect.shut_desks"))
 	}
-	running, _ := m.splitByStop()
+	running, stops := m.splitByStop()
+	for _, stop := range stops {
+		if stop.Pause { // it could end sooner, and its appointments stand
+			d.commands = append(d.commands, queue.StopService{Service: stop.Service, Reason: m.form.text, Until: m.until()})
+			d.undo = append(d.undo, stopAgain(stop))
+		}
+	}
 	for _, id := range running {
 		d.commands = append(d.commands, queue.StopService{Service: id, Reason: m.form.text, Until: m.until()})
 		d.undo = append(d.undo, queue.ResumeService{Service: id})
@@ -112,7 +123,7 @@ func (m Model) reopenDepartmentDecision() decision {
 	_, stops := m.splitByStop()
 	for _, stop := range stops {
 		d.commands = append(d.commands, queue.ResumeService{Service: stop.Service})
-		d.undo = append(d.undo, queue.StopService{Service: stop.Service, Reason: stop.Reason, Until: stop.Until})
+		d.undo = append(d.undo, stopAgain(stop))
 	}
 	d.isInEffect = func(s *queue.State) bool {
 		return !slices.ContainsFunc(stops, func(stop queue.Stop) bool { return isStopped(s, stop.Service) })

@@ -61,6 +61,10 @@ const (
 
 	CloseOnly Action = "close_only" // close the window and keep the desk
 	StopLeave Action = "stop_leave" // leave the desk and stop issuing for services left unstaffed
+	TellLeave Action = "tell_leave" // likewise, and withdraw their appointments
+
+	PauseTickets  Action = "pause_tickets"  // pause the tickets that no other open desk serves; asks why, and until when
+	ResumeTickets Action = "resume_tickets" // issue them again
 )
 
 // The lists.

@@ -13,11 +13,12 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// The agenda lists a day's appointments. Its field takes a code, a telephone number, or a day or a
-// word of a service followed by a time.
+// The agenda lists a day's appointments. Its field takes a code, a telephone number, or any of a day,
+// a time and words of a service.
 
 // openAgenda shows today, or the booking that a notice tells of.
 func (m *Model) openAgenda(w part.Window) {
@@ -45,8 +46,8 @@ func (m *Model) selectSeat(w part.Window, selected booking.ID) {
 	w.Question.Cursor, w.Question.IsSelected = max(0, at), at >= 0
 }
 
-// listedSeats returns the agenda's rows: this desk's, those without a place, then the rest of the
-// department's. After a typed time they go by time alone, so that the first is the one meant.
+// listedSeats returns the agenda's rows: this desk's, those without a place, then the
+// rest. After a typed time they go by time alone, so that the first is the one meant.
 func (m *Model) listedSeats(w part.Window) []booking.Seat {
 	if searchesPhone(w) {
 		return m.seatsByPhone(w)
@@ -56,7 +57,7 @@ func (m *Model) listedSeats(w part.Window) []booking.Seat {
 	}
 	search := m.typedSearch(w)
 	seats := slices.DeleteFunc(m.diary.Seats(&w.Office.Plan, search.day), func(s booking.Seat) bool {
-		return !isOurs(w, s.Booking) || !textmatch.Begins(w.ServiceName(s.Service).Words, search.words) || m.diary.Zone.TimeOfDay(s.At) < search.from
+		return !isListed(w, s.Booking) || !textmatch.Begins(w.ServiceName(s.Service).Words, search.words) || m.diary.Zone.TimeOfDay(s.At) < search.from
 	})
 	if search.from != 0 {
 		slices.SortStableFunc(seats, func(a, b booking.Seat) int { return cmp.Compare(a.At, b.At) })
@@ -73,6 +74,21 @@ func (m *Model) listedSeats(w part.Window) []booking.Seat {
 	}
 	slices.SortStableFunc(seats, func(a, b booking.Seat) int { return rank(a) - rank(b) })
 	return seats
+}
+
+// isListed reports whether the agenda shows a booking. Whoever has lost a code is sent to the front office, which
+// therefore sees all.
+func isListed(w part.Window, b booking.Booking) bool { return isOurs(w, b) || isFrontOffice(w) }
+
+func isFrontOffice(w part.Window) bool {
+	front, exists := w.Office.Plan.FrontDepartment()
+	return exists && front.ID == w.Desk().Department
+}
+
+// hidesCode reports whether a booking is listed for a clerk who may not change it. Its code opens its web page.
+func hidesCode(w part.Window, b booking.Booking) bool {
+	service, _ := w.Office.Plan.Service(b.Service)
+	return w.Auth.NeedsPIN() && !isOurs(w, b) && isFrontOffice(w) && !w.Office.Plan.May(w.Seat.Person, plan.Issue, service.Department)
 }
 
 // isOurs reports whether a booking is for this desk or its department. One whose service is gone
@@ -106,7 +122,7 @@ func (m *Model) otherAgendaDay(w part.Window, direction int) (calendar.Date, boo
 	days := []calendar.Date{m.today(w)}
 	var last queue.Moment
 	for _, b := range m.diary.Bookings {
-		if b.At != last && b.Code != "" && b.Phase != booking.Cancelled && isOurs(w, b) {
+		if b.At != last && b.Code != "" && b.Phase != booking.Cancelled && isListed(w, b) {
 			days, last = append(days, m.diary.Zone.Date(b.At)), b.At
 		}
 	}
@@ -158,7 +174,7 @@ func agendaLine(w part.Window) viewmodel.Line {
 // nextAppointment returns today's first appointment for this desk's services that is still awaited.
 func (m *Model) nextAppointment(w part.Window) (booking.Booking, bool) {
 	for _, b := range m.diary.On(m.today(w)) {
-		if b.Phase == booking.Booked && !hasStayedAway(w, b) && w.Serves(b.Service) {
+		if b.Phase == booking.Booked && !b.Withdrawn && !hasStayedAway(w, b) && w.Serves(b.Service) {
 			return b, true
 		}
 	}

@@ -37,7 +37,7 @@ func (m *Model) stateMark(w part.Window, s booking.Seat) viewmodel.Mark {
 		return viewmodel.Mark{Glyph: "ticket", Text: phrase.T("agenda.state.here", "Number", t.number)}
 	case s.Phase == booking.Arrived:
 		return viewmodel.Mark{Glyph: "ticket", Text: phrase.T("agenda.state.came")}
-	case s.Withdrawn && s.At < w.Now:
+	case s.Withdrawn && !isDisplaced(w, s):
 		return viewmodel.Mark{Glyph: "dash", Text: phrase.T("agenda.state.withdrawn")}
 	case isDisplaced(w, s):
 		return viewmodel.Mark{Glyph: "warning", Text: phrase.T("agenda.state.displaced")}
@@ -57,6 +57,9 @@ func (m *Model) seatChoice(w part.Window, s booking.Seat, dated bool) viewmodel.
 	c := viewmodel.Choice{
 		ID: string(s.ID), Glyph: state.Glyph, Number: w.Clock(s.At), Detail: state.Text,
 		Text: phrase.Words(cmp.Or(s.ServiceName(w.Office).In(w.Lang), i18n.Say(w.Lang, phrase.T("offered.removed")))), End: phrase.Words(phrase.Code(s.Code)),
+	}
+	if !dated && hidesCode(w, s.Booking) {
+		c.End = phrase.Text{}
 	}
 	c.Text = withPeople(w, s.People, c.Text)
 	switch desk, planned := w.Office.Plan.Desk(s.Desk); {

@@ -50,28 +50,55 @@ type agendaSearch struct {
 	from  calendar.TimeOfDay // zero unless a time was typed
 }
 
+// typedSearch reads the field. Day, time and service may come in any order, as a resident says them.
 func (m *Model) typedSearch(w part.Window) agendaSearch {
+	if search, dated := m.readDay(w, w.Question.Text); dated { // first, since a month may begin like a service
+		return search
+	}
+	var matter, rest []string
+	for _, word := range strings.Fields(w.Question.Text) {
+		if !hasDigit(word) && fitsService(w, word) {
+			matter = append(matter, word)
+		} else {
+			rest = append(rest, word)
+		}
+	}
+	for turn := range min(2, len(rest)) { // the second turn puts a leading time last
+		if search, dated := m.readDay(w, strings.Join(slices.Concat(rest[turn:], rest[:turn]), " ")); dated {
+			search.words = strings.Join(matter, " ")
+			return search
+		}
+	}
+	text, from, _ := cutHour(strings.Join(rest, " "))
+	if !hasDigit(text) { // otherwise an unfinished code or date
+		matter = append(matter, text)
+	}
+	return agendaSearch{w.Question.Appointment.Day, strings.Join(matter, " "), from}
+}
+
+// readDay reads a day, which a time may follow.
+func (m *Model) readDay(w part.Window, typed string) (agendaSearch, bool) {
 	first := m.today(w).AddDays(-keptDays)
-	text, from, timed := cutHour(w.Question.Text)
-	if day, ok := calendartext.ReadDate(w.Question.Text, first); ok && (!timed || !day.Before(first)) { // "25.11 14" has no year
-		return agendaSearch{day: day}
+	text, from, timed := cutHour(typed)
+	if day, ok := calendartext.ReadDate(typed, first); ok && (!timed || !day.Before(first)) { // "25.11 14" has no year
+		return agendaSearch{day: day}, true
 	}
-	if day, ok := calendartext.ReadDate(text, first); ok {
-		return agendaSearch{day: day, from: from}
+	day, ok := calendartext.ReadDate(text, first)
+	if !ok {
+		day, ok = m.comingDay(w, text)
 	}
-	if day, ok := m.comingDay(w, text); ok {
-		return agendaSearch{day: day, from: from}
-	}
-	if strings.ContainsAny(text, "0123456789") { // an unfinished code or date
-		text = ""
-	}
-	return agendaSearch{w.Question.Appointment.Day, text, from}
+	return agendaSearch{day: day, from: from}, ok
+}
+
+func hasDigit(text string) bool { return strings.ContainsAny(text, "0123456789") }
+
+func fitsService(w part.Window, words string) bool {
+	return slices.ContainsFunc(w.Office.Plan.Services, func(s plan.Service) bool { return textmatch.Begins(s.Name.In(w.Lang), words) })
 }
 
 // comingDay returns the day within a week that words name, unless they fit a service.
 func (m *Model) comingDay(w part.Window, words string) (calendar.Date, bool) {
-	fits := func(s plan.Service) bool { return textmatch.Begins(s.Name.In(w.Lang), words) }
-	if strings.ContainsAny(words, "0123456789") || slices.ContainsFunc(w.Office.Plan.Services, fits) {
+	if hasDigit(words) || fitsService(w, words) {
 		return calendar.Date{}, false
 	}
 	for ahead := range 7 {

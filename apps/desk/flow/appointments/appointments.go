@@ -94,6 +94,8 @@ func (m *Model) FillScreen(w part.Window, s *viewmodel.Screen) {
 	button := w.Button(action.Agenda)
 	if w.Question.IsAboutAppointments() {
 		m.fillHeading(w, s)
+	} else if isLeaving(w) && len(s.Choices) > 0 {
+		s.Heading = phrase.T("pause.left_behind")
 	} else if b, some := m.nextAppointment(w); some {
 		button.Label = phrase.T("agenda.next_short", "Time", w.Clock(b.At))
 		s.Appointment = phrase.T("agenda.next", "Time", w.Clock(b.At), "Service", withPeople(w, b.People, w.ServiceName(b.Service)).Words)

@@ -228,7 +228,7 @@ func (m *Model) bookingAdvice(w part.Window) phrase.Text {
 		return phrase.T("agenda.not_now")
 	case r != nil:
 		return refusal.Text(r)
-	case isDisplaced(w, m.seatOf(w, b)):
+	case isDisplaced(w, m.seatOf(w, b)), b.Withdrawn && b.Phase == booking.Booked && b.At >= w.Now:
 		return phrase.T("agenda.advice_displaced")
 	case !ok:
 		return why

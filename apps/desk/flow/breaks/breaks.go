@@ -73,6 +73,7 @@ func toggle(w part.Window) []part.Intent {
 		return w.Send(queue.EndBreak{Desk: w.Seat.Desk})
 	}
 	w.Ask(question.Break, "")
+	w.Question.IsSelected = true // the usual break, or that of a draft
 	return nil
 }
 

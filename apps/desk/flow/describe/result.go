@@ -75,6 +75,8 @@ func resultText(w part.Window, done part.Sent) phrase.Text {
 		return about("undo")
 	case booking.Cancel:
 		return phrase.T("agenda.called_off")
+	case queue.ResumeService:
+		return phrase.T("pause.resumed")
 	case queue.ShowMessage:
 		return phrase.T("desk.did.message")
 	case queue.ClearMessage:

@@ -2,14 +2,11 @@ package entrance
 
 import (
 	"okienko/apps/desk/flow/action"
-	"okienko/apps/desk/flow/notes"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
-	"okienko/office"
-	"okienko/office/queue"
 )
 
 // CloseWindow asks to close the window.
@@ -31,11 +28,12 @@ func (m *Model) OnCloseAsked(w part.Window) []part.Intent {
 func closeLine(w part.Window) viewmodel.Line {
 	yes, only := w.Button(action.Accept), w.Button(action.CloseOnly)
 	yes.Primary = true
+	others := append(stopButton(w), w.CancelButton())
 	t, busy := w.CurrentTicket()
 	if !busy {
 		yes.Label = phrase.T("desk.do.leave_and_close")
 		text, weight := leaveText(w)
-		return viewmodel.Line{Weight: weight, Text: text, Items: []screen.Item{yes, only, w.CancelButton()}}
+		return viewmodel.Line{Weight: weight, Text: text, Items: append([]screen.Item{yes, only}, others...)}
 	}
 	l := viewmodel.Line{Weight: viewmodel.Warning, Text: phrase.T("desk.ask_close.serving", "Number", t.Number())}
 	if !w.IsAtDesk(t) {
@@ -48,7 +46,7 @@ func closeLine(w part.Window) viewmodel.Line {
 		l.Text = phrase.Plural("desk.ask_close.alone", waiting, "Number", t.Number())
 	}
 	yes.Label = phrase.T("desk.do.finish_and_leave")
-	l.Items = []screen.Item{yes, only, w.CancelButton()}
+	l.Items = append([]screen.Item{yes, only}, others...)
 	return l
 }
 
@@ -58,17 +56,7 @@ func (m *Model) leaveAndClose(w part.Window) []part.Intent {
 	if busy && !w.IsAtDesk(t) {
 		return []part.Intent{CloseWindow{}}
 	}
-	if why, ok := w.MaySend(); !ok {
-		w.Explain(why)
-		return nil
-	}
-	commands := leaveCommands(w)
-	if busy {
-		commands = append([]office.Command{queue.FinishServing{Desk: w.Seat.Desk, Note: notes.Unsent(w)}}, commands...)
-	}
-	intents := w.Send(commands...)
-	m.isClosing = true
-	return intents
+	return m.depart(w, nil)
 }
 
 // CloseWhenLeft completes a pending close once the desk has been left. If the office refused or

@@ -39,7 +39,9 @@ func (m *Model) Rule(a action.Action) part.Rule {
 	case action.Leave:
 		return part.Rule{When: mayAskLeaving, Do: askLeaving}
 	case action.StopLeave:
-		return part.Rule{When: mayStopAndLeave, Command: sampleStop, Do: stopAndLeave}
+		return part.Rule{When: mayStopAndLeave, Command: forbiddenStop(true), Do: m.stopAndLeave}
+	case action.TellLeave:
+		return part.Rule{When: mayTellAndLeave, Command: forbiddenStop(false), Do: m.tellAndLeave}
 	case action.CloseOnly:
 		return part.Rule{When: part.WhileAsking(question.Close), Do: closeOnly}
 	}
@@ -50,9 +52,11 @@ func (m *Model) Rule(a action.Action) part.Rule {
 func (m *Model) Prompt(kind question.Kind) part.Prompt {
 	switch kind {
 	case question.Leave:
-		return part.Prompt{Line: leaveLine, Accept: acceptLeaving, AnyTime: true}
+		return part.Prompt{Line: leaveLine, Choices: part.Window.BookingsLeftBehind, Accept: m.acceptLeaving, AnyTime: true}
 	case question.Close:
-		return part.Prompt{Line: closeLine, Accept: m.leaveAndClose, AnyTime: true}
+		return part.Prompt{Line: closeLine, Choices: part.Window.BookingsLeftBehind, Accept: m.leaveAndClose, AnyTime: true}
+	case question.TellHolders:
+		return part.Prompt{Line: tellLine, Choices: part.Window.BookingsLeftBehind, Accept: m.keepAndLeave}
 	}
 	return part.Prompt{}
 }

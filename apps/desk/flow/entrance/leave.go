@@ -1,7 +1,10 @@
 package entrance
 
 import (
+	"slices"
+
 	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/notes"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
@@ -20,11 +23,10 @@ func mayAskLeaving(w part.Window) (phrase.Text, bool) {
 	return w.MayLeave()
 }
 
-// askLeaving asks before leaving if the window could be locked instead, or if people are waiting
+// askLeaving asks before leaving if the window could be locked instead, or if people are waiting or booked
 // whom no other desk serves. Otherwise it leaves at once.
 func askLeaving(w part.Window) []part.Intent {
-	_, waiting := w.ServedOnlyHere()
-	if w.Question.Kind == question.Leave || !mayLock(w) && waiting == 0 {
+	if w.Question.Kind == question.Leave || !mayLock(w) && !leavesPeople(w) {
 		return leave(w)
 	}
 	w.Ask(question.Leave, "")
@@ -37,9 +39,7 @@ func leaveLine(w part.Window) viewmodel.Line {
 	yes.Primary = !yes.Off
 	l := viewmodel.Line{Items: []screen.Item{yes}}
 	l.Text, l.Weight = leaveText(w)
-	if stop := w.Button(action.StopLeave); !stop.Off {
-		l.Items = append(l.Items, stop)
-	}
+	l.Items = append(l.Items, stopButton(w)...)
 	if mayLock(w) {
 		l.Items = append(l.Items, w.Button(action.Lock), w.Button(action.NewPIN))
 	}
@@ -55,16 +55,27 @@ func leaveText(w part.Window) (phrase.Text, viewmodel.Weight) {
 	if _, waiting := w.ServedOnlyHere(); waiting > 0 {
 		return phrase.Plural("desk.ask_leave_alone", waiting), viewmodel.Warning
 	}
+	if len(w.BookingsLeftBehind()) > 0 {
+		return phrase.T("pause.ask_leave_booked"), viewmodel.Warning
+	}
 	return phrase.T("desk.ask_leave"), viewmodel.Info
 }
 
-func acceptLeaving(w part.Window) []part.Intent {
-	if why, ok := w.MayLeave(); !ok {
+// depart answers a question about leaving. It sends the stops while the desk is still the clerk's.
+func (m *Model) depart(w part.Window, stops []office.Command) []part.Intent {
+	if why, ok := mayDepart(w); !ok {
 		w.Explain(why)
 		return nil
 	}
-	return leave(w)
+	var finish []office.Command
+	if _, busy := w.CurrentTicket(); busy {
+		finish = append(finish, queue.FinishServing{Desk: w.Seat.Desk, Note: notes.Unsent(w)})
+	}
+	m.isClosing = closesWindow(w)
+	return w.Send(slices.Concat(finish, stops, leaveCommands(w))...)
 }
+
+func (m *Model) acceptLeaving(w part.Window) []part.Intent { return m.depart(w, nil) }
 
 // leave leaves the desk and signs out.
 func leave(w part.Window) []part.Intent {
@@ -77,34 +88,4 @@ func leaveCommands(w part.Window) []office.Command {
 		return []office.Command{queue.LeaveDesk{Desk: w.Seat.Desk}}
 	}
 	return []office.Command{queue.LeaveDesk{Desk: w.Seat.Desk}, people.SignOut{}}
-}
-
-// mayStopAndLeave reports whether StopLeave is offered: the clerk is leaving and some service
-// would be left unstaffed.
-func mayStopAndLeave(w part.Window) (phrase.Text, bool) {
-	services, _ := w.ServedOnlyHere()
-	if w.Question.Kind != question.Leave || len(services) == 0 {
-		return phrase.Text{}, false
-	}
-	return w.MayLeave()
-}
-
-// sampleStop returns a sample StopService for a service that only this desk serves.
-func sampleStop(w part.Window) office.Command {
-	if list, _ := w.ServedOnlyHere(); len(list) > 0 {
-		return queue.StopService{Service: list[0]}
-	}
-	return nil
-}
-
-// stopAndLeave leaves the desk and stops issuing today for the services left unstaffed.
-func stopAndLeave(w part.Window) []part.Intent {
-	services, _ := w.ServedOnlyHere()
-	var commands []office.Command
-	for _, id := range services {
-		if _, stopped := w.Office.Stopped(id, w.Now); !stopped {
-			commands = append(commands, queue.StopService{Service: id})
-		}
-	}
-	return w.Send(append(commands, leaveCommands(w)...)...)
 }

@@ -64,6 +64,8 @@ type Frame interface {
 	FocusedTicket() (queue.Ticket, bool)
 	// DueBookings returns the appointments that could be checked in now, by time.
 	DueBookings() []booking.Booking
+	// BookingsLeftBehind lists today's coming appointments for the services that are EndingWithShift.
+	BookingsLeftBehind() []viewmodel.Choice
 }
 
 // Rule says when an action is possible, and what it does. A part returns the zero Rule for the actions of others.

@@ -16,6 +16,8 @@ func (q State) HasInput() bool {
 		return q.Text != ""
 	case HallMessage:
 		return q.Text != "" || q.Message.Text != plan.Names{}
+	case Pause:
+		return q.Text != "" || q.Page != MainPage
 	case Book, Rebook:
 		return q.Page != MainPage
 	}
@@ -38,7 +40,7 @@ func (q State) Resumed(fresh State) State {
 	q.SelectionLost = false
 	switch q.Kind {
 	case Break, Book: // the selection is part of the answer
-	case HallMessage:
+	case HallMessage, Pause:
 		q.Cursor, q.IsSelected = 0, false
 	default:
 		q.Cursor, q.IsSelected = 0, IsSearchText(q.Text)
@@ -61,6 +63,8 @@ func (q State) IsAnsweredBy(c office.Command) bool {
 		return q.Kind == Break
 	case queue.IssueTicket:
 		return q.Kind == Issue
+	case queue.StopService:
+		return q.Kind == Pause
 	case queue.ShowMessage:
 		return q.Kind == HallMessage
 	case booking.BookByStaff:

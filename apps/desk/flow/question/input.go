@@ -42,6 +42,12 @@ type MessageInput struct {
 	Text  plan.Names
 }
 
+// PauseInput is the input for a pause of tickets.
+type PauseInput struct {
+	Services []plan.ServiceID
+	Reason   string // once the field has gone on to the time
+}
+
 // AppointmentInput is the input of the questions about appointments.
 type AppointmentInput struct {
 	Day     calendar.Date // shown in the agenda, or among the free times

@@ -42,6 +42,8 @@ const (
 	WhichKey            // to which key?
 	Leave               // leave, or only lock the window?
 	Close               // leave the desk as well as closing the window?
+	TellHolders         // on leaving for the day: withdraw its appointments?
+	Pause               // pause which tickets, why, and until when?
 
 	// The questions about appointments come last.
 	Agenda        // which appointment?
@@ -63,6 +65,7 @@ const (
 	HourPage                // the appointment time
 	TimePage                // the free times
 	ContactPage             // how to reach the person who books
+	UntilPage               // the end of a pause
 )
 
 // IsSide reports whether the page takes one detail, and then returns to where it was opened.
@@ -94,6 +97,8 @@ type State struct {
 	BookedFor   queue.Moment // the appointment time of a new ticket
 	Issued      queue.TicketIssued
 	Message     MessageInput
+	Pause       PauseInput
+	ThenCloses  bool // the window closes once the clerk has left
 	Appointment AppointmentInput
 	Job         int // the globalkeys.Job whose key is changed
 	Duration    int // index among the durations offered for a message or break
@@ -120,7 +125,7 @@ func (q State) IsAboutAppointments() bool { return q.Kind >= Agenda }
 // HasField reports whether the question has a field to type in.
 func (q State) HasField() bool {
 	switch q.Kind {
-	case Search, Serve, Note, Transfer, Continue, Break, Finish, Correct, Needs, Issue, HallMessage, KeyList,
+	case Search, Serve, Note, Transfer, Continue, Break, Finish, Correct, Needs, Issue, HallMessage, Pause, KeyList,
 		More, WhichJob, WhichKey, Agenda, Rebook, Book:
 		return true
 	}
@@ -141,7 +146,7 @@ func (q State) NeedsSelection() bool {
 // submits the answer if none is selected.
 func (q State) IsMultiChoice() bool {
 	switch q.Kind {
-	case Finish, Correct, HallMessage, Park:
+	case Finish, Correct, HallMessage, Pause, Park:
 		return q.Page == MainPage
 	}
 	return q.Page == NeedsPage

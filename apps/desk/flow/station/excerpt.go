@@ -15,7 +15,7 @@ func Excerpt(s *queue.State, here Seat) *queue.State {
 		Now: s.Now, Plan: s.Plan, Day: s.Day, Level: s.Level, LastCall: s.LastCall,
 		InARow: slices.Clone(s.InARow), Printers: slices.Clone(s.Printers), Mute: slices.Clone(s.Mute),
 		Desks: slices.Clone(s.Desks), Calls: slices.Clone(s.Calls),
-		Stops: slices.Clone(s.Stops), Overflows: slices.Clone(s.Overflows),
+		Stops: slices.Clone(s.Stops), Overflows: slices.Clone(s.Overflows), Expected: slices.Clone(s.Expected),
 		Messages: slices.Clone(s.Messages), HelpCalls: slices.Clone(s.HelpCalls), Requests: slices.Clone(s.Requests),
 		Attended: slices.Clone(s.Attended),
 	}

@@ -1,6 +1,7 @@
 package station
 
 import (
+	"slices"
 	"time"
 
 	"okienko/office/plan"
@@ -97,6 +98,19 @@ func (s *Station) LeftUnserved(atWork func(queue.Desk) bool) (services []plan.Se
 		}
 	}
 	return services, waiting
+}
+
+// SupportsPause reports whether the office can stop tickets and keep the appointments.
+func (s *Station) SupportsPause() bool { return s.Supports(queue.StopService{Pause: true}) }
+
+// EndingWithShift returns the services that a clerk who leaves for the day may stop. A colleague on a break will be back.
+func (s *Station) EndingWithShift() []plan.ServiceID {
+	if !s.HasSeat() {
+		return nil
+	}
+	return slices.DeleteFunc(s.Office.StoppableAt(s.Seat.Desk, s.Now), func(id plan.ServiceID) bool {
+		return s.isServedElsewhere(id, queue.Desk.There)
+	})
 }
 
 // isServedElsewhere reports whether another desk that is at work serves a service.

@@ -28,8 +28,11 @@ func mayCallNext(w part.Window) (phrase.Text, bool) {
 		return phrase.T(part.AlertInBrief), false
 	}
 	byHand := w.Question.Kind == question.FinishAndCall && w.Question.Ticket != ""
-	if _, ok := w.NextTicket(); ok || byHand {
+	if _, ok := nextOnKey(w); ok || byHand {
 		return phrase.Text{}, true
+	}
+	if t, isEarly := w.NextTicket(); isEarly {
+		return phrase.T("desk.reason_early", "Number", t.Number(), "Time", w.Clock(t.Booked)), false
 	}
 	if t, ok := firstPaused(w); ok {
 		if b := w.Office.BreakOf(t.Service); b.Has(w.Now) {
@@ -64,10 +67,10 @@ func firstPaused(w part.Window) (first queue.Ticket, found bool) {
 // is assumed, and elsewhere after a confirmation, which a second press gives.
 func (m *Model) onNext(w part.Window) []part.Intent {
 	_, busy := w.CurrentTicket()
-	_, waits := w.NextTicket()
+	_, waits := nextOnKey(w)
 	switch {
 	case w.IsOnBreak() && waits && !w.CallsStopped():
-		return w.Send(queue.EndBreak{Desk: w.Seat.Desk}, queue.CallNext{Desk: w.Seat.Desk})
+		return w.Send(queue.EndBreak{Desk: w.Seat.Desk}, callDue(w))
 	case w.IsOnBreak():
 		return w.Send(queue.EndBreak{Desk: w.Seat.Desk})
 	case m.hasJustBegun(w):
@@ -98,7 +101,7 @@ func Call(w part.Window, id queue.TicketID) []part.Intent {
 
 // nextCalled returns the ticket that Next would call, if somebody waits and this clerk may call now.
 func nextCalled(w part.Window) (queue.Ticket, bool) {
-	t, waits := w.NextTicket()
+	t, waits := nextOnKey(w)
 	return t, waits && !w.CallsStopped() && !onlyFinishes(w)
 }
 
@@ -121,7 +124,7 @@ func finishAndCall(w part.Window) []part.Intent {
 	if _, calls := nextCalled(w); !calls {
 		return finishNow(w)
 	}
-	return finishThen(w, callNext(w))
+	return finishThen(w, callDue(w))
 }
 
 // finishThen finishes the visit with all that was typed about it, and then sends a call.
@@ -142,7 +145,7 @@ func chosenCall(w part.Window) office.Command {
 	if w.Question.Ticket != "" {
 		return queue.CallTicket{Desk: w.Seat.Desk, Ticket: w.Question.Ticket}
 	}
-	return callNext(w)
+	return callDue(w)
 }
 
 func finishAndCallChosen(w part.Window) []part.Intent { return finishThen(w, chosenCall(w)) }

@@ -105,6 +105,8 @@ func nextLabels(w part.Window) (full, brief phrase.Text) {
 		return phrase.T("desk.do.break_end_call", "Number", t.Number()), phrase.T("desk.do.next")
 	case w.IsOnBreak():
 		brief = phrase.T("desk.do.break_end")
+	case calls && t.IsLongEarly(w.Now):
+		return phrase.T("desk.do.call_early", "Number", t.Number()), phrase.T("desk.do.next_early")
 	case calls:
 		return phrase.T("desk.do.call", "Number", t.Number()), phrase.T("desk.do.next")
 	default:
@@ -116,7 +118,7 @@ func nextLabels(w part.Window) (full, brief phrase.Text) {
 // OtherSteps returns the actions that may stand below the main button, the most used first.
 func OtherSteps(w part.Window) []action.Action {
 	steps := stepsOfPhase(w)
-	if _, waits := w.NextTicket(); NextStep(w) == action.Next && (!waits || onlyFinishes(w)) { // the main button says "Finish"
+	if _, waits := nextOnKey(w); NextStep(w) == action.Next && (!waits || onlyFinishes(w)) { // the main button says "Finish"
 		return slices.DeleteFunc(steps, func(a action.Action) bool { return a == action.Finish })
 	}
 	return steps

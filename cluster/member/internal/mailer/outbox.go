@@ -134,7 +134,7 @@ func (m *Mailer) timeIsCertain() (certain bool) {
 
 func (m *Mailer) letter(queued booking.Mail) (l mail.Letter) {
 	now := queue.At(m.host.Now())
-	m.host.Read(func(s *office.State) { l = mail.LetterOf(queued, &s.Bookings, &s.Queue.Plan, now) })
+	m.host.Read(func(s *office.State) { l = mail.LetterOf(queued, &s.Bookings, &s.Queue, now) })
 	return l
 }
 

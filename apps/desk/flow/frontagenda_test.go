@@ -1,0 +1,52 @@
+package flow_test
+
+import (
+	"testing"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow/action"
+	"okienko/office/plan"
+)
+
+func TestOnlyTheFrontOfficeFindsAnyAppointmentByDayHourAndMatter(t *testing.T) {
+	for desk, finds := range map[plan.DeskID]bool{"d4": true, "d1": false} {
+		d := desktest.Quiet().Offer()
+		d.Book("tax", desktest.At(1, 9, 0))
+		d.Book("move", desktest.At(1, 10, 0))
+		today, tomorrow := d.Book("tax", desktest.At(0, 14, 0)), d.Book("tax", desktest.At(1, 10, 30))
+		d.SignIn(desk)
+		d.Press(Agenda)
+		for want, searches := range map[string][]string{
+			string(today.ID):    {"", "14", "podatek", "14 podatek", "dziś 14:00"},
+			string(tomorrow.ID): {"jutro 10:30", "jutro 10 podatek", "podatek wtorek 10", "10:30 jutro", "24.11 podatek od nier 10", "jutro o 10 podatek"},
+		} {
+			for _, typed := range searches {
+				write(d, typed)
+				if rows := d.Screen().Choices; (len(rows) > 0 && rows[0].ID == want) != finds {
+					t.Errorf("%s, %q: got %v, want it found: %v", desk, typed, listedTimes(d), finds)
+				}
+			}
+		}
+	}
+}
+
+func TestTheFrontOfficeActsWithinItsRights(t *testing.T) {
+	for clerk, may := range map[plan.PersonID]bool{"anna": false, "ewa": true} {
+		d := guardedOffering(clerk)
+		d.Press(Agenda)
+		write(d, "tax")
+		d.Press(Accept)
+		s := d.Screen()
+		if s.Choices[0].End.Empty() == may {
+			t.Errorf("%s: got %+v, want the code shown: %v", clerk, s.Choices[0], may)
+		}
+		for _, it := range s.Line.Items {
+			if a := Action(it.ID); (a == Rebook || a == CancelBooking || a == ShowContact) && it.Off == may {
+				t.Errorf("%s: got %+v, want it allowed: %v", clerk, it, may)
+			}
+		}
+		if d.Press(CheckIn); d.Screen().Given.Number != "B001" {
+			t.Errorf("%s: got %q, want the resident checked in", clerk, lineOf(d))
+		}
+	}
+}

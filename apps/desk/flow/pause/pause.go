@@ -1,0 +1,138 @@
+// Package pause is the part of the desk that pauses new tickets, shows that they are stopped, and resumes them.
+package pause
+
+import (
+	"slices"
+
+	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/question"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/phrase"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// Rule returns the rule of an action that pauses or resumes tickets.
+func Rule(a action.Action) part.Rule {
+	switch a {
+	case action.PauseTickets:
+		return part.Rule{When: part.WhileWorking(mayPause), Command: samplePause, Do: part.Edits(ask)}
+	case action.ResumeTickets:
+		return part.Rule{When: part.WhileWorking(part.OnlyIf(mayResume)), Command: sampleResume, Do: resume}
+	}
+	return part.Rule{}
+}
+
+// Prompt returns the prompt of the question about a pause.
+func Prompt(kind question.Kind) part.Prompt {
+	if kind != question.Pause {
+		return part.Prompt{}
+	}
+	return part.Prompt{Line: line, Choices: choices, Accept: accept}
+}
+
+// FillScreen adds the notice of stopped tickets, or the heading of the open question.
+func FillScreen(w part.Window, s *viewmodel.Screen) {
+	switch {
+	case w.Question.Page == question.UntilPage:
+		s.Heading = phrase.T("pause.appointments_stand")
+		if len(w.Office.Plan.Appointments) == 0 {
+			s.Heading = phrase.T("desk.do.pause_tickets")
+		}
+		if len(s.Choices) == 0 {
+			s.NoChoice = phrase.T("pause.no_such_time")
+		}
+	case w.Question.Kind == question.Pause:
+		s.Heading = phrase.T("pause.which")
+	default:
+		s.Notices = append(s.Notices, notice(w)...)
+	}
+}
+
+func mayPause(w part.Window) (phrase.Text, bool) {
+	switch {
+	case !w.SupportsPause():
+		return phrase.T("pause.needs_upgrade"), false
+	case len(w.Office.StoppableAt(w.Seat.Desk, w.Now)) > 0:
+		return phrase.Text{}, true
+	}
+	for _, id := range w.Desk().Services {
+		if w.Office.Refuses(id, w.Now) == nil {
+			return phrase.T("refusal." + string(queue.ServedElsewhere)), false
+		}
+	}
+	return phrase.T("pause.none_issued"), false
+}
+
+func samplePause(w part.Window) office.Command {
+	return queue.StopService{Desk: w.Seat.Desk, Pause: true}
+}
+
+// ownStops returns the stops of this clerk's services.
+func ownStops(w part.Window) (stops []queue.Stop) {
+	for _, id := range w.Desk().Services {
+		if stop, stopped := w.Office.Stopped(id, w.Now); stopped && w.Office.Day.Open && w.Office.Serves(w.Seat.Desk, id, w.Now) {
+			stops = append(stops, stop)
+		}
+	}
+	return stops
+}
+
+// resumable returns the stops that a desk may end. An office without pauses does not know whose a stop is, so there
+// the clerk's rights alone decide.
+func resumable(w part.Window) []queue.Stop {
+	return slices.DeleteFunc(ownStops(w), func(stop queue.Stop) bool { return w.SupportsPause() && !stop.IsByClerk() })
+}
+
+func mayResume(w part.Window) bool { return len(resumable(w)) > 0 }
+
+func resumeCommands(w part.Window) (commands []office.Command) {
+	for _, stop := range resumable(w) {
+		c := queue.ResumeService{Service: stop.Service}
+		if stop.IsByClerk() {
+			c.Desk = w.Seat.Desk
+		}
+		commands = append(commands, c)
+	}
+	return commands
+}
+
+func sampleResume(w part.Window) office.Command {
+	if commands := resumeCommands(w); len(commands) > 0 {
+		return commands[0]
+	}
+	return nil
+}
+
+func resume(w part.Window) []part.Intent { return w.Send(resumeCommands(w)...) }
+
+// notice stands at every desk of a stopped service, so that a clerk who returns, or her stand-in, does not wait in vain.
+func notice(w part.Window) []viewmodel.Notice {
+	n, stops := viewmodel.Notice{Glyph: "pause"}, resumable(w)
+	if len(stops) > 0 {
+		if n.Item = w.Button(action.ResumeTickets); len(w.CallOrder()) == 0 { // on the bar, a warning hides those who wait
+			n.Weight = viewmodel.Warning
+		}
+	} else if stops = ownStops(w); len(stops) == 0 {
+		return nil
+	}
+	first, what := stops[0], w.ServiceName(stops[0].Service).Words
+	if len(stops) > 1 {
+		what = w.JoinTexts(phrase.Plural("kiosk.matters", len(stops))).Words
+	}
+	switch {
+	case slices.ContainsFunc(stops, func(stop queue.Stop) bool { return stop.Until != first.Until }):
+		n.Text = phrase.T("pause.notice", "What", what)
+	case first.Until == 0:
+		n.Text = phrase.T("pause.notice_today", "What", what)
+	default:
+		n.Text = phrase.T("pause.notice_until", "What", what, "Time", w.Clock(first.Until))
+	}
+	n.Also = phrase.Words(first.Reason.In(w.Lang))
+	withdraws := func(stop queue.Stop) bool { return !stop.Pause && len(w.Office.Plan.OffersOf(stop.Service)) > 0 }
+	if n.Item.ID != "" && slices.ContainsFunc(stops, withdraws) {
+		n.Also = phrase.T("pause.restores")
+	}
+	return []viewmodel.Notice{n}
+}

@@ -1,0 +1,185 @@
+package flow_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	. "okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/entrance"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// bookedForTax is the only desk for taxes, with an appointment at 11:30.
+func bookedForTax(level int) *desktest.Desk {
+	d := inEnglish(desktest.Quiet().Offer())
+	d.Office.Machines.Level = level
+	d.SignIn("d3")
+	d.Book("tax", desktest.At(0, 11, 30))
+	return d
+}
+
+// guardedOffering has PINs, and an appointment for taxes at 11:30 and for an identity card at 12:00. Desk 1 is in its
+// front office.
+func guardedOffering(clerk plan.PersonID) *desktest.Desk {
+	d := desktest.Guarded()
+	pins := d.Office.People.PINs
+	d.Office.People.PINs = nil // while the office is set up
+	d.Offer().Book("tax", desktest.At(0, 11, 30))
+	d.Book("id", desktest.At(0, 12, 0))
+	d.Office.People.PINs = pins
+	d.Adopt(func(p *plan.Plan) { p.FrontOffice = "people" })
+	d.Prove(clerk, "d1")
+	return inEnglish(d)
+}
+
+func wantStops(t *testing.T, d *desktest.Desk, stops, withdrawn int) {
+	t.Helper()
+	got := 0
+	for _, b := range d.Office.Bookings.Bookings {
+		if b.Withdrawn {
+			got++
+		}
+	}
+	if len(d.Office.Queue.Stops) != stops || got != withdrawn || len(d.Refusals) > 0 {
+		t.Fatalf("got stops %+v, %d withdrawn, refusals %v; want %d stops, %d withdrawn", d.Office.Queue.Stops, got, d.Refusals, stops, withdrawn)
+	}
+}
+
+func stopNotice(d *desktest.Desk) string {
+	for _, n := range d.Screen().Notices {
+		if strings.HasPrefix(n.Text.Key, "pause.") {
+			return english(n.Text) + " " + english(n.Also)
+		}
+	}
+	return ""
+}
+
+func TestAnOrdinaryClerkPausesAndResumes(t *testing.T) {
+	d := guardedOffering("anna")
+	d.Press(PauseTickets)
+	write(d, "Awaria rejestru")
+	d.Send(Chose{ID: "car"})
+	d.Press(Accept)
+	write(d, "9") // has passed
+	d.Press(Accept)
+	wantStops(t, d, 0, 0)
+	write(d, "12.15")
+	d.Press(Accept)
+	wantStops(t, d, 2, 0)
+	if got, want := stopNotice(d), "Tickets are stopped until 12:15: 2 services. Awaria rejestru"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	d.Press(ResumeTickets)
+	wantStops(t, d, 0, 0)
+}
+
+func TestAForgottenPauseEndsByItself(t *testing.T) {
+	d := bookedForTax(office.Level)
+	pressed(d, PauseTickets, Accept, Accept)
+	wantStops(t, d, 1, 0)
+	if d.Wait(20 * time.Minute); stopNotice(d) != "" || d.Office.Queue.Refuses("tax", d.Now) != nil {
+		t.Errorf("got %q after 11:00, want tickets again", stopNotice(d))
+	}
+}
+
+func TestThePauseKeySaysWhyItCannot(t *testing.T) {
+	shared, stopped := offering(), bookedForTax(office.Level)
+	shared.Do(queue.TakeDesk{Desk: "d2", Clerk: "Ewa Lis"})
+	stopped.Do(queue.StopService{Service: "tax"})
+	for want, d := range map[string]*desktest.Desk{"Another desk": shared, "No tickets": stopped, "This works once": bookedForTax(queue.QuietLevel)} {
+		d.Press(PauseTickets)
+		wantStart(t, d.Screen().Line.Text, want)
+	}
+	stopped.Press(ResumeTickets) // the supervisor's stop
+	wantStops(t, stopped, 1, 1)
+}
+
+func TestOnlyItsOwnAnswerWithdrawsAppointments(t *testing.T) {
+	for name, c := range map[string]struct {
+		level            int
+		keys             []Action
+		stops, withdrawn int
+	}{
+		"leaving":            {office.Level, []Action{Accept}, 0, 0},
+		"keeping":            {office.Level, []Action{StopLeave, StopLeave, Accept}, 1, 0},
+		"telling":            {office.Level, []Action{StopLeave, TellLeave}, 1, 1},
+		"keeping, old rules": {queue.QuietLevel, []Action{StopLeave, Accept}, 0, 0},
+		"telling, old rules": {queue.QuietLevel, []Action{StopLeave, TellLeave}, 1, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := bookedForTax(c.level)
+			d.Press(Leave)
+			for _, key := range c.keys {
+				if got := strings.Join(listedTimes(d), "|"); got != "11:30 gets no message: call them" {
+					t.Fatalf("before %s it lists %q, want the appointment", key, got)
+				}
+				d.Press(key)
+			}
+			if wantStops(t, d, c.stops, c.withdrawn); sitsAt3(d) {
+				t.Fatal("the clerk has not left")
+			}
+			d.SignIn("d3") // back after all
+			if s := d.Screen(); (stopNotice(d) != "") != (c.stops > 0) || s.Appointment.Empty() != (c.withdrawn > 0) {
+				t.Errorf("got %q and %q, want any stop shown, and only an appointment that stands", stopNotice(d), english(s.Appointment))
+			}
+			d.Press(ResumeTickets)
+			wantStops(t, d, 0, 0)
+		})
+	}
+}
+
+func TestClosingTheWindowAsksAboutAppointmentsToo(t *testing.T) {
+	d := bookedForTax(office.Level)
+	d.Issue("tax", 1, queue.Ordinary)
+	d.Press(Next)
+	d.Send(CloseAsked{})
+	pressed(d, StopLeave, TellLeave)
+	if wantStops(t, d, 1, 1); sitsAt3(d) || len(kept[entrance.CloseWindow](d)) != 1 {
+		t.Errorf("got %+v, want the desk left and the window closed", d.Intents)
+	}
+}
+
+func TestWithdrawingNeedsTheRightToCancel(t *testing.T) {
+	d := guardedOffering("anna")
+	d.Adopt(func(p *plan.Plan) {
+		p.Roles = []plan.Role{{ID: plan.Clerk, Name: plan.Names{PL: "Urzędnik"}, Rights: []plan.Right{plan.Serve}}}
+	})
+	pressed(d, Leave, StopLeave, TellLeave)
+	wantStops(t, d, 0, 0)
+	d.Adopt(func(p *plan.Plan) { p.Roles = nil })
+	d.Press(TellLeave)
+	wantStops(t, d, 3, 1)
+}
+
+func TestOrdinaryLeavingAsksNothingAboutAppointments(t *testing.T) {
+	noon := desktest.At(0, 12, 0)
+	for name, arrange := range map[string]func(*desktest.Desk){
+		"tomorrow's":     func(d *desktest.Desk) { d.Book("id", desktest.At(1, 12, 0)) },
+		"another desk's": func(d *desktest.Desk) { d.Book("tax", noon) },
+		"cancelled":      func(d *desktest.Desk) { d.Do(booking.Cancel{Booking: d.Book("id", noon).ID, ByStaff: booking.ByStaff}) },
+		"missed": func(d *desktest.Desk) {
+			d.Book("id", noon)
+			d.Wait(2 * time.Hour)
+		},
+		"a colleague is at lunch": func(d *desktest.Desk) {
+			d.Book("id", noon)
+			d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Ewa Lis"})
+			d.Do(queue.BeginBreak{Desk: "d2", What: queue.Rest})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := offering()
+			arrange(d)
+			d.Press(Leave)
+			if desk, _ := d.Office.Queue.Desk("d1"); desk.Taken() {
+				t.Errorf("it asks %q, want no question", lineOf(d))
+			}
+		})
+	}
+}

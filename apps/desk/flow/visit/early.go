@@ -1,0 +1,23 @@
+package visit
+
+import (
+	"okienko/apps/desk/flow/part"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// Somebody who has come long before their appointment may have stepped out, and would delay those who are punctual.
+// So the key that ends a visit or a break does not call them. At a free desk it does, and its button says so.
+
+// nextOnKey returns the ticket that is next for the key Next.
+func nextOnKey(w part.Window) (queue.Ticket, bool) {
+	t, waits := w.NextTicket()
+	_, busy := w.CurrentTicket()
+	return t, waits && !(t.IsLongEarly(w.Now) && (busy || w.IsOnBreak()))
+}
+
+// callDue returns the call that follows a visit or a break. The office checks the time again, since another desk may
+// take the last person who is due.
+func callDue(w part.Window) office.Command {
+	return queue.CallNext{Desk: w.Seat.Desk, DueOnly: w.Supports(queue.CallNext{DueOnly: true})}
+}

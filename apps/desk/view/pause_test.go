@@ -1,0 +1,33 @@
+package view_test
+
+import (
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	. "okienko/apps/desk/flow/action"
+)
+
+func pauseScenes() map[string]func() *desktest.Desk {
+	alone := func() *desktest.Desk {
+		d := desktest.Quiet().Offer()
+		d.SignIn("d1")
+		d.Book("id", desktest.At(0, 11, 20))
+		d.Book("move", desktest.At(0, 15, 0))
+		return d
+	}
+	asked := func() *desktest.Desk {
+		return wrote(pressed(alone(), PauseTickets), "Awaria Systemu Rejestrów Państwowych w całym kraju. Przepraszamy.")
+	}
+	return map[string]func() *desktest.Desk{
+		"pause":       asked,
+		"pause-until": func() *desktest.Desk { return pressed(asked(), Accept) },
+		"paused": func() *desktest.Desk {
+			return pressed(asked(), Accept, Accept).FamilyComes("id", desktest.At(0, 13, 0), 1)
+		},
+		"leave-booked": func() *desktest.Desk {
+			d := alone()
+			d.Send(CloseAsked{})
+			return d
+		},
+		"leave-tell": func() *desktest.Desk { return pressed(alone(), Leave, StopLeave) },
+	}
+}

@@ -1,0 +1,66 @@
+package queue
+
+import "okienko/office/plan"
+
+// A clerk may stop the tickets that only she would call, at most for the rest of the day. Any desk of the service may
+// resume them. What a supervisor has stopped is not theirs to change.
+
+// IsByClerk reports whether a stop began at a desk. A pause that a supervisor has ended and put back names none.
+func (stop Stop) IsByClerk() bool { return stop.Desk != "" || stop.Pause }
+
+// StoppableAt returns the services whose tickets a desk's clerk may stop now.
+func (s *State) StoppableAt(id plan.DeskID, at Moment) (services []plan.ServiceID) {
+	for _, service := range s.plannedDesk(id).Services {
+		if s.checkStopAt(id, service, at) == nil {
+			services = append(services, service)
+		}
+	}
+	return services
+}
+
+func (s *State) checkStopAt(id plan.DeskID, service plan.ServiceID, at Moment) *Refusal {
+	if r := s.checkOwnService(id, service, at); r != nil {
+		return r
+	}
+	if _, closes := s.HoursOf(service); !s.Day.Open || at >= min(closes, s.Day.Closes) {
+		return refuse(ServiceIsClosed, "service", string(service))
+	}
+	if stop, stopped := s.Stopped(service, at); stopped && !stop.Pause { // replacing it could restore appointments
+		return refuse(ServiceIsStopped, "service", string(service))
+	}
+	for _, d := range s.Desks {
+		if d.ID != id && d.Open() && s.Serves(d.ID, service, at) {
+			return refuse(ServedElsewhere)
+		}
+	}
+	return nil
+}
+
+func (s *State) checkResumeAt(id plan.DeskID, stop Stop, at Moment) *Refusal {
+	if !stop.IsByClerk() {
+		return refuse(ServiceIsStopped, "service", string(stop.Service))
+	}
+	return s.checkOwnService(id, stop.Service, at)
+}
+
+// checkOwnService refuses a service that the desk's clerk does not serve, or only helps with.
+func (s *State) checkOwnService(id plan.DeskID, service plan.ServiceID, at Moment) *Refusal {
+	if _, r := s.staffedDesk(id); r != nil {
+		return r
+	}
+	if planned := s.plannedDesk(id); !planned.Offers(service) || !s.Serves(id, service, at) {
+		return refuse(ServedElsewhere)
+	}
+	return nil
+}
+
+// endOfPause returns when tickets will really be issued again, or zero if not today. Residents are told that time.
+func (s *State) endOfPause(service plan.ServiceID, until Moment) Moment {
+	switch hours := s.Day.Of(service); {
+	case until >= min(hours.Closes, s.Day.Closes):
+		return 0
+	case hours.Break.Has(until):
+		return hours.Break.To
+	}
+	return until
+}
