@@ -35,15 +35,15 @@ func PutAmongOthers(p *plan.Plan, id plan.ServiceID) {
 // fit passes tiles on until a page is no longer too full. The tile of the service kept stays.
 func fit(p *plan.Plan, page *[]plan.Entry, name plan.Names, kept plan.ServiceID) {
 	for len(*page) > plan.MaxTiles {
-		i := leastNeeded(p, *page, kept)
+		i := tileToMove(p, *page, kept)
 		tile := (*page)[i]
 		*page = slices.Delete(slices.Clone(*page), i, i+1)
 		passOn(p, page, name, tile)
 	}
 }
 
-// leastNeeded returns the index of a page's last resting service, or else of its last service, or else of its last group.
-func leastNeeded(p *plan.Plan, page []plan.Entry, kept plan.ServiceID) int {
+// tileToMove returns the index of a page's last resting service, or else of its last service, or else of its last group.
+func tileToMove(p *plan.Plan, page []plan.Entry, kept plan.ServiceID) int {
 	resting, service, group := -1, -1, -1
 	rest := groupForRest(p, page)
 	for i, e := range page {
