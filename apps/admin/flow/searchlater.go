@@ -63,7 +63,9 @@ var allLaterFields = []laterFields{
 	{entry: section.Services, page: "appointments", labels: []string{"setup.field.keywords"}},
 	{entry: section.Departments, field: "setup.field.own_hours", labels: slices.Concat(weekdayLabels, []string{"setup.field.closures", "setup.field.special"})},
 	{entry: section.Departments, page: "sites", labels: []string{"setup.field.site", "setup.field.also_for", "setup.field.unit_site"}},
-	{entry: section.Hours, control: "days", labels: []string{"dates.days", "dates.what", "setup.field.hours", "setup.field.reason", "setup.field.desk", "dates.buildings"}},
+	{entry: section.Hours, control: "days", labels: []string{
+		"dates.days", "dates.what", "setup.field.hours", "setup.field.reason", "setup.field.desk", "dates.buildings", "dates.where_longer",
+	}},
 	{entry: section.Hours, field: "setup.field.holidays_from", labels: []string{"setup.field.days", "setup.field.date"}},
 	{entry: section.People, field: "setup.field.role", labels: []string{"setup.field.departments", "setup.field.units", "setup.field.outages_everywhere"}},
 	{entry: section.Settings, page: "brand", labels: []string{"brand.whose"}},

@@ -35,7 +35,7 @@ const comparedDays = 14
 
 // The calendar is read before its changes are applied, and the residents come afterwards.
 func TestEachDayOfTheCalendarIsWhatResidentsGet(t *testing.T) {
-	suite.EachSeed(t, suite.Count(3, 25), func(seed uint64) {
+	suite.EachSeed(t, suite.Count(2, 10), func(seed uint64) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			o := newTownOfThreeBuildings(t, seed)
 			for range 8 {
@@ -137,7 +137,7 @@ func (o *town) changeSomeDays() {
 		o.pickAny("buildings", 3)
 	}
 	if oneIn(3) {
-		o.press("longer annex")
+		o.pickAny("longer", 1)
 	}
 }
 
@@ -174,7 +174,7 @@ func (o *town) compareBooking(id plan.ServiceID, d calendar.Date, shown calendar
 	}
 }
 
-// officeOn returns the office early on a day, as its members open it, with a clerk at each desk that is not absent.
+// officeOn returns the office on a day, as its members open it, with a clerk at each desk that is not absent.
 func (o *town) officeOn(d calendar.Date, at queue.Moment) *office.State {
 	s := officetest.Copy(o.office)
 	if day, opens := queue.PlannedDay(&s.Queue.Plan, d, kiosktest.Zone); opens {

@@ -95,7 +95,7 @@ func TestARangeOpensNothingAndIsChangedAndRemovedAsOne(t *testing.T) {
 		t.Errorf("got the review %+v, want one row", w.block(changesTableID).Rows)
 	}
 	w.pickChange("exceptions[0]")
-	w.press(longerID + "annex")
+	w.pick(longerID, "annex")
 	w.wantHours(4, "7–13 7–13 closed")
 	w.wantHours(5, "7–13 7–13 7–13")
 	w.wantHours(7, "8–16 8–16 10–14")

@@ -21,7 +21,7 @@ const (
 	dayReasonID = "day_reason"
 	awayDeskID  = "away_desk"
 	buildingsID = "buildings"
-	longerID    = "longer " // before a building's ID
+	longerID    = "longer"
 )
 
 // exceptionForm is the exception that is being entered or changed. Each answer writes it anew into the draft as that
@@ -211,13 +211,15 @@ func (c calendarPage) buildings() {
 	c.dropDown(buildingsID, phrase.T("dates.buildings"), siteOptions(p), chosen, func(id string) {
 		c.answer(func() { f.Without = withSite(f.Without, plan.SiteID(id), f.Includes(plan.SiteID(id))) })
 	}).Ticks = true
-	for _, s := range p.Sites {
-		if f.Kind == exceptions.OtherHours && f.Includes(s.ID) && f.Limits(p, s.ID) {
-			c.Check(longerID+string(s.ID), "", slices.Contains(f.Longer, s.ID), func(on bool) {
-				c.answer(func() { f.Longer = withSite(f.Longer, s.ID, on) })
-			}).Text = phrase.T("dates.longer", "Name", s.Name.In(c.lang))
-		}
+	limited := slices.DeleteFunc(siteOptions(p), func(o option) bool { return !f.Includes(plan.SiteID(o.id)) || !f.Limits(p, plan.SiteID(o.id)) })
+	if f.Kind != exceptions.OtherHours || len(limited) == 0 {
+		return
 	}
+	longer := builder.Map(f.Longer, func(id plan.SiteID) string { return string(id) })
+	b := c.dropDown(longerID, phrase.T("dates.where_longer"), limited, longer, func(id string) {
+		c.answer(func() { f.Longer = withSite(f.Longer, plan.SiteID(id), !slices.Contains(longer, id)) })
+	})
+	b.Ticks, b.Empty = true, phrase.T("dates.nowhere")
 }
 
 // withSite returns a copy of a list that has a building, or has it not.

@@ -205,11 +205,6 @@ func (m *Model) openCalendarAction(item string) bool {
 
 // panel shows the form. Until that has an answer, it also shows what is already entered.
 func (c calendarPage) panel() {
-	heading := "dates.new"
-	if c.form.old.Kind != "" {
-		heading = "dates.change"
-	}
-	c.Heading(phrase.T(heading))
 	c.fields()
 	switch {
 	case c.isForTyping:
