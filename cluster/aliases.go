@@ -78,12 +78,13 @@ const (
 
 // The values of [ProgramAction].
 const (
-	ActionIdentify  = remote.Identify
-	ActionPicture   = remote.Picture
-	ActionRestart   = remote.Restart
-	ActionLogs      = remote.Logs
-	ActionTest      = remote.Test
-	ActionStaffPIN  = remote.NewStaffPIN
-	ActionReportWeb = remote.ReportWeb
-	ActionChangeWeb = remote.ChangeWeb
+	ActionIdentify     = remote.Identify
+	ActionPicture      = remote.Picture
+	ActionRestart      = remote.Restart
+	ActionSetUpDisplay = remote.SetUpDisplay
+	ActionLogs         = remote.Logs
+	ActionTest         = remote.Test
+	ActionStaffPIN     = remote.NewStaffPIN
+	ActionReportWeb    = remote.ReportWeb
+	ActionChangeWeb    = remote.ChangeWeb
 )

@@ -39,8 +39,19 @@ func TestOneClickConfirmsALongVisit(t *testing.T) {
 	d.Send(Acted{Action: GoesOn, Clicked: true})
 	d.Pass(19 * time.Minute)
 	wantSignals(t, d, 2, false)
-	if stage := stageOf(d, "id"); stage.Tell != 0 || inPhase(d, queue.Finished) != 0 || !mentions(d, "desk.signal.still_open") {
-		t.Errorf("got %+v and %+v, want an open visit and nobody told", stage, d.Screen().Notices)
+	if stage := stageOf(d, "id"); stage.Tell != 0 || inPhase(d, queue.Finished) != 0 || mentions(d, "desk.signal.still_open") {
+		t.Errorf("got %+v and %+v, want an open visit, no notice and nobody told", stage, d.Screen().Notices)
+	}
+}
+
+func TestAVisitStaysNotedAfterAnotherKey(t *testing.T) {
+	d := atWatchLevel(writingLetters())
+	comes(d, "id")
+	d.Press(Next)
+	comes(d, "id")
+	d.Pass(d.Office.Queue.UsualVisit("id") + 10*time.Minute)
+	if d.Press(ListParked); !mentions(d, "desk.signal.still_open") {
+		t.Errorf("got %+v, want a notice of the open visit", d.Screen().Notices)
 	}
 }
 

@@ -27,6 +27,8 @@ type Model struct {
 	presence presence
 	front    front
 
+	confirmed queue.TicketID // the long visit that goes on, as the clerk has said
+
 	awakeSince queue.Moment // the first tick after the start or an interruption
 	checkedAt  queue.Moment // the last tick with contact
 	lastSignal queue.Moment // for this desk, reminders included

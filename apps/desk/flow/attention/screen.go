@@ -61,6 +61,11 @@ func (m *Model) asksAboutVisit(w part.Window) bool {
 	return busy && m.signal.isOn() && w.IsAtWork()
 }
 
+func (m *Model) confirmVisit(w part.Window) {
+	t, _ := w.CurrentTicket()
+	m.confirmed = t.ID
+}
+
 // Notices says that the desk is away or has a forgotten visit, and who waits while the lists are hidden.
 func (m *Model) Notices(w part.Window) (all []viewmodel.Notice) {
 	warn := func(glyph string, text, also phrase.Text) {
@@ -72,7 +77,7 @@ func (m *Model) Notices(w part.Window) (all []viewmodel.Notice) {
 		warn("warning", why, remedy)
 	case m.asksAboutVisit(w):
 		all = append(all, viewmodel.Notice{Weight: viewmodel.Warning, Glyph: "clock", Text: m.obstacle(w), Item: w.Button(action.GoesOn)})
-	case busy && m.isDue(w) && w.IsAtWork(): // she may have answered without reading the question
+	case busy && m.isDue(w) && w.IsAtWork() && m.confirmed != t.ID: // she may have answered without reading the question
 		all = append(all, viewmodel.Notice{Weight: viewmodel.Info, Glyph: "clock", Text: phrase.T("desk.signal.still_open", "Time", w.Clock(t.HeldSince()))})
 	}
 	if m.waiting.Due != 0 && !w.IsAtWork() {

@@ -28,8 +28,8 @@ func (m *Model) switchOf(a action.Action) (isOff *bool) {
 
 // Rule returns the rule of an action that changes a setting or answers a signal.
 func (m *Model) Rule(a action.Action) part.Rule {
-	if a == action.GoesOn { // OnInput has taken it for the answer, like any other input
-		return part.Rule{When: part.WhileSeated, Do: func(part.Window) []part.Intent { return nil }}
+	if a == action.GoesOn { // OnInput has already ended the signal, as for any input
+		return part.Rule{When: part.WhileSeated, Do: part.Edits(m.confirmVisit)}
 	}
 	isOff := m.switchOf(a)
 	if isOff == nil {
