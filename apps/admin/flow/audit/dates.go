@@ -1,6 +1,8 @@
 package audit
 
 import (
+	"cmp"
+	"encoding/json"
 	"slices"
 	"strings"
 	"time"
@@ -8,6 +10,7 @@ import (
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -18,6 +21,7 @@ var datedKinds = map[string]string{"Closures": "dates.kind.closed", "Special": "
 type datedItem struct {
 	kind  string // a key of the catalogue
 	date  calendar.Date
+	last  calendar.Date // of the range that it begins, or else date
 	desk  string
 	owner []string // the list and the ID of a building or unit with its own hours
 	field string   // empty for the whole item
@@ -31,17 +35,53 @@ func datedItemAt(path []string) (item datedItem, found bool) {
 	}
 	day, desk, _ := strings.Cut(path[i+1], " ")
 	date, err := calendar.ParseDate(day)
-	return datedItem{datedKinds[path[i]], date, desk, path[:max(0, i-1)], strings.Join(path[i+2:], "/")}, err == nil
+	return datedItem{datedKinds[path[i]], date, date, desk, path[:max(0, i-1)], strings.Join(path[i+2:], "/")}, err == nil
 }
 
 func (m Model) datedSubject(item datedItem) subject {
 	s := subject{m.say(phrase.T(item.kind)) + ": " + calendartext.Date(item.date), m.say(fieldText(item.field))}
+	if item.date.Before(item.last) {
+		s.thing += "–" + calendartext.Date(item.last)
+	}
 	if item.desk != "" {
 		s.thing += ", " + m.nameOf("desks", item.desk)
 	} else if len(item.owner) == 2 {
 		s.thing += ", " + m.nameOf(item.owner[0], item.owner[1])
 	}
 	return s
+}
+
+// firstDeed returns the deed with which entries begin, and how many of them it covers. A range of days is one deed.
+func (m Model) firstDeed(entries []queue.Traced) (d deed, n int) {
+	e := entries[0]
+	item, isDated := datedItemAt(planPath(e))
+	if d, n = m.deedOf(e), 1; !isDated {
+		return d, n
+	}
+	var absence plan.Absence
+	if item.desk != "" && json.Unmarshal([]byte(cmp.Or(e.To, e.From)), &absence) == nil {
+		item.last = absence.To
+	}
+	for ; n < len(entries) && item.desk == ""; n++ {
+		next, _ := datedItemAt(planPath(entries[n]))
+		if !item.goesOnWith(next) || m.deedOf(entries[n]).outcome != d.outcome {
+			break
+		}
+		if item.last = next.date; next.field != item.field {
+			d.field = ""
+		}
+	}
+	d.thing = m.datedSubject(item).thing
+	return d, n
+}
+
+// goesOnWith reports whether next is of the same list, and at most a weekend parts it from the item's last day.
+func (item datedItem) goesOnWith(next datedItem) bool {
+	limit := item.last.AddDays(1)
+	for limit.Weekday() == time.Saturday || limit.Weekday() == time.Sunday {
+		limit = limit.AddDays(1)
+	}
+	return next.kind == item.kind && slices.Equal(next.owner, item.owner) && !next.date.Before(item.last) && !limit.Before(next.date)
 }
 
 // isPruning reports whether an entry drops a date of over a year ago, which the window does by itself.

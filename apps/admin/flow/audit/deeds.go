@@ -131,8 +131,9 @@ func (m Model) deedOf(e queue.Traced) deed {
 // headline returns what an act's row says happened, and to what.
 func (m Model) headline(done []queue.Traced) (what phrase.Text, about string) {
 	var deeds []deed
-	for _, e := range done {
-		if d := m.deedOf(e); !slices.Contains(deeds, d) {
+	for rest := done; len(rest) > 0; {
+		d, n := m.firstDeed(rest)
+		if rest = rest[n:]; !slices.Contains(deeds, d) {
 			deeds = append(deeds, d)
 		}
 	}

@@ -38,6 +38,14 @@ func TestARowNamesWhatThePersonDid(t *testing.T) {
 			p.Hours.Closures = append(p.Hours.Closures[1:], calendar.Closure{Date: lastDay})
 		},
 		"Removed | Closed: 1.12.2026": func(p *plan.Plan) { p.Hours.Closures = p.Hours.Closures[:19] },
+		"Added | Other hours: 7.01.2027–11.01.2027 · Other hours: 13.01.2027": func(p *plan.Plan) {
+			for _, n := range []int{7, 8, 11, 13} {
+				p.Hours.Special = append(p.Hours.Special, calendar.Special{Date: lastDay.AddDays(n), Hours: calendar.Span{From: 8 * 60, To: 13 * 60}})
+			}
+		},
+		"Added | Somebody is away: 31.12.2026–5.01.2027, Desk 3": func(p *plan.Plan) {
+			p.Absences = []plan.Absence{{Desk: "d3", From: lastDay, To: lastDay.AddDays(5)}}
+		},
 		"Added | Somebody is away: 31.12.2026, Desk 3": func(p *plan.Plan) {
 			p.Absences = []plan.Absence{{Desk: "d3", From: lastDay, To: lastDay}}
 		},
