@@ -98,7 +98,7 @@ func TestASearchBegunBeforeTheOfficeAnswersFindsItsPages(t *testing.T) {
 	}
 }
 
-func TestTheSearchKnowsLeaveInPolish(t *testing.T) {
+func TestTheSearchKnowsTheCalendarInPolish(t *testing.T) {
 	g := guard(t)
 	g.signInAs("zofia", pins["zofia"])
 	g.m.look.Lang = "pl"
@@ -106,6 +106,11 @@ func TestTheSearchKnowsLeaveInPolish(t *testing.T) {
 	for _, typed := range []string{"urlop", "choroba", "L4"} {
 		if s := g.m.newSearch(typed); len(s.found) == 0 || s.all[s.found[0]].Item != "absences" {
 			t.Errorf("%q: got the hits %v, want the absences first", typed, s.found)
+		}
+	}
+	for typed, item := range map[string]string{"wolne": "closures", "dni wolne": "closures", "pracująca sobota": "special"} {
+		if s := g.m.newSearch(typed); !slices.ContainsFunc(s.found, func(i int) bool { return s.all[i].Item == item }) {
+			t.Errorf("%q: got the hits %v, want %s among them", typed, s.found, item)
 		}
 	}
 }

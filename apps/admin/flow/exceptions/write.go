@@ -138,6 +138,41 @@ func FollowWeek(inForce, before, edited *plan.Plan) {
 	dropOutdatedAnswers(before, edited)
 }
 
+// FitToWeeks writes the other hours that are not over anew, into each calendar whose week an edit has changed.
+// Otherwise their stored dates would open a weekday that is now closed, or lengthen a building's new hours.
+func FitToWeeks(before, edited *plan.Plan, today calendar.Date) {
+	for _, id := range calendars(edited) {
+		if !slices.Contains(calendars(before), id) || calendarOf(before, id).Week == calendarOf(edited, id).Week {
+			continue
+		}
+		for _, e := range List(before) {
+			isInOffice := slices.ContainsFunc(e.records, func(r record) bool { return r.site == wholeOffice })
+			if e.Kind == OtherHours && !e.To.Before(today) && e.Includes(id) && (id != wholeOffice || isInOffice) {
+				e.fitToWeek(before, edited, id)
+			}
+		}
+	}
+}
+
+func (e Exception) fitToWeek(before, p *plan.Plan, id plan.SiteID) {
+	isLimited := (e.Limits(before, id) || e.Limits(p, id)) && !slices.Contains(e.Longer, id)
+	for d := range Days(e.From, e.To) {
+		wasOpen, isOpen := usual(before, id, d).Valid(), usual(p, id, d).Valid()
+		isExtraDay := !wasOpen && !isOpen
+		if isExtraDay || !isLimited && (e.From == e.To || wasOpen == isOpen) {
+			continue
+		}
+		for _, r := range e.records {
+			if r.site == id && r.date == d {
+				drop(p, r)
+			}
+		}
+		if p.HoursOf(id).Hours(d).Why == calendar.ByWeek { // else another exception has the day
+			e.writeHours(p, id, d, false)
+		}
+	}
+}
+
 // keptDays is how long the past stays in a plan: long enough to look up what was done a year ago.
 const keptDays = 400
 

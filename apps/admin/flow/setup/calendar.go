@@ -73,6 +73,7 @@ func specialOf(path string, own ownCalendar) list {
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: itemPath(path, i)}
 			f.date(func(p *plan.Plan) *calendar.Date { return &(*at(p))[i].Date })
+			f.fields[0].refuseClosedRange(own)
 			f.add("hours", field{
 				parseErrorKey: "problem.wrong_hours",
 				get:           func(p *plan.Plan) string { return calendartext.Hours((*at(p))[i].Hours) },
@@ -89,14 +90,24 @@ func specialOf(path string, own ownCalendar) list {
 		},
 		notes: (*pageBuilder).pastDaysNote,
 		setCopies: func(p *plan.Plan, i, had int, days []calendar.Date) int {
-			if open := usuallyOpen(days, *own(p), p.Hours); len(open) > 0 { // else she means to open them
-				days, (*at(p))[i].Date = open, open[0]
+			if days = usuallyOpen(days, *own(p), p.Hours); len(days) > 0 {
+				(*at(p))[i].Date = days[0]
 			}
 			return copies(p, i, had, days)
 		},
 	}, at, func(*plan.Plan, string, calendar.Special) calendar.Special {
 		return calendar.Special{Hours: calendar.Span{From: 8 * 60, To: 12 * 60}}
 	})
+}
+
+// refuseClosedRange makes a date field refuse a range without a working day. Only one date opens a closed day.
+func (f *field) refuseClosedRange(own ownCalendar) {
+	set := f.set
+	f.parseErrorKey = "dates.fault_working_days"
+	f.set = func(p *plan.Plan, text string, today calendar.Date) bool {
+		days := calendartext.ReadDays(text, today)
+		return (len(days) == 1 || len(usuallyOpen(days, *own(p), p.Hours)) > 0) && set(p, text, today)
+	}
 }
 
 // pastDaysNote questions the new days of a list if all are over.

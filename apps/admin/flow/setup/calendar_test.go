@@ -315,4 +315,43 @@ func TestAUnitKeepsItsOwnDays(t *testing.T) {
 	if got := w.m.draft.Units[0].Hours; len(got.Special) != 5 || got.Closures != nil || w.hasBlock(pastID) {
 		t.Errorf("got %+v, want five working days, no day off and no question", got)
 	}
+	for days, opens := range map[string]bool{"9-10.01.2027": false, "9.01.2027": true} {
+		w.write("units[0].special[0].date", days)
+		got := w.m.draft.Units[0].Hours
+		if got.Hours(january(9)).Open != opens || got.Hours(january(10)).Open || (w.m.invalidInputs() == nil) != opens {
+			t.Errorf("%s: got %+v and the faults %v, want it taken: %t", days, got.Special, w.m.invalidInputs(), opens)
+		}
+	}
+}
+
+func TestARangeFitsAWeekThatIsChangedLater(t *testing.T) {
+	w := sit(t, threeBuildings())
+	w.enterHours("10.01", "9-12")
+	w.enterHours("18-29.01", "7-13")
+	w.enter(exceptions.Closed, "25.01")
+	w.apply()
+	w.open("sites")
+	w.row("sites[1]")
+	w.press("sites[1].own_hours")
+	w.write("sites[1].hours.mon", "10-18")
+	w.write("sites[1].hours.tue", "")
+	w.write("sites[1].hours.wed", "14-18")
+	w.wantHours(18, "7–13 10–13 closed")
+	w.wantHours(19, "7–13 closed 10–13")
+	w.wantHours(20, "7–13 closed 10–13")
+	w.open(weekPart)
+	w.write("office.hours.fri", "") // only to type it anew
+	w.write("office.hours.fri", "8-15")
+	w.wantHours(29, "7–13 8–13 10–13")
+	w.write("office.hours.thu", "")
+	w.wantHours(21, "closed 8–13 10–13")
+	w.apply()
+	w.reopen(january(19), 0)
+	w.press(removeID)
+	w.wantHours(10, "9–12 9–12 closed")
+	w.wantHours(20, "8–16 14–18 10–14")
+	w.wantHours(25, "closed closed closed")
+	if got := exceptions.List(&w.m.draft); len(got) != 2 {
+		t.Errorf("got %+v, want only the extra day and the day off", got)
+	}
 }

@@ -178,8 +178,8 @@ var calendarActions = []struct {
 	item, label, synonyms string
 	kind                  exceptions.Kind
 }{
-	{"closures", "setup.add.closure", "", exceptions.Closed},
-	{"special", "setup.add.special", "", exceptions.OtherHours},
+	{"closures", "setup.add.closure", "synonyms.closures", exceptions.Closed},
+	{"special", "setup.add.special", "synonyms.special", exceptions.OtherHours},
 	{"absences", "setup.add.absence", "synonyms.absences", exceptions.Away},
 }
 

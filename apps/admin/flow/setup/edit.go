@@ -8,6 +8,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/plan/edit"
 )
 
 // editField changes the draft through a field. If that moves others, its last change is taken back first.
@@ -35,7 +36,12 @@ func (m *Model) write(f field, text string) {
 	m.isUnfolded = m.isUnfolded || f.rare
 	for _, t := range m.invalidInputs() { // retry: Monday may close once Tuesday has hours
 		if other, isOnForm := m.fieldByID(t.id); isOnForm && t.id != f.id {
-			m.rememberTyped(other, t.text, other.set(&m.draft, t.text, m.today()))
+			retried := edit.Clone(m.draft)
+			isTaken := other.set(&retried, t.text, m.today())
+			if isTaken {
+				m.editDraft(func(p *plan.Plan) { *p = retried })
+			}
+			m.rememberTyped(other, t.text, isTaken)
 		}
 	}
 	m.copyDays()

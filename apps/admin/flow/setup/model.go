@@ -248,6 +248,7 @@ func (m *Model) editDraft(change func(*plan.Plan)) {
 	p := edit.Clone(m.draft)
 	change(&p)
 	exceptions.FollowWeek(&m.base, &m.draft, &p)
+	exceptions.FitToWeeks(&m.draft, &p, m.today())
 	m.followOpeningHours(&p)
 	m.draft, m.validation, m.untyped = p.Marked(), validation{}, untypedDraft{}
 }
