@@ -12,8 +12,10 @@ import (
 // ShowPrepared opens a window without asking for the keyboard. It calls prepare once the system's window exists, and before that
 // appears. The toolkit has no hook there, but measures the content.
 func ShowPrepared(w fyne.Window, content fyne.CanvasObject, prepare func()) {
-	w.SetContent(container.New(&preparingLayout{layout.NewStackLayout(), w, prepare}, content))
+	preparing := &preparingLayout{layout.NewStackLayout(), w, prepare}
+	w.SetContent(container.New(preparing, content))
 	showUnfocused(w)
+	preparing.MinSize(nil) // if another version of the toolkit measures nothing, prepare is only late
 }
 
 func showUnfocused(w fyne.Window) {
