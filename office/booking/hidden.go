@@ -191,7 +191,7 @@ func (s *State) onlyHidden() (hidden []Booking) {
 
 // erasingTime returns the time by which appointments and needs are erased. Before there were copies, it had to be certain.
 func erasingTime(q *queue.State, now queue.Moment) queue.Moment {
-	if q.AtLevel(queue.ChoiceLevel) {
+	if q.LeapsOnlyHide() {
 		return now
 	}
 	return q.Certain(now)

@@ -134,3 +134,13 @@ func TestACheckInErasesTheHiddenCopy(t *testing.T) {
 	s.must(booking.Arrive{Code: s.get("b").Code, Ticket: officetest.ID(len(s.log)), Lang: "pl", Place: "kiosk"})
 	s.want("copies afterwards", len(s.Bookings.Leaps[0].Bookings), 1)
 }
+
+func TestAnUpgradeDuringAWrongDateErasesNothing(t *testing.T) {
+	s := newScene(t)
+	s.level = queue.QuietLevel
+	s.must(byStaff("a", "id-card", "24 09:00"))
+	s.switchOn("2026-12-07 07:00")
+	s.level = queue.ChoiceLevel
+	s.switchOn("2026-12-07 07:01")
+	s.want("appointments", len(s.Bookings.Bookings), 1)
+}

@@ -12,7 +12,7 @@ func (s *State) NextTimer(q *queue.State) (queue.Moment, bool) {
 		return 0, false
 	}
 	next := s.Bookings[0].At.Add(KeepFor)
-	if !q.AtLevel(queue.ChoiceLevel) {
+	if !q.LeapsOnlyHide() {
 		next = q.WhenCertain(next)
 	}
 	if end := s.nextEnd(q); end != 0 {

@@ -1,6 +1,9 @@
 package queue
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Erasing cannot be undone, and a leap (a long gap between the times of two commands) may come from a wrong clock. So
 // a long leap is doubted until a second computer's clock confirms it, and code that erases names, items or mail asks
@@ -39,6 +42,8 @@ type Doubt struct {
 
 	// Usual marks a leap such as a weekend, which holds up nothing. It is kept so that NoteLeap can add a further one.
 	Usual bool `json:"usual,omitempty"`
+
+	Hides bool `json:"hides,omitempty"` // it began at a level at which a leap only hides appointments
 }
 
 // DoubtStep is how often the leader sends PassTime during a doubt. A longer silence could be another leap, and does
@@ -58,7 +63,7 @@ func (s *State) updateDoubts(step Leap) {
 		}
 	}
 	if s.Doubts = remaining; s.isDoubtful(step) {
-		s.Doubts = append(s.Doubts, Doubt{From: step.From, Ends: step.To.Add(doubtPeriod), Usual: s.isUsual(step)})
+		s.Doubts = append(s.Doubts, Doubt{From: step.From, Ends: step.To.Add(doubtPeriod), Usual: s.isUsual(step), Hides: s.AtLevel(ChoiceLevel)})
 	}
 }
 
@@ -70,6 +75,12 @@ func (s *State) isUsual(l Leap) bool { return s.AtLevel(QuietLevel) && l.length(
 
 // Doubted reports whether a ConfirmTime is due.
 func (s *State) Doubted() bool { return len(s.Doubts) > 0 }
+
+// LeapsOnlyHide reports whether appointments need no Certain time. A doubt from before an upgrade still protects them,
+// since nothing was copied at its leap.
+func (s *State) LeapsOnlyHide() bool {
+	return s.AtLevel(ChoiceLevel) && !slices.ContainsFunc(s.Doubts, func(d Doubt) bool { return !d.Usual && !d.Hides })
+}
 
 // Certain returns the latest moment that has surely come, when the clock reads now. It is zero while nothing
 // may be erased.

@@ -29,6 +29,6 @@ const NextStepLevel = 14
 // that close a service, serving without a call, and erasing on time after days off.
 const QuietLevel = 15
 
-// ChoiceLevel is the feature level at which a chosen limit for checking in early holds again, and the night does not
-// count against an offer from the waiting list.
+// ChoiceLevel is the feature level at which a chosen limit for checking in early holds again, the night does not
+// count against an offer from the waiting list, and a leap of the date only hides appointments.
 const ChoiceLevel = 16

@@ -15,10 +15,13 @@ const checkout = "../../.."
 
 // allowed says why a test of "make test" may use something unsteady all the same.
 var allowed = map[string]string{
-	"apps/member TestTheOfficeGoesOnWhenItsLeaderIsKilled":      "it waits without a deadline",
-	"cluster TestNoAnswer":                                      "it calls its helper only in a bubble",
-	"cluster/member/internal/transport TestWhatAFollowerIsSent": "it runs its table only in a bubble",
-	"cluster/member/internal/store TestStoreChild":              "only a system test starts it",
+	"apps/member TestTheOfficeGoesOnWhenItsLeaderIsKilled":                  "it waits without a deadline",
+	"cluster TestNoAnswer":                                                  "it calls its helper only in a bubble",
+	"cluster/member/internal/transport TestWhatAFollowerIsSent":             "it runs its table only in a bubble",
+	"cluster/member TestPublicClocksThatKeptRunningOutvoteThePCs":           "it runs its table only in a bubble",
+	"cluster/member TestATicketThatNobodyWillCallLeavesThreeVoters":         "it runs its table only in a bubble",
+	"cluster/member/internal/clock TestWhatShowsThatAClockHasNotStoodStill": "it runs its table only in a bubble",
+	"cluster/member/internal/store TestStoreChild":                          "only a system test starts it",
 }
 
 // ownCommand matches the folders whose tests all need programs that only another command builds.
