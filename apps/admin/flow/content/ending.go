@@ -13,6 +13,7 @@ import (
 
 const (
 	readingLifetime = 3 * time.Hour // of typed weather or air
+	daysInWeek      = 7
 	daysInMonth     = 30
 )
 
@@ -82,6 +83,16 @@ func lacksEnd(p *signage.Post) bool { return p.Schedule.Until == 0 && !p.ForEver
 
 // awaitsEnd reports whether the editor has yet to say until when the work is shown.
 func (w Work) awaitsEnd() bool { return lacksEnd(&w.Post) && !w.Endless }
+
+// inheritsEnd reports whether a new file would leave the screens within a week, on the day chosen for the file before
+// it. Only the editor knows whether it is a correction or next week's.
+func (m *Model) inheritsEnd() bool {
+	w, end := &m.work, m.work.Post.Schedule.Until
+	item, _ := m.signage.Item(w.Item)
+	_, typed := w.Typed["until"]
+	return w.NewFile && !typed && !w.EndFollows && end != 0 && item.Live != nil && item.Live.Schedule.Until == end &&
+		end <= m.momentOn(m.dateOf(m.now).AddDays(daysInWeek+1), 0)
+}
 
 // hasImpliedEnd reports whether an item's end, or its lack of one, follows from the rest of it.
 func (m *Model) hasImpliedEnd(item signage.Item) bool {

@@ -252,3 +252,44 @@ func TestAnOfficeInMidUpgradeIsAskedAndGetsNothingThatItCannotStore(t *testing.T
 	w.Press("publish", "end_none")
 	equal(t, "it needs the new level", office.Needs(signage.SaveItem{Post: *w.Item("Joga").Live}) >= signage.UpkeepLevel, false)
 }
+
+func TestANewFileDoesNotSilentlyEndWithTheOldOne(t *testing.T) {
+	const rota, nextRota, poster = "Grafik6.csv", "Grafik7.csv", "Parter.jpg"
+	for name, c := range map[string]struct {
+		file, end, next, typed string
+		answer                 string // if she is asked
+		moves                  bool
+	}{
+		"next week's":     {file: rota, end: "end_week", next: nextRota, answer: "end_week", moves: true},
+		"a poster":        {file: poster, end: "end_week", next: poster, answer: "end_week", moves: true},
+		"a correction":    {file: rota, end: "end_week", next: rota, answer: "publish"},
+		"a distant end":   {file: rota, end: "end_month", next: nextRota},
+		"no end":          {file: rota, end: "end_none", next: nextRota},
+		"a new end typed": {file: rota, end: "end_week", next: nextRota, typed: "24.12", moves: true},
+		"no new file":     {file: rota, end: "end_week"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := asking(t, contenttest.Editor)
+			drop(w, c.file)
+			w.Type("title", "Zajęcia")
+			w.Press("publish", c.end)
+			before := w.Item("Zajęcia").Live.Schedule.Until
+			w.Wait(4 * day)
+			w.SignIn(contenttest.Editor)
+			w.Edit("Zajęcia")
+			if c.next != "" {
+				drop(w, c.next)
+			}
+			if c.typed != "" {
+				w.Type("until", c.typed)
+			}
+			w.Type("title", "Nowe zajęcia")
+			w.Press("publish")
+			if equal(t, "asked", isAsked(w), c.answer != ""); isAsked(w) {
+				w.Says("dla poprzedniego pliku")
+				w.Press(c.answer)
+			}
+			equal(t, "the end has moved", w.Item("Nowe zajęcia").Live.Schedule.Until != before, c.moves)
+		})
+	}
+}

@@ -32,6 +32,9 @@ func (pb *pageBuilder) endPage() {
 	}
 	b := pb.untilField()
 	b.Text, b.Empty, b.Half = phrase.T("editor.end.date"), phrase.Text{}, false
+	if pb.inheritsEnd() {
+		pb.Caution(phrase.T("editor.end.inherited"))
+	}
 	if pb.furthestPhase() == signage.Published {
 		pb.Body(phrase.T("editor.end.or_publish"))
 	} else {
@@ -59,7 +62,6 @@ func (pb *pageBuilder) leaveDate() {
 
 // endAnswers returns the buttons that set an end and send the work. Days are counted after its first.
 func (pb *pageBuilder) endAnswers() []screen.Item {
-	const daysInWeek = 7
 	p := &pb.work.Post
 	first := pb.dateOf(beginning(p, pb.now))
 	answer := func(id string, label phrase.Text, at queue.Moment) screen.Item {

@@ -157,6 +157,7 @@ func TestAnImportTellsNoPercentageUntilItHasOne(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	w.Slow = true
 	drop(w, "Parter.jpg")
+	w.Says("Wczytywanie Parter.jpg.")
 	for _, i := range w.Waiting() {
 		if i, is := i.(content.Import); is {
 			w.Tell(content.Progress{Tag: i.Tag, Name: "Plakat.pdf"})

@@ -39,7 +39,8 @@ func (m *Model) startImport(i Import) {
 	default:
 		m.seq++
 		m.nav.Clear()
-		m.currentImport, m.remarks = importState{Progress: Progress{Tag: m.seq}, turned: i.Turn}, nil
+		name := paths[0][strings.LastIndexAny(paths[0], `/\`)+1:]
+		m.currentImport, m.remarks = importState{Progress: Progress{Tag: m.seq, Name: name}, turned: i.Turn}, nil
 		if m.nav.Contains(editPlace) {
 			m.currentImport.into = m.work.Item
 		}
@@ -151,6 +152,7 @@ func (m *Model) takeFile(f File) (left int) {
 	}
 	c := &m.work.Post.Content
 	had := c.Data.Table
+	m.work.NewFile = len(had.Rows) > 0 || len(c.Media) > 0 && (c.Kind == signage.Picture || c.Kind == signage.Document)
 	if m.level < signage.TimingLevel {
 		f.Data = f.Data.BeforeTiming()
 	}

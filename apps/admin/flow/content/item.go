@@ -36,6 +36,7 @@ func (pb *pageBuilder) details(c listItem) []screen.Item {
 	pb.doubtNote(c.Item)
 	pb.noScreenNote(c.Item)
 	pb.previewColumn(c.Item)
+	pb.sourceQuestions(c.Post().Content.Source)
 	pb.facts(c.Item)
 	if c.isUnsaved {
 		pb.SmallPrint(phrase.T("editor.only_here"))

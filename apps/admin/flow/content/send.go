@@ -115,7 +115,7 @@ func (m *Model) save(phase signage.Phase) {
 		m.nav.Warn(phrase.T("editor.line_overtaken"))
 	case wrong != "":
 		m.showWrongField(wrong)
-	case phase != signage.Draft && m.work.awaitsEnd():
+	case phase != signage.Draft && (m.work.awaitsEnd() || m.inheritsEnd() && m.at() != endPlace && m.at() != versionsPlace):
 		m.askForEnd()
 	case phase != signage.Draft && m.at() != versionsPlace && len(m.variantsLeftBehind()) > 0:
 		m.open(editPlace) // so that "Back" leads past the question about the end

@@ -8,6 +8,7 @@ import (
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/sourceform"
+	"okienko/apps/admin/flow/tableform"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
@@ -90,7 +91,14 @@ func (pb *pageBuilder) sourceButtons(source signage.Source, hasSource bool) {
 	}
 }
 
-// sourceSaver returns what saves a change of the work's source at once, or nil if the user may not.
+// sourceQuestions asks about the columns and lines of a sheet that wait for an editor.
+func (pb *pageBuilder) sourceQuestions(id signage.SourceID) {
+	if source, has := pb.signage.Source(id); has {
+		tableform.SelectionQuestions(pb.Builder, source, pb.level, pb.sourceSaver(source))
+	}
+}
+
+// sourceSaver returns what saves a change of a source at once, or nil if the user may not.
 func (pb *pageBuilder) sourceSaver(source signage.Source) func(signage.Origin) {
 	if pb.win.Forbids(signage.SetSource{Origin: source.Origin}) != nil {
 		return nil
@@ -156,7 +164,7 @@ func (m *Model) onSourceSaved(s job, id signage.SourceID) {
 	if m.at() == sourcePlace {
 		m.back()
 	}
-	if m.work.Post.Content.Source != id {
+	if s.isOfWork && m.work.Post.Content.Source != id {
 		m.work = m.work.clone() // the kept draft shares its map
 		m.setSource(id)
 	}

@@ -110,4 +110,12 @@ func TestASheetsAdditionsWaitForOneAnswer(t *testing.T) {
 	w.Pick("table_lines", "Stan na")
 	w.Press("source_save")
 	shows(annotated, "Cel;2026;Uwagi", false)
+
+	w.Type("title", "Wydatki")
+	w.Press("publish") // the list asks too, under the item's preview
+	const extended = annotated + "\nKwoty są zaokrąglone"
+	shows(extended, "Cel;2026;Uwagi", true)
+	w.Press("table_show_1")
+	w.Says("Źródło zapisane", "Wszystkie (1)")
+	shows(extended, "Kwoty są zaokrąglone;Cel;2026;Uwagi", false)
 }

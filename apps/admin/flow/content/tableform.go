@@ -24,9 +24,7 @@ func (pb *pageBuilder) tableForm() {
 	g, shown := pb.grid(), pb.shownGrid()
 	text := pb.mainText(&pb.work.Post.Content.Text)
 	pb.titleOffer()
-	if source, has := pb.signage.Source(pb.work.Post.Content.Source); has {
-		tableform.SelectionQuestions(pb.Builder, source, pb.level, pb.sourceSaver(source))
-	}
+	pb.sourceQuestions(pb.work.Post.Content.Source)
 	pb.shapeChoice(shown)
 	asked := pb.chartCheck(shown)
 	tableform.Sheet(pb.Builder, pb.work.file.found.Grid.Outline, g.Reading, pb.rereadTable)

@@ -26,6 +26,7 @@ type Work struct {
 
 	EndFollows bool              // its end is the implied one, and moves with its kind and dates
 	Endless    bool              // as Post.ForEver, which an office in mid-upgrade cannot store
+	NewFile    bool              // a file has replaced the one that it had
 	CopyOf     *signage.Content  // what a copy began as
 	Posters    map[string]string // the titles of pictures by their sums, until the user says whether they are one gallery
 
