@@ -94,7 +94,7 @@ func (pb *pageBuilder) sourceButtons(source signage.Source, hasSource bool) {
 // sourceQuestions asks about the columns and lines of a sheet that wait for an editor.
 func (pb *pageBuilder) sourceQuestions(id signage.SourceID) {
 	if source, has := pb.signage.Source(id); has {
-		tableform.SelectionQuestions(pb.Builder, source, pb.level, pb.sourceSaver(source))
+		tableform.SelectionQuestions(pb.Builder, source, pb.level, pb.win.Now, pb.sourceSaver(source))
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/ui/page"
 	"okienko/office/signage"
 )
 
@@ -88,6 +89,7 @@ func TestASheetsAdditionsWaitForOneAnswer(t *testing.T) {
 	shows := func(file, want string, asks bool) {
 		t.Helper()
 		w.SheetAnswers(file)
+		w.Wait(time.Second)
 		g := w.State.Signage.Sources[0].Data.Table
 		equal(t, "shown, and asked", []any{strings.Join(append(g.CaptionLines(), g.Header...), ";"), w.Offers("table_show_1")}, []any{want, asks})
 	}
@@ -118,4 +120,25 @@ func TestASheetsAdditionsWaitForOneAnswer(t *testing.T) {
 	w.Press("table_show_1")
 	w.Says("Źródło zapisane", "Wszystkie (1)")
 	shows(extended, "Kwoty są zaokrąglone;Cel;2026;Uwagi", false)
+}
+
+func TestADoubleClickShowsOnlyOneLineOfASheet(t *testing.T) {
+	const sheet = "Stan na 1 maja\nCel;2026\nDrogi;21\nSzkoły;18\n\nNa razie nie ogłaszać"
+	w, click := as(t, contenttest.Editor), page.Pressed{ID: "table_show_1"}
+	shown := func() int { return len(w.State.Signage.Sources[0].Selected().Lines.Shown) }
+	begin(w, signage.Table)
+	w.Press("source_add")
+	w.Type("address", "https://gok.example/wydatki.csv")
+	w.Press("source_save")
+	w.SheetAnswers(sheet)
+	w.Wait(time.Second)
+	w.Tell(click)
+	w.Tell(click)
+	equal(t, "lines, if the sheet is slower than the second click", shown(), 1)
+	w.SheetAnswers(sheet)
+	w.Tell(click)
+	equal(t, "lines, if it is quicker", shown(), 1)
+	w.Wait(time.Second)
+	w.Tell(click)
+	equal(t, "lines after a further answer", shown(), 2)
 }

@@ -26,5 +26,5 @@ func (pb *pageBuilder) selectionQuestions(v signage.Source) {
 			pb.request(pb.nav.Send(job{notice: phrase.T("screens.line_source_saved")}, signage.SetSource{Origin: o})...)
 		}
 	}
-	tableform.SelectionQuestions(pb.Builder, v, pb.level, save)
+	tableform.SelectionQuestions(pb.Builder, v, pb.level, pb.win.Now, save)
 }

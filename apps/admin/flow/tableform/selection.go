@@ -4,10 +4,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/sheets/table"
 	"okienko/internal/text/phrase"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -69,7 +71,7 @@ func Undecided(source signage.Source, level int) phrase.Text {
 
 // SelectionQuestions asks about the first of a source's columns and lines that are Undecided. Somebody who may
 // not answer, and so has no save, is only told.
-func SelectionQuestions(b *builder.Builder, source signage.Source, level int, save func(signage.Origin)) {
+func SelectionQuestions(b *builder.Builder, source signage.Source, level int, now queue.Moment, save func(signage.Origin)) {
 	const maxQuestions = 3
 	if undecided := Undecided(source, level); undecided.Empty() || save == nil {
 		b.Caution(undecided)
@@ -82,8 +84,15 @@ func SelectionQuestions(b *builder.Builder, source signage.Source, level int, sa
 		}
 		asked++
 		id := strconv.Itoa(asked)
-		b.Caution(phrase.T(question, "Names", strings.Join(texts, "; ")),
-			b.Button("table_show_"+id, phrase.T("table.selection.show"), func() { save(answer(table.Shown, texts...)) }),
+		// An answer has the sheet read again, and moves the next question under the pointer. The second half of a
+		// double click must not publish that one.
+		show := b.Button("table_show_"+id, phrase.T("table.selection.show"), func() {
+			if !wasJustRead(source, now) {
+				save(answer(table.Shown, texts...))
+			}
+		})
+		show.Off = source.Answered != 0 && len(source.Tries) == 0
+		b.Caution(phrase.T(question, "Names", strings.Join(texts, "; ")), show,
 			b.Button("table_hide_"+id, phrase.T("table.selection.hide"), func() { save(answer(table.Hidden, texts...)) }))
 	}
 	ask("table.selection.ask_shown", s.withLines, s.unreviewed()...)
@@ -93,6 +102,11 @@ func SelectionQuestions(b *builder.Builder, source signage.Source, level int, sa
 	for _, line := range s.lines.With(table.Waiting) {
 		ask("table.selection.ask_line", s.withLines, line)
 	}
+}
+
+func wasJustRead(source signage.Source, now queue.Moment) bool {
+	const doubleClick = 500 * time.Millisecond
+	return slices.ContainsFunc(source.Tries, func(try signage.Try) bool { return now.Since(try.At).Abs() < doubleClick })
 }
 
 // selectionTicks lets any answer about a source's columns and lines be changed.
