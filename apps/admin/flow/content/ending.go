@@ -86,12 +86,11 @@ func (w Work) awaitsEnd() bool { return lacksEnd(&w.Post) && !w.Endless }
 
 // inheritsEnd reports whether a new file would leave the screens within a week, on the day chosen for the file before
 // it. Only the editor knows whether it is a correction or next week's.
-func (m *Model) inheritsEnd() bool {
-	w, end := &m.work, m.work.Post.Schedule.Until
-	item, _ := m.signage.Item(w.Item)
+func (w Work) inheritsEnd(item signage.Item, now queue.Moment) bool {
+	end := w.Post.Schedule.Until
 	_, typed := w.Typed["until"]
 	return w.NewFile && !typed && !w.EndFollows && end != 0 && item.Live != nil && item.Live.Schedule.Until == end &&
-		end <= m.momentOn(m.dateOf(m.now).AddDays(daysInWeek+1), 0)
+		end.Since(now) <= (daysInWeek+1)*24*time.Hour
 }
 
 // hasImpliedEnd reports whether an item's end, or its lack of one, follows from the rest of it.

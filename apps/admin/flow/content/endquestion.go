@@ -32,7 +32,7 @@ func (pb *pageBuilder) endPage() {
 	}
 	b := pb.untilField()
 	b.Text, b.Empty, b.Half = phrase.T("editor.end.date"), phrase.Text{}, false
-	if pb.inheritsEnd() {
+	if item, _ := pb.signage.Item(pb.work.Item); pb.work.inheritsEnd(item, pb.now) {
 		pb.Caution(phrase.T("editor.end.inherited"))
 	}
 	if pb.furthestPhase() == signage.Published {

@@ -100,7 +100,7 @@ func (m *Model) save(phase signage.Phase) {
 		m.showField(m.work.Typed[id].Position, id, phrase.T("editor.line_mend"))
 		return
 	}
-	_, overtaken := m.conflictingItem()
+	item, overtaken := m.conflictingItem()
 	wrong := p.Wrong()
 	if wrong == "" && phase != signage.Draft {
 		wrong = m.unfitField(p)
@@ -115,7 +115,7 @@ func (m *Model) save(phase signage.Phase) {
 		m.nav.Warn(phrase.T("editor.line_overtaken"))
 	case wrong != "":
 		m.showWrongField(wrong)
-	case phase != signage.Draft && (m.work.awaitsEnd() || m.inheritsEnd() && m.at() != endPlace && m.at() != versionsPlace):
+	case phase != signage.Draft && (m.work.awaitsEnd() || m.work.inheritsEnd(item, m.now) && m.at() != endPlace && m.at() != versionsPlace):
 		m.askForEnd()
 	case phase != signage.Draft && m.at() != versionsPlace && len(m.variantsLeftBehind()) > 0:
 		m.open(editPlace) // so that "Back" leads past the question about the end
@@ -123,7 +123,7 @@ func (m *Model) save(phase signage.Phase) {
 	default:
 		c := m.saveCommand(phase)
 		done := m.doneText(buttonID(c, string(phase)), p)
-		if item, _ := m.signage.Item(c.Item); phase != signage.Published && c.For == nil && item.Live != nil && !m.hasEnded(item.Live) {
+		if phase != signage.Published && c.For == nil && item.Live != nil && !m.hasEnded(item.Live) {
 			done = m.sentences(done, phrase.T("editor.earlier_stays"))
 		}
 		// Of several dropped files only the first opens, and the others are easily taken for published.
