@@ -8,6 +8,9 @@ import "okienko/office/plan"
 // IsByClerk reports whether a stop began at a desk. A pause that a supervisor has ended and put back names none.
 func (stop Stop) IsByClerk() bool { return stop.Desk != "" || stop.Pause }
 
+// endsClerksDay reports whether a clerk has said that nobody will take the rest of today's appointments.
+func (stop Stop) endsClerksDay() bool { return stop.Desk != "" && !stop.Pause && stop.Until == 0 }
+
 // StoppableAt returns the services whose tickets a desk's clerk may stop now.
 func (s *State) StoppableAt(id plan.DeskID, at Moment) (services []plan.ServiceID) {
 	for _, service := range s.plannedDesk(id).Services {

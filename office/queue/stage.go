@@ -61,6 +61,9 @@ func (stages Stages) OfTicket(t *Ticket) Stage {
 		return Stage{}
 	case stage.Tell != 0 && stage.Lapse != DeskAbsent:
 		stage.Tell = max(stage.Tell, stages.state.CallableSince(t, stages.at))
+		if stop, _ := stages.state.Stopped(t.Service, stages.at); stop.endsClerksDay() { // nobody need wait for their time to learn it
+			stage.Tell = min(stage.Tell, max(stop.Since, t.Issued))
+		}
 	}
 	return stage
 }

@@ -104,6 +104,8 @@ func (f frame) ChosenDesk() plan.DeskID                            { return f.m.
 func (f frame) FocusedTicket() (queue.Ticket, bool)                { return f.m.lists.FocusedTicket(f.m.window()) }
 func (f frame) DueBookings() []booking.Booking                     { return f.m.appointments.Due(f.m.window()) }
 
+func (f frame) CanCallOffBookings() bool { return f.m.appointments.CanCallOff(f.m.window()) }
+
 func (f frame) BookingsLeftBehind() []viewmodel.Choice {
 	return f.m.appointments.LeftBehind(f.m.window())
 }

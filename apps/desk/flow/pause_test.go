@@ -183,3 +183,39 @@ func TestOrdinaryLeavingAsksNothingAboutAppointments(t *testing.T) {
 		})
 	}
 }
+
+func TestLeavingListsAppointmentsAfterASupervisorsStop(t *testing.T) {
+	d := bookedForTax(office.Level)
+	d.Book("tax", desktest.At(0, 13, 0))
+	d.Do(queue.StopService{Service: "tax", Until: desktest.At(0, 12, 0)})
+	d.Press(Leave)
+	if got, want := strings.Join(listedTimes(d), "|"), "13:00 stays booked: move it, or find a stand-in"; got != want {
+		t.Fatalf("it lists %q, want %q", got, want)
+	}
+	d.Press(Accept)
+	if wantStops(t, d, 1, 1); sitsAt3(d) {
+		t.Error("the clerk has not left")
+	}
+}
+
+func TestLeavingShowsWhomToCallOnRequest(t *testing.T) {
+	const phone = "601 234 567"
+	d := bookedForTax(office.Level)
+	pressed(d, Leave, StopLeave, ShowContact)
+	if !mentions(d, phone) {
+		t.Fatalf("it lists %q, want the telephone number", listedTimes(d))
+	}
+	if pressed(d, Cancel, Leave, StopLeave); mentions(d, phone) {
+		t.Error("the telephone number outlasts its question")
+	}
+}
+
+func TestWhoCameEarlyLearnsAtOnceThatTheDayIsCalledOff(t *testing.T) {
+	for answer, want := range map[Action]bool{TellLeave: true, Accept: false} {
+		d := bookedForTax(office.Level).FamilyComes("tax", desktest.At(0, 13, 0), 1)
+		pressed(d, Leave, StopLeave, answer)
+		if got := d.Office.Queue.Unnoticed(d.Now); len(got) != 1 || (got[0].Due <= d.Now) != want {
+			t.Errorf("after %s: got %+v at %v, want one ticket, told of at once: %v", answer, got, d.Now, want)
+		}
+	}
+}

@@ -28,6 +28,6 @@ func pauseScenes() map[string]func() *desktest.Desk {
 			d.Send(CloseAsked{})
 			return d
 		},
-		"leave-tell": func() *desktest.Desk { return pressed(alone(), Leave, StopLeave) },
+		"leave-tell": func() *desktest.Desk { return pressed(alone(), Leave, StopLeave, ShowContact) },
 	}
 }

@@ -237,7 +237,7 @@ func (m Model) briefRefusal(e entry) phrase.Text {
 		if e.stop.Until == 0 { // for the rest of the day
 			return phrase.T("kiosk.off_today")
 		}
-		return phrase.T("kiosk.off_stopped")
+		return phrase.T("kiosk.off_stopped", "Time", m.formatTime(e.stop.Until))
 	case queue.QuotaUsed:
 		return phrase.T("kiosk.off_quota_used")
 	case queue.TooLate:

@@ -47,7 +47,7 @@ func (m *Model) Rule(a action.Action) part.Rule {
 	case action.CancelBooking:
 		return part.Rule{When: m.inBookingMenu(m.mayCancel), Command: sampleChange, Do: part.Edits(askCancel)}
 	case action.ShowContact:
-		return part.Rule{When: m.inBookingMenu(m.hasContact), Command: sampleChange, Do: toggleContact}
+		return part.Rule{When: m.mayShowContact, Command: sampleChange, Do: m.toggleContact}
 	case action.Interpreter:
 		return part.Rule{When: part.WhileWorking(part.OnlyIf(m.lacksInterpreter)), Command: m.arrangeInterpreter}
 	}

@@ -1,6 +1,8 @@
 package appointments
 
 import (
+	"slices"
+
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
@@ -101,6 +103,13 @@ func (m *Model) mayCheckIn(w part.Window) (phrase.Text, bool) {
 	}
 }
 
+func (m *Model) mayShowContact(w part.Window) (phrase.Text, bool) {
+	if w.Question.Kind == question.TellHolders && slices.ContainsFunc(m.leftBehind(w), m.needsCall) {
+		return m.mayChangeCalendar(w)
+	}
+	return m.inBookingMenu(m.hasContact)(w)
+}
+
 func (m *Model) hasContact(w part.Window) (phrase.Text, bool) {
 	if m.currentBooking(w).Lost {
 		return phrase.T("unreached.why_lost"), false
@@ -158,8 +167,11 @@ func (m *Model) cancel(w part.Window) []part.Intent {
 }
 
 // toggleContact asks for the contact, or hides it.
-func toggleContact(w part.Window) []part.Intent {
+func (m *Model) toggleContact(w part.Window) []part.Intent {
 	w.Status = part.Status{}
+	if w.Question.Kind == question.TellHolders {
+		return m.toggleToCall(w)
+	}
 	if w.Question.Appointment.Contact != (question.ShownContact{}) {
 		w.Question.Appointment.Contact = question.ShownContact{}
 		return nil
@@ -170,6 +182,10 @@ func toggleContact(w part.Window) []part.Intent {
 
 // OnContactOpened shows a contact, unless its page was left or the window locked meanwhile.
 func OnContactOpened(w part.Window, o ContactOpened) {
+	if _, isAwaited := w.Question.Appointment.ToCall[o.Booking]; isAwaited {
+		showToCall(w, o)
+		return
+	}
 	if !w.Question.Appointment.Contact.IsAwaited || w.Question.Appointment.Booking != o.Booking {
 		return
 	}

@@ -1,6 +1,7 @@
 package appointments
 
 import (
+	"maps"
 	"slices"
 
 	"okienko/apps/desk/flow/part"
@@ -10,22 +11,72 @@ import (
 	"okienko/office/booking"
 )
 
-// LeftBehind returns the rows of today's coming appointments that nobody would serve once this clerk has left.
-func (m *Model) LeftBehind(w part.Window) (rows []viewmodel.Choice) {
+// leftBehind returns today's coming appointments that nobody would serve once this clerk has left.
+func (m *Model) leftBehind(w part.Window) (left []booking.Booking) {
 	if !m.IsInUse(w) {
 		return nil
 	}
-	services := w.EndingWithShift()
 	for _, b := range m.diary.On(m.today(w)) {
 		isComing := (b.Phase == booking.Booked || b.Phase == booking.Unconfirmed) && !b.Withdrawn && b.At >= w.Now
-		if isComing && slices.Contains(services, b.Service) {
-			rows = append(rows, viewmodel.Choice{
-				ID: string(b.ID), Glyph: "calendar", Number: w.Clock(b.At), Off: true,
-				Text: withPeople(w, b.People, w.ServiceName(b.Service)), Detail: m.reachText(b),
-			})
+		if isComing && w.IsLastToServe(b.Service) {
+			left = append(left, b)
 		}
 	}
+	return left
+}
+
+// CanCallOff reports whether leaving could withdraw any appointment. It cannot where a supervisor has stopped the service.
+func (m *Model) CanCallOff(w part.Window) bool {
+	ending := w.EndingWithShift()
+	return slices.ContainsFunc(m.leftBehind(w), func(b booking.Booking) bool { return slices.Contains(ending, b.Service) })
+}
+
+// LeftBehind returns the rows of the appointments that this clerk would leave behind.
+func (m *Model) LeftBehind(w part.Window) (rows []viewmodel.Choice) {
+	ending := w.EndingWithShift()
+	for _, b := range m.leftBehind(w) {
+		row := viewmodel.Choice{
+			ID: string(b.ID), Glyph: "calendar", Number: w.Clock(b.At), Off: true,
+			Text: withPeople(w, b.People, w.ServiceName(b.Service)), Detail: m.reachText(b),
+		}
+		if !slices.Contains(ending, b.Service) {
+			row.Detail = phrase.T("pause.stays_booked")
+		}
+		if c := w.Question.Appointment.ToCall[b.ID]; c != (booking.Contact{}) {
+			row.Detail = w.JoinTexts(contactChoice(c).Text, row.Detail)
+		}
+		rows = append(rows, row)
+	}
 	return rows
+}
+
+const reachCallKey = "pause.reach_call"
+
+func (m *Model) needsCall(b booking.Booking) bool { return m.reachText(b).Key == reachCallKey }
+
+// toggleToCall asks for the contacts of those who would get no message, or hides them.
+func (m *Model) toggleToCall(w part.Window) (intents []part.Intent) {
+	input := &w.Question.Appointment
+	if input.ToCall != nil {
+		input.ToCall = nil
+		return nil
+	}
+	input.ToCall = make(map[booking.ID]booking.Contact)
+	for _, b := range m.leftBehind(w) {
+		if m.needsCall(b) {
+			input.ToCall[b.ID] = booking.Contact{}
+			intents = append(intents, OpenContact{b.ID})
+		}
+	}
+	return intents
+}
+
+func showToCall(w part.Window, o ContactOpened) {
+	input := &w.Question.Appointment
+	input.ToCall = maps.Clone(input.ToCall) // earlier models share it
+	if input.ToCall[o.Booking] = o.Contact; o.Contact == (booking.Contact{}) {
+		w.Status = part.Warn("agenda.not_opened")
+	}
 }
 
 // reachText says how the holder of a booking could be told of a change.
@@ -38,7 +89,7 @@ func (m *Model) reachText(b booking.Booking) phrase.Text {
 	case b.Contact.HasMail && m.diary.sendsMail, b.Contact.Mobile && m.diary.sendsSMS:
 		return phrase.T("pause.reach_message")
 	}
-	return phrase.T("pause.reach_call")
+	return phrase.T(reachCallKey)
 }
 
 func isLeaving(w part.Window) bool {

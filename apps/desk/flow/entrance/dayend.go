@@ -86,7 +86,7 @@ func forbiddenStop(keepsAppointments bool) func(part.Window) office.Command {
 
 // stopAndLeave ends the day, after asking about its appointments if any are left.
 func (m *Model) stopAndLeave(w part.Window) []part.Intent {
-	if len(w.BookingsLeftBehind()) == 0 {
+	if !w.CanCallOffBookings() {
 		return m.depart(w, stopCommands(w, true))
 	}
 	w.Question.Kind, w.Question.ThenCloses = question.TellHolders, closesWindow(w)
@@ -107,8 +107,10 @@ func tellLine(w part.Window) viewmodel.Line {
 	if !w.SupportsPause() {
 		text, keep = "pause.ask_stop_and_tell", "pause.only_leave"
 	}
-	return viewmodel.Line{
-		Weight: viewmodel.Warning, Text: phrase.T(text),
-		Items: []screen.Item{w.AcceptButton(keep), w.Button(action.TellLeave), w.BackButton("desk.do.back")},
+	items := []screen.Item{w.AcceptButton(keep), w.Button(action.TellLeave)}
+	if reveal := w.Button(action.ShowContact); !reveal.Off {
+		reveal.On = w.Question.Appointment.ToCall != nil
+		items = append(items, reveal)
 	}
+	return viewmodel.Line{Weight: viewmodel.Warning, Text: phrase.T(text), Items: append(items, w.BackButton("desk.do.back"))}
 }

@@ -64,8 +64,10 @@ type Frame interface {
 	FocusedTicket() (queue.Ticket, bool)
 	// DueBookings returns the appointments that could be checked in now, by time.
 	DueBookings() []booking.Booking
-	// BookingsLeftBehind lists today's coming appointments for the services that are EndingWithShift.
+	// BookingsLeftBehind lists today's coming appointments for the services that this desk IsLastToServe.
 	BookingsLeftBehind() []viewmodel.Choice
+	// CanCallOffBookings reports whether any of them is for a service that is EndingWithShift.
+	CanCallOffBookings() bool
 }
 
 // Rule says when an action is possible, and what it does. A part returns the zero Rule for the actions of others.

@@ -55,6 +55,8 @@ type AppointmentInput struct {
 	Booking booking.ID    // the one that is open
 	Contact ShownContact  // of that booking
 
+	ToCall map[booking.ID]booking.Contact // shown on leaving for the day; zero while awaited
+
 	Service      plan.ServiceID
 	People       int          // zero means one
 	At           queue.Moment // the chosen time
@@ -83,7 +85,7 @@ func (q State) WithoutContacts() State {
 	if q.Appointment.Phone.Number != "" {
 		q.ResetField("")
 	}
-	q.Appointment.Contact, q.Appointment.Phone = ShownContact{}, PhoneSearch{}
+	q.Appointment.Contact, q.Appointment.Phone, q.Appointment.ToCall = ShownContact{}, PhoneSearch{}, nil
 	return q
 }
 

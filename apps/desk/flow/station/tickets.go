@@ -103,13 +103,19 @@ func (s *Station) LeftUnserved(atWork func(queue.Desk) bool) (services []plan.Se
 // SupportsPause reports whether the office can stop tickets and keep the appointments.
 func (s *Station) SupportsPause() bool { return s.Supports(queue.StopService{Pause: true}) }
 
-// EndingWithShift returns the services that a clerk who leaves for the day may stop. A colleague on a break will be back.
+// IsLastToServe reports whether nobody would serve one of the desk's services once its clerk has left. A colleague on a
+// break will be back.
+func (s *Station) IsLastToServe(id plan.ServiceID) bool {
+	return s.Desk().Offers(id) && s.Office.Serves(s.Seat.Desk, id, s.Now) && !s.isServedElsewhere(id, queue.Desk.There)
+}
+
+// EndingWithShift returns the services that a clerk who leaves for the day may stop.
 func (s *Station) EndingWithShift() []plan.ServiceID {
 	if !s.HasSeat() {
 		return nil
 	}
 	return slices.DeleteFunc(s.Office.StoppableAt(s.Seat.Desk, s.Now), func(id plan.ServiceID) bool {
-		return s.isServedElsewhere(id, queue.Desk.There)
+		return !s.IsLastToServe(id)
 	})
 }
 
