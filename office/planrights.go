@@ -64,8 +64,8 @@ func planHours(p plan.Plan) plan.Plan {
 		hours.Sites = append(hours.Sites, plan.Site{ID: v.ID, Hours: v.Hours})
 	}
 	for _, v := range p.Services {
-		if jsonText(v.Hours) != jsonText(calendar.Week{}) {
-			hours.Services = append(hours.Services, plan.Service{ID: v.ID, Hours: v.Hours})
+		if jsonText(v.Hours) != jsonText(calendar.Week{}) || len(v.Exceptions) > 0 {
+			hours.Services = append(hours.Services, plan.Service{ID: v.ID, Hours: v.Hours, Exceptions: v.Exceptions})
 		}
 	}
 	return hours
@@ -116,7 +116,7 @@ func partsOf(p plan.Plan) []planPart {
 		all = append(all, planPart{v.ID, jsonText(v)})
 	}
 	for _, v := range p.Services {
-		v.Hours = calendar.Week{}
+		v.Hours, v.Exceptions = calendar.Week{}, nil
 		all = append(all, planPart{v.Department, jsonText(v)})
 	}
 	for _, v := range p.Desks {

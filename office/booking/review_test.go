@@ -20,7 +20,8 @@ func (s *scene) replan(change func(*plan.Plan)) {
 func TestAWithdrawnTimeIsToldAndGetsNoReminder(t *testing.T) {
 	thursday := date(at("26 09:00"))
 	for name, withdraw := range map[string]func(*plan.Plan){
-		"a closed day": func(p *plan.Plan) { p.Hours.Closures = []calendar.Closure{{Date: thursday}} },
+		"a closed day":     func(p *plan.Plan) { p.Hours.Closures = []calendar.Closure{{Date: thursday}} },
+		"a closed service": func(p *plan.Plan) { p.Services[0].Exceptions = []plan.Exception{{From: thursday, To: thursday}} },
 		"absent desks": func(p *plan.Plan) {
 			p.Absences = []plan.Absence{{Desk: "d1", From: thursday, To: thursday}, {Desk: "d2", From: thursday, To: thursday}}
 		},
@@ -30,7 +31,7 @@ func TestAWithdrawnTimeIsToldAndGetsNoReminder(t *testing.T) {
 		s.send()
 		s.replan(withdraw)
 		s.want(name, []any{s.send(), s.get("a").Changes, len(s.Bookings.Outbox)}, "[withdrawn 1 0]")
-		s.replan(func(p *plan.Plan) { p.Hours.Closures, p.Absences = nil, nil })
+		s.replan(func(p *plan.Plan) { p.Hours.Closures, p.Absences, p.Services[0].Exceptions = nil, nil, nil })
 		s.want(name+", undone", []any{s.send(), s.get("a").Changes}, "[restored 2]")
 		s.until("25 09:00")
 		s.want(name+", the day before", s.send(), "reminder")

@@ -149,12 +149,7 @@ func (c *checker) appointments() {
 	for i, a := range c.plan.Absences {
 		path := fmt.Sprintf("absences[%d]", i)
 		c.defined(path+".desk", "desk", string(a.Desk), desks)
-		switch {
-		case a.From.IsZero():
-			c.report(path+".from", Missing, "the first day is missing, such as 2026-12-24")
-		case a.To.Before(a.From):
-			c.report(path+".to", WrongDates, "the last day must be given, and not lie before the first")
-		}
+		c.dateRange(path, a.From, a.To)
 	}
 }
 

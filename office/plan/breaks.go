@@ -7,10 +7,14 @@ func (p *Plan) HasBreaks() bool {
 	return p.Hours.HasBreak() ||
 		slices.ContainsFunc(p.Sites, func(s Site) bool { return s.Hours.HasBreak() }) ||
 		slices.ContainsFunc(p.Units, func(u Unit) bool { return u.Hours.HasBreak() }) ||
-		slices.ContainsFunc(p.Services, func(s Service) bool { return s.Hours.HasBreak() }) ||
+		slices.ContainsFunc(p.Services, func(s Service) bool {
+			return s.Hours.HasBreak() || slices.ContainsFunc(s.Exceptions, func(e Exception) bool { return e.Hours.HasBreak() })
+		}) ||
 		slices.ContainsFunc(p.Appointments, func(o Offer) bool { return o.Hours.HasBreak() }) ||
 		slices.ContainsFunc(p.Halls, func(h Hall) bool { return h.QuietHours.HasBreak() })
 }
+
+const twoBreaksText = "the service %q (%s) and its building (%s) have separate breaks: make them meet, or remove one"
 
 // oneBreak reports the days on which a service would have two breaks, its own and its building's.
 // A special day is reported once, at its own hours.
@@ -18,7 +22,6 @@ func (c *checker) oneBreak(path string, s Service) {
 	if !s.Hours.HasBreak() {
 		return
 	}
-	const text = "the service %q (%s) and its building (%s) have separate breaks: make them meet, or remove one"
 	p := c.plan
 	department, _ := p.Department(s.Department)
 	hours, hoursPath := p.Hours, "hours"
@@ -27,14 +30,24 @@ func (c *checker) oneBreak(path string, s Service) {
 	}
 	for day, own := range s.Hours {
 		if own.BreaksApart(hours.Week[day]) {
-			c.report(path+"."+dayKeys[day], TwoBreaks, text, s.ID, own, hours.Week[day])
+			c.report(path+"."+dayKeys[day], TwoBreaks, twoBreaksText, s.ID, own, hours.Week[day])
 		}
 	}
 	for i, special := range hours.Special {
 		at := itemPath(hoursPath+".special", i) + ".hours"
 		building, own := p.ServiceHours(s, special.Date)
 		if own.BreaksApart(building) && !slices.ContainsFunc(c.problems, func(p Problem) bool { return p.Path == at }) {
-			c.report(at, TwoBreaks, text, s.ID, own, building)
+			c.report(at, TwoBreaks, twoBreaksText, s.ID, own, building)
+		}
+	}
+}
+
+// oneBreakDuring reports an exception that gives a service two breaks on any of its days.
+func (c *checker) oneBreakDuring(path string, s Service, e Exception) {
+	for d := e.From; e.Hours.HasBreak() && e.Has(d); d = d.AddDays(1) {
+		if building, own := c.plan.ServiceHours(s, d); own == e.Hours && own.BreaksApart(building) {
+			c.report(path, TwoBreaks, twoBreaksText, s.ID, own, building)
+			return
 		}
 	}
 }

@@ -53,6 +53,9 @@ const (
 	NotAPhone    Fault = "not_a_phone"   // not one telephone number
 	NotALink     Fault = "not_a_link"    // not a link to a web page
 	NotAMailbox  Fault = "not_a_mailbox" // not one mail address
+
+	ManyExceptions Fault = "many_exceptions" // a service has more than To exceptions
+	OverAYear      Fault = "over_a_year"     // a range of days is too long
 )
 
 // Faults returns all faults, so that tests can check their texts.
@@ -61,7 +64,7 @@ func Faults() []Fault {
 		Missing, NotPolish, NotEnglish, NotUkrainian, Repeated, Unknown, NoneListed, TooMany, Both,
 		OutOfRange, BelowOne, NotLetters, WrongNumbers, NotAddress, WrongHours,
 		NotAnID, NotHeard, NobodyRuns, TooLongText, WrongDates, NotAtDesks, TwoBreaks, NotACrest, ManyCrests,
-		NotAPhone, NotALink, NotAMailbox,
+		NotAPhone, NotALink, NotAMailbox, ManyExceptions, OverAYear,
 	}
 }
 
@@ -227,6 +230,19 @@ func (c *checker) holidays() {
 	}
 }
 
+// dateRange checks the first and the last day of a range, and reports whether they are valid.
+func (c *checker) dateRange(path string, from, to calendar.Date) bool {
+	switch {
+	case from.IsZero():
+		c.report(path+".from", Missing, "the first day is missing, such as 2026-12-24")
+	case to.Before(from):
+		c.report(path+".to", WrongDates, "the last day must be given, and not lie before the first")
+	default:
+		return true
+	}
+	return false
+}
+
 // requireDate reports a missing date.
 func (c *checker) requireDate(path string, d calendar.Date) {
 	if d.IsZero() {
@@ -312,6 +328,7 @@ func (c *checker) services() {
 		c.defined(path+".series", "series", s.Series, series)
 		c.week(path+".hours", s.Hours)
 		c.oneBreak(path+".hours", s)
+		c.exceptions(path+".exceptions", s)
 		c.inRange(path+".minutes", s.Minutes, 1, 240, "the expected length of a visit must be 1 to 240 minutes")
 		c.inRange(path+".quota", s.Quota, 0, MaxQuota, "the quota must be a number of tickets a day, or left out")
 		c.inRange(path+".longest_wait", s.LongestWait, 0, 1440, "the longest acceptable wait must be 1 to 1440 minutes, or left out")

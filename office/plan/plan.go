@@ -126,6 +126,9 @@ type Service struct {
 
 	// Resting means that it is not offered now. It keeps its tile and its bookable times for when it returns.
 	Resting bool `json:"resting,omitempty" level:"16"`
+
+	// Exceptions replace Hours on some days. They apply in their order.
+	Exceptions []Exception `json:"exceptions,omitempty" level:"16"`
 }
 
 // Desk is a numbered place where a clerk serves.

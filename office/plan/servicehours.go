@@ -8,10 +8,11 @@ func (p *Plan) ServiceHours(s Service, d calendar.Date) (building, own calendar.
 	department, _ := p.Department(s.Department)
 	hours := p.HoursOf(department.Site)
 	building = hours.Hours(d).Hours
-	if s.Hours == (calendar.Week{}) {
-		return building, building
+	own = building
+	if s.Hours != (calendar.Week{}) {
+		own = ownSpan(hours.Week, s.Hours, d)
 	}
-	return building, ownSpan(hours.Week, s.Hours, d)
+	return building, withExceptions(own, s.Exceptions, d)
 }
 
 // ownSpan returns the hours that a service's own week gives for d. On an exceptional opening

@@ -1,12 +1,14 @@
 package public
 
 import (
+	"cmp"
+
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// Closure is a run of days on which all desks of a service are absent. It ends with Advice.Returns.
+// Closure is a run of days on which all desks of a service are absent, or an exception closes it. It ends with Advice.Returns.
 type Closure struct {
 	From   calendar.Date `json:"from"`
 	Advice Advice        `json:"advice"`
@@ -23,6 +25,19 @@ func closuresOf(q *queue.State, id plan.ServiceID) (all []Closure) {
 		}
 		if !a.To.Before(today) && queue.AbsentOn(&q.Plan, id, a.From) { // the last desk to go may be one that only helps
 			all = append(all, Closure{a.From, adviceOn(&q.Plan, id, a.From, Absence)})
+		}
+	}
+	service, _ := q.Plan.Service(id)
+	for _, e := range service.Exceptions {
+		if e.From.Before(today) {
+			e.From = today
+		}
+		for d := e.From; e.IsClosure() && e.Has(d); d = d.AddDays(1) {
+			if queue.PlannedSpan(&q.Plan, service, d).Valid() { // a later exception opens this day
+				continue
+			}
+			advice := adviceOn(&q.Plan, id, d, Absence)
+			all, d = append(all, Closure{d, advice}), cmp.Or(advice.Returns, e.To)
 		}
 	}
 	return all

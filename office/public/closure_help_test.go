@@ -25,3 +25,20 @@ func TestAClosureBeginsWhenTheLastHelperIsAbsent(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExceptionClosesAServiceAroundADayThatItOpens(t *testing.T) {
+	monday, hours := calendar.Date{Year: 2026, Month: time.November, Day: 23}, calendar.Span{From: 480, To: 960}
+	tuesday, friday := monday.AddDays(1), monday.AddDays(4)
+	q := &queue.State{Day: queue.Day{Date: monday.String()}, Plan: plan.Plan{
+		Hours: calendar.Calendar{Week: calendar.Week{1: hours, hours, hours, hours, hours}},
+		Services: []plan.Service{{ID: "maps", Exceptions: []plan.Exception{
+			{From: monday.AddDays(-7), To: monday.AddDays(3)}, {From: tuesday, To: tuesday, Hours: hours},
+		}}},
+	}}
+	service := Service{Closures: closuresOf(q, "maps")}
+	for n, want := range []calendar.Date{tuesday, {}, friday, friday, {}} {
+		if got := service.AdviceOn(monday.AddDays(n)).Returns; got != want {
+			t.Errorf("on %s: got a return on %s, want %s", monday.AddDays(n), got, want)
+		}
+	}
+}

@@ -87,6 +87,8 @@ type Service struct {
 
 	Closures []Closure `json:"closures,omitempty"` // present and coming
 
+	Exceptions []plan.Exception `json:"exceptions,omitempty"` // the days on which it departs from its usual hours
+
 	Location *plan.Location `json:"location,omitempty"` // if it is not the department's; see Office.DepartmentFor
 }
 
@@ -109,7 +111,7 @@ func OfficeOf(s *office.State) Office {
 	for _, service := range p.Services {
 		shown := serviceOf(p, service)
 		shown.People = queue.StoredPeople(booking.MostPeople(&s.Queue, service.ID, booking.Online))
-		shown.Closures = closuresOf(&s.Queue, service.ID)
+		shown.Closures, shown.Exceptions = closuresOf(&s.Queue, service.ID), service.Exceptions
 		if d, at := o.DepartmentFor(shown), p.ServiceLocation(service); at.Room != d.Room || at.Floor != d.Floor {
 			shown.Location = &at
 		}

@@ -84,6 +84,9 @@ func aspects(p, other *plan.Plan) map[Kind]aspect {
 		for _, c := range hours.Special {
 			add(Dates, s.ID, c.Date, c.Hours)
 		}
+		for _, e := range s.Exceptions {
+			add(Dates, s.ID, e)
+		}
 		for _, o := range p.OffersOf(s.ID) {
 			if o.WhenOpen {
 				o.Hours = p.UsualWeek(s.ID)
@@ -161,6 +164,10 @@ func rehearsable(present, changed *plan.Plan) *plan.Plan {
 		if was := present.HoursOf(site.ID); site.HasHours() {
 			p.Sites[i].Hours.Closures, p.Sites[i].Hours.Special = was.Closures, was.Special
 		}
+	}
+	for i, s := range p.Services {
+		was, _ := present.Service(s.ID)
+		p.Services[i].Exceptions = was.Exceptions
 	}
 	for _, s := range present.Services {
 		if _, stillExists := changed.Service(s.ID); stillExists {

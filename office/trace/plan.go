@@ -55,8 +55,8 @@ func toJSONValues(p plan.Plan) any {
 	return v
 }
 
-// nameByDate gives an ID to the days off, special days and absences within a value. Otherwise each of their lists is one
-// value, which may be cut short before the day that changed.
+// nameByDate gives an ID to the days off, special days, absences and exceptions within a value. Otherwise each of their
+// lists is one value, which may be cut short before the day that changed.
 func nameByDate(v any) {
 	switch v := v.(type) {
 	case []any:
@@ -64,13 +64,19 @@ func nameByDate(v any) {
 			nameByDate(element)
 		}
 	case map[string]any:
-		for _, key := range []string{"sites", "units", "hours", "Closures", "Special", "absences"} {
+		for _, key := range []string{"sites", "units", "hours", "Closures", "Special", "absences", "services", "exceptions"} {
 			nameByDate(v[key])
 		}
-		if date, isDay := v["Date"].(string); isDay {
-			v["id"] = date
-		} else if from, isAbsence := v["from"].(string); isAbsence {
-			v["id"] = fmt.Sprint(from, " ", v["desk"])
+		switch {
+		case v["Date"] != nil:
+			v["id"] = v["Date"]
+		case v["from"] == nil:
+		case v["desk"] != nil:
+			v["id"] = fmt.Sprint(v["from"], " ", v["desk"])
+		case v["hours"] != nil:
+			v["id"] = fmt.Sprint(v["from"], " ", v["to"], " hours")
+		default:
+			v["id"] = fmt.Sprint(v["from"], " ", v["to"])
 		}
 	}
 }

@@ -26,3 +26,10 @@ func shorterHours(more ...flow.Msg) flow.Model {
 		pickIn("month", "2026-12-09/2026-12-15"), choose("kind", 1), write("day_hours", "7-13"), write("day_reason", "Remont"),
 	}, more...)...)
 }
+
+// serviceHours is the calendar of one service, with other hours that begin before its building's.
+func serviceHours() flow.Model {
+	p := withAnnex()
+	return openIn(p, "calendar", pickIn("scope", "service "+string(p.Services[0].ID)),
+		pickIn("month", "2026-12-09/2026-12-15"), choose("kind", 1), write("day_hours", "6-13"))
+}

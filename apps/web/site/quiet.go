@@ -120,6 +120,9 @@ func (v *visit) quietOn(q public.Quiet, date calendar.Date, today bool) (f quiet
 	var coming calendar.Span
 	for _, id := range q.Services {
 		service, _ := v.office.Service(id)
+		if slices.ContainsFunc(service.Exceptions, func(e plan.Exception) bool { return e.Has(date) }) {
+			continue // its usual days say nothing about this one
+		}
 		department, _ := v.office.Department(service.Department)
 		site, _ := v.office.Site(department.Site)
 		f.open = site.Hours.Hours(date).Hours

@@ -32,9 +32,18 @@ func serviceKeys(s *plan.Service) []field {
 		readWrite("quota", &s.Quota, intBetween(1, plan.MaxQuota), numberNode),
 		readWrite("longest_wait", &s.LongestWait, intBetween(1, 1440), numberNode),
 		readWrite("hours", &s.Hours, parseOpenWeek, weekNode),
+		readWrite("exceptions", &s.Exceptions, parseExceptions, listOf(exceptionNode)),
 		readWrite("overnight", &s.Overnight, value.boolean, trueNode),
 		readWrite("resting", &s.Resting, value.boolean, trueNode),
 		readWrite("keywords", &s.Keywords, parseKeywords, namesNode),
+	}
+}
+
+func exceptionKeys(e *plan.Exception) []field {
+	return []field{
+		readWrite("from", &e.From, parseDate, dateNode),
+		readWrite("to", &e.To, parseDate, dateNode),
+		readWrite("hours", &e.Hours, parseSpan, spanNode),
 	}
 }
 

@@ -119,7 +119,7 @@ func find(list reflect.Value, key func(reflect.Value) string, wanted string) (re
 
 // keyOf returns the key function for elements of type t, or nil if they have no key.
 func keyOf(t reflect.Type) func(reflect.Value) string {
-	if t == reflect.TypeFor[plan.Absence]() { // it has no identity besides its content
+	if t == reflect.TypeFor[plan.Absence]() || t == reflect.TypeFor[plan.Exception]() { // it has no identity besides its content
 		return func(v reflect.Value) string { return fmt.Sprint(v.Interface()) }
 	}
 	for _, name := range []string{"ID", "Letters", "Date", "Service", "Department", "Written"} {

@@ -38,11 +38,11 @@ func TestEachDayOfTheCalendarIsWhatResidentsGet(t *testing.T) {
 	suite.EachSeed(t, suite.Count(2, 10), func(seed uint64) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			o := newTownOfThreeBuildings(t, seed)
-			for range 8 {
+			for n := range 12 {
 				if o.random.IntN(3) == 0 {
 					o.applyAnyChanges()
 				}
-				o.changeSomeDays()
+				o.changeSomeDays(n%3 == 2)
 			}
 			p := o.office.Queue.Plan
 			var buildings, services []shownHours
@@ -114,10 +114,12 @@ func (o *town) pickAny(id string, among int) bool {
 }
 
 // changeSomeDays adds, changes or removes an entry. Input for a control that the page lacks does nothing.
-func (o *town) changeSomeDays() {
+func (o *town) changeSomeDays(ofService bool) {
 	oneIn := func(n int) bool { return o.random.IntN(n) == 0 }
 	o.press("add calendar")
-	if o.tell(page.Picked{ID: "scope", Row: "office"}); oneIn(3) {
+	if o.tell(page.Picked{ID: "scope", Row: "office"}); ofService {
+		o.tell(page.Picked{ID: "scope", Row: "service " + string(o.office.Queue.Plan.Services[o.random.IntN(3)].ID)})
+	} else if oneIn(3) {
 		o.pickAny("scope", 7)
 	}
 	from := firstDay.AddDays(o.random.IntN(comparedDays))

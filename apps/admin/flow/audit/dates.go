@@ -15,15 +15,15 @@ import (
 )
 
 // datedKinds maps the lists whose items go by a date to what the calendar calls them.
-var datedKinds = map[string]string{"Closures": "dates.kind.closed", "Special": "dates.kind.hours", "absences": "dates.kind.away"}
+var datedKinds = map[string]string{"Closures": "dates.kind.closed", "Special": "dates.kind.hours", "absences": "dates.kind.away", "exceptions": "dates.kind.closed"}
 
-// datedItem is a day off, a day with other hours or an absence.
+// datedItem is a day off, a day with other hours, an absence or a service's exception.
 type datedItem struct {
 	kind  string // a key of the catalogue
 	date  calendar.Date
 	last  calendar.Date // of the range that it begins, or else date
 	desk  string
-	owner []string // the list and the ID of a building or unit with its own hours
+	owner []string // the list and the ID of a building, unit or service with its own hours
 	field string   // empty for the whole item
 }
 
@@ -33,9 +33,18 @@ func datedItemAt(path []string) (item datedItem, found bool) {
 	if i < 0 || i+1 == len(path) {
 		return item, false
 	}
-	day, desk, _ := strings.Cut(path[i+1], " ")
+	day, rest, _ := strings.Cut(path[i+1], " ")
 	date, err := calendar.ParseDate(day)
-	return datedItem{datedKinds[path[i]], date, date, desk, path[:max(0, i-1)], strings.Join(path[i+2:], "/")}, err == nil
+	item = datedItem{datedKinds[path[i]], date, date, rest, path[:max(0, i-1)], strings.Join(path[i+2:], "/")}
+	if path[i] == "exceptions" && err == nil { // it goes by both of its days, and by whether it has hours
+		last, hasHours := strings.CutSuffix(rest, " hours")
+		if hasHours {
+			item.kind = datedKinds["Special"]
+		}
+		item.desk, item.owner = "", path[:i]
+		item.last, err = calendar.ParseDate(last)
+	}
+	return item, err == nil
 }
 
 func (m Model) datedSubject(item datedItem) subject {
@@ -67,7 +76,7 @@ func (m Model) firstDeed(entries []queue.Traced) (d deed, n int) {
 		if !item.goesOnWith(next) || m.deedOf(entries[n]).outcome != d.outcome {
 			break
 		}
-		if item.last = next.date; next.field != item.field {
+		if item.last = next.last; next.field != item.field {
 			d.field = ""
 		}
 	}
@@ -87,5 +96,5 @@ func (item datedItem) goesOnWith(next datedItem) bool {
 // isPruning reports whether an entry drops a date of over a year ago, which the window does by itself.
 func isPruning(e queue.Traced) bool {
 	item, isDated := datedItemAt(planPath(e))
-	return isDated && e.To == "" && item.date.AddDays(365).Before(calendar.DateOf(e.At.Time(), time.UTC))
+	return isDated && e.To == "" && item.last.AddDays(365).Before(calendar.DateOf(e.At.Time(), time.UTC))
 }

@@ -46,6 +46,12 @@ func TestARowNamesWhatThePersonDid(t *testing.T) {
 		"Added | Somebody is away: 31.12.2026–5.01.2027, Desk 3": func(p *plan.Plan) {
 			p.Absences = []plan.Absence{{Desk: "d3", From: lastDay, To: lastDay.AddDays(5)}}
 		},
+		"Added | Closed: 31.12.2026–5.01.2027, Podatek": func(p *plan.Plan) {
+			p.Services[2].Exceptions = []plan.Exception{{From: lastDay, To: lastDay.AddDays(5)}}
+		},
+		"Added | Other hours: 31.12.2026, Podatek": func(p *plan.Plan) {
+			p.Services[2].Exceptions = []plan.Exception{{From: lastDay, To: lastDay, Hours: calendar.Span{From: 8 * 60, To: 13 * 60}}}
+		},
 		"Added | Somebody is away: 31.12.2026, Desk 3": func(p *plan.Plan) {
 			p.Absences = []plan.Absence{{Desk: "d3", From: lastDay, To: lastDay}}
 		},

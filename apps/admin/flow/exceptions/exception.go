@@ -1,6 +1,6 @@
 // Package exceptions translates between what a manager says about some days and what a plan stores. She speaks of
 // a range and of the whole office. A plan has single dates, in one calendar for the office and in one for each
-// building with hours of its own.
+// building with hours of its own. Absences and a service's exceptions are stored as ranges.
 package exceptions
 
 import (
@@ -27,9 +27,10 @@ type Exception struct {
 	From, To calendar.Date
 	Hours    calendar.Span // of OtherHours
 	Reason   string
-	Desk     plan.DeskID   // that is Away
-	Without  []plan.SiteID // the buildings that are left out
-	Longer   []plan.SiteID // those that take all of Hours, even beyond their own
+	Desk     plan.DeskID    // that is Away
+	Service  plan.ServiceID // that alone is Closed or has OtherHours; reason and buildings then do not count
+	Without  []plan.SiteID  // the buildings that are left out
+	Longer   []plan.SiteID  // those that take all of Hours, even beyond their own
 
 	records []record // what List has read it from
 }
@@ -55,7 +56,7 @@ func (e Exception) Absence() plan.Absence { return plan.Absence{Desk: e.Desk, Fr
 
 // Equal reports whether two exceptions say the same.
 func (e Exception) Equal(o Exception) bool {
-	return e.Kind == o.Kind && e.Absence() == o.Absence() && e.Hours == o.Hours && e.Reason == o.Reason &&
+	return e.Kind == o.Kind && e.Absence() == o.Absence() && e.Hours == o.Hours && e.Reason == o.Reason && e.Service == o.Service &&
 		slices.Equal(e.Without, o.Without) && slices.Equal(e.Longer, o.Longer)
 }
 

@@ -19,13 +19,15 @@ func List(p *plan.Plan) (all []Exception) {
 	for _, a := range p.Absences {
 		all = append(all, Exception{Kind: Away, From: a.From, To: a.To, Desk: a.Desk})
 	}
+	all = append(all, ofServices(p)...)
 	slices.SortStableFunc(all, func(a, b Exception) int { return CompareDates(a.From, b.From) })
 	return all
 }
 
 // Differ reports whether two plans store different dates or absences.
 func Differ(a, b *plan.Plan) bool {
-	return !slices.Equal(a.Absences, b.Absences) || !slices.Equal(recordsOf(a), recordsOf(b))
+	return !slices.Equal(a.Absences, b.Absences) || !slices.Equal(recordsOf(a), recordsOf(b)) ||
+		!slices.EqualFunc(ofServices(a), ofServices(b), Exception.Equal)
 }
 
 // Added returns the exceptions that p has and before had not.
@@ -43,7 +45,7 @@ func Added(before, p *plan.Plan) []Exception {
 		})
 	}
 	return slices.DeleteFunc(List(p), func(e Exception) bool {
-		return slices.ContainsFunc(old, e.Equal) || e.Kind != Away && !slices.ContainsFunc(e.records, isNew) && !isRest(e)
+		return slices.ContainsFunc(old, e.Equal) || e.records != nil && !slices.ContainsFunc(e.records, isNew) && !isRest(e)
 	})
 }
 

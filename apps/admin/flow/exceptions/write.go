@@ -16,8 +16,10 @@ func Replace(p *plan.Plan, old, e Exception) {
 			drop(p, r)
 		}
 		p.Absences = without(p.Absences, func(a plan.Absence) bool { return old.Kind == Away && a == old.Absence() })
+		replaceInServices(p, old, e)
 	})
 	switch {
+	case e.isOfService():
 	case e.Kind == Closed, e.Kind == OtherHours:
 		change(p, func() { e.write(p) })
 	case e.Kind == Away && !slices.Contains(p.Absences, e.Absence()):
@@ -28,7 +30,7 @@ func Replace(p *plan.Plan, old, e Exception) {
 // change edits the dates of a plan. A building that thereby comes to have the office's calendar follows that again.
 func change(p *plan.Plan, edit func()) {
 	before := *p
-	p.Sites = slices.Clone(p.Sites)
+	p.Sites, p.Services = slices.Clone(p.Sites), slices.Clone(p.Services)
 	edit()
 	dropOutdatedAnswers(&before, p)
 	for i, s := range p.Sites {
@@ -181,6 +183,9 @@ func Prune(p *plan.Plan, today calendar.Date) {
 	limit := today.AddDays(-keptDays)
 	change(p, func() {
 		p.Absences = without(p.Absences, func(a plan.Absence) bool { return a.To.Before(limit) })
+		for i, s := range p.Services {
+			p.Services[i].Exceptions = without(s.Exceptions, func(e plan.Exception) bool { return e.To.Before(limit) })
+		}
 		for _, r := range recordsOf(p) {
 			// Without its dates, a building that has no week would begin to follow the office's.
 			if r.date.Before(limit) && calendarOf(p, r.site).Week != (calendar.Week{}) {

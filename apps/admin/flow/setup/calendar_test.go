@@ -176,8 +176,8 @@ func TestARenovationOutlastsWhatTheWholeOfficeDoes(t *testing.T) {
 	w.wantHours(14, "8–16 closed 10–14")
 }
 
-func TestAServicesCalendarClosesNoBuilding(t *testing.T) {
-	w := sit(t, town())
+func TestAServicesCalendarClosesNoBuildingBeforeTheUpgrade(t *testing.T) {
+	w := sit(t, town()).withLevel(plan.ExceptionLevel - 1)
 	w.open(calendarPart)
 	w.pick("scope", "service passport")
 	if got := w.block(kindID).Options; len(got) != 1 || got[0].Key != kindName(exceptions.Away).Key {

@@ -99,11 +99,28 @@ func (c calendarPage) dayLines(p *plan.Plan, d calendar.Date) (lines []page.Cell
 			}
 		}
 	}
-	if absent := c.absentDesks(p, d); isAnyOpen && (absent != nil || !isUsual) {
+	excepted := c.exceptedServices(p, d)
+	for _, s := range excepted {
+		if own := c.serviceHours(p, s, d); own.Valid() {
+			add(page.Bad, phrase.Words(calendartext.Hours(own)+": "+s.Name.In(c.lang)))
+		}
+	}
+	if absent := c.absentDesks(p, d); isAnyOpen && (absent != nil || excepted != nil || !isUsual) {
 		add(page.Bad, listed("dates.services_closed", c.closedServices(p, d)))
 		add(page.Bad, listed("dates.desks_away", absent))
 	}
 	return lines
+}
+
+// exceptedServices returns the services of the office or building that have an exception on d.
+func (c calendarPage) exceptedServices(p *plan.Plan, d calendar.Date) (all []plan.Service) {
+	for _, s := range p.Services {
+		hasDay := slices.ContainsFunc(s.Exceptions, func(e plan.Exception) bool { return e.Has(d) })
+		if hasDay && c.scope.service == "" && c.scope.hasService(p, s.ID) {
+			all = append(all, s)
+		}
+	}
+	return all
 }
 
 func (c calendarPage) absentDesks(p *plan.Plan, d calendar.Date) (numbers []string) {

@@ -57,6 +57,7 @@ func (f *exceptionForm) fault(p *plan.Plan) (id string, why phrase.Text) {
 	case f.Kind == exceptions.Away, f.Kind == "":
 	case f.Kind == exceptions.OtherHours && !f.Hours.Valid():
 		return dayHoursID, phrase.T("problem.wrong_hours")
+	case f.Service != "":
 	case len([]rune(f.Reason)) > plan.MaxText && f.Reason != f.old.Reason:
 		return dayReasonID, faultText(plan.Problem{Fault: plan.TooLongText, To: plan.MaxText})
 	case !unprintableFault(f.Reason).Empty():
@@ -160,6 +161,9 @@ func (c calendarPage) fields() {
 		})
 		fallthrough
 	case exceptions.Closed:
+		if f.Service != "" { // it has one building, and residents are told no reason
+			break
+		}
 		c.textField(dayReasonID, "setup.field.reason", f.reasonText, func(text string) { f.reasonText, f.Reason = text, plan.Tidy(text) })
 		c.buildings()
 	}
@@ -177,11 +181,18 @@ func (c calendarPage) textField(id, label, text string, set func(string)) *page.
 	return b
 }
 
-// kindChoice asks what happens. A plan has no dates for one service, and its calendar must not close the building.
+// kindChoice asks what happens. A service's calendar never closes the building, even while the office's level has no
+// exceptions for services.
 func (c calendarPage) kindChoice() {
-	f, kinds, hint := c.form, []exceptions.Kind{exceptions.Closed, exceptions.OtherHours, exceptions.Away}, ""
-	if c.scope.service != "" && (f.Kind == "" || f.Kind == exceptions.Away) {
-		kinds, hint = []exceptions.Kind{exceptions.Away}, "dates.service_hint"
+	f, kinds, hint := c.form, []exceptions.Kind{exceptions.Closed, exceptions.OtherHours, exceptions.Away}, phrase.Text{}
+	service := f.Service
+	switch takesService := c.scope.service != "" && (f.Kind == "" || f.Kind == exceptions.Away); {
+	case takesService && c.level < plan.ExceptionLevel:
+		kinds, hint = []exceptions.Kind{exceptions.Away}, phrase.T("dates.service_hint")
+	case takesService:
+		service = c.scope.service
+	case service != "" && f.Kind != exceptions.Away:
+		hint = c.view().onlyService(service)
 	}
 	choose := func(kind exceptions.Kind) {
 		if f.Kind == "" {
@@ -189,9 +200,9 @@ func (c calendarPage) kindChoice() {
 				f.Without = withSite(f.Without, s.ID, !c.scope.hasSite(s.ID))
 			}
 		}
-		c.answer(func() { f.Kind = kind })
+		c.answer(func() { f.Kind, f.Service = kind, service })
 	}
-	c.Choice(kindID, "dates.what", builder.OneOf(f.Kind, choose, kindName, kinds...)).Hint = phrase.T(hint)
+	c.Choice(kindID, "dates.what", builder.OneOf(f.Kind, choose, kindName, kinds...)).Hint = hint
 }
 
 func kindName(k exceptions.Kind) phrase.Text { return phrase.T("dates.kind." + string(k)) }

@@ -54,8 +54,8 @@ func (v view) effects(before *plan.Plan, e exceptions.Exception) (all []phrase.T
 	for d := range exceptions.Days(e.From, e.To) {
 		var changes, opens, isOpen bool
 		for _, s := range v.plan.Sites {
-			was, is := before.HoursOf(s.ID).Hours(d), v.plan.HoursOf(s.ID).Hours(d)
-			changes, opens, isOpen = changes || was.Open && was.Hours != is.Hours, opens || is.Open && !was.Open, isOpen || is.Open && e.Includes(s.ID)
+			was, is := plannedHours(before, s.ID, e.Service, d), plannedHours(v.plan, s.ID, e.Service, d)
+			changes, opens, isOpen = changes || was.Valid() && was != is, opens || is.Valid() && !was.Valid(), isOpen || is.Valid() && e.Includes(s.ID)
 		}
 		switch {
 		case opens:
@@ -73,11 +73,25 @@ func (v view) effects(before *plan.Plan, e exceptions.Exception) (all []phrase.T
 	if changed == 0 && closed != nil && e.From != e.To {
 		all = append(all, phrase.T("dates.open_alone"))
 	}
-	all = append(all, listed("dates.left_out", v.siteNames(e.Without)))
-	if e.Kind == exceptions.OtherHours {
+	if e.Service == "" {
+		all = append(all, listed("dates.left_out", v.siteNames(e.Without)))
+	}
+	switch {
+	case e.Kind != exceptions.OtherHours:
+	case e.Service != "":
+		all = append(all, phrase.T("dates.within_building"))
+	default:
 		all = append(all, listed("dates.own_hours", v.heldToOwnHours(e)))
 	}
 	return slices.DeleteFunc(all, phrase.Text.Empty)
+}
+
+// plannedHours returns the hours of a service on d, or those of a building if no service is given.
+func plannedHours(p *plan.Plan, site plan.SiteID, id plan.ServiceID, d calendar.Date) calendar.Span {
+	if service, known := p.Service(id); known {
+		return queue.PlannedSpan(p, service, d)
+	}
+	return p.HoursOf(site).Hours(d).Hours
 }
 
 // heldToOwnHours names the buildings and services that get less than an exception's hours, because of their own.
@@ -94,7 +108,7 @@ func (v view) heldToOwnHours(e exceptions.Exception) (names []string) {
 	for _, s := range p.Services {
 		site := siteOfDepartment(p, s.Department)
 		getsLess := func(d calendar.Date) bool { return exceeds(p.HoursOf(site).Hours(d).Hours, queue.PlannedSpan(p, s, d)) }
-		if !s.Resting && s.Hours != (calendar.Week{}) && e.Includes(site) && slices.ContainsFunc(days, getsLess) {
+		if !s.Resting && e.Includes(site) && slices.ContainsFunc(days, getsLess) {
 			names = append(names, s.Name.In(v.lang))
 		}
 	}

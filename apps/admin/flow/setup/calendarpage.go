@@ -91,6 +91,10 @@ func (s scope) in(p *plan.Plan) scope {
 
 func (s scope) hasSite(id plan.SiteID) bool { return s.site == "" || s.site == id }
 
+func (s scope) hasService(p *plan.Plan, id plan.ServiceID) bool {
+	return s.service == id || s.service == "" && s.hasSite(scope{service: id}.in(p).site)
+}
+
 func (s scope) hasDesk(p *plan.Plan, id plan.DeskID) bool {
 	desk, _ := p.Desk(id)
 	if s.service != "" {
@@ -228,7 +232,8 @@ const maxComing = 6
 func (c calendarPage) entered() {
 	f, head := c.form, "dates.on_these_days"
 	all := slices.DeleteFunc(exceptions.List(&c.draft), func(e exceptions.Exception) bool {
-		if !e.Includes(c.scope.site) || e.Kind == exceptions.Away && !c.scope.hasDesk(&c.draft, e.Desk) {
+		if !e.Includes(c.scope.site) || e.Kind == exceptions.Away && !c.scope.hasDesk(&c.draft, e.Desk) ||
+			e.Service != "" && !c.scope.hasService(&c.draft, e.Service) {
 			return true
 		}
 		return f.From.IsZero() && e.To.Before(c.today()) || !f.From.IsZero() && !e.Overlaps(f.From, f.To)

@@ -14,7 +14,7 @@ import (
 // exceptionsPath is the path of a change to an exception. An index after it is that in exceptions.List.
 const exceptionsPath = "exceptions"
 
-var calendarPaths = regexp.MustCompile(`^(exceptions|absences|(sites\[\d+\]\.)?hours\.(closures|special))(\[|$)`)
+var calendarPaths = regexp.MustCompile(`^((services\[\d+\]\.)?exceptions|absences|(sites\[\d+\]\.)?hours\.(closures|special))(\[|$)`)
 
 // isCalendarPath reports whether the calendar edits what lies at a path.
 func isCalendarPath(path string) bool { return calendarPaths.MatchString(path) }
@@ -54,7 +54,7 @@ func (c *comparison) compareExceptions() {
 }
 
 func isVersionOf(old, e exceptions.Exception) bool {
-	return old.Kind == e.Kind && old.Desk == e.Desk && old.Overlaps(e.From, e.To)
+	return old.Kind == e.Kind && old.Desk == e.Desk && old.Service == e.Service && old.Overlaps(e.From, e.To)
 }
 
 // newPastNote questions new days that are over. A range that was only ended early is not new.
@@ -93,6 +93,9 @@ func (v view) exceptionDetails(e exceptions.Exception) string {
 		desk, _ := v.plan.Desk(e.Desk)
 		return say(v.lang, phrase.T("dates.desk", "Number", itoa(desk.Number)))
 	}
+	if e.Service != "" {
+		return periodtext.Join(", ", calendartext.Hours(e.Hours), say(v.lang, v.onlyService(e.Service)))
+	}
 	var only []plan.SiteID
 	for _, s := range v.plan.Sites {
 		if e.Without != nil && e.Includes(s.ID) {
@@ -106,4 +109,9 @@ func (v view) exceptionDetails(e exceptions.Exception) string {
 		}
 	}
 	return periodtext.Join(", ", parts...)
+}
+
+func (v view) onlyService(id plan.ServiceID) phrase.Text {
+	service, _ := v.plan.Service(id)
+	return phrase.T("dates.only", "Names", service.Name.In(v.lang))
 }

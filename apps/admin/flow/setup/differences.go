@@ -140,6 +140,13 @@ func daysToCompare(p *plan.Plan, today calendar.Date) (days []calendar.Date) {
 	for _, u := range p.Units {
 		special = append(special, u.Hours.Special...)
 	}
+	for _, s := range p.Services {
+		for _, e := range s.Exceptions {
+			for n := 0; n < ahead && !e.IsClosure() && e.Has(e.From.AddDays(n)); n++ {
+				special = append(special, calendar.Special{Date: e.From.AddDays(n)})
+			}
+		}
+	}
 	for _, s := range special {
 		if days[ahead-1].Before(s.Date) {
 			days = append(days, s.Date)

@@ -65,6 +65,9 @@ services:
     longest_wait: 30
     hours:
       mon: 09:00-12:00
+    exceptions:
+      - {from: 2026-12-07, to: 2026-12-18}
+      - {from: 2026-12-14, to: 2026-12-14, hours: '09:00-14:00'}
     overnight: true
     resting: true
     keywords: {pl: pytanie, en: 'question, help', uk: питання}

@@ -50,6 +50,7 @@ services:
     quota: 20
     longest_wait: 30
     hours: {mon: 09:00-12:00}
+    exceptions: [{from: 2026-12-07, to: 2026-12-18}, {from: 2026-12-14, hours: 9-14}]
     overnight: TRUE
     resting: true
     keywords: {pl: pytanie, en: "question, help", uk: питання}

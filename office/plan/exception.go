@@ -1,0 +1,54 @@
+package plan
+
+import "okienko/office/calendar"
+
+// ExceptionLevel is the feature level at which a service can have exceptions.
+const ExceptionLevel = 16
+
+// The most exceptions of one service, and the most days from the first to the last of one.
+const (
+	maxExceptions    = 200
+	maxExceptionDays = 366
+)
+
+// Exception is a range of days, both inclusive, on which a service is closed or has other hours.
+type Exception struct {
+	From  calendar.Date `json:"from"`
+	To    calendar.Date `json:"to"`
+	Hours calendar.Span `json:"hours,omitzero"` // zero if it is closed
+}
+
+// Has reports whether d is one of its days.
+func (e Exception) Has(d calendar.Date) bool { return !d.Before(e.From) && !e.To.Before(d) }
+
+// IsClosure reports whether it closes the service.
+func (e Exception) IsClosure() bool { return e.Hours == calendar.Span{} }
+
+// withExceptions applies a service's exceptions to its usual hours on d. Only a single date opens a closed day.
+func withExceptions(usual calendar.Span, all []Exception, d calendar.Date) calendar.Span {
+	hours := usual
+	for _, e := range all {
+		if e.Has(d) && (e.IsClosure() || e.From == e.To || usual.Valid() && hours.Valid()) {
+			hours = e.Hours
+		}
+	}
+	return hours
+}
+
+func (c *checker) exceptions(path string, s Service) {
+	if len(s.Exceptions) > maxExceptions {
+		c.report(path, ManyExceptions, "%d exceptions are too many: list at most %d", len(s.Exceptions), maxExceptions).To = maxExceptions
+		return
+	}
+	for i, e := range s.Exceptions {
+		at := itemPath(path, i)
+		switch {
+		case !c.dateRange(at, e.From, e.To):
+		case e.From.AddDays(maxExceptionDays).Before(e.To):
+			c.report(at+".to", OverAYear, "an exception lasts at most a year: give an earlier last day")
+		case !e.IsClosure():
+			c.span(at+".hours", e.Hours)
+			c.oneBreakDuring(at+".hours", s, e)
+		}
+	}
+}
