@@ -65,7 +65,7 @@ func TestAMorningInAnotherProgram(t *testing.T) {
 	o.place("editor")
 	o.start()
 	o.sits(o.d, "desk", "Anna Nowak", "desk-3")
-	o.check(o.d.Move(o.ctx, wholeTitle, 130, 10))
+	o.check(o.d.Move(o.ctx, wholeTitle, 130, 30)) // with its title bar on the screen, or it would not return to this place
 	o.eventually("the window to be moved", func() bool { return o.place(wholeTitle).Min.X/10 == 13 })
 	wholeAt := o.place(wholeTitle)
 
