@@ -8,10 +8,12 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
+
+	"okienko/internal/brand/pictogram"
 )
 
 // Icon names a drawing in icons/. All have a stroke of 2 on a grid of 24, round caps and no fill,
-// so that they have the same weight beside text.
+// so that they have the same weight beside text. The glyph of a service's pictogram is an Icon too.
 type Icon string
 
 // The icons. An icon is always accompanied by equivalent text.
@@ -107,7 +109,9 @@ var iconFiles embed.FS
 // colour and stroke, because the toolkit caches images by name.
 func (i Icon) resource(c color.NRGBA, stroke float32) fyne.Resource {
 	svg, err := iconFiles.ReadFile("icons/" + string(i) + ".svg")
-	if err != nil {
+	if pictogram.IsGlyph(string(i)) {
+		svg, stroke = pictogram.SVG(string(i)), stroke*24/pictogram.Grid
+	} else if err != nil {
 		return nil
 	}
 	tint := fmt.Sprintf("#%02x%02x%02x", c.R, c.G, c.B)

@@ -178,10 +178,15 @@ func (c *checker) defined(path, kind, id string, allowed idSet) {
 // id reports an identifier that is missing, repeated or malformed.
 func (c *checker) id(path, kind, id string) {
 	c.unique(path, kind, id)
-	isIDCharacter := func(r rune) bool { return 'a' <= r && r <= 'z' || '0' <= r && r <= '9' || r == '-' }
-	if id != "" && (strings.TrimFunc(id, isIDCharacter) != "" || strings.HasPrefix(id, "-") || len(id) > 40) {
+	if !isID(id) {
 		c.report(path, NotAnID, "%q is not an id: use small letters a to z, digits and hyphens, at most 40", id)
 	}
+}
+
+// isID reports whether a text is empty or has the form of an identifier.
+func isID(id string) bool {
+	isIDCharacter := func(r rune) bool { return 'a' <= r && r <= 'z' || '0' <= r && r <= '9' || r == '-' }
+	return strings.TrimFunc(id, isIDCharacter) == "" && !strings.HasPrefix(id, "-") && len(id) <= 40
 }
 
 func (c *checker) checkOffice() {
@@ -329,6 +334,7 @@ func (c *checker) services() {
 		c.week(path+".hours", s.Hours)
 		c.oneBreak(path+".hours", s)
 		c.exceptions(path+".exceptions", s)
+		c.pictogram(path, s.Pictogram)
 		c.inRange(path+".minutes", s.Minutes, 1, 240, "the expected length of a visit must be 1 to 240 minutes")
 		c.inRange(path+".quota", s.Quota, 0, MaxQuota, "the quota must be a number of tickets a day, or left out")
 		c.inRange(path+".longest_wait", s.LongestWait, 0, 1440, "the longest acceptable wait must be 1 to 1440 minutes, or left out")
@@ -371,6 +377,7 @@ func (c *checker) menu(path string, entries []Entry) {
 	}
 	for i, e := range entries {
 		at := itemPath(path, i)
+		c.pictogram(at, e.Pictogram)
 		if e.Service != "" && len(e.Entries) > 0 {
 			c.report(at, Both, "a tile is either a service or a group: leave out \"service\" or \"entries\"")
 		}

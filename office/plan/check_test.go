@@ -111,6 +111,7 @@ func TestCheck(t *testing.T) {
 		{"rules.late_minutes", "-1 for none", func(p *plan.Plan) { p.Rules.LateMinutes = -2 }},
 		{"rules.lock_minutes", "-1 for none", func(p *plan.Plan) { p.Rules.LockMinutes = 481 }},
 		{"rules.order", `unknown order "fair": allowed are score, strict`, func(p *plan.Plan) { p.Rules.Order = "fair" }},
+		{"services[0].pictogram", "not the name of a pictogram", func(p *plan.Plan) { p.Services[0].Pictogram = "Identity card" }},
 		{"sites[0].hours.closures[1]", "already defined at sites[0].hours.closures[0]", func(p *plan.Plan) { p.Sites[0].Hours.Closures = []calendar.Closure{{Date: day}, {Date: day}} }},
 		{"departments[0].calls_before_missed", "-1 for none", func(p *plan.Plan) { p.Departments[0].CallsBeforeMissed = 21 }},
 		{"departments[0].helps[0].department", `of the same building "civil": allowed are tax, cash`, helps("civil", 10)},

@@ -129,6 +129,9 @@ type Service struct {
 
 	// Exceptions replace Hours on some days. They apply in their order.
 	Exceptions []Exception `json:"exceptions,omitempty" level:"16"`
+
+	// Pictogram names the drawing beside its name. Without one, residents see the letters of its series.
+	Pictogram string `json:"pictogram,omitempty" text:"-" level:"16"`
 }
 
 // Desk is a numbered place where a clerk serves.
@@ -179,6 +182,8 @@ type Entry struct {
 	Service ServiceID `json:"service,omitempty"`
 	Name    Names     `json:"name"`
 	Entries []Entry   `json:"entries,omitempty"`
+
+	Pictogram string `json:"pictogram,omitempty" text:"-" level:"16"` // of a group
 }
 
 // MaxTiles is how many tiles a page may hold, so that a person can take them in

@@ -83,6 +83,8 @@ type Service struct {
 	Keywords plan.Names `json:"keywords,omitzero"` // for the search
 	Series   string     `json:"series,omitempty"`  // the letters of its numbers
 
+	Pictogram string `json:"pictogram,omitempty"`
+
 	Resting bool `json:"resting,omitempty"` // it is not offered now, but may still have tickets and appointments
 
 	Closures []Closure `json:"closures,omitempty"` // present and coming
@@ -136,6 +138,7 @@ func Located(p *plan.Plan, desk plan.Desk) plan.Desk {
 
 func serviceOf(p *plan.Plan, s plan.Service) Service {
 	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: s.Bring, Minutes: s.Minutes, Keywords: s.Keywords, Series: s.Series}
+	service.Pictogram = s.Pictogram
 	if service.Resting = s.Resting; s.Resting {
 		return service
 	}

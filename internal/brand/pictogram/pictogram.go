@@ -1,0 +1,64 @@
+// Package pictogram holds the drawings that stand for an office's matters, for windows and web pages alike.
+package pictogram
+
+import (
+	"strings"
+
+	"okienko/internal/text/phrase"
+)
+
+// Grid is the side of a drawing. Its stroke is 2, like an icon's, but it is shown larger and has room for more detail.
+const Grid = 32
+
+// glyphPrefix keeps the names of pictograms apart from icons and the letters of series.
+const glyphPrefix = "pictogram:"
+
+// Names returns the names of all pictograms, with related matters side by side.
+func Names() []string {
+	names := make([]string, len(drawings))
+	for i, d := range drawings {
+		names[i] = d.name
+	}
+	return names
+}
+
+// Path returns a pictogram's strokes as the data of an SVG path, or "" if there is none of that name.
+func Path(name string) string {
+	for _, d := range drawings {
+		if d.name == name {
+			return d.path
+		}
+	}
+	return ""
+}
+
+// Label returns the matter that a pictogram stands for.
+func Label(name string) phrase.Text {
+	switch {
+	case name == "":
+		return phrase.T("pictogram.none")
+	case name == "other": // in the catalogue, this key is a plural form
+		return phrase.T("pictogram.other_matters")
+	case Path(name) == "":
+		return phrase.Words(name)
+	}
+	return phrase.T("pictogram." + strings.ReplaceAll(name, "-", "_"))
+}
+
+// Glyph returns what a screen puts in place of an icon's name to show a pictogram. It returns "" if there is none of
+// that name, as when a later release has set it.
+func Glyph(name string) string {
+	if Path(name) == "" {
+		return ""
+	}
+	return glyphPrefix + name
+}
+
+// IsGlyph reports whether a screen's glyph is a pictogram.
+func IsGlyph(glyph string) bool { return strings.HasPrefix(glyph, glyphPrefix) }
+
+// SVG returns a glyph's drawing in black, in the form of an icon's file.
+func SVG(glyph string) []byte {
+	return []byte(`<svg xmlns="http://www.w3.org/2000/svg" width="32" height="32" viewBox="0 0 32 32" fill="none" stroke="#000000" ` +
+		`stroke-width="2" stroke-linecap="round" stroke-linejoin="round"><path d="` + Path(strings.TrimPrefix(glyph, glyphPrefix)) + `"/></svg>`)
+}

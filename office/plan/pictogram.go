@@ -1,0 +1,19 @@
+package plan
+
+// PictogramLevel is the feature level at which services and the menu's groups have pictograms.
+const PictogramLevel = 16
+
+// PictogramOf returns the name of a tile's pictogram, which is its service's or the group's own, or "".
+func (p *Plan) PictogramOf(tile Entry) string {
+	if service, ok := p.Service(tile.Service); ok {
+		return service.Pictogram
+	}
+	return tile.Pictogram
+}
+
+// pictogram checks only the form of a name. The rules do not know the drawings, so a new one needs no feature level.
+func (c *checker) pictogram(owner, name string) {
+	if !isID(name) {
+		c.report(owner+".pictogram", NotAnID, "%q is not the name of a pictogram, such as identity-card", name)
+	}
+}
