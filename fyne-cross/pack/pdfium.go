@@ -2,14 +2,15 @@ package main
 
 import (
 	"bytes"
+	_ "embed"
 	"fmt"
 	"os"
 	"path/filepath"
 )
 
-// pdfiumModule holds PDFium 7323 as WebAssembly, but not its licences. They are read from pdfiumPackage,
+// pdfiumModule holds PDFium 8165 as WebAssembly, but not its licences. They are read from pdfiumPackage,
 // conda-forge's package of PDFium 7713.
-var pdfiumModule = module{Path: "github.com/klippa-app/go-pdfium", Version: "v1.18.0"}
+var pdfiumModule = module{Path: "github.com/klippa-app/go-pdfium", Version: "v1.21.5"}
 
 const (
 	pdfiumPackage = "pypdfium2=5.6.0=py314h0f05182_0"
@@ -23,20 +24,26 @@ var pdfiumLicences = []string{
 }
 
 // pdfiumCredit follows the module's own licence, the MIT licence. FreeType and the Independent JPEG Group
-// ask to be named, and a build for WebAssembly adds the last two.
+// ask to be named. pdfiumPackage has no licence of the last three.
 const pdfiumCredit = `This module holds PDFium, copyright The PDFium Authors, with the libraries that PDFium bundles
 (https://pdfium.googlesource.com/pdfium/). It is based in part on the work of the FreeType Team
 and of the Independent JPEG Group. It also holds, under the terms of the MIT licence above:
 
+Brotli, Copyright (c) 2009, 2010, 2013-2016 by the Brotli Authors
 Emscripten, Copyright (c) 2010-2014 Emscripten authors
 musl, Copyright (c) 2005-2020 Rich Felker, et al.
 
 `
 
+// harfBuzzLicence is that of a library which PDFium has gained since pdfiumPackage.
+//
+//go:embed harfbuzz-licence.txt
+var harfBuzzLicence string
+
 // appendPDFium adds what the module lacks. Programs that stay on the machine that built them get only
 // the credit, and so need no micromamba.
 func (b *builder) appendPDFium(to *bytes.Buffer, version string) error {
-	to.WriteString(pdfiumCredit)
+	to.WriteString(pdfiumCredit + harfBuzzLicence + "\n")
 	if b.forThisMachine {
 		return nil
 	}

@@ -35,7 +35,7 @@ func TestNoticesHoldTheLicencesOfPDFium(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"Permission is hereby granted", "the FreeType Team", "© pdfium.txt", "© zlib.txt"} {
+	for _, want := range []string{"Permission is hereby granted", "the FreeType Team", "HarfBuzz is licensed", "© pdfium.txt", "© zlib.txt"} {
 		if !bytes.Contains(text, []byte(want)) {
 			t.Errorf("the notices lack %q", want)
 		}

@@ -16,6 +16,8 @@ import (
 	"github.com/klippa-app/go-pdfium/requests"
 	"github.com/klippa-app/go-pdfium/webassembly"
 	"github.com/tetratelabs/wazero"
+	"github.com/tetratelabs/wazero/api"
+	"github.com/tetratelabs/wazero/experimental"
 
 	"okienko/internal/signage/media"
 	"okienko/office/signage"
@@ -132,7 +134,8 @@ func isSubstituted(engine pdfium.Pdfium, letter *requests.FPDFText_GetTextObject
 // startPDFium lets PDFium see no file. Compiling it takes seconds, so the result is kept for the next time.
 func startPDFium() (pdfium.Pdfium, error) {
 	const memoryPage = 64 << 10
-	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(maxPDFMemory / memoryPage)
+	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(maxPDFMemory / memoryPage).
+		WithCoreFeatures(api.CoreFeaturesV2 | experimental.CoreFeaturesExceptionHandling) // for longjmp in its libraries
 	start := func(config wazero.RuntimeConfig) (pdfium.Pool, error) {
 		return webassembly.Init(webassembly.Config{
 			MaxTotal: 1, RuntimeConfig: config, Stdout: io.Discard, Stderr: io.Discard,
