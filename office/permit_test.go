@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/people"
@@ -91,6 +92,19 @@ func TestWithoutARightNothingChanges(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestTheDatesOfAServiceRequireTheRightToChangeHours(t *testing.T) {
+	for right, want := range map[plan.Right]bool{plan.EditHours: true, plan.EditServices: false} {
+		s, day := guarded(t).State, calendar.Date{Year: 2026, Month: 12, Day: 1}
+		s.Queue.Plan.Roles = []plan.Role{{ID: "own", Rights: []plan.Right{right}}}
+		s.Queue.Plan.People[0].Grants = []plan.Grant{{Role: "own"}}
+		next := restored(t, s).Queue.Plan
+		next.Services[0].Exceptions = []plan.Exception{{From: day, To: day}}
+		if why := s.Forbids("pc1", "pc1", queue.AdoptPlan{Plan: next}, s.Queue.Now); (why == nil) != want {
+			t.Errorf("with %s: got the refusal %v, want permission to be %t", right, why, want)
+		}
+	}
 }
 
 // A department's figures need the right in that department, and office-wide figures need it

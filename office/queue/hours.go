@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"slices"
 	"time"
 
 	"okienko/office/calendar"
@@ -138,6 +139,11 @@ func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 		}
 		midnight := time.Date(date.Year, date.Month, date.Day+1, 0, 0, 0, 0, zone)
 		day.Closes, day.Hours = min(now.Add(duration), At(midnight)), nil
+		for _, s := range p.Services {
+			if staysClosed(p, s, date) {
+				day.Hours = append(day.Hours, Opening{Service: s.ID})
+			}
+		}
 	}
 	if day.Break.From <= now { // whoever opens during the break means to work
 		for i, h := range day.Hours {
@@ -149,6 +155,14 @@ func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 	}
 	day.Opens, day.ByPlan = now, false
 	return day
+}
+
+// staysClosed reports whether a service is left out when a day is opened outside its planned hours: an exception
+// closes it, or its building is closed on a working day.
+func staysClosed(p *plan.Plan, s plan.Service, d calendar.Date) bool {
+	building, own := p.ServiceHours(s, d)
+	closes := func(e plan.Exception) bool { return e.IsClosure() && e.Has(d) }
+	return !own.Valid() && slices.ContainsFunc(s.Exceptions, closes) || !building.Valid() && officeSpan(p, d).Valid()
 }
 
 // officeSpan returns the hours that cover those of all buildings on d.

@@ -1,6 +1,7 @@
 package queue_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 	_ "time/tzdata" // so that the test knows Warsaw on any machine
@@ -83,6 +84,26 @@ func TestADayOpenedByHand(t *testing.T) {
 		closes := queue.OpenedByHand(&p, queue.At(now), time.UTC).Closes.Time().UTC()
 		if want := time.Date(2026, 11, c.day, c.closes, 0, 0, 0, time.UTC); closes.Truncate(time.Hour) != want {
 			t.Errorf("opened at %s it closes at %s", now, closes)
+		}
+	}
+}
+
+func TestOpeningOutsideThePlannedHoursOpensNoClosedService(t *testing.T) {
+	monday, hours := calendar.Date{Year: 2026, Month: time.November, Day: 23}, calendar.Span{From: 8 * 60, To: 16 * 60}
+	p := plan.Plan{
+		Hours:       calendar.Calendar{Week: calendar.Week{time.Monday: hours}},
+		Sites:       []plan.Site{{ID: "main"}, {ID: "branch", Hours: calendar.Calendar{Week: calendar.Week{time.Friday: hours}}}},
+		Departments: []plan.Department{{ID: "here", Site: "main"}, {ID: "there", Site: "branch"}},
+		Services: []plan.Service{
+			{ID: "usual", Department: "here"}, {ID: "branch", Department: "there"},
+			{ID: "closed", Department: "here", Exceptions: []plan.Exception{{From: monday, To: monday.AddDays(1)}}},
+		},
+	}
+	for day, want := range map[int][]queue.Opening{23: {{Service: "branch"}, {Service: "closed"}}, 24: {{Service: "closed"}}, 25: nil} {
+		opened := queue.OpenedByHand(&p, queue.At(time.Date(2026, 11, day, 17, 0, 0, 0, time.UTC)), time.UTC)
+		longer := queue.Rescheduled(&p, queue.Day{Date: opened.Date, Opens: opened.Opens}, calendar.Span{From: 17 * 60, To: 22 * 60}, time.UTC)
+		if !slices.Equal(opened.Hours, want) || !slices.Equal(longer.Hours, want) {
+			t.Errorf("%d November: got %v, and with longer hours %v, want %v", day, opened.Hours, longer.Hours, want)
 		}
 	}
 }

@@ -63,7 +63,12 @@ func SecondBreak(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location
 func movedHours(p *plan.Plan, day Day, date calendar.Date, hours calendar.Span, zone *time.Location) func(plan.Service) calendar.Span {
 	planned := officeSpan(p, date)
 	if day.Opens >= openingOn(planned, date, zone).Closes { // a free day, or opened after hours
-		return func(plan.Service) calendar.Span { return hours }
+		return func(s plan.Service) calendar.Span {
+			if staysClosed(p, s, date) {
+				return calendar.Span{}
+			}
+			return hours
+		}
 	}
 	withoutOfficeBreak := func(s calendar.Span) calendar.Span {
 		if s.Break == planned.Break {
