@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/booking"
@@ -145,13 +146,12 @@ func (w writer) place() string {
 	return join(", ", append(parts, i18n.Floor(w.lang, d.Floor.In(w.lang)))...)
 }
 
-// arriveEarlyBy leaves time for the kiosk and the stairs.
-const arriveEarlyBy = 5 * time.Minute
-
 func (w writer) arrivalText() string {
 	at, rules := w.Booking.At, w.Plan.Rules
+	service, _ := w.Plan.Service(w.Booking.Service)
+	building, _ := w.Plan.ServiceHours(service, w.Zone.Date(at))
 	return lines(
-		w.translate("mail.come", "Time", w.clock(at.Add(-min(arriveEarlyBy, rules.Early())))),
+		w.translate("mail.come", "Time", w.clock(at.Add(-hours.ArrivalLead(w.Zone.TimeOfDay(at), building, rules.Early())))),
 		w.translate("mail.late", "Time", w.clock(at.Add(rules.Late()))),
 	)
 }

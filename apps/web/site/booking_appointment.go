@@ -10,6 +10,7 @@ import (
 	qrcode "github.com/skip2/go-qrcode"
 
 	"okienko/internal/mail/ical"
+	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/booking"
@@ -155,14 +156,13 @@ func (v *bookingVisit) showAppointment(status int, name, heading string, view bo
 	v.render(status, name, p)
 }
 
-// comeEarlyMinutes leave time for the kiosk and the stairs, as in mail.
-const comeEarlyMinutes = 5
-
 func (v *bookingVisit) addArrival(data *appointmentPage) {
 	now := v.booker.office.Now()
 	last := data.At.Add(time.Duration(v.office.LateMinutes) * time.Minute)
 	data.QR = qrOf(booking.ScanText(data.Code))
-	data.Come, data.Last = v.clock(data.At.Add(-time.Duration(min(comeEarlyMinutes, v.office.EarlyMinutes))*time.Minute)), v.clock(last)
+	open := data.Building.Hours.Hours(v.dateOf(data.At)).Hours
+	lead := hours.ArrivalLead(v.timeOfDay(data.At), open, time.Duration(v.office.EarlyMinutes)*time.Minute)
+	data.Come, data.Last = v.clock(data.At.Add(-lead)), v.clock(last)
 	data.Late = now > last
 	service, _ := v.office.Service(data.View.Service)
 	data.CanWait = data.Mails && !service.Resting && v.dateOf(now).Before(v.dateOf(data.At))
