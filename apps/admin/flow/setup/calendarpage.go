@@ -35,6 +35,7 @@ type calendarState struct {
 	monday calendar.Date // of the first week; zero for the present one
 	form   exceptionForm
 	actual *plan.Plan // the plan in force, with what staff have changed for today
+	byHand string     // the date of the open day, if its hours no longer follow the plan
 }
 
 // scope is whose days the calendar shows: a building's, a service's, or else the whole office's.

@@ -202,7 +202,10 @@ func (m *Model) onNews(n feed.News) {
 	m.needsPINs, m.level = n.State.People.Guarded(&n.State.Queue.Plan), n.State.Machines.Level
 	m.past, m.displays = simulation.PastOf(&n.State.History), displaysWithHours(n.State)
 	actual := hours.AsChanged(&n.State.Queue, n.Now, m.cfg.Zone)
-	m.days.actual = &actual
+	m.days.actual, m.days.byHand = &actual, ""
+	if day := n.State.Queue.Day; day.Open && !day.ByPlan {
+		m.days.byHand = day.Date
+	}
 	m.rebase(n.State.Queue.Plan, n.State.Queue.Previous)
 }
 

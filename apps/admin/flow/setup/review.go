@@ -9,8 +9,8 @@ import (
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 	"okienko/office"
-	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 // The buttons and the table that are named in several places.
@@ -21,8 +21,18 @@ const (
 	changesTableID = "what"
 )
 
-// todayNote warns that new hours hold from today, since they can stop the kiosks at once.
-func (pb *pageBuilder) todayNote(next calendar.Calendar) {
+// todayNote warns that new hours hold from today, since they can stop the kiosks at once, or that they do not.
+func (pb *pageBuilder) todayNote(p *plan.Plan) {
+	if pb.days.byHand == pb.today().String() {
+		if slices.ContainsFunc(p.Services, func(s plan.Service) bool {
+			old, known := pb.base.Service(s.ID)
+			return known && queue.PlannedSpan(p, s, pb.today()) != queue.PlannedSpan(&pb.base, old, pb.today())
+		}) {
+			pb.Note(page.Warning, phrase.T("dates.today_by_hand")).ID = "today"
+		}
+		return
+	}
+	next := p.Hours
 	before, after := pb.base.Hours.Hours(pb.today()), next.Hours(pb.today())
 	now, hours := pb.now.Time(), calendartext.Hours(after.Hours)
 	switch {
@@ -147,7 +157,7 @@ func (pb *pageBuilder) undoPage(isSimulated bool) {
 
 // effectNotes says what a plan does to today's hours, to the services of absent desks, to stored names and to waiting times.
 func (pb *pageBuilder) effectNotes(next *plan.Plan, isSimulated bool) {
-	pb.todayNote(next.Hours)
+	pb.todayNote(next)
 	pb.newAbsenceNotes(next)
 	pb.retirementNotes(next)
 	pb.newDifferenceNotes(next)

@@ -15,3 +15,17 @@ func TestTheReviewSaysWhatNewHoursDoToday(t *testing.T) {
 		}
 	}
 }
+
+func TestTheReviewSaysThatHoursSetByHandStay(t *testing.T) {
+	for weekday, want := range map[string]bool{"mon": true, "tue": false} {
+		w := sit(t, town())
+		w.office.Queue.Day.Date, w.office.Queue.Day.Open, w.office.Queue.Day.ByPlan = w.m.today().String(), true, false
+		w.hear()
+		w.open("week")
+		w.write("office.hours."+weekday, "5-6")
+		w.press(changesID)
+		if got := w.hasBlock("today") && w.block("today").Text.Key == "dates.today_by_hand"; got != want {
+			t.Errorf("new hours on %s: got a warning to be %t, want %t", weekday, got, want)
+		}
+	}
+}
