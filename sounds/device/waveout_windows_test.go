@@ -36,3 +36,22 @@ func TestWindowsPlaysAfterTheLibraryHasGivenUp(t *testing.T) {
 		t.Errorf("got %v after %s, want a chime of %s", err, time.Since(began), chime.Duration())
 	}
 }
+
+func TestWindowsPlaysEachSignalOfADesk(t *testing.T) {
+	suite.System(t, "a sound output")
+	if err := findLoudspeaker(); err != nil {
+		t.Skipf("nothing can be played: %v", err)
+	}
+	isFed := &directOutput.(*waveOutput).isFed
+	isFed.Store(false)
+	out, signal := Transient(), sounds.Signal()
+	for range 2 {
+		began := time.Now()
+		if err := out.Play(t.Context(), signal); err != nil || time.Since(began) < signal.Duration() {
+			t.Errorf("got %v after %s, want a signal of %s", err, time.Since(began), signal.Duration())
+		}
+	}
+	if state := out.State(); !state.On || isFed.Load() {
+		t.Errorf("got %+v, and an open stream is %t; want sound without one", state, isFed.Load())
+	}
+}

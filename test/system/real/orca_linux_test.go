@@ -43,6 +43,7 @@ func TestOrcaLeadsThroughADaysWork(t *testing.T) {
 	z.untilCanCheckPINs(z.manager)
 	z.signsIn(label.Of("frame.now"))
 	z.changesTheHours()
+	z.closesAWeek()
 	z.publishesANotice()
 	z.readsYesterdaysWaits()
 }
@@ -113,6 +114,23 @@ func (z *blindEmployee) changesTheHours() {
 	z.press("Left", "5")
 	z.seek("Tab", label.Of("setup.do_changes"))
 	z.press("space", label.Of("setup.page.review"), day, "8:00–15:00")
+	z.seek("Tab", label.Of("setup.do_apply"))
+	z.press("space", label.Of("setup.line_applied"))
+}
+
+// closesAWeek picks a range, so that it has a working day whatever today is.
+func (z *blindEmployee) closesAWeek() {
+	z.press("ctrl+k", label.Of("frame.search"))
+	z.write(label.Of("setup.part.calendar"), label.Of("setup.part.calendar"))
+	z.press("Return", label.Of("setup.part.calendar"))
+	z.seek("Tab", label.Of("dates.keys"))
+	z.seek("Down", "")
+	z.seek("Right", "8")
+	z.seek("shift+Down", "")
+	z.press("Return", label.Of("dates.what"))
+	z.press("space", label.Of("dates.kind.closed"))
+	z.seek("Tab", label.Of("setup.do_changes"))
+	z.press("space", label.Of("setup.page.review"))
 	z.seek("Tab", label.Of("setup.do_apply"))
 	z.press("space", label.Of("setup.line_applied"))
 }
