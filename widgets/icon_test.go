@@ -5,8 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	. "okienko/widgets"
 
+	"okienko/internal/brand/pictogram"
 	"okienko/test/kit/golden"
 )
 
@@ -42,6 +45,16 @@ func TestIconPictures(t *testing.T) {
 		spots = append(spots, spot{NewIconImage(icon, Action), float32(20 + i%26*26), float32(562 + i/26*32), 24, 24})
 	}
 	golden.Picture(t, "icons-day", picture(t, "day", 710, 664, spots...))
+}
+
+func TestPictogramPictures(t *testing.T) {
+	var spots []spot
+	for i, name := range pictogram.Names() {
+		x, y := float32(i%9*120), float32(16+i/9*112)
+		label := NewParagraph(name, TextStyle{Size: 14, Colour: Ink, Align: fyne.TextAlignCenter})
+		spots = append(spots, spot{NewIconImage(Icon(pictogram.Glyph(name)), Ink), x + 28, y, 64, 64}, spot{label, x, y + 68, 120, 24})
+	}
+	golden.Picture(t, "pictograms-day", picture(t, "day", 1080, 570, spots...))
 }
 
 func TestAnIconImageChangesItsColourWithTheValue(t *testing.T) {

@@ -107,6 +107,7 @@ services:
   file-letter:
     department: front-office
     name: {pl: Złożyć pismo, en: Hand in a letter, uk: Подати лист або заяву}
+    pictogram: hand-in
     series: A
     minutes: 5
     keywords:
@@ -119,6 +120,7 @@ services:
   collect-letter:
     department: front-office
     name: {pl: Odebrać pismo, en: Collect a letter, uk: Отримати лист}
+    pictogram: letter
     series: A
     minutes: 5
     keywords:
@@ -130,6 +132,7 @@ services:
   ask:
     department: front-office
     name: {pl: Zapytać o sprawę, en: Ask about a matter, uk: Запитати про справу}
+    pictogram: question
     series: A
     minutes: 5
     keywords:
@@ -139,6 +142,7 @@ services:
   trusted-profile:
     department: front-office
     name: {pl: Profil zaufany, en: Trusted profile for e-services, uk: Довірений профіль}
+    pictogram: online
     series: A
     minutes: 10
     keywords:
@@ -154,6 +158,7 @@ services:
   identity-card:
     department: citizens
     name: {pl: Dowód osobisty, en: Identity card, uk: Посвідчення особи}
+    pictogram: identity-card
     series: B
     minutes: 12
     keywords:
@@ -169,6 +174,7 @@ services:
   collect-identity-card:
     department: citizens
     name: {pl: Odebrać dowód osobisty, en: Collect an identity card, uk: Отримати посвідчення особи}
+    pictogram: collect
     series: B
     minutes: 6
     bring:
@@ -176,6 +182,7 @@ services:
   residence:
     department: citizens
     name: {pl: Meldunek, en: Register your address, uk: Реєстрація місця проживання}
+    pictogram: residence
     series: C
     minutes: 15
     keywords:
@@ -190,6 +197,7 @@ services:
   pesel:
     department: citizens
     name: {pl: Numer PESEL, en: PESEL number, uk: Номер PESEL}
+    pictogram: personal-number
     series: C
     minutes: 15
     keywords:
@@ -206,6 +214,7 @@ services:
       pl: Akt urodzenia, małżeństwa, zgonu
       en: Birth, marriage or death certificate
       uk: Свідоцтво про народження, шлюб, смерть
+    pictogram: certificate
     series: D
     minutes: 12
     keywords:
@@ -218,6 +227,7 @@ services:
   birth:
     department: registry
     name: {pl: Zgłosić urodzenie dziecka, en: Register a birth, uk: Зареєструвати народження дитини}
+    pictogram: birth
     series: D
     minutes: 20
     keywords:
@@ -229,6 +239,7 @@ services:
   death:
     department: registry
     name: {pl: Zgłosić zgon, en: Register a death, uk: Зареєструвати смерть}
+    pictogram: death
     series: D
     minutes: 25
     keywords:
@@ -241,6 +252,7 @@ services:
   marriage:
     department: registry
     name: {pl: Zawrzeć małżeństwo, en: Get married, uk: Укласти шлюб}
+    pictogram: marriage
     series: D
     minutes: 30
     keywords:
@@ -255,6 +267,7 @@ services:
   property-tax:
     department: taxes
     name: {pl: Podatek od nieruchomości, en: Property tax, uk: Податок на нерухомість}
+    pictogram: property-tax
     series: E
     minutes: 12
     keywords:
@@ -267,6 +280,7 @@ services:
   waste-fee:
     department: taxes
     name: {pl: Opłata za śmieci, en: Waste collection fee, uk: Плата за вивезення сміття}
+    pictogram: waste
     series: E
     minutes: 10
     keywords:
@@ -278,6 +292,7 @@ services:
   no-arrears:
     department: taxes
     name: {pl: Zaświadczenie o braku zaległości, en: Certificate of no tax arrears, uk: Довідка про відсутність заборгованості}
+    pictogram: tax
     series: E
     minutes: 10
     keywords:
@@ -292,6 +307,7 @@ services:
   dividing-land:
     department: land
     name: {pl: Podział działki, en: Divide a plot of land, uk: Поділ земельної ділянки}
+    pictogram: land
     series: F
     minutes: 20
     keywords:
@@ -304,6 +320,7 @@ services:
   house-number:
     department: land
     name: {pl: Numer domu, en: House number, uk: Номер будинку}
+    pictogram: house-number
     series: F
     minutes: 10
     keywords:
@@ -317,6 +334,7 @@ services:
   trees:
     department: environment
     name: {pl: Wycinka drzew, en: Fell a tree, uk: Вирубка дерев}
+    pictogram: tree
     series: G
     minutes: 12
     keywords:
@@ -329,6 +347,7 @@ services:
   heating-grant:
     department: environment
     name: {pl: Dotacja na wymianę pieca, en: Grant to replace a boiler, uk: Дотація на заміну котла}
+    pictogram: heating
     series: G
     minutes: 20
     keywords:
@@ -340,6 +359,7 @@ services:
   farming:
     department: environment
     name: {pl: Rolnictwo i zwierzęta, en: Farming and animals, uk: Сільське господарство і тварини}
+    pictogram: farming
     series: G
     minutes: 12
     keywords:
@@ -351,6 +371,7 @@ services:
   local-plan:
     department: planning
     name: {pl: Co wolno zbudować na działce, en: What may be built on a plot, uk: Що можна будувати на ділянці}
+    pictogram: map
     series: H
     minutes: 15
     keywords:
@@ -362,6 +383,7 @@ services:
   building-conditions:
     department: planning
     name: {pl: Warunki zabudowy, en: Decision on building conditions, uk: Умови забудови}
+    pictogram: construction
     series: H
     minutes: 20
     keywords:
@@ -375,6 +397,7 @@ services:
   driveway:
     department: roads
     name: {pl: Zjazd z drogi na działkę, en: Driveway from the road, uk: Заїзд із дороги на ділянку}
+    pictogram: road
     series: J
     minutes: 15
     keywords:
@@ -386,6 +409,7 @@ services:
   road-damage:
     department: roads
     name: {pl: Zgłosić uszkodzoną drogę, en: Report a damaged road, uk: Повідомити про пошкоджену дорогу}
+    pictogram: road
     series: J
     minutes: 8
     keywords:
@@ -397,6 +421,7 @@ services:
   eu-funds:
     department: development
     name: {pl: Pieniądze z funduszy, en: Money from external funds, uk: Кошти із зовнішніх фондів}
+    pictogram: grant
     series: K
     minutes: 20
     keywords:
@@ -408,6 +433,7 @@ services:
   residents-ideas:
     department: development
     name: {pl: Zgłosić pomysł dla gminy, en: Suggest an idea for the commune, uk: Запропонувати ідею для гміни}
+    pictogram: idea
     series: K
     minutes: 15
     quota: 12
@@ -455,19 +481,26 @@ menu:
   - waste-fee
   - file-letter
   - name: {pl: Inne sprawy, en: Other matters, uk: Інші справи}
+    pictogram: other
     entries:
       - name: {pl: Dokumenty i numery, en: Documents and numbers, uk: Документи і номери}
+        pictogram: identity-card
         entries: [collect-identity-card, pesel, trusted-profile]
       - name: {pl: Rodzina, en: Family, uk: Сім’я}
+        pictogram: family
         entries: [birth, marriage, death]
       - name: {pl: Podatki i pieniądze, en: Taxes and money, uk: Податки і гроші}
+        pictogram: payment
         entries: [no-arrears, heating-grant, eu-funds]
       - name: {pl: Działka i dom, en: Land and house, uk: Ділянка і будинок}
+        pictogram: land
         entries: [dividing-land, house-number, local-plan, building-conditions, driveway]
       - name: {pl: "Drogi, drzewa, zwierzęta", en: "Roads, trees, animals", uk: "Дороги, дерева, тварини"}
+        pictogram: tree
         entries: [road-damage, trees, farming]
       - residents-ideas
       - name: {pl: Pismo albo pytanie, en: Letter or question, uk: Лист або запитання}
+        pictogram: letter
         entries: [collect-letter, ask]
 
 # What can be booked. Half of the desks' time in each hour stays for people who

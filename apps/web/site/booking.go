@@ -126,9 +126,10 @@ func (v *bookingVisit) field(name string) string { return v.r.PostForm.Get(name)
 
 // bookingHead is the top of a page.
 type bookingHead struct {
-	Caption string
-	Heading string
-	Notice  string
+	Caption   string
+	Pictogram string // of the service that Caption names
+	Heading   string
+	Notice    string
 }
 
 // head returns the top of a page and the title of its window. The heading is a key.

@@ -161,6 +161,7 @@ func (v *bookingVisit) askToMove(c chooser, days []booking.Day) {
 	data := movePage{Action: v.link(c.path), Current: v.formatMoment(c.own.At), Chosen: v.formatMoment(at), At: at}
 	p := page{Back: data.Action}
 	data.bookingHead, p.Title = v.head("book.move_question", c.service.Name.In(v.lang))
+	data.Pictogram = c.service.Pictogram
 	p.Data = data
 	v.render(http.StatusOK, "booking_move", p)
 }

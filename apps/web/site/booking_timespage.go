@@ -75,6 +75,7 @@ func (v *bookingVisit) showTimes(status int, c chooser, days []booking.Day, focu
 	}
 	v.listDays(&data, c, days, focus)
 	data.bookingHead, p.Title = v.head(data.heading(focus), c.service.Name.In(v.lang))
+	data.Pictogram = c.service.Pictogram
 	if c.lapsedHold != 0 && focus.refusal == "" {
 		data.Notice = v.t("book.lapsed")
 	}

@@ -12,6 +12,7 @@ import (
 	"path"
 	"strings"
 
+	"okienko/internal/brand/pictogram"
 	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -80,7 +81,7 @@ func (s *Site) parseTemplates() templates {
 //
 //	{{t "site.as_of" "Time" .Time}}   {{n "common.people" 5}}   {{say .Phrase}}   {{name .Service.Name}}
 //	{{link "b/TOKEN" "day" .Day}}     {{asset "live.js"}}       {{place .Room .Floor}}   {{typeset .Text}}
-//	{{with own "crest.png"}}          {{dial .Phone}}           {{unbroken .Phone}}
+//	{{with own "crest.png"}}          {{dial .Phone}}           {{unbroken .Phone}}      {{strokes .Pictogram}}
 func (s *Site) functions(lang string) template.FuncMap {
 	return template.FuncMap{
 		"t": func(key string, pairs ...string) string { return i18n.Say(lang, phrase.T(key, pairs...)) },
@@ -93,6 +94,7 @@ func (s *Site) functions(lang string) template.FuncMap {
 		"place":    func(room string, floor plan.Names) string { return place(lang, room, floor) },
 		"link":     func(path string, query ...string) string { return s.link(lang, path, query...) },
 		"dial":     plan.Dialled,
+		"strokes":  pictogram.Path,
 		"unbroken": unbroken,
 		"own":      s.brandAsset,
 		"asset":    func(name string) string { return s.root() + "assets/" + s.assets.version + "/" + name },

@@ -26,6 +26,7 @@ func serviceKeys(s *plan.Service) []field {
 	return []field{
 		readWrite("department", &s.Department, parseRef[plan.DepartmentID], idNode),
 		readWrite("name", &s.Name, value.names, namesNode),
+		readWrite("pictogram", &s.Pictogram, parsePictogram, textNode),
 		readWrite("series", &s.Series, parseRef[string], textNode),
 		readWrite("minutes", &s.Minutes, value.number, numberNode),
 		readWrite("bring", &s.Bring, parseBring, listOf(namesNode)),

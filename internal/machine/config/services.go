@@ -6,6 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"okienko/internal/brand/pictogram"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 )
@@ -76,7 +77,7 @@ func parseMenu(v value) []plan.Entry {
 	for _, item := range v.items() {
 		var e plan.Entry
 		if item.node.Kind == yaml.MappingNode {
-			item.fields(readInto("name", &e.Name, value.names), readInto("entries", &e.Entries, parseMenu))
+			item.fields(readInto("name", &e.Name, value.names), readInto("pictogram", &e.Pictogram, parsePictogram), readInto("entries", &e.Entries, parseMenu))
 		} else {
 			item.key("service", item.node) // the path that plan.Check uses
 			e.Service = plan.ServiceID(item.tile())
@@ -93,6 +94,8 @@ func (v value) tile() string {
 	}
 	return v.text()
 }
+
+func parsePictogram(v value) string { return v.oneOf(pictogram.Names()...) }
 
 // parseKeywords parses words for the search. Unlike a name, they need not be given in the office's language.
 func parseKeywords(v value) (n plan.Names) {

@@ -98,6 +98,7 @@ func menuNode(entries []plan.Entry) *yaml.Node {
 		}
 		b := newMapping()
 		b.put("name", namesNode(e.Name))
+		b.put("pictogram", textNode(e.Pictogram))
 		b.put("entries", menuNode(e.Entries))
 		return b.node
 	})

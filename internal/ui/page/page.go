@@ -107,6 +107,7 @@ type Block struct {
 	Rows     []Row
 	Whole    bool          // a list tall enough for all its rows; a photo only as tall as its width requires
 	Ticks    bool          // a multi-select list: Space toggles, Enter continues
+	Grid     bool          // a Select that opens as a grid of its rows' glyphs
 	Options  []phrase.Text // of a Choice; on a Field, tabs beside its label, such as languages; both send Chose
 	Chosen   int           // -1 is none
 	Items    []screen.Item // buttons, also inside a Note; of a Table, the selected row's context menu

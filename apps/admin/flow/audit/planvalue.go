@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/internal/brand/pictogram"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -129,6 +130,8 @@ func (m Model) formatScalar(field, v string) string {
 		if slices.Contains(plan.Colours(), plan.Colour(v)) {
 			return m.say(phrase.T("setup.colour." + v))
 		}
+	case "pictogram":
+		return m.say(pictogram.Label(v))
 	case "language":
 		if slices.Contains(plan.Languages(""), v) {
 			return m.say(phrase.T("setup.language." + v))

@@ -28,6 +28,7 @@ func TestValuesOfThePlanAreToldInWords(t *testing.T) {
 		{"plan/people/anna/grants", `[{"departments":["tax"],"role":"clerk"}]`, "Anna, Roles", "Departments: Podatki; Clerk"},
 		{"plan/rules/undo_seconds", "-1", "Queue rules, Seconds to undo an action", "0"},
 		{"plan/absences", `[{"desk":"d1","from":"2026-12-28","to":"2026-12-30"}]`, "Absences of desks", "Desk: Desk 1; from: 28.12.2026; to: 30.12.2026"},
+		{"plan/services/tax/pictogram", "property-tax", "Service: Podatek, Pictogram", "Property tax"},
 		{"plan/rules/order", "strict", "Queue rules, Calling order", "Priority first"},
 		{"plan/services", "tax, gone", "Services", "Podatek, “gone” (no longer exists)"},
 		{"plan/departments/tax/room", "012", "Department: Podatki, Room", "012"},

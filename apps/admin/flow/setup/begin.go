@@ -58,6 +58,12 @@ func (m Model) readyNotice(p plan.Plan) phrase.Text {
 
 // limitToLevel drops from a first plan what an older program in the office would not understand.
 func (m Model) limitToLevel(p plan.Plan) plan.Plan {
+	if m.level < plan.PictogramLevel {
+		clearGroupPictograms(p.Menu)
+		for i := range p.Services {
+			p.Services[i].Pictogram = ""
+		}
+	}
 	if m.level < queue.FamilyLevel {
 		for i := range p.Appointments {
 			p.Appointments[i].People = 0

@@ -30,6 +30,7 @@ func Changes(old, new *plan.Plan, live Live, lang string) []Change {
 	}
 	c.compareExceptions()
 	c.compareResting()
+	c.compareGroupPictograms("menu", old.Menu, new.Menu)
 	if old.StatusAddress != new.StatusAddress { // by a file or an undo
 		c.add(Change{What: phrase.T("frame.online"), Detail: phrase.T("setup.field.status_address"), Before: old.StatusPage(), After: new.StatusPage()})
 	}
@@ -94,7 +95,8 @@ func (c *comparison) compareList(part string, l list) {
 func (c *comparison) mainFields(l list, j int) (all []Change) {
 	what, name := l.fullName(c.new, j, c.lang), say(c.lang, l.row(c.new, j, c.lang).Text)
 	for k, f := range l.form(c.new, j) {
-		if f.rare || f.label == offeredField || f.lang != "" && f.lang != c.new.Lang() || f.kind == checkField && f.chosen(c.new)[0] == yesID(false) {
+		isUnset := f.kind == checkField && f.chosen(c.new)[0] == yesID(false) || f.isGrid && f.chosen(c.new)[0] == ""
+		if f.rare || f.label == offeredField || f.lang != "" && f.lang != c.new.Lang() || isUnset {
 			continue
 		}
 		text := f.displayText(c.new, c.lang)

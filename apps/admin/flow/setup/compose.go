@@ -50,7 +50,7 @@ func (g Guide) addPreset(p *plan.Plan, s presetDepartment) {
 		all = append(all, plan.ServiceID(m.id))
 		p.Services = append(p.Services, plan.Service{
 			ID: plan.ServiceID(m.id), Department: d.ID, Name: m.name, Series: s.letter, Minutes: m.minutes,
-			Keywords: presetKeywords[m.id],
+			Keywords: presetKeywords[m.id], Pictogram: m.pictogram,
 		})
 	}
 	for range g.desksOf(s.id, 1) {
@@ -79,7 +79,7 @@ func (g Guide) menu() (menu []plan.Entry) {
 	case len(menu)+len(rest) <= plan.MaxTiles:
 		menu = append(menu, rest...)
 	default:
-		menu = append(menu, plan.Entry{Name: edit.Others, Entries: paginate(rest)})
+		menu = append(menu, plan.Entry{Name: edit.Others, Pictogram: "other", Entries: paginate(rest)})
 	}
 	return menu
 }
@@ -89,6 +89,6 @@ func paginate(entries []plan.Entry) []plan.Entry {
 	if len(entries) <= plan.MaxTiles {
 		return entries
 	}
-	rest := plan.Entry{Name: edit.More, Entries: paginate(entries[plan.MaxTiles-1:])}
+	rest := plan.Entry{Name: edit.More, Pictogram: "other", Entries: paginate(entries[plan.MaxTiles-1:])}
 	return append(slices.Clone(entries[:plan.MaxTiles-1]), rest)
 }

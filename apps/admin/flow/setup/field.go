@@ -31,6 +31,7 @@ type field struct {
 	rare        bool   // folded away at first
 	long        bool   // has several lines
 	hasCalendar bool   // has a calendar
+	isGrid      bool   // its options are pictures
 	lang        string // of a name; its fields follow each other in the order of languages
 	hintKey     string // catalogue key of the small print
 	minLevel    int    // the feature level from which it is shown
@@ -71,6 +72,7 @@ type setter func(p *plan.Plan, text string, today calendar.Date) bool
 type option struct {
 	id          string
 	letter      string
+	glyph       string
 	name        plan.Names
 	text        phrase.Text // in place of the name
 	detail      plan.Names

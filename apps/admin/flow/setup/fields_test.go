@@ -35,7 +35,7 @@ func TestEachFieldOfAPlanIsOnAForm(t *testing.T) {
 }
 
 // eachField calls f for every text, number and switch of a plan that can differ between
-// two valid ones: each plan has a revision of its own, and a tile has the name of its service.
+// two valid ones: each plan has a revision of its own, and a tile has the name and pictogram of its service.
 func eachField(name string, v reflect.Value, f func(string, reflect.Value)) {
 	switch v.Kind() {
 	case reflect.Struct:
@@ -51,7 +51,7 @@ func eachField(name string, v reflect.Value, f func(string, reflect.Value)) {
 			if field == "MainLang" || field == "Holidays" && name != ".Hours." {
 				continue // they follow from the office's
 			}
-			if field != "Revision" && !(isTile && tile.Service != "" && field == "Name") {
+			if field != "Revision" && !(isTile && tile.Service != "" && (field == "Name" || field == "Pictogram")) {
 				eachField(name+field+".", v.Field(i), f)
 			}
 		}

@@ -92,6 +92,7 @@ func (pb *pageBuilder) control(f field) (b *page.Block) {
 		options := slices.DeleteFunc(slices.Clone(f.options(&pb.draft)), func(o option) bool { return pb.level < o.minLevel })
 		b = pb.dropDown(f.id, f.title(), options, f.chosen(&pb.draft), func(id string) { pb.choose(f, id) })
 		b.Ticks, b.Empty = f.kind == multiSelectField, phrase.T(cmp.Or(f.emptyKey, "setup.none_chosen"))
+		b.Grid = f.isGrid
 	}
 	b.Half, b.Hint = f.half, phrase.T(f.hintKey)
 	b.Form = true
@@ -110,7 +111,7 @@ func (m *Model) textOf(f field) string {
 func (pb *pageBuilder) dropDown(id string, label phrase.Text, options []option, chosen []string, choose func(id string)) *page.Block {
 	rows := make([]page.Row, len(options))
 	for i, o := range options {
-		rows[i] = page.Row{ID: o.id, Letter: o.letter, Text: o.label(pb.lang), Detail: o.description, On: slices.Contains(chosen, o.id)}
+		rows[i] = page.Row{ID: o.id, Letter: o.letter, Glyph: o.glyph, Text: o.label(pb.lang), Detail: o.description, On: slices.Contains(chosen, o.id)}
 		if o.description.Empty() {
 			rows[i].Detail = phrase.Words(o.detail.In(pb.lang))
 		}

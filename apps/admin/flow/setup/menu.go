@@ -42,6 +42,7 @@ func menuList(path string, at tilesAt) list {
 				return f.fields
 			}
 			f.names("name", func(p *plan.Plan) *plan.Names { return &entry(p, i).Name })
+			f.pictogram(func(p *plan.Plan) *string { return &entry(p, i).Pictogram }).isMirror = true // see compareGroupPictograms
 			f.nestedList("entries", func(p *plan.Plan, lang string) phrase.Text {
 				return phrase.Words(itoa(len(entry(p, i).Entries)))
 			})

@@ -18,10 +18,11 @@ type presetDepartment struct {
 
 // presetService is a service in a preset. The common ones go on the kiosk's first page.
 type presetService struct {
-	id       string
-	name     plan.Names
-	minutes  int
-	isCommon bool
+	id        string
+	pictogram string
+	name      plan.Names
+	minutes   int
+	isCommon  bool
 }
 
 func translated(pl, en, uk string) plan.Names { return plan.Names{PL: pl, EN: en, UK: uk} }
@@ -29,8 +30,8 @@ func translated(pl, en, uk string) plan.Names { return plan.Names{PL: pl, EN: en
 var frontOffice = presetDepartment{
 	id: "front-office", letter: "A", name: translated("Kancelaria", "Front office", "Канцелярія"),
 	services: []presetService{
-		{"file-letter", translated("Złożyć pismo", "Hand in a letter", "Подати лист або заяву"), 5, true},
-		{"ask", translated("Zapytać o sprawę", "Ask about a matter", "Запитати про справу"), 5, false},
+		{"file-letter", "hand-in", translated("Złożyć pismo", "Hand in a letter", "Подати лист або заяву"), 5, true},
+		{"ask", "question", translated("Zapytać o sprawę", "Ask about a matter", "Запитати про справу"), 5, false},
 	},
 }
 
@@ -40,61 +41,61 @@ var presets = []preset{
 		{
 			id: "citizens", letter: "B", name: translated("Sprawy obywatelskie", "Citizens’ affairs", "Справи громадян"),
 			services: []presetService{
-				{"identity-card", translated("Dowód osobisty", "Identity card", "Посвідчення особи"), 12, true},
-				{"residence", translated("Meldunek", "Register your address", "Реєстрація місця проживання"), 15, true},
-				{"pesel", translated("Numer PESEL", "PESEL number", "Номер PESEL"), 15, false},
+				{"identity-card", "identity-card", translated("Dowód osobisty", "Identity card", "Посвідчення особи"), 12, true},
+				{"residence", "residence", translated("Meldunek", "Register your address", "Реєстрація місця проживання"), 15, true},
+				{"pesel", "personal-number", translated("Numer PESEL", "PESEL number", "Номер PESEL"), 15, false},
 			},
 		},
 		{
 			id: "registry", letter: "C", name: translated("Urząd Stanu Cywilnego", "Civil Registry Office", "Відділ реєстрації актів цивільного стану"),
 			short: translated("Stan cywilny", "Civil registry", "Цивільний стан"),
 			services: []presetService{
-				{"certificates", translated("Akt urodzenia, małżeństwa, zgonu", "Birth, marriage or death certificate",
+				{"certificates", "certificate", translated("Akt urodzenia, małżeństwa, zgonu", "Birth, marriage or death certificate",
 					"Свідоцтво про народження, шлюб, смерть"), 12, true},
-				{"birth", translated("Zgłosić urodzenie dziecka", "Register a birth", "Зареєструвати народження дитини"), 20, false},
-				{"death", translated("Zgłosić zgon", "Register a death", "Зареєструвати смерть"), 25, false},
+				{"birth", "birth", translated("Zgłosić urodzenie dziecka", "Register a birth", "Зареєструвати народження дитини"), 20, false},
+				{"death", "death", translated("Zgłosić zgon", "Register a death", "Зареєструвати смерть"), 25, false},
 			},
 		},
 		{
 			id: "taxes", letter: "D", name: translated("Podatki i opłaty", "Taxes and fees", "Податки і збори"),
 			services: []presetService{
-				{"property-tax", translated("Podatek od nieruchomości", "Property tax", "Податок на нерухомість"), 12, true},
-				{"waste-fee", translated("Opłata za śmieci", "Waste collection fee", "Плата за вивезення сміття"), 10, true},
+				{"property-tax", "property-tax", translated("Podatek od nieruchomości", "Property tax", "Податок на нерухомість"), 12, true},
+				{"waste-fee", "waste", translated("Opłata za śmieci", "Waste collection fee", "Плата за вивезення сміття"), 10, true},
 			},
 		},
 		{
 			id: "land", letter: "E", name: translated("Geodezja i nieruchomości", "Land survey and real estate", "Геодезія та нерухомість"),
 			short: translated("Geodezja", "Land survey", "Геодезія"),
 			services: []presetService{
-				{"dividing-land", translated("Podział działki", "Divide a plot of land", "Поділ земельної ділянки"), 20, false},
-				{"house-number", translated("Numer domu", "House number", "Номер будинку"), 10, false},
+				{"dividing-land", "land", translated("Podział działki", "Divide a plot of land", "Поділ земельної ділянки"), 20, false},
+				{"house-number", "house-number", translated("Numer domu", "House number", "Номер будинку"), 10, false},
 			},
 		},
 		{
 			id: "planning", letter: "F", name: translated("Budowa i planowanie", "Building and planning", "Будівництво та планування"),
 			short: translated("Budowa", "Building", "Будівництво"),
 			services: []presetService{
-				{"building-conditions", translated("Warunki zabudowy", "Decision on building conditions", "Умови забудови"), 20, false},
+				{"building-conditions", "construction", translated("Warunki zabudowy", "Decision on building conditions", "Умови забудови"), 20, false},
 			},
 		},
 		{
 			id: "environment", letter: "G", name: translated("Ochrona środowiska", "Environment", "Охорона довкілля"),
 			short: translated("Środowisko", "Environment", "Довкілля"),
 			services: []presetService{
-				{"trees", translated("Wycinka drzew", "Fell a tree", "Вирубка дерев"), 12, false},
+				{"trees", "tree", translated("Wycinka drzew", "Fell a tree", "Вирубка дерев"), 12, false},
 			},
 		},
 		{
 			id: "roads", letter: "H", name: translated("Drogi i inwestycje", "Roads and public works", "Дороги та інвестиції"),
 			short: translated("Drogi", "Roads", "Дороги"),
 			services: []presetService{
-				{"driveway", translated("Zjazd z drogi gminnej", "Driveway permit", "Дозвіл на з’їзд із дороги"), 15, false},
+				{"driveway", "road", translated("Zjazd z drogi gminnej", "Driveway permit", "Дозвіл на з’їзд із дороги"), 15, false},
 			},
 		},
 		{
 			id: "business", letter: "J", name: translated("Działalność gospodarcza", "Business", "Підприємництво"),
 			services: []presetService{
-				{"register-business", translated("Założyć lub zmienić firmę", "Register or change a business", "Відкрити або змінити фірму"), 20, false},
+				{"register-business", "business", translated("Założyć lub zmienić firmę", "Register or change a business", "Відкрити або змінити фірму"), 20, false},
 			},
 		},
 	}},
@@ -104,27 +105,27 @@ var presets = []preset{
 			id: "vehicles", letter: "B", name: translated("Rejestracja pojazdów", "Vehicle registration", "Реєстрація транспорту"),
 			short: translated("Pojazdy", "Vehicles", "Транспорт"),
 			services: []presetService{
-				{"register-vehicle", translated("Zarejestrować pojazd", "Register a vehicle", "Зареєструвати транспорт"), 20, true},
-				{"sold-vehicle", translated("Zgłosić sprzedaż pojazdu", "Report the sale of a vehicle", "Повідомити про продаж транспорту"), 8, true},
+				{"register-vehicle", "car", translated("Zarejestrować pojazd", "Register a vehicle", "Зареєструвати транспорт"), 20, true},
+				{"sold-vehicle", "car-sale", translated("Zgłosić sprzedaż pojazdu", "Report the sale of a vehicle", "Повідомити про продаж транспорту"), 8, true},
 			},
 		},
 		{
 			id: "licences", letter: "C", name: translated("Prawa jazdy", "Driving licences", "Посвідчення водія"),
 			services: []presetService{
-				{"new-licence", translated("Złożyć wniosek o prawo jazdy", "Apply for a driving licence", "Подати заяву на посвідчення водія"), 12, true},
-				{"collect-licence", translated("Odebrać prawo jazdy", "Collect a driving licence", "Отримати посвідчення водія"), 5, true},
+				{"new-licence", "driving-licence", translated("Złożyć wniosek o prawo jazdy", "Apply for a driving licence", "Подати заяву на посвідчення водія"), 12, true},
+				{"collect-licence", "collect", translated("Odebrać prawo jazdy", "Collect a driving licence", "Отримати посвідчення водія"), 5, true},
 			},
 		},
 		{
 			id: "building", letter: "D", name: translated("Budownictwo", "Building", "Будівництво"),
 			services: []presetService{
-				{"building-permit", translated("Pozwolenie na budowę", "Building permit", "Дозвіл на будівництво"), 20, true},
+				{"building-permit", "construction", translated("Pozwolenie na budowę", "Building permit", "Дозвіл на будівництво"), 20, true},
 			},
 		},
 		{
 			id: "land", letter: "E", name: translated("Geodezja", "Land survey", "Геодезія"),
 			services: []presetService{
-				{"land-register", translated("Wypis z rejestru gruntów", "Extract from the land register", "Витяг із земельного реєстру"), 12, true},
+				{"land-register", "land", translated("Wypis z rejestru gruntów", "Extract from the land register", "Витяг із земельного реєстру"), 12, true},
 			},
 		},
 	}},

@@ -1,9 +1,11 @@
 package setup
 
 import (
+	"cmp"
 	"strconv"
 
 	kiosk "okienko/apps/kiosk/flow"
+	"okienko/internal/brand/pictogram"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -32,6 +34,7 @@ func (v view) tiles(entries []plan.Entry) page.Block {
 		if s, ok := v.plan.Service(e.Service); ok {
 			it.Glyph, it.Label = s.Series, nameOrPlaceholder("service", s.Name.In(v.lang))
 		}
+		it.Glyph = cmp.Or(pictogram.Glyph(v.plan.PictogramOf(e)), it.Glyph)
 		b.Items = append(b.Items, it)
 	}
 	return b

@@ -42,7 +42,8 @@ func servicesList() list {
 					d := &p.Desks[desk]
 					d.Services = slices.DeleteFunc(d.Services, func(s plan.ServiceID) bool { return s == id })
 				}
-			})
+			}).half = true
+			f.pictogram(func(p *plan.Plan) *string { return &at(p, i).Pictogram }).half = true
 			f.bring(func(p *plan.Plan) *[]plan.Names { return &at(p, i).Bring })
 			f.rare = true
 			f.selectOne("series", seriesOptions, func(p *plan.Plan) *string { return &at(p, i).Series }).half = true

@@ -56,6 +56,7 @@ services:
   ask:
     department: help
     name: {pl: Zapytać, en: Zapytać en, uk: Zapytać uk}
+    pictogram: question
     series: ZZ
     minutes: 5
     bring:
@@ -115,6 +116,7 @@ pronunciations:
 # The tiles of the kiosk: at most seven on a page.
 menu:
   - name: {pl: Inne, en: Inne en, uk: Inne uk}
+    pictogram: other
     entries: [ask]
   - ask
 

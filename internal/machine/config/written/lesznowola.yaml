@@ -88,6 +88,7 @@ services:
   file-letter:
     department: front-office
     name: {pl: Złożyć pismo, en: Hand in a letter, uk: Подати лист або заяву}
+    pictogram: hand-in
     series: A
     minutes: 5
     bring:
@@ -100,6 +101,7 @@ services:
   collect-letter:
     department: front-office
     name: {pl: Odebrać pismo, en: Collect a letter, uk: Отримати лист}
+    pictogram: letter
     series: A
     minutes: 5
     bring:
@@ -108,12 +110,14 @@ services:
   ask:
     department: front-office
     name: {pl: Zapytać o sprawę, en: Ask about a matter, uk: Запитати про справу}
+    pictogram: question
     series: A
     minutes: 5
     keywords: {pl: 'informacja, pytanie, pomoc', en: 'information, question, help', uk: 'інформація, питання, допомога'}
   trusted-profile:
     department: front-office
     name: {pl: Profil zaufany, en: Trusted profile for e-services, uk: Довірений профіль}
+    pictogram: online
     series: A
     minutes: 10
     bring:
@@ -129,6 +133,7 @@ services:
   identity-card:
     department: citizens
     name: {pl: Dowód osobisty, en: Identity card, uk: Посвідчення особи}
+    pictogram: identity-card
     series: B
     minutes: 12
     bring:
@@ -143,6 +148,7 @@ services:
   collect-identity-card:
     department: citizens
     name: {pl: Odebrać dowód osobisty, en: Collect an identity card, uk: Отримати посвідчення особи}
+    pictogram: collect
     series: B
     minutes: 6
     bring:
@@ -150,6 +156,7 @@ services:
   residence:
     department: citizens
     name: {pl: Meldunek, en: Register your address, uk: Реєстрація місця проживання}
+    pictogram: residence
     series: C
     minutes: 15
     bring:
@@ -164,6 +171,7 @@ services:
   pesel:
     department: citizens
     name: {pl: Numer PESEL, en: PESEL number, uk: Номер PESEL}
+    pictogram: personal-number
     series: C
     minutes: 15
     bring:
@@ -177,6 +185,7 @@ services:
       pl: Akt urodzenia, małżeństwa, zgonu
       en: Birth, marriage or death certificate
       uk: Свідоцтво про народження, шлюб, смерть
+    pictogram: certificate
     series: D
     minutes: 12
     bring:
@@ -188,6 +197,7 @@ services:
   birth:
     department: registry
     name: {pl: Zgłosić urodzenie dziecka, en: Register a birth, uk: Зареєструвати народження дитини}
+    pictogram: birth
     series: D
     minutes: 20
     bring:
@@ -198,6 +208,7 @@ services:
   death:
     department: registry
     name: {pl: Zgłosić zgon, en: Register a death, uk: Зареєструвати смерть}
+    pictogram: death
     series: D
     minutes: 25
     bring:
@@ -209,6 +220,7 @@ services:
   marriage:
     department: registry
     name: {pl: Zawrzeć małżeństwo, en: Get married, uk: Укласти шлюб}
+    pictogram: marriage
     series: D
     minutes: 30
     bring:
@@ -220,6 +232,7 @@ services:
   property-tax:
     department: taxes
     name: {pl: Podatek od nieruchomości, en: Property tax, uk: Податок на нерухомість}
+    pictogram: property-tax
     series: E
     minutes: 12
     bring:
@@ -229,6 +242,7 @@ services:
   waste-fee:
     department: taxes
     name: {pl: Opłata za śmieci, en: Waste collection fee, uk: Плата за вивезення сміття}
+    pictogram: waste
     series: E
     minutes: 10
     bring:
@@ -240,6 +254,7 @@ services:
       pl: Zaświadczenie o braku zaległości
       en: Certificate of no tax arrears
       uk: Довідка про відсутність заборгованості
+    pictogram: tax
     series: E
     minutes: 10
     bring:
@@ -251,6 +266,7 @@ services:
   dividing-land:
     department: land
     name: {pl: Podział działki, en: Divide a plot of land, uk: Поділ земельної ділянки}
+    pictogram: land
     series: F
     minutes: 20
     bring:
@@ -260,6 +276,7 @@ services:
   house-number:
     department: land
     name: {pl: Numer domu, en: House number, uk: Номер будинку}
+    pictogram: house-number
     series: F
     minutes: 10
     bring:
@@ -268,6 +285,7 @@ services:
   trees:
     department: environment
     name: {pl: Wycinka drzew, en: Fell a tree, uk: Вирубка дерев}
+    pictogram: tree
     series: G
     minutes: 12
     bring:
@@ -279,6 +297,7 @@ services:
   heating-grant:
     department: environment
     name: {pl: Dotacja na wymianę pieca, en: Grant to replace a boiler, uk: Дотація на заміну котла}
+    pictogram: heating
     series: G
     minutes: 20
     bring:
@@ -289,12 +308,14 @@ services:
   farming:
     department: environment
     name: {pl: Rolnictwo i zwierzęta, en: Farming and animals, uk: Сільське господарство і тварини}
+    pictogram: farming
     series: G
     minutes: 12
     keywords: {pl: 'rolnik, susza, akcyza, paliwo, sterylizacja', en: 'farmer, drought, fuel', uk: 'фермер, посуха, пальне'}
   local-plan:
     department: planning
     name: {pl: Co wolno zbudować na działce, en: What may be built on a plot, uk: Що можна будувати на ділянці}
+    pictogram: map
     series: H
     minutes: 15
     bring:
@@ -306,6 +327,7 @@ services:
   building-conditions:
     department: planning
     name: {pl: Warunki zabudowy, en: Decision on building conditions, uk: Умови забудови}
+    pictogram: construction
     series: H
     minutes: 20
     bring:
@@ -314,6 +336,7 @@ services:
   driveway:
     department: roads
     name: {pl: Zjazd z drogi na działkę, en: Driveway from the road, uk: Заїзд із дороги на ділянку}
+    pictogram: road
     series: J
     minutes: 15
     bring:
@@ -322,12 +345,14 @@ services:
   road-damage:
     department: roads
     name: {pl: Zgłosić uszkodzoną drogę, en: Report a damaged road, uk: Повідомити про пошкоджену дорогу}
+    pictogram: road
     series: J
     minutes: 8
     keywords: {pl: 'latarnia, oświetlenie, znak, odśnieżanie', en: 'street light, sign, snow', uk: 'ліхтар, знак, сніг, яма'}
   eu-funds:
     department: development
     name: {pl: Pieniądze z funduszy, en: Money from external funds, uk: Кошти із зовнішніх фондів}
+    pictogram: grant
     series: K
     minutes: 20
     quota: 12
@@ -338,6 +363,7 @@ services:
   residents-ideas:
     department: development
     name: {pl: Zgłosić pomysł dla gminy, en: Suggest an idea for the commune, uk: Запропонувати ідею для гміни}
+    pictogram: idea
     series: K
     minutes: 15
     quota: 12
@@ -386,19 +412,26 @@ menu:
   - waste-fee
   - file-letter
   - name: {pl: Inne sprawy, en: Other matters, uk: Інші справи}
+    pictogram: other
     entries:
       - name: {pl: Dokumenty i numery, en: Documents and numbers, uk: Документи і номери}
+        pictogram: identity-card
         entries: [collect-identity-card, pesel, trusted-profile]
       - name: {pl: Rodzina, en: Family, uk: Сім’я}
+        pictogram: family
         entries: [birth, marriage, death]
       - name: {pl: Podatki i pieniądze, en: Taxes and money, uk: Податки і гроші}
+        pictogram: payment
         entries: [no-arrears, heating-grant, eu-funds]
       - name: {pl: Działka i dom, en: Land and house, uk: Ділянка і будинок}
+        pictogram: land
         entries: [dividing-land, house-number, local-plan, building-conditions, driveway]
       - name: {pl: 'Drogi, drzewa, zwierzęta', en: 'Roads, trees, animals', uk: 'Дороги, дерева, тварини'}
+        pictogram: tree
         entries: [road-damage, trees, farming]
       - residents-ideas
       - name: {pl: Pismo albo pytanie, en: Letter or question, uk: Лист або запитання}
+        pictogram: letter
         entries: [collect-letter, ask]
 
 # What can be booked, when, and at which desks.

@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2/canvas"
 
+	"okienko/internal/brand/pictogram"
 	"okienko/internal/devices/ticket"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -52,7 +53,9 @@ func (w *Window) tile(it screen.Item, width float32) piece {
 		r.H -= baseHeight
 		w.Fill(r.Inset(2, 2), w.Card, gap-2)
 		r.CutLeft(gap)
-		if sign := r.CutLeft(rowHeight).Centre(rowHeight, rowHeight); len([]rune(it.Glyph)) > 3 {
+		if sign := r.CutLeft(rowHeight).Centre(rowHeight, rowHeight); pictogram.IsGlyph(it.Glyph) {
+			w.pictogramPlate(sign, it.Glyph)
+		} else if len([]rune(it.Glyph)) > 3 {
 			w.Icon(sign, widgets.Icon(it.Glyph), w.Action)
 		} else if it.Glyph != "" {
 			w.plate(sign, it.Glyph, leadStyle)

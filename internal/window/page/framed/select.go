@@ -58,6 +58,10 @@ func (w *Window) dropDown(b page.Block) piece {
 		}
 		w.Icon(r.CutRight(28), widgets.IconChevronDown, w.inkOf(b.Off))
 		r.CutLeft(textInset)
+		if i := selectedIndex(b.Rows); b.Grid && i >= 0 {
+			w.SizedIcon(r.CutLeft(plateSide), widgets.Icon(b.Rows[i].Glyph), ink, plateSide)
+			r.CutLeft(smallGap)
+		}
 		w.Text(r, text, bodyStyle.In(ink).Cuttable())
 	})
 }
@@ -86,11 +90,15 @@ func (w *Window) options(anchor rect, b page.Block) {
 	for _, r := range b.Rows[:min(len(b.Rows), 2*maxOptions)] {
 		width = max(width, min(460, w.rowPrefixWidth(r)+w.Width(w.say(r.Text), bodyStyle)+w.Width(w.optionDetail(r), smallStyle)+2*rowHeight+smallGap))
 	}
-	lines, showsQuery := max(1, min(len(rows), maxOptions)), p.query != "" || len(b.Rows) > maxOptions
-	if showsQuery {
-		lines++
+	height := float32(max(1, min(len(rows), maxOptions))) * rowHeight
+	if b.Grid {
+		width, height = gridSize(len(b.Rows))
 	}
-	r := w.Beside(anchor, width, float32(lines)*rowHeight+2*cardInset)
+	showsQuery := p.query != "" || len(b.Rows) > maxOptions
+	if showsQuery {
+		height += rowHeight
+	}
+	r := w.Beside(anchor, width, height+2*cardInset)
 	choose := func(i int) {
 		if i >= len(rows) || rows[i].Off {
 			return
@@ -112,6 +120,8 @@ func (w *Window) options(anchor rect, b page.Block) {
 			w.closePopup()
 		case key == surface.Enter || key == surface.Space:
 			choose(p.row)
+		case b.Grid:
+			return p.moveInGrid(key, len(rows))
 		default:
 			return p.move(key, len(rows))
 		}
@@ -121,10 +131,14 @@ func (w *Window) options(anchor rect, b page.Block) {
 	if showsQuery {
 		w.query(r.CutTop(rowHeight), p.query)
 	}
-	if len(rows) == 0 {
+	switch {
+	case len(rows) == 0:
 		w.Text(r.Inset(gap+2, 0), w.sayKey("page.no_match"), bodyStyle.In(w.Soft).Cuttable())
+	case b.Grid:
+		w.optionGrid(r, rows, choose)
+	default:
+		w.menuLines(PopupKey, r, &p.cursor, len(rows), func(i int) menuLine { return w.optionLine(rows[i], b.Ticks) }, choose)
 	}
-	w.menuLines(PopupKey, r, &p.cursor, len(rows), func(i int) menuLine { return w.optionLine(rows[i], b.Ticks) }, choose)
 }
 
 func (w *Window) optionDetail(r page.Row) string { return cmp.Or(w.say(r.Detail), w.say(r.End)) }

@@ -51,9 +51,12 @@ func (s *Surface) Line(x1, y1, x2, y2, thickness float32, c Colour) {
 const IconSide = 16
 
 // Icon draws an icon in the middle of r.
-func (s *Surface) Icon(r Rect, name widgets.Icon, c Colour) {
+func (s *Surface) Icon(r Rect, name widgets.Icon, c Colour) { s.SizedIcon(r, name, c, IconSide) }
+
+// SizedIcon is like Icon, at another size.
+func (s *Surface) SizedIcon(r Rect, name widgets.Icon, c Colour, side float32) {
 	if name != widgets.NoIcon {
-		s.add(r.Centre(IconSide, IconSide), shape{kind: kindIcon, text: string(name), colour: c, size: s.scaled(IconSide)})
+		s.add(r.Centre(side, side), shape{kind: kindIcon, text: string(name), colour: c, size: s.scaled(side)})
 	}
 }
 

@@ -53,6 +53,7 @@ services:
     exceptions: [{from: 2026-12-07, to: 2026-12-18}, {from: 2026-12-14, hours: 9-14}]
     overnight: TRUE
     resting: true
+    pictogram: question
     keywords: {pl: pytanie, en: "question, help", uk: питання}
 halls:
   one: {site: east, name: {pl: Jeden, en: Jeden en, uk: Jeden uk}, quiet_hours: 22:00-06:00}
@@ -83,6 +84,7 @@ units:
         - {date: 2026-12-28, hours: 10:00-12:00, reason: Kiermasz}
 menu:
   - name: {pl: Inne, en: Inne en, uk: Inne uk}
+    pictogram: other
     entries: [ask]
   - ask
 appointments:

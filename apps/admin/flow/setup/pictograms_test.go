@@ -1,0 +1,75 @@
+package setup
+
+import (
+	"slices"
+	"testing"
+
+	"okienko/internal/brand/pictogram"
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+	"okienko/office/queue"
+)
+
+func TestAServiceGetsAPictogramAndItsLetterBack(t *testing.T) {
+	w := sit(t, town()).withLevel(plan.PictogramLevel)
+	for _, step := range []struct{ name, review, tile string }{
+		{"passport", "None > Passport", pictogram.Glyph("passport")},
+		{"", "Passport > None", w.m.base.Services[0].Series},
+	} {
+		w.open("services")
+		w.pick("services[0].pictogram", step.name)
+		if got := w.block("tiles").Items[0].Glyph; got != step.tile {
+			t.Errorf("the tile shows %q, want %q", got, step.tile)
+		}
+		if all := Changes(&w.m.base, &w.m.draft, w.m.live, "en"); len(all) != 1 || all[0].Before+" > "+all[0].After != step.review {
+			t.Errorf("got the changes %+v, want only %s", all, step.review)
+		}
+		w.apply()
+		if got := w.office.Queue.Plan.Services[0].Pictogram; got != step.name {
+			t.Errorf("the office has %q, want %q", got, step.name)
+		}
+	}
+}
+
+func TestTheReviewNamesAGroupsPictogram(t *testing.T) {
+	p := town()
+	p.Menu = []plan.Entry{
+		{Name: edit.Others, Pictogram: "other", Entries: []plan.Entry{{Service: "id-card"}}},
+		{Name: edit.Others, Pictogram: "payment", Entries: []plan.Entry{{Service: "tax"}}},
+	}
+	w := sit(t, p).withLevel(plan.PictogramLevel)
+	w.open("menu")
+	w.row("menu[1]")
+	w.pick("menu[1].pictogram", "tax")
+	if all := Changes(&w.m.base, &w.m.draft, w.m.live, "en"); len(all) != 1 || all[0].Before != "Payments" || all[0].After != "Taxes" {
+		t.Errorf("got the changes %+v, want only one from Payments to Taxes", all)
+	}
+}
+
+func TestPictogramsWaitForTheirLevel(t *testing.T) {
+	for level, want := range map[int]bool{plan.PictogramLevel - 1: false, plan.PictogramLevel: true} {
+		w := sit(t, town()).withLevel(level)
+		w.open("services")
+		_, shown := w.page().Block("services[0].pictogram")
+		found := slices.ContainsFunc(w.m.FieldHits(), func(h FieldHit) bool { return h.ID == "services[0].pictogram" })
+		given := office.Needs(queue.AdoptPlan{Plan: w.m.limitToLevel(guided(0))}) == plan.PictogramLevel
+		if shown != want || found != want || given != want {
+			t.Errorf("level %d: shown %t, found %t, given by the guide %t, want %t", level, shown, found, given, want)
+		}
+	}
+}
+
+func TestEachServiceOfAPresetHasItsOwnPictogram(t *testing.T) {
+	for _, p := range presets {
+		taken := make(map[string]bool)
+		for _, d := range p.departments {
+			for _, s := range d.services {
+				if pictogram.Path(s.pictogram) == "" || taken[s.pictogram] {
+					t.Errorf("%s of %s has %q, want a drawing that no other has", s.id, p.id, s.pictogram)
+				}
+				taken[s.pictogram] = true
+			}
+		}
+	}
+}

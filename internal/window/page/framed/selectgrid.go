@@ -1,0 +1,65 @@
+package framed
+
+import (
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+const (
+	gridColumns  = 10
+	gridCellSide = 50
+)
+
+// gridSize returns the room for n options and their caption. Typing does not change it, so the box stands still.
+func gridSize(n int) (width, height float32) {
+	return gridColumns*gridCellSide + 2*smallGap, gridLines(n)*gridCellSide + rowHeight
+}
+
+func gridLines(n int) float32 { return float32((n + gridColumns - 1) / gridColumns) }
+
+// moveInGrid is like move, for rows that stand side by side.
+func (c *cursor) moveInGrid(key string, n int) bool {
+	by, isArrow := map[string]int{surface.Left: -1, surface.Right: 1, surface.Up: -gridColumns, surface.Down: gridColumns}[key]
+	if !isArrow {
+		return c.move(key, n)
+	}
+	if to := c.row + by; to >= 0 && to < int(gridLines(n))*gridColumns {
+		c.moveTo(min(to, n-1))
+	}
+	return true
+}
+
+// optionGrid draws an open drop-down's glyphs. Below them it names the one under the mouse, or else under the keys.
+func (w *Window) optionGrid(r rect, rows []page.Row, choose func(int)) {
+	r = r.Inset(smallGap, 0)
+	caption := r.CutBottom(rowHeight)
+	width, height := r.W/gridColumns, min(gridCellSide, r.H/gridLines(len(rows))) // a small window has less room
+	side, named := min(width, height), min(w.popup.row, len(rows)-1)
+	for i, row := range rows {
+		cell := area(r.X+float32(i%gridColumns)*width, r.Y+float32(i/gridColumns)*height, width, height).Centre(side, side)
+		t := target{Key: RowKey(PopupKey, row.ID), Press: func() { choose(i) }, Parent: PopupKey, HasCursor: i == w.popup.row}
+		if w.Target(cell, w.item(row, false, t)).Hovered {
+			named = i
+			w.Fill(cell, w.Wash, radius)
+		}
+		if t.HasCursor {
+			w.Outline(cell, w.Ring, radius)
+		}
+		if cell = cell.Inset(4, 4); row.On {
+			w.pictogramPlate(cell, row.Glyph)
+		} else {
+			w.SizedIcon(cell, widgets.Icon(row.Glyph), w.Ink, cell.H*pictogramShare)
+		}
+	}
+	w.Text(caption, w.say(rows[named].Text), strongStyle.In(w.Ink).Centred().Cuttable())
+}
+
+// pictogramShare is how much of its plate's side a pictogram takes.
+const pictogramShare = 0.8
+
+// pictogramPlate draws a pictogram on the dark square that residents see.
+func (w *Window) pictogramPlate(r rect, glyph string) {
+	w.Fill(r, w.Plate, r.H/5)
+	w.SizedIcon(r, widgets.Icon(glyph), w.OnPlate, r.H*pictogramShare)
+}
