@@ -155,7 +155,7 @@ func (k *kiosk) flowConfig(s *appshell.Shell) flow.Config {
 func (k *kiosk) applySetup(a answers.Answers) {
 	k.loop.Send(flow.Placed{Kiosk: a.Kiosk})
 	k.loop.Send(flow.Measured{DiagonalInch: float32(a.KioskInches), MountMM: float32(a.Mount)})
-	if err := k.printing.use(a.Printer, a.PrinterModel, a.Paper); err != nil {
+	if err := k.printing.use(a); err != nil {
 		k.log.Error("the kiosk prints nothing", "error", err)
 	}
 	k.link.Client().Refresh()

@@ -13,6 +13,7 @@ import (
 	"okienko/internal/sys/statefile"
 	"okienko/internal/window/appshell"
 	"okienko/internal/window/devicesetup"
+	answers "okienko/internal/window/devicesetup/flow"
 )
 
 // The printer's polling interval and the timeout for printing one ticket.
@@ -67,12 +68,12 @@ func (k *kiosk) newPrintQueue(s *appshell.Shell, report func(printer.Condition))
 }
 
 // use switches to another printer. Jobs wait until the first printer is set.
-func (q *printQueue) use(name, model string, paper int) error {
-	p, err := printer.OpenModel(name, model)
+func (q *printQueue) use(a answers.Answers) error {
+	p, err := devicesetup.OpenPrinter(a)
 	if err != nil {
 		p = printer.None{} // numbers are still shown on the screen
 	}
-	q.changes <- loadedPrinter{p, ticket.HeadFor(paper)}
+	q.changes <- loadedPrinter{p, ticket.HeadFor(a.Paper)}
 	return err
 }
 

@@ -16,6 +16,7 @@ import (
 	"okienko/internal/status/printerstate"
 	"okienko/internal/window/apploop"
 	"okienko/internal/window/appshell"
+	answers "okienko/internal/window/devicesetup/flow"
 	"okienko/office/queue"
 	"okienko/test/kit/suite"
 )
@@ -37,7 +38,7 @@ func startPrinting(t *testing.T, data string, rollMetres int) *printingKiosk {
 	s := &appshell.Shell{Zone: time.UTC, Log: slog.New(slog.DiscardHandler)}
 	s.Machine.Data, s.Machine.Kiosk = data, &config.Kiosk{RollMetres: rollMetres}
 	k.printing = k.newPrintQueue(s, func(printerstate.Condition) {})
-	if err := k.printing.use("folder:"+t.TempDir(), "", 80); err != nil {
+	if err := k.printing.use(answers.Answers{Printer: "folder:" + t.TempDir(), Paper: 80}); err != nil {
 		t.Fatal(err)
 	}
 	go k.loop.Dispatch(ctx, k.record)

@@ -23,6 +23,7 @@ import (
 	"okienko/internal/status/remote"
 	"okienko/internal/sys/cmdline"
 	"okienko/internal/sys/logfile"
+	"okienko/internal/window/devicesetup/record"
 	"okienko/office/machines"
 )
 
@@ -46,7 +47,10 @@ func main() {
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	devices := outputs.Keeper{Log: log, IsKiosk: role == machines.Kiosk}
+	devices := outputs.Keeper{Log: log, IsKiosk: role == machines.Kiosk, Chosen: func() (rotation, loudspeaker string) {
+		settings := record.Open(data, role).Read()
+		return settings.Rotation, settings.Loudspeaker
+	}}
 	go devices.Run(ctx)
 	status := func() remote.Status {
 		s := d.Status()

@@ -23,7 +23,15 @@ type Setup struct {
 
 	PrinterModel string `json:"printer_model,omitempty" level:"15"`
 	Mount        int    `json:"mount,omitempty" level:"15"` // from the floor to the lower edge of a kiosk's screen, in millimetres
+
+	ReportsStatus bool   `json:"reports_status,omitempty" level:"16"` // the printer does, although its model need not
+	Monitor       int    `json:"monitor,omitempty" level:"16"`        // counted from the left, and from 1
+	Rotation      string `json:"rotation,omitempty" level:"16"`       // of the picture, as xrandr names it
+	Loudspeaker   string `json:"loudspeaker,omitempty" level:"16"`    // as the machine's sound server names it
 }
+
+// OutputsLevel is the feature level at which a Setup has the monitor, its rotation, the loudspeaker and ReportsStatus.
+const OutputsLevel = 16
 
 // ReportSetup records a machine's own set-up.
 type ReportSetup struct {
@@ -33,16 +41,17 @@ type ReportSetup struct {
 // Kind names the command in the log.
 func (ReportSetup) Kind() string { return "report_setup" }
 
-// maxPrinter is the longest name of a printer, which may be a path.
-const maxPrinter = 300
+// maxDeviceName is the longest name of a printer or loudspeaker, which may be a path.
+const maxDeviceName = 300
 
 func (c ReportSetup) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.Refusal) {
 	setup := c.Setup
 	if _, refusal := s.activeMachine(setup.Machine); refusal != nil {
 		return nil, refusal
 	}
-	if len(setup.Printer) > maxPrinter || max(len(setup.Kiosk), len(setup.Hall), len(setup.Layout), len(setup.Unit), len(setup.PrinterModel)) > maxName ||
-		min(setup.Paper, setup.Desk, setup.Diagonal, setup.Distance, setup.Mount) < 0 {
+	if max(len(setup.Printer), len(setup.Loudspeaker)) > maxDeviceName ||
+		max(len(setup.Kiosk), len(setup.Hall), len(setup.Layout), len(setup.Unit), len(setup.PrinterModel), len(setup.Rotation)) > maxName ||
+		min(setup.Paper, setup.Desk, setup.Diagonal, setup.Distance, setup.Mount, setup.Monitor) < 0 {
 		return nil, wrongField("setup")
 	}
 	s.putSetup(setup)

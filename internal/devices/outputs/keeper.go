@@ -10,14 +10,19 @@ import (
 	"okienko/internal/sys/sleep"
 )
 
-// checkInterval is how soon a device that has come is noticed.
-const checkInterval = 5 * time.Second
+// How soon a device that has come is noticed. A resident waits for the headphones.
+const (
+	checkInterval      = 5 * time.Second
+	headphonesInterval = time.Second
+)
 
 // Keeper keeps the outputs of the session working.
 type Keeper struct {
 	Log *slog.Logger
 	// IsKiosk means that residents plug headphones in.
 	IsKiosk bool
+	// Chosen returns the present settings. What is empty is left to the system.
+	Chosen func() (rotation, loudspeaker string)
 
 	noMonitor atomic.Bool
 }
@@ -33,21 +38,27 @@ func (k *Keeper) Run(ctx context.Context) {
 	var sound sync.WaitGroup // a sound server that hangs must not hold up the picture
 	defer sound.Wait()
 	sound.Go(func() {
-		k.repeat(ctx, "the loudspeaker cannot be set", func() error {
-			return withMixer(func(m *mixer) error { return m.keep(choicesFile().Read().Loudspeaker, k.IsKiosk) })
+		interval := checkInterval
+		if k.IsKiosk {
+			interval = headphonesInterval
+		}
+		k.repeat(ctx, interval, "the loudspeaker cannot be set", func() error {
+			_, loudspeaker := k.Chosen()
+			return withMixer(k.IsKiosk, func(m *mixer) error { return m.keep(loudspeaker) })
 		})
 	})
 	p := newPicture(runProgram)
-	k.repeat(ctx, "picture or touch cannot be set", func() error {
-		err := p.keep()
+	k.repeat(ctx, checkInterval, "picture or touch cannot be set", func() error {
+		rotation, _ := k.Chosen()
+		err := p.keep(rotation)
 		k.noMonitor.Store(p.last.isDark())
 		return err
 	})
 }
 
 // repeat logs only the first of a row of failures.
-func (k *Keeper) repeat(ctx context.Context, warning string, step func() error) {
-	for failed := false; ctx.Err() == nil; sleep.For(ctx, checkInterval) {
+func (k *Keeper) repeat(ctx context.Context, interval time.Duration, warning string, step func() error) {
+	for failed := false; ctx.Err() == nil; sleep.For(ctx, interval) {
 		err := step()
 		if err != nil && !failed && ctx.Err() == nil {
 			k.Log.Warn(warning, "why", err)

@@ -14,23 +14,21 @@ type Loudspeaker struct {
 	InUse bool
 }
 
-// Loudspeakers returns those that are connected. It returns none outside our session, or without a sound server.
-func Loudspeakers() (all []Loudspeaker) {
+// Loudspeakers returns those that are connected, and would not cut off a kiosk's headphones.
+// It returns none outside our session, or without a sound server.
+func Loudspeakers(isKiosk bool) (all []Loudspeaker) {
 	if Managed() {
-		_ = withMixer(func(m *mixer) error { all = m.loudspeakers(); return nil }) // the watchdog logs why
+		_ = withMixer(isKiosk, func(m *mixer) error { all = m.loudspeakers(); return nil }) // the watchdog logs why
 	}
 	return all
 }
 
-// ChooseLoudspeaker sends all sound to a loudspeaker at full volume, keeps that choice, and plays the chime there.
-func ChooseLoudspeaker(id string) error {
-	err := withMixer(func(m *mixer) error {
+// ChooseLoudspeaker sends all sound to a loudspeaker at full volume, and plays the chime there.
+// Save the choice first, or the Keeper may undo it.
+func ChooseLoudspeaker(id string, isKiosk bool) error {
+	err := withMixer(isKiosk, func(m *mixer) error {
 		if !m.offers(id) {
 			return &device.Error{Reason: device.Lost}
-		}
-		// The choice is written first, or the watchdog might undo it.
-		if err := choicesFile().Change(func(c *choices) { c.Loudspeaker = id }); err != nil {
-			return err
 		}
 		return m.choose(id)
 	})

@@ -21,24 +21,29 @@ const (
 // serverTimeout is how long the sound server may take to answer, or to make a change.
 const serverTimeout = 3 * time.Second
 
-type sink = proto.GetSinkInfoReply
+type (
+	sink        = proto.GetSinkInfoReply
+	card        = proto.GetCardInfoReply
+	profileName = struct{ Name string }
+)
 
 // mixer is a connection to the sound server, with what that last reported.
 type mixer struct {
 	request func(proto.RequestArgs, proto.Reply) error
+	isKiosk bool
 	server  proto.GetServerInfoReply
 	sinks   proto.GetSinkInfoListReply
 	cards   proto.GetCardInfoListReply
 }
 
-func withMixer(do func(*mixer) error) error {
+func withMixer(isKiosk bool, do func(*mixer) error) error {
 	client, conn, err := proto.Connect("")
 	if err != nil {
 		return err
 	}
 	defer conn.Close()
 	client.SetTimeout(serverTimeout)
-	m := &mixer{request: client.Request}
+	m := &mixer{request: client.Request, isKiosk: isKiosk}
 	name := proto.SetClientName{Props: proto.PropList{"application.name": proto.PropListString("Okienko")}}
 	if err := errors.Join(m.request(&name, &proto.SetClientNameReply{}), m.look()); err != nil {
 		return err
@@ -47,7 +52,7 @@ func withMixer(do func(*mixer) error) error {
 }
 
 func (m *mixer) look() error {
-	now := mixer{request: m.request}
+	now := mixer{request: m.request, isKiosk: m.isKiosk}
 	err := errors.Join(m.request(&proto.GetServerInfo{}, &now.server), m.request(&proto.GetSinkInfoList{}, &now.sinks), m.request(&proto.GetCardInfoList{}, &now.cards))
 	if err == nil {
 		*m = now
@@ -96,29 +101,27 @@ func (m *mixer) sinkOf(id string) *sink {
 // An idlePort is connected, but has no sink until its card changes its profile. Most PCs play either to the socket or to HDMI.
 type idlePort struct {
 	Loudspeaker
-	wake             proto.SetCardProfile
-	endsHeadphoneUse bool
+	wake proto.SetCardProfile
 }
 
+// idlePorts leaves out those that would cut off a kiosk's headphones.
 func (m *mixer) idlePorts() (all []idlePort) {
 	for _, c := range m.cards {
 		priorities := map[string]uint32{}
 		for _, profile := range c.Profiles {
 			priorities[profile.Name] = profile.Priority
 		}
-		hasHeadphones := false
-		for _, port := range c.Ports {
-			hasHeadphones = hasHeadphones || port.Available == portPlugged && strings.Contains(strings.ToLower(port.Name), "headphone")
-		}
+		socket, withSocket := m.socketInUse(c)
 		for _, port := range c.Ports {
 			id := c.CardName + "/" + port.Name
-			if port.Direction != portIsOutput || port.Available == portUnplugged || len(port.Profiles) == 0 || m.sinkOf(id) != nil {
+			profiles := slices.DeleteFunc(slices.Clone(port.Profiles), func(p profileName) bool { return socket != "" && !slices.Contains(withSocket, p) })
+			if port.Direction != portIsOutput || port.Available == portUnplugged || len(profiles) == 0 || m.sinkOf(id) != nil {
 				continue
 			}
-			best := slices.MaxFunc(port.Profiles, func(a, b struct{ Name string }) int { return cmp.Compare(priorities[a.Name], priorities[b.Name]) })
+			best := slices.MaxFunc(profiles, func(a, b profileName) int { return cmp.Compare(priorities[a.Name], priorities[b.Name]) })
 			all = append(all, idlePort{
 				Loudspeaker{ID: id, Name: c.Properties["device.description"].String() + " " + port.Description},
-				proto.SetCardProfile{CardIndex: c.CardIndex, ProfileName: best.Name}, hasHeadphones,
+				proto.SetCardProfile{CardIndex: c.CardIndex, ProfileName: best.Name},
 			})
 		}
 	}
@@ -141,14 +144,31 @@ func (m *mixer) offers(id string) bool {
 	return m.sinkOf(id) != nil || slices.ContainsFunc(m.idlePorts(), func(p idlePort) bool { return p.ID == id })
 }
 
-// use makes a loudspeaker the default, if it is connected. The port within a sink is left to the server, which follows the plugs.
-func (m *mixer) use(id string, sparesHeadphones bool) error {
+// standIn returns the only HDMI output in place of a chosen one that is not there. The television is the same when
+// a computer is replaced, but card and socket have other names.
+func (m *mixer) standIn(id string) string {
+	isHDMI := func(id string) bool { return strings.Contains(strings.ToLower(id), "hdmi") }
+	others := slices.DeleteFunc(m.loudspeakers(), func(l Loudspeaker) bool { return !isHDMI(l.ID) })
+	if isHDMI(id) && !m.offers(id) && len(others) == 1 {
+		return others[0].ID
+	}
+	return id
+}
+
+// wake gives a port a sink, if it is idle.
+func (m *mixer) wake(id string) error {
 	for _, port := range m.idlePorts() {
-		if port.ID == id && !(sparesHeadphones && port.endsHeadphoneUse) {
-			if err := m.change(&port.wake, func() bool { return m.sinkOf(id) != nil }); err != nil {
-				return err
-			}
+		if port.ID == id {
+			return m.change(&port.wake, func() bool { return m.sinkOf(id) != nil })
 		}
+	}
+	return nil
+}
+
+// use makes a loudspeaker the default, if it is connected. The port within a sink is left to the server, which follows the plugs.
+func (m *mixer) use(id string) error {
+	if err := m.wake(id); err != nil {
+		return err
 	}
 	s := m.sinkOf(id)
 	if s == nil || s.SinkName == m.server.DefaultSinkName {
@@ -158,20 +178,21 @@ func (m *mixer) use(id string, sparesHeadphones bool) error {
 }
 
 func (m *mixer) choose(id string) error {
-	if err := m.keep(id, false); err != nil || m.sinkOf(id) == nil {
+	if err := m.keep(id); err != nil || m.sinkOf(id) == nil {
 		return err
 	}
 	return m.setVolume(m.sinkOf(id), proto.VolumeNorm)
 }
 
 // keep uses the chosen loudspeaker, and lets no output stay silent. Any other volume is somebody's choice.
-func (m *mixer) keep(id string, isKiosk bool) error {
+func (m *mixer) keep(id string) error {
+	id = m.standIn(id)
 	if idle := m.idlePorts(); len(m.sinks) == 0 && len(idle) > 0 && !m.offers(id) {
 		id = idle[0].ID
 	}
-	err := m.use(id, isKiosk)
+	err := errors.Join(m.wakeHeadphones(id), m.use(id))
 	volume := proto.VolumeNorm
-	if isKiosk { // it may be in somebody's ears
+	if m.isKiosk { // it may be in somebody's ears
 		volume /= 2
 	}
 	for _, s := range m.sinks {

@@ -9,25 +9,13 @@ import (
 	"os"
 	"os/exec"
 	"time"
-
-	"okienko/internal/sys/statefile"
 )
 
-// folderVariable is set by the session. It names the folder in which the choices are kept.
-const folderVariable = "OKIENKO_OUTPUTS"
+// Folder returns the folder of our own session, or "" outside it.
+func Folder() string { return os.Getenv("OKIENKO_OUTPUTS") }
 
 // Managed reports whether this program runs in our own session. Elsewhere the outputs belong to the desktop.
-func Managed() bool { return os.Getenv(folderVariable) != "" }
-
-// choices are the set-up's answers. What is empty is left to the system.
-type choices struct {
-	Rotation    string `json:"rotation,omitempty"`
-	Loudspeaker string `json:"loudspeaker,omitempty"`
-}
-
-func choicesFile() *statefile.File[choices] {
-	return statefile.Open[choices](os.Getenv(folderVariable), "outputs")
-}
+func Managed() bool { return Folder() != "" }
 
 // commandTimeout is as long as the session waits for the technician's script.
 const commandTimeout = 30 * time.Second

@@ -8,8 +8,16 @@ import (
 // ownScript runs the technician's commands, if there are any. What they leave running must not hold our pipe.
 const ownScript = "[ ! -e /etc/okienko/session ] || exec sh /etc/okienko/session >/dev/null 2>&1"
 
-// Turn turns picture and touch a quarter clockwise, and keeps that.
-func Turn() error { return newPicture(runProgram).turn() }
+// Turn gives picture and touch a rotation, as xrandr names it. Save the choice first, or the Keeper may undo it.
+func Turn(rotation string) error { return newPicture(runProgram).turn(rotation) }
+
+// Rotation returns that of the main monitor, or "" if it is unknown.
+func Rotation() string {
+	p := newPicture(runProgram)
+	_ = p.look() // the watchdog logs why
+	main, _ := p.last.main()
+	return main.rotation
+}
 
 // picture keeps the monitors on and turned. X itself sets them only when it starts.
 type picture struct {
@@ -36,30 +44,22 @@ func (p *picture) look() error {
 	return err
 }
 
-func (p *picture) turn() error {
+func (p *picture) turn(rotation string) error {
 	if err := p.look(); err != nil {
 		return err
 	}
-	main, _ := p.last.main()
-	next := rotations[(slices.Index(rotations, main.rotation)+1)%len(rotations)]
-	// The choice is written first, or the watchdog might turn the picture back.
-	var before string
-	if err := choicesFile().Change(func(c *choices) { before, c.Rotation = c.Rotation, next }); err != nil {
+	if err := p.arrange(nil, rotation); err != nil {
 		return err
-	}
-	if err := p.arrange(nil, next); err != nil {
-		return errors.Join(err, choicesFile().Change(func(c *choices) { c.Rotation = before }))
 	}
 	return p.mapTouch(true)
 }
 
-func (p *picture) keep() error {
+func (p *picture) keep(rotation string) error {
 	before := p.last
 	err := p.look()
 	if err != nil {
 		return err
 	}
-	rotation := choicesFile().Read().Rotation
 	if due, isAnyNew := p.dueMonitors(before); due != nil {
 		if err := p.arrange(due, ""); err != nil {
 			p.last = before // they are then due again

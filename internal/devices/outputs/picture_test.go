@@ -28,6 +28,7 @@ func turned(rotation string) string {
 // fakeX answers questions, and notes the commands that would change something.
 type fakeX struct {
 	report, properties string
+	chosen             string // the rotation in the settings
 	refusal            error
 	changes            []string
 }
@@ -56,7 +57,7 @@ func (x *fakeX) changesFor(t *testing.T, reports ...string) string {
 	x.changes = nil
 	p := newPicture(x.run)
 	for _, x.report = range reports {
-		if err := p.keep(); err != nil {
+		if err := p.keep(x.chosen); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -64,7 +65,6 @@ func (x *fakeX) changesFor(t *testing.T, reports ...string) string {
 }
 
 func TestOnlyAMonitorThatNeedsAModeGetsOne(t *testing.T) {
-	t.Setenv(folderVariable, t.TempDir())
 	const first = "--output A --pos 0x0 --auto"
 	for name, c := range map[string]struct{ before, now, want string }{
 		"it comes late":             {report(unplugged, unplugged), report(off, unplugged), first + "; script"},
@@ -91,7 +91,6 @@ const (
 )
 
 func TestTouchTurnsWithThePicture(t *testing.T) {
-	t.Setenv(folderVariable, t.TempDir())
 	for rotation, want := range map[string]string{
 		"normal": "", "left": "set-prop 9: 0 -1 1 1 0 0 0 0 1", "right": "set-prop 9: 0 1 0 -1 0 1 0 0 1", "inverted": "set-prop 9: -1 0 1 0 -1 1 0 0 1",
 	} {
@@ -103,29 +102,28 @@ func TestTouchTurnsWithThePicture(t *testing.T) {
 
 func TestATechniciansMatrixStaysUntilTheSetUpTurnsThePicture(t *testing.T) {
 	for _, properties := range []string{"\t" + transformation + ownValues, plainGlass + "\t" + calibration + ownValues} {
-		t.Setenv(folderVariable, t.TempDir())
 		x := &fakeX{properties: properties}
 		if got := x.changesFor(t, turned("inverted")); got != "" {
 			t.Errorf("got %q, want nothing", got)
 		}
-		if err := newPicture(x.run).turn(); err != nil {
-			t.Fatal(err)
-		}
+		x.chosen = "left"
 		if got, want := x.changesFor(t, turned("left")), "set-prop 9: 0 -1 1 1 0 0 0 0 1"; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }
 
-func TestATurnIsKeptUnlessTheCardRefusesIt(t *testing.T) {
-	for refusal, want := range map[error]string{nil: "--output A --pos 0x0 --rotate right", errors.New("cannot use rotation"): ""} {
-		t.Setenv(folderVariable, t.TempDir())
+func TestAChosenRotationReachesAnySocket(t *testing.T) {
+	if got, want := (&fakeX{chosen: "right"}).changesFor(t, report(unplugged, lit)), "--output B --pos 0x0 --rotate right"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestATurnFailsOnlyIfTheCardRefusesIt(t *testing.T) {
+	for _, refusal := range []error{nil, errors.New("cannot use rotation")} {
 		x := &fakeX{report: turned("normal"), refusal: refusal}
-		if err := newPicture(x.run).turn(); !errors.Is(err, refusal) {
-			t.Errorf("got %v, want %v", err, refusal)
-		}
-		if got := x.changesFor(t, turned("normal")); got != want {
-			t.Errorf("got %q after a restart, want %q", got, want)
+		if err := newPicture(x.run).turn("right"); !errors.Is(err, refusal) || x.changes[0] != "--output A --pos 0x0 --rotate right" {
+			t.Errorf("got %q and %v, want a turn and %v", x.changes, err, refusal)
 		}
 	}
 }

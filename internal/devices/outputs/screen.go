@@ -9,9 +9,6 @@ import (
 	"strings"
 )
 
-// rotations are xrandr's names, each a quarter further clockwise.
-var rotations = []string{"normal", "right", "inverted", "left"}
-
 // screen is what xrandr reports.
 type screen struct {
 	size     image.Point
@@ -64,7 +61,7 @@ func parseScreen(report string) (s screen) {
 			_, _ = fmt.Sscanf(found[4], "%dx%d+%d+%d", &size.X, &size.Y, &at.X, &at.Y) // one that is off has none
 			s.monitors = append(s.monitors, monitor{
 				name: found[1], isConnected: found[2] == "connected" || found[2] != "disconnected" && found[4] != "",
-				isPrimary: found[3] != "", area: image.Rectangle{at, at.Add(size)}, rotation: cmp.Or(found[5], rotations[0]),
+				isPrimary: found[3] != "", area: image.Rectangle{at, at.Add(size)}, rotation: cmp.Or(found[5], "normal"),
 			})
 		} else if found := modeLine.FindStringSubmatch(line); found != nil && len(s.monitors) > 0 {
 			m := &s.monitors[len(s.monitors)-1]

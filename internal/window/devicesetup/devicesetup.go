@@ -1,7 +1,6 @@
 package devicesetup
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"time"
@@ -10,16 +9,17 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"okienko/internal/devices/outputs"
+	"okienko/internal/machine/config"
 	"okienko/internal/machine/secrets"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
-	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/window/apploop"
 	"okienko/internal/window/appshell"
 	"okienko/internal/window/devicesetup/flow"
+	"okienko/internal/window/devicesetup/record"
 	"okienko/internal/window/devicesetup/view"
 	pages "okienko/internal/window/page/view"
 	"okienko/office/machines"
@@ -49,14 +49,12 @@ type Monitors interface {
 
 // Questions runs the set-up questions of a kiosk or display.
 type Questions struct {
-	window   Window
-	shell    *appshell.Shell
-	answers  answerStore
-	handOver *statefile.File[handedOver]
-	monitor  *statefile.File[int]
-	loop     *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
-	view     *pages.View
-	apply    func(flow.Answers)
+	window Window
+	shell  *appshell.Shell
+	role   machines.Role
+	loop   *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
+	view   *pages.View
+	apply  func(flow.Answers)
 
 	// Owned by the toolkit's thread.
 	showing  content
@@ -75,24 +73,26 @@ const (
 // New returns the questions for a role. It arranges for use to be called, from another goroutine,
 // whenever there are new settings to apply.
 func New(w Window, s *appshell.Shell, role machines.Role, use func(flow.Answers)) *Questions {
-	q := &Questions{window: w, shell: s, answers: openAnswerStore(s.Machine.Data, role), apply: use}
-	cfg := flow.Config{Role: string(role), Machine: s.Machine.ID, FromFile: fileAnswers(&s.Machine), Saved: q.answers.read(), Version: version.Text()}
-	q.monitor = statefile.Open[int](s.Machine.Data, string(role)+"-monitor")
-	fixed := fileMonitor(&s.Machine, role)
-	cfg.Monitor, cfg.FixedMonitor = cmp.Or(fixed, q.monitor.Read()), fixed > 0
-	q.handOver = handOverFile(s.Machine.Data, role)
-	h := q.handOver.Read()
-	cfg.Unattended, cfg.Early = h.Alone, h.answers()
-	cfg.NeedsPIN, cfg.OwnsOutputs = w.KeepPIN != nil, outputs.Managed()
-	w.Monitors.Choose(cfg.Monitor)
-	cfg.FollowsOfficeLang = s.Machine.Language == ""
-	for _, l := range i18n.LanguagesFrom(s.Machine.Language) {
-		cfg.Languages = append(cfg.Languages, l.Code)
-	}
+	q := &Questions{window: w, shell: s, role: role, apply: use}
+	first := Load(&s.Machine, role, w.KeepPIN != nil)
+	w.Monitors.Choose(first.Monitor())
 	q.view = view.New(func(m any) { q.loop.Send(m) })
-	q.loop = apploop.New(flow.New(cfg), flow.Update, q.draw)
+	q.loop = apploop.New(first, flow.Update, q.draw)
 	q.loop.Send(flow.Begin{})
 	return q
+}
+
+// Load returns the flow of a program that starts, with all that the machine has been told.
+func Load(m *config.Machine, role machines.Role, needsPIN bool) flow.Model {
+	cfg := flow.Config{
+		Role: string(role), Machine: m.ID, Version: version.Text(), FollowsOfficeLang: m.Language == "",
+		FromFile: fileAnswers(m, role), Saved: record.Open(m.Data, role).Read(),
+		Unattended: handOverFile(m.Data, role).Read().Alone, NeedsPIN: needsPIN, OwnsOutputs: outputs.Managed(),
+	}
+	for _, l := range i18n.LanguagesFrom(m.Language) {
+		cfg.Languages = append(cfg.Languages, l.Code)
+	}
+	return flow.New(cfg)
 }
 
 // Run fills the window and starts goroutines that run until ctx is done. Call it before the
@@ -120,21 +120,20 @@ func (q *Questions) execute(ctx context.Context, i flow.Intent) {
 	case flow.TestTicket:
 		go func() { q.loop.Send(PrintTest(ctx, i, time.Now().In(q.shell.Zone))) }()
 	case flow.SetOutputs:
-		go func() { q.loop.Send(SetOutputs(i)) }()
+		go func() { q.loop.Send(SetOutputs(i, q.role)) }()
 	case flow.UseMonitor:
 		q.window.Monitors.Choose(i.Number)
-		if err := q.monitor.Change(func(n *int) { *n = i.Number }); err != nil {
-			q.shell.Log.Warn("the next start will not know which monitor to use", "error", err)
-		}
 	case flow.SavePIN:
 		q.window.KeepPIN(secrets.NewStaffPIN(i.Digits))
 	case feed.Send:
 		q.window.Send(i, func(a feed.Answered) { q.loop.Send(a) })
 	case flow.Use:
 		q.apply(i.Answers)
-		q.takeOver()
+		if err := TakeOver(q.shell.Machine.Data, q.role, q.window.KeepPIN); err != nil {
+			q.shell.Log.Warn("what the first start has left is not cleared", "error", err)
+		}
 	case flow.Save:
-		if err := q.answers.write(i.Answers); err != nil {
+		if err := record.Open(q.shell.Machine.Data, q.role).Write(i.Answers); err != nil {
 			q.shell.Log.Warn("the next start will ask anew what this machine is for", "error", err)
 		}
 	default:

@@ -6,45 +6,20 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"okienko/internal/devices/printer"
+	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/internal/machine/config"
+	"okienko/internal/status/printerstate"
 	"okienko/internal/window/devicesetup/flow"
-	"okienko/office/machines"
+	"okienko/test/kit/suite"
 )
 
 func write(t *testing.T, path, text string) {
 	t.Helper()
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
-	}
-}
-
-// Saved answers are loaded, including those of an older version. If a newer version wrote them, the
-// questions are asked again.
-func TestSavedAnswers(t *testing.T) {
-	dir := t.TempDir()
-	want := flow.Answers{Kiosk: "entrance", Printer: "tcp:10.0.0.9:9100", Paper: 58, PrinterModel: "clone", KioskInches: 15.6, Mount: 850}
-	early := want
-	early.Kiosk = ""
-	if err := HandOver(dir, machines.Kiosk, early, ""); err != nil || handOverFile(dir, machines.Kiosk).Read().answers() != early {
-		t.Errorf("handed over %+v, %v, want %+v", handOverFile(dir, machines.Kiosk).Read(), err, early)
-	}
-	if err := openAnswerStore(dir, machines.Kiosk).write(want); err != nil {
-		t.Fatal(err)
-	}
-	if got := openAnswerStore(dir, machines.Kiosk).read(); got != want {
-		t.Errorf("read %+v, want %+v", got, want)
-	}
-	file := filepath.Join(dir, "hall-settings.json")
-	write(t, file, `{"format":1,"hall":"main","layout":"desk","desk":3,"diagonal_inch":55.5}`)
-	want = flow.Answers{Hall: "main", Layout: "desk", Desk: 3, Inches: 55.5}
-	if got := openAnswerStore(dir, machines.Hall).read(); got != want {
-		t.Errorf("read %+v, want %+v", got, want)
-	}
-	write(t, file, `{"format":2,"hall":"main"}`)
-	if got := openAnswerStore(dir, machines.Hall).read(); got != (flow.Answers{}) {
-		t.Errorf("of a later format it reads %+v, want none", got)
 	}
 }
 
@@ -56,6 +31,7 @@ func TestWhatTheFileDecides(t *testing.T) {
 		"kiosk: {id: a, head: 58}":            {Kiosk: "a", Paper: 58},
 		"kiosk: {printer: 'tcp:host:9100'}":   {Printer: "tcp:host:9100", Paper: 80},
 		"id: door\nkiosk: {printer: usb:/x}":  {Kiosk: "door", Printer: "usb:/x", Paper: 80},
+		"hall: {monitor: 2}":                  {Monitor: 2},
 		"hall: {hall: main}":                  {Hall: "main"},
 		"hall: {layout: hall, hall: main}":    {Hall: "main", Layout: "hall"},
 		"hall: {layout: desk, desk: 3}":       {Layout: "desk", Desk: 3},
@@ -69,7 +45,7 @@ func TestWhatTheFileDecides(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", text, err)
 		}
-		if got := fileAnswers(&m); got != want {
+		if got := fileAnswers(&m, m.Role()); got != want {
 			t.Errorf("%s: %+v, want %+v", text, got, want)
 		}
 	}
@@ -79,5 +55,33 @@ func TestTheSetUpOffersEveryModel(t *testing.T) {
 	offered := strings.Join(slices.Sorted(slices.Values(flow.PrinterModels)), ", ")
 	if _, err := printer.FindModel("other"); err == nil || !strings.Contains(err.Error(), "write "+offered+", or") {
 		t.Errorf("it offers %s, want those named in: %v", offered, err)
+	}
+}
+
+func TestATestTicketShowsWhetherThePrinterReportsItsStatus(t *testing.T) {
+	suite.System(t, "real sockets and deadlines")
+	for isSilent, want := range map[bool]printer.Condition{false: printerstate.PaperOut, true: printerstate.Unknown} {
+		fake, err := fakeprinter.Start("")
+		if err != nil {
+			t.Fatal(err)
+		}
+		fake.Set(fakeprinter.Status{Silent: isSilent})
+		test := flow.TestTicket{Printer: fake.Config(), Model: "clone", Paper: 80, Lang: "en", TriesStatus: true}
+		result := PrintTest(t.Context(), test, time.Now())
+		if result != (flow.Tested{Condition: "ok", ReportsStatus: !isSilent}) {
+			t.Errorf("silent %t: got %+v, want a ticket, with the status unless silent", isSilent, result)
+		}
+		fake.Set(fakeprinter.Status{Silent: isSilent, PaperOut: true})
+		p, err := OpenPrinter(flow.Answers{Printer: test.Printer, PrinterModel: test.Model, ReportsStatus: result.ReportsStatus})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := p.Condition(t.Context()); got != want {
+			t.Errorf("silent %t: got %s without paper, want %s", isSilent, got, want)
+		}
+		fake.Close()
+		if got := PrintTest(t.Context(), test, time.Now()); got != (flow.Tested{Condition: "no-answer"}) {
+			t.Errorf("got %+v from a printer that is off, want only no-answer", got)
+		}
 	}
 }

@@ -6,9 +6,10 @@ import (
 	"okienko/office/machines"
 )
 
-// fileAnswers returns the answers set by the machine file.
-func fileAnswers(m *config.Machine) (a flow.Answers) {
-	if k := m.Kiosk; k != nil {
+// fileAnswers returns the answers that the machine file gives a role's window.
+func fileAnswers(m *config.Machine, role machines.Role) (a flow.Answers) {
+	if k := m.Kiosk; k != nil && role == machines.Kiosk {
+		a.Monitor = k.Monitor
 		if !m.Joins || m.HasKey("kiosk", "id") {
 			a.Kiosk = k.ID
 		}
@@ -29,7 +30,8 @@ func fileAnswers(m *config.Machine) (a flow.Answers) {
 			a.Mount = k.MountBottomMM
 		}
 	}
-	if h := m.Hall; h != nil {
+	if h := m.Hall; h != nil && role == machines.Hall {
+		a.Monitor = h.Monitor
 		a.Hall = h.Hall
 		a.Desk = h.Desk
 		a.Unit = h.Unit
@@ -44,12 +46,4 @@ func fileAnswers(m *config.Machine) (a flow.Answers) {
 		}
 	}
 	return a
-}
-
-// fileMonitor returns the monitor that the machine file gives a role's window, or 0.
-func fileMonitor(m *config.Machine, role machines.Role) int {
-	if role == machines.Kiosk {
-		return m.Kiosk.Monitor
-	}
-	return m.Hall.Monitor
 }

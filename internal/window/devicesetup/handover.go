@@ -1,61 +1,95 @@
 package devicesetup
 
 import (
+	"errors"
+
 	"okienko/internal/devices/outputs"
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/secrets"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/devicesetup/flow"
+	"okienko/internal/window/devicesetup/record"
 	"okienko/office/machines"
 )
 
 // handedOver is what the first start leaves for a program that begins with nobody at its screen.
 type handedOver struct {
 	Alone   bool   `json:"alone,omitempty"`
-	Printer string `json:"printer,omitempty"`
-	Paper   int    `json:"paper_mm,omitempty"`
 	PINSalt string `json:"pin_salt,omitempty"`
 	PINHash string `json:"pin_hash,omitempty"`
-
-	PrinterModel string  `json:"printer_model,omitempty"`
-	KioskInches  float64 `json:"kiosk_diagonal_inch,omitempty"`
-	Mount        int     `json:"mount_bottom_mm,omitempty"`
-}
-
-func (h handedOver) answers() flow.Answers {
-	return flow.Answers{Printer: h.Printer, Paper: h.Paper, PrinterModel: h.PrinterModel, KioskInches: h.KioskInches, Mount: h.Mount}
 }
 
 func handOverFile(data string, role machines.Role) *statefile.File[handedOver] {
 	return statefile.Open[handedOver](data, string(role)+"-first-start")
 }
 
-// Early returns the questions that a kiosk asks while it waits to be admitted.
-func Early(look page.Look, m *config.Machine) (flow.Model, []flow.Intent) {
-	return flow.Early(look, fileAnswers(m), outputs.Managed())
+// Newcomer stores what a kiosk is told while it waits to be admitted. Only Questions may be called concurrently.
+type Newcomer struct {
+	Machine *config.Machine
+	Role    machines.Role
+
+	// What was told in this run. Admission may set the data folder aside, so HandOver writes it again.
+	answers flow.Answers
+	pin     handedOver
 }
 
-// HandOver lets a kiosk or display begin by itself, with the answers and staff PIN that it was given, if any.
-func HandOver(data string, role machines.Role, a flow.Answers, pin string) error {
-	return handOverFile(data, role).Change(func(h *handedOver) {
-		*h = handedOver{Alone: true, Printer: a.Printer, Paper: a.Paper, PrinterModel: a.PrinterModel, KioskInches: a.KioskInches, Mount: a.Mount}
-		if pin != "" {
-			h.PINSalt, h.PINHash = secrets.NewStaffPIN(pin)
-		}
-	})
+func (n *Newcomer) record() record.File { return record.Open(n.Machine.Data, n.Role) }
+
+// Questions returns the kiosk's questions, with the answers of an interrupted attempt.
+func (n *Newcomer) Questions(look page.Look) (flow.Model, []flow.Intent) {
+	return flow.Early(look, fileAnswers(n.Machine, n.Role), n.record().Read(), outputs.Managed())
 }
 
-// takeOver adopts the staff PIN once the program works, and forgets the rest, which is among its answers by then.
-func (q *Questions) takeOver() {
-	h := q.handOver.Read()
-	if !h.Alone {
-		return
+// Save stores the answers so far.
+func (n *Newcomer) Save(a flow.Answers) error {
+	n.answers = a
+	return n.record().Write(a)
+}
+
+// SavePIN stores the staff PIN, which counts only after HandOver.
+func (n *Newcomer) SavePIN(digits string) error {
+	n.pin.PINSalt, n.pin.PINHash = secrets.NewStaffPIN(digits)
+	return n.writePIN()
+}
+
+func (n *Newcomer) writePIN() error {
+	return handOverFile(n.Machine.Data, n.Role).Change(func(h *handedOver) { *h = n.pin })
+}
+
+// Forget drops the answers of somebody whom the office has refused. The picture stays upright.
+func (n *Newcomer) Forget() error {
+	n.answers, n.pin = flow.Answers{}, handedOver{}
+	err := n.writePIN()
+	if a := n.record().Read(); a.IsNew {
+		err = errors.Join(err, n.record().Write(flow.Answers{IsNew: true}.WithOutputsOf(a)))
 	}
-	if h.PINHash != "" && q.window.KeepPIN != nil {
-		q.window.KeepPIN(h.PINSalt, h.PINHash)
+	return err
+}
+
+// HandOver lets an admitted kiosk or display begin by itself.
+func (n *Newcomer) HandOver() error {
+	if n.pin.PINHash == "" {
+		n.pin = handOverFile(n.Machine.Data, n.Role).Read() // from before a restart
 	}
-	if err := q.handOver.Change(func(h *handedOver) { *h = handedOver{} }); err != nil {
-		q.shell.Log.Warn("the answers of the first start are not cleared", "error", err)
+	n.pin.Alone = true
+	err := n.writePIN()
+	if a := n.answers; a != (flow.Answers{}) {
+		a.IsNew, a.Kiosk = true, "" // it may have had a place in another office
+		err = errors.Join(err, n.record().Write(a))
 	}
+	return err
+}
+
+// TakeOver gives keepPIN the staff PIN that was handed over, if there are both, once the program works.
+func TakeOver(data string, role machines.Role, keepPIN func(salt, hash string)) error {
+	file := handOverFile(data, role)
+	h := file.Read()
+	if h == (handedOver{}) {
+		return nil
+	}
+	if h.Alone && h.PINHash != "" && keepPIN != nil {
+		keepPIN(h.PINSalt, h.PINHash)
+	}
+	return file.Change(func(h *handedOver) { *h = handedOver{} })
 }

@@ -5,22 +5,25 @@ import (
 
 	"okienko/internal/devices/outputs"
 	"okienko/internal/window/devicesetup/flow"
+	"okienko/office/machines"
 )
 
 // settingOutputs makes quick touches act one after another.
 var settingOutputs sync.Mutex
 
 // SetOutputs turns the picture or chooses a loudspeaker, and lists the loudspeakers. It may take seconds.
-func SetOutputs(change flow.SetOutputs) (now flow.Outputs) {
+func SetOutputs(change flow.SetOutputs, role machines.Role) (now flow.Outputs) {
 	settingOutputs.Lock()
 	defer settingOutputs.Unlock()
+	isKiosk := role == machines.Kiosk
 	switch {
-	case change.Turn:
-		now.Failed = outputs.Turn() != nil
+	case change.Rotation != "":
+		now.Failed = outputs.Turn(change.Rotation) != nil
 	case change.Loudspeaker != "":
-		now.Failed = outputs.ChooseLoudspeaker(change.Loudspeaker) != nil
+		now.Failed = outputs.ChooseLoudspeaker(change.Loudspeaker, isKiosk) != nil
 	}
-	for _, l := range outputs.Loudspeakers() {
+	now.Asked, now.Rotation = change, outputs.Rotation()
+	for _, l := range outputs.Loudspeakers(isKiosk) {
 		now.Loudspeakers = append(now.Loudspeakers, flow.Loudspeaker{ID: l.ID, Name: l.Name, InUse: l.InUse})
 	}
 	return now

@@ -2,6 +2,7 @@ package devicesetup
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"sync"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"okienko/internal/devices/printer/search"
 	"okienko/internal/devices/ticket"
 	"okienko/internal/machine/config"
+	"okienko/internal/status/printerstate"
 	"okienko/internal/text/i18n"
 	"okienko/internal/window/devicesetup/flow"
 )
@@ -56,16 +58,42 @@ func officeAddresses(own config.Machine) []string {
 // testTimeout is the timeout for a test print.
 const testTimeout = 20 * time.Second
 
-// PrintTest prints a test ticket.
+// OpenPrinter returns the printer of a kiosk's settings.
+func OpenPrinter(a flow.Answers) (printer.Printer, error) {
+	p, err := printer.OpenModel(a.Printer, a.PrinterModel)
+	if direct, is := p.(*printer.ESCPOS); is && a.ReportsStatus {
+		direct.Silent = false
+	}
+	return p, err
+}
+
+// PrintTest prints a test ticket. It does without the printer's status only if the printer gives none.
 func PrintTest(ctx context.Context, t flow.TestTicket, now time.Time) flow.Tested {
+	result := printOnce(ctx, t, now)
+	if t.TriesStatus && result.IsMute {
+		t.TriesStatus = false
+		return printOnce(ctx, t, now)
+	}
+	return result
+}
+
+func printOnce(ctx context.Context, t flow.TestTicket, now time.Time) flow.Tested {
 	ctx, cancel := context.WithTimeout(ctx, testTimeout)
 	defer cancel()
-	p, err := printer.OpenModel(t.Printer, t.Model)
+	p, err := OpenPrinter(flow.Answers{Printer: t.Printer, PrinterModel: t.Model, ReportsStatus: t.TriesStatus})
 	if err == nil {
 		drawn := ticket.Draw(SampleTicket(t.Office, t.Lang, now), ticket.HeadFor(t.Paper))
 		err = p.Print(ctx, printer.Job{ID: "test", Raster: drawn})
 	}
-	return flow.Tested{Condition: string(printer.ConditionOf(err))}
+	condition := printer.ConditionOf(err)
+	result := flow.Tested{Condition: string(condition)}
+	var failure *printer.Error
+	if _, isDirect := p.(*printer.ESCPOS); !isDirect || errors.As(err, &failure) && failure.Op == "connect" {
+		return result
+	}
+	result.IsMute = condition == printerstate.Busy || condition == printerstate.NoAnswer
+	result.ReportsStatus = t.TriesStatus && !result.IsMute && condition != printerstate.Unknown
+	return result
 }
 
 // SampleTicket returns the content of a test print.

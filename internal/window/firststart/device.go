@@ -2,6 +2,8 @@ package firststart
 
 import (
 	"context"
+	"fmt"
+	"os"
 	"time"
 
 	"okienko/internal/ui/page"
@@ -10,40 +12,26 @@ import (
 	"okienko/internal/window/firststart/flow"
 )
 
-// questions lends a kiosk's own set-up to the first start, and holds back what that would store.
-type questions struct {
-	device.Model
-	answers flow.Device
-}
+// questions lends a kiosk's own set-up to the first start.
+type questions struct{ device.Model }
 
 func (s *wizard) askDevice(look page.Look, onlyPIN bool) (flow.Questions, []flow.ForDevice) {
 	if onlyPIN {
 		return questions{Model: device.EarlyPIN(look)}, nil
 	}
-	return questions{}.applyIntents(devicesetup.Early(look, &s.machine))
+	return passOn(s.newcomer.Questions(look))
 }
 
 func (q questions) Update(msg flow.Msg) (flow.Questions, []flow.ForDevice) {
-	return q.applyIntents(device.Update(q.Model, msg))
+	return passOn(device.Update(q.Model, msg))
 }
 
-func (q questions) applyIntents(next device.Model, asked []device.Intent) (_ flow.Questions, intents []flow.ForDevice) {
-	q.Model = next
+func passOn(next device.Model, asked []device.Intent) (_ flow.Questions, intents []flow.ForDevice) {
 	for _, i := range asked {
-		switch i := i.(type) {
-		case device.SavePIN:
-			q.answers.PIN = i.Digits
-		case device.Save:
-			q.answers.Printer, q.answers.Paper = i.Printer, i.Paper
-			q.answers.PrinterModel, q.answers.KioskInches, q.answers.Mount = i.PrinterModel, i.KioskInches, i.Mount
-		case device.FindPrinters, device.TestTicket, device.SetOutputs:
-			intents = append(intents, flow.ForDevice{Wanted: i})
-		}
+		intents = append(intents, flow.ForDevice{Wanted: i})
 	}
-	return q, intents
+	return questions{next}, intents
 }
-
-func (q questions) Result() (flow.Device, bool) { return q.answers, !q.Asks() }
 
 func (s *wizard) forDevice(ctx context.Context, wanted any) {
 	switch i := wanted.(type) {
@@ -52,12 +40,16 @@ func (s *wizard) forDevice(ctx context.Context, wanted any) {
 	case device.TestTicket:
 		go func() { s.loop.Send(devicesetup.PrintTest(ctx, i, time.Now())) }()
 	case device.SetOutputs:
-		go func() { s.loop.Send(devicesetup.SetOutputs(i)) }()
+		go func() { s.loop.Send(devicesetup.SetOutputs(i, s.role)) }()
+	case device.Save:
+		warnIfUnsaved(s.newcomer.Save(i.Answers))
+	case device.SavePIN:
+		warnIfUnsaved(s.newcomer.SavePIN(i.Digits))
 	}
 }
 
-// handOver leaves a kiosk's answers for its program.
-func (s *wizard) handOver(d flow.Device) error {
-	a := device.Answers{Printer: d.Printer, Paper: d.Paper, PrinterModel: d.PrinterModel, KioskInches: d.KioskInches, Mount: d.Mount}
-	return devicesetup.HandOver(s.machine.Data, s.role, a, d.PIN)
+func warnIfUnsaved(err error) {
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "the device's settings are not saved; press F10 once it works, and check them:", err)
+	}
 }

@@ -1,55 +1,72 @@
 package firststart
 
 import (
+	"os"
 	"slices"
 	"testing"
 
 	"okienko/internal/ui/page"
 	"okienko/internal/window/firststart/flow"
+	"okienko/office/machines"
+)
+
+func press(id string) any { return page.Pressed{ID: id} }
+func pick(row string) any { return page.Picked{Row: row} }
+
+var (
+	pressNext   = press("next")
+	giveCode    = []any{pick("join"), page.Typed{ID: "code", Text: "7kf2mqx4d"}, pressNext, flow.Compare{Digits: "482913"}}
+	givePrinter = []any{pressNext, pick("tcp:own"), pressNext}
+	givePIN     = slices.Repeat([]any{page.Typed{ID: "pin", Text: "481527"}, pressNext}, 2)
+	twoMinutes  = slices.Repeat([]any{flow.MembershipChecked{}}, 120)
 )
 
 func TestAKioskStartsWithWhatItWasToldWhileItWaited(t *testing.T) {
-	next, digits := page.Pressed{ID: "next"}, page.Typed{ID: "pin", Text: "481527"}
-	code := []any{page.Picked{Row: "join"}, page.Typed{ID: "code", Text: "7kf2mqx4d"}, next, flow.Compare{Digits: "482913"}}
-	printer, pin := []any{next, page.Picked{Row: "tcp:own"}, next, next, next}, []any{digits, next, digits, next}
-	admitted := []any{flow.Joined{Role: "kiosk"}, flow.MembershipChecked{Belongs: true}}
-	passerBy := slices.Concat([]any{next, page.Picked{Row: "none"}, next, next}, pin)
-	twoMinutes := slices.Repeat([]any{flow.MembershipChecked{}}, 120)
-	told := flow.Device{Printer: "tcp:own", Paper: 80, KioskInches: 21.5, Mount: 800, PIN: "481527"}
+	admitted, skip, back := []any{flow.Joined{}, flow.MembershipChecked{Belongs: true}}, []any{press("skip")}, []any{pressNext, press("back")}
+	rest := slices.Concat(givePIN, []any{pressNext, pressNext})
+	passerBy := slices.Concat([]any{pressNext, pick("tcp:other"), pressNext}, rest)
+	again := func(why string) []any {
+		return slices.Concat([]any{flow.Failed{Why: why}, pressNext}, giveCode[1:], skip)
+	}
 	for name, c := range map[string]struct {
-		steps [][]any
-		want  flow.Device
+		steps   [][]any
+		printer string
+		hasPIN  bool
 	}{
-		"answered first": {[][]any{code, printer, pin, passerBy, admitted}, told},
-		"admitted first": {steps: [][]any{code, printer, admitted, pin[:1]}},
-		"skipped":        {steps: [][]any{code, {page.Pressed{ID: "skip"}}, passerBy, admitted}},
-		"gone back":      {[][]any{code, {next, page.Pressed{ID: "back"}}, printer, pin, admitted}, told},
-		"not answered":   {steps: [][]any{code, twoMinutes, passerBy, admitted}},
-		"left halfway":   {steps: [][]any{code, printer, twoMinutes, pin, admitted}},
-		"a replacement":  {[][]any{code[:3], {flow.Replaces{}}, code[3:], {next, page.Pressed{ID: "back"}, next}, pin, admitted}, flow.Device{PIN: "481527"}},
-		"refused before": {steps: [][]any{code, printer, pin, {flow.Failed{Why: "joining.said_no"}, next}, code, admitted}},
+		"answered first":       {[][]any{giveCode, givePrinter, rest, passerBy, admitted}, "tcp:own", true},
+		"admitted first":       {[][]any{giveCode, admitted, back, {press("back")}, givePrinter, rest}, "tcp:own", true},
+		"admitted halfway":     {[][]any{giveCode, givePrinter, admitted, rest}, "tcp:own", true},
+		"admitted and left":    {[][]any{giveCode, admitted, twoMinutes}, "none", false},
+		"admitted and skipped": {[][]any{giveCode, admitted, skip}, "none", false},
+		"skipped":              {[][]any{giveCode, skip, passerBy, admitted}, "none", false},
+		"gone back":            {[][]any{giveCode, back, givePrinter, rest, admitted}, "tcp:own", true},
+		"not answered":         {[][]any{giveCode, twoMinutes, passerBy, admitted}, "none", false},
+		"left halfway":         {[][]any{giveCode, givePrinter, twoMinutes, rest, admitted}, "tcp:own", false},
+		"a replacement":        {[][]any{giveCode[:3], {flow.Replaces{}}, giveCode[3:], back, {pressNext}, givePIN, admitted}, "none", true},
+		"refused before":       {[][]any{giveCode, passerBy, again("joining.said_no"), admitted}, "none", false},
+		"the code ran out":     {[][]any{giveCode, givePrinter, givePIN, again("joining.code_expired"), admitted}, "tcp:own", true},
 	} {
-		m := flow.New(flow.Config{Role: "kiosk", Languages: []string{"en"}, AskDevice: new(wizard).askDevice})
-		var starts []flow.Start
-		for _, msg := range slices.Concat(c.steps...) {
-			var intents []any
-			m, intents = flow.Update(m, msg)
-			for _, i := range intents {
-				if s, is := i.(flow.Start); is {
-					starts = append(starts, s)
-				}
-			}
-		}
-		if !slices.Equal(starts, []flow.Start{{Alone: true, Device: c.want}}) {
-			t.Errorf("%s: it starts with %+v, want %+v", name, starts, []flow.Start{{Alone: true, Device: c.want}})
+		k := newComputer(t, machines.Kiosk)
+		if k.tell(slices.Concat(c.steps...)...); k.used.Printer != c.printer || k.hasPIN != c.hasPIN {
+			t.Errorf("%s: got the printer %q and a PIN: %t, want %q and %t", name, k.used.Printer, k.hasPIN, c.printer, c.hasPIN)
 		}
 	}
 }
 
+func TestAnswersOutlastADataFolderThatAdmissionSetsAside(t *testing.T) {
+	k := newComputer(t, machines.Kiosk)
+	k.tell(slices.Concat(giveCode, givePrinter, givePIN, twoMinutes)...)
+	if err := os.RemoveAll(k.wizard.machine.Data); err != nil {
+		t.Fatal(err)
+	}
+	if k.tell(flow.Joined{}); k.used.Printer != "tcp:own" || !k.hasPIN {
+		t.Errorf("got %+v and a PIN: %t, want its printer and PIN", k.used, k.hasPIN)
+	}
+}
+
 func TestAKioskShowsItsDigitsOnlyOnceItAsksNothing(t *testing.T) {
-	m := flow.New(flow.Config{Role: "kiosk", Languages: []string{"en"}, AskDevice: new(wizard).askDevice})
-	next, skip := page.Pressed{ID: "next"}, page.Pressed{ID: "skip"}
-	for _, msg := range []any{page.Picked{Row: "join"}, page.Typed{ID: "code", Text: "7kf2mqx4d"}, next, flow.Compare{Digits: "482913"}, next, page.Pressed{ID: "back"}, skip} {
+	m, skip := newComputer(t, machines.Kiosk).first, press("skip")
+	for _, msg := range slices.Concat(giveCode, []any{pressNext, press("back"), skip}) {
 		m, _ = flow.Update(m, msg)
 		if shown := slices.ContainsFunc(m.Page().Left, func(b page.Block) bool { return b.Kind == page.Digits }); shown != (msg == skip) {
 			t.Errorf("after %+v, digits shown: %v, want %v", msg, shown, (msg == skip))

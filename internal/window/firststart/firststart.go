@@ -27,6 +27,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/window/apploop"
 	"okienko/internal/window/appshell"
+	"okienko/internal/window/devicesetup"
 	"okienko/internal/window/filedialog"
 	"okienko/internal/window/firststart/flow"
 	"okienko/internal/window/firststart/view"
@@ -41,6 +42,7 @@ type wizard struct {
 	role        machines.Role
 	file        string // the machine file
 	machine     config.Machine
+	newcomer    devicesetup.Newcomer
 	loop        *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
 	files       *filedialog.Chooser
 	mustRestart bool // restart the program when the window closes
@@ -66,6 +68,7 @@ func Begin(a fyne.App, args []string, role machines.Role, views view.Maker) bool
 		return false
 	}
 	s := &wizard{app: a, role: role, file: file, machine: machine, cancelTask: func() {}}
+	s.newcomer = devicesetup.Newcomer{Machine: &s.machine, Role: role}
 	s.run(views)
 	if s.mustRestart {
 		restartProgram()
@@ -248,11 +251,13 @@ func (s *wizard) execute(ctx context.Context, i flow.Intent) {
 		s.files.Choose(i)
 	case flow.ForDevice:
 		s.forDevice(ctx, i.Wanted)
+	case flow.KeepAnswers:
+		warnIfUnsaved(s.newcomer.HandOver())
+	case flow.ForgetAnswers:
+		warnIfUnsaved(s.newcomer.Forget())
 	case flow.Start:
 		if i.Alone {
-			if err := s.handOver(i.Device); err != nil {
-				fmt.Fprintln(os.Stderr, "the answers are not kept, and will be asked for again:", err)
-			}
+			warnIfUnsaved(s.newcomer.HandOver())
 		}
 		if err := handOverLook(s.machine.Data, s.role, i); err != nil {
 			fmt.Fprintln(os.Stderr, "the chosen language and contrast are not kept:", err)

@@ -47,13 +47,13 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 		kiosk.presses("Return")
 		kiosk.sees(label.Start(3, "settings.which_printer"))
 		kiosk.findsAPrinter()
-		for _, asks := range []string{label.Start(2, "settings.which_diagonal"), label.Start(2, "settings.which_height")} {
-			kiosk.sees(asks)
-			kiosk.presses("Return")
-		}
 		for _, asks := range []string{label.Start(2, "settings.pin_choose"), label.Start(1, "service.pin_again")} {
 			kiosk.sees(asks)
 			kiosk.types("481527")
+			kiosk.presses("Return")
+		}
+		for _, asks := range []string{label.Start(2, "settings.which_diagonal"), label.Start(2, "settings.which_height")} {
+			kiosk.sees(asks)
 			kiosk.presses("Return")
 		}
 		kiosk.sees(label.Of("welcome.compare_lead"))

@@ -12,7 +12,10 @@ import (
 
 	"okienko/fyne-cross/linux"
 	"okienko/internal/devices/outputs"
+	"okienko/internal/window/devicesetup/flow"
+	"okienko/internal/window/devicesetup/record"
 	"okienko/office"
+	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/sounds"
@@ -53,6 +56,13 @@ func (s *session) boot(server, options string) {
 	s.t.Cleanup(s.script.Stop)
 }
 
+// choose saves a choice of outputs, once the display has written its own record.
+func (s *session) choose(chosen flow.Answers) {
+	file := record.Open(s.office.Hall.Data, machines.Hall)
+	until(s.t, "the display has met its office", func() bool { return !file.Read().IsNew })
+	check(s.t, file.Write(file.Read().WithOutputsOf(chosen)))
+}
+
 // prints returns a test of what a program prints. The program may fail while a server starts.
 func prints(pattern, program string, arguments ...string) func() bool {
 	return func() bool {
@@ -88,7 +98,7 @@ func TestSessionBringsPictureAndTouchBack(t *testing.T) {
 	run(t, "xrandr", "--output", "DUMMY0", "--off")
 	s.soon("the picture is back", windowIs("1024x768"))
 
-	if outputs.Turn() == nil {
+	if outputs.Turn("right") == nil {
 		t.Error("got no error from a card that cannot rotate")
 	}
 
@@ -113,7 +123,8 @@ func TestSessionKeepsThePictureTurned(t *testing.T) {
 	s.env = append(s.env, "DISPLAY=:8")
 	s.boot("/usr/bin/Xephyr", "-screen 800x600")
 	until(t, "the display has opened", windowIs("800x600"))
-	check(t, outputs.Turn())
+	s.choose(flow.Answers{Rotation: "right"})
+	check(t, outputs.Turn("right"))
 	s.soon("the display stands upright", windowIs("600x800"))
 	s.script.Stop()
 	until(t, "X has ended", prints("^$", "pidof", "Xephyr"))
@@ -149,10 +160,11 @@ func TestSessionBringsSoundBack(t *testing.T) {
 		Ticket: officetest.ID(1), Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "entrance", NoPaper: true,
 	}))
 
-	if got := outputs.Loudspeakers(); len(got) != 2 || !got[0].InUse || got[1].ID != "television" {
+	if got := outputs.Loudspeakers(false); len(got) != 2 || !got[0].InUse || got[1].ID != "television" {
 		t.Fatalf("got %+v, want the socket in use, and the television", got)
 	}
-	check(t, outputs.ChooseLoudspeaker("television"))
+	s.choose(flow.Answers{Loudspeaker: "television"})
+	check(t, outputs.ChooseLoudspeaker("television", false))
 	s.soon("the choice has chimed", func() bool { seconds, _ := heardOn(television); return seconds > 0 })
 	run(t, "sh", "-ec", "pactl set-sink-mute television 1; pactl set-sink-volume television 0")
 	s.soon("it is unmuted", prints(`Name: television(\n\t.*)*Mute: no\n.*100%`, "pactl", "list", "sinks"))

@@ -7,13 +7,18 @@ import (
 )
 
 // A computer is admitted after the person has walked back to the manager's desk. So a kiosk asks for its
-// printer, measures and PIN while it waits, and what is still open afterwards is settled without a question.
+// printer, PIN and measures while it waits, and what is still open afterwards is settled without a question.
 
-// Early returns a kiosk's questions that need no office. They end with SavePIN and Save, or with neither.
-func Early(look page.Look, fromFile Answers, ownsOutputs bool) (Model, []Intent) {
+// Early returns a kiosk's questions that need no office.
+func Early(look page.Look, fromFile, saved Answers, ownsOutputs bool) (Model, []Intent) {
 	cfg := Config{Role: "kiosk", NeedsPIN: true, FromFile: fromFile, OwnsOutputs: ownsOutputs}
-	return Model{cfg: cfg, look: look, early: true, draft: fromFile.withDefaults()}.askPrinter()
+	m := Model{cfg: cfg, look: look, early: true, saved: saved, guardsPrinter: saved.hasPrinter()}
+	m.draft = m.settings()
+	return m.askPrinter()
 }
+
+// IsAnswered reports whether a kiosk's questions were followed to their end.
+func (m Model) IsAnswered() bool { return m.isAnswered }
 
 // EarlyPIN is like Early for a kiosk that will get its printer from the one that it replaces. The PIN never leaves a kiosk.
 func EarlyPIN(look page.Look) Model {
@@ -25,9 +30,8 @@ func (m Model) isUnattended() bool { return m.cfg.Unattended && !m.hasApplied }
 // setUpUnattendedKiosk asks only which kiosk this is, and only if nothing tells. It never asks for the staff
 // PIN, which the first resident would choose.
 func (m Model) setUpUnattendedKiosk(id plan.KioskID) (Model, []Intent) {
-	before, _ := m.inherited()
-	m.draft = m.cfg.FromFile.or(m.cfg.Early).or(before).or(Answers{Printer: NoPrinter}).withDefaults()
-	called, _ := namedIn(m.record.name, m.office.kiosks)
+	m.draft = m.cfg.FromFile.or(m.saved).or(Answers{Printer: NoPrinter}).withDefaults()
+	called, _ := namedIn(m.copy.name, m.office.kiosks)
 	var sure bool
 	m.draft.Kiosk, sure = m.guessKiosk(firstSet(id, m.draft.Kiosk, plan.KioskID(called)))
 	if !sure {
@@ -38,13 +42,13 @@ func (m Model) setUpUnattendedKiosk(id plan.KioskID) (Model, []Intent) {
 
 // hallByName returns the settings of a display whose name says its hall or unit.
 func (m Model) hallByName() (a Answers, ok bool) {
-	hall, inHall := namedIn(m.record.name, m.office.halls)
-	unit, inUnit := namedIn(m.record.name, m.office.units)
+	hall, inHall := namedIn(m.copy.name, m.office.halls)
+	unit, inUnit := namedIn(m.copy.name, m.office.units)
 	a.Hall = plan.HallID(hall)
 	if inUnit > inHall {
 		a = Answers{Layout: layoutInformation, Unit: plan.UnitID(unit)}
 	}
-	a = m.cfg.FromFile.or(a).withDefaults()
+	a = m.cfg.FromFile.or(a).or(m.saved).withDefaults()
 	return a, inHall != inUnit && m.matchesPlan(a)
 }
 

@@ -21,7 +21,8 @@ func admitted(t *testing.T, role machines.Role, name string, early flow.Answers,
 	p.Halls = append(p.Halls, plan.Hall{ID: "up", Name: named("Piętro")})
 	p.Units = []plan.Unit{{ID: "library", Name: named("Biblioteka")}}
 	s.Machines = machines.State{Level: office.Level, Machines: []machines.Machine{{ID: "m-2", Name: name, Role: role}}, Setups: inherited}
-	a := begin(t, flow.Config{Role: string(role), Unattended: true, NeedsPIN: true, Early: early})
+	early.IsNew = true
+	a := begin(t, flow.Config{Role: string(role), Unattended: true, NeedsPIN: true, Saved: early})
 	a.tell(feed.News{State: s}, feed.Contact{Current: true})
 	return a
 }

@@ -1,28 +1,36 @@
 package flow
 
 import (
+	"reflect"
 	"slices"
 
 	"okienko/office/plan"
 )
 
-// Answers holds the settings of a kiosk or display. A zero field is unset.
+// Answers is the record of a kiosk's or display's settings, also on disk. A zero field is unset.
 type Answers struct {
-	Kiosk   plan.KioskID // its ID in the plan
-	Printer string       // as in a machine file: "tcp:10.0.0.9:9100", or NoPrinter
-	Paper   int          // its width in millimetres
+	Kiosk       plan.KioskID `json:"kiosk,omitempty"`               // its ID in the plan
+	KioskInches float64      `json:"kiosk_diagonal_inch,omitempty"` // not Inches, in which every kiosk has saved a display's default
+	Mount       int          `json:"mount_bottom_mm,omitempty"`     // from the floor to the screen's lower edge
 
-	PrinterModel string  // one of PrinterModels, or what the machine file names
-	KioskInches  float64 // not Inches, in which every kiosk has saved a display's default
-	Mount        int     // millimetres from the floor to the screen's lower edge
+	Printer       string `json:"printer,omitempty"`        // as in a machine file: "tcp:10.0.0.9:9100", or NoPrinter
+	Paper         int    `json:"paper_mm,omitempty"`       // its width
+	PrinterModel  string `json:"printer_model,omitempty"`  // one of PrinterModels, or what the machine file names
+	ReportsStatus bool   `json:"reports_status,omitempty"` // it did so for a test ticket, although its model need not
 
-	Hall   plan.HallID
-	Layout string      // one of Layouts
-	Desk   int         // number of the desk that the display hangs over
-	Unit   plan.UnitID // whose information it shows
-	Inches float64
+	Hall     plan.HallID `json:"hall,omitempty"`
+	Layout   string      `json:"layout,omitempty"` // one of Layouts
+	Desk     int         `json:"desk,omitempty"`   // number of the desk that the display hangs over
+	Unit     plan.UnitID `json:"unit,omitempty"`   // whose information it shows
+	Inches   float64     `json:"diagonal_inch,omitempty"`
+	Distance int         `json:"viewing_distance_mm,omitempty"` // to the farthest reader
 
-	Distance int // millimetres to the farthest reader
+	Monitor     int    `json:"monitor,omitempty"`     // counted from 1
+	Rotation    string `json:"rotation,omitempty"`    // one of rotations
+	Loudspeaker string `json:"loudspeaker,omitempty"` // its ID
+
+	// IsNew means that the office has not yet said what this machine inherits.
+	IsNew bool `json:"new,omitempty"`
 }
 
 // NoPrinter is the printer of a kiosk that has none.
@@ -51,16 +59,33 @@ const (
 
 // or returns a with its unset fields taken from b.
 func (a Answers) or(b Answers) Answers {
-	if a.Printer != "" && a.Printer != b.Printer {
-		b.PrinterModel = "" // it is another printer's
+	if a.Printer != "" && a.Printer != b.Printer || a.PrinterModel != "" && a.PrinterModel != b.PrinterModel {
+		b.PrinterModel, b.ReportsStatus = "", false // they are another printer's
 	}
-	return Answers{
-		PrinterModel: firstSet(a.PrinterModel, b.PrinterModel), KioskInches: firstSet(a.KioskInches, b.KioskInches), Mount: firstSet(a.Mount, b.Mount),
-		Kiosk: firstSet(a.Kiosk, b.Kiosk), Printer: firstSet(a.Printer, b.Printer), Paper: firstSet(a.Paper, b.Paper),
-		Hall: firstSet(a.Hall, b.Hall), Layout: firstSet(a.Layout, b.Layout), Desk: firstSet(a.Desk, b.Desk),
-		Unit: firstSet(a.Unit, b.Unit), Inches: firstSet(a.Inches, b.Inches), Distance: firstSet(a.Distance, b.Distance),
-	}
+	return b.replacing(a, a)
 }
+
+// without returns a with those fields unset that b sets.
+func (a Answers) without(b Answers) Answers { return a.replacing(b, Answers{}) }
+
+// replacing returns a with new values in the fields that which sets.
+func (a Answers) replacing(which, values Answers) Answers {
+	to, set, from := reflect.ValueOf(&a).Elem(), reflect.ValueOf(which), reflect.ValueOf(values)
+	for i := range to.NumField() {
+		if !set.Field(i).IsZero() {
+			to.Field(i).Set(from.Field(i))
+		}
+	}
+	return a
+}
+
+// WithOutputsOf returns a with the monitor, rotation and loudspeaker of b.
+func (a Answers) WithOutputsOf(b Answers) Answers {
+	a.Monitor, a.Rotation, a.Loudspeaker = b.Monitor, b.Rotation, b.Loudspeaker
+	return a
+}
+
+func (a Answers) hasPrinter() bool { return a.Printer != "" && a.Printer != NoPrinter }
 
 func firstSet[T comparable](all ...T) (none T) {
 	for _, v := range all {

@@ -27,20 +27,25 @@ func TestABadTestTicketLeadsThroughTheModels(t *testing.T) {
 			t.Fatalf("it tries %s, want %s", got, want)
 		}
 	}
+	var models []string
 	for _, printer := range []string{"tcp:one", "tcp:two", "none"} {
 		a.tell(press("next"), press("next"), press("next"), flow.Change{}, pick(printer))
+		models = append(models, a.record().PrinterModel)
 	}
-	if a.kept[0].PrinterModel != "clone" || a.kept[1].PrinterModel != "clone" || a.kept[2].PrinterModel != "" {
-		t.Errorf("it keeps %+v, want clone for as long as the printer is the same", a.kept)
+	if !slices.Equal(models, []string{"clone", "clone", ""}) {
+		t.Errorf("it keeps %q, want clone for as long as the printer is the same", models)
 	}
 }
 
 func TestAnotherModelIsOfferedOnlyIfItMayHelp(t *testing.T) {
-	for condition, want := range map[string]bool{"": false, "ok": true, "busy": true, "no-answer": true, "paper-out": false, "cover-open": false} {
+	for result, want := range map[flow.Tested]bool{
+		{}: false, {Condition: "ok"}: true, {Condition: "busy"}: true, {Condition: "paper-out"}: false, {Condition: "cover-open"}: false,
+		{Condition: "no-answer"}: false, {Condition: "no-answer", IsMute: true}: true,
+	} {
 		for _, inFile := range []string{"", "ours.toml"} {
-			a := kioskAfter(t, flow.Config{FromFile: flow.Answers{PrinterModel: inFile}}, pick("tcp:one"), flow.Tested{Condition: condition})
+			a := kioskAfter(t, flow.Config{FromFile: flow.Answers{PrinterModel: inFile}}, pick("tcp:one"), result)
 			if got := a.offers("model"); got != (want && inFile == "") {
-				t.Errorf("after %q, with the model %q in the file, offered: %t, want the opposite", condition, inFile, got)
+				t.Errorf("after %+v, with the model %q in the file, offered: %t, want the opposite", result, inFile, got)
 			}
 		}
 	}
@@ -111,7 +116,7 @@ func TestPictureAndSoundWhereThereIsNoDesktop(t *testing.T) {
 		}
 	}
 	a.tell(press("turn"), pick("hdmi"), flow.Outputs{Failed: true})
-	want := []flow.Intent{flow.SetOutputs{}, flow.SetOutputs{Turn: true}, flow.SetOutputs{Loudspeaker: "hdmi"}}
+	want := []flow.Intent{flow.SetOutputs{}, flow.SetOutputs{Rotation: "right"}, flow.SetOutputs{Loudspeaker: "hdmi"}}
 	if line := a.m.Page().Line.Text.Key; !slices.Equal(a.wish, want) || line != "settings.line_outputs" {
 		t.Errorf("it asks for %+v and says %q, want %+v and the failure", a.wish, line, want)
 	}

@@ -23,6 +23,9 @@ type device struct {
 func begin(t *testing.T, cfg flow.Config) *device {
 	t.Helper()
 	cfg.Machine = "m-2"
+	if cfg.Saved == (flow.Answers{}) {
+		cfg.Saved.IsNew = true // as without a file
+	}
 	a := &device{t: t, m: flow.New(cfg)}
 	a.tell(flow.Begin{})
 	return a
@@ -44,6 +47,9 @@ func (a *device) tell(msgs ...flow.Msg) {
 		}
 	}
 }
+
+// record returns what was saved last.
+func (a *device) record() flow.Answers { return a.kept[len(a.kept)-1] }
 
 // receivePlan delivers an update from a connected office.
 func (a *device) receivePlan(p plan.Plan) {

@@ -27,15 +27,8 @@ const (
 // decideHall uses the configured or saved settings if they match the plan, or else the only hall,
 // unless there are units whose screen it may be. Otherwise it asks.
 func (m Model) decideHall() (Model, []Intent) {
-	if before, ok := m.inherited(); ok && m.matchesPlan(before) {
-		m.draft = before
-		return m.finish()
-	}
-	for _, a := range []Answers{m.cfg.FromFile.or(m.saved), m.saved.or(m.cfg.FromFile)} {
-		a = a.withDefaults()
-		if m.matchesPlan(a) {
-			return m.apply(a)
-		}
+	if m.matchesPlan(m.settings()) {
+		return m.apply()
 	}
 	if a, ok := m.hallByName(); ok && m.isUnattended() {
 		m.draft = a
@@ -120,12 +113,12 @@ func (m Model) pickHall(row string) (Model, []Intent) {
 	if m.draft.Layout == layoutInformation {
 		m.draft.Layout = Layouts[0]
 	}
-	return m.goTo(stepChooseLayout), nil
+	return m.keepBoard().goTo(stepChooseLayout), nil
 }
 
 func (m Model) withoutHall() (Model, []Intent) {
 	m.draft.Layout = layoutInformation
-	return m.goTo(stepChooseLayout), nil
+	return m.keepBoard().goTo(stepChooseLayout), nil
 }
 
 func (m Model) chooseLayoutPage() page.Page {
@@ -171,7 +164,10 @@ var layoutGlyphs = map[string]string{
 
 func (m Model) pickLayout(row string) (Model, []Intent) {
 	m.draft.Layout = row
-	return m, nil
+	if len(m.office.halls) == 1 {
+		m.draft.Hall = plan.HallID(m.office.halls[0].id)
+	}
+	return m.keepBoard(), nil
 }
 
 // The same limits as in a machine file.
@@ -188,10 +184,8 @@ func (m Model) onChooseLayout(id string) (Model, []Intent) {
 	if !ok {
 		return m.warn("settings.line_inches"), nil
 	}
-	m.draft.Inches = inches
-	if len(m.office.halls) == 1 {
-		m.draft.Hall = plan.HallID(m.office.halls[0].id)
-	}
+	m.draft.Inches, m.saved.Inches = inches, inches
+	m, _ = m.pickLayout(m.draft.Layout) // the proposed one needs no touch
 	switch {
 	case m.draft.Layout == layoutOverDesk:
 		return m.goTo(stepChooseDesk), nil

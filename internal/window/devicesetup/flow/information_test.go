@@ -30,7 +30,7 @@ func TestAScreenForInformationNeedsNoHall(t *testing.T) {
 			a.tell(pick("gok"))
 			want := flow.Answers{Layout: "information", Unit: "gok", Paper: 80, Inches: 43}
 			a.wantAnswers(want)
-			a = begin(t, flow.Config{Role: "hall", Saved: a.kept[0]})
+			a = begin(t, flow.Config{Role: "hall", Saved: a.record()})
 			a.wantAnswers(want) // before any contact
 			a.receivePlan(withUnit(c.plan))
 			a.on("")

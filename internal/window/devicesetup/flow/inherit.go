@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"cmp"
 	"math"
 	"slices"
 
@@ -15,31 +14,44 @@ import (
 
 // The office keeps a copy of each machine's answers, and gives it to a computer that replaces it.
 
-// record is what the office has of this machine's answers.
-type record struct {
+// officeCopy is what the office has of this machine's answers.
+type officeCopy struct {
 	setup      machines.Setup
 	isAccepted bool   // the office accepts a copy: its level allows it, and this window is what the machine is for, or a staff computer's display
 	name       string // the machine's
 	level      int
 }
 
-func (m Model) recordIn(s *machines.State) record {
+func (m Model) copyIn(s *machines.State) officeCopy {
 	id := machines.ID(m.cfg.Machine)
 	entry, _ := s.Machine(id)
 	kept, _ := s.Setup(id)
 	isStaffs := entry.Role == machines.Desk || entry.Role == machines.Admin
 	isItsDisplay := isStaffs && m.cfg.Role == string(machines.Hall) && s.Level >= remote.SetUpLevel
-	return record{kept, s.Level >= queue.WayBackLevel && string(entry.Role) == m.cfg.Role || isItsDisplay, entry.Name, s.Level}
+	return officeCopy{kept, s.Level >= queue.WayBackLevel && string(entry.Role) == m.cfg.Role || isItsDisplay, entry.Name, s.Level}
 }
 
-// inherited returns the office's copy of the answers, if this machine has given none of its own.
-func (m Model) inherited() (a Answers, ok bool) {
-	v := m.record.setup
-	if v.Machine == "" || !m.record.isAccepted || m.hasApplied || m.saved != (Answers{}) {
-		return a, false
+// inherit completes a new record from the office's copy, field by field. It does so only once, since from then on
+// that copy is this machine's own.
+func (m Model) inherit() Model {
+	if !m.saved.IsNew || !m.contact.Current || !m.copy.isAccepted {
+		return m
 	}
-	a = Answers{
-		Kiosk: plan.KioskID(v.Kiosk), Printer: v.Printer,
+	a := m.answersIn(m.copy.setup).without(m.cfg.FromFile)
+	if a.PrinterModel != "" {
+		a.Printer = m.copy.setup.Printer // the model is only for that one
+	} else {
+		a.ReportsStatus = false
+	}
+	m.saved = m.saved.or(a)
+	m.saved.IsNew = false
+	return m
+}
+
+// answersIn returns those of a copy's answers that this release understands.
+func (m Model) answersIn(v machines.Setup) Answers {
+	a := Answers{
+		Kiosk: plan.KioskID(v.Kiosk), Printer: v.Printer, Monitor: v.Monitor, Loudspeaker: v.Loudspeaker,
 		Hall: plan.HallID(v.Hall), Desk: v.Desk, Unit: plan.UnitID(v.Unit), Distance: v.Distance,
 	}
 	if slices.Contains(paperWidths, v.Paper) {
@@ -55,16 +67,18 @@ func (m Model) inherited() (a Answers, ok bool) {
 		a.KioskInches, a.Inches, a.Mount = a.Inches, 0, min(v.Mount, maxMount)
 	}
 	if slices.Contains(PrinterModels, v.PrinterModel) {
-		a.PrinterModel = v.PrinterModel
+		a.PrinterModel, a.ReportsStatus = v.PrinterModel, v.ReportsStatus
 	}
-	return m.cfg.FromFile.or(a).withDefaults(), true
+	if slices.Contains(rotations, v.Rotation) {
+		a.Rotation = v.Rotation
+	}
+	return a
 }
 
-// reportSetup appends the command that updates the office's copy, once for each change.
-func reportSetup(m Model, intents []Intent) (Model, []Intent) {
-	a := m.applied
+// setupOf returns as much of the settings as the office's level has room for.
+func (m Model) setupOf(a Answers) machines.Setup {
 	v := machines.Setup{Machine: machines.ID(m.cfg.Machine), Kiosk: string(a.Kiosk), Printer: a.Printer, Paper: a.Paper}
-	if m.record.level >= machines.TechnicianLevel {
+	if m.copy.level >= machines.TechnicianLevel {
 		v.Diagonal, v.Mount = int(math.Round(a.KioskInches*10)), a.Mount
 		if slices.Contains(PrinterModels, a.PrinterModel) {
 			v.PrinterModel = a.PrinterModel
@@ -72,14 +86,26 @@ func reportSetup(m Model, intents []Intent) (Model, []Intent) {
 	}
 	if m.cfg.Role != "kiosk" {
 		v = machines.Setup{
-			Machine: v.Machine, Hall: string(a.Hall), Layout: cmp.Or(a.Layout, Layouts[0]), Desk: a.Desk, Unit: string(a.Unit),
+			Machine: v.Machine, Hall: string(a.Hall), Layout: a.Layout, Desk: a.Desk, Unit: string(a.Unit),
 			Diagonal: int(math.Round(a.Inches * 10)),
 		}
-		if m.record.level >= signage.ContentLevel {
+		if m.copy.level >= signage.ContentLevel {
 			v.Distance = a.Distance
 		}
 	}
-	if !m.hasApplied || !m.contact.Current || !m.record.isAccepted || v == m.record.setup || v == m.reported {
+	if m.copy.level >= machines.OutputsLevel {
+		v.Monitor, v.Rotation, v.Loudspeaker, v.ReportsStatus = m.Monitor(), a.Rotation, a.Loudspeaker, a.ReportsStatus
+	}
+	return v
+}
+
+// reportSetup appends the command that updates the office's copy, once for each change.
+func reportSetup(m Model, intents []Intent) (Model, []Intent) {
+	if !m.hasApplied && m.saved == (Answers{}) || !m.contact.Current || !m.copy.isAccepted {
+		return m, intents
+	}
+	v := m.setupOf(m.settings())
+	if v == m.copy.setup || v == m.reported {
 		return m, intents
 	}
 	m.reported = v

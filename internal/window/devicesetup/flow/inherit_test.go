@@ -69,3 +69,40 @@ func TestAnswersAreReportedOnceTheOfficeTakesThem(t *testing.T) {
 		t.Errorf("after an answer, it has sent %v, want 2 of them", a.reports())
 	}
 }
+
+func TestASuccessorInheritsFieldByField(t *testing.T) {
+	old := machines.Setup{Machine: "m-2", Hall: "upstairs", Layout: "window", Diagonal: 215, Monitor: 2, Rotation: "left", Loudspeaker: "old/hdmi"}
+	a := begin(t, flow.Config{Role: "hall", FromFile: flow.Answers{Hall: "main"}, Saved: flow.Answers{IsNew: true, Loudspeaker: "own"}})
+	a.receiveSetup(machines.Hall, office.Level, old)
+	a.wantAnswers(flow.Answers{Hall: "main", Layout: "window", Inches: 21.5, Paper: 80})
+	want := flow.Answers{Layout: "window", Inches: 21.5, Monitor: 2, Rotation: "left", Loudspeaker: "own"}
+	if a.record() != want || a.wish[0] != (flow.UseMonitor{Number: 2}) {
+		t.Errorf("it keeps %+v and asks for %+v, want %+v and monitor 2", a.record(), a.wish, want)
+	}
+}
+
+func TestAModelIsInheritedOnlyWithItsPrinter(t *testing.T) {
+	for printer, isSame := range map[string]bool{"tcp:old": true, "tcp:new": false} {
+		a := begin(t, flow.Config{Role: "kiosk", FromFile: flow.Answers{Printer: printer}})
+		a.receiveSetup(machines.Kiosk, office.Level, machines.Setup{Machine: "m-2", Printer: "tcp:old", PrinterModel: "clone", ReportsStatus: true, Mount: 850})
+		if got := a.used[len(a.used)-1]; got.Mount != 850 || (got.PrinterModel == "clone") != isSame || got.ReportsStatus != isSame {
+			t.Errorf("got %+v, want the old height, and the old model: %t", got, isSame)
+		}
+	}
+}
+
+func TestADeviceDoesNotInheritFromItself(t *testing.T) {
+	a := begin(t, flow.Config{Role: "hall", Saved: usualHall("main")})
+	a.receiveSetup(machines.Hall, office.Level, machines.Setup{Machine: "m-2", Hall: "main", Unit: "given-up"})
+	a.wantAnswers(usualHall("main"))
+}
+
+func TestOutputsAreReportedOnlyAtTheirLevel(t *testing.T) {
+	for _, level := range []int{machines.OutputsLevel - 1, machines.OutputsLevel} {
+		a := begin(t, flow.Config{Role: "kiosk", Saved: flow.Answers{Printer: "tcp:one", PrinterModel: "clone", ReportsStatus: true, Monitor: 2, Rotation: "left", Loudspeaker: "hdmi"}})
+		a.receiveSetup(machines.Kiosk, level)
+		if got := office.Needs(machines.ReportSetup{Setup: a.reports()[0]}); got != level {
+			t.Errorf("the report needs level %d, want %d", got, level)
+		}
+	}
+}

@@ -1,8 +1,11 @@
 package flow
 
 import (
+	"slices"
+
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 )
 
@@ -15,20 +18,18 @@ func (m Model) decideKiosk() (Model, []Intent) {
 	if m.isUnattended() {
 		return m.setUpUnattendedKiosk("")
 	}
-	a := m.cfg.FromFile.or(m.saved)
-	id, sure := m.guessKiosk(a.Kiosk)
-	a.Kiosk = id
-	if a.Printer != "" {
-		return m.apply(a.withDefaults())
-	}
-	if before, ok := m.inherited(); ok && before.Printer != "" {
-		// Its cable may be in another socket, so somebody tries the printer.
-		before.Kiosk, _ = m.guessKiosk(before.Kiosk)
-		m.draft = before
-		m, intents := m.pickPrinter(before.Printer)
+	m.draft = m.settings()
+	switch {
+	case m.hasApplied:
+		return m.apply()
+	case m.draft.Printer != "":
+		// It is inherited. Its cable may be in another socket, so somebody tries it.
+		m.guardsPrinter = m.draft.hasPrinter()
+		m, intents := m.pickPrinter(m.draft.Printer)
 		return m, append(intents, FindPrinters{}) // for the way back
 	}
-	m.draft, m.asksKiosk = a.withDefaults(), !sure
+	_, sure := m.guessKiosk(m.draft.Kiosk)
+	m.asksKiosk = !sure
 	if !sure {
 		return m.goTo(stepChooseKiosk), nil
 	}
@@ -64,5 +65,55 @@ func (m Model) pickKiosk(row string) (Model, []Intent) {
 	if m.isUnattended() {
 		return m.setUpUnattendedKiosk(m.draft.Kiosk)
 	}
+	m.saved.Kiosk = m.draft.Kiosk
 	return m.askPrinter()
+}
+
+// laterSteps returns the open questions that follow the printer. The measures come last, since people walk off for a tape.
+func (m Model) laterSteps() (steps []step) {
+	if m.asksPIN() {
+		steps = append(steps, stepStaffPIN)
+	}
+	if m.cfg.FromFile.KioskInches == 0 && !m.onlyPIN {
+		steps = append(steps, stepDiagonal)
+	}
+	if m.cfg.FromFile.Mount == 0 && !m.onlyPIN {
+		steps = append(steps, stepHeight)
+	}
+	return steps
+}
+
+// stepsAfter returns those that follow a step: all, unless it is one of them.
+func (m Model) stepsAfter(s step) []step {
+	steps := m.laterSteps()
+	return steps[slices.Index(steps, s)+1:]
+}
+
+func (m Model) askAfter(s step) (Model, []Intent) {
+	if rest := m.stepsAfter(s); len(rest) > 0 {
+		return m.goTo(rest[0]), nil
+	}
+	m.isAnswered = true
+	return m.finish()
+}
+
+// previousKioskStep returns the question before the staff PIN or a measure.
+func (m Model) previousKioskStep() step {
+	steps := m.laterSteps()
+	switch i := slices.Index(steps, m.step); {
+	case i > 0:
+		return steps[i-1]
+	case m.cfg.FromFile.Printer != "" || m.onlyPIN:
+		return stepNone
+	case m.draft.Printer == NoPrinter:
+		return stepChoosePrinter
+	}
+	return stepChoosePaper
+}
+
+func (m Model) kioskNextButton() screen.Item {
+	if len(m.stepsAfter(m.step)) > 0 {
+		return nextButton("welcome.do_next", "arrow-right")
+	}
+	return nextButton("settings.do_finish", "check")
 }

@@ -3,14 +3,12 @@ package flow
 import (
 	"cmp"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/reach"
-	"okienko/internal/ui/screen"
 )
 
 // measure is the question for one of a kiosk's measures. Each has a page, so that the keys on the screen belong to one field.
@@ -26,50 +24,6 @@ var measures = map[step]measure{
 
 // maxMount is the same limit as in a machine file, in millimetres.
 const maxMount = 2000
-
-// measureSteps returns the questions for the measures that the machine file leaves open.
-func (m Model) measureSteps() (steps []step) {
-	if m.cfg.FromFile.KioskInches == 0 {
-		steps = append(steps, stepDiagonal)
-	}
-	if m.cfg.FromFile.Mount == 0 {
-		steps = append(steps, stepHeight)
-	}
-	return steps
-}
-
-// measuresAfter returns those that follow a step: all, unless it is one of them.
-func (m Model) measuresAfter(s step) []step {
-	steps := m.measureSteps()
-	return steps[slices.Index(steps, s)+1:]
-}
-
-func (m Model) askMeasureAfter(s step) (Model, []Intent) {
-	if rest := m.measuresAfter(s); len(rest) > 0 {
-		return m.goTo(rest[0]), nil
-	}
-	return m.finishKiosk()
-}
-
-// previousKioskStep returns the question before a measure or the staff PIN.
-func (m Model) previousKioskStep() step {
-	steps := []step{stepChoosePaper}
-	switch {
-	case m.cfg.FromFile.Printer != "":
-		steps[0] = stepNone
-	case m.draft.Printer == NoPrinter:
-		steps[0] = stepChoosePrinter
-	}
-	steps = slices.Concat(steps, m.measureSteps(), []step{stepStaffPIN})
-	return steps[slices.Index(steps, m.step)-1]
-}
-
-func (m Model) kioskNextButton() screen.Item {
-	if m.asksPIN() || len(m.measuresAfter(m.step)) > 0 {
-		return nextButton("welcome.do_next", "arrow-right")
-	}
-	return nextButton("settings.do_finish", "check")
-}
 
 // measureText returns the field's text: what was typed, or else the current value.
 func (m Model) measureText() string {
@@ -122,7 +76,8 @@ func (m Model) onMeasure(id string) (Model, []Intent) {
 	if m.draft, ok = m.withTypedMeasure(m.draft); !ok {
 		return m.warn("problem.out_of_range", "From", strconv.Itoa(int(q.from)), "To", strconv.Itoa(int(q.to))), nil
 	}
-	return m.askMeasureAfter(m.step)
+	m.saved, _ = m.withTypedMeasure(m.saved)
+	return m.askAfter(m.step)
 }
 
 // reachWarning returns a note if the measures do not suit a kiosk. It stops nobody: true measures still give the best layout.

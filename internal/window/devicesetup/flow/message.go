@@ -50,10 +50,16 @@ type TestTicket struct {
 	Paper   int
 	Office  string
 	Lang    string
+
+	TriesStatus bool // ask for the status although the model need not report it
 }
 
-// Tested reports the printer's condition after a test print: "ok", or the fault.
-type Tested struct{ Condition string }
+// Tested reports how a test print went.
+type Tested struct {
+	Condition     string // "ok", or the fault
+	IsMute        bool   // the printer is connected, but has not answered
+	ReportsStatus bool   // it has answered TriesStatus
+}
 
 // SavePIN asks to make Digits the PIN of the kiosk's staff menu.
 type SavePIN struct{ Digits string }
@@ -61,5 +67,5 @@ type SavePIN struct{ Digits string }
 // Use asks the program to apply the settings.
 type Use struct{ Answers }
 
-// Save asks to remember the answers for the next start.
+// Save asks to store the record. It follows each change.
 type Save struct{ Answers }

@@ -4,13 +4,11 @@ import (
 	"cmp"
 
 	"okienko/internal/status/feed"
-	"okienko/internal/status/printerstate"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/distance"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/machines"
-	"okienko/office/plan"
 	"okienko/office/signage"
 )
 
@@ -21,15 +19,11 @@ type Config struct {
 	Role              string   // kiosk or hall
 	Machine           string   // its id in the office
 	FromFile          Answers  // from the machine file; takes precedence
-	Saved             Answers  // saved earlier answers
+	Saved             Answers  // the record
 	Version           string   // of the program
 	NeedsPIN          bool     // the kiosk has no staff PIN
 	Unattended        bool     // it has just been admitted, and nobody stands at it
-	Early             Answers  // given while it waited to be admitted
-
-	Monitor      int  // the chosen one, from 1; 0 if none is
-	FixedMonitor bool // the machine file has chosen
-	OwnsOutputs  bool // there is no desktop to turn the picture and choose the loudspeaker
+	OwnsOutputs       bool     // there is no desktop to turn the picture and choose the loudspeaker
 }
 
 // Model is the state of the questions. It is a value: Update returns a new one.
@@ -39,13 +33,14 @@ type Model struct {
 	step       step
 	office     office
 	contact    feed.Contact
-	saved      Answers
+	saved      Answers // the record
 	applied    Answers // the settings in effect
 	hasApplied bool    // applied is set
 	early      bool    // see Early
 	onlyPIN    bool    // see EarlyPIN
+	isAnswered bool    // the questions were followed to their end
 
-	record   record
+	copy     officeCopy
 	reported machines.Setup // the last one sent to the office
 
 	draft       Answers // answers in progress
@@ -57,12 +52,14 @@ type Model struct {
 	isGivingWay bool
 	idleTicks   int // Waited messages since the last input
 
-	found     []Printer
-	searching bool // more may come
-	test      testPrint
+	guardsPrinter bool // the record has one that is taken to work
+	found         []Printer
+	searching     bool // more may come
+	test          testPrint
 
-	loudspeakers  []Loudspeaker
-	beforeOutputs step // the question from which their page was opened
+	outputs        Outputs
+	workingOutputs SetOutputs // the choices to which a failed one returns
+	beforeOutputs  step       // the question from which their page was opened
 }
 
 // step is a page; stepNone is the program's own screen.
@@ -101,7 +98,10 @@ func (m Model) Asks() bool { return m.step != stepNone && !m.isGivingWay }
 func (m Model) NeedsSetUp() bool { return m.Asks() && m.step != stepConnecting && m.step != stepNoPlan }
 
 // Update applies a message and returns the new model and its intents.
-func Update(m Model, msg Msg) (Model, []Intent) { return reportSetup(m.update(msg)) }
+func Update(before Model, msg Msg) (Model, []Intent) {
+	m, intents := before.update(msg)
+	return reportSetup(m, append(m.changesSince(before), intents...))
+}
 
 func (m Model) update(msg Msg) (Model, []Intent) {
 	switch msg.(type) {
@@ -126,11 +126,11 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		if m.cfg.FollowsOfficeLang {
 			m.look = m.look.Following(msg.State.Queue.Plan.Language)
 		}
-		m.office, m.record = officeOf(&msg.State.Queue.Plan), m.recordIn(&msg.State.Machines)
-		return m.decide()
+		m.office, m.copy = officeOf(&msg.State.Queue.Plan), m.copyIn(&msg.State.Machines)
+		return m.inherit().decide()
 	case feed.Contact:
 		m.contact = msg
-		return m.decide()
+		return m.inherit().decide()
 	case feed.Answered:
 		if msg.Lost {
 			m.reported = machines.Setup{} // so that it is sent again
@@ -144,13 +144,15 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 	case page.Chose:
 		if msg.ID == distance.ID {
 			m.draft.Distance = signage.Distances()[msg.Option]
+			m.saved.Distance = m.draft.Distance
 		} else {
 			m.draft.Paper, m.test = paperWidths[msg.Option], testPrint{}
+			m = m.keepPrinter()
 		}
 	case Printers:
 		return m.onPrinters(msg), nil
 	case Tested:
-		m.test = testPrint{condition: printerstate.Condition(msg.Condition)}
+		return m.onTested(msg), nil
 	case Outputs:
 		return m.onOutputs(msg), nil
 	}
@@ -159,14 +161,11 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 
 // onBegin lets the program start with what is known, without waiting for the office.
 func (m Model) onBegin() (Model, []Intent) {
-	a := m.cfg.FromFile.or(m.saved).withDefaults()
-	if m.cfg.Role == "kiosk" {
-		a.Kiosk = firstSet(a.Kiosk, plan.KioskID(m.cfg.Machine))
-	}
-	if !m.isComplete(a) {
+	awaitsPlace := m.cfg.Unattended && m.saved.Printer != "" && m.saved.Kiosk == ""
+	if awaitsPlace || !m.isComplete(m.settings()) {
 		return m, nil
 	}
-	return m.apply(a)
+	return m.apply()
 }
 
 // isComplete reports whether nothing is left to ask.
@@ -175,18 +174,6 @@ func (m Model) isComplete(a Answers) bool {
 		return a.Printer != ""
 	}
 	return a.Layout == layoutInformation || a.Layout == layoutOverDesk && a.Desk != 0 || a.Layout != layoutOverDesk && a.Hall != ""
-}
-
-func (m Model) apply(a Answers) (Model, []Intent) {
-	m = m.goTo(stepNone)
-	if a.Layout == layoutInformation { // only its file can give it a hall
-		a.Hall = m.cfg.FromFile.Hall
-	}
-	if m.hasApplied && a == m.applied {
-		return m, nil
-	}
-	m.applied, m.hasApplied = a, true
-	return m, []Intent{Use{a}}
 }
 
 // decide checks the settings against the plan and asks for any that are missing. It does nothing
@@ -213,7 +200,9 @@ func (m Model) onWaited() (Model, []Intent) {
 	if !m.hasApplied || !m.isAsking() || m.idleTicks < abandonAfterTicks {
 		return m, nil
 	}
-	return m.goTo(stepNone).decide()
+	m, applied := m.apply()
+	m, decided := m.decide()
+	return m, append(applied, decided...)
 }
 
 // isAsking reports whether a question is on screen.
@@ -226,6 +215,9 @@ func (m Model) isAsking() bool {
 }
 
 func (m Model) goTo(to step) Model {
+	if to == stepStaffPIN {
+		m.firstPIN, m.fields = "", m.fields.With(page.Typed{ID: pinID})
+	}
 	m.step, m.line = to, page.Line{}
 	return m
 }
@@ -245,14 +237,14 @@ func (m Model) onChange() (Model, []Intent) {
 	if m.isAsking() || !m.hasApplied || !m.office.hasPlan {
 		return m, nil
 	}
-	m.draft = m.applied
+	m.draft, m.guardsPrinter = m.applied, m.applied.hasPrinter()
 	m.fields = nil
 	m.asksKiosk = false
 	switch {
 	case m.isSetByFile():
 		return m.goTo(stepSetByFile), nil
 	case m.cfg.Role == "kiosk" && m.cfg.FromFile.Printer != "":
-		return m.askMeasureAfter(stepChoosePrinter)
+		return m.askAfter(stepChoosePrinter)
 	case m.cfg.Role == "kiosk":
 		return m.askPrinter()
 	}
@@ -262,19 +254,9 @@ func (m Model) onChange() (Model, []Intent) {
 // isSetByFile reports whether the machine file leaves nothing to choose.
 func (m Model) isSetByFile() bool {
 	if m.cfg.Role == "kiosk" {
-		return m.cfg.FromFile.Printer != "" && len(m.measureSteps()) == 0
+		return m.cfg.FromFile.Printer != "" && len(m.laterSteps()) == 0
 	}
 	return (m.fileNamesHall() || m.cfg.FromFile.Layout == layoutInformation) && m.cfg.FromFile.Layout != "" && !m.asksUnit()
-}
-
-// finish saves and applies the answers.
-func (m Model) finish() (Model, []Intent) {
-	m.saved = m.draft
-	if m.cfg.FromFile.PrinterModel != "" {
-		m.saved.PrinterModel = "" // it may be a file, which must not outlast its key
-	}
-	m, intents := m.apply(m.draft)
-	return m, append([]Intent{Save{m.saved}}, intents...)
 }
 
 func (m Model) onPressed(id string) (Model, []Intent) {
@@ -284,7 +266,7 @@ func (m Model) onPressed(id string) (Model, []Intent) {
 	}
 	switch id {
 	case backID:
-		return m.goBack(), nil
+		return m.goBack()
 	case outputsID:
 		return m.openOutputs()
 	case monitorID:
@@ -385,7 +367,7 @@ func (m Model) previousStep() step {
 	switch {
 	case m.step == stepOutputs:
 		return m.beforeOutputs
-	case m.step == stepDiagonal || m.step == stepHeight || m.step == stepStaffPIN && !m.onlyPIN:
+	case m.step == stepDiagonal || m.step == stepHeight || m.step == stepStaffPIN:
 		return m.previousKioskStep()
 	case m.step == stepChoosePaper:
 		return stepChoosePrinter
@@ -399,12 +381,15 @@ func (m Model) previousStep() step {
 	return stepNone
 }
 
-// goBack goes to the previous question, or leaves the questions without changing the settings.
-func (m Model) goBack() Model {
-	if m.previousStep() == stepNone && !m.hasApplied && !m.early {
-		return m
+// goBack goes to the previous question, or leaves the questions.
+func (m Model) goBack() (Model, []Intent) {
+	switch to := m.previousStep(); {
+	case to != stepNone:
+		return m.goTo(to), nil
+	case m.hasApplied || m.early:
+		return m.apply()
 	}
-	return m.goTo(m.previousStep())
+	return m, nil
 }
 
 func nextButton(key, glyph string) screen.Item {

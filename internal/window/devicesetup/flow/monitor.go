@@ -12,7 +12,7 @@ import (
 // Monitors reports how many monitors are connected.
 type Monitors struct{ Count int }
 
-// UseMonitor asks to move the window to a monitor, counted from 1, and to remember it.
+// UseMonitor asks to move the window to a monitor, counted from 1.
 type UseMonitor struct{ Number int }
 
 const monitorID = "monitor"
@@ -29,7 +29,7 @@ func (m Model) withScreenButton(buttons []screen.Item) []screen.Item {
 	switch {
 	case m.hasScreenButton() && m.cfg.OwnsOutputs:
 		b = page.Button(outputsID, phrase.T("settings.do_outputs"), "sliders")
-	case (m.hasScreenButton() || m.step == stepOutputs) && m.monitors > 1 && !m.cfg.FixedMonitor:
+	case (m.hasScreenButton() || m.step == stepOutputs) && m.monitors > 1 && m.cfg.FromFile.Monitor == 0:
 		b = page.Button(monitorID, phrase.T("settings.do_monitor", "Number", strconv.Itoa(m.nextMonitor())), "screen")
 	default:
 		return buttons
@@ -41,9 +41,12 @@ func (m Model) withScreenButton(buttons []screen.Item) []screen.Item {
 	return slices.Insert(buttons, at, b)
 }
 
-func (m Model) nextMonitor() int { return max(1, m.cfg.Monitor)%max(1, m.monitors) + 1 }
+// Monitor returns the chosen monitor, counted from 1, or 0.
+func (m Model) Monitor() int { return firstSet(m.cfg.FromFile.Monitor, m.saved.Monitor) }
+
+func (m Model) nextMonitor() int { return max(1, m.Monitor())%max(1, m.monitors) + 1 }
 
 func (m Model) changeMonitor() (Model, []Intent) {
-	m.cfg.Monitor = m.nextMonitor()
-	return m, []Intent{UseMonitor{m.cfg.Monitor}}
+	m.saved.Monitor = m.nextMonitor()
+	return m, nil
 }

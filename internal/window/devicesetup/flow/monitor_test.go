@@ -10,13 +10,13 @@ import (
 func TestTheMonitorIsChosenWhereThereIsAChoice(t *testing.T) {
 	for _, c := range []struct {
 		monitors int
-		fixed    bool
+		fixed    int
 		want     []flow.Intent
 	}{
-		{1, false, nil}, {2, true, nil},
-		{3, false, []flow.Intent{flow.UseMonitor{Number: 2}, flow.UseMonitor{Number: 3}, flow.UseMonitor{Number: 1}}},
+		{1, 0, nil}, {2, 1, nil},
+		{3, 0, []flow.Intent{flow.UseMonitor{Number: 2}, flow.UseMonitor{Number: 3}, flow.UseMonitor{Number: 1}}},
 	} {
-		a := begin(t, flow.Config{Role: "hall", FixedMonitor: c.fixed})
+		a := begin(t, flow.Config{Role: "hall", FromFile: flow.Answers{Monitor: c.fixed}})
 		a.receivePlan(town())
 		a.tell(flow.Monitors{Count: c.monitors}, flow.Change{})
 		for range 3 {
@@ -25,7 +25,7 @@ func TestTheMonitorIsChosenWhereThereIsAChoice(t *testing.T) {
 			}
 		}
 		if !reflect.DeepEqual(a.wish, c.want) {
-			t.Errorf("%d monitors, fixed %t: %v, want %v", c.monitors, c.fixed, a.wish, c.want)
+			t.Errorf("%d monitors, fixed %d: %v, want %v", c.monitors, c.fixed, a.wish, c.want)
 		}
 	}
 }

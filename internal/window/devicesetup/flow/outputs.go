@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"strconv"
 
 	"okienko/internal/text/phrase"
@@ -9,18 +10,23 @@ import (
 )
 
 // Where Okienko replaces the desktop, a page beside the questions turns the picture and chooses the loudspeaker.
-// Both act at once, and are not among the answers.
+// Both act at once.
+
+// rotations are xrandr's names, each a quarter further clockwise.
+var rotations = []string{"normal", "right", "inverted", "left"}
 
 // SetOutputs asks for a change, if it names one, and then for Outputs.
 type SetOutputs struct {
-	Turn        bool   // picture and touch, by a further quarter
+	Rotation    string // of picture and touch
 	Loudspeaker string // its ID
 }
 
 // Outputs answers SetOutputs.
 type Outputs struct {
-	Loudspeakers []Loudspeaker
+	Asked        SetOutputs
 	Failed       bool
+	Rotation     string // as it is now
+	Loudspeakers []Loudspeaker
 }
 
 // Loudspeaker is one of the computer's sound outputs.
@@ -40,7 +46,7 @@ func (m Model) openOutputs() (Model, []Intent) {
 	if !m.cfg.OwnsOutputs || !m.hasScreenButton() {
 		return m, nil
 	}
-	m.beforeOutputs = m.step
+	m.beforeOutputs, m.workingOutputs = m.step, SetOutputs{m.saved.Rotation, m.saved.Loudspeaker}
 	return m.goTo(stepOutputs), []Intent{SetOutputs{}}
 }
 
@@ -52,11 +58,11 @@ func (m Model) outputsPage() page.Page {
 		},
 		Buttons: m.buttons(),
 	}
-	if len(m.loudspeakers) < 2 {
+	if len(m.outputs.Loudspeakers) < 2 {
 		return p
 	}
 	list := page.Block{Kind: page.List, ID: loudspeakersID}
-	for i, l := range m.loudspeakers {
+	for i, l := range m.outputs.Loudspeakers {
 		list.Rows = append(list.Rows, page.Row{ID: l.ID, Letter: strconv.Itoa(i + 1), Text: phrase.Words(l.Name), On: l.InUse})
 	}
 	p.Left = append(p.Left, page.Block{Kind: page.Lead, Text: phrase.T("settings.which_loudspeaker")}, list)
@@ -67,15 +73,26 @@ func (m Model) onTurn(id string) (Model, []Intent) {
 	if id != turnID {
 		return m, nil
 	}
-	return m.goTo(stepOutputs), []Intent{SetOutputs{Turn: true}}
+	now := slices.Index(rotations, firstSet(m.saved.Rotation, m.outputs.Rotation, rotations[0]))
+	m.saved.Rotation = rotations[(now+1)%len(rotations)]
+	return m.goTo(stepOutputs), []Intent{SetOutputs{Rotation: m.saved.Rotation}}
 }
 
 func (m Model) pickLoudspeaker(row string) (Model, []Intent) {
+	m.saved.Loudspeaker = row
 	return m.goTo(stepOutputs), []Intent{SetOutputs{Loudspeaker: row}}
 }
 
 func (m Model) onOutputs(o Outputs) Model {
-	m.loudspeakers = o.Loudspeakers
+	m.outputs = o
+	switch working := m.workingOutputs; {
+	case !o.Failed:
+		m.workingOutputs = SetOutputs{firstSet(o.Asked.Rotation, working.Rotation), firstSet(o.Asked.Loudspeaker, working.Loudspeaker)}
+	case o.Asked == SetOutputs{Rotation: m.saved.Rotation}:
+		m.saved.Rotation = working.Rotation
+	case o.Asked == SetOutputs{Loudspeaker: m.saved.Loudspeaker}:
+		m.saved.Loudspeaker = working.Loudspeaker
+	}
 	if o.Failed && m.step == stepOutputs {
 		return m.warn("settings.line_outputs")
 	}

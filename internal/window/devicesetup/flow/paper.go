@@ -16,9 +16,13 @@ import (
 var paperWidths = []int{80, 58}
 
 // PrinterModels lists the models that package printer knows, in the order in which they are tried. The first is the default.
-var PrinterModels = []string{"epson", "clone", "custom-presenter", "custom-vkp80iii", modelWithoutCutter}
+var PrinterModels = []string{"epson", modelClone, "custom-presenter", "custom-vkp80iii", modelWithoutCutter}
 
-const modelWithoutCutter = "tear-off"
+// The models whose printers need not report their status.
+const (
+	modelClone         = "clone"
+	modelWithoutCutter = "tear-off"
+)
 
 // The choice and the buttons of the page for the paper.
 const (
@@ -30,6 +34,7 @@ const (
 // testPrint is the state of the test print.
 type testPrint struct {
 	isRunning bool
+	isMute    bool
 	condition printerstate.Condition // the printer's condition after it
 }
 
@@ -77,9 +82,10 @@ func (t testPrint) isPrinted() bool {
 	return t.condition == printerstate.OK || t.condition == printerstate.PaperLow
 }
 
-// offersNextModel reports whether the model may be to blame for a bad test. It is not if the printer has named a fault of its own.
+// offersNextModel reports whether the model may be to blame for a bad test. It is not if the printer is off, or has
+// named a fault of its own.
 func (m Model) offersNextModel() bool {
-	isSilent := m.test.condition == printerstate.Busy || m.test.condition == printerstate.NoAnswer
+	isSilent := m.test.condition == printerstate.Busy || m.test.isMute
 	return m.cfg.FromFile.PrinterModel == "" && (m.test.isPrinted() || isSilent)
 }
 
@@ -89,9 +95,13 @@ func (m Model) modelFacts() []page.Row {
 	if i < 0 {
 		return nil
 	}
+	name := strings.ReplaceAll(PrinterModels[i], "-", "_")
+	if m.draft.ReportsStatus && m.triesStatus() {
+		name += "_reporting"
+	}
 	return []page.Row{{
 		Text: phrase.T("settings.model_of", "Number", strconv.Itoa(i+1), "Of", strconv.Itoa(len(PrinterModels))),
-		End:  phrase.T("settings.model." + strings.ReplaceAll(PrinterModels[i], "-", "_")),
+		End:  phrase.T("settings.model." + name),
 	}}
 }
 
@@ -104,7 +114,7 @@ func (m Model) onChoosePaper(id string) (Model, []Intent) {
 	case id == testID && !m.test.isRunning:
 		return m.printTest()
 	case id == nextID:
-		return m.askMeasureAfter(stepChoosePaper)
+		return m.confirmPrinter().askAfter(stepChoosePaper)
 	}
 	return m, nil
 }
@@ -113,5 +123,21 @@ func (m Model) printTest() (Model, []Intent) {
 	m.test = testPrint{isRunning: true}
 	return m, []Intent{TestTicket{
 		Printer: m.draft.Printer, Model: m.draft.PrinterModel, Paper: m.draft.Paper, Office: m.office.name.In(m.look.Lang), Lang: m.look.Lang,
+		TriesStatus: m.triesStatus(),
 	}}
+}
+
+// triesStatus reports whether only a test can tell that the printer reports its status. A machine file's model is taken as it is.
+func (m Model) triesStatus() bool {
+	return m.cfg.FromFile.PrinterModel == "" && (m.draft.PrinterModel == modelClone || m.draft.PrinterModel == modelWithoutCutter)
+}
+
+func (m Model) onTested(t Tested) Model {
+	isAwaited := m.test.isRunning && m.isAsking()
+	m.test = testPrint{condition: printerstate.Condition(t.Condition), isMute: t.IsMute}
+	if !isAwaited || !m.test.isPrinted() && !t.ReportsStatus { // a printer that is off shows nothing about itself
+		return m
+	}
+	m.draft.ReportsStatus = t.ReportsStatus
+	return m.keepPrinter()
 }

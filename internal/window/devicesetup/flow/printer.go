@@ -62,13 +62,13 @@ func (m Model) choosePrinterPage() page.Page {
 	return p
 }
 
-// knownPrinters returns those that were found and the one in use, which leads to the later questions without a search.
+// knownPrinters returns those that were found and the saved one, which leads to the later questions without a search.
 func (m Model) knownPrinters() []Printer {
-	_, name, hasOne := strings.Cut(m.applied.Printer, ":")
-	if !hasOne || slices.ContainsFunc(m.found, func(p Printer) bool { return p.Config == m.applied.Printer }) {
+	_, name, hasOne := strings.Cut(m.saved.Printer, ":")
+	if !hasOne || slices.ContainsFunc(m.found, func(p Printer) bool { return p.Config == m.saved.Printer }) {
 		return m.found
 	}
-	return append([]Printer{{Config: m.applied.Printer, Name: name}}, m.found...)
+	return append([]Printer{{Config: m.saved.Printer, Name: name}}, m.found...)
 }
 
 func (m Model) printerRows() []page.Row {
@@ -105,10 +105,12 @@ func (m Model) address() string { return strings.TrimSpace(m.fields[addressID]) 
 
 func (m Model) pickPrinter(row string) (Model, []Intent) {
 	if row != m.draft.Printer {
-		m.draft.Printer, m.draft.PrinterModel = row, m.cfg.FromFile.PrinterModel
+		known := Answers{Printer: row, PrinterModel: m.cfg.FromFile.PrinterModel}.or(m.saved)
+		m.draft.Printer, m.draft.PrinterModel, m.draft.ReportsStatus = row, known.PrinterModel, known.ReportsStatus
 	}
+	m = m.keepPrinter()
 	if row == NoPrinter {
-		return m.askMeasureAfter(stepChoosePrinter)
+		return m.askAfter(stepChoosePrinter)
 	}
 	m.test = testPrint{}
 	return m.goTo(stepChoosePaper), nil

@@ -17,18 +17,9 @@ const (
 // pinDigits is the length of a kiosk's staff PIN.
 const pinDigits = 6
 
-// asksPIN reports whether the questions end with the staff PIN. Only the first set-up does: anybody
+// asksPIN reports whether the questions include the staff PIN. Only the first set-up does: anybody
 // with a keyboard can open a later one.
 func (m Model) asksPIN() bool { return m.cfg.NeedsPIN && !m.hasApplied }
-
-// finishKiosk follows the questions about the printer and the measures.
-func (m Model) finishKiosk() (Model, []Intent) {
-	if !m.asksPIN() {
-		return m.finish()
-	}
-	m.firstPIN = ""
-	return m.onTyped(page.Typed{ID: pinID}).goTo(stepStaffPIN), nil
-}
 
 func (m Model) staffPINPage() page.Page {
 	p := page.Page{Focus: pinID}
@@ -36,7 +27,7 @@ func (m Model) staffPINPage() page.Page {
 	if m.firstPIN != "" {
 		p.Name = "staff-pin-again"
 		lead = "service.pin_again"
-		next = nextButton("settings.do_finish", "check")
+		next = m.kioskNextButton()
 	}
 	p.Left = []page.Block{
 		{Kind: page.Lead, Text: phrase.T(lead)},
@@ -57,7 +48,7 @@ func (m Model) onStaffPIN(id string) (Model, []Intent) {
 	case isKey:
 		return m.typeKey(pinID, key), nil
 	case id == laterID:
-		return m.finish()
+		return m.askAfter(stepStaffPIN)
 	case id != nextID:
 		return m, nil
 	}
@@ -75,6 +66,7 @@ func (m Model) onStaffPIN(id string) (Model, []Intent) {
 		m.firstPIN = typed
 		return m, nil
 	}
-	m, intents := m.finish()
+	m.cfg.NeedsPIN = false // so that a passer-by cannot go back to it
+	m, intents := m.askAfter(stepStaffPIN)
 	return m, append([]Intent{SavePIN{typed}}, intents...)
 }

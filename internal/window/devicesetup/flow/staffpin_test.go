@@ -13,7 +13,7 @@ func atTheStaffPIN(t *testing.T) *device {
 	t.Helper()
 	a := begin(t, flow.Config{Role: "kiosk", NeedsPIN: true})
 	a.receivePlan(town())
-	a.tell(pick("usb:/dev/usb/lp0"), press("next"), press("next"), press("next"))
+	a.tell(pick("usb:/dev/usb/lp0"), press("next"))
 	a.on("staff-pin")
 	return a
 }
@@ -22,7 +22,7 @@ func (a *device) keepsPIN() bool {
 	return slices.ContainsFunc(a.wish, func(i flow.Intent) bool { _, is := i.(flow.SavePIN); return is })
 }
 
-func TestTheSetUpOfAKioskEndsWithItsStaffPIN(t *testing.T) {
+func TestTheSetUpOfAKioskAsksForItsStaffPINOnce(t *testing.T) {
 	a := atTheStaffPIN(t)
 	for digits, want := range map[string]string{"4815": "settings.line_pin_digits", "48152x": "settings.line_pin_digits", "123456": "service.pin_easy"} {
 		if a.tell(page.Typed{ID: "pin", Text: digits}, press("next")); a.m.Page().Line.Text.Key != want {
@@ -39,14 +39,16 @@ func TestTheSetUpOfAKioskEndsWithItsStaffPIN(t *testing.T) {
 		}
 		a.tell(press("next"))
 	}
-	if a.on(""); !slices.Contains(a.wish, flow.Intent(flow.SavePIN{Digits: "481527"})) {
+	a.on("diagonal")
+	a.tell(press("back"))
+	if a.on("paper"); !slices.Contains(a.wish, flow.Intent(flow.SavePIN{Digits: "481527"})) {
 		t.Errorf("it asks for %+v, want SavePIN among them", a.wish)
 	}
 }
 
 func TestQuestionsThatAreOpenedLaterSetNoStaffPIN(t *testing.T) {
 	a := atTheStaffPIN(t)
-	a.tell(press("later"))
+	a.tell(press("later"), press("next"), press("next"))
 	a.on("")
 	a.tell(flow.Change{}, pick(flow.NoPrinter), press("next"), press("next"))
 	if a.on(""); a.keepsPIN() {

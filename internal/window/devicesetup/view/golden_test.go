@@ -96,7 +96,7 @@ func scenes() map[string]flow.Model {
 		"diagonal":         updated(noDesktop, write("inches", "55")),
 		"height":           updated(noDesktop, press("next"), write("height", "100")),
 		"outputs":          updated(noDesktop, press("outputs"), loudspeakers),
-		"staff-pin":        updated(withoutPIN, flow.Begin{}, feed.Contact{Current: true}, planUpdate(city), pick("entrance"), pick("none"), press("next"), press("next"), write("pin", "48")),
+		"staff-pin":        updated(withoutPIN, flow.Begin{}, feed.Contact{Current: true}, planUpdate(city), pick("entrance"), pick("none"), write("pin", "48")),
 		"connecting":       window("hall"),
 		"trouble":          window("kiosk", feed.Contact{Trouble: feed.PortTaken}),
 		"forming":          window("hall", planUpdate(plan.Plan{})),

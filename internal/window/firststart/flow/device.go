@@ -7,39 +7,37 @@ import (
 )
 
 // A kiosk asks for its printer and staff PIN while it waits to be admitted, so that nobody has to come back.
-// It asks only once the code has proved right, and keeps the answers only if it is admitted. The digits
+// It asks only once the code has proved right, and keeps each answer unless it is refused. The digits
 // come after the questions, so whoever carries them off leaves nothing open for a passer-by.
 
 // Questions are those questions, as a value. Their messages and intents only pass through this flow.
 type Questions interface {
 	Update(Msg) (Questions, []ForDevice)
 	Page() page.Page
-	// Result reports whether they have ended. The answers are zero if the user went back.
-	Result() (_ Device, ended bool)
+	Asks() bool
+	// IsAnswered is false if the user went back from the first one.
+	IsAnswered() bool
 }
 
 // ForDevice passes on what the questions want done.
 type ForDevice struct{ Wanted any }
 
-// Device is what a kiosk was told.
-type Device struct {
-	Printer string // as in a machine file
-	Paper   int    // millimetres
-	PIN     string // of the staff menu, if one was chosen
+// KeepAnswers says that the kiosk was admitted while it still asks. After a power cut it must begin as after Start.
+type KeepAnswers struct{}
 
-	PrinterModel string
-	KioskInches  float64
-	Mount        int // millimetres from the floor to the screen
-}
+// ForgetAnswers says that the manager has refused the kiosk, so a stranger may have given its answers.
+type ForgetAnswers struct{}
 
 // stepDeviceQuestions stands for the pages of those questions.
 const stepDeviceQuestions step = "device"
 
 // deviceSetup is the state of those questions.
 type deviceSetup struct {
-	questions Questions
-	onlyPIN   bool // the printer comes from the kiosk that this one replaces
-	isOver    bool // answered, skipped, or left alone for so long that a resident might answer
+	questions   Questions
+	onlyPIN     bool // the printer comes from the kiosk that this one replaces
+	isOver      bool // answered, skipped, or left alone for so long that a resident might answer
+	hasTimedOut bool // with a question on the screen
+	isAdmitted  bool // the program starts once they are over
 }
 
 func (m Model) hasDeviceQuestions() bool { return m.cfg.AskDevice != nil && !m.device.isOver }
@@ -52,11 +50,23 @@ func (m Model) offerQuestionsPage() page.Page {
 	if m.device.onlyPIN {
 		why, do, glyph = "welcome.pin_first", "welcome.do_pin", "key"
 	}
+	others := []screen.Item{cancelButton(), page.Button(skipID, phrase.T("welcome.do_skip_printer"), "arrow-right")}
+	if m.device.isAdmitted {
+		others = []screen.Item{page.Button(skipID, phrase.T("desk.do.later"), "clock")}
+	}
 	return page.Page{
 		Title: phrase.T(do), Focus: nextID,
 		Left:    []page.Block{{Kind: page.Body, Text: phrase.T(why)}},
-		Buttons: []screen.Item{cancelButton(), page.Button(skipID, phrase.T("welcome.do_skip_printer"), "arrow-right"), nextButton(do, glyph)},
+		Buttons: append(others, nextButton(do, glyph)),
 	}
+}
+
+// timedOutNote tells somebody who comes back where the questions have gone.
+func (m Model) timedOutNote() []page.Block {
+	if !m.device.hasTimedOut || m.device.onlyPIN {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, ID: "timed-out", Text: phrase.T("settings.timed_out")}}
 }
 
 func (m Model) onCompareDigits(id string) (Model, []Intent) {
@@ -65,18 +75,42 @@ func (m Model) onCompareDigits(id string) (Model, []Intent) {
 		m.device.isOver = true
 	case id == nextID && m.hasDeviceQuestions():
 		return m.goTo(stepDeviceQuestions).showQuestions(m.cfg.AskDevice(m.look, m.device.onlyPIN))
+	case m.device.isAdmitted: // nothing is left to cancel
+		return m, nil
 	}
 	return m.onJoining(id)
+}
+
+// updateWaitingKiosk is Update from the right code until the kiosk is both admitted and done with its questions.
+func (m Model) updateWaitingKiosk(msg Msg) (_ Model, intents []Intent) {
+	if j, is := msg.(Joined); is && m.hasDeviceQuestions() {
+		m.joined, m.device.isAdmitted = j, true
+		return m, []Intent{KeepAnswers{}}
+	}
+	if m.step == stepDeviceQuestions {
+		m, intents = m.updateDeviceQuestions(msg)
+	} else {
+		m, intents = update(m, msg)
+	}
+	switch {
+	case m.step == stepFailed && m.failureKey == "joining.said_no":
+		return m, append(intents, ForgetAnswers{})
+	case m.device.isAdmitted && m.device.isOver:
+		m, start := m.onJoined(m.joined)
+		return m, append(intents, start...)
+	}
+	return m, intents
 }
 
 // updateDeviceQuestions is Update while the questions are shown.
 func (m Model) updateDeviceQuestions(msg Msg) (Model, []Intent) {
 	switch msg.(type) {
-	case Joined, Failed, Discovered, AnswersChecked:
+	case Failed, Discovered, AnswersChecked:
 		return update(m, msg)
 	case MembershipChecked:
 		m = m.closeIfIdle()
 		if m.device.isOver {
+			m.device.hasTimedOut = true
 			return m.goTo(stepCompareDigits), nil
 		}
 		return m, nil
@@ -90,9 +124,9 @@ func (m Model) showQuestions(next Questions, wanted []ForDevice) (_ Model, inten
 	for _, w := range wanted {
 		intents = append(intents, w)
 	}
-	if device, ended := next.Result(); ended {
-		m.start.Device, m.device.isOver = device, device != Device{}
-		return m.goTo(stepCompareDigits), nil
+	if !next.Asks() {
+		m.device.isOver = next.IsAnswered()
+		m = m.goTo(stepCompareDigits)
 	}
 	return m, intents
 }

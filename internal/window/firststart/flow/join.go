@@ -170,11 +170,11 @@ func (m Model) compareDigitsPage() page.Page {
 	}
 	return page.Page{
 		Title: phrase.T("welcome.title_compare"),
-		Left: []page.Block{
+		Left: append([]page.Block{
 			{Kind: page.Lead, Text: phrase.T("welcome.compare_lead")},
 			{Kind: page.Digits, ID: "digits", Value: phrase.InThrees(m.digits)},
 			{Kind: page.Body, Text: phrase.T("welcome.compare_how")},
-		},
+		}, m.timedOutNote()...),
 		Buttons: []screen.Item{cancelButton()},
 	}
 }

@@ -155,6 +155,5 @@ type Start struct {
 	Lang     string // empty if the user has changed neither this nor the contrast
 	Contrast bool
 
-	Alone  bool // a kiosk or display was admitted from afar
-	Device Device
+	Alone bool // a kiosk or display was admitted from afar
 }

@@ -135,8 +135,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	if m.cfg.Lost {
 		return updateLost(m, msg)
 	}
-	if m.step == stepDeviceQuestions {
-		return m.updateDeviceQuestions(msg)
+	if m.cfg.AskDevice != nil && (m.step == stepCompareDigits || m.step == stepDeviceQuestions) {
+		return m.updateWaitingKiosk(msg)
 	}
 	return update(m, msg)
 }

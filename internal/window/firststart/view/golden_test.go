@@ -109,8 +109,10 @@ func scenes() map[string]flow.Model {
 		"nobody":           window(flow.Config{Role: "kiosk"}, flow.Discovered{}, pick("join"), press("next")),
 		"joining":          join(press("next")),
 		"digits":           join(press("next"), flow.Compare{Digits: "482913"}),
-		"digits-kiosk":     window(flow.Config{Role: "kiosk", AskDevice: unasked}, pick("join"), write("code", "7KF"), press("next"), flow.Compare{Digits: "482913"}),
+		"digits-kiosk":     waitingKiosk(),
 		"digits-successor": window(flow.Config{Role: "kiosk", AskDevice: unasked}, pick("join"), write("code", "7KF"), press("next"), flow.Replaces{}, flow.Compare{Digits: "482913"}),
+		"digits-admitted":  waitingKiosk(flow.Joined{Role: "kiosk"}),
+		"digits-timed-out": waitingKiosk(append([]flow.Msg{press("next")}, slices.Repeat([]flow.Msg{flow.MembershipChecked{}}, 120)...)...),
 		"joined":           join(press("next"), flow.Joined{Name: "Biletomat przy wejściu", Role: "kiosk"}),
 		"wrong-code":       join(press("next"), flow.Failed{Why: "joining.wrong_code"}),
 		"other-data":       window(flow.Config{Role: "kiosk", Belongs: true}, lesznowola, pick("join"), write("code", "7KF2MQX4D"), press("next")),
@@ -209,7 +211,17 @@ func TestPagesFit(t *testing.T) {
 }
 
 // unasked stands for a kiosk's questions, which their own package pictures.
-func unasked(page.Look, bool) (flow.Questions, []flow.ForDevice) { return nil, nil }
+func unasked(page.Look, bool) (flow.Questions, []flow.ForDevice) { return openQuestions{}, nil }
+
+// openQuestions are never answered or drawn.
+type openQuestions struct{ flow.Questions }
+
+func (openQuestions) Asks() bool { return true }
+
+func waitingKiosk(msgs ...flow.Msg) flow.Model {
+	code := []flow.Msg{pick("join"), write("code", "7KF"), press("next"), flow.Compare{Digits: "482913"}}
+	return window(flow.Config{Role: "kiosk", AskDevice: unasked}, append(code, msgs...)...)
+}
 
 func TestAKeyThatChangesThePictureIsHeard(t *testing.T) {
 	pages := map[string]page.Page{}

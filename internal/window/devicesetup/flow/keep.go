@@ -1,0 +1,88 @@
+package flow
+
+// An answer goes from the draft into the record as soon as it is given, so an interruption loses none. Only a change that
+// could stop a working printer or take the calls off a display waits in the draft until it is finished.
+
+// settings returns what the device has been told: by its file, or else by its record. The record also decides where the
+// file names a place that the office lacks.
+func (m Model) settings() Answers {
+	a := m.cfg.FromFile.or(m.saved).withDefaults()
+	if m.cfg.Role == "kiosk" {
+		if !hasID(m.office.kiosks, a.Kiosk) && hasID(m.office.kiosks, m.saved.Kiosk) {
+			a.Kiosk = m.saved.Kiosk
+		}
+		a.Kiosk, _ = m.guessKiosk(a.Kiosk)
+	} else if own := m.saved.or(m.cfg.FromFile).withDefaults(); m.office.hasPlan && !m.matchesPlan(a) && m.matchesPlan(own) {
+		a = own
+	}
+	if a.Layout == layoutInformation { // only its file can give it a hall
+		a.Hall = m.cfg.FromFile.Hall
+	}
+	a.IsNew = false
+	return a
+}
+
+// changesSince returns the intents that follow from a change of the record. They precede all others, or the watchdog
+// might undo a new choice of outputs.
+func (m Model) changesSince(before Model) (intents []Intent) {
+	if m.saved != before.saved {
+		intents = append(intents, Save{m.saved})
+	}
+	if m.Monitor() != before.Monitor() {
+		intents = append(intents, UseMonitor{m.Monitor()})
+	}
+	return intents
+}
+
+// keepPrinter records the draft's printer, unless that would replace a working one.
+func (m Model) keepPrinter() Model {
+	if m.guardsPrinter {
+		return m
+	}
+	return m.replacePrinter()
+}
+
+// confirmPrinter records a printer whose test ticket was good, or another roll in the same printer.
+func (m Model) confirmPrinter() Model {
+	if !m.test.isPrinted() && (m.draft.Printer != m.saved.Printer || m.draft.PrinterModel != m.settings().PrinterModel) {
+		return m
+	}
+	m.guardsPrinter = m.guardsPrinter || m.test.isPrinted()
+	return m.replacePrinter()
+}
+
+func (m Model) replacePrinter() Model {
+	m.saved.Printer, m.saved.Paper = m.draft.Printer, m.draft.Paper
+	m.saved.PrinterModel, m.saved.ReportsStatus = m.draft.PrinterModel, m.draft.ReportsStatus
+	if m.cfg.FromFile.PrinterModel != "" {
+		m.saved.PrinterModel, m.saved.ReportsStatus = "", false // it may be a file, which must not outlast its key
+	}
+	return m
+}
+
+// keepBoard records the draft's hall and layout, unless a working display would be left without calls.
+func (m Model) keepBoard() Model {
+	if !m.hasApplied || m.draft.Layout != layoutInformation && m.matchesPlan(m.draft) {
+		m.saved.Hall, m.saved.Layout = m.draft.Hall, m.draft.Layout
+	}
+	return m
+}
+
+// finish records the whole draft, and ends the questions.
+func (m Model) finish() (Model, []Intent) {
+	isNew := m.saved.IsNew
+	m.saved = m.draft.WithOutputsOf(m.saved)
+	m.saved.IsNew = isNew
+	return m.replacePrinter().apply()
+}
+
+// apply shows the program's own screen, with the settings so far. The outputs are not the program's to set.
+func (m Model) apply() (Model, []Intent) {
+	m = m.goTo(stepNone)
+	a := m.settings().WithOutputsOf(Answers{})
+	if m.early || m.hasApplied && a == m.applied {
+		return m, nil
+	}
+	m.applied, m.hasApplied = a, true
+	return m, []Intent{Use{a}}
+}

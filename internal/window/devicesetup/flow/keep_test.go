@@ -1,0 +1,80 @@
+package flow_test
+
+import (
+	"slices"
+	"testing"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/devicesetup/flow"
+	"okienko/office/machines"
+)
+
+// abandon leaves a change of the settings while the office is out of reach, and checks them then and after a restart.
+func abandon(t *testing.T, cfg flow.Config, want flow.Answers, msgs ...flow.Msg) {
+	t.Helper()
+	a := begin(t, cfg)
+	a.kept = []flow.Answers{cfg.Saved}
+	a.receivePlan(city())
+	a.tell(slices.Concat([]flow.Msg{flow.Change{}, feed.Contact{}}, msgs)...)
+	cfg.Saved = a.record()
+	begin(t, cfg).wantAnswers(want)
+	a.tell(slices.Repeat([]flow.Msg{flow.Waited{}}, 12)...)
+	a.on("")
+	a.wantAnswers(want)
+}
+
+func TestAnUnfinishedChangeNeverReplacesAWorkingPrinter(t *testing.T) {
+	working := flow.Answers{Kiosk: "entrance", Printer: "tcp:one", PrinterModel: "clone", ReportsStatus: true, Paper: 80, Layout: "hall", Inches: 43}
+	other, narrow, measured := working, working, working
+	other.Printer, other.PrinterModel, other.ReportsStatus = "tcp:two", "", false
+	narrow.Paper, measured.KioskInches = 58, 21.5
+	one, two, test, next := pick("tcp:one"), pick("tcp:two"), press("test"), press("next")
+	printed, off := flow.Tested{Condition: "ok"}, flow.Tested{Condition: "no-answer"}
+	for name, c := range map[string]struct {
+		msgs []flow.Msg
+		want flow.Answers
+	}{
+		"another is touched":         {[]flow.Msg{two}, working},
+		"another is off":             {[]flow.Msg{two, test, off, next}, working},
+		"its ticket is not approved": {[]flow.Msg{two, test, printed}, working},
+		"another model is tried":     {[]flow.Msg{one, test, printed, press("model"), printed}, working},
+		"its own is off":             {[]flow.Msg{one, test, off, next}, working},
+		"back to its own":            {[]flow.Msg{two, press("back"), one, next}, working},
+		"none, and a measure":        {[]flow.Msg{pick("none"), next}, measured},
+		"another roll":               {[]flow.Msg{one, page.Chose{ID: "paper", Option: 1}, next}, narrow},
+		"its ticket is approved":     {[]flow.Msg{two, test, printed, next}, other},
+	} {
+		t.Run(name, func(t *testing.T) { abandon(t, flow.Config{Role: "kiosk", Saved: working}, c.want, c.msgs...) })
+	}
+}
+
+func TestAnUnfinishedChangeLeavesADisplayItsCalls(t *testing.T) {
+	cfg := flow.Config{Role: "hall", Saved: usualHall("main")}
+	abandon(t, cfg, usualHall("main"), pick("(none)"))
+	abandon(t, cfg, usualHall("annex"), pick("annex"), pick("desk"), press("next"))
+}
+
+func TestAChoiceOfOutputsIsKeptUnlessItFails(t *testing.T) {
+	a := begin(t, flow.Config{Role: "hall", OwnsOutputs: true})
+	a.receivePlan(town())
+	a.tell(flow.Change{}, press("outputs"), flow.Outputs{Rotation: "inverted"})
+	for i, msg := range []flow.Msg{press("turn"), pick("hdmi"), press("turn"), pick("gone")} {
+		a.tell(msg)
+		a.tell(flow.Outputs{Asked: a.wish[len(a.wish)-1].(flow.SetOutputs), Failed: i >= 2})
+	}
+	a.tell(flow.Ordered{Setup: machines.Setup{Hall: "main", Layout: "window", Diagonal: 430}})
+	if got := a.record(); got.Rotation != "left" || got.Loudspeaker != "hdmi" || got.Layout != "window" {
+		t.Errorf("got %+v, want left and hdmi, with the layout from Management", got)
+	}
+}
+
+func TestAKioskKeepsItsPlaceIfItsFileNamesAnUnknownOne(t *testing.T) {
+	a := begin(t, flow.Config{Role: "kiosk", FromFile: flow.Answers{Kiosk: "m-2"}})
+	a.receivePlan(city())
+	a.tell(pick("annex"), pick("none"), press("next"), press("next"))
+	a.receivePlan(city())
+	if got := a.used[len(a.used)-1].Kiosk; got != "annex" {
+		t.Errorf("it is %s, want annex", got)
+	}
+}

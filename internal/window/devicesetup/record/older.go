@@ -1,0 +1,60 @@
+package record
+
+import (
+	"errors"
+	"time"
+
+	"okienko/internal/devices/outputs"
+	"okienko/internal/sys/statefile"
+	"okienko/internal/window/devicesetup/flow"
+	"okienko/office/machines"
+)
+
+// olderFiles are where releases up to feature level 15 keep some of the settings. Monitor and outputs are still copied
+// there, so that an office can go back.
+type olderFiles struct {
+	firstStart *statefile.File[flow.Answers]
+	monitor    *statefile.File[int]
+	// outputs is nil on a desktop. It lies outside the data folder, so the picture also stays upright when that is set aside.
+	outputs *statefile.File[flow.Answers]
+}
+
+func openOlder(data string, role machines.Role) olderFiles {
+	o := olderFiles{
+		firstStart: statefile.Open[flow.Answers](data, string(role)+"-first-start"),
+		monitor:    statefile.Open[int](data, string(role)+"-monitor"),
+	}
+	if outputs.Managed() {
+		o.outputs = statefile.Open[flow.Answers](outputs.Folder(), "outputs")
+	}
+	return o
+}
+
+// complete adds what a record lacks, and what an older release has changed since the record was written.
+func (o olderFiles) complete(a flow.Answers, written time.Time) flow.Answers {
+	adopt(&a.Monitor, o.monitor.Read(), o.monitor.Written().After(written))
+	if o.outputs != nil {
+		chosen, isLater := o.outputs.Read(), o.outputs.Written().After(written)
+		adopt(&a.Rotation, chosen.Rotation, isLater)
+		adopt(&a.Loudspeaker, chosen.Loudspeaker, isLater)
+	}
+	return a
+}
+
+func adopt[T comparable](field *T, value T, isLater bool) {
+	var unset T
+	if value != unset && (*field == unset || isLater) {
+		*field = value
+	}
+}
+
+func (o olderFiles) write(a flow.Answers) error {
+	return errors.Join(copyTo(o.monitor, a.Monitor), copyTo(o.outputs, flow.Answers{Rotation: a.Rotation, Loudspeaker: a.Loudspeaker}))
+}
+
+func copyTo[T comparable](f *statefile.File[T], value T) error {
+	if f == nil || f.Read() == value {
+		return nil
+	}
+	return f.Change(func(kept *T) { *kept = value })
+}

@@ -1,0 +1,45 @@
+// Package record stores the settings of a kiosk or display in one file of its data folder, such as "kiosk-settings.json".
+// The window writes it, and the watchdog reads it too.
+package record
+
+import (
+	"errors"
+
+	"okienko/internal/sys/statefile"
+	"okienko/internal/window/devicesetup/flow"
+	"okienko/office/machines"
+)
+
+// format is the version of the file. One in another version counts as missing. New keys need no new version.
+const format = 1
+
+type content struct {
+	Format int `json:"format"`
+	flow.Answers
+}
+
+// File is the record of one kind of window.
+type File struct {
+	file  *statefile.File[content]
+	older olderFiles
+}
+
+// Open returns a role's record in a data folder.
+func Open(data string, role machines.Role) File {
+	return File{statefile.Open[content](data, string(role)+"-settings"), openOlder(data, role)}
+}
+
+// Read returns the settings. Without a readable file they are new, so the office's copy completes them.
+func (f File) Read() flow.Answers {
+	c := f.file.Read()
+	if c.Format != format {
+		c.Answers = f.older.firstStart.Read()
+		c.IsNew = true
+	}
+	return f.older.complete(c.Answers, f.file.Written())
+}
+
+// Write replaces the settings.
+func (f File) Write(a flow.Answers) error {
+	return errors.Join(f.older.write(a), f.file.Change(func(c *content) { *c = content{format, a} }))
+}

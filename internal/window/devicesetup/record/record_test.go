@@ -1,0 +1,119 @@
+package record_test
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"okienko/internal/window/devicesetup/flow"
+	"okienko/internal/window/devicesetup/record"
+	"okienko/office/machines"
+)
+
+// The samples in testdata were written by release 0d23f0d2, with these settings.
+var (
+	kiosk = flow.Answers{
+		Kiosk: "entrance", Printer: "tcp:10.0.0.9:9100", Paper: 58, PrinterModel: "clone", KioskInches: 15.6, Mount: 850, Layout: "hall", Inches: 43,
+	}
+	display = flow.Answers{
+		Hall: "main", Layout: "desk", Desk: 3, Unit: "library", Inches: 55.5, Distance: 8000, Paper: 80,
+		Monitor: 2, Rotation: "left", Loudspeaker: "alsa_card.pci-0000_00_1f.3/hdmi-output-0",
+	}
+	samples = map[machines.Role]flow.Answers{machines.Kiosk: kiosk, machines.Hall: display}
+)
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// session returns the folder of a Linux session, with a sample if one is named, and its record.
+func session(t *testing.T, role machines.Role, sample string) (string, record.File) {
+	home := t.TempDir()
+	t.Setenv("OKIENKO_OUTPUTS", home)
+	if sample != "" {
+		must(t, os.CopyFS(home, os.DirFS(filepath.Join("testdata", sample))))
+	}
+	return home, record.Open(filepath.Join(home, "data"), role)
+}
+
+func wantRecord(t *testing.T, f record.File, want flow.Answers) {
+	t.Helper()
+	if got := f.Read(); got != want {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+func TestOldFilesAreRead(t *testing.T) {
+	for role, want := range samples {
+		_, f := session(t, role, string(role))
+		wantRecord(t, f, want)
+	}
+	_, f := session(t, machines.Kiosk, "admitted")
+	wantRecord(t, f, flow.Answers{Printer: kiosk.Printer, Paper: 58, PrinterModel: "clone", KioskInches: 15.6, Mount: 850, IsNew: true})
+}
+
+func TestOneFileHoldsAllSettings(t *testing.T) {
+	home, f := session(t, machines.Hall, "hall")
+	must(t, f.Write(f.Read()))
+	must(t, os.Remove(filepath.Join(home, "outputs.json")))
+	must(t, os.Remove(filepath.Join(home, "data", "hall-monitor.json")))
+	wantRecord(t, f, display)
+}
+
+// valuesIn returns what the files in a folder hold, by file and key.
+func valuesIn(t *testing.T, folder string) map[string]any {
+	all := map[string]any{}
+	must(t, filepath.WalkDir(folder, func(path string, entry os.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		text, err := os.ReadFile(path)
+		must(t, err)
+		var keys map[string]any
+		if json.Unmarshal(text, &keys) != nil {
+			keys = map[string]any{"": string(text)}
+		}
+		for key, value := range keys {
+			all[path[len(folder):]+" "+key] = value
+		}
+		return nil
+	}))
+	return all
+}
+
+// That release ignores keys that it does not know.
+func TestTheReleaseBeforeFindsItsSettings(t *testing.T) {
+	for role, settings := range samples {
+		home, f := session(t, role, "")
+		must(t, f.Write(settings))
+		got := valuesIn(t, home)
+		for place, want := range valuesIn(t, filepath.Join("testdata", string(role))) {
+			if got[place] != want {
+				t.Errorf("%s: got %v, want %v", place, got[place], want)
+			}
+		}
+	}
+}
+
+func TestAPictureThatWasTurnedAfterGoingBackStaysSo(t *testing.T) {
+	home, f := session(t, machines.Hall, "")
+	must(t, f.Write(display))
+	must(t, os.Chtimes(filepath.Join(home, "data", "hall-settings.json"), time.Time{}, time.Unix(1e9, 0)))
+	must(t, os.WriteFile(filepath.Join(home, "outputs.json"), []byte(`{"rotation":"right"}`), 0o600))
+	want := display
+	want.Rotation = "right"
+	wantRecord(t, f, want)
+}
+
+func TestAnUnreadableRecordIsNewButUpright(t *testing.T) {
+	for _, text := range []string{`{"format":2,"hall":"main"}`, `{"form`} {
+		home, f := session(t, machines.Hall, "hall")
+		must(t, os.WriteFile(filepath.Join(home, "data", "hall-settings.json"), []byte(text), 0o600))
+		wantRecord(t, f, flow.Answers{IsNew: true}.WithOutputsOf(display))
+	}
+}
