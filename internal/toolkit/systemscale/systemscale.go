@@ -1,5 +1,6 @@
 // Package systemscale scales the windows at a desk according to the system's settings. On X11 the
 // toolkit uses only the screen's DPI, which is often wrong, and ignores the user's chosen scale.
+// Public screens take no scale at all.
 package systemscale
 
 import (

@@ -74,6 +74,9 @@ func (p Program) WholeScreen(width, height float32, run func(fyne.App, *appshell
 	outOfOrder := flag.Bool(watchdog.OutOfOrderFlag, false, "show only that the machine is out of order; the watchdog does this")
 	p.parse()
 	a := p.app()
+	if !screen.Windowed() {
+		systemscale.Ignore()
+	}
 	if *outOfOrder {
 		outoforder.Show(a, p.Role, screen.Place)
 		screen.Release()
