@@ -46,6 +46,12 @@ ALONE := ./sounds/device ./cluster/member ./test/faults/chaos
 SWEEP := suite.Whole suite.Long suite.Count suite.OneIn property.Check pagetest.CheckKeysAreHeard
 WHOLE := OKIENKO_SWEEP=whole
 
+# Programs for Windows carry Go's own zone tables. Those go on by a rule where Linux's list each change until 2037,
+# and package time then answers differently. So the packages that reckon with dates are tested with both.
+DATES := $(addprefix ./office/,booking calendar officetest queue signage) ./cluster/backup ./internal/mail/ical ./internal/signage/source
+# Go would pass over a missing file in silence.
+WINDOWS_ZONES := zones=$$(ls "$$($(GO) env GOROOT)/lib/time/zoneinfo.zip") && ZONEINFO=$$zones
+
 # The timeout only ends a test that hangs.
 EVERY_TIME := -json -count 1 -timeout 1h
 
@@ -117,6 +123,7 @@ test-background:
 	@OKIENKO_SWEEP=$(RACE_SWEEP) $(BACKGROUND) $(TALLY) 'race detector' $(TEST_RACE) $(EVERY_TIME) $(call group,concurrent)
 	@$(BACKGROUND) $(TALLY) 'race detector in computing tests' $(TEST_RACE) $(EVERY_TIME) -run '$(CONCURRENT)' $(call group,computing)
 	@CGO_ENABLED=0 $(BACKGROUND) $(TALLY) 'whole sweeps' $(TEST) $(EVERY_TIME) -run "$(call group,names $(SWEEP))" $(call group,with $(SWEEP))
+	@$(WINDOWS_ZONES) CGO_ENABLED=0 OKIENKO_SWEEP= $(BACKGROUND) $(TALLY) 'zone tables of Windows' $(TEST) $(EVERY_TIME) $(DATES)
 
 check-steps:
 	@$(TALLY) gofmt $(MAKE) formatted
