@@ -87,7 +87,7 @@ func (b *builder) packAll(platforms, roles string) error {
 			return err
 		}
 	}
-	return errors.Join(b.writeSums(), b.writeRepository())
+	return errors.Join(b.writeSums(), b.writeRepository(), warnOfKeyEnds())
 }
 
 // handbook returns the folder of the built handbook.
