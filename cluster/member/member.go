@@ -149,7 +149,7 @@ func Open(cfg Config) (*Member, error) {
 	m.backups = m.newBackups()
 	m.mailer = mailer.New(serviceHost{m}, mailer.Config{
 		Keys: m.contacts, Every: cfg.Rehearsal.DutyEvery, Log: cfg.Log,
-		Round: cfg.Rehearsal.OutagesEvery, Programs: m.programs.List, ReportBackups: m.backups.Report,
+		Dir: cfg.Dir, Round: cfg.Rehearsal.OutagesEvery, Programs: m.programs.List, ReportBackups: m.backups.Report,
 		Outside: mail.Outside{Web: cfg.Rehearsal.Messages, Dial: cfg.Identity.Via().Dial},
 	})
 	if m.port, err = openPort(cfg); err != nil {

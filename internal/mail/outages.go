@@ -10,7 +10,7 @@ import (
 )
 
 // Outages returns the letter to the office's technician.
-func Outages(p *plan.Plan, register *machines.State, all []machines.Outage, now time.Time) Message {
+func Outages(p *plan.Plan, register *machines.State, all []machines.Outage, isLongSilent func(machines.ID) bool, now time.Time) Message {
 	w := writer{Letter: Letter{Plan: *p}, lang: p.Lang()}
 	var names, texts []string
 	for _, o := range all {
@@ -18,6 +18,8 @@ func Outages(p *plan.Plan, register *machines.State, all []machines.Outage, now 
 		key := "technician.silent"
 		if o.Backups {
 			key = "technician.backups"
+		} else if isLongSilent(o.Machine) {
+			key = "technician.long_silent"
 		}
 		names, texts = append(names, m.Title()), append(texts, w.translate(key, "Name", m.Title()))
 	}

@@ -55,14 +55,48 @@ func (h Hours) IsPlaceOpen(id machines.ID, now queue.Moment) bool {
 	if unit.HasHours() {
 		return h.plan.HoursOfUnit(unit.ID).OpenAt(now.Time(), h.zone)
 	}
+	if site := h.site(id); site != "" || len(h.plan.Sites) == 0 {
+		return h.isOpen(site, now)
+	}
+	return slices.ContainsFunc(h.plan.Sites, func(s plan.Site) bool { return h.isOpen(s.ID, now) })
+}
+
+// AreKnown reports whether the hours of IsPlaceOpen are more than a guess. They are a guess for a screen without
+// a queue whose unit has no hours, or that may hang in any of several buildings.
+func (h Hours) AreKnown(id machines.ID) bool {
+	screen, _ := h.screen(id)
+	unit, _ := h.plan.Unit(screen.Settings.Unit)
+	if screen.Settings.Layout != signage.ContentAlone || unit.HasHours() {
+		return true
+	}
+	return h.plan.KeepsHours(unit.ID) && (h.site(id) != "" || len(h.plan.Sites) <= 1)
+}
+
+// IsSurelyNeeded reports whether a kiosk or display should be on, at a time when nobody would have switched it off at the wall.
+func (h Hours) IsSurelyNeeded(id machines.ID, now queue.Moment) bool {
+	screen, _ := h.screen(id)
+	switch lit := screen.Settings.Lit; {
+	case !h.ShouldBeOn(id, now):
+		return false
+	case h.AreKnown(id) || len(lit.Parts)+len(lit.Week) > 0:
+		return h.IsPlaceOpen(id, now)
+	}
+	isClosed := func(s plan.Site) bool { return !h.isOpen(s.ID, now) }
+	return h.plan.KeepsHours(screen.Settings.Unit) && !slices.ContainsFunc(h.plan.Sites, isClosed)
+}
+
+// site returns the building in which a machine stands, or "" if nothing tells.
+func (h Hours) site(id machines.ID) plan.SiteID {
+	screen, _ := h.screen(id)
+	unit, _ := h.plan.Unit(screen.Settings.Unit)
 	setup, _ := (&machines.State{Setups: h.setups}).Setup(id)
 	kiosk, _ := h.plan.Kiosk(plan.KioskID(setup.Kiosk))
 	hall, _ := h.plan.Hall(plan.HallID(setup.Hall))
-	isOpen := func(site plan.SiteID) bool { return h.plan.HoursOf(site).OpenAt(now.Time(), h.zone) }
-	if site := cmp.Or(kiosk.Site, screen.Settings.Site, unit.Site, hall.Site); site != "" || len(h.plan.Sites) == 0 {
-		return isOpen(site)
-	}
-	return slices.ContainsFunc(h.plan.Sites, func(s plan.Site) bool { return isOpen(s.ID) })
+	return cmp.Or(kiosk.Site, screen.Settings.Site, unit.Site, hall.Site)
+}
+
+func (h Hours) isOpen(site plan.SiteID, now queue.Moment) bool {
+	return h.plan.HoursOf(site).OpenAt(now.Time(), h.zone)
 }
 
 func (h Hours) screen(id machines.ID) (signage.Screen, bool) {

@@ -12,6 +12,7 @@ import (
 	"okienko/cluster/member/internal/service"
 	"okienko/internal/mail"
 	"okienko/internal/status/remote"
+	"okienko/internal/sys/statefile"
 	"okienko/office/booking"
 	"okienko/office/machines"
 )
@@ -24,6 +25,7 @@ type Config struct {
 
 	Outside mail.Outside
 
+	Dir           string                 // the data folder
 	Round         time.Duration          // between looks for outages; zero means a minute
 	Programs      func() []remote.Status // those that report to this member
 	ReportBackups func(*cluster.MachineHealth)
@@ -44,11 +46,17 @@ type Mailer struct {
 	host   service.Host
 	cfg    Config
 	claims claims
+
+	silences     atomic.Pointer[silences]
+	silencesFile *statefile.File[silences]
 }
 
 // New returns a mailer, which does nothing until its Service runs.
 func New(host service.Host, cfg Config) *Mailer {
-	return &Mailer{host: host, cfg: cfg}
+	m := &Mailer{host: host, cfg: cfg, silencesFile: statefile.Open[silences](cfg.Dir, "silences")}
+	kept := m.silencesFile.Read()
+	m.silences.Store(&kept)
+	return m
 }
 
 // Service returns the mailer's loops and questions.

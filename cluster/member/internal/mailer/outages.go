@@ -17,6 +17,7 @@ import (
 	"okienko/internal/sys/sleep"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -42,12 +43,17 @@ type signs struct {
 	Programs    []remote.Status `json:"programs,omitempty"`
 	BackupAt    queue.Moment    `json:"backup_at,omitempty"`
 	BackupFails bool            `json:"backup_fails,omitempty"`
+	Silences    silences        `json:"silences,omitempty"`
 }
 
 func (m *Mailer) ownSigns() signs {
 	var h cluster.MachineHealth
 	m.cfg.ReportBackups(&h)
-	return signs{m.cfg.Programs(), h.BackupAt, h.BackupFails != ""}
+	own := signs{Programs: m.cfg.Programs(), BackupAt: h.BackupAt, BackupFails: h.BackupFails != ""}
+	if m.host.Trusted() { // or it has stopped counting
+		own.Silences = *m.silences.Load()
+	}
+	return own
 }
 
 func (m *Mailer) answerSigns(context.Context, service.Asker, json.RawMessage) (any, error) {
@@ -113,7 +119,7 @@ type outageWatch struct {
 // watchOutages writes to the technician, if the office has one and has mail.
 func (m *Mailer) watchOutages(ctx context.Context) {
 	round := cmp.Or(m.cfg.Round, time.Minute)
-	for w := (outageWatch{}); ctx.Err() == nil; sleep.For(ctx, round) {
+	for w := (outageWatch{}); m.host.Trusted() && ctx.Err() == nil; sleep.For(ctx, round) {
 		var to, zoneName string
 		var server booking.MailServer
 		m.host.Read(func(s *office.State) {
@@ -132,17 +138,21 @@ func (m *Mailer) watchOutages(ctx context.Context) {
 		found, now, turn := m.survey(ctx), queue.At(m.host.Now()), m.mailTurn()
 		var releases []machines.ReleaseOutage
 		var due []machines.Outage
+		var silent silences
 		m.host.Read(func(s *office.State) {
 			releases = w.followLog(&s.Machines, found)
-			due = w.count(outagesIn(s, found, now, zone), now, turn)
+			hours := screenhours.Of(s, zone)
+			due = w.count(outagesIn(s, hours, found, now), now, turn)
+			silent = m.silences.Load().after(s, hours, found, calendar.DateOf(now.Time(), zone))
 		})
+		m.keepSilences(silent)
 		for _, release := range releases {
 			m.submitBriefly(ctx, release) // or else in the next round
 		}
 		if len(releases) > 0 || len(due) == 0 || !w.retry.IsDue() {
 			continue
 		}
-		problem := m.mailOutages(ctx, &w, server, due)
+		problem := m.mailOutages(ctx, &w, server, due, found)
 		if w.retry.Record(problem == nil); problem != nil && ctx.Err() == nil {
 			m.cfg.Log.Warn("the mail server did not take the letter to the technician", "problem", problem.Error())
 		}
@@ -150,16 +160,13 @@ func (m *Mailer) watchOutages(ctx context.Context) {
 }
 
 // outagesIn returns the outages that count now.
-func outagesIn(s *office.State, found survey, now queue.Moment, zone *time.Location) (all []machines.Outage) {
-	hours := screenhours.Of(s, zone)
+func outagesIn(s *office.State, hours screenhours.Hours, found survey, now queue.Moment) (all []machines.Outage) {
 	for _, one := range s.Machines.Present() {
-		if !hours.IsPlaceOpen(one.ID, now) {
-			continue
-		}
-		if found.misses(one) && hours.ShouldBeOn(one.ID, now) {
+		isOverdue := found.showsLongSilence(one.ID) && hours.ShouldBeOn(one.ID, now)
+		if found.misses(one) && (isOverdue || hours.IsSurelyNeeded(one.ID, now)) {
 			all = append(all, machines.Outage{Machine: one.ID})
 		}
-		if found[one.ID].BackupFails {
+		if found[one.ID].BackupFails && hours.IsPlaceOpen(one.ID, now) {
 			all = append(all, machines.Outage{Machine: one.ID, Backups: true})
 		}
 	}
@@ -205,7 +212,7 @@ func (w *outageWatch) count(all []machines.Outage, now queue.Moment, turn int) (
 }
 
 // mailOutages sends one letter. Like a resident's mail, it is claimed just before the step that commits it.
-func (m *Mailer) mailOutages(ctx context.Context, w *outageWatch, server booking.MailServer, due []machines.Outage) *mail.Problem {
+func (m *Mailer) mailOutages(ctx context.Context, w *outageWatch, server booking.MailServer, due []machines.Outage, found survey) *mail.Problem {
 	session, problem := m.connect(ctx, server)
 	if problem != nil {
 		return problem
@@ -216,7 +223,9 @@ func (m *Mailer) mailOutages(ctx context.Context, w *outageWatch, server booking
 	}
 	var letter mail.Message
 	now := m.host.Now()
-	m.host.Read(func(s *office.State) { letter = mail.Outages(&s.Queue.Plan, &s.Machines, due, now) })
+	m.host.Read(func(s *office.State) {
+		letter = mail.Outages(&s.Queue.Plan, &s.Machines, due, found.showsLongSilence, now)
+	})
 	if problem := session.Offer(letter); problem != nil || !m.claims.begin() {
 		return problem
 	}

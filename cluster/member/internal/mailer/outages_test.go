@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -34,6 +35,7 @@ type watched struct {
 	server    *mailtest.Server
 	hosts     []*servicetest.Host
 	switchOff func()
+	dir       string
 
 	isDisplayOn, backupFails atomic.Bool // m2 hears the display, and makes the backups
 	backupAt                 atomic.Int64
@@ -41,7 +43,7 @@ type watched struct {
 }
 
 func watch(t *testing.T, change func(*office.State)) *watched {
-	w, s := &watched{t: t, server: mailtest.Start(t)}, office.New()
+	w, s := &watched{t: t, server: mailtest.Start(t), dir: t.TempDir()}, office.New()
 	s.Queue.Plan, s.Queue.Now = officetest.Plan(), queue.At(time.Date(2026, time.November, 23, 7, 0, 0, 0, time.UTC))
 	for day := time.Monday; day <= time.Friday; day++ {
 		s.Queue.Plan.Hours.Week[day] = calendar.Span{From: 8 * 60, To: 16 * 60}
@@ -83,7 +85,7 @@ func (w *watched) switchOn() {
 	for _, h := range w.hosts {
 		s := mailer.New(unsureHost{h, &w.losesAnswer}, mailer.Config{
 			Keys: &keys{password: mailtest.Password}, Every: time.Second, Log: slog.New(slog.DiscardHandler),
-			Outside: mail.Outside{Dial: virtual.NetworkOf(w.t).Dial},
+			Dir: filepath.Join(w.dir, h.ID()), Outside: mail.Outside{Dial: virtual.NetworkOf(w.t).Dial},
 			Programs: func() []remote.Status {
 				if h.ID() == "m2" && w.isDisplayOn.Load() {
 					return []remote.Status{{Machine: "tv", Program: "hall"}}
@@ -156,13 +158,24 @@ func TestWhichSilenceIsAnOutage(t *testing.T) {
 		letters int
 		change  func(*office.State)
 	}{
-		"joined as a desk": {1, func(s *office.State) { s.Machines.Machines[2].Role = machines.Desk }},
-		"never started":    {0, func(s *office.State) { s.Machines.Machines[2].Processes = nil }},
-		"removed":          {0, func(s *office.State) { s.Machines.Machines[2].Revoked = 1 }},
-		"no technician":    {0, func(s *office.State) { s.Machines.Technician = "" }},
-		"day off":          {0, func(s *office.State) { s.Queue.Plan.Hours.Closures = []calendar.Closure{{Date: monday}} }},
-		"closed by staff":  {0, func(s *office.State) { s.Queue.Day = queue.Day{Date: monday.String(), Closed: s.Queue.Now} }},
-		"not lit":          {0, func(s *office.State) { s.Signage.Screens[0].Settings.Lit.From = s.Queue.Now.Add(2 * time.Hour) }},
+		"joined as a desk":     {1, func(s *office.State) { s.Machines.Machines[2].Role = machines.Desk }},
+		"never started":        {0, func(s *office.State) { s.Machines.Machines[2].Processes = nil }},
+		"removed":              {0, func(s *office.State) { s.Machines.Machines[2].Revoked = 1 }},
+		"no technician":        {0, func(s *office.State) { s.Machines.Technician = "" }},
+		"day off":              {0, func(s *office.State) { s.Queue.Plan.Hours.Closures = []calendar.Closure{{Date: monday}} }},
+		"closed by staff":      {0, func(s *office.State) { s.Queue.Day = queue.Day{Date: monday.String(), Closed: s.Queue.Now} }},
+		"not lit":              {0, func(s *office.State) { s.Signage.Screens[0].Settings.Lit.From = s.Queue.Now.Add(2 * time.Hour) }},
+		"unit without hours":   {0, inLibrary},
+		"unit with hours":      {1, func(s *office.State) { inLibrary(s); s.Queue.Plan.Units[0].Hours = s.Queue.Plan.Hours }},
+		"unit with a building": {1, func(s *office.State) { inLibrary(s); s.Queue.Plan.Units[0].Site = s.Queue.Plan.Sites[0].ID }},
+		"unit's queue":         {1, func(s *office.State) { inLibrary(s); s.Signage.Screens[0].Settings.Layout = signage.Beside }},
+		"unit's lit hours": {1, func(s *office.State) {
+			inLibrary(s)
+			s.Signage.Screens[0].Settings.Lit.Parts = []signage.DayPart{{From: 8 * 60, To: 12 * 60}}
+		}},
+		"office's own content": {1, func(s *office.State) { s.Signage.Screens[0].Settings.Layout = signage.ContentAlone }},
+		"both buildings open":  {1, perhapsInBranch(time.Monday)},
+		"one building closed":  {0, perhapsInBranch(time.Tuesday)},
 		"closed branch": {0, func(s *office.State) {
 			branch := plan.Site{ID: "branch", Hours: calendar.Calendar{Week: calendar.Week{time.Tuesday: {From: 8 * 60, To: 12 * 60}}}}
 			s.Queue.Plan.Sites, s.Queue.Plan.Halls[0].Site = append(s.Queue.Plan.Sites, branch), branch.ID
@@ -205,5 +218,21 @@ func TestAnOutagesLetterOutlastsADeadServerAndALostAnswer(t *testing.T) {
 		w.losesAnswer.Store(true)
 		w.server.Interfere(func(mailtest.Step, string) error { return nil })
 		w.wantAfter(3*time.Hour, 1, "once it is back")
+	})
+}
+
+// A public display counts as trusted until it has read the register.
+func TestAComputerThatTurnsOutPublicSendsNothing(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		w := watch(t, nil)
+		w.server.Interfere(func(step mailtest.Step, _ string) error {
+			t.Errorf("the mail server got %v, want no attempt", step)
+			return nil
+		})
+		pass(time.Minute)
+		for _, h := range w.hosts {
+			h.Public.Store(true)
+		}
+		w.wantAfter(time.Hour, 0, "after an hour")
 	})
 }

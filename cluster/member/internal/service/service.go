@@ -14,7 +14,8 @@ import (
 type Service struct {
 	Name string
 
-	// Loops run side by side until their context ends. Trusted ones run only while the member may hold secrets.
+	// Loops run side by side until their context ends. Trusted ones are started whenever the member may hold secrets,
+	// and must return once Host.Trusted is false.
 	Loops, Trusted []func(context.Context)
 
 	Questions map[string]Question // by topic
