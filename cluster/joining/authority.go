@@ -17,11 +17,13 @@ import (
 const MachineFor = 365 * 24 * time.Hour
 
 const (
-	authorityName     = "Okienko"
-	authorityLifetime = 20 * 365 * 24 * time.Hour
+	authorityName = "Okienko"
 	// backdateBy is how far certificates are backdated, to allow for clock skew.
 	backdateBy = 24 * time.Hour
 )
+
+// noEnd is how RFC 5280 says that a certificate never expires.
+var noEnd = time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC)
 
 // Authority signs the certificates of an office's machines.
 type Authority struct {
@@ -36,7 +38,7 @@ type Subject struct {
 	Office  string // O
 }
 
-// NewAuthority makes the authority of a new office.
+// NewAuthority makes the authority of a new office. It never expires, since the office would stop with it.
 func NewAuthority(office string, now time.Time) (Authority, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -106,7 +108,7 @@ func authorityTemplate(office string, now time.Time) *x509.Certificate {
 		Subject: pkix.Name{
 			CommonName: authorityName, Organization: []string{office}, SerialNumber: serial().Text(36),
 		},
-		NotBefore: now.Add(-backdateBy), NotAfter: now.Add(authorityLifetime),
+		NotBefore: now.Add(-backdateBy), NotAfter: noEnd,
 		IsCA: true, BasicConstraintsValid: true,
 		KeyUsage: x509.KeyUsageCertSign,
 	}

@@ -104,7 +104,7 @@ func (a Authority) signIncarnation(i Incarnation) (Incarnation, error) {
 			Organization: a.Certificate.Subject.Organization, SerialNumber: strconv.Itoa(i.Number),
 			StreetAddress: i.Addresses, Locality: marks, Province: name, PostalCode: backup, Country: until,
 		},
-		NotBefore: i.Began, NotAfter: i.Began.Add(authorityLifetime),
+		NotBefore: i.Began, NotAfter: noEnd,
 		// Not usable as a machine's certificate.
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageTimeStamping},
 	}, a.Certificate, &key.PublicKey, a.Key)

@@ -28,7 +28,7 @@ const (
 func statement(unit, subject string) *x509.Certificate {
 	return &x509.Certificate{
 		SerialNumber: serial(), Subject: pkix.Name{OrganizationalUnit: []string{unit}, SerialNumber: subject},
-		NotBefore: time.Unix(0, 0), NotAfter: time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC), // no end, by RFC 5280
+		NotBefore: time.Unix(0, 0), NotAfter: noEnd,
 	}
 }
 

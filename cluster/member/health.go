@@ -93,7 +93,7 @@ func (m *Member) ownHealth() cluster.MachineHealth {
 	h := cluster.MachineHealth{
 		Machine: machines.ID(m.cfg.ID), Now: queue.At(m.cfg.Clock()), Index: index, DiskFree: free, Flush: m.diskLatency.slowFlush(),
 		Level: office.Level, Version: m.cfg.Version, StateSums: m.fsm.stateSums(),
-		CertEnds: queue.At(m.cfg.Identity.Proof().Pair.Leaf.NotAfter), Reachable: true,
+		CertEnds: certificateEnd(m.cfg.Identity.Proof()), Reachable: true,
 	}
 	h.Started = queue.At(m.officeTime().Add(-time.Since(m.started)))
 	h.ClockSetBack, h.ClockRan = m.clock.WasSetBack(), m.clock.KeptRunning()

@@ -1,6 +1,7 @@
 package member
 
 import (
+	"bytes"
 	"context"
 	"crypto/ecdsa"
 	"crypto/rand"
@@ -12,9 +13,11 @@ import (
 	"slices"
 	"time"
 
+	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 // How often a member checks whether its certificate needs renewal, and the timeout of one attempt.
@@ -109,6 +112,17 @@ func (m *Member) saveAddresses(saved []joining.Address) []joining.Address {
 	}
 	m.installCredentials(m.cfg.Identity.Proof().Pair.Certificate[0], m.fsm.authorities())
 	return addresses
+}
+
+// certificateEnd returns when a machine's certificate stops working: at its own end, or at that of its authority.
+func certificateEnd(p cluster.Proof) queue.Moment {
+	end := queue.At(p.Pair.Leaf.NotAfter)
+	for _, root := range p.Roots {
+		if bytes.Equal(root.RawSubject, p.Pair.Leaf.RawIssuer) {
+			end = min(end, queue.At(root.NotAfter))
+		}
+	}
+	return end
 }
 
 // mustRenew reports whether the certificate is old enough to renew, or was signed by a superseded

@@ -26,6 +26,11 @@ import (
 // are registered. m1 has office.key.
 func fromKeyFiles(t *testing.T, n int, tune func(*member.Config)) (*clustertest.Office, *clustertest.Window) {
 	o := clustertest.Prepare(t, n, officetest.Plan())
+	return o, startWithKeyFiles(t, o, tune)
+}
+
+func startWithKeyFiles(t *testing.T, o *clustertest.Office, tune func(*member.Config)) *clustertest.Window {
+	n := len(o.Members)
 	for _, m := range o.Members {
 		o.Tune(m.ID, func(c *member.Config) {
 			store, err := cluster.LoadRenewed(c.Identity, c.Dir, true)
@@ -44,7 +49,7 @@ func fromKeyFiles(t *testing.T, n int, tune func(*member.Config)) (*clustertest.
 	w.Until("all are registered and the office's key is in the log", func(s *office.State) bool {
 		return len(s.Machines.Machines) == n+1 && len(joining.SealedTo(s.Machines.SealedKey())) == n
 	})
-	return o, w
+	return w
 }
 
 // renewing opens a client on a machine without a member.
@@ -62,13 +67,17 @@ func renewing(t *testing.T, o *clustertest.Office, machine string) *clustertest.
 	return clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: o.Members, News: r.News, Contact: r.Contact})
 }
 
-// changeWithRecoveryKey gives the office a recovery key and has m1 change the authority.
-func changeWithRecoveryKey(t *testing.T, o *clustertest.Office, w *clustertest.Window) (err error) {
+func confirmRecoveryKey(t *testing.T, w *clustertest.Window) {
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		t.Fatal(err)
 	}
 	w.Must(machines.ConfirmRecoveryKey{Recovery: key.Recipient().String()})
+}
+
+// changeWithRecoveryKey gives the office a recovery key and has m1 change the authority.
+func changeWithRecoveryKey(t *testing.T, o *clustertest.Office, w *clustertest.Window) (err error) {
+	confirmRecoveryKey(t, w)
 	until(t, "m1 knows the recovery key", func() bool {
 		err = o.Running("m1").ChangeAuthority(t.Context())
 		return !isRefusal(err, cluster.NoRecoveryKey)
@@ -143,5 +152,38 @@ func TestKeyFilesChangeTheirAuthorityDuringAnUpgrade(t *testing.T) {
 			t.Fatal(err)
 		}
 		until(t, "both renew", func() bool { return hasRenewed(o, "m1") && hasRenewed(o, "m2") })
+	})
+}
+
+// The manager does what the warning says, a month before office.pem ends.
+func TestAnOfficeThatChangesItsKeysOutlivesItsKeyFiles(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o := clustertest.Prepare(t, 1, officetest.Plan())
+		end := o.Identity("m1").Proof().Roots[0].NotAfter
+		time.Sleep(time.Until(end.AddDate(0, -1, 0)))
+		w := startWithKeyFiles(t, o, func(*member.Config) {})
+		until(t, "m1 renews", func() bool { return hasRenewed(o, "m1") })
+		health(t, w, "the new certificate ends with office.pem", func(h cluster.Health) bool { return h.Machines[0].CertEnds.Time().Equal(end) })
+		confirmRecoveryKey(t, w)
+		w.Must(machines.ChangeSecrets{})
+		w.Until("only the new authority is left", func(s *office.State) bool {
+			return s.Machines.Exposure.Count > 0 && !s.Machines.IsExposed(s.Machines.Authorities[0])
+		})
+		o.Stop("m1")
+
+		later := func() time.Time { return time.Now().AddDate(30, 0, 0) }
+		tuned := o.Tuned("m1")
+		o.Tune("m1", func(c *member.Config) { tuned(c); c.Clock, c.Identity.Clock = later, later })
+		o.Start("m1")
+		window := o.Identity("window")
+		if _, err := cluster.LoadRenewed(window, o.Dir("window"), false); err != nil {
+			t.Fatal(err)
+		}
+		window.Clock = later
+		until(t, "the window is answered thirty years later", func() bool {
+			_, err := cluster.Ask(t.Context(), window, o.Members[0])
+			return err == nil
+		})
 	})
 }

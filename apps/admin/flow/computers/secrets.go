@@ -30,11 +30,12 @@ type secretsState struct {
 	isMailPasswordOld bool // the mail password is the one of before
 	isSMSTokenOld     bool // so is the SMS token
 	links             int  // sources with an address of the office's own
+	keyEnd            queue.Moment
 	pinsOffAt         queue.Moment
 }
 
 func newSecretsState(s *office.State) secretsState {
-	v := secretsState{exposure: s.Machines.Exposure, oldPINs: s.People.OldPINs()}
+	v := secretsState{exposure: s.Machines.Exposure, oldPINs: s.People.OldPINs(), keyEnd: keyEnd(s.Machines.Authorities)}
 	if !s.People.Guarded(&s.Queue.Plan) {
 		v.pinsOffAt = s.People.SwitchedOff
 	}
@@ -68,6 +69,9 @@ func (f fleet) secretsConcerns() (all []section.Concern) {
 	}
 	if slices.ContainsFunc(f.secretSteps(), func(step page.Row) bool { return step.Warn }) {
 		all = append(all, section.NewConcern("secrets", section.Risk, phrase.T("place.alarm_unfinished"), remedy("computers.do_progress", string(changingSecrets))))
+	}
+	if text := f.keyEndText(); !text.Empty() {
+		all = append(all, section.NewConcern("key_ends", section.Risk, text, remedy("place.way", string(changingSecrets))))
 	}
 	return append(all, f.pinsConcern()...)
 }
@@ -177,6 +181,9 @@ func (pb *pageBuilder) secretsPage() {
 	pb.buttons(pb.backTo(overview), pb.restrictedWithReason(change, machines.ChangeSecrets{}))
 
 	pb.UseRightColumn()
+	if text := pb.keyEndText(); !text.Empty() {
+		pb.Add(page.Block{Kind: page.Note, ID: "key_ends", Weight: page.Warning, Glyph: "key", Text: text})
+	}
 	removed, knowsSecrets := pb.removedWithSecrets()
 	if knowsSecrets {
 		pb.Add(page.Block{Kind: page.Note, ID: "known", Weight: page.Warning, Glyph: "key", Text: phrase.T("place.still_known", "Name", removed.Title())})
