@@ -1,12 +1,16 @@
 package view_test
 
 import (
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/x509"
 	"time"
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/computers"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
+	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
@@ -32,6 +36,7 @@ func replaceScenes() map[string]flow.Model {
 	alone := town()
 	alone.Machines.Machines = alone.Machines.Machines[:1]
 	return map[string]flow.Model{
+		"key-ends":        window(townWithEndingKey(), health(), press("secrets")),
 		"replace-awaited": window(twins, health(), feed.Contact{Awaits: next.Name, AwaitsOld: true}, feed.Tick{Now: morning.Add(time.Minute)}),
 		"mark":            window(town(), dead, pick("m-3"), press("stays_on")),
 		"keep-on":         window(marked, dead, pick("m-3")),
@@ -44,4 +49,15 @@ func replaceScenes() map[string]flow.Model {
 		"awaited":         window(town(), health(), stopped, feed.Tick{Now: morning.Add(time.Minute)}),
 		"switch-off-one":  window(books, health(), press("switch_off")),
 	}
+}
+
+func townWithEndingKey() *office.State {
+	key, template := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)), &x509.Certificate{NotAfter: morning.Time().AddDate(0, 11, 0)}
+	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
+	if err != nil {
+		panic(err)
+	}
+	s := town()
+	s.Machines.Authorities = []machines.Authority{{Certificate: der}}
+	return s
 }
