@@ -3,9 +3,12 @@ package member
 import (
 	"bytes"
 	"encoding/json"
+	"slices"
+	"time"
 
 	"okienko/cluster"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -21,7 +24,7 @@ func (m *Member) planDuty(s *office.State) office.Command {
 		m.setFileHeld("")
 		return nil
 	}
-	allowed, held := m.allowedPlan(s, file)
+	allowed, held := m.allowedPlan(s, withoutErasedAbsences(file, &s.Queue))
 	m.setFileHeld(held)
 	switch {
 	case held == cluster.FileInPublic || held == cluster.FileLeftOut:
@@ -36,6 +39,18 @@ func (m *Member) planDuty(s *office.State) office.Command {
 	}
 	m.place.checkedRevision = current.Revision // comparing large plans is slow
 	return nil
+}
+
+// withoutErasedAbsences takes out of an adopted file the past absences that the office no longer has. Otherwise the
+// file would seem to have been changed.
+func withoutErasedAbsences(file plan.Plan, q *queue.State) plan.Plan {
+	if file.Revision == q.Plan.Revision {
+		today := calendar.DateOf(q.Now.Time(), time.UTC)
+		file.Absences = slices.DeleteFunc(slices.Clone(file.Absences), func(a plan.Absence) bool {
+			return a.To.Before(today) && !slices.Contains(q.Plan.Absences, a)
+		})
+	}
+	return file
 }
 
 // allowedPlan returns the part of an office file that may be adopted, and why that is not all of it. Changing a

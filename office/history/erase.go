@@ -1,6 +1,7 @@
 package history
 
 import (
+	"iter"
 	"slices"
 	"time"
 
@@ -102,43 +103,59 @@ func (s *State) ErasedUntil(step Erased) (date string) {
 
 // Due returns the replacements that the office's retention period calls for, oldest first and without New.
 //
-// Erasing cannot be undone, so a period must be over by two measures: by the log's clock, and by the
-// days that were sealed since, which a clock that jumps cannot supply. A new or shorter period holds
-// only from the next sealing, which leaves time to take a mistake back.
+// A new or shorter period holds only from the next sealing, which leaves time to take a mistake back.
 func (s *State) Due(q *queue.State, now queue.Moment) (due []Replacement) {
 	months := q.Plan.Rules.KeepNamesMonths
 	if now = q.Certain(now); months == 0 || s.Months == 0 {
 		return nil
 	}
 	months = max(months, s.Months)
-	var nextDate time.Time
-	var sealedSince time.Duration // from the day to the last sealed one
-	for day, seal := range slices.Backward(s.Sealed) {
-		date, err := time.Parse(time.DateOnly, seal.Date)
-		if err != nil {
-			continue
-		}
-		if gap := nextDate.Sub(date); !nextDate.IsZero() && gap.Abs() < maxClosure {
-			sealedSince += gap
-		}
-		nextDate = date
-		isOver := func(months int) bool {
-			ends := date.AddDate(0, months, 0)
-			return sealedSince >= ends.Sub(date) && now.Time().After(ends)
-		}
+	for day, age := range s.ages(now) {
 		step := Nothing
 		switch {
-		case isOver(max(months, TrailMonths)):
+		case age.isOver(max(months, TrailMonths)):
 			step = Trail
-		case isOver(months):
+		case age.isOver(months):
 			step = Names
 		}
 		if step > s.ErasedOf(day) {
-			due = append(due, Replacement{Day: day, Erased: int(step), Old: seal.Sum})
+			due = append(due, Replacement{Day: day, Erased: int(step), Old: s.Sealed[day].Sum})
 		}
 	}
 	slices.Reverse(due)
 	return due
+}
+
+// dayAge is how long ago a sealed day was.
+type dayAge struct {
+	date, now   time.Time
+	sealedSince time.Duration // from the day to the last sealed one
+}
+
+// isOver reports whether a period has passed since the day. Erasing cannot be undone, so it must have by two measures:
+// by the log's clock, and by the days that were sealed since, which a clock that jumps cannot supply.
+func (a dayAge) isOver(months int) bool {
+	ends := a.date.AddDate(0, months, 0)
+	return a.sealedSince >= ends.Sub(a.date) && a.now.After(ends)
+}
+
+// ages yields the index and the age of each sealed day, from the last to the first.
+func (s *State) ages(now queue.Moment) iter.Seq2[int, dayAge] {
+	return func(yield func(int, dayAge) bool) {
+		age := dayAge{now: now.Time()}
+		for day, seal := range slices.Backward(s.Sealed) {
+			date, err := time.Parse(time.DateOnly, seal.Date)
+			if err != nil {
+				continue
+			}
+			if gap := age.date.Sub(date); !age.date.IsZero() && gap.Abs() < maxClosure {
+				age.sealedSince += gap
+			}
+			if age.date = date; !yield(day, age) {
+				return
+			}
+		}
+	}
 }
 
 // maxClosure is the gap between two sealed days from which a wrong clock is likelier than a holiday.

@@ -178,11 +178,10 @@ func (e Exception) fitToWeek(before, p *plan.Plan, id plan.SiteID) {
 // keptDays is how long the past stays in a plan: long enough to look up what was done a year ago.
 const keptDays = 400
 
-// Prune drops the dates and absences that ended long ago.
+// Prune drops the closed days and other hours of long ago. The office erases old absences by itself.
 func Prune(p *plan.Plan, today calendar.Date) {
 	limit := today.AddDays(-keptDays)
 	change(p, func() {
-		p.Absences = without(p.Absences, func(a plan.Absence) bool { return a.To.Before(limit) })
 		for i, s := range p.Services {
 			p.Services[i].Exceptions = without(s.Exceptions, func(e plan.Exception) bool { return e.To.Before(limit) })
 		}

@@ -71,3 +71,13 @@ func TestAnAbsencePromisesNoClosingBeforeTheUpgrade(t *testing.T) {
 	w.addAbsence(1, "24.11")
 	w.wantClosing("upgraded")
 }
+
+func TestAnOpenWindowDoesNotBringErasedAbsencesBack(t *testing.T) {
+	p, longAgo := threeBuildings(), january(1).AddDays(-390)
+	p.Absences = []plan.Absence{{Desk: p.Desks[0].ID, From: longAgo, To: longAgo}}
+	w := sit(t, p)
+	w.office.Queue.Plan.Absences = nil
+	if w.hear(); len(w.m.draft.Absences) > 0 || w.m.hasChanges() || w.line() != "" {
+		t.Errorf("got the absences %v and the line %q, want none, and nothing to apply", w.m.draft.Absences, w.line())
+	}
+}

@@ -256,6 +256,18 @@ func TestAnOpenFormUndoesNothingThatWasChangedElsewhere(t *testing.T) {
 	}
 }
 
+func TestADateThatIsYearsAheadDropsNoClosedDay(t *testing.T) {
+	p, lastWorked := threeBuildings(), january(1).AddDays(-900)
+	p.Hours.Closures = []calendar.Closure{{Date: lastWorked.AddDays(-500)}, {Date: lastWorked.AddDays(10)}}
+	w := sit(t, p)
+	w.m.past.Latest = lastWorked.String()
+	w.open(calendarPart)
+	w.enter(exceptions.Closed, "11.01")
+	if w.apply(); w.m.base.Hours.Closures[0] != p.Hours.Closures[1] {
+		t.Errorf("got %v, want %v first", w.m.base.Hours.Closures, p.Hours.Closures[1])
+	}
+}
+
 func TestTheDistantPastGoesWithTheNextChangeOfDays(t *testing.T) {
 	p := town()
 	for _, d := range []calendar.Date{january(1).AddDays(-800), january(1).AddDays(-365)} {
@@ -268,8 +280,8 @@ func TestTheDistantPastGoesWithTheNextChangeOfDays(t *testing.T) {
 		t.Error("a change to a service has changed days, which takes another right")
 	}
 	w.enter(exceptions.Closed, "4.01")
-	if w.apply(); len(w.m.base.Absences) != 1 || w.m.base.Hours.Closures[0] != p.Hours.Closures[1] {
-		t.Errorf("got %v and %v, want last year's kept and nothing older", w.m.base.Absences, w.m.base.Hours.Closures)
+	if w.apply(); len(w.m.base.Absences) != 2 || w.m.base.Hours.Closures[0] != p.Hours.Closures[1] {
+		t.Errorf("got %v and %v, want both absences, and no closed day before last year's", w.m.base.Absences, w.m.base.Hours.Closures)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/periodtext"
 	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 )
 
@@ -71,7 +72,11 @@ func (pb *pageBuilder) newPastNote() {
 // pruneDays drops the distant past from a plan whose days are changed anyway, so that it takes no further right.
 func (m *Model) pruneDays(p *plan.Plan) {
 	if m.base.Revision > 0 && exceptions.Differ(&m.base, p) {
-		exceptions.Prune(p, m.today())
+		today := m.today()
+		if worked, err := calendar.ParseDate(m.past.Latest); err == nil && worked.Before(today) {
+			today = worked // the clock may be years ahead
+		}
+		exceptions.Prune(p, today)
 	}
 }
 

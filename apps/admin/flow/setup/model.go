@@ -212,7 +212,8 @@ func (m *Model) onNews(n feed.News) {
 // rebase rebases the draft onto the office's current plan.
 func (m *Model) rebase(current, previous plan.Plan) {
 	isRestored := m.restoreDraft(current)
-	if m.isLoaded && current.Revision == m.base.Revision && !isRestored {
+	// Old absences are erased without a new revision.
+	if m.isLoaded && current.Revision == m.base.Revision && len(current.Absences) == len(m.base.Absences) && !isRestored {
 		return
 	}
 	m.isLoaded, m.confirming = true, ""
