@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/backups"
 	"okienko/apps/admin/flow/computers"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
@@ -35,6 +36,7 @@ func replaceScenes() map[string]flow.Model {
 	twins.Machines.Replacements = []machines.Replacement{{Old: "m-2", New: next.ID}}
 	alone := town()
 	alone.Machines.Machines = alone.Machines.Machines[:1]
+	failed := backups.Made{Problem: "make a backup in /mnt/kopie/okienko: too little space is left on the disk: 120 MB are free, and the backup needs 35 MB and leaves 300 MB to the office's data"}
 	return map[string]flow.Model{
 		"key-ends":        window(townWithEndingKey(), health(), press("secrets")),
 		"replace-awaited": window(twins, health(), feed.Contact{Awaits: next.Name, AwaitsOld: true}, feed.Tick{Now: morning.Add(time.Minute)}),
@@ -44,6 +46,7 @@ func replaceScenes() map[string]flow.Model {
 		"last-seen":       window(town(), dead, running, pick("m-2")),
 		"technician":      window(town(), health(), press("technician"), write("technician_mail", "informatyk"), press("next")),
 		"start-over":      window(alone, health(), press("start_over")),
+		"start-over-fail": window(alone, health(), press("start_over"), write("name", alone.Machines.Machines[0].Name), press("next"), failed),
 		"replace":         window(town(), dead, pick("m-2"), press("replace")),
 		"remove-needed":   window(town(), dead, pick("m-3"), press("remove")),
 		"awaited":         window(town(), health(), stopped, feed.Tick{Now: morning.Add(time.Minute)}),

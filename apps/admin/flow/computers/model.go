@@ -6,6 +6,7 @@
 package computers
 
 import (
+	"okienko/apps/admin/flow/backups"
 	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/nav"
 	"okienko/apps/admin/flow/section"
@@ -47,6 +48,7 @@ type Model struct {
 	invite     invite
 	rescue     rescue
 	key        keyDraft
+	lastBackup lastBackup
 
 	intents []Intent // of the message in hand
 }
@@ -133,6 +135,8 @@ func (m *Model) onEvent(msg any) {
 		m.onBookingsReturned(msg)
 	case RunsAsService:
 		m.warn("admin.line_service")
+	case backups.Made:
+		m.onLastBackup(msg)
 	case Surveyed:
 		m.rescue.onSurveyed(msg)
 	case Rescued:
@@ -169,7 +173,7 @@ func (m Model) selected() (machines.Machine, bool) {
 func (m *Model) show(to place) {
 	m.nav.GoHome()
 	m.nav.Open(to)
-	m.typed, m.fault = "", phrase.Text{}
+	m.typed, m.fault, m.lastBackup = "", phrase.Text{}, lastBackup{}
 }
 
 func (m *Model) warn(key string, pairs ...string) { m.nav.Warn(phrase.T(key, pairs...)) }

@@ -1,12 +1,19 @@
 package computers
 
 import (
+	"okienko/apps/admin/flow/backups"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 )
+
+// lastBackup is the backup that is tried before starting over, since the old data folder can never run again.
+type lastBackup struct {
+	isRunning bool
+	failure   phrase.Text
+}
 
 // canStartOver reports whether this is the office's only computer, and has a first start to return to.
 func (f fleet) canStartOver() bool {
@@ -20,14 +27,48 @@ func (pb *pageBuilder) startOverPage() {
 	pb.Heading(phrase.T("startover.lead"))
 	pb.Body(phrase.T("startover.kept"))
 	pb.Body(phrase.T("startover.way_back"))
-	backups := pb.Button("show_backups", phrase.T("attention.do_backups"), func() { pb.request(section.Open{Entry: section.Backups}) })
-	pb.Add(page.Block{Kind: page.Note, ID: "last_backup", Glyph: "info", Text: pb.lastBackupText(), Items: []screen.Item{backups}})
+	show := pb.Button("show_backups", phrase.T("attention.do_backups"), func() { pb.request(section.Open{Entry: section.Backups}) })
+	pb.Add(page.Block{Kind: page.Note, ID: "last_backup", Glyph: "info", Text: pb.lastBackupText(), Items: []screen.Item{show}})
 	pb.Note(page.Warning, phrase.T("startover.erased")).ID = "erased"
 	if pb.office.lastAppointment > pb.now {
 		pb.Note(page.Alarm, phrase.T("startover.appointments")).ID = "booked"
 	}
+	label, confirm := "startover.way", pb.makeLastBackup
+	if failure := pb.lastBackup.failure; failure.Key != "" {
+		pb.Note(page.Alarm, phrase.T("startover.backup_failed")).ID = "backup_failed"
+		pb.Body(failure)
+		label, confirm = "startover.anyway", pb.startOver
+	}
 	pb.buttons(pb.backTo(overview))
-	pb.confirmByName(one.Title(), "startover.way", func() {
-		pb.sendWithNotice(overview, phrase.T("startover.done"), machines.StartOver{Machine: one.ID})
-	})
+	pb.confirmByName(one.Title(), label, func() { confirm(one.ID) })
+}
+
+func (m *Model) makeLastBackup(id machines.ID) {
+	m.nav.Inform(phrase.T("startover.backing_up"))
+	if !m.lastBackup.isRunning {
+		m.lastBackup.isRunning = true
+		m.request(backups.Make{Machine: id})
+	}
+}
+
+// onLastBackup starts over, unless the backup has failed or the manager has left the page.
+func (m *Model) onLastBackup(r backups.Made) {
+	if !m.lastBackup.isRunning {
+		return
+	}
+	m.lastBackup, m.typed = lastBackup{}, "" // a second press of Enter must not pass over a failure
+	m.nav.Clear()
+	switch {
+	case m.nav.Current() != startingOver || m.w.Entry != section.Computers:
+	case r.Why != "":
+		m.lastBackup.failure = phrase.T(r.Why)
+	case r.Problem != "":
+		m.lastBackup.failure = phrase.T("startover.backup_problem", "Problem", r.Problem)
+	default:
+		m.startOver(r.Machine)
+	}
+}
+
+func (m *Model) startOver(id machines.ID) {
+	m.sendWithNotice(overview, phrase.T("startover.done"), machines.StartOver{Machine: id})
 }

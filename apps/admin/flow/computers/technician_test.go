@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/backups"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
@@ -44,8 +45,52 @@ func TestOnlyAnOfficeOfOneComputerStartsOver(t *testing.T) {
 		t.Fatalf("got the intents %+v, want none before the name is typed", w.sent)
 	}
 	w.write(nameID, "Office")
-	if w.press(nextID); w.last().(feed.Send).Command != (machines.StartOver{Machine: "a"}) {
+	w.press(nextID)
+	if w.press(nextID); len(w.sent) != 1 || w.last() != backUp {
+		t.Fatalf("got the intents %+v, want one backup first", w.sent)
+	}
+	if w.tell(backups.Made{Make: backUp}); w.last().(feed.Send).Command != (machines.StartOver{Machine: "a"}) {
 		t.Errorf("got the intents %+v, want StartOver", w.sent)
+	}
+}
+
+var backUp = backups.Make{Machine: "a"}
+
+func awaitingLastBackup(t *testing.T) *manager {
+	w := officeAt(t, office.Level)
+	w.tell(section.Open{Item: string(startingOver)})
+	w.write(nameID, "Office")
+	w.press(nextID)
+	return w
+}
+
+func TestStartingOverAsksAgainIfTheLastBackupFails(t *testing.T) {
+	for reason, made := range map[string]backups.Made{
+		"the disk is full": {Make: backUp, Problem: "the disk is full"},
+		"recovery key":     {Make: backUp, Why: "refusal.backup_needs_key"},
+	} {
+		w := awaitingLastBackup(t)
+		w.tell(made)
+		w.says("The last backup failed", reason)
+		if w.press(nextID); len(w.sent) != 1 {
+			t.Fatalf("got the intents %+v, want nothing more before the name is typed again", w.sent)
+		}
+		w.write(nameID, "Office")
+		if w.press(nextID); w.last().(feed.Send).Command != (machines.StartOver{Machine: "a"}) {
+			t.Errorf("got the intents %+v, want StartOver", w.sent)
+		}
+	}
+}
+
+func TestLeavingThePageDuringTheLastBackupKeepsTheOffice(t *testing.T) {
+	for _, returns := range []bool{false, true} {
+		w := awaitingLastBackup(t)
+		if w.press(backID); returns {
+			w.tell(section.Open{Item: string(startingOver)})
+		}
+		if w.tell(backups.Made{Make: backUp}); len(w.sent) != 1 {
+			t.Errorf("got the intents %+v, want only the backup", w.sent)
+		}
 	}
 }
 
