@@ -93,6 +93,10 @@ type Copies struct {
 	Has     int    `json:"has,omitempty"`
 	Lacks   int    `json:"lacks,omitempty"`
 	Sum     uint32 `json:"sum,omitempty"` // checksum of their names; equal on members that have the same ones
+
+	// How many of those that it lacks a public display has left to staff computers, and their checksum.
+	Left    int    `json:"left,omitempty"`
+	LeftSum uint32 `json:"left_sum,omitempty"`
 }
 
 // FileHeld is why a member does not adopt its office file, or adopts only a part of it.

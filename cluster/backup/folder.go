@@ -16,8 +16,8 @@ import (
 	"okienko/office/wire"
 )
 
-// Folder is where a machine stores its backups. Machines may share a folder: each manages only its
-// own files.
+// Folder is where a machine stores its backups. Machines may share a folder: each manages its
+// own files, and those that are Abandoned.
 type Folder struct {
 	Dir     string
 	Machine string

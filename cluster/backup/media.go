@@ -167,6 +167,21 @@ func (f Folder) FollowConsents(named, underConsent []signage.File) error {
 	return nil
 }
 
+// DropMedia removes the copies of the files whose address passes a test, whichever backups name them. Those backups
+// can still be restored, without these files.
+func (f Folder) DropMedia(goes func(address string) bool) error {
+	copies, err := mediaIn(f.mediaDir())
+	for _, c := range copies {
+		if goes(c.sum) {
+			err = errors.Join(err, removeIfThere(c.path))
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("remove pictures and films from the backups: %w", err)
+	}
+	return nil
+}
+
 // pruneMedia removes the copies that none of this machine's backups names.
 func (f Folder) pruneMedia() error {
 	copies, err := mediaIn(f.mediaDir())

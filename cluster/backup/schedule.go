@@ -1,9 +1,12 @@
 package backup
 
 import (
+	"cmp"
 	"hash/fnv"
 	"slices"
 	"time"
+
+	"okienko/office/queue"
 )
 
 // Backups are made in the evening, each machine at its own offset within an hour. A backup waits
@@ -37,7 +40,7 @@ func lastMoment(now time.Time, machine string, zone *time.Location) time.Time {
 }
 
 // Retention: the last backup of each of this many days, weeks and months that have one, plus this
-// many backups made before an update.
+// many backups made before an update, until all the monthly ones are newer.
 const (
 	keepDays    = 7
 	keepWeeks   = 4
@@ -47,20 +50,18 @@ const (
 
 // Superfluous returns the backups of a machine that fall outside the retention rules.
 func Superfluous(all []File, zone *time.Location) []File {
-	sorted := slices.Clone(all)
-	slices.SortStableFunc(sorted, func(a, b File) int { return b.Made.Time().Compare(a.Made.Time()) })
 	day := period{left: keepDays}
 	week := period{left: keepWeeks}
 	month := period{left: keepMonths}
-	updates := keepUpdates
+	updates, oldest := keepUpdates, oldestMonthly(all, zone)
 	var drop []File
-	for _, f := range sorted {
+	for _, f := range newestFirst(all) {
 		at := f.Made.Time().In(zone)
 		year, weekNumber := at.ISOWeek()
 		kept := day.offer([2]int{at.Year(), at.YearDay()})
 		kept = week.offer([2]int{year, weekNumber}) || kept
-		kept = month.offer([2]int{at.Year(), int(at.Month())}) || kept
-		if f.Update && updates > 0 {
+		kept = month.offer(monthOf(f, zone)) || kept
+		if f.Update && updates > 0 && f.Made >= oldest {
 			updates, kept = updates-1, true
 		}
 		if !kept {
@@ -68,6 +69,27 @@ func Superfluous(all []File, zone *time.Location) []File {
 		}
 	}
 	return drop
+}
+
+// oldestMonthly returns the time of the oldest monthly backup, or zero until there are keepMonths of them. It counts
+// the months that have a backup, so a leap of the date adds only one.
+func oldestMonthly(all []File, zone *time.Location) queue.Moment {
+	month := period{left: keepMonths}
+	for _, f := range newestFirst(all) {
+		if month.offer(monthOf(f, zone)) && month.left == 0 {
+			return f.Made
+		}
+	}
+	return 0
+}
+
+func monthOf(f File, zone *time.Location) [2]int {
+	at := f.Made.Time().In(zone)
+	return [2]int{at.Year(), int(at.Month())}
+}
+
+func newestFirst(all []File) []File {
+	return slices.SortedStableFunc(slices.Values(all), func(a, b File) int { return cmp.Compare(b.Made, a.Made) })
 }
 
 // period selects the newest backup of each of the most recent days, weeks or months.

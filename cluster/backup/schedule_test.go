@@ -130,7 +130,16 @@ func TestPruningKeepsWhatItPromises(t *testing.T) {
 		}
 		made := 0
 		for _, f := range all {
-			if f.Update {
+			newerMonths := make(map[string]bool)
+			for _, other := range all {
+				if other.Made > f.Made {
+					newerMonths[other.Made.Time().In(zone).Format("2006-01")] = true
+				}
+			}
+			if len(newerMonths) >= 12 && slices.Contains(kept, f) {
+				t.Fatalf("%+v is kept, although twelve monthly ones are newer", f)
+			}
+			if f.Update && len(newerMonths) < 12 {
 				made++
 			}
 		}

@@ -18,6 +18,7 @@ func (m *Member) newBackups() *backups.Maker {
 		Dir: m.cfg.Dir, Fixed: m.cfg.Backups, Version: m.cfg.Version, OfficeFile: m.cfg.Plan.Revision > 0,
 		Every: m.cfg.BackupEvery, FreeSpace: m.cfg.FreeSpace, Log: m.cfg.Log,
 		Days: m.blobs, Media: m.media.Files(), Key: m.backupKey, State: m.stateToBackUp, HoldDays: m.eraser.Hold,
+		IsLeftToStaff: m.media.IsLeftToStaff,
 	})
 }
 

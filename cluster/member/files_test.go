@@ -17,6 +17,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/signage"
 	"okienko/test/kit/loopback"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -229,6 +230,34 @@ func TestARestoreBringsTheFilesBack(t *testing.T) {
 		})
 		if err != nil || lacks != 1 || !exists(storedAt(dir, film)) || exists(storedAt(dir, art)) {
 			t.Errorf("%d files are missing: %v", lacks, err)
+		}
+	})
+}
+
+func TestAnEndedFilmLeavesAPublicDisplayAndItsBackups(t *testing.T) {
+	suite.Long(t)
+	virtual.Test(t, func(t *testing.T) {
+		first, _ := clustertest.Found(t, officetest.Plan())
+		w := first.Window()
+		film := w.Put(clustertest.Film(1, 1000))
+		w.Must(clustertest.Hang("film", film))
+		display, id := joins(t, w, cluster.Wanted{Name: "display", Role: machines.Hall, Keeps: true, StaysOn: true, Place: machines.PublicPlace})
+		until(t, "the display has the film", func() bool { return exists(storedAt(display.Dir, film)) })
+		copies := func() []string {
+			found, _ := filepath.Glob(filepath.Join(display.Dir, "backups", "*-media", "*"))
+			return found
+		}
+		identity, _ := display.Joined()
+		var made cluster.BackupMade
+		err := cluster.AskMember(t.Context(), identity, cluster.Member{ID: string(id), Address: display.Address}, cluster.AboutBackup, nil, &made)
+		if err != nil || len(copies()) != 1 {
+			t.Fatalf("got %+v, %v and the copies %v, want a backup with the film", made, err, copies())
+		}
+		w.Must(signage.WithdrawItem{Ref: signage.Ref{Item: "film", Revision: 1}})
+		time.Sleep(2 * time.Minute) // the files and the backups are each looked at once a minute
+		until(t, "the film has left the display", func() bool { return !exists(storedAt(display.Dir, film)) && len(copies()) == 0 })
+		if !exists(storedAt(first.Dir, film)) {
+			t.Error("the staff computer has lost the film too")
 		}
 	})
 }

@@ -41,7 +41,9 @@ func onlyCopy(member cluster.MachineHealth, all []cluster.MachineHealth, copiesO
 	}
 	return !slices.ContainsFunc(all, func(h cluster.MachineHealth) bool {
 		other := copiesOf(h)
-		hasThemAll := other.Counted && (other.Lacks == 0 || isCounted && other.Has == own.Has && other.Sum == own.Sum)
+		hasTheSame := other.Has == own.Has && other.Sum == own.Sum
+		hasAlsoTheLeft := other.Has == own.Has+own.Left && other.Sum == own.Sum+own.LeftSum
+		hasThemAll := other.Counted && (other.Lacks == 0 || isCounted && (hasTheSame || hasAlsoTheLeft))
 		return h.Machine != member.Machine && h.Reachable && !h.Lacks && (hasThemAll || h.Level < queue.AloneLevel) // older programs do not count
 	})
 }

@@ -36,6 +36,24 @@ func (s *State) Files() []File {
 	return unique(files)
 }
 
+// EndedFiles returns those of Files that no screen will show unless an editor brings them back. All editions that have
+// them have ended, or were withdrawn, deleted or replaced.
+func (s *State) EndedFiles(now queue.Moment) []File {
+	inUse := make(map[File]bool)
+	for _, i := range s.Items {
+		posts := i.Hanging()
+		if i.Draft != nil && i.Phase != Withdrawn && i.Phase != Deleted {
+			posts = append(posts, i.Draft)
+		}
+		for _, p := range posts {
+			for _, f := range p.Content.Files() {
+				inUse[f] = inUse[f] || p.Schedule.Until == 0 || p.Schedule.Until > now
+			}
+		}
+	}
+	return without(s.Files(), func(f File) bool { return inUse[f] })
+}
+
 // FilesUnderConsent returns the files that go when a consent ends, each once.
 func (s *State) FilesUnderConsent() []File {
 	var files []File

@@ -33,6 +33,8 @@ type Config struct {
 
 	Days, Media *blob.Store // sealed days; pictures and films
 
+	IsLeftToStaff func(address string) bool // a public display has left this picture or film to a staff computer; may be nil
+
 	HoldDays func() (release func()) // keeps the days' files while a backup reads them; may be nil
 
 	Key   func() string                                        // this machine's sealing key, or "" if it may not open its backups
@@ -47,8 +49,8 @@ type Maker struct {
 
 	isLocal func(dir string) bool // disk.IsLocal, except in tests
 
-	makeMu         sync.Mutex // held while one is made; guards consentsFailed
-	consentsFailed bool       // followConsents has failed, and has said so
+	makeMu      sync.Mutex // held while one is made; guards mediaFailed
+	mediaFailed bool       // followMedia has failed, and has said so
 
 	mu       sync.Mutex // guards what follows
 	folder   backup.Folder

@@ -166,3 +166,26 @@ func TestNoBackupBeforeTheOfficeFileIsAdopted(t *testing.T) {
 		t.Error("backups wait for a plan that is adopted")
 	}
 }
+
+// unsetClock is a member that has just started on a computer without a battery.
+type unsetClock struct{ service.Host }
+
+func (unsetClock) Now() time.Time { return time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC) }
+func (unsetClock) Current() bool  { return false }
+
+func TestAnUnsetClockDoesNotCostTheBackupBeforeAnUpgrade(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := prepare(t)
+		for range 12 {
+			pass(31 * 24 * time.Hour)
+			if _, err := m.backUp(t.Context(), false, 0); err != nil {
+				t.Fatal(err)
+			}
+		}
+		m.cfg.Version = "2"
+		New(unsetClock{m.Host}, m.cfg).OnVersionChange(t.Context())
+		if found, _ := filepath.Glob(filepath.Join(m.cfg.Dir, DefaultFolder, "*-update.backup")); len(found) != 1 {
+			t.Errorf("got %v, want one backup from before the upgrade", found)
+		}
+	})
+}

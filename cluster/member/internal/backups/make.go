@@ -68,9 +68,7 @@ func (m *Maker) backUp(ctx context.Context, beforeUpdate bool, pace int) (backup
 	default:
 		m.cfg.Log.Info("a backup was made and restored for a test", "file", file.Path)
 	}
-	var zone string
-	m.host.Read(func(s *office.State) { zone = s.Queue.Plan.Zone })
-	if err := folder.Prune(locationOrUTC(zone)); err != nil {
+	if err := m.prune(folder, file.Made); err != nil {
 		m.cfg.Log.Warn("old backups stay", "error", err)
 	}
 	return file, err
@@ -86,20 +84,23 @@ func (m *Maker) writeBackup(ctx context.Context, folder backup.Folder, now time.
 		return backup.File{}, err
 	}
 	return folder.Make(ctx, backup.Header{
-		Made: m.backupDate(now), Index: index, Term: term, Version: m.cfg.Version, Update: beforeUpdate,
+		Made: m.backupDate(now, beforeUpdate), Index: index, Term: term, Version: m.cfg.Version, Update: beforeUpdate,
 	}, state, m.cfg.Days)
 }
 
 // backupDate returns the date for a backup made now: the moment up to which its state is complete. People restore
 // the newest backup, so a member that may be behind, as after weeks switched off, must not give old data today's
 // date.
-func (m *Maker) backupDate(now time.Time) queue.Moment {
+func (m *Maker) backupDate(now time.Time, beforeUpdate bool) queue.Moment {
 	if m.host.Current() {
 		return queue.At(now)
 	}
 	var lastCommandAt queue.Moment
 	m.host.Read(func(s *office.State) { lastCommandAt = s.Queue.Now })
 	newestBackupAt, _ := m.newestAndRetry() // the state is no older than that, and the files stay in order
+	if beforeUpdate && queue.At(now) < min(lastCommandAt, newestBackupAt) {
+		return max(lastCommandAt, newestBackupAt) // the clock is not set yet, and by its date the backup would be pruned at once
+	}
 	return min(max(lastCommandAt, newestBackupAt), queue.At(now))
 }
 

@@ -10,7 +10,6 @@ import (
 	"okienko/cluster/backup"
 	"okienko/office"
 	"okienko/office/queue"
-	"okienko/office/signage"
 )
 
 // nightByteRate is in bytes a second. Nobody waits for a scheduled backup, so it yields to all other work.
@@ -23,7 +22,7 @@ func (m *Maker) backupLoop(ctx context.Context) {
 	for {
 		m.findNewest()
 		if m.host.Current() {
-			m.followConsents()
+			m.followMedia()
 		}
 		if m.host.Current() && m.backupDue() {
 			_, _ = m.backUp(ctx, false, nightByteRate) // it logs its errors
@@ -34,24 +33,6 @@ func (m *Maker) backupLoop(ctx context.Context) {
 		case <-ticker.C:
 		}
 	}
-}
-
-// followConsents takes pictures out of the backups when their consent ends.
-func (m *Maker) followConsents() {
-	m.makeMu.Lock()
-	defer m.makeMu.Unlock()
-	var named, underConsent []signage.File
-	m.host.Read(func(s *office.State) { named, underConsent = s.Signage.Files(), s.Signage.FilesUnderConsent() })
-	folder := m.currentFolder()
-	err := folder.FollowConsents(named, underConsent)
-	if own := filepath.Join(m.cfg.Dir, DefaultFolder); folder.Dir != own { // it keeps what was made before a move
-		folder.Dir = own
-		err = errors.Join(err, folder.FollowConsents(named, underConsent))
-	}
-	if err != nil && !m.consentsFailed {
-		m.cfg.Log.Warn("the backup folder may hold pictures whose consent has ended", "error", err)
-	}
-	m.consentsFailed = err != nil
 }
 
 // backupDue reports whether it is time for the night's backup.

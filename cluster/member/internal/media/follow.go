@@ -82,7 +82,7 @@ func (k *Keeper) fetchFiles(ctx context.Context) {
 			lastCheckAt, nextToCheck = time.Now(), nextToCheck+1
 		}
 		if fetching.IsDue() {
-			fetching.Record(k.fetchMissingFiles(ctx, named))
+			fetching.Record(k.fetchMissingFiles(ctx, k.withoutEnded(named)))
 		}
 	}
 }

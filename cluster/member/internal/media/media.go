@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"okienko/cluster"
@@ -41,6 +42,10 @@ type Keeper struct {
 	files   *store
 	screens screenList
 	copies  *service.Counter[signage.File]
+
+	// withStaff says for the address of each ended file whether a staff computer had it when they were last asked.
+	// Only a public display asks, and it is empty while none answers.
+	withStaff atomic.Pointer[map[string]bool]
 }
 
 // Open opens the files in the data folder.
@@ -50,7 +55,9 @@ func Open(host service.Host, cfg Config) (*Keeper, error) {
 		return nil, err
 	}
 	k := &Keeper{host: host, cfg: cfg, files: files}
-	k.copies = &service.Counter[signage.File]{Host: host, Every: cfg.Every, Named: namedFiles, Has: k.Has}
+	k.withStaff.Store(new(map[string]bool))
+	isLeft := func(f signage.File) bool { return k.IsLeftToStaff(f.Sum) }
+	k.copies = &service.Counter[signage.File]{Host: host, Every: cfg.Every, Named: namedFiles, Has: k.Has, Left: isLeft}
 	return k, nil
 }
 
@@ -58,10 +65,11 @@ func Open(host service.Host, cfg Config) (*Keeper, error) {
 func (k *Keeper) Service() service.Service {
 	return service.Service{
 		Name:  "media",
-		Loops: []func(context.Context){k.sweepFiles, k.fetchFiles, k.copies.Run},
+		Loops: []func(context.Context){k.sweepFiles, k.fetchFiles, k.leaveEndedFiles, k.copies.Run},
 		Questions: map[string]service.Question{
 			cluster.AboutUpload:     {Roles: service.Editors, Answer: k.admitUpload},
 			aboutNewFile:            {Roles: service.Holders, Answer: k.copyNewFile, MembersOnly: true},
+			aboutHeldFiles:          {Roles: service.Holders, Answer: k.answerHeldFiles, MembersOnly: true},
 			cluster.AboutNeighbours: {Roles: service.Holders, Answer: k.answerNeighbours},
 		},
 	}

@@ -20,6 +20,7 @@ type Counter[Name comparable] struct {
 	Every time.Duration
 	Named func(*office.State) []Name // lists what the state names
 	Has   func(Name) bool            // reports whether one of them is here
+	Left  func(Name) bool            // reports whether one was left to other members; may be nil
 
 	last atomic.Pointer[count[Name]]
 }
@@ -40,12 +41,17 @@ func (c *Counter[Name]) Run(ctx context.Context) {
 		names := c.named()
 		found := count[Name]{names, cluster.Copies{Counted: true}}
 		for _, name := range names {
-			if !c.Has(name) {
-				found.Lacks++
+			sum := crc32.ChecksumIEEE(fmt.Append(nil, name))
+			if c.Has(name) {
+				found.Has++
+				found.Sum += sum
 				continue
 			}
-			found.Has++
-			found.Sum += crc32.ChecksumIEEE(fmt.Append(nil, name))
+			found.Lacks++
+			if c.Left != nil && c.Left(name) {
+				found.Left++
+				found.LeftSum += sum
+			}
 		}
 		c.last.Store(&found)
 	}

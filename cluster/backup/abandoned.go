@@ -1,0 +1,75 @@
+package backup
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"time"
+
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Abandoned names backups of this office that no new ones replace: their machine was removed, or writes elsewhere now.
+type Abandoned struct {
+	Dir, Machine string
+	Until        queue.Moment // later files are left alone: another office may have a machine of that name
+}
+
+func (a Abandoned) folder() Folder { return Folder{Dir: a.Dir, Machine: a.Machine} }
+
+// PruneAbandoned removes each abandoned backup once twelve monthly ones are newer, among the abandoned ones and this
+// machine's. Call it only after a new backup was made. named is the present state's Files.
+func (f Folder) PruneAbandoned(abandoned []Abandoned, named []signage.File, zone *time.Location) error {
+	own, err := f.List()
+	if len(own) == 0 {
+		return err
+	}
+	var old []File
+	for _, a := range abandoned {
+		list, listErr := a.folder().List()
+		until := min(a.Until, own[len(own)-1].Made)
+		old = append(old, slices.DeleteFunc(list, func(b File) bool { return b.Made > until })...)
+		err = errors.Join(err, listErr)
+	}
+	oldest := oldestMonthly(slices.Concat(own, old), zone)
+	for _, b := range old {
+		if b.Made < oldest {
+			err = errors.Join(err, removeIfThere(b.Path))
+		}
+	}
+	for _, a := range abandoned {
+		err = errors.Join(err, f.pruneMediaOf(a.folder(), named))
+	}
+	if err != nil {
+		return fmt.Errorf("remove old backups of removed computers or of an earlier folder: %w", err)
+	}
+	return nil
+}
+
+// pruneMediaOf removes an abandoned folder's pictures and films after its last backup. One that the office still
+// names stays until f has a copy too.
+func (f Folder) pruneMediaOf(abandoned Folder, named []signage.File) error {
+	if left, err := abandoned.List(); err != nil || len(left) > 0 {
+		return err
+	}
+	own, err := mediaIn(f.mediaDir())
+	if err != nil {
+		return err
+	}
+	defer os.Remove(abandoned.mediaDir()) // fails harmlessly unless it is empty
+	return abandoned.DropMedia(func(address string) bool {
+		isNamed := slices.ContainsFunc(named, func(file signage.File) bool { return file.Sum == address })
+		return !isNamed || slices.ContainsFunc(own, func(c mediaCopy) bool { return c.sum == address })
+	})
+}
+
+// removeIfThere removes a file that another machine may be removing too.
+func removeIfThere(path string) error {
+	if err := os.Remove(path); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
+}

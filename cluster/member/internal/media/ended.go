@@ -1,0 +1,130 @@
+package media
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/sys/sleep"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/manifest"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// The files of ended items are kept for over a year, which would fill a display's small disk. So a public display
+// leaves them to the staff computers, and keeps only those that none of them has.
+
+// aboutHeldFiles asks a staff computer which of some files it has. It takes a heldQuestion, and returns those files.
+const aboutHeldFiles = "held_files"
+
+type heldQuestion struct {
+	Files  []signage.File `json:"files"`
+	Verify bool           `json:"verify,omitempty"` // read every byte of them
+}
+
+const (
+	leaveInterval = time.Minute
+	heldTimeout   = time.Minute // enough to read the largest film
+	maxHeldFiles  = 200         // in one question
+)
+
+// answerHeldFiles answers aboutHeldFiles. A public display vouches for nothing, since it may be about to drop its copy.
+func (k *Keeper) answerHeldFiles(_ context.Context, _ service.Asker, args json.RawMessage) (any, error) {
+	var q heldQuestion
+	switch {
+	case json.Unmarshal(args, &q) != nil || len(q.Files) > maxHeldFiles:
+		return nil, service.ErrWrongRequest
+	case !k.host.Trusted():
+		return nil, service.ErrNotAllowed
+	}
+	return slices.DeleteFunc(q.Files, func(f signage.File) bool {
+		address, err := manifest.ParseSum(f.Sum)
+		return err != nil || !k.files.Has(address) || q.Verify && k.files.Check(address) != nil
+	}), nil
+}
+
+func (k *Keeper) askHeldFiles(ctx context.Context, member string, q heldQuestion) (held []signage.File, err error) {
+	ctx, cancel := context.WithTimeout(ctx, heldTimeout)
+	defer cancel()
+	err = k.host.Ask(ctx, member, aboutHeldFiles, q, &held)
+	return held, err
+}
+
+// staffComputers returns the members to which this one may leave files. A staff computer leaves them to nobody.
+func (k *Keeper) staffComputers() []string {
+	if k.host.Trusted() {
+		return nil
+	}
+	return k.host.Members(machines.Machine.Trusted)
+}
+
+// leaveEndedFiles drops the ended files that a staff computer has.
+func (k *Keeper) leaveEndedFiles(ctx context.Context) {
+	for ; k.holdsFiles() && ctx.Err() == nil; sleep.For(ctx, max(leaveInterval, k.cfg.Every)) {
+		withStaff := make(map[string]bool)
+		if k.host.Current() {
+			for _, id := range k.staffComputers() {
+				k.leaveTo(ctx, id, withStaff)
+			}
+		}
+		k.withStaff.Store(&withStaff)
+	}
+}
+
+// leaveTo asks one staff computer about the ended files, drops those that it has, and adds its answers to withStaff.
+func (k *Keeper) leaveTo(ctx context.Context, member string, withStaff map[string]bool) {
+	var ended []signage.File
+	now := queue.At(k.host.Now())
+	k.host.Read(func(s *office.State) { ended = s.Signage.EndedFiles(s.Queue.Certain(now)) })
+	ended = slices.DeleteFunc(ended, func(f signage.File) bool { return withStaff[f.Sum] })
+	for files := range slices.Chunk(ended, maxHeldFiles) {
+		held, err := k.askHeldFiles(ctx, member, heldQuestion{Files: files})
+		if err != nil {
+			return // it is off, or runs an older version
+		}
+		for _, f := range files {
+			withStaff[f.Sum] = slices.Contains(held, f) && k.dropIfSoundAt(ctx, member, f)
+		}
+	}
+}
+
+// dropIfSoundAt drops a file once another member has read its own copy through. It reports whether the file is gone.
+func (k *Keeper) dropIfSoundAt(ctx context.Context, member string, f signage.File) bool {
+	address, _ := manifest.ParseSum(f.Sum) // the rules have checked it
+	if !k.files.Has(address) && k.files.Held(address) == 0 {
+		return true
+	}
+	if sound, err := k.askHeldFiles(ctx, member, heldQuestion{Files: []signage.File{f}, Verify: true}); err != nil || len(sound) == 0 {
+		return false
+	}
+	err := k.files.Drop(address)
+	if err != nil {
+		k.cfg.Log.Warn("a picture or film of an ended item stays for now", "error", err)
+	}
+	return err == nil
+}
+
+// IsLeftToStaff reports whether the file with this address has ended, and a staff computer has just said that it has it.
+func (k *Keeper) IsLeftToStaff(address string) bool { return (*k.withStaff.Load())[address] }
+
+// withoutEnded returns those of the named files that this member is to fetch. A public display fetches an ended one
+// only if the staff computers say that they lack it, and not whenever they are off.
+func (k *Keeper) withoutEnded(named []manifest.Sum) []manifest.Sum {
+	if len(k.staffComputers()) == 0 {
+		return named
+	}
+	var ended []signage.File
+	now := queue.At(k.host.Now())
+	k.host.Read(func(s *office.State) { ended = s.Signage.EndedFiles(now) })
+	withStaff, skips := *k.withStaff.Load(), make(map[manifest.Sum]bool)
+	for _, address := range cluster.AddressesOf(ended) {
+		isHeld, isKnown := withStaff[address.String()]
+		skips[address] = isHeld || !isKnown
+	}
+	return slices.DeleteFunc(slices.Clone(named), func(a manifest.Sum) bool { return skips[a] })
+}
