@@ -209,11 +209,13 @@ func (d *decade) wantRestorable(c *computer, lacking int) {
 	}
 }
 
-// A staff computer and a public display keep the default settings. A third computer moves its backups to a share,
-// and is replaced. Backups are made every fourth week, and daily at the end, when they are largest.
+// A staff computer and a public display keep the default settings. In the ninth year a third computer moves its
+// backups to a share, and is replaced. Backups are made every fourth week, and daily at the end, when they are largest.
 func TestTenYearsFitTheDiskAndThePrivacyNotice(t *testing.T) {
+	suite.Long(t)
+	const weeks, upgradeWeek, joiningWeek, replacingWeek = 522, 8, 450, 465
 	synctest.Test(t, func(t *testing.T) {
-		d, share, weeks := newDecade(t), t.TempDir(), suite.Count(80, 522)
+		d, share := newDecade(t), t.TempDir()
 		staff := d.add(machines.Machine{ID: "staff", Role: machines.Admin})
 		display := d.add(machines.Machine{ID: "display", Role: machines.Hall, Place: machines.PublicPlace})
 		onShare := func(id machines.ID) *computer {
@@ -224,11 +226,11 @@ func TestTenYearsFitTheDiskAndThePrivacyNotice(t *testing.T) {
 			d.must(err)
 			return c
 		}
-		third := onShare("old")
+		running := []*computer{staff, display}
 		disk := make(map[*computer]float64)
 		var oldestBackup time.Duration
 		backUp := func(beforeUpdate bool) {
-			for _, c := range []*computer{staff, display, third} {
+			for _, c := range running {
 				c.followMedia()
 				_, err := c.backUp(t.Context(), beforeUpdate, 0)
 				d.must(err)
@@ -240,9 +242,12 @@ func TestTenYearsFitTheDiskAndThePrivacyNotice(t *testing.T) {
 		}
 		for n := range weeks {
 			d.workWeek(n, staff)
-			if n == weeks/5 {
-				old := third
-				third = onShare("new")
+			switch n {
+			case joiningWeek:
+				running = append(running, onShare("old"))
+			case replacingWeek:
+				old := running[2]
+				running[2] = onShare("new")
 				d.do(machines.RevokeMachine{Machine: "old"})
 				old.member.CutOff.Store(true)
 			}
@@ -250,7 +255,7 @@ func TestTenYearsFitTheDiskAndThePrivacyNotice(t *testing.T) {
 				pass(day)
 				d.do(queue.PassTime{})
 				if n == weeks-1 || weekday == 5 && (n%4 == 0 || n >= weeks-4) {
-					backUp(n == 8)
+					backUp(n == upgradeWeek)
 				}
 			}
 		}
@@ -266,13 +271,13 @@ func TestTenYearsFitTheDiskAndThePrivacyNotice(t *testing.T) {
 		if left := countFiles(share, "okienko-old-*"); oldestBackup > 365*day || left > 0 {
 			t.Errorf("%v files of the removed computer are left; want none, and no backup older than a year", left)
 		}
-		if want := max(0, 26+57-weeks); absences != want { // 13 months are over after 57 weeks
-			t.Errorf("want %d absences", want)
+		if absences > 0 {
+			t.Error("want no absences, since the last ended nine years ago")
 		}
 		var ended []signage.File
 		d.Read(func(s *office.State) { ended = s.Signage.EndedFiles(s.Queue.Now) })
 		d.wantRestorable(staff, 0)
-		d.wantRestorable(third, 0)
+		d.wantRestorable(running[2], 0)
 		d.wantRestorable(display, len(ended))
 	})
 }
