@@ -11,27 +11,6 @@ import (
 	"okienko/office/signage"
 )
 
-// Hall is a place where people wait.
-type Hall struct {
-	ID    plan.HallID `json:"id"`
-	Site  plan.SiteID `json:"site"`
-	Name  plan.Names  `json:"name"`
-	Desks []int       `json:"desks"` // the numbers of those that call into it
-}
-
-func hallsOf(p *plan.Plan) (all []Hall) {
-	for _, h := range p.Halls {
-		hall := Hall{ID: h.ID, Site: h.Site, Name: h.Name}
-		for _, d := range p.Desks {
-			if d.CallsInto(h.ID) {
-				hall.Desks = append(hall.Desks, d.Number)
-			}
-		}
-		all = append(all, hall)
-	}
-	return all
-}
-
 // Board is what the web pages need, besides the queues, to show what a hall's display shows. It omits the messages
 // that staff write for a hall, since they may name somebody.
 type Board struct {
@@ -73,7 +52,7 @@ const (
 // InHand reports whether the desk still has the ticket.
 func (s Stage) InHand() bool { return s == Awaited || s == Answered || s == Served }
 
-// Shown is a ticket at a desk, or a call that came to nothing a moment ago.
+// Shown is a ticket at a desk or to be called again, or a call that came to nothing a moment ago.
 type Shown struct {
 	Number string `json:"number"`
 	Call
@@ -110,7 +89,7 @@ const (
 
 func readBoard(s *office.State, answers Answers) Board {
 	q, at := &s.Queue, answers.at
-	b := Board{Dangers: dangers(s, at), Parked: Parked(q)}
+	b := Board{Dangers: dangers(s, at), Calls: answers.Absent(), Parked: Parked(q)}
 	for _, planned := range q.Plan.Desks {
 		d, _ := q.Desk(planned.ID)
 		b.Desks = append(b.Desks, Desk{
@@ -168,7 +147,7 @@ func currentShown(q *queue.State, t queue.Ticket, at queue.Moment) Shown {
 }
 
 // readCalls goes through the latest call of each ticket. It fills Last, and adds to Calls a notice for each recent one
-// that was withdrawn or unanswered.
+// that was withdrawn or missed.
 func (b *Board) readCalls(q *queue.State, at queue.Moment) {
 	seen, listed := map[queue.TicketID]bool{}, map[plan.DepartmentID]int{}
 	for _, c := range slices.Backward(q.Calls) {
@@ -191,8 +170,6 @@ func (b *Board) readCalls(q *queue.State, at queue.Moment) {
 		case t.InHand():
 		case c.Withdrawn:
 			addNotice(Withdrawn, c.At, q.Plan.Rules.UndoFor()+withdrawnDuration)
-		case t.Phase == queue.Waiting && t.AbsentAt >= c.At:
-			addNotice(Absent, t.AbsentAt, noticeDuration)
 		case t.Phase == queue.Missed:
 			addNotice(Missed, t.EndedAt, noticeDuration)
 		}

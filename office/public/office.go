@@ -119,7 +119,9 @@ func OfficeOf(s *office.State) Office {
 		}
 		o.Services = append(o.Services, shown)
 	}
-	o.Halls = hallsOf(p)
+	for _, h := range p.Halls {
+		o.Halls = append(o.Halls, HallOf(&s.Queue, h))
+	}
 	return o
 }
 

@@ -45,6 +45,9 @@ type Board struct {
 
 	Calls    []Call      // the awaited ones first, then newest first; the view leaves out only others
 	Caption  phrase.Text // above the first call, if that stands alone
+	ByRoom   bool        // the calls' large figures are rooms, and not desks
+	Again    []string    // the numbers that wait to be called again
+	Order    phrase.Text // who goes first
 	Queues   []Queue
 	Turn     int        // counts on, for queues that need several pages
 	Upcoming []Upcoming // who comes next, in place of the queues
@@ -63,8 +66,8 @@ type Board struct {
 // Call is a call as residents see it.
 type Call struct {
 	Number    string
-	Desk      string      // its number; empty if there is a room or a note
-	Room      phrase.Text // in place of the desk, if that is the only one in it
+	Sign      phrase.Text // the room or desk to look for; empty if there is a note
+	Figure    string      // its number, if the list's heading says the rest
 	Note      phrase.Text // what happens instead
 	Place     phrase.Text // how to get there, or what to do; may be empty
 	Awaited   bool        // the call is unanswered
@@ -73,12 +76,12 @@ type Call struct {
 	Withdrawn bool
 }
 
-// Queue is the length and wait of a department's queue.
+// Queue is the wait in a department's queue.
 type Queue struct {
 	Letters string
 	Name    string
-	Facts   []phrase.Text // parts of a line: the people, if any, then the break and the wait
-	Last    string        // the number that was called last, unless it is among the calls
+	Wait    phrase.Text   // empty if none can be told
+	Notes   []phrase.Text // parts of a line: what holds it up, and what to do
 }
 
 // Upcoming is a ticket that will be called soon.
@@ -117,7 +120,7 @@ func (m Model) Board() Board {
 	calls := m.shownCalls()
 	b := Board{
 		Scene: m.scene(calls), Layout: m.config.Layout, Lang: m.config.Lang, Contrast: m.config.Contrast, Zoned: m.config.Zoned,
-		Office: m.officeName.In(m.config.Lang), Hall: m.hallName.In(m.config.Lang), Brand: m.brand,
+		Office: m.officeName.In(m.config.Lang), Hall: m.hall.Name.In(m.config.Lang), Brand: m.brand, ByRoom: m.isByRoom(),
 		Faults: m.faults(), Series: m.series(), Legible: m.config.legibleSize(), PhoneAddress: m.phoneAddress(),
 	}
 	if m.now > 0 {
@@ -136,12 +139,15 @@ func (m Model) Board() Board {
 		b.Message, b.Translations = m.messageText(), m.translations()
 		b.Ahead = m.ahead(b.Scene)
 	}
+	if !b.Layout.Alone() && !b.Stale.Long() && (b.Scene == Calling || b.Scene == Welcome) {
+		b.Again, b.Order = m.again, answer.Order(m.hall)
+	}
 	switch layout := m.config.Layout; {
 	case layout == OverDesk:
 		b = m.overDesk(b)
 	case b.Stale.Long():
 	case layout == WholeHall:
-		b.Queues = m.listedQueues(calls)
+		b.Queues = m.listedQueues()
 		if len(b.Queues) > 1 {
 			b.Turn = int(m.now.Since(0) / rotationPeriod)
 		}
@@ -152,6 +158,9 @@ func (m Model) Board() Board {
 	}
 	return b
 }
+
+// isByRoom is Board.ByRoom. Whoever reads the display over a desk has found the room already.
+func (m Model) isByRoom() bool { return m.hall.ByRoom && m.config.Layout != OverDesk }
 
 // ahead returns the line about the coming week. A closed hall that lists the week needs none.
 func (m Model) ahead(scene Scene) string {
@@ -227,6 +236,7 @@ func (m Model) shownCalls() []call {
 		switch {
 		case c.isAwaited(m.now):
 			awaited = append(awaited, c)
+		case c.state == absent: // it is in Board.Again
 		case showsParked && c.state == serving: // they need their rows least
 			served = append(served, c)
 		case !c.isExpired(m.now):
@@ -249,7 +259,7 @@ func (m Model) caption(c call) phrase.Text {
 		return phrase.Text{}
 	case m.config.Layout == OneNumber:
 		return phrase.Words(c.department.In(m.config.Lang))
-	case c.state == absent || c.state == missed:
+	case c.state == missed:
 		return phrase.T("hall.missed")
 	case c.to.Stay: // its note says it all
 		return phrase.Text{}
@@ -269,8 +279,6 @@ func (m Model) formatCall(c call) Call {
 	switch {
 	case c.state == withdrawn:
 		v.Note, v.Place = phrase.T("hall.withdrawn"), phrase.T("hall.withdrawn_advice")
-	case c.state == absent:
-		v.Note, v.Place = phrase.T("hall.again"), phrase.T("hall.again_advice")
 	case c.state == parked:
 		v.Note = answer.Parked(public.Shown{Call: c.to, Stage: c.stage}, m.config.Lang)
 	case c.state == missed:
@@ -283,7 +291,8 @@ func (m Model) formatCall(c call) Call {
 			v.Place = phrase.Words(i18n.Say(c.wording.lang, v.Place))
 		}
 	default:
-		v.Desk, v.Room, v.Place = answer.Directions(c.to, m.config.Lang)
+		d := answer.DirectionsTo(c.to, m.isByRoom(), m.config.Lang)
+		v.Sign, v.Figure, v.Place = d.Sign, d.Figure, d.Remark(m.config.Lang)
 	}
 	return v
 }

@@ -207,20 +207,14 @@ func TestQueues(t *testing.T) {
 		s.issue("a1")
 	}
 	s.news()
-	if q := s.m.Board().Queues[0]; q.Letters != "A" || q.Name != "Meldunki" || !regexp.MustCompile(`^12 osób · do \d+ min$`).MatchString(s.facts()) {
-		t.Errorf("the queue is %+v, want A, Meldunki, with 12 people and a wait", q)
+	if q := s.m.Board().Queues[0]; q.Letters != "A" || q.Name != "Meldunki" || !regexp.MustCompile(`^do \d+ min$`).MatchString(s.facts()) {
+		t.Errorf("the queue is %+v, want A, Meldunki, with a wait alone", q)
 	}
-	s.mustApply(queue.CallNext{Desk: "d1"})
-	s.news()
-	if q := s.m.Board().Queues[0]; q.Last != "" {
-		t.Errorf("the queue repeats %s beside its call", q.Last)
-	}
-	s.visit("d1")
 	for _, d := range s.state.Queue.Plan.Desks[:4] {
 		s.mustApply(queue.LeaveDesk{Desk: d.ID})
 	}
 	s.news()
-	if q := s.m.Board().Queues[0]; s.facts() != "11 osób · nikt nie przyjmuje · zapytaj pracownika" || q.Last != "A001" {
+	if q := s.m.Board().Queues[0]; s.facts() != "nikt nie przyjmuje · zapytaj pracownika" || !q.Wait.Empty() {
 		t.Errorf("nobody serves, and the board says %+v", q)
 	}
 }
@@ -363,7 +357,7 @@ func TestADepartmentIsClosedEarly(t *testing.T) {
 	}
 	s.now = s.now.Add(time.Minute)
 	s.news()
-	if b := s.m.Board(); b.Scene != Welcome || s.facts() != "1 osoba · od razu · dziś bez nowych biletów" {
+	if b := s.m.Board(); b.Scene != Welcome || s.facts() != "od razu · dziś bez nowych biletów" {
 		t.Errorf("scene %s, queue %+v, want Welcome, without new tickets", b.Scene, b.Queues[0])
 	}
 	s.mustApply(queue.CallNext{Desk: "d1"})

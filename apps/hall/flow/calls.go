@@ -32,7 +32,7 @@ const (
 	called callState = iota
 	serving
 	withdrawn
-	absent // and to be called again
+	absent // and to be called again; kept for the voice, since it has no row
 	missed // and not to be called again
 	parked // until its holder is back
 )
@@ -115,11 +115,22 @@ func (m Model) callsIn(s *queue.State) (list []call) {
 // parkedIn returns the hall's parked tickets. They are never announced, so they stay apart from its calls.
 func (m Model) parkedIn(s *queue.State) (list []call) {
 	for _, c := range public.Parked(s) {
-		if slices.ContainsFunc(s.Plan.Desks, func(d plan.Desk) bool { return d.Number == c.Desk && d.CallsInto(m.config.Hall) }) {
+		if slices.Contains(m.hall.Desks, c.Desk) {
 			list = append(list, call{number: c.Number, to: c.Call, state: parked, stage: c.Stage})
 		}
 	}
 	return list
+}
+
+// againIn returns the numbers that were called into the hall in vain, and still wait.
+func (m Model) againIn(answers public.Answers) (numbers []string) {
+	for _, c := range answers.Absent() {
+		if slices.Contains(m.hall.Desks, c.Desk) {
+			numbers = append(numbers, c.Number)
+		}
+	}
+	slices.Sort(numbers)
+	return numbers
 }
 
 // noticeOf returns what is left to say of a call whose desk has let the ticket go. Without it, somebody who

@@ -61,27 +61,29 @@ type Model struct {
 	officeLang string // spoken first
 	langChosen bool   // config.Lang does not follow it
 
-	officeName, hallName plan.Names
-	brand                brand.Look
-	hallSettings         plan.Hall // for its volume and announcements
-	pronunciations       []plan.Pronunciation
-	message              queue.Message // of staff; its text is empty when there is none
-	hours                calendar.Calendar
-	day                  queue.Day
-	changedHours         hours.Today
-	midday               queue.Interval    // the break of all its queues
-	live                 []public.Standing // of its queues
-	dropped              dropped
-	listeners            []listener
-	queues               []departmentQueue
-	services             []plan.Service
-	forecasts            forecastcache.Cache
-	desk                 deskState       // of an OverDesk display
-	waiting              []waitingTicket // of a NextTen display
-	phone                phone
+	officeName     plan.Names
+	hall           public.Hall
+	brand          brand.Look
+	hallSettings   plan.Hall // for its volume and announcements
+	pronunciations []plan.Pronunciation
+	message        queue.Message // of staff; its text is empty when there is none
+	hours          calendar.Calendar
+	day            queue.Day
+	changedHours   hours.Today
+	midday         queue.Interval    // the break of all its queues
+	live           []public.Standing // of its queues
+	dropped        dropped
+	listeners      []listener
+	queues         []departmentQueue
+	services       []plan.Service
+	forecasts      forecastcache.Cache
+	desk           deskState       // of an OverDesk display
+	waiting        []waitingTicket // of a NextTen display
+	phone          phone
 
 	calls      []call // newest first
 	parked     []call
+	again      []string     // see Board.Again
 	lastCallNo uint64       // the newest call processed
 	voiceQueue []queuedCall // oldest first
 	voice      voice

@@ -2,7 +2,6 @@ package flow
 
 import (
 	"reflect"
-	"strings"
 	"testing"
 	"time"
 
@@ -27,14 +26,14 @@ func TestForecastsAreThrottled(t *testing.T) {
 		s.issue("a2")
 		s.news()
 	}
-	if times != 1 || !strings.HasPrefix(s.facts(), "15 osób") {
-		t.Errorf("the forecast was made %d times for %s, want once, for 15 people", times, s.facts())
+	if times != 1 {
+		t.Errorf("the forecast was made %d times, want once", times)
 	}
-	shown, before := s.m.Board().Queues[0].Facts[1], s.m
+	shown, before := s.m.Board().Queues[0].Wait, s.m
 	s.pass(2 * time.Second)
 	f := forecast.Of(&s.state.Queue, s.state.Queue.Now)
 	want := answer.Brief(public.Ask(&s.state.Queue, &f, s.now).Department("a"), warsaw)[0]
-	if got := s.m.Board().Queues[0].Facts[1]; times != 2 || !reflect.DeepEqual(got, want) || reflect.DeepEqual(got, shown) {
+	if got := s.m.Board().Queues[0].Wait; times != 2 || !reflect.DeepEqual(got, want) || reflect.DeepEqual(got, shown) {
 		t.Errorf("after the rush the forecast was made %d times, and says %v, before %v, want %v", times, got, shown, want)
 	}
 	s.now = s.now.Add(2 * time.Second)
@@ -43,7 +42,7 @@ func TestForecastsAreThrottled(t *testing.T) {
 	if times != 2 {
 		t.Error("a call has waited for the forecast")
 	}
-	if !reflect.DeepEqual(before.Board().Queues[0].Facts[1], shown) {
+	if !reflect.DeepEqual(before.Board().Queues[0].Wait, shown) {
 		t.Error("the model from before has changed")
 	}
 }

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -87,19 +88,19 @@ func TestAnAbsentTicketShowsNoDesk(t *testing.T) {
 	s := layoutTown(t, WholeHall, 0)
 	s.call("d1")
 	id := s.state.Queue.Calls[0].Ticket
-	for i, want := range []string{"hall.again", "hall.again", "hall.missed_advice"} {
+	for i, want := range []struct{ again, rows string }{{"A001", ""}, {"A001", ""}, {"", "A001.missed_advice"}} {
 		if i > 0 {
 			s.mustApply(queue.CallTicket{Desk: "d1", Ticket: id})
 		}
 		s.news()
 		s.pass(10 * time.Second)
-		if b := s.m.Board(); first(b).Desk != "1" || !first(b).Awaited {
-			t.Errorf("who is called is sent to %+v, want desk 1", first(b).Desk)
+		if b := s.m.Board(); first(b).Figure != "1" || !first(b).Awaited {
+			t.Errorf("who is called is sent to %+v, want desk 1", first(b).Figure)
 		}
 		s.mustApply(queue.ReportAbsent{Desk: "d1"})
 		s.news()
-		if b := s.m.Board(); first(b).Note.Key != want || first(b).Desk != "" || first(b).Awaited || b.Caption.Key != "hall.missed" {
-			t.Errorf("absence %d: %+v below %s", i+1, first(b), b.Caption.Key)
+		if b := s.m.Board(); strings.Join(b.Again, " ") != want.again || s.rows() != want.rows || !first(b).Sign.Empty() {
+			t.Errorf("absence %d: got %q and %+v, want %+v", i+1, b.Again, b.Calls, want)
 		}
 	}
 	s.pass(noticeDurations[missed])
@@ -186,7 +187,47 @@ func TestATransferredTicketIsToldRoomAndFloor(t *testing.T) {
 	s.mustApply(queue.CallNext{Desk: "d5"})
 	s.news()
 	s.hears(fullChime, "pl: Bilet a, zero zero jeden, pokój dwanaście, poddasze.")
-	if c := first(s.m.Board()); c.Desk != "" || c.Room.With["Rooms"] != "12" || c.Place.Words != "poddasze" {
+	if c := first(s.m.Board()); c.Figure != "" || c.Sign.With["Rooms"] != "12" || c.Place.Words != "poddasze" {
 		t.Errorf("the board shows %+v, want room 12 with its floor", c)
+	}
+}
+
+func TestANumberToBeCalledAgainStaysWhileItWaits(t *testing.T) {
+	s := layoutTown(t, WholeHall, 0)
+	s.call("d1")
+	s.issue("b1") // in another hall
+	for _, c := range []queue.Command{queue.ReportAbsent{Desk: "d1"}, queue.CallNext{Desk: "d5"}, queue.ReportAbsent{Desk: "d5"}} {
+		s.mustApply(c)
+	}
+	s.now = s.now.Add(40 * time.Minute)
+	s.m = New(hallConfig) // it outlasts a restart too
+	s.news()
+	if b := s.m.Board(); strings.Join(b.Again, " ") != "A001" || len(b.Calls) > 0 {
+		t.Errorf("got %q and the calls %+v, want A001 and no call", b.Again, b.Calls)
+	}
+}
+
+func TestTheLargeFigureFollowsTheHall(t *testing.T) {
+	for layout, want := range map[Layout]string{WholeHall: "5", NextTen: "5", OneNumber: "5", OverDesk: "1"} {
+		s := layoutTown(t, layout, 1)
+		s.state.Queue.Plan.Desks[2].Room, s.state.Queue.Plan.Desks[3].Room = "6", "7"
+		s.call("d1")
+		s.news()
+		if got := first(s.m.Board()).Figure; got != want {
+			t.Errorf("%q: got %q for desk 1 in room 5, want %q", layout, got, want)
+		}
+	}
+}
+
+func TestTheBoardDoesNotTellWhoHasPriority(t *testing.T) {
+	board := func(class queue.Class) Board {
+		s := layoutTown(t, WholeHall, 0)
+		s.mustApply(queue.IssueTicket{Ticket: ticketID(1), Service: "a1", Class: class, Source: queue.FromKiosk, Lang: "pl"})
+		s.mustApply(queue.CallNext{Desk: "d1"})
+		s.news()
+		return s.m.Board()
+	}
+	if got, want := board(queue.Preferential), board(queue.Ordinary); !reflect.DeepEqual(got, want) || got.Order.Key != "hall.priority_first" {
+		t.Errorf("got\n%+v\nwant the standing line, and the same as\n%+v", got, want)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/status/feed"
+	"okienko/internal/text/answer"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -74,7 +75,7 @@ func TestABreakIsShown(t *testing.T) {
 	s.issue("a1")
 	waits := func() phrase.Text {
 		s.news()
-		return s.m.Board().Queues[0].Facts[1]
+		return answer.Line("pl", s.m.Board().Queues[0].Notes...)
 	}
 	for _, d := range []plan.DeskID{"d1", "d2", "d3", "d4"} {
 		if waits().Key == "answer.break" {

@@ -17,7 +17,6 @@ type departmentQueue struct {
 	name       plan.Names
 	letters    []string
 	closes     queue.Moment // when it stops issuing today; 0 if it issues none
-	last       string       // the number that was called last
 	answer     public.Answer
 }
 
@@ -36,7 +35,7 @@ func (m Model) readState(whole *office.State) Model {
 	}
 	m.officeName, m.brand = s.Plan.Name, brand.Of(s.Plan.BrandOf(""))
 	hall, _ := s.Plan.Hall(m.config.Hall)
-	m.hallName = hall.Name
+	m.hall = public.HallOf(s, hall)
 	m.hallSettings = hall
 	m.pronunciations = s.Plan.Pronunciations
 	m.message, _ = s.Message(m.config.Hall, m.now)
@@ -49,13 +48,11 @@ func (m Model) readState(whole *office.State) Model {
 	}
 	m.changedHours, m.midday = hours.Changed(s, m.now, m.config.Zone, here), hours.Break(s, m.config.Zone, here)
 	m.live = m.liveIn(s, answers)
-	m.parked = m.parkedIn(s)
+	m.parked, m.again = m.parkedIn(s), m.againIn(answers)
 	m.services = s.Plan.Services
 	m.dropped = m.droppedIn(s)
 	m.listeners = m.listenersIn(s)
 	switch m.config.Layout {
-	case WholeHall:
-		m.noteLastCalls(s)
 	case OverDesk:
 		m.desk = m.readDesk(s)
 	case NextTen:
@@ -87,17 +84,6 @@ func (m Model) queuesIn(s *queue.State, answers public.Answers) (lines []departm
 		lines = append(lines, l)
 	}
 	return lines
-}
-
-// noteLastCalls completes the queues that queuesIn has just made. A transferred ticket keeps its letter, and
-// says nothing of its new queue.
-func (m Model) noteLastCalls(s *queue.State) {
-	for _, c := range s.Calls {
-		t, _ := s.Ticket(c.Ticket)
-		if i := m.queueIndex(s, t); i >= 0 && !c.Withdrawn && slices.Contains(m.queues[i].letters, t.Series) {
-			m.queues[i].last = c.Number
-		}
-	}
 }
 
 // queueIndex returns the index of a ticket's queue, or -1.

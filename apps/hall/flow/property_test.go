@@ -137,8 +137,8 @@ func (w *witness) acknowledged(r *rapid.T, c queue.CallShown) {
 func (w *witness) board(r *rapid.T, s *town) {
 	var got, want []string
 	for _, c := range s.m.Board().Calls {
-		if c.Desk != "" {
-			got = append(got, fmt.Sprint(c.Number, " ", c.Desk, " ", c.Awaited))
+		if c.Figure != "" {
+			got = append(got, fmt.Sprint(c.Number, " ", c.Figure, " ", c.Awaited))
 		}
 	}
 	q := &s.state.Queue

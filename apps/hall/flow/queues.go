@@ -5,17 +5,13 @@ import (
 	"strings"
 
 	"okienko/internal/text/answer"
-	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/public"
 )
 
-// listedQueues returns the queues that matter. None repeats a number that is among the calls.
-func (m Model) listedQueues(calls []call) (list []Queue) {
+// listedQueues returns the queues that matter.
+func (m Model) listedQueues() (list []Queue) {
 	for _, l := range m.queues {
-		if slices.ContainsFunc(calls, func(c call) bool { return c.number == l.last }) {
-			l.last = ""
-		}
 		for _, r := range l.answer.Rows(m.forecasts.Forecast(), m.now) {
 			if answer.IsDisplayed(r.Answer, m.midday.Has(m.now)) {
 				list = append(list, m.formatRow(l, r))
@@ -35,11 +31,8 @@ func (m Model) queueOfRow(l departmentQueue, r public.Row) departmentQueue {
 
 func (m Model) formatRow(l departmentQueue, r public.Row) Queue {
 	l = m.queueOfRow(l, r)
-	facts := slices.Insert(answer.Displayed(r.Answer, m.config.Lang, m.config.Zone), 0, answer.People(r.Answer))
-	return Queue{
-		Letters: strings.Join(l.letters, " "), Name: l.name.In(m.config.Lang), Last: l.last,
-		Facts: slices.DeleteFunc(facts, phrase.Text.Empty),
-	}
+	wait, notes := answer.Row(r.Answer, m.config.Lang, m.config.Zone)
+	return Queue{Letters: strings.Join(l.letters, " "), Name: l.name.In(m.config.Lang), Wait: wait, Notes: notes}
 }
 
 // series returns the letters of all numbers that the hall's queues issue.

@@ -34,7 +34,7 @@ func TestAQueueSaysWhyNobodyIsCalled(t *testing.T) {
 	back := s.now.Add(30 * time.Minute)
 	s.mustApply(queue.BeginBreak{Desk: "d1", What: queue.Rest, Until: back})
 	s.news()
-	if says := s.facts(); !strings.HasPrefix(says, "1 osoba · przerwa do 10:00 · ") || !strings.HasSuffix(says, " min") {
+	if says := s.facts(); !strings.HasSuffix(says, " min · przerwa do 10:00") {
 		t.Errorf("on a break it says %+v, want the break until 10:00 and a wait", says)
 	}
 	s.mustApply(queue.LeaveDesk{Desk: "d1"})
@@ -52,8 +52,10 @@ func TestAQueueThatWouldNotReachANewTicket(t *testing.T) {
 	wait := func() string {
 		s.news()
 		s.pass(2 * time.Second) // a new forecast is due
-		facts := s.m.Board().Queues[0].Facts
-		return facts[len(facts)-1].Key
+		if notes := s.m.Board().Queues[0].Notes; len(notes) > 0 {
+			return notes[len(notes)-1].Key
+		}
+		return ""
 	}
 	s.now = s.now.Add(7 * time.Hour)
 	s.issue("a1")

@@ -227,7 +227,7 @@ func TestWhoIsFetchedIsToldToStay(t *testing.T) {
 	s.m.config.Desk = 1
 	s.m.desk = s.m.readDesk(&s.state.Queue)
 	for _, b := range []Board{s.m.Board(), s.m.overDesk(s.m.Board())} {
-		if !b.Caption.Empty() || first(b).Desk != "" {
+		if !b.Caption.Empty() || !first(b).Sign.Empty() {
 			t.Errorf("who must stay is invited: %+v, %+v", b.Caption, first(b))
 		}
 	}

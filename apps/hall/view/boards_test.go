@@ -41,8 +41,10 @@ func resting(a public.Answer) public.Answer {
 	return a
 }
 
-func facts(a public.Answer) []phrase.Text {
-	return slices.DeleteFunc(slices.Insert(answer.Brief(a, time.UTC), 0, answer.People(a)), phrase.Text.Empty)
+func facts(a public.Answer) []phrase.Text { return answer.Brief(a, time.UTC) }
+
+func setAnswer(q *flow.Queue, a public.Answer, lang string) {
+	q.Wait, q.Notes = answer.Row(a, lang, time.UTC)
 }
 
 // sample is a board with one call, on 43 inches at five metres.
@@ -53,16 +55,22 @@ func sample(lang string) flow.Board {
 		Office: plan.Names{PL: "Urząd Gminy Lesznowola", EN: "Lesznowola Commune Office", UK: "Управління ґміни Лєшноволя"}.In(lang),
 		Hall:   plan.Names{PL: "Sala obsługi mieszkańców, parter", EN: "Service hall, ground floor", UK: "Зала обслуговування, перший поверх"}.In(lang),
 		Calls:  []flow.Call{call(lang, "B027", 3)}, Caption: phrase.T("hall.now"), Series: "A B C D E F I K", Legible: 177,
+		Order: phrase.T("hall.booked_first"),
 	}
-	b.Queues = slices.DeleteFunc(allQueues(lang), func(q flow.Queue) bool { return len(q.Facts) == 1 }) // nobody waits there
+	for i, q := range allQueues(lang) {
+		if departments[i].answer.People > 0 {
+			b.Queues = append(b.Queues, q)
+		}
+	}
 	return b
 }
 
 func allQueues(lang string) (all []flow.Queue) {
 	for _, d := range departments {
-		all = append(all, flow.Queue{Letters: d.letters, Name: d.names.In(lang), Facts: facts(d.answer), Last: d.letters[:1] + "027"})
+		q := flow.Queue{Letters: d.letters, Name: d.names.In(lang)}
+		setAnswer(&q, d.answer, lang)
+		all = append(all, q)
 	}
-	all[1].Last = "" // it is being called
 	return all
 }
 
@@ -76,15 +84,21 @@ func quiet(lang string) flow.Board {
 func priorityOnly(lang string) flow.Board {
 	b, late := busy(lang), waits(30, 0, 0)
 	late.Status, late.PriorityOnly = public.TooLate, true
-	b.Queues[1].Facts = facts(late)
+	setAnswer(&b.Queues[1], late, lang)
 	return b
 }
 
 // call is a new call. Desks from 10 on are upstairs, where the paper does not say the way.
 func call(lang, number string, desk int) flow.Call {
 	floor := plan.Names{PL: "piętro 1", EN: "first floor", UK: "другий поверх"}
-	to := public.Call{Room: fmt.Sprint(desk + 2), Floor: floor, Elsewhere: desk >= 10}
-	return flow.Call{Number: number, Desk: fmt.Sprint(desk), Place: answer.Room(to, lang), Awaited: true, Lit: true, New: true}
+	c := flow.Call{Number: number, Awaited: true, Lit: true, New: true}
+	direct(&c, public.Call{Desk: desk, Room: fmt.Sprint(desk + 2), Floor: floor, Elsewhere: desk >= 10}, false, lang)
+	return c
+}
+
+func direct(c *flow.Call, to public.Call, byRoom bool, lang string) {
+	d := answer.DirectionsTo(to, byRoom, lang)
+	c.Sign, c.Figure, c.Place = d.Sign, d.Figure, d.Remark(lang)
 }
 
 // rush is a board with so many new calls. Five others have been answered.
@@ -120,6 +134,7 @@ func welcome(lang string) flow.Board {
 // closed is Christmas Eve: the week has several holidays.
 func closed(lang string) flow.Board {
 	b := welcome(lang)
+	b.Order = phrase.Text{}
 	b.Scene, b.Minute = flow.Closed, time.Date(2026, 12, 24, 10, 42, 0, 0, time.UTC)
 	usual, _ := calendar.ParseWeek(map[time.Weekday]string{
 		time.Monday: "9:30-17:30", time.Tuesday: "8:00-16:00", time.Wednesday: "8:00-16:00", time.Thursday: "8:00-16:00", time.Friday: "8:00-16:00",
@@ -147,7 +162,7 @@ func beforeMidday(lang string) flow.Board {
 	b := busy(lang)
 	b.Queues = allQueues(lang)
 	for i := range b.Queues {
-		b.Queues[i].Facts = []phrase.Text{phrase.Plural("common.people", 12), phrase.T("answer.midday", "Hours", "12:00–13:00"), phrase.BriefWithin(85)}
+		b.Queues[i].Wait, b.Queues[i].Notes = phrase.BriefWithin(85), []phrase.Text{phrase.T("answer.midday", "Hours", "12:00–13:00")}
 	}
 	return b
 }
@@ -155,9 +170,9 @@ func beforeMidday(lang string) flow.Board {
 // many is one of two pages of a long list of queues.
 func many(lang string) flow.Board {
 	b := busy(lang)
-	b.Queues = allQueues(lang)
+	b.Queues = append(allQueues(lang), commune(lang).Queues[4:]...)
 	for i := range b.Queues {
-		b.Queues[i].Facts = facts(waits(i+1, 10*i, 10*i+15))
+		setAnswer(&b.Queues[i], waits(i+1, 5*i, 5*i+15), lang)
 	}
 	b.Turn = 1
 	return b
@@ -165,7 +180,7 @@ func many(lang string) flow.Board {
 
 func stale(lang string) flow.Board {
 	b := busy(lang)
-	b.Queues = nil
+	b.Queues, b.Order = nil, phrase.Text{}
 	b.Calls[0].Lit, b.Calls[1].Lit = false, false
 	b.Stale = flow.Stale{
 		Title: phrase.T("hall.aloud"), Advice: phrase.T("hall.aloud_advice"), AsOf: phrase.T("hall.as_of", "Time", "9:41"),
@@ -178,7 +193,7 @@ func stale(lang string) flow.Board {
 func reconnecting(lang string) flow.Board {
 	b := stale(lang)
 	b.Stale.Title, b.Stale.Advice = phrase.T("hall.reconnecting"), phrase.Text{}
-	b.Queues = busy(lang).Queues
+	b.Queues, b.Order = busy(lang).Queues, busy(lang).Order
 	return b
 }
 
@@ -195,7 +210,8 @@ func withdrawn(lang string) flow.Board {
 // fetched is a board with the call of somebody whom a clerk comes for.
 func fetched(lang string) flow.Board {
 	b := sample(lang)
-	b.Calls[0].Desk, b.Calls[0].Note, b.Calls[0].Place = "", phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
+	b.Calls[0].Figure, b.Calls[0].Sign = "", phrase.Text{}
+	b.Calls[0].Note, b.Calls[0].Place = phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
 	b.Caption = phrase.Text{}
 	return b
 }
@@ -203,7 +219,8 @@ func fetched(lang string) flow.Board {
 // absent is a list with every call that leads to no desk.
 func absent(lang string) flow.Board {
 	b := fetched(lang)
-	b.Calls = append(b.Calls, noted("K104", "hall.withdrawn"), noted("A011", "hall.again"), flow.Call{Number: "C019", Note: phrase.T("hall.missed_advice")})
+	b.Again = []string{"A011", "B019", "B022", "E003", "K101"}
+	b.Calls = append(b.Calls, noted("K104", "hall.withdrawn"), flow.Call{Number: "C019", Note: phrase.T("hall.missed_advice")})
 	return b
 }
 
@@ -341,7 +358,7 @@ func advised(lang string) flow.Board {
 		{Cause: public.Absence, Room: "104", Returns: calendar.Date{Year: 2027, Month: time.October, Day: 28}},
 	} {
 		a := public.Answer{People: 2, Offer: public.Offer{Advice: advice}}
-		b.Queues[i].Facts = slices.Insert(answer.Displayed(a, lang, time.UTC), 0, answer.People(a))
+		setAnswer(&b.Queues[i], a, lang)
 	}
 	return b
 }
@@ -351,7 +368,7 @@ func advisedNext(lang string) flow.Board {
 	b, from := nextTen(lang), advised(lang)
 	b.Calls = slices.Insert(b.Calls, 2, from.Calls[0])
 	for i, q := range from.Queues {
-		b.Upcoming[i].Wait = q.Facts[1:]
+		b.Upcoming[i].Wait = q.Notes
 	}
 	return b
 }
@@ -362,7 +379,7 @@ func ownRooms(lang string) flow.Board {
 	floor := plan.Names{PL: "piętro 1", EN: "first floor", UK: "другий поверх"}
 	for i, to := range map[int]public.Call{0: {Room: "104"}, 1: {Room: "112", Floor: floor, Elsewhere: true}, 3: {Room: "Biuro podawcze"}} {
 		to.OwnRoom = true
-		b.Calls[i].Desk, b.Calls[i].Room, b.Calls[i].Place = answer.Directions(to, lang)
+		direct(&b.Calls[i], to, false, lang)
 	}
 	return b
 }
@@ -382,5 +399,45 @@ func oneAdvice(lang string) flow.Board {
 		Title: answer.Ask(public.Advice{Cause: public.NobodyAttends, Room: "1", Floor: plan.Names{PL: "0"}}, lang),
 		Lines: []phrase.Text{phrase.Words("B: " + departments[1].names.In(lang)), phrase.T("answer.whole.nobody_serves")},
 	}
+	return b
+}
+
+// commune is a corridor of rooms, a few of which have two desks. Its departments have short names.
+func commune(lang string) flow.Board {
+	b := busy(lang)
+	b.ByRoom, b.Calls, b.Queues = true, b.Calls[:6], nil
+	floor := plan.Names{PL: "piętro 1", EN: "first floor", UK: "другий поверх"}
+	for i, to := range []public.Call{
+		{Room: "3", Desk: 4}, {Room: "108", OwnRoom: true, Floor: floor, Elsewhere: true}, {Room: "5", OwnRoom: true},
+		{Room: "3", Desk: 3}, {Room: "106", OwnRoom: true}, {Room: "7", OwnRoom: true},
+	} {
+		direct(&b.Calls[i], to, true, lang)
+	}
+	for i, name := range []plan.Names{
+		{PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"}, {PL: "Sprawy obywatelskie", EN: "Citizens’ affairs", UK: "Справи громадян"},
+		{PL: "Stan cywilny", EN: "Civil registry", UK: "Цивільний стан"}, {PL: "Podatki i opłaty", EN: "Taxes and fees", UK: "Податки і збори"},
+		{PL: "Geodezja", EN: "Land survey", UK: "Геодезія"}, {PL: "Środowisko", EN: "Environment", UK: "Довкілля"},
+		{PL: "Urbanistyka", EN: "Town planning", UK: "Містобудування"}, {PL: "Drogi", EN: "Roads", UK: "Дороги"},
+	} {
+		b.Queues = append(b.Queues, flow.Queue{Letters: "ABCEFGHK"[i : i+1], Name: name.In(lang), Wait: phrase.BriefWithin(5 + i*25%60)})
+	}
+	return b
+}
+
+// communeInFull has every line that can stand around the waits.
+func communeInFull(lang string) flow.Board {
+	b := withAhead(commune(lang))
+	b.Again = []string{"B024"}
+	return b
+}
+
+// county is a vehicle hall with ten desks in one room, and a cash desk next door.
+func county(lang string) flow.Board {
+	b := rush(lang, 3)
+	for i := range b.Calls {
+		direct(&b.Calls[i], public.Call{Room: "1", Desk: 10 - i*3%10}, false, lang)
+	}
+	direct(&b.Calls[3], public.Call{Room: "2", Desk: 11, OwnRoom: true}, false, lang)
+	b.Again = []string{"A044", "B021", "B024"}
 	return b
 }

@@ -9,10 +9,11 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"okienko/apps/hall/flow"
+	"okienko/internal/text/answer"
 	"okienko/widgets"
 )
 
-// callList is the list of calls, as at an airport: number, room and desk.
+// callList is the list of calls, as at an airport: the number, one large figure, and a quiet remark.
 type callList struct {
 	box     *fyne.Container
 	palette widgets.Palette
@@ -21,23 +22,22 @@ type callList struct {
 }
 
 type callHead struct {
-	box                 *fyne.Container
-	number, place, desk *label
+	box            *fyne.Container
+	number, figure *label
 }
 
 type callRow struct {
-	box                 *fyne.Container
-	rule, frame, pane   *canvas.Rectangle
-	number, place, desk *label
-	noun                *label  // "stanowisko", in a narrow row
-	size                float32 // of the number
+	box                    *fyne.Container
+	rule, frame, pane      *canvas.Rectangle
+	number, figure, remark *label
+	size                   float32 // of the number
 }
 
 func newCalls(palette widgets.Palette) *callList {
 	c := &callList{box: group(), palette: palette}
 	for i := range c.heads {
-		h := &callHead{number: newLabel(), place: newLabel(), desk: newLabel()}
-		h.box = group(h.number, h.place, h.desk)
+		h := &callHead{number: newLabel(), figure: newLabel()}
+		h.box = group(h.number, h.figure)
 		c.heads[i] = h
 		c.box.Add(h.box)
 	}
@@ -48,9 +48,9 @@ func (c *callList) row(i int) *callRow {
 	for len(c.rows) <= i {
 		r := &callRow{
 			rule: newRule(c.palette), frame: canvas.NewRectangle(c.palette[widgets.Call]), pane: canvas.NewRectangle(c.palette[widgets.Ground]),
-			number: newLabel(), place: newLabel(), desk: newLabel(), noun: newLabel(),
+			number: newLabel(), figure: newLabel(), remark: newLabel(),
 		}
-		r.box = group(r.rule, r.frame, r.pane, r.number, r.place, r.noun, r.desk)
+		r.box = group(r.rule, r.frame, r.pane, r.number, r.figure, r.remark)
 		c.rows = append(c.rows, r)
 		c.box.Add(r.box)
 	}
@@ -63,10 +63,11 @@ const (
 	maxWindowShare       = 0.7  // of the row's width
 	textShareOfWidest    = 0.94 // of a window that wide
 	textShareOfNarrower  = 0.92 // and of a narrower one
-	minRoomTextSize      = 48   // the text size below which a room is rather broken into more lines, in units
+	minRemarkTextSize    = 48   // the text size below which a remark is rather broken into more lines, in units
 	defaultNumberSize    = 144  // the text size in a shallow hall, in units
 	pastRowHeight        = 150  // the height of a row that is not awaited, in units
-	minNounWidth         = 230  // of a narrow row's directions, if the desk is to have its noun there, in units
+	minDirectionsWidth   = 440  // for a remark beside its figure, in units
+	maxFigureShare       = 0.42 // of that width
 	minPastRowHeight     = 104
 )
 
@@ -77,7 +78,19 @@ func listedSize(width, widest float32) float32 {
 
 func wantedSize(minSize, u float32) float32 { return max(minSize, defaultNumberSize*u) }
 
-func deskSize(number, u float32) float32 { return min(number*0.84, 240*u) }
+func figureSize(number, u float32) float32 { return min(number*0.84, 240*u) }
+
+// widestFigure returns the width of the column of figures, in ems. The usual rooms and desks do not move it.
+func widestFigure(b flow.Board) float32 {
+	widest := widthInEms("00")
+	if b.ByRoom {
+		widest = widthInEms("000")
+	}
+	for _, c := range b.Calls {
+		widest = max(widest, widthInEms(c.Figure))
+	}
+	return widest * 1.02
+}
 
 // grid is the geometry of the list.
 type grid struct {
@@ -86,6 +99,7 @@ type grid struct {
 	columnStep    float32 // from column to column
 	textSize      float32 // of an awaited number
 	windowWidth   float32 // its width
+	figureEms     float32
 	pastRowHeight float32 // the height of the other rows
 	awaited, all  int     // how many rows there are
 }
@@ -96,7 +110,7 @@ func gridFor(p layout, n constraints, all int) grid {
 	u, r := p.unit, p.calls
 	r.y, r.h = r.y+headHeight*u, r.h-headHeight*u
 	in := func(columns int) grid {
-		g := grid{area: r, columns: columns, awaited: n.awaited, all: n.awaited}
+		g := grid{area: r, columns: columns, figureEms: n.figureEms, awaited: n.awaited, all: n.awaited}
 		g.area.w = (r.w - float32(columns-1)*40*u) / float32(columns)
 		g.columnStep = g.area.w + 40*u
 		wanted := wantedSize(n.minNumberSize, u)
@@ -132,16 +146,15 @@ func (g grid) rowAt(i int) rect {
 	return rect{r.x, r.y + float32(g.awaited)*pitch + float32(i-g.awaited)*g.pastRowHeight, r.w, g.pastRowHeight}
 }
 
-// cells divides a row. Where it is narrow, the room stands above the desk.
-func (g grid) cells(r rect, u float32) (number, place, desk rect, narrow bool) {
+// cells divides a row. Where it is narrow, the figure stands above the remark.
+func (g grid) cells(r rect, u float32) (number, figure, remark rect, narrow bool) {
 	number = rect{r.x, r.y, g.windowWidth, r.h}
 	rest := rect{r.x + g.windowWidth + 24*u, r.y, r.w - g.windowWidth - 24*u, r.h}
-	size := deskSize(g.textSize, u)
-	width, gutter := max(180*u, size*1.22), max(44*u, size*0.3) // or the desk reads as a second room
-	if rest.w < width+gutter+224*u {
+	if rest.w < minDirectionsWidth*u {
 		return number, rest, rest, true
 	}
-	return number, rect{rest.x, r.y, rest.w - width - gutter, r.h}, rect{rest.x + rest.w - width, r.y, width, r.h}, false
+	width, gutter := min(max(200*u, figureSize(g.textSize, u)*g.figureEms), rest.w*maxFigureShare), 24*u
+	return number, rect{rest.x, r.y, width, r.h}, rect{rest.x + width + gutter, r.y, rest.w - width - gutter, r.h}, false
 }
 
 func (c *callList) arrange(b flow.Board, g grid, u float32) {
@@ -163,16 +176,11 @@ func (c *callList) arrange(b flow.Board, g grid, u float32) {
 }
 
 func (h *callHead) arrange(b flow.Board, g grid, r rect, u float32) {
-	number, place, desk, narrow := g.cells(r, u)
+	number, figure, _, _ := g.cells(r, u)
 	style := headStyle(u)
-	shown := b.Calls[:g.all]
-	hasDesk := slices.ContainsFunc(shown, func(c flow.Call) bool { return c.Desk != "" })
-	hasRoom := slices.ContainsFunc(shown, func(c flow.Call) bool { return !c.Room.Empty() || c.Desk != "" && !c.Place.Empty() })
-	setVisible(h.desk, hasDesk && !(narrow && hasRoom && hasNouns(desk, u)))
-	setVisible(h.place, hasRoom && !(narrow && h.desk.Visible()))
-	fitText(h.place, sayKey(b, "hall.head_place"), style, place)
 	style.Align = fyne.TextAlignCenter
-	fitText(h.desk, sayKey(b, "hall.head_desk"), style, rect{desk.x - 16*u, desk.y, desk.w + 32*u, desk.h})
+	setVisible(h.figure, slices.ContainsFunc(b.Calls[:g.all], func(c flow.Call) bool { return c.Figure != "" }))
+	fitText(h.figure, say(b, answer.Heading(b.ByRoom)), style, rect{figure.x - 16*u, figure.y, figure.w + 32*u, figure.h})
 	said := sayKey(b, "hall.head_number")
 	if !b.Stale.AsOf.Empty() {
 		said = say(b, b.Stale.AsOf)
@@ -209,9 +217,13 @@ func (row *callRow) arrangeNumber(b flow.Board, c flow.Call, g grid, r rect, u f
 		putWindow(row.frame, window, radius)
 		putWindow(row.pane, window.inset(stroke), radius-stroke)
 	}
-	// The capitals are centred, not the line, which has room for accents and tails.
-	height := style.Size*1.3 + 1
-	row.size = fitText(row.number, c.Number, style, rect{r.x, r.y + (r.h-height)/2 - style.Size*0.026, r.w, height})
+	row.size = fitText(row.number, c.Number, style, capitalsIn(r, style.Size))
+}
+
+// capitalsIn returns the line whose capitals are centred in r. A line also has room for accents and tails.
+func capitalsIn(r rect, size float32) rect {
+	height := size*1.3 + 1
+	return rect{r.x, r.y + (r.h-height)/2 - size*0.026, r.w, height}
 }
 
 func round(v float32) float32 { return float32(math.Round(float64(v))) }
@@ -225,22 +237,32 @@ func putWindow(o *canvas.Rectangle, r rect, radius float32) {
 
 // arrangeDirections writes where to go, or what happens instead.
 func (row *callRow) arrangeDirections(b flow.Board, c flow.Call, g grid, r rect, u float32) {
-	_, place, desk, narrow := g.cells(r, u)
+	_, figure, remark, narrow := g.cells(r, u)
 	colour, where := widgets.Soft, say(b, c.Place)
 	if c.Awaited {
 		colour = widgets.Ink
 	}
-	size := max(deskSize(row.size, u), min(row.size, 100*u))
+	size := max(figureSize(row.size, u), min(row.size, 100*u))
 	large := widgets.TextStyle{Size: size, Bold: true, Colour: colour, Lines: 1, Middle: true}
 	small := widgets.TextStyle{Size: max(size*0.44, min(58*u, r.h*0.5)), Colour: colour, Lines: 2, Middle: true}
-	both := rect{place.x, r.y, r.x + r.w - place.x, r.h}
-	isStacked := narrow && c.Desk != "" && where != ""
-	setVisible(row.noun, isStacked && hasNouns(both, u))
+	both := rect{figure.x, r.y, r.x + r.w - figure.x, r.h}
 	switch {
-	case !c.Room.Empty():
-		large.Size = max(small.Size, min(size*0.75, both.w/5))
-		row.arrangeWords(say(b, c.Room), where, large, small, both, 0.6)
-	case c.Desk == "":
+	case c.Figure != "":
+		large.Size, large.Align = min(size, figure.w/g.figureEms), fyne.TextAlignCenter
+		small.Size = min(small.Size, max(50*u, size*0.33))
+		if narrow {
+			large.Size, small.Align = min(large.Size, r.h*0.56), fyne.TextAlignCenter
+		}
+		if narrow && where != "" {
+			figure.h, remark.y, remark.h = r.h*0.6, r.y+r.h*0.53, r.h*0.46
+		}
+		fitText(row.figure, c.Figure, large, capitalsIn(figure, large.Size))
+		where, small = fitRemark(where, small, remark, u)
+		fitText(row.remark, where, small, remark)
+	case !c.Sign.Empty(): // with its noun and smaller, so that nobody takes it for one of the figures
+		large.Size = max(small.Size, min(size*0.6, both.w/6))
+		row.arrangeWords(say(b, c.Sign), where, large, small, both, 0.6)
+	default:
 		large.Size = small.Size
 		if c.Withdrawn {
 			large.Colour = widgets.Alert
@@ -249,54 +271,24 @@ func (row *callRow) arrangeDirections(b flow.Board, c flow.Call, g grid, r rect,
 			where = "" // the advice is for a call that stands alone
 		}
 		row.arrangeWords(say(b, c.Note), where, large, small, both, 0.5)
-	case isStacked:
-		row.arrangeStacked(b, c, large, small, both, u)
-	default:
-		height := size*1.3 + 1 // as high as the number's own line
-		large.Align = fyne.TextAlignCenter
-		fitText(row.desk, c.Desk, large, rect{desk.x, r.y + (r.h-height)/2 - size*0.026, desk.w, height})
-		where, small = fitRoom(where, small, place, u)
-		fitText(row.place, where, small, place)
 	}
 }
 
-// arrangeWords writes a room or a note. If a second text goes below it, it keeps a share of the height.
+// arrangeWords writes a sign or a note. If a second text goes below it, it keeps a share of the height.
 func (row *callRow) arrangeWords(text, below string, large, small widgets.TextStyle, r rect, share float32) {
 	top := rect{r.x, r.y + r.h*0.06, r.w, r.h * 0.88}
 	if below != "" {
 		top.y, top.h = r.y, r.h*share
 	}
 	large.Lines = 2
-	small.Size = min(small.Size, fitText(row.desk, text, preferOneLine(text, large, top), top))
+	small.Size = min(small.Size, fitText(row.figure, text, preferOneLine(text, large, top), top))
 	bottom := rect{r.x, r.y + r.h*(share-0.07), r.w, r.h * (1.02 - share)}
-	fitText(row.place, below, preferOneLine(below, small, bottom), bottom)
+	fitText(row.remark, below, preferOneLine(below, small, bottom), bottom)
 }
 
-// hasNouns reports whether narrow directions have space for the word "desk".
-func hasNouns(r rect, u float32) bool { return r.w >= minNounWidth*u }
-
-// arrangeStacked writes the room above the desk, as they are spoken. Each number has its noun, or they would be confused.
-func (row *callRow) arrangeStacked(b flow.Board, c flow.Call, large, small widgets.TextStyle, r rect, u float32) {
-	top, bottom := rect{r.x, r.y + r.h*0.04, r.w, r.h * 0.44}, rect{r.x, r.y + r.h*0.42, r.w, r.h * 0.58}
-	where, style := fitRoom(say(b, c.Place), small, top, u)
-	fitText(row.place, where, style, top)
-	if row.noun.Visible() {
-		large = shrinkToFit(c.Desk, large, rect{w: r.w * 0.36, h: bottom.h})
-		noun, gap := strings.ToLower(sayKey(b, "hall.head_desk")), 10*u
-		small.Size, small.Lines = min(small.Size, large.Size*0.7), 1
-		small = shrinkToFit(noun, small, rect{w: r.w - widgets.TextWidth(c.Desk, large) - gap - 1, h: bottom.h})
-		width := widgets.TextWidth(noun, small) + gap
-		toBaseline := (large.Size - small.Size) * 0.375
-		fitText(row.noun, noun, small, rect{r.x, bottom.y + 2*toBaseline, width, bottom.h - 2*toBaseline})
-		bottom.x, bottom.w = r.x+width, r.w-width
-	}
-	fitText(row.desk, c.Desk, large, bottom)
-}
-
-// fitRoom puts the floor below the room, unless one line is larger. The comma goes: at the end of a line
-// it would join the room to the desk's number.
-func fitRoom(where string, style widgets.TextStyle, r rect, u float32) (string, widgets.TextStyle) {
-	room, _, _ := strings.Cut(where, ", ")
+// fitRemark puts the floor on a line of its own, without a comma, unless one line is larger.
+func fitRemark(where string, style widgets.TextStyle, r rect, u float32) (string, widgets.TextStyle) {
+	first, _, _ := strings.Cut(where, ", ")
 	broken := strings.Replace(where, ", ", "\n", 1)
 	within := func(text string, lines int) widgets.TextStyle {
 		s := style
@@ -304,11 +296,11 @@ func fitRoom(where string, style widgets.TextStyle, r rect, u float32) (string, 
 		return shrinkToFit(text, s, r)
 	}
 	line := within(where, 1)
-	if len(strings.Fields(room)) <= 2 { // "pokój 14" stays together
-		style.Size = within(room, 1).Size
+	if len(strings.Fields(first)) <= 2 && strings.ContainsAny(first, "0123456789") { // "pokój 14" stays together
+		style.Size = within(first, 1).Size
 	}
 	best := within(broken, 2)
-	if three := within(broken, 3); best.Size < minRoomTextSize*u && three.Size > best.Size {
+	if three := within(broken, 3); best.Size < minRemarkTextSize*u && three.Size > best.Size {
 		best = three
 	}
 	if line.Size > best.Size {

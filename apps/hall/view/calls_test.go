@@ -24,7 +24,7 @@ func TestEveryUnansweredCallHasARow(t *testing.T) {
 				v.Show(b)
 				seen := textSizes(c)
 				for _, one := range b.Calls[:n] {
-					if seen[one.Number] < 40 || seen[one.Desk] == 0 {
+					if seen[one.Number] < 40 || seen[one.Figure] == 0 {
 						t.Errorf("%d calls on %v at %v: %s is set in %.0f pixels, want at least 40", n, size, legible, one.Number, seen[one.Number])
 					}
 				}
@@ -81,7 +81,7 @@ func TestBesideContentADeskHasItsNoun(t *testing.T) {
 	b.Calls[1] = call("pl", "K038", 4)
 	b.Calls = b.Calls[:2]
 	_, c := onCanvas(t, b, 768, 1080)
-	if seen := textSizes(c); seen["stanowisko"] < 26 || seen["4"] < 80 || seen["pokój 6"] < 48 {
+	if seen := textSizes(c); seen["Stanowisko"] < 26 || seen["4"] < 80 || seen["pokój 6"] < 48 {
 		t.Errorf("the sizes are %v, want a legible room, noun and desk", seen)
 	}
 }

@@ -2,8 +2,6 @@ package view_test
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 	"testing"
 
@@ -59,7 +57,7 @@ func TestEveryTextFits(t *testing.T) {
 		"welcome": welcome, "closed": closed, "midday": beforeMidday, "breaks": closedWithBreaks, "dropped": dropped, "absent": absent, "missed": missed, "fetched": fetched, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
 		"told": withMessage, "told much": withLongMessage, "one number": oneNumber, "over a desk": overDesk, "resting": onBreak, "next ten": nextTen,
 		"advised": advised, "advised next": advisedNext, "own rooms": ownRooms, "one room": oneRoom, "one advice": oneAdvice,
-		"priority only": priorityOnly, "most dropped": droppedMost, "told in a rush": rushWithLongMessage,
+		"commune": communeInFull, "county": county, "priority only": priorityOnly, "most dropped": droppedMost, "told in a rush": rushWithLongMessage,
 	}
 	for name, scene := range scenes {
 		for _, l := range i18n.Languages {
@@ -148,9 +146,7 @@ func TestQueuesAreLegible(t *testing.T) {
 			}
 		}
 		for _, q := range b.Queues {
-			wait := i18n.Say(b.Lang, q.Facts[len(q.Facts)-1])
-			byLetters := b.Zoned && slices.ContainsFunc(slices.Collect(maps.Keys(seen)), func(text string) bool { return strings.HasSuffix(text, wait) })
-			if !seen[q.Name] && !byLetters { // beside content a queue may have no name
+			if byLetters := b.Zoned && seen[i18n.Say(b.Lang, q.Wait)]; !seen[q.Name] && !byLetters { // beside content a queue may have no name
 				t.Errorf("%v: %s never has its turn", size, q.Name)
 			}
 		}

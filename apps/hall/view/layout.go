@@ -28,6 +28,7 @@ type layout struct {
 	zoned                       bool
 	status                      rect
 	code, invitation            rect // for phones
+	notes                       noteLayout
 }
 
 // Fixed dimensions, in units.
@@ -39,6 +40,7 @@ const (
 	headHeight          = 64 // the heading of a list
 	statusHeight        = 40
 	minLightPanelHeight = 210 // a heading and one queue
+	notedPanelHeight    = 390 // the same with both notes
 	margin              = 48
 	bandEdge            = 6 // parts a white band from the light panel
 )
@@ -67,6 +69,7 @@ type constraints struct {
 	aside         float32 // the height of a strip below the light panel only
 	numberEms     float32 // the width of the widest number, in ems
 	minNumberSize float32 // its minimum text size
+	figureEms     float32 // the width of the widest room or desk
 	awaited       int
 	alone         bool // the calls have the whole display
 	zoned         bool // content stands beside the board
@@ -74,6 +77,7 @@ type constraints struct {
 	faults        int
 	phone         bool    // there is a code for phones
 	shorterSide   float32 // the shorter side of the display
+	notes         noteTexts
 }
 
 // computeLayout lays out a canvas.
@@ -113,7 +117,7 @@ func sideBySideLayout(a rect, n constraints) layout {
 	p.lightPanel = rect{split, a.y, a.x + a.w - split, a.h}
 	p.edge = rect{split, a.y, 3 * u, a.h}
 	p.layOutDarkPanel(margin*u, true, n)
-	in := p.lightPanel.inset(44 * u)
+	in := p.lightPanel.inset(36 * u)
 	p.clock = rect{in.x, a.y + 14*u, in.w, 96 * u}
 	p.layOutLightPanel(rect{in.x, p.calls.y, in.w, a.y + a.h - n.aside - 16*u - p.calls.y}, n)
 	if n.aside > 0 && p.head.h+p.list.h < minLightPanelHeight*u {
@@ -131,7 +135,12 @@ func stackedLayout(a rect, n constraints, u, share float32) layout {
 		inset, above = 28*u, 12*u
 	}
 	size := min(wantedSize(n.minNumberSize, u), listedSize(a.w-2*inset, n.numberEms))
-	height := max(share*(a.h+n.bottom), above+headHeight*u+float32(max(1, n.awaited))*size*rowHeightPerTextSize+16*u)
+	height := share * (a.h + n.bottom)
+	if n.zoned && n.notes.order != "" { // or a band would push the standing line out
+		height = min(height, a.h-notedPanelHeight*u)
+	}
+	const rounding = 0.01 // must not leave a number just short of legible
+	height = max(height, above+headHeight*u+float32(max(1, n.awaited))*size*rowHeightPerTextSize+16*u+rounding)
 	switch {
 	case n.closed: // the week needs the room
 		height = a.h * 0.44
@@ -187,10 +196,16 @@ func (p *layout) layOutLightPanel(r rect, n constraints) {
 	height := min(float32(n.faults)*statusHeight*u, r.h/4)
 	r.h -= height
 	p.status = rect{r.x, r.y + r.h, r.w, height}
+	r = p.placeAgain(r, n)
+	r = p.placeOrder(r, n)
 	r = p.placePhone(r, n)
 	p.head = rect{r.x, r.y, r.w, headHeight * u}
 	p.list = rect{r.x, r.y + p.head.h, r.w, r.h - p.head.h}
-	p.textSize = min(wordSize(n.minNumberSize, u), p.list.h/3, p.list.w/9)
+	lines := float32(minListLines)
+	if n.closed { // the dropped numbers have a title and an advice
+		lines = 3
+	}
+	p.textSize = min(wordSize(n.minNumberSize, u), p.list.h/lines, p.list.w/9)
 	if r.w > 1500*u { // a low strip needs two queues abreast
 		p.textSize = min(p.textSize, r.w/(2*minColumnWidth+3))
 	}

@@ -10,38 +10,39 @@ import (
 
 	"okienko/apps/hall/flow"
 	"okienko/internal/text/answer"
+	"okienko/internal/text/paging"
 	"okienko/internal/text/phrase"
 	"okienko/widgets"
 )
 
-// queues is the list of departments with their queue lengths and waits.
+// queues is the list of departments with their waits, a line each.
 type queues struct {
-	box          *fyne.Container
-	palette      widgets.Palette
-	head, nobody *label
-	unknown      *label
-	rule         *canvas.Rectangle // above "there is no queue"
-	rows         []*queueRow
-	pages        int
+	box                 *fyne.Container
+	palette             widgets.Palette
+	headLeft, headRight *label
+	nobody, unknown     *label
+	rule                *canvas.Rectangle // above "there is no queue"
+	rows                []*queueRow
+	pages               int
 }
 
 type queueRow struct {
 	box               *fyne.Container
 	rule              *canvas.Rectangle
 	plate             *widgets.LetterPlate
-	name, facts, last *label
+	name, wait, notes *label
 }
 
 func newQueues(palette widgets.Palette) *queues {
-	q := &queues{palette: palette, head: newLabel(), nobody: newLabel(), unknown: newLabel(), rule: newRule(palette)}
-	q.box = group(q.head, q.rule, q.nobody, q.unknown)
+	q := &queues{palette: palette, headLeft: newLabel(), headRight: newLabel(), nobody: newLabel(), unknown: newLabel(), rule: newRule(palette)}
+	q.box = group(q.headLeft, q.headRight, q.rule, q.nobody, q.unknown)
 	return q
 }
 
 func (q *queues) row(i int) *queueRow {
 	for len(q.rows) <= i {
-		r := &queueRow{rule: newRule(q.palette), plate: widgets.NewLetterPlate(""), name: newLabel(), facts: newLabel(), last: newLabel()}
-		r.box = group(r.rule, r.plate, r.name, r.facts, r.last)
+		r := &queueRow{rule: newRule(q.palette), plate: widgets.NewLetterPlate(""), name: newLabel(), wait: newLabel(), notes: newLabel()}
+		r.box = group(r.rule, r.plate, r.name, r.wait, r.notes)
 		q.rows = append(q.rows, r)
 		q.box.Add(r.box)
 	}
@@ -50,62 +51,72 @@ func (q *queues) row(i int) *queueRow {
 
 // The measures of an entry, in ems of the list's text.
 const (
-	indent          = 1.45 // the plate and the space after it
-	minColumnWidth  = 10.5
-	nameHeight      = 1.5
-	longNameHeight  = 2.1 // a name in two lines
-	minNameSize     = 0.7
-	lineHeight      = 1.25
-	smallLineHeight = 1.05 // the last number
-	minSpace        = 0.3  // above and below an entry together
-	maxSpace        = 0.8
-	smallText       = 0.76
-	squeezed        = 0.92 // the text shrinks this much to save a line
+	plateSide      = 1.04
+	indent         = 1.28 // the plate and the space after it
+	minColumnWidth = 10.5
+	columnGap      = 0.6
+	waitSize       = 0.91
+	waitGap        = 0.25
+	maxNameSize    = 0.84
+	minNameSize    = 0.64 // a longer name is broken
+	maxNameHeight  = 2.5  // three such lines
+	noteSize       = 0.8
+	lineHeight     = 1.2
+	minSpace       = 0.08 // above and below an entry together
+	maxSpace       = 0.7
+	minListLines   = 2.3 // an entry with a note
 )
 
-// entry is a queue as it is set.
+// entry is a queue as it is set, in pixels.
 type entry struct {
-	flow.Queue
-	nameHeight float32 // its height
-	lines      []string
+	letters, name, wait, notes     string
+	nameWidth                      float32
+	lineHeight, notesHeight, space float32
 }
 
-func (e entry) height() float32 {
-	height := e.nameHeight + lineHeight*float32(len(e.lines)) + minSpace
-	if e.Last != "" {
-		height += smallLineHeight
-	}
-	return height
-}
+// Height returns the least height of the entry.
+func (e entry) Height() float32 { return e.lineHeight + e.notesHeight + e.space }
 
-// entriesOf sets the queues at a width. All names have one style, since different sizes would suggest a ranking.
-func entriesOf(b flow.Board, em, width, height float32) (entries []entry, name widgets.TextStyle) {
-	name = widgets.TextStyle{Size: em, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}
-	for _, q := range b.Queues {
-		name.Size = max(minNameSize*em, shrinkToFit(q.Name, name, rect{w: width, h: nameHeight * em}).Size)
+// entryStyles are the same for all entries, since different sizes would suggest a ranking.
+type entryStyles struct{ name, wait, notes widgets.TextStyle }
+
+// entriesOf sets the queues for a column. A long note is broken, and makes no other text smaller.
+func entriesOf(b flow.Board, em float32, column rect) ([]entry, entryStyles) {
+	styles := entryStyles{
+		name:  widgets.TextStyle{Size: maxNameSize * em, Colour: widgets.Ink, Middle: true},
+		wait:  widgets.TextStyle{Size: waitSize * em, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true, Align: fyne.TextAlignTrailing},
+		notes: widgets.TextStyle{Size: noteSize * em, Bold: true, Colour: widgets.Ink},
 	}
-	name.Lines = 2
-	for _, q := range b.Queues {
-		e := entry{Queue: q, nameHeight: nameHeight, lines: linesOf(b, q.Facts, em*squeezed, width)}
-		if widgets.TextWidth(q.Name, name) > width {
-			e.nameHeight = longNameHeight
-		}
-		if len(e.lines) > 2 { // the break and the wait matter more than the people
-			e.lines = linesOf(b, q.Facts[1:], em*squeezed, width)
-		}
-		if e.nameHeight+lineHeight*float32(len(e.lines)) > height/em { // a low strip has only one line for them
-			e.nameHeight, e.lines = nameHeight, []string{say(b, answer.Line(b.Lang, q.Facts[max(0, len(q.Facts)-2):]...))}
-		}
-		entries = append(entries, e)
+	width, height := column.w-indent*em, column.h-minSpace*em
+	entries := make([]entry, len(b.Queues))
+	if !slices.ContainsFunc(b.Queues, func(q flow.Queue) bool { return q.Name != "" }) { // or a wait is nearer to the next column's letter
+		styles.wait.Align = fyne.TextAlignLeading
 	}
-	return entries, name
+	for i, q := range b.Queues {
+		e := entry{letters: q.Letters, name: q.Name, wait: say(b, q.Wait), space: minSpace * em}
+		e.nameWidth = max(1, width-widgets.TextWidth(e.wait, styles.wait)-waitGap*em)
+		if len(q.Notes) > 0 {
+			e.notes = strings.Join(linesOf(b, q.Notes, styles.notes, width), "\n")
+			e.notesHeight = widgets.NewParagraph(e.notes, styles.notes).HeightFor(width) + 1
+		}
+		if most := height - lineHeight*em; e.notesHeight > most { // a low strip has no line for each
+			e.notes, e.notesHeight = say(b, answer.Line(b.Lang, q.Notes...)), most
+		}
+		styles.name.Size = max(minNameSize*em, shrinkToFit(e.name, styles.name, rect{w: e.nameWidth, h: lineHeight * em}).Size)
+		entries[i] = e
+	}
+	for i, e := range entries {
+		name := widgets.NewParagraph(e.name, styles.name).HeightFor(e.nameWidth) + 1
+		entries[i].lineHeight = max(lineHeight*em, min(name, maxNameHeight*em, height-e.notesHeight))
+	}
+	return entries, styles
 }
 
 // linesOf joins the parts of a line as far as they fit.
-func linesOf(b flow.Board, parts []phrase.Text, size, width float32) (lines []string) {
+func linesOf(b flow.Board, parts []phrase.Text, style widgets.TextStyle, width float32) (lines []string) {
 	for len(parts) > 0 {
 		n := len(parts)
-		for n > 1 && widgets.TextWidth(say(b, answer.Line(b.Lang, parts[:n]...)), widgets.TextStyle{Size: size}) > width {
+		for n > 1 && widgets.TextWidth(say(b, answer.Line(b.Lang, parts[:n]...)), style) > width {
 			n--
 		}
 		lines, parts = append(lines, say(b, answer.Line(b.Lang, parts[:n]...))), parts[n:]
@@ -113,40 +124,37 @@ func linesOf(b flow.Board, parts []phrase.Text, size, width float32) (lines []st
 	return lines
 }
 
-// pack fills columns of a height in ems, in order.
-func pack(entries []entry, height float32) (columns [][]entry) {
-	var left float32
-	for _, e := range entries {
-		if len(columns) == 0 || e.height() > left {
-			columns, left = append(columns, nil), height
+// table is the entries, divided into pages of columns.
+type table struct {
+	pages  [][][]entry
+	styles entryStyles
+	column rect // the first
+}
+
+// maxNamedPages is how many pages a reader will wait through for the sake of the names.
+const maxNamedPages = 2
+
+// tableOf sets the queues in as many columns of a least width as fit.
+func tableOf(b flow.Board, p layout, minWidth float32) table {
+	r, columns := p.list, max(1, int(p.list.w/minWidth))
+	r.w = (r.w - float32(columns-1)*columnGap*p.textSize) / float32(columns)
+	entries, styles := entriesOf(b, p.textSize, r)
+	return table{paging.Divide(entries, r.h, columns), styles, r}
+}
+
+// tableWithoutNames leaves each queue its letters, by which a ticket's holder finds it. Its columns are narrow,
+// unless a note needs the width.
+func tableWithoutNames(b flow.Board, p layout, styles entryStyles) table {
+	b.Queues = slices.Clone(b.Queues)
+	var width float32
+	for i, q := range b.Queues {
+		b.Queues[i].Name = ""
+		width = max(width, widgets.TextWidth(say(b, q.Wait), styles.wait)+(indent+columnGap)*p.textSize)
+		if len(q.Notes) > 0 {
+			width = max(width, minColumnWidth*p.textSize)
 		}
-		last := len(columns) - 1
-		columns[last], left = append(columns[last], e), left-e.height()
 	}
-	return columns
-}
-
-func anyHigher(entries []entry, height float32) bool {
-	return slices.ContainsFunc(entries, func(e entry) bool { return e.height() > height })
-}
-
-// condense packs the entries, without their last numbers unless all fits on one page.
-func condense(entries []entry, height float32, perPage int) [][]entry {
-	if len(pack(entries, height)) > perPage || anyHigher(entries, height) {
-		for i := range entries {
-			entries[i].Last = ""
-		}
-	}
-	return pack(entries, height)
-}
-
-// withoutNames leaves each queue its letters, by which a ticket's holder finds it. That beats turning many pages.
-func withoutNames(entries []entry) []entry {
-	bare := slices.Clone(entries)
-	for i := range bare {
-		bare[i].Name, bare[i].nameHeight = "", 0
-	}
-	return bare
+	return tableOf(b, p, width)
 }
 
 func (q *queues) arrange(b flow.Board, p layout) {
@@ -158,29 +166,20 @@ func (q *queues) arrange(b flow.Board, p layout) {
 	}
 	setVisible(q.box, true)
 	em, r := p.textSize, p.list
-	perPage := max(1, int(r.w/(minColumnWidth*em)))
-	w := (r.w - float32(perPage-1)*em*0.6) / float32(perPage)
-	entries, name := entriesOf(b, em, w-indent*em, r.h)
-	columns := condense(entries, r.h/em, perPage)
-	if crowded := b.Zoned || b.PhoneAddress != ""; crowded && len(columns) > perPage {
-		if bare := condense(withoutNames(entries), r.h/em, perPage); len(bare) <= perPage || len(columns) > 2*perPage {
-			columns = bare
+	t := tableOf(b, p, minColumnWidth*em)
+	if crowded := b.Zoned || b.PhoneAddress != ""; crowded && len(t.pages) > maxNamedPages {
+		if bare := tableWithoutNames(b, p, t.styles); len(bare.pages) < len(t.pages) {
+			t = bare
 		}
 	}
-	title := sayKey(b, "hall.queues")
-	q.pages = (len(columns) + perPage - 1) / perPage
-	if q.pages > 1 {
-		page := b.Turn % q.pages
-		columns = columns[page*perPage : min(len(columns), (page+1)*perPage)]
-		title += " · " + say(b, phrase.T("hall.part", "Part", strconv.Itoa(page+1), "Parts", strconv.Itoa(q.pages)))
+	var page [][]entry
+	if q.pages = len(t.pages); q.pages > 0 {
+		page = t.pages[b.Turn%q.pages]
 	}
-	isEmpty := len(entries) == 0 && !b.Stale.Long()
-	if isEmpty { // the title begins a sentence that only a wait can end
-		title = ""
-	}
-	fitHead(q.head, b, title, p)
+	q.arrangeHead(b, slices.Concat(page...), p)
 	fitUnknown(q.unknown, b, p)
-	q.setColumns(b, columns, name, rect{r.x, r.y, w, r.h}, p)
+	q.setColumns(page, t.styles, t.column, p)
+	isEmpty := q.pages == 0 && !b.Stale.Long()
 	setVisible(q.rule, isEmpty)
 	setVisible(q.nobody, isEmpty)
 	position(q.rule, ruleAbove(r, p.unit))
@@ -188,44 +187,50 @@ func (q *queues) arrange(b flow.Board, p layout) {
 	fitText(q.nobody, sayKey(b, "hall.nobody_waits"), style, rect{r.x, r.y, r.w, (lineHeight + maxSpace) * em})
 }
 
+// arrangeHead writes the heading above the waits, unless the clock stands there, and the page at the other end.
+func (q *queues) arrangeHead(b flow.Board, page []entry, p layout) {
+	var title, part string
+	if b.Stale.Long() || slices.ContainsFunc(page, func(e entry) bool { return e.wait != "" }) {
+		title = sayKey(b, "hall.queues") // it begins a sentence that only a wait can end
+	}
+	if q.pages > 1 {
+		part = say(b, phrase.T("hall.part", "Part", strconv.Itoa(b.Turn%q.pages+1), "Parts", strconv.Itoa(q.pages)))
+	}
+	left, right := part, headText(b, title)
+	if p.head.w < p.list.w || b.Stale.Long() {
+		left, right = right, left
+	}
+	style := shrinkToFit(left+" — "+right, headStyle(p.unit), p.head)
+	fitText(q.headLeft, left, style, p.head)
+	style.Align = fyne.TextAlignTrailing
+	fitText(q.headRight, right, style, p.head)
+}
+
 // setColumns sets a page, whose first column is r.
-func (q *queues) setColumns(b flow.Board, columns [][]entry, name widgets.TextStyle, r rect, p layout) {
+func (q *queues) setColumns(columns [][]entry, styles entryStyles, r rect, p layout) {
 	em := p.textSize
 	x, w := indent*em, r.w-indent*em
-	facts := widgets.TextStyle{Size: em, Colour: widgets.Ink}
 	space := maxSpace * em
 	for _, column := range columns {
-		spare := r.h
-		for _, e := range column {
-			for _, line := range e.lines {
-				facts.Size = shrinkToFit(line, widgets.TextStyle{Size: facts.Size, Lines: 1}, rect{w: w, h: 2 * em}).Size
-			}
-			spare -= e.height() * em
-		}
-		space = max(0, min(space, minSpace*em+spare/float32(len(column))))
+		space = min(space, minSpace*em+(r.h-paging.Height(column))/float32(len(column)))
 	}
 	n := 0
 	for i, column := range columns {
-		left, y := r.x+float32(i)*(r.w+em*0.6), r.y
+		left, y := r.x+float32(i)*(r.w+columnGap*em), r.y
 		for _, e := range column {
 			row := q.row(n)
 			n++
 			position(row.rule, ruleAbove(rect{left, y, r.w, 0}, p.unit))
 			y += space / 2
-			row.plate.Set(e.Letters)
-			position(row.plate, rect{left, y + (max(min(e.nameHeight, nameHeight), lineHeight)-1.16)/2*em, 1.16 * em, 1.16 * em})
-			fitText(row.name, e.Name, name, rect{left + x, y, w, e.nameHeight * em})
-			y += e.nameHeight * em
-			height := lineHeight * em * float32(len(e.lines))
-			fitText(row.facts, strings.Join(e.lines, "\n"), facts, rect{left + x, y - 0.1*em, w, height + 0.1*em})
-			y += height
-			setVisible(row.last, e.Last != "")
-			if e.Last != "" {
-				small := widgets.TextStyle{Size: em * smallText, Colour: widgets.Soft, Lines: 1}
-				fitText(row.last, say(b, phrase.T("hall.last_number", "Number", e.Last)), small, rect{left + x, y - 0.1*em, w, smallLineHeight * em})
-				y += smallLineHeight * em
+			row.plate.Set(e.letters)
+			position(row.plate, rect{left, y + (e.lineHeight-plateSide*em)/2, plateSide * em, plateSide * em})
+			fitText(row.name, e.name, styles.name, rect{left + x, y, e.nameWidth, e.lineHeight})
+			fitText(row.wait, e.wait, styles.wait, rect{left + x, y, w, e.lineHeight})
+			y += e.lineHeight
+			if setVisible(row.notes, e.notes != ""); e.notes != "" {
+				fitText(row.notes, e.notes, styles.notes, rect{left + x, y - 0.1*em, w, e.notesHeight})
 			}
-			y += space / 2
+			y += e.notesHeight + space/2
 		}
 	}
 	for i, row := range q.rows {

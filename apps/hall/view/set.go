@@ -66,12 +66,12 @@ func headStyle(u float32) widgets.TextStyle {
 	return widgets.TextStyle{Size: 40 * u, Colour: widgets.Soft, Lines: 1, Middle: true}
 }
 
-// fitHead writes the heading of the light panel, or how old its figures are.
-func fitHead(w *label, b flow.Board, title string, p layout) {
+// headText returns the heading of the light panel, or how old its figures are.
+func headText(b flow.Board, title string) string {
 	if !b.Stale.AsOf.Empty() && !b.Stale.Long() {
-		title = say(b, b.Stale.AsOf)
+		return say(b, b.Stale.AsOf)
 	}
-	fitText(w, title, headStyle(p.unit), p.head)
+	return title
 }
 
 // fitUnknown says why the light panel has no figures, if that is for lack of contact.

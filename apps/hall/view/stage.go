@@ -6,7 +6,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/hall/flow"
-	"okienko/internal/text/phrase"
 	"okienko/widgets"
 )
 
@@ -71,15 +70,13 @@ func (s *stage) arrange(b flow.Board, p layout) {
 	}
 	setVisible(s.sign, b.Layout != flow.OverDesk && (call.Awaited && call.Note.Empty() || call.Withdrawn))
 	way := call.Note
-	if call.Desk != "" {
-		way = phrase.T("hall.desk", "Number", call.Desk)
-	} else if !call.Room.Empty() {
-		way = call.Room
+	if way.Empty() {
+		way = call.Sign
 	}
 	s.arrangeDirections(say(b, way), say(b, call.Place), p, rect{r.x, r.y + p.caption + p.window + 8*u, r.w, p.desk})
 }
 
-// arrangeDirections sets the arrow, the desk, and the room below it.
+// arrangeDirections sets the arrow, the room or desk, and the remark below it.
 func (s *stage) arrangeDirections(way, room string, p layout, r rect) {
 	u := p.unit
 	sign := min(104*u, r.h)

@@ -48,7 +48,7 @@ func (c *upcomingList) arrange(b flow.Board, p layout) {
 	if !visible {
 		return
 	}
-	fitHead(c.head, b, sayKey(b, "hall.soon"), p)
+	fitText(c.head, headText(b, sayKey(b, "hall.soon")), headStyle(p.unit), p.head)
 	fitUnknown(c.unknown, b, p)
 	u, r := p.unit, p.list
 	if p.zoned {
@@ -75,7 +75,7 @@ func (c *upcomingList) arrange(b flow.Board, p layout) {
 		position(row.rule, ruleAbove(slot, p.unit))
 		fitText(row.number, list[i].Number, number, at.number)
 		fitText(row.department, list[i].Department, department, at.department)
-		fitText(row.wait, strings.Join(linesOf(b, list[i].Wait, wait.Size, at.wait.w), "\n"), wait, at.wait)
+		fitText(row.wait, strings.Join(linesOf(b, list[i].Wait, wait, at.wait.w), "\n"), wait, at.wait)
 	}
 }
 

@@ -58,6 +58,7 @@ type View struct {
 	logo     *widgets.Logo
 	clock    *clock
 	queues   *queues
+	notes    *notes
 	upcoming *upcomingList
 	week     *week
 	dropped  *dropped
@@ -85,7 +86,7 @@ func (v *View) build(colour string) {
 		band:            newBand(dark), message: newMessage(dark), stage: newStage(), calls: newCalls(dark), greeting: newGreeting(),
 		logo:  widgets.NewLogo(widgets.LogoView{}),
 		clock: newClock(), queues: newQueues(paper), upcoming: newUpcomingList(paper), week: newWeek(paper),
-		dropped: newDropped(), status: newFaultList(), phone: newPhone(),
+		dropped: newDropped(), status: newFaultList(), phone: newPhone(), notes: newNotes(paper),
 	}
 	if !v.contrast {
 		v.edge.Hide()
@@ -99,7 +100,7 @@ func (v *View) build(colour string) {
 	}
 	v.root.Objects = []fyne.CanvasObject{
 		v.darkBackground, v.lightBackground, v.edge, in(dark, v.stage.box, v.calls.box, v.greeting.box, v.logo),
-		in(paper, v.clock.box, v.queues.box, v.upcoming.box, v.week.box, v.dropped.box, v.status.box, v.phone.box), in(dark, v.band.box, v.message.box),
+		in(paper, v.clock.box, v.queues.box, v.notes.box, v.upcoming.box, v.week.box, v.dropped.box, v.status.box, v.phone.box), in(dark, v.band.box, v.message.box),
 	}
 }
 
@@ -143,11 +144,11 @@ func (v *View) arrange(size fyne.Size) {
 	b := v.board
 	top := v.band.arrange(size, b.Stale.On())
 	n := constraints{
-		top: top, numberEms: widestNumber(b),
+		top: top, numberEms: widestNumber(b), figureEms: widestFigure(b),
 		// Scale down by the band's height, so that the familiar layout is kept.
 		minNumberSize: b.Legible * (size.Height - top) / size.Height,
 		alone:         b.Layout.Alone() && len(b.Greeting.Dropped) == 0, zoned: b.Zoned, closed: b.Scene == flow.Closed, faults: len(b.Faults),
-		phone: b.PhoneAddress != "", shorterSide: shorterSide(size, b.Zoned),
+		phone: b.PhoneAddress != "", shorterSide: shorterSide(size, b.Zoned), notes: noteTextsOf(b),
 	}
 	for _, c := range b.Calls {
 		if c.Awaited {
@@ -164,6 +165,7 @@ func (v *View) arrange(size fyne.Size) {
 	position(v.logo, p.logo)
 	v.clock.arrange(b, p)
 	v.queues.arrange(b, p)
+	v.notes.arrange(p, n)
 	v.upcoming.arrange(b, p)
 	v.week.arrange(p)
 	v.dropped.arrange(b, p, n)

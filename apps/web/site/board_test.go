@@ -32,7 +32,7 @@ func TestABoardSaysWhatTheHallSays(t *testing.T) {
 		s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
 		s.issue()
 		s.issue()
-		s.shows(hall, "2 people · ")
+		s.shows(hall, `"wait">up to `).is(http.StatusOK, " go first.")
 		for _, step := range []struct {
 			command    office.Command
 			hall, desk string
@@ -40,12 +40,12 @@ func TestABoardSaysWhatTheHallSays(t *testing.T) {
 			{queue.CallNext{Desk: "d1"}, `"awaited new"><b class="number">A001`, "Now calling"},
 			{queue.Undo{Desk: "d1"}, `"withdrawn"><b class="number">A001`, "We will call the next person"},
 			{queue.CallNext{Desk: "d1"}, `"awaited new"><b class="number">A001`, "Now calling"},
-			{queue.ReportAbsent{Desk: "d1"}, "Called again later", "We will call the next person"},
+			{queue.ReportAbsent{Desk: "d1"}, "Called again later <b>A001", "We will call the next person"},
 			{queue.CallNext{Desk: "d1"}, `"awaited new"><b class="number">A002`, "A002"},
 			{signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Napastnik"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10}, "Emergency!", "Emergency!"},
 			{signage.EndAlert{Alert: "one"}, "A002", "A002"},
 			{queue.StartServing{Desk: "d1"}, `"served"><b class="number">A002`, "Now serving"},
-			{queue.FinishServing{Desk: "d1"}, "Called again later", "We will call the next person"},
+			{queue.FinishServing{Desk: "d1"}, "Called again later <b>A001", "We will call the next person"},
 		} {
 			s.staff.Must(step.command)
 			s.shows(desk, step.desk).lacks("Anna", "Napastnik")
@@ -130,7 +130,7 @@ func TestNoUnansweredCallIsLeftOut(t *testing.T) {
 		seen := map[string]bool{}
 		for turn := range (n + 29) / 30 {
 			var s boardScreen
-			v.showCalls(&s, calls, turn)
+			v.showCalls(&s, calls, false, turn)
 			for _, c := range s.Calls {
 				seen[c.Number] = true
 			}

@@ -3,7 +3,6 @@ package site
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -31,15 +30,13 @@ type boardScreen struct {
 	Only     *boardCall // over a desk
 	Greeting boardGreeting
 
-	Crowd  string // a class for the number of Calls
-	Queues []boardQueue
-	Aside  bool   // it has the column of the queues, even if that is empty
-	Part   string // which page of the queues or calls it is
-}
-
-// HasDesks reports whether any of the calls names a desk.
-func (s boardScreen) HasDesks() bool {
-	return slices.ContainsFunc(s.Calls, func(c boardCall) bool { return c.Desk != "" })
+	Crowd   string   // a class for the number of Calls
+	Heading string   // of their large figures, if they have any
+	Again   []string // the numbers that wait to be called again
+	Order   string   // who goes first
+	Queues  []boardQueue
+	Aside   bool   // it has the column of the queues, even if that is empty
+	Part    string // which page of the queues or calls it is
 }
 
 // boardText is a text of any length. A page without script cannot measure, so its size goes by its letters.
@@ -60,15 +57,11 @@ type boardCall struct {
 	Number  string
 	Look    string // its classes
 	Caption string
-	Desk    string // empty if there is a room or a note
-	Room    boardText
+	Figure  boardText // see answer.Directions
+	Sign    boardText // empty if there is a note
+	Detail  boardText
 	Note    boardText
-	Place   boardText
-}
-
-type boardQueue struct {
-	Letters      string
-	Name, Answer boardText
+	Place   boardText // the floor, or what to do
 }
 
 type boardGreeting struct {
@@ -133,8 +126,10 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 		v.showDropped(&s.Greeting, queues)
 	default:
 		s.Greeting = v.welcome(queues, over)
+		s.Order = v.say(answer.Order(at.hall))
+		s.showAgain(calls, turn)
 		v.showQueues(&s, queues, turn)
-		v.showCalls(&s, calls, turn)
+		v.showCalls(&s, calls, at.hall.ByRoom, turn)
 	}
 	if at.desk.Number == 0 && !s.Alarm && s.Warning == "" && s.Greeting.Dropped == "" && (!v.stale || night) {
 		s.Ahead = boardText(hours.Ahead(site.Hours, today, v.lang))
@@ -199,7 +194,7 @@ func (v *visit) showDesk(s *boardScreen, at boardPlace, calls []public.Shown, qu
 	department := v.shortName(at.desk.Department)
 	switch midday := v.middayBreak(queues); {
 	case len(calls) > 0:
-		c := v.boardCall(calls[0])
+		c := v.boardCall(calls[0], false)
 		if c.Note == "" {
 			c.Note, c.Place = boardText(at.name), boardText(department)
 		}
@@ -270,18 +265,18 @@ var callLayouts = []struct {
 }{{"few", 5}, {"some", 7}, {"many", 14}, {"throng", 30}}
 
 // showCalls leaves out no call that is unanswered. The others get the rows that remain.
-func (v *visit) showCalls(s *boardScreen, calls []public.Shown, turn int) {
+func (v *visit) showCalls(s *boardScreen, calls []public.Shown, byRoom bool, turn int) {
 	var awaited, others, served []boardCall
 	anyParked := slices.ContainsFunc(calls, isParked)
 	for _, c := range calls {
 		switch {
-		case c.Silent:
+		case c.Silent, c.Stage == public.Absent:
 		case c.Stage == public.Awaited:
-			awaited = append(awaited, v.boardCall(c))
+			awaited = append(awaited, v.boardCall(c, byRoom))
 		case c.Stage == public.Served && anyParked: // they need their rows least
-			served = append(served, v.boardCall(c))
+			served = append(served, v.boardCall(c, byRoom))
 		default:
-			others = append(others, v.boardCall(c))
+			others = append(others, v.boardCall(c, byRoom))
 		}
 	}
 	others = append(others, served...)
@@ -293,15 +288,18 @@ func (v *visit) showCalls(s *boardScreen, calls []public.Shown, turn int) {
 	}
 	s.Crowd = crowd.class
 	if len(awaited) > crowd.most {
-		s.Calls, _ = pageOf(awaited, crowd.most, turn)
+		s.Calls = pageOf(awaited, crowd.most, turn)
 	} else {
 		s.Calls = append(awaited, others[:min(len(others), crowd.most-len(awaited))]...)
+	}
+	if slices.ContainsFunc(s.Calls, func(c boardCall) bool { return c.Figure != "" }) {
+		s.Heading = v.say(answer.Heading(byRoom))
 	}
 }
 
 func isParked(c public.Shown) bool { return c.Stage == public.ComeBack || c.Stage == public.OnHold }
 
-func (v *visit) boardCall(c public.Shown) boardCall {
+func (v *visit) boardCall(c public.Shown, byRoom bool) boardCall {
 	b := boardCall{Number: c.Number, Look: string(c.Stage)}
 	if c.New {
 		b.Look += " new"
@@ -313,8 +311,6 @@ func (v *visit) boardCall(c public.Shown) boardCall {
 	switch {
 	case c.Stage == public.Withdrawn:
 		note(v.t("hall.withdrawn"), v.t("hall.again_advice"))
-	case c.Stage == public.Absent:
-		note(v.t("hall.again"), v.t("hall.again_advice"))
 	case isParked(c):
 		note(v.say(answer.Parked(c, v.lang)), "")
 	case c.Stage == public.Missed:
@@ -324,56 +320,20 @@ func (v *visit) boardCall(c public.Shown) boardCall {
 	case c.Stay: // no number says this, so it must be understood
 		note(v.t("hall.fetched"), i18n.Say(cmp.Or(c.Lang, v.lang), phrase.T("hall.fetched_advice")))
 	default:
-		desk, room, place := answer.Directions(c.Call, v.lang)
-		b.Desk, b.Room, b.Place = desk, boardText(v.say(room)), boardText(v.say(place))
+		d := answer.DirectionsTo(c.Call, byRoom, v.lang)
+		b.Figure, b.Sign = boardText(d.Figure), boardText(v.say(d.Sign))
+		b.Detail, b.Place = boardText(v.say(d.Detail)), boardText(v.say(d.Floor))
 		b.Caption = v.t(map[public.Stage]string{public.Awaited: "hall.now", public.Answered: "hall.previous", public.Served: "hall.serving"}[c.Stage])
 	}
 	return b
 }
 
-const queuesPerPage = 4
-
-func (v *visit) showQueues(s *boardScreen, queues []public.Queue, turn int) {
-	var all []boardQueue
-	allRest := v.middayBreak(queues) != ""
-	for _, q := range queues {
-		for _, row := range q.Rows() {
-			a := row.Answer
-			if !answer.IsDisplayed(a, allRest) {
-				continue
-			}
-			facts := append([]phrase.Text{answer.People(a)}, answer.Displayed(a, v.lang, v.zone)...)
-			letters, name := v.letters(q), v.shortName(q.Department)
-			if service, isApart := v.office.Service(row.Service); isApart {
-				letters, name = []string{service.Series}, service.Name.In(v.lang)
-			}
-			line := boardQueue{strings.Join(letters, " "), boardText(name), boardText(v.say(answer.Line(v.lang, facts...)))}
-			all = append(all, line)
-		}
-	}
-	s.Aside = true
-	var pages int
-	s.Queues, pages = pageOf(all, queuesPerPage, turn)
-	if pages > 1 {
-		s.Part = v.t("hall.part", "Part", strconv.Itoa(turn%pages+1), "Parts", strconv.Itoa(pages))
-	}
-}
-
-func (v *visit) letters(q public.Queue) (all []string) {
-	for _, o := range q.Services {
-		if service, _ := v.office.Service(o.Service); !slices.Contains(all, service.Series) {
-			all = append(all, service.Series)
-		}
-	}
-	return all
-}
-
 // pageOf divides a list into pages of nearly equal length, and returns the one whose turn it is.
-func pageOf[T any](list []T, perPage, turn int) (page []T, pages int) {
-	pages = (len(list) + perPage - 1) / perPage
+func pageOf[T any](list []T, perPage, turn int) []T {
+	pages := (len(list) + perPage - 1) / perPage
 	if pages == 0 {
-		return nil, 0
+		return nil
 	}
 	i := turn % pages
-	return list[i*len(list)/pages : (i+1)*len(list)/pages], pages
+	return list[i*len(list)/pages : (i+1)*len(list)/pages]
 }

@@ -25,7 +25,7 @@ func Turn(c public.Call, lang string) phrase.Text {
 	return phrase.T("answer.turn", "Where", i18n.Say(lang, Destination(c, lang)))
 }
 
-// Room is Destination without the desk, for a table that has a column for it.
+// Room is Destination without the desk.
 func Room(c public.Call, lang string) phrase.Text {
 	if !c.Elsewhere {
 		c.Floor = plan.Names{}
@@ -43,16 +43,6 @@ func Sign(number int, ownRoom string) phrase.Text {
 		room.Key = "answer.whole.room"
 	}
 	return room
-}
-
-// Directions divides a Destination for a display. It has either a desk's number, with its room as the place, or
-// a room alone, with its floor as the place.
-func Directions(c public.Call, lang string) (desk string, room, place phrase.Text) {
-	if !c.OwnRoom {
-		return strconv.Itoa(c.Desk), phrase.Text{}, Room(c, lang)
-	}
-	room, c.Room = Sign(c.Desk, c.Room), ""
-	return "", room, Room(c, lang)
 }
 
 // Spoken is Destination for the voice. own is the desk's name for the voice, if it has one; that

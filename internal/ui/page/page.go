@@ -71,8 +71,8 @@ const (
 	Chart               // a chart; fills the remaining height
 	Tiles               // preview of a kiosk page, from Items
 	Paper               // preview of a ticket, from Ticket
-	Calls               // preview of hall calls, from Rows: destination, directions, number
-	Queues              // preview of hall queues, from Rows: letter, name, wait, count
+	Calls               // preview of hall calls, from Rows: large figure as the letter, its heading, remark, number
+	Queues              // preview of hall queues, from Rows: letter, name, wait
 	Photo               // Image, as large as the remaining height allows
 	Spot                // Image with a point to place on it; sends Pointed; fills the remaining height
 	Week                // what fills the hours of some days, from Days; sends Picked; fills the remaining height

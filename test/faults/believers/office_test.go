@@ -172,11 +172,12 @@ func (t *town) onBoard(number string) string {
 	if slices.Contains(b.Greeting.Dropped, number) {
 		return say(phrase.T("hall.dropped"))
 	}
+	if slices.Contains(b.Again, number) {
+		return say(phrase.T("hall.again"))
+	}
 	for _, c := range b.Calls {
-		if c.Number == number && c.Desk != "" {
-			return say(c.Place, phrase.T("answer.desk", "Number", c.Desk))
-		} else if c.Number == number {
-			return say(c.Room, c.Note, c.Place)
+		if c.Number == number {
+			return say(c.Sign, c.Note, c.Place)
 		}
 	}
 	return ""
@@ -186,7 +187,10 @@ func (t *town) onBoard(number string) string {
 func (t *town) inQueues(number string) (parts []string) {
 	for _, q := range t.hall.Board().Queues {
 		if strings.Contains(q.Letters, number[:1]) {
-			for _, fact := range q.Facts {
+			if !q.Wait.Empty() {
+				parts = append(parts, say(q.Wait))
+			}
+			for _, fact := range q.Notes {
 				parts = append(parts, say(fact))
 			}
 		}

@@ -152,7 +152,7 @@ func (o *town) agree(what string, screens [][2]string, uncounted ...string) told
 
 // compareQueue compares what is said to somebody who has no ticket yet.
 func (o *town) compareQueue(seen map[string]int) {
-	screens, uncounted := [][2]string{{"the web page", o.webQueue()}}, []string{"the desk"}
+	screens, uncounted := [][2]string{{"the web page", o.webQueue()}}, []string{"the desk", "the hall"}
 	if row := o.hallQueue(); row != "" || o.Office.Queue.AheadOfNew(o.service.ID, queue.Ordinary, o.Now) > 0 {
 		screens = append(screens, [2]string{"the hall", row})
 	}

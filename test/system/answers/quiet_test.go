@@ -39,10 +39,10 @@ func boardWords(m hall.Model) string {
 	b := m.Board()
 	said := words(b.Greeting.Title) + words(b.Greeting.Lines...)
 	for _, c := range b.Calls {
-		said += c.Number + " " + words(c.Room, c.Note, c.Place)
+		said += c.Number + " " + words(c.Sign, c.Note, c.Place)
 	}
 	for _, q := range b.Queues {
-		said += words(q.Facts...)
+		said += words(append(q.Notes, q.Wait)...)
 	}
 	return said
 }

@@ -241,7 +241,7 @@ func (o *town) hall() hall.Model {
 func (o *town) hallQueue() string {
 	for _, q := range o.hall().Board().Queues {
 		if q.Letters == o.service.Series {
-			return words(q.Facts...)
+			return words(append(q.Notes, q.Wait)...)
 		}
 	}
 	return ""
@@ -270,9 +270,9 @@ func (o *town) hallCall(m hall.Model, id queue.TicketID) (shown, said string) {
 	}
 	for _, c := range m.Board().Calls {
 		if c.Number == t.Number() && c.Awaited {
-			shown = words(c.Room) + ", " + words(c.Place)
-			if c.Desk != "" {
-				shown += ", stanowisko " + c.Desk
+			shown = words(c.Sign) + ", " + words(c.Place)
+			if c.Figure != "" && !m.Board().ByRoom {
+				shown = words(c.Place) + ", " + words(c.Sign)
 			}
 		}
 	}

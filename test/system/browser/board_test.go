@@ -23,6 +23,7 @@ import (
 	"okienko/internal/brand/brandtest"
 	"okienko/internal/machine/config"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -175,7 +176,7 @@ const overflows = `document.fonts.ready.then(() => {
 		if (!text.data.trim() || e.closest(".unseen, .office") || !e.checkVisibility({visibilityProperty: true})) continue;
 		range.selectNode(text);
 		const r = range.getBoundingClientRect(), leading = .22 * parseFloat(getComputedStyle(e).fontSize);
-		for (const box of [".number", "li", ".greeting", ".only", ".waits", ".screen"].map(s => e.closest(s)?.getBoundingClientRect())) {
+		for (const box of [".number", "li .figure", "li", "ul", ".greeting", ".only", ".waits", ".screen"].map(s => e.closest(s)?.getBoundingClientRect())) {
 			if (box && (r.left < box.left - 1 || r.right > box.right + 1 || r.top + leading < box.top || r.bottom - leading > box.bottom)) faults.push(text.data);
 		}
 	}
@@ -209,6 +210,7 @@ func TestBoardsFitAndAreAccessible(t *testing.T) {
 	t.Parallel()
 	b, tab := openBoardOffice(t, func(p *plan.Plan) {
 		p.Colour, p.Crest = "#00843d", plan.Crest(brandtest.Looks()["tall"].Crest)
+		p.Hours.Closures = append(slices.Clone(p.Hours.Closures), calendar.Closure{Date: calendar.Date{Year: 2026, Month: time.November, Day: 26}, Reason: "Remont"})
 	}), browser.Open(t)
 	look := func(name, path, text string) {
 		t.Helper()
@@ -257,8 +259,13 @@ func TestBoardsFitAndAreAccessible(t *testing.T) {
 		d := &long.Departments[i]
 		d.Name.PL, d.Short = "Referat Gospodarki Nieruchomościami, Geodezji i Planowania Przestrzennego", plan.Names{}
 	}
+	long.Desks = slices.Clone(long.Desks)
+	for i := range long.Desks[:10] { // as in a vehicle hall
+		long.Desks[i].Room, long.Desks[i].Floor = "1", long.Desks[0].Floor
+	}
 	b.staff.Must(queue.AdoptPlan{Plan: long})
 	look("long", "/tv/main", "Konstancin")
+	shows(tab, label.Of("hall.head_desk"), label.Of("answer.desk", "Number", "3"))
 	look("desk-long", "/tv/3", "Konstancin")
 	b.staff.Must(signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Pożar"}, Level: signage.Red, Drill: true, Audience: signage.Audience{Everywhere: true}, Minutes: 10})
 	look("alarm", "/tv/main?lang=uk", label.In("uk", "board.alarm"))

@@ -83,7 +83,7 @@ func hallWords(s *office.State, desk plan.DeskID, at queue.Moment, lang string) 
 	}
 	kiosktest.Do(s, queue.CallNext{Desk: desk}, at)
 	for _, c := range board().Calls {
-		read += words(lang, c.Room, c.Place)
+		read += words(lang, c.Sign, c.Place)
 	}
 	return plain(read)
 }

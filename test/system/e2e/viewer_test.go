@@ -105,7 +105,7 @@ func TestAnInformationScreen(t *testing.T) {
 		desk, _ := state.Queue.Plan.Desk("desk-3")
 		o.check(o.Observer.Do(o.ctx, queue.IssueTicket{Ticket: queue.TicketID(strings.Repeat("a", 32)), Service: desk.Services[0], Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl"}))
 		o.check(o.Observer.Do(o.ctx, queue.CallNext{Desk: "desk-3"}))
-		o.shows(o.hall, "call", label.Of("hall.desk", "Number", "3"))
+		o.shows(o.hall, "call", label.Of("answer.desk", "Number", "3"))
 		showsPoster("call")
 	})
 	o.run("an alert is lit", func() {

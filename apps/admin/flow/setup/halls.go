@@ -43,7 +43,9 @@ func hallsList() list {
 		remove: func(p *plan.Plan, i int) { edit.RemoveHall(p, p.Halls[i].ID) },
 		preview: func(v view, i int) []page.Block {
 			if desks := desksCalling(v.plan, v.plan.Halls[i].ID); len(desks) > 0 {
-				return v.call(desks[0])
+				d := desks[0]
+				d.Halls = []plan.HallID{v.plan.Halls[i].ID}
+				return v.call(d)
 			}
 			return nil
 		},

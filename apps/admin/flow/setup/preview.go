@@ -6,7 +6,7 @@ import (
 
 	kiosk "okienko/apps/kiosk/flow"
 	"okienko/internal/brand/pictogram"
-	"okienko/internal/text/i18n"
+	"okienko/internal/text/answer"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -49,23 +49,15 @@ func (v view) ticket(s plan.Service) []page.Block {
 	return []page.Block{{Kind: page.Paper, ID: "paper", Text: phrase.T("setup.looks_ticket"), Ticket: printout.Words()}}
 }
 
-// room formats a desk's room and floor.
-func (v view) room(d plan.Desk) string {
-	switch floor := i18n.Floor(v.lang, d.Floor.In(v.lang)); {
-	case d.Room == "":
-		return floor
-	case floor == "":
-		return say(v.lang, phrase.T("hall.room", "Room", d.Room))
-	default:
-		return say(v.lang, phrase.T("hall.room_floor", "Room", d.Room, "Floor", floor))
-	}
-}
-
-// call returns a preview of a desk's call on the hall display.
+// call returns a preview of a desk's call on the display of its first hall.
 func (v view) call(d plan.Desk) []page.Block {
-	row := page.Row{Detail: phrase.Words(v.room(public.Located(v.plan, d))), End: phrase.Words(v.sampleNumber(d))}
-	if public.OwnRoom(v.plan, d) == "" {
-		row.Text = phrase.T("hall.desk", "Number", itoa(d.Number))
+	byRoom := len(d.Halls) > 0 && public.CallsByRoom(v.plan, d.Halls[0])
+	at := public.Located(v.plan, d)
+	call := public.Call{Desk: d.Number, Room: at.Room, Floor: at.Floor, Elsewhere: true, OwnRoom: public.OwnRoom(v.plan, d) != ""}
+	to := answer.DirectionsTo(call, byRoom, v.lang)
+	row := page.Row{Detail: answer.Destination(call, v.lang), End: phrase.Words(v.sampleNumber(d))}
+	if to.Figure != "" {
+		row.Text, row.Letter, row.Detail = answer.Heading(byRoom), to.Figure, to.Remark(v.lang)
 	}
 	return []page.Block{{Kind: page.Calls, ID: "calls", Rows: []page.Row{row}}}
 }
@@ -83,7 +75,7 @@ func (v view) sampleNumber(d plan.Desk) string {
 // queues returns a preview of a department's queue on the hall display.
 func (v view) queues(d plan.Department) []page.Block {
 	row := page.Row{
-		Text: nameOrPlaceholder("department", departmentName(v.plan, d.ID, v.lang)), End: phrase.Words("3"),
+		Text:   nameOrPlaceholder("department", departmentName(v.plan, d.ID, v.lang)),
 		Detail: phrase.BriefWithin(15), Letter: letterOf(v.plan, d.ID),
 	}
 	return []page.Block{{Kind: page.Queues, ID: "queues", Rows: []page.Row{row}}}

@@ -1,17 +1,14 @@
 package framed
 
 import (
-	"cmp"
 	"image"
 	"reflect"
 	"slices"
-	"strconv"
 
 	"fyne.io/fyne/v2/canvas"
 
 	"okienko/internal/brand/pictogram"
 	"okienko/internal/devices/ticket"
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/internal/window/page/surface"
@@ -109,7 +106,7 @@ func eraseCutLine(sheet *image.Gray, y int) {
 
 // calls returns a preview of the hall's calls in its own colours: the newest lit, the others being served.
 func (w *Window) calls(b page.Block) piece {
-	const headHeight, height, numberWidth, deskWidth = 26, 48, 96, 72
+	const headHeight, height, numberWidth, figureWidth = 26, 48, 96, 80
 	board := widgets.Board
 	return fixed(headHeight+float32(len(b.Rows))*height+smallGap, func(r rect) {
 		r.W = min(r.W, maxPreviewWidth)
@@ -117,20 +114,21 @@ func (w *Window) calls(b page.Block) piece {
 		r = r.Inset(gap, smallGap/2)
 		top, small := r.CutTop(headHeight), tinyStyle.In(board[widgets.Soft]).Cuttable()
 		w.Text(top.CutLeft(numberWidth), w.sayKey("hall.head_number"), small.Centred())
-		w.Text(top.CutRight(deskWidth), w.sayKey("hall.head_desk"), small.Centred())
-		w.Text(top.Inset(gap, 0), w.sayKey("hall.head_place"), small)
 		for i, call := range b.Rows {
 			row := r.CutTop(height)
 			w.Fill(row.CutTop(1), board[widgets.Wash], 0)
 			numberFrame, t := row.CutLeft(numberWidth).Inset(0, 5), titleStyle.In(board[widgets.Soft]).Centred().Cuttable()
 			number := t
 			if i == 0 {
+				w.Text(top.CutLeft(figureWidth), w.say(call.Text), small.Centred())
 				t.Colour, number.Colour = board[widgets.Ink], board[widgets.OnCall]
 				w.Fill(numberFrame, board[widgets.Call], smallGap)
 				w.Fill(area(numberFrame.X, numberFrame.Bottom()-smallGap, numberFrame.W, smallGap), board[widgets.Call], 1)
 			}
 			w.Text(numberFrame, w.say(call.End), number)
-			w.Text(row.CutRight(deskWidth), cmp.Or(call.Text.With["Number"], w.say(call.Text)), t)
+			if call.Letter != "" {
+				w.Text(row.CutLeft(figureWidth), call.Letter, t)
+			}
 			row.CutLeft(gap)
 			w.Middle(row, w.say(call.Detail), surface.Type{Size: 15, Colour: t.Colour, Elastic: true})
 		}
@@ -139,25 +137,24 @@ func (w *Window) calls(b page.Block) piece {
 
 // queues returns a preview of the hall's waiting times.
 func (w *Window) queues(b page.Block) piece {
-	const headHeight, height, lineHeight = 26, 58, 22
+	const headHeight, height, lineHeight, waitWidth = 26, 36, 22, 112
 	return fixed(headHeight+float32(len(b.Rows))*height+smallGap, func(r rect) {
 		r.W = min(r.W, maxPreviewWidth)
 		w.Box(r, w.Ground, w.Rule, cardRadius)
 		r = r.Inset(gap, smallGap/2)
-		w.Text(r.CutTop(headHeight), w.sayKey("hall.queues"), tinyStyle.In(w.Soft))
+		top := r.CutTop(headHeight)
+		w.Text(top.CutRight(waitWidth), w.sayKey("hall.queues"), tinyStyle.In(w.Soft).Cuttable())
 		for _, q := range b.Rows {
-			row, people := r.CutTop(height), w.say(q.End)
+			row := r.CutTop(height)
 			w.Fill(row.CutTop(1), w.Rule, 0)
 			row.CutTop(smallGap)
 			if q.Letter != "" {
 				w.plate(area(row.X, row.Y+1, w.plateWidth(q.Letter), plateSide), q.Letter, labelStyle)
 			}
-			if n, err := strconv.Atoi(people); err == nil {
-				people = w.say(phrase.Plural("common.people", n))
-			}
 			row.CutLeft(w.rowPrefixWidth(q))
-			w.Text(row.CutTop(lineHeight), w.say(q.Text), leadStyle.In(w.Ink).Cuttable())
-			w.Text(row.CutTop(lineHeight), people+" · "+w.say(q.Detail), surface.Type{Size: 15, Colour: w.Ink, Elastic: true})
+			row = row.CutTop(lineHeight)
+			w.Text(row.CutRight(waitWidth), w.say(q.Detail), leadStyle.In(w.Ink).Cuttable())
+			w.Text(row, w.say(q.Text), surface.Type{Size: 15, Colour: w.Ink, Elastic: true})
 		}
 	})
 }

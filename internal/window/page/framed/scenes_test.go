@@ -114,10 +114,10 @@ func form() page.Page {
 		page.Block{Kind: page.List, ID: "list", Ticks: true, Rows: rows(3, 1)},
 		page.Block{Kind: page.Note, Weight: page.Warning, Text: words("This cannot be undone.")},
 	)
-	call := page.Row{Text: phrase.T("hall.desk", "Number", "4"), Detail: words("room 3"), End: words("B014")}
+	call := page.Row{Text: phrase.T("hall.head_desk"), Letter: "4", Detail: words("room 3"), End: words("B014")}
 	p.Right = []page.Block{
 		{Kind: page.Calls, Rows: []page.Row{call, call}},
-		{Kind: page.Queues, Rows: []page.Row{{Letter: "B", Text: words("Dowody"), End: words("3"), Detail: words("10–15 min")}}},
+		{Kind: page.Queues, Rows: []page.Row{{Letter: "B", Text: words("Dowody"), Detail: words("10–15 min")}}},
 		{Kind: page.Code, Value: "K7M-2QX"},
 	}
 	p.Top = []page.Block{{Kind: page.Note, Weight: page.Alarm, Text: words("The office does not answer.")}}

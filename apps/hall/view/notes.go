@@ -1,0 +1,102 @@
+package view
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+
+	"okienko/apps/hall/flow"
+	"okienko/widgets"
+)
+
+// notes are the lines around the queues: above them the numbers that will be called again, and below them who goes
+// first. They stand on the light panel, so they take no room from any call.
+type notes struct {
+	box                 *fyne.Container
+	plate, rule         *canvas.Rectangle
+	title, again, order *label
+}
+
+// noteTexts are their words. A note without words is left out.
+type noteTexts struct{ title, again, order string }
+
+// noteLayout is their part of the layout.
+type noteLayout struct{ plate, title, again, order rect }
+
+// The measures of the notes, in units.
+const (
+	notePad       = 14
+	minListHeight = headHeight + 90 // what the numbers leave to the queues
+)
+
+func newNotes(palette widgets.Palette) *notes {
+	n := &notes{plate: canvas.NewRectangle(palette[widgets.Plate]), rule: newRule(palette), title: newLabel(), again: newLabel(), order: newLabel()}
+	n.box = group(n.plate, n.rule, n.title, n.again, n.order)
+	return n
+}
+
+func noteTextsOf(b flow.Board) noteTexts {
+	return noteTexts{sayKey(b, "hall.again"), strings.Join(b.Again, ", "), say(b, b.Order)}
+}
+
+func noteStyle(u float32) widgets.TextStyle {
+	return widgets.TextStyle{Size: 40 * u, Colour: widgets.Ink, Middle: true}
+}
+
+func againStyle(n constraints, u float32) widgets.TextStyle {
+	return widgets.TextStyle{Size: wordSize(n.minNumberSize, u), Bold: true, Colour: widgets.OnPlate, Middle: true}
+}
+
+// placeAgain takes the room for the numbers from the top of r, and returns the rest. They stand beside their title,
+// or below it if they are many and there is room.
+func (p *layout) placeAgain(r rect, n constraints) rect {
+	u := p.unit
+	most := min(r.h*0.4, r.h-minListHeight*u)
+	if n.notes.again == "" || most < headHeight*u {
+		return r
+	}
+	numbers := widgets.NewParagraph(n.notes.again, againStyle(n, u))
+	x, w := r.x+notePad*u, r.w-2*notePad*u
+	height := numbers.HeightFor(w) + 1
+	title := rect{x, r.y, widgets.TextWidth(n.notes.title, noteStyle(u)) + notePad*u, min(height, most)}
+	again := rect{x + title.w, r.y, w - title.w, title.h}
+	if numbers.Width() > again.w && most >= 2*headHeight*u {
+		title.h = headHeight * u * 0.85
+		again = rect{x, r.y + title.h, w, min(height, most-title.h)}
+	}
+	height = again.y + again.h - r.y
+	p.notes.plate, p.notes.title, p.notes.again = rect{r.x, r.y, r.w, height}, title, again
+	return rect{r.x, r.y + height + 8*u, r.w, r.h - height - 8*u}
+}
+
+// placeOrder takes the room for the standing line from the bottom of r, and returns the rest. It gives way to the
+// last queue.
+func (p *layout) placeOrder(r rect, n constraints) rect {
+	height := widgets.NewParagraph(n.notes.order, noteStyle(p.unit)).HeightFor(r.w) + 6*p.unit
+	if n.notes.order == "" || r.h-height < minLightPanelHeight*p.unit {
+		return r
+	}
+	r.h -= height
+	p.notes.order = rect{r.x, r.y + r.h, r.w, height}
+	return r
+}
+
+func (v *notes) arrange(p layout, n constraints) {
+	at, style := p.notes, noteStyle(p.unit)
+	setVisible(v.rule, at.order.h > 0)
+	setVisible(v.order, at.order.h > 0)
+	if at.order.h > 0 {
+		position(v.rule, ruleAbove(at.order, p.unit))
+		fitText(v.order, n.notes.order, style, at.order)
+	}
+	for _, o := range []fyne.CanvasObject{v.plate, v.title, v.again} {
+		setVisible(o, at.plate.h > 0)
+	}
+	if at.plate.h > 0 {
+		v.plate.CornerRadius, style.Colour = notePad*p.unit, widgets.OnPlate
+		position(v.plate, at.plate)
+		fitText(v.title, n.notes.title, style, at.title)
+		fitText(v.again, n.notes.again, againStyle(n, p.unit), at.again)
+	}
+}

@@ -1,0 +1,61 @@
+package view_test
+
+import (
+	"testing"
+
+	"okienko/apps/hall/flow"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+)
+
+func TestEightWaitsAndBothLinesShareOnePage(t *testing.T) {
+	for _, lang := range i18n.Codes() {
+		b := communeInFull(lang)
+		_, c := onCanvas(t, b, 1920, 1080)
+		seen := textSizes(c)
+		for _, text := range []string{b.Queues[0].Name, b.Queues[7].Name, b.Again[0], i18n.Say(lang, b.Order), b.Ahead} {
+			if seen[text] < 36 {
+				t.Errorf("%q is set in %.0f pixels, want at least 36", text, seen[text])
+			}
+		}
+	}
+}
+
+func TestANumberToBeCalledAgainDisplacesNoCall(t *testing.T) {
+	for _, size := range shapes {
+		b := commune("pl")
+		b.Zoned = min(size.Width, size.Height) == 768
+		v, c := onCanvas(t, b, size.Width, size.Height)
+		before := textSizes(c)
+		b.Again = []string{"B024"}
+		v.Show(b)
+		after := textSizes(c)
+		for _, one := range b.Calls {
+			if got, want := after[one.Number], before[one.Number]; got != want {
+				t.Errorf("%v: %s is set in %.0f pixels, want %.0f as before", size, one.Number, got, want)
+			}
+		}
+		if after["B024"] < 57 {
+			t.Errorf("%v: B024 is set in %.0f pixels, want at least 57", size, after["B024"])
+		}
+	}
+}
+
+func TestAdviceHasNoHeadingAndKeepsItsSize(t *testing.T) {
+	b, short := sample("pl"), phrase.T("answer.nobody_serves")
+	b.Queues = []flow.Queue{{Letters: "A", Notes: []phrase.Text{short}}, {Letters: "B", Notes: []phrase.Text{phrase.T("answer.priority_only")}}}
+	_, c := onCanvas(t, b, 1920, 1080)
+	if seen := textSizes(c); seen[i18n.Say("pl", short)] < 46 || seen[i18n.Say("pl", phrase.T("hall.queues"))] > 0 {
+		t.Errorf("the sizes are %v, want advice of 46 pixels and no heading", seen)
+	}
+}
+
+func TestBothLinesStandBesideSlides(t *testing.T) {
+	for _, size := range shapes[2:] {
+		b := besideSlides(distant(withAhead(commune("en")), 138))
+		_, c := onCanvas(t, b, size.Width, size.Height)
+		if seen := textSizes(c); seen[b.Ahead] == 0 || seen[i18n.Say(b.Lang, b.Order)] == 0 {
+			t.Errorf("%v: got %v, want who goes first and the coming week", size, seen)
+		}
+	}
+}

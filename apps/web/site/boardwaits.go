@@ -1,0 +1,102 @@
+package site
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"okienko/internal/text/answer"
+	"okienko/internal/text/paging"
+	"okienko/office/public"
+)
+
+// boardQueue is a line of a board's waits.
+type boardQueue struct {
+	Letters string
+	Name    boardText
+	Wait    string
+	Notes   []string
+}
+
+// The measures of the waits in board.css. A height is counted in lines of a note.
+const (
+	waitsHeight   = 12
+	queueHeight   = 1.5
+	lettersInName = 22 // in that height
+	lettersInNote = 24
+	numbersInLine = 4
+	maxAgain      = 3 * numbersInLine // more take turns
+)
+
+// Height estimates the room that the line needs.
+func (q boardQueue) Height() float32 {
+	lines := utf8.RuneCountInString(string(q.Name)) / lettersInName
+	for _, note := range q.Notes {
+		lines += 1 + utf8.RuneCountInString(note)/lettersInNote
+	}
+	return queueHeight + float32(lines)
+}
+
+// HasWaits reports whether any of the queues has a wait, and so needs the heading.
+func (s boardScreen) HasWaits() bool {
+	return slices.ContainsFunc(s.Queues, func(q boardQueue) bool { return q.Wait != "" })
+}
+
+// showAgain lists the numbers that will be called again. They stand above the waits, where they displace no call.
+func (s *boardScreen) showAgain(calls []public.Shown, turn int) {
+	for _, c := range calls {
+		if c.Stage == public.Absent {
+			s.Again = append(s.Again, c.Number)
+		}
+	}
+	slices.Sort(s.Again)
+	s.Again = pageOf(s.Again, maxAgain, turn)
+}
+
+// showQueues fills the room that showAgain has left.
+func (v *visit) showQueues(s *boardScreen, queues []public.Queue, turn int) {
+	var all []boardQueue
+	allRest := v.middayBreak(queues) != ""
+	for _, q := range queues {
+		for _, row := range q.Rows() {
+			if answer.IsDisplayed(row.Answer, allRest) {
+				all = append(all, v.boardQueue(q, row))
+			}
+		}
+	}
+	height := float32(waitsHeight)
+	if n := len(s.Again); n > 0 {
+		height -= queueHeight * float32(1+(n+numbersInLine-2)/numbersInLine) // the first stands beside the title
+	}
+	pages := paging.Divide(all, height, 1)
+	s.Aside = true
+	if len(pages) > 0 {
+		s.Queues = pages[turn%len(pages)][0]
+	}
+	if len(pages) > 1 {
+		s.Part = v.t("hall.part", "Part", strconv.Itoa(turn%len(pages)+1), "Parts", strconv.Itoa(len(pages)))
+	}
+}
+
+func (v *visit) boardQueue(q public.Queue, row public.Row) boardQueue {
+	letters, name := v.letters(q), v.shortName(q.Department)
+	if service, isApart := v.office.Service(row.Service); isApart {
+		letters, name = []string{service.Series}, service.Name.In(v.lang)
+	}
+	wait, notes := answer.Row(row.Answer, v.lang, v.zone)
+	line := boardQueue{Letters: strings.Join(letters, " "), Name: boardText(name), Wait: v.say(wait)}
+	for _, note := range notes {
+		line.Notes = append(line.Notes, v.say(note))
+	}
+	return line
+}
+
+func (v *visit) letters(q public.Queue) (all []string) {
+	for _, o := range q.Services {
+		if service, _ := v.office.Service(o.Service); !slices.Contains(all, service.Series) {
+			all = append(all, service.Series)
+		}
+	}
+	return all
+}

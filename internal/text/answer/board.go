@@ -1,0 +1,78 @@
+package answer
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"time"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/public"
+)
+
+// Directions is a Destination divided for a display, on which all large figures are rooms, or all are desks.
+type Directions struct {
+	Sign   phrase.Text // what to look for: "Pokój 3"
+	Figure string      // "3", if the display's Heading says the rest; else the Sign is written out
+	Detail phrase.Text // the desk in a shared room, or the room of a desk
+	Floor  phrase.Text // where the paper does not say the way
+}
+
+// roomNumber matches a room that fits the column of figures: "7", "104a" or "B12", but not "Kasa".
+var roomNumber = regexp.MustCompile(`^\pL?\d[\pL\d./]{0,3}$`)
+
+// DirectionsTo divides a call. byRoom is public.CallsByRoom.
+func DirectionsTo(c public.Call, byRoom bool, lang string) (d Directions) {
+	if c.Elsewhere {
+		d.Floor = Location("", c.Floor, lang)
+	}
+	if c.Room == "" || !byRoom && !c.OwnRoom {
+		d.Sign, d.Detail = Sign(c.Desk, ""), rooms(c.Room)
+		if !byRoom {
+			d.Figure = strconv.Itoa(c.Desk)
+		}
+		return d
+	}
+	d.Sign = Sign(c.Desk, c.Room)
+	if byRoom && roomNumber.MatchString(c.Room) {
+		d.Figure = c.Room
+	}
+	if !c.OwnRoom {
+		d.Detail = desk(c)
+	}
+	return d
+}
+
+// Remark returns all that follows the sign: "stanowisko 4, piętro 1".
+func (d Directions) Remark(lang string) phrase.Text { return join(lang, ", ", d.Detail, d.Floor) }
+
+// Heading names a display's large figures.
+func Heading(byRoom bool) phrase.Text {
+	if byRoom {
+		return phrase.T("hall.head_room")
+	}
+	return phrase.T("hall.head_desk")
+}
+
+// Order says who goes first in a hall. It explains the calls that are out of order, since a label on one of them
+// could reveal somebody's health.
+func Order(h public.Hall) phrase.Text {
+	switch {
+	case h.BookedFirst:
+		return phrase.T("hall.booked_first")
+	case h.PriorityFirst:
+		return phrase.T("hall.priority_first")
+	}
+	return phrase.Text{}
+}
+
+// Row divides Displayed into the wait, which has a column, and the notes that go below the queue's name.
+func Row(a public.Answer, lang string, zone *time.Location) (wait phrase.Text, notes []phrase.Text) {
+	notes, wait = Displayed(a, lang, zone), phrase.BriefWithin(cmp.Or(a.Wait, a.Last).To)
+	i := slices.IndexFunc(notes, func(t phrase.Text) bool { return t.Key == wait.Key })
+	if i < 0 {
+		return phrase.Text{}, notes
+	}
+	return wait, slices.Delete(notes, i, i+1)
+}

@@ -1,0 +1,59 @@
+package public
+
+import (
+	"slices"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Hall is a place where people wait. All of it follows from the settings, so it tells nothing about any ticket.
+type Hall struct {
+	ID    plan.HallID `json:"id"`
+	Site  plan.SiteID `json:"site"`
+	Name  plan.Names  `json:"name"`
+	Desks []int       `json:"desks"` // the numbers of those that call into it
+
+	ByRoom        bool `json:"by_room,omitempty"`        // see CallsByRoom
+	PriorityFirst bool `json:"priority_first,omitempty"` // tickets with priority go before ordinary ones
+	BookedFirst   bool `json:"booked_first,omitempty"`   // so do appointments, and its desks have some
+}
+
+// HallOf returns what displays need to know of a hall.
+func HallOf(q *queue.State, h plan.Hall) Hall {
+	p, rules := &q.Plan, q.OrderRules()
+	hall := Hall{ID: h.ID, Site: h.Site, Name: h.Name, ByRoom: CallsByRoom(p, h.ID), PriorityFirst: rules.Crowd && rules.InARow > 0}
+	isBookable := func(id plan.ServiceID) bool {
+		service, _ := p.Service(id)
+		return !service.Resting && len(p.OffersOf(id)) > 0
+	}
+	for _, d := range p.Desks {
+		if d.CallsInto(h.ID) {
+			hall.Desks = append(hall.Desks, d.Number)
+			hall.BookedFirst = hall.BookedFirst || hall.PriorityFirst && slices.ContainsFunc(d.Services, isBookable)
+		}
+	}
+	return hall
+}
+
+// CallsByRoom reports whether the large figure on a hall's displays is the room. It is the desk if most of the hall's
+// desks share a room or have none. Two desks behind one door are found by that door, so they count as sharing only
+// if they are most of the hall.
+func CallsByRoom(p *plan.Plan, hall plan.HallID) bool {
+	var all, foundByDesk int
+	inRoom := map[string]int{}
+	for _, d := range p.Desks {
+		if d.CallsInto(hall) {
+			all++
+			inRoom[Located(p, d).Room]++
+		}
+	}
+	isMost := func(n int) bool { return 2*n > all }
+	for _, d := range p.Desks {
+		room := Located(p, d).Room
+		if n := inRoom[room]; d.CallsInto(hall) && (room == "" || n > 2 || n == 2 && isMost(n)) {
+			foundByDesk++
+		}
+	}
+	return !isMost(foundByDesk)
+}
