@@ -31,7 +31,7 @@ const (
 
 // Height estimates the room that the line needs.
 func (q boardQueue) Height() float32 {
-	lines := utf8.RuneCountInString(string(q.Name)) / lettersInName
+	lines := min(2, utf8.RuneCountInString(string(q.Name))/lettersInName) // a longer name has smaller letters
 	for _, note := range q.Notes {
 		lines += 1 + utf8.RuneCountInString(note)/lettersInNote
 	}
