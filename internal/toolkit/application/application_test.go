@@ -3,6 +3,8 @@
 package application
 
 import (
+	"os"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2/test"
@@ -26,5 +28,15 @@ func TestNothingIsQueuedAtTheEnd(t *testing.T) {
 	forgetStopped(a.Lifecycle())
 	if life.OnStopped() != nil {
 		t.Error("something is left to be called")
+	}
+}
+
+func TestOnlyASessionWithoutABusGetsTheUsualAddress(t *testing.T) {
+	const usual, own = "unix:path=/run/user/", "unix:abstract=own"
+	for given, want := range map[string]string{"": usual, "autolaunch:": usual, own: own, "disabled:": "disabled:"} {
+		t.Setenv(busVariable, given)
+		if nameSessionBus(); !strings.HasPrefix(os.Getenv(busVariable), want) {
+			t.Errorf("%q: got %q, want it to begin with %q", given, os.Getenv(busVariable), want)
+		}
 	}
 }
