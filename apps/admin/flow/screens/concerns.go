@@ -7,6 +7,7 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/office/plan"
 	"okienko/office/signage"
 )
 
@@ -64,15 +65,28 @@ func (m Model) SourceConcerns(w section.Window) (all []section.Concern) {
 		c.Lasts = true
 		all = append(all, c)
 	}
-	if i := slices.IndexFunc(m.state.Sources, func(v signage.Source) bool { return v.Failing != 0 }); i >= 0 {
-		v := m.state.Sources[i]
+	sources := slices.DeleteFunc(slices.Clone(m.state.Sources), m.concernsOnlyOthers)
+	if i := slices.IndexFunc(sources, func(v signage.Source) bool { return v.Failing != 0 }); i >= 0 {
+		v := sources[i]
 		add("source_failing", v, phrase.T("screens.source_trouble", "Name", v.Name, "Time", m.momentText(v.Failing)))
 	}
-	if i := slices.IndexFunc(m.state.Sources, m.isUnconfirmed); i >= 0 {
-		v := m.state.Sources[i]
+	if i := slices.IndexFunc(sources, m.isUnconfirmed); i >= 0 {
+		v := sources[i]
 		add("source_unconfirmed", v, phrase.T("table.form.unconfirmed", "Name", v.Name))
 	}
 	return append(all, m.selectionConcerns()...)
+}
+
+// concernsOnlyOthers reports whether the user publishes for units that neither own a source nor use it. One that
+// raises alerts concerns everybody, and so does any source for somebody who only looks after the screens.
+func (m *Model) concernsOnlyOthers(v signage.Source) bool {
+	publishesIn := func(u plan.UnitID) bool { return m.mayChange(signage.Source{Origin: signage.Origin{Unit: u}}) }
+	if v.AlertFrom != signage.Advice || publishesIn(v.Unit) || !slices.ContainsFunc(m.units(), publishesIn) {
+		return false
+	}
+	return !slices.ContainsFunc(m.state.Items, func(i signage.Item) bool {
+		return i.Live != nil && i.Live.Content.Source == v.ID && publishesIn(i.Unit)
+	})
 }
 
 func showRemedy(p place, id string) section.Remedy {

@@ -100,6 +100,9 @@ func grantsSummary(p *plan.Plan, i int, lang string) phrase.Text {
 		if roles = append(roles, say(lang, row.Text)); len(g.Departments)+len(g.Units) > 0 {
 			roles[j] += " (" + say(lang, row.Detail) + ")"
 		}
+		if g.Outages {
+			roles[j] = say(lang, phrase.T("setup.with_outages", "Role", roles[j]))
+		}
 	}
 	if roles == nil {
 		return countOf(0)
