@@ -142,6 +142,7 @@ func (check *checker) content(c Content) {
 	check.require("kind", slices.Contains(Kinds(), c.Kind) && !(check.beforeContentLevel && c.Kind == Outage))
 	check.words("title", c.Title, MaxTitle)
 	check.words("text", c.Text, check.limitAtLevel(MaxText, MaxLongText))
+	check.words("footnote", c.Footnote, MaxText)
 	check.require("language", slices.Contains([]Variant{"", English, Ukrainian}, c.Language))
 	check.link("link", c.Link)
 	check.moments("at", c.At)

@@ -66,6 +66,9 @@ type Content struct {
 	Timing Timing `json:"timing,omitzero" level:"14"`
 
 	Closes bool `json:"closes,omitempty" level:"15"` // the item's unit is closed on the days from At to Until
+
+	Footnote Words `json:"footnote,omitzero" level:"16"` // below a table or a chart, whose Text stands above it
+	Cropped  bool  `json:"cropped,omitempty" level:"16"` // a notice's picture fills its area, and may lose its edges
 }
 
 // Cue is one subtitle of a film. Its times are milliseconds.
@@ -143,7 +146,7 @@ type Mark struct {
 	Label  Words    `json:"label,omitzero"`
 	Screen ScreenID `json:"screen,omitempty"` // "you are here" on that screen, and hidden on the others
 
-	Room string `json:"room,omitempty" level:"14"` // the number on the door; a mark without one gets a letter
+	Room string `json:"room,omitempty" level:"14"` // the number on the door; a mark without one gets a symbol
 }
 
 // Shape is the form of a chart or a table. Unless the grid says otherwise, its first column holds a chart's labels.

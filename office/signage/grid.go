@@ -21,13 +21,13 @@ type Grid struct {
 
 	Omitted Omitted `json:"omitted,omitzero" level:"14"`
 
-	// Caption has the selected lines around a source's table. Those of a file become the item's own title and text.
+	// Caption has the selected lines around a source's table. Those of a file become the item's own title, text and footnote.
 	Caption string `json:"caption,omitempty" level:"15"`
 }
 
-// Unsaid returns those of some lines that are neither the content's title nor a line of its text, in a variant.
+// Unsaid returns those of some lines that are neither the content's title nor a line of its text or footnote, in a variant.
 func (c Content) Unsaid(lines string, v Variant) []string {
-	said := strings.Split(c.Text.In(v), "\n")
+	said := strings.Split(c.Text.In(v)+"\n"+c.Footnote.In(v), "\n")
 	if !c.Untitled {
 		said = append(said, c.Title.In(v))
 	}
@@ -36,10 +36,15 @@ func (c Content) Unsaid(lines string, v Variant) []string {
 	})
 }
 
-// withCaption returns the content with its table's caption after the text of a variant.
+// withCaption returns the content with each line of its table's caption after the text or the footnote of a variant.
 func (c Content) withCaption(v Variant) Content {
-	if caption := c.Data.Table.Caption; caption != "" {
-		*c.Text.At(v) = strings.TrimSpace(c.Text.In(v) + "\n" + strings.Join(c.Unsaid(caption, v), "\n"))
+	o := c.Data.Table.Outline
+	for _, line := range c.Unsaid(c.Data.Table.Caption, v) {
+		words := &c.Text
+		if o.Below > 0 && slices.Index(o.Lines, line) >= len(o.Lines)-o.Below {
+			words = &c.Footnote
+		}
+		*words.At(v) = strings.TrimSpace(words.In(v) + "\n" + line)
 	}
 	return c
 }
@@ -60,6 +65,7 @@ type Outline struct {
 	Headings   []string   `json:"headings,omitempty"`    // of all columns, shown or not
 
 	Lines []string `json:"lines,omitempty" level:"16"` // above and below a source's table, shown or not
+	Below int      `json:"below,omitempty" level:"16"` // how many of Lines are below it
 }
 
 // SheetRow is the beginning of a spreadsheet's row. A hidden row has no text.
@@ -135,6 +141,7 @@ func (check *checker) outline(o Outline) {
 	check.require("table", max(len(o.Sheets), len(o.Starts), len(o.Aside), len(o.Headings)) <= maxList)
 	check.cells("table", slices.Concat([]string{o.Sheet}, o.Sheets, o.Headings)...)
 	check.choices("table", o.Lines)
+	check.between("table", o.Below, 0, len(o.Lines))
 	for _, r := range slices.Concat(o.Starts, o.Aside) {
 		check.cells("table", r.Text)
 	}

@@ -58,6 +58,7 @@ func (c Content) shownIn(v Variant) Content {
 	}
 	fill(&c.Title)
 	fill(&c.Text)
+	fill(&c.Footnote)
 	c.Media = slices.Clone(c.Media)
 	c.Marks = slices.Clone(c.Marks)
 	c.Data.Warnings = slices.Clone(c.Data.Warnings)

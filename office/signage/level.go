@@ -45,6 +45,12 @@ func CellLengthAt(level int) int {
 // a unit's closed days, an item's author, and the Receipt.
 const UpkeepLevel = 15
 
+// FootnoteLevel is the feature level of the text below a table.
+const FootnoteLevel = 16
+
+// CropLevel is the feature level of a notice's picture that fills its area.
+const CropLevel = 16
+
 // RoomLevel is the feature level of a door's number on a map.
 const RoomLevel = 14
 

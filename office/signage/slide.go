@@ -111,7 +111,7 @@ func (c Content) readingTime(v Variant) time.Duration {
 	if v == Easy {
 		perWord = 600 * time.Millisecond
 	}
-	texts := []string{c.Title.In(v), c.Text.In(v), c.Timing.AsTyped, c.Place, c.Streets}
+	texts := []string{c.Title.In(v), c.Text.In(v), c.Footnote.In(v), c.Timing.AsTyped, c.Place, c.Streets}
 	for _, m := range c.Media {
 		texts = append(texts, m.Caption.In(v))
 	}

@@ -58,7 +58,7 @@ func (w *Week) sportsCentre() []signage.SaveItem {
 			At:    w.next(time.Saturday, 10), Place: "Pływalnia", Media: w.illustration(pool), Style: signage.Light,
 		})),
 		published(SportsCentre, "league", signage.Post{Content: signage.Content{
-			Kind: signage.Table, Shape: signage.League, Highlight: "Rysie",
+			Kind: signage.Table, Shape: signage.League, Style: signage.Light, Highlight: "Rysie",
 			Title: signage.Words{PL: "Gminna liga siatkówki"},
 			Data: typedTable("Lp.;Drużyna;M;Sety;Pkt",
 				"1;Żurawie;7;21:3;20", "2;Bobry;7;19:6;18", "3;Rysie;7;16:9;15", "4;Wydry;7;14:11;12",

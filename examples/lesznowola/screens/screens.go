@@ -67,7 +67,7 @@ func hoursItem(unit plan.UnitID) signage.SaveItem {
 
 // invitation is a notice that is shown everywhere until its event begins.
 func invitation(c signage.Content) signage.Post {
-	c.Kind = signage.Notice
+	c.Kind, c.Cropped = signage.Notice, len(c.Media) > 0
 	return signage.Post{Content: c, Audience: everywhere, Schedule: signage.Schedule{Until: c.At}}
 }
 

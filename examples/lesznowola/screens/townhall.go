@@ -21,7 +21,7 @@ func (w *Week) townHall() []signage.SaveItem {
 					PL: "Wystaw pojemniki do 6:00.", Easy: "Wystaw kosze dzień wcześniej.",
 					EN: "Put your bins out by 6:00.", UK: "Виставте баки до 6:00.",
 				},
-				At: w.next(time.Tuesday, 0), Media: w.illustration(seasonOf(w.Now.Month()).bins),
+				At: w.next(time.Tuesday, 0), Media: w.illustration(seasonOf(w.Now.Month()).bins), Cropped: true,
 			},
 		}),
 		published(TownHall, "budget", signage.Post{Content: signage.Content{
@@ -76,7 +76,6 @@ func (w *Week) picnic() signage.Post {
 }
 
 func (w *Week) floorPlan() signage.Content {
-	// Each place names its door. Otherwise it would get a letter, which looks like a ticket's.
 	mark := func(x, y float64, room string, label signage.Words) signage.Mark {
 		return signage.Mark{X: int(1000 * x / width), Y: int(1000 * y / height), Room: room, Label: label}
 	}

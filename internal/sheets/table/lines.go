@@ -14,6 +14,7 @@ import (
 type lines struct {
 	title string
 	text  []string
+	below int      // how many of text are below the table
 	aside []string // formalities and signatures, which no screen shows
 }
 
@@ -90,7 +91,7 @@ func (l *lines) addBelow(rows []row, unit string, unchosen []column) {
 		if inSignature = isSignature(r.String(), inSignature); inSignature {
 			l.aside = append(l.aside, r.String())
 		} else {
-			l.text = append(l.text, r.String())
+			l.text, l.below = append(l.text, r.String()), l.below+1
 		}
 	}
 }
@@ -112,6 +113,17 @@ func (t *Table) takeLines(f frame, shown []column, unit string) {
 	}
 	room := signage.MaxText - len([]rune(t.Title+"\n")) // a source keeps both in one text
 	t.Text = meaning.Shortened(strings.Join(l.text, "\n"), room)
+	if rest, found := strings.CutPrefix(t.Text, strings.Join(l.text[:len(l.text)-l.below], "\n")); found && rest != "…" {
+		t.Below = strings.TrimSpace(rest)
+	}
 	t.note(NoteAside, l.aside...)
 	t.note(NoteLines, slices.DeleteFunc(l.text, func(line string) bool { return strings.Contains(t.Text, line) })...)
+}
+
+// TextsAt returns the text and the footnote of the table's item in an office at a feature level.
+func (t Table) TextsAt(level int) (text, footnote string) {
+	if level < signage.FootnoteLevel {
+		return t.Text, ""
+	}
+	return strings.TrimSpace(strings.TrimSuffix(t.Text, t.Below)), t.Below
 }

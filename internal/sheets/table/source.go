@@ -44,7 +44,7 @@ func (t *Table) setCaption(selection *signage.Selection, level int) {
 		g.Caption, missing = strings.Join(all.With(Shown), "\n"), all.With(Waiting)
 	}
 	if level >= signage.SelectionLevel {
-		g.Outline.Lines = lines
+		g.Outline.Lines, g.Outline.Below = lines, len(signage.Grid{Caption: t.Below}.CaptionLines())
 	} else if len(missing) > 0 {
 		t.Notes = slices.Insert(t.Notes, 0, noteOf(NoteLines, missing))
 	}

@@ -32,6 +32,7 @@ type Table struct {
 	Spare []Column // those that the grid has no room for
 	Title string   // the first line above the headings
 	Text  string   // the other lines above and below the table
+	Below string   // the end of Text, which stands below the table
 
 	Notes      []signage.Note
 	SheetNotes []signage.Note // those of Notes that cannot be told from the grid alone

@@ -121,14 +121,16 @@ func (p *page) aboveCode(area rect) rect {
 func (p *page) setUnderBand(c colourPair, sign pictogram, words, body block, maxScale float64) {
 	area := rect{p.free.x, 0, p.free.w, p.free.bottom()}
 	head := padded(0, 0.7, beside(sign.in(c.ink), steps(3.2), 0.7, middle, words))
+	drop := 0.0 // the share of the spare height that goes to the band, so that few words leave no half of the page empty
 	if grand := padded(0, 1.2, p.withLargeSign(sign.in(c.ink), words)); p.isTall() && p.Pages <= 1 && p.fits(stack(0.7, grand, body), area, p.usualSize) {
-		head = grand
+		head, drop = grand, 0.5
 	}
 	laid := p.fit(stack(0.7, head, body), area, maxScale)
 	if p.isTrial {
 		return
 	}
 	band := head(area.w, sizes{step: p.step, legible: p.minText()})
-	p.add(filled(rect{0, 0, p.whole.w, min(band.height, area.h)}, c.ground, 0))
-	p.put(laid, area.x, 0)
+	top := drop * (area.h - laid.height)
+	p.add(filled(rect{0, 0, p.whole.w, min(top+band.height, area.h)}, c.ground, 0))
+	p.put(laid, area.x, top)
 }

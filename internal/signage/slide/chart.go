@@ -43,8 +43,8 @@ func (p *page) seriesOf(l plot, n int, rows []int) series {
 	}
 	for at, i := range rows {
 		text, cell := p.amount(s, s.values[at]), l.Rows[i][n]
-		if strings.HasSuffix(cell, "*") && strings.Contains(p.text(), "*") {
-			text += "*" // the item's text has the footnote
+		if strings.HasSuffix(cell, "*") && strings.Contains(p.text()+p.Content.Footnote.In(p.Variant), "*") {
+			text += "*" // the page explains it
 		}
 		s.texts = append(s.texts, text)
 	}
@@ -92,6 +92,7 @@ func (p *page) chart() {
 	switch all := p.allSeries(l); l.Shape {
 	case signage.Line:
 		p.setAtTop(p.chartHeading(l, all), 0.4, 1.15)
+		p.setAtBottom(p.footnote(), 0.35, 1)
 		p.set(p.lines(l.names(), all, min(p.free.h, 1.3*p.free.w)), p.free, 1, optical)
 	case signage.Shares:
 		p.shares(l)

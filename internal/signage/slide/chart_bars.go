@@ -111,8 +111,7 @@ func (p *page) barSetter(labels, values []string, room float64) func(bar) block 
 		if !inLine {
 			return stack(0, trailing(label, 0.6, end, amount, value.widest(b.value)), func(width float64, s sizes) box {
 				h := (0.45 + 0.6*s.spread) * s.step
-				track := rect{0, 0, width, h}
-				return box{h + 0.4*s.step, []element{filled(track, p.surface, h/7), b.in(track)}}
+				return box{h + 0.4*s.step, []element{b.in(rect{0, 0, width, h})}}
 			})
 		}
 		return func(width float64, s sizes) box {

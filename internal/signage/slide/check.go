@@ -83,6 +83,10 @@ func (p *page) overflowProblems() []Problem {
 			s := p.Slide
 			s.TypeSize = 0
 			r.cut(&s.Content, n+1)
+			if s.Content.Kind == signage.Table && s.Pages > 1 { // its rows would be divided anew
+				s.FirstRow, s.Content.Data.Table = 0, s.Whole.Table
+				return legibility(Pages(s, p.look.Screen, p.look.Zone), p.look) >= 1
+			}
 			return !compose(s, p.look).isCrowded()
 		}
 		if r.maxWords > 0 && enough(r.maxWords-1) {
@@ -134,7 +138,7 @@ func (p *page) missingGlyphProblems() []Problem {
 	if p.Content.Source != "" {
 		return nil
 	}
-	shown := p.text()
+	shown := p.text() + p.Content.Footnote.In(p.Variant)
 	for _, e := range p.elements {
 		shown += e.text
 	}
@@ -159,6 +163,9 @@ func (p *page) pictureProblems() []Problem {
 	case p.Content.Kind == signage.Picture && p.text() == "" && p.Pages <= 1 && p.hasTinyPrint(e): // no text says it legibly
 		return []Problem{problem(p.look, "media", "slide.check.print", 0)}
 	case p.Content.Kind != signage.Film:
+		if p.Content.Cropped { // it is enlarged beyond its area
+			e.w = max(e.w, e.h*float64(e.picture.Width)/float64(e.picture.Height))
+		}
 		if coarsest := max(blurred, p.legible/16); e.w > coarsest*float64(e.picture.Width) {
 			return []Problem{problem(p.look, "media", "slide.check.picture", 0, "Width", strconv.Itoa(int(math.Ceil(e.w/blurred/100))*100))}
 		}

@@ -73,7 +73,6 @@ type element struct {
 	cropped      bool     // the picture covers the area
 	isBackground bool     // a ground, on which words may stand
 	veil         bool     // darkens the page from its top down
-	backdrop     bool     // the page's picture, blurred and veiled in the colour
 	code         [][]bool // with its quiet zone
 }
 

@@ -56,19 +56,18 @@ func (p *page) maxCaptionLines(text style) int {
 	return max(2, int(maxCaptionShare*p.whole.h/(text.leading()*p.minText())))
 }
 
-// setWithHeading fills the free area with the heading and a body. Headings are alike from slide to slide,
+// setWithHeading fills the free area with the heading, a body and its footnote. Headings are alike from slide to slide,
 // unless the body needs the room.
 func (p *page) setWithHeading(heading, body block, maxScale float64) {
+	body = stack(0.45, body, p.footnote())
 	if before := *p; p.TypeSize == 0 {
 		scale := 1.15
 		if p.Pages > 1 && p.Content.Kind == signage.Table { // it goes on by columns, each time under its whole title
 			scale = 1
 		}
 		p.setAtTop(heading, 0.5, scale)
-		for _, e := range p.elements {
-			if e.headline {
-				maxScale = min(maxScale, e.size/minTitle/p.usualSize)
-			}
+		if size := p.titleSize(); size > 0 {
+			maxScale = min(maxScale, size/minTitle/p.usualSize)
 		}
 		p.set(body, rect{p.free.x, p.free.y + 0.3*p.usualSize, p.free.w, p.free.h - 0.3*p.usualSize}, maxScale, start)
 		if !p.isCrowded() && p.step >= 0.8*p.usualSize {
@@ -84,6 +83,16 @@ func (p *page) setWithHeading(heading, body block, maxScale float64) {
 		}
 	}
 	p.set(stack(0.7, heading, body), area, maxScale, start)
+}
+
+// titleSize returns the size of the title that has been set, or 0.
+func (p *page) titleSize() float64 {
+	for _, e := range p.elements {
+		if e.headline {
+			return e.size
+		}
+	}
+	return 0
 }
 
 // spread lets rows move further apart than usual. The pages of a slide share the type of the fullest,

@@ -143,7 +143,7 @@ func anyContent(t *rapid.T) signage.Content {
 		c.Media = []signage.Media{{Width: side.Draw(t, "width"), Height: side.Draw(t, "height"), Caption: anyWords(t, signage.MaxCell)}}
 	}
 	if c.Kind == signage.Table || c.Kind == signage.Chart {
-		c.Data.Table = anyTable(t)
+		c.Data.Table, c.Footnote = anyTable(t), signage.Words{PL: c.Streets}
 	}
 	for i := range rapid.SampledFrom([]int{0, 1, 3, 12}).Draw(t, "entries") {
 		c.Marks = append(c.Marks, signage.Mark{X: 1000 * (i % 2), Y: rapid.IntRange(0, 1000).Draw(t, "y"), Label: signage.Words{PL: cell()}})

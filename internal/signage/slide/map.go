@@ -3,7 +3,7 @@ package slide
 import (
 	"math"
 	"slices"
-	"strings"
+	"unicode/utf8"
 
 	"okienko/office/signage"
 )
@@ -58,19 +58,20 @@ func (p *page) pin(marks, here []signage.Mark, at rect) {
 }
 
 // placesOf separates a map's places from its marks of screens. A place without a door's number gets a
-// letter, since any other number would send people to the wrong door.
+// symbol: a number would send people to the wrong door, and a letter would be taken for a ticket's.
 func placesOf(all []signage.Mark) (places, screens []signage.Mark) {
-	const letters = "ABCDEFGHJKLMNPRSTUWXYZ" // I and O look like digits
 	next := 0
 	for _, m := range all {
 		if m.Screen != "" {
 			screens = append(screens, m)
 			continue
 		}
-		for m.Room = oneLine(m.Room); m.Room == ""; next++ {
-			letter := strings.Repeat(string(letters[next%len(letters)]), 1+next/len(letters))
-			if !slices.ContainsFunc(all, func(o signage.Mark) bool { return strings.EqualFold(oneLine(o.Room), letter) }) {
-				m.Room = letter
+		if !isSymbols(m.Room) {
+			m.Room = oneLine(m.Room)
+		}
+		for ; m.Room == ""; next++ {
+			if symbols := nthSymbols(next); !slices.ContainsFunc(all, func(o signage.Mark) bool { return o.Room == symbols }) {
+				m.Room = symbols
 			}
 		}
 		places = append(places, m)
@@ -80,13 +81,21 @@ func placesOf(all []signage.Mark) (places, screens []signage.Mark) {
 
 const badgeHeight = 1.3 // ems
 
-func badgeWidth(room string) float64 { return max(badgeHeight, semiBold().width(room)+0.5) }
+func badgeWidth(room string) float64 {
+	if isSymbols(room) {
+		return badgeHeight + symbolWidth*float64(utf8.RuneCountInString(room)-1)
+	}
+	return max(badgeHeight, semiBold().width(room)+0.5)
+}
 
-// badge is a disc with a door's number, stretched to some ems that fill its block.
+// badge is a disc with a door's number or a symbol, stretched to some ems that fill its block.
 func badge(room string, ems float64, c colourPair) block {
 	return func(width float64, _ sizes) box {
 		size := width / ems
 		r := rect{0, 0, width, badgeHeight * size}
+		if isSymbols(room) {
+			return box{r.h, append([]element{filled(r, c.ground, r.h)}, symbolsAt([]rune(room), r, size, c.ink)...)}
+		}
 		number := bold(1, c.ink).aligned(middle).at(room, r, size)
 		number.y = (r.h - number.h) / 2
 		return box{r.h, []element{filled(r, c.ground, r.h), number}}

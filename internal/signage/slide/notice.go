@@ -10,6 +10,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/periodtext"
 	"okienko/internal/text/phrase"
+	"okienko/office/signage"
 )
 
 // optical is the alignment at which a short text seems to stand in the middle.
@@ -45,9 +46,10 @@ func (p *page) whenAndWhere() block {
 }
 
 // dateLeaf sets the day of an invitation where its picture would be, if the message can spare the room.
+// The dark style has none, since it also serves for condolences.
 func (p *page) dateLeaf(message block) {
 	c, day := p.Content, p.local(p.Content.At)
-	if !periodtext.PartsOf(c, p.look.Zone).OneDay() || len(c.Media) > 0 || p.Pages > 1 || p.look.Screen.Settings.Contrast {
+	if !periodtext.PartsOf(c, p.look.Zone).OneDay() || len(c.Media) > 0 || c.Style == signage.Night || p.Pages > 1 || p.look.Screen.Settings.Contrast {
 		return
 	}
 	leaf, rest := p.free.splitTop(0.3 * p.free.h)

@@ -32,8 +32,12 @@ func (p *page) outage() {
 	when := clockSign.labelled(bold(1.05, p.accent), capitalize(p.period(p.Content)))
 	body := looseStack(0.45, 0.4, when, placeSign.labelled(bold(1, p.ink), p.Content.Place), p.streets(), p.prose(p.text()))
 	if !p.isWide() {
+		maxScale := 1.35
+		if p.isTall() {
+			maxScale = 1.8
+		}
 		p.addMargins()
-		p.setUnderBand(topic.colourPair, topic.sign, p.headline(1.7, topic.ink), body, 1.35)
+		p.setUnderBand(topic.colourPair, topic.sign, p.headline(1.7, topic.ink), body, maxScale)
 		return
 	}
 	panel, rest := p.free.splitLeft(0.22 * p.free.w)

@@ -113,6 +113,15 @@ func (p *page) setAtTop(b block, share, maxScale float64) {
 	}
 }
 
+// setAtBottom is like setAtTop, for the bottom of the free area.
+func (p *page) setAtBottom(b block, share, maxScale float64) {
+	if b != nil {
+		laid := p.fit(b, rect{w: p.free.w, h: share * p.free.h}, maxScale)
+		p.put(laid, p.free.x, p.free.bottom()-laid.height)
+		p.free.h -= laid.height + 0.3*p.usualSize
+	}
+}
+
 // takeRightColumn takes a column from the right of the free area.
 func (p *page) takeRightColumn(width float64) rect {
 	column := rect{p.free.right() - width, p.free.y, width, p.free.h}

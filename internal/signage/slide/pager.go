@@ -21,6 +21,14 @@ func Pages(whole signage.Slide, on signage.Screen, zone *time.Location) (pages [
 			pages = []signage.Slide{whole}
 		}
 	}()
+	if whole.Content.Footnote.In(whole.Variant) != "" {
+		return pagesWithFootnote(whole, on, zone)
+	}
+	return paginateOrStandIn(whole, on, zone)
+}
+
+// paginateOrStandIn divides a slide, or the table that stands in for its chart.
+func paginateOrStandIn(whole signage.Slide, on signage.Screen, zone *time.Location) []signage.Slide {
 	if whole.Content.Kind == signage.Chart || whole.Reshaped {
 		if s := standIns.of(pagingKey(whole, on, zone), func() standIn { return standInFor(whole, on, zone) }); len(s.table.Rows) > 0 {
 			whole = asTable(whole, s.table)
@@ -70,7 +78,7 @@ func paginate(whole signage.Slide, on signage.Screen, zone *time.Location) (page
 	if found.pictureFirst {
 		picture, c := whole, whole.Content
 		untitled := c.Untitled || fillsZone(c.Media[0], on) // the next page has the title
-		picture.Content = signage.Content{Kind: signage.Picture, Title: c.Title, Untitled: untitled, Media: c.Media, Style: c.Style}
+		picture.Content = signage.Content{Kind: signage.Picture, Title: c.Title, Untitled: untitled, Media: c.Media, Cropped: c.Cropped, Style: c.Style}
 		whole.Content.Media = nil
 		return append([]signage.Slide{picture}, Pages(whole, on, zone)...)
 	}
@@ -173,15 +181,20 @@ func (g pager) paging() paging {
 	case apart && (!single || g.leavesPictureSmall(c.Media[0])):
 		return paging{pictureFirst: true}
 	case single:
-		return paging{ends: []int{g.parts}}
+		return g.withRoomForTitle(paging{ends: []int{g.parts}})
 	}
-	if grid, halved := g.withTallRowsHalved(); halved {
+	if grid, halved := g.withTallRowsHalved(); halved && g.breaksInsideRow(grid) {
 		return paging{tables: []signage.Grid{grid}}
 	}
 	ends := g.greedyEnds()
 	if narrower, pages := g.byColumns(); len(narrower) > 0 && pages <= len(ends) {
 		return paging{tables: narrower}
 	}
+	return g.withRoomForTitle(g.evenPaging(ends))
+}
+
+// evenPaging evens out full pages, and finds the largest step that suits them all.
+func (g pager) evenPaging(ends []int) paging {
 	found, from := paging{ends: g.evenEnds(ends), step: math.Inf(1)}, 0
 	for _, to := range found.ends {
 		found.step, from = min(found.step, max(g.targetStep, g.stepOf(from, to, found.step))), to

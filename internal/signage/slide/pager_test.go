@@ -101,8 +101,7 @@ func TestALongLegendContinuesAndLeavesTheMapLarge(t *testing.T) {
 	}
 	for i, room := range rooms {
 		p := pages[i/3]
-		numbers := slices.DeleteFunc(slices.Clone(p.elements), func(e element) bool { return e.text != "ABCDEF"[i:i+1] })
-		if share := p.pictureElement().area() / p.whole.area(); p.isCrowded() || share < 0.3 || len(numbers) != 2 || !saysAll(p, room) || !saysAll(p, p.say("slide.you_are_here")) {
+		if share := p.pictureElement().area() / p.whole.area(); p.isCrowded() || share < 0.3 || timesMarked(p, nthSymbols(i)) != 2 || !saysAll(p, room) || !saysAll(p, p.say("slide.you_are_here")) {
 			t.Errorf("%s: the map has %.2f of a page that says %s, want at least 0.3, with the room and the reader's place", room, share, said(p))
 		}
 	}

@@ -46,10 +46,6 @@ func (p *page) paint(picture image.Image) *image.RGBA {
 			t.code(e)
 		case e.picture != nil && picture != nil:
 			t.picture(e, picture, p)
-		case e.backdrop && picture != nil:
-			if !isTransparent(picture) {
-				t.backdrop(e, picture)
-			}
 		case e.veil:
 			t.veil(e.pixels(), e.colour)
 		case e.crest != nil:

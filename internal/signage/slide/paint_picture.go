@@ -64,17 +64,3 @@ func mixed(a, b color.RGBA, share float64) color.RGBA {
 	mix := func(a, b uint8) uint8 { return uint8(float64(a) + (float64(b)-float64(a))*share) }
 	return color.RGBA{mix(a.R, b.R), mix(a.G, b.G), mix(a.B, b.B), 0xFF}
 }
-
-// backdrop blurs by enlarging a copy of a few pixels, each the mean of some samples.
-func (t *painter) backdrop(e element, picture image.Image) {
-	const samples, pixels = 48, 6
-	b, coarse := picture.Bounds(), image.NewRGBA(image.Rect(0, 0, samples, samples))
-	for i := range samples * samples {
-		x, y := i%samples, i/samples
-		coarse.Set(x, y, picture.At(b.Min.X+x*b.Dx()/samples, b.Min.Y+y*b.Dy()/samples))
-	}
-	few := image.NewRGBA(image.Rect(0, 0, pixels, pixels))
-	scale(few, few.Rect, coarse)
-	draw.DrawMask(few, few.Rect, image.NewUniform(e.colour), image.Point{}, image.NewUniform(color.Alpha{220}), image.Point{}, draw.Over)
-	scale(t.to, e.pixels().Intersect(t.to.Rect), few)
-}

@@ -69,7 +69,7 @@ func (p *page) setUprightPicture() {
 	}
 }
 
-// setPicture sets a picture in an area, and fills the rest with its colours.
+// setPicture sets a picture in an area. What it leaves free has the slide's own colour.
 func (p *page) setPicture(m signage.Media, area rect) {
 	at := area.contain(m)
 	if at.overlaps(p.codeArea) {
@@ -81,20 +81,19 @@ func (p *page) setPicture(m signage.Media, area rect) {
 		p.add(element{rect: area, picture: &m, colour: black, cropped: true})
 		return
 	}
-	if !p.look.Screen.Settings.Contrast && p.Content.Kind != signage.Map && at.pixels() != area.pixels() {
-		p.elements = append([]element{{rect: area, backdrop: true, isBackground: true, colour: p.bar}}, p.elements...)
-	}
 	p.addPicture(m, at)
 }
 
-// minKept is the share of a picture that cropping must leave. Only a story's photograph loses more than
-// a sliver: any other may be a poster or somebody's work.
+// minKept is the share of a picture that cropping must leave. Only a story's photograph, and one whose editor wants
+// it, loses more than a sliver: any other may be a poster or somebody's work.
 func (p *page) minKept(m signage.Media) float64 {
 	switch kind := p.Content.Kind; {
-	case kind == signage.News && m.Width > m.Height:
+	case p.Content.Cropped, kind == signage.News && m.Width > m.Height:
 		return 0.45
 	case kind == signage.Film || kind == signage.Map || kind == signage.Document || p.isPoster():
 		return math.Inf(1)
+	case kind == signage.Notice: // its editor wants it whole, so this only allows for rounding
+		return 0.995
 	}
 	return 0.95
 }

@@ -89,10 +89,14 @@ func TestAStoryDoesWithoutAPhotographThatIsMissing(t *testing.T) {
 	}
 }
 
-func TestDefaultStylesVaryAndNeverCrop(t *testing.T) {
+func TestDefaultStylesAreLightForFiguresAndOtherwiseVary(t *testing.T) {
 	for _, s := range samples() {
 		one := DefaultStyle(s.content, "", nil)
-		if next := DefaultStyle(s.content, "", []signage.Style{one}); next == one || slices.Contains([]signage.Style{one, next}, signage.Photographic) {
+		if next := DefaultStyle(s.content, "", []signage.Style{one}); len(s.content.Data.Table.Rows) > 0 {
+			if one != signage.Light || next != signage.Light {
+				t.Errorf("%s: %q, then %q, want both light", s.name, one, next)
+			}
+		} else if next == one || slices.Contains([]signage.Style{one, next}, signage.Photographic) {
 			t.Errorf("%s: %q, then %q, want two different styles, neither photographic", s.name, one, next)
 		}
 	}
@@ -142,5 +146,23 @@ func TestAPosterIsWarnedOfTinyPrintUnlessItsTextSaysIt(t *testing.T) {
 		if slices.ContainsFunc(got, func(p Problem) bool { return p.Text.Key == "slide.check.print" }) != c.want {
 			t.Errorf("%s with %q: got %v, want a warning: %t", c.media[0].File.Sum, c.text, got, c.want)
 		}
+	}
+}
+
+func TestANoticesPictureFillsItsAreaOrStandsWholeOnTheGround(t *testing.T) {
+	s, red := sampleNamed("invitation"), rgb(0xFF0000)
+	for name, on := range corpusScreens() {
+		for _, s.content.Cropped = range []bool{false, true} {
+			p := pagesOf(s, on)[0]
+			e := p.pictureElement()
+			isWhole, fills := e.contain(*e.picture).area() > 0.99*e.area(), e.cropped && e.x == 0 && e.y == 0
+			if s.content.Cropped && !fills || !s.content.Cropped && !isWhole || disorder(p)+tooSmall(p) != "" {
+				t.Errorf("%s: the picture is at %v %s, want it cropped: %t", name, e.rect, disorder(p)+tooSmall(p), s.content.Cropped)
+			}
+		}
+	}
+	p := pagesOf(sampleNamed("invitation"), usual["small"])[0]
+	if got := p.paint(patch(red, 0)).RGBAAt(0, 0); got != p.ground {
+		t.Errorf("got %v above a whole picture, want the ground %v", got, p.ground)
 	}
 }

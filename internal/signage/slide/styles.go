@@ -28,8 +28,11 @@ func StylesFor(c signage.Content) []signage.Style {
 
 // DefaultStyle returns the style for new content, given those of the items that are shown already: of the two
 // most fitting, the rarer. It is never the photographic one, which crops and so needs an editor's eye.
-// A town with a bright colour gets the light style in place of the dark one.
+// A town with a bright colour gets the light style in place of the dark one. Figures are always light, as on paper.
 func DefaultStyle(c signage.Content, colour plan.Colour, inUse []signage.Style) signage.Style {
+	if c.Kind == signage.Table || c.Kind == signage.Chart {
+		return signage.Light
+	}
 	used := map[signage.Style]int{}
 	for _, s := range inUse {
 		used[s]++

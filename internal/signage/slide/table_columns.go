@@ -111,7 +111,7 @@ func withColumns(g signage.Grid, columns []column) signage.Grid {
 }
 
 // columnWidths gives each column its longest word, or returns nil. What is left goes to cells that
-// would wrap, then to headings, then to the gaps, and last to the columns of words.
+// would wrap, the short ones first, then to headings, then to the gaps, and last to the columns of words.
 func columnWidths(all []column, width float64, s sizes) (widths []float64, gap float64, wraps bool) {
 	const widestGap, wordy = 1.8, 4
 	size, gaps := s.fontSize(1), float64(len(all)-1)
@@ -132,6 +132,12 @@ func columnWidths(all []column, width float64, s sizes) (widths []float64, gap f
 	if !grow(func(c column) float64 { return c.minWidth }) {
 		return nil, 0, true
 	}
+	grow(func(c column) float64 {
+		if c.unwrappedWidth < wordy { // a long cell beside it hardly misses what "Rejon 1" needs
+			return c.unwrappedWidth
+		}
+		return c.minWidth
+	})
 	wraps = !grow(func(c column) float64 { return c.unwrappedWidth })
 	grow(func(c column) float64 { return c.fullWidth })
 	more := left / max(1, gaps)

@@ -43,6 +43,30 @@ func tableDivision(s signage.Slide) division {
 	return d
 }
 
+// withRoomForTitle gives a table one page more if its title would otherwise be hardly larger than its rows. A league
+// is read as a whole, and beside the queue pages hold too few rows already.
+func (g pager) withRoomForTitle(tight paging) paging {
+	const (
+		roomyStep = 0.72 // of the legible size
+		minGain   = 1.2  // of the title's size
+		minRows   = 4    // on a page
+	)
+	c, on, pages := g.cut(0, 1).Content, g.look.Screen, len(tight.ends)+1
+	if c.Kind != signage.Table || c.Shape == signage.League || on.Settings.Layout != signage.ContentAlone || g.parts < minRows*pages {
+		return tight
+	}
+	before := g.layOut(0, tight.ends[0], tight.step, false)
+	if g.targetStep = roomyStep * before.minText(); before.step >= g.targetStep || before.isCrowded() {
+		return tight
+	}
+	if ends := g.greedyEnds(); len(ends) == pages {
+		if roomy := g.evenPaging(ends); g.layOut(0, roomy.ends[0], roomy.step, false).titleSize() >= minGain*before.titleSize() {
+			return roomy
+		}
+	}
+	return tight
+}
+
 func isParent(places []meaning.Place, row int) bool {
 	return row+1 < len(places) && slices.Contains(places[row+1].Under, row)
 }
@@ -95,6 +119,13 @@ func (g pager) withTallRowsHalved() (grid signage.Grid, halved bool) {
 		}
 	}
 	return grid, halved
+}
+
+// breaksInsideRow reports whether a page of a table with halved rows begins with a lower half. If none does, halving gains nothing.
+func (g pager) breaksInsideRow(halved signage.Grid) bool {
+	return slices.ContainsFunc(paginate(asTable(g.cut(0, g.parts), halved), g.look.Screen, g.look.Zone), func(s signage.Slide) bool {
+		return slices.ContainsFunc(first(s.Content.Data.Table.Rows), func(cell string) bool { return strings.HasPrefix(cell, ellipsis) })
+	})
 }
 
 func withRowHalved(g signage.Grid, row int) signage.Grid {

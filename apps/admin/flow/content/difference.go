@@ -21,6 +21,7 @@ func (pb *pageBuilder) differences(live, draft *signage.Post) {
 	}{
 		{"editor.field.title", func(p *signage.Post) string { return takeOut(p.Content.Title.At(p.Content.Main())) }},
 		{"editor.field.text", func(p *signage.Post) string { return takeOut(p.Content.Text.At(p.Content.Main())) }},
+		{"editor.field.footnote", func(p *signage.Post) string { return takeOut(p.Content.Footnote.At(p.Content.Main())) }},
 		{"editor.fact.at", func(p *signage.Post) string {
 			c := &p.Content
 			return pb.typedPeriod(signage.Content{Kind: c.Kind, At: takeOut(&c.At), Until: takeOut(&c.Until), Timing: takeOut(&c.Timing)})

@@ -51,6 +51,7 @@ func (pb *pageBuilder) editPage() {
 	pb.UseRightColumn()
 	pb.previewColumn(w.item())
 	if w.Part == contentPart {
+		pb.cropChoice()
 		pb.styleChoice()
 		if k := w.Post.Content.Kind; k == signage.Notice || k == signage.Countdown { // their form fills a laptop's screen
 			pb.soleDescription()
@@ -291,6 +292,9 @@ func (pb *pageBuilder) languageForm() {
 	suffix := ":" + string(v)
 	pb.titleField("title"+suffix, v)
 	pb.ownText("text"+suffix, c.Text.At(v)).Hint = phrase.T("editor.variant_hint", "In", i18n.InLanguage(pb.win.Lang, string(pb.mainVariant())))
+	if own := c.Footnote.Own(pb.mainVariant()); own+c.Footnote.Own(v) != "" {
+		pb.paragraph("footnote"+suffix, c.Footnote.At(v)).Hint = phrase.Words(own)
+	}
 	translate := func(id string, w *signage.Words, maxLength int) {
 		if w.Own(pb.mainVariant()) != "" {
 			pb.text("translated"+suffix+id, w.At(v), maxLength).Hint = phrase.Words(w.Own(pb.mainVariant()))

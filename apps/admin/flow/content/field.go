@@ -46,7 +46,7 @@ func (pb *pageBuilder) field(id, value string, set func(text string) (fault phra
 			t.Text = withoutTabs(t.Text)
 		case id == "text":
 			t.Text = pb.takePasted(b.Value, t.Text)
-		case name == "title" || name == "text" || name == "place" || name == "at":
+		case name == "title" || name == "text" || name == "footnote" || name == "place" || name == "at":
 			t.Text = plaintext.WithoutEmoji(t.Text)
 		}
 		pb.work.Typed[id] = Typing{t.Text, set(tidyLines(t.Text)), pb.work.Position}

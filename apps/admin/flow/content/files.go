@@ -86,7 +86,7 @@ func (pb *pageBuilder) fileButtons() []screen.Item {
 	}
 	if c.Kind == signage.Notice && len(c.Media) > 0 {
 		buttons = append(buttons, pb.button("remove_picture", func() {
-			c.Media = nil
+			c.Media, c.Cropped = nil, false
 			delete(pb.work.Typed, "alt")
 			pb.markChanged()
 		}))

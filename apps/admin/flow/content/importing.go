@@ -159,7 +159,12 @@ func (m *Model) takeFile(f File) (left int) {
 	if m.level < signage.ContentLevel {
 		f.Data.Events = signage.EarlyEvents(f.Data.Events)
 	}
+	c.Cropped = m.level >= signage.CropLevel && f.Kind != signage.Film && startsCropped(c, f.Media)
+	becomesTable := f.Kind == signage.Table && !fits(c.Kind, f)
 	left = fill(c, f)
+	if becomesTable && m.work.StyleFollows {
+		c.Style = m.firstStyle(*c, m.work.Unit)
+	}
 	m.takeTable(f, had)
 	m.files.markPresent(signage.Content{Media: f.Media}.Files())
 	if c.MainTitle() == "" && m.work.Typed["title"].Text == "" && c.Kind != signage.Notice {

@@ -55,8 +55,12 @@ func (pb *pageBuilder) mediaGrid(l listing) {
 		rows[i].ID = m.File.Sum + strconv.Itoa(copies[m.File]) // the keys follow it when it moves
 		copies[m.File]++
 	}
+	hint := phrase.T("editor.gallery_hint")
+	if pb.work.Post.Content.Kind == signage.Document {
+		hint = phrase.T("editor.document_hint")
+	}
 	pb.Rows(page.Block{
-		Kind: page.Thumbs, ID: l.id, Rows: rows, Size: page.SmallThumbs, Whole: true, Movable: true, Hint: phrase.T("editor.gallery_hint"),
+		Kind: page.Thumbs, ID: l.id, Rows: rows, Size: page.SmallThumbs, Whole: true, Movable: true, Hint: hint,
 	}, func(i int) { pb.openRow(l, i) })
 	builder.On(pb.Builder, l.id, func(to page.Moved) {
 		if from := slices.IndexFunc(rows, func(r page.Row) bool { return r.ID == to.Row }); from >= 0 && 0 <= to.To && to.To < len(all) {

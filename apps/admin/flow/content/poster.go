@@ -64,7 +64,7 @@ func (pb *pageBuilder) descriptionFact(c *signage.Content) {
 
 // searchWords returns what an item is found by, besides its title.
 func searchWords(c *signage.Content) string {
-	words := c.Text.Own(c.Main()) + " " + c.Place + " " + c.Streets
+	words := c.Text.Own(c.Main()) + " " + c.Footnote.Own(c.Main()) + " " + c.Place + " " + c.Streets
 	for _, m := range c.Media {
 		words += " " + m.Description.Own(c.Main())
 	}

@@ -52,7 +52,7 @@ func (pb *pageBuilder) styleChoice() {
 		return pb.withPicture(page.Row{ID: "=" + string(v), Text: styleName(v), On: v == c.Style}, stylePicture+string(v))
 	})
 	pb.Rows(page.Block{Kind: page.Thumbs, ID: "style", Text: phrase.T("editor.field.style"), Rows: rows, Size: page.SmallThumbs, Whole: true}, func(i int) {
-		c.Style = styles[i]
+		c.Style, pb.work.StyleFollows = styles[i], false
 		pb.markChanged()
 	})
 }

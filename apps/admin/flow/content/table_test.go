@@ -19,7 +19,7 @@ func TestABudgetIsUnderstoodAgainAfterEachEdit(t *testing.T) {
 	w.Press("done", "publish")
 	c := w.Item("Wydatki gminy").Live.Content
 	equal(t, "shape", c.Shape, signage.Progress)
-	equal(t, "footnote", c.Text.PL, "* dane wstępne")
+	equal(t, "footnote", c.Footnote.PL, "* dane wstępne")
 	equal(t, "executed", c.Data.Table.Columns[3].Values, []string{"31900000", "112400000", "1500000", "144300000"})
 	equal(t, "what the office learns of the file", c.Data.Table.Outline, signage.Outline{})
 }
@@ -90,7 +90,7 @@ func TestTheLinesOfAFileGoWithItsTableOrAreNamed(t *testing.T) {
 	w.Pick("highlight", "Jaworowa")
 	w.Press("publish")
 	c := w.Item("Odśnieżanie").Live.Content
-	equal(t, "text", c.Text.PL, "Rejon południowy\nUwaga: przestaw auto.")
+	equal(t, "text and footnote", []string{c.Text.PL, c.Footnote.PL}, []string{"Rejon południowy", "Uwaga: przestaw auto."})
 	equal(t, "the long cell is whole", strings.HasSuffix(c.Data.Table.Rows[0][0], "Zielna"), true)
 	w.Edit("Odśnieżanie")
 	drop(w, "Północ.csv")
@@ -102,7 +102,7 @@ func TestNextWeeksFileKeepsHerChoicesAndOffersItsTitle(t *testing.T) {
 	drop(w, "Grafik6.csv")
 	w.Pick("shown_columns", "Tel. prywatny")
 	w.Pick("table_series", "Stawka")
-	w.Type("text", "", "until", "24.12")
+	w.Type("footnote", "", "until", "24.12")
 	w.Press("publish")
 	w.Edit("Grafik na 6")
 	drop(w, "Grafik7.csv")
@@ -114,5 +114,5 @@ func TestNextWeeksFileKeepsHerChoicesAndOffersItsTitle(t *testing.T) {
 	c := w.Item("Grafik na 7. tydzień").Live.Content
 	equal(t, "first row", c.Data.Table.Rows[0], []string{"Joga", "14", "90"})
 	equal(t, "figures to chart", c.Data.Table.Reading.Series, []string{"Miejsca"})
-	equal(t, "text", c.Text.PL, "")
+	equal(t, "text", c.Text.PL+c.Footnote.PL, "")
 }

@@ -18,9 +18,9 @@ type tableFile struct {
 	book  table.Book
 	found table.Table
 
-	keptText bool // the item had a text of its own, which the file's lines did not replace
-	replaces bool // the item had a table before
-	ownText  bool // the item's text, even an empty one, is the editor's choice for an earlier table
+	untaken  string // the file's lines that did not replace a text of the item's own
+	replaces bool   // the item had a table before
+	ownText  bool   // the item's text, even an empty one, is the editor's choice for an earlier table
 }
 
 // pasteCells makes a table of copied cells as of a dropped file, and reports whether they hold one.
@@ -44,7 +44,7 @@ func (m *Model) takeTable(f File, had signage.Grid) {
 	ownText := replaces && (m.work.file.ownText || len(before.Grid.Rows) == 0)
 	m.work.Spare, m.work.file = nil, tableFile{book: f.Book, replaces: replaces, ownText: ownText}
 	if len(f.Book) > 0 {
-		m.work.file.found = table.Table{Title: before.Title, Text: before.Text} // they go with the table that they came with
+		m.work.file.found = table.Table{Title: before.Title, Text: before.Text, Below: before.Below} // they go with the table that they came with
 		m.readTable(signage.Reading{}, !replaces, had)
 	}
 }
@@ -71,10 +71,7 @@ func (m *Model) readTable(r signage.Reading, suggest bool, had signage.Grid) {
 	if _, typed := w.Typed["title"]; !typed && c.MainTitle() == w.file.found.Title {
 		*m.mainText(&c.Title) = found.Title
 	}
-	_, typed := w.Typed["text"]
-	if w.file.keptText = typed || w.file.ownText || c.Text.Own(c.Main()) != w.file.found.Text; !w.file.keptText {
-		*m.mainText(&c.Text) = found.Text
-	}
+	w.takeLines(found, m.level)
 	w.file.found, w.Spare = found, found.Spare
 	c.Data.Table = cloneCells(found.Grid)
 	c.Data.Table.Outline = signage.Outline{}
@@ -92,6 +89,23 @@ func (m *Model) readTable(r signage.Reading, suggest bool, had signage.Grid) {
 		c.Highlight = cmp.Or(c.Highlight, meaning.HomeTeam(found.Grid, m.plan.Name.Main()))
 	}
 	m.markChanged()
+}
+
+// takeLines makes the lines around a table the work's text and footnote, unless those are the editor's own.
+func (w *Work) takeLines(found table.Table, level int) {
+	c := &w.Post.Content
+	w.file.untaken = ""
+	take := func(id string, own *string, earlier, lines string) {
+		if _, typed := w.Typed[id]; typed || w.file.ownText || *own != earlier {
+			w.file.untaken += lines + "\n"
+		} else {
+			*own = lines
+		}
+	}
+	earlierText, earlierFootnote := w.file.found.TextsAt(level)
+	text, footnote := found.TextsAt(level)
+	take("text", c.Text.At(c.Main()), earlierText, text)
+	take("footnote", c.Footnote.At(c.Main()), earlierFootnote, footnote)
 }
 
 // keepColumns shows and charts the columns that the editor chose for an earlier edition of the work's table.
@@ -139,9 +153,7 @@ func (m *Model) unsaidLines() (notes []signage.Note) {
 	if !file.replaces { // or else it is offered
 		note(table.NoteAside, file.found.Title)
 	}
-	if file.keptText {
-		note(table.NoteLines, file.found.Text)
-	}
+	note(table.NoteLines, file.untaken)
 	return notes
 }
 

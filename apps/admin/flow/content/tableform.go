@@ -22,7 +22,6 @@ const maxShortTableRows = 12
 // tableForm is the editor's part for a table or a chart: its shape, what was guessed, and its cells.
 func (pb *pageBuilder) tableForm() {
 	g, shown := pb.grid(), pb.shownGrid()
-	text := pb.mainText(&pb.work.Post.Content.Text)
 	pb.titleOffer()
 	pb.sourceQuestions(pb.work.Post.Content.Source)
 	pb.shapeChoice(shown)
@@ -33,11 +32,11 @@ func (pb *pageBuilder) tableForm() {
 		pb.SmallPrint(phrase.T("table.form.begin"))
 		pb.sourceChoice()
 		pb.rows(pb.columns())
-		pb.paragraph("text", text)
+		pb.tableTexts()
 		return
 	}
 	pb.tableNotes(g, asked)
-	pb.paragraph("text", text)
+	pb.tableTexts()
 	pb.columnChoice()
 	if len(g.Rows) <= maxShortTableRows {
 		pb.cellGrid(g)
@@ -48,6 +47,15 @@ func (pb *pageBuilder) tableForm() {
 	}
 	pb.gridActions(g)
 	pb.sourceChoice()
+}
+
+// tableTexts adds the texts above and below a table. Both come before its cells, so that a file's private remark is seen.
+func (pb *pageBuilder) tableTexts() {
+	c := &pb.work.Post.Content
+	if text := pb.paragraph("text", pb.mainText(&c.Text)); pb.level >= signage.FootnoteLevel {
+		text.Half = true
+		pb.paragraph("footnote", pb.mainText(&c.Footnote)).Half = true
+	}
 }
 
 // shownGrid returns the table that screens will show: the source's, if it has one.

@@ -14,7 +14,7 @@ import (
 
 // textsOf returns all texts of some content that can be translated: the title, the text, and then those of its parts.
 func textsOf(c *signage.Content) []*signage.Words {
-	all := []*signage.Words{&c.Title, &c.Text}
+	all := []*signage.Words{&c.Title, &c.Text, &c.Footnote}
 	for i := range c.Media {
 		all = append(all, &c.Media[i].Caption, &c.Media[i].Description)
 	}

@@ -30,6 +30,8 @@ type Work struct {
 	CopyOf     *signage.Content  // what a copy began as
 	Posters    map[string]string // the titles of pictures by their sums, until the user says whether they are one gallery
 
+	StyleFollows bool // its style is the one that it began with, which nobody has chosen
+
 	ErasedWith []signage.ItemID // the office's items under consent of which this is an edition, or has a file
 	Works      []signage.File   // those of its files that the office keeps under consent
 }
@@ -133,7 +135,7 @@ func (m *Model) beginItem(k signage.Kind) {
 		*post.Content.Title.At(post.Content.Main()) = sayFor(&post.Content, kindName(k))
 	}
 	post.Content.Style = m.firstStyle(post.Content, unit)
-	m.openEditor(Work{Ref: signage.Ref{Item: m.newID()}, Unit: unit, Post: post, EndFollows: true})
+	m.openEditor(Work{Ref: signage.Ref{Item: m.newID()}, Unit: unit, Post: post, EndFollows: true, StyleFollows: true})
 	m.followEnd()
 }
 

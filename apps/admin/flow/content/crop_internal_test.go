@@ -1,0 +1,22 @@
+package content
+
+import (
+	"testing"
+
+	"okienko/office/signage"
+)
+
+func TestOnlyAPhotographsShapeIsCroppedUnasked(t *testing.T) {
+	for name, c := range map[string]struct {
+		width, height int
+		want          bool
+	}{
+		"a phone's photograph": {1920, 1440, true}, "a camera's": {1920, 1280, true},
+		"an upright poster": {1358, 1920, false}, "a landscape A4": {1920, 1358, false}, "a slide": {1920, 1080, false},
+		"a banner": {1200, 628, false}, "a social post": {940, 788, false}, "a logo": {600, 400, false},
+	} {
+		if got := startsCropped(&signage.Content{Kind: signage.Notice}, []signage.Media{{Width: c.width, Height: c.height}}); got != c.want {
+			t.Errorf("%s: got %t, want %t", name, got, c.want)
+		}
+	}
+}

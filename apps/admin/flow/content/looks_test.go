@@ -1,0 +1,74 @@
+package content_test
+
+import (
+	"testing"
+
+	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+func TestANoticesPhotographIsCroppedUntilOneClickKeepsItWhole(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("new")
+	w.Type("title", "Piknik")
+	equal(t, "a choice without a picture", w.Offers("crop"), false)
+	drop(w, "a.jpg")
+	w.Press("publish")
+	equal(t, "cropped at first", w.Item("Piknik").Live.Content.Cropped, true)
+	w.Edit("Piknik")
+	w.Tell(page.Chose{ID: "crop", Option: 1})
+	equal(t, "cropped in the preview", w.Draws[len(w.Draws)-1].Slide.Content.Cropped, false)
+	drop(w, "b.jpg")
+	w.Press("publish")
+	equal(t, "cropped after another picture", w.Item("Piknik").Live.Content.Cropped, false)
+}
+
+func TestAnOfficeInMidUpgradeHasWholePicturesAndOneText(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.State.Machines.Level = signage.CropLevel - 1
+	w.Tell(feed.News{State: w.State, Now: w.Now})
+	w.Press("new")
+	w.Type("title", "Piknik")
+	drop(w, "a.jpg")
+	equal(t, "a choice", w.Offers("crop"), false)
+	w.Press("publish")
+	equal(t, "cropped", w.Item("Piknik").Live.Content.Cropped, false)
+	drop(w, "Północ.csv")
+	equal(t, "a footnote", w.Offers("footnote"), false)
+	w.Press("publish")
+	equal(t, "text", w.Item("Odśnieżanie").Live.Content.Text.PL, "Rejon północny\nUwaga: przestaw auto.")
+}
+
+func TestANoticeThatBecomesATableIsLightUnlessItsStyleWasChosen(t *testing.T) {
+	for _, want := range []signage.Style{signage.Light, signage.Night} {
+		w := contenttest.Open(t, false)
+		w.Templates = content.Templates{
+			Styles: func(signage.Content) []signage.Style { return signage.Styles() },
+			DefaultStyle: func(c signage.Content, _ plan.Colour, _ []signage.Style) signage.Style {
+				return map[signage.Kind]signage.Style{signage.Table: signage.Light}[c.Kind]
+			},
+		}
+		w.Restart()
+		drop(w, "a.jpg")
+		if w.Press("discard", "new"); want == signage.Night {
+			w.Pick("style", "=night")
+		}
+		drop(w, "Północ.csv")
+		w.Press("publish")
+		w.Edit("Odśnieżanie")
+		drop(w, "Południe.csv")
+		w.Press("publish")
+		equal(t, "style", w.Item("Odśnieżanie").Live.Content.Style, want)
+	}
+}
+
+func TestADocumentHasNoHintAboutGalleries(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "Uchwała.pdf")
+	pages, _ := w.Model.Page().Block("media")
+	equal(t, "hint", pages.Hint.Key, "editor.document_hint")
+}
