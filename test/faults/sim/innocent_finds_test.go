@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"okienko/office/machines"
 	"okienko/test/kit/suite"
@@ -38,6 +39,20 @@ func TestEachInnocentFind(t *testing.T) {
 			l.sleep(timeServerDelay / 10)
 			l.check()
 		}
+	})
+	playLife(t, "the stopped clocks of a kiosk and of a display in a staff room", kioskAndDisplay, func(l *life) {
+		l.removeBatteries()
+		if err := l.sendAsManager(machines.SetPlace{Machine: machines.ID(l.machines[2].id), Place: machines.StaffRoom}); err != nil {
+			l.failf("the display cannot be moved: %w", err)
+		}
+		l.quietHour()
+		l.check()
+		l.cutAtWall(l.present()...)
+		l.passNights(1)
+		l.switchOn(l.pcs()...)
+		l.sleep(time.Minute)
+		l.switchOn(l.machines[1:]...)
+		l.mustGiveTicket("all are on")
 	})
 	playLife(t, "the night's computer misses an election while a latecomer starts", smallOffice, func(l *life) {
 		l.leaveOneForTheNight()

@@ -91,7 +91,14 @@ func (f Facts) withoutOutranked(clocks readings) readings {
 	}
 	return clocks.filter(func(r Reading) bool {
 		group := clocks.near(r.Ahead)
-		return group.has(isStaff) || len(group) >= 2 && group.has(keptRunning)
+		return isStaff(r) || group.has(isStaff) && !f.looksStopped(r, clocks) || len(group) >= 2 && group.has(keptRunning)
+	})
+}
+
+// looksStopped reports whether a clock shows the time at which the log ends, while a staff computer's has run on.
+func (f Facts) looksStopped(r Reading, clocks readings) bool {
+	return Agree(r.Ahead, f.Reached) && clocks.has(func(other Reading) bool {
+		return isStaff(other) && other.KeptRunning && other.Ahead-r.Ahead >= feed.MaxClockOff
 	})
 }
 
