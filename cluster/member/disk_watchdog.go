@@ -40,7 +40,7 @@ func (m *Member) watchDisk(ctx context.Context) {
 		case <-ticker.C:
 		}
 		now := time.Now()
-		if !m.isLeader() {
+		if !m.isLeader() || m.net.IsEndingHandOver() { // a refused canary says nothing about the disk
 			w = watchdog{}
 			continue
 		}

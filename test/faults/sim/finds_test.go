@@ -26,6 +26,7 @@ var finds = map[string]script{
 	},
 	"a member and a kiosk miss a replacement": {roles: []machines.Role{machines.Desk}, noUsers: true, play: kioskMissesAReplacement},
 	"three members miss a replacement":        {noUsers: true, play: membersMissAReplacement},
+	"a hand-over that gets no answer":         {roles: []machines.Role{machines.Desk}, noUsers: true, play: unansweredHandOver},
 	"two managers that the backup lacks":      {noUsers: true, play: managersThatTheBackupLacks, want: []Action{Restored}},
 	"back from repair and known by address":   {roles: twoManagers, noUsers: true, play: repairedAndKnownByAddress, want: []Action{BackFromRepair}},
 	"back from repair and unknown":            {noUsers: true, play: repairedAndUnknown, want: []Action{Restored}},
@@ -167,5 +168,21 @@ func (site *Site) useOnlyBackups(wanted []backup.File) {
 		if !slices.ContainsFunc(wanted, func(one backup.File) bool { return one.Path == file.Path }) {
 			site.outdatedBackups = append(site.outdatedBackups, file)
 		}
+	}
+}
+
+// The only voter refuses entries during the hand-over, and must not take that for a hung disk.
+func unansweredHandOver(site *Site) {
+	voter, other := site.machines[0], site.machines[1]
+	for pause := range time.Duration(4) { // the watchdog tests the disk within two seconds of an entry
+		site.mustServe("the network's return", 0)
+		site.settle()
+		reconnect := site.setLinks(memnet.Line{Down: true}, func(from, _ string) bool { return from == voter.host })
+		site.sleep(pause * time.Second / 2)
+		if voter.running.Load().HandOver(other.id) == nil {
+			site.failf("a member that is cut off has taken over")
+		}
+		site.sleep(20 * time.Second)
+		reconnect()
 	}
 }

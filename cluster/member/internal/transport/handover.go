@@ -3,6 +3,7 @@ package transport
 import (
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
@@ -21,8 +22,18 @@ func (t *Transport) HandOver(to string) error {
 	err := t.raft.Load().LeadershipTransferToServer(id, raft.ServerAddress(to)).Error()
 	if err != nil {
 		t.retry.blockHandOver(id)
+		if !errors.Is(err, raft.ErrEnqueueTimeout) && !errors.Is(err, raft.ErrLeadershipTransferInProgress) {
+			t.handOverFailed.Store(new(time.Now()))
+		}
 	}
 	return err
+}
+
+// IsEndingHandOver reports whether a failed hand-over may still wait for a connection and an answer. Until then the
+// leader refuses all entries.
+func (t *Transport) IsEndingHandOver() bool {
+	failed := t.handOverFailed.Load()
+	return failed != nil && time.Since(*failed) < 2*Timeout
 }
 
 // HandOverToAny transfers leadership to the voter that has the most of the log. If hand-overs to some voters are

@@ -54,6 +54,8 @@ type Transport struct {
 	commit  *commitTransport
 	filter  *filterTransport
 	raft    atomic.Pointer[raft.Raft]
+
+	handOverFailed atomic.Pointer[time.Time] // when raft last tried one in vain
 }
 
 // New returns a transport for a raft that is yet to be made.
