@@ -106,7 +106,7 @@ func TestAReaderIsGivenNoPINToSay(t *testing.T) {
 	d.startReader()
 	d.answers("[●●]", d.hears(gotFocus), "Text.GetText", 0, -1)
 	d.window.onKey(native.Key{Symbol: '7', Code: 16, Text: "7", IsText: true})
-	if k := <-d.keys; k.Symbol != '*' || k.Text != "*" || k.Code != 0 {
+	if k := <-d.keys; k.Symbol != '*' || k.Text != "*" || k.Code != asteriskCode {
 		t.Errorf("got the key %+v, want an asterisk", k)
 	}
 }

@@ -11,6 +11,9 @@ import (
 
 const controllerPath = registryPath + "/deviceeventcontroller"
 
+// asteriskCode is the key that stands for every digit of a PIN. Orca would take a key with the code 0 for its own.
+const asteriskCode = 17
+
 // keyTimeout is the longest that a window waits to learn whether a key is one of the reader's commands.
 var keyTimeout = 500 * time.Millisecond
 
@@ -34,7 +37,7 @@ func (a *atspi) takesKey(in *snapshot, k native.Key) (taken bool) {
 	if k.IsText && in.tree.MayBeSecret(k.Text) {
 		event.Symbol, event.Text = '*', "*"
 		if unicode.IsDigit(rune(k.Text[0])) { // the reader's own commands need the codes of letters
-			event.Code = 0
+			event.Code = asteriskCode
 		}
 	}
 	l, answer := a.link.Load(), make(chan *dbus.Call, 1)
