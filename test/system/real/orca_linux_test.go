@@ -118,14 +118,11 @@ func (z *blindEmployee) changesTheHours() {
 	z.press("space", label.Of("setup.line_applied"))
 }
 
-// closesAWeek picks a range, so that it has a working day whatever today is.
+// closesAWeek picks a range from a working day of next week.
 func (z *blindEmployee) closesAWeek() {
-	z.press("ctrl+k", label.Of("frame.search"))
-	z.write(label.Of("setup.part.calendar"), label.Of("setup.part.calendar"))
-	z.press("Return", label.Of("setup.part.calendar"))
-	z.seek("Tab", label.Of("dates.keys"))
+	z.press("Escape", label.Of("setup.part.calendar")+" List")
 	z.seek("Down", "")
-	z.seek("Right", "8")
+	z.seek("Right", "16:00")
 	z.seek("shift+Down", "")
 	z.press("Return", label.Of("dates.what"))
 	z.press("space", label.Of("dates.kind.closed"))
