@@ -57,6 +57,8 @@ type example struct {
 	members     map[*lab.Machine]*lab.Process
 	switchedOff *lab.Machine // the one that is switched off, or nil
 	lifeline    net.Listener
+
+	printedAddress string // what tickets name in place of the web program's own address, if anything
 }
 
 // prepare empties folder and writes the office's files into it. Close the result.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -31,7 +32,7 @@ func (e *example) loadPast() error {
 	if rules, e.town, err = past.Morning(e.settings); err != nil {
 		return err
 	}
-	rules.Queue.Plan.StatusAddress = e.WebURL() + "t/"
+	rules.Queue.Plan.StatusAddress = cmp.Or(e.printedAddress, e.WebURL()) + "t/"
 	if rules.Machines, err = e.register(e.settings.Founded()); err != nil {
 		return err
 	}

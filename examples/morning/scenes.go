@@ -32,6 +32,7 @@ func runHeadless(ctx context.Context, folder, lang string) error {
 		return err
 	}
 	defer e.Close()
+	e.printedAddress = "https://queue.town.example/" // nobody can follow a ticket in a picture, so it may look like a real one
 	if err := (&morning{example: e}).play(ctx); err != nil {
 		return e.withLogs(err)
 	}
