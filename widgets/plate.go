@@ -3,20 +3,23 @@ package widgets
 import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
+
+	"okienko/internal/brand/pictogram"
 )
 
 // LetterPlate identifies a ticket series by its letter on a rounded square. It looks the same on
-// kiosk, desk, hall and paper.
+// kiosk, desk, hall and paper. Given the glyph of a service's pictogram in place of a letter, it draws that.
 type LetterPlate struct {
 	coloured
-	letter string
-	square *canvas.Rectangle
-	sign   *canvas.Text
+	letter  string
+	square  *canvas.Rectangle
+	sign    *canvas.Text
+	picture *IconImage
 }
 
 // NewLetterPlate makes a plate with a letter.
 func NewLetterPlate(letter string) *LetterPlate {
-	p := &LetterPlate{letter: letter, square: newRectangle(0), sign: newTextLine()}
+	p := &LetterPlate{letter: letter, square: newRectangle(0), sign: newTextLine(), picture: NewIconImage(NoIcon, OnPlate)}
 	p.ExtendBaseWidget(p)
 	return p
 }
@@ -29,8 +32,19 @@ func (p *LetterPlate) Set(letter string) {
 	}
 }
 
-// AccessibilityLabel returns the letter.
-func (p *LetterPlate) AccessibilityLabel() string { return p.letter }
+// AccessibilityLabel returns the letter. A pictogram only repeats the name beside it.
+func (p *LetterPlate) AccessibilityLabel() string {
+	letter, _ := p.content()
+	return letter
+}
+
+// content returns the letter or the pictogram; the other is empty.
+func (p *LetterPlate) content() (string, Icon) {
+	if pictogram.IsGlyph(p.letter) {
+		return "", Icon(p.letter)
+	}
+	return p.letter, NoIcon
+}
 
 // AccessibilityRole implements fyne.Accessible.
 func (p *LetterPlate) AccessibilityRole() fyne.AccessibleRole { return fyne.AccessibleRoleText }
@@ -42,7 +56,7 @@ func (p *LetterPlate) CreateRenderer() fyne.WidgetRenderer {
 }
 
 func (p *LetterPlate) parts() []fyne.CanvasObject {
-	return []fyne.CanvasObject{p.square, p.sign}
+	return []fyne.CanvasObject{p.square, p.sign, p.picture}
 }
 
 func (p *LetterPlate) paint(c Palette) {
@@ -56,8 +70,13 @@ func (p *LetterPlate) arrange(size fyne.Size) {
 	x, y := (size.Width-side)/2, (size.Height-side)/2
 	p.square.CornerRadius = side * 0.2
 	place(p.square, x, y, side, side)
-	letters := TextStyle{Size: fittingTextSize(p.letter, true, side*0.7, side*0.68), Bold: true, Align: fyne.TextAlignCenter}
-	setText(p.sign, p.letter, letters)
+	letter, picture := p.content()
+	inset := side * 0.11
+	show(p.picture, picture != NoIcon)
+	p.picture.Set(picture, OnPlate)
+	place(p.picture, x+inset, y+inset, side-2*inset, side-2*inset)
+	letters := TextStyle{Size: fittingTextSize(letter, true, side*0.7, side*0.68), Bold: true, Align: fyne.TextAlignCenter}
+	setText(p.sign, letter, letters)
 	centreCaps(p.sign, x, y, side, side)
 }
 

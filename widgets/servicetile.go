@@ -7,7 +7,7 @@ import (
 
 // ServiceTileView is what a service tile on the kiosk shows.
 type ServiceTileView struct {
-	Letter  string // of the series; without one the icon is shown
+	Letter  string // of the series, or a pictogram's glyph; without one the icon is shown
 	Icon    Icon
 	Label   string
 	Detail  string // secondary line: queue length, or why unavailable

@@ -13,12 +13,12 @@ type SettingView struct {
 	Label   string
 	State   string // the state, in the user's language
 	Detail  string // explanatory sentence
-	Radio   bool   // a radio button; State is only for screen readers
+	Radio   bool   // a check mark instead of a switch; State is only for screen readers
 	On      bool
 	Off     bool // cannot be changed now
 	Size    float32
 	Focused bool
-	Stacked bool // Detail has the whole width, below label and switch
+	Stacked bool // Detail has the whole width, below label and switch; a Radio has its icon above the label
 
 	// SwitchSize, if set, puts icon, label and switch in one row, and is the text size of the switch.
 	SwitchSize float32
@@ -135,26 +135,52 @@ func (s *Setting) labelStyle(lines int) TextStyle {
 	return TextStyle{Size: s.view.Size, Bold: true, Colour: s.ink(), Lines: lines, Middle: true}
 }
 
-// arrangeRadio centres the label, together with the check mark if selected. Fits allows for the
-// check mark in either state.
+// arrangeRadio centres the label together with its sign: the check mark if selected, else the icon if any. Fits
+// allows for the sign in either state.
 func (s *Setting) arrangeRadio(size fyne.Size) {
-	textSize := s.view.Size
-	style := s.labelStyle(1)
-	width := measure(s.view.Label, textSize, true) + 1
-	room := textSize * 1.35
-	if width+room+textSize*0.5 > size.Width {
-		room = textSize * 1.05
+	v, style := s.view, s.labelStyle(1)
+	side, room := v.Size*1.05, size.Width-v.Size*0.3
+	if v.Icon != NoIcon {
+		style.Lines = 2
 	}
-	s.fits = width+room <= size.Width-textSize*0.3 && style.height(1) <= size.Height
-	x := (size.Width - width - room) / 2
-	s.label.SetIn(s.view.Label, style)
+	var x, y float32 // of the sign
+	switch {
+	case v.Label == "":
+		side = min(v.Size*1.7, min(size.Width, size.Height)*0.75)
+		x, y, s.fits = (size.Width-side)/2, (size.Height-side)/2, true
+		s.label.SetIn("", style)
+	case v.Stacked:
+		style.Align = fyne.TextAlignCenter
+		x, y = (size.Width-side)/2, (size.Height-side-style.height(2))/2
+		s.fits = y >= 0 && style.fits(v.Label, room, size.Height)
+		s.label.SetIn(v.Label, style)
+		place(s.label, (size.Width-room)/2, y+side, room, style.height(2))
+	default:
+		x, y = s.arrangeBesideSign(size, style, side), (size.Height-side)/2
+	}
 	s.detail.SetIn("", style)
-	if !s.view.On {
-		place(s.label, (size.Width-width)/2, 0, width, size.Height)
-		return
+	show(s.glyph, v.Icon != NoIcon && !v.On)
+	place(s.glyph, x, y, side, side)
+	place(s.sign, x, y, side, side)
+}
+
+// arrangeBesideSign places a radio setting's label, and returns the left edge of its sign.
+func (s *Setting) arrangeBesideSign(size fyne.Size, style TextStyle, side float32) float32 {
+	v := s.view
+	indent := side + v.Size*0.3
+	room := size.Width - indent - v.Size*0.7
+	if !style.fits(v.Label, room, size.Height) { // the margins give way
+		indent, room = side, size.Width-side-v.Size*0.3
 	}
-	place(s.sign, x, (size.Height-textSize*1.05)/2, textSize*1.05, textSize*1.05)
-	place(s.label, x+room, 0, width, size.Height)
+	s.fits = style.fits(v.Label, room, size.Height)
+	s.label.SetIn(v.Label, style)
+	width := min(room, s.label.widest(room)+1)
+	if !v.On && v.Icon == NoIcon {
+		indent = 0
+	}
+	x := (size.Width - width - indent) / 2
+	place(s.label, x+indent, 0, width, size.Height)
+	return x
 }
 
 // arrangeNarrow places the label above the switch, and the icon beside them if the label still

@@ -21,11 +21,11 @@ func (f *frame) beforePage() {
 	if f.g.large {
 		f.g.header.H = 0 // free the space; the office's name has been seen already
 	}
-	f.g.placeTitle(f.titleLines(e))
+	f.placeServiceTitle(e)
 	for _, brief := range []bool{false, true} {
 		if left, right := f.serviceBlocks(e, brief); !f.g.large && !f.g.isCrowded(f.g.body(true), left, right) {
 			body := f.reachableBody(left, right)
-			f.minorHeading(title, e.letter)
+			f.minorHeading(title, e.glyph)
 			f.add(f.layOutColumns(body, left, right)...)
 			f.beforeActions(backButton(), e)
 			return
@@ -37,13 +37,13 @@ func (f *frame) beforePage() {
 		cells := columns(body, f.g.gap*1.6, 1, 1)
 		body, aside = f.comeBackBelow(cells[0]), cells[1]
 	}
-	f.minorHeading(title, e.letter)
+	f.minorHeading(title, e.glyph)
 	f.beforeActions(f.paged(body, aside, facts, controls, backButton()), e)
 }
 
 func (f *frame) takeButton(e entry) screen.Item {
 	return screen.Item{
-		ID: idTake, Label: phrase.T("kiosk.take"), Glyph: "ticket", Primary: true,
+		ID: idTake, Label: phrase.T("kiosk.take"), Glyph: "ticket", Primary: true, Value: Leading,
 		Off: e.priorityOnly && !f.m.visit.priority && !f.m.isCheckingIn(),
 	}
 }
@@ -65,10 +65,11 @@ func (f *frame) layOutColumns(body screen.Rect, left, right []block) []screen.It
 	return append(f.g.stack(cells[0], left), f.g.stack(cells[1], right)...)
 }
 
-// titleLines returns the number of lines that a service's name takes next to its letter.
-func (f *frame) titleLines(e entry) int {
+// placeServiceTitle makes room for a service's name beside its pictogram or letter.
+func (f *frame) placeServiceTitle(e entry) {
 	size := f.g.titleText()
-	return min(3, f.lineCount(phrase.Words(e.name.In(f.m.visit.lang)), size, f.g.innerWidth()-size*2.6))
+	f.g.placeTitle(min(3, f.lineCount(phrase.Words(e.name.In(f.m.visit.lang)), size, f.g.innerWidth()-size*2.6)))
+	f.g.makeRoomForPlate()
 }
 
 // serviceBlocks returns a service's facts, notices and controls, as two columns for landscape. If brief is set,
@@ -131,11 +132,22 @@ func (f *frame) waitAndWarnings(e entry, width float32) []block {
 	case f.m.visit.comeBack.failureKey != "" && !e.priorityOnly:
 		return []block{notice("failed", "warning", f.m.visit.comeBack.failureKey), f.waitBlock(e, width)}
 	case e.priorityOnly && !priority: // there is no wait for a ticket that cannot be taken
-		return []block{f.fact(screen.Item{ID: idRefusal, Glyph: "info", Value: Leading, Detail: []phrase.Text{phrase.T("kiosk.only_favour")}}, width)}
+		return f.refusalBlocks(e, width)
 	case e.priorityOnly:
 		return []block{f.waitBlock(e, width), notice("late", "clock", "kiosk.only_favour")}
 	}
 	return []block{f.waitBlock(e, width)}
+}
+
+// refusalBlocks says that only priority tickets are left, and when everybody else should come back.
+func (f *frame) refusalBlocks(e entry, width float32) []block {
+	why := f.fact(screen.Item{ID: idRefusal, Glyph: "info", Value: Leading, Detail: []phrase.Text{phrase.T("kiosk.only_favour")}}, width)
+	day, ok := f.m.nextOpenDay(e.service)
+	if !ok {
+		return []block{why}
+	}
+	when := f.fact(screen.Item{ID: idReturn, Glyph: "calendar", Value: modest, Detail: []phrase.Text{day}}, width)
+	return []block{why.growing(1.3), when.growing(1.15)} // they belong together
 }
 
 // roomBlocks returns the block that says where a service is. The ticket tells the way, so before it that matters
@@ -195,7 +207,7 @@ func (f *frame) priorityToggle(width float32) block {
 		name := min(2, f.lineCount(phrase.T("kiosk.favour"), text, width-text*5.7))
 		height = text * (1.25*float32(name+f.lineCount(who, text, width-text)) + 0.5)
 	}
-	return block{height: height, maxHeight: height * 1.2, item: screen.Item{
+	return block{height: height, maxHeight: height * 1.1, item: screen.Item{
 		ID: idPriority, Role: screen.Toggle, Label: phrase.T("kiosk.favour"), Glyph: "star",
 		Detail: append(onOffState(f.m.visit.priority), who), On: f.m.visit.priority, Private: true,
 	}}

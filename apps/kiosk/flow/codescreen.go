@@ -32,7 +32,7 @@ func (f *frame) codePage() {
 	if code.isTooShort {
 		title = "arrival.too_short"
 	}
-	f.heading(phrase.T(title), "")
+	f.heading(phrase.T(title))
 	body := g.body(true)
 	pad := below(body, g.reachY)
 	if g.landscape && !g.large && g.holdsFourRows(pad) {

@@ -1,10 +1,12 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"okienko/internal/brand"
+	"okienko/internal/brand/pictogram"
 	"okienko/internal/text/hours"
 	"okienko/internal/ui/forecastcache"
 	"okienko/office/calendar"
@@ -44,6 +46,7 @@ type entry struct {
 	service      plan.ServiceID // empty for a group
 	name         plan.Names
 	letter       string
+	glyph        string // its pictogram, or else a service's letter
 	offer        forecast.Offer
 	refusal      queue.Code    // why no ticket is issued; empty if one is
 	priorityOnly bool          // only priority tickets can still be served today
@@ -109,7 +112,7 @@ func (g *menuBuilder) menu(menu []plan.Entry) []entry {
 	list := make([]entry, 0, len(menu))
 	for _, e := range menu {
 		if e.Service == "" {
-			list = append(list, entry{name: e.Name, entries: g.menu(e.Entries)})
+			list = append(list, entry{name: e.Name, glyph: pictogram.Glyph(e.Pictogram), entries: g.menu(e.Entries)})
 			continue
 		}
 		if service, ok := g.Plan.Service(e.Service); ok {
@@ -133,7 +136,7 @@ func (g *menuBuilder) service(service plan.Service) entry {
 // entryOf returns a service's entry using only the plan.
 func entryOf(p *plan.Plan, service plan.Service) entry {
 	e := entry{
-		service: service.ID, name: service.Name, letter: service.Series,
+		service: service.ID, name: service.Name, letter: service.Series, glyph: cmp.Or(pictogram.Glyph(service.Pictogram), service.Series),
 		where: public.PlacesOf(p, service), bring: slices.Clone(service.Bring),
 	}
 	e.stepFree = p.Served(service.ID) && !slices.ContainsFunc(p.Desks, func(d plan.Desk) bool {

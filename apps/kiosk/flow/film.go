@@ -33,7 +33,7 @@ func (f *frame) filmPage() {
 	f.g.header.H = 0
 	f.g.placeTitle(min(2, f.lineCount(title, f.g.titleText(), f.g.innerWidth())))
 	f.g.lowerIntoReach(f.g.text * posterHeight)
-	f.heading(title, "")
+	f.heading(title)
 	f.add(screen.Item{ID: "film", Role: screen.Film, Alt: phrase.T("kiosk.film_alt"), Rect: f.g.body(true)})
 	f.actions(backButton(), screen.Item{})
 }

@@ -6,7 +6,6 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
-	"okienko/internal/text/typeset"
 	"okienko/internal/ui/screen"
 )
 
@@ -112,35 +111,45 @@ func (f *frame) screen() screen.Screen {
 	return s
 }
 
-// heading adds the screen's title, with the service's letter if any.
-func (f *frame) heading(title phrase.Text, letter string) {
+// heading adds the screen's title.
+func (f *frame) heading(title phrase.Text) {
 	f.title = title
-	r := f.g.title
-	f.add(screen.Item{ID: "title", Role: screen.Heading, Label: title, Glyph: letter, Rect: r})
+	f.add(screen.Item{ID: "title", Role: screen.Heading, Label: title, Rect: f.g.title})
 }
 
-// minorHeading adds a title that leaves the largest words to the page's answer.
-func (f *frame) minorHeading(title phrase.Text, letter string) {
-	f.heading(title, letter)
-	f.items[len(f.items)-1].Minor = true
+// minorHeading adds a title that leaves the largest words to the page's answer, beside a service's pictogram or letter if any.
+func (f *frame) minorHeading(title phrase.Text, glyph string) {
+	f.heading(title)
+	it := &f.items[len(f.items)-1]
+	it.Minor, it.Glyph = true, glyph
+	if f.g.hasLargePlate() {
+		it.Value = Prominent
+	}
 }
 
 // idleWarning lays the button for more time over the row of actions, so that what is being read stays where it is.
-// A page that fills that row gives up its title instead.
+// So does the main button that a slow reader is about to touch, unless that would end the visit. A page that fills
+// the row gives up its title instead.
 func (f *frame) idleWarning(rest float32) {
-	r := f.g.nav
-	isCovered := func(it screen.Item) bool { return it.Rect.Overlaps(r) }
+	stay := button(idStay, "clock", "kiosk.more_time")
+	stay.Primary, stay.Rect = true, f.g.nav
+	isCovered := func(it screen.Item) bool { return it.Rect.Overlaps(stay.Rect) }
 	if slices.ContainsFunc(f.items, isCovered) {
-		r = f.g.title
+		stay.Rect = f.g.title
+	}
+	r := stay.Rect
+	bar := screen.Rect{X: r.X, Y: r.Y + r.H + f.g.space()*0.4, W: r.W, H: f.g.space() * 0.35}
+	if !f.page.isResult() && slices.ContainsFunc(f.row, func(it screen.Item) bool { return it.Primary }) {
+		stay.Label, stay.Primary, stay.Value = phrase.T("kiosk.more_time_brief"), false, Urgent
+		stay.Rect = f.g.actionCells()[0]
 	}
 	f.title = phrase.T("kiosk.still_there")
 	f.items = slices.DeleteFunc(append(f.items, f.row...), isCovered)
-	bar := screen.Rect{X: r.X, Y: r.Y + r.H + f.g.space()*0.3, W: r.W, H: f.g.space() * 0.35}
-	f.row = []screen.Item{
-		{ID: idStay, Role: screen.Button, Glyph: "hand", Label: phrase.T("kiosk.more_time"), Primary: true, Rect: r},
-		{ID: "countdown", Role: screen.Timer, Alt: phrase.T("kiosk.time_left"), Value: formatFraction(rest), Rect: bar},
-	}
+	f.row = []screen.Item{stay, {ID: "countdown", Role: screen.Timer, Alt: phrase.T("kiosk.time_left"), Value: formatFraction(rest), Rect: bar}}
 }
+
+// Urgent is the value of a button that must catch the eye beside the main one.
+const Urgent = "urgent"
 
 // header returns the office's logo and the clock.
 func (f *frame) header() []screen.Item {
@@ -165,77 +174,8 @@ func (f *frame) header() []screen.Item {
 
 func formatFraction(left float32) string { return strconv.FormatFloat(float64(left), 'f', 3, 32) }
 
-// strip returns the language and mode buttons. They are disabled only while a ticket is being
-// issued.
-func (f *frame) strip() []screen.Item {
-	v, locked := f.m.visit, f.page == pageIssuing
-	items := f.languages(locked)
-	modes := []screen.Item{
-		toggle(idContrast, "contrast", phrase.T("kiosk.contrast"), v.contrast, locked),
-		toggle(idLarge, "text-size", phrase.T("kiosk.large"), v.large, locked),
-		toggle(idLow, "wheelchair", phrase.T("kiosk.low"), v.low, locked),
-	}
-	if f.g.modesOnOwnRow { // the third cell is now under the finger that switched large text on
-		modes[1], modes[2] = modes[2], modes[1]
-	}
-	cells := columns(f.g.modes, f.g.gap, f.g.modeWeights[:]...)
-	for i, it := range modes {
-		it.Rect = cells[i]
-		items = append(items, it)
-	}
-	for i, it := range items {
-		items[i].Minor = it.Role == screen.Toggle
-	}
-	if f.m.offersHelp(f.page) {
-		items = append(items, screen.Item{ID: idHelp, Role: screen.Button, Label: phrase.T("kiosk.help"), Value: "?", Rect: cells[3]})
-	}
-	return items
-}
-
-// IconAtLeast is the value of a button that shows only its icon where its label has no room.
-const IconAtLeast = "icon at least"
-
-// languageCells divides the row of the languages among them and the buttons with some labels. The buttons give way first.
-func (f *frame) languageCells(labelKeys []string) []screen.Rect {
-	size, languages := f.g.smallText(), f.m.cfg.Languages
-	spare := f.g.langs.W - f.g.gap*float32(len(languages)+len(labelKeys)-1)
-	var widths []float32
-	for i, l := range languages {
-		widths = append(widths, typeset.Width(l.Name, size)+size*f.g.byTextSize(2, 1.6)) // with its tick
-		spare -= widths[i]
-	}
-	side := max(minTarget*f.g.mm, min(size*(f.m.widestLabel(labelKeys...)+5), spare/float32(len(labelKeys))))
-	for i := range widths {
-		widths[i] += (spare - side*float32(len(labelKeys))) / float32(len(languages))
-	}
-	return columns(f.g.langs, f.g.gap, append(widths, slices.Repeat([]float32{side}, len(labelKeys))...)...)
-}
-
-// languages returns what a newcomer looks for first: the languages, and the button that begins a new visit.
-func (f *frame) languages(locked bool) (items []screen.Item) {
-	sign, afresh := button(idSign, "sign-language", "kiosk.sign"), button(idAfresh, "repeat", "kiosk.afresh")
-	sign.Value, afresh.Value = screen.IconSuffices, IconAtLeast
-	labelKeys := []string{afresh.Label.Key}
-	if len(f.m.cfg.Films) > 0 {
-		labelKeys = append(labelKeys, sign.Label.Key)
-	}
-	cells := f.languageCells(labelKeys)
-	for i, l := range f.m.cfg.Languages {
-		on := l.Code == f.m.visit.lang
-		items = append(items, screen.Item{
-			ID: langPrefix + l.Code, Role: screen.Toggle, Label: phrase.Words(l.Name), Detail: chosenState(on), On: on, Off: locked, Rect: cells[i],
-		})
-	}
-	if f.m.hasFilm(f.page) {
-		sign.Off, sign.Rect = locked, cells[len(cells)-2]
-		items = append(items, sign)
-	}
-	afresh.Off, afresh.Rect = locked && !f.m.isIssuingSlow(), cells[len(cells)-1]
-	return append(items, afresh)
-}
-
-func toggle(id, icon string, label phrase.Text, on, off bool) screen.Item {
-	return screen.Item{ID: id, Role: screen.Toggle, Label: label, Glyph: icon, Detail: onOffState(on), On: on, Off: off}
+func toggle(id, icon string, label phrase.Text, on bool) screen.Item {
+	return screen.Item{ID: id, Role: screen.Toggle, Label: label, Glyph: icon, Detail: onOffState(on), On: on}
 }
 
 func onOffState(on bool) []phrase.Text {
@@ -245,21 +185,10 @@ func onOffState(on bool) []phrase.Text {
 	return []phrase.Text{phrase.T("kiosk.off")}
 }
 
-// chosenState returns the state text of a language button.
-func chosenState(on bool) []phrase.Text {
-	if on {
-		return []phrase.Text{phrase.T("kiosk.chosen")}
-	}
-	return []phrase.Text{phrase.T("kiosk.not_chosen")}
-}
-
 // actions adds the row with Back on the left and the main action on the right. Each keeps its
 // position if the other is absent.
 func (f *frame) actions(left, right screen.Item) {
-	cells := columns(f.g.nav, f.g.gap, 2, 3)
-	if f.g.landscape {
-		cells = columns(f.g.nav, f.g.gap, 1, 2)
-	}
+	cells := f.g.actionCells()
 	if left.ID != "" {
 		left.Role, left.Rect = screen.Button, cells[0]
 		f.row = append(f.row, left)

@@ -214,7 +214,9 @@ func TestScenesMatchTheirNames(t *testing.T) {
 func TestSwitchesStayUnderTheFinger(t *testing.T) {
 	panels := []flow.Config{{W: 1280, H: 1024, DiagonalInch: 17}, {W: 1366, H: 768, DiagonalInch: 18.5}, {W: 1440, H: 900, DiagonalInch: 19}}
 	for _, machine := range kiosktest.Machines() {
-		panels = append(panels, machine.Config)
+		longestFirst := machine.Config
+		longestFirst.Languages = []flow.Language{{Code: "uk", Name: "Українська"}, {Code: "pl", Name: "Polski"}, {Code: "en", Name: "English"}}
+		panels = append(panels, machine.Config, longestFirst)
 	}
 	for _, panel := range panels {
 		for _, id := range []string{"contrast", "large", "low"} {
@@ -280,6 +282,30 @@ func TestATicketBeginsWithRoomAndWait(t *testing.T) {
 			if _, ok := r.screen.Item(id); !ok {
 				t.Errorf("%s: no %s", r.name, id)
 			}
+		}
+	}
+}
+
+// Large letters leave no room for equal cells, but the columns stay.
+func TestTheStripIsOneEvenGrid(t *testing.T) {
+	for _, machine := range kiosktest.Machines() {
+		k := kiosktest.NewKiosk(machine.Config, kiosktest.Early())
+		for range 2 {
+			cells := slices.DeleteFunc(k.Screen().Items, func(it screen.Item) bool { return it.Value != flow.InStrip })
+			if len(cells) != 8 {
+				t.Fatalf("%s: got %d cells, want 8", machine.Name, len(cells))
+			}
+			differ := func(a, b float32) bool { return max(a-b, b-a) > 0.5 }
+			for i, it := range cells {
+				r, first, above := it.Rect, cells[0].Rect, cells[i%4].Rect
+				if !k.Look().Large && (differ(r.W, first.W) || differ(r.H, first.H)) {
+					t.Errorf("%s: %s is at %v, want the size of %v", machine.Name, it.ID, r, first)
+				}
+				if r.Y != above.Y && (differ(r.X, above.X) || differ(r.W, above.W)) {
+					t.Errorf("%s: %s is at %v, want it below %v", machine.Name, it.ID, r, above)
+				}
+			}
+			k.Touch("large")
 		}
 	}
 }

@@ -1,11 +1,6 @@
 package flow
 
 import (
-	"slices"
-
-	"okienko/internal/text/i18n"
-	"okienko/internal/text/phrase"
-	"okienko/internal/text/typeset"
 	"okienko/internal/ui/reach"
 	"okienko/internal/ui/screen"
 )
@@ -27,11 +22,7 @@ type grid struct {
 	nav           screen.Rect
 	langs         screen.Rect
 	modes         screen.Rect
-	modeWeights   [4]float32 // relative widths of the three modes and help
 }
-
-// helpShare is the width of the help button relative to a mode button.
-const helpShare = 0.55
 
 // shortPanel is the panel height in millimetres below which the header is omitted, and with large
 // text the margins above and below are narrow. An upright panel has only one column, so it needs more.
@@ -40,14 +31,14 @@ const shortPanel, shortUprightPanel = 250, 320
 func (m Model) grid() grid {
 	look, c := m.Look(), m.cfg
 	g := grid{w: c.W, h: c.H, mm: c.PxPerMM(), text: look.Text, minText: look.MinText, large: look.Large, landscape: c.W > c.H}
-	g.margin = 0.052 * min(g.w, g.h)
-	g.gap = max(3.6*g.mm, 15)
+	g.margin, g.gap = c.margin(), c.gap()
 	if look.Low {
 		g.reachY = c.yOf(reach.Top(c.MountMM))
 	}
 	g.short = g.h < shortPanel*g.mm || !g.landscape && g.h < shortUprightPanel*g.mm
-	g.placeStrip([3]float32{m.widestLabel("kiosk.contrast"), m.widestLabel("kiosk.large"), m.widestLabel("kiosk.low")})
-	nav := g.byTextSize(3.1, 2.8) * g.text
+	g.placeStrip(c)
+	share := 0.08 * (g.h - max(0, g.reachY)) // the main button grows where there is height to spare
+	nav := g.byTextSize(min(max(3.1*g.text, share), 5.5*g.text), 2.8*g.text)
 	g.nav = screen.Rect{X: g.margin, Y: g.langs.Y - g.space() - nav, W: g.innerWidth(), H: nav}
 	g.header = screen.Rect{X: g.margin, Y: g.verticalMargin(), W: g.innerWidth(), H: g.byTextSize(2.6, 1.85) * g.text}
 	if g.short {
@@ -56,57 +47,20 @@ func (m Model) grid() grid {
 	return g
 }
 
-// widestLabel returns the width of the longest of some labels in ems. It covers all languages, so that
-// switching language moves nothing.
-func (m Model) widestLabel(keys ...string) (width float32) {
-	for _, l := range m.cfg.Languages {
-		for _, key := range keys {
-			width = max(width, typeset.Width(i18n.Say(l.Code, phrase.T(key)), 1))
-		}
+func (c Config) margin() float32 { return 0.052 * min(c.W, c.H) }
+
+func (c Config) gap() float32 { return max(3.6*c.PxPerMM(), 15) }
+
+// actionCells returns the places of Back and of the main action.
+func (g grid) actionCells() []screen.Rect {
+	if g.large && !g.landscape {
+		return columns(g.nav, g.gap, 2, 3)
 	}
-	return width
+	return columns(g.nav, g.gap, 1, 2)
 }
 
-// placeStrip places languages and modes at the lower edge: beside each other where there is room, else the
-// languages above. labels are the widths of the modes' names in ems. With large text the buttons are
-// no higher than their words need.
-func (g *grid) placeStrip(labels [3]float32) {
-	size := g.smallText()
-	isWide := g.w >= max(1200, 325*g.mm) // many pixels do not make a small panel wide
-	g.modesOnOwnRow = g.large && isWide && g.w < max(1500, 450*g.mm)
-	one := isWide && !g.modesOnOwnRow
-	if g.modesOnOwnRow { // as in strip
-		labels[1], labels[2] = labels[2], labels[1]
-	}
-	width := g.innerWidth()
-	if one {
-		width = (g.innerWidth() - 2*g.gap) * 0.55
-	}
-	g.modeWeights = [4]float32{1, 1, 1, helpShare}
-	lines, room := float32(1), (width-3*g.gap)/size
-	if slices.Max(labels[:])+modeMargins > room/(3+helpShare) {
-		lines = 2
-		help := room - labels[0] - labels[1] - labels[2] - 3*modeMargins
-		if g.large && help >= 2.2 { // buttons as wide as their names save a line
-			lines, g.modeWeights = 1, [4]float32{labels[0] + modeMargins, labels[1] + modeMargins, labels[2] + modeMargins, help}
-		}
-	}
-	langs, modes := size*3.6, size*(2.35+1.25*lines)
-	if g.large {
-		langs, modes = max(minTarget*g.mm, size*1.6), size*(1.5+1.3*lines)
-	}
-	if g.modesOnOwnRow { // the switch still covers the two lines in which it was touched
-		modes = max(modes, usualText*g.mm*0.8*(2.35+1.25*2))
-	}
-	g.modes = screen.Rect{X: g.margin + g.innerWidth() - width, Y: g.h - g.verticalMargin() - modes, W: width, H: modes}
-	g.langs = screen.Rect{X: g.margin, Y: g.modes.Y - g.gap - langs, W: width, H: langs}
-	if one {
-		g.langs = screen.Rect{X: g.margin, Y: g.modes.Y, W: g.innerWidth() - 2*g.gap - width, H: modes}
-	}
-}
-
-// modeMargins is the room on both sides of a mode's name, in ems.
-const modeMargins = 1.4
+// hasLargePlate reports whether a service's page has the height for a large pictogram.
+func (g grid) hasLargePlate() bool { return !g.large && g.h >= 60*g.text }
 
 // byTextSize returns the value for the current text size.
 func (g grid) byTextSize(usual, large float32) float32 {
@@ -154,6 +108,13 @@ func (g *grid) placeTitle(lines int) {
 		y += g.header.H + g.space()
 	}
 	g.title = screen.Rect{X: g.margin, Y: y, W: g.innerWidth(), H: height}
+}
+
+// makeRoomForPlate makes the title as high as a large pictogram, if the panel has one.
+func (g *grid) makeRoomForPlate() {
+	if g.hasLargePlate() {
+		g.title.H = 7 * g.text
+	}
 }
 
 // body returns the area between the title and the row of actions, or the strip if there is no such

@@ -77,12 +77,24 @@ func TestThePageStaysUnderTheWarning(t *testing.T) {
 			k.WaitForWarning()
 			warning := k.Screen()
 			for _, was := range page.Items {
-				mayGo := was.Role == screen.Button || was.Label.Key == "kiosk.question"
+				mayGo := was.Role == screen.Button && was.ID != "take" || was.Label.Key == "kiosk.question"
 				if is, _ := warning.Item(was.ID); is.Rect != was.Rect && !mayGo {
 					t.Errorf("%s, %s: %s is at %v, want it at %v", machine.Name, touches, was.ID, is.Rect, was.Rect)
 				}
 			}
 		}
+	}
+}
+
+func TestASlowReaderTakesTheTicketDuringTheWarning(t *testing.T) {
+	k := newKiosk()
+	k.Touch("tile:0")
+	k.WaitForWarning()
+	k.Tap("take")
+	k.Settle()
+	shows(t, k, "ticket")
+	if k.WaitForWarning(); offers(k, "done") {
+		t.Error("a touch meant for more time could dismiss the number")
 	}
 }
 

@@ -31,7 +31,7 @@ func (f *frame) list(l list) {
 		above = f.fact(l.note, f.g.innerWidth()).height + f.g.gap
 	}
 	f.g.lowerIntoReach(above + minSize)
-	f.heading(l.title, "")
+	f.heading(l.title)
 	body := f.g.body(true)
 	if above+minSize > body.H {
 		above = 0

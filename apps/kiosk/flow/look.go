@@ -5,12 +5,13 @@ import "okienko/internal/brand"
 // Look holds the resident's display modes and the text sizes derived from the panel and reading
 // distance.
 type Look struct {
-	Contrast bool
-	Large    bool
-	Low      bool
-	Text     float32 // body text size, in pixels
-	MinText  float32 // minimum size of essential text
-	Brand    brand.Look
+	Contrast  bool
+	Large     bool
+	Low       bool
+	Text      float32 // body text size, in pixels
+	MinText   float32 // minimum size of essential text
+	StripText float32 // size of the labels at the lower edge
+	Brand     brand.Look
 }
 
 const (
@@ -19,6 +20,7 @@ const (
 	usualText            = 7.0     // mm of font size: capitals of 4.9 mm
 	minText              = 4.6     // mm: capitals of 3.2 mm, for secondary text only
 	largeText            = 10.5    // mm: minimum for large text at any distance
+	stripCellEms         = 7.9     // the longest name of a language, its tick and easy margins
 )
 
 // Look returns the current screen's look.
@@ -28,10 +30,12 @@ func (m Model) Look() Look {
 		Contrast: m.visit.contrast, Large: m.visit.large, Low: m.visit.low, Brand: m.facts.brand,
 		Text: usualText * c.PxPerMM(), MinText: minText * c.PxPerMM(),
 	}
+	l.StripText = min(l.Text, max(0.8*l.Text, c.stripCell(c.isWide())/stripCellEms))
 	if l.Large {
 		maxText, maxLabel := c.largestText()
 		l.MinText = min(maxLabel, c.DistanceMM*capHeightPerDistance/capHeight*c.PxPerMM()) + 0.5
 		l.Text = max(l.MinText, min(maxText, largeText*c.PxPerMM()))
+		l.StripText = l.MinText
 	}
 	return l
 }

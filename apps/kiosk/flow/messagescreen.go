@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"strconv"
 	"strings"
 
 	"okienko/internal/text/hours"
@@ -25,11 +26,16 @@ func (f *frame) messagePage() {
 		rows = min(2, f.lineCount(title, f.g.titleText(), f.g.innerWidth()))
 	}
 	f.g.placeTitle(rows)
+	var e entry
+	if f.page == pageWhy {
+		e, _ = findService(f.m.menu(), f.m.visit.service)
+		f.g.makeRoomForPlate()
+	}
 	f.g.lowerIntoReach(f.g.text * posterHeight)
 	if f.page == pageWhy || f.page == pageSorry {
-		f.minorHeading(title, "")
+		f.minorHeading(title, e.glyph)
 	} else {
-		f.heading(title, "")
+		f.heading(title)
 	}
 	switch f.page {
 	case pageWhy, pageSorry:
@@ -49,7 +55,16 @@ func (f *frame) messagePage() {
 	case pageAppointment, pageNoCode:
 		f.appointmentActions()
 	}
+	if f.page == pageHelp || f.page == pageNoCode { // where to go is the answer
+		note.Value = strconv.Itoa(len(f.m.frontOfficeDirections()))
+	}
 	f.addMessage(note)
+}
+
+// Headline divides a message into its large words and the rest. Its value is the number of details that are large too.
+func Headline(message screen.Item) (large, rest []phrase.Text) {
+	n, _ := strconv.Atoi(message.Value)
+	return append([]phrase.Text{message.Label}, message.Detail[:n]...), message.Detail[n:]
 }
 
 func (f *frame) messageContent() (phrase.Text, screen.Item) {
@@ -116,7 +131,7 @@ func (f *frame) addMessage(note screen.Item) {
 func (f *frame) closedPage() {
 	f.g.placeTitle(1)
 	f.g.lowerIntoReach(f.g.text * weekHeight)
-	f.heading(phrase.T("kiosk.closed"), "")
+	f.heading(phrase.T("kiosk.closed"))
 	next := screen.Item{ID: "message", Role: screen.Message, Glyph: "clock", Label: f.m.nextOpeningText()}
 	if at := f.m.facts.today.ClosedAt(f.m.now.Time(), f.m.cfg.Zone); at != "" {
 		next.Detail = []phrase.Text{phrase.T("kiosk.closed_at", "Time", at)}

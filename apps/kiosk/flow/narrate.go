@@ -197,7 +197,7 @@ func (s *script) changedNotices(before screen.Screen) {
 	for _, it := range s.screen.Items {
 		old, _ := before.Item(it.ID)
 		if slices.Contains([]screen.Role{screen.Notice, screen.Status, screen.Message}, it.Role) && it.Label.Key != old.Label.Key ||
-			it.ID == idRefusal && old.ID == "" {
+			(it.ID == idRefusal || it.ID == idReturn) && old.ID == "" {
 			s.item(it)
 		}
 		if it.ID == idComeBack && i18n.Say(s.lang, it.Label) != i18n.Say(s.lang, old.Label) { // nobody may book a time unheard

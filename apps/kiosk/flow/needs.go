@@ -35,13 +35,13 @@ func (f *frame) needsPage() {
 	e, _ := f.m.service()
 	l := list{title: phrase.T("kiosk.needs_title"), fills: true, back: backButton(), next: f.takeButton(e)}
 	if !f.m.isCheckingIn() { // priority is offered here too, or somebody in a wheelchair would miss it
-		it := toggle(idPriority, "star", phrase.T("kiosk.favour"), f.m.visit.priority, false)
+		it := toggle(idPriority, "star", phrase.T("kiosk.favour"), f.m.visit.priority)
 		it.Private, it.Value = true, Prominent
 		l.items = append(l.items, it)
 	}
 	for _, n := range f.m.availableNeeds() {
 		on := slices.Contains(f.m.visit.needs, n.need)
-		it := toggle(needPrefix+string(n.need), n.icon, phrase.T("kiosk.need."+string(n.need)), on, false)
+		it := toggle(needPrefix+string(n.need), n.icon, phrase.T("kiosk.need."+string(n.need)), on)
 		it.Private, it.Value = true, Prominent
 		l.items = append(l.items, it)
 	}

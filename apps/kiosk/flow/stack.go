@@ -127,7 +127,7 @@ const (
 	FactFrame = 2.3
 )
 
-// Leading is the value of the fact that answers its page's question.
+// Leading is the value of the fact that answers its page's question, and of the button that takes the ticket.
 const Leading = "leading"
 
 // PlainFact returns the sizes of a Leading or minor fact and of its caption, without large text.

@@ -132,7 +132,7 @@ func (f *frame) pinPage() {
 	g.placeTitle(min(2, f.lineCount(title, g.titleText(), g.innerWidth())))
 	shown, keys := g.text*4.2, 4*(roomyTarget*g.mm+g.gap) // two lines, so that a message moves no key
 	g.lowerIntoReach(shown + keys)
-	f.heading(title, "")
+	f.heading(title)
 	body := g.body(true)
 	pad := below(body, max(g.reachY, body.Y+shown+g.gap, body.Y+body.H-keys))
 	note.Rect = screen.Rect{X: body.X, Y: pad.Y - g.gap - shown, W: body.W, H: shown}

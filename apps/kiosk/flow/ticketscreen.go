@@ -43,7 +43,7 @@ func (f *frame) ticketPage() {
 		f.largeTicket(body, left[0], left[1], right, again)
 		return
 	}
-	f.heading(t.title(), "")
+	f.heading(t.title())
 	switch {
 	case f.g.large:
 		all, room := append(left, right...), body
@@ -67,7 +67,7 @@ func (f *frame) numberPage(t ticket) {
 	paper.Role, paper.Minor = screen.Message, true
 	blocks := []block{f.numberBlock(t, body.W), {item: paper, height: f.g.text * 6, maxHeight: f.g.text * 10}}
 	spare := body.H - blocks[0].maxHeight - f.g.gap - blocks[1].maxHeight
-	f.heading(t.title(), "")
+	f.heading(t.title())
 	f.add(f.g.stack(below(body, body.Y+spare/2), blocks)...)
 	f.actions(f.m.orGiveBack(screen.Item{}), doneButton())
 }
@@ -118,7 +118,7 @@ func (f *frame) largeTicket(body screen.Rect, number, paper block, facts []block
 			facts = essential // within reach, the way to the others would displace these
 		}
 	}
-	f.heading(f.m.visit.ticket.title(), "")
+	f.heading(f.m.visit.ticket.title())
 	f.add(f.g.stack(cells[0], left)...)
 	f.actions(f.m.orGiveBack(f.paged(cells[1], aside, facts, nil, again)), doneButton())
 }
@@ -295,9 +295,9 @@ func (f *frame) issuingPage() {
 		e, _ = f.m.service()
 		note.Glyph, note.Label = "calendar", phrase.T("comeback.booking")
 	}
-	f.g.placeTitle(f.titleLines(e))
+	f.placeServiceTitle(e)
 	f.g.lowerIntoReach(f.g.text * posterHeight)
-	f.minorHeading(phrase.Words(e.name.In(f.m.visit.lang)), e.letter)
+	f.minorHeading(phrase.Words(e.name.In(f.m.visit.lang)), e.glyph)
 	if f.m.isIssuingSlow() {
 		note.Glyph, note.Label = "clock", phrase.T("kiosk.late")
 		note.Detail = append([]phrase.Text{phrase.T("kiosk.late_wait"), phrase.T("kiosk.ask_staff")}, f.m.frontOfficeDirections()...)

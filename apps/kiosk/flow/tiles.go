@@ -28,7 +28,7 @@ func (f *frame) menuPage() {
 	}
 	f.g.placeTitle(min(2, rows))
 	f.g.lowerIntoReach(f.minTileHeight(entries, 1))
-	f.heading(title, "")
+	f.heading(title)
 	f.placeTiles(entries)
 }
 
@@ -192,7 +192,7 @@ const groupTile = "group"
 func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
 	it := screen.Item{
 		ID: tilePrefix + strconv.Itoa(at), Role: screen.Tile, Label: phrase.Words(e.name.In(m.visit.lang)),
-		Glyph: e.letter, Rect: r,
+		Glyph: e.glyph, Rect: r,
 	}
 	switch {
 	case e.service == "" && !large:

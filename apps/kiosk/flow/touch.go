@@ -40,6 +40,7 @@ const (
 	idReportBack = "back-again"
 	idBookedCode = "booked-code" // no control
 	idRefusal    = "refusal"     // no control
+	idReturn     = "return"      // no control
 	idTyped      = "typed"       // no control
 	idWait       = "wait"        // no control
 

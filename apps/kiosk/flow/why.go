@@ -65,7 +65,7 @@ func (e entry) isUnattended() bool { return e.refusal == queue.TooLate && e.ordi
 // isAbsent reports whether an absence has closed the service.
 func (e entry) isAbsent() bool { return e.ordinary.Advice.Cause == public.Absence }
 
-// explainStop returns the staff's reason for stopping a service, and until when.
+// explainStop returns the staff's reason for stopping a service, and when to come back.
 func (m Model) explainStop(e entry) (phrase.Text, []phrase.Text) {
 	text, more := refusalText(e.refusal), []phrase.Text(nil)
 	if e.stop.Reason.Main() != "" {
@@ -73,7 +73,9 @@ func (m Model) explainStop(e entry) (phrase.Text, []phrase.Text) {
 	}
 	more = append(more, m.frontOfficeDirections()...)
 	if e.stop.Until > 0 {
-		more = append(more, phrase.T("kiosk.again_at", "Time", phrase.Clock(e.stop.Until.Time().In(m.cfg.Zone))))
+		more = append(more, phrase.T("kiosk.again_at", "Time", m.formatTime(e.stop.Until)))
+	} else if day, ok := m.nextOpenDay(e.service); ok {
+		more = append(more, day)
 	}
 	return text, more
 }

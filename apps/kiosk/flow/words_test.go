@@ -6,6 +6,7 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/brand/pictogram"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 )
@@ -67,5 +68,29 @@ func TestNoCallIsPromisedBeforeTheTicket(t *testing.T) {
 	k.Touch("tile:3")
 	if it, _ := k.Screen().Item("wait"); len(it.Detail) != 1 || it.Detail[0].Key != "answer.nobody_ahead" {
 		t.Errorf("got %s, want only that nobody waits", written(k))
+	}
+}
+
+func TestARefusalSaysWhenToComeBack(t *testing.T) {
+	says := map[string]bool{"before-refused": true, "why": true, "why-stopped": true, "sorry": true, "before": false, "before-unserved": false}
+	for _, scene := range kiosktest.Scenes() {
+		if want, listed := says[scene.Name]; listed {
+			if got := written(scene.Play(panel, "en")); strings.Contains(got, "Wednesday") != want {
+				t.Errorf("%s: got %s; want the next day named: %v", scene.Name, got, want)
+			}
+		}
+	}
+}
+
+func TestAServiceShowsItsPictogramOrElseItsLetter(t *testing.T) {
+	for name, want := range map[string]string{"identity-card": pictogram.Glyph("identity-card"), "": "B", "of-a-later-release": "B"} {
+		office := kiosktest.Early()
+		office.Queue.Plan.Services[1].Pictogram = name
+		k := kiosktest.NewKiosk(panel, office)
+		tile, _ := k.Screen().Item("tile:0")
+		k.Touch("tile:0")
+		if title, _ := k.Screen().Item("title"); tile.Glyph != want || title.Glyph != want {
+			t.Errorf("%q: the tile has %q and the page %q, want %q", name, tile.Glyph, title.Glyph, want)
+		}
 	}
 }

@@ -23,6 +23,11 @@ var Morning = queue.At(time.Date(2026, time.November, 24, 9, 41, 0, 0, Zone))
 
 func names(pl, en, uk string) plan.Names { return plan.Names{PL: pl, EN: en, UK: uk} }
 
+// pictograms leaves some services with their letters.
+var pictograms = map[string]string{
+	"usc": "certificate", "dowody": "identity-card", "podatki": "property-tax", "kancelaria": "hand-in", "srodowisko": "tree",
+}
+
 // Plan returns a plan with long and short names, two menu levels, a quota, a service with long
 // visits, and two floors.
 func Plan() plan.Plan {
@@ -45,6 +50,7 @@ func Plan() plan.Plan {
 		p.Series = append(p.Series, plan.Series{Letters: letter, First: 1, Last: 999})
 		p.Services = append(p.Services, plan.Service{
 			ID: plan.ServiceID(id), Department: plan.DepartmentID(id), Name: name, Series: letter, Minutes: minutes, Quota: quota, Bring: bring,
+			Pictogram: pictograms[id],
 		})
 		for _, room := range rooms {
 			desk++

@@ -248,7 +248,7 @@ func machine(name string) kiosktest.Machine {
 	panic("no machine " + name)
 }
 
-// The button for a film shares the row of the languages, and loses its label where that is narrow.
+// The button for a film shares the cell of Help, which loses its label where that is narrow.
 func TestPicturesWithAFilm(t *testing.T) {
 	for name, modes := range map[string][]string{"1080x1920": nil, "768x1366": {"large"}} {
 		cfg := machine(name).Config

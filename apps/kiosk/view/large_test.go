@@ -81,6 +81,23 @@ func TestTheAnswerHasTheLargestWords(t *testing.T) {
 	}
 }
 
+func TestTakeATicketComesNextInSize(t *testing.T) {
+	for _, machine := range kiosktest.Machines() {
+		v, _ := open(machine.Config)
+		for _, lang := range []string{"pl", "en", "uk"} {
+			sizes := v.letters(scene("come-back").Play(machine.Config, lang))
+			for id, size := range sizes {
+				if id != "wait" && id != "take" && size >= sizes["take"] {
+					t.Errorf("%s %s: %s is set in %.1f, want less than the button's %.1f", machine.Name, lang, id, size, sizes["take"])
+				}
+			}
+			if want := sizes["lang:pl"]; sizes["afresh"] != want || sizes["help"] != want {
+				t.Errorf("%s %s: got %v, want one size for the words of the strip", machine.Name, lang, sizes)
+			}
+		}
+	}
+}
+
 // Names grow by a fifth at least, on every part of the menu.
 func TestLargeLettersEnlargeNames(t *testing.T) {
 	plans := map[string]plan.Plan{"usual": kiosktest.Plan(), "guided": offices.All()["guide 0"]}

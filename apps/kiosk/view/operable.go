@@ -8,7 +8,6 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/text/typeset"
 	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
@@ -29,10 +28,7 @@ func (p *tilePiece) show(v *View, it screen.Item) {
 
 // tileView returns a tile's content, with the text scaled to its height.
 func (v *View) tileView(it screen.Item) widgets.ServiceTileView {
-	share := float32(0.24) // of the height
-	if v.look.Large {
-		share = 0.35
-	}
+	share := v.byTextSize(0.24, 0.35) // of the height
 	view := widgets.ServiceTileView{
 		Letter: it.Glyph, Label: v.say(it.Label), Detail: v.lines(it.Detail), Leads: it.Value == "group",
 		Size: max(v.look.Text, min(it.Rect.H*share, v.look.Text*1.75)), Least: v.look.MinText, Off: it.Off, Focused: v.isFocused(it),
@@ -88,30 +84,20 @@ func (p *buttonPiece) show(v *View, it screen.Item) {
 	if it.Minor {
 		view.Kind = widgets.Quiet
 	}
-	if it.Value == flow.IconAtLeast { // like the languages beside it
-		maxSize = max(v.look.MinText, maxSize*0.8)
-	}
-	if it.Value == flow.Prominent {
+	switch {
+	case it.Value == flow.Urgent:
+		view.Focused, maxSize = true, maxSize*1.2
+	case it.Value == flow.Leading:
+		maxSize = min(it.Rect.H*0.5, v.look.Text*v.byTextSize(1.9, 1.25))
+	case it.Value == flow.Prominent && it.Glyph != "": // words, which must not outgrow the main button's
+		maxSize = max(maxSize, min(it.Rect.H*0.48, v.look.Text*v.byTextSize(1.5, 1.2)))
+	case it.Value == flow.Prominent:
 		maxSize = max(maxSize, min(it.Rect.H, it.Rect.W)*0.48)
-	}
-	if it.Value == screen.IconSuffices { // the icon stays inside a low row
-		maxSize = max(v.look.MinText, min(maxSize, it.Rect.H*0.6))
-	}
-	if it.Value == screen.IconSuffices && typeset.Width(view.Label, maxSize)+maxSize*3.6 > it.Rect.W {
-		view.Label = ""
 	}
 	view.Size, p.textFits = buttonSize(view, it.Rect, maxSize, v.look.MinText)
 	if !p.textFits {
 		view.Icon = widgets.NoIcon
 		view.Size, p.textFits = buttonSize(view, it.Rect, maxSize, v.look.MinText)
-	}
-	if !p.textFits && it.Value == "?" { // the symbol alone is understood
-		view.Label = it.Value
-		view.Size, p.textFits = buttonSize(view, it.Rect, maxSize, v.look.MinText)
-	}
-	if !p.textFits && it.Value == flow.IconAtLeast {
-		view.Icon, view.Small = widgets.Icon(it.Glyph), true
-		view.Size, p.textFits = min(maxSize, 0.6*min(it.Rect.W, it.Rect.H)), true
 	}
 	place(p.b, it.Rect)
 	p.b.Set(view)
@@ -151,6 +137,21 @@ func (p *togglePiece) show(v *View, it screen.Item) {
 	p.s.Set(view)
 }
 
+// stripPiece is a control at the lower edge. A button there shows only its icon where its label has no room.
+type stripPiece struct{ togglePiece }
+
+func (p *stripPiece) show(v *View, it screen.Item) {
+	view := v.settingView(it)
+	view.Radio, view.Size = true, v.look.StripText
+	view.Stacked = it.Glyph != "" && it.Rect.H >= flow.StackedStrip*view.Size
+	place(p.s, it.Rect)
+	p.s.Set(view)
+	if it.Role == screen.Button && !p.s.Fits() {
+		view.Label = ""
+		p.s.Set(view)
+	}
+}
+
 // fitToggleText returns the largest text size that fits all prominent toggles of a screen.
 func (v *View) fitToggleText(s screen.Screen) float32 {
 	size := float32(math.MaxFloat32)
@@ -168,7 +169,7 @@ func (v *View) settingView(it screen.Item) widgets.SettingView {
 	switch {
 	case v.look.Large:
 		size = v.look.MinText
-	case it.Minor || it.Value == flow.Prominent:
+	case it.Value == flow.Prominent:
 		size *= 0.8
 	}
 	view := widgets.SettingView{
@@ -177,14 +178,20 @@ func (v *View) settingView(it screen.Item) widgets.SettingView {
 	}
 	if it.Value == flow.Prominent {
 		view.Size, view.SwitchSize = v.look.Text*1.65, size
-	} else if it.Rect.W < size*11.5 {
-		view.Icon = widgets.NoIcon // all three modes have room for one, or none has
 	}
 	if len(it.Detail) > 0 {
 		view.State = v.say(it.Detail[0])
 		view.Detail = v.lines(it.Detail[1:])
 	}
 	return view
+}
+
+// byTextSize returns the value for the current text size.
+func (v *View) byTextSize(usual, large float32) float32 {
+	if v.look.Large {
+		return large
+	}
+	return usual
 }
 
 // say translates a text into the screen's language.

@@ -3,6 +3,7 @@ package view
 import (
 	"fyne.io/fyne/v2"
 
+	"okienko/apps/kiosk/flow"
 	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
@@ -17,6 +18,9 @@ type piece interface {
 }
 
 func (v *View) newPiece(it screen.Item) piece {
+	if it.Value == flow.InStrip {
+		return &stripPiece{togglePiece{s: widgets.NewSetting(v.touchHandler(it.ID))}}
+	}
 	switch it.Role {
 	case screen.Tile:
 		return &tilePiece{m: widgets.NewServiceTile(v.touchHandler(it.ID))}

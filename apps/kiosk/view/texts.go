@@ -71,9 +71,10 @@ func (p *posterPiece) show(v *View, it screen.Item) {
 	if it.Minor {
 		size *= 0.8
 	}
+	large, rest := flow.Headline(it)
 	place(p.p, it.Rect)
 	p.p.Set(widgets.PosterView{
-		Icon: widgets.Icon(it.Glyph), Text: v.say(it.Label), More: v.lines(it.Detail), Size: size, Least: v.look.MinText,
+		Icon: widgets.Icon(it.Glyph), Text: v.lines(large), More: v.lines(rest), Size: size, Least: v.look.MinText,
 	})
 }
 
@@ -114,7 +115,7 @@ func (p *noticePiece) show(v *View, it screen.Item) {
 	p.n.Set(view)
 }
 
-// headingPiece is the title of a screen, beside the letter of its service.
+// headingPiece is the title of a screen, beside the pictogram or letter of its service.
 type headingPiece struct {
 	plate    *widgets.LetterPlate
 	words    *widgets.Paragraph
@@ -143,10 +144,13 @@ func (p *headingPiece) show(v *View, it screen.Item) {
 	}
 	p.plate.Hide()
 	if it.Glyph != "" {
-		side := min(r.H, maxSize*1.9)
+		side, gap := min(r.H, maxSize*2.4), maxSize*0.45
+		if it.Value == flow.Prominent {
+			side, gap = r.H, maxSize
+		}
 		place(p.plate, screen.Rect{X: r.X, Y: r.Y + (r.H-side)/2, W: side, H: side})
 		p.plate.Set(it.Glyph)
-		r.X, r.W = r.X+side+maxSize*0.45, r.W-side-maxSize*0.45
+		r.X, r.W = r.X+side+gap, r.W-side-gap
 	}
 	style := widgets.TextStyle{Size: maxSize, Bold: true, Colour: widgets.Ink, Middle: true}
 	for ; ; style.Size = max(v.look.MinText, style.Size*0.97) {

@@ -89,6 +89,3 @@ func (s Screen) At(x, y float32) (Item, bool) {
 	}
 	return Item{}, false
 }
-
-// IconSuffices is the Value of a button whose label may be left out for lack of room.
-const IconSuffices = "icon"
