@@ -23,9 +23,10 @@ var Morning = queue.At(time.Date(2026, time.November, 24, 9, 41, 0, 0, Zone))
 
 func names(pl, en, uk string) plan.Names { return plan.Names{PL: pl, EN: en, UK: uk} }
 
-// pictograms leaves some services with their letters.
+// pictograms leaves town planning with its letter.
 var pictograms = map[string]string{
-	"usc": "certificate", "dowody": "identity-card", "podatki": "property-tax", "kancelaria": "hand-in", "srodowisko": "tree",
+	"usc": "certificate", "dowody": "identity-card", "podatki": "property-tax", "kancelaria": "hand-in", "geodezja": "map",
+	"srodowisko": "tree", "drogi": "road", "fundusze": "grant",
 }
 
 // Plan returns a plan with long and short names, two menu levels, a quota, a service with long

@@ -12,6 +12,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -43,6 +44,8 @@ type building struct {
 type queueLine struct {
 	Name, Says string
 	Note       string
+	Services   []public.Service  // those that share the answer
+	Department plan.DepartmentID // set if Name is the department's, under which Services are folded
 }
 
 type openingDay struct{ Date, Hours, Why string }
@@ -168,7 +171,7 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 				lines = withLine(lines, line)
 			}
 		}
-		b.Services = append(b.Services, lines...)
+		b.Services = append(b.Services, v.underShortHeading(q, lines)...)
 	}
 	b.Unattended = strings.Join(unattended, betweenNames)
 }
@@ -182,7 +185,29 @@ func withLine(lines []queueLine, line queueLine) []queueLine {
 		return append(lines, line)
 	}
 	lines[i].Name += betweenNames + line.Name
+	lines[i].Services = append(lines[i].Services, line.Services...)
 	return lines
+}
+
+// underShortHeading gives the line that most of a department's services share the department's name. The exceptions
+// keep their own names and come first, so that nobody takes the department's answer for theirs.
+func (v *visit) underShortHeading(q public.Queue, lines []queueLine) []queueLine {
+	at, most := -1, 1
+	for i, l := range lines {
+		if len(l.Services) > most {
+			at, most = i, len(l.Services)
+		}
+	}
+	if at < 0 {
+		return lines
+	}
+	d, _ := v.office.Department(q.Department)
+	shared := lines[at]
+	shared.Department, shared.Name = d.ID, cmp.Or(d.Short.In(v.lang), d.Name.In(v.lang))
+	if most < len(q.Services) {
+		shared.Name = v.t("site.other_services", "Department", shared.Name)
+	}
+	return append(slices.Delete(lines, at, at+1), shared)
 }
 
 // sharedBreak returns the coming midday break, if all open services have the same.
@@ -212,6 +237,7 @@ func (v *visit) ticketsUntil(last queue.Moment, midday queue.Interval) string {
 func (v *visit) serviceLine(o public.ServiceOffer) queueLine {
 	service, _ := v.office.Service(o.Service)
 	line := v.queueLine(service.Name.In(v.lang), public.Answer{Offer: o.Offer, People: o.Ahead})
+	line.Services = []public.Service{service}
 	if line.Note = o.Reason.In(v.lang); line.Note == "" && o.Advice.Concerns(o.Waiting) {
 		line.Note = v.say(answer.Ask(o.Advice, v.lang))
 	}

@@ -49,6 +49,23 @@ func TestOfficeNowAsPageJSONAndEmbed(t *testing.T) {
 	})
 }
 
+func TestServicesWithOneAnswerShareAShortHeading(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		s := newStage(t, 1, stagePlan(func(p *plan.Plan) {
+			p.Departments[0].Short = plan.Names{PL: "Dokumenty"}
+			p.Services = append(p.Services, plan.Service{ID: "address", Department: "civil", Name: plan.Names{PL: "Meldunek"}, Series: "A", Minutes: 10})
+			p.Menu = append(p.Menu, plan.Entry{Service: "address"})
+			p.Desks[0].Services = append(p.Desks[0].Services, "address")
+		}))
+		s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+		s.staff.Must(queue.TakeDesk{Desk: "d3", Clerk: "Ewa"})
+		s.shows("/?lang=en", "<dt>Podatek</dt>").is(http.StatusOK, ">Dokumenty</summary>", "Paszport</li>", "Meldunek</li>")
+		s.staff.Must(queue.StopService{Service: "passport"})
+		s.shows("/?lang=en", "<dt>Paszport</dt>").is(http.StatusOK, ">Dokumenty: other services</summary>").lacks("Paszport</li>")
+	})
+}
+
 func TestNoPageLeadsIntoABuildingUnderAlert(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {

@@ -203,8 +203,14 @@ func TestOfficeNowIsAccessible(t *testing.T) {
 
 	tab.Go(l.server.URL + "/?lang=en")
 	noFaultsInTheDark(t, tab)
+	tab.TabTo("#services-citizens")
+	tab.Press(browser.Space)
+	tab.Audit("now-unfolded.en")
 	l.issue("identity-card")
 	tab.UntilText(label.In("en", "common.people", "Count", "4"))
+	if !tab.Has("[open] > #services-citizens") {
+		t.Error("an update has folded the services that were being read")
+	}
 	tab.TabTo("#follow")
 	tab.Press(browser.Space)
 	tab.UntilText(label.In("en", "site.not_current"))

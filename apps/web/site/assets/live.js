@@ -15,9 +15,13 @@
   function replace(element, html) {
     const next = document.createElement("div");
     next.innerHTML = html;
+    for (const summary of next.querySelectorAll("summary[id]")) { // what the reader has unfolded stays so
+      const shown = byId(summary.id);
+      if (shown) summary.parentNode.open = shown.parentNode.open;
+    }
     if (next.innerHTML === element.innerHTML) return;
     const focused = element.contains(document.activeElement) && document.activeElement;
-    element.innerHTML = html;
+    element.innerHTML = next.innerHTML;
     if (focused) (byId(focused.id) || byId("main")).focus({ preventScroll: true });
   }
 
