@@ -113,7 +113,7 @@ func (g *grid) placeTitle(lines int) {
 // makeRoomForPlate makes the title as high as a large pictogram, if the panel has one.
 func (g *grid) makeRoomForPlate() {
 	if g.hasLargePlate() {
-		g.title.H = 7 * g.text
+		g.title.Y, g.title.H = g.title.Y+g.text, 7*g.text
 	}
 }
 

@@ -15,8 +15,7 @@ func TestAKioskWithoutContactKeepsTheBreakByItsClock(t *testing.T) {
 	day := k.Office.Queue.Day.Again()
 	day.Break = queue.Interval{From: kiosktest.At(12, 0), To: kiosktest.At(13, 0)}
 	k.TellEvents(kiosktest.Do(k.Office, queue.ChangeHours(day), k.Now)...)
-	first, _ := k.Screen().Item("tile:0")
-	k.Numbers(20, first.Glyph)
+	k.Numbers(20, "B")
 	k.Tell(feed.Contact{})
 	for _, hour := range []int{11, 12, 13} {
 		k.Now = kiosktest.At(hour, 0)

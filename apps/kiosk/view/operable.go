@@ -76,17 +76,17 @@ func (p *buttonPiece) fits() bool                   { return p.textFits }
 
 func (p *buttonPiece) show(v *View, it screen.Item) {
 	view := widgets.ButtonView{Icon: widgets.Icon(it.Glyph), Label: v.say(it.Label), Off: it.Off, Focused: v.isFocused(it)}
-	maxSize := v.look.Text
+	maxSize := max(v.look.Text, min(it.Rect.H*0.24, v.look.Text*1.25))
 	if it.Primary {
 		view.Kind = widgets.Primary
-		maxSize = max(maxSize*1.2, it.Rect.H*0.3)
+		maxSize = max(v.look.Text*1.2, it.Rect.H*0.3)
 	}
 	if it.Minor {
 		view.Kind = widgets.Quiet
 	}
 	switch {
 	case it.Value == flow.Urgent:
-		view.Focused, maxSize = true, maxSize*1.2
+		view.Focused, maxSize = true, v.look.Text*1.25
 	case it.Value == flow.Leading:
 		maxSize = min(it.Rect.H*0.5, v.look.Text*v.byTextSize(1.9, 1.25))
 	case it.Value == flow.Prominent && it.Glyph != "": // words, which must not outgrow the main button's

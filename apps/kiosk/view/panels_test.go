@@ -7,6 +7,7 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/text/i18n"
 	"okienko/internal/ui/reach"
 	"okienko/test/kit/suite"
 )
@@ -34,6 +35,27 @@ func TestPanelsFrom15To32Inches(t *testing.T) {
 						checkUsable(t, v, scene.Play(c, []string{"pl", "en", "uk"}[n / *panelStride % 3], modes...), fmt.Sprint(modes, scene.Name))
 					}
 				}
+			}
+		}
+	}
+}
+
+func TestTheStripHoldsAFilmAndAnyOrderOfLanguages(t *testing.T) {
+	for _, p := range soldPanels {
+		for turned := range 2 {
+			if !suite.OneIn(4, p, turned) {
+				continue
+			}
+			c := kiosktest.Machines()[0].Config
+			c.W, c.H, c.DiagonalInch, c.Films = p[turned], p[1-turned], p[2], []string{"start"}
+			v, _ := open(c)
+			for _, first := range []string{"pl", "uk"} {
+				c.Languages = nil
+				for _, l := range i18n.LanguagesFrom(first) {
+					c.Languages = append(c.Languages, flow.Language(l))
+				}
+				checkUsable(t, v, scene("start").Play(c, "uk"), first)
+				checkUsable(t, v, scene("start").Play(c, "uk", "large"), first+" large")
 			}
 		}
 	}

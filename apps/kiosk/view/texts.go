@@ -146,7 +146,7 @@ func (p *headingPiece) show(v *View, it screen.Item) {
 	if it.Glyph != "" {
 		side, gap := min(r.H, maxSize*2.4), maxSize*0.45
 		if it.Value == flow.Prominent {
-			side, gap = r.H, maxSize
+			side, gap, maxSize = r.H, maxSize, maxSize*1.09
 		}
 		place(p.plate, screen.Rect{X: r.X, Y: r.Y + (r.H-side)/2, W: side, H: side})
 		p.plate.Set(it.Glyph)
@@ -190,9 +190,13 @@ func (p *dayPiece) show(v *View, it screen.Item) {
 	if len(it.Detail) > 2 {
 		r.H *= lines * flow.DayLine / (lines*flow.DayLine + flow.DayWhy)
 	}
+	ems := float32(15.6)
+	if lines > 1 { // an afternoon's hours have a digit more
+		ems = 16.5
+	}
 	below.Y, below.H = r.Y+r.H, it.Rect.H-r.H
 	style := widgets.TextStyle{
-		Size: max(v.look.MinText, min(v.look.Text*1.3, r.H/lines*0.68, r.W/15.6)), Colour: widgets.Ink,
+		Size: max(v.look.MinText, min(v.look.Text*1.3, r.H/lines*0.68, r.W/ems)), Colour: widgets.Ink,
 		Bold: it.Primary, Lines: 1, Middle: true,
 	}
 	r.W = min(r.W, style.Size*20)
