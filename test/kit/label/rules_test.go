@@ -22,7 +22,10 @@ import (
 var endToEnd = []string{"system/e2e", "system/browser", "system/real", "release/packages", "release/windows"}
 
 // data lists names, paths and commands of the tests that the catalogue only happens to mention.
-var data = []string{"Anna Nowak", "Anna Now", "Urząd Gminy", "Parter", "Front office", "sudo -u okienko-web", `C:\Program Files\Okienko\`}
+var data = []string{
+	"Anna Nowak", "Anna Now", "Urząd Gminy", "Parter", "Front office", "Dowód osobisty", "Numer PESEL",
+	"sudo -u okienko-web", `C:\Program Files\Okienko\`,
+}
 
 var (
 	takesKey   = regexp.MustCompile(`^label\.|\.(follows|pointsBelow|touchesIfOffered)$`)
