@@ -414,3 +414,21 @@ func TestAnOfficeThatRunsTwiceMendsNothingAndACopyCanBeStopped(t *testing.T) {
 		t.Errorf("got %+v, want SwitchOff", o.last())
 	}
 }
+
+func TestPeopleWhomNobodyCallsComeBeforeEquipment(t *testing.T) {
+	for _, isLocked := range []bool{false, true} {
+		o := byTheHandbook(t)
+		if o.loseKiosk(); isLocked {
+			o.lockNow()
+		}
+		if !strings.Contains(o.status(), "Kiosk") {
+			t.Errorf("locked %t, nobody waits: got %q, want the kiosk's fault", isLocked, o.status())
+		}
+		q := &o.s.Queue
+		q.Tickets = append(q.Tickets, queue.Ticket{ID: "waits", Service: q.Plan.Services[0].ID, Class: queue.Ordinary, Phase: queue.Waiting, Issued: noon.Add(-time.Hour)})
+		q.Index()
+		if o.report(); o.m.Page().Frame.Status.Text.Key != "attention.nobody_calls" {
+			t.Errorf("locked %t: got %q, want those who wait", isLocked, o.status())
+		}
+	}
+}

@@ -3,6 +3,7 @@ package flow
 import (
 	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"okienko/apps/admin/flow/section"
@@ -78,13 +79,16 @@ func TestEveryPageOpensItsChapter(t *testing.T) {
 }
 
 func TestOtherPagesTellOfUnappliedChanges(t *testing.T) {
-	w := changing(t)
-	w.press(string(section.Now))
-	if _, told := w.m.Page().Item(draftID); !told {
-		t.Error("the sidebar does not say that there are unapplied changes")
-	}
-	if w.press(draftID); w.m.Page().Bar.Empty() {
-		t.Errorf("got page %s, want one with the bar of unapplied changes", w.m.Page().Name)
+	for _, last := range []section.Entry{section.Services, section.Hours, section.People} {
+		w := changing(t)
+		w.press(string(last))
+		w.press(string(section.Now))
+		if _, told := w.m.Page().Item(draftID); !told {
+			t.Error("the sidebar does not say that there are unapplied changes")
+		}
+		if w.press(draftID); w.m.tab != last || !strings.Contains(w.m.Page().Name, "review") {
+			t.Errorf("got page %s of %s, want the review of %s", w.m.Page().Name, w.m.tab, last)
+		}
 	}
 }
 

@@ -24,7 +24,8 @@ func attentionTab() tab {
 	}
 }
 
-// concerns returns what needs the attention of the person at the window, the most pressing first.
+// concerns returns what needs the attention of the person at the window, the most pressing first. People whom
+// nobody calls come before any equipment.
 func (m Model) concerns() (all []section.Concern) {
 	w := m.window()
 	add := func(e section.Entry, more []section.Concern) {
@@ -36,8 +37,8 @@ func (m Model) concerns() (all []section.Concern) {
 	}
 	switch {
 	case m.isSignedOut(): // anybody may be at the window, so it tells only what does not work
-		add(section.Computers, slices.DeleteFunc(m.computers.Concerns(w), func(c section.Concern) bool { return c.Severity != section.Broken }))
 		add(section.Now, m.overview.Concerns(w))
+		add(section.Computers, slices.DeleteFunc(m.computers.Concerns(w), func(c section.Concern) bool { return c.Severity != section.Broken }))
 	case !m.runsOffice():
 		add(section.Computers, m.computers.Outage(w))
 		add(section.Screens, slices.Concat(m.forContent().DeadScreens(w), m.screenConcerns()))
@@ -45,8 +46,8 @@ func (m Model) concerns() (all []section.Concern) {
 	case m.contact.RunsTwice(): // any other concern might be about the other side
 		add(section.Computers, m.computers.Concerns(w))
 	default:
-		add(section.Computers, m.computers.Concerns(w))
 		add(section.Now, m.overview.Concerns(w))
+		add(section.Computers, m.computers.Concerns(w))
 		add(section.Backups, m.backups.Concerns(w))
 		add(section.Online, slices.Concat(m.online.Concerns(w), m.visitorConcerns()))
 		add(section.Appointments, m.bookingConcerns())

@@ -116,3 +116,12 @@ func (m Model) onlyRead() []page.Block {
 
 // Brand returns the office's crest and colour.
 func (m Model) Brand() brand.Look { return m.setup.Brand() }
+
+// openReview shows the unapplied changes, under the entry of the set-up that was used last.
+func (m Model) openReview() (Model, []Intent) {
+	entry := m.setup.Entry()
+	if !m.offers(entry) {
+		entry = section.Services
+	}
+	return m.open(section.Open{Entry: entry, Item: setup.ReviewItem})
+}

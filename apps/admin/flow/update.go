@@ -102,7 +102,7 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 	case id == awaitedID:
 		return m.showAwaited()
 	case id == draftID:
-		return m.open(section.Open{Entry: section.Services})
+		return m.openReview()
 	case id == aboutID:
 		return m.open(section.Open{Entry: section.Computers, Item: "about"})
 	case section.Entry(id) == m.tab && m.hasState:

@@ -58,9 +58,18 @@ func (m Model) otherWords(l list, i int) []string {
 	return []string{s.Name.PL, s.Name.EN, s.Name.UK, cmp.Or(s.Keywords.Only(m.lang), s.Keywords.Only(m.draft.Lang()))}
 }
 
-// onOpen shows the Item of a hit or of a FieldHit, or "offers".
+// ReviewItem is the Item that opens the review of unapplied changes.
+const ReviewItem = "review"
+
+// onOpen shows the Item of a hit or of a FieldHit, ReviewItem, or "offers".
 func (m *Model) onOpen(item string, w section.Window) {
 	if item == "" || m.base.Revision == 0 || m.openCalendarAction(item) {
+		return
+	}
+	if item == ReviewItem {
+		if !m.isExceptionUnfinished() {
+			m.openReview()
+		}
 		return
 	}
 	if path, isPath := strings.CutPrefix(item, pathItem); isPath {
