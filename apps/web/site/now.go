@@ -48,7 +48,10 @@ type queueLine struct {
 	Department plan.DepartmentID // set if Name is the department's, under which Services are folded
 }
 
-type openingDay struct{ Date, Hours, Why string }
+type openingDay struct {
+	Date, Hours, Why string
+	Closed           string // the services that are closed although the building is open
+}
 
 func showNow(v *visit) {
 	v.sendCached("now", page{Title: v.t("site.now"), Here: v.link(""), Indexed: true}, "layout", "", "events")
@@ -111,19 +114,21 @@ func (v *visit) nowPage() nowPage {
 		p.Bookable, p.ComeBack = false, v.comeBackAdvice()
 	}
 	for _, site := range v.office.Sites {
-		b := building{Name: site.Name.In(v.lang), Closed: true, Days: v.comingDays(site.Hours)}
+		b := building{Name: site.Name.In(v.lang), Closed: true}
 		issues := false
 		var queues []public.Queue
 		for _, q := range v.live.Queues {
 			if d, _ := v.office.Department(q.Department); d.Site == site.ID {
 				queues = append(queues, q)
-				b.Departments = append(b.Departments, v.queueLine(d.Name.In(v.lang), public.Answer{Offer: q.Offer, People: cmp.Or(q.Ahead, q.Waiting)}))
+				a := public.Answer{Offer: q.Offer, People: cmp.Or(q.Ahead, q.Waiting)}
+				b.Departments = append(b.Departments, v.queueLine(d.Name.In(v.lang), a, v.sharedAbsence(q)))
 				issues = issues || q.Status == public.Open || q.From != 0
 				b.Alert = q.Status == public.Alert
 				b.Closed = b.Closed && q.Status == public.Closed && (q.Waiting == 0 || q.Risk == public.NotToday)
 			}
 		}
 		v.listServices(&b, queues)
+		b.Days = v.comingDays(site.Hours, queues)
 		if v.stale && v.isClosed(site.Hours) { // the last that was heard may be from before closing time
 			b.Closed = true
 			b.Alert = false
@@ -236,7 +241,7 @@ func (v *visit) ticketsUntil(last queue.Moment, midday queue.Interval) string {
 
 func (v *visit) serviceLine(o public.ServiceOffer) queueLine {
 	service, _ := v.office.Service(o.Service)
-	line := v.queueLine(service.Name.In(v.lang), public.Answer{Offer: o.Offer, People: o.Ahead})
+	line := v.queueLine(service.Name.In(v.lang), public.Answer{Offer: o.Offer, People: o.Ahead}, v.absenceOf(o))
 	line.Services = []public.Service{service}
 	if line.Note = o.Reason.In(v.lang); line.Note == "" && o.Advice.Concerns(o.Waiting) {
 		line.Note = v.say(answer.Ask(o.Advice, v.lang))
@@ -244,11 +249,12 @@ func (v *visit) serviceLine(o public.ServiceOffer) queueLine {
 	return line
 }
 
-func (v *visit) queueLine(name string, a public.Answer) queueLine {
+func (v *visit) queueLine(name string, a public.Answer, absence public.Advice) queueLine {
 	if a.Advice.Cause == public.Absence {
 		return queueLine{Name: name, Says: v.say(answer.Returns(a.Advice, v.lang))}
 	}
 	parts := append([]phrase.Text{answer.People(a)}, answer.Summary(a, v.zone)...)
+	parts = append(parts, answer.Returns(absence, v.lang))
 	return queueLine{Name: name, Says: v.say(answer.Line(v.lang, parts...))}
 }
 
@@ -282,7 +288,7 @@ func (v *visit) opensAt(next time.Time) string {
 
 // comingDays returns the hours of seven days. Once today has begun its hours are those of the
 // queues, which staff may change.
-func (v *visit) comingDays(c calendar.Calendar) []openingDay {
+func (v *visit) comingDays(c calendar.Calendar, queues []public.Queue) []openingDay {
 	if c.Week == (calendar.Week{}) {
 		return nil
 	}
@@ -295,6 +301,8 @@ func (v *visit) comingDays(c calendar.Calendar) []openingDay {
 		day := openingDay{Date: i18n.ShortDate(v.lang, d.Date), Hours: d.Span, Why: v.say(d.Why)}
 		if d.Span == "" {
 			day.Hours = v.t("kiosk.closed_day")
+		} else {
+			day.Closed = v.servicesClosedOn(calendar.DateOf(d.Date, v.zone), queues)
 		}
 		days = append(days, day)
 	}
