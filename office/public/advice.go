@@ -14,6 +14,7 @@ type Cause string
 // The causes.
 const (
 	NobodyAttends Cause = "nobody"  // every desk is empty, silent or away
+	ClerkLeft     Cause = "left"    // the last clerk has left for the day, and nobody stands in
 	Absence       Cause = "absence" // see queue.State.ClosedByAbsence
 )
 
@@ -87,14 +88,18 @@ func readAdvice(s *queue.State, id plan.ServiceID, stage queue.Stage) Advice {
 	case stage.Tell == 0:
 		return Advice{}
 	}
+	cause := NobodyAttends
+	if stage.Lapse == queue.DeskVacated {
+		cause = ClerkLeft
+	}
 	// A front office that has no desk works without Okienko, and is still the place to ask.
 	front, _ := s.Plan.FrontDepartment()
 	hasDesk := slices.ContainsFunc(s.Plan.Desks, func(d plan.Desk) bool { return d.Department == front.ID })
 	if service, _ := s.Plan.Service(id); hasDesk && !s.FrontOfficeHears(service.Department) {
-		return Advice{Cause: NobodyAttends}
+		return Advice{Cause: cause}
 	}
 	today, _ := calendar.ParseDate(s.Day.Date)
-	return adviceOn(&s.Plan, id, today, NobodyAttends)
+	return adviceOn(&s.Plan, id, today, cause)
 }
 
 // adviceAt returns the advice that holds at a moment.

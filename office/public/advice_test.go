@@ -21,6 +21,7 @@ var (
 	here      = queue.TakeDesk{Desk: "d1", Clerk: "Anna", Still: true, Presence: queue.Here}
 	watch     = queue.WatchDesk{Desk: "d1"}
 	leave     = queue.LeaveDesk{Desk: "d1"}
+	goHome    = queue.StopService{Service: "id-card", Desk: "d1", Pause: true, Leaves: true}
 	callNext  = queue.CallNext{Desk: "d1"}
 )
 
@@ -187,6 +188,31 @@ func TestAParkedTicketFollowsItsClerk(t *testing.T) {
 		live := d.live()
 		if got, shown := live.Tickets[0], live.Board.Parked[0]; got.ReturnTo != c.want || !got.MayReportBack || (shown.Stage == public.ComeBack) != (c.want != 0) {
 			t.Errorf("%s: got %+v and %+v, want desk %d", name, got, shown, c.want)
+		}
+	}
+}
+
+func TestOnlyGoingHomeSkipsAskingTheClerk(t *testing.T) {
+	type steps = []office.Command
+	midday := queue.ChangeHours{Date: "2026-11-23", Opens: at(7, 0), Closes: at(16, 0), Break: queue.Interval{From: at(8, 0), To: at(9, 0)}}
+	for name, c := range map[string]struct {
+		steps steps
+		want  public.Cause
+	}{
+		"she goes home":         {steps{goHome, leave}, public.ClerkLeft},
+		"in the midday break":   {steps{midday, goHome, leave}, public.ClerkLeft},
+		"lunch during a pause":  {steps{queue.StopService{Service: "id-card", Desk: "d1", Pause: true}, leave}, ""},
+		"she is back after all": {steps{goHome, leave, seat}, ""},
+		"a stand-in":            {steps{goHome, leave, seatOther}, ""},
+		"the stand-in rests":    {steps{goHome, leave, seatOther, queue.BeginBreak{Desk: "d2", What: queue.Rest}}, ""},
+		"the stand-in is away":  {steps{goHome, leave, seat, away}, public.NobodyAttends},
+	} {
+		d := open(t, nil)
+		d.issue("id-card", queue.Ordinary)
+		d.must(seat, here)
+		d.must(c.steps...)
+		if got := d.live().Tickets[0]; got.Advice.Cause != c.want || c.want != "" && got.Break {
+			t.Errorf("%s: got %+v, want the advice %q", name, got, c.want)
 		}
 	}
 }

@@ -154,6 +154,9 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 	}
 	staff.stage = answers.stages.OfService(id)
 	staff.advice = readAdvice(answers.state, id, staff.stage)
+	if staff.advice.Cause == ClerkLeft { // nobody comes back after the break
+		staff.midday = queue.Interval{}
+	}
 	answers.staffing[id] = staff
 	return staff
 }

@@ -47,7 +47,8 @@ type Offer struct {
 
 	Advice Advice `json:"advice,omitzero"` // of a department, only if all its services have the same
 
-	Early bool `json:"early,omitempty"` // only in the answer for a ticket; see Ticket.Early
+	Early   bool `json:"early,omitempty"`   // only in the answer for a ticket; see Ticket.Early
+	Delayed bool `json:"delayed,omitempty"` // likewise; see Ticket.Delayed
 }
 
 // Queue is a department now. Its Offer is the best among its services.

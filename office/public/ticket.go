@@ -59,6 +59,9 @@ type Ticket struct {
 	// Early is set while its appointment is not near. It then has no Wait: a free desk may call it, but need not.
 	Early bool `json:"early,omitempty"`
 
+	// Delayed is set while a pause covers the time of its appointment. That is told in place of a wait.
+	Delayed bool `json:"delayed,omitempty"`
+
 	Risk      Risk         `json:"risk,omitempty"`      // while it waits or is parked, and once the close has dropped it
 	Closes    queue.Moment `json:"closes,omitempty"`    // of its service, while that is to come and there is a Risk
 	Busy      bool         `json:"busy,omitempty"`      // every desk that calls its service has somebody
@@ -80,6 +83,7 @@ type Ticket struct {
 func (t *Ticket) Answer() Answer {
 	o := Offer{Staffed: !t.Unstaffed, Break: t.Break, Back: t.Back, Wait: t.Wait, Midday: t.Midday, Across: !t.Midday.IsZero()}
 	o.Risk, o.Busy, o.Advice, o.Early = t.Risk, t.Busy, t.Advice, t.Early
+	o.Delayed = t.Delayed
 	return Answer{Offer: o, People: t.Ahead, Booked: t.Booked}
 }
 
@@ -159,6 +163,8 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 	r.MayGiveUp, r.Stay = !t.Held(), Stays(&answers.state.Plan, *t)
 	r.MayPutOff = r.MayGiveUp && t.Postponed == 0 && !r.KeptToNext
 	r.Booked = bookedTime(t)
+	stop, _ := answers.state.Stopped(t.Service, answers.at)
+	r.Delayed = stop.MayDelay(r.Booked)
 	if until := t.PostponedUntil(); until > answers.at {
 		r.Postponed = until
 	}
@@ -211,6 +217,7 @@ func (r ticketReading) withForecast(f *forecast.Forecast, at queue.Moment) Ticke
 func (r ticketReading) offer(f *forecast.Forecast, at queue.Moment) Offer {
 	r.staffing = r.staffing.at(at)
 	o := r.staffing.offer(at)
+	o.Delayed = r.Delayed
 	if o.MayCallEarly(r.Booked, at) {
 		o.Early, o.Risk, o.Midday = true, r.staffing.risk(r.Booked, at), queue.Interval{}
 		return o

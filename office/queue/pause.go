@@ -1,6 +1,10 @@
 package queue
 
-import "okienko/office/plan"
+import (
+	"slices"
+
+	"okienko/office/plan"
+)
 
 // A clerk may stop the tickets that only she would call, at most for the rest of the day. Any desk of the service may
 // resume them. What a supervisor has stopped is not theirs to change.
@@ -8,8 +12,19 @@ import "okienko/office/plan"
 // IsByClerk reports whether a stop began at a desk. A pause that a supervisor has ended and put back names none.
 func (stop Stop) IsByClerk() bool { return stop.Desk != "" || stop.Pause }
 
-// endsClerksDay reports whether a clerk has said that nobody will take the rest of today's appointments.
-func (stop Stop) endsClerksDay() bool { return stop.Desk != "" && !stop.Pause && stop.Until == 0 }
+// MayDelay reports whether a pause covers a booked time. One that only ends the day's tickets, with no reason given,
+// delays nobody.
+func (stop Stop) MayDelay(booked Moment) bool {
+	return stop.Pause && booked != 0 && (booked < stop.Until || stop.Until == 0 && stop.Reason != plan.Names{})
+}
+
+// isLeftForDay reports whether a stop's clerk has gone home, and no stand-in holds a desk of its service.
+func (s *State) isLeftForDay(stop Stop) bool {
+	return stop.Leaves && !slices.ContainsFunc(s.Desks, func(d Desk) bool {
+		a := s.lastAttendance(d.ID)
+		return d.Taken() && s.plannedDesk(d.ID).Offers(stop.Service) && a != nil && a.Began >= stop.Since
+	})
+}
 
 // StoppableAt returns the services whose tickets a desk's clerk may stop now.
 func (s *State) StoppableAt(id plan.DeskID, at Moment) (services []plan.ServiceID) {

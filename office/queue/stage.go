@@ -16,11 +16,12 @@ type Lapse int
 
 // The lapses. Of several desks, the one with the highest is named.
 const (
-	NoLapse    Lapse = iota // a clerk is there; her window asks her, and reports if she does not answer
-	DeskClosed              // nobody has signed in
-	DeskSilent              // the clerk's window was closed, or her computer is off
-	DeskAway                // she has not answered
-	DeskAbsent              // see State.ClosedByAbsence
+	NoLapse     Lapse = iota // a clerk is there; her window asks her, and reports if she does not answer
+	DeskClosed               // nobody has signed in
+	DeskSilent               // the clerk's window was closed, or her computer is off
+	DeskAway                 // she has not answered
+	DeskVacated              // she has said that she will not be back today
+	DeskAbsent               // see State.ClosedByAbsence
 )
 
 // Stage says who is told that nobody calls, and from when. It holds until the state changes.
@@ -59,11 +60,10 @@ func (stages Stages) OfTicket(t *Ticket) Stage {
 	switch {
 	case stage.Lapse == NoLapse, stages.isAttended(stages.state.Candidate(t)):
 		return Stage{}
+	case stage.Lapse == DeskVacated: // nobody need wait for their time to learn it
+		stage.Tell = max(stage.Tell, t.Issued)
 	case stage.Tell != 0 && stage.Lapse != DeskAbsent:
 		stage.Tell = max(stage.Tell, stages.state.CallableSince(t, stages.at))
-		if stop, _ := stages.state.Stopped(t.Service, stages.at); stop.endsClerksDay() { // nobody need wait for their time to learn it
-			stage.Tell = min(stage.Tell, max(stop.Since, t.Issued))
-		}
 	}
 	return stage
 }
@@ -87,6 +87,9 @@ func (stages Stages) decide(id plan.ServiceID) Stage {
 		return Stage{Lapse: DeskAbsent, Tell: min(stages.at, s.Day.Opens)}
 	case stages.isAttended(order.Candidate{Service: s.serviceIndex(id)}):
 		return Stage{}
+	}
+	if stop, _ := s.Stopped(id, stages.at); s.isLeftForDay(stop) {
+		return Stage{Lapse: DeskVacated, Tell: stop.Since}
 	}
 	since, isAwaited := stages.firstUnattended(id)
 	asked := max(since, s.lastLeft(id))

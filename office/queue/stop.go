@@ -13,8 +13,9 @@ type Stop struct {
 	Since   Moment         `json:"since"`
 	Until   Moment         `json:"until,omitempty"` // 0: until it is resumed or the day is over
 
-	Desk  plan.DeskID `json:"desk,omitempty"`  // whose clerk stopped it
-	Pause bool        `json:"pause,omitempty"` // see StopService
+	Desk   plan.DeskID `json:"desk,omitempty"`   // whose clerk stopped it
+	Pause  bool        `json:"pause,omitempty"`  // see StopService
+	Leaves bool        `json:"leaves,omitempty"` // see StopService
 }
 
 // StopService suspends issuing for a service. If it is already stopped, the reason and end time
@@ -24,8 +25,9 @@ type StopService struct {
 	Reason  plan.Names     `json:"reason,omitzero"`
 	Until   Moment         `json:"until,omitempty"`
 
-	Desk  plan.DeskID `json:"desk,omitempty" level:"16"`  // set by a clerk, for a service that is StoppableAt her desk
-	Pause bool        `json:"pause,omitempty" level:"16"` // appointments that are already booked stand
+	Desk   plan.DeskID `json:"desk,omitempty" level:"16"`   // set by a clerk, for a service that is StoppableAt her desk
+	Pause  bool        `json:"pause,omitempty" level:"16"`  // appointments that are already booked stand
+	Leaves bool        `json:"leaves,omitempty" level:"16"` // the clerk will not be back today
 }
 
 // ServiceStopped reports that issuing was suspended for a service.
@@ -77,7 +79,7 @@ func (c StopService) apply(s *State, at Moment) ([]Event, *Refusal) {
 		c.Until = s.endOfPause(c.Service, c.Until)
 	}
 	c.Reason = c.Reason.Marked(s.Plan.Language)
-	stop := Stop{Service: c.Service, Reason: c.Reason, Since: at, Until: c.Until, Desk: c.Desk, Pause: c.Pause}
+	stop := Stop{Service: c.Service, Reason: c.Reason, Since: at, Until: c.Until, Desk: c.Desk, Pause: c.Pause, Leaves: c.Leaves}
 	if before, stopped := s.Stopped(c.Service, at); stopped {
 		if stop.Since = before.Since; stop == before { // the same stop again changes nothing
 			return nil, nil

@@ -210,12 +210,36 @@ func TestLeavingShowsWhomToCallOnRequest(t *testing.T) {
 	}
 }
 
-func TestWhoCameEarlyLearnsAtOnceThatTheDayIsCalledOff(t *testing.T) {
-	for answer, want := range map[Action]bool{TellLeave: true, Accept: false} {
+func TestWhoCameEarlyLearnsAtOnceThatTheClerkHasGoneHome(t *testing.T) {
+	for _, keys := range [][]Action{{StopLeave, TellLeave}, {StopLeave, Accept}, {Accept}} {
 		d := bookedForTax(office.Level).FamilyComes("tax", desktest.At(0, 13, 0), 1)
-		pressed(d, Leave, StopLeave, answer)
-		if got := d.Office.Queue.Unnoticed(d.Now); len(got) != 1 || (got[0].Due <= d.Now) != want {
-			t.Errorf("after %s: got %+v at %v, want one ticket, told of at once: %v", answer, got, d.Now, want)
+		d.Press(Leave)
+		pressed(d, keys...)
+		if got, want := d.Office.Queue.Unnoticed(d.Now), keys[0] == StopLeave; len(got) != 1 || (got[0].Due <= d.Now) != want {
+			t.Errorf("after %s: got %+v at %v, want one ticket, told of at once: %v", keys, got, d.Now, want)
 		}
 	}
+}
+
+func TestTheFrontOfficeSeesKeptAppointmentsUntilSomebodyStandsIn(t *testing.T) {
+	d := bookedForTax(office.Level).FamilyComes("tax", desktest.At(0, 13, 0), 1)
+	pressed(d, Leave, StopLeave, Accept)
+	d.SignIn("d1")
+	wantTold := func(who string, want bool) {
+		t.Helper()
+		var got string
+		for _, n := range d.Screen().Notices {
+			got += english(n.Text)
+		}
+		for _, text := range []string{"The clerk has left for the day", "Appointments: 1, the next at 11:30"} {
+			if strings.Contains(got, text) != want {
+				t.Errorf("%s reads %q, want %q in it: %t", who, got, text, want)
+			}
+		}
+	}
+	wantTold("another department", false)
+	d.Adopt(func(p *plan.Plan) { p.FrontOffice = "people" })
+	wantTold("the front office", true)
+	d.Do(queue.TakeDesk{Desk: "d3", Clerk: "Ewa Lis"})
+	wantTold("with a stand-in, the front office", false)
 }

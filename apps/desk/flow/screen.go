@@ -118,7 +118,7 @@ func (m *Model) notices() []viewmodel.Notice {
 	if w.IsAtWork() {
 		all = slices.Concat(
 			all, m.appointments.LateBookingNotice(w), openday.Notice(w), m.health.KioskNotices(w), m.globalkeys.Notices(w),
-			m.appointments.InterpreterNotice(w, m.bar.IsShown()),
+			m.appointments.UncoveredNotices(w), m.appointments.InterpreterNotice(w, m.bar.IsShown()),
 		)
 	}
 	if len(all) > 0 { // leave the space to urgent notices

@@ -1,10 +1,12 @@
 package flow
 
 import (
+	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -131,6 +133,11 @@ func (f *frame) arrivalBlocks(e entry, width float32) []block {
 	}
 	at := f.m.visit.arrival.at
 	switch {
+	case e.ordinary.Advice.Cause == public.ClerkLeft && !f.m.issuesOffline():
+		ask := i18n.Say(f.m.visit.lang, answer.Ask(e.ordinary.Advice, f.m.visit.lang))
+		return []block{f.bookedTimeBlock(at, width), notice("warning", phrase.T("arrival.clerk_left", "Ask", ask))}
+	case f.m.keepsBookedTime() && e.stop.MayDelay(at):
+		return []block{f.bookedTimeBlock(at, width), notice("clock", phrase.T("arrival.may_be_late"))}
 	case f.m.keepsBookedTime():
 		confirm := notice("ticket", phrase.T("arrival.confirm"))
 		if e.ordinary.MayCallEarly(at, f.m.now) {

@@ -141,6 +141,7 @@ func (m *Model) onTicketIssued(e queue.TicketIssued, q *queue.State) []Intent {
 		t.answer.Booked = p.appointment.at
 		t.answer.Wait = public.Wait{}
 		t.answer.Risk = ""
+		t.answer.Delayed = p.entry.stop.MayDelay(p.appointment.at)
 		t.answer.Early = t.answer.MayCallEarly(p.appointment.at, e.At)
 	}
 	if p.code != "" && q != nil {

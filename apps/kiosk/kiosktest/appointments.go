@@ -122,6 +122,11 @@ func arrivalScenes() []Scene {
 		{"code-short", "code", func(k *Kiosk) { k.submit("4") }},
 		{"arrival", "before", func(k *Kiosk) { k.Show(OnTime) }},
 		{"arrival-late", "before", func(k *Kiosk) { k.Show(Late) }},
+		{"arrival-clerk-left", "before", func(k *Kiosk) {
+			k.Office.Queue.Desks = nil
+			k.TellEvents(Do(k.Office, queue.StopService{Service: "dowody", Pause: true, Leaves: true}, k.Now)...)
+			k.Show(OnTime)
+		}},
 		{"arrival-offline", "before", func(k *Kiosk) {
 			k.cutOff()
 			k.Show(OnTime)

@@ -198,6 +198,7 @@ var shots = []struct {
 	{"arrival", "en", "768x1366", []string{"large", "low"}},
 	{"arrival-late", "en", "1080x1920", nil},
 	{"arrival-late", "pl", "1280x1024", []string{"large"}},
+	{"arrival-clerk-left", "uk", "1280x1024", nil},
 	{"arrival-offline", "uk", "1080x1920", []string{"low"}},
 	{"ticket-booked", "pl", "1080x1920", nil},
 	{"ticket-booked", "en", "1920x1080", []string{"contrast"}},

@@ -130,8 +130,8 @@ func (v *visit) ticketPage(h holder) ticketPage {
 // staffMessage is a hall's message, with the language that it is written in.
 type staffMessage struct{ Lang, Text string }
 
-// messagesFor returns the messages of a ticket's halls. They may name somebody, so only those who are still in the
-// queue get them.
+// messagesFor returns the messages of a ticket's halls, and the reason for its delay. They may name somebody, so only
+// those who are still in the queue get them.
 func (v *visit) messagesFor(t *public.Ticket) (all []staffMessage) {
 	if !t.Phase.Live() || t.Alert || v.stale {
 		return nil
@@ -140,6 +140,11 @@ func (v *visit) messagesFor(t *public.Ticket) (all []staffMessage) {
 	for _, q := range v.live.Queues {
 		if q.Department != service.Department {
 			continue
+		}
+		for _, o := range q.Services {
+			if reason := o.Reason.In(v.lang); t.Delayed && o.Service == t.Service && reason != "" {
+				all = append(all, staffMessage{o.Reason.LangIn(v.lang), reason})
+			}
 		}
 		for _, text := range q.Messages {
 			all = append(all, staffMessage{text.LangIn(v.lang), text.In(v.lang)})
@@ -157,7 +162,9 @@ func (p ticketPage) title() string {
 }
 
 // SaysSoon reports whether Soon needs words of its own. Without them the page still rings.
-func (p ticketPage) SaysSoon() bool { return (p.Ahead > 0 || p.Booked != 0) && !p.Stay && p.Risk == "" }
+func (p ticketPage) SaysSoon() bool {
+	return (p.Ahead > 0 || p.Booked != 0) && !p.Stay && !p.Delayed && p.Risk == ""
+}
 
 // CallMark differs with every call, and is empty unless the ticket is called.
 func (p ticketPage) CallMark() string {

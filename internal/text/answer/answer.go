@@ -90,7 +90,7 @@ func Printed(a public.Answer, lang string, zone *time.Location) []phrase.Text {
 	if a.Staffed || a.Back != 0 { // it names a time
 		pause = WholePause(a, zone)
 	}
-	if a.Early || a.Wait.Known && !a.Wait.AtOnce() {
+	if a.Early || a.Delayed || a.Wait.Known && !a.Wait.AtOnce() {
 		wait = outlook(a, lang)
 	}
 	return nonEmpty(pause, wait, risk(a.Risk))
@@ -99,10 +99,13 @@ func Printed(a public.Answer, lang string, zone *time.Location) []phrase.Text {
 // outlook is the line with the wait, or with what takes its place.
 func outlook(a public.Answer, lang string) phrase.Text {
 	switch {
-	case a.Early:
-		return phrase.T("answer.whole.early")
 	case a.Advice.Given():
 		return Ask(a.Advice, lang)
+	case a.Delayed:
+		return phrase.T("answer.delayed")
+	case a.Early && a.Risk != "": // an earlier call would contradict the risk
+	case a.Early:
+		return phrase.T("answer.whole.early")
 	case a.Wait.Known && a.Wait.AtOnce():
 		return phrase.T("answer.at_once")
 	case a.Wait.Known:
@@ -152,7 +155,7 @@ func summary(a public.Answer, within func(minutes int) phrase.Text, zone *time.L
 	var wait, risk phrase.Text
 	if w := cmp.Or(a.Wait, a.Last); w.Known {
 		wait = within(w.To)
-	} else if a.Early {
+	} else if a.Early && !a.Delayed && a.Risk == "" {
 		wait = phrase.T("answer.early")
 	}
 	if a.Risk == public.MayNotReach && (a.People > 0 || a.Status == "") {

@@ -51,7 +51,9 @@ func Standing(t *public.Ticket, lang string, zone *time.Location) []phrase.Text 
 func waiting(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	a := t.Answer()
 	switch {
-	case t.Advice.Cause == public.Absence:
+	case t.Advice.Cause == public.ClerkLeft && t.Overnight:
+		return append(Lines(a, lang, zone), nextDay(t))
+	case t.Advice.Cause == public.Absence, t.Advice.Cause == public.ClerkLeft: // waiting until closing time is no use
 		return Lines(a, lang, zone)
 	case t.Advice.Given():
 		return nonEmpty(append(Lines(a, lang, zone), closing(t, zone), riskAdvice(t))...)

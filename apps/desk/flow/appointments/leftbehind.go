@@ -1,14 +1,18 @@
 package appointments
 
 import (
+	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
 	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 // leftBehind returns today's coming appointments that nobody would serve once this clerk has left.
@@ -17,12 +21,39 @@ func (m *Model) leftBehind(w part.Window) (left []booking.Booking) {
 		return nil
 	}
 	for _, b := range m.diary.On(m.today(w)) {
-		isComing := (b.Phase == booking.Booked || b.Phase == booking.Unconfirmed) && !b.Withdrawn && b.At >= w.Now
-		if isComing && w.IsLastToServe(b.Service) {
+		if isStillToCome(b, w.Now) && w.IsLastToServe(b.Service) {
 			left = append(left, b)
 		}
 	}
 	return left
+}
+
+func isStillToCome(b booking.Booking, now queue.Moment) bool {
+	return (b.Phase == booking.Booked || b.Phase == booking.Unconfirmed) && !b.Withdrawn && b.At >= now
+}
+
+// UncoveredNotices tells the front office of appointments whose clerk has left for the day, before their holders come.
+func (m *Model) UncoveredNotices(w part.Window) (all []viewmodel.Notice) {
+	if front, exists := w.Office.Plan.FrontDepartment(); !exists || front.ID != w.Desk().Department || len(w.Office.Stops) == 0 {
+		return nil
+	}
+	stages, times := w.Office.Stages(w.Now), make(map[plan.DepartmentID][]queue.Moment)
+	for _, b := range m.diary.On(m.today(w)) {
+		if isStillToCome(b, w.Now) && stages.OfService(b.Service).Lapse == queue.DeskVacated {
+			service, _ := w.Office.Plan.Service(b.Service)
+			times[service.Department] = append(times[service.Department], b.At)
+		}
+	}
+	for _, d := range w.Office.Plan.Departments {
+		if at := times[d.ID]; len(at) > 0 {
+			all = append(all, viewmodel.Notice{
+				Weight: viewmodel.Warning, Glyph: "calendar", Where: cmp.Or(d.Short.In(w.Lang), d.Name.In(w.Lang)),
+				Text: phrase.T("pause.uncovered", "Number", strconv.Itoa(len(at)), "Time", w.Clock(slices.Min(at))),
+				Also: phrase.T("pause.find_stand_in"),
+			})
+		}
+	}
+	return all
 }
 
 // CanCallOff reports whether leaving could withdraw any appointment. It cannot where a supervisor has stopped the service.

@@ -77,7 +77,9 @@ func (m *Model) FrontNotices(w part.Window) (all []viewmodel.Notice) {
 			delete(count, u.Department)
 			t, _ := w.Office.Ticket(u.Ticket)
 			also := w.Reopening(t.Service)
-			if also.Empty() {
+			if u.Lapse == queue.DeskVacated {
+				also = phrase.T("pause.find_stand_in")
+			} else if also.Empty() {
 				also = waitText(w, n, u.Since)
 			}
 			all = append(all, viewmodel.Notice{
@@ -94,6 +96,8 @@ func lapseKey(l queue.Lapse) string {
 	switch l {
 	case queue.DeskAway:
 		return "desk.signal.unnoticed_away"
+	case queue.DeskVacated:
+		return "desk.signal.unnoticed_left"
 	case queue.DeskSilent:
 		return "desk.signal.unnoticed_silent"
 	}

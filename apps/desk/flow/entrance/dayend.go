@@ -66,6 +66,7 @@ func stopCommands(w part.Window, keepsAppointments bool) (commands []office.Comm
 		stop := queue.StopService{Service: id, Reason: paused.Reason}
 		if w.SupportsPause() {
 			stop.Desk, stop.Pause = w.Seat.Desk, keepsAppointments || len(w.Office.Plan.OffersOf(id)) == 0
+			stop.Leaves = true
 		}
 		commands = append(commands, stop)
 	}
