@@ -33,14 +33,14 @@ func (pb *pageBuilder) startOverPage() {
 	if pb.office.lastAppointment > pb.now {
 		pb.Note(page.Alarm, phrase.T("startover.appointments")).ID = "booked"
 	}
-	label, confirm := "startover.way", pb.makeLastBackup
+	label := "startover.way"
 	if failure := pb.lastBackup.failure; failure.Key != "" {
 		pb.Note(page.Alarm, phrase.T("startover.backup_failed")).ID = "backup_failed"
 		pb.Body(failure)
-		label, confirm = "startover.anyway", pb.startOver
+		label = "startover.anyway"
 	}
 	pb.buttons(pb.backTo(overview))
-	pb.confirmByName(one.Title(), label, func() { confirm(one.ID) })
+	pb.confirmByName(one.Title(), label, func() { pb.makeLastBackup(one.ID) })
 }
 
 func (m *Model) makeLastBackup(id machines.ID) {
@@ -51,24 +51,21 @@ func (m *Model) makeLastBackup(id machines.ID) {
 	}
 }
 
-// onLastBackup starts over, unless the backup has failed or the manager has left the page.
+// onLastBackup starts over, unless the backup has failed for the first time or the manager has left the page.
 func (m *Model) onLastBackup(r backups.Made) {
 	if !m.lastBackup.isRunning {
 		return
 	}
+	isWarned := m.lastBackup.failure.Key != ""
 	m.lastBackup, m.typed = lastBackup{}, "" // a second press of Enter must not pass over a failure
 	m.nav.Clear()
 	switch {
 	case m.nav.Current() != startingOver || m.w.Entry != section.Computers:
-	case r.Why != "":
+	case r.Why != "" && !isWarned:
 		m.lastBackup.failure = phrase.T(r.Why)
-	case r.Problem != "":
+	case r.Problem != "" && !isWarned:
 		m.lastBackup.failure = phrase.T("startover.backup_problem", "Problem", r.Problem)
 	default:
-		m.startOver(r.Machine)
+		m.sendWithNotice(overview, phrase.T("startover.done"), machines.StartOver{Machine: r.Machine})
 	}
-}
-
-func (m *Model) startOver(id machines.ID) {
-	m.sendWithNotice(overview, phrase.T("startover.done"), machines.StartOver{Machine: id})
 }

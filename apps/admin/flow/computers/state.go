@@ -24,12 +24,19 @@ func (f fleet) isStarting() bool {
 // firstStartTimeout is how long a computer that has just been admitted may take to start.
 const firstStartTimeout = time.Minute
 
+// kioskStartTimeout replaces it for a kiosk, which starts only once the questions on its screen are over.
+const kioskStartTimeout = 5 * time.Minute
+
 // isNewcomer reports whether a machine has just joined and its window or its member has not been heard yet. Its
 // silence is no fault.
 func (f fleet) isNewcomer(one machines.Machine) bool {
 	c, _ := f.condition(one.ID)
 	isHeard := f.programs.seen.Last(one.ID) != 0 && (!one.Keeps || c.Reachable || c.WasHeard)
-	return one.Joined > f.startedAt && f.now.Since(one.Joined) < firstStartTimeout && !isHeard
+	timeout := firstStartTimeout
+	if one.Role == machines.Kiosk && f.programs.seen.Last(one.ID) == 0 {
+		timeout = kioskStartTimeout
+	}
+	return one.Joined > f.startedAt && f.now.Since(one.Joined) < timeout && !isHeard
 }
 
 // stateText returns a machine's status in a few words, and whether it is broken now.

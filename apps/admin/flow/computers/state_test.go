@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/status/feed"
+	"okienko/office/machines"
 )
 
 func TestAComputerJustAdmittedHasTimeToStart(t *testing.T) {
@@ -18,5 +19,17 @@ func TestAComputerJustAdmittedHasTimeToStart(t *testing.T) {
 	w.tell(feed.Tick{Now: added.Joined.Add(firstStartTimeout)})
 	if state, warn := w.m.stateText(added); !warn || w.told("fault/b") == "" {
 		t.Errorf("it has never started: got the state %v, want it red and in the list", state)
+	}
+}
+
+func TestAKioskJustAdmittedHasTimeForItsQuestions(t *testing.T) {
+	added := keeper("b", "Entrance")
+	added.Role, added.Joined = machines.Kiosk, noon.Add(time.Hour)
+	for after, want := range map[time.Duration]bool{4 * time.Minute: false, 5 * time.Minute: true} {
+		w := open(t, keeper("a", "Office"), added)
+		w.tell(feed.Tick{Now: added.Joined.Add(after)}, Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b"}}})
+		if state, isBroken := w.m.stateText(added); isBroken != want {
+			t.Errorf("after %v: got the state %v, want broken: %t", after, state, want)
+		}
 	}
 }

@@ -76,7 +76,10 @@ func TestStartingOverAsksAgainIfTheLastBackupFails(t *testing.T) {
 			t.Fatalf("got the intents %+v, want nothing more before the name is typed again", w.sent)
 		}
 		w.write(nameID, "Office")
-		if w.press(nextID); w.last().(feed.Send).Command != (machines.StartOver{Machine: "a"}) {
+		if w.press(nextID); len(w.sent) != 2 || w.last() != backUp {
+			t.Fatalf("got the intents %+v, want another try, since the cause may be gone", w.sent)
+		}
+		if w.tell(made); w.last().(feed.Send).Command != (machines.StartOver{Machine: "a"}) {
 			t.Errorf("got the intents %+v, want StartOver", w.sent)
 		}
 	}
