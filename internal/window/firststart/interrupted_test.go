@@ -52,7 +52,7 @@ func TestAnInterruptedSetUpLosesNoAnswer(t *testing.T) {
 	for name, c := range map[string]struct {
 		role  machines.Role
 		begin []any
-		// Each interruption goes on until the program works. A program that has never worked has no time-out.
+		// Each interruption goes on until the program works. A program that cannot work yet has no time-out.
 		timeOut, restart, beforeReplacement []any
 	}{
 		"a kiosk that waits": {

@@ -43,7 +43,7 @@ func TestAnotherModelIsOfferedOnlyIfItMayHelp(t *testing.T) {
 		{Condition: "no-answer"}: false, {Condition: "no-answer", IsMute: true}: true,
 	} {
 		for _, inFile := range []string{"", "ours.toml"} {
-			a := kioskAfter(t, flow.Config{FromFile: flow.Answers{PrinterModel: inFile}}, pick("tcp:one"), result)
+			a := kioskAfter(t, flow.Config{FromFile: flow.Answers{PrinterModel: inFile}}, pick("tcp:one"), press("test"), result)
 			if got := a.offers("model"); got != (want && inFile == "") {
 				t.Errorf("after %+v, with the model %q in the file, offered: %t, want the opposite", result, inFile, got)
 			}

@@ -267,7 +267,7 @@ func TestAnAddressByTouch(t *testing.T) {
 	}
 }
 
-// An abandoned question gives way to the residents' screen, unless the kiosk has never been set up.
+// An abandoned question gives way to the residents' screen, unless the kiosk has no answer about its printer.
 func TestAQuestionThatIsLeftOpen(t *testing.T) {
 	wait := func(a *device, n int) {
 		for range n {

@@ -42,6 +42,7 @@ func TestAnUnfinishedChangeNeverReplacesAWorkingPrinter(t *testing.T) {
 		"its own is off":             {[]flow.Msg{one, test, off, next}, working},
 		"back to its own":            {[]flow.Msg{two, press("back"), one, next}, working},
 		"none, and a measure":        {[]flow.Msg{pick("none"), next}, measured},
+		"its own answers late":       {[]flow.Msg{one, test, press("back"), two, printed, next}, working},
 		"another roll":               {[]flow.Msg{one, page.Chose{ID: "paper", Option: 1}, next}, narrow},
 		"its ticket is approved":     {[]flow.Msg{two, test, printed, next}, other},
 	} {
@@ -76,5 +77,22 @@ func TestAKioskKeepsItsPlaceIfItsFileNamesAnUnknownOne(t *testing.T) {
 	a.receivePlan(city())
 	if got := a.used[len(a.used)-1].Kiosk; got != "annex" {
 		t.Errorf("it is %s, want annex", got)
+	}
+}
+
+func TestAKioskLeftInItsFirstSetUpLetsNoResidentChooseThePIN(t *testing.T) {
+	a := begin(t, flow.Config{Role: "kiosk", NeedsPIN: true})
+	a.receivePlan(town())
+	walkOff := slices.Repeat([]flow.Msg{flow.Waited{}}, 12)
+	if a.tell(walkOff...); len(a.used) > 0 {
+		t.Fatalf("it works with %+v, want it to wait for a printer", a.used)
+	}
+	a.tell(pick("tcp:one"), press("next"))
+	a.tell(walkOff[1:]...)
+	a.on("staff-pin")
+	a.tell(flow.Waited{})
+	a.on("")
+	if len(a.used) != 1 || a.used[0].Printer != "tcp:one" {
+		t.Errorf("it works with %+v, want tcp:one", a.used)
 	}
 }

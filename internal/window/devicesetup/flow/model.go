@@ -197,7 +197,9 @@ const abandonAfterTicks = 12
 // onWaited returns to the program's own screen when a question is abandoned.
 func (m Model) onWaited() (Model, []Intent) {
 	m.idleTicks++
-	if !m.hasApplied || !m.isAsking() || m.idleTicks < abandonAfterTicks {
+	// A kiosk that knows its printer leaves its first set-up too, or a resident would choose the staff PIN.
+	canWork := m.hasApplied || m.cfg.Role == "kiosk" && m.step != stepChooseKiosk && m.isComplete(m.settings())
+	if !canWork || !m.isAsking() || m.idleTicks < abandonAfterTicks {
 		return m, nil
 	}
 	m, applied := m.apply()

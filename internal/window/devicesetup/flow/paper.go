@@ -66,7 +66,11 @@ func (m Model) choosePaperPage() page.Page {
 		p.Buttons = m.buttons(nextButton("settings.do_yes", "check"))
 		p.Name, p.Focus = "paper-tried", nextID // Enter continues instead of printing again
 	case m.test.condition != "":
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("settings.test_failed")})
+		advice := phrase.T("check.printer.failed")
+		if m.test.isSilent() {
+			advice = phrase.T("settings.test_failed")
+		}
+		p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Text: advice})
 		facts = append(facts, page.Row{Text: phrase.T("settings.test_why"), End: phrase.T(m.test.condition.Key())})
 	}
 	if len(facts) > 0 {
@@ -82,11 +86,13 @@ func (t testPrint) isPrinted() bool {
 	return t.condition == printerstate.OK || t.condition == printerstate.PaperLow
 }
 
+// isSilent reports whether the printer was reached, but did not answer as a ticket printer does.
+func (t testPrint) isSilent() bool { return t.condition == printerstate.Busy || t.isMute }
+
 // offersNextModel reports whether the model may be to blame for a bad test. It is not if the printer is off, or has
 // named a fault of its own.
 func (m Model) offersNextModel() bool {
-	isSilent := m.test.condition == printerstate.Busy || m.test.isMute
-	return m.cfg.FromFile.PrinterModel == "" && (m.test.isPrinted() || isSilent)
+	return m.cfg.FromFile.PrinterModel == "" && (m.test.isPrinted() || m.test.isSilent())
 }
 
 // modelFacts names the model, once one has been chosen.
@@ -133,9 +139,11 @@ func (m Model) triesStatus() bool {
 }
 
 func (m Model) onTested(t Tested) Model {
-	isAwaited := m.test.isRunning && m.isAsking()
+	if !m.test.isRunning { // another printer or paper was chosen meanwhile
+		return m
+	}
 	m.test = testPrint{condition: printerstate.Condition(t.Condition), isMute: t.IsMute}
-	if !isAwaited || !m.test.isPrinted() && !t.ReportsStatus { // a printer that is off shows nothing about itself
+	if !m.isAsking() || !m.test.isPrinted() && !t.ReportsStatus { // a printer that is off shows nothing about itself
 		return m
 	}
 	m.draft.ReportsStatus = t.ReportsStatus
