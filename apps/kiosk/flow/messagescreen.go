@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -46,6 +47,9 @@ func (f *frame) messagePage() {
 		}
 		f.actions(back, offer)
 		note = f.m.withFailedBooking(note)
+		if i := slices.IndexFunc(note.Detail, saysWhenToReturn); i >= 0 { // that is the answer
+			note.Value = strconv.Itoa(i + 1)
+		}
 	case pageHelp, pageMute:
 		f.actions(backButton(), screen.Item{})
 	case pagePlace:

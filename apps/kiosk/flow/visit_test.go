@@ -207,7 +207,7 @@ func TestWhyAServiceIsUnavailable(t *testing.T) {
 		k.Touch(c.tile)
 		shows(t, k, "why")
 		message, _ := k.Screen().Item("message")
-		if message.Label.Key != c.says || c.says == "" && (message.Label.Words == "" || message.Detail[0].Key != "refusal.service_stopped") {
+		if message.Label.Key != c.says || c.says == "" && (message.Label.Words == "" || message.Detail[1].Key != "refusal.service_stopped") {
 			t.Errorf("%s says %+v", c.tile, message)
 		}
 	}
@@ -289,9 +289,12 @@ func TestAServiceThatIsStoppedMeanwhile(t *testing.T) {
 	k.Settle()
 	shows(t, k, "sorry")
 	it, _ := k.Screen().Item("message")
-	if len(it.Detail) != 3 || it.Label.Words != "Awaria drukarki dowodów." || it.Detail[0].Key != "refusal.service_stopped" ||
-		it.Detail[1].Words != "Kancelaria, parter" || it.Detail[2].With["Time"] != "10:11" {
-		t.Errorf("it says %+v, want the reason for the stop, and directions", it)
+	large, rest := flow.Headline(it)
+	if len(large) != 2 || large[0].Words != "Awaria drukarki dowodów." || large[1].With["Time"] != "10:11" {
+		t.Errorf("its large words are %+v, want the reason for the stop, and when to come back", large)
+	}
+	if len(rest) != 2 || rest[0].Key != "refusal.service_stopped" || rest[1].Words != "Kancelaria, parter" {
+		t.Errorf("it adds %+v, want whom to ask, and directions", rest)
 	}
 }
 

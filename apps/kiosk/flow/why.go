@@ -67,17 +67,17 @@ func (e entry) isAbsent() bool { return e.ordinary.Advice.Cause == public.Absenc
 
 // explainStop returns the staff's reason for stopping a service, and when to come back.
 func (m Model) explainStop(e entry) (phrase.Text, []phrase.Text) {
-	text, more := refusalText(e.refusal), []phrase.Text(nil)
+	var texts []phrase.Text
 	if e.stop.Reason.Main() != "" {
-		text, more = phrase.Words(e.stop.Reason.In(m.visit.lang)), []phrase.Text{text}
+		texts = append(texts, phrase.Words(e.stop.Reason.In(m.visit.lang)))
 	}
-	more = append(more, m.frontOfficeDirections()...)
 	if e.stop.Until > 0 {
-		more = append(more, phrase.T("kiosk.again_at", "Time", m.formatTime(e.stop.Until)))
+		texts = append(texts, phrase.T("kiosk.again_at", "Time", m.formatTime(e.stop.Until)))
 	} else if day, ok := m.nextOpenDay(e.service); ok {
-		more = append(more, day)
+		texts = append(texts, day)
 	}
-	return text, more
+	texts = append(append(texts, refusalText(e.refusal)), m.frontOfficeDirections()...)
+	return texts[0], texts[1:]
 }
 
 // explainPause returns a clerk's reason, and when to come back. The front office would know no more, so nobody is sent there.
@@ -103,6 +103,11 @@ func (m Model) explainPause(e entry) (phrase.Text, []phrase.Text) {
 var comeOnKeys = [...]string{
 	"kiosk.come_sunday", "kiosk.come_monday", "kiosk.come_tuesday", "kiosk.come_wednesday",
 	"kiosk.come_thursday", "kiosk.come_friday", "kiosk.come_saturday",
+}
+
+// saysWhenToReturn reports whether a text names the time or the day to come back.
+func saysWhenToReturn(t phrase.Text) bool {
+	return t.Key == "kiosk.again_at" || slices.Contains(comeOnKeys[:], t.Key)
 }
 
 // nextOpenDay returns the next day on which a service is open, with its hours.
