@@ -43,6 +43,8 @@ func TestPictures(t *testing.T) {
 		{"commune-en-contrast", contrast(communeInFull("en")), 1920, 1080},
 		{"commune-pl-beside", besideSlides(communeInFull("pl")), 768, 1080},
 		{"commune-en-below", besideSlides(distant(communeInFull("en"), 138)), 1080, 768},
+		{"rush-again-pl-beside", rushBesideSlides("pl", 4), 768, 1080},
+		{"rush-again-uk-below", contrast(rushBesideSlides("uk", 3)), 1080, 768},
 		{"county-pl", county("pl"), 1920, 1080},
 		{"calls-pl", commune("pl"), 1920, 1080},
 		{"calls-en", commune("en"), 1920, 1080},

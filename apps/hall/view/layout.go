@@ -150,7 +150,7 @@ func stackedLayout(a rect, n constraints, u, share float32) layout {
 	p.darkPanel = rect{a.x, a.y, a.w, height}
 	p.layOutDarkPanel(inset, !n.zoned, n)
 	if height == a.h {
-		return p
+		return p.keepingAgain(a, inset, n)
 	}
 	p.lightPanel = rect{a.x, a.y + height, a.w, a.h - height}
 	p.edge = rect{a.x, p.lightPanel.y, a.w, 3 * u}
@@ -158,6 +158,26 @@ func stackedLayout(a rect, n constraints, u, share float32) layout {
 	if !n.zoned || n.closed {
 		p.head.w -= 220 * u
 		p.clock = rect{p.head.x + p.head.w, p.head.y - 10*u, 220 * u, p.head.h + 10*u}
+	}
+	return p.keepingAgain(a, inset, n)
+}
+
+// keepingAgain returns the stacked layout p, unless it has no room for the numbers that will be called again. These
+// then get a strip in place of the queues, as high as the awaited numbers can spare.
+func (p layout) keepingAgain(a rect, inset float32, n constraints) layout {
+	if n.notes.again == "" || p.notes.again.h > 0 {
+		return p
+	}
+	u, needed := p.unit, min(n.minNumberSize, awaitedSize(p, n))
+	for height := maxAgainStrip * u; height >= minAgainStrip*u; height -= 2 * u {
+		q := layout{unit: u, zoned: n.zoned, darkPanel: rect{a.x, a.y, a.w, a.h - height}}
+		q.layOutDarkPanel(inset, !n.zoned, n)
+		if awaitedSize(q, n) >= needed {
+			q.lightPanel = rect{a.x, a.y + a.h - height, a.w, height}
+			pad := (height - minAgainStrip*u) / 4
+			q.fillWithAgain(rect{q.calls.x, q.lightPanel.y + pad, q.calls.w, height - 2*pad}, n)
+			return q
+		}
 	}
 	return p
 }

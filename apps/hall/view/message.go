@@ -70,7 +70,7 @@ func (m *message) arrange(b flow.Board, size fyne.Size, n constraints) layout {
 }
 
 // arrangeAhead lays out the canvas around the line about the coming week. That can wait, so it gives way while
-// awaited numbers need its room, or it would push out the queues or a number that will be called again.
+// awaited numbers need its room, or it would push out the queues or squeeze a number that will be called again.
 func (m *message) arrangeAhead(text string, size fyne.Size, n constraints, u float32) layout {
 	whole := computeLayout(size, n)
 	if text == "" {
@@ -81,7 +81,7 @@ func (m *message) arrangeAhead(text string, size fyne.Size, n constraints, u flo
 	n.bottom = widgets.NewParagraph(text, style).HeightFor(size.Width-(messageLeft+margin)*u) + 2*messagePad*u + 1
 	above := computeLayout(size, n)
 	fits := awaitedSize(above, n) >= min(n.minNumberSize, awaitedSize(whole, n)) && (above.list.h > 0 || whole.list.h == 0) &&
-		(above.notes.again.h > 0 || whole.notes.again.h == 0)
+		(above.notes.again.h > 0 && above.list.h > 0 || whole.notes.again.h == 0)
 	if setVisible(m.box, fits); !fits {
 		return whole
 	}

@@ -28,6 +28,8 @@ type noteLayout struct{ plate, title, again, order rect }
 const (
 	notePad       = 14
 	minListHeight = headHeight + 90 // what the numbers leave to the queues
+	minAgainStrip = 56              // the height of a light panel that holds only the numbers
+	maxAgainStrip = 136
 )
 
 func newNotes(palette widgets.Palette) *notes {
@@ -57,17 +59,22 @@ func (p *layout) placeAgain(r rect, n constraints) rect {
 		return r
 	}
 	numbers := widgets.NewParagraph(n.notes.again, againStyle(n, u))
-	x, w := r.x+notePad*u, r.w-2*notePad*u
+	at, w := &p.notes, r.w-2*notePad*u
 	height := numbers.HeightFor(w) + 1
-	title := rect{x, r.y, widgets.TextWidth(n.notes.title, noteStyle(u)) + notePad*u, min(height, most)}
-	again := rect{x + title.w, r.y, w - title.w, title.h}
-	if numbers.Width() > again.w && most >= 2*headHeight*u {
-		title.h = headHeight * u * 0.85
-		again = rect{x, r.y + title.h, w, min(height, most-title.h)}
+	p.fillWithAgain(rect{r.x, r.y, r.w, min(height, most)}, n)
+	if numbers.Width() > at.again.w && most >= 2*headHeight*u {
+		at.title.h = headHeight * u * 0.85
+		at.again = rect{at.title.x, r.y + at.title.h, w, min(height, most-at.title.h)}
+		at.plate.h = at.title.h + at.again.h
 	}
-	height = again.y + again.h - r.y
-	p.notes.plate, p.notes.title, p.notes.again = rect{r.x, r.y, r.w, height}, title, again
-	return rect{r.x, r.y + height + 8*u, r.w, r.h - height - 8*u}
+	return rect{r.x, r.y + at.plate.h + 8*u, r.w, r.h - at.plate.h - 8*u}
+}
+
+// fillWithAgain makes r the plate, with the numbers beside their title.
+func (p *layout) fillWithAgain(r rect, n constraints) {
+	pad := notePad * p.unit
+	title := rect{r.x + pad, r.y, widgets.TextWidth(n.notes.title, noteStyle(p.unit)) + pad, r.h}
+	p.notes.plate, p.notes.title, p.notes.again = r, title, rect{title.x + title.w, r.y, r.w - 2*pad - title.w, r.h}
 }
 
 // placeOrder takes the room for the standing line from the bottom of r, and returns the rest. It gives way to the

@@ -136,7 +136,18 @@ const maxNamedPages = 2
 
 // tableOf sets the queues in as many columns of a least width as fit.
 func tableOf(b flow.Board, p layout, minWidth float32) table {
-	r, columns := p.list, max(1, int(p.list.w/minWidth))
+	columns := max(1, int(p.list.w/minWidth))
+	t := tableIn(b, p, columns)
+	fillsAll := func(page [][]entry) bool { return len(page) == columns }
+	for columns > 2 && !slices.ContainsFunc(t.pages, fillsAll) { // or the heading would stand above an empty one
+		columns--
+		t = tableIn(b, p, columns)
+	}
+	return t
+}
+
+func tableIn(b flow.Board, p layout, columns int) table {
+	r := p.list
 	r.w = (r.w - float32(columns-1)*columnGap*p.textSize) / float32(columns)
 	entries, styles := entriesOf(b, p.textSize, r)
 	return table{paging.Divide(entries, r.h, columns), styles, r}

@@ -59,3 +59,27 @@ func TestBothLinesStandBesideSlides(t *testing.T) {
 		}
 	}
 }
+
+func TestInARushTheWaitsGiveWayBeforeANumberToBeCalledAgain(t *testing.T) {
+	for _, zone := range shapes[2:] {
+		for n := 1; n <= 6; n++ {
+			b := besideSlides(distant(withAhead(rush("pl", n)), 177))
+			v, c := onCanvas(t, b, zone.Width, zone.Height)
+			want := min(b.Legible, v.NumberSize())
+			b.Again = []string{"B024"}
+			if v.Show(b); v.NumberSize() < want {
+				t.Errorf("%d calls in %v are set in %.0f pixels, want at least %.0f", n, zone, v.NumberSize(), want)
+			}
+			staysInZone := b.Legible <= flow.ZoneTextSize(flow.Resized{Width: zone.Width, Height: zone.Height}, n)
+			if got := textSizes(c)["B024"]; staysInZone && got < 36 {
+				t.Errorf("%d calls in %v: B024 is set in %.0f pixels, want at least 36", n, zone, got)
+			}
+		}
+	}
+}
+
+func rushBesideSlides(lang string, awaited int) flow.Board {
+	b := besideSlides(rush(lang, awaited))
+	b.Again = []string{"A044", "B024"}
+	return b
+}

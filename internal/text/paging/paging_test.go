@@ -25,6 +25,7 @@ func TestPagesAreFewAndEquallyFull(t *testing.T) {
 		{[]row{9, 1}, 5, 1, "[[[9]] [[1]]]"},
 		{[]row{1, 1, 1, 1, 1, 1}, 2, 2, "[[[1 1] [1]] [[1 1] [1]]]"},
 		{[]row{1, 1, 1, 1}, 1, 3, "[[[1] [1]] [[1] [1]]]"},
+		{[]row{1, 1, 1, 1, 1, 1, 1, 1}, 2, 3, "[[[1 1] [1 1]] [[1 1] [1 1]]]"},
 	} {
 		if got := fmt.Sprint(Divide(c.rows, c.height, c.columns)); got != c.want {
 			t.Errorf("%v in %d columns of %v: got %s, want %s", c.rows, c.columns, c.height, got, c.want)
