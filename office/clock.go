@@ -14,6 +14,7 @@ func (s *State) advanceClock(e Envelope) queue.Moment {
 	if e.Level < clockCorrectionLevel || e.MaySkip {
 		return max(e.At, s.Queue.Now)
 	}
+	s.Queue.JoinLeaps(e.At)
 	if since, wrong := s.Queue.AheadSince(e.At); wrong {
 		s.correctClock(since, s.Queue.Now-e.At)
 		s.Queue.TurnBack(e.At)

@@ -75,3 +75,32 @@ func TestThoseWhoWaitKeepTheirTicketsWhenTheDateIsPutRight(t *testing.T) {
 		t.Errorf("%v wait on %s, want %v on 2026-11-23", waiting, s.Queue.Day.Date, want)
 	}
 }
+
+func TestOnlyRecentLeapsAddUpToACorrection(t *testing.T) {
+	const day = 24 * time.Hour
+	for name, c := range map[string]struct {
+		level    int
+		leaps    []time.Duration
+		back     time.Duration
+		goesBack bool
+	}{
+		"two wrong dates":       {queue.ChoiceLevel, []time.Duration{14 * day, 31 * day}, 45 * day, true},
+		"under the older rules": {queue.QuietLevel, []time.Duration{14 * day, 31 * day}, 45 * day, false},
+		"further than both":     {queue.ChoiceLevel, []time.Duration{14 * day, 31 * day}, 46 * day, false},
+		"a month of nights":     {queue.ChoiceLevel, slices.Repeat([]time.Duration{16 * time.Hour}, 30), 7 * day, false},
+	} {
+		s, seq := office.New(), uint64(0)
+		confirm := func(at queue.Moment) {
+			seq++
+			s.Apply(office.Envelope{At: at, Client: "test", Seq: seq, Level: c.level, Command: queue.ConfirmTime{}})
+		}
+		confirm(queue.At(time.Date(2026, 11, 23, 8, 0, 0, 0, time.UTC)))
+		for _, leap := range c.leaps {
+			confirm(s.Queue.Now.Add(leap))
+		}
+		to := s.Queue.Now.Add(-c.back)
+		if confirm(to); (s.Queue.Now == to) != c.goesBack {
+			t.Errorf("%s: the log is at %v, and should have gone back: %t", name, s.Queue.Now.Time(), c.goesBack)
+		}
+	}
+}

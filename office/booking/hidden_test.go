@@ -58,10 +58,14 @@ func (s *scene) appointmentsAndMail() string {
 
 func TestACorrectedDateBringsBackWhatLayAhead(t *testing.T) {
 	for name, wrong := range map[string][]string{
-		"a day":                  {"24 09:45"},
-		"six days":               {"29 09:45"},
-		"two weeks":              {"2026-12-07 09:45"},
-		"corrected in two steps": {"2026-12-28 09:45", "2026-12-07 09:45"},
+		"a day":                   {"24 09:45"},
+		"six days":                {"29 09:45"},
+		"two weeks":               {"2026-12-07 09:45"},
+		"corrected in two steps":  {"2026-12-28 09:45", "2026-12-07 09:45"},
+		"two leaps":               {"2026-12-07 09:45", "2027-01-07 09:45"},
+		"the longer leap first":   {"2026-12-28 09:45", "2026-12-30 09:45"},
+		"the hour, then the date": {"23 11:45", "2026-12-07 11:45"},
+		"two leaps, two steps":    {"2026-12-07 09:45", "2027-01-07 09:45", "2026-12-07 09:45"},
 	} {
 		s := withComingAppointments(t)
 		before := s.appointmentsAndMail()

@@ -30,6 +30,28 @@ func (s *State) NoteLeap(to Moment) {
 	if s.updateDoubts(leap); s.Now != 0 && leap.length() > ClockTolerance {
 		s.recordLeap(leap)
 	}
+	if s.AtLevel(ChoiceLevel) && s.Now != 0 && leap.length() >= longLeap {
+		recent := append(slices.Clone(s.RecentLeaps), leap)
+		s.RecentLeaps = recent[max(0, len(recent)-maxRecentLeaps):]
+	}
+}
+
+// maxRecentLeaps is small, since nights are leaps too, and their sum is how far a slow clock can set the log back.
+const maxRecentLeaps = 4
+
+// JoinLeaps records the latest leaps as one, if only together they explain that the clock now reads to. A second clock
+// may have confirmed each of them, since all clocks can share one wrong source.
+func (s *State) JoinLeaps(to Moment) {
+	ahead := s.Now.Since(to)
+	if _, isExplained := s.AheadSince(to); isExplained || ahead <= ClockTolerance {
+		return
+	}
+	for _, l := range slices.Backward(s.RecentLeaps) {
+		if ahead -= l.length(); ahead <= 0 {
+			s.recordLeap(Leap{From: l.From, To: s.RecentLeaps[len(s.RecentLeaps)-1].To, Joined: true})
+			return
+		}
+	}
 }
 
 // recordLeap appends a leap, after dropping the latest ones that are no longer than it.
@@ -79,5 +101,6 @@ func (s *State) TurnBack(to Moment) {
 		}
 		break
 	}
+	s.RecentLeaps = slices.DeleteFunc(slices.Clone(s.RecentLeaps), func(l Leap) bool { return l.length() <= ClockTolerance })
 	s.Now = to
 }

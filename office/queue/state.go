@@ -42,6 +42,8 @@ type State struct {
 	Doubts     []Doubt    `json:"doubts,omitempty"` // leaps that no second clock has confirmed, oldest first
 	LastServed Served     `json:"served,omitzero"`  // the latest ticket and booking, across days
 
+	RecentLeaps []Leap `json:"recent_leaps,omitempty"` // the last few long ones, oldest first; a correction shortens them
+
 	PhoneCodes []ShownCode `json:"phone_codes,omitempty"` // newest first
 	Visitors   []Visitor   `json:"visitors,omitempty"`    // who have taken tickets by phone today
 
