@@ -1,7 +1,6 @@
 package history
 
 import (
-	"iter"
 	"slices"
 	"time"
 
@@ -140,7 +139,7 @@ func (a dayAge) isOver(months int) bool {
 }
 
 // ages yields the index and the age of each sealed day, from the last to the first.
-func (s *State) ages(now queue.Moment) iter.Seq2[int, dayAge] {
+func (s *State) ages(now queue.Moment) func(yield func(int, dayAge) bool) {
 	return func(yield func(int, dayAge) bool) {
 		age := dayAge{now: now.Time()}
 		for day, seal := range slices.Backward(s.Sealed) {
