@@ -52,8 +52,8 @@ func (client *cliClient) invite(ctx context.Context, w cluster.Wanted) error {
 		fmt.Print(config.WriteAnswers(config.Answers{Invitation: i.Text}))
 		return nil
 	}
-	fmt.Printf("Invitation for %q, until %s:\n%s\n\nOr type at the other machine:\nCode: %s\nAt: %s\n",
-		w.Name, i.Expires.Local().Format(time.TimeOnly), i.Text, i.Code, strings.Join(i.Addresses, ","))
+	fmt.Printf("Invitation for %q, until %s:\n%s\n\nOr type at the other machine, until %s:\nCode: %s\nAt: %s\n",
+		w.Name, i.Expires.Local().Format(time.TimeOnly), i.Text, i.CodeExpires.Local().Format(time.TimeOnly), i.Code, strings.Join(i.Addresses, ","))
 	ctx, cancel := context.WithDeadline(ctx, i.Expires)
 	defer cancel()
 	// This goroutine may block on the keyboard, which cannot be interrupted; it ends with the
