@@ -37,8 +37,11 @@ type Advice struct {
 // Given reports whether there is any advice.
 func (a Advice) Given() bool { return a.Cause != "" }
 
-// Concerns reports whether a display should show the advice of a queue in which so many wait.
-func (a Advice) Concerns(waiting int) bool { return a.Cause == Absence || a.Given() && waiting > 0 }
+// Concerns reports whether a display should show the advice of a queue in which so many wait. One that lasts all day
+// is always shown, since those who have come early for an appointment are not counted.
+func (a Advice) Concerns(waiting int) bool {
+	return a.Cause == Absence || a.Cause == ClerkLeft || a.Given() && waiting > 0
+}
 
 func adviceOn(p *plan.Plan, id plan.ServiceID, date calendar.Date, cause Cause) Advice {
 	a := Advice{Cause: cause}

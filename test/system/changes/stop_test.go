@@ -129,6 +129,14 @@ func TestAKeptAppointmentIsWarnedUntilSomebodyStandsIn(t *testing.T) {
 	}
 	kiosk, phone = checkInEarly(t, 1, append(changes, standIn)...)
 	wantNoWords(t, "with a stand-in", kiosk+phone, "No one is serving now", "delayed", "may not reach")
+
+	o, _ := stoppedTown(t, true)
+	for _, c := range changes {
+		kiosktest.Do(o.office, c, now)
+	}
+	wantWords(t, "still at home", readPage(o.site(o.office), token.Page(), "en"), "unable to see you")
+	kiosktest.Do(o.office, standIn, now)
+	wantNoWords(t, "at home, with a stand-in", readPage(o.site(o.office), token.Page(), "en"), "unable to see you")
 }
 
 func TestTheWebNamesAServicesClosedDaysAndItsReturn(t *testing.T) {
