@@ -3,12 +3,13 @@
 // For any change the toolkit shades every pixel of every object. Mesa's software renderer is slow at
 // that, but keeps the last frame. So this package directs the toolkit's painter: it paints only where
 // something has changed, and fills the inside of rectangles without a shader. The pixels stay the same.
-// With a graphics card it does nothing.
+// With a graphics card it leaves the painting to the toolkit.
 package repaint
 
 import (
 	"image"
 	"os"
+	"runtime"
 	"sync/atomic"
 	"time"
 
@@ -27,6 +28,8 @@ func SetContent(w fyne.Window, content fyne.CanvasObject) {
 		hook.stage.ExtendBaseWidget(hook.stage)
 		hook.root = &fyne.Container{Layout: fillLayout{hook}, Objects: []fyne.CanvasObject{hook.stage, hook}}
 		content = hook.root
+	} else if runtime.GOOS == "windows" {
+		content = &fyne.Container{Layout: secondFrameLayout{w.Canvas()}, Objects: []fyne.CanvasObject{content}}
 	}
 	w.SetContent(content)
 }
