@@ -89,8 +89,12 @@ func drawPage(engine pdfium.Pdfium, page requests.Page) (Converted, error) {
 		return Converted{}, err
 	}
 	defer drawn.Cleanup()
+	pixels, isRGBA := drawn.Result.RenderedImage.(*image.RGBA)
+	if !isRGBA {
+		return Converted{}, errors.New("PDFium drew the page without colours")
+	}
 	// PDFium's alpha is not premultiplied.
-	picture := &image.NRGBA{Pix: drawn.Result.Image.Pix, Stride: drawn.Result.Image.Stride, Rect: drawn.Result.Image.Rect}
+	picture := &image.NRGBA{Pix: pixels.Pix, Stride: pixels.Stride, Rect: pixels.Rect}
 	return encode(onWhite(media.Shrink(picture, fit(picture.Rect.Size()))), false)
 }
 
