@@ -69,8 +69,8 @@ func (v *visit) servicesClosedOn(date calendar.Date, queues []public.Queue) stri
 				names = append(names, service.Name.In(v.lang))
 			}
 		}
-		if d, _ := v.office.Department(q.Department); len(names) > 1 && len(names) == len(q.Services) {
-			names = []string{cmp.Or(d.Short.In(v.lang), d.Name.In(v.lang))}
+		if len(names) > 1 && len(names) == len(q.Services) {
+			names = []string{v.shortName(q.Department)}
 		}
 		all = append(all, names...)
 	}

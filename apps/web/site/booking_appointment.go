@@ -165,23 +165,13 @@ func (v *bookingVisit) addArrival(data *appointmentPage) {
 	lead := hours.ArrivalLead(v.timeOfDay(data.At), open, time.Duration(v.office.EarlyMinutes)*time.Minute)
 	data.Come, data.Last = v.clock(data.At.Add(-lead)), v.clock(last)
 	data.Late = now > last
-	data.Unattended = v.dateOf(now) == v.dateOf(data.At) && v.hasClerkLeft(data.View.Service)
+	offer, _ := v.offerOf(data.View.Service)
+	data.Unattended = v.dateOf(now) == v.dateOf(data.At) && !v.stale && offer.Advice.Cause == public.ClerkLeft
 	service, _ := v.office.Service(data.View.Service)
 	data.CanWait = data.Mails && !service.Resting && v.dateOf(now).Before(v.dateOf(data.At))
 	if data.ProposedAt != 0 && now < data.ProposedUntil {
 		data.Proposal, data.ProposalEnd = v.formatMoment(data.ProposedAt), v.deadline(data.ProposedUntil)
 	}
-}
-
-func (v *bookingVisit) hasClerkLeft(id plan.ServiceID) bool {
-	for _, q := range v.live.Queues {
-		for _, o := range q.Services {
-			if o.Service == id {
-				return !v.stale && o.Advice.Cause == public.ClerkLeft
-			}
-		}
-	}
-	return false
 }
 
 // qrPicture is a QR code with its margin, as an SVG path of lines one unit thick.

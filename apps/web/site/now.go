@@ -206,9 +206,8 @@ func (v *visit) underShortHeading(q public.Queue, lines []queueLine) []queueLine
 	if at < 0 {
 		return lines
 	}
-	d, _ := v.office.Department(q.Department)
 	shared := lines[at]
-	shared.Department, shared.Name = d.ID, cmp.Or(d.Short.In(v.lang), d.Name.In(v.lang))
+	shared.Department, shared.Name = q.Department, v.shortName(q.Department)
 	if most < len(q.Services) {
 		shared.Name = v.t("site.other_services", "Department", shared.Name)
 	}

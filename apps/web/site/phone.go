@@ -118,7 +118,7 @@ func (v *phoneVisit) refuseCode(why queue.Code) bool {
 	return true
 }
 
-func (v *phoneVisit) offerOf(id plan.ServiceID) (public.ServiceOffer, bool) {
+func (v *visit) offerOf(id plan.ServiceID) (public.ServiceOffer, bool) {
 	for _, q := range v.live.Queues {
 		if i := slices.IndexFunc(q.Services, func(o public.ServiceOffer) bool { return o.Service == id }); i >= 0 {
 			return q.Services[i], true
