@@ -7,8 +7,11 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -99,6 +102,52 @@ func TestAClockThatStaysUnsetDropsNobodyFromTheQueue(t *testing.T) {
 			t.Errorf("%d wait on %s, want 2 on 2026-11-24", q.CountWaiting(), q.Day.Date)
 		}
 	})
+}
+
+// After a power cut, the only clock shows an earlier day while somebody waits. Only the way in which the office came to
+// its date says whether that clock was corrected, or stood still.
+func TestAQueueKeepsNoDateThatSkippedWorkingDays(t *testing.T) {
+	suite.Long(t)
+	t.Parallel()
+	for name, c := range map[string]struct {
+		days             []string
+		restartAt, dayIs string
+	}{
+		"corrected while off":            {[]string{"2026-12-07"}, "2026-11-23 12:30", "2026-11-23"},
+		"stopped after a usual night":    {[]string{"2026-11-24"}, "2026-11-23 16:30", "2026-11-24"},
+		"stopped a day after a long gap": {[]string{"2026-12-07", "2026-12-08"}, "2026-12-07 16:30", "2026-12-08"},
+		"a dead battery after that gap":  {[]string{"2026-12-07"}, "2026-11-22 16:30", "2026-12-07"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			virtual.Test(t, func(t *testing.T) {
+				m := startMailing(t, machines.Admin)
+				m.admin.Must(booking.BookByStaff{Booking: newToken().ID(), Service: "id-card", At: m.slot()})
+				id := m.Up()[0]
+				restartAt := func(when string) {
+					m.Drop(id)
+					m.clock.set(when)
+					m.Tune(id, func(c *member.Config) { m.tune(c); c.Rehearsal.OwnTime = false })
+					m.Start(id)
+				}
+				for _, day := range c.days {
+					restartAt(day + " 09:30")
+					time.Sleep(20 * time.Second) // until a lone clock is believed
+					m.admin.Until(dayIs(day, true))
+					m.admin.Must(clustertest.Issue())
+				}
+				restartAt(c.restartAt)
+				time.Sleep(6 * time.Minute) // longer than the office waits for a better clock
+				m.admin.Must(clustertest.Issue())
+				s := m.admin.State()
+				if s.Queue.Day.Date != c.dayIs {
+					t.Errorf("the day is %s, want %s", s.Queue.Day.Date, c.dayIs)
+				}
+				if all := s.Bookings.Bookings; s.Queue.Now < m.slot() && (len(all) != 1 || all[0].Phase != booking.Booked) {
+					t.Errorf("the appointments are %v, want the coming one", all)
+				}
+			})
+		})
+	}
 }
 
 func TestAFastClockThatStartsFirstIsOutvoted(t *testing.T) {

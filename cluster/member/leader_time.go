@@ -7,6 +7,7 @@ import (
 	"okienko/cluster/member/internal/clock"
 	"okienko/internal/status/feed"
 	"okienko/office"
+	"okienko/office/queue"
 )
 
 // maxLeaderClockError is the clock error above which a machine gives up leadership.
@@ -51,8 +52,17 @@ func (m *Member) logForClock() clock.Log {
 	m.fsm.withState(func(s *office.State) {
 		log.Last = s.Queue.Now
 		if s.Queue.Day.Open && hasVisitors(&s.Queue) {
-			log.BusySince = s.Queue.Day.Opens
+			log.BusySince = busySince(s)
 		}
 	})
 	return log
+}
+
+// busySince returns the earliest time to which clocks that may have stood still can take a queue back. A date that was
+// reached by a leap over a working day is more likely wrong than they are, and it hides appointments.
+func busySince(s *office.State) queue.Moment {
+	if leaps := s.Bookings.Leaps; len(leaps) > 0 && leaps[len(leaps)-1].Days == 0 {
+		return leaps[0].From
+	}
+	return s.Queue.Day.Opens
 }

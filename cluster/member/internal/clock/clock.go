@@ -29,7 +29,7 @@ const shortestNight = 4 * time.Hour
 type Log struct {
 	Last       queue.Moment // the time of the last one
 	IsComplete bool         // the leader has applied all that it inherited
-	BusySince  queue.Moment // when the day opened, if people are in its queue; otherwise zero
+	BusySince  queue.Moment // when the day opened, or a suspect leap to it began, if people are in its queue; otherwise zero
 }
 
 // Clock estimates the office's time: the local clock, corrected to the one that is believed.

@@ -24,7 +24,7 @@ type Facts struct {
 	Office      time.Duration // the office's time, if HasTime
 	HasTime     bool          // false after a cold start
 	HasWaited   bool          // the verdict has been IsBehind for minBehindPeriod
-	LeavesQueue bool          // people wait, and a clock shows a time before their day opened
+	LeavesQueue bool          // people wait, and a clock shows a time before Log.BusySince
 }
 
 // Verdict says which clock is believed, and how firmly.
