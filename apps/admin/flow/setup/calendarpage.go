@@ -113,7 +113,7 @@ func (c calendarPage) toolbar() {
 	var options []builder.Option
 	add := func(id string, name phrase.Text, s scope) {
 		isOn := s.service == c.scope.service && (s.service != "" || s.site == c.scope.site)
-		options = append(options, builder.Option{ID: id, Label: name, On: isOn, Choose: func() { c.days.scope = s }})
+		options = append(options, builder.Option{ID: id, Label: name, On: isOn, Choose: func() { c.chooseScope(s) }})
 	}
 	add("office", phrase.T("dates.whole_office"), scope{})
 	if len(c.draft.Sites) > 1 {
@@ -130,6 +130,16 @@ func (c calendarPage) toolbar() {
 		c.button("earlier", "dates.do_earlier", "", turn(1-shownWeeks)),
 		c.button("this_week", "dates.do_today", "", func() { c.days.monday = calendar.Date{} }),
 		c.button("later", "dates.do_later", "", turn(shownWeeks-1)))
+}
+
+// chooseScope turns to another calendar. The form keeps only its days, since its other answers would still act on
+// the calendar that was left. A finished entry stays in the draft.
+func (c calendarPage) chooseScope(s scope) {
+	if c.days.scope = s; s.in(&c.draft) != c.scope {
+		days := c.form.daysText
+		*c.form = exceptionForm{}
+		c.form.setDays(days, c.today())
+	}
 }
 
 func mondayOf(d calendar.Date) calendar.Date { return d.AddDays(-(int(d.Weekday()) + 6) % 7) }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/exceptions"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -78,5 +80,30 @@ func TestTheOfficesCalendarNamesAClosedServiceAndDropsItsDistantPast(t *testing.
 	w.apply()
 	if got, want := w.m.base.Services[0].Exceptions, []plan.Exception{{From: january(11), To: january(11)}}; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestABegunDayOffClosesOnlyWhatIsChosenAfterwards(t *testing.T) {
+	for scope, want := range map[string]string{"service tax": "8–16 8–16 10–14", "site wing": "8–16 closed 10–14", "office": "closed closed closed"} {
+		w := sit(t, threeBuildings()).withLevel(plan.ExceptionLevel)
+		w.tell(section.Open{Entry: section.Hours, Item: "closures"})
+		if w.pick("scope", scope); scope == "office" && !w.hasBlock(dayReasonID) {
+			t.Error("choosing the same calendar again has ended the form")
+		}
+		w.write(daysID, "12.01")
+		w.tell(page.Chose{ID: kindID})
+		w.wantHours(12, want)
+	}
+}
+
+func TestASecondServiceGetsAnEntryOfItsOwn(t *testing.T) {
+	w := atServiceCalendar(t)
+	w.enter(exceptions.Closed, "11-12.01")
+	w.pick("scope", "service tax")
+	w.tell(page.Chose{ID: kindID})
+	w.wantServiceHours(map[int]calendar.Span{11: {}, 12: {}})
+	tax, _ := w.m.draft.Service("tax")
+	if want := []plan.Exception{{From: january(11), To: january(12)}}; !reflect.DeepEqual(tax.Exceptions, want) {
+		t.Errorf("got %v, want %v", tax.Exceptions, want)
 	}
 }
