@@ -30,6 +30,24 @@ func TestOnlyTheFrontOfficeFindsAnyAppointmentByDayHourAndMatter(t *testing.T) {
 	}
 }
 
+func TestAPrepositionIsNotTakenForAService(t *testing.T) {
+	d := desktest.Quiet().Offer()
+	move, tax := d.Book("move", desktest.At(1, 10, 0)), d.Book("tax", desktest.At(1, 10, 30))
+	d.SignIn("d4")
+	d.Press(Agenda)
+	for want, searches := range map[string][]string{
+		string(move.ID): {"jutro o 10", "We wtorek na 10 meldunek", "24.11 o godz. 10"},
+		string(tax.ID):  {"jutro 10 o"}, // on its way to "od nieruchomości"
+	} {
+		for _, typed := range searches {
+			write(d, typed)
+			if rows := d.Screen().Choices; len(rows) == 0 || rows[0].ID != want {
+				t.Errorf("%q: got %v, want the booking %s first", typed, listedTimes(d), want)
+			}
+		}
+	}
+}
+
 func TestTheFrontOfficeActsWithinItsRights(t *testing.T) {
 	for clerk, may := range map[plan.PersonID]bool{"anna": false, "ewa": true} {
 		d := guardedOffering(clerk)

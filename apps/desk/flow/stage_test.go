@@ -1,6 +1,7 @@
 package flow_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -145,6 +146,57 @@ func TestTheFrontOfficeCanSayWhy(t *testing.T) {
 		}
 		if comes(d, "tax"); !mentions(d, want) || len(kept[attention.Signal](d)) != 1 {
 			t.Errorf("got %+v, want %s and a signal at once", d.Screen().Notices, want)
+		}
+	}
+}
+
+func TestTheFrontOfficeReadsWhoIsStranded(t *testing.T) {
+	d := inEnglish(atWatchLevel(desktest.Quiet()))
+	d.SignIn("d4")
+	for _, want := range []string{"B001", "B001, B002", "B001, B002, B003", "B001, B002, B003, B004", "B001, B002, B003 and 2 more"} {
+		comes(d, "tax")
+		wantStart(t, d.Screen().Notices[0].Text, "nobody is calling "+want+".")
+	}
+}
+
+func TestEachRoomOfADepartmentHasItsOwnNotice(t *testing.T) {
+	d := inEnglish(atWatchLevel(desktest.Quiet()))
+	d.Adopt(func(p *plan.Plan) {
+		p.Desks[0].Services = []plan.ServiceID{"move"}
+		p.Desks[1].Services, p.Desks[1].Room = []plan.ServiceID{"car"}, "13"
+	})
+	d.SignIn("d4")
+	comes(d, "move")
+	comes(d, "car")
+	if n := d.Screen().Notices; len(n) < 2 || n[0].Where != "Citizens, room 12" || n[1].Where != "Citizens, room 13" {
+		t.Errorf("got %+v, want a notice for each room", n)
+	}
+}
+
+func TestTheDeskKnowsUntilWhenTheCalendarClosesAService(t *testing.T) {
+	for _, c := range []struct{ isClosed, isStaffed bool }{{true, false}, {true, true}, {false, false}} {
+		d := atWatchLevel(writingLetters())
+		day := d.Office.Queue.Day
+		today, _ := calendar.ParseDate(day.Date)
+		closure, hours := plan.Exception{From: today, To: today.AddDays(2)}, queue.Opening{Service: "tax"}
+		if !c.isClosed { // it only opens later today
+			closure.From, hours.Opens, hours.Closes = today.AddDays(1), d.Now.Add(time.Hour), day.Closes
+		}
+		d.Adopt(func(p *plan.Plan) { p.Services[3].Exceptions = []plan.Exception{closure} })
+		d.Do(queue.ChangeHours{Date: day.Date, Opens: day.Opens, Closes: day.Closes, Hours: []queue.Opening{hours}})
+		if c.isStaffed {
+			d.Do(queue.TakeDesk{Desk: "d3", Clerk: "Jan Nowak"})
+		}
+		comes(d, "id")
+		d.Press(Next)
+		for _, key := range []Action{WalkIn, Transfer} {
+			d.Press(key)
+			write(d, "tax")
+			rows, want := d.Screen().Choices, c.isClosed && !c.isStaffed
+			if len(rows) == 0 || strings.Contains(english(rows[0].Detail), "26") != want {
+				t.Errorf("%+v: %s offers %+v, want the service, with 26 November: %t", c, key, rows, want)
+			}
+			d.Press(Cancel)
 		}
 	}
 }

@@ -52,11 +52,14 @@ type agendaSearch struct {
 
 // typedSearch reads the field. Day, time and service may come in any order, as a resident says them.
 func (m *Model) typedSearch(w part.Window) agendaSearch {
-	if search, dated := m.readDay(w, w.Question.Text); dated { // first, since a month may begin like a service
-		return search
+	words := withoutPrepositions(w.Question.Text)
+	for _, whole := range []string{w.Question.Text, strings.Join(words, " ")} { // first, since a month may begin like a service
+		if search, dated := m.readDay(w, whole); dated {
+			return search
+		}
 	}
 	var matter, rest []string
-	for _, word := range strings.Fields(w.Question.Text) {
+	for _, word := range words {
 		if !hasDigit(word) && fitsService(w, word) {
 			matter = append(matter, word)
 		} else {
@@ -74,6 +77,20 @@ func (m *Model) typedSearch(w part.Window) agendaSearch {
 		matter = append(matter, text)
 	}
 	return agendaSearch{w.Question.Appointment.Day, strings.Join(matter, " "), from}
+}
+
+// prepositions may stand before a day or a time, in any of the desk's languages.
+var prepositions = strings.Fields("o w we na godz godz. at on о об у в на")
+
+// withoutPrepositions returns the words that say what to look for. The last always does, since it may be unfinished.
+func withoutPrepositions(typed string) (kept []string) {
+	words := strings.Fields(typed)
+	for i, word := range words {
+		if i == len(words)-1 || !slices.Contains(prepositions, strings.ToLower(word)) {
+			kept = append(kept, word)
+		}
+	}
+	return kept
 }
 
 // readDay reads a day, which a time may follow.

@@ -3,6 +3,7 @@ package attention
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"okienko/apps/desk/flow/part"
@@ -52,7 +53,9 @@ func (m *Model) followUnnoticed(w part.Window) []part.Intent {
 	m.front = front{told: m.unnoticed, toldAt: w.Now, isOn: true}
 	var places []string
 	for _, n := range m.FrontNotices(w) {
-		places = append(places, n.Where)
+		if !slices.Contains(places, n.Where) {
+			places = append(places, n.Where)
+		}
 	}
 	title := i18n.Say(w.Lang, phrase.T("desk.signal.elsewhere"))
 	return []part.Intent{Signal{Topic: OtherDesks, Title: title, Body: strings.Join(places, "; "), Chimes: m.mayChime(w)}}
@@ -66,29 +69,47 @@ func (f *front) withdraw() []part.Intent {
 	return []part.Intent{Withdraw{OtherDesks}}
 }
 
-// FrontNotices returns a notice for each department in which somebody waits unnoticed.
+// FrontNotices returns a notice for each place at which somebody waits unnoticed, and for each reason.
 func (m *Model) FrontNotices(w part.Window) (all []viewmodel.Notice) {
-	count := make(map[plan.DepartmentID]int)
-	for _, u := range m.unnoticed {
-		count[u.Department]++
+	type cause struct {
+		place string
+		lapse queue.Lapse
 	}
+	numbers := make(map[cause][]string)
+	var firsts []queue.Unnoticed
 	for _, u := range m.unnoticed {
-		if n := count[u.Department]; n > 0 {
-			delete(count, u.Department)
-			t, _ := w.Office.Ticket(u.Ticket)
-			also := w.Reopening(t.Service)
-			if u.Lapse == queue.DeskVacated {
-				also = phrase.T("pause.find_stand_in")
-			} else if also.Empty() {
-				also = waitText(w, n, u.Since)
-			}
-			all = append(all, viewmodel.Notice{
-				Weight: viewmodel.Warning, Glyph: "people", Where: placeOf(w, u),
-				Text: phrase.T(lapseKey(u.Lapse), "Number", u.Number), Also: also,
-			})
+		c := cause{placeOf(w, u), u.Lapse}
+		if numbers[c] == nil {
+			firsts = append(firsts, u)
 		}
+		numbers[c] = append(numbers[c], u.Number)
+	}
+	for _, u := range firsts {
+		c := cause{placeOf(w, u), u.Lapse}
+		t, _ := w.Office.Ticket(u.Ticket)
+		also := w.Reopening(t.Service)
+		if u.Lapse == queue.DeskVacated {
+			also = phrase.T("pause.find_stand_in")
+		} else if also.Empty() {
+			also = waitText(w, len(numbers[c]), u.Since)
+		}
+		all = append(all, viewmodel.Notice{
+			Weight: viewmodel.Warning, Glyph: "people", Where: c.place,
+			Text: phrase.T(lapseKey(u.Lapse), "Number", listNumbers(w, numbers[c])), Also: also,
+		})
 	}
 	return all
+}
+
+// maxNumbers is how many tickets a notice names, so that its reason still fits on the bar.
+const maxNumbers = 4
+
+func listNumbers(w part.Window, numbers []string) string {
+	if len(numbers) <= maxNumbers {
+		return strings.Join(numbers, ", ")
+	}
+	named, rest := numbers[:maxNumbers-1], numbers[maxNumbers-1:]
+	return i18n.Say(w.Lang, phrase.T("editor.and_more", "Names", strings.Join(named, ", "), "More", strconv.Itoa(len(rest))))
 }
 
 // lapseKey returns the text that says why nobody calls.

@@ -64,7 +64,7 @@ func searchText(w part.Window, d destination.Place) string {
 	return strings.Join(words, " ")
 }
 
-// destinationChoices returns the destinations as choices. Services that an absence has closed follow, to say why
+// destinationChoices returns the destinations as choices. Services that are closed for the day follow, to say why
 // they cannot be chosen.
 func destinationChoices(w part.Window) []viewmodel.Choice {
 	var all []viewmodel.Choice

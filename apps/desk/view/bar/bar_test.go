@@ -83,7 +83,9 @@ var scenes = map[string]func(*desktest.Desk){
 	},
 	"unnoticed": func(d *desktest.Desk) {
 		d.Adopt(func(p *plan.Plan) { p.FrontOffice = "people" })
-		d.Issue("tax", 12, queue.Ordinary)
+		for range 5 {
+			d.Issue("tax", 12, queue.Ordinary)
+		}
 		d.Wait(0)
 	},
 	"cut-off":   func(d *desktest.Desk) { d.CutOff(5 * time.Minute) },
