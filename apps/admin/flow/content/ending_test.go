@@ -191,6 +191,32 @@ func TestAnImpliedEndFollowsTheItemAndAChosenOneStays(t *testing.T) {
 	}
 }
 
+func TestWhatWasOpenEndsWithThePeriodThatItIsGiven(t *testing.T) {
+	for _, c := range []struct {
+		kind                           signage.Kind
+		when, answer, until, corrected string
+		want                           queue.Moment
+	}{
+		{signage.Outage, "od dziś", "end_day", "", "23-25.11", at(11, 26, 0)},
+		{signage.Outage, "", "end_none", "", "dziś 8-14", at(11, 23, 14)},
+		{signage.Notice, "od dziś", "end_month", "", "23-25.11", at(11, 26, 0)},
+
+		{signage.Outage, "od dziś", "end_week", "", "od jutra", at(12, 1, 0)},
+		{signage.Outage, "od dziś", "end_day", "27.11", "23-25.11", at(11, 28, 0)},
+		{signage.Notice, "", "end_week", "", "20.12", at(12, 1, 0)},
+	} {
+		w := asking(t, contenttest.Editor)
+		begin(w, c.kind)
+		w.Type("title", "Woda", "at", c.when)
+		if w.Press("publish", c.answer, "edit"); c.until != "" {
+			w.Type("until", c.until)
+		}
+		w.Type("title", "Brak wody", "at", c.corrected)
+		w.Press("publish")
+		equal(t, fmt.Sprint(c), w.Item("Brak wody").Live.Schedule.Until, c.want)
+	}
+}
+
 func TestAnOutageSaysFurtherNoticeOnlyIfSheDid(t *testing.T) {
 	w := asking(t, contenttest.Editor)
 	for _, when := range []string{"od jutra", "jutro 8:00", "od jutra 0:00"} {

@@ -88,17 +88,27 @@ func (m *Model) periodInFull(c signage.Content) phrase.Text {
 }
 
 // setEvent sets the time of what is announced. Unless it has an end of its own, the item ends with that.
-// "Until further notice" also replaces an end that was stored earlier.
+// "Until further notice" also replaces an end that was stored earlier, and so does the end of what was open.
 func (m *Model) setEvent(to signage.Content) {
 	p := &m.work.Post
 	hadEventsEnd := !p.ForEver && !m.work.Endless && p.Schedule.Until == m.eventEnd(&p.Content)
 	becomesEndless := isDatedFurtherNotice(&to) && !isDatedFurtherNotice(&p.Content) && !p.HidesOthers()
-	if (hadEventsEnd || becomesEndless) && m.work.Typed["until"].Text == "" {
+	item, isSaved := m.signage.Item(m.work.Item)
+	getsItsEnd := isSaved && m.eventEnd(&to) != 0 && m.work.hasProvisionalEnd(item.Post(), m.zone)
+	if (hadEventsEnd || becomesEndless || getsItsEnd) && m.work.Typed["until"].Text == "" {
 		m.work.EndFollows = true
 		delete(m.work.Typed, "until")
 	}
 	p.Content.At, p.Content.Until = to.At, to.Until
 	p.Content.Timing = to.Timing
+}
+
+// hasProvisionalEnd reports whether the work still has the end that was chosen for an outage, or for something with a
+// first day, before anybody knew when that would be over.
+func (w Work) hasProvisionalEnd(saved *signage.Post, zone *time.Location) bool {
+	c := saved.Content
+	wasOpen := (c.Kind == signage.Outage || c.At != 0) && periodtext.End(c, zone) == 0
+	return wasOpen && saved.Schedule.Until == w.Post.Schedule.Until && !w.Endless
 }
 
 // eventEnd returns when what is announced is over, or zero if it lasts until it is taken down.
