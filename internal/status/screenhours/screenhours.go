@@ -39,12 +39,22 @@ func (h Hours) IsLit(s signage.Screen, now queue.Moment) bool {
 }
 
 // ShouldBeOn reports whether a kiosk or display should be on: in its lit hours if it has some or shows content, and
-// otherwise during the business day.
+// otherwise during the business day. A unit that is closed may switch off one that has only content, and no lit hours.
 func (h Hours) ShouldBeOn(id machines.ID, now queue.Moment) bool {
-	if s, known := h.screen(id); known && (s.Settings.Layout != signage.QueueAlone || !s.Settings.AlwaysLit()) {
+	switch s, known := h.screen(id); {
+	case !known || s.Settings.Layout == signage.QueueAlone && s.Settings.AlwaysLit():
+		return h.isDayOpen
+	case s.Settings.Layout == signage.ContentAlone && s.Settings.AlwaysLit() && s.Settings.Unit != "" && h.AreKnown(id):
+		return h.IsPlaceOpen(id, now)
+	default:
 		return h.IsLit(s, now)
 	}
-	return h.isDayOpen
+}
+
+// AreMissing reports whether a display is expected day and night only because neither it nor its place has hours.
+func (h Hours) AreMissing(id machines.ID) bool {
+	s, _ := h.screen(id)
+	return s.Settings.AlwaysLit() && !h.AreKnown(id)
 }
 
 // IsPlaceOpen reports whether the unit or building in which a machine stands is open. If its place is not known,

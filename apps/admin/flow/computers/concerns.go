@@ -78,6 +78,8 @@ func (f fleet) faultConcern(one machines.Machine) []section.Concern {
 	c := section.NewConcern("fault/"+string(one.ID), section.Broken, text, showRemedy(one))
 	if f.isSilent(one) && f.health.Failures <= 0 {
 		c.Detail = phrase.T("attention.next_failure")
+	} else if f.isScreenDark(one) && !f.isSilent(one) && f.hours.AreMissing(one.ID) {
+		c.Detail = phrase.T("screens.give_hours")
 	}
 	return []section.Concern{c}
 }

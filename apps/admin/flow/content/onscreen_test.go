@@ -6,6 +6,9 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/apps/admin/flow/section"
+	"okienko/office/calendar"
+	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -36,6 +39,35 @@ func TestOnTheScreenIsSaidOnlyOnceTheScreenHasReportedIt(t *testing.T) {
 		w.Give(signage.SetScreen{Screen: v.ID, Settings: v.Settings})
 	}
 	equal(t, "outside the screens' hours", statusLine(w), "")
+}
+
+func TestAUnitsScreenMayBeOffWhileTheUnitIsClosed(t *testing.T) {
+	morning := []signage.DayPart{{From: 7 * 60, To: 12 * 60}}
+	for name, c := range map[string]struct {
+		opens, closes   calendar.TimeOfDay
+		lit             []signage.DayPart
+		warned, advised bool
+	}{
+		"open":                      {opens: 8, closes: 18, warned: true},
+		"not open yet":              {opens: 12, closes: 18},
+		"lit before its unit opens": {opens: 12, closes: 18, lit: morning, warned: true},
+		"only the screen has hours": {lit: morning, warned: true},
+		"no hours are known":        {warned: true, advised: true},
+	} {
+		w := contenttest.Open(t, true)
+		today := &w.State.Queue.Plan.Units[0].Hours.Week[time.Monday]
+		today.From, today.To = c.opens*60, c.closes*60
+		w.State.Signage.Screens[1].Settings.Lit.Parts = c.lit
+		w.State.Machines.Machines[2].Processes = []machines.Process{{Place: "hall-1"}}
+		w.Restart()
+		w.ScreensReport("foyer", "library", "pool")
+		w.Wait(2 * time.Minute)
+		w.ScreensReport("foyer", "pool")
+		got := []bool{isWarned(w, contenttest.Editor, "„Biblioteka” nie"), isWarned(w, manager, "Biblioteka: program")}
+		w.Press(string(section.Attention))
+		fault, _ := w.Model.Page().Block("fault/library")
+		equal(t, name, append(got, fault.Hint.Key == "screens.give_hours"), []bool{c.warned, c.warned, c.advised})
+	}
 }
 
 func TestANoticeWithoutAScreenLeadsToTheLayout(t *testing.T) {
