@@ -179,6 +179,9 @@ func (f *frame) waitBlock(e entry, width float32) block {
 		a.Advice = public.Advice{}
 	}
 	it := f.m.waitItem(a)
+	if a.Unattended() && a.Risk == "" { // only a ticket tells staff that somebody has come
+		it.Detail = slices.Insert(it.Detail, 1, phrase.T("kiosk.take_anyway"))
+	}
 	if !a.Advice.Given() || !f.g.landscape { // an advice is too long for half the width
 		it.Value = Leading
 	}

@@ -56,8 +56,8 @@ func TestNothingIsPromisedWhereNobodyServes(t *testing.T) {
 		}
 		s := k.Screen()
 		wait, _ := s.Item("wait")
-		if !wait.Label.Empty() || wait.Detail[0].Key != "answer.whole.nobody_serves" || len(wait.Detail) > 1 {
-			t.Errorf("%v: it says %+v, want that nobody serves; only a ticket tells staff, so it sends nobody to them", modes, wait.Detail)
+		if !wait.Label.Empty() || wait.Detail[0].Key != "answer.whole.nobody_serves" || len(wait.Detail) != 2 || wait.Detail[1].Key != "kiosk.take_anyway" {
+			t.Errorf("%v: it says %+v, want that nobody serves, and to take a ticket, since only that tells staff", modes, wait.Detail)
 		}
 		k.Touch("back")
 	}

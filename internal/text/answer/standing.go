@@ -51,12 +51,10 @@ func Standing(t *public.Ticket, lang string, zone *time.Location) []phrase.Text 
 func waiting(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	a := t.Answer()
 	switch {
-	case t.Advice.Cause == public.ClerkLeft && t.Overnight:
-		return append(Lines(a, lang, zone), nextDay(t))
-	case t.Advice.Cause == public.Absence, t.Advice.Cause == public.ClerkLeft: // waiting until closing time is no use
-		return Lines(a, lang, zone)
+	case t.Advice.Given() && t.Booked != 0: // whoever is asked will want to know the time
+		return append(advised(t, lang, zone), Ahead(a, zone))
 	case t.Advice.Given():
-		return nonEmpty(append(Lines(a, lang, zone), closing(t, zone), riskAdvice(t))...)
+		return advised(t, lang, zone)
 	case t.Postponed != 0:
 		return nonEmpty(phrase.T("standing.postponed", "Time", clock(t.Postponed, zone)), ahead(a, zone), risk(t.Risk))
 	}
@@ -76,6 +74,18 @@ func waiting(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 		advice = phrase.Plural("standing.step_out", t.Wait.From)
 	}
 	return nonEmpty(absent, risk(t.Risk), closing(t, zone), ahead(a, zone), WholePause(a, zone), outlook(a, lang), advice)
+}
+
+// advised says why nobody calls, and whom to ask.
+func advised(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
+	lines := Lines(t.Answer(), lang, zone)
+	switch cause := t.Advice.Cause; {
+	case cause == public.ClerkLeft && t.Overnight:
+		return append(lines, nextDay(t))
+	case cause == public.Absence, cause == public.ClerkLeft: // waiting until closing time is no use
+		return lines
+	}
+	return nonEmpty(append(lines, closing(t, zone), riskAdvice(t))...)
 }
 
 // ahead is Ahead, unless "we will call you shortly" says it all.
