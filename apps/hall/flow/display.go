@@ -58,7 +58,7 @@ func UpdateDisplay(d Display, msg Msg) (Display, []Intent) {
 	d, intents = d.updatePlayer(toPlayer, intents)
 	d.Queue.config.Distance = cmp.Or(float64(d.Player.Distance()), d.Queue.config.Distance)
 	zone, on := d.Player.Frame().BoardSize(), d.Queue.hasAnnouncement()
-	needsRoom := on && !d.Queue.isLegibleIn(Resized{float32(zone.X), float32(zone.Y)})
+	needsRoom := on && !d.Queue.isLegibleIn(Resized{float32(zone.X), float32(zone.Y)}) || d.repeatsWeek()
 	if calling := (player.Calling{On: on, NeedsRoom: needsRoom, Awaited: d.Queue.awaitedText()}); calling != d.calling {
 		d.calling = calling
 		d, intents = d.updatePlayer(calling, intents)
@@ -66,6 +66,16 @@ func UpdateDisplay(d Display, msg Msg) (Display, []Intent) {
 	d.Queue.config.Zoned, d.Queue.halted = d.Player.Frame().Board == player.InZone, d.Player.Frame().StopsCalls
 	d.Queue.covered = d.Player.Frame().Reason == signage.Emergency
 	return d, intents
+}
+
+// repeatsWeek reports whether the picture of a screen without items has the hours that the closed board lists.
+func (d Display) repeatsWeek() bool {
+	m, main := d.Queue, d.Player.Frame().Main
+	if main.Kind != player.OfIdle || m.config.Layout.Alone() || m.scene(m.shownCalls()) != Closed {
+		return false
+	}
+	unit := main.Screen.Settings.Unit
+	return len(m.closedGreeting().Dropped) == 0 && main.Plan.KeepsHours(unit) && main.Plan.HoursOfUnit(unit).Week == m.hours.Week
 }
 
 // awaitedText words the unanswered calls for the band under an alert. Only one or two leave space for the whole way.

@@ -7,6 +7,7 @@ import (
 
 	"okienko/apps/hall/flow/player"
 	"okienko/internal/status/feed"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -119,5 +120,28 @@ func TestSlidesKnowThatStaffHaveClosedTheDay(t *testing.T) {
 	w.state.Queue.Day.Open, w.state.Queue.Day.Closed = false, w.now
 	if w.hears(); open() {
 		t.Error("the hall is still open, want it closed")
+	}
+}
+
+func TestAClosedHallListsItsWeekOnce(t *testing.T) {
+	for name, c := range map[string]struct {
+		before func(*watched)
+		want   player.Board
+	}{
+		"nothing else to show": {func(*watched) {}, player.Whole},
+		"a dropped ticket":     {func(w *watched) { w.issue("a1") }, player.InZone},
+		"one number at a time": {func(w *watched) { w.d.Queue.config.Layout = OneNumber }, player.InZone},
+	} {
+		w := newWatched(t)
+		c.before(w)
+		if w.hears(); w.d.Player.Frame().Board != player.InZone {
+			t.Errorf("%s: the open hall has no hours beside it", name)
+		}
+		w.now = w.now.Add(8 * time.Hour)
+		w.mustApply(queue.CloseDay{})
+		w.hears()
+		if got, b := w.d.Player.Frame().Board, w.d.Queue.Board(); got != c.want || b.Scene != Closed || b.Zoned != (got == player.InZone) {
+			t.Errorf("%s: got the scene %s in place %d, want it closed in place %d", name, b.Scene, got, c.want)
+		}
 	}
 }

@@ -42,7 +42,7 @@ func TestAnExceptionToTheHoursKeepsItsDate(t *testing.T) {
 		l := lookAt(on)
 		l.Now = at(27, 10, 0)
 		for _, p := range []*page{compose(s, l), composeIdle(l)} {
-			if got := said(p); !strings.Contains(got, "31 grudnia zamknięte") || !strings.Contains(got, "1 stycznia zamknięte") || p.isCrowded() {
+			if got := said(p); !strings.Contains(got, "31 grudnia nieczynne") || !strings.Contains(got, "1 stycznia nieczynne") || p.isCrowded() {
 				t.Errorf("%s: %s, want both closed days on a legible page", name, got)
 			}
 		}

@@ -51,7 +51,7 @@ func TestWhatSlidesSay(t *testing.T) {
 		{"events", "pl", 0, "Wystawa szopek Do 23 grudnia Galeria", ""},
 		{"events", "pl", 0, "Jutro, 16:30", ""},
 		{"map", "en", 0, "You are here", "5"},
-		{"hours", "pl", 0, "Teraz otwarte do 17:30 Najbliższe zmiany 24 grudnia zamknięte 25 grudnia zamknięte 31 grudnia", ""},
+		{"hours", "pl", 0, "Teraz otwarte do 17:30 Najbliższe zmiany 24 grudnia nieczynne 25 grudnia nieczynne 31 grudnia", ""},
 		{"hours", "pl", 0, "Piątek, 18 grudnia 8:00–13:00 Szkolenie", ""},
 		{"hours", "pl", at(14, 17, 30), "Teraz zamknięte Otwieramy: jutro, 8:00", ""},
 		{"hours", "en", at(24, 12, 0), "Closed now Opens Monday, 9:30", ""},
@@ -79,7 +79,7 @@ func TestWhatSlidesSay(t *testing.T) {
 }
 
 func TestClosuresAreToldBesideTheQueueToo(t *testing.T) {
-	if got := said(composeIdle(lookAt(usual["beside"]))); !strings.Contains(got, "niedziela zamknięte 24 grudnia, 25 grudnia, 31 grudnia: zamknięte") {
+	if got := said(composeIdle(lookAt(usual["beside"]))); !strings.Contains(got, "niedziela nieczynne 24 grudnia, 25 grudnia, 31 grudnia: nieczynne") {
 		t.Errorf("got %v, want Sunday closed, and the three closed days in one line", got)
 	}
 }

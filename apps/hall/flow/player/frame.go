@@ -175,7 +175,7 @@ func (m Model) board(s signage.Showing, screen signage.Screen) Board {
 	switch layout := screen.Settings.Layout; {
 	case s.Reason == signage.Emergency || s.Reason == signage.Dark:
 		return Hidden
-	case layout == signage.QueueAlone || s.Reason == signage.Call && (layout == signage.ContentAlone || m.needsRoom):
+	case layout == signage.QueueAlone || layout == signage.ContentAlone && s.Reason == signage.Call || layout == signage.Beside && m.needsRoom:
 		return Whole
 	case layout == signage.Beside:
 		return InZone

@@ -30,7 +30,7 @@ type Resized struct{ Width, Height int }
 // Calling says whether a ticket is being announced.
 type Calling struct {
 	On        bool
-	NeedsRoom bool   // the board's zone is too small for its number
+	NeedsRoom bool   // the board's zone is too small for its number, or the content would only repeat the board
 	Awaited   string // who is to go where, in one line; also after the announcement
 }
 
