@@ -267,7 +267,7 @@ func TestAnAddressByTouch(t *testing.T) {
 	}
 }
 
-// An abandoned question gives way to the residents' screen, unless the kiosk has no answer about its printer.
+// An abandoned question gives way to the residents' screen.
 func TestAQuestionThatIsLeftOpen(t *testing.T) {
 	wait := func(a *device, n int) {
 		for range n {
@@ -276,8 +276,6 @@ func TestAQuestionThatIsLeftOpen(t *testing.T) {
 	}
 	a := begin(t, flow.Config{Role: "kiosk"})
 	a.receivePlan(town())
-	wait(a, 50)
-	a.on("printers")
 	a.tell(pick("none"), press("next"), press("next"), flow.Change{})
 	wait(a, 11)
 	a.tell(press("key_1"))

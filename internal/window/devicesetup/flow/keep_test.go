@@ -10,6 +10,9 @@ import (
 	"okienko/office/machines"
 )
 
+// walkOff is two minutes without input.
+var walkOff = slices.Repeat([]flow.Msg{flow.Waited{}}, 12)
+
 // abandon leaves a change of the settings while the office is out of reach, and checks them then and after a restart.
 func abandon(t *testing.T, cfg flow.Config, want flow.Answers, msgs ...flow.Msg) {
 	t.Helper()
@@ -19,7 +22,7 @@ func abandon(t *testing.T, cfg flow.Config, want flow.Answers, msgs ...flow.Msg)
 	a.tell(slices.Concat([]flow.Msg{flow.Change{}, feed.Contact{}}, msgs)...)
 	cfg.Saved = a.record()
 	begin(t, cfg).wantAnswers(want)
-	a.tell(slices.Repeat([]flow.Msg{flow.Waited{}}, 12)...)
+	a.tell(walkOff...)
 	a.on("")
 	a.wantAnswers(want)
 }
@@ -83,10 +86,6 @@ func TestAKioskKeepsItsPlaceIfItsFileNamesAnUnknownOne(t *testing.T) {
 func TestAKioskLeftInItsFirstSetUpLetsNoResidentChooseThePIN(t *testing.T) {
 	a := begin(t, flow.Config{Role: "kiosk", NeedsPIN: true})
 	a.receivePlan(town())
-	walkOff := slices.Repeat([]flow.Msg{flow.Waited{}}, 12)
-	if a.tell(walkOff...); len(a.used) > 0 {
-		t.Fatalf("it works with %+v, want it to wait for a printer", a.used)
-	}
 	a.tell(pick("tcp:one"), press("next"))
 	a.tell(walkOff[1:]...)
 	a.on("staff-pin")
@@ -94,5 +93,35 @@ func TestAKioskLeftInItsFirstSetUpLetsNoResidentChooseThePIN(t *testing.T) {
 	a.on("")
 	if len(a.used) != 1 || a.used[0].Printer != "tcp:one" {
 		t.Errorf("it works with %+v, want tcp:one", a.used)
+	}
+}
+
+func TestAKioskLeftWithoutAPrinterWorksAndAsksForNoPIN(t *testing.T) {
+	cfg := flow.Config{Role: "kiosk", NeedsPIN: true}
+	a := begin(t, cfg)
+	a.tell(walkOff...) // waiting for the office does not count
+	a.receivePlan(town())
+	a.tell(walkOff[1:]...)
+	a.on("printers")
+	if a.tell(flow.Waited{}); len(a.used) != 1 || a.used[0].Printer != flow.NoPrinter {
+		t.Fatalf("it works with %+v, want no printer", a.used)
+	}
+	cfg.Saved = a.record()
+	for _, kiosk := range []*device{a, begin(t, cfg)} { // also after a restart
+		kiosk.receivePlan(town())
+		kiosk.on("")
+		kiosk.tell(flow.Change{}, pick("tcp:one"), press("next"))
+		kiosk.on("diagonal")
+	}
+}
+
+func TestAKioskLeftWithoutAPlaceWaitsForItAndAsksForNoPIN(t *testing.T) {
+	for idle, want := range map[int]string{len(walkOff) - 1: "staff-pin", len(walkOff): "diagonal"} {
+		a := begin(t, flow.Config{Role: "kiosk", NeedsPIN: true})
+		a.receivePlan(city())
+		a.tell(walkOff[:idle]...)
+		a.on("kiosks")
+		a.tell(pick("annex"), pick("none"))
+		a.on(want)
 	}
 }

@@ -194,13 +194,23 @@ func (m Model) decide() (Model, []Intent) {
 // abandoned.
 const abandonAfterTicks = 12
 
-// onWaited returns to the program's own screen when a question is abandoned.
+// onWaited returns to the program's own screen when a question is abandoned. A kiosk leaves its first set-up too,
+// if need be without a printer, or a resident would choose the staff PIN.
 func (m Model) onWaited() (Model, []Intent) {
-	m.idleTicks++
-	// A kiosk that knows its printer leaves its first set-up too, or a resident would choose the staff PIN.
-	canWork := m.hasApplied || m.cfg.Role == "kiosk" && m.step != stepChooseKiosk && m.isComplete(m.settings())
-	if !canWork || !m.isAsking() || m.idleTicks < abandonAfterTicks {
+	if m.isAsking() {
+		m.idleTicks++
+	} else {
+		m.idleTicks = 0
+	}
+	isKiosk := m.cfg.Role == "kiosk"
+	switch {
+	case m.idleTicks < abandonAfterTicks || !m.hasApplied && !isKiosk:
 		return m, nil
+	case m.step == stepChooseKiosk: // only a person knows that, and a later set-up does not ask
+		m.cfg.NeedsPIN = false
+		return m, nil
+	case isKiosk && m.settings().Printer == "":
+		m.saved.Printer = NoPrinter
 	}
 	m, applied := m.apply()
 	m, decided := m.decide()
