@@ -38,7 +38,7 @@ func (pb *pageBuilder) replacePage() {
 	}
 	pb.AddAll(webSettingsLossNote(pb.invite.role)...)
 	pb.Body(phrase.T("computers.replace_then"))
-	pb.Add(leaveOnNote())
+	pb.AddAll(pb.leaveOnNote(pb.invite.replaces)...)
 	if pb.invite.replaces == pb.w.Self {
 		pb.Note(page.Warning, phrase.T("admin.remove_this_one"))
 	}
@@ -61,8 +61,12 @@ func (m *Model) saveReplacingAnswers() {
 	}
 }
 
-func leaveOnNote() page.Block {
-	return page.Block{Kind: page.Note, ID: "leave_on", Weight: page.Warning, Text: phrase.T("computers.replace_leave_on")}
+// leaveOnNote warns against unplugging an old computer, if it keeps the office's data.
+func (f fleet) leaveOnNote(old machines.ID) []page.Block {
+	if !slices.ContainsFunc(f.office.machines, func(one machines.Machine) bool { return one.ID == old && one.Keeps }) {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, ID: "leave_on", Weight: page.Warning, Text: phrase.T("computers.replace_leave_on")}}
 }
 
 // displayName tells an old computer from its successor, which has the same name.
@@ -101,7 +105,7 @@ func (f fleet) unplugAdvice(old machines.ID) []page.Block {
 		if c, _ := f.condition(old); c.OnlyKeys || c.OnlyFiles {
 			text = phrase.T("copies.replacing")
 		}
-		return []page.Block{{Kind: page.Body, Text: text}, leaveOnNote()}
+		return append([]page.Block{{Kind: page.Body, Text: text}}, f.leaveOnNote(old)...)
 	case slices.ContainsFunc(f.office.machines, func(one machines.Machine) bool { return one.ID == old && !one.Belongs() }):
 		return []page.Block{{Kind: page.Note, ID: "unplug", Glyph: "check", Text: phrase.T("computers.replace_done")}}
 	}

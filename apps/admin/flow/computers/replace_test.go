@@ -150,3 +150,15 @@ func TestReplacingTheWebComputerTellsOfItsSettingsBeforeAndAfter(t *testing.T) {
 		t.Errorf("got %+v, want the page of the certificate", w.last())
 	}
 }
+
+func TestOnlyAComputerWithTheDataMustStayOnWhileItIsReplaced(t *testing.T) {
+	s := threeComputers()
+	for _, old := range s.Machines {
+		w := open(t)
+		w.hear(s)
+		w.m.beginReplacing(old)
+		if _, warns := w.page().Block("leave_on"); warns != old.Keeps {
+			t.Errorf("%s must stay on: %t, want %t", old.Name, warns, old.Keeps)
+		}
+	}
+}
