@@ -45,6 +45,7 @@ func (m *manager) health(ctx context.Context) (computers.Health, error) {
 	answer := computers.Health{Known: true, Failures: h.Tolerated}
 	for _, one := range h.Machines {
 		answer.Backup = max(answer.Backup, one.BackupAt)
+		answer.BackupFails = answer.BackupFails || one.BackupFails != ""
 		answer.Machines = append(answer.Machines, conditionOf(one))
 	}
 	return answer, nil

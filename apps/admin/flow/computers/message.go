@@ -15,7 +15,9 @@ type Health struct {
 	Known    bool // a member has reported it
 	Failures int  // how many machines may fail before work stops
 	Machines []Condition
-	Backup   queue.Moment // when the newest backup was made; zero when there is none
+	Backup   queue.Moment // when the newest backup was made; zero when none is found
+
+	BackupFails bool // on some member, whose earlier backups may be on a disk that is away
 }
 
 // Condition is the status of one machine.

@@ -113,6 +113,14 @@ func TestStartingOverSaysWhatIsLost(t *testing.T) {
 	}
 }
 
+func TestBackupsOnADiskThatIsAwayAreNotDenied(t *testing.T) {
+	w := officeAt(t, office.Level)
+	w.tell(Health{Known: true, BackupFails: true}, section.Open{Item: string(startingOver)})
+	w.says("Backup: not known")
+	w.tell(Health{Known: true, BackupFails: true, Backup: noon})
+	w.says("Last backup:")
+}
+
 func TestAnUpgradedOfficeReplacesByAFile(t *testing.T) {
 	for level, want := range map[int]int{machines.TechnicianLevel - 1: 0, machines.TechnicianLevel: 2} {
 		w := officeAt(t, level, entrance)

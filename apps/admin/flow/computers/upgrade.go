@@ -158,7 +158,7 @@ func (f fleet) upgradeRows(g upgradeGroups) (rows []page.Row) {
 // lastBackupText describes when the last backup was made.
 func (f fleet) lastBackupText() phrase.Text {
 	switch {
-	case !f.health.Known:
+	case !f.health.Known, f.health.Backup == 0 && f.health.BackupFails:
 		return phrase.T("admin.backup_unknown")
 	case f.health.Backup == 0:
 		return phrase.T("admin.backup_none")

@@ -112,6 +112,9 @@ func (m *Maker) findNewest() {
 	newest, _ := m.currentFolder().Newest() // a folder that cannot be read has none
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	if m.newestAt == 0 && newest.Made != 0 { // the disk or share is back, and a backup that is still due is tried at once
+		m.failure, m.retryAt = "", time.Time{}
+	}
 	m.newestAt = newest.Made
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
 	"path/filepath"
 	"strings"
 	"sync/atomic"
@@ -186,6 +187,32 @@ func TestAnUnsetClockDoesNotCostTheBackupBeforeAnUpgrade(t *testing.T) {
 		New(unsetClock{m.Host}, m.cfg).OnVersionChange(t.Context())
 		if found, _ := filepath.Glob(filepath.Join(m.cfg.Dir, DefaultFolder, "*-update.backup")); len(found) != 1 {
 			t.Errorf("got %v, want one backup from before the upgrade", found)
+		}
+	})
+}
+
+func TestTheAlarmAboutAShareEndsWhenItIsBack(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := prepare(t)
+		m.Run(t, m.Service())
+		pass(time.Minute)
+		share := m.health().BackupDir
+		away := func(period time.Duration) {
+			err := errors.Join(os.Rename(share, share+"-away"), os.WriteFile(share, nil, 0o600))
+			if pass(period); err != nil || m.health().BackupFails == "" {
+				t.Fatalf("got no alarm while the share is away (%v)", err)
+			}
+			if err := errors.Join(os.Remove(share), os.Rename(share+"-away", share)); err != nil {
+				t.Fatal(err)
+			}
+			pass(2 * time.Minute)
+		}
+		if away(time.Minute); m.health().BackupFails != "" {
+			t.Error("the alarm stays, although no backup was missed")
+		}
+		m.full.Store(true)
+		if away(24 * time.Hour); m.health().BackupFails != cluster.BackupNoSpace {
+			t.Errorf("got the alarm %q, want that the missed backup has no space", m.health().BackupFails)
 		}
 	})
 }
