@@ -6,9 +6,16 @@ import (
 	"image"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // The methods in this file find a window by a part of its title.
+
+// How long a window manager may take to start, and one attempt to command it.
+const (
+	managerTimeout        = time.Minute
+	managerAttemptTimeout = 10 * time.Second
+)
 
 // Manage starts a window manager, which provides title bars and stacking as on a clerk's desktop.
 func (d *Display) Manage(ctx context.Context) error {
@@ -16,8 +23,12 @@ func (d *Display) Manage(ctx context.Context) error {
 	if d.manager, err = d.lab.Start("manager", d.Env(), "openbox"); err != nil {
 		return err
 	}
+	ctx, cancel := context.WithTimeout(ctx, managerTimeout)
+	defer cancel()
 	// It announces itself before it listens, and overlooks a window that opens in between. So it must obey once.
 	return Until(ctx, "the window manager", func() bool {
+		ctx, cancel := context.WithTimeout(ctx, managerAttemptTimeout)
+		defer cancel()
 		out, err := d.lab.run(ctx, d.Env(), "xdotool", "set_num_desktops", "1", "get_num_desktops")
 		return err == nil && strings.TrimSpace(string(out)) == "1"
 	})
