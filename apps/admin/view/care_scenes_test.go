@@ -18,7 +18,7 @@ import (
 // careScenes returns the pages on which computers are rolled out, inspected and upgraded.
 func careScenes() map[string]flow.Model {
 	kiosk := remote.Status{
-		Machine: "m-2", Program: "kiosk", Version: build.String(), Started: morning.Add(-290 * time.Hour), Printer: "paper-low", Sound: remote.SoundOK,
+		Machine: "m-2", Program: "kiosk", Version: build.String(), Started: morning.Add(-290 * time.Hour), Printer: "paper-low", Sound: remote.SoundOK, HasPlayed: true,
 	}
 	running := computers.Programs{Running: []remote.Status{kiosk, {Machine: "m-2", Program: remote.Watchdog, Crashes: 1}}}
 	gaveUp := computers.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Watchdog, Crashes: 5, GaveUp: true, Started: kiosk.Started}}}
@@ -103,7 +103,7 @@ func manyComputers() flow.Model {
 	s, h := town(), health()
 	h.Machines[1].Repaired = morning.Add(-26 * time.Hour)
 	p := computers.Programs{Gone: map[machines.ID]time.Duration{"m-4": time.Hour, "m-5": 70 * time.Hour}, Running: []remote.Status{
-		{Machine: "m-2", Program: "kiosk", Started: morning.Add(-26 * time.Hour), Printer: "ok", Sound: remote.SoundOK, StaffPIN: remote.HasPIN},
+		{Machine: "m-2", Program: "kiosk", Started: morning.Add(-26 * time.Hour), Printer: "ok", Sound: remote.SoundOK, HasPlayed: true, StaffPIN: remote.HasPIN},
 	}}
 	for room := 101; room < 131; room++ {
 		one := machine(machines.ID(fmt.Sprint("m-", room)), fmt.Sprint("Pokój ", room), machines.Desk, false)

@@ -168,3 +168,23 @@ func TestAMemberWithoutAScreenIsNotCalledADesk(t *testing.T) {
 		}
 	}
 }
+
+func TestSoundIsSaidToWorkOnlyOnceItHasPlayed(t *testing.T) {
+	for want, report := range map[string]remote.Status{
+		"":                     {Sound: remote.SoundOK},
+		"admin.sound.ok":       {Sound: remote.SoundOK, HasPlayed: true},
+		"admin.sound.no_sound": {Sound: remote.NoSound},
+	} {
+		w, got := open(t, entrance), ""
+		report.Program = "kiosk"
+		w.tell(running(report))
+		for _, row := range w.m.healthFacts(entrance) {
+			if row.Text.Key == "admin.fact_sound" {
+				got = row.End.Key
+			}
+		}
+		if got != want {
+			t.Errorf("sound %s, played %t: got %q, want %q", report.Sound, report.HasPlayed, got, want)
+		}
+	}
+}
