@@ -3,6 +3,7 @@ package flow_test
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -54,6 +55,17 @@ func TestATicketGivenAtTheDesk(t *testing.T) {
 	d.Press(Accept)
 	if s := d.Screen(); s.Given.Number != "" || !s.Line.Quiet {
 		t.Errorf("the number stays: %+v, want only a hint", s.Line)
+	}
+}
+
+// Without paper, only the clerk can tell the resident which door to wait at.
+func TestATicketGivenAtTheDeskNamesItsRoom(t *testing.T) {
+	d := states()["serving"]()
+	d.Press(WalkIn)
+	write(d, "podatek")
+	d.Press(Accept)
+	if got := english(d.Screen().Given.Service); !strings.Contains(got, "14, ") {
+		t.Errorf("the ticket is for %q, want room 14 and its floor", got)
 	}
 }
 

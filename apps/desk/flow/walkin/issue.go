@@ -10,6 +10,7 @@ import (
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 	"okienko/office"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -129,11 +130,16 @@ func (m *Model) IssuedPanel(w part.Window) viewmodel.Given {
 	}
 	answers := m.publicAnswers(w)
 	a := answers.Ticket(e.Ticket)
-	if t, _ := w.Office.Ticket(e.Ticket); t.Phase != queue.Waiting { // the news of it may come after the answer
+	t, _ := w.Office.Ticket(e.Ticket)
+	if t.Phase != queue.Waiting { // the news of it may come after the answer
 		a = answers.Service(e.Service, e.Class)
 		a.People = e.Ahead
 	}
 	given := viewmodel.Given{Number: e.Number, Service: w.ServiceName(e.Service), Ahead: aheadText(a.People), Wait: phrase.T("answer.unknown")}
+	if p := &w.Office.Plan; !public.Stays(p, t) { // there may be no paper to name the room
+		service, _ := p.Service(e.Service)
+		given.Service = w.JoinTexts(given.Service, w.JoinTexts(answer.Places(public.PlacesOf(p, service), w.Lang)...))
+	}
 	if a.Booked != 0 {
 		given.Ahead = answer.Ahead(a, w.Zone)
 	}
