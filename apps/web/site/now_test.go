@@ -86,7 +86,7 @@ func TestNoPageLeadsIntoABuildingUnderAlert(t *testing.T) {
 		s.shows("/now.json", `"status":"alert"`).lacks(`"status":"open"`, "wait_minutes")
 		s.staff.Must(signage.EndAlert{Alert: "one"})
 		phone.tells("standing", "Your turn is")
-		s.shows("/?lang=en", "Tickets today until")
+		s.shows("/?lang=en", "Tickets today until").is(http.StatusOK, "at the latest")
 	})
 }
 
