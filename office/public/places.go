@@ -23,6 +23,37 @@ func PlacesOf(p *plan.Plan, service plan.Service) []Place {
 	return placesOf(p, func(d plan.Desk) bool { return d.Offers(service.ID) })
 }
 
+// PlacesNow is PlacesOf with the rooms of the desks that stand in. The usual rooms stay, since their clerks may be
+// back before the call.
+func PlacesNow(s *queue.State, service plan.Service) []Place {
+	helpers := standIns(s, service.ID)
+	if len(helpers) == 0 {
+		return PlacesOf(&s.Plan, service)
+	}
+	return placesOf(&s.Plan, func(d plan.Desk) bool { return d.Offers(service.ID) || slices.Contains(helpers, d.ID) })
+}
+
+// standIns returns the staffed desks that help with a service while nobody is at its own.
+func standIns(s *queue.State, id plan.ServiceID) (helpers []plan.DeskID) {
+	if len(s.Overflows) == 0 && !slices.ContainsFunc(s.Plan.Departments, func(d plan.Department) bool { return len(d.Helps) > 0 }) {
+		return nil
+	}
+	for _, d := range s.Desks {
+		if !d.There() {
+			continue
+		}
+		if planned, _ := s.Plan.Desk(d.ID); planned.Offers(id) {
+			return nil
+		}
+		helpers = append(helpers, d.ID)
+	}
+	index := slices.IndexFunc(s.Plan.Services, func(v plan.Service) bool { return v.ID == id })
+	return slices.DeleteFunc(helpers, func(desk plan.DeskID) bool {
+		shift := s.Shift(desk)
+		return !shift.MayHelp(index)
+	})
+}
+
 // PlacesOfDepartment returns a department's own room, or else those of its desks.
 func PlacesOfDepartment(p *plan.Plan, d plan.Department) []Place {
 	if d.Room != "" {

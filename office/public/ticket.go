@@ -48,6 +48,7 @@ type Ticket struct {
 	Absent     bool         `json:"absent,omitempty"`       // it was called in vain, and will be again
 	Booked     queue.Moment `json:"booked,omitempty"`       // the time of its appointment, if that counts
 	Stay       bool         `json:"stay,omitempty"`         // whichever clerk calls will come to the resident
+	StandIn    bool         `json:"stand_in,omitempty"`     // only desks of another department call its service now
 	Postponed  queue.Moment `json:"postponed,omitempty"`    // end of the time that its holder asked for, while it runs
 	MayGiveUp  bool         `json:"give_up,omitempty"`      // queue.GiveUpOnline would be accepted, and there is still a place to give up
 	MayPutOff  bool         `json:"put_off,omitempty"`      // queue.Postpone would be accepted, and the turn is not known to be far
@@ -161,6 +162,7 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 	r.KeptToNext = !answers.state.Day.Open
 	r.Absent = t.AbsentAt != 0 && t.Calls > 0
 	r.MayGiveUp, r.Stay = !t.Held(), Stays(&answers.state.Plan, *t)
+	r.StandIn = len(standIns(answers.state, t.Service)) > 0
 	r.MayPutOff = r.MayGiveUp && t.Postponed == 0 && !r.KeptToNext
 	r.Booked = bookedTime(t)
 	stop, _ := answers.state.Stopped(t.Service, answers.at)

@@ -125,6 +125,7 @@ func (g *menuBuilder) menu(menu []plan.Entry) []entry {
 func (g *menuBuilder) service(service plan.Service) entry {
 	offer := g.offer(g.answers, service.ID)
 	e := entryOf(&g.Plan, service)
+	e.where = public.PlacesNow(g.State, service)
 	e.hours = g.Day.Of(service.ID)
 	e.ordinary, e.preferential = g.answers.Service(service.ID, queue.Ordinary), g.answers.Service(service.ID, queue.Preferential)
 	if stop, stopped := g.Stopped(service.ID, g.at); stopped {

@@ -79,7 +79,7 @@ func (m *Model) updateLookup(q *queue.State) {
 	*l = lookup{
 		address: l.address, id: t.ID, done: true, number: t.Number(), isJustIssued: m.hasJustIssued(t),
 		ticket: public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)).Standing(t),
-		where:  public.PlacesOf(&q.Plan, service), stayHint: ticket{needs: t.Needs, entry: entryOf(&q.Plan, service)}.stayHint(),
+		where:  public.PlacesNow(q, service), stayHint: ticket{needs: t.Needs, entry: entryOf(&q.Plan, service)}.stayHint(),
 	}
 }
 
