@@ -48,6 +48,22 @@ func TestAPrepositionIsNotTakenForAService(t *testing.T) {
 	}
 }
 
+func TestAnEmptySearchSaysWhatToAskFor(t *testing.T) {
+	d := desktest.Quiet().Offer()
+	d.Book("tax", desktest.At(1, 10, 30))
+	d.SignIn("d3")
+	d.Press(Agenda)
+	for typed, want := range map[string]string{
+		"": "agenda.none", "24.": "agenda.none", "jutro 14": "agenda.none", "podatek": "agenda.none_that_day",
+		"Kowalska": "agenda.no_names", "jutro Kowalska": "agenda.no_names",
+	} {
+		write(d, typed)
+		if got := d.Screen().NoChoice.Key; got != want {
+			t.Errorf("%q: got %s, want %s", typed, got, want)
+		}
+	}
+}
+
 func TestTheFrontOfficeActsWithinItsRights(t *testing.T) {
 	for clerk, may := range map[plan.PersonID]bool{"anna": false, "ewa": true} {
 		d := guardedOffering(clerk)

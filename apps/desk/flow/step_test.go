@@ -188,6 +188,18 @@ func TestTheLastClerkIsWarnedBeforeABreak(t *testing.T) {
 	}
 }
 
+func TestOnlyABreakWithoutAnEndAsksForItsLength(t *testing.T) {
+	d := crowd(3, queue.CrowdLevel, true)
+	d.Press(Break)
+	for presses, asks := range []bool{false, false, false, true} {
+		if got := d.Screen().Notices[0].Also.Key; (got == "desk.break_alone_do") != asks {
+			t.Errorf("after %d presses: got %s, want a length asked for: %v", presses, got, asks)
+		}
+		d.Press(Duration)
+		d.Wait(time.Second) // avoid a double press
+	}
+}
+
 func TestAnEvacuationComesForwardOnceAndLetsTheVisitEnd(t *testing.T) {
 	d := crowd(3, queue.CrowdLevel, true)
 	d.Press(Next)

@@ -1,6 +1,8 @@
 package appointments
 
 import (
+	"strings"
+
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
@@ -21,7 +23,8 @@ func (m *Model) fillHeading(w part.Window, s *viewmodel.Screen) {
 	case w.Question.Kind == question.Agenda && byCode:
 		s.Heading, empty = phrase.T("agenda.by_code"), phrase.T("agenda.no_such_code")
 	case w.Question.Kind == question.Agenda:
-		s.Heading, empty = m.dayHeading(w, m.typedSearch(w).day), phrase.T("agenda.none")
+		search := m.typedSearch(w)
+		s.Heading, empty = m.dayHeading(w, search.day), whyNoneOnDay(w, search)
 	case w.Question.Page == question.TimePage:
 		s.Heading, empty = m.timesHeading(w)
 	case w.Question.Page == question.ContactPage:
@@ -36,6 +39,17 @@ func (m *Model) fillHeading(w part.Window, s *viewmodel.Screen) {
 	if len(s.Choices) == 0 {
 		s.NoChoice = empty
 	}
+}
+
+// whyNoneOnDay explains an empty agenda, so that a caller is not told that her appointment does not exist.
+func whyNoneOnDay(w part.Window, search agendaSearch) phrase.Text {
+	switch {
+	case strings.TrimSpace(search.words) == "":
+		return phrase.T("agenda.none")
+	case fitsService(w, search.words):
+		return phrase.T("agenda.none_that_day")
+	}
+	return phrase.T("agenda.no_names")
 }
 
 func (m *Model) choices(w part.Window) []viewmodel.Choice {

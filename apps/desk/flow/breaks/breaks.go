@@ -166,11 +166,15 @@ func WithLastClerkNotice(w part.Window, notices []viewmodel.Notice) []viewmodel.
 	if waiting == 0 {
 		return notices
 	}
+	also := phrase.T("desk.break_alone_shown")
+	if w.DurationEnd() == 0 {
+		also = phrase.T("desk.break_alone_do")
+	}
 	at := 0
 	for at < len(notices) && notices[at].Weight == viewmodel.Alarm {
 		at++
 	}
 	return slices.Insert(notices, at, viewmodel.Notice{
-		Weight: viewmodel.Warning, Glyph: "people", Text: phrase.Plural("desk.break_alone", waiting), Also: phrase.T("desk.break_alone_do"),
+		Weight: viewmodel.Warning, Glyph: "people", Text: phrase.Plural("desk.break_alone", waiting), Also: also,
 	})
 }
