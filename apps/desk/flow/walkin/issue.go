@@ -138,7 +138,7 @@ func (m *Model) IssuedPanel(w part.Window) viewmodel.Given {
 	given := viewmodel.Given{Number: e.Number, Service: w.ServiceName(e.Service), Ahead: aheadText(a.People), Wait: phrase.T("answer.unknown")}
 	if p := &w.Office.Plan; !public.Stays(p, t) { // there may be no paper to name the room
 		service, _ := p.Service(e.Service)
-		given.Service = w.JoinTexts(given.Service, w.JoinTexts(answer.Places(public.PlacesOf(p, service), w.Lang)...))
+		given.Service = w.JoinTexts(given.Service, w.JoinTexts(answer.Places(public.PlacesNow(w.Office, service), w.Lang)...))
 	}
 	if a.Booked != 0 {
 		given.Ahead = answer.Ahead(a, w.Zone)
