@@ -133,7 +133,7 @@ func (f *frame) arrivalBlocks(e entry, width float32) []block {
 	}
 	at := f.m.visit.arrival.at
 	switch {
-	case e.ordinary.Advice.Cause == public.ClerkLeft && !f.m.issuesOffline():
+	case (e.isAbsent() || e.ordinary.Advice.Cause == public.ClerkLeft) && !f.m.issuesOffline():
 		ask := i18n.Say(f.m.visit.lang, answer.Ask(e.ordinary.Advice, f.m.visit.lang))
 		return []block{f.bookedTimeBlock(at, width), notice("warning", phrase.T("arrival.clerk_left", "Ask", ask))}
 	case f.m.keepsBookedTime() && e.stop.MayDelay(at):

@@ -39,6 +39,8 @@ func (m Model) printout(t ticket, lang string) Printout {
 		f.Call = phrase.Text{}
 		f.Ahead = phrase.T("kiosk.own_ask")
 		f.Wait = nil
+	} else if t.mustAsk() {
+		f.Call, f.Where = phrase.Text{}, nil
 	} else if instead := t.stayHint(); !instead.Empty() {
 		f.Where = []phrase.Text{instead}
 	} else if len(f.Where) > 0 {

@@ -6,6 +6,7 @@ import (
 	"okienko/internal/text/answer"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -194,13 +195,19 @@ func (f *frame) printStatus(t ticket, width float32) block {
 	return paper
 }
 
+// mustAsk reports whether an absence has closed the ticket's service, so that its holder is told only where to ask.
+// Whoever has asked staff to come to them is still told where to stay.
+func (t ticket) mustAsk() bool {
+	return t.answer.Advice.Cause == public.Absence && !t.offline && !t.called && t.stayHint().Empty()
+}
+
 // hallBlocks returns the block that says to wait for a call, and in which hall. Whoever is fetched is told
 // only the hall.
 func (f *frame) hallBlocks(t ticket, width float32) []block {
 	hall := t.entry.hall.In(f.m.visit.lang)
 	it := screen.Item{ID: "watch", Glyph: "screen", Label: phrase.T("kiosk.watch"), Detail: []phrase.Text{phrase.Words(hall)}}
 	switch {
-	case t.offline, t.isFetched() && hall == "": // without contact a hall shows no calls
+	case t.mustAsk(), t.offline, t.isFetched() && hall == "": // without contact a hall shows no calls
 		return nil
 	case t.isFetched():
 		it.Glyph, it.Label = "door", phrase.T("kiosk.wait_where")
@@ -232,7 +239,7 @@ func (f *frame) directionBlocks(t ticket, width float32) []block {
 	var list []block
 	if instead := t.stayHint(); !instead.Empty() {
 		list = append(list, f.fact(screen.Item{ID: "where", Glyph: "people", Detail: []phrase.Text{instead}}, width))
-	} else if where := answer.Places(t.entry.where, f.m.visit.lang); len(where) > 0 {
+	} else if where := answer.Places(t.entry.where, f.m.visit.lang); len(where) > 0 && !t.mustAsk() {
 		label := phrase.T("kiosk.then")
 		if t.offline {
 			label = phrase.T("kiosk.where")

@@ -120,3 +120,25 @@ func TestAnUnstaffedQueueIsNotCalledTooLate(t *testing.T) {
 		t.Errorf("the tile is %+v, and then it says %s", tile, label(k, "message"))
 	}
 }
+
+func TestAnAppointmentIsNotSentToAnAbsentClerk(t *testing.T) {
+	for _, isAbsent := range []bool{false, true} {
+		k := bookedKiosk()
+		for _, d := range k.Office.Queue.Plan.Desks {
+			if d.Offers("usc") == isAbsent { // the absence of others changes nothing
+				k.SendOnLeave(d.ID)
+			}
+		}
+		k.ScanCode(kiosktest.Wedding)
+		if warns := label(k, "arrival") == "arrival.clerk_left"; warns != isAbsent || isAbsent && offers(k, "where") {
+			t.Errorf("absent %t: before the ticket it says %s", isAbsent, written(k))
+		}
+		_, paper := checkIn(t, k)
+		if p := k.Prints[0].Printout; p.Call.Empty() != isAbsent || (len(p.Where) == 0) != isAbsent || strings.Contains(paper, "Ask") != isAbsent {
+			t.Errorf("absent %t: the paper says %s", isAbsent, paper)
+		}
+		if isAbsent && (offers(k, "watch") || offers(k, "where")) {
+			t.Errorf("the screen says %s, want only where to ask", written(k))
+		}
+	}
+}
