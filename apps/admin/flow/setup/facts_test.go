@@ -224,3 +224,27 @@ func TestWhatIsLeftBehindComesBeforeTheChanges(t *testing.T) {
 		t.Errorf("the review ends with %+v, want the unchanged translation and then the new name", last)
 	}
 }
+
+func TestAnotherFloorDoesNotKeepTheOldTranslations(t *testing.T) {
+	ground, first := plan.Names{PL: "parter", EN: "ground floor"}, plan.Names{PL: "I piętro", EN: "first floor"}
+	for _, c := range []struct {
+		field, text string
+		want        plan.Names
+	}{
+		{"departments[0].floor.pl", "poddasze", plan.Names{PL: "poddasze"}},
+		{"departments[0].floor.pl", "I piętro", first},
+		{"desks[0].floor.pl", "I piętro", first},
+		{"departments[0].floor.pl", "", plan.Names{}},
+		{"departments[0].floor.pl", "Parter", plan.Names{PL: "Parter", EN: ground.EN}},
+		{"departments[0].floor.en", "level 0", plan.Names{PL: ground.PL, EN: "level 0"}},
+		{"departments[0].room", "21", ground},
+	} {
+		p := town()
+		p.Departments[0].Floor, p.Departments[1].Floor = ground, first
+		w := sit(t, p)
+		w.spell(c.field, c.text)
+		if got := w.m.draft.DeskLocation(w.m.draft.Desks[0]).Floor; got != c.want {
+			t.Errorf("after %q in %s the floor is %+v, want %+v", c.text, c.field, got, c.want)
+		}
+	}
+}

@@ -1,6 +1,8 @@
 package setup
 
 import (
+	"strings"
+
 	"okienko/internal/text/plaintext"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -36,12 +38,27 @@ func (l locator) field(part func(*plan.Location) *string) field {
 		},
 		set: func(p *plan.Plan, text string, _ calendar.Date) bool {
 			at := l.get(p)
+			before := at.Floor.Only(p.Lang())
 			*part(&at) = plan.Tidy(plaintext.Decode(text))
+			if after := at.Floor.Only(p.Lang()); before != "" && !strings.EqualFold(before, after) {
+				at.Floor = floorNamed(p, after) // the old translations would send people to the old floor
+			}
 			at.Floor = at.Floor.Marked(p.Language)
 			l.set(p, at)
 			return true
 		},
 	}
+}
+
+// floorNamed returns a floor with the translations that the office already has for it, if any.
+func floorNamed(p *plan.Plan, name string) plan.Names {
+	bare := p.Named(name)
+	for _, d := range p.Desks {
+		if floor := p.DeskLocation(d).Floor; floor.Main() == name && !floor.Same(bare) {
+			return floor
+		}
+	}
+	return bare
 }
 
 func (f *form) room(l locator) *field {
