@@ -25,7 +25,7 @@ func (pb *pageBuilder) listPage() {
 	case byDay:
 		pb.addDay(l)
 	case Stranded:
-		pb.addDetails(pb.people.AddContactTable(pb.Builder, l), "displaced.nobody", "displaced.how", l)
+		pb.addDetails(pb.people.AddContactTable(pb.Builder, l), "displaced.nobody", l.WhomToCall().Key, l)
 	case Unreached:
 		pb.addUnreached(l)
 	case Signing:

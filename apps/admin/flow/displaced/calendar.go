@@ -81,6 +81,11 @@ func (c Calendar) notificationText(key, silentKey string) phrase.Text {
 	return phrase.T(silentKey)
 }
 
+// WhomToCall says which of the stranded need a telephone call.
+func (c Calendar) WhomToCall() phrase.Text {
+	return c.notificationText("displaced.how_told", "displaced.how")
+}
+
 // ByCommands returns those whom commands about today's hours and stops would leave without a place,
 // besides the stranded.
 func (c Calendar) ByCommands(commands []office.Command, now queue.Moment) []booking.Booking {
