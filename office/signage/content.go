@@ -65,7 +65,7 @@ type Content struct {
 
 	Timing Timing `json:"timing,omitzero" level:"14"`
 
-	Closes bool `json:"closes,omitempty" level:"15"` // the item's unit is closed on the days from At to Until
+	Closes bool `json:"closes,omitempty" level:"15"` // the item's unit is closed from At to Until
 
 	Footnote Words `json:"footnote,omitzero" level:"16"` // below a table or a chart, whose Text stands above it
 	Cropped  bool  `json:"cropped,omitempty" level:"16"` // a notice's picture fills its area, and may lose its edges

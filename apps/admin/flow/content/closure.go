@@ -6,6 +6,9 @@ import (
 	"okienko/office/signage"
 )
 
+// closedHoursLevel is the feature level from which a notice can close part of a day. Older screens would close all of it.
+const closedHoursLevel = 16
+
 // canClose reports whether a notice can close a unit. The office itself closes with its queue.
 func (m *Model) canClose(u plan.UnitID) bool {
 	return m.level >= signage.UpkeepLevel && u != "" && m.plan.HasUnit(u)
@@ -42,12 +45,18 @@ func (pb *pageBuilder) closureCheck() {
 		return
 	}
 	b := pb.Check("closes", "editor.field.closes", pb.work.Post.Content.Closes, pb.setCloses)
-	if b.On {
+	switch {
+	case b.On && pb.level >= closedHoursLevel && pb.isWholeDays(&pb.work.Post.Content):
+		b.Hint = phrase.T("editor.closes_all_day")
+	case b.On:
 		b.Hint = phrase.T("editor.closes_hint")
 	}
 }
 
 // isWholeDays reports whether content names its first and last day, and no hours.
 func (m *Model) isWholeDays(c *signage.Content) bool {
-	return c.At != 0 && m.isMidnight(c.At) && m.isMidnight(m.eventEnd(c)) && c.Timing == signage.Timing{}
+	return isOnePeriod(c) && m.isMidnight(c.At) && m.isMidnight(m.eventEnd(c))
 }
+
+// isOnePeriod reports whether content names an unbroken time that has a beginning and an end.
+func isOnePeriod(c *signage.Content) bool { return c.At != 0 && c.Timing == signage.Timing{} }

@@ -328,7 +328,11 @@ func (pb *pageBuilder) moreForm() {
 		seconds = &n
 	}
 	setSeconds := func(n *float64) { p.Seconds = int(math.Round(*cmp.Or(n, new(float64)))) }
-	pb.number("seconds", seconds, 0, signage.MaxSeconds, setSeconds).Half = false
+	b := pb.number("seconds", seconds, 0, signage.MaxSeconds, setSeconds)
+	b.Half = false
+	if all, shown := pb.slides(pb.work.item()); len(all) > 0 && all[shown].Length > 0 {
+		b.Hint = phrase.T("editor.seconds_hint", "Seconds", strconv.Itoa(int(all[shown].Length.Seconds())))
+	}
 	pb.consentForm()
 }
 

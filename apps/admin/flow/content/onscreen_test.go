@@ -7,6 +7,7 @@ import (
 
 	"okienko/apps/admin/flow/content/contenttest"
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -106,13 +107,52 @@ func TestClosedTodayChangesTheUnitsHoursUntilItIsTakenDown(t *testing.T) {
 	}
 	w.Press("closed_today", "publish")
 	equal(t, "open on three days, and the office", open(), []bool{false, true, true, true})
+	const usual = "08:00-16:00"
+	for typed, want := range map[string][]string{
+		"piątek 15-18":              {usual, "08:00-15:00"},
+		"Friday 15-18":              {usual, "08:00-15:00"},
+		"27.11 15:00":               {usual, "08:00-15:00"},
+		"27.11 8-10":                {usual, "10:00-16:00"},
+		"27.11 12-13":               {usual, "08:00-12:00, 13:00-16:00"},
+		"27.11 17-19":               {usual, usual},
+		"26.11 14:00 - 27.11 10:00": {"08:00-14:00", "10:00-16:00"},
+	} {
+		w.Press("edit")
+		w.Type("at", typed)
+		w.Press("publish")
+		hours := w.Draws[len(w.Draws)-1].Plan.HoursOfUnit("gok")
+		thursday := calendar.DateOf(w.Now.Time(), contenttest.Zone).AddDays(3)
+		equal(t, typed, []string{hours.Hours(thursday).Hours.String(), hours.Hours(thursday.AddDays(1)).Hours.String()}, want)
+	}
 	w.Press("edit")
-	w.Type("at", "jutro 8-10")
+	w.Type("at", "w każdy wtorek o 17", "until", "30.12")
 	w.Press("publish")
-	w.Says("Wpisz całe dni")
+	w.Says("Wpisz, kiedy jest nieczynne")
 	w.Type("at", "23-24.11")
 	w.Press("publish")
 	equal(t, "closed for two days", open(), []bool{false, false, true, true})
 	w.Press("withdraw")
 	equal(t, "taken down", open(), []bool{true, true, true, true})
+}
+
+func TestAnOfficeOfLevel15ClosesOnlyWholeDays(t *testing.T) {
+	w := contenttest.Open(t, true)
+	w.State.Machines.Level = signage.UpkeepLevel
+	w.SignIn(contenttest.Editor)
+	w.Press("closed_today")
+	w.Type("at", "jutro 8-10")
+	w.Press("publish")
+	w.Says("Wpisz całe dni")
+}
+
+func TestTheEditorSaysHowLongAPageStays(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("new")
+	w.Type("title", "E-booki")
+	w.Press("part_more")
+	for typed, want := range map[string]string{"": "10", "5": "10", "30": "30"} {
+		w.Type("seconds", typed)
+		b, _ := w.Model.Page().Block("seconds")
+		equal(t, "the hint for "+typed, b.Hint, phrase.T("editor.seconds_hint", "Seconds", want))
+	}
 }

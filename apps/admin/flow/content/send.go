@@ -141,8 +141,10 @@ func (m *Model) unfitField(p *signage.Post) string {
 		return missing
 	case m.hasEnded(p):
 		return m.endedField(p)
-	case p.Content.Closes && !m.isWholeDays(&p.Content):
+	case p.Content.Closes && m.level < closedHoursLevel && !m.isWholeDays(&p.Content):
 		return "whole_days"
+	case p.Content.Closes && !isOnePeriod(&p.Content):
+		return "one_period"
 	}
 	return ""
 }
@@ -170,6 +172,7 @@ var fieldPositions = map[string]struct {
 	"audience": {whenPart, "audience"}, "until": {whenPart, "until"}, "ended": {whenPart, "until"}, "every_weeks": {whenPart, "from"},
 	"consent": {morePart, "consent"}, "consent_over": {morePart, "consent_until"}, "past": {contentPart, "at"},
 	"whole_days": {contentPart, "at"},
+	"one_period": {contentPart, "at"},
 }
 
 func (m *Model) showWrongField(field string) {
