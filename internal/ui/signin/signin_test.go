@@ -1,6 +1,7 @@
 package signin_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -161,6 +162,19 @@ func TestTheOldPINIsNotAcceptedAsTheNewOne(t *testing.T) {
 		_, intents, _ = does(m, signin.PINTyped{Digits: "580317"}, signin.Enter{}, signin.PINTyped{Digits: "580317"}, signin.Enter{})
 		if len(intents) != 1 {
 			t.Errorf("%s: another PIN asks for %+v, want 1 of them", name, intents)
+		}
+	}
+}
+
+func TestTheNameFieldShowsNoPIN(t *testing.T) {
+	s := office.New()
+	s.Queue.Plan = officetest.Plan(officetest.WithPeople)
+	s.Queue.Plan.People[0].Name = "Kasa 2"
+	s.People.PINs = []people.PIN{{Person: "zofia"}}
+	for typed, want := range map[string]string{"7": "•", "735281": "••••••", "•2": "••", "••Z": "Z", "2": "2", "23": "••", "Kasa 7": "Kasa 7", "x": "x", "": ""} {
+		m, _, _ := does(window().WithState(s, noon), signin.Typed{Text: typed})
+		if m.Typed() != want || m.Says().Warn != strings.Contains(want, "•") {
+			t.Errorf("%q: the field shows %q with %+v, want %q, and a hint only with hidden digits", typed, m.Typed(), m.Says(), want)
 		}
 	}
 }

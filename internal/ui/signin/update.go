@@ -3,6 +3,7 @@ package signin
 import (
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
@@ -43,10 +44,7 @@ func (m Model) Update(msg Msg) (Model, []Intent, Outcome) {
 	}
 	switch msg := msg.(type) {
 	case Typed:
-		m.typed = msg.Text
-		m.highlight = 0
-		m.status = Says{}
-		m.showsHighlight = strings.ContainsFunc(msg.Text, textmatch.InWord)
+		m = m.typeName(msg.Text)
 	case Moved:
 		if !m.showsHighlight {
 			msg.By = 0 // the first key press only shows the highlight
@@ -77,6 +75,20 @@ func (m Model) Update(msg Msg) (Model, []Intent, Outcome) {
 		}
 	}
 	return m, nil, Nothing
+}
+
+// hiddenDigit stands for a digit of a PIN that is typed into the name field by habit.
+const hiddenDigit = "•"
+
+// typeName takes the name field's text. It hides digits that begin no name, and drops them at the first letter.
+func (m Model) typeName(text string) Model {
+	m.typed, m.highlight, m.status = strings.ReplaceAll(text, hiddenDigit, ""), 0, Says{}
+	if m.NeedsPIN() && strings.Trim(m.typed, "0123456789") == "" && (m.typed != text || len(m.Names()) == 0) {
+		m.typed = strings.Repeat(hiddenDigit, utf8.RuneCountInString(text))
+		m = m.warn(phrase.T("pin.choose"))
+	}
+	m.showsHighlight = strings.ContainsFunc(m.typed, textmatch.InWord)
+	return m
 }
 
 func (m Model) warn(texts ...phrase.Text) Model {
