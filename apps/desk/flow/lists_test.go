@@ -68,6 +68,27 @@ func TestEachListHasItsTicketsAndItsCount(t *testing.T) {
 	}
 }
 
+func TestWhoDidNotComeOnceIsListedAsAbsent(t *testing.T) {
+	d := day(t)
+	d.Do(queue.ReportAbsent{Desk: "d2"})
+	d.Press(ListMissed)
+	if got := numbers(d.Screen().List.Rows); !slices.Equal(got, []string{"A002", "A001"}) {
+		t.Errorf("absent are %v, want A002, who still waits, before A001", got)
+	}
+}
+
+func TestAMenuSaysWhyItOffersNoCall(t *testing.T) {
+	for typed, want := range map[rune]bool{'b': true, '5': false, '2': false} {
+		d := day(t)
+		d.Send(KeyTyped{typed})
+		d.Send(MenuOpened{queue.TicketID(d.Screen().Choices[0].ID)})
+		also := d.Screen().Line.Also
+		if got := len(also) > 0 && also[0].Key == "desk.menu_no_call"; got != want {
+			t.Errorf("%c: the menu says %+v; want desk.menu_no_call: %v", typed, also, want)
+		}
+	}
+}
+
 func decimal(n int) string { return string(rune('0' + n)) }
 
 func TestTypingANumberFindsItAnywhereAndEnterCalls(t *testing.T) {

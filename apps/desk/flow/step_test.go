@@ -89,6 +89,29 @@ func TestFinishAndNextIsUndoneInTwoSteps(t *testing.T) {
 	}
 }
 
+func TestOneUndoBringsBackWhoWasStillWalkingOver(t *testing.T) {
+	d := crowd(3, queue.CrowdLevel, true)
+	d.Press(Next)
+	d.Wait(10 * time.Second)
+	d.Press(Next)
+	d.Wait(20 * time.Second)
+	d.Press(Undo)
+	if got := d.Screen().Hand.Number; got != "A001" || inPhase(d, queue.Waiting) != 2 {
+		t.Errorf("in hand is %q, want A001, with two waiting", got)
+	}
+}
+
+func TestUndoingACallKeepsASeparateFinish(t *testing.T) {
+	d := crowd(3, queue.CrowdLevel, true)
+	for _, a := range []Action{Next, Finish, Next, Undo} {
+		d.Press(a)
+		d.Wait(5 * time.Second)
+	}
+	if got := inPhase(d, queue.Finished); got != 1 || inPhase(d, queue.Waiting) != 2 {
+		t.Errorf("%d are finished, want one, with two waiting", got)
+	}
+}
+
 func TestFinishAndNextKeepsANoteBeingWritten(t *testing.T) {
 	d := crowd(2, queue.CrowdLevel, true)
 	d.Press(Next)

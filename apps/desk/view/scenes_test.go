@@ -197,6 +197,11 @@ func queueScenes() map[string]func() *desktest.Desk {
 			d.Send(MenuOpened{Ticket: d.Screen().List.Rows[0].ID})
 			return d
 		},
+		"row-elsewhere": func() *desktest.Desk {
+			d := busy()
+			d.Send(MenuOpened{Ticket: d.Issue("tax", 4, queue.Ordinary)})
+			return d
+		},
 		"focus": func() *desktest.Desk {
 			d := noted()
 			d.Send(RowFocused{Ticket: d.Screen().List.Rows[0].ID})
@@ -753,6 +758,9 @@ var shots = []struct {
 	{"row-pl", "row", "pl", 1100, 720},
 	{"row-uk-small", "row", "uk", 900, 600},
 	{"row-missed-pl", "row-missed", "pl", 1100, 720},
+	{"row-elsewhere-pl", "row-elsewhere", "pl", 1100, 720},
+	{"row-elsewhere-en-small", "row-elsewhere", "en", 900, 600},
+	{"row-elsewhere-uk-small", "row-elsewhere", "uk", 900, 600},
 	{"focus-pl", "focus", "pl", 1100, 720},
 	{"search-pl", "search", "pl", 1100, 720},
 	{"search-changed-pl", "search-changed", "pl", 1100, 720},

@@ -84,7 +84,11 @@ func menuLine(w part.Window) viewmodel.Line {
 		l.Also = append(describe.NeedInstructions(w, t), l.Also...)
 	}
 	actions := MenuActions(w, t.ID)
-	l.Also = append(l.Also, missingRights(w, actions)...)
+	if t.Phase == queue.Waiting && !w.Serves(t.Service) && !w.CanCall(t.ID) {
+		l.Also = append(l.Also, phrase.T("desk.menu_no_call")) // or Serve now is taken for a call
+	} else {
+		l.Also = append(l.Also, missingRights(w, actions)...)
+	}
 	for i, a := range actions {
 		it := w.Button(a)
 		it.Primary = i == 0 && !it.Off

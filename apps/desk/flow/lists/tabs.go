@@ -38,7 +38,7 @@ func (m *Model) OpenList(w part.Window) viewmodel.List {
 	l := viewmodel.List{Empty: phrase.T("desk.empty." + string(m.OpenTab()))}
 	tickets := ticketsOf(w, m.OpenTab())
 	if m.OpenTab() == action.ListMissed || m.OpenTab() == action.ListDone {
-		slices.SortStableFunc(tickets, func(a, b *queue.Ticket) int { return int(b.EndedAt - a.EndedAt) })
+		slices.SortStableFunc(tickets, func(a, b *queue.Ticket) int { return int(max(b.EndedAt, b.AbsentAt) - max(a.EndedAt, a.AbsentAt)) })
 	}
 	for _, t := range tickets {
 		l.Rows = append(l.Rows, row(w, *t))
@@ -57,7 +57,9 @@ func ticketsOf(w part.Window, a action.Action) []*queue.Ticket {
 	case action.ListParked:
 		return inPhase(w, queue.Parked)
 	case action.ListMissed:
-		return inPhase(w, queue.Missed, queue.Cancelled, queue.Left)
+		// A latecomer is looked for here, even while the ticket waits for another call.
+		absent := slices.DeleteFunc(inPhase(w, queue.Waiting), func(t *queue.Ticket) bool { return t.AbsentAt == 0 })
+		return append(absent, inPhase(w, queue.Missed, queue.Cancelled, queue.Left)...)
 	}
 	return ticketsWhere(w, func(t *queue.Ticket) bool { return t.Phase == queue.Finished && w.Seat.HasServed(t) })
 }

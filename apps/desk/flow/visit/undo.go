@@ -1,6 +1,8 @@
 package visit
 
 import (
+	"time"
+
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/station"
@@ -43,7 +45,29 @@ func undo(w part.Window) []part.Intent {
 	if mayUndoIssue(w) {
 		return w.Send(queue.CancelTicket{Desk: w.Seat.Desk, Ticket: w.Question.Issued.Ticket})
 	}
+	if id, ok := skippedTicket(w); ok {
+		return w.Send(undoMove(w), queue.Undo{Desk: w.Seat.Desk, Ticket: id})
+	}
 	return w.Send(undoMove(w))
+}
+
+const (
+	walkToDesk = 30 * time.Second // how long a called person may take to reach the desk
+	onePress   = 2 * time.Second  // the longest gap between the finish and the call of one press
+)
+
+// skippedTicket returns the ticket that the last call finished while its holder was still walking over.
+// Undoing only the call would cost that person their turn. After a real visit the finish stands.
+func skippedTicket(w part.Window) (queue.TicketID, bool) {
+	call, _ := w.UndoableMove()
+	d, _ := w.Office.Desk(w.Seat.Desk)
+	if call.What != "call" || len(d.Before) == 0 {
+		return "", false
+	}
+	finish := d.Before[len(d.Before)-1]
+	t := finish.Before
+	wasWalking := t.Phase == queue.Called && finish.At.Since(t.CalledAt) <= walkToDesk
+	return t.ID, finish.What == "finish" && wasWalking && call.At.Since(finish.At) <= onePress
 }
 
 func adjustUndoButton(w part.Window, it *screen.Item) {
