@@ -24,6 +24,8 @@ func careScenes() map[string]flow.Model {
 	gaveUp := computers.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Watchdog, Crashes: 5, GaveUp: true, Started: kiosk.Started}}}
 	asking := kiosk
 	asking.InSetUp, asking.Printer = true, ""
+	jammed := kiosk
+	jammed.Printer = "fault"
 	h := health()
 	h.Machines[1].Version = build.String()
 	inspect := func(p computers.Programs, more ...flow.Msg) flow.Model {
@@ -34,6 +36,7 @@ func careScenes() map[string]flow.Model {
 		"machine":            inspect(running, computers.Ordered{Machine: "m-2", Action: remote.Picture, Picture: kioskScreen()}),
 		"machine-down":       inspect(gaveUp, press("restart")),
 		"out-of-order":       window(town(), h, gaveUp, pick("m-2")),
+		"machine-jammed":     inspect(computers.Programs{Running: []remote.Status{jammed}}),
 		"machine-set-up":     inspect(computers.Programs{Running: []remote.Status{asking}}),
 		"machine-no-picture": inspect(running, computers.Ordered{Machine: "m-2", Action: remote.Picture, Why: "admin.line_no_picture"}),
 		"ended":              window(ended, health(), append(aMinuteLater, pick("m-2"))...),

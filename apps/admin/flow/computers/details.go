@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/printerstate"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -38,6 +39,9 @@ func (pb *pageBuilder) details(one machines.Machine, buttons []screen.Item) {
 	}
 	pb.Actions("actions", pb.mainButtons(one, buttons)...)
 	pb.Add(pb.machineFacts(one)) // last, since notes above may push it out of sight
+	if s, _ := pb.kioskReport(one); s.Printer == string(printerstate.Fault) || s.Printer == string(printerstate.NoAnswer) {
+		pb.Add(page.Block{Kind: page.Quiet, ID: "change_printer", Text: phrase.T("computers.change_printer")})
+	}
 	if one.Keeps && pb.office.offersAppointments && (one.ID == pb.office.night.Machine || pb.health.Known && pb.health.Failures <= 0) {
 		pb.Add(page.Block{Kind: page.Quiet, ID: "one_copy", Text: phrase.T("computers.one_copy")})
 	}
