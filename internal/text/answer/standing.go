@@ -12,6 +12,13 @@ import (
 // minStepOut is the earliest call, in minutes, for which it is worth saying when to be back.
 const minStepOut = 15
 
+// backIn returns the minutes for which somebody may step out. Some calls come before the forecast's range, and a
+// missed call costs more than a few minutes in the hall, so a quarter is kept in reserve.
+func backIn(w public.Wait) int {
+	minutes := w.From * 3 / 4
+	return minutes - minutes%5
+}
+
 // Standing tells the holder of a ticket where it stands and what to do now. The first line is the headline.
 func Standing(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	switch t.Step() {
@@ -68,10 +75,10 @@ func waiting(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	case t.Early:
 	case !a.Staffed:
 		advice = phrase.T("standing.place_kept")
-	case t.Wait.From >= 120:
-		advice = phrase.Plural("standing.step_out_hours", t.Wait.From/60)
+	case backIn(t.Wait) >= 120:
+		advice = phrase.Plural("standing.step_out_hours", backIn(t.Wait)/60)
 	case t.Wait.From >= minStepOut:
-		advice = phrase.Plural("standing.step_out", t.Wait.From)
+		advice = phrase.Plural("standing.step_out", backIn(t.Wait))
 	}
 	return nonEmpty(absent, risk(t.Risk), closing(t, zone), ahead(a, zone), WholePause(a, zone), outlook(a, lang), advice)
 }
