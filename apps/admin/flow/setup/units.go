@@ -70,7 +70,11 @@ func isScreenRole(p *plan.Plan, id plan.RoleID) bool {
 const unchosen = plan.AnyUnit
 
 // changeRole asks for the units of a role for screens, which would otherwise hold in all of them.
+// A new manager is promised everything, so the departments of the former role do not limit them.
 func changeRole(p *plan.Plan, g *plan.Grant, role plan.RoleID) {
+	if role == plan.Manager && role != g.Role {
+		g.Departments = nil
+	}
 	switch {
 	case !isScreenRole(p, role) && slices.Contains(g.Units, unchosen):
 		g.Units = nil
