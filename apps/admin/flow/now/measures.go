@@ -18,7 +18,7 @@ const (
 	requestEndedDuration = 5 * time.Minute
 )
 
-// measure is a step against long waits that the overview reports: a request to a desk, or help between departments.
+// measure is a step that the overview reports while it lasts: a request to a desk, help between departments, or a message.
 type measure struct {
 	id     string
 	weight page.Weight
@@ -27,7 +27,7 @@ type measure struct {
 	undo   decision    // has no commands if it cannot be taken back
 }
 
-// measures returns the requests to desks, and the help that staff have turned on.
+// measures returns the requests to desks, the help that staff have turned on, and the halls' messages.
 func (m Model) measures() (all []measure) {
 	for _, r := range m.office.Queue.Requests {
 		if m.now.Since(r.Over()) < requestEndedDuration {
@@ -43,7 +43,7 @@ func (m Model) measures() (all []measure) {
 			})
 		}
 	}
-	return all
+	return append(all, m.messageMeasures()...)
 }
 
 func (m Model) requestMeasure(r queue.Request) measure {

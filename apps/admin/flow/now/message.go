@@ -102,12 +102,36 @@ func (m Model) restoreMessage(id plan.HallID) office.Command {
 }
 
 // clearMessageDecision returns the decision to remove messages.
-func (m Model) clearMessageDecision() decision {
+func (m Model) clearMessageDecision() decision { return m.decisionToClear(m.shownMessages()) }
+
+func (m Model) decisionToClear(messages []queue.Message) decision {
 	d := decision{effects: []phrase.Text{phrase.T("now.effect.clear")}, done: phrase.T("now.done.clear"), undone: phrase.T("now.done.message_before")}
-	for _, message := range m.shownMessages() {
+	for _, message := range messages {
 		d.effects = append(d.effects, phrase.T("now.message_now", "Text", message.Text.In(m.lang)))
 		d.commands = append(d.commands, queue.ClearMessage{Hall: message.Hall})
 		d.undo = append(d.undo, m.restoreMessage(message.Hall))
 	}
 	return d
+}
+
+// messageMeasures returns a measure for each text that halls show, so that none is forgotten once it is untrue.
+func (m Model) messageMeasures() (all []measure) {
+	var texts []string
+	byText := map[string][]queue.Message{}
+	for _, hall := range m.office.Queue.Plan.Halls {
+		if message, shown := m.office.Queue.Message(hall.ID, m.now); shown {
+			text := message.Text.In(m.lang)
+			if byText[text] == nil {
+				texts = append(texts, text)
+			}
+			byText[text] = append(byText[text], message)
+		}
+	}
+	for _, text := range texts {
+		all = append(all, measure{
+			id: "clear:" + string(byText[text][0].Hall), text: phrase.T("now.message_now", "Text", text),
+			label: clearMessage.label(), undo: m.decisionToClear(byText[text]),
+		})
+	}
+	return all
 }

@@ -199,3 +199,25 @@ func TestAnEarlyArrivalRaisesNoAlarmBeforeItsTime(t *testing.T) {
 	w.happens("at 12:00")
 	w.wantRow(departmentsID, "tax", "nobody is calling!!")
 }
+
+func TestTheOverviewShowsAMessageWhileItStands(t *testing.T) {
+	w := watch(t)
+	w.press(messageID)
+	w.write(textID+"pl", "Awaria")
+	w.press(doID)
+	wantNotes := func(want int) {
+		t.Helper()
+		if got := w.m.measures(); len(got) != want {
+			t.Fatalf("the overview has %d notes, want %d", len(got), want)
+		}
+	}
+	wantNotes(1)
+	w.wantText("Shown now: “Awaria”")
+	w.press("clear:ground")
+	wantNotes(0)
+	if left := w.queue().Messages; len(left) > 0 {
+		t.Errorf("the halls still show %v", left)
+	}
+	w.press(undoID)
+	wantNotes(1)
+}
