@@ -67,7 +67,7 @@ func (pb *pageBuilder) facts(item signage.Item) {
 		}
 	}
 	fact(len(pb.plan.Units) > 0, "editor.field.unit", phrase.Words(pb.unitName(item.Unit)))
-	fact(true, "editor.fact.where", pb.whereText(p.Audience))
+	pb.whereFact(item)
 	fact(true, "editor.fact.when", pb.whenText(withinConsent(p)))
 	fact(importanceOf(p) != normally, "editor.field.importance", importanceOf(p).name())
 	fact(p.Content.Closes, "editor.fact.closed", phrase.Words(pb.typedPeriod(p.Content)))
@@ -78,6 +78,18 @@ func (pb *pageBuilder) facts(item signage.Item) {
 	fact(item.Changed != 0, "editor.fact.changed", phrase.Words(pb.changeText(item)))
 	if old := pb.editionToReplace(item); old != nil {
 		pb.differences(old, item.Draft)
+	}
+}
+
+// whereFact names an item's screens, or says why it is on none.
+func (pb *pageBuilder) whereFact(item signage.Item) {
+	switch {
+	case item.Live == nil && item.Phase == signage.Draft:
+		pb.Fact("editor.fact.status", phrase.T("editor.status.drafts"))
+	case item.Live == nil && (item.Phase == signage.Withdrawn || item.Phase == signage.Deleted):
+		pb.Fact("editor.fact.status", phrase.T("editor.status."+string(item.Phase)))
+	default:
+		pb.Fact("editor.fact.where", pb.whereText(item.Post().Audience))
 	}
 }
 
