@@ -1,7 +1,9 @@
 package now
 
 import (
+	"cmp"
 	"strings"
+	"time"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/i18n"
@@ -87,10 +89,17 @@ func (m Model) showMessageDecision() decision {
 		d.fault = phrase.T("now.fault_long")
 	}
 	for _, id := range m.chosenHalls() {
-		d.commands = append(d.commands, queue.ShowMessage{Hall: id, Text: text, Until: m.until()})
+		d.commands = append(d.commands, queue.ShowMessage{Hall: id, Text: text, Until: m.messageEnd()})
 		d.undo = append(d.undo, m.restoreMessage(id))
 	}
 	return d
+}
+
+// messageEnd returns when the form's message ends. One for the rest of the day ends at midnight, since without an end it
+// would stay until the next opening.
+func (m Model) messageEnd() queue.Moment {
+	year, month, day := m.now.Time().In(m.cfg.Zone).Date()
+	return cmp.Or(m.until(), queue.At(time.Date(year, month, day+1, 0, 0, 0, 0, m.cfg.Zone)))
 }
 
 // restoreMessage returns the command that restores what a hall shows now.
