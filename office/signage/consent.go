@@ -184,7 +184,8 @@ func (s *State) itemErasedSooner(id ItemID, p *Post) (victim Item, found bool) {
 }
 
 // EndConsent erases an item that needed consent, or only some of its files, and takes those files from
-// other items. It cannot be undone.
+// other items. From RetractionLevel on it also erases a deleted item that needed none, whose files other items keep.
+// It cannot be undone.
 type EndConsent struct {
 	Item  ItemID `json:"item"`
 	Files []File `json:"files,omitempty"` // the works of one child; if empty, the whole item. Needs ErasingLevel
@@ -201,7 +202,7 @@ func (c EndConsent) apply(s *State, queueState *queue.State, now queue.Moment) *
 	switch {
 	case !known:
 		return refuse(UnknownItem)
-	case item.consentEnds() == 0:
+	case item.consentEnds() == 0 && (item.Phase != Deleted || !queueState.AtLevel(RetractionLevel)):
 		return refuse(WrongPhase)
 	}
 	e := erasure{item: item, files: item.filesUnderConsent(), byHand: true, beforeErasingLevel: !queueState.AtLevel(ErasingLevel)}

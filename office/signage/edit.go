@@ -89,7 +89,7 @@ func (c SaveItem) apply(s *State, queueState *queue.State, now queue.Moment) *qu
 		}
 		item.Version = Version{Phase: c.Phase, Live: item.Live, Earlier: item.Earlier, Draft: &c.Post}
 		if len(c.For.All()) > 0 {
-			return s.approvedFor(&queueState.Plan, item, c.For.All())
+			return s.approvedFor(queueState, item, c.For.All())
 		}
 		return item.Version, true
 	}
@@ -151,7 +151,7 @@ func (c ApproveItem) apply(s *State, queueState *queue.State, now queue.Moment) 
 	return s.editFor(c.For.All(), c.Ref, queueState, now, func(i Item) (Version, bool) {
 		ready := (i.Phase == Submitted || i.Phase == Withdrawn) && i.Draft.Missing() == ""
 		if ready && len(c.For.All()) > 0 {
-			return s.approvedFor(&queueState.Plan, i, c.For.All())
+			return s.approvedFor(queueState, i, c.For.All())
 		}
 		return Version{Phase: Published, Live: i.Draft}, ready
 	})

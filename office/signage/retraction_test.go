@@ -1,0 +1,75 @@
+package signage_test
+
+import (
+	"testing"
+
+	"okienko/office/signage"
+)
+
+func begins(moment string) change { return func(p *signage.Post) { p.Content.At = at(moment) } }
+
+func TestACorrectedTimeLeavesTheScreensOfOtherUnits(t *testing.T) {
+	five, six, undated := begins("28 17:00"), begins("28 18:00"), func(*signage.Post) {}
+	for name, c := range map[string]struct {
+		level   int
+		was, is change
+		hall    string
+	}{
+		"moved":           {16, five, six, ""},
+		"date removed":    {16, five, undated, ""},
+		"reworded":        {16, five, five, "a"},
+		"date added":      {16, undated, six, "a"},
+		"in an older log": {15, five, six, "a"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScene(t)
+			s.level = c.level
+			s.publish("a", c.was)
+			s.submit("new", c.is)
+			s.hangs("a", "a")
+			s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
+			s.hangs("new", c.hall)
+			s.must(signage.ApproveItem{Ref: s.ref("a"), For: townHall})
+			s.hangs("new", "new")
+		})
+	}
+}
+
+func TestOnlyAnItemsOwnUnitRetractsATime(t *testing.T) {
+	s := newScene(t)
+	s.publish("a", begins("28 17:00"))
+	s.submit("new", begins("28 18:00"))
+	s.must(signage.ApproveItem{Ref: s.ref("a"), For: townHall})
+	s.hangs("a", "new")
+}
+
+func TestAListLosesOnlyItsMovedEvent(t *testing.T) {
+	list := func(title, second string) change {
+		return func(p *signage.Post) {
+			p.Content.Kind = signage.Events
+			p.Content.Data.Events = []signage.Event{
+				{Title: title, From: at("27 10:00"), Until: at("27 10:00")}, {Title: "reading", From: at(second), Until: at(second)},
+			}
+		}
+	}
+	s := newScene(t)
+	s.publish("a", list("fair", "28 17:00"))
+	s.submit("new", list("unapproved", "28 18:00"))
+	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
+	if got := s.Signage.What(s.query("hall", s.now)).Slide.Content.Data.Events; len(got) != 1 || got[0].Title != "fair" {
+		t.Errorf("the hall lists %+v, want only the fair", got)
+	}
+}
+
+func TestADeletedItemIsErasedAlone(t *testing.T) {
+	s := newScene(t)
+	s.level = signage.RetractionLevel - 1
+	s.publish("scan", gallery("ab"))
+	s.publish("crest", picture("a"))
+	s.must(signage.DeleteItem{Ref: s.ref("scan")})
+	s.refused(signage.EndConsent{Item: "scan"}, signage.WrongPhase)
+	s.level = signage.RetractionLevel
+	s.refused(signage.EndConsent{Item: "crest"}, signage.WrongPhase)
+	s.must(signage.EndConsent{Item: "scan"})
+	s.holds("crest:a")
+}
