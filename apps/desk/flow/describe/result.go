@@ -55,7 +55,7 @@ func resultText(w part.Window, done part.Sent) phrase.Text {
 		return about("finish")
 	case queue.CorrectFinish:
 		return about("correct")
-	case queue.CancelTicket:
+	case queue.CancelTicket, queue.GiveUp:
 		return about("cancel")
 	case queue.ChangeClass:
 		if c.Class == queue.Ordinary {

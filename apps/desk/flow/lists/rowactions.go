@@ -106,7 +106,7 @@ func correctRow(w part.Window) office.Command {
 }
 
 func cancelRow(w part.Window) office.Command {
-	return queue.CancelTicket{Desk: w.Seat.Desk, Ticket: w.Question.Ticket}
+	return visit.Withdraw(w, w.Question.Ticket)
 }
 
 func releaseRow(w part.Window) office.Command {

@@ -135,6 +135,8 @@ func ticketOf(c office.Command) queue.TicketID {
 		return c.Ticket
 	case queue.CancelTicket:
 		return c.Ticket
+	case queue.GiveUp:
+		return c.Ticket
 	case queue.ChangeClass:
 		return c.Ticket
 	case queue.WaitAgain:

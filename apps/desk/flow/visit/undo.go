@@ -43,7 +43,7 @@ func mayUndoIssue(w part.Window) bool {
 
 func undo(w part.Window) []part.Intent {
 	if mayUndoIssue(w) {
-		return w.Send(queue.CancelTicket{Desk: w.Seat.Desk, Ticket: w.Question.Issued.Ticket})
+		return w.Send(Withdraw(w, w.Question.Issued.Ticket))
 	}
 	if id, ok := skippedTicket(w); ok {
 		return w.Send(undoMove(w), queue.Undo{Desk: w.Seat.Desk, Ticket: id})
