@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"time"
 
 	"okienko/apps/web/abuse"
 	"okienko/internal/text/i18n"
@@ -42,6 +43,7 @@ type timesPage struct {
 
 	Suggested, Days []dayOption
 	Earlier, Later  string // links to more days
+	WalkInDay       string // today, if the first free time is far off and a ticket can be had now
 }
 
 type dayOption struct {
@@ -114,6 +116,7 @@ func (v *bookingVisit) listDays(data *timesPage, c chooser, days []booking.Day, 
 		first = max(0, slices.IndexFunc(days, func(d booking.Day) bool { return !d.Date.Before(from) }))
 		if first == 0 {
 			data.Suggested = v.byDay(c, timesFrom(days, focus.near, suggestedTimes))
+			data.WalkInDay = v.walkInDay(c, days)
 		}
 	}
 	end := min(first+daysPerPage, len(days))
@@ -128,6 +131,22 @@ func (v *bookingVisit) listDays(data *timesPage, c chooser, days []booking.Day, 
 	if end < len(days) {
 		data.Later = v.link(c.path, c.query("from", days[end].Date.String())...)
 	}
+}
+
+// walkInDay names today for somebody who would otherwise believe that an urgent matter has to wait for days.
+func (v *bookingVisit) walkInDay(c chooser, days []booking.Day) string {
+	now := v.booker.office.Now()
+	if c.isMove() || v.stale || len(days) == 0 || days[0].Free[0].Since(now) <= 24*time.Hour {
+		return ""
+	}
+	for _, q := range v.live.Queues {
+		for _, o := range q.Services {
+			if o.Service == c.service.ID && o.Status == public.Open && !o.Unattended() && o.Risk == "" && !o.Advice.Given() {
+				return i18n.ShortDate(v.lang, v.local(now))
+			}
+		}
+	}
+	return ""
 }
 
 // byDay puts times, which are in order, under their days.
