@@ -350,3 +350,25 @@ func TestATicketForTheTimeOfAnAppointmentChecksItIn(t *testing.T) {
 		}
 	}
 }
+
+// The front office answers "is anybody there?" from this list, so an empty room must not look like a free clerk.
+func TestTheServicesForATicketSayWhyNobodyCalls(t *testing.T) {
+	d := writingLetters()
+	want := func(service, text string) {
+		t.Helper()
+		d.Press(WalkIn)
+		all := d.Screen().Choices
+		row := all[slices.IndexFunc(all, func(c Choice) bool { return c.ID == service })]
+		if got := english(row.End); got != text {
+			t.Errorf("the row of %s ends with %q, want %q", service, got, text)
+		}
+		d.Press(Cancel)
+	}
+	nobody := english(phrase.T("answer.nobody_serves"))
+	want("move", english(phrase.Plural("desk.ahead", 0)))
+	want("tax", nobody)
+	comes(d, "tax")
+	want("tax", english(phrase.Plural("common.people", 1))+" · "+nobody)
+	d.Do(queue.BeginBreak{Desk: "d1", What: queue.Rest, Until: d.Now.Add(15 * time.Minute)})
+	want("move", english(phrase.T("answer.break_until", "Time", "11:02")))
+}

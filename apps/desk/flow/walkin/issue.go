@@ -24,11 +24,13 @@ func toggleClass(w part.Window) {
 
 // serviceChoices returns the services, each with its queue length or the reason why it issues no
 // tickets. A desk may issue tickets that the kiosk currently does not.
-func serviceChoices(w part.Window) []viewmodel.Choice {
+func (m *Model) serviceChoices(w part.Window) []viewmodel.Choice {
 	var all []viewmodel.Choice
+	answers := m.publicAnswers(w)
 	for _, s := range w.MatchingServices() {
 		c := viewmodel.Choice{ID: string(s.ID), Letter: s.Series, Text: w.ServiceName(s.ID), Detail: phrase.Words(w.DepartmentName(s.ID))}
 		offer := w.Office.OfferAtDesk(s.ID, w.Now)
+		state := queueText(w, answers.Service(s.ID, queue.Ordinary), offer.Waiting)
 		switch reopening := w.Reopening(s.ID); {
 		case offer.Refusal != nil:
 			c.Off, c.Detail = true, refusal.Text(offer.Refusal)
@@ -37,9 +39,9 @@ func serviceChoices(w part.Window) []viewmodel.Choice {
 		case !reopening.Empty():
 			c.Detail, c.End = reopening, phrase.T("desk.nobody_there")
 		case w.Office.Refuses(s.ID, w.Now) != nil:
-			c.Detail, c.End = phrase.T("desk.only_here"), aheadText(offer.Waiting)
+			c.Detail, c.End = phrase.T("desk.only_here"), state
 		default:
-			c.End = aheadText(offer.Waiting)
+			c.End = state
 		}
 		all = append(all, c)
 	}
@@ -77,6 +79,15 @@ func (m *Model) issue(w part.Window) []part.Intent {
 	}
 	ticket.Told = m.forecastFor(w, ticket)
 	return w.Issue(ticket, ticket.Ticket)
+}
+
+// queueText says how many are ahead of a new ticket and, in the hall's words, why nobody calls them.
+func queueText(w part.Window, a public.Answer, ahead int) phrase.Text {
+	if a.Staffed {
+		return aheadText(ahead)
+	}
+	a.People = ahead
+	return answer.Line(w.Lang, answer.People(a), answer.Pause(a, w.Zone))
 }
 
 // aheadText returns the text for n people ahead in the queue.
