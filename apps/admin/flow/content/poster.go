@@ -15,9 +15,10 @@ func isPictorial(k signage.Kind) bool {
 }
 
 // hideFileTitle keeps a file's name off the screens, and asks for the end that no file tells.
+// If the file gave no name, the cursor stays in the name, which is required.
 func (m *Model) hideFileTitle() {
 	if c := &m.work.Post.Content; isPictorial(c.Kind) && m.level >= signage.ContentLevel {
-		if c.Untitled = true; c.Kind != signage.Map && c.Kind != signage.Gallery {
+		if c.Untitled = true; c.MainTitle() != "" && c.Kind != signage.Map && c.Kind != signage.Gallery {
 			m.focus = "until"
 		}
 	}

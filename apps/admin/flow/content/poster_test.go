@@ -52,3 +52,11 @@ func TestATurnedPictureKeepsItsPlaceItsWordsAndItsMarks(t *testing.T) {
 	w.Press("done", "turn", "publish")
 	equal(t, "marks", w.Item("Parter").Live.Content.Marks, []signage.Mark{{X: 800, Y: 100}})
 }
+
+func TestAFileThatGivesNoNameAsksForOneFirst(t *testing.T) {
+	for _, file := range []string{".jpg", ".mp4"} { // a telephone's IMG_2034 gives none either
+		w := as(t, contenttest.Editor)
+		drop(w, file)
+		equal(t, file, w.Model.Page().Focus, "title")
+	}
+}
