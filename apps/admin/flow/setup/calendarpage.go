@@ -66,8 +66,10 @@ func (pb *pageBuilder) hoursPage(l list) {
 		return
 	}
 	c := calendarPage{pb, &pb.days.form, pb.days.scope.in(&pb.draft)}
-	for _, id := range []string{weekPart, holidaysPart} {
-		pb.HeaderButton(pb.Button(partID+id, partOf(id).name(), turnTo(id)), "")
+	if c.scope == (scope{}) { // above another calendar they would seem to be its own
+		for _, id := range []string{weekPart, holidaysPart} {
+			pb.HeaderButton(pb.Button(partID+id, partOf(id).name(), turnTo(id)), "")
+		}
 	}
 	pb.HeaderButton(pb.button(addID+calendarPart, "dates.do_add", "", func() { pb.beginException("") }), addKey)
 	pb.Page.Focus, pb.Page.Share = monthID, 0.72

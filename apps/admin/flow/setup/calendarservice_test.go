@@ -7,6 +7,7 @@ import (
 
 	"okienko/apps/admin/flow/exceptions"
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -105,5 +106,27 @@ func TestASecondServiceGetsAnEntryOfItsOwn(t *testing.T) {
 	tax, _ := w.m.draft.Service("tax")
 	if want := []plan.Exception{{From: january(11), To: january(12)}}; !reflect.DeepEqual(tax.Exceptions, want) {
 		t.Errorf("got %v, want %v", tax.Exceptions, want)
+	}
+}
+
+func TestOnlyTheOfficesCalendarLeadsToTheOfficesWeek(t *testing.T) {
+	for scope, want := range map[string]string{"service tax": calendarPart, "site wing": calendarPart, "office": weekPart} {
+		w := atServiceCalendar(t)
+		w.pick("scope", scope)
+		if w.press(partID + weekPart); w.m.part != want {
+			t.Errorf("%s: got the part %q, want %q", scope, w.m.part, want)
+		}
+	}
+}
+
+func TestTheReviewWarnsOfAServicesHoursInAClosedBuilding(t *testing.T) {
+	for hours, want := range map[calendar.Span]bool{between(16, 19): true, between(12, 17): true, between(8, 16): false, between(9, 11): false, {}: false} {
+		w := atServiceCalendar(t)
+		w.open("services")
+		w.press(moreID)
+		w.write("services[0].hours.tue", calendartext.Hours(hours))
+		if w.press(changesID); w.hasBlock("difference 0") != want {
+			t.Errorf("%s: got a warning: %t, want %t", hours, !want, want)
+		}
 	}
 }

@@ -57,7 +57,7 @@ const maxDifferenceNotes = 3
 
 // newDifferenceNotes warns of the differences that the next plan brings.
 func (pb *pageBuilder) newDifferenceNotes(next *plan.Plan) {
-	found := append(pb.twoRooms(next, &pb.base), pb.darkDisplays(next, &pb.base)...)
+	found := slices.Concat(pb.twoRooms(next, &pb.base), pb.hoursOutsideBuilding(next, &pb.base), pb.darkDisplays(next, &pb.base))
 	for i, d := range found[:min(len(found), maxDifferenceNotes)] {
 		pb.Note(page.Warning, d.both).ID = "difference " + itoa(i)
 	}
@@ -83,6 +83,24 @@ func (m *Model) twoRooms(p, before *plan.Plan) (all []difference) {
 		both := phrase.T("facts.two_rooms", "Name", d.Brief().In(m.lang),
 			"Department", say(m.lang, answer.Location(d.Room, d.Floor, m.lang)), "Desks", strings.Join(slices.Compact(places), "; "))
 		all = append(all, difference{both, section.Open{Entry: section.Departments, Item: "desks/" + string(first)}})
+	}
+	return all
+}
+
+// hoursOutsideBuilding returns the services that p gives new hours in which their building is closed, each with the first such day.
+func (m *Model) hoursOutsideBuilding(p, before *plan.Plan) (all []difference) {
+	for _, s := range p.Services {
+		old, _ := before.Service(s.ID)
+		building := p.HoursOf(siteOfDepartment(p, s.Department)).Week
+		for _, d := range weekdays {
+			own := s.Hours[d.day]
+			isTyped := own != old.Hours[d.day] && own != p.Hours.Week[d.day] // own hours begin as a copy of the office's
+			if isTyped && exceeds(own, building[d.day]) {
+				which := s.Name.In(m.lang) + ": " + i18n.Weekday(m.lang, d.day) + ", " + calendartext.Hours(own)
+				all = append(all, difference{both: phrase.Words(which + ". " + say(m.lang, phrase.T("dates.within_building")))})
+				break
+			}
+		}
 	}
 	return all
 }
