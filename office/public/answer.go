@@ -80,7 +80,10 @@ func (answers Answers) offer(id plan.ServiceID) forecast.Offer {
 
 // Department answers for all listed services of a department. Its wait covers theirs.
 func (answers Answers) Department(id plan.DepartmentID) Answer {
-	r := answers.readQueue(id)
+	return answers.answerFor(answers.readQueue(id))
+}
+
+func (answers Answers) answerFor(r queueReading) Answer {
 	return Answer{Offer: Offer{Status: Closed}, People: r.ahead(), services: r.services}.With(answers.forecast, answers.at)
 }
 

@@ -71,6 +71,7 @@ type ServiceOffer struct {
 	Reason plan.Names `json:"reason,omitzero"` // why staff have stopped it, in words for residents
 
 	Waiting int `json:"waiting,omitempty"`
+	Pool    int `json:"pool,omitempty"` // the same for a department's services that are linked by a desk or a letter
 }
 
 // queueReading is what was read of a department from the state. withForecast completes it, without the state.
@@ -90,6 +91,7 @@ type serviceReading struct {
 	offer         forecast.Offer
 	ahead         int // of a ticket taken then
 	waiting       int
+	pool          int // see ServiceOffer.Pool
 	staffing      staffing
 	opens, closes queue.Moment
 	grace         time.Duration // how long after closing tickets are still served
@@ -108,11 +110,13 @@ func (answers Answers) readQueues() (all []queueReading) {
 }
 
 func (answers Answers) readQueue(id plan.DepartmentID) queueReading {
-	r := queueReading{department: id}
+	r, pools := queueReading{department: id}, poolsOf(&answers.state.Plan, id)
 	for _, service := range answers.state.Plan.Services {
 		if service.Department == id && answers.state.Listed(service) {
 			r.waiting += answers.waiting[service.ID]
-			r.services = append(r.services, answers.readService(service.ID, queue.Ordinary))
+			reading := answers.readService(service.ID, queue.Ordinary)
+			reading.pool = pools[service.ID]
+			r.services = append(r.services, reading)
 		}
 	}
 	return r
@@ -151,7 +155,9 @@ func (r queueReading) ahead() int {
 func (r queueReading) withForecast(f *forecast.Forecast, at queue.Moment) Queue {
 	q := Queue{Department: r.department, Waiting: r.waiting, Ahead: r.ahead(), Messages: r.messages}
 	for _, service := range r.services {
-		o := ServiceOffer{Service: service.id, Offer: service.withForecast(f, at), Ahead: service.ahead, Reason: service.stop.Reason, Waiting: service.waiting}
+		o := ServiceOffer{
+			Service: service.id, Offer: service.withForecast(f, at), Ahead: service.ahead, Reason: service.stop.Reason, Waiting: service.waiting, Pool: service.pool,
+		}
 		if r.alert {
 			o.Offer = Offer{Status: Alert}
 		}

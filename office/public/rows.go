@@ -1,6 +1,8 @@
 package public
 
 import (
+	"slices"
+
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -8,16 +10,42 @@ import (
 
 // Row is a line in a display's list of queues.
 type Row struct {
-	Service plan.ServiceID // empty if it stands for the department
+	Service plan.ServiceID // empty if it bears the department's name
 	Answer
+	Pool []plan.ServiceID // the services of its pool; nil unless the department has several pools
 }
 
-// Rows returns a department's line. A service whose advice does not hold for the others gets a line of its own.
+// Covers reports whether the row speaks of one of its department's services.
+func (r Row) Covers(id plan.ServiceID) bool {
+	return r.Service == id || r.Service == "" && (r.Pool == nil || slices.Contains(r.Pool, id))
+}
+
+// Rows returns a department's line, or one for each of its pools; see ServiceOffer.Pool.
 func (q Queue) Rows() (rows []Row) {
+	pools := q.pools()
+	if len(pools) < 2 {
+		return q.rowsByAdvice()
+	}
+	for _, pool := range pools {
+		for _, row := range pool.rowsByAdvice() {
+			for _, o := range pool.Services {
+				row.Pool = append(row.Pool, o.Service)
+			}
+			if len(row.Pool) == 1 {
+				row.Service = row.Pool[0]
+			}
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+// rowsByAdvice returns a pool's line. A service whose advice does not hold for the others gets a line of its own.
+func (q Queue) rowsByAdvice() (rows []Row) {
 	var rest []ServiceOffer
 	for i, o := range q.Services {
 		if o.Advice != q.Advice && o.Advice.Concerns(o.Waiting) {
-			rows = append(rows, Row{o.Service, together(q.Services[i : i+1])})
+			rows = append(rows, Row{Service: o.Service, Answer: together(q.Services[i : i+1])})
 		} else {
 			rest = append(rest, o)
 		}

@@ -170,9 +170,9 @@ func (m Model) queueNews() (all []newsItem) {
 // rowNews returns the news in a queue's line. The risk stands apart, since it comes and goes with the forecast.
 func (m Model) rowNews(l departmentQueue, r public.Row) (all []newsItem) {
 	add := func(facts func(lang string) []phrase.Text) {
-		n, named := newsItem{key: fmt.Sprint(l.department, " ", r.Service, facts(m.officeLang)), delay: conditionDelay}, m.queueOfRow(l, r)
+		n, named := newsItem{key: fmt.Sprint(l.department, " ", r.Service, r.Pool, facts(m.officeLang)), delay: conditionDelay}, m.queueOfRow(l, r)
 		for _, one := range m.listeners {
-			if one.waits && one.department == l.department && (r.Service == "" || r.Service == one.service) {
+			if one.waits && one.department == l.department && r.Covers(one.service) {
 				n.listeners = append(n.listeners, one)
 			}
 		}

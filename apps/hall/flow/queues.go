@@ -21,11 +21,14 @@ func (m Model) listedQueues() (list []Queue) {
 	return list
 }
 
-// queueOfRow returns the queue as a row names it: by its service, if it has one.
+// queueOfRow returns the queue as a row names it: by its service, if it has one, and with only its own letters.
 func (m Model) queueOfRow(l departmentQueue, r public.Row) departmentQueue {
 	if i := slices.IndexFunc(m.services, func(s plan.Service) bool { return s.ID == r.Service }); i >= 0 {
 		return departmentQueue{name: m.services[i].Name, letters: []string{m.services[i].Series}}
 	}
+	l.letters = slices.DeleteFunc(slices.Clone(l.letters), func(letters string) bool {
+		return !slices.ContainsFunc(m.services, func(s plan.Service) bool { return s.Series == letters && r.Covers(s.ID) })
+	})
 	return l
 }
 

@@ -76,3 +76,20 @@ func TestAQueueThatWouldNotReachANewTicket(t *testing.T) {
 		}
 	}
 }
+
+func TestALetterWithItsOwnDeskHasItsOwnRow(t *testing.T) {
+	s, p := newTown(t), townPlan()
+	p.Revision++
+	p.Services[2].Department, p.Desks[4].Department, p.Desks[4].Halls = "a", "a", p.Desks[0].Halls
+	s.mustApply(queue.AdoptPlan{Plan: p})
+	s.issue("a1")
+	s.issue("b1")
+	s.news()
+	var rows []string
+	for _, q := range s.m.Board().Queues {
+		rows = append(rows, q.Letters+" "+q.Name)
+	}
+	if got, want := strings.Join(rows, ", "), "A Meldunki, B Wpłata"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -80,7 +80,7 @@ func (v *visit) showQueues(s *boardScreen, queues []public.Queue, turn int) {
 }
 
 func (v *visit) boardQueue(q public.Queue, row public.Row) boardQueue {
-	letters, name := v.letters(q), v.shortName(q.Department)
+	letters, name := v.letters(q, row), v.shortName(q.Department)
 	if service, isApart := v.office.Service(row.Service); isApart {
 		letters, name = []string{service.Series}, service.Name.In(v.lang)
 	}
@@ -92,9 +92,9 @@ func (v *visit) boardQueue(q public.Queue, row public.Row) boardQueue {
 	return line
 }
 
-func (v *visit) letters(q public.Queue) (all []string) {
+func (v *visit) letters(q public.Queue, row public.Row) (all []string) {
 	for _, o := range q.Services {
-		if service, _ := v.office.Service(o.Service); !slices.Contains(all, service.Series) {
+		if service, _ := v.office.Service(o.Service); row.Covers(o.Service) && !slices.Contains(all, service.Series) {
 			all = append(all, service.Series)
 		}
 	}

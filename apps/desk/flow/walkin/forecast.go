@@ -34,12 +34,12 @@ func (m *Model) publicAnswers(w part.Window) public.Answers {
 	return public.Ask(w.Office, m.forecasts.Forecast(), w.Now)
 }
 
-// ExpectedWait returns what the hall says of this desk's department.
+// ExpectedWait returns what the hall says of this desk's queue.
 func (m *Model) ExpectedWait(w part.Window) phrase.Text {
 	if !w.Office.Day.Open {
 		return phrase.Text{}
 	}
-	return answer.Line(w.Lang, answer.Summary(m.publicAnswers(w).Department(w.Desk().Department), w.Zone)...)
+	return answer.Line(w.Lang, answer.Summary(m.publicAnswers(w).AtDesk(w.Desk()), w.Zone)...)
 }
 
 // Overrun says whether residents are refused ordinary tickets for this desk's department, for lack of time.
