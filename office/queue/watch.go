@@ -55,13 +55,13 @@ func (s *State) watchAfterLeaving(d *Desk, at Moment) Watch {
 	return Watch{Since: at, Heard: at}
 }
 
-// AwaitsOpening reports whether nobody has opened a desk today, although one of its services has its hours now.
+// AwaitsOpening reports whether nobody has opened a desk today, although one of its services is offered now.
 func (s *State) AwaitsOpening(id plan.DeskID, at Moment) bool {
 	if !s.Day.Open || at < s.Day.Opens || at >= s.Day.Closes || s.lastAttendance(id) != nil || s.Plan.Absent(id, s.Day.date()) {
 		return false
 	}
 	return slices.ContainsFunc(s.plannedDesk(id).Services, func(service plan.ServiceID) bool {
 		opens, closes := s.HoursOf(service)
-		return opens <= at && at < closes && !s.BreakOf(service).Has(at)
+		return opens <= at && at < closes && !s.BreakOf(service).Has(at) && !s.Plan.Rests(service)
 	})
 }

@@ -36,5 +36,6 @@ func TestARestingServiceLeavesThePagesAndKeepsItsAppointment(t *testing.T) {
 		r.open(cardPath).says(404, notNow)
 		r.open("/book?q=dowodu").says(200, name, notNow)
 		own.below("").says(200, isBooked, name)
+		own.below("/move").says(409, "Your time has not changed").lacks(notNow)
 	})
 }

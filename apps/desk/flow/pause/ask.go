@@ -20,13 +20,18 @@ import (
 
 func ask(w part.Window) {
 	if w.Ask(question.Pause, ""); !w.Question.HasInput() {
-		w.Question.Pause.Services = w.Office.StoppableAt(w.Seat.Desk, w.Now)
+		w.Question.Pause.Services = pausable(w)
 	}
+}
+
+// pausable leaves out the resting services, which issue no tickets anyway.
+func pausable(w part.Window) []plan.ServiceID {
+	return slices.DeleteFunc(w.Office.StoppableAt(w.Seat.Desk, w.Now), w.Office.Plan.Rests)
 }
 
 // ticked returns the chosen services that can still be paused.
 func ticked(w part.Window) []plan.ServiceID {
-	return slices.DeleteFunc(w.Office.StoppableAt(w.Seat.Desk, w.Now), func(id plan.ServiceID) bool {
+	return slices.DeleteFunc(pausable(w), func(id plan.ServiceID) bool {
 		return !slices.Contains(w.Question.Pause.Services, id)
 	})
 }
@@ -57,7 +62,7 @@ func choices(w part.Window) (all []viewmodel.Choice) {
 	if w.Question.Page == question.UntilPage {
 		return endChoices(w)
 	}
-	for _, id := range w.Office.StoppableAt(w.Seat.Desk, w.Now) {
+	for _, id := range pausable(w) {
 		service, _ := w.Office.Plan.Service(id)
 		c := viewmodel.Choice{ID: string(id), Letter: service.Series, Text: w.ServiceName(id), Detail: phrase.T("pause.unchanged")}
 		if c.On = slices.Contains(w.Question.Pause.Services, id); c.On {

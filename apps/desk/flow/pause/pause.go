@@ -54,7 +54,7 @@ func mayPause(w part.Window) (phrase.Text, bool) {
 	switch {
 	case !w.SupportsPause():
 		return phrase.T("pause.needs_upgrade"), false
-	case len(w.Office.StoppableAt(w.Seat.Desk, w.Now)) > 0:
+	case len(pausable(w)) > 0:
 		return phrase.Text{}, true
 	}
 	for _, id := range w.Desk().Services {
