@@ -185,6 +185,7 @@ func TestTheScreenHasShortNamesAndFilesFullOnes(t *testing.T) {
 	g.s.Queue.Plan.Departments[0].Short = plan.Names{PL: "Obywatele", EN: "Citizens"}
 	g.tell(feed.News{State: g.s, Jump: true})
 	same(t, strings.HasPrefix(g.row(summaryID, 0), "Citizens |"), true)
+	same(t, g.m.say(g.block(departmentID).Rows[1].Text), "Citizens")
 	g.press("people")
 	g.pick(byID, "=department")
 	same(t, strings.HasPrefix(g.row("people", 1), "Citizens |"), true)

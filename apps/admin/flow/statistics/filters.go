@@ -85,8 +85,9 @@ func (m Model) periods() []page.Row {
 
 func (pb *pageBuilder) addDepartmentSelect() {
 	departments := append([]plan.Department{{}}, pb.plan.Departments...) // the first stands for all
+	short := pb.withShortNames()
 	rows := builder.Map(departments, func(d plan.Department) page.Row {
-		row := page.Row{ID: "=" + string(d.ID), Text: pb.department(d.ID), On: d.ID == pb.question.Department}
+		row := page.Row{ID: "=" + string(d.ID), Text: short.department(d.ID), On: d.ID == pb.question.Department}
 		return pb.guarded(row, figures.Question{Department: d.ID})
 	})
 	pb.Rows(page.Block{Kind: page.Select, ID: "department", Bare: true, Text: byText(figures.ByDepartment), Rows: rows}, func(i int) {
