@@ -83,6 +83,17 @@ func (s *State) ReviewDay(q *queue.State, on queue.Moment) {
 	}
 }
 
+// ToldOfWithdrawal returns the withdrawn appointments whose holders get a mail or an SMS about it, and so need no call.
+func (s *State) ToldOfWithdrawal(now queue.Moment) map[ID]bool {
+	told, mailGoes := make(map[ID]bool), !s.MailStuck(now)
+	for i := range s.Bookings {
+		if b := &s.Bookings[i]; b.Withdrawn && b.Trouble == "" && (b.Texted || mailGoes && s.canMailHolder(*b)) {
+			told[b.ID] = true
+		}
+	}
+	return told
+}
+
 // WhyWithdrawn returns the reason that staff gave for the stop that has taken an appointment's time, if any.
 func (s *State) WhyWithdrawn(q *queue.State, b Booking) plan.Names {
 	if stop, _ := q.Stopped(b.Service, b.At); b.Withdrawn && !stop.Pause && q.Day.Date == s.Zone.Date(b.At).String() {

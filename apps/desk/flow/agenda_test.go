@@ -120,7 +120,7 @@ func TestTheDayListsThisDeskFirstWithEachState(t *testing.T) {
 	d.Press(Agenda)
 	want := []string{
 		"11:00 did not come · your desk", "11:20 late · your desk", "12:00 expected · your desk", "13:00 not confirmed · your desk",
-		"17:00 without a place: call them", "11:00 served as A001 · desk 2",
+		"17:00 called off by the office", "11:00 served as A001 · desk 2",
 	}
 	if got := listedTimes(d); !slices.Equal(got, want) {
 		t.Errorf("listed %q, want %q", got, want)
@@ -331,5 +331,37 @@ func TestWhatResidentsDoOnTheWebIsNamed(t *testing.T) {
 	d.Press(ListMissed)
 	if rows := d.Screen().List.Rows; len(rows[0].Marks) != 1 || rows[0].Marks[0].Text.Key != "desk.mark_left_online" || len(rows[1].Marks) > 0 {
 		t.Errorf("who gave up: %+v, want only the first marked as having left online", rows)
+	}
+}
+
+func TestOnlyThoseWhoGetNoMessageAreToBeCalled(t *testing.T) {
+	const call = "17:00 without a place: call them"
+	for name, c := range map[string]struct {
+		server           string
+		hasMail, refused bool
+		want             string
+	}{
+		"mailed":         {"mail:587", true, false, "17:00 called off by the office"},
+		"no mail server": {"", true, false, call},
+		"no address":     {"mail:587", false, false, call},
+		"refused":        {"mail:587", true, true, call},
+	} {
+		d := inEnglish(offering())
+		d.Book("id", desktest.At(0, 17, 0))
+		all := &d.Office.Bookings
+		all.Server.Address, all.Bookings[0].Contact.HasMail = c.server, c.hasMail
+		p := d.Office.Queue.Plan
+		p.Revision++
+		p.Appointments = slices.Clone(p.Appointments)
+		p.Appointments[0].Hours[time.Monday].To = 16 * 60
+		d.Do(queue.AdoptPlan{Plan: p})
+		if c.refused {
+			all.Bookings[0].Trouble = booking.MailRefused
+		}
+		d.Do(queue.PassTime{})
+		d.Press(Agenda)
+		if got := listedTimes(d); !slices.Equal(got, []string{c.want}) {
+			t.Errorf("%s: listed %q, want %q", name, got, c.want)
+		}
 	}
 }

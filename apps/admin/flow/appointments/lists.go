@@ -81,7 +81,7 @@ func (pb *pageBuilder) addDay(l displaced.List) {
 		stranded[b.ID] = true
 	}
 	table := pb.people.AddTable(pb.Builder, l, l.Clock, phrase.T("appointments.status"), func(b booking.Booking) page.Cell {
-		return statusCell(b, stranded[b.ID], isPast, b.At < pb.w.Now)
+		return statusCell(b, stranded[b.ID], l.IsTold(b.ID), isPast, b.At < pb.w.Now)
 	})
 	table.Filter = true
 	pb.addCodes(table, l.People)
@@ -110,13 +110,13 @@ func (pb *pageBuilder) addDateControls(day calendar.Date) {
 	pb.Actions("", button("earlier", day.AddDays(-1)), button("today", calendar.Date{}), button("later", day.AddDays(1)))
 }
 
-func statusCell(b booking.Booking, isStranded, isPast, isDue bool) page.Cell {
+func statusCell(b booking.Booking, isStranded, isTold, isPast, isDue bool) page.Cell {
 	switch {
 	case b.Phase == booking.Cancelled:
 		return page.Cell{Text: phrase.T("agenda.state.cancelled"), Tone: page.Dim}
 	case b.Phase == booking.Arrived:
 		return page.Cell{Text: phrase.T("agenda.state.came"), Tone: page.Dim}
-	case b.Withdrawn && isDue:
+	case b.Withdrawn && isDue, isTold:
 		return page.Cell{Text: phrase.T("agenda.state.withdrawn"), Tone: page.Dim}
 	case isStranded:
 		return page.Cell{Text: phrase.T("agenda.state.displaced"), Tone: page.Bad}

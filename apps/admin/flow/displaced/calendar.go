@@ -16,13 +16,15 @@ import (
 // is a value type.
 type Calendar struct {
 	bookings booking.State
-	queue    queue.State       // the plans, the day and the stops
-	byPlan   []booking.Booking // displaced by the plan in force
+	queue    queue.State         // the plans, the day and the stops
+	byPlan   []booking.Booking   // displaced by the plan in force
+	told     map[booking.ID]bool // see IsTold
 }
 
 // WithState returns the calendar of a newer state. Most news leaves bookings and plan as they were, and
 // then they are neither copied nor matched again.
 func (c Calendar) WithState(s *office.State, now queue.Moment) Calendar {
+	c.told = s.Bookings.ToldOfWithdrawal(now)
 	q, revision := &s.Queue, c.queue.Plan.Revision
 	c.queue = queue.State{Plan: q.Plan, Previous: q.Previous, Day: q.Day, Stops: slices.Clone(q.Stops), Level: s.Machines.Level}
 	c.bookings.Zone = s.Bookings.Zone
@@ -80,6 +82,9 @@ func (c Calendar) notificationText(key, silentKey string) phrase.Text {
 	}
 	return phrase.T(silentKey)
 }
+
+// IsTold reports whether a mail or an SMS tells a holder that the office has given up the time.
+func (c Calendar) IsTold(id booking.ID) bool { return c.told[id] }
 
 // WhomToCall says which of the stranded need a telephone call.
 func (c Calendar) WhomToCall() phrase.Text {

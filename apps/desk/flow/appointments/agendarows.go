@@ -37,7 +37,7 @@ func (m *Model) stateMark(w part.Window, s booking.Seat) viewmodel.Mark {
 		return viewmodel.Mark{Glyph: "ticket", Text: phrase.T("agenda.state.here", "Number", t.number)}
 	case s.Phase == booking.Arrived:
 		return viewmodel.Mark{Glyph: "ticket", Text: phrase.T("agenda.state.came")}
-	case s.Withdrawn && !isDisplaced(w, s):
+	case s.Withdrawn && !isDisplaced(w, s), m.diary.told[s.ID]:
 		return viewmodel.Mark{Glyph: "dash", Text: phrase.T("agenda.state.withdrawn")}
 	case isDisplaced(w, s):
 		return viewmodel.Mark{Glyph: "warning", Text: phrase.T("agenda.state.displaced")}

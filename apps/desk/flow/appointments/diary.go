@@ -20,6 +20,7 @@ import (
 type diary struct {
 	booking.State
 	tickets   map[queue.TicketID]arrival // of those who have come today, whoever has served them
+	told      map[booking.ID]bool        // see ToldOfWithdrawal
 	sendsMail bool                       // the office sends mail
 	sendsSMS  bool                       // an SMS would go out now
 	revision  int                        // counts the changes of the bookings
@@ -40,6 +41,7 @@ func (d diary) updated(s *office.State) diary {
 		d.Bookings = slices.Clone(s.Bookings.Bookings)
 		d.revision++
 	}
+	d.told = s.Bookings.ToldOfWithdrawal(s.Queue.Now)
 	d.tickets = make(map[queue.TicketID]arrival)
 	for _, i := range s.Queue.Notable() {
 		if t := &s.Queue.Tickets[i]; t.Source == queue.FromBooking {
