@@ -51,7 +51,7 @@ func TestWhatSlidesSay(t *testing.T) {
 		{"events", "pl", 0, "Wystawa szopek Do 23 grudnia Galeria", ""},
 		{"events", "pl", 0, "Jutro, 16:30", ""},
 		{"map", "en", 0, "You are here", "5"},
-		{"hours", "pl", 0, "Teraz otwarte do 17:30 Najbliższe zmiany 24 grudnia nieczynne 25 grudnia nieczynne 31 grudnia", ""},
+		{"hours", "pl", 0, "Teraz otwarte do 17:30 W późniejsze dni 24 grudnia nieczynne 25 grudnia nieczynne 31 grudnia", ""},
 		{"hours", "pl", 0, "Piątek, 18 grudnia 8:00–13:00 Szkolenie", ""},
 		{"hours", "pl", at(14, 17, 30), "Teraz zamknięte Otwieramy: jutro, 8:00", ""},
 		{"hours", "en", at(24, 12, 0), "Closed now Opens Monday, 9:30", ""},

@@ -27,6 +27,9 @@ func keepsTogether(word, next string) bool {
 	word = strings.ToLower(strings.TrimLeft(word, `(„"«“`))
 	initial, _ := utf8.DecodeRuneInString(next)
 	bare := strings.TrimRight(next, ".,;)")
+	if group := strings.TrimPrefix(word, "pl"); allDigits(group) && (len(group) == 2 || len(group) == 4) && len(bare) == 4 && allDigits(bare) {
+		return true // a bank account's number
+	}
 	if allDigits(word) || allDigits(strings.TrimSuffix(word, ".")) && unicode.IsLower(initial) {
 		thousands, _, _ := strings.Cut(bare, ",")
 		return unicode.IsLower(initial) && !beforeAnything[next] && utf8.RuneCountInString(next) > 1 || afterNumber[bare] ||
