@@ -49,6 +49,7 @@ func (pb *pageBuilder) editPage() {
 		pb.contentForm()
 	}
 	pb.UseRightColumn()
+	pb.laterStartNote()
 	pb.previewColumn(w.item())
 	if w.Part == contentPart {
 		pb.cropChoice()
@@ -200,6 +201,7 @@ func (pb *pageBuilder) kindForm() {
 	case signage.Contacts:
 		pb.contactsField()
 	case signage.Film:
+		pb.soundNote()
 		pb.subtitlesForm()
 	case signage.Hours:
 		pb.SmallPrint(phrase.T("editor.hours_hint"))

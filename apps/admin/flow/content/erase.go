@@ -16,6 +16,19 @@ func (m *Model) askToErase() {
 	m.open(erasePlace)
 }
 
+// isDeletedWithoutConsent reports whether an item is deleted, and erasing it would take no file from another.
+func isDeletedWithoutConsent(item signage.Item) bool {
+	alone := signage.State{Items: []signage.Item{item}}
+	return item.Phase == signage.Deleted && !isUnderConsent(item) && len(alone.FilesUnderConsent()) == 0
+}
+
+func eraseWarning(item signage.Item) phrase.Text {
+	if isDeletedWithoutConsent(item) {
+		return phrase.T("editor.erase_deleted_warning")
+	}
+	return phrase.T("editor.erase_warning")
+}
+
 // withAllConsentFiles returns an item whose newest edition has the pictures of all its editions under consent.
 func withAllConsentFiles(item signage.Item) signage.Item {
 	all := *item.Post()
@@ -42,7 +55,7 @@ func (pb *pageBuilder) erasePage() {
 	pb.Heading(titleOf(item.Post()))
 	pb.FooterButton(pb.Back(pb.back), page.BackKey)
 	if len(pb.filesToErase) == 0 {
-		pb.Caution(phrase.T("editor.erase_warning"))
+		pb.Caution(eraseWarning(pb.item()))
 		pb.FooterButton(builder.Danger(pb.button("erase", func() {
 			pb.send(signage.EndConsent{Item: item.ID}, item.Ref(), phrase.T("editor.line_erased"))
 		})), "")

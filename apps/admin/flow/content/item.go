@@ -139,6 +139,9 @@ func (pb *pageBuilder) itemActions(item signage.Item) (all []screen.Item) {
 	if isUnderConsent(item) && pb.win.Forbids(signage.EndConsent{Item: item.ID}) == nil {
 		all = append(all, pb.button("consent_withdrawn", pb.askToErase))
 	}
+	if isDeletedWithoutConsent(item) && pb.level >= signage.RetractionLevel && pb.win.Forbids(signage.EndConsent{Item: item.ID}) == nil {
+		all = append(all, pb.Button("erase_deleted", phrase.T("editor.do.erase"), pb.askToErase))
+	}
 	return all
 }
 

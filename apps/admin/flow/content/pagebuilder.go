@@ -67,6 +67,9 @@ func (m *Model) title(p place) phrase.Text {
 	case rowPlace:
 		return phrase.T("editor.row." + m.work.List)
 	}
+	if p == erasePlace && isDeletedWithoutConsent(m.item()) {
+		return phrase.T("editor.do.erase")
+	}
 	return phrase.T("editor.page." + string(p))
 }
 

@@ -38,7 +38,7 @@ func (m *Model) previewedItem() (signage.Item, bool) {
 	case theirsPlace, returnPlace:
 		return m.item(), true
 	case erasePlace:
-		return withAllConsentFiles(m.item()), m.item().Post().Content.Kind.HasPages()
+		return withAllConsentFiles(m.item()), m.item().Post().Content.Kind.HasPages() && isUnderConsent(m.item())
 	}
 	return signage.Item{}, false
 }
