@@ -36,3 +36,14 @@ func TestABookingIsFoundByItsCode(t *testing.T) {
 		t.Error("somebody without the right to appointments finds or sees a code")
 	}
 }
+
+func TestTheSearchSaysWhereToLookForATelephone(t *testing.T) {
+	g := withAppointments(t)
+	g.press(findID)
+	for text, want := range map[string]string{"601 234 567": "appointments.by_phone", "123 456": "", "A001": "", "Kowalski": ""} {
+		g.tell(page.Typed{ID: page.SearchID, Text: text})
+		if got := g.m.searchBox().NoMatch.Key; got != want {
+			t.Errorf("%q: got the advice %q, want %q", text, got, want)
+		}
+	}
+}

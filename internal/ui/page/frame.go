@@ -49,6 +49,8 @@ type Search struct {
 	Text string
 	Hits []Row // Detail says where each is
 
+	NoMatch phrase.Text // shown without hits, if "Nothing found" would mislead
+
 	Found string // the block to which it has led; it is closed then, and that block gets the focus
 }
 

@@ -127,6 +127,7 @@ type Block struct {
 
 	Columns []Column
 	Filter  bool        // a table has a field that narrows it
+	NoMatch phrase.Text // shown when the filter leaves no row, if "Nothing found" would mislead
 	Empty   phrase.Text // shown by a table without rows, or a field or drop-down without a value
 	Hint    phrase.Text // small print under a control or a chart's title, or in a Note
 	On, Off bool        // On: ticked or unfolded. Off: disabled

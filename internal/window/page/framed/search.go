@@ -1,6 +1,8 @@
 package framed
 
 import (
+	"cmp"
+
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/reader"
 	"okienko/internal/window/page/surface"
@@ -82,7 +84,7 @@ func (w *Window) drawSearch() {
 	}, w.sayKey("page.search"))
 	r.CutBottom(cardInset)
 	if hasResults && len(found.Hits) == 0 {
-		w.Text(r.Inset(gap+2, 0), w.sayKey("page.no_match"), bodyStyle.In(w.Soft))
+		w.Text(r.Inset(gap+2, 0), cmp.Or(w.say(found.NoMatch), w.sayKey("page.no_match")), bodyStyle.In(w.Soft))
 	}
 	w.Tell(r, target{Key: page.SearchID, Role: reader.List, Label: w.sayKey("page.hits")}) // it shares the field's focus, and so its key
 	w.menuLines(page.SearchID, r.Inset(cardInset, 0), &s.cursor, len(found.Hits), func(i int) menuLine {

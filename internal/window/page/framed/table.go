@@ -32,7 +32,7 @@ func (w *Window) table(b page.Block, width float32) piece {
 	}
 	empty := w.say(b.Empty)
 	if len(t.texts) > 0 {
-		empty = w.sayKey("page.no_match")
+		empty = cmp.Or(w.say(b.NoMatch), w.sayKey("page.no_match"))
 	}
 	pitch := float32(rowHeight)
 	if len(b.Rows) > 0 && b.Rows[0].Picture != "" {
