@@ -83,7 +83,7 @@ func (pb *pageBuilder) addDay(l displaced.List) {
 	table := pb.people.AddTable(pb.Builder, l, l.Clock, phrase.T("appointments.status"), func(b booking.Booking) page.Cell {
 		return statusCell(b, stranded[b.ID], l.IsTold(b.ID), isPast, b.At < pb.w.Now)
 	})
-	table.Filter = true
+	table.Filter, table.NoMatch = true, phrase.T("appointments.no_match")
 	pb.addCodes(table, l.People)
 	pb.addDetails(table, empty, "", l)
 	pb.Page.Subtitle = phrase.Words(displaced.Day(pb.w.Lang, day))
