@@ -157,7 +157,7 @@ services:
   # Citizens' affairs
   identity-card:
     department: citizens
-    name: {pl: Dowód osobisty, en: Identity card, uk: Посвідчення особи}
+    name: {pl: Dowód osobisty (wniosek), en: Identity card (apply), uk: Посвідчення особи (заява)}
     pictogram: identity-card
     series: B
     minutes: 12
@@ -370,14 +370,14 @@ services:
   # Town planning
   local-plan:
     department: planning
-    name: {pl: Co wolno zbudować na działce, en: What may be built on a plot, uk: Що можна будувати на ділянці}
+    name: {pl: Plan miejscowy i wypis z planu, en: Local plan and extracts, uk: Місцевий план і витяг із нього}
     pictogram: map
     series: H
     minutes: 15
     keywords:
-      pl: MPZP, wypis, wyrys, plan miejscowy, przeznaczenie
-      en: zoning, local plan
-      uk: зонування, місцевий план
+      pl: MPZP, wyrys, przeznaczenie, działka, zbudować
+      en: zoning, plot, build
+      uk: зонування, ділянка, будувати
     bring:
       - {pl: Numer działki., en: The number of the plot., uk: Номер ділянки.}
   building-conditions:

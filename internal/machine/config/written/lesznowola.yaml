@@ -132,7 +132,7 @@ services:
     keywords: {pl: 'mObywatel, podpis, potwierdzenie', en: 'signature, login', uk: 'підпис, підтвердження'}
   identity-card:
     department: citizens
-    name: {pl: Dowód osobisty, en: Identity card, uk: Посвідчення особи}
+    name: {pl: Dowód osobisty (wniosek), en: Identity card (apply), uk: Посвідчення особи (заява)}
     pictogram: identity-card
     series: B
     minutes: 12
@@ -314,16 +314,16 @@ services:
     keywords: {pl: 'rolnik, susza, akcyza, paliwo, sterylizacja', en: 'farmer, drought, fuel', uk: 'фермер, посуха, пальне'}
   local-plan:
     department: planning
-    name: {pl: Co wolno zbudować na działce, en: What may be built on a plot, uk: Що можна будувати на ділянці}
+    name: {pl: Plan miejscowy i wypis z planu, en: Local plan and extracts, uk: Місцевий план і витяг із нього}
     pictogram: map
     series: H
     minutes: 15
     bring:
       - {pl: Numer działki., en: The number of the plot., uk: Номер ділянки.}
     keywords:
-      pl: MPZP, wypis, wyrys, plan miejscowy, przeznaczenie
-      en: zoning, local plan
-      uk: зонування, місцевий план
+      pl: MPZP, wyrys, przeznaczenie, działka, zbudować
+      en: zoning, plot, build
+      uk: зонування, ділянка, будувати
   building-conditions:
     department: planning
     name: {pl: Warunki zabudowy, en: Decision on building conditions, uk: Умови забудови}
