@@ -119,6 +119,7 @@ type staffing struct {
 	isCalling bool         // an open desk serves it
 	onBreak   bool         // nobody calls, and a desk that would is on a break
 	back      queue.Moment // the earliest end of such a break, if one was named
+	inVisit   bool         // see Offer.InVisit
 
 	midday queue.Interval // the break in its hours
 
@@ -143,6 +144,9 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 	staff.dayIsOpen, staff.busy = true, staff.isCalling
 	staff.closes, staff.stopped = min(closes, answers.state.Day.Closes), stopped && stop.Until == 0
 	for _, d := range answers.state.Desks {
+		if !staff.isCalling && d.Ticket != "" && !d.Gone && answers.state.Serves(d.ID, id, answers.at) {
+			staff.inVisit = true
+		}
 		switch {
 		case staff.isCalling:
 			staff.busy = staff.busy && !(d.Open() && d.Ticket == "" && answers.state.Serves(d.ID, id, answers.at))
@@ -197,6 +201,7 @@ func (staff staffing) withOwnClerk() staffing {
 // offer returns an offer with the staffing alone. The end of a break is not told once it has passed.
 func (staff staffing) offer(now queue.Moment) Offer {
 	o := Offer{Staffed: staff.isCalling, Break: staff.onBreak, Busy: staff.isCalling && staff.busy, Advice: staff.advice}
+	o.InVisit = staff.inVisit && o.Unattended() && o.Advice.Cause != Absence && o.Advice.Cause != ClerkLeft
 	if staff.back > now {
 		o.Back = staff.back
 	}

@@ -45,6 +45,9 @@ type Offer struct {
 	Risk Risk `json:"risk,omitempty"` // for whoever is last in the queue, or would be
 	Last Wait `json:"last,omitzero"`  // of whoever is last in the queue, while no tickets are issued
 
+	// InVisit means that nobody calls, but a visit is open. It may be going on, or have been forgotten.
+	InVisit bool `json:"in_visit,omitempty"`
+
 	Advice Advice `json:"advice,omitzero"` // of a department, only if all its services have the same
 
 	Early   bool `json:"early,omitempty"`   // only in the answer for a ticket; see Ticket.Early
@@ -253,6 +256,7 @@ func (o Offer) merge(other Offer) Offer {
 	}
 	staffed := o.Staffed || other.Staffed
 	onBreak := o.Break || other.Break
+	inVisit := o.InVisit || other.InVisit
 	back := earlier(o.Back, other.Back)
 	risk := o.Risk.merge(other.Risk)
 	lastWait := o.Last.merge(other.Last)
@@ -280,6 +284,7 @@ func (o Offer) merge(other Offer) Offer {
 	if o.Staffed, o.Break, o.Back = staffed, onBreak, back; staffed {
 		o.Break, o.Back = false, 0
 	}
+	o.InVisit = inVisit && o.Unattended()
 	return o
 }
 

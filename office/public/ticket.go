@@ -43,6 +43,7 @@ type Ticket struct {
 	Ahead      int          `json:"ahead,omitempty"`
 	Wait       Wait         `json:"wait,omitzero"`
 	Unstaffed  bool         `json:"unstaffed,omitempty"`    // no desk calls its service now
+	InVisit    bool         `json:"in_visit,omitempty"`     // see Offer.InVisit
 	Break      bool         `json:"break,omitempty"`        // because of a break
 	Back       queue.Moment `json:"back,omitempty"`         // when that ends, if that is known
 	Absent     bool         `json:"absent,omitempty"`       // it was called in vain, and will be again
@@ -82,7 +83,7 @@ type Ticket struct {
 
 // Answer returns what Answers.Ticket does, for a reader who has only the public view.
 func (t *Ticket) Answer() Answer {
-	o := Offer{Staffed: !t.Unstaffed, Break: t.Break, Back: t.Back, Wait: t.Wait, Midday: t.Midday, Across: !t.Midday.IsZero()}
+	o := Offer{Staffed: !t.Unstaffed, InVisit: t.InVisit, Break: t.Break, Back: t.Back, Wait: t.Wait, Midday: t.Midday, Across: !t.Midday.IsZero()}
 	o.Risk, o.Busy, o.Advice, o.Early = t.Risk, t.Busy, t.Advice, t.Early
 	o.Delayed = t.Delayed
 	return Answer{Offer: o, People: t.Ahead, Booked: t.Booked}
@@ -196,6 +197,7 @@ func (r ticketReading) withForecast(f *forecast.Forecast, at queue.Moment) Ticke
 	if t.Phase == queue.Waiting {
 		o := r.offer(f, at)
 		t.Unstaffed = !o.Staffed
+		t.InVisit = o.InVisit
 		t.Break = o.Break
 		t.Back = o.Back
 		t.Wait = o.Wait

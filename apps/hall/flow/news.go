@@ -142,6 +142,7 @@ var spokenFacts = map[string]string{
 	"answer.break":           "answer.whole.break",
 	"answer.break_until":     "answer.whole.break_until",
 	"answer.nobody_serves":   "answer.whole.nobody_serves",
+	"answer.running_late":    "answer.whole.running_late",
 	"answer.returns":         "answer.whole.returns",
 	"answer.no_return":       "answer.whole.no_return",
 	"answer.ask":             "answer.whole.ask",

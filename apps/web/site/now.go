@@ -170,7 +170,7 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 			case o.Status == public.Open && (o.Until != last || o.Midday != midday):
 				line.Note = v.ticketsUntil(o.Until, o.Midday)
 			}
-			if o.Unattended() && o.Ahead == 0 && line.Note == "" && (o.Status == public.Open || o.Status == public.TooLate) {
+			if o.Unattended() && !o.InVisit && o.Ahead == 0 && line.Note == "" && (o.Status == public.Open || o.Status == public.TooLate) {
 				unattended = append(unattended, line.Name)
 			} else {
 				lines = withLine(lines, line)

@@ -45,13 +45,15 @@ func Pause(a public.Answer, zone *time.Location) phrase.Text {
 		return phrase.T("answer.break_until", "Time", clock(a.Back, zone))
 	case a.Break:
 		return phrase.T("answer.break")
+	case a.InVisit: // true both of a long visit and of a forgotten one
+		return phrase.T("answer.running_late")
 	}
 	return phrase.T("answer.nobody_serves")
 }
 
 var wholeLineKeys = map[string]string{
 	"answer.break_until": "answer.whole.break_until", "answer.break": "answer.whole.break", "answer.nobody_serves": "answer.whole.nobody_serves",
-	"answer.midday": "answer.whole.midday", "answer.ask": "answer.whole.ask",
+	"answer.midday": "answer.whole.midday", "answer.ask": "answer.whole.ask", "answer.running_late": "answer.whole.running_late",
 	"answer.ask_staff": "answer.whole.ask_staff", "answer.returns": "answer.whole.returns", "answer.no_return": "answer.whole.no_return",
 }
 

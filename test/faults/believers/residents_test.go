@@ -77,7 +77,7 @@ func (w *week) walkIn(tile int, needs ...queue.Need) *resident {
 }
 
 // forHolders matches all that the hall's line of a queue may say to somebody who will be called.
-var forHolders = regexp.MustCompile(`\d.* (min|h)$|^at once$|break|^no one serving$|new tickets|^tickets from|^we may run out of time$|^ask `)
+var forHolders = regexp.MustCompile(`\d.* (min|h)$|^at once$|break|^no one serving$|^running late$|new tickets|^tickets from|^we may run out of time$|^ask `)
 
 // compare checks that all channels tell a holder the same, and tell it in time.
 func (w *week) compare(r *resident) {

@@ -19,7 +19,7 @@ type told struct{ people, pause, wait string }
 
 var (
 	people = regexp.MustCompile(`(\d+) os[oó]b`)
-	pause  = regexp.MustCompile(`przerwa( do \d+:\d\d| \d+:\d\d–\d+:\d\d)?|nie przyjmuje`)
+	pause  = regexp.MustCompile(`przerwa( do \d+:\d\d| \d+:\d\d–\d+:\d\d)?|nie przyjmuje|się opóźnia`)
 	limit  = regexp.MustCompile(`do (\d+)(½| i pół)? (godz|min)|od razu`)
 	where  = regexp.MustCompile(`pokój \d+(, i piętro|, parter)?(, stanowisko \d+)?`)
 )
@@ -30,7 +30,7 @@ func read(text string) (t told) {
 		t.people = m[1]
 	}
 	t.pause = pause.FindString(text)
-	if t.pause == "nie przyjmuje" { // a holder is told only where to ask
+	if t.pause == "nie przyjmuje" || t.pause == "się opóźnia" { // a holder is told only where to ask
 		t.people = ""
 	}
 	if m := limit.FindStringSubmatch(text); m != nil {

@@ -92,6 +92,19 @@ func TestEveryChannelSaysWhereToAsk(t *testing.T) {
 	o.expect(askAtFrontOffice, true, o.halls(), o.overDesk(), o.holder(id))
 }
 
+func TestAnOpenVisitIsNotToldAsAnEmptyDesk(t *testing.T) {
+	o := quietTown(t)
+	o.issue(queue.Ordinary)
+	o.must(queue.CallNext{Desk: taxDesk})
+	id, _, _ := o.takePaper()
+	o.expect("się opóźnia", false, o.halls(), o.holder(id), o.web())
+	o.must(queue.TakeDesk{Desk: taxDesk, Clerk: "Ewa", Still: true, Presence: queue.Away})
+	for text, want := range map[string]bool{"nie przyjmuje": false, "się opóźnia": true, askAtFrontOffice: true} {
+		o.expect(text, want, o.halls(), o.holder(id))
+	}
+	o.expect("nie przyjmuje", false, o.overDesk(), o.oneNumber())
+}
+
 func TestADeskThatStaysClosedIsToldWithoutNews(t *testing.T) {
 	o := quietTown(t)
 	o.must(queue.LeaveDesk{Desk: taxDesk})
