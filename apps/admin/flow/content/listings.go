@@ -194,10 +194,22 @@ func (pb *pageBuilder) warnings() listing {
 			pb.text("title:row", pb.mainText(&w.Title), signage.MaxTitle)
 			pb.paragraph("text:row", pb.mainText(&w.Text))
 			pb.date("begins", w.From, dayStart, func(at queue.Moment) { w.From = cmp.Or(at, pb.minute()) })
-			pb.date("ends", w.Until, dayEnd, builder.Setter(&w.Until))
+			pb.dateOrTime("ends", w.Until, dayEnd, func(at queue.Moment, timed bool) { w.Until = pb.warningEnd(w.From, at, timed) })
 			pb.dropDown("level", workOptions(pb, w.Level, builder.Setter(&w.Level), level, upTo(signage.Red)...)).Half = true
 			pb.text("issuer", &w.Issuer, signage.MaxCell).Half = true
 		})
+}
+
+// warningEnd moves a time without a day, which is read as today's, to its first occurrence after the start.
+func (m *Model) warningEnd(from, until queue.Moment, timed bool) queue.Moment {
+	if !timed || until > from || m.dateOf(until) != m.dateOf(m.now) {
+		return until
+	}
+	end := m.local(until).AddDate(0, 0, m.daysBetween(until, from))
+	if queue.At(end) <= from {
+		end = end.AddDate(0, 0, 1)
+	}
+	return queue.At(end)
 }
 
 func (pb *pageBuilder) pollutants() listing {

@@ -1,0 +1,25 @@
+package content_test
+
+import (
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/office/signage"
+)
+
+func TestAWarningEndsAfterItBegins(t *testing.T) {
+	for _, c := range []struct {
+		begins, ends string
+		hours        time.Duration
+	}{{"15:00", "3:00", 12}, {"15:00", "18:00", 3}, {"15:00", "jutro 18:00", 27}, {"jutro 15:00", "18:00", 3}} {
+		w := as(t, contenttest.Editor)
+		begin(w, signage.Warnings)
+		w.Type("title", "Wiatr")
+		w.Press("add_warnings")
+		w.Type("title:row", "Silny wiatr", "begins", c.begins, "ends", c.ends)
+		w.Press("done", "publish")
+		got := w.Item("Wiatr").Live.Content.Data.Warnings[0]
+		equal(t, c.begins+" to "+c.ends, got.Until, got.From.Add(c.hours*time.Hour))
+	}
+}
