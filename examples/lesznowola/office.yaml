@@ -157,7 +157,7 @@ services:
   # Citizens' affairs
   identity-card:
     department: citizens
-    name: {pl: Dowód osobisty (wniosek), en: Identity card (apply), uk: Посвідчення особи (заява)}
+    name: {pl: Dowód osobisty (wniosek), en: Identity card, uk: Посвідчення особи (заява)}
     pictogram: identity-card
     series: B
     minutes: 12

@@ -7,10 +7,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/office/calendar"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -194,18 +196,20 @@ func (pb *pageBuilder) warnings() listing {
 			pb.text("title:row", pb.mainText(&w.Title), signage.MaxTitle)
 			pb.paragraph("text:row", pb.mainText(&w.Text))
 			pb.date("begins", w.From, dayStart, func(at queue.Moment) { w.From = cmp.Or(at, pb.minute()) })
-			pb.dateOrTime("ends", w.Until, dayEnd, func(at queue.Moment, timed bool) { w.Until = pb.warningEnd(w.From, at, timed) })
+			pb.dateOrTime("ends", w.Until, dayEnd, func(at queue.Moment, timed bool) { w.Until = warningEnd(w.From, at, timed, pb.local(pb.now)) })
 			pb.dropDown("level", workOptions(pb, w.Level, builder.Setter(&w.Level), level, upTo(signage.Red)...)).Half = true
 			pb.text("issuer", &w.Issuer, signage.MaxCell).Half = true
 		})
 }
 
 // warningEnd moves a time without a day, which is read as today's, to its first occurrence after the start.
-func (m *Model) warningEnd(from, until queue.Moment, timed bool) queue.Moment {
-	if !timed || until > from || m.dateOf(until) != m.dateOf(m.now) {
+func warningEnd(from, until queue.Moment, timed bool, now time.Time) queue.Moment {
+	zone := now.Location()
+	if !timed || until > from || calendar.DateOf(until.Time(), zone) != calendar.DateOf(now, zone) {
 		return until
 	}
-	end := m.local(until).AddDate(0, 0, m.daysBetween(until, from))
+	day, clock := calendar.DateOf(from.Time(), zone), until.Time().In(zone)
+	end := time.Date(day.Year, day.Month, day.Day, clock.Hour(), clock.Minute(), 0, 0, zone)
 	if queue.At(end) <= from {
 		end = end.AddDate(0, 0, 1)
 	}

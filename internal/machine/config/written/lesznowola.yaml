@@ -132,7 +132,7 @@ services:
     keywords: {pl: 'mObywatel, podpis, potwierdzenie', en: 'signature, login', uk: 'підпис, підтвердження'}
   identity-card:
     department: citizens
-    name: {pl: Dowód osobisty (wniosek), en: Identity card (apply), uk: Посвідчення особи (заява)}
+    name: {pl: Dowód osobisty (wniosek), en: Identity card, uk: Посвідчення особи (заява)}
     pictogram: identity-card
     series: B
     minutes: 12
