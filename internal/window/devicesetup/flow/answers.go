@@ -31,6 +31,8 @@ type Answers struct {
 
 	// IsNew means that the office has not yet said what this machine inherits.
 	IsNew bool `json:"new,omitempty"`
+	// WasAbandoned means that the first set-up was left unfinished, so whoever goes on with it may be a resident.
+	WasAbandoned bool `json:"abandoned,omitempty"`
 }
 
 // NoPrinter is the printer of a kiosk that has none.

@@ -49,7 +49,12 @@ func (a *device) tell(msgs ...flow.Msg) {
 }
 
 // record returns what was saved last.
-func (a *device) record() flow.Answers { return a.kept[len(a.kept)-1] }
+func (a *device) record() flow.Answers {
+	if len(a.kept) == 0 {
+		return flow.Answers{}
+	}
+	return a.kept[len(a.kept)-1]
+}
 
 // receivePlan delivers an update from a connected office.
 func (a *device) receivePlan(p plan.Plan) {

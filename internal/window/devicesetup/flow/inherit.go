@@ -101,7 +101,7 @@ func (m Model) setupOf(a Answers) machines.Setup {
 
 // reportSetup appends the command that updates the office's copy, once for each change.
 func reportSetup(m Model, intents []Intent) (Model, []Intent) {
-	if !m.hasApplied && m.saved == (Answers{}) || !m.contact.Current || !m.copy.isAccepted {
+	if !m.hasApplied && m.saved == (Answers{WasAbandoned: m.saved.WasAbandoned}) || !m.contact.Current || !m.copy.isAccepted {
 		return m, intents
 	}
 	v := m.setupOf(m.settings())

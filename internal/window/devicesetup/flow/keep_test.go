@@ -120,8 +120,12 @@ func TestAKioskLeftWithoutAPlaceWaitsForItAndAsksForNoPIN(t *testing.T) {
 		a := begin(t, flow.Config{Role: "kiosk", NeedsPIN: true})
 		a.receivePlan(city())
 		a.tell(walkOff[:idle]...)
-		a.on("kiosks")
-		a.tell(pick("annex"), pick("none"))
-		a.on(want)
+		restarted := begin(t, flow.Config{Role: "kiosk", NeedsPIN: true, Saved: a.record()})
+		restarted.receivePlan(city())
+		for _, kiosk := range []*device{a, restarted} {
+			kiosk.on("kiosks")
+			kiosk.tell(pick("annex"), pick("none"))
+			kiosk.on(want)
+		}
 	}
 }

@@ -207,7 +207,7 @@ func (m Model) onWaited() (Model, []Intent) {
 	case m.idleTicks < abandonAfterTicks || !m.hasApplied && !isKiosk:
 		return m, nil
 	case m.step == stepChooseKiosk: // only a person knows that, and a later set-up does not ask
-		m.cfg.NeedsPIN = false
+		m.saved.WasAbandoned = true
 		return m, nil
 	case isKiosk && m.settings().Printer == "":
 		m.saved.Printer = NoPrinter
