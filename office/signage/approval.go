@@ -67,7 +67,7 @@ func (i Item) AwaitsOwner() bool {
 }
 
 // approvedFor returns the item's version after some more units have approved its draft. Their screens get the draft,
-// and the other units keep the edition that they have, except for the times that the item's own unit has retracted.
+// and the other units keep the edition that they have, except for what the item's own unit has retracted.
 func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID) (v Version, allowed bool) {
 	p := &queueState.Plan
 	if len(except(units, s.Awaited(p, i))) > 0 || i.AwaitsOwner() && !slices.Contains(units, i.Unit) {
@@ -77,7 +77,7 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 	i.Approved = ListOf(except(p.UnitIDs(), others)...)
 	approved := s.excludingUnits(p, others, i.Draft)
 	if queueState.AtLevel(RetractionLevel) && slices.Contains(units, i.Unit) {
-		i.Version = i.withPublished(withoutRetractedTimes(i.Hanging(), &i.Draft.Content))
+		i.Version = i.withPublished(withoutRetracted(i.Hanging(), &i.Draft.Content))
 	}
 	switch {
 	case len(s.undecidedUnits(p, i)) > 0:
@@ -87,23 +87,6 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 		return v, false
 	}
 	return Version{Phase: Published, Live: approved[0]}, true
-}
-
-// withoutRetractedTimes drops the editions, and the events of a list, whose beginning the corrected content no longer
-// names. It only takes away, so nothing unapproved reaches a screen.
-func withoutRetractedTimes(posts []*Post, corrected *Content) (rest []*Post) {
-	for _, old := range posts {
-		kept := *old
-		kept.Content.Data.Events = without(old.Content.Data.Events, func(was Event) bool {
-			return !slices.ContainsFunc(corrected.Data.Events, func(e Event) bool { return e.From == was.From })
-		})
-		isMoved := old.Content.At != 0 && old.Content.At != corrected.At
-		isEmptied := len(old.Content.Data.Events) > 0 && len(kept.Content.Data.Events) == 0 && old.Content.Source == ""
-		if !isMoved && !isEmptied {
-			rest = append(rest, &kept)
-		}
-	}
-	return rest
 }
 
 // withdrawnFrom takes an item off the screens of some units.

@@ -51,7 +51,7 @@ const FootnoteLevel = 16
 // CropLevel is the feature level of a notice's picture that fills its area.
 const CropLevel = 16
 
-// RetractionLevel is the feature level from which a deleted item can be erased at once, and a time that its unit has
+// RetractionLevel is the feature level from which a deleted item can be erased at once, and a fact that its unit has
 // corrected leaves the screens of other units.
 const RetractionLevel = 16
 

@@ -8,18 +8,27 @@ import (
 
 func begins(moment string) change { return func(p *signage.Post) { p.Content.At = at(moment) } }
 
-func TestACorrectedTimeLeavesTheScreensOfOtherUnits(t *testing.T) {
+func TestACorrectedFactLeavesTheScreensOfOtherUnits(t *testing.T) {
 	five, six, undated := begins("28 17:00"), begins("28 18:00"), func(*signage.Post) {}
+	says := func(text string) change { return func(p *signage.Post) { p.Content.Text.PL = text } }
+	in := func(place string) change { return func(p *signage.Post) { p.Content.Place = place } }
+	concert := says("Koncert 17 maja o 17.00")
 	for name, c := range map[string]struct {
 		level   int
 		was, is change
 		hall    string
 	}{
-		"moved":           {16, five, six, ""},
-		"date removed":    {16, five, undated, ""},
-		"reworded":        {16, five, five, "a"},
-		"date added":      {16, undated, six, "a"},
-		"in an older log": {15, five, six, "a"},
+		"moved":             {16, five, six, ""},
+		"date removed":      {16, five, undated, ""},
+		"reworded":          {16, five, five, "a"},
+		"date added":        {16, undated, six, "a"},
+		"moved in the text": {16, concert, says("Koncert 17 maja o 18.00"), ""},
+		"cancelled":         {16, concert, says("ODWOŁANY Koncert 17 maja o 17.00"), ""},
+		"another place":     {16, in("park"), in("szkoła"), ""},
+		"place added":       {16, undated, in("park"), "a"},
+		"hour rewritten":    {16, concert, says("17 maja, godz. 17: koncert"), "a"},
+		"price added":       {16, concert, says("Koncert 17 maja o 17.00, bilety 20 zł"), "a"},
+		"in an older log":   {15, five, six, "a"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScene(t)
