@@ -44,6 +44,7 @@ type timesPage struct {
 	Suggested, Days []dayOption
 	Earlier, Later  string // links to more days
 	WalkInDay       string // today, if the first free time is far off and a ticket can be had now
+	MayWalkIn       bool
 }
 
 type dayOption struct {
@@ -60,7 +61,7 @@ type timeOption struct {
 
 // showTimes shows a few suggested times above the days, each of which unfolds without another request.
 func (v *bookingVisit) showTimes(status int, c chooser, days []booking.Day, focus timesFocus) {
-	data := timesPage{Service: c.service, Action: v.link(c.path, c.query()...), Why: focus.why, People: c.people}
+	data := timesPage{Service: c.service, Action: v.link(c.path, c.query()...), Why: focus.why, People: c.people, MayWalkIn: v.mayWalkIn(c.service)}
 	p := page{Back: v.link(c.back)}
 	if v.r.Method == http.MethodPost {
 		p.Here = data.Action
@@ -136,17 +137,16 @@ func (v *bookingVisit) listDays(data *timesPage, c chooser, days []booking.Day, 
 // walkInDay names today for somebody who would otherwise believe that an urgent matter has to wait for days.
 func (v *bookingVisit) walkInDay(c chooser, days []booking.Day) string {
 	now := v.booker.office.Now()
-	if c.isMove() || v.stale || len(days) == 0 || days[0].Free[0].Since(now) <= 24*time.Hour {
+	if c.isMove() || len(days) == 0 || days[0].Free[0].Since(now) <= 24*time.Hour || !v.mayWalkIn(c.service) {
 		return ""
 	}
-	for _, q := range v.live.Queues {
-		for _, o := range q.Services {
-			if o.Service == c.service.ID && o.Status == public.Open && !o.Unattended() && o.Risk == "" && !o.Advice.Given() {
-				return i18n.ShortDate(v.lang, v.local(now))
-			}
-		}
-	}
-	return ""
+	return i18n.ShortDate(v.lang, v.local(now))
+}
+
+// mayWalkIn reports whether a ticket can be had now, and would be served.
+func (v *bookingVisit) mayWalkIn(s public.Service) bool {
+	o, _ := v.offerOf(s.ID)
+	return !v.stale && o.Status == public.Open && !o.Unattended() && o.Risk == "" && !o.Advice.Given()
 }
 
 // byDay puts times, which are in order, under their days.

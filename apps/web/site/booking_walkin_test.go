@@ -12,13 +12,13 @@ import (
 
 func TestDistantTimesSayThatOneMayComeToday(t *testing.T) {
 	t.Parallel()
-	for notice, isFar := range map[int]bool{30: false, 2 * 24 * 60: true} {
+	for notice, isFar := range map[int]bool{30: false, 2 * 24 * 60: true, 5 * 24 * 60: true} {
 		virtual.Test(t, func(t *testing.T) {
 			var desk plan.DeskID
 			w := newTown(t, 1, func(p *plan.Plan) {
 				desk = p.OffersOf("identity-card")[0].Desks[0]
 				for i := range p.Appointments {
-					p.Appointments[i].Notice = notice
+					p.Appointments[i].Notice, p.Appointments[i].Horizon = notice, 4 // the longest notice leaves no time free
 				}
 			})
 			check := func(when string, want bool) {
