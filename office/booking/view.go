@@ -22,6 +22,8 @@ type View struct {
 
 	People int `json:"people,omitempty"` // zero means one
 
+	ExcusedUntil queue.Moment `json:"excused_until,omitempty"` // set if an evacuation lets its holder check in later than usual
+
 	Displaced bool       `json:"displaced,omitempty"` // the office has since given up that time
 	Reason    plan.Names `json:"reason,omitzero"`     // why, in the words of staff
 
@@ -49,11 +51,16 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 	if b.Phase == Unconfirmed {
 		b.Until = b.ConfirmBy(now)
 	}
+	var excusedUntil queue.Moment
+	if last := q.LastCheckIn(b.At); b.At <= now && last.Since(b.At) > q.Plan.Rules.Late() {
+		excusedUntil = last
+	}
 	return View{
 		Service: b.Service, At: b.At, Minutes: b.Minutes, People: b.People, Phase: b.Phase, Until: b.Until, Code: b.Code, Changes: b.Changes,
 		Mails: s.canMailHolder(b), Earlier: b.Earlier != 0, Ticket: b.Ticket, ProposedAt: proposal.At, ProposedUntil: proposal.Until,
 		Displaced: b.Phase == Booked && b.Withdrawn || s.isDisplaced(q, b, now), Lost: b.Lost, Kept: b.completesOnTimeout(), SMS: s.smsPromise(b, now),
 		MailLate: s.isMailLate(b, now) && (b.Phase != Held || q.AtLevel(queue.WayBackLevel)), Reason: s.WhyWithdrawn(q, b),
+		ExcusedUntil: excusedUntil,
 	}, true
 }
 

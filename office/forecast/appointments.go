@@ -10,7 +10,7 @@ import (
 func (m *model) readAppointments(s *queue.State) {
 	for i, a := range s.Expected {
 		service, known := m.service(a.Service)
-		if !known || int64(a.Booked.Add(s.Plan.Rules.Late())) < m.at {
+		if !known || int64(s.LastCheckIn(a.Booked)) < m.at {
 			continue
 		}
 		line := m.queueOf(service, order.Booked)

@@ -1,5 +1,7 @@
 package queue
 
+import "time"
+
 // checkIn returns the class and reference time of a new ticket. A booking that is on time waits
 // from its booked time. One that is not becomes an ordinary ticket, waiting from its arrival.
 func (s *State) checkIn(c IssueTicket, at Moment) (Class, Moment) {
@@ -14,7 +16,34 @@ func (s *State) checkIn(c IssueTicket, at Moment) (Class, Moment) {
 
 // OnTime reports whether an arrival at the given moment is on time for a booking of that day.
 func (s *State) OnTime(booked, at Moment) bool {
-	return !s.TooEarly(booked, at) && at.Since(booked) <= s.Plan.Rules.Late()
+	return !s.TooEarly(booked, at) && at <= s.LastCheckIn(booked)
+}
+
+// LastCheckIn returns the last moment at which an arrival keeps its booked time. Nobody can check in during an
+// evacuation, so an appointment that it has met counts from its end.
+func (s *State) LastCheckIn(booked Moment) Moment {
+	last := booked.Add(s.Plan.Rules.Late())
+	if s.Evacuation.Overlaps(booked, last) {
+		return s.Evacuation.To.Add(max(s.Plan.Rules.Late(), timeToReturn))
+	}
+	return last
+}
+
+// timeToReturn is the least that people get for coming back in after an evacuation.
+const timeToReturn = 10 * time.Minute
+
+// NoteEvacuation records until when alerts stop calls. Zero means that none does. An alert that begins while people
+// are still coming back continues the same evacuation.
+func (s *State) NoteEvacuation(until, now Moment) {
+	switch e := &s.Evacuation; {
+	case !s.AtLevel(EvacuationLevel):
+	case until == 0:
+		e.To = min(e.To, now)
+	case e.From <= now && now <= e.To.Add(timeToReturn):
+		e.To = until
+	default:
+		*e = Interval{now, until}
+	}
 }
 
 // TooEarly reports whether a booking of that day cannot check in yet. By default it always can: its wait

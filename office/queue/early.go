@@ -34,7 +34,7 @@ func (s *State) EarlyFor(id plan.DeskID, at Moment) (Ticket, bool) {
 // whose holder may still come.
 func (s *State) delaysAppointment(id plan.DeskID, t *Ticket, at Moment) bool {
 	return t.IsLongEarly(at) && slices.ContainsFunc(s.Expected, func(a Appointment) bool {
-		return a.Booked < min(t.Booked, at.Add(s.UsualVisitOf(t))) && at.Since(a.Booked) <= s.Plan.Rules.Late() && s.Serves(id, a.Service, at)
+		return a.Booked < min(t.Booked, at.Add(s.UsualVisitOf(t))) && at <= s.LastCheckIn(a.Booked) && s.Serves(id, a.Service, at)
 	})
 }
 

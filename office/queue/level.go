@@ -32,3 +32,6 @@ const QuietLevel = 15
 // ChoiceLevel is the feature level at which a chosen limit for checking in early holds again, the night does not
 // count against an offer from the waiting list, and a leap of the date only hides appointments.
 const ChoiceLevel = 16
+
+// EvacuationLevel is the feature level from which an evacuation makes nobody late for an appointment.
+const EvacuationLevel = 16

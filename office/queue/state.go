@@ -49,6 +49,8 @@ type State struct {
 
 	Requests []Request `json:"requests,omitempty"` // to open a desk, oldest first
 
+	Evacuation Interval `json:"evacuation,omitzero"` // the last time that alerts stopped calls; see LastCheckIn
+
 	FromFile FromFile `json:"from_file,omitzero"` // zero unless an office file made the last change of the plan
 	Resumed  Moment   `json:"resumed,omitempty"`  // of a restore or recovery, until the next day opens
 

@@ -209,6 +209,7 @@ func (c RaiseAlert) apply(s *State, queueState *queue.State, now queue.Moment) *
 	}
 	if a.StopsCalls() {
 		s.endAllClears(now)
+		s.noteEvacuation(queueState, now)
 	}
 	return nil
 }
@@ -234,6 +235,7 @@ func (c EndAlert) apply(s *State, queueState *queue.State, now queue.Moment) *qu
 		return r
 	}
 	s.endAlert(a, now)
+	s.noteEvacuation(queueState, now)
 	if c.AllClear.Title.In(Variant(queueState.Plan.Language)) != "" && !a.isOver(now) && !a.AllClear {
 		s.giveAllClear(a, c.AllClear, queueState.By.Person, now)
 	}

@@ -16,6 +16,15 @@ func (s *State) StoppingAt(p *plan.Plan, site plan.SiteID, now queue.Moment) []A
 	return alerts
 }
 
+// noteEvacuation tells the queue until when calls are stopped in any of its buildings.
+func (s *State) noteEvacuation(q *queue.State, now queue.Moment) {
+	var until queue.Moment
+	for _, a := range s.StoppingAt(&q.Plan, "", now) {
+		until = max(until, a.Until)
+	}
+	q.NoteEvacuation(until, now)
+}
+
 // Concerns reports whether an alert is meant for a building of the queue.
 func (s *State) Concerns(a Alert, p *plan.Plan, site plan.SiteID) bool {
 	if len(a.Sites) > 0 {

@@ -9,6 +9,7 @@ import (
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/status/feed"
 	"okienko/office/plan"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -180,5 +181,18 @@ func TestStaffDismissAnAlertOnlyWhileTheKioskIsCutOff(t *testing.T) {
 	shows(t, k, "alert")
 	if len(withSettings(k).Settings.Dismissed) != 0 {
 		t.Error("a restart would hide the alert")
+	}
+}
+
+func TestAnAppointmentKeepsItsTimeAfterAnEvacuation(t *testing.T) {
+	k := bookedKiosk()
+	fire := kiosktest.Evacuation()
+	fire.Minutes = 60
+	k.Raise(fire)
+	k.Wait(kiosktest.At(10, 15).Since(k.Now))
+	k.TellEvents(kiosktest.Do(k.Office, signage.EndAlert{Alert: "fire"}, k.Now)...)
+	k.ScanCode(kiosktest.OnTime)
+	if ticket, paper := checkIn(t, k); ticket.Class != queue.Booked || strings.Contains(paper, "It is past") {
+		t.Errorf("the ticket is %+v, the paper %s, want an arrival on time", ticket, paper)
 	}
 }

@@ -209,7 +209,7 @@ func (m Model) keepsBookedTime() bool {
 
 // isTooLate reports whether somebody who comes at a moment has lost the booked time.
 func (m Model) isTooLate(booked, at queue.Moment) bool {
-	return at.Since(booked) > m.facts.plan.Rules.Late()
+	return at > m.facts.rules().LastCheckIn(booked)
 }
 
 // service returns the visit's service. That of an appointment need not be on the menu.

@@ -33,7 +33,8 @@ type facts struct {
 	level             int  // the office's feature level
 	knownMute         bool // the office has recorded that this kiosk cannot speak
 
-	alerts []signage.Alert // those that stop the queue in this building, the most urgent first
+	alerts     []signage.Alert // those that stop the queue in this building, the most urgent first
+	evacuation queue.Interval
 
 	takesAppointments bool
 	appointments      map[string]appointment // today's, by code
@@ -73,6 +74,7 @@ func extractFacts(s *queue.State, at queue.Moment, zone *time.Location, offer of
 		statusURL:  p.StatusPage(),
 		hours:      p.HoursOf(kiosk.Site), // a plan is replaced and never changed
 		day:        s.Day,
+		evacuation: s.Evacuation,
 		today: hours.Changed(s, at, zone, func(id plan.DepartmentID) bool {
 			d, _ := p.Department(id)
 			return kiosk.Site == "" || d.Site == kiosk.Site
@@ -234,8 +236,10 @@ func findService(menu []entry, id plan.ServiceID) (entry, bool) {
 	return entry{}, false
 }
 
-// rules returns a state without tickets, which answers what depends only on the plan and the level.
-func (f facts) rules() *queue.State { return &queue.State{Plan: f.plan, Level: f.level} }
+// rules returns a state without tickets, which answers what depends only on the plan, the level and the last evacuation.
+func (f facts) rules() *queue.State {
+	return &queue.State{Plan: f.plan, Level: f.level, Evacuation: f.evacuation}
+}
 
 // isOpen reports whether tickets are issued at the given time.
 func (f facts) isOpen(at queue.Moment) bool {

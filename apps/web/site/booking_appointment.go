@@ -164,7 +164,7 @@ func (v *bookingVisit) addArrival(data *appointmentPage) {
 	open := data.Building.Hours.Hours(v.dateOf(data.At)).Hours
 	lead := hours.ArrivalLead(v.timeOfDay(data.At), open, time.Duration(v.office.EarlyMinutes)*time.Minute)
 	data.Come, data.Last = v.clock(data.At.Add(-lead)), v.clock(last)
-	data.Late = now > last
+	data.Late = now > max(last, data.ExcusedUntil)
 	offer, _ := v.offerOf(data.View.Service)
 	data.Unattended = v.dateOf(now) == v.dateOf(data.At) && !v.stale && offer.Advice.Cause == public.ClerkLeft
 	service, _ := v.office.Service(data.View.Service)

@@ -19,6 +19,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 	"okienko/test/kit/onlineoffice"
 	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
@@ -243,6 +244,20 @@ func TestOddAddressesAndForms(t *testing.T) {
 		days.send("at", fmt.Sprint(int64(novemberAt("24 09:00"))), honeypot, "x").says(429, "as if a program")
 		w.Book(novemberAt("25 09:00"))
 		w.calendarIs("25 09:00 booked")
+	})
+}
+
+func TestAnEvacuationMakesNobodyLate(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		w := newTown(t, 1)
+		r, token := w.resident(), w.Book(novemberAt("23 10:15"))
+		w.Staff.Must(signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 30})
+		w.pass(35 * time.Minute)
+		w.Until("the page names no last minute", func() bool { return !r.open("/" + token.Page()).has("10:25") })
+		r.open("/"+token.Page()).says(200, isBooked).lacks("Your time has passed")
+		w.pass(10 * time.Minute)
+		w.Until("the page says that it is late", func() bool { return r.open("/" + token.Page()).has("Your time has passed") })
 	})
 }
 

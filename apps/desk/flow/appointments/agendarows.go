@@ -16,7 +16,7 @@ import (
 
 // hasStayedAway reports whether somebody is later than the rules allow for keeping the time.
 func hasStayedAway(w part.Window, b booking.Booking) bool {
-	return b.Phase == booking.Booked && w.Now.Since(b.At) > w.Office.Plan.Rules.Late()
+	return b.Phase == booking.Booked && w.Now > w.Office.LastCheckIn(b.At)
 }
 
 // isDisplaced reports whether a coming appointment has no hours or no desk any more.

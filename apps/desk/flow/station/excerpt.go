@@ -17,7 +17,7 @@ func Excerpt(s *queue.State, here Seat) *queue.State {
 		Desks: slices.Clone(s.Desks), Calls: slices.Clone(s.Calls),
 		Stops: slices.Clone(s.Stops), Overflows: slices.Clone(s.Overflows), Expected: slices.Clone(s.Expected),
 		Messages: slices.Clone(s.Messages), HelpCalls: slices.Clone(s.HelpCalls), Requests: slices.Clone(s.Requests),
-		Attended: slices.Clone(s.Attended),
+		Attended: slices.Clone(s.Attended), Evacuation: s.Evacuation,
 	}
 	for _, l := range s.Learned.Services { // they say when a visit counts as forgotten
 		c.Learned.Services = append(c.Learned.Services, queue.LearnedService{Service: l.Service, Visits: slices.Clone(l.Visits)})
