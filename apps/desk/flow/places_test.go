@@ -1,6 +1,8 @@
 package flow_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"okienko/apps/desk/desktest"
@@ -88,6 +90,7 @@ func TestTheOnlyDeskIsChosenAutomatically(t *testing.T) {
 	}
 	d.Send(signin.Chose{Person: "anna"})
 	d.Type(desktest.PINs["anna"])
+	pressed(d, SignIn) // confirms the room
 	if s := d.Screen(); s.Name != Working || s.Title.With["Number"] != "1" {
 		t.Errorf("got %s, %+v, refused %v, want desk 1", s.Name, s.Title, d.Refusals)
 	}
@@ -102,4 +105,75 @@ func TestTheOnlyDeskIsTaken(t *testing.T) {
 	if all := d.Screen().Form.Desks; len(all) != 1 || all[0].Taken.With["Clerk"] != "Jan Nowak" {
 		t.Errorf("to choose from: %+v, want one desk, taken by Jan Nowak", all)
 	}
+}
+
+// atColleaguesComputer has Anna, whose only desk is in room 12, give her PIN in room 14.
+func atColleaguesComputer() *desktest.Desk {
+	d := desktest.Guarded()
+	keepOneDesk(d)
+	d.Prove("anna", "d3")
+	return d
+}
+
+func TestAClerkInAnotherRoomIsToldWherePeopleWillGo(t *testing.T) {
+	d := atColleaguesComputer()
+	shows(t, d, SigningIn)
+	wantStatus(t, d, "pójdą do pokoju 12")
+	pressed(d, Cancel) // is no answer
+	d.Send(signin.Chose{Person: "anna"})
+	d.Type(desktest.PINs["anna"])
+	wantStatus(t, d, "pójdą do pokoju 12")
+	pressed(d, SignIn)
+	shows(t, d, Working)
+}
+
+func TestMovingTheDeskWithdrawsTheQuestionAboutItsRoom(t *testing.T) {
+	d := atColleaguesComputer()
+	wantStatus(t, d, "pójdą do pokoju 12")
+	putFirstDeskIn(d, "14")
+	if line := lineOf(d); strings.Contains(line, "12") {
+		t.Errorf("the line says %q, want nothing about the old room", line)
+	}
+	pressed(d, SignIn)
+	shows(t, d, Working)
+}
+
+func putFirstDeskIn(d *desktest.Desk, room string) {
+	d.Adopt(func(p *plan.Plan) {
+		p.Desks = slices.Clone(p.Desks)
+		p.Desks[0].Room = room
+	})
+}
+
+func TestAnOrdinarySignInAsksNothingAboutTheRoom(t *testing.T) {
+	for name, c := range map[string]struct {
+		who      plan.PersonID
+		selected plan.DeskID
+		room     string
+	}{
+		"her own computer":          {"anna", "d1", "12"},
+		"a new computer":            {"anna", "", "12"},
+		"a computer in her room":    {"anna", "d3", "14"},
+		"a desk without a room":     {"anna", "d3", ""},
+		"a stand-in takes the desk": {"ewa", "d3", "12"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := desktest.Guarded()
+			keepOneDesk(d)
+			putFirstDeskIn(d, c.room)
+			d.Prove(c.who, c.selected)
+			shows(t, d, Working)
+		})
+	}
+}
+
+// The clerk may have gone to find the manager.
+func TestAnUnansweredQuestionAboutTheRoomAdmitsNobodyLater(t *testing.T) {
+	d := atColleaguesComputer()
+	d.Wait(d.Office.Queue.Plan.Rules.LockAfter())
+	pressed(d, SignIn)
+	shows(t, d, SigningIn)
+	d.Send(signin.Chose{Person: "anna"})
+	d.Type(desktest.PINs["anna"])
+	wantStatus(t, d, "pójdą do pokoju 12")
 }

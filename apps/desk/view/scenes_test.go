@@ -536,6 +536,12 @@ func queueScenes() map[string]func() *desktest.Desk {
 			d.Send(KeyTyped{Rune: '8'})
 			return d
 		},
+		"other-room": func() *desktest.Desk {
+			d := desktest.Guarded()
+			d.Adopt(func(p *plan.Plan) { p.Desks = p.Desks[1:] })
+			d.Prove("anna", "d3")
+			return d
+		},
 		"frees": func() *desktest.Desk {
 			d := desktest.Guarded()
 			d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
@@ -728,6 +734,9 @@ var shots = []struct {
 	{"pin-locked-uk-200-percent", "pin-locked", "uk", 880, 480},
 	{"pin-own-pl", "pin-own", "pl", 1100, 720},
 	{"pin-own-en-small", "pin-own", "en", 900, 600},
+	{"other-room-pl", "other-room", "pl", 1100, 720},
+	{"other-room-en-200-percent", "other-room", "en", 880, 480},
+	{"other-room-uk-small", "other-room", "uk", 900, 600},
 	{"frees-pl", "frees", "pl", 1100, 720},
 	{"frees-visit-uk-small", "frees-visit", "uk", 900, 600},
 	{"covered-pl", "covered", "pl", 1100, 720},

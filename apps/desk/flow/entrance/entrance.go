@@ -67,6 +67,7 @@ func (m *Model) OnNews(w part.Window) {
 	m.offerDesk(w)
 	m.checkSeat(w)
 	m.checkProof(w)
+	m.checkRoom(w)
 }
 
 // OnInput notes that the window is in use.

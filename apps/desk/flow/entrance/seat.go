@@ -46,6 +46,7 @@ func (m *Model) OnDeskTaken(w part.Window, c queue.TakeDesk) []part.Intent {
 	m.form.signedIn = ""
 	m.form.askedToFree = false
 	m.form.askedToMove = false
+	m.form.askedRoom = ""
 	m.lock = unlocked
 	m.lastInputAt = w.Now
 	if w.Office == nil {

@@ -1,0 +1,41 @@
+package entrance
+
+import (
+	"strconv"
+
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/phrase"
+)
+
+const askRoomKey = "desk.ask_room"
+
+// otherRoom returns the room that the clerk would call people to, if it is not the one selected in the form.
+// That happens at a colleague's computer, where the clerk's only desk replaces the selected one.
+func (m *Model) otherRoom(w part.Window) string {
+	p := &w.Office.Plan
+	selected, isSelected := p.Desk(m.form.desk)
+	own, _ := p.Desk(m.ChosenDesk(w))
+	if room := p.DeskLocation(own).Room; isSelected && room != p.DeskLocation(selected).Room {
+		return room
+	}
+	return ""
+}
+
+// askAboutRoom says where people will be called to, since only the clerk knows where the computer stands.
+func (m *Model) askAboutRoom(w part.Window) {
+	own, _ := w.Office.Plan.Desk(m.ChosenDesk(w))
+	m.form.askedRoom = m.otherRoom(w)
+	w.Status = part.Status{Weight: viewmodel.Warning, Text: phrase.T(askRoomKey, "Room", m.form.askedRoom, "Desk", strconv.Itoa(own.Number))}
+}
+
+// checkRoom withdraws the question once the manager has moved the desk.
+func (m *Model) checkRoom(w part.Window) {
+	if m.form.askedRoom == "" || m.form.askedRoom == m.otherRoom(w) {
+		return
+	}
+	m.form.askedRoom = ""
+	if w.Status.Text.Key == askRoomKey {
+		w.Status = part.Status{}
+	}
+}
