@@ -215,14 +215,13 @@ func (f fleet) checkSleep(one machines.Machine) finding {
 // checkClock names the time, because the office's may be wrong too.
 func (f fleet) checkClock(one machines.Machine) finding {
 	c := f.measured(one)
-	s, runs := f.programs.mainReport(one)
 	switch {
-	case !c.Reachable && !(runs && isWindow(s)):
+	case !f.reportsClock(one):
 		return notReported
 	case hasWrongClock(c):
 		return faulty.because("check.clock.off", "By", i18n.Say(f.w.Lang, phrase.Difference(c.ClockOff)))
 	}
-	return good.because("check.clock.good", "Time", f.clock(f.now))
+	return good.because("check.clock.good", "Time", f.clock(f.now.Add(f.majorityOff)))
 }
 
 func (f fleet) checkDisk(one machines.Machine) finding {

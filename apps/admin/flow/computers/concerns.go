@@ -62,7 +62,7 @@ func (f fleet) ownConcerns() (all []section.Concern) {
 	if f.contact.LostTickets {
 		all = append(all, section.NewConcern("lost_tickets", section.Risk, phrase.T("twice.lost_tickets"), remedy("attention.do_computers", "")))
 	}
-	if f.contact.ClockIsWrong() {
+	if f.contact.ClockIsWrong() && f.majorityOff == 0 { // otherwise machineRisks knows better
 		text := phrase.T("desk.clock_off", "By", i18n.Say(f.w.Lang, phrase.Difference(f.contact.ClockOff)))
 		all = append(all, section.NewConcern("clock/"+string(f.w.Self), section.Risk, text, show))
 	}

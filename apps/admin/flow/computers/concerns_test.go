@@ -117,3 +117,19 @@ func TestVanishedTicketsAreAConcern(t *testing.T) {
 		t.Errorf("got %+v, want one concern about the vanished tickets", all)
 	}
 }
+
+// A screen whose cable is out goes on showing its content, so only a computer that answers can tell of an ended program.
+func TestSilenceIsNotCalledAnEndedProgram(t *testing.T) {
+	for want, running := range map[string][]remote.Status{
+		"admin.state_silent": nil,
+		"admin.state_dark":   {{Machine: entrance.ID, Program: remote.Watchdog}},
+	} {
+		w, n := open(t), news(machines.State{Level: office.Level, Machines: []machines.Machine{keeper("a", "Office"), entrance}})
+		n.State.Queue.Day.Open = true
+		reports := Programs{Running: append(running, remote.Status{Machine: "a", Program: "admin"})}
+		w.tell(n, reports, feed.Tick{Now: noon.Add(time.Minute)}, reports)
+		if got := w.m.state(entrance).Key; got != want {
+			t.Errorf("with %v: got %s, want %s", running, got, want)
+		}
+	}
+}

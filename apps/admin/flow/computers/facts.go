@@ -75,6 +75,9 @@ func (f fleet) measured(one machines.Machine) Condition {
 		c.DiskFree, c.ClockOff = s.DiskFree, s.ClockOff
 		c.DiskWarning = s.DiskFree > 0 && s.DiskFree < DiskWarning
 	}
+	if f.reportsClock(one) {
+		c.ClockOff -= f.majorityOff
+	}
 	return c
 }
 

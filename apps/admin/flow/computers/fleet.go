@@ -2,6 +2,7 @@ package computers
 
 import (
 	"cmp"
+	"time"
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
@@ -28,6 +29,8 @@ type fleet struct {
 	health   Health
 	healthAt queue.Moment // when that came
 	programs programs
+
+	majorityOff time.Duration // of most clocks from the office's time; see compareClocks
 }
 
 // withWindow returns the fleet as the window is now.

@@ -110,8 +110,10 @@ func (m *Model) onEvent(msg any) {
 		m.open(msg.Item)
 	case Health:
 		m.health, m.healthAt = msg, m.now
+		m.compareClocks()
 	case Programs:
 		m.onPrograms(msg)
+		m.compareClocks()
 	case Invited:
 		m.onInvited(msg)
 	case InviteFailed:

@@ -125,6 +125,8 @@ func (f fleet) programState(one machines.Machine) phrase.Text {
 	switch {
 	case f.programs.isOutOfOrder(one):
 		return phrase.T("admin.state_out_of_order")
+	case f.isScreenDark(one) && f.isAbsent(one): // it may be running without a network
+		return phrase.T("admin.state_silent")
 	case f.isScreenDark(one):
 		return phrase.T("admin.state_dark")
 	case s.InSetUp:

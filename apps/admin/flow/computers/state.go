@@ -83,7 +83,7 @@ func (f fleet) state(one machines.Machine) phrase.Text {
 		return phrase.T("adrift.state")
 	case c.DiskWarning:
 		return phrase.T("admin.state_disk")
-	case hasWrongClock(c):
+	case hasWrongClock(f.measured(one)):
 		return phrase.T("admin.state_clock")
 	case c.Behind > maxLag:
 		return phrase.T("admin.state_catching_up")
