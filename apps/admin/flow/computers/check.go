@@ -220,8 +220,10 @@ func (f fleet) checkClock(one machines.Machine) finding {
 		return notReported
 	case hasWrongClock(c):
 		return faulty.because("check.clock.off", "By", i18n.Say(f.w.Lang, phrase.Difference(c.ClockOff)))
+	case f.majorityOff != 0:
+		return good.because("check.clock.like_most")
 	}
-	return good.because("check.clock.good", "Time", f.clock(f.now.Add(f.majorityOff)))
+	return good.because("check.clock.good", "Time", f.clock(f.now))
 }
 
 func (f fleet) checkDisk(one machines.Machine) finding {
