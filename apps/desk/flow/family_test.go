@@ -12,6 +12,7 @@ import (
 	"okienko/apps/desk/flow/attention"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
+	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
@@ -132,5 +133,54 @@ func TestOnlyAnIdleDeskHearsOfAnEarlyArrival(t *testing.T) {
 	wantSignals(t, d, 1, false)
 	if d.Press(Next); len(kept[attention.Withdraw](d)) != 1 {
 		t.Errorf("got %+v, want the signal withdrawn", d.Intents)
+	}
+}
+
+// expectingAtEleven returns an idle desk at 10:47, and an appointment at 11:00.
+func expectingAtEleven(desk plan.DeskID, service plan.ServiceID) (*desktest.Desk, booking.Booking) {
+	d := inEnglish(desktest.Quiet()).Offer()
+	d.SignIn(desk)
+	d.Pass(5 * time.Minute)
+	return d, d.Book(service, desktest.At(0, 11, 0))
+}
+
+func TestALoneClerkHearsOnceOfAnAppointmentThatHasNotCheckedIn(t *testing.T) {
+	d, _ := expectingAtEleven("d3", "tax")
+	d.Pass(14 * time.Minute)
+	wantSignals(t, d, 0, false)
+	d.Pass(time.Minute)
+	wantSignals(t, d, 1, false)
+	wantSignalText(t, d, "Nobody has checked in for 11:00.")
+	d.Pass(15 * time.Minute)
+	if wantSignals(t, d, 1, false); len(kept[attention.Withdraw](d)) != 1 {
+		t.Errorf("got %+v, want the signal withdrawn", d.Intents)
+	}
+}
+
+func TestNoClerkIsSentToTheDoorWithoutNeed(t *testing.T) {
+	for name, c := range map[string]struct {
+		desk    plan.DeskID
+		service plan.ServiceID
+		then    func(*desktest.Desk, booking.Booking)
+	}{
+		"a row of counters":  {"d1", "move", nil},
+		"another department": {"d1", "tax", nil},
+		"a visit":            {"d3", "tax", func(d *desktest.Desk, _ booking.Booking) { comes(d, "tax"); d.Press(Next) }},
+		"a queue":            {"d3", "tax", func(d *desktest.Desk, _ booking.Booking) { comes(d, "tax") }},
+		"a break":            {"d3", "tax", func(d *desktest.Desk, _ booking.Booking) { d.Do(queue.BeginBreak{Desk: "d3", What: queue.Rest}) }},
+		"cancelled": {"d3", "tax", func(d *desktest.Desk, b booking.Booking) {
+			d.Do(booking.Cancel{Booking: b.ID, ByStaff: booking.ByStaff})
+		}},
+	} {
+		d, b := expectingAtEleven(c.desk, c.service)
+		if d.Pass(12 * time.Minute); c.then != nil {
+			c.then(d, b)
+		}
+		d.Pass(5 * time.Minute)
+		for _, s := range kept[attention.Signal](d) {
+			if strings.Contains(s.Title, "checked in") {
+				t.Errorf("%s: got %+v, want no such signal", name, s)
+			}
+		}
 	}
 }

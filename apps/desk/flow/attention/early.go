@@ -1,31 +1,69 @@
 package attention
 
 import (
+	"slices"
+	"time"
+
 	"okienko/apps/desk/flow/part"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// early is the signal that somebody has come before their time. It is given once, and the clerk may ignore it.
+// overdueAfter leaves somebody who comes on the dot the time to enter the code.
+const overdueAfter = 2 * time.Minute
+
+// early is the signal about an appointment that is not in the queue yet: its holder has come before the time, or has
+// not checked in by then. It is given once, and the clerk may ignore it.
 type early struct {
-	told queue.TicketID
-	isOn bool
+	told        queue.TicketID
+	toldOverdue queue.Moment // the booked time
+	isOn        bool
+	isOverdue   bool // which of the two is on
 }
 
 func (m *Model) followEarly(w part.Window) []part.Intent {
 	if m.waiting.Waiting > 0 || !w.IsSignedIn() || w.InEmergency() || w.CallsStopped() {
 		return m.early.withdraw()
 	}
+	if booked := m.overdueAppointment(w); booked != 0 {
+		if booked == m.early.toldOverdue || m.signal.isOn() {
+			return nil
+		}
+		m.early.toldOverdue, m.early.isOverdue = booked, true
+		return m.signalOnce(w, phrase.T("desk.signal.overdue", "Time", w.Clock(booked)), phrase.T("desk.signal.look_outside"))
+	}
 	t, isEarly := w.Office.EarlyFor(m.desk, w.Now)
 	switch {
-	case !isEarly:
+	case !isEarly, m.early.isOn && m.early.isOverdue:
 		return m.early.withdraw()
 	case t.ID == m.early.told, m.signal.isOn(), w.Now.Since(m.lastInput) < queue.SignalPause:
 		return nil
 	}
-	m.early = early{told: t.ID, isOn: true}
-	title, body := phrase.T("desk.signal.early", "Time", w.Clock(t.Booked)), phrase.T("desk.signal.may_call")
+	m.early.told, m.early.isOverdue = t.ID, false
+	return m.signalOnce(w, phrase.T("desk.signal.early", "Time", w.Clock(t.Booked)), phrase.T("desk.signal.may_call"))
+}
+
+// overdueAppointment returns the latest booked time whose holder may be sitting at an idle desk's door, or 0.
+// Where several desks offer a service, there is no one door to sit at.
+func (m *Model) overdueAppointment(w part.Window) (booked queue.Moment) {
+	if _, busy := w.CurrentTicket(); busy || w.IsOnBreak() || m.isAway(w) {
+		return 0
+	}
+	own, _ := w.Office.Plan.Desk(m.desk)
+	for _, a := range w.Office.Expected {
+		isOverdue := w.Now.Since(a.Booked) >= overdueAfter && w.Now <= w.Office.LastCheckIn(a.Booked)
+		shares := func(d plan.Desk) bool { return d.ID != own.ID && d.Offers(a.Service) }
+		if isOverdue && own.Offers(a.Service) && !slices.ContainsFunc(w.Office.Plan.Desks, shares) {
+			booked = max(booked, a.Booked)
+		}
+	}
+	return booked
+}
+
+func (m *Model) signalOnce(w part.Window, title, body phrase.Text) []part.Intent {
+	m.early.isOn = true
 	return []part.Intent{Signal{Topic: OwnDesk, Title: i18n.Say(w.Lang, title), Body: i18n.Say(w.Lang, body), Chimes: m.mayChime(w)}}
 }
 

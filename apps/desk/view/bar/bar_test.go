@@ -88,6 +88,14 @@ var scenes = map[string]func(*desktest.Desk){
 		}
 		d.Wait(0)
 	},
+	"overdue": func(d *desktest.Desk) {
+		d.Offer().Adopt(func(p *plan.Plan) {
+			p.Desks = slices.Clone(p.Desks)
+			p.Desks[0].Services, p.Desks[1].Services = []plan.ServiceID{"move"}, []plan.ServiceID{"id", "car"}
+		})
+		d.Book("move", desktest.At(0, 11, 0))
+		d.Pass(21 * time.Minute)
+	},
 	"cut-off":   func(d *desktest.Desk) { d.CutOff(5 * time.Minute) },
 	"key-taken": func(d *desktest.Desk) { d.Send(globalkeys.KeysHeld{globalkeys.KeyTaken}) },
 	"freed":     func(d *desktest.Desk) { d.Do(queue.LeaveDesk{Desk: "d1"}) },
@@ -117,8 +125,8 @@ func TestPictures(t *testing.T) {
 		only         []string
 	}{
 		{"pl", "pl", Width, 1, nil},
-		{"en", "en", Width, 1, []string{"called", "tray", "help", "cut-off", "signal", "away"}},
-		{"uk", "uk", Width, 1, []string{"called", "tray", "help", "cut-off", "signal", "away"}},
+		{"en", "en", Width, 1, []string{"called", "tray", "help", "cut-off", "signal", "away", "overdue"}},
+		{"uk", "uk", Width, 1, []string{"called", "tray", "help", "cut-off", "signal", "away", "overdue"}},
 		{"contrast", "pl", Width, 1, []string{"called", "tray", "help", "break", "end-alarm", "signal"}},
 		{"uk-200-percent", "uk", 683, 2, []string{"needs", "tray", "help", "absent", "end-alarm", "request"}},
 	} {
