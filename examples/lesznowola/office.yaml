@@ -211,7 +211,7 @@ services:
   certificates:
     department: registry
     name:
-      pl: Akt urodzenia, małżeństwa, zgonu
+      pl: Odpis aktu urodzenia, małżeństwa, zgonu
       en: Birth, marriage or death certificate
       uk: Свідоцтво про народження, шлюб, смерть
     pictogram: certificate

@@ -8,7 +8,7 @@ import (
 func TestOrdinaryWordsFindTheirService(t *testing.T) {
 	services := []string{
 		"Dowód osobisty; Identity card; Посвідчення особи", "Odebrać dowód osobisty", "Odebrać pismo", "Meldunek; Register your address",
-		"Zawrzeć małżeństwo", "Akt urodzenia", "Zgłosić urodzenie dziecka", "Zgłosić zgon", "Podatek od nieruchomości", "Opłata za śmieci",
+		"Zawrzeć małżeństwo", "Odpis aktu urodzenia", "Zgłosić urodzenie dziecka", "Zgłosić zgon", "Podatek od nieruchomości", "Opłata za śmieci",
 		"Zarejestrować pojazd", "Odebrać prawo jazdy", "Numer domu; Номер будинку", "Załatwić Kartę Dużej Rodziny; KDR, zniżki",
 	}
 	for typed, want := range map[string]string{
@@ -20,7 +20,7 @@ func TestOrdinaryWordsFindTheirService(t *testing.T) {
 		"dowodu":                  "Dowód osobisty|Odebrać dowód osobisty",
 		"dow":                     "Dowód osobisty|Odebrać dowód osobisty",
 		"odbiór dowodu":           "Odebrać dowód osobisty",
-		"odpis aktu urodzenia":    "Akt urodzenia",
+		"odpis aktu urodzenia":    "Odpis aktu urodzenia",
 		"dziecko":                 "Zgłosić urodzenie dziecka",
 		"podatku":                 "Podatek od nieruchomości",
 		"odpady":                  "Opłata za śmieci",

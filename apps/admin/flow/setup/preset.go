@@ -50,7 +50,7 @@ var presets = []preset{
 			id: "registry", letter: "C", name: translated("Urząd Stanu Cywilnego", "Civil Registry Office", "Відділ реєстрації актів цивільного стану"),
 			short: translated("Stan cywilny", "Civil registry", "Цивільний стан"),
 			services: []presetService{
-				{"certificates", "certificate", translated("Akt urodzenia, małżeństwa, zgonu", "Birth, marriage or death certificate",
+				{"certificates", "certificate", translated("Odpis aktu urodzenia, małżeństwa, zgonu", "Birth, marriage or death certificate",
 					"Свідоцтво про народження, шлюб, смерть"), 12, true},
 				{"birth", "birth", translated("Zgłosić urodzenie dziecka", "Register a birth", "Зареєструвати народження дитини"), 20, false},
 				{"death", "death", translated("Zgłosić zgon", "Register a death", "Зареєструвати смерть"), 25, false},
