@@ -77,7 +77,7 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 	i.Approved = ListOf(except(p.UnitIDs(), others)...)
 	approved := s.excludingUnits(p, others, i.Draft)
 	if queueState.AtLevel(RetractionLevel) && slices.Contains(units, i.Unit) {
-		i.Version = i.withPublished(withoutRetracted(i.Hanging(), &i.Draft.Content))
+		i.Version = i.withPublished(withoutRetracted(i.Hanging(), i.Draft))
 	}
 	switch {
 	case len(s.undecidedUnits(p, i)) > 0:

@@ -5,11 +5,18 @@ import (
 	"slices"
 )
 
-// withoutRetracted drops the editions, and the events of a list, that the corrected content takes back. It only takes
-// away, so nothing unapproved reaches a screen.
-func withoutRetracted(posts []*Post, corrected *Content) (rest []*Post) {
+// withoutRetracted drops the editions, and the events of a list, that a correction takes back, and lets none outlast
+// it. It only takes away, so nothing unapproved reaches a screen.
+func withoutRetracted(posts []*Post, draft *Post) (rest []*Post) {
+	corrected := &draft.Content
 	for _, old := range posts {
 		kept := *old
+		if end := draft.Schedule.Until; end != 0 && (old.Schedule.Until == 0 || end < old.Schedule.Until) {
+			if end <= old.Schedule.From {
+				continue
+			}
+			kept.Schedule.Until, kept.ForEver = end, false
+		}
 		kept.Content.Data.Events = without(old.Content.Data.Events, func(was Event) bool {
 			return !slices.ContainsFunc(corrected.Data.Events, func(e Event) bool {
 				return e.From == was.From && !isChanged(was.Place, e.Place) && !takesBack(was.Title, e.Title)
@@ -17,11 +24,17 @@ func withoutRetracted(posts []*Post, corrected *Content) (rest []*Post) {
 		})
 		isMoved := isChanged(old.Content.At, corrected.At) || isChanged(old.Content.Place, corrected.Place)
 		isEmptied := len(old.Content.Data.Events) > 0 && len(kept.Content.Data.Events) == 0 && old.Content.Source == ""
-		if !isMoved && !isEmptied && !takesBack(old.Content.shownWords(), corrected.shownWords()) {
+		if !isMoved && !isEmptied && !isLifted(&old.Content, corrected) && !takesBack(old.Content.shownWords(), corrected.shownWords()) {
 			rest = append(rest, &kept)
 		}
 	}
 	return rest
+}
+
+// isLifted reports whether what held until further notice has given way to something else, such as an all-clear. A new
+// title alone may only name one more village, and an end alone leaves the warning true until then.
+func isLifted(was, is *Content) bool {
+	return was.Ending() == FurtherNotice && is.Ending() != FurtherNotice && was.MainTitle() != is.MainTitle()
 }
 
 // isChanged reports whether a fact was given, and is now another or none.
@@ -47,10 +60,11 @@ func takesBack(was, is string) bool {
 	return OmitsCorrection(was, is)
 }
 
-// shownWords returns the title and text that screens show in the content's own language.
+// shownWords returns the title, text and typed date that screens show in the content's own language.
 func (c Content) shownWords() string {
+	words := c.Text.Own(c.Main()) + "\n" + c.Timing.AsTyped
 	if c.Untitled {
-		return c.Text.Own(c.Main())
+		return words
 	}
-	return c.MainTitle() + "\n" + c.Text.Own(c.Main())
+	return c.MainTitle() + "\n" + words
 }

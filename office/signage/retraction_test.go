@@ -12,6 +12,7 @@ func TestACorrectedFactLeavesTheScreensOfOtherUnits(t *testing.T) {
 	five, six, undated := begins("28 17:00"), begins("28 18:00"), func(*signage.Post) {}
 	says := func(text string) change { return func(p *signage.Post) { p.Content.Text.PL = text } }
 	in := func(place string) change { return func(p *signage.Post) { p.Content.Place = place } }
+	typed := func(words string) change { return func(p *signage.Post) { p.Content.Timing.AsTyped = words } }
 	concert := says("Koncert 17 maja o 17.00")
 	for name, c := range map[string]struct {
 		level   int
@@ -28,6 +29,7 @@ func TestACorrectedFactLeavesTheScreensOfOtherUnits(t *testing.T) {
 		"place added":       {16, undated, in("park"), "a"},
 		"hour rewritten":    {16, concert, says("17 maja, godz. 17: koncert"), "a"},
 		"price added":       {16, concert, says("Koncert 17 maja o 17.00, bilety 20 zł"), "a"},
+		"weekly hour moved": {16, typed("w soboty 11:00"), typed("w soboty 12:00"), ""},
 		"in an older log":   {15, five, six, "a"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -40,6 +42,34 @@ func TestACorrectedFactLeavesTheScreensOfOtherUnits(t *testing.T) {
 			s.hangs("new", c.hall)
 			s.must(signage.ApproveItem{Ref: s.ref("a"), For: townHall})
 			s.hangs("new", "new")
+		})
+	}
+}
+
+func TestAWarningLeavesOtherUnitsWhenItsUnitEndsIt(t *testing.T) {
+	open := func(p *signage.Post) { p.Content.Timing.Ending = signage.FurtherNotice }
+	until := func(end string) change { return when(signage.Schedule{Until: at(end)}) }
+	for name, c := range map[string]struct {
+		was, is    change
+		title      string
+		now, later string // in the hall
+	}{
+		"all-clear":            {open, until("25 00:00"), "new", "", ""},
+		"reworded":             {open, open, "new", "a", "a"},
+		"its end is known":     {open, until("25 00:00"), "a", "a", ""},
+		"shortened":            {until("28 00:00"), until("25 00:00"), "new", "a", ""},
+		"prolonged":            {until("25 00:00"), until("28 00:00"), "new", "a", ""},
+		"ends before it began": {when(signage.Schedule{From: at("26 00:00")}), until("25 00:00"), "new", "", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScene(t)
+			s.publish("a", c.was)
+			s.submit(c.title, c.is)
+			s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
+			s.hangs(c.title, c.now)
+			if slide := s.Signage.What(s.query("hall", at("26 10:00"))).Slide; (slide != nil) != (c.later != "") {
+				t.Errorf("three days later the hall shows %+v, want %q", slide, c.later)
+			}
 		})
 	}
 }

@@ -119,8 +119,12 @@ func (m Model) Awaiting(w section.Window) (n int, first section.Open) {
 	return n, first
 }
 
-// approvalNote says where an item has been approved, and who is still awaited.
+// approvalNote says where an item has been approved, who is still awaited, and what their screens show meanwhile.
 func (pb *pageBuilder) approvalNote(i signage.Item) {
+	if old := pb.editionToReplace(i); old != nil && i.Approved != nil && pb.answersFor(i) && !pb.awaitsUser(i) && !pb.hasEnded(old) &&
+		!samePost(&signage.Post{Content: old.Content}, &signage.Post{Content: i.Draft.Content}) {
+		pb.Caution(phrase.T("approval.earlier_shown", "Title", pb.say(titleOf(old))))
+	}
 	var sentences []phrase.Text
 	if i.Approved != nil {
 		sentences = append(sentences, phrase.T("approval.given", "Units", strings.Join(builder.Map(i.Approved.All(), pb.unitName), ", ")))

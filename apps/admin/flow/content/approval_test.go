@@ -1,6 +1,7 @@
 package content_test
 
 import (
+	"strings"
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
@@ -58,6 +59,26 @@ func TestAnEditorPublishesOnHerScreensAndSubmitsToTheOthers(t *testing.T) {
 	if w.Press("undo"); w.Shown("foyer") == "Finał" {
 		t.Error("it is not undone")
 	}
+}
+
+func TestAnEditorIsToldWhatOtherUnitsStillShow(t *testing.T) {
+	w := contenttest.Open(t, true)
+	invitation := invitationOf("gok")
+	invitation.Phase = signage.Published
+	w.Give(invitation)
+	w.SignIn(contenttest.Editor)
+	w.Edit("a")
+	w.Press("publish_here")
+	equal(t, "warned of the same words", strings.Contains(w.Text(), "nadal pokazuje"), false)
+	w.Edit("a")
+	w.Type("title", "Finał")
+	w.Press("publish_here")
+	w.Says("nadal pokazuje poprzednią wersję: „Turniej”")
+	w.Press("withdraw")
+	w.Edit("a")
+	w.Press("publish_here")
+	equal(t, "still warned", strings.Contains(w.Text(), "nadal pokazuje"), false)
+	equal(t, "the other unit shows the old one", w.Shown("pool") == "Turniej", false)
 }
 
 func TestAnAuthorTakesDownOnlyHerOwnItem(t *testing.T) {
