@@ -24,6 +24,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
+	"okienko/office/signage"
 	"okienko/test/kit/suite"
 	"okienko/widgets"
 )
@@ -212,6 +213,7 @@ func setupScenes() map[string]flow.Model {
 		"setup-calendar-hours":   shorterHours(),
 		"setup-calendar-apply":   shorterHours(press("changes")),
 		"setup-calendar-service": serviceHours(),
+		"setup-oversights":       oversights(),
 		"setup-closure":          open("calendar", pickIn("entered", "0")),
 		"setup-departments":      open("departments", pickIn("departments", "departments[1]")),
 		"setup-numbers":          open("numbers"),
@@ -294,4 +296,17 @@ func TestFormErrorsMoveNothing(t *testing.T) {
 	if len(found) < 10 {
 		t.Errorf("only %d faults were found", len(found))
 	}
+}
+
+// oversights is the review of a working Saturday, a surgery and a new telephone number.
+func oversights() flow.Model {
+	p, s := example(), office.New()
+	p.Appointments[0].WhenOpen, p.Appointments[0].Hours = false, calendar.Week{1: {From: 14 * 60, To: 17 * 60}}
+	p.Appointments[0].Services = p.Appointments[0].Services[:1]
+	notice := signage.Content{Title: signage.Words{PL: "Umów wizytę przez internet"}, Text: signage.Words{PL: p.Sites[0].Phone}}
+	s.Queue.Plan, s.Machines.Level = p, office.Level
+	s.Signage.Items = []signage.Item{{Version: signage.Version{Live: &signage.Post{Content: notice}}}}
+	return openIn(p, "appointments", feed.News{State: s, Now: morning}, press("more"), write("appointments[0].online", "0"),
+		press(entryOfPart["sites"]), press("part sites"), write("sites[0].phone", "22 000 11 11"),
+		press(entryOfPart["calendar"]), write("days", "12.12"), choose("kind", 1), write("day_hours", "9-13"), press("changes"))
 }

@@ -109,7 +109,7 @@ func TestAFamilyThatFitsNowhereIsToldWhatToDo(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		w := newTown(t, 1, onlyOn(time.Tuesday, "09:00-09:30", 3)).takingUpTo(5)
-		none := w.resident().timesFor(3).says(200, "that many people together", "Choose fewer people", "22 000 00 00", "take a ticket")
+		none := w.resident().timesFor(3).says(200, "that many people together", "Choose fewer people", "22 000 00 00", "Check whether you can come")
 		none.lacks("Nothing is free")
 		none.send("people", "2").pickFirst().says(200, "2 people")
 		w.resident().timesFor(3).says(200, "There are no free times now").lacks("fewer people", "How many people?")

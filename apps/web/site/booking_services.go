@@ -25,7 +25,7 @@ type serviceGroup struct {
 	Services []public.Service
 }
 
-// showServices lists what can be booked. A search also finds what cannot, and says what to do instead.
+// showServices lists what can be booked, online or by staff. A search also finds what cannot, and says what to do instead.
 func (v *bookingVisit) showServices() {
 	if !v.office.Bookable() {
 		v.showStop(http.StatusOK, "book.closed", "book.closed_advice", "", "site.now")
@@ -45,7 +45,7 @@ func (v *bookingVisit) showServices() {
 // search looks at the names and keywords of services in every language, and failing that at their departments'.
 func (v *bookingVisit) search(query string) []serviceGroup {
 	if query == "" {
-		return v.groups(func(s public.Service, _ public.Department) bool { return s.Bookable })
+		return v.groups(func(s public.Service, _ public.Department) bool { return s.Bookable || s.ByStaff && !s.Resting })
 	}
 	q := search.Parse(query)
 	if found := v.bestMatches(func(s public.Service, _ public.Department) int {

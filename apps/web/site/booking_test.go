@@ -294,7 +294,7 @@ func TestNoFreeTimes(t *testing.T) {
 		days := w.resident().open(cardPath)
 		w.resident().hold("24 09:00")
 		for status, p := range map[int]seen{200: w.resident().open(cardPath), 409: days.pick(novemberAt("24 09:00"))} {
-			p.says(status, "There are no free times now", "We book 3 days ahead", "22 000 00 00", "take a ticket")
+			p.says(status, "There are no free times now", "We book 3 days ahead", "22 000 00 00", "Check whether you can come")
 		}
 	})
 }

@@ -158,7 +158,7 @@ func (v *bookingVisit) askToMove(c chooser, days []booking.Day) {
 		v.showTaken(c, at)
 		return
 	}
-	data := movePage{Action: v.link(c.path), Current: v.formatMoment(c.own.At), Chosen: v.formatMoment(at), At: at}
+	data := movePage{Action: v.link(c.path), Current: v.aboutCurrentTime(c), Chosen: v.formatMoment(at), At: at}
 	p := page{Back: data.Action}
 	data.bookingHead, p.Title = v.head("book.move_question", c.service.Name.In(v.lang))
 	data.Pictogram = c.service.Pictogram
@@ -195,4 +195,13 @@ func (v *bookingVisit) chosenTime(c chooser) (queue.Moment, bool) {
 	}
 	v.redirect(c.path, c.query()...)
 	return 0, false
+}
+
+// aboutCurrentTime says whether the booking that is being moved still has its time.
+func (v *bookingVisit) aboutCurrentTime(c chooser) string {
+	key := "book.current"
+	if c.own.Displaced {
+		key = "book.current_lost"
+	}
+	return v.t(key, "When", v.formatMoment(c.own.At))
 }

@@ -31,7 +31,7 @@ type timesPage struct {
 	Service public.Service
 	Action  string
 	Why     string // a key
-	Current string // the time of the booking that is being moved
+	Current string // what is said about the time of the booking that is being moved
 
 	Token     booking.Token // only where the address has none
 	Challenge string
@@ -67,7 +67,7 @@ func (v *bookingVisit) showTimes(status int, c chooser, days []booking.Day, focu
 		p.Here = data.Action
 	}
 	if c.isMove() {
-		data.Current = v.formatMoment(c.own.At)
+		data.Current = v.aboutCurrentTime(c)
 	} else {
 		v.addHoldForm(&data, c)
 		p.Scripts = []string{"booking.js"}

@@ -3,6 +3,7 @@ package setup
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"okienko/apps/admin/flow/exceptions"
 	"okienko/internal/text/calendartext"
@@ -107,7 +108,11 @@ func (v view) exceptionDetails(e exceptions.Exception) string {
 			only = append(only, s.ID)
 		}
 	}
-	parts := []string{calendartext.Hours(e.Hours), e.Reason, say(v.lang, listed("dates.only", v.siteNames(only)))}
+	var everywhere string // said, because the entry also shows in each service's calendar
+	if e.Without == nil {
+		everywhere = strings.ToLower(say(v.lang, phrase.T("dates.whole_office")))
+	}
+	parts := []string{calendartext.Hours(e.Hours), everywhere, e.Reason, say(v.lang, listed("dates.only", v.siteNames(only)))}
 	for i, name := range v.siteNames(e.Longer) {
 		if e.Limits(v.plan, e.Longer[i]) {
 			parts = append(parts, say(v.lang, phrase.T("dates.longer", "Name", name)))

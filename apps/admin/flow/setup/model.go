@@ -16,6 +16,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Config is the initial configuration of the pages.
@@ -66,7 +67,8 @@ type Model struct {
 	live      Live
 	calendar  displaced.Calendar
 	past      simulation.Past
-	displays  []display // those with hours of their own
+	displays  []display       // those with hours of their own
+	posts     []*signage.Post // those that are published and have not ended
 
 	base       plan.Plan // the plan in force
 	previous   plan.Plan // the one before it; revision 0 if none
@@ -201,6 +203,7 @@ func (m *Model) onNews(n feed.News) {
 	m.live, m.calendar = LiveIn(&n.State.Queue), m.calendar.WithState(n.State, n.Now)
 	m.needsPINs, m.level = n.State.People.Guarded(&n.State.Queue.Plan), n.State.Machines.Level
 	m.past, m.displays = simulation.PastOf(&n.State.History), displaysWithHours(n.State)
+	m.posts = currentPosts(&n.State.Signage, n.Now)
 	actual := hours.AsChanged(&n.State.Queue, n.Now, m.cfg.Zone)
 	m.days.actual, m.days.byHand = &actual, ""
 	if day := n.State.Queue.Day; day.Open && !day.ByPlan {

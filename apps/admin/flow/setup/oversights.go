@@ -1,0 +1,99 @@
+package setup
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"okienko/apps/admin/flow/exceptions"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// These changes often need a second one, without which residents are misled. The review says so once.
+
+// desksOnExtraDays returns the closed days that p opens, each with the desks that then take tickets and appointments.
+func (m *Model) desksOnExtraDays(p, before *plan.Plan) (all []difference) {
+	for _, e := range exceptions.Added(before, p) {
+		if e.Kind != exceptions.OtherHours || e.Service != "" || e.From != e.To {
+			continue
+		}
+		var numbers []string
+		for _, desk := range p.Desks {
+			serves := func(s plan.Service) bool { return desk.Offers(s.ID) && queue.PlannedSpan(p, s, e.From).Valid() }
+			wasOpen := plannedHours(before, siteOfDepartment(p, desk.Department), "", e.From).Valid()
+			if !wasOpen && !p.Absent(desk.ID, e.From) && slices.ContainsFunc(p.Services, serves) {
+				numbers = append(numbers, itoa(desk.Number))
+			}
+		}
+		if len(numbers) > 1 {
+			all = append(all, difference{both: phrase.T("facts.desks_opened", "Desks", strings.Join(numbers, ", "), "Day", m.view().shortDay(e.From))})
+		}
+	}
+	return all
+}
+
+// ticketsOutsideOffers returns the services that p makes into a surgery, while they give tickets all week.
+func (m *Model) ticketsOutsideOffers(p, before *plan.Plan) (all []difference) {
+	for _, s := range p.Services {
+		if s.Hours == (calendar.Week{}) && !s.Resting && isSurgery(p, s.ID) && !isSurgery(before, s.ID) {
+			all = append(all, difference{both: phrase.T("facts.tickets_outside", "Name", s.Name.In(m.lang))})
+		}
+	}
+	return all
+}
+
+// isSurgery reports whether a service has a few bookable hours that only staff book, or that leave no time for walk-ins.
+func isSurgery(p *plan.Plan, id plan.ServiceID) bool {
+	return slices.ContainsFunc(p.Appointments, func(o plan.Offer) bool {
+		return slices.Contains(o.Services, id) && (o.Online == plan.None || o.WalkIn == plan.None) && !o.WhenOpen && !resembles(o.Hours, p.UsualWeek(id))
+	})
+}
+
+func currentPosts(s *signage.State, now queue.Moment) (all []*signage.Post) {
+	for _, item := range s.Items {
+		if p := item.Live; p != nil && (p.Schedule.Until == 0 || p.Schedule.Until > now) {
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+// oldPhones returns the published items that give a telephone number which p no longer has.
+func (m *Model) oldPhones(p, before *plan.Plan) (all []difference) {
+	for _, site := range before.Sites {
+		number := nationalNumber(site.Phone)
+		if number == "" || slices.ContainsFunc(p.Sites, func(s plan.Site) bool { return nationalNumber(s.Phone) == number }) {
+			continue
+		}
+		for _, post := range m.posts {
+			if givesNumber(post.Content, number) {
+				all = append(all, difference{both: phrase.T("facts.old_phone", "Name", post.Content.MainTitle(), "Phone", site.Phone)})
+			}
+		}
+	}
+	return all
+}
+
+// nationalNumber leaves out the country's code, as notices do.
+func nationalNumber(phone string) string {
+	const digits = 9
+	number := plan.Dialled(phone)
+	return number[max(0, len(number)-digits):]
+}
+
+// givesNumber finds a number however its digits are grouped.
+func givesNumber(c signage.Content, number string) bool {
+	texts := slices.Concat(c.Data.Table.Rows...)
+	for _, w := range []signage.Words{c.Title, c.Text, c.Footnote} {
+		texts = append(texts, w.PL, w.EN, w.UK, w.Easy)
+	}
+	for _, contact := range c.Data.Contacts {
+		texts = append(texts, contact.Phone)
+	}
+	groups := strings.FieldsFunc(strings.Join(texts, "\n"), func(r rune) bool { return unicode.In(r, unicode.Zs, unicode.Pd, unicode.Pe) })
+	return strings.Contains(strings.Join(groups, ""), number)
+}

@@ -1,0 +1,35 @@
+package site
+
+import (
+	"testing"
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/test/kit/virtual"
+)
+
+func TestALostTimeIsNotPromisedWhileItIsMoved(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		w := newTown(t, 1)
+		lost, kept := w.resident().book("25 09:00"), w.resident().book("26 09:00")
+		w.Change(func(p *plan.Plan) { p.Appointments[0].Hours[time.Wednesday] = calendar.Span{} })
+		w.Until("the time is lost", func() bool { return lost.below("").has("no longer available") })
+		lost.below("/move").says(200, "We cannot see you then")
+		kept.below("/move").says(200, "It stays yours")
+	})
+}
+
+func TestAServiceThatStaffBookIsListedWithoutAnInvitation(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		w := newTown(t, 1)
+		w.Change(func(p *plan.Plan) { p.Appointments[0].Online = plan.None })
+		r := w.resident()
+		w.Until("the service is listed", func() bool { return r.open("/book").has("Only staff can book") })
+		if r.open("/book").has("just come") {
+			t.Error("the page invites people to come without an appointment")
+		}
+	})
+}
