@@ -24,7 +24,10 @@ func withoutRetracted(posts []*Post, draft *Post) (rest []*Post) {
 		})
 		isMoved := isChanged(old.Content.At, corrected.At) || isChanged(old.Content.Place, corrected.Place)
 		isEmptied := len(old.Content.Data.Events) > 0 && len(kept.Content.Data.Events) == 0 && old.Content.Source == ""
-		if !isMoved && !isEmptied && !isLifted(&old.Content, corrected) && !takesBack(old.Content.shownWords(), corrected.shownWords()) {
+		// A warning with an old detail, such as a water tanker's hour, does less harm than no warning.
+		stillWarns := corrected.Kind == Outage || old.Content.Ending() == FurtherNotice && corrected.Ending() == FurtherNotice
+		isTakenBack := !stillWarns && takesBack(old.Content.shownWords(), corrected.shownWords())
+		if !isMoved && !isEmptied && !isTakenBack && !isLifted(&old.Content, corrected) {
 			rest = append(rest, &kept)
 		}
 	}

@@ -48,6 +48,9 @@ func TestACorrectedFactLeavesTheScreensOfOtherUnits(t *testing.T) {
 
 func TestAWarningLeavesOtherUnitsWhenItsUnitEndsIt(t *testing.T) {
 	open := func(p *signage.Post) { p.Content.Timing.Ending = signage.FurtherNotice }
+	tanker := func(hour string) change {
+		return func(p *signage.Post) { open(p); p.Content.Text.PL = "Beczkowóz o " + hour }
+	}
 	until := func(end string) change { return when(signage.Schedule{Until: at(end)}) }
 	for name, c := range map[string]struct {
 		was, is    change
@@ -56,6 +59,7 @@ func TestAWarningLeavesOtherUnitsWhenItsUnitEndsIt(t *testing.T) {
 	}{
 		"all-clear":            {open, until("25 00:00"), "new", "", ""},
 		"reworded":             {open, open, "new", "a", "a"},
+		"a detail changed":     {tanker("9"), tanker("11"), "a", "a", "a"},
 		"its end is known":     {open, until("25 00:00"), "a", "a", ""},
 		"shortened":            {until("28 00:00"), until("25 00:00"), "new", "a", ""},
 		"prolonged":            {until("25 00:00"), until("28 00:00"), "new", "a", ""},
