@@ -1,6 +1,7 @@
 package computers
 
 import (
+	"reflect"
 	"testing"
 	"time"
 
@@ -42,6 +43,9 @@ func TestTheOddClockIsBlamedEvenIfTheOfficeFollowsIt(t *testing.T) {
 			isBlamed := w.told("clock/"+string(one.ID)) != ""
 			if isBlamed {
 				got += one.ID
+			}
+			if c.want == "a" && one.ID == "b" && !reflect.DeepEqual(w.m.checkClock(one), good.because("check.clock.like_most")) {
+				t.Errorf("%s: the check of a right clock says %+v", name, w.m.checkClock(one))
 			}
 			if hasWrongClock(w.m.measured(one)) != isBlamed || one.Keeps && (w.m.state(one).Key == "admin.state_clock") != isBlamed {
 				t.Errorf("%s: the list and the warnings disagree about %s", name, one.ID)

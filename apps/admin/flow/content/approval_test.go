@@ -79,6 +79,7 @@ func TestAnEditorIsToldWhatOtherUnitsStillShow(t *testing.T) {
 	w.Press("publish_here")
 	equal(t, "still warned", strings.Contains(w.Text(), "nadal pokazuje"), false)
 	equal(t, "the other unit shows the old one", w.Shown("pool") == "Turniej", false)
+	w.Says("Na 2 ekranach: Foyer, Biblioteka.")
 }
 
 func TestAnAuthorTakesDownOnlyHerOwnItem(t *testing.T) {

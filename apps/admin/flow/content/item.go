@@ -88,6 +88,14 @@ func (pb *pageBuilder) whereFact(item signage.Item) {
 		pb.Fact("editor.fact.status", phrase.T("editor.status.drafts"))
 	case item.Live == nil && (item.Phase == signage.Withdrawn || item.Phase == signage.Deleted):
 		pb.Fact("editor.fact.status", phrase.T("editor.status."+string(item.Phase)))
+	case item.Approved != nil && !pb.awaitsUser(item): // some of its audience may not show it yet
+		var showing signage.Audience
+		for _, screen := range pb.signage.Screens {
+			if item.HangsOn(screen) {
+				showing.Screens = append(showing.Screens, screen.ID)
+			}
+		}
+		pb.Fact("editor.fact.where", pb.whereText(showing))
 	default:
 		pb.Fact("editor.fact.where", pb.whereText(item.Post().Audience))
 	}
