@@ -9,6 +9,7 @@ import (
 
 	"github.com/jezek/xgb/xproto"
 
+	"okienko/apps/desk/notify"
 	"okienko/internal/toolkit/xwindow"
 )
 
@@ -26,11 +27,21 @@ func newWindow(handle uintptr) (*Window, error) {
 		x.Set("WM_HINTS", xproto.AtomWmHints, inputHint|stateHint, 0, normalState, 0, 0, 0, 0, 0, 0),
 		x.Set("WM_PROTOCOLS", xproto.AtomAtom, x.Atom("WM_DELETE_WINDOW"), x.Atom("_NET_WM_PING")),
 		x.Set("_NET_WM_USER_TIME", xproto.AtomCardinal, 0), // no focus when it appears
+		hideFromGNOME(x),
 	); err != nil {
 		x.Conn.Close()
 		return nil, fmt.Errorf("set the window's hints: %w", err)
 	}
 	return &Window{x}, nil
+}
+
+// hideFromGNOME keeps GNOME from managing the window. A click on the program's notification or icon would otherwise go
+// to it, as the only visible one, and leave the real window minimised.
+func hideFromGNOME(x xwindow.Window) error {
+	if !notify.IsGNOME() {
+		return nil
+	}
+	return xproto.ChangeWindowAttributesChecked(x.Conn, x.ID, xproto.CwOverrideRedirect, []uint32{1}).Check()
 }
 
 // Lift puts the window above the others, on every workspace. Call it whenever the window has been
