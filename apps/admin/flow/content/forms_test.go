@@ -29,6 +29,20 @@ func TestAPosterHidesItsFilesNameAndAsksForItsEnd(t *testing.T) {
 	}
 }
 
+func TestAnEmptyTitleIsAskedForByItsLabel(t *testing.T) {
+	poster := as(t, contenttest.Editor)
+	drop(poster, "druk.jpg")
+	poster.Type("until", "6.12", "title", "")
+	poster.Press("publish")
+	poster.Says("Wpisz nazwę.")
+
+	notice := as(t, contenttest.Editor)
+	begin(notice, signage.Notice)
+	notice.Type("at", "6.12")
+	notice.Press("publish")
+	notice.Says("Wpisz tytuł.")
+}
+
 func TestAnOutageHangsUntilItsEnd(t *testing.T) {
 	for typed, want := range map[string][2]queue.Moment{
 		"4-15 grudnia": {at(12, 4, 0), at(12, 16, 0)}, "jutro 8-14": {at(11, 24, 8), at(11, 24, 14)}, "jutro 22-6": {at(11, 24, 22), at(11, 25, 6)},

@@ -184,6 +184,9 @@ func (m *Model) showWrongField(field string) {
 	if where.part == morePart && m.work.Part != morePart {
 		where.part = consentPart(m.work.Post.Content.Kind)
 	}
+	if field == "title" && m.work.Post.Content.Untitled { // its field has another label then
+		field = "name_in_list"
+	}
 	m.showField(Position{Part: where.part}, where.focus, phrase.T("editor.lacks."+field))
 }
 
