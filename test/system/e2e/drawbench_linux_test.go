@@ -11,6 +11,7 @@ import (
 
 	"okienko/internal/ui/screen"
 	"okienko/office"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
 	"okienko/test/kit/label"
@@ -146,15 +147,14 @@ func (o *benchOffice) followedOnly(window string, m *lab.Machine) {
 	}
 }
 
-// BenchmarkOneNumber measures a window's processor time when one number in it changes: how many
-// people wait. The peer is a bare toolkit window of the same size with one label.
+// BenchmarkOneNumber measures a window's processor time when one number in it changes: at the desk how many people
+// wait, and on the display the minutes in a message. The peer is a bare toolkit window of the same size with one label.
 func BenchmarkOneNumber(b *testing.B) {
 	o := newBenchOffice(b)
 	measure := func(name string, d *lab.Display, p *lab.Process, change func(*lab.Stopwatch) error) {
 		o.run(name, func() { cost{"cpu-ms": o.costOfChange(o.stopwatch(d), p, change)}.report(o.b, "") })
 		p.Stop()
 	}
-	issue := func(*lab.Stopwatch) error { o.issue("identity-card"); return nil }
 	d, err := o.Display("bare", hallWidth, hallHeight)
 	o.check(err)
 	p, err := o.Start("bare", d.Env(), bareProgram(b, o.Dir), fmt.Sprintf("%dx%d", hallWidth, hallHeight))
@@ -162,8 +162,13 @@ func BenchmarkOneNumber(b *testing.B) {
 	o.check(d.Shows(o.ctx, "bare", "Okienko"))
 	measure("bare", d, p, func(s *lab.Stopwatch) error { return s.Key("a") })
 	desk, hall, deskProgram, hallProgram := o.deskAndHall(nil)
-	measure("hall", hall, hallProgram, issue)
-	measure("desk", desk, deskProgram, issue)
+	minutes := 10
+	measure("hall", hall, hallProgram, func(*lab.Stopwatch) error {
+		minutes++
+		o.do(queue.ShowMessage{Hall: "main", Text: plan.Names{PL: fmt.Sprintf("Przerwa: %d min", minutes)}})
+		return nil
+	})
+	measure("desk", desk, deskProgram, func(*lab.Stopwatch) error { o.issue("identity-card"); return nil })
 }
 
 // costOfChange returns a program's processor time for one change, in milliseconds. It includes
