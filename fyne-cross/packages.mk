@@ -23,7 +23,8 @@ LINUX := linux-amd64,linux-arm64
 test-packages: setup ## as root: install, run, upgrade and purge the packages in a bare Debian. Fewer: ONLY=Kiosk FOR=linux-amd64
 	@.ci/setup test-packages
 	@$(MAKE) packages FOR=$(or $(FOR),$(LINUX))
-	OKIENKO_SYSTEM=yes OKIENKO_PACKAGES="$(CURDIR)/build/packages" $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' ./test/release/packages -args -tags $(FINAL)
+	OKIENKO_SYSTEM=yes OKIENKO_PACKAGES="$(CURDIR)/build/packages" $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' \
+	  $(if $(findstring arm64,$(or $(FOR),$(LINUX))),,-skip ARM64) ./test/release/packages -args -tags $(FINAL)
 
 windows: ## cross-build the programs for Windows, into build/windows, and their installers
 	@.ci/setup packages windows-amd64
