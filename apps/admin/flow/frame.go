@@ -51,7 +51,7 @@ func (m Model) tabPage() (p page.Page) {
 		p = m.signInPage()
 		p.Help = "pins"
 		if m.screens.Alerting() {
-			p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "alert_sign_in", Weight: page.Warning, Glyph: "key", Text: phrase.T("alert.sign_in")})
+			p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "alert_sign_in", Weight: page.Warning, Glyph: "key", Text: m.screens.SignInText()})
 		}
 	case m.screens.Alerting():
 		p, _ = m.screensPage()

@@ -258,6 +258,9 @@ func TestTheCrisisRoleRaisesADrillInItsUnitFromALockedWindow(t *testing.T) {
 	if !a.Drill || a.Title != (signage.Words{PL: "Próba"}) || len(g.s.Signage.Reached(a.Audience)) != 2 || a.Until.Time().UTC().Hour() != 0 {
 		t.Errorf("got the alert %+v, want a drill on two screens until midnight", a)
 	}
+	g.does(lockID)
+	g.reads("Sign in to see or end the alert")
+	g.signInAs("anna", pins["anna"])
 	if g.press(backID); g.m.Page().Name != "screens" || len(g.m.Page().Frame.Entries) != 1 {
 		t.Errorf("got page %s and the sidebar %v, want only the screens", g.m.Page().Name, g.m.Page().Frame.Entries)
 	}

@@ -58,6 +58,14 @@ type alertDraft struct {
 // Alerting reports whether the pages for an emergency are open. They cover every section.
 func (m Model) Alerting() bool { return m.isAlerting }
 
+// SignInText says why to sign in while those pages are open. The window may lock long after an alert was sent.
+func (m Model) SignInText() phrase.Text {
+	if m.Proving() {
+		return phrase.T("alert.sign_in_sent")
+	}
+	return phrase.T("alert.sign_in")
+}
+
 // OpenAlert opens the first page for an emergency.
 func (m Model) OpenAlert() Model {
 	m.isAlerting = true
