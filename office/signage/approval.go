@@ -67,8 +67,8 @@ func (i Item) AwaitsOwner() bool {
 }
 
 // approvedFor returns the item's version after some more units have approved its draft. Their screens get the draft,
-// and the other units keep the edition that they have, except for what the item's own unit has retracted.
-func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID) (v Version, allowed bool) {
+// and the other units keep the edition that they have, unless the item's own unit retracts it.
+func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID, retracts bool) (v Version, allowed bool) {
 	p := &queueState.Plan
 	if len(except(units, s.Awaited(p, i))) > 0 || i.AwaitsOwner() && !slices.Contains(units, i.Unit) {
 		return v, false
@@ -77,7 +77,7 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 	i.Approved = ListOf(except(p.UnitIDs(), others)...)
 	approved := s.excludingUnits(p, others, i.Draft)
 	if queueState.AtLevel(RetractionLevel) && slices.Contains(units, i.Unit) {
-		i.Version = i.withPublished(withoutRetracted(i.Hanging(), i.Draft))
+		i.Version = i.withPublished(afterCorrection(i.Hanging(), i.Draft, retracts))
 	}
 	switch {
 	case len(s.undecidedUnits(p, i)) > 0:

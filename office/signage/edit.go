@@ -74,6 +74,8 @@ type SaveItem struct {
 	Phase Phase       `json:"phase"` // Draft, Submitted or Published
 
 	For *List[plan.UnitID] `json:"for,omitempty" level:"11"` // the units for which the sender approves what they submit
+
+	Retracts bool `json:"retracts,omitempty" level:"16"` // see ApproveItem
 }
 
 // Kind names the command in the log.
@@ -89,7 +91,7 @@ func (c SaveItem) apply(s *State, queueState *queue.State, now queue.Moment) *qu
 		}
 		item.Version = Version{Phase: c.Phase, Live: item.Live, Earlier: item.Earlier, Draft: &c.Post}
 		if len(c.For.All()) > 0 {
-			return s.approvedFor(queueState, item, c.For.All())
+			return s.approvedFor(queueState, item, c.For.All(), c.Retracts)
 		}
 		return item.Version, true
 	}
@@ -142,6 +144,9 @@ func (c SaveItem) check(s *State, queueState *queue.State, now queue.Moment) *qu
 type ApproveItem struct {
 	Ref
 	For *List[plan.UnitID] `json:"for,omitempty" level:"11"` // if set, only for the screens of these units
+
+	// Retracts takes earlier editions off the screens of other units, if For has the item's own.
+	Retracts bool `json:"retracts,omitempty" level:"16"`
 }
 
 // Kind names the command in the log.
@@ -151,7 +156,7 @@ func (c ApproveItem) apply(s *State, queueState *queue.State, now queue.Moment) 
 	return s.editFor(c.For.All(), c.Ref, queueState, now, func(i Item) (Version, bool) {
 		ready := (i.Phase == Submitted || i.Phase == Withdrawn) && i.Draft.Missing() == ""
 		if ready && len(c.For.All()) > 0 {
-			return s.approvedFor(queueState, i, c.For.All())
+			return s.approvedFor(queueState, i, c.For.All(), c.Retracts)
 		}
 		return Version{Phase: Published, Live: i.Draft}, ready
 	})

@@ -51,8 +51,8 @@ const FootnoteLevel = 16
 // CropLevel is the feature level of a notice's picture that fills its area.
 const CropLevel = 16
 
-// RetractionLevel is the feature level from which a deleted item can be erased at once, and a fact that its unit has
-// corrected leaves the screens of other units.
+// RetractionLevel is the feature level from which a deleted item can be erased at once, and its own unit can take
+// an earlier edition off the screens of others.
 const RetractionLevel = 16
 
 // RoomLevel is the feature level of a door's number on a map.

@@ -10,7 +10,6 @@ import (
 )
 
 // Words, in Polish, English and Ukrainian, that name a day relative to today, and that announce a correction.
-// The log's rules use the second list (see takesBack), so a change to it takes a feature level.
 var (
 	relativeDay = regexp.MustCompile(`(?:^|\PL)(?:dzi[śs]|dzisiaj|dzisiejsz\pL+|jutr[oa]|jutrzejsz\pL+|pojutrz[ea]|(?:przed)?wczoraj\pL*|` +
 		`today|tonight|tomorrow|yesterday|this (?:morning|afternoon|evening)|` +

@@ -211,6 +211,19 @@ func TestEndPages(t *testing.T) {
 	checkScenes(t, "end-", endScenes(t), "question", "cut-short")
 }
 
+func TestTheQuestionAboutAnEarlierVersion(t *testing.T) {
+	w := contenttest.Open(t, true)
+	w.Give(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Post: signage.Post{
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Woda z wodociągu w Próbnej Górnej i Próbnej Dolnej niezdatna do picia"}},
+		Audience: signage.Audience{Everywhere: true}, ForEver: true,
+	}})
+	w.SignIn(contenttest.Editor)
+	w.Edit("a")
+	w.Type("title", "Woda zdatna do picia")
+	w.Press("publish_here")
+	checkScenes(t, "earlier-", map[string]flow.Model{"question": withPreview(t, w, "")}, "question")
+}
+
 // A key that is pressed again chooses no end, and Tab leads to the answers.
 func TestTheEndIsChosenByKeys(t *testing.T) {
 	o, w := contenttest.Open(t, true), pagetest.Open(t, widgets.Day, 1366, 768)

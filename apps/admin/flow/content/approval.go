@@ -121,9 +121,11 @@ func (m Model) Awaiting(w section.Window) (n int, first section.Open) {
 
 // approvalNote says where an item has been approved, who is still awaited, and what their screens show meanwhile.
 func (pb *pageBuilder) approvalNote(i signage.Item) {
-	if old := pb.editionToReplace(i); old != nil && i.Approved != nil && pb.answersFor(i) && !pb.awaitsUser(i) && !pb.hasEnded(old) &&
-		!samePost(&signage.Post{Content: old.Content}, &signage.Post{Content: i.Draft.Content}) {
-		pb.Caution(phrase.T("approval.earlier_shown", "Title", pb.say(titleOf(old))))
+	if i.Draft != nil && i.Approved != nil && pb.answersFor(i) && !pb.awaitsUser(i) {
+		c := correction{item: i.Ref(), draft: i.Draft, approved: i.Approved.All()}
+		if _, names := c.earlier(pb.Model); names != "" {
+			pb.Caution(phrase.T("approval.earlier_shown", "Screens", names))
+		}
 	}
 	var sentences []phrase.Text
 	if i.Approved != nil {

@@ -30,6 +30,7 @@ func TestAnApproverDecidesForHerScreensAboutAnotherUnitsItem(t *testing.T) {
 	w.Says("1 treść czeka na Twoje zatwierdzenie")
 	w.Press("frame_awaited")
 	w.Says("Gminny Ośrodek Kultury (Redakcja lub Dyrekcja); Centrum Sportu (Zofia")
+	w.Says("Po zatwierdzeniu")
 	before := badge()
 	w.Press("approve_here")
 	if hangs(true); before != 1 || badge() != 0 || w.Offers("approve_here") || w.Offers("delete") {
@@ -62,18 +63,13 @@ func TestAnEditorPublishesOnHerScreensAndSubmitsToTheOthers(t *testing.T) {
 }
 
 func TestAnEditorIsToldWhatOtherUnitsStillShow(t *testing.T) {
-	w := contenttest.Open(t, true)
-	invitation := invitationOf("gok")
-	invitation.Phase = signage.Published
-	w.Give(invitation)
-	w.SignIn(contenttest.Editor)
+	w := withInvitation(t)
 	w.Edit("a")
 	w.Press("publish_here")
 	equal(t, "warned of the same words", strings.Contains(w.Text(), "nadal pokazuje"), false)
-	w.Edit("a")
-	w.Type("title", "Finał")
-	w.Press("publish_here")
-	w.Says("nadal pokazuje poprzednią wersję: „Turniej”")
+	retitle(w, "publish_here")
+	w.Press("keep_earlier")
+	w.Says("nadal pokazuje poprzednią wersję: Pływalnia", "Tak będzie wyglądać po zatwierdzeniu")
 	w.Press("withdraw")
 	w.Edit("a")
 	w.Press("publish_here")

@@ -35,6 +35,9 @@ func (pb *pageBuilder) details(c listItem) []screen.Item {
 	}
 	pb.doubtNote(c.Item)
 	pb.noScreenNote(c.Item)
+	if c.Approved != nil { // some of the pictured screens do not show it yet
+		pb.SmallPrint(phrase.T("approval.preview"))
+	}
 	pb.previewColumn(c.Item)
 	pb.sourceQuestions(c.Post().Content.Source)
 	pb.facts(c.Item)
@@ -96,6 +99,8 @@ func (pb *pageBuilder) whereFact(item signage.Item) {
 			}
 		}
 		pb.Fact("editor.fact.where", pb.whereText(showing))
+	case item.Phase == signage.Submitted:
+		pb.Fact("editor.fact.once_approved", pb.whereText(item.Draft.Audience))
 	default:
 		pb.Fact("editor.fact.where", pb.whereText(item.Post().Audience))
 	}
@@ -120,7 +125,7 @@ func (pb *pageBuilder) command(id string, item signage.Item, c signage.Command) 
 		return nil
 	}
 	id = buttonID(c, id)
-	return []screen.Item{pb.button(id, func() { pb.send(c, item.Ref(), pb.doneText(id, item.Post())) })}
+	return []screen.Item{pb.button(id, func() { sendOrAsk(pb.Model, c, item.Ref(), pb.doneText(id, item.Post())) })}
 }
 
 func (pb *pageBuilder) itemActions(item signage.Item) (all []screen.Item) {

@@ -49,6 +49,7 @@ const (
 	libraryPlace  place = "library"
 	versionsPlace place = "versions"
 	endPlace      place = "end"
+	earlierPlace  place = "earlier"
 )
 
 // Model is the state of the pages. It is a value type.
@@ -89,6 +90,7 @@ type Model struct {
 	keptAt       queue.Moment
 
 	undo          undoable
+	correction    correction // that the user is asked about
 	currentImport importState
 	sourceForm    sourceform.Form
 	files         fileStatus
@@ -235,6 +237,10 @@ func (m *Model) refresh() {
 	if _, known := m.signage.Item(m.chosen); !known && slices.ContainsFunc([]place{theirsPlace, returnPlace, erasePlace}, m.nav.Contains) {
 		m.goHome()
 		m.nav.Warn(phrase.T("editor.line_gone"))
+	}
+	if m.at() == earlierPlace && m.correction.isOvertaken(m) {
+		m.back()
+		m.nav.Warn(phrase.T("refusal.item_changed"))
 	}
 	m.findUpkeep()
 	if m.forgetErased(); m.win.Entry != section.Content {

@@ -46,6 +46,7 @@ func (m *Model) buildPage() *pageBuilder {
 		libraryPlace:  pb.libraryPage,
 		versionsPlace: pb.versionsPage,
 		endPlace:      pb.endPage,
+		earlierPlace:  pb.earlierPage,
 	}[m.at()]()
 	pb.Page.Focus = cmp.Or(m.focus, pb.Page.Focus)
 	pb.Page = m.nav.Complete(pb.Page, m.title)

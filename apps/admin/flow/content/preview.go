@@ -37,6 +37,9 @@ func (m *Model) previewedItem() (signage.Item, bool) {
 		return c.Item, found
 	case theirsPlace, returnPlace:
 		return m.item(), true
+	case earlierPlace:
+		item, _ := m.correction.earlier(m)
+		return item, true
 	case erasePlace:
 		return withAllConsentFiles(m.item()), m.item().Post().Content.Kind.HasPages() && isUnderConsent(m.item())
 	}

@@ -130,7 +130,7 @@ func (m *Model) save(phase signage.Phase) {
 		if waiting := m.waitingText(builder.Map(m.drafts[m.owner], func(w Work) signage.ItemID { return w.Item })); !waiting.Empty() {
 			done = m.sentences(done, waiting)
 		}
-		m.send(c, c.Ref, done)
+		sendOrAsk(m, c, c.Ref, done)
 	}
 }
 

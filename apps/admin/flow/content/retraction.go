@@ -1,0 +1,108 @@
+package content
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// correction is an edition that only some units have approved, or are about to. The others still show an earlier one,
+// and only a person knows whether that has become false.
+type correction struct {
+	item     signage.Ref
+	draft    *signage.Post
+	approved []plan.UnitID
+
+	keep, retract signage.Command // one for each answer
+	done          phrase.Text
+}
+
+// correctionBy returns the correction that a command publishes for the item's own unit, if it does.
+func correctionBy(command signage.Command, item signage.Item) (correction, bool) {
+	one := correction{item: item.Ref(), keep: command}
+	switch c := command.(type) {
+	case signage.SaveItem:
+		c.Retracts = true
+		one.draft, one.approved, one.retract = &c.Post, c.For.All(), c
+		wasAsked := item.Draft != nil && slices.Contains(item.Approved.All(), item.Unit) && sameContent(item.Draft, &c.Post)
+		return one, slices.Contains(c.For.All(), item.Unit) && !wasAsked
+	case signage.ApproveItem:
+		c.Retracts = true
+		one.draft, one.approved, one.retract = item.Draft, slices.Concat(item.Approved.All(), c.For.All()), c
+		return one, slices.Contains(c.For.All(), item.Unit)
+	}
+	return one, false
+}
+
+func sameContent(a, b *signage.Post) bool {
+	return samePost(&signage.Post{Content: a.Content}, &signage.Post{Content: b.Content})
+}
+
+// earlier returns the item as the other units show it, and the names of their screens, if they show something else.
+func (c correction) earlier(m *Model) (item signage.Item, names string) {
+	item, _ = m.signage.Item(c.item.Item)
+	var newest *signage.Post
+	var screens []signage.Screen
+	for _, p := range item.Hanging() {
+		if m.hasEnded(p) || sameContent(p, c.draft) {
+			continue
+		}
+		for _, v := range m.screensOf(p.Audience) {
+			if !slices.Contains(c.approved, v.Settings.Unit) {
+				newest, screens = cmp.Or(newest, p), append(screens, v)
+			}
+		}
+	}
+	if newest == nil {
+		return item, ""
+	}
+	shown := *newest
+	shown.Audience = signage.Audience{Screens: []signage.ScreenID{screens[0].ID}}
+	item.Version = signage.Version{Phase: signage.Published, Live: &shown}
+	return item, m.joinFew(builder.Map(screens, m.screenName))
+}
+
+// sendOrAsk sends a command about an item, unless the user must first say whether its earlier edition may stay.
+func sendOrAsk(m *Model, command signage.Command, ref signage.Ref, done phrase.Text) {
+	item, _ := m.signage.Item(ref.Item)
+	if c, isCorrection := correctionBy(command, item); isCorrection && m.level >= signage.RetractionLevel {
+		if _, names := c.earlier(m); names != "" {
+			c.done = done
+			m.correction = c
+			m.open(earlierPlace)
+			return
+		}
+	}
+	m.send(command, ref, done)
+}
+
+// isOvertaken reports whether somebody else has changed or erased the item while the question is open.
+func (c correction) isOvertaken(m *Model) bool {
+	item, known := m.signage.Item(c.item.Item)
+	_, isSent := m.nav.Job()
+	return !known || !isSent && item.Ref() != c.item
+}
+
+// earlierPage asks whether other units may keep what they show. No answer has the focus or a key, since what led here
+// may be pressed twice.
+func (pb *pageBuilder) earlierPage() {
+	c := pb.correction
+	item, names := c.earlier(pb.Model)
+	pb.Heading(titleOf(item.Post()))
+	pb.Body(phrase.T("approval.earlier_until", "Screens", names))
+	pb.Caution(phrase.T("approval.earlier_question"))
+	pb.UseRightColumn()
+	pb.shapePictures(item)
+	pb.previewChoices(item)
+	pb.Page.Focus = builder.BackID
+	pb.FooterButton(pb.Back(pb.back), page.BackKey)
+	pb.FooterButton(pb.button("retract", func() {
+		pb.send(c.retract, c.item, pb.sentences(c.done, phrase.T("approval.retracted")))
+	}), "")
+	pb.FooterButton(pb.button("keep_earlier", func() { pb.send(c.keep, c.item, c.done) }), "")
+}
