@@ -49,6 +49,7 @@ func (s *scene) anyCommand(t *rapid.T) office.Command {
 	units := pick(t, culture, townHall)
 	return pick[office.Command](t,
 		signage.SaveItem{Ref: ref, Post: anyPost(t, s.now), Phase: signage.Submitted, For: units}, signage.ApproveItem{Ref: ref, For: units},
+		signage.SaveItem{Ref: ref, Post: anyPost(t, s.now), Phase: signage.Submitted, For: units, Retracts: true}, signage.ApproveItem{Ref: ref, For: units, Retracts: true},
 		signage.WithdrawItem{Ref: ref, For: units}, signage.EndAlert{Alert: alert, AllClear: signage.AllClear{Title: signage.Words{PL: "."}}},
 		signage.ApproveItem{Ref: ref}, signage.ReturnItem{Ref: ref, Note: "no"}, signage.WithdrawItem{Ref: ref}, signage.DeleteItem{Ref: ref},
 		signage.UndoItem{Ref: ref}, signage.EndConsent{Item: ref.Item},
