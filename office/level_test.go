@@ -31,6 +31,7 @@ var released = []string{
 	"23c0fecda7941b869dcfc30dcd26d40f9ad75ba7d122acaee68c8929042b15ed",
 	"61d272fcca189435b166846d37096c408a959e5c7de19a565d9d81a76cf31681",
 	"57f7c2bee6d7f018647c00330ee05e24c65104d1b7bb8c1bbcd5f5f5c65acc32",
+	"e8ad289e2532342ba1c0a20bd85b89406b732a9c00d98eb86e383ea9a07ecd2b",
 }
 
 // harmlessEarlier matches the released rows for which Needs may return an earlier level.
