@@ -14,3 +14,7 @@ const CanHelpLevel = 14
 // FollowLevel is the feature level at which bookable hours and a display's hours can follow the opening hours, and
 // each department of an offer has places of its own.
 const FollowLevel = 15
+
+// StaffLevel is the feature level at which the office stores more of what its staff say and do. The table in
+// docs/reference/feature-levels.md lists its rules.
+const StaffLevel = 17
