@@ -10,7 +10,6 @@ import (
 	"sync"
 
 	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
 
@@ -46,17 +45,17 @@ var (
 	zoomedScreen = screen{"320 px", 320, 256}
 )
 
-func (s screen) set() chromedp.Action {
-	return emulation.SetDeviceMetricsOverride(s.width, s.height, 1, false)
+func (s screen) set() step {
+	return command(emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: s.width, Height: s.height, DeviceScaleFactor: 1})
 }
 
 // media emulates the given pairs of media feature and value, and no others.
-func media(pairs ...string) chromedp.Action {
+func media(pairs ...string) step {
 	features := []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}
 	for i := 0; i < len(pairs); i += 2 {
 		features = append(features, &emulation.MediaFeature{Name: pairs[i], Value: pairs[i+1]})
 	}
-	return emulation.SetEmulatedMedia().WithFeatures(features)
+	return command(emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features})
 }
 
 // Audit fails the test for each of the page's Faults. The name is that of its pictures.
@@ -74,19 +73,19 @@ func (tab *Tab) Audit(name string) {
 func (tab *Tab) Faults() []string {
 	tab.t.Helper()
 	defer tab.beginAudit()()
-	tab.Run(media())
+	tab.run(media())
 	var faults []string
 	if !tab.noScript {
 		faults = tab.axe()
 	}
-	tab.Run(zoomedScreen.set())
+	tab.run(zoomedScreen.set())
 	faults = append(faults, tab.check("at 320 px", "audit.reflow()")...)
 	faults = append(faults, tab.check("with wide text spacing", "audit.spacing()")...)
 	faults = append(faults, tab.check("with reduced motion", "audit.motion()")...)
-	tab.Run(media("forced-colors", "active"))
+	tab.run(media("forced-colors", "active"))
 	faults = append(faults, tab.check("in forced colours", "audit.edges()")...)
 	faults = append(faults, tab.walk()...)
-	tab.Run(media(), phone.set())
+	tab.run(media(), phone.set())
 	return faults
 }
 
@@ -123,8 +122,8 @@ func (tab *Tab) axe() []string {
 func (tab *Tab) FaultsInTheDark() []string {
 	tab.t.Helper()
 	defer tab.beginAudit()()
-	tab.Run(media("prefers-color-scheme", "dark"))
-	defer tab.Run(media())
+	tab.run(media("prefers-color-scheme", "dark"))
+	defer tab.run(media())
 	return tab.axe()
 }
 

@@ -13,9 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/chromedp"
-
 	"okienko/apps/web/site"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
@@ -155,13 +152,7 @@ func TestABoardWithoutScript(t *testing.T) {
 	b.issue("identity-card")
 	b.staff.Must(queue.CallNext{Desk: citizensDesk})
 	seen := func(condition string) { // unlike Until, it outlasts a reload
-		clustertest.Eventually(t, condition, func() (holds bool) {
-			tab.Run(chromedp.ActionFunc(func(ctx context.Context) error {
-				_ = chromedp.Evaluate(condition, &holds).Do(ctx)
-				return nil
-			}))
-			return holds
-		})
+		clustertest.Eventually(t, condition, func() bool { return tab.IsLoadedWith(condition) })
 	}
 	seen(`document.body.innerText.includes("B001")`)
 	b.empty.Store(true)
@@ -189,14 +180,12 @@ func fits(t *testing.T, tab *browser.Tab, name string) {
 	t.Helper()
 	for _, size := range [][2]int64{{1080, 1920}, {1024, 768}, {800, 1280}, {960, 460}, {1920, 1080}} {
 		var faults []string
-		tab.Run(emulation.SetDeviceMetricsOverride(size[0], size[1], 1, false))
+		tab.Resize(size[0], size[1])
 		if tab.Eval(overflows, &faults); len(faults) > 0 {
 			t.Errorf("%s at %v: no room for %q", name, size, faults)
 		}
 		if folder := flag.Lookup("gallery").Value.String(); folder != "" {
-			var png []byte
-			tab.Run(chromedp.CaptureScreenshot(&png))
-			if err := os.WriteFile(filepath.Join(folder, fmt.Sprintf("board-%s.%d.png", name, size[0])), png, 0o644); err != nil {
+			if err := os.WriteFile(filepath.Join(folder, fmt.Sprintf("board-%s.%d.png", name, size[0])), tab.Screenshot(), 0o644); err != nil {
 				t.Error(err)
 			}
 		}

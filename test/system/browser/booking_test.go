@@ -11,7 +11,6 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/makiuchi-d/gozxing"
 	"github.com/makiuchi-d/gozxing/qrcode"
 
@@ -245,9 +244,7 @@ func TestBackButtonAfterAMistake(t *testing.T) {
 func TestTheDrawnCodeScans(t *testing.T) {
 	b := newBooker(t, "pl")
 	b.open("/" + b.office.Book(onlineoffice.At("24 09:00")).Page())
-	var shot []byte
-	b.Run(chromedp.CaptureScreenshot(&shot))
-	picture, err := png.Decode(bytes.NewReader(shot))
+	picture, err := png.Decode(bytes.NewReader(b.Screenshot()))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,8 +15,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/target"
 	"github.com/chromedp/chromedp"
 )
 
@@ -41,7 +39,7 @@ func start() (context.Context, error) {
 	}
 	// The defaults switch off background networking, synchronisation and the first run.
 	options := append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.ExecPath(path), chromedp.DisableGPU, chromedp.WSURLReadTimeout(timeout),
+		chromedp.ExecPath(path), chromedp.DisableGPU,
 		chromedp.Flag("no-sandbox", os.Geteuid() == 0), // Chromium has no sandbox for root
 		chromedp.Flag("disable-quic", true),
 		chromedp.Flag("disable-component-update", true),
@@ -58,7 +56,7 @@ func start() (context.Context, error) {
 		cancel()
 		release()
 	}
-	if err := chromedp.Run(ctx); err != nil {
+	if err := chromedp.Do(ctx); err != nil {
 		return nil, fmt.Errorf("start %s: %w", path, err)
 	}
 	return ctx, nil
@@ -80,10 +78,6 @@ func newWindow() (context.Context, context.CancelFunc, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	id, err := target.CreateTarget("about:blank").WithNewWindow(true).Do(cdp.WithExecutor(browser, chromedp.FromContext(browser).Browser))
-	if err != nil {
-		return nil, nil, fmt.Errorf("open a window: %w", err)
-	}
-	ctx, cancel := chromedp.NewContext(browser, chromedp.WithTargetID(id))
-	return ctx, cancel, chromedp.Run(ctx)
+	ctx, cancel := chromedp.NewContext(browser, chromedp.WithNewWindow(true))
+	return ctx, cancel, chromedp.Do(ctx)
 }

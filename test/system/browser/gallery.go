@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 )
@@ -14,38 +15,46 @@ import (
 // colours, if the flag -gallery is given.
 func (tab *Tab) Picture(name string) {
 	tab.t.Helper()
-	for _, s := range []screen{desk, phone} {
-		var png []byte
-		tab.save(name+"."+s.name+".png", &png, s.set(), chromedp.FullScreenshot(&png, 100))
+	if galleryFolder() == "" {
+		return
 	}
-	for look, colours := range map[string]chromedp.Action{"dark": media("prefers-color-scheme", "dark"), "forced": media("forced-colors", "active")} {
-		var png []byte
-		tab.save(name+"."+look+".png", &png, colours, chromedp.FullScreenshot(&png, 100), media())
+	take := func(look string, prepare step) {
+		tab.run(prepare)
+		tab.save(name+"."+look+".png", resultOf(tab, chromedp.FullScreenshot(100)))
 	}
+	take(desk.name, desk.set())
+	take(phone.name, phone.set())
+	take("dark", media("prefers-color-scheme", "dark"))
+	take("forced", media("forced-colors", "active"))
+	tab.run(media())
+}
+
+// Screenshot returns what the tab shows, as a PNG.
+func (tab *Tab) Screenshot() []byte {
+	tab.t.Helper()
+	return resultOf(tab, chromedp.CaptureScreenshot())
 }
 
 // Printout saves the page as it prints on A4 as NAME.pdf, if the flag -gallery is given.
 func (tab *Tab) Printout(name string) {
 	tab.t.Helper()
-	var pdf []byte
-	tab.save(name+".pdf", &pdf, chromedp.ActionFunc(func(ctx context.Context) (err error) {
-		pdf, _, err = page.PrintToPDF().WithPaperWidth(8.27).WithPaperHeight(11.69).Do(ctx)
-		return err
+	if galleryFolder() == "" {
+		return
+	}
+	tab.save(name+".pdf", resultOf(tab, func(ctx context.Context, target *chromedp.Target) ([]byte, error) {
+		printed, err := cdp.Call(ctx, target, page.PrintToPDF, page.PrintToPDFParams{PaperWidth: 8.27, PaperHeight: 11.69})
+		return printed.Data, err
 	}))
 }
 
-// save runs the actions that fill in content, and puts that into the gallery, if there is one.
-func (tab *Tab) save(file string, content *[]byte, actions ...chromedp.Action) {
+func galleryFolder() string { return flag.Lookup("gallery").Value.String() }
+
+func (tab *Tab) save(file string, content []byte) {
 	tab.t.Helper()
-	folder := flag.Lookup("gallery").Value.String()
-	if folder == "" {
-		return
-	}
-	if err := os.MkdirAll(folder, 0o755); err != nil {
+	if err := os.MkdirAll(galleryFolder(), 0o755); err != nil {
 		tab.t.Fatal(err)
 	}
-	tab.Run(actions...)
-	if err := os.WriteFile(filepath.Join(folder, file), *content, 0o644); err != nil {
+	if err := os.WriteFile(filepath.Join(galleryFolder(), file), content, 0o644); err != nil {
 		tab.t.Fatal(err)
 	}
 }

@@ -1,16 +1,12 @@
 package browser_test
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"log/slog"
 	"net/http"
 	"strings"
 	"testing"
-
-	"github.com/chromedp/cdproto/page"
-	"github.com/chromedp/chromedp"
 
 	"okienko/apps/web/notify"
 	"okienko/apps/web/site"
@@ -48,21 +44,13 @@ func openPushOffice(t *testing.T, lang string) pushOffice {
 	l := openLiveOffice(t, "2026-11-24", func(cfg *site.Config) { cfg.Notifier = notifier })
 	o := pushOffice{holder{l, browser.Open(t), lang}, service, service.Subscribe(notifier.Key())}
 	subscription, _ := json.Marshal(o.phone.Subscription)
-	o.beforePages(fmt.Sprintf("{ const own = %s; %s }", subscription, fmt.Sprintf(subscribing, "own")))
+	o.tab.BeforePages(fmt.Sprintf("{ const own = %s; %s }", subscription, fmt.Sprintf(subscribing, "own")))
 	t.Cleanup(func() {
 		if !t.Failed() && o.tab.Is(fmt.Sprintf("sessionStorage.sender && sessionStorage.sender !== %q", notifier.Key())) {
 			t.Error("the page has subscribed for another key")
 		}
 	})
 	return o
-}
-
-// beforePages runs a script before those of every later page.
-func (h holder) beforePages(script string) {
-	h.tab.Run(chromedp.ActionFunc(func(ctx context.Context) error {
-		_, err := page.AddScriptToEvaluateOnNewDocument(script).Do(ctx)
-		return err
-	}))
 }
 
 // crowd fills the queue, and returns what serves them all.
@@ -164,7 +152,7 @@ func TestThePageSaysWhatAPhoneCanDo(t *testing.T) {
 			for _, c := range [][3]string{
 				{"denied", "push.denied", ""}, {"browser", "push.browser", "delete window.PushManager"}, {"iphone", "push.iphone", "navigator.standalone = false"},
 			} {
-				o.beforePages(c[2] + ";")
+				o.tab.BeforePages(c[2] + ";")
 				o.tab.Go(o.tab.Address())
 				o.tab.UntilText(label.In(lang, c[1]))
 				o.tab.Picture("ticket-push-" + c[0] + "." + lang)

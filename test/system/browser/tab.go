@@ -18,6 +18,7 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/runtime"
+	"github.com/chromedp/cdproto/security"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
@@ -56,7 +57,7 @@ func Open(t testing.TB) *Tab {
 		t.Fatal(err)
 	}
 	tab := &Tab{t: t, ctx: ctx}
-	chromedp.ListenTarget(ctx, tab.onEvent)
+	tab.listen(tab.onEvent)
 	t.Cleanup(func() {
 		cancel()
 		tab.mu.Lock()
@@ -65,10 +66,8 @@ func Open(t testing.TB) *Tab {
 			t.Errorf("the browser reports: %s", e)
 		}
 	})
-	tab.Run(emulation.SetFocusEmulationEnabled(true), phone.set(), chromedp.ActionFunc(func(ctx context.Context) error {
-		_, err := page.AddScriptToEvaluateOnNewDocument(holdScript).Do(ctx)
-		return err
-	}))
+	tab.run(command(emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true}), phone.set())
+	tab.BeforePages(holdScript)
 	return tab
 }
 
@@ -77,7 +76,7 @@ func (tab *Tab) onEvent(event any) {
 	defer tab.mu.Unlock()
 	switch e := event.(type) {
 	case *runtime.EventExceptionThrown:
-		tab.errors = append(tab.errors, e.ExceptionDetails.Error())
+		tab.errors = append(tab.errors, (&chromedp.ExceptionError{ExceptionDetails: e.ExceptionDetails}).Error())
 	case *log.EventEntryAdded:
 		if e.Entry.Source == log.SourceSecurity && e.Entry.Level == log.LevelError {
 			tab.errors = append(tab.errors, e.Entry.Text)
@@ -91,7 +90,7 @@ func (tab *Tab) onEvent(event any) {
 func (tab *Tab) WithoutScript() *Tab {
 	tab.t.Helper()
 	tab.noScript = true
-	tab.Run(emulation.SetScriptExecutionDisabled(true))
+	tab.run(command(emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true}))
 	return tab
 }
 
@@ -99,44 +98,34 @@ func (tab *Tab) WithoutScript() *Tab {
 func (tab *Tab) OnSlowLine() *Tab {
 	tab.t.Helper()
 	const bytesPerSecond = 400_000 / 8
-	tab.Run(network.SetCacheDisabled(true), network.EmulateNetworkConditions(false, 400, bytesPerSecond, bytesPerSecond))
+	line := []*network.Conditions{{Latency: 400, DownloadThroughput: bytesPerSecond, UploadThroughput: bytesPerSecond}}
+	tab.run(
+		command(network.SetCacheDisabled, network.SetCacheDisabledParams{CacheDisabled: true}),
+		command(network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{MatchedNetworkConditions: line}),
+	)
 	return tab
+}
+
+// TrustAnyCertificate lets the tab open pages whose authority the browser does not know.
+func (tab *Tab) TrustAnyCertificate() {
+	tab.t.Helper()
+	tab.run(command(security.SetIgnoreCertificateErrors, security.SetIgnoreCertificateErrorsParams{Ignore: true}))
+}
+
+// BeforePages runs a script before those of every later page.
+func (tab *Tab) BeforePages(script string) {
+	tab.t.Helper()
+	tab.run(command(page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script}))
+}
+
+// Resize gives the tab another size, in pixels.
+func (tab *Tab) Resize(width, height int64) {
+	tab.t.Helper()
+	tab.run(screen{width: width, height: height}.set())
 }
 
 // Received returns the bytes that have come over the line so far.
 func (tab *Tab) Received() int { return int(tab.received.Load()) }
-
-// Run runs actions of chromedp, for what Tab has no method.
-func (tab *Tab) Run(actions ...chromedp.Action) {
-	tab.t.Helper()
-	ctx, cancel := context.WithTimeout(tab.ctx, timeout)
-	defer cancel()
-	if err := chromedp.Run(ctx, actions...); err != nil {
-		tab.t.Fatalf("browser: %v", err)
-	}
-}
-
-// load runs an action that leads to another page, waits for that, and returns its HTTP status.
-func (tab *Tab) load(action chromedp.Action) int {
-	tab.t.Helper()
-	ctx, cancel := context.WithTimeout(tab.ctx, timeout)
-	defer cancel()
-	response, err := chromedp.RunResponse(ctx, ignoringNavigation(action))
-	if err != nil || response == nil {
-		tab.t.Fatalf("browser: no page was loaded: %v", err)
-	}
-	return int(response.Status)
-}
-
-// ignoringNavigation lets an action lose its reply, as it does when the next page is there first.
-func ignoringNavigation(action chromedp.Action) chromedp.ActionFunc {
-	return func(ctx context.Context) error {
-		if err := action.Do(ctx); err != nil && !strings.Contains(err.Error(), "target navigated or closed") {
-			return err
-		}
-		return nil
-	}
-}
 
 // Go loads an address and returns the HTTP status.
 func (tab *Tab) Go(address string) int {
@@ -147,14 +136,14 @@ func (tab *Tab) Go(address string) int {
 // Back presses the browser's back button and returns the HTTP status.
 func (tab *Tab) Back() int {
 	tab.t.Helper()
-	return tab.load(chromedp.Evaluate("history.back()", nil))
+	return tab.load(chromedp.Evaluate[chromedp.Void]("history.back()"))
 }
 
 // Follow clicks the first link or button that matches a CSS selector, and returns the HTTP status
 // of the page to which it leads.
 func (tab *Tab) Follow(selector string) int {
 	tab.t.Helper()
-	return tab.load(chromedp.Evaluate(element(selector)+".click()", nil))
+	return tab.load(chromedp.Evaluate[chromedp.Void](element(selector) + ".click()"))
 }
 
 // Fill replaces the text of a field.
@@ -167,12 +156,12 @@ func (tab *Tab) Fill(selector, text string) {
 func (tab *Tab) Press(keys string) {
 	tab.t.Helper()
 	if keys != Enter {
-		tab.Run(chromedp.KeyEvent(keys))
+		tab.run(chromedp.KeyEvent(keys))
 		return
 	}
 	// KeyEvent sends the character apart from the key, so it would also reach where a link has moved the focus.
-	for _, kind := range []input.KeyType{input.KeyDown, input.KeyUp} {
-		tab.Run(input.DispatchKeyEvent(kind).WithKey("Enter").WithCode("Enter").WithText(Enter).WithWindowsVirtualKeyCode('\r'))
+	for _, kind := range []input.DispatchKeyEventType{kb.KeyDown, kb.KeyUp} {
+		tab.run(command(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: kind, Key: "Enter", Code: "Enter", Text: Enter, WindowsVirtualKeyCode: '\r'}))
 	}
 }
 
@@ -197,7 +186,13 @@ func (tab *Tab) TabTo(selector string) {
 // Eval evaluates JavaScript, awaits a promise, and decodes the value into result, which may be nil.
 func (tab *Tab) Eval(script string, result any) {
 	tab.t.Helper()
-	tab.Run(chromedp.Evaluate(script, result, func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }))
+	value := resultOf(tab, chromedp.Evaluate[[]byte](script, chromedp.EvalAwaitPromise))
+	if result == nil {
+		return
+	}
+	if err := json.Unmarshal(value, result); err != nil {
+		tab.t.Fatalf("browser: the value of %.200s is %q: %v", script, value, err)
+	}
 }
 
 // Is reports whether a condition in JavaScript holds.
@@ -205,6 +200,14 @@ func (tab *Tab) Is(condition string) (holds bool) {
 	tab.t.Helper()
 	tab.Eval("Boolean("+condition+")", &holds)
 	return holds
+}
+
+// IsLoadedWith is like Is, but reports false while the page is being replaced.
+func (tab *Tab) IsLoadedWith(condition string) bool {
+	ctx, cancel := context.WithTimeout(tab.ctx, timeout)
+	defer cancel()
+	holds, err := chromedp.Run(ctx, chromedp.Evaluate[bool](condition))
+	return err == nil && holds
 }
 
 // Has reports whether an element matches a CSS selector.

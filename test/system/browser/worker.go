@@ -5,6 +5,7 @@ import (
 	"net/url"
 	"sync"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/serviceworker"
 	"github.com/chromedp/chromedp"
 )
@@ -27,7 +28,7 @@ func (tab *Tab) Worker(scope string) *Worker {
 	w := &Worker{page: tab, origin: address.Scheme + "://" + address.Host}
 	var once sync.Once
 	running := make(chan struct{})
-	chromedp.ListenTarget(tab.ctx, func(event any) {
+	tab.listen(func(event any) {
 		if e, ok := event.(*serviceworker.EventWorkerVersionUpdated); ok {
 			for _, v := range e.Versions {
 				if script, _ := url.Parse(v.ScriptURL); script != nil && script.Host == address.Host && v.TargetID != "" &&
@@ -37,7 +38,8 @@ func (tab *Tab) Worker(scope string) *Worker {
 			}
 		}
 	})
-	tab.Run(serviceworker.Enable(), serviceworker.StartWorker(scope), chromedp.ActionFunc(func(ctx context.Context) error {
+	tab.run(command(serviceworker.Enable, cdp.Empty{}), command(serviceworker.StartWorker, serviceworker.StartWorkerParams{ScopeURL: scope}))
+	tab.run(chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 		select {
 		case <-running:
 			return nil
@@ -47,16 +49,18 @@ func (tab *Tab) Worker(scope string) *Worker {
 	}))
 	ctx, cancel := chromedp.NewContext(tab.ctx, chromedp.WithTargetID(w.version.TargetID))
 	tab.t.Cleanup(cancel)
-	if err := chromedp.Run(ctx); err != nil {
+	if err := chromedp.Do(ctx); err != nil {
 		tab.t.Fatalf("attach to the service worker: %v", err)
 	}
 	w.Tab = &Tab{t: tab.t, ctx: ctx}
-	chromedp.ListenTarget(ctx, tab.onEvent)
+	w.listen(tab.onEvent)
 	return w
 }
 
 // Push delivers a decrypted message, as the browser's push service would.
 func (w *Worker) Push(message []byte) {
 	w.t.Helper()
-	w.page.Run(serviceworker.DeliverPushMessage(w.origin, w.version.RegistrationID, string(message)))
+	w.page.run(command(serviceworker.DeliverPushMessage, serviceworker.DeliverPushMessageParams{
+		Origin: w.origin, RegistrationID: w.version.RegistrationID, Data: string(message),
+	}))
 }

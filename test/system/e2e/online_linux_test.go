@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/security"
-
 	"okienko/internal/mail/mailtest"
 	"okienko/test/kit/issuer"
 	"okienko/test/kit/lab"
@@ -106,7 +104,7 @@ func TestTheChecklistLeadsToABookingOverHTTPS(t *testing.T) {
 	step("booking", label.Start(5, "online.booking_none"))
 
 	phone := browser.Open(t)
-	phone.Run(security.SetIgnoreCertificateErrors(true)) // the window has verified the chain
+	phone.TrustAnyCertificate() // the window has verified the chain
 	phone.Go("https://" + address + "/book/identity-card?lang=pl")
 	phone.Follow(postButton)
 	phone.Fill("#mail", residentsMail)
