@@ -11,13 +11,17 @@ run: ## a town hall at work: three members, four windows and the web pages
 	@for a in $(EXAMPLE) guide; do ln -f $(BIN)/shifted/$$a $(BIN)/shifted/okienko-$$a; done
 	@exec $(BIN)/shifted/morning -folder build $(if $(DISPLAY),,-headless)
 
-check: tally ## two minutes: formatting, imports, API, docs and the rules
+check: tally ## formatting, imports, API, docs and the rules
 	@$(TALLY) 'make check' $(MAKE) check-steps
 
-test: tally ## rules, screens, web pages and cluster; it needs only Go. FRESH=1 also repeats the tests that no change has touched
-	@$(TALLY) 'make test' $(MAKE) test-steps
+test: tally ## the rules, the cluster and the web pages; it needs only Go. FRESH=1 also repeats the tests that no change has touched
+	@$(TALLY) 'make test' $(MAKE) test-steps GROUP=core
+	@echo 'These were the rules, the cluster and the web pages. "make test-all" adds the windows and the rest.'
 
-test-system: setup-test tally ## windows, browser, sound, long sweeps and the race detector. Run nothing beside it
+test-all: tally ## those, the windows' logic and screens, devices and docs. It too needs only Go, and takes FRESH=1
+	@$(TALLY) 'make test-all' $(MAKE) test-steps GROUP=plain
+
+test-system: setup-test tally ## real windows, browser, sound and the race detector. Run nothing beside it
 	@$(TALLY) 'make test-system' $(MAKE) test-system-steps
 
 lint: setup formatted ## formatting, vet, staticcheck and actionlint
@@ -57,7 +61,7 @@ help-all: ## describe every target, with its options
 
 DESCRIBED := /^[a-z-]+:.*\#\# /
 
-.PHONY: run check test test-system lint pictures bench build packages clean help help-all
+.PHONY: run check test test-all test-system lint pictures bench build packages clean help help-all
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
 

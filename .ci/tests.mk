@@ -1,4 +1,4 @@
-# The steps of "make test", "make test-system", "make check" and "make lint". .ci/groups sorts the packages into groups.
+# The steps of the tests' targets and of "make lint". .ci/groups sorts the packages into groups.
 
 PLAIN := build/plain
 RACE  := build/race
@@ -55,11 +55,11 @@ WINDOWS_ZONES := zones=$$(ls "$$($(GO) env GOROOT)/lib/time/zoneinfo.zip") && ZO
 # The timeout only ends a test that hangs.
 EVERY_TIME := -json -count 1 -timeout 1h
 
-# "make test" and "make check" take a package's result from Go's cache if nothing that it uses has changed. CI never does.
+# "make test", "make test-all" and "make check" take a package's result from Go's cache if nothing that it uses has changed. CI never does.
 FRESH ?= $(CI)
 IF_CHANGED := $(if $(FRESH),$(EVERY_TIME),-json -timeout 1h)
 
-.PHONY: tally programs-to-test test-steps test-system-steps test-realtime test-background check-steps lint-steps formatted vuln
+.PHONY: tally programs-to-test test-rest test-sweeps test-steps test-system-steps test-realtime test-background check-steps lint-steps formatted vuln
 
 # Only the two halves of the system suite run side by side.
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
@@ -79,13 +79,19 @@ test-steps check-steps: export OKIENKO_SWEEP =
 test-steps check-steps: export OKIENKO_SEARCH =
 test-steps check-steps: export OKIENKO_REAL_TIME =
 
+# What "make test-all" adds to "make test". With it .ci/run tests each package once.
+test-rest: tally
+	@$(TALLY) 'the rest of make test-all' $(MAKE) test-steps GROUP=rest
+
+GROUP := plain
+
 test-steps:
 	@echo "Testing with $$($(GO) env GOVERSION). The first time, modules are fetched and compiled for some minutes."
-	@$(call test_group,plain)
+	@$(call test_group,$(GROUP))
 
 define test_group
 $(LESS_GC) $(TALLY) tests $(TEST) $(IF_CHANGED) -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(call group,cached $(1))
-$(LESS_GC) $(TALLY) 'tests that start go or git' $(TEST) $(EVERY_TIME) $(call group,uncached $(1))
+TAGS=$(TAGS) .ci/groups uncached $(1) | $(LESS_GC) xargs -r $(TALLY) 'tests that start go or git' $(TEST) $(EVERY_TIME)
 endef
 
 # Both sets keep Fyne's checks for calls from the wrong thread.
@@ -115,15 +121,18 @@ test-realtime:
 	@$(TALLY) 'tests that wait' $(TEST_RACE) $(EVERY_TIME) -p 3 -parallel 4 $(SYSTEM) -skip $(MANY_PROCESSES) $(call group,with suite.System | grep -vxF $(ALONE:%=-e %))
 	@$(TALLY) $(MANY_PROCESSES) $(TEST) $(EVERY_TIME) -run $(MANY_PROCESSES) ./cluster/member/internal/store
 
-# The tests of "make test" again: with the race detector and cgo where they start goroutines, and then their whole sweeps.
-# Both at once cost many minutes, and take RACE_SWEEP=whole. They have no deadlines, so they use what the others leave of the processor.
+# The tests of "make test-all" again, with the race detector and cgo where they start goroutines. RACE_SWEEP=whole adds
+# their whole sweeps, which costs many minutes. They have no deadlines, so they use what the others leave of the processor.
 test-background: export OKIENKO_SYSTEM = later
 test-background: export OKIENKO_SWEEP = whole
 test-background:
 	@OKIENKO_SWEEP=$(RACE_SWEEP) $(BACKGROUND) $(TALLY) 'race detector' $(TEST_RACE) $(EVERY_TIME) $(call group,concurrent)
 	@$(BACKGROUND) $(TALLY) 'race detector in computing tests' $(TEST_RACE) $(EVERY_TIME) -run '$(CONCURRENT)' $(call group,computing)
-	@CGO_ENABLED=0 $(BACKGROUND) $(TALLY) 'whole sweeps' $(TEST) $(EVERY_TIME) -run "$(call group,names $(SWEEP))" $(call group,with $(SWEEP))
 	@$(WINDOWS_ZONES) CGO_ENABLED=0 OKIENKO_SWEEP= $(BACKGROUND) $(TALLY) 'zone tables of Windows' $(TEST) $(EVERY_TIME) $(DATES)
+
+test-sweeps: tally ## every case of the sweeps, of which the other suites try a few. Fewer: IN="apps/desk office"
+	@packages=$$(.ci/groups with $(SWEEP) | grep $(foreach dir,$(or $(IN),.*),-e '^\./$(dir:./%=%)')) || { echo "There is no sweep in $(IN). Name a folder, such as IN=apps/desk." >&2; exit 2; }; \
+		CGO_ENABLED=0 $(WHOLE) $(LESS_GC) $(TALLY) 'make test-sweeps' $(TEST) $(EVERY_TIME) -run "$(call group,names $(SWEEP))" $$packages
 
 check-steps:
 	@$(TALLY) gofmt $(MAKE) formatted

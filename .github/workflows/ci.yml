@@ -66,12 +66,14 @@ jobs:
   nightly:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
       - run: sudo make vuln
+      - if: ${{ !cancelled() }}
+        run: sudo make test-sweeps
       - if: ${{ !cancelled() }}
         run: sudo make explore TIME=60m
       - if: ${{ !cancelled() }}

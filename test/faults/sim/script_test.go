@@ -40,7 +40,7 @@ func inBubble(t *testing.T, s Settings, run func(dir string, s Settings) error) 
 // script is a fixed case. Where a search would draw a machine, a script gets the first, which has founded the office and
 // leads it.
 type script struct {
-	quick    bool            // "make test" plays it too
+	quick    bool            // "make test-all" plays it too
 	roles    []machines.Role // of the members that join the first, which is a manager's computer
 	oldLevel bool            // the office begins at the previous feature level
 	noUsers  bool            // the only window is the probe kiosk

@@ -13,7 +13,7 @@ import (
 
 const checkout = "../../.."
 
-// allowed says why a test of "make test" may use something unsteady all the same.
+// allowed says why a test of "make test-all" may use something unsteady all the same.
 var allowed = map[string]string{
 	"apps/member TestTheOfficeGoesOnWhenItsLeaderIsKilled":                  "it waits without a deadline",
 	"cluster TestNoAnswer":                                                  "it calls its helper only in a bubble",

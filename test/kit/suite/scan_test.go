@@ -21,7 +21,7 @@ var needsVirtualTime = regexp.MustCompile(`^(time\.(Now|Since|Until|Sleep|After|
 var alwaysUnsteady = regexp.MustCompile(`^(net\.(Listen|Dial)(Packet|Timeout|TCP|UDP)?|tls\.(Listen|Dial)|httptest\.New\w*Server|(pushtest|fakeprinter)\.(Start\w*|Listen)` +
 	`|exec\.LookPath|os\.Gete?uid|user\.Current|time\.Local|rand\.(N|Int\w*|Uint\w*|\w*Float\d+|Perm|Shuffle))$`)
 
-// everywhere are the programs that "make test" itself needs.
+// everywhere are the programs that "make test-all" itself needs.
 var everywhere = []string{"go", "sh"}
 
 // testPackage is the test files of a folder. Methods are known by their name alone, after a dot.

@@ -1,6 +1,6 @@
 // Package suite says which command runs a test, and with which seeds.
 //
-// A plain "go test" runs what "make test" runs: tests that need only Go and must pass on
+// A plain "go test" runs what "make test-all" runs: tests that need only Go and must pass on
 // any machine, however slow. docs/developers/testing.md has the rule.
 package suite
 
@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// System skips a test unless "make test-system" runs it. needs is what "make test" cannot give it, such
+// System skips a test unless "make test-system" runs it. needs is what "make test-all" cannot give it, such
 // as "root" or "a screen". Call it in the test function itself, where .ci/groups looks for it.
 func System(t testing.TB, needs string) {
 	t.Helper()

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// A sweep is a test of many like cases. "make test" tries a few, always the same, and "make test-system" tries all.
+// A sweep is a test of many like cases. "make test-all" tries a few, always the same, and "make test-sweeps" tries all.
 // .ci/groups finds sweeps by their calls of the functions in this file.
 
 // Whole reports whether all cases are to be tried.
@@ -18,7 +18,7 @@ func Whole() bool { return os.Getenv("OKIENKO_SWEEP") != "" }
 func Long(t testing.TB) {
 	t.Helper()
 	if !Whole() {
-		t.Skip(`it computes for long; "make test-system" runs it`)
+		t.Skip(`it computes for long; "make test-sweeps" runs it`)
 	}
 }
 

@@ -30,6 +30,7 @@ type reader struct {
 	partial  []byte // the start of a line whose end has not come yet
 	packages map[string]*progress
 	total    count
+	ended    int // packages
 }
 
 // progress is a package whose tests have not ended.
@@ -146,8 +147,8 @@ func reasonIn(output []event) (reason string) {
 	return reason
 }
 
-// status says how far the tests have come. It is empty before the first, and for a command without tests.
-func (r *reader) status() string {
+// status says how far the tests of so many packages have come. It is empty for a command without tests.
+func (r *reader) status(packages int) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	all, running := count{}, slices.Sorted(maps.Keys(r.packages))
@@ -155,13 +156,17 @@ func (r *reader) status() string {
 	for _, p := range r.packages {
 		all.add(p.count)
 	}
-	if len(running) == 0 && all.Passed == 0 {
+	if packages == 0 && len(running) == 0 && all.Passed == 0 {
 		return ""
 	}
 	if len(running) == 0 {
 		running = []string{"compiling"}
 	}
-	return fmt.Sprintf("%d tests done, %d of them failed; %s", all.Passed+len(all.Failed), len(all.Failed), strings.Join(running, ", "))
+	var part string
+	if packages > 0 {
+		part = fmt.Sprintf("%d of %d packages and ", r.ended, packages)
+	}
+	return fmt.Sprintf("%s%d tests done, %d failed; %s", part, all.Passed+len(all.Failed), len(all.Failed), strings.Join(running, ", "))
 }
 
 // failPackage ends a package that has failed. A panic, a timeout or a kill leaves tests running,
@@ -181,6 +186,7 @@ func (r *reader) failPackage(name, reason string) {
 func (r *reader) endPackage(name string) {
 	r.total.add(r.packages[name].count)
 	delete(r.packages, name)
+	r.ended++
 }
 
 // show prints output with one write, so that a group running beside this one does not come between its lines.

@@ -15,6 +15,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"okienko/test/kit/results"
@@ -81,11 +82,7 @@ func run(name string, command *exec.Cmd, out io.Writer) count {
 		case err = <-ended:
 			running = false
 		case <-time.After(statusInterval):
-			status := events.status()
-			if status == "" && slices.Contains(command.Args, "-json") {
-				status = "compiling"
-			}
-			if status != "" {
+			if status := events.status(packagesIn(command.Args)); status != "" {
 				fmt.Fprintf(out, "... %s, %v: %s\n", name, time.Since(began).Round(time.Second), status)
 			}
 		}
@@ -99,4 +96,21 @@ func run(name string, command *exec.Cmd, out io.Writer) count {
 		c.Failed = append(c.Failed, fmt.Sprintf("%s (%v)", name, err))
 	}
 	return c
+}
+
+// packagesIn counts the packages that a "go test -json" names. It returns 0 for another command, and if a pattern hides the count.
+func packagesIn(args []string) (n int) {
+	if !slices.Contains(args, "-json") {
+		return 0
+	}
+	for _, arg := range args[1:] {
+		if !strings.HasPrefix(arg, "./") {
+			continue
+		}
+		if strings.HasSuffix(arg, "...") {
+			return 0
+		}
+		n++
+	}
+	return n
 }

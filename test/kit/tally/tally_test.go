@@ -3,6 +3,7 @@
 package main
 
 import (
+	"io"
 	"os"
 	"os/exec"
 	"strings"
@@ -95,5 +96,24 @@ Other tests: 5 in "make test-system" (windows, sound, real processes), 2 in "mak
 `
 	if got := c.String(); got != want {
 		t.Errorf("got%swant%s", got, want)
+	}
+}
+
+func TestProgressIsGivenOutOfATotal(t *testing.T) {
+	const events = `{"Action":"pass","Package":"a","Test":"TestOne"}
+{"Action":"pass","Package":"a"}
+{"Action":"fail","Package":"b","Test":"TestTwo"}
+`
+	for _, c := range []struct{ command, events, want string }{
+		{"go test -json -gcflags=x/...=-l ./a ./b ./c", "", "0 of 3 packages and 0 tests done, 0 failed; compiling"},
+		{"go test -json ./a ./b ./c", events, "1 of 3 packages and 2 tests done, 1 failed; b"},
+		{"go test -json ./a ./b/...", events, "2 tests done, 1 failed; b"},
+		{"go build ./a", "", ""},
+	} {
+		r := newReader(io.Discard)
+		io.WriteString(r, c.events)
+		if got := r.status(packagesIn(strings.Fields(c.command))); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.command, got, c.want)
+		}
 	}
 }
