@@ -49,21 +49,28 @@ func TestAMessageToTheHall(t *testing.T) {
 	}
 }
 
-func TestAMessageToAnotherHallUntilWithdrawn(t *testing.T) {
+func TestAMessageToBothHallsForTheRestOfTheDay(t *testing.T) {
 	d := twoHalls()
 	d.Press(Message)
 	write(d, "Winda nie działa")
 	for range 3 {
 		d.Press(Duration)
 	}
+	if got := english(d.Screen().Line.Items[0].Label); got != "Rest of the day" {
+		t.Errorf("the choice is called %q, want the rest of the day", got)
+	}
 	d.Send(SelectionMoved{1})
 	d.Send(SelectionMoved{1})
 	d.Press(Accept) // the other hall, too
 	d.Press(Accept)
 	for _, hall := range []plan.HallID{"h", "up"} {
-		if m, shown := d.Office.Queue.Message(hall, d.Now); !shown || m.Until != 0 {
-			t.Errorf("%s, refused %v: %+v, want the message shown without an end", hall, d.Refusals, m)
+		if m, shown := d.Office.Queue.Message(hall, d.Now); !shown || m.Until != desktest.At(1, 0, 0) {
+			t.Errorf("%s, refused %v: %+v, want the message shown until midnight", hall, d.Refusals, m)
 		}
+	}
+	d.Press(Message)
+	if got := d.Screen().Choices[0].End; got.Key != "desk.message_today" {
+		t.Errorf("its end reads %+v, want the rest of the day", got)
 	}
 }
 

@@ -2,6 +2,7 @@ package flow_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	. "okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/status/feed"
 	"okienko/office/machines"
+	"okienko/office/officetest"
 	"okienko/office/queue"
 )
 
@@ -23,8 +25,9 @@ func TestTheHallIsMentionedOnlyWhenItFails(t *testing.T) {
 			t.Errorf("got %q, want %q", got, key)
 		}
 	}
+	d.Wait(5 * time.Second) // a slow chime, or a new leader
 	want("")
-	d.Wait(3 * time.Second)
+	d.Wait(time.Second)
 	want("desk.shown_not")
 	call := d.Office.Queue.LastCall
 	d.Do(queue.CallShown{Call: call, Display: "right", Sounded: true})
@@ -34,10 +37,25 @@ func TestTheHallIsMentionedOnlyWhenItFails(t *testing.T) {
 	d.Do(queue.CallShown{Call: call, Display: "right", Sounded: true, Spoken: true})
 	want("")
 	d.Press(Again)
-	d.Wait(3 * time.Second)
+	d.Wait(6 * time.Second)
 	want("desk.shown_not")
 	if got := d.Screen().Hand.State; got.With["Times"] != "2" {
 		t.Errorf("got %+v, want a second call", got)
+	}
+}
+
+func TestACallThatNoDisplayShowsTellsTheClerkWhatToDo(t *testing.T) {
+	for need, want := range map[queue.Need]string{
+		queue.LargePrint: "call aloud", queue.TimeToWalk: "call aloud",
+		queue.WithoutVoice: "go there", queue.SignLanguage: "go there", queue.HearingLoop: "go there", queue.FetchMe: "go there",
+	} {
+		d, id := working(), officetest.ID(90)
+		d.Do(queue.IssueTicket{Ticket: id, Service: "move", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Needs: []queue.Need{need}})
+		d.Do(queue.CallTicket{Desk: "d1", Ticket: id})
+		d.Wait(6 * time.Second)
+		if got := english(d.Screen().Hand.Shown.Text); !strings.HasSuffix(got, want) {
+			t.Errorf("with the need %s she reads %q, want %q", need, got, want)
+		}
 	}
 }
 

@@ -365,7 +365,7 @@ func queueScenes() map[string]func() *desktest.Desk {
 		},
 		"called": func() *desktest.Desk {
 			d := pressed(busy(), Next)
-			d.Wait(4 * time.Second)
+			d.Wait(6 * time.Second)
 			return d
 		},
 		"unspoken": func() *desktest.Desk {

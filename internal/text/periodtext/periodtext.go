@@ -41,7 +41,7 @@ func Read(c signage.Content, text string, now time.Time) (_ signage.Content, ok 
 	c.Timing.Midnight = p.From.Timed && p.From.Time%wholeDay == 0 && c.Until == 0 && !p.Open
 	switch outage := c.Kind == signage.Outage && c.At != 0; {
 	case outage && c.Until == 0 && !p.Open && !p.From.Timed:
-		c.Until = endOfDay(c.At, zone)
+		c.Until = EndOfDay(c.At, zone)
 	case outage && c.Until == 0 && !p.FurtherNotice: // it may outlast its first day
 		c.Timing.Midnight, c.Timing.Ending = false, signage.Onwards
 	case outage: // without an end, it says "until further notice" at every feature level
@@ -66,7 +66,8 @@ func momentOn(d calendar.Date, t calendar.TimeOfDay, zone *time.Location) queue.
 	return queue.At(time.Date(d.Year, d.Month, d.Day, 0, int(t), 0, 0, zone))
 }
 
-func endOfDay(at queue.Moment, zone *time.Location) queue.Moment {
+// EndOfDay returns the midnight after a moment.
+func EndOfDay(at queue.Moment, zone *time.Location) queue.Moment {
 	return momentOn(calendar.DateOf(at.Time(), zone), wholeDay, zone)
 }
 
@@ -75,7 +76,7 @@ func End(c signage.Content, zone *time.Location) queue.Moment {
 	if c.Until != 0 || c.At == 0 || c.Ending() != signage.WithItsDay {
 		return c.Until
 	}
-	return endOfDay(c.At, zone)
+	return EndOfDay(c.At, zone)
 }
 
 // Parts is a period as people tell it. A time is empty where a whole day is meant, and beside daily hours.

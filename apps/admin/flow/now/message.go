@@ -3,10 +3,10 @@ package now
 import (
 	"cmp"
 	"strings"
-	"time"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/i18n"
+	"okienko/internal/text/periodtext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -98,8 +98,7 @@ func (m Model) showMessageDecision() decision {
 // messageEnd returns when the form's message ends. One for the rest of the day ends at midnight, since without an end it
 // would stay until the next opening.
 func (m Model) messageEnd() queue.Moment {
-	year, month, day := m.now.Time().In(m.cfg.Zone).Date()
-	return cmp.Or(m.until(), queue.At(time.Date(year, month, day+1, 0, 0, 0, 0, m.cfg.Zone)))
+	return cmp.Or(m.until(), periodtext.EndOfDay(m.now, m.cfg.Zone))
 }
 
 // restoreMessage returns the command that restores what a hall shows now.

@@ -1,6 +1,7 @@
 package hallmessage
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/apps/desk/flow/action"
@@ -8,6 +9,7 @@ import (
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/i18n"
+	"okienko/internal/text/periodtext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office"
@@ -78,7 +80,7 @@ func hallChoices(w part.Window) []viewmodel.Choice {
 		}
 		if shown, ok := w.Office.Message(h.ID, w.Now); ok {
 			c.Detail = phrase.Words(shown.Text.In(w.Lang))
-			if c.End = phrase.T("desk.until_taken_back"); shown.Until != 0 {
+			if c.End = phrase.T("desk.message_today"); shown.Until != 0 && shown.Until != periodtext.EndOfDay(w.Now, w.Zone) {
 				c.End = phrase.T("desk.parked_until", "Time", w.Clock(shown.Until))
 			}
 		}
@@ -122,7 +124,7 @@ func show(w part.Window) []part.Intent {
 		w.Status = part.Warn("desk.reason_no_hall")
 		return nil
 	}
-	until := w.DurationEnd()
+	until := cmp.Or(w.DurationEnd(), periodtext.EndOfDay(w.Now, w.Zone))
 	var all []office.Command
 	for _, id := range w.Question.Message.Halls {
 		all = append(all, queue.ShowMessage{Hall: id, Text: text, Until: until})

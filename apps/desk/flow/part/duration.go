@@ -10,7 +10,7 @@ import (
 	"okienko/office/queue"
 )
 
-// The durations on offer. The first is the default; 0 means until ended manually.
+// The durations on offer. The first is the default; 0 is the rest of the day for a message, and no stated end for a break.
 var (
 	messageDurations = []time.Duration{30 * time.Minute, time.Hour, 2 * time.Hour, 0, 15 * time.Minute} // a forgotten message expires
 	breakDurations   = []time.Duration{15 * time.Minute, 30 * time.Minute, time.Hour, 0}
@@ -52,7 +52,7 @@ func (w Window) DurationButton() screen.Item {
 	case w.Question.Kind == question.Break:
 		it.Label = phrase.T("desk.lasts_until_ended")
 	default:
-		it.Label = phrase.T("desk.lasts_until_back")
+		it.Label = phrase.T("desk.lasts_today")
 	}
 	return it
 }

@@ -67,10 +67,13 @@ func NextPanel(w part.Window) viewmodel.Person {
 	return viewmodel.Person{Title: phrase.T("desk.next_title"), Service: why}
 }
 
-// displayTimeout is how long a display may take to acknowledge a call.
-const displayTimeout = 3 * time.Second
+// displayTimeout is how long a display may take to acknowledge a call. It does so after its chime, for which it waits up to four seconds.
+const displayTimeout = 6 * time.Second
 
-// hallMark returns a warning if the hall has not shown or spoken a ticket's latest call.
+// notCalledAloud are the needs of those who may not hear a call, or have asked for none.
+var notCalledAloud = []queue.Need{queue.WithoutVoice, queue.SignLanguage, queue.HearingLoop, queue.FetchMe}
+
+// hallMark says what the clerk must do if the hall has not shown or spoken a ticket's latest call.
 func hallMark(w part.Window, t queue.Ticket) viewmodel.Mark {
 	place, _ := w.Office.Plan.Desk(w.Seat.Desk)
 	if len(place.Halls) == 0 {
@@ -87,6 +90,8 @@ func hallMark(w part.Window, t queue.Ticket) viewmodel.Mark {
 		return viewmodel.Mark{Glyph: "warning", Text: phrase.T("desk.shown_unspoken"), Warn: true}
 	case len(call.Shown) > 0, w.Now.Since(call.At) < displayTimeout:
 		return viewmodel.Mark{}
+	case slices.ContainsFunc(notCalledAloud, t.Needing):
+		return viewmodel.Mark{Glyph: "warning", Text: phrase.T("desk.shown_not_go"), Warn: true}
 	}
 	return viewmodel.Mark{Glyph: "warning", Text: phrase.T("desk.shown_not"), Warn: true}
 }
