@@ -110,6 +110,30 @@ var samples = []sample{
 			{"465939", inFebruary(9, 10, 30), "", "609 012 345"},
 		},
 	},
+	{ // another week later, at level 16; its plan has exceptions, a resting service and an absence
+		release: "0.3.2201", soonAfter: inFebruary(16, 7, 45),
+		backup:   "stick/okienko-m-f3cb206a4925d1b6-20240216T073100Z.backup",
+		stateSum: "8645301934b69f06718be9da4f368b0db56cd177d7ffd3756be85e1886414aed",
+		days: map[string]tickets{
+			"2024-01-17": {3, 2}, "2024-01-18": {6, 1}, "2024-01-19": {2, 1}, "2024-01-26": {5, 2}, "2024-02-02": {4, 2}, "2024-02-09": {3, 1},
+			"2024-02-16": {4, 1},
+		},
+		daysInBackup: map[string]tickets{
+			"2024-01-17": {3, 2}, "2024-01-18": {6, 1}, "2024-01-19": {2, 1}, "2024-01-26": {5, 2}, "2024-02-02": {4, 2}, "2024-02-09": {3, 1},
+			"2024-02-16": {3, 0},
+		},
+		appointments: []appointment{
+			{"052240", inJanuary(26, 9, 20), "olena@home.example", "603 456 789"},
+			{"436059", inJanuary(26, 9, 30), "", "604 567 890"},
+			{"220688", inFebruary(2, 9, 40), "jan@home.example", "605 678 901"},
+			{"478718", inFebruary(2, 9, 50), "", "606 789 012"},
+			{"563502", inFebruary(2, 10, 0), "", "607 890 123"},
+			{"522445", inFebruary(9, 9, 0), "ewa@home.example", "608 901 234"},
+			{"465939", inFebruary(9, 10, 30), "", "609 012 345"},
+			{"857967", inFebruary(16, 9, 0), "piotr@home.example", "610 123 456"},
+			{"195651", inFebruary(16, 10, 30), "", "611 234 567"},
+		},
+	},
 }
 
 // eachSample runs a test on a copy of each sample.
