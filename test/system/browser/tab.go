@@ -78,7 +78,7 @@ func (tab *Tab) onEvent(event any) {
 	case *runtime.EventExceptionThrown:
 		tab.errors = append(tab.errors, (&chromedp.ExceptionError{ExceptionDetails: e.ExceptionDetails}).Error())
 	case *log.EventEntryAdded:
-		if e.Entry.Source == log.SourceSecurity && e.Entry.Level == log.LevelError {
+		if e.Entry.Source == log.EntrySourceSecurity && e.Entry.Level == log.EntryLevelError {
 			tab.errors = append(tab.errors, e.Entry.Text)
 		}
 	case *network.EventLoadingFinished:
