@@ -25,10 +25,10 @@ func TestTheHallIsMentionedOnlyWhenItFails(t *testing.T) {
 			t.Errorf("got %q, want %q", got, key)
 		}
 	}
-	d.Wait(5 * time.Second) // a slow chime, or a new leader
+	d.Wait(3 * time.Second) // a slow chime, or a new leader
 	want("")
-	d.Wait(time.Second)
-	want("desk.shown_not")
+	d.Wait(3 * time.Second)
+	want("desk.shown_not_go")
 	call := d.Office.Queue.LastCall
 	d.Do(queue.CallShown{Call: call, Display: "right", Sounded: true})
 	want("")
@@ -38,7 +38,7 @@ func TestTheHallIsMentionedOnlyWhenItFails(t *testing.T) {
 	want("")
 	d.Press(Again)
 	d.Wait(6 * time.Second)
-	want("desk.shown_not")
+	want("desk.shown_not_go")
 	if got := d.Screen().Hand.State; got.With["Times"] != "2" {
 		t.Errorf("got %+v, want a second call", got)
 	}
