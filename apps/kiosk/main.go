@@ -151,10 +151,11 @@ func (k *kiosk) flowConfig(s *appshell.Shell) flow.Config {
 	return c
 }
 
-// applySetup applies the setup answers: the kiosk's place in the plan, its measures and its printer.
+// applySetup applies the setup answers: the kiosk's place in the plan, its measures, its controls and its printer.
 func (k *kiosk) applySetup(a answers.Answers) {
 	k.loop.Send(flow.Placed{Kiosk: a.Kiosk})
 	k.loop.Send(flow.Measured{DiagonalInch: float32(a.KioskInches), MountMM: float32(a.Mount)})
+	k.useControls(a.Controls)
 	if err := k.printing.use(a); err != nil {
 		k.log.Error("the kiosk prints nothing", "error", err)
 	}
@@ -188,6 +189,8 @@ func (k *kiosk) execute(ctx context.Context, i flow.Intent) {
 		k.hashPIN(i)
 	case flow.SaveSettings:
 		k.store(func(s *settingsFile) { s.Settings = i.Settings })
+	case flow.SaveControls:
+		k.setup.KeepControls(recordOf(i.Controls))
 	case flow.Log:
 		k.log.Info(i.Event)
 	case flow.OpenSetup:

@@ -6,8 +6,10 @@ import (
 	"strings"
 
 	"okienko/apps/kiosk/flow"
+	"okienko/apps/kiosk/keypad"
 	"okienko/internal/machine/secrets"
 	"okienko/internal/status/remote"
+	answers "okienko/internal/window/devicesetup/flow"
 )
 
 // settingsFile is what the kiosk keeps in "kiosk-staff.json" of its data folder.
@@ -20,6 +22,12 @@ const settingsFormat = 1
 
 // store changes the settings, and reports whether they have reached the disk.
 func (k *kiosk) store(change func(*settingsFile)) bool {
+	defer k.reportSettings()
+	return k.write(change)
+}
+
+// write is like store, but tells the manager's window nothing.
+func (k *kiosk) write(change func(*settingsFile)) bool {
 	err := k.settings.Change(func(s *settingsFile) {
 		s.Format = settingsFormat
 		change(s)
@@ -27,8 +35,20 @@ func (k *kiosk) store(change func(*settingsFile)) bool {
 	if err != nil {
 		k.log.Warn("the kiosk's settings will be lost at the next start", "error", err)
 	}
-	k.reportSettings()
 	return err == nil
+}
+
+func recordOf(c flow.Controls) answers.Controls {
+	return answers.Controls{Volume: c.Volume, Keypad: c.Keypad, Keys: answers.FormatKeys(c.Keys)}
+}
+
+// useControls applies the record's controls, and copies inherited ones to where an older release finds them.
+func (k *kiosk) useControls(recorded answers.Controls) {
+	c := flow.Controls{Volume: recorded.Volume, Keypad: recorded.Keypad, Keys: answers.ParseKeys[keypad.Stroke, keypad.Key](recorded.Keys)}
+	k.loop.Send(c)
+	if recordOf(k.settings.Read().Settings.Controls) != recorded {
+		k.write(func(s *settingsFile) { s.Settings.Controls = c })
+	}
 }
 
 func (k *kiosk) hashPIN(i flow.HashPIN) {

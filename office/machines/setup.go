@@ -28,6 +28,10 @@ type Setup struct {
 	Monitor       int    `json:"monitor,omitempty" level:"16"`        // counted from the left, and from 1
 	Rotation      string `json:"rotation,omitempty" level:"16"`       // of the picture, as xrandr names it
 	Loudspeaker   string `json:"loudspeaker,omitempty" level:"16"`    // as the machine's sound server names it
+
+	Volume int    `json:"volume,omitempty" level:"17"` // at which a kiosk's speech begins
+	Keypad string `json:"keypad,omitempty" level:"17"` // the name of a preset, or empty for keys that were taught
+	Keys   string `json:"keys,omitempty" level:"17"`   // that differ from the standard, each after its meaning: "back:Left help:Right"
 }
 
 // OutputsLevel is the feature level at which a Setup has the monitor, its rotation, the loudspeaker and ReportsStatus.
@@ -44,14 +48,17 @@ func (ReportSetup) Kind() string { return "report_setup" }
 // maxDeviceName is the longest name of a printer or loudspeaker, which may be a path.
 const maxDeviceName = 300
 
+// maxKeys is the longest Setup.Keys, several times what a kiosk can be taught.
+const maxKeys = 1000
+
 func (c ReportSetup) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.Refusal) {
 	setup := c.Setup
 	if _, refusal := s.activeMachine(setup.Machine); refusal != nil {
 		return nil, refusal
 	}
-	if max(len(setup.Printer), len(setup.Loudspeaker)) > maxDeviceName ||
-		max(len(setup.Kiosk), len(setup.Hall), len(setup.Layout), len(setup.Unit), len(setup.PrinterModel), len(setup.Rotation)) > maxName ||
-		min(setup.Paper, setup.Desk, setup.Diagonal, setup.Distance, setup.Mount, setup.Monitor) < 0 {
+	if max(len(setup.Printer), len(setup.Loudspeaker)) > maxDeviceName || len(setup.Keys) > maxKeys ||
+		max(len(setup.Kiosk), len(setup.Hall), len(setup.Layout), len(setup.Unit), len(setup.PrinterModel), len(setup.Rotation), len(setup.Keypad)) > maxName ||
+		min(setup.Paper, setup.Desk, setup.Diagonal, setup.Distance, setup.Mount, setup.Monitor, setup.Volume) < 0 {
 		return nil, wrongField("setup")
 	}
 	s.putSetup(setup)

@@ -1,6 +1,7 @@
 package machines_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -31,5 +32,22 @@ func TestARemovedMachinesSetupIsKeptOnlyForASuccessor(t *testing.T) {
 	s.Apply(machines.ChangeSecrets{}, morning.Add(time.Hour))
 	if s.Setups != nil {
 		t.Errorf("after the code has run out, the set-ups are %v; want none", s.Setups)
+	}
+}
+
+func TestAKeypadAndVolumeAreKeptWithinBounds(t *testing.T) {
+	for setup, isValid := range map[machines.Setup]bool{
+		{Volume: 9, Keypad: "audionav", Keys: "back:Left help:Right"}: true,
+		{Keys: strings.Repeat("jack_out:RightControl ", 9)}:           true,
+		{Volume: -1}:                        false,
+		{Keypad: strings.Repeat("x", 1001)}: false,
+		{Keys: strings.Repeat("x", 1001)}:   false,
+	} {
+		s := upgraded(t)
+		setup.Machine = "old"
+		refusal := code(s, machines.ReportSetup{Setup: setup}, morning)
+		if kept, _ := s.Setup("old"); (kept == setup) != isValid || (refusal == "") != isValid {
+			t.Errorf("%+v: got the refusal %q and %+v, want it kept: %t", setup, refusal, kept, isValid)
+		}
 	}
 }

@@ -14,17 +14,24 @@ import (
 
 // Settings is what a kiosk remembers between runs. It is stored as it is.
 type Settings struct {
-	PINSalt     string        `json:"pin_salt,omitempty"`
-	PINHash     string        `json:"pin_hash,omitempty"`
-	Failures    int           `json:"failures,omitempty"`
-	LockedUntil queue.Moment  `json:"locked_until,omitempty"`
-	Volume      int           `json:"volume,omitempty"` // at which speech begins
-	Keypad      string        `json:"keypad,omitempty"` // a preset, or empty for keys that were taught
-	Keys        keypad.Layout `json:"keys,omitempty"`
-	PluggedAt   queue.Moment  `json:"plugged_at,omitempty"` // while a keypad reports headphones
-	Touch       remote.Trial  `json:"touch,omitempty"`      // the last touch test
+	PINSalt     string       `json:"pin_salt,omitempty"`
+	PINHash     string       `json:"pin_hash,omitempty"`
+	Failures    int          `json:"failures,omitempty"`
+	LockedUntil queue.Moment `json:"locked_until,omitempty"`
+	PluggedAt   queue.Moment `json:"plugged_at,omitempty"` // while a keypad reports headphones
+	Touch       remote.Trial `json:"touch,omitempty"`      // the last touch test
 
 	Dismissed []signage.AlertID `json:"dismissed,omitempty"` // by staff, until contact is back
+
+	Controls // a copy of the record's, where releases up to feature level 16 look for them
+}
+
+// Controls are the settings that belong to the kiosk's record, so that a successor inherits them. As a message, they
+// come from that record.
+type Controls struct {
+	Volume int           `json:"volume,omitempty"` // at which speech begins
+	Keypad string        `json:"keypad,omitempty"` // a preset, or empty for keys that were taught
+	Keys   keypad.Layout `json:"keys,omitempty"`
 }
 
 func (s Settings) volume() int {
@@ -35,6 +42,8 @@ func (s Settings) volume() int {
 type (
 	// SaveSettings asks to store the settings.
 	SaveSettings struct{ Settings }
+	// SaveControls asks to put the controls into the record.
+	SaveControls struct{ Controls }
 	// NewRoll says that the printer has a new roll.
 	NewRoll struct{}
 	// PrintTest asks for a test ticket. The result is reported as TestPrinted.
@@ -54,6 +63,10 @@ type TestPrinted struct{ Condition string }
 type TestOrdered struct{}
 
 func (m Model) saveSettings() []Intent { return []Intent{SaveSettings{m.settings}} }
+
+func (m Model) saveControls() []Intent {
+	return append(m.saveSettings(), SaveControls{m.settings.Controls})
+}
 
 // The pages for staff. They are never spoken.
 const (
@@ -198,7 +211,7 @@ func (f *frame) loudnessPage() {
 // setLoudness changes the volume with which speech begins, and plays a sample.
 func (m *Model) setLoudness(by int) []Intent {
 	m.settings.Volume = max(minVolume, min(m.settings.volume()+by, maxVolume))
-	return append(m.saveSettings(), m.playSample()...)
+	return append(m.saveControls(), m.playSample()...)
 }
 
 // playSample speaks as loudly as a visit begins.

@@ -25,6 +25,17 @@ func withSettings(k *kiosktest.Kiosk) flow.Config {
 	return cfg
 }
 
+// successorOf returns a new kiosk that is given the controls which another has put into its record.
+func successorOf(k *kiosktest.Kiosk) *kiosktest.Kiosk {
+	next := speaking()
+	for _, i := range k.Other {
+		if keep, is := i.(flow.SaveControls); is {
+			next.Tell(keep.Controls)
+		}
+	}
+	return next
+}
+
 // guarded returns a kiosk that has a PIN.
 func guarded() *kiosktest.Kiosk {
 	k := newKiosk()
@@ -187,6 +198,33 @@ func TestStaffSetTheVolumeWithWhichSpeechBegins(t *testing.T) {
 	restarted.Plug(true)
 	if sample, then := k.Said[0].Gain, restarted.Said[0].Gain; sample != usual.Said[0].Gain+3 || then != sample {
 		t.Errorf("the sample has %v dB, a visit %v, want both 3 dB above the default", sample, then)
+	}
+}
+
+func TestASuccessorHasTheKeypadAndVolume(t *testing.T) {
+	staffAt := func(buttons ...string) *kiosktest.Kiosk {
+		k := speaking()
+		k.Admit()
+		for _, b := range buttons {
+			k.Touch("staff:" + b)
+		}
+		return k
+	}
+	taught := staffAt("keypad", "teach")
+	for _, s := range []keypad.Stroke{"D", "A", "S", "Q", "Right", "L", "M", "I", "O"} {
+		taught.Strike(s)
+	}
+	for _, old := range []*kiosktest.Kiosk{staffAt("keypad", "audionav"), taught} {
+		next := successorOf(old)
+		next.InstallVoices() // while it speaks, Help only repeats
+		next.Strike("Right")
+		shows(t, next, "help")
+	}
+	usual, next := speaking(), successorOf(staffAt("loudness", "louder"))
+	usual.Plug(true)
+	next.Plug(true)
+	if got, want := next.Said[0].Gain, usual.Said[0].Gain+3; got != want {
+		t.Errorf("speech begins at %v dB, want %v", got, want)
 	}
 }
 

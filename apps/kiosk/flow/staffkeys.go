@@ -28,7 +28,7 @@ func (m *Model) usePreset(name string) []Intent {
 			m.settings.Keypad, m.settings.Keys = p.Name, p.Changes
 		}
 	}
-	return m.saveSettings()
+	return m.saveControls()
 }
 
 // taughtKeys lists the keys in the order in which staff press them.
@@ -88,5 +88,5 @@ func (m *Model) finishTeaching() []Intent {
 	m.settings.Keypad, m.settings.Keys = "", s.teaching.layout
 	*s = staff{admitted: true, result: phrase.T("service.keys_learned")}
 	m.goTo(pageStaff)
-	return m.saveSettings()
+	return m.saveControls()
 }

@@ -79,6 +79,8 @@ func (m *Model) onMachineMsg(msg Msg) []Intent {
 		}
 	case Measured:
 		m.cfg.DiagonalInch, m.cfg.MountMM = orDefault(msg.DiagonalInch, m.cfg.DiagonalInch), orDefault(msg.MountMM, m.cfg.MountMM)
+	case Controls:
+		m.settings.Controls = msg
 	case PrinterChanged:
 		return m.onPrinterChanged(msg)
 	case Placed:

@@ -183,6 +183,9 @@ func (q *Questions) OnOrder(o remote.Order) (isTaken bool) {
 	return isTaken
 }
 
+// KeepControls records what staff have chosen in the kiosk's own menu.
+func (q *Questions) KeepControls(c flow.Controls) { q.loop.Send(c) }
+
 // GiveWay shows the program's own screen in place of any question, or the question again.
 func (q *Questions) GiveWay(on bool) { q.loop.Send(flow.GiveWay{On: on}) }
 

@@ -12,6 +12,7 @@ type Answers struct {
 	Kiosk       plan.KioskID `json:"kiosk,omitempty"`               // its ID in the plan
 	KioskInches float64      `json:"kiosk_diagonal_inch,omitempty"` // not Inches, in which every kiosk has saved a display's default
 	Mount       int          `json:"mount_bottom_mm,omitempty"`     // from the floor to the screen's lower edge
+	Controls
 
 	Printer       string `json:"printer,omitempty"`        // as in a machine file: "tcp:10.0.0.9:9100", or NoPrinter
 	Paper         int    `json:"paper_mm,omitempty"`       // its width
@@ -64,6 +65,7 @@ func (a Answers) or(b Answers) Answers {
 	if a.Printer != "" && a.Printer != b.Printer || a.PrinterModel != "" && a.PrinterModel != b.PrinterModel {
 		b.PrinterModel, b.ReportsStatus = "", false // they are another printer's
 	}
+	a.Controls = a.Controls.Or(b.Controls)
 	return b.replacing(a, a)
 }
 

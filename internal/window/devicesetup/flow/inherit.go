@@ -65,6 +65,7 @@ func (m Model) answersIn(v machines.Setup) Answers {
 	}
 	if m.cfg.Role == "kiosk" {
 		a.KioskInches, a.Inches, a.Mount = a.Inches, 0, min(v.Mount, maxMount)
+		a.Controls = Controls{Volume: v.Volume, Keypad: v.Keypad, Keys: v.Keys}
 	}
 	if slices.Contains(PrinterModels, v.PrinterModel) {
 		a.PrinterModel, a.ReportsStatus = v.PrinterModel, v.ReportsStatus
@@ -95,6 +96,9 @@ func (m Model) setupOf(a Answers) machines.Setup {
 	}
 	if m.copy.level >= machines.OutputsLevel {
 		v.Monitor, v.Rotation, v.Loudspeaker, v.ReportsStatus = m.Monitor(), a.Rotation, a.Loudspeaker, a.ReportsStatus
+	}
+	if m.copy.level >= plan.StaffLevel {
+		v.Volume, v.Keypad, v.Keys = a.Volume, a.Keypad, a.Keys
 	}
 	return v
 }

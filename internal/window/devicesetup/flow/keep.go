@@ -70,9 +70,9 @@ func (m Model) keepBoard() Model {
 
 // finish records the whole draft, and ends the questions.
 func (m Model) finish() (Model, []Intent) {
-	isNew := m.saved.IsNew
-	m.saved = m.draft.WithOutputsOf(m.saved)
-	m.saved.IsNew = isNew
+	before := m.saved
+	m.saved = m.draft.WithOutputsOf(before)
+	m.saved.IsNew, m.saved.Controls = before.IsNew, before.Controls
 	return m.replacePrinter().apply()
 }
 

@@ -115,6 +115,8 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		m.monitors = msg.Count
 	case GiveWay:
 		m.isGivingWay = msg.On
+	case Controls:
+		m.saved.Controls, m.applied.Controls = msg, msg // the kiosk uses them already
 	case Ordered:
 		return m.onOrdered(msg)
 	case Begin:

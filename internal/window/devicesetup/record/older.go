@@ -10,19 +10,34 @@ import (
 	"okienko/office/machines"
 )
 
-// olderFiles are where releases up to feature level 15 keep some of the settings. Monitor and outputs are still copied
+// olderFiles are where releases up to feature level 16 keep some of the settings. Monitor and outputs are still copied
 // there, so that an office can go back.
 type olderFiles struct {
 	firstStart *statefile.File[flow.Answers]
 	monitor    *statefile.File[int]
 	// outputs is nil on a desktop. It lies outside the data folder, so the picture also stays upright when that is set aside.
 	outputs *statefile.File[flow.Answers]
+	// staff is only read here. It also holds the PIN, so the kiosk alone writes it, and copies the controls there itself.
+	staff *statefile.File[staffFile]
+}
+
+type staffFile struct {
+	Settings struct {
+		Volume int               `json:"volume"`
+		Keypad string            `json:"keypad"`
+		Keys   map[string]string `json:"keys"`
+	} `json:"settings"`
+}
+
+func (f staffFile) controls() flow.Controls {
+	return flow.Controls{Volume: f.Settings.Volume, Keypad: f.Settings.Keypad, Keys: flow.FormatKeys(f.Settings.Keys)}
 }
 
 func openOlder(data string, role machines.Role) olderFiles {
 	o := olderFiles{
 		firstStart: statefile.Open[flow.Answers](data, string(role)+"-first-start"),
 		monitor:    statefile.Open[int](data, string(role)+"-monitor"),
+		staff:      statefile.Open[staffFile](data, string(role)+"-staff"),
 	}
 	if outputs.Managed() {
 		o.outputs = statefile.Open[flow.Answers](outputs.Folder(), "outputs")
@@ -37,6 +52,11 @@ func (o olderFiles) complete(a flow.Answers, written time.Time) flow.Answers {
 		chosen, isLater := o.outputs.Read(), o.outputs.Written().After(written)
 		adopt(&a.Rotation, chosen.Rotation, isLater)
 		adopt(&a.Loudspeaker, chosen.Loudspeaker, isLater)
+	}
+	if chosen := o.staff.Read().controls(); o.staff.Written().After(written) {
+		a.Controls = chosen.Or(a.Controls)
+	} else {
+		a.Controls = a.Controls.Or(chosen)
 	}
 	return a
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"reflect"
 	"testing"
 	"time"
 
@@ -12,7 +13,7 @@ import (
 	"okienko/office/machines"
 )
 
-// The samples in testdata were written by release 0d23f0d2, with these settings.
+// The samples at the top of testdata were written by release 0d23f0d2, with these settings.
 var (
 	kiosk = flow.Answers{
 		Kiosk: "entrance", Printer: "tcp:10.0.0.9:9100", Paper: 58, PrinterModel: "clone", KioskInches: 15.6, Mount: 850, Layout: "hall", Inches: 43,
@@ -115,5 +116,50 @@ func TestAnUnreadableRecordIsNewButUpright(t *testing.T) {
 		home, f := session(t, machines.Hall, "hall")
 		must(t, os.WriteFile(filepath.Join(home, "data", "hall-settings.json"), []byte(text), 0o600))
 		wantRecord(t, f, flow.Answers{IsNew: true}.WithOutputsOf(display))
+	}
+}
+
+// samples2201 returns the settings with which release 0.3.2201 (08358cb87) wrote the samples in its folder.
+func samples2201() map[machines.Role]flow.Answers {
+	k := kiosk.WithOutputsOf(display)
+	k.ReportsStatus, k.Controls = true, flow.Controls{Volume: 7, Keypad: "audionav", Keys: "back:Left help:Right volume:F17"}
+	return map[machines.Role]flow.Answers{machines.Kiosk: k, machines.Hall: display}
+}
+
+func TestTheFilesOfRelease2201MoveIntoTheRecordAndStayReadableToIt(t *testing.T) {
+	for role, want := range samples2201() {
+		home, f := session(t, role, "0.3.2201/"+string(role))
+		before := valuesIn(t, home)
+		must(t, f.Write(f.Read()))
+		after := valuesIn(t, home)
+		for place, value := range before {
+			if !reflect.DeepEqual(after[place], value) {
+				t.Errorf("%s: got %v, want %v", place, after[place], value)
+			}
+		}
+		must(t, os.RemoveAll(filepath.Join(home, "data", "kiosk-staff.json")))
+		wantRecord(t, f, want)
+	}
+}
+
+func TestControlsThatWereChosenAfterGoingBackStay(t *testing.T) {
+	recorded := samples2201()[machines.Kiosk]
+	for name, c := range map[string]struct {
+		staff, olderFile string
+		want             flow.Controls
+	}{
+		"taught keys":      {`{"volume":3,"keys":{"D":"next"}}`, "kiosk-settings.json", flow.Controls{Volume: 3, Keys: "next:D"}},
+		"the standard":     {`{"keypad":"standard"}`, "kiosk-settings.json", flow.Controls{Volume: 7, Keypad: "standard"}},
+		"only a PIN":       {`{"pin_hash":"hash"}`, "kiosk-settings.json", recorded.Controls},
+		"a damaged file":   {`{"volu`, "kiosk-settings.json", recorded.Controls},
+		"an outdated copy": {`{"volume":3,"keypad":"standard"}`, "kiosk-staff.json", recorded.Controls},
+	} {
+		home, f := session(t, machines.Kiosk, "")
+		must(t, f.Write(recorded))
+		must(t, os.WriteFile(filepath.Join(home, "data", "kiosk-staff.json"), []byte(`{"format":1,"settings":`+c.staff+`}`), 0o600))
+		must(t, os.Chtimes(filepath.Join(home, "data", c.olderFile), time.Time{}, time.Unix(1e9, 0)))
+		if got := f.Read().Controls; got != c.want {
+			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
+		}
 	}
 }
