@@ -3,7 +3,9 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"time"
 
 	"okienko/apps/kiosk/flow"
@@ -35,6 +37,7 @@ type printQueue struct {
 
 	// Owned by run.
 	loadedPrinter
+	log             *printer.Log
 	roll, savedRoll printer.Roll
 	lastCondition   printer.Condition
 }
@@ -43,6 +46,7 @@ type printQueue struct {
 type loadedPrinter struct {
 	printer printer.Printer
 	head    ticket.Head
+	name    string // for the log
 }
 
 // printJob is a ticket, and the message that reports its result.
@@ -56,7 +60,7 @@ func (k *kiosk) newPrintQueue(s *appshell.Shell, report func(printer.Condition))
 	q := &printQueue{
 		jobs: make(chan printJob, 64), changes: make(chan loadedPrinter, 1), newRolls: make(chan struct{}, 1),
 		zone: s.Zone, roll: kept.Read().Restored(s.Machine.Kiosk.RollMetres),
-		send: func(m flow.Msg) { k.loop.Send(m) }, report: report,
+		send: func(m flow.Msg) { k.loop.Send(m) }, report: report, log: printer.NewLog(s.Log),
 		saveRoll: func(r printer.Roll) {
 			if err := kept.Change(func(stored *printer.Roll) { *stored = r }); err != nil {
 				s.Log.Warn("the count of paper will be lost at the next start", "error", err)
@@ -73,7 +77,8 @@ func (q *printQueue) use(a answers.Answers) error {
 	if err != nil {
 		p = printer.None{} // numbers are still shown on the screen
 	}
-	q.changes <- loadedPrinter{p, ticket.HeadFor(a.Paper)}
+	name := fmt.Sprintf("%s, %s model, %d mm", a.Printer, cmp.Or(a.PrinterModel, "default"), a.Paper)
+	q.changes <- loadedPrinter{p, ticket.HeadFor(a.Paper), name}
 	return err
 }
 
@@ -145,6 +150,7 @@ func (q *printQueue) print(ctx context.Context, job printJob) {
 	defer cancel()
 	raster := ticket.Draw(job.content, q.head)
 	err := q.printer.Print(ctx, printer.Job{ID: job.content.Number, Raster: raster})
+	q.log.Printed(err)
 	if err == nil {
 		q.roll = q.roll.Printed(raster)
 	}
@@ -153,8 +159,12 @@ func (q *printQueue) print(ctx context.Context, job printJob) {
 
 // poll polls the printer, reports a changed condition and stores a changed roll.
 func (q *printQueue) poll(ctx context.Context) {
-	var now printer.Condition
-	q.roll, now = q.roll.Observe(q.printer.Condition(ctx))
+	q.log.Use(q.name)
+	now, cause := q.printer.Condition(ctx)
+	q.roll, now = q.roll.Observe(now)
+	if ctx.Err() == nil {
+		q.log.Observe(now, cause)
+	}
 	if now != q.lastCondition && ctx.Err() == nil {
 		q.lastCondition = now
 		q.report(now)

@@ -7,18 +7,23 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"testing"
 	"time"
 
 	"okienko/apps/kiosk/flow"
+	"okienko/internal/devices/printer"
 	"okienko/internal/machine/config"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/printerstate"
+	"okienko/internal/sys/logfile"
 	"okienko/internal/window/apploop"
 	"okienko/internal/window/appshell"
 	answers "okienko/internal/window/devicesetup/flow"
 	"okienko/office/queue"
 	"okienko/test/kit/suite"
+	"okienko/test/kit/virtual"
 )
 
 // printingKiosk is a kiosk's flow and print queue, with a printer that has no sensor for low paper.
@@ -146,4 +151,54 @@ func TestATestTicketSaysWhetherItWasPrinted(t *testing.T) {
 	if printed() {
 		t.Error("a test ticket that was dropped is reported as printed")
 	}
+}
+
+// emptyPrinter has run out of paper.
+type emptyPrinter struct{}
+
+func (emptyPrinter) Print(context.Context, printer.Job) error {
+	return &printer.Error{Condition: printerstate.PaperOut}
+}
+
+func (emptyPrinter) Condition(context.Context) (printer.Condition, error) {
+	return printerstate.PaperOut, nil
+}
+
+func TestTheFileForSupportTellsOfThePrintersBadDay(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		data := t.TempDir()
+		s := &appshell.Shell{Zone: time.UTC, Log: logfile.Logger(logfile.Open(data, "kiosk"))}
+		s.Machine.Data, s.Machine.Kiosk = data, &config.Kiosk{}
+		q := new(kiosk).newPrintQueue(s, func(printerstate.Condition) {})
+		q.send = func(flow.Msg) {}
+		use := func(config string) {
+			if err := q.use(answers.Answers{Printer: config, Paper: 80}); err != nil {
+				t.Fatal(err)
+			}
+			q.loadedPrinter = <-q.changes
+		}
+		giveTwoTickets := func() {
+			for range 2 {
+				q.poll(t.Context())
+				q.ticket(flow.PrintTicket{Printout: flow.Printout{Number: "A012"}})
+				q.print(t.Context(), <-q.jobs)
+			}
+		}
+		unplugged := "serial:" + filepath.Join(data, "cable")
+		use(unplugged)
+		q.printer = emptyPrinter{}
+		giveTwoTickets()
+		use(unplugged)
+		giveTwoTickets()
+		use("folder:" + t.TempDir())
+		giveTwoTickets()
+
+		want := strings.Join([]string{
+			`^.*is set" printer="serial:`, `is=paper-out`, `not printed.*paper-out`, `is=no-answer was=paper-out error=`, `not printed.*no-answer`,
+			`was changed" was="serial:.* is="folder:`, `is=ok`, `printed again" failed=4\n$`,
+		}, ".*\n.*")
+		if got := logfile.Tails(data)["kiosk.log"]; !regexp.MustCompile(want).MatchString(got) || strings.Contains(got, "A012") {
+			t.Errorf("got\n%swant no ticket's number, and\n%s", got, want)
+		}
+	})
 }

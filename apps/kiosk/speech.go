@@ -48,8 +48,14 @@ func (k *kiosk) watchSpeech(ctx context.Context) {
 	}
 	check := time.NewTicker(speechCheckInterval)
 	defer check.Stop()
-	for ctx.Err() == nil {
+	for hadOutput := true; ctx.Err() == nil; {
 		output := device.HasOutput()
+		if output && !hadOutput {
+			k.log.Info("there is sound again")
+		} else if !output && hadOutput {
+			k.log.Warn("the kiosk cannot be heard: connect a loudspeaker and unmute it")
+		}
+		hadOutput = output
 		k.loop.Send(flow.SpeechReady{Languages: languages, Output: output, Now: k.link.Now()})
 		k.link.Report(func(s *remote.Status) {
 			s.Sound, s.Voices = remote.SoundOf(output, len(languages) > 0), strings.Join(languages, " ")

@@ -121,7 +121,7 @@ func (c cupsd) queue(t *testing.T, name string) printer.Printer {
 
 func awaitCondition(t *testing.T, ctx context.Context, p printer.Printer, want printer.Condition) {
 	t.Helper()
-	for got := p.Condition(ctx); got != want; got = p.Condition(ctx) {
+	for got, _ := p.Condition(ctx); got != want; got, _ = p.Condition(ctx) {
 		select {
 		case <-ctx.Done():
 			t.Fatalf("the condition never became %s", want)
@@ -145,7 +145,7 @@ func TestQueuesOfCUPSThatCannotPrint(t *testing.T) {
 	check := func(queue string, want printer.Condition, says string) {
 		t.Helper()
 		p := cups.queue(t, queue)
-		if got := p.Condition(ctx); got != want {
+		if got, _ := p.Condition(ctx); got != want {
 			t.Errorf("%s: condition %s, want %s", queue, got, want)
 		}
 		err := p.Print(ctx, short())

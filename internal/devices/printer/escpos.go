@@ -77,18 +77,18 @@ func (p *ESCPOS) Print(ctx context.Context, job Job) error {
 }
 
 // Condition queries the printer's status, after any current job has finished.
-func (p *ESCPOS) Condition(ctx context.Context) Condition {
+func (p *ESCPOS) Condition(ctx context.Context) (Condition, error) {
 	s, err := p.dial(ctx)
 	if err != nil {
-		return printerstate.NoAnswer
+		return printerstate.NoAnswer, errors.Unwrap(err)
 	}
 	defer s.close()
 	s.clearFailedTicket()
 	c, err := s.queryStatus()
 	if err != nil {
-		return conditionOfIOError(err)
+		return conditionOfIOError(err), err
 	}
-	return c
+	return c, nil
 }
 
 // dial takes the token and connects. Many printers accept only one connection, so each job and

@@ -88,7 +88,7 @@ func TestConditions(t *testing.T) {
 		t.Run(string(c.want), func(t *testing.T) {
 			fake, p, ctx := start(t)
 			fake.Set(c.status)
-			if got := p.Condition(ctx); got != c.want {
+			if got, _ := p.Condition(ctx); got != c.want {
 				t.Errorf("condition %s, want %s", got, c.want)
 			}
 			err := p.Print(ctx, short())
@@ -159,7 +159,7 @@ func TestBehindAnInterfaceBoard(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			fake, p, ctx := startEpson(t)
 			fake.Set(c.status)
-			if got := p.Condition(ctx); got != c.want {
+			if got, _ := p.Condition(ctx); got != c.want {
 				t.Errorf("condition %s, want %s", got, c.want)
 			}
 			refused(t, p.Print(ctx, short()), c.want, false)
@@ -193,7 +193,7 @@ func TestAHotHead(t *testing.T) {
 	suite.System(t, "real sockets and deadlines")
 	fake, p, ctx := start(t)
 	fake.Set(fakeprinter.Status{Hot: true})
-	if got := p.Condition(ctx); got != printerstate.OK {
+	if got, _ := p.Condition(ctx); got != printerstate.OK {
 		t.Errorf("condition %s, want %s", got, printerstate.OK)
 	}
 	printed := make(chan error, 1)
@@ -246,7 +246,7 @@ func TestUnpluggedInTheMiddle(t *testing.T) {
 	fake, p, ctx := start(t)
 	fake.UnplugAfter(20_000)
 	refused(t, p.Print(ctx, sample("A012")), printerstate.NoAnswer, true)
-	if got := p.Condition(ctx); got != printerstate.NoAnswer {
+	if got, _ := p.Condition(ctx); got != printerstate.NoAnswer {
 		t.Errorf("unplugged, but %s, want %s", got, printerstate.NoAnswer)
 	}
 	fake.PlugIn()
@@ -263,7 +263,7 @@ func TestSwitchedOff(t *testing.T) {
 	fake, p, ctx := start(t)
 	fake.Close()
 	refused(t, p.Print(ctx, short()), printerstate.NoAnswer, false)
-	if got := p.Condition(ctx); got != printerstate.NoAnswer {
+	if got, _ := p.Condition(ctx); got != printerstate.NoAnswer {
 		t.Errorf("condition %s, want %s", got, printerstate.NoAnswer)
 	}
 }
@@ -276,7 +276,7 @@ func TestSilentPrinter(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := p.Condition(ctx); got != printerstate.Unknown {
+	if got, _ := p.Condition(ctx); got != printerstate.Unknown {
 		t.Errorf("condition %s, want %s", got, printerstate.Unknown)
 	}
 	if err := p.Print(ctx, sample("A012")); err != nil {

@@ -41,18 +41,18 @@ func (f *Folder) write(name string, job Job) error {
 }
 
 // Condition checks that the folder is writable.
-func (f *Folder) Condition(context.Context) Condition {
+func (f *Folder) Condition(context.Context) (Condition, error) {
 	if err := os.MkdirAll(f.path, 0o755); err != nil {
-		return printerstate.Fault
+		return printerstate.Fault, err
 	}
 	tmp, err := os.CreateTemp(f.path, ".ticket-*")
 	if err != nil {
-		return printerstate.Fault
+		return printerstate.Fault, err
 	}
-	if errors.Join(tmp.Close(), os.Remove(tmp.Name())) != nil {
-		return printerstate.Fault
+	if err := errors.Join(tmp.Close(), os.Remove(tmp.Name())); err != nil {
+		return printerstate.Fault, err
 	}
-	return printerstate.OK
+	return printerstate.OK, nil
 }
 
 func (f *Folder) failed(c Condition, cause error) error {

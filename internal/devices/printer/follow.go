@@ -86,4 +86,6 @@ func (c *queueCopies) current(ctx context.Context) Printer {
 func (c *queueCopies) Print(ctx context.Context, job Job) error {
 	return c.current(ctx).Print(ctx, job)
 }
-func (c *queueCopies) Condition(ctx context.Context) Condition { return c.current(ctx).Condition(ctx) }
+func (c *queueCopies) Condition(ctx context.Context) (Condition, error) {
+	return c.current(ctx).Condition(ctx)
+}

@@ -15,4 +15,4 @@ func (None) Print(context.Context, Job) error {
 }
 
 // Condition returns NoPrinter.
-func (None) Condition(context.Context) Condition { return printerstate.NoPrinter }
+func (None) Condition(context.Context) (Condition, error) { return printerstate.NoPrinter, nil }

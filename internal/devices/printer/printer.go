@@ -42,7 +42,8 @@ type Job struct {
 // ctx is done.
 type Printer interface {
 	Print(ctx context.Context, job Job) error
-	Condition(ctx context.Context) Condition
+	// Condition always returns one. The error is its cause, if the printer could not be asked.
+	Condition(ctx context.Context) (Condition, error)
 }
 
 // Open returns the printer described by config, of the usual model. It does not connect: a printer

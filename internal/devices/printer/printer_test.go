@@ -44,7 +44,7 @@ func TestFolder(t *testing.T) {
 	if err != nil || m.Bounds().Dx() != job.Raster.Width || m.Bounds().Dy() != job.Raster.Height {
 		t.Errorf("picture %v, %v, want the ticket's size", m.Bounds(), err)
 	}
-	if got := p.Condition(context.Background()); got != printerstate.OK {
+	if got, _ := p.Condition(context.Background()); got != printerstate.OK {
 		t.Errorf("condition %s, want %s", got, printerstate.OK)
 	}
 	if files, _ := os.ReadDir(dir); len(files) != 1 {
@@ -77,7 +77,7 @@ func TestUnwritableFolder(t *testing.T) {
 	}
 	p := printer.NewFolder(path)
 	refused(t, p.Print(context.Background(), short()), printerstate.Fault, false)
-	if got := p.Condition(context.Background()); got != printerstate.Fault {
+	if got, _ := p.Condition(context.Background()); got != printerstate.Fault {
 		t.Errorf("condition %s, want %s", got, printerstate.Fault)
 	}
 }

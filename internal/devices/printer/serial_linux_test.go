@@ -22,7 +22,7 @@ func TestConditionsThroughASerialPort(t *testing.T) {
 	p := open(t, "serial:"+terminal(t, fake, false)+",230400", "")
 	for _, c := range conditions {
 		fake.Set(c.status)
-		if got := p.Condition(ctx); got != c.want {
+		if got, _ := p.Condition(ctx); got != c.want {
 			t.Errorf("condition %s, want %s", got, c.want)
 		}
 	}

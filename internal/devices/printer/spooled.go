@@ -76,7 +76,7 @@ func (p *spooled) deliver(ctx context.Context, job Job) error {
 	if err = p.await(ctx, id); err == nil {
 		return nil
 	}
-	c := p.Condition(detached)
+	c, _ := p.Condition(detached)
 	cancelCtx, stop := context.WithTimeout(detached, dialTimeout)
 	defer stop()
 	p.queue.cancel(cancelCtx, id)
@@ -102,12 +102,11 @@ func (p *spooled) await(ctx context.Context, job int) error {
 }
 
 // Condition returns what the spooler knows, which is often less than the printer could tell.
-func (p *spooled) Condition(ctx context.Context) Condition {
+func (p *spooled) Condition(ctx context.Context) (Condition, error) {
 	ctx, stop := context.WithTimeout(ctx, dialTimeout)
 	defer stop()
 	p.cancelStale(ctx)
-	c, _ := p.queue.condition(ctx)
-	return c
+	return p.queue.condition(ctx)
 }
 
 // cancelStale cancels this machine's jobs that nobody waits for, such as those of a kiosk that

@@ -70,7 +70,7 @@ func TestAPrinterOnACable(t *testing.T) {
 		t.Fatal(err)
 	}
 	fake.Set(fakeprinter.Status{PaperLow: true})
-	if got := p.Condition(ctx); got != printerstate.PaperLow {
+	if got, _ := p.Condition(ctx); got != printerstate.PaperLow {
 		t.Errorf("condition %s, want %s", got, printerstate.PaperLow)
 	}
 	fake.Set(fakeprinter.Status{})
@@ -81,7 +81,7 @@ func TestAPrinterOnACable(t *testing.T) {
 		t.Errorf("%d tickets, %v, %q", len(tickets), err, fake.Complaints())
 	}
 	fake.Set(fakeprinter.Status{Silent: true})
-	if got := p.Condition(ctx); got != printerstate.Busy {
+	if got, _ := p.Condition(ctx); got != printerstate.Busy {
 		t.Errorf("condition %s of a printer that says nothing, want busy", got)
 	}
 }

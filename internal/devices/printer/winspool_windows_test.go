@@ -138,7 +138,7 @@ func TestOnlyWindowsPrintersOnACableAreOffered(t *testing.T) {
 
 func refusesToPrint(t *testing.T, ctx context.Context, p printer.Printer, want printer.Condition, says string) {
 	t.Helper()
-	if got := p.Condition(ctx); got != want {
+	if got, _ := p.Condition(ctx); got != want {
 		t.Errorf("condition %s, want %s", got, want)
 	}
 	err := p.Print(ctx, short())

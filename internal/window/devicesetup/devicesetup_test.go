@@ -76,7 +76,7 @@ func TestATestTicketShowsWhetherThePrinterReportsItsStatus(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := p.Condition(t.Context()); got != want {
+		if got, _ := p.Condition(t.Context()); got != want {
 			t.Errorf("silent %t: got %s without paper, want %s", isSilent, got, want)
 		}
 		fake.Close()
