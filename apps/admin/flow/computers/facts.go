@@ -2,6 +2,7 @@ package computers
 
 import (
 	"cmp"
+	"net/netip"
 	"slices"
 	"strconv"
 	"strings"
@@ -99,8 +100,11 @@ func (f fleet) version(one machines.Machine) string {
 
 // addresses returns where a machine was last heard from, without the ports, which mean nothing to users.
 func (f fleet) addresses(one machines.Machine) (all []string) {
-	if len(one.Addresses) == 0 {
-		return []string{f.programs.addresses[one.ID]}
+	// A member keeps its registered addresses up to date. Any other machine's are those with which it joined.
+	reported := f.programs.addresses[one.ID]
+	ip, err := netip.ParseAddr(reported)
+	if len(one.Addresses) == 0 || !one.Keeps && err == nil && !ip.IsLoopback() {
+		return []string{reported}
 	}
 	for _, host := range one.Addresses {
 		if i := strings.LastIndex(host, ":"); i > 0 {

@@ -79,3 +79,25 @@ func TestTheDetailsHaveEveryAddressAndWhatToDoAboutSilence(t *testing.T) {
 		t.Errorf("got the addresses %q and the advice %q, want both addresses and advice about the cable", got, w.textOf("why"))
 	}
 }
+
+func TestTheAddressIsTheLastOneKnown(t *testing.T) {
+	for name, c := range map[string]struct {
+		keeps          bool
+		reported, want string
+	}{
+		"a desk that has moved":           {false, "10.0.0.77", "10.0.0.77"},
+		"a desk on IPv6":                  {false, "fe80::7%eth0", "fe80::7%eth0"},
+		"a report without an address":     {false, "", "10.0.0.2, 10.1.0.2"},
+		"a window on a member's computer": {false, "::1", "10.0.0.2, 10.1.0.2"},
+		"a member that reports to itself": {true, "127.0.0.1", "10.0.0.2, 10.1.0.2"},
+		"a member on two networks":        {true, "10.1.0.2", "10.0.0.2, 10.1.0.2"},
+	} {
+		w := open(t, machines.Machine{ID: "b", Name: "Room 3", Role: machines.Desk, Keeps: c.keeps, Addresses: []string{"10.0.0.2:7411", "10.1.0.2:7411"}})
+		for _, running := range [][]remote.Status{{{Machine: "b", Program: "desk", Address: c.reported}}, nil} {
+			w.tell(Programs{Running: running})
+			if got := w.fact("admin.fact_address"); got != c.want {
+				t.Errorf("%s, with %d programs: got %q, want %q", name, len(running), got, c.want)
+			}
+		}
+	}
+}
