@@ -47,8 +47,9 @@ func (m *manager) saveAnswers(ctx context.Context, s computers.SaveAnswers) {
 		m.loop.Send(computers.FileSaved{Why: failureKey(err, "admin.line_no_code")})
 		return
 	}
-	m.saveDocument(s.FileName(), func(w io.Writer) error {
+	saved := m.saveDocument(s.FileName(), func(w io.Writer) error {
 		_, err := io.WriteString(w, config.WriteAnswers(a))
 		return err
 	})
+	m.loop.Send(saved)
 }

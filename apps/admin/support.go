@@ -56,7 +56,9 @@ func (m *manager) saveSupport(ctx context.Context, s computers.SaveSupport) {
 	all.Wait()
 	files["office.json"], files["check.txt"] = string(text), s.Checks
 	now := time.Now()
-	m.saveDocument(logfile.SupportName(now), func(w io.Writer) error { return logfile.WriteZip(w, files, now) })
+	saved := m.saveDocument(logfile.SupportName(now), func(w io.Writer) error { return logfile.WriteZip(w, files, now) })
+	saved.ForSupport = true
+	m.loop.Send(saved)
 }
 
 // logName matches the file names that another machine may put into the archive.
@@ -79,21 +81,37 @@ func (m *manager) summary(ctx context.Context) summary {
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
 	_ = m.link.Client().Ask(ctx, cluster.AboutHealth, nil, &s.Health) // a silent office is worth a file, too
+	s.dropNames()
+	return s
+}
+
+func (s *summary) dropNames() {
+	for i := range s.Programs {
+		p := &s.Programs[i]
+		p.Showing, p.Broken = withoutTitle(p.Showing), withoutTitle(p.Broken)
+	}
 	for i := range s.Machines {
 		s.Machines[i].Name = ""
 	}
 	for i := range s.Health.Machines {
 		s.Health.Machines[i].BackupDir = "" // it may lie in a user's home
 	}
-	return s
 }
 
-// saveDocument writes a new file among the user's documents, for this user alone, and tells the flow.
-func (m *manager) saveDocument(name string, fill func(io.Writer) error) {
+// withoutTitle says only whether there is an item, since the title of a notice may name a resident.
+func withoutTitle(title string) string {
+	if title == "" {
+		return ""
+	}
+	return "an item"
+}
+
+// saveDocument writes a new file among the user's documents, for this user alone.
+func (m *manager) saveDocument(name string, fill func(io.Writer) error) computers.FileSaved {
 	saved := computers.FileSaved{Path: unusedPath(filepath.Join(appshell.Documents(), name))}
 	if err := durable.Write(saved.Path, 0o600, fill); err != nil {
 		m.log.Warn("a file is not saved", "error", err)
 		saved.Why = "admin.line_not_saved"
 	}
-	m.loop.Send(saved)
+	return saved
 }

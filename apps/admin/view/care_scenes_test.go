@@ -34,6 +34,7 @@ func careScenes() map[string]flow.Model {
 	ended, aMinuteLater := endedKiosk()
 	return map[string]flow.Model{
 		"machine":            inspect(running, computers.Ordered{Machine: "m-2", Action: remote.Picture, Picture: kioskScreen()}),
+		"support-saved":      supportSaved(),
 		"machine-down":       inspect(gaveUp, press("restart")),
 		"out-of-order":       window(town(), h, gaveUp, pick("m-2")),
 		"machine-jammed":     inspect(computers.Programs{Running: []remote.Status{jammed}}),
@@ -58,6 +59,11 @@ func endedKiosk() (*office.State, []flow.Msg) {
 	s.Machines.Machines[2] = machine("m-3", "Serwerownia", machines.Desk, true)
 	service := computers.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Service}}}
 	return s, []flow.Msg{service, feed.Tick{Now: morning.Add(time.Minute)}, service}
+}
+
+func supportSaved() flow.Model {
+	const path = `C:\Users\malgorzata.wisniewska\Documents\okienko-support-2026-11-23-0941.zip`
+	return window(town(), health(), press("support"), computers.FileSaved{Path: path, ForSupport: true})
 }
 
 func kioskScreen() image.Image {

@@ -72,6 +72,9 @@ func TestASupportFileNamesNoUser(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if text, err := fs.ReadFile(z, "README.txt"); !bytes.Contains(text, fmt.Appendf(nil, "last %d KB", tailSize>>10)) {
+			t.Errorf("the README is %q, want what the file holds: %v", text, err)
+		}
 		text, err := fs.ReadFile(z, "desk.log")
 		if err != nil || !bytes.HasPrefix(text, []byte(`data="~`)) || bytes.Contains(text, []byte("Kowalska")) {
 			t.Errorf("%q, %v", text, err)

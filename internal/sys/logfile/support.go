@@ -56,13 +56,30 @@ func withoutHome(text string) string {
 // SupportName returns the name of a support file made at the given time.
 func SupportName(now time.Time) string { return now.Format("okienko-support-2006-01-02-1504.zip") }
 
-// WriteZip writes a support file with the given texts, by path.
+// readme tells whoever passes a support file on what is in it.
+const readme = `Okienko: a file for support
+
+It holds the last 128 KB of each log, with versions, network addresses and paths of files.
+A file from Management also has the state of the computers (office.json) and their checks
+(check.txt). It has the logs only of computers that could be asked and have answered.
+
+It holds no residents' personal data from the queue or appointments: no names, contacts,
+needs or notes. Nor does it hold PINs or secret keys.
+
+An error in a log may quote a ticket's number, the name of a computer or file, or some words
+from a source for the screens, such as the title of an event in a calendar.
+All files are plain text, so you can read them before you pass them on. Okienko sends them nowhere.
+`
+
+// WriteZip writes a support file with the given texts, by path, and a README.txt that says what it holds.
 func WriteZip(w io.Writer, files map[string]string, now time.Time) error {
+	all := map[string]string{"README.txt": readme}
+	maps.Copy(all, files)
 	z := zip.NewWriter(w)
-	for _, name := range slices.Sorted(maps.Keys(files)) {
+	for _, name := range slices.Sorted(maps.Keys(all)) {
 		f, err := z.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: now})
 		if err == nil {
-			_, err = io.WriteString(f, files[name])
+			_, err = io.WriteString(f, all[name])
 		}
 		if err != nil {
 			return errors.Join(err, z.Close())

@@ -134,7 +134,7 @@ func childOf(p *lab.Process) int {
 func (n *newcomer) savesForSupport() string {
 	n.t.Helper()
 	n.opens(label.Of("admin.way_support"))
-	n.sees(label.Of("admin.line_saved"))
+	n.sees(label.Start(1, "admin.line_support_saved"))
 	saved, _ := filepath.Glob(filepath.Join(n.home, "okienko-support-*.zip"))
 	if len(saved) != 1 {
 		n.t.Fatalf("the files are %v, want one", saved)

@@ -19,7 +19,10 @@ type SaveSupport struct {
 }
 
 // FileSaved reports where a file was saved, or with a catalogue key why it was not.
-type FileSaved struct{ Path, Why string }
+type FileSaved struct {
+	Path, Why  string
+	ForSupport bool
+}
 
 func (f fleet) supportRequest() (s SaveSupport) {
 	s.Checks = f.checksForSupport()
@@ -62,6 +65,10 @@ func (m *Model) onFileSaved(f FileSaved) {
 	}
 	if f.Why != "" {
 		m.warn(f.Why)
+		return
+	}
+	if f.ForSupport {
+		m.nav.Inform(phrase.T("admin.line_support_saved", "Path", f.Path))
 		return
 	}
 	m.nav.Inform(phrase.T("admin.line_saved", "Path", f.Path))
