@@ -51,6 +51,23 @@ func TestAJournalOfRelease882Opens(t *testing.T) {
 	}
 }
 
+// Release 0.3.2201 (08358cb87) wrote the sample, at a kiosk that had given A950 offline. Its plan has keys that came after
+// the sample "memory1". Never regenerate it.
+func TestTheFilesOfRelease2201Open(t *testing.T) {
+	k := kioskOf(t, "testdata/0.3.2201")
+	if k.made = 1; len(k.Unreported()) != 1 || !k.restartAlone(day) {
+		t.Fatalf("the journal holds %+v, want one paper, and the office recalled", k.Unreported())
+	}
+	known, _ := k.memory().Recall(k.now)
+	q := &known.State.Queue
+	if p := q.Plan; p.Colour != "green" || p.Services[0].Pictogram != "id-card" || !p.Services[1].Resting || q.Day.Break == (queue.Interval{}) {
+		t.Errorf("got %+v on %+v, want a colour, a pictogram, a resting service and a midday break", p, q.Day)
+	}
+	if next := k.must().Number(); next != "A951" {
+		t.Errorf("the next number is %s, want A951", next)
+	}
+}
+
 // kioskOf starts a kiosk with a copy of a sample's journal.
 func kioskOf(t *testing.T, sample string) *kiosk {
 	dir := t.TempDir()
