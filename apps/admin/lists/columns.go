@@ -221,7 +221,7 @@ func readWithHeadings(s Sheet) (t list, ok bool) {
 		if known == 1 && !isSure && s.About != "" {
 			known = 0
 		}
-		if known > maxKnown && !r.Hidden {
+		if known > maxKnown && !r.Hidden && !looksLikeEntry(r) {
 			headingRow, maxKnown = i, known
 		}
 	}

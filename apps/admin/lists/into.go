@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"cmp"
 	"reflect"
 	"regexp"
 	"slices"
@@ -47,11 +48,14 @@ func Into(office plan.Plan, all []Sheet) (plan.Plan, []Line) {
 		}
 		in.defaultDepartment = s.Beside
 		if !ok {
-			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []phrase.Text{phrase.T("lists.no_headings")}})
+			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []phrase.Text{s.askForHeadings()}})
 			continue
 		}
 		if unread := t.ignoredHeadings(); len(unread) > 0 {
 			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Name: strings.Join(unread, ", "), Says: []phrase.Text{phrase.T("lists.unread")}})
+		}
+		if len(t.rows) == 0 {
+			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []phrase.Text{phrase.T("lists.only_headings")}})
 		}
 		departmentAbove := ""
 		for _, r := range t.rows {
@@ -76,6 +80,19 @@ func Into(office plan.Plan, all []Sheet) (plan.Plan, []Line) {
 		}
 	}
 	return in.plan, in.lines
+}
+
+// askForHeadings proposes the headings of the table from which the list was opened.
+func (s Sheet) askForHeadings() phrase.Text {
+	switch cmp.Or(s.About, s.Near) {
+	case Services:
+		return phrase.T("lists.no_headings_services")
+	case People:
+		return phrase.T("lists.no_headings_people")
+	case Departments:
+		return phrase.T("lists.no_headings_departments")
+	}
+	return phrase.T("lists.no_headings")
 }
 
 // importer merges lists into a plan, row by row.

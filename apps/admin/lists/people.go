@@ -9,13 +9,17 @@ import (
 	"okienko/office/plan"
 )
 
+// Unchosen stands in a grant's departments or units until the user has chosen some, or all. No plan has such an
+// identifier, so a draft with it cannot be applied.
+const Unchosen = "?"
+
 func (in *importer) importPerson(t *list, r Row, departmentText string) {
 	p := &in.plan
 	entryName := t.cell(r, person)
 	if entryName == "" {
 		entryName = t.cell(r, firstName) + " " + t.cell(r, lastName)
 	}
-	in.line.Name = plan.Tidy(entryName)
+	in.line.Name = plan.Tidy(strings.Join(strings.Fields(entryName), " ")) // nobody types a no-break space to sign in
 	if isNoName(in.line.Name) {
 		in.skipNameless()
 		return
@@ -30,7 +34,7 @@ func (in *importer) importPerson(t *list, r Row, departmentText string) {
 	}
 	in.line.Role = grant.Role
 	if r, _ := p.Role(grant.Role); r.ByUnit() && len(p.Units) > 0 { // a grant without units would cover all
-		departmentText, grant.Units = "", []plan.UnitID{plan.AnyUnit}
+		departmentText, grant.Units = "", []plan.UnitID{Unchosen}
 	}
 	if departmentText != "" && meansNothing(departmentText) && grant.Role != plan.Manager { // a grant without departments would cover all
 		in.line.Fate = Left
@@ -53,11 +57,16 @@ func (in *importer) importPerson(t *list, r Row, departmentText string) {
 		return
 	}
 	one := &p.People[i]
+	// A row without a department must not widen the rights of somebody who is listed.
+	lacksLimit := len(grant.Departments)+len(grant.Units) == 0 && grant.Role != plan.Manager
 	for _, g := range one.Grants {
 		lacks := func(id plan.DepartmentID) bool { return !slices.Contains(g.Departments, id) }
-		if g.Role == grant.Role && (len(g.Departments) == 0 || len(grant.Departments) > 0 && !slices.ContainsFunc(grant.Departments, lacks)) {
+		if g.Role == grant.Role && (lacksLimit || len(g.Departments) == 0 || len(grant.Departments) > 0 && !slices.ContainsFunc(grant.Departments, lacks)) {
 			return // has it already
 		}
+	}
+	if r, _ := p.Role(grant.Role); lacksLimit && !r.ByUnit() && len(p.Departments) > 1 {
+		grant.Departments = []plan.DepartmentID{Unchosen}
 	}
 	one.Grants = append(slices.Clone(one.Grants), grant)
 	in.remark("lists.same_person", one.Name)
@@ -76,7 +85,7 @@ func (t *list) namesRoles() bool {
 
 // askForUnits warns of a grant with which the plan is refused until its units are chosen.
 func (in *importer) askForUnits(g plan.Grant) {
-	if slices.Contains(g.Units, plan.AnyUnit) {
+	if slices.Contains(g.Units, Unchosen) {
 		in.remark("lists.no_units", in.line.Name)
 	}
 }

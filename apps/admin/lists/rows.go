@@ -45,6 +45,27 @@ func (t *list) whyNoEntry(r Row) (why, text string) {
 	return why, text
 }
 
+var (
+	fullName    = regexp.MustCompile(`^\p{Lu}\p{Ll}+([ -]\p{Lu}\p{Ll}+){1,2}$`)
+	smallNumber = regexp.MustCompile(`\b\d{1,3}\b`)
+)
+
+// looksLikeEntry reports whether a row has words of headings only as entries do: in "Referat Podatków", in
+// "10 min", or in what follows a person's name. Taken for headings, it would be lost with all the rows above it.
+func looksLikeEntry(r Row) bool {
+	texts := filledCells(r)
+	isOfPerson := len(texts) > 0 && fullName.MatchString(texts[0]) && headingKind(texts[0]) == nothing
+	return !slices.ContainsFunc(texts, func(text string) bool {
+		switch {
+		case headingKind(text) == nothing, isOfPerson && slices.Contains([]string{"urzednik", "clerk", "працівник"}, folded(text)):
+			return false
+		case hasOnlyHeadingWords(text):
+			return true
+		}
+		return !isOfPerson && !departmentName.MatchString(folded(text)) && !smallNumber.MatchString(text)
+	})
+}
+
 // standsAlone reports whether a row has one cell, in a list whose first rows show that entries have several.
 func (t *list) standsAlone(r Row) bool {
 	return len(filledCells(r)) == 1 && slices.ContainsFunc(t.rows[:min(len(t.rows), maxHeadingRow)], func(r Row) bool { return len(filledCells(r)) > 1 })
