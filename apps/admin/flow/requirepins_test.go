@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -94,7 +95,9 @@ func TestAPersonIsAddedAndGetsAPINOnOnePage(t *testing.T) {
 	g.write("office.hours.mon", "8-16") // a plan without hours is not applied
 	g.press(string(section.People))
 	g.press("add people")
-	g.write(g.m.Page().Focus, "Ola Kot")
+	person := strings.TrimSuffix(g.m.Page().Focus, ".name")
+	g.write(person+".name", "Ola Kot")
+	g.tell(page.Picked{ID: person + ".grants[0].departments", Row: "tax"})
 	g.shows("Apply the changes, then give")
 	g.press("changes")
 	g.does("apply")

@@ -243,6 +243,7 @@ func setupScenes() map[string]flow.Model {
 		"setup-names-apply":      open("rules", pickIn("rules", "rules[6]"), write("rules.keep_names_months", "12"), press("changes"), press("apply")),
 		"setup-role":             open("roles", press("add roles")),
 		"setup-people":           open("people", pickIn("people", "jan")),
+		"setup-where":            open("people", press("add people"), write("people[2].name", "Małgorzata Brzęczyszczykiewicz"), pickIn("people[2].grants[0].role", "supervisor"), page.Left{ID: "people[2].grants[0].departments"}),
 		"setup-grants":           open("people", pickIn("people", "jan"), press("more"), press("people[1].grants")),
 		"setup-reasons":          translatedReason(),
 		"setup-breaks":           open("reasons", press("add break_reasons"), write("break_reasons[0].name.pl", "Szkolenie"), pickIn("break_reasons[0].break_kind", "back_office"), press("add break_reasons")),

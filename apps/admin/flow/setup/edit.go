@@ -54,7 +54,13 @@ func (m *Model) choose(f field, id string) {
 	if f.label == "language" {
 		m.langTab = 0
 	}
-	m.editField(f, func(p *plan.Plan) { f.choose(p, id) })
+	m.editField(f, func(p *plan.Plan) {
+		if f.chooseWithBase != nil {
+			f.chooseWithBase(&m.base, p, id)
+		} else {
+			f.choose(p, id)
+		}
+	})
 	m.remapTyped(&was)
 }
 

@@ -49,6 +49,8 @@ type field struct {
 	emptyKey string                        // catalogue key of what an empty field means
 	choose   func(p *plan.Plan, id string) // toggles in a multiple selection
 
+	chooseWithBase func(base, p *plan.Plan, id string) // in place of choose, where the plan in force matters
+
 	summary  func(p *plan.Plan, lang string) phrase.Text // summary of a nested list
 	isMirror bool                                        // the value is also on another form, which reports its changes
 }

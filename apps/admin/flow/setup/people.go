@@ -51,7 +51,7 @@ func peopleList() list {
 			return list{}, false
 		},
 	}, func(p *plan.Plan) *[]plan.Person { return &p.People }, func(p *plan.Plan, id string, _ plan.Person) plan.Person {
-		return plan.Person{ID: plan.PersonID(id), Grants: []plan.Grant{{Role: firstRole(p)}}}
+		return plan.Person{ID: plan.PersonID(id), Grants: []plan.Grant{newGrant(p, firstRole(p))}}
 	})
 }
 
@@ -74,10 +74,10 @@ func grantsList(i int) list {
 			g := (*at(p))[j]
 			row := page.Row{Text: roleName(p, g.Role, lang), Detail: phrase.T("setup.everywhere")}
 			switch {
+			case slices.Contains(g.Departments, unchosen), slices.Contains(g.Units, unchosen):
+				row.Detail = phrase.T("setup.none_chosen")
 			case len(g.Departments) > 0:
 				row.Detail = joinOrCount(g.Departments, func(d plan.DepartmentID) string { return departmentName(p, d, lang) })
-			case slices.Contains(g.Units, unchosen):
-				row.Detail = phrase.T("setup.none_chosen")
 			case len(g.Units) > 0:
 				row.Detail = joinOrCount(g.Units, func(id plan.UnitID) string {
 					unit, _ := p.Unit(id)
@@ -89,7 +89,7 @@ func grantsList(i int) list {
 			return row
 		},
 		form: func(p *plan.Plan, j int) []field { return grantFields(p, i, j) },
-	}, at, func(*plan.Plan, string, plan.Grant) plan.Grant { return plan.Grant{Role: plan.Clerk} })
+	}, at, func(p *plan.Plan, _ string, _ plan.Grant) plan.Grant { return newGrant(p, plan.Clerk) })
 }
 
 // grantsSummary names a person's roles, each with its limits.
@@ -114,9 +114,12 @@ func grantFields(p *plan.Plan, i, j int) []field {
 	grant := func(p *plan.Plan) *plan.Grant { return &p.People[i].Grants[j] }
 	f, g := &form{path: itemPath(itemPath("people", i)+".grants", j)}, grant(p)
 	role := f.selectOne("role", roleOptions, func(p *plan.Plan) *string { return (*string)(&grant(p).Role) })
-	role.choose = func(p *plan.Plan, id string) { changeRole(p, grant(p), plan.RoleID(id)) }
+	role.movesOthers = true // its limits
+	role.chooseWithBase = func(base, p *plan.Plan, id string) {
+		*grant(p) = withRole(p, *grant(p), storedGrant(base, p.People[i], j), plan.RoleID(id))
+	}
 	if !isScreenRole(p, g.Role) || len(g.Departments) > 0 {
-		selectMany(f, "departments", departmentOptions, func(p *plan.Plan) *[]plan.DepartmentID { return &grant(p).Departments }).emptyKey = "setup.everywhere"
+		f.departments(grant)
 	}
 	if isScreenRole(p, g.Role) && len(p.Units) > 0 || len(g.Units) > 0 {
 		f.units(grant)

@@ -1,9 +1,6 @@
 package setup
 
 import (
-	"slices"
-	"strings"
-
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
@@ -57,63 +54,4 @@ func unitOptions(p *plan.Plan) []option {
 		all = append(all, option{id: string(u.ID), name: u.Name})
 	}
 	return all
-}
-
-// isScreenRole reports whether a role has only rights that are held by unit.
-func isScreenRole(p *plan.Plan, id plan.RoleID) bool {
-	role, _ := p.Role(id)
-	return role.ByUnit()
-}
-
-// unchosen stands in a grant's units until the user has chosen some, or all. No plan has such a unit,
-// so the draft cannot be applied.
-const unchosen = plan.AnyUnit
-
-// changeRole asks for the units of a role for screens, which would otherwise hold in all of them.
-// A new manager is promised everything, so the departments of the former role do not limit them.
-func changeRole(p *plan.Plan, g *plan.Grant, role plan.RoleID) {
-	if role == plan.Manager && role != g.Role {
-		g.Departments = nil
-	}
-	switch {
-	case !isScreenRole(p, role) && slices.Contains(g.Units, unchosen):
-		g.Units = nil
-	case isScreenRole(p, role) && role != g.Role && len(p.Units) > 0 && len(g.Units)+len(g.Departments) == 0:
-		g.Units = []plan.UnitID{unchosen}
-	}
-	g.Role = role
-}
-
-// units adds the field for the units of a grant. All of them is an option like the others.
-func (f *form) units(at func(*plan.Plan) *plan.Grant) {
-	const all = string(plan.AllUnits)
-	options := func(p *plan.Plan) []option {
-		return append(unitOptions(p), option{id: all, text: phrase.T("setup.all_units")})
-	}
-	units := selectMany(f, "units", options, func(p *plan.Plan) *[]plan.UnitID { return &at(p).Units })
-	named := units.chosen
-	units.chosen = func(p *plan.Plan) []string {
-		if len(at(p).Units) == 0 {
-			return []string{all}
-		}
-		return named(p)
-	}
-	units.choose = func(p *plan.Plan, id string) {
-		g := at(p)
-		if id == all && len(g.Units) > 0 {
-			g.Units = nil
-		} else if g.Units = toggled(g.Units, plan.UnitID(id), unitOptions(p)); len(g.Units) == 0 && isScreenRole(p, g.Role) {
-			g.Units = []plan.UnitID{unchosen}
-		}
-	}
-}
-
-// withUnitRequests turns the problem of units that are not chosen yet into a request to choose them.
-func withUnitRequests(problems []plan.Problem) []plan.Problem {
-	for i, p := range problems {
-		if p.Fault == plan.Unknown && strings.HasSuffix(p.Path, ".units[0]") {
-			problems[i].Path, problems[i].Fault = strings.TrimSuffix(p.Path, "[0]"), plan.NoneListed
-		}
-	}
-	return problems
 }

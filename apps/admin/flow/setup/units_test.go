@@ -88,19 +88,3 @@ func TestAListGivesTheOfficesOwnRoleForScreensInNoUnitUnasked(t *testing.T) {
 		t.Errorf("the office has %+v, want the chosen unit", got)
 	}
 }
-
-func TestANewManagerManagesTheWholeOffice(t *testing.T) {
-	for _, c := range []struct {
-		from, to    plan.RoleID
-		departments int
-	}{
-		{plan.Clerk, plan.Manager, 0},
-		{plan.Clerk, plan.Supervisor, 1},
-		{plan.Manager, plan.Manager, 1}, // narrowed on purpose
-	} {
-		g := plan.Grant{Role: c.from, Departments: []plan.DepartmentID{"tax"}}
-		if changeRole(&plan.Plan{}, &g, c.to); len(g.Departments) != c.departments {
-			t.Errorf("a %s made %s is limited to %v, want %d departments", c.from, c.to, g.Departments, c.departments)
-		}
-	}
-}

@@ -75,7 +75,7 @@ func differ(a, b plan.Plan) bool {
 func (m Model) findProblems() []plan.Problem {
 	p := m.draft // Check does not modify it
 	p.Revision = max(1, p.Revision)
-	all, tooLong := withHolidayPaths(withUnitRequests(p.Check())), p.TooLong()
+	all, tooLong := withHolidayPaths(withLimitRequests(p.Check())), p.TooLong()
 	if len(tooLong) == 0 {
 		return all
 	}

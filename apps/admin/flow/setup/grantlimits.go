@@ -1,0 +1,160 @@
+package setup
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"okienko/apps/admin/lists"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+)
+
+const (
+	unchosen = lists.Unchosen
+	// everywhereID is the option for all departments, or all units.
+	everywhereID = string(plan.AllUnits)
+)
+
+// isScreenRole reports whether a role has only rights that are held by unit.
+func isScreenRole(p *plan.Plan, id plan.RoleID) bool {
+	role, _ := p.Role(id)
+	return role.ByUnit()
+}
+
+func hasScreenRights(p *plan.Plan, id plan.RoleID) bool {
+	role, _ := p.Role(id)
+	return slices.ContainsFunc(role.Rights, plan.Right.ByUnit)
+}
+
+func isLimited(g plan.Grant) bool { return len(g.Departments)+len(g.Units) > 0 }
+
+func newGrant(p *plan.Plan, role plan.RoleID) plan.Grant {
+	return askingForLimit(p, plan.Grant{Role: role})
+}
+
+// storedGrant returns the grant in force from which a person's grant j was made. Grants have no identifiers, so it is
+// empty unless their other grants leave no doubt.
+func storedGrant(base *plan.Plan, person plan.Person, j int) plan.Grant {
+	stored, _ := base.Person(person.ID)
+	others := slices.Delete(slices.Clone(person.Grants), j, j+1)
+	left := slices.DeleteFunc(slices.Clone(stored.Grants), func(g plan.Grant) bool {
+		return slices.ContainsFunc(others, func(other plan.Grant) bool { return reflect.DeepEqual(g, other) })
+	})
+	if len(left) != 1 || len(stored.Grants) != len(person.Grants) {
+		return plan.Grant{}
+	}
+	g := left[0]
+	g.Departments, g.Units = slices.Clone(g.Departments), slices.Clone(g.Units)
+	return g
+}
+
+// withRole returns a draft's grant with another role. It keeps the limits that suit the role: those chosen in the draft,
+// or else the stored ones, so that a role which was only tried leaves no trace.
+func withRole(p *plan.Plan, draft, stored plan.Grant, role plan.RoleID) plan.Grant {
+	switch carried := carriedOver(p, draft, role); {
+	case role == draft.Role:
+		return draft
+	case isLimited(carried) && !reflect.DeepEqual(draft, askingForLimit(p, carriedOver(p, stored, draft.Role))):
+		return askingForLimit(p, carried)
+	case role == stored.Role:
+		return stored
+	}
+	return askingForLimit(p, carriedOver(p, stored, role))
+}
+
+// carriedOver returns a grant of a role with those of another grant's limits that mean something for it. A new manager
+// is promised everything, and so keeps none.
+func carriedOver(p *plan.Plan, from plan.Grant, id plan.RoleID) plan.Grant {
+	g := plan.Grant{Role: id}
+	if id == plan.Manager {
+		return g
+	}
+	role, _ := p.Role(id)
+	if !role.ByUnit() && !slices.Contains(from.Departments, unchosen) {
+		g.Departments = from.Departments
+	}
+	if hasScreenRights(p, id) && !slices.Contains(from.Units, unchosen) {
+		g.Units = from.Units
+		g.Outages = from.Outages && slices.Contains(role.Rights, plan.PublishContent)
+	}
+	return g
+}
+
+// askingForLimit marks the limit that a grant lacks as unchosen, since it would otherwise hold everywhere. Nothing is
+// asked of a manager, nor where every answer means the same.
+func askingForLimit(p *plan.Plan, g plan.Grant) plan.Grant {
+	unitsMatter := len(p.Units) > 0 && hasScreenRights(p, g.Role)
+	switch {
+	case g.Role == plan.Manager, len(g.Departments) > 0:
+	case isScreenRole(p, g.Role):
+		if unitsMatter && len(g.Units) == 0 {
+			g.Units = []plan.UnitID{unchosen}
+		}
+	case len(p.Departments) > 1 || unitsMatter || len(g.Units) > 0:
+		g.Departments = []plan.DepartmentID{unchosen}
+	}
+	return g
+}
+
+// departments adds the field for the departments of a grant. All of them is an option like the others.
+func (f *form) departments(at func(*plan.Plan) *plan.Grant) {
+	options := func(p *plan.Plan) []option {
+		return append(departmentOptions(p), option{id: everywhereID, text: phrase.T("setup.everywhere")})
+	}
+	departments := selectMany(f, "departments", options, func(p *plan.Plan) *[]plan.DepartmentID { return &at(p).Departments })
+	named := departments.chosen
+	departments.chosen = func(p *plan.Plan) []string {
+		if !isLimited(*at(p)) {
+			return []string{everywhereID}
+		}
+		return named(p)
+	}
+	departments.choose = func(p *plan.Plan, id string) {
+		g := at(p)
+		if id != everywhereID || !isLimited(*g) {
+			g.Departments = toggled(g.Departments, plan.DepartmentID(id), departmentOptions(p))
+			*g = askingForLimit(p, *g)
+		} else if g.Departments = nil; len(g.Units) > 0 { // beside units, an empty list means no department
+			for _, d := range p.Departments {
+				g.Departments = append(g.Departments, d.ID)
+			}
+		}
+	}
+}
+
+// units is like departments, for units.
+func (f *form) units(at func(*plan.Plan) *plan.Grant) {
+	options := func(p *plan.Plan) []option {
+		return append(unitOptions(p), option{id: everywhereID, text: phrase.T("setup.all_units")})
+	}
+	units := selectMany(f, "units", options, func(p *plan.Plan) *[]plan.UnitID { return &at(p).Units })
+	named := units.chosen
+	units.chosen = func(p *plan.Plan) []string {
+		if !isLimited(*at(p)) {
+			return []string{everywhereID}
+		}
+		return named(p)
+	}
+	units.choose = func(p *plan.Plan, id string) {
+		g := at(p)
+		if id != everywhereID || !isLimited(*g) {
+			g.Units = toggled(g.Units, plan.UnitID(id), unitOptions(p))
+			*g = askingForLimit(p, *g)
+		} else if g.Units = nil; len(g.Departments) > 0 { // beside departments, an empty list means no unit
+			for _, u := range unitOptions(p) {
+				g.Units = append(g.Units, plan.UnitID(u.id))
+			}
+		}
+	}
+}
+
+// withLimitRequests turns the problem of a limit that is not chosen yet into a request to choose it.
+func withLimitRequests(problems []plan.Problem) []plan.Problem {
+	for i, p := range problems {
+		if p.Fault == plan.Unknown && strings.Contains(p.Path, ".grants[") && strings.HasSuffix(p.Path, "[0]") {
+			problems[i].Path, problems[i].Fault = strings.TrimSuffix(p.Path, "[0]"), plan.NoneListed
+		}
+	}
+	return problems
+}
