@@ -9,6 +9,7 @@ import (
 	"okienko/apps/desk/flow/speech"
 	synth "okienko/internal/devices/speech"
 	"okienko/internal/window/appshell"
+	"okienko/sounds/device"
 )
 
 // voice speaks for a clerk who cannot see the window. Most desks never ask, so it looks for
@@ -21,7 +22,7 @@ type voice struct {
 
 // newVoice shares the bell's output, since a program can open the sound device only once.
 func (d *desk) newVoice(ctx context.Context, s *appshell.Shell) voice {
-	return voice{ctx: ctx, out: d.bell.Output(), speaker: sync.OnceValue(func() *synth.Speaker {
+	return voice{ctx: ctx, out: device.ForSpeech(d.bell.Output()), speaker: sync.OnceValue(func() *synth.Speaker {
 		return synth.NewSpeaker(synth.Installed(s.Machine.Voice), func(err error) {
 			if err != nil {
 				s.Log.Warn("the desk cannot speak", "error", err)

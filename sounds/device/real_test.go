@@ -256,6 +256,28 @@ func TestARestingPlayerKeepsTheLoudspeakerAwake(t *testing.T) {
 	isTheChime(t, heard(t, recording))
 }
 
+func TestADesksSoundIsLedBySilenceAndKeepsTheLoudspeakerAwake(t *testing.T) {
+	suite.System(t, "a sound server")
+	ctx, cancel := context.WithTimeout(t.Context(), longest)
+	defer cancel()
+	service := startSoundService(t, ctx, recorded)
+	t.Setenv("PULSE_SERVER", "unix:"+service.socket)
+	recording, out, played := service.record(t, ctx), Transient(), make(chan error)
+	began := time.Now()
+	go func() { played <- out.Play(ctx, sounds.Chime()) }()
+	isTheChime(t, heard(t, recording))
+	if err, want := <-played, wakeUpLead+sounds.Chime().Duration(); err != nil || time.Since(began) < want {
+		t.Errorf("got %v after %s, want a sound of %s", err, time.Since(began), want)
+	}
+	if service.pactl(t, ctx, "list short sink-inputs") == "" {
+		t.Error("got no stream after the sound, want one of silence")
+	}
+	out.(wakeful).stream.closeIfIdleFor(0)
+	for service.pactl(t, ctx, "list short sink-inputs") != "" {
+		time.Sleep(idleTimeout)
+	}
+}
+
 // The first call after a restart of the service is heard, and so are later ones and films.
 func TestSoundOutlivesARestartOfTheService(t *testing.T) {
 	suite.System(t, "a sound server")

@@ -10,11 +10,14 @@ import (
 
 // Transient returns the default output for a computer that should be free to fall asleep. Windows stays awake for as
 // long as a stream is open, and the library never closes its own, not even while it is suspended.
+//
+// The output stays open for half a minute after a sound. A sound that finds it closed begins with a second of
+// silence, in which the loudspeaker wakes up.
 func Transient() Output {
 	if runtime.GOOS == "windows" {
-		return transient{OpenLater()}
+		return newWakeful(transient{OpenLater()}, directOutput)
 	}
-	return Interruptible{Default: OpenLater()}
+	return newWakeful(Interruptible{Default: OpenLater()}, directOutput)
 }
 
 // transient opens the output for each sound. It never opens the library, and feeds no silence.

@@ -43,13 +43,6 @@ func (w *waveOutput) find() error {
 	return err
 }
 
-type endlessSilence struct{}
-
-func (endlessSilence) Read(b []byte) (int, error) {
-	clear(b)
-	return len(b), nil
-}
-
 // waveFormat is WAVEFORMATEX.
 type waveFormat struct {
 	tag, channels           uint16

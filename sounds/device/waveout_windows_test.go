@@ -51,6 +51,12 @@ func TestWindowsPlaysEachSignalOfADesk(t *testing.T) {
 			t.Errorf("got %v after %s, want a signal of %s", err, time.Since(began), signal.Duration())
 		}
 	}
+	// Wine crashes if a program ends while it plays.
+	for deadline := time.Now().Add(2 * stayOpen); out.(wakeful).stream.feeds.Load() > 0; time.Sleep(playPollInterval) {
+		if time.Now().After(deadline) {
+			t.Fatalf("the output is still open, want it closed after %s", stayOpen)
+		}
+	}
 	if state := out.State(); !state.On || isFed.Load() {
 		t.Errorf("got %+v, and an open stream is %t; want sound without one", state, isFed.Load())
 	}
