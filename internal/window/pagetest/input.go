@@ -1,90 +1,24 @@
 package pagetest
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"okienko/internal/window/page/surface"
 	"okienko/test/kit/golden"
+	"okienko/test/kit/keyboard"
 )
-
-// modifierApp is an app whose user holds modifiers.
-type modifierApp struct {
-	fyne.App
-	keys fyne.KeyModifier
-}
-
-type (
-	desktopDriver  = desktop.Driver
-	modifierDriver struct {
-		fyne.Driver
-		desktopDriver
-		keys fyne.KeyModifier
-	}
-)
-
-func (h modifierApp) Driver() fyne.Driver {
-	return modifierDriver{Driver: h.App.Driver(), keys: h.keys}
-}
-
-func (h modifierDriver) CurrentKeyModifiers() fyne.KeyModifier { return h.keys }
-
-var keyNames = map[string]fyne.KeyName{
-	surface.Enter: fyne.KeyReturn, surface.Esc: fyne.KeyEscape, surface.Backspace: fyne.KeyBackspace,
-	surface.PageUp: fyne.KeyPageUp, surface.PageDown: fyne.KeyPageDown,
-}
 
 // Press presses keys such as "Enter" and "Ctrl+K", with the events of a real window.
 func (w *Window) Press(keys ...string) {
-	app := fyne.CurrentApp()
-	defer fyne.SetCurrentApp(app)
-	for _, key := range keys {
-		var held fyne.KeyModifier
-		for prefix, modifier := range map[string]fyne.KeyModifier{
-			"Ctrl+": fyne.KeyModifierControl, "Alt+": fyne.KeyModifierAlt, "Shift+": fyne.KeyModifierShift,
-		} {
-			if strings.Contains(key, prefix) {
-				key, held = strings.Replace(key, prefix, "", 1), held|modifier
-			}
-		}
-		fyne.SetCurrentApp(modifierApp{app, held})
-		w.stroke(&fyne.KeyEvent{Name: cmp.Or(keyNames[key], fyne.KeyName(key))}, held)
-	}
-}
-
-func (w *Window) stroke(e *fyne.KeyEvent, held fyne.KeyModifier) {
-	if focused, ok := w.Canvas.Focused().(desktop.Keyable); ok {
-		focused.KeyDown(e)
-	} else {
-		w.Key(e)
-	}
-	switch focused := w.Canvas.Focused(); {
-	case held&^fyne.KeyModifierShift != 0:
-	case e.Name == fyne.KeyTab && held == 0:
-		w.Canvas.FocusNext()
-	case e.Name == fyne.KeyTab:
-		w.Canvas.FocusPrevious()
-	case focused != nil:
-		focused.TypedKey(e)
-		if e.Name == fyne.KeySpace {
-			w.Type(" ")
-		}
-	}
+	keyboard.Keyboard{Canvas: w.Canvas, OnKey: func(e *fyne.KeyEvent) { w.Key(e) }}.Press(keys...)
 }
 
 // Type types where the focus is.
-func (w *Window) Type(text string) {
-	for _, r := range text {
-		if focused := w.Canvas.Focused(); focused != nil {
-			focused.TypedRune(r)
-		}
-	}
-}
+func (w *Window) Type(text string) { keyboard.Keyboard{Canvas: w.Canvas}.Type(text) }
 
 // Find returns the highest text or target of this name that is in sight on a page with a Frame.
 func (w *Window) Find(name string) (surface.Mark, bool) {

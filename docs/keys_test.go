@@ -1,0 +1,117 @@
+package docs
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/test/kit/keytable"
+)
+
+// foreignKeys are named by a page, but belong to the system or to another program.
+var foreignKeys = map[string][]string{
+	"index":          {"Ctrl+P"},
+	"other-programs": {"Ctrl+Z", "Ctrl+H", "Ctrl+Alt", "Tab"},
+	"screen-readers": {"Super+Alt+S"},
+	"windows":        {"Ctrl+Alt+Del", "Alt+Tab", "Alt+F4"},
+}
+
+// pressedElsewhere names the tests of the windows that have no table.
+var pressedElsewhere = map[string]string{
+	"disaster Ctrl+G": "test/system/e2e/restore_linux_test.go",
+	"install Enter":   "internal/window/firststart/view/keys_test.go",
+	"install Esc":     "internal/window/firststart/view/keys_test.go",
+	"install F9":      "internal/window/firststart/view/keys_test.go",
+	"language F9":     "internal/window/firststart/view/keys_test.go",
+	"linux F10":       "test/system/e2e/settings_test.go",
+}
+
+const (
+	// Keys whose names are also words count only as code.
+	keyPattern = "`?(?:(?:Ctrl|Shift|Alt|Win|Super)\\+)+(?:\\w+|[/+-])`?|`?\\bF\\d\\d?\\b`?|" +
+		"`(?:Enter|Esc|Tab|Space|BackSpace|Delete|Insert|Home|End|PageUp|PageDown|Up|Down|Left|Right)`"
+	stepPattern = keyPattern + `|LETTER|DIGIT|\b\d\b`
+)
+
+var (
+	keySpellings = strings.NewReplacer(
+		"Page Down", "PageDown", "Page Up", "PageUp", "↑", "Up", "↓", "Down", "←", "Left", "→", "Right",
+		"a letter", "LETTER", "litera", "LETTER", "a digit", "DIGIT", "cyfra", "DIGIT",
+		"` and `Enter`", "`, `Enter`", "` i `Enter`", "`, `Enter`", ", then `", ", `", ", potem `", ", `",
+	)
+	oneKey      = regexp.MustCompile(keyPattern)
+	oneStep     = regexp.MustCompile(stepPattern)
+	keySequence = regexp.MustCompile("(?:" + keyPattern + ")(?:, (?:" + stepPattern + "))+")
+	// A table's first cell lists keys that have nothing to do with each other.
+	firstKeyCell = regexp.MustCompile(`(?m)^\|[^|]*`)
+)
+
+// taughtKeys returns each key of a page, and each sequence that it writes with commas, "then" or "and Enter".
+func taughtKeys(page string) (all []string) {
+	page = keySpellings.Replace(page)
+	for _, found := range append(oneKey.FindAllString(page, -1), keySequence.FindAllString(firstKeyCell.ReplaceAllString(page, ""), -1)...) {
+		all = append(all, strings.ReplaceAll(strings.Join(oneStep.FindAllString(found, -1), " "), "`", ""))
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+func hasKeyRow(rows []keytable.Row, page, keys string) bool {
+	pattern := regexp.MustCompile(strings.NewReplacer("LETTER", `"\pL"`, "DIGIT", `\d`).Replace(regexp.QuoteMeta(" " + keys + " ")))
+	return slices.ContainsFunc(rows, func(r keytable.Row) bool {
+		return slices.Contains(r.Pages, page) && pattern.MatchString(" "+strings.Join(r.Keys, " ")+" ")
+	})
+}
+
+func TestEveryKeyOfTheHandbookIsPressedByATest(t *testing.T) {
+	var rows []keytable.Row
+	for _, dir := range []string{"desk/view", "admin/view", "kiosk/flow"} {
+		rows = append(rows, keytable.Read(t, filepath.Join("../apps", dir, keytable.File))...)
+	}
+	textOf := func(path string) string {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(text)
+	}
+	paths, err := filepath.Glob("handbook/*/*.md")
+	if len(paths) == 0 {
+		t.Fatalf("got no pages (%v), want the handbook", err)
+	}
+	for _, path := range paths {
+		page := strings.TrimSuffix(filepath.Base(path), ".md")
+		for _, keys := range taughtKeys(textOf(path)) {
+			if test, has := pressedElsewhere[page+" "+keys]; has {
+				if !strings.Contains(strings.ToLower(textOf("../"+test)), `"`+strings.ToLower(keys)+`"`) {
+					t.Errorf("%s teaches %s, which %s no longer presses", path, keys, test)
+				}
+			} else if !slices.Contains(foreignKeys[page], keys) && !hasKeyRow(rows, page, keys) {
+				t.Errorf("%s teaches %s, which no test presses: add a row for %q to its window's %s", path, keys, page, keytable.File)
+			}
+		}
+	}
+}
+
+func TestWhichKeysOfAPageNeedARow(t *testing.T) {
+	rows := []keytable.Row{
+		{Pages: []string{"desk"}, Keys: []string{"Ctrl+B", "Enter", "F7", `"p"`, "Enter", "Down"}},
+		{Pages: []string{"now"}, Keys: []string{"F3"}},
+	}
+	for text, want := range map[string]string{
+		"| a break | `Ctrl+B`, `↓`, `Enter` |":    "Ctrl+B Down Enter",
+		"`F7` i `Enter` przekazują.":              "F7 Enter",
+		"Press `F3` or Win+F7.":                   "F3, Win+F7",
+		"| przekazanie | `F7`, litera, `Enter` |": "",
+		"| `F7`, `Ctrl+B` | two keys |":           "",
+		"Enter `dow` on Windows Home, for F0012.": "",
+	} {
+		untested := slices.DeleteFunc(taughtKeys(text), func(keys string) bool { return hasKeyRow(rows, "desk", keys) })
+		if got := strings.Join(untested, ", "); got != want {
+			t.Errorf("%s: got %q without a row, want %q", text, got, want)
+		}
+	}
+}
