@@ -89,3 +89,17 @@ func TestNewPlacesReachTheWaitingListOnce(t *testing.T) {
 	s.replan(func(p *plan.Plan) { p.Name.PL = "Urząd" })
 	s.want("a change that adds nothing", s.proposed(), "[]")
 }
+
+func TestAWithdrawalIsNotToldWhileMailIsStuck(t *testing.T) {
+	s := newScene(t).withMail()
+	s.must(byStaff("a", "id-card", "26 09:00"))
+	s.send()
+	s.until("23 07:10")
+	s.replan(func(p *plan.Plan) { p.Hours.Closures = []calendar.Closure{{Date: date(at("26 09:00"))}} })
+	isTold := func() bool { return s.Bookings.ToldOfWithdrawal(s.now)[id("a")] }
+	s.want("told while the mail is about to go", isTold(), true)
+	s.until("23 07:50")
+	s.want("told although no computer sends it", isTold(), false)
+	s.want("the late mail", s.send(), "withdrawn")
+	s.want("told once it has gone", isTold(), true)
+}
