@@ -71,7 +71,7 @@ var commandTable = []commandRow{
 	{atDesk(plan.Serve, func(c queue.ContinueWith) plan.DeskID { return c.Desk }), staff, anyMember, briefly},
 
 	// Commands on any ticket, sent with or without a desk.
-	{byFields[queue.CancelTicket](rightsToCancelTicket, plan.StopIssuing), staff, anyMember, briefly},
+	{byFields[queue.CancelTicket](rightsToCancelTicket, plan.StopIssuing, plan.Serve, plan.Issue), staff, anyMember, briefly},
 	{byFields[queue.GiveUp](rightsToGiveUp, plan.Serve), either(staff, inOwnName(kiosks)), anyMember, briefly}, // the rules check that the kiosk issued the ticket
 	{byFields[queue.TransferTicket](rightsToTransfer, plan.Transfer, plan.SeeNotes), staff, anyMember, briefly},
 	{byFields[queue.NoteTicket](rightsToNoteTicket, plan.Serve, plan.SeeNotes), staff, anyMember, briefly},

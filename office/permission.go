@@ -1,6 +1,8 @@
 package office
 
 import (
+	"slices"
+
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -287,8 +289,16 @@ func rightsToTakeDesk(check permissionCheck, c Command) []requiredRight {
 	return check.inDepartmentOf(c.(queue.TakeDesk).Desk, plan.Serve)
 }
 
+// rightsToCancelTicket returns the rights for CancelTicket: StopIssuing in the ticket's department. From
+// plan.StaffLevel, Serve there is enough for a clerk who may issue tickets at her desk.
 func rightsToCancelTicket(check permissionCheck, c Command) []requiredRight {
 	command := c.(queue.CancelTicket)
+	if toIssue := check.sittingAt(command.Desk, plan.Issue); len(toIssue) > 0 && check.Queue.AtLevel(plan.StaffLevel) {
+		asClerk := append(toIssue, check.forService(command.Desk, command.Ticket, plan.Serve)...)
+		if !slices.ContainsFunc(asClerk, func(n requiredRight) bool { return !check.hasRight(check.by, n) }) {
+			return asClerk
+		}
+	}
 	return check.forService(command.Desk, command.Ticket, plan.StopIssuing)
 }
 

@@ -2,30 +2,97 @@ package flow_test
 
 import (
 	"testing"
+	"time"
 
+	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
+	"okienko/office/forecast"
+	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
-func TestAClerkTakesBackATicketThatIsHandedIn(t *testing.T) {
+func workingAtLevel(level int) *desktest.Desk {
 	d := working()
-	row := d.Screen().List.Rows[1]
-	d.Send(MenuOpened{Ticket: row.ID})
-	pressed(d, RowCancel)
-	if got, _ := d.Office.Queue.Ticket(row.ID); got.Phase != queue.Left {
-		t.Fatalf("the ticket is %v, refusals %v; want it given up", got.Phase, d.Refusals)
+	d.Office.Machines.Level = level
+	d.Do(queue.PassTime{})
+	return d
+}
+
+// cancelFirst cancels the first waiting ticket from its menu, between two pauses.
+func cancelFirst(d *desktest.Desk) queue.Ticket {
+	d.Wait(2 * time.Second)
+	id := d.Screen().List.Rows[0].ID
+	d.Send(MenuOpened{Ticket: id})
+	d.Press(RowCancel)
+	d.Wait(2 * time.Second)
+	ticket, _ := d.Office.Queue.Ticket(id)
+	return ticket
+}
+
+func wantTicketsIn(t *testing.T, d *desktest.Desk, phases ...queue.Phase) {
+	t.Helper()
+	for i, want := range phases {
+		if got := d.Office.Queue.Tickets[i]; got.Phase != want || len(d.Refusals) > 0 {
+			t.Fatalf("%s is %s, with the refusals %v; want it %s", got.Number(), got.Phase, d.Refusals, want)
+		}
 	}
-	wantStatus(t, d, row.Number)
+}
+
+func TestACancellationIsTheClerksAct(t *testing.T) {
+	d := workingAtLevel(plan.StaffLevel)
+	ticket := cancelFirst(d)
+	wantStatus(t, d, ticket.Number())
+	if last := ticket.Moves[len(ticket.Moves)-1]; last.Clerk != "Anna Kowalska" || last.Desk != "d1" {
+		t.Errorf("the history ends with %+v, want Anna Kowalska at desk 1", last)
+	}
+	none := &forecast.Forecast{}
+	if page := public.Ask(&d.Office.Queue, none, d.Now).StandingOf(ticket).With(none, d.Now); page.Step() != public.StepCancelled {
+		t.Errorf("the ticket's page says %v, want that the office has cancelled it", page.Step())
+	}
+}
+
+func TestUndoTakesBackTheCancellationAndThenTheCall(t *testing.T) {
+	d := afterPressing(workingAtLevel(plan.StaffLevel), Next)
+	cancelFirst(d)
+	wantTicketsIn(t, afterPressing(d, Undo), queue.Called, queue.Waiting)
+	d.Wait(time.Second)
+	wantTicketsIn(t, afterPressing(d, Undo), queue.Waiting, queue.Waiting)
 }
 
 func TestAClerkUndoesHerOwnIssue(t *testing.T) {
-	d := working()
-	d.Press(WalkIn)
-	write(d, "meld")
-	pressed(d, Accept, Undo)
-	tickets := d.Office.Queue.Tickets
-	if got := tickets[len(tickets)-1]; got.Phase != queue.Left || len(d.Refusals) > 0 {
-		t.Errorf("the ticket is %v, refusals %v; want it given up", got.Phase, d.Refusals)
+	for level, want := range map[int]queue.Phase{plan.StaffLevel: queue.Cancelled, plan.StaffLevel - 1: queue.Left} {
+		d := afterPressing(workingAtLevel(level), WalkIn)
+		write(d, "meld")
+		wantTicketsIn(t, afterPressing(d, Accept, Undo), queue.Waiting, queue.Waiting, queue.Waiting, want)
 	}
+}
+
+func TestBeforeTheUpgradeUndoSaysHowToBringATicketBack(t *testing.T) {
+	d := afterPressing(workingAtLevel(plan.StaffLevel-1), Next)
+	ticket := cancelFirst(d)
+	wantTicketsIn(t, afterPressing(d, Undo), queue.Called, queue.Left)
+	wantStatus(t, d, "A002 przywrócisz pod Ctrl+4")
+	d.Press(ListMissed)
+	d.Send(MenuOpened{Ticket: ticket.ID})
+	wantTicketsIn(t, afterPressing(d, RowRequeueByArrival), queue.Called, queue.Waiting)
+}
+
+func TestBeforeTheUpgradeOtherWithdrawalsLeaveUndoAlone(t *testing.T) {
+	d := workingAtLevel(plan.StaffLevel - 1)
+	cancelFirst(d)
+	wantTicketsIn(t, afterPressing(d, Next, Undo), queue.Left, queue.Waiting)
+
+	for _, place := range []string{"k", "d2", queue.Online} {
+		d := afterPressing(workingAtLevel(plan.StaffLevel-1), Next)
+		d.Office.Queue.Apply(queue.GiveUp{Ticket: d.Office.Queue.Tickets[1].ID, Place: place}, d.Now)
+		d.Do(queue.PassTime{})
+		wantTicketsIn(t, afterPressing(d, Undo), queue.Waiting, queue.Left)
+	}
+}
+
+func afterPressing(d *desktest.Desk, keys ...Action) *desktest.Desk {
+	pressed(d, keys...)
+	return d
 }

@@ -3,6 +3,7 @@ package visit
 import (
 	"time"
 
+	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/station"
@@ -16,6 +17,9 @@ import (
 func mayUndo(w part.Window) (phrase.Text, bool) {
 	if mayUndoIssue(w) {
 		return phrase.Text{}, true
+	}
+	if number, found := justGivenUp(w); found {
+		return phrase.T("desk.reason_given_up", "Number", number, "Key", action.Shortcut(action.ListMissed)), false
 	}
 	last, ok := w.UndoableMove()
 	if !ok {

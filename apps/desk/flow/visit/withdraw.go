@@ -7,12 +7,29 @@ import (
 	"okienko/office/queue"
 )
 
-// Withdraw returns the command that takes a waiting ticket out of its queue. Cancelling in the office's name is a
-// supervisor's right. A clerk who hands tickets out also takes them back, by giving them up for the resident.
+// Withdraw returns the command that takes a waiting ticket out of its queue. Below plan.StaffLevel only a supervisor
+// may cancel, so a clerk who hands tickets out gives them up for the resident.
 func Withdraw(w part.Window, id queue.TicketID) office.Command {
 	cancel := queue.CancelTicket{Desk: w.Seat.Desk, Ticket: id}
-	if w.Auth.NeedsPIN() && w.CheckRight(cancel) != nil && w.HasRight(plan.Issue) {
+	if !w.Office.AtLevel(plan.StaffLevel) && w.CheckRight(cancel) != nil && w.HasRight(plan.Issue) {
 		return queue.GiveUp{Ticket: id, Place: string(w.Seat.Desk)}
 	}
 	return cancel
+}
+
+// justGivenUp returns the ticket that this desk has given up, if that is what Undo would be meant for. The office keeps
+// no undo record of it, and would undo the move before.
+func justGivenUp(w part.Window) (number string, found bool) {
+	since := w.Now.Add(-w.Office.Plan.Rules.UndoFor())
+	if last, ok := w.UndoableMove(); ok {
+		since = last.At
+	}
+	for i := range w.Office.Tickets {
+		if t := &w.Office.Tickets[i]; t.Phase == queue.Left && len(t.Moves) > 0 {
+			if left := t.Moves[len(t.Moves)-1]; left.Place == string(w.Seat.Desk) && left.At >= since {
+				number, since = t.Number(), left.At
+			}
+		}
+	}
+	return number, number != ""
 }
