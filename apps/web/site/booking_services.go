@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strings"
 
-	"okienko/apps/web/search"
+	"okienko/internal/text/search"
 	"okienko/office/plan"
 	"okienko/office/public"
 )
@@ -49,14 +49,12 @@ func (v *bookingVisit) search(query string) []serviceGroup {
 	}
 	q := search.Parse(query)
 	if found := v.bestMatches(func(s public.Service, _ public.Department) int {
-		return q.Score(allLanguages(s.Name) + allLanguages(s.Keywords))
+		return q.Score(search.Text(s.Name, s.Keywords))
 	}); found != nil {
 		return found
 	}
-	return v.bestMatches(func(_ public.Service, d public.Department) int { return q.Score(allLanguages(d.Name)) })
+	return v.bestMatches(func(_ public.Service, d public.Department) int { return q.Score(search.Text(d.Name)) })
 }
-
-func allLanguages(n plan.Names) string { return n.PL + " " + n.EN + " " + n.UK + " " }
 
 // bestMatches lists the services with the highest score, if that is above zero.
 func (v *bookingVisit) bestMatches(score func(public.Service, public.Department) int) []serviceGroup {

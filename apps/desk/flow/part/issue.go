@@ -2,31 +2,11 @@ package part
 
 import (
 	"cmp"
-	"slices"
 
-	"okienko/internal/text/textmatch"
 	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
-
-// MatchingServices returns the services that match the typed text, this department's first and resting ones last.
-func (w Window) MatchingServices() []plan.Service {
-	var near, far, resting []plan.Service
-	for _, s := range w.Office.Plan.Services {
-		switch {
-		case !textmatch.Begins(w.ServiceName(s.ID).Words+" "+w.DepartmentName(s.ID), w.Question.Text):
-		case s.Resting:
-			resting = append(resting, s)
-		case s.Department == w.Desk().Department:
-			near = append(near, s)
-		default:
-			far = append(far, s)
-		}
-	}
-	return slices.Concat(near, far, resting)
-}
 
 // PrintsTickets reports whether tickets issued here are printed.
 func (w Window) PrintsTickets() bool { return w.WantsPaper && w.PrinterFor("") != "" }

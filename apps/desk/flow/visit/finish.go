@@ -12,7 +12,6 @@ import (
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
-	"okienko/internal/text/textmatch"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -118,7 +117,7 @@ func offeredServices(w part.Window) []plan.ServiceID {
 	words, _, _ := splitCount(w.Question.Text)
 	var all []plan.ServiceID
 	add := func(id plan.ServiceID) {
-		if !slices.Contains(all, id) && textmatch.Begins(w.ServiceName(id).Words, words) {
+		if !slices.Contains(all, id) {
 			all = append(all, id)
 		}
 	}
@@ -134,7 +133,7 @@ func offeredServices(w part.Window) []plan.ServiceID {
 			add(s.ID)
 		}
 	}
-	return all
+	return part.Matching(w, words, all, func(id plan.ServiceID) (plan.ServiceID, string) { return id, w.ServiceName(id).Words })
 }
 
 // recordChoices returns the services with their counts. The selected one previews the typed count.

@@ -11,7 +11,6 @@ import (
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
-	"okienko/internal/text/textmatch"
 	"okienko/internal/ui/destination"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
@@ -41,15 +40,13 @@ func toggleComesBack(w part.Window) {
 func destinations(w part.Window) []destination.Place {
 	t, _ := w.Office.Ticket(w.Question.Ticket)
 	me := func(p plan.Person) bool { return p.Name == w.Seat.Clerk }
-	var all []destination.Place
-	for _, d := range slices.Concat(
+	return matchingPlaces(w, slices.Concat(
 		destination.Services(w.Office, t, w.Desk().Department), destination.Desks(w.Office, t, w.Seat.Desk), destination.People(w.Office, t, me),
-	) {
-		if textmatch.Begins(searchText(w, d), w.Question.Text) {
-			all = append(all, d)
-		}
-	}
-	return all
+	))
+}
+
+func matchingPlaces(w part.Window, all []destination.Place) []destination.Place {
+	return part.Matching(w, w.Question.Text, all, func(d destination.Place) (plan.ServiceID, string) { return d.Service, searchText(w, d) })
 }
 
 // searchText returns the searchable text of a destination.
@@ -141,11 +138,11 @@ func otherServices(w part.Window) []destination.Place {
 	t, _ := w.CurrentTicket()
 	var all []destination.Place
 	for _, id := range w.Desk().Services {
-		if d := (destination.Place{Service: id}); id != t.Service && textmatch.Begins(searchText(w, d), w.Question.Text) {
-			all = append(all, d)
+		if id != t.Service {
+			all = append(all, destination.Place{Service: id})
 		}
 	}
-	return all
+	return matchingPlaces(w, all)
 }
 
 func continueChoices(w part.Window) []viewmodel.Choice {

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"okienko/internal/text/textmatch"
+	"okienko/office/plan"
 )
 
 // Query is what somebody has typed.
@@ -37,6 +38,15 @@ func Parse(typed string) (q Query) {
 		q.words = append(q.words, one)
 	}
 	return q
+}
+
+// Text joins names in all their languages, for Score.
+func Text(names ...plan.Names) string {
+	var all []string
+	for _, n := range names {
+		all = append(all, n.PL, n.EN, n.UK)
+	}
+	return strings.Join(all, " ")
 }
 
 // Score is higher the more of the query a text has, and zero if it has nothing that matters.
