@@ -8,7 +8,6 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )
@@ -27,14 +26,8 @@ func TestABookingIsFoundByItsCode(t *testing.T) {
 	if len(table.Rows) != 2 || !table.Rows[1].On || table.Rows[1].Cells[2].Text.Words != code {
 		t.Fatalf("got the rows %+v, want the second selected, with the code %s", table.Rows, code)
 	}
+	g.shows("Support")
 	g.shows("earing loop")
-
-	w := g.m.window()
-	w.Forbids = func(interface{ Kind() string }) *queue.Refusal { return &queue.Refusal{Code: office.NoRight} }
-	table, _ = g.m.appointments.Page(w).Block(displaced.TableID)
-	if _, found := g.m.appointments.CodeHit(code, w); found || !table.Rows[1].Cells[2].Text.Empty() {
-		t.Error("somebody without the right to appointments finds or sees a code")
-	}
 }
 
 func TestTheSearchSaysWhereToLookForATelephone(t *testing.T) {

@@ -17,7 +17,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -287,7 +286,7 @@ func TestAppointmentsOfAnotherDepartmentNeedItsRight(t *testing.T) {
 	d.Prove("anna", "d1")
 	openByCode(d, d.Book("tax", desktest.At(1, 12, 0)))
 	for _, a := range []Action{Rebook, CancelBooking, ShowContact} {
-		if d.Press(a); d.Screen().Line.Text.Key != "forbidden."+string(plan.Issue) {
+		if d.Press(a); d.Screen().Line.Text.Key != "agenda.forbidden" {
 			t.Errorf("%s says %+v, want the missing right", a, d.Screen().Line.Text)
 		}
 	}

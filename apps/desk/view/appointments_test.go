@@ -14,6 +14,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -33,6 +34,18 @@ func withAppointments() *desktest.Desk {
 	d.Do(queue.AdoptPlan{Plan: p})
 	d.Wait(40 * time.Minute)
 	return d
+}
+
+// withForeignAppointment opens the agenda for a clerk with a PIN, who has no right where the only appointment is.
+func withForeignAppointment(front plan.DepartmentID) *desktest.Desk {
+	d := desktest.Guarded()
+	pins := d.Office.People.PINs
+	d.Office.People.PINs = nil // while the office is set up
+	d.Offer().Book("tax", desktest.At(0, 11, 30))
+	d.Office.People.PINs = pins
+	d.Adopt(func(p *plan.Plan) { p.FrontOffice = front })
+	d.Prove("anna", "d1")
+	return pressed(d, Agenda)
 }
 
 func wrote(d *desktest.Desk, text string) *desktest.Desk {
@@ -65,6 +78,15 @@ func appointmentScenes() map[string]func() *desktest.Desk {
 		"appointment":     func() *desktest.Desk { return pressed(opened(), ShowContact) },
 		"appointment-displaced": func() *desktest.Desk {
 			return pressed(moved(pressed(withAppointments(), Agenda), 2), Accept, ShowContact)
+		},
+		"foreign-appointment": func() *desktest.Desk { return pressed(withForeignAppointment("people"), Accept) },
+		"foreign-move":        func() *desktest.Desk { return pressed(withForeignAppointment("people"), Accept, Rebook) },
+		"foreign-service":     func() *desktest.Desk { return wrote(withForeignAppointment("usc"), "tax") },
+		"undo-given-up": func() *desktest.Desk {
+			d := pressed(withForeignAppointment("usc"), Cancel)
+			d.Office.Machines.Level = plan.StaffLevel - 1
+			d.Send(MenuOpened{Ticket: d.Issue("id", 5, queue.Ordinary)})
+			return pressed(d, RowCancel, Undo)
 		},
 		"call-off":     func() *desktest.Desk { return pressed(opened(), CancelBooking) },
 		"rebook":       func() *desktest.Desk { return pressed(opened(), Rebook, DayAfter) },

@@ -7,12 +7,34 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/trace"
 )
+
+// aboutAppointments is the fact that Of adds.
+const aboutAppointments = "appointments"
+
+// Of returns a command's refusal, which may be nil, with what Text must know of the command. The right to issue tickets
+// also covers appointments, and whoever lacks it can still give an appointment its ticket.
+func Of(c office.Command, r *queue.Refusal) *queue.Refusal {
+	if r == nil || r.Code != office.NoRight || r.Facts["right"] != string(plan.Issue) {
+		return r
+	}
+	switch c.(type) {
+	case booking.Command, trace.RecordContactView:
+		return &queue.Refusal{Code: r.Code, Facts: map[string]string{"right": string(plan.Issue), aboutAppointments: "yes"}}
+	}
+	return r
+}
 
 // Text returns a refusal as a sentence with the remedy. It names a missing right.
 func Text(r *queue.Refusal) phrase.Text {
 	if r.Code == office.NoRight {
+		if r.Facts[aboutAppointments] != "" {
+			return phrase.T("agenda.forbidden")
+		}
 		return phrase.T("forbidden." + r.Facts["right"])
 	}
 	t := phrase.Text{Key: "refusal." + string(r.Code), With: r.Facts}

@@ -6,6 +6,7 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/refusal"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/people"
@@ -224,7 +225,7 @@ func (m Model) Forbids(q *queue.State, c office.Command) *queue.Refusal {
 		q = &queue.State{Plan: *m.plan}
 	}
 	s := office.State{Queue: *q, People: m.staff, Bookings: booking.State{Bookings: m.bookings}, Signage: m.screens}
-	return s.Forbids(m.machine, m.client, c, m.now)
+	return refusal.Of(c, s.Forbids(m.machine, m.client, c, m.now))
 }
 
 // Running reports whether an answer is awaited.

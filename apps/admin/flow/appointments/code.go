@@ -9,7 +9,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/plan"
 )
 
 // codeItem begins the item of section.Open that names an appointment by its code.
@@ -18,15 +17,10 @@ const codeItem = "code:"
 // OfCode reports whether an item is that of a CodeHit.
 func OfCode(item string) bool { return strings.HasPrefix(item, codeItem) }
 
-// maySeeCode reports whether the user may change an appointment, since its code is enough to check in.
-func maySeeCode(b booking.Booking, w section.Window) bool {
-	return w.Forbids(booking.Move{Booking: b.ID, ByStaff: booking.ByStaff}) == nil
-}
-
 // CodeHit returns the appointment whose code a text is, on whatever day.
 func (m Model) CodeHit(text string, w section.Window) (section.Hit, bool) {
 	b, found := m.calendar.ByCode(strings.Join(strings.Fields(text), ""))
-	if !found || !maySeeCode(b, w) {
+	if !found {
 		return section.Hit{}, false
 	}
 	name := m.calendar.When(b.At, w.Lang) + " · " + m.calendar.Matter(b, w.Lang)
@@ -38,7 +32,7 @@ func (m Model) withCodeHit(item string, w section.Window) Model {
 	if b, found := m.calendar.ByCode(strings.TrimPrefix(item, codeItem)); found {
 		m = m.withList(byDay)
 		m.date, m.typedDate = calendar.DateOf(b.At.Time(), w.Zone), nil
-		m.people = displaced.Selecting(b.ID)
+		m.people, m.byCode = displaced.Selecting(b.ID), b.ID
 	}
 	return m
 }
@@ -46,13 +40,9 @@ func (m Model) withCodeHit(item string, w section.Window) Model {
 // addCodes gives a table of appointments a column of their codes.
 func (pb *pageBuilder) addCodes(table *page.Block, people []booking.Booking) {
 	table.Columns = append(table.Columns, page.Column{Head: phrase.T("appointments.code")})
-	isShown := make(map[plan.ServiceID]bool) // asking for each row of a busy day would be slow
 	for i, b := range people {
-		if _, asked := isShown[b.Service]; !asked {
-			isShown[b.Service] = maySeeCode(b, pb.w)
-		}
 		var code page.Cell
-		if isShown[b.Service] {
+		if pb.calendar.Sees(pb.w.Who, b) == booking.InFull || b.ID == pb.byCode {
 			code.Text = phrase.Words(phrase.InThrees(b.Code))
 		}
 		table.Rows[i].Cells = append(table.Rows[i].Cells, code)

@@ -21,8 +21,8 @@ func (m Model) toggle(id booking.ID) map[booking.ID]bool {
 	return toggled
 }
 
-func (m Model) endFlood(l displaced.List) (c booking.EndFlood) {
-	for _, b := range l.People {
+func (m Model) endFlood(people []booking.Booking) (c booking.EndFlood) {
+	for _, b := range people {
 		if m.isTicked(b) {
 			c.Cancel = append(c.Cancel, b.ID)
 		}
@@ -37,9 +37,9 @@ func (pb *pageBuilder) addFlood(l displaced.List) {
 		pb.Note(page.Info, phrase.T("flood.over")).Glyph = "check"
 		return
 	}
-	c := pb.endFlood(l)
+	c := pb.endFlood(l.People)
 	if len(l.People) == 0 {
-		pb.Note(page.Info, phrase.T("flood.none"))
+		pb.Note(page.Info, pb.emptyText("flood.none"))
 	} else {
 		pb.addFloodList(l)
 		pb.FooterButton(pb.tickAllButton(l, len(c.Cancel) < len(l.People)), "")
@@ -47,7 +47,8 @@ func (pb *pageBuilder) addFlood(l displaced.List) {
 		pb.Body(phrase.T("flood.how"))
 		pb.SmallPrint(phrase.T("flood.care"))
 	}
-	reopen, why := pb.w.Forbids.Allow(pb.reopenButton(c), c)
+	// Reopening ends the list for everybody, so the suspects that the user does not see count too.
+	reopen, why := pb.w.Forbids.Allow(pb.reopenButton(c), pb.endFlood(l.Flooded(l.Now)))
 	pb.FooterButton(reopen, cancelKey)
 	pb.UseColumn(&pb.Page.Top)
 	pb.SmallPrint(why)

@@ -58,7 +58,7 @@ func (pb *pageBuilder) addUnreached(l displaced.List) {
 	troubleCell := func(b booking.Booking) page.Cell { return page.Cell{Text: phrase.T("unreached." + string(b.Trouble))} }
 	table := pb.people.AddTable(pb.Builder, l, l.Briefly, phrase.T("appointments.status"), troubleCell)
 	pb.addDetails(table, "unreached.nobody", "unreached.how", l)
-	if l.People != nil {
+	if len(l.People) > 0 {
 		all, _ := pb.dismissButton("dismiss_all", "unreached.do_dismiss_all", l.People...)
 		pb.HeaderButton(all, "")
 	}
@@ -130,9 +130,17 @@ func statusCell(b booking.Booking, isStranded, isTold, isPast, isDue bool) page.
 	return page.Cell{Text: phrase.T("agenda.state.expected")}
 }
 
+// emptyText returns the text of key, which speaks of the whole office, unless the user sees only a part.
+func (pb *pageBuilder) emptyText(key string) phrase.Text {
+	if pb.calendar.SeesAll(pb.w.Who, visibilityFor(pb.list)) {
+		return phrase.T(key)
+	}
+	return phrase.T("appointments.none_of_yours")
+}
+
 // addDetails shows the selected appointment beside its table. empty and how are keys of the catalogue.
 func (pb *pageBuilder) addDetails(table *page.Block, empty, how string, l displaced.List) {
-	table.Empty = phrase.T(empty)
+	table.Empty = pb.emptyText(empty)
 	pb.Page.Share, pb.Page.Focus = tableShare, table.ID
 	b, found := pb.people.Person(l)
 	if !found {
@@ -140,6 +148,7 @@ func (pb *pageBuilder) addDetails(table *page.Block, empty, how string, l displa
 	}
 	actions, why := pb.actionButtons(b)
 	table.Items, pb.Page.Buttons = actions, actions
+	isInFull := l.Sees(pb.w.Who, b) == booking.InFull
 	facts := []page.Row{
 		{Text: phrase.T("appointments.time"), End: phrase.Words(l.When(b.At, l.Lang))},
 		{Text: phrase.T("appointments.contact"), End: pb.people.Reach(b)},
@@ -149,12 +158,12 @@ func (pb *pageBuilder) addDetails(table *page.Block, empty, how string, l displa
 		facts = append(facts, page.Row{Text: phrase.T("appointments.status"), End: phrase.T("unreached.cancelled")})
 	case b.Phase == booking.Unconfirmed: // which is why it cannot be moved
 		facts = append(facts, page.Row{Text: phrase.T("appointments.status"), End: phrase.T("agenda.state.unconfirmed")})
-	case b.Code != "" && why.Empty(): // a code is enough to check in, so only those with the right see it
+	case b.Code != "" && isInFull:
 		facts = append(facts, page.Row{Text: phrase.T("appointments.code"), End: phrase.Words(phrase.InThrees(b.Code))})
 	}
-	if len(b.Needs) > 0 && why.Empty() {
+	if len(b.Needs) > 0 && isInFull {
 		needs := builder.Map(b.Needs, func(n queue.Need) string { return i18n.Say(l.Lang, phrase.T("desk.need."+string(n))) })
-		facts = append(facts, page.Row{Text: phrase.T("visit.needs_short"), End: phrase.Words(strings.Join(needs, ", "))})
+		facts = append(facts, page.Row{Text: phrase.T("book.needs_short"), End: phrase.Words(strings.Join(needs, ", "))})
 	}
 	pb.UseRightColumn()
 	pb.Heading(phrase.Words(l.Matter(b, l.Lang)))

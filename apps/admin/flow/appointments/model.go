@@ -59,6 +59,7 @@ type Model struct {
 	date      calendar.Date // zero follows today
 	typedDate *string       // in the date's field, if anything
 	people    displaced.Model
+	byCode    booking.ID          // found by its whole code, and so listed on its day for anybody
 	toConfirm string              // the ID of what the next press cancels: a booking, or the flood's button
 	toggled   map[booking.ID]bool // bookings of a flood whose tick the manager has changed
 	move      moveForm
@@ -123,7 +124,7 @@ func (m Model) withoutNotice() Model {
 
 // withList turns to a list, with nothing selected.
 func (m Model) withList(list string) Model {
-	m.list = list
+	m.list, m.byCode = list, ""
 	m.people, m.toConfirm = displaced.Model{}, ""
 	m.nav.GoHome()
 	return m
@@ -138,6 +139,15 @@ func readDate(text string, w section.Window) (calendar.Date, bool) {
 	return calendartext.ReadDate(text, today(w).AddDays(-31))
 }
 
+// visibilityFor returns how much of an appointment a list gives away. That for interpreters tells of a need.
+func visibilityFor(list string) booking.Visibility {
+	if list == Signing {
+		return booking.InFull
+	}
+	return booking.InOutline
+}
+
+// peopleIn returns those of a list whom the user sees.
 func (m Model) peopleIn(list string, w section.Window) displaced.List {
 	l := displaced.List{Calendar: m.calendar, Now: w.Now, Lang: w.Lang}
 	switch {
@@ -152,6 +162,9 @@ func (m Model) peopleIn(list string, w section.Window) displaced.List {
 	case l.Flood() != 0:
 		l.People = l.Flooded(w.Now)
 	}
+	l.People = slices.DeleteFunc(l.People, func(b booking.Booking) bool {
+		return l.Sees(w.Who, b) < visibilityFor(list) && (list != byDay || b.ID != m.byCode)
+	})
 	return l
 }
 

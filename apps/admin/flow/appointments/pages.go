@@ -14,11 +14,11 @@ func (m Model) Home() bool { return m.nav.AtHome() }
 
 // Badge returns how many things wait. A flood is one, and hides the mail that the robot's addresses refuse.
 func (m Model) Badge(w section.Window) int {
-	n := len(m.calendar.Stranded(w.Now)) + len(m.calendar.WithoutInterpreter(w.Now))
+	n := len(m.peopleIn(Stranded, w).People) + len(m.peopleIn(Signing, w).People)
 	if m.calendar.Flood() != 0 {
 		return n + 1
 	}
-	return n + len(m.calendar.Unreached(w.Now))
+	return n + len(m.peopleIn(Unreached, w).People)
 }
 
 // Hits returns what the search can find here.

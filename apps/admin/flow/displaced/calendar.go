@@ -19,12 +19,14 @@ type Calendar struct {
 	queue    queue.State         // the plans, the day and the stops
 	byPlan   []booking.Booking   // displaced by the plan in force
 	told     map[booking.ID]bool // see IsTold
+	usesPINs bool
 }
 
 // WithState returns the calendar of a newer state. Most news leaves bookings and plan as they were, and
 // then they are neither copied nor matched again.
 func (c Calendar) WithState(s *office.State, now queue.Moment) Calendar {
 	c.told = s.Bookings.ToldOfWithdrawal(now)
+	c.usesPINs = s.People.Guarded(&s.Queue.Plan)
 	q, revision := &s.Queue, c.queue.Plan.Revision
 	c.queue = queue.State{Plan: q.Plan, Previous: q.Previous, Day: q.Day, Stops: slices.Clone(q.Stops), Level: s.Machines.Level}
 	c.bookings.Zone = s.Bookings.Zone
@@ -40,6 +42,21 @@ func (c Calendar) WithState(s *office.State, now queue.Moment) Calendar {
 func sameState(a, b booking.Booking) bool {
 	return a.ID == b.ID && a.At == b.At && a.Phase == b.Phase && a.Until == b.Until && a.People == b.People && slices.Equal(a.Needs, b.Needs) &&
 		a.Trouble == b.Trouble && a.Lost == b.Lost && a.Suspect == b.Suspect && a.Withdrawn == b.Withdrawn && a.Interpreter == b.Interpreter
+}
+
+// Sees returns how much of an appointment a person sees in the manager's window.
+func (c Calendar) Sees(who plan.PersonID, b booking.Booking) booking.Visibility {
+	return booking.Viewer{NoPINs: !c.usesPINs, Person: who}.Sees(&c.queue, b, 0) // the time matters only at a desk
+}
+
+// SeenBy returns those of a list that a person sees at least in outline.
+func (c Calendar) SeenBy(who plan.PersonID, list []booking.Booking) []booking.Booking {
+	return slices.DeleteFunc(slices.Clone(list), func(b booking.Booking) bool { return c.Sees(who, b) < booking.InOutline })
+}
+
+// SeesAll reports whether a person sees that much of every service's appointments.
+func (c Calendar) SeesAll(who plan.PersonID, least booking.Visibility) bool {
+	return !slices.ContainsFunc(c.queue.Plan.Services, func(s plan.Service) bool { return c.Sees(who, booking.Booking{Service: s.ID}) < least })
 }
 
 // Stranded returns those who are without a place now, by time.

@@ -11,6 +11,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -56,16 +57,25 @@ func code(b booking.Booking) phrase.Text {
 // maxNamed is how many people Summary names.
 const maxNamed = 4
 
-// Summary warns that today's appointments will lose their place, and names the first of them.
-func (c Calendar) Summary(list []booking.Booking, lang string) []page.Block {
+// Summary warns that today's appointments will lose their place, and names the first of those that a person sees.
+func (c Calendar) Summary(list []booking.Booking, who plan.PersonID, lang string) []page.Block {
 	if len(list) == 0 {
 		return nil
 	}
 	facts := page.Block{Kind: page.Facts, ID: "displaced"}
-	for _, b := range list[:min(len(list), maxNamed)] {
-		facts.Rows = append(facts.Rows, page.Row{Text: code(b), End: phrase.Words(c.Clock(b.At) + " " + c.Matter(b, lang))})
+	seen := c.SeenBy(who, list)
+	for _, b := range seen[:min(len(seen), maxNamed)] {
+		row := page.Row{Text: phrase.T("appointments.time"), End: phrase.Words(c.Clock(b.At) + " " + c.Matter(b, lang))}
+		if c.Sees(who, b) == booking.InFull {
+			row.Text = code(b)
+		}
+		facts.Rows = append(facts.Rows, row)
 	}
-	return []page.Block{Warning(list), facts, {Kind: page.Quiet, Text: c.notificationText("displaced.will_tell", "displaced.list_later")}}
+	blocks := []page.Block{Warning(list)}
+	if len(seen) > 0 {
+		blocks = append(blocks, facts)
+	}
+	return append(blocks, page.Block{Kind: page.Quiet, Text: c.notificationText("displaced.will_tell", "displaced.list_later")})
 }
 
 // Warning says how many appointments a change concerns.

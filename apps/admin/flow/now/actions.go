@@ -149,7 +149,7 @@ func (pb *pageBuilder) actionPage() {
 		}
 	}
 	if d.fault.Empty() {
-		pb.AddAll(pb.calendar.Summary(pb.calendar.ByCommands(d.commands, pb.now), pb.lang)...)
+		pb.AddAll(pb.calendar.Summary(pb.calendar.ByCommands(d.commands, pb.now), pb.who, pb.lang)...)
 	}
 	confirm := pb.Button("do", phrase.T("now.yes."+string(pb.action)), func() { pb.confirm(d) })
 	confirm.Primary, confirm.Off = true, len(d.commands) == 0 && d.fault.Empty()

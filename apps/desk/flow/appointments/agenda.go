@@ -9,7 +9,6 @@ import (
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
-	"okienko/internal/text/textmatch"
 	"okienko/internal/ui/screen"
 	"okienko/office/booking"
 	"okienko/office/calendar"
@@ -56,8 +55,10 @@ func (m *Model) listedSeats(w part.Window) []booking.Seat {
 		return m.seatsWhere(w, func(b booking.Booking) bool { return strings.HasPrefix(b.Code, digits) })
 	}
 	search := m.typedSearch(w)
+	services := searchedServices(w, search.words)
 	seats := slices.DeleteFunc(m.diary.Seats(&w.Office.Plan, search.day), func(s booking.Seat) bool {
-		return !isListed(w, s.Booking) || !textmatch.Begins(w.ServiceName(s.Service).Words, search.words) || m.diary.Zone.TimeOfDay(s.At) < search.from
+		fits := !question.IsSearchText(search.words) || slices.ContainsFunc(services, func(v plan.Service) bool { return v.ID == s.Service })
+		return !fits || !isListed(w, s.Service) || m.diary.Zone.TimeOfDay(s.At) < search.from
 	})
 	if search.from != 0 {
 		slices.SortStableFunc(seats, func(a, b booking.Seat) int { return cmp.Compare(a.At, b.At) })
@@ -76,32 +77,24 @@ func (m *Model) listedSeats(w part.Window) []booking.Seat {
 	return seats
 }
 
-// isListed reports whether the agenda shows a booking. Whoever has lost a code is sent to the front office, which
-// therefore sees all.
-func isListed(w part.Window, b booking.Booking) bool { return isOurs(w, b) || isFrontOffice(w) }
+// isListed reports whether a day's agenda has a service's appointments. Wider rights widen only the searches, or a
+// clerk's own visitors would be lost among the whole office's.
+func isListed(w part.Window, id plan.ServiceID) bool { return w.Viewer().Receives(&w.Office.Plan, id) }
 
-func isFrontOffice(w part.Window) bool {
-	front, exists := w.Office.Plan.FrontDepartment()
-	return exists && front.ID == w.Desk().Department
+// mayFind reports whether a search may list a booking.
+func mayFind(w part.Window, b booking.Booking) bool {
+	return w.Sees(b) >= booking.InOutline || isCodeTyped(w, b)
 }
 
-// hidesCode reports whether a booking is listed for a clerk who may not change it. Its code opens its web page.
-func hidesCode(w part.Window, b booking.Booking) bool {
-	service, _ := w.Office.Plan.Service(b.Service)
-	return w.Auth.NeedsPIN() && !isOurs(w, b) && isFrontOffice(w) && !w.Office.Plan.May(w.Seat.Person, plan.Issue, service.Department)
+func isCodeTyped(w part.Window, b booking.Booking) bool {
+	digits, ok := typedCode(w.Question.Text)
+	return ok && digits == b.Code
 }
 
-// isOurs reports whether a booking is for this desk or its department. One whose service is gone
-// is everybody's.
-func isOurs(w part.Window, b booking.Booking) bool {
-	service, known := w.Office.Plan.Service(b.Service)
-	return !known || service.Department == w.Desk().Department || w.Desk().Offers(b.Service)
-}
-
-// seatsWhere searches all days and departments.
+// seatsWhere searches all days.
 func (m *Model) seatsWhere(w part.Window, fits func(booking.Booking) bool) (found []booking.Seat) {
 	for _, b := range m.diary.Bookings {
-		if fits(b) {
+		if fits(b) && mayFind(w, b) {
 			found = append(found, m.seatOf(w, b))
 		}
 	}
@@ -122,7 +115,7 @@ func (m *Model) otherAgendaDay(w part.Window, direction int) (calendar.Date, boo
 	days := []calendar.Date{m.today(w)}
 	var last queue.Moment
 	for _, b := range m.diary.Bookings {
-		if b.At != last && b.Code != "" && b.Phase != booking.Cancelled && isListed(w, b) {
+		if b.At != last && b.Code != "" && b.Phase != booking.Cancelled && isListed(w, b.Service) {
 			days, last = append(days, m.diary.Zone.Date(b.At)), b.At
 		}
 	}
@@ -174,7 +167,7 @@ func agendaLine(w part.Window) viewmodel.Line {
 // nextAppointment returns today's first appointment for this desk's services that is still awaited.
 func (m *Model) nextAppointment(w part.Window) (booking.Booking, bool) {
 	for _, b := range m.diary.On(m.today(w)) {
-		if b.Phase == booking.Booked && !b.Withdrawn && !hasStayedAway(w, b) && w.Serves(b.Service) {
+		if b.Phase == booking.Booked && !b.Withdrawn && !hasStayedAway(w, b) && w.Serves(b.Service) && w.Sees(b) >= booking.InOutline {
 			return b, true
 		}
 	}

@@ -58,7 +58,8 @@ func (m *Model) seatChoice(w part.Window, s booking.Seat, dated bool) viewmodel.
 		ID: string(s.ID), Glyph: state.Glyph, Number: w.Clock(s.At), Detail: state.Text,
 		Text: phrase.Words(cmp.Or(s.ServiceName(w.Office).In(w.Lang), i18n.Say(w.Lang, phrase.T("offered.removed")))), End: phrase.Words(phrase.Code(s.Code)),
 	}
-	if !dated && hidesCode(w, s.Booking) {
+	isInFull := w.Sees(s.Booking) == booking.InFull
+	if !isInFull && !isCodeTyped(w, s.Booking) {
 		c.End = phrase.Text{}
 	}
 	c.Text = withPeople(w, s.People, c.Text)
@@ -70,8 +71,10 @@ func (m *Model) seatChoice(w part.Window, s booking.Seat, dated bool) viewmodel.
 	case planned:
 		c.Detail = w.JoinTexts(state.Text, phrase.T("agenda.desk", "Number", strconv.Itoa(desk.Number)))
 	}
-	for _, n := range s.Needs {
-		c.Detail = w.JoinTexts(c.Detail, describe.Need(n))
+	if isInFull {
+		for _, n := range s.Needs {
+			c.Detail = w.JoinTexts(c.Detail, describe.Need(n))
+		}
 	}
 	return c
 }

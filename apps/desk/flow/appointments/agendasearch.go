@@ -60,7 +60,7 @@ func (m *Model) typedSearch(w part.Window) agendaSearch {
 	}
 	var matter, rest []string
 	for _, word := range words {
-		if !hasDigit(word) && fitsService(w, word) {
+		if m.meansService(w, word) {
 			matter = append(matter, word)
 		} else {
 			rest = append(rest, word)
@@ -109,6 +109,23 @@ func (m *Model) readDay(w part.Window, typed string) (agendaSearch, bool) {
 
 func hasDigit(text string) bool { return strings.ContainsAny(text, "0123456789") }
 
+// searchedServices returns the services that words find.
+func searchedServices(w part.Window, words string) []plan.Service {
+	return part.Matching(w, words, w.Office.Plan.Services, func(s plan.Service) (plan.ServiceID, string) { return s.ID, s.Name.In(w.Lang) })
+}
+
+// meansService reports whether a typed word is about a service. Its name goes before the name of a day, but a mere
+// keyword does not: "mon" is Monday, whatever "money" finds.
+func (m *Model) meansService(w part.Window, word string) bool {
+	if hasDigit(word) {
+		return false
+	}
+	_, isDay := m.comingDay(w, word)
+	_, isMonth := calendartext.ReadDate("1 "+word, m.today(w))
+	return fitsService(w, word) || !isDay && !isMonth && len(searchedServices(w, word)) > 0
+}
+
+// fitsService reports whether words fit the name of a service.
 func fitsService(w part.Window, words string) bool {
 	return slices.ContainsFunc(w.Office.Plan.Services, func(s plan.Service) bool { return textmatch.Begins(s.Name.In(w.Lang), words) })
 }

@@ -8,7 +8,6 @@ import (
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/booking"
@@ -123,13 +122,13 @@ func (m *Model) checkIn(w part.Window) []part.Intent {
 	return w.Issue(arrive, arrive.Ticket)
 }
 
-// Due returns the appointments that could be checked in now, by time.
+// Due returns the appointments that the clerk could find and check in now, by time.
 func (m *Model) Due(w part.Window) (due []booking.Booking) {
 	if !m.IsInUse(w) {
 		return nil
 	}
 	for _, b := range m.diary.On(m.today(w)) {
-		if b.Phase == booking.Booked && !w.Office.TooEarly(b.At, w.Now) {
+		if b.Phase == booking.Booked && !w.Office.TooEarly(b.At, w.Now) && mayFind(w, b) {
 			due = append(due, b)
 		}
 	}
@@ -237,19 +236,22 @@ func (m *Model) bookingMenuLine(w part.Window) viewmodel.Line {
 func (m *Model) bookingAdvice(w part.Window) phrase.Text {
 	b := m.currentBooking(w)
 	why, ok := m.mayCheckIn(w)
-	switch r := w.CheckActionRight(action.Rebook); {
+	switch mayChange := w.CheckActionRight(action.Rebook) == nil; {
 	case !w.Status.Text.Empty():
 		return w.Status.Text
 	case !w.Contact.Current:
 		return phrase.T("agenda.not_now")
-	case r != nil:
-		return refusal.Text(r)
 	case isDisplaced(w, m.seatOf(w, b)), b.Withdrawn && b.Phase == booking.Booked && b.At >= w.Now:
+		if !mayChange {
+			return phrase.T("agenda.advice_displaced_ask")
+		}
 		return phrase.T("agenda.advice_displaced")
 	case !ok:
 		return why
 	case hasStayedAway(w, b):
 		return phrase.T("agenda.advice_late")
+	case !mayChange:
+		return phrase.T("agenda.advice_only_check_in")
 	}
 	return phrase.T("agenda.advice", "Code", phrase.Code(b.Code))
 }

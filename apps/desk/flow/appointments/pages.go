@@ -1,6 +1,7 @@
 package appointments
 
 import (
+	"slices"
 	"strings"
 
 	"okienko/apps/desk/flow/action"
@@ -9,6 +10,8 @@ import (
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
+	"okienko/office/booking"
+	"okienko/office/plan"
 )
 
 // Each question about appointments has a heading, choices, a line, and a meaning for Enter and Esc.
@@ -16,12 +19,15 @@ import (
 // fillHeading sets the heading above the choices, and the text for an empty list.
 func (m *Model) fillHeading(w part.Window, s *viewmodel.Screen) {
 	var empty phrase.Text
-	_, byCode := searchedCode(w)
+	digits, byCode := searchedCode(w)
 	switch v := w.Question.Appointment; {
 	case searchesPhone(w):
 		s.Heading, empty = phrase.T("agenda.by_phone", "Number", v.Phone.Number), whyNoneByPhone(w)
 	case w.Question.Kind == question.Agenda && byCode:
 		s.Heading, empty = phrase.T("agenda.by_code"), phrase.T("agenda.no_such_code")
+		if len(digits) < booking.CodeDigits { // it may be one that the clerk does not see
+			empty = phrase.T("agenda.type_whole_code")
+		}
 	case w.Question.Kind == question.Agenda:
 		search := m.typedSearch(w)
 		s.Heading, empty = m.dayHeading(w, search.day), whyNoneOnDay(w, search)
@@ -31,6 +37,9 @@ func (m *Model) fillHeading(w part.Window, s *viewmodel.Screen) {
 		s.Heading = m.dayHeading(w, m.diary.Zone.Date(v.At))
 	case w.Question.Kind == question.Book:
 		s.Heading, empty = phrase.T("agenda.new"), s.NoChoice
+		if slices.ContainsFunc(w.MatchingServices(), func(s plan.Service) bool { return w.Office.Plan.TakesBookings(s.ID) }) {
+			empty = phrase.T("agenda.forbidden") // nothing else keeps such a service off the list
+		}
 	case w.Question.Kind == question.Booked:
 		s.Heading = phrase.T("agenda.code")
 	default:
@@ -43,11 +52,13 @@ func (m *Model) fillHeading(w part.Window, s *viewmodel.Screen) {
 
 // whyNoneOnDay explains an empty agenda, so that a caller is not told that her appointment does not exist.
 func whyNoneOnDay(w part.Window, search agendaSearch) phrase.Text {
-	switch {
+	switch services := searchedServices(w, search.words); {
 	case strings.TrimSpace(search.words) == "":
 		return phrase.T("agenda.none")
-	case fitsService(w, search.words):
+	case slices.ContainsFunc(services, func(s plan.Service) bool { return isListed(w, s.ID) }):
 		return phrase.T("agenda.none_that_day")
+	case len(services) > 0:
+		return phrase.T("agenda.not_listed_here")
 	}
 	return phrase.T("agenda.no_names")
 }

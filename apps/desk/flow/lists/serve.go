@@ -65,7 +65,10 @@ func serveChoices(w part.Window) (all []viewmodel.Choice) {
 			c = viewmodel.Choice{ID: string(t.ID), Letter: t.Series, Number: t.Number(), Text: w.ServiceName(t.Service), End: rowEnd(w, t)}
 		}
 		if b := v.appointment; b.ID != "" {
-			c.ID, c.Glyph, c.End = string(b.ID), "calendar", phrase.Words(phrase.Code(b.Code))
+			c.ID, c.Glyph, c.End = string(b.ID), "calendar", phrase.Text{}
+			if w.Sees(b) == booking.InFull {
+				c.End = phrase.Words(phrase.Code(b.Code))
+			}
 			c.Detail = phrase.T("desk.mark_booked_at", "Time", w.Clock(b.At))
 		}
 		if r := visit.CheckServeNow(w, v.ServeNow); r != nil {

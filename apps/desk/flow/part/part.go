@@ -62,7 +62,7 @@ type Frame interface {
 	ChosenDesk() plan.DeskID
 	// FocusedTicket returns the ticket of the focused row.
 	FocusedTicket() (queue.Ticket, bool)
-	// DueBookings returns the appointments that could be checked in now, by time.
+	// DueBookings returns the appointments that the clerk could find and check in now, by time.
 	DueBookings() []booking.Booking
 	// BookingsLeftBehind lists today's coming appointments for the services that this desk IsLastToServe.
 	BookingsLeftBehind() []viewmodel.Choice

@@ -12,6 +12,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/signin"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -79,6 +80,16 @@ func (s *Station) CheckRight(c office.Command) *queue.Refusal {
 // HasRight reports whether the person has a right in the department of the desk.
 func (s *Station) HasRight(r plan.Right) bool {
 	return !s.Auth.NeedsPIN() || s.Office.Plan.May(s.Seat.Person, r, s.Desk().Department)
+}
+
+// Viewer returns the clerk as one who looks at appointments.
+func (s *Station) Viewer() booking.Viewer {
+	return booking.Viewer{NoPINs: !s.Auth.NeedsPIN(), Person: s.Seat.Person, Desk: s.Desk()}
+}
+
+// Sees returns how much of an appointment the clerk sees.
+func (s *Station) Sees(b booking.Booking) booking.Visibility {
+	return s.Viewer().Sees(s.Office, b, s.Now)
 }
 
 // OfficeLang returns the language of residents who have not chosen one.

@@ -1,0 +1,65 @@
+package booking
+
+import (
+	"slices"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Visibility is how much of an appointment a member of staff sees. Each value includes the ones before it.
+type Visibility int
+
+// The visibilities.
+const (
+	OnlyByCode Visibility = iota // no list has it; its whole code finds its outline
+	InOutline                    // its time, service, number of people and state
+	InFull                       // also its code and needs
+)
+
+// Viewer is a member of staff who looks at appointments.
+type Viewer struct {
+	NoPINs bool          // the office does not use PINs, so everybody has every right
+	Person plan.PersonID // who is signed in
+	Desk   plan.Desk     // zero in the manager's window
+}
+
+// outlineRights are those of people who serve a department's appointments, or can take their places away.
+var outlineRights = []plan.Right{plan.Serve, plan.StopIssuing, plan.EditHours, plan.EditServices}
+
+// Sees returns how much of an appointment the staff's lists and searches may show.
+func (v Viewer) Sees(q *queue.State, b Booking, now queue.Moment) Visibility {
+	service, _ := q.Plan.Service(b.Service) // if it is gone, a right in any department will do
+	may := func(r plan.Right) bool { return q.Plan.May(v.Person, r, service.Department) }
+	switch {
+	case v.NoPINs, v.isOwn(&q.Plan, b.Service), may(plan.Issue):
+		return InFull
+	case v.Receives(&q.Plan, b.Service), slices.ContainsFunc(outlineRights, may), v.helpsWith(q, b, now):
+		return InOutline
+	}
+	return OnlyByCode
+}
+
+// Receives reports whether a service's visitors come to the viewer's desk, which then sees their appointments at
+// least in outline. The front office receives everybody, since whoever has lost a code is sent there.
+func (v Viewer) Receives(p *plan.Plan, id plan.ServiceID) bool {
+	if v.Desk.ID == "" {
+		return false
+	}
+	if v.isOwn(p, id) {
+		return true
+	}
+	front, exists := p.FrontDepartment()
+	return exists && front.ID == v.Desk.Department
+}
+
+// isOwn reports whether a service belongs to the viewer's desk or its department. One that is gone is every desk's.
+func (v Viewer) isOwn(p *plan.Plan, id plan.ServiceID) bool {
+	service, known := p.Service(id)
+	return v.Desk.ID != "" && (!known || service.Department == v.Desk.Department || v.Desk.Offers(id))
+}
+
+// helpsWith reports whether an appointment is for today, and the viewer's desk now calls its service's tickets.
+func (v Viewer) helpsWith(q *queue.State, b Booking, now queue.Moment) bool {
+	return v.Desk.ID != "" && q.Day.Opens <= b.At && b.At < q.Day.Closes && q.Serves(v.Desk.ID, b.Service, now)
+}
