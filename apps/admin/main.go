@@ -22,6 +22,7 @@ import (
 	"okienko/apps/admin/flow/nextweek"
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/saving"
+	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/statistics"
 	"okienko/apps/admin/preview"
@@ -148,6 +149,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	go removeOldPrints(os.TempDir(), time.Now())
 	go firststart.OfferJoining(ctx, a, w, s, m.link, machines.Admin, view.New)
 	go m.link.TakeOrders(ctx, w)
+	go m.link.WatchInstalled(ctx, s.Log, func(i feed.Installed) { m.loop.Send(i) })
 	appshell.EndWith(a, w, m.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { m.sendInput(flow.CloseAsked{}) })
 	a.Lifecycle().SetOnStarted(func() { native.BeforeKeys(w, m.catchUp) })
@@ -208,7 +210,7 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		}
 	case flow.SetPINWithKey:
 		go m.setPINWithKey(i)
-	case flow.OpenHandbook:
+	case section.OpenHandbook:
 		if err := appshell.OpenFile(m.app, handbookPage(i.Lang, i.Page)); err != nil {
 			m.log.Warn("the handbook does not open", "error", err)
 		}
@@ -241,6 +243,8 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 	case page.ChooseFile:
 		fyne.Do(m.loop.Draw) // search opens a page and its dialog at once, and the dialog belongs to the page that is drawn
 		m.files.Choose(i)
+	case flow.RestartProgram:
+		m.link.Restart()
 	case flow.CloseWindow:
 		m.closeWindow()
 	default:

@@ -21,6 +21,7 @@ import (
 	"okienko/apps/desk/flow/globalkeys"
 	"okienko/apps/desk/flow/health"
 	"okienko/apps/desk/flow/request"
+	"okienko/apps/desk/flow/restart"
 	"okienko/apps/desk/flow/speech"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/apps/desk/notify"
@@ -160,6 +161,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	})
 	go firststart.OfferJoining(ctx, a, w, s, d.link, machines.Desk, framed.NewView)
 	go d.link.TakeOrders(ctx, w)
+	go d.link.WatchInstalled(ctx, s.Log, func(i feed.Installed) { d.loop.Send(i) })
 	go d.keys.begin(w, config.Keys)
 	go instance.Serve(ctx, func() { d.onInput(globalkeys.WindowJob) })
 	go instance.Obey(ctx, globalkeys.JobNames[:], func(name string) { d.onInput(globalkeys.Job(slices.Index(globalkeys.JobNames[:], name))) })
@@ -277,6 +279,8 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 		d.drawAttention()
 	case entrance.CloseWindow:
 		d.close()
+	case restart.Program:
+		d.link.Restart()
 	case helpcall.Ring:
 		d.bell.Ring()
 		if i.First {

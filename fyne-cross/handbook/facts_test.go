@@ -74,7 +74,7 @@ var keyAndLabel = regexp.MustCompile(`(?s)<kbd>([^<]+)</kbd>(?:\s|</td>|<td>)*(?
 
 func TestTheCardHasTheKeysOfTheDesk(t *testing.T) {
 	// The window shows these on its tabs and buttons when they apply.
-	leftOut := []string{"Ctrl+1", "Ctrl+2", "Ctrl+3", "Ctrl+4", "Ctrl+5", "Ctrl+J", "Ctrl+K", "Ctrl+R", "Ctrl+D", "Ctrl+P", "F10", "Shift+F2", "Shift+F5", "BackSpace"}
+	leftOut := []string{"Ctrl+1", "Ctrl+2", "Ctrl+3", "Ctrl+4", "Ctrl+5", "Ctrl+J", "Ctrl+K", "Ctrl+R", "Ctrl+D", "Ctrl+P", "Ctrl+Q", "F10", "Shift+F2", "Shift+F5", "BackSpace"}
 	for _, l := range languages {
 		card, err := readPage(checkout, l.Code, "clerk")
 		if err != nil {

@@ -17,9 +17,6 @@ type RememberLook struct {
 	Zoom     int `json:",omitempty"` // steps from the usual size
 }
 
-// OpenHandbook asks to show a page of the handbook in a browser.
-type OpenHandbook struct{ Lang, Page string }
-
 // The frame's buttons.
 const (
 	findID      = "frame_find"
@@ -35,7 +32,7 @@ const (
 // Page describes what the window shows now.
 func (m Model) Page() page.Page {
 	p := m.withWayBack(m.tabPage())
-	p.Top = append(m.purposeNote(), p.Top...)
+	p.Top = slices.Concat(m.restartNote(), m.purposeNote(), p.Top)
 	e, _ := entryOf(m.tab)
 	p.Lang, p.Contrast = m.look.Lang, m.look.Contrast
 	p.Frame, p.Help = m.frame(), cmp.Or(p.Help, e.help)
@@ -96,6 +93,9 @@ func (m Model) frame() *page.Frame {
 	}
 	if m.cfg.Handbook {
 		f.Help = frameButton(helpID, "frame.help", "info", "Ctrl+/")
+	}
+	if m.offersRestart() {
+		f.Foot = append(f.Foot, frameButton(installedID, "restart.new_version", "repeat", ""))
 	}
 	if m.hidesDraft() {
 		f.Foot = append(f.Foot, frameButton(draftID, "frame.draft", "", ""))

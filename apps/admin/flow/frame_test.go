@@ -72,7 +72,7 @@ func TestEveryPageOpensItsChapter(t *testing.T) {
 	for _, e := range sidebar {
 		g.m.tab = e.id
 		_, asked := g.m.handleInput(page.Pressed{ID: helpID})
-		if _, err := os.Stat("../../../docs/handbook/pl/" + asked[0].(OpenHandbook).Page + ".md"); err != nil {
+		if _, err := os.Stat("../../../docs/handbook/pl/" + asked[0].(section.OpenHandbook).Page + ".md"); err != nil {
 			t.Errorf("%s: %v", e.id, err)
 		}
 	}

@@ -70,6 +70,7 @@ type Model struct {
 	help        helpCalls
 	visitors    visitors
 	wayBack     wayBack
+	restart     restartOffer
 	showsUpkeep bool // that group of the sidebar is unfolded
 	hasInput    bool // there has been user input
 	isSteady    bool // see Steady
@@ -123,7 +124,7 @@ func New(cfg Config) Model {
 		setup:        setup.New(setup.Config{Zone: cfg.Zone, Example: cfg.Example, Office: cfg.Office, Drafts: cfg.Drafts}),
 		staff:        staff.New(cfg.Zone),
 		online:       online.New(),
-		computers:    computers.New(computers.Config{CanRescue: cfg.CanRescue, NamedInFile: cfg.NamedInFile, Build: cfg.Build}),
+		computers:    computers.New(computers.Config{CanRescue: cfg.CanRescue, NamedInFile: cfg.NamedInFile, Build: cfg.Build, Handbook: cfg.Handbook}),
 		backups:      backups.New(),
 		audit:        audit.New(cfg.Zone),
 		attention:    attention.New(),

@@ -33,7 +33,9 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	m.overview, forAdvice = m.overview.AskForAdvice(m.contact.Current)
 	isRedrawDue := !before.Time().Truncate(restingRedrawInterval).Equal(m.now.Time().Truncate(restingRedrawInterval))
 	m.isSteady = wasResting && m.isResting() && !isRedrawDue
-	return m, slices.Concat(intents, onReturn, forFigures, forAdvice)
+	intents = slices.Concat(intents, onReturn, forFigures, forAdvice)
+	m.restart = m.restart.follow(msg, intents, m.now)
+	return m, intents
 }
 
 // restingRedrawInterval is how often the resting overview is rebuilt. It divides a minute, so that the clock is on time.
@@ -84,7 +86,9 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 	}
 	switch id := pressed.ID; {
 	case id == helpID:
-		return m, []Intent{OpenHandbook{Lang: m.look.Lang, Page: m.Page().Help}}
+		return m, []Intent{section.OpenHandbook{Lang: m.look.Lang, Page: m.Page().Help}}
+	case id == installedID, id == restartID, id == restartLaterID:
+		return m.onRestartPressed(id)
 	case id == alertID && m.offersAlert():
 		m.screens = m.screens.OpenAlert()
 		return m, nil

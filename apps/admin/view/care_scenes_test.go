@@ -46,6 +46,8 @@ func careScenes() map[string]flow.Model {
 		"upgrade-none":       upToDate(),
 		"roll-out":           rollOut(),
 		"upgrade":            upgrade(),
+		"upgrade-restart":    awaitingRestart(press("upgrade")),
+		"restart-offer":      awaitingRestart(press("frame_installed")),
 		"about":              keyed(press("about")),
 	}
 }
@@ -96,6 +98,17 @@ func upgrade() flow.Model {
 		s.Machines.Machines[i].Processes = []machines.Process{{Place: "desk-1"}}
 	}
 	return window(s, h, press("upgrade"))
+}
+
+// awaitingRestart is an office in which only this window still runs the old version.
+func awaitingRestart(then flow.Msg) flow.Model {
+	const next = "0.3.2400"
+	s, h := town(), health()
+	for i := range h.Machines {
+		h.Machines[i].Version = next
+	}
+	own := remote.Status{Machine: "m-1", Program: "admin", Version: build.String(), Installed: next}
+	return window(s, h, computers.Programs{Running: []remote.Status{own}}, feed.Installed{Version: next}, then)
 }
 
 func upToDate() flow.Model {

@@ -16,6 +16,7 @@ import (
 	"okienko/apps/desk/flow/lists"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/request"
+	"okienko/apps/desk/flow/restart"
 	"okienko/apps/desk/flow/speech"
 	"okienko/apps/desk/flow/station"
 	"okienko/apps/desk/flow/visit"
@@ -70,6 +71,7 @@ type Model struct {
 	globalkeys   globalkeys.Model
 	bar          bar.Model
 	speech       speech.Model
+	restart      restart.Model
 
 	// The frame's own.
 	version     string

@@ -35,7 +35,7 @@ func (m *Model) moreChoices(w part.Window) (all []viewmodel.Choice) {
 	idle.outbox.Pending = part.Sent{}
 	idle.dialog.Question = question.State{}
 	buttons := append(visit.OtherSteps(w), visit.NextStep(w))
-	for _, a := range append(action.Listed(), action.Keys) {
+	for _, a := range append(action.Listed(), action.Keys, action.Restart) {
 		if _, ok := idle.allows(a); !ok || slices.Contains(notInMore, a) || slices.Contains(buttons, a) {
 			continue
 		}

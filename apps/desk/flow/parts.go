@@ -32,7 +32,7 @@ func (m *Model) rule(a action.Action) part.Rule {
 	for _, ruleOf := range []func(action.Action) part.Rule{
 		m.visit.Rule, m.lists.Rule, m.ownRule, notes.Rule, breaks.Rule, walkin.Rule, m.appointments.Rule, hallmessage.Rule,
 		m.help.Rule, m.entrance.Rule, openday.Rule, m.emergency.Rule, health.Rule, globalkeys.Rule, m.bar.Rule, m.speech.Rule,
-		m.attention.Rule, pause.Rule,
+		m.attention.Rule, pause.Rule, m.restart.Rule,
 	} {
 		if r := ruleOf(a); r.When != nil {
 			return r

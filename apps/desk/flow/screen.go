@@ -30,7 +30,7 @@ func (m Model) Screen() viewmodel.Screen {
 		Line: m.statusLine(), AsBar: m.bar.IsShown(), Contrast: m.hasContrast, SpeechOn: m.speech.IsOn(),
 		Waiting: m.attention.Title(w), News: m.speech.News(),
 	}
-	s.Items = []screen.Item{m.button(action.Language)}
+	s.Items = append([]screen.Item{m.button(action.Language)}, m.restart.Keys(w)...)
 	switch {
 	case w.Office == nil:
 		s.Name, s.Clock = viewmodel.Connecting, ""
@@ -122,11 +122,19 @@ func (m *Model) notices() []viewmodel.Notice {
 		)
 	}
 	if len(all) > 0 { // leave the space to urgent notices
-		return all
+		return m.withRestartOffer(all)
 	}
 	all = m.health.SoundNotice()
 	if w.IsAtWork() {
 		all = append(all, m.health.EquipmentNotices(w)...)
 	}
-	return all
+	return m.withRestartOffer(all)
+}
+
+// withRestartOffer adds the offer last, and never beside an alarm.
+func (m *Model) withRestartOffer(all []viewmodel.Notice) []viewmodel.Notice {
+	if slices.ContainsFunc(all, func(n viewmodel.Notice) bool { return n.Weight == viewmodel.Alarm }) {
+		return all
+	}
+	return append(all, m.restart.Notice(m.window())...)
 }

@@ -41,6 +41,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	}
 	m.appointments.RefreshFreeTimes(w)
 	m.walkin.RefreshForecast(w)
+	m.restart.Follow(w)
 	m.dropStaleReason()
 	intents = append(intents, m.followPopUp(msg, intents)...)
 	intents = append(intents, m.narrate(msg, intents)...)
@@ -85,6 +86,8 @@ func (m *Model) dispatch(msg Msg) []Intent {
 		m.onNotEncrypted(msg)
 	case speech.ReaderChanged:
 		m.speech.OnReaderChanged(msg)
+	case feed.Installed:
+		m.restart.OnInstalled(msg)
 	case SoundState:
 		m.health.SetSound(msg.On)
 	case globalkeys.KeysHeld:

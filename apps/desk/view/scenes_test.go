@@ -495,6 +495,16 @@ func queueScenes() map[string]func() *desktest.Desk {
 			d.Send(SoundState{On: false})
 			return d
 		},
+		"restart-offer": func() *desktest.Desk {
+			d := busy()
+			d.Send(feed.Installed{Version: "0.3.2400"})
+			return d
+		},
+		"restart-sign-in": func() *desktest.Desk {
+			d := atPIN("anna", "24")
+			d.Send(feed.Installed{Version: "0.3.2400"})
+			return d
+		},
 		"no-sound-sign-in": func() *desktest.Desk {
 			d := atPIN("anna", "24")
 			d.Send(SoundState{On: false})
@@ -719,6 +729,9 @@ var shots = []struct {
 	{"ailing-pl", "ailing", "pl", 1100, 720},
 	{"ailing-uk-small", "ailing", "uk", 900, 600},
 	{"scarce-en", "scarce", "en", 1100, 720},
+	{"restart-offer-pl", "restart-offer", "pl", 1100, 720},
+	{"restart-offer-uk-small", "restart-offer", "uk", 900, 600},
+	{"restart-sign-in-en", "restart-sign-in", "en", 1100, 720},
 	{"no-sound-pl", "no-sound", "pl", 1100, 720},
 	{"no-sound-en-small", "no-sound", "en", 900, 600},
 	{"no-sound-sign-in-uk-200-percent", "no-sound-sign-in", "uk", 880, 480},
@@ -869,7 +882,7 @@ var shots = []struct {
 // contrasts lists the scenes that also have high-contrast golden files.
 var contrasts = []string{"paused", "kiosk-dead", "monday", "evacuation", "on-break", "request",
 	"help", "search", "row", "late-call", "sign-in", "called", "ailing", "cut-off", "emergency-called", "finish-as", "needs", "given",
-	"names", "pin-locked", "covered", "forbidden", "no-sound", "park-own", "agenda", "book-code", "unnoticed", "serve",
+	"names", "pin-locked", "covered", "forbidden", "no-sound", "restart-offer", "park-own", "agenda", "book-code", "unnoticed", "serve",
 }
 
 func TestPicturesInContrast(t *testing.T) {

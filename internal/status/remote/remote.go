@@ -80,6 +80,8 @@ type Status struct {
 	Crashes  int           `json:"crashes,omitempty"`   // of the watchdog's window, in ten minutes
 	GaveUp   bool          `json:"gave_up,omitempty"`   // the watchdog shows "out of order"
 
+	Installed string `json:"installed,omitempty"` // another version, which a restart of this staff window would run
+
 	StaffPIN    StaffPIN     `json:"staff_pin,omitempty"`    // of a kiosk
 	SoundWorked queue.Moment `json:"sound_worked,omitempty"` // when the sound last began to work; it tells one failure from the next
 

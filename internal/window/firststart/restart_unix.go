@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"os"
 	"syscall"
+
+	"okienko/internal/sys/replaced"
 )
 
 // replaceProcess restarts the program in the same process, so that a process supervisor sees no exit.
 func replaceProcess() {
-	self, err := os.Executable()
+	self, err := replaced.Self()
 	if err == nil {
 		err = syscall.Exec(self, os.Args, os.Environ())
 	}

@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+
+	"okienko/internal/sys/replaced"
 )
 
 // replaceProcess starts a new instance of the program.
 func replaceProcess() {
-	self, err := os.Executable()
+	self, err := replaced.Self()
 	if err == nil {
 		err = exec.Command(self, os.Args[1:]...).Start()
 	}

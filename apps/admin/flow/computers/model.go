@@ -24,6 +24,7 @@ import (
 type Config struct {
 	CanRescue bool // it runs a member
 	Build     version.Build
+	Handbook  bool // one is installed
 
 	NamedInFile bool // its machine file gives it its identity
 }

@@ -4,10 +4,12 @@ import (
 	"strings"
 
 	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/remote"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/machines"
 )
@@ -21,6 +23,11 @@ func (f fleet) newestVersion() string {
 	for _, one := range f.list {
 		if v := f.version(one); version.Compare(v, newest) > 0 {
 			newest = v
+		}
+		for _, s := range f.programs.running[one.ID] {
+			if version.Compare(s.Installed, newest) > 0 {
+				newest = s.Installed
+			}
 		}
 	}
 	return newest
@@ -38,14 +45,35 @@ func (f fleet) oldestVersion(one machines.Machine) string {
 	return oldest
 }
 
+// needsOnlyRestart reports whether every old program of a machine has found the newest version in its place. Each
+// must say so itself, since two windows on one computer come from two packages.
+func (f fleet) needsOnlyRestart(one machines.Machine, newest string) bool {
+	if c, _ := f.condition(one.ID); c.Votes && f.office.isOpen && version.Compare(f.version(one), newest) < 0 {
+		return false // its member has yet to restart, so it must take its turn
+	}
+	found := false
+	for _, s := range f.programs.running[one.ID] {
+		if s.Program == remote.Watchdog || version.Compare(s.Version, newest) >= 0 {
+			continue
+		}
+		if version.Compare(s.Installed, newest) < 0 {
+			return false
+		}
+		found = true
+	}
+	return found
+}
+
 // upgradeGroups sorts the machines that run a program.
 type upgradeGroups struct {
 	careful []machines.Machine // due, and the open office needs their votes
 	free    []machines.Machine // due, and can be upgraded at any time
+	restart []machines.Machine // installed, but an open window still runs the old version
 	done    []machines.Machine
 }
 
-func (g upgradeGroups) isFinished() bool { return len(g.careful)+len(g.free) == 0 }
+func (g upgradeGroups) isInstalled() bool { return len(g.careful)+len(g.free) == 0 }
+func (g upgradeGroups) isFinished() bool  { return g.isInstalled() && len(g.restart) == 0 }
 
 func (f fleet) upgradeGroups() (g upgradeGroups) {
 	newest := f.newestVersion()
@@ -54,6 +82,8 @@ func (f fleet) upgradeGroups() (g upgradeGroups) {
 		case !one.RunsProgram():
 		case version.Compare(f.oldestVersion(one), newest) >= 0:
 			g.done = append(g.done, one)
+		case f.needsOnlyRestart(one, newest):
+			g.restart = append(g.restart, one)
 		case c.Votes && f.office.isOpen:
 			g.careful = append(g.careful, one)
 		default:
@@ -93,6 +123,8 @@ func (f fleet) upgradeAdvice(g upgradeGroups) page.Block {
 	switch away, _ := f.unreadyVoter(); {
 	case g.isFinished():
 		b.Glyph, b.Text = "info", phrase.T("admin.upgrade_done", "Version", number)
+	case g.isInstalled():
+		b.Text = phrase.T("computers.upgrade_restart", "Version", number)
 	case !f.office.isOpen:
 		b.Text = phrase.T("admin.upgrade_closed", "Version", number)
 	case !f.health.Known || !f.contact.Current:
@@ -111,12 +143,19 @@ func (f fleet) upgradeAdvice(g upgradeGroups) page.Block {
 	return b
 }
 
+// ShowsUpgrade reports whether the page of an upgrade is shown.
+func (m Model) ShowsUpgrade() bool { return m.nav.Current() == upgrading }
+
 func (pb *pageBuilder) upgradePage() {
 	groups := pb.upgradeGroups()
 	pb.page.Title = phrase.T("admin.way_upgrade")
 	pb.page.Top = []page.Block{pb.upgradeAdvice(groups)}
 	pb.buttons(pb.backButton(pb.leave))
 	if groups.isFinished() {
+		if pb.cfg.Handbook {
+			steps := page.Button("steps", phrase.T("computers.upgrade_steps"), "")
+			pb.page.Top[0].Items = []screen.Item{pb.Bind(steps, func() { pb.request(section.OpenHandbook{Lang: pb.w.Lang, Page: "after-upgrade"}) })}
+		}
 		pb.Add(factsBlock(pb.versionFacts()))
 		pb.Body(phrase.T("computers.upgrade_ask"))
 		pb.SmallPrint(pb.lastBackupText())
@@ -151,6 +190,7 @@ func (f fleet) upgradeRows(g upgradeGroups) (rows []page.Row) {
 	}
 	add(g.careful, "clock", care)
 	add(g.free, "arrow-right", "admin.upgrade_due")
+	add(g.restart, "repeat", "computers.upgrade_step_restart")
 	add(g.done, "check", "admin.upgrade_installed")
 	return rows
 }

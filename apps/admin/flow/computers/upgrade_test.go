@@ -2,8 +2,10 @@ package computers
 
 import (
 	"maps"
+	"os"
 	"testing"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/remote"
 	"okienko/internal/ui/page"
 	"okienko/office/machines"
@@ -92,5 +94,56 @@ func TestTheUpgradeCallsNoOldProgramUpToDate(t *testing.T) {
 	}
 	if !maps.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestARowSaysWhenOnlyARestartIsMissing(t *testing.T) {
+	const restart, due = "computers.upgrade_step_restart", "admin.upgrade_due"
+	old := func(program, installed string) remote.Status {
+		return remote.Status{Machine: "b", Program: program, Version: oldVersion, Installed: installed}
+	}
+	replaced := old("desk", newVersion)
+	for what, c := range map[string]struct {
+		member  string
+		votes   bool
+		running []remote.Status
+		want    string
+	}{
+		"a clerk's open window":        {oldVersion, false, []remote.Status{replaced}, restart},
+		"a voter whose service is new": {newVersion, true, []remote.Status{old("admin", newVersion)}, restart},
+		"an old watchdog":              {newVersion, false, []remote.Status{replaced, old(remote.Watchdog, "")}, restart},
+		"nothing installed":            {oldVersion, false, []remote.Status{old("desk", "")}, due},
+		"one of two packages":          {newVersion, false, []remote.Status{replaced, old("admin", "")}, due},
+		"a version in between":         {oldVersion, false, []remote.Status{old("desk", "0.3.500")}, due},
+		"switched off":                 {oldVersion, false, nil, due},
+		"a voter whose member is old":  {oldVersion, true, []remote.Status{replaced}, "admin.upgrade_step_later"},
+	} {
+		all := []machines.Machine{keeper("a", "Office"), keeper("b", "Room 1")}
+		w := open(t, all...)
+		w.hearsOfDay(true, all)
+		w.tell(Programs{Running: c.running}, Health{Known: true, Machines: []Condition{
+			{ID: "a", Reachable: true, Version: newVersion}, {ID: "b", Reachable: true, Votes: c.votes, Version: c.member},
+		}})
+		w.m.show(upgrading)
+		advice, _ := w.page().Block("advice")
+		order, _ := w.page().Block("order")
+		if got := order.Rows[0].Cells[1].Text.Key; got != c.want || (advice.Text.Key == "computers.upgrade_restart") != (c.want == restart) {
+			t.Errorf("%s: got %s under %s, want %s", what, got, advice.Text.Key, c.want)
+		}
+	}
+}
+
+func TestAFinishedUpgradeLeadsToTheStepsAfterIt(t *testing.T) {
+	w := open(t, keeper("a", "Office"))
+	w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true, Version: newVersion}}})
+	w.m.show(upgrading)
+	if advice, _ := w.page().Block("advice"); advice.Items != nil {
+		t.Errorf("got %+v, want no button without a handbook", advice.Items)
+	}
+	w.m.cfg.Handbook = true
+	w.tell(page.Pressed{ID: "steps"})
+	asked, _ := w.last().(section.OpenHandbook)
+	if _, err := os.Stat("../../../../docs/handbook/" + asked.Lang + "/" + asked.Page + ".md"); err != nil {
+		t.Errorf("got %+v, want a page of the handbook: %v", w.last(), err)
 	}
 }

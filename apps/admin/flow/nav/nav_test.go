@@ -78,7 +78,7 @@ func TestAJobGoesOnAfterALateAnswer(t *testing.T) {
 func TestAnAnswerThatNeverComesBlocksNothing(t *testing.T) {
 	s, tag := sending()
 	s.Update(feed.Answered{Tag: tag, Lost: true})
-	after(&s, commandTimeout)
+	after(&s, CommandTimeout)
 	says(t, s, "sending.lost")
 	if other := s; other.Send(8, queue.CallNext{}) == nil {
 		t.Error("the next job was refused after the timeout, want it sent")

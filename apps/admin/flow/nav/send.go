@@ -27,8 +27,8 @@ type pendingJob[J any] struct {
 	isGivenUp bool // the user may do something else; an answer is accepted until then
 }
 
-// commandTimeout is how long a command may hold up the next. The outbox withdraws it after a minute, and then says no more.
-const commandTimeout = 75 * time.Second
+// CommandTimeout is how long a command may hold up the next. The outbox withdraws it after a minute, and then says no more.
+const CommandTimeout = 75 * time.Second
 
 // Outcome is how a job has ended.
 type Outcome[J any] struct {
@@ -102,7 +102,7 @@ func (s *State[P, J]) onTick(now queue.Moment) {
 	if s.notice.Weight == page.Info && now.Since(s.noticeAt) >= noticeDuration {
 		s.Clear()
 	}
-	if s.Busy() && s.pending.isLate && now.Since(s.pending.since) >= commandTimeout {
+	if s.Busy() && s.pending.isLate && now.Since(s.pending.since) >= CommandTimeout {
 		s.pending.isGivenUp = true
 		s.Warn(phrase.T("sending.lost"))
 	}

@@ -55,6 +55,8 @@ const (
 	Agree   Action = "agree"   // accept the manager's request to open the desk
 	Decline Action = "decline" // decline it
 
+	Restart Action = "restart" // start the version that has been installed
+
 	GoesOn Action = "goes_on" // the long visit in the notice is a true one
 
 	Interpreter Action = "interpreter" // one is arranged for the appointment in the notice

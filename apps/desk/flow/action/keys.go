@@ -64,6 +64,7 @@ var unlisted = []binding{
 	{Interpreter, "Ctrl+I", "sign-language"},
 	{GoesOn, "Ctrl+G", ""},
 	{ResumeTickets, "Ctrl+O", "ticket"},
+	{Restart, "Ctrl+Q", "repeat"},
 	{Erase, "BackSpace", ""},
 	{Agree, "Shift+F2", ""},
 	{Decline, "Shift+F5", ""},

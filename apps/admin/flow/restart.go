@@ -1,0 +1,123 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/nav"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/queue"
+)
+
+// RestartProgram asks to close the window and start the installed program.
+type RestartProgram struct{}
+
+// The buttons of the offer to restart.
+const (
+	installedID    = "frame_installed"
+	restartID      = "frame_restart"
+	restartLaterID = "frame_restart_later"
+)
+
+// restartOffer is a line of the sidebar while another version is installed. Its note opens only on request, so
+// nothing moves under the pointer.
+type restartOffer struct {
+	version    string // empty if there is nothing to offer
+	isOpen     bool
+	unanswered []sentCommand // this window keeps them in no journal
+}
+
+type sentCommand struct {
+	tag string
+	at  queue.Moment
+}
+
+// follow keeps the offer in step with a message and the intents that it has caused.
+func (r restartOffer) follow(msg Msg, intents []Intent, now queue.Moment) restartOffer {
+	if installed, ok := msg.(feed.Installed); ok {
+		r.version, r.isOpen = installed.Version, false
+	}
+	answer, isAnswer := msg.(feed.Answered)
+	r.unanswered = slices.DeleteFunc(slices.Clone(r.unanswered), func(c sentCommand) bool {
+		return isAnswer && !answer.Lost && answer.Tag == c.tag || now.Since(c.at).Abs() >= nav.CommandTimeout
+	})
+	for _, i := range intents {
+		if send, ok := i.(feed.Send); ok {
+			r.unanswered = append(r.unanswered, sentCommand{send.Tag, now})
+		}
+	}
+	return r
+}
+
+// offersRestart is false behind the lock, which may hide somebody's work, unless nobody could sign in.
+func (m Model) offersRestart() bool {
+	return m.restart.version != "" && !m.screens.Alerting() && (!m.needsSignIn() || !m.contact.Current)
+}
+
+func (m Model) onRestartPressed(id string) (Model, []Intent) {
+	if id != restartID {
+		m.restart.isOpen = id == installedID
+		return m, nil
+	}
+	if !m.offersRestart() || !m.restartObstacle().Empty() || m.closing.unsaved > 0 {
+		return m, nil
+	}
+	// Unlike closing, a second attempt does not give up a draft that could not be saved.
+	m.hasCloseFailed = false
+	if m.setup.Changed() || m.setup.Answered() {
+		m.setup = m.setup.KeepAgain()
+	}
+	return m.afterDrafts(RestartProgram{})
+}
+
+// taskEntries are those whose inner pages hold work that no draft keeps, such as an upload or a new recovery key.
+var taskEntries = []section.Entry{
+	section.Now, section.Appointments, section.Content, section.Screens, section.People, section.Online, section.Computers, section.Backups,
+}
+
+// restartObstacle says what a restart would cut short now, if anything.
+func (m Model) restartObstacle() phrase.Text {
+	if len(m.restart.unanswered) > 0 {
+		return phrase.T("restart.sending")
+	}
+	for _, id := range taskEntries {
+		m.tab = id
+		isReachable := m.offers(id) || m.rescues()
+		isInDraft := id == section.People && m.staff.Home() // its other pages are those of the set-up
+		if !isReachable || isInDraft || m.showsUpgrade() {
+			continue
+		}
+		if _, isHome := m.sectionPage(); !isHome {
+			e, _ := entryOf(id)
+			return phrase.T("restart.unfinished", "Name", i18n.Say(m.look.Lang, phrase.T(e.label)))
+		}
+	}
+	return phrase.Text{}
+}
+
+func (m Model) showsUpgrade() bool {
+	return m.tab == section.Computers && m.computers.ShowsUpgrade() && !m.needsSignIn()
+}
+
+// restartNote returns the offer in full. The page of an upgrade always has it.
+func (m Model) restartNote() []page.Block {
+	if !m.offersRestart() || !m.restart.isOpen && !m.showsUpgrade() {
+		return nil
+	}
+	note := page.Block{
+		Kind: page.Note, ID: "installed", Glyph: "repeat",
+		Text: phrase.T("restart.installed", "Version", m.restart.version), Hint: phrase.T("restart.drafts_stay"),
+		Items: []screen.Item{page.Button(restartID, phrase.T("desk.do.restart"), "")},
+	}
+	if why := m.restartObstacle(); !why.Empty() {
+		note.Hint, note.Items[0].Off = why, true
+	}
+	if !m.showsUpgrade() {
+		note.Items = append(note.Items, page.Button(restartLaterID, phrase.T("restart.later"), ""))
+	}
+	return []page.Block{note}
+}

@@ -1,0 +1,105 @@
+// Package restart offers to restart the desk's window once another version has been installed. The office keeps
+// the clerk's desk and break meanwhile, and she only signs in again.
+package restart
+
+import (
+	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/question"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+)
+
+// Program asks to close the window and start the installed program.
+type Program struct{}
+
+// Model is the state of the offer.
+type Model struct {
+	version  string // empty if there is nothing to offer
+	wasFree  bool   // the clerk has been without a ticket since the installation
+	isPutOff bool   // and has then taken another
+}
+
+// OnInstalled begins or withdraws the offer.
+func (m *Model) OnInstalled(msg feed.Installed) { *m = Model{version: msg.Version} }
+
+// Follow notes that the clerk works on in spite of the offer.
+func (m *Model) Follow(w part.Window) {
+	if m.isOffered(w) && w.HasSeat() {
+		_, busy := w.CurrentTicket()
+		m.isPutOff = m.isPutOff || m.wasFree && busy
+		m.wasFree = m.wasFree || !busy
+	}
+}
+
+func (m *Model) isOffered(w part.Window) bool {
+	return m.version != "" && !w.IsLocked() && !w.InEmergency()
+}
+
+// Rule returns the rule of the restart.
+func (m *Model) Rule(a action.Action) part.Rule {
+	if a != action.Restart {
+		return part.Rule{}
+	}
+	return part.Rule{When: m.mayRestart, Do: restart}
+}
+
+func (m *Model) mayRestart(w part.Window) (phrase.Text, bool) {
+	switch {
+	case !m.isOffered(w):
+		return phrase.Text{}, false
+	case w.HasPending() || w.HelpTag != "":
+		return phrase.T("desk.reason_running"), false
+	case !w.HasSeat():
+		return phrase.Text{}, true
+	}
+	if why, busy := w.IsBusy(); busy {
+		return why, false
+	}
+	return w.MaySend() // without the office she could not sign in again
+}
+
+// restart first shows the clerk an answer that she has not finished, since only this window has it.
+func restart(w part.Window) []part.Intent {
+	if w.Question.Kind == question.More {
+		w.CloseQuestion()
+	}
+	if draft := w.Draft; w.HasSeat() && !w.Question.IsOpen() && draft.IsOpen() {
+		if w.Ask(draft.Kind, draft.Ticket); !w.Question.HasInput() || !w.IsQuestionValid() {
+			w.CloseQuestion() // its ticket has gone
+		}
+	}
+	if w.Question.IsOpen() {
+		w.Explain(phrase.T("restart.finish_first", "Key", action.Shortcut(action.Cancel)))
+		return nil
+	}
+	return []part.Intent{Program{}}
+}
+
+// Notice returns the offer. A clerk who has worked on sees it again only in a break or after work.
+func (m *Model) Notice(w part.Window) []viewmodel.Notice {
+	if !m.isOffered(w) {
+		return nil
+	}
+	n := viewmodel.Notice{
+		Weight: viewmodel.Info, Glyph: "info", Text: phrase.T("restart.installed", "Version", m.version), Item: w.Button(action.Restart),
+	}
+	if w.HasSeat() {
+		_, busy := w.CurrentTicket()
+		if _, onBreak := w.CurrentBreak(); busy || m.isPutOff && !onBreak && w.Office.Day.Open {
+			return nil
+		}
+		n.Also = phrase.T("restart.desk_stays")
+	}
+	return []viewmodel.Notice{n}
+}
+
+// Keys returns the item that keeps the key working while the notice is hidden.
+func (m *Model) Keys(w part.Window) []screen.Item {
+	if !m.isOffered(w) {
+		return nil
+	}
+	return []screen.Item{w.Button(action.Restart)}
+}

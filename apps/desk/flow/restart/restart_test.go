@@ -1,0 +1,125 @@
+package restart_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	"okienko/apps/desk/flow"
+	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/restart"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/status/feed"
+	"okienko/office/queue"
+)
+
+var installed = feed.Installed{Version: "0.3.2400"}
+
+func atWork() *desktest.Desk {
+	d := desktest.Guarded()
+	for i := range 3 {
+		d.Issue("id", 20-i, queue.Ordinary)
+	}
+	d.Prove("anna", "d1")
+	return d
+}
+
+func press(d *desktest.Desk, all ...action.Action) {
+	for _, a := range all {
+		d.Wait(5 * time.Second)
+		d.Press(a)
+	}
+}
+
+func restarts(d *desktest.Desk) bool {
+	return slices.Contains(d.Intents, flow.Intent(restart.Program{}))
+}
+
+func wantNotice(t *testing.T, d *desktest.Desk, when string, want bool) {
+	t.Helper()
+	got := slices.ContainsFunc(d.Screen().Notices, func(n viewmodel.Notice) bool { return n.Item.ID == string(action.Restart) })
+	if got != want || restarts(d) {
+		t.Errorf("%s: notice %t and restart %t, want notice %t and no restart", when, got, restarts(d), want)
+	}
+}
+
+func TestTheOfferDoesNotReturnAfterEachVisit(t *testing.T) {
+	d := atWork()
+	wantNotice(t, d, "before the installation", false)
+	press(d, action.Next, action.Came)
+	d.Send(installed)
+	wantNotice(t, d, "during a visit", false)
+	press(d, action.Finish)
+	wantNotice(t, d, "after it", true)
+	press(d, action.Next, action.Came, action.Finish)
+	wantNotice(t, d, "after the next visit", false)
+	press(d, action.Break, action.Accept)
+	wantNotice(t, d, "in a break", true)
+	press(d, action.More)
+	if d.Send(flow.Chose{ID: string(action.Restart)}); !restarts(d) {
+		t.Error("the menu does not restart the window")
+	}
+}
+
+func TestARestartInterruptsNothing(t *testing.T) {
+	for what, c := range map[string]struct {
+		do   func(*desktest.Desk)
+		want bool
+	}{
+		"a free clerk":                        {func(*desktest.Desk) {}, true},
+		"the open menu":                       {func(d *desktest.Desk) { press(d, action.More) }, true},
+		"a window that the office turns away": {func(d *desktest.Desk) { d.Model = flow.New(flow.Config{}); d.Send(installed) }, true},
+		"a withdrawn version":                 {func(d *desktest.Desk) { d.Send(feed.Installed{}) }, false},
+		"a called ticket":                     {func(d *desktest.Desk) { press(d, action.Next) }, false},
+		"a visit":                             {func(d *desktest.Desk) { press(d, action.Next, action.Came) }, false},
+		"an unanswered call":                  {func(d *desktest.Desk) { d.Held = true; press(d, action.Next) }, false},
+		"an unanswered call for help":         {func(d *desktest.Desk) { d.Held = true; press(d, action.Help) }, false},
+		"an open question":                    {func(d *desktest.Desk) { press(d, action.Break) }, false},
+		"a locked window":                     {func(d *desktest.Desk) { press(d, action.Lock) }, false},
+		"no contact":                          {func(d *desktest.Desk) { d.CutOff(time.Minute) }, false},
+		"emergency calling":                   {func(d *desktest.Desk) { d.Emergency("id") }, false},
+	} {
+		d := atWork()
+		d.Send(installed)
+		c.do(d)
+		if press(d, action.Restart); restarts(d) != c.want {
+			t.Errorf("%s: restart %t, want %t", what, restarts(d), c.want)
+		}
+	}
+}
+
+func TestADraftComesBackBeforeARestart(t *testing.T) {
+	d := desktest.New()
+	d.SignIn("d1")
+	d.Send(installed)
+	press(d, action.Message)
+	d.Send(flow.FieldChanged{Text: "Winda nie działa"})
+	press(d, action.More, action.Restart)
+	if line := d.Screen().Line; restarts(d) || line.Field.Text != "Winda nie działa" || line.Field.Label.Key != "restart.finish_first" {
+		t.Fatalf("got restart %t and %+v, want the draft with an explanation", restarts(d), line)
+	}
+	if press(d, action.Cancel, action.Restart); !restarts(d) {
+		t.Error("a discarded draft still stops the restart")
+	}
+}
+
+func TestTheShiftAndTheBreakOutlastARestart(t *testing.T) {
+	d := desktest.Quiet()
+	d.SignIn("d1")
+	d.Send(installed)
+	press(d, action.Break, action.Accept, action.Restart)
+	if desk, _ := d.Office.Queue.Desk("d1"); !restarts(d) || !desk.Taken() {
+		t.Fatalf("got restart %t and %+v, want a restart at a desk that stays taken", restarts(d), desk)
+	}
+	d.Reopen("desk-1")
+	if d.SignIn("d1"); !d.Screen().Hand.OnBreak {
+		t.Errorf("got %+v, want the break", d.Screen().Hand)
+	}
+}
+
+func TestTheKeyMeansNothingElse(t *testing.T) {
+	if got := action.ByKey(action.Shortcut(action.Restart)); len(got) != 1 {
+		t.Errorf("the key does %v, want only the restart", got)
+	}
+}

@@ -1,0 +1,20 @@
+package appshell
+
+import (
+	"context"
+	"log/slog"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/replaced"
+	"okienko/internal/sys/version"
+)
+
+// WatchInstalled tells a staff window and the manager of another version in the place of this program, until ctx
+// is done. Kiosks and displays leave that to their watchdog.
+func (l *Link) WatchInstalled(ctx context.Context, log *slog.Logger, tell func(feed.Installed)) {
+	replaced.FollowInstalled(ctx, log, func(text string) {
+		l.Report(func(s *remote.Status) { s.Installed = text })
+		tell(feed.Installed{Version: version.Short(text)})
+	})
+}
