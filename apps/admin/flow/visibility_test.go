@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/appointments"
+	"okienko/apps/admin/flow/builder"
 	"okienko/apps/admin/flow/displaced"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
@@ -63,6 +64,10 @@ func TestEveryListShowsAsMuchAsThePersonSees(t *testing.T) {
 		summary := fmt.Sprint(g.m.overview.Calendar().Summary(all, "anna", "pl"))
 		want("the service before a stop", strings.Contains(summary, "Dowód"), c.listed)
 		want("the code before a stop", strings.Contains(summary, code), c.inFull)
+		var preview page.Page
+		people := displaced.List{Calendar: g.m.overview.Calendar(), People: all, Lang: "pl"}
+		new(displaced.Model).AddPreview(builder.New(&preview), &preview, people, "anna", g.m.window().Forbids, nil)
+		want("the service before a new plan", strings.Contains(fmt.Sprint(preview), "Dowód"), c.listed)
 		g.press(string(section.Appointments))
 		want("the day", len(g.appointmentRows()) > 0, c.listed)
 		want("the code", g.pageHas(code), c.inFull)

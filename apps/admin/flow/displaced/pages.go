@@ -6,15 +6,17 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/office/booking"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/trace"
 )
 
 // AddPreview fills p, the page of b, with the list of those whom a change would displace. Its owner adds
 // the buttons that go back and that save the change.
-func (m *Model) AddPreview(b *builder.Builder, p *page.Page, l List, forbids refusal.Check, ask func(OpenContacts)) {
+func (m *Model) AddPreview(b *builder.Builder, p *page.Page, l List, who plan.PersonID, forbids refusal.Check, ask func(OpenContacts)) {
 	*p = page.Page{Name: "displaced", Title: phrase.T("displaced.title"), Share: 0.64, Focus: TableID, Top: []page.Block{Warning(l.People)}}
-	m.AddContactTable(b, l)
+	l.People = l.SeenBy(who, l.People) // the warning counts the others too
+	m.AddContactTable(b, l).Empty = phrase.T("appointments.none_of_yours")
 	b.UseRightColumn()
 	b.Body(l.notificationText("displaced.will_tell", "displaced.before_saving"))
 	m.AddContactsButton(b, l, forbids, ask)
