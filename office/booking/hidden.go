@@ -84,9 +84,9 @@ func (s *State) skipsWorkingDay(q *queue.State, from, to queue.Moment) bool {
 
 // openingHours returns the hours of a date in which any building is open.
 func openingHours(q *queue.State, d calendar.Date) calendar.Span {
-	spans := []calendar.Span{q.Plan.Hours.Hours(d).Hours}
+	spans := []calendar.Span{q.Plan.On(d).Site("").Hours}
 	for _, site := range q.Plan.Sites {
-		spans = append(spans, q.Plan.HoursOf(site.ID).Hours(d).Hours)
+		spans = append(spans, q.Plan.On(d).Site(site.ID).Hours)
 	}
 	return calendar.Cover(spans...)
 }

@@ -13,8 +13,9 @@ import (
 type schedule struct {
 	plan   *plan.Plan
 	zone   Zone
-	date   calendar.Date
-	visits []visit // by time
+	day    plan.Day
+	hours  map[plan.ServiceID]calendar.Span // a cache of openHours
+	visits []visit                          // by time
 
 	desks map[deskKey][]int // cache of desksOf
 }
@@ -32,7 +33,7 @@ type deskKey struct {
 
 // schedule returns the schedule of a date, with the bookings for which include returns true.
 func (s *State) schedule(p *plan.Plan, date calendar.Date, include func(Booking) bool) *schedule {
-	sched := &schedule{plan: p, zone: s.Zone, date: date, desks: make(map[deskKey][]int)}
+	sched := &schedule{plan: p, zone: s.Zone, day: p.On(date), hours: make(map[plan.ServiceID]calendar.Span), desks: make(map[deskKey][]int)}
 	for _, b := range s.On(date) {
 		if include(b) {
 			sched.visits = append(sched.visits, sched.visit(b))
@@ -47,15 +48,25 @@ func (sched *schedule) visit(b Booking) visit {
 	v := visit{Booking: b}
 	from := sched.zone.TimeOfDay(b.At)
 	holds := func(s calendar.Span) bool { return s.Holds(from, from+calendar.TimeOfDay(b.Minutes)) }
-	if !holds(openHours(sched.plan, b.Service, sched.date)) {
+	if !holds(sched.openHours(b.Service)) {
 		return v
 	}
 	for _, offer := range sched.plan.Appointments {
-		if slices.Contains(offer.Services, b.Service) && holds(sched.plan.BookableHours(offer, b.Service, sched.date)) {
+		if slices.Contains(offer.Services, b.Service) && holds(sched.day.Bookable(offer, b.Service)) {
 			v.desks = append(v.desks, sched.desksOf(offer, b.Service)...)
 		}
 	}
 	return v
+}
+
+// openHours returns the planned hours of a service, which are resolved once for all its slots.
+func (sched *schedule) openHours(id plan.ServiceID) calendar.Span {
+	hours, known := sched.hours[id]
+	if !known {
+		hours = sched.day.Service(id).Planned
+		sched.hours[id] = hours
+	}
+	return hours
 }
 
 // desksOf returns the desks of an offer that are present and serve one of its services.
@@ -65,7 +76,7 @@ func (sched *schedule) desksOf(offer plan.Offer, service plan.ServiceID) []int {
 		return list
 	}
 	for i, desk := range sched.plan.Desks {
-		if offer.Includes(desk) && desk.Offers(service) && !sched.plan.Absent(desk.ID, sched.date) {
+		if offer.Includes(desk) && desk.Offers(service) && !sched.day.Absent(desk.ID) {
 			list = append(list, i)
 		}
 	}
@@ -89,7 +100,7 @@ func (sched *schedule) poolOf(q *queue.State, offer plan.Offer, service plan.Ser
 		}
 	}
 	for i, desk := range sched.plan.Desks {
-		if !offer.Includes(desk) || sched.plan.Absent(desk.ID, sched.date) {
+		if !offer.Includes(desk) || sched.day.Absent(desk.ID) {
 			continue
 		}
 		if own.allDesks++; own.Includes(desk) {
@@ -133,7 +144,7 @@ func (sched *schedule) fitsAt(offer pool, v visit, at queue.Moment) bool {
 // leavesWalkInShare reports whether, with b, each clock hour that it overlaps keeps the offer's WalkIn percent of the
 // desks' time free.
 func (sched *schedule) leavesWalkInShare(offer pool, b Booking) bool {
-	open := openHours(sched.plan, b.Service, sched.date)
+	open := sched.openHours(b.Service)
 	begins := sched.zone.TimeOfDay(b.At)
 	for hour := begins - begins%60; hour < begins+calendar.TimeOfDay(b.Minutes); hour += 60 {
 		from := b.At.Add(time.Duration(hour-begins) * time.Minute)

@@ -97,8 +97,9 @@ func (s *State) slots(q *queue.State, offer plan.Offer, search Search, date cale
 		earliest = now.Add(time.Duration(offer.Notice) * time.Minute)
 	}
 	var list []Booking
-	hours, length := q.Plan.BookableHours(offer, search.Service, date), calendar.TimeOfDay(people*offer.Minutes)
-	open := openHours(&q.Plan, search.Service, date)
+	day := q.Plan.On(date)
+	hours, length := day.Bookable(offer, search.Service), calendar.TimeOfDay(people*offer.Minutes)
+	open := day.Service(search.Service).Planned
 	if open.HasBreak() && !hours.HasBreak() {
 		hours = hours.Without(open.Break) // so that the afternoon's slots begin when the break ends
 	}
@@ -137,15 +138,6 @@ func MostPeople(q *queue.State, service plan.ServiceID, channel Channel) int {
 		}
 	}
 	return most
-}
-
-// openHours returns the planned hours of a service on a date. They are zero for an unknown service.
-func openHours(p *plan.Plan, id plan.ServiceID, date calendar.Date) calendar.Span {
-	service, known := p.Service(id)
-	if !known {
-		return calendar.Span{}
-	}
-	return queue.PlannedSpan(p, service, date)
 }
 
 // isCalledOff reports whether staff have closed today's slot: by a stop, shorter hours, a break or closing the day.

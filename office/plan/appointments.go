@@ -73,12 +73,7 @@ func (p *Plan) OffersOf(id ServiceID) []Offer {
 
 // BookableHours returns an offer's hours for a service on a date. Its own are not yet narrowed to the service's.
 func (p *Plan) BookableHours(o Offer, id ServiceID, d calendar.Date) calendar.Span {
-	if !o.WhenOpen {
-		return o.Hours[d.Weekday()]
-	}
-	service, _ := p.Service(id)
-	building, own := p.ServiceHours(service, d)
-	return building.Within(own)
+	return p.On(d).Bookable(o, id)
 }
 
 // UsualWeek returns when a service is open in a week without exceptions.
@@ -115,9 +110,7 @@ func (o Offer) Includes(d Desk) bool {
 }
 
 // Absent reports whether a desk has an absence on a date.
-func (p *Plan) Absent(id DeskID, d calendar.Date) bool {
-	return slices.ContainsFunc(p.Absences, func(a Absence) bool { return a.Desk == id && !d.Before(a.From) && !a.To.Before(d) })
-}
+func (p *Plan) Absent(id DeskID, d calendar.Date) bool { return p.On(d).Absent(id) }
 
 // WebAddress returns the address of the office's web pages, ending in a slash, or "" if it has none.
 func (p *Plan) WebAddress() string {

@@ -35,29 +35,9 @@ func (p *Plan) DepartmentLocation(d Department) Location {
 	return Location{cmp.Or(own.Room, desks.Room), cmp.Or(own.Floor, desks.Floor)}
 }
 
-// ServiceLocation returns where those who come for a service are sent. That is its department, unless the service is
-// served only in another of its rooms. If an absence leaves it to desks that stand elsewhere, only what holds on every
-// day is named.
+// ServiceLocation returns where those who come for a service are usually sent. That is its department, unless the
+// service is served only in another of its rooms. Day.Place knows the place on a date.
 func (p *Plan) ServiceLocation(s Service) Location {
-	sure := p.usualLocation(s)
-	for _, a := range p.Absences {
-		if away, _ := p.Desk(a.Desk); !away.Offers(s.ID) || !sure.Includes(p.DeskLocation(away)) {
-			continue
-		}
-		var cover []Location
-		for _, d := range p.Desks {
-			if at := p.DeskLocation(d); d.Offers(s.ID) && (!sure.Includes(at) || !p.Absent(d.ID, a.From)) {
-				cover = append(cover, at)
-			}
-		}
-		if !slices.ContainsFunc(cover, sure.Includes) {
-			sure = sharedLocation(append([]Location{sure}, cover...))
-		}
-	}
-	return sure
-}
-
-func (p *Plan) usualLocation(s Service) Location {
 	d, _ := p.Department(s.Department)
 	department, desks := p.DepartmentLocation(d), p.deskLocations(d.ID, s.ID)
 	if len(desks) == 0 || p.ApartFromDesks(d) || department.Room != "" && slices.ContainsFunc(desks, department.Includes) {

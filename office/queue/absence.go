@@ -7,42 +7,26 @@ import (
 	"okienko/office/plan"
 )
 
-// maxAbsenceDays is how far ahead a day of return is looked for.
-const maxAbsenceDays = 366
-
 // AbsentOn reports whether every desk of a service has an absence on a date, and so has every desk that the plan lets help.
 func AbsentOn(p *plan.Plan, id plan.ServiceID, date calendar.Date) bool {
-	if len(p.Absences) == 0 || !p.Served(id) {
-		return false
-	}
-	service, _ := p.Service(id)
-	return !slices.ContainsFunc(p.Desks, func(d plan.Desk) bool {
-		department, _ := p.Department(d.Department)
-		return (d.Offers(id) || department.MayHelp(service.Department)) && !p.Absent(d.ID, date)
-	})
+	return p.On(date).AllAbsent(id)
 }
 
 // DayOfReturn returns the first day after a date on which a service has hours and a desk. It is zero if that is
 // more than a year away.
 func DayOfReturn(p *plan.Plan, id plan.ServiceID, date calendar.Date) calendar.Date {
-	service, _ := p.Service(id)
-	for range maxAbsenceDays {
-		if date = date.AddDays(1); !AbsentOn(p, id, date) && PlannedSpan(p, service, date).Valid() {
-			return date
-		}
-	}
-	return calendar.Date{}
+	return plan.Days{Plan: p}.NextOpen(id, date)
 }
 
 // ClosedByAbsence reports whether a service's desks are all absent on the business day, and nobody stands in: neither
 // at one of them, nor at a desk that helps.
 func (s *State) ClosedByAbsence(id plan.ServiceID) bool {
-	if len(s.Plan.Absences) == 0 || !s.AtLevel(QuietLevel) || !AbsentOn(&s.Plan, id, s.Day.date()) {
+	if len(s.Plan.Absences) == 0 || !s.AtLevel(QuietLevel) || !s.Planned().AllAbsent(id) {
 		return false
 	}
 	service := s.serviceIndex(id)
 	return !slices.ContainsFunc(s.Desks, func(d Desk) bool {
-		if !d.Taken() || d.Away && d.Gone { // a stand-in who misses a signal closes nothing
+		if !d.isAttended() {
 			return false
 		}
 		shift := s.Shift(d.ID)

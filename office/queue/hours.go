@@ -102,7 +102,7 @@ func (d *Day) Of(id plan.ServiceID) Opening {
 // building's opening to the last one's closing, with separate hours for services that are open for
 // less. It returns false if no building opens.
 func PlannedDay(p *plan.Plan, d calendar.Date, zone *time.Location) (OpenDay, bool) {
-	day := openDayCommand(p, d, officeSpan(p, d), zone, func(s plan.Service) calendar.Span { return PlannedSpan(p, s, d) })
+	day := openDayCommand(p, d, p.On(d).Span(), zone, func(s plan.Service) calendar.Span { return PlannedSpan(p, s, d) })
 	day.ByPlan = true
 	return day, day.Closes > day.Opens
 }
@@ -162,16 +162,7 @@ func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 func staysClosed(p *plan.Plan, s plan.Service, d calendar.Date) bool {
 	building, own := p.ServiceHours(s, d)
 	closes := func(e plan.Exception) bool { return e.IsClosure() && e.Has(d) }
-	return !own.Valid() && slices.ContainsFunc(s.Exceptions, closes) || !building.Valid() && officeSpan(p, d).Valid()
-}
-
-// officeSpan returns the hours that cover those of all buildings on d.
-func officeSpan(p *plan.Plan, d calendar.Date) calendar.Span {
-	var spans []calendar.Span
-	for _, site := range p.Sites {
-		spans = append(spans, p.HoursOf(site.ID).Hours(d).Hours)
-	}
-	return calendar.Cover(spans...)
+	return !own.Valid() && slices.ContainsFunc(s.Exceptions, closes) || !building.Valid() && p.On(d).Span().Valid()
 }
 
 // openingOn converts local hours to moments. Those of a closed day are zero.

@@ -18,13 +18,7 @@ func (h Opening) Span(zone *time.Location) calendar.Span {
 		return calendar.Span{}
 	}
 	date := calendar.DateOf(h.Opens.Time(), zone)
-	local := func(m Moment) calendar.TimeOfDay {
-		t := m.Time().In(zone)
-		if date.Before(calendar.DateOf(t, zone)) {
-			return 24 * 60
-		}
-		return calendar.TimeOfDay(t.Hour()*60 + t.Minute())
-	}
+	local := func(m Moment) calendar.TimeOfDay { return timeOfDay(m, date, zone) }
 	span := calendar.Span{From: local(h.Opens), To: local(h.Closes)}
 	if h.Break.IsZero() {
 		return span
@@ -61,7 +55,7 @@ func SecondBreak(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location
 // movedHours returns a function that gives a service's planned hours, adjusted to the day's new hours but not yet
 // clamped to them. An end that the service shares with the office moves with the office's.
 func movedHours(p *plan.Plan, day Day, date calendar.Date, hours calendar.Span, zone *time.Location) func(plan.Service) calendar.Span {
-	planned := officeSpan(p, date)
+	planned := p.On(date).Span()
 	if day.Opens >= openingOn(planned, date, zone).Closes { // a free day, or opened after hours
 		return func(s plan.Service) calendar.Span {
 			if staysClosed(p, s, date) {

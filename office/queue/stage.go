@@ -101,7 +101,7 @@ func (stages Stages) decide(id plan.ServiceID) Stage {
 		}
 		stage.Lapse = max(stage.Lapse, d.lapse())
 		switch {
-		case d.Away || d.There() || !d.Taken() && s.Plan.Absent(d.ID, s.Day.date()):
+		case d.Away || d.There() || !d.Taken() && s.Planned().Absent(d.ID):
 		case !s.AtLevel(WatchLevel): // no window can say that it runs, so any may
 			rings = rings || isAwaited
 		case d.IsWatched() && (!isAwaited || d.Watch.Since <= asked.Add(SignalPause)): // a later start takes no advice back
@@ -224,6 +224,6 @@ func (s *State) FrontOfficeHears(id plan.DepartmentID) bool {
 	front, exists := s.Plan.FrontDepartment()
 	return exists && front.ID != id && front.Site == own.Site && slices.ContainsFunc(s.Desks, func(d Desk) bool {
 		mayRun := d.IsWatched() || !s.AtLevel(WatchLevel)
-		return s.plannedDesk(d.ID).Department == front.ID && (d.There() || mayRun && !d.Away && !s.Plan.Absent(d.ID, s.Day.date()))
+		return s.plannedDesk(d.ID).Department == front.ID && (d.There() || mayRun && !d.Away && !s.Planned().Absent(d.ID))
 	})
 }

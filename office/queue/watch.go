@@ -57,7 +57,7 @@ func (s *State) watchAfterLeaving(d *Desk, at Moment) Watch {
 
 // AwaitsOpening reports whether nobody has opened a desk today, although one of its services is offered now.
 func (s *State) AwaitsOpening(id plan.DeskID, at Moment) bool {
-	if !s.Day.Open || at < s.Day.Opens || at >= s.Day.Closes || s.lastAttendance(id) != nil || s.Plan.Absent(id, s.Day.date()) {
+	if !s.Day.Open || at < s.Day.Opens || at >= s.Day.Closes || s.lastAttendance(id) != nil || s.Planned().Absent(id) {
 		return false
 	}
 	return slices.ContainsFunc(s.plannedDesk(id).Services, func(service plan.ServiceID) bool {

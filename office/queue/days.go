@@ -1,0 +1,103 @@
+package queue
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// Days returns the plan with the business day as staff have made it: its hours, an early close, stops and stand-ins.
+// The result holds no reference to the state.
+func (s *State) Days(now Moment, zone *time.Location) plan.Days {
+	p := s.Plan // a plan is replaced and never changed
+	days := plan.Days{Plan: &p, OpenInAbsence: !s.AtLevel(QuietLevel)}
+	date := s.Day.date()
+	if date.IsZero() {
+		return days
+	}
+	clock := func(m Moment) calendar.TimeOfDay { return timeOfDay(m, date, zone) }
+	whole := calendar.Span{From: clock(s.Day.Opens), To: clock(s.Day.Closes)}
+	closedEarly := !s.Day.Open && !s.Day.Over && (s.Day.Closed > 0 || now < s.Day.Closes)
+	if closedEarly {
+		whole.To = min(whole.To, clock(s.Day.Closed))
+	}
+	days.Today = plan.Today{Date: date, ByHand: !s.Day.ByPlan || closedEarly, Present: s.presentInAbsence()}
+	for _, service := range p.Services {
+		if !s.Listed(service) {
+			continue
+		}
+		today := s.staffingToday(service.ID)
+		today.Hours = s.Day.Of(service.ID).Span(zone).Within(whole)
+		if stop, stopped := s.Stopped(service.ID, now); stopped {
+			today.Stop, today.Reason = calendar.Break{From: clock(stop.Since), To: midnight}, stop.Reason
+			if stop.Until != 0 {
+				today.Stop.To = clock(stop.Until)
+			}
+		}
+		days.Today.Services = append(days.Today.Services, today)
+	}
+	return days
+}
+
+// Planned returns the business day by the plan alone.
+func (s *State) Planned() plan.Day { return s.Plan.On(s.Day.date()) }
+
+// DesksOf is plan.Day.Desks for the business day, with its stand-ins. It needs no clock.
+func (s *State) DesksOf(id plan.ServiceID) []plan.Desk {
+	today := plan.Today{Date: s.Day.date(), Present: s.presentInAbsence(), Services: []plan.ServiceToday{s.staffingToday(id)}}
+	return plan.Days{Plan: &s.Plan, Today: today}.On(today.Date).Desks(id)
+}
+
+func (s *State) staffingToday(id plan.ServiceID) plan.ServiceToday {
+	return plan.ServiceToday{Service: id, Absent: s.ClosedByAbsence(id), Helpers: s.standIns(id)}
+}
+
+// presentInAbsence returns the desks that have an absence today, and at which somebody works all the same.
+func (s *State) presentInAbsence() (list []plan.DeskID) {
+	planned := s.Planned()
+	for i := range s.Desks {
+		if d := &s.Desks[i]; d.isAttended() && planned.Absent(d.ID) {
+			list = append(list, d.ID)
+		}
+	}
+	return list
+}
+
+// isAttended reports whether a desk's clerk is expected to call today. One who has only missed a signal is.
+func (d *Desk) isAttended() bool { return d.Taken() && !(d.Away && d.Gone) }
+
+// standIns returns the staffed desks that help with a service while nobody is at its own.
+func (s *State) standIns(id plan.ServiceID) (helpers []plan.DeskID) {
+	index, isAbsent := s.serviceIndex(id), s.Planned().AllAbsent(id)
+	if index < 0 || !isAbsent && len(s.Overflows) == 0 && !slices.ContainsFunc(s.Plan.Departments, func(d plan.Department) bool { return len(d.Helps) > 0 }) {
+		return nil
+	}
+	for i := range s.Desks {
+		if d := &s.Desks[i]; d.There() || isAbsent && d.isAttended() {
+			if s.plannedDesk(d.ID).Offers(id) {
+				return nil
+			}
+			helpers = append(helpers, d.ID)
+		}
+	}
+	return slices.DeleteFunc(helpers, func(desk plan.DeskID) bool {
+		shift := s.Shift(desk)
+		return !shift.MayHelp(index) && !(isAbsent && shift.Weights[index] > 0)
+	})
+}
+
+const midnight calendar.TimeOfDay = 24 * 60
+
+// timeOfDay returns the local time of a moment, or the start or end of a date if it lies outside that.
+func timeOfDay(m Moment, date calendar.Date, zone *time.Location) calendar.TimeOfDay {
+	t := m.Time().In(zone)
+	switch on := calendar.DateOf(t, zone); {
+	case on == date:
+		return calendar.TimeOfDay(t.Hour()*60 + t.Minute())
+	case on.Before(date):
+		return 0
+	}
+	return midnight
+}
