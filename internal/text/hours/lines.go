@@ -1,0 +1,107 @@
+package hours
+
+import (
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+const (
+	maxServiceLines = 4  // nobody waits through more turns; the building's lines come on top
+	maxNameLetters  = 48 // of the names in one line, unless one alone is longer
+)
+
+// Lines returns the sentences for a screen that has one line, the most urgent first. They may take turns.
+// It goes through every service's week, so keep the result for the minute. now is in the office's zone.
+func (a Audience) Lines(now time.Time, lang string) []string {
+	return a.linesOf(a.narrowed(a.Notices(now), a.isRoutine), lang)
+}
+
+// LinesBesideQueues is Lines for a screen whose rows or tiles say which services an absence has closed today.
+func (a Audience) LinesBesideQueues(now time.Time, lang string) []string {
+	isKnown := func(n Notice, id plan.ServiceID) bool {
+		return n.Today && a.Days.On(n.First).Service(id).Why == plan.ByAbsence || a.isRoutine(n, id)
+	}
+	return a.linesOf(a.narrowed(a.Notices(now), isKnown), lang)
+}
+
+// isRoutine reports whether a weekly notice is like most days of its service. Such a line would never leave the
+// screen, and people would stop reading the others.
+func (a Audience) isRoutine(n Notice, id plan.ServiceID) bool {
+	if n.Kind != OfWeekday {
+		return false
+	}
+	var working, alike int
+	for i := range len(calendar.Week{}) {
+		date := n.First.AddDays(i)
+		building, own := a.Opening(date).Usual, a.Days.On(date).Service(id).Usual
+		if !building.Valid() {
+			continue
+		}
+		if working++; !own.Valid() || n.Hours.Valid() && own != building {
+			alike++
+		}
+	}
+	return 2*alike > working
+}
+
+// narrowed takes some services out of the notices, and drops a notice that is left without any.
+func (a Audience) narrowed(notices []Notice, omit func(Notice, plan.ServiceID) bool) (kept []Notice) {
+	for _, n := range notices {
+		rest := slices.DeleteFunc(slices.Clone(n.Services), func(id plan.ServiceID) bool { return omit(n, id) })
+		switch {
+		case len(rest) == len(n.Services):
+			kept = append(kept, n)
+		case len(rest) > 0:
+			n.Services, n.Subjects = rest, Subjects(a.Days, n.First, rest)
+			kept = append(kept, n)
+		}
+	}
+	return kept
+}
+
+// linesOf gives each notice a line, as far as there are lines. Those to spare go to notices with many names.
+func (a Audience) linesOf(notices []Notice, lang string) (lines []string) {
+	free, waiting := maxServiceLines, 0
+	for _, n := range notices {
+		waiting += min(1, len(n.Subjects))
+	}
+	for _, n := range notices {
+		switch {
+		case len(n.Subjects) == 0:
+			lines = append(lines, a.Sentence(n, lang, In(lang)))
+		case free > 0:
+			waiting--
+			for _, names := range nameLists(n.Subjects, lang, max(1, free-waiting)) {
+				n.Subjects = []plan.Names{plan.NameIn(lang, names)}
+				lines = append(lines, a.Sentence(n, lang, In(lang)))
+				free--
+			}
+		}
+	}
+	return lines
+}
+
+// nameLists divides names into at most so many lists, of which the last says if some are left out. No name is cut,
+// since its beginning may be another service's too.
+func nameLists(subjects []plan.Names, lang string, most int) (lists []string) {
+	for _, subject := range subjects {
+		name, last := strings.TrimSpace(subject.In(lang)), len(lists)-1
+		switch {
+		case last >= 0 && utf8.RuneCountInString(lists[last]+name) <= maxNameLetters:
+			lists[last] += "; " + name
+		case len(lists) < most:
+			lists = append(lists, name)
+		default:
+			lists[last] = i18n.Say(lang, phrase.T("differs.among_others", "Names", lists[last]))
+			return lists
+		}
+	}
+	return lists
+}
