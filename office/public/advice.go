@@ -46,7 +46,7 @@ func (a Advice) Concerns(waiting int) bool {
 func adviceOn(p *plan.Plan, id plan.ServiceID, date calendar.Date, cause Cause) Advice {
 	a := Advice{Cause: cause}
 	if cause == Absence {
-		a.Returns = queue.DayOfReturn(p, id, date)
+		a.Returns = plan.Days{Plan: p}.NextOpen(id, date)
 	}
 	service, _ := p.Service(id)
 	own, _ := p.Department(service.Department)
@@ -54,7 +54,7 @@ func adviceOn(p *plan.Plan, id plan.ServiceID, date calendar.Date, cause Cause) 
 	if !exists || front.ID == own.ID || front.Site != own.Site || isAllAbsent(p, front.ID, date) {
 		return a
 	}
-	if places := PlacesOfDepartment(p, front); len(places) > 0 && len(places[0].Rooms) > 0 {
+	if places := PlacesOfDepartmentOn(p, p.On(date), front); len(places) > 0 && len(places[0].Rooms) > 0 {
 		a.Room, a.Floor = places[0].Rooms[0], places[0].Floor
 	} else {
 		a.Name = front.Brief()
@@ -67,15 +67,14 @@ func AbsenceOf(s *queue.State, id plan.ServiceID) Advice {
 	if !s.ClosedByAbsence(id) {
 		return Advice{}
 	}
-	today, _ := calendar.ParseDate(s.Day.Date)
-	return adviceOn(&s.Plan, id, today, Absence)
+	return adviceOn(&s.Plan, id, s.Planned().Date, Absence)
 }
 
 // isAllAbsent reports whether a department has desks, and each has an absence.
 func isAllAbsent(p *plan.Plan, id plan.DepartmentID, date calendar.Date) (absent bool) {
 	for _, d := range p.Desks {
 		if d.Department == id {
-			if absent = p.Absent(d.ID, date); !absent {
+			if absent = p.On(date).Absent(d.ID); !absent {
 				break
 			}
 		}
@@ -101,8 +100,7 @@ func readAdvice(s *queue.State, id plan.ServiceID, stage queue.Stage) Advice {
 	if service, _ := s.Plan.Service(id); hasDesk && !s.FrontOfficeHears(service.Department) {
 		return Advice{Cause: cause}
 	}
-	today, _ := calendar.ParseDate(s.Day.Date)
-	return adviceOn(&s.Plan, id, today, cause)
+	return adviceOn(&s.Plan, id, s.Planned().Date, cause)
 }
 
 // adviceAt returns the advice that holds at a moment.

@@ -12,74 +12,115 @@ type Place struct {
 	Rooms []string
 	Floor plan.Names
 	Site  plan.Names // the building, where the office has several
+
+	Address string // of the building, if it is not the service's own
 }
 
-// PlacesOf returns a service's rooms by floor, in plan order. If no desk serves it, it returns the
+// PlacesOn returns a service's rooms on a day, by floor and in plan order. If no desk serves it, it returns the
 // department's room.
-func PlacesOf(p *plan.Plan, service plan.Service) []Place {
-	if d, _ := p.Department(service.Department); d.Room != "" && !p.Served(service.ID) {
-		return []Place{{[]string{d.Room}, d.Floor, buildingName(p, d.ID)}}
-	}
-	return placesOf(p, func(d plan.Desk) bool { return d.Offers(service.ID) })
+func PlacesOn(p *plan.Plan, day plan.Day, service plan.Service) []Place {
+	return servicePlaces(p, day, service, day.Desks(service.ID))
 }
 
-// PlacesNow is PlacesOf with the rooms of the desks that stand in. The usual rooms stay, since their clerks may be
-// back before the call.
+// PlacesNow is PlacesOn for the business day, with the rooms of the desks that stand in. The usual rooms stay unless
+// their desks have an absence, since their clerks may be back before the call.
 func PlacesNow(s *queue.State, service plan.Service) []Place {
-	helpers := standIns(s, service.ID)
-	if len(helpers) == 0 {
-		return PlacesOf(&s.Plan, service)
-	}
-	return placesOf(&s.Plan, func(d plan.Desk) bool { return d.Offers(service.ID) || slices.Contains(helpers, d.ID) })
+	return servicePlaces(&s.Plan, s.Planned(), service, s.DesksOf(service.ID))
 }
 
-// standIns returns the staffed desks that help with a service while nobody is at its own.
-func standIns(s *queue.State, id plan.ServiceID) (helpers []plan.DeskID) {
-	if len(s.Overflows) == 0 && !slices.ContainsFunc(s.Plan.Departments, func(d plan.Department) bool { return len(d.Helps) > 0 }) {
+func servicePlaces(p *plan.Plan, day plan.Day, service plan.Service, desks []plan.Desk) []Place {
+	own, _ := p.Department(service.Department)
+	if !p.Served(service.ID) {
+		return roomOf(p, own.ID, day.DepartmentLocation(own))
+	}
+	desks = orUsualDesks(p, day, service.ID, desks)
+	hasMoved := !slices.ContainsFunc(desks, func(d plan.Desk) bool { return buildingOf(p, d.Department).ID == own.Site })
+	return placesOf(p, day, desks, hasMoved)
+}
+
+// orUsualDesks returns the day's desks of a service, or its own if nobody is expected: whoever comes after all sits there.
+func orUsualDesks(p *plan.Plan, day plan.Day, id plan.ServiceID, desks []plan.Desk) []plan.Desk {
+	if len(desks) > 0 {
+		return desks
+	}
+	return usualDesks(p, day, id)
+}
+
+func usualDesks(p *plan.Plan, day plan.Day, id plan.ServiceID) (desks []plan.Desk) {
+	for i := range p.Desks {
+		if p.Desks[i].Offers(id) {
+			desks = append(desks, LocatedOn(day, p.Desks[i]))
+		}
+	}
+	return desks
+}
+
+// LocatedOn returns a desk with the room and floor in which it stands on a day.
+func LocatedOn(day plan.Day, desk plan.Desk) plan.Desk {
+	at := day.DeskLocation(desk)
+	desk.Room, desk.Floor = at.Room, at.Floor
+	return desk
+}
+
+// standIns returns the desks that are expected to call a service today, although it is not theirs.
+func standIns(s *queue.State, id plan.ServiceID) []plan.Desk {
+	return slices.DeleteFunc(s.DesksOf(id), func(d plan.Desk) bool { return d.Offers(id) })
+}
+
+// PlacesOfDepartmentOn returns a department's own room, or else those of its desks. A room that absences have emptied
+// is left out while another is open.
+func PlacesOfDepartmentOn(p *plan.Plan, day plan.Day, d plan.Department) []Place {
+	var all, open []plan.Desk
+	for _, desk := range p.Desks {
+		if desk.Department != d.ID {
+			continue
+		}
+		if all = append(all, desk); !day.Absent(desk.ID) {
+			open = append(open, desk)
+		}
+	}
+	if len(open) == 0 {
+		open = all
+	}
+	own := day.DepartmentLocation(d)
+	isThere := func(desk plan.Desk) bool { return own.Includes(day.DeskLocation(desk)) }
+	if isEmptied := slices.ContainsFunc(all, isThere) && !slices.ContainsFunc(open, isThere); own.Room != "" && !isEmptied {
+		return roomOf(p, d.ID, own)
+	}
+	return placesOf(p, day, open, false)
+}
+
+func roomOf(p *plan.Plan, id plan.DepartmentID, at plan.Location) []Place {
+	if at.Room == "" {
 		return nil
 	}
-	for _, d := range s.Desks {
-		if !d.There() {
-			continue
-		}
-		if planned, _ := s.Plan.Desk(d.ID); planned.Offers(id) {
-			return nil
-		}
-		helpers = append(helpers, d.ID)
-	}
-	index := slices.IndexFunc(s.Plan.Services, func(v plan.Service) bool { return v.ID == id })
-	return slices.DeleteFunc(helpers, func(desk plan.DeskID) bool {
-		shift := s.Shift(desk)
-		return !shift.MayHelp(index)
-	})
+	return []Place{{Rooms: []string{at.Room}, Floor: at.Floor, Site: buildingName(p, id)}}
 }
 
-// PlacesOfDepartment returns a department's own room, or else those of its desks.
-func PlacesOfDepartment(p *plan.Plan, d plan.Department) []Place {
-	if d.Room != "" {
-		return []Place{{[]string{d.Room}, d.Floor, buildingName(p, d.ID)}}
-	}
-	return placesOf(p, func(desk plan.Desk) bool { return desk.Department == d.ID })
-}
-
-func placesOf(p *plan.Plan, match func(plan.Desk) bool) (list []Place) {
-	for _, d := range p.Desks {
-		if !match(d) {
+func placesOf(p *plan.Plan, day plan.Day, desks []plan.Desk, withAddress bool) (list []Place) {
+	for _, d := range desks {
+		at, site := day.DeskLocation(d), buildingName(p, d.Department)
+		if at.Room == "" && site == (plan.Names{}) {
 			continue
 		}
-		d, site := Located(p, d), buildingName(p, d.Department)
-		if d.Room == "" && site == (plan.Names{}) {
-			continue
-		}
-		i := slices.IndexFunc(list, func(v Place) bool { return v.Floor == d.Floor && v.Site == site })
+		i := slices.IndexFunc(list, func(v Place) bool { return v.Floor == at.Floor && v.Site == site })
 		if i < 0 {
-			list, i = append(list, Place{Floor: d.Floor, Site: site}), len(list)
+			list, i = append(list, Place{Floor: at.Floor, Site: site}), len(list)
 		}
-		if d.Room != "" && !slices.Contains(list[i].Rooms, d.Room) {
-			list[i].Rooms = append(list[i].Rooms, d.Room)
+		if at.Room != "" && !slices.Contains(list[i].Rooms, at.Room) {
+			list[i].Rooms = append(list[i].Rooms, at.Room)
+		}
+		if withAddress {
+			list[i].Address = buildingOf(p, d.Department).Address
 		}
 	}
 	return list
+}
+
+func buildingOf(p *plan.Plan, id plan.DepartmentID) plan.Site {
+	d, _ := p.Department(id)
+	site, _ := p.Site(d.Site)
+	return site
 }
 
 // buildingName returns the name of a department's site, if the office has several.
@@ -87,9 +128,7 @@ func buildingName(p *plan.Plan, id plan.DepartmentID) plan.Names {
 	if len(p.Sites) < 2 {
 		return plan.Names{}
 	}
-	d, _ := p.Department(id)
-	site, _ := p.Site(d.Site)
-	return site.Name
+	return buildingOf(p, id).Name
 }
 
 // Call says where a called ticket is to go.
@@ -100,45 +139,58 @@ type Call struct {
 	Floor plan.Names   `json:"floor,omitzero"`
 	Stay  bool         `json:"stay,omitempty"` // the clerk comes to the resident
 
-	// Elsewhere is set where the paper does not say the way: after a transfer, at a desk that helps
-	// out from another room, or if it names several floors.
+	// Elsewhere is set where the paper may not say the way: after a transfer, at a desk that helps
+	// out from another room, at one that was not expected, or if it names several floors.
 	Elsewhere bool `json:"elsewhere,omitempty"`
 
-	OwnRoom bool `json:"own_room,omitempty"` // the room alone names the place; see OwnRoom
+	OwnRoom bool `json:"own_room,omitempty"` // the room alone names the place; see OwnRoomOn
 }
 
-// OwnRoom returns a desk's room if no other desk stands in it, and else "". Residents are told only that room, since
+// OwnRoomOn returns a desk's room if no other desk stands in it, and else "". Residents are told only that room, since
 // a second number would only confuse them.
-func OwnRoom(p *plan.Plan, desk plan.Desk) string {
-	room := Located(p, desk).Room
+func OwnRoomOn(p *plan.Plan, day plan.Day, desk plan.Desk) string {
+	room := day.DeskLocation(desk).Room
 	own, _ := p.Department(desk.Department)
-	for _, other := range p.Desks {
-		if other.ID == desk.ID || other.Room != "" && other.Room != room {
+	for i := range p.Desks {
+		other := &p.Desks[i]
+		if other.ID == desk.ID || day.DeskLocation(*other).Room != room {
 			continue
 		}
-		if d, _ := p.Department(other.Department); d.Site == own.Site && Located(p, other).Room == room {
+		if d, _ := p.Department(other.Department); d.Site == own.Site {
 			return ""
 		}
 	}
 	return room
 }
 
-// CallOf returns the call of a ticket to a desk.
-func CallOf(p *plan.Plan, t queue.Ticket, id plan.DeskID) Call {
+// CallNow returns the call of a ticket to a desk on the business day.
+func CallNow(s *queue.State, t queue.Ticket, id plan.DeskID) Call {
+	day := s.Planned()
+	call := CallOn(&s.Plan, day, t, id)
+	// The paper may be older than the plan that has cut the desk's absence short.
+	call.Elsewhere = call.Elsewhere || s.Previous.On(day.Date).Absent(id)
+	return call
+}
+
+// CallOn returns the call of a ticket to a desk, by the plan alone.
+func CallOn(p *plan.Plan, day plan.Day, t queue.Ticket, id plan.DeskID) Call {
 	desk, _ := p.Desk(id)
-	desk = Located(p, desk)
-	service, _ := p.Service(t.Service)
-	printedPlaces := PlacesOf(p, service)
-	isOnPaper := len(printedPlaces) == 1 && printedPlaces[0].Floor == desk.Floor && slices.Contains(printedPlaces[0].Rooms, desk.Room)
+	at := day.DeskLocation(desk)
+	// The paper may be older than an absence, so it may name any of the usual rooms. That of another day may name none.
+	usual := placesOf(p, day, usualDesks(p, day, t.Service), false)
+	isUsual := len(usual) == 1 && usual[0].Floor == at.Floor && slices.Contains(usual[0].Rooms, at.Room)
 	return Call{
-		At: t.CalledAt, Desk: desk.Number, Room: desk.Room, Floor: desk.Floor, OwnRoom: OwnRoom(p, desk) != "",
-		Stay: t.InHand() && t.AwaitsClerkOf(desk), Elsewhere: len(t.Legs) > 0 || !isOnPaper,
+		At: t.CalledAt, Desk: desk.Number, Room: at.Room, Floor: at.Floor, OwnRoom: OwnRoomOn(p, day, desk) != "",
+		Stay:      t.InHand() && t.AwaitsClerkOf(LocatedOn(day, desk)),
+		Elsewhere: len(t.Legs) > 0 || t.Nights > 0 || !isUsual || day.Absent(id),
 	}
 }
 
-// Stays reports whether a waiting resident need go to no room, since each of the service's clerks would come.
-func Stays(p *plan.Plan, t queue.Ticket) bool {
-	return len(t.Needs) > 0 && p.Served(t.Service) && !slices.ContainsFunc(p.Desks, func(d plan.Desk) bool {
-		return d.Offers(t.Service) && !t.AwaitsClerkOf(Located(p, d))
-	})
+// StaysNow reports whether a waiting resident need go to no room, since each clerk who may call today would come.
+func StaysNow(s *queue.State, t queue.Ticket) bool {
+	return len(t.Needs) > 0 && stays(t, orUsualDesks(&s.Plan, s.Planned(), t.Service, s.DesksOf(t.Service)))
+}
+
+func stays(t queue.Ticket, desks []plan.Desk) bool {
+	return len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return !t.AwaitsClerkOf(d) })
 }

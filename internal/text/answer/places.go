@@ -73,7 +73,7 @@ func Places(places []public.Place, lang string) []phrase.Text {
 		if signed := " (" + p.Floor.Main() + ")"; p.Floor.In(lang) != p.Floor.Main() && !strings.Contains(floor, signed) {
 			floor += signed // as on the signs: some languages number floors differently
 		}
-		list[i] = join(lang, ", ", rooms(p.Rooms...), phrase.Words(floor), phrase.Words(p.Site.In(lang)))
+		list[i] = join(lang, ", ", rooms(p.Rooms...), phrase.Words(floor), phrase.Words(p.Site.In(lang)), phrase.Words(p.Address))
 	}
 	return list
 }
