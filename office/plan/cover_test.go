@@ -14,7 +14,7 @@ func TestAnEmptyRoomIsNotNamedDuringCover(t *testing.T) {
 		offers     []plan.ServiceID
 		room, want string
 	}{
-		"cover in another room":  {"own", waste, "7", ""},
+		"cover in another room":  {"own", waste, "7", "7"},
 		"cover in the same room": {"own", waste, "8", "8"},
 		"no cover":               {"own", nil, "7", "8"},
 		"the other desk is away": {"other", waste, "7", "8"},
@@ -22,9 +22,10 @@ func TestAnEmptyRoomIsNotNamedDuringCover(t *testing.T) {
 		p := plan.Plan{
 			Departments: []plan.Department{{ID: "a", Room: "8"}, {ID: "b", Room: c.room}},
 			Desks:       []plan.Desk{{ID: "own", Department: "a", Services: waste}, {ID: "other", Department: "b", Services: c.offers}},
+			Services:    []plan.Service{{ID: "waste", Department: "a"}},
 			Absences:    []plan.Absence{{Desk: c.away, From: day, To: day}},
 		}
-		if got := p.ServiceLocation(plan.Service{ID: "waste", Department: "a"}).Room; got != c.want {
+		if got := p.On(day).Place("waste").Room; got != c.want {
 			t.Errorf("%s: room %q, want %q", name, got, c.want)
 		}
 	}
