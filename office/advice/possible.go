@@ -33,7 +33,7 @@ func mayAsk(s *queue.State, id plan.DeskID, at queue.Moment) bool {
 	r, asked := s.Request(id)
 	inVain := asked && r.Fate != queue.RequestMet && at.Since(r.Over()) < queue.RequestKept
 	today, _ := calendar.ParseDate(s.Day.Date)
-	isAbsent := !d.Taken() && s.Plan.Absent(id, today)
+	isAbsent := !d.Taken() && s.Plan.On(today).Absent(id)
 	return known && !isAbsent && d.Break.What != queue.Rest && d.Ticket == "" && d.Silent == 0 && !d.Away && !inVain
 }
 

@@ -205,7 +205,7 @@ func (t *team) expectedDemand(date calendar.Date, rush float64, booked []queue.A
 	var spans []calendar.Span
 	var cutArrivals float64
 	for n, s := range t.streams {
-		open, usual := queue.PlannedSpan(t.plan, s.Service, date), t.hours.Week[date.Weekday()]
+		open, usual := t.plan.On(date).Service(s.ID).Planned, t.plan.On(date).Site(t.site).Usual
 		if s.Hours != (calendar.Week{}) {
 			usual = usual.Within(s.Hours[date.Weekday()])
 		}
@@ -217,13 +217,13 @@ func (t *team) expectedDemand(date calendar.Date, rush float64, booked []queue.A
 			cutArrivals += rate * float64(max(0, partOf(usual, i*slotMinutes, slotMinutes).Minutes()-part.Minutes()))
 			d.walkIns = d.walkIns.with(s, part, rate)
 			if slices.ContainsFunc(t.plan.OffersOf(s.ID), func(o plan.Offer) bool {
-				return partOf(t.plan.BookableHours(o, s.ID, date), i*slotMinutes, slotMinutes).Valid()
+				return partOf(t.plan.On(date).Bookable(o, s.ID), i*slotMinutes, slotMinutes).Valid()
 			}) {
 				d.toBook = d.toBook.with(s, part, bookings[i])
 			}
 		}
 	}
-	if d.open = calendar.Cover(spans...); followsClosure(t.hours, date) {
+	if d.open = calendar.Cover(spans...); followsClosure(t.plan, t.site, date) {
 		d.walkInFactor = rush
 	}
 	d.walkInFactor *= min(maxDisplacedFactor, 1+displacedShare*cutArrivals/max(1, d.walkIns.expected()))

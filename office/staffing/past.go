@@ -28,7 +28,7 @@ type past struct {
 type team struct {
 	*past
 	id            plan.DepartmentID
-	hours         calendar.Calendar
+	site          plan.SiteID
 	desks         []plan.Desk
 	streams       []*stream
 	days          []teamDay // parallel to past.dates
@@ -68,7 +68,7 @@ type arrival struct {
 func readPast(p *plan.Plan, zone *time.Location, days []history.Day) *past {
 	all := &past{plan: p, zone: zone, teamOf: map[plan.DeskID]*team{}, homeTeam: map[plan.ServiceID]*team{}}
 	for _, d := range p.Departments {
-		t := &team{past: all, id: d.ID, hours: p.HoursOf(d.Site), seated: map[plan.DeskID]int{}}
+		t := &team{past: all, id: d.ID, site: d.Site, seated: map[plan.DeskID]int{}}
 		for _, desk := range p.Desks {
 			if desk.Department == d.ID {
 				t.desks, all.teamOf[desk.ID] = append(t.desks, desk), t
@@ -113,13 +113,13 @@ func (p *past) readHours(d history.Day, date calendar.Date) {
 		for _, s := range t.streams {
 			open := whole
 			if planned { // otherwise it was opened by hand, or the plan has changed
-				open = whole.Within(queue.PlannedSpan(p.plan, s.Service, date))
+				open = whole.Within(p.plan.On(date).Service(s.ID).Planned)
 			}
 			s.open, spans = append(s.open, open), append(spans, open)
 		}
 		t.days = append(t.days, teamDay{
 			seated: map[plan.DeskID][24]int{}, open: calendar.Cover(spans...),
-			isAfterClosure: followsClosure(t.hours, date), isRearranged: hadOtherHours || t.hadOtherDesks(&d.Arranged),
+			isAfterClosure: followsClosure(p.plan, t.site, date), isRearranged: hadOtherHours || t.hadOtherDesks(&d.Arranged),
 		})
 	}
 	for _, h := range figures.DeskHours(d, p.zone) {

@@ -139,7 +139,7 @@ func Plan(request Request) (Week, bool) {
 			continue
 		}
 		for _, site := range request.Plan.Sites {
-			d.AfterClosure = d.AfterClosure || rush > 1 && followsClosure(request.Plan.HoursOf(site.ID), d.Date)
+			d.AfterClosure = d.AfterClosure || rush > 1 && followsClosure(request.Plan, site.ID, d.Date)
 		}
 		d.Booked = len(request.bookedOn(d.Date))
 		w.Days = append(w.Days, d)
@@ -200,11 +200,10 @@ func (request *Request) bookedOn(date calendar.Date) (all []queue.Appointment) {
 }
 
 // followsClosure reports whether a building is open on a date, and was closed on the last working day before it.
-func followsClosure(c calendar.Calendar, date calendar.Date) bool {
-	for back := 1; back <= 7 && c.Hours(date).Open; back++ {
-		before := date.AddDays(-back)
-		if open := c.Hours(before).Open; open || c.Week[before.Weekday()].Valid() {
-			return !open
+func followsClosure(p *plan.Plan, site plan.SiteID, date calendar.Date) bool {
+	for back := 1; back <= 7 && p.On(date).Site(site).Open; back++ {
+		if before := p.On(date.AddDays(-back)).Site(site); before.Open || before.Usual.Valid() {
+			return !before.Open
 		}
 	}
 	return false
