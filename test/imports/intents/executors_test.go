@@ -18,15 +18,15 @@ type executor struct {
 }
 
 func (s *source) executors() (all []executor) {
-	for _, pkg := range slices.Sorted(maps.Keys(s.files)) {
-		s.inspect(pkg, func(n ast.Node, _ []ast.Node) {
+	for _, pkg := range slices.Sorted(maps.Keys(s.Files)) {
+		s.Inspect(pkg, func(n ast.Node, _ []ast.Node) {
 			call, is := n.(*ast.CallExpr)
 			if !is || s.funcName(call.Fun) != "(*"+apploop+".Loop[M, Msg, Intent]).Dispatch" {
 				return
 			}
 			loop := s.TypeOf(call.Fun.(*ast.SelectorExpr).X).(*types.Pointer).Elem().(*types.Named)
 			model := loop.TypeArgs().At(0).(*types.Named)
-			e := executor{file: s.positions.File(n.Pos()).Name(), flow: model.Obj().Pkg().Path(), cases: intents{}}
+			e := executor{file: s.Positions.File(n.Pos()).Name(), flow: model.Obj().Pkg().Path(), cases: intents{}}
 			s.follow(&e, call.Args[1], 0)
 			all = append(all, e)
 		})
@@ -50,7 +50,7 @@ func (s *source) funcName(e ast.Expr) string {
 // every intent on to.
 func (s *source) follow(e *executor, f ast.Expr, nth int) {
 	literal, is := f.(*ast.FuncLit)
-	if d := s.funcs[s.funcName(f)]; d != nil {
+	if d := s.Funcs[s.funcName(f)]; d != nil {
 		literal = &ast.FuncLit{Type: d.Type, Body: d.Body}
 	} else if !is {
 		return
@@ -88,7 +88,7 @@ func (s *source) addCases(e *executor, sw *ast.TypeSwitchStmt) {
 	for _, clause := range sw.Body.List {
 		listed := clause.(*ast.CaseClause).List
 		for _, t := range listed {
-			e.cases[nameOf(s.TypeOf(t))] = s.where(t)
+			e.cases[nameOf(s.TypeOf(t))] = s.Where(t)
 		}
 		for n := range ast.Preorder(clause) {
 			if call, is := n.(*ast.CallExpr); is && listed == nil && s.funcName(call.Fun) == apploop+".LogUnknown" {
@@ -100,7 +100,7 @@ func (s *source) addCases(e *executor, sw *ast.TypeSwitchStmt) {
 
 // addTranslated counts the cases of a function in which a flow replaces the intents of one of its parts.
 func (s *source) addTranslated(e *executor, function string) {
-	if d := s.funcs[function]; d != nil {
+	if d := s.Funcs[function]; d != nil {
 		for n := range ast.Preorder(d) {
 			if sw, is := n.(*ast.TypeSwitchStmt); is && isIntent(s.TypeOf(subject(sw))) {
 				s.addCases(e, sw)

@@ -27,11 +27,11 @@ var program = regexp.MustCompile(`^okienko/apps/\w+`)
 // type counts under that type's name, and so finds no case.
 func (s *source) intentsOf(flow string) intents {
 	found := intents{}
-	for _, pkg := range append([]string{flow}, s.deps[flow]...) {
+	for _, pkg := range append([]string{flow}, s.Deps[flow]...) {
 		if other := program.FindString(pkg); other != "" && other != program.FindString(flow) {
 			continue // imported for a preview of that program's screen
 		}
-		s.inspect(pkg, func(n ast.Node, around []ast.Node) {
+		s.Inspect(pkg, func(n ast.Node, around []ast.Node) {
 			values, wanted := s.uses(n, around)
 			for i, got := range s.typesOf(values) {
 				want := wanted(i)
@@ -41,7 +41,7 @@ func (s *source) intentsOf(flow string) intents {
 					}
 				}
 				if isIntent(want) && !isIntent(got) && got != types.Typ[types.UntypedNil] {
-					found[nameOf(got)] = s.where(n)
+					found[nameOf(got)] = s.Where(n)
 				}
 			}
 		})
