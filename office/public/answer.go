@@ -131,6 +131,7 @@ type staffing struct {
 
 	stage  queue.Stage
 	advice Advice
+	stop   Stop
 }
 
 func (answers Answers) staffingOf(id plan.ServiceID) staffing {
@@ -159,7 +160,7 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 			}
 		}
 	}
-	staff.stage = answers.stages.OfService(id)
+	staff.stage, staff.stop = answers.stages.OfService(id), answers.stopOf(id)
 	staff.advice = readAdvice(answers.state, id, staff.stage)
 	if staff.advice.Cause == ClerkLeft { // nobody comes back after the break
 		staff.midday = queue.Interval{}
@@ -179,6 +180,9 @@ func earlier(a, b queue.Moment) queue.Moment {
 // at returns the staffing at a moment. During the midday break it does not matter who is signed in.
 func (staff staffing) at(now queue.Moment) staffing {
 	staff.advice = staff.adviceAt(now)
+	if until := staff.stop.Until; until != 0 && until <= now {
+		staff.stop = Stop{}
+	}
 	if staff.stage.Invites && !staff.advice.Given() && now < staff.closes {
 		staff.isCalling = true
 	}
@@ -200,7 +204,7 @@ func (staff staffing) withOwnClerk() staffing {
 
 // offer returns an offer with the staffing alone. The end of a break is not told once it has passed.
 func (staff staffing) offer(now queue.Moment) Offer {
-	o := Offer{Staffed: staff.isCalling, Break: staff.onBreak, Busy: staff.isCalling && staff.busy, Advice: staff.advice}
+	o := Offer{Staffed: staff.isCalling, Break: staff.onBreak, Busy: staff.isCalling && staff.busy, Advice: staff.advice, Stop: staff.stop}
 	o.InVisit = staff.inVisit && o.Unattended() && o.Advice.Cause != Absence && o.Advice.Cause != ClerkLeft
 	if staff.back > now {
 		o.Back = staff.back
@@ -216,11 +220,11 @@ func (o Offer) reachesBreak(now queue.Moment) bool {
 	return o.Midday.Overlaps(now, now.Add(time.Duration(o.Wait.To)*time.Minute))
 }
 
-// wait turns a forecast made at since into the wait that residents are told. There is none while no desk is open
-// or there is advice, and it never ends before the desks are back from a break.
+// wait turns a forecast made at since into the wait that residents are told. There is none while no desk is open,
+// there is advice or a pause delays it, and it never ends before the desks are back from a break.
 func (staff staffing) wait(expected forecast.Wait, since queue.Moment) Wait {
 	r := expected.Range
-	if !staff.onBreak && (!staff.isCalling || staff.stage.Invites) || staff.advice.Given() || forecast.Never(r) {
+	if !staff.onBreak && (!staff.isCalling || staff.stage.Invites) || staff.advice.Given() || staff.stop.Delays || forecast.Never(r) {
 		return Wait{}
 	}
 	if staff.back > since {

@@ -49,6 +49,7 @@ type Offer struct {
 	InVisit bool `json:"in_visit,omitempty"`
 
 	Advice Advice `json:"advice,omitzero"` // of a department, only if all its services have the same
+	Stop   Stop   `json:"stop,omitzero"`   // likewise
 
 	Early   bool `json:"early,omitempty"`   // only in the answer for a ticket; see Ticket.Early
 	Delayed bool `json:"delayed,omitempty"` // likewise; see Ticket.Delayed
@@ -253,6 +254,9 @@ func (r serviceReading) expected(f *forecast.Forecast, at queue.Moment) (Wait, q
 func (o Offer) merge(other Offer) Offer {
 	if o.Advice != other.Advice {
 		o.Advice, other.Advice = Advice{}, Advice{}
+	}
+	if o.Stop != other.Stop {
+		o.Stop, other.Stop = Stop{}, Stop{}
 	}
 	staffed := o.Staffed || other.Staffed
 	onBreak := o.Break || other.Break

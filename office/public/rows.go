@@ -24,10 +24,10 @@ func (r Row) Covers(id plan.ServiceID) bool {
 func (q Queue) Rows() (rows []Row) {
 	pools := q.pools()
 	if len(pools) < 2 {
-		return q.rowsByAdvice()
+		return q.rowsOfPool()
 	}
 	for _, pool := range pools {
-		for _, row := range pool.rowsByAdvice() {
+		for _, row := range pool.rowsOfPool() {
 			for _, o := range pool.Services {
 				row.Pool = append(row.Pool, o.Service)
 			}
@@ -40,11 +40,11 @@ func (q Queue) Rows() (rows []Row) {
 	return rows
 }
 
-// rowsByAdvice returns a pool's line. A service whose advice does not hold for the others gets a line of its own.
-func (q Queue) rowsByAdvice() (rows []Row) {
+// rowsOfPool returns a pool's line. A service whose advice or stop does not hold for the others gets a line of its own.
+func (q Queue) rowsOfPool() (rows []Row) {
 	var rest []ServiceOffer
 	for i, o := range q.Services {
-		if o.Advice != q.Advice && o.Advice.Concerns(o.Waiting) {
+		if o.Advice != q.Advice && o.Advice.Concerns(o.Waiting) || o.Stop != q.Stop && o.Stop.On && o.Waiting > 0 {
 			rows = append(rows, Row{Service: o.Service, Answer: together(q.Services[i : i+1])})
 		} else {
 			rest = append(rest, o)
@@ -74,7 +74,7 @@ func together(offers []ServiceOffer) Answer {
 	a := Answer{Offer: Offer{Status: Closed}}
 	for i, o := range offers {
 		if i == 0 {
-			a.Advice = o.Advice
+			a.Advice, a.Stop = o.Advice, o.Stop
 		}
 		if a.Offer = a.merge(o.Offer); o.Waiting > 0 {
 			a.People = max(1, a.People, o.Ahead)

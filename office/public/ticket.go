@@ -57,6 +57,7 @@ type Ticket struct {
 
 	Midday queue.Interval `json:"midday,omitzero"` // the break in the hours, if Wait reaches into it
 	Advice Advice         `json:"advice,omitzero"`
+	Stop   Stop           `json:"stop,omitzero"`
 
 	// Early is set while its appointment is not near. It then has no Wait: a free desk may call it, but need not.
 	Early bool `json:"early,omitempty"`
@@ -85,7 +86,7 @@ type Ticket struct {
 func (t *Ticket) Answer() Answer {
 	o := Offer{Staffed: !t.Unstaffed, InVisit: t.InVisit, Break: t.Break, Back: t.Back, Wait: t.Wait, Midday: t.Midday, Across: !t.Midday.IsZero()}
 	o.Risk, o.Busy, o.Advice, o.Early = t.Risk, t.Busy, t.Advice, t.Early
-	o.Delayed = t.Delayed
+	o.Delayed, o.Stop = t.Delayed, t.Stop
 	return Answer{Offer: o, People: t.Ahead, Booked: t.Booked}
 }
 
@@ -168,6 +169,9 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 	r.Booked = bookedTime(t)
 	stop, _ := answers.state.Stopped(t.Service, answers.at)
 	r.Delayed = stop.MayDelay(r.Booked)
+	if r.Booked != 0 && !r.Delayed { // the stop does not touch its time
+		r.staffing.stop = Stop{}
+	}
 	if until := t.PostponedUntil(); until > answers.at {
 		r.Postponed = until
 	}
@@ -202,6 +206,7 @@ func (r ticketReading) withForecast(f *forecast.Forecast, at queue.Moment) Ticke
 		t.Back = o.Back
 		t.Wait = o.Wait
 		t.Midday = o.Midday
+		t.Stop = o.Stop
 		t.Risk, t.Busy, t.Advice, t.Early = o.Risk, o.Busy, o.Advice, o.Early
 		t.MayGiveUp = t.MayGiveUp && t.Step() != StepNotToday
 		// Postponing is pointless while the call is far off, and harmful if the day might end first.

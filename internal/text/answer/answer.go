@@ -108,6 +108,8 @@ func outlook(a public.Answer, lang string) phrase.Text {
 	case a.Early && a.Risk != "": // an earlier call would contradict the risk
 	case a.Early:
 		return phrase.T("answer.whole.early")
+	case a.Stop.Delays:
+		return phrase.T("answer.whole.may_delay")
 	case a.Wait.Known && a.Wait.AtOnce():
 		return phrase.T("answer.at_once")
 	case a.Wait.Known:
@@ -159,6 +161,8 @@ func summary(a public.Answer, within func(minutes int) phrase.Text, zone *time.L
 		wait = within(w.To)
 	} else if a.Early && !a.Delayed && a.Risk == "" {
 		wait = phrase.T("answer.early")
+	} else if a.Stop.Delays && TellsStop(a) {
+		wait = phrase.T("answer.may_delay")
 	}
 	if a.Risk == public.MayNotReach && (a.People > 0 || a.Status == "") {
 		risk = phrase.T("answer.brief.may_not_reach")

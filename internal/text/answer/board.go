@@ -67,9 +67,13 @@ func Order(h public.Hall) phrase.Text {
 	return phrase.Text{}
 }
 
-// Row divides Displayed into the wait, which has a column, and the notes that go below the queue's name.
+// Row divides Displayed into the wait, which has a column, and the notes that go below the queue's name. It adds
+// the reason for a stop.
 func Row(a public.Answer, lang string, zone *time.Location) (wait phrase.Text, notes []phrase.Text) {
 	notes, wait = Displayed(a, lang, zone), phrase.BriefWithin(cmp.Or(a.Wait, a.Last).To)
+	if TellsStop(a) {
+		notes = nonEmpty(append(notes, Reason(a.Stop.Reason.In(lang)))...)
+	}
 	i := slices.IndexFunc(notes, func(t phrase.Text) bool { return t.Key == wait.Key })
 	if i < 0 {
 		return phrase.Text{}, notes

@@ -65,7 +65,10 @@ func waiting(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	case t.Postponed != 0:
 		return nonEmpty(phrase.T("standing.postponed", "Time", clock(t.Postponed, zone)), ahead(a, zone), risk(t.Risk))
 	}
-	var absent, advice phrase.Text
+	var absent, stopped, reason, advice phrase.Text
+	if TellsStop(a) {
+		stopped, reason = Stopped(t.Stop, zone), Reason(t.Stop.Reason.In(lang))
+	}
 	if t.Absent {
 		absent = phrase.T("standing.absent")
 	}
@@ -73,14 +76,14 @@ func waiting(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	case t.Risk != "":
 		advice = riskAdvice(t)
 	case t.Early:
-	case !a.Staffed:
+	case !a.Staffed, TellsStop(a):
 		advice = phrase.T("standing.place_kept")
 	case backIn(t.Wait) >= 120:
 		advice = phrase.Plural("standing.step_out_hours", backIn(t.Wait)/60)
 	case t.Wait.From >= minStepOut:
 		advice = phrase.Plural("standing.step_out", backIn(t.Wait))
 	}
-	return nonEmpty(absent, risk(t.Risk), closing(t, zone), ahead(a, zone), WholePause(a, zone), outlook(a, lang), advice)
+	return nonEmpty(absent, risk(t.Risk), closing(t, zone), ahead(a, zone), WholePause(a, zone), outlook(a, lang), stopped, reason, advice)
 }
 
 // advised says why nobody calls, and whom to ask.

@@ -59,6 +59,7 @@ func scenes() []scene {
 		{"waits", 3, nil, then(call)},
 		{"is next", 1, nil, then(call)},
 		{"is next at a free desk", 0, nil, then()},
+		{"waits during a pause", 1, nil, then(queue.StopService{Service: "maps", Desk: desk, Pause: true, Reason: plan.Names{EN: "the register is down"}})},
 		{"waits, and nobody serves", 1, nil, then(leave)},
 		{"waits for a desk that ignores its signal", 0, nil, then(away)},
 		{"waits behind a long visit that its clerk confirms", 1, nil, func(w *week, id queue.TicketID) {
