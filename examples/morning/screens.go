@@ -121,7 +121,7 @@ func (m *morning) captureSlide(ctx context.Context, name string, layout signage.
 	}
 	screen, _ := state.Signage.Screen(signage.ScreenID(m.Hall.ID))
 	screen.Settings = settings
-	look := slide.Look{Plan: &state.Queue.Plan, Screen: screen, Zone: time.UTC, Now: m.Observer.Now()}
+	look := slide.Look{Days: plan.Days{Plan: &state.Queue.Plan}, Screen: screen, Zone: time.UTC, Now: m.Observer.Now()}
 	if err := m.waitPainted(ctx, name, post.Content.Style, look); err != nil {
 		return err
 	}

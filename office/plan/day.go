@@ -12,6 +12,8 @@ type Days struct {
 	Plan  *Plan `json:"plan"`
 	Today Today `json:"today,omitzero"`
 
+	ClosedUnits []UnitClosure `json:"closed_units,omitempty"` // by their notices; see signage.State.Days
+
 	// OpenInAbsence is set below the feature level at which an absence closes a service.
 	OpenInAbsence bool `json:"open_in_absence,omitempty"`
 }
@@ -23,11 +25,13 @@ type Day struct {
 	plan          *Plan
 	today         Today // zero on any other date
 	openInAbsence bool
+	closedUnits   []UnitClosure
+	noClosures    bool // see WithoutClosures
 }
 
 // On resolves a date. Whatever tells residents of hours or rooms reads its result, and not the plan's fields.
 func (all Days) On(date calendar.Date) Day {
-	d := Day{Date: date, plan: all.Plan, openInAbsence: all.OpenInAbsence}
+	d := Day{Date: date, plan: all.Plan, openInAbsence: all.OpenInAbsence, closedUnits: all.ClosedUnits}
 	if d.plan == nil { // a window that has not heard from the office yet
 		d.plan = new(Plan)
 	}
@@ -48,6 +52,9 @@ type Opening struct {
 }
 
 func (d Day) openingBy(c calendar.Calendar) Opening {
+	if d.noClosures {
+		c.Closures = nil
+	}
 	return Opening{Day: c.Hours(d.Date), Usual: c.Week[d.Date.Weekday()]}
 }
 
@@ -72,9 +79,9 @@ func (d Day) PartOf(id SiteID, has func(DepartmentID) bool) Opening {
 // Unit returns a unit's day. Without hours of its own, that is its building's or the office's.
 func (d Day) Unit(id UnitID) Opening {
 	if u, _ := d.plan.Unit(id); !u.HasHours() {
-		return d.Site(u.Site)
+		return d.withNotices(id, d.Site(u.Site))
 	}
-	return d.openingBy(d.plan.HoursOfUnit(id))
+	return d.withNotices(id, d.openingBy(d.plan.HoursOfUnit(id)))
 }
 
 // Span returns the hours from the first building's opening to the last one's closing.

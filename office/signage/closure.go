@@ -1,51 +1,41 @@
 package signage
 
 import (
-	"slices"
 	"time"
 
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
-// WithClosures returns the plan as slides show it: a unit is closed for the days or hours that its published notices say.
-// The office's own hours are those of its queue, which no notice changes.
-func (s *State) WithClosures(p plan.Plan, zone *time.Location) plan.Plan {
-	for _, item := range s.Items {
-		if item.Live == nil || !item.Live.Content.Closes || !p.KeepsHours(item.Unit) {
-			continue
-		}
-		if i := slices.IndexFunc(p.Units, func(u plan.Unit) bool { return u.ID == item.Unit }); i >= 0 {
-			hours := item.Live.Content.closing(p.HoursOfUnit(item.Unit), zone)
-			p.Units = slices.Clone(p.Units)
-			p.Units[i].Hours = hours
-		}
-	}
-	return p
+// Days returns the days of buildings and units as screens show them: with what staff have changed today, and with each
+// unit closed for the time that its published notices say. For those of services, see queue.State.Days.
+func (s *State) Days(q *queue.State, zone *time.Location) plan.Days {
+	days := q.Days(q.Now, zone)
+	days.Today, days.ClosedUnits = days.Today.ForBuildings(), s.closedUnits(days.Plan, zone)
+	return days
 }
 
-// closing returns the hours without the time from At to Until, or else to the end of At's day.
-func (c Content) closing(hours calendar.Calendar, zone *time.Location) calendar.Calendar {
-	const maxDays, midnight = 2 * 366, 24 * 60
-	hours.Closures, hours.Special = slices.Clone(hours.Closures), slices.Clone(hours.Special)
-	clockOn := func(d calendar.Date, t time.Time, otherwise calendar.TimeOfDay) calendar.TimeOfDay {
-		if calendar.DateOf(t, zone) != d {
-			return otherwise
+// closedUnits leaves out the office itself: its hours are those of its queue, which no notice changes.
+func (s *State) closedUnits(p *plan.Plan, zone *time.Location) (all []plan.UnitClosure) {
+	for _, item := range s.Items {
+		if item.Live != nil && item.Live.Content.Closes && item.Unit != "" && p.HasUnit(item.Unit) && p.KeepsHours(item.Unit) {
+			all = append(all, item.Live.Content.closureOf(item.Unit, zone))
 		}
-		hour, minute, _ := t.In(zone).Clock()
+	}
+	return all
+}
+
+// closureOf returns the time from At to Until, or else to the end of At's day.
+func (c Content) closureOf(unit plan.UnitID, zone *time.Location) plan.UnitClosure {
+	date := func(m queue.Moment) calendar.Date { return calendar.DateOf(m.Time(), zone) }
+	clock := func(m queue.Moment) calendar.TimeOfDay {
+		hour, minute, _ := m.Time().In(zone).Clock()
 		return calendar.TimeOfDay(hour*60 + minute)
 	}
-	first, last := calendar.DateOf(c.At.Time(), zone), calendar.DateOf(max(c.At, c.Until-1).Time(), zone)
-	for d := first; !last.Before(d) && d.Before(first.AddDays(maxDays)); d = d.AddDays(1) {
-		closed := calendar.Break{From: clockOn(d, c.At.Time(), 0), To: clockOn(d, c.Until.Time(), midnight)}
-		before := hours.Hours(d).Hours
-		switch left := before.Without(closed); {
-		case !left.Valid():
-			hours.Closures = append(hours.Closures, calendar.Closure{Date: d})
-		case left != before:
-			hours.Special = slices.DeleteFunc(hours.Special, func(s calendar.Special) bool { return s.Date == d })
-			hours.Special = append(hours.Special, calendar.Special{Date: d, Hours: left})
-		}
+	closure := plan.UnitClosure{Unit: unit, First: date(c.At), Last: date(max(c.At, c.Until-1)), From: clock(c.At), To: 24 * 60}
+	if date(c.Until) == closure.Last {
+		closure.To = clock(c.Until)
 	}
-	return hours
+	return closure
 }

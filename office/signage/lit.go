@@ -13,23 +13,22 @@ const (
 	litAfterClosing  = 60
 )
 
-// OpeningHours returns when the place in which a screen hangs is open on a date. A screen of no known building gets
+// OpeningHoursOn returns when the place in which a screen hangs is open on a date. A screen of no known building gets
 // the hours of all. Days that the place has chosen to close count as open, since people come and must read why.
-func (s Settings) OpeningHours(p *plan.Plan, d calendar.Date) calendar.Span {
-	on := func(c calendar.Calendar) calendar.Span {
-		c.Closures = nil
-		return c.Hours(d).Hours
-	}
-	unit, _ := p.Unit(s.Unit)
-	if unit.HasHours() {
-		return on(p.HoursOfUnit(s.Unit))
-	}
-	if site := cmp.Or(s.Site, unit.Site); site != "" {
-		return on(p.HoursOf(site))
+func (s Settings) OpeningHoursOn(days plan.Days, date calendar.Date) calendar.Span {
+	day := days.On(date)
+	expected := day.WithoutClosures()
+	ofSite := func(id plan.SiteID) calendar.Span { return cmp.Or(day.Site(id).Hours, expected.Site(id).Hours) }
+	unit, _ := days.Plan.Unit(s.Unit)
+	switch site := cmp.Or(s.Site, unit.Site); {
+	case unit.HasHours(), site != "" && site == unit.Site:
+		return cmp.Or(day.Unit(s.Unit).Hours, expected.Unit(s.Unit).Hours)
+	case site != "":
+		return ofSite(site)
 	}
 	var all []calendar.Span
-	for _, site := range p.Sites {
-		all = append(all, on(p.HoursOf(site.ID)))
+	for _, site := range days.Plan.Sites {
+		all = append(all, ofSite(site.ID))
 	}
 	return calendar.Cover(all...)
 }
@@ -41,9 +40,10 @@ func (q *Query) checkLit(stable *stablePeriod) bool {
 		return s.Lit.verdict(q, stable) == Shown
 	}
 	c := wallClockAt(stable, q.Zone)
-	if q.Plan == nil {
+	days := q.Days
+	if days.Plan = cmp.Or(days.Plan, q.Plan); days.Plan == nil {
 		return true
 	}
-	open := s.OpeningHours(q.Plan, c.date)
+	open := s.OpeningHoursOn(days, c.date)
 	return open.Valid() && c.checkPassed(open.From-litBeforeOpening) && !c.checkPassed(open.To+litAfterClosing)
 }

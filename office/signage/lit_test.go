@@ -35,3 +35,27 @@ func TestAScreenIsLitAroundItsOpeningHours(t *testing.T) {
 		}
 	}
 }
+
+func TestANoticeClosesAUnitAndLeavesItsScreenLit(t *testing.T) {
+	usual, monday := calendar.Span{From: 8 * 60, To: 16 * 60}, calendar.Date{Year: 2026, Month: time.November, Day: 23}
+	q := queue.State{Plan: plan.Plan{
+		Hours: calendar.Calendar{Week: calendar.Week{{}, usual, usual, usual}}, Sites: []plan.Site{{ID: "main"}}, Units: []plan.Unit{{ID: "library", Site: "main"}},
+	}}
+	noon := queue.At(time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC))
+	var item signage.Item
+	item.Unit, item.Live = "library", &signage.Post{Content: signage.Content{Closes: true, At: noon, Until: noon.Add(36 * time.Hour)}}
+	s := signage.State{Items: []signage.Item{item}}
+	days, copied := s.Days(&q, time.UTC), s.WithClosures(q.Plan, time.UTC)
+	for i, want := range []calendar.Span{{From: 8 * 60, To: 12 * 60}, {}, usual} {
+		date := monday.AddDays(i)
+		if got, inCopy := days.On(date).Unit("library").Hours, copied.HoursOfUnit("library").Hours(date).Hours; got != want || inCopy != want {
+			t.Errorf("%v: got %v, and %v in the plan's copy, want %v", date, got, inCopy, want)
+		}
+		if got := days.On(date).Site("main").Hours; got != usual {
+			t.Errorf("%v: the building has %v, want %v", date, got, usual)
+		}
+	}
+	if got := (signage.Settings{Unit: "library"}).OpeningHoursOn(days, monday.AddDays(1)); got != usual {
+		t.Errorf("on the closed day the screen follows %v, want %v", got, usual)
+	}
+}

@@ -16,7 +16,8 @@ type Query struct {
 	Pager  Pager // if nil, rows are counted and not measured
 
 	Holidays calendar.HolidayList // the office's
-	Plan     *plan.Plan           // for Settings.WhenOpen; without it such a screen is always lit
+	Days     plan.Days            // for Settings.WhenOpen; see State.Days
+	Plan     *plan.Plan           // in place of Days; with neither, such a screen is always lit
 
 	// What only the screen itself knows.
 	Calling bool            // a ticket is being announced

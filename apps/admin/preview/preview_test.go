@@ -62,7 +62,7 @@ func TestThumbnailsShareAPictureAndSoonForgetIt(t *testing.T) {
 }
 
 func TestEveryKindHasASample(t *testing.T) {
-	s := content.Sketch{Side: 100, Plan: &plan.Plan{}, Zone: time.UTC, Now: queue.At(time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)), Screen: signage.Screen{Panel: signage.UsualPanel}}
+	s := content.Sketch{Side: 100, Days: plan.Days{Plan: &plan.Plan{}}, Zone: time.UTC, Now: queue.At(time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)), Screen: signage.Screen{Panel: signage.UsualPanel}}
 	for _, s.Sample = range signage.Kinds() {
 		drawn := NewThumbs(nil).Draw(t.Context(), s)
 		if _, known := samples.byKind[s.Sample]; !known || drawn.Image == nil {

@@ -84,7 +84,7 @@ func amongScreens(s *office.State, msgs ...flow.Msg) flow.Model {
 		m, intents = flow.Update(m, msg)
 		for _, i := range intents {
 			if d, ok := i.(screens.Draw); ok {
-				m, _ = flow.Update(m, screens.Drawn{Image: slide.Alert(d.Alert, slide.Look{Plan: d.Plan, Screen: d.Screen, Zone: d.Zone, Now: d.Alert.From})})
+				m, _ = flow.Update(m, screens.Drawn{Image: slide.Alert(d.Alert, slide.Look{Days: plan.Days{Plan: d.Plan}, Screen: d.Screen, Zone: d.Zone, Now: d.Alert.From})})
 			}
 		}
 	}

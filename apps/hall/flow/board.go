@@ -9,7 +9,6 @@ import (
 	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/public"
 )
@@ -41,7 +40,8 @@ type Board struct {
 
 	Message      string   // of staff to this hall; empty when there is none, or when the board is stale
 	Translations []string // all that take turns as Message, so that its band can keep one height
-	Ahead        string   // the next closed working day or other hours; a Message takes its place
+	Ahead        string   // what differs today or in the coming week; a Message takes its place
+	Notices      []string // all that take turns as Ahead
 
 	Calls    []Call      // the awaited ones first, then newest first; the view leaves out only others
 	Caption  phrase.Text // above the first call, if that stands alone
@@ -137,7 +137,7 @@ func (m Model) Board() Board {
 	b.Stale = m.staleWarning(b.Scene)
 	if !b.Stale.On() { // a message may be outdated, and the advice needs its space
 		b.Message, b.Translations = m.messageText(), m.translations()
-		b.Ahead = m.ahead(b.Scene)
+		b.Ahead, b.Notices = m.shownNotices(b.Scene)
 	}
 	if !b.Layout.Alone() && !b.Stale.Long() && (b.Scene == Calling || b.Scene == Welcome) {
 		b.Again, b.Order = m.again, answer.Order(m.hall)
@@ -155,20 +155,15 @@ func (m Model) Board() Board {
 		b = m.withAdvice(b)
 	case layout == NextTen:
 		b.Upcoming = m.upcoming()
+		if !b.Stale.On() {
+			b = m.withMessages(b, m.stopMessages())
+		}
 	}
 	return b
 }
 
 // isByRoom is Board.ByRoom. Whoever reads the display over a desk has found the room already.
 func (m Model) isByRoom() bool { return m.hall.ByRoom && m.config.Layout != OverDesk }
-
-// ahead returns the line about the coming week. A closed hall that lists the week needs none.
-func (m Model) ahead(scene Scene) string {
-	if m.config.Layout == OverDesk || scene == Starting || scene == Closed && !m.config.Layout.Alone() {
-		return ""
-	}
-	return hours.Ahead(m.hours, calendar.DateOf(m.now.Time(), m.config.Zone), m.config.Lang)
-}
 
 // rotationPeriod is how long a page of queues is shown, and a message in each language: enough to read two lines twice.
 const rotationPeriod = 10 * time.Second

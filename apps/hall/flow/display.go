@@ -75,7 +75,13 @@ func (d Display) repeatsWeek() bool {
 		return false
 	}
 	unit := main.Screen.Settings.Unit
-	return len(m.closedGreeting().Dropped) == 0 && main.Plan.KeepsHours(unit) && main.Plan.HoursOfUnit(unit).Week == m.hours.Week
+	greeting := m.closedGreeting()
+	for i := range greeting.Week {
+		if date := m.today().AddDays(i); main.On(date).Unit(unit).Usual != m.audience.Opening(date).Usual {
+			return false
+		}
+	}
+	return len(greeting.Dropped) == 0 && main.Plan.KeepsHours(unit)
 }
 
 // awaitedText words the unanswered calls for the band under an alert. Only one or two leave space for the whole way.

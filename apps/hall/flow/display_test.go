@@ -7,6 +7,7 @@ import (
 
 	"okienko/apps/hall/flow/player"
 	"okienko/internal/status/feed"
+	"okienko/office/calendar"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -113,7 +114,9 @@ func TestNobodyIsCalledDuringAnEvacuation(t *testing.T) {
 
 func TestSlidesKnowThatStaffHaveClosedTheDay(t *testing.T) {
 	w := newWatched(t)
-	open := func() bool { return w.d.Player.Frame().Main.Plan.HoursOfUnit("").OpenAt(w.now.Time(), warsaw) }
+	open := func() bool {
+		return w.d.Player.Frame().Main.On(calendar.DateOf(w.now.Time(), warsaw)).Unit("").Includes(w.now.Time().In(warsaw))
+	}
 	if !open() {
 		t.Fatal("closed from the start")
 	}

@@ -19,7 +19,6 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/hours"
 	"okienko/internal/ui/forecastcache"
-	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
@@ -66,10 +65,10 @@ type Model struct {
 	brand          brand.Look
 	hallSettings   plan.Hall // for its volume and announcements
 	pronunciations []plan.Pronunciation
-	message        queue.Message // of staff; its text is empty when there is none
-	hours          calendar.Calendar
+	message        queue.Message  // of staff; its text is empty when there is none
+	audience       hours.Audience // the days of its building and its queues
+	notices        notices
 	day            queue.Day
-	changedHours   hours.Today
 	midday         queue.Interval    // the break of all its queues
 	live           []public.Standing // of its queues
 	dropped        dropped
@@ -139,6 +138,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	case Resized:
 		m.config.Width, m.config.Height = msg.Width, msg.Height
 	}
+	m.notices = m.currentNotices()
 	m, intents := m.announce(msg)
 	m, news := m.sayNews(msg)
 	m, renewal := m.renewCode()

@@ -34,16 +34,17 @@ func (m Model) greeting(scene Scene) Greeting {
 
 // closedGreeting returns the next opening and the reason for any exceptional closure today.
 func (m Model) closedGreeting() Greeting {
-	g := Greeting{Title: phrase.T("hall.closed"), Week: hours.Week(m.hours, m.changedHours, m.now.Time(), m.config.Zone)}
-	today := calendar.DateOf(m.now.Time(), m.config.Zone)
-	if day := m.hours.Hours(today); !day.Open && !hours.Why(day).Empty() {
-		g.Lines = append(g.Lines, hours.Why(day))
+	g := Greeting{Title: phrase.T("hall.closed"), Week: m.audience.Week(m.localTime())}
+	today := m.today()
+	day := m.audience.Opening(today)
+	if why := hours.Why(day.Day); !day.Open && !day.ByHand && !why.Empty() {
+		g.Lines = append(g.Lines, why)
 	}
-	if at := m.changedHours.ClosedAt(m.now.Time(), m.config.Zone); at != "" {
-		g.Lines = append(g.Lines, phrase.T("hall.closed_at", "Time", at))
+	if _, closed, ok := day.Hours.On(today, m.config.Zone); ok && day.ByHand && queue.At(closed) <= m.now {
+		g.Lines = append(g.Lines, phrase.T("hall.closed_at", "Time", phrase.Clock(closed.In(m.config.Zone))))
 	}
 	m.droppedNow().addTo(&g, m.now)
-	opens, ok := hours.Next(m.hours, m.day, m.now, m.config.Zone)
+	opens, ok := m.audience.Next(m.day, m.now, m.config.Zone)
 	switch date := calendar.DateOf(opens, m.config.Zone); {
 	case !ok:
 	case queue.At(opens) <= m.now:

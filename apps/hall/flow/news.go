@@ -163,26 +163,32 @@ func (m Model) queueNews() (all []newsItem) {
 			if r.People > 0 && (r.Advice.Given() || !allRest && m.config.Layout != OneNumber) {
 				all = append(all, m.rowNews(l, r)...)
 			}
+			if answer.TellsStop(r.Answer) {
+				all = append(all, m.stopNews(l, r))
+			}
 		}
 	}
 	return all
 }
 
+// newsOfRow returns news for those who wait in one line's queue.
+func (m Model) newsOfRow(l departmentQueue, r public.Row, facts func(lang string) []phrase.Text) newsItem {
+	n, named := newsItem{key: fmt.Sprint(l.department, " ", r.Service, r.Pool, facts(m.officeLang)), delay: conditionDelay}, m.queueOfRow(l, r)
+	for _, one := range m.listeners {
+		if one.waits && one.department == l.department && r.Covers(one.service) {
+			n.listeners = append(n.listeners, one)
+		}
+	}
+	n.lines = func(lang string) []phrase.Text {
+		letters := phrase.T("hall.say_queue", "Letters", spoken.Letters(lang, named.letters...))
+		return append([]phrase.Text{letters, phrase.Words(named.name.Only(lang))}, facts(lang)...)
+	}
+	return n
+}
+
 // rowNews returns the news in a queue's line. The risk stands apart, since it comes and goes with the forecast.
 func (m Model) rowNews(l departmentQueue, r public.Row) (all []newsItem) {
-	add := func(facts func(lang string) []phrase.Text) {
-		n, named := newsItem{key: fmt.Sprint(l.department, " ", r.Service, r.Pool, facts(m.officeLang)), delay: conditionDelay}, m.queueOfRow(l, r)
-		for _, one := range m.listeners {
-			if one.waits && one.department == l.department && r.Covers(one.service) {
-				n.listeners = append(n.listeners, one)
-			}
-		}
-		n.lines = func(lang string) []phrase.Text {
-			letters := phrase.T("hall.say_queue", "Letters", spoken.Letters(lang, named.letters...))
-			return append([]phrase.Text{letters, phrase.Words(named.name.Only(lang))}, facts(lang)...)
-		}
-		all = append(all, n)
-	}
+	add := func(facts func(lang string) []phrase.Text) { all = append(all, m.newsOfRow(l, r, facts)) }
 	zone := m.config.Zone
 	hindrance := func(lang string) (lines []phrase.Text) {
 		for _, fact := range answer.Displayed(r.Answer, lang, zone) {

@@ -109,6 +109,10 @@ var allNews = map[string]struct {
 		},
 		saysQueue + "Przerwa do dziesiątej.",
 	},
+	"a pause": {
+		func(s *town) { s.do(failedRegister) },
+		"Kolejka a. Meldunek. Nowe bilety są wstrzymane do jedenastej. Powód: awaria rejestru. Obsługa może się opóźnić. Twój bilet zachowuje miejsce w kolejce.",
+	},
 	"the midday break": {
 		func(s *town) {
 			s.now = morning.Add(time.Minute)
@@ -156,7 +160,7 @@ func TestWhatIsShownIsSaidOnce(t *testing.T) {
 // Whoever adds to the board must decide whether it is said.
 func TestEachPartOfTheBoardIsSaidOrIsNoNews(t *testing.T) {
 	const said = "Scene Message Translations Calls Again Caption Queues Upcoming Greeting Stale "
-	const noNews = "Layout Lang Contrast Zoned Minute Office Hall Brand Turn Faults PhoneAddress Series Legible Ahead ByRoom Order"
+	const noNews = "Layout Lang Contrast Zoned Minute Office Hall Brand Turn Faults PhoneAddress Series Legible Ahead Notices ByRoom Order"
 	for _, f := range reflect.VisibleFields(reflect.TypeFor[Board]()) {
 		if !slices.Contains(strings.Fields(said+noNews), f.Name) {
 			t.Errorf("Board.%s is new: if it tells residents something, add it to shownNews and allNews; then list it here", f.Name)

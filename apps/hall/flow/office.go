@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"reflect"
 	"slices"
 
 	"okienko/internal/brand"
@@ -39,14 +40,18 @@ func (m Model) readState(whole *office.State) Model {
 	m.hallSettings = hall
 	m.pronunciations = s.Plan.Pronunciations
 	m.message, _ = s.Message(m.config.Hall, m.now)
-	m.hours = s.Plan.HoursOf(hall.Site)                              // a plan is replaced and never changed
+	told := m.audience
+	m.audience = hours.Audience{Days: s.Days(m.now, m.config.Zone), Site: hall.Site}
 	m.forecasts = m.forecasts.Update(s, m.now, m.lastCallNo == seen) // a call does not wait for it
 	answers := public.Ask(s, m.forecasts.Forecast(), m.now)
 	m.queues = m.queuesIn(s, answers)
-	here := func(id plan.DepartmentID) bool {
-		return slices.ContainsFunc(m.queues, func(l departmentQueue) bool { return l.department == id })
+	for _, l := range m.queues {
+		m.audience.Departments = append(m.audience.Departments, l.department)
 	}
-	m.changedHours, m.midday = hours.Changed(s, m.now, m.config.Zone, here), hours.Break(s, m.config.Zone, here)
+	if !reflect.DeepEqual(m.audience, told) { // quick, since an unchanged plan shares its lists
+		m.notices.minute = 0
+	}
+	m.midday = m.breakOf(m.audience.Departments...)
 	m.live = m.liveIn(s, answers)
 	m.parked, m.again = m.parkedIn(s), m.againIn(answers)
 	m.services = s.Plan.Services
@@ -77,7 +82,7 @@ func (m Model) queuesIn(s *queue.State, answers public.Answers) (lines []departm
 		if len(l.letters) == 0 {
 			continue
 		}
-		_, l.closes, _ = hours.Tickets(s, m.now, func(id plan.DepartmentID) bool { return id == d.ID })
+		l.closes = m.endOfTickets(d.ID)
 		if m.config.Layout != OverDesk {
 			l.answer = answers.Department(d.ID)
 		}

@@ -49,13 +49,8 @@ func (m Model) withAdvice(b Board) Board {
 			greetings = append(greetings, Greeting{Title: answer.Ask(r.Advice, lang), Lines: []phrase.Text{phrase.Words(q.Letters + ": " + q.Name), why}})
 		}
 	}
-	switch turn := int(m.now.Since(0) / rotationPeriod); {
-	case messages == nil:
-	case b.Scene == Welcome && !m.midday.Has(m.now):
-		b.Greeting = greetings[turn%len(greetings)]
-	default:
-		b.Translations = append(b.Translations, messages...)
-		b.Message = b.Translations[turn%len(b.Translations)]
+	if greetings != nil && b.Scene == Welcome && !m.midday.Has(m.now) {
+		b.Greeting, messages = greetings[int(m.now.Since(0)/rotationPeriod)%len(greetings)], nil
 	}
-	return b
+	return m.withMessages(b, append(messages, m.stopMessages()...))
 }

@@ -2,7 +2,6 @@ package flow
 
 import (
 	"okienko/internal/text/answer"
-	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/public"
@@ -33,7 +32,7 @@ func (m Model) readDesk(s *queue.State) deskState {
 		p.open = s.Day.Open && desk.Open()
 		p.onBreak = desk.There() && desk.OnBreak()
 		p.advice = public.Ask(s, nil, m.now).DeskAdvice(place)
-		p.midday = hours.Break(s, m.config.Zone, func(id plan.DepartmentID) bool { return id == d.ID })
+		p.midday = m.breakOf(d.ID)
 		p.call, _ = callAtDesk(s, place)
 	}
 	return p

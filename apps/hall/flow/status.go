@@ -36,7 +36,7 @@ func (m Model) isUpToDate() bool {
 // staleWarning returns the warning for an outdated board. It is omitted at night, when members are
 // switched off and the opening hours shown stay valid.
 func (m Model) staleWarning(scene Scene) Stale {
-	night := scene == Closed && !m.hours.OpenAt(m.now.Time(), m.config.Zone)
+	night := scene == Closed && !m.audience.Days.Plan.On(m.today()).Site(m.audience.Site).Includes(m.localTime())
 	if m.isUpToDate() || scene == Starting || night {
 		return Stale{}
 	}

@@ -106,5 +106,5 @@ func (p *Playout) draw(of player.Picture) (*image.RGBA, error) {
 }
 
 func lookOf(p player.Picture) slide.Look {
-	return slide.Look{Plan: p.Plan, Screen: p.Screen, Zone: p.Zone, Now: p.Minute}
+	return slide.Look{Days: p.Days, Screen: p.Screen, Zone: p.Zone, Now: p.Minute}
 }

@@ -143,7 +143,7 @@ func closed(lang string) flow.Board {
 		Title: phrase.T("hall.closed"),
 		Lines: []phrase.Text{phrase.T("holiday.christmas_eve")},
 		Opens: time.Date(2026, 12, 28, 9, 30, 0, 0, time.UTC),
-		Week:  hours.Week(calendar.Calendar{Week: usual}, hours.Today{}, b.Minute, time.UTC),
+		Week:  hours.Audience{Days: plan.Days{Plan: &plan.Plan{Hours: calendar.Calendar{Week: usual}}}}.Week(b.Minute),
 	}
 	return b
 }

@@ -8,7 +8,7 @@ import (
 	"okienko/widgets"
 )
 
-// message is the bottom band with the staff's message to the hall, or else with the line about the coming week.
+// message is the bottom band with the staff's message to the hall, or else with the line about what differs.
 type message struct {
 	box        *fyne.Container
 	body, edge *canvas.Rectangle
@@ -31,6 +31,7 @@ const (
 	messageLeft      = margin + 64 + 28
 	messagePad       = 16 // above and below the text
 	aheadTextSize    = 46
+	maxAheadHeight   = 190 // three lines; a longer text gets smaller letters
 )
 
 // arrange lays out the canvas around the message. That overrules the waits, so it is as large as they are,
@@ -38,7 +39,7 @@ const (
 func (m *message) arrange(b flow.Board, size fyne.Size, n constraints) layout {
 	u := min(size.Width, size.Height) / 1080
 	if b.Message == "" {
-		return m.arrangeAhead(b.Ahead, size, n, u)
+		return m.arrangeAhead(b, size, n, u)
 	}
 	setVisible(m.box, true)
 	style := widgets.TextStyle{Size: wordSize(n.minNumberSize, u), Bold: true, Colour: widgets.OnPlate, Middle: true}
@@ -69,23 +70,27 @@ func (m *message) arrange(b flow.Board, size fyne.Size, n constraints) layout {
 	return above(height)
 }
 
-// arrangeAhead lays out the canvas around the line about the coming week. That can wait, so it gives way while
+// arrangeAhead lays out the canvas around the line about what differs. That can wait, so it gives way while
 // awaited numbers need its room, or it would push out the queues or squeeze a number that will be called again.
-func (m *message) arrangeAhead(text string, size fyne.Size, n constraints, u float32) layout {
+func (m *message) arrangeAhead(b flow.Board, size fyne.Size, n constraints, u float32) layout {
 	whole := computeLayout(size, n)
-	if text == "" {
+	if b.Ahead == "" {
 		setVisible(m.box, false)
 		return whole
 	}
 	style := widgets.TextStyle{Size: aheadTextSize * u, Bold: true, Colour: widgets.OnPlate, Middle: true}
-	n.bottom = widgets.NewParagraph(text, style).HeightFor(size.Width-(messageLeft+margin)*u) + 2*messagePad*u + 1
+	var height float32 // of the longest, or the calls would jump at each turn
+	for _, text := range append([]string{b.Ahead}, b.Notices...) {
+		height = max(height, widgets.NewParagraph(text, style).HeightFor(size.Width-(messageLeft+margin)*u))
+	}
+	n.bottom = min(height, maxAheadHeight*u) + 2*messagePad*u + 1
 	above := computeLayout(size, n)
 	fits := awaitedSize(above, n) >= min(n.minNumberSize, awaitedSize(whole, n)) && (above.list.h > 0 || whole.list.h == 0) &&
 		(above.notes.again.h > 0 && above.list.h > 0 || whole.notes.again.h == 0)
 	if setVisible(m.box, fits); !fits {
 		return whole
 	}
-	m.place(text, style, rect{0, size.Height - n.bottom, size.Width, n.bottom}, u)
+	m.place(b.Ahead, style, rect{0, size.Height - n.bottom, size.Width, n.bottom}, u)
 	return above
 }
 

@@ -16,7 +16,9 @@ import (
 	"okienko/internal/machine/config"
 	"okienko/internal/signage/media"
 	"okienko/internal/signage/slide"
+	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -49,7 +51,7 @@ func hung(t *testing.T, date string) (*signage.State, slide.Look) {
 		}
 	}
 	picture := func(f signage.File) (image.Image, error) { return media.DecodePicture(files[f]) }
-	return &s, slide.Look{Plan: &p, Zone: zone, Now: queue.At(now), Picture: picture}
+	return &s, slide.Look{Days: plan.Days{Plan: &p}, Zone: zone, Now: queue.At(now), Picture: picture}
 }
 
 func must(t *testing.T, err error) {
@@ -111,6 +113,18 @@ func TestEveryUnitHasContentAllWeek(t *testing.T) {
 			if len(seen) < 4 {
 				t.Errorf("%s shows only %v on day %d, want at least 4 items", unit.ID, seen, day)
 			}
+		}
+	}
+}
+
+func TestAnOrdinaryWeekLeavesTheHallsLineEmpty(t *testing.T) {
+	p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
+	must(t, err)
+	audience := hours.Audience{Days: plan.Days{Plan: &p}, Site: p.Halls[0].Site}
+	for hour := range 7 * 24 {
+		now := time.Date(2027, time.February, 1, hour, 0, 0, 0, time.UTC)
+		if lines := audience.Lines(now, "pl"); lines != nil {
+			t.Fatalf("%v: got %q, want no line", now, lines)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 )
 
 // A crowded page keeps page.maxLines rows; with more room it adds their reasons, and then exceptions.
@@ -19,19 +20,37 @@ const (
 
 // openingHours shows the next seven days as they will really be, and exceptions after them.
 func (p *page) openingHours() {
-	c := p.look.Plan.HoursOfUnit(p.Edition.Unit)
 	p.addMargins()
-	if _, opens := c.NextOpening(p.now, p.look.Zone); !opens {
+	if _, opens := p.nextOpening(); !opens {
 		p.set(stack(0.6, bold(2, p.ink).asHeadline().text(p.title()), p.prose(p.text())), p.free, 1.75, optical)
 		return
 	}
-	head := looseStack(0.6, 0.4, stack(0.1, p.heading(), bold(1.1, p.accent).text(p.whoseHours())), p.openNow(c))
+	head := looseStack(0.6, 0.4, stack(0.1, p.heading(), bold(1.1, p.accent).text(p.whoseHours())), p.openNow())
 	if !p.isWide() {
-		p.set(looseStack(0.6, 0.4, head, p.week(c), p.exceptions(c)), p.free, 1.35, start)
+		p.set(looseStack(0.6, 0.4, head, p.week(), p.exceptions()), p.free, 1.35, start)
 		return
 	}
-	p.set(p.week(c), p.takeRightColumn(0.54*p.free.w), 1.3, start)
-	p.set(looseStack(0.7, 0.6, head, p.exceptions(c)), p.free, 1.1, start)
+	p.set(p.week(), p.takeRightColumn(0.54*p.free.w), 1.3, start)
+	p.set(looseStack(0.7, 0.6, head, p.exceptions()), p.free, 1.1, start)
+}
+
+// unitDay returns the day of the slide's unit, so many days from today.
+func (p *page) unitDay(ahead int) (calendar.Date, plan.Opening) {
+	date := calendar.DateOf(p.now, p.look.Zone).AddDays(ahead)
+	return date, p.look.On(date).Unit(p.Edition.Unit)
+}
+
+// nextOpening returns when the unit next opens, or ends a break, within two years.
+func (p *page) nextOpening() (time.Time, bool) {
+	for i := range 2 * 366 {
+		date, day := p.unitDay(i)
+		for _, part := range day.Hours.Parts() {
+			if opens, _, ok := part.On(date, p.look.Zone); day.Open && ok && opens.After(p.now) {
+				return opens, true
+			}
+		}
+	}
+	return time.Time{}, false
 }
 
 // whoseHours names the keeper of the hours, unless that is the unit of both the slide and the screen.
@@ -46,27 +65,27 @@ func (p *page) whoseHours() string {
 }
 
 // openNow says nothing for a unit that only passes on the office's hours: it may itself be closed.
-func (p *page) openNow(c calendar.Calendar) block {
+func (p *page) openNow() block {
 	if !p.look.Plan.KeepsHours(p.Edition.Unit) {
 		return nil
 	}
 	sign, colour := closedSign, plainColours
 	state := p.say("slide.closed_now")
-	next, _ := c.NextOpening(p.now, p.look.Zone)
+	next, _ := p.nextOpening()
 	day := p.weekday(next)
 	if p.daysTo(next) >= daysShown {
 		day = i18n.DayOfMonth(p.lang, next)
 	}
 	detail := p.say("slide.opens", "Day", day, "Time", phrase.Clock(next))
-	if _, onBreak := c.BreakAt(p.now, p.look.Zone); onBreak {
+	today, opening := p.unitDay(0)
+	begins, ends, hasBreak := opening.Hours.Break.On(today, p.look.Zone)
+	if hasBreak && !p.now.Before(begins) && p.now.Before(ends) {
 		state = p.say("answer.whole.break")
 	}
-	if c.OpenAt(p.now, p.look.Zone) {
-		today := calendar.DateOf(p.now, p.look.Zone)
-		span := c.Hours(today).Hours
-		closes := span.To
-		if begins, _, ok := span.Break.On(today, p.look.Zone); ok && p.now.Before(begins) {
-			closes = span.Break.From
+	if opening.Includes(p.now.In(p.look.Zone)) {
+		closes := opening.Hours.To
+		if hasBreak && p.now.Before(begins) {
+			closes = opening.Hours.Break.From
 		}
 		sign, colour = checkSign, openColours
 		state, detail = p.say("slide.open_now"), p.say("slide.until", "When", calendartext.Time(closes))
@@ -88,9 +107,11 @@ type dayRange struct {
 }
 
 // dayRanges returns today and the next six days. Only a crowded page joins any.
-func (p *page) dayRanges(c calendar.Calendar) (all []dayRange) {
-	for _, day := range hours.Week(c, hours.Today{}, p.now, p.look.Zone) {
-		unusual := !day.Why.Empty() || c.Hours(calendar.DateOf(day.Date, p.look.Zone)).Hours != c.Week[day.Date.Weekday()]
+func (p *page) dayRanges() (all []dayRange) {
+	for i := range daysShown {
+		date, opening := p.unitDay(i)
+		day := hours.Day{Date: time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, p.look.Zone), Span: calendartext.Hours(opening.Hours), Why: hours.Why(opening.Day)}
+		unusual := !day.Why.Empty() || opening.Hours != opening.Usual
 		if n := len(all) - 1; p.maxLines > 0 && n > 0 && !unusual && !all[n].unusual && all[n].Span == day.Span {
 			all[n].last = day.Date
 		} else {
@@ -139,8 +160,8 @@ func (p *page) dayRow(d dayRange) block {
 	return row
 }
 
-func (p *page) week(c calendar.Calendar) block {
-	all := p.dayRanges(c)
+func (p *page) week() block {
+	all := p.dayRanges()
 	var rows []block
 	for i, d := range all[1:] {
 		if p.maxLines == 0 || i+1 < p.maxLines {
@@ -151,12 +172,11 @@ func (p *page) week(c calendar.Calendar) block {
 }
 
 // laterChanges returns the days after this week, within a month, that differ from the usual ones.
-func (p *page) laterChanges(c calendar.Calendar) (names, spans []string) {
+func (p *page) laterChanges() (names, spans []string) {
 	const ahead = 31
 	for i := daysShown; i <= ahead; i++ {
-		date := calendar.DateOf(p.now, p.look.Zone).AddDays(i)
-		if day := c.Hours(date); day.Hours != c.Week[date.Weekday()] {
-			names = append(names, i18n.DayOfMonth(p.lang, time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, time.UTC)))
+		if date, day := p.unitDay(i); day.Hours != day.Usual {
+			names = append(names, i18n.DayOfMonth(p.lang, hours.Noon(date)))
 			spans = append(spans, cmp.Or(calendartext.Hours(day.Hours), p.say("slide.closed")))
 		}
 	}
@@ -165,9 +185,9 @@ func (p *page) laterChanges(c calendar.Calendar) (names, spans []string) {
 
 // exceptions lists the first of the later changes, and marks all that the page leaves out. On a crowded
 // page they share a line.
-func (p *page) exceptions(c calendar.Calendar) block {
+func (p *page) exceptions() block {
 	const maxListed = 3
-	names, spans := p.laterChanges(c)
+	names, spans := p.laterChanges()
 	n := min(len(names), maxListed)
 	if p.maxLines > 0 {
 		n = max(0, min(n, p.maxLines-withReasons))
@@ -182,15 +202,15 @@ func (p *page) exceptions(c calendar.Calendar) block {
 		}
 		list = stack(0.15, bold(1, p.accent).text(p.say("slide.exceptions")), stack(0.1, rows...))
 	}
-	if list = stack(0, list, p.andMore(append(p.omittedOfWeek(c), names[n:]...))); list == nil {
+	if list = stack(0, list, p.andMore(append(p.omittedOfWeek(), names[n:]...))); list == nil {
 		return nil
 	}
 	return padded(0.6, 0, list)
 }
 
 // omittedOfWeek names the days and the reasons for which a crowded page has no room.
-func (p *page) omittedOfWeek(c calendar.Calendar) (names []string) {
-	for i, d := range p.dayRanges(c) {
+func (p *page) omittedOfWeek() (names []string) {
+	for i, d := range p.dayRanges() {
 		if name, _ := p.dayLabels(d); p.maxLines > 0 && i >= p.maxLines {
 			names = append(names, name)
 		}

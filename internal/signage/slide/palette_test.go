@@ -14,7 +14,7 @@ import (
 func TestEveryStyleHasItsContrastInAnyColour(t *testing.T) {
 	for _, colour := range append(brandtest.Colours(300), "") {
 		for i, style := range slices.Repeat(signage.Styles(), 2) {
-			l := Look{Plan: &plan.Plan{Colour: plan.Colour(colour)}}
+			l := Look{Days: plan.Days{Plan: &plan.Plan{Colour: plan.Colour(colour)}}}
 			if l.Screen.Settings.Layout = signage.Beside; i >= len(signage.Styles()) {
 				l.Screen.Settings.Layout = signage.ContentAlone
 			}
@@ -47,10 +47,10 @@ func TestEveryStyleHasItsContrastInAnyColour(t *testing.T) {
 }
 
 func TestAUnitHasItsOwnLookOrTheOffices(t *testing.T) {
-	l := Look{Plan: &plan.Plan{
+	l := Look{Days: plan.Days{Plan: &plan.Plan{
 		Colour: "#d2202f", Crest: plan.Crest(brandtest.Tall()),
 		Units: []plan.Unit{{ID: "same"}, {ID: "own", Colour: "green", Crest: plan.Crest(brandtest.Wide())}},
-	}}
+	}}}
 	if p := l.palette("same", signage.Coloured); p.ground.R < 2*p.ground.B || l.crest("same", white) != l.crest("", white) {
 		t.Errorf("a unit without a look has the ground %v, or another crest, want the town's", p.ground)
 	}

@@ -17,7 +17,7 @@ import (
 
 // Look is what a picture depends on besides its content.
 type Look struct {
-	Plan    *plan.Plan
+	plan.Days
 	Screen  signage.Screen
 	Zone    *time.Location
 	Now     queue.Moment // only its minute counts; zero if unknown, and then no time is shown

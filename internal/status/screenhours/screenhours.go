@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/text/hours"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -17,7 +17,7 @@ import (
 
 // Hours are the office's hours with the day's changes, and where its kiosks and displays stand.
 type Hours struct {
-	plan      plan.Plan
+	days      plan.Days
 	zone      *time.Location
 	isDayOpen bool
 	screens   []signage.Screen
@@ -28,14 +28,14 @@ type Hours struct {
 func Of(s *office.State, zone *time.Location) Hours {
 	zone = cmp.Or(zone, time.UTC)
 	return Hours{
-		plan: s.Signage.WithClosures(hours.AsChanged(&s.Queue, s.Queue.Now, zone), zone), zone: zone,
+		days: s.Signage.Days(&s.Queue, zone), zone: zone,
 		isDayOpen: s.Queue.Day.Open, screens: s.Signage.Screens, setups: s.Machines.Setups,
 	}
 }
 
 // IsLit reports whether a screen is within its lit hours.
 func (h Hours) IsLit(s signage.Screen, now queue.Moment) bool {
-	return signage.Query{Screen: s, At: now, Zone: h.zone, Holidays: h.plan.Hours.Holidays, Plan: &h.plan}.IsLit()
+	return signage.Query{Screen: s, At: now, Zone: h.zone, Holidays: h.days.Holidays(), Days: h.days}.IsLit()
 }
 
 // ShouldBeOn reports whether a kiosk or display should be on: in its lit hours if it has some or shows content, and
@@ -61,25 +61,26 @@ func (h Hours) AreMissing(id machines.ID) bool {
 // any building will do.
 func (h Hours) IsPlaceOpen(id machines.ID, now queue.Moment) bool {
 	screen, _ := h.screen(id)
-	unit, _ := h.plan.Unit(screen.Settings.Unit)
-	if unit.HasHours() {
-		return h.plan.HoursOfUnit(unit.ID).OpenAt(now.Time(), h.zone)
+	unit, _ := h.plan().Unit(screen.Settings.Unit)
+	site := h.site(id)
+	if unit.HasHours() || site != "" && site == unit.Site {
+		return h.dayOf(now).Unit(unit.ID).Includes(now.Time().In(h.zone))
 	}
-	if site := h.site(id); site != "" || len(h.plan.Sites) == 0 {
+	if site != "" || len(h.plan().Sites) == 0 {
 		return h.isOpen(site, now)
 	}
-	return slices.ContainsFunc(h.plan.Sites, func(s plan.Site) bool { return h.isOpen(s.ID, now) })
+	return slices.ContainsFunc(h.plan().Sites, func(s plan.Site) bool { return h.isOpen(s.ID, now) })
 }
 
 // AreKnown reports whether the hours of IsPlaceOpen are more than a guess. They are a guess for a screen without
 // a queue whose unit has no hours, or that may hang in any of several buildings.
 func (h Hours) AreKnown(id machines.ID) bool {
 	screen, _ := h.screen(id)
-	unit, _ := h.plan.Unit(screen.Settings.Unit)
+	unit, _ := h.plan().Unit(screen.Settings.Unit)
 	if screen.Settings.Layout != signage.ContentAlone || unit.HasHours() {
 		return true
 	}
-	return h.plan.KeepsHours(unit.ID) && (h.site(id) != "" || len(h.plan.Sites) <= 1)
+	return h.plan().KeepsHours(unit.ID) && (h.site(id) != "" || len(h.plan().Sites) <= 1)
 }
 
 // IsSurelyNeeded reports whether a kiosk or display should be on, at a time when nobody would have switched it off at the wall.
@@ -92,22 +93,31 @@ func (h Hours) IsSurelyNeeded(id machines.ID, now queue.Moment) bool {
 		return h.IsPlaceOpen(id, now)
 	}
 	isClosed := func(s plan.Site) bool { return !h.isOpen(s.ID, now) }
-	return h.plan.KeepsHours(screen.Settings.Unit) && !slices.ContainsFunc(h.plan.Sites, isClosed)
+	return h.plan().KeepsHours(screen.Settings.Unit) && !slices.ContainsFunc(h.plan().Sites, isClosed)
 }
 
 // site returns the building in which a machine stands, or "" if nothing tells.
 func (h Hours) site(id machines.ID) plan.SiteID {
 	screen, _ := h.screen(id)
-	unit, _ := h.plan.Unit(screen.Settings.Unit)
+	unit, _ := h.plan().Unit(screen.Settings.Unit)
 	setup, _ := (&machines.State{Setups: h.setups}).Setup(id)
-	kiosk, _ := h.plan.Kiosk(plan.KioskID(setup.Kiosk))
-	hall, _ := h.plan.Hall(plan.HallID(setup.Hall))
+	kiosk, _ := h.plan().Kiosk(plan.KioskID(setup.Kiosk))
+	hall, _ := h.plan().Hall(plan.HallID(setup.Hall))
 	return cmp.Or(kiosk.Site, screen.Settings.Site, unit.Site, hall.Site)
 }
 
 func (h Hours) isOpen(site plan.SiteID, now queue.Moment) bool {
-	return h.plan.HoursOf(site).OpenAt(now.Time(), h.zone)
+	return h.dayOf(now).Site(site).Includes(now.Time().In(h.zone))
 }
+
+func (h Hours) dayOf(now queue.Moment) plan.Day {
+	return h.days.On(calendar.DateOf(now.Time(), h.zone))
+}
+
+// plan is empty in the Hours of a window that has not heard from the office yet.
+func (h Hours) plan() *plan.Plan { return cmp.Or(h.days.Plan, &noPlan) }
+
+var noPlan plan.Plan
 
 func (h Hours) screen(id machines.ID) (signage.Screen, bool) {
 	return (&signage.State{Screens: h.screens}).Screen(signage.ScreenID(id))

@@ -20,7 +20,7 @@ const (
 // Lines returns the sentences for a screen that has one line, the most urgent first. They may take turns.
 // It goes through every service's week, so keep the result for the minute. now is in the office's zone.
 func (a Audience) Lines(now time.Time, lang string) []string {
-	return a.linesOf(a.narrowed(a.Notices(now), a.isRoutine), lang)
+	return a.linesOf(a.narrowed(a.worthALine(now), a.isRoutine), lang)
 }
 
 // LinesBesideQueues is Lines for a screen whose rows or tiles say which services an absence has closed today.
@@ -28,7 +28,24 @@ func (a Audience) LinesBesideQueues(now time.Time, lang string) []string {
 	isKnown := func(n Notice, id plan.ServiceID) bool {
 		return n.Today && a.Days.On(n.First).Service(id).Why == plan.ByAbsence || a.isRoutine(n, id)
 	}
-	return a.linesOf(a.narrowed(a.Notices(now), isKnown), lang)
+	return a.linesOf(a.narrowed(a.worthALine(now), isKnown), lang)
+}
+
+// worthALine leaves out hours that staff have already ended. They may only have stopped the tickets, and those who
+// wait would read that they will not be served.
+func (a Audience) worthALine(now time.Time) []Notice {
+	minute := calendar.TimeOfDay(now.Hour()*60 + now.Minute())
+	var kept []Notice
+	for _, n := range a.Notices(now) {
+		if n.Today && len(n.Services) == 0 && n.Hours.To <= minute && a.Opening(n.First).ByHand {
+			if n.First == n.Last {
+				continue
+			}
+			n.First, n.Today = n.First.AddDays(1), false
+		}
+		kept = append(kept, n)
+	}
+	return kept
 }
 
 // isRoutine reports whether a weekly notice is like most days of its service. Such a line would never leave the

@@ -80,8 +80,8 @@ type FilesChecked struct {
 // Draw asks for a preview. Only the newest request matters. The result is Drawn.
 // One with neither Slide nor Plain asks only that the pictures of the last be forgotten.
 type Draw struct {
-	Tag    int
-	Plan   *plan.Plan
+	Tag int
+	plan.Days
 	Zone   *time.Location
 	Now    queue.Moment
 	Screen signage.Screen

@@ -12,7 +12,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/sourceform"
 	"okienko/internal/status/feed"
-	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
@@ -59,6 +58,7 @@ type Model struct {
 	now         queue.Moment
 	level       int // the office's feature level
 	plan        *plan.Plan
+	days        plan.Days // as the screens have them
 	signage     signage.State
 	version     int // counts the changes of signage and of the plan
 	screenNames map[signage.ScreenID]string
@@ -114,7 +114,7 @@ type Model struct {
 func New(cfg Config) Model {
 	return Model{
 		nav: nav.New[place, job]("content", homePlace), self: cfg.Self, zone: cfg.Zone, drafts: cfg.Drafts, templates: cfg.Templates,
-		plan: &plan.Plan{}, unit: plan.AnyUnit, shownGroup: allGroups,
+		plan: &plan.Plan{}, days: plan.Days{Plan: &plan.Plan{}}, unit: plan.AnyUnit, shownGroup: allGroups,
 	}
 }
 
@@ -212,9 +212,8 @@ func (m *Model) onNews(n feed.News) {
 	if n.State == nil {
 		return
 	}
-	p := n.State.Signage.WithClosures(hours.AsChanged(&n.State.Queue, n.State.Queue.Now, m.zone), m.zone) // as the screens have it
-	if p.Revision != m.plan.Revision || !reflect.DeepEqual([]any{p.Hours, p.Sites, p.Units}, []any{m.plan.Hours, m.plan.Sites, m.plan.Units}) {
-		m.plan = &p
+	if days := n.State.Signage.Days(&n.State.Queue, m.zone); !reflect.DeepEqual(days, m.days) {
+		m.plan, m.days = days.Plan, days
 		m.version++
 	}
 	before, s := m.signage, n.State.Signage

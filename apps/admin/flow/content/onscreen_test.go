@@ -99,11 +99,13 @@ func TestClosedTodayChangesTheUnitsHoursUntilItIsTakenDown(t *testing.T) {
 	p.Revision++
 	w.Give(queue.AdoptPlan{Plan: p})
 	open := func() (all []bool) {
-		shown := w.Draws[len(w.Draws)-1].Plan
-		for _, at := range []queue.Moment{w.Now, w.Now.Add(day), w.Now.Add(2 * day)} {
-			all = append(all, shown.HoursOfUnit("gok").OpenAt(at.Time(), contenttest.Zone))
+		isOpen := func(unit plan.UnitID, at queue.Moment) bool {
+			return w.Draws[len(w.Draws)-1].On(calendar.DateOf(at.Time(), contenttest.Zone)).Unit(unit).Includes(at.Time().In(contenttest.Zone))
 		}
-		return append(all, shown.HoursOfUnit("").OpenAt(w.Now.Time(), contenttest.Zone))
+		for _, at := range []queue.Moment{w.Now, w.Now.Add(day), w.Now.Add(2 * day)} {
+			all = append(all, isOpen("gok", at))
+		}
+		return append(all, isOpen("", w.Now))
 	}
 	w.Press("closed_today", "publish")
 	equal(t, "open on three days, and the office", open(), []bool{false, true, true, true})
@@ -120,9 +122,9 @@ func TestClosedTodayChangesTheUnitsHoursUntilItIsTakenDown(t *testing.T) {
 		w.Press("edit")
 		w.Type("at", typed)
 		w.Press("publish")
-		hours := w.Draws[len(w.Draws)-1].Plan.HoursOfUnit("gok")
+		shown := w.Draws[len(w.Draws)-1]
 		thursday := calendar.DateOf(w.Now.Time(), contenttest.Zone).AddDays(3)
-		equal(t, typed, []string{hours.Hours(thursday).Hours.String(), hours.Hours(thursday.AddDays(1)).Hours.String()}, want)
+		equal(t, typed, []string{shown.On(thursday).Unit("gok").Hours.String(), shown.On(thursday.AddDays(1)).Unit("gok").Hours.String()}, want)
 	}
 	w.Press("edit")
 	w.Type("at", "w każdy wtorek o 17", "until", "30.12")

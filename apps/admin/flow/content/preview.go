@@ -78,7 +78,7 @@ func (m *Model) slidesOn(item signage.Item, v signage.Screen) []signage.Slide {
 }
 
 func (m *Model) queryOn(v signage.Screen, at queue.Moment) signage.Query {
-	return signage.Query{Screen: v, At: at, Zone: m.zone, Holidays: m.plan.Hours.Holidays, Plan: m.plan, Pager: m.templates.Pages}
+	return signage.Query{Screen: v, At: at, Zone: m.zone, Holidays: m.days.Holidays(), Days: m.days, Pager: m.templates.Pages}
 }
 
 // slides returns an item's slides on the shape that needs the most, and which of them is shown.
@@ -159,7 +159,7 @@ func (m *Model) drawRequest(item signage.Item) Draw {
 	}
 	screens := m.screensFor(item)
 	all, shown := m.slides(item)
-	d := Draw{Plan: m.plan, Zone: m.zone, Now: m.previewTime(item)}
+	d := Draw{Days: m.days, Zone: m.zone, Now: m.previewTime(item)}
 	for i, v := range m.shapes(item) {
 		if slide := counterpart(all[shown], m.slidesOn(item, v)); i == 0 {
 			d.Screen, d.Slide = v, &slide

@@ -62,7 +62,7 @@ func (m *Model) planRound() {
 	if r.playingSince != 0 && m.now.Since(r.playingSince) >= r.shown().Length {
 		m.nextSlide()
 	}
-	m.requestDraw(m.chosen, Draw{Plan: m.plan, Zone: m.zone, Now: r.key.from, Screen: v, Slide: r.shown()})
+	m.requestDraw(m.chosen, Draw{Days: m.days, Zone: m.zone, Now: r.key.from, Screen: v, Slide: r.shown()})
 }
 
 func (r *round) shown() *signage.Slide { return &r.turns[r.turn].Slides[r.slide] }

@@ -27,7 +27,7 @@ type Sketch struct {
 	Plain  signage.File // a picture as it is
 	Sample signage.Kind // an example
 
-	Plan   *plan.Plan
+	plan.Days
 	Zone   *time.Location
 	Now    queue.Moment
 	Screen signage.Screen
@@ -140,7 +140,7 @@ func (m *Model) renewThumbs() {
 // sketchOf returns what a row's picture shows now, if its subject still exists.
 func (m *Model) sketchOf(name string) (s Sketch, exists bool) {
 	of, id, _ := strings.Cut(name, ":")
-	s = Sketch{Side: tileSide, Plan: m.plan, Zone: m.zone, Now: queue.At(m.now.Time().Truncate(thumbLifetime)), Screen: usualScreen("")}
+	s = Sketch{Side: tileSide, Days: m.days, Zone: m.zone, Now: queue.At(m.now.Time().Truncate(thumbLifetime)), Screen: usualScreen("")}
 	var item signage.Item
 	switch of + ":" {
 	case kindPicture:

@@ -46,7 +46,7 @@ type Picture struct {
 	Slide  signage.Slide
 	Alerts []signage.Alert
 	Call   string
-	Plan   *plan.Plan
+	plan.Days
 	Screen signage.Screen
 	Zone   *time.Location
 	Minute queue.Moment // zero if the clock is wrong
@@ -120,10 +120,10 @@ func (m Model) decide() Model {
 // showingAt returns what is shown at a moment, and the screen that is left for it.
 func (m Model) showingAt(s *signage.State, at queue.Moment) (signage.Showing, signage.Screen) {
 	q := signage.Query{
-		Screen: m.screen(), At: at, Zone: m.config.Zone, Pager: m.config.Pager, Paused: m.pause, Plan: m.stock.Plan,
+		Screen: m.screen(), At: at, Zone: m.config.Zone, Pager: m.config.Pager, Paused: m.pause, Days: m.stock.Days,
 		Has: func(f signage.File) bool { return m.filesOnDisk[f] },
 	}
-	q.Place, q.Holidays = m.roundPosition, cmp.Or(m.stock.Plan, noPlan).Hours.Holidays
+	q.Place, q.Holidays = m.roundPosition, m.stock.Holidays()
 	showing := s.What(q)
 	first := q.Screen
 	awake := showing.Reason == signage.Dark && (m.calling || at < m.awakeUntil || m.clock.isWrong)
@@ -184,7 +184,8 @@ func (m Model) board(s signage.Showing, screen signage.Screen) Board {
 }
 
 func (m Model) pictures(s signage.Showing, screen signage.Screen, at queue.Moment) (main, band Picture) {
-	picture := Picture{Plan: cmp.Or(m.stock.Plan, noPlan), Screen: screen, Zone: m.config.Zone}
+	picture := Picture{Days: m.stock.Days, Screen: screen, Zone: m.config.Zone}
+	picture.Plan = cmp.Or(picture.Plan, noPlan)
 	if !m.clock.isWrong {
 		picture.Minute = minuteOf(at)
 	}

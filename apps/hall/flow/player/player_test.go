@@ -11,6 +11,7 @@ import (
 	"okienko/apps/hall/flow/player"
 	"okienko/internal/status/feed"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -363,7 +364,9 @@ func TestNewDataKeepThePlaceInTheRound(t *testing.T) {
 func TestAUnitsClosedDayOutlastsAPowerCut(t *testing.T) {
 	r := newRig(t, signage.ContentAlone)
 	r.state.Queue.Plan.Units[0].Hours.Week[time.Monday].To = 20 * 60
-	isOpen := func() bool { return r.m.Frame().Main.Plan.HoursOfUnit("gok").OpenAt(r.now.Time(), time.UTC) }
+	isOpen := func() bool {
+		return r.m.Frame().Main.On(calendar.DateOf(r.now.Time(), time.UTC)).Unit("gok").Includes(r.now.Time().UTC())
+	}
 	if r.news(); !isOpen() {
 		t.Fatal("got a closed unit before the notice, want an open one")
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/text/hours"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -15,17 +14,16 @@ import (
 
 // Stock is the part of the office that one screen needs in order to go on alone.
 type Stock struct {
-	Plan    *plan.Plan    `json:"plan"` // nil before the first contact
-	Signage signage.State `json:"signage"`
-	Chosen  *Choice       `json:"chosen,omitempty"` // what the office was last told of the installer's choice
+	plan.Days               // its Plan is nil before the first contact
+	Signage   signage.State `json:"signage"`
+	Chosen    *Choice       `json:"chosen,omitempty"` // what the office was last told of the installer's choice
 }
 
 // stockOf takes this screen's part of the state, without what changes often and shows nowhere. The
 // rules replace what they change, so the two may share lists.
 func (m Model) stockOf(s *office.State) *Stock {
-	p := s.Signage.WithClosures(hours.AsChanged(&s.Queue, s.Queue.Now, m.config.Zone), m.config.Zone)
-	p.People, p.Roles = nil, nil
-	stock := &Stock{Plan: &p}
+	stock := &Stock{Days: s.Signage.Days(&s.Queue, m.config.Zone)}
+	stock.Plan.People, stock.Plan.Roles = nil, nil
 	if reflect.DeepEqual(stock.Plan, m.stock.Plan) {
 		stock.Plan = m.stock.Plan
 	}

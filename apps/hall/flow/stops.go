@@ -1,0 +1,47 @@
+package flow
+
+import (
+	"fmt"
+
+	"okienko/internal/text/answer"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/public"
+)
+
+// stopNews tells those who wait of a stop. A voice cannot say a reason that is written in another language.
+func (m Model) stopNews(l departmentQueue, r public.Row) newsItem {
+	stop, zone := r.Stop, m.config.Zone
+	var delay phrase.Text
+	if stop.Delays {
+		delay = phrase.T("answer.whole.may_delay")
+	}
+	n := m.newsOfRow(l, r, func(lang string) []phrase.Text {
+		return []phrase.Text{answer.Stopped(stop, zone), answer.Reason(stop.Reason.Only(lang)), delay, phrase.T("answer.place_kept")}
+	})
+	n.key = fmt.Sprint("stop ", l.department, stop.Until, stop.Reason, r.Service, r.Pool) // the end of the delay is no news
+	return n
+}
+
+// stopMessages words the stops for a layout that lists no queues.
+func (m Model) stopMessages() (all []string) {
+	lang := m.config.Lang
+	for _, l := range m.queues {
+		for _, r := range l.answer.Rows(m.forecasts.Forecast(), m.now) {
+			if answer.TellsStop(r.Answer) {
+				q := m.formatRow(l, r)
+				all = append(all, q.Name+": "+i18n.Say(lang, answer.Line(lang, q.Notes...)))
+			}
+		}
+	}
+	return all
+}
+
+// withMessages lets some texts take turns with the staff's message.
+func (m Model) withMessages(b Board, messages []string) Board {
+	if len(messages) > 0 {
+		b.Translations = append(b.Translations, messages...)
+		b.Message = b.Translations[int(m.now.Since(0)/rotationPeriod)%len(b.Translations)]
+	}
+	return b
+}

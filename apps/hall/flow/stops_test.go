@@ -1,0 +1,77 @@
+package flow
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/internal/text/answer"
+	"okienko/internal/text/i18n"
+	"okienko/office/plan"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+var failedRegister = queue.StopService{Service: "a1", Pause: true, Until: morning.Add(90 * time.Minute), Reason: plan.Names{PL: "awaria rejestru"}}
+
+// standing returns what the phone and the kiosk say of a ticket.
+func (s *town) standing(id queue.TicketID) string {
+	f := s.m.forecasts.Forecast()
+	ticket, _ := s.state.Queue.Ticket(id)
+	told := public.Ask(&s.state.Queue, f, s.now).Standing(ticket).With(f, s.now)
+	return i18n.Say("pl", answer.Line("pl", answer.Standing(&told, "pl", warsaw)...))
+}
+
+func TestWhatAStopTellsThoseWhoWait(t *testing.T) {
+	type steps = []queue.Command
+	const wait, shortly, kept = `(od razu|do \d+ min)`, "Zaraz Cię wezwiemy", " · Zachowujesz miejsce w kolejce."
+	const paused = " · Nowe bilety są wstrzymane do 11:00 · Powód: awaria rejestru" + kept
+	other := failedRegister
+	other.Service = "a2"
+	for name, c := range map[string]struct {
+		steps       steps
+		row, ticket string
+	}{
+		"a pause":            {steps{failedRegister}, "Meldunek: możliwe opóźnienie · bilety od 11:00 · Powód: awaria rejestru", "Obsługa może się opóźnić" + paused},
+		"of the department":  {steps{failedRegister, other}, "Meldunki: możliwe opóźnienie · bilety od 11:00 · Powód: awaria rejestru", paused},
+		"the calls go on":    {steps{failedRegister, queue.CallNext{Desk: "d1"}}, "Meldunek: " + wait + " · bilety od 11:00 · Powód: awaria rejestru", shortly + paused},
+		"resumed":            {steps{failedRegister, queue.ResumeService{Service: "a1"}}, "Meldunki: " + wait, shortly},
+		"of another service": {steps{other}, "Meldunki: " + wait, shortly},
+		"the day ends":       {steps{queue.StopService{Service: "a1", Pause: true}}, "Meldunek: " + wait + " · dziś bez nowych biletów", shortly},
+		"the queue is long": {
+			steps{queue.StopService{Service: "a1", Reason: plan.Names{PL: "długa kolejka"}}},
+			"Meldunek: " + wait + " · dziś bez nowych biletów · Powód: długa kolejka", shortly + " · Nowe bilety są wstrzymane · Powód: długa kolejka" + kept,
+		},
+	} {
+		s := newTown(t)
+		s.issue("a1")
+		id := s.issue("a1")
+		for _, step := range c.steps {
+			s.do(step)
+			s.pass(3 * time.Second)
+		}
+		rows := s.m.Board().Queues
+		if got := plain(rows[0].Name + ": " + s.facts()); len(rows) != 1 || !regexp.MustCompile("^"+c.row+"$").MatchString(got) {
+			t.Errorf("%s: got %d rows and %q, want only %q", name, len(rows), got, c.row)
+		}
+		if got := plain(s.standing(id)); !strings.HasSuffix(got, c.ticket) {
+			t.Errorf("%s: the ticket reads %q, want it to end in %q", name, got, c.ticket)
+		}
+	}
+}
+
+func TestALayoutWithoutQueuesTellsAPauseWhileSomebodyWaits(t *testing.T) {
+	for _, layout := range []Layout{OneNumber, NextTen} {
+		s := newTown(t)
+		s.m.config.Layout = layout
+		s.issue("a1")
+		s.do(failedRegister)
+		if got, want := plain(s.m.Board().Message), "Meldunek: możliwe opóźnienie · bilety od 11:00 · Powód: awaria rejestru"; got != want {
+			t.Errorf("%s: got %q, want %q", layout, got, want)
+		}
+		if s.do(queue.CallNext{Desk: "d1"}); s.m.Board().Message != "" {
+			t.Errorf("%s: got %q with nobody waiting, want no message", layout, s.m.Board().Message)
+		}
+	}
+}

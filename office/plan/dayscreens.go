@@ -1,0 +1,88 @@
+package plan
+
+import (
+	"time"
+
+	"okienko/office/calendar"
+)
+
+// UnitClosure is a time for which a notice closes a unit: from a time on its first day to one on its last.
+type UnitClosure struct {
+	Unit  UnitID             `json:"unit"`
+	First calendar.Date      `json:"first"`
+	Last  calendar.Date      `json:"last"`
+	From  calendar.TimeOfDay `json:"from"`
+	To    calendar.TimeOfDay `json:"to"`
+}
+
+// on returns the part of a date that is closed.
+func (c UnitClosure) on(date calendar.Date) (closed calendar.Break, covers bool) {
+	closed.To = 24 * 60
+	if date == c.First {
+		closed.From = c.From
+	}
+	if date == c.Last {
+		closed.To = c.To
+	}
+	return closed, !date.Before(c.First) && !c.Last.Before(date)
+}
+
+func (d Day) withNotices(id UnitID, o Opening) Opening {
+	for _, c := range d.closedUnits {
+		closed, covers := c.on(d.Date)
+		if left := o.Hours.Without(closed); c.Unit == id && covers && left != o.Hours {
+			o.Hours, o.Open, o.Why, o.Reason = left, left.Valid(), calendar.BySpecial, ""
+			if !o.Open {
+				o.Why = calendar.ByClosure
+			}
+		}
+	}
+	return o
+}
+
+// WithoutClosures returns the day that people expect who have heard of no day off, notice or change by staff.
+func (d Day) WithoutClosures() Day { return Day{Date: d.Date, plan: d.plan, noClosures: true} }
+
+// Includes reports whether it is open at a local time of its day.
+func (o Opening) Includes(t time.Time) bool {
+	minute := calendar.TimeOfDay(t.Hour()*60 + t.Minute())
+	return o.Open && o.Hours.Holds(minute, minute+1)
+}
+
+// QueueHours returns when some departments work and when they give tickets, whoever is absent. Both are zero unless
+// this is the business day.
+func (d Day) QueueHours(has func(DepartmentID) bool) (work, tickets calendar.Span) {
+	var spans []calendar.Span
+	for _, s := range d.today.Services {
+		if service, _ := d.plan.Service(s.Service); has(service.Department) {
+			spans = append(spans, s.Hours)
+		}
+	}
+	tickets, _ = d.today.hoursOf(d.plan, has)
+	return calendar.Cover(spans...), tickets
+}
+
+// Holidays returns the office's public holidays.
+func (all Days) Holidays() (list calendar.HolidayList) {
+	if all.Plan != nil {
+		list = all.Plan.Hours.Holidays
+	}
+	return list
+}
+
+// ForBuildings returns only what Day.Site and Day.Unit need. That is nothing on an ordinary day, so a screen does not
+// store and draw its content anew for each pause or stand-in.
+func (t Today) ForBuildings() Today {
+	kept, matters := Today{Date: t.Date, ByHand: t.ByHand}, t.ByHand
+	for _, s := range t.Services {
+		bare := ServiceToday{Service: s.Service, Hours: s.Hours}
+		if tickets, _ := s.tickets(); tickets != s.Hours {
+			bare.Stop, matters = s.Stop, true
+		}
+		kept.Services = append(kept.Services, bare)
+	}
+	if !matters {
+		return Today{}
+	}
+	return kept
+}
