@@ -39,11 +39,13 @@ type Answers struct {
 	state    *queue.State
 	forecast *forecast.Forecast
 	at       queue.Moment
+	day      plan.Day
 	callers  queue.Callers
 	stages   queue.Stages
 	waiting  map[plan.ServiceID]int            // the number of waiting tickets, without the early ones
 	staffing map[plan.ServiceID]staffing       // a cache of staffingOf
 	offers   map[plan.ServiceID]forecast.Offer // a cache of offer
+	standIns map[plan.ServiceID]bool           // a cache of hasStandIn
 }
 
 // Ask returns the answers for a state. The forecast may be a little older, or empty.
@@ -54,7 +56,10 @@ func Ask(s *queue.State, f *forecast.Forecast, at queue.Moment) Answers {
 			waiting[t.Service]++
 		}
 	})
-	return Answers{s, f, at, s.Callers(at), s.Stages(at), waiting, make(map[plan.ServiceID]staffing), make(map[plan.ServiceID]forecast.Offer)}
+	return Answers{
+		s, f, at, s.Planned(), s.Callers(at), s.Stages(at), waiting,
+		make(map[plan.ServiceID]staffing), make(map[plan.ServiceID]forecast.Offer), make(map[plan.ServiceID]bool),
+	}
 }
 
 // Service answers somebody who would take an ordinary or a preferential ticket now.

@@ -88,13 +88,13 @@ const (
 )
 
 func readBoard(s *office.State, answers Answers) Board {
-	q, at := &s.Queue, answers.at
+	q, at, day := &s.Queue, answers.at, s.Queue.Planned()
 	b := Board{Dangers: dangers(s, at), Calls: answers.Absent(), Parked: Parked(q)}
 	for _, planned := range q.Plan.Desks {
 		d, _ := q.Desk(planned.ID)
 		b.Desks = append(b.Desks, Desk{
 			planned.Number, planned.Department, q.Day.Open && d.Open(), q.Day.Open && d.There() && d.OnBreak(), answers.DeskAdvice(planned).At(at),
-			OwnRoom(&q.Plan, planned),
+			OwnRoomOn(&q.Plan, day, planned),
 		})
 		if t, busy := VisitAt(q, planned.ID); busy {
 			b.Calls = append(b.Calls, currentShown(q, t, at))
@@ -133,7 +133,7 @@ func Unannounced(t queue.Ticket) bool {
 }
 
 func currentShown(q *queue.State, t queue.Ticket, at queue.Moment) Shown {
-	c := Shown{Number: t.Number(), Call: CallOf(&q.Plan, t, t.Desk), Stage: Served, Silent: Unannounced(t) || LeftOpen(q, t)}
+	c := Shown{Number: t.Number(), Call: CallNow(q, t, t.Desk), Stage: Served, Silent: Unannounced(t) || LeftOpen(q, t)}
 	switch {
 	case q.Unanswered(t, at):
 		c.Stage, c.New = Awaited, at.Since(c.At) < newCallDuration
@@ -156,7 +156,7 @@ func (b *Board) readCalls(q *queue.State, at queue.Moment) {
 			continue
 		}
 		seen[c.Ticket] = true
-		call := CallOf(&q.Plan, t, c.Desk)
+		call := CallNow(q, t, c.Desk)
 		if service, _ := q.Plan.Service(t.Service); !c.Withdrawn && listed[service.Department] < maxLastCalls {
 			listed[service.Department]++
 			b.Last = append(b.Last, Called{c.Number, service.Department, call.Desk, c.At})

@@ -21,12 +21,9 @@ type Hall struct {
 
 // HallOf returns what displays need to know of a hall.
 func HallOf(q *queue.State, h plan.Hall) Hall {
-	p, rules := &q.Plan, q.OrderRules()
-	hall := Hall{ID: h.ID, Site: h.Site, Name: h.Name, ByRoom: CallsByRoom(p, h.ID), PriorityFirst: rules.Crowd && rules.InARow > 0}
-	isBookable := func(id plan.ServiceID) bool {
-		service, _ := p.Service(id)
-		return !service.Resting && len(p.OffersOf(id)) > 0
-	}
+	p, day, rules := &q.Plan, q.Planned(), q.OrderRules()
+	hall := Hall{ID: h.ID, Site: h.Site, Name: h.Name, ByRoom: callsByRoom(p, day, h.ID), PriorityFirst: rules.Crowd && rules.InARow > 0}
+	isBookable := func(id plan.ServiceID) bool { return !day.Rests(id) && len(p.OffersOf(id)) > 0 }
 	for _, d := range p.Desks {
 		if d.CallsInto(h.ID) {
 			hall.Desks = append(hall.Desks, d.Number)
@@ -39,18 +36,20 @@ func HallOf(q *queue.State, h plan.Hall) Hall {
 // CallsByRoom reports whether the large figure on a hall's displays is the room. It is the desk if most of the hall's
 // desks share a room or have none. Two desks behind one door are found by that door, so they count as sharing only
 // if they are most of the hall.
-func CallsByRoom(p *plan.Plan, hall plan.HallID) bool {
+func CallsByRoom(p *plan.Plan, hall plan.HallID) bool { return callsByRoom(p, undated(p), hall) }
+
+func callsByRoom(p *plan.Plan, day plan.Day, hall plan.HallID) bool {
 	var all, foundByDesk int
 	inRoom := map[string]int{}
 	for _, d := range p.Desks {
 		if d.CallsInto(hall) {
 			all++
-			inRoom[Located(p, d).Room]++
+			inRoom[day.DeskLocation(d).Room]++
 		}
 	}
 	isMost := func(n int) bool { return 2*n > all }
 	for _, d := range p.Desks {
-		room := Located(p, d).Room
+		room := day.DeskLocation(d).Room
 		if n := inRoom[room]; d.CallsInto(hall) && (room == "" || n > 2 || n == 2 && isMost(n)) {
 			foundByDesk++
 		}

@@ -17,7 +17,7 @@ const maxErrand = 15 * time.Minute
 func returnDesk(q *queue.State, t *queue.Ticket) (plan.Desk, bool) {
 	d, isThere := find(q.Desks, func(d queue.Desk) bool { return d.Open() && d.Who() == t.ParkedBy })
 	desk, _ := q.Plan.Desk(d.ID)
-	return desk, isThere && t.ParkedUntil == 0 && q.Now.Since(t.ParkedSince) < maxErrand && !t.AwaitsClerkOf(Located(&q.Plan, desk))
+	return desk, isThere && t.ParkedUntil == 0 && q.Now.Since(t.ParkedSince) < maxErrand && !t.AwaitsClerkOf(LocatedOn(q.Planned(), desk))
 }
 
 // Parked returns what displays show of the tickets that are parked until their holders are back, the newest first.
@@ -26,9 +26,9 @@ func Parked(q *queue.State) (list []Shown) {
 		if t.Phase != queue.Parked || t.ParkedUntil != 0 {
 			return
 		}
-		c := Shown{Number: t.Number(), Call: CallOf(&q.Plan, t, t.Desk), Stage: OnHold}
+		c := Shown{Number: t.Number(), Call: CallNow(q, t, t.Desk), Stage: OnHold}
 		if desk, ok := returnDesk(q, &t); ok {
-			c.Call, c.Stage = CallOf(&q.Plan, t, desk.ID), ComeBack
+			c.Call, c.Stage = CallNow(q, t, desk.ID), ComeBack
 		}
 		c.At = t.ParkedSince
 		list = append(list, c)

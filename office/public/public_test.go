@@ -147,7 +147,7 @@ func TestOffersSayWhyAndWhen(t *testing.T) {
 		"the best of a department": {q[0].Offer, {Status: public.Open, Until: at(16, 0)}},
 		"a quota":                  {q[0].Services[1].Offer, {Status: public.SoldOut}},
 		"shorter hours":            {q[1].Offer, {Status: public.NotYet, From: at(10, 0)}},
-		"a stop":                   {q[2].Offer, {Status: public.Paused, From: at(9, 0)}},
+		"a stop":                   {q[2].Offer, {Status: public.Paused, From: at(9, 0), Stop: public.Stop{On: true, Until: at(9, 0)}}},
 	} {
 		if c[0].Advice = (public.Advice{}); c[0] != c[1] {
 			t.Errorf("%s: %+v, not %+v", what, c[0], c[1])

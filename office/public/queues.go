@@ -135,7 +135,7 @@ func (answers Answers) readService(id plan.ServiceID, class queue.Class) service
 	if r.ahead = r.offer.Waiting; class != queue.Ordinary || r.offer.Refusal != nil && answers.waiting[id] > 0 {
 		r.ahead = s.AheadOfNew(id, class, answers.at)
 	}
-	if s.Day.Open && !s.Plan.Rests(id) {
+	if s.Day.Open && !answers.day.Rests(id) {
 		opens, closes := s.HoursOf(id)
 		r.opens, r.closes = max(opens, s.Day.Opens), min(closes, s.Day.Closes)
 	}

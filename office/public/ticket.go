@@ -112,7 +112,7 @@ func baseReading(s *queue.State, t *queue.Ticket) ticketReading {
 	}
 	if t.Phase == queue.Parked || s.MayCallAgain(t) {
 		desk, _ := s.Plan.Desk(t.Desk)
-		r.AskAt, r.Stay = desk.Number, t.AwaitsClerkOf(Located(&s.Plan, desk))
+		r.AskAt, r.Stay = desk.Number, t.AwaitsClerkOf(LocatedOn(s.Planned(), desk))
 	}
 	return r
 }
@@ -134,14 +134,14 @@ func (answers Answers) readTicket(t *queue.Ticket, ahead int) ticketReading {
 	r := baseReading(answers.state, t)
 	switch {
 	case t.InHand():
-		r.Call = CallOf(&answers.state.Plan, *t, t.Desk)
+		r.Call = CallNow(answers.state, *t, t.Desk)
 		if t.Phase == queue.Called && answers.state.ArrivalAssumed() {
 			r.answerBy = answers.state.AnswerBy(*t)
 		}
 	case t.Phase == queue.Parked:
 		r.staffing = answers.staffingOf(t.Service)
 		if desk, ok := returnDesk(answers.state, t); ok {
-			r.ReturnTo, r.ReturnRoom = desk.Number, OwnRoom(&answers.state.Plan, desk)
+			r.ReturnTo, r.ReturnRoom = desk.Number, OwnRoomOn(&answers.state.Plan, answers.day, desk)
 			r.staffing = r.staffing.withOwnClerk()
 		}
 		r.Resumes = t.ParkedUntil
@@ -163,8 +163,8 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 	r.staffing.stage = answers.stages.OfTicket(t)
 	r.KeptToNext = !answers.state.Day.Open
 	r.Absent = t.AbsentAt != 0 && t.Calls > 0
-	r.MayGiveUp, r.Stay = !t.Held(), Stays(&answers.state.Plan, *t)
-	r.StandIn = len(standIns(answers.state, t.Service)) > 0
+	r.MayGiveUp, r.Stay = !t.Held(), StaysNow(answers.state, *t)
+	r.StandIn = answers.hasStandIn(t.Service)
 	r.MayPutOff = r.MayGiveUp && t.Postponed == 0 && !r.KeptToNext
 	r.Booked = bookedTime(t)
 	stop, _ := answers.state.Stopped(t.Service, answers.at)
@@ -176,6 +176,15 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 		r.Postponed = until
 	}
 	return r
+}
+
+func (answers Answers) hasStandIn(id plan.ServiceID) bool {
+	has, known := answers.standIns[id]
+	if !known {
+		has = len(standIns(answers.state, id)) > 0
+		answers.standIns[id] = has
+	}
+	return has
 }
 
 // bookedTime returns the time of a ticket's appointment while that counts, and else zero.

@@ -14,8 +14,7 @@ func (s Settings) OpeningHours(p *plan.Plan, d calendar.Date) calendar.Span {
 }
 
 // WithClosures returns a copy of the plan in which each unit is closed for the days or hours that its published notices say.
-//
-// Deprecated: Use Days, which leaves the plan as it is.
+// Screens use Days, which leaves the plan as it is.
 func (s *State) WithClosures(p plan.Plan, zone *time.Location) plan.Plan {
 	const maxDays = 2 * 366
 	p.Units = slices.Clone(p.Units)

@@ -64,7 +64,7 @@ func callAtDesk(s *queue.State, desk plan.Desk) (call, bool) {
 	}
 	department, _ := s.Plan.Department(desk.Department)
 	c := call{
-		ticket: t.ID, number: t.Number(), to: public.CallOf(&s.Plan, t, desk.ID), department: department.Brief(),
+		ticket: t.ID, number: t.Number(), to: public.CallNow(s, t, desk.ID), department: department.Brief(),
 		wording: wording{lang: t.Lang, desk: desk.Spoken, voiceless: t.Needing(queue.WithoutVoice)},
 		silent:  public.Unannounced(t) || public.LeftOpen(s, t),
 	}

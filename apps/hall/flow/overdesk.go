@@ -28,7 +28,7 @@ func (m Model) readDesk(s *queue.State) deskState {
 		}
 		d, _ := s.Plan.Department(place.Department)
 		desk, _ := s.Desk(place.ID)
-		p.department, p.ownRoom = d.Brief(), public.OwnRoom(&s.Plan, place)
+		p.department, p.ownRoom = d.Brief(), public.OwnRoomOn(&s.Plan, m.businessDay(), place)
 		p.open = s.Day.Open && desk.Open()
 		p.onBreak = desk.There() && desk.OnBreak()
 		p.advice = public.Ask(s, nil, m.now).DeskAdvice(place)

@@ -26,7 +26,8 @@ func (s *town) standing(id queue.TicketID) string {
 func TestWhatAStopTellsThoseWhoWait(t *testing.T) {
 	type steps = []queue.Command
 	const wait, shortly, kept = `(od razu|do \d+ min)`, "Zaraz Cię wezwiemy", " · Zachowujesz miejsce w kolejce."
-	const paused = " · Nowe bilety są wstrzymane do 11:00 · Powód: awaria rejestru" + kept
+	const why = " · Nowe bilety są wstrzymane do 11:00 · Powód: awaria rejestru"
+	const paused = why + kept
 	other := failedRegister
 	other.Service = "a2"
 	for name, c := range map[string]struct {
@@ -39,6 +40,10 @@ func TestWhatAStopTellsThoseWhoWait(t *testing.T) {
 		"resumed":            {steps{failedRegister, queue.ResumeService{Service: "a1"}}, "Meldunki: " + wait, shortly},
 		"of another service": {steps{other}, "Meldunki: " + wait, shortly},
 		"the day ends":       {steps{queue.StopService{Service: "a1", Pause: true}}, "Meldunek: " + wait + " · dziś bez nowych biletów", shortly},
+		"the desks are left": {
+			steps{failedRegister, queue.LeaveDesk{Desk: "d1"}, queue.LeaveDesk{Desk: "d2"}, queue.LeaveDesk{Desk: "d3"}, queue.LeaveDesk{Desk: "d4"}},
+			"Meldunek: nikt nie przyjmuje · zapytaj pracownika" + why, "Zapytaj pracownika" + why,
+		},
 		"the queue is long": {
 			steps{queue.StopService{Service: "a1", Reason: plan.Names{PL: "długa kolejka"}}},
 			"Meldunek: " + wait + " · dziś bez nowych biletów · Powód: długa kolejka", shortly + " · Nowe bilety są wstrzymane · Powód: długa kolejka" + kept,

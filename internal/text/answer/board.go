@@ -71,8 +71,11 @@ func Order(h public.Hall) phrase.Text {
 // the reason for a stop.
 func Row(a public.Answer, lang string, zone *time.Location) (wait phrase.Text, notes []phrase.Text) {
 	notes, wait = Displayed(a, lang, zone), phrase.BriefWithin(cmp.Or(a.Wait, a.Last).To)
-	if TellsStop(a) {
-		notes = nonEmpty(append(notes, Reason(a.Stop.Reason.In(lang)))...)
+	if stop := stopLines(a, lang, zone); stop != nil {
+		if refusal := Refusal(a, zone); slices.ContainsFunc(notes, func(t phrase.Text) bool { return t.Key == refusal.Key }) {
+			stop = stop[1:] // the row speaks of new tickets already
+		}
+		notes = append(notes, stop...)
 	}
 	i := slices.IndexFunc(notes, func(t phrase.Text) bool { return t.Key == wait.Key })
 	if i < 0 {

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -65,10 +66,7 @@ func waiting(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	case t.Postponed != 0:
 		return nonEmpty(phrase.T("standing.postponed", "Time", clock(t.Postponed, zone)), ahead(a, zone), risk(t.Risk))
 	}
-	var absent, stopped, reason, advice phrase.Text
-	if TellsStop(a) {
-		stopped, reason = Stopped(t.Stop, zone), Reason(t.Stop.Reason.In(lang))
-	}
+	var absent, advice phrase.Text
 	if t.Absent {
 		absent = phrase.T("standing.absent")
 	}
@@ -83,12 +81,13 @@ func waiting(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	case t.Wait.From >= minStepOut:
 		advice = phrase.Plural("standing.step_out", backIn(t.Wait))
 	}
-	return nonEmpty(absent, risk(t.Risk), closing(t, zone), ahead(a, zone), WholePause(a, zone), outlook(a, lang), stopped, reason, advice)
+	lines := nonEmpty(absent, risk(t.Risk), closing(t, zone), ahead(a, zone), WholePause(a, zone), outlook(a, lang))
+	return slices.Concat(lines, stopLines(a, lang, zone), nonEmpty(advice))
 }
 
 // advised says why nobody calls, and whom to ask.
 func advised(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
-	lines := Lines(t.Answer(), lang, zone)
+	lines := append(Lines(t.Answer(), lang, zone), stopLines(t.Answer(), lang, zone)...)
 	switch cause := t.Advice.Cause; {
 	case cause == public.ClerkLeft && t.Overnight:
 		return append(lines, nextDay(t))

@@ -7,9 +7,10 @@ import (
 	"okienko/office/public"
 )
 
-// TellsStop reports whether those who wait are told of a stop. Advice and the day's end matter more.
+// TellsStop reports whether those who wait are told of a stop. It no longer matters once nobody will call today.
 func TellsStop(a public.Answer) bool {
-	return a.Stop.IsNews() && (a.People > 0 || a.Status == "") && !a.Advice.Given() && a.Risk != public.NotToday
+	isOver := a.Advice.Cause == public.Absence || a.Advice.Cause == public.ClerkLeft || a.Risk == public.NotToday
+	return a.Stop.IsNews() && (a.People > 0 || a.Status == "") && !isOver
 }
 
 // Stopped says what a stop is about: "Nowe bilety są wstrzymane do 11:00". It goes before the Reason, which staff may
@@ -27,4 +28,12 @@ func Reason(text string) phrase.Text {
 		return phrase.Text{}
 	}
 	return phrase.T("pause.reason", "Reason", text)
+}
+
+// stopLines returns Stopped and the Reason, if those who wait are told.
+func stopLines(a public.Answer, lang string, zone *time.Location) []phrase.Text {
+	if !TellsStop(a) {
+		return nil
+	}
+	return nonEmpty(Stopped(a.Stop, zone), Reason(a.Stop.Reason.In(lang)))
 }

@@ -10,6 +10,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/machines"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
