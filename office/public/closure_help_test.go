@@ -31,6 +31,7 @@ func TestAnExceptionClosesAServiceAroundADayThatItOpens(t *testing.T) {
 	tuesday, friday := monday.AddDays(1), monday.AddDays(4)
 	q := &queue.State{Day: queue.Day{Date: monday.String()}, Plan: plan.Plan{
 		Hours: calendar.Calendar{Week: calendar.Week{1: hours, hours, hours, hours, hours}},
+		Desks: []plan.Desk{{ID: "d1", Services: []plan.ServiceID{"maps"}}},
 		Services: []plan.Service{{ID: "maps", Exceptions: []plan.Exception{
 			{From: monday.AddDays(-7), To: monday.AddDays(3)}, {From: tuesday, To: tuesday, Hours: hours},
 		}}},

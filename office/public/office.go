@@ -30,6 +30,8 @@ type Office struct {
 	Privacy Privacy `json:"privacy,omitzero"`
 
 	SMSCountry string `json:"sms_country,omitempty"` // if it sends SMS, through SMSAPI: the calling code of those who get them
+
+	Days plan.Days `json:"days,omitzero"` // the public part of the plan; the function Days adds today
 }
 
 // Lang returns the office's language: "pl", "en" or "uk".
@@ -47,7 +49,7 @@ func (o Office) CallingCode() string {
 type Site struct {
 	ID    plan.SiteID       `json:"id"`
 	Name  plan.Names        `json:"name"`
-	Hours calendar.Calendar `json:"hours"`
+	Hours calendar.Calendar `json:"hours"` // for web programs that do not know Office.Days
 
 	Address string `json:"address,omitempty"`
 	Phone   string `json:"phone,omitempty"` // see plan.Plan.PhoneOf
@@ -87,6 +89,8 @@ type Service struct {
 
 	Resting bool `json:"resting,omitempty"` // it is not offered now, but may still have tickets and appointments
 
+	// The rest is for web programs that do not know Office.Days.
+
 	Closures []Closure `json:"closures,omitempty"` // present and coming
 
 	Exceptions []plan.Exception `json:"exceptions,omitempty"` // the days on which it departs from its usual hours
@@ -102,67 +106,46 @@ func OfficeOf(s *office.State) Office {
 		Name: p.Name, Language: p.Language, Zone: p.Zone, WebAddress: p.WebAddress(), Mails: s.Bookings.Server.Address != "",
 		EarlyMinutes: int(p.Rules.Early().Minutes()), LateMinutes: int(p.Rules.Late().Minutes()), Colour: p.Colour, Crest: p.Crest,
 	}
-	o.SMSCountry = s.Bookings.SMS.Country
+	o.SMSCountry, o.Days = s.Bookings.SMS.Country, publicDays(&s.Queue)
+	day := s.Queue.Planned()
 	for _, site := range p.Sites {
-		o.Sites = append(o.Sites, Site{site.ID, site.Name, p.HoursOf(site.ID), site.Address, p.PhoneOf(site.ID), site.MapLink()})
+		o.Sites = append(o.Sites, Site{ID: site.ID, Name: site.Name, Address: site.Address, Phone: p.PhoneOf(site.ID), Map: site.MapLink()})
 	}
 	o.Privacy = privacyOf(s)
 	for _, d := range p.Departments {
-		o.Departments = append(o.Departments, DepartmentOf(p, d))
+		o.Departments = append(o.Departments, departmentOn(day, d))
 	}
 	for _, service := range p.Services {
-		shown := serviceOf(p, service)
+		shown := serviceOf(p, day, service)
 		shown.People = queue.StoredPeople(booking.MostPeople(&s.Queue, service.ID, booking.Online))
-		shown.Closures, shown.Exceptions = closuresOf(&s.Queue, service.ID), service.Exceptions
-		if d, at := o.DepartmentFor(shown), p.ServiceLocation(service); at.Room != d.Room || at.Floor != d.Floor {
-			shown.Location = &at
-		}
 		o.Services = append(o.Services, shown)
 	}
 	for _, h := range p.Halls {
 		o.Halls = append(o.Halls, HallOf(&s.Queue, h))
 	}
+	o.addReleased(&s.Queue)
 	return o
 }
 
-// DepartmentOf takes the room and floor from the desks, where they agree, unless the plan gives them.
-func DepartmentOf(p *plan.Plan, d plan.Department) Department {
-	at := p.DepartmentLocation(d)
+func departmentOn(day plan.Day, d plan.Department) Department {
+	at := day.DepartmentLocation(d)
 	return Department{d.ID, d.Site, d.Name, at.Floor, at.Room, d.Short}
 }
 
-// Located returns a desk with its department's room and floor, unless it has a place of its own.
-func Located(p *plan.Plan, desk plan.Desk) plan.Desk {
-	at := p.DeskLocation(desk)
-	desk.Room, desk.Floor = at.Room, at.Floor
-	return desk
-}
-
-func serviceOf(p *plan.Plan, s plan.Service) Service {
+func serviceOf(p *plan.Plan, day plan.Day, s plan.Service) Service {
 	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: s.Bring, Minutes: s.Minutes, Keywords: s.Keywords, Series: s.Series}
 	service.Pictogram = s.Pictogram
-	if service.Resting = s.Resting; s.Resting {
+	if service.Resting = day.Rests(s.ID); service.Resting {
 		return service
 	}
 	for _, offer := range p.OffersOf(s.ID) {
 		service.ByStaff = true
-		if offer.WhenOpen {
-			offer.Hours = p.UsualWeek(s.ID)
-		}
 		if offer.Online > 0 {
 			service.Bookable, service.Horizon = true, max(service.Horizon, offer.Horizon)
-			service.Offer, service.Places = cmp.Or(service.Offer, offer.ID), service.Places+placesADay(offer)
+			service.Offer, service.Places = cmp.Or(service.Offer, offer.ID), service.Places+p.OnlinePlacesADay(offer, s.ID)
 		}
 	}
 	return service
-}
-
-// placesADay returns an offer's on-line places on its longest weekday.
-func placesADay(o plan.Offer) (maximum int) {
-	for _, hours := range o.Hours {
-		maximum = max(maximum, o.Online*(hours.Minutes()/o.Minutes))
-	}
-	return maximum
 }
 
 // Site returns a building.
@@ -173,15 +156,6 @@ func (o *Office) Site(id plan.SiteID) (Site, bool) {
 // Department returns a department.
 func (o *Office) Department(id plan.DepartmentID) (Department, bool) {
 	return find(o.Departments, func(d Department) bool { return d.ID == id })
-}
-
-// DepartmentFor returns a service's department, with the room and floor in which that service is served.
-func (o *Office) DepartmentFor(s Service) Department {
-	d, _ := o.Department(s.Department)
-	if s.Location != nil {
-		d.Room, d.Floor = s.Location.Room, s.Location.Floor
-	}
-	return d
 }
 
 // Service returns a service.

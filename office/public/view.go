@@ -20,6 +20,7 @@ type Live struct {
 	Queues  []Queue   `json:"queues"`
 	Tickets []Ticket  `json:"tickets"`
 	Board   Board     `json:"board,omitzero"`
+	Today   Today     `json:"today,omitzero"`
 }
 
 // Reading is a copy of the state's public facts, still without expected waits. It holds no
@@ -30,6 +31,7 @@ type Reading struct {
 	queues  []queueReading
 	tickets []ticketReading
 	board   Board
+	today   Today
 }
 
 // Read copies the public facts, which is the smaller part of the work.
@@ -49,7 +51,7 @@ func read(s *office.State, tickets []int, at queue.Moment) Reading {
 	answers := Ask(q, nil, at) // the forecast comes later
 	r.queues, r.tickets = answers.readQueues(), answers.readTickets(tickets)
 	r.noteAlerts(s)
-	r.board = readBoard(s, answers)
+	r.board, r.today = readBoard(s, answers), readToday(q, at)
 	return r
 }
 
@@ -72,7 +74,7 @@ func (r *Reading) noteAlerts(s *office.State) {
 // With completes the reading with a forecast, which may be a little older, so that a call need not
 // wait for the next one.
 func (r Reading) With(f *forecast.Forecast) Live {
-	live := Live{Day: r.day, Queues: make([]Queue, len(r.queues)), Tickets: make([]Ticket, len(r.tickets)), Board: r.board}
+	live := Live{Day: r.day, Queues: make([]Queue, len(r.queues)), Tickets: make([]Ticket, len(r.tickets)), Board: r.board, Today: r.today}
 	for i, q := range r.queues {
 		live.Queues[i] = q.withForecast(f, r.at)
 	}

@@ -56,6 +56,7 @@ type publicPart[Basis comparable] struct {
 // setupBasis is what the setup part is computed from. The part is computed again when this changes.
 type setupBasis struct {
 	revision, sealed int
+	day              string // the public plan begins with it
 	// The privacy notice names the companies behind these.
 	mailServer, provider, sms string
 }
@@ -170,7 +171,7 @@ func (p *publisher) updateSetup() {
 	p.host.Read(func(s *office.State) {
 		sealed := s.History.Sealed
 		basis = setupBasis{
-			revision: s.Queue.Plan.Revision, sealed: len(sealed),
+			revision: s.Queue.Plan.Revision, sealed: len(sealed), day: s.Queue.Day.Date,
 			mailServer: s.Bookings.Server.Address, provider: string(s.Bookings.Server.OAuth.Provider), sms: s.Bookings.SMS.Country,
 		}
 		if p.setup.isValid(basis) {

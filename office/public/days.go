@@ -1,0 +1,79 @@
+package public
+
+import (
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Days joins the two parts of the view. Its Plan is nil if they come from a member of release 0.3.2201 or earlier.
+func Days(o *Office, l *Live, zone *time.Location) plan.Days {
+	days := o.Days
+	days.Today = l.Today.In(zone)
+	return days
+}
+
+// ClosedOn returns the advice for a service that is closed on a date: when it returns, and where to ask.
+func ClosedOn(days plan.Days, id plan.ServiceID, date calendar.Date) Advice {
+	a := adviceOn(days.Plan, id, date, Absence)
+	a.Returns = days.NextOpen(id, date)
+	return a
+}
+
+// Today is a plan.Today that needs no time zone, which only the state of an office with appointments has.
+type Today struct {
+	Origin  queue.Moment `json:"origin"`
+	Counted plan.Today   `json:"counted"` // its times are minutes since Origin
+}
+
+func readToday(q *queue.State, at queue.Moment) Today {
+	date := q.Planned().Date
+	if date.IsZero() {
+		return Today{}
+	}
+	origin := min(q.Day.Opens, q.Day.Closes.Add(-24*time.Hour)).Time().Truncate(time.Minute)
+	offset := time.Date(date.Year, date.Month, date.Day, 0, 0, 0, 0, time.UTC).Sub(origin)
+	return Today{queue.At(origin), q.Days(at, time.FixedZone("", int(offset.Seconds()))).PublicToday()}
+}
+
+// In returns the day by the clock of the office's zone.
+func (t Today) In(zone *time.Location) plan.Today {
+	clock := func(minutes calendar.TimeOfDay) calendar.TimeOfDay {
+		at := t.Origin.Time().Add(time.Duration(minutes) * time.Minute).In(zone)
+		switch date := calendar.DateOf(at, zone); {
+		case date.Before(t.Counted.Date):
+			return 0
+		case date != t.Counted.Date:
+			return 24 * 60
+		}
+		return calendar.TimeOfDay(60*at.Hour() + at.Minute())
+	}
+	local := func(b calendar.Break) calendar.Break {
+		if b == (calendar.Break{}) {
+			return b
+		}
+		return calendar.Break{From: clock(b.From), To: clock(b.To)}
+	}
+	today := t.Counted
+	today.Services = nil
+	for _, s := range t.Counted.Services {
+		if s.Hours.Valid() {
+			s.Hours = calendar.Span{From: clock(s.Hours.From), To: clock(s.Hours.To)}.Without(local(s.Hours.Break))
+		}
+		s.Stop = local(s.Stop)
+		today.Services = append(today.Services, s)
+	}
+	return today
+}
+
+// publicDays returns the plan from the business day on. Before the first, it begins with the earliest date that it can
+// be in any zone.
+func publicDays(q *queue.State) plan.Days {
+	first := q.Planned().Date
+	if utc := calendar.DateOf(q.Now.Time(), time.UTC); first.IsZero() || utc.AddDays(1).Before(first) {
+		first = utc.AddDays(-1)
+	}
+	return q.Days(q.Now, time.UTC).Public(first)
+}
