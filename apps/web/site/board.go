@@ -51,7 +51,7 @@ type boardChoice struct{ Name, Link string }
 func listBoards(v *visit) {
 	var list boardList
 	for _, h := range v.inOwnLanguage().office.Halls {
-		list.Halls = append(list.Halls, boardChoice{h.Name.In(v.lang), v.boardLink(h.ID.Board())})
+		list.Halls = append(list.Halls, boardChoice{v.name(h.Name), v.boardLink(h.ID.Board())})
 	}
 	for _, d := range v.live.Board.Desks {
 		list.Desks = append(list.Desks, boardChoice{plan.DeskBoard(d.Number), v.boardLink(plan.DeskBoard(d.Number))})
@@ -169,7 +169,7 @@ func (v *visit) findBoardPlace() boardPlace {
 	for _, d := range v.live.Board.Desks {
 		if name == plan.DeskBoard(d.Number) {
 			department, _ := v.office.Department(d.Department)
-			return boardPlace{name: v.say(answer.Sign(d.Number, d.OwnRoom)), site: department.Site, desk: d}
+			return boardPlace{name: v.say(answer.Sign(d.Number, v.marker().room(d.OwnRoom))), site: department.Site, desk: d}
 		}
 	}
 	i := slices.IndexFunc(v.office.Halls, func(h public.Hall) bool { return h.ID.Board() == name })
@@ -180,5 +180,5 @@ func (v *visit) findBoardPlace() boardPlace {
 		return boardPlace{missing: true}
 	}
 	h := v.office.Halls[i]
-	return boardPlace{name: h.Name.In(v.lang), site: h.Site, hall: h}
+	return boardPlace{name: v.name(h.Name), site: h.Site, hall: h}
 }

@@ -5,13 +5,10 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"okienko/internal/text/answer"
-	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/signage"
@@ -23,7 +20,7 @@ type boardScreen struct {
 	Office, Hall, Clock string
 	Alarm               bool      // the greeting is a red alert's
 	Warning             boardText // a red one from outside
-	Ahead               boardText // the next closed working day or other hours
+	Ahead               boardText // what differs from the usual days
 
 	// One of these three.
 	Calls    []boardCall
@@ -44,7 +41,7 @@ type boardText string
 
 // Size returns its class, given how many letters fit at the full size.
 func (t boardText) Size(fit int) string {
-	switch n := utf8.RuneCountInString(string(t)); {
+	switch n := countLetters(string(t)); {
 	case n <= fit:
 		return "short"
 	case n <= 2*fit:
@@ -88,7 +85,7 @@ func greeting(title string, lines ...string) boardGreeting {
 func (v *visit) lostScreen(at boardPlace) boardScreen {
 	s := boardScreen{Greeting: greeting(v.t("hall.reconnecting"), v.t("hall.stale_advice"), v.t("hall.aloud_advice"))}
 	if v.office != nil {
-		s.Office = v.office.Name.In(v.lang)
+		s.Office = v.name(v.office.Name)
 	}
 	if at.desk.Number != 0 {
 		s.Greeting = greeting(at.name, v.t("hall.reconnecting"), v.t("hall.stale_advice"))
@@ -107,13 +104,12 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 		return s
 	}
 	s.Clock = v.clock(v.now())
-	site, _ := v.office.Site(at.site)
 	calls, queues := v.callsAt(at), v.queuesAt(at)
 	held := slices.ContainsFunc(calls, func(c public.Shown) bool { return c.Stage.InHand() })
 	idle := !held && !slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Waiting > 0 && q.Risk != public.NotToday })
 	over := !slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Status != public.Closed })
-	day, today := v.live.Day, calendar.DateOf(v.now().Time(), v.zone)
-	night := v.stale && v.isClosed(site.Hours) && (idle || day.Date != today.String())
+	day, today := v.live.Day, v.today()
+	night := v.stale && v.isClosed(at.site) && (idle || day.Date != today.String())
 	switch {
 	case v.showDangers(&s, at):
 	case v.stale && !night:
@@ -122,7 +118,7 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 	case at.desk.Number != 0:
 		v.showDesk(&s, at, calls, queues)
 	case night, !held && !day.Open, idle && (over || v.now() < day.Opens):
-		s.Greeting = greeting(v.t("hall.closed"), v.whyClosed(site.Hours.Hours(today)), v.nextOpening(site.Hours))
+		s.Greeting = greeting(v.t("hall.closed"), v.whyClosed(v.days.On(today).Site(at.site)), v.nextOpening(at.site))
 		v.showDropped(&s.Greeting, queues)
 	default:
 		s.Greeting = v.welcome(queues, over)
@@ -132,7 +128,9 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 		v.showCalls(&s, calls, at.hall.ByRoom, turn)
 	}
 	if at.desk.Number == 0 && !s.Alarm && s.Warning == "" && s.Greeting.Dropped == "" && (!v.stale || night) {
-		s.Ahead = boardText(hours.Ahead(site.Hours, today, v.lang))
+		if lines := v.differences(at.site, v.departmentsAt(at), s.Aside); len(lines) > 0 {
+			s.Ahead = boardText(lines[turn%len(lines)])
+		}
 	}
 	return s
 }
@@ -143,17 +141,23 @@ func (v *visit) callsAt(at boardPlace) []public.Shown {
 	})
 }
 
-func (v *visit) queuesAt(at boardPlace) []public.Queue {
-	here := map[plan.DepartmentID]bool{at.desk.Department: true}
+func (v *visit) departmentsAt(at boardPlace) (here []plan.DepartmentID) {
 	for _, d := range v.live.Board.Desks {
-		here[d.Department] = here[d.Department] || slices.Contains(at.hall.Desks, d.Number)
+		if (d.Number == at.desk.Number || slices.Contains(at.hall.Desks, d.Number)) && !slices.Contains(here, d.Department) {
+			here = append(here, d.Department)
+		}
 	}
-	return slices.DeleteFunc(slices.Clone(v.live.Queues), func(q public.Queue) bool { return !here[q.Department] })
+	return here
+}
+
+func (v *visit) queuesAt(at boardPlace) []public.Queue {
+	here := v.departmentsAt(at)
+	return slices.DeleteFunc(slices.Clone(v.live.Queues), func(q public.Queue) bool { return !slices.Contains(here, q.Department) })
 }
 
 func (v *visit) shortName(id plan.DepartmentID) string {
 	d, _ := v.office.Department(id)
-	return cmp.Or(d.Short, d.Name).In(v.lang)
+	return v.name(cmp.Or(d.Short, d.Name))
 }
 
 // alarmLifetime is how long an alert outlasts the office, whose power may have been cut. assets/board.js does the same.
@@ -176,7 +180,7 @@ func (v *visit) showDangers(s *boardScreen, at boardPlace) bool {
 			return true
 		case !v.stale && s.Warning == "":
 			title := plan.Names{PL: d.Warning.Own(signage.Polish), EN: d.Warning.Own(signage.English), UK: d.Warning.Own(signage.Ukrainian)}
-			s.Warning = boardText(strings.TrimSpace(drill + " " + title.Marked(v.office.Language).In(v.lang)))
+			s.Warning = boardText(strings.TrimSpace(drill + " " + v.name(title.Marked(v.office.Language))))
 		}
 	}
 	return false
@@ -200,7 +204,7 @@ func (v *visit) showDesk(s *boardScreen, at boardPlace, calls []public.Shown, qu
 		}
 		s.Only = &c
 	case at.desk.Advice.Given() && !at.desk.Open:
-		s.Greeting = greeting(v.t("hall.desk_closed"), at.name, v.say(answer.WholeReturns(at.desk.Advice, v.lang)), v.say(answer.Ask(at.desk.Advice, v.lang)))
+		s.Greeting = greeting(v.t("hall.desk_closed"), at.name, v.say(answer.WholeReturns(at.desk.Advice, v.lang)), v.say(answer.Ask(v.marker().advice(at.desk.Advice), v.lang)))
 	case midday != "":
 		s.Greeting = greeting(midday, at.name, department)
 	case at.desk.Break:
@@ -233,11 +237,11 @@ func (v *visit) welcome(queues []public.Queue, over bool) boardGreeting {
 	return greeting(v.t("hall.welcome"), v.t("hall.welcome_take"), v.t("hall.welcome_wait"))
 }
 
-func (v *visit) whyClosed(d calendar.Day) string {
-	if d.Open {
+func (v *visit) whyClosed(o plan.Opening) string {
+	if o.Open || o.ByHand {
 		return ""
 	}
-	return v.say(hours.Why(d))
+	return v.why(o)
 }
 
 // maxDropped numbers can be read; more get one sentence.
@@ -300,6 +304,7 @@ func (v *visit) showCalls(s *boardScreen, calls []public.Shown, byRoom bool, tur
 func isParked(c public.Shown) bool { return c.Stage == public.ComeBack || c.Stage == public.OnHold }
 
 func (v *visit) boardCall(c public.Shown, byRoom bool) boardCall {
+	c.Call = v.marker().call(c.Call)
 	b := boardCall{Number: c.Number, Look: string(c.Stage)}
 	if c.New {
 		b.Look += " new"
@@ -318,7 +323,7 @@ func (v *visit) boardCall(c public.Shown, byRoom bool) boardCall {
 	case c.Stay && c.Stage == public.Served:
 		note(v.t("hall.serving"), "")
 	case c.Stay: // no number says this, so it must be understood
-		note(v.t("hall.fetched"), i18n.Say(cmp.Or(c.Lang, v.lang), phrase.T("hall.fetched_advice")))
+		note(v.t("hall.fetched"), v.marker().text(c.Lang, i18n.Say(cmp.Or(c.Lang, v.lang), phrase.T("hall.fetched_advice"))))
 	default:
 		d := answer.DirectionsTo(c.Call, byRoom, v.lang)
 		b.Figure, b.Sign = boardText(d.Figure), boardText(v.say(d.Sign))

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"okienko/internal/text/answer"
 	"okienko/internal/text/paging"
@@ -31,9 +30,9 @@ const (
 
 // Height estimates the room that the line needs.
 func (q boardQueue) Height() float32 {
-	lines := min(2, utf8.RuneCountInString(string(q.Name))/lettersInName) // a longer name has smaller letters
+	lines := min(2, countLetters(string(q.Name))/lettersInName) // a longer name has smaller letters
 	for _, note := range q.Notes {
-		lines += 1 + utf8.RuneCountInString(note)/lettersInNote
+		lines += 1 + countLetters(note)/lettersInNote
 	}
 	return queueHeight + float32(lines)
 }
@@ -82,8 +81,9 @@ func (v *visit) showQueues(s *boardScreen, queues []public.Queue, turn int) {
 func (v *visit) boardQueue(q public.Queue, row public.Row) boardQueue {
 	letters, name := v.letters(q, row), v.shortName(q.Department)
 	if service, isApart := v.office.Service(row.Service); isApart {
-		letters, name = []string{service.Series}, service.Name.In(v.lang)
+		letters, name = []string{service.Series}, v.name(service.Name)
 	}
+	row.Answer.Advice, row.Answer.Stop.Reason = v.marker().advice(row.Answer.Advice), v.marker().names(row.Answer.Stop.Reason)
 	wait, notes := answer.Row(row.Answer, v.lang, v.zone)
 	line := boardQueue{Letters: strings.Join(letters, " "), Name: boardText(name), Wait: v.say(wait)}
 	for _, note := range notes {

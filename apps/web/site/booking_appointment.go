@@ -27,6 +27,7 @@ type appointmentFacts struct {
 	When     string
 	Party    string // "4 people"; empty where nobody is asked how many
 	Where    string
+	Room     string // for the pages that leave the usual building out
 	Building public.Site
 	Bring    []plan.Names
 	Until    string // the end of a hold or of the time to confirm
@@ -36,22 +37,17 @@ type appointmentFacts struct {
 
 func (v *bookingVisit) facts(view booking.View) appointmentFacts {
 	service, _ := v.office.Service(view.Service)
-	department := v.office.DepartmentFor(service)
-	building, _ := v.office.Site(department.Site)
-	where := []string{building.Name.In(v.lang), place(v.lang, department.Room, department.Floor)}
-	if department.Room == "" { // its name is then all that one can ask for
-		where = slices.Insert(where, 1, department.Name.In(v.lang))
-	}
+	at := v.venueOn(view.Service, v.dateOf(view.At))
 	var party string
 	if max(service.People, view.People) > 1 {
 		party = v.say(phrase.Plural("common.people", max(1, view.People)))
 	}
 	return appointmentFacts{
-		View: view, Page: v.token.Page(), Service: service.Name.In(v.lang), Bring: service.Bring, Building: building,
+		View: view, Page: v.token.Page(), Service: v.name(service.Name), Bring: service.Bring, Building: at.Building,
 		When:  i18n.LongDate(v.lang, v.local(view.At)) + ", " + v.clock(view.At),
 		Party: party,
-		Where: strings.Join(slices.DeleteFunc(where, func(s string) bool { return s == "" }), ", "), Until: v.deadline(view.Until),
-		Stranded: view.Displaced && !service.Bookable, Reason: view.Reason.In(v.lang),
+		Where: v.where(at), Room: at.Brief, Until: v.deadline(view.Until),
+		Stranded: view.Displaced && !service.Bookable, Reason: v.name(view.Reason),
 	}
 }
 
@@ -79,13 +75,14 @@ type appointmentPage struct {
 	Ended      bool   // its ticket has
 	ComeBack   string // while the office has no majority: when the appointment can be changed again
 
-	QR          qrPicture
-	Come, Last  string // when to come, and until when checking in keeps the time
-	Late        bool
-	Unattended  bool // it is today, and its clerk has left
-	CanWait     bool // for an earlier day
-	Proposal    string
-	ProposalEnd string
+	QR            qrPicture
+	Come, Last    string // when to come, and until when checking in keeps the time
+	Late          bool
+	Unattended    bool // it is today, and its clerk has left
+	CanWait       bool // for an earlier day
+	Proposal      string
+	ProposalEnd   string
+	ProposalWhere string // if that is another place
 }
 
 // showOwnPage shows the page of a token, whatever has become of its booking.
@@ -161,16 +158,18 @@ func (v *bookingVisit) addArrival(data *appointmentPage) {
 	now := v.booker.office.Now()
 	last := data.At.Add(time.Duration(v.office.LateMinutes) * time.Minute)
 	data.QR = qrOf(booking.ScanText(data.Code))
-	open := data.Building.Hours.Hours(v.dateOf(data.At)).Hours
+	open := v.days.On(v.dateOf(data.At)).Site(data.Building.ID).Hours
 	lead := hours.ArrivalLead(v.timeOfDay(data.At), open, time.Duration(v.office.EarlyMinutes)*time.Minute)
 	data.Come, data.Last = v.clock(data.At.Add(-lead)), v.clock(last)
 	data.Late = now > max(last, data.ExcusedUntil)
 	offer, _ := v.offerOf(data.View.Service)
 	data.Unattended = v.dateOf(now) == v.dateOf(data.At) && !v.stale && offer.Advice.Cause == public.ClerkLeft
-	service, _ := v.office.Service(data.View.Service)
-	data.CanWait = data.Mails && !service.Resting && v.dateOf(now).Before(v.dateOf(data.At))
+	data.CanWait = data.Mails && !v.days.On(v.today()).Rests(data.View.Service) && v.dateOf(now).Before(v.dateOf(data.At))
 	if data.ProposedAt != 0 && now < data.ProposedUntil {
 		data.Proposal, data.ProposalEnd = v.formatMoment(data.ProposedAt), v.deadline(data.ProposedUntil)
+		if where := v.where(v.venueOn(data.View.Service, v.dateOf(data.ProposedAt))); where != data.Where {
+			data.ProposalWhere = where
+		}
 	}
 }
 
@@ -213,7 +212,7 @@ func (v *bookingVisit) serveCalendarFile() {
 	entry := ical.Entry{
 		Booking: string(v.id()), Changes: view.Changes, Cancelled: view.Phase == booking.Cancelled || view.Displaced,
 		Start: view.At.Time(), Minutes: view.Minutes, Written: v.booker.office.Now().Time(),
-		Title: v.t("book.entry", "Office", v.office.Name.In(v.lang)), Place: facts.Where,
+		Title: v.t("book.entry", "Office", v.office.Name.In(v.lang)), Place: unmarked(facts.Where),
 		Details: v.t("book.code") + ": " + phrase.Code(view.Code),
 	}
 	if view.People > 1 {

@@ -20,6 +20,10 @@ func (v *bookingVisit) firstChooser() (chooser, bool) {
 // chooseFirst puts a new token into the form, so that sending it twice holds one place. It is not
 // in the address, which people pass on.
 func (v *bookingVisit) chooseFirst() {
+	if s, known := v.office.Service(plan.ServiceID(v.r.PathValue("service"))); known && (!s.Bookable || v.stale) {
+		v.showService(s)
+		return
+	}
 	v.token = booking.Token(rand.Text())
 	if c, ok := v.firstChooser(); ok {
 		v.choose(c)

@@ -18,35 +18,57 @@ type servicesPage struct {
 	Search bool
 	Query  string
 	Groups []serviceGroup
+	Others []serviceGroup // those without appointments, folded
+
+	ComeBack string // when booking should work again, while it does not
 }
 
 type serviceGroup struct {
 	Name     plan.Names
-	Services []public.Service
+	Services []serviceChoice
 }
 
-// showServices lists what can be booked, online or by staff. A search also finds what cannot, and says what to do instead.
+type serviceChoice struct {
+	public.Service
+	Sign serviceSign
+	Hint string
+}
+
+// showServices leads to the page of every service. Those that can be booked, online or by staff, come first.
 func (v *bookingVisit) showServices() {
-	if !v.office.Bookable() {
-		v.showStop(http.StatusOK, "book.closed", "book.closed_advice", "", "site.now")
-		return
-	}
-	if !v.requireMajority() {
-		return
-	}
 	data := servicesPage{Search: len(v.office.Services) >= minServicesForSearch, Query: strings.TrimSpace(v.r.URL.Query().Get("q"))}
-	data.Groups = v.search(data.Query)
-	p := page{Indexed: data.Query == ""}
-	data.bookingHead, p.Title = v.head("book.service_heading", v.t("book.start"))
+	day, books := v.days.On(v.today()), v.office.Bookable()
+	isFirst := func(s public.Service) bool { return s.Bookable || s.ByStaff || !books }
+	if data.Query != "" {
+		data.Groups = v.search(data.Query)
+	} else {
+		data.Groups = v.groups(func(s public.Service, _ public.Department) bool { return !day.Rests(s.ID) && isFirst(s) })
+		data.Others = v.groups(func(s public.Service, _ public.Department) bool { return !day.Rests(s.ID) && !isFirst(s) })
+	}
+	p, status, caption := page{Indexed: data.Query == ""}, http.StatusOK, ""
+	if books && v.stale {
+		status, data.ComeBack = v.bookingOutage()
+	} else if books {
+		caption = v.t("book.start")
+	}
+	data.bookingHead, p.Title = v.head("book.service_heading", caption)
 	p.Data = data
-	v.render(http.StatusOK, "booking_services", p)
+	v.render(status, "booking_services", p)
+}
+
+func (v *bookingVisit) serviceChoice(s public.Service) serviceChoice {
+	c := serviceChoice{Service: s, Sign: document{Office: v.office}.SignOf(s.ID)}
+	switch {
+	case v.days.On(v.today()).Rests(s.ID):
+		c.Hint = v.t("offered.not_now")
+	case s.ByStaff && !s.Bookable:
+		c.Hint = v.t("book.by_phone")
+	}
+	return c
 }
 
 // search looks at the names and keywords of services in every language, and failing that at their departments'.
 func (v *bookingVisit) search(query string) []serviceGroup {
-	if query == "" {
-		return v.groups(func(s public.Service, _ public.Department) bool { return s.Bookable || s.ByStaff && !s.Resting })
-	}
 	q := search.Parse(query)
 	if found := v.bestMatches(func(s public.Service, _ public.Department) int {
 		return q.Score(search.Text(s.Name, s.Keywords))
@@ -72,7 +94,7 @@ func (v *bookingVisit) groups(listed func(public.Service, public.Department) boo
 		group := serviceGroup{Name: cmp.Or(d.Short, d.Name)}
 		for _, s := range v.office.Services {
 			if s.Department == d.ID && listed(s, d) {
-				group.Services = append(group.Services, s)
+				group.Services = append(group.Services, v.serviceChoice(s))
 			}
 		}
 		if len(group.Services) > 0 {
@@ -85,7 +107,7 @@ func (v *bookingVisit) groups(listed func(public.Service, public.Department) boo
 // requireBookable returns a service, or says that it cannot be booked on-line and returns false.
 func (v *bookingVisit) requireBookable(id plan.ServiceID) (public.Service, bool) {
 	s, _ := v.office.Service(id)
-	if s.Resting {
+	if v.days.On(v.today()).Rests(id) {
 		v.showStop(http.StatusNotFound, "offered.not_now", "offered.not_now_advice", "book", "book.other_service")
 	} else if !s.Bookable {
 		v.showStop(http.StatusNotFound, "book.withdrawn", "book.withdrawn_advice", "book", "book.other_service")

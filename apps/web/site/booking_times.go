@@ -47,7 +47,7 @@ func (v *bookingVisit) askedPeople(soFar int) int {
 	return max(1, soFar)
 }
 
-func (v *bookingVisit) dateOf(at queue.Moment) calendar.Date {
+func (v *visit) dateOf(at queue.Moment) calendar.Date {
 	return calendar.DateOf(at.Time(), v.zone)
 }
 
@@ -147,6 +147,7 @@ func (v *bookingVisit) showDay(c chooser, days []booking.Day, written string) {
 type movePage struct {
 	bookingHead
 	Action, Current, Chosen string
+	Where                   string // on the chosen day
 	At                      queue.Moment
 }
 
@@ -159,8 +160,9 @@ func (v *bookingVisit) askToMove(c chooser, days []booking.Day) {
 		return
 	}
 	data := movePage{Action: v.link(c.path), Current: v.aboutCurrentTime(c), Chosen: v.formatMoment(at), At: at}
+	data.Where = v.where(v.venueOn(c.service.ID, v.dateOf(at)))
 	p := page{Back: data.Action}
-	data.bookingHead, p.Title = v.head("book.move_question", c.service.Name.In(v.lang))
+	data.bookingHead, p.Title = v.head("book.move_question", v.name(c.service.Name))
 	data.Pictogram = c.service.Pictogram
 	p.Data = data
 	v.render(http.StatusOK, "booking_move", p)

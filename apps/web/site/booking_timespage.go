@@ -29,6 +29,7 @@ type timesFocus struct {
 type timesPage struct {
 	bookingHead
 	Service public.Service
+	Facts   serviceFacts
 	Action  string
 	Why     string // a key
 	Current string // what is said about the time of the booking that is being moved
@@ -49,6 +50,7 @@ type timesPage struct {
 
 type dayOption struct {
 	Label string
+	Moved string // the day's place, if that is not the usual one
 	Open  bool
 	Times []timeOption
 }
@@ -70,6 +72,7 @@ func (v *bookingVisit) showTimes(status int, c chooser, days []booking.Day, focu
 		data.Current = v.aboutCurrentTime(c)
 	} else {
 		v.addHoldForm(&data, c)
+		data.Facts = v.serviceFacts(c.service)
 		p.Scripts = []string{"booking.js"}
 	}
 	if len(days) == 0 && c.people > 1 {
@@ -77,7 +80,7 @@ func (v *bookingVisit) showTimes(status int, c chooser, days []booking.Day, focu
 		data.FewerFit = err != nil || len(forOne) > 0
 	}
 	v.listDays(&data, c, days, focus)
-	data.bookingHead, p.Title = v.head(data.heading(focus), c.service.Name.In(v.lang))
+	data.bookingHead, p.Title = v.head(data.heading(focus), v.name(c.service.Name))
 	data.Pictogram = c.service.Pictogram
 	if c.lapsedHold != 0 && focus.refusal == "" {
 		data.Notice = v.t("book.lapsed")
@@ -153,7 +156,7 @@ func (v *bookingVisit) mayWalkIn(s public.Service) bool {
 func (v *bookingVisit) byDay(c chooser, times []queue.Moment) (days []dayOption) {
 	for i, at := range times {
 		if i == 0 || v.dateOf(at) != v.dateOf(times[i-1]) {
-			days = append(days, dayOption{Label: i18n.ShortDate(v.lang, v.local(at))})
+			days = append(days, v.dayOption(c, at))
 		}
 		option := timeOption{Value: at, Label: v.clock(at)}
 		if c.isMove() {
@@ -163,4 +166,12 @@ func (v *bookingVisit) byDay(c chooser, times []queue.Moment) (days []dayOption)
 		day.Times = append(day.Times, option)
 	}
 	return days
+}
+
+func (v *bookingVisit) dayOption(c chooser, at queue.Moment) dayOption {
+	day := dayOption{Label: i18n.ShortDate(v.lang, v.local(at))}
+	if where := v.venueOn(c.service.ID, v.dateOf(at)); where.Moved {
+		day.Moved = where.Brief
+	}
+	return day
 }

@@ -3,11 +3,13 @@ package site
 import (
 	"context"
 	"net/url"
+	"reflect"
 	"sync"
 	"time"
 
 	"okienko/cluster"
 	"okienko/internal/brand"
+	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -25,6 +27,10 @@ type snapshot struct {
 	tickets map[public.Key]*public.Ticket // by each of their keys
 	asOf    queue.Moment                  // the minute of the last answer
 	stale   bool                          // no member has answered since
+
+	days        plan.Days
+	olderMember bool      // see releasedDays
+	minuteCache *sync.Map // see cachedForMinute
 
 	cache    *sync.Map     // what was rendered from it for everybody; see cached
 	replaced chan struct{} // closed when there is a newer one
@@ -104,8 +110,22 @@ func (s *Site) onContactLost(cause error) {
 
 func (s *Site) publish(n snapshot) {
 	n.cache, n.replaced = new(sync.Map), make(chan struct{})
+	n.setDays(s.latest.Load())
 	if last := s.latest.Swap(&n); last != nil {
 		close(last.replaced)
+	}
+}
+
+// setDays keeps what was worked out for the last snapshot, if only the queues have changed.
+func (n *snapshot) setDays(last *snapshot) {
+	if last != nil && !n.stale && !last.stale && n.asOf == last.asOf && n.office == last.office &&
+		n.live.Day.Date == last.live.Day.Date && reflect.DeepEqual(n.live.Today, last.live.Today) {
+		n.days, n.olderMember, n.minuteCache = last.days, last.olderMember, last.minuteCache
+		return
+	}
+	n.days, n.minuteCache = public.Days(n.office, n.live, n.zone), new(sync.Map)
+	if n.olderMember = n.days.Plan == nil; n.olderMember {
+		n.days = releasedDays(n.office, n.quiet)
 	}
 }
 
@@ -157,4 +177,10 @@ func cached[T any](v *visit, name string, render func() (T, error)) (T, error) {
 		once, _ = v.cache.LoadOrStore(key, sync.OnceValues(render))
 	}
 	return once.(func() (T, error))()
+}
+
+// cachedForMinute is like cached for what follows from the days and the clock alone. It outlasts tickets and calls.
+func cachedForMinute[T any](v *visit, name string, compute func() T) T {
+	once, _ := v.minuteCache.LoadOrStore([2]string{v.lang, name}, sync.OnceValue(compute))
+	return once.(func() T)()
 }

@@ -29,6 +29,13 @@ func ownLanguage(o *public.Office) string {
 	return o.Lang()
 }
 
+func (s *Site) officeLanguage() string {
+	if n := s.latest.Load(); n != nil {
+		return ownLanguage(n.office)
+	}
+	return ownLanguage(nil)
+}
+
 // chosenLanguage returns the language that the address names, or "".
 func chosenLanguage(r *http.Request) string {
 	if lang := r.URL.Query().Get(languageKey); slices.Contains(languages, lang) {

@@ -6,6 +6,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -42,14 +43,15 @@ func (v *visit) now() queue.Moment {
 
 // isClosed reports whether a building is closed now, by its hours or because staff have ended the day.
 // The midday break of an open day does not close it.
-func (v *visit) isClosed(hours calendar.Calendar) bool {
-	now, day := v.now().Time(), v.live.Day
-	today := day.Date == calendar.DateOf(now, v.zone).String()
-	if today && (!day.Open || hours.Week == calendar.Week{}) {
+func (v *visit) isClosed(site plan.SiteID) bool {
+	if day := v.live.Day; v.hasBegun() && (!day.Open || !v.hasWeek(site)) {
 		return !day.Open
 	}
-	_, rests := hours.BreakAt(now, v.zone)
-	return !hours.OpenAt(now, v.zone) && !(today && rests)
+	open, now := v.days.On(v.today()).Site(site).Hours, v.timeOfDay(v.now())
+	if v.hasBegun() {
+		open.Break = calendar.Break{}
+	}
+	return !open.Holds(now, now+1)
 }
 
 // comeBackAdvice says when the pages should work again: at the next opening, or soon if the office is open.
@@ -60,10 +62,10 @@ func (v *visit) comeBackAdvice() string {
 	}
 	var first time.Time
 	for _, site := range v.office.Sites {
-		if !v.isClosed(site.Hours) {
+		if !v.isClosed(site.ID) {
 			return soon
 		}
-		if next, opens := v.opening(site.Hours); opens && (first.IsZero() || next.Before(first)) {
+		if next, opens := v.opening(site.ID); opens && (first.IsZero() || next.Before(first)) {
 			first = next
 		}
 	}

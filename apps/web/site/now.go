@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"okienko/internal/text/answer"
-	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -37,6 +36,7 @@ type building struct {
 	Services    []queueLine
 	Unattended  string // the services that nobody serves and nobody waits for
 	Departments []queueLine
+	Differences []string
 	Days        []openingDay
 }
 
@@ -46,11 +46,6 @@ type queueLine struct {
 	Note       string
 	Services   []public.Service  // those that share the answer
 	Department plan.DepartmentID // set if Name is the department's, under which Services are folded
-}
-
-type openingDay struct {
-	Date, Hours, Why string
-	Closed           string // the services that are closed although the building is open
 }
 
 func showNow(v *visit) {
@@ -114,31 +109,31 @@ func (v *visit) nowPage() nowPage {
 		p.Bookable, p.ComeBack = false, v.comeBackAdvice()
 	}
 	for _, site := range v.office.Sites {
-		b := building{Name: site.Name.In(v.lang), Closed: true}
+		b := building{Name: v.name(site.Name), Closed: true}
 		issues := false
 		var queues []public.Queue
 		for _, q := range v.live.Queues {
 			if d, _ := v.office.Department(q.Department); d.Site == site.ID {
 				queues = append(queues, q)
 				a := public.Answer{Offer: q.Offer, People: cmp.Or(q.Ahead, q.Waiting)}
-				b.Departments = append(b.Departments, v.queueLine(d.Name.In(v.lang), a, v.sharedAbsence(q)))
+				b.Departments = append(b.Departments, v.queueLine(v.name(d.Name), a, v.sharedClosure(q)))
 				issues = issues || q.Status == public.Open || q.From != 0
 				b.Alert = q.Status == public.Alert
 				b.Closed = b.Closed && q.Status == public.Closed && (q.Waiting == 0 || q.Risk == public.NotToday)
 			}
 		}
 		v.listServices(&b, queues)
-		b.Days = v.comingDays(site.Hours, queues)
-		if v.stale && v.isClosed(site.Hours) { // the last that was heard may be from before closing time
+		b.Differences, b.Days = v.differences(site.ID, nil, false), v.comingDays(site.ID)
+		if v.stale && v.isClosed(site.ID) { // the last that was heard may be from before closing time
 			b.Closed = true
 			b.Alert = false
 			issues = false
 		}
 		if b.Closed {
-			b.Services = v.absentServices(queues)
+			b.Services = v.closedServices(queues)
 		}
 		if !issues {
-			b.Opens = v.nextOpening(site.Hours)
+			b.Opens = v.nextOpening(site.ID)
 		}
 		if len(b.Departments) > 0 {
 			p.Buildings = append(p.Buildings, b)
@@ -240,10 +235,10 @@ func (v *visit) ticketsUntil(last queue.Moment, midday queue.Interval) string {
 
 func (v *visit) serviceLine(o public.ServiceOffer) queueLine {
 	service, _ := v.office.Service(o.Service)
-	line := v.queueLine(service.Name.In(v.lang), public.Answer{Offer: o.Offer, People: o.Ahead}, v.absenceOf(o))
+	line := v.queueLine(v.name(service.Name), public.Answer{Offer: o.Offer, People: o.Ahead}, v.closureOf(o))
 	line.Services = []public.Service{service}
-	if line.Note = o.Reason.In(v.lang); line.Note == "" && o.Advice.Concerns(o.Waiting) {
-		line.Note = v.say(answer.Ask(o.Advice, v.lang))
+	if line.Note = v.name(o.Reason); line.Note == "" && o.Advice.Concerns(o.Waiting) {
+		line.Note = v.say(answer.Ask(v.marker().advice(o.Advice), v.lang))
 	}
 	return line
 }
@@ -257,21 +252,15 @@ func (v *visit) queueLine(name string, a public.Answer, absence public.Advice) q
 	return queueLine{Name: name, Says: v.say(answer.Line(v.lang, parts...))}
 }
 
-func (v *visit) nextOpening(c calendar.Calendar) string {
-	if next, opens := v.opening(c); opens {
+func (v *visit) nextOpening(site plan.SiteID) string {
+	if next, opens := v.opening(site); opens {
 		return v.opensAt(next)
 	}
 	return ""
 }
 
-func (v *visit) opening(c calendar.Calendar) (time.Time, bool) {
-	day := v.live.Day
-	day.Opens = 0 // if this building were still to open today, its queues would say so
-	return hours.Next(c, day, v.now(), v.zone)
-}
-
 func (v *visit) opensAt(next time.Time) string {
-	today := calendar.DateOf(v.now().Time(), v.zone)
+	today := v.today()
 	date := calendar.DateOf(next, v.zone)
 	at := phrase.Clock(next)
 	switch {
@@ -285,25 +274,26 @@ func (v *visit) opensAt(next time.Time) string {
 	return v.t("site.opens_on", "Date", i18n.ShortDate(v.lang, next), "Time", at)
 }
 
-// comingDays returns the hours of seven days. Once today has begun its hours are those of the
-// queues, which staff may change.
-func (v *visit) comingDays(c calendar.Calendar, queues []public.Queue) []openingDay {
-	if c.Week == (calendar.Week{}) {
-		return nil
-	}
-	first := v.local(v.now())
-	if calendar.DateOf(first, v.zone).String() == v.live.Day.Date {
-		first = first.AddDate(0, 0, 1)
-	}
-	var days []openingDay
-	for _, d := range hours.Week(c, hours.Today{}, first, v.zone) {
-		day := openingDay{Date: i18n.ShortDate(v.lang, d.Date), Hours: d.Span, Why: v.say(d.Why)}
-		if d.Span == "" {
-			day.Hours = v.t("kiosk.closed_day")
-		} else {
-			day.Closed = v.servicesClosedOn(calendar.DateOf(d.Date, v.zone), queues)
+// sharedClosure returns the closure of a department, if all its services have the same.
+func (v *visit) sharedClosure(q public.Queue) (shared public.Advice) {
+	for i, o := range q.Services {
+		own := v.closureOf(o)
+		if i > 0 && own != shared {
+			return public.Advice{}
 		}
-		days = append(days, day)
+		shared = own
 	}
-	return days
+	return shared
+}
+
+// closedServices lists, for a closed building, the services for which it is no use coming when it opens.
+func (v *visit) closedServices(queues []public.Queue) (lines []queueLine) {
+	for _, q := range queues {
+		for _, o := range q.Services {
+			if o.Advice = v.closureOf(o); o.Advice.Given() {
+				lines = append(lines, v.serviceLine(o))
+			}
+		}
+	}
+	return lines
 }

@@ -128,7 +128,7 @@ func (v *visit) departmentJSON(q public.Queue) departmentJSON {
 	}
 	for _, o := range q.Services {
 		service, _ := v.office.Service(o.Service)
-		advice := cmp.Or(v.absenceOf(o), o.Advice)
+		advice := cmp.Or(v.closureOf(o), o.Advice)
 		j.Services = append(j.Services, serviceJSON{
 			o.Service, service.Name.In(v.lang), v.offerJSON(o.Offer), o.Reason.In(v.lang), service.Bookable,
 			v.ticketsLeft(o), advice.Returns, v.say(answer.Ask(advice, v.lang)),

@@ -131,11 +131,11 @@ func (v *visit) offerOf(id plan.ServiceID) (public.ServiceOffer, bool) {
 func (v *phoneVisit) list(status int, offer cluster.PhoneOffer, mistakes ...formError) {
 	p := phonePage{Ends: v.clock(offer.Ends)}
 	if site, known := v.office.Site(offer.Site); known && len(v.office.Sites) > 1 {
-		p.Building = site.Name.In(v.lang)
+		p.Building = v.name(site.Name)
 	}
 	groups := []plan.Entry{{Entries: slices.DeleteFunc(slices.Clone(offer.Menu), func(e plan.Entry) bool { return e.Service == "" })}}
 	for _, e := range append(groups, offer.Menu...) {
-		group := phoneGroup{Name: e.Name.In(v.lang)}
+		group := phoneGroup{Name: v.name(e.Name)}
 		for _, id := range plan.ServicesOf(e.Entries) {
 			o, served := v.offerOf(id)
 			if !served {

@@ -28,7 +28,9 @@ func showPrivacy(v *visit) {
 	p.Texts = v.office.SMSCountry != ""
 	p.Pushes = v.offersPush()
 	p.Abroad = v.office.Abroad()
-	p.Controller = cmp.Or(p.Controller, v.office.Name.In(v.lang))
+	own := v.marker().own
+	p.Address, p.Officer, p.Authority = own(p.Address), own(p.Officer), own(p.Authority)
+	p.Controller = cmp.Or(own(p.Controller), v.name(v.office.Name))
 	v.render(http.StatusOK, "privacy."+v.lang, page{Title: v.t("site.privacy"), Indexed: true, Data: p})
 }
 

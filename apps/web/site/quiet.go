@@ -70,12 +70,12 @@ func (v *visit) closedOn(day time.Weekday) (time.Time, bool) {
 	now := v.local(v.now())
 	at := now.AddDate(0, 0, int(7+day-now.Weekday())%7)
 	date := calendar.DateOf(at, v.zone)
-	return at, !slices.ContainsFunc(v.office.Sites, func(s public.Site) bool { return s.Hours.Hours(date).Hours.Valid() })
+	return at, !slices.ContainsFunc(v.office.Sites, func(s public.Site) bool { return v.days.On(date).Site(s.ID).Open })
 }
 
 // quietPage shows the first wanted day within a week that has quiet hours.
 func (v *visit) quietPage(wanted func(calendar.Date) bool) (p quietPage) {
-	today := calendar.DateOf(v.now().Time(), v.zone)
+	today := v.today()
 	for i := range 7 {
 		date := today.AddDays(i)
 		var found []quietFound
@@ -120,15 +120,11 @@ func (v *visit) quietOn(q public.Quiet, date calendar.Date, today bool) (f quiet
 	var coming calendar.Span
 	for _, id := range q.Services {
 		service, _ := v.office.Service(id)
-		if slices.ContainsFunc(service.Exceptions, func(e plan.Exception) bool { return e.Has(date) }) {
+		own := v.days.On(date).Service(id)
+		if own.Why == plan.ByException || !own.Hours.Valid() {
 			continue // its usual days say nothing about this one
 		}
-		department, _ := v.office.Department(service.Department)
-		site, _ := v.office.Site(department.Site)
-		f.open = site.Hours.Hours(date).Hours
-		if q.Own != (calendar.Week{}) {
-			f.open = f.open.Within(q.Own[date.Weekday()])
-		}
+		f.open = own.Planned
 		// A service that shares no hours with the others, such as a stopped one, is left out.
 		if left := v.stillIssued(id, f.open, date, today); left.Within(cmp.Or(coming, left)).Valid() {
 			coming, f.services = left.Within(cmp.Or(coming, left)), append(f.services, service)
@@ -210,7 +206,7 @@ func quietestRun(hours []public.QuietHour) (best []public.QuietHour) {
 func (v *visit) quietQueue(f quietFound) quietQueue {
 	var names, spoken []string
 	for _, s := range f.services {
-		names = append(names, s.Name.In(v.lang))
+		names = append(names, v.name(s.Name))
 	}
 	wait := func(minutes int) string { return unbroken(v.say(phrase.Plural("common.minutes", max(1, minutes)))) }
 	worst := slices.MaxFunc(f.hours, byMinutes)

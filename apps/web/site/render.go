@@ -80,7 +80,7 @@ func (s *Site) parseTemplates() templates {
 // functions returns what templates can call:
 //
 //	{{t "site.as_of" "Time" .Time}}   {{n "common.people" 5}}   {{say .Phrase}}   {{name .Service.Name}}
-//	{{link "b/TOKEN" "day" .Day}}     {{asset "live.js"}}       {{place .Room .Floor}}   {{typeset .Text}}
+//	{{link "b/TOKEN" "day" .Day}}     {{asset "live.js"}}       {{untranslated .Address}} {{typeset .Text}}
 //	{{with own "crest.png"}}          {{dial .Phone}}           {{unbroken .Phone}}      {{strokes .Pictogram}}
 func (s *Site) functions(lang string) template.FuncMap {
 	return template.FuncMap{
@@ -88,16 +88,16 @@ func (s *Site) functions(lang string) template.FuncMap {
 		"n": func(key string, n int, pairs ...string) string {
 			return i18n.Say(lang, phrase.Plural(key, n, pairs...))
 		},
-		"say":      func(text phrase.Text) string { return i18n.Say(lang, text) },
-		"name":     func(names plan.Names) string { return names.In(lang) },
-		"typeset":  func(text string) string { return strings.Join(typeset.Words(text), " ") },
-		"place":    func(room string, floor plan.Names) string { return place(lang, room, floor) },
-		"link":     func(path string, query ...string) string { return s.link(lang, path, query...) },
-		"dial":     plan.Dialled,
-		"strokes":  pictogram.Path,
-		"unbroken": unbroken,
-		"own":      s.brandAsset,
-		"asset":    func(name string) string { return s.root() + "assets/" + s.assets.version + "/" + name },
+		"say":          func(text phrase.Text) string { return i18n.Say(lang, text) },
+		"name":         func(names plan.Names) string { return marker{page: lang}.name(names) },
+		"untranslated": func(text string) string { return marker{lang, s.officeLanguage()}.own(text) },
+		"typeset":      func(text string) string { return strings.Join(typeset.Words(text), " ") },
+		"link":         func(path string, query ...string) string { return s.link(lang, path, query...) },
+		"dial":         plan.Dialled,
+		"strokes":      pictogram.Path,
+		"unbroken":     unbroken,
+		"own":          s.brandAsset,
+		"asset":        func(name string) string { return s.root() + "assets/" + s.assets.version + "/" + name },
 	}
 }
 
@@ -126,7 +126,7 @@ func (v *visit) fullTitle(title string) string {
 	if v.office == nil {
 		return title
 	}
-	return title + " – " + v.office.Name.In(v.lang)
+	return unmarked(title) + " – " + v.office.Name.In(v.lang)
 }
 
 func (v *visit) document(p page) document {
@@ -156,5 +156,5 @@ func (v *visit) execute(name, part string, data any) ([]byte, error) {
 	}
 	var body bytes.Buffer
 	err := t.ExecuteTemplate(&body, part, data)
-	return body.Bytes(), err
+	return withLanguages(body.Bytes()), err
 }

@@ -29,11 +29,11 @@ func TestARestingServiceLeavesThePagesAndKeepsItsAppointment(t *testing.T) {
 			p.Services[i].Resting = strings.Contains(p.Services[i].Name.EN, name)
 		}
 		w.Staff.Must(queue.AdoptPlan{Plan: p})
-		w.Until("the site has the plan", func() bool { return r.open(cardPath).StatusCode == 404 })
+		w.Until("the site has the plan", func() bool { return r.open(cardPath).has(notNow) })
 		for _, path := range lists {
 			r.open(path).says(200).lacks(name)
 		}
-		r.open(cardPath).says(404, notNow)
+		r.open(cardPath).says(200, name).lacks("When to come")
 		r.open("/book?q=dowodu").says(200, name, notNow)
 		own.below("").says(200, isBooked, name)
 		own.below("/move").says(409, "Your time has not changed").lacks(notNow)

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -161,9 +162,11 @@ func (s *stage) shows(path, text string) served {
 	}
 }
 
-// has takes a space that does not break for any other.
+var languageMark = regexp.MustCompile(`</?bdi[^>]*>`)
+
+// has takes a space that does not break for any other, and passes over the marks of languages.
 func (p served) has(text string) bool {
-	return strings.Contains(unbroken(html.UnescapeString(p.body)), unbroken(text))
+	return strings.Contains(unbroken(html.UnescapeString(languageMark.ReplaceAllString(p.body, ""))), unbroken(text))
 }
 
 func (p served) is(status int, texts ...string) served {

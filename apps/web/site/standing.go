@@ -13,22 +13,28 @@ type standing struct {
 }
 
 func (v *visit) standing(t *public.Ticket) standing {
-	isOver := t.Step() == public.StepNotToday || t.Step() == public.StepNextDay
-	if isOver && !t.Advice.Given() {
-		t = new(*t)
-		t.Advice = v.comingAbsence(t.Service)
+	t = v.marker().ticket(*t)
+	var opens string
+	if isOverForToday(t) && !t.Advice.Given() {
+		if next, ok := v.opening(v.siteOf(t.Service)); ok {
+			switch date := calendar.DateOf(next, v.zone); {
+			case !v.days.On(date).Service(t.Service).Hours.Valid():
+				t.Advice = v.closedAdvice(t.Service, date)
+			case date.String() != v.live.Day.Date:
+				opens = v.opensAt(next)
+			}
+		}
 	}
 	var lines []string
 	for _, line := range answer.Standing(t, v.lang, v.zone) {
 		lines = append(lines, v.say(line))
 	}
-	if isOver && !t.Advice.Given() {
-		service, _ := v.office.Service(t.Service)
-		department, _ := v.office.Department(service.Department)
-		site, _ := v.office.Site(department.Site)
-		if next, opens := v.opening(site.Hours); opens && calendar.DateOf(next, v.zone).String() != v.live.Day.Date {
-			lines = append(lines, v.opensAt(next))
-		}
+	if opens != "" {
+		lines = append(lines, opens)
 	}
 	return standing{lines[0], lines[1:]}
+}
+
+func isOverForToday(t *public.Ticket) bool {
+	return t.Step() == public.StepNotToday || t.Step() == public.StepNextDay
 }

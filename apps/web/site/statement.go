@@ -29,6 +29,7 @@ func (s *Site) showStatement(w http.ResponseWriter, r *http.Request) {
 		Updated: v.statementDate(cmp.Or(given.Reviewed, given.Published)),
 	}
 	if v.office != nil {
+		p.Contact = v.marker().own(p.Contact)
 		p.Address, p.Abroad = v.office.WebAddress, v.office.Abroad()
 	}
 	v.render(http.StatusOK, "statement."+v.lang, page{Title: v.t("site.statement"), Indexed: true, Data: p})

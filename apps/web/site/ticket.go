@@ -1,13 +1,17 @@
 package site
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 
+	"okienko/internal/text/answer"
 	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -77,7 +81,7 @@ type ticketPage struct {
 	liveLinks
 	standing
 	ServiceInfo public.Service
-	Department  public.Department
+	Room        string       // empty while it may be called to a stand-in or to its own desks
 	Building    *public.Site // if the office has several
 	Messages    []staffMessage
 	Link        string
@@ -108,9 +112,13 @@ func (v *visit) ticketPage(h holder) ticketPage {
 	p.Live = t.Phase.Live() && t.Step() != public.StepNotToday
 	p.Soon = t.Near() && !v.stale
 	p.ServiceInfo, _ = v.office.Service(t.Service)
-	p.Department = v.office.DepartmentFor(p.ServiceInfo)
-	if site, known := v.office.Site(p.Department.Site); known && len(v.office.Sites) > 1 {
-		p.Building = &site
+	date := v.dayOfVisit(t)
+	at := v.venueOn(t.Service, date)
+	if !t.StandIn || at.Moved || v.isInOneRoom(t.Service, date) {
+		p.Room = at.Room
+	}
+	if at.Building.ID != "" && len(v.office.Sites) > 1 {
+		p.Building = &at.Building
 	}
 	p.Messages = v.messagesFor(t)
 	p.NeedsScan = h.id == "" && t.MayGiveUp
@@ -127,11 +135,27 @@ func (v *visit) ticketPage(h holder) ticketPage {
 	return p
 }
 
+// dayOfVisit returns today, or for a ticket that is kept overnight the next day of its service.
+func (v *visit) dayOfVisit(t *public.Ticket) calendar.Date {
+	today := v.today()
+	if t.Step() != public.StepNextDay || !v.hasBegun() && v.days.On(today).Service(t.Service).Hours.Valid() {
+		return today
+	}
+	return cmp.Or(v.days.NextOpen(t.Service, today), today)
+}
+
+// isInOneRoom reports whether those who stand in for a service sit in its own room.
+func (v *visit) isInOneRoom(id plan.ServiceID, date calendar.Date) bool {
+	day := v.days.On(date)
+	at := day.Place(id)
+	return !v.olderMember && at.Room != "" && !slices.ContainsFunc(day.Desks(id), func(d plan.Desk) bool { return !at.Includes(day.DeskLocation(d)) })
+}
+
 // staffMessage is a hall's message, with the language that it is written in.
 type staffMessage struct{ Lang, Text string }
 
-// messagesFor returns the messages of a ticket's halls, and the reason for its delay. They may name somebody, so only
-// those who are still in the queue get them.
+// messagesFor returns the messages of a ticket's halls, and the reason for its delay unless its standing has that. They
+// may name somebody, so only those who are still in the queue get them.
 func (v *visit) messagesFor(t *public.Ticket) (all []staffMessage) {
 	if !t.Phase.Live() || t.Alert || v.stale {
 		return nil
@@ -142,7 +166,7 @@ func (v *visit) messagesFor(t *public.Ticket) (all []staffMessage) {
 			continue
 		}
 		for _, o := range q.Services {
-			if reason := o.Reason.In(v.lang); t.Delayed && o.Service == t.Service && reason != "" {
+			if reason := o.Reason.In(v.lang); t.Delayed && !answer.TellsStop(t.Answer()) && o.Service == t.Service && reason != "" {
 				all = append(all, staffMessage{o.Reason.LangIn(v.lang), reason})
 			}
 		}

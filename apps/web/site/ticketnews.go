@@ -69,7 +69,7 @@ func (v *visit) notification(t *public.Ticket, mark, lead string) notify.Notific
 	s := v.standing(t)
 	n := notify.Notification{
 		Mark: mark, Title: v.t("push.title", "Number", t.Number), Lang: v.lang, Last: mark == markCancelled || mark == markNotToday && !t.Phase.Live(),
-		Body: strings.TrimSpace(lead + "\n" + s.Headline + "\n" + strings.Join(s.Lines, "\n")),
+		Body: unmarked(strings.TrimSpace(lead + "\n" + s.Headline + "\n" + strings.Join(s.Lines, "\n"))),
 		For:  newsLifetime, Contact: v.office.WebAddress,
 	}
 	if strings.HasPrefix(mark, markCall) {

@@ -1,6 +1,9 @@
 package site
 
-import "okienko/office/public"
+import (
+	"okienko/office/plan"
+	"okienko/office/public"
+)
 
 // ticketStream is a ticket's page on one phone.
 type ticketStream struct {
@@ -15,6 +18,7 @@ type ticketFrame struct {
 	office   *public.Office
 	stale    bool
 	messages string
+	place    plan.Place
 }
 
 func followTicket(v *visit, h holder) { v.stream(&ticketStream{holder: h}, v.ticketQuotas(h.key)...) }
@@ -23,6 +27,8 @@ func (s *ticketStream) frame(v *visit) ticketFrame {
 	f := ticketFrame{office: v.office, stale: v.stale}
 	if t := v.tickets[s.key]; t != nil {
 		f.ticket = *t
+		date := v.dayOfVisit(t)
+		f.place = cachedForMinute(v, "place "+string(t.Service)+date.String(), func() plan.Place { return v.days.On(date).Place(t.Service) })
 		for _, m := range v.messagesFor(t) {
 			f.messages += m.Text + "\n"
 		}

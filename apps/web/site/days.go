@@ -1,0 +1,116 @@
+package site
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/text/hours"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/public"
+)
+
+func (v *visit) today() calendar.Date { return v.dateOf(v.now()) }
+
+// hasBegun reports whether today is the office's business day, open or already closed.
+func (v *visit) hasBegun() bool { return v.live.Day.Date == v.today().String() }
+
+// hasWeek is false for a building whose every day is opened by hand.
+func (v *visit) hasWeek(site plan.SiteID) bool {
+	for i := range 7 {
+		if v.days.On(v.today().AddDays(i)).Site(site).Usual.Valid() {
+			return true
+		}
+	}
+	return false
+}
+
+// opening returns when a building next opens. If it were to give tickets again today, its queues would say so.
+func (v *visit) opening(site plan.SiteID) (time.Time, bool) {
+	a, day := hours.Audience{Days: v.days, Site: site}, v.live.Day
+	if v.hasBegun() && a.Opening(v.today()).Hours.From <= v.timeOfDay(v.now()) {
+		day.Open = false
+	}
+	return a.Next(day, v.now(), v.zone)
+}
+
+func (v *visit) siteOf(id plan.ServiceID) plan.SiteID {
+	service, _ := v.office.Service(id)
+	department, _ := v.office.Department(service.Department)
+	return department.Site
+}
+
+// closureOf returns the advice for a service that misses its next usual day. While it has tickets, that is today.
+func (v *visit) closureOf(o public.ServiceOffer) public.Advice {
+	today := v.today()
+	switch day := v.live.Day; {
+	case !day.Open || v.now() >= day.Closes:
+		if next, opens := v.opening(v.siteOf(o.Service)); opens {
+			return v.closureFrom(o.Service, calendar.DateOf(next, v.zone))
+		}
+	case o.Advice.Cause == public.Absence:
+		return o.Advice
+	case o.Status == public.Closed, o.Status == public.SoldOut, o.Status == public.TooLate && o.Staffed:
+		if advice := v.closureFrom(o.Service, today); advice.Given() {
+			return advice
+		}
+		return v.closureFrom(o.Service, today.AddDays(1))
+	}
+	return public.Advice{}
+}
+
+// maxDaysOff is how many weekends and holidays in a row are passed over.
+const maxDaysOff = 31
+
+func (v *visit) closureFrom(id plan.ServiceID, date calendar.Date) public.Advice {
+	for range maxDaysOff {
+		switch day := v.days.On(date).Service(id); {
+		case day.Hours.Valid(), !day.IsOffered():
+			return public.Advice{}
+		case day.Why == plan.ByException, day.Why == plan.ByAbsence && day.Planned.Valid():
+			return v.closedAdvice(id, date)
+		}
+		date = date.AddDays(1)
+	}
+	return public.Advice{}
+}
+
+func (v *visit) closedAdvice(id plan.ServiceID, date calendar.Date) public.Advice {
+	if v.olderMember {
+		return v.releasedAdvice(id, date)
+	}
+	return public.ClosedOn(v.days, id, date)
+}
+
+// venue is where to go for a service on one day.
+type venue struct {
+	Building public.Site
+	Room     string // with its floor; if no room is known, with the department, which is then all that one can ask for
+	Brief    string // the room alone, after the building and its address if those are not the usual ones
+	Moved    bool
+}
+
+// where names the building and the room.
+func (v *visit) where(at venue) string { return commaList(v.name(at.Building.Name), at.Room) }
+
+func (v *visit) venueOn(id plan.ServiceID, date calendar.Date) venue {
+	p := v.days.On(date).Place(id)
+	at := venue{Room: place(v.lang, v.marker().room(p.Room), v.marker().floor(p.Floor)), Moved: p.Moved}
+	at.Building, _ = v.office.Site(p.Site)
+	service, _ := v.office.Service(id)
+	department, _ := v.office.Department(service.Department)
+	at.Brief = place(v.lang, v.marker().room(p.Room), plan.Names{})
+	if p.Room == "" {
+		at.Room = commaList(v.name(department.Name), at.Room)
+		at.Brief = at.Room
+	}
+	if p.Site != department.Site {
+		at.Brief = commaList(v.name(at.Building.Name), v.marker().own(at.Building.Address), at.Brief)
+	}
+	return at
+}
+
+func commaList(parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), ", ")
+}

@@ -1,0 +1,42 @@
+package site
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/public"
+)
+
+// A member of release 0.3.2201 or earlier sends no plan. This file reads what it does send.
+
+// releasedDays knows the buildings' hours, the services' rooms and their closed days. It knows neither today's changes
+// nor, unless it has quiet hours, a service's week.
+func releasedDays(o *public.Office, quiet []public.Quiet) plan.Days {
+	p := new(plan.Plan)
+	for _, s := range o.Sites {
+		p.Sites, p.Hours.Holidays = append(p.Sites, plan.Site{ID: s.ID, Name: s.Name, Hours: s.Hours}), s.Hours.Holidays
+	}
+	for _, d := range o.Departments {
+		p.Departments = append(p.Departments, plan.Department{ID: d.ID, Site: d.Site, Name: d.Name, Short: d.Short})
+	}
+	for _, s := range o.Services {
+		service, at := plan.Service{ID: s.ID, Department: s.Department, Name: s.Name, Resting: s.Resting}, o.DepartmentFor(s)
+		if i := slices.IndexFunc(quiet, func(q public.Quiet) bool { return slices.Contains(q.Services, s.ID) }); i >= 0 {
+			service.Hours, service.Exceptions = quiet[i].Own, slices.Clone(s.Exceptions)
+		}
+		for _, c := range s.Closures {
+			returns := cmp.Or(c.Advice.Returns, c.From.AddDays(366))
+			service.Exceptions = append(service.Exceptions, plan.Exception{From: c.From, To: returns.AddDays(-1)})
+		}
+		p.Services = append(p.Services, service)
+		p.Desks = append(p.Desks, plan.Desk{Department: s.Department, Room: at.Room, Floor: at.Floor, Services: []plan.ServiceID{s.ID}})
+	}
+	return plan.Days{Plan: p}
+}
+
+func (v *visit) releasedAdvice(id plan.ServiceID, date calendar.Date) public.Advice {
+	service, _ := v.office.Service(id)
+	return service.AdviceOn(date)
+}

@@ -1,0 +1,78 @@
+package site
+
+import (
+	"fmt"
+	"time"
+
+	"okienko/internal/text/hours"
+	"okienko/internal/text/i18n"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// audience gives the words of its sentences their language's marks.
+func (v *visit) audience(site plan.SiteID, departments []plan.DepartmentID) hours.Audience {
+	return hours.Audience{Days: v.days.Reworded(v.marker().names, v.marker().room), Site: site, Departments: departments}
+}
+
+// differences returns what differs from the usual days, today first, in the sentences of hall and kiosk.
+func (v *visit) differences(site plan.SiteID, departments []plan.DepartmentID, besideQueues bool) []string {
+	return cachedForMinute(v, fmt.Sprint("differences ", site, departments, besideQueues), func() []string {
+		a, now := v.audience(site, departments), v.local(v.now())
+		if v.olderMember && v.hasBegun() { // it does not tell what staff have made of today
+			now = time.Date(now.Year(), now.Month(), now.Day(), 23, 59, 0, 0, v.zone)
+		}
+		if besideQueues {
+			return a.LinesBesideQueues(now, v.lang)
+		}
+		return a.Lines(now, v.lang)
+	})
+}
+
+// openingDay is one of a building's coming days.
+type openingDay struct {
+	ID               string
+	Date, Hours, Why string
+	Dated, Weekly    []string // what differs for its services; that of every week is folded
+}
+
+// comingDays returns the hours of seven days. Once today has begun, the queues tell of it.
+func (v *visit) comingDays(site plan.SiteID) []openingDay {
+	return cachedForMinute(v, "days "+string(site), func() (days []openingDay) {
+		if !v.hasWeek(site) {
+			return nil
+		}
+		a, first := v.audience(site, nil), v.local(v.now())
+		if v.hasBegun() {
+			first = first.AddDate(0, 0, 1)
+		}
+		for _, d := range a.Week(first) {
+			days = append(days, v.openingDay(a, d))
+		}
+		return days
+	})
+}
+
+func (v *visit) openingDay(a hours.Audience, d hours.Day) openingDay {
+	date := calendar.DateOf(d.Date, v.zone)
+	day := openingDay{ID: string(a.Site) + "-" + date.String(), Date: i18n.ShortDate(v.lang, d.Date), Hours: d.Span, Why: v.why(a.Opening(date))}
+	if d.Span == "" {
+		day.Hours = v.t("kiosk.closed_day")
+	}
+	for _, n := range a.On(date) {
+		switch n.Kind {
+		case hours.OfService:
+			day.Dated = append(day.Dated, a.What(n, v.lang, hours.In(v.lang)))
+		case hours.OfWeekday:
+			day.Weekly = append(day.Weekly, a.What(n, v.lang, hours.In(v.lang)))
+		}
+	}
+	return day
+}
+
+// why names the holiday, or gives the office's own reason for a day's hours.
+func (v *visit) why(o plan.Opening) string {
+	why := hours.Why(o.Day)
+	why.Words = v.marker().own(why.Words)
+	return v.say(why)
+}

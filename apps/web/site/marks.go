@@ -1,0 +1,112 @@
+package site
+
+import (
+	"bytes"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"okienko/internal/text/i18n"
+	"okienko/office/plan"
+	"okienko/office/public"
+)
+
+// Words in another language than the page's pass through sentences and templates between two marks. These are
+// Unicode's noncharacters, and become an element only after the template has escaped the text.
+const (
+	firstMark = '\ufdd0' // plus the index in languages
+	endMark   = '\ufdef'
+)
+
+// marker marks the office's words for a page in one language.
+type marker struct{ page, office string }
+
+func (v *visit) marker() marker { return marker{v.lang, ownLanguage(v.office)} }
+
+// name returns a name for a page. What is no HTML takes Names.In, or unmarked.
+func (v *visit) name(n plan.Names) string { return v.marker().name(n) }
+
+func (m marker) name(n plan.Names) string { return m.text(n.LangIn(m.page), n.In(m.page)) }
+
+func (m marker) text(lang, text string) string {
+	i := slices.Index(languages, lang)
+	if text == "" || lang == m.page || i < 0 {
+		return text
+	}
+	return string(firstMark+rune(i)) + unmarked(text) + string(endMark)
+}
+
+// own marks a text that an office gives only in its own language.
+func (m marker) own(text string) string { return m.text(m.office, text) }
+
+// names marks a name for the packages that choose its language themselves.
+func (m marker) names(n plan.Names) plan.Names {
+	for _, lang := range languages {
+		*n.At(lang) = m.text(lang, n.Only(lang))
+	}
+	return n
+}
+
+// floor leaves alone a floor that we translate, and one whose translation repeats the office's signs.
+func (m marker) floor(n plan.Names) plan.Names {
+	if text := n.In(m.page); i18n.Floor(m.page, text) != text || strings.Contains(n.Only(m.page), n.Main()) {
+		return n
+	}
+	return m.names(n)
+}
+
+// namedRoom matches "Kasa" and "Sala ślubów", but neither "104a" nor "B12".
+var namedRoom = regexp.MustCompile(`^(\D.*)?\pL{3}`)
+
+func (m marker) room(room string) string {
+	if !namedRoom.MatchString(room) {
+		return room
+	}
+	return m.own(room)
+}
+
+func (m marker) advice(a public.Advice) public.Advice {
+	a.Room, a.Floor, a.Name = m.room(a.Room), m.floor(a.Floor), m.names(a.Name)
+	return a
+}
+
+func (m marker) call(c public.Call) public.Call {
+	c.Room, c.Floor = m.room(c.Room), m.floor(c.Floor)
+	return c
+}
+
+func (m marker) ticket(t public.Ticket) *public.Ticket {
+	t.Advice, t.Call, t.ReturnRoom = m.advice(t.Advice), m.call(t.Call), m.room(t.ReturnRoom)
+	t.Stop.Reason = m.names(t.Stop.Reason)
+	return &t
+}
+
+func isMark(r rune) bool { return firstMark <= r && r <= endMark }
+
+func unmarked(text string) string {
+	if !strings.ContainsFunc(text, isMark) {
+		return text
+	}
+	return strings.Join(strings.FieldsFunc(text, isMark), "")
+}
+
+// countLetters returns the length of a text as it is shown.
+func countLetters(text string) int { return utf8.RuneCountInString(unmarked(text)) }
+
+// markedOrTag matches marked words, and the places that can hold no element.
+var markedOrTag = regexp.MustCompile(`<title>[^<]*|<[^>]*>|[\x{fdd0}-\x{fdee}][^<\x{fdd0}-\x{fdef}]*\x{fdef}`)
+
+// withLanguages turns the marks in finished HTML into elements. No style sheet gives bdi a look, as they do span.
+func withLanguages(html []byte) []byte {
+	if !bytes.ContainsRune(html, endMark) {
+		return html
+	}
+	return []byte(unmarked(markedOrTag.ReplaceAllStringFunc(string(html), func(found string) string {
+		first, _ := utf8.DecodeRuneInString(found)
+		if i := int(first - firstMark); isMark(first) && i < len(languages) {
+			return `<bdi lang="` + languages[i] + `">` + found + "</bdi>"
+		}
+		return found
+	})))
+}
