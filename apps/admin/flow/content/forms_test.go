@@ -163,7 +163,7 @@ func TestThePreviewHasTodaysHoursAsTheScreensDo(t *testing.T) {
 	day.Closes = at(time.November, 23, 13)
 	w.Give(queue.ChangeHours(day))
 	w.Wait(time.Second)
-	got := w.Draws[len(w.Draws)-1].Plan.Hours.Hours(calendar.DateOf(w.Now.Time(), contenttest.Zone)).Hours
+	got := w.Draws[len(w.Draws)-1].On(calendar.DateOf(w.Now.Time(), contenttest.Zone)).Unit("").Hours
 	equal(t, "today's closing time", got.To, calendar.TimeOfDay(13*60))
 }
 
