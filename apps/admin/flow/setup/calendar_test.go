@@ -327,7 +327,8 @@ func TestAUnitKeepsItsOwnDays(t *testing.T) {
 	if got := w.m.draft.Units[0].Hours; len(got.Special) != 5 || got.Closures != nil || w.hasBlock(pastID) {
 		t.Errorf("got %+v, want five working days, no day off and no question", got)
 	}
-	for days, opens := range map[string]bool{"9-10.01.2027": false, "9.01.2027": true} {
+	for _, days := range []string{"9-10.01.2027", "9.01.2027"} { // a refused text leaves the date before it
+		opens := days == "9.01.2027"
 		w.write("units[0].special[0].date", days)
 		got := w.m.draft.Units[0].Hours
 		if got.Hours(january(9)).Open != opens || got.Hours(january(10)).Open || (w.m.invalidInputs() == nil) != opens {
