@@ -8,7 +8,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // closedByAbsence reports whether absences close all of these services that have a desk, and there is one.
@@ -20,11 +19,11 @@ func (m Model) closedByAbsence(services ...plan.ServiceID) bool {
 
 // reopeningText names the day on which the first of some services has its desk back.
 func (m Model) reopeningText(services ...plan.ServiceID) phrase.Text {
-	p := &m.office.Queue.Plan
+	days := plan.Days{Plan: &m.office.Queue.Plan}
 	today, _ := m.today()
 	var first calendar.Date
 	for _, id := range services {
-		if day := queue.DayOfReturn(p, id, today); p.Served(id) && !day.IsZero() && (first.IsZero() || day.Before(first)) {
+		if day := days.NextOpen(id, today); !day.IsZero() && (first.IsZero() || day.Before(first)) {
 			first = day
 		}
 	}

@@ -13,7 +13,6 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 const (
@@ -88,10 +87,10 @@ func (v view) effects(before *plan.Plan, e exceptions.Exception) (all []phrase.T
 
 // plannedHours returns the hours of a service on d, or those of a building if no service is given.
 func plannedHours(p *plan.Plan, site plan.SiteID, id plan.ServiceID, d calendar.Date) calendar.Span {
-	if service, known := p.Service(id); known {
-		return queue.PlannedSpan(p, service, d)
+	if id != "" {
+		return p.On(d).Service(id).Planned
 	}
-	return p.HoursOf(site).Hours(d).Hours
+	return p.On(d).Site(site).Hours
 }
 
 // heldToOwnHours names the buildings and services that get less than an exception's hours, because of their own.
@@ -99,7 +98,8 @@ func (v view) heldToOwnHours(e exceptions.Exception) (names []string) {
 	p, days := v.plan, slices.Collect(exceptions.Days(e.From, e.To))
 	for _, s := range p.Sites {
 		getsLess := func(d calendar.Date) bool {
-			return (e.From == e.To || s.Hours.Week[d.Weekday()].Valid()) && exceeds(e.Hours, s.Hours.Week[d.Weekday()])
+			usual := p.On(d).Site(s.ID).Usual
+			return (e.From == e.To || usual.Valid()) && exceeds(e.Hours, usual)
 		}
 		if e.Includes(s.ID) && e.Limits(p, s.ID) && !slices.Contains(e.Longer, s.ID) && slices.ContainsFunc(days, getsLess) {
 			names = append(names, s.Name.In(v.lang))
@@ -107,8 +107,11 @@ func (v view) heldToOwnHours(e exceptions.Exception) (names []string) {
 	}
 	for _, s := range p.Services {
 		site := siteOfDepartment(p, s.Department)
-		getsLess := func(d calendar.Date) bool { return exceeds(p.HoursOf(site).Hours(d).Hours, queue.PlannedSpan(p, s, d)) }
-		if !s.Resting && e.Includes(site) && slices.ContainsFunc(days, getsLess) {
+		getsLess := func(d calendar.Date) bool {
+			day := p.On(d).Service(s.ID)
+			return day.IsOffered() && exceeds(day.Building, day.Planned)
+		}
+		if e.Includes(site) && slices.ContainsFunc(days, getsLess) {
 			names = append(names, s.Name.In(v.lang))
 		}
 	}

@@ -52,7 +52,7 @@ func (v view) ticket(s plan.Service) []page.Block {
 // call returns a preview of a desk's call on the display of its first hall.
 func (v view) call(d plan.Desk) []page.Block {
 	byRoom := len(d.Halls) > 0 && public.CallsByRoom(v.plan, d.Halls[0])
-	at := public.Located(v.plan, d)
+	at := v.plan.On(v.m.today()).DeskLocation(d)
 	call := public.Call{Desk: d.Number, Room: at.Room, Floor: at.Floor, Elsewhere: true, OwnRoom: public.OwnRoom(v.plan, d) != ""}
 	to := answer.DirectionsTo(call, byRoom, v.lang)
 	row := page.Row{Detail: answer.Destination(call, v.lang), End: phrase.Words(v.sampleNumber(d))}
