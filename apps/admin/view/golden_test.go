@@ -49,6 +49,7 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	maps.Copy(all, placeScenes())
 	maps.Copy(all, appointmentScenes())
 	maps.Copy(all, languageScenes())
+	maps.Copy(all, dayScenes())
 	return all
 })
 

@@ -26,6 +26,7 @@ func languageScenes() map[string]flow.Model {
 		"guide-abroad":        setting(plan.Plan{}, pickIn("ways", "guide"), write("name", "Riverside Council"), pickIn("office_language", "en")),
 		"setup-language":      openIn(untranslated, "office", pickIn("office.language", "uk")),
 		"setup-holidays-own":  openIn(abroad, "holidays"),
+		"setup-days-off-file": open("holidays", page.FileChosen{ID: "holiday_file", Path: "basic.ics"}, file),
 		"setup-holidays-file": openIn(abroad, "holidays", page.FileChosen{ID: "holiday_file", Path: "basic.ics"}, file),
 	}
 }

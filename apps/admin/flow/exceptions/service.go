@@ -3,6 +3,7 @@ package exceptions
 import (
 	"slices"
 
+	"okienko/office/calendar"
 	"okienko/office/plan"
 )
 
@@ -24,6 +25,16 @@ func ofServices(p *plan.Plan) (all []Exception) {
 				kind = Closed
 			}
 			all = append(all, Exception{Kind: kind, From: e.From, To: e.To, Hours: e.Hours, Service: s.ID})
+		}
+	}
+	return all
+}
+
+// ServicesOn returns the services that have an exception on d.
+func ServicesOn(p *plan.Plan, d calendar.Date) (all []plan.Service) {
+	for i := range p.Services {
+		if slices.ContainsFunc(p.Services[i].Exceptions, func(e plan.Exception) bool { return e.Has(d) }) {
+			all = append(all, p.Services[i])
 		}
 	}
 	return all

@@ -27,6 +27,19 @@ func Replace(p *plan.Plan, old, e Exception) {
 	}
 }
 
+// CloseEverywhere closes every building on some days. An earlier day off keeps its reason.
+func CloseEverywhere(p *plan.Plan, days []calendar.Closure) {
+	change(p, func() {
+		for _, id := range calendars(p) {
+			for _, d := range days {
+				if p.HoursOf(id).Hours(d.Date).Why != calendar.ByClosure {
+					put(p, record{site: id, date: d.Date, reason: d.Reason})
+				}
+			}
+		}
+	})
+}
+
 // change edits the dates of a plan. A building that thereby comes to have the office's calendar follows that again.
 func change(p *plan.Plan, edit func()) {
 	before := *p

@@ -22,31 +22,24 @@ func (pb *pageBuilder) absenceNotes(a plan.Absence) {
 	pb.SmallPrint(phrase.T("setup.absence_hint"))
 }
 
-// newAbsenceNotes says what the absences close that a plan adds or changes.
-func (pb *pageBuilder) newAbsenceNotes(next *plan.Plan) {
-	pb.closingNote(next, slices.DeleteFunc(slices.Clone(next.Absences), func(a plan.Absence) bool { return slices.Contains(pb.base.Absences, a) })...)
-}
-
 const closesID = "closes"
 
-// closingNote says which services some absences close and when, and reports whether there are any.
-func (pb *pageBuilder) closingNote(p *plan.Plan, absences ...plan.Absence) bool {
+// closingNote says which services an absence closes and when, and reports whether there are any.
+func (pb *pageBuilder) closingNote(p *plan.Plan, a plan.Absence) bool {
 	var periods, sentences []string
 	names := make(map[string][]string)
-	for _, a := range absences {
-		desk, _ := p.Desk(a.Desk)
-		department, _ := p.Department(desk.Department)
-		for _, service := range p.Services {
-			if service.Resting || !desk.Offers(service.ID) && !department.MayHelp(service.Department) {
-				continue
+	desk, _ := p.Desk(a.Desk)
+	department, _ := p.Department(desk.Department)
+	for _, service := range p.Services {
+		if service.Resting || !desk.Offers(service.ID) && !department.MayHelp(service.Department) {
+			continue
+		}
+		for _, days := range closedPeriods(p, service.ID, a, pb.today()) {
+			if names[days] == nil {
+				periods = append(periods, days)
 			}
-			for _, days := range closedPeriods(p, service.ID, a, pb.today()) {
-				if names[days] == nil {
-					periods = append(periods, days)
-				}
-				if name := service.Name.In(pb.lang); !slices.Contains(names[days], name) {
-					names[days] = append(names[days], name)
-				}
+			if name := service.Name.In(pb.lang); !slices.Contains(names[days], name) {
+				names[days] = append(names[days], name)
 			}
 		}
 	}
@@ -77,7 +70,7 @@ func closedPeriods(p *plan.Plan, id plan.ServiceID, a plan.Absence, today calend
 	}
 	for day := a.From; !a.To.Before(day); day = day.AddDays(1) {
 		first := day
-		for !a.To.Before(day) && queue.AbsentOn(p, id, day) {
+		for !a.To.Before(day) && p.On(day).AllAbsent(id) {
 			day = day.AddDays(1)
 		}
 		if day != first {

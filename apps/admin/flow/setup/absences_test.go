@@ -47,7 +47,7 @@ func TestAnAbsenceThatHasBegunSaysWhatItClosesAndCanEndEarly(t *testing.T) {
 	const want = "Closed 23.11.2026–27.11.2026, unless somebody stands in: Pas"
 	w.wantClosing(want)
 	w.press(changesID)
-	w.wantClosing(want)
+	w.wantText(resultID, "Paszport – closed unless somebody stands in: Monday, 23.11.2026")
 	before := w.office.Queue.Plan
 	w.apply()
 	p := &w.office.Queue.Plan

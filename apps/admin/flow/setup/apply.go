@@ -13,7 +13,7 @@ import (
 )
 
 // apply sends the draft to the office unless something blocks it. If the draft would turn
-// residents away or erase names, it requires a second press.
+// residents away, erase names or open Poland's holidays, it requires a second press.
 func (m *Model) apply(isSecondPress bool) {
 	m.openReview()
 	switch why := m.applyBlocker(); {
@@ -23,6 +23,8 @@ func (m *Model) apply(isSecondPress bool) {
 		m.askAgain(applyID, phrase.T("setup.line_apply_again"))
 	case !isSecondPress && m.erasesMore(&m.draft):
 		m.askAgain(applyID, phrase.T("names.apply_again"))
+	case !isSecondPress && m.draft.Hours.Holidays.Own && !m.draft.Abroad() && m.reviewDays().OpensHolidays():
+		m.askAgain(applyID, phrase.T("review.holidays_again"))
 	default:
 		m.save()
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/apps/admin/flow/exceptions"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
@@ -12,7 +13,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // dayRow returns a day of the calendar, as it will be once the draft is applied.
@@ -21,19 +21,28 @@ func (c calendarPage) dayRow(d calendar.Date, isFirst bool) page.Row {
 	if isFirst || d.Day == 1 {
 		row.Text = phrase.Words(i18n.DayOfMonth(c.lang, hours.Noon(d)))
 	}
-	differs := func(p *plan.Plan) bool {
-		return !slices.EqualFunc(c.dayLines(p, d), c.dayLines(&c.base, d), func(a, b page.Cell) bool { return a.Text.Words == b.Text.Words })
+	days, remark := c.plannedDays(&c.base), ""
+	row.Cells = c.dayLines(days, d)
+	layOver := func(next plan.Days, why string) {
+		lines := c.dayLines(next, d)
+		if !slices.EqualFunc(lines, row.Cells, func(a, b page.Cell) bool { return a.Text.Words == b.Text.Words }) {
+			remark = why
+		}
+		days, row.Cells = next, lines
 	}
-	p, remark := &c.draft, ""
+	isToday := d == c.today() && d == c.days.today.Date
+	if isToday {
+		layOver(c.actualDays(), "dates.changed_today")
+	}
 	switch {
-	case d == c.today() && differs(c.days.actual):
-		actual := *c.days.actual
-		actual.Absences = p.Absences
-		p, remark = &actual, "dates.changed_today"
-	case c.validation.differs && differs(p):
-		remark = "dates.not_applied"
+	case !c.validation.differs:
+	case isToday:
+		layOver(c.draftToday(), "dates.not_applied")
+	default:
+		layOver(c.plannedDays(&c.draft), "dates.not_applied")
 	}
-	row.Cells, row.Off = c.dayLines(p, d), !c.scopeHours(p, d).Valid()
+	open, _ := c.scopeHours(days, d)
+	row.Off = !open.Valid()
 	if remark != "" {
 		row.Cells = append(row.Cells, page.Cell{Text: phrase.T(remark), Tone: page.Dim})
 	}
@@ -48,84 +57,73 @@ func (c calendarPage) shownSite(p *plan.Plan) plan.SiteID {
 	return c.scope.site
 }
 
-// scopeHours asks the functions by which kiosks, halls and bookings go.
-func (c calendarPage) scopeHours(p *plan.Plan, d calendar.Date) calendar.Span {
-	if service, known := p.Service(c.scope.service); known {
-		return c.serviceHours(p, service, d)
+// scopeHours returns the hours of the chosen service or building on d, and those usual on that weekday.
+func (c calendarPage) scopeHours(days plan.Days, d calendar.Date) (open, usual calendar.Span) {
+	if c.scope.service != "" {
+		service := days.On(d).Service(c.scope.service)
+		return service.Hours, service.Usual
 	}
-	return p.HoursOf(c.shownSite(p)).Hours(d).Hours
-}
-
-func (c calendarPage) serviceHours(p *plan.Plan, s plan.Service, d calendar.Date) calendar.Span {
-	if s.Resting || !p.Served(s.ID) || c.level >= queue.QuietLevel && queue.AbsentOn(p, s.ID, d) {
-		return calendar.Span{}
-	}
-	return queue.PlannedSpan(p, s, d)
+	building := days.On(d).Site(c.shownSite(days.Plan))
+	return building.Hours, building.Usual
 }
 
 // dayLines returns a day's hours and their reason, and then the buildings, services and desks that depart from them.
-func (c calendarPage) dayLines(p *plan.Plan, d calendar.Date) (lines []page.Cell) {
+func (c calendarPage) dayLines(days plan.Days, d calendar.Date) (lines []page.Cell) {
 	add := func(tone page.Tone, t phrase.Text) {
 		if !t.Empty() {
 			lines = append(lines, page.Cell{Text: phrase.Words(say(c.lang, t)), Tone: tone})
 		}
 	}
-	if p.Rests(c.scope.service) {
+	p, day := days.Plan, days.On(d)
+	if day.Rests(c.scope.service) {
 		add(page.Dim, phrase.T("offered.resting"))
 		return lines
 	}
-	building := p.HoursOf(c.shownSite(p))
-	day, open, week, tone := building.Hours(d), c.scopeHours(p, d), building.Week, page.Plain
-	if c.scope.service != "" {
-		week = p.UsualWeek(c.scope.service)
-	}
-	if open != week[d.Weekday()] {
+	building, tone := day.Site(c.shownSite(p)), page.Plain
+	open, usual := c.scopeHours(days, d)
+	if open != usual {
 		tone = page.Strong
 	}
 	add(tone, phrase.Words(hoursOrClosed(open, c.lang)))
-	add(page.Plain, hours.Why(day))
-	isAnyOpen, isUsual := day.Open, true
+	add(page.Plain, hours.Why(building.Day))
+	isAnyOpen, isUsual := building.Open, true
 	for _, s := range p.Sites {
-		if other := p.HoursOf(s.ID).Hours(d); c.scope.hasSite(s.ID) {
-			isAnyOpen, isUsual = isAnyOpen || other.Open, isUsual && other.Why == calendar.ByWeek
+		if other := day.Site(s.ID); c.scope.hasSite(s.ID) {
+			isAnyOpen, isUsual = isAnyOpen || other.Open, isUsual && isByWeek(other)
 			text := phrase.Words(hoursOrClosed(other.Hours, c.lang) + ": " + s.Name.In(c.lang))
 			switch {
-			case other.Hours == day.Hours:
-			case !other.Open && other.Why == calendar.ByWeek && building.Week[d.Weekday()].Valid(): // as in every week
-			case other.Why != calendar.ByWeek || day.Why != calendar.ByWeek:
+			case other.Hours == building.Hours:
+			case !other.Open && isByWeek(other) && building.Usual.Valid(): // as in every week
+			case !isByWeek(other) || !isByWeek(building):
 				add(page.Bad, text)
 			default:
 				add(page.Dim, text)
 			}
 		}
 	}
-	excepted := c.exceptedServices(p, d)
+	excepted := slices.DeleteFunc(exceptions.ServicesOn(p, d), func(s plan.Service) bool { return c.scope.service != "" || !c.scope.hasService(p, s.ID) })
 	for _, s := range excepted {
-		if own := c.serviceHours(p, s, d); own.Valid() {
+		if own := day.Service(s.ID).Hours; own.Valid() {
 			add(page.Bad, phrase.Words(calendartext.Hours(own)+": "+s.Name.In(c.lang)))
 		}
 	}
-	if absent := c.absentDesks(p, d); isAnyOpen && (absent != nil || excepted != nil || !isUsual) {
-		add(page.Bad, listed("dates.services_closed", c.closedServices(p, d)))
+	if absent := c.absentDesks(p, day); isAnyOpen && (absent != nil || len(excepted) > 0 || !isUsual) {
+		add(page.Bad, listed("dates.services_closed", c.closedServices(p, day)))
 		add(page.Bad, listed("dates.desks_away", absent))
+	}
+	if d == days.Today.Date { // last, so that in a full cell they hide nothing of a draft
+		for _, line := range c.staffLines(days) {
+			add(page.Bad, phrase.Words(line))
+		}
 	}
 	return lines
 }
 
-// exceptedServices returns the services of the office or building that have an exception on d.
-func (c calendarPage) exceptedServices(p *plan.Plan, d calendar.Date) (all []plan.Service) {
-	for _, s := range p.Services {
-		hasDay := slices.ContainsFunc(s.Exceptions, func(e plan.Exception) bool { return e.Has(d) })
-		if hasDay && c.scope.service == "" && c.scope.hasService(p, s.ID) {
-			all = append(all, s)
-		}
-	}
-	return all
-}
+func isByWeek(o plan.Opening) bool { return o.Why == calendar.ByWeek && !o.ByHand }
 
-func (c calendarPage) absentDesks(p *plan.Plan, d calendar.Date) (numbers []string) {
+func (c calendarPage) absentDesks(p *plan.Plan, day plan.Day) (numbers []string) {
 	for _, desk := range p.Desks {
-		if p.Absent(desk.ID, d) && c.scope.hasDesk(p, desk.ID) {
+		if day.Absent(desk.ID) && c.scope.hasDesk(p, desk.ID) {
 			numbers = append(numbers, itoa(desk.Number))
 		}
 	}
@@ -133,13 +131,19 @@ func (c calendarPage) absentDesks(p *plan.Plan, d calendar.Date) (numbers []stri
 }
 
 // closedServices names the services that lose a usual day although their building is open.
-func (c calendarPage) closedServices(p *plan.Plan, d calendar.Date) (names []string) {
+func (c calendarPage) closedServices(p *plan.Plan, day plan.Day) (names []string) {
 	if c.scope.service != "" {
 		return nil
 	}
+	isOpen := make(map[plan.SiteID]bool)
+	for _, s := range p.Sites {
+		isOpen[s.ID] = c.scope.hasSite(s.ID) && day.Site(s.ID).Open
+	}
 	for _, s := range p.Services {
-		site := siteOfDepartment(p, s.Department)
-		if !s.Resting && c.scope.hasSite(site) && !c.serviceHours(p, s, d).Valid() && p.Served(s.ID) && p.HoursOf(site).Hours(d).Open && p.UsualWeek(s.ID)[d.Weekday()].Valid() {
+		if !isOpen[siteOfDepartment(p, s.Department)] {
+			continue
+		}
+		if own := day.Service(s.ID); own.IsOffered() && !own.Hours.Valid() && own.Usual.Valid() {
 			names = append(names, s.Name.In(c.lang))
 		}
 	}

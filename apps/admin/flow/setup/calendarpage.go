@@ -34,8 +34,7 @@ type calendarState struct {
 	scope  scope
 	monday calendar.Date // of the first week; zero for the present one
 	form   exceptionForm
-	actual *plan.Plan // the plan in force, with what staff have changed for today
-	byHand string     // the date of the open day, if its hours no longer follow the plan
+	today  plan.Today // what staff have made of the business day
 }
 
 // scope is whose days the calendar shows: a building's, a service's, or else the whole office's.
@@ -234,6 +233,7 @@ func (c calendarPage) panel() {
 		c.consequences()
 	default:
 		c.surpriseQuestion()
+		c.doneToday()
 		c.entered()
 	}
 }

@@ -57,7 +57,7 @@ const maxDifferenceNotes = 3
 
 // newDifferenceNotes warns of the differences that the next plan brings.
 func (pb *pageBuilder) newDifferenceNotes(next *plan.Plan) {
-	found := slices.Concat(pb.desksOnExtraDays(next, &pb.base), pb.ticketsOutsideOffers(next, &pb.base), pb.oldPhones(next, &pb.base),
+	found := slices.Concat(pb.desksOnExtraDays(), pb.ticketsOutsideOffers(next, &pb.base), pb.oldPhones(next, &pb.base),
 		pb.twoRooms(next, &pb.base), pb.hoursOutsideBuilding(next, &pb.base), pb.darkDisplays(next, &pb.base))
 	for i, d := range found[:min(len(found), maxDifferenceNotes)] {
 		pb.Note(page.Warning, d.both).ID = "difference " + itoa(i)

@@ -53,6 +53,7 @@ type fileState struct {
 
 	holidays HolidaysRead
 	unticked []string // the names of those that are no days off
+	areExtra bool     // they add to the public holidays, and do not replace them
 }
 
 // The buttons that open a file dialog. Its answer has the same ID.

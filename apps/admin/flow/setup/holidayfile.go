@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/exceptions"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -55,7 +56,7 @@ func (m *Model) onHolidaysRead(read HolidaysRead) {
 		m.nav.Warn(read.Fault)
 		return
 	}
-	m.files = fileState{holidays: read}
+	m.files = fileState{holidays: read, areExtra: !m.draft.Abroad()}
 	for _, h := range read.Days {
 		if h.Observance {
 			m.files.tickHoliday(h.Name, false)
@@ -92,12 +93,31 @@ func (f fileState) chosenHolidays() (days []calendar.Closure) {
 	return days
 }
 
-// holidaysPage lets the user tick the holidays of a file that are days off.
+// changesNothing reports whether a day off is past, or every building is closed then anyway.
+func (m *Model) changesNothing(off calendar.Closure) bool {
+	return off.Date.Before(m.today()) || !m.draft.On(off.Date).Span().Valid()
+}
+
+const fileHoldsID = "file_holds"
+
+func fileContentName(areExtra bool) phrase.Text {
+	if areExtra {
+		return phrase.T("holidays.extra")
+	}
+	return phrase.T("holidays.national")
+}
+
+// holidaysPage asks what a file holds, and which of its days are off.
 func (pb *pageBuilder) holidaysPage() {
 	v, days := pb.view(), pb.files.chosenHolidays()
+	ticked, how, label, use := len(days), "holidays.how", "holidays.do_take", pb.takeHolidays
+	if pb.files.areExtra {
+		days, how, label, use = slices.DeleteFunc(days, pb.changesNothing), "holidays.how_extra", "holidays.do_add", pb.addDaysOff
+	}
 	pb.Page = page.Page{Focus: nextID, Share: 0.45}
 	pb.UseColumn(&pb.Page.Top)
-	pb.SmallPrint(phrase.T("holidays.how"))
+	pb.Choice(fileHoldsID, "holidays.holds", builder.OneOf(pb.files.areExtra, builder.Setter(&pb.files.areExtra), fileContentName, true, false))
+	pb.SmallPrint(phrase.T(how))
 	if n := pb.files.holidays.Timed; n > 0 {
 		pb.Note(page.Info, phrase.T("holidays.timed", "Number", itoa(n))).ID = "timed"
 	}
@@ -107,13 +127,22 @@ func (pb *pageBuilder) holidaysPage() {
 		box.Text = holidayName(calendar.OwnHoliday, name)
 	}
 	pb.UseRightColumn()
+	if n := ticked - len(days); n > 0 {
+		pb.Note(page.Info, phrase.T("holidays.closed_anyway", "Number", itoa(n))).ID = "closed_anyway"
+	}
 	pb.Add(page.Block{Kind: page.Facts, ID: "days", Rows: builder.Map(days[:min(len(days), calendar.MaxHolidays)], func(d calendar.Closure) page.Row {
 		return page.Row{Text: holidayName(calendar.OwnHoliday, d.Reason), End: phrase.Words(v.weekday(d.Date))}
 	})})
-	take := pb.nextButton("holidays.do_take", func() { pb.takeHolidays(days) })
+	take := pb.nextButton(label, func() {
+		use(days)
+		pb.openReview()
+		pb.focusOn(applyID)
+	})
 	switch {
-	case len(days) == 0:
+	case ticked == 0:
 		pb.Page.Bar, take.Off = phrase.T("holidays.none_ticked"), true
+	case len(days) == 0:
+		pb.Page.Bar, take.Off = phrase.T("holidays.none_new"), true
 	case len(days) > calendar.MaxHolidays:
 		pb.Page.Bar, take.Off = phrase.T("holidays.too_many", "Most", itoa(calendar.MaxHolidays)), true
 	default:
@@ -126,6 +155,8 @@ func (pb *pageBuilder) holidaysPage() {
 func (m *Model) takeHolidays(days []calendar.Closure) {
 	m.forgetTyped(func(t fieldText) bool { return isWithin(t.id, holidayDays) })
 	m.editDraft(func(p *plan.Plan) { p.Hours.Holidays = calendar.HolidayList{Own: true, Days: days} })
-	m.openReview()
-	m.focusOn(applyID)
+}
+
+func (m *Model) addDaysOff(days []calendar.Closure) {
+	m.editDraft(func(p *plan.Plan) { exceptions.CloseEverywhere(p, days) })
 }

@@ -117,7 +117,8 @@ func TestHolidaysComeFromAFileAndRunOut(t *testing.T) {
 	w.tell(HolidaysRead{Days: []Holiday{
 		{monday(2, 1), "Winter", false}, {monday(2, 1), "Twice", false}, {monday(3, 1), "Pancakes", true}, {monday(4, 5), "Regional", false}, {monday(6, 7), "Summer", false},
 	}})
-	w.press(holidayID+"Regional", nextID)
+	w.tell(page.Chose{ID: fileHoldsID, Option: 1})
+	w.press(holidayID+"Regional", nextID, applyID)
 	w.apply()
 	p := w.office.Queue.Plan
 	for d, open := range map[calendar.Date]bool{monday(2, 1): false, monday(3, 1): true, monday(4, 5): true, monday(5, 3): true, monday(6, 7): false} {

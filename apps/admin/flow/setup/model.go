@@ -10,7 +10,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/simulation"
 	"okienko/internal/status/feed"
-	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
@@ -152,6 +151,9 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 		m.request(section.Open{Entry: m.entry})
 	}
 	m.validate()
+	if m.nav.Contains(reviewPlace) || m.isUndo() {
+		m.reviewDays() // Page could not keep them
+	}
 	m.simulate(msg, w)
 	intents := m.intents
 	m.intents = nil
@@ -204,11 +206,7 @@ func (m *Model) onNews(n feed.News) {
 	m.needsPINs, m.level = n.State.People.Guarded(&n.State.Queue.Plan), n.State.Machines.Level
 	m.past, m.displays = simulation.PastOf(&n.State.History), displaysWithHours(n.State)
 	m.posts = currentPosts(&n.State.Signage, n.Now)
-	actual := hours.AsChanged(&n.State.Queue, n.Now, m.cfg.Zone)
-	m.days.actual, m.days.byHand = &actual, ""
-	if day := n.State.Queue.Day; day.Open && !day.ByPlan {
-		m.days.byHand = day.Date
-	}
+	m.days.today = n.State.Queue.Days(n.Now, m.cfg.Zone).Today
 	m.rebase(n.State.Queue.Plan, n.State.Queue.Previous)
 }
 

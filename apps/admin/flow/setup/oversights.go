@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"okienko/apps/admin/flow/exceptions"
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -15,22 +15,11 @@ import (
 
 // These changes often need a second one, without which residents are misled. The review says so once.
 
-// desksOnExtraDays returns the closed days that p opens, each with the desks that then take tickets and appointments.
-func (m *Model) desksOnExtraDays(p, before *plan.Plan) (all []difference) {
-	for _, e := range exceptions.Added(before, p) {
-		if e.Kind != exceptions.OtherHours || e.Service != "" || e.From != e.To {
-			continue
-		}
-		var numbers []string
-		for _, desk := range p.Desks {
-			serves := func(s plan.Service) bool { return desk.Offers(s.ID) && queue.PlannedSpan(p, s, e.From).Valid() }
-			wasOpen := plannedHours(before, siteOfDepartment(p, desk.Department), "", e.From).Valid()
-			if !wasOpen && !p.Absent(desk.ID, e.From) && slices.ContainsFunc(p.Services, serves) {
-				numbers = append(numbers, itoa(desk.Number))
-			}
-		}
-		if len(numbers) > 1 {
-			all = append(all, difference{both: phrase.T("facts.desks_opened", "Desks", strings.Join(numbers, ", "), "Day", m.view().shortDay(e.From))})
+// desksOnExtraDays returns the closed days that the next plan opens, each with the desks that then take tickets and appointments.
+func (m *Model) desksOnExtraDays() (all []difference) {
+	for _, day := range m.reviewDays().ExtraDays {
+		if numbers := builder.Map(day.Desks, itoa); len(numbers) > 1 {
+			all = append(all, difference{both: phrase.T("facts.desks_opened", "Desks", strings.Join(numbers, ", "), "Day", m.view().shortDay(day.Date))})
 		}
 	}
 	return all

@@ -3,14 +3,12 @@ package setup
 import (
 	"slices"
 
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // The buttons and the table that are named in several places.
@@ -20,31 +18,6 @@ const (
 	undoID         = "undo"
 	changesTableID = "what"
 )
-
-// todayNote warns that new hours hold from today, since they can stop the kiosks at once, or that they do not.
-func (pb *pageBuilder) todayNote(p *plan.Plan) {
-	if pb.days.byHand == pb.today().String() {
-		if slices.ContainsFunc(p.Services, func(s plan.Service) bool {
-			old, known := pb.base.Service(s.ID)
-			return known && queue.PlannedSpan(p, s, pb.today()) != queue.PlannedSpan(&pb.base, old, pb.today())
-		}) {
-			pb.Note(page.Warning, phrase.T("dates.today_by_hand")).ID = "today"
-		}
-		return
-	}
-	next := p.Hours
-	before, after := pb.base.Hours.Hours(pb.today()), next.Hours(pb.today())
-	now, hours := pb.now.Time(), calendartext.Hours(after.Hours)
-	switch {
-	case before.Hours == after.Hours:
-	case !after.Open:
-		pb.Note(page.Warning, phrase.T("setup.changes_close_today")).ID = "today"
-	case pb.base.Hours.OpenAt(now, pb.cfg.Zone) && !next.OpenAt(now, pb.cfg.Zone):
-		pb.Note(page.Warning, phrase.T("setup.changes_close_now", "Hours", hours)).ID = "today"
-	default:
-		pb.Note(page.Info, phrase.T("setup.changes_today", "Hours", hours)).ID = "today"
-	}
-}
 
 func (m *Model) openReview() {
 	m.resetForm()
@@ -155,10 +128,9 @@ func (pb *pageBuilder) undoPage(isSimulated bool) {
 	pb.Page.Buttons = []screen.Item{pb.backButton(pb.goBack), undo}
 }
 
-// effectNotes says what a plan does to today's hours, to the services of absent desks, to stored names and to waiting times.
+// effectNotes says what a plan does to the coming days, to stored names and to waiting times.
 func (pb *pageBuilder) effectNotes(next *plan.Plan, isSimulated bool) {
-	pb.todayNote(next)
-	pb.newAbsenceNotes(next)
+	pb.dayNotes(next)
 	pb.retirementNotes(next)
 	pb.newDifferenceNotes(next)
 	pb.erasureNote(next)

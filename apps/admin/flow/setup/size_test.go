@@ -51,3 +51,22 @@ func BenchmarkALargeOffice(b *testing.B) {
 		})
 	}
 }
+
+// BenchmarkComparingAYear is what opening a review costs once.
+func BenchmarkComparingAYear(b *testing.B) {
+	for name, c := range map[string]struct{ times, leaves int }{"example": {1, 0}, "large": {20, 0}, "large with leave": {20, 240}} {
+		p := large(b, c.times)
+		for i, desk := range p.Desks[:c.leaves] {
+			p.Absences = append(p.Absences, plan.Absence{Desk: desk.ID, From: january(1).AddDays(i), To: january(14).AddDays(i)})
+		}
+		w := sit(b, p).withLevel(plan.ExceptionLevel)
+		w.open(weekPart)
+		w.write("office.hours.mon", "7-19")
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				w.m.validation.days = nil
+				w.m.reviewDays()
+			}
+		})
+	}
+}

@@ -16,6 +16,7 @@ type validation struct {
 	isCounted bool // Model.changes is exact
 	problems  []plan.Problem
 	lacks     []lack
+	days      *reviewedDays // nil until a review needs them
 }
 
 // validate brings the validation and the count of changes up to date.

@@ -1,0 +1,199 @@
+// Package daydiff compares the coming year's days under two plans, and says in a few lines what opens, closes, changes
+// its hours or moves. It knows nothing of the edit that led from one plan to the other.
+package daydiff
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// Result is what a new plan changes.
+type Result struct {
+	Last      calendar.Date // of the days compared
+	Changes   []Change      // the most surprising first
+	Today     []Change      // those of today's hours, without Periods
+	IsHeld    bool          // today would change further, had its hours not been set by hand
+	ExtraDays []ExtraDay
+}
+
+// ExtraDay is a closed day that special hours open.
+type ExtraDay struct {
+	Date  calendar.Date
+	Desks []int // the numbers of those that then work
+}
+
+// OpensHolidays reports whether some days stop being public holidays, and open.
+func (r Result) OpensHolidays() bool { return len(r.Changes) > 0 && r.Changes[0].Kind == OpensHoliday }
+
+type comparison struct {
+	before, after *year
+	isByHand      bool // today's hours
+	isHeld        bool
+	year, today   collector
+	extraDesks    [yearDays][]int
+}
+
+// Compare compares the present days with those of the next plan, for a year from today. It is too slow for each
+// frame or letter.
+func Compare(present plan.Days, next *plan.Plan, today calendar.Date) Result {
+	c := comparison{
+		before:   newYear(plan.Days{Plan: present.Plan, OpenInAbsence: present.OpenInAbsence}, today),
+		after:    newYear(plan.Days{Plan: next, OpenInAbsence: present.OpenInAbsence}, today),
+		isByHand: present.Today.Date == today && present.Today.ByHand,
+	}
+	for _, s := range next.Sites {
+		if _, existed := present.Plan.Site(s.ID); existed { // a new one shows in its services
+			c.site(s)
+		}
+	}
+	for _, u := range next.Units {
+		if old, existed := present.Plan.Unit(u.ID); existed && (old.HasHours() || u.HasHours() || old.Site != u.Site) {
+			c.unit(u)
+		}
+	}
+	for _, s := range next.Services {
+		c.service(s)
+	}
+	for _, s := range present.Plan.Services {
+		if _, stays := next.Service(s.ID); !stays {
+			c.service(s)
+		}
+	}
+	return c.result(today)
+}
+
+func (c *comparison) result(today calendar.Date) Result {
+	r, sites := Result{Last: today.AddDays(yearDays - 1), IsHeld: c.isHeld}, len(c.after.plan.Sites)
+	for _, g := range c.year.sorted(sites) {
+		g.Periods = fold(g.days, g.closed, today)
+		r.Changes = append(r.Changes, g.Change)
+	}
+	for _, g := range c.today.sorted(sites) {
+		r.Today = append(r.Today, g.Change)
+	}
+	for n, desks := range c.extraDesks {
+		if slices.Sort(desks); desks != nil {
+			r.ExtraDays = append(r.ExtraDays, ExtraDay{today.AddDays(n), slices.Compact(desks)})
+		}
+	}
+	return r
+}
+
+func (c *comparison) site(site plan.Site) {
+	s := subject{rank: building, name: cmp.Or(site.Name, c.after.plan.Name)}
+	before, after := c.before.site(site.ID), c.after.site(site.ID)
+	for n := range yearDays {
+		was, is := before[n], after[n]
+		if s.closed[n] = !is.Open; was.Hours != is.Hours && !c.holds(n) {
+			s.add(n, hoursEffect(was, is))
+		}
+	}
+	c.collect(&s)
+}
+
+func (c *comparison) unit(u plan.Unit) {
+	s := subject{rank: unit, name: u.Name}
+	for n := range yearDays {
+		was, is := c.before.days[n].Unit(u.ID), c.after.days[n].Unit(u.ID)
+		if s.closed[n] = !is.Open; was.Hours != is.Hours {
+			s.add(n, hoursEffect(was, is))
+		}
+	}
+	c.collect(&s)
+}
+
+func (c *comparison) service(v plan.Service) {
+	s := subject{rank: service, name: v.Name}
+	before, after := c.before.service(v.ID), c.after.service(v.ID)
+	for n := range yearDays {
+		was, is := before.days[n], after.days[n]
+		s.closed[n] = !is.Hours.Valid()
+		switch {
+		case was.Hours == is.Hours, before.site == after.site && followsBuilding(was.ServiceDay, is.ServiceDay):
+		case was.isStaffed() && is.isStaffed() && c.holds(n):
+		case is.Why == plan.ByAbsence:
+			s.add(n, Effect{Kind: Unstaffed, Was: was.Hours})
+		default:
+			s.add(n, hoursEffect(before.opening(n), after.opening(n)))
+		}
+		if s.closed[n] {
+			continue
+		}
+		if was.IsOffered() && !isSamePlace(was.place, is.place) {
+			s.add(n, c.move(was.place, is.place))
+		}
+		if changesBooking(was, is) {
+			s.add(n, Effect{Kind: Booking, Bookable: is.bookable.String()})
+		}
+		if was.IsOffered() && !was.Building.Valid() && after.building[n].Why == calendar.BySpecial {
+			c.extraDesks[n] = append(c.extraDesks[n], is.desks...)
+		}
+	}
+	c.collect(&s)
+}
+
+// holds reports whether the nth day keeps its hours in spite of a change, and remembers that.
+func (c *comparison) holds(n int) bool {
+	isHeld := n == 0 && c.isByHand
+	c.isHeld = c.isHeld || isHeld
+	return isHeld
+}
+
+func (c *comparison) collect(s *subject) {
+	for _, g := range s.groups {
+		c.year.add(s, g)
+	}
+	if s.today != nil {
+		c.today.add(s, s.today)
+	}
+}
+
+func hoursEffect(was, is plan.Opening) Effect {
+	e := Effect{Kind: Opens, Was: was.Hours, Is: is.Hours}
+	switch {
+	case !is.Hours.Valid():
+		e.Kind = Closes
+	case was.Hours.Valid():
+		e.Kind = OtherHours
+	case was.Holiday != "" && is.Holiday == "":
+		e.Kind = OpensHoliday
+	case is.Holiday != "" || !is.Usual.Valid():
+		e.Kind = OpensExtraDay
+	}
+	return e
+}
+
+// followsBuilding reports whether a service's new hours go without saying, once its building's are known.
+func followsBuilding(was, is plan.ServiceDay) bool {
+	kept := was.Hours.Within(is.Building)
+	isWhole := is.Hours == is.Building || is.Hours == was.Usual
+	return was.Building != is.Building && (is.Hours == kept || isWhole && is.Hours.Within(was.Building) == kept)
+}
+
+// changesBooking reports whether the bookable hours do more than follow the service's own.
+func changesBooking(was, is *serviceDay) bool {
+	switch {
+	case slices.Equal(was.bookable, is.bookable), was.Why == plan.ByAbsence:
+		return false
+	case was.IsOffered() && was.bookable.fills(was.Hours) && is.bookable.fills(is.Hours):
+		return false
+	}
+	return !slices.Equal(was.offered.within(is.Hours), is.bookable)
+}
+
+// isSamePlace ignores the translations of a floor.
+func isSamePlace(a, b *plan.Place) bool {
+	return a.Site == b.Site && a.Room == b.Room && (a.Floor == b.Floor || a.Floor.Main() == b.Floor.Main())
+}
+
+func (c *comparison) move(from, to *plan.Place) Effect {
+	e := Effect{Kind: Moves, To: to.Location}
+	if from.Site != to.Site {
+		site, _ := c.after.plan.Site(to.Site)
+		e.Building = site.Name
+	}
+	return e
+}

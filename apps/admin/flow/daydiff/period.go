@@ -1,0 +1,108 @@
+package daydiff
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+)
+
+// Period is a date, a run of dates, or some weekdays of each week.
+type Period struct {
+	From, To calendar.Date // of weekdays, each is zero if it is that end of the year
+	Days     int           // that change
+	HasGaps  bool          // a run passes over days that do not
+	Weekdays [7]bool       // by time.Weekday
+	Except   int           // open days among those that do not change in this way
+}
+
+// daySet holds days of the year, counted from today.
+type daySet [yearDays]bool
+
+func (s *daySet) first() int { return slices.Index(s[:], true) }
+
+const (
+	maxRuns  = 3  // more are tried as weekdays
+	minWeeks = 4  // fewer are no pattern
+	slack    = 21 // days by which holidays may shift the ends of a pattern
+)
+
+// fold returns few periods that hold all of some days, and otherwise only those that may be passed over.
+func fold(days, passed daySet, today calendar.Date) []Period {
+	all := runs(&days, &passed, today)
+	pattern, taken := weekly(&days, &passed, today)
+	if pattern.Days == 0 || len(all) <= maxRuns && !pattern.To.IsZero() {
+		return all
+	}
+	for _, n := range taken {
+		days[n], passed[n] = false, true
+	}
+	return append([]Period{pattern}, fold(days, passed, today)...)
+}
+
+func runs(days, passed *daySet, today calendar.Date) (all []Period) {
+	last := -1 // of the run that can go on
+	for n, changes := range days {
+		switch {
+		case changes && last >= 0:
+			p := &all[len(all)-1]
+			p.To, p.Days, p.HasGaps, last = today.AddDays(n), p.Days+1, p.HasGaps || last < n-1, n
+		case changes:
+			all, last = append(all, Period{From: today.AddDays(n), To: today.AddDays(n), Days: 1}), n
+		case !passed[n]:
+			last = -1
+		}
+	}
+	return all
+}
+
+// regular returns the days of each weekday that changes in most weeks between its first and its last.
+func regular(days *daySet) (all [][]int) {
+	for start := range 7 {
+		var list []int
+		for n := start; n < yearDays; n += 7 {
+			if days[n] {
+				list = append(list, n)
+			}
+		}
+		if len(list) >= minWeeks && 3*len(list) > 2*((list[len(list)-1]-list[0])/7+1) {
+			all = append(all, list)
+		}
+	}
+	return all
+}
+
+// weekly returns the longest pattern of weekdays, and its days.
+func weekly(days, passed *daySet, today calendar.Date) (p Period, taken []int) {
+	lists := regular(days)
+	if lists == nil {
+		return p, nil
+	}
+	longest := slices.MaxFunc(lists, func(a, b []int) int { return len(a) - len(b) })
+	isNear := func(a, b int) bool { return max(a-b, b-a) <= slack }
+	weekday := func(n int) int { return (int(today.Weekday()) + n) % 7 }
+	for _, list := range lists {
+		if isNear(list[0], longest[0]) && isNear(list[len(list)-1], longest[len(longest)-1]) {
+			p.Weekdays[weekday(list[0])], taken = true, append(taken, list...)
+		}
+	}
+	first, last := slices.Min(taken), slices.Max(taken)
+	begins, ends := !isNear(first, 0), !isNear(last, yearDays)
+	for n := range yearDays {
+		switch {
+		case days[n] || passed[n] || !p.Weekdays[weekday(n)]:
+		case n < first:
+			begins = true
+		case n > last:
+			ends = true
+		default:
+			p.Except++
+		}
+	}
+	if p.Days = len(taken); begins || ends {
+		p.From = today.AddDays(first)
+	}
+	if ends {
+		p.To = today.AddDays(last)
+	}
+	return p, taken
+}

@@ -1,0 +1,143 @@
+package daydiff
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/internal/text/answer"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/periodtext"
+	"okienko/internal/text/phrase"
+)
+
+// What goes beyond these is counted.
+const (
+	maxLines   = 6
+	maxNames   = 3
+	maxPeriods = 10 // a year's holidays
+)
+
+// Lines says the changes, one in each line.
+func (r Result) Lines(lang string) (all []string) {
+	for i, c := range r.Changes {
+		if i == maxLines-1 && len(r.Changes) > maxLines {
+			return append(all, i18n.Say(lang, phrase.T("review.more_changes", "Number", strconv.Itoa(len(r.Changes)-i))))
+		}
+		all = append(all, i18n.Say(lang, phrase.T("review.line", "Names", c.Who(lang), "What", i18n.Say(lang, c.what(lang)), "Days", c.when(lang))))
+	}
+	return all
+}
+
+// Who names those whose days change.
+func (c Change) Who(lang string) string {
+	if c.IsWholeOffice {
+		return i18n.Say(lang, phrase.T("dates.whole_office"))
+	}
+	var names []string
+	for _, name := range c.Names[:min(len(c.Names), maxNames)] {
+		names = append(names, name.In(lang))
+	}
+	text := strings.Join(names, "; ")
+	if more := len(c.Names) - maxNames; more > 0 {
+		return i18n.Say(lang, phrase.T("review.more_names", "Names", text, "Number", strconv.Itoa(more)))
+	}
+	return text
+}
+
+func (e Effect) what(lang string) phrase.Text {
+	was, is := calendartext.Hours(e.Was), calendartext.Hours(e.Is)
+	switch {
+	case e.Kind == OpensHoliday:
+		return phrase.T("review.opens_holidays")
+	case e.Kind == Closes:
+		return phrase.T("review.closes")
+	case e.Kind == Unstaffed:
+		return phrase.T("review.unstaffed")
+	case e.Kind == Moves:
+		return e.where(lang)
+	case e.Kind == Booking && e.Bookable == "":
+		return phrase.T("review.no_booking")
+	case e.Kind == Booking:
+		return phrase.T("review.booking", "Hours", e.Bookable)
+	case e.Kind == OtherHours && was != "":
+		return phrase.T("review.hours_instead", "Hours", is, "Before", was)
+	case e.Kind == OtherHours:
+		return phrase.T("review.hours", "Hours", is)
+	case is != "":
+		return phrase.T("review.opens_at", "Hours", is)
+	}
+	return phrase.T("review.opens")
+}
+
+func (e Effect) where(lang string) phrase.Text {
+	place := periodtext.Join(", ", i18n.Say(lang, answer.Location(e.To.Room, e.To.Floor, lang)), e.Building.In(lang))
+	if place == "" {
+		return phrase.T("review.no_room")
+	}
+	return phrase.T("review.moves", "Place", place)
+}
+
+func (c Change) when(lang string) string {
+	var all []string
+	var more int
+	var hasGaps bool
+	for i, p := range c.Periods {
+		switch hasGaps = hasGaps || p.HasGaps; {
+		case i >= maxPeriods:
+			more += p.Days
+		case p.Weekdays != [7]bool{}:
+			all = append(all, p.everyWeek(lang))
+		case p.Days > 1:
+			all = append(all, p.dates())
+		case len(c.Periods) <= maxRuns:
+			all = append(all, i18n.Weekday(lang, p.From.Weekday())+", "+calendartext.Date(p.From))
+		default:
+			all = append(all, calendartext.Date(p.From))
+		}
+	}
+	text := strings.Join(all, "; ")
+	if more > 0 {
+		text = i18n.Say(lang, phrase.Plural("review.more_days", more, "Days", text))
+	}
+	if hasGaps && c.Kind != Closes && c.Kind != Unstaffed {
+		text = i18n.Say(lang, phrase.T("review.working_days", "Days", text))
+	}
+	return text
+}
+
+func (p Period) dates() string { return calendartext.Date(p.From) + "–" + calendartext.Date(p.To) }
+
+func (p Period) everyWeek(lang string) string {
+	text := i18n.Say(lang, phrase.T("review.weekly", "Days", p.weekdays(lang)))
+	switch {
+	case !p.To.IsZero():
+		text += ", " + p.dates()
+	case !p.From.IsZero():
+		text = i18n.Say(lang, phrase.T("review.from", "Days", text, "Date", calendartext.Date(p.From)))
+	}
+	if p.Except > 0 {
+		text = i18n.Say(lang, phrase.Plural("review.except", p.Except, "Days", text))
+	}
+	return text
+}
+
+// weekdays names them from Monday on, and those in a row as a range.
+func (p Period) weekdays(lang string) string {
+	var all []string
+	for day := time.Monday; day <= 7; day++ {
+		if !p.Weekdays[day%7] {
+			continue
+		}
+		first, text := day, i18n.Weekday(lang, day%7)
+		for day < 7 && p.Weekdays[(day+1)%7] {
+			day++
+		}
+		if day > first {
+			text += "–" + i18n.Weekday(lang, day%7)
+		}
+		all = append(all, text)
+	}
+	return strings.Join(all, ", ")
+}

@@ -1,0 +1,136 @@
+package setup
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/daydiff"
+	"okienko/apps/admin/flow/exceptions"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// The review's notes about days.
+const (
+	resultID = "result"
+	idleID   = "idle"
+	todayID  = "today"
+)
+
+// reviewedDays is what the next plan does to the coming days.
+type reviewedDays struct {
+	daydiff.Result
+	key        reviewKey
+	idle       []exceptions.Exception // new entries that change no day
+	editsHours bool
+}
+
+// reviewKey is what reviewedDays depends on besides the plans, whose change resets the validation.
+type reviewKey struct {
+	today            calendar.Date
+	level            int
+	isUndo, isByHand bool
+}
+
+// reviewDays compares the days, unless that has been done. A draft with problems has none.
+func (m *Model) reviewDays() *reviewedDays {
+	key := reviewKey{m.today(), m.level, m.isUndo(), m.days.today.ByHand && m.days.today.Date == m.today()}
+	if known := m.validation.days; known != nil && known.key == key {
+		return known
+	}
+	r := &reviewedDays{key: key}
+	if key.isUndo || m.validation.differs && len(m.validation.problems) == 0 {
+		next := m.nextPlan()
+		r.Result = daydiff.Compare(m.actualDays(), &next, key.today)
+		r.idle = slices.DeleteFunc(exceptions.Added(&m.base, &next), func(e exceptions.Exception) bool { return !isIdle(&next, e, key.today) })
+		r.editsHours = exceptions.Differ(&m.base, &next) || !reflect.DeepEqual(typedHours(&m.base), typedHours(&next))
+	}
+	m.validation.days = r
+	return r
+}
+
+// typedHours returns the calendars and weeks that a plan has.
+func typedHours(p *plan.Plan) []calendar.Calendar {
+	return slices.DeleteFunc(slices.Concat([]calendar.Calendar{p.Hours},
+		builder.Map(p.Sites, func(s plan.Site) calendar.Calendar { return s.Hours }),
+		builder.Map(p.Units, func(u plan.Unit) calendar.Calendar { return u.Hours }),
+		builder.Map(p.Services, func(s plan.Service) calendar.Calendar { return calendar.Calendar{Week: s.Hours} }),
+		builder.Map(p.Appointments, func(o plan.Offer) calendar.Calendar { return calendar.Calendar{Week: o.Hours} }),
+	), func(c calendar.Calendar) bool { return !plan.Site{Hours: c}.HasHours() })
+}
+
+// isIdle reports whether an entry's days would be the same without it. One that is over has a warning of its own.
+func isIdle(p *plan.Plan, e exceptions.Exception, today calendar.Date) bool {
+	if e.To.Before(today) {
+		return false
+	}
+	without := *p
+	exceptions.Replace(&without, e, exceptions.Exception{})
+	desk, _ := p.Desk(e.Desk)
+	for d := range exceptions.Days(e.From, e.To) {
+		differs := func(s plan.Site) bool {
+			return plannedHours(p, s.ID, e.Service, d) != plannedHours(&without, s.ID, e.Service, d)
+		}
+		isMissed := e.Kind == exceptions.Away && p.On(d).Site(siteOfDepartment(p, desk.Department)).Open
+		if isMissed || slices.ContainsFunc(p.Sites, differs) || e.From.AddDays(maxClosedDays) == d {
+			return false
+		}
+	}
+	return true
+}
+
+// dayNotes says what opens, closes or moves, and which entries do nothing.
+func (pb *pageBuilder) dayNotes(next *plan.Plan) {
+	r, weight := pb.reviewDays(), page.Info
+	if r.OpensHolidays() {
+		weight = page.Warning
+	}
+	switch last := calendartext.Date(r.Last); {
+	case r.Changes != nil:
+		lines := append([]string{say(pb.lang, phrase.T("review.result", "Date", last))}, r.Lines(pb.lang)...)
+		pb.Note(weight, phrase.Words(strings.Join(lines, "\n• "))).ID = resultID
+	case r.editsHours && len(r.idle) == 0 && !r.IsHeld:
+		pb.Note(page.Info, phrase.T("review.no_result", "Date", last)).ID = resultID
+	}
+	if v := (view{plan: next, lang: pb.lang}); len(r.idle) > 0 {
+		names := builder.Map(r.idle, func(e exceptions.Exception) string { return dateRange(e.From, e.To) + " (" + v.exceptionText(e) + ")" })
+		pb.Note(page.Warning, listed("review.idle", names)).ID = idleID
+	}
+	if weight, text := pb.todayText(r.Result); !text.Empty() {
+		pb.Note(weight, text).ID = todayID
+	}
+}
+
+// todayText warns that new hours hold from today, since they can stop the kiosks at once, or that they do not.
+func (m *Model) todayText(r daydiff.Result) (page.Weight, phrase.Text) {
+	if r.IsHeld {
+		return page.Warning, phrase.T("dates.today_by_hand")
+	}
+	hour, minute, _ := m.now.Time().In(m.cfg.Zone).Clock()
+	now := calendar.TimeOfDay(hour*60 + minute)
+	var stopped daydiff.Change
+	var info phrase.Text
+	for _, c := range r.Today {
+		switch stops := !c.IsOfUnits && c.Was.Holds(now, now+1) && !c.Is.Holds(now, now+1); {
+		case c.IsWholeOffice && c.Kind == daydiff.Closes:
+			return page.Warning, phrase.T("setup.changes_close_today")
+		case c.IsWholeOffice && stops:
+			return page.Warning, phrase.T("setup.changes_close_now", "Hours", calendartext.Hours(c.Is))
+		case c.IsWholeOffice:
+			info = phrase.T("setup.changes_today", "Hours", calendartext.Hours(c.Is))
+		case stops:
+			stopped.Names = append(stopped.Names, c.Names...)
+		case info.Empty() && c.Was.Valid():
+			info = phrase.T("review.from_today")
+		}
+	}
+	if stopped.Names != nil {
+		return page.Warning, phrase.T("review.stops_now", "Names", stopped.Who(m.lang))
+	}
+	return page.Info, info
+}

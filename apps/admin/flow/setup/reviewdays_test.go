@@ -1,0 +1,173 @@
+package setup
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/exceptions"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/test/kit/plantest"
+)
+
+func TestAnOfficeFileAndItsUndoShowTheirDays(t *testing.T) {
+	w, p := upgraded(t, town()), town()
+	p.Hours.Closures = []calendar.Closure{{Date: january(11)}}
+	w.tell(page.FileChosen{ID: importID, Path: "a.yaml"}, FileRead{Path: "a.yaml", Plan: p})
+	w.wantText(resultID, "Whole office – closed: Monday, 11.01.2027")
+	w.apply()
+	w.press(undoID)
+	w.wantText(resultID, "Whole office – newly open 8:00–16:00: Monday, 11.01.2027")
+}
+
+func TestTheDaysAreComparedOnceForAReview(t *testing.T) {
+	w := upgraded(t, town())
+	if w.enter(exceptions.Closed, "23-30.11"); w.m.validation.days != nil {
+		t.Error("typing has compared the days")
+	}
+	w.press(changesID)
+	first := w.m.validation.days
+	w.hear()
+	if w.tell(feed.Tick{Now: morning.Add(time.Hour)}); first == nil || w.m.validation.days != first {
+		t.Error("the comparison was not kept")
+	}
+	w.tell(feed.Tick{Now: morning.Add(24 * time.Hour)})
+	w.wantText(resultID, "closed: Monday, 30.11.2026")
+}
+
+func TestAnEntryThatChangesNoDaySaysSo(t *testing.T) {
+	for name, c := range map[string]struct {
+		enter func(*manager)
+		want  bool
+	}{
+		"a duty on the day off": {func(w *manager) { w.pick("scope", "service tax"); w.enterHours("12.01", "9-12") }, true},
+		"a Sunday off":          {func(w *manager) { w.enter(exceptions.Closed, "17.01") }, true},
+		"away on a Sunday":      {func(w *manager) { w.addAbsence(0, "17.01") }, true},
+		"one of two desks away": {func(w *manager) { w.addAbsence(0, "18.01") }, false},
+		"only the annex works":  {func(w *manager) { w.enter(exceptions.Closed, "16.01") }, false},
+		"a long weekend":        {func(w *manager) { w.enter(exceptions.Closed, "17-18.01") }, false},
+		"in over a year":        {func(w *manager) { w.enter(exceptions.Closed, "27.12.2027") }, false},
+		"a working Sunday":      {func(w *manager) { w.enterHours("17.01", "9-12") }, false},
+	} {
+		w := upgraded(t, threeBuildings())
+		w.enter(exceptions.Closed, "12.01")
+		c.enter(w)
+		if w.press(changesID); w.hasBlock(idleID) != c.want {
+			t.Errorf("%s: got a warning: %t, want %t", name, !c.want, c.want)
+		}
+	}
+}
+
+func TestOnlyAnEditOfHoursSaysThatNoneChange(t *testing.T) {
+	w := upgraded(t, town())
+	w.write("services[0].minutes", "25")
+	if w.press(changesID); w.hasBlock(resultID) {
+		t.Errorf("got %q, want nothing about days", w.reads(resultID))
+	}
+	w.edit(func(p *plan.Plan) { p.Services[0].Hours = p.Hours.Week })
+	w.wantText(resultID, "stay the same")
+}
+
+func TestClosingOneServiceWarnsOnlyIfItStopsNow(t *testing.T) {
+	for hours, want := range map[string]string{"8-10": "Tickets stop right away: Podatek.", "8-12": "from today"} {
+		w := upgraded(t, town())
+		w.open(calendarPart)
+		w.pick("scope", "service tax")
+		w.enterHours("23.11", hours)
+		w.press(changesID)
+		w.wantText(todayID, want)
+	}
+}
+
+func TestAnOwnListOpensNoHolidayUnseen(t *testing.T) {
+	w := upgraded(t, threeBuildings())
+	w.open(holidaysPart)
+	w.pick("holidays[0].holidays_from", yesID(true))
+	if w.press(changesID, applyID); len(w.sent) > 0 {
+		t.Fatalf("got %v after one press, want a question", w.sent)
+	}
+	w.wantText(resultID, "open on public holidays: 24.12.2026–25.12.2026; 1.01.2027; 6.01.2027")
+	w.apply()
+
+	w = upgraded(t, threeBuildings())
+	w.enterHours("6.01", "9-12") // she has named this one herself
+	w.apply()
+}
+
+func (w *manager) readCalendar(days ...calendar.Date) {
+	w.open(holidaysPart)
+	w.tell(page.FileChosen{ID: holidayFileID, Path: "a.ics"},
+		HolidaysRead{Days: builder.Map(days, func(d calendar.Date) Holiday { return Holiday{Date: d, Name: "Wolne"} })})
+}
+
+func TestAFileOfDaysOffClosesEveryBuildingAndKeepsTheHolidays(t *testing.T) {
+	w := upgraded(t, threeBuildings())
+	file := []calendar.Date{w.m.today().AddDays(-7), january(6), january(10), january(12), january(12), january(16)}
+	w.readCalendar(file...)
+	w.wantText("closed_anyway", ": 3.")
+	w.press(nextID)
+	w.wantText(resultID, "Whole office – closed: Tuesday, 12.01.2027; Saturday, 16.01.2027")
+	w.apply()
+	for _, day := range []int{6, 12, 16} {
+		w.wantHours(day, "closed closed closed")
+	}
+	if got, want := w.m.base.Hours.Closures, []calendar.Closure{{Date: january(12), Reason: "Wolne"}, {Date: january(16), Reason: "Wolne"}}; !reflect.DeepEqual(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+	w.readCalendar(file...)
+	if take, _ := w.page().Item(nextID); !take.Off || w.page().Bar.Key != "holidays.none_new" {
+		t.Errorf("read again: got %v, want nothing to add", w.page().Bar)
+	}
+}
+
+func TestAFileHasALimitAndAbroadHoldsHolidays(t *testing.T) {
+	var mondays []calendar.Date
+	for n := range calendar.MaxHolidays + 50 {
+		mondays = append(mondays, january(4).AddDays(7*n))
+	}
+	w, p := upgraded(t, town()), town()
+	if w.readCalendar(mondays...); w.page().Bar.Key != "holidays.too_many" {
+		t.Errorf("got %v, want too many days", w.page().Bar)
+	}
+	plantest.Abroad("en")(&p)
+	w = upgraded(t, p)
+	w.readCalendar(january(4))
+	w.press(nextID)
+	if w.apply(); len(w.m.base.Hours.Holidays.Days) != 1 || w.m.base.Hours.Closures != nil {
+		t.Errorf("got %+v, want one holiday and no closure", w.m.base.Hours)
+	}
+}
+
+func TestTodaysCellShowsWhatWasDoneAndWhatTheDraftWouldDo(t *testing.T) {
+	p := town()
+	p.Departments[2].Helps = []plan.Help{{Department: "tax", After: 10}}
+	w := upgraded(t, p)
+	want := func(want string, commands ...queue.Command) {
+		t.Helper()
+		for _, c := range commands {
+			w.give(c)
+		}
+		w.hear()
+		lines := builder.Map(w.block(monthID).Rows[0].Cells, func(c page.Cell) string { return say("en", c.Text) })
+		if got := strings.ReplaceAll(strings.Join(lines, " | "), "\u00a0", " "); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	day, _ := queue.PlannedDay(&w.m.base, w.m.today(), warsaw)
+	w.open(calendarPart)
+	want("8:00–16:00", day)
+	const stop = " | No tickets from 10:42: Paszport | "
+	want("8:00–16:00"+stop+"changed for today", queue.StopService{Service: "passport"})
+	w.enterHours("23.11", "8-14")
+	want("8:00–14:00" + stop + "not applied yet")
+	want("8:00–13:00"+stop+"changed for today", queue.Rescheduled(&w.m.base, w.office.Queue.Day, between(8, 13), warsaw))
+	w.pick("scope", "service tax")
+	want("8:00–13:00 | No tickets until 11:42 | Desk 4 stands in | changed for today",
+		queue.StopService{Service: "tax", Until: morning.Add(time.Hour)}, queue.TakeDesk{Desk: "d4", Clerk: "Ewa"})
+}
