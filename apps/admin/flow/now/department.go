@@ -139,7 +139,7 @@ func (m Model) deskActivity(d queue.Desk) phrase.Text {
 	s := &m.office.Queue
 	today, _ := m.today()
 	switch t, busy := s.InHand(d.ID); {
-	case !d.There() && s.Plan.Absent(d.ID, today):
+	case !d.There() && s.Plan.On(today).Absent(d.ID):
 		return phrase.T("now.at.absent")
 	case !d.Taken():
 		return phrase.T("now.at.nobody")
@@ -190,7 +190,7 @@ func (m Model) serviceCell(status departmentStatus, id plan.ServiceID) page.Cell
 // issuingText describes whether a service is issuing tickets, and reports whether that calls for a
 // warning.
 func (m Model) issuingText(id plan.ServiceID) (phrase.Text, bool) {
-	if m.office.Queue.Plan.Rests(id) {
+	if m.office.Queue.Planned().Rests(id) {
 		return phrase.T("offered.resting"), false
 	}
 	if stop, stopped := m.office.Queue.Stopped(id, m.now); stopped {

@@ -135,7 +135,7 @@ func (m Model) addService(status *departmentStatus, service *plan.Service) {
 			status.breakEnds = min(cmp.Or(status.breakEnds, b.To), b.To)
 		}
 	}
-	if service.Resting {
+	if m.office.Queue.Planned().Rests(service.ID) {
 		return
 	}
 	status.issuance.add(m.waits.offers[service.ID])
