@@ -34,8 +34,18 @@ func servicePlaces(p *plan.Plan, day plan.Day, service plan.Service, desks []pla
 		return roomOf(p, own.ID, day.DepartmentLocation(own))
 	}
 	desks = orUsualDesks(p, day, service.ID, desks)
-	hasMoved := !slices.ContainsFunc(desks, func(d plan.Desk) bool { return buildingOf(p, d.Department).ID == own.Site })
-	return placesOf(p, day, desks, hasMoved)
+	return placesOf(p, day, desks, HasLeftBuilding(p, service, desks))
+}
+
+// HasLeftBuilding reports whether all of a day's desks for a service are outside its own building.
+func HasLeftBuilding(p *plan.Plan, service plan.Service, desks []plan.Desk) bool {
+	own := buildingOf(p, service.Department).ID
+	return len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return buildingOf(p, d.Department).ID == own })
+}
+
+// DesksOn returns the desks whose rooms PlacesOn names.
+func DesksOn(p *plan.Plan, day plan.Day, id plan.ServiceID) []plan.Desk {
+	return orUsualDesks(p, day, id, day.Desks(id))
 }
 
 // orUsualDesks returns the day's desks of a service, or its own if nobody is expected: whoever comes after all sits there.
@@ -187,8 +197,14 @@ func CallOn(p *plan.Plan, day plan.Day, t queue.Ticket, id plan.DeskID) Call {
 }
 
 // StaysNow reports whether a waiting resident need go to no room, since each clerk who may call today would come.
+// The way to another building is told to everybody.
 func StaysNow(s *queue.State, t queue.Ticket) bool {
-	return len(t.Needs) > 0 && stays(t, orUsualDesks(&s.Plan, s.Planned(), t.Service, s.DesksOf(t.Service)))
+	if len(t.Needs) == 0 {
+		return false
+	}
+	service, _ := s.Plan.Service(t.Service)
+	desks := orUsualDesks(&s.Plan, s.Planned(), t.Service, s.DesksOf(t.Service))
+	return stays(t, desks) && !HasLeftBuilding(&s.Plan, service, desks)
 }
 
 func stays(t queue.Ticket, desks []plan.Desk) bool {

@@ -49,7 +49,7 @@ func TestRoomsAndStairsFollowLeave(t *testing.T) {
 		"past":                {coveredLeave(-9, -1), "2", false},
 		"present":             {coveredLeave(-1, 1), "31", true},
 		"coming":              {coveredLeave(1, 9), "2", false},
-		"in another building": {inAnnex, "31 Polna 5", true},
+		"in another building": {inAnnex, "31 Polna 5", false},
 		"without cover":       {uncovered, "2", false},
 	} {
 		rooms := roomsAndAddresses(public.PlacesNow(c.state, c.state.Plan.Services[0]))

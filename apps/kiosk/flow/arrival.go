@@ -180,7 +180,7 @@ func (m Model) atThisKiosk(a appointment) appointment {
 	switch {
 	case given >= 0:
 		return m.arrivedOffline[given]
-	case m.inOtherBuilding(a.entry.service):
+	case m.inOtherBuilding(a):
 		a.outcome = outcomeElsewhere
 	case a.outcome == outcomeDue && !m.inContact && (!m.issuesOffline() || m.offlineLeft[a.entry.letter] == 0):
 		a.outcome = outcomeNoNumber
@@ -188,15 +188,13 @@ func (m Model) atThisKiosk(a appointment) appointment {
 	return a
 }
 
-// inOtherBuilding reports whether a service is not this kiosk's, and its building has a kiosk.
+// inOtherBuilding reports whether an appointment is in a building that is not this kiosk's, and has a kiosk.
 // A ticket taken here could be called while its holder is still on the way.
-func (m Model) inOtherBuilding(id plan.ServiceID) bool {
-	p := &m.facts.plan
-	service, _ := p.Service(id)
-	department, _ := p.Department(service.Department)
+func (m Model) inOtherBuilding(a appointment) bool {
+	p, site := &m.facts.plan, m.dayOf(a.at).Place(a.entry.service).Site
 	here, placed := p.Kiosk(m.cfg.Kiosk)
-	return placed && here.Site != department.Site && !slices.Contains(here.AlsoFor, department.Site) &&
-		slices.ContainsFunc(p.Kiosks, func(k plan.Kiosk) bool { return k.Site == department.Site })
+	return placed && here.Site != site && !slices.Contains(here.AlsoFor, site) &&
+		slices.ContainsFunc(p.Kiosks, func(k plan.Kiosk) bool { return k.Site == site })
 }
 
 // isCheckingIn reports whether the ticket that the visit is about to take is for an appointment.

@@ -1,11 +1,14 @@
 package flow
 
 import (
+	"slices"
+
 	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -26,6 +29,8 @@ func (m Model) formatTime(at queue.Moment) string { return phrase.Clock(at.Time(
 
 func (m Model) date(at queue.Moment) calendar.Date { return calendar.DateOf(at.Time(), m.cfg.Zone) }
 
+func (m Model) dayOf(at queue.Moment) plan.Day { return m.facts.days.On(m.date(at)) }
+
 func (m Model) checkInOpens(a appointment) queue.Moment { return a.at.Add(-m.facts.plan.Rules.Early()) }
 
 // appointmentMessage returns the title and the message for a code that gives no ticket now.
@@ -37,11 +42,14 @@ func (m Model) appointmentMessage() (phrase.Text, screen.Item) {
 	case outcomeTooEarly:
 		return messageWithTitle("arrival.early_title", "clock", phrase.T("arrival.come_back", "Time", m.formatTime(m.checkInOpens(a))), today)
 	case outcomeOtherDay:
-		return messageWithTitle("arrival.other_day_title", "calendar", m.laterDayText(a.at), phrase.Words(a.entry.name.In(m.visit.lang)))
-	case outcomeElsewhere:
 		service, _ := m.facts.plan.Service(a.entry.service)
-		there := buildingName(&m.facts.plan, service.Department).In(m.visit.lang)
-		return messageWithTitle("arrival.elsewhere_title", "building", phrase.T("arrival.elsewhere", "Building", there), today)
+		where := answer.Places(public.PlacesOn(&m.facts.plan, m.dayOf(a.at), service), m.visit.lang)
+		more := append([]phrase.Text{phrase.Words(a.entry.name.In(m.visit.lang))}, where...)
+		return messageWithTitle("arrival.other_day_title", "calendar", m.laterDayText(a.at), more...)
+	case outcomeElsewhere:
+		site, _ := m.facts.plan.Site(m.dayOf(a.at).Place(a.entry.service).Site)
+		more := slices.DeleteFunc([]phrase.Text{phrase.Words(site.Address), today}, phrase.Text.Empty)
+		return messageWithTitle("arrival.elsewhere_title", "building", phrase.T("arrival.elsewhere", "Building", site.Name.In(m.visit.lang)), more...)
 	case outcomeArrived:
 		return m.alreadyArrivedMessage()
 	case outcomeCancelled:

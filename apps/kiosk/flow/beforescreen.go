@@ -76,7 +76,7 @@ func (f *frame) placeServiceTitle(e entry) {
 // the left one takes more of them.
 func (f *frame) serviceBlocks(e entry, brief bool) (left, right []block) {
 	width := f.columnWidth()
-	left = append(f.waitAndWarnings(e, width), f.roomBlocks(e, width)...)
+	left = slices.Concat(f.waitAndWarnings(e, width), f.roomBlocks(e, width), f.serviceNews(e, width))
 	if len(e.bring) > 0 {
 		right = append(right, f.fact(screen.Item{
 			ID: "bring", Glyph: "document", Minor: true, Label: phrase.T("kiosk.bring"), Detail: names(e.bring, f.m.visit.lang),
@@ -103,7 +103,7 @@ func (f *frame) serviceBlocks(e entry, brief bool) (left, right []block) {
 // pagedServiceBlocks is serviceBlocks for a page that may take several screens: the facts by importance, and the controls.
 func (f *frame) pagedServiceBlocks(e entry) (facts, controls []block) {
 	width := f.columnWidth()
-	facts = slices.Concat(f.waitAndWarnings(e, width), f.paperNotice(width), f.roomBlocks(e, width))
+	facts = slices.Concat(f.waitAndWarnings(e, width), f.paperNotice(width), f.roomBlocks(e, width), f.serviceNews(e, width))
 	for i, thing := range names(e.bring, f.m.visit.lang) {
 		it := screen.Item{ID: "bring", Glyph: "document", Minor: true, Label: phrase.T("kiosk.bring"), Detail: []phrase.Text{thing}}
 		if i > 0 {
@@ -142,7 +142,7 @@ func (f *frame) waitAndWarnings(e entry, width float32) []block {
 // refusalBlocks says that only priority tickets are left, and when everybody else should come back.
 func (f *frame) refusalBlocks(e entry, width float32) []block {
 	why := f.fact(screen.Item{ID: idRefusal, Glyph: "info", Value: Leading, Detail: []phrase.Text{phrase.T("kiosk.only_favour")}}, width)
-	day, ok := f.m.nextOpenDay(e.service)
+	day, ok := f.m.nextOpenDay(e)
 	if !ok {
 		return []block{why}
 	}
@@ -157,7 +157,11 @@ func (f *frame) roomBlocks(e entry, width float32) []block {
 	if len(where) == 0 || e.isAbsent() || e.stepFree && len(f.m.facts.plan.Sites) < 2 {
 		return nil
 	}
-	return []block{f.fact(screen.Item{ID: "where", Glyph: "door", Minor: true, Label: phrase.T("kiosk.where"), Detail: where}, width)}
+	return []block{f.whereBlock(where, width)}
+}
+
+func (f *frame) whereBlock(where []phrase.Text, width float32) block {
+	return f.fact(screen.Item{ID: "where", Glyph: "door", Minor: true, Label: phrase.T("kiosk.where"), Detail: where}, width)
 }
 
 // paperNotice returns the block that says that nothing will be printed, if so.

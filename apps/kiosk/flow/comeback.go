@@ -78,14 +78,14 @@ type SlipPrinted struct {
 
 // isOverForToday reports whether a service gives no more tickets today, with or without priority.
 func (m Model) isOverForToday(e entry, priority bool) bool {
-	switch e.refusal {
+	switch m.toldRefusal(e) {
 	case "":
 		return e.priorityOnly && !priority
 	case queue.ServiceIsClosed:
 		_, later := m.opensLater(e)
 		return !later && !m.isOnBreak(e)
 	case queue.ServiceIsStopped:
-		return e.stop.Until == 0
+		return e.resumesAt() == ""
 	}
 	return e.refusal == queue.TooLate || e.refusal == queue.QuotaUsed
 }
@@ -292,7 +292,7 @@ func (m *Model) deliverSlip(b booking.Booking) []Intent {
 	if m.offersLanguage(b.Lang) {
 		v.lang = b.Lang
 	}
-	s := slip{id: b.ID, entry: entryOf(&m.facts.plan, service), at: b.At, code: b.Code, print: queue.PrintQueued, printChangedAt: m.now}
+	s := slip{id: b.ID, entry: entryOn(&m.facts.plan, m.dayOf(b.At), service), at: b.At, code: b.Code, print: queue.PrintQueued, printChangedAt: m.now}
 	if v.comeBack.id == b.ID {
 		s.token = v.comeBack.token
 	}

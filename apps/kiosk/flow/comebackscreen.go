@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
@@ -91,6 +92,9 @@ func (f *frame) bookedPage() {
 	left[0], left[1] = left[0].growing(1.8), left[1].growing(1.8) // they belong together
 	right := []block{paper, f.fact(screen.Item{ID: "then", Glyph: "hand", Value: modest, Detail: []phrase.Text{checkInHint()}}, width)}
 	right[1].maxHeight = 0 // so that it stays smaller than the time and the code
+	if where := f.m.slipPlaces(s); len(where) > 0 && (f.m.date(s.at) != f.m.date(f.m.now) || f.m.isElsewhere(s)) {
+		right = append(right, f.whereBlock(where, width))
+	}
 	body := f.reachableBody(left, right)
 	f.minorHeading(phrase.T("comeback.title"), "")
 	var more screen.Item
@@ -154,7 +158,7 @@ func (m Model) slipPrintout(s slip) Printout {
 	f := Printout{
 		Lang: v.lang, Office: m.facts.officeName.In(v.lang), Crest: m.facts.brand.Crest, Number: m.formatTime(s.at),
 		Priority: phrase.T("comeback.your_code", "Digits", groupedCode(s.code)),
-		Service:  i18n.Say(v.lang, day), Call: phrase.Words(s.entry.name.In(v.lang)), Where: []phrase.Text{phrase.T("comeback.paper_then")},
+		Service:  i18n.Say(v.lang, day), Call: m.slipService(s), Where: []phrase.Text{phrase.T("comeback.paper_then")},
 		Wait:     []phrase.Text{phrase.T("comeback.paper_late", "Time", m.formatTime(s.at.Add(m.facts.plan.Rules.Late())))},
 		Note:     bringList(s.entry, v.lang),
 		ScanHint: phrase.T("comeback.paper_scan"), Address: booking.ScanText(s.code),
@@ -165,12 +169,32 @@ func (m Model) slipPrintout(s slip) Printout {
 		f.ScanHint, f.Address = phrase.T("comeback.paper_page"), web+s.token.ScanPage(s.code, v.lang)
 		return f // one way to cancel is enough
 	}
-	service, _ := p.Service(s.entry.service)
-	department, _ := p.Department(service.Department)
-	if phone := p.PhoneOf(department.Site); phone != "" {
+	if phone := p.PhoneOf(m.dayOf(s.at).Place(s.entry.service).Site); phone != "" {
 		f.Wait = append(f.Wait, phrase.T("comeback.paper_phone", "Phone", phone))
 	}
 	return f
+}
+
+// isElsewhere reports whether an appointment is not in this kiosk's building.
+func (m Model) isElsewhere(s slip) bool {
+	return len(m.facts.plan.Sites) > 1 && m.dayOf(s.at).Place(s.entry.service).Site != m.facts.site
+}
+
+// slipPlaces returns the rooms of an appointment's day. Somebody to whom the clerk will come here needs none.
+func (m Model) slipPlaces(s slip) []phrase.Text {
+	if t := (ticket{needs: m.visit.needs, entry: s.entry}); !t.stayHint().Empty() && !m.isElsewhere(s) {
+		return nil
+	}
+	return answer.Places(s.entry.where, m.visit.lang)
+}
+
+// slipService names the service and its rooms in one paragraph, which saves paper.
+func (m Model) slipService(s slip) phrase.Text {
+	text := s.entry.name.In(m.visit.lang)
+	for _, place := range m.slipPlaces(s) {
+		text += ", " + i18n.Say(m.visit.lang, place)
+	}
+	return phrase.Words(text)
 }
 
 // bringList returns what to bring as one paragraph. A slip's holder goes home, and may never have seen the list.

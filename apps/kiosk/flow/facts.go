@@ -7,9 +7,7 @@ import (
 
 	"okienko/internal/brand"
 	"okienko/internal/brand/pictogram"
-	"okienko/internal/text/hours"
 	"okienko/internal/ui/forecastcache"
-	"okienko/office/calendar"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/public"
@@ -23,9 +21,9 @@ type facts struct {
 	officeName        plan.Names
 	brand             brand.Look
 	statusURL         string
-	hours             calendar.Calendar
+	days              plan.Days
+	site              plan.SiteID // empty if the kiosk is not placed in one of several
 	day               queue.Day
-	today             hours.Today    // today's changes to the hours
 	plan              plan.Plan      // replaced by a new one and never changed
 	frontOfficeName   plan.Names     // the front office's name, if its rooms are not enough
 	frontOfficePlaces []public.Place // the front office's location
@@ -42,19 +40,21 @@ type facts struct {
 
 // entry is a menu tile: a service with its current offer, or a group.
 type entry struct {
-	stepFree bool // all its desks are on the ground floor
+	stepFree        bool // all the day's desks are on the ground floor
+	hasLeftBuilding bool // none is in its own
 
 	service      plan.ServiceID // empty for a group
 	name         plan.Names
 	letter       string
 	glyph        string // its pictogram, or else a service's letter
 	offer        forecast.Offer
-	refusal      queue.Code    // why no ticket is issued; empty if one is
-	priorityOnly bool          // only priority tickets can still be served today
-	hours        queue.Opening // today's
-	hall         plan.Names    // the hall that shows its calls
-	hallSpeaks   bool          // that hall announces calls aloud
-	stop         queue.Stop    // why staff have stopped it, and until when
+	refusal      queue.Code      // why no ticket is issued; empty if one is
+	priorityOnly bool            // only priority tickets can still be served today
+	hours        queue.Opening   // by which the rules give tickets today
+	day          plan.ServiceDay // as residents are told it
+	hall         plan.Names      // the hall that shows its calls
+	hallSpeaks   bool            // that hall announces calls aloud
+	stop         queue.Stop      // why staff have stopped it, and until when
 	where        []public.Place
 	bring        []plan.Names
 	entries      []entry
@@ -64,21 +64,22 @@ type entry struct {
 
 func extractFacts(s *queue.State, at queue.Moment, zone *time.Location, offer offerFunc, answers public.Answers, here plan.KioskID) facts {
 	p := &s.Plan
-	g := menuBuilder{s, at, offer, answers}
+	days := s.Days(at, zone)
+	g := menuBuilder{s, days.On(days.Today.Date), at, offer, answers}
 	kiosk, _ := p.Kiosk(here)
-	front, staff := frontOffice(p)
+	if len(p.Sites) == 1 {
+		kiosk.Site = p.Sites[0].ID
+	}
+	front, staff := frontOffice(p, g.today)
 	return facts{
-		known:      p.Revision > 0,
-		officeName: p.Name,
-		brand:      brand.Of(p.BrandOf("")),
-		statusURL:  p.StatusPage(),
-		hours:      p.HoursOf(kiosk.Site), // a plan is replaced and never changed
-		day:        s.Day,
-		evacuation: s.Evacuation,
-		today: hours.Changed(s, at, zone, func(id plan.DepartmentID) bool {
-			d, _ := p.Department(id)
-			return kiosk.Site == "" || d.Site == kiosk.Site
-		}),
+		known:             p.Revision > 0,
+		officeName:        p.Name,
+		brand:             brand.Of(p.BrandOf("")),
+		statusURL:         p.StatusPage(),
+		days:              days,
+		site:              kiosk.Site,
+		day:               s.Day,
+		evacuation:        s.Evacuation,
 		plan:              *p,
 		frontOfficeName:   front,
 		frontOfficePlaces: staff,
@@ -89,6 +90,7 @@ func extractFacts(s *queue.State, at queue.Moment, zone *time.Location, offer of
 // menuBuilder builds the menu from the office's state at a given time.
 type menuBuilder struct {
 	*queue.State
+	today   plan.Day
 	at      queue.Moment
 	offer   offerFunc
 	answers public.Answers
@@ -99,7 +101,7 @@ type offerFunc func(public.Answers, plan.ServiceID) forecast.Offer
 
 // entryIn returns a service's entry, whether or not it is on the menu.
 func (m Model) entryIn(q *queue.State, service plan.Service) entry {
-	g := menuBuilder{q, m.now, public.Answers.Offer, public.Ask(q, m.forecasts.Forecast(), m.now)}
+	g := menuBuilder{q, m.facts.businessDay(), m.now, public.Answers.Offer, public.Ask(q, m.forecasts.Forecast(), m.now)}
 	return g.service(service)
 }
 
@@ -126,9 +128,8 @@ func (g *menuBuilder) menu(menu []plan.Entry) []entry {
 
 func (g *menuBuilder) service(service plan.Service) entry {
 	offer := g.offer(g.answers, service.ID)
-	e := entryOf(&g.Plan, service)
-	e.where = public.PlacesNow(g.State, service)
-	e.hours = g.Day.Of(service.ID)
+	e := entryOn(&g.Plan, g.today, service)
+	e.hours, e.day = g.Day.Of(service.ID), g.today.Service(service.ID)
 	e.ordinary, e.preferential = g.answers.Service(service.ID, queue.Ordinary), g.answers.Service(service.ID, queue.Preferential)
 	if stop, stopped := g.Stopped(service.ID, g.at); stopped {
 		e.stop = stop
@@ -136,18 +137,24 @@ func (g *menuBuilder) service(service plan.Service) entry {
 	return e.withOffer(offer)
 }
 
-// entryOf returns a service's entry using only the plan.
-func entryOf(p *plan.Plan, service plan.Service) entry {
+// entryOn returns a service's entry with the places of a day, and without its queue.
+func entryOn(p *plan.Plan, day plan.Day, service plan.Service) entry {
 	e := entry{
 		service: service.ID, name: service.Name, letter: service.Series, glyph: cmp.Or(pictogram.Glyph(service.Pictogram), service.Series),
-		where: public.PlacesOf(p, service), bring: slices.Clone(service.Bring),
+		where: public.PlacesOn(p, day, service), bring: slices.Clone(service.Bring),
 	}
-	e.stepFree = p.Served(service.ID) && !slices.ContainsFunc(p.Desks, func(d plan.Desk) bool {
-		return d.Offers(service.ID) && !public.Located(p, d).OnGroundFloor()
-	})
-	if i := slices.IndexFunc(p.Desks, func(d plan.Desk) bool { return d.Offers(service.ID) && len(d.Halls) > 0 }); i >= 0 {
-		hall, _ := p.Hall(p.Desks[i].Halls[0])
+	desks := public.DesksOn(p, day, service.ID)
+	e.stepFree = len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return !d.OnGroundFloor() })
+	e.hasLeftBuilding = public.HasLeftBuilding(p, service, desks)
+	for _, d := range desks {
+		if len(d.Halls) == 0 || e.hall != (plan.Names{}) && !d.Offers(service.ID) {
+			continue
+		}
+		hall, _ := p.Hall(d.Halls[0])
 		e.hall, e.hallSpeaks = hall.Name, hall.Announce != plan.ChimeOnly
+		if d.Offers(service.ID) { // a stand-in's hall counts only if there is no other
+			break
+		}
 	}
 	return e
 }
@@ -201,26 +208,16 @@ func isLongWait(w public.Wait) bool { return w.Known && w.From+w.To > 2*longWait
 
 // frontOffice returns where residents can get help, if anywhere. The default name is omitted when
 // there are rooms, since it adds nothing.
-func frontOffice(p *plan.Plan) (name plan.Names, where []public.Place) {
+func frontOffice(p *plan.Plan, day plan.Day) (name plan.Names, where []public.Place) {
 	d, ok := p.FrontDepartment()
 	if !ok {
 		return name, nil
 	}
-	where = public.PlacesOfDepartment(p, d)
+	where = public.PlacesOfDepartmentOn(p, day, d)
 	if len(where) == 0 || !d.Name.IsFrontOffice() {
 		name = d.Name
 	}
 	return name, where
-}
-
-// buildingName returns the name of a department's site, if the office has several.
-func buildingName(p *plan.Plan, id plan.DepartmentID) plan.Names {
-	if len(p.Sites) < 2 {
-		return plan.Names{}
-	}
-	d, _ := p.Department(id)
-	site, _ := p.Site(d.Site)
-	return site.Name
 }
 
 // findService returns a service of the menu.
@@ -235,6 +232,9 @@ func findService(menu []entry, id plan.ServiceID) (entry, bool) {
 	}
 	return entry{}, false
 }
+
+// businessDay returns the day to which tickets belong.
+func (f facts) businessDay() plan.Day { return f.days.On(f.days.Today.Date) }
 
 // rules returns a state without tickets, which answers what depends only on the plan, the level and the last evacuation.
 func (f facts) rules() *queue.State {

@@ -9,6 +9,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/booking"
+	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -24,6 +25,7 @@ type Refresh struct{}
 
 // lookup is a scanned ticket's place in the queue, as of the latest news.
 type lookup struct {
+	service      plan.ServiceID
 	address      queue.Address  // empty if the code is not a ticket's
 	id           queue.TicketID // once it is known
 	done         bool
@@ -76,10 +78,11 @@ func (m *Model) updateLookup(q *queue.State) {
 		m.visit.lang = t.Lang
 	}
 	service, _ := q.Plan.Service(t.Service)
+	e := entryOn(&q.Plan, m.facts.businessDay(), service)
 	*l = lookup{
 		address: l.address, id: t.ID, done: true, number: t.Number(), isJustIssued: m.hasJustIssued(t),
-		ticket: public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)).Standing(t),
-		where:  public.PlacesNow(q, service), stayHint: ticket{needs: t.Needs, entry: entryOf(&q.Plan, service)}.stayHint(),
+		ticket:  public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)).Standing(t),
+		service: t.Service, where: e.where, stayHint: ticket{needs: t.Needs, entry: e}.stayHint(),
 	}
 }
 
@@ -130,7 +133,7 @@ func (m Model) standingMessage() (phrase.Text, screen.Item) {
 		lines = append(lines, answer.Places(l.where, m.visit.lang)...)
 	case step == public.StepNotToday, step == public.StepNextDay:
 		if m.now >= m.facts.day.Closes {
-			lines = append(lines, m.nextOpeningText())
+			lines = append(lines, m.nextOpeningFor(l.service))
 		}
 	case step == public.StepMissed, step == public.StepCancelled:
 		lines = append(lines, m.frontOfficeDirections()...)

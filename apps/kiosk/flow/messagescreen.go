@@ -5,11 +5,12 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/text/hours"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 )
 
 // The heights needed by a message, and by a message with the week's hours, as multiples of the
@@ -137,7 +138,7 @@ func (f *frame) closedPage() {
 	f.g.lowerIntoReach(f.g.text * weekHeight)
 	f.heading(phrase.T("kiosk.closed"))
 	next := screen.Item{ID: "message", Role: screen.Message, Glyph: "clock", Label: f.m.nextOpeningText()}
-	if at := f.m.facts.today.ClosedAt(f.m.now.Time(), f.m.cfg.Zone); at != "" {
+	if at := f.m.closedAt(); at != "" {
 		next.Detail = []phrase.Text{phrase.T("kiosk.closed_at", "Time", at)}
 	}
 	offersArrival := f.m.offersArrival()
@@ -153,7 +154,7 @@ func (f *frame) closedPage() {
 	week := body
 	if f.g.landscape {
 		cells := columns(body, f.g.gap*4, 6, 5)
-		if f.g.large && f.m.facts.hours.HasBreak() { // an afternoon's hours have a digit more
+		if f.g.large && slices.ContainsFunc(f.m.week(), func(day screen.Item) bool { return DayLines(day) > 1 }) { // an afternoon's hours have a digit more
 			cells = columns(body, f.g.gap*2, 1, 1)
 		}
 		next.Rect, week = cells[0], cells[1]
@@ -213,7 +214,7 @@ var (
 // nextOpeningText returns a text stating when the office next opens.
 func (m Model) nextOpeningText() phrase.Text {
 	now := m.now.Time().In(m.cfg.Zone)
-	next, ok := hours.Next(m.facts.hours, m.facts.day, m.now, m.cfg.Zone)
+	next, ok := m.facts.audience().Next(m.facts.day, m.now, m.cfg.Zone)
 	days := 0
 	for d := calendar.DateOf(now, m.cfg.Zone); ok && d.Before(calendar.DateOf(next, m.cfg.Zone)); d = d.AddDays(1) {
 		days++
@@ -233,10 +234,33 @@ func (m Model) nextOpeningText() phrase.Text {
 	return phrase.T("kiosk.opens_date", "Date", next.Format("2.01.2006"), "Time", phrase.Clock(next))
 }
 
+// nextOpeningFor is nextOpeningText for somebody who comes for one service, which may not open with the building.
+func (m Model) nextOpeningFor(id plan.ServiceID) phrase.Text {
+	building := m.facts.audience()
+	next, ok := building.Next(m.facts.day, m.now, m.cfg.Zone)
+	date := calendar.DateOf(next, m.cfg.Zone)
+	if own := m.facts.days.On(date).Service(id).Hours; !ok || own.Valid() && own.From == building.Opening(date).Hours.From {
+		return m.nextOpeningText()
+	}
+	if day, ok := m.openDayAfter(id, date.AddDays(-1)); ok {
+		return day
+	}
+	return phrase.T("kiosk.ask_staff")
+}
+
+// closedAt returns the time at which staff have closed today, or "".
+func (m Model) closedAt() string {
+	today := m.facts.audience().Opening(m.date(m.now))
+	if _, closes, _ := today.Hours.On(m.date(m.now), m.cfg.Zone); today.ByHand && today.Open && !m.now.Time().Before(closes) {
+		return calendartext.Time(today.Hours.To)
+	}
+	return ""
+}
+
 // week returns the coming days, each with its date, its hours and the reason for any exception.
 func (m Model) week() []screen.Item {
 	var items []screen.Item
-	for i, day := range hours.Week(m.facts.hours, m.facts.today, m.now.Time(), m.cfg.Zone) {
+	for i, day := range m.facts.audience().Week(m.now.Time().In(m.cfg.Zone)) {
 		span := phrase.Words(day.Span)
 		if day.Span == "" {
 			span = phrase.T("kiosk.closed_day")

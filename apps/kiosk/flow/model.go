@@ -20,6 +20,7 @@ type Model struct {
 	cfg            Config
 	now            queue.Moment
 	facts          facts
+	notices        notices
 	inContact      bool // with a member
 	contactKnown   bool // feed.Contact has come at least once
 	trouble        feed.Trouble

@@ -139,6 +139,7 @@ func (s *script) wholeScreen() {
 			s.say(focus.Label, phrase.T("speech.button"))
 			s.nameHiddenControls()
 		case it.Label.Key == "kiosk.question" && s.m.cue.welcome: // that has said what to do
+		case strings.HasPrefix(it.ID, newsPrefix) && s.screen.Name == string(pageStart): // it follows the first choice
 		case it.Role == screen.Number:
 			s.fact(s.screen.Title, it.Label)
 		case it.Label.Key == "kiosk.printing", it.Label.Key == "comeback.printing": // out of date by the time it is said
@@ -164,6 +165,7 @@ func (s *script) wholeScreen() {
 		s.item(focus)
 		s.nameHiddenControls()
 	}
+	s.buildingNews()
 }
 
 // nameHiddenControls names the controls that a listener would pass by unawares.

@@ -72,6 +72,7 @@ func (t ticket) isFetched() bool { return !t.offline && slices.Contains(t.needs,
 func (t ticket) stayHint() phrase.Text {
 	switch {
 	case t.offline: // no desk knows the needs
+	case t.entry.hasLeftBuilding: // no clerk would come from there
 	case t.isFetched():
 		return phrase.T("kiosk.we_come")
 	case slices.Contains(t.needs, queue.GroundFloor) && !t.entry.stepFree:

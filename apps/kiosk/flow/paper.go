@@ -72,7 +72,7 @@ func Sample(p *plan.Plan, service plan.Service, lang string, at queue.Moment, zo
 	first := queue.Ticket{Series: service.Series, No: max(1, series.First)}
 	m := Model{cfg: Config{Zone: zone}, facts: facts{officeName: p.Name, brand: brand.Of(p.BrandOf("")), statusURL: p.StatusPage()}}
 	t := ticket{
-		id: "00112233445566778899aabbccddeeff", number: first.Number(), entry: entryOf(p, service),
+		id: "00112233445566778899aabbccddeeff", number: first.Number(), entry: entryOn(p, p.On(m.date(at)), service),
 		issuedAt: at,
 	}
 	t.address = queue.Address(queue.StatusCode(t.id))

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,7 +63,7 @@ func (s *script) sayIn(lang string, parts ...phrase.Text) {
 			part.Key = "speech.wait_here"
 		}
 		if words := i18n.Say(lang, part); words != "" {
-			text = punctuated(text, ",") + " " + s.withoutFloorSigns(words)
+			text = punctuated(text, ",") + " " + postcode.ReplaceAllString(s.withoutFloorSigns(words), ", ")
 		}
 	}
 	if text != "" {
@@ -71,10 +72,14 @@ func (s *script) sayIn(lang string, parts ...phrase.Text) {
 	}
 }
 
+// postcode matches that of an address. It leads nobody there, and has no spoken form.
+var postcode = regexp.MustCompile(`,? \d\d-\d{3} `)
+
 // withoutFloorSigns removes the floors' names in the office's language, which answer.Places adds for people who read the signs.
 func (s *script) withoutFloorSigns(words string) string {
+	day := s.m.facts.businessDay()
 	for _, d := range s.m.facts.plan.Desks {
-		words = strings.Replace(words, " ("+d.Floor.Main()+")", "", 1)
+		words = strings.Replace(words, " ("+day.DeskLocation(d).Floor.Main()+")", "", 1)
 	}
 	return words
 }

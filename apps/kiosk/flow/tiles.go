@@ -67,7 +67,11 @@ func (f *frame) placeTiles(entries []entry) {
 	parts := len(starts) - 1
 	part := min(f.m.visit.menuPart, parts-1)
 	first, shown := starts[part], starts[part+1]-starts[part]
-	cells := f.g.cells(body, cols, max(shown, min(perPart, len(entries))))
+	places := max(shown, min(perPart, len(entries)))
+	if !inGroup && part == 0 {
+		body = f.buildingNews(body, func(rest screen.Rect) bool { return f.g.capacity(rest, cols, minSize) >= places })
+	}
+	cells := f.g.cells(body, cols, places)
 	for i := range shown {
 		e := entries[first+i]
 		it := f.m.tile(first+i, e, cells[i], f.g.large)
@@ -216,7 +220,7 @@ func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
 // briefRefusal returns why a tile is disabled, in two or three words. Touching the tile shows details
 // and advice.
 func (m Model) briefRefusal(e entry) phrase.Text {
-	switch e.refusal {
+	switch m.toldRefusal(e) {
 	case queue.ServiceIsClosed:
 		if e.isAbsent() {
 			return answer.WholeReturns(e.ordinary.Advice, m.visit.lang)
@@ -231,13 +235,14 @@ func (m Model) briefRefusal(e entry) phrase.Text {
 	case queue.NoDesk:
 		return phrase.T("kiosk.off_no_desk")
 	case queue.ServiceIsStopped:
-		if e.stop.Until == 0 && e.stop.Pause { // "closed" would turn away those who have booked
+		at := e.resumesAt()
+		if at == "" && e.stop.Pause { // "closed" would turn away those who have booked
 			return phrase.T("kiosk.off_quota_used")
 		}
-		if e.stop.Until == 0 { // for the rest of the day
+		if at == "" { // for the rest of the day
 			return phrase.T("kiosk.off_today")
 		}
-		return phrase.T("kiosk.off_stopped", "Time", m.formatTime(e.stop.Until))
+		return phrase.T("kiosk.off_stopped", "Time", at)
 	case queue.QuotaUsed:
 		return phrase.T("kiosk.off_quota_used")
 	case queue.TooLate:
@@ -253,7 +258,7 @@ func (m Model) briefRefusal(e entry) phrase.Text {
 
 // opensLater returns a service's hours and reports whether it opens later today.
 func (m Model) opensLater(e entry) (hours string, later bool) {
-	return calendartext.Hours(e.hours.Span(m.cfg.Zone)), e.hours.Opens < e.hours.Closes && m.now < e.hours.Opens
+	return calendartext.Hours(e.day.Hours), e.day.Hours.Valid() && m.now < e.hours.Opens
 }
 
 // isOnBreak reports whether it is the midday break that has closed a service. The refusal may be

@@ -13,6 +13,7 @@ import (
 func Update(before Model, msg Msg) (Model, []Intent) {
 	m := before
 	intents := append(m.onMachineMsg(msg), m.onPersonMsg(msg)...)
+	m.refreshNotices()
 	m.checkHold()
 	m.applyTimeouts()
 	m.syncAlertPage()
@@ -158,9 +159,13 @@ func (m *Model) onNews(n feed.News) []Intent {
 func (m *Model) updateFacts(s *office.State, offer offerFunc) {
 	q := &s.Queue
 	m.adoptOfficeLanguage(&q.Plan)
+	before := m.facts
 	m.facts = extractFacts(q, max(m.now, q.Now), m.cfg.Zone, offer, public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)), m.cfg.Kiosk)
 	m.facts.level, m.facts.knownMute = max(1, s.Machines.Level), slices.Contains(q.Mute, m.cfg.Place)
 	m.facts.takesAppointments, m.facts.appointments = takesAppointments(s), appointmentsOn(s, m.now)
+	if !m.facts.hasSameDays(before) {
+		m.notices = notices{}
+	}
 	m.updateAlerts(s)
 }
 

@@ -24,6 +24,7 @@ var notTodayKeys = map[queue.Code]string{
 // explainRefusal returns why a service issues no ticket, and what to do instead.
 func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 	hours, later := m.opensLater(e)
+	e.refusal = m.toldRefusal(e)
 	switch {
 	case e.refusal == "": // it became available meanwhile
 		return phrase.T("kiosk.free_again"), nil
@@ -38,7 +39,7 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 	case e.isUnattended():
 		return answer.WholePause(e.ordinary, m.cfg.Zone), append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
 	case notTodayKeys[e.refusal] != "":
-		if day, ok := m.nextOpenDay(e.service); ok {
+		if day, ok := m.nextOpenDay(e); ok {
 			return phrase.T(notTodayKeys[e.refusal]), []phrase.Text{day}
 		}
 	case e.refusal == queue.ServiceIsStopped && e.stop.IsByClerk():
@@ -58,6 +59,28 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 	return text, nil
 }
 
+// toldRefusal returns the refusal to explain. Before a service opens the rules name only its hours, which would
+// invite people into a stop.
+func (m Model) toldRefusal(e entry) queue.Code {
+	if e.refusal != queue.ServiceIsClosed || e.stop.Service == "" {
+		return e.refusal
+	}
+	if _, later := m.opensLater(e); later && (e.stop.Until == 0 || e.stop.Until > e.hours.Opens) {
+		return queue.ServiceIsStopped
+	}
+	return e.refusal
+}
+
+// resumesAt returns when a stopped service gives tickets again, or "" if not today. The stop may end in a break.
+func (e entry) resumesAt() string {
+	for _, part := range e.day.Tickets.Parts() {
+		if ends := e.day.Pause.To; ends > 0 && ends < part.To {
+			return calendartext.Time(max(ends, part.From))
+		}
+	}
+	return ""
+}
+
 // isUnattended reports whether a ticket would not be reached today because nobody serves, and not
 // because of the time.
 func (e entry) isUnattended() bool { return e.refusal == queue.TooLate && e.ordinary.Unattended() }
@@ -71,9 +94,9 @@ func (m Model) explainStop(e entry) (phrase.Text, []phrase.Text) {
 	if e.stop.Reason.Main() != "" {
 		texts = append(texts, phrase.Words(e.stop.Reason.In(m.visit.lang)))
 	}
-	if e.stop.Until > 0 {
-		texts = append(texts, phrase.T("kiosk.again_at", "Time", m.formatTime(e.stop.Until)))
-	} else if day, ok := m.nextOpenDay(e.service); ok {
+	if at := e.resumesAt(); at != "" {
+		texts = append(texts, phrase.T("kiosk.again_at", "Time", at))
+	} else if day, ok := m.nextOpenDay(e); ok {
 		texts = append(texts, day)
 	}
 	texts = append(append(texts, refusalText(e.refusal)), m.frontOfficeDirections()...)
@@ -86,11 +109,11 @@ func (m Model) explainPause(e entry) (phrase.Text, []phrase.Text) {
 	if reason := e.stop.Reason.In(m.visit.lang); reason != "" {
 		texts = append(texts, phrase.Words(reason))
 	}
-	if e.stop.Until > 0 {
-		texts = append(texts, phrase.T("kiosk.again_at", "Time", m.formatTime(e.stop.Until)))
+	if at := e.resumesAt(); at != "" {
+		texts = append(texts, phrase.T("kiosk.again_at", "Time", at))
 	} else {
 		texts = append(texts, phrase.T("kiosk.none_left"))
-		if day, ok := m.nextOpenDay(e.service); ok {
+		if day, ok := m.nextOpenDay(e); ok {
 			texts = append(texts, day)
 		}
 	}
@@ -111,13 +134,16 @@ func saysWhenToReturn(t phrase.Text) bool {
 }
 
 // nextOpenDay returns the next day on which a service is open, with its hours.
-func (m Model) nextOpenDay(id plan.ServiceID) (phrase.Text, bool) {
-	day := queue.DayOfReturn(&m.facts.plan, id, calendar.DateOf(m.now.Time(), m.cfg.Zone))
+func (m Model) nextOpenDay(e entry) (phrase.Text, bool) {
+	return m.openDayAfter(e.service, m.date(max(m.now, e.stop.Until-1))) // a stop may outlast the day
+}
+
+func (m Model) openDayAfter(id plan.ServiceID, after calendar.Date) (phrase.Text, bool) {
+	day := m.facts.days.NextOpen(id, after)
 	if day.IsZero() {
 		return phrase.Text{}, false
 	}
-	service, _ := m.facts.plan.Service(id)
-	date, hours := strconv.Itoa(day.Day)+" "+i18n.Month(m.visit.lang, day.Month), queue.PlannedSpan(&m.facts.plan, service, day)
+	date, hours := strconv.Itoa(day.Day)+" "+i18n.Month(m.visit.lang, day.Month), m.facts.days.On(day).Service(id).Hours
 	return phrase.T(comeOnKeys[day.Weekday()], "Date", date, "Hours", calendartext.Hours(hours)), true
 }
 

@@ -205,7 +205,7 @@ func Scenes() []Scene {
 			k.touchOnAnyPart("staff:teach")
 		}},
 		{"touch-test", "touch-test", func(k *Kiosk) { k.staffPage("touch") }},
-	}, slices.Concat(arrivalScenes(), comeBackScenes())...)
+	}, slices.Concat(arrivalScenes(), comeBackScenes(), unusualDayScenes())...)
 }
 
 // Play returns a new kiosk at the scene, with the language and modes selected first.
@@ -260,10 +260,9 @@ func (k *Kiosk) Lunch() {
 
 // SendOnLeave makes a desk absent from today until Friday of next week.
 func (k *Kiosk) SendOnLeave(desk plan.DeskID) {
-	p, today := edit.Clone(k.Office.Queue.Plan), calendar.DateOf(Morning.Time(), Zone)
-	p.Revision++
-	p.Absences = append(p.Absences, plan.Absence{Desk: desk, From: today, To: today.AddDays(10)})
-	k.TellEvents(Do(k.Office, queue.AdoptPlan{Plan: p}, k.Now)...)
+	k.Adopt(func(p *plan.Plan) {
+		p.Absences = append(p.Absences, plan.Absence{Desk: desk, From: Date(0), To: Date(10)})
+	})
 }
 
 // goHome makes every clerk leave their desk. Only the front office's window goes on running.

@@ -215,6 +215,16 @@ var shots = []struct {
 	{"spent", "uk", "768x1366", []string{"large"}},
 	{"elsewhere", "en", "1080x1920", []string{"contrast"}},
 	{"unknown-code", "uk", "1280x1024", nil},
+	{"start-news", "pl", "1080x1920", nil},
+	{"start-news", "en", "1920x1080", []string{"contrast"}},
+	{"start-news", "uk", "1080x1920", []string{"large"}},
+	{"start-news", "uk", "1080x1920", []string{"low"}},
+	{"start-news", "pl", "1280x1024", nil},
+	{"before-news", "pl", "1080x1920", nil},
+	{"before-news", "uk", "1280x1024", nil},
+	{"before-news", "en", "1080x1920", []string{"large"}},
+	{"ticket-covered", "pl", "1080x1920", nil},
+	{"booked-covered", "uk", "1920x1080", nil},
 	{"unchecked", "pl", "1080x1920", []string{"large"}},
 }
 

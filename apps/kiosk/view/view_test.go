@@ -299,13 +299,17 @@ func TestPaperOfAppointments(t *testing.T) {
 }
 
 func TestPaperOfComingBack(t *testing.T) {
-	for name, lang := range map[string]string{"booked": "pl", "booked-failed": "en"} {
+	for name, lang := range map[string]string{"booked": "pl", "booked-failed": "en", "booked-covered": "pl"} {
 		k := scene(name).Play(machine("1080x1920").Config, lang)
 		paper := ticket.Draw(ticket.Content(k.Slips[0].Printout.Words()), ticket.Head58).Image()
 		golden.Picture(t, "paper-"+name+"-"+lang, paper)
 		wide := ticket.Draw(ticket.Content(k.Slips[0].Printout.Words()), ticket.Head80)
-		if got, _ := decode(wide.Image()); got != k.Slips[0].Printout.Address || wide.Height > 120*ticket.DotsPerMM {
-			t.Errorf("%s: the wide slip has %d rows and the code %q, want at most 12 cm and its address", name, wide.Height, got)
+		maxMM := 120
+		if name == "booked-covered" { // another building's address takes a line
+			maxMM = 125
+		}
+		if got, _ := decode(wide.Image()); got != k.Slips[0].Printout.Address || wide.Height > maxMM*ticket.DotsPerMM {
+			t.Errorf("%s: the wide slip has %d rows and the code %q, want at most %d mm and its address", name, wide.Height, got, maxMM)
 		}
 		b, _ := k.Office.Bookings.Booking(k.Slips[0].Booking)
 		if got, err := decode(paper); got != k.Slips[0].Printout.Address || !strings.HasSuffix(got, "&VISIT"+b.Code) {

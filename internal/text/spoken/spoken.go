@@ -92,6 +92,10 @@ func Text(lang, text string, own []Pronunciation) string {
 			said = append(said, full)
 			continue
 		}
+		if words[i] == "–" && at.isBetweenDates() { // a pause would make two days of a range
+			said = append(said, l.to)
+			continue
+		}
 		open, word, end := trimPunctuation(words[i])
 		if other, has := l.afterRange[word]; has && strings.Contains(at.before, "–") {
 			word = other
@@ -102,6 +106,11 @@ func Text(lang, text string, own []Pronunciation) string {
 		said = append(said, open+at.say(word)+end)
 	}
 	return strings.Join(said, " ")
+}
+
+func (c context) isBetweenDates() bool {
+	_, err := strconv.Atoi(c.after)
+	return err == nil && slices.ContainsFunc(c.months[:], func(month string) bool { return strings.EqualFold(month, c.before) })
 }
 
 // isNegative matches a basement's floor, or a frost.

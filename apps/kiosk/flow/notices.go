@@ -1,0 +1,128 @@
+package flow
+
+import (
+	"reflect"
+	"slices"
+	"strconv"
+	"time"
+
+	"okienko/internal/text/hours"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/office/plan"
+)
+
+// The first page says what differs for the building, and a service's page what differs for that service.
+
+const (
+	newsPrefix = "news:"
+	maxNews    = 2 // sentences about the building, and about a service
+)
+
+// notices is what differs from the usual week. That takes long to work out, so it is kept for a minute.
+type notices struct {
+	minute time.Time
+	bySite map[plan.SiteID][]hours.Notice // replaced, never changed
+}
+
+// audience returns those who come to the kiosk's building.
+func (f facts) audience() hours.Audience { return hours.Audience{Days: f.days, Site: f.site} }
+
+func (f facts) hasSameDays(other facts) bool {
+	return f.plan.Revision == other.plan.Revision && f.site == other.site && reflect.DeepEqual(f.days.Today, other.days.Today)
+}
+
+func (m *Model) refreshNotices() {
+	minute := m.now.Time().Truncate(time.Minute)
+	if !m.facts.known || minute.Equal(m.notices.minute) {
+		return
+	}
+	of := func(site plan.SiteID) []hours.Notice {
+		all := hours.Audience{Days: m.facts.days, Site: site}.Notices(minute.In(m.cfg.Zone))
+		return slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Kind == hours.OfWeekday })
+	}
+	m.notices = notices{minute, map[plan.SiteID][]hours.Notice{m.facts.site: of(m.facts.site)}}
+	for _, site := range m.facts.plan.Sites {
+		if site.ID != m.facts.site {
+			m.notices.bySite[site.ID] = of(site.ID)
+		}
+	}
+}
+
+// first returns the most urgent of some of a building's notices.
+func (n notices) first(site plan.SiteID, wanted func(hours.Notice) bool) (all []hours.Notice) {
+	for _, notice := range n.bySite[site] {
+		if len(all) < maxNews && wanted(notice) {
+			all = append(all, notice)
+		}
+	}
+	return all
+}
+
+func (m Model) sentence(n hours.Notice) phrase.Text {
+	return phrase.Words(m.facts.audience().Sentence(n, m.visit.lang, hours.In(m.visit.lang)))
+}
+
+func (f *frame) newsBlock(i int, n hours.Notice, width float32) block {
+	return f.notice(screen.Item{ID: newsPrefix + strconv.Itoa(i), Glyph: "calendar", Label: f.m.sentence(n)}, width)
+}
+
+func isOfBuilding(n hours.Notice) bool { return len(n.Services) == 0 }
+
+// buildingNews adds as much of the building's news as leaves room for the tiles, and returns that room.
+func (f *frame) buildingNews(body screen.Rect, holdsTiles func(screen.Rect) bool) screen.Rect {
+	for i, n := range f.m.notices.first(f.m.facts.site, isOfBuilding) {
+		b := f.newsBlock(i, n, body.W)
+		rest := below(body, body.Y+b.height+f.g.gap)
+		if !holdsTiles(rest) {
+			break
+		}
+		b.item.Rect = screen.Rect{X: body.X, Y: body.Y, W: body.W, H: b.height}
+		f.add(b.item)
+		body = rest
+	}
+	return body
+}
+
+// newsOnStart returns for how many sentences the first page has room.
+func (m Model) newsOnStart() int {
+	m.visit.path, m.visit.menuPart = nil, 0
+	f := frame{m: m, g: m.grid(), page: pageStart}
+	f.menuPage()
+	return len(slices.DeleteFunc(f.items, func(it screen.Item) bool { return it.Role != screen.Notice }))
+}
+
+// serviceNews returns what differs for a service, and for its building unless the first page has said that.
+func (f *frame) serviceNews(e entry, width float32) (blocks []block) {
+	if f.m.isCheckingIn() {
+		return nil
+	}
+	service, _ := f.m.facts.plan.Service(e.service)
+	department, _ := f.m.facts.plan.Department(service.Department)
+	all := f.m.notices.first(department.Site, isOfBuilding)
+	if len(all) > 0 && department.Site == f.m.facts.site {
+		all = all[f.m.newsOnStart():]
+	}
+	all = slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Kind == hours.OfHoliday })
+	isOwn := func(n hours.Notice) bool {
+		return slices.Contains(n.Services, e.service) && !(n.Today && n.Place.Moved && len(f.roomBlocks(e, width)) > 0)
+	}
+	for _, n := range f.m.notices.first(department.Site, isOwn) {
+		n.Subjects = []plan.Names{service.Name}
+		all = append(all, n)
+	}
+	slices.SortStableFunc(all, func(a, b hours.Notice) int { return hours.Noon(a.First).Compare(hours.Noon(b.First)) })
+	for i, n := range all {
+		blocks = append(blocks, f.newsBlock(i, n, width))
+	}
+	return blocks
+}
+
+// buildingNews says the first page's news, also where the screen has no room for it.
+func (s *script) buildingNews() {
+	if s.screen.Name == string(pageStart) && s.m.visit.menuPart == 0 {
+		for _, n := range s.m.notices.first(s.m.facts.site, isOfBuilding) {
+			s.say(s.m.sentence(n))
+		}
+	}
+}

@@ -1,0 +1,79 @@
+package kiosktest
+
+import (
+	"okienko/apps/kiosk/flow"
+	"okienko/office"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+	"okienko/office/queue"
+)
+
+// Date returns the date so many days after Morning.
+func Date(days int) calendar.Date { return calendar.DateOf(Morning.Time(), Zone).AddDays(days) }
+
+// Adopt changes the office's plan.
+func (k *Kiosk) Adopt(changes ...func(*plan.Plan)) {
+	p := edit.Clone(k.Office.Queue.Plan)
+	p.Revision++
+	for _, change := range changes {
+		change(&p)
+	}
+	k.TellEvents(Do(k.Office, queue.AdoptPlan{Plan: p}, k.Now)...)
+}
+
+// Cover gives the registrar in room 1 leave, in days from Morning. The clerk for roads, upstairs in room 17, has her service too.
+func Cover(from, to int) func(*plan.Plan) {
+	return func(p *plan.Plan) {
+		p.Absences = append(p.Absences, plan.Absence{Desk: "d1", From: Date(from), To: Date(to)})
+		p.Desks[7].Services = []plan.ServiceID{"drogi", "usc"}
+	}
+}
+
+// RoadsInAnnex moves that clerk to another building, which has the kiosk k2.
+func RoadsInAnnex(p *plan.Plan) {
+	name := names("Filia", "Annex", "Філія")
+	p.Sites = append(p.Sites, plan.Site{ID: "annex", Name: name, Address: "ul. Polna 5, 05-500 Mysiadło"})
+	p.Halls = append(p.Halls, plan.Hall{ID: "h2", Site: "annex", Name: name})
+	p.Kiosks = append(p.Kiosks, plan.Kiosk{ID: "k2", Site: "annex", Name: name})
+	p.Departments[6].Site, p.Desks[7].Halls = "annex", []plan.HallID{"h2"}
+}
+
+// UnusualWeek closes the office at 13:00 today and all Friday, and identity cards on Wednesday and Thursday.
+func (k *Kiosk) UnusualWeek() {
+	day := k.Office.Queue.Day.Again()
+	day.Closes = At(13, 0)
+	Do(k.Office, queue.ChangeHours(day), k.Now)
+	k.Adopt(func(p *plan.Plan) {
+		p.Hours.Closures = []calendar.Closure{{Date: Date(3)}}
+		p.Services[1].Exceptions = []plan.Exception{{From: Date(1), To: Date(2)}}
+	})
+}
+
+// BookRegistry books Friday at the civil registry of Queued, after some changes to its plan.
+func (k *Kiosk) BookRegistry(changes ...func(*plan.Plan)) {
+	k.Office = Queued()
+	k.Office.Machines.Level = office.Level
+	k.Adopt(changes...)
+	k.touchOnAnyPart("tile:1")
+	k.touchOnAnyPart("come-back")
+	k.Settle()
+}
+
+func unusualDayScenes() []Scene {
+	return []Scene{
+		{"start-news", "start", (*Kiosk).UnusualWeek},
+		{"before-news", "before", func(k *Kiosk) {
+			k.UnusualWeek()
+			k.touchOnAnyPart("tile:0")
+		}},
+		{"ticket-covered", "ticket", func(k *Kiosk) {
+			k.Adopt(Cover(0, 9), RoadsInAnnex)
+			k.touchOnAnyPart("tile:1")
+			k.Tell(flow.PrinterChanged{Condition: "no-printer"})
+			k.touchOnAnyPart("take")
+			k.Settle()
+		}},
+		{"booked-covered", "booked", func(k *Kiosk) { k.BookRegistry(Cover(3, 3), RoadsInAnnex) }},
+	}
+}
