@@ -5,15 +5,25 @@ import (
 	"okienko/office/plan"
 )
 
+// day returns the day of the appointment.
+func (w writer) day() plan.Day {
+	return plan.Days{Plan: &w.Plan, Today: w.Today}.On(w.Zone.Date(w.Booking.At))
+}
+
+// isInOtherBuilding reports whether the service has left its own building for that day.
+func (w writer) isInOtherBuilding() bool {
+	service, _ := w.Plan.Service(w.Booking.Service)
+	department, _ := w.Plan.Department(service.Department)
+	return w.day().Place(service.ID).Site != department.Site
+}
+
 // building returns that of the appointment. Whoever gets a link to confirm may be a stranger, and is not told
 // one of several, which could give the service away.
 func (w writer) building() plan.Site {
 	if w.Kind == booking.ConfirmMail && len(w.Plan.Sites) > 1 {
 		return plan.Site{}
 	}
-	service, _ := w.Plan.Service(w.Booking.Service)
-	department, _ := w.Plan.Department(service.Department)
-	site, _ := w.Plan.Site(department.Site)
+	site, _ := w.Plan.Site(w.day().Place(w.Booking.Service).Site)
 	return site
 }
 

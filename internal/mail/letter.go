@@ -18,6 +18,7 @@ type Letter struct {
 	Proposal booking.Booking // zero if there is none
 	Reason   plan.Names      // why its time was withdrawn, if staff said so
 	Plan     plan.Plan
+	Today    plan.Today // what staff have made of the day on which it is written
 	Zone     booking.Zone
 	From     string
 	Now      queue.Moment
@@ -26,6 +27,8 @@ type Letter struct {
 // LetterOf collects what a mail needs from the state.
 func LetterOf(m booking.Mail, s *booking.State, q *queue.State, now queue.Moment) Letter {
 	l := Letter{Kind: m.Kind, Plan: q.Plan, Zone: s.Zone, From: s.Server.From, Now: now}
+	offset := l.local(now).Sub(now.Time().Truncate(time.Minute))
+	l.Today = q.Days(now, time.FixedZone("", int(offset.Seconds()))).Today
 	l.Booking, _ = s.Booking(m.Booking)
 	l.Reason = s.WhyWithdrawn(q, l.Booking)
 	if m.Kind == booking.EarlierMail {

@@ -3,9 +3,11 @@ package mail
 import (
 	"fmt"
 	"html"
+	"slices"
 	"strings"
 
 	"okienko/internal/brand"
+	"okienko/office/plan"
 )
 
 // crestName is the crest's file name and content ID. The crest travels in the message, so opening it
@@ -46,9 +48,9 @@ func (w writer) withLetterhead(m Message) Message {
 	return m
 }
 
-// isLink reports whether a line is the address of one of the office's own pages, or of its map.
+// isLink reports whether a line is the address of one of the office's own pages, or of a building's map.
 func (w writer) isLink(line string) bool {
-	if line != "" && line == w.building().MapLink() {
+	if line != "" && slices.ContainsFunc(w.Plan.Sites, func(s plan.Site) bool { return line == s.MapLink() }) {
 		return true
 	}
 	return w.Plan.WebAddress() != "" && strings.HasPrefix(line, w.Plan.WebAddress()) && !strings.Contains(line, " ")

@@ -32,7 +32,7 @@ func (l Letter) SMS(to string) SMS {
 		key += "_call"
 	}
 	sender := w.smsSender()
-	if site := w.building(); b.Relocated && !l.isCalledOff() { // what is cut off must not be the address
+	if site := w.building(); (b.Relocated || w.isInOtherBuilding()) && !l.isCalledOff() { // what is cut off must not be the address
 		sender = join(", ", cmp.Or(site.Address, site.Name.In(w.lang)), w.office())
 	}
 	text := w.fitToSMS(key, sender, "Date", i18n.DayOfMonth(w.lang, w.local(b.At)), "Time", w.withPeople(w.clock(b.At)), "Code", b.Code, "Phone", phone)

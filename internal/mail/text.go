@@ -52,9 +52,9 @@ func (w writer) clock(at queue.Moment) string {
 }
 
 // local returns what the office's calendar and clock show at a moment.
-func (w writer) local(at queue.Moment) time.Time {
-	d := w.Zone.Date(at)
-	return time.Date(d.Year, d.Month, d.Day, 0, int(w.Zone.TimeOfDay(at)), 0, 0, time.UTC)
+func (l Letter) local(at queue.Moment) time.Time {
+	d := l.Zone.Date(at)
+	return time.Date(d.Year, d.Month, d.Day, 0, int(l.Zone.TimeOfDay(at)), 0, 0, time.UTC)
 }
 
 func (w writer) when(at queue.Moment, format func(string, time.Time) string) string {
@@ -72,7 +72,8 @@ func (w writer) subject() string {
 
 func (w writer) text() string {
 	news := w.translate("mail.news." + string(w.Kind))
-	if w.Booking.Relocated && w.Kind != booking.RelocatedMail && !w.isCalledOff() {
+	isNew := w.Booking.Relocated || w.Kind == booking.ReminderMail && w.isInOtherBuilding()
+	if isNew && w.Kind != booking.RelocatedMail && !w.isCalledOff() {
 		news += " " + w.translate("mail.new_address")
 	}
 	if reason := w.Reason.In(w.lang); reason != "" && w.Kind == booking.WithdrawnMail {
@@ -133,11 +134,9 @@ func (w writer) facts() string {
 }
 
 func (w writer) place() string {
-	service, _ := w.Plan.Service(w.Booking.Service)
-	planned, _ := w.Plan.Department(service.Department)
-	d := w.Plan.ServiceLocation(service)
+	d := w.day().Place(w.Booking.Service)
 	parts := []string{w.office()}
-	if site, _ := w.Plan.Site(planned.Site); site.Name.In(w.lang) != w.office() {
+	if site, _ := w.Plan.Site(d.Site); site.Name.In(w.lang) != w.office() {
 		parts = append(parts, site.Name.In(w.lang))
 	}
 	if d.Room != "" {
@@ -148,8 +147,7 @@ func (w writer) place() string {
 
 func (w writer) arrivalText() string {
 	at, rules := w.Booking.At, w.Plan.Rules
-	service, _ := w.Plan.Service(w.Booking.Service)
-	building, _ := w.Plan.ServiceHours(service, w.Zone.Date(at))
+	building := w.day().Service(w.Booking.Service).Building
 	return lines(
 		w.translate("mail.come", "Time", w.clock(at.Add(-hours.ArrivalLead(w.Zone.TimeOfDay(at), building, rules.Early())))),
 		w.translate("mail.late", "Time", w.clock(at.Add(rules.Late()))),
@@ -173,14 +171,17 @@ func (w writer) changeText() string {
 }
 
 func (w writer) proposal() string {
-	p := w.Proposal
+	p, accepted := w.Proposal, w
+	accepted.Booking.At = p.At
+	earlier := w.withPeople(w.translate("mail.earlier_time", "When", w.when(p.At, i18n.LongDate)))
+	present := w.translate("mail.present_time", "When", w.when(w.Booking.At, i18n.LongDate))
+	answer := lines(w.translate("mail.answer_by", "When", w.when(p.Until, i18n.ShortDate)), w.code())
+	facts := lines(earlier, present, answer, w.whereText())
+	if accepted.whereText() != w.whereText() {
+		facts = paragraphs(lines(earlier, accepted.whereText()), lines(present, w.whereText()), answer)
+	}
 	return paragraphs(
-		lines(
-			w.withPeople(w.translate("mail.earlier_time", "When", w.when(p.At, i18n.LongDate))),
-			w.translate("mail.present_time", "When", w.when(w.Booking.At, i18n.LongDate)),
-			w.translate("mail.answer_by", "When", w.when(p.Until, i18n.ShortDate)),
-			w.code(), w.whereText(),
-		),
+		facts,
 		w.linkOrCall("mail.accept", w.to.Token.Page(), "mail.accept_by_call"), w.translate("mail.stays"),
 	)
 }
