@@ -64,7 +64,7 @@ func TestATicketGivenAtTheDeskNamesItsRoom(t *testing.T) {
 	d.Press(WalkIn)
 	write(d, "podatek")
 	d.Press(Accept)
-	if got := english(d.Screen().Given.Service); !strings.Contains(got, "14, ") {
+	if got := english(d.Screen().Given.Where); !strings.Contains(got, "14, ") {
 		t.Errorf("the ticket is for %q, want room 14 and its floor", got)
 	}
 }

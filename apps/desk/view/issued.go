@@ -11,9 +11,9 @@ import (
 
 // issuedPanel shows the number of a ticket issued here or the code of an appointment, large enough to be read across the desk.
 type issuedPanel struct {
-	number                    *widgets.NumberFrame
-	service, ahead, bring     *widgets.Paragraph
-	isShown, hasThingsToBring bool
+	number                              *widgets.NumberFrame
+	service, ahead, where, bring        *widgets.Paragraph
+	isShown, hasPlace, hasThingsToBring bool
 }
 
 func newIssuedPanel() *issuedPanel {
@@ -21,16 +21,19 @@ func newIssuedPanel() *issuedPanel {
 		number:  widgets.NewNumberFrame(widgets.NumberFrameView{}),
 		service: widgets.NewParagraph("", widgets.TextStyle{Size: 20, Bold: true, Colour: widgets.Ink, Lines: 2, Ellipsis: true}),
 		ahead:   widgets.NewParagraph("", widgets.TextStyle{Size: 18, Colour: widgets.Ink, Lines: 2}),
+		where:   widgets.NewParagraph("", widgets.TextStyle{Size: 18, Colour: widgets.Ink, Lines: 3, Ellipsis: true}),
 		bring:   widgets.NewParagraph("", widgets.TextStyle{Size: 16, Colour: widgets.Ink, Lines: 5, Ellipsis: true}),
 	}
 }
 
 func (g *issuedPanel) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{g.number, g.service, g.ahead, g.bring}
+	return []fyne.CanvasObject{g.number, g.service, g.ahead, g.where, g.bring}
 }
 
 func (g *issuedPanel) show(s viewmodel.Screen) {
 	g.isShown, g.hasThingsToBring = s.Given.Number != "", !s.Given.Bring.Empty()
+	g.hasPlace = !s.Given.Where.Empty()
+	setVisible(g.hasPlace, g.where)
 	setVisible(g.isShown, g.number, g.service, g.ahead)
 	setVisible(g.hasThingsToBring && g.bring.Visible(), g.bring) // place shows it, if it fits
 	if !g.isShown {
@@ -38,6 +41,9 @@ func (g *issuedPanel) show(s viewmodel.Screen) {
 	}
 	g.number.Set(widgets.NumberFrameView{Number: s.Given.Number})
 	g.service.Set(say(s, s.Given.Service))
+	if g.hasPlace {
+		g.where.Set(capitalize(say(s, s.Given.Where)))
+	}
 	g.bring.Set(say(s, s.Given.Bring))
 	g.ahead.Set(capitalize(cmp.Or(say(s, s.Given.When), say(s, s.Given.Ahead)+", "+say(s, s.Given.Wait))))
 }
@@ -51,7 +57,11 @@ func (g *issuedPanel) place(x, y, width, height float32) {
 		return
 	}
 	service, ahead := g.service.HeightFor(width), g.ahead.HeightFor(width)
-	room, bring := height-service-ahead-2*gap, g.bring.HeightFor(width)
+	var where float32
+	if g.hasPlace {
+		where = g.where.HeightFor(width)
+	}
+	room, bring := height-service-ahead-where-2*gap, g.bring.HeightFor(width)
 	showsList := g.hasThingsToBring && room-bring-4 >= minNumberHeight
 	if setVisible(showsList, g.bring); showsList {
 		room -= bring + 4
@@ -61,5 +71,6 @@ func (g *issuedPanel) place(x, y, width, height float32) {
 	y += window + gap
 	place(g.service, x, y, width, service)
 	place(g.ahead, x, y+service+4, width, ahead)
-	place(g.bring, x, y+service+ahead+8, width, bring)
+	place(g.where, x, y+service+ahead+4, width, where)
+	place(g.bring, x, y+service+ahead+where+8, width, bring)
 }

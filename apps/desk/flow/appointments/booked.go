@@ -7,10 +7,12 @@ import (
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/answer"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/booking"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -76,8 +78,11 @@ func (m *Model) LateBookingNotice(w part.Window) []viewmodel.Notice {
 // BookedPanel returns the code of the booking that was just made or moved.
 func (m *Model) BookedPanel(w part.Window) viewmodel.Given {
 	b := m.currentBooking(w)
+	service, _ := w.Office.Plan.Service(b.Service)
+	day := w.Office.Days(w.Now, w.Zone).On(m.diary.Zone.Date(b.At))
+	where := w.JoinTexts(answer.Places(public.PlacesOn(&w.Office.Plan, day, service), w.Lang)...)
 	return viewmodel.Given{
-		Number: phrase.Code(b.Code), Service: withPeople(w, b.People, w.ServiceName(b.Service)),
+		Number: phrase.Code(b.Code), Service: withPeople(w, b.People, w.ServiceName(b.Service)), Where: where,
 		When: phrase.Words(m.formatWhen(w, b.At)), Bring: thingsToBring(w, b.Service),
 	}
 }

@@ -1,13 +1,11 @@
 package attention
 
 import (
-	"slices"
 	"time"
 
 	"okienko/apps/desk/flow/part"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -46,16 +44,16 @@ func (m *Model) followEarly(w part.Window) []part.Intent {
 }
 
 // overdueAppointment returns the latest booked time whose holder may be sitting at an idle desk's door, or 0.
-// Where several desks offer a service, there is no one door to sit at.
+// Where several desks call a service today, there is no one door to sit at.
 func (m *Model) overdueAppointment(w part.Window) (booked queue.Moment) {
 	if _, busy := w.CurrentTicket(); busy || w.IsOnBreak() || m.isAway(w) {
 		return 0
 	}
-	own, _ := w.Office.Plan.Desk(m.desk)
 	for _, a := range w.Office.Expected {
-		isOverdue := w.Now.Since(a.Booked) >= overdueAfter && w.Now <= w.Office.LastCheckIn(a.Booked)
-		shares := func(d plan.Desk) bool { return d.ID != own.ID && d.Offers(a.Service) }
-		if isOverdue && own.Offers(a.Service) && !slices.ContainsFunc(w.Office.Plan.Desks, shares) {
+		if w.Now.Since(a.Booked) < overdueAfter || w.Now > w.Office.LastCheckIn(a.Booked) {
+			continue
+		}
+		if desks := w.Office.DesksOf(a.Service); len(desks) == 1 && desks[0].ID == m.desk {
 			booked = max(booked, a.Booked)
 		}
 	}

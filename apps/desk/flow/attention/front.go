@@ -128,11 +128,11 @@ func lapseKey(l queue.Lapse) string {
 // placeOf names a ticket's department, and the room in which it should be served.
 func placeOf(w part.Window, u queue.Unnoticed) string {
 	department, _ := w.Office.Plan.Department(u.Department)
-	name, room := cmp.Or(department.Short.In(w.Lang), department.Name.In(w.Lang)), department.Room
 	t, _ := w.Office.Ticket(u.Ticket)
-	desks := w.Office.Plan.Desks
+	today, desks := w.Office.Planned(), w.Office.DesksOf(t.Service)
+	name, room := cmp.Or(department.Short.In(w.Lang), department.Name.In(w.Lang)), today.Place(t.Service).Room
 	if i := slices.IndexFunc(desks, func(d plan.Desk) bool { return d.Department == u.Department && d.Offers(t.Service) }); i >= 0 {
-		room = cmp.Or(desks[i].Room, room)
+		room = cmp.Or(today.DeskLocation(desks[i]).Room, room)
 	}
 	if room == "" {
 		return name

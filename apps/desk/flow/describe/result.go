@@ -47,7 +47,7 @@ func resultText(w part.Window, done part.Sent) phrase.Text {
 		return about("park_until", "Time", w.Clock(c.Until))
 	case queue.TransferTicket:
 		t, _ := w.Office.Ticket(c.Ticket)
-		if t.Service = c.Service; public.Stays(&w.Office.Plan, t) { // naming the room would send them there
+		if t.Service = c.Service; public.StaysNow(w.Office, t) { // naming the room would send them there
 			return about("transfer_stay", "Service", w.ServiceName(c.Service).Words)
 		}
 		return about("transfer", "Where", transferTarget(w, c))
@@ -94,16 +94,30 @@ func roomsOf(w part.Window, id plan.ServiceID) string {
 	if len(open) == 0 {
 		return ": " + i18n.Say(w.Lang, phrase.T("desk.nobody_there"))
 	}
+	return wayTo(w, open)
+}
+
+// wayTo returns a suffix with the rooms of some desks. If none is in this building, it names the first one's too.
+func wayTo(w part.Window, desks []plan.Desk) (suffix string) {
+	p, today := &w.Office.Plan, w.Office.Planned()
+	siteOf := func(d plan.Desk) plan.SiteID { in, _ := p.Department(d.Department); return in.Site }
+	here, there := siteOf(w.Desk()), siteOf(desks[0])
+	if slices.ContainsFunc(desks, func(d plan.Desk) bool { return siteOf(d) == here }) {
+		there = here
+	}
 	var rooms []string
-	for _, place := range open {
-		if room := w.Office.Plan.DeskLocation(place).Room; room != "" && !slices.Contains(rooms, room) && len(rooms) < maxRooms {
+	for _, d := range desks {
+		if room := today.DeskLocation(d).Room; siteOf(d) == there && room != "" && !slices.Contains(rooms, room) && len(rooms) < maxRooms {
 			rooms = append(rooms, room)
 		}
 	}
-	if len(rooms) == 0 {
-		return ""
+	if len(rooms) > 0 {
+		suffix = ", " + i18n.Say(w.Lang, phrase.T("desk.room", "Room", strings.Join(rooms, ", ")))
 	}
-	return ", " + i18n.Say(w.Lang, phrase.T("desk.room", "Room", strings.Join(rooms, ", ")))
+	if site, _ := p.Site(there); there != here {
+		suffix += strings.TrimSuffix(", "+site.Name.In(w.Lang)+", "+site.Address, ", ")
+	}
+	return suffix
 }
 
 // transferTarget returns a transfer's destination, worded as in the list.
@@ -117,7 +131,7 @@ func transferTarget(w part.Window, c queue.TransferTicket) string {
 	}
 	if place, ok := w.Office.Plan.Desk(c.ToDesk); ok {
 		desk, _ := w.Office.Desk(place.ID)
-		return to + ", " + strconv.Itoa(place.Number) + " " + desk.Clerk
+		return to + ", " + strconv.Itoa(place.Number) + " " + desk.Clerk + wayTo(w, []plan.Desk{place})
 	}
 	return to
 }

@@ -13,10 +13,10 @@ const askRoomKey = "desk.ask_room"
 // otherRoom returns the room that the clerk would call people to, if it is not the one selected in the form.
 // That happens at a colleague's computer, where the clerk's only desk replaces the selected one.
 func (m *Model) otherRoom(w part.Window) string {
-	p := &w.Office.Plan
+	p, today := &w.Office.Plan, w.Office.Planned()
 	selected, isSelected := p.Desk(m.form.desk)
 	own, _ := p.Desk(m.ChosenDesk(w))
-	if room := p.DeskLocation(own).Room; isSelected && room != p.DeskLocation(selected).Room {
+	if room := today.DeskLocation(own).Room; isSelected && room != today.DeskLocation(selected).Room {
 		return room
 	}
 	return ""

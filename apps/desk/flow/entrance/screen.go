@@ -78,7 +78,7 @@ func (m *Model) describeDesk(w part.Window, place plan.Desk) viewmodel.Desk {
 		ID: string(place.ID), Role: screen.Toggle, On: place.ID == m.ChosenDesk(w),
 		Label: phrase.Words(department.Name.In(w.Lang)),
 	}}
-	if room := w.Office.Plan.DeskLocation(place).Room; room != "" {
+	if room := w.Office.Planned().DeskLocation(place).Room; room != "" {
 		shown.Room = phrase.T("desk.room", "Room", room)
 	}
 	if d.Taken() {

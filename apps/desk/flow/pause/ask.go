@@ -26,7 +26,7 @@ func ask(w part.Window) {
 
 // pausable leaves out the resting services, which issue no tickets anyway.
 func pausable(w part.Window) []plan.ServiceID {
-	return slices.DeleteFunc(w.Office.StoppableAt(w.Seat.Desk, w.Now), w.Office.Plan.Rests)
+	return slices.DeleteFunc(w.Office.StoppableAt(w.Seat.Desk, w.Now), w.Office.Planned().Rests)
 }
 
 // ticked returns the chosen services that can still be paused.

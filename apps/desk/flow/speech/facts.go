@@ -103,7 +103,7 @@ func (s *script) addResult() {
 // addGiven tells the number or code that the clerk passes on.
 func (s *script) addGiven() {
 	if g := s.screen.Given; g.Number != "" {
-		says := slices.Concat(s.say(phrase.Words(g.Number), g.Service), s.say(g.Ahead, g.Wait, g.When), s.say(g.Bring))
+		says := slices.Concat(s.say(phrase.Words(g.Number), g.Service, g.Where), s.say(g.Ahead, g.Wait, g.When), s.say(g.Bring))
 		s.add(fact{about: "given", state: g.Number, says: says})
 	}
 }

@@ -65,10 +65,10 @@ func (s *Station) UndoableMove() (queue.LastMove, bool) {
 	return s.Office.Undoable(s.Seat.Desk, s.Now.Add(UndoMargin))
 }
 
-// OpenDesksFor returns the open desks that offer a service.
+// OpenDesksFor returns the open desks that call a service today, as their own or as stand-ins.
 func (s *Station) OpenDesksFor(id plan.ServiceID) (all []plan.Desk) {
-	for _, d := range s.Office.Desks {
-		if place, _ := s.Office.Plan.Desk(d.ID); d.Open() && place.Offers(id) {
+	for _, place := range s.Office.DesksOf(id) {
+		if d, _ := s.Office.Desk(place.ID); d.Open() {
 			all = append(all, place)
 		}
 	}

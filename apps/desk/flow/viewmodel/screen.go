@@ -138,6 +138,7 @@ type Given struct {
 	Ahead   phrase.Text
 	Wait    phrase.Text
 	When    phrase.Text // of an appointment; replaces Ahead and Wait
+	Where   phrase.Text // on the visit's day
 	Bring   phrase.Text // to an appointment
 }
 

@@ -106,7 +106,7 @@ func parkLine(w part.Window) viewmodel.Line {
 	}
 	timed.Label = describe.Minutes(int(parkDurations[action.Park15].Minutes()))
 	l := viewmodel.Line{Text: phrase.T("desk.ask_park", "Number", t.Number(), "Desk", strconv.Itoa(w.Desk().Number))}
-	if public.OwnRoom(&w.Office.Plan, w.Desk()) != "" { // residents never see this desk's number
+	if public.OwnRoomOn(&w.Office.Plan, w.Office.Planned(), w.Desk()) != "" { // residents never see this desk's number
 		l.Text = phrase.T("desk.ask_park_here", "Number", t.Number())
 	}
 	l.Items = []screen.Item{yes, timed, w.CancelButton()}

@@ -9,6 +9,7 @@ import (
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -147,6 +148,5 @@ func stepsOfPhase(w part.Window) []action.Action {
 func GoesToResident(w part.Window) bool {
 	t, called := w.CurrentTicket()
 	desk, _ := w.Office.Plan.Desk(w.Seat.Desk)
-	desk.Floor = w.Office.Plan.DeskLocation(desk).Floor
-	return called && t.AwaitsClerkOf(desk)
+	return called && t.AwaitsClerkOf(public.LocatedOn(w.Office.Planned(), desk))
 }

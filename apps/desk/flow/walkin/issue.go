@@ -26,7 +26,7 @@ func toggleClass(w part.Window) {
 // tickets. A desk may issue tickets that the kiosk currently does not.
 func (m *Model) serviceChoices(w part.Window) []viewmodel.Choice {
 	var all []viewmodel.Choice
-	answers := m.publicAnswers(w)
+	answers, today := m.publicAnswers(w), w.Office.Planned()
 	for _, s := range w.MatchingServices() {
 		c := viewmodel.Choice{ID: string(s.ID), Letter: s.Series, Text: w.ServiceName(s.ID), Detail: phrase.Words(w.DepartmentName(s.ID))}
 		offer := w.Office.OfferAtDesk(s.ID, w.Now)
@@ -34,7 +34,7 @@ func (m *Model) serviceChoices(w part.Window) []viewmodel.Choice {
 		switch reopening := w.Reopening(s.ID); {
 		case offer.Refusal != nil:
 			c.Off, c.Detail = true, refusal.Text(offer.Refusal)
-		case s.Resting:
+		case today.Rests(s.ID):
 			c.Detail, c.End = phrase.T("offered.resting"), aheadText(offer.Waiting)
 		case !reopening.Empty():
 			c.Detail, c.End = reopening, phrase.T("desk.nobody_there")
@@ -147,9 +147,9 @@ func (m *Model) IssuedPanel(w part.Window) viewmodel.Given {
 		a.People = e.Ahead
 	}
 	given := viewmodel.Given{Number: e.Number, Service: w.ServiceName(e.Service), Ahead: aheadText(a.People), Wait: phrase.T("answer.unknown")}
-	if p := &w.Office.Plan; !public.Stays(p, t) { // there may be no paper to name the room
-		service, _ := p.Service(e.Service)
-		given.Service = w.JoinTexts(given.Service, w.JoinTexts(answer.Places(public.PlacesNow(w.Office, service), w.Lang)...))
+	if !public.StaysNow(w.Office, t) { // there may be no paper to name the room
+		service, _ := w.Office.Plan.Service(e.Service)
+		given.Where = w.JoinTexts(answer.Places(public.PlacesNow(w.Office, service), w.Lang)...)
 	}
 	if a.Booked != 0 {
 		given.Ahead = answer.Ahead(a, w.Zone)
