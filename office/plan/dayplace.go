@@ -5,6 +5,13 @@ import "slices"
 // DeskLocation returns where a desk stands.
 func (d Day) DeskLocation(desk Desk) Location { return d.plan.DeskLocation(desk) }
 
+// Located returns a desk with the room and floor in which it stands.
+func (d Day) Located(desk Desk) Desk {
+	at := d.DeskLocation(desk)
+	desk.Room, desk.Floor = at.Room, at.Floor
+	return desk
+}
+
 // DepartmentLocation returns a department's room and floor.
 func (d Day) DepartmentLocation(department Department) Location {
 	return d.plan.DepartmentLocation(department)
@@ -25,9 +32,7 @@ func (d Day) Desks(id ServiceID) []Desk {
 func (d Day) presentDesks(match func(*Desk) bool) (list []Desk) {
 	for i := range d.plan.Desks {
 		if desk := &d.plan.Desks[i]; match(desk) && !d.Absent(desk.ID) {
-			located, at := *desk, d.DeskLocation(*desk)
-			located.Room, located.Floor = at.Room, at.Floor
-			list = append(list, located)
+			list = append(list, d.Located(*desk))
 		}
 	}
 	return list

@@ -59,17 +59,10 @@ func orUsualDesks(p *plan.Plan, day plan.Day, id plan.ServiceID, desks []plan.De
 func usualDesks(p *plan.Plan, day plan.Day, id plan.ServiceID) (desks []plan.Desk) {
 	for i := range p.Desks {
 		if p.Desks[i].Offers(id) {
-			desks = append(desks, LocatedOn(day, p.Desks[i]))
+			desks = append(desks, day.Located(p.Desks[i]))
 		}
 	}
 	return desks
-}
-
-// LocatedOn returns a desk with the room and floor in which it stands on a day.
-func LocatedOn(day plan.Day, desk plan.Desk) plan.Desk {
-	at := day.DeskLocation(desk)
-	desk.Room, desk.Floor = at.Room, at.Floor
-	return desk
 }
 
 // standIns returns the desks that are expected to call a service today, although it is not theirs.
@@ -191,7 +184,7 @@ func CallOn(p *plan.Plan, day plan.Day, t queue.Ticket, id plan.DeskID) Call {
 	isUsual := len(usual) == 1 && usual[0].Floor == at.Floor && slices.Contains(usual[0].Rooms, at.Room)
 	return Call{
 		At: t.CalledAt, Desk: desk.Number, Room: at.Room, Floor: at.Floor, OwnRoom: OwnRoomOn(p, day, desk) != "",
-		Stay:      t.InHand() && t.AwaitsClerkOf(LocatedOn(day, desk)),
+		Stay:      t.InHand() && t.AwaitsClerkOf(day.Located(desk)),
 		Elsewhere: len(t.Legs) > 0 || t.Nights > 0 || !isUsual || day.Absent(id),
 	}
 }

@@ -112,7 +112,7 @@ func baseReading(s *queue.State, t *queue.Ticket) ticketReading {
 	}
 	if t.Phase == queue.Parked || s.MayCallAgain(t) {
 		desk, _ := s.Plan.Desk(t.Desk)
-		r.AskAt, r.Stay = desk.Number, t.AwaitsClerkOf(LocatedOn(s.Planned(), desk))
+		r.AskAt, r.Stay = desk.Number, t.AwaitsClerkOf(s.Planned().Located(desk))
 	}
 	return r
 }

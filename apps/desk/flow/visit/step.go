@@ -9,7 +9,6 @@ import (
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
-	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -148,5 +147,5 @@ func stepsOfPhase(w part.Window) []action.Action {
 func GoesToResident(w part.Window) bool {
 	t, called := w.CurrentTicket()
 	desk, _ := w.Office.Plan.Desk(w.Seat.Desk)
-	return called && t.AwaitsClerkOf(public.LocatedOn(w.Office.Planned(), desk))
+	return called && t.AwaitsClerkOf(w.Office.Planned().Located(desk))
 }
