@@ -22,6 +22,13 @@ func office(t *testing.T) calendar.Calendar {
 	return calendar.Calendar{Week: week, Closures: []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 22}, Reason: "Awaria wody"}}}
 }
 
+// audienceOn returns everybody who comes to that office, given its business day.
+func audienceOn(t *testing.T, day queue.Day) Audience {
+	s := queue.State{Plan: *taxOffice().Plan, Day: day}
+	s.Plan.Hours = office(t)
+	return Audience{Days: s.Days(day.Opens, time.UTC), Site: "main"}
+}
+
 func TestWeekIsThatOfTheNextDays(t *testing.T) {
 	reason := phrase.Words("Awaria wody")
 	var want [7]Day
@@ -32,14 +39,14 @@ func TestWeekIsThatOfTheNextDays(t *testing.T) {
 		day.Date = time.Date(2026, 12, 19+i, 12, 0, 0, 0, time.UTC)
 		want[i] = day
 	}
-	if got := Week(office(t), Today{}, time.Date(2026, 12, 19, 20, 0, 0, 0, time.UTC), time.UTC); !reflect.DeepEqual(got, want) {
+	if got := audienceOn(t, queue.Day{}).Week(time.Date(2026, 12, 19, 20, 0, 0, 0, time.UTC)); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
 
 func TestNext(t *testing.T) {
 	at := func(day, hour int) time.Time { return time.Date(2026, 12, day, hour, 0, 0, 0, time.UTC) }
-	late := queue.Day{Open: true, Opens: queue.At(at(21, 12)), Closes: queue.At(at(21, 17))}
+	late := queue.Day{Date: "2026-12-21", Open: true, Opens: queue.At(at(21, 12)), Closes: queue.At(at(21, 17))}
 	for _, c := range []struct {
 		name      string
 		today     queue.Day
@@ -51,11 +58,11 @@ func TestNext(t *testing.T) {
 		{"after today", late, at(21, 18), at(23, 8)},
 		{"today no more", queue.Day{Date: "2026-12-21", Closes: queue.At(at(21, 17))}, at(21, 8), at(23, 8)},
 	} {
-		if got, ok := Next(office(t), c.today, queue.At(c.now), time.UTC); !ok || !got.Equal(c.want) {
+		if got, ok := audienceOn(t, c.today).Next(c.today, queue.At(c.now), time.UTC); !ok || !got.Equal(c.want) {
 			t.Errorf("%s: %v, %v, want %v", c.name, got, ok, c.want)
 		}
 	}
-	if _, ok := Next(calendar.Calendar{}, queue.Day{}, queue.At(at(21, 8)), time.UTC); ok {
+	if _, ok := (Audience{}).Next(queue.Day{}, queue.At(at(21, 8)), time.UTC); ok {
 		t.Error("an office without hours opens")
 	}
 }
@@ -85,14 +92,13 @@ func TestTodayReflectsChangesByStaff(t *testing.T) {
 			s.Stops = []queue.Stop{{Service: "a1", Since: at(11, 0), Until: at(13, 0)}, {Service: "a2", Since: at(11, 0), Until: at(13, 0)}}
 		}, "8:00–16:00"},
 	} {
-		s := queue.State{Day: planned}
+		s := queue.State{Day: planned, Plan: plan.Plan{Hours: office(t)}}
 		for _, id := range []plan.ServiceID{"a1", "a2", "b1"} {
 			s.Plan.Services = append(s.Plan.Services, plan.Service{ID: id, Department: plan.DepartmentID(id[:1])})
 			s.Plan.Desks = append(s.Plan.Desks, plan.Desk{ID: plan.DeskID(id), Department: plan.DepartmentID(id[:1]), Services: []plan.ServiceID{id}})
 		}
 		c.change(&s)
-		changed := Changed(&s, at(12, 0), time.UTC, func(id plan.DepartmentID) bool { return id == "a" })
-		week := Week(office(t), changed, at(12, 0).Time(), time.UTC)
+		week := Audience{Days: s.Days(at(12, 0), time.UTC), Departments: []plan.DepartmentID{"a"}}.Week(at(12, 0).Time())
 		if week[0].Span != c.want || week[5].Span != "9:30–17:30" {
 			t.Errorf("%s: today %q, next Monday %q, want %q and 9:30–17:30", c.name, week[0].Span, week[5].Span, c.want)
 		}

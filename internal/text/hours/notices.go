@@ -9,6 +9,11 @@ import (
 	"okienko/office/plan"
 )
 
+const (
+	noticeDays   = 7
+	maxRangeDays = 366
+)
+
 // Kind says what a notice is about. Of those for the coming days, the earlier kinds come first.
 type Kind int
 
