@@ -12,10 +12,18 @@ func AbsentOn(p *plan.Plan, id plan.ServiceID, date calendar.Date) bool {
 	return p.On(date).AllAbsent(id)
 }
 
-// DayOfReturn returns the first day after a date on which a service has hours and a desk. It is zero if that is
-// more than a year away.
+// maxAbsenceDays is how far ahead a day of return is looked for.
+const maxAbsenceDays = 366
+
+// DayOfReturn is like plan.Days.NextOpen, but also finds a day for a service that rests or has no desk.
 func DayOfReturn(p *plan.Plan, id plan.ServiceID, date calendar.Date) calendar.Date {
-	return plan.Days{Plan: p}.NextOpen(id, date)
+	for range maxAbsenceDays {
+		date = date.AddDays(1)
+		if day := p.On(date); !day.AllAbsent(id) && day.Service(id).Planned.Valid() {
+			return date
+		}
+	}
+	return calendar.Date{}
 }
 
 // ClosedByAbsence reports whether a service's desks are all absent on the business day, and nobody stands in: neither

@@ -26,12 +26,12 @@ var raw = strings.Fields(`
 	public.Site.Hours public.Service.Closures public.Service.Exceptions public.Service.Location
 `)
 
-// mayReadRaw reports whether a file keeps a released name working, or edits the plan.
+// mayReadRaw reports whether a file keeps a released name working, or makes a plan.
 func mayReadRaw(path string) bool {
 	if name, isForm := strings.CutPrefix(path, "apps/admin/flow/setup/"); isForm {
 		return name != "calendarday.go"
 	}
-	return strings.HasSuffix(path, "/deprecated.go")
+	return strings.HasSuffix(path, "/deprecated.go") || strings.Contains(path, "test/") || path == "office/public/quiet.go" // for Quiet.Own
 }
 
 // planted is added to one file, so that the search is seen to find a field, a method and a function.

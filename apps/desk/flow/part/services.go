@@ -15,9 +15,10 @@ import (
 // department's come first and resting ones last.
 func (w Window) MatchingServices() []plan.Service {
 	var near, far, resting []plan.Service
+	day := w.Office.Planned()
 	for _, s := range w.Office.Plan.Services {
 		switch {
-		case s.Resting:
+		case day.Rests(s.ID):
 			resting = append(resting, s)
 		case s.Department == w.Desk().Department:
 			near = append(near, s)
