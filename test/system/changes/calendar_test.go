@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -206,33 +207,34 @@ func (o *town) compareKiosk(i int, d calendar.Date, shown calendar.Span) {
 	}
 }
 
+var ofBuilding = regexp.MustCompile(`: (nie|w dni pracy )?czynne`)
+
 // compareHall reads a display at night, when it lists the hours, and then the line about the coming week.
 func (o *town) compareHall(h plan.Hall, d calendar.Date, shown shownHours) {
-	board := func(t calendar.TimeOfDay) hall.Board {
-		m := hall.New(hall.Config{Hall: h.ID, Lang: "pl", Zone: kiosktest.Zone, Width: 1920, Height: 1080, Diagonal: 43, Distance: 5000})
-		m, _ = hall.Update(m, feed.Contact{Current: true})
-		m, _ = hall.Update(m, feed.News{State: o.officeOn(d, o.moment(d, t)), Now: o.moment(d, t), Jump: true})
-		return m.Board()
+	board := func(t calendar.TimeOfDay) (hall.Board, []string) {
+		return watchHall(h.ID, o.officeOn(d, o.moment(d, t)), o.moment(d, t))
 	}
-	if got := board(2 * 60).Greeting.Week[0].Span; got != calendartext.Hours(shown[d]) {
+	atNight, _ := board(2 * 60)
+	if got := atNight.Greeting.Week[0].Span; got != calendartext.Hours(shown[d]) {
 		o.t.Errorf("%s on %s: got %q in the hall, want %s", h.ID, d, got, shown[d])
 	}
 	week := o.office.Queue.Plan.HoursOf(h.Site).Week
-	b := board(14 * 60)
+	b, lines := board(14 * 60)
+	lines = slices.DeleteFunc(lines, func(l string) bool { return !ofBuilding.MatchString(l) })
 	if b.Scene == hall.Closed || shown[d] != week[d.Weekday()] {
 		return
 	}
 	for n := 1; n <= 7; n++ {
 		if next := d.AddDays(n); shown[next] != week[next.Weekday()] {
 			day, what := i18n.DayOfMonth("pl", hours.Noon(next)), cmp.Or(calendartext.Hours(shown[next]), "nieczynne")
-			if !strings.Contains(b.Ahead, day) || !strings.Contains(b.Ahead, what) {
-				o.t.Errorf("%s on %s: got the line %q, want %s and %s", h.ID, d, b.Ahead, day, what)
+			if !slices.ContainsFunc(lines, func(l string) bool { return strings.Contains(l, plain(day)) && strings.Contains(l, plain(what)) }) {
+				o.t.Errorf("%s on %s: got the lines %q, want %s and %s", h.ID, d, lines, day, what)
 			}
 			return
 		}
 	}
-	if b.Ahead != "" {
-		o.t.Errorf("%s on %s: got the line %q in an ordinary week", h.ID, d, b.Ahead)
+	if len(lines) > 0 {
+		o.t.Errorf("%s on %s: got the lines %q in an ordinary week", h.ID, d, lines)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	hall "okienko/apps/hall/flow"
 	"okienko/apps/hall/flow/player"
@@ -86,6 +87,20 @@ func hallWords(s *office.State, desk plan.DeskID, at queue.Moment, lang string) 
 		read += words(lang, c.Sign, c.Place)
 	}
 	return plain(read)
+}
+
+// watchHall returns a hall's board, and the sentences that take turns in its line.
+func watchHall(id plan.HallID, s *office.State, at queue.Moment) (first hall.Board, lines []string) {
+	m := hall.New(hall.Config{Hall: id, Lang: "pl", Zone: kiosktest.Zone, Width: 1920, Height: 1080, Diagonal: 43, Distance: 5000})
+	m, _ = hall.Update(m, feed.Contact{Current: true})
+	m, _ = hall.Update(m, feed.News{State: s, Now: at, Jump: true})
+	first = m.Board()
+	for turn := range 12 {
+		m, _ = hall.Update(m, feed.Tick{Now: at.Add(time.Duration(turn) * 10 * time.Second)})
+		lines = append(lines, plain(m.Board().Ahead))
+	}
+	slices.Sort(lines)
+	return first, slices.Compact(lines)
 }
 
 func (o *town) isDisplayDark(date calendar.Date, t calendar.TimeOfDay) bool {

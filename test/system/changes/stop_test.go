@@ -170,7 +170,8 @@ func TestTheWebNamesAServicesClosedDaysAndItsReturn(t *testing.T) {
 			kiosktest.Do(s, queue.StopService{Service: "dowody"}, now)
 		}
 		got := readPage((&town{t: t}).site(s), "", "en")
-		if strings.Contains(got, "reopens on "+now.Time().AddDate(0, 0, c.to+1).Format("2 January")) != c.namesReturn || strings.Count(got, "Closed: ") != c.closedDays {
+		inList := strings.Count(got, " – closed") - strings.Count(got, ": Identity card and residence – closed") // without the sentence on top
+		if strings.Contains(got, "reopens on "+now.Time().AddDate(0, 0, c.to+1).Format("2 January")) != c.namesReturn || inList != c.closedDays {
 			t.Errorf("%s: got %q, want %+v", name, got, c)
 		}
 	}

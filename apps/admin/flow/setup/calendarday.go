@@ -61,7 +61,7 @@ func (c calendarPage) shownSite(p *plan.Plan) plan.SiteID {
 func (c calendarPage) scopeHours(days plan.Days, d calendar.Date) (open, usual calendar.Span) {
 	if c.scope.service != "" {
 		service := days.On(d).Service(c.scope.service)
-		return service.Hours, service.Usual
+		return service.Tickets, service.Usual
 	}
 	building := days.On(d).Site(c.shownSite(days.Plan))
 	return building.Hours, building.Usual
