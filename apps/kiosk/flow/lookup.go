@@ -127,6 +127,7 @@ func (m Model) standingMessage() (phrase.Text, screen.Item) {
 	lines := answer.Standing(&t, m.visit.lang, m.cfg.Zone)
 	switch step := t.Step(); {
 	case t.Advice.Given(): // a second place or day would only confuse
+	case step == public.StepWait && t.Stop.Reason.Main() != "" && answer.TellsStop(t.Answer()): // the reason needs the space, and the paper has the way
 	case step == public.StepWait && !l.stayHint.Empty():
 		lines = append(lines, l.stayHint)
 	case step == public.StepWait:

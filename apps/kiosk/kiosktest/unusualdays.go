@@ -67,6 +67,13 @@ func unusualDayScenes() []Scene {
 			k.UnusualWeek()
 			k.touchOnAnyPart("tile:0")
 		}},
+		{"place-paused", "place", func(k *Kiosk) {
+			k.ticket()
+			t, _ := k.Office.Queue.Ticket(k.Prints[0].Ticket)
+			reason := plan.Names{PL: "Ogólnopolska awaria Systemu Rejestrów Państwowych. Nie możemy teraz przyjmować wniosków ani wydawać dokumentów. Przepraszamy za kłopot."}
+			Do(k.Office, queue.StopService{Service: t.Service, Reason: reason, Until: At(13, 0)}, k.Now)
+			k.Scan(t.ID)
+		}},
 		{"ticket-covered", "ticket", func(k *Kiosk) {
 			k.Adopt(Cover(0, 9), RoadsInAnnex)
 			k.touchOnAnyPart("tile:1")
