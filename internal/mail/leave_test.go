@@ -6,6 +6,7 @@ import (
 
 	"okienko/internal/mail"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -58,5 +59,17 @@ func TestALetterForTodayKnowsThatTheClerkHasComeIn(t *testing.T) {
 	today.Booking = l.Booking
 	if text := today.Write(holder).Text; !strings.Contains(text, "room 12") {
 		t.Errorf("got\n%s\nwant room 12", text)
+	}
+}
+
+func TestNobodyIsAskedToComeBeforeTheOtherBuildingOpens(t *testing.T) {
+	l := covered(letter(t, booking.BookedMail, "en"), 0, 0)
+	at := l.Zone.TimeOfDay(l.Booking.At)
+	early := strings.TrimPrefix((at - 5).String(), "0")
+	for opens, want := range map[calendar.TimeOfDay]bool{at - 60: true, at: false} {
+		l.Plan.Sites[len(l.Plan.Sites)-1].Hours.Week[l.Zone.Date(l.Booking.At).Weekday()] = calendar.Span{From: opens, To: at + 60}
+		if text := l.Write(holder).Text; strings.Contains(text, early) != want {
+			t.Errorf("it opens at %s: want %s named: %t, got\n%s", opens, early, want, text)
+		}
 	}
 }

@@ -147,7 +147,7 @@ func (w writer) place() string {
 
 func (w writer) arrivalText() string {
 	at, rules := w.Booking.At, w.Plan.Rules
-	building := w.day().Service(w.Booking.Service).Building
+	building := w.day().Site(w.day().Place(w.Booking.Service).Site).Hours
 	return lines(
 		w.translate("mail.come", "Time", w.clock(at.Add(-hours.ArrivalLead(w.Zone.TimeOfDay(at), building, rules.Early())))),
 		w.translate("mail.late", "Time", w.clock(at.Add(rules.Late()))),

@@ -87,6 +87,14 @@ func TestTheRoomOfADay(t *testing.T) {
 	}
 }
 
+func TestAServiceThatOnlyHelpersServeIsInTheirRoom(t *testing.T) {
+	p := twoRooms()
+	p.Desks[0].Services, p.Departments[1].Helps = nil, []plan.Help{{Department: "taxes"}}
+	if got := p.On(wednesday).Place("tax"); got.Room != "2" || got.Moved {
+		t.Errorf("got %+v, want room 2 as its usual place", got)
+	}
+}
+
 func TestTheHoursOfADay(t *testing.T) {
 	whole, morning, closed := fromTo(8, 16), fromTo(8, 12), calendar.Span{}
 	dayOff := func(d *plan.Days) { d.Plan.Hours.Closures = []calendar.Closure{{Date: wednesday}} }

@@ -58,7 +58,13 @@ func (d Day) Place(id ServiceID) Place {
 	service, _ := p.Service(id)
 	department, _ := p.Department(service.Department)
 	usual := Place{Site: department.Site, Location: p.ServiceLocation(service)}
-	if !slices.ContainsFunc(p.Desks, func(desk Desk) bool { return desk.Offers(id) && d.Absent(desk.ID) }) {
+	var hasDesk, isAnyAbsent bool
+	for i := range p.Desks {
+		if desk := &p.Desks[i]; slices.Contains(desk.Services, id) {
+			hasDesk, isAnyAbsent = true, isAnyAbsent || d.Absent(desk.ID)
+		}
+	}
+	if hasDesk && !isAnyAbsent {
 		return usual
 	}
 	desks := d.Desks(id)
@@ -82,6 +88,6 @@ func (d Day) Place(id ServiceID) Place {
 		return usual
 	}
 	place.Location = sharedLocation(open)
-	place.Moved = place != usual
+	place.Moved = hasDesk && place != usual // without one, its helpers are its usual place
 	return place
 }

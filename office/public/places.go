@@ -30,7 +30,7 @@ func PlacesNow(s *queue.State, service plan.Service) []Place {
 
 func servicePlaces(p *plan.Plan, day plan.Day, service plan.Service, desks []plan.Desk) []Place {
 	own, _ := p.Department(service.Department)
-	if !p.Served(service.ID) {
+	if len(desks) == 0 && !p.Served(service.ID) {
 		return roomOf(p, own.ID, day.DepartmentLocation(own))
 	}
 	desks = orUsualDesks(p, day, service.ID, desks)

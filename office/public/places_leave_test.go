@@ -91,3 +91,13 @@ func TestNobodyIsSentToAskInALockedRoom(t *testing.T) {
 		}
 	}
 }
+
+func TestAStandInForAServiceWithoutADeskIsNamed(t *testing.T) {
+	s := coveredLeave(1, 1)
+	s.Plan.Desks[0].Services, s.Plan.Departments[1].Helps = nil, nil
+	s.Desks, s.Overflows = []queue.Desk{{ID: s.Plan.Desks[1].ID, Clerk: "Anna"}}, []queue.Overflow{{Department: "land", Helps: "tax"}}
+	s.Index()
+	if got := public.PlacesNow(s, s.Plan.Services[0]); len(got) != 1 || !slices.Equal(got[0].Rooms, []string{"31"}) {
+		t.Errorf("got %+v, want room 31", got)
+	}
+}

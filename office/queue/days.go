@@ -70,22 +70,42 @@ func (d *Desk) isAttended() bool { return d.Taken() && !(d.Away && d.Gone) }
 
 // standIns returns the staffed desks that help with a service while nobody is at its own.
 func (s *State) standIns(id plan.ServiceID) (helpers []plan.DeskID) {
-	index, isAbsent := s.serviceIndex(id), s.Planned().AllAbsent(id)
-	if index < 0 || !isAbsent && len(s.Overflows) == 0 && !slices.ContainsFunc(s.Plan.Departments, func(d plan.Department) bool { return len(d.Helps) > 0 }) {
+	index := s.serviceIndex(id)
+	if index < 0 {
 		return nil
 	}
+	helping := s.departmentsHelping(s.Plan.Services[index].Department)
+	if len(helping) == 0 {
+		return nil
+	}
+	isAbsent := s.Planned().AllAbsent(id)
+	var candidates []plan.DeskID
 	for i := range s.Desks {
 		if d := &s.Desks[i]; d.There() || isAbsent && d.isAttended() {
-			if s.plannedDesk(d.ID).Offers(id) {
+			switch planned := s.plannedDesk(d.ID); {
+			case planned.Offers(id):
 				return nil
+			case slices.Contains(helping, planned.Department):
+				candidates = append(candidates, d.ID)
 			}
-			helpers = append(helpers, d.ID)
 		}
 	}
-	return slices.DeleteFunc(helpers, func(desk plan.DeskID) bool {
-		shift := s.Shift(desk)
-		return !shift.MayHelp(index) && !(isAbsent && shift.Weights[index] > 0)
-	})
+	for _, desk := range candidates {
+		if shift := s.Shift(desk); shift.MayHelp(index) {
+			helpers = append(helpers, desk)
+		}
+	}
+	return helpers
+}
+
+// departmentsHelping returns those that help a department, by the plan or for today.
+func (s *State) departmentsHelping(id plan.DepartmentID) (list []plan.DepartmentID) {
+	for i := range s.Plan.Departments {
+		if d := &s.Plan.Departments[i]; len(d.Helps) > 0 && d.MayHelp(id) || s.isOverflowOpen(d.ID, id) {
+			list = append(list, d.ID)
+		}
+	}
+	return list
 }
 
 const midnight calendar.TimeOfDay = 24 * 60

@@ -62,7 +62,6 @@ var allLaterFields = []laterFields{
 
 	{entry: section.Services, field: "setup.field.own_hours", labels: weekdayLabels},
 	{entry: section.Services, field: "setup.field.what", labels: []string{"setup.field.entries"}},
-	{entry: section.Services, page: "appointments", labels: []string{"setup.field.keywords"}},
 	{entry: section.Departments, field: "setup.field.own_hours", labels: slices.Concat(weekdayLabels, []string{"setup.field.closures", "setup.field.special"})},
 	{entry: section.Departments, page: "sites", labels: []string{"setup.field.site", "setup.field.also_for", "setup.field.unit_site"}},
 	{entry: section.Hours, control: "days", labels: []string{

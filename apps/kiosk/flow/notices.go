@@ -104,6 +104,11 @@ func (f *frame) serviceNews(e entry, width float32) (blocks []block) {
 		all = all[f.m.newsOnStart():]
 	}
 	all = slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Kind == hours.OfHoliday })
+	if site, _ := f.m.facts.plan.Site(department.Site); site.ID != f.m.facts.site { // or they would seem to be about this building
+		for i := range all {
+			all[i].Subjects = []plan.Names{site.Name}
+		}
+	}
 	isOwn := func(n hours.Notice) bool {
 		return slices.Contains(n.Services, e.service) && !(n.Today && n.Place.Moved && len(f.roomBlocks(e, width)) > 0)
 	}

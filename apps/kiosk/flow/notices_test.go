@@ -132,3 +132,17 @@ func TestAnUnservedTicketIsAskedBackOnItsServicesNextDay(t *testing.T) {
 		reads(t, k, "place", want)
 	}
 }
+
+func TestAnotherBuildingsDayOffNamesThatBuilding(t *testing.T) {
+	k := newKiosk()
+	k.Touch("lang:en")
+	k.Adopt(kiosktest.RoadsInAnnex, func(p *plan.Plan) {
+		p.Kiosks[0].AlsoFor, p.Menu[0].Service = []plan.SiteID{"annex"}, "drogi"
+		p.Menu[5].Entries[1].Service = "dowody"
+		p.Sites[1].Hours = calendar.Calendar{Week: p.Hours.Week, Closures: []calendar.Closure{{Date: kiosktest.Date(3)}}}
+	})
+	k.Touch("tile:0")
+	if got, want := itemsWith(k, "news:"), []string{"Friday, 27 November: Annex – closed"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -21,7 +21,8 @@ func (v *visit) standing(t *public.Ticket) standing {
 			case !v.days.On(date).Service(t.Service).Hours.Valid():
 				t.Advice = v.closedAdvice(t.Service, date)
 			case date.String() != v.live.Day.Date:
-				opens = v.opensAt(next)
+				from, _, _ := v.days.On(date).Service(t.Service).Hours.On(date, v.zone)
+				opens = v.opensAt(from)
 			}
 		}
 	}

@@ -118,7 +118,7 @@ func (a Audience) differences(date calendar.Date, within calendar.Span) (all []N
 		own := day.Service(s.ID)
 		n := Notice{Kind: OfService, First: date, Last: date, Services: []plan.ServiceID{s.ID}}
 		left := own.Hours.Within(open)
-		if place := day.Place(s.ID); left.Valid() && place.Moved && place.Room != "" {
+		if place := day.Place(s.ID); left.Valid() && place.Moved && (place.Room != "" || place.Site != a.Site) {
 			moved := n
 			moved.Place = place
 			all = append(all, moved)
@@ -126,7 +126,7 @@ func (a Audience) differences(date calendar.Date, within calendar.Span) (all []N
 		if !own.IsOffered() || left == open {
 			continue
 		}
-		if n.Hours = own.Hours; building.Usual.Valid() && left == own.Usual.Within(open) {
+		if n.Hours = own.Hours; building.Usual.Valid() && own.Usual != building.Usual && left == own.Usual.Within(open) {
 			n.Kind = OfWeekday
 		}
 		all = append(all, n)
@@ -171,12 +171,12 @@ func (a Audience) compare(n Notice, date calendar.Date) (isLike, isFree bool) {
 	day := a.Days.On(date)
 	own := day.Service(n.Services[0])
 	switch {
-	case !own.Hours.Valid() && (!own.Usual.Valid() || !own.Building.Valid()):
+	case !own.Building.Valid(), !own.Hours.Valid() && !own.Usual.Valid() && !n.Hours.Valid(): // hours must hold on each working day
 		return false, true
 	case n.Place.Moved:
 		return day.Place(n.Services[0]) == n.Place, false
 	}
-	return own.Hours == n.Hours && own.Hours != own.Usual, false
+	return own.Hours == n.Hours && (own.Hours != own.Usual || own.Building != a.Opening(date).Usual), false
 }
 
 // joined makes one notice of those that say the same of several services, and names their subjects.

@@ -109,6 +109,20 @@ func TestWhatDiffersForAServiceOrByHand(t *testing.T) {
 			closedOn(time.Friday)(d)
 			d.Plan.Services[0].Exceptions = []plan.Exception{{From: friday, To: friday, Hours: tillNoon}}
 		}, 10, "Friday, 11 June: Cash – open 8:00–12:00 | Friday, 11 June: Road – closed"},
+		{"other hours around a closed weekday", func(d *plan.Days) {
+			closedOn(time.Monday)(d)
+			d.Plan.Services[2].Exceptions = []plan.Exception{{From: friday, To: friday.AddDays(4), Hours: tillNoon}}
+		}, 10, "Friday, 11 June: Road – open 8:00–12:00 | Tuesday, 15 June: Road – open 8:00–12:00"},
+		{"a long day that one service does not share", func(d *plan.Days) {
+			d.Plan.Services[2].Hours = d.Plan.Hours.Week
+			d.Plan.Hours.Special = []calendar.Special{{Date: friday.AddDays(4), Hours: calendar.Span{From: 8 * 60, To: 18 * 60}}}
+		}, 10, "Tuesday, 15 June: open 8:00–18:00 | Tuesday, 15 June: Road – open 8:00–16:00"},
+		{"covers in two rooms of another building", func(d *plan.Days) {
+			leave(d)
+			d.Plan.Sites = append(d.Plan.Sites, plan.Site{ID: "annex", Name: plan.Names{PL: "Annex"}})
+			d.Plan.Departments[1].Site, d.Plan.Departments[1].Helps = "annex", []plan.Help{{Department: "taxes"}}
+			d.Plan.Desks = append(d.Plan.Desks, plan.Desk{ID: "3", Department: "roads", Room: "3"})
+		}, 10, "Today to 25 June: Taxes – Annex"},
 		{"closed on each Tuesday", closedOn(time.Tuesday), 10, ""},
 		{"a resting service", func(d *plan.Days) { d.Plan.Services[0].Resting = true }, 10, ""},
 		{"closing at noon", byHand(tillNoon), 11, "Today: open 8:00–12:00"},

@@ -22,7 +22,7 @@ func (a Audience) Sentence(n Notice, lang string, name func(plan.Names) string) 
 func (a Audience) What(n Notice, lang string, name func(plan.Names) string) string {
 	what := i18n.Say(lang, n.what())
 	if site, _ := a.Days.Plan.Site(n.Place.Site); n.Place.Moved && site.ID != a.Site {
-		what = name(site.Name) + ", " + what
+		what = strings.TrimSuffix(name(site.Name)+", "+what, ", ")
 	}
 	if len(n.Subjects) == 0 {
 		return what
@@ -36,6 +36,8 @@ func (a Audience) What(n Notice, lang string, name func(plan.Names) string) stri
 
 func (n Notice) what() phrase.Text {
 	switch hours := calendartext.Hours(n.Hours); {
+	case n.Place.Moved && n.Place.Room == "":
+		return phrase.Text{}
 	case n.Place.Moved:
 		return phrase.T("hall.room", "Room", n.Place.Room)
 	case !n.Hours.Valid():

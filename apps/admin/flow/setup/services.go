@@ -51,9 +51,7 @@ func servicesList() list {
 			wait := f.number("longest_wait", func(p *plan.Plan) *int { return &at(p, i).LongestWait })
 			wait.half, wait.emptyKey = false, "setup.hours_of_office"
 			f.check("overnight", func(p *plan.Plan) *bool { return &at(p, i).Overnight })
-			if len(p.Appointments) > 0 || at(p, i).Keywords != (plan.Names{}) { // residents search only when they book
-				f.names("keywords", func(p *plan.Plan) *plan.Names { return &at(p, i).Keywords })
-			}
+			f.names("keywords", func(p *plan.Plan) *plan.Names { return &at(p, i).Keywords })
 			narrow := func(p *plan.Plan) bool { return at(p, i).Hours != (calendar.Week{}) }
 			f.derivedCheck("own_hours", narrow, func(p *plan.Plan, own bool) {
 				at(p, i).Hours = calendar.Week{}
