@@ -1,6 +1,9 @@
 package office
 
-import "okienko/office/queue"
+import (
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
 
 // HandoverLevel is the feature level at which a colleague may take over her own computer's desk while its window still runs.
 const HandoverLevel = 16
@@ -9,4 +12,18 @@ const HandoverLevel = 16
 // first clerk's window runs on, where nobody else can close it.
 func (s *State) mayTakeOver(d queue.Desk, machine string) bool {
 	return d.On(machine) && (d.Silent != 0 || s.Queue.AtLevel(HandoverLevel))
+}
+
+// silenceDisplaced marks the desks on a machine whose clerks are signed in there no more. A colleague has taken another
+// desk in their window, so no heartbeat will come, and residents must not be promised a call until it times out.
+func (s *State) silenceDisplaced(machine string) {
+	if !s.Queue.AtLevel(plan.StaffLevel) {
+		return
+	}
+	for i := range s.Queue.Desks {
+		d := &s.Queue.Desks[i]
+		if d.On(machine) && d.Person != "" && !s.People.Here(machine, plan.PersonID(d.Person), s.Queue.Now) {
+			d.Silent = d.Heard
+		}
+	}
 }

@@ -182,6 +182,9 @@ func (s *State) run(c Command, step *Step) {
 	case queue.Command:
 		woken, events, refusal := s.Queue.Apply(c, step.At)
 		step.Woken, step.Answer = woken, Answer{Events: events, Refusal: refusal}
+		if take, is := c.(queue.TakeDesk); is && !take.Still && refusal == nil && office.Window != "" {
+			s.silenceDisplaced(step.Origin)
+		}
 	case machines.Command:
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
 		events, refusal := s.Machines.Apply(c, step.At)

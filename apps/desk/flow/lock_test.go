@@ -355,3 +355,43 @@ func pressed(d *desktest.Desk, actions ...Action) {
 		d.Press(a)
 	}
 }
+
+func TestADeskIsClosedWhileAColleagueUsesItsWindowForAnother(t *testing.T) {
+	for name, c := range map[string]struct {
+		prepare func(*desktest.Desk)
+		isOpen  bool
+	}{
+		"one window": {func(*desktest.Desk) {}, false},
+		"she has a second window": {func(d *desktest.Desk) {
+			second := d.Office.People.SignedIn[0]
+			second.Client = "second"
+			d.Office.People.SignedIn = append(d.Office.People.SignedIn, second)
+		}, true},
+		"an older level": {func(d *desktest.Desk) {
+			d.Office.Machines.Level = plan.StaffLevel - 1
+			d.Office.Index()
+		}, true},
+	} {
+		d := working()
+		switchTo := func(who plan.PersonID, desk plan.DeskID) bool {
+			idle(d, 10*time.Second)
+			pressed(d, Lock, Cancel)
+			d.Send(signin.Chose{Person: who})
+			d.Type(desktest.PINs[who])
+			d.Send(ChoseDesk{Desk: desk})
+			d.Press(SignIn)
+			idle(d, 10*time.Second)
+			if taken, _ := d.Office.Queue.Desk(desk); taken.Person != string(who) {
+				t.Fatalf("%s: got %+v, want %s there", name, taken, who)
+			}
+			annas, _ := d.Office.Queue.Desk("d1")
+			return annas.Open()
+		}
+		if c.prepare(d); switchTo("zofia", "d2") != c.isOpen {
+			t.Errorf("%s: want Anna's desk open: %t", name, c.isOpen)
+		}
+		if !switchTo("anna", "d1") {
+			t.Errorf("%s: her desk stays closed although she is back", name)
+		}
+	}
+}

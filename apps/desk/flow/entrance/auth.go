@@ -50,7 +50,7 @@ func (m *Model) onAuthenticated(w part.Window) []part.Intent {
 		return nil
 	}
 	if w.IsSignedIn() { // somebody else came to a locked window
-		m.form.desk = w.Seat.Desk
+		m.form.desk, m.lastHeartbeatAt = w.Seat.Desk, 0 // her own desk may be silent
 		w.Seat = station.Seat{}
 		w.CloseQuestion()
 		m.lock = unlocked
