@@ -2,12 +2,14 @@ package site
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/public"
 )
 
 // audience gives the words of its sentences their language's marks.
@@ -26,6 +28,20 @@ func (v *visit) differences(site plan.SiteID, departments []plan.DepartmentID, b
 			return a.LinesBesideQueues(now, v.lang)
 		}
 		return a.Lines(now, v.lang)
+	})
+}
+
+// comingClosures returns the sentences about the next days on which a service or its building is closed against its week.
+func (v *visit) comingClosures(s public.Service) []string {
+	return cachedForMinute(v, "closures "+string(s.ID), func() (lines []string) {
+		a := v.audience(v.siteOf(s.ID), []plan.DepartmentID{s.Department})
+		for _, n := range a.Notices(v.local(v.now())) {
+			isClosed := !n.Hours.Valid() && !n.Place.Moved && n.Kind != hours.OfWeekday
+			if n.Subjects = nil; isClosed && !n.Today && (n.Services == nil || slices.Contains(n.Services, s.ID)) {
+				lines = append(lines, a.Sentence(n, v.lang, hours.In(v.lang)))
+			}
+		}
+		return lines
 	})
 }
 

@@ -23,6 +23,7 @@ type serviceFacts struct {
 	NoDesk   bool
 	NoReturn bool // it has no day within a year
 	Days     []serviceDay
+	Closures []string // why Days pass over a usual day
 
 	Where    string // on the first of Days
 	Building public.Site
@@ -71,6 +72,7 @@ func (v *visit) serviceFacts(s public.Service) serviceFacts {
 	default:
 		f.Now = v.serviceLine(o)
 	}
+	f.Closures = v.comingClosures(s)
 	first := v.today()
 	if dates := v.openDates(s.ID, o.Status); len(dates) > 0 {
 		first, f.Days = dates[0], v.serviceDays(s.ID, dates)

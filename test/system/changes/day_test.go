@@ -208,3 +208,14 @@ func (o randomThursday) compareTicket(at calendar.TimeOfDay, shown calendar.Span
 		o.wantRoom("phone", readPage(o.site(o.office), "t/"+queue.ShortCode(p.Ticket), "pl"))
 	}
 }
+
+func TestAServicesPageSaysWhyItSkipsADay(t *testing.T) {
+	p := kiosktest.Plan()
+	p.Absences = []plan.Absence{{Desk: "d1", From: thursday, To: thursday}}
+	s := kiosktest.EarlyIn(p)
+	for service, want := range map[string]bool{"usc": true, "podatki": false} {
+		if got := readPage((&town{t: t}).site(s), "book/"+service, "en"); strings.Contains(got, "Thursday, 26 November: closed") != want {
+			t.Errorf("%s: want Thursday called closed: %t, got: %s", service, want, got)
+		}
+	}
+}
