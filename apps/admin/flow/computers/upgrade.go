@@ -48,9 +48,6 @@ func (f fleet) oldestVersion(one machines.Machine) string {
 // needsOnlyRestart reports whether every old program of a machine has found the newest version in its place. Each
 // must say so itself, since two windows on one computer come from two packages.
 func (f fleet) needsOnlyRestart(one machines.Machine, newest string) bool {
-	if c, _ := f.condition(one.ID); c.Votes && f.office.isOpen && version.Compare(f.version(one), newest) < 0 {
-		return false // its member has yet to restart, so it must take its turn
-	}
 	found := false
 	for _, s := range f.programs.running[one.ID] {
 		if s.Program == remote.Watchdog || version.Compare(s.Version, newest) >= 0 {
@@ -82,7 +79,7 @@ func (f fleet) upgradeGroups() (g upgradeGroups) {
 		case !one.RunsProgram():
 		case version.Compare(f.oldestVersion(one), newest) >= 0:
 			g.done = append(g.done, one)
-		case f.needsOnlyRestart(one, newest):
+		case f.needsOnlyRestart(one, newest) && !(c.Votes && f.office.isOpen && version.Compare(f.version(one), newest) < 0): // a member takes its turn
 			g.restart = append(g.restart, one)
 		case c.Votes && f.office.isOpen:
 			g.careful = append(g.careful, one)
@@ -176,11 +173,23 @@ func (pb *pageBuilder) upgradePage() {
 	pb.SmallPrint(pb.lastBackupText())
 }
 
+// restartSteps replace a voter's step once the new version is installed there.
+var restartSteps = map[string]string{
+	"admin.upgrade_step_singly": "computers.upgrade_step_restart_singly",
+	"admin.upgrade_step_later":  "computers.upgrade_step_restart_later",
+	"admin.upgrade_due":         "computers.upgrade_step_restart",
+}
+
 func (f fleet) upgradeRows(g upgradeGroups) (rows []page.Row) {
+	newest := f.newestVersion()
 	add := func(group []machines.Machine, glyph, step string) {
 		for _, one := range group {
+			todo := phrase.T(step)
+			if inTurn, has := restartSteps[step]; has && f.needsOnlyRestart(one, newest) {
+				todo = phrase.T(inTurn)
+			}
 			rows = append(rows, page.Row{ID: string(one.ID), Glyph: glyph, Text: phrase.Words(one.Title()), Cells: []page.Cell{
-				dottedNumberCell(version.Short(f.oldestVersion(one))), {Text: phrase.T(step), Order: int64(len(rows))}, f.stateCell(one),
+				dottedNumberCell(version.Short(f.oldestVersion(one))), {Text: todo, Order: int64(len(rows))}, f.stateCell(one),
 			}})
 		}
 	}
