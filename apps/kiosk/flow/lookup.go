@@ -3,6 +3,7 @@ package flow
 import (
 	"cmp"
 	"strings"
+	"unicode/utf8"
 
 	"okienko/internal/status/feed"
 	"okienko/internal/text/answer"
@@ -109,6 +110,9 @@ var stepGlyphs = map[public.Step]string{
 	public.StepWait: "people", public.StepGo: "door", public.StepServed: "door", public.StepStay: "people", public.StepReport: "pause",
 }
 
+// maxShortReason is how many letters of a stop's reason fit beside the wait and the way, in large letters on the smallest screen.
+const maxShortReason = 60
+
 // standingMessage returns the title and the message of a scanned ticket.
 func (m Model) standingMessage() (phrase.Text, screen.Item) {
 	l := m.visit.lookup
@@ -125,9 +129,10 @@ func (m Model) standingMessage() (phrase.Text, screen.Item) {
 	}
 	t := m.scannedTicket()
 	lines := answer.Standing(&t, m.visit.lang, m.cfg.Zone)
-	switch step := t.Step(); {
+	switch step, reason := t.Step(), t.Stop.Reason.In(m.visit.lang); {
 	case t.Advice.Given(): // a second place or day would only confuse
-	case step == public.StepWait && t.Stop.Reason.Main() != "" && answer.TellsStop(t.Answer()): // the reason needs the space, and the paper has the way
+	case step == public.StepWait && m.visit.large && answer.TellsStop(t.Answer()) && utf8.RuneCountInString(reason) > maxShortReason:
+		lines = []phrase.Text{lines[0], answer.Stopped(t.Stop, m.cfg.Zone), answer.Reason(reason)} // the paper has the way
 	case step == public.StepWait && !l.stayHint.Empty():
 		lines = append(lines, l.stayHint)
 	case step == public.StepWait:
