@@ -56,7 +56,7 @@ func TestAMessageToBothHallsForTheRestOfTheDay(t *testing.T) {
 	for range 3 {
 		d.Press(Duration)
 	}
-	if got := english(d.Screen().Line.Items[0].Label); got != "Rest of the day" {
+	if got := english(d.Screen().Line.Items[0].Label); got != "Change time (rest of the day)" {
 		t.Errorf("the choice is called %q, want the rest of the day", got)
 	}
 	d.Send(SelectionMoved{1})
