@@ -13,6 +13,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	"okienko/apps/desk/flow/globalkeys"
+	"okienko/internal/status/feed"
 	"okienko/internal/text/shortcut"
 	"okienko/office/booking"
 	"okienko/office/plan"
@@ -71,6 +72,8 @@ func handbookScene(t *testing.T, scene string) *desktest.Desk {
 			d.Evacuate()
 		case "cut-off":
 			d.CutOff(40 * time.Second)
+		case "upgraded":
+			d.Send(feed.Installed{Version: "0.3.9999"})
 		case "closed":
 			d.Do(queue.CloseDay{})
 		default:

@@ -10,7 +10,7 @@ import (
 )
 
 func TestOnlyAnotherVersionThatStartsCountsAsInstalled(t *testing.T) {
-	path, written, runs := filepath.Join(t.TempDir(), "program"), time.Now(), 0
+	path, written, runs := filepath.Join(t.TempDir(), "program"), time.Date(2027, time.January, 4, 0, 0, 0, 0, time.UTC), 0
 	put := func(text string) func() {
 		return func() {
 			written = written.Add(time.Hour)

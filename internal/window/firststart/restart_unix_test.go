@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"okienko/internal/sys/replaced"
+	"okienko/test/kit/suite"
 )
 
 const (
@@ -23,6 +24,7 @@ const (
 
 // A copy of this test's program is upgraded while it runs.
 func TestAReplacedProgramRestartsAsTheNewOne(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	self, err := replaced.Self()
 	if err != nil {
 		t.Fatal(err)
