@@ -72,7 +72,9 @@ func (v *visit) serviceFacts(s public.Service) serviceFacts {
 	default:
 		f.Now = v.serviceLine(o)
 	}
-	f.Closures = v.comingClosures(s)
+	if f.Now.Says == "" || !v.closureOf(o).Given() { // or the wait has named the day of return
+		f.Closures = v.comingClosures(s)
+	}
 	first := v.today()
 	if dates := v.openDates(s.ID, o.Status); len(dates) > 0 {
 		first, f.Days = dates[0], v.serviceDays(s.ID, dates)
