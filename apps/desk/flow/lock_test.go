@@ -368,12 +368,13 @@ func TestADeskIsClosedWhileAColleagueUsesItsWindowForAnother(t *testing.T) {
 			d.Office.People.SignedIn = append(d.Office.People.SignedIn, second)
 		}, true},
 		"an older level": {func(d *desktest.Desk) {
-			d.Office.Machines.Level = plan.StaffLevel - 1
-			d.Office.Index()
+			d.Office.Machines.Level--
 		}, true},
 	} {
 		d := working()
+		d.Office.Machines.Level = plan.StaffLevel
 		switchTo := func(who plan.PersonID, desk plan.DeskID) bool {
+			d.Do(queue.PassTime{})
 			idle(d, 10*time.Second)
 			pressed(d, Lock, Cancel)
 			d.Send(signin.Chose{Person: who})

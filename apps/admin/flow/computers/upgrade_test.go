@@ -116,7 +116,7 @@ func TestARowSaysWhenOnlyARestartIsMissing(t *testing.T) {
 		"one of two packages":          {newVersion, false, []remote.Status{replaced, old("admin", "")}, due},
 		"a version in between":         {oldVersion, false, []remote.Status{old("desk", "0.3.500")}, due},
 		"switched off":                 {oldVersion, false, nil, due},
-		"a voter whose member is old":  {oldVersion, true, []remote.Status{replaced}, "admin.upgrade_step_later"},
+		"a voter whose member is old":  {oldVersion, true, []remote.Status{replaced}, "computers.upgrade_step_restart_later"},
 	} {
 		all := []machines.Machine{keeper("a", "Office"), keeper("b", "Room 1")}
 		w := open(t, all...)
