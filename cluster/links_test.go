@@ -18,6 +18,7 @@ import (
 func TestASecretAddressIsEncryptedBeforeItIsKept(t *testing.T) {
 	const secret = "private-0123456789abcdef"
 	const address = "https://calendar.example/" + secret + "/basic.ics"
+	//lint:ignore SA1019 stored keys and older members use X25519
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		t.Fatal(err)

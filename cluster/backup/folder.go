@@ -57,6 +57,7 @@ const minFree = 300 << 20
 func (f Folder) Make(ctx context.Context, header Header, state []byte, blobs *blob.Store) (File, error) {
 	header.Machine = f.Machine
 	if f.Secret == "" {
+		//lint:ignore SA1019 stored keys and older members use X25519
 		testKey, err := age.GenerateX25519Identity()
 		if err != nil {
 			return File{}, fmt.Errorf("make a key to test a backup with: %w", err)

@@ -89,6 +89,7 @@ func (c content) size() uint64 {
 func encrypt(w io.Writer, encode func(io.Writer) error, recipients ...string) error {
 	var to []age.Recipient
 	for _, r := range recipients {
+		//lint:ignore SA1019 stored keys and older members use X25519
 		one, err := age.ParseX25519Recipient(r)
 		if err != nil {
 			return fmt.Errorf("seal to %q: %w", r, err)

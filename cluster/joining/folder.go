@@ -142,6 +142,7 @@ func (f Folder) sealingKey() (*age.X25519Identity, error) {
 	if !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
+	//lint:ignore SA1019 stored keys and older members use X25519
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		return nil, err

@@ -20,6 +20,7 @@ import (
 // NewSealingKey generates a sealing key. secret stays on the machine; recipient, the public half,
 // goes into the register.
 func NewSealingKey() (secret, recipient string, err error) {
+	//lint:ignore SA1019 stored keys and older members use X25519
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		return "", "", fmt.Errorf("make a sealing key: %w", err)
@@ -31,6 +32,7 @@ func NewSealingKey() (secret, recipient string, err error) {
 func Seal(text []byte, recipients ...string) ([]byte, error) {
 	var to []age.Recipient
 	for _, r := range recipients {
+		//lint:ignore SA1019 stored keys and older members use X25519
 		one, err := age.ParseX25519Recipient(r)
 		if err != nil {
 			return nil, fmt.Errorf("seal to %q: %w", r, err)

@@ -68,6 +68,7 @@ func renewing(t *testing.T, o *clustertest.Office, machine string) *clustertest.
 }
 
 func confirmRecoveryKey(t *testing.T, w *clustertest.Window) {
+	//lint:ignore SA1019 stored keys and older members use X25519
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		t.Fatal(err)

@@ -40,6 +40,7 @@ func TestADeskWithKeyFilesRenews(t *testing.T) {
 
 		w := o.Window()
 		w.Until("the office's key is in the log", func(s *office.State) bool { return len(s.Machines.SealedKey()) > 0 })
+		//lint:ignore SA1019 stored keys and older members use X25519
 		recovery, err := age.GenerateX25519Identity()
 		check(err)
 		w.Must(machines.ConfirmRecoveryKey{Recovery: recovery.Recipient().String()})
