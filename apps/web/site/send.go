@@ -25,11 +25,8 @@ func newContent(kind string, body []byte) content {
 	return content{kind, body, sync.OnceValue(func() []byte { return compress(body) })}
 }
 
-// Most pages are compressed for one visitor, so speed counts more than the last few per cent.
-var gzipWriters = sync.Pool{New: func() any {
-	z, _ := gzip.NewWriterLevel(nil, gzip.BestSpeed) // the level is valid
-	return z
-}}
+// At the fastest level, the page of times would exceed its size for a slow line.
+var gzipWriters = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 
 func compress(body []byte) []byte {
 	var packed bytes.Buffer

@@ -192,8 +192,8 @@ func TestBookingWithoutScriptOnASlowLine(t *testing.T) {
 			t.Fatalf("%s gives %d, want 200", selector, status)
 		}
 		var size int
-		if b.Eval(`performance.getEntriesByType("navigation")[0].encodedBodySize`, &size); size == 0 || size > 4500 {
-			t.Errorf("%s has %d bytes, want 1 to 4500", b.Address(), size)
+		if b.Eval(`performance.getEntriesByType("navigation")[0].encodedBodySize`, &size); size == 0 || size > 4000 {
+			t.Errorf("%s has %d bytes, want 1 to 4000", b.Address(), size)
 		}
 	}
 	b.audit("without-script", "book.booked_heading")
