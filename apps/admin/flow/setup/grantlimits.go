@@ -97,53 +97,33 @@ func askingForLimit(p *plan.Plan, g plan.Grant) plan.Grant {
 	return g
 }
 
-// departments adds the field for the departments of a grant. All of them is an option like the others.
 func (f *form) departments(at func(*plan.Plan) *plan.Grant) {
-	options := func(p *plan.Plan) []option {
-		return append(departmentOptions(p), option{id: everywhereID, text: phrase.T("setup.everywhere")})
-	}
-	departments := selectMany(f, "departments", options, func(p *plan.Plan) *[]plan.DepartmentID { return &at(p).Departments })
-	named := departments.chosen
-	departments.chosen = func(p *plan.Plan) []string {
-		if !isLimited(*at(p)) {
-			return []string{everywhereID}
-		}
-		return named(p)
-	}
-	departments.choose = func(p *plan.Plan, id string) {
-		g := at(p)
-		if id != everywhereID || !isLimited(*g) {
-			g.Departments = toggled(g.Departments, plan.DepartmentID(id), departmentOptions(p))
-			*g = askingForLimit(p, *g)
-		} else if g.Departments = nil; len(g.Units) > 0 { // beside units, an empty list means no department
-			for _, d := range p.Departments {
-				g.Departments = append(g.Departments, d.ID)
-			}
-		}
-	}
+	limitField(f, "departments", phrase.T("setup.everywhere"), departmentOptions, at, func(g *plan.Grant) *[]plan.DepartmentID { return &g.Departments })
 }
 
-// units is like departments, for units.
 func (f *form) units(at func(*plan.Plan) *plan.Grant) {
-	options := func(p *plan.Plan) []option {
-		return append(unitOptions(p), option{id: everywhereID, text: phrase.T("setup.all_units")})
-	}
-	units := selectMany(f, "units", options, func(p *plan.Plan) *[]plan.UnitID { return &at(p).Units })
-	named := units.chosen
-	units.chosen = func(p *plan.Plan) []string {
+	limitField(f, "units", phrase.T("setup.all_units"), unitOptions, at, func(g *plan.Grant) *[]plan.UnitID { return &g.Units })
+}
+
+// limitField adds the field for one of a grant's two limits. All is an option like the others.
+func limitField[ID ~string](f *form, label string, all phrase.Text, each func(*plan.Plan) []option, at func(*plan.Plan) *plan.Grant, limit func(*plan.Grant) *[]ID) {
+	options := func(p *plan.Plan) []option { return append(each(p), option{id: everywhereID, text: all}) }
+	added := selectMany(f, label, options, func(p *plan.Plan) *[]ID { return limit(at(p)) })
+	named := added.chosen
+	added.chosen = func(p *plan.Plan) []string {
 		if !isLimited(*at(p)) {
 			return []string{everywhereID}
 		}
 		return named(p)
 	}
-	units.choose = func(p *plan.Plan, id string) {
-		g := at(p)
+	added.choose = func(p *plan.Plan, id string) {
+		g, ids := at(p), limit(at(p))
 		if id != everywhereID || !isLimited(*g) {
-			g.Units = toggled(g.Units, plan.UnitID(id), unitOptions(p))
+			*ids = toggled(*ids, ID(id), each(p))
 			*g = askingForLimit(p, *g)
-		} else if g.Units = nil; len(g.Departments) > 0 { // beside departments, an empty list means no unit
-			for _, u := range unitOptions(p) {
-				g.Units = append(g.Units, plan.UnitID(u.id))
+		} else if *ids = nil; isLimited(*g) { // beside the other limit, an empty list means none
+			for _, o := range each(p) {
+				*ids = append(*ids, ID(o.id))
 			}
 		}
 	}
