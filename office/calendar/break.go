@@ -8,6 +8,10 @@ import (
 // A Break is the closed time in the middle of a Span. The zero value means none.
 type Break struct{ From, To TimeOfDay }
 
+// LaterBreaks holds the breaks of a Span after its first. They are packed, so that a Span stays small and comparable.
+// Span.Breaks reads them.
+type LaterBreaks string
+
 // On returns the break's start and end on d, or false if there is none. If the clocks go back, a repeated time counts
 // as open, as in Span.On, so the break is as short as it can be.
 func (b Break) On(d Date, loc *time.Location) (begins, ends time.Time, ok bool) {
@@ -30,12 +34,47 @@ func (c Calendar) HasBreak() bool {
 	return c.Week.HasBreak() || slices.ContainsFunc(c.Special, func(s Special) bool { return s.Hours.HasBreak() })
 }
 
-// Parts returns the hours before and after the break, or else the span itself.
-func (s Span) Parts() []Span {
-	if !s.HasBreak() {
-		return []Span{s}
+// Breaks returns all breaks, in order.
+func (s Span) Breaks() (all []Break) {
+	if s.HasBreak() {
+		all = append(all, s.Break)
 	}
-	return []Span{{From: s.From, To: s.Break.From}, {From: s.Break.To, To: s.To}}
+	for later := []rune(s.Later); len(later) >= 2; later = later[2:] {
+		all = append(all, Break{TimeOfDay(later[0]), TimeOfDay(later[1])})
+	}
+	return all
+}
+
+// Parts returns the hours between the breaks, or else the span itself.
+func (s Span) Parts() (all []Span) {
+	from := s.From
+	for _, b := range s.Breaks() {
+		all, from = append(all, Span{From: from, To: b.From}), b.To
+	}
+	return append(all, Span{From: from, To: s.To})
+}
+
+// extended returns s, also open between two times. They must not begin before its last part does.
+func (s Span) extended(from, to TimeOfDay) Span {
+	switch {
+	case to <= from:
+		return s
+	case s == Span{}:
+		s.From = from
+	case s.To < from:
+		s = s.withBreak(Break{s.To, from})
+	}
+	s.To = max(s.To, to)
+	return s
+}
+
+func (s Span) withBreak(b Break) Span {
+	if s.HasBreak() {
+		s.Later += LaterBreaks([]rune{rune(b.From), rune(b.To)})
+	} else {
+		s.Break = b
+	}
+	return s
 }
 
 // Then joins s and later into one span, with a break for any time between them. It is the reverse of Parts, and
@@ -50,71 +89,84 @@ func (s Span) Then(later Span) (Span, bool) {
 
 // Holds reports whether it is open all the time between from and to.
 func (s Span) Holds(from, to TimeOfDay) bool {
-	return s.From <= from && to <= s.To && (to <= s.Break.From || s.Break.To <= from)
+	cuts := func(b Break) bool { return b.From < to && from < b.To }
+	return s.From <= from && to <= s.To && !cuts(s.Break) && (s.Later == "" || !slices.ContainsFunc(s.Breaks(), cuts))
 }
 
 // Minutes returns for how long it is open.
-func (s Span) Minutes() int { return int(s.To - s.From - (s.Break.To - s.Break.From)) }
-
-// Without returns the span closed during b too. A day has only one break, so two breaks merge into one,
-// with the time between them. A break at either end shortens the hours instead.
-func (s Span) Without(b Break) Span {
-	own := s.Break
-	// Shortening the hours for one break can bring the other to their end.
-	s = Span{From: s.From, To: s.To}.shortened(own).shortened(b).shortened(own)
-	if !s.Valid() {
-		return Span{}
+func (s Span) Minutes() int {
+	open := s.To - s.From
+	for _, b := range s.Breaks() {
+		open -= b.To - b.From
 	}
-	for _, b := range [...]Break{own, b} {
-		switch {
-		case b.From <= s.From || b.To <= b.From || s.To <= b.To:
-		case s.HasBreak():
-			s.Break = Break{min(s.Break.From, b.From), max(s.Break.To, b.To)}
-		default:
-			s.Break = b
+	return int(open)
+}
+
+// Without returns the span closed during b too. A break at either end shortens the hours instead.
+func (s Span) Without(b Break) Span {
+	if b.To <= b.From {
+		return s.Within(AllDay())
+	}
+	return s.Within(Span{}.extended(0, b.From).extended(b.To, endOfDay))
+}
+
+// Outside returns the hours in which s is open and o is not.
+func (s Span) Outside(o Span) Span {
+	for _, part := range o.Parts() {
+		s = s.Without(Break{part.From, part.To})
+	}
+	return s
+}
+
+// Within returns the intersection of s and o: the hours in which both are open.
+func (s Span) Within(o Span) (both Span) {
+	if !s.HasBreak() && !o.HasBreak() {
+		return both.extended(max(s.From, o.From), min(s.To, o.To))
+	}
+	others := o.Parts()
+	for _, a := range s.Parts() {
+		for _, b := range others {
+			both = both.extended(max(a.From, b.From), min(a.To, b.To))
 		}
 	}
-	return s
+	return both
 }
 
-// shortened moves the ends of the span out of b.
-func (s Span) shortened(b Break) Span {
-	if b.From <= s.From && s.From < b.To {
-		s.From = b.To
+// Union returns the hours in which s or o is open.
+func (s Span) Union(o Span) (either Span) {
+	for _, part := range sortedParts(s, o) {
+		either = either.extended(part.From, part.To)
 	}
-	if b.From < s.To && s.To <= b.To {
-		s.To = b.From
-	}
-	return s
+	return either
 }
 
-// Within returns the intersection of s and o: the hours in which both are open. Two breaks merge, as in Without.
-func (s Span) Within(o Span) Span {
-	return Span{max(s.From, o.From), min(s.To, o.To), s.Break}.Without(o.Break)
-}
-
-// BreaksApart reports whether the intersection of s and o would need two breaks, which Within cannot express.
-func (s Span) BreaksApart(o Span) bool {
-	from, to := min(s.Break.To, o.Break.To), max(s.Break.From, o.Break.From)
-	return s.HasBreak() && o.HasBreak() && from < to && s.Holds(from, to) && o.Holds(from, to) && !s.Within(o).Holds(from, to)
-}
-
-// Cover returns the hours from the first opening to the last closing. Their break is the first time in
-// which one span has its break and no other is open.
-func Cover(spans ...Span) (cover Span) {
-	var parts []Span
+func sortedParts(spans ...Span) (parts []Span) {
 	for _, s := range spans {
 		if s.Valid() {
 			parts = append(parts, s.Parts()...)
 		}
 	}
 	slices.SortFunc(parts, func(a, b Span) int { return int(a.From - b.From) })
-	for i, part := range parts {
-		onBreak := func(s Span) bool { return s.Break.From <= cover.To && part.From <= s.Break.To }
+	return parts
+}
+
+// BreaksApart reports whether s and o each have a break, and their intersection has several.
+func (s Span) BreaksApart(o Span) bool {
+	return s.HasBreak() && o.HasBreak() && s.Within(o).Later != ""
+}
+
+// Cover returns the hours from the first opening to the last closing. A break is a time in which one span has its
+// break and no other is open. The result has several only if one of the spans has.
+func Cover(spans ...Span) (cover Span) {
+	hasSeveral := slices.ContainsFunc(spans, func(s Span) bool { return s.Later != "" })
+	for i, part := range sortedParts(spans...) {
+		onBreak := func(s Span) bool {
+			return slices.ContainsFunc(s.Breaks(), func(b Break) bool { return b.From <= cover.To && part.From <= b.To })
+		}
 		if i == 0 {
 			cover.From = part.From
-		} else if cover.To < part.From && !cover.HasBreak() && slices.ContainsFunc(spans, onBreak) {
-			cover.Break = Break{cover.To, part.From}
+		} else if cover.To < part.From && (hasSeveral || !cover.HasBreak()) && slices.ContainsFunc(spans, onBreak) {
+			cover = cover.withBreak(Break{cover.To, part.From})
 		}
 		cover.To = max(cover.To, part.To)
 	}

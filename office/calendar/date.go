@@ -1,6 +1,7 @@
 package calendar
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 )
@@ -46,6 +47,16 @@ func (d Date) AddDays(n int) Date { return dateIn(d.utc().AddDate(0, 0, n)) }
 
 // Before reports whether the date is earlier than another.
 func (d Date) Before(other Date) bool { return d.utc().Before(other.utc()) }
+
+// Compare returns -1, 0 or +1 as the date is before, the same as or after another.
+func (d Date) Compare(other Date) int { return cmp.Compare(d.key(), other.key()) }
+
+func (d Date) key() int { return d.Year<<9 + int(d.Month)<<5 + d.Day }
+
+// DaysUntil returns how many days later another date is.
+func (d Date) DaysUntil(other Date) int {
+	return int((other.utc().Unix() - d.utc().Unix()) / (24 * 60 * 60))
+}
 
 // IsZero reports whether the date was never set.
 func (d Date) IsZero() bool { return d == Date{} }

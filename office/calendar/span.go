@@ -27,11 +27,16 @@ func ParseTimeOfDay(s string) (TimeOfDay, error) {
 // String formats the time as "09:30".
 func (t TimeOfDay) String() string { return fmt.Sprintf("%02d:%02d", int(t)/60, int(t)%60) }
 
-// A Span is a time range within one day, with at most one break. The zero Span means closed all day.
+// A Span is a time range within one day. The zero Span means closed all day. People type at most one break, and
+// further ones arise where hours are combined.
 type Span struct {
 	From, To TimeOfDay
-	Break    Break
+	Break    Break       // the first
+	Later    LaterBreaks `level:"17"`
 }
+
+// AllDay returns the span that limits nothing.
+func AllDay() Span { return Span{To: endOfDay} }
 
 // ParseSpan parses "09:30-17:30" or "08:00-12:00, 13:00-16:00". An empty string or "-" means closed.
 func ParseSpan(s string) (Span, error) {
@@ -81,24 +86,40 @@ func (s Span) Valid() bool {
 	return 0 <= s.From && s.From < s.To && s.To <= endOfDay
 }
 
-// String formats the span as ParseSpan reads it, with "-" for a closed day.
+// String formats the span as UnmarshalText reads it, with "-" for a closed day.
 func (s Span) String() string {
 	if s == (Span{}) {
 		return "-"
 	}
-	if s.HasBreak() {
-		return fmt.Sprintf("%s-%s, %s-%s", s.From, s.Break.From, s.Break.To, s.To)
+	text := s.From.String()
+	for _, b := range s.Breaks() {
+		text += "-" + b.From.String() + ", " + b.To.String()
 	}
-	return s.From.String() + "-" + s.To.String()
+	return text + "-" + s.To.String()
 }
 
 // MarshalText writes the span as String does.
 func (s Span) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
-// UnmarshalText reads the span as ParseSpan does.
+// UnmarshalText reads the span as ParseSpan does, but with any number of breaks.
 func (s *Span) UnmarshalText(text []byte) (err error) {
-	*s, err = ParseSpan(string(text))
-	return err
+	parts := strings.Split(string(text), ",")
+	if len(parts) <= 2 {
+		*s, err = ParseSpan(string(text))
+		return err
+	}
+	*s = Span{}
+	for _, written := range parts {
+		part, err := parseRange(written)
+		if err != nil {
+			return err
+		}
+		if s.Valid() && part.From <= s.To {
+			return fmt.Errorf("the parts of %q are not apart and in order", text)
+		}
+		*s = s.extended(part.From, part.To)
+	}
+	return nil
 }
 
 // On returns the span's start and end on d. If the clocks change, it follows the wall clock: a

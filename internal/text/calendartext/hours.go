@@ -21,10 +21,11 @@ func Hours(s calendar.Span) string {
 	if s == (calendar.Span{}) {
 		return ""
 	}
-	if parts := s.Parts(); len(parts) > 1 {
-		return Hours(parts[0]) + ", " + Hours(parts[1])
+	var parts []string
+	for _, part := range s.Parts() {
+		parts = append(parts, Time(part.From)+"–"+Time(part.To))
 	}
-	return Time(s.From) + "–" + Time(s.To)
+	return strings.Join(parts, ", ")
 }
 
 // Time formats a time of day as "8:00".
