@@ -76,14 +76,18 @@ func (p *Plan) BookableHours(o Offer, id ServiceID, d calendar.Date) calendar.Sp
 	return p.On(d).Bookable(o, id)
 }
 
-// UsualWeek returns when a service is open in a week without exceptions.
+// UsualWeek returns when a service is open by the weeks of the plan, without exceptions and entries.
 func (p *Plan) UsualWeek(id ServiceID) calendar.Week {
 	service, _ := p.Service(id)
 	department, _ := p.Department(service.Department)
-	week := p.HoursOf(department.Site).Week
-	if service.Hours != (calendar.Week{}) {
+	return narrowed(narrowed(p.HoursOf(department.Site).Week, department.Hours), service.Hours)
+}
+
+// narrowed returns what a week shares with an own week, if that is set.
+func narrowed(week, own calendar.Week) calendar.Week {
+	if own != (calendar.Week{}) {
 		for day := range week {
-			week[day] = week[day].Within(service.Hours[day])
+			week[day] = week[day].Within(own[day])
 		}
 	}
 	return week
@@ -122,12 +126,11 @@ func (p *Plan) WebAddress() string {
 }
 
 func (c *checker) appointments() {
-	desks := idSetOf(c.plan.Desks, func(d Desk) string { return string(d.ID) })
 	for i, o := range c.plan.Appointments {
 		path := fmt.Sprintf("appointments[%d]", i)
 		c.id(path+".id", "offer", string(o.ID))
 		for j, d := range o.Desks {
-			c.defined(fmt.Sprintf("%s.desks[%d]", path, j), "desk", string(d), desks)
+			c.defined(fmt.Sprintf("%s.desks[%d]", path, j), "desk", string(d), c.deskIDs)
 		}
 		c.offeredServices(path, o)
 		c.week(path+".hours", o.Hours)
@@ -141,7 +144,7 @@ func (c *checker) appointments() {
 	}
 	for i, a := range c.plan.Absences {
 		path := fmt.Sprintf("absences[%d]", i)
-		c.defined(path+".desk", "desk", string(a.Desk), desks)
+		c.defined(path+".desk", "desk", string(a.Desk), c.deskIDs)
 		c.dateRange(path, a.From, a.To)
 	}
 }

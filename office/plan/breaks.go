@@ -1,6 +1,10 @@
 package plan
 
-import "slices"
+import (
+	"slices"
+
+	"okienko/office/calendar"
+)
 
 // HasBreaks reports whether any hours of the plan have a break.
 func (p *Plan) HasBreaks() bool {
@@ -12,6 +16,17 @@ func (p *Plan) HasBreaks() bool {
 		}) ||
 		slices.ContainsFunc(p.Appointments, func(o Offer) bool { return o.Hours.HasBreak() }) ||
 		slices.ContainsFunc(p.Halls, func(h Hall) bool { return h.QuietHours.HasBreak() })
+}
+
+// storedHours returns the hours of a service's building and its own, without its department's week and the entries.
+func (p *Plan) storedHours(s Service, d calendar.Date) (building, own calendar.Span) {
+	department, _ := p.Department(s.Department)
+	hours := p.HoursOf(department.Site)
+	building = hours.Hours(d).Hours
+	if own = building; s.Hours != (calendar.Week{}) {
+		own = ownSpan(&hours.Week, &s.Hours, d.Weekday())
+	}
+	return building, withExceptions(own, s.Exceptions, d)
 }
 
 const twoBreaksText = "the service %q (%s) and its building (%s) have separate breaks: make them meet, or remove one"
@@ -35,7 +50,7 @@ func (c *checker) oneBreak(path string, s Service) {
 	}
 	for i, special := range hours.Special {
 		at := itemPath(hoursPath+".special", i) + ".hours"
-		building, own := p.ServiceHours(s, special.Date)
+		building, own := p.storedHours(s, special.Date)
 		if own.BreaksApart(building) && !slices.ContainsFunc(c.problems, func(p Problem) bool { return p.Path == at }) {
 			c.report(at, TwoBreaks, twoBreaksText, s.ID, own, building)
 		}
@@ -45,7 +60,7 @@ func (c *checker) oneBreak(path string, s Service) {
 // oneBreakDuring reports an exception that gives a service two breaks on any of its days.
 func (c *checker) oneBreakDuring(path string, s Service, e Exception) {
 	for d := e.From; e.Hours.HasBreak() && e.Has(d); d = d.AddDays(1) {
-		if building, own := c.plan.ServiceHours(s, d); own == e.Hours && own.BreaksApart(building) {
+		if building, own := c.plan.storedHours(s, d); own == e.Hours && own.BreaksApart(building) {
 			c.report(path, TwoBreaks, twoBreaksText, s.ID, own, building)
 			return
 		}

@@ -56,6 +56,8 @@ const (
 
 	ManyExceptions Fault = "many_exceptions" // a service has more than To exceptions
 	OverAYear      Fault = "over_a_year"     // a range of days is too long
+	NotForEntry    Fault = "not_for_entry"   // a part of an entry that does not go with what it says
+	LongList       Fault = "long_list"       // a list has more than To items
 )
 
 // Faults returns all faults, so that tests can check their texts.
@@ -64,7 +66,7 @@ func Faults() []Fault {
 		Missing, NotPolish, NotEnglish, NotUkrainian, Repeated, Unknown, NoneListed, TooMany, Both,
 		OutOfRange, BelowOne, NotLetters, WrongNumbers, NotAddress, WrongHours,
 		NotAnID, NotHeard, NobodyRuns, TooLongText, WrongDates, NotAtDesks, TwoBreaks, NotACrest, ManyCrests,
-		NotAPhone, NotALink, NotAMailbox, ManyExceptions, OverAYear,
+		NotAPhone, NotALink, NotAMailbox, ManyExceptions, OverAYear, NotForEntry, LongList,
 	}
 }
 
@@ -74,13 +76,7 @@ func (p *Plan) Check() []Problem { return p.CheckAt(func(int) bool { return true
 
 // CheckAt is Check by the rules of the feature levels that a log has reached, so that it replays as it did.
 func (p *Plan) CheckAt(atLevel func(level int) bool) []Problem {
-	c := checker{
-		plan: p, atLevel: atLevel, seen: make(map[identifier]string, len(p.Services)+2*len(p.Desks)+len(p.People)),
-		siteIDs:       idSetOf(p.Sites, func(s Site) string { return string(s.ID) }),
-		departmentIDs: idSetOf(p.Departments, func(d Department) string { return string(d.ID) }),
-		unitIDs:       idSetOf(p.Units, func(u Unit) string { return string(u.ID) }),
-		serviceIDs:    idSetOf(p.Services, func(s Service) string { return string(s.ID) }),
-	}
+	c := p.newChecker(atLevel)
 	c.checkOffice()
 	c.hours("hours", p.Hours)
 	c.holidays()
@@ -98,6 +94,7 @@ func (p *Plan) CheckAt(atLevel func(level int) bool) []Problem {
 	c.roles()
 	c.people()
 	c.privacy()
+	c.calendar()
 	return c.problems
 }
 
@@ -109,7 +106,18 @@ type checker struct {
 	problems   []Problem
 	crestBytes int // the total length of the crests checked so far
 
-	siteIDs, departmentIDs, serviceIDs, unitIDs idSet
+	siteIDs, departmentIDs, serviceIDs, unitIDs, deskIDs idSet
+}
+
+func (p *Plan) newChecker(atLevel func(level int) bool) *checker {
+	return &checker{
+		plan: p, atLevel: atLevel, seen: make(map[identifier]string, len(p.Services)+2*len(p.Desks)+len(p.People)),
+		siteIDs:       idSetOf(p.Sites, func(s Site) string { return string(s.ID) }),
+		departmentIDs: idSetOf(p.Departments, func(d Department) string { return string(d.ID) }),
+		unitIDs:       idSetOf(p.Units, func(u Unit) string { return string(u.ID) }),
+		serviceIDs:    idSetOf(p.Services, func(s Service) string { return string(s.ID) }),
+		deskIDs:       idSetOf(p.Desks, func(d Desk) string { return string(d.ID) }),
+	}
 }
 
 // identifier is the key by which repeats are found: an id must be unique for its kind within a part of the plan.
@@ -196,6 +204,7 @@ func (c *checker) checkOffice() {
 	}
 	c.language()
 	c.requireName("name", p.Name)
+	c.optionalName("priority", p.Priority)
 	switch {
 	case p.StatusAddress == "":
 		c.report("status_address", Missing, "the address for ticket codes is missing, such as https://queue.example.pl/t/")
@@ -264,8 +273,11 @@ func (c *checker) week(path string, w calendar.Week) {
 }
 
 func (c *checker) span(path string, hours calendar.Span) {
-	if !hours.Valid() {
+	switch {
+	case !hours.Valid():
 		c.report(path, WrongHours, "%s are no hours: they begin before they end, within one day", hours)
+	case hours.Later != "":
+		c.report(path, WrongHours, "%s have several breaks: keep one, and close the other times in the calendar", hours)
 	}
 }
 
@@ -288,6 +300,7 @@ func (c *checker) places() {
 			c.inRange(path+".calls_before_missed", n, 0, 20, "%d is not allowed: use 1 to 20, -1 for none at all, or leave it out for the rule", n)
 		}
 		c.helps(path, d)
+		c.week(path+".hours", d.Hours)
 	}
 	for i, h := range p.Halls {
 		path := itemPath("halls", i)
@@ -414,6 +427,7 @@ func (c *checker) rules() {
 		{"late_minutes", r.LateMinutes, None, 480, orNoneHint},
 		{"lock_minutes", r.LockMinutes, None, 480, orNoneHint},
 		{"keep_names_months", r.KeepNamesMonths, 0, MaxKeepNames, ""},
+		{"tickets_before", r.TicketsBefore, 0, MaxTicketsBefore, ""},
 	} {
 		if v.value != 0 && v.value != v.from {
 			c.inRange("rules."+v.name, v.value, max(v.from, 1), v.to, "%d is not allowed: use %d to %d%s, or leave it out for the default",

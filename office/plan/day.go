@@ -1,8 +1,6 @@
 package plan
 
 import (
-	"slices"
-
 	"okienko/office/calendar"
 )
 
@@ -18,7 +16,8 @@ type Days struct {
 	OpenInAbsence bool `json:"open_in_absence,omitempty"`
 }
 
-// Day answers every question about one date. It works each answer out when it is asked, so it costs nothing to make.
+// Day answers every question about one date. It picks the date's entries when it is made, and works each answer out
+// when it is asked.
 type Day struct {
 	Date calendar.Date
 
@@ -27,6 +26,10 @@ type Day struct {
 	openInAbsence bool
 	closedUnits   []UnitClosure
 	noClosures    bool // see WithoutClosures
+	isUsual       bool // see Usual
+
+	entries []dayEntry       // of this date
+	seasons []*CalendarEntry // all that offer something only at times, of any date
 }
 
 // On resolves a date. Whatever tells residents of hours or rooms reads its result, and not the plan's fields.
@@ -38,6 +41,7 @@ func (all Days) On(date calendar.Date) Day {
 	if all.Today.Date == date {
 		d.today = all.Today
 	}
+	d.pickEntries()
 	return d
 }
 
@@ -49,9 +53,14 @@ type Opening struct {
 	calendar.Day
 	Usual  calendar.Span // on that weekday
 	ByHand bool          // staff have changed it today
+	Cause
 }
 
 func (d Day) openingBy(c calendar.Calendar) Opening {
+	if d.isUsual {
+		hours := c.Week[d.Date.Weekday()]
+		return Opening{Day: calendar.Day{Open: hours.Valid(), Hours: hours, Why: calendar.ByWeek}, Usual: hours}
+	}
 	if d.noClosures {
 		c.Closures = nil
 	}
@@ -69,34 +78,70 @@ func (d Day) Site(id SiteID) Opening {
 
 // PartOf returns a building's day for those who come to some departments, such as those of one hall.
 func (d Day) PartOf(id SiteID, has func(DepartmentID) bool) Opening {
-	o := d.openingBy(d.plan.HoursOf(id))
-	if hours, changed := d.today.hoursOf(d.plan, has); changed && hours != o.Hours {
+	o := d.opening(subject{site: id})
+	counts := func(s Service) bool {
+		return has(s.Department) && (len(d.entries) == 0 || !d.planned(s).IsOnDuty())
+	}
+	if hours, changed := d.today.hoursOf(d.plan, counts); changed && hours != o.Hours {
 		o.Hours, o.Open, o.ByHand = hours, hours.Valid(), true
 	}
 	return o
 }
 
-// Unit returns a unit's day. Without hours of its own, that is its building's or the office's.
-func (d Day) Unit(id UnitID) Opening {
-	if u, _ := d.plan.Unit(id); !u.HasHours() {
-		return d.withNotices(id, d.Site(u.Site))
+// opening returns the planned day of a building, or of a unit.
+func (d Day) opening(who subject) Opening {
+	r := d.resolver(who)
+	o := r.stored
+	if len(r.entries) == 0 {
+		return o
 	}
-	return d.withNotices(id, d.openingBy(d.plan.HoursOfUnit(id)))
+	hours, cause := r.resolve()
+	o.Usual, o.Hours, o.Open, o.Cause = d.usualHours(who), hours, hours.Valid(), cause
+	switch {
+	case cause.Entry == "":
+	case o.Open:
+		o.Why, o.Reason = calendar.BySpecial, ""
+	default:
+		o.Why, o.Reason = calendar.ByClosure, ""
+	}
+	return o
 }
 
-// Span returns the hours from the first building's opening to the last one's closing.
+// Unit returns a unit's day. Without hours of its own, that is its building's or the office's, with its own entries.
+func (d Day) Unit(id UnitID) Opening {
+	who := d.ofUnit(id)
+	o := d.opening(who)
+	if !who.isApart && o == d.opening(subject{site: who.site}) {
+		o = d.Site(who.site)
+	}
+	return d.withNotices(id, o)
+}
+
+// KeepsHours is like Plan.KeepsHours, but also counts a week that an entry gives a unit.
+func (d Day) KeepsHours(id UnitID) bool { return d.plan.KeepsHours(id) || d.ofUnit(id).isApart }
+
+// Doors returns when a building is open or has a service on duty. Its kiosks and displays must work then.
+func (d Day) Doors(id SiteID) calendar.Span {
+	hours := d.Site(id).Hours
+	for i := 0; i < len(d.plan.Services) && len(d.entries) > 0; i++ {
+		if s := &d.plan.Services[i]; !s.Resting && d.plan.ofService(s).site == id {
+			if own := d.Service(s.ID); own.IsOnDuty() && own.Why == ByHand {
+				hours = hours.Union(own.Hours)
+			} else if own.IsOnDuty() {
+				hours = hours.Union(own.Planned)
+			}
+		}
+	}
+	return hours
+}
+
+// Span returns the hours from the first building's opening to the last one's closing, with duties.
 func (d Day) Span() calendar.Span {
 	var spans []calendar.Span
 	for i := range d.plan.Sites {
-		spans = append(spans, d.Site(d.plan.Sites[i].ID).Hours)
+		spans = append(spans, d.Doors(d.plan.Sites[i].ID))
 	}
 	return calendar.Cover(spans...)
-}
-
-// Absent reports whether nobody is expected at a desk.
-func (d Day) Absent(id DeskID) bool {
-	covers := func(a Absence) bool { return a.Desk == id && !d.Date.Before(a.From) && !a.To.Before(d.Date) }
-	return slices.ContainsFunc(d.plan.Absences, covers) && !slices.Contains(d.today.Present, id)
 }
 
 // searchDays is how far ahead a service's next day is looked for.
@@ -109,7 +154,7 @@ func (all Days) NextOpen(id ServiceID, after calendar.Date) calendar.Date {
 		switch day := all.On(after).Service(id); {
 		case day.Hours.Valid():
 			return after
-		case !day.IsOffered():
+		case !day.IsOffered() && day.Why != OutOfSeason:
 			return calendar.Date{}
 		}
 	}

@@ -2,37 +2,78 @@ package plan
 
 import "slices"
 
+// room returns the place that the strongest entry gives a subject, if any does.
+func (d Day) room(who subject) (at Location, by depth) {
+	for _, e := range d.entriesFor(who) {
+		if e.Room != "" {
+			at, by = Location{e.Room, e.Floor}, e.depth
+		}
+	}
+	return at, by
+}
+
+func (d Day) roomOr(who subject, usual Location) Location {
+	if at, by := d.room(who); by != unnamed {
+		return at
+	}
+	return usual
+}
+
 // DeskLocation returns where a desk stands.
-func (d Day) DeskLocation(desk Desk) Location { return d.plan.DeskLocation(desk) }
+func (d Day) DeskLocation(desk Desk) Location {
+	desk = d.Located(desk)
+	return Location{desk.Room, desk.Floor}
+}
 
 // Located returns a desk with the room and floor in which it stands.
-func (d Day) Located(desk Desk) Desk {
-	at := d.DeskLocation(desk)
+func (d Day) Located(desk Desk) Desk { return d.LocatedFor(desk, "") }
+
+// LocatedFor returns a desk with the room and floor in which it serves a service, which may have moved alone.
+func (d Day) LocatedFor(desk Desk, id ServiceID) Desk {
+	at := d.plan.DeskLocation(desk)
+	if len(d.entries) > 0 {
+		who := d.plan.ofDepartment(desk.Department)
+		who.desk, who.service = desk.ID, id
+		at = d.roomOr(who, at)
+	}
 	desk.Room, desk.Floor = at.Room, at.Floor
 	return desk
 }
 
-// DepartmentLocation returns a department's room and floor.
+// DepartmentLocation returns a department's room and floor. It moves with its desks, once they have all left.
 func (d Day) DepartmentLocation(department Department) Location {
-	return d.plan.DepartmentLocation(department)
+	at := d.roomOr(d.plan.ofDepartment(department.ID), d.plan.DepartmentLocation(department))
+	if !slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.Room != "" }) || d.plan.ApartFromDesks(department) {
+		return at
+	}
+	var desks []Location
+	for i := range d.plan.Desks {
+		if desk := &d.plan.Desks[i]; desk.Department == department.ID {
+			desks = append(desks, d.DeskLocation(*desk))
+		}
+	}
+	if len(desks) == 0 || slices.ContainsFunc(desks, at.Includes) {
+		return at
+	}
+	return sharedLocation(desks)
 }
 
 // Desks returns the desks that are expected to call a service, in the plan's order, each with its room and floor.
 // Those that only help count while they stand in, or if all of its own are absent.
 func (d Day) Desks(id ServiceID) []Desk {
 	today, _ := d.today.service(id)
-	desks := d.presentDesks(func(desk *Desk) bool { return desk.Offers(id) || slices.Contains(today.Helpers, desk.ID) })
+	desks := d.presentDesks(id, func(desk *Desk) bool { return d.Serves(desk, id) || slices.Contains(today.Helpers, desk.ID) })
 	if len(desks) > 0 {
 		return desks
 	}
 	service, _ := d.plan.Service(id)
-	return d.presentDesks(func(desk *Desk) bool { return d.plan.helps(desk, service.Department) })
+	return d.presentDesks(id, func(desk *Desk) bool { return d.plan.helps(desk, service.Department) })
 }
 
-func (d Day) presentDesks(match func(*Desk) bool) (list []Desk) {
+func (d Day) presentDesks(id ServiceID, match func(*Desk) bool) (list []Desk) {
 	for i := range d.plan.Desks {
 		if desk := &d.plan.Desks[i]; match(desk) && !d.Absent(desk.ID) {
-			list = append(list, d.Located(*desk))
+			list = append(list, d.LocatedFor(*desk, id))
 		}
 	}
 	return list
@@ -51,20 +92,31 @@ type Place struct {
 	Moved bool // it is not the usual one
 }
 
-// Place returns where a service is served. That is its usual place, unless absences have emptied that: then it is
-// what the remaining desks share. Those in its own building come first.
+// Place returns where a service is served. That is its usual place or the one that an entry names, unless absences or
+// moved desks have emptied that: then it is what the remaining desks share. Those in its own building come first.
 func (d Day) Place(id ServiceID) Place {
+	place := d.place(id)
+	if len(d.entries)+len(d.plan.Absences)+len(d.today.Services) > 0 && place != d.Usual().place(id) {
+		// Without a desk of its own, whoever helps is its usual place.
+		place.Moved = slices.ContainsFunc(d.plan.Desks, func(desk Desk) bool { return desk.Offers(id) }) ||
+			place != d.without(func(e *CalendarEntry) bool { return e.Room != "" && !e.IsLasting() }).place(id)
+	}
+	return place
+}
+
+func (d Day) place(id ServiceID) Place {
 	p := d.plan
 	service, _ := p.Service(id)
 	department, _ := p.Department(service.Department)
-	usual := Place{Site: department.Site, Location: p.ServiceLocation(service)}
-	var hasDesk, isAnyAbsent bool
+	usual := Place{Site: department.Site, Location: d.roomOr(p.ofService(&service), p.ServiceLocation(service))}
+	var hasDesk, hasAnyLeft bool
 	for i := range p.Desks {
 		if desk := &p.Desks[i]; slices.Contains(desk.Services, id) {
-			hasDesk, isAnyAbsent = true, isAnyAbsent || d.Absent(desk.ID)
+			_, movedBy := d.room(subject{desk: desk.ID, department: desk.Department})
+			hasDesk, hasAnyLeft = true, hasAnyLeft || movedBy != unnamed || d.Absent(desk.ID)
 		}
 	}
-	if hasDesk && !isAnyAbsent {
+	if hasDesk && !hasAnyLeft {
 		return usual
 	}
 	desks := d.Desks(id)
@@ -88,6 +140,5 @@ func (d Day) Place(id ServiceID) Place {
 		return usual
 	}
 	place.Location = sharedLocation(open)
-	place.Moved = hasDesk && place != usual // without one, its helpers are its usual place
 	return place
 }

@@ -2,8 +2,8 @@ package plan
 
 import "slices"
 
-// Reworded returns a copy in which the names of buildings, departments and services, and the rooms, have passed
-// through functions. A web page marks their language in this way.
+// Reworded returns a copy in which the names of buildings, departments and services, the rooms and the sentences have
+// passed through functions. A web page marks their language in this way.
 func (all Days) Reworded(name func(Names) Names, room func(string) string) Days {
 	p := *all.Plan
 	p.Sites, p.Departments = slices.Clone(p.Sites), slices.Clone(p.Departments)
@@ -20,6 +20,11 @@ func (all Days) Reworded(name func(Names) Names, room func(string) string) Days 
 	}
 	for i, d := range p.Desks {
 		p.Desks[i].Room = room(d.Room)
+	}
+	p.Calendar = slices.Clone(p.Calendar)
+	for i := range p.Calendar {
+		e := &p.Calendar[i]
+		e.Sentence, e.Room = name(e.Sentence), room(e.Room)
 	}
 	all.Plan = &p
 	return all

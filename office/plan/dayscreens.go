@@ -32,6 +32,7 @@ func (d Day) withNotices(id UnitID, o Opening) Opening {
 		closed, covers := c.on(d.Date)
 		if left := o.Hours.Without(closed); c.Unit == id && covers && left != o.Hours {
 			o.Hours, o.Open, o.Why, o.Reason = left, left.Valid(), calendar.BySpecial, ""
+			o.Cause = Cause{}
 			if !o.Open {
 				o.Why = calendar.ByClosure
 			}
@@ -41,7 +42,10 @@ func (d Day) withNotices(id UnitID, o Opening) Opening {
 }
 
 // WithoutClosures returns the day that people expect who have heard of no day off, notice or change by staff.
-func (d Day) WithoutClosures() Day { return Day{Date: d.Date, plan: d.plan, noClosures: true} }
+func (d Day) WithoutClosures() Day {
+	d = Day{Date: d.Date, plan: d.plan, entries: d.entries, seasons: d.seasons, noClosures: true}
+	return d.without(func(e *CalendarEntry) bool { return e.What == Closed && !e.IsLasting() })
+}
 
 // Includes reports whether it is open at a local time of its day.
 func (o Opening) Includes(t time.Time) bool {
@@ -58,7 +62,7 @@ func (d Day) QueueHours(has func(DepartmentID) bool) (work, tickets calendar.Spa
 			spans = append(spans, s.Hours)
 		}
 	}
-	tickets, _ = d.today.hoursOf(d.plan, has)
+	tickets, _ = d.today.hoursOf(d.plan, func(s Service) bool { return has(s.Department) })
 	return calendar.Cover(spans...), tickets
 }
 

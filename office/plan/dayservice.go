@@ -1,7 +1,7 @@
 package plan
 
 import (
-	"slices"
+	"time"
 
 	"okienko/office/calendar"
 )
@@ -13,9 +13,10 @@ type Why int
 const (
 	AsUsual     Why = iota // its week
 	ByBuilding             // a holiday, a day off or other hours of its building
-	ByException            // an exception of its own
+	ByException            // an exception or an entry of its own, or of its department
 	ByHand                 // staff have changed today's hours
-	ByAbsence              // all its desks are absent, and nobody stands in
+	ByAbsence              // all its desks are absent, for the day or some hours, and nobody stands in
+	OutOfSeason            // it is offered only on other days
 	NoDesk                 // no desk serves it, so it needs no ticket
 	NotOffered             // it rests, or is unknown
 )
@@ -31,10 +32,23 @@ type ServiceDay struct {
 	Usual    calendar.Span // on that weekday
 	Planned  calendar.Span // if somebody served it, and staff changed nothing today
 	Building calendar.Span // likewise, of its building
+
+	TicketLimit calendar.Span // outside it the plan gives no tickets, whatever the hours are
+	Early       calendar.Span // before opening, when kiosks already give tickets; not part of Tickets
+	Seasonal    bool          // entries say on which days it is offered
+	Cause
 }
 
 // IsOffered reports whether the service has a queue on the days on which it is open.
-func (s ServiceDay) IsOffered() bool { return s.Why < NoDesk }
+func (s ServiceDay) IsOffered() bool { return s.Why < OutOfSeason }
+
+// IsOnDuty reports whether the plan has the service open at a time when its building is closed.
+func (s ServiceDay) IsOnDuty() bool { return s.Planned.Within(s.Building) != s.Planned }
+
+// IsByAppointment reports whether the service is open, but the plan lets the public take no ticket all day.
+func (s ServiceDay) IsByAppointment() bool {
+	return s.Hours.Valid() && !s.Hours.Within(s.TicketLimit).Valid()
+}
 
 // Service returns a service's day.
 func (d Day) Service(id ServiceID) ServiceDay {
@@ -47,6 +61,7 @@ func (d Day) Service(id ServiceID) ServiceDay {
 	if isToday && (d.today.ByHand || day.Planned.Valid()) { // a day that a new plan has closed keeps its past hours in the log
 		day.Hours, day.Reason = today.Hours, today.Reason
 		day.Tickets, day.Pause = today.tickets()
+		day.Tickets = day.Tickets.Within(day.TicketLimit)
 	}
 	if day.Hours != day.Planned {
 		day.Why = ByHand
@@ -56,86 +71,70 @@ func (d Day) Service(id ServiceID) ServiceDay {
 		day.Why = NotOffered
 	case !isToday && !d.plan.Served(id):
 		day.Why = NoDesk
+	case day.Why == OutOfSeason:
 	case today.Absent, !isToday && !d.openInAbsence && d.AllAbsent(id):
-		day.Why = ByAbsence
+		day.Why, day.NoEnd = ByAbsence, day.NoEnd || d.isAbsentWithoutEnd(id)
 	default:
+		day.Early = d.early(day)
 		return day
 	}
 	day.Hours, day.Tickets, day.Pause = calendar.Span{}, calendar.Span{}, calendar.Break{}
 	return day
 }
 
-// planned returns a service's day by its own calendar and its building's.
-func (d Day) planned(s Service) ServiceDay {
-	building, own := d.spans(s)
-	hours := building.Hours.Within(own)
-	day := ServiceDay{Hours: hours, Tickets: hours, Planned: hours, Usual: building.Usual, Building: building.Hours}
-	if s.Hours != (calendar.Week{}) {
-		day.Usual = day.Usual.Within(s.Hours[d.Date.Weekday()])
+// early returns the minutes before a service opens in which kiosks give its tickets.
+func (d Day) early(day ServiceDay) calendar.Span {
+	if !day.Tickets.Valid() || day.Tickets.From != day.Hours.From {
+		return calendar.Span{}
 	}
+	return calendar.Span{From: day.Hours.From - calendar.TimeOfDay(d.plan.Rules.TicketsBefore), To: day.Hours.From}.Within(day.TicketLimit)
+}
+
+// planned returns a service's day by the plan, even if all its desks are absent all day.
+func (d Day) planned(s Service) ServiceDay {
+	who := d.plan.ofService(&s)
+	r := d.resolver(who)
+	day := ServiceDay{Building: r.stored.Hours, Usual: d.usualHours(who), TicketLimit: r.ticketLimit()}
+	if d.hasBuildingEntry() {
+		day.Building = d.opening(subject{site: who.site}).Hours
+	}
+	day.Planned, day.Cause = r.resolve()
 	switch {
-	case hours == day.Usual:
-	case building.Open && slices.ContainsFunc(s.Exceptions, func(e Exception) bool { return e.Has(d.Date) }):
+	case day.Planned == day.Usual:
+	case day.Entry != "" && day.isOwn, day.Entry == "" && day.Building.Valid() && r.hasException:
 		day.Why = ByException
 	default:
 		day.Why = ByBuilding
 	}
+	if day.Seasonal = d.isSeasonal(who); day.Seasonal && !r.isInSeason() {
+		day.Planned, day.Usual, day.Why, day.Cause = calendar.Span{}, calendar.Span{}, OutOfSeason, Cause{}
+	}
+	if staffed := day.Planned.Within(d.staffedHours(&s)); staffed != day.Planned {
+		day.Planned, day.Why = staffed, ByAbsence
+	}
+	day.Hours, day.Tickets = day.Planned, day.Planned.Within(day.TicketLimit)
 	return day
 }
 
-func (d Day) spans(s Service) (building Opening, own calendar.Span) {
-	department, _ := d.plan.Department(s.Department)
-	hours := d.plan.HoursOf(department.Site)
-	building = d.openingBy(hours)
-	own = building.Hours
-	if s.Hours != (calendar.Week{}) {
-		own = ownSpan(hours.Week, s.Hours, d.Date)
-	}
-	return building, withExceptions(own, s.Exceptions, d.Date)
-}
-
 // ServiceHours returns the hours of a service's building on d, and its own, which are the building's if
-// it has none. ServiceDay.Planned is what they share.
+// it has none. ServiceDay.Planned is what they share, so the building's include the service's duty.
 func (p *Plan) ServiceHours(s Service, d calendar.Date) (building, own calendar.Span) {
-	opening, own := p.On(d).spans(s)
-	return opening.Hours, own
+	building, own = p.storedHours(s, d)
+	if day := p.On(d).planned(s); day.Building != building || day.Planned != building.Within(own) {
+		return day.Building.Union(day.Planned), day.Planned
+	}
+	return building, own
 }
 
 // Rests reports whether a service is not offered.
 func (d Day) Rests(id ServiceID) bool { return d.plan.Rests(id) }
 
-// AllAbsent reports whether every desk of a service is absent, and so is every desk that the plan lets help.
-func (d Day) AllAbsent(id ServiceID) (absent bool) {
-	if len(d.plan.Absences) == 0 {
-		return false
-	}
-	service, _ := d.plan.Service(id)
-	for i := range d.plan.Desks {
-		if desk := &d.plan.Desks[i]; desk.Offers(id) || d.plan.helps(desk, service.Department) {
-			if absent = d.Absent(desk.ID); !absent {
-				break
-			}
-		}
-	}
-	return absent
-}
-
-// Bookable returns the hours from whose start an offer's slots for a service are counted. A slot must also lie
-// within the service's hours.
-func (d Day) Bookable(o Offer, id ServiceID) calendar.Span {
-	if !o.WhenOpen {
-		return o.Hours[d.Date.Weekday()]
-	}
-	service, _ := d.plan.Service(id)
-	return d.planned(service).Planned
-}
-
-// ownSpan returns the hours that a service's own week gives for d. On an exceptional opening
+// ownSpan returns the hours that a service's own week gives for a weekday. On an exceptional opening
 // day, such as a working Saturday, a service that opens on all the building's usual days opens
 // too, from its earliest to its latest time.
-func ownSpan(building, own calendar.Week, d calendar.Date) calendar.Span {
-	if own[d.Weekday()].Valid() || building[d.Weekday()].Valid() {
-		return own[d.Weekday()]
+func ownSpan(building, own *calendar.Week, day time.Weekday) calendar.Span {
+	if own[day].Valid() || building[day].Valid() {
+		return own[day]
 	}
 	for weekday, usual := range building {
 		if usual.Valid() && !own[weekday].Valid() {

@@ -32,11 +32,11 @@ func (t Today) service(id ServiceID) (ServiceToday, bool) {
 	return find(t.Services, func(s *ServiceToday) bool { return s.Service == id })
 }
 
-// hoursOf returns when some departments give tickets, and whether staff have changed that.
-func (t Today) hoursOf(p *Plan, has func(DepartmentID) bool) (hours calendar.Span, changed bool) {
+// hoursOf returns when some services give tickets, and whether staff have changed that.
+func (t Today) hoursOf(p *Plan, has func(Service) bool) (hours calendar.Span, changed bool) {
 	var served, issued []calendar.Span
 	for _, s := range t.Services {
-		if service, _ := p.Service(s.Service); has(service.Department) {
+		if service, _ := p.Service(s.Service); has(service) {
 			tickets, _ := s.tickets()
 			served, issued = append(served, s.Hours), append(issued, tickets)
 		}

@@ -59,7 +59,21 @@ type Plan struct {
 	Crest  Crest  `json:"crest,omitempty" level:"11"`
 
 	Privacy Privacy `json:"privacy,omitzero" level:"12"`
+
+	// Priority is the office's own sentence on who is served first. Without it, residents read ours.
+	Priority Names `json:"priority,omitzero" level:"17"`
+
+	// Calendar has the entries in the order in which they were made. They change without a new Revision, and
+	// CalendarVersion counts those changes.
+	Calendar        []CalendarEntry `json:"calendar,omitempty" level:"17"`
+	CalendarVersion int             `json:"calendar_version,omitempty" level:"17"`
 }
+
+// Version tells an office's plans apart. Whatever is worked out from hours, rooms or absences is kept by it.
+type Version struct{ Revision, Calendar int }
+
+// Version returns the plan's version.
+func (p *Plan) Version() Version { return Version{p.Revision, p.CalendarVersion} }
 
 // Site is one building.
 type Site struct {
@@ -84,6 +98,8 @@ type Department struct {
 	Helps             []Help       `json:"helps,omitempty"`
 
 	CanHelp []DepartmentID `json:"can_help,omitempty" level:"14"` // see AbleToHelp
+
+	Hours calendar.Week `json:"hours,omitzero" level:"17"` // if set, narrows the site's hours
 }
 
 // Brief returns the short name, or the full one if there is none.
@@ -119,13 +135,16 @@ type Service struct {
 	Quota       int          `json:"quota,omitempty"`        // tickets a day; 0 is no limit
 	LongestWait int          `json:"longest_wait,omitempty"` // minutes; 0 uses Rules
 
-	Hours     calendar.Week `json:"hours,omitzero"`      // if set, narrows the site's hours
+	Hours     calendar.Week `json:"hours,omitzero"`      // if set, narrows its department's hours
 	Overnight bool          `json:"overnight,omitempty"` // waiting tickets carry over to the next day
 
 	Keywords Names `json:"keywords,omitzero"` // other words by which residents look for it
 
 	// Resting means that it is not offered now. It keeps its tile and its bookable times for when it returns.
 	Resting bool `json:"resting,omitempty" level:"16"`
+
+	// ByAppointment means that the public gets no tickets for it. Whether it can be booked is up to the offers.
+	ByAppointment bool `json:"by_appointment,omitempty" level:"17"`
 
 	// Exceptions replace Hours on some days. They apply in their order.
 	Exceptions []Exception `json:"exceptions,omitempty" level:"16"`

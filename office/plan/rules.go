@@ -29,7 +29,12 @@ type Rules struct {
 	KeepNamesMonths int  `json:"keep_names_months,omitempty" level:"12"` // until clerks' names leave past days; default never
 
 	NoComeBack bool `json:"no_come_back,omitempty" level:"13"` // kiosks offer no appointment instead of a wait
+
+	TicketsBefore int `json:"tickets_before,omitempty" level:"17"` // minutes before opening from which kiosks give tickets
 }
+
+// MaxTicketsBefore is the most minutes before opening from which kiosks can give tickets.
+const MaxTicketsBefore = 120
 
 // MaxKeepNames is the longest period for names, in months.
 const MaxKeepNames = 600

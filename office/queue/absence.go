@@ -29,7 +29,7 @@ func DayOfReturn(p *plan.Plan, id plan.ServiceID, date calendar.Date) calendar.D
 // ClosedByAbsence reports whether a service's desks are all absent on the business day, and nobody stands in: neither
 // at one of them, nor at a desk that helps.
 func (s *State) ClosedByAbsence(id plan.ServiceID) bool {
-	if len(s.Plan.Absences) == 0 || !s.AtLevel(QuietLevel) || !s.Planned().AllAbsent(id) {
+	if len(s.Plan.Absences)+len(s.Plan.Calendar) == 0 || !s.AtLevel(QuietLevel) || !s.Planned().AllAbsent(id) {
 		return false
 	}
 	service := s.serviceIndex(id)
@@ -44,13 +44,13 @@ func (s *State) ClosedByAbsence(id plan.ServiceID) bool {
 
 // markNewAbsences takes the clerk of a desk for away if the new plan makes it absent today: somebody who has gone
 // home ill rarely signs out.
-func (s *State) markNewAbsences() {
+func (s *State) markNewAbsences(before *plan.Plan) {
 	if !s.AtLevel(QuietLevel) || !s.Day.Open {
 		return
 	}
 	today := s.Day.date()
 	for i := range s.Desks {
-		if d := &s.Desks[i]; d.Taken() && s.Plan.Absent(d.ID, today) && !s.Previous.Absent(d.ID, today) {
+		if d := &s.Desks[i]; d.Taken() && s.Plan.Absent(d.ID, today) && !before.Absent(d.ID, today) {
 			d.Away, d.Gone = true, true
 		}
 	}

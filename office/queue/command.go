@@ -28,6 +28,7 @@ func Commands() []Command {
 		ChangeHours{}, StopService{}, ResumeService{}, OpenOverflow{}, BeginBreak{}, EndBreak{},
 		ShowMessage{}, ClearMessage{}, CallForHelp{}, AcceptHelp{}, EndHelp{}, AnswerHelp{},
 		GiveUpOnline{}, Postpone{}, ShowPhoneCode{}, IssueToPhone{}, EndBurst{}, ConfirmTime{}, ReportBack{}, ServeNow{},
+		SaveEntry{}, RemoveEntry{},
 	}
 }
 
@@ -45,7 +46,7 @@ func Events() []Event {
 		RequestChanged{},
 		HoursChanged{}, ServiceStopped{}, ServiceResumed{}, OverflowChanged{}, BreakBegun{}, BreakEnded{},
 		MessageShown{}, MessageCleared{}, HelpCalled{}, HelpAccepted{}, HelpEnded{},
-		TicketPostponed{},
+		TicketPostponed{}, CalendarChanged{},
 	}
 }
 

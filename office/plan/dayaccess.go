@@ -1,0 +1,100 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/office/calendar"
+)
+
+func (e *dayEntry) setsAccess() bool { return e.Access != "" && e.what != Closed }
+
+// accessHours returns the part of the day whose access an entry decides. An evening's duty says nothing of the morning.
+func (e *dayEntry) accessHours(date calendar.Date) calendar.Span {
+	if e.what != OnDuty || !e.Hours.Valid() && e.Week == (calendar.Week{}) {
+		return e.during()
+	}
+	return cmp.Or(e.Hours, e.Week[date.Weekday()])
+}
+
+// replaced returns some hours with a part of the day taken from others.
+func replaced(hours, part, by calendar.Span) calendar.Span {
+	return hours.Outside(part).Union(by.Within(part))
+}
+
+// ticketLimit returns the hours outside which a service gives no tickets. What is said of a wider subject can only
+// take away from what was said of a narrower one.
+func (r *resolver) ticketLimit() calendar.Span {
+	limit, setBy := calendar.AllDay(), unnamed
+	if r.who.planned.ByAppointment {
+		limit, setBy = calendar.Span{}, asService
+	}
+	for i := range r.entries {
+		e := &r.entries[i]
+		if !e.setsAccess() {
+			continue
+		}
+		var hours calendar.Span
+		if e.Access != AppointmentsOnly {
+			hours = cmp.Or(e.TicketHours, calendar.AllDay())
+		}
+		if e.depth < setBy {
+			hours = hours.Within(limit)
+		}
+		limit, setBy = replaced(limit, e.accessHours(r.date), hours), max(setBy, e.depth)
+	}
+	return limit
+}
+
+// Bookable returns the hours from whose start an offer's slots for a service are counted. A slot must also lie
+// within the service's hours.
+func (d Day) Bookable(o Offer, id ServiceID) calendar.Span {
+	hours := o.Hours[d.Date.Weekday()]
+	if !o.WhenOpen && !slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.Access != "" }) {
+		return hours
+	}
+	service, _ := d.plan.Service(id)
+	open := d.planned(service).Planned
+	if o.WhenOpen {
+		hours = open
+	}
+	offered := hours
+	for _, e := range d.entriesFor(d.plan.ofService(&service)) {
+		part := e.accessHours(d.Date)
+		switch {
+		case !e.setsAccess(), service.ByAppointment && e.depth < asService && (e.Access == TicketsOnly || e.what == OtherAccess):
+		case e.Access == TicketsOnly:
+			hours = hours.Outside(part)
+		case e.BookingHours.Valid():
+			hours = replaced(hours, part, e.BookingHours.Within(open))
+		case e.what != OtherAccess:
+			hours = hours.Union(open.Within(part))
+		case hours.Valid(), e.During.Valid(), e.TicketHours.Valid(): // it only takes tickets away
+		case d.hasOffer(id):
+			hours = offered
+		default:
+			hours = open
+		}
+	}
+	return hours
+}
+
+// hasOffer reports whether any offer has hours for a service on this weekday.
+func (d Day) hasOffer(id ServiceID) bool {
+	return slices.ContainsFunc(d.plan.Appointments, func(o Offer) bool {
+		return slices.Contains(o.Services, id) && (o.WhenOpen || o.Hours[d.Date.Weekday()].Valid())
+	})
+}
+
+// Appointments returns when a service takes appointments, by all its offers.
+func (d Day) Appointments(id ServiceID) (hours calendar.Span) {
+	for i := range d.plan.Appointments {
+		if o := &d.plan.Appointments[i]; slices.Contains(o.Services, id) {
+			hours = hours.Union(d.Bookable(*o, id))
+		}
+	}
+	if !hours.Valid() {
+		return hours
+	}
+	return hours.Within(d.Service(id).Hours)
+}

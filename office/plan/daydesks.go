@@ -1,0 +1,127 @@
+package plan
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+)
+
+// Away returns the hours in which nobody is expected at a desk.
+func (d Day) Away(id DeskID) (hours calendar.Span) {
+	covers := func(a Absence) bool { return a.Desk == id && !d.Date.Before(a.From) && !a.To.Before(d.Date) }
+	if !d.isUsual && slices.ContainsFunc(d.plan.Absences, covers) {
+		hours = calendar.AllDay()
+	}
+	for i := range d.entries {
+		if e := &d.entries[i]; e.What == Away && slices.Contains(e.Who.Desks, id) {
+			hours = hours.Union(e.during())
+		}
+	}
+	if slices.Contains(d.today.Present, id) {
+		return calendar.Span{}
+	}
+	return hours
+}
+
+// Absent reports whether nobody is expected at a desk all day.
+func (d Day) Absent(id DeskID) bool { return d.Away(id) == calendar.AllDay() }
+
+// HasAbsences is a quick check: if it is false, no desk is away.
+func (d Day) HasAbsences() bool {
+	return len(d.plan.Absences) > 0 && !d.isUsual || slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.What == Away })
+}
+
+// StandsIn returns the hours in which a desk stands in for any of the desks that match.
+func (d Day) StandsIn(id DeskID, match func(*Desk) bool) (hours calendar.Span) {
+	for i := range d.entries {
+		if e := &d.entries[i]; slices.Contains(e.StandIns, id) && d.plan.anyDesk(e.Who.Desks, match) {
+			hours = hours.Union(e.during())
+		}
+	}
+	return hours
+}
+
+func (p *Plan) anyDesk(among []DeskID, match func(*Desk) bool) bool {
+	for i := 0; i < len(p.Desks) && len(among) > 0; i++ {
+		if slices.Contains(among, p.Desks[i].ID) && match(&p.Desks[i]) {
+			return true
+		}
+	}
+	return false
+}
+
+func (p *Plan) anyOffers(among []DeskID, id ServiceID) bool { return p.anyDesk(among, offering(id)) }
+
+func offering(id ServiceID) func(*Desk) bool {
+	return func(desk *Desk) bool { return slices.Contains(desk.Services, id) }
+}
+
+// Serves reports whether a desk has a service on this day, as its own or as a stand-in. It may be away itself.
+func (d Day) Serves(desk *Desk, id ServiceID) bool {
+	return slices.Contains(desk.Services, id) || d.StandsIn(desk.ID, offering(id)).Valid()
+}
+
+// DeskHours returns when somebody is expected at a desk that matches, or that stands in for one that does.
+func (d Day) DeskHours(desk *Desk, match func(*Desk) bool) calendar.Span {
+	hours := calendar.AllDay()
+	if !match(desk) {
+		hours = d.StandsIn(desk.ID, match)
+	}
+	if !hours.Valid() {
+		return hours
+	}
+	if away := d.Away(desk.ID); away.Valid() {
+		return hours.Outside(away)
+	}
+	return hours
+}
+
+// AllAbsent reports whether every desk of a service is absent, and so is every desk that stands in or that the plan
+// lets help.
+func (d Day) AllAbsent(id ServiceID) (absent bool) {
+	if !d.HasAbsences() {
+		return false
+	}
+	for i := range d.plan.Desks { // the own desks first, since one of them is nearly always there
+		if desk := &d.plan.Desks[i]; slices.Contains(desk.Services, id) && !d.Absent(desk.ID) {
+			return false
+		}
+	}
+	service, _ := d.plan.Service(id)
+	for i := range d.plan.Desks {
+		if desk := &d.plan.Desks[i]; d.Serves(desk, id) || d.plan.helps(desk, service.Department) {
+			if absent = d.Absent(desk.ID); !absent {
+				break
+			}
+		}
+	}
+	return absent
+}
+
+// isAbsentWithoutEnd reports whether the absences without an end alone close a service.
+func (d Day) isAbsentWithoutEnd(id ServiceID) bool {
+	d.isUsual = true // leaves out the plan's older absences, which all end
+	return d.without(func(e *CalendarEntry) bool { return !e.IsIndefinite() }).AllAbsent(id)
+}
+
+// staffedHours returns when a service has a desk, if absences of some hours leave it without one for a part of the day.
+// A whole day without one is left to AllAbsent, since whoever signs in then opens the service.
+func (d Day) staffedHours(s *Service) (hours calendar.Span) {
+	d.today = Today{}
+	if !slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.What == Away && e.During.Valid() }) {
+		return calendar.AllDay()
+	}
+	for _, match := range [...]func(*Desk) bool{offering(s.ID), func(desk *Desk) bool { return d.plan.helps(desk, s.Department) }} {
+		for i := range d.plan.Desks {
+			if at := d.DeskHours(&d.plan.Desks[i], match); at == calendar.AllDay() {
+				return at
+			} else if at.Valid() {
+				hours = hours.Union(at)
+			}
+		}
+	}
+	if !hours.Valid() && (d.AllAbsent(s.ID) || !d.plan.Served(s.ID)) {
+		return calendar.AllDay()
+	}
+	return hours
+}

@@ -1,0 +1,98 @@
+package plan
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+)
+
+// found is all that residents find of a service on a day.
+type found struct {
+	hours, tickets, appointments calendar.Span
+	place                        Place
+}
+
+func (d Day) found(id ServiceID) found {
+	day := d.Service(id)
+	if !day.Hours.Valid() {
+		return found{}
+	}
+	return found{day.Hours, day.Tickets, d.Appointments(id), d.place(id)}
+}
+
+// ServiceSentences returns the entries with a sentence that hold for a service, the strongest first. They include
+// those of its building. An entry that another has overruled says nothing.
+func (d Day) ServiceSentences(id ServiceID) []*CalendarEntry {
+	service, _ := d.plan.Service(id)
+	d.today = Today{}
+	return d.sentences(d.plan.ofService(&service), func(e *dayEntry) bool {
+		switch day := d.Service(id); {
+		case day.Entry == e.ID:
+			return true
+		case e.what == OfferedOnly, e.what != e.What: // the latter stays open in a closure
+			return day.Hours.Valid()
+		}
+		return d.found(id) != d.Without(e.ID).found(id)
+	})
+}
+
+// SiteSentences is like ServiceSentences, for what is said of a whole building.
+func (d Day) SiteSentences(id SiteID) []*CalendarEntry { return d.openingSentences(subject{site: id}) }
+
+// UnitSentences is like ServiceSentences, for a unit.
+func (d Day) UnitSentences(id UnitID) []*CalendarEntry { return d.openingSentences(d.ofUnit(id)) }
+
+func (d Day) openingSentences(who subject) []*CalendarEntry {
+	return d.sentences(who, func(e *dayEntry) bool {
+		o := d.opening(who)
+		if e.what == OtherAccess || e.what == OtherRoom {
+			return o.Open && who.unit == ""
+		}
+		return o.Entry == e.ID || o.Hours != d.Without(e.ID).opening(who).Hours
+	})
+}
+
+func (d Day) sentences(who subject, holds func(*dayEntry) bool) (list []*CalendarEntry) {
+	for _, e := range slices.Backward(d.entriesFor(who)) {
+		switch {
+		case e.Sentence == Names{}:
+		case e.what == OnlySentence && (who.unit == "" || e.depth > asOffice), e.what != OnlySentence && holds(&e):
+			list = append(list, e.CalendarEntry)
+		}
+	}
+	return list
+}
+
+// HasEffect reports whether one of the plan's entries changes anything, within a year of its days from a date on.
+func (p *Plan) HasEffect(e CalendarEntry, from calendar.Date) bool {
+	all := e
+	all.Except = Subjects{}
+	services := p.ServicesOf(all)
+	for date := range e.When.Dates(from, searchDays) {
+		if p.On(date).isChangedBy(&e, services) {
+			return true
+		}
+	}
+	return false
+}
+
+func (d Day) isChangedBy(e *CalendarEntry, services []ServiceID) bool {
+	other := d.Without(e.ID)
+	switch e.What {
+	case OnlySentence:
+		return true
+	case OfferedOnly:
+		return slices.ContainsFunc(services, func(id ServiceID) bool { return !d.Rests(id) && d.Service(id).Planned.Valid() })
+	case Away:
+		isNew := len(e.StandIns) > 0 || slices.ContainsFunc(e.Who.Desks, func(id DeskID) bool { return d.Away(id) != other.Away(id) })
+		return isNew && other.Span().Within(e.during()).Valid()
+	}
+	return slices.ContainsFunc(d.plan.Sites, func(s Site) bool { return d.Site(s.ID).Hours != other.Site(s.ID).Hours }) ||
+		slices.ContainsFunc(d.plan.Units, func(u Unit) bool {
+			return d.Unit(u.ID).Hours != other.Unit(u.ID).Hours || d.KeepsHours(u.ID) != other.KeepsHours(u.ID)
+		}) ||
+		slices.ContainsFunc(services, func(id ServiceID) bool {
+			return d.Service(id).Planned != other.Service(id).Planned || d.found(id) != other.found(id)
+		}) ||
+		d.plan.anyDesk(e.Who.Desks, func(desk *Desk) bool { return d.DeskLocation(*desk) != other.DeskLocation(*desk) })
+}

@@ -1,0 +1,214 @@
+package plan
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"okienko/office/calendar"
+)
+
+// depth says how narrowly an entry names a subject.
+type depth int
+
+const (
+	unnamed depth = iota
+	asOffice
+	asSite
+	asUnit
+	asDepartment
+	asService
+	asDesk
+)
+
+// subject is something whose day is asked for, with all that it is part of.
+type subject struct {
+	site       SiteID
+	unit       UnitID
+	department DepartmentID
+	service    ServiceID
+	desk       DeskID
+
+	isApart        bool           // a unit with a week of its own, which follows neither office nor building
+	departmentWeek *calendar.Week // nil if it has none
+	planned        *Service
+}
+
+func (p *Plan) ofDepartment(id DepartmentID) subject {
+	who := subject{department: id}
+	for i := range p.Departments {
+		if d := &p.Departments[i]; d.ID == id {
+			if who.site = d.Site; d.Hours != (calendar.Week{}) {
+				who.departmentWeek = &d.Hours
+			}
+			break
+		}
+	}
+	return who
+}
+
+func (p *Plan) ofService(s *Service) subject {
+	who := p.ofDepartment(s.Department)
+	who.service, who.planned = s.ID, s
+	return who
+}
+
+func (d Day) ofUnit(id UnitID) subject {
+	u, _ := d.plan.Unit(id)
+	givesWeek := func(e dayEntry) bool {
+		return e.What == OtherHours && e.Week != calendar.Week{} && slices.Contains(e.Who.Units, id)
+	}
+	return subject{site: u.Site, unit: id, isApart: u.HasHours() || u.Site == "" && slices.ContainsFunc(d.entries, givesWeek)}
+}
+
+func (s *Subjects) depthOf(who *subject) depth {
+	switch {
+	case slices.Contains(s.Desks, who.desk):
+		return asDesk
+	case slices.Contains(s.Services, who.service):
+		return asService
+	case slices.Contains(s.Departments, who.department):
+		return asDepartment
+	case slices.Contains(s.Units, who.unit):
+		return asUnit
+	case who.isApart:
+	case slices.Contains(s.Sites, who.site):
+		return asSite
+	case s.Office:
+		return asOffice
+	}
+	return unnamed
+}
+
+func (e *CalendarEntry) holdsFor(who *subject) bool {
+	return e.Who.depthOf(who) > e.Except.depthOf(who)
+}
+
+// ServicesOf returns the services for which an entry holds, in the plan's order. A desk stands for those that it serves.
+func (p *Plan) ServicesOf(e CalendarEntry) (list []ServiceID) {
+	for i := range p.Services {
+		who := p.ofService(&p.Services[i])
+		if e.holdsFor(&who) || p.anyOffers(e.Who.Desks, who.service) {
+			list = append(list, who.service)
+		}
+	}
+	return list
+}
+
+// dayEntry is an entry on one of its dates.
+type dayEntry struct {
+	*CalendarEntry
+	days   calendar.Range // that has the date
+	length int            // in days; the shorter entry is the stronger
+	order  int            // in the calendar
+
+	// These are set by entriesFor.
+	depth  depth
+	what   Effect
+	beyond bool
+}
+
+// The lengths that stand in where counting days would mislead. What happens once a month outweighs a summer's hours,
+// and yields to a week's.
+const (
+	monthlyLength = 14
+	noEndLength   = math.MaxInt32 - 1
+	lastingLength = math.MaxInt32
+)
+
+func lengthOf(e *CalendarEntry, days calendar.Range) int {
+	length := noEndLength
+	switch {
+	case !days.To.IsZero():
+		length = days.From.DaysUntil(days.To) + 1
+	case e.IsLasting():
+		return lastingLength
+	}
+	if len(e.When.Nth) > 0 {
+		return min(length, monthlyLength)
+	}
+	return length
+}
+
+func (d *Day) pickEntries() {
+	for i := range d.plan.Calendar {
+		e := &d.plan.Calendar[i]
+		if e.What == OfferedOnly {
+			d.seasons = append(d.seasons, e)
+		}
+		if days, has := e.When.RangeOf(d.Date); has {
+			d.entries = append(d.entries, dayEntry{CalendarEntry: e, days: days, length: lengthOf(e, days), order: i})
+		}
+	}
+}
+
+// byStrength puts the weaker entry first: the longer, the wider, the one that begins earlier, the one with more
+// weekdays, and at last the older.
+func byStrength(a, b dayEntry) int {
+	weekdays := func(e dayEntry) int { return cmp.Or(len(e.When.Weekdays), 7) }
+	return cmp.Or(b.length-a.length, int(a.depth-b.depth), a.days.From.Compare(b.days.From), weekdays(b)-weekdays(a), a.order-b.order)
+}
+
+// entriesFor returns the date's entries for a subject, the weakest first.
+func (d Day) entriesFor(who subject) (list []dayEntry) {
+	for i := range d.entries {
+		named := d.entries[i].Who.depthOf(&who)
+		if named == unnamed {
+			continue
+		}
+		e := d.entries[i]
+		e.depth, e.what, e.beyond = named, e.What, e.Beyond
+		if excepted := e.Except.depthOf(&who); excepted >= named {
+			if e.What != Closed {
+				continue
+			}
+			e.depth, e.what, e.beyond = excepted, OtherHours, named <= asSite // it stays open
+		}
+		list = append(list, e)
+	}
+	slices.SortFunc(list, byStrength)
+	return list
+}
+
+func (d Day) hasBuildingEntry() bool {
+	return slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.Who.Office || len(e.Who.Sites) > 0 })
+}
+
+func (d Day) isSeasonal(who subject) bool {
+	return slices.ContainsFunc(d.seasons, func(e *CalendarEntry) bool { return e.holdsFor(&who) })
+}
+
+func (d Day) without(goes func(*CalendarEntry) bool) Day {
+	all := d.entries
+	d.entries, d.seasons = nil, without(d.seasons, goes)
+	for _, e := range all {
+		if !goes(e.CalendarEntry) {
+			d.entries = append(d.entries, e)
+		}
+	}
+	return d
+}
+
+// Without returns the day as it would be without an entry. Comparing the two shows where the entry holds.
+func (d Day) Without(id EntryID) Day {
+	return d.without(func(e *CalendarEntry) bool { return e.ID == id })
+}
+
+// Usual returns the day that people are used to: that of the weeks, and of the entries that hold for good.
+func (d Day) Usual() Day {
+	d = Day{Date: d.Date, plan: d.plan, entries: d.entries, seasons: d.seasons, openInAbsence: d.openInAbsence, isUsual: true}
+	return d.without(func(e *CalendarEntry) bool { return !e.IsLasting() })
+}
+
+// Certain returns the day without the indefinite entries whose authors have left its appointments standing.
+func (d Day) Certain() Day {
+	return d.without(func(e *CalendarEntry) bool { return !e.WithdrawUntil.IsZero() && e.WithdrawUntil.Before(d.Date) })
+}
+
+// Entries returns the entries that have this date, whether or not they hold. Callers must not change them.
+func (d Day) Entries() (list []*CalendarEntry) {
+	for _, e := range d.entries {
+		list = append(list, e.CalendarEntry)
+	}
+	return list
+}

@@ -1,0 +1,187 @@
+package plan
+
+import (
+	"slices"
+	"unicode/utf8"
+
+	"okienko/office/calendar"
+)
+
+// MaxRanges is the most days or ranges in the list of one entry.
+const MaxRanges = 100
+
+// CheckEntry returns the problems that an entry would have in the plan. Their paths begin with "entry".
+func (p *Plan) CheckEntry(e CalendarEntry) []Problem {
+	c := p.newChecker(func(int) bool { return true })
+	c.entry("entry", &e)
+	return c.problems
+}
+
+func (c *checker) calendar() {
+	for i := range c.plan.Calendar {
+		c.entry(itemPath("calendar", i), &c.plan.Calendar[i])
+	}
+}
+
+func (c *checker) entry(path string, e *CalendarEntry) {
+	c.id(path+".id", "entry", string(e.ID))
+	if e.ID.IsOld() {
+		c.report(path+".id", NotAnID, "the id of an entry cannot begin with %q: choose another", oldPrefix)
+	}
+	if !slices.Contains(Effects(), e.What) {
+		c.defined(path+".what", "kind of entry", string(e.What), idSetOf(Effects(), func(v Effect) string { return string(v) }))
+		return
+	}
+	if e.Who.IsZero() {
+		c.report(path+".who", NoneListed, "this entry is for nobody: name the office or a part of it")
+	}
+	c.subjects(path+".who", &e.Who)
+	c.subjects(path+".except", &e.Except)
+	listed(c, path, ".stand_ins", "desk", e.StandIns, c.deskIDs)
+	c.period(path+".when", e.When)
+	c.entryValues(path, e)
+	c.missingParts(path, e)
+	c.strayParts(path, e)
+}
+
+func (c *checker) subjects(path string, s *Subjects) {
+	listed(c, path, ".sites", "site", s.Sites, c.siteIDs)
+	listed(c, path, ".units", "unit", s.Units, c.unitIDs)
+	listed(c, path, ".departments", "department", s.Departments, c.departmentIDs)
+	listed(c, path, ".services", "service", s.Services, c.serviceIDs)
+	listed(c, path, ".desks", "desk", s.Desks, c.deskIDs)
+}
+
+// listed reports the first name of a list that is unknown or repeated.
+func listed[ID ~string](c *checker, path, field, kind string, list []ID, known idSet) {
+	for i, id := range list {
+		if !known.has[string(id)] {
+			c.defined(itemPath(path+field, i), kind, string(id), known)
+			return
+		}
+		if first := slices.Index(list, id); first < i {
+			c.report(itemPath(path+field, i), Repeated, "the %s %q is named twice: remove one", kind, id).First = itemPath(path+field, first)
+			return
+		}
+	}
+}
+
+func (c *checker) atMost(path string, length, most int) bool {
+	if length > most {
+		c.report(path, LongList, "%d items are too many: list at most %d", length, most).To = most
+	}
+	return length <= most
+}
+
+func (c *checker) period(path string, p calendar.Period) {
+	if len(p.Days) == 0 {
+		c.report(path+".days", Missing, "the days are missing, such as 2026-12-24")
+	}
+	if !c.atMost(path+".days", len(p.Days), MaxRanges) || !c.atMost(path+".weekdays", len(p.Weekdays), 7) || !c.atMost(path+".nth", len(p.Nth), 6) {
+		return
+	}
+	for i, r := range p.Days {
+		switch {
+		case r.From.IsZero(), !r.Has(r.From):
+			c.dateRange(itemPath(path+".days", i), r.From, r.To)
+		case i > 0 && (p.Days[i-1].To.IsZero() || !p.Days[i-1].To.Before(r.From)):
+			c.report(itemPath(path+".days", i), WrongDates, "these days do not come after those before them: list each day once, in order")
+		}
+	}
+	for _, day := range p.Weekdays {
+		c.inRange(path+".weekdays", int(day), 0, 6, "there is no such weekday: use mon to sun")
+	}
+	for _, n := range p.Nth {
+		if n != calendar.Last {
+			c.inRange(path+".nth", n, 1, 5, "a month has no such week: use 1 to 5, or last")
+		}
+	}
+	if len(p.Nth) > 0 && len(p.Weekdays) == 0 {
+		c.report(path+".weekdays", Missing, "the weekday is missing, such as sat")
+	}
+}
+
+func (c *checker) entryValues(path string, e *CalendarEntry) {
+	optional := func(field string, hours calendar.Span) {
+		if hours != (calendar.Span{}) {
+			c.span(path+field, hours)
+		}
+	}
+	optional(".during", e.During)
+	optional(".hours", e.Hours)
+	optional(".ticket_hours", e.TicketHours)
+	optional(".booking_hours", e.BookingHours)
+	optional(".closes", calendar.Span{To: e.Closes})
+	if e.Opens != 0 {
+		optional(".opens", calendar.Span{From: e.Opens, To: calendar.AllDay().To})
+	}
+	c.week(path+".week", e.Week)
+	if e.Access != "" {
+		c.defined(path+".access", "access", string(e.Access), idSetOf([]Access{TicketsOnly, AppointmentsOnly, BothWays}, func(v Access) string { return string(v) }))
+	}
+	c.entryText(path+".room", c.plan.Named(e.Room), MaxPlace)
+	c.entryText(path+".floor", e.Floor, MaxPlace)
+	c.entryText(path+".sentence", e.Sentence, MaxText)
+	duties := slices.Concat(e.Keeps, e.Cancels)
+	if c.atMost(path+".keeps", len(duties), MaxRanges) && slices.ContainsFunc(duties, func(id EntryID) bool { return !isID(string(id)) }) {
+		c.report(path+".keeps", NotAnID, "a duty is not named by its id: use small letters a to z, digits and hyphens")
+	}
+}
+
+// entryText also checks the length, since entries come from more computers than plans do. Any language will do, or
+// a colleague's entry could keep the office from changing its language.
+func (c *checker) entryText(path string, n Names, limit int) {
+	if length := max(utf8.RuneCountInString(n.PL), utf8.RuneCountInString(n.EN), utf8.RuneCountInString(n.UK)); length > limit {
+		c.report(path, TooLongText, "%d characters are too long: use at most %d", length, limit).To = limit
+	}
+}
+
+func (c *checker) missingParts(path string, e *CalendarEntry) {
+	switch {
+	case e.What == OtherHours && !e.HasHours():
+		c.report(path+".hours", Missing, "the hours are missing, such as 8-14")
+	case e.What == OtherAccess && e.Access == "":
+		c.report(path+".access", Missing, "say how residents get their turn: tickets, appointments or both")
+	case e.What == OtherRoom && e.Room == "":
+		c.report(path+".room", Missing, "the room is missing, such as 12")
+	case e.What == OnlySentence && e.Sentence.Main() == "":
+		c.report(path+".sentence", Missing, "the sentence for residents is missing")
+	}
+}
+
+// strayParts reports what an entry would ignore, so that nobody relies on it.
+func (c *checker) strayParts(path string, e *CalendarEntry) {
+	is := func(effects ...Effect) bool { return slices.Contains(effects, e.What) }
+	hasWeek, hasBuilding := e.Week != calendar.Week{}, e.Who.Office || len(e.Who.Sites) > 0
+	takesHours := is(OtherHours, OnDuty, OfferedOnly) || is(Closed) && !e.Except.IsZero() && !e.During.Valid()
+	for _, part := range [...]struct {
+		field   string
+		isStray bool
+		text    string
+	}{
+		{".who", is(Away) && (hasBuilding || len(e.Who.Departments)+len(e.Who.Services) > 0), "only desks can be away: close anything else"},
+		{".who", is(OfferedOnly) && hasBuilding, "only services and departments can be offered at times: name those"},
+		{".who.desks", len(e.Who.Desks) > 0 && !is(Away, OtherRoom), "a desk can only be away or in another room: name its services instead"},
+		{".who.units", len(e.Who.Units) > 0 && !is(Closed, OtherHours, OnDuty, OnlySentence), "a unit has only hours and sentences: leave it out"},
+		{".except", e.Except.Office || len(e.Except.Desks) > 0 && !is(OtherRoom) || !e.Except.IsZero() && is(Away), "this cannot be an exception here: leave it out"},
+		{".when.further_notice", e.When.FurtherNotice && e.When.HasEnd(), "it has a last day, and holds until further notice: keep one of the two"},
+		{".during", e.During.Valid() && !is(Closed, OtherAccess, Away, OnlySentence), "this kind of entry holds for whole days: leave out the part of the day"},
+		{".hours", e.HasHours() && !takesHours, "this kind of entry has no opening hours: leave them out"},
+		{".hours", hasWeek && e.Hours.Valid() || e.Opens+e.Closes > 0 && (hasWeek || e.Hours.Valid()) || e.Opens > 0 && e.Closes > 0, "the hours are given twice: keep one way"},
+		{".only_shorter", e.OnlyShorter && (!is(OtherHours) || e.Beyond), "only other hours can be limited to shorter ones: leave this out"},
+		{".beyond", e.Beyond && !is(OtherHours, OfferedOnly), "only other hours can go beyond the building's: leave this out"},
+		{".access", e.Access != "" && !takesHours && !is(OtherAccess), "this kind of entry has no tickets or appointments: make a second entry"},
+		{".ticket_hours", e.TicketHours.Valid() && e.Access != TicketsOnly && e.Access != BothWays, "this entry gives no tickets: leave out their hours"},
+		{".booking_hours", e.BookingHours.Valid() && e.Access != AppointmentsOnly && e.Access != BothWays, "this entry gives no appointments: leave out their hours"},
+		{".room", (e.Room != "" || e.Floor != Names{}) && !is(OtherRoom, OtherHours, OnDuty, OfferedOnly) || e.Room == "" && e.Floor != Names{} && !is(OtherRoom), "this entry takes no such place: make a second entry for the room"},
+		{".stand_ins", len(e.StandIns) > 0 && !is(Away), "only a desk that is away has a stand-in: leave it out"},
+		{".stand_ins", slices.ContainsFunc(e.StandIns, func(id DeskID) bool { return slices.Contains(e.Who.Desks, id) }), "a desk that is away cannot stand in: name another"},
+		{".keeps", len(e.Keeps)+len(e.Cancels) > 0 && !is(Closed), "only a closure keeps or cancels duties: leave them out"},
+		{".withdraw_until", !e.WithdrawUntil.IsZero() && !e.IsIndefinite(), "this day is only for a closure or an absence without an end: leave it out"},
+		{".sentence", e.Sentence != Names{} && is(Away), "an absence has no sentence, since the public learns only its effect: leave it out"},
+	} {
+		if part.isStray {
+			c.report(path+part.field, NotForEntry, "%s", part.text)
+		}
+	}
+}

@@ -1,0 +1,156 @@
+package plan
+
+import (
+	"fmt"
+	"hash/fnv"
+	"slices"
+	"strings"
+
+	"okienko/office/calendar"
+)
+
+const oldPrefix = "old-"
+
+// IsOld reports whether the id is that of one of OldEntries.
+func (id EntryID) IsOld() bool { return strings.HasPrefix(string(id), oldPrefix) }
+
+func oldID(content ...any) EntryID {
+	h := fnv.New64a()
+	fmt.Fprintln(h, content...)
+	return EntryID(fmt.Sprintf("%s%016x", oldPrefix, h.Sum64()))
+}
+
+// OldEntries shows the plan's closures, special days, exceptions and absences as entries. They are for listing and
+// removing: Day reads the fields themselves. Each id follows from the content.
+func (p *Plan) OldEntries() (all []CalendarEntry) {
+	for _, run := range p.oldRuns() {
+		all = append(all, run.entry(p))
+	}
+	for i := range p.Services {
+		s := &p.Services[i]
+		for _, x := range s.Exceptions {
+			all = append(all, CalendarEntry{
+				ID: oldID(s.ID, x), What: effectOf(x.Hours), Hours: x.Hours, When: calendar.Between(x.From, x.To), Who: Subjects{Services: []ServiceID{s.ID}},
+			})
+		}
+	}
+	for _, a := range p.Absences {
+		all = append(all, CalendarEntry{ID: oldID(a), What: Away, When: calendar.Between(a.From, a.To), Who: Subjects{Desks: []DeskID{a.Desk}}})
+	}
+	return all
+}
+
+func effectOf(hours calendar.Span) Effect {
+	if hours.Valid() {
+		return OtherHours
+	}
+	return Closed
+}
+
+// removeOld takes one of OldEntries out of a shallow copy of a plan.
+func (p *Plan) removeOld(id EntryID) {
+	p.Sites, p.Units, p.Services = slices.Clone(p.Sites), slices.Clone(p.Units), slices.Clone(p.Services)
+	for _, run := range p.oldRuns() {
+		if oldID(run) != id {
+			continue
+		}
+		goes := func(s calendar.Special) bool { return run.Days.Has(s.Date) && s.Hours == run.Hours }
+		p.eachCalendar(func(owner calendarOwner, c *calendar.Calendar) {
+			if slices.Contains(run.Owners, owner) {
+				c.Special = without(c.Special, goes)
+				c.Closures = without(c.Closures, func(v calendar.Closure) bool { return goes(calendar.Special{Date: v.Date}) })
+			}
+		})
+	}
+	for i := range p.Services {
+		s := &p.Services[i]
+		s.Exceptions = without(s.Exceptions, func(x Exception) bool { return oldID(s.ID, x) == id })
+	}
+	p.Absences = without(p.Absences, func(a Absence) bool { return oldID(a) == id })
+}
+
+// calendarOwner is a building, a unit, or the office if it is zero.
+type calendarOwner struct {
+	Site SiteID
+	Unit UnitID
+}
+
+func (p *Plan) eachCalendar(visit func(calendarOwner, *calendar.Calendar)) {
+	visit(calendarOwner{}, &p.Hours)
+	for i := range p.Sites {
+		visit(calendarOwner{Site: p.Sites[i].ID}, &p.Sites[i].Hours)
+	}
+	for i := range p.Units {
+		visit(calendarOwner{Unit: p.Units[i].ID}, &p.Units[i].Hours)
+	}
+}
+
+// oldRun is consecutive dates that some calendars store alike. Each unit has its own, since its editors may change them.
+type oldRun struct {
+	Days   calendar.Range
+	Hours  calendar.Span
+	Reason string
+	Owners []calendarOwner
+}
+
+func (p *Plan) oldRuns() (runs []oldRun) {
+	type record struct {
+		calendar.Special
+		unit UnitID
+	}
+	var records []record
+	owners := make(map[record][]calendarOwner)
+	p.eachCalendar(func(owner calendarOwner, c *calendar.Calendar) {
+		days := slices.Clone(c.Special)
+		for _, v := range c.Closures {
+			days = append(days, calendar.Special{Date: v.Date, Reason: v.Reason})
+		}
+		for _, day := range days {
+			r := record{day, owner.Unit}
+			if owners[r] == nil {
+				records = append(records, r)
+			}
+			owners[r] = append(owners[r], owner)
+		}
+	})
+	beside := func(r record, days int) (record, bool) {
+		other := r
+		other.Date = r.Date.AddDays(days)
+		return other, slices.Equal(owners[r], owners[other])
+	}
+	for _, r := range records {
+		if _, continues := beside(r, -1); continues {
+			continue
+		}
+		run := oldRun{calendar.Range{From: r.Date}, r.Hours, r.Reason, owners[r]}
+		for more := true; more; r, more = beside(r, 1) {
+			run.Days.To = r.Date
+		}
+		runs = append(runs, run)
+	}
+	return runs
+}
+
+func (run oldRun) entry(p *Plan) CalendarEntry {
+	e := CalendarEntry{ID: oldID(run), What: effectOf(run.Hours), Hours: run.Hours, When: calendar.Between(run.Days.From, run.Days.To), Sentence: p.Named(run.Reason)}
+	if e.What == OtherHours { // as a list, since a range would open no closed day
+		e.When.Days = nil
+		for d := run.Days.From; run.Days.Has(d); d = d.AddDays(1) {
+			e.When.Days = append(e.When.Days, calendar.Range{From: d, To: d})
+		}
+	}
+	if unit := run.Owners[0].Unit; unit != "" {
+		e.Who.Units = []UnitID{unit}
+		return e
+	}
+	e.Who.Office = run.Owners[0] == calendarOwner{}
+	for _, s := range p.Sites {
+		switch has := slices.Contains(run.Owners, calendarOwner{Site: s.ID}); {
+		case has && (!e.Who.Office || e.What == OtherHours && s.Hours.Week != p.Hours.Week):
+			e.Who.Sites = append(e.Who.Sites, s.ID)
+		case !has && e.Who.Office && s.HasHours():
+			e.Except.Sites = append(e.Except.Sites, s.ID)
+		}
+	}
+	return e
+}

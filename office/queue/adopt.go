@@ -1,0 +1,106 @@
+package queue
+
+import (
+	"slices"
+
+	"okienko/office/plan"
+)
+
+// AdoptPlan replaces the office's plan.
+type AdoptPlan struct {
+	Plan plan.Plan `json:"plan"`
+}
+
+// FromFile says whose office file replaced the plan, and when.
+type FromFile struct {
+	Machine string `json:"machine"`
+	At      Moment `json:"at"`
+}
+
+// PlanAdopted reports that the office has a new plan.
+type PlanAdopted struct {
+	Revision int `json:"revision"`
+}
+
+// Kind names the command in the log.
+func (AdoptPlan) Kind() string { return "adopt_plan" }
+
+// Kind names the event in stored answers.
+func (PlanAdopted) Kind() string { return "plan_adopted" }
+
+func (c AdoptPlan) apply(s *State, at Moment) ([]Event, *Refusal) {
+	if c.Plan.Revision <= s.Plan.Revision {
+		return nil, refuse(OldPlan, "revision", decimal(c.Plan.Revision), "current", decimal(s.Plan.Revision))
+	}
+	if problems := c.Plan.CheckAt(s.AtLevel); len(problems) > 0 {
+		return nil, refuse(WrongPlan, "path", problems[0].Path, "text", problems[0].Text)
+	}
+	if r := s.checkPlanInUse(&c.Plan); r != nil {
+		return nil, r
+	}
+	before := *s
+	s.Previous, s.Plan = s.Plan, c.Plan
+	if s.AtLevel(plan.TownLevel) {
+		s.Plan = c.Plan.Marked()
+	}
+	s.Plan.Rules = s.Plan.Rules.Filled()
+	if !s.AtLevel(revisedRulesLevel) {
+		s.Plan.FrontOffice = "" // unknown to the first release
+		s.Plan.Kiosks = slices.Clone(s.Plan.Kiosks)
+		for i := range s.Plan.Kiosks {
+			s.Plan.Kiosks[i].AlsoFor = nil // likewise
+		}
+	}
+	s.followPlan(&before.Plan, at)
+	events := []Event{PlanAdopted{c.Plan.Revision}}
+	if s.AtLevel(revisedRulesLevel) {
+		events = append(events, s.stopAddedServices(&before, at)...)
+	}
+	return events, nil
+}
+
+// checkPlanInUse refuses a plan that removes a live ticket's service or a staffed desk. It also refuses
+// one that leaves a live ticket's service without a desk, unless it had none before.
+func (s *State) checkPlanInUse(p *plan.Plan) *Refusal {
+	for _, i := range s.live {
+		t := s.Tickets[i]
+		_, known := p.Service(t.Service)
+		if !known || s.AtLevel(revisedRulesLevel) && s.Plan.Served(t.Service) && !p.Served(t.Service) {
+			return refuse(PlanInUse, "what", string(t.Service), "by", t.Number())
+		}
+	}
+	for _, d := range s.Desks {
+		if _, ok := p.Desk(d.ID); !ok && d.Taken() {
+			return refuse(PlanInUse, "what", string(d.ID), "by", d.Clerk)
+		}
+	}
+	return nil
+}
+
+// arrangeDesks puts the desks in plan order, preserving their state.
+func (s *State) arrangeDesks() {
+	desks := make([]Desk, 0, len(s.Plan.Desks))
+	for _, d := range s.Plan.Desks {
+		kept, ok := s.Desk(d.ID)
+		if !ok {
+			kept = Desk{ID: d.ID}
+		}
+		desks = append(desks, kept)
+	}
+	s.Desks = desks
+	s.dropStateNotInPlan()
+}
+
+// dropUndoOfRemovedServices drops the undo records for services that are no longer in the plan.
+func (s *State) dropUndoOfRemovedServices() {
+	serviceRemoved := func(last LastMove) bool {
+		_, ok := s.Plan.Service(last.Before.Service)
+		return !ok
+	}
+	for i := range s.Desks {
+		if d := &s.Desks[i]; d.Last != nil && (serviceRemoved(*d.Last) || slices.ContainsFunc(d.Before, serviceRemoved)) {
+			d.Last, d.Before = nil, nil
+		}
+	}
+	s.dropOwnMoves(func(o OwnMove) bool { return serviceRemoved(o.LastMove) })
+}
