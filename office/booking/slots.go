@@ -94,6 +94,9 @@ func (s *State) slots(q *queue.State, offer plan.Offer, search Search, date cale
 	}
 	earliest := now
 	if search.ByStaff == Online {
+		if date.Before(s.Zone.Date(now).AddDays(offer.NoticeDays)) {
+			return nil
+		}
 		earliest = now.Add(time.Duration(offer.Notice) * time.Minute)
 	}
 	var list []Booking
@@ -156,11 +159,14 @@ func isClosedToNew(q *queue.State, b Booking, date calendar.Date) bool {
 	return stopped && q.Day.Date == date.String() || isCalledOff(q, b, date)
 }
 
-// longestNotice returns the longest notice of a service's offers.
-func longestNotice(q *queue.State, id plan.ServiceID) time.Duration {
-	longest := 0
+// onlineUntil returns until when the notices of all a service's offers let a time be booked online.
+func (s *State) onlineUntil(q *queue.State, id plan.ServiceID, at, now queue.Moment) queue.Moment {
+	until := at
 	for _, offer := range q.Plan.OffersOf(id) {
-		longest = max(longest, offer.Notice)
+		until = min(until, at.Add(-time.Duration(offer.Notice)*time.Minute))
+		if midnight, _ := s.Zone.Moment(s.Zone.Date(at).AddDays(1-offer.NoticeDays), 0); offer.NoticeDays > 0 && midnight > now {
+			until = min(until, midnight)
+		}
 	}
-	return time.Duration(longest) * time.Minute
+	return until
 }

@@ -100,7 +100,7 @@ func (s *State) proposeTo(q *queue.State, b Booking, at, now queue.Moment) bool 
 	if r != nil {
 		return false
 	}
-	proposal.Phase, proposal.Until = Proposed, min(s.proposalEnd(q, at, now), at.Add(-longestNotice(q, b.Service)))
+	proposal.Phase, proposal.Until = Proposed, min(s.proposalEnd(q, at, now), s.onlineUntil(q, b.Service, at, now))
 	s.put(proposal)
 	s.queueMail(b, EarlierMail, now)
 	return true

@@ -31,6 +31,9 @@ type Offer struct {
 	People int `json:"people,omitempty" level:"15"` // the most in one appointment; default MaxPeople
 
 	WhenOpen bool `json:"when_open,omitempty" level:"15"` // in place of Hours: whenever the service is open
+
+	// NoticeDays is how many calendar days ahead the first day to book online is: 1 is "from tomorrow". Notice holds too.
+	NoticeDays int `json:"notice_days,omitempty" level:"17"`
 }
 
 // Absence is a range of days, both inclusive, on which nobody is expected at a desk.
@@ -169,6 +172,7 @@ func (c *checker) offerNumbers(path string, o Offer) {
 	c.inRange(path+".online", o.Online, None, max(1, o.Places), "the places online must be at most the places at once, -1 for none, or left out for all")
 	c.inRange(path+".notice", o.Notice, None, 14*24*60, "the notice must be at most 14 days in minutes, -1 for none, or left out for 30")
 	c.inRange(path+".horizon", o.Horizon, 0, MaxHorizon, "the horizon must be 1 to %d days, or left out for 30", MaxHorizon)
+	c.inRange(path+".notice_days", o.NoticeDays, 0, max(0, o.Filled().Horizon), "the notice in days must be at most the horizon, or left out for none")
 	c.inRange(path+".people", o.People, 0, MaxPeople, "the people in one appointment must be 1 to %d, or left out for the most", MaxPeople)
 	c.inRange(path+".walk_in", o.WalkIn, None, 90, "the share for walk-ins must be 1 to 90 percent, -1 for none, or left out for 50")
 }
