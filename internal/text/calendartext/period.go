@@ -25,7 +25,7 @@ var (
 	// twoDays matches "4 i 5.01", whose "and" would be read as January.
 	twoDays = regexp.MustCompile(`\d i \d\d?(\D|$)`)
 	// everyWeek matches "wtorki" and "on Tuesdays", which would be read as the next such day.
-	everyWeek = regexp.MustCompile(`(?i)^\s*((we?|on|у|в|по) )?(\pL+(ki|days|ки|ги|[ая]х|[ая]ми)|[śs]rody|soboty|niedziele|середи|п.ятниці|суботи|неділі)(\PL|$)`)
+	everyWeek = regexp.MustCompile(`(?i)^\s*((we?|on|у|в|по) )?(\pL+(ki|days|ки|ги|[ая]х|[ая]ми)|[śs]rody|soboty|niedziele|середи|п.ятниц(?:і|ях|ями)|суботи|неділі)(\PL|$)`)
 )
 
 // ReadPeriod parses what ReadNearMoment does, and "4-15 stycznia", "jutro 8-14", "od piątku 22:00 do

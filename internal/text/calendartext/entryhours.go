@@ -1,0 +1,78 @@
+package calendartext
+
+import (
+	"strings"
+
+	"okienko/office/calendar"
+)
+
+// EntryHours is the hours of an entry of the calendar. One of its fields is set.
+type EntryHours struct {
+	Hours         calendar.Span
+	Week          calendar.Week
+	Opens, Closes calendar.TimeOfDay // one end alone
+}
+
+// ReadEntryHours parses "8-14", "do 14", "od 10" or "pn 8-18, wt-pt 8-16". Empty text and "closed" are no hours.
+func ReadEntryHours(text string) (EntryHours, bool) {
+	if span, ok := ReadHours(text); ok {
+		return EntryHours{Hours: span}, span.Valid()
+	}
+	if hours, ok := readDayHours(text); ok {
+		return hours, true
+	}
+	if week, ok := ReadWeek(plainDates(text, calendar.Date{}), calendar.Week{}); ok {
+		return EntryHours{Week: week}, week != calendar.Week{}
+	}
+	return EntryHours{}, false
+}
+
+// readDayHours reads one end, or any number of ranges. It takes no date for a time.
+func readDayHours(text string) (h EntryHours, ok bool) {
+	text = strings.Trim(plainDates(text, calendar.Date{}), " ,.")
+	if parts := fieldsOf(text); len(parts) == 1 {
+		at, isTime := readClock(parts[0])
+		switch opens, closes := hasWord(text, fromWords), hasWord(text, toWords); {
+		case !isTime || at == 0 || opens == closes:
+		case closes:
+			return EntryHours{Closes: at}, true
+		case at < wholeDay:
+			return EntryHours{Opens: at}, true
+		}
+	}
+	for _, part := range listSeparator.Split(strings.ReplaceAll(text, " i ", ","), -1) {
+		d, ok := readDaily(part)
+		if !ok || d.To <= d.From || d.From < h.Hours.To {
+			return EntryHours{}, false
+		}
+		h.Hours = h.Hours.Union(calendar.Span{From: d.From, To: d.To})
+	}
+	return h, true
+}
+
+// WriteEntryHours formats hours so that ReadEntryHours reads them back.
+func WriteEntryHours(h EntryHours, lang string) string {
+	words := vocabularyOf(lang)
+	switch {
+	case h.Opens > 0:
+		return words.from + " " + Time(h.Opens)
+	case h.Closes > 0:
+		return words.until + " " + Time(h.Closes)
+	case h.Hours.Valid():
+		return Hours(h.Hours)
+	}
+	var runs []string
+	for first, last := 0, 0; first < len(fromMonday); first = last + 1 {
+		hours, days := h.Week[fromMonday[first]], words.short[fromMonday[first]]
+		for last = first; last+1 < len(fromMonday) && h.Week[fromMonday[last+1]] == hours; {
+			last++
+		}
+		if last > first {
+			days += "–" + words.short[fromMonday[last]]
+		}
+		if hours.Valid() {
+			runs = append(runs, days+" "+Hours(hours))
+		}
+	}
+	return strings.Join(runs, "; ")
+}

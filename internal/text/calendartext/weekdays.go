@@ -1,0 +1,136 @@
+package calendartext
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/office/calendar"
+)
+
+var (
+	token       = regexp.MustCompile(`\d[\d.:/]*(?:st\b|nd\b|rd\b|th\b)?|\pL[\pL'’]*\.?|\S`)
+	eachWord    = regexp.MustCompile(`^(?:ka[żz]d\pL+|wszystkie|each|every|кож\pL+)$`)
+	monthWord   = regexp.MustCompile(`^(?:miesi[ąa]c[au]|month|місяц[яі]|щомісяця)$`)
+	nthPatterns = map[int]*regexp.Regexp{
+		1:             regexp.MustCompile(`^(?:1|1st|first|pierwsz\pL+|перш\pL+)$`),
+		2:             regexp.MustCompile(`^(?:2|2nd|second|drug\pL+|друг\pL+)$`),
+		3:             regexp.MustCompile(`^(?:3|3rd|third|trzeci\pL*|трет\pL+)$`),
+		4:             regexp.MustCompile(`^(?:4|4th|fourth|czwart[aąey]|четверт\pL+)$`),
+		5:             regexp.MustCompile(`^(?:5|5th|fifth|pi[ąa]t[aąey]|п.ят(?:а|у|ий|ої|ого))$`),
+		calendar.Last: regexp.MustCompile(`^(?:last|ostatni\pL*|останн\pL+)$`),
+	}
+)
+
+// The patterns below match a text in which each word is a letter: D is a weekday, P its plural, E "each", C the "co"
+// of "co piątek", N "second", M "month", f "from", t "to", & "and", w a word without meaning, and x any other.
+const someWeekdays = `(?:f?DtD|[DP](?:-[DP])?)`
+
+var (
+	monthly = regexp.MustCompile(`[wE]*(?:N[&wE]*)+[DP](?:&w*[DP])*[wE]*M`)
+	weekly  = regexp.MustCompile(`[wEC]*` + someWeekdays + `(?:&[wEC]*` + someWeekdays + `)*`)
+)
+
+// cutWeekdays takes "w piątki" or "w drugą sobotę miesiąca" out of normalised text. It leaves "w piątek", which is one
+// day, and "co drugą sobotę", which no period can say.
+func cutWeekdays(text string, today calendar.Date) (p calendar.Period, rest string) {
+	places := token.FindAllStringIndex(text, -1)
+	kinds, values := classify(text, places)
+	found := monthly.FindAllStringIndex(kinds, 1)
+	if found == nil {
+		found = weekly.FindAllStringIndex(kinds, -1)
+	}
+	for _, run := range found {
+		from, to := run[0], run[1]
+		p = periodOf(kinds[from:to], values[from:to])
+		rest = strings.TrimRight(text[:places[from][0]], " ,(") + " " + strings.TrimLeft(text[places[to-1][1]:], " ,)")
+		if strings.ContainsAny(kinds[from:to], "PECM") {
+			return p, rest
+		}
+		if days, ok := readRangeOfDays(strings.TrimSpace(rest), today); ok && days.From != days.To && len(p.Weekdays) > 1 { // "1-31.07, pn-pt"
+			return p, rest
+		}
+	}
+	return calendar.Period{}, text
+}
+
+// classify returns a letter for each word, and the number of each weekday and ordinal.
+func classify(text string, places [][]int) (kinds string, values []int) {
+	var before string
+	for _, at := range places {
+		word := strings.TrimSuffix(text[at[0]:at[1]], ".")
+		kind, value := kindOf(word)
+		switch {
+		case kind == "P" && before == "по": // "по суботах"
+			kinds = kinds[:len(kinds)-1] + "w"
+		case kind == "P" && (fromWords[before] || toWords[before]): // "do soboty"
+			kind = "D"
+		}
+		kinds, values, before = kinds+kind, append(values, value), word
+	}
+	return kinds, values
+}
+
+func kindOf(word string) (kind string, value int) {
+	for n, pattern := range nthPatterns {
+		if pattern.MatchString(word) {
+			return "N", n
+		}
+	}
+	name, isEach := strings.CutPrefix(word, "що")
+	day, isDay := weekdayOf(friday.ReplaceAllString(name, "friday"))
+	switch {
+	case isDay && monthOf(word) == 0 && (isEach || everyWeek.MatchString(word)):
+		return "P", int(day)
+	case isDay && monthOf(word) == 0:
+		return "D", int(day)
+	case eachWord.MatchString(word):
+		return "E", 0
+	case word == "co":
+		return "C", 0
+	case monthWord.MatchString(word):
+		return "M", 0
+	case fromWords[word]:
+		return "f", 0
+	case toWords[word]:
+		return "t", 0
+	case andWords[word], word == ",":
+		return "&", 0
+	case word == "-":
+		return "-", 0
+	case atWords[word], slices.Contains([]string{"w", "the", "of", "a"}, word):
+		return "w", 0
+	}
+	return "x", 0
+}
+
+// periodOf returns the weekdays and ordinals of some classified words, from Monday and from the first on.
+func periodOf(kinds string, values []int) (p calendar.Period) {
+	var signs string
+	var ordinals []int
+	for i, kind := range kinds {
+		switch kind {
+		case 'D', 'P':
+			signs += string(dayPlaceholders[values[i]])
+		case 't', '-':
+			signs += "-"
+		case 'N':
+			ordinals = append(ordinals, values[i])
+		}
+	}
+	named := daysIn(signs)
+	for _, day := range fromMonday {
+		if slices.Contains(named, day) {
+			p.Weekdays = append(p.Weekdays, day)
+		}
+	}
+	for _, n := range []int{1, 2, 3, 4, 5, calendar.Last} {
+		if slices.Contains(ordinals, n) {
+			p.Nth = append(p.Nth, n)
+		}
+	}
+	return p
+}
+
+var fromMonday = [7]time.Weekday{1, 2, 3, 4, 5, 6, 0}

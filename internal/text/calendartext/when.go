@@ -1,0 +1,202 @@
+package calendartext
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"okienko/office/calendar"
+)
+
+// When is the days of an entry of the calendar.
+type When struct {
+	Period calendar.Period
+	During calendar.Span // if set, only these hours of each day
+}
+
+// ReadWhen parses the days that ReadPeriod does, and also lists ("24 i 31 grudnia"), weekdays ("wtorki do 23 marca")
+// and days of each month ("w drugą sobotę miesiąca"). The hours of each day may follow. What names no first day
+// begins today. What could mean two things is refused, as is a time that runs from one day into another.
+func ReadWhen(text string, today calendar.Date) (When, bool) {
+	text = normalise(romanJanuary.ReplaceAllString(text, "$1 stycznia $2"))
+	if p, ok := readWholeDays(text, today); ok {
+		return When{Period: p}, true
+	}
+	for i := range text {
+		if text[i] != ' ' && text[i] != ',' {
+			continue
+		}
+		hours, ok := readDayHours(text[i:])
+		if !ok {
+			continue
+		}
+		p, ok := readWholeDays(text[:i], today)
+		if ok && (hours.Hours.Valid() || isDayByDay(text[:i], p)) {
+			return When{p, cmp.Or(hours.Hours, calendar.Span{From: hours.Opens, To: cmp.Or(hours.Closes, wholeDay)})}, true
+		}
+	}
+	return When{}, false
+}
+
+// isDayByDay reports whether one time after some days is meant for each. In "do piątku do 12" it ends the last.
+func isDayByDay(text string, p calendar.Period) bool {
+	return len(p.Weekdays) > 0 || everyDay.MatchString(text) || p.HasEnd() && !hasWord(text, toWords)
+}
+
+var (
+	// romanJanuary matches "4 I 27" and "4 I 8-14", whose month would be "and" in small letters.
+	romanJanuary = regexp.MustCompile(`(\d) I (\d\d\s*$|\d\d?\s*[:–-][\d\s:–-]*$)`)
+	// unfinishedList matches "24.12, 31", whose last number is no year.
+	unfinishedList = regexp.MustCompile(`, \d\d?\.?$`)
+	listSeparator  = regexp.MustCompile(` *(?:[,;+&]|,? (?:oraz|and|та|і|й) ) *`)
+	polishAnd      = regexp.MustCompile(` i (\d\d?(?:\D|$)|\d{4}-\d\d-|\pL)`)
+	daysOfMonth    = regexp.MustCompile(`^\d\d?\.?(?: ?- ?\d\d?\.?)?$`)
+)
+
+func readWholeDays(text string, today calendar.Date) (p calendar.Period, ok bool) {
+	daily := everyDay.MatchString(text)
+	p, text = cutWeekdays(everyDay.ReplaceAllString(text, " "), today)
+	p.FurtherNotice = furtherNotice.MatchString(text)
+	text = strings.Trim(plainDates(text, today), " ,;")
+	if text == "" {
+		p.Days = []calendar.Range{{From: today}}
+		return p, daily || len(p.Weekdays) > 0
+	}
+	if p.Days = readList(text, today); p.Days == nil {
+		days, ok := readRangeOfDays(text, today)
+		if !ok || listOfDays.MatchString(text) && strings.Contains(text, ".") || unfinishedList.MatchString(text) {
+			return p, false
+		}
+		p.Days = []calendar.Range{days}
+	}
+	for range p.Dates(calendar.Date{}, maxDays) {
+		return p, true
+	}
+	return p, false
+}
+
+// readRangeOfDays reads a day or a range, without times.
+func readRangeOfDays(text string, today calendar.Date) (calendar.Range, bool) {
+	var plain calendar.Range // it also takes numbers that look like times, such as "4 10 - 8 10"
+	if days := ReadDays(text, today); days != nil && !twoDays.MatchString(text) {
+		plain = calendar.Range{From: days[0], To: days[len(days)-1]}
+	}
+	p, ok := ReadPeriod(text, today)
+	if !ok || p.From.Timed || p.Until.Timed || p.Daily != nil || isPresent(plain.From, plain.To, today) {
+		return plain, !plain.To.Before(today)
+	}
+	days := calendar.Range{From: cmp.Or(p.From.Date, today), To: p.Until.Date}
+	if !p.Open {
+		days.To = cmp.Or(days.To, days.From)
+	} else if coming, ok := ReadNearMoment(text, today); ok { // in January, "od 1.09" must not change today
+		days.From = coming.Date
+	}
+	isSwapped := plain.From.IsZero() && days.From.Before(today) && looksSwapped(days.From, days.To) && days.From.DaysUntil(days.To) < maxDays
+	return days, days.Has(days.From) && !isSwapped
+}
+
+// readList reads several days or ranges, of which each may leave its month and year to the next. It returns nil for
+// any other text.
+func readList(text string, today calendar.Date) (list []calendar.Range) {
+	items := listItems(text)
+	if len(items) < 2 {
+		return nil
+	}
+	var next calendar.Date
+	var isYearKnown bool
+	for _, item := range slices.Backward(items) {
+		if bare := strings.Join(fieldsOf(withDashes(item)), " "); daysOfMonth.MatchString(bare) {
+			_, monthAndYear, _ := strings.Cut(Date(next), ".")
+			days, ok := readRangeOfDays(strings.TrimSuffix(bare, ".")+"."+monthAndYear, today)
+			if !ok || next.Before(days.From) { // "31 i 2.01" is hardly in January
+				return nil
+			}
+			list, next = append(list, days), days.From
+			continue
+		}
+		days, ok := readRangeOfDays(item, today)
+		if !ok {
+			return nil
+		}
+		if ReadDays(item, calendar.Date{}) != nil {
+			isYearKnown = true
+		} else if isYearKnown {
+			days = cmp.Or(inYearOf(item, next), days)
+		}
+		list, next = append(list, days), days.From
+	}
+	return merged(list)
+}
+
+// inYearOf reads days without a year that are listed before a date: in its year, unless New Year lies between.
+func inYearOf(text string, next calendar.Date) calendar.Range {
+	days := ReadDays(text, calendar.Date{Year: next.Year, Month: 1, Day: 1})
+	if days != nil && next.AddDays(maxDays/2).Before(days[0]) {
+		days = ReadDays(text, startOfPastYear(next))
+	}
+	if days == nil {
+		return calendar.Range{}
+	}
+	return calendar.Range{From: days[0], To: days[len(days)-1]}
+}
+
+var weekdayBeforeDate = regexp.MustCompile(`(\pL+)\.?, *\d`)
+
+// listItems splits a list. The commas of "czwartek, 24.12" and "od 4.01, do 8.01" separate nothing.
+func listItems(text string) (items []string) {
+	text = weekdayBeforeDate.ReplaceAllStringFunc(text, func(found string) string {
+		if _, isDay := weekdayOf(weekdayBeforeDate.FindStringSubmatch(found)[1]); isDay {
+			return strings.Replace(found, ",", " ", 1)
+		}
+		return found
+	})
+	for _, item := range listSeparator.Split(polishAnd.ReplaceAllString(text, ",$1"), -1) {
+		word, _, _ := strings.Cut(item, " ")
+		_, isDay := weekdayOf(item)
+		isDay = isDay && word == item && strings.ContainsAny(text, "0123456789") // "24.12, czwartek"
+		if len(items) > 0 && (isDay || toWords[word] || furtherNotice.FindString(item) == item) {
+			items[len(items)-1] += " " + item
+		} else {
+			items = append(items, item)
+		}
+	}
+	return items
+}
+
+// merged sorts ranges, and joins those that share a day. Neighbours stay apart, since a day that is named alone can
+// open a Saturday, which a range does not.
+func merged(list []calendar.Range) (apart []calendar.Range) {
+	slices.SortFunc(list, func(a, b calendar.Range) int { return a.From.Compare(b.From) })
+	for _, r := range list {
+		switch last := len(apart) - 1; {
+		case last < 0 || !apart[last].Has(r.From):
+			apart = append(apart, r)
+		case !apart[last].Includes(r):
+			apart[last].To = r.To
+		}
+	}
+	return apart
+}
+
+// WriteWhen formats days so that ReadWhen reads them back on any day.
+func WriteWhen(w When, lang string) string {
+	words := vocabularyOf(lang)
+	var parts []string
+	for _, r := range w.Period.Days {
+		switch {
+		case r.To.IsZero() && w.Period.FurtherNotice:
+			parts = append(parts, words.from+" "+Date(r.From)+" "+words.furtherNotice)
+		case r.To.IsZero():
+			parts = append(parts, words.from+" "+Date(r.From))
+		case r.To == r.From:
+			parts = append(parts, Date(r.From))
+		default:
+			parts = append(parts, Date(r.From)+"–"+Date(r.To))
+		}
+	}
+	if w.During.Valid() {
+		parts = append(parts, Hours(w.During))
+	}
+	return strings.TrimSpace(words.weekdays(w.Period) + " " + strings.Join(parts, ", "))
+}
