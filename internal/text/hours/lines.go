@@ -26,7 +26,7 @@ func (a Audience) Lines(now time.Time, lang string) []string {
 // LinesBesideQueues is Lines for a screen whose rows or tiles say which services an absence has closed today.
 func (a Audience) LinesBesideQueues(now time.Time, lang string) []string {
 	isKnown := func(n Notice, id plan.ServiceID) bool {
-		return n.Today && a.Days.On(n.First).Service(id).Why == plan.ByAbsence || a.isRoutine(n, id)
+		return n.Today && n.IsClosure() && a.Days.On(n.First).Service(id).Why == plan.ByAbsence || a.isRoutine(n, id)
 	}
 	return a.linesOf(a.narrowed(a.worthALine(now), isKnown), lang)
 }
@@ -37,7 +37,7 @@ func (a Audience) worthALine(now time.Time) []Notice {
 	minute := calendar.TimeOfDay(now.Hour()*60 + now.Minute())
 	var kept []Notice
 	for _, n := range a.Notices(now) {
-		if n.Today && len(n.Services) == 0 && n.Hours.To <= minute && a.Opening(n.First).ByHand {
+		if n.Today && len(n.Services) == 0 && n.entry == nil && n.Hours.To <= minute && a.Opening(n.First).ByHand {
 			if n.First == n.Last {
 				continue
 			}
@@ -89,7 +89,10 @@ func (a Audience) linesOf(notices []Notice, lang string) (lines []string) {
 	for _, n := range notices {
 		waiting += min(1, len(n.Subjects))
 	}
-	for _, n := range notices {
+	for i, n := range notices {
+		if n.entry == nil && slices.ContainsFunc(notices[:i], func(o Notice) bool { return o.Sentence == n.Sentence }) {
+			n.Sentence = plan.Names{}
+		}
 		switch {
 		case len(n.Subjects) == 0:
 			lines = append(lines, a.Sentence(n, lang, In(lang)))

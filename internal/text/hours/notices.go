@@ -21,6 +21,7 @@ type Kind int
 const (
 	OfBuilding Kind = iota // a day off, or other hours
 	OfService              // on these dates only
+	OfNewWeek              // the usual week changes, or has lately changed
 	OfHoliday              // everybody knows of it already
 	OfWeekday              // a service keeps other hours than its building, as on each such weekday
 )
@@ -32,10 +33,31 @@ type Notice struct {
 	Today       bool          // First is today
 	Hours       calendar.Span // zero if it is closed
 	Place       plan.Place    // if it is Moved, the notice is about that and not about Hours
+	NoEnd       bool          // it holds until further notice, and Last is only far away
+	Sentence    plan.Names    // the office's own, if any
+	Duties      []Notice      // what is open in a closed building
 
 	Services []plan.ServiceID // none for the building
 	Subjects []plan.Names     // their names, or their department's if they are all of several
+
+	access     access              // if it differs
+	onlyAccess bool                // the hours do not
+	week       [7]change           // of OfNewWeek
+	entry      *plan.CalendarEntry // if the notice only repeats one: a sentence, or a season
 }
+
+// IsClosure reports whether the notice says that its subject is closed.
+func (n Notice) IsClosure() bool {
+	return !n.Hours.Valid() && !n.Place.Moved && !n.onlyAccess && n.entry == nil && n.Kind != OfNewWeek
+}
+
+// isLike reports whether two notices say the same, whatever their days and subjects.
+func (n Notice) isLike(o Notice) bool {
+	return n.Hours == o.Hours && n.Place == o.Place && n.access == o.access && n.onlyAccess == o.onlyAccess &&
+		n.Sentence == o.Sentence && n.entry == o.entry && n.week == o.week && slices.EqualFunc(n.Duties, o.Duties, Notice.isSame)
+}
+
+func (n Notice) isSame(o Notice) bool { return slices.Equal(n.Services, o.Services) && n.isLike(o) }
 
 // Audience is those for whom notices are meant.
 type Audience struct {
@@ -59,25 +81,35 @@ func (a Audience) has(id plan.DepartmentID) bool {
 
 // Notices returns what differs in the rest of today and in the coming week, today first. What differs every week
 // comes last, and only until the next working day. now is in the office's zone.
-func (a Audience) Notices(now time.Time) (all []Notice) {
+func (a Audience) Notices(now time.Time) []Notice {
 	if a.Days.Plan == nil {
 		return nil
 	}
 	today := calendar.DateOf(now, now.Location())
-	rest, workingDays := calendar.Span{From: calendar.TimeOfDay(now.Hour()*60 + now.Minute()), To: wholeDay.To}, 0
+	return a.from(today, today, calendar.TimeOfDay(now.Hour()*60+now.Minute()))
+}
+
+// from returns the notices of a week that begins at a time of its first day.
+func (a Audience) from(first, today calendar.Date, begins calendar.TimeOfDay) (all []Notice) {
+	days := &dayCache{Audience: a}
+	rest, workingDays := calendar.Span{From: begins, To: wholeDay.To}, 0
 	for n := range noticeDays + 1 {
-		date := today.AddDays(n)
-		for _, notice := range a.differences(date, rest) {
-			if notice.Kind == OfWeekday && workingDays > 0 || slices.ContainsFunc(all, notice.isPartOf) {
+		day := days.on(first.AddDays(n))
+		var duties []Notice
+		for _, notice := range day.differences(rest) {
+			duties = append(duties, notice.Duties...)
+			isDuty := len(duties) > 0 && notice.Hours.Valid() // which the building's notice names
+			if isDuty || notice.Kind == OfWeekday && workingDays > 0 || slices.ContainsFunc(all, notice.isPartOf) {
 				continue
 			}
-			notice.Today = n == 0
-			all = append(all, a.withRun(notice))
+			notice.Today = day.Date == today
+			all = append(all, days.withRun(notice))
 		}
-		if rest = wholeDay; n > 0 && a.Opening(date).Open {
+		if rest = wholeDay; n > 0 && day.building.Open {
 			workingDays++
 		}
 	}
+	all = append(all, a.newWeeks(first)...)
 	slices.SortStableFunc(all, func(x, y Notice) int { return cmp.Compare(x.rank(), y.rank()) })
 	return a.joined(all)
 }
@@ -87,10 +119,10 @@ func (a Audience) On(date calendar.Date) []Notice {
 	if a.Days.Plan == nil {
 		return nil
 	}
-	return a.joined(a.differences(date, wholeDay))
+	return a.joined(a.day(date).differences(wholeDay))
 }
 
-var wholeDay = calendar.Span{To: 24 * 60}
+var wholeDay = calendar.AllDay()
 
 func (n Notice) rank() Kind {
 	if n.Today && n.Kind != OfWeekday {
@@ -101,89 +133,14 @@ func (n Notice) rank() Kind {
 
 // isPartOf reports whether the notice of one day is within an earlier notice's run.
 func (n Notice) isPartOf(run Notice) bool {
-	return !run.Last.Before(n.First) && slices.Equal(n.Services, run.Services) && n.Hours == run.Hours && n.Place == run.Place
-}
-
-// differences returns a notice for the building, and for each service, that differs within some hours of a date.
-func (a Audience) differences(date calendar.Date, within calendar.Span) (all []Notice) {
-	day, building := a.Days.On(date), a.Opening(date)
-	if building.Hours.Within(within) != building.Usual.Within(within) {
-		all = append(all, Notice{Kind: kindOf(building), First: date, Last: date, Hours: building.Hours})
-	}
-	open := building.Hours.Within(within)
-	for _, s := range a.Days.Plan.Services {
-		if !open.Valid() || !a.has(s.Department) {
-			continue
-		}
-		own := day.Service(s.ID)
-		n := Notice{Kind: OfService, First: date, Last: date, Services: []plan.ServiceID{s.ID}}
-		left := own.Hours.Within(open)
-		if place := day.Place(s.ID); left.Valid() && place.Moved && (place.Room != "" || place.Site != a.Site) {
-			moved := n
-			moved.Place = place
-			all = append(all, moved)
-		}
-		if !own.IsOffered() || left == open {
-			continue
-		}
-		if n.Hours = own.Hours; building.Usual.Valid() && own.Usual != building.Usual && left == own.Usual.Within(open) {
-			n.Kind = OfWeekday
-		}
-		all = append(all, n)
-	}
-	return all
-}
-
-func kindOf(building plan.Opening) Kind {
-	if building.Why == calendar.ByHoliday && !building.ByHand {
-		return OfHoliday
-	}
-	return OfBuilding
-}
-
-// withRun extends a notice over the working days that follow it and are like it. An extra day stands alone.
-func (a Audience) withRun(n Notice) Notice {
-	if first := a.Opening(n.First); n.Kind == OfWeekday || !first.Usual.Valid() || first.Open && first.Holiday != "" {
-		return n
-	}
-	for i := 1; i < maxRangeDays; i++ {
-		date := n.First.AddDays(i)
-		isLike, isFree := a.compare(n, date)
-		if !isLike && !isFree {
-			break
-		}
-		if isLike {
-			n.Last = date
-		}
-		if isLike && n.Kind == OfHoliday {
-			n.Kind = kindOf(a.Opening(date))
-		}
-	}
-	return n
-}
-
-// compare reports whether a date is as a notice says, or else one on which nobody would have come.
-func (a Audience) compare(n Notice, date calendar.Date) (isLike, isFree bool) {
-	if len(n.Services) == 0 {
-		o := a.Opening(date)
-		return o.Hours == n.Hours && o.Usual.Valid() && o.Why != calendar.ByWeek, !o.Open && (!o.Usual.Valid() || o.Holiday != "")
-	}
-	day := a.Days.On(date)
-	own := day.Service(n.Services[0])
-	switch {
-	case !own.Building.Valid(), !own.Hours.Valid() && !own.Usual.Valid() && !n.Hours.Valid(): // hours must hold on each working day
-		return false, true
-	case n.Place.Moved:
-		return day.Place(n.Services[0]) == n.Place, false
-	}
-	return own.Hours == n.Hours && (own.Hours != own.Usual || own.Building != a.Opening(date).Usual), false
+	return (!run.Last.Before(n.First) || n.entry != nil) && n.isSame(run)
 }
 
 // joined makes one notice of those that say the same of several services, and names their subjects.
 func (a Audience) joined(each []Notice) (all []Notice) {
 	for _, n := range each {
 		i := slices.IndexFunc(all, func(o Notice) bool {
-			return o.Kind == n.Kind && o.First == n.First && o.Last == n.Last && o.Hours == n.Hours && o.Place == n.Place
+			return o.Kind == n.Kind && o.First == n.First && o.Last == n.Last && (o.Services == nil) == (n.Services == nil) && o.isLike(n)
 		})
 		if i < 0 {
 			all = append(all, n)
@@ -192,13 +149,25 @@ func (a Audience) joined(each []Notice) (all []Notice) {
 		}
 	}
 	for i, n := range all {
-		all[i].Subjects = Subjects(a.Days, n.First, n.Services)
+		if !(n.onlyAccess || n.Kind == OfNewWeek) || !a.isAllOpen(n) {
+			all[i].Subjects = Subjects(a.Days, n.First, n.Services)
+		}
 	}
 	return all
 }
 
+// isAllOpen reports whether a notice is about several services, and the building gives tickets for no other.
+func (a Audience) isAllOpen(n Notice) bool {
+	day := a.Days.On(n.First)
+	return len(n.Services) > 1 && day.Site(a.Site).Open && !slices.ContainsFunc(a.Days.Plan.Services, func(s plan.Service) bool {
+		d, _ := a.Days.Plan.Department(s.Department)
+		return d.Site == a.Site && !slices.Contains(n.Services, s.ID) && !s.ByAppointment && day.Service(s.ID).IsOffered()
+	})
+}
+
 // Subjects names some services. A department stands for all that it offers on a date, if those are several.
 func Subjects(days plan.Days, date calendar.Date, services []plan.ServiceID) (all []plan.Names) {
+	day := days.On(date)
 	for _, d := range days.Plan.Departments {
 		var names []plan.Names
 		isWhole := true
@@ -208,7 +177,7 @@ func Subjects(days plan.Days, date calendar.Date, services []plan.ServiceID) (al
 			case slices.Contains(services, s.ID):
 				names = append(names, s.Name)
 			case isWhole:
-				isWhole = !days.On(date).Service(s.ID).IsOffered()
+				isWhole = !day.Service(s.ID).IsOffered()
 			}
 		}
 		if isWhole && len(names) > 1 {

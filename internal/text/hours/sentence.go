@@ -1,65 +1,178 @@
 package hours
 
 import (
+	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 )
 
 // Sentence says a notice in one line, such as "Friday, 28 May: Cash desk – open 8:00–12:00". name writes the office's own
 // words, so that a web page can mark their language.
 func (a Audience) Sentence(n Notice, lang string, name func(plan.Names) string) string {
-	line := []rune(i18n.Say(lang, phrase.T("differs.line", "Days", n.days(lang), "What", a.What(n, lang, name))))
-	line[0] = unicode.ToUpper(line[0])
-	return string(line)
+	line := a.What(n, lang, name)
+	if days := n.days(lang); days != "" {
+		line = i18n.Say(lang, phrase.T("differs.line", "Days", days, "What", line))
+	}
+	return capitalised(line)
+}
+
+func capitalised(text string) string {
+	first, size := utf8.DecodeRuneInString(text)
+	if size == 0 {
+		return text
+	}
+	return string(unicode.ToUpper(first)) + text[size:]
 }
 
 // What is Sentence without the days, for a list that names them itself.
 func (a Audience) What(n Notice, lang string, name func(plan.Names) string) string {
-	what := i18n.Say(lang, n.what())
-	if site, _ := a.Days.Plan.Site(n.Place.Site); n.Place.Moved && site.ID != a.Site {
-		what = strings.TrimSuffix(name(site.Name)+", "+what, ", ")
+	w := writer{a.Days.Plan, a.Site, lang, name}
+	what := w.what(n)
+	if len(n.Duties) > 0 {
+		what = w.say(phrase.T("differs.closed_but", "Duties", w.duties(n.Duties)))
 	}
-	if len(n.Subjects) == 0 {
-		return what
-	}
-	names := make([]string, len(n.Subjects))
-	for i, subject := range n.Subjects {
-		names[i] = name(subject)
-	}
-	return i18n.Say(lang, phrase.T("differs.of", "Names", strings.Join(names, "; "), "What", what))
+	return w.of(w.names(n.Subjects), join(". ", what, w.own(n.Sentence)))
 }
 
-func (n Notice) what() phrase.Text {
-	switch hours := calendartext.Hours(n.Hours); {
-	case n.Place.Moved && n.Place.Room == "":
-		return phrase.Text{}
-	case n.Place.Moved:
-		return phrase.T("hall.room", "Room", n.Place.Room)
-	case !n.Hours.Valid():
-		return phrase.T("differs.closed")
-	case n.First != n.Last:
-		return phrase.T("differs.open_working_days", "Hours", hours)
-	default:
-		return phrase.T("differs.open", "Hours", hours)
+// writer words things for those who are in one building.
+type writer struct {
+	plan *plan.Plan
+	site plan.SiteID
+	lang string
+	name func(plan.Names) string
+}
+
+func (w writer) say(t phrase.Text) string { return i18n.Say(w.lang, t) }
+
+func (w writer) own(text plan.Names) string {
+	if text.Main() == "" {
+		return ""
 	}
+	return w.name(text)
+}
+
+func (w writer) names(subjects []plan.Names) string {
+	names := make([]string, len(subjects))
+	for i, subject := range subjects {
+		names[i] = w.name(subject)
+	}
+	return strings.Join(names, "; ")
+}
+
+func (w writer) of(names, what string) string {
+	if names == "" {
+		return what
+	}
+	return w.say(phrase.T("differs.of", "Names", names, "What", what))
+}
+
+// join leaves out the empty parts.
+func join(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), separator)
+}
+
+func (w writer) what(n Notice) string {
+	switch {
+	case n.entry != nil && n.entry.What == plan.OfferedOnly:
+		return w.say(phrase.T("differs.offered"))
+	case n.entry != nil:
+		return ""
+	case n.Kind == OfNewWeek:
+		return w.newWeek(n.week)
+	case n.Place.Moved:
+		return w.place(n.Place)
+	case n.onlyAccess:
+		return w.say(n.access.text())
+	case n.Hours.Valid() && n.First != n.Last:
+		return join(", ", w.say(phrase.T("differs.open_working_days", "Hours", calendartext.Hours(n.Hours))), w.say(n.access.text()))
+	}
+	return join(", ", w.hours(n.Hours), w.say(n.access.text()))
+}
+
+func (w writer) hours(s calendar.Span) string {
+	if !s.Valid() {
+		return w.say(phrase.T("differs.closed"))
+	}
+	return w.say(phrase.T("differs.open", "Hours", calendartext.Hours(s)))
+}
+
+func (w writer) place(at plan.Place) string {
+	var building string
+	if site, _ := w.plan.Site(at.Site); site.ID != w.site {
+		building = w.own(site.Name)
+	}
+	return join(", ", building, w.room(at.Room))
+}
+
+func (w writer) room(room string) string {
+	if room == "" {
+		return ""
+	}
+	return w.say(phrase.T("hall.room", "Room", room))
+}
+
+// maxDutyNames is how many names a closed building's sentence gives for one duty.
+const maxDutyNames = 3
+
+func (w writer) duties(all []Notice) string {
+	var parts, sentences []string
+	for _, n := range all {
+		names := w.names(n.Subjects[:min(len(n.Subjects), maxDutyNames)])
+		if len(n.Subjects) > maxDutyNames {
+			names = w.say(phrase.T("differs.among_others", "Names", names))
+		}
+		parts = append(parts, join(", ", names, calendartext.Hours(n.Hours), w.say(n.access.text())))
+		sentences = append(sentences, strings.TrimSuffix(w.own(n.Sentence), "."))
+	}
+	return join(". ", strings.Join(parts, "; "), join(". ", slices.Compact(sentences)...))
 }
 
 func (n Notice) days(lang string) string {
-	last := i18n.DayOfMonth(lang, Noon(n.Last))
+	say := func(t phrase.Text) string { return i18n.Say(lang, t) }
+	first, last := i18n.DayOfMonth(lang, Noon(n.First)), i18n.DayOfMonth(lang, Noon(n.Last))
 	switch {
+	case n.entry != nil:
+		return n.daysOfEntry(lang)
+	case n.Kind == OfNewWeek:
+		return say(phrase.T("differs.from", "First", first))
+	case n.NoEnd && n.Today:
+		return say(phrase.T("differs.further_notice"))
+	case n.NoEnd:
+		return say(phrase.T("differs.from", "First", first)) + " " + say(phrase.T("differs.further_notice"))
 	case n.Today && n.First == n.Last:
-		return i18n.Say(lang, phrase.T("differs.today"))
+		return say(phrase.T("differs.today"))
 	case n.Today:
-		return i18n.Say(lang, phrase.T("differs.from_today", "Last", last))
+		return say(phrase.T("differs.from_today", "Last", last))
 	case n.First == n.Last:
 		return i18n.ShortDate(lang, Noon(n.First))
 	}
-	return i18n.DayOfMonth(lang, Noon(n.First)) + " – " + last
+	return first + " – " + last
+}
+
+// daysOfEntry words an entry's coming range. What holds every day for good needs no days.
+func (n Notice) daysOfEntry(lang string) string {
+	e, days := n.entry, ""
+	switch n.entry, n.NoEnd = nil, n.NoEnd && e.When.FurtherNotice; {
+	case len(e.When.Weekdays) > 0 && len(e.When.Nth) == 0:
+		period := e.When
+		period.Days = []calendar.Range{{From: n.First, To: n.Last}}
+		if !e.When.HasEnd() {
+			period.Days = e.When.Days
+		}
+		days = When(period, n.First, lang)
+	case !e.IsLasting():
+		days = n.days(lang)
+	case !n.Today:
+		days = i18n.Say(lang, phrase.T("differs.from", "First", i18n.DayOfMonth(lang, Noon(n.First))))
+	}
+	return join(", ", days, calendartext.Hours(e.During))
 }
 
 // In returns the function for Sentence that writes names as plain text.

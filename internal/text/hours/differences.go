@@ -1,0 +1,171 @@
+package hours
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// audienceDay is one date as an audience finds it.
+type audienceDay struct {
+	plan.Day
+	audience Audience
+	usual    plan.Day
+	building plan.Opening
+	entries  []*plan.CalendarEntry
+}
+
+func (a Audience) day(date calendar.Date) *audienceDay {
+	day := a.Days.On(date)
+	return &audienceDay{day, a, day.Usual(), a.Opening(date), day.Entries()}
+}
+
+// differences returns the notices of the building, and then of each service, for some hours of the day.
+func (d *audienceDay) differences(within calendar.Span) (all []Notice) {
+	if d.building.Hours.Within(within) != d.building.Usual.Within(within) {
+		all = append(all, d.ofBuilding(within))
+	}
+	for _, id := range d.services() {
+		all = append(all, d.ofService(id, within)...)
+	}
+	return append(all, d.repeated(within)...)
+}
+
+// services returns those that may be open.
+func (d *audienceDay) services() (list []plan.ServiceID) {
+	if !d.building.Open && len(d.entries) == 0 {
+		return nil
+	}
+	return d.audience.services()
+}
+
+func (a Audience) services() (list []plan.ServiceID) {
+	for i := range a.Days.Plan.Services {
+		if s := &a.Days.Plan.Services[i]; a.has(s.Department) {
+			list = append(list, s.ID)
+		}
+	}
+	return list
+}
+
+func (d *audienceDay) notice(kind Kind, services ...plan.ServiceID) Notice {
+	return Notice{Kind: kind, First: d.Date, Last: d.Date, Services: services}
+}
+
+func (d *audienceDay) ofBuilding(within calendar.Span) Notice {
+	n := d.notice(OfBuilding)
+	if n.Hours = d.building.Hours; !d.building.ByHand {
+		n.Sentence = d.sentenceOf(d.building.Entry)
+	}
+	if d.building.Open {
+		return n
+	}
+	for _, id := range d.services() {
+		if own := d.Service(id); own.IsOnDuty() && own.Hours.Within(within).Valid() {
+			n.Duties = append(n.Duties, d.ofHours(id, own))
+		}
+	}
+	if n.Duties = d.audience.joined(n.Duties); n.Duties == nil && d.building.Why == calendar.ByHoliday && !d.building.ByHand {
+		n.Kind = OfHoliday
+	}
+	return n
+}
+
+func (d *audienceDay) sentenceOf(id plan.EntryID) plan.Names {
+	return firstSentence(d.entries, func(e *plan.CalendarEntry) bool { return e.ID == id })
+}
+
+func firstSentence(all []*plan.CalendarEntry, match func(*plan.CalendarEntry) bool) plan.Names {
+	if i := slices.IndexFunc(all, match); i >= 0 {
+		return all[i].Sentence
+	}
+	return plan.Names{}
+}
+
+func (d *audienceDay) ofService(id plan.ServiceID, within calendar.Span) (all []Notice) {
+	own, open := d.Service(id), d.building.Hours.Within(within)
+	left := own.Hours.Within(open)
+	if own.IsOnDuty() {
+		left = own.Hours.Within(within)
+	}
+	if n := d.ofPlace(id); left.Valid() && n.Place.Moved && (n.Place.Room != "" || n.Place.Site != d.audience.Site) {
+		all = append(all, n)
+	}
+	// A duty of every week is missed even though the building is closed.
+	isMissed := !d.building.Usual.Valid() && !own.Hours.Valid() && own.Usual.Within(within).Valid()
+	if own.IsOffered() && (left != open || isMissed) {
+		n := d.ofHours(id, own)
+		isWeekly := d.building.Usual.Valid() && own.Usual != d.building.Usual && left == own.Usual.Within(open)
+		if !isWeekly && !(own.IsOnDuty() && own.Hours == own.Usual && d.building.Hours == d.building.Usual) {
+			return append(all, n)
+		}
+		n.Kind, n.access, n.Sentence = OfWeekday, access{}, plan.Names{}
+		all = append(all, n)
+	}
+	if d.accessWithin(id, own, left).differs {
+		all = append(all, d.ofAccess(id, own))
+	}
+	return all
+}
+
+func (d *audienceDay) ofHours(id plan.ServiceID, own plan.ServiceDay) Notice {
+	n := d.notice(OfService, id)
+	if n.Hours, n.access = own.Hours, d.accessWithin(id, own, own.Hours); own.Entry != d.building.Entry && own.Hours == own.Planned {
+		n.Sentence = d.sentenceOf(own.Entry)
+	}
+	return n
+}
+
+func (d *audienceDay) ofPlace(id plan.ServiceID) Notice {
+	n := d.notice(OfService, id)
+	if n.Place = d.Place(id); n.Place.Moved {
+		n.Sentence = firstSentence(d.ServiceSentences(id), func(e *plan.CalendarEntry) bool { return e.What == plan.OtherRoom })
+	}
+	return n
+}
+
+func (d *audienceDay) ofAccess(id plan.ServiceID, own plan.ServiceDay) Notice {
+	n := d.notice(OfService, id)
+	n.access, n.onlyAccess = d.accessWithin(id, own, own.Hours), true
+	n.Sentence = firstSentence(d.ServiceSentences(id), func(e *plan.CalendarEntry) bool { return e.What == plan.OtherAccess })
+	return n
+}
+
+// accessWithin returns a service's access if that is unusual in some of its hours. Extra hours say it in any case.
+func (d *audienceDay) accessWithin(id plan.ServiceID, own plan.ServiceDay, hours calendar.Span) access {
+	if len(d.entries) == 0 || !hours.Valid() {
+		return access{}
+	}
+	usual := wholeDay
+	if own.Usual.Valid() && !own.IsOnDuty() {
+		usual = d.usual.Service(id).TicketLimit
+	}
+	if hours.Within(own.TicketLimit) == hours.Within(usual) {
+		return access{}
+	}
+	return accessOf(own)
+}
+
+// repeated returns the notices that repeat an entry: a sentence alone, or a season at the usual hours.
+func (d *audienceDay) repeated(within calendar.Span) (all []Notice) {
+	a := d.audience
+	for _, e := range d.entries {
+		isSeason := e.What == plan.OfferedOnly && !e.HasHours() && !e.IsLasting()
+		if e.What != plan.OnlySentence && !isSeason || e.During.Valid() && !e.During.Within(within).Valid() {
+			continue
+		}
+		n := d.notice(OfBuilding)
+		if len(e.Except.Departments)+len(e.Except.Services) > 0 || !slices.Contains(d.SiteSentences(a.Site), e) {
+			served := a.services()
+			n = d.notice(OfService, slices.DeleteFunc(a.Days.Plan.ServicesOf(*e), func(id plan.ServiceID) bool {
+				own := d.Service(id)
+				return !slices.Contains(served, id) || own.Why > plan.NoDesk || isSeason && !own.Hours.Within(within).Valid()
+			})...)
+		}
+		if n.Sentence, n.entry = e.Sentence, e; n.Kind == OfBuilding || len(n.Services) > 0 {
+			all = append(all, n)
+		}
+	}
+	return all
+}

@@ -1,0 +1,181 @@
+package hours
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// Effect words an entry as its author made it, without its days. It names absences, so it is for staff.
+func Effect(p *plan.Plan, e plan.CalendarEntry, lang string, name func(plan.Names) string) string {
+	w := writer{plan: p, lang: lang, name: name}
+	during := calendartext.Hours(e.During)
+	details := join(", ", w.hoursOfEntry(&e), w.accessOfEntry(&e), w.room(e.Room), w.floor(e.Floor))
+	var what, others string
+	if !e.Except.IsZero() {
+		others = w.say(phrase.T("differs.except", "Names", w.subjects(e.Except)))
+	}
+	switch e.What {
+	case plan.Closed:
+		what, others = join(" ", w.hours(calendar.Span{}), during), join(", ", others, details)
+	case plan.Away:
+		if what = join(" ", w.say(phrase.T("differs.away")), during); len(e.StandIns) > 0 {
+			others = w.say(phrase.T("differs.stand_in", "Names", w.subjects(plan.Subjects{Desks: e.StandIns})))
+		}
+	case plan.OnDuty:
+		what = join(", ", w.say(phrase.T("differs.on_duty")), details)
+	case plan.OfferedOnly:
+		what = join(", ", w.say(phrase.T("differs.only_then")), details)
+	default:
+		what = join(" ", during, details)
+	}
+	return w.of(w.subjects(e.Who), join(". ", what, others, w.own(e.Sentence)))
+}
+
+func (w writer) floor(floor plan.Names) string {
+	if floor.Main() == "" {
+		return ""
+	}
+	return i18n.Floor(w.lang, w.name(floor))
+}
+
+func (w writer) subjects(s plan.Subjects) string {
+	var names []string
+	if s.Office {
+		names = append(names, w.say(phrase.T("differs.office")))
+	}
+	add := func(name plan.Names, id string) { names = append(names, cmp.Or(w.own(name), id)) }
+	for _, id := range s.Sites {
+		site, _ := w.plan.Site(id)
+		add(site.Name, string(id))
+	}
+	for _, id := range s.Units {
+		unit, _ := w.plan.Unit(id)
+		add(unit.Name, string(id))
+	}
+	for _, id := range s.Departments {
+		department, _ := w.plan.Department(id)
+		add(department.Brief(), string(id))
+	}
+	for _, id := range s.Services {
+		service, _ := w.plan.Service(id)
+		add(service.Name, string(id))
+	}
+	for _, id := range s.Desks {
+		number := string(id)
+		if desk, known := w.plan.Desk(id); known {
+			number = strconv.Itoa(desk.Number)
+		}
+		names = append(names, w.say(phrase.T("differs.desk", "Number", number)))
+	}
+	return strings.Join(names, "; ")
+}
+
+func (w writer) hoursOfEntry(e *plan.CalendarEntry) string {
+	switch {
+	case e.Hours.Valid():
+		return w.hours(e.Hours)
+	case e.Opens > 0:
+		return w.say(phrase.T("differs.opens", "Time", calendartext.Time(e.Opens)))
+	case e.Closes > 0:
+		return w.say(phrase.T("differs.closes", "Time", calendartext.Time(e.Closes)))
+	}
+	var texts [7]string
+	for day, hours := range e.Week {
+		texts[day] = calendartext.Hours(hours)
+	}
+	return w.byWeekday(texts)
+}
+
+func (w writer) accessOfEntry(e *plan.CalendarEntry) string {
+	var kind, tickets, booked phrase.Text
+	if e.TicketHours.Valid() {
+		tickets = phrase.T("differs.tickets", "Hours", calendartext.Hours(e.TicketHours))
+	}
+	if e.BookingHours.Valid() {
+		booked = phrase.T("differs.appointments", "Hours", calendartext.Hours(e.BookingHours))
+	}
+	switch {
+	case e.Access == plan.TicketsOnly:
+		kind = phrase.T("differs.no_booking")
+	case e.Access == plan.AppointmentsOnly:
+		kind = phrase.T("differs.by_appointment")
+	case e.Access == plan.BothWays && !e.TicketHours.Valid():
+		kind = phrase.T("differs.both_ways")
+	}
+	return join(", ", w.say(kind), w.say(tickets), w.say(booked))
+}
+
+// announcedWeeks is in how many weeks with days of an entry its first lines are looked for.
+const announcedWeeks = 3
+
+// Announcement returns the lines that one of a plan's entries gives residents, in the first week in which it gives any.
+// There are none if they notice nothing, as of a colleague's leave.
+func Announcement(p *plan.Plan, e plan.CalendarEntry, today calendar.Date, lang string) (lines []string) {
+	var weeks int
+	var next calendar.Date
+	for date := range e.When.Dates(today, maxRangeDays) {
+		if date.Before(next) {
+			continue
+		}
+		lines, next = announcedFrom(p, e, date, today, lang), date.AddDays(noticeDays)
+		if weeks++; len(lines) > 0 || weeks == announcedWeeks {
+			break
+		}
+	}
+	if len(e.Who.Units) > 0 {
+		e.Who, e.Except = plan.Subjects{Units: e.Who.Units}, plan.Subjects{}
+		lines = append(lines, capitalised(i18n.Say(lang, phrase.T("differs.line", "Days", When(e.When, today, lang), "What", Effect(p, e, lang, In(lang))))))
+	}
+	return lines
+}
+
+// announcedFrom names the building of a line that not all buildings have.
+func announcedFrom(p *plan.Plan, e plan.CalendarEntry, first, today calendar.Date, lang string) (all []string) {
+	without := p.WithoutEntry(e.ID)
+	sites := make(map[string][]plan.Names)
+	for _, site := range p.Sites {
+		departments := departmentsOf(p, e, site.ID)
+		linesBy := func(p *plan.Plan) (lines []string) {
+			a := Audience{Days: plan.Days{Plan: p}, Site: site.ID, Departments: departments}
+			for _, n := range a.from(first, today, 0) {
+				if n.Kind != OfWeekday && n.Kind != OfHoliday {
+					lines = append(lines, a.Sentence(n, lang, In(lang)))
+				}
+			}
+			return lines
+		}
+		before := linesBy(without)
+		for _, line := range slices.DeleteFunc(linesBy(p), func(line string) bool { return slices.Contains(before, line) }) {
+			if sites[line] = append(sites[line], site.Name); len(sites[line]) == 1 {
+				all = append(all, line)
+			}
+		}
+	}
+	for i, line := range all {
+		if len(sites[line]) < len(p.Sites) && (e.Who.Office || len(e.Who.Sites) > 0) {
+			all[i] = writer{name: In(lang)}.names(sites[line]) + ". " + line
+		}
+	}
+	return all
+}
+
+// departmentsOf returns the departments of a building that an entry can change. It is never nil.
+func departmentsOf(p *plan.Plan, e plan.CalendarEntry, site plan.SiteID) []plan.DepartmentID {
+	list := []plan.DepartmentID{}
+	e.Except = plan.Subjects{}
+	for _, id := range p.ServicesOf(e) {
+		service, _ := p.Service(id)
+		if d, _ := p.Department(service.Department); d.Site == site && !slices.Contains(list, d.ID) {
+			list = append(list, d.ID)
+		}
+	}
+	return list
+}

@@ -1,0 +1,115 @@
+package hours
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/text/i18n"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// newsDays is for how long, before and after its first day, a change for good is announced.
+const newsDays = 14
+
+// change is what has become of one weekday.
+type change struct {
+	isWorking bool // before or after
+	hasHours  bool
+	hours     calendar.Span
+	access    access
+	place     plan.Place
+}
+
+func (c change) isNew() bool { return c != change{isWorking: c.isWorking} }
+
+// newWeeks returns the notices of the entries that change the usual week around a date.
+func (a Audience) newWeeks(today calendar.Date) (all []Notice) {
+	for i := range a.Days.Plan.Calendar {
+		e := &a.Days.Plan.Calendar[i]
+		if ahead := today.DaysUntil(e.When.Bounds().From); e.IsLasting() && -newsDays < ahead && ahead <= newsDays {
+			all = append(all, a.newWeek(e, today.AddDays(max(0, ahead)))...)
+		}
+	}
+	return all
+}
+
+// newWeek compares the usual week from a date on, with and without an entry.
+func (a Audience) newWeek(e *plan.CalendarEntry, from calendar.Date) (all []Notice) {
+	first, served := e.When.Bounds().From, a.services()
+	building := Notice{Kind: OfNewWeek, First: first, Last: first, Sentence: e.Sentence}
+	for _, id := range a.Days.Plan.ServicesOf(*e) {
+		if n := building; slices.Contains(served, id) {
+			n.Services = []plan.ServiceID{id}
+			all = append(all, n)
+		}
+	}
+	for i := range len(building.week) {
+		after := a.Days.On(from.AddDays(i)).Usual()
+		before, weekday := after.Without(e.ID), after.Date.Weekday()
+		building.week[weekday] = changeOfHours(before.Site(a.Site).Hours, after.Site(a.Site).Hours)
+		for j, n := range all {
+			all[j].week[weekday] = changeOfService(before, after, n.Services[0], building.week[weekday].hasHours)
+		}
+	}
+	return slices.DeleteFunc(append([]Notice{building}, all...), func(n Notice) bool { return !slices.ContainsFunc(n.week[:], change.isNew) })
+}
+
+func changeOfHours(before, after calendar.Span) change {
+	if before == after {
+		return change{isWorking: after.Valid()}
+	}
+	return change{isWorking: true, hasHours: true, hours: after}
+}
+
+func changeOfService(before, after plan.Day, id plan.ServiceID, followsBuilding bool) change {
+	was, is := before.Service(id), after.Service(id)
+	if followsBuilding {
+		was.Hours = is.Hours
+	}
+	c := changeOfHours(was.Hours, is.Hours)
+	if is.Hours.Within(is.TicketLimit) != is.Hours.Within(was.TicketLimit) {
+		c.access = accessOf(is)
+	}
+	if place := after.Place(id); is.Hours.Valid() && place.Room != "" && place != before.Place(id) {
+		c.place = place
+	}
+	return c
+}
+
+func (w writer) newWeek(week [7]change) string {
+	var texts [7]string
+	var working []string
+	for day, c := range week {
+		if c.hasHours {
+			texts[day] = w.hours(c.hours)
+		}
+		if texts[day] = join(", ", texts[day], w.say(c.access.text()), w.place(c.place)); c.isWorking {
+			working = append(working, texts[day])
+		}
+	}
+	if len(slices.Compact(working)) == 1 && !slices.ContainsFunc(week[:], func(c change) bool { return c.hasHours }) {
+		return working[0]
+	}
+	return w.byWeekday(texts)
+}
+
+// byWeekday writes a text for each weekday that has one, from Monday on. Like days in a row share it.
+func (w writer) byWeekday(texts [7]string) string {
+	var parts []string
+	for first, last := 1, 1; first <= 7; first = last + 1 {
+		text := texts[first%7]
+		for last = first; last < 7 && texts[(last+1)%7] == text; {
+			last++
+		}
+		days := i18n.Translate(w.lang, eachWeekday[first%7], 0, nil)
+		if last > first {
+			days = i18n.Weekday(w.lang, time.Weekday(first)) + "–" + i18n.Weekday(w.lang, time.Weekday(last%7))
+		}
+		if text != "" {
+			parts = append(parts, days+" "+text)
+		}
+	}
+	return strings.Join(parts, "; ")
+}

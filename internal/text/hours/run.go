@@ -1,0 +1,110 @@
+package hours
+
+import (
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// dayCache resolves each date once, for all the notices that run over it.
+type dayCache struct {
+	Audience
+	known map[calendar.Date]*audienceDay
+}
+
+func (c *dayCache) on(date calendar.Date) *audienceDay {
+	if c.known == nil {
+		c.known = make(map[calendar.Date]*audienceDay)
+	}
+	if c.known[date] == nil {
+		c.known[date] = c.day(date)
+	}
+	return c.known[date]
+}
+
+// withRun extends a notice over the working days that follow it and are like it. An extra day stands alone.
+func (c *dayCache) withRun(n Notice) Notice {
+	if n.entry != nil {
+		return n.withDaysOfEntry()
+	}
+	if first := c.on(n.First).building; n.Kind == OfWeekday || !first.Usual.Valid() || first.Open && first.Holiday != "" {
+		return n
+	}
+	isIndefinite := n.IsClosure() && c.on(n.First).hasNoEnd(n)
+	for i := 1; i < maxRangeDays; i++ {
+		day := c.on(n.First.AddDays(i))
+		isLike, isFree := day.compare(n)
+		if !isLike && !isFree && !(isIndefinite && n.Duties == nil && day.hasNoEnd(n)) {
+			break
+		}
+		if isLike {
+			n.Last = day.Date
+		}
+		if isLike && n.Kind == OfHoliday {
+			n.Kind = day.ofBuilding(wholeDay).Kind
+		}
+		if isLike && i > noticeDays && day.hasNoEnd(n) {
+			return n.withoutEnd()
+		}
+	}
+	return n
+}
+
+func (n Notice) withoutEnd() Notice {
+	n.NoEnd, n.Last = true, n.First.AddDays(maxRangeDays)
+	return n
+}
+
+func (n Notice) withDaysOfEntry() Notice {
+	switch days, _ := n.entry.When.RangeOf(n.First); {
+	case len(n.entry.When.Nth) > 0:
+	case days.To.IsZero():
+		return n.withoutEnd()
+	default:
+		n.Last = days.To
+	}
+	return n
+}
+
+// hasNoEnd reports whether what a notice is about is decided on this day by an entry that holds until further notice.
+func (d *audienceDay) hasNoEnd(n Notice) bool {
+	if len(n.Services) == 0 {
+		return d.building.NoEnd
+	}
+	id := n.Services[0]
+	if !n.Place.Moved && !n.onlyAccess {
+		return d.Service(id).NoEnd
+	}
+	ending := d.Day
+	for _, e := range d.entries {
+		if e.When.FurtherNotice || e.IsIndefinite() {
+			ending = ending.Without(e.ID)
+		}
+	}
+	if n.Place.Moved {
+		return ending.Place(id) != n.Place
+	}
+	return ending.Service(id).TicketLimit != d.Service(id).TicketLimit
+}
+
+// compare reports whether the day is as a notice says, or else one on which nobody would have come.
+func (d *audienceDay) compare(n Notice) (isLike, isFree bool) {
+	if o := d.building; len(n.Services) == 0 {
+		own := d.ofBuilding(wholeDay)
+		// A duty must not seem to hold on the weekend in between.
+		isFree = !o.Open && (!o.Usual.Valid() || o.Holiday != "") && own.Duties == nil && n.Duties == nil
+		return own.isLike(n) && o.Usual.Valid() && o.Why != calendar.ByWeek, isFree
+	}
+	id := n.Services[0]
+	own := d.Service(id)
+	switch {
+	case own.Why == plan.OutOfSeason:
+		return false, false
+	case !own.Hours.Valid() && (!own.Building.Valid() || !own.Usual.Valid() && !n.Hours.Valid()): // hours must hold on each working day
+		return false, true
+	case n.Place.Moved:
+		return d.ofPlace(id).isLike(n), false
+	case n.onlyAccess:
+		return d.ofAccess(id, own).isLike(n), !own.Hours.Valid()
+	}
+	return d.ofHours(id, own).isLike(n) && (own.Hours != own.Usual || own.Building != d.building.Usual), false
+}
