@@ -10,14 +10,11 @@ import (
 )
 
 // anySpan draws whole hours, so that ends often meet.
-func anySpan(t *rapid.T) Span {
-	hour := func(from, to TimeOfDay) TimeOfDay {
-		return 60 * TimeOfDay(rapid.IntRange(int(from/60), int(to/60)).Draw(t, "hour"))
-	}
-	s := Span{From: hour(0, 12*60)}
-	if s.To = hour(s.From+180, endOfDay); rapid.Bool().Draw(t, "break") {
-		s.Break.From = hour(s.From+60, s.To-120)
-		s.Break.To = hour(s.Break.From+60, s.To-60)
+func anySpan(t *rapid.T) (s Span) {
+	for hour, isOpen := range rapid.SliceOfN(rapid.Bool(), 0, 24).Draw(t, "hours") {
+		if from := TimeOfDay(hour * 60); isOpen {
+			s = s.extended(from, from+60)
+		}
 	}
 	return s
 }
@@ -25,37 +22,42 @@ func anySpan(t *rapid.T) Span {
 func TestSpansCombineMinuteByMinute(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		a, b := anySpan(t), anySpan(t)
-		both, either := a.Within(b), Cover(a, b)
-		for _, s := range []Span{a, both, either} {
-			if again, err := ParseSpan(s.String()); err != nil || again != s {
+		both, either, onlyA, cover := a.Within(b), a.Union(b), a.Outside(b), Cover(a, b)
+		for _, s := range []Span{a, both, either, onlyA, cover} {
+			var again Span
+			if err := again.UnmarshalText([]byte(s.String())); err != nil || again != s {
 				t.Fatalf("%v is read as %v, %v", s, again, err)
 			}
 		}
 		if both != b.Within(a) || Cover(a, a) != a {
 			t.Fatalf("%v and %v: %v or %v within, %v covered", a, b, both, b.Within(a), Cover(a, a))
 		}
-		minutes, lost := 0, false
+		minutes := 0
 		for at := range endOfDay {
 			open := func(s Span) bool { return s.Holds(at, at+1) }
-			betweenBreaks := a.HasBreak() && b.HasBreak() && min(a.Break.To, b.Break.To) <= at && at < max(a.Break.From, b.Break.From)
-			if want := open(a) && open(b); open(both) != want && (!want || !betweenBreaks) {
-				t.Fatalf("%v within %v is %v, wrong at %v", a, b, both, at)
+			inA, inB := open(a), open(b)
+			if open(both) != (inA && inB) || open(either) != (inA || inB) || open(onlyA) != (inA && !inB) || open(either) && !open(cover) {
+				t.Fatalf("%v and %v give %v; %v; %v; %v, of which one is wrong at %v", a, b, both, either, onlyA, cover, at)
 			}
-			if (open(a) || open(b)) && !open(either) {
-				t.Fatalf("%v does not cover %v and %v at %v", either, a, b, at)
-			}
-			if open(a) {
+			if inA {
 				minutes++
 			}
-			lost = lost || open(a) && open(b) && !open(both)
 		}
-		if a.BreaksApart(b) != lost {
-			t.Fatalf("%v within %v is %v, but BreaksApart is %v", a, b, both, !lost)
-		}
-		if a.Minutes() != minutes || either.HasBreak() && !a.HasBreak() && !b.HasBreak() {
-			t.Fatalf("%v has %d minutes; with %v it is covered by %v", a, a.Minutes(), b, either)
+		if a.Minutes() != minutes || cover.HasBreak() && !a.HasBreak() && !b.HasBreak() {
+			t.Fatalf("%v has %d minutes; with %v it is covered by %v", a, a.Minutes(), b, cover)
 		}
 	})
+}
+
+func TestBreaksAreApartOnlyWithOpenTimeAroundEach(t *testing.T) {
+	lunch, _ := ParseSpan("8:00-12:00, 13:00-16:00")
+	for text, want := range map[string]bool{
+		"8:00-9:00, 10:00-16:00": true, "8:00-11:00, 12:00-16:00": false, "7:00-8:00, 9:00-16:00": false, "8:00-9:00, 10:00-12:30": false, "9:00-15:00": false,
+	} {
+		if other, _ := ParseSpan(text); lunch.BreaksApart(other) != want {
+			t.Errorf("%s: got %v, want %v", text, !want, want)
+		}
+	}
 }
 
 func TestABreakIsClosedUntilItsEnd(t *testing.T) {
