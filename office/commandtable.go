@@ -84,8 +84,8 @@ var commandTable = []commandRow{
 	{byFields[queue.AdoptPlan](rightsToAdoptPlan, plan.EditServices, plan.EditHours, plan.EditPeople, plan.EditDisplays), managers, trustedAfterFirstPlan, briefly},
 	{everywhere[queue.OpenDay](plan.EditHours), staff, anyMember, briefly},
 	{everywhere[queue.CloseDay](plan.EditHours), staff, anyMember, briefly},
-	{everywhere[queue.SaveEntry](plan.EditHours), staff, trusted, briefly},
-	{everywhere[queue.RemoveEntry](plan.EditHours), staff, trusted, briefly},
+	{byFields[queue.SaveEntry](rightsToChangeEntry, entryRights...), either(staff, editorForUnits), trusted, briefly},
+	{byFields[queue.RemoveEntry](rightsToChangeEntry, entryRights...), staffAndEditors, trusted, briefly},
 	{everywhere[queue.ChangeHours](plan.EditHours), staff, anyMember, briefly},
 	{free[history.SealDay](), managers, anyMember, briefly},
 	{free[history.EraseNames](), onlyMembers, trusted, briefly}, // only a member can compute the rewritten day files

@@ -1,6 +1,8 @@
 package office
 
 import (
+	"slices"
+
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -10,13 +12,15 @@ import (
 
 // ForbidsEditor returns why a computer with the Editor role may not send c, or nil if it may. This holds whoever is
 // signed in, and even without PINs. Besides what May refuses, such a computer may not set another person's PIN, or
-// change a source that raises alerts (one whose AlertFrom is not Advice).
+// change a source that raises alerts (one whose AlertFrom is not Advice), or an entry for anything but units.
 func (s *State) ForbidsEditor(machine machines.ID, by plan.PersonID, c Command) *queue.Refusal {
 	allowed := May(machine, machines.Editor, c)
 	var source signage.Source
 	switch c := c.(type) {
 	case people.SetPIN:
 		allowed = c.Person == by && s.People.Guarded(&s.Queue.Plan)
+	case queue.SaveEntry, queue.RemoveEntry:
+		allowed = allowed && !slices.ContainsFunc(touchedEntries(&s.Queue.Plan, c), namesMoreThanUnits)
 	case signage.SetSource:
 		source, _ = s.Signage.Source(c.Origin.ID)
 	case signage.RemoveSource:
@@ -31,7 +35,7 @@ func (s *State) ForbidsEditor(machine machines.ID, by plan.PersonID, c Command) 
 // checkEditor applies ForbidsEditor to the commands that May cannot judge without the state.
 func (s *State) checkEditor(e Envelope) *queue.Refusal {
 	switch e.Command.(type) {
-	case people.SetPIN, signage.SetSource, signage.RemoveSource:
+	case people.SetPIN, signage.SetSource, signage.RemoveSource, queue.SaveEntry, queue.RemoveEntry:
 		if m, _ := s.Machines.Machine(machines.ID(e.Origin)); m.Role == machines.Editor {
 			return s.ForbidsEditor(m.ID, plan.PersonID(s.Queue.By.Person), e.Command)
 		}

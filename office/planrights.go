@@ -15,9 +15,7 @@ func rightsToAdoptPlan(check permissionCheck, c Command) []requiredRight {
 	if check.mayChangeAll() {
 		return nil // windows ask on every keystroke, and comparing large plans is slow
 	}
-	before, after := check.Queue.Plan, c.(queue.AdoptPlan).Plan
-	after = after.Marked()
-	after.Rules = after.Rules.Filled()
+	before, after := check.Queue.Plan, c.(queue.AdoptPlan).Merged(&check.Queue)
 	var needs []requiredRight
 	for _, part := range []struct {
 		right   plan.Right
@@ -36,6 +34,10 @@ func rightsToAdoptPlan(check permissionCheck, c Command) []requiredRight {
 		if jsonText(part.extract(before)) != jsonText(part.extract(after)) {
 			needs = append(needs, requiredRight{right: part.right})
 		}
+	}
+	// What entries lose with a removed subject is covered by the right to remove it.
+	if !slices.EqualFunc(after.FittedEntries(before.Calendar), after.Calendar, queue.SameEntry) {
+		needs = append(needs, requiredRight{right: plan.EditHours})
 	}
 	for _, d := range departmentsChanged(before, after) {
 		needs = append(needs, requiredRight{right: plan.EditServices, department: d})
@@ -63,6 +65,11 @@ func planHours(p plan.Plan) plan.Plan {
 	for _, v := range p.Sites {
 		hours.Sites = append(hours.Sites, plan.Site{ID: v.ID, Hours: v.Hours})
 	}
+	for _, v := range p.Departments {
+		if v.Hours != (calendar.Week{}) {
+			hours.Departments = append(hours.Departments, plan.Department{ID: v.ID, Hours: v.Hours})
+		}
+	}
 	for _, v := range p.Services {
 		if jsonText(v.Hours) != jsonText(calendar.Week{}) || len(v.Exceptions) > 0 {
 			hours.Services = append(hours.Services, plan.Service{ID: v.ID, Hours: v.Hours, Exceptions: v.Exceptions})
@@ -77,7 +84,7 @@ func commonParts(p plan.Plan) plan.Plan {
 		Name: p.Name, Zone: p.Zone, StatusAddress: p.StatusAddress, FrontOffice: p.FrontOffice, Series: p.Series, Menu: p.Menu,
 		Rules: p.Rules, ParkReasons: p.ParkReasons, BreakReasons: p.BreakReasons,
 	}
-	common.Privacy, common.Language = p.Privacy, p.Language
+	common.Privacy, common.Language, common.Priority = p.Privacy, p.Language, p.Priority
 	for _, v := range p.Sites {
 		v.Hours = calendar.Calendar{}
 		common.Sites = append(common.Sites, v)
@@ -113,6 +120,7 @@ type planPart struct {
 func partsOf(p plan.Plan) []planPart {
 	var all []planPart
 	for _, v := range p.Departments {
+		v.Hours = calendar.Week{}
 		all = append(all, planPart{v.ID, jsonText(v)})
 	}
 	for _, v := range p.Services {

@@ -29,15 +29,15 @@ func (m *Member) planDuty(s *office.State) office.Command {
 	switch {
 	case held == cluster.FileInPublic || held == cluster.FileLeftOut:
 	case file.Revision == current.Revision:
-		if !samePlan(allowed, current) {
+		if changesPlan(allowed, &s.Queue) {
 			m.cfg.Log.Warn("the office file was changed but not its revision: give it a higher one", "revision", file.Revision)
 		}
 	case (m.isTrusted() || m.isLeader()) && m.planFitsLevel(&s.Machines):
-		return queue.AdoptPlan{Plan: allowed}
+		return adoptionOf(allowed, &s.Queue)
 	default:
 		return nil
 	}
-	m.place.checkedRevision = current.Revision // comparing large plans is slow
+	m.place.checkedRevision = current.Revision // comparing large plans is slow, and entries made since do not change the result
 	return nil
 }
 
@@ -61,7 +61,7 @@ func (m *Member) allowedPlan(s *office.State, file plan.Plan) (plan.Plan, cluste
 	role := m.cfg.Identity.Self().Role
 	self, _ := s.Machines.Machine(machines.ID(m.cfg.ID))
 	switch {
-	case (self.WasPublic || strict && !m.isTrusted() && s.Machines.HasTrustedMember()) && current.Revision > 0 && !samePlan(file, current):
+	case (self.WasPublic || strict && !m.isTrusted() && s.Machines.HasTrustedMember()) && current.Revision > 0 && changesPlan(file, &s.Queue):
 		return current, cluster.FileInPublic
 	case !s.ChangesWhoMay(file):
 		return file, ""
@@ -117,6 +117,16 @@ func (m *Member) planFitsLevel(s *machines.State) bool {
 		m.cfg.Log.Warn("the office file needs a newer feature level: it takes effect once every computer is upgraded", "needs", needs, "level", s.Level)
 	}
 	return false
+}
+
+// adoptionOf returns the command for an office file. It needs the calendar's feature level only if entries are involved.
+func adoptionOf(file plan.Plan, q *queue.State) queue.AdoptPlan {
+	return queue.AdoptPlan{Plan: file, OfMember: len(file.Calendar)+len(q.CalendarMemory.Files) > 0}
+}
+
+// changesPlan reports whether adopting a file would change anything. What staff have done in the calendar would stay.
+func changesPlan(file plan.Plan, q *queue.State) bool {
+	return !samePlan(adoptionOf(file, q).Merged(q), q.Plan.Marked())
 }
 
 func samePlan(a, b plan.Plan) bool {

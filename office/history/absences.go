@@ -12,21 +12,32 @@ import (
 // absenceMonths is how long an absence is kept after its end: long enough to look up last year's.
 const absenceMonths = 13
 
-// eraseAbsences takes old absences out of the plan and its predecessor. They are a record of leave, so they go no later
+// entryDays is the same for the other entries of the calendar.
+const entryDays = 400
+
+// eraseEntries takes old entries out of the plan and its predecessor. Absences are a record of leave, so they go no later
 // than clerks' names. The revision stays, or the next one of an office file would be refused.
-func (s *State) eraseAbsences(q *queue.State) {
+func (s *State) eraseEntries(q *queue.State) {
 	if !q.AtLevel(queue.ChoiceLevel) {
 		return
 	}
 	months := min(cmp.Or(s.Months, absenceMonths), absenceMonths)
+	last := s.lastDayThat(q, func(age dayAge) bool { return age.isOver(months) })
+	if !last.IsZero() {
+		q.Plan.Absences = endingAfter(q.Plan.Absences, last)
+		q.Previous.Absences = endingAfter(q.Previous.Absences, last)
+	}
+	q.EraseEntries(last, s.lastDayThat(q, func(age dayAge) bool { return age.hasReached(age.date.AddDate(0, 0, entryDays)) }))
+}
+
+// lastDayThat returns the last sealed day that is old enough, or zero.
+func (s *State) lastDayThat(q *queue.State, isOld func(dayAge) bool) calendar.Date {
 	for _, age := range s.ages(q.Certain(q.Now)) {
-		if age.isOver(months) {
-			last := calendar.DateOf(age.date, time.UTC)
-			q.Plan.Absences = endingAfter(q.Plan.Absences, last)
-			q.Previous.Absences = endingAfter(q.Previous.Absences, last)
-			return
+		if isOld(age) {
+			return calendar.DateOf(age.date, time.UTC)
 		}
 	}
+	return calendar.Date{}
 }
 
 // endingAfter returns a new list, since copies of a plan share the old one.

@@ -133,8 +133,9 @@ type dayAge struct {
 
 // isOver reports whether a period has passed since the day. Erasing cannot be undone, so it must have by two measures:
 // by the log's clock, and by the days that were sealed since, which a clock that jumps cannot supply.
-func (a dayAge) isOver(months int) bool {
-	ends := a.date.AddDate(0, months, 0)
+func (a dayAge) isOver(months int) bool { return a.hasReached(a.date.AddDate(0, months, 0)) }
+
+func (a dayAge) hasReached(ends time.Time) bool {
 	return a.sealedSince >= ends.Sub(a.date) && a.now.After(ends)
 }
 

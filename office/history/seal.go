@@ -89,6 +89,6 @@ func (c SealDay) apply(s *State, q *queue.State) ([]queue.Event, *queue.Refusal)
 	}
 	q.ForgetUnsealed()
 	s.Sealed, s.Months = append(s.Sealed, seal), q.Plan.Rules.KeepNamesMonths
-	s.eraseAbsences(q)
+	s.eraseEntries(q)
 	return []queue.Event{DaySealed(c)}, nil
 }

@@ -1,14 +1,18 @@
 package queue
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/office/plan"
 )
 
-// AdoptPlan replaces the office's plan.
+// AdoptPlan replaces the office's plan, and merges its calendar with the office's: see State.Merged.
 type AdoptPlan struct {
 	Plan plan.Plan `json:"plan"`
+
+	// OfMember says that the plan is a member's office file. If that has no calendar any more, its entries go.
+	OfMember bool `json:"of_member,omitempty" level:"17"`
 }
 
 // FromFile says whose office file replaced the plan, and when.
@@ -32,14 +36,26 @@ func (c AdoptPlan) apply(s *State, at Moment) ([]Event, *Refusal) {
 	if c.Plan.Revision <= s.Plan.Revision {
 		return nil, refuse(OldPlan, "revision", decimal(c.Plan.Revision), "current", decimal(s.Plan.Revision))
 	}
+	if v := c.Plan.CalendarVersion; v < 0 || v > max(maxCalendarVersion, s.Plan.CalendarVersion) {
+		return nil, refuse(WrongPlan, "path", "calendar_version", "text", "no office has written this number: leave it out")
+	}
+	merge := s.mergeCalendar(c)
+	merge.raiseVersions(c.Plan.CalendarVersion)
+	c.Plan = merge.result
 	if problems := c.Plan.CheckAt(s.AtLevel); len(problems) > 0 {
 		return nil, refuse(WrongPlan, "path", problems[0].Path, "text", problems[0].Text)
 	}
-	if r := s.checkPlanInUse(&c.Plan); r != nil {
+	if r := cmp.Or(s.checkPlanInUse(&c.Plan), s.checkOrphans(merge.orphans, at)); r != nil {
 		return nil, r
 	}
+	if c.Plan.CalendarVersion != s.Plan.CalendarVersion {
+		if r := s.limitCalendar(&c.Plan, at); r != nil {
+			return nil, r
+		}
+	}
 	before := *s
-	s.Previous, s.Plan = s.Plan, c.Plan
+	merge.memory.noteRemoved(s.Plan.Calendar, c.Plan.Calendar)
+	s.Previous, s.Plan, s.CalendarMemory = undoOf(s.Plan, &c.Plan), c.Plan, merge.memory
 	if s.AtLevel(plan.TownLevel) {
 		s.Plan = c.Plan.Marked()
 	}
@@ -72,6 +88,16 @@ func (s *State) checkPlanInUse(p *plan.Plan) *Refusal {
 	for _, d := range s.Desks {
 		if _, ok := p.Desk(d.ID); !ok && d.Taken() {
 			return refuse(PlanInUse, "what", string(d.ID), "by", d.Clerk)
+		}
+	}
+	return nil
+}
+
+// checkOrphans refuses a plan that would take a colleague's entry along with its subjects, unless it has ended.
+func (s *State) checkOrphans(orphans []plan.CalendarEntry, at Moment) *Refusal {
+	for _, e := range orphans {
+		if !e.When.EndsBefore(s.EarliestToday(at)) {
+			return refuse(UnseenEntry, "entry", string(e.ID), "date", e.When.Bounds().From.String())
 		}
 	}
 	return nil

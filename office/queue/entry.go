@@ -37,22 +37,61 @@ func (SaveEntry) FeatureLevel() int { return plan.StaffLevel }
 func (RemoveEntry) FeatureLevel() int { return plan.StaffLevel }
 
 func (c SaveEntry) apply(s *State, at Moment) ([]Event, *Refusal) {
-	if problems := s.Plan.CheckEntry(c.Entry); len(problems) > 0 {
-		return nil, refuse(WrongPlan, "path", problems[0].Path, "text", problems[0].Text)
+	e := s.Plan.Tidied(c.Entry)
+	if r := s.checkSavedEntry(e, c.Replaces); r != nil {
+		return nil, r
 	}
-	c.Entry.Version = s.Plan.CalendarVersion + 1
-	s.changeCalendar(s.Plan.WithoutEntry(c.Replaces).WithEntry(c.Entry), at)
-	return []Event{CalendarChanged{Entry: c.Entry.ID}}, nil
+	e.Version = s.Plan.CalendarVersion + 1
+	next := s.Plan.WithoutEntry(c.Replaces).WithEntry(e)
+	if r := s.limitCalendar(next, at); r != nil {
+		return nil, r
+	}
+	s.changeCalendar(next, c.Replaces, at)
+	return []Event{CalendarChanged{Entry: e.ID}}, nil
+}
+
+func (s *State) checkSavedEntry(e plan.CalendarEntry, replaces plan.EntryID) *Refusal {
+	stored, exists := s.Plan.Entry(e.ID)
+	switch _, hasReplaced := s.Plan.Entry(replaces); {
+	case s.Plan.Revision == 0:
+		return refuse(NoPlan)
+	case replaces != "" && !replaces.IsOld():
+		return refuse(WrongRequest, "field", "replaces")
+	case replaces != "" && !hasReplaced, e.Version != 0 && !exists:
+		return refuse(EntryRemoved)
+	case e.Version != stored.Version:
+		return refuse(EntryChanged)
+	}
+	problems := s.Plan.CheckEntry(e)
+	if len(problems) == 0 {
+		return nil
+	}
+	code := WrongEntry
+	if fitted, _ := s.Plan.Fitted(e); !SameEntry(fitted, e) {
+		code = UnknownSubject
+	}
+	return refuse(code, "path", problems[0].Path, "text", problems[0].Text)
 }
 
 func (c RemoveEntry) apply(s *State, at Moment) ([]Event, *Refusal) {
-	s.changeCalendar(s.Plan.WithoutEntry(c.Entry), at)
+	switch stored, exists := s.Plan.Entry(c.Entry); {
+	case !exists:
+		return nil, refuse(EntryRemoved)
+	case stored.Version != c.Version:
+		return nil, refuse(EntryChanged)
+	}
+	s.changeCalendar(s.Plan.WithoutEntry(c.Entry), c.Entry, at)
 	return []Event{CalendarChanged{Entry: c.Entry, Removed: true}}, nil
 }
 
-func (s *State) changeCalendar(next *plan.Plan, at Moment) {
+// changeCalendar puts a plan in force that differs only in entries. removed may name one of plan.Plan.OldEntries.
+func (s *State) changeCalendar(next *plan.Plan, removed plan.EntryID, at Moment) {
 	before := s.Plan
 	s.Plan = *next
 	s.Plan.CalendarVersion++
+	s.CalendarMemory.noteRemoved(before.Calendar, s.Plan.Calendar)
+	if removed.IsOld() {
+		s.CalendarMemory.noteRemovedRecords(&before, &s.Plan)
+	}
 	s.followPlan(&before, at)
 }

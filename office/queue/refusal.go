@@ -80,6 +80,17 @@ const (
 	NotYourHelp       Code = "not_your_help"      // neither the calling nor the responding desk
 )
 
+// Refusal codes of the calendar.
+const (
+	EntryChanged     Code = "entry_changed"      // the entry is not as its author saw it
+	EntryRemoved     Code = "entry_removed"      // it is no longer in the calendar
+	UnknownSubject   Code = "unknown_subject"    // it names something that the plan lacks
+	WrongEntry       Code = "wrong_entry"        // it is invalid in another way
+	CalendarFull     Code = "calendar_full"      // see plan.MaxEntries
+	CalendarTooLarge Code = "calendar_too_large" // see MaxCalendarBytes
+	UnseenEntry      Code = "unseen_entry"       // a plan removes all subjects of an entry that its author did not see
+)
+
 // Codes returns all refusal codes, so that tests can check their texts.
 func Codes() []Code {
 	return []Code{
@@ -91,6 +102,7 @@ func Codes() []Code {
 		NoDesk, MiddayBreak, ServiceIsClosed, ServiceIsStopped, ServedElsewhere, NotStopped, UnknownDepartment, OtherSite, NotHeard, NotHelping, OnBreak, NoBreak,
 		UnknownHall, NoMessage, HelpIsOver, HelpComes, ManagerComes, OwnHelp, NotYourHelp,
 		NotYourNumber, NumberTaken, HeldElsewhere, NotYours, NeedsUpdate, TooOld,
+		EntryChanged, EntryRemoved, UnknownSubject, WrongEntry, CalendarFull, CalendarTooLarge, UnseenEntry,
 	}
 }
 

@@ -54,6 +54,8 @@ type State struct {
 	FromFile FromFile `json:"from_file,omitzero"` // zero unless an office file made the last change of the plan
 	Resumed  Moment   `json:"resumed,omitempty"`  // of a restore or recovery, until the next day opens
 
+	CalendarMemory CalendarMemory `json:"calendar_memory,omitzero"`
+
 	// KeepsPast makes the state retain each day until it is sealed. The office sets it before each
 	// command.
 	KeepsPast bool `json:"-"`

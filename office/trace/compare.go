@@ -2,6 +2,7 @@ package trace
 
 import (
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"okienko/office/machines"
@@ -40,9 +41,13 @@ func (b Before) Compare(o Office, c namedCommand, at queue.Moment) []queue.Trace
 	entry := queue.Traced{At: at, Machine: b.by.Machine, Person: b.by.Person, What: c.Kind()}
 	var entries []queue.Traced
 	add := func(about, from, to string) {
-		entry.About = clip(about)
-		entry.From = clip(from)
-		entry.To = clip(to)
+		limit := maxValueLength
+		if strings.HasPrefix(about, AboutCalendar) {
+			limit = maxCalendarValue
+		}
+		entry.About = clip(about, maxValueLength)
+		entry.From = clip(from, limit)
+		entry.To = clip(to, limit)
 		entries = append(entries, entry)
 	}
 	switch c := c.(type) {
@@ -107,11 +112,11 @@ func (o Office) signedIn(c people.SignIn) string {
 const maxValueLength = 300
 
 // clip truncates a long text at a character boundary.
-func clip(text string) string {
-	if len(text) <= maxValueLength {
+func clip(text string, limit int) string {
+	if len(text) <= limit {
 		return text
 	}
-	end := maxValueLength
+	end := limit
 	for !utf8.RuneStart(text[end]) {
 		end--
 	}

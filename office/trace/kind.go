@@ -29,7 +29,7 @@ func Kinds() []Kind {
 
 // kinds maps the first path element of About to a kind.
 var kinds = map[string]Kind{
-	"ticket": OfTickets, "booking": OfTickets, "mail": OfPlan, "desk": OfDesks, "help": OfDesks, "plan": OfPlan,
+	"ticket": OfTickets, "booking": OfTickets, "mail": OfPlan, "desk": OfDesks, "help": OfDesks, "plan": OfPlan, "calendar": OfPlan,
 	"day": OfDays, "service": OfDays, "department": OfDays, "hall": OfDays, "history": OfDays,
 	"machine": OfComputers, "printer": OfComputers, "speech": OfComputers, "invitation": OfComputers, "office": OfComputers, "secret": OfComputers,
 	"item": OfScreens, "screen": OfScreens, "source": OfScreens, "alert": OfScreens,

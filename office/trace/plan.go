@@ -32,6 +32,7 @@ func comparePlans(before, after plan.Plan, byDate bool, add func(about, from, to
 		nameByDate(b)
 	}
 	d.compare("plan", a, b)
+	d.compareCalendars(before.Calendar, after.Calendar)
 	if n > maxPlanChanges {
 		add("plan", strconv.Itoa(before.Revision), fmt.Sprintf("%d (+%d)", after.Revision, n-maxPlanChanges))
 	}
@@ -39,6 +40,7 @@ func comparePlans(before, after plan.Plan, byDate bool, add func(about, from, to
 
 // toJSONValues converts a plan to generic JSON values, with the log's field names. Crests become their fingerprints.
 func toJSONValues(p plan.Plan) any {
+	p.Calendar, p.CalendarVersion = nil, 0                                 // see compareCalendars
 	p = p.WithNames(func(n plan.Names) plan.Names { return n.Marked("") }) // marks follow from the language
 	p.Crest, p.Units = plan.Crest(p.Crest.Fingerprint()), slices.Clone(p.Units)
 	for i, u := range p.Units {

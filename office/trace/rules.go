@@ -95,6 +95,8 @@ var rules = []Rule{
 	ifChanged(func(o Office, c signage.EndAlert) []Fact { return alertFacts(o, c.Alert) }),
 
 	ifChanged(func(Office, queue.AdoptPlan) []Fact { return nil }), // Compare diffs the plans
+	ifChanged(func(o Office, c queue.SaveEntry) []Fact { return calendarFacts(o, c.Entry.ID, c.Replaces) }),
+	ifChanged(func(o Office, c queue.RemoveEntry) []Fact { return calendarFacts(o, c.Entry) }),
 	ifChanged(func(o Office, _ queue.OpenDay) []Fact { return dayFacts(o) }),
 	ifChanged(func(o Office, _ queue.CloseDay) []Fact { return dayFacts(o) }),
 	ifChanged(func(o Office, _ queue.ChangeHours) []Fact { return dayFacts(o) }),

@@ -9,13 +9,14 @@ import (
 )
 
 // Merge performs a three-way merge of mine and theirs, whose common ancestor is base. In a
-// conflict mine wins, and the path is listed in both.
+// conflict mine wins, and the path is listed in both. Of a calendar entry that both have changed, theirs stays.
 func Merge(base, mine, theirs plan.Plan) (merged plan.Plan, both []string) {
 	m := merger{}
 	out := m.merge("", reflect.ValueOf(base), reflect.ValueOf(mine), reflect.ValueOf(theirs))
-	merged = Clone(out.Interface().(plan.Plan))
+	merged = out.Interface().(plan.Plan)
+	mergeCalendar(&merged, &base, &mine, &theirs)
 	merged.Revision = theirs.Revision
-	return merged, m.conflicts
+	return Clone(merged), m.conflicts
 }
 
 type merger struct{ conflicts []string }
@@ -23,7 +24,7 @@ type merger struct{ conflicts []string }
 // merge merges one value. If only one side changed it, that side wins.
 func (m *merger) merge(path string, base, mine, theirs reflect.Value) reflect.Value {
 	switch {
-	case equal(mine, base), path == ".Revision":
+	case path == ".Revision", path == ".Calendar", path == ".CalendarVersion", equal(mine, base):
 		return theirs
 	case equal(theirs, base), equal(mine, theirs):
 		return mine

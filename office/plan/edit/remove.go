@@ -27,6 +27,7 @@ func RemoveService(p *plan.Plan, id plan.ServiceID) {
 		one.Serves, one.Weights = without(one.Serves, same), without(one.Weights, weighs)
 	}
 	p.Menu = withoutTile(p.Menu, id)
+	FitCalendar(p)
 	withdraw(p, func(_ plan.Offer, s plan.ServiceID) bool { return s == id })
 }
 
@@ -35,6 +36,7 @@ func RemoveService(p *plan.Plan, id plan.ServiceID) {
 func RemoveDesk(p *plan.Plan, id plan.DeskID) {
 	p.Desks = without(p.Desks, func(d plan.Desk) bool { return d.ID == id })
 	p.Absences = without(p.Absences, func(a plan.Absence) bool { return a.Desk == id })
+	FitCalendar(p)
 	withdraw(p, func(o plan.Offer, s plan.ServiceID) bool { // first, because no desks would mean all
 		return !slices.ContainsFunc(p.Desks, func(d plan.Desk) bool { return o.Includes(d) && d.Offers(s) })
 	})
@@ -74,6 +76,7 @@ func withoutTile(menu []plan.Entry, id plan.ServiceID) []plan.Entry {
 // services and desks must have been moved already.
 func RemoveDepartment(p *plan.Plan, id plan.DepartmentID) {
 	p.Departments = without(p.Departments, func(d plan.Department) bool { return d.ID == id })
+	FitCalendar(p)
 	if p.FrontOffice == id {
 		p.FrontOffice = ""
 	}
@@ -107,10 +110,12 @@ func RemoveHall(p *plan.Plan, id plan.HallID) {
 }
 
 // Uses counts the references to id, such as the services and desks of a department. It does not
-// cover series, whose services are counted separately.
+// cover series, whose services are counted separately, or the calendar, which follows: see FitCalendar.
 func Uses[T ~string](p *plan.Plan, id T) int {
 	n, kind := 0, reflect.TypeFor[T]()
-	eachID(p, func(k reflect.Type, s string) string {
+	rest := *p
+	rest.Calendar = nil
+	eachID(&rest, func(k reflect.Type, s string) string {
 		if k == kind && s == string(id) {
 			n++
 		}

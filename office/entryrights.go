@@ -1,0 +1,139 @@
+package office
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+var entryRights = []plan.Right{plan.EditHours, plan.StopIssuing, plan.PublishContent}
+
+// rightsToChangeEntry returns the rights for SaveEntry and RemoveEntry. EditHours is enough for any entry.
+func rightsToChangeEntry(check permissionCheck, c Command) []requiredRight {
+	p, forAll := &check.Queue.Plan, []requiredRight{{right: plan.EditHours}}
+	mayChangeSome := p.May(check.by, plan.StopIssuing, "") || p.MayInUnit(check.by, plan.PublishContent, plan.AnyUnit)
+	if !mayChangeSome || check.hasRight(check.by, forAll[0]) {
+		return forAll
+	}
+	var needs []requiredRight
+	for _, e := range touchedEntries(p, c) {
+		needs = slices.Concat(needs, check.forSubjects(e.Who), check.forSubjects(e.Except))
+	}
+	save, isSave := c.(queue.SaveEntry)
+	if !isSave {
+		return needs
+	}
+	// A stand-in is lent by the head of its own department, as with OpenOverflow. Ending the loan needs no consent.
+	needs = append(needs, check.forSubjects(plan.Subjects{Desks: save.Entry.StandIns})...)
+	for _, id := range save.Entry.Cancels {
+		duty, _ := p.Entry(id) // one of a whole building yields to the closure of a part anyway
+		needs = append(needs, check.forSubjects(plan.Subjects{Units: duty.Who.Units, Departments: duty.Who.Departments, Services: duty.Who.Services})...)
+	}
+	if opensBuilding(p, p.Tidied(save.Entry), check.Queue.EarliestToday(check.at)) {
+		return forAll
+	}
+	return needs
+}
+
+// touchedEntries returns the entries of a command, as they are and as they would be. One that does not exist is zero.
+func touchedEntries(p *plan.Plan, c Command) []plan.CalendarEntry {
+	stored := func(id plan.EntryID) plan.CalendarEntry {
+		e, _ := p.Entry(id)
+		return e
+	}
+	if save, is := c.(queue.SaveEntry); is {
+		return []plan.CalendarEntry{stored(save.Entry.ID), stored(save.Replaces), save.Entry}
+	}
+	return []plan.CalendarEntry{stored(c.(queue.RemoveEntry).Entry)}
+}
+
+// forSubjects returns the right for each subject. An unknown one requires nothing, since the rules refuse it.
+func (check permissionCheck) forSubjects(s plan.Subjects) (needs []requiredRight) {
+	if s.Office || len(s.Sites) > 0 {
+		return []requiredRight{{right: plan.EditHours}}
+	}
+	for _, id := range s.Units {
+		if check.Queue.Plan.HasUnit(id) {
+			needs = append(needs, requiredRight{right: plan.PublishContent, unit: &id})
+		}
+	}
+	for _, id := range s.Departments {
+		if _, known := check.Queue.Plan.Department(id); known {
+			needs = append(needs, requiredRight{right: plan.StopIssuing, department: id})
+		}
+	}
+	for _, id := range s.Services {
+		needs = append(needs, check.inService(id, plan.StopIssuing)...)
+	}
+	for _, id := range s.Desks {
+		needs = append(needs, check.inDepartmentOf(id, plan.StopIssuing)...)
+	}
+	return needs
+}
+
+// opensBuilding reports whether an entry for departments or services adds hours in which their building is closed.
+func opensBuilding(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bool {
+	givesHours := e.HasHours() || e.What == plan.OnDuty
+	if !givesHours || namesBuilding(e) || len(e.Who.Departments)+len(e.Who.Services) == 0 || len(p.CheckEntry(e)) > 0 {
+		return false
+	}
+	if mayPassBuilding(&e) { // whatever hides it now, its author could remove afterwards
+		bare := *p
+		bare.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(o plan.CalendarEntry) bool { return !namesBuilding(o) })
+		bare.Services = slices.Clone(p.Services)
+		for i := range bare.Services {
+			bare.Services[i].Exceptions = nil
+		}
+		if addsClosedHours(&bare, e, today) {
+			return true
+		}
+	}
+	return addsClosedHours(p, e, today)
+}
+
+func namesBuilding(e plan.CalendarEntry) bool { return e.Who.Office || len(e.Who.Sites) > 0 }
+
+// mayPassBuilding reports whether an entry is of a kind that can keep a service open in a closed building.
+func mayPassBuilding(e *plan.CalendarEntry) bool {
+	return e.What == plan.OnDuty || e.Beyond || !e.Except.IsZero() && namesBuilding(*e)
+}
+
+// Windows ask on every keystroke, so only the first year of each range is compared. An entry with more days than
+// maxComparedDays counts as opening the building.
+const (
+	maxDaysOfRange  = 366
+	maxComparedDays = 3 * maxDaysOfRange
+)
+
+func addsClosedHours(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bool {
+	next, services, compared := p.WithEntry(e), p.ServicesOf(plan.CalendarEntry{Who: e.Who}), 0
+	for i := range e.When.Days {
+		part := e.When
+		part.Days = part.Days[i : i+1]
+		for date := range part.Dates(today, maxDaysOfRange) {
+			day := next.On(date)
+			adds := func(id plan.ServiceID) bool {
+				s := day.Service(id)
+				return s.IsOnDuty() && s.Planned.Outside(s.Building).Outside(p.On(date).Service(id).Planned).Valid()
+			}
+			if compared++; compared > maxComparedDays || slices.ContainsFunc(day.Entries(), mayPassBuilding) && slices.ContainsFunc(services, adds) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// editorForUnits lets an editor's computer save an entry for units. ForbidsEditor checks the one that it replaces.
+func editorForUnits(_ machines.ID, role machines.Role, c Command) bool {
+	save, ok := c.(queue.SaveEntry)
+	return ok && role == machines.Editor && !namesMoreThanUnits(save.Entry)
+}
+
+func namesMoreThanUnits(e plan.CalendarEntry) bool {
+	e.Who.Units, e.Except.Units = nil, nil
+	return !e.Who.IsZero() || !e.Except.IsZero()
+}

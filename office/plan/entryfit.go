@@ -1,0 +1,81 @@
+package plan
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+)
+
+// Tidied returns an entry with its texts as the office stores them.
+func (p *Plan) Tidied(e CalendarEntry) CalendarEntry {
+	tidy := func(n Names) Names { return Names{PL: Tidy(n.PL), EN: Tidy(n.EN), UK: Tidy(n.UK)}.Marked(p.Language) }
+	e.Room, e.Floor, e.Sentence = Tidy(e.Room), tidy(e.Floor), tidy(e.Sentence)
+	return e
+}
+
+// Fitted returns an entry without the names that the plan lacks, and whether it is still for anybody.
+func (p *Plan) Fitted(e CalendarEntry) (CalendarEntry, bool) {
+	hadException := !e.Except.IsZero()
+	e.Who, e.Except, e.StandIns = p.knownSubjects(e.Who), p.knownSubjects(e.Except), onlyKnown(e.StandIns, p.Desk)
+	if e.What == Closed && hadException && e.Except.IsZero() { // these were of what stayed open
+		e.Hours, e.Week, e.Opens, e.Closes = calendar.Span{}, calendar.Week{}, 0, 0
+		e.Access, e.TicketHours, e.BookingHours = "", calendar.Span{}, calendar.Span{}
+	}
+	return e, !e.Who.IsZero()
+}
+
+// FittedEntries returns a new list with what Fitted leaves of some entries.
+func (p *Plan) FittedEntries(all []CalendarEntry) (kept []CalendarEntry) {
+	for _, e := range all {
+		if e, stays := p.Fitted(e); stays {
+			kept = append(kept, e)
+		}
+	}
+	return kept
+}
+
+func (p *Plan) knownSubjects(s Subjects) Subjects {
+	s.Sites, s.Units, s.Departments = onlyKnown(s.Sites, p.Site), onlyKnown(s.Units, p.Unit), onlyKnown(s.Departments, p.Department)
+	s.Services, s.Desks = onlyKnown(s.Services, p.Service), onlyKnown(s.Desks, p.Desk)
+	return s
+}
+
+func onlyKnown[ID, T any](list []ID, lookUp func(ID) (T, bool)) []ID {
+	return without(list, func(id ID) bool {
+		_, known := lookUp(id)
+		return !known
+	})
+}
+
+// OldRecord stands for one closed or special day, exception or absence. Unlike the id of one of OldEntries, it does
+// not depend on the days beside it.
+type OldRecord struct {
+	Sum       string        `json:"sum"`
+	AwayUntil calendar.Date `json:"away_until,omitzero"` // of an absence, to erase it by
+}
+
+// WithoutOldRecords returns a copy of the plan that lacks the records that match.
+func (p *Plan) WithoutOldRecords(goes func(OldRecord) bool) Plan {
+	matches := func(content ...any) bool { return goes(OldRecord{Sum: string(oldID(content...))}) }
+	next := *p
+	next.Sites, next.Units, next.Services = slices.Clone(p.Sites), slices.Clone(p.Units), slices.Clone(p.Services)
+	next.eachCalendar(func(owner calendarOwner, c *calendar.Calendar) {
+		c.Special = without(c.Special, func(v calendar.Special) bool { return matches(owner, v.Date, v.Hours) })
+		c.Closures = without(c.Closures, func(v calendar.Closure) bool { return matches(owner, v.Date) })
+	})
+	for i := range next.Services {
+		s := &next.Services[i]
+		s.Exceptions = without(s.Exceptions, func(x Exception) bool { return matches(s.ID, x.From, x.To, x.Hours) })
+	}
+	next.Absences = without(p.Absences, func(a Absence) bool { return goes(OldRecord{string(oldID(a.Desk, a.From, a.To)), a.To}) })
+	return next
+}
+
+// OldRecords returns all that OldEntries are made of.
+func (p *Plan) OldRecords() (all []OldRecord) {
+	p.WithoutOldRecords(func(r OldRecord) bool {
+		all = append(all, r)
+		return false
+	})
+	return all
+}

@@ -1,0 +1,140 @@
+package queue
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"reflect"
+	"slices"
+
+	"okienko/office/plan"
+)
+
+// CalendarMemory is what the office must know of its calendar's past to merge a plan. Its lists are replaced and never
+// changed, so a window may keep a copy.
+type CalendarMemory struct {
+	Removed   []RemovedEntry  `json:"removed,omitempty"`   // oldest first
+	Forgotten int             `json:"forgotten,omitempty"` // entries up to this version may be missing from Removed
+	Old       []RemovedRecord `json:"old,omitempty"`       // oldest first
+
+	Files         []AdoptedFile `json:"files,omitempty"`          // oldest first
+	PreviousFiles []AdoptedFile `json:"previous_files,omitempty"` // as they were with State.Previous
+}
+
+// RemovedEntry is an entry that the office once had, with its last version.
+type RemovedEntry struct {
+	ID      plan.EntryID `json:"id"`
+	Version int          `json:"version"`
+}
+
+// RemovedRecord is a part of one of plan.Plan.OldEntries, with the first version of the calendar that lacks it.
+type RemovedRecord struct {
+	plan.OldRecord
+	Version int `json:"version"`
+}
+
+// AdoptedFile has the entries that somebody wrote into a file. The file never learns their versions.
+type AdoptedFile struct {
+	Version  int        `json:"version,omitempty"`   // the plan.Plan.CalendarVersion that it states
+	OfMember bool       `json:"of_member,omitempty"` // see AdoptPlan.OfMember
+	Lines    []FileLine `json:"lines"`
+}
+
+// FileLine has the fingerprints of an entry in a file.
+type FileLine struct {
+	ID    plan.EntryID `json:"id"`
+	Sum   string       `json:"sum"`
+	Saved string       `json:"saved,omitempty"` // before it was edited, if the file was saved with it
+}
+
+// The limits of a CalendarMemory.
+const (
+	maxRemovals     = 4000
+	maxAdoptedFiles = 8
+)
+
+// noteRemoved remembers the entries that a change has removed.
+func (m *CalendarMemory) noteRemoved(before, after []plan.CalendarEntry) {
+	stays := entriesByID(after)
+	m.Removed = slices.Clip(m.Removed)
+	for i := range before {
+		if e := &before[i]; stays[e.ID] == nil {
+			m.Removed = append(m.Removed, RemovedEntry{e.ID, e.Version})
+		}
+	}
+	for ; len(m.Removed) > maxRemovals; m.Removed = m.Removed[1:] {
+		m.Forgotten = max(m.Forgotten, m.Removed[0].Version)
+	}
+}
+
+// noteRemovedRecords is like noteRemoved, for the plan's own fields.
+func (m *CalendarMemory) noteRemovedRecords(before, after *plan.Plan) {
+	stay := after.OldRecords()
+	m.Old = slices.Clip(m.Old)
+	for _, r := range before.OldRecords() {
+		if !slices.Contains(stay, r) {
+			m.Old = append(m.Old, RemovedRecord{r, after.CalendarVersion})
+		}
+	}
+	m.Old = m.Old[max(0, len(m.Old)-maxRemovals):]
+}
+
+func (m *CalendarMemory) wasRemoved(e *plan.CalendarEntry) bool {
+	return e.Version <= m.Forgotten || slices.ContainsFunc(m.Removed, func(r RemovedEntry) bool { return r.ID == e.ID })
+}
+
+// fileOf returns the index of the file of which a plan is the next edition, or -1. Files have no names here, so it is
+// the one that shares a written line, or else the one that came the same way.
+func (m *CalendarMemory) fileOf(c *AdoptPlan, lines map[plan.EntryID]*plan.CalendarEntry) int {
+	isShared := func(l FileLine) bool { return lines[l.ID] != nil && entrySum(*lines[l.ID]) != l.Saved }
+	found := -1
+	for i, f := range slices.Backward(m.Files) {
+		switch isHandwritten := f.Version == 0 && len(lines) > 0; {
+		case f.Version != c.Plan.CalendarVersion:
+		case slices.ContainsFunc(f.Lines, isShared):
+			return i
+		case f.OfMember == c.OfMember && (c.OfMember || isHandwritten):
+			found = max(found, i)
+		}
+	}
+	return found
+}
+
+// filesWith returns the files with a new one, in place of that at an index unless it is -1.
+func (m *CalendarMemory) filesWith(file AdoptedFile, replaced int) (files []AdoptedFile) {
+	for i, f := range m.Files {
+		if i != replaced {
+			files = append(files, f)
+		}
+	}
+	if len(file.Lines) == 0 {
+		return files
+	}
+	if len(files) >= maxAdoptedFiles { // a member's file is the likeliest to come again
+		i := max(0, slices.IndexFunc(files, func(f AdoptedFile) bool { return !f.OfMember }))
+		files = slices.Delete(files, i, i+1)
+	}
+	return append(files, file)
+}
+
+func entriesByID(all []plan.CalendarEntry) map[plan.EntryID]*plan.CalendarEntry {
+	byID := make(map[plan.EntryID]*plan.CalendarEntry, len(all))
+	for i := range all {
+		byID[all[i].ID] = &all[i]
+	}
+	return byID
+}
+
+// entrySum returns a fingerprint of what an entry says.
+func entrySum(e plan.CalendarEntry) string {
+	e.Version = 0
+	encoded, _ := json.Marshal(new(plan.Plan).Tidied(e)) // plain fields: it cannot fail
+	sum := sha256.Sum256(encoded)
+	return hex.EncodeToString(sum[:8])
+}
+
+// SameEntry reports whether two entries have one id and say the same, whatever their versions.
+func SameEntry(a, b plan.CalendarEntry) bool {
+	a.Version = b.Version
+	return a.ID == b.ID && (reflect.DeepEqual(&a, &b) || entrySum(a) == entrySum(b))
+}
