@@ -9,8 +9,8 @@ import (
 )
 
 // react applies the events of one part of the office to the others: removing a machine
-// also signs its user out.
-func (s *State) react(events []queue.Event) {
+// also signs its user out. The plan is that from before the events.
+func (s *State) react(events []queue.Event, before *plan.Plan) {
 	for _, e := range events {
 		s.noteServed(e)
 		switch e := e.(type) {
@@ -18,6 +18,8 @@ func (s *State) react(events []queue.Event) {
 			s.People.Retain(&s.Queue.Plan)
 			s.Signage.Retain(&s.Queue.Plan)
 			s.Bookings.FollowPlan(&s.Queue)
+		case queue.CalendarChanged:
+			s.Bookings.FollowCalendar(&s.Queue, *before)
 		case queue.HoursChanged, queue.ServiceStopped, queue.ServiceResumed:
 			s.Bookings.ReviewDay(&s.Queue, s.Queue.Now)
 		case queue.TicketCalled:

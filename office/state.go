@@ -167,7 +167,7 @@ func (s *State) run(c Command, step *Step) {
 	s.Signage.FireTimersIn(&s.Queue, step.At)
 	office := trace.Office{Queue: &s.Queue, Machines: &s.Machines, People: &s.People, History: &s.History, Bookings: &s.Bookings, Signage: &s.Signage}
 	office.Window = s.People.Who(step.Origin, step.Client, step.At)
-	before := trace.Look(office, c)
+	before, planBefore := trace.Look(office, c), s.Queue.Plan
 	switch c := c.(type) {
 	case queue.IssueTicket:
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
@@ -210,7 +210,7 @@ func (s *State) run(c Command, step *Step) {
 	default:
 		panic("the command belongs to no part of the office")
 	}
-	s.react(step.Answer.Events)
+	s.react(step.Answer.Events, &planBefore)
 	if step.Answer.Refusal == nil {
 		s.Queue.Traced = trace.Add(s.Queue.Traced, before.Compare(office, c, step.At)...)
 	}

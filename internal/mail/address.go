@@ -10,11 +10,16 @@ func (w writer) day() plan.Day {
 	return plan.Days{Plan: &w.Plan, Today: w.Today}.On(w.Zone.Date(w.Booking.At))
 }
 
+// venue returns where the appointment is served, at its own time.
+func (w writer) venue() plan.Place {
+	return w.day().During(w.Zone.Hours(w.Booking)).Place(w.Booking.Service)
+}
+
 // isInOtherBuilding reports whether the service has left its own building for that day.
 func (w writer) isInOtherBuilding() bool {
 	service, _ := w.Plan.Service(w.Booking.Service)
 	department, _ := w.Plan.Department(service.Department)
-	return w.day().Place(service.ID).Site != department.Site
+	return w.venue().Site != department.Site
 }
 
 // building returns that of the appointment. Whoever gets a link to confirm may be a stranger, and is not told
@@ -23,7 +28,7 @@ func (w writer) building() plan.Site {
 	if w.Kind == booking.ConfirmMail && len(w.Plan.Sites) > 1 {
 		return plan.Site{}
 	}
-	site, _ := w.Plan.Site(w.day().Place(w.Booking.Service).Site)
+	site, _ := w.Plan.Site(w.venue().Site)
 	return site
 }
 

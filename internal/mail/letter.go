@@ -66,7 +66,7 @@ func (l Letter) Write(to booking.Contact) Message {
 	w := writer{Letter: l, to: to, lang: language(l.Booking.Lang, &l.Plan)}
 	m := Message{Office: w.office(), To: to.Mail, Lang: w.lang, Subject: w.subject(), Text: w.text(), Written: l.Now.Time()}
 	switch l.Kind {
-	case booking.BookedMail, booking.MovedMail, booking.RestoredMail, booking.RelocatedMail:
+	case booking.BookedMail, booking.MovedMail, booking.RestoredMail, booking.RelocatedMail, booking.RoomMail:
 		m.Attachments = append(w.calendarFile(), w.codePicture()...)
 	case booking.CancelledMail, booking.WithdrawnMail:
 		m.Attachments = w.calendarFile()

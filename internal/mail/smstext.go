@@ -31,9 +31,13 @@ func (l Letter) SMS(to string) SMS {
 	if phone != "" && (l.Kind == booking.ReminderMail || l.isCalledOff()) {
 		key += "_call"
 	}
-	sender := w.smsSender()
+	room := ""
+	if at := w.venue(); at.Room != "" && (b.NewRoom || at.Moved) && !l.isCalledOff() {
+		room = w.translate("hall.room", "Room", at.Room)
+	}
+	sender := join(", ", room, w.smsSender())
 	if site := w.building(); (b.Relocated || w.isInOtherBuilding()) && !l.isCalledOff() { // what is cut off must not be the address
-		sender = join(", ", cmp.Or(site.Address, site.Name.In(w.lang)), w.office())
+		sender = join(", ", cmp.Or(site.Address, site.Name.In(w.lang)), room, w.office())
 	}
 	text := w.fitToSMS(key, sender, "Date", i18n.DayOfMonth(w.lang, w.local(b.At)), "Time", w.withPeople(w.clock(b.At)), "Code", b.Code, "Phone", phone)
 	// A restore gives the outbox's numbers out again, so the ID comes from what the message is about.

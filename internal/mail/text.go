@@ -75,6 +75,8 @@ func (w writer) text() string {
 	isNew := w.Booking.Relocated || w.Kind == booking.ReminderMail && w.isInOtherBuilding()
 	if isNew && w.Kind != booking.RelocatedMail && !w.isCalledOff() {
 		news += " " + w.translate("mail.new_address")
+	} else if w.Booking.NewRoom && !isNew && w.Kind != booking.RoomMail && !w.isCalledOff() {
+		news += " " + w.translate("mail.check_room")
 	}
 	if reason := w.Reason.In(w.lang); reason != "" && w.Kind == booking.WithdrawnMail {
 		news = lines(news, w.translate("pause.reason", "Reason", reason))
@@ -108,7 +110,7 @@ func (w writer) body() string {
 	case booking.EarlierMail:
 		return w.proposal()
 	}
-	return paragraphs(lines(w.code(), w.facts()), w.arrivalText(), w.bringText(), w.changeText())
+	return paragraphs(lines(w.code(), w.facts()), w.sentences(), w.arrivalText(), w.bringText(), w.changeText())
 }
 
 func (w writer) code() string { return w.translate("mail.code", "Code", phrase.Code(w.Booking.Code)) }
@@ -134,7 +136,7 @@ func (w writer) facts() string {
 }
 
 func (w writer) place() string {
-	d := w.day().Place(w.Booking.Service)
+	d := w.venue()
 	parts := []string{w.office()}
 	if site, _ := w.Plan.Site(d.Site); site.Name.In(w.lang) != w.office() {
 		parts = append(parts, site.Name.In(w.lang))
@@ -145,9 +147,18 @@ func (w writer) place() string {
 	return join(", ", append(parts, i18n.Floor(w.lang, d.Floor.In(w.lang)))...)
 }
 
+// sentences returns what staff have written for the appointment's day, except on hours that it does not touch.
+func (w writer) sentences() string {
+	var all []string
+	for _, sentence := range w.day().SentencesDuring(w.Booking.Service, w.Zone.Hours(w.Booking)) {
+		all = append(all, sentence.In(w.lang))
+	}
+	return lines(all...)
+}
+
 func (w writer) arrivalText() string {
 	at, rules := w.Booking.At, w.Plan.Rules
-	building := w.day().Site(w.day().Place(w.Booking.Service).Site).Hours
+	building := w.day().Doors(w.venue().Site)
 	return lines(
 		w.translate("mail.come", "Time", w.clock(at.Add(-hours.ArrivalLead(w.Zone.TimeOfDay(at), building, rules.Early())))),
 		w.translate("mail.late", "Time", w.clock(at.Add(rules.Late()))),

@@ -112,7 +112,7 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 // isWithdrawn reports whether the office has stopped offering the time of a hold since it was taken.
 func (s *State) isWithdrawn(q *queue.State, b Booking) bool {
 	date := s.Zone.Date(b.At)
-	return q.Plan.Rests(b.Service) || isClosedToNew(q, b, date) || len(s.schedule(&q.Plan, date, func(Booking) bool { return false }).visit(b).desks) == 0
+	return q.Plan.Rests(b.Service) || isClosedToNew(q, b, date) || len(s.emptySchedule(&q.Plan, q.Plan.On(date)).visit(b).desks) == 0
 }
 
 // maxLang is the longest language tag.

@@ -33,6 +33,7 @@ func (c Move) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 	b := old
 	b.At = c.At
 	b.Withdrawn = false
+	b.NewRoom = false
 	b.Interpreter = false
 	if b, r = s.assignSlot(q, b, c.ByStaff, now); r != nil {
 		return nil, r

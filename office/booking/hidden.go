@@ -35,6 +35,7 @@ func (s *State) FollowClock(q *queue.State, from, to queue.Moment) {
 	switch {
 	case to < from:
 		s.restoreHidden(q, to)
+		s.reviewSoon(q, to)
 	case s.Zone.Date(from) != s.Zone.Date(to):
 		s.countDay()
 		if q.AtLevel(queue.ChoiceLevel) && len(s.Bookings) > 0 && s.skipsWorkingDay(q, from, to) {

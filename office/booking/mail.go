@@ -34,6 +34,7 @@ const (
 	WithdrawnMail MailKind = "withdrawn" // the office has given up the time
 	RestoredMail  MailKind = "restored"  // the office offers the withdrawn time again
 	RelocatedMail MailKind = "relocated" // the visit is in another building
+	RoomMail      MailKind = "room"      // it is in another room of the same one
 )
 
 // Mail is a message to be written from the state of its booking, and sent.

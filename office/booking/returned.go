@@ -102,6 +102,7 @@ func (c ReturnBookings) apply(s *State, q *queue.State, now queue.Moment) ([]que
 	for _, r := range c.Bookings {
 		if old, _ := s.Booking(r.Booking); s.isNewer(r, old, now) {
 			s.restoreBooking(q, r, old, now)
+			s.reviewSoon(q, now)
 		}
 	}
 	return nil, nil

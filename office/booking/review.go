@@ -1,8 +1,8 @@
 package booking
 
 import (
-	"strings"
-	"unicode"
+	"cmp"
+	"slices"
 
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -14,24 +14,26 @@ import (
 // change can be undone.
 
 // FollowPlan runs after a new plan is adopted. It notifies the holders whose appointments have lost their time or
-// moved to another building, and offers the plan's new places to the waiting list.
+// changed their place, and offers the plan's new places to the waiting list.
 func (s *State) FollowPlan(q *queue.State) {
 	if !q.AtLevel(queue.NextStepLevel) {
 		return
 	}
-	relocated := s.Relocated(&q.Previous, &q.Plan, q.Now)
-	s.Review(q)
-	for _, moved := range relocated {
-		b := s.booking(moved.ID)
-		if b.Relocated = true; b.Withdrawn || moved.Withdrawn { // the message that restores its time gives the new address
-			continue
-		}
-		if s.notifyOfChange(b, RelocatedMail, q.Now); !s.canMailHolder(*b) && !b.Texted && !b.Contact.IsZero() {
-			b.Trouble = PlaceUntold
-		}
-	}
-	s.proposeNewPlaces(q)
+	s.FollowCalendar(q, q.Previous)
 	s.keepRetiredNames(q)
+}
+
+// FollowCalendar is like FollowPlan, after an entry was saved or removed. It takes the plan as it was until then.
+func (s *State) FollowCalendar(q *queue.State, before plan.Plan) {
+	relocations := s.relocations(q, &before)
+	s.Review(q)
+	for _, moved := range relocations {
+		s.tellOfRelocation(q, moved)
+	}
+	if q.AtLevel(plan.StaffLevel) {
+		s.endLostProposals(q)
+	}
+	s.proposeNewPlaces(q, &before)
 	s.Index()
 }
 
@@ -50,33 +52,44 @@ func (s *State) keepRetiredNames(q *queue.State) {
 }
 
 // Review calls ReviewDay for every coming day that has bookings.
-func (s *State) Review(q *queue.State) {
-	var reviewed calendar.Date
-	for i := range s.Bookings {
-		if at := s.Bookings[i].At; at >= q.Now && s.Zone.Date(at) != reviewed {
-			reviewed = s.Zone.Date(at)
-			s.ReviewDay(q, at)
-		}
+func (s *State) Review(q *queue.State) { s.review(q, q.Now) }
+
+func (s *State) review(q *queue.State, now queue.Moment) {
+	s.ReviewAt = 0
+	for _, date := range s.comingDates(now) {
+		s.reviewDay(q, date, now)
+	}
+}
+
+// reviewSoon is for appointments that come back from a copy. During a closure no day opens, which would review them.
+func (s *State) reviewSoon(q *queue.State, now queue.Moment) {
+	if usesCalendar(&q.Plan) {
+		s.ReviewAt = now
 	}
 }
 
 // ReviewDay updates Booking.Withdrawn for the coming appointments on the day of a moment, and notifies the holders of
 // those that change.
-func (s *State) ReviewDay(q *queue.State, on queue.Moment) {
+func (s *State) ReviewDay(q *queue.State, on queue.Moment) { s.reviewDay(q, s.Zone.Date(on), q.Now) }
+
+func (s *State) reviewDay(q *queue.State, date calendar.Date, now queue.Moment) {
 	if len(s.Bookings) == 0 || !q.AtLevel(queue.NextStepLevel) {
 		return
 	}
-	date := s.Zone.Date(on)
-	for _, seat := range s.Seats(&q.Plan, date) {
+	for _, seat := range s.SeatsAt(&q.Plan, date, now) {
+		if seat.Undecided {
+			due := s.decidedAt(&q.Plan, date)
+			s.ReviewAt = min(cmp.Or(s.ReviewAt, due), due)
+		}
 		lost := seat.Desk == "" || isCalledOff(q, seat.Booking, date)
-		if seat.Phase != Booked || seat.At < q.Now || lost == seat.Withdrawn {
+		if seat.Phase != Booked || seat.At < now || lost == seat.Withdrawn {
 			continue
 		}
 		b, mailKind := s.booking(seat.ID), RestoredMail
 		if b.Withdrawn = lost; lost {
 			mailKind = WithdrawnMail
 		}
-		s.notifyOfChange(b, mailKind, q.Now)
+		s.notifyOfChange(b, mailKind, now)
 		if q.Day.Date == date.String() && !q.Day.Sealed {
 			q.Expected = s.Expected(date)
 		}
@@ -94,10 +107,26 @@ func (s *State) ToldOfWithdrawal(now queue.Moment) map[ID]bool {
 	return told
 }
 
-// WhyWithdrawn returns the reason that staff gave for the stop that has taken an appointment's time, if any.
+// WhyWithdrawn returns what staff wrote on the stop or the entry that has taken an appointment's time, if anything.
+// An absence gives no reason, and borrows none from another entry of that day.
 func (s *State) WhyWithdrawn(q *queue.State, b Booking) plan.Names {
-	if stop, _ := q.Stopped(b.Service, b.At); b.Withdrawn && !stop.Pause && q.Day.Date == s.Zone.Date(b.At).String() {
+	if !b.Withdrawn {
+		return plan.Names{}
+	}
+	date, at := s.Zone.Date(b.At), s.Zone.Hours(b)
+	if stop, _ := q.Stopped(b.Service, b.At); stop.Reason != (plan.Names{}) && !stop.Pause && q.Day.Date == date.String() {
 		return stop.Reason
+	}
+	day := q.Plan.On(date)
+	hasDesk := func(day plan.Day) bool { return len(s.emptySchedule(&q.Plan, day).visit(b).desks) > 0 }
+	if hasDesk(day) {
+		return plan.Names{}
+	}
+	for _, e := range day.ServiceSentences(b.Service) {
+		closes := e.What == plan.Closed && cmp.Or(e.During, at).Within(at).Valid() && slices.Contains(q.Plan.ServicesOf(*e), b.Service)
+		if closes || hasDesk(day.Without(e.ID)) {
+			return e.Sentence
+		}
 	}
 	return plan.Names{}
 }
@@ -106,40 +135,4 @@ func (s *State) notifyOfChange(b *Booking, mailKind MailKind, now queue.Moment) 
 	b.Changes++
 	b.Trouble = b.troubleAfter(ByStaff)
 	s.notifyHolder(b, mailKind, ByStaff, now)
-}
-
-// Relocated returns the coming appointments that one plan has at another address than the one before it.
-func (s *State) Relocated(before, after *plan.Plan, now queue.Moment) (list []Booking) {
-	moved := make(map[plan.ServiceID]bool)
-	for _, service := range after.Services {
-		from, existed := siteOf(before, service.ID)
-		to, _ := siteOf(after, service.ID)
-		moved[service.ID] = existed && !sameBuilding(from, to)
-	}
-	for _, b := range s.Bookings {
-		if moved[b.Service] && b.Phase == Booked && b.At >= now {
-			list = append(list, b)
-		}
-	}
-	return list
-}
-
-func siteOf(p *plan.Plan, id plan.ServiceID) (plan.Site, bool) {
-	service, _ := p.Service(id)
-	department, _ := p.Department(service.Department)
-	return p.Site(department.Site)
-}
-
-// sameBuilding goes by the addresses where both are known, whatever their punctuation.
-func sameBuilding(a, b plan.Site) bool {
-	if a.Address == "" || b.Address == "" {
-		return a.ID == b.ID
-	}
-	keepAlphanumeric := func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) {
-			return unicode.ToLower(r)
-		}
-		return -1
-	}
-	return strings.Map(keepAlphanumeric, a.Address) == strings.Map(keepAlphanumeric, b.Address)
 }

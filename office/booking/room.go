@@ -19,7 +19,7 @@ func Room(p *plan.Plan, offer plan.Offer, zone Zone, date calendar.Date) (times 
 	offer = offer.Filled()
 	for _, service := range offer.Services {
 		pool := empty.poolOf(&q, offer, service)
-		for _, b := range s.slots(&q, offer, Search{Service: service, ByStaff: ByStaff}, date, noonBefore) {
+		for _, b := range s.slots(&q, empty, offer, Search{Service: service, ByStaff: ByStaff}, noonBefore) {
 			if empty.fits(pool, b) {
 				times = append(times, zone.TimeOfDay(b.At))
 			}

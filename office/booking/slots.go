@@ -44,8 +44,12 @@ func (s *State) Free(q *queue.State, search Search, date calendar.Date, now queu
 	var free []queue.Moment
 	schedule := s.schedule(&q.Plan, date, search.isBlockedBy)
 	for _, offer := range s.offersFor(q, search) {
+		slots := s.slots(q, schedule, offer, search, now)
+		if len(slots) == 0 {
+			continue
+		}
 		pool := schedule.poolOf(q, offer, search.Service)
-		for _, b := range s.slots(q, offer, search, date, now) {
+		for _, b := range slots {
 			if schedule.fits(pool, b) {
 				free = append(free, b.At)
 			}
@@ -75,9 +79,9 @@ func (s *State) assignSlot(q *queue.State, b Booking, channel Channel, now queue
 	search, date := Search{Service: b.Service, ByStaff: channel, Booking: b.ID, People: b.People}, s.Zone.Date(b.At)
 	schedule := s.schedule(&q.Plan, date, search.isBlockedBy)
 	for _, offer := range s.offersFor(q, search) {
-		for _, slot := range s.slots(q, offer, search, date, now) {
+		for _, slot := range s.slots(q, schedule, offer, search, now) {
 			if slot.At == b.At && schedule.fits(schedule.poolOf(q, offer, b.Service), slot) {
-				b.Minutes, b.Online = slot.Minutes, slot.Online
+				b.Minutes, b.Online, b.ForTicket = slot.Minutes, slot.Online, schedule.replacesTicket(offer, slot)
 				return b, nil
 			}
 		}
@@ -85,10 +89,16 @@ func (s *State) assignSlot(q *queue.State, b Booking, channel Channel, now queue
 	return b, refuse(PlaceTaken)
 }
 
+// replacesTicket reports whether a slot lies outside its offer's own hours, at a time without tickets.
+func (sched *schedule) replacesTicket(offer plan.Offer, slot Booking) bool {
+	at := sched.zone.Hours(slot)
+	return !offer.WhenOpen && !offer.Hours[sched.day.Date.Weekday()].Holds(at.From, at.To) && !sched.hoursOf(slot.Service).Tickets.Holds(at.From, at.To)
+}
+
 // slots returns a booking for each slot that an offer has on a date and that may be taken now,
 // whether or not it is free.
-func (s *State) slots(q *queue.State, offer plan.Offer, search Search, date calendar.Date, now queue.Moment) []Booking {
-	people := s.peopleFor(offer, search)
+func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search Search, now queue.Moment) []Booking {
+	people, date := s.peopleFor(offer, search), sched.day.Date
 	if people == 0 || s.Zone.Date(now).AddDays(offer.Horizon).Before(date) {
 		return nil
 	}
@@ -99,13 +109,17 @@ func (s *State) slots(q *queue.State, offer plan.Offer, search Search, date cale
 		}
 		earliest = now.Add(time.Duration(offer.Notice) * time.Minute)
 	}
-	var list []Booking
-	day := q.Plan.On(date)
-	hours, length := day.Bookable(offer, search.Service), calendar.TimeOfDay(people*offer.Minutes)
-	open := day.Service(search.Service).Planned
-	if open.HasBreak() && !hours.HasBreak() {
-		hours = hours.Without(open.Break) // so that the afternoon's slots begin when the break ends
+	open := sched.hoursOf(search.Service).Open
+	if !open.Valid() {
+		return nil
 	}
+	hours, length := sched.offerOf(&offer, search.Service).bookable, calendar.TimeOfDay(people*offer.Minutes)
+	if !hours.HasBreak() || usesCalendar(&q.Plan) {
+		for _, gap := range open.Breaks() {
+			hours = hours.Without(gap) // so that the next slots begin when it ends
+		}
+	}
+	var list []Booking
 	for _, part := range hours.Parts() {
 		for t := part.From; t+length <= part.To; t += calendar.TimeOfDay(offer.Minutes) {
 			at, exists := s.Zone.Moment(date, t)
@@ -148,9 +162,14 @@ func isCalledOff(q *queue.State, b Booking, date calendar.Date) bool {
 	if q.Day.Date != date.String() {
 		return false
 	}
+	if stop, stopped := q.Stopped(b.Service, b.At); !q.Day.Open || stopped && !stop.Pause {
+		return true
+	}
+	if q.Day.ByPlan && usesCalendar(&q.Plan) { // the day's hours lag behind an entry until the leader has changed them
+		return false
+	}
 	opens, closes := q.HoursOf(b.Service)
-	stop, stopped := q.Stopped(b.Service, b.At)
-	return !q.Day.Open || stopped && !stop.Pause || b.At < opens || b.Ends() > closes || q.BreakOf(b.Service).Overlaps(b.At, b.Ends())
+	return b.At < opens || b.Ends() > closes || q.BreakOf(b.Service).Overlaps(b.At, b.Ends())
 }
 
 // isClosedToNew reports whether today's slot can no longer be booked. A pause keeps its appointments, but takes no more.

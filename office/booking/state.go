@@ -28,6 +28,8 @@ type State struct {
 
 	Leaps []Leap `json:"leaps,omitempty"` // oldest first
 
+	ReviewAt queue.Moment `json:"review_at,omitempty"` // when the next undecided appointment is decided; see Seat
+
 	nextExpiry queue.Moment // the earliest Until, or zero
 	claimEnds  queue.Moment // when the earliest claim is abandoned, or zero
 }

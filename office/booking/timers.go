@@ -18,6 +18,9 @@ func (s *State) NextTimer(q *queue.State) (queue.Moment, bool) {
 	if end := s.nextEnd(q); end != 0 {
 		next = min(next, end)
 	}
+	if s.ReviewAt != 0 {
+		next = min(next, s.ReviewAt)
+	}
 	return next, true
 }
 
@@ -29,7 +32,8 @@ func (s *State) nextEnd(q *queue.State) queue.Moment {
 	return s.nextExpiry
 }
 
-// FireTimers ends the phases and claims whose time is up, each at its due time, and erases old bookings.
+// FireTimers ends the phases and claims whose time is up, each at its due time, decides the undecided, and
+// erases old bookings.
 func (s *State) FireTimers(q *queue.State, now queue.Moment) {
 	for end := s.nextEnd(q); end != 0 && end <= now; end = s.nextEnd(q) {
 		if end == s.nextExpiry {
@@ -38,6 +42,9 @@ func (s *State) FireTimers(q *queue.State, now queue.Moment) {
 			s.endDoubtfulClaim(&s.Outbox[slices.IndexFunc(s.Outbox, func(m Mail) bool { return m.isAbandoned(end) })], end)
 		}
 		s.Index()
+	}
+	if s.ReviewAt != 0 && s.ReviewAt <= now {
+		s.review(q, now)
 	}
 	if next, found := s.NextTimer(q); found && next <= now {
 		s.eraseBefore(erasingTime(q, now).Add(-KeepFor))

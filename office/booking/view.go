@@ -67,5 +67,5 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 func (s *State) isDisplaced(q *queue.State, b Booking, now queue.Moment) bool {
 	date := s.Zone.Date(b.At)
 	unseated := func(seat Seat) bool { return seat.ID == b.ID && seat.Desk == "" }
-	return b.Phase == Booked && b.At >= now && (isCalledOff(q, b, date) || slices.ContainsFunc(s.Seats(&q.Plan, date), unseated))
+	return b.Phase == Booked && b.At >= now && (isCalledOff(q, b, date) || slices.ContainsFunc(s.SeatsAt(&q.Plan, date, now), unseated))
 }

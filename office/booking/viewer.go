@@ -22,6 +22,7 @@ type Viewer struct {
 	NoPINs bool          // the office does not use PINs, so everybody has every right
 	Person plan.PersonID // who is signed in
 	Desk   plan.Desk     // zero in the manager's window
+	Zone   *Zone         // that of the appointments; without it, nobody counts as a stand-in
 }
 
 // outlineRights are those of people who serve a department's appointments, or can take their places away.
@@ -32,7 +33,7 @@ func (v Viewer) Sees(q *queue.State, b Booking, now queue.Moment) Visibility {
 	service, _ := q.Plan.Service(b.Service) // if it is gone, a right in any department will do
 	may := func(r plan.Right) bool { return q.Plan.May(v.Person, r, service.Department) }
 	switch {
-	case v.NoPINs, v.isOwn(&q.Plan, b.Service), may(plan.Issue):
+	case v.NoPINs, v.isOwn(&q.Plan, b.Service), may(plan.Issue), v.TakesOver(&q.Plan, b):
 		return InFull
 	case v.Receives(&q.Plan, b.Service), slices.ContainsFunc(outlineRights, may), v.helpsWith(q, b, now):
 		return InOutline
@@ -51,6 +52,20 @@ func (v Viewer) Receives(p *plan.Plan, id plan.ServiceID) bool {
 	}
 	front, exists := p.FrontDepartment()
 	return exists && front.ID == v.Desk.Department
+}
+
+// TakesOver reports whether an appointment stands, and the viewer's desk stands in for its service at its time.
+func (v Viewer) TakesOver(p *plan.Plan, b Booking) bool {
+	if v.Zone == nil || b.Withdrawn {
+		return false
+	}
+	date, at := v.Zone.Date(b.At), v.Zone.Hours(b)
+	for i := range p.Calendar { // lists ask about every appointment, so only a stand-in's days are resolved
+		if e := &p.Calendar[i]; slices.Contains(e.StandIns, v.Desk.ID) && e.When.Has(date) {
+			return p.On(date).StandsIn(v.Desk.ID, func(d *plan.Desk) bool { return d.Offers(b.Service) }).Holds(at.From, at.To)
+		}
+	}
+	return false
 }
 
 // isOwn reports whether a service belongs to the viewer's desk or its department. One that is gone is every desk's.

@@ -73,6 +73,19 @@ func (s *State) endProposal(q *queue.State, id ID, now queue.Moment) {
 	s.proposePlacesOf(q, proposal, waitlistPosition{proposal.Earlier, id}, now)
 }
 
+// endLostProposals ends the proposals of times that the office no longer has.
+func (s *State) endLostProposals(q *queue.State) {
+	var waiting []ID
+	for i := range s.Bookings {
+		if b := &s.Bookings[i]; b.Phase == Proposed && s.isWithdrawn(q, *b) {
+			waiting = append(waiting, b.For)
+		}
+	}
+	for _, id := range waiting {
+		s.endProposal(q, id, q.Now)
+	}
+}
+
 // proposePlacesOf proposes each of the places that a booking has given up.
 func (s *State) proposePlacesOf(q *queue.State, b Booking, after waitlistPosition, now queue.Moment) {
 	for place := range b.Places() {
@@ -124,14 +137,14 @@ func (s *State) proposalEnd(q *queue.State, place, now queue.Moment) queue.Momen
 
 // proposeNewPlaces proposes the times that the plan has and the one before it had not, earliest first. Those who
 // wait have had their chance at the others.
-func (s *State) proposeNewPlaces(q *queue.State) {
+func (s *State) proposeNewPlaces(q *queue.State, previous *plan.Plan) {
 	var services []plan.ServiceID
 	for _, b := range s.Bookings {
 		if b.Phase == Booked && b.Earlier != 0 && !slices.Contains(services, b.Service) {
 			services = append(services, b.Service)
 		}
 	}
-	before := queue.State{Plan: q.Previous, Day: q.Day, Stops: q.Stops}
+	before := queue.State{Plan: *previous, Day: q.Day, Stops: q.Stops}
 	for _, service := range services {
 		search := Search{Service: service}
 		for _, day := range s.FreeDays(q, search, q.Now) {

@@ -70,6 +70,12 @@ func (z Zone) TimeOfDay(m queue.Moment) calendar.TimeOfDay {
 	return calendar.TimeOfDay(60*hour + minute)
 }
 
+// Hours returns the local times at which a booking begins and ends.
+func (z Zone) Hours(b Booking) calendar.Span {
+	from := z.TimeOfDay(b.At)
+	return calendar.Span{From: from, To: from + calendar.TimeOfDay(b.Minutes)}
+}
+
 // Moment returns when a local clock first shows a date and time. It returns false for a time that
 // is skipped when the clocks go forward.
 func (z Zone) Moment(d calendar.Date, t calendar.TimeOfDay) (queue.Moment, bool) {

@@ -168,6 +168,9 @@ func (pb *pageBuilder) addDetails(table *page.Block, empty, how string, l displa
 	pb.UseRightColumn()
 	pb.Heading(phrase.Words(l.Matter(b, l.Lang)))
 	pb.Add(page.Block{Kind: page.Facts, ID: "facts", Rows: facts})
+	if reason := l.WhyWithdrawn(b).In(l.Lang); reason != "" {
+		pb.Body(phrase.T("pause.reason", "Reason", reason))
+	}
 	pb.people.AddContactsButton(pb.Builder, pb.toCall(l), pb.w.Forbids, func(o displaced.OpenContacts) { pb.intents = []Intent{o} })
 	pb.SmallPrint(why)
 	pb.UseColumn(&pb.Page.Top)

@@ -27,12 +27,12 @@ type Calendar struct {
 func (c Calendar) WithState(s *office.State, now queue.Moment) Calendar {
 	c.told = s.Bookings.ToldOfWithdrawal(now)
 	c.usesPINs = s.People.Guarded(&s.Queue.Plan)
-	q, revision := &s.Queue, c.queue.Plan.Revision
+	q, version := &s.Queue, c.queue.Plan.Version()
 	c.queue = queue.State{Plan: q.Plan, Previous: q.Previous, Day: q.Day, Stops: slices.Clone(q.Stops), Level: s.Machines.Level}
 	c.bookings.Zone = s.Bookings.Zone
 	c.bookings.Flood = s.Bookings.Flood
 	c.bookings.Outage = s.Bookings.Outage
-	if revision != q.Plan.Revision || !slices.EqualFunc(c.bookings.Bookings, s.Bookings.Bookings, sameState) {
+	if version != q.Plan.Version() || !slices.EqualFunc(c.bookings.Bookings, s.Bookings.Bookings, sameState) {
 		c.bookings.Bookings = slices.Clone(s.Bookings.Bookings)
 		c.byPlan = c.bookings.Displaced(&q.Plan, now)
 	}
@@ -103,6 +103,11 @@ func (c Calendar) notificationText(key, silentKey string) phrase.Text {
 // IsTold reports whether a mail or an SMS tells a holder that the office has given up the time.
 func (c Calendar) IsTold(id booking.ID) bool { return c.told[id] }
 
+// WhyWithdrawn returns the reason that the holder of a withdrawn appointment is given, if any.
+func (c Calendar) WhyWithdrawn(b booking.Booking) plan.Names {
+	return c.bookings.WhyWithdrawn(&c.queue, b)
+}
+
 // WhomToCall says which of the stranded need a telephone call.
 func (c Calendar) WhomToCall() phrase.Text {
 	return c.notificationText("displaced.how_told", "displaced.how")
@@ -118,7 +123,7 @@ func (c Calendar) ByCommands(commands []office.Command, now queue.Moment) []book
 			after.Day.Open = false
 		case queue.ChangeHours:
 			after.Day.Opens, after.Day.Closes = command.Opens, command.Closes
-			after.Day.Break, after.Day.Hours = command.Break, command.Hours
+			after.Day.Break, after.Day.Hours, after.Day.ByPlan = command.Break, command.Hours, command.ByPlan
 		case queue.StopService:
 			after.Stops = append([]queue.Stop{{Service: command.Service, Until: command.Until, Pause: command.Pause}}, after.Stops...)
 		}

@@ -1,0 +1,153 @@
+package booking
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// relocation is an appointment whose place has changed.
+type relocation struct {
+	id       ID
+	kind     MailKind // RelocatedMail or RoomMail
+	isSilent bool     // it has no time, or had none: the message that restores it, or its reminder, names the place
+}
+
+// relocations compares the place of each coming appointment, on its own date, with that under an earlier plan.
+func (s *State) relocations(q *queue.State, before *plan.Plan) (list []relocation) {
+	if !q.AtLevel(plan.StaffLevel) {
+		for _, b := range s.Relocated(before, &q.Plan, q.Now) {
+			list = append(list, relocation{b.ID, RelocatedMail, b.Withdrawn})
+		}
+		return list
+	}
+	for _, date := range s.comingDates(q.Now) {
+		was, is := before.On(date), q.Plan.On(date)
+		isHourly := slices.ContainsFunc(append(was.Entries(), is.Entries()...), func(e *plan.CalendarEntry) bool {
+			return e.What == plan.Away && e.During.Valid()
+		})
+		changes := make(map[plan.ServiceID]MailKind)
+		for _, seat := range s.seats(&q.Plan, is) {
+			if seat.Phase != Booked || seat.At < q.Now {
+				continue
+			}
+			kind, known := changes[seat.Service]
+			if at := s.Zone.Hours(seat.Booking); !known || isHourly {
+				kind = venueOf(before, was.During(at), seat.Service).changeTo(venueOf(&q.Plan, is.During(at), seat.Service))
+				changes[seat.Service] = kind
+			}
+			if kind != "" {
+				list = append(list, relocation{seat.ID, kind, seat.Withdrawn || seat.Desk == ""})
+			}
+		}
+	}
+	return list
+}
+
+// tellOfRelocation notifies the holder. Staff need call only about another building, since the ticket names the room.
+func (s *State) tellOfRelocation(q *queue.State, moved relocation) {
+	b, isRoom := s.booking(moved.id), moved.kind == RoomMail
+	b.NewRoom, b.Relocated = b.NewRoom || isRoom, b.Relocated || !isRoom
+	if b.Withdrawn || moved.isSilent {
+		return
+	}
+	if isRoom && !s.canMailHolder(*b) && !s.canTextHolder(*b) {
+		b.Changes++ // for the calendar file on its page
+		return
+	}
+	kind := moved.kind
+	for _, m := range s.Outbox { // news that has not gone out must not be lost, and will name the new place
+		if m.Booking == b.ID && m.By == "" && q.AtLevel(plan.StaffLevel) && slices.Contains([]MailKind{BookedMail, MovedMail, RestoredMail, RelocatedMail}, m.Kind) {
+			kind = m.Kind
+		}
+	}
+	if s.notifyOfChange(b, kind, q.Now); !isRoom && !s.canMailHolder(*b) && !b.Texted && !b.Contact.IsZero() {
+		b.Trouble = PlaceUntold
+	}
+}
+
+// venue is where a service is served on a day.
+type venue struct {
+	plan.Place
+	building plan.Site // zero if the service is unknown
+	day      plan.Day
+	service  plan.ServiceID
+}
+
+func venueOf(p *plan.Plan, day plan.Day, id plan.ServiceID) venue {
+	v := venue{Place: day.Place(id), day: day, service: id}
+	v.building, _ = p.Site(v.Site)
+	return v
+}
+
+// changeTo returns the mail that tells of another venue, or "" if residents would go to the same door.
+func (v venue) changeTo(next venue) MailKind {
+	switch {
+	case v.building.ID == "" || next.building.ID == "":
+		return ""
+	case !sameBuilding(v.building, next.building):
+		return RelocatedMail
+	case sameRoom(v.Room, next.Room), v.includes(next), next.includes(v):
+		return ""
+	}
+	return RoomMail
+}
+
+// includes reports whether a venue names no room, and another is only more exact: it is one of its several rooms, or
+// somebody has filled the room in.
+func (v venue) includes(other venue) bool {
+	if v.Room != "" {
+		return false
+	}
+	desks := slices.DeleteFunc(v.day.Desks(v.service), func(d plan.Desk) bool { return d.Room == "" })
+	return len(desks) == 0 && !other.Moved || slices.ContainsFunc(desks, func(d plan.Desk) bool { return sameRoom(d.Room, other.Room) })
+}
+
+// Relocated returns the coming appointments that one plan has at another address than the one before it.
+func (s *State) Relocated(before, after *plan.Plan, now queue.Moment) (list []Booking) {
+	moved := make(map[plan.ServiceID]bool)
+	for _, service := range after.Services {
+		from, existed := siteOf(before, service.ID)
+		to, _ := siteOf(after, service.ID)
+		moved[service.ID] = existed && !sameBuilding(from, to)
+	}
+	for _, b := range s.Bookings {
+		if moved[b.Service] && b.Phase == Booked && b.At >= now {
+			list = append(list, b)
+		}
+	}
+	return list
+}
+
+func siteOf(p *plan.Plan, id plan.ServiceID) (plan.Site, bool) {
+	service, _ := p.Service(id)
+	department, _ := p.Department(service.Department)
+	return p.Site(department.Site)
+}
+
+// sameBuilding goes by the addresses where both are known, whatever their punctuation.
+func sameBuilding(a, b plan.Site) bool {
+	if a.Address == "" || b.Address == "" {
+		return a.ID == b.ID
+	}
+	return alphanumeric(a.Address) == alphanumeric(b.Address)
+}
+
+var withoutMarks = strings.NewReplacer("ą", "a", "ć", "c", "ę", "e", "ł", "l", "ń", "n", "ó", "o", "ś", "s", "ź", "z", "ż", "z")
+
+func sameRoom(a, b string) bool {
+	return a == b || withoutMarks.Replace(alphanumeric(a)) == withoutMarks.Replace(alphanumeric(b))
+}
+
+// alphanumeric returns the digits and letters of a text, in lower case.
+func alphanumeric(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, text)
+}

@@ -1,0 +1,159 @@
+package booking
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Seat is a booking with the desk that is planned for it. This guides staff: the queue gives the
+// ticket to whichever desk calls it.
+type Seat struct {
+	Booking
+	Desk plan.DeskID // "" if the plan has no place for it
+
+	// Undecided is set if it has its desk only should a closure or an absence without an end be over by then.
+	Undecided bool
+}
+
+// Seats returns the appointments of a date under a plan, by time, if all its entries still stand on that date.
+func (s *State) Seats(p *plan.Plan, date calendar.Date) []Seat { return s.seats(p, p.On(date)) }
+
+// SeatsAt is like Seats, but leaves their desks to the appointments that are still Undecided at a moment. One that is
+// withdrawn is never undecided, since restoring it would promise a day of return.
+func (s *State) SeatsAt(p *plan.Plan, date calendar.Date, now queue.Moment) []Seat {
+	day := p.On(date)
+	seats := s.seats(p, day)
+	if day.IsCertain() || now >= s.decidedAt(p, date) {
+		return seats
+	}
+	for i, hoped := range s.seats(p, day.Certain()) {
+		if seats[i].Desk == "" && hoped.Desk != "" && !hoped.Withdrawn {
+			seats[i].Desk, seats[i].Undecided = hoped.Desk, true
+		}
+	}
+	return seats
+}
+
+// DecideDays is how many days before an Undecided appointment it is withdrawn, at the latest.
+const DecideDays = 3
+
+// maxDecideDays covers the longest run of holidays.
+const maxDecideDays = 7
+
+// decidedAt returns when the undecided appointments of a date are withdrawn. It is at noon, so that staff have the
+// morning to end the entry. A working day must remain, since on the others no computer may be on to tell the holders.
+func (s *State) decidedAt(p *plan.Plan, date calendar.Date) queue.Moment {
+	days := 1
+	for days < maxDecideDays && !p.Hours.Hours(date.AddDays(-days)).Open {
+		days++
+	}
+	noon, _ := s.Zone.Moment(date.AddDays(-max(days, DecideDays)), 12*60)
+	return noon
+}
+
+func (s *State) seats(p *plan.Plan, day plan.Day) []Seat {
+	sched := s.emptySchedule(p, day)
+	for _, b := range s.On(day.Date) {
+		if b.Phase == Unconfirmed || b.Phase == Booked || b.Phase == Arrived {
+			sched.visits = append(sched.visits, sched.visit(b))
+		}
+	}
+	desks, isShort := assignDesks(p, sched.visits)
+	if isShort && usesCalendar(p) {
+		desks, _ = assignDesks(p, admitted(sched.visits))
+	}
+	seats := make([]Seat, len(sched.visits))
+	for i, v := range sched.visits {
+		seats[i] = Seat{Booking: v.Booking, Desk: desks[v.ID]}
+	}
+	return seats
+}
+
+// assignDesks seats visits in the order of their times. It also reports whether one found all its desks taken.
+func assignDesks(p *plan.Plan, visits []visit) (desks map[ID]plan.DeskID, isShort bool) {
+	var m matching
+	desks = make(map[ID]plan.DeskID)
+	for _, v := range visits {
+		m.seats = slices.DeleteFunc(m.seats, func(s seat) bool { return s.Ends() <= v.At })
+		if !m.add(v) && len(v.desks) > 0 {
+			isShort = true
+		}
+		for _, s := range m.seats {
+			desks[s.ID] = p.Desks[s.desk].ID
+		}
+	}
+	return desks, isShort
+}
+
+// admitted chooses the visits that keep their time where desks are short. First come those that no absence touches,
+// then those for which one of their own desks is left, then those that need a stand-in. The withdrawn come last, so
+// that restoring one takes nobody's time.
+func admitted(all []visit) []visit {
+	in := make([]visit, len(all)) // zero until it is admitted
+	for _, round := range [...]struct{ touched, standIns, withdrawn bool }{
+		{}, {touched: true}, {touched: true, standIns: true}, {standIns: true, withdrawn: true}, {true, true, true},
+	} {
+		for i := range in {
+			if in[i].ID != "" && round.standIns {
+				in[i] = all[i]
+			}
+		}
+		for i, v := range all {
+			if !round.standIns {
+				v.desks = v.desks[:v.ownDesks]
+			}
+			if in[i].ID == "" && v.Withdrawn == round.withdrawn && (round.touched || !v.lacksDesk) && hasDeskBeside(in, v) {
+				in[i] = v
+			}
+		}
+	}
+	return slices.DeleteFunc(in, func(v visit) bool { return v.ID == "" })
+}
+
+// hasDeskBeside reports whether other visits leave a desk for the whole of v.
+func hasDeskBeside(others []visit, v visit) bool {
+	var meeting []*visit
+	starts, ends := []queue.Moment{v.At}, v.Ends()
+	for i := range others {
+		if other := &others[i]; other.At < ends && v.At < other.Ends() {
+			meeting, starts = append(meeting, other), append(starts, max(v.At, other.At))
+		}
+	}
+	return !slices.ContainsFunc(slices.Compact(starts), func(at queue.Moment) bool {
+		var m matching
+		for _, other := range meeting {
+			if other.At <= at && at < other.Ends() {
+				m.add(*other)
+			}
+		}
+		return !m.add(v)
+	})
+}
+
+// Displaced returns the coming appointments for which a plan has no hours or no desk. Those that are still Undecided
+// are not among them. Adopting the plan does not cancel them: staff call these people.
+func (s *State) Displaced(p *plan.Plan, now queue.Moment) (list []Booking) {
+	for _, date := range s.comingDates(now) {
+		for _, seat := range s.SeatsAt(p, date, now) {
+			if seat.Desk == "" && seat.At >= now && seat.Phase != Arrived {
+				list = append(list, seat.Booking)
+			}
+		}
+	}
+	return list
+}
+
+// comingDates returns the dates that have bookings from a moment on.
+func (s *State) comingDates(now queue.Moment) (dates []calendar.Date) {
+	var last calendar.Date
+	for i := range s.Bookings {
+		if at := s.Bookings[i].At; at >= now && s.Zone.Date(at) != last {
+			last = s.Zone.Date(at)
+			dates = append(dates, last)
+		}
+	}
+	return dates
+}

@@ -1,0 +1,61 @@
+package plan
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+)
+
+// During returns the day as somebody finds it who comes for some hours: an absence that touches them counts as one
+// for the whole day, and any other does not count. Ask it for places and desks, and not for hours.
+func (d Day) During(hours calendar.Span) Day {
+	d = d.without(func(e *CalendarEntry) bool { return e.What == Away && !e.during().Within(hours).Valid() })
+	for i, e := range d.entries {
+		if e.What == Away && e.During.Valid() {
+			whole := *e.CalendarEntry
+			whole.During = calendar.Span{}
+			d.entries[i].CalendarEntry = &whole
+		}
+	}
+	return d
+}
+
+// SentencesDuring returns the words of those ServiceSentences that hold in any of some hours, each once.
+func (d Day) SentencesDuring(id ServiceID, hours calendar.Span) (list []Names) {
+	for _, e := range d.ServiceSentences(id) {
+		if e.during().Within(hours).Valid() && !slices.Contains(list, e.Sentence) {
+			list = append(list, e.Sentence)
+		}
+	}
+	return list
+}
+
+// IsCertain reports whether Certain would leave the day as it is.
+func (d Day) IsCertain() bool {
+	for i := range d.entries {
+		if until := d.entries[i].WithdrawUntil; !until.IsZero() && until.Before(d.Date) {
+			return false
+		}
+	}
+	return true
+}
+
+// PlannedHours is ServiceDay.Planned, with the part of it that has tickets.
+type PlannedHours struct{ Open, Tickets calendar.Span }
+
+// PlannedHours is all that booking needs of Service. It is quicker, since it does not work out what is usual, or why.
+func (d Day) PlannedHours(id ServiceID) PlannedHours {
+	service, known := d.plan.Service(id)
+	if !known {
+		return PlannedHours{}
+	}
+	who := d.plan.ofService(&service)
+	r := d.resolver(who)
+	limit := r.ticketLimit()
+	open, _ := r.resolve()
+	if !open.Valid() || d.isSeasonal(who) && !r.isInSeason() {
+		return PlannedHours{}
+	}
+	open = open.Within(d.staffedHours(&service))
+	return PlannedHours{open, open.Within(limit)}
+}
