@@ -1,7 +1,6 @@
 package member
 
 import (
-	"slices"
 	"time"
 
 	"okienko/office"
@@ -10,7 +9,7 @@ import (
 	"okienko/office/queue"
 )
 
-// openEarlyBy is how long before the doors open the day is opened, so that clerks can
+// openEarlyBy is how long before the first tickets the day is opened, so that clerks can
 // sign in; maxOvertime is how long after closing the day stays open for whoever is
 // still being served.
 const (
@@ -20,7 +19,8 @@ const (
 
 // dayDuty returns the command, if any, that opens or closes the business day according to the
 // plan, or adjusts its hours to a new plan. A day that staff closed early stays closed, and one
-// opened or changed manually is left alone until its hours are over. A day closed or opened
+// opened or changed manually is left alone until its hours are over, unless a later entry changes it.
+// A day closed or opened
 // prematurely by a fast clock is corrected.
 func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 	if s.Plan.Revision == 0 || zone == nil {
@@ -29,19 +29,21 @@ func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 	date := calendar.DateOf(now, zone)
 	today, isDayInFuture := date.String(), s.Day.Opens > queue.At(now) && s.Day.Date > date.String()
 	if s.Day.Open && !isDayInFuture {
-		if c := closeDuty(s, now); c != nil {
+		change := s.FollowCalendar(queue.At(now), zone)
+		hours, _ := change.(queue.ChangeHours)
+		if c := closeDuty(s, now); c != nil && hours.Closes <= queue.At(now) {
 			return c
 		}
-		return hoursDuty(s, now, zone)
+		return change
 	}
 	if d := s.Day; d.Date == today {
 		if d.Over && !d.Sealed && queue.At(now) < d.Closes {
 			return d.Again()
 		}
-		return nil
+		return s.FollowCalendar(queue.At(now), zone)
 	}
 	day, open := queue.PlannedDay(&s.Plan, date, zone)
-	if !open || now.Before(day.Opens.Time().Add(-openEarlyBy)) || queue.At(now) >= day.Closes || today < s.Day.Date && !isDayInFuture {
+	if !open || now.Before(day.Day().FirstTickets().Time().Add(-openEarlyBy)) || queue.At(now) >= day.Closes || today < s.Day.Date && !isDayInFuture {
 		return nil
 	}
 	return day
@@ -54,7 +56,7 @@ func morningDuty(s *queue.State, now time.Time, zone *time.Location) queue.Comma
 		return nil
 	}
 	day, open := queue.PlannedDay(&s.Plan, calendar.DateOf(now, zone), zone)
-	if at := queue.At(now); !open || day.Date <= s.Day.Date || at < day.Opens || at >= day.Closes {
+	if at := queue.At(now); !open || day.Date <= s.Day.Date || at < day.Day().FirstTickets() || at >= day.Closes {
 		return nil
 	}
 	return dayDuty(s, now, zone)
@@ -76,28 +78,6 @@ func wasCutShort(s *queue.State) bool {
 func hasVisitors(s *queue.State) (found bool) {
 	s.Live(func(t queue.Ticket) { found = found || !s.Overnight(t) })
 	return found
-}
-
-// hoursDuty returns the command, if any, that applies a new plan's hours to the open day. If the
-// plan makes it a closed day, no more tickets are issued from now on.
-func hoursDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
-	date, err := calendar.ParseDate(s.Day.Date)
-	if err != nil || !s.Day.ByPlan {
-		return nil
-	}
-	day, open := queue.PlannedDay(&s.Plan, date, zone)
-	if !open && s.Day.Closes <= queue.At(now) {
-		return nil
-	}
-	if !open {
-		day.Opens = min(s.Day.Opens, queue.At(now)-1)
-		day.Closes = queue.At(now)
-		day.Hours = nil
-	}
-	if day.Opens == s.Day.Opens && day.Closes == s.Day.Closes && day.Break == s.Day.Break && slices.Equal(day.Hours, s.Day.Hours) {
-		return nil
-	}
-	return queue.ChangeHours(day)
 }
 
 func closeDuty(s *queue.State, now time.Time) queue.Command {

@@ -124,7 +124,7 @@ func TestHoursDuty(t *testing.T) {
 			}
 			c.change(&s.Plan)
 			got := ""
-			if change, some := hoursDuty(&s, at(c.hour, 0), warsaw).(queue.ChangeHours); some {
+			if change, some := s.FollowCalendar(queue.At(at(c.hour, 0)), warsaw).(queue.ChangeHours); some {
 				got = change.Closes.Time().In(warsaw).Format("15:04")
 				if _, _, r := s.Apply(change, queue.At(at(c.hour, 0))); r != nil {
 					t.Fatalf("%s: got %v, want none", c.name, r)
@@ -133,7 +133,7 @@ func TestHoursDuty(t *testing.T) {
 			if got != c.want {
 				t.Errorf("%s: it closes at %q, and %q is right", c.name, got, c.want)
 			}
-			if again := hoursDuty(&s, at(c.hour, 1), warsaw); again != nil {
+			if again := s.FollowCalendar(queue.At(at(c.hour, 1)), warsaw); again != nil {
 				t.Errorf("%s: it changes again: got %+v, want none", c.name, again)
 			}
 		}

@@ -113,7 +113,7 @@ func (m *Member) isIsolatedInPublic() (isolated bool) {
 	}
 	now := queue.At(m.officeTime())
 	m.fsm.withState(func(s *office.State) {
-		isolated = s.Queue.Day.Open && s.Queue.Day.Opens <= now && now < s.Queue.Day.Closes
+		isolated = s.Queue.Day.Open && s.Queue.Day.FirstTickets() <= now && now < s.Queue.Day.Closes
 	})
 	return isolated
 }

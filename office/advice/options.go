@@ -66,7 +66,7 @@ func linesOf(s *queue.State, at queue.Moment) map[plan.DepartmentID]line {
 	})
 	lines := make(map[plan.DepartmentID]line)
 	for i := range s.Plan.Services {
-		if v := &s.Plan.Services[i]; waiting[v.ID] > 0 && !s.BreakOf(v.ID).Has(at) {
+		if v := &s.Plan.Services[i]; waiting[v.ID] > 0 && !s.Day.Of(v.ID).HoldAt(at).Has(at) {
 			l := lines[v.Department]
 			l.waiting, l.services = l.waiting+waiting[v.ID], append(l.services, v.ID)
 			l.longest = max(l.longest, longest[v.ID])

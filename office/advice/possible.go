@@ -3,7 +3,6 @@ package advice
 import (
 	"slices"
 
-	"okienko/office/calendar"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -32,8 +31,7 @@ func mayAsk(s *queue.State, id plan.DeskID, at queue.Moment) bool {
 	d, known := s.Desk(id)
 	r, asked := s.Request(id)
 	inVain := asked && r.Fate != queue.RequestMet && at.Since(r.Over()) < queue.RequestKept
-	today, _ := calendar.ParseDate(s.Day.Date)
-	isAbsent := !d.Taken() && s.Plan.On(today).Absent(id)
+	isAbsent := !d.Taken() && s.IsAbsent(id, at)
 	return known && !isAbsent && d.Break.What != queue.Rest && d.Ticket == "" && d.Silent == 0 && !d.Away && !inVain
 }
 

@@ -17,16 +17,16 @@ type admission struct {
 func (d *admission) countVisit(takes int64) { d.visits, d.visitTime = d.visits+1, d.visitTime+takes }
 func (d *admission) meanVisit() int64       { return d.visitTime / max(1, d.visits) }
 
-// setOpeningHours sets each service's opening hours and midday break from the script.
+// setOpeningHours sets each service's opening hours and breaks from the script.
 func (p *player) setOpeningHours() {
-	s := &p.script.Day
-	day := queue.Day{Opens: s.Opens, Closes: s.Closes, Hours: s.Hours, Break: s.Break}
+	day := p.script.Day.Day()
+	p.hasHolds = false
 	p.admissions = make([]admission, len(p.services))
 	for i := range p.services {
 		p.admissions[i].hours = day.Of(p.services[i].id)
-		p.services[i].middayBreak = p.admissions[i].hours.Break
+		p.services[i].holds = p.admissions[i].hours.Holds()
+		p.hasHolds = p.hasHolds || len(p.services[i].holds) > 0
 	}
-	p.hasMiddayBreak = s.HasBreak()
 }
 
 // admit gives a visitor a ticket and returns true, unless the kiosk would refuse it.
@@ -34,7 +34,7 @@ func (p *player) admit(v *Visitor, service int, o *Outcome) bool {
 	admission, quota := &p.admissions[service], int64(p.plan.Services[service].Quota)
 	switch {
 	case v.Promised:
-	case v.Arrives < admission.hours.Opens, v.Arrives >= admission.hours.Closes, admission.hours.Break.Has(v.Arrives):
+	case !admission.hours.GivesTickets(v.Arrives):
 		return false
 	case quota > 0 && admission.issued >= quota:
 		return false

@@ -71,8 +71,10 @@ func (r *runner) applyStepIn(p *person, waits []int32) {
 	from, stepSeed := r.at+r.certainWait(p), r.seed.derive(seedStepIn)
 	for run, wait := range waits {
 		at := from + svc.meanStepInWait*exponential[r.quantile(stepSeed, visitBits, run)]/1024
-		if at >= int64(svc.middayBreak.From) {
-			at += max(0, int64(svc.middayBreak.To)-max(from, int64(svc.middayBreak.From)))
+		for _, b := range svc.holds {
+			if at >= int64(b.From) {
+				at += max(0, int64(b.To)-max(from, int64(b.From)))
+			}
 		}
 		if int64(wait) <= horizonMillis-roundingStep { // a longer one reads as Never, and must stay so
 			waits[run] = int32(min(int64(wait), at-r.at))
@@ -87,10 +89,7 @@ func (m *model) certainWait(p *person) int64 {
 	if p.Class == order.Booked {
 		until = max(until, p.Reference)
 	}
-	if b := m.services[p.Service].middayBreak; b.Has(queue.Moment(until)) {
-		until = int64(b.To)
-	}
-	return until - m.at
+	return firstOutside(m.services[p.Service].holds, until) - m.at
 }
 
 // corrected widens the uncertain part of a range of waits by the office's queue.Correction. It never makes a wait

@@ -25,6 +25,8 @@ type desk struct {
 	isLeftOpen     bool  // its visit is past queue.State.ForgottenAt
 	wasStaffed     bool  // was staffed earlier today
 	willReopen     bool  // will reopen: on a break, or needed for a service that no other desk serves
+
+	absences []queue.Interval // of some hours; see readAbsences
 }
 
 // deskState is a desk's current activity.
@@ -146,7 +148,7 @@ func (m *model) keepOneDeskOpen(s *queue.State, service int) {
 	chosen, minScore := -1, int64(0)
 	for i := range m.desks {
 		d := &m.desks[i]
-		if !d.serves(service) || d.state == closed || d.state == paused && !d.willReopen {
+		if !d.serves(service) || d.absences != nil || d.state == closed || d.state == paused && !d.willReopen {
 			continue
 		}
 		if score := m.leavingScore(i); chosen < 0 || score < minScore {
@@ -158,7 +160,7 @@ func (m *model) keepOneDeskOpen(s *queue.State, service int) {
 		return
 	}
 	for i, planned := range s.Plan.Desks {
-		if planned.Offers(m.services[service].id) {
+		if s.Offers(planned.ID, m.services[service].id) {
 			m.desks[i].Weights[service] = fullWeight
 			m.reopen(service)
 			return
@@ -182,7 +184,7 @@ func (m *model) reopen(service int) {
 		return
 	}
 	for i := range m.desks {
-		if d := &m.desks[i]; d.serves(service) {
+		if d := &m.desks[i]; d.serves(service) && d.absences == nil {
 			switch {
 			case d.state == closed:
 				d.state, d.spent, d.leftInHalfHour = paused, 0, m.halfHourNow

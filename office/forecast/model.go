@@ -20,7 +20,7 @@ type model struct {
 	callsBeforeMissed   int  // a ticket with more unanswered calls than this is not called again
 	limitsReopenedDesks bool // from feature level 14: a desk assumed to reopen serves only unstaffed services
 	hasLevel2Rules      bool // false only when a log of the first release is replayed
-	hasMiddayBreak      bool // some service has a break that is not over
+	hasHolds            bool // some service has holds
 	services            []service
 	desks               []desk
 	departmentInARow    []int        // priority tickets called in a row so far, by department
@@ -47,16 +47,16 @@ type model struct {
 // service holds the model's parameters for one service.
 type service struct {
 	id             plan.ServiceID
-	visits         distribution   // lengths of visits
-	meanLog        logValue       // mean logarithm of those lengths
-	variance       int64          // of those logarithms
-	meanVariance   int64          // uncertainty of meanLog, as a variance
-	outlierLimit   int64          // a visit further than this from meanLog counts as only this far
-	series         string         // of its ticket numbers
-	longestWait    int64          // the plan's longest acceptable wait
-	safeMargin     time.Duration  // see load.safeMargin
-	middayBreak    queue.Interval // its break, unless that is over
-	meanStepInWait int64          // mean milliseconds of waiting until somebody steps in; 0 for never
+	visits         distribution     // lengths of visits
+	meanLog        logValue         // mean logarithm of those lengths
+	variance       int64            // of those logarithms
+	meanVariance   int64            // uncertainty of meanLog, as a variance
+	outlierLimit   int64            // a visit further than this from meanLog counts as only this far
+	series         string           // of its ticket numbers
+	longestWait    int64            // the plan's longest acceptable wait
+	safeMargin     time.Duration    // see load.safeMargin
+	holds          []queue.Interval // those of queue.Opening.Holds that are not over
+	meanStepInWait int64            // mean milliseconds of waiting until somebody steps in; 0 for never
 }
 
 // classQueue holds the people waiting for one service in one class, ordered by reference time.
@@ -98,6 +98,7 @@ func newModel(s *queue.State, at queue.Moment) *model {
 	m.readDesks(s)
 	m.learnStaffing(&s.Learned)
 	m.readPeople(s)
+	m.readAbsences(s)
 	m.settleDesks(s)
 	m.addProbes()
 	m.estimateArrivals(s)
@@ -107,8 +108,10 @@ func newModel(s *queue.State, at queue.Moment) *model {
 	workload := expectedLoad(s)
 	for i := range m.services {
 		m.services[i].safeMargin = workload.safeMargin(s, m.services[i].id, at)
-		if b := s.BreakOf(m.services[i].id); b.To > at {
-			m.services[i].middayBreak, m.hasMiddayBreak = b, true
+		for _, b := range s.Day.Of(m.services[i].id).Holds() {
+			if b.To > at {
+				m.services[i].holds, m.hasHolds = append(m.services[i].holds, b), true
+			}
 		}
 	}
 	return m

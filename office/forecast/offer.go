@@ -1,6 +1,7 @@
 package forecast
 
 import (
+	"slices"
 	"time"
 
 	"okienko/office/plan"
@@ -101,17 +102,17 @@ func expectedLoad(s *queue.State) load {
 
 // safeMargin returns a time within which a new ticket can be assumed to be served without simulating.
 // It takes the planned load of the service's desks per open desk plus the new visit, triples that,
-// and adds an hour for pauses and what is left of the midday break.
+// and adds an hour for pauses and what is left of the breaks.
 func (l load) safeMargin(s *queue.State, id plan.ServiceID, at queue.Moment) time.Duration {
 	planned, _ := s.Plan.Service(id)
 	desks, minutes := 0, planned.Minutes
 	pool := make(map[plan.ServiceID]bool)
 	for i := range s.Plan.Desks {
-		d := &s.Plan.Desks[i]
-		if !d.Offers(id) {
+		if !slices.Contains(s.Plan.Desks[i].Services, id) && !s.StandsIn(s.Plan.Desks[i].ID, id) {
 			continue
 		}
-		if now, _ := s.Desk(d.ID); now.Open() {
+		d, _ := s.DeskNow(s.Plan.Desks[i].ID)
+		if now, _ := s.Desk(d.ID); now.Open() && len(absencesAhead(s, d.ID, at)) == 0 {
 			desks++
 		}
 		for _, other := range d.Services {
@@ -121,6 +122,9 @@ func (l load) safeMargin(s *queue.State, id plan.ServiceID, at queue.Moment) tim
 			}
 		}
 	}
-	midday := s.BreakOf(id)
-	return max(0, midday.To.Since(max(at, midday.From))) + time.Duration(3*(minutes/max(1, desks)+planned.Minutes)+60)*time.Minute
+	var held time.Duration
+	for _, b := range s.Day.Of(id).Holds() {
+		held += max(0, b.To.Since(max(at, b.From)))
+	}
+	return held + time.Duration(3*(minutes/max(1, desks)+planned.Minutes)+60)*time.Minute
 }

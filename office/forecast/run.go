@@ -82,10 +82,14 @@ func (r *runner) callAll(p *pool, w world) {
 			r.freeAt[desk] = w.startPause(desk, now)
 			continue
 		}
+		if back := firstOutside(r.desks[desk].absences, now); back > now {
+			r.freeAt[desk] = back
+			continue
+		}
 		if now >= r.nextArrival {
 			w.arrive(p, now)
 		}
-		if r.hasMiddayBreak {
+		if r.hasHolds {
 			r.holdOverBreak(now)
 		}
 		d := &r.desks[desk]
@@ -104,13 +108,13 @@ func (r *runner) callAll(p *pool, w world) {
 	}
 }
 
-// holdOverBreak makes the candidates whose service is on its midday break wait until that ends, as queue.CallNext
+// holdOverBreak makes the candidates whose service has a break, or has yet to open, wait for it, as queue.CallNext
 // does.
 func (r *runner) holdOverBreak(now int64) {
 	for i := range r.waiting {
 		c := &r.waiting[i]
-		if b := r.services[c.Service].middayBreak; b.Has(queue.Moment(now)) {
-			c.NotBefore = max(c.NotBefore, int64(b.To))
+		if end := firstOutside(r.services[c.Service].holds, now); end > now {
+			c.NotBefore = max(c.NotBefore, end)
 		}
 	}
 }

@@ -127,10 +127,7 @@ func expectedDemand(s *queue.State, at queue.Moment) []demand {
 	all := make([]demand, len(s.Plan.Services))
 	for i := range s.Plan.Services {
 		id := s.Plan.Services[i].ID
-		_, until := s.HoursOf(id)
-		if b := s.BreakOf(id); b.To > at {
-			until = min(until, b.From)
-		}
+		until := s.Day.Of(id).TicketsUntil(at)
 		if _, stopped := s.Stopped(id, at); !stopped && until > at {
 			within := min(until.Since(at), TrialSpan).Milliseconds()
 			all[i] = demand{1000 * came[id] * within / max(int64(at-from), minutes(30)), within}

@@ -29,7 +29,7 @@ func DayOfReturn(p *plan.Plan, id plan.ServiceID, date calendar.Date) calendar.D
 // ClosedByAbsence reports whether a service's desks are all absent on the business day, and nobody stands in: neither
 // at one of them, nor at a desk that helps.
 func (s *State) ClosedByAbsence(id plan.ServiceID) bool {
-	if len(s.Plan.Absences)+len(s.Plan.Calendar) == 0 || !s.AtLevel(QuietLevel) || !s.Planned().AllAbsent(id) {
+	if len(s.Plan.Absences)+len(s.Plan.Calendar) == 0 || !s.AtLevel(QuietLevel) || !s.plannedAbsences().AllAbsent(id) {
 		return false
 	}
 	service := s.serviceIndex(id)
@@ -48,12 +48,42 @@ func (s *State) markNewAbsences(before *plan.Plan) {
 	if !s.AtLevel(QuietLevel) || !s.Day.Open {
 		return
 	}
-	today := s.Day.date()
+	was := before.On(s.Day.date())
 	for i := range s.Desks {
-		if d := &s.Desks[i]; d.Taken() && s.Plan.Absent(d.ID, today) && !before.Absent(d.ID, today) {
+		if d := &s.Desks[i]; d.Taken() && s.IsAbsent(d.ID, s.Now) && !s.Day.isWithin(was.Away(d.ID), s.Now) {
 			d.Away, d.Gone = true, true
 		}
 	}
+}
+
+// markBegunAbsences is like markNewAbsences, for the absences of some hours that have begun between two moments.
+func (s *State) markBegunAbsences(since, at Moment) {
+	for _, e := range s.resolved().partDays {
+		if !s.Day.isWithin(e.During, at) || s.Day.isWithin(e.During, since) {
+			continue
+		}
+		for _, id := range e.Who.Desks {
+			if d := s.desk(id); d != nil && d.Taken() {
+				d.Away, d.Gone = true, true
+			}
+		}
+	}
+}
+
+// IsAbsent reports whether the plan expects nobody at a desk at a moment of the business day.
+func (s *State) IsAbsent(id plan.DeskID, at Moment) bool {
+	return s.Day.isWithin(s.plannedAbsences().Away(id), at)
+}
+
+// HoursAway returns a desk's absences of some hours on the business day, in order.
+func (s *State) HoursAway(id plan.DeskID) []Interval {
+	var hours calendar.Span
+	for _, e := range s.resolved().partDays {
+		if slices.Contains(e.Who.Desks, id) {
+			hours = hours.Union(e.During)
+		}
+	}
+	return s.Day.intervalsOf(hours)
 }
 
 // date returns the zero date before the first day.

@@ -94,7 +94,7 @@ func (s *State) upcomingCalls(t *Ticket, at Moment) []*Ticket {
 func (s *State) shiftsFor(id plan.ServiceID, c *order.Candidate) []order.Shift {
 	reserved := c.Desk != "" || c.Person != ""
 	own := s.shiftsWhere(
-		func(d *Desk) bool { return d.Open() && (reserved || s.plannedDesk(d.ID).Offers(id)) },
+		func(d *Desk) bool { return d.Open() && (reserved || s.Offers(d.ID, id)) },
 		func(shift *order.Shift) bool { return shift.Owns(c) },
 	)
 	if len(own) > 0 {
@@ -104,7 +104,7 @@ func (s *State) shiftsFor(id plan.ServiceID, c *order.Candidate) []order.Shift {
 	if len(helping) > 0 {
 		return helping
 	}
-	return s.shiftsWhere(func(d *Desk) bool { return s.plannedDesk(d.ID).Offers(id) }, func(*order.Shift) bool { return true })
+	return s.shiftsWhere(func(d *Desk) bool { return s.Offers(d.ID, id) }, func(*order.Shift) bool { return true })
 }
 
 // shiftsWhere returns the shifts that pass both tests. The first saves the cost of making a shift.

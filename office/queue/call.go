@@ -78,6 +78,8 @@ func (c CallNext) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return s.callTo(d, next, why, at)
 	case paused != nil && s.BreakOf(paused.Service).Has(at):
 		return nil, refuse(MiddayBreak)
+	case paused != nil && s.Day.Of(paused.Service).BeforeOpening().Has(at):
+		return nil, refuse(NotOpenYet)
 	case paused != nil:
 		left := s.OfferedAgain(*paused).Since(at)
 		return nil, refuse(OnlyAbsent, "number", paused.Number(), "minutes", decimal(minutesUp(left)))

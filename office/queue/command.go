@@ -56,7 +56,7 @@ func (s *State) Apply(c Command, at Moment) (woken, events []Event, refusal *Ref
 	if at < s.Now {
 		at = s.Now
 	}
-	s.Now = at
+	s.advanceTo(at)
 	woken = s.fireTimers(at)
 	events, refusal = c.apply(s, at)
 	if refusal == nil {

@@ -58,7 +58,7 @@ func (c ContinueWith) validate(s *State, t *Ticket) *Refusal {
 		return refuse(UnknownService, "service", string(c.Service))
 	case c.Service == t.Service:
 		return refuse(WrongRequest, "field", "service")
-	case !planned.Offers(c.Service):
+	case !s.Offers(c.Desk, c.Service):
 		return refuse(NotServedThere, "desk", decimal(planned.Number))
 	}
 	return s.checkDone(c.Done, c.Outcome)

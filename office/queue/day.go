@@ -18,6 +18,10 @@ type Day struct {
 	Break  Interval  `json:"break,omitzero"`    // of the services that are not in Hours
 
 	Carried int `json:"carried,omitempty"` // tickets carried over from earlier days, first in State.Tickets
+
+	Later   Intervals  `json:"later,omitempty"`   // the breaks after Break
+	Noon    Moment     `json:"noon,omitempty"`    // 12:00 by the local clock, if a desk is away for some hours
+	Amended *Amendment `json:"amended,omitempty"` // never modified in place
 }
 
 // OpenDay opens the business day of a date. Because a day can be closed by mistake, it can also
@@ -30,12 +34,21 @@ type OpenDay struct {
 	Hours  []Opening `json:"hours,omitempty"`   // services with shorter hours
 	ByPlan bool      `json:"by_plan,omitempty"` // the hours follow the plan
 	Break  Interval  `json:"break,omitzero"`    // of the services that are not in Hours
+
+	Later  Intervals `json:"later,omitempty" level:"17"`  // as in Day
+	Noon   Moment    `json:"noon,omitempty" level:"17"`   // as in Day
+	Amends int       `json:"amends,omitempty" level:"17"` // the Amendment.Changes that the leader follows; zero from staff
 }
 
 // Again returns the OpenDay command with the day's present date and hours. Converted to a ChangeHours, it restores
 // those hours after a change.
 func (d Day) Again() OpenDay {
-	return OpenDay{Date: d.Date, Opens: d.Opens, Closes: d.Closes, Hours: d.Hours, ByPlan: d.ByPlan, Break: d.Break}
+	return OpenDay{Date: d.Date, Opens: d.Opens, Closes: d.Closes, Hours: d.Hours, ByPlan: d.ByPlan, Break: d.Break, Later: d.Later, Noon: d.Noon}
+}
+
+// Day returns the day that the command opens.
+func (c OpenDay) Day() Day {
+	return Day{Date: c.Date, Open: true, Opens: c.Opens, Closes: c.Closes, Hours: c.Hours, ByPlan: c.ByPlan, Break: c.Break, Later: c.Later, Noon: c.Noon}
 }
 
 // DayOpened reports that a business day was opened.
@@ -96,6 +109,8 @@ func (c OpenDay) apply(s *State, at Moment) ([]Event, *Refusal) {
 	switch {
 	case s.Plan.Revision == 0:
 		return nil, refuse(NoPlan)
+	case s.Day.isStale(c):
+		return nil, nil
 	case s.Day.Open && c.Date == s.Day.Date:
 		return nil, refuse(DayIsOpen, "date", s.Day.Date)
 	case !validDate(c.Date):
@@ -115,15 +130,14 @@ func (c OpenDay) apply(s *State, at Moment) ([]Event, *Refusal) {
 	switch {
 	case misdated: // a wrong clock opened the day: only its date changes, and tickets and numbering stay
 		s.endAttendances(at)
+	case c.Amends != 0: // the close was no mistake, so those whom it sent home do not come back
 	case isReopened:
 		s.resumeDay(at)
 	default:
 		s.clearDay()
 		events = append(events, s.endOldShifts(c.Opens, at)...)
 	}
-	s.Day = Day{
-		Date: c.Date, Open: true, Opens: c.Opens, Closes: c.Closes, Hours: c.Hours, ByPlan: c.ByPlan, Break: c.Break, Carried: s.Day.Carried,
-	}
+	s.setHours(c)
 	if !isReopened {
 		s.skipLostNumbers(0)
 		s.Resumed = 0
@@ -248,6 +262,9 @@ func (s *State) closeDay(at Moment) []Event {
 	s.Day.Open = false
 	if s.AtLevel(revisedRulesLevel) {
 		s.Day.Closed, s.Day.Over = at, at >= s.Day.Closes
+	}
+	if !s.Day.Over { // closing early overrules the entries so far
+		s.Day.Amended = nil
 	}
 	return append(events, s.closedEvent())
 }

@@ -41,13 +41,10 @@ func (s *State) Days(now Moment, zone *time.Location) plan.Days {
 	return days
 }
 
-// Planned returns the business day by the plan alone.
-func (s *State) Planned() plan.Day { return s.Plan.On(s.Day.date()) }
-
 // DesksOf is plan.Day.Desks for the business day, with its stand-ins. It needs no clock.
 func (s *State) DesksOf(id plan.ServiceID) []plan.Desk {
 	today := plan.Today{Date: s.Day.date(), Present: s.presentInAbsence(), Services: []plan.ServiceToday{s.staffingToday(id)}}
-	return plan.Days{Plan: &s.Plan, Today: today}.On(today.Date).Desks(id)
+	return plan.Days{Plan: &s.Plan, Today: today}.Reusing(s.Planned()).Desks(id)
 }
 
 func (s *State) staffingToday(id plan.ServiceID) plan.ServiceToday {
@@ -56,7 +53,7 @@ func (s *State) staffingToday(id plan.ServiceID) plan.ServiceToday {
 
 // presentInAbsence returns the desks that have an absence today, and at which somebody works all the same.
 func (s *State) presentInAbsence() (list []plan.DeskID) {
-	planned := s.Planned()
+	planned := s.plannedAbsences()
 	for i := range s.Desks {
 		if d := &s.Desks[i]; d.isAttended() && planned.Absent(d.ID) {
 			list = append(list, d.ID)
@@ -78,12 +75,12 @@ func (s *State) standIns(id plan.ServiceID) (helpers []plan.DeskID) {
 	if len(helping) == 0 {
 		return nil
 	}
-	isAbsent := s.Planned().AllAbsent(id)
+	isAbsent := s.plannedAbsences().AllAbsent(id)
 	var candidates []plan.DeskID
 	for i := range s.Desks {
 		if d := &s.Desks[i]; d.There() || isAbsent && d.isAttended() {
 			switch planned := s.plannedDesk(d.ID); {
-			case planned.Offers(id):
+			case s.Offers(d.ID, id):
 				return nil
 			case slices.Contains(helping, planned.Department):
 				candidates = append(candidates, d.ID)

@@ -5,7 +5,18 @@ import "okienko/office/plan"
 // followPlan brings the business day into line with a new plan or calendar.
 func (s *State) followPlan(before *plan.Plan, _ Moment) {
 	s.indexes = indexPlan(&s.Plan)
+	s.today = s.resolved()
 	s.arrangeDesks()
+	s.noteAmendment(before)
 	s.markNewAbsences(before)
 	s.updateArrangement()
+}
+
+// advanceTo moves the time on, past any opening or beginning of an absence.
+func (s *State) advanceTo(at Moment) {
+	since := s.Now
+	if s.Now, s.today = at, s.resolved(); s.Day.Open && since < at {
+		s.startEarlyWaits(since, at)
+		s.markBegunAbsences(since, at)
+	}
 }

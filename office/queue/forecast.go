@@ -46,7 +46,7 @@ func (s *State) estimateWait(id plan.ServiceID, ahead int) Range {
 func (s *State) countDesks(id plan.ServiceID) (desks, free int) {
 	for i := range s.Desks {
 		d := &s.Desks[i]
-		if !d.Open() || !s.plannedDesk(d.ID).Offers(id) {
+		if !d.Open() || !s.Offers(d.ID, id) {
 			continue
 		}
 		desks++

@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"math"
 	"slices"
 	"time"
 
@@ -8,13 +9,17 @@ import (
 	"okienko/office/plan"
 )
 
-// Opening holds the issuing hours of a service when they are shorter than the business day's. An
+// Opening holds the issuing hours of a service when they differ from the business day's. An
 // empty range means closed all day.
 type Opening struct {
 	Service plan.ServiceID `json:"service"`
 	Opens   Moment         `json:"opens"`
 	Closes  Moment         `json:"closes"`
-	Break   Interval       `json:"break,omitzero"`
+	Break   Interval       `json:"break,omitzero"` // the first; see BreakAt
+
+	Later     Intervals `json:"later,omitempty" level:"17"`      // the breaks after it
+	NoTickets Intervals `json:"no_tickets,omitempty" level:"17"` // when the public gets no tickets, even if it is open
+	Early     Moment    `json:"early,omitempty" level:"17"`      // from when it gets them before Opens
 }
 
 // ChangeHours changes the hours of the open day, to close early or to follow a new plan. Existing
@@ -26,6 +31,10 @@ type ChangeHours struct {
 	Hours  []Opening `json:"hours,omitempty"`
 	ByPlan bool      `json:"by_plan,omitempty"`
 	Break  Interval  `json:"break,omitzero"`
+
+	Later  Intervals `json:"later,omitempty" level:"17"`  // as in Day
+	Noon   Moment    `json:"noon,omitempty" level:"17"`   // as in Day
+	Amends int       `json:"amends,omitempty" level:"17"` // the Amendment.Changes that the leader follows; zero from staff
 }
 
 // HoursChanged reports that the day's hours changed.
@@ -43,6 +52,8 @@ func (HoursChanged) Kind() string { return "hours_changed" }
 
 func (c ChangeHours) apply(s *State, _ Moment) ([]Event, *Refusal) {
 	switch {
+	case s.Day.isStale(OpenDay(c)):
+		return nil, nil
 	case !s.Day.Open:
 		return nil, refuse(DayIsClosed)
 	case c.Date != s.Day.Date:
@@ -51,25 +62,39 @@ func (c ChangeHours) apply(s *State, _ Moment) ([]Event, *Refusal) {
 	if r := s.checkHours(OpenDay(c)); r != nil {
 		return nil, r
 	}
-	s.Day.Opens = c.Opens
-	s.Day.Closes = c.Closes
-	s.Day.Hours = c.Hours
-	s.Day.ByPlan = c.ByPlan
-	s.Day.Break = c.Break
+	s.setHours(OpenDay(c))
 	return []Event{HoursChanged{Date: c.Date, Opens: c.Opens, Closes: c.Closes}}, nil
+}
+
+// setHours makes the day an open one with a command's date and hours.
+func (s *State) setHours(c OpenDay) {
+	day := c.Day()
+	if day.Carried = s.Day.Carried; c.Amends != 0 && !c.ByPlan {
+		day.Amended = s.Day.Amended
+	}
+	hadNoon := s.Day.Noon != 0
+	s.Day = day
+	if s.today = s.resolved(); !hadNoon {
+		s.markBegunAbsences(0, s.Now)
+	}
+}
+
+func (h Opening) isValid() bool {
+	return h.Opens <= h.Closes && h.Break.inside(h.Opens, h.Closes) && (h.Early == 0 || 0 < h.Early && h.Early < h.Opens) &&
+		(h.Later == "" || !h.Break.IsZero() && h.Later.isValid(h.Break.To, h.Closes)) && h.NoTickets.isValid(0, math.MaxInt64)
 }
 
 // checkHours refuses hours that end before they begin, breaks outside them, and services that are not
 // in the plan or named twice.
 func (s *State) checkHours(c OpenDay) *Refusal {
-	if c.Closes <= c.Opens || !c.Break.inside(c.Opens, c.Closes) {
+	if day := c.Day(); c.Closes <= c.Opens || !day.whole().isValid() || c.Noon < 0 {
 		return refuse(WrongHours)
 	}
 	for i, h := range c.Hours {
 		if _, known := s.Plan.Service(h.Service); !known {
 			return refuse(UnknownService, "service", string(h.Service))
 		}
-		if h.Closes < h.Opens || !h.Break.inside(h.Opens, h.Closes) {
+		if !h.isValid() {
 			return refuse(WrongHours)
 		}
 		for _, other := range c.Hours[:i] {
@@ -90,32 +115,61 @@ func (s *State) HoursOf(id plan.ServiceID) (opens, closes Moment) {
 
 // Of returns a service's hours on the day.
 func (d *Day) Of(id plan.ServiceID) Opening {
-	for _, h := range d.Hours {
-		if h.Service == id {
-			return h
+	for i := range d.Hours {
+		if d.Hours[i].Service == id {
+			return d.Hours[i]
 		}
 	}
-	return Opening{id, d.Opens, d.Closes, d.Break}
+	h := d.whole()
+	h.Service = id
+	return h
+}
+
+// whole returns the hours of the office.
+func (d *Day) whole() Opening {
+	return Opening{Opens: d.Opens, Closes: d.Closes, Break: d.Break, Later: d.Later}
 }
 
 // PlannedDay returns the command that opens a date with the plan's hours: from the first
 // building's opening to the last one's closing, with separate hours for services that are open for
 // less. It returns false if no building opens.
 func PlannedDay(p *plan.Plan, d calendar.Date, zone *time.Location) (OpenDay, bool) {
-	day := openDayCommand(p, d, p.On(d).Span(), zone, func(s plan.Service) calendar.Span { return PlannedSpan(p, s, d) })
-	day.ByPlan = true
+	day := plannedDay(p, p.On(d), zone)
 	return day, day.Closes > day.Opens
 }
 
-// openDayCommand returns a day with the given hours for the whole office and for each service.
-func openDayCommand(p *plan.Plan, d calendar.Date, officeHours calendar.Span, zone *time.Location, serviceHours func(plan.Service) calendar.Span) OpenDay {
-	usual := openingOn(officeHours, d, zone)
-	day := OpenDay{Date: d.String(), Opens: usual.Opens, Closes: usual.Closes, Break: usual.Break}
+func plannedDay(p *plan.Plan, planned plan.Day, zone *time.Location) OpenDay {
+	day := openDayCommand(p, planned, openingOn(planned.Span(), planned.Date, zone), zone, func(s plan.Service) Opening {
+		return openingOn(loggable(p, planned.Service(s.ID).Planned), planned.Date, zone)
+	})
+	day.ByPlan = true
+	return day
+}
+
+// loggable joins the breaks of planned hours into one, if the plan could be that of an office below plan.StaffLevel.
+func loggable(p *plan.Plan, hours calendar.Span) calendar.Span {
+	hasWeek := func(d plan.Department) bool { return d.Hours != calendar.Week{} }
+	if hours.Later == "" || len(p.Calendar) > 0 || slices.ContainsFunc(p.Departments, hasWeek) {
+		return hours
+	}
+	breaks := hours.Breaks()
+	return hours.Without(calendar.Break{From: breaks[0].From, To: breaks[len(breaks)-1].To})
+}
+
+// openDayCommand returns a day with the given hours for the whole office and for each service, and the plan's rules on
+// tickets.
+func openDayCommand(p *plan.Plan, planned plan.Day, whole Opening, zone *time.Location, serviceHours func(plan.Service) Opening) OpenDay {
+	d := planned.Date
+	day := OpenDay{Date: d.String(), Opens: whole.Opens, Closes: whole.Closes, Break: whole.Break, Later: whole.Later}
 	for _, service := range p.Services {
-		if h := openingOn(serviceHours(service), d, zone); h != usual {
+		h := serviceHours(service).withTickets(planned.Service(service.ID).TicketLimit, p.Rules.TicketsBefore, d, zone)
+		if h.Service = ""; h != whole {
 			h.Service = service.ID
 			day.Hours = append(day.Hours, h)
 		}
+	}
+	if slices.ContainsFunc(planned.Entries(), isPartDayAbsence) {
+		day.Noon = At(time.Date(d.Year, d.Month, d.Day, 12, 0, 0, 0, zone))
 	}
 	return day
 }
@@ -128,41 +182,50 @@ const (
 )
 
 // OpenedByHand returns the command that opens the day manually, starting now. It uses the planned
-// closing time if that is still ahead. Later plans do not change these hours.
+// closing time if that is still ahead. What an entry has closed stays closed. Later weeks do not change these hours, but
+// later entries do.
 func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 	date := calendar.DateOf(now.Time(), zone)
-	day, open := PlannedDay(p, date, zone)
-	if !open || day.Closes <= now {
+	planned := p.On(date)
+	day := plannedDay(p, planned, zone).Day()
+	usual, isOver := day.whole(), day.Closes <= now
+	// Whoever opens during the break means to work.
+	begun := slices.DeleteFunc(usual.Breaks(), func(b Interval) bool { return now < b.From })
+	withoutBegun := func(h Opening) Opening {
+		return h.withBreaks(slices.DeleteFunc(h.Breaks(), func(b Interval) bool { return slices.Contains(begun, b) }))
+	}
+	whole := withoutBegun(usual)
+	if whole.Opens = now; isOver {
 		duration := manualDayDuration
-		if open {
+		if day.Closes > day.Opens {
 			duration = reopenedDayDuration
 		}
-		midnight := time.Date(date.Year, date.Month, date.Day+1, 0, 0, 0, 0, zone)
-		day.Closes, day.Hours = min(now.Add(duration), At(midnight)), nil
-		for _, s := range p.Services {
-			if staysClosed(p, s, date) {
-				day.Hours = append(day.Hours, Opening{Service: s.ID})
-			}
-		}
+		whole.Closes = min(now.Add(duration), At(time.Date(date.Year, date.Month, date.Day+1, 0, 0, 0, 0, zone)))
 	}
-	if day.Break.From <= now { // whoever opens during the break means to work
-		for i, h := range day.Hours {
-			if h.Break == day.Break {
-				day.Hours[i].Break = Interval{}
-			}
+	return openDayCommand(p, planned, whole, zone, func(s plan.Service) Opening {
+		h := day.Of(s.ID)
+		switch {
+		case isOver && staysClosed(p, planned, s):
+			return Opening{}
+		case isOver, h.Span(zone) == usual.Span(zone):
+			h = whole
+		default:
+			h = withoutBegun(h)
 		}
-		day.Break = Interval{}
-	}
-	day.Opens, day.ByPlan = now, false
-	return day
+		if span, barred := h.Span(zone), planned.Barred(s.ID); span.Within(barred).Valid() {
+			return openingOn(span.Outside(barred), date, zone)
+		}
+		return h
+	})
 }
 
 // staysClosed reports whether a service is left out when a day is opened outside its planned hours: an exception
 // closes it, or its building is closed on a working day.
-func staysClosed(p *plan.Plan, s plan.Service, d calendar.Date) bool {
+func staysClosed(p *plan.Plan, planned plan.Day, s plan.Service) bool {
+	d := planned.Date
 	building, own := p.ServiceHours(s, d)
 	closes := func(e plan.Exception) bool { return e.IsClosure() && e.Has(d) }
-	return !own.Valid() && slices.ContainsFunc(s.Exceptions, closes) || !building.Valid() && p.On(d).Span().Valid()
+	return !own.Valid() && slices.ContainsFunc(s.Exceptions, closes) || !building.Valid() && planned.Span().Valid()
 }
 
 // openingOn converts local hours to moments. Those of a closed day are zero.
@@ -172,8 +235,25 @@ func openingOn(span calendar.Span, d calendar.Date, zone *time.Location) Opening
 		return Opening{}
 	}
 	h := Opening{Opens: At(opens), Closes: At(closes)}
-	if from, to, ok := span.Break.On(d, zone); ok && from.After(opens) && to.Before(closes) {
-		h.Break = Interval{At(from), At(to)}
+	return h.withBreaks(slices.DeleteFunc(closedOn(span.Breaks(), d, zone), func(b Interval) bool { return !b.inside(h.Opens, h.Closes) }))
+}
+
+// between returns the part of the hours between two moments.
+func (h Opening) between(from, to Moment) Opening {
+	h.Opens, h.Closes = max(h.Opens, from), min(h.Closes, to)
+	var breaks []Interval
+	for _, b := range h.Breaks() {
+		switch {
+		case b.inside(h.Opens, h.Closes):
+			breaks = append(breaks, b)
+		case b.Has(h.Opens):
+			h.Opens = b.To
+		case b.Has(h.Closes - 1):
+			h.Closes = b.From
+		}
 	}
-	return h
+	if h.Closes <= h.Opens {
+		return Opening{}
+	}
+	return h.withBreaks(breaks)
 }

@@ -91,7 +91,7 @@ func (s *State) issuedEvent(t *Ticket, at Moment) TicketIssued {
 	ahead := s.ahead(t, at)
 	return TicketIssued{
 		Ticket: t.ID, Number: t.Number(), Service: t.Service, Class: t.Class, Place: t.Place,
-		At: at, Ahead: ahead, Wait: s.estimateWait(t.Service, ahead).extendedByBreak(s.BreakOf(t.Service), at),
+		At: at, Ahead: ahead, Wait: s.estimateWait(t.Service, ahead).extendedByHolds(s.Day.Of(t.Service), at),
 		Unserved: s.AtLevel(revisedRulesLevel) && !s.isStaffed(t.Service, at),
 	}
 }
@@ -193,18 +193,21 @@ func (s *State) checkService(id plan.ServiceID) *Refusal {
 // checkKioskLimits refuses a kiosk ticket because of hours, a rest, an absence, a stop or the quota.
 func (s *State) checkKioskLimits(id plan.ServiceID, at Moment) *Refusal {
 	service, _ := s.Plan.Service(id)
-	opens, closes := s.HoursOf(id)
+	hours := s.Day.Of(id)
+	isEarly := hours.BeforeOpening().Has(at)
 	_, stopped := s.Stopped(id, at)
 	switch {
-	case at < s.Day.Opens || at >= s.Day.Closes:
+	case at < s.Day.Opens && !isEarly || at >= s.Day.Closes:
 		return refuse(OutOfHours)
-	case at < opens || at >= closes, service.Resting, s.ClosedByAbsence(id):
+	case at < hours.Opens && !isEarly || at >= hours.Closes, service.Resting, s.ClosedByAbsence(id):
 		return refuse(ServiceIsClosed, "service", string(id))
 	case stopped:
 		return refuse(ServiceIsStopped, "service", string(id))
+	case hours.withholdsTickets(at):
+		return refuse(ByAppointment, "service", string(id))
 	case s.quotaUsed(service):
 		return refuse(QuotaUsed, "quota", decimal(service.Quota))
-	case s.BreakOf(id).Has(at): // last, so that nobody is asked back in vain
+	case hours.BreakAt(at).Has(at): // last, so that nobody is asked back in vain
 		return refuse(ServiceIsClosed, "service", string(id))
 	}
 	return nil

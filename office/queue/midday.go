@@ -32,43 +32,112 @@ func (c OpenDay) HasBreak() bool {
 	return !c.Break.IsZero() || slices.ContainsFunc(c.Hours, func(h Opening) bool { return !h.Break.IsZero() })
 }
 
-// BreakOf returns the midday break of a service on the current business day. During it kiosks issue no
-// tickets and CallNext calls nobody. The day stays open, and the queue stays as it is.
-func (s *State) BreakOf(id plan.ServiceID) Interval { return s.Day.Of(id).Break }
+// Breaks returns all breaks, in order.
+func (h Opening) Breaks() []Interval {
+	if h.Break.IsZero() {
+		return nil
+	}
+	return slices.AppendSeq([]Interval{h.Break}, h.Later.All())
+}
 
-// holdOverBreak keeps the tickets whose service has its break from being called before that ends: their
+func (h Opening) withBreaks(all []Interval) Opening {
+	if h.Break, h.Later = (Interval{}), ""; len(all) > 0 {
+		h.Break, h.Later = all[0], IntervalsOf(all[1:]...)
+	}
+	return h
+}
+
+// BreakAt returns the break that a moment lies in, or else the next one, or else the last.
+func (h Opening) BreakAt(at Moment) Interval {
+	if h.Later == "" || at < h.Break.To {
+		return h.Break
+	}
+	return h.Later.firstAfter(at)
+}
+
+// BreakAt is like Opening.BreakAt, for the breaks of the whole office.
+func (d *Day) BreakAt(at Moment) Interval { return d.whole().BreakAt(at) }
+
+// BreaksOf returns all breaks of a service, in order.
+func (d *Day) BreaksOf(id plan.ServiceID) []Interval { return d.Of(id).Breaks() }
+
+// BreakOf returns a service's present or next break on the business day, or else its last. During one kiosks issue no
+// tickets and CallNext calls nobody. The day stays open, and the queue stays as it is.
+func (s *State) BreakOf(id plan.ServiceID) Interval { return s.Day.Of(id).BreakAt(s.Now) }
+
+// Holds returns the times in which CallNext calls nobody, in order: that of the tickets before opening, and the breaks.
+func (h Opening) Holds() []Interval {
+	if h.Early == 0 {
+		return h.Breaks()
+	}
+	return append([]Interval{h.BeforeOpening()}, h.Breaks()...)
+}
+
+// HoldAt is like BreakAt, for Holds.
+func (h Opening) HoldAt(at Moment) Interval {
+	if h.Early != 0 && at < h.Opens {
+		return h.BeforeOpening()
+	}
+	return h.BreakAt(at)
+}
+
+// holdOverBreak keeps the tickets whose service has its break, or has yet to open, from being called: their
 // holders were told that they need not be here.
 func (s *State) holdOverBreak(all []order.Candidate, at Moment) {
 	if !s.Day.breakBetween(at, at+1) {
 		return
 	}
 	for i := range all {
-		if b := s.BreakOf(s.Tickets[all[i].Ticket].Service); b.Has(at) {
+		if b := s.Day.Of(s.Tickets[all[i].Ticket].Service).HoldAt(at); b.Has(at) {
 			all[i].NotBefore = max(all[i].NotBefore, int64(b.To))
 		}
 	}
 }
 
-// breakBetween reports whether any service has its break between from and to.
+// breakBetween reports whether the calls of any service are held between from and to.
 func (d *Day) breakBetween(from, to Moment) bool {
-	return d.Break.Overlaps(from, to) || slices.ContainsFunc(d.Hours, func(h Opening) bool { return h.Break.Overlaps(from, to) })
+	return d.BreakAt(from).Overlaps(from, to) || slices.ContainsFunc(d.Hours, func(h Opening) bool { return h.HoldAt(from).Overlaps(from, to) })
 }
 
-// nextChange returns when a service next opens or begins its break, or 0. Nothing in the state changes then,
-// but windows read the office anew only after a command, and in an empty office there may be none.
-func (d *Day) nextChange(now Moment) (next Moment) {
-	consider := func(opens Moment, b Interval) {
-		for _, edge := range [...]Moment{opens, b.From, b.To} {
-			if d.Open && edge > now && (next == 0 || edge < next) {
-				next = edge
+// nextChange returns when a service next opens, or a break, its tickets or an absence begin or end, or 0. Windows read
+// the office anew only after a command, and in an empty office there may be none.
+func (s *State) nextChange() (next Moment) {
+	d, now := &s.Day, s.Now
+	consider := func(edges ...Moment) {
+		for _, edge := range edges {
+			if d.Open && edge > now {
+				next = sooner(next, edge)
 			}
 		}
 	}
-	consider(d.Opens, d.Break)
+	considerHours := func(h Opening) {
+		b := h.BreakAt(now)
+		consider(h.Early, h.Opens, b.From, b.To)
+		if none := h.NoTickets.firstAfter(now); none.Overlaps(h.Opens, h.Closes) {
+			consider(none.From, min(none.To, h.Closes))
+		}
+		if s.AtLevel(plan.StaffLevel) && h.Closes < d.Closes {
+			consider(h.Closes)
+		}
+	}
+	considerHours(d.whole())
 	for _, h := range d.Hours {
-		consider(h.Opens, h.Break)
+		considerHours(h)
+	}
+	for _, e := range s.resolved().partDays {
+		for _, away := range d.intervalsOf(e.During) {
+			consider(away.From, away.To)
+		}
 	}
 	return next
+}
+
+// extendedByHolds is extendedByBreak for each time in which a service calls nobody.
+func (r Range) extendedByHolds(h Opening, at Moment) Range {
+	for _, b := range h.Holds() {
+		r = r.extendedByBreak(b, at)
+	}
+	return r
 }
 
 // extendedByBreak returns a wait that starts at the given moment, with the rest of the break added to each end that

@@ -69,7 +69,7 @@ func (s *State) isCalling(d *Desk) bool {
 // callsFrom reports whether a desk is calling tickets and, from level 2, is heard where the
 // service's residents wait.
 func (s *State) callsFrom(d *Desk, id plan.ServiceID) bool {
-	return s.isCalling(d) && (!s.AtLevel(revisedRulesLevel) || s.Plan.HeardFrom(d.ID, id))
+	return s.isCalling(d) && (!s.AtLevel(revisedRulesLevel) || s.Plan.HeardFrom(d.ID, id) || s.StandsIn(d.ID, id))
 }
 
 // callsFor reports whether a person is at a desk that satisfies callsFrom.
@@ -112,7 +112,7 @@ func (s *State) longestWait(service int) int64 {
 // acceptable wait.
 func (s *State) WaitsTooLong(t Ticket, at Moment) bool {
 	c := s.Candidate(&t)
-	return c.WaitsTooLong(int64(at))
+	return c.WaitsTooLong(int64(at)) && !s.Day.Of(t.Service).BeforeOpening().Has(at)
 }
 
 // OrderRules converts the plan's rules for package order.

@@ -176,6 +176,6 @@ func (s *State) NextTimer() (Moment, bool) {
 		consider(s.Desks[i].heartbeatDeadline())
 		consider(s.Desks[i].Watch.deadline())
 	}
-	consider(s.Day.nextChange(s.Now))
+	consider(s.nextChange())
 	return next, next != 0
 }

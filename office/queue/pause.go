@@ -22,13 +22,14 @@ func (stop Stop) MayDelay(booked Moment) bool {
 func (s *State) isLeftForDay(stop Stop) bool {
 	return stop.Leaves && !slices.ContainsFunc(s.Desks, func(d Desk) bool {
 		a := s.lastAttendance(d.ID)
-		return d.Taken() && s.plannedDesk(d.ID).Offers(stop.Service) && a != nil && a.Began >= stop.Since
+		return d.Taken() && s.Offers(d.ID, stop.Service) && a != nil && a.Began >= stop.Since
 	})
 }
 
 // StoppableAt returns the services whose tickets a desk's clerk may stop now.
 func (s *State) StoppableAt(id plan.DeskID, at Moment) (services []plan.ServiceID) {
-	for _, service := range s.plannedDesk(id).Services {
+	desk, _ := s.DeskNow(id)
+	for _, service := range desk.Services {
 		if s.checkStopAt(id, service, at) == nil {
 			services = append(services, service)
 		}
@@ -66,7 +67,7 @@ func (s *State) checkOwnService(id plan.DeskID, service plan.ServiceID, at Momen
 	if _, r := s.staffedDesk(id); r != nil {
 		return r
 	}
-	if planned := s.plannedDesk(id); !planned.Offers(service) || !s.Serves(id, service, at) {
+	if !s.Offers(id, service) || !s.Serves(id, service, at) {
 		return refuse(ServedElsewhere)
 	}
 	return nil
@@ -77,8 +78,8 @@ func (s *State) endOfPause(service plan.ServiceID, until Moment) Moment {
 	switch hours := s.Day.Of(service); {
 	case until >= min(hours.Closes, s.Day.Closes):
 		return 0
-	case hours.Break.Has(until):
-		return hours.Break.To
+	case hours.BreakAt(until).Has(until):
+		return hours.BreakAt(until).To
 	}
 	return until
 }

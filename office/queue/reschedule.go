@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"slices"
 	"time"
 
 	"okienko/office/calendar"
@@ -9,7 +10,7 @@ import (
 
 // Span returns the day's hours by the local clock.
 func (d Day) Span(zone *time.Location) calendar.Span {
-	return Opening{Opens: d.Opens, Closes: d.Closes, Break: d.Break}.Span(zone)
+	return d.whole().Span(zone)
 }
 
 // Span returns the hours by the local clock, until midnight at most. It is zero if they are empty.
@@ -20,26 +21,30 @@ func (h Opening) Span(zone *time.Location) calendar.Span {
 	date := calendar.DateOf(h.Opens.Time(), zone)
 	local := func(m Moment) calendar.TimeOfDay { return timeOfDay(m, date, zone) }
 	span := calendar.Span{From: local(h.Opens), To: local(h.Closes)}
-	if h.Break.IsZero() {
-		return span
+	for _, b := range h.Breaks() {
+		span = span.Without(calendar.Break{From: local(b.From), To: local(b.To)})
 	}
-	return span.Without(calendar.Break{From: local(h.Break.From), To: local(h.Break.To)})
+	return span
 }
 
 // Rescheduled returns the command that gives the day new hours. A service's own hours are clamped to
 // them, and move with them where it opens, rests or closes with the office. They are taken from the plan,
-// so extending the day restores hours that were cut short earlier. Callers check SecondBreak first.
+// so extending the day restores hours that were cut short earlier. What an entry has closed stays closed. Below
+// plan.StaffLevel, callers check SecondBreak first.
 func Rescheduled(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location) ChangeHours {
 	date, err := calendar.ParseDate(day.Date)
 	if err != nil {
 		return ChangeHours{}
 	}
 	serviceHours := movedHours(p, day, date, hours, zone)
-	return ChangeHours(openDayCommand(p, date, hours, zone, func(s plan.Service) calendar.Span { return serviceHours(s).Within(hours) }))
+	planned := p.On(date)
+	return ChangeHours(openDayCommand(p, planned, openingOn(hours, date, zone), zone, func(s plan.Service) Opening {
+		return openingOn(serviceHours(s).Within(hours).Outside(planned.Barred(s.ID)), date, zone)
+	}))
 }
 
-// SecondBreak finds a service whose own break is apart from that of the day's new hours. A day has
-// one break, so Rescheduled would close it between the two.
+// SecondBreak finds a service whose own break is apart from that of the day's new hours. Below plan.StaffLevel a day has
+// one break, so the office would refuse them.
 func SecondBreak(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location) (plan.ServiceID, calendar.Break, bool) {
 	if date, err := calendar.ParseDate(day.Date); err == nil {
 		moved := movedHours(p, day, date, hours, zone)
@@ -55,24 +60,27 @@ func SecondBreak(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location
 // movedHours returns a function that gives a service's planned hours, adjusted to the day's new hours but not yet
 // clamped to them. An end that the service shares with the office moves with the office's.
 func movedHours(p *plan.Plan, day Day, date calendar.Date, hours calendar.Span, zone *time.Location) func(plan.Service) calendar.Span {
-	planned := p.On(date).Span()
+	resolved := p.On(date)
+	planned := resolved.Span()
 	if day.Opens >= openingOn(planned, date, zone).Closes { // a free day, or opened after hours
 		return func(s plan.Service) calendar.Span {
-			if staysClosed(p, s, date) {
+			if staysClosed(p, resolved, s) {
 				return calendar.Span{}
 			}
 			return hours
 		}
 	}
 	withoutOfficeBreak := func(s calendar.Span) calendar.Span {
-		if s.Break == planned.Break {
-			s.Break = calendar.Break{}
+		for _, b := range s.Breaks() {
+			if slices.Contains(planned.Breaks(), b) {
+				s = s.Union(calendar.Span{From: b.From, To: b.To})
+			}
 		}
 		return s
 	}
 	return func(service plan.Service) calendar.Span {
 		building, own := p.ServiceHours(service, date)
-		if own = withoutOfficeBreak(building).Within(withoutOfficeBreak(own)); !own.Valid() {
+		if own = loggable(p, withoutOfficeBreak(building).Within(withoutOfficeBreak(own))); !own.Valid() {
 			return calendar.Span{}
 		}
 		if own.From == planned.From {

@@ -134,7 +134,7 @@ func (c ReportAbsent) apply(s *State, at Moment) ([]Event, *Refusal) {
 	to := Waiting
 	entry := s.historyEntry(d, at, TicketAbsent{})
 	calls := t.Calls - s.quickRecalls(t)
-	if s.BreakOf(t.Service).Has(t.CalledAt) || t.IsEarly(t.CalledAt) { // nobody has to be here then
+	if s.Day.Of(t.Service).HoldAt(t.CalledAt).Has(t.CalledAt) || t.IsEarly(t.CalledAt) { // nobody has to be here then
 		calls = 0
 	} else if calls > s.callsBeforeMissed(d) {
 		to, entry = Missed, s.historyEntry(d, at, TicketMissed{})

@@ -67,7 +67,7 @@ func (s *State) RefusesServeNow(c ServeNow) *Refusal {
 	if s.serviceIndex(service) < 0 {
 		return refuse(UnknownService, "service", string(service))
 	}
-	if person, known := s.Plan.Person(plan.PersonID(d.Who())); known && !person.MayServe(service) {
+	if person, known := s.Plan.Person(plan.PersonID(d.Who())); known && !s.MayServe(person, service) {
 		return refuse(NotServedBy, "person", person.Name)
 	}
 	return nil

@@ -129,8 +129,10 @@ func (s *State) CallableSince(t *Ticket, at Moment) Moment {
 	case !t.CameEarly && t.Class == Booked && t.FirstCalled == 0 && len(t.Legs) == 0:
 		since = max(since, t.Booked)
 	}
-	if hours.Break.From <= at {
-		since = max(since, hours.Break.To)
+	for _, b := range hours.Breaks() {
+		if b.From <= at {
+			since = max(since, b.To)
+		}
 	}
 	return max(since, t.LegBegan(), s.offeredAgain(t), hours.Opens, s.Day.Opens)
 }

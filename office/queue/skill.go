@@ -26,6 +26,13 @@ func (s *State) Shift(id plan.DeskID) order.Shift {
 			shift.Weights[i] = s.combinePercents(weightPercent(planned.Weights, service), weightPercent(person.Weights, service))
 		}
 	}
+	for _, c := range s.resolved().covers[id] {
+		for _, service := range s.plannedDesk(c.absent).Services {
+			if i := s.serviceIndex(service); i >= 0 && shift.Weights[i] == 0 && s.Day.isWithin(c.hours, s.Now) {
+				shift.Weights[i] = usualWeight
+			}
+		}
+	}
 	shift.Helps = s.helps(planned.Department, person, known)
 	return shift
 }
@@ -67,7 +74,7 @@ func (s *State) helps(id plan.DepartmentID, person plan.Person, isInPlan bool) [
 // Serves reports whether a desk currently serves a service, considering the plan, its clerk and
 // overflow.
 func (s *State) Serves(id plan.DeskID, service plan.ServiceID, at Moment) bool {
-	if planned := s.plannedDesk(id); !planned.Offers(service) && len(s.overflowsOf(planned.Department)) == 0 {
+	if !s.Offers(id, service) && len(s.overflowsOf(s.plannedDesk(id).Department)) == 0 {
 		return false
 	}
 	shift, candidate := s.Shift(id), order.Candidate{Service: s.serviceIndex(service)}
@@ -141,7 +148,7 @@ func (s *State) mayCall(id plan.DeskID, t *Ticket, at Moment) bool {
 // "".
 func (s *State) helpedDepartment(d plan.Desk, t *Ticket) plan.DepartmentID {
 	service, _ := s.Plan.Service(t.Service)
-	if d.Offers(t.Service) || service.Department == d.Department {
+	if s.Offers(d.ID, t.Service) || service.Department == d.Department {
 		return ""
 	}
 	return service.Department

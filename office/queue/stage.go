@@ -96,12 +96,12 @@ func (stages Stages) decide(id plan.ServiceID) Stage {
 	stage, rings := Stage{Lapse: DeskClosed}, false
 	for i := range s.Desks {
 		d := &s.Desks[i]
-		if !s.plannedDesk(d.ID).Offers(id) {
+		if !s.Offers(d.ID, id) {
 			continue
 		}
 		stage.Lapse = max(stage.Lapse, d.lapse())
 		switch {
-		case d.Away || d.There() || !d.Taken() && s.Planned().Absent(d.ID):
+		case d.Away || d.There() || !d.Taken() && s.IsAbsent(d.ID, stages.at):
 		case !s.AtLevel(WatchLevel): // no window can say that it runs, so any may
 			rings = rings || isAwaited
 		case d.IsWatched() && (!isAwaited || d.Watch.Since <= asked.Add(SignalPause)): // a later start takes no advice back
@@ -159,7 +159,7 @@ func (stages Stages) firstUnattended(id plan.ServiceID) (since Moment, isAwaited
 // lastLeft returns when a desk of a service was last left or fell silent.
 func (s *State) lastLeft(id plan.ServiceID) (last Moment) {
 	for i := range s.Desks {
-		if d := &s.Desks[i]; !d.Away && s.plannedDesk(d.ID).Offers(id) {
+		if d := &s.Desks[i]; !d.Away && s.Offers(d.ID, id) {
 			if a := s.lastAttendance(d.ID); a != nil {
 				last = max(last, a.Ended, d.silentSince())
 			}
@@ -224,6 +224,6 @@ func (s *State) FrontOfficeHears(id plan.DepartmentID) bool {
 	front, exists := s.Plan.FrontDepartment()
 	return exists && front.ID != id && front.Site == own.Site && slices.ContainsFunc(s.Desks, func(d Desk) bool {
 		mayRun := d.IsWatched() || !s.AtLevel(WatchLevel)
-		return s.plannedDesk(d.ID).Department == front.ID && (d.There() || mayRun && !d.Away && !s.Planned().Absent(d.ID))
+		return s.plannedDesk(d.ID).Department == front.ID && (d.There() || mayRun && !d.Away && !s.IsAbsent(d.ID, s.Now))
 	})
 }

@@ -75,6 +75,7 @@ type State struct {
 	parked      []int                  // those of them that are parked
 	routine     routine                // groups the finished tickets; see Visits
 	indexes     planIndexes
+	today       *resolvedDay // read it through resolved
 }
 
 // Counter holds the last number issued today in a series.
@@ -110,6 +111,7 @@ func (s *State) Index() {
 	s.live = nil
 	s.parked = nil
 	s.indexes = indexPlan(&s.Plan)
+	s.today = s.resolved()
 	s.routine = routine{groupIndex: make(map[visitKey]int)}
 	for i := range s.Tickets {
 		s.indexTicket(i)

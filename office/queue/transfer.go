@@ -177,7 +177,7 @@ func (s *State) checkDesk(to Sent) *Refusal {
 		return nil
 	case !known:
 		return refuse(UnknownDesk, "desk", string(to.Desk))
-	case !planned.Offers(to.Service):
+	case !s.Offers(to.Desk, to.Service):
 		return refuse(NotServedThere, "desk", decimal(planned.Number))
 	}
 	return nil
@@ -193,7 +193,7 @@ func (s *State) checkPerson(to Sent) *Refusal {
 	switch {
 	case !known:
 		return refuse(UnknownPerson, "person", to.Person)
-	case !p.MayServe(to.Service):
+	case !s.MayServe(p, to.Service):
 		return refuse(NotServedBy, "person", p.Name)
 	}
 	return nil

@@ -134,5 +134,5 @@ func (s *State) wasPickedOutOfTurn(t *Ticket, call Move) bool {
 		return false
 	}
 	desk, _ := s.Plan.Desk(call.Desk)
-	return len(call.Why.PassedOver) > 0 || !desk.Offers(t.firstService())
+	return len(call.Why.PassedOver) > 0 || !s.plannedAbsences().Serves(&desk, t.firstService())
 }

@@ -57,10 +57,11 @@ func (s *State) watchAfterLeaving(d *Desk, at Moment) Watch {
 
 // AwaitsOpening reports whether nobody has opened a desk today, although one of its services is offered now.
 func (s *State) AwaitsOpening(id plan.DeskID, at Moment) bool {
-	if !s.Day.Open || at < s.Day.Opens || at >= s.Day.Closes || s.lastAttendance(id) != nil || s.Planned().Absent(id) {
+	if !s.Day.Open || at < s.Day.Opens || at >= s.Day.Closes || s.lastAttendance(id) != nil || s.IsAbsent(id, at) {
 		return false
 	}
-	return slices.ContainsFunc(s.plannedDesk(id).Services, func(service plan.ServiceID) bool {
+	desk, _ := s.DeskNow(id)
+	return slices.ContainsFunc(desk.Services, func(service plan.ServiceID) bool {
 		opens, closes := s.HoursOf(service)
 		return opens <= at && at < closes && !s.BreakOf(service).Has(at) && !s.Plan.Rests(service)
 	})

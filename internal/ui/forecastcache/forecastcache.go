@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/office/forecast"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -34,9 +35,9 @@ type Cache struct {
 
 // basis is what a forecast assumes. When it changes, the cached forecast is dropped.
 type basis struct {
-	date     string
-	open     bool
-	revision int // of the plan
+	date    string
+	open    bool
+	version plan.Version
 }
 
 // New returns an empty cache. A nil read means forecast.Read.
@@ -49,7 +50,7 @@ func New(read Read) Cache {
 
 // Update records a new state. Call it with each feed.News.
 func (c Cache) Update(s *queue.State, now queue.Moment, isVisible bool) Cache {
-	newBasis := basis{s.Day.Date, s.Day.Open, s.Plan.Revision}
+	newBasis := basis{s.Day.Date, s.Day.Open, s.Plan.Version()}
 	if newBasis != c.basis {
 		c.current = forecast.Forecast{}
 		c.computedAt = 0

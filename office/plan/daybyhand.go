@@ -1,0 +1,65 @@
+package plan
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+)
+
+// Barred returns the hours in which entries keep a service closed, whatever hours staff set by hand. A duty may be made
+// longer, and so may a day that only has other hours.
+func (d Day) Barred(id ServiceID) calendar.Span {
+	if len(d.entries)+len(d.seasons) == 0 {
+		return calendar.Span{}
+	}
+	service, _ := d.plan.Service(id)
+	day := d.planned(service)
+	if day.Why == OutOfSeason || !day.Planned.Valid() && day.Entry != "" {
+		return calendar.AllDay()
+	}
+	hours := calendar.AllDay().Outside(d.staffedHours(&service))
+	for _, e := range d.entriesFor(d.plan.ofService(&service)) {
+		if e.what == Closed && (e.During.Valid() || !day.Planned.Valid()) {
+			hours = hours.Union(e.during())
+		}
+	}
+	return hours.Outside(day.Planned)
+}
+
+// Amend returns what some entries make of the hours that staff have given a service by hand. Each entry decides only the
+// part of the day of which it speaks.
+func (d Day) Amend(id ServiceID, hours calendar.Span, by []EntryID) calendar.Span {
+	service, _ := d.plan.Service(id)
+	planned, r := d.planned(service).Planned, d.resolver(d.plan.ofService(&service))
+	for _, e := range r.entries {
+		switch {
+		case !slices.Contains(by, e.ID):
+		case e.what == OnDuty:
+			hours = hours.Union(planned.Within(e.accessHours(d.Date)))
+		case !e.setsHours(), d.Without(e.ID).planned(service).Planned == planned:
+		case e.OnlyShorter:
+			hours = r.hoursBy(&e, hours)
+		case e.Closes > 0:
+			hours = replaced(hours, calendar.Span{From: min(hours.To, e.Closes), To: calendar.AllDay().To}, planned)
+		case e.Opens > 0:
+			hours = replaced(hours, calendar.Span{To: max(hours.From, e.Opens)}, planned)
+		default:
+			hours = planned
+		}
+	}
+	return hours.Outside(d.Barred(id))
+}
+
+// Reusing is like On for the date of a day that was resolved from the same calendar. It does not search that again.
+func (all Days) Reusing(d Day) Day {
+	d.plan, d.openInAbsence, d.closedUnits, d.today = all.Plan, all.OpenInAbsence, all.ClosedUnits, Today{}
+	if all.Today.Date == d.Date {
+		d.today = all.Today
+	}
+	return d
+}
+
+// Only returns the day with just the entries that match.
+func (d Day) Only(match func(*CalendarEntry) bool) Day {
+	return d.without(func(e *CalendarEntry) bool { return !match(e) })
+}

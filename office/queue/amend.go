@@ -1,0 +1,190 @@
+package queue
+
+import (
+	"reflect"
+	"slices"
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// Amendment records how the calendar has changed a day since its hours were set by hand, or since it closed. The rules
+// know no time zone, so the leader turns it into hours; see State.FollowCalendar. It keeps the hours as they were, so
+// that removing an entry undoes it.
+type Amendment struct {
+	Changes  int              `json:"changes"`           // how many it has recorded
+	Before   OpenDay          `json:"before"`            // the hours before the first
+	Closed   Moment           `json:"closed,omitempty"`  // when staff had closed the day early
+	Entries  []plan.EntryID   `json:"entries,omitempty"` // made or changed since
+	Services []AmendedService `json:"services,omitempty"`
+}
+
+// AmendedService is a service whose hours the calendar has changed.
+type AmendedService struct {
+	Service plan.ServiceID `json:"service"`
+	Planned calendar.Span  `json:"planned,omitzero"` // before that
+}
+
+// noteAmendment records what a new calendar changes of a day that does not follow the plan by itself. New weeks leave such
+// a day alone, but a new rule on tickets does not.
+func (s *State) noteAmendment(before *plan.Plan) {
+	d := &s.Day
+	if !s.AtLevel(plan.StaffLevel) || d.Date == "" || d.Sealed || d.Open && d.ByPlan {
+		return
+	}
+	a := Amendment{Before: d.Again()}
+	if d.Amended != nil {
+		a = *d.Amended
+	} else if !d.Open && !d.Over {
+		a.Closed = d.Closed
+	}
+	was, is := before.On(d.date()), s.Planned()
+	byEntry := before.Revision == s.Plan.Revision || !reflect.DeepEqual(was.Entries(), is.Entries())
+	changesHours := byEntry && a.note(&s.Plan, was, is)
+	hasOtherLimit := func(v plan.Service) bool {
+		return ticketLimit(before, was, v.ID) != ticketLimit(&s.Plan, is, v.ID)
+	}
+	if changesHours || d.Open && (d.Noon == 0 && len(s.resolved().partDays) > 0 ||
+		before.Rules.TicketsBefore != s.Plan.Rules.TicketsBefore || slices.ContainsFunc(s.Plan.Services, hasOtherLimit)) {
+		a.Changes++
+		d.Amended = &a
+	}
+}
+
+func ticketLimit(p *plan.Plan, day plan.Day, id plan.ServiceID) calendar.Span {
+	if _, known := p.Service(id); !known {
+		return calendar.AllDay()
+	}
+	return day.Service(id).TicketLimit
+}
+
+// note adds the services and entries whose hours differ between two days, and reports whether there are any. A reworded
+// entry is none of them.
+func (a *Amendment) note(p *plan.Plan, was, is plan.Day) (isChanged bool) {
+	old := make(map[plan.EntryID]*plan.CalendarEntry)
+	for _, e := range was.Entries() {
+		old[e.ID] = e
+	}
+	var saved []plan.EntryID
+	var onDuty []plan.ServiceID // a duty within the usual hours changes no plan, but does change a day that was cut short
+	for _, e := range is.Entries() {
+		if !reflect.DeepEqual(old[e.ID], e) && !slices.Contains(a.Entries, e.ID) {
+			if saved = append(saved, e.ID); old[e.ID] == nil && e.What == plan.OnDuty {
+				onDuty = append(onDuty, p.ServicesOf(*e)...)
+			}
+		}
+	}
+	for i := range p.Services {
+		id := p.Services[i].ID
+		planned := was.Service(id).Planned
+		if planned == is.Service(id).Planned && was.Barred(id) == is.Barred(id) && !slices.Contains(onDuty, id) {
+			continue
+		}
+		if isChanged = true; a.indexOf(id) < 0 {
+			a.Services = append(slices.Clip(a.Services), AmendedService{id, planned})
+		}
+	}
+	if isChanged {
+		a.Entries = slices.Concat(a.Entries, saved)
+	}
+	return isChanged
+}
+
+func (a *Amendment) indexOf(id plan.ServiceID) int {
+	return slices.IndexFunc(a.Services, func(v AmendedService) bool { return v.Service == id })
+}
+
+// isStale reports whether staff or another entry have overtaken a command that amends the day.
+func (d *Day) isStale(c OpenDay) bool {
+	return c.Amends != 0 && (d.Amended == nil || d.Amended.Changes != c.Amends || c.Date != d.Date)
+}
+
+// FollowCalendar returns the command, if any, that brings the business day into line with the plan and its entries: a
+// ChangeHours, or an OpenDay if an entry has given a closed day further hours. The leader sends it. If nothing is open
+// any more, no tickets are issued from now on.
+func (s *State) FollowCalendar(now Moment, zone *time.Location) Command {
+	d := &s.Day
+	var day OpenDay
+	switch a := d.Amended; {
+	case d.date().IsZero(), d.Sealed, a == nil && !(d.Open && d.ByPlan):
+		return nil
+	case a == nil || a.Before.ByPlan && a.Closed == 0:
+		day = plannedDay(&s.Plan, s.Planned(), zone)
+	default:
+		day = a.hours(&s.Plan, s.Planned(), zone)
+	}
+	if d.Amended != nil {
+		day.Amends = d.Amended.Changes
+	}
+	switch isClosed := day.Closes <= day.Opens; {
+	case !d.Open && max(now, d.Closed) < day.Closes:
+		return day
+	case !d.Open, isClosed && d.Closes <= now:
+		return nil
+	case isClosed:
+		day.Opens, day.Closes = min(d.Opens, now-1), now
+		day.Hours = nil
+	}
+	if next := day.Day(); next.whole() == d.whole() && next.Noon == d.Noon && slices.Equal(next.Hours, d.Hours) {
+		return nil
+	}
+	return ChangeHours(day)
+}
+
+// hours returns the day as staff had set it, with what the calendar has changed since.
+func (a *Amendment) hours(p *plan.Plan, planned plan.Day, zone *time.Location) OpenDay {
+	before := a.Before.Day()
+	whole := before.whole()
+	if a.Closed != 0 {
+		whole = whole.between(whole.Opens, a.Closed)
+	}
+	var spans []calendar.Span
+	var isChanged bool
+	openings := make(map[plan.ServiceID]Opening, len(p.Services))
+	for i := range p.Services {
+		id := p.Services[i].ID
+		h := before.Of(id).between(whole.Opens, whole.Closes)
+		span := h.Span(zone)
+		if at := a.indexOf(id); at >= 0 {
+			if next := a.serviceHours(planned, a.Services[at], span, whole.Span(zone)); next != span {
+				h, span, isChanged = openingOn(next, planned.Date, zone), next, true
+			}
+		}
+		openings[id], spans = h, append(spans, span)
+	}
+	if cover := calendar.Cover(spans...); isChanged && cover != whole.Span(zone) {
+		whole = openingOn(cover, planned.Date, zone)
+	}
+	return openDayCommand(p, planned, whole, zone, func(s plan.Service) Opening { return openings[s.ID] })
+}
+
+// serviceHours returns a service's hours, given its own and the office's as staff had set them.
+func (a *Amendment) serviceHours(planned plan.Day, v AmendedService, own, whole calendar.Span) calendar.Span {
+	// What no later entry gives hours for, such as the time of a removed closure, stays within the hours set by hand.
+	rest := planned.Only(func(e *plan.CalendarEntry) bool {
+		return !slices.Contains(a.Entries, e.ID) || e.What == plan.OfferedOnly
+	}).Service(v.Service).Planned
+	if own.Valid() {
+		whole = calendar.Span{From: whole.From, To: whole.To}
+		if own.From == v.Planned.From {
+			whole.From = 0
+		}
+		if own.To == v.Planned.To && a.Closed == 0 {
+			whole.To = midnight
+		}
+	}
+	own = own.Outside(v.Planned.Outside(rest)).Union(rest.Outside(v.Planned).Within(whole))
+	hours := planned.Amend(v.Service, own, a.Entries)
+	if a.Closed == 0 {
+		return hours
+	}
+	// Staff have gone home. Shorter hours do not call them back: only duties and added hours do.
+	var duties []plan.EntryID
+	for _, e := range planned.Entries() {
+		if slices.Contains(a.Entries, e.ID) && (e.What == plan.OnDuty || e.What == plan.Closed) {
+			duties = append(duties, e.ID)
+		}
+	}
+	return planned.Amend(v.Service, own, duties).Union(hours.Outside(rest))
+}

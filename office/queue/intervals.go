@@ -1,0 +1,75 @@
+package queue
+
+import (
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/office/calendar"
+)
+
+// Intervals is a list of intervals in order, written as "from-to from-to". It is text, so that an Opening is comparable.
+type Intervals string
+
+// IntervalsOf returns the list of some intervals.
+func IntervalsOf(list ...Interval) Intervals {
+	words := make([]string, len(list))
+	for n, i := range list {
+		words[n] = strconv.FormatInt(int64(i.From), 10) + "-" + strconv.FormatInt(int64(i.To), 10)
+	}
+	return Intervals(strings.Join(words, " "))
+}
+
+// All yields the intervals.
+func (list Intervals) All() iter.Seq[Interval] {
+	return func(yield func(Interval) bool) {
+		for word := range strings.FieldsSeq(string(list)) {
+			first, second, _ := strings.Cut(word, "-")
+			from, _ := strconv.ParseInt(first, 10, 64) // isValid keeps other text out of the state
+			to, _ := strconv.ParseInt(second, 10, 64)
+			if !yield(Interval{Moment(from), Moment(to)}) {
+				return
+			}
+		}
+	}
+}
+
+// firstAfter returns the first interval that is not over at a moment, or else the last.
+func (list Intervals) firstAfter(at Moment) (found Interval) {
+	if list == "" {
+		return found
+	}
+	for found = range list.All() {
+		if at < found.To {
+			break
+		}
+	}
+	return found
+}
+
+// maxIntervals is how many fit into a day, at a minute each and a minute apart.
+const maxIntervals = 12 * 60
+
+// isValid reports whether the list is well written, in order, and between two moments.
+func (list Intervals) isValid(after, before Moment) bool {
+	all := slices.Collect(list.All())
+	for _, i := range all {
+		if i.From < after || i.To <= i.From || before <= i.To {
+			return false
+		}
+		after = i.To
+	}
+	return len(all) <= maxIntervals && IntervalsOf(all...) == list
+}
+
+// closedOn converts closed times of a date to moments.
+func closedOn(closed []calendar.Break, d calendar.Date, zone *time.Location) (list []Interval) {
+	for _, b := range closed {
+		if from, to, ok := b.On(d, zone); ok {
+			list = append(list, Interval{At(from), At(to)})
+		}
+	}
+	return list
+}

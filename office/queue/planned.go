@@ -1,0 +1,88 @@
+package queue
+
+import (
+	"cmp"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// resolvedDay holds the calendar's entries for the business day, so that no command searches for them.
+type resolvedDay struct {
+	date    string
+	entries []plan.CalendarEntry // the whole calendar, which is replaced and never changed
+
+	all, absences plan.Day // without their plan, since a state is copied
+	covers        map[plan.DeskID][]cover
+	partDays      []*plan.CalendarEntry // the absences of some hours
+}
+
+// cover is an absent desk for which another stands in.
+type cover struct {
+	absent plan.DeskID
+	hours  calendar.Span
+}
+
+var noEntries resolvedDay
+
+// resolved returns the business day's entries. It is also right for a state whose plan was replaced without a command.
+func (s *State) resolved() *resolvedDay {
+	entries := s.Plan.Calendar
+	if len(entries) == 0 {
+		return &noEntries
+	}
+	if r := s.today; r != nil && r.date == s.Day.Date && len(r.entries) == len(entries) && &r.entries[0] == &entries[0] {
+		return r
+	}
+	day := plan.Days{}.Reusing((&plan.Plan{Calendar: entries}).On(s.Day.date()))
+	r := &resolvedDay{date: s.Day.Date, entries: entries, all: day, covers: make(map[plan.DeskID][]cover)}
+	r.absences = day.Only(func(e *plan.CalendarEntry) bool { return e.What == plan.Away })
+	for _, e := range r.absences.Entries() {
+		if isPartDayAbsence(e) {
+			r.partDays = append(r.partDays, e)
+		}
+		for _, standIn := range e.StandIns {
+			for _, absent := range e.Who.Desks {
+				r.covers[standIn] = append(r.covers[standIn], cover{absent, cmp.Or(e.During, calendar.AllDay())})
+			}
+		}
+	}
+	return r
+}
+
+func isPartDayAbsence(e *plan.CalendarEntry) bool { return e.What == plan.Away && e.During.Valid() }
+
+// Planned returns the business day by the plan alone.
+func (s *State) Planned() plan.Day { return s.withPlan(&s.resolved().all) }
+
+// plannedAbsences is like Planned, but only knows who is away.
+func (s *State) plannedAbsences() plan.Day { return s.withPlan(&s.resolved().absences) }
+
+func (s *State) withPlan(day *plan.Day) plan.Day {
+	if len(s.Plan.Calendar) == 0 {
+		return s.Plan.On(s.Day.date())
+	}
+	return plan.Days{Plan: &s.Plan}.Reusing(*day)
+}
+
+const noon = midnight / 2
+
+// intervalsOf converts local hours to moments. It returns none until the day has its Noon.
+func (d *Day) intervalsOf(hours calendar.Span) (list []Interval) {
+	if d.Noon == 0 || !hours.Valid() {
+		return nil
+	}
+	for _, part := range hours.Parts() {
+		list = append(list, Interval{d.Noon.Add(minutes(int(part.From - noon))), d.Noon.Add(minutes(int(part.To - noon)))})
+	}
+	return list
+}
+
+// isWithin reports whether a moment lies in some local hours.
+func (d *Day) isWithin(hours calendar.Span, at Moment) bool {
+	if hours == calendar.AllDay() {
+		return true
+	}
+	minute := calendar.TimeOfDay((at.Since(d.Noon) + minutes(int(noon))) / minutes(1))
+	return d.Noon != 0 && hours.Holds(minute, minute+1)
+}
