@@ -7,11 +7,22 @@ import (
 	"okienko/office/calendar"
 )
 
-// Public returns what anybody may know, without Today. From the first date on, it gives the same hours of buildings and
-// services, and the same place of each open service. It copies field by field, so that a new one stays inside.
+// publicDays is how far ahead absences are public. A day of return is looked for from any day that can be booked.
+const publicDays = 2 * searchDays
+
+// Public returns what anybody may know, without Today. From the first date on, it gives the same hours and sentences of
+// buildings and services, and the same place of each open service. It copies field by field, so that a new one stays inside.
 func (all Days) Public(first calendar.Date) Days {
 	p := all.Plan
-	shown := &Plan{FrontOffice: p.FrontOffice, Hours: calendarFrom(p.Hours, first), Absences: all.publicAbsences(first)}
+	shown := &Plan{FrontOffice: p.FrontOffice, Hours: calendarFrom(p.Hours, first), Rules: Rules{TicketsBefore: p.Rules.TicketsBefore}}
+	shown.Calendar = p.publicEntries(first)
+	for _, e := range all.noticedAbsences(first, publicDays) {
+		e.Who.Desks, e.StandIns = p.publicDesks(e.Who.Desks), p.publicDesks(e.StandIns)
+		shown.addAbsence(e)
+	}
+	for _, o := range p.Appointments {
+		shown.Appointments = append(shown.Appointments, Offer{Services: o.Services, Hours: o.Hours, WhenOpen: o.WhenOpen})
+	}
 	for _, s := range p.Sites {
 		site := Site{ID: s.ID, Name: s.Name, Hours: calendarFrom(s.Hours, first)}
 		if s.HasHours() && !site.HasHours() { // it had only dates, and must not fall back on the office's week
@@ -20,7 +31,7 @@ func (all Days) Public(first calendar.Date) Days {
 		shown.Sites = append(shown.Sites, site)
 	}
 	for _, d := range p.Departments {
-		department := Department{ID: d.ID, Site: d.Site, Name: d.Name, Short: d.Short, Floor: d.Floor, Room: d.Room}
+		department := Department{ID: d.ID, Site: d.Site, Name: d.Name, Short: d.Short, Floor: d.Floor, Room: d.Room, Hours: d.Hours}
 		for _, h := range d.Helps {
 			department.Helps = append(department.Helps, Help{Department: h.Department})
 		}
@@ -28,7 +39,7 @@ func (all Days) Public(first calendar.Date) Days {
 	}
 	for _, s := range p.Services {
 		shown.Services = append(shown.Services, Service{
-			ID: s.ID, Department: s.Department, Name: s.Name, Hours: s.Hours, Resting: s.Resting,
+			ID: s.ID, Department: s.Department, Name: s.Name, Hours: s.Hours, Resting: s.Resting, ByAppointment: s.ByAppointment,
 			Exceptions: slices.DeleteFunc(slices.Clone(s.Exceptions), func(e Exception) bool { return e.To.Before(first) }),
 		})
 	}
@@ -44,20 +55,79 @@ func (all Days) PublicToday() Today {
 	shown := Today{Date: date, ByHand: all.Today.ByHand}
 	for _, s := range all.Today.Services {
 		service := ServiceToday{Service: s.Service, Hours: s.Hours, Stop: s.Stop, Reason: s.Reason, Absent: s.Absent}
-		for _, id := range s.Helpers {
-			service.Helpers = append(service.Helpers, p.publicDesk(id))
-		}
+		service.Helpers = p.publicDesks(s.Helpers)
 		shown.Services = append(shown.Services, service)
 	}
 	if len(all.Today.Present) == 0 {
 		return shown
 	}
-	for _, a := range all.noticedAbsences(date, date) {
-		if slices.Contains(all.Today.Present, a.Desk) {
-			shown.Present = append(shown.Present, p.publicDesk(a.Desk))
+	noticed := all.noticedAbsences(date, 1)
+	for _, id := range all.Today.Present {
+		if slices.ContainsFunc(noticed, func(e CalendarEntry) bool { return e.Who.Desks[0] == id }) {
+			shown.Present = append(shown.Present, p.publicDesk(id))
 		}
 	}
 	return shown
+}
+
+// publicEntries returns the entries that matter from a date on, except absences and those of units. Their days stay
+// whole, since the length of a range decides which entry holds.
+func (p *Plan) publicEntries(first calendar.Date) (shown []CalendarEntry) {
+	ids := make(map[EntryID]EntryID)
+	for i := range p.Calendar {
+		e := &p.Calendar[i]
+		who, hasEnded := p.publicSubjects(e.Who), e.When.EndsBefore(first)
+		if e.What == Away || who.IsZero() || hasEnded && e.What != OfferedOnly {
+			continue
+		}
+		ids[e.ID] = publicEntryID(len(shown))
+		c := CalendarEntry{ID: ids[e.ID], What: e.What, When: e.When, Who: who, Except: p.publicSubjects(e.Except)}
+		if !hasEnded { // a past season only keeps its services closed
+			c.During, c.Hours, c.Week, c.Opens, c.Closes = e.During, e.Hours, e.Week, e.Opens, e.Closes
+			c.OnlyShorter, c.Beyond, c.Keeps, c.Cancels = e.OnlyShorter, e.Beyond, e.Keeps, e.Cancels
+			c.Access, c.TicketHours, c.BookingHours = e.Access, e.TicketHours, e.BookingHours
+			c.Room, c.Floor, c.Sentence = e.Room, e.Floor, e.Sentence
+		}
+		shown = append(shown, c)
+	}
+	renamed := func(duties []EntryID) (list []EntryID) {
+		for _, id := range duties {
+			if ids[id] != "" {
+				list = append(list, ids[id])
+			}
+		}
+		return list
+	}
+	for i := range shown {
+		shown[i].Keeps, shown[i].Cancels = renamed(shown[i].Keeps), renamed(shown[i].Cancels)
+	}
+	return shown
+}
+
+// publicEntryID names an entry by its place, since its author's name for it may say anything.
+func publicEntryID(index int) EntryID { return EntryID("e" + strconv.Itoa(index+1)) }
+
+func (p *Plan) publicSubjects(s Subjects) Subjects {
+	return Subjects{Office: s.Office, Sites: s.Sites, Departments: s.Departments, Services: s.Services, Desks: p.publicDesks(s.Desks)}
+}
+
+// addAbsence adds one desk's absence to a public plan, in the shortest form that can say it.
+func (p *Plan) addAbsence(e CalendarEntry) {
+	if !e.When.HasEnd() || e.During.Valid() || len(e.StandIns) > 0 {
+		e.ID = publicEntryID(len(p.Calendar))
+		p.Calendar = append(p.Calendar, e)
+		return
+	}
+	for _, days := range e.When.Days {
+		p.Absences = append(p.Absences, Absence{e.Who.Desks[0], days.From, days.To})
+	}
+}
+
+func (p *Plan) publicDesks(ids []DeskID) (list []DeskID) {
+	for _, id := range ids {
+		list = append(list, p.publicDesk(id))
+	}
+	return list
 }
 
 // publicDesk names a desk by its number, since an office may have named it after its clerk.
@@ -74,93 +144,6 @@ func calendarFrom(c calendar.Calendar, first calendar.Date) calendar.Calendar {
 		Special:  slices.DeleteFunc(slices.Clone(c.Special), func(v calendar.Special) bool { return v.Date.Before(first) }),
 		Holidays: calendar.HolidayList{Own: c.Holidays.Own, Days: slices.DeleteFunc(slices.Clone(c.Holidays.Days), isPast)},
 	}
-}
-
-// publicAbsences goes through the ranges of days in which the same desks are absent.
-func (all Days) publicAbsences(from calendar.Date) (shown []Absence) {
-	for {
-		next, changes := all.Plan.nextChangeOfAbsences(from)
-		if !changes {
-			return shown
-		}
-		for _, a := range all.noticedAbsences(from, next.AddDays(-1)) {
-			a.Desk = all.Plan.publicDesk(a.Desk)
-			// A seam would give away the date of somebody else's absence.
-			if i := slices.IndexFunc(shown, func(b Absence) bool { return b.Desk == a.Desk && b.To.AddDays(1) == a.From }); i >= 0 {
-				shown[i].To = a.To
-			} else {
-				shown = append(shown, a)
-			}
-		}
-		from = next
-	}
-}
-
-func (p *Plan) nextChangeOfAbsences(after calendar.Date) (next calendar.Date, found bool) {
-	for _, a := range p.Absences {
-		date := a.From
-		switch {
-		case a.To.Before(after):
-			continue
-		case !after.Before(date):
-			date = a.To.AddDays(1)
-		}
-		if !found || date.Before(next) {
-			next, found = date, true
-		}
-	}
-	return next, found
-}
-
-// noticedAbsences returns the absences that close or move a service, for a range in which the same desks are absent.
-// It takes away one after the other, as long as residents would find the same.
-func (all Days) noticedAbsences(from, to calendar.Date) (noticed []Absence) {
-	with, without := *all.Plan, *all.Plan
-	with.Absences = nil
-	for _, desk := range with.Desks {
-		if all.Plan.On(from).Absent(desk.ID) {
-			with.Absences = append(with.Absences, Absence{desk.ID, from, to})
-		}
-	}
-	matters := func(s Service) bool {
-		a, b := with.On(from), without.On(from)
-		return a.AllAbsent(s.ID) != b.AllAbsent(s.ID) && !all.OpenInAbsence || a.Place(s.ID) != b.Place(s.ID)
-	}
-	for _, a := range with.Absences {
-		without.Absences = slices.DeleteFunc(slices.Clone(with.Absences), func(b Absence) bool { return b == a })
-		if services := with.servicesAt(a.Desk); !slices.ContainsFunc(services, matters) {
-			with.Absences = without.Absences
-		} else if a = all.trimmed(a, services); !a.To.Before(a.From) {
-			noticed = append(noticed, a)
-		}
-	}
-	return noticed
-}
-
-// servicesAt returns the services that a desk serves or helps with. A resting one may still have appointments.
-func (p *Plan) servicesAt(id DeskID) (list []Service) {
-	desk, _ := p.Desk(id)
-	for _, s := range p.Services {
-		if desk.Offers(s.ID) || p.helps(&desk, s.Department) {
-			list = append(list, s)
-		}
-	}
-	return list
-}
-
-// trimmed takes the days off both ends of an absence on which its desk's services are closed anyway. The business day
-// stays, since staff may open it by hand.
-func (all Days) trimmed(a Absence, services []Service) Absence {
-	isClosed := func(date calendar.Date) bool {
-		return date != all.Today.Date && !slices.ContainsFunc(services, func(s Service) bool { return all.Plan.On(date).planned(s).Planned.Valid() })
-	}
-	for n := 0; n < searchDays && !a.To.Before(a.From) && isClosed(a.From); n++ {
-		a.From = a.From.AddDays(1)
-	}
-	for n := 0; n < searchDays && !a.To.Before(a.From) && isClosed(a.To); n++ {
-		a.To = a.To.AddDays(-1)
-	}
-	return a
 }
 
 // OnlinePlacesADay returns a filled offer's on-line places for a service, on its longest usual weekday.

@@ -18,7 +18,7 @@ func TestAClosureBeginsWhenTheLastHelperIsAbsent(t *testing.T) {
 		Desks:       []plan.Desk{{ID: "d1", Department: "land", Services: []plan.ServiceID{"maps"}}, {ID: "d2", Department: "front"}},
 		Absences:    []plan.Absence{{Desk: "d1", From: monday, To: friday}, {Desk: "d2", From: tuesday, To: friday}},
 	}}
-	service := Service{Closures: closuresOf(q, "maps")}
+	service := Service{Closures: storedClosures(&q.Plan, "maps", q.Planned().Date)}
 	for day, want := range map[calendar.Date]bool{monday: false, tuesday: true} {
 		if got := service.AdviceOn(day).Given(); got != want {
 			t.Errorf("closed on %s: %t, want %t", day, got, want)
@@ -36,7 +36,7 @@ func TestAnExceptionClosesAServiceAroundADayThatItOpens(t *testing.T) {
 			{From: monday.AddDays(-7), To: monday.AddDays(3)}, {From: tuesday, To: tuesday, Hours: hours},
 		}}},
 	}}
-	service := Service{Closures: closuresOf(q, "maps")}
+	service := Service{Closures: storedClosures(&q.Plan, "maps", q.Planned().Date)}
 	for n, want := range []calendar.Date{tuesday, {}, friday, friday, {}} {
 		if got := service.AdviceOn(monday.AddDays(n)).Returns; got != want {
 			t.Errorf("on %s: got a return on %s, want %s", monday.AddDays(n), got, want)

@@ -59,8 +59,11 @@ func (t Today) In(zone *time.Location) plan.Today {
 	today := t.Counted
 	today.Services = nil
 	for _, s := range t.Counted.Services {
-		if s.Hours.Valid() {
-			s.Hours = calendar.Span{From: clock(s.Hours.From), To: clock(s.Hours.To)}.Without(local(s.Hours.Break))
+		if counted := s.Hours; counted.Valid() {
+			s.Hours = calendar.Span{From: clock(counted.From), To: clock(counted.To)}.Within(calendar.AllDay())
+			for _, b := range counted.Breaks() {
+				s.Hours = s.Hours.Without(local(b))
+			}
 		}
 		s.Stop = local(s.Stop)
 		today.Services = append(today.Services, s)
@@ -68,12 +71,11 @@ func (t Today) In(zone *time.Location) plan.Today {
 	return today
 }
 
-// publicDays returns the plan from the business day on. Before the first, it begins with the earliest date that it can
-// be in any zone.
-func publicDays(q *queue.State) plan.Days {
+// firstPublicDate returns the business day. Before the first, it is the earliest date that it can be in any zone.
+func firstPublicDate(q *queue.State) calendar.Date {
 	first := q.Planned().Date
 	if utc := calendar.DateOf(q.Now.Time(), time.UTC); first.IsZero() || utc.AddDays(1).Before(first) {
 		first = utc.AddDays(-1)
 	}
-	return q.Days(q.Now, time.UTC).Public(first)
+	return first
 }

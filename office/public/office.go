@@ -3,6 +3,7 @@ package public
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"okienko/office"
 	"okienko/office/booking"
@@ -100,13 +101,43 @@ type Service struct {
 
 // OfficeOf returns the public part of the set-up. It shares lists with the plan, which is replaced
 // and never changed.
-func OfficeOf(s *office.State) Office {
+func OfficeOf(s *office.State) Office { return new(OfficeReader).Read(s)() }
+
+// OfficeReader is OfficeOf for a caller that asks often. It goes through the coming days only for a new plan or date.
+type OfficeReader struct {
+	basis    daysBasis
+	days     plan.Days
+	released released
+}
+
+type daysBasis struct {
+	version         plan.Version
+	first, business calendar.Date
+	openInAbsence   bool
+}
+
+// Read copies what it needs of the state. The function that it returns does the rest of the work, and needs no state.
+func (r *OfficeReader) Read(s *office.State) func() Office {
+	o, whole := undatedOffice(s), s.Queue.Days(s.Queue.Now, time.UTC)
+	basis := daysBasis{whole.Plan.Version(), firstPublicDate(&s.Queue), whole.Today.Date, whole.OpenInAbsence}
+	return func() Office {
+		if basis != r.basis {
+			r.basis, r.days = basis, whole.Public(basis.first)
+			r.released = releasedOf(whole, r.days, basis.first)
+		}
+		o.Days = r.days
+		o.addReleased(r.released)
+		return o
+	}
+}
+
+func undatedOffice(s *office.State) Office {
 	p := &s.Queue.Plan
 	o := Office{
 		Name: p.Name, Language: p.Language, Zone: p.Zone, WebAddress: p.WebAddress(), Mails: s.Bookings.Server.Address != "",
 		EarlyMinutes: int(p.Rules.Early().Minutes()), LateMinutes: int(p.Rules.Late().Minutes()), Colour: p.Colour, Crest: p.Crest,
 	}
-	o.SMSCountry, o.Days = s.Bookings.SMS.Country, publicDays(&s.Queue)
+	o.SMSCountry = s.Bookings.SMS.Country
 	day := s.Queue.Planned()
 	for _, site := range p.Sites {
 		o.Sites = append(o.Sites, Site{ID: site.ID, Name: site.Name, Address: site.Address, Phone: p.PhoneOf(site.ID), Map: site.MapLink()})
@@ -123,7 +154,6 @@ func OfficeOf(s *office.State) Office {
 	for _, h := range p.Halls {
 		o.Halls = append(o.Halls, HallOf(&s.Queue, h))
 	}
-	o.addReleased(&s.Queue)
 	return o
 }
 

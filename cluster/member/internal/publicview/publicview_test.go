@@ -14,8 +14,10 @@ import (
 	"okienko/cluster/summary"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -127,6 +129,19 @@ func TestATicketWakesTheAskerAndGetsAForecast(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestAnEntryIsPublishedAtOnce(t *testing.T) {
+	m := start(t)
+	told := m.view(t, cluster.Public{})
+	date := told.Live.Today.Counted.Date.AddDays(2)
+	m.Read(func(s *office.State) {
+		s.Queue.Plan.Calendar = []plan.CalendarEntry{{ID: "off", What: plan.Closed, Who: plan.Subjects{Office: true}, When: calendar.Between(date, date)}}
+		s.Queue.Plan.CalendarVersion++
+	})
+	if got := m.view(t, cluster.Public{}).Setup.Office.Days.On(date).Entries(); len(got) != 1 {
+		t.Errorf("the day has the entries %v, want the closure", got)
+	}
 }
 
 func TestAResidentLearnsThatMailWaitsForAKey(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/forecast"
+	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -32,6 +33,7 @@ type publisher struct {
 
 	computing   chan struct{} // a lock for what follows; its holder may sleep, which under a mutex would stop the virtual time of tests
 	setup       publicPart[setupBasis]
+	office      public.OfficeReader
 	usual       usualWaits
 	live        publicPart[liveBasis] // without the tickets in ended
 	ended       public.Ended
@@ -55,8 +57,9 @@ type publicPart[Basis comparable] struct {
 
 // setupBasis is what the setup part is computed from. The part is computed again when this changes.
 type setupBasis struct {
-	revision, sealed int
-	day              string // the public plan begins with it
+	plan   plan.Version
+	sealed int
+	day    string // the public plan begins with it
 	// The privacy notice names the companies behind these.
 	mailServer, provider, sms string
 }
@@ -139,7 +142,7 @@ func (p *publisher) reply(known cluster.PublicQuestion, f *forecast.Forecast) (r
 	if known.Live != live.version {
 		r.Live = live.body
 	}
-	return r, p.setup.basis.revision > 0
+	return r, p.setup.basis.plan.Revision > 0
 }
 
 func (part *publicPart[Basis]) isValid(basis Basis) bool {
@@ -166,24 +169,22 @@ func (p *publisher) updateLive(live *publicPart[liveBasis], read func(*office.St
 
 func (p *publisher) updateSetup() {
 	var basis setupBasis
-	var setup *public.Setup
+	var finishOffice func() public.Office
 	var updateUsual func()
 	p.host.Read(func(s *office.State) {
 		sealed := s.History.Sealed
 		basis = setupBasis{
-			revision: s.Queue.Plan.Revision, sealed: len(sealed), day: s.Queue.Day.Date,
+			plan: s.Queue.Plan.Version(), sealed: len(sealed), day: s.Queue.Day.Date,
 			mailServer: s.Bookings.Server.Address, provider: string(s.Bookings.Server.OAuth.Provider), sms: s.Bookings.SMS.Country,
 		}
 		if p.setup.isValid(basis) {
 			return
 		}
-		setup = &public.Setup{Office: public.OfficeOf(s)}
-		updateUsual = p.readUsual(s)
+		finishOffice, updateUsual = p.office.Read(s), p.readUsual(s)
 	})
-	if setup != nil {
+	if finishOffice != nil {
 		updateUsual()
-		setup.Usual, setup.Quiet = p.usual.hours, p.usual.quiet
-		p.setup.set(basis, setup, setupLifetime)
+		p.setup.set(basis, public.Setup{Office: finishOffice(), Usual: p.usual.hours, Quiet: p.usual.quiet}, setupLifetime)
 	}
 }
 

@@ -1,0 +1,246 @@
+package plan
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"okienko/office/calendar"
+)
+
+// absenceFilter finds the parts of absences that residents notice. For each date it takes away one after the other, as
+// long as they would find the same.
+type absenceFilter struct {
+	days     Days                  // its calendar has only rooms and absences, each absence for one desk
+	open     Plan                  // the whole plan, without absences
+	services map[DeskID][]*Service // on which a desk's absence can bear
+	public   []CalendarEntry       // the absences without an end that are noticed by themselves
+}
+
+// noticedAbsences returns as much of the absences as closes, shortens or moves a service, within some days from a date
+// on. Each is for one desk, and has no id.
+func (all Days) noticedAbsences(first calendar.Date, days int) []CalendarEntry {
+	f := newAbsenceFilter(all, first)
+	if len(f.services) == 0 {
+		return nil
+	}
+	f.findWithoutEnd(first, days)
+	return slices.Concat(f.public, f.dated(first, days, all.Today.Date))
+}
+
+func newAbsenceFilter(all Days, first calendar.Date) *absenceFilter {
+	p := *all.Plan
+	p.Absences, p.Calendar = nil, nil
+	f := &absenceFilter{days: Days{Plan: &p, OpenInAbsence: all.OpenInAbsence}, open: p, services: make(map[DeskID][]*Service)}
+	add := func(id DeskID, e CalendarEntry) {
+		if e.When.EndsBefore(first) {
+			return
+		}
+		p.Calendar = append(p.Calendar, CalendarEntry{What: Away, Who: Subjects{Desks: []DeskID{id}}, When: e.When, During: e.During, StandIns: e.StandIns})
+		if _, known := f.services[id]; !known {
+			f.services[id] = all.Plan.servicesAt(id)
+		}
+	}
+	for _, a := range all.Plan.Absences {
+		add(a.Desk, CalendarEntry{When: calendar.Between(a.From, a.To)})
+	}
+	for _, e := range all.Plan.Calendar {
+		if e.What == Away {
+			for _, id := range e.Who.Desks {
+				add(id, e)
+			}
+		} else if f.open.Calendar = append(f.open.Calendar, e); e.Room != "" {
+			p.Calendar = append(p.Calendar, e)
+		}
+	}
+	return f
+}
+
+// servicesAt returns the services that a desk serves or helps with, also as a stand-in. A resting one may still have
+// appointments.
+func (p *Plan) servicesAt(id DeskID) (list []*Service) {
+	desks := []DeskID{id}
+	for i := range p.Calendar {
+		if e := &p.Calendar[i]; slices.Contains(e.StandIns, id) {
+			desks = append(desks, e.Who.Desks...)
+		}
+	}
+	for i := range p.Services {
+		if s := &p.Services[i]; p.anyDesk(desks, func(desk *Desk) bool { return desk.Offers(s.ID) || p.helps(desk, s.Department) }) {
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// findWithoutEnd finds the absences that residents notice even when all that has an end is over. Only these are said to
+// have no end.
+func (f *absenceFilter) findWithoutEnd(first calendar.Date, days int) {
+	seen := make(map[string]bool)
+	for n := range days {
+		day := f.withPublic(f.days.On(first.AddDays(n))).without(func(e *CalendarEntry) bool { return e.When.HasEnd() })
+		key := day.entriesKey() + day.Date.Weekday().String()
+		if seen[key] {
+			continue
+		}
+		seen[key] = true
+		for _, e := range f.noticedOn(day, Day.lastingStaffing) {
+			f.public = withWeekday(f.public, e, day.Date)
+		}
+	}
+	for i := range f.public {
+		if when := &f.public[i].When; len(when.Weekdays) == len(everyWeekday) && when.Nth == nil {
+			when.Weekdays = nil
+		}
+	}
+}
+
+// withWeekday adds an absence without an end to a list, for the weekday of a date on which it is noticed.
+func withWeekday(list []CalendarEntry, e CalendarEntry, date calendar.Date) []CalendarEntry {
+	e.When.FurtherNotice = e.IsIndefinite()
+	for i := range list {
+		o := &list[i].When
+		if isSameAbsence(&list[i], &e) && o.FurtherNotice == e.When.FurtherNotice && slices.Equal(o.Nth, e.When.Nth) && includesDays(e.When, *o) {
+			if !slices.Contains(o.Weekdays, date.Weekday()) {
+				o.Weekdays = append(o.Weekdays, date.Weekday())
+			}
+			return list
+		}
+	}
+	if !e.IsLasting() && e.When.Days[len(e.When.Days)-1].Has(date) { // usual hours keep their first day, or they would always seem new
+		e.When.Days = []calendar.Range{{From: date}}
+	}
+	e.When.Weekdays = []time.Weekday{date.Weekday()}
+	return append(list, e)
+}
+
+func includesDays(whole, part calendar.Period) bool {
+	return slices.Equal(whole.Days, part.Days) || whole.Days[len(whole.Days)-1].Includes(part.Bounds())
+}
+
+func isSameAbsence(a, b *CalendarEntry) bool {
+	return a.Who.Desks[0] == b.Who.Desks[0] && a.During == b.During && slices.Equal(a.StandIns, b.StandIns)
+}
+
+// dated returns the other absences, for the days on which they are noticed. A range neither begins nor ends on a day
+// that is closed anyway, except the business day, which staff may open by hand. It has no seam either, which would give
+// away the date of somebody else's absence.
+func (f *absenceFilter) dated(first calendar.Date, days int, business calendar.Date) (list []CalendarEntry) {
+	found := make(map[string][]CalendarEntry)
+	unbrokenUntil := make(map[int]calendar.Date) // by place in the list
+	for n := range days {
+		day := f.withPublic(f.days.On(first.AddDays(n)))
+		key := day.entriesKey()
+		if _, known := found[key]; !known {
+			found[key] = f.noticedOn(day, Day.staffing)
+		}
+		open := f.open.On(day.Date)
+		for _, e := range found[key] {
+			i := slices.IndexFunc(list, func(o CalendarEntry) bool { return isSameAbsence(&o, &e) })
+			continues, counts := unbrokenUntil[i] == day.Date.AddDays(-1), day.Date == business || f.isOpenDuring(open, &e)
+			switch {
+			case continues && counts:
+				list[i].When.Days[len(list[i].When.Days)-1].To = day.Date
+			case counts && i >= 0:
+				list[i].When.Days = append(list[i].When.Days, calendar.Range{From: day.Date, To: day.Date})
+			case counts:
+				e.When = calendar.Between(day.Date, day.Date)
+				i, list = len(list), append(list, e)
+			case !continues:
+				continue
+			}
+			unbrokenUntil[i] = day.Date
+		}
+	}
+	return list
+}
+
+// withPublic adds the absences that are public already. Their order is negative.
+func (f *absenceFilter) withPublic(d Day) Day {
+	for i := range f.public {
+		if e := &f.public[i]; e.When.Has(d.Date) {
+			d.entries = append(d.entries, dayEntry{CalendarEntry: e, order: -1 - i})
+		}
+	}
+	return d
+}
+
+// entriesKey is the same for all dates that have the same entries, with the same strength.
+func (d Day) entriesKey() string {
+	var key []byte
+	for _, e := range d.entries {
+		if key = append(strconv.AppendInt(key, int64(e.order), 10), ' '); len(e.When.Days) > 1 {
+			key = append(key, e.days.From.String()...)
+		}
+	}
+	return string(key)
+}
+
+func (f *absenceFilter) isOpenDuring(open Day, e *CalendarEntry) bool {
+	return slices.ContainsFunc(f.services[e.Who.Desks[0]], func(s *Service) bool {
+		hours := open.planned(*s).Planned
+		return hours.Within(e.during()).Valid() || hours.Valid() && len(e.StandIns) > 0
+	})
+}
+
+// staffing is all that absences decide of a service's day.
+type staffing struct {
+	isClosed, hasNoEnd, isUsuallyClosed bool
+	hours, usualHours                   calendar.Span
+	place, usualPlace                   Place
+}
+
+func (d Day) staffing(s *Service) staffing {
+	return staffing{isClosed: !d.openInAbsence && d.AllAbsent(s.ID), hours: d.staffedHours(s), place: d.place(s.ID)}
+}
+
+// lastingStaffing adds what only absences without an end decide.
+func (d Day) lastingStaffing(s *Service) staffing {
+	all, usual := d.staffing(s), d.Usual().staffing(s)
+	all.hasNoEnd, all.isUsuallyClosed, all.usualHours, all.usualPlace = d.isAbsentWithoutEnd(s.ID), usual.isClosed, usual.hours, usual.place
+	return all
+}
+
+// noticedOn returns the least of a day's absences that has the same result. It changes the day's list of entries.
+func (f *absenceFilter) noticedOn(d Day, result func(Day, *Service) staffing) (noticed []CalendarEntry) {
+	wanted := make(map[*Service]staffing)
+	// try puts less in the place of an absence, unless residents would notice that.
+	try := func(e *dayEntry, less CalendarEntry) bool {
+		before, services := e.CalendarEntry, f.services[e.Who.Desks[0]]
+		for _, s := range services {
+			if _, known := wanted[s]; !known {
+				wanted[s] = result(d, s)
+			}
+		}
+		if e.CalendarEntry = &less; slices.ContainsFunc(services, func(s *Service) bool { return result(d, s) != wanted[s] }) {
+			e.CalendarEntry = before
+		}
+		return e.CalendarEntry != before
+	}
+	for i := range d.entries {
+		e := &d.entries[i]
+		if e.What != Away || e.order < 0 || try(e, CalendarEntry{}) {
+			continue
+		}
+		for _, id := range e.StandIns {
+			if less := *e.CalendarEntry; less.When.HasEnd() { // otherwise it may come to stand for days that need her
+				less.StandIns = without(less.StandIns, func(other DeskID) bool { return other == id })
+				try(e, less)
+			}
+		}
+		less := *e.CalendarEntry
+		less.During = calendar.Span{}
+		for _, s := range f.services[e.Who.Desks[0]] {
+			less.During = less.During.Union(e.during().Outside(wanted[s].hours))
+		}
+		if before := e.CalendarEntry; less.During.Valid() && less.During != e.during() && try(e, less) && d.Absent(e.Who.Desks[0]) {
+			e.CalendarEntry = before // together with another it still fills the day
+		}
+	}
+	for i := range d.entries { // an absence may have mattered only beside one that has gone since
+		if e := &d.entries[i]; e.What == Away && e.order >= 0 && !try(e, CalendarEntry{}) {
+			noticed = append(noticed, *e.CalendarEntry)
+		}
+	}
+	return noticed
+}
