@@ -45,7 +45,7 @@ func parseDate(v value) calendar.Date {
 	return days[0]
 }
 
-// resolveDeskNumbers replaces the desk numbers in offers and absences with identifiers. A file may use
+// resolveDeskNumbers replaces the desk numbers in offers, absences and entries with identifiers. A file may use
 // either.
 func resolveDeskNumbers(p *plan.Plan) {
 	resolve := func(id *plan.DeskID) {
@@ -61,6 +61,13 @@ func resolveDeskNumbers(p *plan.Plan) {
 	}
 	for i := range p.Absences {
 		resolve(&p.Absences[i].Desk)
+	}
+	for _, e := range p.Calendar {
+		for _, desks := range [][]plan.DeskID{e.Who.Desks, e.Except.Desks, e.StandIns} {
+			for i := range desks {
+				resolve(&desks[i])
+			}
+		}
 	}
 }
 
@@ -83,13 +90,7 @@ func deskNode(id plan.DeskID) *yaml.Node {
 	return idNode(id)
 }
 
-func deskListNode(ids []plan.DeskID) *yaml.Node {
-	n := listNode(ids, deskNode)
-	if n != nil {
-		n.Style = yaml.FlowStyle
-	}
-	return n
-}
+var deskListNode = flowListOf(deskNode)
 
 func offersNode(p *plan.Plan) *yaml.Node {
 	b := newMapping()

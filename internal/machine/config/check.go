@@ -19,6 +19,7 @@ func (r *reader) check(p *plan.Plan) {
 		}
 		if !r.isUnusable(problem.Path) && !r.invalid[sectionFor(problem.Path)] {
 			r.report(r.nodeAt(problem.Path), r.explain(problem)...)
+			r.invalid[problem.Path] = problem.Fault == plan.TooLongText // both checks find an entry's
 		}
 	}
 }
@@ -45,6 +46,8 @@ func (r *reader) explain(p plan.Problem) (says []phrase.Text) {
 		says = append(says, phrase.T("mistake.see_line", "Line", strconv.Itoa(first.Line)))
 	}
 	switch {
+	case p.Fault == plan.NotForEntry:
+		says = append(says, strayHint(p.Path)...)
 	case p.Fault == plan.Unknown && isWritten:
 		says = append(says, allowedNames(node.Value, p.Allowed)...)
 	case p.Fault == plan.Missing && p.Allowed != nil:

@@ -32,7 +32,7 @@ func readExample(t *testing.T, kind, text string) error {
 		return err
 	}
 	if kind != "office" {
-		shortest := docs(t, "testdata/office/ok.yaml") + "people:\nbreak_reasons:\nappointments:\nabsences: []\n"
+		shortest := docs(t, "testdata/office/ok.yaml") + "people:\nbreak_reasons:\nappointments:\nabsences: []\ncalendar: []\n"
 		text = regexp.MustCompile(`(?m)^`+kind+`:.*\n`).ReplaceAllLiteralString(shortest, text)
 	}
 	_, err := readOffice("office.yaml", []byte(text))

@@ -2,10 +2,14 @@ package config
 
 import (
 	"regexp"
+	"slices"
+	"strconv"
+	"time"
 
 	"go.yaml.in/yaml/v3"
 
 	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 )
 
@@ -15,7 +19,50 @@ func OfficeDoubts(path string) Mistakes {
 	if err != nil {
 		return nil
 	}
-	return parseFile(path, text, func(v value) { parseOffice(v, &plan.Plan{}) }).warnings
+	return officeDoubts(path, text, calendar.DateOf(time.Now(), time.Local))
+}
+
+func officeDoubts(file string, text []byte, today calendar.Date) Mistakes {
+	p, r := parseAndCheck(file, text)
+	if len(r.mistakes) == 0 {
+		r.warnOfEntries(p, today)
+	}
+	return r.warnings
+}
+
+// maxIdleEntries is after how many entries without effect the search ends, since each costs up to two years of days.
+const maxIdleEntries = 5
+
+// warnOfEntries warns of what is no mistake, because it depends on the day of reading or on colleagues' entries.
+func (r *reader) warnOfEntries(p *plan.Plan, today calendar.Date) {
+	var current []int
+	for i, e := range p.Calendar {
+		if !e.When.EndsBefore(today) {
+			current = append(current, i)
+		}
+	}
+	nodes, idle := r.nodeAt("calendar").Content, 0
+	if len(current) > plan.MaxEntries {
+		n := nodes[current[plan.MaxEntries]]
+		r.warnAt(n, phrase.T("mistake.many_entries", "Line", strconv.Itoa(n.Line), "To", strconv.Itoa(plan.MaxEntries)))
+		return
+	}
+	for _, i := range current {
+		e, n := p.Calendar[i], nodes[i]
+		for _, id := range slices.Concat(e.Keeps, e.Cancels) {
+			if duty, _ := p.Entry(id); duty.What != plan.OnDuty && e.Version == 0 { // a stored closure may outlive its duty
+				r.warnAt(n, phrase.T("mistake.no_such_duty", "Line", strconv.Itoa(n.Line), "Name", string(id)))
+			}
+		}
+		if idle < maxIdleEntries && !p.HasEffect(e, today) && !(e.When.HasEnd() && p.HasEffect(e, today.AddDays(-7))) { // only a weekend may be left
+			r.warnAt(n, phrase.T("mistake.idle_entry", "Line", strconv.Itoa(n.Line)))
+			idle++
+		}
+	}
+}
+
+func (r *reader) warnAt(n *yaml.Node, says phrase.Text) {
+	r.warnings = append(r.warnings, mistakeAt(r.file, n.Line, n.Column, says))
 }
 
 var (
@@ -31,8 +78,7 @@ func (v value) warnOfCommas() {
 	for i, n := range v.node.Content {
 		continuesSentence := startsClause.MatchString(n.Value) || startsLowerCase.MatchString(n.Value) && !startsLowerCase.MatchString(v.node.Content[0].Value)
 		if i > 0 && n.Style == 0 && continuesSentence {
-			says := phrase.T("mistake.cut_at_comma", "Written", n.Value)
-			v.warnings = append(v.warnings, Mistake{File: v.file, Line: n.Line, Column: n.Column, Says: []phrase.Text{says}})
+			v.warnAt(n, phrase.T("mistake.cut_at_comma", "Written", n.Value))
 		}
 	}
 }

@@ -16,6 +16,7 @@ func departmentKeys(d *plan.Department) []field {
 		readWrite("site", &d.Site, parseRef[plan.SiteID], idNode),
 		readWrite("floor", &d.Floor, value.names, namesNode),
 		readWrite("room", &d.Room, parseRoom, textNode),
+		readWrite("hours", &d.Hours, parseOpenWeek, weekNode),
 		readWrite("calls_before_missed", &d.CallsBeforeMissed, noneOr(intBetween(1, 20)), numberOrNone),
 		readWrite("helps", &d.Helps, parseHelps, helpsNode),
 		readWrite("can_help", &d.CanHelp, parseRefs[plan.DepartmentID], textsNode),
@@ -34,9 +35,10 @@ func serviceKeys(s *plan.Service) []field {
 		readWrite("longest_wait", &s.LongestWait, intBetween(1, 1440), numberNode),
 		readWrite("hours", &s.Hours, parseOpenWeek, weekNode),
 		readWrite("exceptions", &s.Exceptions, parseExceptions, listOf(exceptionNode)),
+		readWrite("by_appointment", &s.ByAppointment, value.boolean, trueNode),
 		readWrite("overnight", &s.Overnight, value.boolean, trueNode),
 		readWrite("resting", &s.Resting, value.boolean, trueNode),
-		readWrite("keywords", &s.Keywords, parseKeywords, namesNode),
+		readWrite("keywords", &s.Keywords, parseAnyLanguage, namesNode),
 	}
 }
 
@@ -70,6 +72,7 @@ func offerKeys(o *plan.Offer) []field {
 		readWrite("places", &o.Places, intBetween(1, 50), numberNode),
 		readWrite("online", &o.Online, noneOr(intBetween(1, 50)), numberOrNone),
 		readWrite("notice", &o.Notice, noneOr(intBetween(1, 14*24*60)), numberOrNone),
+		readWrite("notice_days", &o.NoticeDays, value.number, numberNode),
 		readWrite("horizon", &o.Horizon, intBetween(1, plan.MaxHorizon), numberNode),
 		readWrite("walk_in", &o.WalkIn, noneOr(intBetween(1, 90)), numberOrNone),
 		readWrite("people", &o.People, intBetween(1, plan.MaxPeople), numberNode),
@@ -174,6 +177,7 @@ func ruleKeys(r *plan.Rules) []field {
 		readWrite("lock_minutes", &r.LockMinutes, noneOr(intBetween(1, 480)), numberUnless(usual.LockMinutes)),
 		readWrite("assume_arrival", &r.AssumeArrival, value.boolean, trueNode),
 		readWrite("phone_tickets", &r.PhoneTickets, value.boolean, trueNode),
+		readWrite("tickets_before", &r.TicketsBefore, intBetween(0, plan.MaxTicketsBefore), numberNode),
 		readWrite("no_come_back", &r.NoComeBack, value.boolean, trueNode),
 		readWrite("keep_names_months", &r.KeepNamesMonths, intBetween(1, plan.MaxKeepNames), numberUnless(0)),
 	}
@@ -199,6 +203,17 @@ func idNode[ID ~string](id ID) *yaml.Node { return textNode(string(id)) }
 
 func listOf[T any](one func(T) *yaml.Node) func([]T) *yaml.Node {
 	return func(all []T) *yaml.Node { return listNode(all, one) }
+}
+
+// flowListOf is like listOf, but writes the list in brackets.
+func flowListOf[T any](one func(T) *yaml.Node) func([]T) *yaml.Node {
+	return func(all []T) *yaml.Node {
+		n := listNode(all, one)
+		if n != nil {
+			n.Style = yaml.FlowStyle
+		}
+		return n
+	}
 }
 
 // numberUnless returns a writer that omits a number equal to the default.

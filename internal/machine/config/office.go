@@ -24,18 +24,23 @@ func ReadOffice(path string) (plan.Plan, error) {
 func ReadOfficeText(file string, text []byte) (plan.Plan, error) { return readOffice(file, text) }
 
 func readOffice(file string, text []byte) (plan.Plan, error) {
-	p := plan.Plan{Zone: defaultZone}
-	r := parseFile(file, text, func(v value) {
-		v.language = languageIn(v.node)
-		parseOffice(v, &p)
-		v.fillDefaults(&p)
-		resolveDeskNumbers(&p)
-		v.check(&p)
-	})
+	p, r := parseAndCheck(file, text)
 	if err := r.mistakes.err(); err != nil {
 		return plan.Plan{}, err
 	}
 	return p.Marked(), nil
+}
+
+func parseAndCheck(file string, text []byte) (*plan.Plan, *reader) {
+	p := &plan.Plan{Zone: defaultZone}
+	return p, parseFile(file, text, func(v value) {
+		v.language = languageIn(v.node)
+		parseOffice(v, p)
+		v.fillDefaults(p)
+		resolveDeskNumbers(p)
+		nameEntries(p)
+		v.check(p)
+	})
 }
 
 // defaultZone is the default time zone.
@@ -66,6 +71,9 @@ func parseOffice(v value, p *plan.Plan) {
 		readInto("menu", &p.Menu, parseMenu),
 		readInto("appointments", &p.Appointments, parseOffers),
 		readInto("absences", &p.Absences, parseAbsences),
+		readInto("calendar", &p.Calendar, parseCalendar),
+		readInto("calendar_version", &p.CalendarVersion, parseVersion),
+		readInto("priority", &p.Priority, value.names),
 		readInto("rules", &p.Rules, parseRules),
 		readInto("park_reasons", &p.ParkReasons, parseParkReasons),
 		readInto("break_reasons", &p.BreakReasons, parseBreakReasons),

@@ -97,8 +97,8 @@ func (v value) tile() string {
 
 func parsePictogram(v value) string { return v.oneOf(pictogram.Names()...) }
 
-// parseKeywords parses words for the search. Unlike a name, they need not be given in the office's language.
-func parseKeywords(v value) (n plan.Names) {
+// parseAnyLanguage parses a text that, unlike a name, need not be given in the office's language.
+func parseAnyLanguage(v value) (n plan.Names) {
 	if v.node.Kind != yaml.MappingNode {
 		return v.names()
 	}

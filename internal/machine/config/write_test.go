@@ -41,6 +41,9 @@ func TestWhatIsWrittenIsRead(t *testing.T) {
 func TestEveryFieldIsWritten(t *testing.T) {
 	p := read1(t, "testdata/office/ok-full.yaml")
 	for _, path := range empty("", reflect.ValueOf(p)) {
+		if path == ".Calendar[].Except.Office" { // no valid entry has it
+			continue
+		}
 		if path != ".Language" && !strings.HasSuffix(path, ".MainLang") && !strings.Contains(path, ".Holidays.") { // see language_test.go
 			t.Errorf("nothing stands in %s: write something there in ok-full.yaml", path)
 		}

@@ -39,6 +39,8 @@ departments:
     site: east
     floor: {pl: parter, en: parter en, uk: parter uk}
     room: 1A
+    hours:
+      mon: 10:00-15:00
     calls_before_missed: none
     helps: {pay: 20}
     can_help: [pay]
@@ -69,6 +71,7 @@ services:
     exceptions:
       - {from: 2026-12-07, to: 2026-12-18}
       - {from: 2026-12-14, to: 2026-12-14, hours: '09:00-14:00'}
+    by_appointment: true
     overnight: true
     resting: true
     keywords: {pl: pytanie, en: 'question, help', uk: питання}
@@ -131,6 +134,7 @@ appointments:
     places: 2
     online: 1
     notice: none
+    notice_days: 2
     horizon: 14
     walk_in: 40
     people: 3
@@ -142,6 +146,50 @@ appointments:
 absences:
   - {desk: 13, from: 2026-12-28, to: 2026-12-30}
   - {desk: 12, from: 2026-12-21, to: 2026-12-21}
+
+# Days off, other hours and the like. A new entry needs no id and no version.
+calendar:
+  - weekdays: [sat]
+    nth: [2, last]
+    services: [ask]
+    open: 09:00-12:00
+    tickets: 00:00-10:00
+    booking: 10:00-24:00
+    id: duty
+    version: 3
+  - from: 2026-12-07
+    to: further notice
+    office: true
+    units: [library]
+    closed: true
+    except: {sites: [west], departments: [pay], services: [ask]}
+    hours: from 10:00
+    keeps: [duty]
+    withdraw_until: 2026-12-11
+    sentence: {pl: Awaria, en: Awaria en, uk: Awaria uk}
+    id: flood
+  - {days: 2026-12-12, closed: '09:00-10:00', cancels: [duty], id: meeting}
+  - days: 21.12.2026, 28.12.2026
+    sites: [west]
+    except: {units: [library]}
+    hours: until 14:00
+    only_shorter: true
+    id: short
+  - {from: 2026-12-01, departments: [help], hours: {mon: '08:00-18:00'}, beyond: true, id: long}
+  - from: 2026-12-01
+    to: 2026-12-04
+    departments: [help]
+    except: {desks: [13]}
+    room: "07"
+    floor: {pl: parter, en: parter en, uk: parter uk}
+    id: move
+  - {days: 2026-12-14, desks: [12], away: true, stand_ins: [13], id: leave}
+
+# Leave this as it is: it tells which entries were made after this file.
+calendar_version: 4
+
+# Who is served first, as residents read it.
+priority: {pl: Seniorzy, en: Seniorzy en, uk: Seniorzy uk}
 
 # Only what is not usual.
 rules:
@@ -160,6 +208,7 @@ rules:
   lock_minutes: 5
   assume_arrival: true
   phone_tickets: true
+  tickets_before: 15
   no_come_back: true
   keep_names_months: 12
 

@@ -25,3 +25,4 @@ roles: {guide: {name: Hostessa, rights: [issue], quux: 1}}
 people: {anna: {name: Anna, grants: [{role: manager, quux: 1}], quux: 1}}
 appointments: {all: {services: [ask], hours: {mon: 8-12}, minutes: 10, quux: 1}}
 absences: [{desk: 1, from: 2026-12-28, quux: 1}]
+calendar: [{days: 2026-12-28, closed: true, except: {quux: 1}, quux: 1}]

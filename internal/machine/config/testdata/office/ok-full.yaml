@@ -31,6 +31,7 @@ departments:
     short: {pl: P, en: P en, uk: P uk}
     floor: {pl: parter, en: parter en, uk: parter uk}
     room: 1A
+    hours: {mon: 10-15}
     calls_before_missed: none
     helps: {pay: 20}
     can_help: [pay]
@@ -53,6 +54,7 @@ services:
     exceptions: [{from: 2026-12-07, to: 2026-12-18}, {from: 2026-12-14, hours: 9-14}]
     overnight: TRUE
     resting: true
+    by_appointment: true
     pictogram: question
     keywords: {pl: pytanie, en: "question, help", uk: питання}
 halls:
@@ -96,6 +98,7 @@ appointments:
     places: 2
     online: 1
     notice: none
+    notice_days: 2
     horizon: 14
     walk_in: 40
     people: 3
@@ -103,7 +106,28 @@ appointments:
 absences:
   - {desk: 13, from: 2026-12-28, to: 30.12.2026}
   - {desk: 12, from: 2026-12-21}
+calendar:
+  - {id: duty, version: 3, weekdays: [sat], nth: [2, last], services: [ask], open: 9-12, tickets: until 10, booking: from 10}
+  - id: flood
+    from: 2026-12-07
+    to: further notice
+    office: true
+    units: [library]
+    closed: true
+    except: {sites: [west], departments: [pay], services: [ask]}
+    hours: from 10
+    keeps: [duty]
+    withdraw_until: 2026-12-11
+    sentence: {pl: Awaria, en: Awaria en, uk: Awaria uk}
+  - {id: meeting, days: 12.12.2026, closed: 9-10, cancels: [duty]}
+  - {id: short, days: 21 i 28.12.2026, sites: [west], except: {units: [library]}, hours: do 14, only_shorter: true}
+  - {id: long, from: 1.12.2026, departments: [help], hours: {mon: 8-18}, beyond: true}
+  - {id: move, days: 1-4.12.2026, departments: [help], except: {desks: [13]}, room: 07, floor: {pl: parter, en: parter en, uk: parter uk}}
+  - {id: leave, days: 2026-12-14, desks: [12], away: true, stand_ins: [13]}
+calendar_version: 4
+priority: {pl: Seniorzy, en: Seniorzy en, uk: Seniorzy uk}
 rules:
+  tickets_before: 15
   weight_booked: 110
   weight_preferential: 120
   longest_wait: 31

@@ -1,0 +1,245 @@
+package config
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// fileEntry is an entry of the calendar as a file spells it. Its keys tell what happens, and most give the hours too.
+type fileEntry struct {
+	plan.CalendarEntry
+	fileDays
+	closed, away, open, offered, hours, tickets, booking timed
+}
+
+// timed is the value of a key that takes true, hours, or at times none.
+type timed struct {
+	calendartext.EntryHours
+	isSet, isNone bool
+}
+
+func entryKeys(e *fileEntry) []field {
+	return slices.Concat(daysKeys(&e.fileDays), subjectKeys(&e.Who), []field{
+		readWrite("closed", &e.closed, trueOr(parsePartOfDay), timedNode),
+		readWrite("except", &e.Except, parseSubjects, subjectsNode),
+		readWrite("away", &e.away, trueOr(parsePartOfDay), timedNode),
+		readWrite("open", &e.open, trueOr(parseEntryHours), timedNode),
+		readWrite("offered", &e.offered, trueOr(parseEntryHours), timedNode),
+		readWrite("hours", &e.hours, parseEntryHours, timedNode),
+		readWrite("only_shorter", &e.OnlyShorter, value.boolean, trueNode),
+		readWrite("beyond", &e.Beyond, value.boolean, trueNode),
+		readWrite("tickets", &e.tickets, parseAccess, timedNode),
+		readWrite("booking", &e.booking, parseAccess, timedNode),
+		readWrite("room", &e.Room, parseRoom, textNode),
+		readWrite("floor", &e.Floor, parseAnyLanguage, namesNode),
+		readWrite("stand_ins", &e.StandIns, parseRefs[plan.DeskID], deskListNode),
+		readWrite("keeps", &e.Keeps, parseRefs[plan.EntryID], textsNode),
+		readWrite("cancels", &e.Cancels, parseRefs[plan.EntryID], textsNode),
+		readWrite("withdraw_until", &e.WithdrawUntil, parseDate, optionalDateNode),
+		readWrite("sentence", &e.Sentence, parseAnyLanguage, namesNode),
+		readWrite("id", &e.ID, parseRef[plan.EntryID], idNode),
+		readWrite("version", &e.Version, parseVersion, numberNode),
+	})
+}
+
+func subjectKeys(s *plan.Subjects) []field {
+	return []field{
+		readWrite("office", &s.Office, value.boolean, trueNode),
+		readWrite("sites", &s.Sites, parseNonEmptyRefs[plan.SiteID], textsNode),
+		readWrite("units", &s.Units, parseNonEmptyRefs[plan.UnitID], textsNode),
+		readWrite("departments", &s.Departments, parseNonEmptyRefs[plan.DepartmentID], textsNode),
+		readWrite("services", &s.Services, parseNonEmptyRefs[plan.ServiceID], textsNode),
+		readWrite("desks", &s.Desks, parseNonEmptyRefs[plan.DeskID], deskListNode),
+	}
+}
+
+func parseSubjects(v value) (s plan.Subjects) {
+	v.fields(subjectKeys(&s)[1:]...) // the office is no exception to anything
+	return s
+}
+
+var parseVersion = intBetween(0, 1_000_000_000)
+
+func parseCalendar(v value) (all []plan.CalendarEntry) {
+	for _, item := range v.items() {
+		var e fileEntry
+		before := len(v.mistakes)
+		item.fields(entryKeys(&e)...)
+		for _, step := range []func(value){e.readSubjects, e.readEffect, e.readAccess, e.readDays} {
+			if len(v.mistakes) == before { // a key that was not understood changes what the others mean
+				step(item)
+			}
+		}
+		v.invalid[item.path] = len(v.mistakes) > before
+		item.standsFor("id", item.nodeAt(item.path+".id"))
+		all = append(all, e.CalendarEntry)
+	}
+	return all
+}
+
+// written returns the value of a key, or nil.
+func (v value) written(key string) *yaml.Node { return v.nodes[v.path+"."+key] }
+
+// standsFor records where the file has what plan.Check calls by another name.
+func (v value) standsFor(field string, n *yaml.Node) {
+	if n == nil {
+		return
+	}
+	at := v.key(field, n)
+	for i := 0; n.Kind == yaml.SequenceNode && i < len(n.Content); i++ {
+		at.item(i, n.Content[i])
+	}
+}
+
+// oneKeyOf returns the value of whichever of some keys is written, and reports a second.
+func (v value) oneKeyOf(keys ...string) *yaml.Node {
+	keys = slices.DeleteFunc(keys, func(key string) bool { return v.written(key) == nil })
+	if len(keys) == 0 {
+		return nil
+	}
+	if len(keys) > 1 {
+		v.report(v.written(keys[1]), phrase.T("mistake.either_key", "Key", keys[0], "Other", keys[1]))
+	}
+	return v.written(keys[0])
+}
+
+func (e *fileEntry) readSubjects(v value) {
+	e.Who.Office = e.Who.Office || e.Who.IsZero() && v.written("office") == nil
+	v.standsFor("who", v.node)
+	for _, f := range subjectKeys(&e.Who) {
+		v.standsFor("who."+f.name, v.written(f.name))
+	}
+}
+
+func (e *fileEntry) readEffect(v value) {
+	v.oneKeyOf("closed", "away", "open", "offered")
+	switch {
+	case e.away.isSet, e.closed.isSet && reflect.DeepEqual(e.Who, plan.Subjects{Desks: e.Who.Desks}):
+		e.What = plan.Away
+	case e.closed.isSet:
+		e.What = plan.Closed
+	case e.open.isSet:
+		e.What = plan.OnDuty
+	case e.offered.isSet:
+		e.What = plan.OfferedOnly
+	case e.hours.isSet:
+		e.What = plan.OtherHours
+	case e.tickets.isSet, e.booking.isSet:
+		e.What = plan.OtherAccess
+	case e.Room != "", e.Floor != plan.Names{}:
+		e.What = plan.OtherRoom
+	case e.Sentence != plan.Names{}:
+		e.What = plan.OnlySentence
+	default:
+		v.report(v.node, phrase.T("mistake.no_effect_key", "Names", "closed, hours, open, tickets, booking, room, away, offered, sentence"))
+	}
+	hours := cmp.Or(e.open.EntryHours, e.offered.EntryHours)
+	if hours != (calendartext.EntryHours{}) {
+		v.standsFor("hours", v.oneKeyOf(string(e.What), "hours"))
+	}
+	hours = cmp.Or(hours, e.hours.EntryHours)
+	e.Hours, e.Week, e.Opens, e.Closes = hours.Hours, hours.Week, hours.Opens, hours.Closes
+	v.standsFor("keeps", cmp.Or(v.written("keeps"), v.written("cancels")))
+	if e.What != plan.OtherRoom {
+		v.standsFor("room", cmp.Or(v.written("room"), v.written("floor")))
+	}
+}
+
+func (e *fileEntry) readAccess(v value) {
+	switch {
+	case e.tickets.isNone && e.booking.isNone:
+		v.report(v.written("booking"), phrase.T("mistake.no_access"), example("closed: true"))
+	case e.tickets.isNone:
+		e.Access = plan.AppointmentsOnly
+	case e.booking.isNone:
+		e.Access = plan.TicketsOnly
+	case e.tickets.isSet, e.booking.isSet:
+		e.Access = plan.BothWays
+	}
+	e.TicketHours, e.BookingHours = e.tickets.Hours, e.booking.Hours
+	v.standsFor("access", cmp.Or(v.written("tickets"), v.written("booking")))
+	v.standsFor("ticket_hours", v.written("tickets"))
+	v.standsFor("booking_hours", v.written("booking"))
+}
+
+func parseEntryHours(v value) timed {
+	if v.node.Kind == yaml.MappingNode {
+		return timed{EntryHours: calendartext.EntryHours{Week: parseOpenWeek(v)}, isSet: true}
+	}
+	s := v.text()
+	hours, ok := calendartext.ReadEntryHours(s)
+	if !ok && s != "" {
+		v.reportInvalid(foundText(s), phrase.T("mistake.want_entry_hours"))
+	}
+	return timed{EntryHours: hours, isSet: true}
+}
+
+// parsePartOfDay parses hours that are the same on each day. A missing end is midnight.
+func parsePartOfDay(v value) timed {
+	h := parseEntryHours(v)
+	if h.Week != (calendar.Week{}) {
+		v.reportInvalid(phrase.T("mistake.no_week_here"))
+	}
+	return timedBy(cmp.Or(h.Hours, calendar.Span{From: h.Opens, To: cmp.Or(h.Closes, calendar.AllDay().To)}))
+}
+
+func timedBy(hours calendar.Span) timed {
+	return timed{EntryHours: calendartext.EntryHours{Hours: hours}, isSet: true}
+}
+
+func trueOr(read func(value) timed) func(value) timed {
+	return func(v value) timed {
+		if v.isWord("true") {
+			return timed{isSet: true}
+		}
+		if v.node.Kind == yaml.ScalarNode && !strings.ContainsAny(v.node.Value, "0123456789") {
+			v.reportInvalid(foundNode(v.node), phrase.T("mistake.want_true_or_hours"))
+			return timed{}
+		}
+		return read(v)
+	}
+}
+
+func parseAccess(v value) timed {
+	if v.isWord(noneWord, "false", "no") {
+		return timed{isSet: true, isNone: true}
+	}
+	return trueOr(parsePartOfDay)(v)
+}
+
+func (v value) isWord(words ...string) bool {
+	return v.node.Kind == yaml.ScalarNode && slices.Contains(words, strings.ToLower(v.node.Value))
+}
+
+// nameEntries gives each entry without an id one that follows from what it says, and so is the same at every reading.
+func nameEntries(p *plan.Plan) {
+	for i, e := range p.Calendar {
+		if e.Version = 0; e.ID == "" {
+			content, _ := json.Marshal(e) // plain data: it cannot fail
+			p.Calendar[i].ID = plan.EntryID(fmt.Sprintf("%.6x", sha256.Sum256(content)))
+		}
+	}
+}
+
+// strayHint explains the parts of an entry whose fault the key alone does not show.
+func strayHint(path string) []phrase.Text {
+	switch path[strings.Index(path, ".")+1:] {
+	case "who", "who.desks", "who.units":
+		return []phrase.Text{phrase.T("mistake.entry_subjects")}
+	case "sentence":
+		return []phrase.Text{phrase.T("mistake.absence_sentence")}
+	}
+	return nil
+}

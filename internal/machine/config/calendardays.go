@@ -1,0 +1,139 @@
+package config
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+)
+
+// sinceEver is the first day of an entry that names none, so that a file means the same whenever it is read.
+var sinceEver = calendar.Date{Year: 2000, Month: time.January, Day: 1}
+
+const (
+	furtherNoticeWords = "further notice"
+	lastWord           = "last"
+)
+
+// fileDays is the keys that say when an entry holds.
+type fileDays struct {
+	days     calendartext.When
+	from     calendar.Date
+	to       lastDay
+	weekdays []time.Weekday
+	nth      []int
+	during   timed
+}
+
+// lastDay is a date, or else noneWord or furtherNoticeWords.
+type lastDay struct {
+	date calendar.Date
+	word string
+}
+
+func daysKeys(d *fileDays) []field {
+	return []field{
+		readWrite("days", &d.days, parseWhen, whenNode),
+		readWrite("from", &d.from, parseDate, optionalDateNode),
+		readWrite("to", &d.to, parseLastDay, lastDayNode),
+		readWrite("weekdays", &d.weekdays, oneOrList(parseWeekday), flowListOf(weekdayNode)),
+		readWrite("nth", &d.nth, oneOrList(parseNth), flowListOf(nthNode)),
+		readWrite("during", &d.during, parsePartOfDay, timedNode),
+	}
+}
+
+func (e *fileEntry) readDays(v value) {
+	e.When = e.days.Period
+	if e.When.Days == nil {
+		e.When = calendar.Between(cmp.Or(e.from, sinceEver), e.to.date)
+		e.When.FurtherNotice = e.to.word == furtherNoticeWords
+	}
+	v.standsFor("when.days", v.oneKeyOf("days", "from"))
+	v.standsFor("when.days[0].to", v.oneKeyOf("days", "to"))
+	if e.When.Weekdays == nil {
+		e.When.Weekdays, e.When.Nth = e.weekdays, e.nth
+	} else {
+		v.oneKeyOf("days", "weekdays", "nth")
+	}
+	v.standsFor("when.weekdays", v.written("weekdays"))
+	v.standsFor("when.nth", v.written("nth"))
+	var withHours []string
+	for key, hours := range map[string]calendar.Span{"days": e.days.During, "during": e.during.Hours, "closed": e.closed.Hours, "away": e.away.Hours} {
+		if hours.Valid() {
+			e.During, withHours = hours, append(withHours, key)
+		}
+	}
+	slices.Sort(withHours)
+	v.standsFor("during", v.oneKeyOf(withHours...))
+	// Under absences and exceptions a first day alone means one day. Here it would close for ever.
+	isClosure := (e.closed.isSet || e.away.isSet) && len(e.weekdays)+len(e.nth) == 0
+	if isClosure && v.written("days") == nil && v.written("to") == nil {
+		v.report(v.node, phrase.T("mistake.closure_end"))
+	}
+}
+
+// parseWhen parses days as the calendar's form does, but only those that mean the same on every day of reading.
+func parseWhen(v value) calendartext.When {
+	before := len(v.mistakes)
+	s := strings.Join(oneOrList(value.text)(v), ", ")
+	anotherDay := sinceEver.AddDays(-1000)
+	when, ok := calendartext.ReadWhen(s, sinceEver)
+	again, _ := calendartext.ReadWhen(s, anotherDay)
+	if again.Period.Bounds().From == anotherDay {
+		again.Period.Days[0].From = sinceEver
+	}
+	if (!ok || !reflect.DeepEqual(when, again)) && len(v.mistakes) == before {
+		v.reportInvalid(foundText(s), phrase.T("mistake.want_days"))
+	}
+	return when
+}
+
+func parseLastDay(v value) lastDay {
+	switch {
+	case v.isWord(noneWord):
+		return lastDay{word: noneWord}
+	case v.isWord(furtherNoticeWords), calendartext.SaysFurtherNotice(v.node.Value):
+		return lastDay{word: furtherNoticeWords}
+	}
+	return lastDay{date: parseDate(v)}
+}
+
+func parseWeekday(v value) time.Weekday {
+	var names []string
+	for _, d := range weekdays {
+		if names = append(names, d.name); v.isWord(d.name) {
+			return d.day
+		}
+	}
+	v.oneOf(names...)
+	return 0
+}
+
+func parseNth(v value) int {
+	n, _ := strconv.Atoi(v.oneOf("1", "2", "3", "4", "5", lastWord))
+	return cmp.Or(n, calendar.Last)
+}
+
+// oneOrList returns a parser for a list that is not empty. A single item needs no brackets.
+func oneOrList[T any](read func(value) T) func(value) []T {
+	return func(v value) (all []T) {
+		if v.node.Kind != yaml.SequenceNode {
+			return []T{read(v)}
+		}
+		for _, item := range v.items() {
+			all = append(all, read(item))
+		}
+		if all == nil {
+			v.reportInvalid(phrase.T("mistake.none_is_all"))
+		}
+		return all
+	}
+}

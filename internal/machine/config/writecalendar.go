@@ -1,0 +1,109 @@
+package config
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"time"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/calendartext"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+func calendarNode(p *plan.Plan) *yaml.Node {
+	return listNode(p.Calendar, func(stored plan.CalendarEntry) *yaml.Node {
+		e := fileEntry{CalendarEntry: stored, fileDays: fileDaysOf(stored)}
+		if reflect.DeepEqual(e.Who, plan.Subjects{Office: true}) {
+			e.Who.Office = false
+		}
+		for _, desks := range []*[]plan.DeskID{&e.Who.Desks, &e.Except.Desks, &e.StandIns} {
+			*desks = slices.Clone(*desks)
+			for i, id := range *desks {
+				(*desks)[i] = deskNumber(p, id)
+			}
+		}
+		e.spellEffect()
+		return mappingOf(entryKeys(&e)).oneLineIfFits()
+	})
+}
+
+func fileDaysOf(e plan.CalendarEntry) fileDays {
+	d, all := fileDays{weekdays: e.When.Weekdays, nth: e.When.Nth}, e.When.Bounds()
+	switch {
+	case len(e.When.Days) > 1, all.From == all.To:
+		d.days.Period = calendar.Period{Days: e.When.Days, FurtherNotice: e.When.FurtherNotice}
+		return d
+	case e.When.HasEnd():
+		d.to.date = all.To
+	case e.When.FurtherNotice:
+		d.to.word = furtherNoticeWords
+	case e.What == plan.Closed, e.What == plan.Away:
+		d.to.word = noneWord
+	}
+	if all.From != sinceEver {
+		d.from = all.From
+	}
+	return d
+}
+
+// spellEffect is the reverse of readEffect and readAccess.
+func (e *fileEntry) spellEffect() {
+	hours := timed{EntryHours: calendartext.EntryHours{Hours: e.Hours, Week: e.Week, Opens: e.Opens, Closes: e.Closes}, isSet: true}
+	switch {
+	case e.What == plan.OnDuty:
+		e.open = hours
+	case e.What == plan.OfferedOnly:
+		e.offered = hours
+	case e.HasHours():
+		e.hours = hours
+	}
+	switch {
+	case e.What == plan.Closed:
+		e.closed = timedBy(e.During)
+	case e.What == plan.Away:
+		e.away = timedBy(e.During)
+	case e.During.Valid():
+		e.during = timedBy(e.During)
+	}
+	if e.Access != "" {
+		e.tickets, e.booking = timedBy(e.TicketHours), timedBy(e.BookingHours)
+		e.tickets.isNone, e.booking.isNone = e.Access == plan.AppointmentsOnly, e.Access == plan.TicketsOnly
+	}
+}
+
+func timedNode(t timed) *yaml.Node {
+	if t.isNone {
+		return textNode(noneWord)
+	}
+	return cmp.Or(spanNode(t.Hours), weekNode(t.Week), textNode(calendartext.WriteEntryHours(t.EntryHours, "en")), trueNode(t.isSet))
+}
+
+func subjectsNode(s plan.Subjects) *yaml.Node { return mappingOf(subjectKeys(&s)).oneLineOrNil() }
+
+func whenNode(w calendartext.When) *yaml.Node {
+	if all := w.Period.Bounds(); all.From == all.To {
+		return optionalDateNode(all.From)
+	}
+	return textNode(calendartext.WriteWhen(w, "en"))
+}
+
+func optionalDateNode(d calendar.Date) *yaml.Node {
+	if d.IsZero() {
+		return nil
+	}
+	return dateNode(d)
+}
+
+func lastDayNode(d lastDay) *yaml.Node { return cmp.Or(textNode(d.word), optionalDateNode(d.date)) }
+
+func weekdayNode(d time.Weekday) *yaml.Node { return textNode(weekdays[(d+6)%7].name) }
+
+func nthNode(n int) *yaml.Node {
+	if n == calendar.Last {
+		return textNode(lastWord)
+	}
+	return numberNode(n)
+}
