@@ -45,7 +45,7 @@ const (
 
 // RefusesKiosk returns why a kiosk may book nothing for a service now, or nil.
 func (s *State) RefusesKiosk(q *queue.State, machine string, service plan.ServiceID, now queue.Moment) *queue.Refusal {
-	if q.Plan.Rules.NoComeBack {
+	if q.Plan.Rules.NoComeBack && !needsAppointment(q, service, now) {
 		return refuse(NotAtKiosk)
 	}
 	forService, inAll := 0, 0
@@ -60,6 +60,14 @@ func (s *State) RefusesKiosk(q *queue.State, machine string, service plan.Servic
 		return refuse(NotAtKiosk)
 	}
 	return nil
+}
+
+// needsAppointment reports whether the plan limits a service's tickets, and today has no more of them. Booking is then
+// the way to the service, and no escape from its queue.
+func needsAppointment(q *queue.State, service plan.ServiceID, now queue.Moment) bool {
+	_, hasTickets := q.Day.NextTickets(service, now)
+	day := q.Planned().Service(service)
+	return !hasTickets && day.Why != plan.NotOffered && day.TicketLimit != calendar.AllDay()
 }
 
 // FirstFree returns the first on-line time of a service from one date to another, or zero.
