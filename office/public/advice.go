@@ -15,7 +15,7 @@ type Cause string
 const (
 	NobodyAttends Cause = "nobody"  // every desk is empty, silent or away
 	ClerkLeft     Cause = "left"    // the last clerk has left for the day, and nobody stands in
-	Absence       Cause = "absence" // see queue.State.ClosedByAbsence
+	Absence       Cause = "absence" // see queue.State.ClosedByAbsence; for those who wait, also a day that an entry has closed
 )
 
 // Overdue was the advice behind a long visit or break.
@@ -46,12 +46,12 @@ func (a Advice) Concerns(waiting int) bool {
 func adviceOn(p *plan.Plan, id plan.ServiceID, date calendar.Date, cause Cause) Advice {
 	a := Advice{Cause: cause}
 	if cause == Absence {
-		a.Returns = plan.Days{Plan: p}.NextOpen(id, date)
+		a.Returns = NextServed(plan.Days{Plan: p}, id, date)
 	}
 	service, _ := p.Service(id)
 	own, _ := p.Department(service.Department)
 	front, exists := p.FrontDepartment()
-	if !exists || front.ID == own.ID || front.Site != own.Site || isAllAbsent(p, front.ID, date) {
+	if !exists || front.ID == own.ID || front.Site != own.Site || isAllAbsent(p, front.ID, date) || IsShut(p, p.On(date), front.ID) {
 		return a
 	}
 	if places := PlacesOfDepartmentOn(p, p.On(date), front); len(places) > 0 && len(places[0].Rooms) > 0 {
@@ -82,6 +82,26 @@ func isAllAbsent(p *plan.Plan, id plan.DepartmentID, date calendar.Date) (absent
 	return absent
 }
 
+// IsShut reports whether the calendar leaves nobody to ask in a department: an entry has closed it, or its building is
+// open only for another's duty.
+func IsShut(p *plan.Plan, day plan.Day, id plan.DepartmentID) bool {
+	if len(day.Entries()) == 0 {
+		return false
+	}
+	department, _ := p.Department(id)
+	isShut := !day.Site(department.Site).Open && day.Doors(department.Site).Valid()
+	for i := range p.Services {
+		if s := &p.Services[i]; s.Department == id {
+			own := day.Service(s.ID)
+			if own.Planned.Valid() {
+				return false
+			}
+			isShut = isShut || own.Entry != ""
+		}
+	}
+	return isShut
+}
+
 // readAdvice returns the advice that a service gets once its stage says so.
 func readAdvice(s *queue.State, id plan.ServiceID, stage queue.Stage) Advice {
 	switch {
@@ -105,7 +125,7 @@ func readAdvice(s *queue.State, id plan.ServiceID, stage queue.Stage) Advice {
 
 // adviceAt returns the advice that holds at a moment.
 func (staff staffing) adviceAt(now queue.Moment) Advice {
-	if staff.advice.Cause != Absence && (!staff.stage.IsTold(now) || staff.midday.Has(now) || staff.risk(now, now) == NotToday) {
+	if staff.advice.Cause != Absence && (!staff.stage.IsTold(now) || NextBreak(staff.breaks, now).Has(now) || staff.risk(now, now) == NotToday) {
 		return Advice{}
 	}
 	return staff.advice

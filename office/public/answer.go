@@ -126,7 +126,12 @@ type staffing struct {
 	back      queue.Moment // the earliest end of such a break, if one was named
 	inVisit   bool         // see Offer.InVisit
 
-	midday queue.Interval // the break in its hours
+	breaks []queue.Interval // in its hours
+	midday queue.Interval   // the present or next of those; set by at
+
+	opens         queue.Moment
+	awaitsOpening bool // people wait before that, and are told when serving begins
+	endsSharp     bool // a closure or an absence ends its hours, so nobody stays on for those who wait
 
 	busy      bool         // desks are calling, and each of them has a ticket
 	dayIsOpen bool         // the business day is open
@@ -144,8 +149,10 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 	if known || !answers.state.Day.Open {
 		return staff
 	}
-	staff.isCalling, staff.midday = answers.callers.Serve(id), answers.state.BreakOf(id)
-	_, closes := answers.state.HoursOf(id)
+	staff.isCalling, staff.breaks = answers.callers.Serve(id), answers.state.Day.BreaksOf(id)
+	opens, closes := answers.state.HoursOf(id)
+	staff.opens = max(opens, answers.state.Day.Opens)
+	staff.awaitsOpening = answers.at < staff.opens && answers.state.Day.GivesTickets(id, answers.at)
 	stop, stopped := answers.state.Stopped(id, answers.at)
 	staff.dayIsOpen, staff.busy = true, staff.isCalling
 	staff.closes, staff.stopped = min(closes, answers.state.Day.Closes), stopped && stop.Until == 0
@@ -168,8 +175,9 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 	staff.stage, staff.stop = answers.stages.OfService(id), answers.stopOf(id)
 	staff.advice = readAdvice(answers.state, id, staff.stage)
 	if staff.advice.Cause == ClerkLeft { // nobody comes back after the break
-		staff.midday = queue.Interval{}
+		staff.breaks = nil
 	}
+	staff = answers.withCalendar(staff, id)
 	answers.staffing[id] = staff
 	return staff
 }
@@ -184,7 +192,8 @@ func earlier(a, b queue.Moment) queue.Moment {
 
 // at returns the staffing at a moment. During the midday break it does not matter who is signed in.
 func (staff staffing) at(now queue.Moment) staffing {
-	staff.advice = staff.adviceAt(now)
+	staff.advice, staff.midday = staff.adviceAt(now), NextBreak(staff.breaks, now)
+	staff.awaitsOpening = staff.awaitsOpening && now < min(staff.opens, staff.closes) && !staff.advice.Given()
 	if until := staff.stop.Until; until != 0 && until <= now {
 		staff.stop = Stop{}
 	}
@@ -195,6 +204,9 @@ func (staff staffing) at(now queue.Moment) staffing {
 		staff.isCalling = false
 		staff.onBreak = true
 		staff.back = max(staff.back, staff.midday.To)
+	}
+	if staff.awaitsOpening {
+		staff.isCalling, staff.onBreak, staff.back = false, true, max(staff.back, staff.opens)
 	}
 	return staff
 }
@@ -212,7 +224,7 @@ func (staff staffing) offer(now queue.Moment) Offer {
 	o := Offer{Staffed: staff.isCalling, Break: staff.onBreak, Busy: staff.isCalling && staff.busy, Advice: staff.advice, Stop: staff.stop}
 	o.InVisit = staff.inVisit && o.Unattended() && o.Advice.Cause != Absence && o.Advice.Cause != ClerkLeft
 	if staff.back > now {
-		o.Back = staff.back
+		o.Back, o.BeforeOpening = staff.back, staff.awaitsOpening
 	}
 	if now < staff.midday.From {
 		o.Midday = staff.midday
@@ -226,7 +238,7 @@ func (o Offer) reachesBreak(now queue.Moment) bool {
 }
 
 // wait turns a forecast made at since into the wait that residents are told. There is none while no desk is open,
-// there is advice or a pause delays it, and it never ends before the desks are back from a break.
+// there is advice, a pause delays it or a closure may cut it off, and it never ends before the desks are back from a break.
 func (staff staffing) wait(expected forecast.Wait, since queue.Moment) Wait {
 	r := expected.Range
 	if !staff.onBreak && (!staff.isCalling || staff.stage.Invites) || staff.advice.Given() || staff.stop.Delays || forecast.Never(r) {
@@ -237,7 +249,7 @@ func (staff staffing) wait(expected forecast.Wait, since queue.Moment) Wait {
 		left := staff.back.Since(since)
 		r.From, r.To = max(r.From, int(left/step)*5), max(r.To, int((left+step-1)/step)*5)
 	}
-	if staff.onBreak && r.AtOnce() {
+	if staff.onBreak && r.AtOnce() || staff.endsSharp && latestCall(r, since) >= staff.closes {
 		return Wait{}
 	}
 	w := Wait{Known: true, Range: r}

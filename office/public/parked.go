@@ -17,7 +17,7 @@ const maxErrand = 15 * time.Minute
 func returnDesk(q *queue.State, t *queue.Ticket) (plan.Desk, bool) {
 	d, isThere := find(q.Desks, func(d queue.Desk) bool { return d.Open() && d.Who() == t.ParkedBy })
 	desk, _ := q.Plan.Desk(d.ID)
-	return desk, isThere && t.ParkedUntil == 0 && q.Now.Since(t.ParkedSince) < maxErrand && !t.AwaitsClerkOf(q.Planned().Located(desk))
+	return desk, isThere && t.ParkedUntil == 0 && q.Now.Since(t.ParkedSince) < maxErrand && !t.AwaitsClerkOf(q.Planned().LocatedFor(desk, t.Service))
 }
 
 // Parked returns what displays show of the tickets that are parked until their holders are back, the newest first.

@@ -31,10 +31,13 @@ func PlacesNow(s *queue.State, service plan.Service) []Place {
 func servicePlaces(p *plan.Plan, day plan.Day, service plan.Service, desks []plan.Desk) []Place {
 	own, _ := p.Department(service.Department)
 	if len(desks) == 0 && !p.Served(service.ID) {
+		if at := day.Place(service.ID); at.Moved {
+			return roomOf(p, own.ID, at.Location)
+		}
 		return roomOf(p, own.ID, day.DepartmentLocation(own))
 	}
 	desks = orUsualDesks(p, day, service.ID, desks)
-	return placesOf(p, day, desks, HasLeftBuilding(p, service, desks))
+	return placesOf(p, day, service.ID, desks, HasLeftBuilding(p, service, desks))
 }
 
 // HasLeftBuilding reports whether all of a day's desks for a service are outside its own building.
@@ -59,7 +62,7 @@ func orUsualDesks(p *plan.Plan, day plan.Day, id plan.ServiceID, desks []plan.De
 func usualDesks(p *plan.Plan, day plan.Day, id plan.ServiceID) (desks []plan.Desk) {
 	for i := range p.Desks {
 		if p.Desks[i].Offers(id) {
-			desks = append(desks, day.Located(p.Desks[i]))
+			desks = append(desks, day.LocatedFor(p.Desks[i], id))
 		}
 	}
 	return desks
@@ -90,7 +93,7 @@ func PlacesOfDepartmentOn(p *plan.Plan, day plan.Day, d plan.Department) []Place
 	if isEmptied := slices.ContainsFunc(all, isThere) && !slices.ContainsFunc(open, isThere); own.Room != "" && !isEmptied {
 		return roomOf(p, d.ID, own)
 	}
-	return placesOf(p, day, open, false)
+	return placesOf(p, day, "", open, false)
 }
 
 func roomOf(p *plan.Plan, id plan.DepartmentID, at plan.Location) []Place {
@@ -100,9 +103,9 @@ func roomOf(p *plan.Plan, id plan.DepartmentID, at plan.Location) []Place {
 	return []Place{{Rooms: []string{at.Room}, Floor: at.Floor, Site: buildingName(p, id)}}
 }
 
-func placesOf(p *plan.Plan, day plan.Day, desks []plan.Desk, withAddress bool) (list []Place) {
+func placesOf(p *plan.Plan, day plan.Day, id plan.ServiceID, desks []plan.Desk, withAddress bool) (list []Place) {
 	for _, d := range desks {
-		at, site := day.DeskLocation(d), buildingName(p, d.Department)
+		at, site := day.LocationFor(d, id), buildingName(p, d.Department)
 		if at.Room == "" && site == (plan.Names{}) {
 			continue
 		}
@@ -147,16 +150,21 @@ type Call struct {
 	Elsewhere bool `json:"elsewhere,omitempty"`
 
 	OwnRoom bool `json:"own_room,omitempty"` // the room alone names the place; see OwnRoomOn
+	Moved   bool `json:"moved,omitempty"`    // an entry has given it the room
 }
 
 // OwnRoomOn returns a desk's room if no other desk stands in it, and else "". Residents are told only that room, since
 // a second number would only confuse them.
 func OwnRoomOn(p *plan.Plan, day plan.Day, desk plan.Desk) string {
-	room := day.DeskLocation(desk).Room
+	return ownRoomFor(p, day, desk, "")
+}
+
+func ownRoomFor(p *plan.Plan, day plan.Day, desk plan.Desk, id plan.ServiceID) string {
+	room := day.LocationFor(desk, id).Room
 	own, _ := p.Department(desk.Department)
 	for i := range p.Desks {
 		other := &p.Desks[i]
-		if other.ID == desk.ID || day.DeskLocation(*other).Room != room {
+		if other.ID == desk.ID || day.DeskLocation(*other).Room != room && (!day.Serves(other, id) || day.LocationFor(*other, id).Room != room) {
 			continue
 		}
 		if d, _ := p.Department(other.Department); d.Site == own.Site {
@@ -178,14 +186,15 @@ func CallNow(s *queue.State, t queue.Ticket, id plan.DeskID) Call {
 // CallOn returns the call of a ticket to a desk, by the plan alone.
 func CallOn(p *plan.Plan, day plan.Day, t queue.Ticket, id plan.DeskID) Call {
 	desk, _ := p.Desk(id)
-	at := day.DeskLocation(desk)
+	at := day.LocationFor(desk, t.Service)
+	isMoved := len(p.Calendar) > 0 && at != undated(p).DeskLocation(desk)
 	// The paper may be older than an absence, so it may name any of the usual rooms. That of another day may name none.
-	usual := placesOf(p, day, usualDesks(p, day, t.Service), false)
+	usual := placesOf(p, day, t.Service, usualDesks(p, day, t.Service), false)
 	isUsual := len(usual) == 1 && usual[0].Floor == at.Floor && slices.Contains(usual[0].Rooms, at.Room)
 	return Call{
-		At: t.CalledAt, Desk: desk.Number, Room: at.Room, Floor: at.Floor, OwnRoom: OwnRoomOn(p, day, desk) != "",
-		Stay:      t.InHand() && t.AwaitsClerkOf(day.Located(desk)),
-		Elsewhere: len(t.Legs) > 0 || t.Nights > 0 || !isUsual || day.Absent(id),
+		At: t.CalledAt, Desk: desk.Number, Room: at.Room, Floor: at.Floor, OwnRoom: ownRoomFor(p, day, desk, t.Service) != "", Moved: isMoved,
+		Stay:      t.InHand() && t.AwaitsClerkOf(day.LocatedFor(desk, t.Service)),
+		Elsewhere: len(t.Legs) > 0 || t.Nights > 0 || !isUsual || isMoved || day.Absent(id),
 	}
 }
 

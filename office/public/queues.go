@@ -38,7 +38,10 @@ type Offer struct {
 	Back         queue.Moment `json:"back,omitempty"`          // when that break ends, if that is known
 	PriorityOnly bool         `json:"priority_only,omitempty"` // TooLate, but not for a preferential ticket
 
-	Midday queue.Interval `json:"midday,omitzero"`  // today's break in the hours, until it begins
+	BeforeOpening bool `json:"before_opening,omitempty"` // the Break is the time before opening, and serving begins at Back
+	ByAppointment bool `json:"by_appointment,omitempty"` // Closed for tickets, but those who have booked are served
+
+	Midday queue.Interval `json:"midday,omitzero"`  // today's next break in the hours, until it begins
 	Across bool           `json:"across,omitempty"` // Wait reaches into it, and includes it
 
 	Busy bool `json:"busy,omitempty"` // every desk that calls has somebody
@@ -97,7 +100,9 @@ type serviceReading struct {
 	waiting       int
 	pool          int // see ServiceOffer.Pool
 	staffing      staffing
-	opens, closes queue.Moment
+	hours         queue.Opening // zero unless the day is open
+	lastTicket    queue.Moment  // when its tickets end; zero if it has none
+	byAppointment bool          // after that
 	grace         time.Duration // how long after closing tickets are still served
 	stop          queue.Stop    // zero unless staff have stopped issuing
 }
@@ -136,8 +141,10 @@ func (answers Answers) readService(id plan.ServiceID, class queue.Class) service
 		r.ahead = s.AheadOfNew(id, class, answers.at)
 	}
 	if s.Day.Open && !answers.day.Rests(id) {
-		opens, closes := s.HoursOf(id)
-		r.opens, r.closes = max(opens, s.Day.Opens), min(closes, s.Day.Closes)
+		r.hours = s.Day.Of(id)
+		r.hours.Opens, r.hours.Closes = max(r.hours.Opens, s.Day.Opens), min(r.hours.Closes, s.Day.Closes)
+		r.lastTicket = endOfTickets(r.hours)
+		r.byAppointment = r.lastTicket < r.hours.Closes && answers.takesAppointmentsLast(id)
 	}
 	r.stop, _ = s.Stopped(id, answers.at)
 	return r
@@ -179,27 +186,27 @@ func (r serviceReading) withForecast(f *forecast.Forecast, at queue.Moment) Offe
 	if o.Status = Closed; r.class == queue.Preferential {
 		refusal = offer.First
 	}
-	resumes, stopped := max(r.opens, r.stop.Until), r.stop.Service != ""
-	midday := r.staffing.midday
-	if midday.Has(max(at, resumes)) {
-		resumes = midday.To
-	}
+	stopped, gives := r.stop.Service != "", r.hours.GivesTickets(at)
+	resumes := ticketsFrom(r.hours, max(at, r.stop.Until))
 	switch {
 	case o.Advice.Cause == Absence:
-	case r.at < r.closes && at >= r.closes: // it has closed since the reading
-	case refusal == nil && !midday.Has(at):
-		o.Status, o.Until = Open, r.closes
+	case at >= r.lastTicket && at < r.hours.Closes:
+		o.ByAppointment = r.byAppointment && (!stopped || r.stop.Pause || r.stop.Until != 0)
+	case refusal == nil && gives:
+		o.Status, o.Until = Open, r.ticketsUntil(at)
 		o.Wait, o.Sooner = r.expected(f, at)
 		o.Across = o.reachesBreak(at)
-	case at >= r.closes || resumes >= r.closes || stopped && r.stop.Until == 0:
-	case at < r.opens:
+	case at >= r.hours.Closes || resumes == 0 || stopped && r.stop.Until == 0:
+	case at < ticketsFrom(r.hours, 0):
 		o.Status, o.From = NotYet, resumes
 	case stopped:
 		o.Status, o.From = Paused, resumes
 	case refusal != nil && refusal.Code == queue.QuotaUsed:
 		o.Status = SoldOut
-	case midday.Has(at), midday.Has(r.at): // only a new reading can say what is offered after it
-		o.Status, o.From = Paused, midday.To
+	case !gives:
+		o.Status, o.From = Paused, resumes
+	case !r.hours.GivesTickets(r.at): // only a new reading can say what is offered now
+		o.Status, o.From = Paused, ticketsFrom(r.hours, r.at)
 	case refusal.Code == queue.TooLate:
 		o.Status, o.PriorityOnly = TooLate, offer.First == nil
 	}
@@ -239,12 +246,12 @@ func (r serviceReading) expected(f *forecast.Forecast, at queue.Moment) (Wait, q
 	if b := r.staffing.midday; at < b.From && b.To < expected.Ends { // the afternoon's tickets do not wait through it
 		takes -= b.To.Since(b.From)
 	}
-	lastIssue := r.closes.Add(r.grace - takes)
-	if lastIssue >= r.closes || lastIssue.Since(at) > soonerNotice {
+	lastIssue := r.hours.Closes.Add(r.grace - takes)
+	if lastIssue >= r.lastTicket || lastIssue.Since(at) > soonerNotice {
 		return wait, 0
 	}
 	sooner := max(lastIssue/soonerStep, at/soonerStep+1) * soonerStep
-	if sooner >= r.closes {
+	if sooner >= r.ticketsUntil(at) {
 		sooner = 0
 	}
 	return wait, sooner
@@ -262,6 +269,7 @@ func (o Offer) merge(other Offer) Offer {
 	onBreak := o.Break || other.Break
 	inVisit := o.InVisit || other.InVisit
 	back := earlier(o.Back, other.Back)
+	beforeOpening := o.BeforeOpening && o.Back == back || other.BeforeOpening && other.Back == back
 	risk := o.Risk.merge(other.Risk)
 	lastWait := o.Last.merge(other.Last)
 	busy := (o.Busy || !o.Staffed) && (other.Busy || !other.Staffed)
@@ -274,6 +282,7 @@ func (o Offer) merge(other Offer) Offer {
 			o.Midday, o.Across = other.Midday, true
 		}
 		o.PriorityOnly = o.PriorityOnly || other.PriorityOnly
+		o.ByAppointment = o.ByAppointment || other.ByAppointment
 		o.Wait = o.Wait.merge(other.Wait)
 		o.From = min(o.From, other.From)
 		o.Until = max(o.Until, other.Until)
@@ -288,7 +297,7 @@ func (o Offer) merge(other Offer) Offer {
 	if o.Staffed, o.Break, o.Back = staffed, onBreak, back; staffed {
 		o.Break, o.Back = false, 0
 	}
-	o.InVisit = inVisit && o.Unattended()
+	o.InVisit, o.BeforeOpening = inVisit && o.Unattended(), beforeOpening && !staffed
 	return o
 }
 

@@ -34,7 +34,7 @@ func (staff staffing) risk(call, now queue.Moment) Risk {
 	case !staff.dayIsOpen:
 	case unattended && now >= staff.closes && now.Since(staff.lastHeard) >= restartTimeout:
 		return NotToday
-	case unattended && (staff.stopped || staff.advice.Cause == Absence), call > staff.closes && (call > now || !staff.isCalling || staff.busy):
+	case unattended && (staff.stopped || staff.advice.Cause == Absence), call > staff.closes && (call > now || !staff.isCalling || staff.busy || staff.endsSharp):
 		return MayNotReach
 	}
 	return ""

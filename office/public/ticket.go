@@ -55,6 +55,8 @@ type Ticket struct {
 	MayPutOff  bool         `json:"put_off,omitempty"`      // queue.Postpone would be accepted, and the turn is not known to be far
 	KeptToNext bool         `json:"kept_to_next,omitempty"` // the day has closed, and it waits for the next
 
+	BeforeOpening bool `json:"before_opening,omitempty"` // see Offer.BeforeOpening
+
 	Midday queue.Interval `json:"midday,omitzero"` // the break in the hours, if Wait reaches into it
 	Advice Advice         `json:"advice,omitzero"`
 	Stop   Stop           `json:"stop,omitzero"`
@@ -86,7 +88,7 @@ type Ticket struct {
 func (t *Ticket) Answer() Answer {
 	o := Offer{Staffed: !t.Unstaffed, InVisit: t.InVisit, Break: t.Break, Back: t.Back, Wait: t.Wait, Midday: t.Midday, Across: !t.Midday.IsZero()}
 	o.Risk, o.Busy, o.Advice, o.Early = t.Risk, t.Busy, t.Advice, t.Early
-	o.Delayed, o.Stop = t.Delayed, t.Stop
+	o.Delayed, o.Stop, o.BeforeOpening = t.Delayed, t.Stop, t.BeforeOpening
 	return Answer{Offer: o, People: t.Ahead, Booked: t.Booked}
 }
 
@@ -112,7 +114,7 @@ func baseReading(s *queue.State, t *queue.Ticket) ticketReading {
 	}
 	if t.Phase == queue.Parked || s.MayCallAgain(t) {
 		desk, _ := s.Plan.Desk(t.Desk)
-		r.AskAt, r.Stay = desk.Number, t.AwaitsClerkOf(s.Planned().Located(desk))
+		r.AskAt, r.Stay = desk.Number, t.AwaitsClerkOf(s.Planned().LocatedFor(desk, t.Service))
 	}
 	return r
 }
@@ -141,7 +143,7 @@ func (answers Answers) readTicket(t *queue.Ticket, ahead int) ticketReading {
 	case t.Phase == queue.Parked:
 		r.staffing = answers.staffingOf(t.Service)
 		if desk, ok := returnDesk(answers.state, t); ok {
-			r.ReturnTo, r.ReturnRoom = desk.Number, OwnRoomOn(&answers.state.Plan, answers.day, desk)
+			r.ReturnTo, r.ReturnRoom = desk.Number, ownRoomFor(&answers.state.Plan, answers.day, desk, t.Service)
 			r.staffing = r.staffing.withOwnClerk()
 		}
 		r.Resumes = t.ParkedUntil
@@ -212,7 +214,7 @@ func (r ticketReading) withForecast(f *forecast.Forecast, at queue.Moment) Ticke
 		t.Unstaffed = !o.Staffed
 		t.InVisit = o.InVisit
 		t.Break = o.Break
-		t.Back = o.Back
+		t.Back, t.BeforeOpening = o.Back, o.BeforeOpening
 		t.Wait = o.Wait
 		t.Midday = o.Midday
 		t.Stop = o.Stop

@@ -74,5 +74,5 @@ func IsDisplayed(a public.Answer, allRest bool) bool {
 		return true
 	}
 	isFree := a.Staffed && a.Status == public.Open && a.Wait.From == 0
-	return !isFree && !a.Unattended() && a.Status != public.Closed && !allRest
+	return !isFree && !a.Unattended() && a.Status != public.Closed && !allRest && !a.BeforeOpening
 }

@@ -41,6 +41,8 @@ func Pause(a public.Answer, zone *time.Location) phrase.Text {
 		return phrase.T("answer.midday", "Hours", Interval(a.Midday, zone))
 	case a.Staffed:
 		return phrase.Text{}
+	case a.BeforeOpening:
+		return phrase.T("answer.begins", "Time", clock(a.Back, zone))
 	case a.Back != 0:
 		return phrase.T("answer.break_until", "Time", clock(a.Back, zone))
 	case a.Break:
@@ -55,6 +57,7 @@ var wholeLineKeys = map[string]string{
 	"answer.break_until": "answer.whole.break_until", "answer.break": "answer.whole.break", "answer.nobody_serves": "answer.whole.nobody_serves",
 	"answer.midday": "answer.whole.midday", "answer.ask": "answer.whole.ask", "answer.running_late": "answer.whole.running_late",
 	"answer.ask_staff": "answer.whole.ask_staff", "answer.returns": "answer.whole.returns", "answer.no_return": "answer.whole.no_return",
+	"answer.begins": "answer.whole.begins",
 }
 
 // WholePause is Pause as a line of its own: "Przerwa do 11:00".
@@ -135,6 +138,8 @@ func Refusal(a public.Answer, zone *time.Location) phrase.Text {
 		return Pause(a, zone)
 	case a.Status == public.TooLate && a.PriorityOnly:
 		return phrase.T("answer.priority_only")
+	case a.ByAppointment && a.People == 0: // those who hold a ticket would think it void
+		return phrase.T("answer.by_appointment")
 	case a.Status == public.TooLate, a.Status == public.SoldOut, a.Status == public.Closed:
 		return phrase.T("answer.no_tickets")
 	case a.Status == public.Paused, a.Status == public.NotYet:

@@ -52,6 +52,8 @@ func Spoken(c public.Call, own plan.Names, lang string) phrase.Text {
 	switch {
 	case name == "" || lang != own.LangIn("") && name == own.Main(): // a voice reads only its own language
 		return Destination(c, lang)
+	case c.Moved: // the name may be that of the usual room
+		return Destination(c, lang)
 	case c.Elsewhere:
 		return join(lang, ", ", Room(c, lang), phrase.Words(name))
 	}

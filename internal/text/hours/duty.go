@@ -1,0 +1,67 @@
+package hours
+
+import (
+	"slices"
+	"time"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// Duty returns the notice of a building that is closed today but for a duty, until that ends. Unlike Notices, it also
+// has one on a day that is usually free. now is in the office's zone.
+func (a Audience) Duty(now time.Time) (Notice, bool) {
+	if a.Days.Plan == nil {
+		return Notice{}, false
+	}
+	rest := calendar.Span{From: calendar.TimeOfDay(now.Hour()*60 + now.Minute()), To: wholeDay.To}
+	n := a.day(calendar.DateOf(now, now.Location())).ofBuilding(rest)
+	n.Today = true
+	return n, len(n.Duties) > 0
+}
+
+// Bare returns a notice without the office's own sentences, for a screen that sets them apart.
+func (n Notice) Bare() Notice {
+	n.Sentence, n.Duties = plan.Names{}, slices.Clone(n.Duties)
+	for i := range n.Duties {
+		n.Duties[i].Sentence = plan.Names{}
+	}
+	return n
+}
+
+// IsOnlySentence reports whether Bare would leave nothing to say.
+func (n Notice) IsOnlySentence() bool { return n.entry != nil && n.entry.What == plan.OnlySentence }
+
+// WeekWithDuties is Week for a screen that lists nothing else. A duty takes the place of a day's reason.
+func (a Audience) WeekWithDuties(first time.Time) [7]Day {
+	week := a.Week(first)
+	for i := range week {
+		day := a.Days.On(calendar.DateOf(week[i].Date, first.Location()))
+		if len(day.Entries()) == 0 {
+			continue
+		}
+		var hours calendar.Span
+		for _, id := range a.services() {
+			if own := day.Service(id); own.IsOnDuty() {
+				hours = hours.Union(own.Hours.Outside(own.Building))
+			}
+		}
+		if hours.Valid() {
+			week[i].Why = phrase.T("hall.duty", "Hours", calendartext.Hours(hours))
+		}
+	}
+	return week
+}
+
+// Current returns the sentences of some entries, each once, without those whose hours are over at a local time.
+func Current(entries []*plan.CalendarEntry, now time.Time) (all []plan.Names) {
+	minute := calendar.TimeOfDay(now.Hour()*60 + now.Minute())
+	for _, e := range entries {
+		if (!e.During.Valid() || minute < e.During.To) && !slices.Contains(all, e.Sentence) {
+			all = append(all, e.Sentence)
+		}
+	}
+	return all
+}
