@@ -89,6 +89,17 @@ func (s *State) assignSlot(q *queue.State, b Booking, channel Channel, now queue
 	return b, refuse(PlaceTaken)
 }
 
+// isChangedByEntries reports whether the calendar has changed a service's hours, or those in which an offer has it.
+func (sched *schedule) isChangedByEntries(offer *plan.Offer, id plan.ServiceID) bool {
+	if len(sched.day.Entries()) == 0 {
+		return false
+	}
+	bare := *sched.plan
+	bare.Calendar = nil
+	day := bare.On(sched.day.Date)
+	return day.PlannedHours(id).Open != sched.hoursOf(id).Open || day.Bookable(*offer, id) != sched.offerOf(offer, id).bookable
+}
+
 // replacesTicket reports whether a slot lies outside its offer's own hours, at a time without tickets.
 func (sched *schedule) replacesTicket(offer plan.Offer, slot Booking) bool {
 	at := sched.zone.Hours(slot)
@@ -114,7 +125,7 @@ func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search 
 		return nil
 	}
 	hours, length := sched.offerOf(&offer, search.Service).bookable, calendar.TimeOfDay(people*offer.Minutes)
-	if !hours.HasBreak() || usesCalendar(&q.Plan) {
+	if !hours.HasBreak() || open.HasBreak() && sched.isChangedByEntries(&offer, search.Service) {
 		for _, gap := range open.Breaks() {
 			hours = hours.Without(gap) // so that the next slots begin when it ends
 		}
