@@ -2,6 +2,8 @@ package config
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"reflect"
 	"strings"
 	"testing"
@@ -9,6 +11,7 @@ import (
 
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 // fullCalendar returns the entries of ok-full.yaml.
@@ -72,7 +75,7 @@ var firstOfMay = calendar.Date{Year: 2027, Month: time.May, Day: 1}
 
 func TestDoubtfulEntriesAreNamedAndStillRead(t *testing.T) {
 	for entry, want := range map[string]string{
-		"days: 30.05.2027, closed: true":                             "office.yaml:3:5: The entry in line 3 changes nothing",
+		"days: 30.05.2027, closed: true":                             "office.yaml:3:5: The entry on line 3 changes nothing",
 		"days: 31.05.2027, services: [ask], hours: 9-12":             "line 3 changes nothing",
 		"days: 24.05.2027, hours: 8-16":                              "line 3 changes nothing",
 		"days: 24.05.2027, closed: true, keeps: [dyzur]":             "line 3 names “dyzur”",
@@ -102,5 +105,21 @@ func TestEndedEntriesDoNotCountTowardsTheLimit(t *testing.T) {
 	}
 	if got := officeDoubts("office.yaml", text, firstOfMay.AddDays(1)); got != nil {
 		t.Errorf("a day later: got %q, want no doubt", got)
+	}
+}
+
+func TestASavedFileWithAFullCalendarIsRead(t *testing.T) {
+	long := strings.Repeat("ї", plan.MaxText)
+	_, p := withEntries(t, fmt.Sprintf("days: 31.05.2027, sentence: {pl: %[1]s, en: %[1]s, uk: %[1]s}", long))
+	for n := range queue.MaxCalendarBytes / (3 * len(long)) {
+		p.Calendar = append(p.Calendar, p.Calendar[0])
+		p.Calendar[n+1].ID = plan.EntryID(fmt.Sprint(n))
+	}
+	path := filepath.Join(t.TempDir(), "office.yaml")
+	if err := os.WriteFile(path, WriteOffice(p), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if got := read1(t, path).Calendar; !reflect.DeepEqual(got, p.Calendar) {
+		t.Errorf("got %d other entries, want the %d that were saved", len(got), len(p.Calendar))
 	}
 }

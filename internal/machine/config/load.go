@@ -15,8 +15,8 @@ import (
 	"okienko/internal/text/phrase"
 )
 
-// maxFileSize is the maximum file size in bytes; no hand-written file is larger.
-const maxFileSize = 1 << 20
+// maxFileSize is the maximum file size in bytes; a saved file with a full calendar and all crests fits.
+const maxFileSize = 4 << 20
 
 // load reads a file. The error is of the type Mistakes.
 func load(path string) ([]byte, error) {

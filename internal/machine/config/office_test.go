@@ -134,7 +134,7 @@ func TestFilesThatCannotBeRead(t *testing.T) {
 	for path, want := range map[string]string{
 		filepath.Join(folder, "none.yaml"): "none.yaml: There is no such file.",
 		folder:                             ": This is a folder, not a file.",
-		large:                              "large.yaml: The file has more than 1 MiB. Is it the right one?",
+		large:                              "large.yaml: The file has more than 4 MiB. Is it the right one?",
 	} {
 		_, err := ReadOffice(path)
 		if err == nil || !strings.HasSuffix(err.Error(), want) {
