@@ -56,7 +56,32 @@ func Any(t *rapid.T) plan.Plan {
 	m.reasons(&p)
 	m.people(&p)
 	m.appointments(&p)
+	m.dated(&p)
 	return p
+}
+
+// dated adds the calendar's entries as the office stores them, and the settings of the same feature level.
+func (m generator) dated(p *plan.Plan) {
+	if !m.flip("dated") {
+		return
+	}
+	p.Priority, p.Rules.TicketsBefore = m.maybeNames("priority"), m.number("tickets before", 0, plan.MaxTicketsBefore)
+	for i := range p.Departments {
+		if m.seldom("department hours") {
+			p.Departments[i].Hours = m.week("department")
+		}
+	}
+	for i := range p.Services {
+		p.Services[i].ByAppointment = m.seldom("by appointment")
+	}
+	for i, o := range p.Appointments {
+		p.Appointments[i].NoticeDays = m.number("notice days", 0, o.Filled().Horizon)
+	}
+	p.Calendar = AnyEntries(m.t, p, calendar.Date{Year: 2026, Month: 12, Day: 21})
+	for i := range p.Calendar {
+		p.CalendarVersion++
+		p.Calendar[i].Version = p.CalendarVersion
+	}
 }
 
 func (m generator) departments(p *plan.Plan) {
