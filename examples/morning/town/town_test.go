@@ -222,3 +222,15 @@ func TestTheSpareDeskOpensWhenItIsAsked(t *testing.T) {
 		t.Errorf("the spare desk is %+v, want it open, with a ticket", d)
 	}
 }
+
+func TestEachEntryOfTheExampleChangesAComingDay(t *testing.T) {
+	s, err := town.Example()
+	if err != nil || len(s.Plan.Calendar) == 0 {
+		t.Fatalf("got no entries, and %v", err)
+	}
+	for i, e := range s.Plan.Calendar {
+		if first := e.When.Bounds().From; first.Month == s.First.Month || !s.Plan.HasEffect(e, s.First) {
+			t.Errorf("entry %d begins on %s or changes nothing, want a change after the morning's month", i, first)
+		}
+	}
+}
