@@ -133,11 +133,11 @@ func (check permissionCheck) forTicket(desk plan.DeskID, id queue.TicketID, righ
 	return check.forService(desk, id, rights...)
 }
 
-// forService requires the rights in the department of a ticket's service.
+// forService requires the rights in the department of a ticket's service, or in the desk's if that stands in for it.
 func (check permissionCheck) forService(desk plan.DeskID, id queue.TicketID, rights ...plan.Right) []requiredRight {
 	t, _ := check.Queue.Ticket(id)
 	service, known := check.Queue.Plan.Service(t.Service)
-	if !known {
+	if !known || check.Queue.StandsIn(desk, t.Service) {
 		return check.sittingAt(desk, rights...)
 	}
 	var needs []requiredRight
@@ -247,6 +247,9 @@ func rightsToServeNow(check permissionCheck, c Command) []requiredRight {
 	if command.Service != "" {
 		t = queue.Ticket{Service: command.Service, Phase: queue.Waiting}
 		needs = rightsToIssue(check, queue.IssueTicket{Service: command.Service, Source: queue.FromClerk})
+		if check.Queue.StandsIn(command.Desk, command.Service) {
+			needs = check.sittingAt(command.Desk, plan.Issue)
+		}
 	}
 	rights := []plan.Right{plan.Serve}
 	switch next, found := check.Queue.Next(command.Desk, check.at); {

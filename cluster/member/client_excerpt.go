@@ -36,6 +36,12 @@ func planExcerpt(p *plan.Plan) plan.Plan {
 	excerpt := plan.Plan{
 		Revision: p.Revision, Name: p.Name, Zone: p.Zone, StatusAddress: p.StatusAddress, Hours: p.Hours, Sites: p.Sites, Units: p.Units,
 		Colour: p.Colour, Crest: p.Crest, Roles: p.Roles, Rules: plan.Rules{LockMinutes: p.Rules.LockMinutes}, Language: p.Language,
+		CalendarVersion: p.CalendarVersion,
+	}
+	for _, e := range p.Calendar { // an absence names only desks, and so stays out
+		if e.Who.Office || len(e.Who.Sites)+len(e.Who.Units) > 0 {
+			excerpt.Calendar = append(excerpt.Calendar, e)
+		}
 	}
 	for _, person := range p.People {
 		has := func(r plan.Right) bool { return p.May(person.ID, r, "") }

@@ -17,6 +17,7 @@ type stay struct {
 	last  bool         // the ticket's last leg
 
 	notBefore queue.Moment // from, if its holder came early: until then nobody waits, and a call in vain ends no wait
+	opened    queue.Moment // see openingAwaited
 }
 
 // effectiveMoves returns the moves still in effect. It omits undone moves, the undos themselves, recalls
@@ -87,7 +88,7 @@ func (b *builder) staysOf(t *history.Ticket) []stay {
 			s.from = s.startOfEarlyWait()
 			s.notBefore = s.from
 		} else if len(stays) == 0 {
-			s.from = max(s.from, t.Booked)
+			s.from, s.opened = max(s.from, t.Booked), s.openingAwaited(t, b.opens)
 		}
 		stays, from = append(stays, s), i
 	}

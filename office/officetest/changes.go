@@ -23,6 +23,8 @@ func newChange(form string, run func(p *plan.Plan, groups []string)) change {
 }
 
 var changes = []change{
+	newChange("tickets are given 15 min before opening", func(p *plan.Plan, _ []string) { p.Rules.TicketsBefore = 15 }),
+	newChange("passports are by appointment", func(p *plan.Plan, _ []string) { p.Services[1].ByAppointment = true }),
 	newChange("arrival is assumed", func(p *plan.Plan, _ []string) { p.Rules.AssumeArrival = true }),
 	newChange(aDesk+`is absent from (\S+) to (\S+)`, func(p *plan.Plan, w []string) {
 		from, _ := calendar.ParseDate(w[1])

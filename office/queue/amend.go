@@ -139,6 +139,12 @@ func (a *Amendment) hours(p *plan.Plan, planned plan.Day, zone *time.Location) O
 	if a.Closed != 0 {
 		whole = whole.between(whole.Opens, a.Closed)
 	}
+	earlier := *p // a season counts as earlier, since it gives no hours by itself
+	earlier.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool {
+		return slices.Contains(a.Entries, e.ID) && e.What != plan.OfferedOnly
+	})
+	byHand, rest := whole.Span(zone), earlier.On(planned.Date)
+	moved := movedHours(&earlier, before, planned.Date, byHand, zone)
 	var spans []calendar.Span
 	var isChanged bool
 	openings := make(map[plan.ServiceID]Opening, len(p.Services))
@@ -147,35 +153,39 @@ func (a *Amendment) hours(p *plan.Plan, planned plan.Day, zone *time.Location) O
 		h := before.Of(id).between(whole.Opens, whole.Closes)
 		span := h.Span(zone)
 		if at := a.indexOf(id); at >= 0 {
-			if next := a.serviceHours(planned, a.Services[at], span, whole.Span(zone)); next != span {
+			was, is := a.Services[at].Planned, rest.Service(id).Planned
+			own := a.afterRemovals(span, byHand, was, is)
+			if !span.Valid() && !was.Valid() { // as if its closure had gone before the hours were set
+				own = moved(p.Services[i]).Within(byHand)
+			}
+			if next := a.afterEntries(planned, id, own, is); next != span {
 				h, span, isChanged = openingOn(next, planned.Date, zone), next, true
 			}
 		}
 		openings[id], spans = h, append(spans, span)
 	}
-	if cover := calendar.Cover(spans...); isChanged && cover != whole.Span(zone) {
+	if cover := calendar.Cover(spans...); isChanged && cover != byHand {
 		whole = openingOn(cover, planned.Date, zone)
 	}
 	return openDayCommand(p, planned, whole, zone, func(s plan.Service) Opening { return openings[s.ID] })
 }
 
-// serviceHours returns a service's hours, given its own and the office's as staff had set them.
-func (a *Amendment) serviceHours(planned plan.Day, v AmendedService, own, whole calendar.Span) calendar.Span {
-	// What no later entry gives hours for, such as the time of a removed closure, stays within the hours set by hand.
-	rest := planned.Only(func(e *plan.CalendarEntry) bool {
-		return !slices.Contains(a.Entries, e.ID) || e.What == plan.OfferedOnly
-	}).Service(v.Service).Planned
-	if own.Valid() {
-		whole = calendar.Span{From: whole.From, To: whole.To}
-		if own.From == v.Planned.From {
-			whole.From = 0
-		}
-		if own.To == v.Planned.To && a.Closed == 0 {
-			whole.To = midnight
-		}
+// afterRemovals returns a service's own hours once removed entries have changed its plan from was to is. Time that returns
+// stays within the whole day's, at each end that staff have moved.
+func (a *Amendment) afterRemovals(own, whole, was, is calendar.Span) calendar.Span {
+	whole = calendar.Span{From: whole.From, To: whole.To}
+	if own.From == was.From {
+		whole.From = 0
 	}
-	own = own.Outside(v.Planned.Outside(rest)).Union(rest.Outside(v.Planned).Within(whole))
-	hours := planned.Amend(v.Service, own, a.Entries)
+	if own.To == was.To && a.Closed == 0 {
+		whole.To = midnight
+	}
+	return own.Outside(was.Outside(is)).Union(is.Outside(was).Within(whole))
+}
+
+// afterEntries returns what the later entries make of a service's own hours. rest is its plan without them.
+func (a *Amendment) afterEntries(planned plan.Day, id plan.ServiceID, own, rest calendar.Span) calendar.Span {
+	hours := planned.Amend(id, own, a.Entries)
 	if a.Closed == 0 {
 		return hours
 	}
@@ -186,5 +196,5 @@ func (a *Amendment) serviceHours(planned plan.Day, v AmendedService, own, whole 
 			duties = append(duties, e.ID)
 		}
 	}
-	return planned.Amend(v.Service, own, duties).Union(hours.Outside(rest))
+	return planned.Amend(id, own, duties).Union(hours.Outside(rest))
 }

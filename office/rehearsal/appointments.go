@@ -23,6 +23,7 @@ type capacity struct {
 func (su *setup) capacities(p *plan.Plan, date calendar.Date, zone booking.Zone) []capacity {
 	all, usual := make([]capacity, len(su.Changed.Departments)+1), *p
 	usual.Absences = nil
+	usual.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return !e.IsLasting() })
 	var offers []plan.Offer
 	for _, o := range p.Appointments {
 		offers = append(offers, p.ByDepartment(o)...)

@@ -35,7 +35,7 @@ func (past *pastDay) findPresence(d *history.Day, su *setup) {
 		waits[v.Service] = append(waits[v.Service], queue.Interval{From: max(v.Arrives, v.notBefore), To: v.waitEnded})
 	}
 	for id, list := range waits {
-		waits[id] = without(union(list), past.hours.Of(id).Break)
+		waits[id] = withoutAll(union(list), past.hours.Of(id).Holds())
 	}
 	past.stints = make(map[plan.DeskID][]forecast.Stint)
 	for i := range su.Present.Desks {
@@ -121,7 +121,7 @@ func deskHours(day *queue.Day, desk *plan.Desk) (all queue.Opening) {
 			all = h
 		default:
 			if all.Opens, all.Closes = min(all.Opens, h.Opens), max(all.Closes, h.Closes); h.Break != all.Break {
-				all.Break = queue.Interval{}
+				all.Break, all.Later = queue.Interval{}, ""
 			}
 		}
 	}

@@ -75,7 +75,7 @@ func aspects(p, other *plan.Plan) map[Kind]aspect {
 			continue
 		}
 		hours := hoursOf(p, s)
-		add(Hours, s.ID, hours.Week, s.Hours)
+		add(Hours, s.ID, [...]calendar.Week{hours.Week, departmentWeek(p, s), s.Hours})
 		add(Priorities, s.ID, s.LongestWait)
 		add(Limits, s.ID, s.Quota)
 		for _, c := range hours.Closures {
@@ -134,10 +134,16 @@ func hoursOf(p *plan.Plan, s plan.Service) calendar.Calendar {
 	return p.HoursOf(department.Site)
 }
 
+func departmentWeek(p *plan.Plan, s plan.Service) calendar.Week {
+	department, _ := p.Department(s.Department)
+	return department.Hours
+}
+
 // opensNewDay reports whether a service opens on a weekday on which it was closed.
 func opensNewDay(present, changed *plan.Plan) bool {
 	opens := func(p *plan.Plan, s plan.Service, weekday int) bool {
-		return hoursOf(p, s).Week[weekday].Valid() && (s.Hours == calendar.Week{} || s.Hours[weekday].Valid())
+		allows := func(own calendar.Week) bool { return own == calendar.Week{} || own[weekday].Valid() }
+		return hoursOf(p, s).Week[weekday].Valid() && allows(departmentWeek(p, s)) && allows(s.Hours)
 	}
 	return slices.ContainsFunc(changed.Services, func(s plan.Service) bool {
 		was, known := present.Service(s.ID)
@@ -150,10 +156,11 @@ func opensNewDay(present, changed *plan.Plan) bool {
 	})
 }
 
-// rehearsable returns the changed plan with the present one's closures and special hours, and with the
+// rehearsable returns the changed plan with the present one's dates and rules on tickets, and with the
 // services that it removes still at their desks.
 func rehearsable(present, changed *plan.Plan) *plan.Plan {
 	p := *changed
+	p.Calendar, p.Rules.TicketsBefore = present.Calendar, present.Rules.TicketsBefore
 	p.Hours.Closures = present.Hours.Closures
 	p.Hours.Special = present.Hours.Special
 	p.Hours.Holidays = present.Hours.Holidays
@@ -167,7 +174,7 @@ func rehearsable(present, changed *plan.Plan) *plan.Plan {
 	}
 	for i, s := range p.Services {
 		was, _ := present.Service(s.ID)
-		p.Services[i].Exceptions = was.Exceptions
+		p.Services[i].Exceptions, p.Services[i].ByAppointment = was.Exceptions, was.ByAppointment
 	}
 	for _, s := range present.Services {
 		if _, stillExists := changed.Service(s.ID); stillExists {

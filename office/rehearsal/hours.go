@@ -14,18 +14,18 @@ import (
 // keeps those that it really had.
 func (su *setup) changedHours(past *pastDay) queue.Day {
 	present, changed := plannedHours(su.Present, past.date, su.Zone), plannedHours(su.Changed, past.date, su.Zone)
-	day := queue.Day{Opens: past.hours.Opens, Closes: past.hours.Closes, Break: past.hours.Break}
-	if changed.Closes > changed.Opens && (changed.Opens != present.Opens || changed.Closes != present.Closes || changed.Break != present.Break) {
+	day := queue.Day{Opens: past.hours.Opens, Closes: past.hours.Closes, Break: past.hours.Break, Later: past.hours.Later}
+	if changed.Closes > changed.Opens && (changed.Of("") != present.Of("")) {
 		day.Opens = changed.Opens
 		day.Closes = changed.Closes
-		day.Break = changed.Break
+		day.Break, day.Later = changed.Break, changed.Later
 	}
 	for _, s := range su.Changed.Services {
 		h := changed.Of(s.ID)
 		if h == present.Of(s.ID) {
 			h = past.hours.Of(s.ID)
 		}
-		if h != (queue.Opening{Service: s.ID, Opens: day.Opens, Closes: day.Closes, Break: day.Break}) {
+		if h != day.Of(s.ID) {
 			day.Hours = append(day.Hours, h)
 		}
 	}
@@ -38,9 +38,16 @@ type hoursChange struct {
 	added         []queue.Interval // the newly open periods, to which people may move
 }
 
-// openPeriods returns the opening hours as intervals, without the break.
+// openPeriods returns the opening hours as intervals, without the breaks.
 func openPeriods(h queue.Opening) []queue.Interval {
-	return without(union([]queue.Interval{{From: h.Opens, To: h.Closes}}), h.Break)
+	return withoutAll(union([]queue.Interval{{From: h.Opens, To: h.Closes}}), h.Breaks())
+}
+
+func withoutAll(list, gaps []queue.Interval) []queue.Interval {
+	for _, gap := range gaps {
+		list = without(list, gap)
+	}
+	return list
 }
 
 func newHoursChange(before, after queue.Opening) *hoursChange {
@@ -63,7 +70,7 @@ const closingMargin = 20 * time.Minute
 func (change *hoursChange) shutsOut(at queue.Moment) bool {
 	return !isOpen(change.after, at) &&
 		!isOpen(change.after, max(change.before.Opens, min(at, change.before.Closes-1))) &&
-		!(change.before.Break.Has(at) && change.after.Break == change.before.Break)
+		!(change.before.BreakAt(at).Has(at) && change.after.BreakAt(at) == change.before.BreakAt(at))
 }
 
 // maxNearbyShift is the furthest that a visitor moves who wants to come near their original time.
@@ -87,8 +94,8 @@ func (change *hoursChange) arrivalTime(v *forecast.Visitor, guess *guesses, chan
 	if near {
 		at = max(change.after.Opens, min(at, change.after.Closes))
 		from, to := at.Add(-maxNearbyShift), at.Add(maxNearbyShift)
-		if change.after.Break.Has(at) {
-			from, to = change.after.Break.From.Add(-maxNearbyShift), change.after.Break.To.Add(maxNearbyShift)
+		if b := change.after.BreakAt(at); b.Has(at) {
+			from, to = b.From.Add(-maxNearbyShift), b.To.Add(maxNearbyShift)
 		}
 		choice = without(without(choice, queue.Interval{To: from}), queue.Interval{From: to, To: change.after.Closes})
 	}

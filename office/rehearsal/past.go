@@ -90,7 +90,7 @@ func (su *setup) hoursOf(d *history.Day, date calendar.Date) queue.Day {
 	if planned.Closes <= planned.Opens {
 		return day
 	}
-	day.Break = planned.Break
+	day.Break, day.Later = planned.Break, planned.Later
 	for _, h := range planned.Hours {
 		if h.Opens = max(h.Opens, d.Opens); h.Closes == planned.Closes || h.Closes > d.Closes {
 			h.Closes = d.Closes
@@ -102,7 +102,10 @@ func (su *setup) hoursOf(d *history.Day, date calendar.Date) queue.Day {
 
 func plannedHours(p *plan.Plan, date calendar.Date, zone *time.Location) queue.Day {
 	d, _ := queue.PlannedDay(p, date, zone)
-	return queue.Day{Opens: d.Opens, Closes: d.Closes, Hours: d.Hours, Break: d.Break}
+	for i := range d.Hours {
+		d.Hours[i].NoTickets = "" // whoever is in a day's file did get a ticket
+	}
+	return d.Day()
 }
 
 const (
@@ -192,5 +195,5 @@ func (past *pastDay) addResumedVisits(holds []figures.Hold, leg figures.Course, 
 }
 
 func isOpen(h queue.Opening, at queue.Moment) bool {
-	return h.Opens <= at && at < h.Closes && !h.Break.Has(at)
+	return h.Opens <= at && at < h.Closes && !h.BreakAt(at).Has(at)
 }

@@ -116,7 +116,7 @@ func (su *setup) play(s *scene, stage *forecast.Stage, guess *guesses, t *tally)
 	const visitorsDraw, playDraw = 0, 1 // keys of independent random draws
 	chance := guess.chance.With(int(s.pastDay.hours.Opens))
 	script := forecast.Script{
-		Day:    queue.OpenDay{Opens: s.hours.Opens, Closes: s.hours.Closes, Hours: s.hours.Hours, Break: s.hours.Break},
+		Day:    s.hours.Again(),
 		Stints: slices.Clone(s.stints), Visitors: su.visitors(s, guess, chance.With(visitorsDraw)), Chance: chance.With(playDraw), Cutoff: s.unchanged != nil,
 		Absences: su.habits.absences, Hurry: guess.hurry,
 	}

@@ -55,8 +55,10 @@ func (t *team) rates(s *stream, booked bool) (rates [slotsPerDay]float64) {
 // open slot.
 func (s *stream) slotOf(a arrival) int {
 	open := s.open[a.day]
-	if open.Break.From <= a.at && a.at < open.Break.To {
-		return int(open.Break.To) / slotMinutes
+	for _, b := range open.Breaks() {
+		if b.From <= a.at && a.at < b.To {
+			return int(b.To) / slotMinutes
+		}
 	}
 	return int(max(open.From, min(a.at, open.To-1))) / slotMinutes
 }
@@ -204,21 +206,23 @@ func (t *team) expectedDemand(date calendar.Date, rush float64, booked []queue.A
 	_, hours := t.weekdayFactors(date.Weekday())
 	var spans []calendar.Span
 	var cutArrivals float64
+	day := t.plan.On(date)
 	for n, s := range t.streams {
-		open, usual := t.plan.On(date).Service(s.ID).Planned, t.plan.On(date).Site(t.site).Usual
-		if s.Hours != (calendar.Week{}) {
-			usual = usual.Within(s.Hours[date.Weekday()])
+		service := day.Service(s.ID)
+		open, usual := service.Planned, service.Usual.Within(day.Usual().Service(s.ID).TicketLimit)
+		var bookable calendar.Span
+		for _, o := range t.plan.OffersOf(s.ID) {
+			bookable = bookable.Union(day.Bookable(o, s.ID))
 		}
 		spans = append(spans, open)
 		bookings := t.rates(s, true)
 		for i, rate := range t.walkInPattern().rates[n] {
 			part := partOf(open, i*slotMinutes, slotMinutes)
+			tickets := part.Within(service.TicketLimit)
 			rate *= hours[i*slotMinutes/60]
-			cutArrivals += rate * float64(max(0, partOf(usual, i*slotMinutes, slotMinutes).Minutes()-part.Minutes()))
-			d.walkIns = d.walkIns.with(s, part, rate)
-			if slices.ContainsFunc(t.plan.OffersOf(s.ID), func(o plan.Offer) bool {
-				return partOf(t.plan.On(date).Bookable(o, s.ID), i*slotMinutes, slotMinutes).Valid()
-			}) {
+			cutArrivals += rate * float64(max(0, partOf(usual, i*slotMinutes, slotMinutes).Minutes()-tickets.Minutes()))
+			d.walkIns = d.walkIns.with(s, tickets, rate)
+			if partOf(bookable, i*slotMinutes, slotMinutes).Valid() {
 				d.toBook = d.toBook.with(s, part, bookings[i])
 			}
 		}

@@ -107,13 +107,14 @@ func (p *past) timeOfDay(m queue.Moment) calendar.TimeOfDay {
 func (p *past) readHours(d history.Day, date calendar.Date) {
 	whole := calendar.Span{From: p.timeOfDay(d.Opens), To: p.timeOfDay(d.Closes-1) + 1}
 	day, planned := queue.PlannedDay(p.plan, date, p.zone)
+	resolved := p.plan.On(date)
 	hadOtherHours := !planned || (day.Closes.Since(day.Opens)-d.Closes.Since(d.Opens)).Abs() > 30*time.Minute
 	for _, t := range p.teams {
 		var spans []calendar.Span
 		for _, s := range t.streams {
 			open := whole
 			if planned { // otherwise it was opened by hand, or the plan has changed
-				open = whole.Within(p.plan.On(date).Service(s.ID).Planned)
+				open = whole.Within(resolved.Service(s.ID).Planned)
 			}
 			s.open, spans = append(s.open, open), append(spans, open)
 		}

@@ -110,11 +110,11 @@ const negligibleWait = 5 * time.Minute
 // addDay stores a drawn day, with each visitor's deadline and random breaks for each desk.
 func (s *search) addDay(script forecast.Script, date calendar.Date, rng *random) {
 	d, rules := drawnDay{Script: script}, s.plan.Rules.Filled()
-	day := queue.Day{Opens: d.Day.Opens, Closes: d.Day.Closes, Hours: d.Day.Hours, Break: d.Day.Break}
+	day := d.Day.Day()
 	for _, v := range d.Visitors {
 		service, hours := s.stream(v.Service), day.Of(v.Service)
 		due := deadline{at: v.Arrives.Add(s.longestWait(v.Service))}
-		if b := hours.Break; v.Arrives < b.To && b.From <= due.at { // no desk can shorten the midday break
+		if b := hours.BreakAt(v.Arrives); v.Arrives < b.To && b.From <= due.at { // no desk can shorten the midday break
 			due.at = due.at.Add(b.To.Since(max(b.From, v.Arrives)))
 		}
 		due.byTarget = due.at

@@ -48,6 +48,7 @@ func Desks(s *queue.State, t queue.Ticket, except plan.DeskID) []Place {
 		if state, _ := s.Desk(desk.ID); !state.Taken() || desk.ID == except {
 			continue
 		}
+		desk, _ = s.DeskNow(desk.ID)
 		services := desk.Services
 		if desk.Offers(t.Service) {
 			services = []plan.ServiceID{t.Service}
@@ -63,7 +64,7 @@ func Desks(s *queue.State, t queue.Ticket, except plan.DeskID) []Place {
 func People(s *queue.State, t queue.Ticket, except func(plan.Person) bool) []Place {
 	var all []Place
 	for _, p := range s.Plan.People {
-		if p.MayServe(t.Service) && !except(p) {
+		if s.MayServe(p, t.Service) && !except(p) {
 			all = append(all, Place{Service: t.Service, Person: p.ID})
 		}
 	}

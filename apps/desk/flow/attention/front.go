@@ -23,7 +23,7 @@ type front struct {
 
 // unnoticedFor returns the tickets that a desk is to be told of, the longest wait first. Its own have their own signal.
 func unnoticedFor(w part.Window, id plan.DeskID) []queue.Unnoticed {
-	desk, _ := w.Office.Plan.Desk(id)
+	desk, _ := w.Office.DeskNow(id)
 	if department, exists := w.Office.Plan.FrontDepartment(); !exists || department.ID != desk.Department {
 		return nil
 	}

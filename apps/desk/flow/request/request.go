@@ -69,7 +69,7 @@ func Notice(w part.Window) []viewmodel.Notice {
 	if !some {
 		return nil
 	}
-	place, _ := w.Office.Plan.Desk(r.Desk)
+	place, _ := w.Office.DeskNow(r.Desk)
 	waiting := 0
 	w.Office.Live(func(t queue.Ticket) {
 		if t.Phase == queue.Waiting && place.Offers(t.Service) {
@@ -97,7 +97,7 @@ func OnBar(w part.Window, b viewmodel.BarScreen) viewmodel.BarScreen {
 	}
 	yes, no := w.Button(action.Agree), w.Button(action.Decline)
 	yes.Label, no.Label = phrase.T("desk.request.yes"), phrase.T("desk.request.no")
-	place, _ := w.Office.Plan.Desk(r.Desk)
+	place, _ := w.Office.DeskNow(r.Desk)
 	b.Weight, b.Answers = viewmodel.Warning, []screen.Item{yes, no}
 	if b.Words = []phrase.Text{phrase.T("desk.request.open_briefly", "Desk", strconv.Itoa(place.Number))}; r.Idle {
 		b.Words[0] = phrase.T("desk.request.call_briefly")

@@ -41,7 +41,7 @@ func Excerpt(s *queue.State, here Seat) *queue.State {
 // relevantTickets returns the ascending indexes of the tickets that the seat may list, or on which some
 // desk could still take back a move.
 func relevantTickets(s *queue.State, here Seat) (relevant []int) {
-	place, _ := s.Plan.Desk(here.Desk)
+	place, _ := s.DeskNow(here.Desk)
 	inherits := func(service plan.ServiceID, desk plan.DeskID, clerk string) bool { // to call again, once their clerk has left
 		d, _ := s.Desk(desk)
 		return place.Offers(service) && (d.Clerk != clerk || !d.There())

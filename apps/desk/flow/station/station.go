@@ -59,9 +59,9 @@ func (s *Station) IsSignedIn() bool { return s.Seat.Desk != "" }
 // HasSeat reports whether a clerk is signed in and the office is known.
 func (s *Station) HasSeat() bool { return s.Office != nil && s.IsSignedIn() }
 
-// Desk returns the plan's entry for the clerk's desk.
+// Desk returns the plan's entry for the clerk's desk, with the services for which it stands in.
 func (s *Station) Desk() plan.Desk {
-	place, _ := s.Office.Plan.Desk(s.Seat.Desk)
+	place, _ := s.Office.DeskNow(s.Seat.Desk)
 	return place
 }
 

@@ -38,6 +38,9 @@ func mayCallNext(w part.Window) (phrase.Text, bool) {
 		if b := w.Office.BreakOf(t.Service); b.Has(w.Now) {
 			return answer.BreakUntil(b.To, w.Zone), false
 		}
+		if early := w.Office.Day.Of(t.Service).BeforeOpening(); early.Has(w.Now) {
+			return phrase.T("now.under_before", "Time", w.Clock(early.To)), false
+		}
 		if isPostponed(w, t) {
 			return phrase.T("desk.reason_postponed", "Number", t.Number(), "Time", w.Clock(t.PostponedUntil())), false
 		}
