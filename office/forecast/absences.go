@@ -15,24 +15,27 @@ func absencesAhead(s *queue.State, id plan.DeskID, at queue.Moment) []queue.Inte
 	})
 }
 
-// readAbsences keeps desks from calling while they are away. The last desk of a service goes on: either somebody takes
-// over from it, or the service's own hours have the gap.
+// readAbsences keeps desks from calling while they are away. The last desk of a service that stays open goes on,
+// in the place of whoever takes over.
 func (m *model) readAbsences(s *queue.State) {
 	for i := range m.desks {
-		if away := absencesAhead(s, s.Plan.Desks[i].ID, queue.Moment(m.at)); len(away) > 0 && !m.isLastDesk(i) {
+		if away := absencesAhead(s, s.Plan.Desks[i].ID, queue.Moment(m.at)); len(away) > 0 && !m.isLastDesk(s, i, away) {
 			m.desks[i].absences = away
 		}
 	}
 }
 
-// isLastDesk reports whether a desk has a service for which no other desk is sure to call.
-func (m *model) isLastDesk(index int) bool {
+// isLastDesk reports whether a desk has a service that needs calls while it is away, which no other desk is sure to make.
+func (m *model) isLastDesk(s *queue.State, index int, away []queue.Interval) bool {
 	own := &m.desks[index]
+	works := func(d *desk) bool { return d.state != closed && (d.state != paused || d.willReopen) }
 	for service := range m.services {
-		stays := func(d desk) bool {
-			return d.Desk != own.Desk && d.serves(service) && d.absences == nil && d.state != closed && (d.state != paused || d.willReopen)
+		h := s.Day.Of(m.services[service].id)
+		isOpen := func(i queue.Interval) bool {
+			return firstOutside(h.Breaks(), int64(max(i.From, h.Opens))) < int64(min(i.To, h.Closes))
 		}
-		if own.serves(service) && !slices.ContainsFunc(m.desks, stays) {
+		stays := func(d desk) bool { return d.Desk != own.Desk && d.serves(service) && d.absences == nil && works(&d) }
+		if own.serves(service) && (!works(own) || slices.ContainsFunc(away, isOpen)) && !slices.ContainsFunc(m.desks, stays) {
 			return true
 		}
 	}

@@ -148,10 +148,14 @@ func (m *model) keepOneDeskOpen(s *queue.State, service int) {
 	chosen, minScore := -1, int64(0)
 	for i := range m.desks {
 		d := &m.desks[i]
-		if !d.serves(service) || d.absences != nil || d.state == closed || d.state == paused && !d.willReopen {
+		if !d.serves(service) || d.state == closed || d.state == paused && !d.willReopen {
 			continue
 		}
-		if score := m.leavingScore(i); chosen < 0 || score < minScore {
+		score := m.leavingScore(i)
+		if d.absences != nil {
+			score = 1 << 62 // only if there is no other
+		}
+		if chosen < 0 || score < minScore {
 			chosen, minScore = i, score
 		}
 	}
@@ -184,7 +188,7 @@ func (m *model) reopen(service int) {
 		return
 	}
 	for i := range m.desks {
-		if d := &m.desks[i]; d.serves(service) && d.absences == nil {
+		if d := &m.desks[i]; d.serves(service) {
 			switch {
 			case d.state == closed:
 				d.state, d.spent, d.leftInHalfHour = paused, 0, m.halfHourNow

@@ -226,18 +226,22 @@ func BenchmarkTicketWithEntries(b *testing.B) {
 		absence("", "d1"), absence("14:00-15:00", "d2"), {What: plan.Closed, Who: taxes}, {What: plan.OtherRoom, Who: taxes, Room: "7"},
 		{What: plan.OtherHours, Who: all, Closes: 15 * 60},
 	}
+	var offices [2]*ledOffice
+	for n, count := range [...]int{0, 500} {
+		o := newLedOffice(b, func(p *plan.Plan) {
+			for i := range count {
+				e := kinds[i%len(kinds)]
+				e.ID, e.When = plan.EntryID(fmt.Sprint("e", i)), calendar.Between(workday.AddDays(i/10), workday.AddDays(i/10))
+				p.Calendar = append(p.Calendar, e)
+			}
+		})
+		o.do(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+		o.do(queue.TakeDesk{Desk: "d2", Clerk: "Ewa"})
+		offices[n] = o
+	}
 	var took [2]time.Duration
 	for b.Loop() {
-		for n, count := range [...]int{0, 500} {
-			o := newLedOffice(b, func(p *plan.Plan) {
-				for i := range count {
-					e := kinds[i%len(kinds)]
-					e.ID, e.When = plan.EntryID(fmt.Sprint("e", i)), calendar.Between(workday.AddDays(i/10), workday.AddDays(i/10))
-					p.Calendar = append(p.Calendar, e)
-				}
-			})
-			o.do(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
-			o.do(queue.TakeDesk{Desk: "d2", Clerk: "Ewa"})
+		for n, o := range offices {
 			s := &office.State{Queue: o.State}
 			s.Index()
 			began := time.Now()

@@ -1,8 +1,6 @@
 package queue
 
 import (
-	"iter"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -22,29 +20,28 @@ func IntervalsOf(list ...Interval) Intervals {
 	return Intervals(strings.Join(words, " "))
 }
 
-// All yields the intervals.
-func (list Intervals) All() iter.Seq[Interval] {
-	return func(yield func(Interval) bool) {
-		for word := range strings.FieldsSeq(string(list)) {
-			first, second, _ := strings.Cut(word, "-")
-			from, _ := strconv.ParseInt(first, 10, 64) // isValid keeps other text out of the state
-			to, _ := strconv.ParseInt(second, 10, 64)
-			if !yield(Interval{Moment(from), Moment(to)}) {
-				return
-			}
-		}
+// cut returns the first interval and the rest.
+func (list Intervals) cut() (Interval, Intervals) {
+	word, rest, _ := strings.Cut(string(list), " ")
+	first, second, _ := strings.Cut(word, "-")
+	from, _ := strconv.ParseInt(first, 10, 64) // isValid keeps other text out of the state
+	to, _ := strconv.ParseInt(second, 10, 64)
+	return Interval{Moment(from), Moment(to)}, Intervals(rest)
+}
+
+// All returns the intervals.
+func (list Intervals) All() (all []Interval) {
+	for list != "" {
+		first, rest := list.cut()
+		all, list = append(all, first), rest
 	}
+	return all
 }
 
 // firstAfter returns the first interval that is not over at a moment, or else the last.
 func (list Intervals) firstAfter(at Moment) (found Interval) {
-	if list == "" {
-		return found
-	}
-	for found = range list.All() {
-		if at < found.To {
-			break
-		}
+	for list != "" && found.To <= at {
+		found, list = list.cut()
 	}
 	return found
 }
@@ -54,7 +51,7 @@ const maxIntervals = 12 * 60
 
 // isValid reports whether the list is well written, in order, and between two moments.
 func (list Intervals) isValid(after, before Moment) bool {
-	all := slices.Collect(list.All())
+	all := list.All()
 	for _, i := range all {
 		if i.From < after || i.To <= i.From || before <= i.To {
 			return false

@@ -37,7 +37,7 @@ func (h Opening) Breaks() []Interval {
 	if h.Break.IsZero() {
 		return nil
 	}
-	return slices.AppendSeq([]Interval{h.Break}, h.Later.All())
+	return append([]Interval{h.Break}, h.Later.All()...)
 }
 
 func (h Opening) withBreaks(all []Interval) Opening {

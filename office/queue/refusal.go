@@ -88,7 +88,7 @@ const (
 	EntryRemoved     Code = "entry_removed"      // it is no longer in the calendar
 	UnknownSubject   Code = "unknown_subject"    // it names something that the plan lacks
 	WrongEntry       Code = "wrong_entry"        // it is invalid in another way
-	CalendarFull     Code = "too_many_entries"      // see plan.MaxEntries
+	CalendarFull     Code = "too_many_entries"   // see plan.MaxEntries
 	CalendarTooLarge Code = "calendar_too_large" // see MaxCalendarBytes
 	UnseenEntry      Code = "unseen_entry"       // a plan removes all subjects of an entry that its author did not see
 )

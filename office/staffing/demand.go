@@ -7,7 +7,6 @@ import (
 
 	"okienko/office/calendar"
 	"okienko/office/forecast"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
 

@@ -86,7 +86,7 @@ func callAtDesk(s *queue.State, desk plan.Desk) (call, bool) {
 // many follow it.
 func (m Model) callsIn(s *queue.State) (list []call) {
 	for _, desk := range s.Plan.Desks {
-		if !desk.CallsInto(m.config.Hall) {
+		if t, _ := s.InHand(desk.ID); !s.CallsInto(desk.ID, t.Service, m.config.Hall) {
 			continue
 		}
 		if c, busy := callAtDesk(s, desk); busy && !c.silent {
@@ -188,8 +188,8 @@ func (m Model) updateCalls(s *queue.State) Model {
 		if !fresh && !cameBack || c.Withdrawn || m.hasAcknowledged(c) {
 			continue
 		}
-		desk, _ := s.Plan.Desk(c.Desk)
-		if !desk.CallsInto(m.config.Hall) || first && i < 0 {
+		t, _ := s.Ticket(c.Ticket)
+		if !s.CallsInto(c.Desk, t.Service, m.config.Hall) || first && i < 0 {
 			continue
 		}
 		isNew := fresh && !first && i >= 0 && m.calls[i].isAwaited(m.now) && m.now.Since(c.At) <= maxChimeAge
