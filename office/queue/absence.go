@@ -29,7 +29,7 @@ func DayOfReturn(p *plan.Plan, id plan.ServiceID, date calendar.Date) calendar.D
 // ClosedByAbsence reports whether a service's desks are all absent on the business day, and nobody stands in: neither
 // at one of them, nor at a desk that helps.
 func (s *State) ClosedByAbsence(id plan.ServiceID) bool {
-	if len(s.Plan.Absences)+len(s.Plan.Calendar) == 0 || !s.AtLevel(QuietLevel) || !s.plannedAbsences().AllAbsent(id) {
+	if !s.mayLackDesks(id) || !s.AtLevel(QuietLevel) || !s.plannedAbsences().AllAbsent(id) {
 		return false
 	}
 	service := s.serviceIndex(id)
@@ -40,6 +40,17 @@ func (s *State) ClosedByAbsence(id plan.ServiceID) bool {
 		shift := s.Shift(d.ID)
 		return shift.Weights[service] > 0 || shift.MayHelp(service)
 	})
+}
+
+// mayLackDesks is a quick check for each ticket: if it is false, no absence closes a service.
+func (s *State) mayLackDesks(id plan.ServiceID) bool {
+	away := s.resolved().away
+	for i := 0; i < len(s.Plan.Desks) && len(away) > 0 && len(s.Plan.Absences) == 0; i++ {
+		if d := &s.Plan.Desks[i]; slices.Contains(d.Services, id) && !slices.Contains(away, d.ID) {
+			return false
+		}
+	}
+	return len(away)+len(s.Plan.Absences) > 0
 }
 
 // markNewAbsences takes the clerk of a desk for away if the new plan makes it absent today: somebody who has gone

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -239,7 +240,7 @@ func BenchmarkTicketWithEntries(b *testing.B) {
 		o.do(queue.TakeDesk{Desk: "d2", Clerk: "Ewa"})
 		offices[n] = o
 	}
-	var took [2]time.Duration
+	var took [2][]time.Duration
 	for b.Loop() {
 		for n, o := range offices {
 			s := &office.State{Queue: o.State}
@@ -252,9 +253,10 @@ func BenchmarkTicketWithEntries(b *testing.B) {
 					b.Fatal(r)
 				}
 			}
-			took[n] += time.Since(began)
+			took[n] = append(took[n], time.Since(began))
 		}
 	}
-	b.ReportMetric(float64(took[1])/float64(12*b.N), "ns/op")
-	b.ReportMetric(float64(took[1])/float64(took[0]), "times-none")
+	median := func(all []time.Duration) float64 { slices.Sort(all); return float64(all[len(all)/2]) }
+	b.ReportMetric(median(took[1])/12, "ns/op")
+	b.ReportMetric(median(took[1])/median(took[0]), "times-none")
 }

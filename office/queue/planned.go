@@ -14,6 +14,7 @@ type resolvedDay struct {
 
 	all, absences plan.Day // without their plan, since a state is copied
 	covers        map[plan.DeskID][]cover
+	away          []plan.DeskID         // for any time
 	partDays      []*plan.CalendarEntry // the absences of some hours
 }
 
@@ -38,6 +39,7 @@ func (s *State) resolved() *resolvedDay {
 	r := &resolvedDay{date: s.Day.Date, entries: entries, all: day, covers: make(map[plan.DeskID][]cover)}
 	r.absences = day.Only(func(e *plan.CalendarEntry) bool { return e.What == plan.Away })
 	for _, e := range r.absences.Entries() {
+		r.away = append(r.away, e.Who.Desks...)
 		if isPartDayAbsence(e) {
 			r.partDays = append(r.partDays, e)
 		}

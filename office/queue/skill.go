@@ -27,8 +27,11 @@ func (s *State) Shift(id plan.DeskID) order.Shift {
 		}
 	}
 	for _, c := range s.resolved().covers[id] {
+		if !s.Day.isWithin(c.hours, s.Now) {
+			continue
+		}
 		for _, service := range s.plannedDesk(c.absent).Services {
-			if i := s.serviceIndex(service); i >= 0 && shift.Weights[i] == 0 && s.Day.isWithin(c.hours, s.Now) {
+			if i := s.serviceIndex(service); i >= 0 && shift.Weights[i] == 0 {
 				shift.Weights[i] = usualWeight
 			}
 		}
