@@ -430,6 +430,11 @@ func TestUndoRestores(t *testing.T) {
 			}
 			return
 		}
+		for i := range before.Queue.Desks {
+			if desk := &before.Queue.Desks[i]; desk.ID == d {
+				desk.Away = false // the move has shown that its clerk is there
+			}
+		}
 		if want, got := asBefore(t, before), asBefore(t, s); got != want {
 			t.Fatalf("%#v undone gives\n%s\nand not\n%s", command, got, want)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -97,7 +98,9 @@ func (w *walker) command(t *rapid.T) queue.Command {
 	}
 	desk := rapid.SampledFrom(desks).Draw(t, "desk")
 	id := officetest.ID(rapid.IntRange(max(1, w.made-reach), w.made+1).Draw(t, "ticket"))
-	switch rapid.IntRange(0, 39).Draw(t, "kind") {
+	switch rapid.IntRange(0, 41).Draw(t, "kind") {
+	case 40, 41:
+		return w.entry(t, desk)
 	case 38, 39:
 		return w.byPhone(t)
 	case 0, 1, 2, 3, 4, 5:
@@ -171,6 +174,23 @@ func (w *walker) onward(t *rapid.T, desk plan.DeskID, id queue.TicketID) queue.C
 	}
 	needs := rapid.SampledFrom([][]queue.Need{nil, {}, {queue.HearingLoop}, {"tea"}}).Draw(t, "new needs")
 	return queue.NoteTicket{Desk: from, Ticket: id, Note: note, Needs: needs}
+}
+
+// entry generates a change of today's calendar, perhaps by somebody who saw another version.
+func (w *walker) entry(t *rapid.T, desk plan.DeskID) queue.Command {
+	e := rapid.SampledFrom([]plan.CalendarEntry{
+		{ID: "a", What: plan.Closed, Who: plan.Subjects{Services: []plan.ServiceID{"id-card"}}},
+		{ID: "a", What: plan.OtherAccess, Who: forCivil, Access: plan.AppointmentsOnly},
+		{ID: "b", What: plan.Away, Who: plan.Subjects{Desks: []plan.DeskID{desk}}},
+		{ID: "b", What: plan.Away, Who: plan.Subjects{Desks: []plan.DeskID{desk}}, StandIns: []plan.DeskID{"d2"}},
+	}).Draw(t, "entry")
+	stored, _ := w.state.Queue.Plan.Entry(e.ID)
+	e.Version = rapid.SampledFrom([]int{stored.Version, stored.Version, 1}).Draw(t, "version")
+	if rapid.IntRange(0, 2).Draw(t, "removes") == 2 {
+		return queue.RemoveEntry{Entry: e.ID, Version: e.Version}
+	}
+	e.When = calendar.Between(december(w.day-30), december(1))
+	return queue.SaveEntry{Entry: e}
 }
 
 // inHand returns a desk's current ticket, or otherwise if it has none.

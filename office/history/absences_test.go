@@ -55,3 +55,35 @@ func TestOldAbsencesGoWhenADayIsSealed(t *testing.T) {
 		}
 	}
 }
+
+func TestEndedEntriesGoWhenADayIsSealed(t *testing.T) {
+	entry := func(id plan.EntryID, what plan.Effect, end string) plan.CalendarEntry {
+		to, _ := calendar.ParseDate(end)
+		return plan.CalendarEntry{ID: id, What: what, When: calendar.Between(calendar.Date{Year: 2026, Month: 1, Day: 1}, to), Who: plan.Subjects{Services: []plan.ServiceID{"tax"}}}
+	}
+	all := []plan.CalendarEntry{
+		entry("400-days", plan.Closed, "2026-01-06"), entry("earlier-season", plan.OfferedOnly, "2026-01-02"), entry("13-months", plan.Away, "2026-01-10"),
+		entry("3-months", plan.Away, "2026-11-10"),
+		entry("399-days", plan.Closed, "2026-01-07"), entry("last-season", plan.OfferedOnly, "2026-01-03"), entry("no-end", plan.Away, ""),
+	}
+	for months, gone := range map[int]int{0: 3, 3: 4} {
+		a := keeping(months).works("2026-01-01", "2027-02-10")
+		last := len(a.Sealed) - 1
+		a.q.Level, a.q.Day.Date, a.Sealed = plan.StaffLevel, a.Sealed[last].Date, a.Sealed[:last]
+		a.q.Plan.Calendar, a.q.Plan.Services = all, []plan.Service{{ID: "tax"}}
+		a.q.Previous = a.q.Plan
+		a.q.CalendarMemory.Old = []queue.RemovedRecord{{}, {OldRecord: plan.OldRecord{AwayUntil: all[2].When.Bounds().To}}}
+		seal, _, _ := history.File(&a.q)
+		if _, refusal := a.Apply(history.SealDay(seal), &a.q); refusal != nil {
+			t.Fatal(refusal)
+		}
+		for _, got := range [][]plan.CalendarEntry{a.q.Plan.Calendar, a.q.Previous.Calendar} {
+			if !slices.EqualFunc(got, all[gone:], queue.SameEntry) {
+				t.Errorf("%d months: got %v, want those from %s on", months, got, all[gone].ID)
+			}
+		}
+		if version, old := a.q.Plan.CalendarVersion, a.q.CalendarMemory.Old; version != 1 || len(old) != 1 {
+			t.Errorf("%d months: got version %d and the records %v, want 1 and no absence", months, version, old)
+		}
+	}
+}

@@ -75,6 +75,8 @@ func formatEvent(e queue.Event) string {
 		return fmt.Sprintf("%s left %s", e.Clerk, formatDesk(e.Desk))
 	case queue.PlanAdopted:
 		return fmt.Sprintf("plan %d adopted", e.Revision)
+	case queue.CalendarChanged:
+		return "entry " + string(e.Entry) + map[bool]string{false: " saved", true: " removed"}[e.Removed]
 	case queue.DayOpened:
 		return "day " + e.Date + " opened" + map[bool]string{true: " again"}[e.Again]
 	case queue.DayClosed:

@@ -85,7 +85,7 @@ func (s *Script) runLine(statement string) (string, error) {
 	}
 	s.reseatClerk(statement)
 	for _, known := range slices.Concat(sentences, offlineSentences, visitSentences, peopleSentences, decisionSentences,
-		computerSentences, bookingSentences, phoneSentences, nameSentences, quietSentences) {
+		computerSentences, bookingSentences, phoneSentences, nameSentences, quietSentences, calendarSentences) {
 		if words := known.form.FindStringSubmatch(statement); words != nil {
 			return known.run(s, words[1:])
 		}

@@ -48,10 +48,10 @@ func (c AdoptPlan) apply(s *State, at Moment) ([]Event, *Refusal) {
 	if r := cmp.Or(s.checkPlanInUse(&c.Plan), s.checkOrphans(merge.orphans, at)); r != nil {
 		return nil, r
 	}
-	if c.Plan.CalendarVersion != s.Plan.CalendarVersion {
-		if r := s.limitCalendar(&c.Plan, at); r != nil {
-			return nil, r
-		}
+	if c.Plan.CalendarVersion == s.Plan.CalendarVersion {
+		merge.memory.PreviousFiles = merge.memory.Files // every draft will look like the undo
+	} else if r := s.limitCalendar(&c.Plan, at); r != nil {
+		return nil, r
 	}
 	before := *s
 	merge.memory.noteRemoved(s.Plan.Calendar, c.Plan.Calendar)

@@ -41,6 +41,9 @@ func (c SaveEntry) apply(s *State, at Moment) ([]Event, *Refusal) {
 	if r := s.checkSavedEntry(e, c.Replaces); r != nil {
 		return nil, r
 	}
+	if stored, _ := s.Plan.Entry(e.ID); c.Replaces == "" && SameEntry(stored, e) { // a new version would only outdate colleagues' forms
+		return []Event{CalendarChanged{Entry: e.ID}}, nil
+	}
 	e.Version = s.Plan.CalendarVersion + 1
 	next := s.Plan.WithoutEntry(c.Replaces).WithEntry(e)
 	if r := s.limitCalendar(next, at); r != nil {
@@ -79,6 +82,9 @@ func (c RemoveEntry) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, refuse(EntryRemoved)
 	case stored.Version != c.Version:
 		return nil, refuse(EntryChanged)
+	}
+	if e, has := s.Previous.Entry(c.Entry); has && e.Version == 0 && !c.Entry.IsOld() { // an undo would bring it anew
+		s.Previous = *s.Previous.WithoutEntry(c.Entry)
 	}
 	s.changeCalendar(s.Plan.WithoutEntry(c.Entry), c.Entry, at)
 	return []Event{CalendarChanged{Entry: c.Entry, Removed: true}}, nil

@@ -44,7 +44,7 @@ func (s *State) limitCalendar(p *plan.Plan, at Moment) *Refusal {
 		}
 	}
 	if !fits() {
-		return refuse(CalendarTooLarge)
+		return refuse(CalendarFull, "most", decimal(plan.MaxEntries))
 	}
 	if len(goes) > 0 {
 		p.Calendar = entriesWithout(p.Calendar, func(e *plan.CalendarEntry) bool { return goes[e.ID] })

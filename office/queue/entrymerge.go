@@ -18,7 +18,7 @@ func (c AdoptPlan) Merged(s *State) plan.Plan {
 }
 
 // calendarMerge joins the office's entries with those of a plan, which are here called lines. The plan's
-// CalendarVersion says which entries its author saw. The cases are in office/DESIGN.md.
+// CalendarVersion says which entries its author saw. The cases are in docs/reference/calendar.md.
 type calendarMerge struct {
 	memory  CalendarMemory
 	current []plan.CalendarEntry

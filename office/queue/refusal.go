@@ -84,13 +84,12 @@ const (
 
 // Refusal codes of the calendar.
 const (
-	EntryChanged     Code = "entry_changed"      // the entry is not as its author saw it
-	EntryRemoved     Code = "entry_removed"      // it is no longer in the calendar
-	UnknownSubject   Code = "unknown_subject"    // it names something that the plan lacks
-	WrongEntry       Code = "wrong_entry"        // it is invalid in another way
-	CalendarFull     Code = "too_many_entries"   // see plan.MaxEntries
-	CalendarTooLarge Code = "calendar_too_large" // see MaxCalendarBytes
-	UnseenEntry      Code = "unseen_entry"       // a plan removes all subjects of an entry that its author did not see
+	EntryChanged   Code = "entry_changed"    // the entry is not as its author saw it
+	EntryRemoved   Code = "entry_removed"    // it is no longer in the calendar
+	UnknownSubject Code = "unknown_subject"  // it names something that the plan lacks
+	WrongEntry     Code = "wrong_entry"      // it is invalid in another way
+	CalendarFull   Code = "too_many_entries" // see plan.MaxEntries and MaxCalendarBytes
+	UnseenEntry    Code = "unseen_entry"     // a plan removes all subjects of an entry that its author did not see
 )
 
 // Codes returns all refusal codes, so that tests can check their texts.
@@ -104,7 +103,7 @@ func Codes() []Code {
 		NoDesk, MiddayBreak, ServiceIsClosed, ServiceIsStopped, ServedElsewhere, NotStopped, UnknownDepartment, OtherSite, NotHeard, NotHelping, OnBreak, NoBreak,
 		ByAppointment, NotOpenYet, UnknownHall, NoMessage, HelpIsOver, HelpComes, ManagerComes, OwnHelp, NotYourHelp,
 		NotYourNumber, NumberTaken, HeldElsewhere, NotYours, NeedsUpdate, TooOld,
-		EntryChanged, EntryRemoved, UnknownSubject, WrongEntry, CalendarFull, CalendarTooLarge, UnseenEntry,
+		EntryChanged, EntryRemoved, UnknownSubject, WrongEntry, CalendarFull, UnseenEntry,
 	}
 }
 

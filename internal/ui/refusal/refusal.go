@@ -4,27 +4,39 @@ package refusal
 import (
 	"strconv"
 
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/trace"
 )
 
-// aboutAppointments is the fact that Of adds.
-const aboutAppointments = "appointments"
+// The facts that Of adds.
+const (
+	aboutAppointments = "appointments"
+	aboutEntry        = "entry"
+)
 
 // Of returns a command's refusal, which may be nil, with what Text must know of the command. The right to issue tickets
 // also covers appointments, and whoever lacks it can still give an appointment its ticket.
 func Of(c office.Command, r *queue.Refusal) *queue.Refusal {
-	if r == nil || r.Code != office.NoRight || r.Facts["right"] != string(plan.Issue) {
+	if r == nil || r.Code != office.NoRight {
 		return r
 	}
+	right := r.Facts["right"]
 	switch c.(type) {
 	case booking.Command, trace.RecordContactView:
-		return &queue.Refusal{Code: r.Code, Facts: map[string]string{"right": string(plan.Issue), aboutAppointments: "yes"}}
+		if right == string(plan.Issue) {
+			return &queue.Refusal{Code: r.Code, Facts: map[string]string{"right": right, aboutAppointments: "yes"}}
+		}
+	case queue.SaveEntry, queue.RemoveEntry:
+		if right != string(plan.EditHours) {
+			return &queue.Refusal{Code: r.Code, Facts: map[string]string{"right": right, aboutEntry: "yes"}}
+		}
 	}
 	return r
 }
@@ -35,9 +47,16 @@ func Text(r *queue.Refusal) phrase.Text {
 		if r.Facts[aboutAppointments] != "" {
 			return phrase.T("agenda.forbidden")
 		}
+		if r.Facts[aboutEntry] != "" {
+			return phrase.T("forbidden.entry")
+		}
 		return phrase.T("forbidden." + r.Facts["right"])
 	}
 	t := phrase.Text{Key: "refusal." + string(r.Code), With: r.Facts}
+	if r.Code == queue.UnseenEntry {
+		date, _ := calendar.ParseDate(r.Facts["date"])
+		t.With = map[string]string{"date": calendartext.Date(date)}
+	}
 	t.N, _ = strconv.Atoi(r.Facts["minutes"])
 	return t
 }

@@ -34,6 +34,9 @@ func planPath(e queue.Traced) []string {
 
 // isWholeItem reports whether an entry adds an item to a list of the plan, or removes one.
 func isWholeItem(e queue.Traced) bool {
+	if isOfCalendar(e) {
+		return e.From == "" || e.To == ""
+	}
 	path := planPath(e)
 	if item, isDated := datedItemAt(path); isDated {
 		return item.field == ""
@@ -79,10 +82,13 @@ func splitEffects(entries []queue.Traced) (done, effects []queue.Traced) {
 // followsFrom reports whether an entry gains or loses a reference to the item that cause adds or removes.
 func followsFrom(e, cause queue.Traced) bool {
 	item, path := planPath(cause), planPath(e)
+	quoted := `"` + item[1] + `"`
+	if isOfCalendar(e) {
+		return strings.Contains(e.From, quoted) && cause.To == ""
+	}
 	if path == nil || path[0] == item[0] {
 		return false
 	}
-	quoted := `"` + item[1] + `"`
 	return item[0] == "services" && path[0] == "menu" || strings.Contains(e.From, quoted) != strings.Contains(e.To, quoted)
 }
 

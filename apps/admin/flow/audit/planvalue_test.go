@@ -56,6 +56,9 @@ func TestEveryFieldOfThePlanHasWords(t *testing.T) {
 				if name == "" {
 					name = f.Name
 				}
+				if name == "calendar" || name == "calendar_version" { // the trail has whole entries instead
+					continue
+				}
 				text := fieldText(name)
 				if of == reflect.TypeFor[plan.Plan]() {
 					text = partText(name)

@@ -27,6 +27,8 @@ func (m Model) valueText(e queue.Traced, v string) phrase.Text {
 		return m.filterText(v)
 	case of == "plan" && rest != "":
 		return phrase.Words(m.planValue(strings.Split(rest, "/"), v))
+	case isOfCalendar(e):
+		return m.calendarValue(v)
 	case of == "booking", of == "contact":
 		return m.appointment(v)
 	case e.About == trace.AboutGap:

@@ -102,6 +102,8 @@ func (m Model) subjectOf(e queue.Traced) subject {
 	switch {
 	case first == "plan":
 		return m.planSubject(rest)
+	case isOfCalendar(e):
+		return m.calendarSubject(e)
 	case holdsAComputer(e):
 		return subject{word("trace.about." + first), e.To}
 	case rest == "":

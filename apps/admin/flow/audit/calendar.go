@@ -1,0 +1,70 @@
+package audit
+
+import (
+	"cmp"
+	"encoding/json"
+	"strings"
+	"unicode"
+
+	"okienko/internal/text/hours"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/trace"
+)
+
+func isOfCalendar(e queue.Traced) bool { return strings.HasPrefix(e.About, trace.AboutCalendar) }
+
+// calendarSubject names an entry of the calendar by its days and what it does. Its sentence is left to the details.
+func (m Model) calendarSubject(e queue.Traced) subject {
+	var entry plan.CalendarEntry
+	if json.Unmarshal([]byte(cmp.Or(e.To, e.From)), &entry) != nil {
+		return subject{thing: m.say(phrase.T("trace.about.calendar"))}
+	}
+	if entry.What != plan.OnlySentence {
+		entry.Sentence = plan.Names{}
+	}
+	return subject{thing: m.calendarLine(entry)}
+}
+
+// calendarValue words a whole entry, with its sentence in every language, since only a translation may have changed.
+func (m Model) calendarValue(v string) phrase.Text {
+	var entry plan.CalendarEntry
+	if json.Unmarshal([]byte(v), &entry) != nil {
+		return phrase.T("trace.long_entry")
+	}
+	text := m.calendarLine(entry)
+	for _, lang := range plan.Languages("") {
+		if other := entry.Sentence.Only(lang); other != "" && other != entry.Sentence.In(m.lang) {
+			text += " / " + other
+		}
+	}
+	return phrase.Words(text)
+}
+
+func (m Model) calendarLine(e plan.CalendarEntry) string {
+	for _, s := range []plan.Subjects{e.Who, e.Except, {Desks: e.StandIns}} {
+		nameRemoved(m, "sites", s.Sites)
+		nameRemoved(m, "units", s.Units)
+		nameRemoved(m, "departments", s.Departments)
+		nameRemoved(m, "services", s.Services)
+		nameRemoved(m, "desks", s.Desks)
+	}
+	effect := hours.Effect(m.plan, e, m.lang, func(n plan.Names) string { return n.In(m.lang) })
+	return capitalised(hours.When(e.When, calendar.Date{}, m.lang) + ", " + effect)
+}
+
+// nameRemoved replaces the ids that the plan no longer has by words, which hours.Effect then prints as they are.
+func nameRemoved[ID ~string](m Model, list string, ids []ID) {
+	for i, id := range ids {
+		if _, known := m.currentName(list, string(id)); known {
+			continue
+		}
+		name := m.nameOf(list, string(id))
+		if list == "desks" && m.formerNames["plan/desks/"+string(id)] != "" { // only its number is wanted
+			name = strings.TrimFunc(name, func(r rune) bool { return !unicode.IsDigit(r) })
+		}
+		ids[i] = ID(name)
+	}
+}

@@ -1,0 +1,64 @@
+package officetest
+
+import (
+	"fmt"
+	"strings"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+	"okienko/office/queue"
+)
+
+const anEntry = `entry (\w+)(?: of version (\d+))? `
+
+// calendarSentences lists the sentences that change the calendar.
+var calendarSentences = []sentence{
+	queueSentence(anEntry+`closes (the office|\S+) on (\S+)`, func(_ *Script, w []string) queue.Command {
+		if w[2] == "the office" {
+			return saveEntry(w, plan.Closed, plan.Subjects{Office: true})
+		}
+		return saveEntry(w, plan.Closed, plan.Subjects{Departments: []plan.DepartmentID{plan.DepartmentID(w[2])}})
+	}),
+	queueSentence(anEntry+`has `+aDesk+`away on (\S+)`, func(_ *Script, w []string) queue.Command {
+		return saveEntry(w, plan.Away, plan.Subjects{Desks: []plan.DeskID{deskOf(w[2:])}})
+	}),
+	queueSentence(anEntry+`is removed`, func(_ *Script, w []string) queue.Command {
+		return queue.RemoveEntry{Entry: plan.EntryID(w[0]), Version: parseInt(w[1])}
+	}),
+	queueSentence(`a draft drops desk (\d+)`, func(s *Script, w []string) queue.Command {
+		p := edit.Clone(s.State.Queue.Plan)
+		p.Revision++
+		edit.RemoveDesk(&p, deskOf(w))
+		return queue.AdoptPlan{Plan: p}
+	}),
+	queueSentence(`a file brings (\d+) entries on (\S+)`, func(s *Script, w []string) queue.Command {
+		p := s.State.Queue.Plan
+		p.Revision, p.Calendar, p.CalendarVersion = p.Revision+1, nil, 0
+		for i := range parseInt(w[0]) {
+			p.Calendar = append(p.Calendar, saveEntry([]string{fmt.Sprint("line", i), "", "", w[1]}, plan.Closed, plan.Subjects{Office: true}).Entry)
+		}
+		return queue.AdoptPlan{Plan: p}
+	}),
+	queueSentence(`the plan is undone`, func(s *Script, _ []string) queue.Command {
+		p := s.State.Queue.Previous
+		p.Revision = s.State.Queue.Plan.Revision + 1
+		return queue.AdoptPlan{Plan: p}
+	}),
+	newSentence(`the entries`, func(s *Script, _ []string) (string, error) {
+		var all []string
+		for _, e := range s.State.Queue.Plan.Calendar {
+			all = append(all, fmt.Sprintf("%s of version %d", e.ID, e.Version))
+		}
+		return firstNonEmpty(strings.Join(all, ", "), "none"), nil
+	}),
+}
+
+// saveEntry takes the id and the version from the first two groups, and the date from the fourth.
+func saveEntry(groups []string, what plan.Effect, who plan.Subjects) queue.SaveEntry {
+	e := plan.CalendarEntry{ID: plan.EntryID(groups[0]), Version: parseInt(groups[1]), What: what, Who: who}
+	if date, err := calendar.ParseDate(groups[3]); err == nil {
+		e.When = calendar.Between(date, date)
+	}
+	return queue.SaveEntry{Entry: e}
+}
