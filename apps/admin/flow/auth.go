@@ -108,9 +108,9 @@ func (m Model) lockWindow() Model {
 func (a authState) forbids(c interface{ Kind() string }) *queue.Refusal { return a.Forbids(nil, c) }
 
 // forbidsEditor returns forbids for an editor's computer.
-func (a authState) forbidsEditor(self machines.ID, sources []signage.Source) refusal.Check {
+func (a authState) forbidsEditor(self machines.ID, known officeState) refusal.Check {
 	return func(c interface{ Kind() string }) *queue.Refusal {
-		s := office.State{Signage: signage.State{Sources: sources}}
+		s := office.State{Queue: queue.State{Plan: known.plan}, Signage: signage.State{Sources: known.sources}}
 		return cmp.Or(s.ForbidsEditor(self, a.who, c), a.forbids(c))
 	}
 }

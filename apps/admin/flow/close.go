@@ -22,6 +22,10 @@ func (m Model) onCloseAsked() (Model, []Intent) {
 		switch {
 		case m.setup.Changed():
 			return m.warnInSetup(m.setup.NotApplied()), nil
+		case m.dates.Unsaved():
+			m.hasWarned, m.isBelowCalendar = true, false
+			m.tab, m.dates = section.Hours, m.dates.NotSaved()
+			return m, nil
 		case m.setup.Answered():
 			return m.warnInSetup(m.setup.NotOpened()), nil
 		}

@@ -108,7 +108,7 @@ func (m Model) frame() *page.Frame {
 
 // hidesDraft reports whether there are unapplied changes that the page does not tell of.
 func (m Model) hidesDraft() bool {
-	editing := m.tab == section.People || slices.Contains(setupTab().entries, m.tab)
+	editing := m.tab == section.People || m.showsSetup()
 	return !editing && m.offers(section.Services) && !m.screens.Alerting() && m.setup.Changed()
 }
 

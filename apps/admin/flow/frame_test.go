@@ -82,6 +82,7 @@ func TestOtherPagesTellOfUnappliedChanges(t *testing.T) {
 	for _, last := range []section.Entry{section.Services, section.Hours, section.People} {
 		w := changing(t)
 		w.press(string(last))
+		w.press("part week") // only the calendar has this button
 		w.press(string(section.Now))
 		if _, told := w.m.Page().Item(draftID); !told {
 			t.Error("the sidebar does not say that there are unapplied changes")

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/apps/admin/flow/dates"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
 	"okienko/office/calendar"
@@ -15,8 +16,8 @@ func (m Model) holidayConcerns() (all []section.Concern) {
 	if why := setup.HolidayWarning(&m.office.plan, today); !why.Empty() {
 		all = append(all, section.NewConcern("holidays", section.Risk, why, section.Link("setup.part.holidays", section.Hours, setup.HolidaysItem)))
 	}
-	if why := setup.SurpriseWarning(&m.office.plan, today, m.look.Lang); !why.Empty() {
-		all = append(all, section.NewConcern("open_days", section.Risk, why, section.Link("setup.part.calendar", section.Hours, setup.CalendarItem)))
+	if why := m.dates.SurpriseWarning(m.window()); !why.Empty() {
+		all = append(all, section.NewConcern("open_days", section.Risk, why, section.Link("setup.part.calendar", section.Hours, dates.Item)))
 	}
 	return all
 }

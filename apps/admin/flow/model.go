@@ -9,6 +9,7 @@ import (
 	"okienko/apps/admin/flow/backups"
 	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/dates"
 	"okienko/apps/admin/flow/nextweek"
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/online"
@@ -64,16 +65,17 @@ type Model struct {
 	hasNoPlan bool
 
 	// The frame.
-	tab         section.Entry
-	openedTab   section.Entry // the last whose section was told that it is shown
-	search      searchState
-	help        helpCalls
-	visitors    visitors
-	wayBack     wayBack
-	restart     restartOffer
-	showsUpkeep bool // that group of the sidebar is unfolded
-	hasInput    bool // there has been user input
-	isSteady    bool // see Steady
+	tab             section.Entry
+	openedTab       section.Entry // the last whose section was told that it is shown
+	search          searchState
+	help            helpCalls
+	visitors        visitors
+	wayBack         wayBack
+	restart         restartOffer
+	showsUpkeep     bool // that group of the sidebar is unfolded
+	isBelowCalendar bool // section.Hours shows a page of the set-up
+	hasInput        bool // there has been user input
+	isSteady        bool // see Steady
 
 	// The person at the window.
 	auth         authState
@@ -94,6 +96,7 @@ type Model struct {
 	content      content.Model
 	screens      screens.Model
 	setup        setup.Model
+	dates        dates.Model
 	staff        staff.Model
 	online       online.Model
 	computers    computers.Model
@@ -122,6 +125,7 @@ func New(cfg Config) Model {
 		content:      content.New(content.Config{Zone: cfg.Zone, Self: string(cfg.Self), Drafts: cfg.Writings, Templates: cfg.Templates}),
 		screens:      screens.New(),
 		setup:        setup.New(setup.Config{Zone: cfg.Zone, Example: cfg.Example, Office: cfg.Office, Drafts: cfg.Drafts}),
+		dates:        dates.New(),
 		staff:        staff.New(cfg.Zone),
 		online:       online.New(),
 		computers:    computers.New(computers.Config{CanRescue: cfg.CanRescue, NamedInFile: cfg.NamedInFile, Build: cfg.Build, Handbook: cfg.Handbook}),

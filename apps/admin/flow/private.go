@@ -8,6 +8,7 @@ func (m Model) forgetPrivate() Model {
 		m.appointments = m.appointments.WithoutContacts()
 	}
 	if m.needsSignIn() {
+		m.dates = m.dates.WithoutContacts()
 		m.setup, m.online = m.setup.WithoutContacts(), m.online.WithoutSecrets()
 	}
 	return m

@@ -11,6 +11,7 @@ import (
 	"okienko/internal/ui/refusal"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -35,7 +36,8 @@ var deskEntries = []section.Entry{section.Now, section.Appointments, section.Sta
 
 // purposeNote says what this computer may not do, and which ones may, before anything is typed.
 func (m Model) purposeNote() []page.Block {
-	if !m.hasOtherPurpose() || slices.Contains(deskEntries, m.tab) && !m.needsSignIn() && !m.screens.Alerting() {
+	savesEntries := m.tab == section.Hours && !m.showsSetup() && m.office.level >= plan.StaffLevel
+	if !m.hasOtherPurpose() || (savesEntries || slices.Contains(deskEntries, m.tab)) && !m.needsSignIn() && !m.screens.Alerting() {
 		return nil
 	}
 	const maxNames = 3

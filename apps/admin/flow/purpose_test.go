@@ -25,10 +25,14 @@ func TestADesksComputerSaysFirstWhatItMayNotApply(t *testing.T) {
 		g.signInAs("zofia", pins["zofia"])
 		g.press(string(section.Now))
 		warns(false)
+		g.press(string(section.Hours))
+		warns(false)
+		g.press("part week")
+		warns(isLimited)
 		g.press(alertID)
 		warns(isLimited)
 		g.press(backID)
-		for _, e := range []section.Entry{section.Content, section.Screens, section.Hours, section.People, section.Services} {
+		for _, e := range []section.Entry{section.Content, section.Screens, section.People, section.Services} {
 			g.press(string(e))
 			warns(isLimited)
 		}

@@ -62,12 +62,19 @@ var allLaterFields = []laterFields{
 
 	{entry: section.Services, field: "setup.field.own_hours", labels: weekdayLabels},
 	{entry: section.Services, field: "setup.field.what", labels: []string{"setup.field.entries"}},
-	{entry: section.Departments, field: "setup.field.own_hours", labels: slices.Concat(weekdayLabels, []string{"setup.field.closures", "setup.field.special"})},
+	{entry: section.Departments, field: "setup.field.own_hours", labels: weekdayLabels},
 	{entry: section.Departments, page: "sites", labels: []string{"setup.field.site", "setup.field.also_for", "setup.field.unit_site"}},
 	{entry: section.Hours, control: "days", labels: []string{
-		"dates.days", "dates.what", "setup.field.hours", "setup.field.reason", "setup.field.desk", "dates.buildings", "dates.where_longer",
+		"dates.days", "dates.what", "dates.who", "dates.weekdays", "dates.weeks", "dates.during", "dates.except", "dates.sentence", "dates.ask.end",
 	}},
-	{entry: section.Hours, field: "setup.field.holidays_from", labels: []string{"setup.field.days", "setup.field.date"}},
+	{entry: section.Hours, page: "closures", labels: []string{"dates.stays_open", "dates.stays_hours", "dates.ask.duty", "dates.withdraw"}},
+	{entry: section.Hours, page: "special", labels: []string{
+		"setup.field.hours", "dates.by_weekday", "dates.ask.other_days", "dates.ask.shorter", "dates.ask.beyond", "dates.ask.own_week", "dates.ask.anyway",
+	}},
+	{entry: section.Hours, page: "absences", control: "stand_ins", labels: []string{"dates.stand_ins"}},
+	{entry: section.Hours, page: "access", control: "access", labels: []string{"dates.access", "dates.ticket_hours", "dates.booking_hours"}},
+	{entry: section.Hours, page: "room", control: "room", labels: []string{"setup.field.room", "setup.field.floor"}},
+	{entry: section.Hours, field: "setup.field.holidays_from", labels: []string{"setup.field.days", "setup.field.date", "setup.field.reason"}},
 	{entry: section.People, field: "setup.field.role", labels: []string{"setup.field.departments", "setup.field.units", "setup.field.outages_everywhere"}},
 	{entry: section.Settings, page: "brand", labels: []string{"brand.whose"}},
 

@@ -31,7 +31,7 @@ var sidebar = []entry{
 	{id: section.Screens, label: "frame.screens", group: "frame.group_screens", key: "Ctrl+E", help: "screens", isOffered: Model.managesScreens},
 	{id: section.Services, label: "frame.services", group: "frame.group_office", key: "F5", help: "services", isOffered: Model.runsOffice},
 	{id: section.Departments, label: "frame.departments", group: "frame.group_office", help: "departments", isOffered: Model.runsOffice},
-	{id: section.Hours, label: "frame.hours", group: "frame.group_office", help: "hours", isOffered: Model.runsOffice},
+	{id: section.Hours, label: "frame.hours", group: "frame.group_office", help: "hours", isOffered: Model.hasCalendar},
 	{id: section.People, label: "frame.people", group: "frame.group_office", key: "F10", help: "people", isOffered: Model.runsOffice},
 	{id: section.History, label: "frame.history", group: "frame.group_office", key: "F12", help: "history", isOffered: Model.runsOffice},
 	{id: section.Settings, label: "frame.settings", group: upkeepGroup, help: "settings", isOffered: Model.runsOffice},

@@ -23,7 +23,7 @@ type tab struct {
 func tabs() []tab {
 	return []tab{
 		nowTab(), appointmentsTab(), statisticsTab(), nextWeekTab(), contentTab(), screensTab(),
-		setupTab(), staffTab(), onlineTab(), computersTab(), backupsTab(), auditTab(), attentionTab(),
+		setupTab(), hoursTab(), staffTab(), onlineTab(), computersTab(), backupsTab(), auditTab(), attentionTab(),
 	}
 }
 
@@ -43,7 +43,7 @@ func (m Model) window() section.Window {
 		Forbids: m.auth.forbids, Self: m.cfg.Self, Client: m.client, Folder: m.cfg.Folder,
 	}
 	if m.cfg.OnlyEdits {
-		w.OnlyEdits, w.Forbids = true, m.auth.forbidsEditor(m.cfg.Self, m.office.sources)
+		w.OnlyEdits, w.Forbids = true, m.auth.forbidsEditor(m.cfg.Self, m.office)
 	} else if m.hasOtherPurpose() {
 		w.Forbids = forbidsPurpose(m.cfg.Self, m.cfg.Purpose, w.Forbids)
 	}
@@ -97,6 +97,8 @@ func (m Model) followOpens(intents []Intent) (_ Model, rest []Intent) {
 		switch o := i.(type) {
 		case section.Open:
 			m, more = m.openForSection(o)
+		case section.OpenEntry:
+			m, more = m.openEntry(o)
 		default:
 			more = []Intent{i}
 		}
@@ -119,6 +121,7 @@ func (m Model) backTo(depth int) (_ Model, all []Intent) {
 		}
 		var more []Intent
 		m, more = m.handleInput(page.Pressed{ID: items[at].ID})
+		m, more = m.followOpens(more)
 		all, p = append(all, more...), m.tabPage()
 		if len(p.Path) >= before {
 			break

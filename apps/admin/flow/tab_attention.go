@@ -43,6 +43,7 @@ func (m Model) concerns() (all []section.Concern) {
 		add(section.Computers, m.computers.Outage(w))
 		add(section.Screens, slices.Concat(m.forContent().DeadScreens(w), m.screenConcerns()))
 		add(section.Content, m.content.Concerns(w))
+		add(section.Hours, m.dates.Concerns(w))
 	case m.contact.RunsTwice(): // any other concern might be about the other side
 		add(section.Computers, m.computers.Concerns(w))
 	default:
@@ -54,7 +55,7 @@ func (m Model) concerns() (all []section.Concern) {
 		add(section.Screens, m.screenConcerns())
 		add(section.People, m.staff.Concerns())
 		add(section.Content, m.content.Concerns(w))
-		add(section.Hours, m.holidayConcerns())
+		add(section.Hours, slices.Concat(m.holidayConcerns(), m.dates.Concerns(w)))
 		add(section.Settings, m.setup.Concerns(w))
 	}
 	return m.attention.Pending(all)

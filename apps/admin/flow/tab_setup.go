@@ -16,8 +16,14 @@ import (
 
 func setupTab() tab {
 	return tab{
-		entries: []section.Entry{section.Services, section.Departments, section.Hours, section.Settings},
-		update:  Model.updateSetup, page: Model.setupPage, hits: func(m Model) []section.Hit { return m.setup.Hits() },
+		entries: []section.Entry{section.Services, section.Departments, section.Settings},
+		update:  Model.updateSetup, page: Model.setupPage,
+		hits: func(m Model) []section.Hit {
+			if !m.runsOffice() { // she may have the calendar, but not the pages below it
+				return nil
+			}
+			return m.setup.Hits()
+		},
 	}
 }
 
@@ -34,8 +40,20 @@ func (m Model) updateSetup(msg Msg) (_ Model, intents []Intent) {
 	if pressed, _ := msg.(page.Pressed); pressed.ID == firstComputerID {
 		return m, []Intent{section.Open{Entry: section.Computers, Item: "add"}}
 	}
-	m.setup, intents = setup.Update(m.setup, msg, m.window())
+	m.setup, intents = setup.Update(m.setup, msg, m.windowOfSetup())
+	if slices.Contains(intents, Intent(section.Open{Entry: section.Hours})) {
+		m.isBelowCalendar = true
+	}
 	return m, intents
+}
+
+// windowOfSetup keeps the set-up where it was while the calendar is shown.
+func (m Model) windowOfSetup() section.Window {
+	w := m.window()
+	if w.Entry == section.Hours && !m.showsSetup() {
+		w.Entry = ""
+	}
+	return w
 }
 
 func (m Model) setupPage() (page.Page, bool) {
@@ -98,7 +116,7 @@ func (m Model) peoplePage() (page.Page, bool) {
 func (m Model) ownDraft() Model {
 	next := m.setup.For(m.auth.who)
 	if next.Who() != m.setup.Who() && next.Changed() {
-		m.tab = next.Entry()
+		m.tab, m.isBelowCalendar = next.Entry(), next.Entry() == section.Hours
 	}
 	if m.setup = next; m.tab != section.People {
 		m.staff = m.staff.Hide()

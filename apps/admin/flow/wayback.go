@@ -1,8 +1,6 @@
 package flow
 
 import (
-	"slices"
-
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -36,7 +34,7 @@ func (m Model) openForSection(o section.Open) (_ Model, intents []Intent) {
 // returnOnceApplied turns back to Online when the settings that it sent for are in force, unless their page has more to say.
 func (m Model) returnOnceApplied() (Model, []Intent) {
 	switch back := m.wayBack; {
-	case back.to != section.Online || !slices.Contains(setupTab().entries, m.tab):
+	case back.to != section.Online || !m.showsSetup():
 	case m.setup.Changed():
 		if back.revision == 0 {
 			m.wayBack.revision = m.office.plan.Revision

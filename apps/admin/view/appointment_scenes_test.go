@@ -39,10 +39,10 @@ var contacts = displaced.Contacts{Asked: []booking.ID{"2", "4"}, Found: map[book
 	"2": {Phone: "600 100 200", Mail: "mieszkaniec@poczta.example"}, "4": {Phone: "500 300 400"},
 }}
 
-// closingTomorrow is a draft that closes the office tomorrow.
+// closingTomorrow is a draft that closes the office on Tuesdays, and so tomorrow.
 func closingTomorrow(more ...flow.Msg) flow.Model {
 	return watching(bookedMorning(), append([]flow.Msg{
-		press("tab_hours"), write("days", "24.11"), choose("kind", 0), press("changes"),
+		press("tab_hours"), press("part week"), write("office.hours.tue", ""), press("changes"),
 	}, more...)...)
 }
 

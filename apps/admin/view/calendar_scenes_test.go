@@ -6,6 +6,7 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/setup"
 	"okienko/internal/status/feed"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/calendar"
@@ -26,7 +27,51 @@ func withAnnex() plan.Plan {
 }
 
 func dayScenes() map[string]flow.Model {
-	return map[string]flow.Model{"setup-result": manyResults(), "setup-calendar-today": stoppedToday()}
+	older, booked := office.New(), bookedMorning()
+	older.Queue.Plan, older.Machines.Level, booked.Machines.Level = example(), plan.ExceptionLevel, office.Level
+	older.Queue.Plan.Calendar = nil
+	noEnd := []flow.Msg{press("tab_hours"), write("days", "od jutra do odwołania"), choose("kind", 0), write("withdraw_until", "4.12")}
+	return map[string]flow.Model{
+		"setup-result": manyResults(), "setup-calendar-today": stoppedToday(),
+
+		"calendar-entries": withEntries(),
+		"calendar-closed": withEntries(write("days", "10-12.12"), choose("kind", 0), pickIn("except", "service marriage"), write("day_hours", "9-12"),
+			write("day_reason", "Prosimy korzystać z bocznego wejścia."), press("changes")),
+		"calendar-duty": withEntries(pickIn("scope", "service identity-card"), pickIn("entered", "saturdays")),
+		"calendar-room": withEntries(pickIn("entered", "room")),
+		"calendar-week": withEntries(write("days", "od 7.12"), choose("kind", 1), press("by_weekday"), write("day_hours 2", "8-18")),
+		"calendar-access": withEntries(write("days", "wtorki do 23 marca"), choose("kind", 4), pickIn("who", "service identity-card"),
+			pickIn("access", "=both"), write("ticket_hours", "8-11.30"), write("booking_hours", "12-16")),
+		"calendar-no-end":    watching(booked, noEnd...),
+		"calendar-displaced": watching(booked, append(noEnd, press("changes"))...),
+		"calendar-older":     open("calendar", feed.News{State: older, Now: morning}),
+	}
+}
+
+func dayOffID() string {
+	p := example()
+	return string(p.OldEntries()[0].ID)
+}
+
+// withEntries is the calendar of a busy December.
+func withEntries(more ...flow.Msg) flow.Model {
+	p := example()
+	days := func(text string) calendar.Period {
+		when, _ := calendartext.ReadWhen(text, calendar.DateOf(morning.Time(), warsaw))
+		return when.Period
+	}
+	all, early := plan.Subjects{Office: true}, calendar.Span{From: 9 * 60, To: 12 * 60}
+	p.Calendar = []plan.CalendarEntry{
+		{ID: "off", What: plan.Closed, When: days("27.11"), Who: all, Except: plan.Subjects{Services: []plan.ServiceID{"marriage"}}, Hours: early},
+		{ID: "room", What: plan.OtherRoom, When: days("30.11-4.12"), Who: plan.Subjects{Departments: []plan.DepartmentID{p.Departments[3].ID}}, Room: "214"},
+		{ID: "meeting", What: plan.Closed, When: days("8.12"), Who: all, During: calendar.Span{From: 10*60 + 30, To: 11*60 + 45}},
+		{
+			ID: "saturdays", What: plan.OnDuty, When: days("w drugą sobotę miesiąca"), Who: plan.Subjects{Services: []plan.ServiceID{"identity-card"}},
+			Hours: early, Access: plan.AppointmentsOnly,
+		},
+		{ID: "leave", What: plan.Away, When: days("14-18.12"), Who: plan.Subjects{Desks: []plan.DeskID{"desk-8"}}, StandIns: []plan.DeskID{"desk-3"}},
+	}
+	return openIn(p, "calendar", more...)
 }
 
 // manyResults is the review of an office file that changes more than the review has lines for.
@@ -54,7 +99,7 @@ func stoppedToday() flow.Model {
 			panic(refusal)
 		}
 	}
-	return open("calendar", feed.News{State: s, Now: morning}, write("days", "23.11"), choose("kind", 1), write("day_hours", "9.30-15"), press("add calendar"))
+	return open("calendar", feed.News{State: s, Now: morning}, write("days", "23.11"), choose("kind", 1), write("day_hours", "9.30-15"))
 }
 
 // shorterHours is the calendar with a range of other hours that is not applied yet.
@@ -62,7 +107,7 @@ func shorterHours(more ...flow.Msg) flow.Model {
 	p := withAnnex()
 	p.Hours.Closures = nil
 	return openIn(p, "calendar", append([]flow.Msg{
-		pickIn("month", "2026-12-09/2026-12-15"), choose("kind", 1), write("day_hours", "7-13"), write("day_reason", "Remont"),
+		pickIn("month", "2026-12-09/2026-12-15"), choose("kind", 1), write("day_hours", "7-13"), write("day_reason", "Remont"), choose("beyond", 1),
 	}, more...)...)
 }
 

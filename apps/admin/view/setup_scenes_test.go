@@ -171,7 +171,7 @@ func translatedReason() flow.Model {
 // absence is a department's only desk on leave, entered by somebody who may edit nothing but hours.
 func absence(more ...flow.Msg) flow.Model {
 	return as([]plan.Right{plan.EditHours}, append([]flow.Msg{
-		press(string(section.Hours)), write("days", "20.11-4.12"), choose("kind", 2), pickIn("away_desk", "desk-8"),
+		press(string(section.Hours)), write("days", "20.11-4.12"), choose("kind", 2), pickIn("who", "desk desk-8"),
 	}, more...)...)
 }
 
@@ -214,7 +214,7 @@ func setupScenes() map[string]flow.Model {
 		"setup-calendar-apply":   shorterHours(press("changes")),
 		"setup-calendar-service": serviceHours(),
 		"setup-oversights":       oversights(),
-		"setup-closure":          open("calendar", pickIn("entered", "0")),
+		"setup-closure":          open("calendar", pickIn("entered", dayOffID())),
 		"setup-departments":      open("departments", pickIn("departments", "departments[1]")),
 		"setup-numbers":          open("numbers"),
 		"setup-services":         open("services", pickIn("services", "services[4]"), write("services[4].minutes", "14")),
@@ -299,7 +299,7 @@ func TestFormErrorsMoveNothing(t *testing.T) {
 	}
 }
 
-// oversights is the review of a working Saturday, a surgery and a new telephone number.
+// oversights is the review of a surgery and a new telephone number.
 func oversights() flow.Model {
 	p, s := example(), office.New()
 	p.Appointments[0].WhenOpen, p.Appointments[0].Hours = false, calendar.Week{1: {From: 14 * 60, To: 17 * 60}}
@@ -309,5 +309,5 @@ func oversights() flow.Model {
 	s.Signage.Items = []signage.Item{{Version: signage.Version{Live: &signage.Post{Content: notice}}}}
 	return openIn(p, "appointments", feed.News{State: s, Now: morning}, press("more"), write("appointments[0].online", "0"),
 		press(entryOfPart["sites"]), press("part sites"), write("sites[0].phone", "22 000 11 11"),
-		press(entryOfPart["calendar"]), write("days", "12.12"), choose("kind", 1), write("day_hours", "9-13"), press("changes"))
+		press("changes"))
 }

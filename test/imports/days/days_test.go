@@ -12,7 +12,7 @@ import (
 )
 
 // readers matches the packages of the channels.
-var readers = regexp.MustCompile(`^okienko/(apps/(kiosk|hall|desk|web|admin/flow/(now|setup))|` +
+var readers = regexp.MustCompile(`^okienko/(apps/(kiosk|hall|desk|web|admin/flow/(now|dates))|` +
 	`internal/(mail|text|signage|status|devices|machine/offline)|office/(public|forecast|staffing|advice))(/|$)`)
 
 // raw lists the facts that plan.Day resolves, and the functions that give one of them alone.
@@ -28,8 +28,8 @@ var raw = strings.Fields(`
 
 // mayReadRaw reports whether a file keeps a released name working, or makes a plan.
 func mayReadRaw(path string) bool {
-	if name, isForm := strings.CutPrefix(path, "apps/admin/flow/setup/"); isForm {
-		return name != "calendarday.go"
+	if path == "apps/admin/flow/dates/change.go" {
+		return true
 	}
 	return strings.HasSuffix(path, "/deprecated.go") || strings.Contains(path, "test/") || path == "office/public/quiet.go" // for Quiet.Own
 }

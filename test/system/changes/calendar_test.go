@@ -34,24 +34,22 @@ var firstDay = calendar.Date{Year: 2026, Month: time.December, Day: 14}
 
 const comparedDays = 14
 
-// The calendar is read before its changes are applied, and the residents come afterwards.
 func TestEachDayOfTheCalendarIsWhatResidentsGet(t *testing.T) {
 	suite.EachSeed(t, suite.Count(2, 10), func(seed uint64) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			o := newTownOfThreeBuildings(t, seed)
 			for n := range 12 {
-				if o.random.IntN(3) == 0 {
-					o.applyAnyChanges()
-				}
 				o.changeSomeDays(n%3 == 2)
 			}
 			p := o.office.Queue.Plan
+			if len(p.Calendar) < 3 {
+				t.Fatalf("got %d entries, want at least 3", len(p.Calendar))
+			}
 			var buildings, services []shownHours
 			for i, site := range p.Sites {
 				buildings = append(buildings, o.readCalendar("site "+string(site.ID)))
 				services = append(services, o.readCalendar("service "+string(p.Services[i].ID)))
 			}
-			o.applyAnyChanges()
 			for n := range comparedDays {
 				d := firstDay.AddDays(n)
 				for i := range p.Sites {
@@ -99,16 +97,10 @@ func newTownOfThreeBuildings(t *testing.T, seed uint64) *town {
 	return o
 }
 
-func (o *town) applyAnyChanges() {
-	if o.press("add calendar"); !o.window.Page().Bar.Empty() {
-		o.apply()
-	}
-}
-
 // pickAny picks one of the first rows of a control, and reports whether the page has it.
 func (o *town) pickAny(id string, among int) bool {
 	b, found := o.window.Page().Block(id)
-	if found {
+	if found = found && len(b.Rows) > 0; found {
 		o.tell(page.Picked{ID: id, Row: b.Rows[o.random.IntN(min(among, len(b.Rows)))].ID})
 	}
 	return found
@@ -132,15 +124,20 @@ func (o *town) changeSomeDays(ofService bool) {
 	case isOld:
 		o.write("days", calendartext.Date(from)+"-"+calendartext.Date(to))
 	default:
-		kinds, _ := o.window.Page().Block("kind")
-		o.tell(page.Chose{ID: "kind", Option: o.random.IntN(len(kinds.Options))})
+		o.tell(page.Chose{ID: "kind", Option: o.random.IntN(3)}) // closed, other hours or away
 	}
 	o.tell(page.Typed{ID: "day_hours", Text: []string{"7-13", "8-10", "9-18", "8-12, 13-16"}[o.random.IntN(4)]})
-	if o.pickAny("away_desk", 9); oneIn(3) {
-		o.pickAny("buildings", 3)
+	if who, _ := o.window.Page().Block("who"); oneIn(4) || !slices.ContainsFunc(who.Rows, func(r page.Row) bool { return r.On }) {
+		o.pickAny("who", 9)
 	}
-	if oneIn(3) {
-		o.pickAny("longer", 1)
+	if oneIn(4) {
+		o.tell(page.Picked{ID: "except", Row: "site wing"})
+	}
+	// Nothing opens a service in a closed building, since the hall is compared with the building's hours.
+	o.tell(page.Chose{ID: "shorter", Option: o.random.IntN(2)}, page.Chose{ID: "open_anyway", Option: 1}, page.Chose{ID: "beyond", Option: 1})
+	o.tell(page.Picked{ID: "access", Row: "=both"})
+	for _, button := range []string{"changes", "apply", "back", "cancel"} { // one without an effect is given up
+		o.press(button)
 	}
 }
 

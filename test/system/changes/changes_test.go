@@ -141,6 +141,7 @@ func (o *town) openOnSaturday() {
 	o.write("days", "28.11")
 	o.tell(page.Chose{ID: "kind", Option: 1})
 	o.write("day_hours", "9-13")
+	o.tell(page.Picked{ID: "access", Row: "=both"})
 	o.opens(saturday, calendar.TimeOfDay(9+o.random.IntN(4))*60)
 }
 

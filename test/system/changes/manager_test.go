@@ -175,18 +175,20 @@ func (o *town) write(id, text string) {
 // apply reads the review, and puts the changes in force.
 func (o *town) apply() {
 	o.t.Helper()
-	revision := o.office.Queue.Plan.Revision
+	version := o.office.Queue.Plan.Version()
 	o.press("changes")
 	var read []string
 	for _, b := range slices.Concat(o.window.Page().Top, o.window.Page().Left) {
 		read = append(read, words("pl", b.Text))
 		for _, r := range b.Rows { // without what was before
-			read = append(read, words("pl", r.Text, r.Cells[0].Text, r.Cells[2].Text))
+			if len(r.Cells) > 2 {
+				read = append(read, words("pl", r.Text, r.Cells[0].Text, r.Cells[2].Text))
+			}
 		}
 	}
 	o.review = strings.Join(read, "\n")
 	o.press("apply")
-	if o.press("anyway"); o.office.Queue.Plan.Revision == revision {
+	if o.press("anyway"); o.office.Queue.Plan.Version() == version {
 		o.t.Fatalf("nothing was applied: %s\n%s", words("pl", o.window.Page().Line.Text), o.review)
 	}
 }

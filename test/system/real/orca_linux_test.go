@@ -125,7 +125,7 @@ func (z *blindEmployee) closesAWeek() {
 	z.seek("Right", "16:00")
 	z.seek("shift+Down", "")
 	z.press("Return", label.Of("dates.what"), label.Of("dates.kind.closed"))
-	z.press("space", "selected")
+	z.press("space", label.Of("dates.kind.closed"))
 	z.seek("Tab", label.Of("setup.do_changes"))
 	z.press("space", label.Of("setup.page.review"))
 	z.seek("Tab", label.Of("setup.do_apply"))

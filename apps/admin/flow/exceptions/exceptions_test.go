@@ -20,37 +20,40 @@ func threeBuildings() plan.Plan {
 	return p
 }
 
-func anyException(random *rand.Rand) Exception {
-	e := Exception{Kind: Closed, From: calendar.Date{Year: 2026, Month: time.December, Day: 10 + random.IntN(20)}}
-	e.To = e.From.AddDays(random.IntN(2) * random.IntN(12))
+func anyEntry(random *rand.Rand) plan.CalendarEntry {
+	from := calendar.Date{Year: 2026, Month: time.December, Day: 10 + random.IntN(20)}
+	e := plan.CalendarEntry{ID: "any", What: plan.Closed, When: calendar.Between(from, from.AddDays(random.IntN(2)*(5+random.IntN(7))))}
 	if random.IntN(3) > 0 {
-		e.Kind, e.Hours = OtherHours, calendar.Span{From: 7 * 60, To: []calendar.TimeOfDay{10, 13, 18}[random.IntN(3)] * 60}
-		e.Longer = [][]plan.SiteID{nil, nil, {"annex"}}[random.IntN(3)]
+		e.What, e.Hours = plan.OtherHours, calendar.Span{From: 7 * 60, To: []calendar.TimeOfDay{10, 13, 18}[random.IntN(3)] * 60}
 	}
-	e.Without = [][]plan.SiteID{nil, nil, {"main"}, {"wing"}, {"annex"}, {"main", "wing"}, {"main", "annex"}, {"wing", "annex"}}[random.IntN(8)]
+	some := [][]plan.SiteID{nil, {"main"}, {"wing"}, {"annex"}, {"main", "wing"}, {"main", "annex"}, {"wing", "annex"}}[random.IntN(7)]
+	if e.Who.Office = some == nil || random.IntN(2) == 0; e.Who.Office {
+		e.Except.Sites = some
+	} else {
+		e.Who.Sites = some
+	}
 	return e
 }
 
-func TestAnExceptionIsReadBackAsOne(t *testing.T) {
+func TestTheOlderFieldsGiveTheDaysOfTheEntry(t *testing.T) {
 	suite.EachSeed(t, 1000, func(seed uint64) {
-		e, before, p := anyException(rand.New(rand.NewPCG(seed, 0))), threeBuildings(), threeBuildings()
-		Replace(&p, Exception{}, e)
-		read := append(List(&p), Exception{})
-		if len(read) > 2 || Surprises(&p, e.From) != nil {
-			t.Fatalf("%+v is read as %+v with the surprises %v, want one and none", e, read, Surprises(&p, e.From))
+		e, before, p := anyEntry(rand.New(rand.NewPCG(seed, 0))), threeBuildings(), threeBuildings()
+		days := e.When.Bounds()
+		if Replace(&p, "", e); Surprises(&p, days.From) != nil {
+			t.Fatalf("%+v: got the surprises %v, want none", e, Surprises(&p, days.From))
 		}
-		rewritten, removed := p, p
-		Replace(&rewritten, read[0], read[0])
-		for d := range Days(e.From, e.To) {
+		for d := range Days(days.From.AddDays(-1), days.To.AddDays(1)) {
 			for _, s := range p.Sites {
-				was, is, again := before.HoursOf(s.ID).Hours(d), p.HoursOf(s.ID).Hours(d), rewritten.HoursOf(s.ID).Hours(d)
-				if is.Hours != again.Hours || is.Hours != was.Hours && (!e.Includes(s.ID) || !was.Open && e.From != e.To) {
-					t.Fatalf("%+v: on %s, %s goes from %s to %s, and to %s when it is written again", e, d, s.ID, was.Hours, is.Hours, again.Hours)
+				if got, want := p.On(d).Site(s.ID).Hours, before.WithEntry(e).On(d).Site(s.ID).Hours; got != want {
+					t.Fatalf("%+v: on %s, %s has %s, want %s", e, d, s.ID, got, want)
 				}
 			}
 		}
-		if Replace(&removed, read[0], Exception{}); !reflect.DeepEqual(removed, before) {
-			t.Fatalf("%+v leaves %+v behind, want nothing", e, recordsOf(&removed))
+		for _, old := range p.OldEntries() {
+			Replace(&p, old.ID, plan.CalendarEntry{})
+		}
+		if !reflect.DeepEqual(p, before) {
+			t.Fatalf("%+v leaves %+v behind, want nothing", e, recordsOf(&p))
 		}
 	})
 }

@@ -69,18 +69,21 @@ func setOf(records []record) map[record]bool {
 	return set
 }
 
-// put stores a record, in place of one of its kind on that date.
-func put(p *plan.Plan, r record) {
-	drop(p, r)
-	if c := calendarOf(p, r.site); r.isClosure() {
+func put(p *plan.Plan, r record)  { r.putInto(calendarOf(p, r.site)) }
+func drop(p *plan.Plan, r record) { r.dropFrom(calendarOf(p, r.site)) }
+
+// putInto stores a record, in place of one of its kind on that date.
+func (r record) putInto(c *calendar.Calendar) {
+	r.dropFrom(c)
+	if r.isClosure() {
 		c.Closures = withDated(c.Closures, calendar.Closure{Date: r.date, Reason: r.reason}, func(v calendar.Closure) calendar.Date { return v.Date })
 	} else {
 		c.Special = withDated(c.Special, calendar.Special{Date: r.date, Hours: r.hours, Reason: r.reason}, func(v calendar.Special) calendar.Date { return v.Date })
 	}
 }
 
-func drop(p *plan.Plan, r record) {
-	if c := calendarOf(p, r.site); r.isClosure() {
+func (r record) dropFrom(c *calendar.Calendar) {
+	if r.isClosure() {
 		c.Closures = without(c.Closures, func(v calendar.Closure) bool { return v.Date == r.date })
 	} else {
 		c.Special = without(c.Special, func(v calendar.Special) bool { return v.Date == r.date })

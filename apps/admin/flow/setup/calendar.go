@@ -56,60 +56,6 @@ func closuresOf(path string, at func(*plan.Plan) *[]calendar.Closure) list {
 	}, at, func(*plan.Plan, string, calendar.Closure) calendar.Closure { return calendar.Closure{} })
 }
 
-// specialOf returns the list of a calendar's days with special hours.
-func specialOf(path string, own ownCalendar) list {
-	at := own.special
-	copies := copiesOf(at, func(s *calendar.Special) *calendar.Date { return &s.Date })
-	return listOf(list{
-		path: path, kind: "special", glyph: "clock", isSorted: true, columns: dayHeads,
-		key: func(p *plan.Plan, i int) string { return (*at(p))[i].Date.String() },
-		row: func(p *plan.Plan, i int, _ string) page.Row {
-			s := (*at(p))[i]
-			return page.Row{
-				Text: dayName("special", s.Date), Order: dayOrder(s.Date),
-				Detail: phrase.Words(s.Reason), End: phrase.Words(calendartext.Hours(s.Hours)),
-			}
-		},
-		form: func(_ *plan.Plan, i int) []field {
-			f := &form{path: itemPath(path, i)}
-			f.date(func(p *plan.Plan) *calendar.Date { return &(*at(p))[i].Date })
-			f.fields[0].refuseClosedRange(own)
-			f.add("hours", field{
-				parseErrorKey: "problem.wrong_hours",
-				get:           func(p *plan.Plan) string { return calendartext.Hours((*at(p))[i].Hours) },
-				set: func(p *plan.Plan, text string, _ calendar.Date) bool {
-					span, ok := calendartext.ReadHours(text)
-					if ok {
-						(*at(p))[i].Hours = span
-					}
-					return ok
-				},
-			})
-			f.text("reason", func(p *plan.Plan) *string { return &(*at(p))[i].Reason })
-			return f.fields
-		},
-		notes: (*pageBuilder).pastDaysNote,
-		setCopies: func(p *plan.Plan, i, had int, days []calendar.Date) int {
-			if days = usuallyOpen(days, *own(p), p.Hours); len(days) > 0 {
-				(*at(p))[i].Date = days[0]
-			}
-			return copies(p, i, had, days)
-		},
-	}, at, func(*plan.Plan, string, calendar.Special) calendar.Special {
-		return calendar.Special{Hours: calendar.Span{From: 8 * 60, To: 12 * 60}}
-	})
-}
-
-// refuseClosedRange makes a date field refuse a range without a working day. Only one date opens a closed day.
-func (f *field) refuseClosedRange(own ownCalendar) {
-	set := f.set
-	f.parseErrorKey = "dates.fault_working_days"
-	f.set = func(p *plan.Plan, text string, today calendar.Date) bool {
-		days := calendartext.ReadDays(text, today)
-		return (len(days) == 1 || len(usuallyOpen(days, *own(p), p.Hours)) > 0) && set(p, text, today)
-	}
-}
-
 // pastDaysNote questions the new days of a list if all are over.
 func (pb *pageBuilder) pastDaysNote(int) {
 	for _, t := range pb.typed {
@@ -117,12 +63,6 @@ func (pb *pageBuilder) pastDaysNote(int) {
 			pb.pastNote(days[0], days[len(days)-1])
 		}
 	}
-}
-
-// usuallyOpen leaves out the days that are closed without special hours, so that a range opens no Sunday or holiday.
-func usuallyOpen(days []calendar.Date, c, office calendar.Calendar) []calendar.Date {
-	c.Special, c.Holidays = nil, office.Holidays
-	return slices.DeleteFunc(slices.Clone(days), func(d calendar.Date) bool { return !c.Hours(d).Open })
 }
 
 func dayOrder(d calendar.Date) int64 { return int64(d.Year*10000 + int(d.Month)*100 + d.Day) }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"okienko/apps/admin/flow/screenform"
 	"okienko/apps/admin/flow/section"
@@ -13,12 +12,10 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/signage"
 )
 
 // difference is a fact that the office keeps twice, with two values. Only the manager knows whether that is meant.
@@ -174,42 +171,16 @@ func daysToCompare(p *plan.Plan, today calendar.Date) (days []calendar.Date) {
 	return days
 }
 
-// display is a screen with its computer's name.
-type display struct {
-	signage.Screen
-	name string
-}
-
-// displaysWithHours returns the screens that have hours of their own. One in a hall gets that hall's building.
-func displaysWithHours(s *office.State) (all []display) {
-	for _, screen := range s.Signage.Screens {
-		if screen.Settings.AlwaysLit() || screen.Settings.WhenOpen {
-			continue
-		}
-		machine, _ := s.Machines.Machine(machines.ID(screen.ID))
-		for _, process := range machine.Processes {
-			hall, _ := s.Queue.Plan.Hall(plan.HallID(process.Place))
-			screen.Settings.Site = cmp.Or(screen.Settings.Site, hall.Site)
-		}
-		all = append(all, display{screen, machine.Title()})
-	}
-	return all
-}
-
 // darkDisplays returns the displays that are dark at the opening or the close of a day that p has longer than before.
 func (m *Model) darkDisplays(p, before *plan.Plan) (all []difference) {
 	for _, one := range m.displays {
 		if !p.KeepsHours(one.Settings.Unit) {
 			continue
 		}
-		isLit := func(t time.Time) bool {
-			return signage.Query{Screen: one.Screen, At: queue.At(t), Zone: m.cfg.Zone, Holidays: p.Hours.Holidays}.IsLit()
-		}
 		for _, d := range daysToCompare(p, m.today()) {
 			open := one.Settings.OpeningHours(p, d)
-			opens, closes, _ := open.On(d, m.cfg.Zone)
-			if exceeds(open, one.Settings.OpeningHours(before, d)) && !(isLit(opens) && isLit(closes.Add(-time.Minute))) {
-				both := m.twoHours("facts.two_hours", one.name, d, open, screenform.HoursOn(one.Settings.Lit, d.Weekday()))
+			if exceeds(open, one.Settings.OpeningHours(before, d)) && one.IsDarkWhileOpen(p, d, m.cfg.Zone) {
+				both := m.twoHours("facts.two_hours", one.Name, d, open, screenform.HoursOn(one.Settings.Lit, d.Weekday()))
 				all = append(all, difference{both, section.Open{Entry: section.Screens, Item: "screen_settings:" + string(one.ID)}})
 				break
 			}

@@ -122,7 +122,7 @@ func TestEveryHitLeadsSomewhere(t *testing.T) {
 
 func TestNoPartOpensInAField(t *testing.T) {
 	w := sit(t, town())
-	for part, want := range map[string]string{calendarPart: monthID, weekPart: backID, "office": partID + "office"} {
+	for part, want := range map[string]string{weekPart: backID, "office": partID + "office"} {
 		if w.open(part); w.page().Focus != want {
 			t.Errorf("%s opens on %q, want %q", part, w.page().Focus, want)
 		}

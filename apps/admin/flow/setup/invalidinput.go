@@ -11,7 +11,6 @@ import (
 func (m *Model) resetForm() {
 	m.typed, m.dayCopies = m.invalidInputs(), 0
 	m.newItem, m.visitedFields = "", nil
-	m.days.form = exceptionForm{}
 }
 
 // rememberTyped keeps a field's text as it was typed, with the error if it did not parse.

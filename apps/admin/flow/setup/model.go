@@ -7,6 +7,7 @@ import (
 	"okienko/apps/admin/flow/displaced"
 	"okienko/apps/admin/flow/exceptions"
 	"okienko/apps/admin/flow/nav"
+	"okienko/apps/admin/flow/screenform"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/simulation"
 	"okienko/internal/status/feed"
@@ -66,8 +67,8 @@ type Model struct {
 	live      Live
 	calendar  displaced.Calendar
 	past      simulation.Past
-	displays  []display       // those with hours of their own
-	posts     []*signage.Post // those that are published and have not ended
+	displays  []screenform.Display // those with hours of their own
+	posts     []*signage.Post      // those that are published and have not ended
 
 	base       plan.Plan // the plan in force
 	previous   plan.Plan // the one before it; revision 0 if none
@@ -93,7 +94,7 @@ type Model struct {
 	confirming    string                     // the button awaiting a second press
 
 	department    page.Fields // the form of a new one; nil if none is begun
-	days          calendarState
+	staffsDay     plan.Today  // what staff have made of the business day
 	files         fileState
 	guide         Guide
 	displacedList displaced.Model
@@ -204,9 +205,9 @@ func (m *Model) onNews(n feed.News) {
 	}
 	m.live, m.calendar = LiveIn(&n.State.Queue), m.calendar.WithState(n.State, n.Now)
 	m.needsPINs, m.level = n.State.People.Guarded(&n.State.Queue.Plan), n.State.Machines.Level
-	m.past, m.displays = simulation.PastOf(&n.State.History), displaysWithHours(n.State)
+	m.past, m.displays = simulation.PastOf(&n.State.History), screenform.DisplaysWithHours(n.State)
 	m.posts = currentPosts(&n.State.Signage, n.Now)
-	m.days.today = n.State.Queue.Days(n.Now, m.cfg.Zone).Today
+	m.staffsDay = n.State.Queue.Days(n.Now, m.cfg.Zone).Today
 	m.rebase(n.State.Queue.Plan, n.State.Queue.Previous)
 }
 
@@ -229,7 +230,6 @@ func (m *Model) rebase(current, previous plan.Plan) {
 	if m.draft = m.base; differ(m.draftBase, was) {
 		m.draft, conflicts = edit.Merge(m.draftBase, was, m.base)
 	}
-	m.days.form.rebase(m.draftBase, m.base)
 	m.draftBase, m.dayCopies, m.untyped = m.base, 0, untypedDraft{}
 	m.validation, m.countedField = validation{}, ""
 	// Only an invalid text and the one being edited stay. Other fields show what the plan has.
@@ -253,7 +253,6 @@ func (m *Model) editDraft(change func(*plan.Plan)) {
 	p := edit.Clone(m.draft)
 	change(&p)
 	exceptions.FollowWeek(&m.base, &m.draft, &p)
-	exceptions.FitToWeeks(&m.draft, &p, m.today())
 	m.followOpeningHours(&p)
 	m.draft, m.validation, m.untyped = p.Marked(), validation{}, untypedDraft{}
 }

@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -64,18 +62,5 @@ func TestAnOlderOfficeChoosesOnlyThePage(t *testing.T) {
 	w.open("services")
 	if got := w.block("services[0].offered").Rows; len(got) != 2 {
 		t.Errorf("got the options %+v, want the two pages", got)
-	}
-}
-
-func TestTheCalendarGivesARestingServiceNoHours(t *testing.T) {
-	p := town()
-	p.Services[2].Resting = true
-	w := sit(t, p)
-	w.open(calendarPart)
-	w.pick("scope", "service tax")
-	blocks := w.page().Blocks()
-	month := blocks[slices.IndexFunc(blocks, func(b page.Block) bool { return b.Kind == page.Month })]
-	if day := month.Rows[8]; !day.Off || day.Cells[0].Text.Words != say(w.m.lang, phrase.T("offered.resting")) {
-		t.Errorf("got the day %+v, want it not offered", day)
 	}
 }

@@ -100,8 +100,6 @@ func TestAnAbsenceTakesTheDaysOfAnOffer(t *testing.T) {
 	if got := w.reads("no_room"); !strings.Contains(got, "these desks are absent") {
 		t.Errorf("the preview says %q, want that the desks are absent", got)
 	}
-	w.reopen(nextMonday, 0)
-	w.write(daysID, w.block(daysID).Value) // what it shows, it reads
 	w.apply()
 	want := []plan.Absence{{Desk: p.Desks[0].ID, From: nextMonday.AddDays(-6), To: nextMonday.AddDays(31)}}
 	if got := w.office.Queue.Plan.Absences; !reflect.DeepEqual(got, want) {

@@ -1,11 +1,9 @@
 package setup
 
 import (
-	"strings"
 	"testing"
 	"time"
 
-	"okienko/apps/admin/flow/exceptions"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/signage"
@@ -31,17 +29,6 @@ func TestTheReviewNamesTheDesksOfAnExtraDay(t *testing.T) {
 		w.addAbsence(desk, "10.01")
 	}
 	w.wantWarning("the others are away", "facts.desks_opened", false)
-}
-
-func TestTheReviewSaysThatTheWholeOfficeCloses(t *testing.T) {
-	for scope, want := range map[string]bool{"office": true, "site wing": false, "service tax": false} {
-		w := atServiceCalendar(t)
-		w.pick("scope", scope)
-		w.enter(exceptions.Closed, "12.01")
-		if rows, _ := w.reviewed(); strings.Contains(rows[0], "whole office") != want {
-			t.Errorf("%s: got %q, want the whole office named: %t", scope, rows, want)
-		}
-	}
 }
 
 func TestTheReviewWarnsOfTicketsOutsideASurgery(t *testing.T) {

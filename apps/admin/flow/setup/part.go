@@ -37,7 +37,6 @@ func newParts() []part {
 		{"desks", section.Departments, []list{desksList()}},
 		{"places", section.Departments, []list{hallsList(), kiosksList()}},
 		{"sites", section.Departments, []list{sitesList(), unitsList()}},
-		{calendarPart, section.Hours, []list{calendarList()}},
 		{weekPart, section.Hours, []list{weekList()}},
 		{holidaysPart, section.Hours, []list{holidaysList()}},
 		{"people", section.People, []list{peopleList()}},

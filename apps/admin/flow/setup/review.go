@@ -26,12 +26,8 @@ func (m *Model) openReview() {
 }
 
 func (pb *pageBuilder) reviewButton() screen.Item {
-	b := pb.Bind(page.Primary("changes", phrase.T("setup.do_changes"), ""), func() {
-		if !pb.isExceptionUnfinished() {
-			pb.openReview()
-		}
-	})
-	b.Off = !pb.hasChanges() && pb.days.form.Kind == ""
+	b := pb.Bind(page.Primary("changes", phrase.T("setup.do_changes"), ""), pb.openReview)
+	b.Off = !pb.hasChanges()
 	return b
 }
 
@@ -222,6 +218,9 @@ func (m Model) fieldOf(path string) (field, bool) {
 
 // nameAt returns the name of the item at a path.
 func (m Model) nameAt(path string) phrase.Text {
+	if isCalendarPath(path) {
+		return phrase.T("frame.hours")
+	}
 	at, found := m.locate(path)
 	if !found {
 		return phrase.T("setup.part.office")

@@ -26,7 +26,7 @@ const (
 type reviewedDays struct {
 	daydiff.Result
 	key        reviewKey
-	idle       []exceptions.Exception // new entries that change no day
+	idle       []plan.CalendarEntry // new entries that change no day
 	editsHours bool
 }
 
@@ -39,7 +39,7 @@ type reviewKey struct {
 
 // reviewDays compares the days, unless that has been done. A draft with problems has none.
 func (m *Model) reviewDays() *reviewedDays {
-	key := reviewKey{m.today(), m.level, m.isUndo(), m.days.today.ByHand && m.days.today.Date == m.today()}
+	key := reviewKey{m.today(), m.level, m.isUndo(), m.staffsDay.ByHand && m.staffsDay.Date == m.today()}
 	if known := m.validation.days; known != nil && known.key == key {
 		return known
 	}
@@ -47,7 +47,7 @@ func (m *Model) reviewDays() *reviewedDays {
 	if key.isUndo || m.validation.differs && len(m.validation.problems) == 0 {
 		next := m.nextPlan()
 		r.Result = daydiff.Compare(m.actualDays(), &next, key.today)
-		r.idle = slices.DeleteFunc(exceptions.Added(&m.base, &next), func(e exceptions.Exception) bool { return !isIdle(&next, e, key.today) })
+		r.idle = slices.DeleteFunc(changedExceptions(&m.base, &next), func(e plan.CalendarEntry) bool { return !isIdle(&next, e, key.today) })
 		r.editsHours = exceptions.Differ(&m.base, &next) || !reflect.DeepEqual(typedHours(&m.base), typedHours(&next))
 	}
 	m.validation.days = r
@@ -64,26 +64,6 @@ func typedHours(p *plan.Plan) []calendar.Calendar {
 	), func(c calendar.Calendar) bool { return !plan.Site{Hours: c}.HasHours() })
 }
 
-// isIdle reports whether an entry's days would be the same without it. One that is over has a warning of its own.
-func isIdle(p *plan.Plan, e exceptions.Exception, today calendar.Date) bool {
-	if e.To.Before(today) {
-		return false
-	}
-	without := *p
-	exceptions.Replace(&without, e, exceptions.Exception{})
-	desk, _ := p.Desk(e.Desk)
-	for d := range exceptions.Days(e.From, e.To) {
-		differs := func(s plan.Site) bool {
-			return plannedHours(p, s.ID, e.Service, d) != plannedHours(&without, s.ID, e.Service, d)
-		}
-		isMissed := e.Kind == exceptions.Away && p.On(d).Site(siteOfDepartment(p, desk.Department)).Open
-		if isMissed || slices.ContainsFunc(p.Sites, differs) || e.From.AddDays(maxClosedDays) == d {
-			return false
-		}
-	}
-	return true
-}
-
 // dayNotes says what opens, closes or moves, and which entries do nothing.
 func (pb *pageBuilder) dayNotes(next *plan.Plan) {
 	r, weight := pb.reviewDays(), page.Info
@@ -98,7 +78,7 @@ func (pb *pageBuilder) dayNotes(next *plan.Plan) {
 		pb.Note(page.Info, phrase.T("review.no_result", "Date", last)).ID = resultID
 	}
 	if v := (view{plan: next, lang: pb.lang}); len(r.idle) > 0 {
-		names := builder.Map(r.idle, func(e exceptions.Exception) string { return dateRange(e.From, e.To) + " (" + v.exceptionText(e) + ")" })
+		names := builder.Map(r.idle, func(e plan.CalendarEntry) string { return daysOf(e) + " (" + v.exceptionText(e) + ")" })
 		pb.Note(page.Warning, listed("review.idle", names)).ID = idleID
 	}
 	if weight, text := pb.todayText(r.Result); !text.Empty() {

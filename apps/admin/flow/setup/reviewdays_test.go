@@ -2,17 +2,14 @@ package setup
 
 import (
 	"reflect"
-	"strings"
 	"testing"
 	"time"
 
 	"okienko/apps/admin/flow/builder"
-	"okienko/apps/admin/flow/exceptions"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/queue"
 	"okienko/test/kit/plantest"
 )
 
@@ -28,7 +25,7 @@ func TestAnOfficeFileAndItsUndoShowTheirDays(t *testing.T) {
 
 func TestTheDaysAreComparedOnceForAReview(t *testing.T) {
 	w := upgraded(t, town())
-	if w.enter(exceptions.Closed, "23-30.11"); w.m.validation.days != nil {
+	if w.addDayOff("23-30.11"); w.m.validation.days != nil {
 		t.Error("typing has compared the days")
 	}
 	w.press(changesID)
@@ -46,17 +43,17 @@ func TestAnEntryThatChangesNoDaySaysSo(t *testing.T) {
 		enter func(*manager)
 		want  bool
 	}{
-		"a duty on the day off": {func(w *manager) { w.pick("scope", "service tax"); w.enterHours("12.01", "9-12") }, true},
-		"a Sunday off":          {func(w *manager) { w.enter(exceptions.Closed, "17.01") }, true},
+		"a duty on the day off": {func(w *manager) { w.enterHours("12.01", "9-12", "tax") }, true},
+		"a Sunday off":          {func(w *manager) { w.addDayOff("17.01") }, true},
 		"away on a Sunday":      {func(w *manager) { w.addAbsence(0, "17.01") }, true},
 		"one of two desks away": {func(w *manager) { w.addAbsence(0, "18.01") }, false},
-		"only the annex works":  {func(w *manager) { w.enter(exceptions.Closed, "16.01") }, false},
-		"a long weekend":        {func(w *manager) { w.enter(exceptions.Closed, "17-18.01") }, false},
-		"in over a year":        {func(w *manager) { w.enter(exceptions.Closed, "27.12.2027") }, false},
+		"only the annex works":  {func(w *manager) { w.addDayOff("16.01") }, false},
+		"a long weekend":        {func(w *manager) { w.addDayOff("17-18.01") }, false},
+		"in over a year":        {func(w *manager) { w.addDayOff("27.12.2027") }, false},
 		"a working Sunday":      {func(w *manager) { w.enterHours("17.01", "9-12") }, false},
 	} {
 		w := upgraded(t, threeBuildings())
-		w.enter(exceptions.Closed, "12.01")
+		w.addDayOff("12.01")
 		c.enter(w)
 		if w.press(changesID); w.hasBlock(idleID) != c.want {
 			t.Errorf("%s: got a warning: %t, want %t", name, !c.want, c.want)
@@ -77,9 +74,7 @@ func TestOnlyAnEditOfHoursSaysThatNoneChange(t *testing.T) {
 func TestClosingOneServiceWarnsOnlyIfItStopsNow(t *testing.T) {
 	for hours, want := range map[string]string{"8-10": "Tickets stop right away: Podatek.", "8-12": "from today"} {
 		w := upgraded(t, town())
-		w.open(calendarPart)
-		w.pick("scope", "service tax")
-		w.enterHours("23.11", hours)
+		w.enterHours("23.11", hours, "tax")
 		w.press(changesID)
 		w.wantText(todayID, want)
 	}
@@ -142,32 +137,4 @@ func TestAFileHasALimitAndAbroadHoldsHolidays(t *testing.T) {
 	if w.apply(); len(w.m.base.Hours.Holidays.Days) != 1 || w.m.base.Hours.Closures != nil {
 		t.Errorf("got %+v, want one holiday and no closure", w.m.base.Hours)
 	}
-}
-
-func TestTodaysCellShowsWhatWasDoneAndWhatTheDraftWouldDo(t *testing.T) {
-	p := town()
-	p.Departments[2].Helps = []plan.Help{{Department: "tax", After: 10}}
-	w := upgraded(t, p)
-	want := func(want string, commands ...queue.Command) {
-		t.Helper()
-		for _, c := range commands {
-			w.give(c)
-		}
-		w.hear()
-		lines := builder.Map(w.block(monthID).Rows[0].Cells, func(c page.Cell) string { return say("en", c.Text) })
-		if got := strings.ReplaceAll(strings.Join(lines, " | "), "\u00a0", " "); got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
-	}
-	day, _ := queue.PlannedDay(&w.m.base, w.m.today(), warsaw)
-	w.open(calendarPart)
-	want("8:00–16:00", day)
-	const stop = " | No tickets from 10:42: Paszport | "
-	want("8:00–16:00"+stop+"changed for today", queue.StopService{Service: "passport"})
-	w.enterHours("23.11", "8-14")
-	want("8:00–14:00" + stop + "not applied yet")
-	want("8:00–13:00"+stop+"changed for today", queue.Rescheduled(&w.m.base, w.office.Queue.Day, between(8, 13), warsaw))
-	w.pick("scope", "service tax")
-	want("8:00–13:00 | No tickets until 11:42 | Desk 4 stands in | changed for today",
-		queue.StopService{Service: "tax", Until: morning.Add(time.Hour)}, queue.TakeDesk{Desk: "d4", Clerk: "Ewa"})
 }

@@ -31,7 +31,6 @@ func (m Model) Hits() (all []section.Hit) {
 			}
 		}
 	}
-	all = append(all, calendarHits(m.lang)...)
 	s := m.newSheet(section.Window{})
 	for _, it := range append(s.planActions(), s.reviewButton()) {
 		if !it.Off {
@@ -63,13 +62,11 @@ const ReviewItem = "review"
 
 // onOpen shows the Item of a hit or of a FieldHit, ReviewItem, or "offers".
 func (m *Model) onOpen(item string, w section.Window) {
-	if item == "" || m.base.Revision == 0 || m.openCalendarAction(item) {
+	if item == "" || m.base.Revision == 0 {
 		return
 	}
 	if item == ReviewItem {
-		if !m.isExceptionUnfinished() {
-			m.openReview()
-		}
+		m.openReview()
 		return
 	}
 	if path, isPath := strings.CutPrefix(item, pathItem); isPath {

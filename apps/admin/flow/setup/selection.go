@@ -207,9 +207,6 @@ func (m *Model) keepSelection(was *plan.Plan) {
 
 // locate returns where the field, item or list at a plan's path is edited.
 func (m Model) locate(path string) (position, bool) {
-	if isCalendarPath(path) {
-		return m.startOf(partOf(calendarPart)), true
-	}
 	for _, p := range parts() {
 		if trail := trailTo(p.lists, &m.draft, path); trail != nil {
 			return position{p.entry, p.id, trail}, true
@@ -231,12 +228,15 @@ func isWithin(path, outer string) bool {
 
 // goTo opens the item or field at a plan's path.
 func (m *Model) goTo(path string) {
+	if isCalendarPath(path) {
+		m.showCalendar()
+		return
+	}
 	at, found := m.locate(path)
 	if !found {
 		return
 	}
 	m.show(at)
-	m.openExceptionAt(path)
 	fields := m.selectedFields()
 	if k := m.fieldAt(fields, path); k >= 0 {
 		m.isUnfolded, m.langTab = fields[k].rare, max(0, slices.Index(m.tabLanguages(), fields[k].lang))

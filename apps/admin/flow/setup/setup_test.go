@@ -9,7 +9,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"okienko/apps/admin/flow/exceptions"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/lists"
 	"okienko/internal/status/feed"
@@ -743,7 +742,7 @@ func TestAFormLeadsToWhatWillChange(t *testing.T) {
 	p := town()
 	p.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 1}, Reason: "Remanent"}}
 	w := sit(t, p)
-	w.enter(exceptions.Closed, "30.11.2026")
+	w.addDayOff("30.11.2026")
 	if _, there := w.page().Item(applyID); there {
 		t.Error("apply is offered before the review")
 	}
@@ -900,32 +899,6 @@ func TestWhatIsNotUnderstoodStaysWithItsThing(t *testing.T) {
 	}
 	if w.press(discardID, discardID); w.m.Changed() || len(w.m.typed) > 0 {
 		t.Errorf("after discarding: got the typed texts %+v, want none", w.m.typed)
-	}
-}
-
-// TestSeveralDaysAtOnce: each day of a span gets a line of its own with the same reason,
-// whatever was typed on the way.
-func TestSeveralDaysAtOnce(t *testing.T) {
-	p := town()
-	p.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 25}, Reason: "Święto"}}
-	w := sit(t, p)
-	w.enter(exceptions.Closed, "")
-	for _, typed := range []string{"24.12-3", "24.12-31.1", "24.12-31.12"} {
-		w.write(daysID, typed)
-	}
-	w.write(dayReasonID, "Urlop")
-	w.apply()
-	var days []string
-	for _, c := range w.office.Queue.Plan.Hours.Closures {
-		days = append(days, itoa(c.Date.Day)+" "+c.Reason)
-	}
-	if got := strings.Join(days, ", "); got != "24 Urlop, 25 Święto, 26 Urlop, 27 Urlop, 28 Urlop, 29 Urlop, 30 Urlop, 31 Urlop" {
-		t.Errorf("closed on %s, want 24 to 31 December, the 25th with its own reason", got)
-	}
-	w.enter(exceptions.Closed, "1-3 marca")
-	w.press(removeID)
-	if n := len(w.m.draft.Hours.Closures); n != 8 {
-		t.Errorf("%d days are left, want 8", n)
 	}
 }
 

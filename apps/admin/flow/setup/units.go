@@ -15,8 +15,7 @@ func unitsList() list {
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			return page.Row{Text: nameOrPlaceholder("unit", p.Units[i].Name.In(lang)), Detail: phrase.T("setup.unit")}
 		},
-		form:   unitForm,
-		nested: func(name string, i int) (list, bool) { return unitHours(i).list(itemPath("units", i), name) },
+		form: unitForm,
 		notes: func(pb *pageBuilder, i int) {
 			pb.Actions("brand", pb.button("unit_brand", "setup.part.brand", "arrow-right", func() { pb.showBrandOf(pb.draft.Units[i].ID) }))
 			pb.Add(page.Block{Kind: page.Quiet, ID: "about", Text: phrase.T("setup.unit_hint")})

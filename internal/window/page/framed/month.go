@@ -203,8 +203,12 @@ func (w *Window) dayTexts(r rect, day page.Row, lines []string, isToday bool) (i
 		}
 		t := tinyStyle.In(w.Ink).Cuttable()
 		t.Bold = day.Cells[i].Tone == page.Strong
+		below := float32(len(lines)-1-i) * pitch
+		if i == 0 { // the day's hours come before all else
+			text, below = w.fittedHours(text, t, r.W), 0
+		}
 		height := w.Height(text, t, r.W)
-		wraps := height > pitch && height+float32(len(lines)-1-i)*pitch <= r.H && w.widest(strings.Fields(text), t) <= r.W
+		wraps := height > pitch && height+below <= r.H && w.widest(strings.Fields(text), t) <= r.W
 		if !wraps {
 			height, isWhole = pitch, isWhole && height == pitch
 		}
@@ -222,4 +226,15 @@ func (w *Window) dayTexts(r rect, day page.Row, lines []string, isToday bool) (i
 		}
 	}
 	return isWhole
+}
+
+// fittedHours shortens hours that are wider than their cell, and then lets them wrap after the dash.
+func (w *Window) fittedHours(text string, t surface.Type, width float32) string {
+	if w.Width(text, t) > width {
+		text = strings.ReplaceAll(text, ":00", "")
+	}
+	if w.widest(strings.Fields(text), t) > width {
+		text = strings.ReplaceAll(text, "–", "– ")
+	}
+	return text
 }

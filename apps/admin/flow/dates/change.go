@@ -1,0 +1,114 @@
+package dates
+
+import (
+	"cmp"
+
+	"okienko/apps/admin/flow/exceptions"
+	"okienko/apps/admin/flow/nav"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+	"okienko/office/queue"
+)
+
+// change puts one entry in the place of another. Either may be zero.
+type change struct {
+	from, to plan.CalendarEntry
+	isUndo   bool
+
+	// An answer about the plan's older fields edits them directly, and so does undoing anything that was written there.
+	edit     func(*plan.Plan)
+	about    phrase.Text
+	revision int // of the plan that the edit is meant for
+
+	before *plan.Plan // set when it is sent as a whole plan
+}
+
+func (c change) isZero() bool { return c.from.ID == "" && c.to.ID == "" && c.edit == nil }
+
+func (m *Model) planAfter(c change) *plan.Plan {
+	p := *m.plan
+	switch {
+	case c.edit != nil:
+		c.edit(&p)
+	case !m.storesEntries():
+		exceptions.Replace(&p, c.from.ID, c.to)
+	case c.to.ID == "":
+		return p.WithoutEntry(c.from.ID)
+	case c.from.ID.IsOld():
+		return p.WithoutEntry(c.from.ID).WithEntry(c.to)
+	default:
+		return p.WithEntry(c.to)
+	}
+	return &p
+}
+
+func (m *Model) commandFor(c change) office.Command {
+	c.to.Version = c.from.Version
+	switch {
+	case c.edit != nil || !m.storesEntries():
+		p := m.planAfter(c)
+		p.Revision = m.plan.Revision + 1
+		return queue.AdoptPlan{Plan: *p}
+	case c.to.ID == "":
+		return queue.RemoveEntry{Entry: c.from.ID, Version: c.from.Version}
+	case c.from.ID.IsOld():
+		return queue.SaveEntry{Entry: c.to, Replaces: c.from.ID}
+	}
+	return queue.SaveEntry{Entry: c.to}
+}
+
+// current returns a change with the stored version of its entry, or false if a colleague has got there first.
+func (m *Model) current(c change) (change, bool) {
+	if c.from.ID == "" {
+		return c, c.edit == nil || c.revision == m.plan.Revision
+	}
+	stored, isThere := m.plan.Entry(c.from.ID)
+	c.from.Version = stored.Version
+	return c, isThere && isSame(stored, c.from)
+}
+
+func (m *Model) send(c change) {
+	command := m.commandFor(c)
+	if adopt, isPlan := command.(queue.AdoptPlan); isPlan {
+		c.before, command = m.plan, queue.AdoptPlan{Plan: edit.Clone(adopt.Plan)}
+	}
+	m.request(m.nav.Send(c, command)...)
+}
+
+func (m *Model) onOutcome(o nav.Outcome[change]) {
+	if m.known = (knownKey{}); !o.Done {
+		if o.Refusal != nil && o.Refusal.Code == queue.OldPlan {
+			m.nav.Warn(phrase.T("setup.line_old"))
+		}
+		return
+	}
+	c := o.Job
+	isOfForm := c.to.ID != "" && isSame(c.to, m.draft.entry) || c.to.ID == "" && c.from.ID == m.form.old.ID && c.edit == nil
+	if isOfForm { // after a late answer she may be writing the next
+		m.closeForm()
+	}
+	m.nav.GoHome()
+	if m.undo = (change{}); c.isUndo {
+		m.nav.Inform(phrase.T("setup.line_undone"))
+		return
+	}
+	m.undo = m.reverse(c)
+	m.nav.SetNotice(page.Line{Text: phrase.T("setup.line_applied"), Action: page.Button(undoID, phrase.T("setup.do_undo_now"), "")})
+}
+
+func (m *Model) reverse(c change) change {
+	if c.before != nil {
+		return change{isUndo: true, about: phrase.T("setup.undo_lead"), revision: c.before.Revision + 1, edit: func(p *plan.Plan) {
+			p.Hours, p.Sites, p.Units, p.Services, p.Absences = c.before.Hours, c.before.Sites, c.before.Units, c.before.Services, c.before.Absences
+		}}
+	}
+	back := change{from: c.to, to: c.from, isUndo: true}
+	if c.from.ID.IsOld() {
+		back.to = m.plan.Tidied(back.to)
+		back.to.ID = cmp.Or(c.to.ID, m.newID())
+	}
+	return back
+}

@@ -1,0 +1,219 @@
+package dates
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// draft is the entry that the form's answers make, and what it would do.
+type draft struct {
+	outlook // zero while a field is wrong
+	entry   plan.CalendarEntry
+	dates   []calendar.Date // its first ones, from today on
+
+	faults       []fault
+	questions    []question
+	asksWithdraw bool
+}
+
+// fault keeps an entry from being saved.
+type fault struct {
+	id  string // of its control; empty if it has none
+	why phrase.Text
+}
+
+// composer turns the form into the draft.
+type composer struct {
+	*Model
+	f    *form
+	e    *plan.CalendarEntry
+	base *plan.Plan // without what the entry replaces
+}
+
+// compose makes the draft anew. Pages only read it.
+func (m *Model) compose() {
+	f := &m.form
+	if f.id == "" && f.what != "" {
+		f.id = m.newID()
+	}
+	m.draft = draft{entry: plan.CalendarEntry{ID: f.id, What: f.what, Who: joined(f.who...), Except: joined(f.except...), When: f.period()}}
+	c := composer{m, f, &m.draft.entry, m.plan}
+	if c.readWhen(); f.what == "" {
+		return
+	}
+	c.require(f.who != nil, whoID, "dates.fault_nobody")
+	c.readHours()
+	c.readDetails()
+	if *c.e = m.plan.Tidied(*c.e); m.draft.faults == nil {
+		c.check()
+	}
+	if m.draft.faults != nil {
+		return
+	}
+	if f.old.ID.IsOld() {
+		c.base = m.plan.WithoutEntry(f.old.ID)
+	}
+	m.draft.dates = m.firstDates(c.e.When)
+	c.askQuestions()
+	m.draft.outlook = m.outlookOf(m.formChange(), false)
+}
+
+func (m *Model) formChange() change { return change{from: m.form.old, to: m.draft.entry} }
+
+func (c composer) refuse(id string, why phrase.Text) {
+	c.draft.faults = append(c.draft.faults, fault{id, why})
+}
+
+func (c composer) require(holds bool, id, key string) {
+	if !holds {
+		c.refuse(id, phrase.T(key))
+	}
+}
+
+// span reads a field of hours that may be empty.
+func (c composer) span(id string) calendar.Span {
+	text := c.f.text(id)
+	if span, ok := calendartext.ReadHours(text); ok {
+		return span
+	}
+	h, ok := calendartext.ReadEntryHours(text)
+	isOneEnd, isWeekday := h.Opens+h.Closes > 0, strings.HasPrefix(id, hoursID)
+	c.require(ok && (h.Hours.Valid() || isOneEnd && !isWeekday), id, "problem.wrong_hours")
+	return cmp.Or(h.Hours, calendar.Span{From: h.Opens, To: cmp.Or(h.Closes, calendar.AllDay().To)})
+}
+
+func (c composer) readWhen() {
+	f, e := c.f, c.e
+	c.require(e.When.Days != nil, daysID, "dates.fault_days")
+	c.require(len(e.When.Nth) == 0 || len(e.When.Weekdays) > 0, weekdaysID, "dates.fault_weekday")
+	switch {
+	case f.is(plan.OtherRoom):
+		c.require(!f.typed.During.Valid(), daysID, "dates.fault_whole_days")
+	case f.givesHours():
+		c.require(!f.typed.During.Valid() || f.text(hoursID) == "" && !f.byWeekday, daysID, "dates.fault_hours_twice")
+	default:
+		e.During = cmp.Or(f.typed.During, c.span(duringID))
+	}
+	if days := e.When.Bounds(); !c.storesEntries() && e.When.Days != nil && f.what != "" {
+		isPlain := e.When.HasEnd() && len(e.When.Weekdays) == 0 && !e.During.Valid()
+		c.require(isPlain && days.From.DaysUntil(days.To) <= searchDays, daysID, "dates.needs_upgrade")
+	}
+}
+
+func (c composer) readHours() {
+	f, e := c.f, c.e
+	switch during := f.typed.During; {
+	case !c.asksHours():
+		return
+	case f.byWeekday && f.givesHours():
+		for day := range e.Week {
+			e.Week[day] = c.span(weekdayID(time.Weekday(day)))
+		}
+		c.require(e.HasHours(), weekdayID(time.Monday), "problem.wrong_hours")
+	case f.text(hoursID) != "":
+		h, ok := calendartext.ReadEntryHours(f.text(hoursID))
+		e.Hours, e.Week, e.Opens, e.Closes = h.Hours, h.Week, h.Opens, h.Closes
+		c.require(ok, hoursID, "dates.fault_hours")
+	case !during.Valid():
+		c.require(!f.is(plan.OtherHours), hoursID, "dates.fault_hours")
+	case during.From == 0: // the hours were typed with the days
+		e.Closes = during.To
+	case during.To == calendar.AllDay().To:
+		e.Opens = during.From
+	default:
+		e.Hours = during
+	}
+	c.require(c.storesEntries() || e.Hours.Valid() && len(e.Hours.Breaks()) < 2, hoursID, "dates.needs_upgrade")
+}
+
+func (m *Model) asksHours() bool {
+	return m.form.givesHours() || m.form.keepsSomeOpen() && m.storesEntries()
+}
+
+// hasQueues reports whether the form is about anything that has tickets and rooms.
+func (m *Model) hasQueues() bool {
+	return m.storesEntries() && len(only(m.form.who, ofKind(unitKind))) < len(m.form.who)
+}
+
+func (m *Model) asksSentence() bool {
+	return !m.form.is(plan.Away) && (m.storesEntries() || !slices.ContainsFunc(m.form.who, ofKind(serviceKind)))
+}
+
+func (c composer) readDetails() {
+	f, e := c.f, c.e
+	if f.is(plan.OtherAccess) || c.asksHours() && c.hasQueues() {
+		c.readAccess()
+	}
+	if f.is(plan.OtherRoom) || f.givesHours() && c.hasQueues() {
+		e.Room, e.Floor = c.printable(roomID, f.text(roomID)), c.names(floorID, f.floor)
+		c.require(e.Room != "" || e.Floor == plan.Names{}, roomID, "problem.missing")
+	}
+	if f.is(plan.Away) && c.storesEntries() {
+		e.StandIns = joined(f.standIns...).Desks
+	}
+	if c.asksSentence() {
+		e.Sentence = c.names(sentenceID, f.sentence)
+	}
+}
+
+func (f *form) access() plan.Access {
+	if f.texts[accessID] == asUsual {
+		return ""
+	}
+	return plan.Access(f.texts[accessID])
+}
+
+func (c composer) readAccess() {
+	e := c.e
+	e.Access = c.f.access()
+	c.require(e.Access != "" || !c.f.is(plan.OtherAccess), accessID, "dates.fault_answer")
+	if e.Access == plan.TicketsOnly || e.Access == plan.BothWays {
+		e.TicketHours = c.span(ticketHoursID)
+	}
+	if e.Access == plan.AppointmentsOnly || e.Access == plan.BothWays {
+		e.BookingHours = c.span(bookingHoursID)
+	}
+}
+
+func (c composer) names(id string, typed plan.Names) plan.Names {
+	n := plan.Names{PL: c.printable(id, typed.PL), EN: c.printable(id, typed.EN), UK: c.printable(id, typed.UK)}
+	if n == (plan.Names{}) {
+		return n
+	}
+	c.require(n.Only(c.plan.Lang()) != "", id, "dates.fault_main_language")
+	return n
+}
+
+// printable tidies a text, and refuses one with a character that residents would not see.
+func (c composer) printable(id, text string) string {
+	const quoted = 20
+	text = plan.Tidy(text)
+	before, found := plan.Unshown(text)
+	if letters := []rune(before); found && before != "" {
+		c.refuse(id, phrase.T("setup.fault_sign", "Before", string(letters[max(0, len(letters)-quoted):])))
+	} else if found {
+		c.refuse(id, phrase.T("setup.fault_first_sign"))
+	}
+	return text
+}
+
+// check adds what the office's rules find.
+func (c composer) check() {
+	controls := map[string]string{"when": daysID, "hours": hoursID, "room": roomID, "floor": floorID, "sentence": sentenceID, "who": whoID}
+	for _, p := range c.plan.CheckEntry(*c.e) {
+		field, _, _ := strings.Cut(strings.TrimPrefix(p.Path, "entry."), ".")
+		c.refuse(controls[field], problemText(p))
+	}
+}
+
+func problemText(p plan.Problem) phrase.Text {
+	return phrase.T("problem."+string(p.Fault), "From", strconv.Itoa(max(0, p.From)), "To", strconv.Itoa(p.To))
+}

@@ -1,0 +1,235 @@
+package dates
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// answer returns a function that changes the form, and the draft with it.
+func answer[T any](m *Model, change func(T)) func(T) {
+	return func(v T) {
+		change(v)
+		m.form.isTouched = true
+		m.compose()
+	}
+}
+
+// fields shows only what the chosen effect needs.
+func (pb *pageBuilder) fields() {
+	f := &pb.form
+	if f.old.ID != "" {
+		pb.Actions("stored", pb.Bind(page.Button(removeID, phrase.T("dates.do_remove"), "cross"), func() { pb.review(change{from: f.old}) }))
+	}
+	pb.whenFields()
+	kinds := builder.OneOf(f.what, answer(pb.Model, pb.chooseEffect), func(e plan.Effect) phrase.Text { return phrase.T("dates.kind." + string(e)) }, pb.offeredEffects()...)
+	if f.what == "" { // all are in sight until one is chosen
+		if b := pb.Choice(kindID, "dates.what", kinds); !pb.storesEntries() {
+			b.Hint = phrase.T("dates.more_after_upgrade")
+		}
+	} else {
+		pb.Select(kindID, "dates.what", kinds)
+		pb.effectFields()
+		pb.questionFields()
+		if pb.asksSentence() {
+			pb.namesField(sentenceID, "dates.sentence", &f.sentence)
+		}
+		pb.rareFields()
+	}
+	for i := range pb.Page.Right {
+		b := &pb.Page.Right[i]
+		at := slices.IndexFunc(pb.draft.faults, func(one fault) bool { return one.id == b.ID })
+		if at >= 0 && b.ID != f.editedField && (f.showsMissing || b.Value != "") {
+			b.Fault = pb.draft.faults[at].why
+		}
+	}
+}
+
+func (pb *pageBuilder) effectFields() {
+	f := &pb.form
+	pb.subjectField(whoID, "dates.who", "dates.choose", func() []subject { return pb.subjectsFor(f.what) }, f.who, pb.tickWho)
+	switch f.what {
+	case plan.Closed:
+		if pb.exceptField("dates.stays_open"); pb.asksHours() {
+			pb.textField(hoursID, phrase.T("dates.stays_hours")).Empty = answerName(asUsual)
+		}
+	case plan.OtherHours, plan.OnDuty, plan.OfferedOnly:
+		pb.hoursFields()
+	case plan.OtherAccess:
+		pb.Select(accessID, "dates.access", pb.answers(accessID, "", accessAnswers)).Empty = phrase.T("dates.choose")
+		pb.accessHoursFields()
+	case plan.OtherRoom:
+		pb.roomFields()
+	case plan.Away:
+		others := func() []subject {
+			return only(pb.subjectsFor(plan.Away), func(s subject) bool { return !slices.Contains(f.who, s) })
+		}
+		if pb.storesEntries() {
+			pb.subjectField(standInsID, "dates.stand_ins", "dates.nobody", others, f.standIns, func(s subject) { f.standIns = toggled(f.standIns, s) })
+		}
+	}
+}
+
+func (pb *pageBuilder) textField(id string, label phrase.Text) *page.Block {
+	b := pb.Field(id, label, pb.form.texts[id], answer(pb.Model, func(text string) { pb.form.set(id, text) }))
+	b.Form = true
+	return b
+}
+
+// subjectField adds a drop-down with ticks, unless there is nothing to tick.
+func (pb *pageBuilder) subjectField(id, label, empty string, offered func() []subject, chosen []subject, tick func(subject)) {
+	if pb.isForTyping {
+		return
+	}
+	list := offered()
+	list = append(list, only(chosen, func(s subject) bool { return !slices.Contains(list, s) })...)
+	if len(list) > 0 {
+		b := pb.Select(id, label, pb.subjectOptions(list, chosen, answer(pb.Model, tick)))
+		b.Ticks, b.Empty = true, phrase.T(empty)
+	}
+}
+
+func (pb *pageBuilder) exceptField(label string) {
+	f := &pb.form
+	pb.subjectField(exceptID, label, "dates.nothing", pb.possibleExceptions, f.except, func(s subject) { f.except = toggled(f.except, s) })
+}
+
+func (pb *pageBuilder) hoursFields() {
+	f := &pb.form
+	if !f.byWeekday {
+		switch b := pb.textField(hoursID, phrase.T("setup.field.hours")); {
+		case f.typed.During.Valid():
+			b.Empty = phrase.T("dates.hours_above")
+		case pb.storesEntries():
+			b.Empty = phrase.T("dates.hours_example")
+		}
+	}
+	if days := f.period().Bounds(); f.byWeekday || pb.storesEntries() && (days.From != days.To || days.From.IsZero()) && len(f.period().Weekdays) != 1 {
+		pb.Check(byWeekdayID, "dates.by_weekday", f.byWeekday, answer(pb.Model, pb.setByWeekday))
+	}
+	if !f.byWeekday {
+		return
+	}
+	for _, day := range weekdays {
+		b := pb.textField(weekdayID(day), weekdayName(day))
+		b.Half, b.Empty = true, phrase.T("setup.closed")
+	}
+}
+
+// setByWeekday begins other hours with the usual week, so that she changes only the days that differ.
+func (m *Model) setByWeekday(on bool) {
+	f := &m.form
+	f.byWeekday = on
+	if _, isBegun := f.texts[weekdayID(time.Monday)]; isBegun || !f.is(plan.OtherHours) || f.who == nil {
+		return
+	}
+	var week calendar.Week
+	for n := range len(week) {
+		d := cmp.Or(f.period().Bounds().From, m.today()).AddDays(n)
+		_, week[d.Weekday()] = hoursOf(m.plan, m.plan.On(d), f.who[0])
+	}
+	f.setWeek(week)
+}
+
+func (pb *pageBuilder) accessHoursFields() {
+	access := pb.form.access()
+	add := func(id, label string) {
+		b := pb.textField(id, phrase.T(label))
+		b.Half, b.Empty = access == plan.BothWays, answerName(asUsual)
+	}
+	if access == plan.TicketsOnly || access == plan.BothWays {
+		add(ticketHoursID, "dates.ticket_hours")
+	}
+	if access == plan.AppointmentsOnly || access == plan.BothWays {
+		add(bookingHoursID, "dates.booking_hours")
+	}
+}
+
+func (pb *pageBuilder) roomFields() {
+	pb.textField(roomID, phrase.T("setup.field.room"))
+	pb.namesField(floorID, "setup.field.floor", &pb.form.floor)
+}
+
+func (f *form) shownLang(usual string) string { return cmp.Or(f.lang, usual) }
+
+// namesField has a tab for each language. An empty translation shows the main text, as residents would see it.
+func (pb *pageBuilder) namesField(id, label string, names *plan.Names) {
+	f, main := &pb.form, pb.plan.Lang()
+	lang := f.shownLang(main)
+	b := pb.Field(id, phrase.T(label), names.Only(lang), answer(pb.Model, func(text string) { *names.At(lang) = text }))
+	if b.Form, b.Empty = true, phrase.Words(names.Only(main)); b.Empty.Empty() && id == sentenceID && !f.is(plan.OnlySentence) {
+		b.Empty = phrase.T("dates.sentence_empty")
+	}
+	if !pb.storesEntries() {
+		return
+	}
+	pb.WithOptions(b, builder.OneOf(lang, func(to string) {
+		f.lang = to
+		pb.compose()
+		pb.focusOn(id)
+	}, func(code string) phrase.Text { return phrase.T("setup.language." + code) }, plan.Languages(main)...))
+}
+
+func answerName(a string) phrase.Text { return phrase.T("dates.answer." + a) }
+
+func (pb *pageBuilder) answers(id, preset string, all []string) []builder.Option {
+	return builder.OneOf(cmp.Or(pb.form.texts[id], preset), answer(pb.Model, func(a string) { pb.form.set(id, a) }), answerName, all...)
+}
+
+func (pb *pageBuilder) questionFields() {
+	for _, q := range pb.draft.questions {
+		if options := pb.answers(q.id, "", q.answers); q.id == accessID {
+			pb.Select(q.id, q.text.Key, options).Empty = phrase.T("dates.choose")
+		} else {
+			pb.Choice(q.id, q.text.Key, options).Hint = q.hint
+		}
+	}
+	if pb.draft.asksWithdraw {
+		b := pb.textField(withdrawID, phrase.T("dates.withdraw"))
+		b.Today, b.Hint = pb.today().String(), phrase.T("dates.withdraw_hint")
+	}
+}
+
+func (pb *pageBuilder) fold(id, label string, isOpen *bool) bool {
+	pb.Add(page.Block{Kind: page.Fold, ID: id, Text: phrase.T(label), On: *isOpen})
+	pb.OnPress(id, func() { *isOpen = !*isOpen })
+	return *isOpen
+}
+
+// rareFields adds exceptions, and what may go with opening hours.
+func (pb *pageBuilder) rareFields() {
+	f := &pb.form
+	hasParts := !f.is(plan.Closed, plan.Away) && slices.ContainsFunc(f.who, ofKind(officeKind, siteKind, departmentKind))
+	if !pb.asksHours() || !pb.hasQueues() {
+		if hasParts {
+			pb.exceptField("dates.except")
+		}
+		return
+	}
+	label := "dates.more_access"
+	if hasParts {
+		label = "dates.more_except"
+	} else if f.givesHours() {
+		label = "dates.more_room"
+	}
+	isAsked := slices.ContainsFunc(pb.draft.questions, func(q question) bool { return q.id == accessID })
+	isOpen := pb.fold(moreID, label, &f.showsMore)
+	if hasParts && (isOpen || f.except != nil) {
+		pb.exceptField("dates.except")
+	}
+	if !isAsked && (isOpen || f.access() != "") {
+		pb.Select(accessID, "dates.access", pb.answers(accessID, asUsual, append([]string{asUsual}, accessAnswers...)))
+	}
+	if isOpen {
+		pb.accessHoursFields()
+	}
+	if isOpen && f.givesHours() {
+		pb.roomFields()
+	}
+}

@@ -1,0 +1,244 @@
+package dates
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// The form's controls.
+const (
+	daysID         = "days"
+	repeatID       = "repeat"
+	weekdaysID     = "weekdays"
+	nthID          = "nth"
+	duringID       = "during"
+	kindID         = "kind"
+	whoID          = "who"
+	exceptID       = "except"
+	hoursID        = "day_hours"
+	byWeekdayID    = "by_weekday"
+	accessID       = "access"
+	ticketHoursID  = "ticket_hours"
+	bookingHoursID = "booking_hours"
+	roomID         = "room"
+	floorID        = "floor"
+	standInsID     = "stand_ins"
+	sentenceID     = "day_reason"
+	withdrawID     = "withdraw_until"
+	moreID         = "more"
+)
+
+func weekdayID(day time.Weekday) string { return hoursID + " " + strconv.Itoa(int(day)) }
+
+// form is what has been typed and chosen. It keeps answers that the chosen effect has no use for, in case she goes back.
+type form struct {
+	id  plan.EntryID       // under which it will be stored
+	old plan.CalendarEntry // what it changes, as that was last shown; zero for a new one
+
+	what                  plan.Effect
+	who, except, standIns []subject
+	texts                 page.Fields // typed texts, and the answers to questions
+	sentence, floor       plan.Names
+
+	typed     calendartext.When // read from the field of days
+	weekdays  []time.Weekday    // from the controls below it; what is typed comes first
+	nth       []int
+	picked    string // the days, as page.Month takes them
+	byWeekday bool
+
+	lang                   string // of the sentence and floor that are shown; empty for the office's
+	showsRepeat, showsMore bool
+	showsMissing           bool   // empty fields count as faults
+	editedField            string // its fault waits until it is left
+	isTouched              bool
+	colleague              phrase.Text // what somebody else has done to the entry meanwhile
+}
+
+func (f *form) set(id, text string) { f.texts = f.texts.With(page.Typed{ID: id, Text: text}) }
+
+func (f *form) text(id string) string { return strings.TrimSpace(f.texts[id]) }
+
+func (f *form) is(what ...plan.Effect) bool { return slices.Contains(what, f.what) }
+
+// givesHours reports whether the effect is about opening hours. Other effects may hold for a part of the day.
+func (f *form) givesHours() bool { return f.is(plan.OtherHours, plan.OnDuty, plan.OfferedOnly) }
+
+// keepsSomeOpen reports whether it is a closure of whole days with exceptions, which may have hours.
+func (f *form) keepsSomeOpen() bool {
+	return f.is(plan.Closed) && f.except != nil && f.text(duringID) == "" && !f.typed.During.Valid()
+}
+
+func (f *form) period() calendar.Period {
+	p := f.typed.Period
+	if len(p.Weekdays) == 0 {
+		p.Weekdays, p.Nth = f.weekdays, f.nth
+	}
+	return p
+}
+
+// setPeriod writes the days into their field, and all else into the controls below it.
+func (f *form) setPeriod(p calendar.Period, lang string) {
+	if during := calendartext.Hours(f.typed.During); during != "" && !f.givesHours() {
+		f.set(duringID, during)
+	} else if during != "" && f.text(hoursID) == "" {
+		f.set(hoursID, during)
+	}
+	f.weekdays, f.nth = p.Weekdays, p.Nth
+	f.typed = calendartext.When{Period: calendar.Period{Days: p.Days, FurtherNotice: p.FurtherNotice && !p.HasEnd()}}
+	f.showsRepeat = f.showsRepeat || f.weekdays != nil || f.text(duringID) != ""
+	if p.Days != nil {
+		f.set(daysID, calendartext.WriteWhen(f.typed, lang))
+	}
+}
+
+// openEntry shows the form of a stored entry, or begins one with what is filled in.
+func (m *Model) openEntry(e plan.CalendarEntry) {
+	stored, isStored := m.plan.Entry(e.ID)
+	if isStored {
+		e = stored
+	}
+	m.form = formOf(e, m.win.Lang)
+	f := &m.form
+	if f.old = stored; isStored && !e.ID.IsOld() {
+		f.id = e.ID
+	}
+	if !isStored && !slices.Contains(m.offeredEffects(), e.What) {
+		f.what = ""
+	}
+	if !isStored && !m.storesEntries() {
+		f.who = m.asOldSubjects(f.who)
+	}
+	if e.Who.IsZero() && f.what != "" {
+		m.chooseEffect(f.what)
+	}
+	m.compose()
+	for _, q := range m.draft.questions { // a stored entry has answered them by what it leaves out
+		if isStored && f.texts[q.id] == "" && q.unsaid != "" {
+			f.set(q.id, q.unsaid)
+		}
+	}
+	if !e.Who.IsZero() && !m.isInScope(&e) {
+		m.scope = m.scopes()[0]
+	}
+	m.compose()
+	m.revealPeriod()
+	m.nav.GoHome()
+	m.focusOn(daysID)
+}
+
+// asOldSubjects replaces departments by their services, for the plan's older fields.
+func (m *Model) asOldSubjects(list []subject) []subject {
+	departments := only(list, ofKind(departmentKind))
+	return only(m.permitted, func(s subject) bool {
+		return slices.Contains(list, s) || s.is(serviceKind) && s.isWithin(m.plan, departments...)
+	})
+}
+
+func formOf(e plan.CalendarEntry, lang string) form {
+	f := form{
+		what: e.What, who: split(e.Who), except: split(e.Except), standIns: subjectsOf(deskKind, e.StandIns),
+		sentence: e.Sentence, floor: e.Floor, byWeekday: e.Week != calendar.Week{} && e.What != plan.Closed,
+		texts: page.Fields{
+			duringID: calendartext.Hours(e.During), accessID: string(e.Access), roomID: e.Room,
+			ticketHoursID: calendartext.Hours(e.TicketHours), bookingHoursID: calendartext.Hours(e.BookingHours),
+		},
+	}
+	if f.byWeekday {
+		f.setWeek(e.Week)
+	} else if e.HasHours() {
+		f.set(hoursID, calendartext.WriteEntryHours(calendartext.EntryHours{Hours: e.Hours, Week: e.Week, Opens: e.Opens, Closes: e.Closes}, lang))
+	}
+	if !e.WithdrawUntil.IsZero() {
+		f.set(withdrawID, calendartext.Date(e.WithdrawUntil))
+	}
+	f.setPeriod(e.When, lang)
+	f.takeAnswers(&e)
+	f.showsMore = f.except != nil && !f.is(plan.Closed) || e.Room != "" && !f.is(plan.OtherRoom) || e.Access != "" && !f.is(plan.OtherAccess)
+	return f
+}
+
+func (f *form) setWeek(week calendar.Week) {
+	for day, span := range week {
+		f.set(weekdayID(time.Weekday(day)), calendartext.Hours(span))
+	}
+}
+
+// chooseEffect keeps the subjects of which the effect can be said. If none is left of those that she chose, she chooses again.
+func (m *Model) chooseEffect(what plan.Effect) {
+	f := &m.form
+	if f.who == nil || f.what != "" && slices.Equal(f.who, m.defaultWho(f.what)) {
+		f.who = m.defaultWho(what)
+	}
+	if f.what != what && f.what != "" { // these would act unseen
+		f.set(accessID, "")
+		f.set(roomID, "")
+		f.floor, f.showsMore = plan.Names{}, f.except != nil
+	}
+	f.what = what
+	m.setWho(only(f.who, func(s subject) bool { return takes(what, s) }))
+	if f.givesHours() && f.text(hoursID) == "" {
+		f.set(hoursID, f.text(duringID))
+	}
+}
+
+// tickWho adds or removes a subject. It takes the place of what it is part of, and of its own parts.
+func (m *Model) tickWho(ticked subject) {
+	list := toggled(m.form.who, ticked)
+	if slices.Contains(list, ticked) {
+		list = only(list, func(s subject) bool {
+			isBeside := ticked.is(officeKind) && s.is(siteKind) && m.form.givesHours() // the hours then replace its own week
+			return s == ticked || isBeside || !s.is(officeKind) && !s.isWithin(m.plan, ticked) && !ticked.isWithin(m.plan, s)
+		})
+	}
+	m.setWho(list)
+}
+
+func (m *Model) setWho(list []subject) {
+	f := &m.form
+	f.who = list
+	f.except = only(f.except, among(m.possibleExceptions()))
+	f.standIns = only(f.standIns, func(s subject) bool { return !slices.Contains(list, s) })
+}
+
+func (m *Model) closeForm() {
+	m.form, m.draft = form{}, draft{}
+	m.focusOn(monthID)
+}
+
+// followColleagues says what has become of the entry that is being changed, and keeps all that was typed.
+func (m *Model) followColleagues() {
+	f := &m.form
+	exists := among(allSubjects(m.plan))
+	f.who, f.except, f.standIns = only(f.who, exists), only(f.except, exists), only(f.standIns, exists)
+	now, isThere := m.plan.Entry(cmp.Or(f.old.ID, f.id))
+	switch {
+	case isThere && isSame(now, f.old):
+		f.old = now
+		return
+	case isThere && isSame(now, m.draft.entry): // the answer to saving it was lost
+		m.closeForm()
+	case isThere:
+		f.old, f.colleague = now, phrase.T("dates.changed_meanwhile", "Entry", m.sentenceOf(now))
+	case f.old.ID != "":
+		f.old, f.id, f.colleague = plan.CalendarEntry{}, "", phrase.T("dates.removed_meanwhile")
+	default:
+		return
+	}
+	m.nav.GoHome()
+}
+
+// isSame reports whether two entries say the same.
+func isSame(a, b plan.CalendarEntry) bool {
+	a.ID = b.ID
+	return queue.SameEntry(a, b)
+}

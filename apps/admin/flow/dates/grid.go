@@ -1,0 +1,145 @@
+package dates
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// grid words the days of the chosen calendar, as they will be once the form is applied.
+type grid struct {
+	*Model
+	days  plan.Days
+	shown []*plan.CalendarEntry // the form's first, so that a full cell does not hide it
+}
+
+// maxLines bounds the work for a day. Its cell shows fewer, and the list has all its entries.
+const maxLines = 8
+
+func (m *Model) newGrid(first, last calendar.Date) grid {
+	g := grid{Model: m, days: m.actualDays()}
+	hasDraft := m.draft.next != nil
+	if hasDraft {
+		g.days, g.shown = m.draftDays(), []*plan.CalendarEntry{&m.draft.entry}
+	}
+	for i := range m.entries {
+		if e := &m.entries[i].CalendarEntry; !e.When.EndsBefore(first) && !last.Before(e.When.Bounds().From) && (!hasDraft || e.ID != m.form.old.ID) {
+			g.shown = append(g.shown, e)
+		}
+	}
+	g.shown = only(g.shown, m.isInScope)
+	return g
+}
+
+func cell(tone page.Tone, text string) page.Cell {
+	return page.Cell{Text: phrase.Words(text), Tone: tone}
+}
+
+func (m *Model) hoursOrClosed(s calendar.Span) string {
+	return cmp.Or(calendartext.Hours(s), m.say(phrase.T("setup.closed")))
+}
+
+// briefly leaves room for a name after the hours.
+func (m *Model) briefly(s calendar.Span) string {
+	return strings.ReplaceAll(m.hoursOrClosed(s), ":00", "")
+}
+
+func (g grid) dayRow(d calendar.Date, isFirst bool) page.Row {
+	lang, day := g.win.Lang, g.days.On(d)
+	row := page.Row{ID: d.String(), Text: phrase.Words(strconv.Itoa(d.Day)), Detail: phrase.Words(i18n.LongDate(lang, hours.Noon(d))), On: g.form.period().Has(d)}
+	if isFirst || d.Day == 1 {
+		row.Text = phrase.Words(i18n.DayOfMonth(lang, hours.Noon(d)))
+	}
+	open, usual := hoursOf(g.plan, day, g.scope)
+	first := cell(page.Plain, g.hoursOrClosed(open))
+	if row.Off = !open.Valid(); open != usual {
+		first.Tone = page.Strong
+	}
+	if g.scope.is(serviceKind) && day.Rests(plan.ServiceID(g.scope.id)) {
+		row.Cells = []page.Cell{cell(page.Dim, g.say(phrase.T("offered.resting")))}
+		return row
+	}
+	building := day.Site(g.scope.site(g.plan))
+	lines := []page.Cell{first, cell(page.Plain, g.accessLine(day))}
+	for _, e := range g.shown {
+		if len(lines) < maxLines && e.When.Has(d) {
+			lines = append(lines, g.labels(day, e)...)
+		}
+	}
+	if building.Why == calendar.ByHoliday {
+		lines = append(lines, cell(page.Plain, g.say(hours.Why(building.Day))))
+	}
+	lines = append(lines, g.otherBuildings(day, building)...)
+	if d == g.days.Today.Date {
+		lines = append(lines, builder.Map(g.staffLines(g.days), func(line string) page.Cell { return cell(page.Bad, line) })...)
+		if planned, _ := hoursOf(g.plan, g.daysOf(g.days.Plan).On(d), g.scope); planned != open {
+			lines = append(lines, cell(page.Dim, g.say(phrase.T("dates.changed_today"))))
+		}
+	}
+	if row.On && g.Unsaved() && (open.Valid() || usual.Valid()) {
+		lines = append(lines, cell(page.Dim, g.say(phrase.T("dates.not_applied"))))
+	}
+	row.Cells = only(lines, func(c page.Cell) bool { return !c.Text.Empty() })
+	return row
+}
+
+// hoursOf returns a subject's hours on a day, and those usual on that weekday.
+func hoursOf(p *plan.Plan, day plan.Day, s subject) (open, usual calendar.Span) {
+	switch s.kind {
+	case officeKind, siteKind:
+		o := day.Site(s.site(p))
+		return o.Hours, o.Usual
+	case unitKind:
+		o := day.Unit(plan.UnitID(s.id))
+		return o.Hours, o.Usual
+	}
+	for _, id := range s.services(p) {
+		if own := day.Service(id); own.IsOffered() { // a stop shortens it, but hours for appointments alone do not
+			open, usual = open.Union(own.Tickets).Union(own.Hours.Outside(own.TicketLimit)), usual.Union(own.Usual)
+		}
+	}
+	if s.is(deskKind) {
+		open = open.Outside(day.Away(plan.DeskID(s.id)))
+	}
+	return open, usual
+}
+
+// accessLine says when the chosen service has tickets and appointments.
+func (g grid) accessLine(day plan.Day) string {
+	id := plan.ServiceID(g.scope.id)
+	if !g.scope.is(serviceKind) {
+		return ""
+	}
+	text := hours.Access(day, id)
+	if booked := day.Appointments(id); text.Empty() && booked.Valid() {
+		text = phrase.T("dates.label.appointments", "Hours", g.briefly(booked))
+	}
+	return strings.ReplaceAll(g.say(text), ":00", "")
+}
+
+// otherBuildings names those that depart from the first, in the whole office's calendar.
+func (g grid) otherBuildings(day plan.Day, first plan.Opening) (lines []page.Cell) {
+	for i := 1; i < len(g.plan.Sites) && g.scope.is(officeKind); i++ {
+		s := &g.plan.Sites[i]
+		other := day.Site(s.ID)
+		isUsual, text := other.Hours == other.Usual, g.briefly(other.Hours)+": "+s.Name.In(g.win.Lang)
+		switch {
+		case other.Hours == first.Hours:
+		case !other.Open && isUsual && first.Usual.Valid(): // as in every week
+		case isUsual && first.Hours == first.Usual:
+			lines = append(lines, cell(page.Dim, text))
+		default:
+			lines = append(lines, cell(page.Bad, text))
+		}
+	}
+	return lines
+}

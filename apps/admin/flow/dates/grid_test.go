@@ -1,0 +1,56 @@
+package dates
+
+import (
+	"testing"
+	"time"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+func TestTodaysCellShowsWhatWasDoneAndWhatTheFormWouldDo(t *testing.T) {
+	w := sit(t, town())
+	today := w.m.today()
+	day, _ := queue.PlannedDay(w.m.plan, today, time.UTC)
+	w.give(day)
+	w.give(queue.StopService{Service: "passport"})
+	w.hear()
+	const stop = " | No tickets from 10:42: Paszport"
+	w.shows("Whole", today, "8:00–16:00"+stop)
+	w.do("days=23.11; kind=Other; day_hours=8-14")
+	w.shows("Whole", today, "8:00–14:00"+stop+" | not applied yet")
+	w.do("changes")
+	w.reads("also holds for today")
+	w.do("back; cancel")
+	w.give(queue.Rescheduled(w.m.plan, w.office.Queue.Day, between(8, 13), time.UTC))
+	w.hear()
+	w.shows("Whole", today, "8:00–13:00"+stop+" | changed for today")
+}
+
+func TestARestingServiceHasNoHours(t *testing.T) {
+	w := sit(t, town(func(p *plan.Plan) { p.Services[1].Resting = true }))
+	w.shows("Paszport", december(1), english(phrase.T("offered.resting")))
+}
+
+func TestOfEndedEntriesOnlyASeasonStaysListed(t *testing.T) {
+	w, past := sit(t, town()), december(1).AddDays(-20)
+	for _, what := range []plan.Effect{plan.Closed, plan.OfferedOnly} {
+		w.give(queue.SaveEntry{Entry: plan.CalendarEntry{ID: plan.EntryID(what), What: what, Who: joined(subject{serviceKind, "pay"}), When: calendar.Between(past, past)}})
+	}
+	if w.hear(); len(w.block("entered").Rows) != 1 {
+		t.Errorf("want one entry, got:\n%s", w.text())
+	}
+	w.reads("Over, so closed now")
+	w.do("entered=; remove")
+	w.reads("on all its usual days again")
+}
+
+func TestAClickDoesNotMoveAnEntryThatWasOnlyLookedAt(t *testing.T) {
+	w := sit(t, town())
+	w.enter("days=1.12; kind=Closed")
+	if w.enter("entered=; month=2026-12-02/2026-12-02; kind=Closed"); len(w.entries()) != 2 {
+		t.Errorf("got %+v, want two entries", w.entries())
+	}
+}

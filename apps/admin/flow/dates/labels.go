@@ -1,0 +1,94 @@
+package dates
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/periodtext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// labels returns what a day's hours do not yet say of an entry. Hours come first, since a cell cuts the end.
+func (g grid) labels(day plan.Day, e *plan.CalendarEntry) (lines []page.Cell) {
+	if !g.holds(day, e) {
+		return nil
+	}
+	tone := page.Bad
+	if e.IsLasting() {
+		tone = page.Dim
+	}
+	add := func(what string, who []subject) {
+		lines = append(lines, cell(tone, periodtext.Join(": ", what, g.namesOf(who))))
+	}
+	parts := g.partsOfScope(e.Who)
+	switch e.What {
+	case plan.Away:
+		add(g.absenceLabel(e), nil)
+		if unserved := only(g.plan.ServicesOf(*e), day.AllAbsent); unserved != nil && !g.days.OpenInAbsence && !g.scope.is(serviceKind) {
+			add(g.briefly(calendar.Span{}), subjectsOf(serviceKind, unserved))
+		}
+	case plan.OtherRoom:
+		add(g.say(phrase.T("dates.label.room", "Room", e.Room)), parts)
+	case plan.OtherAccess:
+		if !g.scope.is(serviceKind) {
+			add(g.say(answerName(string(e.Access))), parts)
+		}
+	case plan.OnlySentence:
+		add(e.Sentence.In(g.win.Lang), nil)
+	default:
+		for _, s := range slices.Concat(parts, g.partsOfScope(e.Except)) {
+			if !s.is(siteKind) && len(lines) < maxLines { // otherBuildings has those
+				open, _ := hoursOf(g.plan, day, s)
+				add(g.briefly(open), []subject{s})
+			}
+		}
+		if parts == nil {
+			lines = append(lines, cell(page.Plain, e.Sentence.In(g.win.Lang)))
+		}
+	}
+	return lines
+}
+
+func (g grid) partsOfScope(all plan.Subjects) []subject {
+	return only(split(all), func(s subject) bool { return s != g.scope && (g.scope.is(officeKind) || s.isWithin(g.plan, g.scope)) })
+}
+
+// holds is false on the days of an entry that are closed anyway, or that another entry decides.
+func (g grid) holds(day plan.Day, e *plan.CalendarEntry) bool {
+	other := day.Without(e.ID)
+	if e.ID.IsOld() || !g.storesEntries() {
+		other = day.Usual()
+	}
+	return slices.ContainsFunc(append(named(g.plan, e), named(g.plan, &plan.CalendarEntry{Who: e.Except})...), func(s subject) bool {
+		switch open := plannedHours(day, s); {
+		case e.What == plan.Closed, e.What == plan.OtherHours, e.What == plan.OnDuty:
+			return open != plannedHours(other, s)
+		case s.is(serviceKind) && e.Who.Desks == nil && (e.What == plan.OtherRoom || e.What == plan.OtherAccess):
+			return findingOf(day, s) != findingOf(other, s)
+		default:
+			return open.Valid()
+		}
+	})
+}
+
+func (g grid) absenceLabel(e *plan.CalendarEntry) string {
+	numbers := func(ids []plan.DeskID) string {
+		return strings.Join(builder.Map(ids, func(id plan.DeskID) string {
+			desk, _ := g.plan.Desk(id)
+			return strconv.Itoa(desk.Number)
+		}), ", ")
+	}
+	text := phrase.T("dates.label.away", "Desks", numbers(e.Who.Desks))
+	if len(e.StandIns) > 0 {
+		text = phrase.T("dates.label.covers", "Desks", numbers(e.Who.Desks), "Others", numbers(e.StandIns))
+	}
+	if e.During.Valid() {
+		return g.briefly(e.During) + ": " + g.say(text)
+	}
+	return g.say(text)
+}

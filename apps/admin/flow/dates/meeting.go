@@ -1,0 +1,97 @@
+package dates
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// Typing stays fast in a full calendar, since only so many entries are compared and named. The grid shows the rest.
+const (
+	maxCompared = 20
+	maxMeetings = 3
+)
+
+// noteMeetings says which entry holds wherever another has the same day and subject.
+func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
+	if e.What == plan.OnlySentence {
+		return
+	}
+	var lines []string
+	var compared int
+	weight := page.Info
+	for i := 0; i < len(m.entries) && compared < maxCompared && len(lines) < maxMeetings; i++ {
+		other := &m.entries[i].CalendarEntry
+		isAnswered := slices.Contains(e.Keeps, other.ID) || slices.Contains(e.Cancels, other.ID)
+		if other.ID == e.ID || other.ID == m.form.old.ID || other.What == plan.OnlySentence || isAnswered {
+			continue
+		}
+		days := m.sharedDates(e.When, other.When)
+		if days == nil {
+			continue
+		}
+		subjects := sharedSubjects(o.next, e, other)
+		if subjects == nil {
+			continue
+		}
+		compared++
+		if key := verdict(o.next, e.ID, other.ID, subjects, days); key != "" {
+			if lines = append(lines, m.say(phrase.T(key, "Entry", m.sentenceOf(*other)))); key == otherHolds {
+				weight = page.Warning
+			}
+		}
+	}
+	if lines != nil {
+		o.note("meets", weight, phrase.Words(strings.Join(lines, "\n")))
+	}
+}
+
+// sharedSubjects returns some of the buildings, units and services that both entries speak of.
+func sharedSubjects(p *plan.Plan, a, b *plan.CalendarEntry) []subject {
+	const most = 12
+	all := slices.Concat(named(p, a), named(p, b), named(p, &plan.CalendarEntry{Who: a.Except}), named(p, &plan.CalendarEntry{Who: b.Except}))
+	if a.Access != "" || b.Access != "" || a.Room != "" || b.Room != "" {
+		all = append(all, subjectsOf(serviceKind, p.ServicesOf(*a))...)
+	}
+	for _, e := range []*plan.CalendarEntry{a, b} {
+		who := append(split(e.Who), named(p, e)...)
+		all = only(all, func(s subject) bool { return s.isWithin(p, who...) })
+	}
+	return all[:min(len(all), most)]
+}
+
+const (
+	thisHolds  = "dates.this_holds"
+	otherHolds = "dates.other_holds"
+	bothHold   = "dates.both_hold"
+)
+
+// verdict compares the days that two entries give together and each alone. It is empty if they do not meet.
+func verdict(p *plan.Plan, this, other plan.EntryID, subjects []subject, days []calendar.Date) (key string) {
+	withoutOther := p.WithoutEntry(other)
+	for _, d := range days {
+		together, alone := p.On(d), withoutOther.On(d)
+		otherAlone, bare := together.Without(this), alone.Without(this)
+		for _, s := range subjects {
+			both, mine, theirs, neither := findingOf(together, s), findingOf(alone, s), findingOf(otherAlone, s), findingOf(bare, s)
+			found := bothHold
+			switch {
+			case mine == neither && both == theirs, theirs == neither && both == mine, mine == theirs && both == mine:
+				continue
+			case both == theirs:
+				found = otherHolds
+			case both == mine:
+				found = thisHolds
+			}
+			if key != "" && key != found {
+				return bothHold
+			}
+			key = found
+		}
+	}
+	return key
+}

@@ -1,0 +1,189 @@
+// Package dates is the calendar of the manager's window: what residents get on each day, and the one form for
+// whatever the office announces. An entry is saved by itself, apart from the draft of the settings.
+package dates
+
+import (
+	"fmt"
+	"hash/fnv"
+	"slices"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/displaced"
+	"okienko/apps/admin/flow/nav"
+	"okienko/apps/admin/flow/screenform"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Intent is a side effect that Update requests: feed.Send, section.Open or displaced.OpenContacts.
+type Intent = any
+
+type place string
+
+const (
+	calendarPlace place = "calendar"
+	reviewPlace   place = "entry_review"
+)
+
+// Model is the state of the calendar. It is a value type: Update returns a new one.
+type Model struct {
+	nav     nav.State[place, change]
+	win     section.Window
+	intents []Intent
+
+	plan         *plan.Plan // never changed in place
+	level        int
+	staffsDay    plan.Today
+	appointments displaced.Calendar
+	displays     []screenform.Display // those with hours of their own
+
+	known     knownKey // what the next two were made from
+	entries   []wordedEntry
+	permitted []subject // for which the person may make entries at this computer
+
+	scope  subject       // whose days are shown
+	monday calendar.Date // of the first week; zero for the present one
+	form   form
+	draft  draft // follows from the form
+
+	reviewed change
+	outlook  outlook // of the reviewed change
+	callList displaced.Model
+	undo     change // reverses the last one from this window
+
+	focus      string
+	focusCount int
+	idCount    int
+}
+
+type knownKey struct {
+	version      plan.Version
+	count, level int // absences are erased without a new version
+	today        calendar.Date
+	lang         string
+}
+
+// New returns the initial model.
+func New() Model {
+	return Model{nav: nav.New[place, change]("dates", calendarPlace), plan: new(plan.Plan)}
+}
+
+// Update applies a message.
+func Update(m Model, msg any, w section.Window) (Model, []Intent) {
+	if w.Who != m.win.Who { // the next person finds nothing of the last
+		m.nav.Reset()
+		m.form, m.draft, m.undo, m.scope, m.known = form{}, draft{}, change{}, subject{}, knownKey{}
+	}
+	m.win = w
+	news, isNews := msg.(feed.News)
+	if isNews && news.State != nil {
+		m.onNews(news)
+	}
+	outcome, _ := m.nav.Update(msg) // a job has one command
+	if outcome != nil {
+		m.onOutcome(*outcome)
+	}
+	if w.Entry != section.Hours || m.plan.Revision == 0 {
+		m.known, m.callList = knownKey{}, displaced.Model{}
+		return m, nil
+	}
+	m.refresh(isNews)
+	switch msg := msg.(type) {
+	case section.Open:
+		m.onOpen(msg.Item)
+	case section.OpenEntry:
+		m.openEntry(msg.Entry)
+	case displaced.Contacts:
+		m.callList = m.callList.WithContacts(msg)
+	case page.Left:
+		m.form.editedField = ""
+	default:
+		if builder.ControlID(msg) != "" {
+			m.onInput(msg)
+		}
+	}
+	intents := m.intents
+	m.intents = nil
+	return m, intents
+}
+
+func (m *Model) onNews(n feed.News) {
+	p := n.State.Queue.Plan
+	m.win.Now, m.win.Zone = n.Now, n.In(m.win.Zone)
+	m.plan, m.level = &p, n.State.Machines.Level
+	m.staffsDay = n.State.Queue.Days(n.Now, m.win.Zone).Today
+	m.appointments, m.displays = m.appointments.WithState(n.State, n.Now), screenform.DisplaysWithHours(n.State)
+}
+
+// refresh works out anew what follows from the plan, if that has changed.
+func (m *Model) refresh(isNews bool) {
+	key := knownKey{m.plan.Version(), len(m.plan.Calendar) + len(m.plan.Absences), m.level, m.today(), m.win.Lang}
+	if key == m.known {
+		return
+	}
+	if m.known = key; isNews { // the window's check of rights learns of the news only after the sections
+		m.known = knownKey{}
+	}
+	m.entries, m.permitted = m.wordEntries(), m.permittedSubjects()
+	if scopes := m.scopes(); !slices.Contains(scopes, m.scope) {
+		m.scope = scopes[0]
+	}
+	if m.nav.Busy() { // the news may be of this very change
+		return
+	}
+	m.followColleagues()
+	m.compose()
+	if !m.nav.AtHome() {
+		m.renewReview()
+	}
+}
+
+func (m *Model) request(intents ...Intent) { m.intents = append(m.intents, intents...) }
+
+func (m *Model) today() calendar.Date { return calendar.DateOf(m.win.Now.Time(), m.win.Zone) }
+
+func (m *Model) say(t phrase.Text) string { return i18n.Say(m.win.Lang, t) }
+
+// storesEntries is false until every computer has been upgraded. The form then writes the plan's older fields.
+func (m *Model) storesEntries() bool { return m.level >= plan.StaffLevel }
+
+func (m *Model) daysOf(p *plan.Plan) plan.Days {
+	return plan.Days{Plan: p, OpenInAbsence: m.level < queue.QuietLevel}
+}
+
+func (m *Model) focusOn(id string) {
+	m.focus = id
+	m.focusCount++
+}
+
+// newID returns an id that no other window makes, and that does not show which one has.
+func (m *Model) newID() plan.EntryID {
+	m.idCount++
+	h := fnv.New64a()
+	fmt.Fprintln(h, m.win.Self, m.win.Client, int64(m.win.Now), m.plan.CalendarVersion, m.idCount)
+	return plan.EntryID(fmt.Sprintf("e%016x", h.Sum64()))
+}
+
+// Home reports whether the calendar itself is shown.
+func (m Model) Home() bool { return m.nav.AtHome() }
+
+// Unsaved reports whether the form holds a finished entry that the office does not have.
+func (m Model) Unsaved() bool { return m.draft.next != nil && m.form.isTouched }
+
+// NotSaved warns of that before the window closes.
+func (m Model) NotSaved() Model {
+	m.nav.Warn(phrase.T("dates.not_saved"))
+	return m
+}
+
+// WithoutContacts hides the contacts of the displaced again.
+func (m Model) WithoutContacts() Model {
+	m.callList = displaced.Model{}
+	return m
+}

@@ -1,0 +1,80 @@
+package dates
+
+import (
+	"cmp"
+	"strings"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/exceptions"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+)
+
+const (
+	monthID    = "month"
+	shownWeeks = 5
+)
+
+func mondayOf(d calendar.Date) calendar.Date { return d.AddDays(-(int(d.Weekday()) + 6) % 7) }
+
+func (m *Model) firstShownDay() calendar.Date { return cmp.Or(m.monday, mondayOf(m.today())) }
+
+// revealDay turns the calendar to a day. One just below it moves it by a week, as an arrow key should.
+func (m *Model) revealDay(d calendar.Date) {
+	first := m.firstShownDay()
+	switch below := first.AddDays(7 * shownWeeks); {
+	case mondayOf(d) == below:
+		m.monday = first.AddDays(7)
+	case d.Before(first) || below.Before(d):
+		m.monday = mondayOf(d)
+	}
+}
+
+// revealPeriod turns to the next of the form's days, and to as many more as fit.
+func (m *Model) revealPeriod() {
+	p := m.form.period()
+	if p.Days == nil {
+		return
+	}
+	first := append(m.firstDates(p), p.Bounds().From)[0]
+	last := cmp.Or(p.Bounds().To, first)
+	m.monday, m.form.picked = calendar.Date{}, last.String()+page.RangeSeparator+first.String()
+	m.revealDay(last)
+	m.revealDay(first)
+}
+
+func (pb *pageBuilder) month() {
+	first := pb.firstShownDay()
+	last := first.AddDays(7*shownWeeks - 1)
+	pb.Page.Subtitle = phrase.Words(calendartext.Date(first) + "–" + calendartext.Date(last))
+	b := page.Block{Kind: page.Month, ID: monthID, Today: pb.today().String(), Value: pb.form.picked, Hint: phrase.T("dates.keys")}
+	g := pb.newGrid(first, last)
+	for d := range exceptions.Days(first, last) {
+		b.Rows = append(b.Rows, g.dayRow(d, d == first))
+	}
+	pb.Add(b)
+	builder.On(pb.Builder, monthID, answer(pb.Model, pb.pickDays))
+	builder.On(pb.Builder, monthID, func(page.Opened) { pb.focusOn(kindID) })
+}
+
+// pickDays gives the form its days. A stored entry that she has only looked at is left as it is.
+func (m *Model) pickDays(picked page.Picked) {
+	a, b, _ := strings.Cut(picked.Row, page.RangeSeparator)
+	from, errFrom := calendar.ParseDate(a)
+	to, errTo := calendar.ParseDate(b)
+	if errFrom != nil || errTo != nil {
+		return
+	}
+	if m.revealDay(to); to.Before(from) {
+		from, to = to, from
+	}
+	if m.form.old.ID != "" && !m.form.isTouched {
+		m.form = form{}
+	}
+	p := m.form.period()
+	p.Days = []calendar.Range{{From: from, To: to}}
+	m.repeat(p)
+	m.form.picked = picked.Row
+}

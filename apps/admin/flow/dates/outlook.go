@@ -1,0 +1,187 @@
+package dates
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/displaced"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// outlook is what a change would do.
+type outlook struct {
+	next    *plan.Plan
+	lines   []string // that residents will read
+	notes   []page.Block
+	lost    []booking.Booking
+	blocker phrase.Text // why it cannot be applied
+}
+
+func (o *outlook) note(id string, weight page.Weight, text phrase.Text) {
+	o.notes = append(o.notes, page.Block{Kind: page.Note, ID: id, Weight: weight, Text: text})
+}
+
+// outlookOf looks at a change. Only a thorough look searches a long entry's whole year for an effect.
+func (m *Model) outlookOf(c change, isThorough bool) outlook {
+	o := outlook{next: m.planAfter(c)}
+	o.lost, o.blocker = m.appointments.ByPlan(o.next, m.win.Now), m.blockerOf(c, o.next, isThorough)
+	e := c.to
+	if c.from.What == plan.OfferedOnly && e.What != plan.OfferedOnly {
+		o.note("season", page.Warning, phrase.T("dates.season_removed"))
+	}
+	if e.ID == "" || e.When.EndsBefore(m.today()) {
+		return o
+	}
+	if m.storesEntries() {
+		o.lines = hours.Announcement(o.next, e, m.today(), m.form.shownLang(m.win.Lang))
+		m.noteMeetings(&o, &e)
+	} else if e.What != plan.Away {
+		o.lines = []string{m.sentenceOf(e)}
+	}
+	m.noteClosedDays(&o, &e)
+	m.noteAbsence(&o, &e)
+	m.noteUnbookable(&o, &e)
+	if isThorough {
+		m.noteDarkDisplays(&o, &e)
+	}
+	if isThorough && e.When.Has(m.today()) {
+		key := "dates.from_today"
+		if !m.storesEntries() && m.staffsDay.ByHand && m.staffsDay.Date == m.today() && e.What != plan.Away {
+			key = "dates.today_by_hand"
+		}
+		o.note("today", page.Warning, phrase.T(key))
+	}
+	return o
+}
+
+func (m *Model) blockerOf(c change, next *plan.Plan, isThorough bool) phrase.Text {
+	e, today := c.to, m.today()
+	if r := m.win.Forbids(m.commandFor(c)); r != nil {
+		return refusal.Text(r)
+	}
+	if isThorough && (!m.storesEntries() || c.edit != nil) {
+		if problems := next.CheckAt(func(level int) bool { return m.level >= level }); len(problems) > 0 {
+			return problemText(problems[0])
+		}
+	}
+	switch isOver := e.When.EndsBefore(today); {
+	case e.ID == "", c.isUndo:
+	case isOver && e.When.Bounds().From == c.from.When.Bounds().From: // it has ended early
+	case isOver:
+		return phrase.T("dates.past", "Days", calendartext.WriteWhen(calendartext.When{Period: e.When}, m.win.Lang))
+	case comingCount(next, today) > max(plan.MaxEntries, comingCount(m.plan, today)):
+		return phrase.T("dates.too_many", "Number", strconv.Itoa(plan.MaxEntries))
+	case c.from.ID != "" && e.When.Bounds().From.Before(today): // what is left of it may be a weekend
+	case (isThorough || len(m.firstDates(e.When)) < sampleDates) && !m.hasEffect(c, next):
+		return m.noEffectText(&e)
+	}
+	return phrase.Text{}
+}
+
+func comingCount(p *plan.Plan, today calendar.Date) (n int) {
+	for i := range p.Calendar {
+		if !p.Calendar[i].When.EndsBefore(today) {
+			n++
+		}
+	}
+	return n
+}
+
+func (m *Model) hasEffect(c change, next *plan.Plan) bool {
+	if m.storesEntries() {
+		return next.HasEffect(c.to, m.today())
+	}
+	before := m.planAfter(change{from: c.from})
+	if c.to.What == plan.Away {
+		return before.WithEntry(c.to).HasEffect(c.to, m.today())
+	}
+	return shifts(before, next, named(next, &c.to), slices.Collect(c.to.When.Dates(m.today(), searchDays))) != nil
+}
+
+func (m *Model) noEffectText(e *plan.CalendarEntry) phrase.Text {
+	switch {
+	case m.firstDates(e.When) == nil:
+		return phrase.T("dates.no_such_day")
+	case e.What == plan.OnDuty && !e.HasHours():
+		return phrase.T("dates.no_effect_hours")
+	case e.What == plan.Closed:
+		return phrase.T("dates.closed_anyway")
+	}
+	return phrase.T("dates.no_effect")
+}
+
+// noteClosedDays names the closed days that an entry opens.
+func (m *Model) noteClosedDays(o *outlook, e *plan.CalendarEntry) {
+	if e.What != plan.OtherHours {
+		return
+	}
+	opened := only(shifts(m.plan, o.next, named(o.next, e), m.firstDates(e.When)), func(s shift) bool { return !s.was.Valid() })
+	if days := slices.Compact(builder.Map(opened, func(s shift) string { return displaced.Day(m.win.Lang, s.date) })); len(days) > 0 {
+		o.note("opens", page.Info, phrase.T("dates.opens", "Names", shortList(days)))
+	}
+}
+
+// noteAbsence names the services that are left without a desk.
+func (m *Model) noteAbsence(o *outlook, e *plan.CalendarEntry) {
+	if e.What != plan.Away {
+		return
+	}
+	var unserved []plan.ServiceID
+	services := o.next.ServicesOf(*e)
+	for d := range e.When.Dates(m.today(), searchDays) {
+		day := o.next.On(d)
+		unserved = append(unserved, only(services, func(id plan.ServiceID) bool {
+			return !slices.Contains(unserved, id) && !day.Rests(id) && day.AllAbsent(id) && day.Service(id).Planned.Valid()
+		})...)
+	}
+	switch {
+	case unserved == nil:
+	case m.level < queue.QuietLevel:
+		o.note("closes", page.Info, phrase.T("setup.absence_needs_upgrade"))
+	default:
+		o.note("closes", page.Warning, phrase.T("dates.unserved", "Names", m.namesOf(subjectsOf(serviceKind, unserved))))
+	}
+}
+
+// noteUnbookable names the services for which an entry promises appointments that nobody can make.
+func (m *Model) noteUnbookable(o *outlook, e *plan.CalendarEntry) {
+	open, p := *e, o.next
+	if e.What == plan.Closed {
+		open = plan.CalendarEntry{Who: e.Except}
+	}
+	if e.Access == "" || e.Access == plan.TicketsOnly {
+		return
+	}
+	day := p.On(m.today())
+	services := only(p.ServicesOf(open), func(id plan.ServiceID) bool { return !day.Rests(id) && p.Served(id) })
+	lacking := only(services, func(id plan.ServiceID) bool { return !p.TakesBookings(id) })
+	isHarmless := e.Access == plan.BothWays && !e.TicketHours.Valid() && open.Who.Services == nil && len(lacking) < len(services)
+	if lacking != nil && !isHarmless {
+		o.note("unbookable", page.Warning, phrase.T("dates.unbookable", "Names", m.namesOf(subjectsOf(serviceKind, lacking))))
+	}
+}
+
+// noteDarkDisplays names the screens whose own hours miss those that an entry adds.
+func (m *Model) noteDarkDisplays(o *outlook, e *plan.CalendarEntry) {
+	var names []string
+	for _, one := range m.displays {
+		if slices.ContainsFunc(m.firstDates(e.When), func(d calendar.Date) bool {
+			added := one.Settings.OpeningHours(o.next, d).Outside(one.Settings.OpeningHours(m.plan, d))
+			return added.Valid() && o.next.On(d).KeepsHours(one.Settings.Unit) && one.IsDarkWhileOpen(o.next, d, m.win.Zone)
+		}) {
+			names = append(names, one.Name)
+		}
+	}
+	if names != nil {
+		o.note("dark", page.Warning, phrase.T("dates.dark", "Names", shortList(names)))
+	}
+}

@@ -1,0 +1,133 @@
+package dates
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// The Items of section.Hours that the settings show.
+const (
+	weekItem     = "week"
+	holidaysItem = "holidays"
+)
+
+// pageBuilder is a page under construction, with what each of its controls does to the model.
+type pageBuilder struct {
+	*Model
+	*builder.Builder
+	Page page.Page
+
+	isForTyping bool // only its fields matter
+}
+
+func (m *Model) build(isForTyping bool) *pageBuilder {
+	pb := &pageBuilder{Model: m, isForTyping: isForTyping}
+	if pb.Builder = builder.New(&pb.Page); m.nav.AtHome() {
+		pb.calendarPage()
+	} else {
+		pb.reviewPage()
+	}
+	return pb
+}
+
+// Page describes what is shown now.
+func (m Model) Page(w section.Window) page.Page {
+	if w.Who != m.win.Who || m.known == (knownKey{}) { // the window was unlocked, or has had news, since the last message
+		m, _ = Update(m, nil, w)
+	}
+	m.win = w
+	p := m.nav.Complete(m.build(false).Page, func(at place) phrase.Text {
+		if at == reviewPlace {
+			return phrase.T("setup.page.review")
+		}
+		return phrase.T("frame.hours")
+	})
+	if m.focus != "" && m.nav.AtHome() { // only a new name moves the focus
+		p.Name, p.Focus = p.Name+"-"+strconv.Itoa(m.focusCount), m.focus
+	}
+	return p
+}
+
+func (m *Model) onInput(msg any) {
+	typed, isTyped := msg.(page.Typed)
+	pb := m.build(isTyped)
+	m.form.editedField = typed.ID
+	m.nav.Clear()
+	pb.Dispatch(msg)
+}
+
+func (pb *pageBuilder) button(id, label string, do func()) screen.Item {
+	return pb.Button(id, phrase.T(label), do)
+}
+
+func (pb *pageBuilder) calendarPage() {
+	pb.Page.Focus, pb.Page.Share = monthID, 0.68
+	if !pb.isForTyping {
+		pb.header()
+		pb.UseColumn(&pb.Page.Top)
+		pb.toolbar()
+		pb.UseColumn(&pb.Page.Left)
+		if pb.month(); !pb.form.colleague.Empty() {
+			pb.Note(page.Warning, pb.form.colleague).ID = "colleague"
+		}
+		if pb.draft.next == nil {
+			pb.entryList()
+		} else {
+			pb.consequences(&pb.draft.outlook, &pb.draft.entry)
+		}
+	}
+	pb.UseRightColumn()
+	if pb.permitted == nil {
+		pb.Body(phrase.T("dates.only_read"))
+	} else {
+		pb.fields()
+	}
+	if pb.form.what == "" {
+		pb.surpriseQuestion()
+		pb.doneToday()
+		return
+	}
+	pb.FooterButton(pb.button("cancel", "dates.do_cancel", pb.closeForm), "")
+	pb.FooterButton(pb.Bind(page.Primary(reviewID, phrase.T("setup.do_changes"), ""), pb.reviewForm), applyKey)
+}
+
+func (pb *pageBuilder) header() {
+	if pb.scope.is(officeKind) && !pb.keepsOnlyUnits() { // above another calendar they would seem to be its own
+		for _, item := range []string{weekItem, holidaysItem} {
+			pb.HeaderButton(pb.button("part "+item, "setup.part."+item, func() { pb.request(section.Open{Entry: section.Hours, Item: item}) }), "")
+		}
+	}
+	if pb.permitted != nil {
+		pb.HeaderButton(pb.button("add calendar", "dates.do_add", func() { pb.openEntry(plan.CalendarEntry{}) }), "F2")
+	}
+	undo := pb.Bind(page.Button(undoID, phrase.T("setup.do_undo"), "undo"), func() { pb.review(pb.undo) })
+	undo.Off = pb.undo.isZero()
+	pb.Page.Menu = []screen.Item{undo}
+}
+
+func (pb *pageBuilder) toolbar() {
+	pb.Select("scope", "dates.scope", pb.subjectOptions(pb.scopes(), []subject{pb.scope}, pb.chooseScope)).Bare = true
+	turn := func(weeks int) func() { return func() { pb.monday = pb.firstShownDay().AddDays(7 * weeks) } }
+	pb.Actions("turn",
+		pb.button("earlier", "dates.do_earlier", turn(1-shownWeeks)),
+		pb.button("this_week", "dates.do_today", func() { pb.monday = calendar.Date{} }),
+		pb.button("later", "dates.do_later", turn(shownWeeks-1)))
+}
+
+// chooseScope turns to another calendar. A new entry that was only for the last one's subject follows.
+func (m *Model) chooseScope(s subject) {
+	f := &m.form
+	follows := f.what != "" && f.old.ID == "" && f.except == nil && slices.Equal(f.who, m.defaultWho(f.what))
+	if m.scope = s; follows {
+		m.setWho(m.defaultWho(f.what))
+		m.compose()
+	}
+}

@@ -1,0 +1,249 @@
+package dates
+
+import (
+	"slices"
+	"time"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/displaced"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// The questions that only some entries raise.
+const (
+	endID       = "end"
+	otherDaysID = "other_days"
+	shorterID   = "shorter"
+	beyondID    = "beyond"
+	anywayID    = "open_anyway"
+	dutyID      = "duty " // before the duty's id
+)
+
+// Their answers, which the catalogue has under dates.answer. So it has each plan.Access.
+const (
+	yes           = "yes"
+	no            = "no"
+	forGood       = "for_good"
+	furtherNotice = "further_notice"
+	asUsual       = "usual"
+	closed        = "closed"
+)
+
+// question is something that only the author knows. No answer is chosen for her.
+type question struct {
+	id         string
+	text, hint phrase.Text
+	answers    []string
+	unsaid     string // the answer that an entry stores by saying nothing
+}
+
+func yesOrNo(id, key string, hint phrase.Text, unsaid string) question {
+	return question{id, phrase.T(key), hint, []string{yes, no}, unsaid}
+}
+
+// takeAnswers fills in those that an entry holds.
+func (f *form) takeAnswers(e *plan.CalendarEntry) {
+	if e.OnlyShorter {
+		f.set(shorterID, no)
+	}
+	if e.Beyond {
+		f.set(beyondID, yes)
+	}
+	for _, id := range e.Keeps {
+		f.set(dutyID+string(id), yes)
+	}
+	for _, id := range e.Cancels {
+		f.set(dutyID+string(id), no)
+	}
+}
+
+// ask returns the answer, or "" while there is none.
+func (c composer) ask(q question) string {
+	c.draft.questions = append(c.draft.questions, q)
+	c.require(slices.Contains(q.answers, c.f.texts[q.id]), q.id, "dates.fault_answer")
+	return c.f.texts[q.id]
+}
+
+// askQuestions asks each question whose answers would give residents different days, and completes the entry.
+func (c composer) askQuestions() {
+	if !c.storesEntries() {
+		c.askBeyond()
+		return
+	}
+	c.askEnd()
+	c.askOtherDays()
+	if c.askShorter(); !c.e.OnlyShorter && !c.askAnyway() {
+		c.askBeyond()
+	}
+	c.askAccess()
+	c.askDuties()
+	c.askWithdrawal()
+}
+
+func (c composer) with(e plan.CalendarEntry) *plan.Plan { return c.base.WithEntry(e) }
+
+func (c composer) without() *plan.Plan { return c.base.WithoutEntry(c.e.ID) }
+
+// shiftsBy returns what a version of the entry does to the hours that a plan gives its subjects.
+func (c composer) shiftsBy(before *plan.Plan, e plan.CalendarEntry) []shift {
+	return shifts(before, c.with(e), named(c.base, c.e), c.draft.dates)
+}
+
+func (c composer) askEnd() {
+	if e := c.e; !e.When.HasEnd() && !e.When.FurtherNotice && !e.IsIndefinite() {
+		q := question{id: endID, text: phrase.T("dates.ask.end"), answers: []string{forGood, furtherNotice}, unsaid: forGood}
+		e.When.FurtherNotice = c.ask(q) == furtherNotice
+	}
+}
+
+// askOtherDays keeps "Monday 8-18" from closing the rest of the week unnoticed.
+func (c composer) askOtherDays() {
+	e := c.e
+	if e.What != plan.OtherHours || e.Week == (calendar.Week{}) || c.f.byWeekday {
+		return
+	}
+	given := only(weekdays, func(day time.Weekday) bool {
+		return e.Week[day].Valid() && (len(e.When.Weekdays) == 0 || slices.Contains(e.When.Weekdays, day))
+	})
+	closes := slices.ContainsFunc(c.shiftsBy(c.without(), *e), func(s shift) bool { return !e.Week[s.date.Weekday()].Valid() })
+	q := question{id: otherDaysID, text: phrase.T("dates.ask.other_days"), answers: []string{asUsual, closed}}
+	if closes && given != nil && c.ask(q) != closed {
+		e.When.Weekdays = given
+	}
+}
+
+// askShorter is for hours such as "until 15" in an office that closes at 14 on Fridays.
+func (c composer) askShorter() {
+	if c.e.What != plan.OtherHours {
+		return
+	}
+	all := c.shiftsBy(c.without(), *c.e)
+	longer := only(all, func(s shift) bool { return s.is.Minutes() > s.was.Minutes() || c.f.old.OnlyShorter && s.gains() })
+	isMixed := slices.ContainsFunc(all, func(s shift) bool { return s.is.Minutes() < s.was.Minutes() }) && c.e.Week == calendar.Week{}
+	if longer == nil || !isMixed && !c.f.old.OnlyShorter {
+		c.e.OnlyShorter = c.f.old.OnlyShorter
+		return
+	}
+	first := longer[0]
+	hint := phrase.T("dates.ask.shorter_hint", "Day", displaced.Day(c.win.Lang, first.date), "Name", c.nameOf(first.subject), "Hours", c.hoursOrClosed(first.was))
+	c.e.OnlyShorter = c.ask(yesOrNo(shorterID, "dates.ask.shorter", hint, yes)) == no
+}
+
+// askAnyway turns other hours into a duty, if nothing else could open any of their days. It reports whether it has asked.
+func (c composer) askAnyway() bool {
+	if c.e.What != plan.OtherHours {
+		return false
+	}
+	free, duty, before := *c.e, *c.e, c.without()
+	free.Beyond, duty.What = true, plan.OnDuty
+	if c.shiftsBy(before, free) != nil || c.shiftsBy(before, duty) == nil {
+		return false
+	}
+	if c.ask(yesOrNo(anywayID, "dates.ask.anyway", phrase.Text{}, no)) == yes {
+		*c.e = duty
+	}
+	return true
+}
+
+// askBeyond is for hours that a building's or a department's own would cut.
+func (c composer) askBeyond() {
+	e := c.e
+	if e.What != plan.OtherHours && e.What != plan.OfferedOnly || !e.HasHours() {
+		return
+	}
+	free := *e
+	free.Beyond = c.storesEntries() && len(e.Who.Departments)+len(e.Who.Services) > 0
+	free.Who.Sites = joined(named(c.base, e)...).Sites
+	cut := subjectsIn(only(c.shiftsBy(c.with(*e), free), shift.gains))
+	if cut == nil {
+		e.Beyond = free.Beyond && c.f.old.Beyond
+		return
+	}
+	q := yesOrNo(beyondID, "dates.ask.beyond", phrase.Text{}, no)
+	if cut[0].is(siteKind) {
+		q.text, q.hint = phrase.T("dates.ask.own_week"), phrase.Words(c.namesOf(cut))
+	}
+	if c.ask(q) == yes {
+		e.Beyond, e.Who.Sites = free.Beyond, append(e.Who.Sites, joined(cut...).Sites...)
+	}
+}
+
+var accessAnswers = []string{string(plan.TicketsOnly), string(plan.AppointmentsOnly), string(plan.BothWays)}
+
+// askAccess is for the extra hours of a service that takes appointments. A building that only opens earlier or
+// closes later raises no question, since one answer would not fit all its services.
+func (c composer) askAccess() {
+	e := c.e
+	if !c.f.givesHours() {
+		return
+	}
+	days, before, isWide := c.draft.dates, c.without(), e.Who.Office || e.Who.Sites != nil
+	if isWide && e.What != plan.OnDuty {
+		opened := only(c.shiftsBy(before, *e), func(s shift) bool { return !s.was.Valid() })
+		days = slices.Compact(builder.Map(opened, func(s shift) calendar.Date { return s.date }))
+	}
+	if len(days) == 0 {
+		return
+	}
+	bookable := subjectsOf(serviceKind, only(c.base.ServicesOf(*e), c.base.TakesBookings))
+	extra := only(shifts(before, c.with(*e), bookable, days), shift.gains)
+	if extra == nil {
+		return
+	}
+	q := question{id: accessID, text: phrase.T("dates.access"), answers: accessAnswers, unsaid: asUsual}
+	hasUsualHours := slices.ContainsFunc(c.draft.dates, func(d calendar.Date) bool { return plannedHours(before.On(d), extra[0].subject).Valid() })
+	if hasUsualHours && e.What != plan.OnDuty || c.f.old.ID != "" { // any other answer holds for the usual hours too
+		q.answers = append([]string{asUsual}, accessAnswers...)
+	}
+	c.ask(q)
+}
+
+// askDuties asks about each duty that a closure could end.
+func (c composer) askDuties() {
+	if c.e.What != plan.Closed {
+		return
+	}
+	for i := range c.base.Calendar {
+		duty := &c.base.Calendar[i]
+		if duty.What != plan.OnDuty || duty.ID == c.e.ID {
+			continue
+		}
+		keeps, cancels := *c.e, *c.e
+		keeps.Keeps, cancels.Cancels = append(slices.Clip(c.e.Keeps), duty.ID), append(slices.Clip(c.e.Cancels), duty.ID)
+		days := c.sharedDates(duty.When, c.e.When)
+		differs := func(a, b plan.CalendarEntry) bool {
+			return days != nil && shifts(c.with(a), c.with(b), append(named(c.base, duty), named(c.base, c.e)...), days) != nil
+		}
+		id := dutyID + string(duty.ID)
+		if differs(keeps, cancels) {
+			q := yesOrNo(id, "dates.ask.duty", phrase.Words(c.sentenceOf(*duty)), yes)
+			if differs(keeps, *c.e) {
+				q.unsaid = no
+			}
+			c.ask(q)
+		} else if !slices.Contains(c.f.old.Keeps, duty.ID) && !slices.Contains(c.f.old.Cancels, duty.ID) {
+			continue
+		}
+		switch c.f.texts[id] {
+		case yes:
+			*c.e = keeps
+		case no:
+			*c.e = cancels
+		}
+	}
+}
+
+// askWithdrawal is for an entry without an end, which may well be over before the later appointments.
+func (c composer) askWithdrawal() {
+	if !c.e.IsIndefinite() || c.f.old.WithdrawUntil.IsZero() && len(c.appointments.ByPlan(c.with(*c.e), c.win.Now)) == 0 {
+		return
+	}
+	c.draft.asksWithdraw = true
+	day, ok := calendartext.ReadDate(c.f.text(withdrawID), c.today())
+	if c.require(ok, withdrawID, "setup.fault_date"); ok {
+		c.e.WithdrawUntil = day
+	}
+}

@@ -1,0 +1,129 @@
+package dates
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/displaced"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/booking"
+	"okienko/office/plan"
+)
+
+const (
+	reviewID = "changes"
+	applyID  = "apply"
+	removeID = "remove"
+	undoID   = "undo"
+	applyKey = "F7" // opens the review from the form, and applies from the review
+)
+
+// reviewForm turns to the review, or else to the first thing that is missing.
+func (m *Model) reviewForm() {
+	f := &m.form
+	switch m.compose(); {
+	case m.draft.faults != nil:
+		first := m.draft.faults[0]
+		f.showsMissing = true
+		f.showsRepeat = f.showsRepeat || first.id == weekdaysID || first.id == duringID
+		f.showsMore = f.showsMore || slices.Contains([]string{roomID, floorID, ticketHoursID, bookingHoursID}, first.id)
+		if m.focusOn(first.id); first.id == "" {
+			m.nav.Warn(first.why)
+		}
+	case isSame(f.old, m.draft.entry):
+		m.nav.Inform(phrase.T("dates.unchanged"))
+	default:
+		m.review(m.formChange())
+	}
+}
+
+func (m *Model) review(c change) {
+	m.reviewed, m.callList = c, displaced.Model{}
+	m.nav.Open(reviewPlace)
+	m.renewReview()
+}
+
+// renewReview looks at the change again. It returns to the calendar if that now needs another word from her.
+func (m *Model) renewReview() {
+	c, isCurrent := m.current(m.reviewed)
+	isOfForm := c.to.ID != "" && !c.isUndo
+	if !isCurrent || isOfForm && (m.draft.faults != nil || !isSame(c.to, m.draft.entry)) {
+		m.nav.GoHome()
+		m.nav.Warn(phrase.T("dates.look_again"))
+		return
+	}
+	m.reviewed, m.outlook = c, m.outlookOf(c, true)
+}
+
+// apply sends the reviewed change, unless somebody has meanwhile booked a time that it takes away.
+func (m *Model) apply() {
+	isNew := func(b booking.Booking) bool {
+		return !slices.ContainsFunc(m.outlook.lost, func(seen booking.Booking) bool { return seen.ID == b.ID })
+	}
+	if lost := m.appointments.ByPlan(m.outlook.next, m.win.Now); slices.ContainsFunc(lost, isNew) {
+		m.nav.Warn(phrase.T("dates.booked_meanwhile"))
+		m.compose()
+		m.renewReview()
+		return
+	}
+	m.send(m.reviewed)
+}
+
+func (pb *pageBuilder) reviewPage() {
+	c, o := pb.reviewed, &pb.outlook
+	if len(o.lost) > 0 {
+		list := displaced.List{Calendar: pb.appointments, People: o.lost, Now: pb.win.Now, Lang: pb.win.Lang}
+		pb.callList.AddPreview(pb.Builder, &pb.Page, list, pb.win.Who, pb.win.Forbids, func(ask displaced.OpenContacts) { pb.request(ask) })
+		pb.Page.Name, pb.Page.Title, pb.Page.Top = "", phrase.Text{}, nil
+		pb.UseColumn(&pb.Page.Top)
+	} else {
+		pb.Page.Focus = builder.BackID
+	}
+	switch {
+	case c.edit != nil:
+		pb.Body(c.about)
+	case c.from.ID == "":
+		pb.Fact("dates.do_add", phrase.Words(pb.sentenceOf(c.to)))
+	case c.to.ID == "":
+		pb.Fact("dates.removed", phrase.Words(pb.sentenceOf(c.from)))
+	default:
+		pb.Fact("dates.before", phrase.Words(pb.sentenceOf(c.from)))
+		pb.Fact("dates.after", phrase.Words(pb.sentenceOf(c.to)))
+	}
+	if !c.to.WithdrawUntil.IsZero() {
+		pb.Fact("dates.withdraw", phrase.Words(calendartext.Date(c.to.WithdrawUntil)))
+	}
+	if pb.consequences(o, &c.to); len(o.lost) == 0 && o.blocker.Empty() && len(pb.plan.Appointments) > 0 && !pb.keepsOnlyUnits() {
+		pb.SmallPrint(phrase.T("dates.nobody_loses"))
+	}
+	apply := pb.Bind(page.Primary(applyID, phrase.T("setup.do_apply"), ""), pb.apply)
+	apply.Off = !o.blocker.Empty()
+	pb.FooterButton(pb.Back(pb.nav.Back), page.BackKey)
+	pb.FooterButton(apply, applyKey)
+}
+
+// consequences shows what residents will read, and what else follows.
+func (pb *pageBuilder) consequences(o *outlook, e *plan.CalendarEntry) {
+	const maxLines = 3
+	lines := o.lines
+	if len(lines) > maxLines && pb.nav.AtHome() {
+		lines = append(lines[:maxLines-1:maxLines-1], lines[maxLines-1]+" …")
+	}
+	switch {
+	case !o.blocker.Empty():
+		pb.Note(page.Warning, o.blocker).ID = "blocker"
+	case len(lines) > 0:
+		pb.Note(page.Info, phrase.Words(pb.say(phrase.T("dates.residents_read"))+"\n"+strings.Join(lines, "\n"))).ID = "preview"
+	case e.ID != "" && e.When.EndsBefore(pb.today()):
+		pb.Note(page.Info, phrase.T("dates.over")).ID = "preview"
+	case e.What == plan.Away && len(o.notes) == 0:
+		pb.Note(page.Info, phrase.T("setup.absence_closes_nothing")).ID = "preview"
+	}
+	if len(o.lost) > 0 {
+		pb.Add(displaced.Warning(o.lost))
+	}
+	pb.AddAll(o.notes...)
+}

@@ -1,0 +1,65 @@
+package dates
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+)
+
+// Item opens the calendar, in section.Hours.
+const Item = "calendar"
+
+const entryItem = "entry/" // before an entry's id
+
+// action is one of the search's ways into the form.
+type action struct {
+	item, label, synonyms string
+	what                  plan.Effect
+}
+
+var actions = []action{
+	{"closures", "setup.add.closure", "synonyms.closures", plan.Closed},
+	{"special", "setup.add.special", "synonyms.special", plan.OtherHours},
+	{"absences", "dates.add.away", "synonyms.absences", plan.Away},
+	{"duty", "dates.add.open", "dates.synonyms.open", plan.OnDuty},
+	{"access", "dates.add.access", "dates.synonyms.access", plan.OtherAccess},
+	{"room", "dates.add.room", "dates.synonyms.room", plan.OtherRoom},
+	{"season", "dates.add.offered", "dates.synonyms.offered", plan.OfferedOnly},
+	{"sentence", "dates.add.note", "dates.synonyms.note", plan.OnlySentence},
+}
+
+// Takes reports whether an Item of section.Hours is the calendar's. The others belong to the settings.
+func Takes(item string) bool {
+	return item == Item || strings.HasPrefix(item, entryItem) || slices.ContainsFunc(actions, func(a action) bool { return a.item == item })
+}
+
+// Hits returns a way into the form for each kind of entry that the person may make.
+func (m Model) Hits(w section.Window) (all []section.Hit) {
+	if m.plan.Revision == 0 {
+		return nil
+	}
+	m.win = w
+	m.permitted = m.permittedSubjects()
+	offered := m.offeredEffects()
+	for _, a := range actions {
+		if slices.Contains(offered, a.what) {
+			all = append(all, section.Hit{Open: section.Open{Entry: section.Hours, Item: a.item}, Name: phrase.T(a.label), Also: m.say(phrase.T(a.synonyms))})
+		}
+	}
+	return all
+}
+
+func (m *Model) onOpen(item string) {
+	if id, isEntry := strings.CutPrefix(item, entryItem); isEntry {
+		m.openEntry(plan.CalendarEntry{ID: plan.EntryID(id)})
+	}
+	for _, a := range actions {
+		if a.item == item {
+			m.scope = m.scopes()[0]
+			m.openEntry(plan.CalendarEntry{What: a.what})
+		}
+	}
+}

@@ -1,0 +1,55 @@
+package dates
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/exceptions"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// SurpriseWarning tells of the next days on which the plan's older dates open a building that the manager may think closed.
+func (m Model) SurpriseWarning(w section.Window) phrase.Text {
+	m.win = w
+	if all := exceptions.Surprises(m.plan, m.today()); all != nil {
+		return m.surpriseText(all[0])
+	}
+	return phrase.Text{}
+}
+
+func (m *Model) surpriseText(s exceptions.Surprise) phrase.Text {
+	key := "dates.range_opens"
+	if s.IsDayOff {
+		key = "dates.day_off_misses"
+	}
+	days := builder.Map(s.Days, func(d calendar.Date) string {
+		return i18n.Weekday(m.win.Lang, d.Weekday()) + ", " + calendartext.Date(d)
+	})
+	return phrase.T(key, "Name", m.nameOf(subject{siteKind, string(s.Site)}), "Days", shortList(days))
+}
+
+// surpriseQuestion asks about one at a time.
+func (pb *pageBuilder) surpriseQuestion() {
+	all := exceptions.Surprises(pb.plan, pb.today())
+	if all == nil || !slices.Contains(pb.permitted, subject{}) {
+		return
+	}
+	s, text := all[0], pb.surpriseText(all[0])
+	button := func(id, label string, do func(*plan.Plan)) screen.Item {
+		return pb.button(id, label, func() {
+			pb.revealDay(s.Days[0])
+			pb.review(change{edit: do, revision: pb.plan.Revision, about: phrase.Words(pb.say(text) + "\n" + pb.say(phrase.T(label)))})
+		})
+	}
+	pb.Note(page.Warning, text).ID = "surprise"
+	pb.Actions("surprise_answers",
+		button("close_days", "dates.do_close", s.Close),
+		button("keep_open", "dates.do_keep", func(p *plan.Plan) { s.Keep(p, i18n.Say(p.Lang(), phrase.T("dates.extra_day"))) }))
+}

@@ -1,0 +1,89 @@
+package dates
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+var (
+	weekdays     = []time.Weekday{time.Monday, time.Tuesday, time.Wednesday, time.Thursday, time.Friday, time.Saturday, time.Sunday}
+	weeksOfMonth = []int{1, 2, 3, 4, 5, calendar.Last}
+)
+
+func weekdayName(day time.Weekday) phrase.Text {
+	return phrase.T("setup.field." + strings.ToLower(day.String()[:3]))
+}
+
+func nthName(n int) phrase.Text {
+	return phrase.T("dates.nth." + []string{"last", "first", "second", "third", "fourth", "fifth"}[max(0, n)])
+}
+
+func (pb *pageBuilder) whenFields() {
+	f := &pb.form
+	b := pb.Field(daysID, phrase.T("dates.days"), f.texts[daysID], answer(pb.Model, pb.typeDays))
+	if b.Form, b.Hint = true, phrase.T("dates.days_hint"); !pb.storesEntries() {
+		return
+	}
+	p := f.period()
+	if b.Hint = phrase.T("dates.when_hint"); p.Days != nil { // how it was understood
+		b.Hint = phrase.Words(hours.When(p, pb.today(), pb.win.Lang))
+	}
+	takesPart, label := !f.givesHours() && !f.is(plan.OtherRoom), "dates.repeat"
+	if takesPart {
+		label = "dates.repeat_or_part"
+	}
+	if !pb.fold(repeatID, label, &f.showsRepeat) {
+		return
+	}
+	ticks(pb, weekdaysID, "dates.weekdays", weekdays, &p.Weekdays, weekdayName, func() { pb.repeat(p) })
+	ticks(pb, nthID, "dates.weeks", weeksOfMonth, &p.Nth, nthName, func() { pb.repeat(p) })
+	if takesPart {
+		text := cmp.Or(calendartext.Hours(f.typed.During), f.texts[duringID])
+		b = pb.Field(duringID, phrase.T("dates.during"), text, answer(pb.Model, func(text string) {
+			f.setPeriod(p, pb.win.Lang)
+			f.set(duringID, text)
+		}))
+		b.Form, b.Empty = true, phrase.T("dates.all_day")
+	}
+}
+
+// ticks adds a narrow drop-down in which no tick means all.
+func ticks[T ~int](pb *pageBuilder, id, label string, all []T, chosen *[]T, name func(T) phrase.Text, then func()) {
+	tick := answer(pb.Model, func(v T) {
+		*chosen = only(all, among(toggled(*chosen, v)))
+		then()
+	})
+	b := pb.Select(id, label, builder.Map(all, func(v T) builder.Option {
+		return builder.Option{ID: strconv.Itoa(int(v)), Label: name(v), On: slices.Contains(*chosen, v), Choose: func() { tick(v) }}
+	}))
+	b.Ticks, b.Half, b.Empty = true, true, phrase.T("dates.each")
+}
+
+func (m *Model) typeDays(text string) {
+	f := &m.form
+	f.set(daysID, text)
+	f.typed, f.picked = calendartext.When{}, ""
+	if when, ok := calendartext.ReadWhen(text, m.today()); ok {
+		f.typed = when
+		m.revealPeriod()
+	}
+}
+
+// repeat takes a period from the controls. What repeats needs more than one day, so a single day is its first.
+func (m *Model) repeat(p calendar.Period) {
+	days, isUnread := p.Bounds(), p.Days == nil && m.form.text(daysID) != ""
+	if days.From == days.To && len(p.Weekdays)+len(p.Nth) > 0 && !isUnread {
+		p.Days = []calendar.Range{{From: cmp.Or(days.From, m.today())}}
+	}
+	m.form.setPeriod(p, m.win.Lang)
+}

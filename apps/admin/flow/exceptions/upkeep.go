@@ -1,0 +1,82 @@
+package exceptions
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// CloseEverywhere closes every building on some days. An earlier day off keeps its reason.
+func CloseEverywhere(p *plan.Plan, days []calendar.Closure) {
+	change(p, func() {
+		for _, id := range calendars(p) {
+			for _, d := range days {
+				if p.HoursOf(id).Hours(d.Date).Why != calendar.ByClosure {
+					put(p, record{site: id, date: d.Date, reason: d.Reason})
+				}
+			}
+		}
+	})
+}
+
+// change edits the dates of a plan. A building that thereby comes to have the office's calendar follows that again.
+func change(p *plan.Plan, edit func()) {
+	before := *p
+	p.Sites, p.Services = slices.Clone(p.Sites), slices.Clone(p.Services)
+	edit()
+	dropOutdatedAnswers(&before, p)
+	for i, s := range p.Sites {
+		if isCopy(s.Hours, p.Hours) && !isCopy(before.Sites[i].Hours, before.Hours) {
+			p.Sites[i].Hours = calendar.Calendar{}
+		}
+	}
+}
+
+func isCopy(a, b calendar.Calendar) bool {
+	return a.Week == b.Week && slices.Equal(a.Closures, b.Closures) && slices.Equal(a.Special, b.Special)
+}
+
+// CopyOfOffice returns the calendar with which a building's own hours begin, so that it keeps the office's days off.
+func CopyOfOffice(p *plan.Plan) calendar.Calendar {
+	return calendar.Calendar{Week: p.Hours.Week, Closures: slices.Clone(p.Hours.Closures), Special: slices.Clone(p.Hours.Special)}
+}
+
+// dropOutdatedAnswers removes the records of stayingOpen that an edit has turned into real special hours.
+func dropOutdatedAnswers(before, p *plan.Plan) {
+	for _, r := range recordsOf(before) {
+		if r.isStayingOpen(before) && !r.isStayingOpen(p) && slices.Contains(recordsOf(p), r) {
+			drop(p, r)
+		}
+	}
+}
+
+// FollowWeek passes an edit of the office's week on to the buildings that have a calendar only for the sake of some
+// dates. inForce tells them from those whose week equals the office's just while that is being typed.
+func FollowWeek(inForce, before, edited *plan.Plan) {
+	for i, s := range edited.Sites {
+		if s.HasHours() && s.Hours.Week == before.Hours.Week && !isCopy(s.Hours, before.Hours) && !hasOwnWeek(inForce, s.ID) {
+			edited.Sites[i].Hours.Week = edited.Hours.Week
+		}
+	}
+	dropOutdatedAnswers(before, edited)
+}
+
+// keptDays is how long the past stays in a plan: long enough to look up what was done a year ago.
+const keptDays = 400
+
+// Prune drops the closed days and other hours of long ago. The office erases old absences by itself.
+func Prune(p *plan.Plan, today calendar.Date) {
+	limit := today.AddDays(-keptDays)
+	change(p, func() {
+		for i, s := range p.Services {
+			p.Services[i].Exceptions = without(s.Exceptions, func(e plan.Exception) bool { return e.To.Before(limit) })
+		}
+		for _, r := range recordsOf(p) {
+			// Without its dates, a building that has no week would begin to follow the office's.
+			if r.date.Before(limit) && calendarOf(p, r.site).Week != (calendar.Week{}) {
+				drop(p, r)
+			}
+		}
+	})
+}

@@ -1,0 +1,44 @@
+package screenform
+
+import (
+	"cmp"
+	"time"
+
+	"okienko/office"
+	"okienko/office/calendar"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Display is a screen with its computer's name.
+type Display struct {
+	signage.Screen
+	Name string
+}
+
+// DisplaysWithHours returns the screens that have hours of their own. One in a hall gets that hall's building.
+func DisplaysWithHours(s *office.State) (all []Display) {
+	for _, screen := range s.Signage.Screens {
+		if screen.Settings.AlwaysLit() || screen.Settings.WhenOpen {
+			continue
+		}
+		machine, _ := s.Machines.Machine(machines.ID(screen.ID))
+		for _, process := range machine.Processes {
+			hall, _ := s.Queue.Plan.Hall(plan.HallID(process.Place))
+			screen.Settings.Site = cmp.Or(screen.Settings.Site, hall.Site)
+		}
+		all = append(all, Display{screen, machine.Title()})
+	}
+	return all
+}
+
+// IsDarkWhileOpen reports whether a display is dark at the opening or the close of a day.
+func (one Display) IsDarkWhileOpen(p *plan.Plan, d calendar.Date, zone *time.Location) bool {
+	isLit := func(t time.Time) bool {
+		return signage.Query{Screen: one.Screen, At: queue.At(t), Zone: zone, Holidays: p.Hours.Holidays}.IsLit()
+	}
+	opens, closes, isOpen := one.Settings.OpeningHours(p, d).On(d, zone)
+	return isOpen && !(isLit(opens) && isLit(closes.Add(-time.Minute)))
+}

@@ -1,0 +1,25 @@
+package setup
+
+import (
+	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/dates"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/ui/page"
+)
+
+// The parts of section.Hours. The calendar's buttons lead to them.
+const (
+	weekPart     = "week"
+	holidaysPart = "holidays"
+)
+
+// hoursPage shows a part of section.Hours, as a page below the calendar.
+func (pb *pageBuilder) hoursPage(l list) {
+	pb.singleForm(l, 0)
+	path := pb.nav
+	path.Open(place(pb.part))
+	pb.Page.Title, pb.Page.Path, pb.Page.Focus = partOf(pb.part).name(), path.Complete(page.Page{}, pb.title).Path, builder.BackID
+	pb.HeaderButton(pb.backButton(pb.showCalendar), page.BackKey)
+}
+
+func (m *Model) showCalendar() { m.request(section.Open{Entry: section.Hours, Item: dates.Item}) }

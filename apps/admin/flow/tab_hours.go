@@ -1,0 +1,60 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/dates"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+)
+
+// hoursTab is the calendar. The usual week and the holidays below it are pages of the set-up.
+func hoursTab() tab {
+	return tab{
+		entries: []section.Entry{section.Hours}, update: Model.updateHours,
+		hits: func(m Model) []section.Hit { return m.dates.Hits(m.window()) },
+		page: func(m Model) (page.Page, bool) {
+			if m.showsSetup() {
+				return m.setupPage()
+			}
+			return m.dates.Page(m.window()), m.dates.Home()
+		},
+	}
+}
+
+// showsSetup reports whether the page is one of the set-up's. In an office without a plan that is its guide.
+func (m Model) showsSetup() bool {
+	if m.tab == section.Hours {
+		return (m.isBelowCalendar || m.hasNoPlan) && m.runsOffice()
+	}
+	return slices.Contains(setupTab().entries, m.tab)
+}
+
+// updateHours gives input to the page that is shown. The set-up gets events by its own tab.
+func (m Model) updateHours(msg Msg) (_ Model, intents []Intent) {
+	o, opens := msg.(section.Open)
+	if o.Item != "" {
+		m.isBelowCalendar = !dates.Takes(o.Item)
+	}
+	if m.showsSetup() && (opens || isUserInput(msg)) {
+		return m.updateSetup(msg)
+	}
+	m.dates, intents = dates.Update(m.dates, msg, m.window())
+	return m, intents
+}
+
+// openEntry turns to the calendar's form.
+func (m Model) openEntry(o section.OpenEntry) (Model, []Intent) {
+	m, intents := m.openForSection(section.Open{Entry: section.Hours, Item: dates.Item})
+	m, more := m.updateHours(o)
+	return m, append(intents, more...)
+}
+
+// hasCalendar is also true for whoever publishes for a unit, since she keeps its days.
+func (m Model) hasCalendar() bool {
+	p := &m.office.plan
+	return m.runsOffice() || m.office.level >= plan.StaffLevel && slices.ContainsFunc(p.Units, func(u plan.Unit) bool {
+		return !m.auth.NeedsPIN() || p.MayInUnit(m.auth.who, plan.PublishContent, u.ID)
+	})
+}
