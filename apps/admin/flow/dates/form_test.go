@@ -231,3 +231,16 @@ func BenchmarkALetterAmong500Entries(b *testing.B) {
 		w.m.Page(window)
 	}
 }
+
+func TestTheExamplesOfHintsAndHandbookAreRead(t *testing.T) {
+	w := sit(t, town())
+	for _, steps := range []string{
+		"days=24 and 31.12", "days=Tuesdays until 23.03", "days=second Saturday of the month",
+		"days=24 i 31.12", "days=od 1.03", "days=do odwołania", "days=wtorki do 23.03", "days=druga sobota miesiąca", "days=з 1.03", "days=24 і 31.12",
+		"kind=Other; day_hours=do 13", "day_hours=od 10", "day_hours=до 13", "day_hours=з 10",
+	} {
+		if w.do(steps); w.m.draft.faults != nil {
+			t.Errorf("%s: got %v, want it read", steps, w.m.draft.faults)
+		}
+	}
+}
