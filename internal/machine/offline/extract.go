@@ -75,7 +75,7 @@ func (e extract) asOf(now queue.Moment, zone *time.Location) extract {
 		return e
 	}
 	if day, isWorkingDay := queue.PlannedDay(&e.Plan, today, zone); isWorkingDay {
-		e.Day = queue.Day{Date: day.Date, Open: true, Opens: day.Opens, Closes: day.Closes, Hours: day.Hours, ByPlan: true, Break: day.Break}
+		e.Day = day.Day()
 		e.Stops = slices.DeleteFunc(slices.Clone(e.Stops), func(s queue.Stop) bool { return s.Until == 0 })
 		e.Blocks, e.UsedUp = e.Standing, nil
 	}

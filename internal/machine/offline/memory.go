@@ -33,6 +33,7 @@ type Memory struct {
 	mu         sync.Mutex // guards what follows
 	latest     *extract   // nil if there is none; never modified
 	zone       *time.Location
+	trimmer    trimmer
 	windowDate *string // the business day of the state that the window has; nil if it has none
 }
 
@@ -112,6 +113,7 @@ func (m *Memory) News(s *office.State) {
 	defer m.mu.Unlock()
 	if m.windowDate = nil; s.Queue.Plan.Revision > 0 {
 		m.latest = extractOf(s, m.machine, s.Queue.Now)
+		m.latest.Plan = m.trimmer.trimmed(m.latest.Plan, s.Queue.Now)
 		m.windowDate = &m.latest.Day.Date
 		select {
 		case m.wakeUp <- struct{}{}:

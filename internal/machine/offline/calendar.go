@@ -1,0 +1,47 @@
+package offline
+
+import (
+	"reflect"
+	"slices"
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+// trimmer keeps of a plan's entries and absences those that a kiosk can need. Finding them is costly, so it remembers the last result.
+type trimmer struct {
+	first        calendar.Date
+	source, kept plan.Plan
+}
+
+func (t *trimmer) trimmed(p plan.Plan, now queue.Moment) plan.Plan {
+	first := calendar.DateOf(now.Time(), time.UTC).AddDays(-1) // the earliest that today can be in any zone
+	if first != t.first || !reflect.DeepEqual(p, t.source) {   // quick, since an unchanged plan shares its lists
+		*t = trimmer{first, p, trim(p, first)}
+	}
+	return t.kept
+}
+
+// trim drops what has ended, and the absences that begin after the memory expires, unless they put off a day of return.
+func trim(p plan.Plan, first calendar.Date) plan.Plan {
+	last := first.AddDays(int(memoryLifetime/(24*time.Hour)) + 2)
+	returns := make(map[plan.ServiceID]calendar.Date)
+	delays := func(id plan.ServiceID, from calendar.Date) bool {
+		day, known := returns[id]
+		if !known {
+			day = public.NextServed(plan.Days{Plan: &p}, id, last)
+			returns[id] = day
+		}
+		return (day.IsZero() || from.Before(day)) && p.On(from).Service(id).Why == plan.ByAbsence
+	}
+	isFar := func(from calendar.Date) bool {
+		return last.Before(from) && !slices.ContainsFunc(p.Services, func(s plan.Service) bool { return delays(s.ID, from) })
+	}
+	return p.Filtered(func(e plan.CalendarEntry) bool {
+		// A past season still says that its service has one.
+		return e.What == plan.OfferedOnly || !e.When.EndsBefore(first) && (e.What != plan.Away || !isFar(e.When.Bounds().From))
+	})
+}
