@@ -132,7 +132,8 @@ func (m *Model) findAppointment(s *office.State) {
 	}
 	isStillToCome := found.outcome == outcomeDue && m.now < m.checkInOpens(found)
 	isStopped := found.outcome == outcomeDue && found.entry.stop.Service != "" && !found.entry.stop.Pause
-	if b.Withdrawn && (isStillToCome || isStopped || found.outcome == outcomeTooEarly || found.outcome == outcomeOtherDay) {
+	isClosed := found.outcome == outcomeDue && found.entry.day.Entry != "" && !found.entry.day.Hours.Valid() && !found.entry.day.Planned.Valid()
+	if b.Withdrawn && (isStillToCome || isStopped || isClosed || found.outcome == outcomeTooEarly || found.outcome == outcomeOtherDay) {
 		found.outcome, found.reason = outcomeWithdrawn, s.Bookings.WhyWithdrawn(q, b)
 	}
 	m.showAppointment(found)

@@ -455,8 +455,9 @@ func TestTheNextPersonFindsNoCode(t *testing.T) {
 }
 
 func TestTheButtonForAppointmentsIsOnTheFirstScreenInEveryMode(t *testing.T) {
+	scenes := []string{"start-booked", "closed-booked", "entries", "entry-duty", "entry-before-duty", "entry-appointment", "entry-ask"}
 	for _, r := range everyScreen() {
-		if _, there := r.screen.Item("arrive"); there != (strings.HasSuffix(r.name, "start-booked") || strings.HasSuffix(r.name, "closed-booked")) {
+		if _, there := r.screen.Item("arrive"); there != slices.ContainsFunc(scenes, func(s string) bool { return strings.HasSuffix(r.name, s) }) {
 			t.Errorf("%s has the button: %v", r.name, there)
 		}
 	}

@@ -56,12 +56,12 @@ func (m Model) appointmentMessage() (phrase.Text, screen.Item) {
 		return messageWithTitle("arrival.cancelled_title", "cross", phrase.T("arrival.cancelled"), phrase.T("arrival.book_again"))
 	case outcomeWithdrawn:
 		advice := phrase.T("arrival.other_time")
-		if !m.facts.plan.TakesBookings(a.entry.service) {
+		if !m.facts.plan.TakesBookings(a.entry.service) || m.isClosedWithoutEnd(a.entry) {
 			advice = phrase.T("facts.retired_kiosk")
 		}
 		more := append([]phrase.Text{advice}, m.frontOfficeDirections()...)
-		if reason := a.reason.In(m.visit.lang); reason != "" {
-			more = append([]phrase.Text{phrase.Words(reason)}, more...)
+		if a.reason.Main() != "" {
+			more = append(ownWords(m.visit.lang, a.reason), more...)
 		}
 		return messageWithTitle("kiosk.sorry", "cross", phrase.T("arrival.withdrawn"), more...)
 	case outcomeUnknownCode:

@@ -76,13 +76,14 @@ func (f *frame) placeServiceTitle(e entry) {
 // the left one takes more of them.
 func (f *frame) serviceBlocks(e entry, brief bool) (left, right []block) {
 	width := f.columnWidth()
-	left = slices.Concat(f.waitAndWarnings(e, width), f.roomBlocks(e, width), f.serviceNews(e, width))
+	sentences := f.ownBlocks(sentencePrefix, "info", f.m.sentencesOf(e, f.m.now), width, f.g.h)
+	left = slices.Concat(f.waitAndWarnings(e, width), sentences, f.roomBlocks(e, width), f.serviceNews(e, width))
 	if len(e.bring) > 0 {
 		right = append(right, f.fact(screen.Item{
 			ID: "bring", Glyph: "document", Minor: true, Label: phrase.T("kiosk.bring"), Detail: names(e.bring, f.m.visit.lang),
 		}, width))
 	}
-	priority, first := f.priorityToggle(width), len(right)
+	priority, first := f.priorityToggle(f.m.whoHasPriority(), width), len(right)
 	if brief {
 		left = append(left, f.paperNotice(width)...)
 		priority.fixed = true
@@ -111,12 +112,32 @@ func (f *frame) pagedServiceBlocks(e entry) (facts, controls []block) {
 		}
 		facts = append(facts, f.fact(it, width))
 	}
-	priority := f.priorityToggle(width)
+	priority := f.priorityToggle(f.m.whoHasPriority(), width)
+	var who []plan.Names
+	if own := f.m.facts.plan.Priority; own.Main() != "" && f.crowdsOut(priority) {
+		priority, who = f.priorityToggle(phrase.Text{}, width), []plan.Names{own}
+	}
 	priority.maxHeight = 0
 	if !f.g.landscape {
 		controls = f.comeBackBlock()
 	}
-	return facts, append(controls, f.needsButton(), priority)
+	controls = append(controls, f.needsButton(), priority)
+	height := f.heightBeside(controls)
+	sentences := f.ownBlocks(sentencePrefix, "info", f.m.sentencesOf(e, f.m.now), width, height) // first, since few turn the page
+	return slices.Concat(sentences, facts, f.ownBlocks("priority:", "star", who, width, height)), controls
+}
+
+// crowdsOut reports whether the office's own sentence makes the toggle for priority so high that it must go among the facts.
+func (f *frame) crowdsOut(priority block) bool {
+	ours := f.priorityToggle(phrase.T("kiosk.favour_who"), f.columnWidth())
+	return priority.height > max(ours.height, below(f.g.body(true), f.g.reachY).H*0.4)
+}
+
+func (m Model) whoHasPriority() phrase.Text {
+	if own := m.facts.plan.Priority; own.Main() != "" {
+		return ownWords(m.visit.lang, own)[0]
+	}
+	return phrase.T("kiosk.favour_who")
 }
 
 // waitAndWarnings returns what somebody should know before taking a ticket: the wait, and warnings.
@@ -128,7 +149,11 @@ func (f *frame) waitAndWarnings(e entry, width float32) []block {
 	case f.m.isCheckingIn():
 		return f.arrivalBlocks(e, width)
 	case f.m.issuesOffline():
-		return []block{notice("own", "info", "kiosk.own_before")}
+		blocks := []block{notice("own", "info", "kiosk.own_before")}
+		if begins := f.m.beginning(e, f.m.now); begins != nil {
+			blocks = append(blocks, f.fact(screen.Item{ID: idWait, Glyph: "clock", Detail: begins}, width))
+		}
+		return blocks
 	case f.m.visit.comeBack.failureKey != "" && !e.priorityOnly:
 		return []block{notice("failed", "warning", f.m.visit.comeBack.failureKey), f.waitBlock(e, width)}
 	case e.priorityOnly && !priority: // there is no wait for a ticket that cannot be taken
@@ -207,8 +232,8 @@ func (m Model) waitItem(a public.Answer) screen.Item {
 }
 
 // priorityToggle returns the toggle for statutory priority, with a line on who is eligible.
-func (f *frame) priorityToggle(width float32) block {
-	text, who := f.g.byTextSize(f.g.text, f.g.minText), phrase.T("kiosk.favour_who")
+func (f *frame) priorityToggle(who phrase.Text, width float32) block {
+	text := f.g.byTextSize(f.g.text, f.g.minText)
 	height := text * (1.25*float32(f.lineCount(who, text, width-text*9.5)) + 2.4)
 	if f.g.large { // the line has the whole width, and the switch stands beside the name if it can
 		name := min(2, f.lineCount(phrase.T("kiosk.favour"), text, width-text*5.7))

@@ -92,7 +92,7 @@ func (m Model) isOverForToday(e entry, priority bool) bool {
 
 // needsFreeTimes reports whether an appointment could be a gain over a service's ticket.
 func (m Model) needsFreeTimes(e entry) bool {
-	return m.facts.plan.TakesBookings(e.service) && m.facts.level >= plan.WaitsLevel &&
+	return m.facts.plan.TakesBookings(e.service) && m.facts.level >= plan.WaitsLevel && !m.isClosedWithoutEnd(e) &&
 		(m.isOverForToday(e, false) || e.refusal == "" && e.mayWaitLong(false))
 }
 
@@ -103,7 +103,8 @@ func (m *Model) updateFreeTimes(n feed.News) {
 	if slices.ContainsFunc(n.Events, func(e queue.Event) bool {
 		_, booked := e.(booking.Changed)
 		_, adopted := e.(queue.PlanAdopted)
-		return booked || adopted
+		_, entered := e.(queue.CalendarChanged)
+		return booked || adopted || entered
 	}) {
 		known = nil
 	}
@@ -136,9 +137,20 @@ func (m Model) findFreeTimes(s *office.State, e entry) freeTimes {
 	today, soon := s.Bookings.Zone.Date(now), now.Add(freeTimesMargin)
 	times.today = s.Bookings.Free(q, booking.Search{Service: e.service}, today, soon)
 	if m.isOverForToday(e, false) {
-		times.later = s.Bookings.FirstFree(q, e.service, today.AddDays(1), today.AddDays(maxDaysAhead), soon)
+		times.later = s.Bookings.FirstFree(q, e.service, today.AddDays(1), today.AddDays(m.daysAhead(e)), soon)
 	}
 	return times
+}
+
+// daysAhead returns how far a time is looked for. Even a distant one helps where no ticket can be had meanwhile.
+func (m Model) daysAhead(e entry) int {
+	days := maxDaysAhead
+	if m.needsAppointment(e) || e.day.Why == plan.OutOfSeason {
+		for _, offer := range m.facts.plan.OffersOf(e.service) {
+			days = max(days, offer.Horizon)
+		}
+	}
+	return days
 }
 
 // bookableService returns the service for which the page could offer an appointment.
@@ -175,7 +187,7 @@ func (m Model) timeToOffer(e entry, times freeTimes, shown queue.Moment) queue.M
 	switch {
 	case m.now.Since(times.checkedAt).Abs() > freeTimesMargin:
 		return 0
-	case over && (e.refusal != queue.QuotaUsed || !e.ordinary.Wait.Known): // the rest of today belongs to those who wait
+	case over && !m.isForBookedNow(e) && (e.refusal != queue.QuotaUsed || !e.ordinary.Wait.Known): // the rest of today belongs to those who wait
 		return times.later
 	case !over && !e.mayWaitLong(m.visit.priority):
 		return 0

@@ -28,8 +28,10 @@ type facts struct {
 	frontOfficeName   plan.Names     // the front office's name, if its rooms are not enough
 	frontOfficePlaces []public.Place // the front office's location
 	menu              []entry
-	level             int  // the office's feature level
-	knownMute         bool // the office has recorded that this kiosk cannot speak
+	next              map[plan.ServiceID]nextDays // replaced, never changed
+	firstTicket       queue.Moment                // of the day; it may be before opening
+	level             int                         // the office's feature level
+	knownMute         bool                        // the office has recorded that this kiosk cannot speak
 
 	alerts     []signage.Alert // those that stop the queue in this building, the most urgent first
 	evacuation queue.Interval
@@ -42,6 +44,7 @@ type facts struct {
 type entry struct {
 	stepFree        bool // all the day's desks are on the ground floor
 	hasLeftBuilding bool // none is in its own
+	isClosedGroup   bool // see withDutyFirst
 
 	service      plan.ServiceID // empty for a group
 	name         plan.Names
@@ -50,13 +53,13 @@ type entry struct {
 	offer        forecast.Offer
 	refusal      queue.Code      // why no ticket is issued; empty if one is
 	priorityOnly bool            // only priority tickets can still be served today
-	hours        queue.Opening   // by which the rules give tickets today
 	day          plan.ServiceDay // as residents are told it
 	hall         plan.Names      // the hall that shows its calls
 	hallSpeaks   bool            // that hall announces calls aloud
 	stop         queue.Stop      // why staff have stopped it, and until when
 	where        []public.Place
 	bring        []plan.Names
+	sentences    []*plan.CalendarEntry
 	entries      []entry
 
 	ordinary, preferential public.Answer // for a ticket taken now
@@ -79,6 +82,7 @@ func extractFacts(s *queue.State, at queue.Moment, zone *time.Location, offer of
 		days:              days,
 		site:              kiosk.Site,
 		day:               s.Day,
+		firstTicket:       public.FirstTicket(&s.Day, plan.ServicesOf(p.MenuAt(here))),
 		evacuation:        s.Evacuation,
 		plan:              *p,
 		frontOfficeName:   front,
@@ -129,7 +133,7 @@ func (g *menuBuilder) menu(menu []plan.Entry) []entry {
 func (g *menuBuilder) service(service plan.Service) entry {
 	offer := g.offer(g.answers, service.ID)
 	e := entryOn(&g.Plan, g.today, service)
-	e.hours, e.day = g.Day.Of(service.ID), g.today.Service(service.ID)
+	e.day = g.today.Service(service.ID)
 	e.ordinary, e.preferential = g.answers.Service(service.ID, queue.Ordinary), g.answers.Service(service.ID, queue.Preferential)
 	if stop, stopped := g.Stopped(service.ID, g.at); stopped {
 		e.stop = stop
@@ -141,7 +145,7 @@ func (g *menuBuilder) service(service plan.Service) entry {
 func entryOn(p *plan.Plan, day plan.Day, service plan.Service) entry {
 	e := entry{
 		service: service.ID, name: service.Name, letter: service.Series, glyph: cmp.Or(pictogram.Glyph(service.Pictogram), service.Series),
-		where: public.PlacesOn(p, day, service), bring: slices.Clone(service.Bring),
+		where: public.PlacesOn(p, day, service), bring: slices.Clone(service.Bring), sentences: day.ServiceSentences(service.ID),
 	}
 	desks := public.DesksOn(p, day, service.ID)
 	e.stepFree = len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return !d.OnGroundFloor() })
@@ -210,7 +214,7 @@ func isLongWait(w public.Wait) bool { return w.Known && w.From+w.To > 2*longWait
 // there are rooms, since it adds nothing.
 func frontOffice(p *plan.Plan, day plan.Day) (name plan.Names, where []public.Place) {
 	d, ok := p.FrontDepartment()
-	if !ok {
+	if !ok || public.IsShut(p, day, d.ID) {
 		return name, nil
 	}
 	where = public.PlacesOfDepartmentOn(p, day, d)
@@ -243,5 +247,5 @@ func (f facts) rules() *queue.State {
 
 // isOpen reports whether tickets are issued at the given time.
 func (f facts) isOpen(at queue.Moment) bool {
-	return f.day.Open && at >= f.day.Opens && at < f.day.Closes
+	return f.day.Open && at >= f.firstTicket && at < f.day.Closes
 }

@@ -250,7 +250,7 @@ func TestOneMainButtonAlwaysInSight(t *testing.T) {
 
 // No mode or panel takes away a language, a key of a keypad, or who has priority.
 func TestNothingIsLeftOut(t *testing.T) {
-	eachScreen(t, func(t *testing.T, _ *kiosktest.Kiosk, s screen.Screen) {
+	eachScreen(t, func(t *testing.T, k *kiosktest.Kiosk, s screen.Screen) {
 		want := []string{"lang:pl", "lang:en", "lang:uk", "afresh"}
 		for _, keypad := range []string{"digit:", "code:"} {
 			if _, has := s.Item(keypad + "1"); has {
@@ -262,7 +262,11 @@ func TestNothingIsLeftOut(t *testing.T) {
 				t.Errorf("no %s", id)
 			}
 		}
-		if it, ok := s.Item("favour"); ok && s.Name != "needs" && it.Detail[len(it.Detail)-1].Key != "kiosk.favour_who" {
+		if own := k.Office.Queue.Plan.Priority.In(k.Lang()); own != "" {
+			if got := ownWordsOnAllParts(k); !strings.Contains(got, own) {
+				t.Errorf("got %q, want the office's sentence on priority", got)
+			}
+		} else if it, ok := s.Item("favour"); ok && s.Name != "needs" && it.Detail[len(it.Detail)-1].Key != "kiosk.favour_who" {
 			t.Error("does not say who has priority")
 		}
 	})

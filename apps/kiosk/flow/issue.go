@@ -102,7 +102,7 @@ func (m *Model) onTicketRefused(id queue.TicketID, code queue.Code) {
 	case m.isCheckingIn() && (refusalOutcomes[code] != outcomeChecking || code == queue.DayIsClosed): // it changed meanwhile
 		m.submitCode(m.visit.arrival.code)
 	default:
-		m.visit.refusal = code
+		m.visit.refusal, m.visit.part = code, 0
 		m.goTo(pageSorry)
 	}
 }

@@ -82,7 +82,7 @@ type Printout struct {
 	Where    []phrase.Text
 	Ahead    phrase.Text // an appointment's time, or that the ticket was issued offline
 	Wait     []phrase.Text
-	Note     phrase.Text // why an appointment got an ordinary ticket; on a slip, what to bring
+	Note     phrase.Text // why an appointment got an ordinary ticket; on a slip, what to bring; and the office's sentences
 	ScanHint phrase.Text
 	Address  string // what the QR code holds
 	CodeHint phrase.Text

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"okienko/internal/text/calendartext"
+	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
@@ -33,7 +34,11 @@ func (f *frame) messagePage() {
 		e, _ = findService(f.m.menu(), f.m.visit.service)
 		f.g.makeRoomForPlate()
 	}
-	f.g.lowerIntoReach(f.g.text * posterHeight)
+	height := float32(posterHeight)
+	if f.m.hasMoreToTell(e) {
+		height = weekHeight
+	}
+	f.g.lowerIntoReach(f.g.text * height)
 	if f.page == pageWhy || f.page == pageSorry {
 		f.minorHeading(title, e.glyph)
 	} else {
@@ -41,16 +46,8 @@ func (f *frame) messagePage() {
 	}
 	switch f.page {
 	case pageWhy, pageSorry:
-		back, offer := backButton(), f.m.comeBackButton()
-		offer.Primary = true
-		if f.page == pageSorry {
-			back = homeButton()
-		}
-		f.actions(back, offer)
-		note = f.m.withFailedBooking(note)
-		if i := slices.IndexFunc(note.Detail, saysWhenToReturn); i >= 0 { // that is the answer
-			note.Value = strconv.Itoa(i + 1)
-		}
+		f.refusalMessage(f.m.withFailedBooking(note))
+		return
 	case pageHelp, pageMute:
 		f.actions(backButton(), screen.Item{})
 	case pagePlace:
@@ -141,12 +138,26 @@ func (f *frame) closedPage() {
 	if at := f.m.closedAt(); at != "" {
 		next.Detail = []phrase.Text{phrase.T("kiosk.closed_at", "Time", at)}
 	}
+	next, hasNews := f.m.withClosedNews(next)
 	offersArrival := f.m.offersArrival()
 	if offersArrival {
 		f.arrivalButton(screen.Item{})
 	}
 	body := f.g.body(f.g.landscape || !f.g.large || offersArrival)
 	next.Rect = body
+	if hasNews && !f.fitsBesideWeek(next) { // the news matters more
+		next.Rect = f.g.body(true)
+		parts := f.messageParts(next, next.Rect)
+		part := min(f.m.visit.menuPart, len(parts)-1)
+		f.add(parts[part])
+		f.row = nil
+		if back, more := pagingButtons(part, len(parts), screen.Item{}, screen.Item{}); offersArrival && part == 0 {
+			f.arrivalButton(more)
+		} else {
+			f.actions(back, more)
+		}
+		return
+	}
 	if f.g.large && (f.g.short || f.g.modesOnOwnRow && f.g.h < 32*f.g.minText || offersArrival) { // no room for the week
 		f.add(next)
 		return
@@ -164,6 +175,29 @@ func (f *frame) closedPage() {
 	}
 	f.add(next)
 	f.add(f.dayRows(week)...)
+}
+
+// withClosedNews adds to the next opening what the calendar says of today, and reports whether it says anything.
+func (m Model) withClosedNews(next screen.Item) (_ screen.Item, hasNews bool) {
+	before, now := len(next.Detail), m.now.Time().In(m.cfg.Zone)
+	if duty, is := m.facts.audience().Duty(now); is {
+		next.Label, next.Detail = m.sentence(duty.Bare()), append(next.Detail, next.Label)
+	}
+	if first := m.facts.firstTicket; m.facts.day.Open && m.now < first && first < m.facts.day.Opens {
+		next.Detail = slices.Insert(next.Detail, 0, phrase.T("kiosk.off_stopped", "Time", m.formatTime(first)))
+	}
+	next.Detail = append(next.Detail, ownWords(m.visit.lang, hours.Current(m.dayOf(m.now).SiteSentences(m.facts.site), now)...)...)
+	return next, len(next.Detail) > before
+}
+
+// fitsBesideWeek reports whether a message that has the whole body can leave the week its share.
+func (f *frame) fitsBesideWeek(note screen.Item) bool {
+	if f.g.landscape {
+		note.Rect.W *= 0.45
+	} else {
+		note.Rect.H *= 0.42
+	}
+	return f.fitsMessage(note)
 }
 
 // DayLine and DayWhy are the heights of a day's hours and of the reason below them, as multiples
@@ -220,6 +254,8 @@ func (m Model) nextOpeningText() phrase.Text {
 		days++
 	}
 	switch {
+	case !ok && m.facts.audience().Opening(m.date(m.now).AddDays(7)).NoEnd:
+		return phrase.T("answer.whole.no_return")
 	case !ok:
 		return phrase.T("kiosk.ask_staff")
 	case !next.After(now):
@@ -239,13 +275,13 @@ func (m Model) nextOpeningFor(id plan.ServiceID) phrase.Text {
 	building := m.facts.audience()
 	next, ok := building.Next(m.facts.day, m.now, m.cfg.Zone)
 	date := calendar.DateOf(next, m.cfg.Zone)
-	if own := m.facts.days.On(date).Service(id).Hours; !ok || own.Valid() && own.From == building.Opening(date).Hours.From {
+	if own := m.facts.days.On(date).Service(id).Tickets; !ok || own.Valid() && own.From == building.Opening(date).Hours.From {
 		return m.nextOpeningText()
 	}
 	if day, ok := m.openDayAfter(id, date.AddDays(-1)); ok {
 		return day
 	}
-	return phrase.T("kiosk.ask_staff")
+	return phrase.T("kiosk.help_staff")
 }
 
 // closedAt returns the time at which staff have closed today, or "".
@@ -260,7 +296,7 @@ func (m Model) closedAt() string {
 // week returns the coming days, each with its date, its hours and the reason for any exception.
 func (m Model) week() []screen.Item {
 	var items []screen.Item
-	for i, day := range m.facts.audience().Week(m.now.Time().In(m.cfg.Zone)) {
+	for i, day := range m.facts.audience().WeekWithDuties(m.now.Time().In(m.cfg.Zone)) {
 		span := phrase.Words(day.Span)
 		if day.Span == "" {
 			span = phrase.T("kiosk.closed_day")

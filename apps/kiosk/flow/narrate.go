@@ -136,8 +136,12 @@ func (s *script) wholeScreen() {
 		switch {
 		case it.Role == screen.Heading && first:
 			s.item(it)
+			if e, _ := s.m.service(); s.m.visit.part == 0 { // or the listener would take the ticket first
+				s.say(ownWords(s.lang, s.m.sentencesOf(e, s.m.now)...)...)
+			}
 			s.say(focus.Label, phrase.T("speech.button"))
 			s.nameHiddenControls()
+		case first && s.m.visit.part == 0 && strings.HasPrefix(it.ID, sentencePrefix):
 		case it.Label.Key == "kiosk.question" && s.m.cue.welcome: // that has said what to do
 		case strings.HasPrefix(it.ID, newsPrefix) && s.screen.Name == string(pageStart): // it follows the first choice
 		case it.Role == screen.Number:
@@ -181,6 +185,8 @@ func (s *script) nameHiddenControls() {
 		s.say(phrase.T("arrival.no_code_last"))
 	case offers(idOrdinary) && focus == idBack:
 		s.say(phrase.T("arrival.ordinary_next"))
+	case offers(idArrive) && s.screen.Name == string(pageWhy) && focus != idArrive:
+		s.say(phrase.T("kiosk.say_arrive"))
 	case offers(idArrive) && strings.HasPrefix(focus, tilePrefix):
 		s.say(phrase.T("arrival.after_services"))
 	}
@@ -199,7 +205,7 @@ func (s *script) changedNotices(before screen.Screen) {
 	for _, it := range s.screen.Items {
 		old, _ := before.Item(it.ID)
 		if slices.Contains([]screen.Role{screen.Notice, screen.Status, screen.Message}, it.Role) && it.Label.Key != old.Label.Key ||
-			(it.ID == idRefusal || it.ID == idReturn) && old.ID == "" {
+			(it.ID == idRefusal || it.ID == idReturn || strings.HasPrefix(it.ID, sentencePrefix)) && old.ID == "" {
 			s.item(it)
 		}
 		if it.ID == idComeBack && i18n.Say(s.lang, it.Label) != i18n.Say(s.lang, old.Label) { // nobody may book a time unheard

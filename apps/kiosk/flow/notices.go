@@ -29,7 +29,7 @@ type notices struct {
 func (f facts) audience() hours.Audience { return hours.Audience{Days: f.days, Site: f.site} }
 
 func (f facts) hasSameDays(other facts) bool {
-	return f.plan.Revision == other.plan.Revision && f.site == other.site && reflect.DeepEqual(f.days.Today, other.days.Today)
+	return f.plan.Version() == other.plan.Version() && f.site == other.site && reflect.DeepEqual(f.days.Today, other.days.Today)
 }
 
 func (m *Model) refreshNotices() {
@@ -38,7 +38,11 @@ func (m *Model) refreshNotices() {
 		return
 	}
 	of := func(site plan.SiteID) []hours.Notice {
-		all := hours.Audience{Days: m.facts.days, Site: site}.Notices(minute.In(m.cfg.Zone))
+		audience := hours.Audience{Days: m.facts.days, Site: site}
+		all := audience.Notices(minute.In(m.cfg.Zone))
+		if duty, is := audience.Duty(minute.In(m.cfg.Zone)); is && !slices.ContainsFunc(all, isTodaysDuty) {
+			all = slices.Insert(slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Today && n.Hours.Valid() }), 0, duty)
+		}
 		return slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Kind == hours.OfWeekday })
 	}
 	m.notices = notices{minute, map[plan.SiteID][]hours.Notice{m.facts.site: of(m.facts.site)}}
@@ -60,8 +64,14 @@ func (n notices) first(site plan.SiteID, wanted func(hours.Notice) bool) (all []
 }
 
 func (m Model) sentence(n hours.Notice) phrase.Text {
-	return phrase.Words(m.facts.audience().Sentence(n, m.visit.lang, hours.In(m.visit.lang)))
+	own := []plan.Names{n.Sentence}
+	for _, duty := range n.Duties {
+		own = append(own, duty.Sentence)
+	}
+	return quoting(m.facts.audience().Sentence(n, m.visit.lang, hours.In(m.visit.lang)), m.visit.lang, own...)
 }
+
+func isTodaysDuty(n hours.Notice) bool { return n.Today && len(n.Duties) > 0 }
 
 func (f *frame) newsBlock(i int, n hours.Notice, width float32) block {
 	return f.notice(screen.Item{ID: newsPrefix + strconv.Itoa(i), Glyph: "calendar", Label: f.m.sentence(n)}, width)
@@ -73,6 +83,9 @@ func isOfBuilding(n hours.Notice) bool { return len(n.Services) == 0 }
 func (f *frame) buildingNews(body screen.Rect, holdsTiles func(screen.Rect) bool) screen.Rect {
 	for i, n := range f.m.notices.first(f.m.facts.site, isOfBuilding) {
 		b := f.newsBlock(i, n, body.W)
+		if !holdsTiles(below(body, body.Y+b.height+f.g.gap)) && !n.IsOnlySentence() {
+			b = f.newsBlock(i, n.Bare(), body.W)
+		}
 		rest := below(body, body.Y+b.height+f.g.gap)
 		if !holdsTiles(rest) {
 			break
@@ -92,7 +105,8 @@ func (m Model) newsOnStart() int {
 	return len(slices.DeleteFunc(f.items, func(it screen.Item) bool { return it.Role != screen.Notice }))
 }
 
-// serviceNews returns what differs for a service, and for its building unless the first page has said that.
+// serviceNews returns what differs for a service, and for its building unless the first page has said that. Today's
+// sentences of the office have blocks of their own.
 func (f *frame) serviceNews(e entry, width float32) (blocks []block) {
 	if f.m.isCheckingIn() {
 		return nil
@@ -103,14 +117,14 @@ func (f *frame) serviceNews(e entry, width float32) (blocks []block) {
 	if len(all) > 0 && department.Site == f.m.facts.site {
 		all = all[f.m.newsOnStart():]
 	}
-	all = slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Kind == hours.OfHoliday })
+	all = slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Kind == hours.OfHoliday || n.IsOnlySentence() })
 	if site, _ := f.m.facts.plan.Site(department.Site); site.ID != f.m.facts.site { // or they would seem to be about this building
 		for i := range all {
 			all[i].Subjects = []plan.Names{site.Name}
 		}
 	}
 	isOwn := func(n hours.Notice) bool {
-		return slices.Contains(n.Services, e.service) && !(n.Today && n.Place.Moved && len(f.roomBlocks(e, width)) > 0)
+		return slices.Contains(n.Services, e.service) && !n.IsOnlySentence() && !(n.Today && n.Place.Moved && len(f.roomBlocks(e, width)) > 0)
 	}
 	for _, n := range f.m.notices.first(department.Site, isOwn) {
 		n.Subjects = []plan.Names{service.Name}
@@ -118,7 +132,7 @@ func (f *frame) serviceNews(e entry, width float32) (blocks []block) {
 	}
 	slices.SortStableFunc(all, func(a, b hours.Notice) int { return hours.Noon(a.First).Compare(hours.Noon(b.First)) })
 	for i, n := range all {
-		blocks = append(blocks, f.newsBlock(i, n, width))
+		blocks = append(blocks, f.newsBlock(i, n.Bare(), width))
 	}
 	return blocks
 }

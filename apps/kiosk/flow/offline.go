@@ -65,20 +65,20 @@ func (m Model) offlineMenu(menu []entry) []entry {
 }
 
 // timedRefusals are the refusals that begin and end without news.
-var timedRefusals = []queue.Code{"", queue.OutOfHours, queue.ServiceIsClosed, queue.ServiceIsStopped}
+var timedRefusals = []queue.Code{"", queue.OutOfHours, queue.ServiceIsClosed, queue.ServiceIsStopped, queue.ByAppointment}
 
 // offlineRefusal returns why a service gives no offline ticket now, or "".
 func (m Model) offlineRefusal(e entry) queue.Code {
-	switch {
+	switch gives := m.facts.day.GivesTickets(e.service, m.now); {
 	case !slices.Contains(timedRefusals, e.refusal):
 		return e.refusal
-	case m.now < e.hours.Opens || m.now >= e.hours.Closes || e.isAbsent():
+	case !gives && !m.breakOf(e).Has(m.now), !e.day.Hours.Valid(), e.isAbsent():
 		return queue.ServiceIsClosed
 	case e.stop.Service != "" && (e.stop.Until == 0 || m.now < e.stop.Until):
 		return queue.ServiceIsStopped
 	case m.offlineLeft[e.letter] == 0:
 		return offlineUsedUp
-	case e.hours.Break.Has(m.now):
+	case !gives:
 		return queue.ServiceIsClosed
 	}
 	return ""
@@ -123,6 +123,14 @@ func (m *Model) onOfflineRefused(o OfflineRefused) []Intent {
 	case p.sent:
 	default:
 		m.onTicketRefused(o.Ticket, offlineUsedUp)
+	}
+	return nil
+}
+
+// beginning says when serving begins, for an offline ticket that is taken before. Other tickets have that in their answer.
+func (m Model) beginning(e entry, at queue.Moment) []phrase.Text {
+	if opens := m.facts.day.Of(e.service).Opens; at < opens {
+		return []phrase.Text{phrase.T("answer.whole.begins", "Time", m.formatTime(opens))}
 	}
 	return nil
 }

@@ -87,3 +87,11 @@ func (f *frame) secondaryButton(it screen.Item) block {
 	height := max(minTarget*f.g.mm, f.g.byTextSize(f.g.smallText()*2.2, f.g.text*1.6))
 	return block{item: it, height: height, fixed: true}
 }
+
+// heightBeside returns the height that each screen of a page has for facts, beside its controls and the paging button.
+func (f *frame) heightBeside(controls []block) float32 {
+	if f.g.landscape {
+		controls = f.comeBackBlock()
+	}
+	return f.g.roomBeside(f.g.body(true), screen.Rect{}, append(slices.Clone(controls), f.secondaryButton(screen.Item{}))).H
+}

@@ -24,6 +24,9 @@ func (m Model) printout(t ticket, lang string) Printout {
 		CodeHint: m.typedAddress(), Code: queue.ShortCode(t.id), Issued: t.issuedAt.Time().In(m.cfg.Zone),
 	}
 	f.Large = t.largePrint || slices.Contains(t.needs, queue.LargePrint)
+	if len(t.entry.sentences) > 0 {
+		f.Note = m.withSentences(i18n.Say(lang, f.Note), t.entry, max(t.issuedAt, t.bookedFor), lang)
+	}
 	if !t.called {
 		f.Wait = answer.Printed(t.answer, lang, m.cfg.Zone)
 	}
@@ -38,7 +41,7 @@ func (m Model) printout(t ticket, lang string) Printout {
 	if t.offline {
 		f.Call = phrase.Text{}
 		f.Ahead = phrase.T("kiosk.own_ask")
-		f.Wait = nil
+		f.Wait = m.beginning(t.entry, t.issuedAt)
 	} else if t.mustAsk() {
 		f.Call, f.Where = phrase.Text{}, nil
 	} else if instead := t.stayHint(); !instead.Empty() {

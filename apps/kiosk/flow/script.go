@@ -50,8 +50,18 @@ var spokenVariants = map[string]string{
 	"kiosk.still_there":        "speech.still_there",
 }
 
-// say adds one sentence of several parts.
-func (s *script) say(parts ...phrase.Text) { s.sayIn(s.lang, parts...) }
+// say adds one sentence of several parts. What the office has written in another language gets that language's voice.
+func (s *script) say(parts ...phrase.Text) {
+	for i, part := range parts {
+		if before, quote, after, lang := s.cutQuote(part); lang != "" {
+			s.say(append(slices.Clone(parts[:i]), before)...)
+			s.sayIn(lang, quote)
+			s.say(append([]phrase.Text{after}, parts[i+1:]...)...)
+			return
+		}
+	}
+	s.sayIn(s.lang, parts...)
+}
 
 func (s *script) sayIn(lang string, parts ...phrase.Text) {
 	var text string
@@ -80,6 +90,11 @@ func (s *script) withoutFloorSigns(words string) string {
 	day := s.m.facts.businessDay()
 	for _, d := range s.m.facts.plan.Desks {
 		words = strings.Replace(words, " ("+day.DeskLocation(d).Floor.Main()+")", "", 1)
+	}
+	for i := range s.m.facts.plan.Calendar {
+		if floor := s.m.facts.plan.Calendar[i].Floor.Main(); floor != "" {
+			words = strings.Replace(words, " ("+floor+")", "", 1)
+		}
 	}
 	return words
 }

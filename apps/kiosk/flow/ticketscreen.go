@@ -21,7 +21,7 @@ func (f *frame) ticketPage() {
 		f.g.header.H = 0 // the number needs the height more than the office's name
 	}
 	f.g.placeTitle(1)
-	if f.m.paperSuffices() && !t.answer.Advice.Given() {
+	if f.m.paperSuffices() && !t.answer.Advice.Given() && !t.answer.BeforeOpening {
 		f.numberPage(t)
 		return
 	}

@@ -3,12 +3,13 @@ package flow
 import (
 	"strconv"
 	"strings"
-	"time"
 
 	"okienko/internal/text/answer"
-	"okienko/internal/text/calendartext"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -109,7 +110,7 @@ func (f *frame) menuPartStarts(entries []entry, body screen.Rect, perPart int) [
 // groupContents names as much of what is in a group as its tile holds. If that is nothing, the tile keeps its
 // own detail. So does a group of groups, whose names would tell little.
 func (f *frame) groupContents(group entry, tile screen.Item) []phrase.Text {
-	if group.serviceCount() > len(group.entries) {
+	if group.isClosedGroup || group.serviceCount() > len(group.entries) {
 		return tile.Detail
 	}
 	name := max(f.g.text*f.g.byTextSize(1, f.g.largeTileScale()), min(tile.Rect.H*0.24, f.g.text*1.75)) // as the view sets it
@@ -203,7 +204,7 @@ func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
 		it.Detail = []phrase.Text{phrase.Plural("kiosk.matters", e.serviceCount())}
 	case e.service == "":
 	case e.refusal != "":
-		it.Off = true
+		it.Off = !m.needsAppointment(e)
 		it.Detail = []phrase.Text{m.briefRefusal(e)}
 	case e.priorityOnly:
 		it.Detail = []phrase.Text{phrase.T("kiosk.off_favour")}
@@ -222,16 +223,7 @@ func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
 func (m Model) briefRefusal(e entry) phrase.Text {
 	switch m.toldRefusal(e) {
 	case queue.ServiceIsClosed:
-		if e.isAbsent() {
-			return answer.WholeReturns(e.ordinary.Advice, m.visit.lang)
-		}
-		if m.isOnBreak(e) {
-			return answer.BreakUntil(e.hours.Break.To, m.cfg.Zone)
-		}
-		if hours, later := m.opensLater(e); later {
-			return phrase.T("kiosk.off_hours", "Hours", hours)
-		}
-		return phrase.T("kiosk.off_today")
+		return m.briefClosure(e)
 	case queue.NoDesk:
 		return phrase.T("kiosk.off_no_desk")
 	case queue.ServiceIsStopped:
@@ -256,13 +248,25 @@ func (m Model) briefRefusal(e entry) phrase.Text {
 	return phrase.T("kiosk.off_now")
 }
 
-// opensLater returns a service's hours and reports whether it opens later today.
-func (m Model) opensLater(e entry) (hours string, later bool) {
-	return calendartext.Hours(e.day.Hours), e.day.Hours.Valid() && m.now < e.hours.Opens
-}
-
-// isOnBreak reports whether it is the midday break that has closed a service. The refusal may be
-// a little older or newer than the kiosk's clock.
-func (m Model) isOnBreak(e entry) bool {
-	return e.refusal == queue.ServiceIsClosed && e.hours.Break.Overlaps(m.now.Add(-time.Minute), m.now.Add(time.Minute))
+// briefClosure is briefRefusal for a service outside the hours of its tickets.
+func (m Model) briefClosure(e entry) phrase.Text {
+	switch span, later := m.opensLater(e); {
+	case e.isAbsent():
+		return answer.WholeReturns(e.ordinary.Advice, m.visit.lang)
+	case m.isClosedWithoutEnd(e):
+		return phrase.T("answer.whole.no_return")
+	case e.day.Why == plan.OutOfSeason:
+		return phrase.T("kiosk.off_season", "Date", i18n.DayOfMonth(m.visit.lang, hours.Noon(m.facts.next[e.service].served)))
+	case m.needsAppointment(e):
+		return phrase.T("answer.whole.by_appointment")
+	case m.isOnBreak(e):
+		return answer.BreakUntil(m.breakOf(e).To, m.cfg.Zone)
+	case later && (e.hasTicketHours() || len(e.day.Hours.Breaks()) > 1):
+		return phrase.T("kiosk.off_stopped", "Time", m.formatTime(m.nextTickets(e)))
+	case later:
+		return phrase.T("kiosk.off_hours", "Hours", span)
+	case m.hasGivenLastTicket(e):
+		return phrase.T("kiosk.off_quota_used")
+	}
+	return phrase.T("kiosk.off_today")
 }

@@ -223,6 +223,7 @@ func (m *Model) activatePrefixed(id string, newID queue.TicketID) []Intent {
 func (m *Model) activateArrivalButton(id string) {
 	switch id {
 	case idArrive:
+		m.goHome() // it is also on a service's page
 		m.openCode("")
 	case idErase:
 		m.eraseCodeDigit()
@@ -238,7 +239,7 @@ func (m *Model) activateArrivalButton(id string) {
 // showPart shows another part of a page that does not fit on one screen.
 func (m *Model) showPart(to string) {
 	part, _ := strconv.Atoi(to)
-	if m.visit.page == pageStart || m.visit.page == pageGroup {
+	if p := m.screenPage(); p == pageStart || p == pageGroup || p == pageClosed {
 		m.visit.menuPart = part
 	} else {
 		m.visit.part = part
@@ -263,7 +264,7 @@ func (m *Model) chooseTile(tile string) {
 		v.menuPart = 0
 		m.goTo(pageGroup)
 	case e.refusal != "":
-		v.service = e.service
+		v.service, v.part = e.service, 0
 		m.goTo(pageWhy)
 	default:
 		v.service = e.service

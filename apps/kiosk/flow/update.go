@@ -163,6 +163,8 @@ func (m *Model) updateFacts(s *office.State, offer offerFunc) {
 	m.facts = extractFacts(q, max(m.now, q.Now), m.cfg.Zone, offer, public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)), m.cfg.Kiosk)
 	m.facts.level, m.facts.knownMute = max(1, s.Machines.Level), slices.Contains(q.Mute, m.cfg.Place)
 	m.facts.takesAppointments, m.facts.appointments = takesAppointments(s), appointmentsOn(s, m.now)
+	m.facts.next = m.facts.findNextDays(before)
+	m.facts.menu = withDutyFirst(m.facts.withoutPastSeasons(m.facts.menu))
 	if !m.facts.hasSameDays(before) {
 		m.notices = notices{}
 	}

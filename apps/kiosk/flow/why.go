@@ -30,8 +30,14 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 		return phrase.T("kiosk.free_again"), nil
 	case e.isAbsent():
 		return answer.WholeReturns(e.ordinary.Advice, m.visit.lang), []phrase.Text{answer.Ask(e.ordinary.Advice, m.visit.lang)}
+	case m.isClosedWithoutEnd(e):
+		return phrase.T("answer.whole.no_return"), append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
+	case m.needsAppointment(e):
+		return m.explainAppointment(e)
+	case e.refusal == queue.ServiceIsClosed && later && e.hasTicketHours():
+		return phrase.T("kiosk.ticket_hours", "Hours", hours), nil
 	case m.isOnBreak(e):
-		return answer.BreakUntil(e.hours.Break.To, m.cfg.Zone), []phrase.Text{phrase.T("kiosk.service_hours", "Hours", hours)}
+		return answer.BreakUntil(m.breakOf(e).To, m.cfg.Zone), []phrase.Text{phrase.T("kiosk.service_hours", "Hours", hours)}
 	case e.refusal == queue.ServiceIsClosed && later:
 		return phrase.T("kiosk.service_hours", "Hours", hours), nil
 	case e.isUnattended() && e.ordinary.Advice.Given():
@@ -39,6 +45,9 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 	case e.isUnattended():
 		return answer.WholePause(e.ordinary, m.cfg.Zone), append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
 	case notTodayKeys[e.refusal] != "":
+		if m.hasGivenLastTicket(e) {
+			e.refusal = queue.QuotaUsed
+		}
 		if day, ok := m.nextOpenDay(e); ok {
 			return phrase.T(notTodayKeys[e.refusal]), []phrase.Text{day}
 		}
@@ -62,10 +71,13 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 // toldRefusal returns the refusal to explain. Before a service opens the rules name only its hours, which would
 // invite people into a stop.
 func (m Model) toldRefusal(e entry) queue.Code {
+	if e.refusal == queue.ByAppointment || e.refusal == queue.OutOfHours && m.now < m.facts.day.Opens { // its day says the rest
+		e.refusal = queue.ServiceIsClosed
+	}
 	if e.refusal != queue.ServiceIsClosed || e.stop.Service == "" {
 		return e.refusal
 	}
-	if _, later := m.opensLater(e); later && (e.stop.Until == 0 || e.stop.Until > e.hours.Opens) {
+	if _, later := m.opensLater(e); later && (e.stop.Until == 0 || e.stop.Until > m.nextTickets(e)) {
 		return queue.ServiceIsStopped
 	}
 	return e.refusal
@@ -87,6 +99,11 @@ func (e entry) isUnattended() bool { return e.refusal == queue.TooLate && e.ordi
 
 // isAbsent reports whether an absence has closed the service.
 func (e entry) isAbsent() bool { return e.ordinary.Advice.Cause == public.Absence }
+
+// isClosedWithoutEnd reports whether a service is closed, and nobody knows until when.
+func (m Model) isClosedWithoutEnd(e entry) bool {
+	return !e.day.Hours.Valid() && e.day.NoEnd && m.facts.next[e.service].served.IsZero()
+}
 
 // explainStop returns the staff's reason for stopping a service, and when to come back.
 func (m Model) explainStop(e entry) (phrase.Text, []phrase.Text) {
@@ -133,17 +150,20 @@ func saysWhenToReturn(t phrase.Text) bool {
 	return t.Key == "kiosk.again_at" || slices.Contains(comeOnKeys[:], t.Key)
 }
 
-// nextOpenDay returns the next day on which a service is open, with its hours.
+// nextOpenDay returns the next day on which a service gives tickets, with their hours.
 func (m Model) nextOpenDay(e entry) (phrase.Text, bool) {
 	return m.openDayAfter(e.service, m.date(max(m.now, e.stop.Until-1))) // a stop may outlast the day
 }
 
 func (m Model) openDayAfter(id plan.ServiceID, after calendar.Date) (phrase.Text, bool) {
-	day := m.facts.days.NextOpen(id, after)
+	day := m.facts.next[id].withTickets
+	if after != m.facts.days.Today.Date {
+		day = public.NextWithTickets(m.facts.days, id, after)
+	}
 	if day.IsZero() {
 		return phrase.Text{}, false
 	}
-	date, hours := strconv.Itoa(day.Day)+" "+i18n.Month(m.visit.lang, day.Month), m.facts.days.On(day).Service(id).Hours
+	date, hours := strconv.Itoa(day.Day)+" "+i18n.Month(m.visit.lang, day.Month), m.facts.days.On(day).Service(id).Tickets
 	return phrase.T(comeOnKeys[day.Weekday()], "Date", date, "Hours", calendartext.Hours(hours)), true
 }
 

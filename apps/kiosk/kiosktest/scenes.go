@@ -205,7 +205,7 @@ func Scenes() []Scene {
 			k.touchOnAnyPart("staff:teach")
 		}},
 		{"touch-test", "touch-test", func(k *Kiosk) { k.staffPage("touch") }},
-	}, slices.Concat(arrivalScenes(), comeBackScenes(), unusualDayScenes())...)
+	}, slices.Concat(arrivalScenes(), comeBackScenes(), unusualDayScenes(), entryScenes())...)
 }
 
 // Play returns a new kiosk at the scene, with the language and modes selected first.

@@ -206,7 +206,7 @@ func (p *dayPiece) show(v *View, it screen.Item) {
 	name := []rune(v.say(it.Label))
 	p.name.SetIn(strings.ToUpper(string(name[:1]))+string(name[1:])+" "+v.say(it.Detail[0]), style)
 	style.Lines = int(lines)
-	p.hours.SetIn(strings.Replace(v.say(it.Detail[1]), ", ", "\n", 1), style)
+	p.hours.SetIn(strings.ReplaceAll(v.say(it.Detail[1]), ", ", "\n"), style)
 	style.Size = max(v.look.MinText, style.Size*0.75)
 	style.Bold = false
 	style.Lines = 1

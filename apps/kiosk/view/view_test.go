@@ -298,6 +298,39 @@ func TestPaperOfAppointments(t *testing.T) {
 	}
 }
 
+func TestPaperWithASentenceOfTheOffice(t *testing.T) {
+	printout := scene("entry-early").Play(machine("1080x1920").Config, "en").Prints[0].Printout
+	paper := ticket.Draw(ticket.Content(printout.Words()), ticket.Head58).Image()
+	golden.Picture(t, "paper-entry-early-en", paper)
+	if got, err := decode(paper); got != printout.Address {
+		t.Errorf("the code says %q: %v, want the printed address", got, err)
+	}
+}
+
+// The office's sentences may be long, so their further screens are checked too.
+func TestEveryPartOfAnEntrysScreenFits(t *testing.T) {
+	var found findings
+	for _, machine := range kiosktest.Machines() {
+		for _, modes := range [][]string{nil, {"large"}, {"low"}, {"large", "low"}} {
+			v, _ := open(machine.Config)
+			for _, lang := range []string{"pl", "en", "uk"} {
+				for _, s := range kiosktest.Scenes() {
+					if !strings.HasPrefix(s.Name, "entr") || !suite.OneIn(16, machine.Name, modes, lang, s.Name) {
+						continue
+					}
+					for k, more := s.Play(machine.Config, lang, modes...), true; more; k.Touch("more") {
+						found.inspect(v, k, fmt.Sprintf("%s %v %s %s: ", machine.Name, modes, lang, s.Name))
+						_, more = k.Screen().Item("more")
+					}
+				}
+			}
+		}
+	}
+	for _, fault := range append(append(found.clipped, found.cramped...), found.illegible...) {
+		t.Error(fault)
+	}
+}
+
 func TestPaperOfComingBack(t *testing.T) {
 	for name, lang := range map[string]string{"booked": "pl", "booked-failed": "en", "booked-covered": "pl"} {
 		k := scene(name).Play(machine("1080x1920").Config, lang)

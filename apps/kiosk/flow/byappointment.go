@@ -1,0 +1,58 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// needsAppointment reports whether only booking leads to a service: for the rest of today, or on all its coming days.
+func (m Model) needsAppointment(e entry) bool {
+	if m.toldRefusal(e) != queue.ServiceIsClosed || e.isAbsent() {
+		return false
+	}
+	next := m.facts.next[e.service]
+	_, later := m.opensLater(e)
+	return m.isForBookedNow(e) || !later && !m.isOnBreak(e) && !next.served.IsZero() && next.withTickets.IsZero()
+}
+
+func (m Model) isForBookedNow(e entry) bool {
+	return e.ordinary.With(m.forecasts.Forecast(), m.now).ByAppointment
+}
+
+// explainAppointment says that an appointment is needed, when a ticket will do again, and how to book.
+func (m Model) explainAppointment(e entry) (why phrase.Text, more []phrase.Text) {
+	why = phrase.T("kiosk.by_appointment")
+	if day := m.facts.next[e.service].withTickets; !day.IsZero() {
+		tickets := calendartext.Hours(m.facts.days.On(day).Service(e.service).Tickets)
+		why = phrase.T("kiosk.by_appointment_today")
+		more = append(more, phrase.T("kiosk.tickets_on", "Date", i18n.ShortDate(m.visit.lang, hours.Noon(day)), "Hours", tickets))
+	}
+	if tickets := e.ticketHours(); tickets.Valid() {
+		why = phrase.T("kiosk.then_by_appointment", "Time", calendartext.Time(tickets.To))
+	}
+	if m.visit.comeBack.offer == 0 {
+		more = append(more, m.howToBook(e.service)...)
+	}
+	return why, more
+}
+
+// howToBook names the other ways to an appointment.
+func (m Model) howToBook(id plan.ServiceID) []phrase.Text {
+	p := &m.facts.plan
+	ways := append([]phrase.Text{phrase.T("kiosk.book_staff")}, m.frontOfficeDirections()...)
+	if phone := p.PhoneOf(m.facts.businessDay().Place(id).Site); phone != "" {
+		ways = append(ways, phrase.T("kiosk.book_phone", "Phone", phone))
+	}
+	_, address, _ := strings.Cut(p.WebAddress(), "://")
+	if address != "" && slices.ContainsFunc(p.OffersOf(id), func(o plan.Offer) bool { return o.Online > 0 }) {
+		ways = append(ways, phrase.T("kiosk.book_online", "Address", strings.TrimSuffix(address, "/")))
+	}
+	return ways
+}

@@ -1,0 +1,65 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/public"
+)
+
+// nextDays are a service's first days after the business day. They may take a year to find, so they are kept.
+type nextDays struct{ served, withTickets calendar.Date }
+
+func (f facts) findNextDays(before facts) map[plan.ServiceID]nextDays {
+	date := f.days.Today.Date
+	if before.next != nil && f.plan.Version() == before.plan.Version() && date == before.days.Today.Date && f.level == before.level {
+		return before.next
+	}
+	all := make(map[plan.ServiceID]nextDays)
+	for i := 0; i < len(f.plan.Services) && !date.IsZero(); i++ {
+		id := f.plan.Services[i].ID
+		all[id] = nextDays{public.NextServed(f.days, id, date), public.NextWithTickets(f.days, id, date)}
+	}
+	return all
+}
+
+// withoutPastSeasons leaves out the seasonal services that have no day to come.
+func (f facts) withoutPastSeasons(menu []entry) []entry {
+	return menuWithout(menu, func(e entry) bool { return e.day.Why == plan.OutOfSeason && f.next[e.service].served.IsZero() })
+}
+
+// maxDutyTiles leaves a place on the first page for the tile of all other services.
+const maxDutyTiles = 6
+
+// withDutyFirst puts the few services that are open in a closed building on the first page, and the rest into one group.
+func withDutyFirst(menu []entry) []entry {
+	var open []entry
+	closed := menuWithout(menu, func(e entry) bool {
+		if _, listed := findService(open, e.service); e.day.Hours.Valid() && !listed {
+			open = append(open, e)
+		}
+		return e.day.Hours.Valid()
+	})
+	isOrdinary := func(e entry) bool { return e.day.Building.Valid() || !e.day.IsOnDuty() }
+	if len(open) == 0 || len(open) > maxDutyTiles || len(closed) == 0 || slices.ContainsFunc(open, isOrdinary) {
+		return menu
+	}
+	others := entry{entries: closed, isClosedGroup: true}
+	for _, lang := range plan.Languages("") {
+		*others.name.At(lang) = i18n.Say(lang, phrase.T("kiosk.others_closed"))
+	}
+	return append(open, others)
+}
+
+// menuWithout returns a copy of a menu without some services, and without the groups that this empties.
+func menuWithout(menu []entry, goes func(entry) bool) (kept []entry) {
+	for _, e := range menu {
+		if e.entries = menuWithout(e.entries, goes); len(e.entries) > 0 || e.service != "" && !goes(e) {
+			kept = append(kept, e)
+		}
+	}
+	return kept
+}

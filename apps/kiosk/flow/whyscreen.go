@@ -1,0 +1,60 @@
+package flow
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/internal/ui/screen"
+)
+
+// hasMoreToTell reports whether a service's refusal comes with the office's sentences, or with the ways to book.
+func (m Model) hasMoreToTell(e entry) bool { return len(e.sentences) > 0 || m.needsAppointment(e) }
+
+// refusalMessage adds why there is no ticket, with the offer of a time. It may take several screens.
+func (f *frame) refusalMessage(note screen.Item) {
+	e, _ := findService(f.m.menu(), f.m.visit.service)
+	back, offer := backButton(), f.m.comeBackButton()
+	offer.Primary = offer.ID != ""
+	if f.page == pageSorry {
+		back = homeButton()
+	}
+	var arrive []block
+	if f.m.isForBookedNow(e) && f.m.offersArrival() {
+		arrive = append(arrive, f.secondaryButton(button(idArrive, "calendar", "arrival.button")))
+		arrive[0].height *= f.g.byTextSize(1.7, 1)
+		arrive[0].item.Value = Prominent
+	}
+	body := f.g.body(true)
+	note.Role, note.Rect = screen.Message, f.g.roomBeside(body, screen.Rect{}, arrive)
+	parts := []screen.Item{note}
+	if f.m.hasMoreToTell(e) {
+		afterAnswer := slices.IndexFunc(note.Detail, saysWhenToReturn) + 1
+		note.Detail = slices.Insert(note.Detail, afterAnswer, ownWords(f.m.visit.lang, f.m.sentencesOf(e, f.m.now)...)...)
+		parts = f.messageParts(note, body)
+	}
+	part := min(f.m.visit.part, len(parts)-1)
+	note = parts[part]
+	if i := slices.IndexFunc(note.Detail, saysWhenToReturn); i >= 0 { // that is the answer
+		note.Value = strconv.Itoa(i + 1)
+	}
+	if f.add(note); part == 0 {
+		f.controls(body, screen.Rect{}, arrive)
+	}
+	f.actions(pagingButtons(part, len(parts), back, offer))
+}
+
+// messageParts divides a message's lines among screens. Those after the first fill a rectangle.
+func (f *frame) messageParts(note screen.Item, r screen.Rect) (parts []screen.Item) {
+	lines := note.Detail
+	note.Detail = nil
+	for _, line := range lines {
+		longer := note
+		if longer.Detail = append(note.Detail, line); f.fitsMessage(longer) {
+			note = longer
+		} else {
+			parts = append(parts, note)
+			note.Label, note.Detail, note.Rect = line, nil, r
+		}
+	}
+	return append(parts, note)
+}
