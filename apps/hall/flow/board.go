@@ -210,7 +210,7 @@ func (m Model) scene(calls []call) Scene {
 // isClosed reports whether the hall should show as closed. The day may be open outside opening
 // hours; the calls then stay up as long as any ticket may be called.
 func (m Model) isClosed() bool {
-	return !m.day.Open || len(m.uncallableToday()) == len(m.live) && (m.now < m.day.Opens || m.ticketsOver())
+	return !m.day.Open || len(m.uncallableToday()) == len(m.live) && (m.now < m.firstTicket || m.ticketsOver())
 }
 
 // ticketsOver reports whether all of this hall's queues have stopped issuing for today.

@@ -81,7 +81,7 @@ func (d Display) repeatsWeek() bool {
 			return false
 		}
 	}
-	return len(greeting.Dropped) == 0 && main.Plan.KeepsHours(unit)
+	return len(greeting.Dropped) == 0 && main.On(m.today()).KeepsHours(unit)
 }
 
 // awaitedText words the unanswered calls for the band under an alert. Only one or two leave space for the whole way.

@@ -69,7 +69,8 @@ type Model struct {
 	audience       hours.Audience // the days of its building and its queues
 	notices        notices
 	day            queue.Day
-	midday         queue.Interval    // the break of all its queues
+	firstTicket    queue.Moment      // of its queues; it may be before opening
+	breaks         []queue.Interval  // of all its queues
 	live           []public.Standing // of its queues
 	dropped        dropped
 	listeners      []listener

@@ -1,10 +1,13 @@
 package flow
 
 import (
+	"cmp"
+
 	"okienko/internal/text/answer"
 	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -14,17 +17,17 @@ func (m Model) greeting(scene Scene) Greeting {
 	case Closed:
 		return m.closedGreeting()
 	case Welcome:
-		if m.midday.Has(m.now) {
-			return Greeting{Title: answer.BreakUntil(m.midday.To, m.config.Zone), Lines: []phrase.Text{phrase.T("answer.place_kept")}}
+		if m.midday().Has(m.now) {
+			return Greeting{Title: answer.BreakUntil(m.midday().To, m.config.Zone), Lines: []phrase.Text{phrase.T("answer.place_kept")}}
 		}
-		take := phrase.T("hall.welcome_take")
-		if m.ticketsOver() {
-			take = phrase.T("hall.welcome_over")
+		if duty := m.notices.duty; duty != "" {
+			return Greeting{Title: phrase.T("hall.on_duty"), Lines: []phrase.Text{phrase.Words(duty), m.invitation()}}
 		}
-		return Greeting{
-			Title: phrase.T("hall.welcome"),
-			Lines: []phrase.Text{take, phrase.T("hall.welcome_wait")},
+		wait := phrase.T("hall.welcome_wait")
+		if m.firstTicket <= m.now && m.now < m.day.Opens {
+			wait = m.beginsAt(m.day.Opens)
 		}
+		return Greeting{Title: phrase.T("hall.welcome"), Lines: []phrase.Text{m.invitation(), wait}}
 	}
 	return Greeting{
 		Title: phrase.T("hall.starting"),
@@ -32,20 +35,55 @@ func (m Model) greeting(scene Scene) Greeting {
 	}
 }
 
+func (m Model) beginsAt(opens queue.Moment) phrase.Text {
+	return phrase.T("answer.whole.begins", "Time", phrase.Clock(opens.Time().In(m.config.Zone)))
+}
+
+// invitation tells a newcomer what to do. It sends nobody for a ticket outside the hours of tickets.
+func (m Model) invitation() phrase.Text {
+	var from queue.Moment
+	over := phrase.T("hall.welcome_over")
+	for _, l := range m.queues {
+		switch a := l.answer.With(m.forecasts.Forecast(), m.now); {
+		case a.ByAppointment && len(m.listeners) == 0: // those who hold a ticket would think it void
+			over = phrase.T("answer.whole.by_appointment")
+		case a.Status == public.NotYet, a.Status == public.Paused:
+			from = min(cmp.Or(from, a.From), a.From)
+		case a.Status != public.Closed && !m.ticketsOver():
+			return phrase.T("hall.welcome_take")
+		}
+	}
+	switch {
+	case from != 0:
+		return phrase.T("kiosk.off_stopped", "Time", phrase.Clock(from.Time().In(m.config.Zone)))
+	case len(m.queues) == 0 && !m.ticketsOver():
+		return phrase.T("hall.welcome_take")
+	}
+	return over
+}
+
 // closedGreeting returns the next opening and the reason for any exceptional closure today.
 func (m Model) closedGreeting() Greeting {
-	g := Greeting{Title: phrase.T("hall.closed"), Week: m.audience.Week(m.localTime())}
+	g := Greeting{Title: phrase.T("hall.closed"), Week: m.audience.WeekWithDuties(m.localTime())}
 	today := m.today()
 	day := m.audience.Opening(today)
 	if why := hours.Why(day.Day); !day.Open && !day.ByHand && !why.Empty() {
 		g.Lines = append(g.Lines, why)
 	}
+	if m.notices.duty != "" {
+		g.Lines = []phrase.Text{phrase.Words(m.notices.duty)}
+	}
 	if _, closed, ok := day.Hours.On(today, m.config.Zone); ok && day.ByHand && queue.At(closed) <= m.now {
 		g.Lines = append(g.Lines, phrase.T("hall.closed_at", "Time", phrase.Clock(closed.In(m.config.Zone))))
 	}
 	m.droppedNow().addTo(&g, m.now)
+	if m.isShut() { // the building's next opening is not this hall's; its notices say more
+		return g
+	}
 	opens, ok := m.audience.Next(m.day, m.now, m.config.Zone)
 	switch date := calendar.DateOf(opens, m.config.Zone); {
+	case !ok && m.audience.Opening(today.AddDays(7)).NoEnd:
+		g.Lines = append(g.Lines, phrase.T("answer.whole.no_return"))
 	case !ok:
 	case queue.At(opens) <= m.now:
 		g.Lines = append(g.Lines, phrase.T("answer.opens_soon"))

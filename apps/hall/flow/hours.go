@@ -5,6 +5,7 @@ import (
 
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -12,15 +13,29 @@ func (m Model) today() calendar.Date { return calendar.DateOf(m.now.Time(), m.co
 
 func (m Model) businessDay() plan.Day { return m.audience.Days.On(m.audience.Days.Today.Date) }
 
-// breakOf returns the break that some departments all have together.
-func (m Model) breakOf(departments ...plan.DepartmentID) queue.Interval {
+// breaksOf returns the breaks that some departments all have together.
+func (m Model) breaksOf(departments ...plan.DepartmentID) (all []queue.Interval) {
 	day := m.businessDay()
 	work, _ := day.QueueHours(func(id plan.DepartmentID) bool { return slices.Contains(departments, id) })
-	from, to, ok := work.Break.On(day.Date, m.config.Zone)
-	if !ok || !m.day.Open {
-		return queue.Interval{}
+	for _, b := range work.Breaks() {
+		if from, to, ok := b.On(day.Date, m.config.Zone); ok && m.day.Open {
+			all = append(all, queue.Interval{From: queue.At(from), To: queue.At(to)})
+		}
 	}
-	return queue.Interval{From: queue.At(from), To: queue.At(to)}
+	return all
+}
+
+// midday returns the present or next break of all the hall's queues.
+func (m Model) midday() queue.Interval { return public.NextBreak(m.breaks, m.now) }
+
+// servicesIn returns the listed services of the hall's queues.
+func (m Model) servicesIn(s *queue.State) (all []plan.ServiceID) {
+	for _, service := range s.Plan.Services {
+		if slices.Contains(m.audience.Departments, service.Department) && s.Listed(service) {
+			all = append(all, service.ID)
+		}
+	}
+	return all
 }
 
 // endOfTickets returns departmentQueue.closes.

@@ -139,6 +139,7 @@ func (m Model) callNews() (all []newsItem) {
 
 // spokenFacts holds the sentence for each part of a queue's line that says why nobody calls, or what to do.
 var spokenFacts = map[string]string{
+	"answer.begins":          "answer.whole.begins",
 	"answer.break":           "answer.whole.break",
 	"answer.break_until":     "answer.whole.break_until",
 	"answer.nobody_serves":   "answer.whole.nobody_serves",
@@ -154,9 +155,9 @@ func (m Model) queueNews() (all []newsItem) {
 	if m.now < m.day.Opens { // nobody expects a call yet
 		return nil
 	}
-	allRest := m.midday.Has(m.now)
+	allRest := m.midday().Has(m.now)
 	if allRest {
-		all = append(all, m.hallNews("midday", answer.BreakUntil(m.midday.To, m.config.Zone), phrase.T("answer.place_kept")))
+		all = append(all, m.hallNews("midday", answer.BreakUntil(m.midday().To, m.config.Zone), phrase.T("answer.place_kept")))
 	}
 	for _, l := range m.queues {
 		for _, r := range l.answer.Rows(m.forecasts.Forecast(), m.now) {

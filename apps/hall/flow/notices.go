@@ -4,13 +4,18 @@ import (
 	"slices"
 	"time"
 
+	"okienko/internal/text/hours"
+	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
 // notices are the lines about what differs from the usual day. Finding them takes too long for every tick.
 type notices struct {
-	lines []string
-	since queue.Moment // when they last changed, and their turns began
+	lines       []string
+	duty        string       // what is open in a closed building
+	whileClosed []string     // what the list of the week cannot say
+	since       queue.Moment // when they last changed, and their turns began
 
 	// What they were made for.
 	minute queue.Moment // zero once the office's days have changed
@@ -29,16 +34,52 @@ func (m Model) currentNotices() notices {
 	case n.layout != OverDesk:
 		n.lines = m.audience.Lines(m.localTime(), n.lang)
 	}
+	if n.duty, n.whileClosed = m.closedLines(); n.duty != "" { // the usual lines would call a Saturday's duty open
+		n.lines = append([]string{n.duty}, n.whileClosed...)
+	}
 	if !slices.Equal(n.lines, old.lines) || m.now < n.since {
 		n.since = m.now
 	}
 	return n
 }
 
-// shownNotices returns the line whose turn it is, and all of them. A closed hall that lists the week needs none.
+// closedLines returns today's duty, and the lines beside it or beside the week: the office's sentences, and today's closures of services.
+func (m Model) closedLines() (duty string, lines []string) {
+	a, now, lang := m.audience, m.localTime(), m.config.Lang
+	day := a.Days.On(m.today())
+	if len(day.Entries()) == 0 || m.config.Layout == OverDesk {
+		return "", nil
+	}
+	entries := day.SiteSentences(a.Site)
+	if n, is := a.Duty(now); is {
+		duty = a.Sentence(n.Bare(), lang, hours.In(lang))
+		for _, one := range n.Duties {
+			entries = append(entries, day.ServiceSentences(one.Services[0])...)
+		}
+	}
+	for _, s := range hours.Current(entries, now) {
+		lines = append(lines, s.In(lang))
+	}
+	if m.isShut() {
+		lines = a.Lines(now, lang)
+	}
+	return duty, lines
+}
+
+// isShut reports whether entries have closed all of the hall's departments in an open building.
+func (m Model) isShut() bool {
+	a, day := m.audience, m.audience.Days.Plan.On(m.today())
+	works := func(id plan.DepartmentID) bool { return !public.IsShut(a.Days.Plan, day, id) }
+	return len(a.Departments) > 0 && day.Site(a.Site).Open && !slices.ContainsFunc(a.Departments, works)
+}
+
+// shownNotices returns the line whose turn it is, and all of them. A closed hall lists the week, and needs fewer.
 func (m Model) shownNotices(scene Scene) (line string, all []string) {
 	all = m.notices.lines
-	if len(all) == 0 || scene == Starting || scene == Closed && !m.config.Layout.Alone() {
+	if scene == Closed && !m.config.Layout.Alone() || scene == Welcome && m.notices.duty != "" {
+		all = m.notices.whileClosed
+	}
+	if len(all) == 0 || scene == Starting {
 		return "", nil
 	}
 	turns := int(m.now.Since(m.notices.since) / rotationPeriod)

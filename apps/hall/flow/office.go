@@ -51,7 +51,7 @@ func (m Model) readState(whole *office.State) Model {
 	if !reflect.DeepEqual(m.audience, told) { // quick, since an unchanged plan shares its lists
 		m.notices.minute = 0
 	}
-	m.midday = m.breakOf(m.audience.Departments...)
+	m.breaks, m.firstTicket = m.breaksOf(m.audience.Departments...), public.FirstTicket(&s.Day, m.servicesIn(s))
 	m.live = m.liveIn(s, answers)
 	m.parked, m.again = m.parkedIn(s), m.againIn(answers)
 	m.services = s.Plan.Services
@@ -66,11 +66,16 @@ func (m Model) readState(whole *office.State) Model {
 	return m.readPhone(whole, answers)
 }
 
-// queuesIn returns the queues of the departments that call into the hall, in plan order. Services that are
-// not listed are skipped.
+// queuesIn returns the queues of the departments that call into the hall or have a stand-in there, in plan order.
+// Services that are not listed are skipped.
 func (m Model) queuesIn(s *queue.State, answers public.Answers) (lines []departmentQueue) {
+	day := m.businessDay()
 	for _, d := range s.Plan.Departments {
-		if !slices.ContainsFunc(s.Plan.Desks, func(desk plan.Desk) bool { return desk.Department == d.ID && desk.CallsInto(m.config.Hall) }) {
+		isOwn := func(desk *plan.Desk) bool { return desk.Department == d.ID }
+		callsHere := func(desk plan.Desk) bool {
+			return desk.CallsInto(m.config.Hall) && (desk.Department == d.ID || day.StandsIn(desk.ID, isOwn).Valid())
+		}
+		if !slices.ContainsFunc(s.Plan.Desks, callsHere) {
 			continue
 		}
 		l := departmentQueue{department: d.ID, name: d.Brief()}

@@ -49,7 +49,7 @@ func (m Model) withAdvice(b Board) Board {
 			greetings = append(greetings, Greeting{Title: answer.Ask(r.Advice, lang), Lines: []phrase.Text{phrase.Words(q.Letters + ": " + q.Name), why}})
 		}
 	}
-	if greetings != nil && b.Scene == Welcome && !m.midday.Has(m.now) {
+	if greetings != nil && b.Scene == Welcome && !m.midday().Has(m.now) {
 		b.Greeting, messages = greetings[int(m.now.Since(0)/rotationPeriod)%len(greetings)], nil
 	}
 	return m.withMessages(b, append(messages, m.stopMessages()...))

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"okienko/internal/text/answer"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/public"
@@ -14,8 +15,10 @@ type deskState struct {
 	ownRoom       string // see public.OwnRoom
 	department    plan.Names
 	open, onBreak bool
-	midday        queue.Interval // the break of its department
-	call          call           // its number is empty when the desk has none in hand
+	breaks        []queue.Interval // of its department
+	opens         queue.Moment     // of its services, if they give tickets before
+	movedTo       plan.Location    // where its services are today, if that is one other room
+	call          call             // its number is empty when the desk has none in hand
 	advice        public.DeskAdvice
 }
 
@@ -29,13 +32,32 @@ func (m Model) readDesk(s *queue.State) deskState {
 		d, _ := s.Plan.Department(place.Department)
 		desk, _ := s.Desk(place.ID)
 		p.department, p.ownRoom = d.Brief(), public.OwnRoomOn(&s.Plan, m.businessDay(), place)
-		p.open = s.Day.Open && desk.Open()
+		standsIn := m.businessDay().StandsIn(place.ID, func(*plan.Desk) bool { return true }).Valid()
+		p.open = s.Day.Open && desk.Open() && (standsIn || !s.Day.ByPlan || !public.IsShut(&s.Plan, m.businessDay(), d.ID))
 		p.onBreak = desk.There() && desk.OnBreak()
 		p.advice = public.Ask(s, nil, m.now).DeskAdvice(place)
-		p.midday = m.breakOf(d.ID)
+		p.breaks, p.movedTo = m.breaksOf(d.ID), movedTo(m.businessDay(), place, d.Site)
+		if public.FirstTicket(&s.Day, place.Services) < s.Day.Opens {
+			p.opens = s.Day.Opens
+		}
 		p.call, _ = callAtDesk(s, place)
 	}
 	return p
+}
+
+// movedTo returns the room to which all of a desk's open services have moved within its building, if there is one.
+func movedTo(day plan.Day, desk plan.Desk, site plan.SiteID) (to plan.Location) {
+	for _, id := range desk.Services {
+		if !day.Service(id).Hours.Valid() {
+			continue
+		}
+		at := day.Place(id)
+		if !at.Moved || at.Site != site || to.Room != "" && to != at.Location {
+			return plan.Location{}
+		}
+		to = at.Location
+	}
+	return to
 }
 
 // overDesk adapts a board to the OverDesk layout.
@@ -64,13 +86,19 @@ func (m Model) overDesk(b Board) Board {
 func (m Model) deskGreeting(department phrase.Text) Greeting {
 	p := m.desk
 	desk := answer.Sign(p.number, p.ownRoom)
+	midday := public.NextBreak(p.breaks, m.now)
+	if lang := m.config.Lang; p.movedTo.Room != "" && m.day.Open {
+		department = phrase.T("hall.moved", "Where", i18n.Say(lang, answer.Location(p.movedTo.Room, p.movedTo.Floor, lang)))
+	}
 	switch advice := p.advice.At(m.now); {
 	case advice.Given() && !p.open:
 		return Greeting{Title: phrase.T("hall.desk_closed"), Lines: append([]phrase.Text{desk}, answer.Advice(advice, m.config.Lang)...)}
-	case p.midday.Has(m.now):
-		return Greeting{Title: answer.BreakUntil(p.midday.To, m.config.Zone), Lines: []phrase.Text{desk, department}}
+	case midday.Has(m.now):
+		return Greeting{Title: answer.BreakUntil(midday.To, m.config.Zone), Lines: []phrase.Text{desk, department}}
 	case p.onBreak:
 		return Greeting{Title: phrase.T("hall.desk_break"), Lines: []phrase.Text{desk, department, phrase.T("hall.desk_break_advice")}}
+	case p.open && m.now < p.opens:
+		return Greeting{Title: desk, Lines: []phrase.Text{department, m.beginsAt(p.opens)}}
 	case p.open:
 		return Greeting{Title: desk, Lines: []phrase.Text{department, phrase.T("hall.desk_free")}}
 	}

@@ -94,12 +94,12 @@ func (d *weekDay) arrange(r rect, u float32) {
 	style.Align = fyne.TextAlignTrailing
 	span, dateWidth := rect{r.x + first.w, first.y, r.w - first.w, first.h}, r.w
 	if strings.Contains(d.spanText, ",") { // the hours after a break stand below those before it
-		style.Size = r.h * 0.34
-		style.Lines = 2
+		style.Lines = 1 + strings.Count(d.spanText, ",")
+		style.Size = r.h * 0.68 / float32(style.Lines)
 		span.h = r.h * 0.9
 		dateWidth = first.w
 	}
-	fitText(d.span, strings.Replace(d.spanText, ", ", "\n", 1), style, span)
+	fitText(d.span, strings.ReplaceAll(d.spanText, ", ", "\n"), style, span)
 	style = widgets.TextStyle{Size: r.h * 0.29, Colour: widgets.Ink, Lines: 1, Middle: true}
 	fitText(d.date, d.dateText, style, rect{r.x, first.y + first.h, dateWidth, r.h * 0.36})
 }

@@ -1,0 +1,45 @@
+package player_test
+
+import (
+	"encoding/json"
+	"errors"
+	"os"
+	"testing"
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+var wednesday = calendar.Date{Year: 2026, Month: time.November, Day: 25}
+
+// Release 0.3.2201 (08358cb87) wrote the sample. Never regenerate it.
+func TestTheStockOfRelease2201Opens(t *testing.T) {
+	var file struct{ Kept json.RawMessage }
+	text, err := os.ReadFile("testdata/0.3.2201/hall-content.json")
+	if err := errors.Join(err, json.Unmarshal(text, &file)); err != nil {
+		t.Fatal(err)
+	}
+	r := newRig(t, signage.ContentAlone)
+	r.stock, r.line = file.Kept, false
+	r.start()
+	r.shows("Dożynki")
+	if got := r.m.Frame().Main.On(wednesday).Unit("gok"); got.Open || got.Reason != "Remont" || !got.Usual.Valid() {
+		t.Errorf("got %+v, want the unit's day off", got)
+	}
+}
+
+func TestAnEntryOutlastsARestartWithoutContact(t *testing.T) {
+	hours := calendar.Span{From: 10 * 60, To: 14 * 60}
+	for _, who := range []plan.Subjects{{Office: true}, {Units: []plan.UnitID{"gok"}}} {
+		r := newRig(t, signage.ContentAlone)
+		r.state.Queue.Plan.Calendar = []plan.CalendarEntry{{ID: "e", What: plan.OtherHours, When: calendar.Between(wednesday, wednesday), Who: who, Hours: hours}}
+		r.news()
+		r.line = false
+		r.start()
+		if got := r.m.Frame().Main.On(wednesday).Unit("gok").Hours; got != hours {
+			t.Errorf("%+v: got %v, want %v", who, got, hours)
+		}
+	}
+}

@@ -1,0 +1,33 @@
+package view_test
+
+import (
+	"okienko/apps/hall/flow"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// withDuty begins a board's greeting with a duty, and gives it a sentence of the office.
+func withDuty(b flow.Board, more ...phrase.Text) flow.Board {
+	n := hours.Notice{Today: true, Duties: []hours.Notice{{Hours: calendar.Span{From: 11 * 60, To: 14 * 60}, Subjects: []plan.Names{longService}}}}
+	line := hours.Audience{Days: plan.Days{Plan: new(plan.Plan)}}.Sentence(n, b.Lang, hours.In(b.Lang))
+	b.Greeting.Lines = append([]phrase.Text{phrase.Words(line)}, more...)
+	b.Ahead = "Po zalaniu pomieszczeń trwa remont. Wnioski przyjmuje kancelaria, a gotowe dokumenty wysyłamy pocztą. Przepraszamy za wszelkie utrudnienia."
+	b.Notices = []string{b.Ahead}
+	return b
+}
+
+func onDuty(lang string) flow.Board {
+	b := withDuty(welcome(lang), phrase.T("hall.welcome_take"))
+	b.Greeting.Title = phrase.T("hall.on_duty")
+	return b
+}
+
+// beforeDuty also has a day with two gaps.
+func beforeDuty(lang string) flow.Board {
+	b := withDuty(closed(lang))
+	b.Greeting.Week[0].Why = phrase.T("hall.duty", "Hours", "11:00–14:00")
+	b.Greeting.Week[5].Span = "8:00–9:00, 10:00–12:00, 13:00–16:00"
+	return b
+}
