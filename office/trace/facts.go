@@ -22,19 +22,20 @@ func dayFacts(o Office) []Fact {
 		return []Fact{{About: "day"}, {About: "day/hours"}}
 	}
 	state := map[bool]string{true: "open", false: "closed"}[d.Open]
-	facts := []Fact{{"day", d.Date + " " + state}, {"day/hours", openHours(d.Opens, d.Closes, d.Break)}}
+	facts := []Fact{{"day", d.Date + " " + state}, {"day/hours", openHours(d.Of(""))}}
 	for _, v := range d.Hours {
-		facts = append(facts, Fact{"day/hours/" + string(v.Service), openHours(v.Opens, v.Closes, v.Break)})
+		facts = append(facts, Fact{"day/hours/" + string(v.Service), openHours(v)})
 	}
 	return facts
 }
 
-// openHours returns one range of moments, or the two around a break.
-func openHours(opens, closes queue.Moment, b queue.Interval) string {
-	if b.IsZero() {
-		return formatMoment(opens) + "/" + formatMoment(closes)
+// openHours returns one range of moments, or those around the breaks.
+func openHours(h queue.Opening) string {
+	text := formatMoment(h.Opens)
+	for _, b := range h.Breaks() {
+		text += "/" + formatMoment(b.From) + " " + formatMoment(b.To)
 	}
-	return formatMoment(opens) + "/" + formatMoment(b.From) + " " + formatMoment(b.To) + "/" + formatMoment(closes)
+	return text + "/" + formatMoment(h.Closes)
 }
 
 func stopFacts(o Office, id plan.ServiceID) []Fact {

@@ -123,7 +123,7 @@ func (c Calendar) ByCommands(commands []office.Command, now queue.Moment) []book
 			after.Day.Open = false
 		case queue.ChangeHours:
 			after.Day.Opens, after.Day.Closes = command.Opens, command.Closes
-			after.Day.Break, after.Day.Hours, after.Day.ByPlan = command.Break, command.Hours, command.ByPlan
+			after.Day.Break, after.Day.Later, after.Day.Hours, after.Day.ByPlan = command.Break, command.Later, command.Hours, command.ByPlan
 		case queue.StopService:
 			after.Stops = append([]queue.Stop{{Service: command.Service, Until: command.Until, Pause: command.Pause}}, after.Stops...)
 		}
