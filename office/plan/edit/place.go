@@ -104,7 +104,7 @@ func Serve(p *plan.Plan, desk int, id plan.ServiceID) {
 }
 
 // MoveService moves a service to another department and its desks. A desk that has no other
-// service keeps it, since every desk needs one.
+// service keeps it, since every desk needs one. The service takes that department's letter, unless it has one of its own.
 func MoveService(p *plan.Plan, id plan.ServiceID, to plan.DepartmentID) {
 	i := slices.IndexFunc(p.Services, func(s plan.Service) bool { return s.ID == id })
 	if i < 0 || p.Services[i].Department == to {
@@ -115,6 +115,9 @@ func MoveService(p *plan.Plan, id plan.ServiceID, to plan.DepartmentID) {
 			d.Services = without(d.Services, func(s plan.ServiceID) bool { return s == id })
 			d.Weights = without(d.Weights, func(w plan.Weight) bool { return w.Service == id })
 		}
+	}
+	if !IsNew(string(id)) {
+		p.Services[i].Series = letterAfterMove(p, p.Services[i], to)
 	}
 	p.Services[i].Department = to
 	if IsNew(string(id)) {

@@ -1,0 +1,29 @@
+package edit
+
+import "okienko/office/plan"
+
+// letterAfterMove returns the series of a service that is about to join another department, so that a hall shows no
+// letter in two rows. Tickets that are already issued keep their numbers.
+func letterAfterMove(p *plan.Plan, moved plan.Service, to plan.DepartmentID) string {
+	left, joined := make(map[string]int), make(map[string]int)
+	var usual string // in the new department
+	for _, s := range p.Services {
+		switch {
+		case s.ID == moved.ID:
+		case s.Department == moved.Department:
+			left[s.Series]++
+		case s.Department == to:
+			if joined[s.Series]++; joined[s.Series] > joined[usual] {
+				usual = s.Series
+			}
+		}
+	}
+	isShared := left[moved.Series] > 0
+	switch {
+	case joined[moved.Series] > 0, !isShared && (len(left) > 0 || len(joined) != 1):
+		return moved.Series
+	case usual == "":
+		return SeriesFor(p, to)
+	}
+	return usual
+}
