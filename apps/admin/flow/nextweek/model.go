@@ -58,8 +58,9 @@ type Model struct {
 // basis is what a week is worked out from. When it changes, the week is out of date at once.
 // A new booking waits until the page is opened again.
 type basis struct {
-	revision, sealed int
-	first            calendar.Date
+	version plan.Version
+	sealed  int
+	first   calendar.Date
 }
 
 const (
@@ -123,7 +124,7 @@ func (m Model) onNews(n feed.News) Model {
 	if n.State == nil {
 		return m
 	}
-	if n.Jump || n.State.Queue.Plan.Revision != m.plan.Revision {
+	if n.Jump || n.State.Queue.Plan.Version() != m.plan.Version() {
 		p := n.State.Queue.Plan // replaced as a whole, and never changed
 		m.plan = &p
 	}
@@ -144,7 +145,7 @@ func (m Model) refresh(force bool) (Model, []Intent) {
 	if m.w.Entry != section.NextWeek || m.plan.Revision == 0 {
 		return m, nil
 	}
-	b := basis{m.plan.Revision, m.sealedDays, m.monday()}
+	b := basis{m.plan.Version(), m.sealedDays, m.monday()}
 	if b == m.basis && !force || m.forbidden() != nil {
 		return m, nil
 	}

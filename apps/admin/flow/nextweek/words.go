@@ -120,7 +120,7 @@ func (m Model) afterClosures() []phrase.Text {
 func (m Model) daysOff() (all []phrase.Text) {
 	for i := range 7 {
 		date := m.lastWork.First.AddDays(i)
-		usually := m.lastWork.Plan.Hours.Week[date.Weekday()].Valid()
+		usually := m.lastWork.Plan.On(date).Site("").Usual.Valid()
 		if usually && !slices.ContainsFunc(m.week.Days, func(d staffing.Day) bool { return d.Date == date }) {
 			all = append(all, phrase.T("nextweek.day_off", "Day", capitalized(m.weekday(date))))
 		}

@@ -33,7 +33,7 @@ var topics = []topic{
 	{id: summaryID},
 	{id: "people", columns: []measure{issued, peopleServed, missed, leftQueue, cancelled}, charted: []measure{peopleServed, issued}},
 	{id: "waiting", columns: []measure{waitMean, waitMedian, waitNinetieth, waitLongest}, charted: []measure{waitMean, waitNinetieth}},
-	{id: servingID, columns: []measure{servingMean, servingNinetieth, wayMean, parkedMean, stayMean}, charted: []measure{servingMean, servingNinetieth}},
+	{id: servingID, columns: []measure{served, servingMean, servingNinetieth, wayMean, parkedMean, stayMean}, charted: []measure{servingMean, servingNinetieth}},
 	{id: "outcome", columns: []measure{done, notPossible, notRecorded, servicesDone}, charted: []measure{done}},
 	{
 		id: desksID, columns: []measure{deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak}, charted: []measure{deskBusy, deskPresent},
