@@ -75,9 +75,9 @@ func choices(w part.Window) (all []viewmodel.Choice) {
 
 func endChoices(w part.Window) (all []viewmodel.Choice) {
 	for _, end := range offeredEnds(w) {
-		c := viewmodel.Choice{ID: "today", Glyph: "clock", Text: phrase.T("pause.rest_of_day")}
+		c := viewmodel.Choice{ID: "today", Glyph: "clock", Text: phrase.T("pause.rest_of_day"), Detail: phrase.T("pause.longer")}
 		if end != 0 {
-			c.ID, c.Text = w.Clock(end), phrase.T("pause.until", "Time", w.Clock(end))
+			c.ID, c.Text, c.Detail = w.Clock(end), phrase.T("pause.until", "Time", w.Clock(end)), phrase.Text{}
 		}
 		all = append(all, c)
 	}
