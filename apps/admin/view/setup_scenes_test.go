@@ -233,14 +233,14 @@ func setupScenes() map[string]flow.Model {
 		"setup-menu":             open("menu", pickIn("menu", "menu[6]")),
 		"setup-group":            open("menu", pickIn("menu", "menu[6]"), press("menu[6].entries")),
 		"setup-rules":            open("rules"),
-		"setup-arriving":         open("rules", pickIn("rules", "rules[3]")),
+		"setup-arriving":         open("appointments", pickIn("appointments", "booking_rules[0]")),
 		"setup-weights":          open("rules", press("more")),
 		"setup-desk-weights":     open("desks", press("more"), press("desks[0].weights"), press("add desks[0].weights")),
 		"setup-search":           searchFor(open("services"), "ile minut"),
 		"setup-search-later":     searchFor(open("services"), "kolumn"),
-		"setup-phone":            openIn(unreachable, "rules", pickIn("rules", "rules[4]")),
-		"setup-names":            open("rules", pickIn("rules", "rules[6]"), write("rules.keep_names_months", "12")),
-		"setup-names-apply":      open("rules", pickIn("rules", "rules[6]"), write("rules.keep_names_months", "12"), press("changes"), press("apply")),
+		"setup-phone":            openIn(unreachable, "rules", pickIn("rules", "rules[3]")),
+		"setup-names":            open("rules", pickIn("rules", "rules[5]"), write("rules.keep_names_months", "12")),
+		"setup-names-apply":      open("rules", pickIn("rules", "rules[5]"), write("rules.keep_names_months", "12"), press("changes"), press("apply")),
 		"setup-role":             open("roles", press("add roles")),
 		"setup-people":           open("people", pickIn("people", "jan")),
 		"setup-where":            open("people", press("add people"), write("people[2].name", "Małgorzata Brzęczyszczykiewicz"), pickIn("people[2].grants[0].role", "supervisor"), page.Left{ID: "people[2].grants[0].departments"}),
@@ -302,12 +302,8 @@ func TestFormErrorsMoveNothing(t *testing.T) {
 // oversights is the review of a surgery and a new telephone number.
 func oversights() flow.Model {
 	p, s := example(), office.New()
-	p.Appointments[0].WhenOpen, p.Appointments[0].Hours = false, calendar.Week{1: {From: 14 * 60, To: 17 * 60}}
-	p.Appointments[0].Services = p.Appointments[0].Services[:1]
 	notice := signage.Content{Title: signage.Words{PL: "Umów wizytę przez internet"}, Text: signage.Words{PL: p.Sites[0].Phone}}
 	s.Queue.Plan, s.Machines.Level = p, office.Level
 	s.Signage.Items = []signage.Item{{Version: signage.Version{Live: &signage.Post{Content: notice}}}}
-	return openIn(p, "appointments", feed.News{State: s, Now: morning}, press("more"), write("appointments[0].online", "0"),
-		press(entryOfPart["sites"]), press("part sites"), write("sites[0].phone", "22 000 11 11"),
-		press("changes"))
+	return openIn(p, "sites", feed.News{State: s, Now: morning}, write("sites[0].phone", "22 000 11 11"), press("changes"))
 }

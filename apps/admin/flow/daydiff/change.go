@@ -18,8 +18,11 @@ const (
 	Closes
 	Unstaffed // absences close it
 	Opens
+	StaysOpen // while its building closes
 	Moves
 	OtherHours
+	NoTickets
+	Tickets // in the hours Is, or without those whenever it is open
 	Booking
 )
 
@@ -59,7 +62,7 @@ type group struct {
 
 // isLike reports whether two effects fit into one line.
 func (e *Effect) isLike(o *Effect) bool {
-	return e.Kind == o.Kind && (e.Kind != OtherHours || e.Is == o.Is) && e.To == o.To && e.Building == o.Building && e.Bookable == o.Bookable
+	return e.Kind == o.Kind && (e.Kind != OtherHours && e.Kind != Tickets || e.Is == o.Is) && e.To == o.To && e.Building == o.Building && e.Bookable == o.Bookable
 }
 
 func (e *Effect) keepShared(o *Effect) {
@@ -87,7 +90,7 @@ func (s *subject) add(n int, e Effect) {
 	}
 	s.groups[i].keepShared(&e)
 	s.groups[i].days[n] = true
-	if n == 0 && e.Was != e.Is {
+	if n == 0 && e.Was != e.Is && e.Kind != Tickets {
 		s.today = &group{Change: Change{Effect: e}}
 	}
 }

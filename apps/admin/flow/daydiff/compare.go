@@ -4,6 +4,7 @@ package daydiff
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 
 	"okienko/office/calendar"
@@ -12,17 +13,10 @@ import (
 
 // Result is what a new plan changes.
 type Result struct {
-	Last      calendar.Date // of the days compared
-	Changes   []Change      // the most surprising first
-	Today     []Change      // those of today's hours, without Periods
-	IsHeld    bool          // today would change further, had its hours not been set by hand
-	ExtraDays []ExtraDay
-}
-
-// ExtraDay is a closed day that special hours open.
-type ExtraDay struct {
-	Date  calendar.Date
-	Desks []int // the numbers of those that then work
+	Last    calendar.Date // of the days compared
+	Changes []Change      // the most surprising first
+	Today   []Change      // those of today's hours, without Periods
+	IsHeld  bool          // today would change further, had its hours not been set by hand
 }
 
 // OpensHolidays reports whether some days stop being public holidays, and open.
@@ -33,7 +27,6 @@ type comparison struct {
 	isByHand      bool // today's hours
 	isHeld        bool
 	year, today   collector
-	extraDesks    [yearDays][]int
 }
 
 // Compare compares the present days with those of the next plan, for a year from today. It is too slow for each
@@ -44,13 +37,15 @@ func Compare(present plan.Days, next *plan.Plan, today calendar.Date) Result {
 		after:    newYear(plan.Days{Plan: next, OpenInAbsence: present.OpenInAbsence}, today),
 		isByHand: present.Today.Date == today && present.Today.ByHand,
 	}
+	// Hours set by hand yield to an entry.
+	c.isByHand = c.isByHand && reflect.DeepEqual(c.before.days[0].Entries(), c.after.days[0].Entries())
 	for _, s := range next.Sites {
 		if _, existed := present.Plan.Site(s.ID); existed { // a new one shows in its services
 			c.site(s)
 		}
 	}
 	for _, u := range next.Units {
-		if old, existed := present.Plan.Unit(u.ID); existed && (old.HasHours() || u.HasHours() || old.Site != u.Site) {
+		if old, existed := present.Plan.Unit(u.ID); existed && (old.HasHours() || u.HasHours() || old.Site != u.Site || c.before.namesUnit(u.ID) || c.after.namesUnit(u.ID)) {
 			c.unit(u)
 		}
 	}
@@ -73,11 +68,6 @@ func (c *comparison) result(today calendar.Date) Result {
 	}
 	for _, g := range c.today.sorted(sites) {
 		r.Today = append(r.Today, g.Change)
-	}
-	for n, desks := range c.extraDesks {
-		if slices.Sort(desks); desks != nil {
-			r.ExtraDays = append(r.ExtraDays, ExtraDay{today.AddDays(n), slices.Compact(desks)})
-		}
 	}
 	return r
 }
@@ -112,9 +102,11 @@ func (c *comparison) service(v plan.Service) {
 		was, is := before.days[n], after.days[n]
 		s.closed[n] = !is.Hours.Valid()
 		switch {
+		case was.Hours == is.Hours && is.IsOnDuty() && !was.IsOnDuty() && !s.closed[n]: // the building's line is not true of it
+			s.add(n, Effect{Kind: StaysOpen, Was: was.Hours, Is: is.Hours})
 		case was.Hours == is.Hours, before.site == after.site && followsBuilding(was.ServiceDay, is.ServiceDay):
 		case was.isStaffed() && is.isStaffed() && c.holds(n):
-		case is.Why == plan.ByAbsence:
+		case is.Why == plan.ByAbsence && s.closed[n]:
 			s.add(n, Effect{Kind: Unstaffed, Was: was.Hours})
 		default:
 			s.add(n, hoursEffect(before.opening(n), after.opening(n)))
@@ -125,11 +117,11 @@ func (c *comparison) service(v plan.Service) {
 		if was.IsOffered() && !isSamePlace(was.place, is.place) {
 			s.add(n, c.move(was.place, is.place))
 		}
+		if is.Tickets != is.Hours.Within(was.TicketLimit) && was.IsOffered() {
+			s.add(n, ticketsEffect(is.ServiceDay))
+		}
 		if changesBooking(was, is) {
 			s.add(n, Effect{Kind: Booking, Bookable: is.bookable.String()})
-		}
-		if was.IsOffered() && !was.Building.Valid() && after.building[n].Why == calendar.BySpecial {
-			c.extraDesks[n] = append(c.extraDesks[n], is.desks...)
 		}
 	}
 	c.collect(&s)
@@ -166,11 +158,21 @@ func hoursEffect(was, is plan.Opening) Effect {
 	return e
 }
 
+func ticketsEffect(is plan.ServiceDay) Effect {
+	switch {
+	case is.IsByAppointment():
+		return Effect{Kind: NoTickets}
+	case is.Tickets == is.Hours:
+		return Effect{Kind: Tickets}
+	}
+	return Effect{Kind: Tickets, Is: is.Tickets}
+}
+
 // followsBuilding reports whether a service's new hours go without saying, once its building's are known.
 func followsBuilding(was, is plan.ServiceDay) bool {
 	kept := was.Hours.Within(is.Building)
 	isWhole := is.Hours == is.Building || is.Hours == was.Usual
-	return was.Building != is.Building && (is.Hours == kept || isWhole && is.Hours.Within(was.Building) == kept)
+	return was.Building != is.Building && !is.IsOnDuty() && (is.Hours == kept || isWhole && is.Hours.Within(was.Building) == kept)
 }
 
 // changesBooking reports whether the bookable hours do more than follow the service's own.

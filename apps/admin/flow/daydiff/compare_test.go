@@ -158,6 +158,9 @@ func TestADayThatIsResolvedOnceIsRightOnAllItsDates(t *testing.T) {
 			to := from + random.IntN(2)*random.IntN(30)
 			edits{off(from), special(hours, from), away(p.Desks[i].ID, from, to), except(i, from, to, hours), except(i, from, to, calendar.Span{})}[random.IntN(5)](p)
 		}
+		for range seed % 4 * 8 {
+			entered(randomEntry(random, p))(p)
+		}
 		y := newYear(plan.Days{Plan: p}, today)
 		for _, s := range p.Services {
 			for n, got := range y.service(s.ID).days {

@@ -57,6 +57,14 @@ func (e Effect) what(lang string) phrase.Text {
 		return phrase.T("review.unstaffed")
 	case e.Kind == Moves:
 		return e.where(lang)
+	case e.Kind == StaysOpen:
+		return phrase.T("review.stays_open")
+	case e.Kind == NoTickets:
+		return phrase.T("usual.appointments")
+	case e.Kind == Tickets && is == "":
+		return phrase.T("review.tickets_again")
+	case e.Kind == Tickets:
+		return phrase.T("review.tickets", "Hours", is)
 	case e.Kind == Booking && e.Bookable == "":
 		return phrase.T("review.no_booking")
 	case e.Kind == Booking:

@@ -18,6 +18,8 @@ type year struct {
 	days   [yearDays]plan.Day
 	sites  map[plan.SiteID][]plan.Opening
 	absent map[plan.DeskID]*daySet // only of desks that have absences
+
+	entries []datedEntry
 }
 
 func newYear(all plan.Days, first calendar.Date) *year {
@@ -33,6 +35,7 @@ func newYear(all plan.Days, first calendar.Date) *year {
 		}
 		y.absent[a.Desk] = days
 	}
+	y.dateEntries()
 	return y
 }
 
@@ -69,10 +72,9 @@ type serviceDay struct {
 
 func (d *serviceDay) isStaffed() bool { return d.Why < plan.ByAbsence }
 
-// staffing is the part of a service's day that only absences change.
+// staffing is the part of a service's day that only absences and entries change.
 type staffing struct {
 	place  *plan.Place
-	desks  []int
 	offers []plan.Offer // that have a desk
 }
 
@@ -81,6 +83,9 @@ type staffing struct {
 type circumstances struct {
 	building           calendar.Span
 	exceptions, absent string // a byte for each
+
+	entries string
+	stored  calendar.Day // the building's day without them, if there are any
 }
 
 func (y *year) service(id plan.ServiceID) *serviceYear {
@@ -88,26 +93,30 @@ func (y *year) service(id plan.ServiceID) *serviceYear {
 	department, _ := y.plan.Department(s.Department)
 	all := &serviceYear{site: department.Site, building: y.site(department.Site)}
 	part, own, helpers := y.partFor(s)
+	entries, stored := y.addEntries(part.Plan, department.Site), y.plan.HoursOf(department.Site)
 	type resolved struct {
 		circumstances
 		day *serviceDay
 	}
 	var byWeekday [7][]resolved
-	staffings := make(map[string]staffing)
+	staffings := make(map[[2]string]staffing)
 	for n := range y.days {
 		date, isAbsent := y.days[n].Date, func(days *daySet) bool { return days[n] }
-		c := circumstances{all.building[n].Hours, marks(s.Exceptions, func(e plan.Exception) bool { return e.Has(date) }), marks(own, isAbsent)}
-		if !slices.ContainsFunc(own, func(days *daySet) bool { return !days[n] }) {
-			c.absent += marks(helpers, isAbsent)
+		c := circumstances{building: all.building[n].Hours, exceptions: marks(s.Exceptions, func(e plan.Exception) bool { return e.Has(date) }), absent: marks(own, isAbsent)}
+		if entries[n] != nil {
+			c.entries, c.stored = string(entries[n]), stored.Hours(date)
+		}
+		if c.entries != "" || !slices.ContainsFunc(own, func(days *daySet) bool { return !days[n] }) {
+			c.absent += "/" + marks(helpers, isAbsent)
 		}
 		known := &byWeekday[n%7]
 		i := slices.IndexFunc(*known, func(r resolved) bool { return r.circumstances == c })
 		if i < 0 {
-			day := part.On(date)
-			if _, has := staffings[c.absent]; !has {
-				staffings[c.absent] = y.staffingOn(&day, id)
+			day, staff := part.On(date), [2]string{c.absent, c.entries}
+			if _, has := staffings[staff]; !has {
+				staffings[staff] = y.staffingOn(&day, id)
 			}
-			i, *known = len(*known), append(*known, resolved{c, resolve(&day, id, staffings[c.absent])})
+			i, *known = len(*known), append(*known, resolved{c, resolve(&day, id, staffings[staff])})
 		}
 		all.days[n] = (*known)[i].day
 	}
@@ -115,10 +124,10 @@ func (y *year) service(id plan.ServiceID) *serviceYear {
 }
 
 // partFor returns the days of a plan that has only what bears on one service, and so is quick to search. It also
-// returns the absences of each of its desks, and of those that may help when all these are absent.
+// returns the absences of each of its desks, and of those that may help or stand in.
 func (y *year) partFor(s plan.Service) (part plan.Days, own, helpers []*daySet) {
 	part, p := y.all, *y.plan
-	part.Plan, p.Services, p.Desks, p.Absences = &p, []plan.Service{s}, nil, nil
+	part.Plan, p.Services, p.Desks, p.Absences, p.Calendar = &p, []plan.Service{s}, nil, nil, nil
 	var helping []plan.DepartmentID
 	for i := range p.Departments {
 		if d := &p.Departments[i]; d.MayHelp(s.Department) {
@@ -127,11 +136,19 @@ func (y *year) partFor(s plan.Service) (part plan.Days, own, helpers []*daySet) 
 	}
 	calls := make(map[plan.DeskID]bool)
 	for i := range y.plan.Desks {
+		if desk := &y.plan.Desks[i]; slices.Contains(desk.Services, s.ID) || slices.Contains(helping, desk.Department) {
+			calls[desk.ID] = true
+		}
+	}
+	for _, id := range y.standInsFor(calls) {
+		calls[id] = true
+	}
+	for i := range y.plan.Desks {
 		switch desk := &y.plan.Desks[i]; {
 		case slices.Contains(desk.Services, s.ID):
-			own, calls[desk.ID] = append(own, cmp.Or(y.absent[desk.ID], new(daySet))), true
-		case slices.Contains(helping, desk.Department):
-			helpers, calls[desk.ID] = append(helpers, cmp.Or(y.absent[desk.ID], new(daySet))), true
+			own = append(own, cmp.Or(y.absent[desk.ID], new(daySet)))
+		case calls[desk.ID]:
+			helpers = append(helpers, cmp.Or(y.absent[desk.ID], new(daySet)))
 		case desk.Department != s.Department:
 			continue
 		}
@@ -162,11 +179,9 @@ func marks[T any](list []T, holds func(T) bool) string {
 func (y *year) staffingOn(day *plan.Day, id plan.ServiceID) staffing {
 	place, desks := day.Place(id), day.Desks(id)
 	s := staffing{place: &place}
-	for _, desk := range desks {
-		s.desks = append(s.desks, desk.Number)
-	}
 	s.offers = slices.DeleteFunc(y.plan.OffersOf(id), func(o plan.Offer) bool {
-		return !slices.ContainsFunc(desks, func(desk plan.Desk) bool { return desk.Offers(id) && o.Includes(desk) })
+		takes := func(desk *plan.Desk) bool { return desk.Offers(id) && o.Includes(*desk) }
+		return !slices.ContainsFunc(desks, func(desk plan.Desk) bool { return day.DeskHours(&desk, takes).Valid() })
 	})
 	return s
 }
@@ -174,10 +189,10 @@ func (y *year) staffingOn(day *plan.Day, id plan.ServiceID) staffing {
 func resolve(day *plan.Day, id plan.ServiceID, s staffing) *serviceDay {
 	d := &serviceDay{ServiceDay: day.Service(id), staffing: s}
 	for _, o := range s.offers {
-		if o.WhenOpen {
+		if hours := day.Bookable(o, id); o.WhenOpen && hours == d.Planned {
 			d.offered = append(d.offered, calendar.Span{To: 24 * 60})
 		} else {
-			d.offered = append(d.offered, day.Bookable(o, id).Parts()...)
+			d.offered = append(d.offered, hours.Parts()...)
 		}
 	}
 	d.bookable = d.offered.within(d.Hours)

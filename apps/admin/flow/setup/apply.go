@@ -5,6 +5,7 @@ import (
 
 	"okienko/apps/admin/flow/exceptions"
 	"okienko/apps/admin/flow/nav"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
@@ -77,6 +78,14 @@ func (m Model) nextPlan() plan.Plan {
 	return m.draft
 }
 
+// planToSend is like nextPlan, before the office merges its calendar.
+func (m Model) planToSend() plan.Plan {
+	if m.isUndo() {
+		return m.plans.Previous
+	}
+	return m.asWritten(m.draft)
+}
+
 // save adopts the next plan, but first shows whom it displaces. It refuses one that locks the user out.
 func (m *Model) save() {
 	switch why := m.lockOutReason(); {
@@ -85,7 +94,7 @@ func (m *Model) save() {
 	case m.nav.Current() != displacedPlace && len(m.displacedBookings()) > 0:
 		m.turnTo(displacedPlace)
 	case m.isUndo():
-		m.adopt(m.previous, page.Line{Text: phrase.T("setup.line_undone")})
+		m.adopt(m.planToSend(), page.Line{Text: phrase.T("setup.line_undone")})
 	default:
 		m.editDraft(m.pruneDays)
 		m.editDraft(finalize)
@@ -93,7 +102,7 @@ func (m *Model) save() {
 		if m.base.Revision == 0 {
 			done = page.Line{Text: m.readyNotice(m.draft)}
 		}
-		m.adopt(m.draft, done)
+		m.adopt(m.planToSend(), done)
 	}
 }
 
@@ -126,12 +135,16 @@ func (m *Model) adopt(p plan.Plan, done page.Line) {
 }
 
 // onOutcome handles the answer to AdoptPlan, however late. The new plan itself arrives in feed.News.
-func (m *Model) onOutcome(o nav.Outcome[page.Line]) {
+func (m *Model) onOutcome(o nav.Outcome[page.Line], shown section.Entry) {
 	switch {
 	case o.Done:
 		if m.nav.Contains(reviewPlace) || m.nav.Contains(undoPlace) || m.nav.Contains(guidePlace) {
 			m.turnTo(homePlace)
+			if m.files.isForCalendar && m.part == holidaysPart && shown == section.Hours {
+				m.showCalendar()
+			}
 		}
+		m.files.isForCalendar = false
 		m.nav.SetNotice(o.Job)
 	case o.Refusal != nil && o.Refusal.Code == queue.OldPlan:
 		m.nav.Warn(phrase.T("setup.line_old"))

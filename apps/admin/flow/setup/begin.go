@@ -58,6 +58,18 @@ func (m Model) readyNotice(p plan.Plan) phrase.Text {
 
 // limitToLevel drops from a first plan what an older program in the office would not understand.
 func (m Model) limitToLevel(p plan.Plan) plan.Plan {
+	if m.level < plan.StaffLevel {
+		p.Calendar, p.CalendarVersion, p.Priority, p.Rules.TicketsBefore = nil, 0, plan.Names{}, 0
+		for i := range p.Departments {
+			p.Departments[i].Hours = calendar.Week{}
+		}
+		for i := range p.Services {
+			p.Services[i].ByAppointment = false
+		}
+		for i := range p.Appointments {
+			p.Appointments[i].NoticeDays = 0
+		}
+	}
 	if m.level < plan.PictogramLevel {
 		clearGroupPictograms(p.Menu)
 		for i := range p.Services {

@@ -21,7 +21,7 @@ func (v view) nextOpenings() []page.Block {
 	today := v.m.today()
 	for i := range 7 {
 		d := today.AddDays(i)
-		day := v.plan.Hours.Hours(d)
+		day := v.plan.On(d).Site("")
 		row := page.Row{Text: phrase.Words(v.weekday(d)), End: phrase.T("setup.closed")}
 		switch {
 		case day.Open:

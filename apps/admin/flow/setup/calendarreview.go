@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"okienko/apps/admin/flow/exceptions"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -48,7 +49,12 @@ func changedExceptions(before, p *plan.Plan) []plan.CalendarEntry {
 	})
 }
 
-func daysOf(e plan.CalendarEntry) string { return dateRange(e.When.Bounds().From, e.When.Bounds().To) }
+func daysOf(e plan.CalendarEntry) string {
+	if days := e.When.Bounds(); e.When.HasEnd() {
+		return dateRange(days.From, days.To)
+	}
+	return calendartext.Date(e.When.Bounds().From) + "–"
+}
 
 // exceptionText says all about an entry but its days.
 func (v view) exceptionText(e plan.CalendarEntry) string {
@@ -97,11 +103,6 @@ func (m *Model) pruneDays(p *plan.Plan) {
 // actualDays returns the days of the plan in force, with what staff have done today.
 func (m *Model) actualDays() plan.Days {
 	return plan.Days{Plan: &m.base, Today: m.staffsDay, OpenInAbsence: m.level < queue.QuietLevel}
-}
-
-func siteOfDepartment(p *plan.Plan, id plan.DepartmentID) plan.SiteID {
-	department, _ := p.Department(id)
-	return department.Site
 }
 
 // listed returns a text about the first of some names.

@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"slices"
 	"strings"
 
 	"okienko/internal/text/calendartext"
@@ -66,8 +67,12 @@ func (v view) whyNoRoom(o plan.Offer) phrase.Text {
 	if o.WalkIn = plan.None; v.capacity(&p, o, 1) != nil {
 		return phrase.T("setup.no_room_share")
 	}
+	p.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return e.What == plan.Away })
 	if p.Absences = nil; v.capacity(&p, o, 1) != nil {
 		return phrase.T("setup.no_room_absent")
+	}
+	if p.Calendar = nil; v.capacity(&p, o, 1) != nil {
+		return phrase.T("usual.no_room_entry")
 	}
 	return phrase.T("setup.no_room_hours")
 }

@@ -29,6 +29,7 @@ func Changes(old, new *plan.Plan, live Live, lang string) []Change {
 		}
 	}
 	c.compareExceptions()
+	c.compareEntries()
 	c.compareResting()
 	c.compareGroupPictograms("menu", old.Menu, new.Menu)
 	if old.StatusAddress != new.StatusAddress { // by a file or an undo
@@ -96,7 +97,7 @@ func (c *comparison) mainFields(l list, j int) (all []Change) {
 	what, name := l.fullName(c.new, j, c.lang), say(c.lang, l.row(c.new, j, c.lang).Text)
 	for k, f := range l.form(c.new, j) {
 		isUnset := f.kind == checkField && f.chosen(c.new)[0] == yesID(false) || f.isGrid && f.chosen(c.new)[0] == ""
-		if f.rare || f.label == offeredField || f.lang != "" && f.lang != c.new.Lang() || isUnset {
+		if f.rare || f.label == offeredField || f.label == accessField && !c.new.Services[j].ByAppointment || f.lang != "" && f.lang != c.new.Lang() || isUnset {
 			continue
 		}
 		text := f.displayText(c.new, c.lang)

@@ -6,6 +6,7 @@ import (
 	"okienko/apps/admin/lists"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -26,6 +27,10 @@ func departmentsList() list {
 			f.site(p, func(p *plan.Plan) *plan.SiteID { return &at(p, i).Site })
 			f.room(departmentLocator(i))
 			f.floor(departmentLocator(i))
+			week := f.narrowWeek(p, func(p *plan.Plan) *calendar.Week { return &at(p, i).Hours }, func(p *plan.Plan) calendar.Week { return p.HoursOf(at(p, i).Site).Week })
+			for k := range week {
+				week[k].minLevel = plan.StaffLevel
+			}
 			f.rare = true
 			f.numberOrNone("calls_before_missed", func(p *plan.Plan) *int { return &at(p, i).CallsBeforeMissed }).half = false
 			f.canHelp(p, i)

@@ -54,8 +54,7 @@ const maxDifferenceNotes = 3
 
 // newDifferenceNotes warns of the differences that the next plan brings.
 func (pb *pageBuilder) newDifferenceNotes(next *plan.Plan) {
-	found := slices.Concat(pb.desksOnExtraDays(), pb.ticketsOutsideOffers(next, &pb.base), pb.oldPhones(next, &pb.base),
-		pb.twoRooms(next, &pb.base), pb.hoursOutsideBuilding(next, &pb.base), pb.darkDisplays(next, &pb.base))
+	found := slices.Concat(pb.oldPhones(next, &pb.base), pb.twoRooms(next, &pb.base), pb.hoursOutsideBuilding(next, &pb.base), pb.darkDisplays(next, &pb.base))
 	for i, d := range found[:min(len(found), maxDifferenceNotes)] {
 		pb.Note(page.Warning, d.both).ID = "difference " + itoa(i)
 	}
@@ -85,19 +84,28 @@ func (m *Model) twoRooms(p, before *plan.Plan) (all []difference) {
 	return all
 }
 
-// hoursOutsideBuilding returns the services that p gives new hours in which their building is closed, each with the first such day.
+// hoursOutsideBuilding returns the departments and services that p gives new hours in which their building or department
+// is closed, each with the first such day.
 func (m *Model) hoursOutsideBuilding(p, before *plan.Plan) (all []difference) {
+	warn := func(name plan.Names, own, old, above calendar.Week, why string) bool {
+		for _, d := range weekdays {
+			if hours := own[d.day]; hours != old[d.day] && exceeds(hours, above[d.day]) {
+				which := name.In(m.lang) + ": " + i18n.Weekday(m.lang, d.day) + ", " + calendartext.Hours(hours)
+				all = append(all, difference{both: phrase.Words(which + ". " + say(m.lang, phrase.T(why)))})
+				return true
+			}
+		}
+		return false
+	}
+	for _, d := range p.Departments {
+		old, _ := before.Department(d.ID)
+		warn(d.Brief(), d.Hours, old.Hours, p.HoursOf(d.Site).Week, "usual.within_building")
+	}
 	for _, s := range p.Services {
 		old, _ := before.Service(s.ID)
-		building := p.HoursOf(siteOfDepartment(p, s.Department)).Week
-		for _, d := range weekdays {
-			own := s.Hours[d.day]
-			isTyped := own != old.Hours[d.day] && own != p.Hours.Week[d.day] // own hours begin as a copy of the office's
-			if isTyped && exceeds(own, building[d.day]) {
-				which := s.Name.In(m.lang) + ": " + i18n.Weekday(m.lang, d.day) + ", " + calendartext.Hours(own)
-				all = append(all, difference{both: phrase.Words(which + ". " + say(m.lang, phrase.T("dates.within_building")))})
-				break
-			}
+		d, _ := p.Department(s.Department)
+		if !warn(s.Name, s.Hours, old.Hours, p.HoursOf(d.Site).Week, "usual.within_building") && d.Hours != (calendar.Week{}) {
+			warn(s.Name, s.Hours, old.Hours, d.Hours, "usual.within_department")
 		}
 	}
 	return all

@@ -16,6 +16,9 @@ type Draft struct {
 	Began, Plan plan.Plan
 	Unread      []Unread // field texts that did not parse
 	Guide       Guide    `json:",omitzero"` // in an office without a plan
+
+	File          *FileCalendar `json:",omitempty"`
+	LacksAbsences bool          `json:",omitempty"` // it changed some, which are never stored
 }
 
 // Unread is a field text that did not parse.
@@ -53,10 +56,12 @@ func (m *Model) saveDrafts() []Intent {
 // drafts returns everyone's drafts, including the current one.
 func (m Model) drafts() Drafts {
 	all := make(Drafts)
-	maps.Copy(all, m.otherDrafts)
+	for who, d := range m.otherDrafts {
+		all[who] = d.withoutAbsences()
+	}
 	delete(all, m.who)
 	if m.hasChanges() && m.base.Revision > 0 {
-		d := Draft{Began: m.draftBase, Plan: m.draft}
+		d := Draft{Began: m.draftBase, Plan: m.draft, File: m.fileCalendar}.withoutAbsences()
 		for _, t := range m.invalidInputs() {
 			d.Unread = append(d.Unread, Unread{t.id, t.text, t.fault})
 		}
@@ -89,7 +94,7 @@ func (m Model) For(who plan.PersonID) Model {
 	m.nav.Reset()
 	m.replaceDraft(m.base)
 	m.turnTo(homePlace)
-	m.rebase(m.base, m.previous)
+	m.rebase()
 	return m
 }
 
@@ -128,7 +133,7 @@ func (m *Model) restoreDraft(current plan.Plan) bool {
 	if d.isEmpty() || current.Revision < d.Began.Revision {
 		return false
 	}
-	m.draftBase, m.draft = d.Began, d.Plan
+	m.draftBase, m.draft, m.fileCalendar = d.Began, d.Plan, d.File.withAbsencesOf(&current)
 	m.storedDraft, m.typed = Draft{}, nil
 	for _, u := range d.Unread {
 		m.typed = append(m.typed, fieldText{u.Field, u.Text, u.Fault})

@@ -143,6 +143,18 @@ func (f *form) numberOrNone(name string, at func(*plan.Plan) *int) *field {
 	return one
 }
 
+// numberOrZero is like number, where 0 is also the default.
+func (f *form) numberOrZero(name string, at func(*plan.Plan) *int) *field {
+	one := f.numberOrNone(name, at)
+	one.defaultText = func(*plan.Plan) string { return "0" }
+	one.set = func(p *plan.Plan, text string, _ calendar.Date) bool {
+		isValid := setNumber(at(p), text, plan.None)
+		*at(p) = max(0, *at(p))
+		return isValid
+	}
+	return one
+}
+
 func numberText(n int) string {
 	switch n {
 	case 0:

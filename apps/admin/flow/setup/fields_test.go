@@ -48,6 +48,12 @@ func eachField(name string, v reflect.Value, f func(string, reflect.Value)) {
 			if offer, _ := v.Interface().(plan.Offer); offer.WhenOpen && field == "Hours" || strings.HasSuffix(name+field, "QuietHours.Break") {
 				continue // no valid plan has one
 			}
+			if field == "Later" {
+				continue // further breaks arise where hours are combined, and are not typed
+			}
+			if field == "Version" || field == "CalendarVersion" {
+				continue // the office counts them
+			}
 			if field == "MainLang" || field == "Holidays" && name != ".Hours." {
 				continue // they follow from the office's
 			}

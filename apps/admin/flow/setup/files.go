@@ -54,6 +54,8 @@ type fileState struct {
 	holidays HolidaysRead
 	unticked []string // the names of those that are no days off
 	areExtra bool     // they add to the public holidays, and do not replace them
+
+	isForCalendar bool // the draft has such days, which the list of holidays would not show
 }
 
 // The buttons that open a file dialog. Its answer has the same ID.

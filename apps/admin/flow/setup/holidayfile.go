@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/builder"
-	"okienko/apps/admin/flow/exceptions"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -95,7 +94,8 @@ func (f fileState) chosenHolidays() (days []calendar.Closure) {
 
 // changesNothing reports whether a day off is past, or every building is closed then anyway.
 func (m *Model) changesNothing(off calendar.Closure) bool {
-	return off.Date.Before(m.today()) || !m.draft.On(off.Date).Span().Valid()
+	day := m.draft.On(off.Date)
+	return off.Date.Before(m.today()) || !slices.ContainsFunc(m.draft.Sites, func(s plan.Site) bool { return day.Site(s.ID).Open })
 }
 
 const fileHoldsID = "file_holds"
@@ -155,8 +155,4 @@ func (pb *pageBuilder) holidaysPage() {
 func (m *Model) takeHolidays(days []calendar.Closure) {
 	m.forgetTyped(func(t fieldText) bool { return isWithin(t.id, holidayDays) })
 	m.editDraft(func(p *plan.Plan) { p.Hours.Holidays = calendar.HolidayList{Own: true, Days: days} })
-}
-
-func (m *Model) addDaysOff(days []calendar.Closure) {
-	m.editDraft(func(p *plan.Plan) { exceptions.CloseEverywhere(p, days) })
 }

@@ -94,7 +94,7 @@ func (pb *pageBuilder) holidayNotes() {
 			continue
 		}
 		row := page.Row{Text: holidayName(key, name), End: phrase.Words(v.date(d))}
-		if pb.draft.Hours.Hours(d).Open {
+		if pb.draft.On(d).Site("").Open {
 			row.Warn, row.End = true, phrase.T("setup.open_on_holiday", "Date", v.date(d))
 		}
 		rows = append(rows, row)

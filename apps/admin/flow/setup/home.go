@@ -61,6 +61,8 @@ func (pb *pageBuilder) singleForm(l list, i int) {
 	pb.Page.Focus = partID + pb.part // in a field, a stray key would replace what is in force
 	pb.itemForm(l, i, pb.visibleProblems())
 	pb.UseRightColumn()
+	pb.overrideNotes(l, i)
+	pb.entryLinks(l, i)
 	pb.itemPreview(l, i)
 }
 
@@ -74,7 +76,7 @@ func (pb *pageBuilder) tableAndForm(lists []list, isSelected bool) {
 		pb.Page.Share = 0.5
 	}
 	if !pb.isForTyping {
-		pb.itemTable(pb.withoutOnlyPlace(lists), problems)
+		pb.itemTable(pb.withoutIdleRules(pb.withoutOnlyPlace(lists)), problems)
 	}
 	if pb.part == "places" {
 		pb.Add(pb.computersNote())
@@ -84,11 +86,13 @@ func (pb *pageBuilder) tableAndForm(lists []list, isSelected bool) {
 	}
 	pb.UseRightColumn()
 	pb.Add(page.Block{Kind: page.Lead, ID: "selected", Text: l.row(&pb.draft, i, pb.lang).Text})
+	pb.overrideNotes(l, i)
 	pb.itemForm(l, i, problems)
 	if l.hasTallForm {
 		pb.UseColumn(&pb.Page.Left)
 	}
 	pb.lackNotes(l.item(i))
+	pb.entryLinks(l, i)
 	pb.itemPreview(l, i)
 }
 

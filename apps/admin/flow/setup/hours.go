@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"cmp"
 	"time"
 
 	"okienko/internal/text/calendartext"
@@ -37,6 +38,20 @@ func (f *form) hours(name string, at week) {
 			},
 		})
 	}
+}
+
+// narrowWeek asks whether an item has a week of its own, which begins as the one that it has kept so far. It returns the fields.
+func (f *form) narrowWeek(p *plan.Plan, at week, kept func(*plan.Plan) calendar.Week) []field {
+	first, isOwn := len(f.fields), func(p *plan.Plan) bool { return *at(p) != (calendar.Week{}) }
+	f.derivedCheck("own_hours", isOwn, func(p *plan.Plan, own bool) {
+		if *at(p) = (calendar.Week{}); own {
+			*at(p) = cmp.Or(kept(p), p.Hours.Week)
+		}
+	})
+	if isOwn(p) {
+		f.ownHours(p, at)
+	}
+	return f.fields[first:]
 }
 
 // ownHours adds fields for hours that override the office's. The last open day cannot be cleared,

@@ -49,6 +49,9 @@ func lacksIn(p *plan.Plan) (all []lack) {
 		if len(p.People) > 0 && !slices.ContainsFunc(p.People, func(one plan.Person) bool { return one.MayServe(s.ID) }) {
 			add(itemPath("services", i), string(s.ID), "person", false) // a person outside the plan might serve it
 		}
+		if s.ByAppointment && !s.Resting && firstOffer(p, s.ID) < 0 {
+			add(itemPath("services", i), string(s.ID), "times", true)
+		}
 		if !tiled[s.ID] && !s.Resting {
 			add(itemPath("services", i), string(s.ID), "tile", true)
 		}
@@ -76,6 +79,7 @@ func untranslated(p *plan.Plan) (all []lack) {
 	for i, s := range p.Services {
 		add(itemPath("services", i), string(s.ID), append([]plan.Names{s.Name}, s.Bring...)...)
 	}
+	add("priority", "priority", p.Priority)
 	for i, e := range p.Menu {
 		add(itemPath("menu", i), "menu", e.Name)
 	}
@@ -115,7 +119,10 @@ func (pb *pageBuilder) lackNotes(path string) {
 		}
 		note := pb.Note(page.Warning, phrase.T("setup.lack."+l.what))
 		note.ID = "lacks_" + l.what
-		if l.what == "web" {
+		switch l.what {
+		case "tile":
+			pb.askIfByAppointment(note, indexIn(path, "services"))
+		case "web":
 			note.Items = []screen.Item{pb.onlineButton()}
 		}
 	}

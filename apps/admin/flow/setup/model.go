@@ -71,11 +71,14 @@ type Model struct {
 	posts     []*signage.Post      // those that are published and have not ended
 
 	base       plan.Plan // the plan in force
-	previous   plan.Plan // the one before it; revision 0 if none
+	previous   plan.Plan // what undoing it would leave; revision 0 if it is the first
 	draftBase  plan.Plan // the plan that the draft is based on
 	draft      plan.Plan // shares memory with them: change it only through editDraft
 	validation validation
 	untyped    untypedDraft
+
+	plans        *queue.State  // see plansOf
+	fileCalendar *FileCalendar // nil unless the draft brings entries
 
 	changes      int    // as the bar counts them
 	countedField string // the field that was being edited when they were counted
@@ -126,7 +129,7 @@ func New(cfg Config) Model {
 	}
 	m := Model{
 		cfg: cfg, nav: nav.New[place, page.Line]("setup", homePlace), lang: "pl", guide: Guide{Name: cfg.Office},
-		otherDrafts: cfg.Drafts, savedDrafts: cfg.Drafts, storedDraft: cfg.Drafts[""],
+		plans: new(queue.State), otherDrafts: cfg.Drafts, savedDrafts: cfg.Drafts, storedDraft: cfg.Drafts[""],
 	}
 	m.position = m.startOf(parts()[0])
 	if stored := m.storedDraft.Guide; stored.isBegun() && (cfg.Office == "" || cfg.Office == stored.Name) {
@@ -143,8 +146,8 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	m.lang, m.folder = w.Lang, w.Folder
 	m.showEntry(w.Entry)
 	if outcome, _ := m.nav.Update(msg); outcome != nil { // a job has one command
-		m.onOutcome(*outcome)
-		return m, nil
+		m.onOutcome(*outcome, w.Entry)
+		return m.takeIntents()
 	}
 	entry := m.entry
 	m.handle(msg, w)
@@ -156,6 +159,10 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 		m.reviewDays() // Page could not keep them
 	}
 	m.simulate(msg, w)
+	return m.takeIntents()
+}
+
+func (m Model) takeIntents() (Model, []Intent) {
 	intents := m.intents
 	m.intents = nil
 	return m, intents
@@ -208,14 +215,15 @@ func (m *Model) onNews(n feed.News) {
 	m.past, m.displays = simulation.PastOf(&n.State.History), screenform.DisplaysWithHours(n.State)
 	m.posts = currentPosts(&n.State.Signage, n.Now)
 	m.staffsDay = n.State.Queue.Days(n.Now, m.cfg.Zone).Today
-	m.rebase(n.State.Queue.Plan, n.State.Queue.Previous)
+	m.plans = plansOf(&n.State.Queue)
+	m.rebase()
 }
 
 // rebase rebases the draft onto the office's current plan.
-func (m *Model) rebase(current, previous plan.Plan) {
+func (m *Model) rebase() {
+	current, previous, lacksAbsences := m.plans.Plan, m.plans.Previous, m.storedDraft.LacksAbsences
 	isRestored := m.restoreDraft(current)
-	// Old absences are erased without a new revision.
-	if m.isLoaded && current.Revision == m.base.Revision && len(current.Absences) == len(m.base.Absences) && !isRestored {
+	if m.isLoaded && isSamePlan(&current, &m.base) && !isRestored {
 		return
 	}
 	m.isLoaded, m.confirming = true, ""
@@ -224,11 +232,15 @@ func (m *Model) rebase(current, previous plan.Plan) {
 	if isFirstPlan && !m.nav.AtHome() || isListStale {
 		m.turnTo(homePlace)
 	}
-	was := m.draft
+	if previous.Revision > 0 {
+		previous = m.plans.Merged(previous)
+	}
+	was, isOnlyCalendar, dropped := m.draft, current.Revision == m.base.Revision, m.droppedEntries()
 	m.base, m.previous = edit.Clone(current), edit.Clone(previous)
 	var conflicts []string
-	if m.draft = m.base; differ(m.draftBase, was) {
+	if m.draft = m.base; differ(m.draftBase, was) || m.fileCalendar != nil {
 		m.draft, conflicts = edit.Merge(m.draftBase, was, m.base)
+		m.draft = m.withCalendar(m.draft)
 	}
 	m.draftBase, m.dayCopies, m.untyped = m.base, 0, untypedDraft{}
 	m.validation, m.countedField = validation{}, ""
@@ -238,12 +250,16 @@ func (m *Model) rebase(current, previous plan.Plan) {
 	m.keepSelection(&was)
 	m.validate()
 	switch {
+	case isRestored && lacksAbsences:
+		m.nav.Warn(phrase.T("usual.absences_not_kept"))
 	case !m.hasChanges():
 	case len(conflicts) > 0:
 		m.nav.Warn(phrase.T("setup.line_merged_both"))
 	case isRestored:
 		m.nav.Inform(phrase.T("setup.line_again"))
-	default:
+	case m.droppedEntries() > dropped:
+		m.nav.Warn(phrase.T("usual.entry_goes"))
+	case !isOnlyCalendar, isListStale:
 		m.nav.Inform(phrase.T("setup.line_merged"))
 	}
 }
@@ -254,11 +270,15 @@ func (m *Model) editDraft(change func(*plan.Plan)) {
 	change(&p)
 	exceptions.FollowWeek(&m.base, &m.draft, &p)
 	m.followOpeningHours(&p)
-	m.draft, m.validation, m.untyped = p.Marked(), validation{}, untypedDraft{}
+	m.draft, m.validation, m.untyped = m.withCalendar(p), validation{}, untypedDraft{}
 }
 
 // replaceDraft drops the draft for another plan.
 func (m *Model) replaceDraft(p plan.Plan) {
+	if m.fileCalendar = nil; differ(m.base, p) {
+		m.fileCalendar = &FileCalendar{p.Calendar, p.CalendarVersion}
+		p = m.withCalendar(p)
+	}
 	m.draft, m.validation, m.untyped = p, validation{}, untypedDraft{}
 	m.typed, m.files.crest = nil, ReadCrest{}
 	m.resetForm()

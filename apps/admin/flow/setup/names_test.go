@@ -11,7 +11,7 @@ func TestChoosingOrShorteningThePeriodSaysWhatWillGo(t *testing.T) {
 	w := sit(t, town())
 	for _, c := range []struct{ months, before string }{{"12", "23.11.2025"}, {"36", ""}, {"3", "23.08.2026"}, {"", ""}} {
 		w.open("rules")
-		w.row("rules[6]")
+		w.row("rules[5]")
 		w.write("rules.keep_names_months", c.months)
 		w.press(changesID)
 		note, warns := w.page().Block("erasure")

@@ -88,6 +88,8 @@ func offerForm(p *plan.Plan, i int) []field {
 	number(f.number, "horizon", func(o *plan.Offer) *int { return &o.Horizon })
 	number(f.numberOrNone, "notice", func(o *plan.Offer) *int { return &o.Notice })
 	f.fields[len(f.fields)-1].half = false
+	days := f.numberOrZero("notice_days", func(p *plan.Plan) *int { return &at(p).NoticeDays })
+	days.half, days.hintKey, days.minLevel = false, "usual.notice_days_hint", plan.StaffLevel
 	family := f.number("people", func(p *plan.Plan) *int { return &at(p).People })
 	family.label, family.hintKey, family.half, family.minLevel = "family", "facts.family_why", false, queue.FamilyLevel
 	family.defaultText = func(*plan.Plan) string { return itoa(plan.MaxPeople) }

@@ -209,8 +209,8 @@ func TestTheLimitsOfPeopleAndOfEarlyMinutesComeWithTheirLevels(t *testing.T) {
 		w := sit(t, offering())
 		w.office.Machines.Level = level
 		w.hear()
-		w.open("rules")
-		w.row("rules[3]")
+		w.open("appointments")
+		w.row("booking_rules[0]")
 		_, early := w.page().Block("rules.early_minutes")
 		w.open("appointments")
 		w.press(moreID)

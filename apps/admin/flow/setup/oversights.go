@@ -5,42 +5,11 @@ import (
 	"strings"
 	"unicode"
 
-	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
-	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
-
-// These changes often need a second one, without which residents are misled. The review says so once.
-
-// desksOnExtraDays returns the closed days that the next plan opens, each with the desks that then take tickets and appointments.
-func (m *Model) desksOnExtraDays() (all []difference) {
-	for _, day := range m.reviewDays().ExtraDays {
-		if numbers := builder.Map(day.Desks, itoa); len(numbers) > 1 {
-			all = append(all, difference{both: phrase.T("facts.desks_opened", "Desks", strings.Join(numbers, ", "), "Day", m.view().shortDay(day.Date))})
-		}
-	}
-	return all
-}
-
-// ticketsOutsideOffers returns the services that p makes into a surgery, while they give tickets all week.
-func (m *Model) ticketsOutsideOffers(p, before *plan.Plan) (all []difference) {
-	for _, s := range p.Services {
-		if s.Hours == (calendar.Week{}) && !s.Resting && isSurgery(p, s.ID) && !isSurgery(before, s.ID) {
-			all = append(all, difference{both: phrase.T("facts.tickets_outside", "Name", s.Name.In(m.lang))})
-		}
-	}
-	return all
-}
-
-// isSurgery reports whether a service has a few bookable hours that only staff book, or that leave no time for walk-ins.
-func isSurgery(p *plan.Plan, id plan.ServiceID) bool {
-	return slices.ContainsFunc(p.Appointments, func(o plan.Offer) bool {
-		return slices.Contains(o.Services, id) && (o.Online == plan.None || o.WalkIn == plan.None) && !o.WhenOpen && !resembles(o.Hours, p.UsualWeek(id))
-	})
-}
 
 func currentPosts(s *signage.State, now queue.Moment) (all []*signage.Post) {
 	for _, item := range s.Items {

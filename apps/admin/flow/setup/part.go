@@ -32,7 +32,7 @@ func newParts() []part {
 		{"services", section.Services, []list{servicesList()}},
 		{"menu", section.Services, []list{menuList("menu", topMenu)}},
 		{"numbers", section.Services, []list{seriesList()}},
-		{"appointments", section.Services, []list{offersList()}},
+		{"appointments", section.Services, []list{offersList(), bookingRulesList()}},
 		{"departments", section.Departments, []list{departmentsList()}},
 		{"desks", section.Departments, []list{desksList()}},
 		{"places", section.Departments, []list{hallsList(), kiosksList()}},

@@ -64,7 +64,7 @@ func (pb *pageBuilder) ifAllowed(save screen.Item) screen.Item {
 
 // refusalNote says which right the user lacks for the next plan, and reports whether there is one.
 func (pb *pageBuilder) refusalNote() bool {
-	r := pb.window.Forbids(pb.adoptCommand(pb.nextPlan()))
+	r := pb.window.Forbids(pb.adoptCommand(pb.planToSend()))
 	if r != nil && r.Code != office.NotAllowed { // the frame says what this computer may not do
 		pb.Page.Top = append(pb.Page.Top, page.Block{Kind: page.Note, ID: "no_right", Weight: page.Warning, Glyph: "key", Text: refusal.Text(r)})
 	}

@@ -48,6 +48,11 @@ func (m *Model) reviewDays() *reviewedDays {
 		next := m.nextPlan()
 		r.Result = daydiff.Compare(m.actualDays(), &next, key.today)
 		r.idle = slices.DeleteFunc(changedExceptions(&m.base, &next), func(e plan.CalendarEntry) bool { return !isIdle(&next, e, key.today) })
+		for _, e := range next.Calendar {
+			if e.Version == 0 && !e.When.EndsBefore(key.today) && m.fileCalendar != nil && !next.HasEffect(e, key.today) {
+				r.idle = append(r.idle, e)
+			}
+		}
 		r.editsHours = exceptions.Differ(&m.base, &next) || !reflect.DeepEqual(typedHours(&m.base), typedHours(&next))
 	}
 	m.validation.days = r
@@ -59,6 +64,7 @@ func typedHours(p *plan.Plan) []calendar.Calendar {
 	return slices.DeleteFunc(slices.Concat([]calendar.Calendar{p.Hours},
 		builder.Map(p.Sites, func(s plan.Site) calendar.Calendar { return s.Hours }),
 		builder.Map(p.Units, func(u plan.Unit) calendar.Calendar { return u.Hours }),
+		builder.Map(p.Departments, func(d plan.Department) calendar.Calendar { return calendar.Calendar{Week: d.Hours} }),
 		builder.Map(p.Services, func(s plan.Service) calendar.Calendar { return calendar.Calendar{Week: s.Hours} }),
 		builder.Map(p.Appointments, func(o plan.Offer) calendar.Calendar { return calendar.Calendar{Week: o.Hours} }),
 	), func(c calendar.Calendar) bool { return !plan.Site{Hours: c}.HasHours() })

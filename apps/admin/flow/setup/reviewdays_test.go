@@ -102,7 +102,7 @@ func (w *manager) readCalendar(days ...calendar.Date) {
 }
 
 func TestAFileOfDaysOffClosesEveryBuildingAndKeepsTheHolidays(t *testing.T) {
-	w := upgraded(t, threeBuildings())
+	w := sit(t, threeBuildings()).withLevel(plan.StaffLevel - 1)
 	file := []calendar.Date{w.m.today().AddDays(-7), january(6), january(10), january(12), january(12), january(16)}
 	w.readCalendar(file...)
 	w.wantText("closed_anyway", ": 3.")

@@ -5,10 +5,9 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
-var ruleRows = []string{"order", "calls", "close", "bookings", "phone", "lock", "names"}
+var ruleRows = []string{"order", "calls", "close", "phone", "lock", "names"}
 
 var orders = []option{{id: plan.ByScore, text: phrase.T("setup.order_score")}, {id: plan.Strict, text: phrase.T("setup.order_strict")}}
 
@@ -41,6 +40,7 @@ func rulesList() list {
 				f.selectFixed("order", orders, func(p *plan.Plan) string { return orderOf(p.Rules) }, func(p *plan.Plan, id string) { p.Rules.Order = id })
 				rule("longest_wait", func(r *plan.Rules) *int { return &r.LongestWait })
 				orNone("favoured_in_a_row", func(r *plan.Rules) *int { return &r.FavouredInARow })
+				f.priority()
 				f.rare = true
 				rule("weight_preferential", func(r *plan.Rules) *int { return &r.WeightPreferential })
 				rule("weight_booked", func(r *plan.Rules) *int { return &r.WeightBooked }).hintKey = "setup.weights_hint"
@@ -51,6 +51,7 @@ func rulesList() list {
 				orNone("absent_pause_slow", func(r *plan.Rules) *int { return &r.AbsentPauseSlow })
 				orNone("undo_seconds", func(r *plan.Rules) *int { return &r.UndoSeconds })
 			case "close":
+				f.numberOrZero("tickets_before", func(p *plan.Plan) *int { return &p.Rules.TicketsBefore }).minLevel = plan.StaffLevel
 				orNone("grace_minutes", func(r *plan.Rules) *int { return &r.GraceMinutes }).hintKey = "setup.grace_hint"
 			case "phone":
 				f.check("phone_tickets", func(p *plan.Plan) *bool { return &p.Rules.PhoneTickets })
@@ -58,19 +59,30 @@ func rulesList() list {
 				f.number("keep_names_months", func(p *plan.Plan) *int { return &p.Rules.KeepNamesMonths }).emptyKey = "names.for_ever"
 			case "lock":
 				orNone("lock_minutes", func(r *plan.Rules) *int { return &r.LockMinutes })
-			default:
-				early := orNone("early_minutes", func(r *plan.Rules) *int { return &r.EarlyMinutes })
-				early.minLevel, early.hintKey = queue.ChoiceLevel, "setup.early_hint"
-				orNone("late_minutes", func(r *plan.Rules) *int { return &r.LateMinutes })
-				f.derivedCheck("come_back", func(p *plan.Plan) bool { return !p.Rules.NoComeBack }, func(p *plan.Plan, on bool) { p.Rules.NoComeBack = !on })
 			}
-			for k := range f.fields {
-				f.fields[k].label, f.fields[k].half = "rule_"+f.fields[k].label, false
-			}
-			return f.fields
+			return f.asRules()
 		},
 		notes: (*pageBuilder).ruleNotes,
 	})
+}
+
+// asRules returns the fields with the labels of rules, each of which takes a line.
+func (f *form) asRules() []field {
+	for k := range f.fields {
+		f.fields[k].label, f.fields[k].half = "rule_"+f.fields[k].label, false
+	}
+	return f.fields
+}
+
+// priority adds the office's sentence on who is served first. While it is empty, the field shows ours.
+func (f *form) priority() {
+	first := len(f.fields)
+	f.names("priority", func(p *plan.Plan) *plan.Names { return &p.Priority })
+	for k := first; k < len(f.fields); k++ {
+		one := &f.fields[k]
+		one.path, one.minLevel = "priority", plan.StaffLevel
+		one.emptyKey, one.hintKey = "kiosk.favour_who", "usual.priority_hint"
+	}
 }
 
 // ruleNotes adds what stands under the form of a group of rules.
@@ -87,9 +99,6 @@ func (pb *pageBuilder) ruleNotes(i int) {
 			note.ID, note.Items = "lacks_web", []screen.Item{pb.onlineButton()}
 		}
 		hint("phone.hint")
-	case "bookings":
-		hint("comeback.hint")
-		hint("setup.rules_hint")
 	default:
 		hint("setup.rules_hint")
 	}

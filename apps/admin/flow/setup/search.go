@@ -48,8 +48,11 @@ func (m Model) partWords(p part) []string {
 	return nil
 }
 
-// otherWords lets a service be found in every language.
+// otherWords lets a service be found in every language, and the rules of appointments by what they are about.
 func (m Model) otherWords(l list, i int) []string {
+	if l.kind == bookingRules {
+		return []string{say(m.lang, phrase.T("synonyms.booking_rules"))}
+	}
 	if l.kind != "service" {
 		return nil
 	}

@@ -82,10 +82,10 @@ func (m Model) fieldByID(id string) (field, bool) {
 	return field{}, false
 }
 
-// firstItem returns the position of the first item in any of the lists, or the start of the first
+// firstItem returns the position of the first item that was added to any of the lists, or the start of the first
 // list if all are empty.
 func firstItem(all []list, p *plan.Plan) itemRef {
-	if i := slices.IndexFunc(all, func(l list) bool { return l.size(p) > 0 }); i >= 0 {
+	if i := slices.IndexFunc(all, func(l list) bool { return l.size(p) > 0 && !l.isFixed }); i >= 0 {
 		return itemRef{list: all[i].path}
 	}
 	return itemRef{list: all[0].path}

@@ -24,16 +24,17 @@ func servicesList() list {
 			f := &form{path: itemPath("services", i)}
 			f.names("name", func(p *plan.Plan) *plan.Names { return &at(p, i).Name })
 			department := f.selectOne("department", departmentOptions, func(p *plan.Plan) *string { return (*string)(&at(p, i).Department) })
-			department.half = true
+			department.half, department.movesOthers = true, true
 			department.choose = func(p *plan.Plan, id string) {
 				where := whereOffered(p, i)
 				edit.MoveService(p, at(p, i).ID, plan.DepartmentID(id))
 				setOffered(p, i, where)
 				if edit.IsNew(string(at(p, i).ID)) {
-					edit.OfferLikeDepartment(p, at(p, i).ID)
+					followDepartmentOffers(p, *at(p, i))
 				}
 			}
 			f.number("minutes", func(p *plan.Plan) *int { return &at(p, i).Minutes })
+			f.access(i)
 			f.offered(p, i)
 			f.selectDesks("served_at", func(p *plan.Plan, d *plan.Desk) bool { return d.Offers(at(p, i).ID) }, func(p *plan.Plan, desk int, on bool) {
 				if id := at(p, i).ID; on {
@@ -52,16 +53,7 @@ func servicesList() list {
 			wait.half, wait.emptyKey = false, "setup.hours_of_office"
 			f.check("overnight", func(p *plan.Plan) *bool { return &at(p, i).Overnight })
 			f.names("keywords", func(p *plan.Plan) *plan.Names { return &at(p, i).Keywords })
-			narrow := func(p *plan.Plan) bool { return at(p, i).Hours != (calendar.Week{}) }
-			f.derivedCheck("own_hours", narrow, func(p *plan.Plan, own bool) {
-				at(p, i).Hours = calendar.Week{}
-				if own {
-					at(p, i).Hours = p.Hours.Week
-				}
-			})
-			if narrow(p) {
-				f.ownHours(p, func(p *plan.Plan) *calendar.Week { return &at(p, i).Hours })
-			}
+			f.narrowWeek(p, func(p *plan.Plan) *calendar.Week { return &at(p, i).Hours }, func(p *plan.Plan) calendar.Week { return p.UsualWeek(at(p, i).ID) })
 			return f.fields
 		},
 		inUse: func(p *plan.Plan, live Live, i int) phrase.Text {

@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -45,6 +46,7 @@ type manager struct {
 	sent   []Intent
 	seq    uint64
 	entry  section.Entry
+	item   string // that was last opened
 }
 
 type tester interface {
@@ -78,7 +80,7 @@ func (w *manager) hear() { w.tell(feed.News{State: w.office, Now: morning}) }
 func (w *manager) tell(msgs ...Msg) {
 	for _, msg := range msgs {
 		if o, opens := msg.(section.Open); opens {
-			w.entry = o.Entry
+			w.entry, w.item = o.Entry, cmp.Or(o.Item, w.item)
 		}
 		var intents []Intent
 		w.m, intents = Update(w.m, msg, w.window())

@@ -29,7 +29,7 @@ func (m *Model) validate() {
 	}
 	switch {
 	case !m.validation.differs:
-		m.changes, m.countedField = 0, ""
+		m.changes, m.countedField, m.fileCalendar = 0, "", nil
 	case !m.validation.isCounted && (m.editedField == "" || m.editedField != m.countedField): // further letters are the same change
 		m.changes = max(1, len(Changes(&m.base, &m.draft, m.live, m.lang)))
 		m.countedField, m.validation.isCounted = m.editedField, true

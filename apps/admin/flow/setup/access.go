@@ -1,0 +1,119 @@
+package setup
+
+import (
+	"slices"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+)
+
+// accessField asks whether a service takes tickets, appointments or both.
+const accessField = "access"
+
+var accessOptions = []option{
+	{id: string(plan.TicketsOnly), text: phrase.T("usual.tickets")},
+	{id: string(plan.BothWays), text: phrase.T("usual.both")},
+	{id: string(plan.AppointmentsOnly), text: phrase.T("usual.appointments")},
+}
+
+func (f *form) access(i int) {
+	one := f.selectFixed(accessField, accessOptions, func(p *plan.Plan) string { return string(accessOf(p, i)) }, nil)
+	one.chooseWithBase = func(base, p *plan.Plan, id string) { setAccess(base, p, i, plan.Access(id)) }
+	one.minLevel, one.movesOthers = plan.StaffLevel, true
+}
+
+// firstOffer returns the index of the first offer with a service, or -1.
+func firstOffer(p *plan.Plan, id plan.ServiceID) int {
+	return slices.IndexFunc(p.Appointments, func(o plan.Offer) bool { return slices.Contains(o.Services, id) })
+}
+
+func accessOf(p *plan.Plan, i int) plan.Access {
+	switch s := &p.Services[i]; {
+	case s.ByAppointment:
+		return plan.AppointmentsOnly
+	case firstOffer(p, s.ID) >= 0:
+		return plan.BothWays
+	}
+	return plan.TicketsOnly
+}
+
+func setAccess(base, p *plan.Plan, i int, to plan.Access) {
+	s := &p.Services[i]
+	if s.ByAppointment = to == plan.AppointmentsOnly; s.ByAppointment && !edit.OnMenu(p.Menu, s.ID) {
+		edit.PutAmongOthers(p, s.ID) // the tile is what tells residents to book
+	}
+	if to == plan.TicketsOnly {
+		leaveOffers(p, s.ID)
+		return
+	}
+	if firstOffer(p, s.ID) < 0 {
+		rejoinOffers(base, p, s.ID)
+	}
+	makeBookable(p, s.ID)
+}
+
+// leaveOffers also removes the offers that had only this service.
+func leaveOffers(p *plan.Plan, id plan.ServiceID) {
+	var kept []plan.Offer
+	for _, o := range p.Appointments {
+		if !slices.Equal(o.Services, []plan.ServiceID{id}) {
+			o.Services = slices.DeleteFunc(o.Services, func(s plan.ServiceID) bool { return s == id })
+			kept = append(kept, o)
+		}
+	}
+	p.Appointments = kept
+}
+
+// rejoinOffers gives a service the times that it has in the plan in force, so that its appointments stand.
+func rejoinOffers(base, p *plan.Plan, id plan.ServiceID) {
+	for n, old := range base.Appointments {
+		switch i := slices.IndexFunc(p.Appointments, func(o plan.Offer) bool { return o.ID == old.ID }); {
+		case !slices.Contains(old.Services, id):
+		case i >= 0:
+			p.Appointments[i].Services = toggled(p.Appointments[i].Services, id, serviceOptions(p))
+		default:
+			old.Services = []plan.ServiceID{id}
+			p.Appointments = slices.Insert(p.Appointments, min(n, len(p.Appointments)), old)
+		}
+	}
+}
+
+// makeBookable gives a service without times an offer of its own, which can be changed without touching another's.
+func makeBookable(p *plan.Plan, id plan.ServiceID) {
+	if only := []plan.ServiceID{id}; firstOffer(p, id) < 0 {
+		lowerBookedWeight(p)
+		p.Appointments = append(p.Appointments, plan.Offer{ID: plan.OfferID(edit.NewID(p)), Services: only, Minutes: slotFor(p, only), People: 1, WhenOpen: true})
+	}
+}
+
+// followDepartmentOffers makes a new service bookable like its department, unless somebody has chosen otherwise.
+func followDepartmentOffers(p *plan.Plan, s plan.Service) {
+	if n := firstOffer(p, s.ID); n >= 0 && len(p.Appointments[n].Services) == 1 {
+		return
+	}
+	if edit.OfferLikeDepartment(p, s.ID); s.ByAppointment {
+		makeBookable(p, s.ID)
+	}
+}
+
+// newTimesNote says what the choice has just made bookable, and leads there.
+func (pb *pageBuilder) newTimesNote(i int) {
+	id := pb.draft.Services[i].ID
+	if n := firstOffer(&pb.draft, id); n >= 0 && edit.IsNew(string(pb.draft.Appointments[n].ID)) && firstOffer(pb.untyped.draft, id) < 0 {
+		open := pb.button("show_times", "setup.part.appointments", "", func() { pb.goTo(itemPath("appointments", n)) })
+		pb.Add(page.Block{Kind: page.Note, ID: "new_times", Text: phrase.T("usual.new_times"), Items: []screen.Item{open}})
+	}
+}
+
+// askIfByAppointment turns the note of a missing tile into a question, since that was the way to say "by appointment".
+func (pb *pageBuilder) askIfByAppointment(note *page.Block, i int) {
+	if pb.level >= plan.StaffLevel && accessOf(&pb.draft, i) == plan.BothWays {
+		note.Text = phrase.T("usual.no_tile")
+		note.Items = []screen.Item{pb.button("by_appointment", "common.yes", "", func() {
+			pb.editDraft(func(p *plan.Plan) { setAccess(&pb.base, p, i, plan.AppointmentsOnly) })
+		})}
+	}
+}

@@ -1,0 +1,40 @@
+package setup
+
+import (
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// bookingRules is the row beside the offers that has what holds for all appointments.
+const bookingRules = "booking_rules"
+
+func bookingRulesList() list {
+	return fixedList(bookingRules, bookingRules, 1, list{
+		key: func(*plan.Plan, int) string { return bookingRules },
+		row: func(*plan.Plan, int, string) page.Row {
+			return page.Row{Text: phrase.T("usual.booking_rules"), Detail: phrase.T("usual.booking_rules_detail")}
+		},
+		form: func(*plan.Plan, int) []field {
+			f := &form{path: "rules"}
+			early := f.numberOrNone("early_minutes", func(p *plan.Plan) *int { return &p.Rules.EarlyMinutes })
+			early.minLevel, early.hintKey = queue.ChoiceLevel, "setup.early_hint"
+			f.numberOrNone("late_minutes", func(p *plan.Plan) *int { return &p.Rules.LateMinutes })
+			f.derivedCheck("come_back", func(p *plan.Plan) bool { return !p.Rules.NoComeBack }, func(p *plan.Plan, on bool) { p.Rules.NoComeBack = !on })
+			return f.asRules()
+		},
+		notes: func(pb *pageBuilder, _ int) {
+			pb.SmallPrint(phrase.T("comeback.hint"))
+			pb.SmallPrint(phrase.T("setup.rules_hint"))
+		},
+	})
+}
+
+// withoutIdleRules leaves that row out while nothing can be booked, so that the empty table says how to begin.
+func (m Model) withoutIdleRules(lists []list) []list {
+	if m.trail[0].list == "appointments" && len(m.draft.Appointments) == 0 {
+		return lists[:1]
+	}
+	return lists
+}

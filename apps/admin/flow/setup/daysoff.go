@@ -1,0 +1,35 @@
+package setup
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/exceptions"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// addDaysOff puts a calendar file's days into the draft, so that the review shows whom they displace.
+func (m *Model) addDaysOff(days []calendar.Closure) {
+	if m.files.isForCalendar = true; m.level < plan.StaffLevel {
+		m.editDraft(func(p *plan.Plan) { exceptions.CloseEverywhere(p, days) })
+		return
+	}
+	written := m.asWritten(m.draft)
+	m.fileCalendar = &FileCalendar{slices.Concat(written.Calendar, daysOffEntries(&m.draft, days)), written.CalendarVersion}
+	m.editDraft(func(*plan.Plan) {})
+}
+
+// daysOffEntries returns one entry for each run of days with one name.
+func daysOffEntries(p *plan.Plan, days []calendar.Closure) (all []plan.CalendarEntry) {
+	for i, off := range days {
+		if i > 0 && days[i-1] == (calendar.Closure{Date: off.Date.AddDays(-1), Reason: off.Reason}) {
+			all[len(all)-1].When.Days[0].To = off.Date
+			continue
+		}
+		all = append(all, plan.CalendarEntry{
+			ID:   plan.EntryID("off-" + off.Date.String() + "-" + itoa(p.CalendarVersion)),
+			What: plan.Closed, When: calendar.Between(off.Date, off.Date), Who: plan.Subjects{Office: true}, Sentence: p.Named(off.Reason),
+		})
+	}
+	return all
+}

@@ -1,0 +1,50 @@
+package setup
+
+import (
+	"okienko/internal/text/hours"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+func entryEffect(p *plan.Plan, e plan.CalendarEntry, lang string) string {
+	return hours.Effect(p, e, lang, hours.In(lang))
+}
+
+// entryText words an entry with its days.
+func entryText(p *plan.Plan, e plan.CalendarEntry, today calendar.Date, lang string) string {
+	e.Sentence = plan.Names{}
+	return entryEffect(p, e, lang) + " (" + hours.When(e.When, today, lang) + ")"
+}
+
+// compareEntries adds a change for each entry that a file or an undo brings, changes or removes, and for each that
+// goes or narrows with what it names.
+func (c *comparison) compareEntries() {
+	days := func(e plan.CalendarEntry) string { return hours.When(e.When, calendar.Date{}, c.lang) }
+	add := func(e plan.CalendarEntry, how, before, after string) {
+		c.add(Change{Path: "calendar", What: phrase.T("review.entry", "Days", days(e)), Detail: phrase.T(how), Before: before, After: after})
+	}
+	before := c.old.Calendar
+	gone := make(map[plan.EntryID]*plan.CalendarEntry, len(before))
+	for i := range before {
+		gone[before[i].ID] = &before[i]
+	}
+	for _, e := range c.new.Calendar {
+		switch old := gone[e.ID]; {
+		case old == nil:
+			add(e, "setup.change_added", "", entryEffect(c.new, e, c.lang))
+		case queue.SameEntry(*old, e):
+		case days(*old) != days(e):
+			add(e, "review.entry_changed", entryText(c.old, *old, calendar.Date{}, c.lang), entryEffect(c.new, e, c.lang))
+		default:
+			add(e, "review.entry_changed", entryEffect(c.old, *old, c.lang), entryEffect(c.new, e, c.lang))
+		}
+		delete(gone, e.ID)
+	}
+	for _, e := range before {
+		if gone[e.ID] != nil {
+			add(e, "setup.change_removed", entryEffect(c.old, e, c.lang), "")
+		}
+	}
+}

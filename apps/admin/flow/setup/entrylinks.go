@@ -1,0 +1,102 @@
+package setup
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+)
+
+// datedFacts says which facts of a form the calendar can change, and whose they are.
+type datedFacts struct {
+	who                 plan.Subjects
+	department          plan.DepartmentID // whose entries also hold for it
+	hours, room, access bool
+}
+
+func datedFactsOf(p *plan.Plan, kind string, i int) datedFacts {
+	switch kind {
+	case "week":
+		return datedFacts{who: plan.Subjects{Office: true}, hours: true}
+	case "site":
+		return datedFacts{who: plan.Subjects{Sites: []plan.SiteID{p.Sites[i].ID}}, hours: true}
+	case "unit":
+		return datedFacts{who: plan.Subjects{Units: []plan.UnitID{p.Units[i].ID}}, hours: true}
+	case "department":
+		return datedFacts{who: plan.Subjects{Departments: []plan.DepartmentID{p.Departments[i].ID}}, hours: true, room: true}
+	case "service":
+		return datedFacts{who: plan.Subjects{Services: []plan.ServiceID{p.Services[i].ID}}, department: p.Services[i].Department, hours: true, access: true}
+	case "desk":
+		return datedFacts{who: plan.Subjects{Desks: []plan.DeskID{p.Desks[i].ID}}, department: p.Desks[i].Department, room: true}
+	}
+	return datedFacts{}
+}
+
+func sharesAny[T comparable](a, b []T) bool {
+	return slices.ContainsFunc(a, func(v T) bool { return slices.Contains(b, v) })
+}
+
+func (f datedFacts) isAmong(s plan.Subjects) bool {
+	return f.who.Office && s.Office || sharesAny(f.who.Sites, s.Sites) || sharesAny(f.who.Units, s.Units) || sharesAny(f.who.Departments, s.Departments) ||
+		sharesAny(f.who.Services, s.Services) || sharesAny(f.who.Desks, s.Desks) || slices.Contains(s.Departments, f.department)
+}
+
+// isOverriddenBy leaves out days off, which nobody expects a form to show.
+func (f datedFacts) isOverriddenBy(e *plan.CalendarEntry) bool {
+	setsHours := e.What == plan.OtherHours || e.What == plan.OfferedOnly || (e.What == plan.Closed || e.What == plan.OnDuty) && !e.When.HasEnd()
+	isAbout := f.hours && setsHours || f.room && e.Room != "" || f.access && e.What == plan.OtherAccess
+	isOfAll := e.Who.Office && (f.room && e.What == plan.OtherRoom || f.access && e.What == plan.OtherAccess)
+	return isAbout && (isOfAll || f.isAmong(e.Who)) && !f.isAmong(e.Except)
+}
+
+// maxOverrideNotes keeps the form in sight.
+const maxOverrideNotes = 2
+
+// entryLinks leads from a form to a new entry for its item.
+func (pb *pageBuilder) entryLinks(l list, i int) {
+	facts := datedFactsOf(&pb.draft, l.kind, i)
+	if pb.level < plan.StaffLevel || pb.isForTyping || facts.who.IsZero() || edit.IsNew(l.key(&pb.draft, i)) {
+		return
+	}
+	if l.kind == "service" && !pb.isUnfolded { // so are its hours
+		return
+	}
+	var links []screen.Item
+	if facts.hours {
+		links = append(links, pb.entryButton("dated_hours", "usual.do_hours", plan.CalendarEntry{What: plan.OtherHours, Who: facts.who}))
+	}
+	if facts.room {
+		links = append(links, pb.entryButton("dated_room", "usual.do_room", plan.CalendarEntry{What: plan.OtherRoom, Who: facts.who}))
+	}
+	pb.SmallPrint(phrase.T("usual.later"))
+	pb.Actions("dated", links...)
+}
+
+// overrideNotes names the entries that hold in place of a form's values.
+func (pb *pageBuilder) overrideNotes(l list, item int) {
+	var found []plan.CalendarEntry
+	facts, today := datedFactsOf(&pb.draft, l.kind, item), pb.today()
+	for i := range pb.base.Calendar {
+		if e := &pb.base.Calendar[i]; facts.isOverriddenBy(e) && !e.When.EndsBefore(today) {
+			found = append(found, *e)
+		}
+	}
+	slices.SortStableFunc(found, func(a, b plan.CalendarEntry) int { return a.When.Bounds().From.Compare(b.When.Bounds().From) })
+	for _, e := range found[:min(len(found), maxOverrideNotes)] {
+		pb.Add(page.Block{
+			Kind: page.Note, ID: "override " + string(e.ID), Glyph: "calendar", Text: phrase.T("usual.overridden", "Entry", entryText(&pb.base, e, today, pb.lang)),
+			Items: []screen.Item{pb.entryButton("entry "+string(e.ID), "usual.do_entry", e)},
+		})
+	}
+	if more := len(found) - maxOverrideNotes; more > 0 {
+		pb.SmallPrint(phrase.T("usual.more_entries", "Number", itoa(more)))
+	}
+}
+
+func (pb *pageBuilder) entryButton(id, label string, e plan.CalendarEntry) screen.Item {
+	return pb.button(id, label, "", func() { pb.request(section.OpenEntry{Entry: e}) })
+}

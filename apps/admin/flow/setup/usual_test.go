@@ -1,0 +1,152 @@
+package setup
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+func (w *manager) wantInReview(texts ...string) {
+	w.t.Helper()
+	rows, notes := w.reviewed()
+	for _, want := range texts {
+		if got := strings.Join(append(rows, notes...), "\n"); !strings.Contains(got, want) {
+			w.t.Fatalf("got the review\n%s\nwant %q in it", got, want)
+		}
+	}
+}
+
+func bookableTown() plan.Plan {
+	p := town()
+	p.StatusAddress = plan.PageToCome
+	p.Appointments = []plan.Offer{
+		{ID: "own", Services: []plan.ServiceID{"id-card"}, Minutes: 30, WhenOpen: true},
+		{ID: "shared", Services: []plan.ServiceID{"id-card", "passport"}, Minutes: 15, WhenOpen: true},
+	}
+	return p
+}
+
+func TestTheUsualFieldsComeWithTheirLevel(t *testing.T) {
+	for _, id := range []string{"services[0].access", "departments[0].own_hours", "rules.priority.pl", "rules.tickets_before", "appointments[0].notice_days"} {
+		for _, level := range []int{plan.StaffLevel - 1, plan.StaffLevel} {
+			w := sit(t, bookableTown()).withLevel(level)
+			w.tell(section.Open{Entry: section.Services, Item: pathItem + id})
+			if _, got := w.page().Block(id); got != (level == plan.StaffLevel) {
+				t.Errorf("%s at level %d: got shown %t, want the opposite", id, level, got)
+			}
+		}
+	}
+}
+
+func TestTheUsualFieldsReachTheOffice(t *testing.T) {
+	w := sit(t, bookableTown()).withLevel(plan.StaffLevel)
+	w.open("departments")
+	w.press("departments[0].own_hours")
+	for id, text := range map[string]string{
+		"departments[0].hours.mon": "9-17", "rules.priority.pl": "Karta Dużej Rodziny.", "rules.tickets_before": "15", "appointments[0].notice_days": "1", "appointments[1].notice_days": "0",
+	} {
+		w.tell(section.Open{Entry: section.Services, Item: pathItem + id})
+		w.write(id, text)
+	}
+	w.wantInReview("Who has priority | Karta", "give tickets | 15", "booking online | 1")
+	w.wantText(resultID, "9:00–16:00 instead of 8:00–16:00")
+	w.wantText("difference 0", "the building is open")
+	w.apply()
+	p := &w.office.Queue.Plan
+	if p.UsualWeek("passport")[time.Monday].From != 9*60 || p.Priority.PL == "" || p.Rules.TicketsBefore != 15 || p.Appointments[0].NoticeDays != 1 {
+		t.Errorf("got %+v, want what was typed", p)
+	}
+}
+
+func TestAServiceTakesTicketsAppointmentsOrBoth(t *testing.T) {
+	w := sit(t, bookableTown()).withLevel(plan.StaffLevel)
+	for _, want := range []plan.Access{plan.AppointmentsOnly, plan.BothWays, plan.TicketsOnly} {
+		w.open("services/tax")
+		w.pick("services[2].access", string(want))
+		if _, told := w.page().Block("new_times"); told != (want == plan.AppointmentsOnly) {
+			t.Errorf("%s: got a note of new times: %t, want one only at first", want, told)
+		}
+		w.apply()
+		day := w.office.Queue.Plan.On(w.m.today())
+		if tickets, times := day.Service("tax").Tickets, day.Appointments("tax"); tickets.Valid() == (want == plan.AppointmentsOnly) || times.Valid() == (want == plan.TicketsOnly) {
+			t.Errorf("got tickets %s and appointments %s, want %s", tickets, times, want)
+		}
+	}
+}
+
+func TestAChoiceThatIsTakenBackLeavesNoChange(t *testing.T) {
+	w := sit(t, bookableTown()).withLevel(plan.StaffLevel)
+	w.open("services")
+	w.pick("services[0].access", "tickets")
+	if w.pick("services[0].department", "tax"); w.m.draft.Services[0].Series != "B" {
+		t.Errorf("got the letter %s, want that of the new department", w.m.draft.Services[0].Series)
+	}
+	w.pick("services[0].department", "civil")
+	if w.pick("services[0].access", "both"); w.m.Changed() {
+		t.Errorf("got %+v, want no change", Changes(&w.m.base, &w.m.draft, Live{}, "en"))
+	}
+}
+
+func TestABookableServiceWithoutATileIsAskedAbout(t *testing.T) {
+	p := bookableTown()
+	p.Menu = []plan.Entry{{Service: "pay"}}
+	w := sit(t, p).withLevel(plan.StaffLevel)
+	for i, want := range map[int]bool{0: true, 2: false} {
+		w.open("services/" + string(p.Services[i].ID))
+		w.press("by_appointment")
+		if got, where := w.m.draft.Services[i].ByAppointment, whereOffered(&w.m.draft, i); got != want || (where != "") != want {
+			t.Errorf("service %d: got by appointment %t and the tile %q, want both: %t", i, got, where, want)
+		}
+	}
+	w.edit(func(p *plan.Plan) { p.Appointments = nil })
+	w.wantInReview("no times to book")
+}
+
+func TestLatenessIsFoundBesideTheOffers(t *testing.T) {
+	for _, p := range []plan.Plan{town(), bookableTown()} {
+		w := sit(t, p)
+		w.m.lang = "pl"
+		hits := slices.DeleteFunc(w.m.Hits(), func(h section.Hit) bool { return !strings.Contains(h.Also, "spóźnienie") })
+		if len(hits) != 1 || hits[0].Entry != section.Services {
+			t.Fatalf("got %+v, want one hit under Services", hits)
+		}
+		w.tell(hits[0].Open)
+		w.block("rules.late_minutes")
+	}
+}
+
+func TestAFormNamesTheEntriesThatOverrideIt(t *testing.T) {
+	p, civil := town(), plan.Subjects{Departments: []plan.DepartmentID{"civil"}}
+	p.Calendar = []plan.CalendarEntry{
+		{ID: "room", What: plan.OtherRoom, Who: civil, Room: "21", When: inWeeks(1)},
+		{ID: "ended", What: plan.OtherRoom, Who: civil, Room: "22", When: inWeeks(-1)},
+		{ID: "off", What: plan.Closed, Who: civil, When: inWeeks(2)},
+		{ID: "week", What: plan.OtherHours, Who: plan.Subjects{Office: true}, Closes: 12 * 60, When: inWeeks(3)},
+	}
+	w := sit(t, p).withLevel(plan.StaffLevel)
+	for item, want := range map[string]string{"departments": "room", "desks": "room", "departments/tax": "", "services": "", "week": "week"} {
+		w.open(item)
+		for _, e := range p.Calendar {
+			if _, named := w.page().Block("override " + string(e.ID)); named != (string(e.ID) == want) {
+				t.Errorf("%s: got %s named: %t, want only %q", item, e.ID, named, want)
+			}
+		}
+	}
+	w.open("departments")
+	w.press("dated_room")
+	if want := []Intent{section.OpenEntry{Entry: plan.CalendarEntry{What: plan.OtherRoom, Who: civil}}}; !reflect.DeepEqual(w.sent, want) {
+		t.Errorf("got %+v, want %+v", w.sent, want)
+	}
+}
+
+// inWeeks returns a Monday.
+func inWeeks(n int) calendar.Period {
+	day := calendar.DateOf(morning.Time(), warsaw).AddDays(7 * n)
+	return calendar.Between(day, day)
+}
