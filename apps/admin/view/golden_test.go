@@ -32,6 +32,7 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	maps.Copy(all, setupScenes())
 	maps.Copy(all, simulationScenes())
 	maps.Copy(all, nowScenes())
+	maps.Copy(all, usualScenes())
 	maps.Copy(all, adviceScenes())
 	maps.Copy(all, backupScenes())
 	maps.Copy(all, figureScenes())

@@ -9,6 +9,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -138,6 +139,7 @@ func (m Model) targetModels(a actionKind) iter.Seq[Model] {
 func (pb *pageBuilder) actionPage() {
 	d := decisions[pb.action](*pb.Model)
 	pb.Page.Name = string(atAction) + "-" + itoa(pb.formCount)
+	pb.addLongerButton()
 	if d.addFields != nil {
 		d.addFields(pb)
 	}
@@ -149,7 +151,7 @@ func (pb *pageBuilder) actionPage() {
 		}
 	}
 	if d.fault.Empty() {
-		pb.AddAll(pb.calendar.Summary(pb.calendar.ByCommands(d.commands, pb.now), pb.who, pb.lang)...)
+		pb.AddAll(pb.calendar.Summary(pb.displacedBy(d), pb.who, pb.lang)...)
 	}
 	confirm := pb.Button("do", phrase.T("now.yes."+string(pb.action)), func() { pb.confirm(d) })
 	confirm.Primary, confirm.Off = true, len(d.commands) == 0 && d.fault.Empty()
@@ -164,6 +166,16 @@ func (pb *pageBuilder) actionPage() {
 	} else {
 		pb.FooterButton(confirm, page.ForwardKey)
 	}
+}
+
+// displacedBy returns those whom a decision leaves without a place.
+func (m Model) displacedBy(d decision) []booking.Booking {
+	for _, c := range d.commands {
+		if save, isEntry := c.(queue.SaveEntry); isEntry {
+			return m.calendar.ByPlan(m.office.Queue.Plan.WithEntry(save.Entry), m.now)
+		}
+	}
+	return m.calendar.ByCommands(d.commands, m.now)
 }
 
 // titleArgs returns the template arguments for titles.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/text/calendartext"
+	"okienko/office/plan"
 )
 
 func TestTodaysBreakAndAServicesOwn(t *testing.T) {
@@ -17,6 +18,7 @@ func TestTodaysBreakAndAServicesOwn(t *testing.T) {
 	for _, c := range [][2]string{
 		{"8-12, 13-16", "08:00-11:00, 13:00-16:00"},
 		{"8-16", "08:00-11:00, 12:30-16:00"},
+		{"8-14, 15-16", "08:00-11:00, 12:30-14:00, 15:00-16:00"},
 		{"8-12:30, 14-16", "08:00-11:00, 14:00-16:00"},
 	} {
 		reschedule(c[0])
@@ -24,7 +26,8 @@ func TestTodaysBreakAndAServicesOwn(t *testing.T) {
 			t.Errorf("open %s, the service has %s, want %s", c[0], got, c[1])
 		}
 	}
-	w.sent = nil
+	w.sent, w.queue().Level = nil, plan.StaffLevel-1
+	w.hear()
 	reschedule("8-14, 15-16")
 	if w.wantText(p.Services[0].Name.In("en"), "has its own break, 11:00–12:30"); len(w.sent) > 0 {
 		t.Errorf("got commands %v, want none", w.sent)

@@ -31,7 +31,7 @@ func (m Model) hoursDecision() decision {
 		commands:  []office.Command{change}, done: phrase.T("now.done.hours", "Hours", calendartext.Hours(hours)),
 		undo: []office.Command{queue.ChangeHours(s.Day.Again())}, undone: phrase.T("now.done.hours", "Hours", calendartext.Hours(before)),
 		isInEffect: func(s *queue.State) bool {
-			return s.Day.Opens == change.Opens && s.Day.Closes == change.Closes && s.Day.Break == change.Break
+			return s.Day.Opens == change.Opens && s.Day.Closes == change.Closes && s.Day.Break == change.Break && s.Day.Later == change.Later
 		},
 	}
 	service, ownBreak, hasSecondBreak := queue.SecondBreak(&s.Plan, s.Day, hours, m.cfg.Zone)
@@ -40,7 +40,7 @@ func (m Model) hoursDecision() decision {
 		d.fault = phrase.T("now.fault_hours")
 	case hours == before:
 		d.fault = phrase.T("now.fault_same_hours")
-	case hasSecondBreak:
+	case hasSecondBreak && !m.hasCalendar():
 		d.fault = phrase.T("now.fault_two_breaks", "Name", m.serviceName(service), "Hours", calendartext.Hours(calendar.Span{From: ownBreak.From, To: ownBreak.To}))
 	default:
 		d.effects = m.hoursEffects(hours, change.Closes)

@@ -25,7 +25,8 @@ func (pb *pageBuilder) departmentPage() {
 	pb.Page = page.Page{
 		Subtitle: pb.headcount(status), Focus: tickets.ID,
 		Header: []screen.Item{pb.helpButton(secondKey), pb.closeButton(firstKey)}, Keys: []screen.Item{pb.backButton()},
-		Top: status.notes(), Left: []page.Block{tickets}, Right: []page.Block{pb.deskTable(""), pb.serviceTable(status, "")},
+		Top:  append(status.notes(), pb.entryNotes(pb.isAboutDepartment)...),
+		Left: []page.Block{tickets}, Right: []page.Block{pb.deskTable(""), pb.serviceTable(status, "")},
 	}
 }
 
@@ -33,10 +34,10 @@ func (pb *pageBuilder) helpButton(key string) screen.Item {
 	return pb.actionButton("help", startHelp, key)
 }
 
-// closeButton closes the department, or reopens it if staff have stopped all its services.
+// closeButton closes the department, or reopens it if staff have stopped all its services or closed it for today.
 func (pb *pageBuilder) closeButton(key string) screen.Item {
 	action := closeDepartment
-	if running, stops := pb.splitByStop(); len(running) == 0 && len(stops) > 0 {
+	if running, stops := pb.splitByStop(); len(running) == 0 && len(stops) > 0 || pb.closuresNow() != nil {
 		action = reopenDepartment
 	}
 	return pb.actionButton("shut", action, key)
@@ -137,9 +138,8 @@ func (m Model) deskRow(place plan.Desk, selected plan.DeskID) page.Row {
 // deskActivity says what goes on at a desk.
 func (m Model) deskActivity(d queue.Desk) phrase.Text {
 	s := &m.office.Queue
-	today, _ := m.today()
 	switch t, busy := s.InHand(d.ID); {
-	case !d.There() && s.Plan.On(today).Absent(d.ID):
+	case !d.There() && m.isAway(d.ID):
 		return phrase.T("now.at.absent")
 	case !d.Taken():
 		return phrase.T("now.at.nobody")
@@ -190,7 +190,7 @@ func (m Model) serviceCell(status departmentStatus, id plan.ServiceID) page.Cell
 // issuingText describes whether a service is issuing tickets, and reports whether that calls for a
 // warning.
 func (m Model) issuingText(id plan.ServiceID) (phrase.Text, bool) {
-	if m.office.Queue.Planned().Rests(id) {
+	if m.planned.Rests(id) {
 		return phrase.T("offered.resting"), false
 	}
 	if stop, stopped := m.office.Queue.Stopped(id, m.now); stopped {
@@ -203,6 +203,9 @@ func (m Model) issuingText(id plan.ServiceID) (phrase.Text, bool) {
 		return m.reopeningText(id), false
 	}
 	offer := m.waits.offers[id]
+	if text := m.plannedText(id); offer.Refusal != nil && !text.Empty() {
+		return text, false
+	}
 	return offerText(offer), offer.Refusal != nil && slices.Contains([]queue.Code{queue.NoDesk, queue.TooLate, queue.QuotaUsed}, offer.Refusal.Code)
 }
 

@@ -61,6 +61,7 @@ func (pb *pageBuilder) servicePage() {
 	issuing, isWarning := pb.issuingText(pb.service)
 	facts := []page.Row{
 		{Text: phrase.T("now.fact_issued"), End: issuing, Warn: isWarning},
+		fact("now.do.hours", pb.hoursText(pb.service)),
 		fact("now.head.waiting", phrase.Plural("common.people", pb.countWaiting(pb.service))),
 		fact("now.head.wait", pb.expectedWait(status, pb.service)),
 	}
@@ -81,7 +82,7 @@ func (pb *pageBuilder) servicePage() {
 func (pb *pageBuilder) deskPage() {
 	place, _ := pb.office.Queue.Plan.Desk(pb.desk)
 	d, _ := pb.office.Queue.Desk(pb.desk)
-	facts := []page.Row{fact("now.fact_room", phrase.Words(pb.office.Queue.Planned().DeskLocation(place).Room)), fact("now.head.does", pb.deskActivity(d))}
+	facts := []page.Row{fact("now.fact_room", phrase.Words(pb.planned.DeskLocation(place).Room)), fact("now.head.does", pb.deskActivity(d))}
 	var actions []screen.Item
 	if d.Taken() {
 		facts = append(facts, fact("now.fact_clerk", phrase.Words(d.Clerk)), fact("now.fact_works_since", phrase.Words(pb.clock(d.Since))))

@@ -22,6 +22,8 @@ type form struct {
 	hours    string
 	helper   plan.DepartmentID
 
+	endsServing bool // a department that closes does not serve those who wait
+
 	// These describe a transfer.
 	destinationKind destinationKind
 	to              string // ID of the destination

@@ -24,7 +24,7 @@ type Config struct {
 	Read forecastcache.Read // nil: forecast.Read
 }
 
-// Intent is a side effect that Update requests: feed.Send, Count or Try.
+// Intent is a side effect that Update requests: feed.Send, Count, Try, or a turn to the calendar.
 type Intent = any
 
 // place identifies a page.
@@ -54,6 +54,7 @@ type Model struct {
 	office    *office.State // an excerpt; nil until a state is received
 	waits     expectedWaits
 	recent    recent
+	planned   plannedDay
 	calendar  displaced.Calendar
 	forecasts forecastcache.Cache
 	ranking   ranking
@@ -95,7 +96,7 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	case feed.Tick:
 		m.now = feed.SteadyTime(m.now, msg.Now)
 		var signal []Intent
-		m, signal = m.refreshForecast().rankIfDue().signalUnnoticed(w.Current)
+		m, signal = m.withPlannedDay().refreshForecast().rankIfDue().signalUnnoticed(w.Current)
 		next = append(next, signal...)
 	case Counted:
 		m.figures = m.figures.withReports(msg)
@@ -127,7 +128,7 @@ func (m Model) onNews(n feed.News) Model {
 	m.waits = newExpectedWaits(q, m.forecasts.Forecast())
 	m.figures = m.figures.withNews(n)
 	m.advisor = m.advisor.withState(q, n.State.Machines.Level)
-	return m.dropStaleUndo().leaveWhatIsGone().rankIfDue()
+	return m.withPlannedDay().dropStaleUndo().leaveWhatIsGone().rankIfDue()
 }
 
 // leaveWhatIsGone leaves a page whose subject no longer exists, unless the window's own command may be the cause.

@@ -41,6 +41,7 @@ type supervisor struct {
 	sent    []office.Command
 	signals int
 	asked   []Count
+	opened  plan.CalendarEntry // in the calendar's form
 }
 
 var window = section.Window{Lang: "en", Client: "script", Current: true}
@@ -68,6 +69,9 @@ func watch(t *testing.T, lines ...string) *supervisor {
 func (w *supervisor) queue() *queue.State { return &w.office.State.Queue }
 
 func (w *supervisor) hear() {
+	if c := w.queue().FollowCalendar(w.queue().Now, time.UTC); c != nil && w.queue().Plan.CalendarVersion > 0 { // as the leader does
+		w.office.Do(c)
+	}
 	w.tell(feed.News{State: w.office.State, Now: w.queue().Now})
 }
 
@@ -83,6 +87,10 @@ func (w *supervisor) tell(msg any) {
 		}
 		if _, ok := i.(Signal); ok {
 			w.signals++
+			continue
+		}
+		if o, ok := i.(section.OpenEntry); ok {
+			w.opened = o.Entry
 			continue
 		}
 		s := i.(feed.Send)

@@ -35,6 +35,7 @@ func (pb *pageBuilder) overviewPage() {
 	}
 	pb.addDepartmentTable()
 	pb.UseColumn(&pb.Page.Top)
+	pb.AddAll(pb.entryNotes(isAboutQueues)...)
 	pb.addMeasureNotes()
 	pb.addAdviceNote() // It comes unasked, so it stands last: its button must not take the place of one that somebody aims at.
 	pb.Page.Bottom = pb.todayBlocks()
@@ -49,8 +50,8 @@ func (m Model) summary() phrase.Text {
 		return phrase.T("now.under_closed")
 	case m.now < s.Day.Opens:
 		hours = phrase.T("now.under_before", "Time", m.clock(s.Day.Opens))
-	case s.Day.Break.Has(m.now):
-		hours = phrase.T("now.under_break", "Time", m.clock(s.Day.Break.To))
+	case s.Day.BreakAt(m.now).Has(m.now):
+		hours = phrase.T("now.under_break", "Time", m.clock(s.Day.BreakAt(m.now).To))
 	case m.now >= s.Day.Closes:
 		hours = phrase.T("now.under_after", "Time", m.closingTime(s.Day.Closes))
 	}

@@ -83,13 +83,16 @@ func (m Model) splitByStop() (running []plan.ServiceID, stops []queue.Stop) {
 func (m Model) closeDepartmentDecision() decision {
 	args := m.titleArgs()
 	d := decision{
-		effects: []phrase.Text{phrase.T("now.effect.shut", args...)}, addFields: (*pageBuilder).addStopFields, fault: m.stopFault(),
+		effects: []phrase.Text{phrase.T("now.effect.shut", args...)}, addFields: (*pageBuilder).addCloseFields, fault: m.stopFault(),
 		done: phrase.T("now.done.shut", args...), undone: phrase.T("now.done.reopen", args...),
 	}
 	if until := m.until(); until > 0 {
 		d.effects[0] = phrase.T("now.effect.shut_until", append(args, "Time", m.clock(until))...)
 	} else if !m.hasDuration() {
 		d.effects[0] = phrase.T("now.effect.shut_ask")
+	}
+	if m.form.endsServing {
+		return m.withClosure(d)
 	}
 	status := m.shownStatus()
 	d.effects = append(d.effects, ticketHoldersText(len(status.waiting), status.isServed))
@@ -128,5 +131,5 @@ func (m Model) reopenDepartmentDecision() decision {
 	d.isInEffect = func(s *queue.State) bool {
 		return !slices.ContainsFunc(stops, func(stop queue.Stop) bool { return isStopped(s, stop.Service) })
 	}
-	return d
+	return m.withoutClosures(d)
 }

@@ -108,7 +108,7 @@ func (m Model) newStatus(d plan.Department, callers queue.Callers, waiting []*qu
 	status.lastWorked = max(status.lastWorked, s.Day.Opens)
 	status.isServed = status.openDesks > 0 || slices.ContainsFunc(status.services, callers.Serve) // another department may help
 	status.isAbsent = m.closedByAbsence(status.services...)
-	status.state = status.stateAt(m.now, s.Day.Open)
+	status.state = status.stateAt(m.now, &s.Day)
 	return status
 }
 
@@ -129,13 +129,18 @@ func (m Model) addService(status *departmentStatus, service *plan.Service) {
 	if _, stopped := m.office.Queue.Stopped(service.ID, m.now); stopped {
 		status.stoppedServices++
 	}
-	if b := m.office.Queue.BreakOf(service.ID); b.From <= m.now {
-		status.lastWorked = max(status.lastWorked, b.To) // nobody is idle during a break
+	for _, b := range m.office.Queue.Day.BreaksOf(service.ID) {
+		if b.From <= m.now {
+			status.lastWorked = max(status.lastWorked, b.To) // nobody is idle during a break
+		}
 		if b.Has(m.now) {
 			status.breakEnds = min(cmp.Or(status.breakEnds, b.To), b.To)
 		}
 	}
-	if m.office.Queue.Planned().Rests(service.ID) {
+	if early := m.office.Queue.Day.Of(service.ID).BeforeOpening(); !early.IsZero() && early.From <= m.now {
+		status.lastWorked = max(status.lastWorked, early.To)
+	}
+	if m.planned.Rests(service.ID) {
 		return
 	}
 	status.issuance.add(m.waits.offers[service.ID])
@@ -158,8 +163,9 @@ const (
 	idleAfter = 10 * time.Minute // an open desk that lets somebody wait so long, with no ticket in hand, is not calling
 )
 
-func (status *departmentStatus) stateAt(now queue.Moment, isDayOpen bool) state {
-	isAwaited := slices.ContainsFunc(status.waiting, func(t *queue.Ticket) bool { return !t.IsEarly(now) })
+func (status *departmentStatus) stateAt(now queue.Moment, day *queue.Day) state {
+	isDayOpen := day.Open
+	isAwaited := slices.ContainsFunc(status.waiting, func(t *queue.Ticket) bool { return !t.IsEarly(now) && !day.Of(t.Service).BeforeOpening().Has(now) })
 	switch isIdle := status.longest >= idleAfter && status.lastWorked <= now.Add(-idleAfter); {
 	case status.isUnnoticed:
 		return nobodyCalls
@@ -230,12 +236,17 @@ func (m Model) outlookText(status departmentStatus) phrase.Text {
 	switch {
 	case status.state == absent:
 		text = m.reopeningText(status.services...)
+	case status.state == closed && !m.plannedText(status.services...).Empty():
+		text = m.plannedText(status.services...)
 	case status.state == middayBreak:
 		text = phrase.T("now.state.midday", "Time", m.clock(status.breakEnds))
 	case status.state == nobodyCalls, text.Empty() && status.state != working:
 		text = phrase.T("now.state." + string(status.state))
 	case text.Empty() && status.hasForecast:
 		text = phrase.BriefWait(status.wait.From, status.wait.To)
+	}
+	if m.isOnDuty(status.services) {
+		text = m.joined(phrase.T("differs.on_duty"), text)
 	}
 	if status.stoppedServices > 0 {
 		return m.joined(text, phrase.T("now.stopped", "Number", itoa(status.stoppedServices)))

@@ -1,0 +1,98 @@
+package now
+
+import (
+	"reflect"
+	"strconv"
+
+	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/phrase"
+	"okienko/office"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// A stop ends only the tickets. A department that also stops serving is closed by an entry for today, from which
+// those who wait learn it.
+
+func (pb *pageBuilder) addCloseFields() {
+	pb.addStopFields()
+	if !pb.hasCalendar() || len(pb.shownStatus().waiting) == 0 && !pb.form.endsServing {
+		return
+	}
+	name := func(ends bool) phrase.Text {
+		if ends {
+			return phrase.T("now.waiting_unserved")
+		}
+		return phrase.T("now.waiting_served")
+	}
+	pb.Choice("serving", "now.field_waiting", builder.OneOf(pb.form.endsServing, setter(pb, &pb.form.endsServing), name, false, true))
+}
+
+func (m Model) newEntryID() plan.EntryID {
+	return plan.EntryID("closed-" + strconv.FormatInt(int64(m.now), 36) + "-" + itoa(m.office.Queue.Plan.CalendarVersion))
+}
+
+// closure returns the entry that closes the department for today.
+func (m Model) closure() plan.CalendarEntry {
+	today, _ := m.today()
+	return plan.CalendarEntry{What: plan.Closed, When: calendar.Between(today, today), Who: plan.Subjects{Departments: []plan.DepartmentID{m.department}}}
+}
+
+// withClosure makes a decision close the department by an entry.
+func (m Model) withClosure(d decision) decision {
+	e, effect := m.closure(), phrase.T("now.effect.shut_unserved")
+	e.ID, e.Sentence = m.newEntryID(), m.sentence()
+	if m.until() > 0 && m.until() < m.departmentCloses() {
+		e.During = calendar.Span{From: calendar.TimeOfDay(m.minuteOfDay(m.now)), To: calendar.TimeOfDay(m.minuteOfDay(m.until()))}
+		effect = phrase.T("now.effect.shut_held", "Time", m.clock(m.until()))
+	}
+	if m.hasDuration() {
+		d.effects = append(d.effects, effect)
+	}
+	version := m.office.Queue.Plan.CalendarVersion + 1
+	d.commands, d.undo = []office.Command{queue.SaveEntry{Entry: e}}, []office.Command{queue.RemoveEntry{Entry: e.ID, Version: version}}
+	d.isInEffect = func(s *queue.State) bool {
+		stored, _ := s.Plan.Entry(e.ID)
+		return stored.Version == version
+	}
+	return d
+}
+
+// departmentCloses returns when the last of the department's services closes today.
+func (m Model) departmentCloses() (last queue.Moment) {
+	for _, s := range m.office.Queue.Plan.Services {
+		if _, closes := m.office.Queue.HoursOf(s.ID); s.Department == m.department {
+			last = max(last, closes)
+		}
+	}
+	return last
+}
+
+// closuresNow returns the entries that close the department now, and say nothing of others or of another day.
+func (m Model) closuresNow() (all []plan.CalendarEntry) {
+	own, minute := m.closure(), calendar.TimeOfDay(m.minuteOfDay(m.now))
+	for _, e := range m.planned.Entries() {
+		isOwn := e.What == own.What && e.When.Bounds() == own.When.Bounds() && reflect.DeepEqual(e.Who, own.Who) && e.Except.IsZero()
+		if isOwn && (!e.During.Valid() || e.During.Holds(minute, minute+1)) {
+			all = append(all, *e)
+		}
+	}
+	return all
+}
+
+// withoutClosures makes a decision also remove those entries.
+func (m Model) withoutClosures(d decision) decision {
+	closures, isResumed := m.closuresNow(), d.isInEffect
+	for i, e := range closures {
+		d.commands = append(d.commands, queue.RemoveEntry{Entry: e.ID, Version: e.Version})
+		e.ID, e.Version = m.newEntryID()+plan.EntryID("-"+itoa(i)), 0
+		d.undo = append(d.undo, queue.SaveEntry{Entry: e})
+	}
+	if closures != nil {
+		version := m.office.Queue.Plan.CalendarVersion + len(closures)
+		d.effects = append(d.effects, phrase.T("now.effect.reopen_entry"))
+		d.isInEffect = func(s *queue.State) bool { return isResumed(s) && s.Plan.CalendarVersion == version }
+	}
+	return d
+}
