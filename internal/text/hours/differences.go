@@ -92,12 +92,14 @@ func (d *audienceDay) ofService(id plan.ServiceID, within calendar.Span) (all []
 	if n := d.ofPlace(id); left.Valid() && n.Place.Moved && (n.Place.Room != "" || n.Place.Site != d.audience.Site) {
 		all = append(all, n)
 	}
-	// A duty of every week is missed even though the building is closed.
-	isMissed := !d.building.Usual.Valid() && !own.Hours.Valid() && own.Usual.Within(within).Valid()
-	if own.IsOffered() && (left != open || isMissed) {
+	// Nothing else would tell that a weekly duty is called off.
+	isOrdinary := d.building.Hours == d.building.Usual
+	isCalledOff := isOrdinary && own.Usual.Within(within).Outside(own.Hours).Outside(open).Valid()
+	if own.IsOffered() && (left != open || isCalledOff) {
 		n := d.ofHours(id, own)
-		isWeekly := d.building.Usual.Valid() && own.Usual != d.building.Usual && left == own.Usual.Within(open)
-		if !isWeekly && !(own.IsOnDuty() && own.Hours == own.Usual && d.building.Hours == d.building.Usual) {
+		isWeekly := d.building.Usual.Valid() && own.Usual != d.building.Usual && left == own.Usual.Within(open) ||
+			isOrdinary && own.IsOnDuty() && own.Hours == own.Usual
+		if !isWeekly || isCalledOff {
 			return append(all, n)
 		}
 		n.Kind, n.access, n.Sentence = OfWeekday, access{}, plan.Names{}

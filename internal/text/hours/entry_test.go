@@ -47,6 +47,9 @@ func TestWhatEntriesTellResidents(t *testing.T) {
 		"Friday, 11 June: closed, except Taxes, 8:00–12:00": {
 			{What: plan.OnDuty, Who: taxes, When: on("11.06"), Hours: tillNoon}, {What: plan.Closed, Who: everybody, When: on("11.06")},
 		},
+		"Tuesday, 15 June: Cash – open 8:00–16:00": {
+			{What: plan.OnDuty, Who: cash, When: since("1.01", time.Tuesday), Closes: 18 * 60}, {What: plan.OtherHours, Who: cash, When: on("15.06"), Closes: 16 * 60},
+		},
 		"Friday, 11 June: closed": {
 			{What: plan.OnDuty, Who: taxes, When: on("11.06"), Hours: tillNoon, Sentence: sideDoor},
 			{What: plan.Closed, Who: everybody, When: on("11.06"), Cancels: []plan.EntryID{"0"}},

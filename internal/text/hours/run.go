@@ -29,11 +29,12 @@ func (c *dayCache) withRun(n Notice) Notice {
 	if first := c.on(n.First).building; n.Kind == OfWeekday || !first.Usual.Valid() || first.Open && first.Holiday != "" {
 		return n
 	}
-	isIndefinite := n.IsClosure() && c.on(n.First).hasNoEnd(n)
+	// A day with a duty gets a notice of its own, and does not end a closure that has no end.
+	isIndefinite := n.IsClosure() && n.Services == nil && n.Duties == nil && c.on(n.First).building.NoEnd
 	for i := 1; i < maxRangeDays; i++ {
 		day := c.on(n.First.AddDays(i))
 		isLike, isFree := day.compare(n)
-		if !isLike && !isFree && !(isIndefinite && n.Duties == nil && day.hasNoEnd(n)) {
+		if !isLike && !isFree && !(isIndefinite && !day.building.Open) {
 			break
 		}
 		if isLike {
