@@ -2,11 +2,9 @@ package booking
 
 import (
 	"slices"
-	"time"
 
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // usesCalendar reports whether a plan has ever had an entry. No older log has such a plan, so rules that have only
@@ -23,6 +21,7 @@ type schedule struct {
 
 	services map[plan.ServiceID]plan.PlannedHours // cache of hoursOf
 	offers   map[offerKey]*offerDay               // cache of offerOf
+	tickets  map[int]calendar.Span                // cache of ticketsAt
 }
 
 // visit is a booking with the desks that could serve it.
@@ -41,7 +40,7 @@ type offerKey struct {
 // offerDay is when and where an offer has a service on one date.
 type offerDay struct {
 	bookable calendar.Span
-	shifts   []shift
+	shifts   []shift // once shiftsFor has been asked
 }
 
 // shift is when somebody is expected at a desk.
@@ -52,28 +51,35 @@ type shift struct {
 }
 
 func (s *State) emptySchedule(p *plan.Plan, day plan.Day) *schedule {
-	return &schedule{plan: p, zone: s.Zone, day: day, services: make(map[plan.ServiceID]plan.PlannedHours), offers: make(map[offerKey]*offerDay)}
+	return &schedule{
+		plan: p, zone: s.Zone, day: day,
+		services: make(map[plan.ServiceID]plan.PlannedHours), offers: make(map[offerKey]*offerDay), tickets: make(map[int]calendar.Span),
+	}
 }
 
 // schedule returns the schedule in which a new booking must fit, with the bookings for which include returns true.
-// Those that are undecided keep their desks, which they may yet need.
 func (s *State) schedule(p *plan.Plan, date calendar.Date, include func(Booking) bool) *schedule {
 	sched := s.emptySchedule(p, p.On(date))
+	s.fill(sched, include)
+	return sched
+}
+
+// fill adds its bookings to an empty schedule. Those that are undecided keep their desks, which they may yet need.
+func (s *State) fill(sched *schedule, include func(Booking) bool) {
 	var certain *schedule
-	for _, b := range s.On(date) {
+	for _, b := range s.On(sched.day.Date) {
 		if !include(b) {
 			continue
 		}
 		v := sched.visit(b)
 		if len(v.desks) == 0 && !b.Withdrawn && !sched.day.IsCertain() {
 			if certain == nil {
-				certain = s.emptySchedule(p, sched.day.Certain())
+				certain = s.emptySchedule(sched.plan, sched.day.Certain())
 			}
 			v = certain.visit(b)
 		}
 		sched.visits = append(sched.visits, v)
 	}
-	return sched
 }
 
 // visit finds the desks for a booking: those of every offer whose hours hold it. It need not begin
@@ -88,7 +94,7 @@ func (sched *schedule) visit(b Booking) visit {
 		if !slices.Contains(offer.Services, b.Service) || !sched.isBookable(offer, &b, at) {
 			continue
 		}
-		for _, shift := range sched.offerOf(offer, b.Service).shifts {
+		for _, shift := range sched.shiftsFor(offer, b.Service) {
 			switch {
 			case !shift.hours.Holds(at.From, at.To):
 				v.lacksDesk = v.lacksDesk || shift.isOwn
@@ -122,11 +128,18 @@ func (sched *schedule) offerOf(offer *plan.Offer, service plan.ServiceID) *offer
 	key := offerKey{offer.ID, service}
 	day := sched.offers[key]
 	if day == nil {
-		serves := func(desk *plan.Desk) bool { return slices.Contains(desk.Services, service) && offer.Includes(*desk) }
-		day = &offerDay{sched.day.Bookable(*offer, service), sched.shiftsOf(serves)}
+		day = &offerDay{bookable: sched.day.BookableBy(*offer, service, sched.hoursOf)}
 		sched.offers[key] = day
 	}
 	return day
+}
+
+func (sched *schedule) shiftsFor(offer *plan.Offer, service plan.ServiceID) []shift {
+	day := sched.offerOf(offer, service)
+	if day.shifts == nil {
+		day.shifts = sched.shiftsOf(func(desk *plan.Desk) bool { return slices.Contains(desk.Services, service) && offer.Includes(*desk) })
+	}
+	return day.shifts
 }
 
 // shiftsOf returns those of the desks that match, and of their stand-ins.
@@ -138,132 +151,14 @@ func (sched *schedule) shiftsOf(match func(*plan.Desk) bool) (list []shift) {
 			list, isAnyAway = append(list, shift{i, hours, true}), isAnyAway || hours != calendar.AllDay()
 		}
 	}
-	for i := 0; isAnyAway && i < len(sched.plan.Desks); i++ {
-		if desk := &sched.plan.Desks[i]; sched.day.StandsIn(desk.ID, match).Valid() && !match(desk) {
+	if !isAnyAway {
+		return list
+	}
+	standIns := sched.day.StandIns()
+	for i := range sched.plan.Desks {
+		if desk := &sched.plan.Desks[i]; slices.Contains(standIns, desk.ID) && !match(desk) {
 			list = append(list, shift{desk: i, hours: sched.day.DeskHours(desk, match)})
 		}
 	}
 	return list
-}
-
-// pool is the part of an offer whose places and desks' time a service shares with others.
-type pool struct {
-	plan.Offer            // with only those services
-	desks      []deskTime // that serve them, and are present
-	allDesks   []deskTime // of the whole offer
-}
-
-// deskTime is when a desk works while a service is open, and when it has walk-ins then.
-type deskTime struct {
-	desk             int
-	working, walkIns calendar.Span
-}
-
-// poolOf returns the pool of a service: its department's part of an offer, or below plan.FollowLevel all of it.
-func (sched *schedule) poolOf(q *queue.State, offer plan.Offer, service plan.ServiceID) pool {
-	own := pool{Offer: offer}
-	for _, part := range sched.plan.ByDepartment(offer) {
-		if q.AtLevel(plan.FollowLevel) && slices.Contains(part.Services, service) {
-			own.Offer = part
-		}
-	}
-	own.desks = sched.deskTimes(&own.Offer, service)
-	if own.allDesks = own.desks; len(own.Services) < len(offer.Services) {
-		own.allDesks = sched.deskTimes(&offer, service)
-	}
-	return own
-}
-
-// deskTimes returns those of an offer's desks. While a service gives no tickets, a desk still has the walk-ins of its
-// other services.
-func (sched *schedule) deskTimes(offer *plan.Offer, service plan.ServiceID) (list []deskTime) {
-	hours := sched.hoursOf(service)
-	for _, shift := range sched.shiftsOf(func(desk *plan.Desk) bool { return offer.Includes(*desk) }) {
-		if !shift.hours.Valid() {
-			continue
-		}
-		t := deskTime{shift.desk, hours.Open.Within(shift.hours), hours.Tickets.Within(shift.hours)}
-		for i := 0; t.walkIns != t.working && i < len(sched.plan.Services); i++ {
-			if other := &sched.plan.Services[i]; !other.Resting && sched.day.Serves(&sched.plan.Desks[t.desk], other.ID) {
-				t.walkIns = t.walkIns.Union(sched.hoursOf(other.ID).Tickets.Within(t.working))
-			}
-		}
-		list = append(list, t)
-	}
-	return list
-}
-
-// fits reports whether an offer has room for one more booking. The number of visits at once rises
-// only where one begins, so those moments are enough to check.
-func (sched *schedule) fits(offer pool, b Booking) bool {
-	v := sched.visit(b)
-	if !sched.leavesWalkInShare(offer, b) || !sched.fitsAt(offer, v, b.At) {
-		return false
-	}
-	return !slices.ContainsFunc(sched.visits, func(other visit) bool {
-		return b.At < other.At && other.At < b.Ends() && !sched.fitsAt(offer, v, other.At)
-	})
-}
-
-// fitsAt reports whether, at one moment, the offer has a place left for v and a desk can be found for it.
-func (sched *schedule) fitsAt(offer pool, v visit, at queue.Moment) bool {
-	var m matching
-	taken, online := 0, 0
-	for _, other := range sched.visits {
-		if other.At > at || at >= other.Ends() {
-			continue
-		}
-		m.add(other)
-		if slices.Contains(offer.Services, other.Service) {
-			taken++
-			if other.Online {
-				online++
-			}
-		}
-	}
-	return taken < offer.Places && (!v.Online || online < offer.Online) && m.add(v)
-}
-
-// leavesWalkInShare reports whether, with b, each clock hour that it overlaps keeps the offer's WalkIn percent of the
-// desks' time free. Time without tickets keeps none.
-func (sched *schedule) leavesWalkInShare(offer pool, b Booking) bool {
-	begins := sched.zone.TimeOfDay(b.At)
-	for hour := begins - begins%60; hour < begins+calendar.TimeOfDay(b.Minutes); hour += 60 {
-		from := b.At.Add(time.Duration(hour-begins) * time.Minute)
-		booked, desks := b.overlap(from, from.Add(time.Hour)), offer.desks
-		if b.Minutes == offer.Minutes {
-			desks = offer.allDesks // for the hour's first slot, or a long one would never fit a department of one desk
-		}
-		for _, other := range sched.visits {
-			if t := other.overlap(from, from.Add(time.Hour)); t > 0 && shareAny(other.desks, offer.desks) {
-				booked, desks = booked+t, offer.desks
-			}
-		}
-		working, walkIns := minutesIn(desks, calendar.Span{From: hour, To: hour + 60})
-		if (walkIns > 0 || working == 0) && booked*100 > time.Duration(working*100-walkIns*offer.WalkIn)*time.Minute {
-			return false
-		}
-	}
-	return true
-}
-
-func minutesIn(desks []deskTime, hour calendar.Span) (working, walkIns int) {
-	for i := range desks {
-		t := &desks[i]
-		minutes := t.working.Within(hour).Minutes()
-		if working += minutes; t.walkIns != t.working {
-			minutes = t.walkIns.Within(hour).Minutes()
-		}
-		walkIns += minutes
-	}
-	return working, walkIns
-}
-
-func shareAny(desks []int, times []deskTime) bool {
-	for i := range times {
-		if slices.Contains(desks, times[i].desk) {
-			return true
-		}
-	}
-	return false
 }

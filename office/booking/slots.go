@@ -30,10 +30,9 @@ func (s *State) FreeDays(q *queue.State, search Search, now queue.Moment) []Day 
 		horizon = max(horizon, offer.Horizon)
 	}
 	var days []Day
-	for ahead := range horizon + 1 {
-		date := s.Zone.Date(now).AddDays(ahead)
-		if free := s.Free(q, search, date, now); len(free) > 0 {
-			days = append(days, Day{date, free})
+	for day := range q.Plan.HoursFrom(s.Zone.Date(now), horizon+1) {
+		if free := s.free(q, search, day, now); len(free) > 0 {
+			days = append(days, Day{day.Date, free})
 		}
 	}
 	return days
@@ -41,12 +40,18 @@ func (s *State) FreeDays(q *queue.State, search Search, now queue.Moment) []Day 
 
 // Free returns the free times of a date, in order.
 func (s *State) Free(q *queue.State, search Search, date calendar.Date, now queue.Moment) []queue.Moment {
-	var free []queue.Moment
-	schedule := s.schedule(&q.Plan, date, search.isBlockedBy)
+	return s.free(q, search, q.Plan.On(date), now)
+}
+
+func (s *State) free(q *queue.State, search Search, day plan.Day, now queue.Moment) (free []queue.Moment) {
+	schedule := s.emptySchedule(&q.Plan, day)
 	for _, offer := range s.offersFor(q, search) {
 		slots := s.slots(q, schedule, offer, search, now)
 		if len(slots) == 0 {
 			continue
+		}
+		if schedule.visits == nil { // a day without slots needs none
+			s.fill(schedule, search.isBlockedBy)
 		}
 		pool := schedule.poolOf(q, offer, search.Service)
 		for _, b := range slots {
@@ -120,11 +125,11 @@ func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search 
 		}
 		earliest = now.Add(time.Duration(offer.Notice) * time.Minute)
 	}
-	open := sched.hoursOf(search.Service).Open
-	if !open.Valid() {
+	hours, length := sched.offerOf(&offer, search.Service).bookable, calendar.TimeOfDay(people*offer.Minutes)
+	if !hours.Valid() || !slices.ContainsFunc(sched.shiftsFor(&offer, search.Service), func(s shift) bool { return s.hours.Valid() }) {
 		return nil
 	}
-	hours, length := sched.offerOf(&offer, search.Service).bookable, calendar.TimeOfDay(people*offer.Minutes)
+	open := sched.hoursOf(search.Service).Open
 	if !hours.HasBreak() || open.HasBreak() && sched.isChangedByEntries(&offer, search.Service) {
 		for _, gap := range open.Breaks() {
 			hours = hours.Without(gap) // so that the next slots begin when it ends
@@ -180,7 +185,7 @@ func isCalledOff(q *queue.State, b Booking, date calendar.Date) bool {
 		return false
 	}
 	opens, closes := q.HoursOf(b.Service)
-	return b.At < opens || b.Ends() > closes || q.BreakOf(b.Service).Overlaps(b.At, b.Ends())
+	return b.At < opens || b.Ends() > closes || q.Day.Of(b.Service).BreakAt(b.At).Overlaps(b.At, b.Ends())
 }
 
 // isClosedToNew reports whether today's slot can no longer be booked. A pause keeps its appointments, but takes no more.

@@ -112,6 +112,9 @@ func (s Span) Without(b Break) Span {
 
 // Outside returns the hours in which s is open and o is not.
 func (s Span) Outside(o Span) Span {
+	if !o.HasBreak() {
+		return s.Without(Break{o.From, o.To})
+	}
 	for _, part := range o.Parts() {
 		s = s.Without(Break{part.From, part.To})
 	}
@@ -134,6 +137,9 @@ func (s Span) Within(o Span) (both Span) {
 
 // Union returns the hours in which s or o is open.
 func (s Span) Union(o Span) (either Span) {
+	if s == (Span{}) && o.Valid() {
+		return o
+	}
 	for _, part := range sortedParts(s, o) {
 		either = either.extended(part.From, part.To)
 	}

@@ -48,13 +48,16 @@ func (r *resolver) ticketLimit() calendar.Span {
 
 // Bookable returns the hours from whose start an offer's slots for a service are counted. A slot must also lie
 // within the service's hours.
-func (d Day) Bookable(o Offer, id ServiceID) calendar.Span {
+func (d Day) Bookable(o Offer, id ServiceID) calendar.Span { return d.BookableBy(o, id, d.PlannedHours) }
+
+// BookableBy is like Bookable, for a caller who caches PlannedHours.
+func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHours) calendar.Span {
 	hours := o.Hours[d.Date.Weekday()]
-	if !o.WhenOpen && !slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.Access != "" }) {
+	if !o.WhenOpen && !d.hasAccessEntry(id) {
 		return hours
 	}
 	service, _ := d.plan.Service(id)
-	open := d.planned(service).Planned
+	open := planned(id).Open
 	if o.WhenOpen {
 		hours = open
 	}
@@ -77,6 +80,24 @@ func (d Day) Bookable(o Offer, id ServiceID) calendar.Span {
 		}
 	}
 	return hours
+}
+
+// hasAccessEntry reports whether an entry on tickets or appointments names a service.
+func (d *Day) hasAccessEntry(id ServiceID) bool {
+	var who subject
+	for i := range d.entries {
+		if e := &d.entries[i]; e.Access != "" {
+			if who.service == "" {
+				service, _ := d.plan.Service(id)
+				who = d.plan.ofDepartment(service.Department)
+				who.service = id
+			}
+			if e.Who.depthOf(&who) != unnamed {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // hasOffer reports whether any offer has hours for a service on this weekday.

@@ -108,7 +108,12 @@ func (d Day) isAbsentWithoutEnd(id ServiceID) bool {
 // A whole day without one is left to AllAbsent, since whoever signs in then opens the service.
 func (d Day) staffedHours(s *Service) (hours calendar.Span) {
 	d.today = Today{}
-	if !slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.What == Away && e.During.Valid() }) {
+	counts := func(desk *Desk) bool {
+		return slices.Contains(desk.Services, s.ID) || slices.Contains(d.StandIns(), desk.ID) || d.plan.helps(desk, s.Department)
+	}
+	if !slices.ContainsFunc(d.entries, func(e dayEntry) bool {
+		return e.What == Away && e.During.Valid() && d.plan.anyDesk(e.Who.Desks, counts)
+	}) {
 		return calendar.AllDay()
 	}
 	for _, match := range [...]func(*Desk) bool{offering(s.ID), func(desk *Desk) bool { return d.plan.helps(desk, s.Department) }} {

@@ -59,3 +59,11 @@ func (d Day) PlannedHours(id ServiceID) PlannedHours {
 	open = open.Within(d.staffedHours(&service))
 	return PlannedHours{open, open.Within(limit)}
 }
+
+// StandIns returns the desks that stand in for any other.
+func (d Day) StandIns() (list []DeskID) {
+	for i := range d.entries {
+		list = append(list, d.entries[i].StandIns...)
+	}
+	return list
+}

@@ -1,0 +1,142 @@
+package booking
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// pool is the part of an offer whose places and desks' time a service shares with others.
+type pool struct {
+	plan.Offer            // with only those services
+	desks      []deskTime // that serve them, and are present
+	allDesks   []deskTime // of the whole offer
+}
+
+// deskTime is when a desk works while a service is open.
+type deskTime struct {
+	desk    int
+	working calendar.Span
+}
+
+// poolOf returns the pool of a service: its department's part of an offer, or below plan.FollowLevel all of it.
+func (sched *schedule) poolOf(q *queue.State, offer plan.Offer, service plan.ServiceID) pool {
+	own := pool{Offer: offer}
+	for _, part := range sched.plan.ByDepartment(offer) {
+		if q.AtLevel(plan.FollowLevel) && slices.Contains(part.Services, service) {
+			own.Offer = part
+		}
+	}
+	own.desks = sched.deskTimes(&own.Offer, service)
+	if own.allDesks = own.desks; len(own.Services) < len(offer.Services) {
+		own.allDesks = sched.deskTimes(&offer, service)
+	}
+	return own
+}
+
+func (sched *schedule) deskTimes(offer *plan.Offer, service plan.ServiceID) (list []deskTime) {
+	for _, shift := range sched.shiftsOf(func(desk *plan.Desk) bool { return offer.Includes(*desk) }) {
+		if shift.hours.Valid() {
+			list = append(list, deskTime{shift.desk, sched.hoursOf(service).Open.Within(shift.hours)})
+		}
+	}
+	return list
+}
+
+// fits reports whether an offer has room for one more booking. The number of visits at once rises
+// only where one begins, so those moments are enough to check.
+func (sched *schedule) fits(offer pool, b Booking) bool {
+	v := sched.visit(b)
+	if !sched.leavesWalkInShare(offer, b) || !sched.fitsAt(offer, v, b.At) {
+		return false
+	}
+	return !slices.ContainsFunc(sched.visits, func(other visit) bool {
+		return b.At < other.At && other.At < b.Ends() && !sched.fitsAt(offer, v, other.At)
+	})
+}
+
+// fitsAt reports whether, at one moment, the offer has a place left for v and a desk can be found for it.
+func (sched *schedule) fitsAt(offer pool, v visit, at queue.Moment) bool {
+	var m matching
+	taken, online := 0, 0
+	for _, other := range sched.visits {
+		if other.At > at || at >= other.Ends() {
+			continue
+		}
+		m.add(other)
+		if slices.Contains(offer.Services, other.Service) {
+			taken++
+			if other.Online {
+				online++
+			}
+		}
+	}
+	return taken < offer.Places && (!v.Online || online < offer.Online) && m.add(v)
+}
+
+// leavesWalkInShare reports whether, with b, each clock hour that it overlaps keeps the offer's WalkIn percent of the
+// desks' time free. Time without tickets keeps none.
+func (sched *schedule) leavesWalkInShare(offer pool, b Booking) bool {
+	begins := sched.zone.TimeOfDay(b.At)
+	for hour := begins - begins%60; hour < begins+calendar.TimeOfDay(b.Minutes); hour += 60 {
+		from := b.At.Add(time.Duration(hour-begins) * time.Minute)
+		booked, desks := b.overlap(from, from.Add(time.Hour)), offer.desks
+		if b.Minutes == offer.Minutes {
+			desks = offer.allDesks // for the hour's first slot, or a long one would never fit a department of one desk
+		}
+		for _, other := range sched.visits {
+			if t := other.overlap(from, from.Add(time.Hour)); t > 0 && shareAny(other.desks, offer.desks) {
+				booked, desks = booked+t, offer.desks
+			}
+		}
+		if !sched.hasTime(desks, calendar.Span{From: hour, To: hour + 60}, b.Service, booked, offer.WalkIn) {
+			return false
+		}
+	}
+	return true
+}
+
+// hasTime reports whether some desks can give so much of an hour to appointments, and keep a percentage for walk-ins.
+func (sched *schedule) hasTime(desks []deskTime, hour calendar.Span, service plan.ServiceID, booked time.Duration, percent int) bool {
+	working, walkIns := 0, 0
+	for i := range desks {
+		working += desks[i].working.Within(hour).Minutes()
+	}
+	fits := func(walkIns int) bool { return booked*100 <= time.Duration(working*100-walkIns*percent)*time.Minute }
+	if hours := sched.hoursOf(service); fits(working) || hours.Tickets == hours.Open {
+		return fits(working)
+	}
+	for i := range desks {
+		walkIns += sched.ticketsAt(desks[i].desk).Within(desks[i].working).Within(hour).Minutes()
+	}
+	return walkIns == 0 || fits(walkIns)
+}
+
+// ticketsAt returns when a desk has walk-ins for any of its services.
+func (sched *schedule) ticketsAt(desk int) calendar.Span {
+	hours, known := sched.tickets[desk]
+	if known {
+		return hours
+	}
+	at := &sched.plan.Desks[desk]
+	standsIn := slices.Contains(sched.day.StandIns(), at.ID)
+	for i := range sched.plan.Services {
+		if s := &sched.plan.Services[i]; !s.Resting && (slices.Contains(at.Services, s.ID) || standsIn && sched.day.Serves(at, s.ID)) {
+			hours = hours.Union(sched.hoursOf(s.ID).Tickets)
+		}
+	}
+	sched.tickets[desk] = hours
+	return hours
+}
+
+func shareAny(desks []int, times []deskTime) bool {
+	for i := range times {
+		if slices.Contains(desks, times[i].desk) {
+			return true
+		}
+	}
+	return false
+}

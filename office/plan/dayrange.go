@@ -1,0 +1,80 @@
+package plan
+
+import (
+	"iter"
+	"math"
+	"time"
+
+	"okienko/office/calendar"
+)
+
+// HoursFrom resolves the hours and desks of some dates in a row as On does, but reads the whole calendar only once. The
+// days lack the entries that give only a room or a sentence. Each is valid until the next is yielded.
+func (p *Plan) HoursFrom(first calendar.Date, count int) iter.Seq[Day] {
+	return func(yield func(Day) bool) {
+		day := Day{plan: p}
+		var near []nearEntry
+		near, day.seasons = p.entriesNear(first, count)
+		for n := range count {
+			day.Date, day.entries = first.AddDays(n), day.entries[:0]
+			weekday := day.Date.Weekday()
+			for i := range near {
+				e := &near[i]
+				if n < e.from || e.to < n || e.weekdays&(1<<weekday) == 0 {
+					continue
+				}
+				if len(e.When.Nth) == 0 || e.When.Has(day.Date) {
+					day.entries = append(day.entries, e.dayEntry)
+				}
+			}
+			if !yield(day) {
+				return
+			}
+		}
+	}
+}
+
+// nearEntry is one range of an entry, with its ends in days after a first date.
+type nearEntry struct {
+	from, to int
+	weekdays uint8 // a bit for each
+	dayEntry
+}
+
+func (p *Plan) entriesNear(first calendar.Date, count int) (near []nearEntry, seasons []*CalendarEntry) {
+	if count <= 0 {
+		return nil, nil
+	}
+	end := first.AddDays(count)
+	near = make([]nearEntry, 0, len(p.Calendar)/6)
+	for i := range p.Calendar {
+		e := &p.Calendar[i]
+		if e.What == OfferedOnly {
+			seasons = append(seasons, e)
+		}
+		if e.What == OnlySentence || e.What == OtherRoom {
+			continue
+		}
+		for _, days := range e.When.Days {
+			if days.From.Compare(end) >= 0 || !days.To.IsZero() && days.To.Compare(first) < 0 {
+				continue
+			}
+			one := nearEntry{first.DaysUntil(days.From), count, bitsOf(e.When.Weekdays), dayEntry{CalendarEntry: e, days: days, length: lengthOf(e, days), order: i}}
+			if !days.To.IsZero() {
+				one.to = first.DaysUntil(days.To)
+			}
+			near = append(near, one)
+		}
+	}
+	return near, seasons
+}
+
+func bitsOf(weekdays []time.Weekday) (bits uint8) {
+	if len(weekdays) == 0 {
+		return math.MaxUint8
+	}
+	for _, day := range weekdays {
+		bits |= 1 << day
+	}
+	return bits
+}
