@@ -247,6 +247,8 @@ func TestANewRoomIsToldToThoseWhomItConcerns(t *testing.T) {
 		c.When = onDay(26)
 		s.save(c.entry)
 		s.want(name, s.send(), c.news)
+		view, _ := s.Bookings.View(&s.Queue, id("c"), s.now)
+		s.want(name+", a place of its own", view.Place.Room == "14", c.During.Valid())
 		s.unsave(c.What)
 		s.want(name+", removed", []any{s.send(), s.get("a").Changes}, []any{c.news, 0})
 	}

@@ -155,7 +155,7 @@ func (sched *schedule) shiftsOf(match func(*plan.Desk) bool) (list []shift) {
 		return list
 	}
 	standIns := sched.day.StandIns()
-	for i := range sched.plan.Desks {
+	for i := 0; len(standIns) > 0 && i < len(sched.plan.Desks); i++ {
 		if desk := &sched.plan.Desks[i]; slices.Contains(standIns, desk.ID) && !match(desk) {
 			list = append(list, shift{desk: i, hours: sched.day.DeskHours(desk, match)})
 		}

@@ -27,6 +27,8 @@ type View struct {
 	Displaced bool       `json:"displaced,omitempty"` // the office has since given up that time
 	Reason    plan.Names `json:"reason,omitzero"`     // why, in the words of staff
 
+	Place plan.Place `json:"place,omitzero"` // set if it is not the service's place for the rest of that day
+
 	Lost     bool `json:"lost,omitempty"`      // the office can no longer read the holder's contact
 	MailLate bool `json:"mail_late,omitempty"` // the holder should not count on mail
 	Kept     bool `json:"kept,omitempty"`      // if the office's fault prevents confirming it, it is booked without confirmation
@@ -60,8 +62,17 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 		Mails: s.canMailHolder(b), Earlier: b.Earlier != 0, Ticket: b.Ticket, ProposedAt: proposal.At, ProposedUntil: proposal.Until,
 		Displaced: b.Phase == Booked && b.Withdrawn || s.isDisplaced(q, b, now), Lost: b.Lost, Kept: b.completesOnTimeout(), SMS: s.smsPromise(b, now),
 		MailLate: s.isMailLate(b, now) && (b.Phase != Held || q.AtLevel(queue.WayBackLevel)), Reason: s.WhyWithdrawn(q, b),
-		ExcusedUntil: excusedUntil,
+		ExcusedUntil: excusedUntil, Place: s.ownPlace(q, b),
 	}, true
+}
+
+// ownPlace returns the place of an appointment, if a stand-in for some hours makes it another than its day's.
+func (s *State) ownPlace(q *queue.State, b Booking) plan.Place {
+	day := q.Plan.On(s.Zone.Date(b.At))
+	if place := day.During(s.Zone.Hours(b)).Place(b.Service); place != day.Place(b.Service) {
+		return place
+	}
+	return plan.Place{}
 }
 
 func (s *State) isDisplaced(q *queue.State, b Booking, now queue.Moment) bool {

@@ -126,6 +126,12 @@ func (s Span) Within(o Span) (both Span) {
 	if !s.HasBreak() && !o.HasBreak() {
 		return both.extended(max(s.From, o.From), min(s.To, o.To))
 	}
+	if o.Later == "" && !s.HasBreak() {
+		s, o = o, s
+	}
+	if s.Later == "" && !o.HasBreak() { // one break in all needs no lists
+		return both.extended(max(s.From, o.From), min(s.Break.From, o.To)).extended(max(s.Break.To, o.From), min(s.To, o.To))
+	}
 	others := o.Parts()
 	for _, a := range s.Parts() {
 		for _, b := range others {
@@ -139,6 +145,9 @@ func (s Span) Within(o Span) (both Span) {
 func (s Span) Union(o Span) (either Span) {
 	if s == (Span{}) && o.Valid() {
 		return o
+	}
+	if o == (Span{}) && s.Valid() {
+		return s
 	}
 	for _, part := range sortedParts(s, o) {
 		either = either.extended(part.From, part.To)

@@ -56,16 +56,17 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 	if !o.WhenOpen && !d.hasAccessEntry(id) {
 		return hours
 	}
-	service, _ := d.plan.Service(id)
+	who := d.plan.ofServiceID(id)
+	byAppointment := who.planned != nil && who.planned.ByAppointment
 	open := planned(id).Open
 	if o.WhenOpen {
 		hours = open
 	}
 	offered := hours
-	for _, e := range d.entriesFor(d.plan.ofService(&service)) {
+	for _, e := range d.entriesFor(who) {
 		part := e.accessHours(d.Date)
 		switch {
-		case !e.setsAccess(), service.ByAppointment && e.depth < asService && (e.Access == TicketsOnly || e.what == OtherAccess):
+		case !e.setsAccess(), byAppointment && e.depth < asService && (e.Access == TicketsOnly || e.what == OtherAccess):
 		case e.Access == TicketsOnly:
 			hours = hours.Outside(part)
 		case e.BookingHours.Valid():
@@ -88,9 +89,7 @@ func (d *Day) hasAccessEntry(id ServiceID) bool {
 	for i := range d.entries {
 		if e := &d.entries[i]; e.Access != "" {
 			if who.service == "" {
-				service, _ := d.plan.Service(id)
-				who = d.plan.ofDepartment(service.Department)
-				who.service = id
+				who = d.plan.ofServiceID(id)
 			}
 			if e.Who.depthOf(&who) != unnamed {
 				return true

@@ -152,6 +152,9 @@ func byStrength(a, b dayEntry) int {
 // entriesFor returns the date's entries for a subject, the weakest first.
 func (d Day) entriesFor(who subject) (list []dayEntry) {
 	for i := range d.entries {
+		if who.desk == "" && d.entries[i].What == Away { // most entries are absences, which name only desks
+			continue
+		}
 		named := d.entries[i].Who.depthOf(&who)
 		if named == unnamed {
 			continue

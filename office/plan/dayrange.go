@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"iter"
 	"math"
 	"time"
 
@@ -10,7 +9,7 @@ import (
 
 // HoursFrom resolves the hours and desks of some dates in a row as On does, but reads the whole calendar only once. The
 // days lack the entries that give only a room or a sentence. Each is valid until the next is yielded.
-func (p *Plan) HoursFrom(first calendar.Date, count int) iter.Seq[Day] {
+func (p *Plan) HoursFrom(first calendar.Date, count int) func(yield func(Day) bool) {
 	return func(yield func(Day) bool) {
 		day := Day{plan: p}
 		var near []nearEntry
@@ -45,7 +44,7 @@ func (p *Plan) entriesNear(first calendar.Date, count int) (near []nearEntry, se
 	if count <= 0 {
 		return nil, nil
 	}
-	end := first.AddDays(count)
+	all := calendar.Range{From: first, To: first.AddDays(count - 1)}
 	near = make([]nearEntry, 0, len(p.Calendar)/6)
 	for i := range p.Calendar {
 		e := &p.Calendar[i]
@@ -56,7 +55,7 @@ func (p *Plan) entriesNear(first calendar.Date, count int) (near []nearEntry, se
 			continue
 		}
 		for _, days := range e.When.Days {
-			if days.From.Compare(end) >= 0 || !days.To.IsZero() && days.To.Compare(first) < 0 {
+			if !days.Has(first) && !all.Has(days.From) {
 				continue
 			}
 			one := nearEntry{first.DaysUntil(days.From), count, bitsOf(e.When.Weekdays), dayEntry{CalendarEntry: e, days: days, length: lengthOf(e, days), order: i}}

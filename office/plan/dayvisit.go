@@ -45,19 +45,28 @@ type PlannedHours struct{ Open, Tickets calendar.Span }
 
 // PlannedHours is all that booking needs of Service. It is quicker, since it does not work out what is usual, or why.
 func (d Day) PlannedHours(id ServiceID) PlannedHours {
-	service, known := d.plan.Service(id)
-	if !known {
+	who := d.plan.ofServiceID(id)
+	if who.planned == nil {
 		return PlannedHours{}
 	}
-	who := d.plan.ofService(&service)
 	r := d.resolver(who)
 	limit := r.ticketLimit()
 	open, _ := r.resolve()
 	if !open.Valid() || d.isSeasonal(who) && !r.isInSeason() {
 		return PlannedHours{}
 	}
-	open = open.Within(d.staffedHours(&service))
+	open = open.Within(d.staffedHours(who.planned))
 	return PlannedHours{open, open.Within(limit)}
+}
+
+// ofServiceID is like ofService, and copies no service.
+func (p *Plan) ofServiceID(id ServiceID) subject {
+	for i := range p.Services {
+		if p.Services[i].ID == id {
+			return p.ofService(&p.Services[i])
+		}
+	}
+	return subject{service: id}
 }
 
 // StandIns returns the desks that stand in for any other.

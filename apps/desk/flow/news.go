@@ -34,7 +34,7 @@ func (m *Model) copyOffice(n feed.News) {
 	}
 	w.Level = max(1, n.State.Machines.Level)
 	w.EmptyPlaces = station.PlacesWithoutKiosk(&n.State.Queue.Plan, &n.State.Machines)
-	w.Zone = n.In(w.Zone)
+	w.Zone, w.BookingZone = n.In(w.Zone), n.State.Bookings.Zone
 	w.Auth = w.Auth.In(w.Zone).WithState(n.State, w.Now)
 
 	m.appointments.OnNews(n.State)

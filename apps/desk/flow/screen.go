@@ -95,9 +95,10 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 	if w.Question.Kind == question.Booked {
 		s.Given = m.appointments.BookedPanel(w)
 	}
-	s.Notices = breaks.WithLastClerkNotice(w, s.Notices)
+	s.Notices = breaks.WithLastClerkNotice(w, withStandInNotice(w, s.Notices))
 	pause.FillScreen(w, s)
 	m.appointments.FillScreen(w, s)
+	addSentence(s)
 	s.WaitTitle, s.Wait = phrase.T("desk.taken_now"), m.walkin.ExpectedWait(w)
 	s.Overrun = m.walkin.Overrun(w)
 }

@@ -48,6 +48,20 @@ func withForeignAppointment(front plan.DepartmentID) *desktest.Desk {
 	return pressed(d, Agenda)
 }
 
+// standingIn has the clerk stand in for two desks, on a day on which one of her own services gives no tickets.
+func standingIn() *desktest.Desk {
+	d := busy().Offer()
+	d.AskToBring()
+	d.Book("tax", desktest.At(0, 11, 30))
+	d.Enter(plan.CalendarEntry{
+		What: plan.Away, Who: plan.Subjects{Desks: []plan.DeskID{"d3", "d4"}}, StandIns: []plan.DeskID{"d1"}, During: calendar.Span{From: 10 * 60, To: 14 * 60},
+	})
+	return d.Enter(plan.CalendarEntry{
+		What: plan.OtherAccess, Who: plan.Subjects{Services: []plan.ServiceID{"id"}}, Access: plan.AppointmentsOnly,
+		Sentence: plan.Names{PL: "Z powodu awarii terminala opłaty przyjmujemy do piątku tylko w gotówce."},
+	})
+}
+
 func wrote(d *desktest.Desk, text string) *desktest.Desk {
 	d.Send(FieldChanged{Text: text})
 	return d
@@ -88,12 +102,15 @@ func appointmentScenes() map[string]func() *desktest.Desk {
 			d.Send(MenuOpened{Ticket: d.Issue("id", 5, queue.Ordinary)})
 			return pressed(d, RowCancel, Undo)
 		},
-		"call-off":     func() *desktest.Desk { return pressed(opened(), CancelBooking) },
-		"rebook":       func() *desktest.Desk { return pressed(opened(), Rebook, DayAfter) },
-		"book-service": func() *desktest.Desk { return pressed(withAppointments(), Book) },
-		"book-time":    times,
-		"book-no-time": func() *desktest.Desk { return wrote(times(), "23") },
-		"book-contact": contact,
+		"stand-in":       standingIn,
+		"stand-in-issue": func() *desktest.Desk { return moved(pressed(standingIn(), WalkIn), 1) },
+		"stand-in-code":  func() *desktest.Desk { return pressed(moved(pressed(standingIn(), Book), 1), Accept, Accept, Accept) },
+		"call-off":       func() *desktest.Desk { return pressed(opened(), CancelBooking) },
+		"rebook":         func() *desktest.Desk { return pressed(opened(), Rebook, DayAfter) },
+		"book-service":   func() *desktest.Desk { return pressed(withAppointments(), Book) },
+		"book-time":      times,
+		"book-no-time":   func() *desktest.Desk { return wrote(times(), "23") },
+		"book-contact":   contact,
 		"book-family": func() *desktest.Desk {
 			return pressed(wrote(pressed(times(), HowMany, HowMany, Accept, Needs), "2"), Accept)
 		},

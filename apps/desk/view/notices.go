@@ -15,7 +15,7 @@ type notices struct {
 	bands   [4]*widgets.NoticeBand
 	buttons [4][2]*widgets.DeskButton
 	actions [4][2]action.Action
-	weights [4]viewmodel.Weight
+	isMinor [4]bool
 	count   int
 }
 
@@ -56,7 +56,7 @@ func (n *notices) showOne(s viewmodel.Screen, i int, notice viewmodel.Notice) {
 	n.bands[i].Set(widgets.NoticeView{
 		Weight: widgets.Weight(notice.Weight), Icon: widgets.Icon(notice.Glyph), Text: text, Size: plainTextSize, Compact: true,
 	})
-	n.weights[i] = notice.Weight
+	n.isMinor[i] = notice.Weight == viewmodel.Info && !notice.Stays
 	for j, it := range []screen.Item{notice.Item, notice.Other} {
 		n.actions[i][j] = action.Action(it.ID)
 		n.buttons[i][j].Set(buttonView(s, it))
@@ -120,10 +120,10 @@ func (n *notices) place(x, y, width float32, count int) float32 {
 	return y
 }
 
-// urgentCount returns how many notices come before the informational ones.
+// urgentCount returns how many notices come before those that a small window leaves out.
 func (n *notices) urgentCount() int {
 	count := n.count
-	for count > 0 && n.weights[count-1] == viewmodel.Info {
+	for count > 0 && n.isMinor[count-1] {
 		count--
 	}
 	return count

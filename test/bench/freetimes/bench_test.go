@@ -73,7 +73,7 @@ func BenchmarkMonth(b *testing.B) {
 	}
 }
 
-// compare adds up each service's median, since a search that short is seldom interrupted.
+// compare adds up each service's fastest search, so that a busy machine gives the same ratio.
 func compare(b *testing.B, s *booking.State, offices *[2]queue.State) {
 	services := offices[0].Plan.Services
 	took := make([][2][]float64, len(services))
@@ -90,15 +90,13 @@ func compare(b *testing.B, s *booking.State, offices *[2]queue.State) {
 		}
 	}
 	for _, one := range took {
-		ms[0], ms[1] = ms[0]+median(one[0]), ms[1]+median(one[1])
+		ms[0], ms[1] = ms[0]+slices.Min(one[0]), ms[1]+slices.Min(one[1])
 	}
 	b.ReportMetric(ms[1], "ms")
 	b.ReportMetric(ms[0], "peer-ms")
 	b.ReportMetric(ms[1]/ms[0], "ratio")
 	b.ReportMetric(100*times[1]/times[0], "%times")
 }
-
-func median(all []float64) float64 { return slices.Sorted(slices.Values(all))[len(all)/2] }
 
 func booked(q *queue.State, appointments int) *booking.State {
 	warsaw, _ := time.LoadLocation(q.Plan.Zone) // the plan has been checked

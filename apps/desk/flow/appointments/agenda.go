@@ -56,9 +56,9 @@ func (m *Model) listedSeats(w part.Window) []booking.Seat {
 	}
 	search := m.typedSearch(w)
 	services := searchedServices(w, search.words)
-	seats := slices.DeleteFunc(m.diary.Seats(&w.Office.Plan, search.day), func(s booking.Seat) bool {
+	seats := slices.DeleteFunc(m.diary.SeatsAt(&w.Office.Plan, search.day, w.Now), func(s booking.Seat) bool {
 		fits := !question.IsSearchText(search.words) || slices.ContainsFunc(services, func(v plan.Service) bool { return v.ID == s.Service })
-		return !fits || !isListed(w, s.Service) || m.diary.Zone.TimeOfDay(s.At) < search.from
+		return !fits || !isOnAgenda(w, s.Booking) || m.diary.Zone.TimeOfDay(s.At) < search.from
 	})
 	if search.from != 0 {
 		slices.SortStableFunc(seats, func(a, b booking.Seat) int { return cmp.Compare(a.At, b.At) })
@@ -81,6 +81,11 @@ func (m *Model) listedSeats(w part.Window) []booking.Seat {
 // clerk's own visitors would be lost among the whole office's.
 func isListed(w part.Window, id plan.ServiceID) bool { return w.Viewer().Receives(&w.Office.Plan, id) }
 
+// isOnAgenda also counts the appointments that the clerk has as a stand-in.
+func isOnAgenda(w part.Window, b booking.Booking) bool {
+	return isListed(w, b.Service) || w.Viewer().TakesOver(&w.Office.Plan, b)
+}
+
 // mayFind reports whether a search may list a booking.
 func mayFind(w part.Window, b booking.Booking) bool {
 	return w.Sees(b) >= booking.InOutline || isCodeTyped(w, b)
@@ -102,7 +107,7 @@ func (m *Model) seatsWhere(w part.Window, fits func(booking.Booking) bool) (foun
 }
 
 func (m *Model) seatOf(w part.Window, b booking.Booking) booking.Seat {
-	for _, s := range m.diary.Seats(&w.Office.Plan, m.diary.Zone.Date(b.At)) {
+	for _, s := range m.diary.SeatsAt(&w.Office.Plan, m.diary.Zone.Date(b.At), w.Now) {
 		if s.ID == b.ID {
 			return s
 		}
@@ -115,7 +120,7 @@ func (m *Model) otherAgendaDay(w part.Window, direction int) (calendar.Date, boo
 	days := []calendar.Date{m.today(w)}
 	var last queue.Moment
 	for _, b := range m.diary.Bookings {
-		if b.At != last && b.Code != "" && b.Phase != booking.Cancelled && isListed(w, b.Service) {
+		if b.At != last && b.Code != "" && b.Phase != booking.Cancelled && isOnAgenda(w, b) {
 			days, last = append(days, m.diary.Zone.Date(b.At)), b.At
 		}
 	}
@@ -167,7 +172,7 @@ func agendaLine(w part.Window) viewmodel.Line {
 // nextAppointment returns today's first appointment for this desk's services that is still awaited.
 func (m *Model) nextAppointment(w part.Window) (booking.Booking, bool) {
 	for _, b := range m.diary.On(m.today(w)) {
-		if b.Phase == booking.Booked && !b.Withdrawn && !hasStayedAway(w, b) && w.Serves(b.Service) && w.Sees(b) >= booking.InOutline {
+		if b.Phase == booking.Booked && !b.Withdrawn && !hasStayedAway(w, b) && (w.Serves(b.Service) || w.Viewer().TakesOver(&w.Office.Plan, b)) && w.Sees(b) >= booking.InOutline {
 			return b, true
 		}
 	}

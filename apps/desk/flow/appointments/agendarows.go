@@ -71,6 +71,9 @@ func (m *Model) seatChoice(w part.Window, s booking.Seat, dated bool) viewmodel.
 	case planned:
 		c.Detail = w.JoinTexts(state.Text, phrase.T("agenda.desk", "Number", strconv.Itoa(desk.Number)))
 	}
+	if reason := m.diary.WhyWithdrawn(w.Office, s.Booking).In(w.Lang); reason != "" && s.Phase == booking.Booked {
+		c.Sentence = phrase.T("pause.reason", "Reason", reason)
+	}
 	if isInFull {
 		for _, n := range s.Needs {
 			c.Detail = w.JoinTexts(c.Detail, describe.Need(n))

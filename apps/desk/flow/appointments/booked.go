@@ -80,10 +80,12 @@ func (m *Model) BookedPanel(w part.Window) viewmodel.Given {
 	b := m.currentBooking(w)
 	service, _ := w.Office.Plan.Service(b.Service)
 	day := w.Office.Days(w.Now, w.Zone).On(m.diary.Zone.Date(b.At))
-	where := w.JoinTexts(answer.Places(public.PlacesOn(&w.Office.Plan, day, service), w.Lang)...)
+	at := m.diary.Zone.Hours(b)
+	where := w.JoinTexts(answer.Places(public.PlacesOn(&w.Office.Plan, day.During(at), service), w.Lang)...)
 	return viewmodel.Given{
 		Number: phrase.Code(b.Code), Service: withPeople(w, b.People, w.ServiceName(b.Service)), Where: where,
 		When: phrase.Words(m.formatWhen(w, b.At)), Bring: thingsToBring(w, b.Service),
+		Sentence: w.JoinTexts(w.Sentences(day, b.Service, at)...),
 	}
 }
 

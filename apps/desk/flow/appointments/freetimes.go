@@ -14,6 +14,7 @@ import (
 	"okienko/internal/ui/screen"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -30,7 +31,7 @@ type freeTimes struct {
 type freeKey struct {
 	search booking.Search
 	diary  int // its revision
-	plan   int // likewise
+	plan   plan.Version
 	minute time.Time
 }
 
@@ -40,7 +41,7 @@ func timeSearch(w part.Window) booking.Search {
 }
 
 func (m *Model) currentFreeKey(w part.Window) freeKey {
-	return freeKey{timeSearch(w), m.diary.revision, int(w.Office.Plan.Revision), w.Now.Time().Truncate(time.Minute)}
+	return freeKey{timeSearch(w), m.diary.revision, w.Office.Plan.Version(), w.Now.Time().Truncate(time.Minute)}
 }
 
 func (m *Model) findFreeTimes(w part.Window) {

@@ -14,7 +14,7 @@ import (
 func (m *Model) withoutInterpreter(w part.Window) (booking.Booking, bool) {
 	if w.Level >= queue.NextStepLevel {
 		for _, b := range m.diary.WithoutInterpreter(w.Now) {
-			if w.Desk().Offers(b.Service) {
+			if w.Viewer().Desk.Offers(b.Service) {
 				return b, true
 			}
 		}

@@ -1,7 +1,6 @@
 package describe
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -94,27 +93,16 @@ func roomsOf(w part.Window, id plan.ServiceID) string {
 	if len(open) == 0 {
 		return ": " + i18n.Say(w.Lang, phrase.T("desk.nobody_there"))
 	}
-	return wayTo(w, open)
+	return wayTo(w, open, id)
 }
 
 // wayTo returns a suffix with the rooms of some desks. If none is in this building, it names the first one's too.
-func wayTo(w part.Window, desks []plan.Desk) (suffix string) {
-	p, today := &w.Office.Plan, w.Office.Planned()
-	siteOf := func(d plan.Desk) plan.SiteID { in, _ := p.Department(d.Department); return in.Site }
-	here, there := siteOf(w.Desk()), siteOf(desks[0])
-	if slices.ContainsFunc(desks, func(d plan.Desk) bool { return siteOf(d) == here }) {
-		there = here
-	}
-	var rooms []string
-	for _, d := range desks {
-		if room := today.DeskLocation(d).Room; siteOf(d) == there && room != "" && !slices.Contains(rooms, room) && len(rooms) < maxRooms {
-			rooms = append(rooms, room)
-		}
-	}
+func wayTo(w part.Window, desks []plan.Desk, id plan.ServiceID) (suffix string) {
+	site, rooms := public.WayTo(w.Office, desks, id, w.Desk().Department)
 	if len(rooms) > 0 {
-		suffix = ", " + i18n.Say(w.Lang, phrase.T("desk.room", "Room", strings.Join(rooms, ", ")))
+		suffix = ", " + i18n.Say(w.Lang, phrase.T("desk.room", "Room", strings.Join(rooms[:min(len(rooms), maxRooms)], ", ")))
 	}
-	if site, _ := p.Site(there); there != here {
+	if site.ID != "" {
 		suffix += strings.TrimSuffix(", "+site.Name.In(w.Lang)+", "+site.Address, ", ")
 	}
 	return suffix
@@ -131,7 +119,7 @@ func transferTarget(w part.Window, c queue.TransferTicket) string {
 	}
 	if place, ok := w.Office.Plan.Desk(c.ToDesk); ok {
 		desk, _ := w.Office.Desk(place.ID)
-		return to + ", " + strconv.Itoa(place.Number) + " " + desk.Clerk + wayTo(w, []plan.Desk{place})
+		return to + ", " + strconv.Itoa(place.Number) + " " + desk.Clerk + wayTo(w, []plan.Desk{place}, c.Service)
 	}
 	return to
 }

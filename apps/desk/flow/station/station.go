@@ -26,6 +26,7 @@ type Station struct {
 	ContactLostAt queue.Moment
 	Now           queue.Moment
 	Zone          *time.Location
+	BookingZone   booking.Zone
 	Lang          string
 	Machine       string // this computer, as its certificate names it
 	Seat          Seat
@@ -84,7 +85,8 @@ func (s *Station) HasRight(r plan.Right) bool {
 
 // Viewer returns the clerk as one who looks at appointments.
 func (s *Station) Viewer() booking.Viewer {
-	return booking.Viewer{NoPINs: !s.Auth.NeedsPIN(), Person: s.Seat.Person, Desk: s.Desk()}
+	desk, _ := s.Office.Plan.Desk(s.Seat.Desk) // standing in today shows her no other day
+	return booking.Viewer{NoPINs: !s.Auth.NeedsPIN(), Person: s.Seat.Person, Desk: desk, Zone: &s.BookingZone}
 }
 
 // Sees returns how much of an appointment the clerk sees.

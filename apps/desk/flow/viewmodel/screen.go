@@ -80,6 +80,8 @@ type Notice struct {
 	Also   phrase.Text // a second sentence; may be empty
 	Item   screen.Item
 	Other  screen.Item // a second answer; may be empty
+
+	Stays bool // a small window shows it too, although it only informs
 }
 
 // Form is the sign-in.
@@ -140,6 +142,8 @@ type Given struct {
 	When    phrase.Text // of an appointment; replaces Ahead and Wait
 	Where   phrase.Text // on the visit's day
 	Bring   phrase.Text // to an appointment
+
+	Sentence phrase.Text // that staff have written for its time; a notice shows it
 }
 
 // Mark is an attribute of a ticket, shown as an icon with a label.
@@ -179,6 +183,8 @@ type Choice struct {
 	On     bool // selected or ticked
 	Aim    bool // selected, in lists where On means ticked
 	Off    bool // read-only
+
+	Sentence phrase.Text // too long for the row, so a notice shows it while the row is selected
 }
 
 // Line is the status line. It shows the result of the last action, a

@@ -35,7 +35,7 @@ func mayCallNext(w part.Window) (phrase.Text, bool) {
 		return phrase.T("desk.reason_early", "Number", t.Number(), "Time", w.Clock(t.Booked)), false
 	}
 	if t, ok := firstPaused(w); ok {
-		if b := w.Office.BreakOf(t.Service); b.Has(w.Now) {
+		if b := w.Office.Day.Of(t.Service).BreakAt(w.Now); b.Has(w.Now) {
 			return answer.BreakUntil(b.To, w.Zone), false
 		}
 		if early := w.Office.Day.Of(t.Service).BeforeOpening(); early.Has(w.Now) {
@@ -53,7 +53,7 @@ func mayCallNext(w part.Window) (phrase.Text, bool) {
 // isPostponed reports whether a paused ticket is held back by its holder's wish, not by an absence
 // or the midday break.
 func isPostponed(w part.Window, t queue.Ticket) bool {
-	return t.Postponed != 0 && t.PostponedUntil() == w.Office.OfferedAgain(t) && !w.Office.BreakOf(t.Service).Has(w.Now)
+	return t.Postponed != 0 && t.PostponedUntil() == w.Office.OfferedAgain(t) && !w.Office.Day.Of(t.Service).BreakAt(w.Now).Has(w.Now)
 }
 
 // firstPaused returns the absent or postponed ticket that will be offered again first.

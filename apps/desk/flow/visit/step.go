@@ -147,5 +147,5 @@ func stepsOfPhase(w part.Window) []action.Action {
 func GoesToResident(w part.Window) bool {
 	t, called := w.CurrentTicket()
 	desk, _ := w.Office.Plan.Desk(w.Seat.Desk)
-	return called && t.AwaitsClerkOf(w.Office.Planned().Located(desk))
+	return called && t.AwaitsClerkOf(w.Office.Planned().LocatedFor(desk, t.Service))
 }

@@ -71,7 +71,7 @@ func destinationChoices(w part.Window) []viewmodel.Choice {
 	for _, s := range w.MatchingServices() {
 		if reopening := w.Reopening(s.ID); !reopening.Empty() {
 			c := destinationChoice(w, destination.Place{Service: s.ID})
-			c.Off, c.Detail = true, reopening
+			c.Off, c.Detail = true, w.Followed(reopening, w.Remarks(s.ID))
 			all = append(all, c)
 		}
 	}
@@ -80,7 +80,7 @@ func destinationChoices(w part.Window) []viewmodel.Choice {
 
 func destinationChoice(w part.Window, d destination.Place) viewmodel.Choice {
 	s, _ := w.Office.Plan.Service(d.Service)
-	c := viewmodel.Choice{ID: d.ID(), Letter: s.Series, Text: w.ServiceName(d.Service)}
+	c := viewmodel.Choice{ID: d.ID(), Letter: s.Series, Text: w.ServiceName(d.Service), Sentence: w.SentenceNow(d.Service)}
 	switch {
 	case d.Desk != "":
 		place, _ := w.Office.Plan.Desk(d.Desk)
@@ -94,6 +94,9 @@ func destinationChoice(w part.Window, d destination.Place) viewmodel.Choice {
 		c.Detail = w.ServiceName(d.Service)
 	default:
 		c.Detail = phrase.Words(w.DepartmentName(d.Service))
+		if remarks := w.Remarks(d.Service); len(remarks) > 0 {
+			c.Detail = w.JoinTexts(remarks...)
+		}
 		if len(w.OpenDesksFor(d.Service)) == 0 {
 			c.End = phrase.T("desk.nobody_there")
 		}

@@ -29,17 +29,21 @@ func (m *Model) serviceChoices(w part.Window) []viewmodel.Choice {
 	answers, today := m.publicAnswers(w), w.Office.Planned()
 	for _, s := range w.MatchingServices() {
 		c := viewmodel.Choice{ID: string(s.ID), Letter: s.Series, Text: w.ServiceName(s.ID), Detail: phrase.Words(w.DepartmentName(s.ID))}
+		c.Sentence = w.SentenceNow(s.ID)
 		offer := w.Office.OfferAtDesk(s.ID, w.Now)
 		state := queueText(w, answers.Service(s.ID, queue.Ordinary), offer.Waiting)
+		remarks, refused := w.Remarks(s.ID), w.Office.Refuses(s.ID, w.Now)
 		switch reopening := w.Reopening(s.ID); {
 		case offer.Refusal != nil:
 			c.Off, c.Detail = true, refusal.Text(offer.Refusal)
 		case today.Rests(s.ID):
 			c.Detail, c.End = phrase.T("offered.resting"), aheadText(offer.Waiting)
 		case !reopening.Empty():
-			c.Detail, c.End = reopening, phrase.T("desk.nobody_there")
-		case w.Office.Refuses(s.ID, w.Now) != nil:
-			c.Detail, c.End = phrase.T("desk.only_here"), state
+			c.Detail, c.End = w.Followed(reopening, remarks), phrase.T("desk.nobody_there")
+		case refused != nil && (refused.Code != queue.ByAppointment || len(remarks) == 0):
+			c.Detail, c.End = w.Followed(phrase.T("desk.only_here"), remarks), state
+		case len(remarks) > 0:
+			c.Detail, c.End = w.JoinTexts(remarks...), state
 		default:
 			c.End = state
 		}
@@ -147,6 +151,7 @@ func (m *Model) IssuedPanel(w part.Window) viewmodel.Given {
 		a.People = e.Ahead
 	}
 	given := viewmodel.Given{Number: e.Number, Service: w.ServiceName(e.Service), Ahead: aheadText(a.People), Wait: phrase.T("answer.unknown")}
+	given.Sentence = w.SentenceNow(e.Service)
 	if !public.StaysNow(w.Office, t) { // there may be no paper to name the room
 		service, _ := w.Office.Plan.Service(e.Service)
 		given.Where = w.JoinTexts(answer.Places(public.PlacesNow(w.Office, service), w.Lang)...)

@@ -1,0 +1,27 @@
+package desktest
+
+import (
+	"fmt"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Enter saves an entry of the calendar, for today unless it has days, and lets the day follow as the leader would.
+func (d *Desk) Enter(e plan.CalendarEntry) *Desk {
+	q := &d.Office.Queue
+	if e.ID = plan.EntryID(e.What); len(e.When.Days) == 0 {
+		e.When = calendar.Between(q.Planned().Date, q.Planned().Date)
+	}
+	before := q.Plan
+	if _, _, refusal := q.Apply(queue.SaveEntry{Entry: e}, d.Now); refusal != nil { // as in Adopt
+		panic(fmt.Sprintf("the entry is refused: %+v", *refusal))
+	}
+	d.Office.Bookings.FollowCalendar(q, before)
+	if c := q.FollowCalendar(d.Now, Warsaw); c != nil {
+		d.must(c)
+	}
+	d.must(queue.PassTime{})
+	return d
+}

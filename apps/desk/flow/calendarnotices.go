@@ -1,0 +1,64 @@
+package flow
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// withStandInNotice tells the clerk for which desks she has yet to stand in today. Somebody else may have entered that.
+func withStandInNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice {
+	day, now := w.Office.Planned(), w.Now.Time().In(w.Zone)
+	if today := calendar.DateOf(now, w.Zone); day.Date != today { // she has come before the day opens
+		day = w.Office.Plan.On(today)
+	}
+	if !slices.Contains(day.StandIns(), w.Seat.Desk) || slices.ContainsFunc(all, func(n viewmodel.Notice) bool { return n.Weight == viewmodel.Alarm }) {
+		return all
+	}
+	var desks []string
+	for _, desk := range w.Office.Plan.Desks {
+		hours := day.StandsIn(w.Seat.Desk, func(d *plan.Desk) bool { return d.ID == desk.ID })
+		if int(hours.To) <= 60*now.Hour()+now.Minute() {
+			continue
+		}
+		department, _ := w.Office.Plan.Department(desk.Department)
+		detail := department.Brief().In(w.Lang)
+		if hours != calendar.AllDay() {
+			detail += ", " + calendartext.Hours(hours)
+		}
+		desks = append(desks, i18n.Say(w.Lang, phrase.T("agenda.desk", "Number", strconv.Itoa(desk.Number)))+" ("+detail+")")
+	}
+	if len(desks) == 0 {
+		return all
+	}
+	return withInfo(all, "people", phrase.T("deskday.stands_in", "Desks", strings.Join(desks, ", ")))
+}
+
+// addSentence shows that of a new ticket or appointment, or of the selected or only row.
+func addSentence(s *viewmodel.Screen) {
+	if !s.Given.Sentence.Empty() {
+		s.Notices = withInfo(s.Notices, "info", s.Given.Sentence)
+	}
+	for _, c := range s.Choices {
+		if (c.On || len(s.Choices) == 1) && !c.Sentence.Empty() {
+			s.Notices = withInfo(s.Notices, "info", c.Sentence)
+		}
+	}
+}
+
+// withInfo puts a notice after the warnings, and before the others that only inform.
+func withInfo(all []viewmodel.Notice, glyph string, text phrase.Text) []viewmodel.Notice {
+	at := len(all)
+	for at > 0 && all[at-1].Weight == viewmodel.Info {
+		at--
+	}
+	return slices.Insert(all, at, viewmodel.Notice{Weight: viewmodel.Info, Glyph: glyph, Text: text, Stays: true})
+}
