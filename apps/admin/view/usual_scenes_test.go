@@ -34,8 +34,12 @@ func morningWithEntries() day {
 func usualScenes() map[string]flow.Model {
 	p := example()
 	p.Calendar = someEntries()
+	untiled := example()
+	untiled.Menu = untiled.Menu[1:]
 	return map[string]flow.Model{
 		"now-entries":           watching(morningWithEntries()),
+		"setup-no-tile":         openIn(untiled, "services", pickIn("services", "services[4]")),
+		"now-longer":            watching(aMorning(), openDepartment("roads"), press("shut"), write("text_pl", "Zalany pokój."), press("longer")),
 		"now-shut-unserved":     watching(aMorning(), openDepartment("citizens"), press("shut"), choose("until", 3), choose("serving", 1)),
 		"setup-department-week": openIn(p, "departments", pickIn("departments", "departments[1]"), press("departments[1].own_hours")),
 		"setup-by-appointment":  open("services", pickIn("services[0].access", "appointments")),

@@ -88,10 +88,12 @@ func (pb *pageBuilder) tableAndForm(lists []list, isSelected bool) {
 	pb.Add(page.Block{Kind: page.Lead, ID: "selected", Text: l.row(&pb.draft, i, pb.lang).Text})
 	pb.overrideNotes(l, i)
 	pb.itemForm(l, i, problems)
-	if l.hasTallForm {
+	if l.hasTallForm || l.kind == "service" { // under its form, a warning would be out of sight
 		pb.UseColumn(&pb.Page.Left)
 	}
-	pb.lackNotes(l.item(i))
+	if pb.lackNotes(l.item(i)); !l.hasTallForm {
+		pb.UseRightColumn()
+	}
 	pb.entryLinks(l, i)
 	pb.itemPreview(l, i)
 }
