@@ -20,6 +20,7 @@ func pauseScenes() map[string]func() *desktest.Desk {
 	return map[string]func() *desktest.Desk{
 		"pause":       asked,
 		"pause-until": func() *desktest.Desk { return pressed(asked(), Accept) },
+		"pause-today": func() *desktest.Desk { return wrote(pressed(asked(), Accept), "23:59") },
 		"paused": func() *desktest.Desk {
 			return pressed(asked(), Accept, Accept).FamilyComes("id", desktest.At(0, 13, 0), 1)
 		},

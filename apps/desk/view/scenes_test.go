@@ -677,6 +677,7 @@ var shots = []struct {
 	{"sign-in-uk", "sign-in", "uk", 900, 600},
 	{"pause-pl", "pause", "pl", 1100, 720},
 	{"pause-until-en", "pause-until", "en", 900, 600},
+	{"pause-today-pl", "pause-today", "pl", 900, 600},
 	{"paused-pl", "paused", "pl", 900, 600},
 	{"leave-booked-uk", "leave-booked", "uk", 900, 600},
 	{"leave-tell-pl", "leave-tell", "pl", 1100, 720},
