@@ -1,6 +1,9 @@
 package public
 
 import (
+	"cmp"
+	"slices"
+
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -59,4 +62,178 @@ func (o *Office) DepartmentFor(s Service) Department {
 		d.Room, d.Floor = s.Location.Room, s.Location.Floor
 	}
 	return d
+}
+
+// released is what web programs of release 0.3.2201 and earlier read in place of Office.Days. They know no entries, so
+// they get the result, date by date. The lists are in the plan's order.
+type released struct {
+	hours    []calendar.Calendar
+	services []releasedService
+}
+
+type releasedService struct {
+	closures   []Closure
+	exceptions []plan.Exception
+	location   plan.Location
+}
+
+// How many days ahead those programs look, with some to spare for a view that has grown old.
+const (
+	releasedSiteDays    = 2*366 + 14
+	releasedServiceDays = 31 + 14
+)
+
+func releasedOf(whole, shown plan.Days, first calendar.Date) (r released) {
+	p := whole.Plan
+	var coming []plan.Day
+	hasWeek := func(d plan.Department) bool { return d.Hours != calendar.Week{} }
+	if len(p.Calendar) > 0 || slices.ContainsFunc(p.Departments, hasWeek) {
+		for n := range releasedSiteDays {
+			coming = append(coming, shown.On(first.AddDays(n)))
+		}
+	}
+	for _, site := range p.Sites {
+		r.hours = append(r.hours, releasedHours(p.HoursOf(site.ID), site.ID, coming))
+	}
+	older, moves := withoutEntries(p), daysOfMoves(shown, first)
+	for _, service := range p.Services {
+		s := releasedService{exceptions: slices.Clip(service.Exceptions), location: lastingLocation(p, service, moves[service.ID])}
+		if !whole.OpenInAbsence {
+			s.closures = storedClosures(p, service.ID, whole.Today.Date)
+		}
+		for _, day := range coming[:min(len(coming), releasedServiceDays)] {
+			s.addDay(shown, service.ID, day, older.On(day.Date))
+		}
+		r.services = append(r.services, s)
+	}
+	return r
+}
+
+func (o *Office) addReleased(r released) {
+	for i, hours := range r.hours {
+		o.Sites[i].Hours = hours
+	}
+	for i, s := range r.services {
+		shown := &o.Services[i]
+		shown.Closures, shown.Exceptions = s.closures, s.exceptions
+		if d := o.DepartmentFor(*shown); s.location != (plan.Location{Room: d.Room, Floor: d.Floor}) {
+			shown.Location = &s.location
+		}
+	}
+}
+
+// withoutEntries returns the plan without the hours that came with the calendar's entries.
+func withoutEntries(p *plan.Plan) *plan.Plan {
+	older := *p
+	older.Calendar, older.Departments = nil, slices.Clone(p.Departments)
+	for i := range older.Departments {
+		older.Departments[i].Hours = calendar.Week{}
+	}
+	return &older
+}
+
+// withOneBreak joins all breaks, since an older program cannot read more.
+func withOneBreak(hours calendar.Span) calendar.Span {
+	if breaks := hours.Breaks(); len(breaks) > 1 {
+		return hours.Without(calendar.Break{From: breaks[0].From, To: breaks[len(breaks)-1].To})
+	}
+	return hours
+}
+
+func releasedHours(stored calendar.Calendar, id plan.SiteID, coming []plan.Day) calendar.Calendar {
+	c := stored
+	c.Closures, c.Special = slices.Clone(c.Closures), slices.Clone(c.Special)
+	for _, day := range coming {
+		hours := day.Site(id).Hours
+		if hours == stored.Hours(day.Date).Hours {
+			continue
+		}
+		c.Closures = slices.DeleteFunc(c.Closures, func(v calendar.Closure) bool { return v.Date == day.Date })
+		c.Special = slices.DeleteFunc(c.Special, func(v calendar.Special) bool { return v.Date == day.Date })
+		if hours.Valid() {
+			c.Special = append(c.Special, calendar.Special{Date: day.Date, Hours: withOneBreak(hours)})
+		} else {
+			c.Closures = append(c.Closures, calendar.Closure{Date: day.Date})
+		}
+	}
+	return c
+}
+
+// addDay adds what entries make of a service's day, unless the building's hours say it already.
+func (s *releasedService) addDay(days plan.Days, id plan.ServiceID, day, older plan.Day) {
+	is, was := day.Service(id), older.Service(id)
+	isAsBefore := is.Building == was.Building && is.Hours == was.Hours && is.Tickets == is.Hours
+	if !is.Building.Valid() || !was.IsOffered() || is.Tickets == is.Building || isAsBefore && was.Why == plan.AsUsual {
+		return
+	}
+	if !isAsBefore {
+		s.exceptions = append(s.exceptions, plan.Exception{From: day.Date, To: day.Date, Hours: withOneBreak(is.Hours)})
+	}
+	if !is.Hours.Valid() && !(Service{Closures: s.closures}).AdviceOn(day.Date).Given() {
+		s.closures = append(s.closures, Closure{day.Date, adviceOn(days.Plan, id, day.Date, Absence)})
+	}
+}
+
+// storedClosures returns those that come from the plan's absences and exceptions.
+func storedClosures(p *plan.Plan, id plan.ServiceID, today calendar.Date) (all []Closure) {
+	for _, a := range p.Absences {
+		if a.From.Before(today) {
+			a.From = today
+		}
+		if !a.To.Before(today) && queue.AbsentOn(p, id, a.From) { // the last desk to go may be one that only helps
+			all = append(all, Closure{a.From, adviceOn(p, id, a.From, Absence)})
+		}
+	}
+	service, _ := p.Service(id)
+	for _, e := range service.Exceptions {
+		if e.From.Before(today) {
+			e.From = today
+		}
+		for d := e.From; e.IsClosure() && e.Has(d); d = d.AddDays(1) {
+			if queue.PlannedSpan(p, service, d).Valid() { // a later exception opens this day
+				continue
+			}
+			advice := adviceOn(p, id, d, Absence)
+			all, d = append(all, Closure{d, advice}), cmp.Or(advice.Returns, e.To)
+		}
+	}
+	return all
+}
+
+// daysOfMoves returns, for each service, the days on which its place may change.
+func daysOfMoves(days plan.Days, first calendar.Date) map[plan.ServiceID][]plan.Day {
+	moves := make(map[plan.ServiceID][]plan.Day)
+	for _, e := range slices.Concat(days.Plan.Calendar, days.Plan.OldEntries()) {
+		if e.Room == "" && e.What != plan.Away {
+			continue
+		}
+		var changes []plan.Day
+		for date := range e.When.Dates(first, plan.MaxHorizon) {
+			changes = append(changes, days.On(date))
+			break
+		}
+		if e.When.HasEnd() {
+			changes = append(changes, days.On(e.When.Bounds().To.AddDays(1)))
+		}
+		for _, id := range days.Plan.ServicesOf(e) {
+			moves[id] = append(moves[id], changes...)
+		}
+	}
+	return moves
+}
+
+// lastingLocation returns what holds of a service's place on every coming day, for a reader that has one for all.
+func lastingLocation(p *plan.Plan, service plan.Service, moves []plan.Day) plan.Location {
+	usual := p.ServiceLocation(service)
+	at := usual
+	for _, day := range moves {
+		switch place := day.Place(service.ID); {
+		case !place.Moved && place.Location == usual:
+		case place.Floor == at.Floor:
+			at.Room = ""
+		default:
+			return plan.Location{}
+		}
+	}
+	return at
 }
