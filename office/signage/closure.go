@@ -9,9 +9,11 @@ import (
 )
 
 // Days returns the days of buildings and units as screens show them: with what staff have changed today, and with each
-// unit closed for the time that its published notices say. For those of services, see queue.State.Days.
+// unit closed for the time that its published notices say. They have no absences, since a screen keeps them on its disk.
+// For the days of services, see queue.State.Days.
 func (s *State) Days(q *queue.State, zone *time.Location) plan.Days {
 	days := q.Days(q.Now, zone)
+	days.Plan = days.Plan.WithoutAbsences()
 	days.Today, days.ClosedUnits = days.Today.ForBuildings(), s.closedUnits(days.Plan, zone)
 	return days
 }
@@ -19,8 +21,10 @@ func (s *State) Days(q *queue.State, zone *time.Location) plan.Days {
 // closedUnits leaves out the office itself: its hours are those of its queue, which no notice changes.
 func (s *State) closedUnits(p *plan.Plan, zone *time.Location) (all []plan.UnitClosure) {
 	for _, item := range s.Items {
-		if item.Live != nil && item.Live.Content.Closes && item.Unit != "" && p.HasUnit(item.Unit) && p.KeepsHours(item.Unit) {
-			all = append(all, item.Live.Content.closureOf(item.Unit, zone))
+		if item.Live != nil && item.Live.Content.Closes && item.Unit != "" && p.HasUnit(item.Unit) {
+			if c := item.Live.Content.closureOf(item.Unit, zone); p.On(c.First).KeepsHours(c.Unit) || p.On(c.Last).KeepsHours(c.Unit) {
+				all = append(all, c)
+			}
 		}
 	}
 	return all

@@ -15,14 +15,21 @@ const (
 
 // OpeningHoursOn returns when the place in which a screen hangs is open on a date. A screen of no known building gets
 // the hours of all. Days that the place has chosen to close count as open, since people come and must read why.
+// So do a building's duties.
 func (s Settings) OpeningHoursOn(days plan.Days, date calendar.Date) calendar.Span {
 	day := days.On(date)
 	expected := day.WithoutClosures()
-	ofSite := func(id plan.SiteID) calendar.Span { return cmp.Or(day.Site(id).Hours, expected.Site(id).Hours) }
+	ofSite := func(id plan.SiteID) calendar.Span {
+		return cmp.Or(day.Site(id).Hours, expected.Site(id).Hours).Union(day.Doors(id))
+	}
 	unit, _ := days.Plan.Unit(s.Unit)
 	switch site := cmp.Or(s.Site, unit.Site); {
-	case unit.HasHours(), site != "" && site == unit.Site:
-		return cmp.Or(day.Unit(s.Unit).Hours, expected.Unit(s.Unit).Hours)
+	case day.HasOwnWeek(s.Unit), site != "" && site == unit.Site:
+		own := cmp.Or(day.Unit(s.Unit).Hours, expected.Unit(s.Unit).Hours)
+		if s.Layout == ContentAlone || day.HasOwnWeek(s.Unit) {
+			return own
+		}
+		return own.Union(day.Doors(site)) // it also calls the building's tickets
 	case site != "":
 		return ofSite(site)
 	}
@@ -45,5 +52,9 @@ func (q *Query) checkLit(stable *stablePeriod) bool {
 		return true
 	}
 	open := s.OpeningHoursOn(days, c.date)
-	return open.Valid() && c.checkPassed(open.From-litBeforeOpening) && !c.checkPassed(open.To+litAfterClosing)
+	before := calendar.TimeOfDay(litBeforeOpening)
+	if s.Unit == "" || s.Layout != ContentAlone {
+		before += calendar.TimeOfDay(days.Plan.Rules.TicketsBefore)
+	}
+	return open.Valid() && c.checkPassed(open.From-before) && !c.checkPassed(open.To+litAfterClosing)
 }

@@ -59,3 +59,37 @@ func TestANoticeClosesAUnitAndLeavesItsScreenLit(t *testing.T) {
 		t.Errorf("on the closed day the screen follows %v, want %v", got, usual)
 	}
 }
+
+func TestAScreenIsLitForADutyEarlyTicketsAndAUnitsEntries(t *testing.T) {
+	saturday, morning := calendar.Date{Year: 2026, Month: time.November, Day: 28}, calendar.Span{From: 9 * 60, To: 12 * 60}
+	p := plan.Plan{
+		Sites: []plan.Site{{ID: "main"}, {ID: "annex"}}, Units: []plan.Unit{{ID: "pool"}, {ID: "tenant", Site: "main"}}, Rules: plan.Rules{TicketsBefore: 45},
+		Departments: []plan.Department{{ID: "registry", Site: "main"}}, Services: []plan.Service{{ID: "death", Department: "registry"}},
+		Calendar: []plan.CalendarEntry{
+			{ID: "duty", What: plan.OnDuty, Who: plan.Subjects{Services: []plan.ServiceID{"death"}}, When: calendar.Between(saturday, saturday), Hours: morning},
+			{ID: "week", What: plan.OtherHours, Who: plan.Subjects{Units: []plan.UnitID{"pool"}}, When: calendar.Between(saturday, calendar.Date{}), Week: calendar.Week{time.Saturday: {From: 14 * 60, To: 20 * 60}}},
+		},
+	}
+	for _, c := range []struct {
+		settings signage.Settings
+		want     string
+	}{
+		{signage.Settings{Site: "main"}, "07:45-13:00"},
+		{signage.Settings{Site: "annex"}, "-"},
+		{signage.Settings{Unit: "tenant", Layout: signage.Beside}, "07:45-13:00"},
+		{signage.Settings{Unit: "tenant", Layout: signage.ContentAlone}, "-"},
+		{signage.Settings{Unit: "pool", Layout: signage.ContentAlone}, "13:30-21:00"},
+	} {
+		var lit calendar.Span
+		c.settings.WhenOpen = true
+		for quarter := (calendar.Span{To: 15}); quarter.Valid(); quarter.From, quarter.To = quarter.To, quarter.To+15 {
+			at, _, _ := quarter.On(saturday, time.UTC)
+			if (signage.Query{Screen: signage.Screen{Settings: c.settings}, At: queue.At(at), Zone: time.UTC, Plan: &p}).IsLit() {
+				lit = lit.Union(quarter)
+			}
+		}
+		if lit.String() != c.want {
+			t.Errorf("%+v is lit %s, want %s", c.settings, lit, c.want)
+		}
+	}
+}

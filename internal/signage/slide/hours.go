@@ -2,6 +2,8 @@ package slide
 
 import (
 	"cmp"
+	"iter"
+	"strings"
 	"time"
 
 	"okienko/internal/text/calendartext"
@@ -18,10 +20,13 @@ const (
 	withReasons = daysShown + 1
 )
 
+// searchedDays is how far ahead an opening is looked for.
+const searchedDays = 2 * 366
+
 // openingHours shows the next seven days as they will really be, and exceptions after them.
 func (p *page) openingHours() {
 	p.addMargins()
-	if _, opens := p.nextOpening(); !opens {
+	if !p.hasHours() {
 		p.set(stack(0.6, bold(2, p.ink).asHeadline().text(p.title()), p.prose(p.text())), p.free, 1.75, optical)
 		return
 	}
@@ -34,18 +39,48 @@ func (p *page) openingHours() {
 	p.set(looseStack(0.7, 0.6, head, p.exceptions()), p.free, 1.1, start)
 }
 
-// unitDay returns the day of the slide's unit, so many days from today.
-func (p *page) unitDay(ahead int) (calendar.Date, plan.Opening) {
-	date := calendar.DateOf(p.now, p.look.Zone).AddDays(ahead)
-	return date, p.look.On(date).Unit(p.Edition.Unit)
+// dayAhead returns the day that is so many after today.
+func (p *page) dayAhead(days int) plan.Day {
+	return p.look.On(calendar.DateOf(p.now, p.look.Zone).AddDays(days))
+}
+
+func (p *page) keepsHours(ahead int) bool { return p.dayAhead(ahead).KeepsHours(p.Edition.Unit) }
+
+// keeper returns the unit whose hours are shown: the slide's, or the office if that has none.
+func (p *page) keeper() plan.UnitID {
+	if p.keepsHours(0) {
+		return p.Edition.Unit
+	}
+	return ""
+}
+
+// unitDays yields some days from today on, with the keeper's hours. It stops where an entry's week leaves a unit without any.
+func (p *page) unitDays(count int) iter.Seq2[plan.Day, plan.Opening] {
+	return func(yield func(plan.Day, plan.Opening) bool) {
+		unit := p.keeper()
+		for i := range count {
+			if day := p.dayAhead(i); !day.KeepsHours(unit) || !yield(day, day.Unit(unit)) {
+				return
+			}
+		}
+	}
+}
+
+// hasHours is false for a place whose every day is opened by hand.
+func (p *page) hasHours() bool {
+	for _, opening := range p.unitDays(searchedDays) {
+		if opening.Open || opening.Usual.Valid() {
+			return true
+		}
+	}
+	return false
 }
 
 // nextOpening returns when the unit next opens, or ends a break, within two years.
 func (p *page) nextOpening() (time.Time, bool) {
-	for i := range 2 * 366 {
-		date, day := p.unitDay(i)
-		for _, part := range day.Hours.Parts() {
-			if opens, _, ok := part.On(date, p.look.Zone); day.Open && ok && opens.After(p.now) {
+	for day, opening := range p.unitDays(searchedDays) {
+		for _, part := range opening.Hours.Parts() {
+			if opens, _, ok := part.On(day.Date, p.look.Zone); opening.Open && ok && opens.After(p.now) {
 				return opens, true
 			}
 		}
@@ -56,7 +91,7 @@ func (p *page) nextOpening() (time.Time, bool) {
 // whoseHours names the keeper of the hours, unless that is the unit of both the slide and the screen.
 func (p *page) whoseHours() string {
 	switch unit := p.Edition.Unit; {
-	case !p.look.Plan.KeepsHours(unit):
+	case !p.keepsHours(0):
 		return p.look.Plan.Name.In(p.lang)
 	case unit != p.look.Screen.Settings.Unit:
 		return p.unitName()
@@ -66,29 +101,23 @@ func (p *page) whoseHours() string {
 
 // openNow says nothing for a unit that only passes on the office's hours: it may itself be closed.
 func (p *page) openNow() block {
-	if !p.look.Plan.KeepsHours(p.Edition.Unit) {
+	if !p.keepsHours(0) {
 		return nil
 	}
 	sign, colour := closedSign, plainColours
-	state := p.say("slide.closed_now")
-	next, _ := p.nextOpening()
-	day := p.weekday(next)
-	if p.daysTo(next) >= daysShown {
-		day = i18n.DayOfMonth(p.lang, next)
-	}
-	detail := p.say("slide.opens", "Day", day, "Time", phrase.Clock(next))
-	today, opening := p.unitDay(0)
-	begins, ends, hasBreak := opening.Hours.Break.On(today, p.look.Zone)
-	if hasBreak && !p.now.Before(begins) && p.now.Before(ends) {
-		state = p.say("answer.whole.break")
-	}
-	if opening.Includes(p.now.In(p.look.Zone)) {
-		closes := opening.Hours.To
-		if hasBreak && p.now.Before(begins) {
-			closes = opening.Hours.Break.From
+	today := p.dayAhead(0)
+	opening := today.Unit(p.Edition.Unit)
+	state, detail := p.say("slide.closed_now"), p.reopening(opening)
+	for _, b := range opening.Hours.Breaks() {
+		if begins, ends, ok := b.On(today.Date, p.look.Zone); ok && !p.now.Before(begins) && p.now.Before(ends) {
+			state = p.say("answer.whole.break")
 		}
-		sign, colour = checkSign, openColours
-		state, detail = p.say("slide.open_now"), p.say("slide.until", "When", calendartext.Time(closes))
+	}
+	for _, opening.Hours = range opening.Hours.Parts() {
+		if opening.Includes(p.now.In(p.look.Zone)) {
+			sign, colour = checkSign, openColours
+			state, detail = p.say("slide.open_now"), p.say("slide.until", "When", calendartext.Time(opening.Hours.To))
+		}
 	}
 	if colour == plainColours && p.isLight() {
 		colour = colourPair{p.ink, p.ground}
@@ -97,6 +126,53 @@ func (p *page) openNow() block {
 		return sign.banner(colour, 1.3, bold(1, colour.ink).text(joinWithDots(state, detail)))
 	}
 	return sign.banner(colour, 2, stack(0, bold(1.2, colour.ink).text(state), light(0.9, colour.ink).text(detail)))
+}
+
+// reopening says when a closed unit opens, if anybody knows.
+func (p *page) reopening(today plan.Opening) string {
+	next, opens := p.nextOpening()
+	switch {
+	case opens && p.daysTo(next) < daysShown:
+		return p.say("slide.opens", "Day", p.weekday(next), "Time", phrase.Clock(next))
+	case today.NoEnd && !today.Open:
+		return p.say("differs.further_notice")
+	case opens:
+		return p.say("slide.opens", "Day", i18n.DayOfMonth(p.lang, next), "Time", phrase.Clock(next))
+	}
+	return ""
+}
+
+// why returns what stands under a day: a duty, a holiday, and the entries' sentences that no earlier day has told.
+func (p *page) why(day plan.Day, opening plan.Opening, told map[plan.Names]bool) phrase.Text {
+	var all []string
+	if p.keeper() == "" && !opening.Open {
+		all = p.duties(day)
+	}
+	if why := hours.Why(opening.Day); !why.Empty() {
+		all = append(all, i18n.Say(p.lang, why))
+	}
+	for _, e := range day.UnitSentences(p.keeper()) {
+		if !told[e.Sentence] && (!e.IsLasting() || e.What == plan.OnlySentence) {
+			all, told[e.Sentence] = append(all, e.Sentence.In(p.lang)), true
+		}
+	}
+	return phrase.Words(strings.Join(all, " · "))
+}
+
+// duties words what is open in the office's closed buildings.
+func (p *page) duties(day plan.Day) (all []string) {
+	for _, site := range p.look.Plan.Sites {
+		if day.Site(site.ID).Open || !day.Doors(site.ID).Valid() {
+			continue
+		}
+		a := hours.Audience{Days: p.look.Days, Site: site.ID}
+		for _, n := range a.On(day.Date) {
+			if n.Sentence = (plan.Names{}); n.Hours.Valid() {
+				all = append(all, a.What(n, p.lang, hours.In(p.lang)))
+			}
+		}
+	}
+	return all
 }
 
 // dayRange is a row of the week: a day, or usual days in a row that have the same hours.
@@ -108,9 +184,10 @@ type dayRange struct {
 
 // dayRanges returns today and the next six days. Only a crowded page joins any.
 func (p *page) dayRanges() (all []dayRange) {
-	for i := range daysShown {
-		date, opening := p.unitDay(i)
-		day := hours.Day{Date: time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, p.look.Zone), Span: calendartext.Hours(opening.Hours), Why: hours.Why(opening.Day)}
+	told := make(map[plan.Names]bool)
+	for on, opening := range p.unitDays(daysShown) {
+		date := on.Date
+		day := hours.Day{Date: time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, p.look.Zone), Span: calendartext.Hours(opening.Hours), Why: p.why(on, opening, told)}
 		unusual := !day.Why.Empty() || opening.Hours != opening.Usual
 		if n := len(all) - 1; p.maxLines > 0 && n > 0 && !unusual && !all[n].unusual && all[n].Span == day.Span {
 			all[n].last = day.Date
@@ -174,10 +251,15 @@ func (p *page) week() block {
 // laterChanges returns the days after this week, within a month, that differ from the usual ones.
 func (p *page) laterChanges() (names, spans []string) {
 	const ahead = 31
-	for i := daysShown; i <= ahead; i++ {
-		if date, day := p.unitDay(i); day.Hours != day.Usual {
-			names = append(names, i18n.DayOfMonth(p.lang, hours.Noon(date)))
-			spans = append(spans, cmp.Or(calendartext.Hours(day.Hours), p.say("slide.closed")))
+	var usual []calendar.Span // as this week shows them, since new ones may begin later
+	for day, opening := range p.unitDays(ahead + 1) {
+		i := len(usual)
+		if usual = append(usual, opening.Usual); !p.look.Plan.KeepsHours(p.keeper()) && !opening.Usual.Valid() {
+			usual[i] = opening.Hours // an entry's week is all that it has
+		}
+		if i >= daysShown && opening.Hours != usual[i%daysShown] {
+			names = append(names, i18n.DayOfMonth(p.lang, hours.Noon(day.Date)))
+			spans = append(spans, cmp.Or(calendartext.Hours(opening.Hours), p.say("slide.closed")))
 		}
 	}
 	return names, spans

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"okienko/internal/brand/brandtest"
+	"okienko/internal/text/closures"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/signage"
@@ -75,6 +76,60 @@ func TestHoursThatAreNotTheUnitsAreNamedOrLeftOut(t *testing.T) {
 				if foreign := unit != own || unit == "new"; saysAll(p, keeper) != foreign || p.isCrowded() {
 					t.Errorf("%s: the hours of %q on a screen of %q say %s; want %s named: %t", name, unit, own, said(p), keeper, foreign)
 				}
+			}
+		}
+	}
+}
+
+func TestTheHoursFollowTheCalendar(t *testing.T) {
+	today := calendar.Date{Year: 2026, Month: 12, Day: 1}
+	days := func(from, to int) calendar.Period { return calendar.Between(today.AddDays(from), today.AddDays(to)) }
+	span := func(from, to calendar.TimeOfDay) calendar.Span { return calendar.Span{From: 60 * from, To: 60 * to} }
+	blue, fresh := plan.Subjects{Units: []plan.UnitID{"blue"}}, plan.Subjects{Units: []plan.UnitID{"new"}}
+	week, onwards := calendar.Week{2: span(6, 22), 3: span(6, 22)}, func(from int) calendar.Period { return calendar.Between(today.AddDays(from), calendar.Date{}) }
+	why := plan.Names{PL: "Wymieniamy ogrzewanie. Książki można oddawać w filii w Mysiadle.", EN: "We are replacing the heating.", UK: "Міняємо опалення."}
+	type list = []plan.CalendarEntry
+	for name, c := range map[string]struct {
+		unit        plan.UnitID
+		entries     list
+		says, lacks string
+	}{
+		"shorter":  {"blue", list{{What: plan.OtherHours, Who: blue, When: days(0, 2), Hours: span(8, 10), Sentence: why}}, "Wymieniamy", "Teraz otwarte"},
+		"no-end":   {"blue", list{{What: plan.Closed, Who: blue, When: onwards(0), Sentence: why}}, "do odwołania", "8:00"},
+		"tomorrow": {"blue", list{{What: plan.Closed, Who: blue, When: onwards(1)}}, "Teraz otwarte", "do odwołania"},
+		"gaps": {"blue", list{
+			{What: plan.Closed, Who: blue, When: days(0, 0), During: span(9, 10)}, {What: plan.Closed, Who: blue, When: days(0, 0), During: span(12, 13)},
+		}, "do 12:00", "do 16:00"},
+		"new-week":  {"blue", list{{What: plan.OtherHours, Who: blue, When: onwards(7), Week: week}}, "6:00–22:00", "do 22:00"},
+		"only-week": {"new", list{{What: plan.OtherHours, Who: fresh, When: days(-9, 2), Week: week}}, "do 22:00", "8:00"},
+		"no-week":   {"new", list{{What: plan.Closed, Who: fresh, When: days(0, 0)}}, "Urząd Gminy", "Dziś, 1 grudnia"},
+		"duty": {"", list{
+			{What: plan.Closed, Who: plan.Subjects{Office: true}, When: days(0, 0), Sentence: plan.Names{PL: "Dzień wolny"}},
+			{What: plan.OnDuty, Who: plan.Subjects{Services: []plan.ServiceID{"death"}}, When: days(0, 0), Hours: span(9, 12)},
+		}, "9:00–12:00", "Teraz otwarte"},
+	} {
+		for screenName, screen := range usual {
+			l, s := lookAt(screen), sampleNamed("hours")
+			l.Now, l.Screen.Settings.Unit, s.unit = at(1, 10, 42), c.unit, c.unit
+			p := l.Plan
+			p.Hours, p.Units = p.Units[0].Hours, append(p.Units, plan.Unit{ID: "new", Name: plan.Names{PL: "Pływalnia"}})
+			p.Sites, p.Departments = []plan.Site{{ID: "main"}}, []plan.Department{{ID: "registry", Site: "main"}}
+			p.Services = []plan.Service{{ID: "death", Department: "registry", Name: plan.Names{PL: "Zgłoszenie zgonu"}}}
+			p.Desks, p.Calendar = []plan.Desk{{Services: []plan.ServiceID{"death"}}}, c.entries
+			for i := range p.Calendar {
+				p.Calendar[i].ID = plan.EntryID(strings.Repeat("e", i+1))
+			}
+			page := compose(s.first(signage.Polish), l)
+			if got := said(page); !strings.Contains(got, c.says) && page.maxLines == 0 || strings.Contains(got, c.lacks) || disorder(page) != "" {
+				t.Errorf("%s on %s: %s, want %q without %q, in good order", name, screenName, got, c.says, c.lacks)
+			}
+			if *gallery != "" {
+				pictures := []*image.RGBA{page.paint(nil), mustDraw(t, s.first(signage.English), l), mustDraw(t, s.first(signage.Ukrainian), l)}
+				for _, item := range closures.Of(p, c.unit, today, l.Zone) {
+					s.content = item.Live.Content
+					pictures = append(pictures[:3], mustDraw(t, s.first(signage.Polish), l))
+				}
+				save(t, filepath.Join(*gallery, "entry-"+name+"-"+screenName+".png"), sheet(pictures, screen.Panel))
 			}
 		}
 	}

@@ -19,7 +19,7 @@ func composeIdle(l Look) *page {
 		s.Variant = signage.Variant(l.Plan.Language)
 	}
 	return shortenedToFit(s, l, func(p *page) {
-		if p.Content.Title.PL = p.unitName(); l.Now == 0 || !p.look.Plan.KeepsHours(p.Edition.Unit) {
+		if p.Content.Title.PL = p.unitName(); l.Now == 0 || !p.keepsHours(0) {
 			p.nameplate()
 			return
 		}

@@ -19,6 +19,7 @@ import (
 type Hours struct {
 	days      plan.Days
 	zone      *time.Location
+	today     calendar.Date // an entry may give a unit hours from some day on
 	isDayOpen bool
 	screens   []signage.Screen
 	setups    []machines.Setup
@@ -27,8 +28,9 @@ type Hours struct {
 // Of takes the hours from a state, which may change afterwards.
 func Of(s *office.State, zone *time.Location) Hours {
 	zone = cmp.Or(zone, time.UTC)
+	days := s.Signage.Days(&s.Queue, zone)
 	return Hours{
-		days: s.Signage.Days(&s.Queue, zone), zone: zone,
+		days: days, zone: zone, today: calendar.DateOf(s.Queue.Now.Time(), zone),
 		isDayOpen: s.Queue.Day.Open, screens: s.Signage.Screens, setups: s.Machines.Setups,
 	}
 }
@@ -63,7 +65,7 @@ func (h Hours) IsPlaceOpen(id machines.ID, now queue.Moment) bool {
 	screen, _ := h.screen(id)
 	unit, _ := h.plan().Unit(screen.Settings.Unit)
 	site := h.site(id)
-	if unit.HasHours() || site != "" && site == unit.Site {
+	if h.dayOf(now).HasOwnWeek(unit.ID) || site != "" && site == unit.Site {
 		return h.dayOf(now).Unit(unit.ID).Includes(now.Time().In(h.zone))
 	}
 	if site != "" || len(h.plan().Sites) == 0 {
@@ -77,7 +79,7 @@ func (h Hours) IsPlaceOpen(id machines.ID, now queue.Moment) bool {
 func (h Hours) AreKnown(id machines.ID) bool {
 	screen, _ := h.screen(id)
 	unit, _ := h.plan().Unit(screen.Settings.Unit)
-	if screen.Settings.Layout != signage.ContentAlone || unit.HasHours() {
+	if screen.Settings.Layout != signage.ContentAlone || h.days.On(h.today).HasOwnWeek(unit.ID) {
 		return true
 	}
 	return h.plan().KeepsHours(unit.ID) && (h.site(id) != "" || len(h.plan().Sites) <= 1)
@@ -107,7 +109,9 @@ func (h Hours) site(id machines.ID) plan.SiteID {
 }
 
 func (h Hours) isOpen(site plan.SiteID, now queue.Moment) bool {
-	return h.dayOf(now).Site(site).Includes(now.Time().In(h.zone))
+	hour, minute, _ := now.Time().In(h.zone).Clock()
+	at := calendar.TimeOfDay(60*hour + minute)
+	return h.dayOf(now).Doors(site).Holds(at, at+1)
 }
 
 func (h Hours) dayOf(now queue.Moment) plan.Day {

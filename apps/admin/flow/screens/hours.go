@@ -9,6 +9,7 @@ import (
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -60,7 +61,7 @@ func litModeOf(s signage.Settings) litMode {
 
 func (pb *pageBuilder) litChoice() {
 	f, modes := &pb.settings, []litMode{litAlways, litOwnHours}
-	if f.mode == litWhenOpen || pb.level >= plan.FollowLevel && pb.plan.KeepsHours(f.Unit) {
+	if f.mode == litWhenOpen || pb.level >= plan.FollowLevel && pb.plan.On(calendar.DateOf(pb.win.Now.Time(), pb.win.Zone)).KeepsHours(f.Unit) {
 		modes = slices.Insert(modes, 1, litWhenOpen)
 	}
 	name := func(mode litMode) phrase.Text { return phrase.T("facts.lit." + string(mode)) }

@@ -93,6 +93,7 @@ const awakeDuration = 10 * time.Minute
 
 // decide asks the rules what to show now, and what comes after it.
 func (m Model) decide() Model {
+	m = m.withClosures()
 	state, now := m.playable(), m.clock.now
 	showing, screen := m.showingAt(&state, now)
 	if m.pause.Rotation != showing.Rotation {

@@ -47,6 +47,7 @@ type Model struct {
 	filesOnDisk  map[signage.File]bool
 	wantedFiles  []signage.File
 	broken       []fault
+	closures     closureNotices
 
 	calling          bool
 	needsRoom        bool

@@ -148,9 +148,12 @@ func (m Model) faults() []fault {
 	})
 }
 
-// playable returns the stock without what is broken, and under a wrong clock without all that is dated.
+// playable returns the stock and the closures, without what is broken, and under a wrong clock without all that is dated.
 func (m Model) playable() signage.State {
 	s, faults := m.stock.Signage, m.faults()
+	if !m.clock.isWrong {
+		s.Items = append(slices.Clip(s.Items), m.closures.items...)
+	}
 	if len(faults) == 0 && !m.clock.isWrong {
 		return s
 	}
