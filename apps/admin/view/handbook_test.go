@@ -14,9 +14,11 @@ import (
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/content/contenttest"
 	"okienko/internal/status/feed"
+	"okienko/internal/text/closures"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
+	"okienko/office/calendar"
 	"okienko/test/kit/keytable"
 	"okienko/widgets"
 )
@@ -123,7 +125,8 @@ func (w *keyedManager) Facts() (facts []string) {
 		}
 	}
 	if w.editor != nil {
-		for _, item := range w.editor.State.Signage.Items {
+		closed := closures.Of(&w.editor.State.Queue.Plan, "gok", calendar.DateOf(w.editor.Now.Time(), contenttest.Zone), contenttest.Zone)
+		for _, item := range append(closed, w.editor.State.Signage.Items...) {
 			if item.Live != nil {
 				facts = append(facts, "published "+item.Live.Content.Title.PL)
 			}

@@ -113,6 +113,9 @@ func (p *page) openNow() block {
 			state = p.say("answer.whole.break")
 		}
 	}
+	if ends, isOn := p.dutyNow(today); isOn {
+		state, detail = p.say("hall.on_duty"), p.say("slide.until", "When", calendartext.Time(ends))
+	}
 	for _, opening.Hours = range opening.Hours.Parts() {
 		if opening.Includes(p.now.In(p.look.Zone)) {
 			sign, colour = checkSign, openColours
@@ -126,6 +129,20 @@ func (p *page) openNow() block {
 		return sign.banner(colour, 1.3, bold(1, colour.ink).text(joinWithDots(state, detail)))
 	}
 	return sign.banner(colour, 2, stack(0, bold(1.2, colour.ink).text(state), light(0.9, colour.ink).text(detail)))
+}
+
+// dutyNow returns the end of a duty that a closed building of the office has now.
+func (p *page) dutyNow(today plan.Day) (ends calendar.TimeOfDay, isOn bool) {
+	hour, minute, _ := p.now.In(p.look.Zone).Clock()
+	now := calendar.TimeOfDay(60*hour + minute)
+	for _, site := range p.look.Plan.Sites {
+		for _, part := range today.Doors(site.ID).Outside(today.Site(site.ID).Hours).Parts() {
+			if p.Edition.Unit == "" && part.Holds(now, now+1) {
+				return part.To, true
+			}
+		}
+	}
+	return 0, false
 }
 
 // reopening says when a closed unit opens, if anybody knows.
@@ -251,6 +268,9 @@ func (p *page) week() block {
 // laterChanges returns the days after this week, within a month, that differ from the usual ones.
 func (p *page) laterChanges() (names, spans []string) {
 	const ahead = 31
+	if _, opens := p.nextOpening(); !opens { // a list of closed days would suggest an end
+		return nil, nil
+	}
 	var usual []calendar.Span // as this week shows them, since new ones may begin later
 	for day, opening := range p.unitDays(ahead + 1) {
 		i := len(usual)

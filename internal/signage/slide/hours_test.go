@@ -106,7 +106,7 @@ func TestTheHoursFollowTheCalendar(t *testing.T) {
 		"duty": {"", list{
 			{What: plan.Closed, Who: plan.Subjects{Office: true}, When: days(0, 0), Sentence: plan.Names{PL: "Dzień wolny"}},
 			{What: plan.OnDuty, Who: plan.Subjects{Services: []plan.ServiceID{"death"}}, When: days(0, 0), Hours: span(9, 12)},
-		}, "9:00–12:00", "Teraz otwarte"},
+		}, "9:00–12:00", "Teraz "},
 	} {
 		for screenName, screen := range usual {
 			l, s := lookAt(screen), sampleNamed("hours")

@@ -4,6 +4,7 @@ package closures
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"time"
 
@@ -15,25 +16,32 @@ import (
 	"okienko/office/signage"
 )
 
-const (
-	noticeDays = 7   // a closure is announced so long before
-	maxRunDays = 366 // its end is looked for so far
-)
+// NoticeDays is how long before its first day a closure is announced.
+const NoticeDays = 7
 
-// Of returns a unit's notices on a date. What is closed every week for good has none, since the hours say it.
-func Of(p *plan.Plan, unit plan.UnitID, today calendar.Date, zone *time.Location) (all []signage.Item) {
-	for i := range p.Calendar {
-		e := &p.Calendar[i]
-		if e.What != plan.Closed || !slices.Contains(e.Who.Units, unit) || e.IsLasting() {
-			continue
-		}
-		c := closure{p, e, unit, zone}
-		for n := range noticeDays + 1 {
-			if date := today.AddDays(n); c.holdsOn(date) {
-				all = append(all, c.notice(date))
-				break
+// maxRunDays is how far its end is looked for.
+const maxRunDays = 366
+
+// Announced yields the closures that a unit's screens tell of on a date, each with its next day. What is closed every
+// week for good is left to the opening hours.
+func Announced(p *plan.Plan, unit plan.UnitID, today calendar.Date) iter.Seq2[*plan.CalendarEntry, calendar.Date] {
+	return func(yield func(*plan.CalendarEntry, calendar.Date) bool) {
+		for i := range p.Calendar {
+			e := &p.Calendar[i]
+			if e.What != plan.Closed || !slices.Contains(e.Who.Units, unit) || e.IsLasting() {
+				continue
+			}
+			if date, isNear := (closure{p, e, unit}).nextDay(today); isNear && !yield(e, date) {
+				return
 			}
 		}
+	}
+}
+
+// Of returns a unit's notices on a date.
+func Of(p *plan.Plan, unit plan.UnitID, today calendar.Date, zone *time.Location) (all []signage.Item) {
+	for e, date := range Announced(p, unit, today) {
+		all = append(all, closure{p, e, unit}.notice(date, zone))
 	}
 	return all
 }
@@ -42,7 +50,6 @@ type closure struct {
 	plan  *plan.Plan
 	entry *plan.CalendarEntry
 	unit  plan.UnitID
-	zone  *time.Location
 }
 
 func (c closure) hours() calendar.Span { return cmp.Or(c.entry.During, calendar.AllDay()) }
@@ -52,8 +59,17 @@ func (c closure) holdsOn(date calendar.Date) bool {
 	return c.entry.When.Has(date) && !c.plan.On(date).Unit(c.unit).Hours.Within(c.hours()).Valid()
 }
 
+func (c closure) nextDay(today calendar.Date) (calendar.Date, bool) {
+	for n := range NoticeDays + 1 {
+		if date := today.AddDays(n); c.holdsOn(date) {
+			return date, true
+		}
+	}
+	return calendar.Date{}, false
+}
+
 // notice tells of the unbroken time that begins on a date.
-func (c closure) notice(first calendar.Date) signage.Item {
+func (c closure) notice(first calendar.Date, zone *time.Location) signage.Item {
 	content, last := c.words(), first
 	for n := 0; n < maxRunDays && !c.entry.During.Valid() && c.holdsOn(last.AddDays(1)); n++ {
 		last = last.AddDays(1)
@@ -62,11 +78,11 @@ func (c closure) notice(first calendar.Date) signage.Item {
 		days, _ := c.entry.When.RangeOf(last)
 		last = days.To
 	}
-	begins, _, _ := c.hours().On(first, c.zone)
+	begins, _, _ := c.hours().On(first, zone)
 	if content.At = queue.At(begins); last.IsZero() {
 		content.Timing.Ending = signage.FurtherNotice
 	} else {
-		_, ends, _ := c.hours().On(last, c.zone)
+		_, ends, _ := c.hours().On(last, zone)
 		content.Until = queue.At(ends)
 	}
 	post := &signage.Post{Content: content, Audience: signage.Audience{Units: []plan.UnitID{c.unit}}, Schedule: signage.Schedule{Until: content.Until}, Often: true}

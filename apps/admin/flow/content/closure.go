@@ -14,13 +14,19 @@ func (m *Model) canClose(u plan.UnitID) bool {
 	return m.level >= signage.UpkeepLevel && u != "" && m.plan.HasUnit(u)
 }
 
-// beginClosure opens a notice that the user's unit is closed today.
+// beginClosure opens a notice that the user's unit is closed today. Publishing it usually makes an entry; see closureEntry.
 func (m *Model) beginClosure() {
 	m.beginItem(signage.Notice)
-	c := &m.work.Post.Content
+	if m.keepsDays(m.work.Unit) { // an entry's notice has the usual look
+		m.work.Post.Content.Style, m.work.StyleFollows = "", false
+	}
+	m.setClosureTitle(&m.work.Post.Content)
+	m.setCloses(true)
+}
+
+func (m *Model) setClosureTitle(c *signage.Content) {
 	unit, _ := m.plan.Unit(m.work.Unit)
 	setText(m.mainText(&c.Title), sayFor(c, phrase.T("editor.closed_title", "Unit", unit.Name.In(string(c.Main())))), signage.MaxTitle)
-	m.setCloses(true)
 }
 
 func (m *Model) setCloses(on bool) {
@@ -45,7 +51,9 @@ func (pb *pageBuilder) closureCheck() {
 		return
 	}
 	b := pb.Check("closes", "editor.field.closes", pb.work.Post.Content.Closes, pb.setCloses)
-	switch {
+	switch _, isEntry := pb.closureEntry(); {
+	case isEntry:
+		b.Hint = phrase.T("unitdays.hint")
 	case b.On && pb.level >= closedHoursLevel && pb.isWholeDays(&pb.work.Post.Content):
 		b.Hint = phrase.T("editor.closes_all_day")
 	case b.On:

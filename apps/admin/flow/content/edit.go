@@ -204,7 +204,7 @@ func (pb *pageBuilder) kindForm() {
 		pb.soundNote()
 		pb.subtitlesForm()
 	case signage.Hours:
-		pb.SmallPrint(phrase.T("editor.hours_hint"))
+		pb.hoursAdvice()
 	case signage.Weather:
 		pb.weatherForm()
 	case signage.Air:

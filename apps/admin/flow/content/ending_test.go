@@ -66,7 +66,9 @@ func TestWalkAway(t *testing.T) {
 	begin(w, signage.Weather)
 	w.Type("title", "stand-in", "celsius", "5")
 	w.Pick("source", "Stacja")
-	w.Press("publish", "closed_today", "publish")
+	w.Press("publish", "closed_today")
+	w.Type("title", "closed")
+	w.Press("publish")
 	publish(w, "later", "at", "14.02")
 	publish(w, "open", "at", "od jutra")
 	w.Press("end_month")
@@ -80,7 +82,7 @@ func TestWalkAway(t *testing.T) {
 		wait time.Duration
 		gone []string
 	}{
-		{2 * time.Hour, []string{}}, {2 * time.Hour, []string{"air", "stand-in", "weather"}}, {day, []string{"Nieczynne: Gminny Ośrodek Kultury", "notice", "outage"}},
+		{2 * time.Hour, []string{}}, {2 * time.Hour, []string{"air", "stand-in", "weather"}}, {day, []string{"closed", "notice", "outage"}},
 		{6 * day, []string{}}, {day, []string{"news", "picture", "warnings"}}, {22 * day, []string{"events"}},
 		{day, []string{"film", "gallery"}}, {day, []string{"open"}},
 	} {

@@ -176,6 +176,7 @@ func (m *Model) keepOneChosen() {
 // twice cannot approve the next item.
 func (pb *pageBuilder) listPage() {
 	pb.Page.Share, pb.Page.Focus = 0.6, "items"
+	pb.closureButtons()
 	cards := pb.listItems()
 	if len(cards)+len(pb.signage.Items) > 0 {
 		pb.filters(cards)
@@ -267,6 +268,9 @@ func (pb *pageBuilder) listButtons() {
 
 // undoLast returns the function that reverts the user's last action, or nil.
 func (m *Model) undoLast() func() {
+	if e := m.undo.entry; e != nil {
+		return m.undoClosure(*e)
+	}
 	if w := m.undo.discarded; w != nil {
 		return func() {
 			m.undo = undoable{}

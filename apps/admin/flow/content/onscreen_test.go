@@ -89,7 +89,7 @@ func TestTickingAScreenUnticksItsUnit(t *testing.T) {
 	w.Says("Na 1 ekranie: Biblioteka.")
 }
 
-func TestClosedTodayChangesTheUnitsHoursUntilItIsTakenDown(t *testing.T) {
+func TestANoticeThatClosesChangesTheUnitsHoursUntilItIsTakenDown(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	p := w.State.Queue.Plan
 	p.Units = slices.Clone(p.Units)
@@ -108,7 +108,9 @@ func TestClosedTodayChangesTheUnitsHoursUntilItIsTakenDown(t *testing.T) {
 		}
 		return append(all, isOpen("", w.Now))
 	}
-	w.Press("closed_today", "publish")
+	w.Press("closed_today")
+	w.Type("title", "Remont")
+	w.Press("publish")
 	equal(t, "open on three days, and the office", open(), []bool{false, true, true, true})
 	const usual = "08:00-16:00"
 	for typed, want := range map[string][]string{

@@ -5,13 +5,15 @@ import (
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
+	"okienko/office"
 	"okienko/office/plan"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
 // job is the command whose answer is awaited.
 type job struct {
-	command signage.Command
+	command office.Command
 	by      plan.PersonID
 	item    signage.Ref
 	notice  phrase.Text
@@ -19,25 +21,29 @@ type job struct {
 	isOfWork bool // it was sent from the editor
 }
 
-// undoable is the user's last action: a change of an item, or work that was thrown away.
+// undoable is the user's last action: a change of an item, a new entry, or work that was thrown away.
 type undoable struct {
 	item      signage.Ref // as the change has left it
 	discarded *Work
+	entry     *plan.CalendarEntry
 	notice    phrase.Text // the notice about it, which gets the button
 }
 
 // send sends a command about an item. done is said when it has succeeded.
-func (m *Model) send(c signage.Command, item signage.Ref, done phrase.Text) {
+func (m *Model) send(c office.Command, item signage.Ref, done phrase.Text) {
 	m.keep()
 	m.intents = append(m.intents, m.nav.Send(job{c, m.owner, item, done, m.nav.Contains(editPlace)}, c)...)
 }
 
 func (m *Model) onSucceeded(s job) {
-	if _, is := s.command.(signage.OrderRound); is {
+	switch c := s.command.(type) {
+	case signage.OrderRound, queue.RemoveEntry:
 		m.nav.Inform(s.notice)
 		return
-	}
-	if c, ok := s.command.(signage.SetSource); ok {
+	case queue.SaveEntry:
+		m.onClosureSaved(s, c.Entry)
+		return
+	case signage.SetSource:
 		m.onSourceSaved(s, c.Origin.ID)
 		return
 	}
@@ -108,13 +114,15 @@ func (m *Model) save(phase signage.Phase) {
 	if end := p.Consent.Until; wrong == "" && end != 0 && end <= max(m.now, p.Schedule.From) {
 		wrong = "consent_over"
 	}
-	switch {
+	switch entry, isEntry := m.closureEntry(); {
 	case m.awaitsFile():
 		m.nav.Warn(phrase.T("editor.line_importing"))
 	case overtaken:
 		m.nav.Warn(phrase.T("editor.line_overtaken"))
 	case wrong != "":
 		m.showWrongField(wrong)
+	case isEntry && phase == signage.Published:
+		m.saveClosure(entry)
 	case phase != signage.Draft && (m.work.awaitsEnd() || m.work.inheritsEnd(item, m.now) && m.at() != endPlace && m.at() != versionsPlace):
 		m.askForEnd()
 	case phase != signage.Draft && m.at() != versionsPlace && len(m.variantsLeftBehind()) > 0:

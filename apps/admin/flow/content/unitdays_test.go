@@ -1,0 +1,75 @@
+package content_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+func entriesOf(w *window) (all []string) {
+	for _, e := range w.State.Queue.Plan.Calendar {
+		all = append(all, fmt.Sprintf("%s %v %v %v %s", e.What, e.Who.Units, e.When.Days, e.During, e.Sentence.PL))
+	}
+	return all
+}
+
+func TestClosedTodayWritesAnEntry(t *testing.T) {
+	for typed, want := range map[string]string{
+		"dziś":         "[{2026-11-23 2026-11-23}] -",
+		"23-24.11":     "[{2026-11-23 2026-11-24}] -",
+		"piątek 15-18": "[{2026-11-27 2026-11-27}] 15:00-18:00",
+		"27.11 15:00":  "[{2026-11-27 2026-11-27}] 15:00-24:00",
+	} {
+		w := as(t, contenttest.Editor)
+		w.Press("closed_today")
+		w.Type("at", typed, "text", "Awaria.")
+		w.Press("publish")
+		equal(t, typed, entriesOf(w), []string{"closed [gok] " + want + " Awaria."})
+		equal(t, "items", len(w.State.Signage.Items), 0)
+		equal(t, "the list shows it", w.Offers("closure_0"), true)
+		w.Press("undo")
+		equal(t, "entries after undo", len(entriesOf(w)), 0)
+	}
+}
+
+func TestTheSameClosureIsNotEnteredTwice(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("closed_today", "publish", "closed_today", "publish")
+	w.Says("już jest w kalendarzu")
+	w.Type("at", "24.12")
+	w.Press("publish")
+	w.Says("tydzień wcześniej")
+	equal(t, "entries", len(entriesOf(w)), 2)
+}
+
+func TestAClosureThatNoEntryCanHoldRemainsANotice(t *testing.T) {
+	for name, change := range map[string]func(*window){
+		"her own title": func(w *window) { w.Type("title", "Remont") },
+		"a long text":   func(w *window) { w.Type("text", strings.Repeat("Remont. ", 20)) },
+		"overnight":     func(w *window) { w.Type("at", "26.11 14:00 - 27.11 10:00") },
+		"one screen":    func(w *window) { w.Press("part_when"); w.Pick("audience", "screen:library") },
+		"an older office": func(w *window) {
+			w.State.Machines.Level = plan.StaffLevel - 1
+			w.ScreensReport("foyer")
+		},
+	} {
+		w := as(t, contenttest.Editor)
+		w.Press("closed_today")
+		change(w)
+		w.Press("publish")
+		equal(t, name+": entries and items", []int{len(entriesOf(w)), len(w.State.Signage.Items)}, []int{0, 1})
+	}
+}
+
+func TestTheHoursLeadWhoeverPublishesToHerUnitsCalendar(t *testing.T) {
+	w := as(t, contenttest.Author)
+	begin(w, signage.Hours)
+	w.Says("osoba, która publikuje")
+	w = as(t, contenttest.Editor)
+	begin(w, signage.Hours)
+	equal(t, "the way is offered", w.Offers("change_hours"), true)
+}
