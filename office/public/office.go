@@ -90,6 +90,8 @@ type Service struct {
 
 	Resting bool `json:"resting,omitempty"` // it is not offered now, but may still have tickets and appointments
 
+	NoTile bool `json:"no_tile,omitempty"` // the office has kiosks, and their menu lacks it
+
 	// The rest is for web programs that do not know Office.Days.
 
 	Closures []Closure `json:"closures,omitempty"` // present and coming
@@ -164,7 +166,7 @@ func departmentOn(day plan.Day, d plan.Department) Department {
 
 func serviceOf(p *plan.Plan, day plan.Day, s plan.Service) Service {
 	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: s.Bring, Minutes: s.Minutes, Keywords: s.Keywords, Series: s.Series}
-	service.Pictogram = s.Pictogram
+	service.Pictogram, service.NoTile = s.Pictogram, len(p.Kiosks) > 0 && !hasTile(p.Menu, s.ID)
 	if service.Resting = day.Rests(s.ID); service.Resting {
 		return service
 	}
@@ -176,6 +178,10 @@ func serviceOf(p *plan.Plan, day plan.Day, s plan.Service) Service {
 		}
 	}
 	return service
+}
+
+func hasTile(menu []plan.Entry, id plan.ServiceID) bool {
+	return slices.ContainsFunc(menu, func(e plan.Entry) bool { return e.Service == id || hasTile(e.Entries, id) })
 }
 
 // Site returns a building.

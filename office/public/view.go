@@ -47,7 +47,7 @@ func Read(s *office.State, at queue.Moment) Reading {
 
 func read(s *office.State, tickets []int, at queue.Moment) Reading {
 	q := &s.Queue
-	r := Reading{at: at, day: queue.Day{Date: q.Day.Date, Open: q.Day.Open, Opens: q.Day.Opens, Closes: q.Day.Closes, Break: q.Day.Break}}
+	r := Reading{at: at, day: queue.Day{Date: q.Day.Date, Open: q.Day.Open, Opens: q.Day.Opens, Closes: q.Day.Closes, Break: q.Day.Break, Later: q.Day.Later}}
 	answers := Ask(q, nil, at) // the forecast comes later
 	r.queues, r.tickets = answers.readQueues(), answers.readTickets(tickets)
 	r.noteAlerts(s)

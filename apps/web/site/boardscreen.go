@@ -9,8 +9,10 @@ import (
 	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/public"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -107,7 +109,8 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 	calls, queues := v.callsAt(at), v.queuesAt(at)
 	held := slices.ContainsFunc(calls, func(c public.Shown) bool { return c.Stage.InHand() })
 	idle := !held && !slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Waiting > 0 && q.Risk != public.NotToday })
-	over := !slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Status != public.Closed })
+	over := !slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Status != public.Closed || v.servesBooked(q) })
+	issues := slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Status == public.Open })
 	day, today := v.live.Day, v.today()
 	night := v.stale && v.isClosed(at.site) && (idle || day.Date != today.String())
 	switch {
@@ -117,18 +120,19 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 		s.Greeting = greeting(v.t("hall.desk_closed"), at.name, v.shortName(at.desk.Department))
 	case at.desk.Number != 0:
 		v.showDesk(&s, at, calls, queues)
-	case night, !held && !day.Open, idle && (over || v.now() < day.Opens):
-		s.Greeting = greeting(v.t("hall.closed"), v.whyClosed(v.days.On(today).Site(at.site)), v.nextOpening(at.site))
+	case night, !held && !day.Open, idle && (over || v.now() < day.Opens && !issues):
+		s.Greeting = v.closedGreeting(at, queues)
 		v.showDropped(&s.Greeting, queues)
 	default:
-		s.Greeting = v.welcome(queues, over)
+		s.Greeting = v.welcome(at, queues)
 		s.Order = v.say(answer.Order(at.hall))
 		s.showAgain(calls, turn)
 		v.showQueues(&s, queues, turn)
 		v.showCalls(&s, calls, at.hall.ByRoom, turn)
 	}
 	if at.desk.Number == 0 && !s.Alarm && s.Warning == "" && s.Greeting.Dropped == "" && (!v.stale || night) {
-		if lines := v.differences(at.site, v.departmentsAt(at), s.Aside); len(lines) > 0 {
+		isShown := func(line string) bool { return len(s.Calls) == 0 && slices.Contains(s.Greeting.Lines, boardText(line)) }
+		if lines := slices.DeleteFunc(slices.Clone(v.differences(at.site, v.departmentsAt(at), s.Aside)), isShown); len(lines) > 0 {
 			s.Ahead = boardText(lines[turn%len(lines)])
 		}
 	}
@@ -227,21 +231,48 @@ func (v *visit) middayBreak(queues []public.Queue) string {
 	return v.say(answer.BreakUntil(queues[0].Back, v.zone))
 }
 
-func (v *visit) welcome(queues []public.Queue, over bool) boardGreeting {
+func (v *visit) closedGreeting(at boardPlace, queues []public.Queue) boardGreeting {
+	why, opens := cmp.Or(v.duty(at.site, v.departmentsAt(at)), v.whyClosed(at.site, nil)), v.nextOpening(at.site)
+	if next, ok := v.opening(at.site); ok && len(queues) > 0 {
+		day := v.days.On(calendar.DateOf(next, v.zone))
+		if !slices.ContainsFunc(queues, func(q public.Queue) bool { return !public.IsShut(v.days.Plan, day, q.Department) }) {
+			opens = "" // the building's next opening is not this hall's
+		}
+	}
+	return greeting(v.t("hall.closed"), why, opens)
+}
+
+func (v *visit) welcome(at boardPlace, queues []public.Queue) boardGreeting {
 	if midday := v.middayBreak(queues); midday != "" {
 		return greeting(midday, v.t("answer.place_kept"))
 	}
-	if over {
-		return greeting(v.t("hall.welcome"), v.t("hall.welcome_over"), v.t("hall.welcome_wait"))
+	if duty := v.duty(at.site, v.departmentsAt(at)); duty != "" {
+		return greeting(v.t("hall.on_duty"), duty, v.invitation(queues))
 	}
-	return greeting(v.t("hall.welcome"), v.t("hall.welcome_take"), v.t("hall.welcome_wait"))
+	if opens := v.live.Day.Opens; v.now() < opens {
+		return greeting(v.t("hall.welcome"), v.invitation(queues), v.t("answer.whole.begins", "Time", v.clock(opens)))
+	}
+	return greeting(v.t("hall.welcome"), v.invitation(queues), v.t("hall.welcome_wait"))
 }
 
-func (v *visit) whyClosed(o plan.Opening) string {
-	if o.Open || o.ByHand {
-		return ""
+// invitation tells a newcomer what to do. It sends nobody for a ticket outside the hours of tickets.
+func (v *visit) invitation(queues []public.Queue) string {
+	var from queue.Moment
+	var waiting int
+	for _, q := range queues {
+		if waiting += q.Waiting; q.From != 0 {
+			from = min(cmp.Or(from, q.From), q.From)
+		} else if q.Status != public.Closed {
+			return v.t("hall.welcome_take")
+		}
 	}
-	return v.why(o)
+	switch {
+	case from != 0:
+		return v.t("kiosk.off_stopped", "Time", v.clock(from))
+	case waiting == 0 && slices.ContainsFunc(queues, v.servesBooked): // those who hold a ticket would think it void
+		return v.t("answer.whole.by_appointment")
+	}
+	return v.t("hall.welcome_over")
 }
 
 // maxDropped numbers can be read; more get one sentence.

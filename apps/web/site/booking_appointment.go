@@ -10,6 +10,7 @@ import (
 	qrcode "github.com/skip2/go-qrcode"
 
 	"okienko/internal/mail/ical"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -78,8 +79,10 @@ type appointmentPage struct {
 	QR            qrPicture
 	Come, Last    string // when to come, and until when checking in keeps the time
 	Late          bool
-	Unattended    bool // it is today, and its clerk has left
-	CanWait       bool // for an earlier day
+	Unattended    bool     // it is today, and its clerk has left
+	Uncertain     bool     // a closure without an end has not withdrawn it yet
+	Notes         []string // the office's sentences for its day
+	CanWait       bool     // for an earlier day
 	Proposal      string
 	ProposalEnd   string
 	ProposalWhere string // if that is another place
@@ -158,8 +161,13 @@ func (v *bookingVisit) addArrival(data *appointmentPage) {
 	now := v.booker.office.Now()
 	last := data.At.Add(time.Duration(v.office.LateMinutes) * time.Minute)
 	data.QR = qrOf(booking.ScanText(data.Code))
-	open := v.days.On(v.dateOf(data.At)).Site(data.Building.ID).Hours
-	lead := hours.ArrivalLead(v.timeOfDay(data.At), open, time.Duration(v.office.EarlyMinutes)*time.Minute)
+	day, at := v.days.On(v.dateOf(data.At)), v.timeOfDay(data.At)
+	own := day.Service(data.View.Service)
+	data.Uncertain = own.NoEnd && !own.Hours.Holds(at, at+1)
+	for _, e := range v.sentencesOn(data.View.Service, day.Date) {
+		data.Notes = append(data.Notes, v.datedLine(calendartext.Hours(e.During), v.name(e.Sentence)))
+	}
+	lead := hours.ArrivalLead(at, day.Doors(data.Building.ID), time.Duration(v.office.EarlyMinutes)*time.Minute)
 	data.Come, data.Last = v.clock(data.At.Add(-lead)), v.clock(last)
 	data.Late = now > max(last, data.ExcusedUntil)
 	offer, _ := v.offerOf(data.View.Service)

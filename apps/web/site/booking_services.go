@@ -34,11 +34,13 @@ type serviceChoice struct {
 	Hint string
 }
 
-// showServices leads to the page of every service. Those that can be booked, online or by staff, come first.
+// showServices leads to the page of every service. Those for which one can only take a ticket are folded.
 func (v *bookingVisit) showServices() {
 	data := servicesPage{Search: len(v.office.Services) >= minServicesForSearch, Query: strings.TrimSpace(v.r.URL.Query().Get("q"))}
 	day, books := v.days.On(v.today()), v.office.Bookable()
-	isFirst := func(s public.Service) bool { return s.Bookable || s.ByStaff || !books }
+	isFirst := func(s public.Service) bool {
+		return s.Bookable || s.ByStaff || !books || s.NoTile || v.isByAppointment(s.ID)
+	}
 	if data.Query != "" {
 		data.Groups = v.search(data.Query)
 	} else {
@@ -58,9 +60,16 @@ func (v *bookingVisit) showServices() {
 
 func (v *bookingVisit) serviceChoice(s public.Service) serviceChoice {
 	c := serviceChoice{Service: s, Sign: document{Office: v.office}.SignOf(s.ID)}
+	day, seasons := v.days.On(v.today()).Service(s.ID), v.seasons(s.ID)
 	switch {
-	case v.days.On(v.today()).Rests(s.ID):
+	case day.Why == plan.NotOffered, day.Seasonal && seasons == nil:
 		c.Hint = v.t("offered.not_now")
+	case day.NoEnd && !day.Hours.Valid() && len(v.laterDates(s.ID)) == 0:
+		c.Hint = v.t("answer.whole.no_return")
+	case seasons != nil:
+		c.Hint = seasons[0]
+	case v.isByAppointment(s.ID):
+		c.Hint = v.t("answer.whole.by_appointment")
 	case s.ByStaff && !s.Bookable:
 		c.Hint = v.t("book.by_phone")
 	}

@@ -46,6 +46,7 @@ type timesPage struct {
 	Earlier, Later  string // links to more days
 	WalkInDay       string // today, if the first free time is far off and a ticket can be had now
 	MayWalkIn       bool
+	HasTickets      bool // at the kiosk, on some coming day
 }
 
 type dayOption struct {
@@ -64,6 +65,7 @@ type timeOption struct {
 // showTimes shows a few suggested times above the days, each of which unfolds without another request.
 func (v *bookingVisit) showTimes(status int, c chooser, days []booking.Day, focus timesFocus) {
 	data := timesPage{Service: c.service, Action: v.link(c.path, c.query()...), Why: focus.why, People: c.people, MayWalkIn: v.mayWalkIn(c.service)}
+	data.HasTickets = !c.service.NoTile && !v.isByAppointment(c.service.ID)
 	p := page{Back: v.link(c.back)}
 	if v.r.Method == http.MethodPost {
 		p.Here = data.Action
@@ -149,7 +151,8 @@ func (v *bookingVisit) walkInDay(c chooser, days []booking.Day) string {
 // mayWalkIn reports whether a ticket can be had now, and would be served.
 func (v *bookingVisit) mayWalkIn(s public.Service) bool {
 	o, _ := v.offerOf(s.ID)
-	return !v.stale && o.Status == public.Open && !o.Unattended() && o.Risk == "" && !o.Advice.Given()
+	hasTickets := !s.NoTile && !v.days.On(v.today()).Service(s.ID).IsByAppointment() // the queue follows a new plan a moment later
+	return !v.stale && hasTickets && o.Status == public.Open && !o.Unattended() && o.Risk == "" && !o.Advice.Given()
 }
 
 // byDay puts times, which are in order, under their days.

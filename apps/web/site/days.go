@@ -1,6 +1,7 @@
 package site
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/public"
+	"okienko/office/queue"
 )
 
 func (v *visit) today() calendar.Date { return v.dateOf(v.now()) }
@@ -32,7 +34,27 @@ func (v *visit) opening(site plan.SiteID) (time.Time, bool) {
 	if v.hasBegun() && a.Opening(v.today()).Hours.From <= v.timeOfDay(v.now()) {
 		day.Open = false
 	}
-	return a.Next(day, v.now(), v.zone)
+	next := cachedForMinute(v, fmt.Sprint("opening ", site, day.Open), func() time.Time { // without an end it goes through two years
+		next, _ := a.Next(day, v.now(), v.zone)
+		return next
+	})
+	return next, !next.IsZero()
+}
+
+// hasNoReturn reports whether a building for which no opening is found is closed until further notice.
+func (v *visit) hasNoReturn(site plan.SiteID) bool {
+	return v.days.On(v.today().AddDays(maxDaysOff)).Site(site).NoEnd
+}
+
+// earlyTickets says from when kiosks give tickets before a building's opening, if they do.
+func (v *visit) earlyTickets(site plan.SiteID, opens queue.Moment) string {
+	day := v.days.On(v.dateOf(opens))
+	for _, s := range v.office.Services {
+		if early := day.Service(s.ID).Early; early.Valid() && early.To == v.timeOfDay(opens) && v.siteOf(s.ID) == site {
+			return v.t("kiosk.off_stopped", "Time", timeText(early.From)) + "."
+		}
+	}
+	return ""
 }
 
 func (v *visit) siteOf(id plan.ServiceID) plan.SiteID {
@@ -51,6 +73,7 @@ func (v *visit) closureOf(o public.ServiceOffer) public.Advice {
 		}
 	case o.Advice.Cause == public.Absence:
 		return o.Advice
+	case o.ByAppointment:
 	case o.Status == public.Closed, o.Status == public.SoldOut, o.Status == public.TooLate && o.Staffed:
 		if advice := v.closureFrom(o.Service, today); advice.Given() {
 			return advice
@@ -66,9 +89,11 @@ const maxDaysOff = 31
 func (v *visit) closureFrom(id plan.ServiceID, date calendar.Date) public.Advice {
 	for range maxDaysOff {
 		switch day := v.days.On(date).Service(id); {
+		case day.Why == plan.OutOfSeason:
+			return v.closedAdvice(id, date)
 		case day.Hours.Valid(), !day.IsOffered():
 			return public.Advice{}
-		case day.Why == plan.ByException, day.Why == plan.ByAbsence && day.Planned.Valid():
+		case day.Why == plan.ByException, day.Why == plan.ByAbsence && (day.Planned.Valid() || day.Usual.Within(day.Building).Valid()):
 			return v.closedAdvice(id, date)
 		}
 		date = date.AddDays(1)
@@ -80,7 +105,7 @@ func (v *visit) closedAdvice(id plan.ServiceID, date calendar.Date) public.Advic
 	if v.olderMember {
 		return v.releasedAdvice(id, date)
 	}
-	return public.ClosedOn(v.days, id, date)
+	return cachedForMinute(v, "closed "+string(id)+" "+date.String(), func() public.Advice { return public.ClosedOn(v.days, id, date) })
 }
 
 // venue is where to go for a service on one day.

@@ -2,14 +2,12 @@ package site
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/public"
 )
 
 // audience gives the words of its sentences their language's marks.
@@ -31,17 +29,14 @@ func (v *visit) differences(site plan.SiteID, departments []plan.DepartmentID, b
 	})
 }
 
-// comingClosures returns the sentences about the next days on which a service or its building is closed against its week.
-func (v *visit) comingClosures(s public.Service) []string {
-	return cachedForMinute(v, "closures "+string(s.ID), func() (lines []string) {
-		a := v.audience(v.siteOf(s.ID), []plan.DepartmentID{s.Department})
-		for _, n := range a.Notices(v.local(v.now())) {
-			isClosed := !n.Hours.Valid() && !n.Place.Moved && n.Kind != hours.OfWeekday
-			if n.Subjects = nil; isClosed && !n.Today && (n.Services == nil || slices.Contains(n.Services, s.ID)) {
-				lines = append(lines, a.Sentence(n, v.lang, hours.In(v.lang)))
-			}
+// duty says what is open in a building that is otherwise closed today, until that ends.
+func (v *visit) duty(site plan.SiteID, departments []plan.DepartmentID) string {
+	return cachedForMinute(v, fmt.Sprint("duty ", site, departments), func() string {
+		a := v.audience(site, departments)
+		if n, has := a.Duty(v.local(v.now())); has {
+			return a.Sentence(n, v.lang, hours.In(v.lang))
 		}
-		return lines
+		return ""
 	})
 }
 
@@ -76,10 +71,10 @@ func (v *visit) openingDay(a hours.Audience, d hours.Day) openingDay {
 		day.Hours = v.t("kiosk.closed_day")
 	}
 	for _, n := range a.On(date) {
-		switch n.Kind {
-		case hours.OfService:
+		switch {
+		case n.Kind == hours.OfService, n.Kind == hours.OfWeekday && d.Span == "": // a duty is never folded
 			day.Dated = append(day.Dated, a.What(n, v.lang, hours.In(v.lang)))
-		case hours.OfWeekday:
+		case n.Kind == hours.OfWeekday:
 			day.Weekly = append(day.Weekly, a.What(n, v.lang, hours.In(v.lang)))
 		}
 	}
@@ -88,7 +83,19 @@ func (v *visit) openingDay(a hours.Audience, d hours.Day) openingDay {
 
 // why names the holiday, or gives the office's own reason for a day's hours.
 func (v *visit) why(o plan.Opening) string {
+	if e, _ := v.days.Plan.Entry(o.Entry); e.Sentence.Main() != "" {
+		return v.name(e.Sentence)
+	}
 	why := hours.Why(o.Day)
 	why.Words = v.marker().own(why.Words)
 	return v.say(why)
+}
+
+// whyClosed gives the reason for which a building is closed all today, unless some lines say it already.
+func (v *visit) whyClosed(site plan.SiteID, said []string) string {
+	o := v.days.On(v.today()).Site(site)
+	if why := v.why(o); !o.Open && !o.ByHand && !isSaid(said, why) {
+		return why
+	}
+	return ""
 }

@@ -42,14 +42,14 @@ func (v *visit) now() queue.Moment {
 }
 
 // isClosed reports whether a building is closed now, by its hours or because staff have ended the day.
-// The midday break of an open day does not close it.
+// The breaks of an open day do not close it, and a duty opens it.
 func (v *visit) isClosed(site plan.SiteID) bool {
 	if day := v.live.Day; v.hasBegun() && (!day.Open || !v.hasWeek(site)) {
 		return !day.Open
 	}
-	open, now := v.days.On(v.today()).Site(site).Hours, v.timeOfDay(v.now())
+	open, now := v.days.On(v.today()).Doors(site), v.timeOfDay(v.now())
 	if v.hasBegun() {
-		open.Break = calendar.Break{}
+		open = calendar.Span{From: open.From, To: open.To}
 	}
 	return !open.Holds(now, now+1)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/internal/text/answer"
+	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -29,8 +30,11 @@ type nowPage struct {
 // building is one site of the office now.
 type building struct {
 	Name        string
-	Closed      bool // it issues no tickets, and nobody waits
-	Alert       bool // an alert has stopped it
+	Closed      bool   // it issues no tickets, and nobody waits
+	Alert       bool   // an alert has stopped it
+	Duty        string // what is open although it is closed today
+	Why         string // it is closed today, unless Differences say that
+	EmbeddedWhy string // the same, for the page that has no Differences
 	Opens       string
 	Until       string // when its last tickets are issued
 	Services    []queueLine
@@ -109,38 +113,58 @@ func (v *visit) nowPage() nowPage {
 		p.Bookable, p.ComeBack = false, v.comeBackAdvice()
 	}
 	for _, site := range v.office.Sites {
-		b := building{Name: v.name(site.Name), Closed: true}
-		issues := false
-		var queues []public.Queue
-		for _, q := range v.live.Queues {
-			if d, _ := v.office.Department(q.Department); d.Site == site.ID {
-				queues = append(queues, q)
-				a := public.Answer{Offer: q.Offer, People: cmp.Or(q.Ahead, q.Waiting)}
-				b.Departments = append(b.Departments, v.queueLine(v.name(d.Name), a, v.sharedClosure(q)))
-				issues = issues || q.Status == public.Open || q.From != 0
-				b.Alert = q.Status == public.Alert
-				b.Closed = b.Closed && q.Status == public.Closed && (q.Waiting == 0 || q.Risk == public.NotToday)
-			}
-		}
-		v.listServices(&b, queues)
-		b.Differences, b.Days = v.differences(site.ID, nil, false), v.comingDays(site.ID)
-		if v.stale && v.isClosed(site.ID) { // the last that was heard may be from before closing time
-			b.Closed = true
-			b.Alert = false
-			issues = false
-		}
-		if b.Closed {
-			b.Services = v.closedServices(queues)
-		}
-		if !issues {
-			b.Opens = v.nextOpening(site.ID)
-		}
-		if len(b.Departments) > 0 {
+		if b := v.building(site); len(b.Departments) > 0 {
 			p.Buildings = append(p.Buildings, b)
 		}
 	}
 	p.Several = len(p.Buildings) > 1
 	return p
+}
+
+func (v *visit) building(site public.Site) building {
+	b := building{Name: v.name(site.Name), Closed: true, Duty: v.duty(site.ID, nil), Days: v.comingDays(site.ID)}
+	admits := false
+	var queues []public.Queue
+	for _, q := range v.live.Queues {
+		if d, _ := v.office.Department(q.Department); d.Site == site.ID {
+			queues = append(queues, v.withoutIdle(q, b.Duty != ""))
+			a := public.Answer{Offer: q.Offer, People: cmp.Or(q.Ahead, q.Waiting)}
+			b.Departments = append(b.Departments, v.queueLine(v.name(d.Name), a, v.sharedClosure(q)))
+			admits = admits || q.Status == public.Open || q.From != 0 || v.servesBooked(q)
+			b.Alert = q.Status == public.Alert
+			b.Closed = b.Closed && q.Status == public.Closed && !v.servesBooked(q) && (q.Waiting == 0 || q.Risk == public.NotToday)
+		}
+	}
+	v.listServices(&b, queues)
+	b.Differences = v.differences(site.ID, nil, false)
+	if b.Duty != "" && v.days.On(v.today()).Site(site.ID).Usual.To <= v.timeOfDay(v.now()) { // or the closure's line names it
+		b.Differences = append([]string{b.Duty}, b.Differences...)
+	}
+	if v.stale && v.isClosed(site.ID) { // the last that was heard may be from before closing time
+		b.Closed, b.Alert, admits = true, false, false
+	}
+	if b.Closed {
+		b.Services = v.closedServices(queues)
+	}
+	if !admits {
+		b.Opens = v.nextOpening(site.ID)
+	}
+	b.Why, b.EmbeddedWhy = v.whyClosed(site.ID, b.Differences[:min(1, len(b.Differences))]), cmp.Or(b.Duty, v.whyClosed(site.ID, nil))
+	return b
+}
+
+// servesBooked reports whether a department that gives no tickets has opened for those with an appointment.
+func (v *visit) servesBooked(q public.Queue) bool {
+	return slices.ContainsFunc(q.Services, func(o public.ServiceOffer) bool { return o.ByAppointment && v.now() >= v.live.Day.Opens })
+}
+
+// withoutIdle leaves out the services that nobody expects today: those out of season, and all but a duty's.
+func (v *visit) withoutIdle(q public.Queue, onlyDuty bool) public.Queue {
+	day := v.days.On(v.today())
+	q.Services = slices.DeleteFunc(slices.Clone(q.Services), func(o public.ServiceOffer) bool {
+		return o.Status == public.Closed && o.Waiting == 0 && (day.Service(o.Service).Why == plan.OutOfSeason || onlyDuty && !day.Service(o.Service).Hours.Valid())
+	})
+	return q
 }
 
 // listServices names each service, since residents know what they come for and not who deals with it.
@@ -149,7 +173,7 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 	for _, q := range queues {
 		last = max(last, q.Until)
 	}
-	midday := sharedBreak(queues)
+	midday, today := sharedBreak(queues), v.days.On(v.today())
 	if last != 0 {
 		b.Until = v.ticketsUntil(last, midday)
 	}
@@ -162,6 +186,8 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 			case o.Advice.Concerns(o.Waiting):
 			case o.Sooner != 0:
 				line.Note = v.t("site.sooner", "Time", v.clock(o.Sooner))
+			case o.Status == public.Open && !hours.Access(today, o.Service).Empty():
+				line.Note = v.say(hours.Access(today, o.Service))
 			case o.Status == public.Open && (o.Until != last || o.Midday != midday):
 				line.Note = v.ticketsUntil(o.Until, o.Midday)
 			}
@@ -171,7 +197,10 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 				lines = withLine(lines, line)
 			}
 		}
-		b.Services = append(b.Services, v.underShortHeading(q, lines)...)
+		if b.Duty == "" { // or a department's name would promise all its services
+			lines = v.underShortHeading(q, lines)
+		}
+		b.Services = append(b.Services, lines...)
 	}
 	b.Unattended = strings.Join(unattended, betweenNames)
 }
@@ -254,7 +283,10 @@ func (v *visit) queueLine(name string, a public.Answer, absence public.Advice) q
 
 func (v *visit) nextOpening(site plan.SiteID) string {
 	if next, opens := v.opening(site); opens {
-		return v.opensAt(next)
+		return strings.TrimSpace(v.opensAt(next) + " " + v.earlyTickets(site, queue.At(next)))
+	}
+	if v.hasNoReturn(site) {
+		return v.t("answer.whole.no_return") + "."
 	}
 	return ""
 }

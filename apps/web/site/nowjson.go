@@ -65,6 +65,8 @@ type offerJSON struct {
 	From    time.Time     `json:"tickets_from,omitzero"`
 	Until   time.Time     `json:"tickets_until,omitzero"`
 	Sooner  time.Time     `json:"tickets_likely_until,omitzero"`
+
+	ByAppointment bool `json:"by_appointment,omitempty"`
 }
 
 type waitJSON struct {
@@ -164,7 +166,7 @@ func (v *visit) ticketsLeft(o public.ServiceOffer) *int {
 
 func (v *visit) offerJSON(o public.Offer) offerJSON {
 	j := offerJSON{Status: o.Status, Staffed: o.Staffed, From: v.optionalTime(o.From), Until: v.optionalTime(o.Until), Sooner: v.optionalTime(o.Sooner)}
-	j.Break, j.Back = o.Break, v.optionalTime(o.Back)
+	j.Break, j.Back, j.ByAppointment = o.Break, v.optionalTime(o.Back), o.ByAppointment
 	if o.Wait.Known {
 		j.Wait = &waitJSON{o.Wait.From, o.Wait.To}
 	}

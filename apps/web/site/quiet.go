@@ -70,7 +70,7 @@ func (v *visit) closedOn(day time.Weekday) (time.Time, bool) {
 	now := v.local(v.now())
 	at := now.AddDate(0, 0, int(7+day-now.Weekday())%7)
 	date := calendar.DateOf(at, v.zone)
-	return at, !slices.ContainsFunc(v.office.Sites, func(s public.Site) bool { return v.days.On(date).Site(s.ID).Open })
+	return at, !slices.ContainsFunc(v.office.Sites, func(s public.Site) bool { return v.days.On(date).Doors(s.ID).Valid() })
 }
 
 // quietPage shows the first wanted day within a week that has quiet hours.
@@ -121,10 +121,10 @@ func (v *visit) quietOn(q public.Quiet, date calendar.Date, today bool) (f quiet
 	for _, id := range q.Services {
 		service, _ := v.office.Service(id)
 		own := v.days.On(date).Service(id)
-		if own.Why == plan.ByException || !own.Hours.Valid() {
+		if own.Why == plan.ByException || !own.Hours.Valid() || own.IsByAppointment() || service.NoTile {
 			continue // its usual days say nothing about this one
 		}
-		f.open = own.Planned
+		f.open = own.Planned.Within(own.TicketLimit)
 		// A service that shares no hours with the others, such as a stopped one, is left out.
 		if left := v.stillIssued(id, f.open, date, today); left.Within(cmp.Or(coming, left)).Valid() {
 			coming, f.services = left.Within(cmp.Or(coming, left)), append(f.services, service)
@@ -144,13 +144,16 @@ func (v *visit) quietOn(q public.Quiet, date calendar.Date, today bool) (f quiet
 		f.minutes += h.Minutes
 	}
 	f.minutes = (f.minutes + len(run)/2) / len(run)
-	issued := calendar.Span{From: f.open.From, To: coming.To, Break: f.open.Break}
+	issued := calendar.Span{From: f.open.From, To: coming.To}
 	if today && coming.From > v.timeOfDay(v.now()) {
 		issued.From = coming.From
 	}
 	f.best = issued.Within(calendar.Span{
 		From: calendar.TimeOfDay(60 * run[0].Hour), To: calendar.TimeOfDay(60 * (run[len(run)-1].Hour + 1)),
-	}).Without(coming.Break)
+	}).Within(f.open)
+	for _, b := range coming.Breaks() {
+		f.best = f.best.Without(b)
+	}
 	return f, f.best.Valid()
 }
 

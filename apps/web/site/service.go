@@ -1,6 +1,7 @@
 package site
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 
@@ -15,15 +16,18 @@ import (
 // maxOpenDays is a working week.
 const maxOpenDays = 5
 
-// serviceFacts is the data of the template "service_facts": what somebody needs who comes without an appointment.
+// serviceFacts is the data of the template "service_facts": when, how and where to come.
 type serviceFacts struct {
 	AsOf     string
 	Now      queueLine // zero if the queue is not known
 	Alert    bool
 	NoDesk   bool
-	NoReturn bool // it has no day within a year
+	NoTile   bool
+	NoReturn string // says that it has no day within a year
 	Days     []serviceDay
-	Closures []string // why Days pass over a usual day
+	Notes    []string // see serviceNotes
+
+	ByAppointment bool // on all of Days
 
 	Where    string // on the first of Days
 	Building public.Site
@@ -32,6 +36,8 @@ type serviceFacts struct {
 
 type serviceDay struct {
 	Date, Hours string
+	Access      string // unless a ticket will do in all those hours
+	Early       string // from when kiosks give tickets, if before them
 	Where       string // if the days differ in that
 }
 
@@ -61,10 +67,10 @@ func (v *visit) bookingOutage() (status int, advice string) {
 
 func (v *visit) serviceFacts(s public.Service) serviceFacts {
 	o, isListed := v.offerOf(s.ID)
-	f := serviceFacts{AsOf: v.clock(v.asOf), Bring: s.Bring}
+	f := serviceFacts{AsOf: v.clock(v.asOf), Bring: s.Bring, NoTile: s.NoTile, ByAppointment: v.isByAppointment(s.ID)}
 	f.NoDesk = v.days.On(v.today()).Service(s.ID).Why == plan.NoDesk || v.olderMember && !isListed
 	switch {
-	case v.stale || !isListed:
+	case v.stale || !isListed, o.Status == public.Closed && v.days.On(v.today()).Service(s.ID).Why == plan.OutOfSeason:
 	case o.Status == public.Alert:
 		f.Alert = true
 	case o.Status == public.Closed && !(v.live.Day.Open && v.days.On(v.today()).Service(s.ID).Hours.Valid()):
@@ -72,14 +78,16 @@ func (v *visit) serviceFacts(s public.Service) serviceFacts {
 	default:
 		f.Now = v.serviceLine(o)
 	}
-	if f.Now.Says == "" || !v.closureOf(o).Given() { // or the wait has named the day of return
-		f.Closures = v.comingClosures(s)
-	}
-	first := v.today()
-	if dates := v.openDates(s.ID, o.Status); len(dates) > 0 {
+	withClosures := f.Now.Says == "" || !v.closureOf(o).Given() // or the wait has named the day of return
+	first, dates := v.today(), v.openDates(s.ID, o.Offer)
+	f.Notes = cachedForMinute(v, fmt.Sprint("notes ", s.ID, dates, withClosures), func() []string { return v.serviceNotes(s, dates, withClosures) })
+	switch {
+	case len(dates) > 0:
 		first, f.Days = dates[0], v.serviceDays(s.ID, dates)
-	} else {
-		f.NoReturn = !v.olderMember && !f.NoDesk && v.hasWeek(v.siteOf(s.ID))
+	case v.days.On(first).Service(s.ID).Seasonal:
+		f.NoReturn = v.t("offered.not_now")
+	case !v.olderMember && !f.NoDesk && v.hasWeek(v.siteOf(s.ID)):
+		f.NoReturn = v.t("answer.whole.no_return")
 	}
 	at := v.venueOn(s.ID, first)
 	f.Where, f.Building = v.where(at), at.Building
@@ -91,36 +99,54 @@ func (v *visit) closedLine(o public.ServiceOffer) queueLine {
 	if o.Advice = v.closureOf(o); o.Advice.Given() {
 		return v.serviceLine(o)
 	}
-	return queueLine{Says: v.t("kiosk.closed")}
+	line := queueLine{Says: v.t("kiosk.closed")}
+	if site := v.siteOf(o.Service); v.days.On(v.today()).Site(site).Entry == "" { // an entry's sentence is among the notes
+		line.Note = v.whyClosed(site, nil)
+	}
+	return line
 }
 
-// openDates returns the next days on which a ticket can be had.
-func (v *visit) openDates(id plan.ServiceID, status public.Status) (dates []calendar.Date) {
+// openDates returns the next days on which a service is served. Today counts while somebody can still get a turn.
+func (v *visit) openDates(id plan.ServiceID, o public.Offer) []calendar.Date {
 	if v.olderMember { // it does not tell a service's week
 		return nil
 	}
-	date := v.today()
-	isOver := v.hasBegun() && (!v.live.Day.Open || status == public.Closed || status == public.SoldOut)
-	if !isOver && v.timeOfDay(v.now()) < v.days.On(date).Service(id).Tickets.To {
-		dates = append(dates, date)
+	dates, today := v.laterDates(id), v.days.On(v.today()).Service(id)
+	last := today.Tickets.To
+	if o.ByAppointment || today.IsByAppointment() {
+		last = today.Hours.To
 	}
-	for len(dates) < maxOpenDays {
-		if date = v.days.NextOpen(id, date); date.IsZero() {
-			break
+	isOver := v.hasBegun() && (!v.live.Day.Open || o.Status == public.Closed && !o.ByAppointment || o.Status == public.SoldOut)
+	if !isOver && v.timeOfDay(v.now()) < last {
+		dates = append([]calendar.Date{v.today()}, dates...)
+	}
+	return dates[:min(len(dates), maxOpenDays)]
+}
+
+// laterDates returns the next days after today on which a service is served.
+func (v *visit) laterDates(id plan.ServiceID) []calendar.Date {
+	return cachedForMinute(v, "dates "+string(id), func() (dates []calendar.Date) {
+		for date := v.today(); len(dates) < maxOpenDays; dates = append(dates, date) {
+			if date = public.NextServed(v.days, id, date); date.IsZero() {
+				break
+			}
 		}
-		dates = append(dates, date)
-	}
-	return dates
+		return dates
+	})
+}
+
+// isByAppointment reports whether a service gives tickets neither today nor on its next days.
+func (v *visit) isByAppointment(id plan.ServiceID) bool {
+	hasTickets := func(date calendar.Date) bool { return v.days.On(date).Service(id).Tickets.Valid() }
+	dates := v.laterDates(id)
+	return len(dates) > 0 && !hasTickets(v.today()) && !slices.ContainsFunc(dates, hasTickets)
 }
 
 func (v *visit) serviceDays(id plan.ServiceID, dates []calendar.Date) (days []serviceDay) {
 	first := v.days.On(dates[0]).Place(id)
 	moves := slices.ContainsFunc(dates, func(date calendar.Date) bool { return v.days.On(date).Place(id) != first })
 	for _, date := range dates {
-		day := serviceDay{Date: i18n.ShortDate(v.lang, hours.Noon(date)), Hours: calendartext.Hours(v.days.On(date).Service(id).Tickets)}
-		if date == v.today() {
-			day.Date = v.t("differs.today")
-		}
+		day := v.serviceDay(id, v.days.On(date))
 		if moves && len(v.office.Sites) > 1 {
 			day.Where = v.where(v.venueOn(id, date))
 		} else if moves {
@@ -129,6 +155,26 @@ func (v *visit) serviceDays(id plan.ServiceID, dates []calendar.Date) (days []se
 		days = append(days, day)
 	}
 	return days
+}
+
+func (v *visit) serviceDay(id plan.ServiceID, on plan.Day) serviceDay {
+	own := on.Service(id)
+	day := serviceDay{Date: i18n.ShortDate(v.lang, hours.Noon(on.Date)), Hours: calendartext.Hours(own.Tickets), Access: v.say(hours.Access(on, id))}
+	if on.Date == v.today() {
+		day.Date = v.t("differs.today")
+	}
+	if day.Access != "" {
+		day.Hours = calendartext.Hours(own.Hours)
+	}
+	if own.Early.Valid() {
+		day.Early = v.t("kiosk.off_stopped", "Time", timeText(own.Early.From))
+	}
+	return day
+}
+
+// IsWalkIn reports whether a kiosk's ticket will do in all the hours of Days.
+func (f serviceFacts) IsWalkIn() bool {
+	return !f.NoTile && f.NoReturn == "" && !slices.ContainsFunc(f.Days, func(d serviceDay) bool { return d.Access != "" })
 }
 
 // Moves reports whether the days name their places themselves.

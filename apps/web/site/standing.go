@@ -16,14 +16,20 @@ func (v *visit) standing(t *public.Ticket) standing {
 	t = v.marker().ticket(*t)
 	var opens string
 	if isOverForToday(t) && !t.Advice.Given() {
-		if next, ok := v.opening(v.siteOf(t.Service)); ok {
-			switch date := calendar.DateOf(next, v.zone); {
-			case !v.days.On(date).Service(t.Service).Hours.Valid():
-				t.Advice = v.closedAdvice(t.Service, date)
-			case date.String() != v.live.Day.Date:
-				from, _, _ := v.days.On(date).Service(t.Service).Hours.On(date, v.zone)
-				opens = v.opensAt(from)
-			}
+		next, ok := v.opening(v.siteOf(t.Service))
+		date := calendar.DateOf(next, v.zone)
+		if own := v.laterDates(t.Service); len(own) > 0 && (!ok || own[0].Before(date)) { // a duty
+			date, ok = own[0], true
+		}
+		switch {
+		case !ok && v.hasNoReturn(v.siteOf(t.Service)):
+			t.Advice = public.Advice{Cause: public.Absence}
+		case !ok:
+		case !v.days.On(date).Service(t.Service).Hours.Valid():
+			t.Advice = v.closedAdvice(t.Service, date)
+		case date.String() != v.live.Day.Date:
+			from, _, _ := v.days.On(date).Service(t.Service).Hours.On(date, v.zone)
+			opens = v.opensAt(from)
 		}
 	}
 	var lines []string

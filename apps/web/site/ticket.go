@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"okienko/internal/text/answer"
+	"okienko/internal/text/calendartext"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -120,7 +121,7 @@ func (v *visit) ticketPage(h holder) ticketPage {
 	if at.Building.ID != "" && len(v.office.Sites) > 1 {
 		p.Building = &at.Building
 	}
-	p.Messages = v.messagesFor(t)
+	p.Messages = append(v.messagesFor(t), v.sentencesFor(t, date)...)
 	p.NeedsScan = h.id == "" && t.MayGiveUp
 	if h.id == "" || v.stale {
 		p.MayGiveUp = false
@@ -148,7 +149,7 @@ func (v *visit) dayOfVisit(t *public.Ticket) calendar.Date {
 func (v *visit) isInOneRoom(id plan.ServiceID, date calendar.Date) bool {
 	day := v.days.On(date)
 	at := day.Place(id)
-	return !v.olderMember && at.Room != "" && !slices.ContainsFunc(day.Desks(id), func(d plan.Desk) bool { return !at.Includes(day.DeskLocation(d)) })
+	return !v.olderMember && at.Room != "" && !slices.ContainsFunc(day.Desks(id), func(d plan.Desk) bool { return !at.Includes(day.LocationFor(d, id)) })
 }
 
 // staffMessage is a hall's message, with the language that it is written in.
@@ -175,6 +176,19 @@ func (v *visit) messagesFor(t *public.Ticket) (all []staffMessage) {
 		}
 	}
 	return all
+}
+
+// sentencesFor returns what the calendar says of the day on which a ticket is to be served.
+func (v *visit) sentencesFor(t *public.Ticket, date calendar.Date) []staffMessage {
+	if !t.Phase.Live() || t.Alert {
+		return nil
+	}
+	return cachedForMinute(v, "sentences "+string(t.Service)+" "+date.String(), func() (all []staffMessage) {
+		for _, e := range v.sentencesOn(t.Service, date) {
+			all = append(all, staffMessage{e.Sentence.LangIn(v.lang), v.datedLine(calendartext.Hours(e.During), e.Sentence.In(v.lang))})
+		}
+		return all
+	})
 }
 
 // title puts the ticket's standing into the browser's tab.

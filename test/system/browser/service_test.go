@@ -5,9 +5,11 @@ import (
 	"time"
 
 	"okienko/internal/text/i18n"
+	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/onlineoffice"
 	"okienko/test/system/browser"
 )
 
@@ -61,4 +63,51 @@ func TestTheSearchEndsAtAServiceByKeyboardAndWithoutScript(t *testing.T) {
 	b.Submit()
 	b.seesAtOnce("#hours dd")
 	b.audit("service-closed", "kiosk.closed")
+}
+
+func TestTheCalendarsEntriesAreAccessibleWithoutScript(t *testing.T) {
+	b, today := newBooker(t, "pl"), calendar.Date{Year: 2026, Month: time.November, Day: 23}
+	b.Tab = browser.Open(t).WithoutScript()
+	days := func(from, to int) calendar.Period { return calendar.Between(today.AddDays(from), today.AddDays(to)) }
+	only := func(id plan.ServiceID) plan.Subjects { return plan.Subjects{Services: []plan.ServiceID{id}} }
+	morning, afternoon := calendar.Span{From: 9 * 60, To: 12 * 60}, calendar.Span{From: 12 * 60, To: 15 * 60}
+	saturdays := calendar.Period{Days: []calendar.Range{{From: today.AddDays(-30)}}, Weekdays: []time.Weekday{time.Saturday}, Nth: []int{2}}
+	why := plan.Names{PL: "Dzień wolny za święto przypadające w sobotę. Pisma można zostawić w skrzynce przy wejściu od strony parkingu."}
+	b.office.Staff.Until("the level", func(s *office.State) bool { return s.Machines.Level == office.Level })
+	b.office.Change(func(p *plan.Plan) { p.Rules.TicketsBefore = 15 })
+	booked := b.office.Book(onlineoffice.At("30 11:00"))
+	for _, e := range []plan.CalendarEntry{
+		{ID: "apart", What: plan.OtherAccess, Who: only("identity-card"), When: days(1, 2), Access: plan.BothWays, TicketHours: morning, BookingHours: afternoon},
+		{ID: "saturday", What: plan.OnDuty, Who: only("identity-card"), When: saturdays, Hours: morning},
+		{ID: "room", What: plan.OtherRoom, Who: only("identity-card"), When: days(7, 7), Room: "12", Sentence: plan.Names{PL: "Wejście od podwórza."}},
+		{ID: "season", What: plan.OfferedOnly, Who: only("eu-funds"), When: days(14, 30), Access: plan.AppointmentsOnly},
+		{ID: "duty", What: plan.OnDuty, Who: only("death"), When: days(0, 0), Hours: morning},
+		{ID: "off", What: plan.Closed, Who: plan.Subjects{Office: true}, When: days(0, 0), Sentence: why},
+	} {
+		b.office.Staff.Must(queue.SaveEntry{Entry: e})
+	}
+	b.office.Until("only the duty has a queue", func() bool { b.open("/"); return b.Has(".queues > div:only-child") })
+	for _, b.lang = range i18n.Codes() {
+		b.open("/")
+		b.audit("entries-now", "hall.hours")
+		b.open(cards)
+		var size int
+		if b.Eval(`performance.getEntriesByType("navigation")[0].encodedBodySize`, &size); size == 0 || size > 4000 {
+			t.Errorf("%s has %d bytes, want 1 to 4000", b.Address(), size)
+		}
+		b.TabTo("#facts summary")
+		b.Press("\r")
+		b.audit("entries-times", "servicepage.hours")
+	}
+	b.open("/book?q=fundusze")
+	b.audit("entries-search", "book.all_services")
+	b.TabTo(".choice")
+	b.Submit()
+	b.audit("entries-season", "kiosk.by_appointment")
+	b.open("/" + booked.Page())
+	b.audit("entries-booked", "book.booked_heading")
+	b.Tab = browser.Open(t)
+	b.open("/tv/main")
+	b.expect("hall.on_duty")
+	b.Picture("board-duty.uk")
 }

@@ -1,0 +1,123 @@
+package site
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/hours"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/public"
+)
+
+// serviceNotes returns what a list of a service's open days leaves unsaid.
+func (v *visit) serviceNotes(s public.Service, dates []calendar.Date, withClosures bool) []string {
+	lines := slices.Concat(v.seasons(s.ID), v.monthlyDays(s.ID))
+	a := v.audience(v.siteOf(s.ID), []plan.DepartmentID{s.Department})
+	for _, n := range a.Notices(v.local(v.now())) {
+		isClosure := withClosures && n.IsClosure() && n.Kind != hours.OfWeekday && !n.Today
+		if n.Subjects = nil; (isClosure || n.Kind == hours.OfNewWeek) && (n.Services == nil || slices.Contains(n.Services, s.ID)) {
+			lines = append(lines, a.Sentence(n, v.lang, hours.In(v.lang)))
+		}
+	}
+	for _, date := range slices.Concat(v.comingWeek(), dates) {
+		for _, e := range v.sentencesOn(s.ID, date) {
+			if sentence := v.name(e.Sentence); !isSaid(lines, sentence) {
+				lines = append(lines, v.withDays(e, sentence))
+			}
+		}
+	}
+	return lines
+}
+
+func (v *visit) comingWeek() (dates []calendar.Date) {
+	for i := range len(calendar.Week{}) {
+		dates = append(dates, v.today().AddDays(i))
+	}
+	return dates
+}
+
+// sentencesOn returns the entries whose sentences somebody should read who comes for a service on a date. That of new
+// usual hours is left to their announcement, which ends.
+func (v *visit) sentencesOn(id plan.ServiceID, date calendar.Date) []*plan.CalendarEntry {
+	return slices.DeleteFunc(v.days.On(date).ServiceSentences(id), func(e *plan.CalendarEntry) bool {
+		isOver := date == v.today() && e.During.Valid() && e.During.To <= v.timeOfDay(v.now())
+		return isOver || e.What == plan.OtherHours && e.IsLasting()
+	})
+}
+
+func isSaid(lines []string, sentence string) bool {
+	words := strings.TrimSuffix(unmarked(sentence), ".")
+	return slices.ContainsFunc(lines, func(line string) bool { return strings.Contains(unmarked(line), words) })
+}
+
+// withDays puts an entry's days and hours before a text, unless it holds always.
+func (v *visit) withDays(e *plan.CalendarEntry, text string) string {
+	days, when := calendartext.Hours(e.During), e.When
+	when.FurtherNotice = when.FurtherNotice || e.IsIndefinite()
+	if !e.IsLasting() || len(e.When.Weekdays) > 0 || !e.When.Has(v.today()) {
+		days = commaList(v.comingPart(when), days)
+	}
+	return v.datedLine(days, text)
+}
+
+func (v *visit) datedLine(days, text string) string {
+	if days == "" {
+		return text
+	}
+	letters := []rune(days)
+	letters[0] = unicode.ToUpper(letters[0])
+	return v.t("differs.line", "Days", string(letters), "What", text)
+}
+
+// comingPart words a period without its ranges that are over.
+func (v *visit) comingPart(p calendar.Period) string {
+	p.Days = slices.DeleteFunc(slices.Clone(p.Days), func(r calendar.Range) bool { return !r.To.IsZero() && r.To.Before(v.today()) })
+	return hours.When(p, v.today(), v.lang)
+}
+
+// comingEntries returns those of a service that match and have not ended.
+func (v *visit) comingEntries(id plan.ServiceID, match func(*plan.CalendarEntry) bool) (all []*plan.CalendarEntry) {
+	p := v.days.Plan
+	for i := range p.Calendar {
+		if e := &p.Calendar[i]; match(e) && !e.When.EndsBefore(v.today()) && slices.Contains(p.ServicesOf(*e), id) {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+// seasons returns one line with all the days to which entries limit a service, if any do.
+func (v *visit) seasons(id plan.ServiceID) []string {
+	var days []string
+	for _, e := range v.comingEntries(id, func(e *plan.CalendarEntry) bool { return e.What == plan.OfferedOnly }) {
+		days = append(days, v.comingPart(e.When))
+	}
+	if days == nil {
+		return nil
+	}
+	return []string{v.t("servicepage.season", "Days", strings.Join(days, "; "))}
+}
+
+// monthlySearchDays is long enough for a fifth Saturday.
+const monthlySearchDays = 125
+
+// monthlyDays words the days of each month on which a service has other hours. The next may be weeks away.
+func (v *visit) monthlyDays(id plan.ServiceID) (lines []string) {
+	for _, e := range v.comingEntries(id, func(e *plan.CalendarEntry) bool { return len(e.When.Nth) > 0 && e.What != plan.OfferedOnly }) {
+		for date := range e.When.Dates(v.today(), monthlySearchDays) {
+			day := v.days.Plan.On(date)
+			if own := day.Service(id); own.Entry == e.ID && own.Hours == own.Planned && own.Hours != own.Usual {
+				what := v.t("differs.closed")
+				if own.Hours.Valid() {
+					what = commaList(v.t("differs.open", "Hours", calendartext.Hours(own.Hours)), v.say(hours.Access(day, id)))
+				}
+				lines = append(lines, v.datedLine(v.comingPart(e.When), what))
+				break
+			}
+		}
+	}
+	return lines
+}
