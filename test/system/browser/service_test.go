@@ -75,6 +75,7 @@ func TestTheCalendarsEntriesAreAccessibleWithoutScript(t *testing.T) {
 	why := plan.Names{PL: "Dzień wolny za święto przypadające w sobotę. Pisma można zostawić w skrzynce przy wejściu od strony parkingu."}
 	b.office.Staff.Until("the level", func(s *office.State) bool { return s.Machines.Level == office.Level })
 	b.office.Change(func(p *plan.Plan) { p.Rules.TicketsBefore = 15 })
+	b.office.Staff.Must(queue.TakeDesk{Desk: "desk-5", Clerk: "Anna"})
 	booked := b.office.Book(onlineoffice.At("30 11:00"))
 	for _, e := range []plan.CalendarEntry{
 		{ID: "apart", What: plan.OtherAccess, Who: only("identity-card"), When: days(1, 2), Access: plan.BothWays, TicketHours: morning, BookingHours: afternoon},
@@ -86,7 +87,7 @@ func TestTheCalendarsEntriesAreAccessibleWithoutScript(t *testing.T) {
 	} {
 		b.office.Staff.Must(queue.SaveEntry{Entry: e})
 	}
-	b.office.Until("only the duty has a queue", func() bool { b.open("/"); return b.Has(".queues > div:only-child") })
+	b.office.Until("only the duty has a queue", func() bool { b.open("/"); return b.Has(".queues > div:only-child") && !b.Has(".unattended") })
 	for _, b.lang = range i18n.Codes() {
 		b.open("/")
 		b.audit("entries-now", "hall.hours")

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/status/feed"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -54,7 +55,7 @@ func TestAClosureThatNoEntryCanHoldRemainsANotice(t *testing.T) {
 		"one screen":    func(w *window) { w.Press("part_when"); w.Pick("audience", "screen:library") },
 		"an older office": func(w *window) {
 			w.State.Machines.Level = plan.StaffLevel - 1
-			w.ScreensReport("foyer")
+			w.Tell(feed.News{State: w.State, Now: w.Now})
 		},
 	} {
 		w := as(t, contenttest.Editor)
@@ -71,5 +72,14 @@ func TestTheHoursLeadWhoeverPublishesToHerUnitsCalendar(t *testing.T) {
 	w.Says("osoba, która publikuje")
 	w = as(t, contenttest.Editor)
 	begin(w, signage.Hours)
-	equal(t, "the way is offered", w.Offers("change_hours"), true)
+	w.Press("change_hours")
+	w.Type("days", "2.12", "day_hours", "10-16")
+	w.Press("changes", "apply")
+	equal(t, "entries", entriesOf(w), []string{"hours [gok] [{2026-12-02 2026-12-02}] - "})
+}
+
+func TestTheListLeadsToAClosuresEntry(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("closed_today", "publish", "closure_0", "remove", "apply")
+	equal(t, "entries", len(entriesOf(w)), 0)
 }
