@@ -24,6 +24,9 @@ func TestAppointmentsFollowRandomEntries(t *testing.T) {
 			for range 6 {
 				s.bookAnyFreeTime(what, random)
 			}
+			if step == 2 && seed%4 == 0 { // chance seldom leaves appointments undecided
+				s.do(queue.SaveEntry{Entry: entry{ID: "ill", What: plan.Away, Who: bothDesks, When: sinceDay(25), WithdrawUntil: november(25)}})
+			}
 			s.changeAnyEntry(what, random)
 			s.checkPlaces(what)
 			for day := range s.Queue.Plan.HoursFrom(november(25), 9) {

@@ -48,7 +48,9 @@ func (r *resolver) ticketLimit() calendar.Span {
 
 // Bookable returns the hours from whose start an offer's slots for a service are counted. A slot must also lie
 // within the service's hours.
-func (d Day) Bookable(o Offer, id ServiceID) calendar.Span { return d.BookableBy(o, id, d.PlannedHours) }
+func (d Day) Bookable(o Offer, id ServiceID) calendar.Span {
+	return d.BookableBy(o, id, d.PlannedHours)
+}
 
 // BookableBy is like Bookable, for a caller who caches PlannedHours.
 func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHours) calendar.Span {
