@@ -39,6 +39,9 @@ type appointmentFacts struct {
 func (v *bookingVisit) facts(view booking.View) appointmentFacts {
 	service, _ := v.office.Service(view.Service)
 	at := v.venueOn(view.Service, v.dateOf(view.At))
+	if view.Place.Site != "" {
+		at = v.venueAt(view.Service, view.Place)
+	}
 	var party string
 	if max(service.People, view.People) > 1 {
 		party = v.say(phrase.Plural("common.people", max(1, view.People)))

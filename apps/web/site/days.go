@@ -120,7 +120,10 @@ type venue struct {
 func (v *visit) where(at venue) string { return commaList(v.name(at.Building.Name), at.Room) }
 
 func (v *visit) venueOn(id plan.ServiceID, date calendar.Date) venue {
-	p := v.days.On(date).Place(id)
+	return v.venueAt(id, v.days.On(date).Place(id))
+}
+
+func (v *visit) venueAt(id plan.ServiceID, p plan.Place) venue {
 	at := venue{Room: place(v.lang, v.marker().room(p.Room), v.marker().floor(p.Floor)), Moved: p.Moved}
 	at.Building, _ = v.office.Site(p.Site)
 	service, _ := v.office.Service(id)
