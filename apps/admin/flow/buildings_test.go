@@ -94,14 +94,14 @@ func TestTheViewingDistanceIsAmongAScreensSettings(t *testing.T) {
 	}
 }
 
-func TestAnEditorsComputerShowsAManagerOnlyContent(t *testing.T) {
+func TestAnEditorsComputerShowsAManagerOnlyContentAndUnitsDays(t *testing.T) {
 	g := withScreens(t)
 	g.m.cfg.OnlyEdits = true
 	g.signInAs("zofia", pins["zofia"])
 	g.press(string(section.Screens))
 	p := g.m.Page()
-	if len(p.Frame.Entries) != 2 || len(p.Frame.Foot) > 0 {
-		t.Errorf("the sidebar has the entries %+v and buttons %+v, want two entries and no buttons", p.Frame.Entries, p.Frame.Foot)
+	if len(p.Frame.Entries) != 3 || len(p.Frame.Foot) > 0 {
+		t.Errorf("the sidebar has the entries %+v and buttons %+v, want three entries and no buttons", p.Frame.Entries, p.Frame.Foot)
 	}
 	for id, want := range map[string]bool{"picture": true, "sources": true, "restart": false, "screen_settings": false, "computer": false, "plays": false} {
 		if _, has := p.Item(id); has != want {

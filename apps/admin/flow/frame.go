@@ -97,7 +97,7 @@ func (m Model) frame() *page.Frame {
 	if m.offersRestart() {
 		f.Foot = append(f.Foot, frameButton(installedID, "restart.new_version", "repeat", ""))
 	}
-	if m.hidesDraft() {
+	if m.hidesDraft() || m.hidesEntry() {
 		f.Foot = append(f.Foot, frameButton(draftID, "frame.draft", "", ""))
 	}
 	if m.offersAlert() && (!m.screens.Alerting() || m.needsSignIn() || m.screens.Proving()) {

@@ -58,3 +58,8 @@ func (m Model) hasCalendar() bool {
 		return !m.auth.NeedsPIN() || p.MayInUnit(m.auth.who, plan.PublishContent, u.ID)
 	})
 }
+
+// hidesEntry reports whether the calendar's form is out of sight with an entry that is not applied.
+func (m Model) hidesEntry() bool {
+	return m.dates.Unsaved() && (m.tab != section.Hours || m.showsSetup()) && m.offers(section.Hours) && !m.screens.Alerting()
+}

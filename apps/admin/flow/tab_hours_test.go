@@ -87,6 +87,9 @@ func TestTheWeekLiesBelowTheCalendarAndLeadsBackToItsForm(t *testing.T) {
 	g.write("days", "18.01")
 	g.reads("8:00–13:00")
 	g.press(string(section.Now))
+	g.press(draftID)
+	g.reads("8:00–13:00")
+	g.press(string(section.Now))
 	if g.tell(CloseAsked{}); slices.Contains(g.sent, Intent(CloseWindow{})) {
 		t.Error("the window closes over an entry that is not applied")
 	}

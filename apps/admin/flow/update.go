@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/dates"
 	"okienko/apps/admin/flow/nav"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
@@ -105,6 +106,8 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.open(section.Open{Entry: m.wayBack.to})
 	case id == awaitedID:
 		return m.showAwaited()
+	case id == draftID && !m.hidesDraft() && m.hidesEntry():
+		return m.open(section.Open{Entry: section.Hours, Item: dates.Item})
 	case id == draftID:
 		return m.openReview()
 	case id == aboutID:

@@ -14,24 +14,27 @@ import (
 // wordedEntry is a stored entry as the list says it.
 type wordedEntry struct {
 	plan.CalendarEntry
-	days, effect string
+	text string
+	next calendar.Date // its next day, or its first if it is over
 }
 
-// wordEntries returns the calendar's entries and the plan's older ones, by their first days.
+// wordEntries returns the calendar's entries and the plan's older ones, by their next days.
 func (m *Model) wordEntries() []wordedEntry {
 	all := builder.Map(slices.Concat(m.plan.Calendar, m.plan.OldEntries()), m.worded)
-	slices.SortStableFunc(all, func(a, b wordedEntry) int { return a.When.Bounds().From.Compare(b.When.Bounds().From) })
+	slices.SortStableFunc(all, func(a, b wordedEntry) int { return a.next.Compare(b.next) })
 	return all
 }
 
 func (m *Model) worded(e plan.CalendarEntry) wordedEntry {
-	lang := m.win.Lang
-	return wordedEntry{e, hours.When(e.When, m.today(), lang), hours.Effect(m.plan, e, lang, hours.In(lang))}
+	for d := range e.When.Dates(m.today(), searchDays) {
+		return wordedEntry{e, m.sentenceOf(e), d}
+	}
+	return wordedEntry{e, m.sentenceOf(e), e.When.Bounds().From}
 }
 
 func (m *Model) sentenceOf(e plan.CalendarEntry) string {
-	w := m.worded(e)
-	return w.days + " · " + w.effect
+	lang := m.win.Lang
+	return hours.When(e.When, m.today(), lang) + " · " + hours.Effect(m.plan, e, lang, hours.In(lang))
 }
 
 // entryList lists the entries of the chosen days, or else all that still do something. Each leads to its form.
@@ -49,14 +52,18 @@ func (pb *pageBuilder) entryList() {
 		if chosen.Days == nil && isOver && !stillCloses || chosen.Days != nil && !overlap(chosen, e.When) || !pb.isInScope(&e.CalendarEntry) {
 			continue
 		}
-		effect := phrase.Words(e.effect)
+		text := phrase.Words(e.text)
 		if stillCloses {
-			effect = phrase.T("dates.season_over", "Entry", e.effect)
+			text = phrase.T("dates.season_over", "Entry", e.text)
 		}
-		rows = append(rows, page.Row{ID: string(e.ID), Text: phrase.Words(e.days), Order: int64(i), Cells: builder.Cells(effect)})
+		rows = append(rows, page.Row{ID: string(e.ID), Text: text})
 	}
 	open := func(i int) { pb.openEntry(plan.CalendarEntry{ID: plan.EntryID(rows[i].ID)}) }
-	pb.Table("entered", rows, open, "dates.days", head).Empty = phrase.T(empty)
+	if rows == nil {
+		pb.Note(page.Info, phrase.T(empty))
+		return
+	}
+	pb.Rows(page.Block{Kind: page.List, ID: "entered", Text: phrase.T(head), Bare: true, Rows: rows}, open)
 }
 
 func overlap(a, b calendar.Period) bool {

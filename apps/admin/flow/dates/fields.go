@@ -16,7 +16,7 @@ import (
 func answer[T any](m *Model, change func(T)) func(T) {
 	return func(v T) {
 		change(v)
-		m.form.isTouched = true
+		m.form.isTouched, m.form.isWarned = true, false
 		m.compose()
 	}
 }
@@ -46,7 +46,9 @@ func (pb *pageBuilder) fields() {
 		b := &pb.Page.Right[i]
 		at := slices.IndexFunc(pb.draft.faults, func(one fault) bool { return one.id == b.ID })
 		if at >= 0 && b.ID != f.editedField && (f.showsMissing || b.Value != "") {
-			b.Fault = pb.draft.faults[at].why
+			if b.Fault = pb.draft.faults[at].why; b.Kind == page.Choice && !b.Hint.Empty() { // it takes the place of what the question is about
+				b.Fault = phrase.Words(pb.say(b.Fault) + " " + pb.say(b.Hint))
+			}
 		}
 	}
 }
@@ -72,6 +74,9 @@ func (pb *pageBuilder) effectFields() {
 		}
 		if pb.storesEntries() {
 			pb.subjectField(standInsID, "dates.stand_ins", "dates.nobody", others, f.standIns, func(s subject) { f.standIns = toggled(f.standIns, s) })
+		}
+		if len(pb.subjectsFor(plan.Away)) < len(pb.plan.Desks) {
+			pb.SmallPrint(phrase.T("dates.other_stand_ins"))
 		}
 	}
 }

@@ -60,6 +60,7 @@ type form struct {
 	showsRepeat, showsMore bool
 	showsMissing           bool   // empty fields count as faults
 	editedField            string // its fault waits until it is left
+	isWarned               bool   // that beginning another entry drops this one
 	isTouched              bool
 	colleague              phrase.Text // what somebody else has done to the entry meanwhile
 }
@@ -103,6 +104,12 @@ func (f *form) setPeriod(p calendar.Period, lang string) {
 
 // openEntry shows the form of a stored entry, or begins one with what is filled in.
 func (m *Model) openEntry(e plan.CalendarEntry) {
+	if m.Unsaved() && !m.form.isWarned && !m.nav.Busy() {
+		m.form.isWarned = true
+		m.nav.GoHome()
+		m.nav.Warn(phrase.T("dates.apply_first"))
+		return
+	}
 	stored, isStored := m.plan.Entry(e.ID)
 	if isStored {
 		e = stored

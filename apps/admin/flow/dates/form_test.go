@@ -239,8 +239,18 @@ func TestTheExamplesOfHintsAndHandbookAreRead(t *testing.T) {
 		"days=24 i 31.12", "days=od 1.03", "days=do odwołania", "days=wtorki do 23.03", "days=druga sobota miesiąca", "days=з 1.03", "days=24 і 31.12",
 		"kind=Other; day_hours=do 13", "day_hours=od 10", "day_hours=до 13", "day_hours=з 10",
 	} {
-		if w.do(steps); w.m.draft.faults != nil {
+		if w.do(steps); slices.ContainsFunc(w.m.draft.faults, func(f fault) bool { return f.id == daysID || f.id == hoursID }) {
 			t.Errorf("%s: got %v, want it read", steps, w.m.draft.faults)
+		}
+	}
+}
+
+func TestANewEntryDropsNoFinishedOneUnasked(t *testing.T) {
+	for steps, want := range map[string]string{"days=2.12; kind=Closed": "2.12", "days=2.12; kind=Closed; add calendar": "", "days=2.12": "", "entered=": ""} {
+		w := sit(t, town())
+		w.enter("days=1.12; kind=Closed")
+		if w.do(steps + "; add calendar"); w.block(daysID).Value != want {
+			t.Errorf("%s: got the days %q, want %q", steps, w.block(daysID).Value, want)
 		}
 	}
 }

@@ -69,12 +69,13 @@ func (g grid) dayRow(d calendar.Date, isFirst bool) page.Row {
 		return row
 	}
 	building := day.Site(g.scope.site(g.plan))
-	lines := []page.Cell{first, cell(page.Plain, g.accessLine(day))}
+	lines := []page.Cell{first}
 	for _, e := range g.shown {
 		if len(lines) < maxLines && e.When.Has(d) {
 			lines = append(lines, g.labels(day, e)...)
 		}
 	}
+	lines = append(lines, cell(page.Plain, g.accessLine(day)))
 	if building.Why == calendar.ByHoliday {
 		lines = append(lines, cell(page.Plain, g.say(hours.Why(building.Day))))
 	}
@@ -85,7 +86,7 @@ func (g grid) dayRow(d calendar.Date, isFirst bool) page.Row {
 			lines = append(lines, cell(page.Dim, g.say(phrase.T("dates.changed_today"))))
 		}
 	}
-	if row.On && g.Unsaved() && (open.Valid() || usual.Valid()) {
+	if row.On && g.Unsaved() && (open.Valid() || usual.Valid() && building.Holiday == "") {
 		lines = append(lines, cell(page.Dim, g.say(phrase.T("dates.not_applied"))))
 	}
 	row.Cells = only(lines, func(c page.Cell) bool { return !c.Text.Empty() })

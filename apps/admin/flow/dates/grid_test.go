@@ -44,7 +44,7 @@ func TestOfEndedEntriesOnlyASeasonStaysListed(t *testing.T) {
 	}
 	w.reads("Over, so closed now")
 	w.do("entered=; remove")
-	w.reads("on all its usual days again")
+	w.reads("all its usual days again")
 }
 
 func TestAClickDoesNotMoveAnEntryThatWasOnlyLookedAt(t *testing.T) {

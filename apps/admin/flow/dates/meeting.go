@@ -26,8 +26,8 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 	weight := page.Info
 	for i := 0; i < len(m.entries) && compared < maxCompared && len(lines) < maxMeetings; i++ {
 		other := &m.entries[i].CalendarEntry
-		isAnswered := slices.Contains(e.Keeps, other.ID) || slices.Contains(e.Cancels, other.ID)
-		if other.ID == e.ID || other.ID == m.form.old.ID || other.What == plan.OnlySentence || isAnswered {
+		isAsked := slices.ContainsFunc(m.draft.questions, func(q question) bool { return q.id == dutyID+string(other.ID) })
+		if other.ID == e.ID || other.ID == m.form.old.ID || other.What == plan.OnlySentence || isAsked {
 			continue
 		}
 		days := m.sharedDates(e.When, other.When)
@@ -39,8 +39,8 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 			continue
 		}
 		compared++
-		if key := verdict(o.next, e.ID, other.ID, subjects, days); key != "" {
-			if lines = append(lines, m.say(phrase.T(key, "Entry", m.sentenceOf(*other)))); key == otherHolds {
+		if key := verdict(o.next, e.ID, other.ID, subjects, days); key != "" && (key != bothHold || isOfPlace(e) == isOfPlace(other)) {
+			if lines = append(lines, m.say(phrase.T(key, "Entry", m.entries[i].text))); key == otherHolds {
 				weight = page.Warning
 			}
 		}
@@ -49,6 +49,9 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 		o.note("meets", weight, phrase.Words(strings.Join(lines, "\n")))
 	}
 }
+
+// isOfPlace tells rooms and absences from hours. That one of each holds together needs no saying.
+func isOfPlace(e *plan.CalendarEntry) bool { return e.What == plan.Away || e.What == plan.OtherRoom }
 
 // sharedSubjects returns some of the buildings, units and services that both entries speak of.
 func sharedSubjects(p *plan.Plan, a, b *plan.CalendarEntry) []subject {

@@ -81,6 +81,7 @@ func (m *Model) blockerOf(c change, next *plan.Plan, isThorough bool) phrase.Tex
 	case comingCount(next, today) > max(plan.MaxEntries, comingCount(m.plan, today)):
 		return phrase.T("dates.too_many", "Number", strconv.Itoa(plan.MaxEntries))
 	case c.from.ID != "" && e.When.Bounds().From.Before(today): // what is left of it may be a weekend
+	case !isThorough && m.draft.faults != nil: // an answer may yet give it an effect
 	case (isThorough || len(m.firstDates(e.When)) < sampleDates) && !m.hasEffect(c, next):
 		return m.noEffectText(&e)
 	}

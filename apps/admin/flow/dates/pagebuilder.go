@@ -69,7 +69,7 @@ func (pb *pageBuilder) button(id, label string, do func()) screen.Item {
 }
 
 func (pb *pageBuilder) calendarPage() {
-	pb.Page.Focus, pb.Page.Share = monthID, 0.68
+	pb.Page.Focus, pb.Page.Share = monthID, 0.67
 	if !pb.isForTyping {
 		pb.header()
 		pb.UseColumn(&pb.Page.Top)

@@ -96,7 +96,9 @@ func (pb *pageBuilder) reviewPage() {
 	if !c.to.WithdrawUntil.IsZero() {
 		pb.Fact("dates.withdraw", phrase.Words(calendartext.Date(c.to.WithdrawUntil)))
 	}
-	if pb.consequences(o, &c.to); len(o.lost) == 0 && o.blocker.Empty() && len(pb.plan.Appointments) > 0 && !pb.keepsOnlyUnits() {
+	if pb.consequences(o, &c.to); !c.to.WithdrawUntil.IsZero() {
+		pb.SmallPrint(phrase.T("dates.withdraw_hint"))
+	} else if len(o.lost) == 0 && o.blocker.Empty() && len(pb.plan.Appointments) > 0 && !pb.keepsOnlyUnits() {
 		pb.SmallPrint(phrase.T("dates.nobody_loses"))
 	}
 	apply := pb.Bind(page.Primary(applyID, phrase.T("setup.do_apply"), ""), pb.apply)

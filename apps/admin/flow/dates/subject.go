@@ -148,7 +148,9 @@ func (m *Model) nameOf(s subject) string {
 		name = unit.Name
 	case departmentKind:
 		department, _ := p.Department(plan.DepartmentID(s.id))
-		name = department.Name
+		if name = department.Short; name.Main() == "" {
+			name = department.Name
+		}
 	case serviceKind:
 		service, _ := p.Service(plan.ServiceID(s.id))
 		name = service.Name

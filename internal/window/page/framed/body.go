@@ -154,6 +154,9 @@ const (
 
 // blocks returns blocks in their rows.
 func (w *Window) blocks(blocks []page.Block, width float32, where placement) piece {
+	if len(blocks) > 1 && blocks[0].Kind == page.Month {
+		return monthAbove(w.blocks(blocks[:1], width, where), w.blocks(blocks[1:], width, where))
+	}
 	var rows []piece
 	for len(blocks) > 0 {
 		widths := w.firstRowWidths(blocks, width, where)

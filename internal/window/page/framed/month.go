@@ -83,11 +83,24 @@ func (w *Window) month(b page.Block) piece {
 	}}.atMost(monthHeadHeight + lines*maxWeekHeight)
 }
 
-// dayWidths gives less room to a weekday that is closed in all the weeks.
+// monthAbove gives a month the same height whatever fits below it, so that a click does not move the days.
+func monthAbove(month, below piece) piece {
+	const share = 0.72
+	all := stack(gap, month, below)
+	all.draw = func(r rect) {
+		month.draw(r.CutTop(max(month.minHeight, min(float32(int(r.H*share)), r.H-gap-below.minHeight))))
+		r.CutTop(gap)
+		below.draw(r)
+	}
+	return all
+}
+
+// dayWidths gives less room to a weekday that is closed in all the weeks, and has no duty.
 func dayWidths(days []page.Row, width float32) (widths [weekDays]float32) {
 	const closedShare = 0.72
 	for i, day := range days {
-		if widths[i%weekDays] = max(widths[i%weekDays], closedShare); !day.Off {
+		isMarked := slices.ContainsFunc(day.Cells, func(c page.Cell) bool { return c.Tone == page.Bad })
+		if widths[i%weekDays] = max(widths[i%weekDays], closedShare); !day.Off || isMarked {
 			widths[i%weekDays] = 1
 		}
 	}
@@ -222,7 +235,7 @@ func (w *Window) dayTexts(r rect, day page.Row, lines []string, isToday bool) (i
 		if wraps {
 			w.Paragraph(line, text, t)
 		} else {
-			w.Text(line, text, t)
+			w.Text(line, w.cutBeforeFigures(text, t, r.W), t)
 		}
 	}
 	return isWhole
@@ -235,6 +248,25 @@ func (w *Window) fittedHours(text string, t surface.Type, width float32) string 
 	}
 	if w.widest(strings.Fields(text), t) > width {
 		text = strings.ReplaceAll(text, "–", "– ")
+	}
+	return text
+}
+
+// cutBeforeFigures ends a long line before the time or number that would be cut in half.
+func (w *Window) cutBeforeFigures(text string, t surface.Type, width float32) string {
+	if w.Width(text, t) <= width {
+		return text
+	}
+	var kept string
+	for word := range strings.SplitSeq(text, " ") {
+		if w.Width(kept+word+"…", t) <= width {
+			kept += word + " "
+			continue
+		}
+		if kept != "" && strings.ContainsAny(word, "0123456789") {
+			return strings.TrimSpace(kept) + "…"
+		}
+		break
 	}
 	return text
 }
