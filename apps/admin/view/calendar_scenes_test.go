@@ -107,7 +107,7 @@ func shorterHours(more ...flow.Msg) flow.Model {
 	p := withAnnex()
 	p.Hours.Closures = nil
 	return openIn(p, "calendar", append([]flow.Msg{
-		pickIn("month", "2026-12-09/2026-12-15"), choose("kind", 1), write("day_hours", "7-13"), write("day_reason", "Remont"), choose("beyond", 1),
+		pickIn("month", "2026-12-09/2026-12-15"), choose("kind", 1), write("day_hours", "7-13"), write("day_reason", "Remont"), choose("own_week", 1),
 	}, more...)...)
 }
 

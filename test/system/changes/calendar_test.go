@@ -135,7 +135,7 @@ func (o *town) changeSomeDays(ofService bool) {
 	}
 	// Nothing opens a service in a closed building, since the hall is compared with the building's hours.
 	o.tell(page.Chose{ID: "shorter", Option: o.random.IntN(2)}, page.Chose{ID: "open_anyway", Option: 1}, page.Chose{ID: "beyond", Option: 1})
-	o.tell(page.Picked{ID: "access", Row: "=both"})
+	o.tell(page.Chose{ID: "own_week", Option: o.random.IntN(2)}, page.Picked{ID: "access", Row: "=both"})
 	for _, button := range []string{"changes", "apply", "back", "cancel"} { // one without an effect is given up
 		o.press(button)
 	}

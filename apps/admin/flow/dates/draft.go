@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -64,6 +65,28 @@ func (m *Model) compose() {
 	m.draft.dates = m.firstDates(c.e.When)
 	c.askQuestions()
 	m.draft.outlook = m.outlookOf(m.formChange(), false)
+}
+
+// reword puts a changed sentence into the draft without comparing any days, which is slow in a large office.
+// It reports false if the draft has to be made anew.
+func (m *Model) reword() bool {
+	d, lang := &m.draft, m.form.shownLang(m.win.Lang)
+	if d.next == nil || !m.storesEntries() {
+		return false
+	}
+	c, faults, before := composer{m, &m.form, &d.entry, m.plan}, len(d.faults), d.entry.Sentence.In(lang)
+	d.faults = slices.Clip(d.faults)
+	d.entry.Sentence = c.names(sentenceID, m.form.sentence)
+	d.entry = m.plan.Tidied(d.entry)
+	c.check()
+	after, isShown := d.entry.Sentence.In(lang), false
+	d.lines = builder.Map(d.lines, func(line string) string {
+		if ours, found := strings.CutSuffix(line, " "+before); found {
+			line, isShown = ours+" "+after, true
+		}
+		return line
+	})
+	return isShown && after != "" && len(d.faults) == faults
 }
 
 func (m *Model) formChange() change { return change{from: m.form.old, to: m.draft.entry} }

@@ -2,6 +2,7 @@ package dates
 
 import (
 	"slices"
+	"strings"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/hours"
@@ -34,7 +35,8 @@ func (m *Model) worded(e plan.CalendarEntry) wordedEntry {
 
 func (m *Model) sentenceOf(e plan.CalendarEntry) string {
 	lang := m.win.Lang
-	return hours.When(e.When, m.today(), lang) + " · " + hours.Effect(m.plan, e, lang, hours.In(lang))
+	text := []rune(hours.When(e.When, m.today(), lang) + " · " + hours.Effect(m.plan, e, lang, hours.In(lang)))
+	return strings.ToUpper(string(text[0])) + string(text[1:])
 }
 
 // entryList lists the entries of the chosen days, or else all that still do something. Each leads to its form.

@@ -167,7 +167,12 @@ func (f *form) shownLang(usual string) string { return cmp.Or(f.lang, usual) }
 func (pb *pageBuilder) namesField(id, label string, names *plan.Names) {
 	f, main := &pb.form, pb.plan.Lang()
 	lang := f.shownLang(main)
-	b := pb.Field(id, phrase.T(label), names.Only(lang), answer(pb.Model, func(text string) { *names.At(lang) = text }))
+	b := pb.Field(id, phrase.T(label), names.Only(lang), func(text string) {
+		*names.At(lang), f.isTouched, f.isWarned = text, true, false
+		if id != sentenceID || !pb.reword() {
+			pb.compose()
+		}
+	})
 	if b.Form, b.Empty = true, phrase.Words(names.Only(main)); b.Empty.Empty() && id == sentenceID && !f.is(plan.OnlySentence) {
 		b.Empty = phrase.T("dates.sentence_empty")
 	}

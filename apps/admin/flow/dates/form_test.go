@@ -167,7 +167,7 @@ func TestSheSeesWhichEntryHolds(t *testing.T) {
 
 func TestABuildingsOwnWeekIsAskedAbout(t *testing.T) {
 	for _, level := range []int{plan.ExceptionLevel, plan.StaffLevel} {
-		for steps, want := range map[string]string{"7-13; beyond=Yes": "7:00–13:00", "7-13; beyond=No": "10:00–13:00", "10-12": "10:00–12:00"} {
+		for steps, want := range map[string]string{"7-13; own_week=Yes": "7:00–13:00", "7-13; own_week=No": "10:00–13:00", "10-12": "10:00–12:00"} {
 			w := sitAt(t, town(withAnnex), level)
 			w.enter("days=1-8.12; kind=Other; day_hours=" + steps)
 			w.shows("Annex", december(2), want)
@@ -251,6 +251,25 @@ func TestANewEntryDropsNoFinishedOneUnasked(t *testing.T) {
 		w.enter("days=1.12; kind=Closed")
 		if w.do(steps + "; add calendar"); w.block(daysID).Value != want {
 			t.Errorf("%s: got the days %q, want %q", steps, w.block(daysID).Value, want)
+		}
+	}
+}
+
+func TestEachLetterOfTheSentenceGivesTheLinesThatAWholeLookWould(t *testing.T) {
+	const sentence = "closed. Wejście od ul. Polnej, 2!"
+	for _, steps := range []string{"kind=Closed", "kind=Only; who=Kasa", "kind=Other; day_hours=9-12", "kind=Closed; who=Biblioteka"} {
+		w := sit(t, town(withAnnex))
+		w.do("days=1-3.12; " + steps)
+		for end := range sentence + " " {
+			w.tell(page.Typed{ID: sentenceID, Text: sentence[:end]})
+			whole := w.m
+			if whole.compose(); !slices.Equal(w.m.draft.lines, whole.draft.lines) {
+				t.Fatalf("%s: got %q, want %q", steps, w.m.draft.lines, whole.draft.lines)
+			}
+		}
+		w.do("day_reason=" + strings.Repeat("a", plan.MaxText+1))
+		if w.block(sentenceID).Fault.Empty() {
+			t.Errorf("%s: a sentence that is too long has no fault", steps)
 		}
 	}
 }

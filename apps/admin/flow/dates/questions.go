@@ -18,6 +18,7 @@ const (
 	otherDaysID = "other_days"
 	shorterID   = "shorter"
 	beyondID    = "beyond"
+	ownWeekID   = "own_week"
 	anywayID    = "open_anyway"
 	dutyID      = "duty " // before the duty's id
 )
@@ -154,20 +155,19 @@ func (c composer) askBeyond() {
 	if e.What != plan.OtherHours && e.What != plan.OfferedOnly || !e.HasHours() {
 		return
 	}
+	cutWithout := func(free plan.CalendarEntry) []subject {
+		return subjectsIn(only(c.shiftsBy(c.with(*e), free), shift.gains))
+	}
+	everywhere := *e
+	everywhere.Who.Sites = joined(named(c.base, e)...).Sites
+	if cut := only(cutWithout(everywhere), ofKind(siteKind)); cut != nil && c.ask(yesOrNo(ownWeekID, "dates.ask.own_week", phrase.Words(c.namesOf(cut)), no)) == yes {
+		e.Who.Sites = append(e.Who.Sites, joined(cut...).Sites...)
+	}
 	free := *e
-	free.Beyond = c.storesEntries() && len(e.Who.Departments)+len(e.Who.Services) > 0
-	free.Who.Sites = joined(named(c.base, e)...).Sites
-	cut := subjectsIn(only(c.shiftsBy(c.with(*e), free), shift.gains))
-	if cut == nil {
-		e.Beyond = free.Beyond && c.f.old.Beyond
-		return
-	}
-	q := yesOrNo(beyondID, "dates.ask.beyond", phrase.Text{}, no)
-	if cut[0].is(siteKind) {
-		q.text, q.hint = phrase.T("dates.ask.own_week"), phrase.Words(c.namesOf(cut))
-	}
-	if c.ask(q) == yes {
-		e.Beyond, e.Who.Sites = free.Beyond, append(e.Who.Sites, joined(cut...).Sites...)
+	if free.Beyond = true; c.storesEntries() && cutWithout(free) != nil {
+		e.Beyond = c.ask(yesOrNo(beyondID, "dates.ask.beyond", phrase.Text{}, no)) == yes
+	} else {
+		e.Beyond = c.f.old.Beyond
 	}
 }
 
@@ -217,14 +217,18 @@ func (c composer) askDuties() {
 		differs := func(a, b plan.CalendarEntry) bool {
 			return days != nil && shifts(c.with(a), c.with(b), append(named(c.base, duty), named(c.base, c.e)...), days) != nil
 		}
-		id := dutyID + string(duty.ID)
+		id, old := dutyID+string(duty.ID), &c.f.old
+		wasAnswered := slices.Contains(old.Keeps, duty.ID) || slices.Contains(old.Cancels, duty.ID)
 		if differs(keeps, cancels) {
 			q := yesOrNo(id, "dates.ask.duty", phrase.Words(c.sentenceOf(*duty)), yes)
 			if differs(keeps, *c.e) {
 				q.unsaid = no
 			}
-			c.ask(q)
-		} else if !slices.Contains(c.f.old.Keeps, duty.ID) && !slices.Contains(c.f.old.Cancels, duty.ID) {
+			isAsBefore := old.ID == c.e.ID && isSame(plan.CalendarEntry{Who: old.Who, When: old.When}, plan.CalendarEntry{Who: c.e.Who, When: c.e.When})
+			if c.ask(q) == q.unsaid && !wasAnswered && isAsBefore { // the duty may hold in part, which no answer says
+				continue
+			}
+		} else if !wasAnswered {
 			continue
 		}
 		switch c.f.texts[id] {

@@ -95,11 +95,11 @@ func monthAbove(month, below piece) piece {
 	return all
 }
 
-// dayWidths gives less room to a weekday that is closed in all the weeks, and has no duty.
+// dayWidths gives less room to a weekday that is closed in all the weeks, as usual.
 func dayWidths(days []page.Row, width float32) (widths [weekDays]float32) {
 	const closedShare = 0.72
 	for i, day := range days {
-		isMarked := slices.ContainsFunc(day.Cells, func(c page.Cell) bool { return c.Tone == page.Bad })
+		isMarked := slices.ContainsFunc(day.Cells, func(c page.Cell) bool { return c.Tone == page.Bad || c.Tone == page.Strong })
 		if widths[i%weekDays] = max(widths[i%weekDays], closedShare); !day.Off || isMarked {
 			widths[i%weekDays] = 1
 		}
