@@ -151,7 +151,7 @@ func (o *town) readCalendar(scope string) shownHours {
 		month, _ := o.window.Page().Block("month")
 		for _, day := range month.Rows {
 			date, _ := calendar.ParseDate(day.ID)
-			shown[date], _ = calendartext.ReadHours(day.Cells[0].Text.Words)
+			shown[date] = firstSpan(day.Cells[0].Text.Words)
 		}
 	}
 	return shown
