@@ -147,15 +147,30 @@ func (d Day) Span() calendar.Span {
 // searchDays is how far ahead a service's next day is looked for.
 const searchDays = 366
 
-// NextOpen returns the first day after a date on which a service is served. It is zero if that is more than a year away.
+// NextOpen returns the first day after a date on which a service is served. It is zero if none can be promised within
+// a year: a duty some weeks into a closure without an end is not the end of that.
 func (all Days) NextOpen(id ServiceID, after calendar.Date) calendar.Date {
-	for range searchDays {
-		after = after.AddDays(1)
-		switch day := all.On(after).Service(id); {
-		case day.Hours.Valid():
-			return after
-		case !day.IsOffered() && day.Why != OutOfSeason:
+	return all.next(id, after, func(day ServiceDay) bool { return day.Hours.Valid() })
+}
+
+// NextWithTickets is like NextOpen, for somebody who has no appointment.
+func (all Days) NextWithTickets(id ServiceID, after calendar.Date) calendar.Date {
+	return all.next(id, after, func(day ServiceDay) bool { return day.Tickets.Valid() })
+}
+
+func (all Days) next(id ServiceID, date calendar.Date, suits func(ServiceDay) bool) calendar.Date {
+	// A whole week tells a closure without an end from one that holds only on some weekdays.
+	for n, withoutEnd := 0, 0; n < searchDays && withoutEnd < len(calendar.Week{}); n++ {
+		date = date.AddDays(1)
+		switch day := all.On(date).Service(id); {
+		case suits(day):
+			return date
+		case day.Why > OutOfSeason:
 			return calendar.Date{}
+		case day.NoEnd && !day.Hours.Valid():
+			withoutEnd++
+		default:
+			withoutEnd = 0
 		}
 	}
 	return calendar.Date{}

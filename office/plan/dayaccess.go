@@ -10,11 +10,14 @@ import (
 func (e *dayEntry) setsAccess() bool { return e.Access != "" && e.what != Closed }
 
 // accessHours returns the part of the day whose access an entry decides. An evening's duty says nothing of the morning.
-func (e *dayEntry) accessHours(date calendar.Date) calendar.Span {
-	if e.what != OnDuty || !e.Hours.Valid() && e.Week == (calendar.Week{}) {
+func (r *resolver) accessHours(e *dayEntry) calendar.Span {
+	switch {
+	case e.what != OnDuty || !e.HasHours():
 		return e.during()
+	case e.Opens+e.Closes > 0:
+		return calendar.AllDay().Outside(r.withoutDuties().hours)
 	}
-	return cmp.Or(e.Hours, e.Week[date.Weekday()])
+	return cmp.Or(e.Hours, e.Week[r.weekday])
 }
 
 // replaced returns some hours with a part of the day taken from others.
@@ -41,7 +44,7 @@ func (r *resolver) ticketLimit() calendar.Span {
 		if e.depth < setBy {
 			hours = hours.Within(limit)
 		}
-		limit, setBy = replaced(limit, e.accessHours(r.date), hours), max(setBy, e.depth)
+		limit, setBy = replaced(limit, r.accessHours(e), hours), max(setBy, e.depth)
 	}
 	return limit
 }
@@ -55,20 +58,25 @@ func (d Day) Bookable(o Offer, id ServiceID) calendar.Span {
 // BookableBy is like Bookable, for a caller who caches PlannedHours.
 func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHours) calendar.Span {
 	hours := o.Hours[d.Date.Weekday()]
-	if !o.WhenOpen && !d.hasAccessEntry(id) {
+	if o.WhenOpen {
+		hours = planned(id).Open
+	}
+	if !d.hasAccessEntry(id) {
 		return hours
 	}
-	who := d.plan.ofServiceID(id)
-	byAppointment := who.planned != nil && who.planned.ByAppointment
-	open := planned(id).Open
-	if o.WhenOpen {
-		hours = open
+	offered, open, r := hours, planned(id).Open, d.resolver(d.plan.ofServiceID(id))
+	needsBooking := unnamed // how narrowly it was said that some hours have no tickets; nothing wider takes their appointments
+	if s := r.who.planned; s != nil && s.ByAppointment {
+		needsBooking = asService
 	}
-	offered := hours
-	for _, e := range d.entriesFor(who) {
-		part := e.accessHours(d.Date)
-		switch {
-		case !e.setsAccess(), byAppointment && e.depth < asService && (e.Access == TicketsOnly || e.what == OtherAccess):
+	for _, e := range r.entries {
+		if !e.setsAccess() || e.depth < needsBooking && (e.Access == TicketsOnly || e.what == OtherAccess) {
+			continue
+		}
+		if e.Access == AppointmentsOnly || e.Access == BothWays && e.TicketHours.Valid() {
+			needsBooking = max(needsBooking, e.depth)
+		}
+		switch part := r.accessHours(&e); {
 		case e.Access == TicketsOnly:
 			hours = hours.Outside(part)
 		case e.BookingHours.Valid():

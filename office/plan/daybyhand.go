@@ -26,6 +26,16 @@ func (d Day) Barred(id ServiceID) calendar.Span {
 	return hours.Outside(day.Planned)
 }
 
+// Reopened returns the day without the entries that make it a day off for the whole office, since staff have opened it.
+func (d Day) Reopened() Day {
+	if d.Span().Valid() {
+		return d
+	}
+	return d.without(func(e *CalendarEntry) bool {
+		return e.What == Closed && !e.During.Valid() && (e.Who.Office || len(e.Who.Sites) == len(d.plan.Sites))
+	})
+}
+
 // Amend returns what some entries make of the hours that staff have given a service by hand. Each entry decides only the
 // part of the day of which it speaks.
 func (d Day) Amend(id ServiceID, hours calendar.Span, by []EntryID) calendar.Span {
@@ -35,7 +45,7 @@ func (d Day) Amend(id ServiceID, hours calendar.Span, by []EntryID) calendar.Spa
 		switch {
 		case !slices.Contains(by, e.ID):
 		case e.what == OnDuty:
-			hours = hours.Union(planned.Within(e.accessHours(d.Date)))
+			hours = hours.Union(planned.Within(r.accessHours(&e)))
 		case !e.setsHours(), d.Without(e.ID).planned(service).Planned == planned:
 		case e.OnlyShorter:
 			hours = r.hoursBy(&e, hours)

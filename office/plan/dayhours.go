@@ -45,8 +45,14 @@ func (d Day) resolver(who subject) resolver {
 		r.calendar, r.calendar.Holidays = u.Hours, p.Hours.Holidays
 	}
 	r.stored, r.officeHours = d.openingBy(r.calendar), p.Hours.Week[r.weekday]
-	r.hasOwnWeek = len(r.entries) > 0 && len(p.Sites) > 1 && r.calendar.Week != p.Hours.Week
+	givesWeek := func(e dayEntry) bool {
+		return e.depth == asSite && e.setsHours() && e.IsLasting() && e.Opens+e.Closes == 0
+	}
+	r.hasOwnWeek = len(r.entries) > 0 && len(p.Sites) > 1 && (r.calendar.Week != p.Hours.Week || slices.ContainsFunc(r.entries, givesWeek))
 	r.hasException = who.planned != nil && !d.isUsual && slices.ContainsFunc(who.planned.Exceptions, func(x Exception) bool { return x.Has(d.Date) })
+	if len(r.entries) > 0 {
+		r.addStored()
+	}
 	return r
 }
 
@@ -71,23 +77,23 @@ func (r *resolver) isInSeason() bool {
 type outcome struct {
 	hours     calendar.Span
 	cause     Cause
+	length    int  // of the entry that is the cause
 	onHoliday bool // they were given for this very date
 }
 
+// set keeps the shorter entry as the cause, since the hours end with it. So a lunch break hides no summer hours.
 func (o *outcome) set(hours calendar.Span, by *dayEntry) {
-	if hours != o.hours {
-		o.hours, o.cause = hours, by.cause()
+	if hours != o.hours && (!hours.Valid() || o.length == 0 || by.length <= o.length) {
+		o.cause, o.length = by.cause(), by.length
 	}
+	o.hours = hours
 }
 
 func (r *resolver) resolve() (calendar.Span, Cause) {
 	if len(r.entries) == 0 {
 		return r.withoutEntries(), Cause{}
 	}
-	r.addStored()
-	result := r.ofBuilding()
-	r.narrow(&result, asUnit, asDesk)
-	r.close(&result, nil)
+	result := r.withoutDuties()
 	var duties outcome
 	for i := range r.entries {
 		if e := &r.entries[i]; e.what == OnDuty && !(e.depth == asOffice && r.hasOwnWeek) {
@@ -104,6 +110,13 @@ func (r *resolver) resolve() (calendar.Span, Cause) {
 		return all, duties.cause
 	}
 	return result.hours, result.cause
+}
+
+func (r *resolver) withoutDuties() outcome {
+	o := r.ofBuilding()
+	r.narrow(&o, asUnit, asDesk)
+	r.close(&o, nil)
+	return o
 }
 
 func (r *resolver) withoutEntries() calendar.Span {
@@ -169,7 +182,7 @@ func (r *resolver) ofBuilding() outcome {
 	for i := range r.entries {
 		switch e := &r.entries[i]; {
 		case e.depth > asSite || !e.setsHours():
-		case e.depth == asSite || !r.hasOwnWeek || e.ID == "":
+		case e.depth == asSite, !r.hasOwnWeek, e.ID == "":
 			r.give(&o, r.hoursBy(e, o.hours), e)
 		case e.IsLasting(), e.Week != calendar.Week{} && e.Week[r.weekday] == r.officeHours:
 			// The office's week is not this building's.
@@ -257,7 +270,7 @@ func (r *resolver) limitOf(long *dayEntry, level depth) calendar.Span {
 		if !e.setsHours() || e.depth > level || !isStronger {
 			continue
 		}
-		if hours := r.hoursBy(e, calendar.AllDay()); hours.Valid() && (!e.Hours.Valid() || r.hoursBy(e, r.stored.Usual).Valid()) {
+		if hours := r.hoursBy(e, limit); hours.Valid() && (!e.Hours.Valid() || r.hoursBy(e, r.stored.Usual).Valid()) {
 			limit = hours
 		}
 	}
@@ -276,7 +289,7 @@ func (r *resolver) ofDuty(duty *dayEntry) outcome {
 	hours := o.hours.Within(r.limitOf(duty, duty.depth))
 	o = outcome{hours: hours, onHoliday: o.onHoliday || r.namesDate(duty)}
 	r.narrow(&o, max(duty.depth+1, asUnit), asDesk)
-	o.hours, o.cause = o.hours.Within(hours), duty.cause()
+	o.hours, o.cause, o.length = o.hours.Within(hours), duty.cause(), duty.length
 	r.close(&o, duty)
 	return o
 }

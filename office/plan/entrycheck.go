@@ -173,7 +173,7 @@ func (c *checker) strayParts(path string, e *CalendarEntry) {
 		{".access", e.Access != "" && !takesHours && !is(OtherAccess), "this kind of entry has no tickets or appointments: make a second entry"},
 		{".ticket_hours", e.TicketHours.Valid() && e.Access != TicketsOnly && e.Access != BothWays, "this entry gives no tickets: leave out their hours"},
 		{".booking_hours", e.BookingHours.Valid() && e.Access != AppointmentsOnly && e.Access != BothWays, "this entry gives no appointments: leave out their hours"},
-		{".room", (e.Room != "" || e.Floor != Names{}) && !is(OtherRoom, OtherHours, OnDuty, OfferedOnly) || e.Room == "" && e.Floor != Names{} && !is(OtherRoom), "this entry takes no such place: make a second entry for the room"},
+		{".room", (e.Room != "" || e.Floor != Names{}) && !is(OtherRoom), "this kind of entry has no room: make a second entry"},
 		{".stand_ins", len(e.StandIns) > 0 && !is(Away), "only a desk that is away has a stand-in: leave it out"},
 		{".stand_ins", slices.ContainsFunc(e.StandIns, func(id DeskID) bool { return slices.Contains(e.Who.Desks, id) }), "a desk that is away cannot stand in: name another"},
 		{".keeps", len(e.Keeps)+len(e.Cancels) > 0 && !is(Closed), "only a closure keeps or cancels duties: leave them out"},

@@ -46,7 +46,7 @@ func (a Advice) Concerns(waiting int) bool {
 func adviceOn(p *plan.Plan, id plan.ServiceID, date calendar.Date, cause Cause) Advice {
 	a := Advice{Cause: cause}
 	if cause == Absence {
-		a.Returns = NextServed(plan.Days{Plan: p}, id, date)
+		a.Returns = plan.Days{Plan: p}.NextOpen(id, date)
 	}
 	service, _ := p.Service(id)
 	own, _ := p.Department(service.Department)

@@ -18,7 +18,7 @@ func Days(o *Office, l *Live, zone *time.Location) plan.Days {
 // ClosedOn returns the advice for a service that is closed on a date: when it returns, and where to ask.
 func ClosedOn(days plan.Days, id plan.ServiceID, date calendar.Date) Advice {
 	a := adviceOn(days.Plan, id, date, Absence)
-	a.Returns = NextServed(days, id, date)
+	a.Returns = days.NextOpen(id, date)
 	return a
 }
 

@@ -63,6 +63,18 @@ func TestRemovingAClosureOpensADayThatWasOpenedByHand(t *testing.T) {
 	o.wantHours("tax", "17:00-19:00")
 }
 
+func TestADayOffCanBeOpenedByHand(t *testing.T) {
+	o := newLedOffice(t)
+	o.do(saving(plan.CalendarEntry{What: plan.Closed, Who: taxes}))
+	o.do(saving(plan.CalendarEntry{ID: "off", What: plan.Closed, Who: all}))
+	o.at(9, 0).do(queue.CloseDay{})
+	o.do(queue.OpenedByHand(&o.Plan, o.Now, winter))
+	o.wantHours("pay", "9:00-17:00")
+	o.setHours("9:00-15:00")
+	o.wantHours("pay", "9:00-15:00")
+	o.wantHours("tax", "-")
+}
+
 func TestADutyOnADayOffCanBeMadeLongerAlone(t *testing.T) {
 	o := newLedOffice(t)
 	o.do(saving(plan.CalendarEntry{What: plan.Closed, Who: all, Except: taxes, Hours: spanOf("9:00-12:00")}))

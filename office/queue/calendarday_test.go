@@ -120,7 +120,7 @@ func (o *ledOffice) wantHours(id plan.ServiceID, want string) {
 
 func TestADayWithoutNewFactsNeedsNoNewLevel(t *testing.T) {
 	o := newLedOffice(t)
-	o.Plan.Hours.Special = []calendar.Special{{Date: workday, Hours: spanOf("8:00-10:00, 11:00-16:00")}}
+	o.Plan.Hours.Special = []calendar.Special{{Date: workday, Hours: spanOf("8:00-11:00, 12:00-16:00")}}
 	o.Plan.Services[2].Hours[time.Monday] = spanOf("8:00-12:00, 13:00-16:00")
 	for _, c := range []office.Command{o.FollowCalendar(o.Now, winter), queue.OpenedByHand(&o.Plan, o.Now, winter)} {
 		if got := office.Needs(c); got != queue.ManagerLevel {

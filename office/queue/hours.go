@@ -140,20 +140,10 @@ func PlannedDay(p *plan.Plan, d calendar.Date, zone *time.Location) (OpenDay, bo
 
 func plannedDay(p *plan.Plan, planned plan.Day, zone *time.Location) OpenDay {
 	day := openDayCommand(p, planned, openingOn(planned.Span(), planned.Date, zone), zone, func(s plan.Service) Opening {
-		return openingOn(loggable(p, planned.Service(s.ID).Planned), planned.Date, zone)
+		return openingOn(planned.Service(s.ID).Planned, planned.Date, zone)
 	})
 	day.ByPlan = true
 	return day
-}
-
-// loggable joins the breaks of planned hours into one, if the plan could be that of an office below plan.StaffLevel.
-func loggable(p *plan.Plan, hours calendar.Span) calendar.Span {
-	hasWeek := func(d plan.Department) bool { return d.Hours != calendar.Week{} }
-	if hours.Later == "" || len(p.Calendar) > 0 || slices.ContainsFunc(p.Departments, hasWeek) {
-		return hours
-	}
-	breaks := hours.Breaks()
-	return hours.Without(calendar.Break{From: breaks[0].From, To: breaks[len(breaks)-1].To})
 }
 
 // openDayCommand returns a day with the given hours for the whole office and for each service, and the plan's rules on
@@ -182,12 +172,12 @@ const (
 )
 
 // OpenedByHand returns the command that opens the day manually, starting now. It uses the planned
-// closing time if that is still ahead. What an entry has closed stays closed. Later weeks do not change these hours, but
-// later entries do.
+// closing time if that is still ahead. It ends the office's day off, but what else an entry has closed stays closed.
+// Later weeks do not change these hours, but later entries do.
 func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 	date := calendar.DateOf(now.Time(), zone)
 	planned := p.On(date)
-	day := plannedDay(p, planned, zone).Day()
+	day, reopened := plannedDay(p, planned, zone).Day(), planned.Reopened()
 	usual, isOver := day.whole(), day.Closes <= now
 	// Whoever opens during the break means to work.
 	begun := slices.DeleteFunc(usual.Breaks(), func(b Interval) bool { return now < b.From })
@@ -212,7 +202,7 @@ func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 		default:
 			h = withoutBegun(h)
 		}
-		if span, barred := h.Span(zone), planned.Barred(s.ID); span.Within(barred).Valid() {
+		if span, barred := h.Span(zone), reopened.Barred(s.ID); span.Within(barred).Valid() {
 			return openingOn(span.Outside(barred), date, zone)
 		}
 		return h

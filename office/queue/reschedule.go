@@ -38,8 +38,9 @@ func Rescheduled(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location
 	}
 	serviceHours := movedHours(p, day, date, hours, zone)
 	planned := p.On(date)
+	reopened := planned.Reopened()
 	return ChangeHours(openDayCommand(p, planned, openingOn(hours, date, zone), zone, func(s plan.Service) Opening {
-		return openingOn(serviceHours(s).Within(hours).Outside(planned.Barred(s.ID)), date, zone)
+		return openingOn(serviceHours(s).Within(hours).Outside(reopened.Barred(s.ID)), date, zone)
 	}))
 }
 
@@ -80,7 +81,7 @@ func movedHours(p *plan.Plan, day Day, date calendar.Date, hours calendar.Span, 
 	}
 	return func(service plan.Service) calendar.Span {
 		building, own := p.ServiceHours(service, date)
-		if own = loggable(p, withoutOfficeBreak(building).Within(withoutOfficeBreak(own))); !own.Valid() {
+		if own = withoutOfficeBreak(building).Within(withoutOfficeBreak(own)); !own.Valid() {
 			return calendar.Span{}
 		}
 		if own.From == planned.From {

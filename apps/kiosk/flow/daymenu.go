@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/public"
 )
 
 // nextDays are a service's first days after the business day. They may take a year to find, so they are kept.
@@ -21,7 +20,7 @@ func (f facts) findNextDays(before facts) map[plan.ServiceID]nextDays {
 	all := make(map[plan.ServiceID]nextDays)
 	for i := 0; i < len(f.plan.Services) && !date.IsZero(); i++ {
 		id := f.plan.Services[i].ID
-		all[id] = nextDays{public.NextServed(f.days, id, date), public.NextWithTickets(f.days, id, date)}
+		all[id] = nextDays{f.days.NextOpen(id, date), f.days.NextWithTickets(id, date)}
 	}
 	return all
 }

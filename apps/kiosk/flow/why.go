@@ -158,7 +158,7 @@ func (m Model) nextOpenDay(e entry) (phrase.Text, bool) {
 func (m Model) openDayAfter(id plan.ServiceID, after calendar.Date) (phrase.Text, bool) {
 	day := m.facts.next[id].withTickets
 	if after != m.facts.days.Today.Date {
-		day = public.NextWithTickets(m.facts.days, id, after)
+		day = m.facts.days.NextWithTickets(id, after)
 	}
 	if day.IsZero() {
 		return phrase.Text{}, false

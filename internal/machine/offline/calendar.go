@@ -7,7 +7,6 @@ import (
 
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -32,7 +31,7 @@ func trim(p plan.Plan, first calendar.Date) plan.Plan {
 	delays := func(id plan.ServiceID, from calendar.Date) bool {
 		day, known := returns[id]
 		if !known {
-			day = public.NextServed(plan.Days{Plan: &p}, id, last)
+			day = plan.Days{Plan: &p}.NextOpen(id, last)
 			returns[id] = day
 		}
 		return (day.IsZero() || from.Before(day)) && p.On(from).Service(id).Why == plan.ByAbsence

@@ -101,17 +101,6 @@ func ReadDays(text string, from calendar.Date) (days []calendar.Date) {
 	return nil
 }
 
-// ReadNearDays is like ReadDays, but days without a year that have only just passed are in the past.
-func ReadNearDays(text string, today calendar.Date) []calendar.Date {
-	days := ReadDays(text, today)
-	if days != nil && today.AddDays(maxDays/2).Before(days[0]) {
-		if recent := ReadDays(text, today.AddDays(-recentDays)); recent != nil {
-			return recent
-		}
-	}
-	return days
-}
-
 // partialDate is a date as it was written; omitted parts are zero.
 type partialDate struct {
 	year, month, day int

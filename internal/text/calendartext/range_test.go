@@ -22,7 +22,7 @@ func TestEveryReaderTakesARangeWithTodayForThePresentOne(t *testing.T) {
 		first, last, _ := ReadPastRange(from, to, today)
 		period, _ := ReadPeriod(c.text, today)
 		for reader, days := range map[string][]calendar.Date{
-			"ReadDays": ReadDays(c.text, today), "ReadNearDays": ReadNearDays(c.text, today),
+			"ReadDays":      ReadDays(c.text, today),
 			"ReadPastRange": {first, last}, "ReadPeriod": {period.From.Date, period.Until.Date},
 		} {
 			if got := Date(days[0]) + " " + Date(days[len(days)-1]); got != c.want {
@@ -35,7 +35,8 @@ func TestEveryReaderTakesARangeWithTodayForThePresentOne(t *testing.T) {
 func TestRangesWithoutToday(t *testing.T) {
 	today := calendar.Date{Year: 2026, Month: 11, Day: 23}
 	for text, want := range map[string]string{"16-20.11": "16.11.2026", "1-4.12": "1.12.2026", "1-14.08": "1.08.2027", "16-20.11.2027": "16.11.2027"} {
-		if got := Date(ReadNearDays(text, today)[0]); got != want {
+		when, _ := ReadWhen(text, today)
+		if got := Date(when.Period.Bounds().From); got != want {
 			t.Errorf("%s begins on %s, want %s", text, got, want)
 		}
 	}
@@ -45,7 +46,7 @@ func TestRangesWithoutToday(t *testing.T) {
 	if first, last, ok := ReadPastRange("20.11", "10.11", today); ok {
 		t.Errorf("swapped ends: got %s to %s, want a refusal", first, last)
 	}
-	if days := ReadNearDays("20.11-10.11", today); days != nil {
-		t.Errorf("swapped ends: got %d days, want a refusal", len(days))
+	if when, ok := ReadWhen("20.11-10.11", today); ok {
+		t.Errorf("swapped ends: got %v, want a refusal", when)
 	}
 }

@@ -50,6 +50,14 @@ func TestWhatEntriesTellResidents(t *testing.T) {
 		"Tuesday, 15 June: Cash – open 8:00–16:00": {
 			{What: plan.OnDuty, Who: cash, When: since("1.01", time.Tuesday), Closes: 18 * 60}, {What: plan.OtherHours, Who: cash, When: on("15.06"), Closes: 16 * 60},
 		},
+		"Until further notice: closed, except Cash, open 8:00–12:00 on working days":        {{What: plan.Closed, Who: everybody, When: furtherNotice, Except: cash, Hours: tillNoon}},
+		"From 21 June: Wednesdays closed | From 21 June: Cash – Wednesdays open 8:00–16:00": {{What: plan.Closed, Who: everybody, When: since("21.06", time.Wednesday), Except: cash}},
+		"Until further notice: open 7:00–13:00 on working days | Today to 25 June: Taxes – closed": {
+			{What: plan.OtherHours, Who: everybody, When: furtherNotice, Hours: earlyDay}, {What: plan.Away, Who: desk1, When: on("10-25.06")},
+		},
+		"Today to 25 June: open 7:00–9:00, 10:00–13:00 on working days. Use the side door.": {
+			{What: plan.Closed, Who: everybody, When: since("1.01"), During: meeting}, {What: plan.OtherHours, Who: everybody, When: on("10-25.06"), Hours: earlyDay, Sentence: sideDoor},
+		},
 		"Friday, 11 June: closed": {
 			{What: plan.OnDuty, Who: taxes, When: on("11.06"), Hours: tillNoon, Sentence: sideDoor},
 			{What: plan.Closed, Who: everybody, When: on("11.06"), Cancels: []plan.EntryID{"0"}},

@@ -39,7 +39,7 @@ func (a Audience) newWeeks(today calendar.Date) (all []Notice) {
 func (a Audience) newWeek(e *plan.CalendarEntry, from calendar.Date) (all []Notice) {
 	first, served := e.When.Bounds().From, a.services()
 	building := Notice{Kind: OfNewWeek, First: first, Last: first, Sentence: e.Sentence}
-	for _, id := range a.Days.Plan.ServicesOf(*e) {
+	for _, id := range a.Days.Plan.ServicesOf(plan.CalendarEntry{Who: e.Who}) {
 		if n := building; slices.Contains(served, id) {
 			n.Services = []plan.ServiceID{id}
 			all = append(all, n)
@@ -63,12 +63,16 @@ func changeOfHours(before, after calendar.Span) change {
 	return change{isWorking: true, hasHours: true, hours: after}
 }
 
-func changeOfService(before, after plan.Day, id plan.ServiceID, followsBuilding bool) change {
+func changeOfService(before, after plan.Day, id plan.ServiceID, hasNewBuildingHours bool) change {
 	was, is := before.Service(id), after.Service(id)
-	if followsBuilding {
-		was.Hours = is.Hours
-	}
 	c := changeOfHours(was.Hours, is.Hours)
+	switch {
+	case !hasNewBuildingHours:
+	case is.IsOnDuty(), is.Hours == was.Building && is.Hours.Valid(): // it is left out of them
+		c = change{isWorking: true, hasHours: true, hours: is.Hours}
+	default:
+		c = change{isWorking: is.Hours.Valid()}
+	}
 	if is.Hours.Within(is.TicketLimit) != is.Hours.Within(was.TicketLimit) {
 		c.access = accessOf(is)
 	}

@@ -91,8 +91,7 @@ func (d *audienceDay) hasNoEnd(n Notice) bool {
 func (d *audienceDay) compare(n Notice) (isLike, isFree bool) {
 	if o := d.building; len(n.Services) == 0 {
 		own := d.ofBuilding(wholeDay)
-		// A duty must not seem to hold on the weekend in between.
-		isFree = !o.Open && (!o.Usual.Valid() || o.Holiday != "") && own.Duties == nil && n.Duties == nil
+		isFree = !o.Open && (!o.Usual.Valid() || o.Holiday != "") && own.Duties == nil
 		return own.isLike(n) && o.Usual.Valid() && o.Why != calendar.ByWeek, isFree
 	}
 	id := n.Services[0]

@@ -36,7 +36,7 @@ func (a Audience) What(n Notice, lang string, name func(plan.Names) string) stri
 	w := writer{a.Days.Plan, a.Site, lang, name}
 	what := w.what(n)
 	if len(n.Duties) > 0 {
-		what = w.say(phrase.T("differs.closed_but", "Duties", w.duties(n.Duties)))
+		what = w.say(phrase.T("differs.closed_but", "Duties", w.duties(n.Duties, n.First != n.Last)))
 	}
 	return w.of(w.names(n.Subjects), join(". ", what, w.own(n.Sentence)))
 }
@@ -121,14 +121,18 @@ func (w writer) room(room string) string {
 // maxDutyNames is how many names a closed building's sentence gives for one duty.
 const maxDutyNames = 3
 
-func (w writer) duties(all []Notice) string {
+func (w writer) duties(all []Notice, isRun bool) string {
 	var parts, sentences []string
 	for _, n := range all {
 		names := w.names(n.Subjects[:min(len(n.Subjects), maxDutyNames)])
 		if len(n.Subjects) > maxDutyNames {
 			names = w.say(phrase.T("differs.among_others", "Names", names))
 		}
-		parts = append(parts, join(", ", names, calendartext.Hours(n.Hours), w.say(n.access.text())))
+		hours := calendartext.Hours(n.Hours)
+		if isRun {
+			hours = w.say(phrase.T("differs.open_working_days", "Hours", hours))
+		}
+		parts = append(parts, join(", ", names, hours, w.say(n.access.text())))
 		sentences = append(sentences, strings.TrimSuffix(w.own(n.Sentence), "."))
 	}
 	return join(". ", strings.Join(parts, "; "), join(". ", slices.Compact(sentences)...))

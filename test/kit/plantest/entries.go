@@ -45,7 +45,7 @@ func AnyEntry(t *rapid.T, p *plan.Plan, around calendar.Date) plan.CalendarEntry
 	if is(plan.OtherAccess) || takesHours && m.seldom("access") {
 		m.access(&e)
 	}
-	if is(plan.OtherRoom) || takesHours && !is(plan.Closed) && m.seldom("room") {
+	if is(plan.OtherRoom) {
 		e.Room, e.Floor = m.oneOf("room", "12", "012", "3a"), p.Named(m.oneOf("floor", "", "parter", "II"))
 	}
 	if is(plan.OnlySentence) || !is(plan.Away) && m.seldom("sentence") {

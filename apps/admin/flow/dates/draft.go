@@ -175,7 +175,7 @@ func (c composer) readDetails() {
 	if f.is(plan.OtherAccess) || c.asksHours() && c.hasQueues() {
 		c.readAccess()
 	}
-	if f.is(plan.OtherRoom) || f.givesHours() && c.hasQueues() {
+	if f.is(plan.OtherRoom) {
 		e.Room, e.Floor = c.printable(roomID, f.text(roomID)), c.names(floorID, f.floor)
 		c.require(e.Room != "" || e.Floor == plan.Names{}, roomID, "problem.missing")
 	}

@@ -225,8 +225,6 @@ func (pb *pageBuilder) rareFields() {
 	label := "dates.more_access"
 	if hasParts {
 		label = "dates.more_except"
-	} else if f.givesHours() {
-		label = "dates.more_room"
 	}
 	isAsked := slices.ContainsFunc(pb.draft.questions, func(q question) bool { return q.id == accessID })
 	isOpen := pb.fold(moreID, label, &f.showsMore)
@@ -238,8 +236,5 @@ func (pb *pageBuilder) rareFields() {
 	}
 	if isOpen {
 		pb.accessHoursFields()
-	}
-	if isOpen && f.givesHours() {
-		pb.roomFields()
 	}
 }

@@ -170,7 +170,7 @@ func formOf(e plan.CalendarEntry, lang string) form {
 	}
 	f.setPeriod(e.When, lang)
 	f.takeAnswers(&e)
-	f.showsMore = f.except != nil && !f.is(plan.Closed) || e.Room != "" && !f.is(plan.OtherRoom) || e.Access != "" && !f.is(plan.OtherAccess)
+	f.showsMore = f.except != nil && !f.is(plan.Closed) || e.Access != "" && !f.is(plan.OtherAccess)
 	return f
 }
 

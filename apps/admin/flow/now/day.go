@@ -31,7 +31,8 @@ func (m Model) hoursDecision() decision {
 		commands:  []office.Command{change}, done: phrase.T("now.done.hours", "Hours", calendartext.Hours(hours)),
 		undo: []office.Command{queue.ChangeHours(s.Day.Again())}, undone: phrase.T("now.done.hours", "Hours", calendartext.Hours(before)),
 		isInEffect: func(s *queue.State) bool {
-			return s.Day.Opens == change.Opens && s.Day.Closes == change.Closes && s.Day.Break == change.Break && s.Day.Later == change.Later
+			return s.Day.Amended == nil && // or undoing would override a later entry
+				s.Day.Opens == change.Opens && s.Day.Closes == change.Closes && s.Day.Break == change.Break && s.Day.Later == change.Later
 		},
 	}
 	service, ownBreak, hasSecondBreak := queue.SecondBreak(&s.Plan, s.Day, hours, m.cfg.Zone)
@@ -83,7 +84,7 @@ func (m Model) closeDayDecision() decision {
 		effects: []phrase.Text{phrase.T("now.effect.close")}, isGrave: true, commands: []office.Command{s.Closing(s.Day.Date)},
 		done: phrase.T("now.done.close"), undone: phrase.T("now.done.open_again"),
 		undo:       []office.Command{s.Day.Again()},
-		isInEffect: func(s *queue.State) bool { return !s.Day.Open },
+		isInEffect: func(s *queue.State) bool { return !s.Day.Open && s.Day.Amended == nil },
 	}
 	if waiting > 0 {
 		d.effects = append(d.effects, phrase.Plural("now.effect.close_waiting", waiting))
