@@ -75,7 +75,7 @@ func (w writer) text() string {
 	isNew := w.Booking.Relocated || w.Kind == booking.ReminderMail && w.isInOtherBuilding()
 	if isNew && w.Kind != booking.RelocatedMail && !w.isCalledOff() {
 		news += " " + w.translate("mail.new_address")
-	} else if w.Booking.NewRoom && !isNew && w.Kind != booking.RoomMail && !w.isCalledOff() {
+	} else if w.Booking.NewRoom && w.venue().Room != "" && !isNew && w.Kind != booking.RoomMail && !w.isCalledOff() {
 		news += " " + w.translate("mail.check_room")
 	}
 	if reason := w.Reason.In(w.lang); reason != "" && w.Kind == booking.WithdrawnMail {

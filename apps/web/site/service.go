@@ -127,7 +127,7 @@ func (v *visit) openDates(id plan.ServiceID, o public.Offer) []calendar.Date {
 func (v *visit) laterDates(id plan.ServiceID) []calendar.Date {
 	return cachedForMinute(v, "dates "+string(id), func() (dates []calendar.Date) {
 		for date := v.today(); len(dates) < maxOpenDays; dates = append(dates, date) {
-			if date = public.NextServed(v.days, id, date); date.IsZero() {
+			if date = v.days.NextOpen(id, date); date.IsZero() {
 				break
 			}
 		}

@@ -93,8 +93,8 @@ func (o randomThursday) resolved() plan.Day {
 	return o.office.Queue.Days(o.office.Queue.Now, kiosktest.Zone).On(thursday)
 }
 
-func (o randomThursday) wantDaysRoom(channel, text string) {
-	room := o.resolved().Place(o.service.ID).Room
+func (o randomThursday) wantRoomOf(day plan.Day, channel, text string) {
+	room := day.Place(o.service.ID).Room
 	if room != "" && !regexp.MustCompile(`(?i)pok\S+ [^.]*\b`+room+`\b`).MatchString(plain(text)) {
 		o.t.Errorf("%s does not name room %s: %s", channel, room, plain(text))
 	}
@@ -118,7 +118,7 @@ func (o randomThursday) compareWithRules(onTheDay *office.State, from calendar.T
 		}
 	}
 	if row != "" {
-		o.wantDaysRoom("the service's page", tag.ReplaceAllString(page, " "))
+		o.wantRoomOf(o.resolved(), "the service's page", tag.ReplaceAllString(page, " "))
 	}
 	b, _ := o.office.Bookings.Booking(token.ID())
 	if b.Phase != booking.Booked || b.Withdrawn || b.At <= at {
@@ -127,8 +127,9 @@ func (o randomThursday) compareWithRules(onTheDay *office.State, from calendar.T
 	if begins := o.office.Bookings.Zone.TimeOfDay(b.At); !open.Holds(begins, begins+1) {
 		o.t.Fatalf("the appointment at %s stands, but the calendar shows %s for %s", begins, open, dayName)
 	}
-	o.wantDaysRoom("mail", o.letter(booking.ReminderMail, "pl").Write(booking.Contact{Token: token}).Text)
-	o.wantDaysRoom("the appointment's page", readPage(o.site(o.office), token.Page(), "pl"))
+	visit := o.resolved().During(o.office.Bookings.Zone.Hours(b))
+	o.wantRoomOf(visit, "mail", o.letter(booking.ReminderMail, "pl").Write(booking.Contact{Token: token}).Text)
+	o.wantRoomOf(visit, "the appointment's page", readPage(o.site(o.office), token.Page(), "pl"))
 }
 
 func (o randomThursday) compareKioskAndHall(at calendar.TimeOfDay) {
@@ -154,7 +155,7 @@ func (o randomThursday) compareKioskAndHall(at calendar.TimeOfDay) {
 		o.t.Fatalf("at %s the rules' refusal is %v; got %d tickets and: %s", at, refusal, len(k.Prints), before)
 	}
 	for _, p := range k.Prints {
-		o.wantDaysRoom("paper", words("pl", p.Printout.Where...))
-		o.wantDaysRoom("phone", readPage(o.site(o.office), "t/"+queue.ShortCode(p.Ticket), "pl"))
+		o.wantRoomOf(day.During(calendar.Span{From: at, To: at + 1}), "paper", words("pl", p.Printout.Where...))
+		o.wantRoomOf(day.During(calendar.Span{From: at, To: at + 1}), "phone", readPage(o.site(o.office), "t/"+queue.ShortCode(p.Ticket), "pl"))
 	}
 }
