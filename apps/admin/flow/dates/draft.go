@@ -177,7 +177,6 @@ func (c composer) readDetails() {
 	}
 	if f.is(plan.OtherRoom) {
 		e.Room, e.Floor = c.printable(roomID, f.text(roomID)), c.names(floorID, f.floor)
-		c.require(e.Room != "" || e.Floor == plan.Names{}, roomID, "problem.missing")
 	}
 	if f.is(plan.Away) && c.storesEntries() {
 		e.StandIns = joined(f.standIns...).Desks

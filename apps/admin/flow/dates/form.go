@@ -186,10 +186,8 @@ func (m *Model) chooseEffect(what plan.Effect) {
 	if f.who == nil || f.what != "" && slices.Equal(f.who, m.defaultWho(f.what)) {
 		f.who = m.defaultWho(what)
 	}
-	if f.what != what && f.what != "" { // these would act unseen
+	if f.what != what && f.what != "" { // it was the answer to another question
 		f.set(accessID, "")
-		f.set(roomID, "")
-		f.floor, f.showsMore = plan.Names{}, f.except != nil
 	}
 	f.what = what
 	m.setWho(only(f.who, func(s subject) bool { return takes(what, s) }))

@@ -8,6 +8,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 func TestTodaysCellShowsWhatWasDoneAndWhatTheFormWouldDo(t *testing.T) {
@@ -53,4 +54,13 @@ func TestAClickDoesNotMoveAnEntryThatWasOnlyLookedAt(t *testing.T) {
 	if w.enter("entered=; month=2026-12-02/2026-12-02; kind=Closed"); len(w.entries()) != 2 {
 		t.Errorf("got %+v, want two entries", w.entries())
 	}
+}
+
+func TestAUnitsCalendarShowsWhatItsNoticeCloses(t *testing.T) {
+	w, item := sit(t, town()), signage.Item{}
+	noon, _ := w.office.Bookings.Zone.Moment(december(1), 12*60)
+	item.Unit, item.Live = "library", &signage.Post{Content: signage.Content{Closes: true, At: noon}}
+	w.office.Signage.Items = []signage.Item{item}
+	w.hear()
+	w.shows("Biblioteka", december(1), "8:00–12:00")
 }

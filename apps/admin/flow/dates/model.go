@@ -40,6 +40,7 @@ type Model struct {
 	plan         *plan.Plan // never changed in place
 	level        int
 	staffsDay    plan.Today
+	closedUnits  []plan.UnitClosure // by their notices
 	appointments displaced.Calendar
 	displays     []screenform.Display // those with hours of their own
 
@@ -118,6 +119,7 @@ func (m *Model) onNews(n feed.News) {
 	m.win.Now, m.win.Zone = n.Now, n.In(m.win.Zone)
 	m.plan, m.level = &p, n.State.Machines.Level
 	m.staffsDay = n.State.Queue.Days(n.Now, m.win.Zone).Today
+	m.closedUnits = n.State.Signage.Days(&n.State.Queue, m.win.Zone).ClosedUnits
 	m.appointments, m.displays = m.appointments.WithState(n.State, n.Now), screenform.DisplaysWithHours(n.State)
 }
 
@@ -154,7 +156,7 @@ func (m *Model) say(t phrase.Text) string { return i18n.Say(m.win.Lang, t) }
 func (m *Model) storesEntries() bool { return m.level >= plan.StaffLevel }
 
 func (m *Model) daysOf(p *plan.Plan) plan.Days {
-	return plan.Days{Plan: p, OpenInAbsence: m.level < queue.QuietLevel}
+	return plan.Days{Plan: p, ClosedUnits: m.closedUnits, OpenInAbsence: m.level < queue.QuietLevel}
 }
 
 func (m *Model) focusOn(id string) {

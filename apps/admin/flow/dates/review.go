@@ -29,7 +29,7 @@ func (m *Model) reviewForm() {
 		first := m.draft.faults[0]
 		f.showsMissing = true
 		f.showsRepeat = f.showsRepeat || first.id == weekdaysID || first.id == duringID
-		f.showsMore = f.showsMore || slices.Contains([]string{roomID, floorID, ticketHoursID, bookingHoursID}, first.id)
+		f.showsMore = f.showsMore || first.id == ticketHoursID || first.id == bookingHoursID
 		if m.focusOn(first.id); first.id == "" {
 			m.nav.Warn(first.why)
 		}
