@@ -21,8 +21,11 @@ func ParseTimeOfDay(s string) (TimeOfDay, error) {
 	if err != nil {
 		return 0, fmt.Errorf("%q is not a time of day like 09:30", s)
 	}
-	return TimeOfDay(t.Hour()*60 + t.Minute()), nil
+	return TimeOf(t), nil
 }
+
+// TimeOf returns what the clock shows at t, in t's own location.
+func TimeOf(t time.Time) TimeOfDay { return TimeOfDay(t.Hour()*60 + t.Minute()) }
 
 // String formats the time as "09:30".
 func (t TimeOfDay) String() string { return fmt.Sprintf("%02d:%02d", int(t)/60, int(t)%60) }

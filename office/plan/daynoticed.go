@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -188,10 +189,34 @@ type staffing struct {
 	isClosed, hasNoEnd, isUsuallyClosed bool
 	hours, usualHours                   calendar.Span
 	place, usualPlace                   Place
+	moves                               string // see Day.moves
 }
 
 func (d Day) staffing(s *Service) staffing {
-	return staffing{isClosed: !d.openInAbsence && d.AllAbsent(s.ID), hours: d.staffedHours(s), place: d.place(s.ID)}
+	return staffing{isClosed: !d.openInAbsence && d.AllAbsent(s.ID), hours: d.staffedHours(s), place: d.place(s.ID), moves: d.moves(s.ID)}
+}
+
+// moves lists the times at which absences of some hours change a service's place, with the places.
+func (d Day) moves(id ServiceID) (list string) {
+	var edges []calendar.TimeOfDay
+	for _, e := range d.entries {
+		if e.What == Away && e.During.Valid() {
+			for _, part := range e.During.Parts() {
+				edges = append(edges, part.From, part.To)
+			}
+		}
+	}
+	if edges == nil {
+		return ""
+	}
+	slices.Sort(edges)
+	last := d.place(id)
+	for _, edge := range slices.Compact(edges) {
+		if place := d.At(edge).place(id); place != last {
+			list, last = list+fmt.Sprintln(edge, place), place
+		}
+	}
+	return list
 }
 
 // lastingStaffing adds what only absences without an end decide.

@@ -49,7 +49,7 @@ func (d Day) WithoutClosures() Day {
 
 // Includes reports whether it is open at a local time of its day.
 func (o Opening) Includes(t time.Time) bool {
-	minute := calendar.TimeOfDay(t.Hour()*60 + t.Minute())
+	minute := calendar.TimeOf(t)
 	return o.Open && o.Hours.Holds(minute, minute+1)
 }
 

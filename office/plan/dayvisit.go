@@ -20,6 +20,9 @@ func (d Day) During(hours calendar.Span) Day {
 	return d
 }
 
+// At is like During, for somebody who comes at one time.
+func (d Day) At(t calendar.TimeOfDay) Day { return d.During(calendar.Span{From: t, To: t + 1}) }
+
 // SentencesDuring returns the words of those ServiceSentences that hold in any of some hours, each once.
 func (d Day) SentencesDuring(id ServiceID, hours calendar.Span) (list []Names) {
 	for _, e := range d.ServiceSentences(id) {

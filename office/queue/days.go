@@ -41,10 +41,16 @@ func (s *State) Days(now Moment, zone *time.Location) plan.Days {
 	return days
 }
 
-// DesksOf is plan.Day.Desks for the business day, with its stand-ins. It needs no clock.
+// DesksOf is plan.Day.Desks for the business day, with its stand-ins. Absences of some hours count as they are now.
 func (s *State) DesksOf(id plan.ServiceID) []plan.Desk {
 	today := plan.Today{Date: s.Day.date(), Present: s.presentInAbsence(), Services: []plan.ServiceToday{s.staffingToday(id)}}
-	return plan.Days{Plan: &s.Plan, Today: today}.Reusing(s.Planned()).Desks(id)
+	day := plan.Days{Plan: &s.Plan, Today: today}.Reusing(s.Planned())
+	if s.Day.Open && s.Day.Noon != 0 {
+		if desks := day.At(s.Day.localTime(max(s.Now, s.Day.Opens))).Desks(id); len(desks) > 0 {
+			return desks
+		}
+	}
+	return day.Desks(id)
 }
 
 func (s *State) staffingToday(id plan.ServiceID) plan.ServiceToday {
@@ -112,7 +118,7 @@ func timeOfDay(m Moment, date calendar.Date, zone *time.Location) calendar.TimeO
 	t := m.Time().In(zone)
 	switch on := calendar.DateOf(t, zone); {
 	case on == date:
-		return calendar.TimeOfDay(t.Hour()*60 + t.Minute())
+		return calendar.TimeOf(t)
 	case on.Before(date):
 		return 0
 	}

@@ -80,11 +80,16 @@ func (d *Day) intervalsOf(hours calendar.Span) (list []Interval) {
 	return list
 }
 
+// localTime needs the day's Noon.
+func (d *Day) localTime(at Moment) calendar.TimeOfDay {
+	return calendar.TimeOfDay((at.Since(d.Noon) + minutes(int(noon))) / minutes(1))
+}
+
 // isWithin reports whether a moment lies in some local hours.
 func (d *Day) isWithin(hours calendar.Span, at Moment) bool {
 	if hours == calendar.AllDay() {
 		return true
 	}
-	minute := calendar.TimeOfDay((at.Since(d.Noon) + minutes(int(noon))) / minutes(1))
+	minute := d.localTime(at)
 	return d.Noon != 0 && hours.Holds(minute, minute+1)
 }

@@ -40,7 +40,7 @@ func (m Model) gain() float64 {
 
 func (m Model) isQuietHours() bool {
 	now := m.localTime()
-	return m.hallSettings.Quiet(calendar.TimeOfDay(now.Hour()*60 + now.Minute()))
+	return m.hallSettings.Quiet(calendar.TimeOf(now))
 }
 
 // sentences returns a call in the office's language and then in the ticket's language, as far as there are voices.

@@ -29,7 +29,10 @@ func (m Model) formatTime(at queue.Moment) string { return phrase.Clock(at.Time(
 
 func (m Model) date(at queue.Moment) calendar.Date { return calendar.DateOf(at.Time(), m.cfg.Zone) }
 
-func (m Model) dayOf(at queue.Moment) plan.Day { return m.facts.days.On(m.date(at)) }
+// dayOf returns the day as somebody finds it who comes at a moment.
+func (m Model) dayOf(at queue.Moment) plan.Day {
+	return m.facts.days.On(m.date(at)).At(calendar.TimeOf(at.Time().In(m.cfg.Zone)))
+}
 
 func (m Model) checkInOpens(a appointment) queue.Moment { return a.at.Add(-m.facts.plan.Rules.Early()) }
 

@@ -178,7 +178,7 @@ func (v *bookingVisit) addArrival(data *appointmentPage) {
 	data.CanWait = data.Mails && !v.days.On(v.today()).Rests(data.View.Service) && v.dateOf(now).Before(v.dateOf(data.At))
 	if data.ProposedAt != 0 && now < data.ProposedUntil {
 		data.Proposal, data.ProposalEnd = v.formatMoment(data.ProposedAt), v.deadline(data.ProposedUntil)
-		if where := v.where(v.venueOn(data.View.Service, v.dateOf(data.ProposedAt))); where != data.Where {
+		if where := v.where(v.venueFor(data.View.Service, data.ProposedAt)); where != data.Where {
 			data.ProposalWhere = where
 		}
 	}

@@ -123,6 +123,11 @@ func (v *visit) venueOn(id plan.ServiceID, date calendar.Date) venue {
 	return v.venueAt(id, v.days.On(date).Place(id))
 }
 
+// venueFor returns the venue of somebody who comes at a moment.
+func (v *visit) venueFor(id plan.ServiceID, at queue.Moment) venue {
+	return v.venueAt(id, v.days.On(v.dateOf(at)).At(v.timeOfDay(at)).Place(id))
+}
+
 func (v *visit) venueAt(id plan.ServiceID, p plan.Place) venue {
 	at := venue{Room: place(v.lang, v.marker().room(p.Room), v.marker().floor(p.Floor)), Moved: p.Moved}
 	at.Building, _ = v.office.Site(p.Site)

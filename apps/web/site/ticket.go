@@ -115,6 +115,9 @@ func (v *visit) ticketPage(h holder) ticketPage {
 	p.ServiceInfo, _ = v.office.Service(t.Service)
 	date := v.dayOfVisit(t)
 	at := v.venueOn(t.Service, date)
+	if date == v.today() {
+		at = v.venueFor(t.Service, max(v.now(), v.live.Day.Opens))
+	}
 	if !t.StandIn || at.Moved || v.isInOneRoom(t.Service, date) {
 		p.Room = at.Room
 	}

@@ -16,7 +16,7 @@ func (a Audience) Duty(now time.Time) (Notice, bool) {
 	if a.Days.Plan == nil {
 		return Notice{}, false
 	}
-	rest := calendar.Span{From: calendar.TimeOfDay(now.Hour()*60 + now.Minute()), To: wholeDay.To}
+	rest := calendar.Span{From: calendar.TimeOf(now), To: wholeDay.To}
 	n := a.day(calendar.DateOf(now, now.Location())).ofBuilding(rest)
 	n.Today = true
 	return n, len(n.Duties) > 0
@@ -57,7 +57,7 @@ func (a Audience) WeekWithDuties(first time.Time) [7]Day {
 
 // Current returns the sentences of some entries, each once, without those whose hours are over at a local time.
 func Current(entries []*plan.CalendarEntry, now time.Time) (all []plan.Names) {
-	minute := calendar.TimeOfDay(now.Hour()*60 + now.Minute())
+	minute := calendar.TimeOf(now)
 	for _, e := range entries {
 		if (!e.During.Valid() || minute < e.During.To) && !slices.Contains(all, e.Sentence) {
 			all = append(all, e.Sentence)

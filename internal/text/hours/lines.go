@@ -34,7 +34,7 @@ func (a Audience) LinesBesideQueues(now time.Time, lang string) []string {
 // worthALine leaves out hours that staff have already ended. They may only have stopped the tickets, and those who
 // wait would read that they will not be served.
 func (a Audience) worthALine(now time.Time) []Notice {
-	minute := calendar.TimeOfDay(now.Hour()*60 + now.Minute())
+	minute := calendar.TimeOf(now)
 	var kept []Notice
 	for _, n := range a.Notices(now) {
 		if n.Today && len(n.Services) == 0 && n.entry == nil && n.Hours.To <= minute && a.Opening(n.First).ByHand {

@@ -86,7 +86,7 @@ func (a Audience) Notices(now time.Time) []Notice {
 		return nil
 	}
 	today := calendar.DateOf(now, now.Location())
-	return a.from(today, today, calendar.TimeOfDay(now.Hour()*60+now.Minute()))
+	return a.from(today, today, calendar.TimeOf(now))
 }
 
 // from returns the notices of a week that begins at a time of its first day.

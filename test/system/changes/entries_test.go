@@ -108,9 +108,13 @@ func (o randomThursday) compareWithRules(onTheDay *office.State, from calendar.T
 	o.press(string(section.Hours))
 	open, page := o.readCalendar("service " + string(id))[thursday], plain(get(o.site(o.office), "book/"+string(id), "pl"))
 	row := regexp.MustCompile(`<dt>` + dayName + `</dt>.*?</div>`).FindString(page)
+	tickets := ticketsIn(row)
+	if strings.Contains(page, "<b>Trzeba umówić wizytę.") { // said once for all its days
+		tickets = calendar.Span{}
+	}
 	for t := from; t < 21*60; t += 30 {
 		refusal := onTheDay.Queue.Refuses(id, o.moment(thursday, t))
-		if (refusal == nil) != ticketsIn(row).Holds(t, t+1) {
+		if (refusal == nil) != tickets.Holds(t, t+1) {
 			o.t.Fatalf("the web says %q of %s, but the rules' refusal at %s is %v", row, dayName, t, refusal)
 		}
 		if isOpen := open.Holds(t, t+1); refusal == nil && !isOpen || refusal != nil && refusal.Code != queue.ByAppointment && isOpen {
@@ -155,7 +159,7 @@ func (o randomThursday) compareKioskAndHall(at calendar.TimeOfDay) {
 		o.t.Fatalf("at %s the rules' refusal is %v; got %d tickets and: %s", at, refusal, len(k.Prints), before)
 	}
 	for _, p := range k.Prints {
-		o.wantRoomOf(day.During(calendar.Span{From: at, To: at + 1}), "paper", words("pl", p.Printout.Where...))
-		o.wantRoomOf(day.During(calendar.Span{From: at, To: at + 1}), "phone", readPage(o.site(o.office), "t/"+queue.ShortCode(p.Ticket), "pl"))
+		o.wantRoomOf(day.At(at), "paper", words("pl", p.Printout.Where...))
+		o.wantRoomOf(day.At(at), "phone", readPage(o.site(o.office), "t/"+queue.ShortCode(p.Ticket), "pl"))
 	}
 }
