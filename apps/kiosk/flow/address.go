@@ -11,9 +11,9 @@ import (
 
 // newTicket returns the identifier and the address that come from random bits. Programs of an older
 // level know only identifiers that are their own address.
-func (m Model) newTicket(random queue.TicketID) (queue.TicketID, queue.Address) {
+func (f facts) newTicket(random queue.TicketID) (queue.TicketID, queue.Address) {
 	address := queue.Address(queue.StatusCode(random))
-	if m.facts.level < queue.WayBackLevel {
+	if f.level < queue.WayBackLevel {
 		return random, address
 	}
 	return address.Digest(), address

@@ -130,7 +130,7 @@ func (m *Model) findAppointment(s *office.State) {
 	if refusal != nil {
 		found.outcome, found.refusal = cmp.Or(refusalOutcomes[refusal.Code], outcomeNotServed), refusal.Code
 	}
-	isStillToCome := found.outcome == outcomeDue && m.now < m.checkInOpens(found)
+	isStillToCome := found.outcome == outcomeDue && m.now < m.facts.checkInOpens(found)
 	isStopped := found.outcome == outcomeDue && found.entry.stop.Service != "" && !found.entry.stop.Pause
 	isClosed := found.outcome == outcomeDue && found.entry.day.Entry != "" && !found.entry.day.Hours.Valid() && !found.entry.day.Planned.Valid()
 	if b.Withdrawn && (isStillToCome || isStopped || isClosed || found.outcome == outcomeTooEarly || found.outcome == outcomeOtherDay) {
@@ -203,12 +203,12 @@ func (m Model) isCheckingIn() bool { return m.visit.arrival.outcome == outcomeDu
 
 // keepsBookedTime reports whether that ticket would wait from the booked time, or with priority from before it.
 func (m Model) keepsBookedTime() bool {
-	return m.isCheckingIn() && !m.issuesOffline() && !m.isTooLate(m.visit.arrival.at, m.now)
+	return m.isCheckingIn() && !m.issuesOffline() && !m.facts.isTooLate(m.visit.arrival.at, m.now)
 }
 
 // isTooLate reports whether somebody who comes at a moment has lost the booked time.
-func (m Model) isTooLate(booked, at queue.Moment) bool {
-	return at > m.facts.rules().LastCheckIn(booked)
+func (f facts) isTooLate(booked, at queue.Moment) bool {
+	return at > f.rules().LastCheckIn(booked)
 }
 
 // service returns the visit's service. That of an appointment need not be on the menu.

@@ -15,7 +15,7 @@ import (
 
 // offersArrival reports whether the first screen has the button for appointments. It is there
 // outside the hours too, for the first appointment of the day and for somebody late for the last.
-func (m Model) offersArrival() bool { return m.facts.takesAppointments && m.facts.day.Open }
+func (f facts) offersArrival() bool { return f.takesAppointments && f.day.Open }
 
 // arrivalButton adds that button: across the row, or in the place of Back if the row has another.
 func (f *frame) arrivalButton(other screen.Item) {
@@ -34,7 +34,7 @@ func (m Model) dayOf(at queue.Moment) plan.Day {
 	return m.facts.days.On(m.date(at)).At(calendar.TimeOf(at.Time().In(m.cfg.Zone)))
 }
 
-func (m Model) checkInOpens(a appointment) queue.Moment { return a.at.Add(-m.facts.plan.Rules.Early()) }
+func (f facts) checkInOpens(a appointment) queue.Moment { return a.at.Add(-f.plan.Rules.Early()) }
 
 // appointmentMessage returns the title and the message for a code that gives no ticket now.
 func (m Model) appointmentMessage() (phrase.Text, screen.Item) {
@@ -43,7 +43,7 @@ func (m Model) appointmentMessage() (phrase.Text, screen.Item) {
 	staff := append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
 	switch a.outcome {
 	case outcomeTooEarly:
-		return messageWithTitle("arrival.early_title", "clock", phrase.T("arrival.come_back", "Time", m.formatTime(m.checkInOpens(a))), today)
+		return messageWithTitle("arrival.early_title", "clock", phrase.T("arrival.come_back", "Time", m.formatTime(m.facts.checkInOpens(a))), today)
 	case outcomeOtherDay:
 		service, _ := m.facts.plan.Service(a.entry.service)
 		where := answer.Places(public.PlacesOn(&m.facts.plan, m.dayOf(a.at), service), m.visit.lang)
@@ -59,7 +59,7 @@ func (m Model) appointmentMessage() (phrase.Text, screen.Item) {
 		return messageWithTitle("arrival.cancelled_title", "cross", phrase.T("arrival.cancelled"), phrase.T("arrival.book_again"))
 	case outcomeWithdrawn:
 		advice := phrase.T("arrival.other_time")
-		if !m.facts.plan.TakesBookings(a.entry.service) || m.isClosedWithoutEnd(a.entry) {
+		if !m.facts.plan.TakesBookings(a.entry.service) || m.facts.isClosedWithoutEnd(a.entry) {
 			advice = phrase.T("facts.retired_kiosk")
 		}
 		more := append([]phrase.Text{advice}, m.frontOfficeDirections()...)
@@ -183,7 +183,7 @@ func (m Model) lostTimeNote(t ticket) phrase.Text {
 	case t.bookedFor == 0 || t.onTime:
 	case t.offline:
 		return phrase.T("arrival.ticket_offline", "Time", m.formatTime(t.bookedFor))
-	case m.isTooLate(t.bookedFor, t.issuedAt):
+	case m.facts.isTooLate(t.bookedFor, t.issuedAt):
 		return phrase.T("arrival.ticket_late", "Time", m.formatTime(t.bookedFor))
 	}
 	return phrase.Text{}

@@ -92,7 +92,7 @@ func (m Model) isOverForToday(e entry, priority bool) bool {
 
 // needsFreeTimes reports whether an appointment could be a gain over a service's ticket.
 func (m Model) needsFreeTimes(e entry) bool {
-	return m.facts.plan.TakesBookings(e.service) && m.facts.level >= plan.WaitsLevel && !m.isClosedWithoutEnd(e) &&
+	return m.facts.plan.TakesBookings(e.service) && m.facts.level >= plan.WaitsLevel && !m.facts.isClosedWithoutEnd(e) &&
 		(m.isOverForToday(e, false) || e.refusal == "" && e.mayWaitLong(false))
 }
 
@@ -183,7 +183,7 @@ func (m *Model) checkOffer() []Intent {
 // timeToOffer returns the first free time that is no sooner than a ticket would be called, so that
 // booking does not jump the queue. A time that is on the screen stays while it is free.
 func (m Model) timeToOffer(e entry, times freeTimes, shown queue.Moment) queue.Moment {
-	over, wait := m.isOverForToday(e, m.visit.priority), m.ordinaryWait(e)
+	over, wait := m.isOverForToday(e, m.visit.priority), m.facts.ordinaryWait(e)
 	switch {
 	case m.now.Since(times.checkedAt).Abs() > freeTimesMargin:
 		return 0
@@ -210,12 +210,12 @@ func (e entry) mayWaitLong(priority bool) bool {
 }
 
 // ordinaryWait returns how long an ordinary ticket would wait, also where that is too uncertain to be shown.
-func (m Model) ordinaryWait(e entry) time.Duration {
+func (f facts) ordinaryWait(e entry) time.Duration {
 	r := e.offer.Wait
 	if e.ordinary.Wait.Known {
 		r = e.ordinary.Wait.Range
 	} else if r.To == 0 || forecast.Never(r) {
-		service, _ := m.facts.plan.Service(e.service)
+		service, _ := f.plan.Service(e.service)
 		return time.Duration(e.ordinary.People*service.Minutes) * time.Minute
 	}
 	return time.Duration(r.From+r.To) * time.Minute / 2

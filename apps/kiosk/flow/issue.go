@@ -29,7 +29,7 @@ func (m *Model) requestTicket(random queue.TicketID) []Intent {
 		return nil
 	}
 	v := m.visit
-	id, address := m.newTicket(random)
+	id, address := m.facts.newTicket(random)
 	r := request{id: id, address: address, lang: v.lang, entry: e, priority: v.priority, needs: v.needs, largePrint: v.large, askedAt: m.now}
 	if m.isCheckingIn() {
 		r.code, r.appointment = v.arrival.code, v.arrival.appointment

@@ -139,7 +139,7 @@ func (f *frame) closedPage() {
 		next.Detail = []phrase.Text{phrase.T("kiosk.closed_at", "Time", at)}
 	}
 	next, hasNews := f.m.withClosedNews(next)
-	offersArrival := f.m.offersArrival()
+	offersArrival := f.m.facts.offersArrival()
 	if offersArrival {
 		f.arrivalButton(screen.Item{})
 	}

@@ -39,7 +39,7 @@ func (f *frame) needsPage() {
 		it.Private, it.Value = true, Prominent
 		l.items = append(l.items, it)
 	}
-	for _, n := range f.m.availableNeeds() {
+	for _, n := range f.m.facts.availableNeeds() {
 		on := slices.Contains(f.m.visit.needs, n.need)
 		it := toggle(needPrefix+string(n.need), n.icon, phrase.T("kiosk.need."+string(n.need)), on)
 		it.Private, it.Value = true, Prominent
@@ -58,9 +58,9 @@ func (g grid) needTextSize() float32 {
 }
 
 // availableNeeds omits the needs that some member of the office does not know yet.
-func (m Model) availableNeeds() []offeredNeed {
+func (f facts) availableNeeds() []offeredNeed {
 	return slices.DeleteFunc(slices.Clone(offeredNeeds), func(n offeredNeed) bool {
-		return office.Needs(queue.IssueTicket{Needs: []queue.Need{n.need}}) > m.facts.level
+		return office.Needs(queue.IssueTicket{Needs: []queue.Need{n.need}}) > f.level
 	})
 }
 

@@ -21,7 +21,7 @@ func (m Model) printout(t ticket, lang string) Printout {
 		Lang: lang, Office: m.facts.officeName.In(lang), Crest: m.facts.brand.Crest, Number: t.number, Service: t.entry.name.In(lang),
 		Call: phrase.T("kiosk.until_called"), Where: answer.Places(t.entry.where, lang), Note: m.lostTimeNote(t),
 		ScanHint: phrase.T("kiosk.paper_scan"), Address: m.facts.statusURL + string(t.address),
-		CodeHint: m.typedAddress(), Code: queue.ShortCode(t.id), Issued: t.issuedAt.Time().In(m.cfg.Zone),
+		CodeHint: m.facts.typedAddress(), Code: queue.ShortCode(t.id), Issued: t.issuedAt.Time().In(m.cfg.Zone),
 	}
 	f.Large = t.largePrint || slices.Contains(t.needs, queue.LargePrint)
 	if len(t.entry.sentences) > 0 {
@@ -49,7 +49,7 @@ func (m Model) printout(t ticket, lang string) Printout {
 	} else if len(f.Where) > 0 {
 		f.Where[0] = phrase.T("kiosk.paper_then", "Where", i18n.Say(lang, f.Where[0]))
 	}
-	if !m.hasStatusPage(t) {
+	if !m.facts.hasStatusPage(t) {
 		f.ScanHint = phrase.Text{}
 		f.Address = ""
 		f.CodeHint = phrase.Text{}
@@ -64,8 +64,8 @@ func (m Model) printout(t ticket, lang string) Printout {
 
 // typedAddress returns the address of the tickets' page as people type it. A short code completes it,
 // and without one it asks for the code.
-func (m Model) typedAddress() phrase.Text {
-	_, address, _ := strings.Cut(m.facts.statusURL, "://")
+func (f facts) typedAddress() phrase.Text {
+	_, address, _ := strings.Cut(f.statusURL, "://")
 	return phrase.Words(address)
 }
 

@@ -25,7 +25,7 @@ func (f *frame) ticketPage() {
 		f.numberPage(t)
 		return
 	}
-	width, showsQR := f.columnWidth(), f.m.hasStatusPage(t) && !f.g.large && !f.g.short
+	width, showsQR := f.columnWidth(), f.m.facts.hasStatusPage(t) && !f.g.large && !f.g.short
 	left, right := []block{f.numberBlock(t, width), f.printStatus(t, width)}, f.directionBlocks(t, width)
 	if f.g.large {
 		right = append(f.hallBlocks(t, width), right...)
@@ -175,7 +175,7 @@ func (f *frame) isSecondary(b block) bool {
 
 // hasStatusPage reports whether a ticket can be tracked remotely: the office knows it and has a status
 // page.
-func (m Model) hasStatusPage(t ticket) bool { return !t.offline && m.facts.statusURL != "" }
+func (f facts) hasStatusPage(t ticket) bool { return !t.offline && f.statusURL != "" }
 
 // numberBlock returns the block for the number. With large text the stack does not shrink it.
 func (f *frame) numberBlock(t ticket, width float32) block {
@@ -286,7 +286,7 @@ func (f *frame) addWithQRHint(items []screen.Item) {
 	hint.X += code.Rect.W + 2*f.g.gap
 	hint.W -= code.Rect.W + 2*f.g.gap
 	hint.H = code.Rect.H
-	letters := []phrase.Text{f.m.typedAddress(), phrase.Words(queue.ShortCode(f.m.visit.ticket.id))}
+	letters := []phrase.Text{f.m.facts.typedAddress(), phrase.Words(queue.ShortCode(f.m.visit.ticket.id))}
 	f.add(items[:last]...)
 	text := phrase.T("kiosk.scan")
 	if f.m.visit.ticket.isFetched() { // need not know when to come

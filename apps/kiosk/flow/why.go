@@ -30,7 +30,7 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 		return phrase.T("kiosk.free_again"), nil
 	case e.isAbsent():
 		return answer.WholeReturns(e.ordinary.Advice, m.visit.lang), []phrase.Text{answer.Ask(e.ordinary.Advice, m.visit.lang)}
-	case m.isClosedWithoutEnd(e):
+	case m.facts.isClosedWithoutEnd(e):
 		return phrase.T("answer.whole.no_return"), append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
 	case m.needsAppointment(e):
 		return m.explainAppointment(e)
@@ -101,8 +101,8 @@ func (e entry) isUnattended() bool { return e.refusal == queue.TooLate && e.ordi
 func (e entry) isAbsent() bool { return e.ordinary.Advice.Cause == public.Absence }
 
 // isClosedWithoutEnd reports whether a service is closed, and nobody knows until when.
-func (m Model) isClosedWithoutEnd(e entry) bool {
-	return !e.day.Hours.Valid() && e.day.NoEnd && m.facts.next[e.service].served.IsZero()
+func (f facts) isClosedWithoutEnd(e entry) bool {
+	return !e.day.Hours.Valid() && e.day.NoEnd && f.next[e.service].served.IsZero()
 }
 
 // explainStop returns the staff's reason for stopping a service, and when to come back.

@@ -19,7 +19,7 @@ func (f *frame) refusalMessage(note screen.Item) {
 		back = homeButton()
 	}
 	var arrive []block
-	if f.m.isForBookedNow(e) && f.m.offersArrival() {
+	if f.m.isForBookedNow(e) && f.m.facts.offersArrival() {
 		arrive = append(arrive, f.secondaryButton(button(idArrive, "calendar", "arrival.button")))
 		arrive[0].height *= f.g.byTextSize(1.7, 1)
 		arrive[0].item.Value = Prominent

@@ -11,7 +11,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
-	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -213,14 +212,6 @@ func (pb *pageBuilder) kindForm() {
 	for _, l := range pb.listings() {
 		pb.rows(l)
 	}
-}
-
-// endOfDay returns the midnight after a moment, or zero for none.
-func (m *Model) endOfDay(at queue.Moment) queue.Moment {
-	if at == 0 {
-		return 0
-	}
-	return m.momentOn(m.dateOf(at).AddDays(1), 0)
 }
 
 func (pb *pageBuilder) weatherForm() {

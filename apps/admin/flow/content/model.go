@@ -53,8 +53,8 @@ const (
 
 // Model is the state of the pages. It is a value type.
 type Model struct {
-	self        string
-	zone        *time.Location
+	self string
+	localTime
 	now         queue.Moment
 	level       int // the office's feature level
 	plan        *plan.Plan
@@ -113,7 +113,7 @@ type Model struct {
 // New returns the initial model.
 func New(cfg Config) Model {
 	return Model{
-		nav: nav.New[place, job]("content", homePlace), self: cfg.Self, zone: cfg.Zone, drafts: cfg.Drafts, templates: cfg.Templates,
+		nav: nav.New[place, job]("content", homePlace), self: cfg.Self, localTime: localTime{cfg.Zone}, drafts: cfg.Drafts, templates: cfg.Templates,
 		plan: &plan.Plan{}, days: plan.Days{Plan: &plan.Plan{}}, unit: plan.AnyUnit, shownGroup: allGroups,
 	}
 }

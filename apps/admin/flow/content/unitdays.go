@@ -3,7 +3,6 @@ package content
 import (
 	"fmt"
 	"hash/fnv"
-	"reflect"
 	"slices"
 	"strings"
 
@@ -54,17 +53,15 @@ func (m *Model) closureEntry() (plan.CalendarEntry, bool) {
 	return e, isOnePeriod(c) && (m.isWholeDays(c) || first == last) && isSentence && samePost(&plain, &w.Post) && len(m.plan.CheckEntry(e)) == 0
 }
 
-func (m *Model) minuteOfDay(at queue.Moment) calendar.TimeOfDay {
-	hour, minute, _ := at.Time().In(m.zone).Clock()
-	return calendar.TimeOfDay(60*hour + minute)
-}
-
 func (m *Model) saveClosure(e plan.CalendarEntry) {
-	isSame := func(o plan.CalendarEntry) bool {
-		return o.What == e.What && o.During == e.During && reflect.DeepEqual(o.Who, e.Who) && reflect.DeepEqual(o.When, e.When)
+	// A unit without hours has no open day to compare, so this asks only whether another closure says as much.
+	isClosed := func(o plan.CalendarEntry) bool {
+		hasHours := !o.During.Valid() || e.During.Valid() && e.During.Within(o.During) == e.During
+		hasDays := o.When.Weekdays == nil && slices.ContainsFunc(o.When.Days, func(r calendar.Range) bool { return r.Includes(e.When.Bounds()) })
+		return o.What == plan.Closed && slices.Contains(o.Who.Units, m.work.Unit) && hasDays && hasHours
 	}
 	switch {
-	case slices.ContainsFunc(m.plan.Calendar, isSame):
+	case slices.ContainsFunc(m.plan.Calendar, isClosed):
 		m.nav.Warn(phrase.T("unitdays.exists"))
 	case m.dateOf(m.now).DaysUntil(e.When.Bounds().From) > closures.NoticeDays:
 		m.send(queue.SaveEntry{Entry: e}, m.work.Ref, phrase.T("unitdays.saved_ahead"))

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/calendartext"
@@ -83,22 +82,6 @@ func (m *Model) personName(id string) string {
 	return cmp.Or(p.Name, id)
 }
 
-func (m *Model) local(at queue.Moment) time.Time { return at.Time().In(m.zone) }
-
-func (m *Model) dateOf(at queue.Moment) calendar.Date { return calendar.DateOf(at.Time(), m.zone) }
-
-func (m *Model) momentOn(d calendar.Date, t calendar.TimeOfDay) queue.Moment {
-	return queue.At(time.Date(d.Year, d.Month, d.Day, 0, int(t), 0, 0, m.zone))
-}
-
-// daysBetween returns by how many dates b is later than a.
-func (m *Model) daysBetween(a, b queue.Moment) int {
-	const day = 24 * time.Hour
-	return int(m.momentOn(m.dateOf(b), 0).Since(m.momentOn(m.dateOf(a), 0)).Round(day) / day)
-}
-
-func (m *Model) isMidnight(at queue.Moment) bool { return at == m.momentOn(m.dateOf(at), 0) }
-
 // dayEdge says which end of a day a date without a time means.
 type dayEdge int
 
@@ -107,14 +90,6 @@ const (
 	dayEnd
 	exactTime // as dayStart, but midnight is written as a time
 )
-
-// dayAndClock returns the day of a moment and its time, which is empty at the edge of a day.
-func (m *Model) dayAndClock(at queue.Moment, e dayEdge) (day calendar.Date, clock string) {
-	if !m.isMidnight(at) || e == exactTime {
-		return m.dateOf(at), phrase.Clock(m.local(at))
-	}
-	return m.dateOf(at).AddDays(-int(e)), ""
-}
 
 // typedMoment formats a moment as it would be typed.
 func (m *Model) typedMoment(at queue.Moment, e dayEdge) string {
