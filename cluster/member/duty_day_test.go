@@ -202,33 +202,35 @@ func TestAnUnconfirmedClockOnlyBeginsAMorning(t *testing.T) {
 }
 
 func TestTheDayIsOpenForEarlyTicketsAndAnEveningDuty(t *testing.T) {
-	at := func(hour, minute int) time.Time { return time.Date(2026, 11, 23, hour, minute, 0, 0, time.UTC) }
-	today := calendar.DateOf(at(0, 0), time.UTC)
-	for _, hasClosed := range []bool{false, true} {
-		var s queue.State
-		wantOpen := func(now time.Time, want bool) {
-			t.Helper()
-			if c := dayDuty(&s, now, time.UTC); c != nil {
-				s.Apply(c, queue.At(now))
+	virtual.Test(t, func(t *testing.T) {
+		at := func(hour, minute int) time.Time { return time.Date(2026, 11, 23, hour, minute, 0, 0, time.UTC) }
+		today := calendar.DateOf(at(0, 0), time.UTC)
+		for _, hasClosed := range []bool{false, true} {
+			var s queue.State
+			wantOpen := func(now time.Time, want bool) {
+				t.Helper()
+				if c := dayDuty(&s, now, time.UTC); c != nil {
+					s.Apply(c, queue.At(now))
+				}
+				if s.Day.Open != want {
+					t.Fatalf("open at %v: %v, want %v", now, s.Day.Open, want)
+				}
 			}
-			if s.Day.Open != want {
-				t.Fatalf("open at %v: %v, want %v", now, s.Day.Open, want)
+			s.Apply(queue.AdoptPlan{Plan: officetest.Plan(func(p *plan.Plan) {
+				p.Rules.TicketsBefore, p.Hours.Week[time.Monday] = 30, calendar.Span{From: 8 * 60, To: 16 * 60}
+			})}, queue.At(at(0, 0)))
+			wantOpen(at(7, 9), false)
+			if wantOpen(at(7, 10), true); hasClosed {
+				wantOpen(at(17, 0), false)
 			}
+			s.Apply(queue.SaveEntry{Entry: plan.CalendarEntry{
+				ID: "duty", What: plan.OnDuty, When: calendar.Between(today, today),
+				Who: plan.Subjects{Services: []plan.ServiceID{"tax"}}, Hours: calendar.Span{From: 18 * 60, To: 20 * 60},
+			}}, queue.At(at(17, 0)))
+			wantOpen(at(17, 0), true)
+			wantOpen(at(19, 0), true)
+			wantOpen(at(21, 0), false)
+			wantOpen(at(21, 1), false)
 		}
-		s.Apply(queue.AdoptPlan{Plan: officetest.Plan(func(p *plan.Plan) {
-			p.Rules.TicketsBefore, p.Hours.Week[time.Monday] = 30, calendar.Span{From: 8 * 60, To: 16 * 60}
-		})}, queue.At(at(0, 0)))
-		wantOpen(at(7, 9), false)
-		if wantOpen(at(7, 10), true); hasClosed {
-			wantOpen(at(17, 0), false)
-		}
-		s.Apply(queue.SaveEntry{Entry: plan.CalendarEntry{
-			ID: "duty", What: plan.OnDuty, When: calendar.Between(today, today),
-			Who: plan.Subjects{Services: []plan.ServiceID{"tax"}}, Hours: calendar.Span{From: 18 * 60, To: 20 * 60},
-		}}, queue.At(at(17, 0)))
-		wantOpen(at(17, 0), true)
-		wantOpen(at(19, 0), true)
-		wantOpen(at(21, 0), false)
-		wantOpen(at(21, 1), false)
-	}
+	})
 }

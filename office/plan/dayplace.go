@@ -20,10 +20,7 @@ func (d Day) roomOr(who subject, usual Location) Location {
 }
 
 // DeskLocation returns where a desk stands.
-func (d Day) DeskLocation(desk Desk) Location {
-	desk = d.Located(desk)
-	return Location{desk.Room, desk.Floor}
-}
+func (d Day) DeskLocation(desk Desk) Location { return d.LocationFor(desk, "") }
 
 // Located returns a desk with the room and floor in which it stands.
 func (d Day) Located(desk Desk) Desk { return d.LocatedFor(desk, "") }
@@ -38,6 +35,12 @@ func (d Day) LocatedFor(desk Desk, id ServiceID) Desk {
 	}
 	desk.Room, desk.Floor = at.Room, at.Floor
 	return desk
+}
+
+// LocationFor is DeskLocation for a desk that serves one service, which may have moved alone.
+func (d Day) LocationFor(desk Desk, id ServiceID) Location {
+	desk = d.LocatedFor(desk, id)
+	return Location{desk.Room, desk.Floor}
 }
 
 // DepartmentLocation returns a department's room and floor. It moves with its desks, once they have all left.

@@ -18,7 +18,7 @@ func WayTo(s *queue.State, desks []plan.Desk, id plan.ServiceID, from plan.Depar
 		other, _ = s.Plan.Site(site)
 	}
 	for _, d := range desks {
-		if room := s.Planned().LocatedFor(d, id).Room; siteOf(d.Department) == site && room != "" && !slices.Contains(rooms, room) {
+		if room := s.Planned().LocationFor(d, id).Room; siteOf(d.Department) == site && room != "" && !slices.Contains(rooms, room) {
 			rooms = append(rooms, room)
 		}
 	}

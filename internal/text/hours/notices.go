@@ -41,6 +41,7 @@ type Notice struct {
 	Subjects []plan.Names     // their names, or their department's if they are all of several
 
 	access     access              // if it differs
+	skipsDays  bool                // its range has days that are closed anyway
 	onlyAccess bool                // the hours do not
 	week       [7]change           // of OfNewWeek
 	entry      *plan.CalendarEntry // if the notice only repeats one: a sentence, or a season

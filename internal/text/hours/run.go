@@ -38,7 +38,7 @@ func (c *dayCache) withRun(n Notice) Notice {
 			break
 		}
 		if isLike {
-			n.Last = day.Date
+			n.Last, n.skipsDays = day.Date, n.skipsDays || n.Last.AddDays(1) != day.Date
 		}
 		if isLike && n.Kind == OfHoliday {
 			n.Kind = day.ofBuilding(wholeDay).Kind

@@ -36,7 +36,7 @@ func (a Audience) What(n Notice, lang string, name func(plan.Names) string) stri
 	w := writer{a.Days.Plan, a.Site, lang, name}
 	what := w.what(n)
 	if len(n.Duties) > 0 {
-		what = w.say(phrase.T("differs.closed_but", "Duties", w.duties(n.Duties, n.First != n.Last)))
+		what = w.say(phrase.T("differs.closed_but", "Duties", w.duties(n.Duties, n.skipsDays)))
 	}
 	return w.of(w.names(n.Subjects), join(". ", what, w.own(n.Sentence)))
 }
@@ -121,7 +121,7 @@ func (w writer) room(room string) string {
 // maxDutyNames is how many names a closed building's sentence gives for one duty.
 const maxDutyNames = 3
 
-func (w writer) duties(all []Notice, isRun bool) string {
+func (w writer) duties(all []Notice, skipsDays bool) string {
 	var parts, sentences []string
 	for _, n := range all {
 		names := w.names(n.Subjects[:min(len(n.Subjects), maxDutyNames)])
@@ -129,7 +129,7 @@ func (w writer) duties(all []Notice, isRun bool) string {
 			names = w.say(phrase.T("differs.among_others", "Names", names))
 		}
 		hours := calendartext.Hours(n.Hours)
-		if isRun {
+		if skipsDays {
 			hours = w.say(phrase.T("differs.open_working_days", "Hours", hours))
 		}
 		parts = append(parts, join(", ", names, hours, w.say(n.access.text())))

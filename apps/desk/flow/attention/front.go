@@ -132,7 +132,7 @@ func placeOf(w part.Window, u queue.Unnoticed) string {
 	today, desks := w.Office.Planned(), w.Office.DesksOf(t.Service)
 	name, room := cmp.Or(department.Short.In(w.Lang), department.Name.In(w.Lang)), today.Place(t.Service).Room
 	if i := slices.IndexFunc(desks, func(d plan.Desk) bool { return d.Department == u.Department && d.Offers(t.Service) }); i >= 0 {
-		room = cmp.Or(desks[i].Room, room)
+		room = cmp.Or(today.LocationFor(desks[i], t.Service).Room, room)
 	}
 	if room == "" {
 		return name
