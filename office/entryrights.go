@@ -27,7 +27,9 @@ func rightsToChangeEntry(check permissionCheck, c Command) []requiredRight {
 		return needs
 	}
 	// A stand-in is lent by the head of its own department, as with OpenOverflow. Ending the loan needs no consent.
-	needs = append(needs, check.forSubjects(plan.Subjects{Desks: save.Entry.StandIns})...)
+	if stored, _ := p.Entry(save.Entry.ID); !onlyLosesDays(stored, p.Tidied(save.Entry)) {
+		needs = append(needs, check.forSubjects(plan.Subjects{Desks: save.Entry.StandIns})...)
+	}
 	for _, id := range save.Entry.Cancels {
 		duty, _ := p.Entry(id) // one of a whole building yields to the closure of a part anyway
 		needs = append(needs, check.forSubjects(plan.Subjects{Units: duty.Who.Units, Departments: duty.Who.Departments, Services: duty.Who.Services})...)
@@ -36,6 +38,20 @@ func rightsToChangeEntry(check permissionCheck, c Command) []requiredRight {
 		return forAll
 	}
 	return needs
+}
+
+// onlyLosesDays reports whether an entry says what a stored one does, on no other days.
+func onlyLosesDays(stored, e plan.CalendarEntry) bool {
+	for _, days := range e.When.Days {
+		if !slices.ContainsFunc(stored.When.Days, func(r calendar.Range) bool { return r.Includes(days) }) {
+			return false
+		}
+	}
+	if e.When.HasEnd() { // these two are said only of days without an end
+		e.When.FurtherNotice, e.WithdrawUntil = stored.When.FurtherNotice, stored.WithdrawUntil
+	}
+	e.When.Days = stored.When.Days
+	return queue.SameEntry(stored, e)
 }
 
 // touchedEntries returns the entries of a command, as they are and as they would be. One that does not exist is zero.

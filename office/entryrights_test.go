@@ -71,11 +71,13 @@ func TestRightsForAnEntry(t *testing.T) {
 	wholeOffice, editor := plan.Subjects{Office: true}, plan.Grant{Role: plan.Editor, Units: forTheLibrary.Units}
 	butCivil, hiding := entryFor("but8", plan.Closed, wholeOffice, 12), entryFor("hiding6", plan.Closed, forCivil, 0)
 	butCivil.Except, hiding.Cancels = forCivil, []plan.EntryID{"a"}
+	ill := away("ill21", "d1", "d3")
+	ill.When.Days[0].To, ill.When.FurtherNotice, ill.WithdrawUntil = calendar.Date{}, true, december(22)
 	s := granting(t, headOfCivil)
 	p := &s.Queue.Plan
 	p.Absences = []plan.Absence{{Desk: "d3", From: december(1), To: december(1)}}
 	p.Calendar = []entry{
-		dayOff("taxes1", "tax"), dayOff("off7"), butCivil, hiding, away("lent2", "d1", "d3"), entryFor("saturday12", plan.OnDuty, wholeOffice, 14),
+		dayOff("taxes1", "tax"), dayOff("off7"), butCivil, hiding, ill, away("lent2", "d1", "d3"), entryFor("saturday12", plan.OnDuty, wholeOffice, 14),
 		entryFor("shared19", plan.OnDuty, plan.Subjects{Services: []plan.ServiceID{"passport", "tax"}}, 14),
 	}
 	for _, c := range []struct { // 5 December is a Saturday
@@ -96,6 +98,10 @@ func TestRightsForAnEntry(t *testing.T) {
 		{"her stand-in", headOfCivil, save(away("a1", "d1", "d2")), ""},
 		{"borrowing a stand-in", headOfCivil, save(away("a1", "d1", "d3")), plan.StopIssuing},
 		{"standing in elsewhere", headOfCivil, save(away("a1", "d3", "d1")), plan.StopIssuing},
+		{"giving a loan its last day", headOfCivil, save(away("ill21", "d1", "d3")), ""},
+		{"beginning it earlier", headOfCivil, save(away("ill18", "d1", "d3")), plan.StopIssuing},
+		{"passing it to another desk", headOfCivil, save(away("ill21", "d2", "d3")), plan.StopIssuing},
+		{"taking its end away", headOfCivil, save(away("lent2", "d1", "d3"), func(e *entry) { e.When.Days[0].To = calendar.Date{} }), plan.StopIssuing},
 		{"ending a loan", headOfCivil, queue.RemoveEntry{Entry: "lent"}, ""},
 		{"a duty in an open building", headOfCivil, save(entryFor("a1", plan.OnDuty, forCivil, 16)), ""},
 		{"one each Wednesday", headOfCivil, save(entryFor("a1", plan.OnDuty, forCivil, 16), weekly(time.Wednesday)), ""},
