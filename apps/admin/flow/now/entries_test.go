@@ -156,3 +156,22 @@ func TestReopeningLeavesALongerClosureToTheCalendar(t *testing.T) {
 		t.Errorf("got %+v to remove, want nothing", w.m.closuresNow())
 	}
 }
+
+func TestAClosedDepartmentIsNotExpectedToCall(t *testing.T) {
+	for name, c := range map[string]struct {
+		entry  plan.CalendarEntry
+		alarms bool
+	}{
+		"all day": {plan.CalendarEntry{What: plan.Closed, Who: civil}, false},
+		"now":     {plan.CalendarEntry{What: plan.Closed, Who: civil, During: calendar.Span{From: 9 * 60, To: 11 * 60}}, false},
+		"later":   {plan.CalendarEntry{What: plan.Closed, Who: civil, During: calendar.Span{From: 12 * 60, To: 13 * 60}}, true},
+		"absent":  {plan.CalendarEntry{What: plan.Away, Who: plan.Subjects{Desks: []plan.DeskID{"d1", "d2"}}}, true},
+	} {
+		w := watchByPlan(t)
+		w.happens("desk 1 is left", "desk 2 is left")
+		w.enter(c.entry)
+		if _, said := w.row(departmentsID, "civil"); strings.Contains(said, "nobody is calling") != c.alarms {
+			t.Errorf("%s: got %q, want the alarm: %t", name, said, c.alarms)
+		}
+	}
+}

@@ -24,6 +24,7 @@ type departmentStatus struct {
 	lastWorked       queue.Moment // when a desk last had a ticket
 	isUnnoticed      bool         // see Model.unnoticed
 	isAbsent         bool         // absences close all its services
+	isShut           bool         // entries have closed the services of all who wait
 	hasClerkOnBreak  bool
 	isOffered        bool // some service issues tickets
 	hasForecast      bool // wait is known
@@ -83,7 +84,7 @@ func (m Model) statusOf(d plan.Department) departmentStatus {
 }
 
 func (m Model) newStatus(d plan.Department, callers queue.Callers, waiting []*queue.Ticket, isUnnoticed bool) departmentStatus {
-	s, status := &m.office.Queue, departmentStatus{Department: d, waiting: waiting, isUnnoticed: isUnnoticed}
+	s, status := &m.office.Queue, departmentStatus{Department: d, waiting: waiting}
 	for i := range s.Plan.Services {
 		if service := &s.Plan.Services[i]; service.Department == d.ID {
 			m.addService(&status, service)
@@ -108,6 +109,8 @@ func (m Model) newStatus(d plan.Department, callers queue.Callers, waiting []*qu
 	status.lastWorked = max(status.lastWorked, s.Day.Opens)
 	status.isServed = status.openDesks > 0 || slices.ContainsFunc(status.services, callers.Serve) // another department may help
 	status.isAbsent = m.closedByAbsence(status.services...)
+	status.isShut = !slices.ContainsFunc(waiting, func(t *queue.Ticket) bool { return !m.isShut(t.Service) })
+	status.isUnnoticed = isUnnoticed && !status.isShut
 	status.state = status.stateAt(m.now, &s.Day)
 	return status
 }
@@ -173,7 +176,7 @@ func (status *departmentStatus) stateAt(now queue.Moment, day *queue.Day) state 
 		return absent
 	case isDayOpen && status.breakEnds != 0 && !status.isOffered:
 		return middayBreak
-	case isDayOpen && isAwaited && (!status.isServed || isIdle):
+	case isDayOpen && isAwaited && !status.isShut && (!status.isServed || isIdle):
 		return nobodyCalls
 	case !isDayOpen || !status.isOffered:
 		return closed
