@@ -47,6 +47,26 @@ func (s *State) relocations(q *queue.State, before *plan.Plan) (list []relocatio
 	return list
 }
 
+// Moves returns the appointments whose holders the queue's plan sends to another building than an earlier plan did,
+// and those that it sends only to another room.
+func (s *State) Moves(q *queue.State, before *plan.Plan) (toBuilding, toRoom []Booking) {
+	kinds := make(map[ID]MailKind)
+	for _, moved := range s.relocations(q, before) {
+		if !moved.isSilent {
+			kinds[moved.id] = moved.kind
+		}
+	}
+	for _, b := range s.Bookings {
+		switch kinds[b.ID] {
+		case RelocatedMail:
+			toBuilding = append(toBuilding, b)
+		case RoomMail:
+			toRoom = append(toRoom, b)
+		}
+	}
+	return toBuilding, toRoom
+}
+
 // tellOfRelocation notifies the holder. Staff need call only about another building, since the ticket names the room.
 func (s *State) tellOfRelocation(q *queue.State, moved relocation) {
 	b, isRoom := s.booking(moved.id), moved.kind == RoomMail

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 	"okienko/internal/ui/signin"
@@ -141,6 +142,9 @@ func (m Model) changeOwnPIN() (Model, []Intent) {
 }
 
 func (m Model) signOut() (Model, []Intent) {
+	if m, warns := m.warnOfEntry(phrase.T("dates.not_signed_out")); warns {
+		return m, nil
+	}
 	m.auth.who = ""
 	m.auth.isConfirmed, m.auth.isSigningOut = false, true
 	m.auth.Model = m.auth.Begin("")

@@ -84,6 +84,9 @@ func (m Model) restartObstacle() phrase.Text {
 	if len(m.restart.unanswered) > 0 {
 		return phrase.T("restart.sending")
 	}
+	if m.dates.Unsaved() && m.offers(section.Hours) {
+		return m.unfinishedIn(section.Hours)
+	}
 	for _, id := range taskEntries {
 		m.tab = id
 		isReachable := m.offers(id) || m.rescues()
@@ -92,11 +95,15 @@ func (m Model) restartObstacle() phrase.Text {
 			continue
 		}
 		if _, isHome := m.sectionPage(); !isHome {
-			e, _ := entryOf(id)
-			return phrase.T("restart.unfinished", "Name", i18n.Say(m.look.Lang, phrase.T(e.label)))
+			return m.unfinishedIn(id)
 		}
 	}
 	return phrase.Text{}
+}
+
+func (m Model) unfinishedIn(id section.Entry) phrase.Text {
+	e, _ := entryOf(id)
+	return phrase.T("restart.unfinished", "Name", i18n.Say(m.look.Lang, phrase.T(e.label)))
 }
 
 func (m Model) showsUpgrade() bool {

@@ -5,6 +5,7 @@ import (
 
 	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 )
 
@@ -19,6 +20,9 @@ func computersTab() tab {
 
 func (m Model) updateComputers(msg Msg) (_ Model, intents []Intent) {
 	if m.computers, intents = computers.Update(m.computers, msg, m.window()); slices.Contains(intents, Intent(computers.SwitchOff{})) {
+		if m, warns := m.warnOfEntry(phrase.T("dates.not_switched_off")); warns {
+			return m, nil
+		}
 		return m.afterDrafts(computers.SwitchOff{})
 	}
 	return m, intents

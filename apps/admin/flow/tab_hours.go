@@ -5,6 +5,7 @@ import (
 
 	"okienko/apps/admin/flow/dates"
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
 )
@@ -62,4 +63,15 @@ func (m Model) hasCalendar() bool {
 // hidesEntry reports whether the calendar's form is out of sight with an entry that is not applied.
 func (m Model) hidesEntry() bool {
 	return m.dates.Unsaved() && (m.tab != section.Hours || m.showsSetup()) && m.offers(section.Hours) && !m.screens.Alerting()
+}
+
+// warnOfEntry turns to an entry that a step would drop, and reports whether it has. A second attempt goes through.
+func (m Model) warnOfEntry(warning phrase.Text) (_ Model, warns bool) {
+	if m.needsSignIn() || m.screens.Alerting() || !m.offers(section.Hours) {
+		return m, false
+	}
+	if m.dates, warns = m.dates.WarnOnce(warning); warns {
+		m.tab, m.isBelowCalendar, m.search = section.Hours, false, searchState{}
+	}
+	return m, warns
 }

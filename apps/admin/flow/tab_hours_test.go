@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/builder"
+	"okienko/apps/admin/flow/computers"
+	"okienko/apps/admin/flow/dates"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
@@ -103,5 +105,42 @@ func TestTheSearchFindsEachKindOfEntry(t *testing.T) {
 		if s := g.m.newSearch(typed); !slices.ContainsFunc(s.found, func(i int) bool { return s.all[i].Item == item }) {
 			t.Errorf("%q: got the hits %v, want %s among them", typed, s.found, item)
 		}
+	}
+}
+
+func TestNoWayOutDropsAnUnfinishedEntrySilently(t *testing.T) {
+	g := atCalendar(t, machines.Admin, plan.Grant{}, plan.EditHours)
+	g.write("days", "18.01")
+	if why := g.m.restartObstacle(); !why.Empty() {
+		t.Errorf("got the obstacle %v for days alone, want none", why)
+	}
+	g.tell(page.Chose{ID: "kind", Option: 1}, page.Typed{ID: "day_hours", Text: "soon"})
+	if why := g.m.restartObstacle(); why.Key != "restart.unfinished" {
+		t.Errorf("got the obstacle %v, want the entry", why)
+	}
+	g.m, _ = g.m.openEntry(section.OpenEntry{})
+	g.reads("before you begin another")
+	g.press("sign_out")
+	g.reads("still signed in")
+	if g.press("sign_out"); g.m.auth.who != "" {
+		t.Error("she is signed in after the second attempt, want her signed out")
+	}
+}
+
+func TestSwitchingOffWarnsOfAnEntry(t *testing.T) {
+	g := atCalendar(t, machines.Admin, plan.Grant{}, plan.EditHours, plan.EditMachines)
+	g.tell(page.Typed{ID: "days", Text: "18.01"}, page.Chose{ID: "kind"})
+	g.tell(page.Pressed{ID: string(section.Computers)}, page.Pressed{ID: "switch_off"}, page.Pressed{ID: "next"})
+	if g.reads("Nothing was switched off"); slices.Contains(g.sent, Intent(computers.SwitchOff{})) {
+		t.Error("got SwitchOff, want only the warning")
+	}
+}
+
+func TestTheCalendarConfirmsImportedDays(t *testing.T) {
+	g := atCalendar(t, machines.Admin, plan.Grant{}, plan.EditHours)
+	g.press("part week")
+	g.m, _ = g.m.open(section.Open{Entry: section.Hours, Item: dates.AppliedItem})
+	if g.on("calendar"); g.m.Page().Line.Text.Key != "setup.line_applied" {
+		t.Errorf("got the line %v, want that they are applied", g.m.Page().Line)
 	}
 }

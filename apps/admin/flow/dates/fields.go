@@ -16,7 +16,7 @@ import (
 func answer[T any](m *Model, change func(T)) func(T) {
 	return func(v T) {
 		change(v)
-		m.form.isTouched, m.form.isWarned = true, false
+		m.form.isTouched, m.form.warning = true, ""
 		m.compose()
 	}
 }
@@ -168,7 +168,7 @@ func (pb *pageBuilder) namesField(id, label string, names *plan.Names) {
 	f, main := &pb.form, pb.plan.Lang()
 	lang := f.shownLang(main)
 	b := pb.Field(id, phrase.T(label), names.Only(lang), func(text string) {
-		*names.At(lang), f.isTouched, f.isWarned = text, true, false
+		*names.At(lang), f.isTouched, f.warning = text, true, ""
 		if id != sentenceID || !pb.reword() {
 			pb.compose()
 		}

@@ -60,7 +60,7 @@ type form struct {
 	showsRepeat, showsMore bool
 	showsMissing           bool   // empty fields count as faults
 	editedField            string // its fault waits until it is left
-	isWarned               bool   // that beginning another entry drops this one
+	warning                string // the key of the last one that the entry would be lost
 	isTouched              bool
 	colleague              phrase.Text // what somebody else has done to the entry meanwhile
 }
@@ -104,10 +104,8 @@ func (f *form) setPeriod(p calendar.Period, lang string) {
 
 // openEntry shows the form of a stored entry, or begins one with what is filled in.
 func (m *Model) openEntry(e plan.CalendarEntry) {
-	if m.Unsaved() && !m.form.isWarned && !m.nav.Busy() {
-		m.form.isWarned = true
-		m.nav.GoHome()
-		m.nav.Warn(phrase.T("dates.apply_first"))
+	if next, warns := m.WarnOnce(phrase.T("dates.apply_first")); warns {
+		*m = next
 		return
 	}
 	stored, isStored := m.plan.Entry(e.ID)

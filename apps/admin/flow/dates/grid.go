@@ -86,7 +86,7 @@ func (g grid) dayRow(d calendar.Date, isFirst bool) page.Row {
 			lines = append(lines, cell(page.Dim, g.say(phrase.T("dates.changed_today"))))
 		}
 	}
-	if row.On && g.Unsaved() && (open.Valid() || usual.Valid() && building.Holiday == "") {
+	if row.On && g.Unsaved() && g.draft.next != nil && (open.Valid() || usual.Valid() && building.Holiday == "") {
 		lines = append(lines, cell(page.Dim, g.say(phrase.T("dates.not_applied"))))
 	}
 	row.Cells = only(lines, func(c page.Cell) bool { return !c.Text.Empty() })

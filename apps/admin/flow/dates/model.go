@@ -125,7 +125,7 @@ func (m *Model) onNews(n feed.News) {
 
 // refresh works out anew what follows from the plan, if that has changed.
 func (m *Model) refresh(isNews bool) {
-	key := knownKey{m.plan.Version(), len(m.plan.Calendar) + len(m.plan.Absences), m.level, m.today(), m.win.Lang}
+	key := knownKey{m.plan.Version(), len(m.plan.Calendar) + len(m.plan.OldEntries()), m.level, m.today(), m.win.Lang}
 	if key == m.known {
 		return
 	}
@@ -175,13 +175,24 @@ func (m *Model) newID() plan.EntryID {
 // Home reports whether the calendar itself is shown.
 func (m Model) Home() bool { return m.nav.AtHome() }
 
-// Unsaved reports whether the form holds a finished entry that the office does not have.
-func (m Model) Unsaved() bool { return m.draft.next != nil && m.form.isTouched }
+// Unsaved reports whether the form holds an entry, finished or not, that the office does not have. Days alone are none.
+func (m Model) Unsaved() bool { return m.form.what != "" && m.form.isTouched }
 
 // NotSaved warns of that before the window closes.
 func (m Model) NotSaved() Model {
 	m.nav.Warn(phrase.T("dates.not_saved"))
 	return m
+}
+
+// WarnOnce shows a warning if there is such an entry, unless it was shown since the last edit. It reports whether it has.
+func (m Model) WarnOnce(warning phrase.Text) (Model, bool) {
+	if !m.Unsaved() || m.form.warning == warning.Key || m.nav.Busy() {
+		return m, false
+	}
+	m.form.warning = warning.Key
+	m.nav.GoHome()
+	m.nav.Warn(warning)
+	return m, true
 }
 
 // WithoutContacts hides the contacts of the displaced again.

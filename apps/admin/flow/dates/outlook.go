@@ -34,6 +34,9 @@ func (o *outlook) note(id string, weight page.Weight, text phrase.Text) {
 func (m *Model) outlookOf(c change, isThorough bool) outlook {
 	o := outlook{next: m.planAfter(c)}
 	o.lost, o.blocker = m.appointments.ByPlan(o.next, m.win.Now), m.blockerOf(c, o.next, isThorough)
+	if isThorough {
+		o.notes = m.appointments.RoomNotes(o.next, m.win.Now)
+	}
 	e := c.to
 	if c.from.What == plan.OfferedOnly && e.What != plan.OfferedOnly {
 		o.note("season", page.Warning, phrase.T("dates.season_removed"))
@@ -51,6 +54,7 @@ func (m *Model) outlookOf(c change, isThorough bool) outlook {
 	m.noteAbsence(&o, &e)
 	m.noteUnbookable(&o, &e)
 	if isThorough {
+		m.noteOwnTimes(&o, &e)
 		m.noteDarkDisplays(&o, &e)
 	}
 	if isThorough && e.When.Has(m.today()) {
@@ -168,6 +172,27 @@ func (m *Model) noteUnbookable(o *outlook, e *plan.CalendarEntry) {
 	isHarmless := e.Access == plan.BothWays && !e.TicketHours.Valid() && open.Who.Services == nil && len(lacking) < len(services)
 	if lacking != nil && !isHarmless {
 		o.note("unbookable", page.Warning, phrase.T("dates.unbookable", "Names", m.namesOf(subjectsOf(serviceKind, lacking))))
+	}
+}
+
+// noteOwnTimes names the services whose offers keep their own hours, and so have no appointments in those that an entry adds.
+func (m *Model) noteOwnTimes(o *outlook, e *plan.CalendarEntry) {
+	if e.Access != "" || !e.HasHours() || e.What == plan.Closed {
+		return
+	}
+	services := only(o.next.ServicesOf(*e), func(id plan.ServiceID) bool {
+		return slices.ContainsFunc(o.next.Appointments, func(offer plan.Offer) bool { return !offer.WhenOpen && slices.Contains(offer.Services, id) })
+	})
+	var lacking []plan.ServiceID
+	for _, d := range m.firstDates(e.When) {
+		was, is := m.plan.On(d), o.next.On(d)
+		lacking = append(lacking, only(services, func(id plan.ServiceID) bool {
+			added := is.Service(id).Hours.Outside(was.Service(id).Hours)
+			return !slices.Contains(lacking, id) && added.Valid() && !is.Appointments(id).Within(added).Valid()
+		})...)
+	}
+	if lacking != nil {
+		o.note("own_times", page.Warning, phrase.T("dates.own_times", "Names", m.namesOf(subjectsOf(serviceKind, lacking))))
 	}
 }
 

@@ -12,6 +12,9 @@ import (
 // Item opens the calendar, in section.Hours.
 const Item = "calendar"
 
+// AppliedItem is like Item, after the settings have added days to the calendar.
+const AppliedItem = "calendar_applied"
+
 const entryItem = "entry/" // before an entry's id
 
 // action is one of the search's ways into the form.
@@ -33,7 +36,7 @@ var actions = []action{
 
 // Takes reports whether an Item of section.Hours is the calendar's. The others belong to the settings.
 func Takes(item string) bool {
-	return item == Item || strings.HasPrefix(item, entryItem) || slices.ContainsFunc(actions, func(a action) bool { return a.item == item })
+	return item == Item || item == AppliedItem || strings.HasPrefix(item, entryItem) || slices.ContainsFunc(actions, func(a action) bool { return a.item == item })
 }
 
 // Hits returns a way into the form for each kind of entry that the person may make.
@@ -53,6 +56,9 @@ func (m Model) Hits(w section.Window) (all []section.Hit) {
 }
 
 func (m *Model) onOpen(item string) {
+	if item == AppliedItem {
+		m.nav.Inform(phrase.T("setup.line_applied"))
+	}
 	if id, isEntry := strings.CutPrefix(item, entryItem); isEntry {
 		m.openEntry(plan.CalendarEntry{ID: plan.EntryID(id)})
 	}

@@ -69,9 +69,16 @@ func (c Calendar) Stranded(now queue.Moment) []booking.Booking {
 // ByPlan returns those whom another plan would leave without a place or send to another address, besides the stranded.
 func (c Calendar) ByPlan(p *plan.Plan, now queue.Moment) []booking.Booking {
 	list := c.bookings.Displaced(p, now)
-	list = append(list, except(c.bookings.Relocated(&c.queue.Plan, p, now), list)...)
+	toBuilding, _ := c.moves(p, now)
+	list = append(list, except(toBuilding, list)...)
 	slices.SortStableFunc(list, byTime)
 	return except(list, c.Stranded(now))
+}
+
+func (c Calendar) moves(p *plan.Plan, now queue.Moment) (toBuilding, toRoom []booking.Booking) {
+	after := c.queue
+	after.Plan, after.Now = *p, now
+	return c.bookings.Moves(&after, &c.queue.Plan)
 }
 
 // Expects reports whether somebody has a coming appointment for a service.

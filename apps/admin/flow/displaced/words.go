@@ -2,6 +2,7 @@ package displaced
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -81,6 +82,15 @@ func (c Calendar) Summary(list []booking.Booking, who plan.PersonID, lang string
 // Warning says how many appointments a change concerns.
 func Warning(list []booking.Booking) page.Block {
 	return page.Block{Kind: page.Note, ID: "displaces", Weight: page.Warning, Text: phrase.Plural("displaced.will", len(list))}
+}
+
+// RoomNotes says how many appointments another plan sends to another room, if any.
+func (c Calendar) RoomNotes(p *plan.Plan, now queue.Moment) []page.Block {
+	_, moved := c.moves(p, now)
+	if len(moved) == 0 {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, ID: "new_room", Weight: page.Info, Text: phrase.T("dates.new_room", "Number", strconv.Itoa(len(moved)))}}
 }
 
 // Reach says how a person can be reached, as far as that is known.

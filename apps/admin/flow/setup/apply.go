@@ -3,6 +3,7 @@ package setup
 import (
 	"slices"
 
+	"okienko/apps/admin/flow/dates"
 	"okienko/apps/admin/flow/exceptions"
 	"okienko/apps/admin/flow/nav"
 	"okienko/apps/admin/flow/section"
@@ -141,7 +142,7 @@ func (m *Model) onOutcome(o nav.Outcome[page.Line], shown section.Entry) {
 		if m.nav.Contains(reviewPlace) || m.nav.Contains(undoPlace) || m.nav.Contains(guidePlace) {
 			m.turnTo(homePlace)
 			if m.files.isForCalendar && m.part == holidaysPart && shown == section.Hours {
-				m.showCalendar()
+				m.request(section.Open{Entry: section.Hours, Item: dates.AppliedItem})
 			}
 		}
 		m.files.isForCalendar = false

@@ -87,9 +87,13 @@ func (m *Model) twoRooms(p, before *plan.Plan) (all []difference) {
 // hoursOutsideBuilding returns the departments and services that p gives new hours in which their building or department
 // is closed, each with the first such day.
 func (m *Model) hoursOutsideBuilding(p, before *plan.Plan) (all []difference) {
-	warn := func(name plan.Names, own, old, above calendar.Week, why string) bool {
+	usual := lastingWeek(p, m.today())
+	building := func(d plan.Department) func(plan.Day) calendar.Span {
+		return func(day plan.Day) calendar.Span { return day.Site(d.Site).Hours }
+	}
+	warn := func(name plan.Names, own, old calendar.Week, above func(plan.Day) calendar.Span, why string) bool {
 		for _, d := range weekdays {
-			if hours := own[d.day]; hours != old[d.day] && exceeds(hours, above[d.day]) {
+			if hours := own[d.day]; hours != old[d.day] && exceeds(hours, above(usual[d.day])) {
 				which := name.In(m.lang) + ": " + i18n.Weekday(m.lang, d.day) + ", " + calendartext.Hours(hours)
 				all = append(all, difference{both: phrase.Words(which + ". " + say(m.lang, phrase.T(why)))})
 				return true
@@ -99,16 +103,31 @@ func (m *Model) hoursOutsideBuilding(p, before *plan.Plan) (all []difference) {
 	}
 	for _, d := range p.Departments {
 		old, _ := before.Department(d.ID)
-		warn(d.Brief(), d.Hours, old.Hours, p.HoursOf(d.Site).Week, "usual.within_building")
+		warn(d.Brief(), d.Hours, old.Hours, building(d), "usual.within_building")
 	}
 	for _, s := range p.Services {
 		old, _ := before.Service(s.ID)
 		d, _ := p.Department(s.Department)
-		if !warn(s.Name, s.Hours, old.Hours, p.HoursOf(d.Site).Week, "usual.within_building") && d.Hours != (calendar.Week{}) {
-			warn(s.Name, s.Hours, old.Hours, d.Hours, "usual.within_department")
+		if !warn(s.Name, s.Hours, old.Hours, building(d), "usual.within_building") && d.Hours != (calendar.Week{}) {
+			department := func(day plan.Day) calendar.Span { return d.Hours[day.Date.Weekday()].Union(day.Service(s.ID).Planned) }
+			warn(s.Name, s.Hours, old.Hours, department, "usual.within_department")
 		}
 	}
 	return all
+}
+
+// lastingWeek returns the usual days, by weekday, once every entry that holds for good has begun.
+func lastingWeek(p *plan.Plan, from calendar.Date) (week [len(calendar.Week{})]plan.Day) {
+	for i := range p.Calendar {
+		if e := &p.Calendar[i]; e.IsLasting() && from.Before(e.When.Bounds().From) {
+			from = e.When.Bounds().From
+		}
+	}
+	for n := range week {
+		d := from.AddDays(n)
+		week[d.Weekday()] = p.On(d).Usual()
+	}
+	return week
 }
 
 // outdatedOffers returns the offers whose hours look like a copy of earlier opening hours, each with a day that shows it.
@@ -179,13 +198,29 @@ func daysToCompare(p *plan.Plan, today calendar.Date) (days []calendar.Date) {
 	return days
 }
 
+// daysOfNewEntries returns the first days of each entry with hours that p brings to a running office, as from a file.
+func daysOfNewEntries(p, before *plan.Plan, today calendar.Date) (days []calendar.Date) {
+	const ahead = 35 // enough for one that repeats monthly
+	if before.Revision == 0 {
+		return nil
+	}
+	for _, e := range p.Calendar {
+		if old, _ := before.Entry(e.ID); e.HasHours() && !queue.SameEntry(old, e) {
+			days = slices.AppendSeq(days, e.When.Dates(today, ahead))
+		}
+	}
+	slices.SortFunc(days, calendar.Date.Compare)
+	return slices.Compact(days)
+}
+
 // darkDisplays returns the displays that are dark at the opening or the close of a day that p has longer than before.
 func (m *Model) darkDisplays(p, before *plan.Plan) (all []difference) {
+	days := append(daysToCompare(p, m.today()), daysOfNewEntries(p, before, m.today())...)
 	for _, one := range m.displays {
 		if !p.KeepsHours(one.Settings.Unit) {
 			continue
 		}
-		for _, d := range daysToCompare(p, m.today()) {
+		for _, d := range days {
 			open := one.Settings.OpeningHours(p, d)
 			if exceeds(open, one.Settings.OpeningHours(before, d)) && one.IsDarkWhileOpen(p, d, m.cfg.Zone) {
 				both := m.twoHours("facts.two_hours", one.Name, d, open, screenform.HoursOn(one.Settings.Lit, d.Weekday()))

@@ -190,7 +190,7 @@ func TestImportedDaysOffBecomeEntries(t *testing.T) {
 		if p := &w.office.Queue.Plan; len(p.Calendar) != want || p.On(january(13)).Span().Valid() || w.m.Changed() {
 			t.Errorf("level %d: got the entries %+v, want %d, the day closed and no draft", level, p.Calendar, want)
 		}
-		if w.item != dates.Item {
+		if w.item != dates.AppliedItem {
 			t.Errorf("level %d: got the page %q, want the calendar", level, w.item)
 		}
 	}

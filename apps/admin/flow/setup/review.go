@@ -129,6 +129,7 @@ func (pb *pageBuilder) effectNotes(next *plan.Plan, isSimulated bool) {
 	pb.dayNotes(next)
 	pb.retirementNotes(next)
 	pb.newDifferenceNotes(next)
+	pb.AddAll(pb.calendar.RoomNotes(next, pb.now)...)
 	pb.erasureNote(next)
 	if isSimulated {
 		pb.simulationNote()

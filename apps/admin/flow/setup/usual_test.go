@@ -150,3 +150,25 @@ func inWeeks(n int) calendar.Period {
 	day := calendar.DateOf(morning.Time(), warsaw).AddDays(7 * n)
 	return calendar.Between(day, day)
 }
+
+func TestOwnHoursAreComparedWithAWeekForGood(t *testing.T) {
+	w, before, p := sit(t, town()), town(), town()
+	long, from := calendar.Span{From: 8 * 60, To: 18 * 60}, w.m.today().AddDays(30)
+	p.Departments[0].Hours[time.Monday], p.Services[0].Hours[time.Monday] = long, long
+	for last, want := range map[calendar.Date]int{{}: 0, from.AddDays(9): 2} {
+		next := p.WithEntry(plan.CalendarEntry{ID: "e", What: plan.OtherHours, Who: plan.Subjects{Office: true}, When: calendar.Between(from, last), Hours: long})
+		if got := w.m.hoursOutsideBuilding(next, &before); len(got) != want {
+			t.Errorf("until %v: got %v, want %d warnings", last, got, want)
+		}
+	}
+}
+
+func TestDisplaysAreComparedOnTheDaysOfImportedEntries(t *testing.T) {
+	p, day := town(), january(1).AddDays(90)
+	next := p.WithEntry(plan.CalendarEntry{ID: "e", What: plan.OtherHours, Who: plan.Subjects{Office: true}, When: calendar.Between(day, day), Closes: 20 * 60})
+	for before, want := range map[*plan.Plan][]calendar.Date{&p: {day}, next: nil} {
+		if got := daysOfNewEntries(next, before, january(1)); !slices.Equal(got, want) {
+			t.Errorf("got the days %v, want %v", got, want)
+		}
+	}
+}

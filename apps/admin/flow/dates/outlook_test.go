@@ -1,0 +1,44 @@
+package dates
+
+import (
+	"testing"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+func TestTheReviewNamesAddedHoursThatNobodyCanBook(t *testing.T) {
+	for _, level := range []int{plan.StaffLevel - 1, plan.StaffLevel} {
+		for _, c := range []struct {
+			day         int
+			closes      calendar.TimeOfDay
+			isOwn, want bool
+		}{{1, 18, true, true}, {5, 12, true, true}, {1, 12, true, false}, {1, 18, false, false}} {
+			p := town()
+			if c.isOwn {
+				p.Appointments[0].WhenOpen, p.Appointments[0].Hours = false, p.Hours.Week
+			}
+			w, d := sitAt(t, p, level), december(c.day)
+			e := plan.CalendarEntry{ID: "e", What: plan.OtherHours, Who: plan.Subjects{Office: true}, When: calendar.Between(d, d), Hours: between(8, c.closes)}
+			if w.m.review(change{to: e, isUndo: true}); w.has("own_times") != c.want {
+				t.Errorf("level %d, %+v: got the review\n%s", level, c, w.text())
+			}
+		}
+	}
+}
+
+func TestTheReviewCountsWhoIsSentElsewhere(t *testing.T) {
+	day := calendar.Between(december(1), december(1))
+	w := sit(t, town(withAnnex, func(p *plan.Plan) {
+		p.Halls = append(p.Halls, plan.Hall{ID: "annex", Site: "annex", Name: plan.Names{PL: "Annex"}})
+		p.Departments[2].Site, p.Desks[3].Halls = "annex", []plan.HallID{"annex"}
+	}))
+	w.book(1, 2)
+	w.m.openEntry(plan.CalendarEntry{What: plan.OtherRoom, When: day, Who: plan.Subjects{Services: []plan.ServiceID{"tax"}}, Room: "44"})
+	w.do("changes")
+	w.reads("another room: 1.")
+	w.m.openEntry(plan.CalendarEntry{What: plan.Away, When: day, Who: plan.Subjects{Desks: []plan.DeskID{"d3"}}, StandIns: []plan.DeskID{"d4"}})
+	if w.do("changes"); len(w.m.outlook.lost) != 1 || w.has("new_room") {
+		t.Errorf("got the review\n%s\nwant the one appointment that moves to the annex", w.text())
+	}
+}
