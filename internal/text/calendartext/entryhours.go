@@ -13,8 +13,10 @@ type EntryHours struct {
 	Opens, Closes calendar.TimeOfDay // one end alone
 }
 
-// ReadEntryHours parses "8-14", "do 14", "od 10" or "pn 8-18, wt-pt 8-16". Empty text and "closed" are no hours.
+// ReadEntryHours parses "8-14", "do 14", "od 10", "pn 8-18, wt-pt 8-16" or "8-15, pt do 14".
+// Empty text and "closed" are no hours.
 func ReadEntryHours(text string) (EntryHours, bool) {
+	text = workingDays.ReplaceAllString(withoutSpareWords(normalise(text)), "${1}pn-pt$2")
 	if span, ok := ReadHours(text); ok {
 		return EntryHours{Hours: span}, span.Valid()
 	}
@@ -23,6 +25,9 @@ func ReadEntryHours(text string) (EntryHours, bool) {
 	}
 	if week, ok := ReadWeek(plainDates(text, calendar.Date{}), calendar.Week{}); ok {
 		return EntryHours{Week: week}, week != calendar.Week{}
+	}
+	if week, ok := readWeekWithOthers(plainDates(text, calendar.Date{})); ok {
+		return EntryHours{Week: week}, true
 	}
 	return EntryHours{}, false
 }

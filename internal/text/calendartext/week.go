@@ -32,7 +32,7 @@ func ReadWeek(text string, usual calendar.Week) (week calendar.Week, ok bool) {
 		case breakWords[word]:
 			return word, true
 		}
-		return "", fromWords[word] || hourWords[word]
+		return "", fromWords[word] || hourWords[word] || atWords[word]
 	})
 	if !ok {
 		return week, false

@@ -19,7 +19,7 @@ type When struct {
 // and days of each month ("w drugą sobotę miesiąca"). The hours of each day may follow. What names no first day
 // begins today. What could mean two things is refused, as is a time that runs from one day into another.
 func ReadWhen(text string, today calendar.Date) (When, bool) {
-	text = normalise(romanJanuary.ReplaceAllString(text, "$1 stycznia $2"))
+	text = plainDays(normalise(romanJanuary.ReplaceAllString(text, "$1 stycznia $2")), today)
 	if p, ok := readWholeDays(text, today); ok {
 		return When{Period: p}, true
 	}

@@ -16,17 +16,24 @@ var lastMondayOf2026 = calendar.Date{Year: 2026, Month: 12, Day: 28}
 
 func TestTheDaysOfAnEntryAsPeopleWriteThem(t *testing.T) {
 	for want, texts := range map[string][]string{
-		"29.12.2026":                                            {"jutro", "tomorrow", "завтра", "we wtorek", "wtorek, 29 grudnia", "29,12,2026", "29 XII 26", "2026-12-29", "29.12.2026 r."},
-		"14.01.2027":                                            {"14 I", "14 I 27", "14 I 2027", "czwartek, 14.01", "14.01, czwartek", "January 14, 2027"},
-		"28.12.2026–1.01.2027":                                  {"do piątku", "until Friday", "до п’ятниці", "od poniedziałku do piątku", "28-12-2026 - 01-01-2027"},
-		"30.12.2026–2.01.2027":                                  {"od środy do soboty", "з середи до суботи", "od 30.12, do 2.01"},
-		"12.07.2027–16.07.2027":                                 {"w dniach 12-16 lipca", "12-14.07, 13-16.07, 15.07", "od poniedziałku, 12 lipca, do piątku, 16 lipca"},
-		"24.12.2026, 31.12.2026":                                {"24 i 31 grudnia", "24 I 31 GRUDNIA", "24, 31.12", "31.12; 24.12", "24 and 31 December", "24 та 31 грудня", "w dniach 24 oraz 31.12.2026 r."},
-		"4.01.2027, 5.01.2027":                                  {"4, 5.01", "4 i 5.01", "poniedziałek, 4.01 i wtorek, 5.01", "2027-01-04, 2027-01-05"},
-		"29.12.2026, 31.12.2026":                                {"we wtorek i czwartek", "jutro i 31.12"},
-		"24.12.2028, 2.01.2029":                                 {"24.12 i 2.01.2029"},
-		"9.01.2027, 23.01.2027, 6.02.2027–7.02.2027":            {"9.01, 23.01, 6-7.02", "6-7 lutego, 9 i 23 stycznia"},
-		"from 1.03.2027":                                        {"od 1.03", "from March 1st", "з 1 березня"},
+		"29.12.2026":                                 {"jutro", "tomorrow", "завтра", "we wtorek", "wtorek, 29 grudnia", "29,12,2026", "29 XII 26", "2026-12-29", "29.12.2026 r."},
+		"14.01.2027":                                 {"14 I", "14 I 27", "14 I 2027", "czwartek, 14.01", "14.01, czwartek", "January 14, 2027"},
+		"28.12.2026–1.01.2027":                       {"do piątku", "until Friday", "до п’ятниці", "od poniedziałku do piątku", "28-12-2026 - 01-01-2027"},
+		"30.12.2026–2.01.2027":                       {"od środy do soboty", "з середи до суботи", "od 30.12, do 2.01"},
+		"12.07.2027–16.07.2027":                      {"w dniach 12-16 lipca", "12-14.07, 13-16.07, 15.07", "od poniedziałku, 12 lipca, do piątku, 16 lipca"},
+		"24.12.2026, 31.12.2026":                     {"24 i 31 grudnia", "W Wigilię i w sylwestra", "24 I 31 GRUDNIA", "24, 31.12", "31.12; 24.12", "24 and 31 December", "24 та 31 грудня", "w dniach 24 oraz 31.12.2026 r."},
+		"4.01.2027, 5.01.2027":                       {"4, 5.01", "4 i 5.01", "poniedziałek, 4.01 i wtorek, 5.01", "2027-01-04, 2027-01-05"},
+		"29.12.2026, 31.12.2026":                     {"we wtorek i czwartek", "jutro i 31.12"},
+		"24.12.2028, 2.01.2029":                      {"24.12 i 2.01.2029"},
+		"9.01.2027, 23.01.2027, 6.02.2027–7.02.2027": {"9.01, 23.01, 6-7.02", "6-7 lutego, 9 i 23 stycznia"},
+		"from 1.03.2027":                             {"od 1.03", "from March 1st", "з 1 березня"},
+		"31.12.2026":                                 {"w sylwestra", "W Sylwestra, 31 grudnia", "w sylwestra (31.12)", "on New Year's Eve"},
+		"24.12.2026–2.01.2027":                       {"od Wigilii do 2 stycznia"},
+		"28.12.2026–28.02.2027":                      {"Do końca lutego", "until the end of February", "до кінця лютого", "do końca lutego 2027 r."},
+		"28.12.2026–31.12.2026":                      {"do końca roku", "do końca miesiąca"},
+		"15.03.2027–31.03.2027":                      {"od 15 marca do końca miesiąca"},
+		"1.07.2027–31.08.2027":                       {"w lipcu i sierpniu", "in July and August", "od 1 lipca do końca sierpnia"},
+		"Mondays, Tuesdays, Wednesdays, Thursdays and Fridays from 1.03.2027": {"od 1 marca w dni robocze", "on weekdays from 1.03"},
 		"from 1.09.2027":                                        {"od 1.09"},
 		"from 28.12.2026 until further notice":                  {"do odwołania", "od dziś, do odwołania"},
 		"from 4.01.2027 until further notice":                   {"od 4.01 do odwołania", "od 4.01, do odwołania", "od 4.01, bezterminowo"},
@@ -41,13 +48,13 @@ func TestTheDaysOfAnEntryAsPeopleWriteThem(t *testing.T) {
 		"29.12.2026, 0:00–10:00":                                {"jutro do 10", "29.12 do 10:00"},
 		"4.01.2027, 8.01.2027, 8:00–9:00, 12:00–13:00":          {"4 i 8.01, 8-9 i 12-13"},
 		"4.01.2027–8.01.2027, 10:00–12:00":                      {"4-8.01 10-12"},
-		"Fridays from 28.12.2026, 13:00–24:00":                  {"w piątki od 13"},
+		"Fridays from 28.12.2026, 13:00–24:00":                  {"w piątki od 13", "tylko w piątki po 13:00"},
 		"from 28.12.2026, 12:00–12:30":                          {"codziennie 12-12:30"},
 		"": {
 			"", "14 i 28", "12-16", "24.12, 31", "31 i 2.01", "24.12 18", "30.02", "1 i 30.02", "20.11-10.11", "do 20.12", "piątek, 29.12", "4-8.01 do odwołania",
 			"co drugą sobotę", "co drugą sobotę miesiąca", "co 2 soboty", "co drugi piątek od 8.01", "w każdą drugą sobotę", "every second Saturday", "every other Saturday", "кожної другої суботи",
 			"w soboty 4-8.01", "oprócz piątków", "od piątku 12:00 do poniedziałku 10:00", "do piątku do 12", "od 4.01 do 15", "jutro 22-6", "w drugą sobotę marca",
-			"pierwszy wtorek i ostatni piątek miesiąca", "wtorki 8-10, czwartki 12-14",
+			"w lipcu i we wrześniu", "do końca remontu", "po 15.03", "pierwszy wtorek i ostatni piątek miesiąca", "wtorki 8-10, czwartki 12-14",
 		},
 	} {
 		for _, text := range texts {
@@ -76,12 +83,13 @@ func TestAnEntryTakesEveryPlainRange(t *testing.T) {
 
 func TestTheHoursOfAnEntryAsPeopleWriteThem(t *testing.T) {
 	for want, texts := range map[string][]string{
-		"8:00–14:00":                      {"8-14", "od 8 do 14", "8am-2pm"},
-		"8:00–12:00, 13:00–16:00":         {"8-16, przerwa 12-13"},
-		"do 14:00":                        {"do 14", "do godz. 14.00", "until 2 pm", "до 14"},
-		"od 10:00":                        {"od 10", "from 10:00", "з 10"},
-		"pn 8:00–18:00; wt–pt 8:00–16:00": {"pn 8-18, wt-pt 8-16", "Mon 8-18, Tue-Fri 8-16", "понеділок 8-18, вівторок-п’ятниця 8-16"},
-		"":                                {"", ",", "zamknięte", "14", "8-", "od 8 do", "14-8", "od 24", "do 0", "pn", "pn do 14", "pn 8-12, pn 13-14"},
+		"8:00–14:00":              {"8-14", "od 8 do 14", "8am-2pm"},
+		"8:00–12:00, 13:00–16:00": {"8-16, przerwa 12-13"},
+		"do 14:00":                {"do 14", "tylko do 14:00", "czynne tylko do 14", "do godz. 14.00", "until 2 pm", "до 14"},
+		"pn 8:00–15:30; wt 8:00–16:30; śr–czw 8:00–15:30; pt 8:00–14:30": {"od 8:00 do 15:30, we wtorki do 16:30, w piątki do 14:30"},
+		"od 10:00":                        {"od 10", "po 10:00", "from 10:00", "з 10"},
+		"pn 8:00–18:00; wt–pt 8:00–16:00": {"pn 8-18, wt-pt 8-16", "od 8 do 16, a w poniedziałki do 18:00", "w dni robocze 8-16, pn 8-18", "Mon 8-18, Tue-Fri 8-16", "понеділок 8-18, вівторок-п’ятниця 8-16"},
+		"":                                {"", ",", "zamknięte", "14", "8-", "od 8 do", "14-8", "od 24", "do 0", "pn", "pn do 14", "8-16, w soboty do 14", "pn 8-12, pn 13-14"},
 	} {
 		for _, text := range texts {
 			if h, ok := ReadEntryHours(text); WriteEntryHours(h, "pl") != want || ok != (want != "") {

@@ -1,0 +1,144 @@
+package calendartext
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"okienko/office/calendar"
+)
+
+// These are the ways in which notices say days and hours without numbers, or with words to spare.
+
+// wholeWords matches a pattern as whole words, and captures the characters around it first and last.
+func wholeWords(pattern string) *regexp.Regexp {
+	return regexp.MustCompile(`(^|[^\pL\d])(?:` + pattern + `)($|[^\pL\d])`)
+}
+
+var (
+	workingDays = wholeWords(`(?:we? )?(?:wszystkie )?dni(?:ach)? (?:robocz\pL+|powszedni\pL*|pracy)|(?:on )?(?:working days|weekdays)|(?:[ув] )?(?:робочі дні|будні)`)
+	spareWords  = wholeWords(`tylko|wyłącznie|jedynie|czynn[aey]|otwart[aey]|only|open|лише|тільки`)
+	afterTime   = wholeWords(`(?:po|after|після) ((?:godz\pL*\.? ?)?\d\d?(?::\d\d|\.[03]0)?$)`)
+	namedDays   = map[string]*regexp.Regexp{
+		"24.12": wholeWords(`(?:w )?wigili[aęei]|(?:on )?christmas eve|(?:[ув] |на )?святвечір`),
+		"31.12": wholeWords(`(?:w )?sylwest(?:er|ra)|(?:on )?new year['’]s eve`),
+	}
+	endOf      = wholeWords(`(?:ko[ńn]ca|(?:the )?end of(?: the| this)?|кінця) (\pL+)(?: (\d{4}))?`)
+	wholeMonth = regexp.MustCompile(`^(?:we?|przez cały|cały|in|throughout|[ув]) (\pL+)(?: (?:i|oraz|and|та|і) (?:w )?(\pL+))?$`)
+)
+
+func withoutSpareWords(text string) string {
+	for range 2 { // two of them share the space between them
+		text = spareWords.ReplaceAllString(text, "$1$2")
+	}
+	return afterTime.ReplaceAllString(strings.Join(strings.Fields(text), " "), "${1}od $2")
+}
+
+// plainDays rewrites normalised text such as "w Wigilię" or "do końca marca" with dates.
+func plainDays(text string, today calendar.Date) string {
+	text = workingDays.ReplaceAllString(withoutSpareWords(text), "${1}poniedziałki-piątki$2")
+	for date, name := range namedDays {
+		if at := name.FindStringIndex(text); at != nil && strings.HasPrefix(strings.TrimLeft(text[at[1]:], " ("), date[:2]) { // "w Wigilię, 24 grudnia"
+			text = strings.TrimSpace(text[:at[0]] + " " + strings.Trim(text[at[1]:], " ()"))
+		}
+		text = name.ReplaceAllString(text, "${1}"+date+"$2")
+	}
+	if found := wholeMonth.FindStringSubmatch(text); found != nil {
+		first, last := lastDayOf(found[1], today), calendar.Date{}
+		if last = first; found[2] != "" {
+			last = lastDayOf(found[2], first)
+		}
+		if isNext := last == first || last.AddDays(-last.Day) == first; isNext && monthIn(found[1]) != 0 {
+			return Date(first.AddDays(1-first.Day)) + "-" + Date(last)
+		}
+	}
+	return endOf.ReplaceAllStringFunc(text, func(all string) string {
+		found, from := endOf.FindStringSubmatch(all), today
+		if start, ok := ReadPeriod(strings.TrimSuffix(text[:strings.Index(text, all)], " do"), today); ok && today.Before(start.From.Date) {
+			from = start.From.Date
+		}
+		if found[3] != "" {
+			from = calendar.Date{Month: time.January, Day: 1}
+			fmt.Sscan(found[3], &from.Year)
+		}
+		if last := lastDayOf(found[2], from); !last.IsZero() {
+			return found[1] + Date(last) + found[4]
+		}
+		return all
+	})
+}
+
+// monthIn is like monthOf, and also knows the forms of "w lipcu".
+func monthIn(word string) int {
+	if _, isDay := weekdayOf(word); isDay {
+		return 0
+	}
+	letters := []rune(word)
+	return cmp.Or(monthOf(word), monthOf(string(letters[:len(letters)-1])))
+}
+
+// lastDayOf returns the next end of a week, a month, a year or a named month. It is zero for any other word.
+func lastDayOf(word string, from calendar.Date) calendar.Date {
+	month := time.Month(monthIn(word))
+	switch word {
+	case "tygodnia", "week", "тижня":
+		return from.AddDays(int(7-from.Weekday()) % 7)
+	case "miesiąca", "miesiaca", "month", "місяця":
+		month = from.Month
+	case "roku", "year", "року":
+		month = time.December
+	}
+	if month == 0 {
+		return calendar.Date{}
+	}
+	if month < from.Month {
+		month += 12
+	}
+	return calendar.DateOf(time.Date(from.Year, month+1, 0, 0, 0, 0, 0, time.UTC), time.UTC)
+}
+
+var (
+	butOn       = regexp.MustCompile(`(\d)(?:[,;] *| +)(?:(?:a|zaś|natomiast|but|and|а) )?((?:we?|on|[ув]) )?(\pL)`)
+	daysThenEnd = regexp.MustCompile(`^(\D+?) ((?:\pL+ )?(?:godz\pL*\.? )?\d.*)$`)
+)
+
+// readWeekWithOthers reads the hours of the working week, followed by the days that differ: "8-15, w piątki do 14".
+func readWeekWithOthers(text string) (week calendar.Week, ok bool) {
+	var parts []string
+	from := 0
+	for _, at := range butOn.FindAllStringSubmatchIndex(text, -1) {
+		word, _, _ := strings.Cut(text[at[6]:], " ")
+		if _, isDay := weekdayOf(strings.Trim(word, ".,:")); isDay {
+			parts, from = append(parts, text[from:at[3]]), at[6]
+		}
+	}
+	if parts == nil {
+		return week, false
+	}
+	day := calendar.AllDay()
+	week, ok = ReadWeek(parts[0], calendar.Week{{}, day, day, day, day, day, {}})
+	usual := week
+	for _, part := range append(parts[1:], text[from:]) {
+		found := daysThenEnd.FindStringSubmatch(part)
+		if found == nil {
+			return week, false
+		}
+		named, hasDays := ReadWeek(strings.ReplaceAll(found[1], " we ", " ")+" 0-24", calendar.Week{})
+		hours, hasHours := readDayHours(found[2])
+		ok = ok && hasDays && hasHours
+		isSome := false // otherwise it would only name the same days twice
+		for d, before := range usual {
+			if !named[d].Valid() {
+				isSome = isSome || before.Valid()
+				continue
+			}
+			ends := calendar.Span{From: cmp.Or(hours.Opens, before.From), To: cmp.Or(hours.Closes, before.To)}.Without(before.Break)
+			ok = ok && week[d] == before && (hours.Hours.Valid() || before.Valid() && ends.Valid())
+			week[d] = cmp.Or(hours.Hours, ends)
+		}
+		ok = ok && isSome
+	}
+	return week, ok
+}
