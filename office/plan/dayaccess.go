@@ -83,11 +83,8 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 			hours = replaced(hours, part, e.BookingHours.Within(open))
 		case e.what != OtherAccess:
 			hours = hours.Union(open.Within(part))
-		case hours.Valid(), e.During.Valid(), e.TicketHours.Valid(): // it only takes tickets away
-		case d.hasOffer(id):
-			hours = offered
-		default:
-			hours = open
+		case !hours.Valid(): // it adds no times of its own, since she may mean appointments by telephone
+			hours = offered.Within(part)
 		}
 	}
 	return hours
@@ -107,13 +104,6 @@ func (d *Day) hasAccessEntry(id ServiceID) bool {
 		}
 	}
 	return false
-}
-
-// hasOffer reports whether any offer has hours for a service on this weekday.
-func (d Day) hasOffer(id ServiceID) bool {
-	return slices.ContainsFunc(d.plan.Appointments, func(o Offer) bool {
-		return slices.Contains(o.Services, id) && (o.WhenOpen || o.Hours[d.Date.Weekday()].Valid())
-	})
 }
 
 // Appointments returns when a service takes appointments, by all its offers.

@@ -198,9 +198,12 @@ func (d Day) Without(id EntryID) Day {
 }
 
 // Usual returns the day that people are used to: that of the weeks, and of the entries that hold for good.
-func (d Day) Usual() Day {
+func (d Day) Usual() Day { return d.UsualWith("") }
+
+// UsualWith returns what one entry alone makes of the usual day.
+func (d Day) UsualWith(id EntryID) Day {
 	d = Day{Date: d.Date, plan: d.plan, entries: d.entries, seasons: d.seasons, openInAbsence: d.openInAbsence, isUsual: true}
-	return d.without(func(e *CalendarEntry) bool { return !e.IsLasting() })
+	return d.without(func(e *CalendarEntry) bool { return !e.IsLasting() && (id == "" || e.ID != id) })
 }
 
 // Certain returns the day without the indefinite entries whose authors have left its appointments standing.

@@ -184,7 +184,7 @@ func TestTicketsAndAppointmentsHaveTheirOwnHours(t *testing.T) {
 	checkDays(t, map[string]dayCase{
 		"each has its hours":                 {[]change{offer, apart}, 0, "8-11 12-16"},
 		"no tickets keeps the appointments":  {[]change{offer, apart, access(wholeOffice, on(0), plan.AppointmentsOnly)}, 0, "- 12-16"},
-		"and makes a day bookable":           {[]change{offer, access(tax, on(1), plan.AppointmentsOnly)}, 1, "- 8-16"},
+		"and adds none":                      {[]change{offer, access(tax, on(1), plan.AppointmentsOnly)}, 1, "- -"},
 		"no tickets during a meeting":        {[]change{offer, entered(entry{What: plan.OtherAccess, Who: taxes, When: on(0), Access: plan.AppointmentsOnly, During: fromTo(8, 10)})}, 0, "10-16 9-12"},
 		"tickets only":                       {[]change{offer, access(tax, on(0), plan.TicketsOnly)}, 0, "8-16 -"},
 		"the office's rule spares the mayor": {[]change{offer, mayor, access(wholeOffice, on(0), plan.TicketsOnly)}, 0, "- 9-12"},

@@ -58,6 +58,9 @@ func (d *audienceDay) ofBuilding(within calendar.Span) Notice {
 	if n.Hours = d.building.Hours; !d.building.ByHand {
 		n.Sentence = d.sentenceOf(d.building.Entry)
 	}
+	if n.isLonger = n.Hours.Valid() && !d.building.Usual.Outside(n.Hours).Valid(); !d.building.ByHand {
+		n.cause = d.entry(d.building.Entry)
+	}
 	if d.building.Open {
 		return n
 	}
@@ -74,6 +77,13 @@ func (d *audienceDay) ofBuilding(within calendar.Span) Notice {
 
 func (d *audienceDay) sentenceOf(id plan.EntryID) plan.Names {
 	return firstSentence(d.entries, func(e *plan.CalendarEntry) bool { return e.ID == id })
+}
+
+func (d *audienceDay) entry(id plan.EntryID) *plan.CalendarEntry {
+	if i := slices.IndexFunc(d.entries, func(e *plan.CalendarEntry) bool { return e.ID == id }); i >= 0 && id != "" {
+		return d.entries[i]
+	}
+	return nil
 }
 
 func firstSentence(all []*plan.CalendarEntry, match func(*plan.CalendarEntry) bool) plan.Names {
@@ -114,7 +124,7 @@ func (d *audienceDay) ofService(id plan.ServiceID, within calendar.Span) (all []
 func (d *audienceDay) ofHours(id plan.ServiceID, own plan.ServiceDay) Notice {
 	n := d.notice(OfService, id)
 	if n.Hours, n.access = own.Hours, d.accessWithin(id, own, own.Hours); own.Entry != d.building.Entry && own.Hours == own.Planned {
-		n.Sentence = d.sentenceOf(own.Entry)
+		n.Sentence, n.cause = d.sentenceOf(own.Entry), d.entry(own.Entry)
 	}
 	return n
 }

@@ -58,6 +58,17 @@ func TestWhatEntriesTellResidents(t *testing.T) {
 		"Today to 25 June: open 7:00–9:00, 10:00–13:00 on working days. Use the side door.": {
 			{What: plan.Closed, Who: everybody, When: since("1.01"), During: meeting}, {What: plan.OtherHours, Who: everybody, When: on("10-25.06"), Hours: earlyDay, Sentence: sideDoor},
 		},
+		"11 June – 30 September: Taxes – Fridays closed": {{What: plan.Closed, Who: taxes, When: calendar.Period{Days: on("1.06-30.09").Days, Weekdays: []time.Weekday{time.Friday}}}},
+		"Today to 30 June: Mondays open 7:00–13:00; Tuesday–Friday open 8:00–12:00": {
+			{What: plan.OtherHours, Who: everybody, When: on("1-30.06"), Week: calendar.Week{{}, earlyDay, tillNoon, tillNoon, tillNoon, tillNoon}},
+		},
+		"Monday, 14 June: closed | Friday, 11 June: open 8:00–19:00. Except: Taxes | Friday, 11 June: Taxes – open 8:00–16:00": {
+			{What: plan.OtherHours, Who: everybody, When: on("11.06"), Closes: 19 * 60, Except: taxes}, {What: plan.Closed, Who: everybody, When: on("14.06")},
+		},
+		"Friday, 11 June: Cash – open 8:00–12:00 | Today to 30 June: Taxes – room 12": {
+			{What: plan.OtherRoom, Who: taxes, When: on("1-30.06"), Room: "12"}, {What: plan.OtherHours, Who: cash, When: on("11.06"), Hours: tillNoon},
+			{What: plan.Away, Who: desk1, When: on("21-22.06"), StandIns: []plan.DeskID{"2"}},
+		},
 		"Friday, 11 June: closed": {
 			{What: plan.OnDuty, Who: taxes, When: on("11.06"), Hours: tillNoon, Sentence: sideDoor},
 			{What: plan.Closed, Who: everybody, When: on("11.06"), Cancels: []plan.EntryID{"0"}},

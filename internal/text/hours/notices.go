@@ -43,7 +43,9 @@ type Notice struct {
 	access     access              // if it differs
 	skipsDays  bool                // its range has days that are closed anyway
 	onlyAccess bool                // the hours do not
-	week       [7]change           // of OfNewWeek
+	week       [7]change           // of OfNewWeek, and of what repeats for some weeks
+	cause      *plan.CalendarEntry // of the hours
+	isLonger   bool                // they include the usual ones
 	entry      *plan.CalendarEntry // if the notice only repeats one: a sentence, or a season
 }
 
@@ -92,7 +94,7 @@ func (a Audience) Notices(now time.Time) []Notice {
 
 // from returns the notices of a week that begins at a time of its first day.
 func (a Audience) from(first, today calendar.Date, begins calendar.TimeOfDay) (all []Notice) {
-	days := &dayCache{Audience: a}
+	days := &dayCache{Audience: a, first: first}
 	rest, workingDays := calendar.Span{From: begins, To: wholeDay.To}, 0
 	for n := range noticeDays + 1 {
 		day := days.on(first.AddDays(n))
@@ -110,7 +112,7 @@ func (a Audience) from(first, today calendar.Date, begins calendar.TimeOfDay) (a
 			workingDays++
 		}
 	}
-	all = append(all, a.newWeeks(first)...)
+	all = append(days.withWeeks(all), a.newWeeks(first)...)
 	slices.SortStableFunc(all, func(x, y Notice) int { return cmp.Compare(x.rank(), y.rank()) })
 	return a.joined(all)
 }
@@ -125,11 +127,17 @@ func (a Audience) On(date calendar.Date) []Notice {
 
 var wholeDay = calendar.AllDay()
 
-func (n Notice) rank() Kind {
-	if n.Today && n.Kind != OfWeekday {
-		return n.Kind - OfWeekday
+// rank puts first what would make somebody come in vain. A sentence or a room that stands for weeks must not crowd out
+// tomorrow's closure.
+func (n Notice) rank() int {
+	isStanding := (n.entry != nil || n.Place.Moved) && n.First.DaysUntil(n.Last) > noticeDays
+	switch {
+	case isStanding, n.isLonger && !n.Today:
+		return 2*int(n.Kind) + 1
+	case n.Today && n.Kind != OfWeekday:
+		return int(n.Kind - OfWeekday)
 	}
-	return n.Kind
+	return 2 * int(n.Kind)
 }
 
 // isPartOf reports whether the notice of one day is within an earlier notice's run.

@@ -60,7 +60,7 @@ func TestWhatDiffersForABuilding(t *testing.T) {
 		{"a day off behind a holiday", "4.01", "8.01", "", "Friday, 8 January: closed | Wednesday, 6 January: closed"},
 		{"a heat wave", "14.06", "", "16-18.06 21-22.06", "16 June – 22 June: open 7:00–13:00 on working days"},
 		{"a day off after it", "16.06", "21.06", "16-18.06", "Today to 18 June: open 7:00–13:00 on working days | Monday, 21 June: closed"},
-		{"a working Saturday between days off", "14.06", "18.06 21.06", "19.06", "Friday, 18 June: closed | Saturday, 19 June: open 7:00–13:00 | Monday, 21 June: closed"},
+		{"a working Saturday between days off", "14.06", "18.06 21.06", "19.06", "Friday, 18 June: closed | Monday, 21 June: closed | Saturday, 19 June: open 7:00–13:00"},
 	} {
 		days := taxOffice()
 		for _, d := range datesIn2027(c.off) {

@@ -40,8 +40,13 @@ func misleads(notices []Notice, day plan.Day, id plan.ServiceID) string {
 	hours, tickets, room := usual.Hours, usual.TicketLimit, day.Usual().Place(id).Room
 	isFree := !building.Usual.Valid() || building.Holiday != ""
 	var ofService []Notice
+	notices = slices.Clone(notices) // she takes the notice of fewer days for the exception
+	slices.SortStableFunc(notices, func(a, b Notice) int { return b.First.DaysUntil(b.Last) - a.First.DaysUntil(a.Last) })
 	for _, n := range notices {
 		isDated := n.Kind != OfNewWeek && n.entry == nil && (calendar.Range{From: n.First, To: n.Last}).Has(day.Date)
+		if made := n.week[day.Date.Weekday()]; isDated && n.isWeekly() {
+			isDated, n.Hours, n.access, n.First, n.Last = made.hasHours && (building.Holiday == "" || !made.hours.Valid()), made.hours, made.access, day.Date, day.Date
+		}
 		switch {
 		case !isDated:
 		case n.Services != nil:
@@ -58,7 +63,7 @@ func misleads(notices []Notice, day plan.Day, id plan.ServiceID) string {
 			continue
 		case n.Place.Moved:
 			room = n.Place.Room
-		case !n.onlyAccess && n.Hours != own.Hours:
+		case !n.onlyAccess && !n.isWeekly() && n.Hours != own.Hours:
 			return "she is told " + n.Hours.String() + ", want " + own.Hours.String()
 		case !n.onlyAccess:
 			hours = n.Hours

@@ -8,6 +8,7 @@ import (
 // dayCache resolves each date once, for all the notices that run over it.
 type dayCache struct {
 	Audience
+	first calendar.Date // of the notices
 	known map[calendar.Date]*audienceDay
 }
 
@@ -102,7 +103,9 @@ func (d *audienceDay) compare(n Notice) (isLike, isFree bool) {
 	case !own.Hours.Valid() && (!own.Building.Valid() || !own.Usual.Valid() && !n.Hours.Valid()): // hours must hold on each working day
 		return false, true
 	case n.Place.Moved:
-		return d.ofPlace(id).isLike(n), false
+		// A stand-in's week has its own notice, and does not end a move.
+		other, staffed := d.ofPlace(id), d.Only(func(e *plan.CalendarEntry) bool { return e.What != plan.Away })
+		return other.isLike(n), other.Place != n.Place && other.Place.Moved && other.Place.Room != "" && staffed.Place(id) == n.Place
 	case n.onlyAccess:
 		return d.ofAccess(id, own).isLike(n), !own.Hours.Valid()
 	}

@@ -38,6 +38,9 @@ func (a Audience) What(n Notice, lang string, name func(plan.Names) string) stri
 	if len(n.Duties) > 0 {
 		what = w.say(phrase.T("differs.closed_but", "Duties", w.duties(n.Duties, n.skipsDays)))
 	}
+	if others := n.exceptions(); !others.IsZero() {
+		what = join(". ", what, w.say(phrase.T("differs.except", "Names", w.subjects(others))))
+	}
 	return w.of(w.names(n.Subjects), join(". ", what, w.own(n.Sentence)))
 }
 
@@ -84,7 +87,7 @@ func (w writer) what(n Notice) string {
 		return w.say(phrase.T("differs.offered"))
 	case n.entry != nil:
 		return ""
-	case n.Kind == OfNewWeek:
+	case n.isWeekly():
 		return w.newWeek(n.week)
 	case n.Place.Moved:
 		return w.place(n.Place)

@@ -1,0 +1,88 @@
+package hours
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// withWeeks puts one notice in the place of those that an entry repeats for some weeks, so that residents learn the
+// rule and its end, and not just its next days.
+func (c *dayCache) withWeeks(each []Notice) (all []Notice) {
+	for _, n := range each {
+		rule, repeats := c.weekOf(n)
+		switch {
+		case !repeats:
+			all = append(all, n)
+		case !slices.ContainsFunc(all, func(o Notice) bool {
+			return o.week == rule.week && slices.Equal(o.Services, n.Services) && o.cause == n.cause
+		}):
+			all = append(all, rule)
+		}
+	}
+	return all
+}
+
+// weekOf returns a notice as the week that its entry makes, if that has different days and outlasts the coming week.
+func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
+	e := n.cause
+	if e == nil || n.Kind > OfService || n.Duties != nil || len(e.When.Nth) > 0 {
+		return n, false
+	}
+	days, _ := e.When.RangeOf(n.First)
+	if days.From.Before(c.first) {
+		days.From = c.first
+	}
+	if !days.Has(days.From.AddDays(noticeDays + 1)) {
+		return n, false
+	}
+	var kinds []change
+	for i := range len(n.week) {
+		day := c.on(days.From.AddDays(i))
+		with := day.UsualWith(e.ID)
+		made := changeOfHours(day.usual.Site(c.Site).Hours, with.Site(c.Site).Hours)
+		if n.Services != nil {
+			made = changeOfService(day.usual, with, n.Services[0], false)
+		}
+		if n.week[day.Date.Weekday()] = made; made.isWorking {
+			kinds = append(kinds, made)
+		}
+	}
+	for date := n.First; date != n.Last.AddDays(1) && n.First.DaysUntil(date) <= noticeDays; date = date.AddDays(1) {
+		if made := n.week[date.Weekday()]; (made.isWorking || date == n.First) && (!made.hasHours || made.hours != n.Hours || made.access != n.access) {
+			return n, false // something else changes these days too
+		}
+	}
+	if n.Last = days.To; days.To.IsZero() {
+		n = n.withoutEnd()
+	}
+	return n, len(slices.Compact(kinds)) > 1 && c.isKept(n)
+}
+
+// isKept reports whether no coming day is put back to its usual hours, of which no notice would tell.
+func (c *dayCache) isKept(rule Notice) bool {
+	for i := range noticeDays + 1 {
+		day := c.on(c.first.AddDays(i))
+		hours, usual, whole := day.building.Hours, day.building.Usual, day.building.Usual
+		if rule.Services != nil {
+			own := day.Service(rule.Services[0])
+			hours, usual, whole = own.Hours, own.Usual, day.building.Hours
+		}
+		made, isHoliday := rule.week[day.Date.Weekday()], day.building.Why == calendar.ByHoliday && day.building.Usual.Valid()
+		if made.hasHours && made.hours != hours && !isHoliday && !day.Date.Before(rule.First) && (hours == usual || hours == whole) {
+			return false
+		}
+	}
+	return true
+}
+
+func (n Notice) isWeekly() bool { return n.week != [7]change{} }
+
+// exceptions returns the services and departments that an open building's entry leaves out.
+func (n Notice) exceptions() plan.Subjects {
+	if n.cause == nil || n.Services != nil || n.Duties != nil || n.IsClosure() {
+		return plan.Subjects{}
+	}
+	return plan.Subjects{Departments: n.cause.Except.Departments, Services: n.cause.Except.Services}
+}
