@@ -38,6 +38,36 @@ func TestADropDownWithTicksStaysOpen(t *testing.T) {
 	shows(t, w, framed.PopupKey)
 }
 
+func TestSearchingADropDownWithTicks(t *testing.T) {
+	for name, c := range map[string]struct {
+		words, keys []string
+		want        string
+	}{
+		"a space types":              {[]string{"zlobek", "8"}, nil, "8"},
+		"Enter ticks the match":      {[]string{"zlobek"}, []string{"Down"}, "8"},
+		"a last space does no harm":  {[]string{"zlobek"}, []string{"Space"}, "2"},
+		"Space ticks after an arrow": {[]string{"zlobek"}, []string{"Down", "Space", "Up"}, "8"},
+		"the only match is unticked": {[]string{"slub"}, []string{"Down", "Space"}, "5"},
+		"Enter never unticks":        {[]string{"slub"}, nil, ""},
+		"nothing matches":            {[]string{"qq"}, []string{"Down"}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := open(t, framing(page.Block{Kind: page.Select, ID: "s", Ticks: true, Rows: rows(9, 5)}))
+			w.Type(c.words[0])
+			for _, word := range c.words[1:] {
+				w.Press("Space")
+				w.Type(word)
+			}
+			if w.Press(append(c.keys, "Enter")...); c.want == "" {
+				sent(t, w)
+			} else {
+				sent(t, w, picked("s", c.want))
+			}
+			focused(t, w, "s")
+		})
+	}
+}
+
 func TestAPopUpClosesFirst(t *testing.T) {
 	w := openAt(t, "select")
 	w.Press("Down", "Esc", "Down")

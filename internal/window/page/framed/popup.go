@@ -20,7 +20,14 @@ type popup struct {
 	anchor  rect      // where a context menu was asked for
 	subject string    // the row that it was asked for
 	query   string    // narrows a drop-down
+	typing  bool      // the query was edited last, so a space belongs to it
+	picked  bool      // an option was picked since then
 	day     time.Time // where the keys are in a calendar
+}
+
+func (p *popup) setQuery(query string) {
+	p.query, p.typing, p.picked = query, query != "", false
+	p.moveTo(0)
 }
 
 func (w *Window) openPopup(owner string) {

@@ -35,7 +35,7 @@ func (w *Window) dropDown(b page.Block) piece {
 		if anchor := r; !b.Off {
 			s = w.Target(r, w.control(b, reader.ComboBox, target{
 				Key: b.ID, Value: text, States: w.popupStates(b.ID), Stop: true, Press: open,
-				Letter: func(c rune) { w.openPopup(b.ID); w.popup.query = string(c) },
+				Letter: func(c rune) { w.openPopup(b.ID); w.popup.setQuery(string(c)) },
 				Keys: func(key string) bool {
 					opens := key == surface.Down || key == surface.Up || key == "Alt+"+surface.Down
 					if opens {
@@ -83,7 +83,8 @@ func (w *Window) matching(rows []page.Row, query string) []page.Row {
 	return slices.Concat(first, others)
 }
 
-// options draws an open drop-down. Typing narrows it. With Ticks, Space ticks and Enter closes.
+// options draws an open drop-down. Typing narrows it. With Ticks, Space ticks unless it continues a search, and
+// Enter closes, having ticked the match of a search from which nothing was picked.
 func (w *Window) options(anchor rect, b page.Block) {
 	p := w.popup
 	rows, width := w.matching(b.Rows, p.query), anchor.W
@@ -104,29 +105,34 @@ func (w *Window) options(anchor rect, b page.Block) {
 			return
 		}
 		p.row, w.choosingKey = i, b.ID
+		p.typing, p.picked = false, true
 		if !b.Ticks {
 			w.closePopup()
 		}
 		w.send(page.Picked{ID: b.ID, Row: rows[i].ID})
 	}
-	setQuery := func(query string) { p.query = query; p.moveTo(0) }
 	w.popupBox(r, reader.List, w.nameOf(b), func(key string) bool {
 		switch typed := []rune(p.query); {
 		case key == surface.Backspace:
-			setQuery(string(typed[:max(0, len(typed)-1)]))
-		case key == surface.Space && p.query != "" && !b.Ticks:
-			setQuery(p.query + " ")
+			p.setQuery(string(typed[:max(0, len(typed)-1)]))
+		case key == surface.Space && p.query != "" && (p.typing || !b.Ticks):
+			p.setQuery(p.query + " ")
 		case key == surface.Enter && b.Ticks:
+			if p.query != "" && !p.picked && p.row >= 0 && p.row < len(rows) && !rows[p.row].On {
+				choose(p.row)
+			}
 			w.closePopup()
 		case key == surface.Enter || key == surface.Space:
 			choose(p.row)
 		case b.Grid:
 			return p.moveInGrid(key, len(rows))
 		default:
-			return p.move(key, len(rows))
+			moved := p.move(key, len(rows))
+			p.typing = p.typing && !moved
+			return moved
 		}
 		return true
-	}, func(c rune) { setQuery(p.query + string(c)) })
+	}, func(c rune) { p.setQuery(p.query + string(c)) })
 	r = r.Inset(0, cardInset)
 	if showsQuery {
 		w.query(r.CutTop(rowHeight), p.query)
