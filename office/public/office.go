@@ -91,6 +91,7 @@ type Service struct {
 	Resting bool `json:"resting,omitempty"` // it is not offered now, but may still have tickets and appointments
 
 	NoTile bool `json:"no_tile,omitempty"` // the office has kiosks, and their menu lacks it
+	Quota  int  `json:"quota,omitempty"`   // tickets a day; 0 is no limit
 
 	// The rest is for web programs that do not know Office.Days.
 
@@ -167,6 +168,7 @@ func departmentOn(day plan.Day, d plan.Department) Department {
 func serviceOf(p *plan.Plan, day plan.Day, s plan.Service) Service {
 	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: s.Bring, Minutes: s.Minutes, Keywords: s.Keywords, Series: s.Series}
 	service.Pictogram, service.NoTile = s.Pictogram, len(p.Kiosks) > 0 && !hasTile(p.Menu, s.ID)
+	service.Quota = s.Quota
 	if service.Resting = day.Rests(s.ID); service.Resting {
 		return service
 	}

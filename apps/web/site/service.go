@@ -23,6 +23,7 @@ type serviceFacts struct {
 	Alert    bool
 	NoDesk   bool
 	NoTile   bool
+	Quota    int    // tickets a day
 	NoReturn string // says that it has no day within a year
 	Days     []serviceDay
 	Notes    []string // see serviceNotes
@@ -67,7 +68,7 @@ func (v *visit) bookingOutage() (status int, advice string) {
 
 func (v *visit) serviceFacts(s public.Service) serviceFacts {
 	o, isListed := v.offerOf(s.ID)
-	f := serviceFacts{AsOf: v.clock(v.asOf), Bring: s.Bring, NoTile: s.NoTile, ByAppointment: v.isByAppointment(s.ID)}
+	f := serviceFacts{AsOf: v.clock(v.asOf), Bring: s.Bring, NoTile: s.NoTile, Quota: s.Quota, ByAppointment: v.isByAppointment(s.ID)}
 	f.NoDesk = v.days.On(v.today()).Service(s.ID).Why == plan.NoDesk || v.olderMember && !isListed
 	switch {
 	case v.stale || !isListed, o.Status == public.Closed && v.days.On(v.today()).Service(s.ID).Why == plan.OutOfSeason:

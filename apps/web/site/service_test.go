@@ -47,6 +47,24 @@ func cardsAtDesk8(from, to int) func(*plan.Plan) {
 	}
 }
 
+func TestAServicesPageNamesItsDailyLimit(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		w := newTown(t, 1)
+		w.adopt(func(p *plan.Plan) {
+			serviceIn(p, "eu-funds").Quota, serviceIn(p, "identity-card").Quota = 10, 40
+			serviceIn(p, "birth").Quota, serviceIn(p, "birth").ByAppointment = 5, true
+		})
+		w.shows(fundsPath, "Daily ticket limit: 10.")
+		w.shows("/book/identity-card", "Daily ticket limit: 40.")
+		for _, path := range []string{"/book/death", "/book/birth"} {
+			if w.shows(path, `id="hours"`).has("ticket limit") {
+				t.Errorf("%s names a limit, though it has none or gives no tickets", path)
+			}
+		}
+	})
+}
+
 func TestEveryServiceHasAPage(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {

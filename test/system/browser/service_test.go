@@ -74,7 +74,12 @@ func TestTheCalendarsEntriesAreAccessibleWithoutScript(t *testing.T) {
 	saturdays := calendar.Period{Days: []calendar.Range{{From: today.AddDays(-30)}}, Weekdays: []time.Weekday{time.Saturday}, Nth: []int{2}}
 	why := plan.Names{PL: "Dzień wolny za święto przypadające w sobotę. Pisma można zostawić w skrzynce przy wejściu od strony parkingu."}
 	b.office.Staff.Until("the level", func(s *office.State) bool { return s.Machines.Level == office.Level })
-	b.office.Change(func(p *plan.Plan) { p.Rules.TicketsBefore = 15 })
+	b.office.Change(func(p *plan.Plan) {
+		p.Rules.TicketsBefore = 15
+		for i := range p.Services {
+			p.Services[i].Quota = 120
+		}
+	})
 	b.office.Staff.Must(queue.TakeDesk{Desk: "desk-5", Clerk: "Anna"})
 	booked := b.office.Book(onlineoffice.At("30 11:00"))
 	for _, e := range []plan.CalendarEntry{
