@@ -33,7 +33,7 @@ func (l Letter) SMS(to string) SMS {
 	}
 	room := ""
 	if at := w.venue(); at.Room != "" && (b.NewRoom || at.Moved) && !l.isCalledOff() {
-		room = w.translate("hall.room", "Room", at.Room)
+		room = i18n.Say(w.lang, i18n.Room(at.Room))
 	}
 	sender := join(", ", room, w.smsSender())
 	if site := w.building(); (b.Relocated || w.isInOtherBuilding()) && !l.isCalledOff() { // what is cut off must not be the address

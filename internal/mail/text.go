@@ -142,7 +142,7 @@ func (w writer) place() string {
 		parts = append(parts, site.Name.In(w.lang))
 	}
 	if d.Room != "" {
-		parts = append(parts, w.translate("hall.room", "Room", d.Room))
+		parts = append(parts, i18n.Say(w.lang, i18n.Room(d.Room)))
 	}
 	return join(", ", append(parts, i18n.Floor(w.lang, d.Floor.In(w.lang)))...)
 }

@@ -56,11 +56,9 @@ func (m marker) floor(n plan.Names) plan.Names {
 	return m.names(n)
 }
 
-// namedRoom matches "Kasa" and "Sala ślubów", but neither "104a" nor "B12".
-var namedRoom = regexp.MustCompile(`^(\D.*)?\pL{3}`)
-
+// room leaves a number unmarked, so that i18n.Room still knows it for one.
 func (m marker) room(room string) string {
-	if !namedRoom.MatchString(room) {
+	if !i18n.IsRoomName(room) {
 		return room
 	}
 	return m.own(room)

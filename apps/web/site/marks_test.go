@@ -108,7 +108,8 @@ func TestNumbersAndWhatWeTranslateAreNotMarked(t *testing.T) {
 	m := marker{"en", "pl"}
 	for _, c := range []struct{ room, floor, want string }{
 		{"104a", "parter", "room 104a, ground floor"},
-		{"B12", "0", "B12, ground floor"},
+		{"B12", "0", "room B12, ground floor"},
+		{"III", "0", "room III, ground floor"},
 		{"Kasa", "antresola", `<bdi lang="pl">Kasa</bdi>, <bdi lang="pl">antresola</bdi>`},
 	} {
 		if got := string(withLanguages([]byte(place("en", m.room(c.room), m.floor(plan.Names{PL: c.floor}))))); unbroken(got) != unbroken(c.want) {

@@ -3,6 +3,7 @@ package slide
 import (
 	"slices"
 
+	"okienko/internal/text/i18n"
 	"okienko/office/signage"
 )
 
@@ -24,10 +25,7 @@ func (p *page) contacts() {
 	})
 	var rows []block
 	for _, c := range p.Content.Data.Contacts {
-		room := c.Room
-		if room != "" && '0' <= room[0] && room[0] <= '9' {
-			room = p.say("slide.room", "Number", room)
-		}
+		room := i18n.Say(p.lang, i18n.Room(c.Room))
 		about, mail := detail.piece(capitalize(joinWithDots(c.Role, room))), detail.piece(c.Mail)
 		if narrow {
 			rows = append(rows, stack(0, name.text(c.Name), flowing(0.8, phone.piece(c.Phone), about, mail)))

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/public"
 )
@@ -28,7 +29,7 @@ func DirectionsTo(c public.Call, byRoom bool, lang string) (d Directions) {
 		d.Floor = Location("", c.Floor, lang)
 	}
 	if c.Room == "" || !byRoom && !c.OwnRoom {
-		d.Sign, d.Detail = Sign(c.Desk, ""), rooms(c.Room)
+		d.Sign, d.Detail = Sign(c.Desk, ""), i18n.Room(c.Room)
 		if !byRoom {
 			d.Figure = strconv.Itoa(c.Desk)
 		}

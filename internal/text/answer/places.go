@@ -1,7 +1,6 @@
 package answer
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -35,7 +34,7 @@ func Room(c public.Call, lang string) phrase.Text {
 
 // Sign names a desk as a heading: "Stanowisko 4", or "Pokój 104" if it has a public.OwnRoom.
 func Sign(number int, ownRoom string) phrase.Text {
-	room := rooms(ownRoom)
+	room := i18n.Room(ownRoom)
 	switch {
 	case room.Empty():
 		return phrase.T("hall.desk", "Number", strconv.Itoa(number))
@@ -64,7 +63,7 @@ func desk(c public.Call) phrase.Text { return phrase.T("answer.desk", "Number", 
 
 // Location names a room and its floor, as far as they are known: "pokój 3, parter".
 func Location(room string, floor plan.Names, lang string) phrase.Text {
-	return join(lang, ", ", rooms(room), phrase.Words(i18n.Floor(lang, floor.In(lang))))
+	return join(lang, ", ", i18n.Room(room), phrase.Words(i18n.Floor(lang, floor.In(lang))))
 }
 
 // Places returns one line for each floor: "pokoje 5, 6, parter", with the building if there are several.
@@ -75,19 +74,7 @@ func Places(places []public.Place, lang string) []phrase.Text {
 		if signed := " (" + p.Floor.Main() + ")"; p.Floor.In(lang) != p.Floor.Main() && !strings.Contains(floor, signed) {
 			floor += signed // as on the signs: some languages number floors differently
 		}
-		list[i] = join(lang, ", ", rooms(p.Rooms...), phrase.Words(floor), phrase.Words(p.Site.In(lang)), phrase.Words(p.Address))
+		list[i] = join(lang, ", ", i18n.Room(p.Rooms...), phrase.Words(floor), phrase.Words(p.Site.In(lang)), phrase.Words(p.Address))
 	}
 	return list
-}
-
-// rooms puts the noun before numbers. A room with a name needs none.
-func rooms(all ...string) phrase.Text {
-	list := strings.Join(all, ", ")
-	switch named := func(r string) bool { return r == "" || r[0] < '0' || r[0] > '9' }; {
-	case list == "" || slices.ContainsFunc(all, named):
-		return phrase.Words(list)
-	case len(all) > 1:
-		return phrase.T("answer.rooms", "Rooms", list)
-	}
-	return phrase.T("answer.room", "Rooms", list)
 }

@@ -120,7 +120,7 @@ func served(c public.Call, lang string) phrase.Text {
 	case c.Stay:
 		return phrase.T("standing.served")
 	case c.OwnRoom:
-		return phrase.T("standing.served_in", "Where", i18n.Say(lang, rooms(c.Room)))
+		return phrase.T("standing.served_in", "Where", i18n.Say(lang, i18n.Room(c.Room)))
 	}
 	return phrase.T("standing.served_at", "Desk", strconv.Itoa(c.Desk))
 }
@@ -151,7 +151,7 @@ func Parked(c public.Shown, lang string) phrase.Text {
 
 func comeBack(c public.Call, lang string) phrase.Text {
 	if c.OwnRoom {
-		return phrase.T("standing.report_in", "Where", i18n.Say(lang, rooms(c.Room)))
+		return phrase.T("standing.report_in", "Where", i18n.Say(lang, i18n.Room(c.Room)))
 	}
 	return phrase.T("standing.report_at", "Desk", strconv.Itoa(c.Desk))
 }

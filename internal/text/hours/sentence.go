@@ -118,7 +118,7 @@ func (w writer) room(room string) string {
 	if room == "" {
 		return ""
 	}
-	return w.say(phrase.T("hall.room", "Room", room))
+	return w.say(i18n.Room(room))
 }
 
 // maxDutyNames is how many names a closed building's sentence gives for one duty.

@@ -70,7 +70,7 @@ func where(p *plan.Plan, id plan.DeskID, lang string) string {
 	d, _ := p.Desk(id)
 	parts := []string{i18n.Say(lang, phrase.T("hall.desk", "Number", strconv.Itoa(d.Number)))}
 	if room := p.DeskLocation(d).Room; room != "" {
-		parts = append(parts, i18n.Say(lang, phrase.T("desk.room", "Room", room)))
+		parts = append(parts, i18n.Say(lang, i18n.Room(room)))
 	}
 	if department, _ := p.Department(d.Department); len(p.Sites) > 1 {
 		for _, s := range p.Sites {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/periodtext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -33,7 +34,7 @@ func (g grid) labels(day plan.Day, e *plan.CalendarEntry) (lines []page.Cell) {
 			add(g.briefly(calendar.Span{}), subjectsOf(serviceKind, unserved))
 		}
 	case plan.OtherRoom:
-		add(g.say(phrase.T("dates.label.room", "Room", e.Room)), parts)
+		add(g.say(i18n.Room(e.Room)), parts)
 	case plan.OtherAccess:
 		if !g.scope.is(serviceKind) {
 			add(g.say(answerName(string(e.Access))), parts)

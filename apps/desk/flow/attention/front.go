@@ -137,5 +137,5 @@ func placeOf(w part.Window, u queue.Unnoticed) string {
 	if room == "" {
 		return name
 	}
-	return name + ", " + i18n.Say(w.Lang, phrase.T("desk.room", "Room", room))
+	return name + ", " + i18n.Say(w.Lang, i18n.Room(room))
 }

@@ -100,7 +100,7 @@ func roomsOf(w part.Window, id plan.ServiceID) string {
 func wayTo(w part.Window, desks []plan.Desk, id plan.ServiceID) (suffix string) {
 	site, rooms := public.WayTo(w.Office, desks, id, w.Desk().Department)
 	if len(rooms) > 0 {
-		suffix = ", " + i18n.Say(w.Lang, phrase.T("desk.room", "Room", strings.Join(rooms[:min(len(rooms), maxRooms)], ", ")))
+		suffix = ", " + i18n.Say(w.Lang, i18n.Room(rooms[:min(len(rooms), maxRooms)]...))
 	}
 	if site.ID != "" {
 		suffix += strings.TrimSuffix(", "+site.Name.In(w.Lang)+", "+site.Address, ", ")

@@ -7,6 +7,7 @@ import (
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/internal/ui/signin"
@@ -79,7 +80,7 @@ func (m *Model) describeDesk(w part.Window, place plan.Desk) viewmodel.Desk {
 		Label: phrase.Words(department.Name.In(w.Lang)),
 	}}
 	if room := w.Office.Planned().DeskLocation(place).Room; room != "" {
-		shown.Room = phrase.T("desk.room", "Room", room)
+		shown.Room = i18n.Room(room)
 	}
 	if d.Taken() {
 		shown.Item.Off = m.isBarred(w, d)
@@ -112,6 +113,9 @@ func (m *Model) authButtons(w part.Window) []screen.Item {
 	forward.Label, forward.Detail = phrase.T(m.enterLabel(w)), nil
 	if m.form.askedRoom != "" && !m.form.askedToFree {
 		forward.Label = phrase.T("desk.do.call_to_room", "Room", m.form.askedRoom)
+		if i18n.IsRoomName(m.form.askedRoom) {
+			forward.Label.Key = "desk.do.call_to_place"
+		}
 	}
 	forward.Off, forward.Primary = false, true
 	items := []screen.Item{forward}

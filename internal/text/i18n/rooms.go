@@ -1,0 +1,27 @@
+package i18n
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"okienko/internal/text/phrase"
+)
+
+// roomNumber matches what begins with a figure, perhaps after a wing's letters, and a lone letter or Roman numeral.
+var roomNumber = regexp.MustCompile(`^(\pL?|(\p{Lu}{1,2}|[IVX]+|nr|№)[-./ ]?|-)\d|^(\pL|[IVX]+[a-d]?)$`)
+
+// IsRoomName reports whether a room is given in words, such as "Kasa" or "sala 2", and not as 12, 3a, B2, A or IV.
+func IsRoomName(room string) bool { return !roomNumber.MatchString(room) }
+
+// Room names one room or several. Only numbers get the noun: "pokój 12", but "hol ratusza".
+func Room(rooms ...string) phrase.Text {
+	list := strings.Join(rooms, ", ")
+	switch {
+	case list == "" || slices.ContainsFunc(rooms, IsRoomName):
+		return phrase.Words(list)
+	case len(rooms) > 1:
+		return phrase.T("answer.rooms", "Rooms", list)
+	}
+	return phrase.T("answer.room", "Rooms", list)
+}
