@@ -98,3 +98,41 @@ func TestSomebodyIsSentOnToTheRoomOfTheDay(t *testing.T) {
 		t.Errorf("got %q, want room 21", got)
 	}
 }
+
+func TestAClerkIsToldThatTheCalendarHasClosedHerService(t *testing.T) {
+	own := plan.Subjects{Services: []plan.ServiceID{"id"}}
+	for _, c := range []struct {
+		who    plan.Subjects
+		during calendar.Span
+		want   string
+	}{
+		{own, calendar.Span{}, "closed today. Those who wait read: “"},
+		{own, calendar.Span{From: 9 * 60, To: 13 * 60}, "closed 9:00–13:00."},
+		{own, calendar.Span{From: 13 * 60, To: 14 * 60}, ""},
+		{onlyTax, calendar.Span{}, ""},
+	} {
+		d := guardedOffering("anna")
+		d.Issue("id", 0, queue.Ordinary)
+		got := ""
+		for _, n := range d.Enter(plan.CalendarEntry{What: plan.Closed, Who: c.who, During: c.during}).Screen().Notices {
+			if strings.HasPrefix(n.Text.Key, "deskday.closed") {
+				got = english(n.Text)
+			}
+		}
+		if !strings.Contains(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+		if _, called := afterPressing(d, Next).Office.Queue.InHand("d1"); !called && !c.during.Valid() {
+			t.Errorf("%+v: got no call", c)
+		}
+	}
+}
+
+func TestMoreSaysWhereLeaveIsEntered(t *testing.T) {
+	for typed, want := range map[string]string{"sick": "deskday.leave", "xyz": "desk.no_choice"} {
+		d := afterPressing(guardedOffering("anna"), More)
+		if write(d, typed); d.Screen().NoChoice.Key != want {
+			t.Errorf("%s: got %v, want %s", typed, d.Screen().NoChoice, want)
+		}
+	}
+}

@@ -59,3 +59,11 @@ func moreLine(w part.Window) viewmodel.Line {
 	l.Items[0].Label = phrase.T("desk.do.tick")
 	return l
 }
+
+// noChoice returns the text of an empty list. A clerk who searches the menu for leave learns where that is entered.
+func noChoice(w part.Window) phrase.Text {
+	if w.Question.Kind == question.More && textmatch.Begins(i18n.Say(w.Lang, phrase.T("synonyms.absences")), w.Question.Text) {
+		return phrase.T("deskday.leave")
+	}
+	return phrase.T("desk.no_choice")
+}

@@ -89,13 +89,13 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 	s.Tabs, s.List = m.lists.Tabs(w), m.lists.OpenList(w)
 	s.Heading, s.Choices = m.currentPrompt().Heading, m.choices()
 	if w.Question.HasChoices() && w.Question.Kind != question.Park && len(s.Choices) == 0 {
-		s.NoChoice = phrase.T("desk.no_choice")
+		s.NoChoice = noChoice(w)
 	}
 	s.Given = m.walkin.IssuedPanel(w)
 	if w.Question.Kind == question.Booked {
 		s.Given = m.appointments.BookedPanel(w)
 	}
-	s.Notices = breaks.WithLastClerkNotice(w, withStandInNotice(w, s.Notices))
+	s.Notices = breaks.WithLastClerkNotice(w, withClosureNotice(w, withStandInNotice(w, s.Notices)))
 	pause.FillScreen(w, s)
 	m.appointments.FillScreen(w, s)
 	addSentence(s)

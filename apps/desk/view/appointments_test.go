@@ -79,6 +79,10 @@ func appointmentScenes() map[string]func() *desktest.Desk {
 		return d
 	}
 	return map[string]func() *desktest.Desk{
+		"more-leave": func() *desktest.Desk { return wrote(pressed(busy(), More), "L4") },
+		"calendar-closed": func() *desktest.Desk {
+			return busy().Offer().Enter(plan.CalendarEntry{What: plan.Closed, Who: plan.Subjects{Services: []plan.ServiceID{"id"}}})
+		},
 		"next-appointment":         withAppointments,
 		"next-appointment-called":  func() *desktest.Desk { return pressed(withAppointments(), Next) },
 		"next-appointment-message": func() *desktest.Desk { return pressed(withAppointments(), Next, Absent) },

@@ -674,6 +674,8 @@ var shots = []struct {
 	width, height     float32
 }{
 	{"sign-in-pl", "sign-in", "pl", 1100, 720},
+	{"calendar-closed-pl", "calendar-closed", "pl", 1100, 720},
+	{"more-leave-pl", "more-leave", "pl", 1100, 720},
 	{"sign-in-uk", "sign-in", "uk", 900, 600},
 	{"pause-pl", "pause", "pl", 1100, 720},
 	{"pause-until-en", "pause-until", "en", 900, 600},
