@@ -150,7 +150,7 @@ func (w writer) place() string {
 // sentences returns what staff have written for the appointment's day, except on hours that it does not touch.
 func (w writer) sentences() string {
 	var all []string
-	for _, sentence := range w.day().SentencesDuring(w.Booking.Service, w.Zone.Hours(w.Booking)) {
+	for _, sentence := range hours.ServiceSentences(w.day(), w.Booking.Service, w.Zone.Hours(w.Booking)) {
 		all = append(all, sentence.In(w.lang))
 	}
 	return lines(all...)

@@ -141,3 +141,18 @@ func TestADutyOnAFreeDayIsNotCalledOpen(t *testing.T) {
 	s.news()
 	s.wantLine("Dziś: nieczynne. Dyżur: Meldunek, 9:00–12:00")
 }
+
+func TestABreakNamesOnlyItsOwnReason(t *testing.T) {
+	s := newTown(t)
+	s.now = morning.Add(3 * time.Hour)
+	s.enter(plan.CalendarEntry{What: plan.Closed, During: between(14, 15), Sentence: plan.Names{PL: "Szkolenie"}},
+		plan.CalendarEntry{What: plan.Closed, During: between(12, 13), Sentence: plan.Names{PL: "Zebranie"}})
+	s.wantGreeting("^Przerwa do 13:00 · Zebranie · Twój")
+}
+
+func TestAClosedHallNamesTomorrowsDuty(t *testing.T) {
+	s, tomorrow := newTown(t), firstDay.AddDays(1)
+	s.enter(plan.CalendarEntry{What: plan.Closed, Who: wholeOffice},
+		plan.CalendarEntry{What: plan.Closed, Who: wholeOffice, When: calendar.Between(tomorrow, tomorrow), Except: oneService, Hours: between(9, 12)})
+	s.wantGreeting("24 listopada: nieczynne. Dyżur: Meldunek, 9:00–12:00")
+}

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"cmp"
+	"unicode/utf8"
 
 	"okienko/internal/text/answer"
 	"okienko/internal/text/hours"
@@ -18,7 +19,7 @@ func (m Model) greeting(scene Scene) Greeting {
 		return m.closedGreeting()
 	case Welcome:
 		if m.midday().Has(m.now) {
-			return Greeting{Title: answer.BreakUntil(m.midday().To, m.config.Zone), Lines: []phrase.Text{phrase.T("answer.place_kept")}}
+			return m.breakGreeting()
 		}
 		if duty := m.notices.duty; duty != "" {
 			return Greeting{Title: phrase.T("hall.on_duty"), Lines: []phrase.Text{phrase.Words(duty), m.invitation()}}
@@ -33,6 +34,18 @@ func (m Model) greeting(scene Scene) Greeting {
 		Title: phrase.T("hall.starting"),
 		Lines: []phrase.Text{phrase.T("hall.stale_advice")},
 	}
+}
+
+// maxReasonLetters is what a greeting has room for. A longer reason is left to the line of notices.
+const maxReasonLetters = 80
+
+func (m Model) breakGreeting() Greeting {
+	g := Greeting{Title: answer.BreakUntil(m.midday().To, m.config.Zone)}
+	if reason := m.notices.breakReason; reason != "" && utf8.RuneCountInString(reason) <= maxReasonLetters {
+		g.Lines = append(g.Lines, phrase.Words(reason))
+	}
+	g.Lines = append(g.Lines, phrase.T("answer.place_kept"))
+	return g
 }
 
 func (m Model) beginsAt(opens queue.Moment) phrase.Text {
@@ -77,6 +90,9 @@ func (m Model) closedGreeting() Greeting {
 		g.Lines = append(g.Lines, phrase.T("hall.closed_at", "Time", phrase.Clock(closed.In(m.config.Zone))))
 	}
 	m.droppedNow().addTo(&g, m.now)
+	if m.notices.nextDuty != "" {
+		g.Lines = append(g.Lines, phrase.Words(m.notices.nextDuty))
+	}
 	if m.isShut() { // the building's next opening is not this hall's; its notices say more
 		return g
 	}

@@ -13,7 +13,9 @@ import (
 // notices are the lines about what differs from the usual day. Finding them takes too long for every tick.
 type notices struct {
 	lines       []string
-	duty        string       // what is open in a closed building
+	duty        string // what is open in a closed building
+	nextDuty    string // likewise, on a day before it opens again
+	breakReason string
 	whileClosed []string     // what the list of the week cannot say
 	since       queue.Moment // when they last changed, and their turns began
 
@@ -37,6 +39,12 @@ func (m Model) currentNotices() notices {
 	if n.duty, n.whileClosed = m.closedLines(); n.duty != "" { // the usual lines would call a Saturday's duty open
 		n.lines = append([]string{n.duty}, n.whileClosed...)
 	}
+	if a := m.audience; a.Days.Plan != nil && n.layout != OverDesk {
+		n.breakReason = a.BreakReason(m.localTime()).In(n.lang)
+		if duty, is := a.NextDuty(m.localTime()); is {
+			n.nextDuty = a.Sentence(duty.Bare(), n.lang, hours.In(n.lang))
+		}
+	}
 	if !slices.Equal(n.lines, old.lines) || m.now < n.since {
 		n.since = m.now
 	}
@@ -57,7 +65,7 @@ func (m Model) closedLines() (duty string, lines []string) {
 			entries = append(entries, day.ServiceSentences(one.Services[0])...)
 		}
 	}
-	for _, s := range hours.Current(entries, now) {
+	for _, s := range hours.Sentences(entries, day.Site(a.Site).Hours, hours.RestOfDay(now)) {
 		lines = append(lines, s.In(lang))
 	}
 	if m.isShut() {

@@ -31,3 +31,18 @@ func beforeDuty(lang string) flow.Board {
 	b.Greeting.Week[5].Span = "8:00–9:00, 10:00–12:00, 13:00–16:00"
 	return b
 }
+
+// eveOfDuty has a duty between the early closing and the next opening.
+func eveOfDuty(lang string) flow.Board {
+	b, day := closed(lang), calendar.Date{Year: 2026, Month: 12, Day: 27}
+	n := hours.Notice{First: day, Last: day, Duties: []hours.Notice{{Hours: calendar.Span{From: 11 * 60, To: 14 * 60}, Subjects: []plan.Names{longService}}}}
+	line := hours.Audience{Days: plan.Days{Plan: new(plan.Plan)}}.Sentence(n, lang, hours.In(lang))
+	b.Greeting.Lines, b.Greeting.Opens = []phrase.Text{phrase.T("hall.closed_at", "Time", "15:00"), phrase.Words(line)}, hours.Noon(day.AddDays(1))
+	return b
+}
+
+func breakWithReason(lang string) flow.Board {
+	b := welcome(lang)
+	b.Greeting.Lines = []phrase.Text{phrase.Words("Trwa zebranie wszystkich pracowników urzędu. Przepraszamy Państwa za utrudnienia."), phrase.T("answer.place_kept")}
+	return b
+}

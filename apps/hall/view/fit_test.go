@@ -57,6 +57,7 @@ func TestEveryTextFits(t *testing.T) {
 		"welcome": welcome, "closed": closed, "midday": beforeMidday, "breaks": closedWithBreaks, "dropped": dropped, "absent": absent, "missed": missed, "fetched": fetched, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
 		"told": withMessage, "told much": withLongMessage, "one number": oneNumber, "over a desk": overDesk, "resting": onBreak, "next ten": nextTen,
 		"advised": advised, "advised next": advisedNext, "own rooms": ownRooms, "one room": oneRoom, "one advice": oneAdvice,
+		"eve of a duty": eveOfDuty, "reason of a break": breakWithReason,
 		"on duty": onDuty, "before a duty": beforeDuty, "long notice": withLongNotice, "paused": paused, "paused at length": pausedAtLength,
 		"commune": communeInFull, "county": county, "priority only": priorityOnly, "most dropped": droppedMost, "told in a rush": rushWithLongMessage,
 	}

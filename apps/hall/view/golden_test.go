@@ -70,6 +70,7 @@ func TestPictures(t *testing.T) {
 		{"closed-pl", closed("pl"), 1920, 1080},
 		{"closed-midday", closedWithBreaks("pl"), 1920, 1080},
 		{"before-midday", beforeMidday("uk"), 1920, 1080},
+		{"duty-eve-pl", eveOfDuty("pl"), 1920, 1080},
 		{"duty-pl", onDuty("pl"), 1920, 1080},
 		{"duty-before-en-contrast", contrast(beforeDuty("en")), 1920, 1080},
 		{"duty-before-uk-portrait", beforeDuty("uk"), 1080, 1920},

@@ -56,6 +56,7 @@ type slip struct {
 	id             booking.ID
 	entry          entry
 	at             queue.Moment
+	minutes        int
 	code           string
 	token          booking.Token // empty if the kiosk has restarted since
 	print          queue.PrintState
@@ -304,7 +305,7 @@ func (m *Model) deliverSlip(b booking.Booking) []Intent {
 	if m.offersLanguage(b.Lang) {
 		v.lang = b.Lang
 	}
-	s := slip{id: b.ID, entry: entryOn(&m.facts.plan, m.dayOf(b.At), service), at: b.At, code: b.Code, print: queue.PrintQueued, printChangedAt: m.now}
+	s := slip{id: b.ID, entry: entryOn(&m.facts.plan, m.dayOf(b.At), service), at: b.At, minutes: b.Minutes, code: b.Code, print: queue.PrintQueued, printChangedAt: m.now}
 	if v.comeBack.id == b.ID {
 		s.token = v.comeBack.token
 	}

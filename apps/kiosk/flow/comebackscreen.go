@@ -95,7 +95,7 @@ func (f *frame) bookedPage() {
 	if where := f.m.slipPlaces(s); len(where) > 0 && (f.m.date(s.at) != f.m.date(f.m.now) || f.m.isElsewhere(s)) {
 		right = append(right, f.whereBlock(where, width))
 	}
-	right = append(right, f.ownBlocks(sentencePrefix, "info", f.m.sentencesOf(s.entry, s.at), width, f.heightBeside(nil))...)
+	right = append(right, f.ownBlocks(sentencePrefix, "info", s.sentences(f.m.cfg.Zone), width, f.heightBeside(nil))...)
 	body := f.reachableBody(left, right)
 	f.minorHeading(phrase.T("comeback.title"), "")
 	var more screen.Item
@@ -161,7 +161,7 @@ func (m Model) slipPrintout(s slip) Printout {
 		Priority: phrase.T("comeback.your_code", "Digits", groupedCode(s.code)),
 		Service:  i18n.Say(v.lang, day), Call: m.slipService(s), Where: []phrase.Text{phrase.T("comeback.paper_then")},
 		Wait:     []phrase.Text{phrase.T("comeback.paper_late", "Time", m.formatTime(s.at.Add(m.facts.plan.Rules.Late())))},
-		Note:     m.withSentences(bringList(s.entry, v.lang).Words, s.entry, s.at, v.lang),
+		Note:     withSentences(bringList(s.entry, v.lang).Words, s.sentences(m.cfg.Zone), v.lang),
 		ScanHint: phrase.T("comeback.paper_scan"), Address: booking.ScanText(s.code),
 		Large: v.large || slices.Contains(v.needs, queue.LargePrint),
 	}

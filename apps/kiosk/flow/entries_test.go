@@ -191,3 +191,28 @@ func TestALaterDayWithoutContactObeysItsEntries(t *testing.T) {
 	k.Touch("tile:0")
 	checkIn(t, k)
 }
+
+func TestABreaksSentenceHasItsHoursAndIsOnNoEarlierPaper(t *testing.T) {
+	meeting := closedBetween(14*60, 15*60)
+	meeting.Sentence, meeting.When = plan.Names{PL: "Zebranie", EN: "Meeting"}, kiosktest.Days(0, 1)
+	k := announcing(meeting)
+	k.Touch("tile:0")
+	reads(t, k, "before", "Break 14:00–15:00: Meeting")
+	if _, paper := checkIn(t, k); strings.Contains(paper, "Meeting") {
+		t.Errorf("got %s, want no meeting on the ticket", paper)
+	}
+	k = announcing(meeting, bookedOnly(kiosktest.NoEnd))
+	k.Touch("tile:0")
+	k.Touch("come-back")
+	k.Settle()
+	if shows(t, k, "booked"); strings.Contains(written(k), "Meeting") {
+		t.Errorf("got %s, want no meeting on the slip", written(k))
+	}
+}
+
+func TestAClosedKioskNamesTomorrowsDuty(t *testing.T) {
+	duty := kiosktest.Duty(kiosktest.Hours(10, 12))
+	duty.When = kiosktest.Days(1, 1)
+	k := announcing(duty, plan.CalendarEntry{What: plan.Closed, Who: duty.Who})
+	reads(t, k, "closed", "25 November: closed, except Roads and bridges, 10:00–12:00", "on Thursday")
+}

@@ -8,6 +8,7 @@ import (
 	"okienko/internal/brand"
 	"okienko/internal/brand/pictogram"
 	"okienko/internal/ui/forecastcache"
+	"okienko/office/calendar"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/public"
@@ -60,6 +61,7 @@ type entry struct {
 	where        []public.Place
 	bring        []plan.Names
 	sentences    []*plan.CalendarEntry
+	hours        calendar.Span // of the day of those sentences
 	entries      []entry
 
 	ordinary, preferential public.Answer // for a ticket taken now
@@ -146,6 +148,9 @@ func entryOn(p *plan.Plan, day plan.Day, service plan.Service) entry {
 	e := entry{
 		service: service.ID, name: service.Name, letter: service.Series, glyph: cmp.Or(pictogram.Glyph(service.Pictogram), service.Series),
 		where: public.PlacesOn(p, day, service), bring: slices.Clone(service.Bring), sentences: day.ServiceSentences(service.ID),
+	}
+	if len(e.sentences) > 0 {
+		e.hours = day.Service(service.ID).Hours
 	}
 	desks := public.DesksOn(p, day, service.ID)
 	e.stepFree = len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return !d.OnGroundFloor() })

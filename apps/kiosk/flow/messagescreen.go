@@ -177,16 +177,22 @@ func (f *frame) closedPage() {
 	f.add(f.dayRows(week)...)
 }
 
-// withClosedNews adds to the next opening what the calendar says of today, and reports whether it says anything.
+// withClosedNews adds to the next opening what the calendar says until then, and reports whether it says anything.
 func (m Model) withClosedNews(next screen.Item) (_ screen.Item, hasNews bool) {
 	before, now := len(next.Detail), m.now.Time().In(m.cfg.Zone)
-	if duty, is := m.facts.audience().Duty(now); is {
+	duty, hasDuty := m.facts.audience().Duty(now)
+	if !hasDuty {
+		duty, hasDuty = m.facts.audience().NextDuty(now)
+	}
+	if hasDuty {
 		next.Label, next.Detail = m.sentence(duty.Bare()), append(next.Detail, next.Label)
 	}
 	if first := m.facts.firstTicket; m.facts.day.Open && m.now < first && first < m.facts.day.Opens {
 		next.Detail = slices.Insert(next.Detail, 0, phrase.T("kiosk.off_stopped", "Time", m.formatTime(first)))
 	}
-	next.Detail = append(next.Detail, ownWords(m.visit.lang, hours.Current(m.dayOf(m.now).SiteSentences(m.facts.site), now)...)...)
+	day := m.dayOf(m.now)
+	sentences := hours.Sentences(day.SiteSentences(m.facts.site), day.Site(m.facts.site).Hours, hours.RestOfDay(now))
+	next.Detail = append(next.Detail, ownWords(m.visit.lang, sentences...)...)
 	return next, len(next.Detail) > before
 }
 

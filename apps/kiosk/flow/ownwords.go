@@ -4,10 +4,12 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 
 	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -40,12 +42,33 @@ func ownWords(lang string, sentences ...plan.Names) (all []phrase.Text) {
 
 // sentencesOf returns what the office says of a service to somebody who comes at a moment.
 func (m Model) sentencesOf(e entry, at queue.Moment) []plan.Names {
-	return hours.Current(e.sentences, at.Time().In(m.cfg.Zone))
+	return hours.Sentences(e.sentences, e.hours, hours.RestOfDay(at.Time().In(m.cfg.Zone)))
 }
 
-// withSentences adds those to a text for paper, each on a line of its own.
-func (m Model) withSentences(text string, e entry, at queue.Moment, lang string) phrase.Text {
-	for _, s := range m.sentencesOf(e, at) {
+// sentences returns those that touch the appointment.
+func (s slip) sentences(zone *time.Location) []plan.Names {
+	return s.entry.sentencesFor(s.at.Time().In(zone), s.minutes)
+}
+
+// sentences returns those that touch the wait or the visit. An unknown wait may last all day.
+func (t ticket) sentences(p *plan.Plan, zone *time.Location) []plan.Names {
+	service, _ := p.Service(t.entry.service)
+	wait, minutes := t.answer.Wait, int(calendar.AllDay().To)
+	if t.onTime || wait.Known && wait.From <= wait.To {
+		minutes = int(wait.To) + service.Minutes*max(1, t.people)
+	}
+	return t.entry.sentencesFor(max(t.issuedAt, t.bookedFor).Time().In(zone), minutes)
+}
+
+func (e entry) sentencesFor(from time.Time, minutes int) []plan.Names {
+	visit := hours.RestOfDay(from)
+	visit.To = min(visit.To, visit.From+calendar.TimeOfDay(max(1, minutes)))
+	return hours.Sentences(e.sentences, e.hours, visit)
+}
+
+// withSentences adds sentences to a text for paper, each on a line of its own.
+func withSentences(text string, sentences []plan.Names, lang string) phrase.Text {
+	for _, s := range sentences {
 		text += "\n" + s.In(lang)
 	}
 	return phrase.Words(strings.TrimSpace(text))

@@ -25,7 +25,7 @@ func (m Model) printout(t ticket, lang string) Printout {
 	}
 	f.Large = t.largePrint || slices.Contains(t.needs, queue.LargePrint)
 	if len(t.entry.sentences) > 0 {
-		f.Note = m.withSentences(i18n.Say(lang, f.Note), t.entry, max(t.issuedAt, t.bookedFor), lang)
+		f.Note = withSentences(i18n.Say(lang, f.Note), t.sentences(&m.facts.plan, m.cfg.Zone), lang)
 	}
 	if !t.called {
 		f.Wait = answer.Printed(t.answer, lang, m.cfg.Zone)

@@ -100,6 +100,8 @@ func entryScenes() []Scene {
 		{"entry-no-end", "why", after("tile:0", entry{What: plan.Closed, When: NoEnd, Sentence: LongSentence})},
 		{"entry-duty", "start", after("", Duty(Hours(9, 12)))},
 		{"entry-before-duty", "closed", after("", Duty(Hours(10, 12)))},
+		{"entry-eve", "closed", after("", entry{What: plan.Closed, Who: all},
+			entry{What: plan.Closed, Who: all, When: Days(1, 1), Except: Services("drogi"), Hours: Hours(9, 12)})},
 		{"entry-closed", "closed", after("", entry{What: plan.Closed, When: NoEnd, Who: all, Sentence: LongSentence})},
 		{"entry-gaps", "closed", after("", entry{What: plan.Closed, Who: all},
 			entry{What: plan.Closed, Who: all, When: Days(1, 1), During: Hours(9, 10)}, entry{What: plan.Closed, Who: all, When: Days(1, 1), During: Hours(12, 13)},

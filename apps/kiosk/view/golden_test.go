@@ -233,6 +233,7 @@ var shots = []struct {
 	{"entry-no-end", "uk", "1080x1920", []string{"contrast"}},
 	{"entry-duty", "pl", "1080x1920", nil},
 	{"entry-duty", "en", "1024x768", []string{"large"}},
+	{"entry-eve", "pl", "1920x1080", nil},
 	{"entry-before-duty", "en", "1920x1080", nil},
 	{"entry-closed", "pl", "1080x1920", nil},
 	{"entry-gaps", "uk", "1280x1024", nil},

@@ -61,6 +61,9 @@ func (d *audienceDay) ofBuilding(within calendar.Span) Notice {
 	if n.isLonger = n.Hours.Valid() && !d.building.Usual.Outside(n.Hours).Valid(); !d.building.ByHand {
 		n.cause = d.entry(d.building.Entry)
 	}
+	if n.Sentence.Main() == "" && len(d.entries) > 0 && (d.building.Open || d.building.ByHand) {
+		n.Sentence = stillTrue(d.SiteSentences(d.audience.Site), n.Hours, within)
+	}
 	if d.building.Open {
 		return n
 	}
@@ -125,6 +128,9 @@ func (d *audienceDay) ofHours(id plan.ServiceID, own plan.ServiceDay) Notice {
 	n := d.notice(OfService, id)
 	if n.Hours, n.access = own.Hours, d.accessWithin(id, own, own.Hours); own.Entry != d.building.Entry && own.Hours == own.Planned {
 		n.Sentence, n.cause = d.sentenceOf(own.Entry), d.entry(own.Entry)
+	} else if own.Entry != d.building.Entry {
+		isOther := func(e *plan.CalendarEntry) bool { return e.ID != own.Entry }
+		n.Sentence = stillTrue(slices.DeleteFunc(d.ServiceSentences(id), isOther), own.Hours, wholeDay)
 	}
 	return n
 }

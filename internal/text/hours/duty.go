@@ -16,10 +16,26 @@ func (a Audience) Duty(now time.Time) (Notice, bool) {
 	if a.Days.Plan == nil {
 		return Notice{}, false
 	}
-	rest := calendar.Span{From: calendar.TimeOf(now), To: wholeDay.To}
-	n := a.day(calendar.DateOf(now, now.Location())).ofBuilding(rest)
+	n := a.day(calendar.DateOf(now, now.Location())).ofBuilding(RestOfDay(now))
 	n.Today = true
 	return n, len(n.Duties) > 0
+}
+
+// NextDuty returns the first duty of the coming week that precedes the building's next opening, once today is over.
+func (a Audience) NextDuty(now time.Time) (Notice, bool) {
+	if a.Days.Plan == nil || len(a.Days.Plan.Calendar) == 0 {
+		return Notice{}, false
+	}
+	today := calendar.DateOf(now, now.Location())
+	if _, is := a.Duty(now); is || calendar.TimeOf(now) < a.Opening(today).Hours.To {
+		return Notice{}, false
+	}
+	for i := 1; i <= noticeDays && !a.Opening(today.AddDays(i)).Open; i++ {
+		if n := a.day(today.AddDays(i)).ofBuilding(wholeDay); len(n.Duties) > 0 {
+			return n, true
+		}
+	}
+	return Notice{}, false
 }
 
 // Bare returns a notice without the office's own sentences, for a screen that sets them apart.
@@ -53,15 +69,4 @@ func (a Audience) WeekWithDuties(first time.Time) [7]Day {
 		}
 	}
 	return week
-}
-
-// Current returns the sentences of some entries, each once, without those whose hours are over at a local time.
-func Current(entries []*plan.CalendarEntry, now time.Time) (all []plan.Names) {
-	minute := calendar.TimeOf(now)
-	for _, e := range entries {
-		if (!e.During.Valid() || minute < e.During.To) && !slices.Contains(all, e.Sentence) {
-			all = append(all, e.Sentence)
-		}
-	}
-	return all
 }

@@ -35,7 +35,7 @@ func (w Window) SentenceNow(id plan.ServiceID) phrase.Text {
 
 // Sentences returns what staff have written of a service for some hours of a day.
 func (w Window) Sentences(day plan.Day, id plan.ServiceID, during calendar.Span) (all []phrase.Text) {
-	for _, sentence := range day.SentencesDuring(id, during) {
+	for _, sentence := range hours.ServiceSentences(day, id, during) {
 		all = append(all, phrase.Words(sentence.In(w.Lang)))
 	}
 	return all
