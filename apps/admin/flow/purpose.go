@@ -51,8 +51,13 @@ func (m Model) purposeNote() []page.Block {
 	if names != nil {
 		texts = append(texts, phrase.T("purpose.others", "Names", strings.Join(names, ", ")))
 	}
-	return []page.Block{{
-		Kind: page.Note, ID: "other_purpose", Weight: page.Warning, Glyph: "key",
-		Text: phrase.Words(i18n.SayAll(m.look.Lang, texts)), Hint: phrase.T("purpose.change"),
-	}}
+	note := page.Block{Kind: page.Note, ID: "other_purpose", Weight: page.Warning, Glyph: "key", Hint: phrase.T("purpose.change")}
+	if m.needsSignIn() && !m.screens.Alerting() && m.cfg.Purpose == machines.Desk && m.office.level >= plan.StaffLevel { // she may have come for what works
+		note.Weight, texts = page.Info, []phrase.Text{phrase.T("purpose.can"), texts[0]}
+		if names != nil {
+			texts[1] = phrase.T("purpose.others_for_rest", "Names", strings.Join(names, ", "))
+		}
+	}
+	note.Text = phrase.Words(i18n.SayAll(m.look.Lang, texts))
+	return []page.Block{note}
 }

@@ -18,10 +18,12 @@ func TestADesksComputerSaysFirstWhatItMayNotApply(t *testing.T) {
 			if _, got := g.m.Page().Block("other_purpose"); got != want {
 				t.Errorf("%s, on the page %s: the note is shown: got %t, want %t", purpose, g.m.Page().Name, got, want)
 			} else if want {
-				g.reads("Use another computer: Office.")
+				g.reads("another computer: Office.")
 			}
 		}
-		warns(isLimited)
+		if warns(isLimited); isLimited {
+			g.reads("You can manage the calendar")
+		}
 		g.signInAs("zofia", pins["zofia"])
 		g.press(string(section.Now))
 		warns(false)

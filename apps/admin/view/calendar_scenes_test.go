@@ -44,8 +44,22 @@ func dayScenes() map[string]flow.Model {
 			pickIn("access", "=both"), write("ticket_hours", "8-11.30"), write("booking_hours", "12-16")),
 		"calendar-no-end":    watching(booked, noEnd...),
 		"calendar-displaced": watching(booked, append(noEnd, press("changes"))...),
+		"calendar-restored":  movedClosure(),
+		"calendar-suggested": watching(booked, noEnd[:3]...),
 		"calendar-older":     open("calendar", feed.News{State: older, Now: morning}),
 	}
+}
+
+// movedClosure is the review of a closure that has withdrawn appointments, and now moves to today.
+func movedClosure() flow.Model {
+	s, today := bookedMorning(), calendar.DateOf(morning.Time(), warsaw)
+	s.Machines.Level = office.Level
+	s.Queue.Plan.Calendar = []plan.CalendarEntry{{ID: "off", What: plan.Closed, Who: plan.Subjects{Office: true}, When: calendar.Between(today.AddDays(1), today.AddDays(9))}}
+	for i := range s.Bookings.Bookings {
+		b := &s.Bookings.Bookings[i]
+		b.Withdrawn = s.Queue.Plan.Calendar[0].When.Has(s.Bookings.Zone.Date(b.At))
+	}
+	return watching(s, press("tab_hours"), pickIn("entered", "off"), write("days", "23.11"), press("changes"))
 }
 
 func dayOffID() string {

@@ -117,34 +117,34 @@ func (w writer) accessOfEntry(e *plan.CalendarEntry) string {
 const announcedWeeks = 3
 
 // Announcement returns the lines that one of a plan's entries gives residents, in the first week in which it gives any.
-// There are none if they notice nothing, as of a colleague's leave.
-func Announcement(p *plan.Plan, e plan.CalendarEntry, today calendar.Date, lang string) (lines []string) {
+// There are none if they notice nothing, as of a colleague's leave. It compares the days with the entry and without it.
+func Announcement(with, without plan.Days, e plan.CalendarEntry, today calendar.Date, lang string) (lines []string) {
 	var weeks int
 	var next calendar.Date
 	for date := range e.When.Dates(today, maxRangeDays) {
 		if date.Before(next) {
 			continue
 		}
-		lines, next = announcedFrom(p, e, date, today, lang), date.AddDays(noticeDays)
+		lines, next = announcedFrom(with, without, e, date, today, lang), date.AddDays(noticeDays)
 		if weeks++; len(lines) > 0 || weeks == announcedWeeks {
 			break
 		}
 	}
 	if len(e.Who.Units) > 0 {
 		e.Who, e.Except = plan.Subjects{Units: e.Who.Units}, plan.Subjects{}
-		lines = append(lines, capitalised(i18n.Say(lang, phrase.T("differs.line", "Days", When(e.When, today, lang), "What", Effect(p, e, lang, In(lang))))))
+		lines = append(lines, capitalised(i18n.Say(lang, phrase.T("differs.line", "Days", When(e.When, today, lang), "What", Effect(with.Plan, e, lang, In(lang))))))
 	}
 	return lines
 }
 
 // announcedFrom names the building of a line that not all buildings have.
-func announcedFrom(p *plan.Plan, e plan.CalendarEntry, first, today calendar.Date, lang string) (all []string) {
-	without := p.WithoutEntry(e.ID)
+func announcedFrom(with, without plan.Days, e plan.CalendarEntry, first, today calendar.Date, lang string) (all []string) {
+	p := with.Plan
 	sites := make(map[string][]plan.Names)
 	for _, site := range p.Sites {
 		departments := departmentsOf(p, e, site.ID)
-		linesBy := func(p *plan.Plan) (lines []string) {
-			a := Audience{Days: plan.Days{Plan: p}, Site: site.ID, Departments: departments}
+		linesBy := func(days plan.Days) (lines []string) {
+			a := Audience{Days: days, Site: site.ID, Departments: departments}
 			for _, n := range a.from(first, today, 0) {
 				if n.Kind != OfWeekday && n.Kind != OfHoliday {
 					lines = append(lines, a.Sentence(n, lang, In(lang)))
@@ -153,7 +153,7 @@ func announcedFrom(p *plan.Plan, e plan.CalendarEntry, first, today calendar.Dat
 			return lines
 		}
 		before := linesBy(without)
-		for _, line := range slices.DeleteFunc(linesBy(p), func(line string) bool { return slices.Contains(before, line) }) {
+		for _, line := range slices.DeleteFunc(linesBy(with), func(line string) bool { return slices.Contains(before, line) }) {
 			if sites[line] = append(sites[line], site.Name); len(sites[line]) == 1 {
 				all = append(all, line)
 			}

@@ -106,7 +106,7 @@ func TestWhatEntriesTellResidents(t *testing.T) {
 
 func TestTheAnnouncementHasOnlyTheEntrysOwnLines(t *testing.T) {
 	p := withEntries(entry{What: plan.Closed, Who: cash, When: on("15.09")}, entry{What: plan.Closed, Who: everybody, When: on("17.09")}).Plan
-	got := strings.Join(Announcement(p, p.Calendar[0], datesIn2027("10.06")[0], "en"), " | ")
+	got := strings.Join(Announcement(plan.Days{Plan: p}, plan.Days{Plan: p.WithoutEntry(p.Calendar[0].ID)}, p.Calendar[0], datesIn2027("10.06")[0], "en"), " | ")
 	if want := "Wednesday, 15 September: Cash – closed"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

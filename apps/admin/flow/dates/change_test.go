@@ -50,6 +50,8 @@ func TestAClosureWithoutAnEndAsksHowFarToWithdrawAndStaysInSight(t *testing.T) {
 	if w.do("days=until further notice; kind=Closed; who=Podatki; changes"); w.m.Page(window).Focus != withdrawID {
 		t.Fatalf("want the question, got:\n%s", w.text())
 	}
+	w.do("withdraw_week")
+	w.reads("29.11.2026")
 	w.do("withdraw_until=4.12; changes")
 	w.wantLost("2")
 	w.enter("changes")
@@ -158,4 +160,21 @@ func TestAStoredSurpriseIsAskedAboutOnce(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestTheReviewSaysWhoGetsATimeBack(t *testing.T) {
+	w := sit(t, town())
+	w.book(1, 2, 3, 4)
+	w.enter("days=1-3.12; kind=Closed")
+	w.office.Bookings.Bookings[0].Texted = true
+	w.hear()
+	if w.do("entered=; day_reason=Remont; changes"); w.has("restored") {
+		t.Errorf("want nobody restored by a rewording, got:\n%s", w.text())
+	}
+	w.do("back; remove")
+	w.reads("stand again: 3.", "10:00 · restored")
+	w.wantLost("2", "3")
+	w.do("back; days=3-4.12; changes")
+	w.reads("stand again: 2.")
+	w.wantLost("4", "2")
 }

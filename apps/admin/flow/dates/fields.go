@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/builder"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
@@ -75,6 +76,9 @@ func (pb *pageBuilder) effectFields() {
 		if pb.storesEntries() {
 			pb.subjectField(standInsID, "dates.stand_ins", "dates.nobody", others, f.standIns, func(s subject) { f.standIns = toggled(f.standIns, s) })
 		}
+		if f.standIns == nil {
+			pb.SmallPrint(phrase.T("dates.same_desk"))
+		}
 		if len(pb.subjectsFor(plan.Away)) < len(pb.plan.Desks) {
 			pb.SmallPrint(phrase.T("dates.other_stand_ins"))
 		}
@@ -127,17 +131,22 @@ func (pb *pageBuilder) hoursFields() {
 	}
 }
 
-// setByWeekday begins other hours with the usual week, so that she changes only the days that differ.
+// setByWeekday begins other hours with the usual week and what she has typed, so that she changes only the days that differ.
 func (m *Model) setByWeekday(on bool) {
 	f := &m.form
 	f.byWeekday = on
 	if _, isBegun := f.texts[weekdayID(time.Monday)]; isBegun || !f.is(plan.OtherHours) || f.who == nil {
 		return
 	}
-	var week calendar.Week
+	typed, _ := calendartext.ReadEntryHours(f.text(hoursID))
+	week, hours := typed.Week, cmp.Or(typed.Hours, f.typed.During)
 	for n := range len(week) {
 		d := cmp.Or(f.period().Bounds().From, m.today()).AddDays(n)
-		_, week[d.Weekday()] = hoursOf(m.plan, m.plan.On(d), f.who[0])
+		if _, usual := hoursOf(m.plan, m.plan.On(d), f.who[0]); usual.Valid() {
+			ends := calendar.Span{From: cmp.Or(typed.Opens, usual.From), To: cmp.Or(typed.Closes, usual.To)}
+			breaks := calendar.Span{From: usual.From, To: usual.To}.Outside(usual)
+			week[d.Weekday()] = cmp.Or(week[d.Weekday()], hours, ends.Outside(breaks))
+		}
 	}
 	f.setWeek(week)
 }
@@ -203,7 +212,24 @@ func (pb *pageBuilder) questionFields() {
 	if pb.draft.asksWithdraw {
 		b := pb.textField(withdrawID, phrase.T("dates.withdraw"))
 		b.Today, b.Hint = pb.today().String(), phrase.T("dates.withdraw_hint")
+		if pb.form.text(withdrawID) == "" {
+			pb.suggestWithdrawal()
+		}
 	}
+}
+
+// suggestWithdrawal offers the entry's first week, but leaves the field to her.
+func (pb *pageBuilder) suggestWithdrawal() {
+	first := pb.today()
+	if len(pb.draft.dates) > 0 {
+		first = pb.draft.dates[0]
+	}
+	date := calendartext.Date(first.AddDays(6))
+	fill := answer(pb.Model, func(text string) { pb.form.set(withdrawID, text) })
+	pb.Actions("suggested", pb.Button("withdraw_week", phrase.T("dates.withdraw_week", "Date", date), func() {
+		fill(date)
+		pb.focusOn(withdrawID)
+	}))
 }
 
 func (pb *pageBuilder) fold(id, label string, isOpen *bool) bool {

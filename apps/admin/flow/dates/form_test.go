@@ -60,7 +60,7 @@ func TestEachNoticeIsOneEntry(t *testing.T) {
 		{"repeat; weekdays=Sat; nth=second; kind=Open; who=Podatek; day_hours=9-13; end=For good; access=appointments", "Podatek", 12, "9:00–13:00 | by appointment only"},
 		{"days=1.12; kind=Tickets; who=Podatek; access=tickets and; ticket_hours=until 11; booking_hours=12-16", "Podatek", 1, "8:00–16:00 | tickets 8–11, appointments 12–16"},
 		{"days=1-4.12; kind=Another; who=Kasa; room=21; floor=2", "Whole", 2, "8:00–16:00 | room 21: Kasa"},
-		{"days=1-4.12; kind=Somebody; who=Desk 3", "Whole", 2, "8:00–16:00 | Desk 3 away | closed: Podatek"},
+		{"days=1-4.12; kind=Somebody; who=Desk 3", "Whole", 2, "8:00–16:00 | closed: Podatek | Desk 3 away"},
 		{"days=1-4.12; kind=Somebody; who=Desk 3; stand_ins=Desk 4", "Whole", 2, "8:00–16:00 | 4 covers 3"},
 		{"days=1.12; kind=Offered; who=Paszport; day_hours=10-12", "Paszport", 2, "closed"},
 		{"days=1-4.12; kind=Only; who=Kasa; day_reason=Tylko gotówka.", "Kasa", 2, "8:00–16:00 | Tylko gotówka."},
@@ -207,7 +207,7 @@ func TestBeforeTheUpgradeTheFormWritesTheOlderFields(t *testing.T) {
 	w.shows("Whole", december(3), "8:00–16:00 | closed: Biblioteka | closed: Paszport | Desk 4 away")
 	w.enter("undo")
 	w.enter("days=3.12; entered=; kind=Other; day_hours=9-11")
-	if w.shows("Whole", december(3), "8:00–16:00 | 9–11: Biblioteka | closed: Paszport"); w.entries() != nil {
+	if w.shows("Whole", december(3), "8:00–16:00 | closed: Paszport | 9–11: Biblioteka"); w.entries() != nil {
 		t.Errorf("got %+v, want no entries", w.entries())
 	}
 }
@@ -272,4 +272,20 @@ func TestEachLetterOfTheSentenceGivesTheLinesThatAWholeLookWould(t *testing.T) {
 			t.Errorf("%s: a sentence that is too long has no fault", steps)
 		}
 	}
+}
+
+func TestTheWeekdaysBeginWithTheTypedHours(t *testing.T) {
+	for typed, want := range map[string]string{"7-15": "7:00–15:00", "from 9": "9:00–16:00", "": "8:00–16:00"} {
+		w := sit(t, town())
+		w.do("days=1-20.12; kind=Other; day_hours=" + typed + "; by_weekday")
+		if got := w.block("day_hours 1").Value + w.block("day_hours 6").Value; got != want {
+			t.Errorf("%q: got %q for Monday and Saturday, want %q", typed, got, want)
+		}
+	}
+}
+
+func TestAClosedDayAsksForBothTimes(t *testing.T) {
+	w := sit(t, town())
+	w.do("days=5.12; kind=Other; day_hours=until 14")
+	w.reads("give both times")
 }

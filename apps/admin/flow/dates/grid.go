@@ -2,6 +2,7 @@ package dates
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -29,7 +30,7 @@ func (m *Model) newGrid(first, last calendar.Date) grid {
 	g := grid{Model: m, days: m.actualDays()}
 	hasDraft := m.draft.next != nil
 	if hasDraft {
-		g.days, g.shown = m.draftDays(), []*plan.CalendarEntry{&m.draft.entry}
+		g.days, g.shown = m.draft.days, []*plan.CalendarEntry{&m.draft.entry}
 	}
 	for i := range m.entries {
 		if e := &m.entries[i].CalendarEntry; !e.When.EndsBefore(first) && !last.Before(e.When.Bounds().From) && (!hasDraft || e.ID != m.form.old.ID) {
@@ -37,7 +38,24 @@ func (m *Model) newGrid(first, last calendar.Date) grid {
 		}
 	}
 	g.shown = only(g.shown, m.isInScope)
+	rank := func(e *plan.CalendarEntry) int {
+		if e == &m.draft.entry {
+			return -1
+		}
+		return slices.Index(byWeight, e.What)
+	}
+	slices.SortStableFunc(g.shown, func(a, b *plan.CalendarEntry) int { return rank(a) - rank(b) })
 	return g
+}
+
+// byWeight is the order of a cell's entries, since it has room only for the first.
+var byWeight = []plan.Effect{plan.Closed, plan.OnDuty, plan.OtherHours, plan.OfferedOnly, plan.Away, plan.OtherAccess, plan.OtherRoom, plan.OnlySentence}
+
+// closuresFirst moves the lines that say what is closed to the front.
+func (g grid) closuresFirst(lines []page.Cell) {
+	prefix := g.briefly(calendar.Span{}) + ":"
+	closes := func(c page.Cell) bool { return c.Tone == page.Bad && strings.HasPrefix(g.say(c.Text), prefix) }
+	copy(lines, append(only(lines, closes), only(lines, func(c page.Cell) bool { return !closes(c) })...))
 }
 
 func cell(tone page.Tone, text string) page.Cell {
@@ -69,10 +87,13 @@ func (g grid) dayRow(d calendar.Date, isFirst bool) page.Row {
 		return row
 	}
 	building := day.Site(g.scope.site(g.plan))
-	lines := []page.Cell{first}
+	lines, fixed := []page.Cell{first}, 1
 	for _, e := range g.shown {
 		if len(lines) < maxLines && e.When.Has(d) {
 			lines = append(lines, g.labels(day, e)...)
+		}
+		if e == &g.draft.entry {
+			fixed = len(lines)
 		}
 	}
 	lines = append(lines, cell(page.Plain, g.accessLine(day)))
@@ -80,6 +101,7 @@ func (g grid) dayRow(d calendar.Date, isFirst bool) page.Row {
 		lines = append(lines, cell(page.Plain, g.say(hours.Why(building.Day))))
 	}
 	lines = append(lines, g.otherBuildings(day, building)...)
+	g.closuresFirst(lines[fixed:])
 	if d == g.days.Today.Date {
 		lines = append(lines, builder.Map(g.staffLines(g.days), func(line string) page.Cell { return cell(page.Bad, line) })...)
 		if planned, _ := hoursOf(g.plan, g.daysOf(g.days.Plan).On(d), g.scope); planned != open {

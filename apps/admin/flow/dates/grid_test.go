@@ -64,3 +64,18 @@ func TestAUnitsCalendarShowsWhatItsNoticeCloses(t *testing.T) {
 	w.hear()
 	w.shows("Biblioteka", december(1), "8:00–12:00")
 }
+
+func TestAClosureComesFirstAndContradictsNoAbsenceOrClosure(t *testing.T) {
+	w := sit(t, town())
+	w.enter("days=1.12 10-11; kind=Closed; day_reason=Zebranie")
+	w.do("days=1.12; kind=Somebody; who=Desk 4")
+	w.reads("no entry is needed")
+	w.enter("stand_ins=Desk 3")
+	if w.do("days=1.12; kind=Closed; who=Kasa"); w.has("meets") {
+		t.Errorf("want no other entry cited, got:\n%s", w.text())
+	}
+	w.enter("changes")
+	if got := english(w.block(monthID).Rows[8].Cells[1].Text); got != "closed: Kasa" {
+		t.Errorf("got %q below the hours, want the closure", got)
+	}
+}

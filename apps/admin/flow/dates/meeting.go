@@ -39,7 +39,7 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 			continue
 		}
 		compared++
-		if key := verdict(o.next, e.ID, other.ID, subjects, days); key != "" && (key != bothHold || isOfPlace(e) == isOfPlace(other)) {
+		if key := verdict(o.next, e.ID, other.ID, subjects, days); needsSaying(key, e, other) {
 			if lines = append(lines, m.say(phrase.T(key, "Entry", m.entries[i].text))); key == otherHolds {
 				weight = page.Warning
 			}
@@ -48,6 +48,14 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 	if lines != nil {
 		o.note("meets", weight, phrase.Words(strings.Join(lines, "\n")))
 	}
+}
+
+// needsSaying is false for a verdict on entries that do not contradict each other, such as two closures.
+func needsSaying(verdict string, e, other *plan.CalendarEntry) bool {
+	if verdict == thisHolds && e.What == plan.Closed && !e.HasHours() && other.What == plan.Closed && other.Except.IsZero() {
+		return false
+	}
+	return verdict == otherHolds || verdict != "" && isOfPlace(e) == isOfPlace(other)
 }
 
 // isOfPlace tells rooms and absences from hours. That one of each holds together needs no saying.

@@ -5,6 +5,7 @@ package dates
 import (
 	"fmt"
 	"hash/fnv"
+	"reflect"
 	"slices"
 
 	"okienko/apps/admin/flow/builder"
@@ -40,6 +41,8 @@ type Model struct {
 	plan         *plan.Plan // never changed in place
 	level        int
 	staffsDay    plan.Today
+	dayChanges   int // how often staffsDay has changed
+	waiting      map[plan.ServiceID]int
 	closedUnits  []plan.UnitClosure // by their notices
 	appointments displaced.Calendar
 	displays     []screenform.Display // those with hours of their own
@@ -66,6 +69,7 @@ type Model struct {
 type knownKey struct {
 	version      plan.Version
 	count, level int // absences are erased without a new version
+	dayChanges   int
 	today        calendar.Date
 	lang         string
 }
@@ -118,14 +122,18 @@ func (m *Model) onNews(n feed.News) {
 	p := n.State.Queue.Plan
 	m.win.Now, m.win.Zone = n.Now, n.In(m.win.Zone)
 	m.plan, m.level = &p, n.State.Machines.Level
-	m.staffsDay = n.State.Queue.Days(n.Now, m.win.Zone).Today
+	if today := n.State.Queue.Days(n.Now, m.win.Zone).Today; !reflect.DeepEqual(today, m.staffsDay) {
+		m.staffsDay = today
+		m.dayChanges++
+	}
+	m.waiting = waitingByService(&n.State.Queue)
 	m.closedUnits = n.State.Signage.Days(&n.State.Queue, m.win.Zone).ClosedUnits
 	m.appointments, m.displays = m.appointments.WithState(n.State, n.Now), screenform.DisplaysWithHours(n.State)
 }
 
 // refresh works out anew what follows from the plan, if that has changed.
 func (m *Model) refresh(isNews bool) {
-	key := knownKey{m.plan.Version(), len(m.plan.Calendar) + len(m.plan.OldEntries()), m.level, m.today(), m.win.Lang}
+	key := knownKey{m.plan.Version(), len(m.plan.Calendar) + len(m.plan.OldEntries()), m.level, m.dayChanges, m.today(), m.win.Lang}
 	if key == m.known {
 		return
 	}

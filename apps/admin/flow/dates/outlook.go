@@ -19,11 +19,13 @@ import (
 
 // outlook is what a change would do.
 type outlook struct {
-	next    *plan.Plan
-	lines   []string // that residents will read
-	notes   []page.Block
-	lost    []booking.Booking
-	blocker phrase.Text // why it cannot be applied
+	next     *plan.Plan
+	days     plan.Days // with what the rules will make of today
+	lines    []string  // that residents will read
+	notes    []page.Block
+	lost     []booking.Booking
+	restored []booking.Booking
+	blocker  phrase.Text // why it cannot be applied
 }
 
 func (o *outlook) note(id string, weight page.Weight, text phrase.Text) {
@@ -32,10 +34,14 @@ func (o *outlook) note(id string, weight page.Weight, text phrase.Text) {
 
 // outlookOf looks at a change. Only a thorough look searches a long entry's whole year for an effect.
 func (m *Model) outlookOf(c change, isThorough bool) outlook {
-	o := outlook{next: m.planAfter(c)}
-	o.lost, o.blocker = m.appointments.ByPlan(o.next, m.win.Now), m.blockerOf(c, o.next, isThorough)
+	after := m.queueAfter(c)
+	o := outlook{next: &after.Plan, days: m.daysIn(after), blocker: m.blockerOf(c, &after.Plan, isThorough)}
+	o.lost, o.restored = m.appointments.Changes(after, m.win.Now)
 	if isThorough {
 		o.notes = m.appointments.RoomNotes(o.next, m.win.Now)
+	}
+	if len(o.restored) > 0 {
+		o.note("restored", page.Warning, phrase.T("dates.restored", "Number", strconv.Itoa(len(o.restored))))
 	}
 	e := c.to
 	if c.from.What == plan.OfferedOnly && e.What != plan.OfferedOnly {
@@ -45,7 +51,7 @@ func (m *Model) outlookOf(c change, isThorough bool) outlook {
 		return o
 	}
 	if m.storesEntries() {
-		o.lines = hours.Announcement(o.next, e, m.today(), m.form.shownLang(m.win.Lang))
+		o.lines = hours.Announcement(o.days, m.daysWithout(c.from), e, m.today(), m.form.shownLang(m.win.Lang))
 		m.noteMeetings(&o, &e)
 	} else if e.What != plan.Away {
 		o.lines = []string{m.sentenceOf(e)}
@@ -120,6 +126,8 @@ func (m *Model) noEffectText(e *plan.CalendarEntry) phrase.Text {
 		return phrase.T("dates.no_effect_hours")
 	case e.What == plan.Closed:
 		return phrase.T("dates.closed_anyway")
+	case e.Opens > 0 || e.Closes > 0:
+		return phrase.T("dates.no_effect_one_end")
 	}
 	return phrase.T("dates.no_effect")
 }

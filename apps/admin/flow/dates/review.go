@@ -63,7 +63,7 @@ func (m *Model) apply() {
 	isNew := func(b booking.Booking) bool {
 		return !slices.ContainsFunc(m.outlook.lost, func(seen booking.Booking) bool { return seen.ID == b.ID })
 	}
-	if lost := m.appointments.ByPlan(m.outlook.next, m.win.Now); slices.ContainsFunc(lost, isNew) {
+	if lost, _ := m.appointments.Changes(m.queueAfter(m.reviewed), m.win.Now); slices.ContainsFunc(lost, isNew) {
 		m.nav.Warn(phrase.T("dates.booked_meanwhile"))
 		m.compose()
 		m.renewReview()
@@ -74,14 +74,7 @@ func (m *Model) apply() {
 
 func (pb *pageBuilder) reviewPage() {
 	c, o := pb.reviewed, &pb.outlook
-	if len(o.lost) > 0 {
-		list := displaced.List{Calendar: pb.appointments, People: o.lost, Now: pb.win.Now, Lang: pb.win.Lang}
-		pb.callList.AddPreview(pb.Builder, &pb.Page, list, pb.win.Who, pb.win.Forbids, func(ask displaced.OpenContacts) { pb.request(ask) })
-		pb.Page.Name, pb.Page.Title, pb.Page.Top = "", phrase.Text{}, nil
-		pb.UseColumn(&pb.Page.Top)
-	} else {
-		pb.Page.Focus = builder.BackID
-	}
+	pb.peopleToCall(o)
 	switch {
 	case c.edit != nil:
 		pb.Body(c.about)
@@ -98,13 +91,26 @@ func (pb *pageBuilder) reviewPage() {
 	}
 	if pb.consequences(o, &c.to); !c.to.WithdrawUntil.IsZero() {
 		pb.SmallPrint(phrase.T("dates.withdraw_hint"))
-	} else if len(o.lost) == 0 && o.blocker.Empty() && len(pb.plan.Appointments) > 0 && !pb.keepsOnlyUnits() {
+	} else if len(o.lost)+len(o.restored) == 0 && o.blocker.Empty() && len(pb.plan.Appointments) > 0 && !pb.keepsOnlyUnits() {
 		pb.SmallPrint(phrase.T("dates.nobody_loses"))
 	}
 	apply := pb.Bind(page.Primary(applyID, phrase.T("setup.do_apply"), ""), pb.apply)
 	apply.Off = !o.blocker.Empty()
 	pb.FooterButton(pb.Back(pb.nav.Back), page.BackKey)
 	pb.FooterButton(apply, applyKey)
+}
+
+// peopleToCall lists those who lose a time, and those who get one back but no message about it.
+func (pb *pageBuilder) peopleToCall(o *outlook) {
+	untold := only(o.restored, func(b booking.Booking) bool { return !pb.appointments.IsTold(b.ID) })
+	if len(o.lost)+len(untold) == 0 {
+		pb.Page.Focus = builder.BackID
+		return
+	}
+	list := displaced.List{Calendar: pb.appointments, People: slices.Concat(o.lost, untold), Now: pb.win.Now, Lang: pb.win.Lang, Restored: untold}
+	pb.callList.AddPreview(pb.Builder, &pb.Page, list, pb.win.Who, pb.win.Forbids, func(ask displaced.OpenContacts) { pb.request(ask) })
+	pb.Page.Name, pb.Page.Title, pb.Page.Top = "", phrase.Text{}, nil
+	pb.UseColumn(&pb.Page.Top)
 }
 
 // consequences shows what residents will read, and what else follows.
@@ -127,5 +133,6 @@ func (pb *pageBuilder) consequences(o *outlook, e *plan.CalendarEntry) {
 	if len(o.lost) > 0 {
 		pb.Add(displaced.Warning(o.lost))
 	}
-	pb.AddAll(o.notes...)
+	namesWaiting := o.next != nil && len(pb.waiting) > 0 && pb.waitingNotes(o.days) // which says that it holds today
+	pb.AddAll(only(o.notes, func(b page.Block) bool { return b.ID != "today" || !namesWaiting })...)
 }

@@ -6,8 +6,10 @@ import (
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 // actualDays returns the days of the plan in force, with what staff have done today.
@@ -17,30 +19,67 @@ func (m *Model) actualDays() plan.Days {
 	return days
 }
 
-// draftDays returns the days of the draft, with what will remain of today once it is applied: stops, stand-ins and
-// hours set by hand.
-func (m *Model) draftDays() plan.Days {
-	days, today := m.daysOf(m.draft.next), m.staffsDay
-	if !m.draft.entry.When.Has(today.Date) && !m.form.old.When.Has(today.Date) {
-		days.Today = today
-		return days
-	}
-	before, after := m.daysOf(m.plan).On(today.Date), days.On(today.Date)
-	today.Services = nil
-	for _, s := range m.staffsDay.Services {
-		was, is := before.Service(s.Service), after.Service(s.Service)
-		if (m.storesEntries() || !today.ByHand) && is.Planned != was.Planned {
-			s.Hours = is.Planned
-		}
-		if isAbsent := after.AllAbsent(s.Service) && !days.OpenInAbsence; isAbsent != before.AllAbsent(s.Service) {
-			s.Absent = isAbsent && len(s.Helpers) == 0
-		}
-		if is.IsOffered() || !was.IsOffered() {
-			today.Services = append(today.Services, s)
+func (m *Model) queueAfter(c change) *queue.State {
+	return m.appointments.After(m.commandFor(c), m.planAfter(c), m.win.Now, m.win.Zone)
+}
+
+// daysIn returns the days of a result of queueAfter, with the staff who are at work now.
+func (m *Model) daysIn(q *queue.State) plan.Days {
+	days := m.daysOf(&q.Plan)
+	days.Today = q.Days(m.win.Now, m.win.Zone).Today
+	before, after := m.plan.On(days.Today.Date), q.Planned()
+	days.Today.Present = m.staffsDay.Present
+	for _, was := range m.staffsDay.Services {
+		if i := slices.IndexFunc(days.Today.Services, func(s plan.ServiceToday) bool { return s.Service == was.Service }); i >= 0 {
+			s := &days.Today.Services[i]
+			if s.Helpers = was.Helpers; after.AllAbsent(s.Service) == before.AllAbsent(s.Service) || len(s.Helpers) > 0 {
+				s.Absent = was.Absent
+			}
 		}
 	}
-	days.Today = today
 	return days
+}
+
+// daysWithout returns the days that an entry's announcement is compared with.
+func (m *Model) daysWithout(old plan.CalendarEntry) plan.Days {
+	if old.ID == "" {
+		return m.actualDays()
+	}
+	return m.daysIn(m.queueAfter(change{from: old}))
+}
+
+func waitingByService(q *queue.State) map[plan.ServiceID]int {
+	counts := make(map[plan.ServiceID]int)
+	for i := range q.Tickets {
+		if t := &q.Tickets[i]; t.Phase == queue.Waiting {
+			counts[t.Service]++
+		}
+	}
+	return counts
+}
+
+// waitingNotes counts those who wait for a service that a change closes at once, for the day or for a while.
+func (pb *pageBuilder) waitingNotes(days plan.Days) (isShown bool) {
+	clock := pb.win.Now.Time().In(pb.win.Zone)
+	rest := calendar.Span{From: calendar.TimeOfDay(clock.Hour()*60 + clock.Minute()), To: calendar.AllDay().To}
+	before, after := pb.actualDays().On(pb.today()), days.On(pb.today())
+	var shut, delayed int
+	for id, n := range pb.waiting {
+		switch was, is := before.Service(id).Hours.Within(rest), after.Service(id).Hours.Within(rest); {
+		case !was.Valid():
+		case !is.Valid():
+			shut += n
+		case is.From > was.From:
+			delayed += n
+		}
+	}
+	if shut > 0 {
+		pb.Note(page.Warning, phrase.T("dates.waiting_closed", "Number", strconv.Itoa(shut))).ID = "waiting_closed"
+	}
+	if delayed > 0 {
+		pb.Note(page.Warning, phrase.T("dates.waiting_break", "Number", strconv.Itoa(delayed))).ID = "waiting_break"
+	}
+	return shut+delayed > 0
 }
 
 // doneToday says in full what today's cell has to cut short, unless other days are chosen.

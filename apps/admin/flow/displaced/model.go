@@ -26,6 +26,8 @@ type List struct {
 	People []booking.Booking
 	Now    queue.Moment
 	Lang   string
+
+	Restored []booking.Booking // those of People who get their time back
 }
 
 // Model is the state of one visit to the list. Its owner drops it on leaving, and the contacts with

@@ -1,6 +1,8 @@
 package displaced
 
 import (
+	"slices"
+
 	"okienko/apps/admin/flow/builder"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -15,10 +17,16 @@ import (
 // the buttons that go back and that save the change.
 func (m *Model) AddPreview(b *builder.Builder, p *page.Page, l List, who plan.PersonID, forbids refusal.Check, ask func(OpenContacts)) {
 	*p = page.Page{Name: "displaced", Title: phrase.T("displaced.title"), Share: 0.64, Focus: TableID, Top: []page.Block{Warning(l.People)}}
+	hasLost := len(l.People) > len(l.Restored)
 	l.People = l.SeenBy(who, l.People) // the warning counts the others too
 	m.AddContactTable(b, l).Empty = phrase.T("appointments.none_of_yours")
 	b.UseRightColumn()
-	b.Body(l.notificationText("displaced.will_tell", "displaced.before_saving"))
+	if hasLost {
+		b.Body(l.notificationText("displaced.will_tell", "displaced.before_saving"))
+	}
+	if len(l.Restored) > 0 {
+		b.Body(phrase.T("dates.restored_call"))
+	}
 	m.AddContactsButton(b, l, forbids, ask)
 }
 
@@ -29,8 +37,12 @@ func (m *Model) AddTable(b *builder.Builder, l List, when func(queue.Moment) str
 	}}
 	chosen, _ := m.Person(l)
 	for _, one := range l.People {
+		text := phrase.Words(when(one.At))
+		if slices.ContainsFunc(l.Restored, func(r booking.Booking) bool { return r.ID == one.ID }) {
+			text = phrase.T("dates.restored_row", "Time", when(one.At))
+		}
 		table.Rows = append(table.Rows, page.Row{
-			ID: string(one.ID), Text: phrase.Words(when(one.At)), Order: int64(one.At), On: one.ID == chosen.ID,
+			ID: string(one.ID), Text: text, Order: int64(one.At), On: one.ID == chosen.ID,
 			Cells: []page.Cell{{Text: phrase.Words(l.Matter(one, l.Lang))}, cell(one)},
 		})
 	}

@@ -99,10 +99,17 @@ func followDepartmentOffers(p *plan.Plan, s plan.Service) {
 	}
 }
 
-// newTimesNote says what the choice has just made bookable, and leads there.
-func (pb *pageBuilder) newTimesNote(i int) {
-	id := pb.draft.Services[i].ID
-	if n := firstOffer(&pb.draft, id); n >= 0 && edit.IsNew(string(pb.draft.Appointments[n].ID)) && firstOffer(pb.untyped.draft, id) < 0 {
+// newTimesNote says what the choice has just made bookable, and leads there. For a service that becomes one by
+// appointment only, it stays until that is applied or limited.
+func (pb *pageBuilder) newTimesNote(i int, isJustChosen bool) {
+	s := &pb.draft.Services[i]
+	n := firstOffer(&pb.draft, s.ID)
+	if n < 0 {
+		return
+	}
+	offer := &pb.draft.Appointments[n]
+	isUnlimited := s.ByAppointment && firstOffer(&pb.base, s.ID) < 0 && offer.WhenOpen && offer.Online != plan.None
+	if isUnlimited || isJustChosen && edit.IsNew(string(offer.ID)) && firstOffer(pb.untyped.draft, s.ID) < 0 {
 		open := pb.button("show_times", "setup.part.appointments", "", func() { pb.goTo(itemPath("appointments", n)) })
 		pb.Add(page.Block{Kind: page.Note, ID: "new_times", Text: phrase.T("usual.new_times"), Items: []screen.Item{open}})
 	}

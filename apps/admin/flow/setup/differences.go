@@ -95,7 +95,11 @@ func (m *Model) hoursOutsideBuilding(p, before *plan.Plan) (all []difference) {
 		for _, d := range weekdays {
 			if hours := own[d.day]; hours != old[d.day] && exceeds(hours, above(usual[d.day])) {
 				which := name.In(m.lang) + ": " + i18n.Weekday(m.lang, d.day) + ", " + calendartext.Hours(hours)
-				all = append(all, difference{both: phrase.Words(which + ". " + say(m.lang, phrase.T(why)))})
+				texts := []phrase.Text{phrase.T(why)}
+				if m.level >= plan.StaffLevel {
+					texts = append(texts, phrase.T("usual.beyond"))
+				}
+				all = append(all, difference{both: phrase.Words(which + ". " + i18n.SayAll(m.lang, texts))})
 				return true
 			}
 		}

@@ -72,8 +72,8 @@ func (pb *pageBuilder) formField(fields []field, k int, fault phrase.Text) {
 	if f.label == offeredField && pb.untyped.field == f.id {
 		pb.madeRoomNotes(indexIn(f.id, "services"))
 	}
-	if f.label == accessField && pb.untyped.field == f.id {
-		pb.newTimesNote(indexIn(f.id, "services"))
+	if f.label == accessField {
+		pb.newTimesNote(indexIn(f.id, "services"), pb.untyped.field == f.id)
 	}
 	if f.label == "sun" {
 		pb.weekFoot(func() { pb.copyMonday(fields) })

@@ -57,6 +57,7 @@ func TestTheUsualFieldsReachTheOffice(t *testing.T) {
 	w.wantInReview("Who has priority | Karta", "give tickets | 15", "booking online | 1")
 	w.wantText(resultID, "9:00–16:00 instead of 8:00–16:00")
 	w.wantText("difference 0", "the building is open")
+	w.wantText("difference 0", "“Other hours” in the calendar")
 	w.apply()
 	p := &w.office.Queue.Plan
 	if p.UsualWeek("passport")[time.Monday].From != 9*60 || p.Priority.PL == "" || p.Rules.TicketsBefore != 15 || p.Appointments[0].NoticeDays != 1 {
@@ -69,6 +70,9 @@ func TestAServiceTakesTicketsAppointmentsOrBoth(t *testing.T) {
 	for _, want := range []plan.Access{plan.AppointmentsOnly, plan.BothWays, plan.TicketsOnly} {
 		w.open("services/tax")
 		w.pick("services[2].access", string(want))
+		if want == plan.AppointmentsOnly { // the note outlasts the next edit
+			w.write("services[2].minutes", "7")
+		}
 		if _, told := w.page().Block("new_times"); told != (want == plan.AppointmentsOnly) {
 			t.Errorf("%s: got a note of new times: %t, want one only at first", want, told)
 		}

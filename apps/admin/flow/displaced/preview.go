@@ -1,0 +1,46 @@
+package displaced
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// After returns the business day as the rules and the leader will leave it, once a command has made p the plan. It has no
+// tickets and no staff.
+func (c Calendar) After(command office.Command, p *plan.Plan, now queue.Moment, zone *time.Location) *queue.State {
+	q := &queue.State{Now: now, Plan: c.queue.Plan, Day: c.queue.Day, Stops: slices.Clone(c.queue.Stops), Level: c.queue.Level}
+	q.Day.Hours = slices.Clone(q.Day.Hours)
+	if followsPlan := q.Day.Open && q.Day.ByPlan; !followsPlan && q.Day.Date != "" {
+		q.Index()
+		switch command := command.(type) { // a refused one amends nothing
+		case queue.SaveEntry:
+			q.Apply(command, now)
+		case queue.RemoveEntry:
+			q.Apply(command, now)
+		}
+	}
+	q.Plan = *p
+	q.Index()
+	switch hours := q.FollowCalendar(now, zone).(type) {
+	case queue.ChangeHours:
+		q.Day = queue.OpenDay(hours).Day()
+	case queue.OpenDay:
+		q.Day = hours.Day()
+	}
+	return q
+}
+
+// Changes returns who loses a time in the result of After, and whose withdrawn appointment stands again.
+func (c Calendar) Changes(after *queue.State, now queue.Moment) (lost, restored []booking.Booking) {
+	stranded, placeless := c.Stranded(now), c.bookings.Displaced(&after.Plan, now)
+	placeless = append(placeless, except(c.bookings.CalledOff(after, now), placeless)...)
+	toBuilding, _ := c.moves(&after.Plan, now)
+	lost = except(slices.Concat(placeless, except(toBuilding, placeless)), stranded)
+	slices.SortStableFunc(lost, byTime)
+	return lost, slices.DeleteFunc(except(stranded, placeless), func(b booking.Booking) bool { return !b.Withdrawn })
+}
