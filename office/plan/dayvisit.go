@@ -1,10 +1,6 @@
 package plan
 
-import (
-	"slices"
-
-	"okienko/office/calendar"
-)
+import "okienko/office/calendar"
 
 // During returns the day as somebody finds it who comes for some hours: an absence that touches them counts as one
 // for the whole day, and any other does not count. Ask it for places and desks, and not for hours.
@@ -22,16 +18,6 @@ func (d Day) During(hours calendar.Span) Day {
 
 // At is like During, for somebody who comes at one time.
 func (d Day) At(t calendar.TimeOfDay) Day { return d.During(calendar.Span{From: t, To: t + 1}) }
-
-// SentencesDuring returns the words of those ServiceSentences that hold in any of some hours, each once.
-func (d Day) SentencesDuring(id ServiceID, hours calendar.Span) (list []Names) {
-	for _, e := range d.ServiceSentences(id) {
-		if e.during().Within(hours).Valid() && !slices.Contains(list, e.Sentence) {
-			list = append(list, e.Sentence)
-		}
-	}
-	return list
-}
 
 // IsCertain reports whether Certain would leave the day as it is.
 func (d Day) IsCertain() bool {
