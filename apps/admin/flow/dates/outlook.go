@@ -61,6 +61,7 @@ func (m *Model) outlookOf(c change, isThorough bool) outlook {
 	m.noteUnbookable(&o, &e)
 	if isThorough {
 		m.noteOwnTimes(&o, &e)
+		m.noteNoTurn(&o, &e)
 		m.noteDarkDisplays(&o, &e)
 	}
 	if isThorough && e.When.Has(m.today()) {
@@ -128,6 +129,8 @@ func (m *Model) noEffectText(e *plan.CalendarEntry) phrase.Text {
 		return phrase.T("dates.closed_anyway")
 	case e.Opens > 0 || e.Closes > 0:
 		return phrase.T("dates.no_effect_one_end")
+	case e.TicketHours.From > 0:
+		return phrase.T("dates.no_effect_early", "Setting", m.say(phrase.T("setup.field.rule_tickets_before")))
 	}
 	return phrase.T("dates.no_effect")
 }
@@ -201,6 +204,24 @@ func (m *Model) noteOwnTimes(o *outlook, e *plan.CalendarEntry) {
 	}
 	if lacking != nil {
 		o.note("own_times", page.Warning, phrase.T("dates.own_times", "Names", m.namesOf(subjectsOf(serviceKind, lacking))))
+	}
+}
+
+// noteNoTurn names the bookable services that an entry leaves, on some day, without tickets and without times to book.
+func (m *Model) noteNoTurn(o *outlook, e *plan.CalendarEntry) {
+	if e.Access != plan.AppointmentsOnly {
+		return
+	}
+	services := only(o.next.ServicesOf(*e), o.next.TakesBookings)
+	var lacking []plan.ServiceID
+	for _, d := range m.firstDates(e.When) {
+		day := o.next.On(d)
+		lacking = append(lacking, only(services, func(id plan.ServiceID) bool {
+			return !slices.Contains(lacking, id) && day.Service(id).IsByAppointment() && !day.Appointments(id).Valid()
+		})...)
+	}
+	if lacking != nil {
+		o.note("no_turn", page.Warning, phrase.T("dates.no_turn", "Names", m.namesOf(subjectsOf(serviceKind, lacking))))
 	}
 }
 

@@ -27,6 +27,24 @@ func TestTheReviewNamesAddedHoursThatNobodyCanBook(t *testing.T) {
 	}
 }
 
+func TestTheReviewNamesDaysWithNeitherTicketsNorAppointments(t *testing.T) {
+	for day, want := range map[int]bool{1: false, 2: true} {
+		p := town()
+		p.Appointments[0].WhenOpen, p.Appointments[0].Hours[december(1).Weekday()] = false, between(9, 12)
+		w, d := sit(t, p), december(day)
+		w.m.openEntry(plan.CalendarEntry{What: plan.OtherAccess, Who: plan.Subjects{Office: true}, When: calendar.Between(d, d), Access: plan.AppointmentsOnly})
+		if w.do("changes"); w.m.nav.AtHome() || w.has("no_turn") != want {
+			t.Errorf("%v: got the review\n%s", d, w.text())
+		}
+	}
+}
+
+func TestTicketsBeforeOpeningLeadToTheirSetting(t *testing.T) {
+	w, d := sit(t, town()), december(1)
+	w.m.openEntry(plan.CalendarEntry{What: plan.OtherAccess, Who: plan.Subjects{Office: true}, When: calendar.Between(d, d), Access: plan.BothWays, TicketHours: between(7, 24)})
+	w.reads("Minutes before opening from which kiosks give tickets")
+}
+
 func TestTheReviewCountsWhoIsSentElsewhere(t *testing.T) {
 	day := calendar.Between(december(1), december(1))
 	w := sit(t, town(withAnnex, func(p *plan.Plan) {
