@@ -374,6 +374,7 @@ func TestRefusedChangesNothing(t *testing.T) {
 		for _, e := range walk(t) {
 			timers := restored(t, s)
 			requests := slices.Clone(timers.Queue.Requests)
+			timers.Bookings.FireTimers(&timers.Queue, max(e.At, s.Queue.Now))
 			timers.Queue.Apply(queue.PassTime{}, e.At)
 			step := s.Apply(e)
 			if step.Answer.Refusal == nil || step.Repeat {
