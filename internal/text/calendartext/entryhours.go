@@ -26,6 +26,16 @@ func ReadEntryHours(text string) (EntryHours, bool) {
 	if week, ok := ReadWeek(plainDates(text, calendar.Date{}), calendar.Week{}); ok {
 		return EntryHours{Week: week}, week != calendar.Week{}
 	}
+	if found := closedDays.FindStringSubmatch(text); found != nil {
+		h, _ := ReadEntryHours(found[1])
+		closed, ok := ReadWeek(found[2]+" 0-24", calendar.Week{})
+		for day := range closed {
+			h.Week[day] = h.Week[day].Outside(closed[day])
+		}
+		if ok && h.Week != (calendar.Week{}) {
+			return h, true
+		}
+	}
 	if week, ok := readWeekWithOthers(plainDates(text, calendar.Date{})); ok {
 		return EntryHours{Week: week}, true
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,13 +20,17 @@ func wholeWords(pattern string) *regexp.Regexp {
 
 var (
 	workingDays = wholeWords(`(?:we? )?(?:wszystkie )?dni(?:ach)? (?:robocz\pL+|powszedni\pL*|pracy)|(?:on )?(?:working days|weekdays)|(?:[ув] )?(?:робочі дні|будні)`)
-	spareWords  = wholeWords(`tylko|wyłącznie|jedynie|czynn[aey]|otwart[aey]|only|open|лише|тільки`)
-	afterTime   = wholeWords(`(?:po|after|після) ((?:godz\pL*\.? ?)?\d\d?(?::\d\d|\.[03]0)?$)`)
-	namedDays   = map[string]*regexp.Regexp{
+	spareWords  = wholeWords(`tylko|wyłącznie|jedynie|czynn[aey]|otwart[aey]|w okresie|w terminie|począwszy|włącznie|na stałe|` +
+		`nadchodząc\pL+|najbliższ\pL+|tego|only|open|this|coming|inclusive|лише|тільки|цього|включно`)
+	asOf       = wholeWords(`z dniem|as of`)
+	closedDays = regexp.MustCompile(`^(.*\d)[,;](?: a)?((?: \pL+,?)+)(?: -)? (?:nieczynn\pL|zamknięt\pL|closed|зачинено)\.?$`)
+	restated   = regexp.MustCompile(`\(([^()]*)\)|,? (?:czyli|tj\.|to jest|that is|тобто) (.*)`)
+	afterTime  = wholeWords(`(?:po|after|після) ((?:godz\pL*\.? ?)?\d\d?(?::\d\d|\.[03]0)?$)`)
+	namedDays  = map[string]*regexp.Regexp{
 		"24.12": wholeWords(`(?:w )?wigili[aęei]|(?:on )?christmas eve|(?:[ув] |на )?святвечір`),
 		"31.12": wholeWords(`(?:w )?sylwest(?:er|ra)|(?:on )?new year['’]s eve`),
 	}
-	endOf      = wholeWords(`(?:ko[ńn]ca|(?:the )?end of(?: the| this)?|кінця) (\pL+)(?: (\d{4}))?`)
+	endOf      = wholeWords(`(?:ko[ńn]ca|(?:the )?end of(?: the)?|кінця) (\pL+)(?: (\d{4}))?`)
 	wholeMonth = regexp.MustCompile(`^(?:we?|przez cały|cały|in|throughout|[ув]) (\pL+)(?: (?:i|oraz|and|та|і) (?:w )?(\pL+))?$`)
 )
 
@@ -38,21 +43,12 @@ func withoutSpareWords(text string) string {
 
 // plainDays rewrites normalised text such as "w Wigilię" or "do końca marca" with dates.
 func plainDays(text string, today calendar.Date) string {
-	text = workingDays.ReplaceAllString(withoutSpareWords(text), "${1}poniedziałki-piątki$2")
+	text = workingDays.ReplaceAllString(asOf.ReplaceAllString(withoutSpareWords(text), "${1}od$2"), "${1}poniedziałki-piątki$2")
 	for date, name := range namedDays {
 		if at := name.FindStringIndex(text); at != nil && strings.HasPrefix(strings.TrimLeft(text[at[1]:], " ("), date[:2]) { // "w Wigilię, 24 grudnia"
 			text = strings.TrimSpace(text[:at[0]] + " " + strings.Trim(text[at[1]:], " ()"))
 		}
 		text = name.ReplaceAllString(text, "${1}"+date+"$2")
-	}
-	if found := wholeMonth.FindStringSubmatch(text); found != nil {
-		first, last := lastDayOf(found[1], today), calendar.Date{}
-		if last = first; found[2] != "" {
-			last = lastDayOf(found[2], first)
-		}
-		if isNext := last == first || last.AddDays(-last.Day) == first; isNext && monthIn(found[1]) != 0 {
-			return Date(first.AddDays(1-first.Day)) + "-" + Date(last)
-		}
 	}
 	return endOf.ReplaceAllStringFunc(text, func(all string) string {
 		found, from := endOf.FindStringSubmatch(all), today
@@ -70,13 +66,52 @@ func plainDays(text string, today calendar.Date) string {
 	})
 }
 
+// plainMonths rewrites "w lipcu" and "w lipcu i sierpniu" as a range.
+func plainMonths(text string, today calendar.Date) string {
+	found := wholeMonth.FindStringSubmatch(text)
+	if found == nil || monthIn(found[1]) == 0 {
+		return text
+	}
+	first := lastDayOf(found[1], today)
+	last := lastDayOf(cmp.Or(found[2], found[1]), first)
+	if last != first && last.AddDays(-last.Day) != first {
+		return text
+	}
+	return Date(first.AddDays(1-first.Day)) + "-" + Date(last)
+}
+
+// readRestated reads days that are said twice, as in "4 czerwca (piątek)", if both agree.
+func readRestated(text string, today calendar.Date) (When, bool) {
+	w, ok := readWhen(restated.ReplaceAllString(text, " "), today)
+	if !ok {
+		return When{}, false
+	}
+	var ends []calendar.Date
+	for _, days := range w.Period.Days {
+		ends = append(ends, days.From, cmp.Or(days.To, days.From))
+	}
+	for _, found := range restated.FindAllStringSubmatch(text, -1) {
+		again := found[1] + found[2]
+		week, _ := ReadWeek(again+" 0-24", calendar.Week{})
+		agrees := func(end calendar.Date) bool {
+			other, isRead := readWhen(again, end)
+			return week[end.Weekday()].Valid() || isRead && !other.During.Valid() && len(other.Period.Weekdays) == 0 &&
+				other.Period.Bounds().From == end && w.Period.Has(other.Period.Bounds().To)
+		}
+		if !slices.ContainsFunc(ends, agrees) {
+			return When{}, false
+		}
+	}
+	return w, true
+}
+
 // monthIn is like monthOf, and also knows the forms of "w lipcu".
 func monthIn(word string) int {
 	if _, isDay := weekdayOf(word); isDay {
 		return 0
 	}
 	letters := []rune(word)
-	return cmp.Or(monthOf(word), monthOf(string(letters[:len(letters)-1])))
+	return cmp.Or(monthOf(word), monthOf(string(letters[:len(letters)-1])), monthOf(strings.TrimSuffix(word, "zie")))
 }
 
 // lastDayOf returns the next end of a week, a month, a year or a named month. It is zero for any other word.

@@ -19,7 +19,15 @@ type When struct {
 // and days of each month ("w drugą sobotę miesiąca"). The hours of each day may follow. What names no first day
 // begins today. What could mean two things is refused, as is a time that runs from one day into another.
 func ReadWhen(text string, today calendar.Date) (When, bool) {
-	text = plainDays(normalise(romanJanuary.ReplaceAllString(text, "$1 stycznia $2")), today)
+	text = normalise(romanJanuary.ReplaceAllString(text, "$1 stycznia $2"))
+	if w, ok := readWhen(text, today); ok || !restated.MatchString(text) {
+		return w, ok
+	}
+	return readRestated(text, today)
+}
+
+func readWhen(text string, today calendar.Date) (When, bool) {
+	text = plainDays(text, today)
 	if p, ok := readWholeDays(text, today); ok {
 		return When{Period: p}, true
 	}
@@ -51,6 +59,7 @@ var (
 	unfinishedList = regexp.MustCompile(`, \d\d?\.?$`)
 	listSeparator  = regexp.MustCompile(` *(?:[,;+&]|,? (?:oraz|and|та|і|й) ) *`)
 	polishAnd      = regexp.MustCompile(` i (\d\d?(?:\D|$)|\d{4}-\d\d-|\pL)`)
+	fullYear       = regexp.MustCompile(`\d{4}`)
 	daysOfMonth    = regexp.MustCompile(`^\d\d?\.?(?: ?- ?\d\d?\.?)?$`)
 )
 
@@ -58,7 +67,7 @@ func readWholeDays(text string, today calendar.Date) (p calendar.Period, ok bool
 	daily := everyDay.MatchString(text)
 	p, text = cutWeekdays(everyDay.ReplaceAllString(text, " "), today)
 	p.FurtherNotice = furtherNotice.MatchString(text)
-	text = strings.Trim(plainDates(text, today), " ,;")
+	text = plainMonths(strings.Trim(plainDates(text, today), " ,;"), today)
 	if text == "" {
 		p.Days = []calendar.Range{{From: today}}
 		return p, daily || len(p.Weekdays) > 0
@@ -126,7 +135,18 @@ func readList(text string, today calendar.Date) (list []calendar.Range) {
 		}
 		list, next = append(list, days), days.From
 	}
+	if slices.Reverse(list); !isYearKnown && !fullYear.MatchString(text) && isSplitYear(list) {
+		return nil
+	}
 	return merged(list)
+}
+
+// isSplitYear reports whether days that are listed as those of one year have fallen into two. Either may be meant.
+func isSplitYear(list []calendar.Range) bool {
+	return list[0].From.Year != list[len(list)-1].From.Year && slices.IsSortedFunc(list, func(a, b calendar.Range) int {
+		a.From.Year = b.From.Year
+		return a.From.Compare(b.From)
+	})
 }
 
 // inYearOf reads days without a year that are listed before a date: in its year, unless New Year lies between.

@@ -34,6 +34,14 @@ func TestTheDaysOfAnEntryAsPeopleWriteThem(t *testing.T) {
 		"15.03.2027–31.03.2027":                      {"od 15 marca do końca miesiąca"},
 		"1.07.2027–31.08.2027":                       {"w lipcu i sierpniu", "in July and August", "od 1 lipca do końca sierpnia"},
 		"Mondays, Tuesdays, Wednesdays, Thursdays and Fridays from 1.03.2027": {"od 1 marca w dni robocze", "on weekdays from 1.03"},
+		"4.06.2027":                                             {"W dniu 4 czerwca 2027 r. (piątek)", "4 czerwca (piątek) 2027 r.", "4.06, czyli w piątek"},
+		"1.01.2027":                                             {"W nadchodzący piątek", "this Friday"},
+		"24.12.2027":                                            {"W dniu 24 grudnia (wigilia) 2027 roku"},
+		"12.11.2027–25.11.2027":                                 {"W okresie 12-25 listopada 2027", "Z dniem 12.11.2027 do 25.11.2027 włącznie", "od 12.11.2027 (piątek) do 25.11.2027 (czwartek)"},
+		"28.12.2026, 29.12.2026":                                {"dzisiaj i jutro (28-29 grudnia)", "W dniach 28 i 29 grudnia 2026 roku, czyli w poniedziałek i wtorek"},
+		"from 30.12.2026":                                       {"Od najbliższej środy (30 grudnia)", "od 30.12 na stałe"},
+		"28.12.2026–3.01.2027":                                  {"do końca tego tygodnia"},
+		"Saturdays 1.11.2027–30.11.2027":                        {"W listopadzie w soboty"},
 		"from 1.09.2027":                                        {"od 1.09"},
 		"from 28.12.2026 until further notice":                  {"do odwołania", "od dziś, do odwołania"},
 		"from 4.01.2027 until further notice":                   {"od 4.01 do odwołania", "od 4.01, do odwołania", "od 4.01, bezterminowo"},
@@ -54,7 +62,7 @@ func TestTheDaysOfAnEntryAsPeopleWriteThem(t *testing.T) {
 			"", "14 i 28", "12-16", "24.12, 31", "31 i 2.01", "24.12 18", "30.02", "1 i 30.02", "20.11-10.11", "do 20.12", "piątek, 29.12", "4-8.01 do odwołania",
 			"co drugą sobotę", "co drugą sobotę miesiąca", "co 2 soboty", "co drugi piątek od 8.01", "w każdą drugą sobotę", "every second Saturday", "every other Saturday", "кожної другої суботи",
 			"w soboty 4-8.01", "oprócz piątków", "od piątku 12:00 do poniedziałku 10:00", "do piątku do 12", "od 4.01 do 15", "jutro 22-6", "w drugą sobotę marca",
-			"w lipcu i we wrześniu", "do końca remontu", "po 15.03", "pierwszy wtorek i ostatni piątek miesiąca", "wtorki 8-10, czwartki 12-14",
+			"w lipcu i we wrześniu", "4 czerwca (sobota)", "4-8.01 (oprócz środy)", "jutro (31 grudnia)", "13, 20 lutego; 6 marca; 30 grudnia", "do końca remontu", "po 15.03", "pierwszy wtorek i ostatni piątek miesiąca", "wtorki 8-10, czwartki 12-14",
 		},
 	} {
 		for _, text := range texts {
@@ -88,8 +96,8 @@ func TestTheHoursOfAnEntryAsPeopleWriteThem(t *testing.T) {
 		"do 14:00":                {"do 14", "tylko do 14:00", "czynne tylko do 14", "do godz. 14.00", "until 2 pm", "до 14"},
 		"pn 8:00–15:30; wt 8:00–16:30; śr–czw 8:00–15:30; pt 8:00–14:30": {"od 8:00 do 15:30, we wtorki do 16:30, w piątki do 14:30"},
 		"od 10:00":                        {"od 10", "po 10:00", "from 10:00", "з 10"},
-		"pn 8:00–18:00; wt–pt 8:00–16:00": {"pn 8-18, wt-pt 8-16", "od 8 do 16, a w poniedziałki do 18:00", "w dni robocze 8-16, pn 8-18", "Mon 8-18, Tue-Fri 8-16", "понеділок 8-18, вівторок-п’ятниця 8-16"},
-		"":                                {"", ",", "zamknięte", "14", "8-", "od 8 do", "14-8", "od 24", "do 0", "pn", "pn do 14", "8-16, w soboty do 14", "pn 8-12, pn 13-14"},
+		"pn 8:00–18:00; wt–pt 8:00–16:00": {"pn 8-18, wt-pt 8-16", "od 8 do 16, a w poniedziałki do 18:00", "w dni robocze 8-16, pn 8-18", "pn 8-18, od wtorku do piątku w godz. 8.00-16.00, w soboty nieczynna", "Mon 8-18, Tue-Fri 8-16", "понеділок 8-18, вівторок-п’ятниця 8-16"},
+		"":                                {"", ",", "zamknięte", "14", "8-", "od 8 do", "14-8", "od 24", "do 0", "pn", "pn do 14", "8-16, w soboty do 14", "8-16, w piątki nieczynne", "pn 8-12, pn 13-14"},
 	} {
 		for _, text := range texts {
 			if h, ok := ReadEntryHours(text); WriteEntryHours(h, "pl") != want || ok != (want != "") {
