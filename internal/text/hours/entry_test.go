@@ -1,6 +1,7 @@
 package hours
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -68,6 +69,12 @@ func TestWhatEntriesTellResidents(t *testing.T) {
 		"Friday, 11 June: Cash – open 8:00–12:00 | Today to 30 June: Taxes – room 12": {
 			{What: plan.OtherRoom, Who: taxes, When: on("1-30.06"), Room: "12"}, {What: plan.OtherHours, Who: cash, When: on("11.06"), Hours: tillNoon},
 			{What: plan.Away, Who: desk1, When: on("21-22.06"), StandIns: []plan.DeskID{"2"}},
+		},
+		"Today to 30 June: Monday–Sunday open 8:00–12:00": {
+			{What: plan.OtherHours, Who: everybody, When: on("1-30.06"), Week: calendar.Week{tillNoon, tillNoon, tillNoon, tillNoon, tillNoon, tillNoon, tillNoon}},
+		},
+		"14 June – 15 June: Use the side door. | Thursday, 17 June: Use the side door.": {
+			{What: plan.OnlySentence, Who: everybody, When: calendar.Period{Days: slices.Concat(on("14.06").Days, on("15.06").Days, on("17.06").Days)}, Sentence: sideDoor},
 		},
 		"Friday, 11 June: closed": {
 			{What: plan.OnDuty, Who: taxes, When: on("11.06"), Hours: tillNoon, Sentence: sideDoor},

@@ -142,7 +142,7 @@ func (n Notice) rank() int {
 
 // isPartOf reports whether the notice of one day is within an earlier notice's run.
 func (n Notice) isPartOf(run Notice) bool {
-	return (!run.Last.Before(n.First) || n.entry != nil) && n.isSame(run)
+	return (!run.Last.Before(n.First) || n.entry != nil && len(n.entry.When.Weekdays) > 0) && n.isSame(run)
 }
 
 // joined makes one notice of those that say the same of several services, and names their subjects.

@@ -57,7 +57,13 @@ func (n Notice) withoutEnd() Notice {
 }
 
 func (n Notice) withDaysOfEntry() Notice {
-	switch days, _ := n.entry.When.RangeOf(n.First); {
+	days, _ := n.entry.When.RangeOf(n.First)
+	for _, next := range n.entry.When.Days { // a list of days in a row
+		if next.From == days.To.AddDays(1) {
+			days.To = next.To
+		}
+	}
+	switch {
 	case len(n.entry.When.Nth) > 0:
 	case days.To.IsZero():
 		return n.withoutEnd()

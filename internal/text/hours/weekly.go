@@ -38,6 +38,7 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 		return n, false
 	}
 	var kinds []change
+	var opensFreeDay bool // which "on working days" would leave out
 	for i := range len(n.week) {
 		day := c.on(days.From.AddDays(i))
 		with := day.UsualWith(e.ID)
@@ -45,6 +46,7 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 		if n.Services != nil {
 			made = changeOfService(day.usual, with, n.Services[0], false)
 		}
+		opensFreeDay = opensFreeDay || made.hours.Valid() && !day.building.Usual.Valid()
 		if n.week[day.Date.Weekday()] = made; made.isWorking {
 			kinds = append(kinds, made)
 		}
@@ -57,7 +59,7 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 	if n.Last = days.To; days.To.IsZero() {
 		n = n.withoutEnd()
 	}
-	return n, len(slices.Compact(kinds)) > 1 && c.isKept(n)
+	return n, (opensFreeDay || len(slices.Compact(kinds)) > 1) && c.isKept(n)
 }
 
 // isKept reports whether no coming day is put back to its usual hours, of which no notice would tell.

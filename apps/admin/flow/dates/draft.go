@@ -115,7 +115,9 @@ func (c composer) span(id string) calendar.Span {
 
 func (c composer) readWhen() {
 	f, e := c.f, c.e
-	c.require(e.When.Days != nil, daysID, "dates.fault_days")
+	if e.When.Days == nil {
+		c.refuse(daysID, c.daysFault())
+	}
 	c.require(len(e.When.Nth) == 0 || len(e.When.Weekdays) > 0, weekdaysID, "dates.fault_weekday")
 	switch {
 	case f.is(plan.OtherRoom):

@@ -60,3 +60,20 @@ func TestTheReviewCountsWhoIsSentElsewhere(t *testing.T) {
 		t.Errorf("got the review\n%s\nwant the one appointment that moves to the annex", w.text())
 	}
 }
+
+func TestAListThatMayBeOfEitherYearAsksForIt(t *testing.T) {
+	for text, want := range map[string]string{"13 February, 4 December": "dates.fault_year", "some day": "dates.fault_days"} {
+		w := sit(t, town())
+		if w.m.typeDays(text); w.m.form.typed.Period.Days != nil || w.m.daysFault().Key != want {
+			t.Errorf("%s: got %v and %v, want %s", text, w.m.form.typed, w.m.daysFault(), want)
+		}
+	}
+}
+
+func TestAClosureWithoutAnEndIsEchoedAsResidentsReadIt(t *testing.T) {
+	w := sit(t, town())
+	w.m.openEntry(plan.CalendarEntry{What: plan.Closed, Who: plan.Subjects{Office: true}, When: calendar.Between(december(1), calendar.Date{})})
+	if got, want := w.block(daysID).Hint.Words, "from 1 December until further notice"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

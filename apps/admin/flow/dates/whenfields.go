@@ -36,7 +36,9 @@ func (pb *pageBuilder) whenFields() {
 	}
 	p := f.period()
 	if b.Hint = phrase.T("dates.when_hint"); p.Days != nil { // how it was understood
-		b.Hint = phrase.Words(hours.When(p, pb.today(), pb.win.Lang))
+		said := p
+		said.FurtherNotice = p.FurtherNotice || pb.draft.entry.When.FurtherNotice || !p.HasEnd() && pb.draft.entry.IsIndefinite()
+		b.Hint = phrase.Words(hours.When(said, pb.today(), pb.win.Lang))
 	}
 	takesPart, label := !f.givesHours() && !f.is(plan.OtherRoom), "dates.repeat"
 	if takesPart {
@@ -77,6 +79,15 @@ func (m *Model) typeDays(text string) {
 		f.typed = when
 		m.revealPeriod()
 	}
+}
+
+// daysFault says why the typed days cannot be read.
+func (m *Model) daysFault() phrase.Text {
+	text := m.form.text(daysID)
+	if when, ok := calendartext.ReadWhen(text+" "+strconv.Itoa(m.today().Year+1), m.today()); ok && len(when.Period.Days) > 1 {
+		return phrase.T("dates.fault_year")
+	}
+	return phrase.T("dates.fault_days")
 }
 
 // repeat takes a period from the controls. What repeats needs more than one day, so a single day is its first.
