@@ -19,17 +19,17 @@ func (w writer) venue() plan.Place {
 func (w writer) isInOtherBuilding() bool {
 	service, _ := w.Plan.Service(w.Booking.Service)
 	department, _ := w.Plan.Department(service.Department)
-	return w.venue().Site != department.Site
+	at := w.venue()
+	return at.Site != department.Site || at.Address != ""
 }
 
 // building returns that of the appointment. Whoever gets a link to confirm may be a stranger, and is not told
 // one of several, which could give the service away.
 func (w writer) building() plan.Site {
-	if w.Kind == booking.ConfirmMail && len(w.Plan.Sites) > 1 {
+	if w.Kind == booking.ConfirmMail && (len(w.Plan.Sites) > 1 || w.venue().Address != "") {
 		return plan.Site{}
 	}
-	site, _ := w.Plan.Site(w.venue().Site)
-	return site
+	return w.Plan.Building(w.venue())
 }
 
 func (w writer) address() string {
@@ -51,7 +51,7 @@ func (w writer) whereText() string {
 // location is what a calendar looks up on a map, which knows no rooms.
 func (w writer) location() string {
 	if b := w.building(); b.Address != "" {
-		return b.Name.In(w.lang) + ", " + b.Address
+		return join(", ", b.Name.In(w.lang), b.Address)
 	}
 	return w.place()
 }

@@ -138,7 +138,7 @@ func (w writer) facts() string {
 func (w writer) place() string {
 	d := w.venue()
 	parts := []string{w.office()}
-	if site, _ := w.Plan.Site(d.Site); site.Name.In(w.lang) != w.office() {
+	if site := w.Plan.Building(d); site.Name.In(w.lang) != w.office() {
 		parts = append(parts, site.Name.In(w.lang))
 	}
 	if d.Room != "" {

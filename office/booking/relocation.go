@@ -99,7 +99,7 @@ type venue struct {
 
 func venueOf(p *plan.Plan, day plan.Day, id plan.ServiceID) venue {
 	v := venue{Place: day.Place(id), day: day, service: id}
-	v.building, _ = p.Site(v.Site)
+	v.building = p.Building(v.Place)
 	return v
 }
 
@@ -108,7 +108,7 @@ func (v venue) changeTo(next venue) MailKind {
 	switch {
 	case v.building.ID == "" || next.building.ID == "":
 		return ""
-	case !sameBuilding(v.building, next.building):
+	case !sameBuilding(v.building, next.building), v.Address != next.Address && (v.building.Address == "" || next.building.Address == ""):
 		return RelocatedMail
 	case sameRoom(v.Room, next.Room), v.includes(next), next.includes(v):
 		return ""

@@ -50,7 +50,7 @@ func newAbsenceFilter(all Days, first calendar.Date) *absenceFilter {
 			for _, id := range e.Who.Desks {
 				add(id, e)
 			}
-		} else if f.open.Calendar = append(f.open.Calendar, e); e.Room != "" {
+		} else if f.open.Calendar = append(f.open.Calendar, e); e.What == OtherRoom {
 			p.Calendar = append(p.Calendar, e)
 		}
 	}

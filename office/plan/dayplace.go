@@ -1,22 +1,58 @@
 package plan
 
-import "slices"
+import (
+	"slices"
 
-// room returns the place that the strongest entry gives a subject, if any does.
-func (d Day) room(who subject) (at Location, by depth) {
+	"okienko/office/calendar"
+)
+
+// move returns the strongest entry that gives a subject a place, if any does, and the address of that place. A room
+// that is given after a move is at the new address, and one from before it stays behind.
+func (d Day) move(who subject) (strongest *CalendarEntry, address string) {
+	var since calendar.Date
 	for _, e := range d.entriesFor(who) {
-		if e.Room != "" {
-			at, by = Location{e.Room, e.Floor}, e.depth
+		switch {
+		case e.Address != "":
+			strongest, address, since = e.CalendarEntry, e.Address, e.When.Bounds().From
+		case e.Room != "" && (address == "" || !e.When.Bounds().From.Before(since)):
+			strongest = e.CalendarEntry
 		}
 	}
-	return at, by
+	return strongest, address
 }
 
 func (d Day) roomOr(who subject, usual Location) Location {
-	if at, by := d.room(who); by != unnamed {
-		return at
+	if e, _ := d.move(who); e != nil {
+		return Location{e.Room, e.Floor}
 	}
 	return usual
+}
+
+// Address returns the address to which an entry has moved a department, or its work on one service. It is "" for one
+// that is in its building.
+func (d Day) Address(department DepartmentID, id ServiceID) string {
+	if !slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.Address != "" }) {
+		return ""
+	}
+	who := d.plan.ofDepartment(department)
+	who.service = id
+	_, address := d.move(who)
+	return address
+}
+
+// SiteAddress is Address for a whole building.
+func (d Day) SiteAddress(id SiteID) string {
+	_, address := d.move(subject{site: id})
+	return address
+}
+
+// Building returns that of a place. At another address it has no name, and no map of its own.
+func (p *Plan) Building(at Place) Site {
+	site, _ := p.Site(at.Site)
+	if at.Address != "" {
+		site.Name, site.Address, site.Map = Names{}, at.Address, ""
+	}
+	return site
 }
 
 // DeskLocation returns where a desk stands.
@@ -46,7 +82,7 @@ func (d Day) LocationFor(desk Desk, id ServiceID) Location {
 // DepartmentLocation returns a department's room and floor. It moves with its desks, once they have all left.
 func (d Day) DepartmentLocation(department Department) Location {
 	at := d.roomOr(d.plan.ofDepartment(department.ID), d.plan.DepartmentLocation(department))
-	if !slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.Room != "" }) || d.plan.ApartFromDesks(department) {
+	if !slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.What == OtherRoom }) || d.plan.ApartFromDesks(department) {
 		return at
 	}
 	var desks []Location
@@ -93,6 +129,8 @@ type Place struct {
 	Site SiteID
 	Location
 	Moved bool // it is not the usual one
+
+	Address string `json:",omitempty"` // set if an entry has moved it out of Site; see Plan.Building
 }
 
 // Place returns where a service is served. That is its usual place or the one that an entry names, unless absences or
@@ -102,7 +140,7 @@ func (d Day) Place(id ServiceID) Place {
 	if len(d.entries)+len(d.plan.Absences)+len(d.today.Services) > 0 && place != d.Usual().place(id) {
 		// Without a desk of its own, whoever helps is its usual place.
 		place.Moved = slices.ContainsFunc(d.plan.Desks, func(desk Desk) bool { return desk.Offers(id) }) ||
-			place != d.without(func(e *CalendarEntry) bool { return e.Room != "" && !e.IsLasting() }).place(id)
+			place != d.without(func(e *CalendarEntry) bool { return e.What == OtherRoom && !e.IsLasting() }).place(id)
 	}
 	return place
 }
@@ -112,11 +150,12 @@ func (d Day) place(id ServiceID) Place {
 	service, _ := p.Service(id)
 	department, _ := p.Department(service.Department)
 	usual := Place{Site: department.Site, Location: d.roomOr(p.ofService(&service), p.ServiceLocation(service))}
+	usual.Address = d.Address(department.ID, id)
 	var hasDesk, hasAnyLeft bool
 	for i := range p.Desks {
 		if desk := &p.Desks[i]; slices.Contains(desk.Services, id) {
-			_, movedBy := d.room(subject{desk: desk.ID, department: desk.Department})
-			hasDesk, hasAnyLeft = true, hasAnyLeft || movedBy != unnamed || d.Absent(desk.ID)
+			movedBy, _ := d.move(subject{desk: desk.ID, department: desk.Department})
+			hasDesk, hasAnyLeft = true, hasAnyLeft || movedBy != nil || d.Absent(desk.ID)
 		}
 	}
 	if hasDesk && !hasAnyLeft {
@@ -126,19 +165,23 @@ func (d Day) place(id ServiceID) Place {
 	if len(desks) == 0 {
 		return usual
 	}
-	siteOf := func(desk Desk) SiteID { in, _ := p.Department(desk.Department); return in.Site }
+	buildingOf := func(desk Desk) Place {
+		in, _ := p.Department(desk.Department)
+		return Place{Site: in.Site, Address: d.Address(in.ID, id)}
+	}
 	isOwn := func(desk Desk) bool { return desk.Department == department.ID }
-	place := usual
-	if !slices.ContainsFunc(desks, func(desk Desk) bool { return siteOf(desk) == usual.Site }) {
-		place.Site = siteOf(desks[0])
+	home := Place{Site: usual.Site, Address: usual.Address}
+	place := home
+	if !slices.ContainsFunc(desks, func(desk Desk) bool { return buildingOf(desk) == home }) {
+		place = buildingOf(desks[0])
 	}
 	var open []Location
 	for _, desk := range desks {
-		if siteOf(desk) == place.Site {
+		if buildingOf(desk) == place {
 			open = append(open, Location{desk.Room, desk.Floor})
 		}
 	}
-	hasOwn, isInUse := slices.ContainsFunc(desks, isOwn), place.Site == usual.Site && slices.ContainsFunc(open, usual.Includes)
+	hasOwn, isInUse := slices.ContainsFunc(desks, isOwn), place == home && slices.ContainsFunc(open, usual.Includes)
 	if isInUse && (usual.Room != "" || hasOwn) || hasOwn && p.ApartFromDesks(department) {
 		return usual
 	}

@@ -86,7 +86,7 @@ func (p *Plan) publicEntries(first calendar.Date) (shown []CalendarEntry) {
 			c.During, c.Hours, c.Week, c.Opens, c.Closes = e.During, e.Hours, e.Week, e.Opens, e.Closes
 			c.OnlyShorter, c.Beyond, c.Keeps, c.Cancels = e.OnlyShorter, e.Beyond, e.Keeps, e.Cancels
 			c.Access, c.TicketHours, c.BookingHours = e.Access, e.TicketHours, e.BookingHours
-			c.Room, c.Floor, c.Sentence = e.Room, e.Floor, e.Sentence
+			c.Room, c.Floor, c.Address, c.Sentence = e.Room, e.Floor, e.Address, e.Sentence
 		}
 		shown = append(shown, c)
 	}

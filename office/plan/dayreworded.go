@@ -2,8 +2,8 @@ package plan
 
 import "slices"
 
-// Reworded returns a copy in which the names of buildings, departments and services, the rooms and the sentences have
-// passed through functions. A web page marks their language in this way.
+// Reworded returns a copy in which the names of buildings, departments and services, the rooms, addresses and sentences
+// have passed through functions. A web page marks their language in this way.
 func (all Days) Reworded(name func(Names) Names, room func(string) string) Days {
 	p := *all.Plan
 	p.Sites, p.Departments = slices.Clone(p.Sites), slices.Clone(p.Departments)
@@ -24,7 +24,7 @@ func (all Days) Reworded(name func(Names) Names, room func(string) string) Days 
 	p.Calendar = slices.Clone(p.Calendar)
 	for i := range p.Calendar {
 		e := &p.Calendar[i]
-		e.Sentence, e.Room = name(e.Sentence), room(e.Room)
+		e.Sentence, e.Room, e.Address = name(e.Sentence), room(e.Room), room(e.Address)
 	}
 	all.Plan = &p
 	return all

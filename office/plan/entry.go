@@ -37,6 +37,8 @@ type CalendarEntry struct {
 	Room  string `json:"room,omitempty" text:"place"`
 	Floor Names  `json:"floor,omitzero" text:"place"`
 
+	Address string `json:"address,omitempty"` // in one line; it replaces the building's name, address and map
+
 	StandIns []DeskID `json:"stand_ins,omitempty"`
 
 	// The duties under a closure, by its author's answer. For any other, see resolver.lifts.

@@ -121,6 +121,7 @@ func (c *checker) entryValues(path string, e *CalendarEntry) {
 	}
 	c.entryText(path+".room", c.plan.Named(e.Room), MaxPlace)
 	c.entryText(path+".floor", e.Floor, MaxPlace)
+	c.entryText(path+".address", c.plan.Named(e.Address), MaxText)
 	c.entryText(path+".sentence", e.Sentence, MaxText)
 	duties := slices.Concat(e.Keeps, e.Cancels)
 	if c.atMost(path+".keeps", len(duties), MaxRanges) && slices.ContainsFunc(duties, func(id EntryID) bool { return !isID(string(id)) }) {
@@ -142,7 +143,7 @@ func (c *checker) missingParts(path string, e *CalendarEntry) {
 		c.report(path+".hours", Missing, "the hours are missing, such as 8-14")
 	case e.What == OtherAccess && e.Access == "":
 		c.report(path+".access", Missing, "say how residents get their turn: tickets, appointments or both")
-	case e.What == OtherRoom && e.Room == "":
+	case e.What == OtherRoom && e.Room == "" && e.Address == "":
 		c.report(path+".room", Missing, "the room is missing, such as 12")
 	case e.What == OnlySentence && e.Sentence.Main() == "":
 		c.report(path+".sentence", Missing, "the sentence for residents is missing")
@@ -174,6 +175,8 @@ func (c *checker) strayParts(path string, e *CalendarEntry) {
 		{".ticket_hours", e.TicketHours.Valid() && e.Access != TicketsOnly && e.Access != BothWays, "this entry gives no tickets: leave out their hours"},
 		{".booking_hours", e.BookingHours.Valid() && e.Access != AppointmentsOnly && e.Access != BothWays, "this entry gives no appointments: leave out their hours"},
 		{".room", (e.Room != "" || e.Floor != Names{}) && !is(OtherRoom), "this kind of entry has no room: make a second entry"},
+		{".address", e.Address != "" && !is(OtherRoom), "this kind of entry has no address: make a second entry"},
+		{".address", e.Address != "" && is(OtherRoom) && len(e.Who.Desks)+len(e.Except.Desks) > 0, "a single desk has no address of its own: name services or departments"},
 		{".stand_ins", len(e.StandIns) > 0 && !is(Away), "only a desk that is away has a stand-in: leave it out"},
 		{".stand_ins", slices.ContainsFunc(e.StandIns, func(id DeskID) bool { return slices.Contains(e.Who.Desks, id) }), "a desk that is away cannot stand in: name another"},
 		{".keeps", len(e.Keeps)+len(e.Cancels) > 0 && !is(Closed), "only a closure keeps or cancels duties: leave them out"},

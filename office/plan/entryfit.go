@@ -9,7 +9,7 @@ import (
 // Tidied returns an entry with its texts as the office stores them.
 func (p *Plan) Tidied(e CalendarEntry) CalendarEntry {
 	tidy := func(n Names) Names { return Names{PL: Tidy(n.PL), EN: Tidy(n.EN), UK: Tidy(n.UK)}.Marked(p.Language) }
-	e.Room, e.Floor, e.Sentence = Tidy(e.Room), tidy(e.Floor), tidy(e.Sentence)
+	e.Room, e.Address, e.Floor, e.Sentence = Tidy(e.Room), Tidy(e.Address), tidy(e.Floor), tidy(e.Sentence)
 	return e
 }
 

@@ -54,6 +54,9 @@ func adviceOn(p *plan.Plan, id plan.ServiceID, date calendar.Date, cause Cause) 
 	if !exists || front.ID == own.ID || front.Site != own.Site || isAllAbsent(p, front.ID, date) || IsShut(p, p.On(date), front.ID) {
 		return a
 	}
+	if p.On(date).Address(front.ID, "") != p.On(date).Address(own.ID, id) {
+		return a
+	}
 	if places := PlacesOfDepartmentOn(p, p.On(date), front); len(places) > 0 && len(places[0].Rooms) > 0 {
 		a.Room, a.Floor = places[0].Rooms[0], places[0].Floor
 	} else {

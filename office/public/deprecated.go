@@ -204,7 +204,7 @@ func storedClosures(p *plan.Plan, id plan.ServiceID, today calendar.Date) (all [
 func daysOfMoves(days plan.Days, first calendar.Date) map[plan.ServiceID][]plan.Day {
 	moves := make(map[plan.ServiceID][]plan.Day)
 	for _, e := range slices.Concat(days.Plan.Calendar, days.Plan.OldEntries()) {
-		if e.Room == "" && e.What != plan.Away {
+		if e.What != plan.OtherRoom && e.What != plan.Away {
 			continue
 		}
 		var changes []plan.Day
@@ -228,6 +228,8 @@ func lastingLocation(p *plan.Plan, service plan.Service, moves []plan.Day) plan.
 	at := usual
 	for _, day := range moves {
 		switch place := day.Place(service.ID); {
+		case place.Address != "":
+			return plan.Location{}
 		case !place.Moved && place.Location == usual:
 		case place.Floor == at.Floor:
 			at.Room = ""

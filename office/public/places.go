@@ -31,10 +31,10 @@ func PlacesNow(s *queue.State, service plan.Service) []Place {
 func servicePlaces(p *plan.Plan, day plan.Day, service plan.Service, desks []plan.Desk) []Place {
 	own, _ := p.Department(service.Department)
 	if len(desks) == 0 && !p.Served(service.ID) {
-		if at := day.Place(service.ID); at.Moved {
-			return roomOf(p, own.ID, at.Location)
+		if at := day.Place(service.ID); at.Moved || at.Address != "" {
+			return roomOf(p, own.ID, at.Location, at.Address)
 		}
-		return roomOf(p, own.ID, day.DepartmentLocation(own))
+		return roomOf(p, own.ID, day.DepartmentLocation(own), "")
 	}
 	desks = orUsualDesks(p, day, service.ID, desks)
 	return placesOf(p, day, service.ID, desks, HasLeftBuilding(p, service, desks))
@@ -91,12 +91,19 @@ func PlacesOfDepartmentOn(p *plan.Plan, day plan.Day, d plan.Department) []Place
 	own := day.DepartmentLocation(d)
 	isThere := func(desk plan.Desk) bool { return own.Includes(day.DeskLocation(desk)) }
 	if isEmptied := slices.ContainsFunc(all, isThere) && !slices.ContainsFunc(open, isThere); own.Room != "" && !isEmptied {
-		return roomOf(p, d.ID, own)
+		return roomOf(p, d.ID, own, day.Address(d.ID, ""))
 	}
 	return placesOf(p, day, "", open, false)
 }
 
-func roomOf(p *plan.Plan, id plan.DepartmentID, at plan.Location) []Place {
+func roomOf(p *plan.Plan, id plan.DepartmentID, at plan.Location, address string) []Place {
+	if address != "" {
+		place := Place{Floor: at.Floor, Address: address}
+		if at.Room != "" {
+			place.Rooms = []string{at.Room}
+		}
+		return []Place{place}
+	}
 	if at.Room == "" {
 		return nil
 	}
@@ -106,18 +113,21 @@ func roomOf(p *plan.Plan, id plan.DepartmentID, at plan.Location) []Place {
 func placesOf(p *plan.Plan, day plan.Day, id plan.ServiceID, desks []plan.Desk, withAddress bool) (list []Place) {
 	for _, d := range desks {
 		at, site := day.LocationFor(d, id), buildingName(p, d.Department)
-		if at.Room == "" && site == (plan.Names{}) {
+		address := day.Address(d.Department, id)
+		if address != "" {
+			site = plan.Names{}
+		} else if withAddress {
+			address = buildingOf(p, d.Department).Address
+		}
+		if at.Room == "" && address == "" && site == (plan.Names{}) {
 			continue
 		}
-		i := slices.IndexFunc(list, func(v Place) bool { return v.Floor == at.Floor && v.Site == site })
+		i := slices.IndexFunc(list, func(v Place) bool { return v.Floor == at.Floor && v.Site == site && v.Address == address })
 		if i < 0 {
-			list, i = append(list, Place{Floor: at.Floor, Site: site}), len(list)
+			list, i = append(list, Place{Floor: at.Floor, Site: site, Address: address}), len(list)
 		}
 		if at.Room != "" && !slices.Contains(list[i].Rooms, at.Room) {
 			list[i].Rooms = append(list[i].Rooms, at.Room)
-		}
-		if withAddress {
-			list[i].Address = buildingOf(p, d.Department).Address
 		}
 	}
 	return list
@@ -206,7 +216,7 @@ func StaysNow(s *queue.State, t queue.Ticket) bool {
 	}
 	service, _ := s.Plan.Service(t.Service)
 	desks := orUsualDesks(&s.Plan, s.Planned(), t.Service, s.DesksOf(t.Service))
-	return stays(t, desks) && !HasLeftBuilding(&s.Plan, service, desks)
+	return stays(t, desks) && !HasLeftBuilding(&s.Plan, service, desks) && s.Planned().Place(t.Service).Address == ""
 }
 
 func stays(t queue.Ticket, desks []plan.Desk) bool {

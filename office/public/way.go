@@ -11,14 +11,17 @@ import (
 // sent there from a department. If any is in that department's building, the others are left out, and the building is
 // zero. Otherwise it is the first one's.
 func WayTo(s *queue.State, desks []plan.Desk, id plan.ServiceID, from plan.DepartmentID) (other plan.Site, rooms []string) {
-	siteOf := func(id plan.DepartmentID) plan.SiteID { in, _ := s.Plan.Department(id); return in.Site }
-	site := siteOf(from)
-	if len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return siteOf(d.Department) == site }) {
-		site = siteOf(desks[0].Department)
-		other, _ = s.Plan.Site(site)
+	day := s.Planned()
+	placeOf := func(department plan.DepartmentID, id plan.ServiceID) plan.Place {
+		return plan.Place{Site: buildingOf(&s.Plan, department).ID, Address: day.Address(department, id)}
+	}
+	at := placeOf(from, "")
+	if len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return placeOf(d.Department, id) == at }) {
+		at = placeOf(desks[0].Department, id)
+		other = s.Plan.Building(at)
 	}
 	for _, d := range desks {
-		if room := s.Planned().LocationFor(d, id).Room; siteOf(d.Department) == site && room != "" && !slices.Contains(rooms, room) {
+		if room := day.LocationFor(d, id).Room; placeOf(d.Department, id) == at && room != "" && !slices.Contains(rooms, room) {
 			rooms = append(rooms, room)
 		}
 	}

@@ -38,7 +38,7 @@ func dayScenes() map[string]flow.Model {
 		"calendar-closed": withEntries(write("days", "10-12.12"), choose("kind", 0), pickIn("except", "service marriage"), write("day_hours", "9-12"),
 			write("day_reason", "Prosimy korzystać z bocznego wejścia."), press("changes")),
 		"calendar-duty": withEntries(pickIn("scope", "service identity-card"), pickIn("entered", "saturdays")),
-		"calendar-room": withEntries(pickIn("entered", "room")),
+		"calendar-room": withEntries(pickIn("entered", "room"), write("address", "ul. Świdnicka 7")),
 		"calendar-week": withEntries(write("days", "od 7.12"), choose("kind", 1), press("by_weekday"), write("day_hours 2", "8-18")),
 		"calendar-access": withEntries(write("days", "wtorki do 23 marca"), choose("kind", 4), pickIn("who", "service identity-card"),
 			pickIn("access", "=both"), write("ticket_hours", "8-11.30"), write("booking_hours", "12-16")),

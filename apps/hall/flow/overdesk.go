@@ -17,7 +17,7 @@ type deskState struct {
 	open, onBreak bool
 	breaks        []queue.Interval // of its department
 	opens         queue.Moment     // of its services, if they give tickets before
-	movedTo       plan.Location    // where its services are today, if that is one other room
+	movedTo       plan.Place       // where its services are today, if that is one other room
 	call          call             // its number is empty when the desk has none in hand
 	advice        public.DeskAdvice
 }
@@ -45,17 +45,17 @@ func (m Model) readDesk(s *queue.State) deskState {
 	return p
 }
 
-// movedTo returns the room to which all of a desk's open services have moved within its building, if there is one.
-func movedTo(day plan.Day, desk plan.Desk, site plan.SiteID) (to plan.Location) {
+// movedTo returns the room or address to which all of a desk's open services have moved, if there is one.
+func movedTo(day plan.Day, desk plan.Desk, site plan.SiteID) (to plan.Place) {
 	for _, id := range desk.Services {
 		if !day.Service(id).Hours.Valid() {
 			continue
 		}
 		at := day.Place(id)
-		if !at.Moved || at.Site != site || to.Room != "" && to != at.Location {
-			return plan.Location{}
+		if !at.Moved || at.Site != site || to.Room+to.Address != "" && to != at {
+			return plan.Place{}
 		}
-		to = at.Location
+		to = at
 	}
 	return to
 }
@@ -87,8 +87,8 @@ func (m Model) deskGreeting(department phrase.Text) Greeting {
 	p := m.desk
 	desk := answer.Sign(p.number, p.ownRoom)
 	midday := public.NextBreak(p.breaks, m.now)
-	if lang := m.config.Lang; p.movedTo.Room != "" && m.day.Open {
-		department = phrase.T("hall.moved", "Where", i18n.Say(lang, answer.Location(p.movedTo.Room, p.movedTo.Floor, lang)))
+	if lang := m.config.Lang; p.movedTo.Room+p.movedTo.Address != "" && m.day.Open {
+		department = phrase.T("hall.moved", "Where", i18n.Say(lang, answer.Place(p.movedTo, lang)))
 	}
 	switch advice := p.advice.At(m.now); {
 	case advice.Given() && !p.open:

@@ -50,7 +50,10 @@ func (m Model) appointmentMessage() (phrase.Text, screen.Item) {
 		more := append([]phrase.Text{phrase.Words(a.entry.name.In(m.visit.lang))}, where...)
 		return messageWithTitle("arrival.other_day_title", "calendar", m.laterDayText(a.at), more...)
 	case outcomeElsewhere:
-		site, _ := m.facts.plan.Site(m.dayOf(a.at).Place(a.entry.service).Site)
+		site := m.facts.plan.Building(m.dayOf(a.at).Place(a.entry.service))
+		if site.Name.Main() == "" {
+			site.Name, site.Address = m.facts.plan.Named(site.Address), ""
+		}
 		more := slices.DeleteFunc([]phrase.Text{phrase.Words(site.Address), today}, phrase.Text.Empty)
 		return messageWithTitle("arrival.elsewhere_title", "building", phrase.T("arrival.elsewhere", "Building", site.Name.In(m.visit.lang)), more...)
 	case outcomeArrived:

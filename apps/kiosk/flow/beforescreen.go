@@ -179,7 +179,7 @@ func (f *frame) refusalBlocks(e entry, width float32) []block {
 // only if there may be stairs or another building.
 func (f *frame) roomBlocks(e entry, width float32) []block {
 	where := answer.Places(e.where, f.m.visit.lang)
-	if len(where) == 0 || e.isAbsent() || e.stepFree && len(f.m.facts.plan.Sites) < 2 {
+	if len(where) == 0 || e.isAbsent() || e.stepFree && !e.hasLeftBuilding && len(f.m.facts.plan.Sites) < 2 {
 		return nil
 	}
 	return []block{f.whereBlock(where, width)}

@@ -178,7 +178,8 @@ func (m Model) slipPrintout(s slip) Printout {
 
 // isElsewhere reports whether an appointment is not in this kiosk's building.
 func (m Model) isElsewhere(s slip) bool {
-	return len(m.facts.plan.Sites) > 1 && m.dayOf(s.at).Place(s.entry.service).Site != m.facts.site
+	at := m.dayOf(s.at).Place(s.entry.service)
+	return at.Address != "" || len(m.facts.plan.Sites) > 1 && at.Site != m.facts.site
 }
 
 // slipPlaces returns the rooms of an appointment's day. Somebody to whom the clerk will come here needs none.

@@ -154,7 +154,7 @@ func entryOn(p *plan.Plan, day plan.Day, service plan.Service) entry {
 	}
 	desks := public.DesksOn(p, day, service.ID)
 	e.stepFree = len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return !d.OnGroundFloor() })
-	e.hasLeftBuilding = public.HasLeftBuilding(p, service, desks)
+	e.hasLeftBuilding = public.HasLeftBuilding(p, service, desks) || day.Place(service.ID).Address != ""
 	for _, d := range desks {
 		if len(d.Halls) == 0 || e.hall != (plan.Names{}) && !d.Offers(service.ID) {
 			continue

@@ -106,7 +106,7 @@ func entryScenes() []Scene {
 		{"entry-gaps", "closed", after("", entry{What: plan.Closed, Who: all},
 			entry{What: plan.Closed, Who: all, When: Days(1, 1), During: Hours(9, 10)}, entry{What: plan.Closed, Who: all, When: Days(1, 1), During: Hours(12, 13)},
 		)},
-		{"entry-sentence", "before", after("tile:0", entry{What: plan.OtherRoom, Room: "21", Floor: names("I piętro", "first floor", "другий поверх"), Sentence: LongSentence})},
+		{"entry-sentence", "before", after("tile:0", entry{What: plan.OtherRoom, Room: "21", Address: "ul. Świdnicka 7", Floor: names("I piętro", "first floor", "другий поверх"), Sentence: LongSentence})},
 		{"entry-priority", "before", func(k *Kiosk) {
 			k.Adopt(func(p *plan.Plan) { p.Priority = LongPriority })
 			k.touchOnAnyPart("tile:0")

@@ -178,8 +178,8 @@ func (v *bookingVisit) addArrival(data *appointmentPage) {
 	data.CanWait = data.Mails && !v.days.On(v.today()).Rests(data.View.Service) && v.dateOf(now).Before(v.dateOf(data.At))
 	if data.ProposedAt != 0 && now < data.ProposedUntil {
 		data.Proposal, data.ProposalEnd = v.formatMoment(data.ProposedAt), v.deadline(data.ProposedUntil)
-		if where := v.where(v.venueFor(data.View.Service, data.ProposedAt)); where != data.Where {
-			data.ProposalWhere = where
+		if at := v.venueFor(data.View.Service, data.ProposedAt); v.where(at) != data.Where || at.Building.Address != data.Building.Address {
+			data.ProposalWhere = v.whereAlone(at)
 		}
 	}
 }
@@ -232,7 +232,7 @@ func (v *bookingVisit) serveCalendarFile() {
 	b := facts.Building
 	if b.Address != "" { // calendars look the place up on a map, which knows no rooms
 		entry.Details += "\n" + v.t("mail.place", "Place", entry.Place)
-		entry.Place = b.Name.In(v.lang) + ", " + b.Address
+		entry.Place = commaList(b.Name.In(v.lang), b.Address)
 	}
 	if b.Map != "" {
 		entry.Details += "\n" + v.t("mail.map") + " " + b.Map

@@ -160,7 +160,7 @@ func (v *bookingVisit) askToMove(c chooser, days []booking.Day) {
 		return
 	}
 	data := movePage{Action: v.link(c.path), Current: v.aboutCurrentTime(c), Chosen: v.formatMoment(at), At: at}
-	data.Where = v.where(v.venueFor(c.service.ID, at))
+	data.Where = v.whereAlone(v.venueFor(c.service.ID, at))
 	p := page{Back: data.Action}
 	data.bookingHead, p.Title = v.head("book.move_question", v.name(c.service.Name))
 	data.Pictogram = c.service.Pictogram

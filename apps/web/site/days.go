@@ -114,10 +114,22 @@ type venue struct {
 	Room     string // with its floor; if no room is known, with the department, which is then all that one can ask for
 	Brief    string // the room alone, after the building and its address if those are not the usual ones
 	Moved    bool
+	Address  string // if an entry has given it one; Building then has no name
 }
 
 // where names the building and the room.
 func (v *visit) where(at venue) string { return commaList(v.name(at.Building.Name), at.Room) }
+
+// whereAlone is where for a line below which no address stands.
+func (v *visit) whereAlone(at venue) string { return commaList(at.Address, v.where(at)) }
+
+// withAddress returns a building with the address and map of the place to which it has moved, if it has.
+func withAddress(site public.Site, address string) public.Site {
+	if address != "" {
+		site.Address, site.Map = address, plan.Site{Address: address}.MapLink()
+	}
+	return site
+}
 
 func (v *visit) venueOn(id plan.ServiceID, date calendar.Date) venue {
 	return v.venueAt(id, v.days.On(date).Place(id))
@@ -131,6 +143,10 @@ func (v *visit) venueFor(id plan.ServiceID, at queue.Moment) venue {
 func (v *visit) venueAt(id plan.ServiceID, p plan.Place) venue {
 	at := venue{Room: place(v.lang, v.marker().room(p.Room), v.marker().floor(p.Floor)), Moved: p.Moved}
 	at.Building, _ = v.office.Site(p.Site)
+	if p.Address != "" {
+		at.Building, at.Address = withAddress(at.Building, p.Address), v.marker().own(p.Address)
+		at.Building.Name, at.Moved = plan.Names{}, true
+	}
 	service, _ := v.office.Service(id)
 	department, _ := v.office.Department(service.Department)
 	at.Brief = place(v.lang, v.marker().room(p.Room), plan.Names{})
@@ -138,7 +154,7 @@ func (v *visit) venueAt(id plan.ServiceID, p plan.Place) venue {
 		at.Room = commaList(v.name(department.Name), at.Room)
 		at.Brief = at.Room
 	}
-	if p.Site != department.Site {
+	if p.Site != department.Site || p.Address != "" {
 		at.Brief = commaList(v.name(at.Building.Name), v.marker().own(at.Building.Address), at.Brief)
 	}
 	return at

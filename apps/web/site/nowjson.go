@@ -123,6 +123,9 @@ func (v *visit) departmentJSON(q public.Queue) departmentJSON {
 		ID: q.Department, Name: d.Name.In(v.lang), Building: site.Name.In(v.lang), Where: place(v.lang, d.Room, d.Floor),
 		Waiting: q.Waiting, offerJSON: v.offerJSON(q.Offer), OpenDesks: v.openDesks(q.Department), LastCalls: []callJSON{},
 	}
+	if address := v.days.On(v.today()).Address(d.ID, ""); address != "" {
+		j.Building = address
+	}
 	for _, c := range v.live.Board.Last {
 		if c.Department == q.Department {
 			j.LastCalls = append(j.LastCalls, callJSON{c.Number, c.Desk, v.optionalTime(c.At)})

@@ -3,7 +3,6 @@ package site
 import (
 	"cmp"
 	"net/http"
-	"slices"
 	"time"
 
 	"okienko/office/booking"
@@ -43,11 +42,18 @@ func (v *visit) officePhone() string {
 	return v.site.settings().Statement.Phone
 }
 
-// Buildings returns those that the footer lists.
-func (d document) Buildings() []public.Site {
-	if d.Office == nil {
+// footerBuildings returns those that the footer lists, at today's addresses.
+func (v *visit) footerBuildings() (list []public.Site) {
+	if v.office == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(d.Office.Sites),
-		func(s public.Site) bool { return s.Address+s.Map == "" && (s.Phone == "" || len(d.Office.Sites) > 1) })
+	for _, s := range v.office.Sites {
+		if v.days.Plan != nil {
+			s = cachedForMinute(v, "address "+string(s.ID), func() public.Site { return withAddress(s, v.days.On(v.today()).SiteAddress(s.ID)) })
+		}
+		if s.Address+s.Map != "" || s.Phone != "" && len(v.office.Sites) == 1 {
+			list = append(list, s)
+		}
+	}
+	return list
 }

@@ -59,6 +59,7 @@ type document struct {
 	Lang         string
 	Office       *public.Office // nil until it is known
 	Translations []translation
+	Buildings    []public.Site
 }
 
 // templates holds the pages by language and name.
@@ -137,6 +138,7 @@ func (v *visit) document(p page) document {
 	}
 	p.Phone = unbroken(cmp.Or(p.Phone, v.officePhone()))
 	d := document{page: p, FullTitle: v.fullTitle(p.Title), Lang: v.lang, Office: v.office, Translations: v.site.translations(here)}
+	d.Buildings = v.footerBuildings()
 	for _, t := range d.Translations {
 		if t.Code == v.lang {
 			d.Here = cmp.Or(d.Here, t.Link)

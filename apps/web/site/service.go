@@ -148,10 +148,14 @@ func (v *visit) serviceDays(id plan.ServiceID, dates []calendar.Date) (days []se
 	moves := slices.ContainsFunc(dates, func(date calendar.Date) bool { return v.days.On(date).Place(id) != first })
 	for _, date := range dates {
 		day := v.serviceDay(id, v.days.On(date))
-		if moves && len(v.office.Sites) > 1 {
-			day.Where = v.where(v.venueOn(id, date))
-		} else if moves {
-			day.Where = v.venueOn(id, date).Room
+		if moves {
+			at := v.venueOn(id, date)
+			if day.Where = at.Room; at.Address+first.Address != "" || len(v.office.Sites) > 1 {
+				day.Where = v.whereAlone(at)
+			}
+			if at.Address == "" && first.Address != "" { // the page's address is not that day's
+				day.Where = commaList(day.Where, v.marker().own(at.Building.Address))
+			}
 		}
 		days = append(days, day)
 	}

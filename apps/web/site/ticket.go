@@ -121,7 +121,7 @@ func (v *visit) ticketPage(h holder) ticketPage {
 	if !t.StandIn || at.Moved || v.isInOneRoom(t.Service, date) {
 		p.Room = at.Room
 	}
-	if at.Building.ID != "" && len(v.office.Sites) > 1 {
+	if at.Building.ID != "" && len(v.office.Sites) > 1 || at.Address != "" {
 		p.Building = &at.Building
 	}
 	p.Messages = append(v.messagesFor(t), v.sentencesFor(t, date)...)

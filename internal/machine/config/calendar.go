@@ -44,6 +44,7 @@ func entryKeys(e *fileEntry) []field {
 		readWrite("booking", &e.booking, parseAccess, timedNode),
 		readWrite("room", &e.Room, parseRoom, textNode),
 		readWrite("floor", &e.Floor, parseAnyLanguage, namesNode),
+		readWrite("address", &e.Address, value.words, textNode),
 		readWrite("stand_ins", &e.StandIns, parseRefs[plan.DeskID], deskListNode),
 		readWrite("keeps", &e.Keeps, parseRefs[plan.EntryID], textsNode),
 		readWrite("cancels", &e.Cancels, parseRefs[plan.EntryID], textsNode),
@@ -138,7 +139,7 @@ func (e *fileEntry) readEffect(v value) {
 		e.What = plan.OtherHours
 	case e.tickets.isSet, e.booking.isSet:
 		e.What = plan.OtherAccess
-	case e.Room != "", e.Floor != plan.Names{}:
+	case e.Room != "", e.Address != "", e.Floor != plan.Names{}:
 		e.What = plan.OtherRoom
 	case e.Sentence != plan.Names{}:
 		e.What = plan.OnlySentence

@@ -131,12 +131,23 @@ func available(t *testing.T, p plan.Plan, id plan.ServiceID, at time.Time) strin
 	return "nothing"
 }
 
-// Pabianice moved two departments to other buildings. An entry dates the room, and only its sentence has the address.
-func TestAPublishedMoveIsDatedButKeepsItsBuilding(t *testing.T) {
-	p := exampleWith(t, "from: 5.04.2027, departments: [roads], room: 2, sentence: Teraz przy ul. Polnej 4", "from: 7.04.2027, departments: [land], room: 9")
-	tuesday := p.On(calendar.Date{Year: 2027, Month: time.April, Day: 6})
-	roads, land, later := tuesday.Place("driveway"), tuesday.Place("house-number"), p.On(tuesday.Date.AddDays(1)).Place("house-number")
-	if roads.Room != "2" || land.Room != "104" || later.Room != "9" || roads.Site != land.Site || len(tuesday.ServiceSentences("driveway")) != 1 {
-		t.Errorf("got %v, %v and then %v, want room 2 with its sentence, 104 and then 9", roads, land, later)
+// Pabianice moved two departments to other buildings.
+func TestAPublishedMoveDatesItsAddress(t *testing.T) {
+	p := exampleWith(t, "from: 5.04.2027, departments: [roads], room: 2, address: ul. Polna 4", "from: 7.04.2027, departments: [land], address: Rynek 9",
+		"from: 1.03.2027, services: [driveway], room: 30", "days: 8.04.2027, services: [house-number], room: 5")
+	for _, c := range []struct {
+		day           int
+		service       plan.ServiceID
+		address, room string
+	}{
+		{2, "driveway", "", "30"},
+		{6, "driveway", "ul. Polna 4", "2"}, // its earlier room stays behind
+		{6, "house-number", "", "104"},
+		{7, "house-number", "Rynek 9", ""},
+		{8, "house-number", "Rynek 9", "5"},
+	} {
+		if at := p.On(calendar.Date{Year: 2027, Month: time.April, Day: c.day}).Place(c.service); at.Address != c.address || at.Room != c.room {
+			t.Errorf("got %v, want %v", at, c)
+		}
 	}
 }

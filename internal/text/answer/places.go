@@ -66,6 +66,11 @@ func Location(room string, floor plan.Names, lang string) phrase.Text {
 	return join(lang, ", ", i18n.Room(room), phrase.Words(i18n.Floor(lang, floor.In(lang))))
 }
 
+// Place is Location with the address that an entry has given it.
+func Place(at plan.Place, lang string) phrase.Text {
+	return join(lang, ", ", phrase.Words(at.Address), Location(at.Room, at.Floor, lang))
+}
+
 // Places returns one line for each floor: "pokoje 5, 6, parter", with the building if there are several.
 func Places(places []public.Place, lang string) []phrase.Text {
 	list := make([]phrase.Text, len(places))

@@ -102,7 +102,7 @@ func (d *audienceDay) ofService(id plan.ServiceID, within calendar.Span) (all []
 	if own.IsOnDuty() {
 		left = own.Hours.Within(within)
 	}
-	if n := d.ofPlace(id); left.Valid() && n.Place.Moved && (n.Place.Room != "" || n.Place.Site != d.audience.Site) {
+	if n := d.ofPlace(id); left.Valid() && n.Place.Moved && (n.Place.Room+n.Place.Address != "" || n.Place.Site != d.audience.Site) {
 		all = append(all, n)
 	}
 	// Nothing else would tell that a weekly duty is called off.

@@ -17,7 +17,7 @@ import (
 func Effect(p *plan.Plan, e plan.CalendarEntry, lang string, name func(plan.Names) string) string {
 	w := writer{plan: p, lang: lang, name: name}
 	during := calendartext.Hours(e.During)
-	details := join(", ", w.hoursOfEntry(&e), w.accessOfEntry(&e), w.room(e.Room), w.floor(e.Floor))
+	details := join(", ", w.hoursOfEntry(&e), w.accessOfEntry(&e), e.Address, w.room(e.Room), w.floor(e.Floor))
 	var what, others string
 	if !e.Except.IsZero() {
 		others = w.say(phrase.T("differs.except", "Names", w.subjects(e.Except)))

@@ -10,7 +10,8 @@ import (
 	"okienko/office/plan"
 )
 
-// newsDays is for how long, before and after its first day, a change for good is announced.
+// newsDays is for how long, before and after its first day, a change for good is announced. Another address
+// stays announced, since people go on coming to the old one.
 const newsDays = 14
 
 // change is what has become of one weekday.
@@ -28,7 +29,7 @@ func (c change) isNew() bool { return c != change{isWorking: c.isWorking} }
 func (a Audience) newWeeks(today calendar.Date) (all []Notice) {
 	for i := range a.Days.Plan.Calendar {
 		e := &a.Days.Plan.Calendar[i]
-		if ahead := today.DaysUntil(e.When.Bounds().From); e.IsLasting() && -newsDays < ahead && ahead <= newsDays {
+		if ahead := today.DaysUntil(e.When.Bounds().From); e.IsLasting() && (-newsDays < ahead || e.Address != "") && ahead <= newsDays {
 			all = append(all, a.newWeek(e, today.AddDays(max(0, ahead)))...)
 		}
 	}
@@ -76,7 +77,7 @@ func changeOfService(before, after plan.Day, id plan.ServiceID, hasNewBuildingHo
 	if is.Hours.Within(is.TicketLimit) != is.Hours.Within(was.TicketLimit) {
 		c.access = accessOf(is)
 	}
-	if place := after.Place(id); is.Hours.Valid() && place.Room != "" && place != before.Place(id) {
+	if place := after.Place(id); is.Hours.Valid() && place.Room+place.Address != "" && place != before.Place(id) {
 		c.place = place
 	}
 	return c

@@ -107,8 +107,8 @@ func (w writer) hours(s calendar.Span) string {
 }
 
 func (w writer) place(at plan.Place) string {
-	var building string
-	if site, _ := w.plan.Site(at.Site); site.ID != w.site {
+	building := at.Address
+	if site, _ := w.plan.Site(at.Site); site.ID != w.site && building == "" {
 		building = w.own(site.Name)
 	}
 	return join(", ", building, w.room(at.Room))

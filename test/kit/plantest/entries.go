@@ -47,6 +47,9 @@ func AnyEntry(t *rapid.T, p *plan.Plan, around calendar.Date) plan.CalendarEntry
 	}
 	if is(plan.OtherRoom) {
 		e.Room, e.Floor = m.oneOf("room", "12", "012", "3a"), p.Named(m.oneOf("floor", "", "parter", "II"))
+		if len(e.Who.Desks)+len(e.Except.Desks) == 0 && m.seldom("address") {
+			e.Address, e.Room = m.oneOf("address", "ul. Polna 7", "Rynek 2, Lipno"), m.oneOf("room there", "", e.Room)
+		}
 	}
 	if is(plan.OnlySentence) || !is(plan.Away) && m.seldom("sentence") {
 		e.Sentence = p.Named(m.oneOf("sentence", "Remont", "Uwaga: szkolenie, inwentaryzacja", "Przepraszamy za utrudnienia."))

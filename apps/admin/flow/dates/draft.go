@@ -179,6 +179,8 @@ func (c composer) readDetails() {
 	}
 	if f.is(plan.OtherRoom) {
 		e.Room, e.Floor = c.printable(roomID, f.text(roomID)), c.names(floorID, f.floor)
+		e.Address = c.printable(addressID, f.text(addressID))
+		c.require(e.Address == "" || len(e.Who.Desks)+len(e.Except.Desks) == 0, addressID, "dates.fault_desk_address")
 	}
 	if f.is(plan.Away) && c.storesEntries() {
 		e.StandIns = joined(f.standIns...).Desks
@@ -231,7 +233,7 @@ func (c composer) printable(id, text string) string {
 
 // check adds what the office's rules find.
 func (c composer) check() {
-	controls := map[string]string{"when": daysID, "hours": hoursID, "room": roomID, "floor": floorID, "sentence": sentenceID, "who": whoID}
+	controls := map[string]string{"when": daysID, "hours": hoursID, "room": roomID, "floor": floorID, "address": addressID, "sentence": sentenceID, "who": whoID}
 	for _, p := range c.plan.CheckEntry(*c.e) {
 		field, _, _ := strings.Cut(strings.TrimPrefix(p.Path, "entry."), ".")
 		c.refuse(controls[field], problemText(p))

@@ -168,6 +168,9 @@ func (pb *pageBuilder) accessHoursFields() {
 func (pb *pageBuilder) roomFields() {
 	pb.textField(roomID, phrase.T("setup.field.room"))
 	pb.namesField(floorID, "setup.field.floor", &pb.form.floor)
+	if pb.textField(addressID, phrase.T("dates.address")); pb.form.text(addressID) != "" {
+		pb.SmallPrint(phrase.T("dates.address_tickets"))
+	}
 }
 
 func (f *form) shownLang(usual string) string { return cmp.Or(f.lang, usual) }

@@ -64,6 +64,7 @@ func plannedHours(day plan.Day, s subject) calendar.Span {
 type finding struct {
 	open, tickets, appointments calendar.Span
 	place                       plan.Location
+	address                     string
 }
 
 func findingOf(day plan.Day, s subject) finding {
@@ -72,7 +73,8 @@ func findingOf(day plan.Day, s subject) finding {
 	}
 	id := plan.ServiceID(s.id)
 	if own := day.Service(id); own.Hours.Valid() {
-		return finding{own.Hours, own.Tickets, day.Appointments(id), day.Place(id).Location}
+		at := day.Place(id)
+		return finding{own.Hours, own.Tickets, day.Appointments(id), at.Location, at.Address}
 	}
 	return finding{}
 }

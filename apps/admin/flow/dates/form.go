@@ -32,6 +32,7 @@ const (
 	bookingHoursID = "booking_hours"
 	roomID         = "room"
 	floorID        = "floor"
+	addressID      = "address"
 	standInsID     = "stand_ins"
 	sentenceID     = "day_reason"
 	withdrawID     = "withdraw_until"
@@ -154,7 +155,7 @@ func formOf(e plan.CalendarEntry, lang string) form {
 		what: e.What, who: split(e.Who), except: split(e.Except), standIns: subjectsOf(deskKind, e.StandIns),
 		sentence: e.Sentence, floor: e.Floor, byWeekday: e.Week != calendar.Week{} && e.What != plan.Closed,
 		texts: page.Fields{
-			duringID: calendartext.Hours(e.During), accessID: string(e.Access), roomID: e.Room,
+			duringID: calendartext.Hours(e.During), accessID: string(e.Access), roomID: e.Room, addressID: e.Address,
 			ticketHoursID: calendartext.Hours(e.TicketHours), bookingHoursID: calendartext.Hours(e.BookingHours),
 		},
 	}

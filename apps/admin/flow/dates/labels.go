@@ -34,7 +34,7 @@ func (g grid) labels(day plan.Day, e *plan.CalendarEntry) (lines []page.Cell) {
 			add(g.briefly(calendar.Span{}), subjectsOf(serviceKind, unserved))
 		}
 	case plan.OtherRoom:
-		add(g.say(i18n.Room(e.Room)), parts)
+		add(periodtext.Join(", ", e.Address, g.say(i18n.Room(e.Room))), parts)
 	case plan.OtherAccess:
 		if !g.scope.is(serviceKind) {
 			add(g.say(answerName(string(e.Access))), parts)

@@ -65,7 +65,7 @@ func isOfPlace(e *plan.CalendarEntry) bool { return e.What == plan.Away || e.Wha
 func sharedSubjects(p *plan.Plan, a, b *plan.CalendarEntry) []subject {
 	const most = 12
 	all := slices.Concat(named(p, a), named(p, b), named(p, &plan.CalendarEntry{Who: a.Except}), named(p, &plan.CalendarEntry{Who: b.Except}))
-	if a.Access != "" || b.Access != "" || a.Room != "" || b.Room != "" {
+	if a.Access != "" || b.Access != "" || a.What == plan.OtherRoom || b.What == plan.OtherRoom {
 		all = append(all, subjectsOf(serviceKind, p.ServicesOf(*a))...)
 	}
 	for _, e := range []*plan.CalendarEntry{a, b} {

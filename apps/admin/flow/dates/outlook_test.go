@@ -61,6 +61,21 @@ func TestTheReviewCountsWhoIsSentElsewhere(t *testing.T) {
 	}
 }
 
+func TestAnAddressIsForServicesAndNotForDesks(t *testing.T) {
+	w := sit(t, town())
+	w.book(1, 2)
+	e := plan.CalendarEntry{What: plan.OtherRoom, When: calendar.Between(december(1), december(1)), Address: "Polna 7"}
+	e.Who = plan.Subjects{Services: []plan.ServiceID{"tax"}}
+	w.m.openEntry(e)
+	if w.do("changes"); len(w.m.outlook.lost) != 1 {
+		t.Errorf("got the review\n%s\nwant the one appointment that moves", w.text())
+	}
+	e.Who = plan.Subjects{Desks: []plan.DeskID{"d3"}}
+	w.m.openEntry(e)
+	w.do("changes")
+	w.reads("A single desk has no address")
+}
+
 func TestAListThatMayBeOfEitherYearAsksForIt(t *testing.T) {
 	for text, want := range map[string]string{"13 February, 4 December": "dates.fault_year", "some day": "dates.fault_days"} {
 		w := sit(t, town())

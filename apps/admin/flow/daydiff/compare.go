@@ -188,12 +188,14 @@ func changesBooking(was, is *serviceDay) bool {
 
 // isSamePlace ignores the translations of a floor.
 func isSamePlace(a, b *plan.Place) bool {
-	return a.Site == b.Site && a.Room == b.Room && (a.Floor == b.Floor || a.Floor.Main() == b.Floor.Main())
+	return a.Site == b.Site && a.Address == b.Address && a.Room == b.Room && (a.Floor == b.Floor || a.Floor.Main() == b.Floor.Main())
 }
 
 func (c *comparison) move(from, to *plan.Place) Effect {
 	e := Effect{Kind: Moves, To: to.Location}
-	if from.Site != to.Site {
+	if to.Address != "" {
+		e.Building = c.after.plan.Named(to.Address)
+	} else if from.Site != to.Site || from.Address != "" {
 		site, _ := c.after.plan.Site(to.Site)
 		e.Building = site.Name
 	}

@@ -49,7 +49,7 @@ func (y *year) addEntries(part *plan.Plan, site plan.SiteID) (marks [yearDays][]
 		bears := who.Office || slices.Contains(who.Sites, site) || slices.Contains(who.Departments, s.Department) || slices.Contains(who.Services, s.ID)
 		for j := 0; j < len(part.Desks) && !bears; j++ {
 			desk := &part.Desks[j]
-			bears = slices.Contains(who.Desks, desk.ID) || e.Room != "" && (len(who.Sites) > 0 || slices.Contains(who.Departments, desk.Department))
+			bears = slices.Contains(who.Desks, desk.ID) || e.What == plan.OtherRoom && (len(who.Sites) > 0 || slices.Contains(who.Departments, desk.Department))
 		}
 		if !bears {
 			continue

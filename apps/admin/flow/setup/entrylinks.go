@@ -48,7 +48,7 @@ func (f datedFacts) isAmong(s plan.Subjects) bool {
 // isOverriddenBy leaves out days off, which nobody expects a form to show.
 func (f datedFacts) isOverriddenBy(e *plan.CalendarEntry) bool {
 	setsHours := e.What == plan.OtherHours || e.What == plan.OfferedOnly || (e.What == plan.Closed || e.What == plan.OnDuty) && !e.When.HasEnd()
-	isAbout := f.hours && setsHours || f.room && e.Room != "" || f.access && e.What == plan.OtherAccess
+	isAbout := f.hours && setsHours || f.room && e.What == plan.OtherRoom || f.access && e.What == plan.OtherAccess
 	isOfAll := e.Who.Office && (f.room && e.What == plan.OtherRoom || f.access && e.What == plan.OtherAccess)
 	return isAbout && (isOfAll || f.isAmong(e.Who)) && !f.isAmong(e.Except)
 }

@@ -103,7 +103,7 @@ func wayTo(w part.Window, desks []plan.Desk, id plan.ServiceID) (suffix string) 
 		suffix = ", " + i18n.Say(w.Lang, i18n.Room(rooms[:min(len(rooms), maxRooms)]...))
 	}
 	if site.ID != "" {
-		suffix += strings.TrimSuffix(", "+site.Name.In(w.Lang)+", "+site.Address, ", ")
+		suffix += ", " + strings.Trim(site.Name.In(w.Lang)+", "+site.Address, ", ")
 	}
 	return suffix
 }
