@@ -70,7 +70,7 @@ func freeID(p *plan.Plan) plan.EntryID {
 	}
 }
 
-func (m generator) seldom(name string) bool { return m.flip(name) && m.flip(name) }
+func (m generator) seldom(name string) bool { return m.flip(name) && m.flip(name+" again") }
 
 func (m generator) period(around calendar.Date) (p calendar.Period) {
 	day := around.AddDays(m.number("first day", -7, 7))
