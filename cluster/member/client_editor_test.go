@@ -15,9 +15,11 @@ import (
 	"okienko/internal/machine/secrets"
 	"okienko/internal/status/remote"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/people"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 	"okienko/office/wire"
@@ -59,9 +61,13 @@ func TestAnEditorsComputerMayOnlyEdit(t *testing.T) {
 	w.Must(signage.SetSource{Origin: storms})
 	silenced, another := storms, storms
 	silenced.AlertFrom, another.ID = signage.Advice, "another"
+	day := calendar.Date{Year: 2099, Month: 1, Day: 2}
+	dayOff := plan.CalendarEntry{ID: "off", What: plan.Closed, Who: plan.Subjects{Office: true}, When: calendar.Between(day, day)}
+	w.Must(queue.SaveEntry{Entry: dayOff})
+	dayOff.ID = "another"
 	commands := []string{
 		"save_item", "approve_item", "return_item", "withdraw_item", "delete_item", "undo_item", "end_consent", "order_round",
-		"set_source", "remove_source", "sign_in",
+		"set_source", "remove_source", "sign_in", "save_entry", "remove_entry",
 	}
 	questions := []string{cluster.AboutUpload, cluster.AboutPrograms, cluster.AboutOrder, cluster.AboutStatus, cluster.AboutResult}
 	sends := func(c office.Command, allowed bool) {
@@ -78,6 +84,7 @@ func TestAnEditorsComputerMayOnlyEdit(t *testing.T) {
 		for _, c := range []office.Command{
 			signage.SetSource{Origin: silenced}, signage.SetSource{Origin: another}, signage.RemoveSource{Source: "storms"},
 			cluster.SetPINWith("anna", "918273"), signage.ReportScreen{Machine: "editor"}, machines.ReportKeys{Machine: "editor"},
+			queue.SaveEntry{Entry: dayOff}, queue.RemoveEntry{Entry: "off", Version: 1},
 		} {
 			sends(c, false)
 		}
