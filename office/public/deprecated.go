@@ -162,6 +162,11 @@ func releasedHours(stored calendar.Calendar, id plan.SiteID, coming []plan.Day) 
 // addDay adds what entries make of a service's day, unless the building's hours say it already.
 func (s *releasedService) addDay(days plan.Days, id plan.ServiceID, day, older plan.Day) {
 	is, was := day.Service(id), older.Service(id)
+	for i, c := range s.closures { // one without an end would hide a later day that is open
+		if c.Advice.Returns.IsZero() && c.From.Before(day.Date) && is.Hours.Valid() {
+			s.closures[i].Advice.Returns = day.Date
+		}
+	}
 	isAsBefore := is.Building == was.Building && is.Hours == was.Hours && is.Tickets == is.Hours
 	if !is.Building.Valid() || !was.IsOffered() || is.Tickets == is.Building || isAsBefore && was.Why == plan.AsUsual {
 		return
