@@ -216,3 +216,14 @@ func TestAClosedKioskNamesTomorrowsDuty(t *testing.T) {
 	k := announcing(duty, plan.CalendarEntry{What: plan.Closed, Who: duty.Who})
 	reads(t, k, "closed", "25 November: closed, except Roads and bridges, 10:00–12:00", "on Thursday")
 }
+
+func TestATicketForAnotherAddressSaysToWaitThere(t *testing.T) {
+	for address, want := range map[string]string{"Polna 7": "kiosk.wait_at_address", "": "kiosk.paper_watch"} {
+		k := announcing(plan.CalendarEntry{What: plan.OtherRoom, Room: "21", Address: address})
+		k.Touch("tile:0")
+		k.Touch("take")
+		if k.Settle(); len(k.Prints) != 1 || k.Prints[0].Printout.Call.Key != want {
+			t.Errorf("%q: got %+v, want a ticket with %s", address, k.Prints, want)
+		}
+	}
+}

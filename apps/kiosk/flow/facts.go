@@ -45,6 +45,7 @@ type facts struct {
 type entry struct {
 	stepFree        bool // all the day's desks are on the ground floor
 	hasLeftBuilding bool // none is in its own
+	hasOtherAddress bool // by an entry, so its halls are no place to wait
 	isClosedGroup   bool // see withDutyFirst
 
 	service      plan.ServiceID // empty for a group
@@ -154,9 +155,10 @@ func entryOn(p *plan.Plan, day plan.Day, service plan.Service) entry {
 	}
 	desks := public.DesksOn(p, day, service.ID)
 	e.stepFree = len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return !d.OnGroundFloor() })
-	e.hasLeftBuilding = public.HasLeftBuilding(p, service, desks) || day.Place(service.ID).Address != ""
+	e.hasOtherAddress = day.Place(service.ID).Address != ""
+	e.hasLeftBuilding = e.hasOtherAddress || public.HasLeftBuilding(p, service, desks)
 	for _, d := range desks {
-		if len(d.Halls) == 0 || e.hall != (plan.Names{}) && !d.Offers(service.ID) {
+		if e.hasOtherAddress || len(d.Halls) == 0 || e.hall != (plan.Names{}) && !d.Offers(service.ID) {
 			continue
 		}
 		hall, _ := p.Hall(d.Halls[0])

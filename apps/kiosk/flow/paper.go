@@ -46,6 +46,8 @@ func (m Model) printout(t ticket, lang string) Printout {
 		f.Call, f.Where = phrase.Text{}, nil
 	} else if instead := t.stayHint(); !instead.Empty() {
 		f.Where = []phrase.Text{instead}
+	} else if t.entry.hasOtherAddress {
+		f.Call = phrase.T("kiosk.wait_at_address")
 	} else if len(f.Where) > 0 {
 		f.Where[0] = phrase.T("kiosk.paper_then", "Where", i18n.Say(lang, f.Where[0]))
 	}

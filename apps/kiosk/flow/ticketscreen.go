@@ -207,7 +207,7 @@ func (f *frame) hallBlocks(t ticket, width float32) []block {
 	hall := t.entry.hall.In(f.m.visit.lang)
 	it := screen.Item{ID: "watch", Glyph: "screen", Label: phrase.T("kiosk.watch"), Detail: []phrase.Text{phrase.Words(hall)}}
 	switch {
-	case t.mustAsk(), t.offline, t.isFetched() && hall == "": // without contact a hall shows no calls
+	case t.mustAsk(), t.entry.hasOtherAddress, t.offline, t.isFetched() && hall == "": // without contact a hall shows no calls
 		return nil
 	case t.isFetched():
 		it.Glyph, it.Label = "door", phrase.T("kiosk.wait_where")
@@ -243,6 +243,8 @@ func (f *frame) directionBlocks(t ticket, width float32) []block {
 		label := phrase.T("kiosk.then")
 		if t.offline {
 			label = phrase.T("kiosk.where")
+		} else if t.entry.hasOtherAddress {
+			label = phrase.T("kiosk.wait_at_address")
 		}
 		list = append(list, f.fact(screen.Item{ID: "where", Glyph: "door", Value: Prominent, Label: label, Detail: where}, width))
 	}
