@@ -111,6 +111,10 @@ func entryScenes() []Scene {
 			k.Adopt(func(p *plan.Plan) { p.Priority = LongPriority })
 			k.touchOnAnyPart("tile:0")
 		}},
+		{"entry-address", "ticket", func(k *Kiosk) {
+			k.Announce(entry{What: plan.OtherRoom, Room: "21", Address: "ul. Świdnicka 7"})
+			k.ticket()
+		}},
 		{"entry-early", "ticket", func(k *Kiosk) {
 			k.OpenAtTen(30)
 			k.Announce(entry{What: plan.OtherRoom, Room: "21", Sentence: CashOnly})

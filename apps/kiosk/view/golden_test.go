@@ -237,6 +237,7 @@ var shots = []struct {
 	{"entry-before-duty", "en", "1920x1080", nil},
 	{"entry-closed", "pl", "1080x1920", nil},
 	{"entry-gaps", "uk", "1280x1024", nil},
+	{"entry-address", "uk", "1024x768", []string{"large"}},
 	{"entry-sentence", "pl", "1080x1920", nil},
 	{"entry-sentence", "uk", "1024x768", []string{"large"}},
 	{"entry-priority", "en", "1080x1920", nil},
