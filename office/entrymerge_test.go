@@ -169,7 +169,7 @@ func TestNoEntryIsLostToAColleague(t *testing.T) {
 			a.adopt(a.Previous)
 			a.want("a1")
 			a.adopt(handwritten("b2"))
-			a.want("b2")
+			a.want("a1 b2")
 		},
 		"a handwritten file": func(a authors) {
 			a.restartWith(handwritten("a1 b2 c3 d4 e5"))

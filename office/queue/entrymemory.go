@@ -84,16 +84,16 @@ func (m *CalendarMemory) wasRemoved(e *plan.CalendarEntry) bool {
 }
 
 // fileOf returns the index of the file of which a plan is the next edition, or -1. Files have no names here, so it is
-// the one that shares a written line, or else the one that came the same way.
+// the one that shares a written line, or for a member's file the last such.
 func (m *CalendarMemory) fileOf(c *AdoptPlan, lines map[plan.EntryID]*plan.CalendarEntry) int {
 	isShared := func(l FileLine) bool { return lines[l.ID] != nil && entrySum(*lines[l.ID]) != l.Saved }
 	found := -1
 	for i, f := range slices.Backward(m.Files) {
-		switch isHandwritten := f.Version == 0 && len(lines) > 0; {
+		switch {
 		case f.Version != c.Plan.CalendarVersion:
 		case slices.ContainsFunc(f.Lines, isShared):
 			return i
-		case f.OfMember == c.OfMember && (c.OfMember || isHandwritten):
+		case f.OfMember && c.OfMember:
 			found = max(found, i)
 		}
 	}

@@ -43,7 +43,9 @@ func WriteOffice(p plan.Plan) []byte {
 	file.putCommented("appointments", "What can be booked, when, and at which desks.", offersNode(&p))
 	file.putCommented("absences", "Days on which nobody is expected at a desk.", absencesNode(&p))
 	file.putCommented("calendar", "Days off, other hours and the like. A new entry needs no id and no version.", calendarNode(&p))
-	file.putCommented("calendar_version", "Leave this as it is: it tells which entries were made after this file.", numberNode(p.CalendarVersion))
+	if len(p.Calendar) > 0 { // alone, it would tell another office that its entries were deleted
+		file.putCommented("calendar_version", "Leave this as it is: it tells which entries were made after this file.", numberNode(p.CalendarVersion))
+	}
 	file.putCommented("priority", "Who is served first, as residents read it.", namesNode(p.Priority))
 	file.putCommented("rules", "Only what is not usual.", rulesNode(&p))
 	file.putCommented("park_reasons", "Why somebody is put aside.", parkReasonsNode(p.ParkReasons))

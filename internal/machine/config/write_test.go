@@ -123,3 +123,11 @@ func TestWrittenOffice(t *testing.T) {
 		}
 	}
 }
+
+func TestAFileWithoutEntriesClaimsToHaveSeenNone(t *testing.T) {
+	p := read1(t, "testdata/office/ok-full.yaml")
+	p.Calendar = nil
+	if text := string(WriteOffice(p)); strings.Contains(text, "calendar_version") {
+		t.Errorf("got a calendar_version, want none:\n%s", text)
+	}
+}
