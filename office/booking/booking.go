@@ -54,11 +54,11 @@ type Booking struct {
 	Priority bool    `json:"priority,omitempty"` // by law; kept no longer than Needs
 	Kiosk    AtKiosk `json:"kiosk,omitzero"`     // set if it was made at a kiosk
 
-	Withdrawn   bool `json:"withdrawn,omitempty"`   // the office has given up its time, and has said so; see ReviewDay
-	Relocated   bool `json:"relocated,omitempty"`   // its address has changed since it was booked, so each SMS names the new one
-	NewRoom     bool `json:"new_room,omitempty"`    // likewise its room
-	ForTicket   bool `json:"for_ticket,omitempty"`  // it stands outside the offers' hours: an entry offered it in place of tickets, or see OutlastOffers
-	Interpreter bool `json:"interpreter,omitempty"` // staff have arranged one for this time; kept no longer than Needs
+	Withdrawn     bool `json:"withdrawn,omitempty"`      // the office has given up its time, and has said so; see ReviewDay
+	Relocated     bool `json:"relocated,omitempty"`      // its address has changed since it was booked, so each SMS names the new one
+	NewRoom       bool `json:"new_room,omitempty"`       // likewise its room
+	OutsideOffers bool `json:"outside_offers,omitempty"` // it stands whatever the offers' hours: an entry offered it in place of tickets, or see OutlastOffers
+	Interpreter   bool `json:"interpreter,omitempty"`    // staff have arranged one for this time; kept no longer than Needs
 
 	Retired *plan.Names `json:"retired,omitempty"` // the name of its service, once that is removed; never modified in place
 

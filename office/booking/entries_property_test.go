@@ -116,7 +116,7 @@ func (s *scene) hasPlace(day plan.Day, b booking.Booking) bool {
 
 func (s *scene) desksFor(day plan.Day, b booking.Booking) (desks []int) {
 	at, hours := s.Bookings.Zone.Hours(b), day.Appointments(b.Service)
-	if b.ForTicket {
+	if b.OutsideOffers {
 		hours = hours.Union(day.Bookable(plan.Offer{WhenOpen: true}, b.Service))
 	}
 	for i, desk := range s.Queue.Plan.Desks {

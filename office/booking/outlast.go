@@ -23,7 +23,7 @@ func (s *State) OutlastOffers(q *queue.State, before *plan.Plan) {
 
 func (s *State) outlastOn(q *queue.State, offers []plan.Offer, date calendar.Date) {
 	unaided := s.SeatsAt(&q.Plan, date, q.Now)
-	loses := func(seat Seat) bool { return seat.Desk == "" && !seat.Withdrawn && !seat.ForTicket }
+	loses := func(seat Seat) bool { return seat.Desk == "" && !seat.Withdrawn && !seat.OutsideOffers }
 	if !slices.ContainsFunc(unaided, loses) {
 		return
 	}
@@ -33,7 +33,7 @@ func (s *State) outlastOn(q *queue.State, offers []plan.Offer, date calendar.Dat
 	for i, seat := range s.SeatsAt(&asOffered, date, q.Now) {
 		if seat.Desk != "" && loses(unaided[i]) && s.isReceived(day.Certain(), seat.Booking) {
 			b := s.booking(seat.ID)
-			b.ForTicket, kept = true, append(kept, b)
+			b.OutsideOffers, kept = true, append(kept, b)
 		}
 	}
 	// None may stay without a desk, or at the cost of an appointment that the new offers hold.
@@ -46,7 +46,7 @@ func (s *State) outlastOn(q *queue.State, offers []plan.Offer, date calendar.Dat
 			isOusted := unaided[i].Desk != "" && !seat.Withdrawn
 			kept = slices.DeleteFunc(kept, func(b *Booking) bool {
 				yields := b.ID == seat.ID || isOusted && b.overlap(seat.At, seat.Ends()) > 0
-				b.ForTicket = !yields
+				b.OutsideOffers = !yields
 				return yields
 			})
 		}
@@ -67,7 +67,7 @@ func (s *State) OutsideOffers(p *plan.Plan, now queue.Moment) (count int) {
 		for _, seat := range s.SeatsAt(p, date, now) {
 			at := s.Zone.Hours(seat.Booking)
 			isOutside := func(id plan.ServiceID) bool { return !day.Appointments(id).Holds(at.From, at.To) }
-			if seat.ForTicket && seat.Desk != "" && !seat.Withdrawn && seat.At >= now && seat.Phase != Arrived && seat.anyService(isOutside) {
+			if seat.OutsideOffers && seat.Desk != "" && !seat.Withdrawn && seat.At >= now && seat.Phase != Arrived && seat.anyService(isOutside) {
 				count++
 			}
 		}

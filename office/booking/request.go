@@ -164,7 +164,7 @@ func (sched *schedule) asExtra(q *queue.State, b Booking, now queue.Moment) (Boo
 	case !sched.letsIn(q, &b):
 		return b, "", refuse(OfficeClosed)
 	}
-	b.Extra, b.Online, b.ForTicket = true, false, false
+	b.Extra, b.Online, b.OutsideOffers = true, false, false
 	b.Despite = sched.obstacles(q, &b)
 	v := sched.visit(b)
 	if len(v.desks) == 0 {

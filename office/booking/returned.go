@@ -33,11 +33,11 @@ type Returned struct {
 	Untold   bool         `json:"untold,omitempty" level:"17"` // the holder has yet to learn of the office's move or cancellation
 	Was      queue.Moment `json:"was,omitempty" level:"17"`
 
-	Chosen    queue.Moment      `json:"chosen,omitempty" level:"17"`
-	Replaces  ID                `json:"replaces,omitempty" level:"17"`
-	Link      ID                `json:"link,omitempty" level:"17"`
-	ForTicket bool              `json:"for_ticket,omitempty" level:"17"`
-	Vacancies []ReturnedVacancy `json:"vacancies,omitempty" level:"17"`
+	Chosen        queue.Moment      `json:"chosen,omitempty" level:"17"`
+	Replaces      ID                `json:"replaces,omitempty" level:"17"`
+	Link          ID                `json:"link,omitempty" level:"17"`
+	OutsideOffers bool              `json:"outside_offers,omitempty" level:"17"`
+	Vacancies     []ReturnedVacancy `json:"vacancies,omitempty" level:"17"`
 }
 
 // ReturnBookings adds the appointments that a restore has lost, and repeats their moves and cancellations.
@@ -64,7 +64,7 @@ func (s *State) Returnable(now queue.Moment) (list []Returned) {
 			Code: b.Code, Lang: b.Lang, Changes: b.Changes, Cancelled: b.Phase == Cancelled,
 			Also: b.Also, Desk: b.Desk, Despite: b.Despite, Edits: b.Edits, ByOffice: b.ByOffice, Reason: b.Reason,
 			Untold: !b.Rung && (b.News == CancelledMail || b.Was != 0), Was: b.Was,
-			Chosen: b.Chosen, Replaces: b.Replaces, Link: b.Link, ForTicket: b.ForTicket, Vacancies: vacancies[b.ID],
+			Chosen: b.Chosen, Replaces: b.Replaces, Link: b.Link, OutsideOffers: b.OutsideOffers, Vacancies: vacancies[b.ID],
 		}
 		if !r.Cancelled || r.Untold {
 			r.Contact = b.Contact
@@ -187,5 +187,5 @@ func (r Returned) restoreAmendments(b *Booking) {
 	if b.noteWish(news, r.ByOffice, r.Reason, r.Was); !r.Untold {
 		b.setNews("")
 	}
-	b.Chosen, b.Replaces, b.ForTicket = r.Chosen, r.Replaces, r.ForTicket
+	b.Chosen, b.Replaces, b.OutsideOffers = r.Chosen, r.Replaces, r.OutsideOffers
 }

@@ -9,15 +9,15 @@ import (
 
 // ReturnedVacancy is a Vacancy that a Returned appointment had left.
 type ReturnedVacancy struct {
-	Service   plan.ServiceID `json:"service"`
-	Also      Also           `json:"also,omitzero"`
-	At        queue.Moment   `json:"at"`
-	Minutes   int            `json:"minutes"`
-	Online    bool           `json:"online,omitempty"`
-	ForTicket bool           `json:"for_ticket,omitempty"`
-	Desk      plan.DeskID    `json:"desk,omitempty"`
-	Despite   *Obstacles     `json:"despite,omitempty"` // set if it was Extra
-	Desks     []plan.DeskID  `json:"desks"`
+	Service       plan.ServiceID `json:"service"`
+	Also          Also           `json:"also,omitzero"`
+	At            queue.Moment   `json:"at"`
+	Minutes       int            `json:"minutes"`
+	Online        bool           `json:"online,omitempty"`
+	OutsideOffers bool           `json:"outside_offers,omitempty"`
+	Desk          plan.DeskID    `json:"desk,omitempty"`
+	Despite       *Obstacles     `json:"despite,omitempty"` // set if it was Extra
+	Desks         []plan.DeskID  `json:"desks"`
 }
 
 // maxReturnedVacancies is the most of one appointment, so that it fits into a command.
@@ -30,7 +30,7 @@ func (s *State) returnableVacancies(now queue.Moment) map[ID][]ReturnedVacancy {
 		if p := v.Place; p.Ends() > now && len(all[p.ID]) < maxReturnedVacancies {
 			all[p.ID] = append(all[p.ID], ReturnedVacancy{
 				Service: p.Service, Also: p.Also, At: p.At, Minutes: p.Minutes, Online: p.Online,
-				ForTicket: p.ForTicket, Desk: p.Desk, Despite: p.Despite, Desks: v.Desks,
+				OutsideOffers: p.OutsideOffers, Desk: p.Desk, Despite: p.Despite, Desks: v.Desks,
 			})
 		}
 	}
@@ -51,7 +51,7 @@ func (s *State) restoreVacancies(b Booking, list []ReturnedVacancy) {
 	for _, v := range list {
 		returned = append(returned, Vacancy{Desks: v.Desks, Place: Booking{
 			ID: b.ID, Service: v.Service, Also: v.Also, At: v.At, Minutes: v.Minutes, Online: v.Online,
-			ForTicket: v.ForTicket, Desk: v.Desk, Extra: v.Despite != nil, Despite: v.Despite,
+			OutsideOffers: v.OutsideOffers, Desk: v.Desk, Extra: v.Despite != nil, Despite: v.Despite,
 		}})
 	}
 	for _, v := range s.Vacancies {

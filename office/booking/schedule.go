@@ -110,11 +110,11 @@ func (sched *schedule) addOffered(v *visit, id plan.ServiceID) {
 		return
 	}
 	for i := range sched.plan.Appointments {
-		if offer := &sched.plan.Appointments[i]; slices.Contains(offer.Services, id) && sched.isBookable(offer, id, at, v.ForTicket) {
+		if offer := &sched.plan.Appointments[i]; slices.Contains(offer.Services, id) && sched.isBookable(offer, id, at, v.OutsideOffers) {
 			v.addDesks(sched.shiftsFor(offer, id), at)
 		}
 	}
-	if v.ForTicket && len(sched.plan.OffersOf(id)) == 0 { // it has outlasted them all
+	if v.OutsideOffers && len(sched.plan.OffersOf(id)) == 0 { // it has outlasted them all
 		if anyDesk := (&plan.Offer{Services: []plan.ServiceID{id}}); sched.isBookable(anyDesk, id, at, true) {
 			v.addDesks(sched.shiftsFor(anyDesk, id), at)
 		}
@@ -136,9 +136,9 @@ func (v *visit) addDesks(shifts []shift, at calendar.Span) {
 }
 
 // isBookable reports whether an offer has the hours of a booking.
-func (sched *schedule) isBookable(offer *plan.Offer, id plan.ServiceID, at calendar.Span, forTicket bool) bool {
+func (sched *schedule) isBookable(offer *plan.Offer, id plan.ServiceID, at calendar.Span, outsideOffers bool) bool {
 	return sched.offerOf(offer, id).bookable.Holds(at.From, at.To) ||
-		forTicket && sched.day.Bookable(plan.Offer{WhenOpen: true}, id).Holds(at.From, at.To)
+		outsideOffers && sched.day.Bookable(plan.Offer{WhenOpen: true}, id).Holds(at.From, at.To)
 }
 
 func (sched *schedule) hoursOf(id plan.ServiceID) plan.PlannedHours {

@@ -119,7 +119,7 @@ func (s *State) slotFor(q *queue.State, b Booking, search Search, minutes int, n
 			isWanted := slot.At == b.At && (minutes == 0 || minutes == slot.Minutes)
 			if isWanted && schedule.fits(schedule.poolOf(q, offer, b.Service), slot) && s.fitsAlso(q, schedule, search, &slot, now) {
 				b.Desk, b.Extra, b.Despite = slot.Desk, false, nil
-				b.Minutes, b.Online, b.ForTicket = slot.Minutes, slot.Online, schedule.replacesTicket(offer, slot)
+				b.Minutes, b.Online, b.OutsideOffers = slot.Minutes, slot.Online, schedule.replacesTicket(offer, slot)
 				return b, nil
 			}
 		}

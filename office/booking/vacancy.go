@@ -22,7 +22,7 @@ func (s *State) vacancyOf(q *queue.State, b Booking, now queue.Moment) (Vacancy,
 	}
 	v := Vacancy{Place: Booking{
 		ID: b.ID, Service: b.Service, Also: b.Also, At: b.At, Minutes: b.Minutes, Online: b.Online,
-		Desk: b.Desk, ForTicket: b.ForTicket, Extra: b.Extra, Despite: b.Despite,
+		Desk: b.Desk, OutsideOffers: b.OutsideOffers, Extra: b.Extra, Despite: b.Despite,
 	}}
 	unblocked := q.Plan.On(s.Zone.Date(b.At)).Only(func(e *plan.CalendarEntry) bool { return e.What != plan.Away || !e.During.Valid() })
 	v.Desks = s.emptySchedule(&q.Plan, unblocked).deskIDs(b)
