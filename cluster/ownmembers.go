@@ -18,7 +18,7 @@ type ownMembers struct {
 	addresses func() []string
 }
 
-// Consult names the members that are asked before the machine follows a tentative incarnation. Once
+// Consult names the members that are asked before the machine follows a restored incarnation. Once
 // ctx has ended, it follows none. Like Outlasted, this counts only after RememberIn.
 func (i *Identity) Consult(ctx context.Context, addresses func() []string) {
 	i.ownMembers.Store(&ownMembers{ctx, addresses})
@@ -29,7 +29,7 @@ func (i *Identity) Consult(ctx context.Context, addresses func() []string) {
 // answer is right.
 func (i *Identity) ownMembersOutlasted(in joining.Incarnation) bool {
 	members := i.ownMembers.Load()
-	if !in.Tentative || members == nil || i.workRecord.Load() == nil {
+	if !in.Restored() || members == nil || i.workRecord.Load() == nil {
 		return false
 	}
 	ctx, cancel := context.WithCancel(members.ctx)

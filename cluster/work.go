@@ -15,6 +15,7 @@ import (
 // A restore cannot see an office that is on another network, as when somebody rehearses it. Its incarnation is
 // then tentative. Each machine records the periods (spells) in which its office worked, and does not follow a
 // tentative incarnation if the office went on working after that began: the office has then outlasted it.
+// A restore that was forced on an office is outlasted too, but only by work after forcedRestoreTerm.
 
 const (
 	workCheckInterval = time.Second
@@ -24,6 +25,9 @@ const (
 	// minLongSpell is how long old machines that are switched on after a restore may work together
 	// before they meet the restored office, and still follow it.
 	minLongSpell = 2 * time.Minute
+	// forcedRestoreTerm is how much later work a forced restore may replace. Whoever forced it gave up the office as
+	// it was then. A day leaves time to start the computer, and covers clocks in the wrong zone.
+	forcedRestoreTerm = 24 * time.Hour
 )
 
 // Spell is a period in which a machine was in contact with a working office, by its own clock.
@@ -37,10 +41,13 @@ type Spell struct {
 func (s Spell) isLong() bool { return s.Until.Sub(s.From) >= minLongSpell }
 
 // outlasts reports whether the office was working when a tentative incarnation began, or had a long spell
-// afterwards.
+// afterwards. Against a forced restore only a long spell after its term counts.
 func (s Spell) outlasts(in joining.Incarnation) bool {
-	if !in.Tentative || s.Origin == in.Machine || s.From.IsZero() {
+	if !in.Restored() || s.Origin == in.Machine || s.From.IsZero() {
 		return false
+	}
+	if !in.Tentative {
+		return s.isLong() && min(s.Until.Sub(in.Began), s.Until.Sub(in.Sighted)) > forcedRestoreTerm
 	}
 	startedBefore, endedAfter := s.From.Before(in.Began), s.Until.After(in.Began.Add(time.Second)) // Began is in whole seconds
 	return startedBefore && s.Open || endedAfter && (startedBefore || s.isLong())
@@ -144,7 +151,7 @@ func (i *Identity) KeepApart() error {
 // Apart reports whether KeepApart is in force. A record that cannot be read counts, since only a copy has one.
 func (i *Identity) Apart() bool {
 	w, in := i.workRecord.Load(), i.Incarnation()
-	if w == nil || !in.Tentative {
+	if w == nil || !in.Restored() {
 		return false
 	}
 	origin, err := w.apartOrigin.Load()

@@ -39,6 +39,34 @@ func TestWhoFollowsARestore(t *testing.T) {
 	}
 }
 
+func TestWhoFollowsAForcedRestore(t *testing.T) {
+	const day = 24 * time.Hour
+	began := time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
+	spell := func(from, until time.Duration) Spell { return Spell{From: began.Add(from), Until: began.Add(until)} }
+	for name, c := range map[string]struct {
+		spell    Spell
+		sighted  time.Time
+		declines bool
+	}{
+		"worked until the next morning":         {spell(-day, 20*time.Hour), began, false},
+		"just switched on months later":         {spell(90*day, 90*day+time.Minute), began, false},
+		"its clock is ahead":                    {spell(89*day, 90*day+time.Hour), began.Add(90 * day), false},
+		"stood still for long, and works again": {spell(0, time.Hour), began.Add(-9 * day), false},
+		"worked with the restored office":       {Spell{Origin: "fresh", From: began, Until: began.Add(90 * day)}, began, false},
+		"worked on for over a day":              {spell(-day, day+time.Hour), began, true},
+		"an earlier release has just forced it": {spell(-day, time.Hour), time.Time{}, false},
+		"an earlier release forced it long ago": {spell(89*day, 90*day), time.Time{}, true},
+	} {
+		in := joining.Incarnation{Number: 1, Machine: "fresh", Began: began, Backup: began.Add(-day), Sighted: c.sighted}
+		if Outlasted(in, []Spell{c.spell}) != c.declines {
+			t.Errorf("%s: it declines: %v", name, !c.declines)
+		}
+		if in.Backup = (time.Time{}); Outlasted(in, []Spell{c.spell}) {
+			t.Errorf("%s: it declines a rescue", name)
+		}
+	}
+}
+
 func TestALongSpellOutlivesTheProgram(t *testing.T) {
 	data, now := t.TempDir(), time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
 	first := &Identity{Clock: func() time.Time { return now }}

@@ -37,6 +37,9 @@ type Incarnation struct {
 	// Tentative marks a restore that found no trace of the office, which may still be working elsewhere. Machines
 	// whose office went on working do not follow it.
 	Tentative bool
+	// Sighted is when the office that a forced restore found had last worked, by that office's clocks. Earlier
+	// releases do not record it.
+	Sighted time.Time
 
 	// Name and Backup are set only by a restore. The old machines cannot know them from their own data.
 	Name   string    // of the machine
@@ -87,6 +90,8 @@ func (a Authority) signIncarnation(i Incarnation) (Incarnation, error) {
 	var marks []string
 	if i.Tentative {
 		marks = []string{tentativeMark}
+	} else if !i.Sighted.IsZero() {
+		marks = []string{strconv.FormatInt(i.Sighted.UnixMilli(), 10)}
 	}
 	var name, backup []string
 	if !i.Backup.IsZero() {
@@ -118,6 +123,9 @@ func (a Authority) signIncarnation(i Incarnation) (Incarnation, error) {
 
 // First reports whether i is an office's initial incarnation.
 func (i Incarnation) First() bool { return i.Number == 0 }
+
+// Restored reports whether i began from a backup, and not with a rescue.
+func (i Incarnation) Restored() bool { return i.Tentative || !i.Backup.IsZero() }
 
 // Keeps returns the time up to which the incarnation has the data of the previous one. A rescue by an earlier
 // release does not record that, and counts as having lost nothing.
@@ -186,6 +194,9 @@ func IncarnationAmong(certs []*x509.Certificate) (Incarnation, error) {
 		case i.First():
 			i = Incarnation{Number: number, Machine: c.Subject.CommonName, Began: c.NotBefore, serial: c.SerialNumber}
 			i.Addresses, i.Tentative = c.Subject.StreetAddress, slices.Contains(c.Subject.Locality, tentativeMark)
+			if sighted, err := strconv.ParseInt(strings.Join(c.Subject.Locality, ""), 10, 64); err == nil {
+				i.Sighted = time.UnixMilli(sighted)
+			}
 			if made, err := strconv.ParseInt(strings.Join(c.Subject.PostalCode, ""), 10, 64); err == nil {
 				i.Name, i.Backup = strings.Join(c.Subject.Province, ""), time.UnixMilli(made)
 			}

@@ -84,10 +84,10 @@ func (m *Member) standApart(rival cluster.Sighting) {
 }
 
 // sightSilentMembers asks the members that do not answer this leader for their cluster.Sighting. It does nothing
-// unless this member leads a tentative incarnation.
+// unless this member leads a restored incarnation.
 func (m *Member) sightSilentMembers(ctx context.Context) (all []cluster.Sighting) {
 	id := m.cfg.Identity
-	if !id.Incarnation().Tentative || !m.isLeader() {
+	if !id.Incarnation().Restored() || !m.isLeader() {
 		return nil
 	}
 	var asking sync.WaitGroup

@@ -120,6 +120,11 @@ func (r Restoring) nextIncarnation(h backup.Header, s *machines.State) (joining.
 	next := joining.Incarnation{Number: number, Began: r.Now, Addresses: r.Addresses, Tentative: !overrides}
 	for _, sighting := range remains {
 		next.Number = max(next.Number, sighting.Incarnation+1)
+		for _, spell := range sighting.Spells {
+			if overrides && spell.Until.After(next.Sighted) {
+				next.Sighted = spell.Until
+			}
+		}
 	}
 	return next, err
 }

@@ -329,14 +329,14 @@ func TestInsistingOverridesOnlyAnOfficeThatAnswers(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
 		text := backedUp(t, o.w)
-		months := []cluster.Spell{{From: time.Now().AddDate(0, 3, 0), Until: time.Now().AddDate(0, 3, 1)}}
+		soon := []cluster.Spell{{From: time.Now().Add(time.Hour), Until: time.Now().Add(2 * time.Hour)}}
 		for isUnplugged, network := range map[bool]cluster.Network{true: unplugged{}, false: nil} {
 			spare, err := o.restore(text, member.Restoring{Anyway: true, Network: network})
 			if err != nil {
 				t.Fatal(err)
 			}
 			in, err := joining.Known(spare.Dir)
-			if stays := cluster.Outlasted(in, months); err != nil || stays != isUnplugged {
+			if stays := cluster.Outlasted(in, soon); err != nil || stays != isUnplugged {
 				t.Errorf("unplugged: %v; the office keeps its data: %v, %v", isUnplugged, stays, err)
 			}
 		}
