@@ -80,8 +80,12 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 	fmt.Printf("The office is restored on this machine.\n%s\n"+
 		"What was done after that is lost. Start this machine with \"okienko-member run\", and then the others: they follow\n"+
 		"by themselves. Remove the machines that are gone, again if that was done after the backup, and choose a backup folder.\n"+
+		"Re-enter calendar entries and blocked time newer than the backup. Until then, those times can be booked.\n"+
 		"Type the mail password and the SMS token again. Residents' addresses and numbers come back only from an old machine that had them.\n",
 		backupSummary(h, s, lacks))
+	if anyway {
+		fmt.Println("Start it within 24 hours. An office that has worked later does not follow it.")
+	}
 	if len(silent) > 0 {
 		warnOfSilent(silent, m.Data)
 	}
