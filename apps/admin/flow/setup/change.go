@@ -97,7 +97,7 @@ func (c *comparison) mainFields(l list, j int) (all []Change) {
 	what, name := l.fullName(c.new, j, c.lang), say(c.lang, l.row(c.new, j, c.lang).Text)
 	for k, f := range l.form(c.new, j) {
 		isUnset := f.kind == checkField && f.chosen(c.new)[0] == yesID(false) || f.isGrid && f.chosen(c.new)[0] == ""
-		if f.rare || f.label == offeredField || f.label == accessField && !c.new.Services[j].ByAppointment || f.lang != "" && f.lang != c.new.Lang() || isUnset {
+		if f.rare || f.label == offeredField || f.label == seasonField || f.label == accessField && !c.new.Services[j].ByAppointment || f.lang != "" && f.lang != c.new.Lang() || isUnset {
 			continue
 		}
 		text := f.displayText(c.new, c.lang)

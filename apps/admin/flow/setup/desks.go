@@ -29,7 +29,8 @@ func desksList() list {
 			department.choose = func(p *plan.Plan, id string) { moveDesk(p, i, plan.DepartmentID(id)) }
 			selectMany(f, "services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Services })
 			f.rare = len(p.Halls) == 1 && len(at(p, i).Halls) == 1
-			selectMany(f, "halls", hallOptions, func(p *plan.Plan) *[]plan.HallID { return &at(p, i).Halls })
+			halls := selectMany(f, "halls", hallOptions, func(p *plan.Plan) *[]plan.HallID { return &at(p, i).Halls })
+			halls.choose = func(p *plan.Plan, id string) { toggleHall(p, i, plan.HallID(id)) }
 			f.rare = true
 			f.floor(deskLocator(i))
 			f.names("spoken", func(p *plan.Plan) *plan.Names { return &at(p, i).Spoken })

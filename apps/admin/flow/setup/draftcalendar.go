@@ -8,8 +8,8 @@ import (
 	"okienko/office/queue"
 )
 
-// Nobody edits a draft's calendar. It is always what the office would have after adopting the draft, and is worked
-// out anew whenever either changes.
+// A draft's calendar is always what the office would have after adopting the draft, and is worked out anew whenever
+// either changes. Of edits to it, only those that keepSeasons takes over last.
 
 // FileCalendar is the calendar of a loaded file, which the office merges with its own.
 type FileCalendar struct {

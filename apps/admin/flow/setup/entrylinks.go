@@ -64,9 +64,6 @@ func (pb *pageBuilder) entryLinks(l list, i int) {
 	}
 	isService := l.kind == "service"
 	if edit.IsNew(l.key(&pb.draft, i)) { // an entry can name only what the office has
-		if isService && pb.base.Revision > 0 {
-			pb.SmallPrint(phrase.T("usual.season_later"))
-		}
 		return
 	}
 	var links []screen.Item

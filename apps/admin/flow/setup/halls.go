@@ -25,8 +25,7 @@ func hallsList() list {
 			f.names("name", func(p *plan.Plan) *plan.Names { return &at(p, i).Name })
 			f.site(p, func(p *plan.Plan) *plan.SiteID { return &at(p, i).Site })
 			f.selectDesks("called_from", func(p *plan.Plan, d *plan.Desk) bool { return d.CallsInto(at(p, i).ID) }, func(p *plan.Plan, desk int, _ bool) {
-				d := &p.Desks[desk]
-				d.Halls = toggled(d.Halls, at(p, i).ID, hallOptions(p))
+				toggleHall(p, desk, at(p, i).ID)
 			})
 			f.sound(func(p *plan.Plan) *plan.Hall { return at(p, i) })
 			return f.fields
@@ -58,6 +57,15 @@ func hallsList() list {
 		edit.CallNear(p, p.Halls[len(p.Halls)-1].Site)
 	}
 	return l
+}
+
+// toggleHall adds a hall to a desk's or removes it. One that was put first, as the place to wait, stays first.
+func toggleHall(p *plan.Plan, desk int, id plan.HallID) {
+	d := &p.Desks[desk]
+	before, inPlanOrder := d.Halls, toggled(d.Halls, "", hallOptions(p))
+	if d.Halls = toggled(before, id, hallOptions(p)); !slices.Equal(before, inPlanOrder) && d.CallsInto(before[0]) {
+		d.Halls = slices.Concat(before[:1], toggled(d.Halls, before[0], hallOptions(p)))
+	}
 }
 
 func desksCalling(p *plan.Plan, id plan.HallID) (all []plan.Desk) {

@@ -270,6 +270,7 @@ func (m *Model) editDraft(change func(*plan.Plan)) {
 	change(&p)
 	exceptions.FollowWeek(&m.base, &m.draft, &p)
 	m.followOpeningHours(&p)
+	m.keepSeasons(&p)
 	m.draft, m.validation, m.untyped = m.withCalendar(p), validation{}, untypedDraft{}
 }
 

@@ -36,6 +36,7 @@ func servicesList() list {
 			f.number("minutes", func(p *plan.Plan) *int { return &at(p, i).Minutes })
 			f.access(i)
 			f.offered(p, i)
+			f.season(p, i)
 			f.selectDesks("served_at", func(p *plan.Plan, d *plan.Desk) bool { return d.Offers(at(p, i).ID) }, func(p *plan.Plan, desk int, on bool) {
 				if id := at(p, i).ID; on {
 					edit.Serve(p, desk, id)

@@ -1,0 +1,76 @@
+package setup
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/calendartext"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+	"okienko/office/queue"
+)
+
+// A new service's days are an entry of the calendar. The draft brings it, so the office gets both at once.
+const (
+	seasonField  = "season"
+	seasonPrefix = "first-season-" // begins the entry's ID
+)
+
+func isDraftSeason(e plan.CalendarEntry) bool {
+	return e.Version == 0 && strings.HasPrefix(string(e.ID), seasonPrefix)
+}
+
+func draftSeasons(p *plan.Plan) []plan.CalendarEntry {
+	return slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return !isDraftSeason(e) })
+}
+
+// season adds the field for the days of service i, until the office has it. The review tells of them by compareEntries.
+func (f *form) season(p *plan.Plan, i int) {
+	only := []plan.ServiceID{p.Services[i].ID}
+	isOwn := func(e plan.CalendarEntry) bool { return isDraftSeason(e) && slices.Equal(e.Who.Services, only) }
+	if !edit.IsNew(string(only[0])) && !slices.ContainsFunc(p.Calendar, isOwn) {
+		return
+	}
+	f.add(seasonField, field{
+		minLevel: plan.StaffLevel, isMirror: true, emptyKey: "offered.from_today", parseErrorKey: "dates.fault_days",
+		get: func(p *plan.Plan) string {
+			if at := slices.IndexFunc(p.Calendar, isOwn); at >= 0 {
+				return calendartext.WriteWhen(calendartext.When{Period: p.Calendar[at].When}, p.Lang())
+			}
+			return ""
+		},
+		set: func(p *plan.Plan, text string, today calendar.Date) bool {
+			p.Calendar = slices.DeleteFunc(p.Calendar, isOwn)
+			when, ok := calendartext.ReadWhen(text, today)
+			if isEmpty := strings.TrimSpace(text) == ""; isEmpty || !ok || when.During.Valid() || when.Period.EndsBefore(today) {
+				return isEmpty
+			}
+			p.Calendar = append(p.Calendar, plan.CalendarEntry{ID: seasonPrefix, What: plan.OfferedOnly, When: when.Period, Who: plan.Subjects{Services: only}})
+			return true
+		},
+	})
+}
+
+// keepSeasons makes the draft bring the seasons that an edited copy of it has.
+func (m *Model) keepSeasons(edited *plan.Plan) {
+	seasons := draftSeasons(edited)
+	if slices.EqualFunc(seasons, draftSeasons(&m.draft), queue.SameEntry) {
+		return
+	}
+	for i := range seasons {
+		for n := int64(m.now); seasons[i].ID == seasonPrefix; n++ { // the time keeps it apart from a colleague's
+			id := plan.EntryID(seasonPrefix + strconv.FormatInt(n, 36))
+			if _, isTaken := edited.Entry(id); !isTaken {
+				seasons[i].ID = id
+			}
+		}
+	}
+	written := FileCalendar{m.base.Calendar, m.base.CalendarVersion}
+	if m.fileCalendar != nil {
+		written = *m.fileCalendar
+	}
+	written.Entries = append(slices.DeleteFunc(slices.Clone(written.Entries), isDraftSeason), seasons...)
+	m.fileCalendar = &written
+}

@@ -1,0 +1,76 @@
+package setup
+
+import (
+	"slices"
+	"testing"
+
+	"okienko/internal/text/calendartext"
+	"okienko/office/plan"
+)
+
+// addSeasonal adds a service for six weeks, four weeks ahead, and returns the field of its days.
+func (w *manager) addSeasonal(name string) string {
+	w.open("services")
+	w.press(addID + "services")
+	path := itemPath("services", len(w.m.draft.Services)-1)
+	w.write(path+".season", calendartext.Date(inWeeks(4).Bounds().From)+"-"+calendartext.Date(inWeeks(10).Bounds().From))
+	w.write(path+".name.pl", name)
+	return path + ".season"
+}
+
+func TestANewServiceArrivesWithItsSeason(t *testing.T) {
+	for name, meanwhile := range map[string]func(*manager){
+		"at once":             func(*manager) {},
+		"after a restart":     func(w *manager) { w.reopen(); w.withLevel(plan.StaffLevel).open("services") },
+		"after a colleague's": func(w *manager) { w.replaceFirst(); w.hear() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := withColleague(t)
+			w.addSeasonal("Dodatek")
+			w.addSeasonal("Bon")
+			meanwhile(w)
+			w.apply()
+			p := &w.office.Queue.Plan
+			for weeks, want := range map[int]bool{0: true, 4: false, 10: false, 11: true} {
+				for _, id := range []plan.ServiceID{"dodatek", "bon"} {
+					if got := p.On(inWeeks(weeks).Bounds().From).Service(id).Why; (got == plan.OutOfSeason) != want {
+						t.Errorf("%s in %d weeks: got %v, want out of season: %t", id, weeks, got, want)
+					}
+				}
+			}
+			if len(p.Calendar) != 4 || w.m.Changed() {
+				t.Errorf("got %+v and a draft: %t, want the colleague's two entries, two seasons and none", p.Calendar, w.m.Changed())
+			}
+		})
+	}
+}
+
+func TestASeasonMustBeDaysToComeOrEmpty(t *testing.T) {
+	w := withColleague(t)
+	id := w.addSeasonal("Dodatek")
+	for _, text := range []string{"zimą", "1-5.02.2020", "24.12 8:00-12:00"} {
+		if w.write(id, text); !w.m.hasProblems() {
+			t.Errorf("%q is taken, want it refused", text)
+		}
+	}
+	w.write(id, "")
+	w.apply()
+	w.wantCalendar("first", "leave")
+}
+
+func TestASeasonGoesWithItsNewService(t *testing.T) {
+	w := withColleague(t)
+	id := w.addSeasonal("Dodatek")
+	w.m.removeItem(servicesList(), len(w.m.draft.Services)-1)
+	w.press(addID + "services")
+	if got := w.block(id).Value; got != "" {
+		t.Errorf("the next new service has the days %q, want none", got)
+	}
+}
+
+func TestAFurtherHallLeavesThePlaceToWait(t *testing.T) {
+	p := plan.Plan{Halls: []plan.Hall{{ID: "main"}, {ID: "up"}, {ID: "cafe"}}, Desks: []plan.Desk{{Halls: []plan.HallID{"up", "main"}}}}
+	if toggleHall(&p, 0, "cafe"); !slices.Equal(p.Desks[0].Halls, []plan.HallID{"up", "main", "cafe"}) {
+		t.Errorf("got %v, want upstairs still first", p.Desks[0].Halls)
+	}
+}
