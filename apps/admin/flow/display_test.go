@@ -111,3 +111,22 @@ func TestTheSoundIsTriedBesideItsVolume(t *testing.T) {
 		t.Errorf("got %+v and revision %d, want a second trial without a second save", g.orders, g.s.Queue.Plan.Revision)
 	}
 }
+
+func TestThePlaceToWaitIsSaidAtTheDisplay(t *testing.T) {
+	g := settingUpGate(t, office.Level, "hall", "annex")
+	if _, asked := g.m.Page().Block("wait_here"); asked {
+		t.Error("it is asked although no desk calls in two halls")
+	}
+	p := &g.s.Queue.Plan
+	desk, usual := p.Desks[0].ID, p.Halls[0].ID
+	p.Revision, p.Desks[0].Halls = p.Revision+1, []plan.HallID{usual, "annex"}
+	g.tell(feed.News{State: g.s, Now: g.now})
+	for _, want := range []plan.HallID{"annex", usual} {
+		g.picks("wait_here", string(desk))
+		g.does(nextID)
+		if got := g.s.Queue.Plan.Desks[0].Halls; len(got) != 2 || got[0] != want {
+			t.Fatalf("got the halls %v, want both, and %s first", got, want)
+		}
+		g.press("screen_settings")
+	}
+}

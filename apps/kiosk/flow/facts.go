@@ -162,13 +162,23 @@ func entryOn(p *plan.Plan, day plan.Day, service plan.Service) entry {
 		if e.hasOtherAddress || len(d.Halls) == 0 || e.hall != (plan.Names{}) && !d.Offers(service.ID) {
 			continue
 		}
-		hall, _ := p.Hall(d.Halls[0])
+		hall, _ := p.Hall(waitingHall(d, desks, service.ID))
 		e.hall, e.hallSpeaks = hall.Name, hall.Announce != plan.ChimeOnly
 		if d.Offers(service.ID) { // a stand-in's hall counts only if there is no other
 			break
 		}
 	}
 	return e
+}
+
+// waitingHall returns the first of a desk's halls into which all the service's own desks call, or else its first.
+func waitingHall(d plan.Desk, desks []plan.Desk, service plan.ServiceID) plan.HallID {
+	for _, hall := range d.Halls {
+		if !slices.ContainsFunc(desks, func(o plan.Desk) bool { return o.Offers(service) && !o.CallsInto(hall) }) {
+			return hall
+		}
+	}
+	return d.Halls[0]
 }
 
 // withOffer returns the entry updated with an offer.

@@ -90,6 +90,7 @@ func (pb *pageBuilder) settingsPage() {
 	}
 	pb.UseRightColumn()
 	pb.litChoice()
+	pb.waitHereChoice()
 	pb.soundFields()
 	pb.FooterButton(pb.Back(pb.leaveForm), page.BackKey)
 	if len(pb.copyToUnitCommands(f.Settings)) > 0 {

@@ -62,17 +62,20 @@ func (m *Model) hallCommand(h plan.Hall) queue.AdoptPlan {
 	return queue.AdoptPlan{Plan: p}
 }
 
-// soundCommands returns the command that saves the form's sound, if that has changed.
+// soundCommands returns the command that saves the form's sound and who waits in its hall, if either has changed.
 func (m *Model) soundCommands() ([]office.Command, faults) {
 	hall, sounds := m.soundingHall()
 	if !sounds {
 		return nil, nil
 	}
 	changed, wrong := withSound(hall, m.settings.sound.typed)
-	if changed == hall {
+	desks, waitsElsewhere := withWaiting(m.plan.Desks, hall.ID, m.settings.sound.typed)
+	if changed == hall && !waitsElsewhere {
 		return nil, wrong
 	}
-	return []office.Command{m.hallCommand(changed)}, wrong
+	c := m.hallCommand(changed)
+	c.Plan.Desks = desks
+	return []office.Command{c}, wrong
 }
 
 func (pb *pageBuilder) soundFields() {
