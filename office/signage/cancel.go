@@ -16,6 +16,8 @@ const CancelLevel = 17
 type Cancelled struct {
 	At   queue.Moment `json:"at,omitempty"`   // when the whole item was cancelled
 	Rows *List[Event] `json:"rows,omitempty"` // of a programme, each until it is over
+
+	Renamed *List[Renaming] `json:"renamed,omitempty"` // each goes with its mark
 }
 
 // CanBeCancelled reports whether an item of this kind can be cancelled as a whole. A programme is cancelled by rows.
@@ -92,14 +94,14 @@ func (c CancelItems) marks(s *State, i Item, rows []Event, now queue.Moment) (Ca
 	case i.Phase == Deleted, i.Live == nil && !c.Restore:
 		return marks, refuse(WrongPhase)
 	case len(rows) > 0:
-		lists := s.programmes(i.editions())
+		lists := append(s.programmes(i.editions()), marks.keptRows())
 		for _, row := range rows {
 			forms := formsOf(row, lists)
 			if len(forms) == 0 {
 				return marks, refuse(ItemChanged)
 			}
 			if marks = marks.withoutRows(forms, lists); !c.Restore {
-				marks.Rows = ListOf(slices.Concat(marks.Rows.All(), forms)...)
+				marks.Rows, marks.Renamed = ListOf(slices.Concat(marks.Rows.All(), forms)...), i.Cancelled.Renamed
 			}
 		}
 		if marks = marks.withinLimit(lists); len(marks.Rows.All()) > MaxCancelledRows {

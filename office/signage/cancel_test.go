@@ -257,3 +257,17 @@ func TestCancellingChangesOnlyMarksAndEditingChangesNone(t *testing.T) {
 		})
 	})
 }
+
+func TestTheFilesOfACancelledPosterEndWithIt(t *testing.T) {
+	s := newScene(t)
+	s.publish("a", picture("a"))
+	s.must(s.cancelling("a"))
+	item, screen := s.stored("a"), s.query("foyer", s.now).Screen
+	end := item.End(item.Live)
+	if len(s.Signage.FilesFor(screen, end-1)) != 1 || len(s.Signage.EndedFiles(end-1)) != 0 {
+		t.Error("the file ends while the poster hangs")
+	}
+	if len(s.Signage.FilesFor(screen, end)) != 0 || len(s.Signage.EndedFiles(end)) != 1 {
+		t.Error("the file is in use after the poster has left")
+	}
+}

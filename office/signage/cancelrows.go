@@ -83,6 +83,7 @@ func withMark(marks []Event, row Event) []Event {
 
 func (c Cancelled) withoutMarks(match func(Event) bool) Cancelled {
 	c.Rows = ListOf(without(c.Rows.All(), match)...)
+	c.Renamed = ListOf(without(c.Renamed.All(), func(r Renaming) bool { return !r.Marked.isIn(c.Rows.All()) })...)
 	return c
 }
 
@@ -132,7 +133,8 @@ func (s *State) followRows(source Source, before []Event) {
 		if !slices.ContainsFunc(v.editions(), func(p *Post) bool { return p.Content.Source == source.ID }) {
 			return v.Cancelled
 		}
-		return v.Cancelled.following(before, source.Data.Events).withinLimit(s.programmes(v.editions()))
+		after := source.Data.Events
+		return v.Cancelled.following(before, after).withRenamings(before, after).withinLimit(s.programmes(v.editions()))
 	})
 }
 
@@ -167,6 +169,7 @@ func (i Item) firstMarkEnds() (ends queue.Moment) {
 func (c Cancelled) marked(rows []Event) []Event {
 	rows = slices.Clone(rows)
 	for n := range rows {
+		rows[n] = c.asMarked(rows[n], rows)
 		rows[n].Cancelled = rows[n].isIn(c.Rows.All())
 	}
 	return rows

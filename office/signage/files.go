@@ -47,7 +47,7 @@ func (s *State) EndedFiles(now queue.Moment) []File {
 		}
 		for _, p := range posts {
 			for _, f := range p.Content.Files() {
-				inUse[f] = inUse[f] || p.Schedule.Until == 0 || p.Schedule.Until > now
+				inUse[f] = inUse[f] || i.End(p) == 0 || i.End(p) > now
 			}
 		}
 	}
@@ -96,7 +96,7 @@ func (s *State) upcomingItems(screen Screen, now queue.Moment) []Item {
 		if i.Live == nil || screen.Settings.Layout == QueueAlone || !i.Live.Audience.Includes(screen) {
 			return true
 		}
-		end := earlier(i.Live.Schedule.Until, i.Live.Consent.Until)
+		end := earlier(i.End(i.Live), i.Live.Consent.Until)
 		return end != 0 && end <= now
 	})
 	slices.SortStableFunc(items, func(a, b Item) int { return cmp.Compare(a.Live.Schedule.From, b.Live.Schedule.From) })

@@ -10,10 +10,12 @@ var withoutAccents = strings.NewReplacer("ą", "a", "ć", "c", "ę", "e", "ł", 
 
 // isRespelled reports whether two titles differ only in capitals, accents, punctuation and slips of the keys.
 func isRespelled(a, b string) bool {
-	words := func(title string) []string {
-		return strings.FieldsFunc(withoutAccents.Replace(strings.ToLower(title)), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-	}
-	return strings.Join(words(a), "") == strings.Join(words(b), "") || slices.EqualFunc(words(a), words(b), isSlip)
+	one, other := titleWords(a), titleWords(b)
+	return strings.Join(one, "") == strings.Join(other, "") || slices.EqualFunc(one, other, isSlip)
+}
+
+func titleWords(title string) []string {
+	return strings.FieldsFunc(withoutAccents.Replace(strings.ToLower(title)), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
 // isSlip reports whether two words differ by at most one letter, or by two that have changed places. In a number or a

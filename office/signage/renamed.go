@@ -1,0 +1,93 @@
+package signage
+
+import "slices"
+
+// Renaming is a row that a source without identities has put where a cancelled one with a like title was. It may be the
+// same event or another, so screens neither invite to it nor call it cancelled: they keep the row that the editor marked.
+type Renaming struct {
+	Marked Event `json:"marked"`
+	Row    Event `json:"row"`
+}
+
+// renamedTo returns the only new row that has taken the time and place of one that is gone, under a like title.
+func (e Event) renamedTo(before, after []Event) (Event, bool) {
+	isAlike := func(row Event) bool {
+		return (e.ID == "" || row.ID == "") && e.From == row.From && e.Place == row.Place && sharesWords(e, row)
+	}
+	continuesAnother := func(row Event) bool {
+		return slices.ContainsFunc(before, func(old Event) bool {
+			next, found := old.successor(before, after)
+			return found && next.isSameRow(row)
+		})
+	}
+	added := without(after, func(row Event) bool { return !isAlike(row) || continuesAnother(row) })
+	// If neighbours were renamed too, the row must be nearer to this one than to them.
+	added = without(added, func(row Event) bool {
+		return slices.ContainsFunc(before, func(old Event) bool {
+			return old.From == e.From && old.Place == e.Place && !old.isSameRow(e) && !old.isIn(after) &&
+				len(commonWords(old, row)) >= len(commonWords(e, row))
+		})
+	})
+	if len(added) != 1 {
+		return Event{}, false
+	}
+	return added[0], true
+}
+
+func (e Event) words() []string {
+	name, _ := e.Name()
+	return titleWords(name)
+}
+
+func commonWords(a, b Event) []string {
+	others := b.words()
+	return without(a.words(), func(word string) bool { return !slices.Contains(others, word) })
+}
+
+// sharesWords reports whether two titles have a longer word in common, or one has all words of the other.
+func sharesWords(a, b Event) bool {
+	common := commonWords(a, b)
+	return slices.ContainsFunc(common, func(word string) bool {
+		return len([]rune(word)) > 3 || len(common) == min(len(a.words()), len(b.words()))
+	})
+}
+
+// withRenamings notes what a source's new answer has made of cancelled rows. A mark has at most one renaming.
+func (c Cancelled) withRenamings(before, after []Event) Cancelled {
+	for n, shown := range c.marked(before) {
+		if !shown.Cancelled {
+			continue
+		}
+		row, found := before[n].successor(before, after)
+		if !found {
+			row, found = before[n].renamedTo(before, after)
+		}
+		if found {
+			all := without(c.Renamed.All(), func(r Renaming) bool { return r.Marked.isSameRow(shown) })
+			if shown.Cancelled = false; !row.isIn(c.Rows.All()) && !shown.isIn(after) {
+				all = append(slices.Clone(all), Renaming{Marked: shown, Row: row})
+			}
+			c.Renamed = ListOf(all...)
+		}
+	}
+	return c
+}
+
+// asMarked gives one of a list's rows the wording under which it was cancelled, if it was renamed since.
+func (c Cancelled) asMarked(row Event, list []Event) Event {
+	for _, r := range c.Renamed.All() {
+		if r.Row.isSameRow(row) && r.Marked.isIn(c.Rows.All()) && !r.Marked.isIn(list) {
+			row.Title, row.Place = r.Marked.Title, r.Marked.Place
+			break
+		}
+	}
+	return row
+}
+
+// keptRows returns the cancelled rows that stand in for renamed ones.
+func (c Cancelled) keptRows() (rows []Event) {
+	for _, r := range c.Renamed.All() {
+		rows = append(rows, r.Marked)
+	}
+	return rows
+}
