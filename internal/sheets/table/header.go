@@ -26,7 +26,7 @@ func placeHeader(rows []row, names []string, line int) (top, depth int) {
 		return top, 0
 	}
 	first, minDepth := headerStart(rows, top)
-	if first == top && rows[top].isData(rows[top+1]) {
+	if first == top && rows[top].beginsData(rows[top+1:]) {
 		return top, 0
 	}
 	if narrow := narrowerTable(rows[:first]); narrow >= 0 {
@@ -45,12 +45,26 @@ func narrowerTable(rows []row) int {
 	return -1
 }
 
-// isData recognises the first row of cells that were copied without their headings.
+// beginsData recognises the first row of cells that were copied without their headings. The next row alone cannot tell,
+// since it may have a gap or a word such as "free" for its amount.
+func (r row) beginsData(below []row) bool {
+	const sampleRows = 5
+	hasUnit := slices.ContainsFunc(r.cells, func(c cell) bool { return c.isAmount() && c.symbols() != "" && !c.isSize() })
+	switch {
+	case !hasUnit && count(r.cells, cell.isNumber) > 1: // bare numbers may name columns, as those of bus lines do
+		return r.isData(below[0])
+	case hasUnit && usualCellCount(below) == 0: // no other row has a value yet
+		return true
+	}
+	return slices.ContainsFunc(below[:min(len(below), sampleRows)], r.isData)
+}
+
+// isData reports whether a row has figures like those of a later one.
 func (r row) isData(next row) bool {
 	figures := 0
 	for i, c := range r.cells {
 		below := next.at(i)
-		if c.isYear() && i > 0 || c.isNumber() != below.isNumber() || c.isNumber() && c.symbols() != below.symbols() {
+		if c.isYear() && i > 0 || c.isNumber() != below.isNumber() || c.isNumber() && !strings.EqualFold(c.symbols(), below.symbols()) {
 			return false
 		}
 		if c.isNumber() || timeOfDay.MatchString(c.text) && timeOfDay.MatchString(below.text) {

@@ -98,6 +98,11 @@ func (s Sheet) table(names []string, selection signage.Selection, r signage.Read
 	if s.isProse || len(f.body) == 0 {
 		return t, ErrNoTable
 	}
+	if shown := selection.Columns.Shown; len(f.header) == 0 && len(shown) > 1 && f.body[0].hasAllNames(shown) {
+		if agreed := s.frame(shown, r); len(agreed.body) > 0 { // a source keeps the headings that its editor has agreed to
+			f = agreed
+		}
+	}
 	f.takeOutLines(selection, r.Keep)
 	outline, firstLine := f.outline(), f.firstDataLine()
 	if len(sheets) > 1 {

@@ -10,11 +10,17 @@ import (
 // Separators are tried in this order: copied cells have tabs, and Polish has commas within its texts.
 const Separators = "\t;,|"
 
+// codeFence matches the lines around a table that was copied from a chat.
+var codeFence = regexp.MustCompile("(?m)^```[a-z]*$")
+
 func readText(text string) (Book, error) {
 	if strings.ContainsRune(text, 0) {
 		return nil, ErrNoTable
 	}
 	text = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n").Replace(text)
+	if strings.Contains(text, "```") {
+		text = codeFence.ReplaceAllString(text, "")
+	}
 	line := 1
 	if first, rest, _ := strings.Cut(text, "\n"); len(first) == len("sep=;") && strings.HasPrefix(first, "sep=") {
 		text, line = rest, 2
