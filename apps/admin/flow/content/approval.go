@@ -161,11 +161,23 @@ func buttonID(c signage.Command, usual string) string {
 
 // saveID is buttonID for saving. Whoever approves a post that is for none of her screens publishes nothing yet.
 func (ov *officeView) saveID(c signage.SaveItem, usual string) string {
-	isHers := func(v signage.Screen) bool { return slices.Contains(c.For.All(), v.Settings.Unit) }
-	if !c.WordsFirst && !slices.ContainsFunc(ov.screensOf(c.Post.Audience), isHers) {
+	if !c.WordsFirst && !ov.hasScreenIn(&c.Post, c.For.All()) {
 		return usual
 	}
 	return buttonID(c, usual)
+}
+
+func (ov *officeView) hasScreenIn(p *signage.Post, units []plan.UnitID) bool {
+	return slices.ContainsFunc(ov.screensOf(p.Audience), func(v signage.Screen) bool { return slices.Contains(units, v.Settings.Unit) })
+}
+
+// onlyPassesOn reports whether a command approves an item for none of its screens, which then waits for other units.
+func (ov *officeView) onlyPassesOn(c signage.Command, i signage.Item) bool {
+	a, approves := c.(signage.ApproveItem)
+	if !approves || a.For == nil || a.WordsFirst || ov.hasScreenIn(i.Post(), a.For.All()) {
+		return false
+	}
+	return slices.ContainsFunc(ov.signage.Awaited(ov.plan, i), func(u plan.UnitID) bool { return !slices.Contains(a.For.All(), u) })
 }
 
 // awaitsUser reports whether the user can approve an item now.

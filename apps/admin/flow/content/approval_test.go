@@ -132,3 +132,15 @@ func TestWhatIsForNoneOfHerScreensIsOnlySubmitted(t *testing.T) {
 	retitle(w, "submit")
 	w.Says("„Finał” czeka na zatwierdzenie.")
 }
+
+func TestAnApprovalForNoneOfHerScreensOnlyPassesTheItemOn(t *testing.T) {
+	w := contenttest.Open(t, true)
+	c := invitationOf("gok")
+	c.Post.Audience = signage.Audience{Units: []plan.UnitID{"cs"}}
+	c.Phase = signage.Published
+	w.Give(c)
+	w.SignIn(contenttest.Approver)
+	w.Press("withdraw", "hang_again")
+	w.Says("„Turniej” czeka na zatwierdzenie.")
+	equal(t, "the phase", w.Item("Turniej").Phase, signage.Submitted)
+}

@@ -166,8 +166,12 @@ func (pb *itemPages) command(id string, item signage.Item, c signage.Command) []
 	if pb.office.win.Forbids(c) != nil {
 		return nil
 	}
-	id = buttonID(c, id)
-	return []screen.Item{pb.button(id, func() { pb.sender.sendOrAsk(c, item.Ref(), pb.office.doneText(id, item.Post())) })}
+	done := string(signage.Submitted)
+	if !pb.office.onlyPassesOn(c, item) {
+		id = buttonID(c, id)
+		done = id
+	}
+	return []screen.Item{pb.button(id, func() { pb.sender.sendOrAsk(c, item.Ref(), pb.office.doneText(done, item.Post())) })}
 }
 
 func (pb *itemPages) itemActions(item signage.Item) (all []screen.Item) {
