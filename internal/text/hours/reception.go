@@ -2,6 +2,7 @@ package hours
 
 import (
 	"slices"
+	"time"
 
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -62,12 +63,59 @@ func (a Audience) invitesInVain(n Notice) bool {
 	return len(n.Services) > 0
 }
 
-// withReception narrows one day's hours to those of the appointments, if all of the notice's services share them.
-func (a Audience) withReception(n Notice) Notice {
-	day := a.Days.On(n.First)
-	hours := day.Reception(n.Services[0])
-	if n.First == n.Last && hours.Valid() && !slices.ContainsFunc(n.Services, func(id plan.ServiceID) bool { return day.Reception(id) != hours }) {
-		n.Hours = hours
+// reception words a notice with the hours of its appointments. It names none that do not hold for all its services.
+func (a Audience) reception(w writer, n Notice) string {
+	switch {
+	case n.entry != nil: // a season has them already
+		return w.what(n)
+	case n.isWeekly():
+		return w.newWeek(a.receptionByRule(n))
 	}
-	return n
+	var texts [7]string
+	var kinds []calendar.Span
+	found := make(map[time.Weekday]calendar.Span)
+	for i := range min(2*len(texts), n.First.DaysUntil(n.Last)+1) { // the first week may have a holiday
+		day := a.Days.On(n.First.AddDays(i))
+		if !day.Service(n.Services[0]).Hours.Valid() {
+			continue
+		}
+		weekday, hours := day.Date.Weekday(), sharedReception(day, n.Services)
+		if earlier, is := found[weekday]; is && earlier != hours {
+			return ""
+		}
+		if found[weekday], kinds = hours, append(kinds, hours); hours.Valid() {
+			texts[weekday] = w.hours(hours)
+		}
+	}
+	if len(slices.Compact(kinds)) == 1 && kinds[0].Valid() {
+		n.Hours = kinds[0]
+		return w.what(n)
+	}
+	return w.byWeekday(texts)
+}
+
+// receptionByRule narrows a notice's week to the appointments, and leaves out the open days that have none.
+func (a Audience) receptionByRule(n Notice) [7]change {
+	var cause plan.EntryID
+	if n.cause != nil {
+		cause = n.cause.ID
+	}
+	for i := range len(n.week) {
+		day := a.Days.On(n.First.AddDays(i)).UsualWith(cause)
+		if made := &n.week[day.Date.Weekday()]; made.hours.Valid() {
+			if made.hours = made.hours.Within(sharedReception(day, n.Services)); !made.hours.Valid() {
+				*made = change{isWorking: true}
+			}
+		}
+	}
+	return n.week
+}
+
+// sharedReception is zero unless all the services receive at the same hours.
+func sharedReception(day plan.Day, services []plan.ServiceID) calendar.Span {
+	hours := day.Reception(services[0])
+	if slices.ContainsFunc(services[1:], func(id plan.ServiceID) bool { return day.Reception(id) != hours }) {
+		return calendar.Span{}
+	}
+	return hours
 }

@@ -25,9 +25,13 @@ func TestASeasonNamesItsServicesOwnWeek(t *testing.T) {
 
 func TestOtherHoursInviteNobodyWhoNeedsAnAppointment(t *testing.T) {
 	for want, e := range map[string]entry{
-		"Friday, 11 June: Cash – open 10:00–12:00, by appointment only":                  {Who: cash, When: on("11.06")},
-		"14 June – 16 June: Cash – open 8:00–12:00 on working days, by appointment only": {Who: cash, When: on("14-16.06")},
-		"Friday, 11 June: Taxes – open 8:00–12:00":                                       {Who: taxes, When: on("11.06")},
+		"Friday, 11 June: Cash – open 10:00–12:00, by appointment only":           {Who: cash, When: on("11.06")},
+		"14 June – 25 June: Cash – Fridays open 10:00–12:00, by appointment only": {Who: cash, When: on("14-25.06")},
+		"17 June – 30 June: Cash – Fridays open 10:00–12:00, by appointment only": {Who: cash, When: calendar.Period{Days: on("14-30.06").Days, Weekdays: []time.Weekday{time.Thursday, time.Friday}}},
+		"From 14 June: Cash – Fridays open 10:00–12:00, by appointment only":      {Who: cash, When: since("14.06")},
+		"Monday, 14 June: Cash – by appointment only":                             {Who: cash, When: on("14.06")},
+		"14 June – 16 June: Cash – by appointment only":                           {Who: cash, When: on("14-16.06")},
+		"Friday, 11 June: Taxes – open 8:00–12:00":                                {Who: taxes, When: on("11.06")},
 	} {
 		e.What, e.Closes = plan.OtherHours, 12*60
 		days := withEntries(e)
@@ -36,5 +40,13 @@ func TestOtherHoursInviteNobodyWhoNeedsAnAppointment(t *testing.T) {
 		if got := toldAt(days, "10.06", 10); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestAServiceThatStaffBookKeepsItsOtherHours(t *testing.T) {
+	days := withEntries(entry{What: plan.OtherHours, Who: cash, When: on("14-16.06"), Closes: 12 * 60})
+	days.Plan.Services[0].ByAppointment, days.Plan.Appointments = true, nil
+	if got, want := toldAt(days, "10.06", 10), "14 June – 16 June: Cash – open 8:00–12:00 on working days, by appointment only"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
