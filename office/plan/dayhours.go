@@ -153,7 +153,7 @@ func (r *resolver) addStored() {
 		e := &CalendarEntry{Hours: hours, When: calendar.Period{Weekdays: everyWeekday}}
 		r.entries = append(r.entries, dayEntry{CalendarEntry: e, days: days, length: lengthOf(e, days), order: -1, depth: level, what: effectOf(hours)})
 	}
-	if why := r.stored.Why; why == calendar.ByClosure || why == calendar.BySpecial {
+	if why := r.stored.Why; why == calendar.ByClosure || why == calendar.BySpecial && !r.isSpecialOutdated() {
 		add(asOffice, calendar.Range{From: r.date, To: r.date}, r.stored.Hours)
 	}
 	if r.hasException {
@@ -169,6 +169,14 @@ func (r *resolver) addStored() {
 		}
 	}
 	slices.SortFunc(r.entries, byStrength)
+}
+
+// isSpecialOutdated reports whether the date's special hours are a range's, on a working day that a new week has closed.
+func (r *resolver) isSpecialOutdated() bool {
+	usual := *r
+	usual.entries = without(r.entries, func(e dayEntry) bool { return !e.IsLasting() })
+	special := calendar.Special{Date: r.date, Hours: r.stored.Hours, Reason: r.stored.Reason}
+	return r.stored.Usual.Valid() && r.stored.Holiday == "" && !usual.ofBuilding().hours.Valid() && special.IsInRange(r.calendar.Special)
 }
 
 var everyWeekday = []time.Weekday{0, 1, 2, 3, 4, 5, 6}

@@ -139,10 +139,13 @@ func (p *Plan) publicDesk(id DeskID) DeskID {
 
 func calendarFrom(c calendar.Calendar, first calendar.Date) calendar.Calendar {
 	isPast := func(v calendar.Closure) bool { return v.Date.Before(first) }
+	coming := without(c.Special, func(v calendar.Special) bool { return v.Date.Before(first) })
+	// A range's last day must not look like a single date.
+	isOver := func(v calendar.Special) bool { return v.Date.Before(first) && !v.IsInRange(coming) }
 	return calendar.Calendar{
 		Week:     c.Week,
 		Closures: slices.DeleteFunc(slices.Clone(c.Closures), isPast),
-		Special:  slices.DeleteFunc(slices.Clone(c.Special), func(v calendar.Special) bool { return v.Date.Before(first) }),
+		Special:  slices.DeleteFunc(slices.Clone(c.Special), isOver),
 		Holidays: calendar.HolidayList{Own: c.Holidays.Own, Days: slices.DeleteFunc(slices.Clone(c.Holidays.Days), isPast)},
 	}
 }

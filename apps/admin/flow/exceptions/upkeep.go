@@ -62,6 +62,29 @@ func FollowWeek(inForce, before, edited *plan.Plan) {
 	dropOutdatedAnswers(before, edited)
 }
 
+// FitToWeeks takes the coming days of a range of special hours off a weekday that an edit closes, since they would open
+// it. They return if its hours are typed anew.
+func FitToWeeks(inForce, before, edited *plan.Plan, today calendar.Date) {
+	for _, id := range calendars(edited) {
+		if before.HoursOf(id).Week == edited.HoursOf(id).Week {
+			continue
+		}
+		all := inForce.HoursOf(id).Special
+		for _, s := range all {
+			r := record{id, s.Date, s.Hours, s.Reason}
+			if s.Date.Before(today) || !usual(inForce, id, s.Date).Valid() || !s.IsInRange(all) || r.isStayingOpen(inForce) {
+				continue
+			}
+			switch wasOpen, isOpen := usual(before, id, s.Date).Valid(), usual(edited, id, s.Date).Valid(); {
+			case wasOpen && !isOpen && slices.Contains(edited.HoursOf(id).Special, s):
+				drop(edited, r)
+			case isOpen && !wasOpen && edited.HoursOf(id).Hours(s.Date).Why != calendar.BySpecial:
+				put(edited, r)
+			}
+		}
+	}
+}
+
 // keptDays is how long the past stays in a plan: long enough to look up what was done a year ago.
 const keptDays = 400
 

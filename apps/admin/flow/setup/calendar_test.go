@@ -145,3 +145,28 @@ func TestTheReviewWarnsOfAServicesHoursInAClosedBuilding(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOlderRangeOpensNoWeekdayThatIsClosedLater(t *testing.T) {
+	w := sit(t, threeBuildings())
+	w.enterHours("10.01", "9-12")
+	w.enterHours("14.01", "11-12")
+	w.enterHours("18-29.01", "7-13")
+	w.apply()
+	w.open(weekPart)
+	w.write("office.hours.fri", "") // only to type it anew
+	w.write("office.hours.fri", "8-15")
+	w.write("office.hours.thu", "")
+	w.open("sites")
+	w.row("sites[1]")
+	w.press("sites[1].own_hours")
+	w.write("sites[1].hours.tue", "")
+	w.apply()
+	w.wantHours(10, "9–12 9–12 closed")
+	w.wantHours(14, "11–12 11–12 11–12")
+	w.wantHours(19, "7–13 closed 10–13")
+	w.wantHours(21, "closed closed 10–13")
+	w.wantHours(29, "7–13 7–13 10–13")
+	if got := w.m.previous.On(january(21)).Site("wing").Hours; got != between(7, 13) {
+		t.Errorf("undoing would give %s, want the range's hours", got)
+	}
+}

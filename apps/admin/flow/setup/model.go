@@ -269,6 +269,7 @@ func (m *Model) editDraft(change func(*plan.Plan)) {
 	p := edit.Clone(m.draft)
 	change(&p)
 	exceptions.FollowWeek(&m.base, &m.draft, &p)
+	exceptions.FitToWeeks(&m.base, &m.draft, &p, m.today())
 	m.followOpeningHours(&p)
 	m.keepSeasons(&p)
 	m.draft, m.validation, m.untyped = m.withCalendar(p), validation{}, untypedDraft{}
