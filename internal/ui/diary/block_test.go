@@ -114,3 +114,15 @@ func TestABlocksReasonReachesOnlyThoseItHits(t *testing.T) {
 	c.give(queue.SaveEntry{Entry: plan.CalendarEntry{ID: "closed", What: plan.Closed, Who: plan.Subjects{Office: true}, When: calendar.Between(day, day)}})
 	c.wantReason(early.ID, "")
 }
+
+func TestAnEntrysSentenceIsNotCalledAReason(t *testing.T) {
+	c := signIn(t, "anna", "d1")
+	b, day := c.book("Nowak", "tax", at(12, 10)), c.s.Today().AddDays(1)
+	c.give(queue.SaveEntry{Entry: plan.CalendarEntry{
+		ID: "closed", What: plan.Closed, Who: plan.Subjects{Office: true}, When: calendar.Between(day, day), Sentence: plan.Names{PL: "Kancelaria jest czynna"},
+	}})
+	c.write(SearchID, b.Code)
+	c.sees("Kancelaria jest czynna", "!Reason")
+	c.enter()
+	c.sees("Sentence", "Kancelaria jest czynna", "!Reason")
+}

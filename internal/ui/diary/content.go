@@ -182,8 +182,12 @@ func (m *Model) row(s session.Session, c *content, seat booking.Seat) page.Row {
 			details = append(details, phrase.T("desk.need."+string(n)))
 		}
 	}
-	if reason := s.Bookings.WhyWithdrawn(s.Office, seat.Booking).In(s.Lang); reason != "" && seat.Phase == booking.Booked {
-		details = append(details, phrase.T("pause.reason", "Reason", reason))
+	switch words, isReason := s.WhyWithdrawn(seat.Booking); {
+	case words == "" || seat.Phase != booking.Booked:
+	case isReason:
+		details = append(details, phrase.T("pause.reason", "Reason", words))
+	default:
+		details = append(details, phrase.Words(words))
 	}
 	r.Detail, r.Cells = s.Join(details...), c.cells(s, seat.Booking, m.surname(s, c, seat.Booking), state.Text, s.Join(details[1:]...))
 	return r

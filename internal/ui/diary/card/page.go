@@ -85,11 +85,15 @@ func (v *view) addState(b booking.Booking) {
 	case !why.Empty():
 		v.Note(page.Info, why)
 	}
-	reason := v.s.Bookings.WhyWithdrawn(v.s.Office, b).In(v.s.Lang)
+	words, isReason := v.s.WhyWithdrawn(b)
 	if b.ByOffice && (!b.Withdrawn || b.Phase == booking.Cancelled) && v.s.Sees(b) == booking.InFull {
-		reason = b.Reason
+		words, isReason = b.Reason, true
 	}
-	v.Fact("bookingcard.reason", phrase.Words(reason))
+	label := "dates.sentence"
+	if isReason {
+		label = "bookingcard.reason"
+	}
+	v.Fact(label, phrase.Words(words))
 }
 
 func (v *view) addFields(b booking.Booking) {

@@ -2,10 +2,12 @@ package session
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"okienko/internal/text/phrase"
 	"okienko/office/booking"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -109,3 +111,14 @@ func (s Session) Reach(b booking.Booking) phrase.Text {
 // MayHaveOnlyMail reports whether a holder gave a mail address and gets no SMS. Only the sealed box knows whether
 // there is a number too.
 func MayHaveOnlyMail(b booking.Booking) bool { return b.Contact.HasMail && !b.Contact.Mobile }
+
+// WhyWithdrawn returns what staff wrote when they took an appointment's time. An entry's public sentence may be advice,
+// so it is no reason.
+func (s Session) WhyWithdrawn(b booking.Booking) (words string, isReason bool) {
+	written := s.Bookings.WhyWithdrawn(s.Office, b)
+	if words = written.In(s.Lang); words == "" {
+		return "", false
+	}
+	entries := s.Office.Plan.On(s.Bookings.Zone.Date(b.At)).Entries()
+	return words, !slices.ContainsFunc(entries, func(e *plan.CalendarEntry) bool { return e.Sentence == written })
+}
