@@ -1,6 +1,7 @@
 package staff
 
 import (
+	"strconv"
 	"strings"
 	"time"
 
@@ -91,7 +92,7 @@ func (m Model) unlistedClerks() (names []string) {
 
 func joinNames(names []string) string {
 	if len(names) > maxNames {
-		return strings.Join(names[:maxNames], ", ") + ", …"
+		return strings.Join(names[:maxNames], ", ") + " (+" + strconv.Itoa(len(names)-maxNames) + ")" // a full stop may follow
 	}
 	return strings.Join(names, ", ")
 }
