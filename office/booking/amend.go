@@ -131,6 +131,7 @@ func (c Amend) onlyErases(b Booking) bool {
 // eraseContact also drops the messages and calls that were still due.
 func (s *State) eraseContact(b *Booking) {
 	b.Edits++
+	b.noteReaddressing(Sealed{}, false, false)
 	b.relink(Sealed{})
 	b.Contact, b.Lost, b.Trouble, b.Earlier = Sealed{}, false, "", 0
 	b.setNews("")
@@ -161,6 +162,7 @@ func (b *Booking) statusMail() MailKind {
 func (c Amend) replaceContact(s *State, b *Booking, now queue.Moment) {
 	isNewMail := c.NewMail || b.Lost || c.Contact.HasMail != b.Contact.HasMail
 	isNewPhone := c.NewPhone || b.Lost || b.Contact.Mobile && !c.Contact.Mobile
+	b.noteReaddressing(*c.Contact, c.NewMail, c.NewPhone)
 	b.relink(*c.Contact)
 	b.Contact, b.Lost = *c.Contact, false
 	s.dropMail(func(m Mail) bool {

@@ -84,6 +84,8 @@ type Booking struct {
 
 	Link ID `json:"link,omitempty"` // the digest of the token that has replaced its first
 
+	Readdressed int `json:"readdressed,omitempty"` // how often staff have dropped an address or a number that gets messages
+
 	Replaces ID `json:"replaces,omitempty"` // the one that the office had cancelled, until that is erased
 
 	News   MailKind     `json:"news,omitempty"` // the office's change of which no message has told the holder; see ToRing

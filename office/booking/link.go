@@ -15,6 +15,15 @@ func (b *Booking) relink(next Sealed) {
 	}
 }
 
+// noteReaddressing counts a correction after which a stranger may hold a message with the code. Call it before relink.
+func (b *Booking) noteReaddressing(next Sealed, isNewMail, isNewPhone bool) {
+	dropsMail := b.Contact.HasMail && (isNewMail || !next.HasMail || next.Link != "" && next.Link != b.Link)
+	dropsPhone := b.Contact.Mobile && (isNewPhone || !next.Mobile)
+	if !b.Lost && (dropsMail || dropsPhone) { // a lost contact is only typed again
+		b.Readdressed++
+	}
+}
+
 // Linked returns the booking that a later token with this digest opens, and otherwise the digest itself.
 func (s *State) Linked(digest ID) ID {
 	for i := range s.Bookings {

@@ -36,6 +36,7 @@ type Returned struct {
 	Chosen        queue.Moment      `json:"chosen,omitempty" level:"17"`
 	Replaces      ID                `json:"replaces,omitempty" level:"17"`
 	Link          ID                `json:"link,omitempty" level:"17"`
+	Readdressed   int               `json:"readdressed,omitempty" level:"17"`
 	OutsideOffers bool              `json:"outside_offers,omitempty" level:"17"`
 	Vacancies     []ReturnedVacancy `json:"vacancies,omitempty" level:"17"`
 }
@@ -64,7 +65,8 @@ func (s *State) Returnable(now queue.Moment) (list []Returned) {
 			Code: b.Code, Lang: b.Lang, Changes: b.Changes, Cancelled: b.Phase == Cancelled,
 			Also: b.Also, Desk: b.Desk, Despite: b.Despite, Edits: b.Edits, ByOffice: b.ByOffice, Reason: b.Reason,
 			Untold: !b.Rung && (b.News == CancelledMail || b.Was != 0), Was: b.Was,
-			Chosen: b.Chosen, Replaces: b.Replaces, Link: b.Link, OutsideOffers: b.OutsideOffers, Vacancies: vacancies[b.ID],
+			Chosen: b.Chosen, Replaces: b.Replaces, Link: b.Link, Readdressed: b.Readdressed,
+			OutsideOffers: b.OutsideOffers, Vacancies: vacancies[b.ID],
 		}
 		if !r.Cancelled || r.Untold {
 			r.Contact = b.Contact
@@ -171,7 +173,7 @@ func (s *State) restoreBooking(q *queue.State, r Returned, old Booking, now queu
 func (r Returned) restoreAmendments(b *Booking) {
 	if r.Edits > b.Edits {
 		b.Edits, b.Lang, b.Needs = r.Edits, r.Lang, r.Needs
-		b.Link = cmp.Or(r.Link, b.Link)
+		b.Link, b.Readdressed = cmp.Or(r.Link, b.Link), max(r.Readdressed, b.Readdressed)
 		if !r.Cancelled || r.Untold {
 			b.Contact, b.Lost = r.Contact, false
 		}

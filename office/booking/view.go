@@ -27,6 +27,8 @@ type View struct {
 	Booking ID `json:"booking,omitempty"`
 	Link    ID `json:"link,omitempty"`
 
+	Readdressed int `json:"readdressed,omitempty"` // see Booking; above zero, the code alone must not show the view
+
 	Lengthened bool `json:"lengthened,omitempty"` // see Booking.IsLengthened
 
 	ByOffice     bool   `json:"by_office,omitempty"`     // the office wanted its last move, or its cancellation
@@ -79,7 +81,7 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 		Displaced: b.Phase == Booked && b.Withdrawn || s.isDisplaced(q, b, now), Lost: b.Lost, Kept: b.completesOnTimeout(), SMS: s.smsPromise(b, now),
 		MailLate: s.isMailLate(b, now) && (b.Phase != Held || q.AtLevel(queue.WayBackLevel)), Reason: s.WhyWithdrawn(q, b),
 		ExcusedUntil: excusedUntil, Place: s.ownPlace(q, b), Also: b.Also, ByOffice: b.ByOffice, OfficeReason: b.Reason,
-		Lengthened: b.IsLengthened(&q.Plan), Replaced: isReplaced, Booking: relinked, Link: b.Link,
+		Lengthened: b.IsLengthened(&q.Plan), Replaced: isReplaced, Booking: relinked, Link: b.Link, Readdressed: b.Readdressed,
 	}, true
 }
 

@@ -66,19 +66,25 @@ func (v *bookingVisit) findByCode() {
 	id, err := v.lookUp(q)
 	own := false
 	var view booking.View
-	if err == nil && form.Contact != "" { // first, so that a correction during the check ends the pass
+	if err == nil { // first, so that a correction during the check ends the pass
 		v.found = id
 		view, err = v.queryBooking()
 	}
 	if err == nil && form.Contact != "" {
 		own, err = v.booker.office.IsOwnContact(v.ctx, cluster.OwnContact{Booking: id, Typed: form.Contact, Country: v.office.CallingCode()})
 	}
-	form.NotFound = refusalOf(err) == booking.UnknownBooking
+	// Cancelling erases the contact, so asking for it again would not help.
+	isHidden := err == nil && !own && view.Readdressed > 0 && view.Phase == booking.Cancelled
+	form.NotFound = refusalOf(err) == booking.UnknownBooking || isHidden
 	switch {
+	case isHidden:
+		v.showFind(http.StatusNotFound, form, formError{"code", v.t("book.find_none")})
+	case err == nil && !own && view.Readdressed > 0:
+		v.showFind(http.StatusForbidden, form, formError{"contact", v.t("book.find_contact_needed")})
 	case err == nil && form.Contact != "" && !own:
 		v.showWithoutContact(id, form)
 	case err == nil:
-		v.redirect(v.booker.passes.issue(pass{booking: id, mayChange: own, link: view.Link}).Page())
+		v.redirect(v.booker.passes.issue(pass{booking: id, mayChange: own, readdressed: view.Readdressed}).Page())
 	case form.NotFound && q.Date.Before(v.dateOf(v.booker.office.Now())):
 		v.showFind(http.StatusUnprocessableEntity, form, formError{"day", v.t("book.find_day_past")})
 	case form.NotFound:
@@ -129,15 +135,15 @@ type passes struct {
 }
 
 type pass struct {
-	booking   booking.ID
-	mayChange bool       // its holder knows the contact too. Any kiosk knows the code, so that alone changes nothing.
-	link      booking.ID // the booking's when the contact was checked
-	expires   time.Time
+	booking     booking.ID
+	mayChange   bool // its holder knows the contact too. Any kiosk knows the code, so that alone changes nothing.
+	readdressed int  // the booking's count when it was found
+	expires     time.Time
 }
 
-// isOutdatedBy reports whether staff have corrected the mail address since the contact was checked.
+// isOutdatedBy reports whether staff have corrected the contact since the booking was found.
 func (p pass) isOutdatedBy(view booking.View) bool {
-	return p.mayChange && view.Link != "" && view.Link != p.link
+	return p.booking != "" && view.Readdressed > p.readdressed
 }
 
 // issue ends any earlier pass of the same kind, which bounds their number.

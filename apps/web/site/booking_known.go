@@ -64,7 +64,8 @@ func (v *bookingVisit) lastKnown() booking.View {
 	ctx, cancel := context.WithTimeout(v.ctx, lastKnownTimeout)
 	defer cancel()
 	fetched, err := v.booker.office.LastKnownBooking(ctx, v.askedID())
-	if err != nil || fetched.Changes < shown.Changes || fetched.Code == "" && shown.Code != "" || fetched.Link == "" && shown.Link != "" {
+	if err != nil || fetched.Changes < shown.Changes || fetched.Code == "" && shown.Code != "" || fetched.Link == "" && shown.Link != "" ||
+		fetched.Readdressed < shown.Readdressed {
 		return shown
 	}
 	return fetched

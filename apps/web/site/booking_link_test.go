@@ -2,7 +2,9 @@ package site
 
 import (
 	"crypto/rand"
+	"net/http"
 	"net/url"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -81,6 +83,66 @@ func TestACorrectedAddressEndsTheOldLink(t *testing.T) {
 		w.correctAddress(emptied, "")
 		open(emptied, "").says(410, dead)
 	})
+}
+
+func TestAMisdirectedMessageOpensNothingAfterTheCorrection(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ wrong, right booking.Contact }{
+		"mail": {booking.Contact{Mail: "stranger@example.org"}, booking.Contact{Mail: "ala@example.org"}},
+		"SMS":  {booking.Contact{Phone: "+48601234567"}, booking.Contact{Phone: "+48601234568"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			virtual.Test(t, func(t *testing.T) { playMisdirected(t, c.wrong, c.right) })
+		})
+	}
+}
+
+func playMisdirected(t *testing.T, wrong, right booking.Contact) {
+	w := newCombiningTown(t)
+	w.SendSMS(10)
+	book := func(at queue.Moment) booking.Token {
+		return w.bookDespiteWarning(booking.BookByStaff{Service: onlineoffice.Service, At: at}).token()
+	}
+	enter := func(token booking.Token, c booking.Contact) {
+		amend := booking.AmendOf(w.bookingOf(token))
+		box, err := w.Staff.ResealContact(t.Context(), token.ID(), c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		amend.Contact, amend.NewMail, amend.NewPhone = &box, c.Mail != "", c.Phone != ""
+		w.Staff.Must(amend)
+		w.Until("it is amended", func() bool { return w.bookingOf(token).Version() > amend.Version })
+	}
+	token := book(novemberAt("24 09:00"))
+	find := func(c booking.Contact) seen {
+		return w.resident().open("/b/").send("code", w.bookingOf(token).Code, "day", "24.11", "contact", c.Mail+c.Phone)
+	}
+	enter(token, wrong)
+	viewing, changing := find(booking.Contact{}).says(200, isBooked), find(wrong).says(200, `id="cancel"`)
+	enter(token, right)
+
+	at := strconv.FormatInt(int64(novemberAt("25 12:15")), 10)
+	for _, old := range []seen{changing, viewing} {
+		for _, below := range []string{"/cancel", "/move", "/time", "/contact", ""} {
+			old.by.request(http.MethodPost, "/"+old.token().Page()+below, url.Values{"do": {"accept"}, "at": {at}}).says(410)
+			old.below(below).says(410)
+		}
+		old.below("/visit.ics").says(410)
+	}
+	find(booking.Contact{}).says(403, "Enter the current")
+	find(wrong).says(403, "Enter the current")
+	w.calendarIs("24 09:00 booked")
+	find(right).says(200, isBooked).moveTo(novemberAt("24 09:30")).says(200, "We moved")
+
+	w.Staff.Must(booking.Cancel{Booking: token.ID(), ByStaff: true, ByOffice: true, Reason: "Szkolenie"})
+	w.calendarIs("24 09:30 cancelled")
+	find(wrong).says(404, "ask the office").lacks("Szkolenie")
+
+	soon := book(queue.At(w.Staff.Now().Time().Add(20 * time.Minute).Truncate(5 * time.Minute)))
+	code := w.bookingOf(soon).Code
+	enter(soon, wrong)
+	enter(soon, right)
+	w.Staff.Must(booking.Arrive{Code: code, Ticket: queue.TicketID(soon.ID()), Lang: "pl", Place: string(w.Plan.Kiosks[0].ID)})
 }
 
 func TestATicketsPageNamesThePlaceOfItsAppointment(t *testing.T) {
