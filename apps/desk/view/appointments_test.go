@@ -66,7 +66,9 @@ func standingIn() *desktest.Desk {
 
 // withFullWeek has surnames on every day, and somebody to ring.
 func withFullWeek() *desktest.Desk {
-	d := busy().Offer().TakeSurnames()
+	d := desktest.Closed()
+	d.Do(queue.OpenDay{Date: "2026-11-23", Opens: desktest.At(0, 8, 0), Closes: desktest.At(0, 18, 0), ByPlan: true})
+	withQueue(d).Offer().TakeSurnames()
 	var last booking.Booking
 	for i, name := range strings.Fields("Kowalska Nowak Wójcik Bąk Brzęczyszczykiewicz-Wiśniewska Шевченко Mazur Lis Zając Król") {
 		c := booking.Contact{Name: name, Phone: "600 000 014", Remark: "Działka 123/4"}

@@ -30,8 +30,9 @@ func onTwo(d *desktest.Desk) *desktest.Desk {
 }
 
 // busy is an office on a busy morning.
-func busy() *desktest.Desk {
-	d := desktest.New()
+func busy() *desktest.Desk { return withQueue(desktest.New()) }
+
+func withQueue(d *desktest.Desk) *desktest.Desk {
 	d.Office.Machines.Level = office.Level
 	missed := d.Issue("move", 50, queue.Ordinary)
 	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
