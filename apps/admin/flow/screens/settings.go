@@ -132,7 +132,7 @@ func (m *Model) saveSettings(wholeUnit bool) {
 		}
 	}
 	setup, setupFaults := m.wantedSetup()
-	forSound, soundFaults := m.soundCommands()
+	forHall, soundFaults := m.hallFormCommands()
 	f.answers.faults, f.sound.faults = setupFaults, soundFaults
 	if len(f.days.faults)+len(setupFaults)+len(soundFaults) > 0 || !f.tagsFault().Empty() {
 		return
@@ -146,7 +146,7 @@ func (m *Model) saveSettings(wholeUnit bool) {
 		if setup != f.own {
 			saving.setup = setup
 		}
-		m.request(m.nav.Send(saving, append(commands, forSound...)...)...)
+		m.request(m.nav.Send(saving, append(commands, forHall...)...)...)
 	}
 }
 

@@ -62,8 +62,8 @@ func (m *Model) hallCommand(h plan.Hall) queue.AdoptPlan {
 	return queue.AdoptPlan{Plan: p}
 }
 
-// soundCommands returns the command that saves the form's sound and who waits in its hall, if either has changed.
-func (m *Model) soundCommands() ([]office.Command, faults) {
+// hallFormCommands returns the command that saves the form's sound and who waits in its hall, if either has changed.
+func (m *Model) hallFormCommands() ([]office.Command, faults) {
 	hall, sounds := m.soundingHall()
 	if !sounds {
 		return nil, nil
@@ -111,7 +111,7 @@ func (pb *pageBuilder) trialButton() {
 	if !pb.display(pb.screen).Runs || pb.win.Forbids(machines.RenameMachine{}) != nil {
 		return
 	}
-	commands, wrong := pb.soundCommands()
+	commands, wrong := pb.hallFormCommands()
 	label := phrase.T("check.do_test.hall")
 	if len(commands) > 0 {
 		label = phrase.T("displayform.do_save_and_try")
