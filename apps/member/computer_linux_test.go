@@ -314,6 +314,12 @@ func TestAMemberMovesToTheServiceAndChangesItsKeys(t *testing.T) {
 	sees(t, window, "the new key to be registered", func(f facts) bool { return f.register.Machines[0].Key != was.register.Machines[0].Key })
 	cellar.start("run")
 	await(t, "the other member to come back", follows)
+	// A real window keeps taking over the service's certificate. This one reads it only when it is opened.
+	await(t, "the service to offer the new root alone", func() bool {
+		o, _ := i.accounts.Offer()
+		return len(o.Papers.Authorities) == 1 && !slices.Equal(o.Papers.Authorities[0], was.register.Authorities[0].Certificate)
+	})
+	window = i.opens(anna)
 	f := sees(t, window, "new secrets", func(f facts) bool {
 		return f.register.Exposure.Count == 1 && f.people.Pepper.Exposure == 1 && len(f.register.Authorities) == 1 && !f.register.IsExposed(f.register.Authorities[0])
 	})
