@@ -63,6 +63,29 @@ func (a Audience) invitesInVain(n Notice) bool {
 	return len(n.Services) > 0
 }
 
+// byAppointment words such a notice. It sends nobody to book days on which no time is offered.
+func (a Audience) byAppointment(w writer, n Notice) string {
+	hours := a.reception(w, n)
+	if hours == "" && !a.receivesDuring(n) {
+		return w.say(phrase.T("differs.no_times"))
+	}
+	return join(", ", hours, w.say(phrase.T("differs.by_appointment")))
+}
+
+func (a Audience) receivesDuring(n Notice) bool {
+	days := min(maxRangeDays, n.First.DaysUntil(n.Last)+1)
+	if n.Kind == OfNewWeek {
+		days = max(days, len(n.week))
+	}
+	for i := range days {
+		day := a.Days.On(n.First.AddDays(i))
+		if slices.ContainsFunc(n.Services, func(id plan.ServiceID) bool { return day.Reception(id).Valid() }) {
+			return true
+		}
+	}
+	return false
+}
+
 // reception words a notice with the hours of its appointments. It names none that do not hold for all its services.
 func (a Audience) reception(w writer, n Notice) string {
 	switch {

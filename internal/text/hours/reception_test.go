@@ -29,8 +29,8 @@ func TestOtherHoursInviteNobodyWhoNeedsAnAppointment(t *testing.T) {
 		"14 June – 25 June: Cash – Fridays open 10:00–12:00, by appointment only": {Who: cash, When: on("14-25.06")},
 		"17 June – 30 June: Cash – Fridays open 10:00–12:00, by appointment only": {Who: cash, When: calendar.Period{Days: on("14-30.06").Days, Weekdays: []time.Weekday{time.Thursday, time.Friday}}},
 		"From 14 June: Cash – Fridays open 10:00–12:00, by appointment only":      {Who: cash, When: since("14.06")},
-		"Monday, 14 June: Cash – by appointment only":                             {Who: cash, When: on("14.06")},
-		"14 June – 16 June: Cash – by appointment only":                           {Who: cash, When: on("14-16.06")},
+		"Monday, 14 June: Cash – no times to book":                                {Who: cash, When: on("14.06")},
+		"14 June – 16 June: Cash – no times to book":                              {Who: cash, When: on("14-16.06")},
 		"Friday, 11 June: Taxes – open 8:00–12:00":                                {Who: taxes, When: on("11.06")},
 	} {
 		e.What, e.Closes = plan.OtherHours, 12*60

@@ -38,7 +38,7 @@ func (a Audience) What(n Notice, lang string, name func(plan.Names) string) stri
 	what := w.what(n)
 	switch {
 	case a.invitesInVain(n):
-		what = join(", ", a.reception(w, n), w.say(phrase.T("differs.by_appointment")))
+		what = a.byAppointment(w, n)
 	case len(n.Duties) > 0 && n.ForGood:
 		what = w.say(phrase.T("differs.closed_for_good_but", "Duties", w.duties(n)))
 	case len(n.Duties) > 0:
