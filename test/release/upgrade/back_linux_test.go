@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -58,9 +59,33 @@ func TestGoingBackAfterTheLevelHasRisen(t *testing.T) {
 	s.step("it is upgraded again", func() { back.install(newer); s.crossChecksum() })
 
 	s.awaitSnapshots(back)
+	if s.founded == 1 {
+		s.goBackToFirstRelease(back)
+		return
+	}
 	s.step("the old program starts from a snapshot", back.needsUpdate)
 	s.step("it is upgraded again", func() { back.install(newer); s.crossChecksum() })
 	s.verify()
+}
+
+// goBackToFirstRelease checks the limit that the handbook states. That release takes a snapshot of version 5 or later
+// for damage, and sets its store aside. The office must work on, and an upgrade alone must bring the computer back.
+func (s *site) goBackToFirstRelease(m *machine) {
+	s.checkLogs()
+	s.step("the first release sets its store aside", func() {
+		m.stop()
+		m.start(older)
+		s.until(m.name+" has set its store aside", func() bool {
+			found, _ := filepath.Glob(filepath.Join(m.data(), "damaged-*"))
+			return len(found) > 0
+		})
+		s.crossChecksum(m)
+	})
+	s.step("it is upgraded again", func() { m.install(newer); s.crossChecksum() })
+	s.load.pause()
+	s.until("all members vote", func() bool { return s.health().Tolerated == 1 })
+	s.load.resume()
+	s.checkData()
 }
 
 // openOldWindow makes the terminal, which the old program has registered, a machine that has run a

@@ -188,11 +188,23 @@ var harm = regexp.MustCompile(`(?m)^.*(differ|damaged|set aside|quarantin|repair
 // verify stops the load, and checks its tickets, the sealed days and the members' logs.
 func (s *site) verify() {
 	s.t.Helper()
+	s.checkData()
+	s.checkLogs()
+}
+
+func (s *site) checkData() {
+	s.t.Helper()
 	s.load.finish()
 	for _, m := range s.members {
 		for _, seal := range s.load.sealed {
 			s.until(m.name+" has the day "+seal.Date, func() bool { return m.hasDay(seal) })
 		}
+	}
+}
+
+func (s *site) checkLogs() {
+	s.t.Helper()
+	for _, m := range s.members {
 		for _, line := range harm.FindAllString(s.output(m.name), -1) {
 			// The first release warns when another member was quicker to make the day's key.
 			if !strings.Contains(line, "refusal=secret_kept") {
