@@ -129,4 +129,8 @@ func TestThePlaceToWaitIsSaidAtTheDisplay(t *testing.T) {
 		}
 		g.press("screen_settings")
 	}
+	p.Revision, p.Desks[1].Halls = p.Revision+1, []plan.HallID{"annex"}
+	g.tell(feed.News{State: g.s, Now: g.now})
+	g.picks("wait_here", string(p.Desks[1].ID))
+	g.reads("This desk calls in no other hall.")
 }

@@ -1,6 +1,8 @@
 package staff
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"okienko/apps/admin/flow/section"
@@ -27,6 +29,15 @@ func TestWhoWorksAtADesk(t *testing.T) {
 	for _, d := range []queue.Desk{{ID: place.ID, Clerk: one.Name}, {ID: place.ID, Clerk: "A. B.", Person: string(one.ID)}} {
 		if got := where(d); got != "desk.row.serving" {
 			t.Errorf("at desk %+v got %q, want desk.row.serving", d, got)
+		}
+	}
+}
+
+func TestALongListOfNamesCountsThoseLeftOut(t *testing.T) {
+	for extra, end := range map[int]string{0: "Anna", 3: "Anna (+3)"} {
+		got := joinNames(slices.Repeat([]string{"Anna"}, maxNames+extra))
+		if want := strings.Repeat("Anna, ", maxNames-1) + end; got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }
