@@ -35,6 +35,8 @@ func (s *State) react(events []queue.Event, before *plan.Plan) {
 		case queue.DayClosed:
 			s.Bookings.ReviewDay(&s.Queue, s.Queue.Now)
 			s.People.CloseDay()
+		case machines.IncarnationBegun:
+			s.Queue.NoteRestored()
 		case machines.MachineReplaced:
 			s.Signage.ReplaceScreen(signage.ScreenID(e.Old), signage.ScreenID(e.New), &s.Queue)
 		case machines.MachineRevoked:

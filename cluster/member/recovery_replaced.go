@@ -15,13 +15,15 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/machines"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
 // replacedData is what a member remembers of a store that gave way to a restore or rescue.
 type replacedData struct {
 	cluster.Replaced
-	Coming []booking.Returned `json:"coming,omitempty"` // its future appointments
+	Coming   []booking.Returned `json:"coming,omitempty"` // its future appointments
+	Calendar queue.LostCalendar `json:"calendar,omitzero"`
 
 	Removed []machines.ID `json:"removed,omitempty"` // the machines that were removed in its register
 
@@ -38,9 +40,14 @@ func replacedFile(dir string) *statefile.File[replacedData] {
 	return statefile.Open[replacedData](dir, "replaced")
 }
 
+// hasExpired reports whether the time for bringing anything back is over.
+func (r replacedData) hasExpired(now queue.Moment) bool {
+	return !r.Undated && now.Since(r.At) >= cluster.ReplacedFor
+}
+
 // lacking returns the saved appointments that the bookings s lack, for as long as the manager may bring them back.
 func (r replacedData) lacking(s *booking.State, now queue.Moment) []booking.Returned {
-	if !r.Undated && now.Since(r.At) >= cluster.ReplacedFor {
+	if r.hasExpired(now) {
 		return nil
 	}
 	return s.Lacking(r.Coming, now)
@@ -61,6 +68,10 @@ func noteReplaced(dir string, aside Aside) error {
 	return replacedFile(dir).Change(func(r *replacedData) {
 		now, bookings := min(queue.At(aside.When), old.At), &old.State.Bookings
 		r.Coming = append(r.lacking(bookings, now), bookings.Returnable(now)...) // the office may be restored twice
+		if r.hasExpired(now) {
+			r.Calendar = queue.LostCalendar{}
+		}
+		r.Calendar = old.State.Queue.LostCalendar(r.Calendar, now)
 		for _, entry := range old.State.Machines.Machines {
 			if !entry.Belongs() && !known.Backup.IsZero() && !slices.Contains(r.Removed, entry.ID) {
 				r.Removed = append(r.Removed, entry.ID)
@@ -83,6 +94,28 @@ func (m *Member) lostBookings() (list []booking.Returned) {
 	return list
 }
 
+// lostChanges is like lostBookings, for the calendar.
+func (m *Member) lostChanges() (changes queue.CalendarChanges) {
+	r, now := m.replaced.Load(), queue.At(m.officeTime())
+	m.fsm.withState(func(s *office.State) {
+		if now := s.Queue.Certain(now); !r.hasExpired(now) && s.Queue.AtLevel(plan.StaffLevel) {
+			changes = s.Queue.LostChanges(r.Calendar, now)
+		}
+	})
+	return changes
+}
+
+// eraseLostCalendar erases the replaced calendar after its week, since it tells of absences.
+func (m *Member) eraseLostCalendar() {
+	r := *m.replaced.Load()
+	var hasExpired bool
+	m.fsm.withState(func(s *office.State) { hasExpired = r.hasExpired(s.Queue.Certain(s.Queue.Now)) })
+	if hasExpired {
+		r.Calendar = queue.LostCalendar{}
+		m.saveReplaced(r)
+	}
+}
+
 // dateReplaced sets the record's At by the office's time, once this member has caught up. The week in which
 // appointments can be brought back starts then.
 func (m *Member) dateReplaced() {
@@ -92,12 +125,16 @@ func (m *Member) dateReplaced() {
 	}
 	_, r.At = m.fsm.applied()
 	r.Undated = false
+	m.saveReplaced(r)
+}
+
+func (m *Member) saveReplaced(r replacedData) {
 	if err := replacedFile(m.cfg.Dir).Change(func(stored *replacedData) { *stored = r }); err == nil { // else at the next round
 		m.replaced.Store(&r)
 	}
 }
 
-// reportReplaced returns the record for the health report. It counts the lost appointments only once this member
+// reportReplaced returns the record for the health report. It counts what was lost only once this member
 // has caught up.
 func (m *Member) reportReplaced() cluster.Replaced {
 	m.dateReplaced()
@@ -106,7 +143,11 @@ func (m *Member) reportReplaced() cluster.Replaced {
 	if len(data.Coming) > 0 && m.isCurrent() {
 		r.Bookings = len(m.lostBookings())
 	}
-	if data.Older && r.Bookings == 0 && !m.lacksTicketOf(data) {
+	if len(data.Calendar.Entries)+len(data.Calendar.Removed) > 0 && m.isCurrent() {
+		r.Entries = len(m.lostChanges().Commands())
+		m.eraseLostCalendar()
+	}
+	if data.Older && r.Bookings+r.Entries == 0 && !m.lacksTicketOf(data) {
 		return cluster.Replaced{}
 	}
 	return r
@@ -124,6 +165,14 @@ func (m *Member) answerReplaced(_ context.Context, from service.Asker, _ json.Ra
 		return nil, err
 	}
 	return m.lostBookings(), nil
+}
+
+// answerLostCalendar answers AboutLostCalendar.
+func (m *Member) answerLostCalendar(_ context.Context, from service.Asker, _ json.RawMessage) (any, error) {
+	if _, err := m.permit(from, queue.SaveEntry{Entry: plan.CalendarEntry{Who: plan.Subjects{Office: true}}}); err != nil {
+		return nil, err
+	}
+	return m.lostChanges(), nil
 }
 
 // awaitsRestored reports whether the office waits for the computer on which it was restored. A member

@@ -10,7 +10,10 @@ import (
 	"okienko/cluster/vault"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
 	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
@@ -76,5 +79,48 @@ func TestAppointmentsMadeAfterTheBackupComeBack(t *testing.T) {
 		health(t, o.w, "nothing is left to offer", lacksBookings(id, 0))
 		until(t, "the key is handed over", func() bool { return keysOn(fresh) == 2 })
 		wantContacts(t, o.w, []booking.ID{lost}, lost)
+	})
+}
+
+func TestCalendarEntriesMadeAfterTheBackupComeBack(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		o := foundFormer(t)
+		desk := o.add("desk", machines.Desk)
+		id := desk.Papers().Machine
+		dayOff := func(id plan.EntryID, in int) queue.SaveEntry {
+			day := calendar.DateOf(time.Now(), time.UTC).AddDays(in)
+			return queue.SaveEntry{Entry: plan.CalendarEntry{ID: id, What: plan.Closed, When: calendar.Between(day, day), Who: plan.Subjects{Office: true}}}
+		}
+		hasOnly := func(id plan.EntryID) func(*office.State) bool {
+			return func(s *office.State) bool {
+				return len(s.Queue.Plan.Calendar) == 1 && s.Queue.Plan.Calendar[0].ID == id
+			}
+		}
+		offers := func(n int) func(cluster.Health) bool {
+			return func(h cluster.Health) bool {
+				return lacksBookings(id, 0)(h) && slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool {
+					return string(m.Machine) == id && m.Replaced.Entries == n
+				})
+			}
+		}
+		o.w.Must(dayOff("withdrawn", 20))
+		text := backedUp(t, o.w)
+		o.w.Must(queue.RemoveEntry{Entry: "withdrawn", Version: 1})
+		o.w.Must(dayOff("lost", 21))
+		desk.Window().Until("the desk has both changes", hasOnly("lost"))
+		desk.Stop()
+		o.manager.Stop()
+
+		o.w = o.startRestored(text, member.Restoring{Silent: func([]string) {}}).Window()
+		o.w.Until("the office is restored", hasOnly("withdrawn"))
+		desk.Start()
+		follows(t, desk)
+		health(t, o.w, "the desk offers both changes", offers(2))
+		if err := o.w.ReturnCalendar(t.Context(), []cluster.Member{{ID: id, Address: desk.Address}}); err != nil {
+			t.Fatal(err)
+		}
+		o.w.Until("the calendar is as staff left it", hasOnly("lost"))
+		health(t, o.w, "nothing is left to offer", offers(0))
 	})
 }

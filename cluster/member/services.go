@@ -91,10 +91,11 @@ func (m *Member) replication() []service.Service {
 			Name:  "recovery",
 			Loops: loops{m.seekOffice, m.recordWork, m.watchRival, m.watchTwice},
 			Questions: questions{
-				cluster.AboutStored:   {Roles: machines.Roles(), Answer: m.answerStored},
-				cluster.AboutRecover:  {Roles: service.Managers, Answer: m.answerRecover},
-				cluster.AboutReturn:   {Roles: machines.Roles(), Answer: m.answerReturn, MembersOnly: true},
-				cluster.AboutReplaced: {Roles: service.Managers, Answer: m.answerReplaced},
+				cluster.AboutStored:       {Roles: machines.Roles(), Answer: m.answerStored},
+				cluster.AboutRecover:      {Roles: service.Managers, Answer: m.answerRecover},
+				cluster.AboutReturn:       {Roles: machines.Roles(), Answer: m.answerReturn, MembersOnly: true},
+				cluster.AboutReplaced:     {Roles: service.Managers, Answer: m.answerReplaced},
+				cluster.AboutLostCalendar: {Roles: service.Managers, Answer: m.answerLostCalendar},
 			},
 		},
 		{

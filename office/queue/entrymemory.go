@@ -16,6 +16,7 @@ type CalendarMemory struct {
 	Removed   []RemovedEntry  `json:"removed,omitempty"`   // oldest first
 	Forgotten int             `json:"forgotten,omitempty"` // entries up to this version may be missing from Removed
 	Old       []RemovedRecord `json:"old,omitempty"`       // oldest first
+	Restored  int             `json:"restored,omitempty"`  // the calendar's version at the last restore or rescue
 
 	Files         []AdoptedFile `json:"files,omitempty"`          // oldest first
 	PreviousFiles []AdoptedFile `json:"previous_files,omitempty"` // as they were with State.Previous

@@ -23,6 +23,9 @@ func restoredScenes() map[string]flow.Model {
 	fromKiosk := health()
 	fromKiosk.Machines[1].Replaced = followed.Machines[1].Replaced
 	fromKiosk.Machines[1].Replaced.Bookings = 0
+	entriesLeft := health()
+	entriesLeft.Machines[1].Replaced = fromKiosk.Machines[1].Replaced
+	entriesLeft.Machines[1].Replaced.Entries = 3
 	served := func(name, ticket string, ago time.Duration, used bool) feed.Side {
 		return feed.Side{Name: name, Used: used, Served: queue.Served{Ticket: ticket, TicketAt: morning.Add(-ago), BookedAt: morning.Add(-ago - time.Hour)}}
 	}
@@ -38,6 +41,7 @@ func restoredScenes() map[string]flow.Model {
 		"twice-rescue":  window(town(), alone, twice(true), press("lost")),
 		"restored-bare": window(town(), fromKiosk, page.Pressed{ID: "tab_now"}, computers.BookingsReturned{}),
 		"restored-over": window(town(), followed, press("tab_attention")),
+		"restored-days": window(town(), entriesLeft, press("tab_attention")),
 		"restored-now":  window(town(), followed, page.Pressed{ID: "tab_now"}),
 		"restored-copy": window(town(), alone, twice(false), press("tab_attention")),
 	}

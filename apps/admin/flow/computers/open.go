@@ -91,6 +91,8 @@ func (m *Model) open(item string) {
 		m.beginAdding(machines.Role(which))
 	case item == returnBookingsID:
 		m.returnBookings()
+	case item == returnCalendarID:
+		m.returnCalendar()
 	case item == stopCopyID && m.contact.IsSpareCopy():
 		m.request(SwitchOff{})
 	case item == supportID:

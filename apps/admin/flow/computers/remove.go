@@ -24,7 +24,7 @@ func (pb *pageBuilder) removePage() {
 	pb.Heading(phrase.T("admin.remove_lead"))
 	pb.Body(phrase.T("admin.remove_effect"))
 	pb.Add(pb.noUndoNote(one))
-	losses := slices.Concat(pb.onlyCopyNote(one), pb.deskLossNote(one), pb.bookingLossNote(one), webSettingsLossNote(one.Role), pb.residentLossNote(one))
+	losses := slices.Concat(pb.onlyCopyNote(one), pb.deskLossNote(one), pb.replacedLossNote(one), webSettingsLossNote(one.Role), pb.residentLossNote(one))
 	pb.AddAll(losses...)
 	if one.Keeps || len(losses) == 0 { // otherwise it would say that nothing changes
 		pb.Note(page.Warning, pb.afterRemovalText(one)).ID = "after"
@@ -85,18 +85,20 @@ func (f fleet) onlyCopyNote(one machines.Machine) []page.Block {
 	return []page.Block{{Kind: page.Note, ID: "only_copy", Weight: page.Alarm, Text: phrase.Words(i18n.SayAll(f.w.Lang, texts))}}
 }
 
-// bookingLossNote warns if a machine has appointments to bring back after a restore, and no other has data as new.
-func (f fleet) bookingLossNote(one machines.Machine) []page.Block {
+// replacedLossNote warns if a machine has appointments or entries to bring back after a restore, and no other has data as new.
+func (f fleet) replacedLossNote(one machines.Machine) []page.Block {
 	own, _ := f.condition(one.ID)
 	hasThemToo := func(other machines.Machine) bool {
 		c, _ := f.condition(other.ID)
-		return other.ID != one.ID && c.Replaced.Bookings > 0 && c.Replaced.Until >= own.Replaced.Until
+		return other.ID != one.ID && (c.Replaced.Bookings > 0 || own.Replaced.Bookings == 0) && c.Replaced.Until >= own.Replaced.Until
 	}
-	if own.Replaced.Bookings == 0 || slices.ContainsFunc(f.list, hasThemToo) {
+	if own.Replaced.Bookings+own.Replaced.Entries == 0 || slices.ContainsFunc(f.list, hasThemToo) {
 		return nil
 	}
 	key := "takendesk.bookings"
-	if !f.canReturnBookings() {
+	if own.Replaced.Bookings == 0 {
+		key = "takendesk.entries"
+	} else if !f.canReturnBookings() {
 		key = "takendesk.bookings_upgrade"
 	}
 	return []page.Block{{Kind: page.Note, ID: "bookings", Weight: page.Alarm, Text: phrase.T(key)}}

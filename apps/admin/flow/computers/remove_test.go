@@ -54,6 +54,20 @@ func TestRemovingTheOnlyHolderOfLostAppointmentsWarns(t *testing.T) {
 	}
 }
 
+func TestRemovingTheOnlyHolderOfALostCalendarWarns(t *testing.T) {
+	for row, warns := range map[string]bool{"b": true, "c": false} {
+		w := open(t, keeper("a", "Fresh"), keeper("b", "Kiosk"), keeper("c", "Hall"))
+		w.tell(Health{Known: true, Machines: []Condition{
+			{ID: "b", Reachable: true, Replaced: Replaced{Until: noon, At: noon, Entries: 2}},
+			{ID: "c", Reachable: true, Replaced: Replaced{Until: noon.Add(-time.Hour), At: noon, Entries: 1}},
+		}}, page.Picked{ID: listID, Row: row})
+		w.press(removeID)
+		if said := w.textOf("bookings"); strings.Contains(said, "Calendar entries") != warns {
+			t.Errorf("%s: got %q, want a warning: %t", row, said, warns)
+		}
+	}
+}
+
 func TestARemovalSaysWhatOnlyThatComputerHas(t *testing.T) {
 	for on, want := range map[bool]string{true: "wait until it has copied", false: "switch it on first"} {
 		w := open(t, keeper("a", "Office"), keeper("b", "Cellar"))

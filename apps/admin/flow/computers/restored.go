@@ -10,6 +10,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/machines"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -19,6 +20,7 @@ type Replaced struct {
 	At            queue.Moment // when it was set aside
 	Folder        string       // which holds it, within the computer's data folder
 	Bookings      int          // appointments in it that the office lacks, or has as they were before
+	Entries       int          // likewise for entries of the calendar
 	Rescued       bool         // it gave way to a rescue, and may reach back before Backup
 }
 
@@ -28,13 +30,23 @@ type ReturnBookings struct{ From machines.ID }
 // BookingsReturned is the result of ReturnBookings. Why is empty on success.
 type BookingsReturned struct{ Why phrase.Text }
 
+// ReturnCalendar asks to bring those entries of a computer back.
+type ReturnCalendar struct{ From machines.ID }
+
+// CalendarReturned is the result of ReturnCalendar. Why is empty on success.
+type CalendarReturned struct{ Why phrase.Text }
+
 // restoreNoticePeriod is how long the manager is told of replaced data.
 const restoreNoticePeriod = 7 * 24 * time.Hour
 
-const returnBookingsID = "return_bookings"
+const (
+	returnBookingsID = "return_bookings"
+	returnCalendarID = "return_calendar"
+)
 
 // replacedDataConcern says which computers have lost data to a restore, and where the newest of it lies. It cannot
-// be acknowledged while appointments wait to be brought back.
+// be acknowledged while appointments or entries wait to be brought back. Appointments come first, since staff may
+// have moved them away from a closure.
 func (f fleet) replacedDataConcern() []section.Concern {
 	var names []string
 	var newest Replaced
@@ -69,6 +81,11 @@ func (f fleet) replacedDataConcern() []section.Concern {
 		}
 		c = section.NewConcern(c.Cause, section.Risk, text, r)
 		details = append([]phrase.Text{phrase.Plural("restore.bookings", n), phrase.T(how)}, details...)
+	} else if _, n := f.lostEntries(); n > 0 {
+		r := remedy("restore.do_return_calendar", returnCalendarID)
+		r.Needs = queue.SaveEntry{Entry: plan.CalendarEntry{Who: plan.Subjects{Office: true}}}
+		c = section.NewConcern(c.Cause, section.Risk, text, r)
+		details = append([]phrase.Text{phrase.Plural("restore.entries", n), phrase.T("restore.entries_week")}, details...)
 	}
 	c.Detail = phrase.Words(i18n.SayAll(f.w.Lang, details))
 	return []section.Concern{c}
@@ -77,14 +94,24 @@ func (f fleet) replacedDataConcern() []section.Concern {
 // lostBookings returns the computer with the newest data of those that have appointments to bring back, and
 // their number.
 func (f fleet) lostBookings() (from machines.ID, n int) {
-	var newest queue.Moment
+	from, r := f.newestReplaced(func(r Replaced) bool { return r.Bookings > 0 })
+	return from, r.Bookings
+}
+
+// lostEntries is like lostBookings, but asks only the newest data. Older data may have an entry that was withdrawn later.
+func (f fleet) lostEntries() (from machines.ID, n int) {
+	_, newest := f.newestReplaced(func(Replaced) bool { return true })
+	from, r := f.newestReplaced(func(r Replaced) bool { return r.Entries > 0 && r.Until == newest.Until })
+	return from, r.Entries
+}
+
+func (f fleet) newestReplaced(matches func(Replaced) bool) (holder machines.ID, newest Replaced) {
 	for _, one := range f.list {
-		if c, _ := f.condition(one.ID); c.Replaced.Bookings > 0 && c.Replaced.Until > newest {
-			from, n = one.ID, c.Replaced.Bookings
-			newest = c.Replaced.Until
+		if c, _ := f.condition(one.ID); matches(c.Replaced) && c.Replaced.Until > newest.Until {
+			holder, newest = one.ID, c.Replaced
 		}
 	}
-	return from, n
+	return holder, newest
 }
 
 func (f fleet) canReturnBookings() bool {
@@ -105,6 +132,20 @@ func (m *Model) onBookingsReturned(r BookingsReturned) {
 		m.warn("restore.line_no_contacts")
 	default:
 		m.nav.Inform(phrase.T("restore.line_returned"))
+	}
+}
+
+func (m *Model) returnCalendar() {
+	if from, n := m.lostEntries(); n > 0 {
+		m.requestAndWait(ReturnCalendar{From: from})
+	}
+}
+
+func (m *Model) onCalendarReturned(r CalendarReturned) {
+	if r.Why.Empty() {
+		m.nav.Inform(phrase.T("restore.line_calendar"))
+	} else {
+		m.nav.Warn(r.Why)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -69,5 +70,29 @@ func TestAppointmentsFromAKioskComeWithoutContacts(t *testing.T) {
 		if got := w.page().Line.Text.Key; got != want {
 			t.Errorf("it says %s, want %s", got, want)
 		}
+	}
+}
+
+func TestTheCalendarIsBroughtBackAfterTheAppointments(t *testing.T) {
+	w := open(t, keeper("a", "Fresh"), keeper("b", "Kiosk"), keeper("c", "Hall"))
+	w.m.office.level = office.Level
+	offered := func(bookings, entries int) section.Open {
+		w.tell(Health{Known: true, Machines: []Condition{
+			{ID: "b", Reachable: true, Replaced: Replaced{Until: noon.Add(-2 * time.Hour), At: noon, Entries: 1}},
+			{ID: "c", Reachable: true, Replaced: Replaced{Until: noon.Add(-time.Hour), At: noon, Bookings: bookings, Entries: entries}},
+		}})
+		return w.concern(string(machines.DataReplaced)).Remedies[0].Open
+	}
+	if got := offered(1, 2).Item; got != returnBookingsID {
+		t.Errorf("got %s, want the appointments first", got)
+	}
+	if w.tell(offered(0, 2)); w.last() != (ReturnCalendar{From: "c"}) {
+		t.Errorf("got %+v, want ReturnCalendar from c", w.last())
+	}
+	if w.tell(CalendarReturned{}); w.page().Line.Text.Key != "restore.line_calendar" {
+		t.Errorf("got %+v, want restore.line_calendar", w.page().Line)
+	}
+	if offered(0, 0).Item == returnCalendarID {
+		t.Error("an entry is offered that the newest data no longer had")
 	}
 }

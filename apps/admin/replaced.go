@@ -1,0 +1,43 @@
+//go:build cgo
+
+package main
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"okienko/apps/admin/flow/computers"
+	"okienko/cluster"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/refusal"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// returnTimeout is the timeout for bringing appointments or the calendar back.
+const returnTimeout = 2 * time.Minute
+
+func (m *manager) returnBookings(ctx context.Context, r computers.ReturnBookings) {
+	m.loop.Send(computers.BookingsReturned{Why: m.returnFrom(ctx, r.From, m.link.Client().ReturnBookings)})
+}
+
+func (m *manager) returnCalendar(ctx context.Context, r computers.ReturnCalendar) {
+	m.loop.Send(computers.CalendarReturned{Why: m.returnFrom(ctx, r.From, m.link.Client().ReturnCalendar)})
+}
+
+// returnFrom brings back what a restore has replaced on one computer, or says why it could not.
+func (m *manager) returnFrom(ctx context.Context, id machines.ID, bringBack func(context.Context, []cluster.Member) error) phrase.Text {
+	ctx, cancel := context.WithTimeout(ctx, returnTimeout)
+	defer cancel()
+	from := slices.DeleteFunc(m.rescuer.members(), func(one cluster.Member) bool { return one.ID != string(id) })
+	var refused *queue.Refusal
+	switch err := bringBack(ctx, from); {
+	case errors.As(err, &refused):
+		return refusal.Text(refused)
+	case err != nil:
+		return phrase.T(failureKey(err, "restore.line_not_returned"))
+	}
+	return phrase.Text{}
+}
