@@ -80,7 +80,7 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 	fmt.Printf("The office is restored on this machine.\n%s\n"+
 		"What was done after that is lost. Start this machine with \"okienko-member run\", and then the others: they follow\n"+
 		"by themselves. Remove the machines that are gone, again if that was done after the backup, and choose a backup folder.\n"+
-		"Re-enter calendar entries and blocked time newer than the backup. Until then, those times can be booked.\n"+
+		"Bring newer appointments and calendar entries back under \"Needs attention\" in Management, or enter them again.\n"+
 		"Type the mail password and the SMS token again. Residents' addresses and numbers come back only from an old machine that had them.\n",
 		backupSummary(h, s, lacks))
 	if anyway {
