@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )
@@ -19,14 +18,13 @@ type Replaced struct {
 	Folder string       `json:"folder"` // which holds it, within the data folder
 
 	Bookings int `json:"bookings,omitempty"` // appointments in it that the office lacks, or has only in an earlier form
-	Entries  int `json:"entries,omitempty"`  // likewise for entries of the calendar
 
 	// Rescued means that it gave way to a rescue. Its log may have forked long before Backup.
 	Rescued bool `json:"rescued,omitempty"`
 }
 
-// ReplacedFor is how long the manager can bring those appointments and entries back. The member keeps the keys of the
-// holders' contacts that long.
+// ReplacedFor is how long the manager can bring those appointments back. The member keeps the keys of their
+// contacts that long.
 const ReplacedFor = 7 * 24 * time.Hour
 
 // AboutReplaced asks one member for those appointments, as a []booking.Returned.
@@ -40,37 +38,14 @@ func (c *Client) ReturnBookings(ctx context.Context, from []Member) error {
 		return err
 	}
 	for batch := range slices.Chunk(all, booking.MaxReturned/5) { // a surname, a remark, a reason and vacancies can multiply their size
-		if err := c.doAccepted(ctx, booking.ReturnBookings{Bookings: batch}); err != nil {
+		switch answer, err := c.Do(ctx, booking.ReturnBookings{Bookings: batch}); {
+		case err != nil:
 			return err
+		case answer.Refusal != nil:
+			return answer.Refusal
 		}
 	}
 	return nil
-}
-
-// AboutLostCalendar asks one member for the changes of the calendar that its replaced data had, as queue.CalendarChanges.
-const AboutLostCalendar = "lost_calendar"
-
-// ReturnCalendar is like ReturnBookings, for those changes. They are ordinary commands, and need the usual rights.
-func (c *Client) ReturnCalendar(ctx context.Context, from []Member) error {
-	var changes queue.CalendarChanges
-	if err := c.AskAt(ctx, from, AboutLostCalendar, nil, &changes); err != nil {
-		return err
-	}
-	for _, change := range changes.Commands() {
-		if err := c.doAccepted(ctx, change); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// doAccepted is like Do, and returns a refusal as its error.
-func (c *Client) doAccepted(ctx context.Context, command office.Command) error {
-	answer, err := c.Do(ctx, command)
-	if err == nil && answer.Refusal != nil {
-		return answer.Refusal
-	}
-	return err
 }
 
 // Lost describes commands that a member had answered, and that no computer has any more.

@@ -59,12 +59,13 @@ var allLaterFields = []laterFields{
 		"screens.field_unit", "building.field", "screens.field_layout", "screens.field_tags", "distance.field", "screens.field_brightness",
 		"screens.field_volume", "screens.field_versions", "screens.do_contrast", "screens.do_still", "screens.field_hours",
 		"settings.which_layout", "settings.which_hall", "settings.which_desk", "settings.field_inches",
-		"setup.field.announce", "setup.field.volume", "setup.field.quiet_hours",
+		"setup.field.announce", "setup.field.volume", "setup.field.quiet_hours", "displayform.wait_here",
 	}},
 	{entry: section.Screens, field: "feeds.field_place", labels: []string{"feeds.field_found", "feeds.field_service", "feeds.field_shown_place"}},
 
 	{entry: section.Services, field: "setup.field.own_hours", labels: weekdayLabels},
 	{entry: section.Services, field: "setup.field.what", labels: []string{"setup.field.entries"}},
+	{entry: section.Services, labels: []string{"setup.field.season"}},
 	{entry: section.Departments, field: "setup.field.own_hours", labels: weekdayLabels},
 	{entry: section.Departments, page: "sites", labels: []string{"setup.field.site", "setup.field.also_for", "setup.field.unit_site"}},
 	{entry: section.Hours, control: "days", labels: []string{
