@@ -18,13 +18,14 @@ type Replaced struct {
 	Folder string       `json:"folder"` // which holds it, within the data folder
 
 	Bookings int `json:"bookings,omitempty"` // appointments in it that the office lacks, or has only in an earlier form
+	Entries  int `json:"entries,omitempty"`  // likewise for entries of the calendar
 
 	// Rescued means that it gave way to a rescue. Its log may have forked long before Backup.
 	Rescued bool `json:"rescued,omitempty"`
 }
 
-// ReplacedFor is how long the manager can bring those appointments back. The member keeps the keys of their
-// contacts that long.
+// ReplacedFor is how long the manager can bring those appointments and entries back. The member keeps the keys of the
+// holders' contacts that long.
 const ReplacedFor = 7 * 24 * time.Hour
 
 // AboutReplaced asks one member for those appointments, as a []booking.Returned.
@@ -47,6 +48,9 @@ func (c *Client) ReturnBookings(ctx context.Context, from []Member) error {
 	}
 	return nil
 }
+
+// AboutLostCalendar asks one member for the changes of the calendar that its replaced data had, as queue.CalendarChanges.
+const AboutLostCalendar = "lost_calendar"
 
 // Lost describes commands that a member had answered, and that no computer has any more.
 type Lost struct {

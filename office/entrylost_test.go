@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/plan"
@@ -24,10 +25,11 @@ func (a authors) write(words string) authors {
 	return a
 }
 
-func atBackup(t *testing.T) authors { return foundWith(t, officetest.Plan()).write("a1 b2") }
+func atBackup(t *testing.T) authors { return foundWith(t, officetest.Plan()).write("a1 b2 z3 -z") }
 
-func restoredFromBackup(t *testing.T) authors {
-	a := atBackup(t)
+func restoredFromBackup(t *testing.T) authors { return atBackup(t).restored() }
+
+func (a authors) restored() authors {
 	a.give(machines.BeginIncarnation{Incarnation: 1, Proof: []byte("signed")}, "")
 	return a
 }
@@ -36,10 +38,8 @@ func (a authors) lost() queue.LostCalendar { return a.LostCalendar(queue.LostCal
 
 func (a authors) bringBack(lost queue.LostCalendar) {
 	a.t.Helper()
-	for _, c := range a.LostChanges(lost, a.Now).Commands() {
-		a.give(c, "")
-	}
-	if left := a.LostChanges(lost, a.Now).Commands(); left != nil {
+	a.adopt(a.LostChanges(lost, a.Now).Applied(a.Plan))
+	if left := a.LostChanges(lost, a.Now); left.Count() > 0 {
 		a.t.Fatalf("got %+v, want nothing left to bring back", left)
 	}
 }
@@ -47,12 +47,14 @@ func (a authors) bringBack(lost queue.LostCalendar) {
 func TestALostCalendarYieldsToWhatWasSaidSince(t *testing.T) {
 	for name, c := range map[string]struct{ lost, since, want string }{
 		"nothing":                   {"", "c3", "a1 b2 c3"},
-		"entered, changed, removed": {"c3 a4 -b", "d7", "a4 d7 c3"},
+		"entered, changed, removed": {"c3 a4 -b", "d7", "a4 c3 d7"},
 		"entered and withdrawn":     {"c3 -c", "", "a1 b2"},
 		"changed on both sides":     {"a3 a4 a7", "a8", "a8 b2"},
 		"removed since":             {"a3", "-a", "b2"},
 		"changed since its removal": {"a3 a4 -a", "a8", "a8 b2"},
 		"typed again":               {"c3", "d3", "a1 b2 d3"},
+		"moved and typed again":     {"a4", "d4", "b2 d4"},
+		"removed before the backup": {"z3", "", "a1 b2 z3"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := restoredFromBackup(t).write(c.since)
@@ -80,7 +82,27 @@ func TestEndedEntriesAndThoseOfUnknownServicesStayLost(t *testing.T) {
 	old.save("d21", "passport")
 	a.adopt(withoutPassports(a.Plan))
 	later := queue.At(time.Date(2026, 12, 14, 12, 0, 0, 0, time.UTC))
-	if got := a.LostChanges(old.lost(), later).Commands(); got != nil {
+	if got := a.LostChanges(old.lost(), later); got.Count() > 0 {
 		t.Errorf("got %+v, want nothing", got)
+	}
+}
+
+func TestAServiceThatARestoreRevivesKeepsItsClosure(t *testing.T) {
+	old, a := atBackup(t), atBackup(t)
+	old.save("c3", "passport")
+	a.save("c3", "passport")
+	old.adopt(withoutPassports(old.Plan))
+	a.restored().bringBack(old.lost())
+	a.want("a1 b2 c3")
+}
+
+func TestAMovedDayOffOfAnOlderReleaseIsNotDoubled(t *testing.T) {
+	p := officetest.Plan()
+	p.Hours.Closures = []calendar.Closure{{Date: december(7)}}
+	old, a := foundWith(t, p), foundWith(t, p).restored()
+	old.give(queue.SaveEntry{Entry: dayOff("a8"), Replaces: old.Plan.OldEntries()[0].ID}, "")
+	a.bringBack(old.lost())
+	if a.want("a8"); len(a.Plan.Hours.Closures) > 0 {
+		t.Errorf("%v is still closed", a.Plan.Hours.Closures)
 	}
 }

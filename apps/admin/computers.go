@@ -47,8 +47,8 @@ func (m *manager) performComputers(ctx context.Context, i any) bool {
 		m.switchOff()
 	case computers.ReturnBookings:
 		go m.returnBookings(ctx, i)
-	case computers.ReturnCalendar:
-		go m.returnCalendar(ctx, i)
+	case computers.ReadCalendar:
+		go m.readLostCalendar(ctx, i)
 	case computers.Survey:
 		go m.rescuer.survey(ctx)
 	case computers.Rescue:

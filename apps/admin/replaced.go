@@ -23,8 +23,12 @@ func (m *manager) returnBookings(ctx context.Context, r computers.ReturnBookings
 	m.loop.Send(computers.BookingsReturned{Why: m.returnFrom(ctx, r.From, m.link.Client().ReturnBookings)})
 }
 
-func (m *manager) returnCalendar(ctx context.Context, r computers.ReturnCalendar) {
-	m.loop.Send(computers.CalendarReturned{Why: m.returnFrom(ctx, r.From, m.link.Client().ReturnCalendar)})
+func (m *manager) readLostCalendar(ctx context.Context, r computers.ReadCalendar) {
+	var read computers.CalendarRead
+	read.Why = m.returnFrom(ctx, r.From, func(ctx context.Context, from []cluster.Member) error {
+		return m.link.Client().AskAt(ctx, from, cluster.AboutLostCalendar, nil, &read.Changes)
+	})
+	m.loop.Send(read)
 }
 
 // returnFrom brings back what a restore has replaced on one computer, or says why it could not.

@@ -143,8 +143,8 @@ func (m *Member) reportReplaced() cluster.Replaced {
 	if len(data.Coming) > 0 && m.isCurrent() {
 		r.Bookings = len(m.lostBookings())
 	}
-	if len(data.Calendar.Entries)+len(data.Calendar.Removed) > 0 && m.isCurrent() {
-		r.Entries = len(m.lostChanges().Commands())
+	if !data.Calendar.IsZero() && m.isCurrent() {
+		r.Entries = m.lostChanges().Count()
 		m.eraseLostCalendar()
 	}
 	if data.Older && r.Bookings+r.Entries == 0 && !m.lacksTicketOf(data) {

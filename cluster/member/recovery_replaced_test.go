@@ -117,9 +117,13 @@ func TestCalendarEntriesMadeAfterTheBackupComeBack(t *testing.T) {
 		desk.Start()
 		follows(t, desk)
 		health(t, o.w, "the desk offers both changes", offers(2))
-		if err := o.w.ReturnCalendar(t.Context(), []cluster.Member{{ID: id, Address: desk.Address}}); err != nil {
+		var changes queue.CalendarChanges
+		if err := o.w.AskAt(t.Context(), []cluster.Member{{ID: id, Address: desk.Address}}, cluster.AboutLostCalendar, nil, &changes); err != nil {
 			t.Fatal(err)
 		}
+		next := changes.Applied(o.w.State().Queue.Plan)
+		next.Revision++
+		o.w.Must(queue.AdoptPlan{Plan: next})
 		o.w.Until("the calendar is as staff left it", hasOnly("lost"))
 		health(t, o.w, "nothing is left to offer", offers(0))
 	})

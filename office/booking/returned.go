@@ -2,6 +2,7 @@ package booking
 
 import (
 	"cmp"
+	"time"
 
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -49,6 +50,10 @@ type ReturnBookings struct {
 
 // MaxReturned keeps a ReturnBookings within the size of a command.
 const MaxReturned = 25
+
+// returnedReviewDelay leaves staff the time to bring the calendar back too. Until then an appointment may seem to have
+// lost its place to a leave that was called off.
+const returnedReviewDelay = 30 * time.Minute
 
 // Kind names the command in the log.
 func (ReturnBookings) Kind() string { return "return_bookings" }
@@ -127,7 +132,7 @@ func (c ReturnBookings) apply(s *State, q *queue.State, now queue.Moment) ([]que
 	for _, r := range c.Bookings {
 		if old, _ := s.Booking(r.Booking); s.isNewer(r, old, now) {
 			s.restoreBooking(q, r, old, now)
-			s.reviewSoon(q, now)
+			s.reviewSoon(q, now.Add(returnedReviewDelay))
 		}
 	}
 	return nil, nil

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"okienko/office/booking"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -82,4 +83,24 @@ func TestPastAndMalformedAppointmentsDoNotReturn(t *testing.T) {
 	s.until("25 07:00")
 	s.must(newer.returned())
 	s.want("bookings", len(s.Bookings.Bookings), 0)
+}
+
+func TestAReturnedAppointmentWaitsForTheCalendar(t *testing.T) {
+	for _, isCalledOff := range []bool{true, false} {
+		newer, s := forked(t)
+		s.save(entry{What: plan.Away, When: onDay(26), Who: bothDesks})
+		newer.must(byStaff("a", "id-card", "26 09:00"))
+		s.must(newer.returned())
+		s.must(queue.PassTime{})
+		if sent := s.send(); len(sent) > 0 {
+			t.Errorf("got the mail %v before staff could bring the calendar back", sent)
+		}
+		if isCalledOff {
+			s.unsave(plan.Away)
+		}
+		s.until("23 12:00")
+		if sent := s.send(); (len(sent) == 0) != isCalledOff {
+			t.Errorf("got the mail %v; the leave is called off: %t", sent, isCalledOff)
+		}
+	}
 }

@@ -68,9 +68,9 @@ func (s *State) review(q *queue.State, now queue.Moment) {
 }
 
 // reviewSoon is for appointments that come back from a copy. During a closure no day opens, which would review them.
-func (s *State) reviewSoon(q *queue.State, now queue.Moment) {
+func (s *State) reviewSoon(q *queue.State, at queue.Moment) {
 	if usesCalendar(&q.Plan) {
-		s.ReviewAt = now
+		s.ReviewAt = min(cmp.Or(s.ReviewAt, at), at)
 	}
 }
 

@@ -41,6 +41,35 @@ func (p *Plan) knownSubjects(s Subjects) Subjects {
 	return s
 }
 
+// AllSubjects returns everything for which the plan can have an entry.
+func (p *Plan) AllSubjects() Subjects {
+	return Subjects{
+		Office:      true,
+		Sites:       listIDs(p.Sites, func(s *Site) SiteID { return s.ID }),
+		Units:       listIDs(p.Units, func(u *Unit) UnitID { return u.ID }),
+		Departments: listIDs(p.Departments, func(d *Department) DepartmentID { return d.ID }),
+		Services:    listIDs(p.Services, func(s *Service) ServiceID { return s.ID }),
+		Desks:       listIDs(p.Desks, func(d *Desk) DeskID { return d.ID }),
+	}
+}
+
+func listIDs[T, ID any](list []T, idOf func(*T) ID) (ids []ID) {
+	for i := range list {
+		ids = append(ids, idOf(&list[i]))
+	}
+	return ids
+}
+
+// Includes reports whether it names everybody whom another names.
+func (s Subjects) Includes(o Subjects) bool {
+	return (s.Office || !o.Office) && containsAll(s.Sites, o.Sites) && containsAll(s.Units, o.Units) &&
+		containsAll(s.Departments, o.Departments) && containsAll(s.Services, o.Services) && containsAll(s.Desks, o.Desks)
+}
+
+func containsAll[ID comparable](all, some []ID) bool {
+	return !slices.ContainsFunc(some, func(id ID) bool { return !slices.Contains(all, id) })
+}
+
 func onlyKnown[ID, T any](list []ID, lookUp func(ID) (T, bool)) []ID {
 	return without(list, func(id ID) bool {
 		_, known := lookUp(id)

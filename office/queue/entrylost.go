@@ -8,25 +8,53 @@ import (
 
 // LostCalendar is the calendar of data that a restore or a rescue has replaced.
 type LostCalendar struct {
-	Entries []plan.CalendarEntry `json:"entries,omitempty"`
-	Removed []RemovedEntry       `json:"removed,omitempty"`
+	Entries  []plan.CalendarEntry `json:"entries,omitempty"`
+	Removed  []RemovedEntry       `json:"removed,omitempty"`
+	Old      []RemovedRecord      `json:"old,omitempty"`
+	Subjects plan.Subjects        `json:"subjects,omitzero"` // all that its plan had
 }
 
-// CalendarChanges are the commands that repeat what only a LostCalendar knows.
+// IsZero reports whether it never had an entry.
+func (l LostCalendar) IsZero() bool { return len(l.Entries)+len(l.Removed)+len(l.Old) == 0 }
+
+// CalendarChanges is what only a LostCalendar knows. Nobody can tell whether it still holds, so a person reviews it.
 type CalendarChanges struct {
-	Removals []RemoveEntry `json:"removals,omitempty"`
-	Saves    []SaveEntry   `json:"saves,omitempty"`
+	Saved    []plan.CalendarEntry `json:"saved,omitempty"` // with their lost versions
+	Removed  []RemovedEntry       `json:"removed,omitempty"`
+	Old      []RemovedRecord      `json:"old,omitempty"`
+	Restored int                  `json:"restored,omitempty"` // see CalendarMemory
 }
 
-// Commands returns the changes in the order in which to make them.
-func (c CalendarChanges) Commands() (all []Command) {
-	for _, removal := range c.Removals {
-		all = append(all, removal)
+// Count returns the number of changes.
+func (c CalendarChanges) Count() int { return len(c.Saved) + len(c.Removed) + len(c.Old) }
+
+// Applied returns a plan with the changes, for an AdoptPlan. New entries stand before those made since the restore,
+// which therefore remain the stronger.
+func (c CalendarChanges) Applied(p plan.Plan) plan.Plan {
+	saved, stored, removed := entriesByID(c.Saved), entriesByID(p.Calendar), lastVersions(c.Removed)
+	var kept, added []plan.CalendarEntry
+	var backupEnds int
+	for _, e := range p.Calendar {
+		if next, version := saved[e.ID], e.Version; next != nil {
+			e = *next
+			e.Version = version
+		}
+		if removed[e.ID] == 0 {
+			kept = append(kept, e)
+		}
+		if e.Version > 0 && e.Version <= c.Restored {
+			backupEnds = len(kept)
+		}
 	}
-	for _, save := range c.Saves {
-		all = append(all, save)
+	for _, e := range c.Saved {
+		if e.Version = 0; stored[e.ID] == nil {
+			added = append(added, e)
+		}
 	}
-	return all
+	p.Calendar = slices.Insert(kept, backupEnds, added...)
+	return p.WithoutOldRecords(func(r plan.OldRecord) bool {
+		return slices.ContainsFunc(c.Old, func(gone RemovedRecord) bool { return gone.OldRecord == r })
+	})
 }
 
 // NoteRestored marks where the office's calendar parts from that of the replaced data.
@@ -34,54 +62,57 @@ func (s *State) NoteRestored() { s.CalendarMemory.Restored = s.Plan.CalendarVers
 
 // LostCalendar returns the calendar of a replaced state, with what that state still lacked of an earlier loss.
 func (s *State) LostCalendar(earlier LostCalendar, now Moment) LostCalendar {
-	lost := LostCalendar{Entries: slices.Clone(s.Plan.Calendar), Removed: slices.Clone(s.CalendarMemory.Removed)}
-	lacking, earlierEntries := s.LostChanges(earlier, now), entriesByID(earlier.Entries)
-	drop := func(id plan.EntryID) {
-		lost.Entries = slices.DeleteFunc(lost.Entries, func(e plan.CalendarEntry) bool { return e.ID == id })
+	lacking := s.LostChanges(earlier, now)
+	saved, removed := entriesByID(lacking.Saved), lastVersions(lacking.Removed)
+	isOutdated := func(e *plan.CalendarEntry) bool { return saved[e.ID] != nil || removed[e.ID] > 0 }
+	return LostCalendar{
+		Entries:  slices.Concat(entriesWithout(s.Plan.Calendar, isOutdated), lacking.Saved),
+		Removed:  slices.Concat(s.CalendarMemory.Removed, lacking.Removed),
+		Old:      slices.Concat(s.CalendarMemory.Old, lacking.Old),
+		Subjects: s.Plan.AllSubjects(),
 	}
-	for _, c := range lacking.Removals {
-		drop(c.Entry)
-		lost.Removed = append(lost.Removed, RemovedEntry{c.Entry, c.Version})
-	}
-	for _, c := range lacking.Saves {
-		drop(c.Entry.ID)
-		lost.Entries = append(lost.Entries, *earlierEntries[c.Entry.ID])
-	}
-	return lost
 }
 
 // LostChanges returns what was entered, changed or removed in a lost calendar, and matters from today on.
 // Whatever staff have said of an entry since the restore stays.
-func (s *State) LostChanges(lost LostCalendar, now Moment) (changes CalendarChanges) {
-	today, restored := s.EarliestToday(now), s.CalendarMemory.Restored
-	current, stayed, removedThere := entriesByID(s.Plan.Calendar), entriesByID(lost.Entries), lastVersions(lost.Removed)
+func (s *State) LostChanges(lost LostCalendar, now Moment) CalendarChanges {
+	today, c := s.EarliestToday(now), CalendarChanges{Restored: s.CalendarMemory.Restored}
+	current, stayed := entriesByID(s.Plan.Calendar), entriesByID(lost.Entries)
+	removedHere, removedThere := lastVersions(s.CalendarMemory.Removed), lastVersions(lost.Removed)
+	// A desk that was deleted after the backup is back, and needs the entries that went with it.
+	mayChange := func(e *plan.CalendarEntry) bool { return e.Version <= c.Restored && lost.Subjects.Includes(e.Who) }
+
 	isRetyped := make(map[string]bool)
 	for _, e := range s.Plan.Calendar {
 		switch {
 		case e.When.EndsBefore(today) || stayed[e.ID] != nil:
-		case e.Version > restored:
+		case e.Version > c.Restored:
 			isRetyped[entryGist(e)] = true
-		case removedThere[e.ID] >= e.Version:
-			changes.Removals = append(changes.Removals, RemoveEntry{e.ID, e.Version})
+		case removedThere[e.ID] >= e.Version && mayChange(&e):
+			c.Removed = append(c.Removed, RemovedEntry{e.ID, e.Version})
 		}
 	}
-	removedHere := lastVersions(s.CalendarMemory.Removed)
-	for _, e := range lost.Entries {
-		e, isForAnybody := s.Plan.Fitted(e)
-		var isLost bool
-		if stored := current[e.ID]; stored == nil {
-			isLost = !e.When.EndsBefore(today) && removedHere[e.ID] == 0 && e.Version > s.CalendarMemory.Forgotten
-			e.Version = 0
-		} else {
-			hasEnded := e.When.EndsBefore(today) && stored.When.EndsBefore(today)
-			isLost = !hasEnded && stored.Version <= restored && stored.Version < e.Version && !SameEntry(*stored, e)
-			e.Version = stored.Version
-		}
-		if isLost && isForAnybody && !isRetyped[entryGist(e)] && len(s.Plan.CheckEntry(e)) == 0 {
-			changes.Saves = append(changes.Saves, SaveEntry{Entry: e})
+	for _, e := range s.Plan.FittedEntries(lost.Entries) {
+		stored, hasEnded := current[e.ID], e.When.EndsBefore(today)
+		isRemovedSince := removedHere[e.ID] > removedThere[e.ID] || e.Version <= s.CalendarMemory.Forgotten
+		isNew := stored == nil && !hasEnded && !isRemovedSince
+		isChanged := stored != nil && stored.Version < e.Version && mayChange(stored) && !SameEntry(*stored, e) &&
+			!(hasEnded && stored.When.EndsBefore(today))
+		switch {
+		case !isNew && !isChanged, len(s.Plan.CheckEntry(e)) > 0:
+		case !isRetyped[entryGist(e)]:
+			c.Saved = append(c.Saved, e)
+		case isChanged:
+			c.Removed = append(c.Removed, RemovedEntry{e.ID, stored.Version})
 		}
 	}
-	return changes
+	records := s.Plan.OldRecords()
+	for _, r := range lost.Old {
+		if r.Version > c.Restored && slices.Contains(records, r.OldRecord) {
+			c.Old = append(c.Old, r)
+		}
+	}
+	return c
 }
 
 func lastVersions(removed []RemovedEntry) map[plan.EntryID]int {
@@ -94,5 +125,9 @@ func lastVersions(removed []RemovedEntry) map[plan.EntryID]int {
 
 // entryGist is a fingerprint that an entry keeps when somebody types it again in other words.
 func entryGist(e plan.CalendarEntry) string {
-	return entrySum(plan.CalendarEntry{What: e.What, When: e.When, During: e.During, Who: e.Who})
+	gist := plan.CalendarEntry{What: e.What, When: e.When, During: e.During, Who: e.Who}
+	if e.What == plan.OnlySentence {
+		gist.Sentence = e.Sentence
+	}
+	return entrySum(gist)
 }

@@ -3,8 +3,10 @@ package flow
 import (
 	"slices"
 
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/dates"
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/setup"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
@@ -42,6 +44,16 @@ func (m Model) updateHours(msg Msg) (_ Model, intents []Intent) {
 		return m.updateSetup(msg)
 	}
 	m.dates, intents = dates.Update(m.dates, msg, m.window())
+	return m, intents
+}
+
+// onCalendarRead turns to the review of what a restore has lost, unless the user has turned to something else.
+func (m Model) onCalendarRead(read computers.CalendarRead) (Model, []Intent) {
+	m, intents := m.handleEvent(read)
+	if read.Changes.Count() > 0 && m.tab == section.Computers && m.offers(section.Hours) {
+		m.setup = m.setup.WithLostChanges(read.Changes)
+		intents = append(intents, section.Open{Entry: section.Hours, Item: setup.ReviewItem})
+	}
 	return m, intents
 }
 

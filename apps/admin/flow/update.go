@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/dates"
 	"okienko/apps/admin/flow/nav"
@@ -71,6 +72,8 @@ func dispatch(m Model, msg Msg) (Model, []Intent) {
 		return m.onCloseAsked()
 	case DraftKept:
 		return m.onDraftKept(msg)
+	case computers.CalendarRead:
+		return m.onCalendarRead(msg)
 	}
 	if isUserInput(msg) {
 		m.hasInput, m.hasWarned = true, false

@@ -136,8 +136,8 @@ func (m *Model) onEvent(msg any) {
 		m.onFileSaved(msg)
 	case BookingsReturned:
 		m.onBookingsReturned(msg)
-	case CalendarReturned:
-		m.onCalendarReturned(msg)
+	case CalendarRead:
+		m.onCalendarRead(msg)
 	case RunsAsService:
 		m.warn("admin.line_service")
 	case backups.Made:

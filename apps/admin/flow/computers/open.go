@@ -92,7 +92,7 @@ func (m *Model) open(item string) {
 	case item == returnBookingsID:
 		m.returnBookings()
 	case item == returnCalendarID:
-		m.returnCalendar()
+		m.readLostCalendar()
 	case item == stopCopyID && m.contact.IsSpareCopy():
 		m.request(SwitchOff{})
 	case item == supportID:

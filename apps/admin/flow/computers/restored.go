@@ -30,11 +30,14 @@ type ReturnBookings struct{ From machines.ID }
 // BookingsReturned is the result of ReturnBookings. Why is empty on success.
 type BookingsReturned struct{ Why phrase.Text }
 
-// ReturnCalendar asks to bring those entries of a computer back.
-type ReturnCalendar struct{ From machines.ID }
+// ReadCalendar asks a computer for those entries, which then go to the review.
+type ReadCalendar struct{ From machines.ID }
 
-// CalendarReturned is the result of ReturnCalendar. Why is empty on success.
-type CalendarReturned struct{ Why phrase.Text }
+// CalendarRead is the result of ReadCalendar. Why is empty on success.
+type CalendarRead struct {
+	Changes queue.CalendarChanges
+	Why     phrase.Text
+}
 
 // restoreNoticePeriod is how long the manager is told of replaced data.
 const restoreNoticePeriod = 7 * 24 * time.Hour
@@ -45,8 +48,8 @@ const (
 )
 
 // replacedDataConcern says which computers have lost data to a restore, and where the newest of it lies. It cannot
-// be acknowledged while appointments or entries wait to be brought back. Appointments come first, since staff may
-// have moved them away from a closure.
+// be acknowledged while appointments wait to be brought back, and only those who keep the calendar may decline its entries.
+// Appointments come first, since staff may have moved them away from a closure.
 func (f fleet) replacedDataConcern() []section.Concern {
 	var names []string
 	var newest Replaced
@@ -84,7 +87,10 @@ func (f fleet) replacedDataConcern() []section.Concern {
 	} else if _, n := f.lostEntries(); n > 0 {
 		r := remedy("restore.do_return_calendar", returnCalendarID)
 		r.Needs = queue.SaveEntry{Entry: plan.CalendarEntry{Who: plan.Subjects{Office: true}}}
-		c = section.NewConcern(c.Cause, section.Risk, text, r)
+		notice := c.Notice
+		if c = section.NewConcern(c.Cause, section.Risk, text, r); f.w.Forbids(r.Needs) == nil {
+			c.Notice = notice
+		}
 		details = append([]phrase.Text{phrase.Plural("restore.entries", n), phrase.T("restore.entries_week")}, details...)
 	}
 	c.Detail = phrase.Words(i18n.SayAll(f.w.Lang, details))
@@ -135,15 +141,15 @@ func (m *Model) onBookingsReturned(r BookingsReturned) {
 	}
 }
 
-func (m *Model) returnCalendar() {
+func (m *Model) readLostCalendar() {
 	if from, n := m.lostEntries(); n > 0 {
-		m.requestAndWait(ReturnCalendar{From: from})
+		m.requestAndWait(ReadCalendar{From: from})
 	}
 }
 
-func (m *Model) onCalendarReturned(r CalendarReturned) {
+func (m *Model) onCalendarRead(r CalendarRead) {
 	if r.Why.Empty() {
-		m.nav.Inform(phrase.T("restore.line_calendar"))
+		m.nav.Clear()
 	} else {
 		m.nav.Warn(r.Why)
 	}

@@ -86,11 +86,11 @@ func TestTheCalendarIsBroughtBackAfterTheAppointments(t *testing.T) {
 	if got := offered(1, 2).Item; got != returnBookingsID {
 		t.Errorf("got %s, want the appointments first", got)
 	}
-	if w.tell(offered(0, 2)); w.last() != (ReturnCalendar{From: "c"}) {
-		t.Errorf("got %+v, want ReturnCalendar from c", w.last())
+	if w.tell(offered(0, 2)); w.last() != (ReadCalendar{From: "c"}) {
+		t.Errorf("got %+v, want ReadCalendar from c", w.last())
 	}
-	if w.tell(CalendarReturned{}); w.page().Line.Text.Key != "restore.line_calendar" {
-		t.Errorf("got %+v, want restore.line_calendar", w.page().Line)
+	if w.concern(string(machines.DataReplaced)).Notice.Kind == "" {
+		t.Error("the manager cannot decline the entries")
 	}
 	if offered(0, 0).Item == returnCalendarID {
 		t.Error("an entry is offered that the newest data no longer had")

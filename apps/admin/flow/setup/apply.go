@@ -141,7 +141,7 @@ func (m *Model) onOutcome(o nav.Outcome[page.Line], shown section.Entry) {
 	case o.Done:
 		if m.nav.Contains(reviewPlace) || m.nav.Contains(undoPlace) || m.nav.Contains(guidePlace) {
 			m.turnTo(homePlace)
-			if m.files.isForCalendar && m.part == holidaysPart && shown == section.Hours {
+			if m.files.isForCalendar && shown == section.Hours {
 				m.request(section.Open{Entry: section.Hours, Item: dates.AppliedItem})
 			}
 		}

@@ -43,6 +43,15 @@ func (m *Model) withCalendar(p plan.Plan) plan.Plan {
 	return merged
 }
 
+// WithLostChanges returns the model with a draft that repeats what a restore has lost of the calendar.
+func (m Model) WithLostChanges(changes queue.CalendarChanges) Model {
+	next := changes.Applied(m.asWritten(m.draft))
+	m.fileCalendar, m.files.isForCalendar = &FileCalendar{next.Calendar, next.CalendarVersion}, true
+	m.draft = m.withCalendar(next)
+	m.editDraft(func(*plan.Plan) {})
+	return m
+}
+
 // droppedEntries counts the office's entries that the draft leaves without a subject.
 func (m *Model) droppedEntries() int {
 	return len(m.base.Calendar) - len(m.draft.FittedEntries(m.base.Calendar))

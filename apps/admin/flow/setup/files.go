@@ -55,7 +55,7 @@ type fileState struct {
 	unticked []string // the names of those that are no days off
 	areExtra bool     // they add to the public holidays, and do not replace them
 
-	isForCalendar bool // the draft has such days, which the list of holidays would not show
+	isForCalendar bool // the draft has such days or lost entries, which only the calendar shows
 }
 
 // The buttons that open a file dialog. Its answer has the same ID.
