@@ -25,6 +25,7 @@ const (
 type findPage struct {
 	Code, Day, Contact, Example string
 	NotFound                    bool
+	NeedsContact                bool // staff have corrected it
 }
 
 // parseBookingCode returns the six digits of a typed code.
@@ -80,6 +81,7 @@ func (v *bookingVisit) findByCode() {
 	case isHidden:
 		v.showFind(http.StatusNotFound, form, formError{"code", v.t("book.find_none")})
 	case err == nil && !own && view.Readdressed > 0:
+		form.NeedsContact = true
 		v.showFind(http.StatusForbidden, form, formError{"contact", v.t("book.find_contact_needed")})
 	case err == nil && form.Contact != "" && !own:
 		v.showWithoutContact(id, form)

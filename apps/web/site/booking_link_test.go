@@ -130,7 +130,7 @@ func playMisdirected(t *testing.T, wrong, right booking.Contact) {
 		old.below("/visit.ics").says(410)
 	}
 	find(booking.Contact{}).says(403, "Enter the current")
-	find(wrong).says(403, "Enter the current")
+	find(wrong).says(403, "Enter the current").lacks("(optional)")
 	w.calendarIs("24 09:00 booked")
 	find(right).says(200, isBooked).moveTo(novemberAt("24 09:30")).says(200, "We moved")
 
