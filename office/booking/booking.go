@@ -92,6 +92,8 @@ type Booking struct {
 	Was    queue.Moment `json:"was,omitempty"`  // with News, after a move: the time that the holder knows
 	Rung   bool         `json:"rung,omitempty"` // staff have told the holder
 	RungAt queue.Moment `json:"rung_at,omitempty"`
+
+	ReviewFrom queue.Moment `json:"review_from,omitempty"` // one that came back after a restore is not withdrawn earlier
 }
 
 // ServiceName returns the name of the booking's service, also if that has been removed. It is empty if none was kept.

@@ -132,7 +132,7 @@ func (c ReturnBookings) apply(s *State, q *queue.State, now queue.Moment) ([]que
 	for _, r := range c.Bookings {
 		if old, _ := s.Booking(r.Booking); s.isNewer(r, old, now) {
 			s.restoreBooking(q, r, old, now)
-			s.reviewSoon(q, now.Add(returnedReviewDelay))
+			s.reviewSoon(q, now)
 		}
 	}
 	return nil, nil
@@ -154,6 +154,9 @@ func (s *State) restoreBooking(q *queue.State, r Returned, old Booking, now queu
 	b.Online = r.Online
 	b.Changes = r.Changes
 	r.restoreAmendments(&b)
+	if from := now.Add(returnedReviewDelay); q.AtLevel(plan.StaffLevel) && from < b.At {
+		b.ReviewFrom = from
+	}
 	if r.Cancelled {
 		b.Phase, b.Earlier = Cancelled, 0
 		b.forgetNeeds()

@@ -24,6 +24,13 @@ func (s *scene) returned() booking.ReturnBookings {
 	return booking.ReturnBookings{Bookings: s.Bookings.Returnable(s.now)}
 }
 
+// forgetReturn clears the one field in which a returned appointment differs from its original.
+func (s *scene) forgetReturn() {
+	for i := range s.Bookings.Bookings {
+		s.Bookings.Bookings[i].ReviewFrom = 0
+	}
+}
+
 func TestAppointmentsReturnBesideThoseMadeSinceTheRestore(t *testing.T) {
 	newer, s := forked(t, "moved", "cancelled", "moved since", "cancelled since")
 	newer.must(byStaff("new", "id-card", "26 09:00"))
@@ -41,6 +48,7 @@ func TestAppointmentsReturnBesideThoseMadeSinceTheRestore(t *testing.T) {
 	s.want("lacking", len(s.Bookings.Lacking(c.Bookings, s.now)), 3)
 	s.must(c)
 	s.must(c)
+	s.forgetReturn()
 	s.want("new", s.get("new"), newer.get("new"))
 	s.want("moved", s.get("moved"), newer.get("moved"))
 	s.want("cancelled", []any{s.get("cancelled").Phase, s.get("cancelled").Contact.IsZero()}, "[cancelled true]")
@@ -91,7 +99,7 @@ func TestAReturnedAppointmentWaitsForTheCalendar(t *testing.T) {
 		s.save(entry{What: plan.Away, When: onDay(26), Who: bothDesks})
 		newer.must(byStaff("a", "id-card", "26 09:00"))
 		s.must(newer.returned())
-		s.must(queue.PassTime{})
+		s.save(entry{What: plan.Closed, When: onDay(27), Who: civil})
 		if sent := s.send(); len(sent) > 0 {
 			t.Errorf("got the mail %v before staff could bring the calendar back", sent)
 		}

@@ -68,9 +68,9 @@ func (s *State) review(q *queue.State, now queue.Moment) {
 }
 
 // reviewSoon is for appointments that come back from a copy. During a closure no day opens, which would review them.
-func (s *State) reviewSoon(q *queue.State, at queue.Moment) {
+func (s *State) reviewSoon(q *queue.State, now queue.Moment) {
 	if usesCalendar(&q.Plan) {
-		s.ReviewAt = min(cmp.Or(s.ReviewAt, at), at)
+		s.ReviewAt = now
 	}
 }
 
@@ -93,6 +93,10 @@ func (s *State) reviewDay(q *queue.State, date calendar.Date, now queue.Moment) 
 		}
 		if lost == seat.Withdrawn {
 			s.noteOldWithdrawal(q, &seat.Booking)
+			continue
+		}
+		if lost && now < seat.ReviewFrom {
+			s.ReviewAt = min(cmp.Or(s.ReviewAt, seat.ReviewFrom), seat.ReviewFrom)
 			continue
 		}
 		b, mailKind := s.booking(seat.ID), RestoredMail

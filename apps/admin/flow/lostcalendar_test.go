@@ -26,12 +26,16 @@ func TestALostCalendarComesBackThroughTheReview(t *testing.T) {
 	if g.tell(read); g.m.setup.Changed() {
 		t.Fatal("a late answer has made a draft while another page was shown")
 	}
+	stale := read.Changes.Saved[0]
+	stale.ID = "stale"
+	g.press(string(section.Computers))
+	g.tell(computers.CalendarRead{Changes: queue.CalendarChanges{Saved: []plan.CalendarEntry{stale}}})
 	g.press(string(section.Computers))
 	if g.tell(read); len(g.s.Queue.Plan.Calendar) > 0 {
 		t.Fatal("the entry is in force before its review")
 	}
 	g.does("apply")
-	if _, isBack := g.s.Queue.Plan.Entry("lost"); !isBack || g.m.tab != section.Hours || g.m.showsSetup() {
+	if _, isBack := g.s.Queue.Plan.Entry("lost"); !isBack || len(g.s.Queue.Plan.Calendar) > 1 || g.m.tab != section.Hours || g.m.showsSetup() {
 		t.Errorf("got the entries %+v on the page %s, want the lost one in the calendar", g.s.Queue.Plan.Calendar, g.m.tab)
 	}
 }

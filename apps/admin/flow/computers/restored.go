@@ -47,6 +47,9 @@ const (
 	returnCalendarID = "return_calendar"
 )
 
+// officeEntry stands for the right to bring the calendar back.
+var officeEntry = queue.SaveEntry{Entry: plan.CalendarEntry{Who: plan.Subjects{Office: true}}}
+
 // replacedDataConcern says which computers have lost data to a restore, and where the newest of it lies. It cannot
 // be acknowledged while appointments wait to be brought back, and only those who keep the calendar may decline its entries.
 // Appointments come first, since staff may have moved them away from a closure.
@@ -84,12 +87,11 @@ func (f fleet) replacedDataConcern() []section.Concern {
 		}
 		c = section.NewConcern(c.Cause, section.Risk, text, r)
 		details = append([]phrase.Text{phrase.Plural("restore.bookings", n), phrase.T(how)}, details...)
-	} else if _, n := f.lostEntries(); n > 0 {
+	} else if from, n := f.lostEntries(); n > 0 {
 		r := remedy("restore.do_return_calendar", returnCalendarID)
-		r.Needs = queue.SaveEntry{Entry: plan.CalendarEntry{Who: plan.Subjects{Office: true}}}
-		notice := c.Notice
+		r.Needs = officeEntry
 		if c = section.NewConcern(c.Cause, section.Risk, text, r); f.w.Forbids(r.Needs) == nil {
-			c.Notice = notice
+			c.Notice = machines.Notice{Kind: machines.DataReplaced, Machine: from, At: newest.Until} // the plain one may have been read
 		}
 		details = append([]phrase.Text{phrase.Plural("restore.entries", n), phrase.T("restore.entries_week")}, details...)
 	}
@@ -113,7 +115,8 @@ func (f fleet) lostEntries() (from machines.ID, n int) {
 
 func (f fleet) newestReplaced(matches func(Replaced) bool) (holder machines.ID, newest Replaced) {
 	for _, one := range f.list {
-		if c, _ := f.condition(one.ID); matches(c.Replaced) && c.Replaced.Until > newest.Until {
+		c, _ := f.condition(one.ID)
+		if matches(c.Replaced) && (c.Replaced.Until > newest.Until || c.Replaced.Until == newest.Until && c.Reachable) {
 			holder, newest = one.ID, c.Replaced
 		}
 	}
@@ -126,14 +129,30 @@ func (f fleet) canReturnBookings() bool {
 
 func (m *Model) returnBookings() {
 	if from, n := m.lostBookings(); n > 0 {
-		m.requestAndWait(ReturnBookings{From: from})
+		m.requestFrom(from, ReturnBookings{From: from})
 	}
 }
 
+// requestFrom asks for what only one computer has, or names it if it is off.
+func (m *Model) requestFrom(holder machines.ID, i Intent) {
+	for _, one := range m.list {
+		if c, _ := m.condition(one.ID); one.ID == holder && !c.Reachable {
+			m.nav.Warn(phrase.T("restore.line_switch_on", "Name", one.Title()))
+			return
+		}
+	}
+	m.requestAndWait(i)
+}
+
+// onBookingsReturned goes on to the calendar, since nobody would look for a second step.
 func (m *Model) onBookingsReturned(r BookingsReturned) {
-	switch {
+	switch _, entries := m.lostEntries(); {
 	case !r.Why.Empty():
 		m.nav.Warn(r.Why)
+	case entries > 0 && m.w.Forbids(officeEntry) == nil:
+		m.readLostCalendar()
+	case entries > 0:
+		m.warn("restore.line_calendar_next")
 	case m.isOnlyPublicDataReplaced():
 		m.warn("restore.line_no_contacts")
 	default:
@@ -143,15 +162,18 @@ func (m *Model) onBookingsReturned(r BookingsReturned) {
 
 func (m *Model) readLostCalendar() {
 	if from, n := m.lostEntries(); n > 0 {
-		m.requestAndWait(ReadCalendar{From: from})
+		m.requestFrom(from, ReadCalendar{From: from})
 	}
 }
 
 func (m *Model) onCalendarRead(r CalendarRead) {
-	if r.Why.Empty() {
-		m.nav.Clear()
-	} else {
+	switch {
+	case !r.Why.Empty():
 		m.nav.Warn(r.Why)
+	case r.Changes.Count() == 0:
+		m.nav.Inform(phrase.T("setup.no_changes"))
+	default:
+		m.nav.Clear()
 	}
 }
 

@@ -86,6 +86,9 @@ func TestTheCalendarIsBroughtBackAfterTheAppointments(t *testing.T) {
 	if got := offered(1, 2).Item; got != returnBookingsID {
 		t.Errorf("got %s, want the appointments first", got)
 	}
+	if w.tell(BookingsReturned{}); w.last() != (ReadCalendar{From: "c"}) {
+		t.Errorf("got %+v, want the calendar to follow by itself", w.last())
+	}
 	if w.tell(offered(0, 2)); w.last() != (ReadCalendar{From: "c"}) {
 		t.Errorf("got %+v, want ReadCalendar from c", w.last())
 	}
@@ -94,5 +97,21 @@ func TestTheCalendarIsBroughtBackAfterTheAppointments(t *testing.T) {
 	}
 	if offered(0, 0).Item == returnCalendarID {
 		t.Error("an entry is offered that the newest data no longer had")
+	}
+}
+
+func TestLostDataIsAskedOfAComputerThatIsOn(t *testing.T) {
+	w := open(t, keeper("a", "Fresh"), keeper("b", "Cellar"), keeper("c", "Hall"))
+	press := func(hallUntil queue.Moment) {
+		w.tell(Health{Known: true, Machines: []Condition{
+			{ID: "b", Replaced: Replaced{Until: noon, At: noon, Entries: 1}},
+			{ID: "c", Reachable: true, Replaced: Replaced{Until: hallUntil, At: noon, Entries: 1}},
+		}}, section.Open{Entry: section.Computers, Item: returnCalendarID})
+	}
+	if press(noon.Add(-time.Hour)); w.page().Line.Text.With["Name"] != "Cellar" {
+		t.Errorf("got %+v, want the name of the computer to switch on", w.page().Line)
+	}
+	if press(noon); w.last() != (ReadCalendar{From: "c"}) {
+		t.Errorf("got %+v, want the equally new data of c", w.last())
 	}
 }

@@ -45,10 +45,16 @@ func (m *Model) withCalendar(p plan.Plan) plan.Plan {
 
 // WithLostChanges returns the model with a draft that repeats what a restore has lost of the calendar.
 func (m Model) WithLostChanges(changes queue.CalendarChanges) Model {
+	if m.fileCalendar == m.files.withLost { // a newer answer replaces the earlier
+		m.fileCalendar = m.files.beforeLost
+		m.draft = m.withCalendar(m.draft)
+	}
+	m.files.beforeLost = m.fileCalendar
 	next := changes.Applied(m.asWritten(m.draft))
 	m.fileCalendar, m.files.isForCalendar = &FileCalendar{next.Calendar, next.CalendarVersion}, true
 	m.draft = m.withCalendar(next)
 	m.editDraft(func(*plan.Plan) {})
+	m.files.withLost = m.fileCalendar
 	return m
 }
 

@@ -56,6 +56,8 @@ type fileState struct {
 	areExtra bool     // they add to the public holidays, and do not replace them
 
 	isForCalendar bool // the draft has such days or lost entries, which only the calendar shows
+
+	beforeLost, withLost *FileCalendar // the draft's calendar before and after WithLostChanges
 }
 
 // The buttons that open a file dialog. Its answer has the same ID.

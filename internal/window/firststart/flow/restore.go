@@ -256,8 +256,8 @@ func (m Model) afterRestore() []page.Block {
 	blocks := []page.Block{
 		{Kind: page.Body, Text: phrase.T("restore.done_follow")},
 		{Kind: page.Body, Text: phrase.T("restored.managers")},
-		{Kind: page.Body, Text: phrase.T("restore.done_remove")},
 		{Kind: page.Body, Text: phrase.T("restore.done_calendar")},
+		{Kind: page.Body, Text: phrase.T("restore.done_remove")},
 		{Kind: page.Note, ID: "numbers", Weight: page.Warning, Text: phrase.T("restore.done_numbers")},
 	}
 	if m.restore.summary.NoPINs {
