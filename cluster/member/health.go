@@ -109,7 +109,7 @@ func (m *Member) ownHealth() cluster.MachineHealth {
 	h.MaySleep, h.FastStartup = m.maySleep.Load(), m.hasFastStartup.Load()
 	h.LeavesSleep = m.cfg.Power.KeepAwake == nil
 	m.backups.Report(&h)
-	h.Replaced = m.reportReplaced()
+	h.Replaced = replacedKeeper{m}.report()
 	h.Repaired = m.repairedAt
 	h.Lost = *m.lost.Load()
 	if verdict.Serve == standing.TooOld {

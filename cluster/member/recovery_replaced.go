@@ -87,17 +87,20 @@ func noteReplaced(dir string, aside Aside) error {
 	})
 }
 
+// replacedKeeper reports and hands out what a member's replacedData has beyond the office.
+type replacedKeeper struct{ m *Member }
+
 // lostBookings returns the appointments that the manager can bring back from this member.
-func (m *Member) lostBookings() (list []booking.Returned) {
-	now := queue.At(m.officeTime())
-	m.fsm.withState(func(s *office.State) { list = m.replaced.Load().lacking(&s.Bookings, s.Queue.Certain(now)) })
+func (k replacedKeeper) lostBookings() (list []booking.Returned) {
+	now := queue.At(k.m.officeTime())
+	k.m.fsm.withState(func(s *office.State) { list = k.m.replaced.Load().lacking(&s.Bookings, s.Queue.Certain(now)) })
 	return list
 }
 
 // lostChanges is like lostBookings, for the calendar.
-func (m *Member) lostChanges() (changes queue.CalendarChanges) {
-	r, now := m.replaced.Load(), queue.At(m.officeTime())
-	m.fsm.withState(func(s *office.State) {
+func (k replacedKeeper) lostChanges() (changes queue.CalendarChanges) {
+	r, now := k.m.replaced.Load(), queue.At(k.m.officeTime())
+	k.m.fsm.withState(func(s *office.State) {
 		if now := s.Queue.Certain(now); !r.hasExpired(now) && s.Queue.AtLevel(plan.StaffLevel) {
 			changes = s.Queue.LostChanges(r.Calendar, now)
 		}
@@ -106,73 +109,73 @@ func (m *Member) lostChanges() (changes queue.CalendarChanges) {
 }
 
 // eraseLostCalendar erases the replaced calendar after its week, since it tells of absences.
-func (m *Member) eraseLostCalendar() {
-	r := *m.replaced.Load()
+func (k replacedKeeper) eraseLostCalendar() {
+	r := *k.m.replaced.Load()
 	var hasExpired bool
-	m.fsm.withState(func(s *office.State) { hasExpired = r.hasExpired(s.Queue.Certain(s.Queue.Now)) })
+	k.m.fsm.withState(func(s *office.State) { hasExpired = r.hasExpired(s.Queue.Certain(s.Queue.Now)) })
 	if hasExpired {
 		r.Calendar = queue.LostCalendar{}
-		m.saveReplaced(r)
+		k.save(r)
 	}
 }
 
-// dateReplaced sets the record's At by the office's time, once this member has caught up. The week in which
+// date sets the record's At by the office's time, once this member has caught up. The week in which
 // appointments can be brought back starts then.
-func (m *Member) dateReplaced() {
-	r := *m.replaced.Load()
-	if !r.Undated || !m.isCurrent() {
+func (k replacedKeeper) date() {
+	r := *k.m.replaced.Load()
+	if !r.Undated || !k.m.isCurrent() {
 		return
 	}
-	_, r.At = m.fsm.applied()
+	_, r.At = k.m.fsm.applied()
 	r.Undated = false
-	m.saveReplaced(r)
+	k.save(r)
 }
 
-func (m *Member) saveReplaced(r replacedData) {
-	if err := replacedFile(m.cfg.Dir).Change(func(stored *replacedData) { *stored = r }); err == nil { // else at the next round
-		m.replaced.Store(&r)
+func (k replacedKeeper) save(r replacedData) {
+	if err := replacedFile(k.m.cfg.Dir).Change(func(stored *replacedData) { *stored = r }); err == nil { // else at the next round
+		k.m.replaced.Store(&r)
 	}
 }
 
-// reportReplaced returns the record for the health report. It counts what was lost only once this member
+// report returns the record for the health report. It counts what was lost only once this member
 // has caught up.
-func (m *Member) reportReplaced() cluster.Replaced {
-	m.dateReplaced()
-	data := m.replaced.Load()
+func (k replacedKeeper) report() cluster.Replaced {
+	k.date()
+	data := k.m.replaced.Load()
 	r := data.Replaced
-	if len(data.Coming) > 0 && m.isCurrent() {
-		r.Bookings = len(m.lostBookings())
+	if len(data.Coming) > 0 && k.m.isCurrent() {
+		r.Bookings = len(k.lostBookings())
 	}
-	if !data.Calendar.IsZero() && m.isCurrent() {
-		r.Entries = m.lostChanges().Count()
-		m.eraseLostCalendar()
+	if !data.Calendar.IsZero() && k.m.isCurrent() {
+		r.Entries = k.lostChanges().Count()
+		k.eraseLostCalendar()
 	}
-	if data.Older && r.Bookings+r.Entries == 0 && !m.lacksTicketOf(data) {
+	if data.Older && r.Bookings+r.Entries == 0 && !k.lacksTicketOf(data) {
 		return cluster.Replaced{}
 	}
 	return r
 }
 
 // lacksTicketOf reports whether the office's present day lacks the last ticket of the replaced store.
-func (m *Member) lacksTicketOf(r *replacedData) (lacks bool) {
-	m.fsm.withState(func(s *office.State) { lacks = s.LacksTicket(r.Ticket, r.Date) })
-	return lacks && m.isCurrent()
+func (k replacedKeeper) lacksTicketOf(r *replacedData) (lacks bool) {
+	k.m.fsm.withState(func(s *office.State) { lacks = s.LacksTicket(r.Ticket, r.Date) })
+	return lacks && k.m.isCurrent()
 }
 
 // answerReplaced answers AboutReplaced.
-func (m *Member) answerReplaced(_ context.Context, from service.Asker, _ json.RawMessage) (any, error) {
-	if _, err := m.permit(from, booking.ReturnBookings{}); err != nil {
+func (k replacedKeeper) answerReplaced(_ context.Context, from service.Asker, _ json.RawMessage) (any, error) {
+	if _, err := k.m.permit(from, booking.ReturnBookings{}); err != nil {
 		return nil, err
 	}
-	return m.lostBookings(), nil
+	return k.lostBookings(), nil
 }
 
 // answerLostCalendar answers AboutLostCalendar.
-func (m *Member) answerLostCalendar(_ context.Context, from service.Asker, _ json.RawMessage) (any, error) {
-	if _, err := m.permit(from, queue.SaveEntry{Entry: plan.CalendarEntry{Who: plan.Subjects{Office: true}}}); err != nil {
+func (k replacedKeeper) answerLostCalendar(_ context.Context, from service.Asker, _ json.RawMessage) (any, error) {
+	if _, err := k.m.permit(from, queue.SaveEntry{Entry: plan.CalendarEntry{Who: plan.Subjects{Office: true}}}); err != nil {
 		return nil, err
 	}
-	return m.lostChanges(), nil
+	return k.lostChanges(), nil
 }
 
 // awaitsRestored reports whether the office waits for the computer on which it was restored. A member

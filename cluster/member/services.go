@@ -94,8 +94,8 @@ func (m *Member) replication() []service.Service {
 				cluster.AboutStored:       {Roles: machines.Roles(), Answer: m.answerStored},
 				cluster.AboutRecover:      {Roles: service.Managers, Answer: m.answerRecover},
 				cluster.AboutReturn:       {Roles: machines.Roles(), Answer: m.answerReturn, MembersOnly: true},
-				cluster.AboutReplaced:     {Roles: service.Managers, Answer: m.answerReplaced},
-				cluster.AboutLostCalendar: {Roles: service.Managers, Answer: m.answerLostCalendar},
+				cluster.AboutReplaced:     {Roles: service.Managers, Answer: replacedKeeper{m}.answerReplaced},
+				cluster.AboutLostCalendar: {Roles: service.Managers, Answer: replacedKeeper{m}.answerLostCalendar},
 			},
 		},
 		{
