@@ -79,7 +79,7 @@ func (s *site) goBackToFirstRelease(m *machine) {
 			found, _ := filepath.Glob(filepath.Join(m.data(), "damaged-*"))
 			return len(found) > 0
 		})
-		s.crossChecksum(m)
+		s.until(m.name+" has lost its vote", func() bool { h := s.health(); return len(h.Machines) > 0 && h.Tolerated == 0 })
 	})
 	s.step("it is upgraded again", func() { m.install(newer); s.crossChecksum() })
 	s.load.pause()
