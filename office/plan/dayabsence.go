@@ -39,12 +39,18 @@ func (d Day) closingAbsences(s *Service) (list []*CalendarEntry) {
 				continue
 			}
 		}
-		if !slices.ContainsFunc(list, func(o *CalendarEntry) bool { return o.Sentence == e.Sentence && o.During == closed }) {
-			list = append(list, &CalendarEntry{ID: e.ID, What: Away, When: e.When, During: closed, Sentence: e.Sentence})
+		next := &CalendarEntry{ID: e.ID, What: Away, When: e.When, During: closed, Sentence: e.Sentence}
+		if !slices.ContainsFunc(list, func(o *CalendarEntry) bool { return o.saysAllOf(next) }) {
+			list = append(slices.DeleteFunc(list, next.saysAllOf), next)
 		}
 	}
 	slices.SortFunc(list, func(a, b *CalendarEntry) int {
 		return cmp.Or(cmp.Compare(a.Sentence.Main(), b.Sentence.Main()), cmp.Compare(a.During.String(), b.During.String()))
 	})
 	return list
+}
+
+// saysAllOf reports whether an entry has another's sentence, for at least the same hours.
+func (e *CalendarEntry) saysAllOf(o *CalendarEntry) bool {
+	return e.Sentence == o.Sentence && !o.during().Outside(e.during()).Valid()
 }

@@ -138,7 +138,7 @@ func (f *absenceFilter) dated(first calendar.Date, days int, business calendar.D
 		open := f.open.On(day.Date)
 		for _, e := range found[key] {
 			i := slices.IndexFunc(list, func(o CalendarEntry) bool { return isSameAbsence(&o, &e) })
-			continues, counts := unbrokenUntil[i] == day.Date.AddDays(-1), day.Date == business || f.isOpenDuring(open, &e)
+			continues, counts := unbrokenUntil[i] == day.Date.AddDays(-1), day.Date == business || f.isOpenDuring(day, open, &e)
 			switch {
 			case continues && counts:
 				list[i].When.Days[len(list[i].When.Days)-1].To = day.Date
@@ -177,10 +177,11 @@ func (d Day) entriesKey() string {
 	return string(key)
 }
 
-func (f *absenceFilter) isOpenDuring(open Day, e *CalendarEntry) bool {
+func (f *absenceFilter) isOpenDuring(day, open Day, e *CalendarEntry) bool {
 	return slices.ContainsFunc(f.services[e.Who.Desks[0]], func(s *Service) bool {
 		hours := open.planned(*s).Planned
-		return hours.Within(e.during()).Valid() || hours.Valid() && len(e.StandIns) > 0
+		isToldAllDay := e.Sentence.Main() != "" && day.AllAbsent(s.ID)
+		return hours.Within(e.during()).Valid() || hours.Valid() && (len(e.StandIns) > 0 || isToldAllDay)
 	})
 }
 
@@ -263,7 +264,7 @@ func (f *absenceFilter) noticedOn(d Day, result func(Day, *Service) staffing) (n
 			try(e, less)
 		}
 		less := *e.CalendarEntry
-		less.During = calendar.Span{}
+		less.During, less.When.FurtherNotice = calendar.Span{}, e.IsIndefinite() // some hours without an end would count as usual
 		for _, s := range f.services[e.Who.Desks[0]] {
 			less.During = less.During.Union(e.during().Outside(wanted[s].hours))
 		}

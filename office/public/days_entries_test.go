@@ -106,6 +106,9 @@ func TestThePublicCalendarResolvesLikeTheWholeOne(t *testing.T) {
 			}
 			for i, s := range p.Services {
 				isOpen, isToldClosed := day.Service(s.ID).Hours.Valid(), o.Services[i].AdviceOn(date).Given()
+				if isToldClosed { // a closure lasts until somebody can come again
+					isOpen = day.Reception(s.ID).Valid()
+				}
 				if released.Valid() && s.Hours == (calendar.Week{}) && isOpen == isToldClosed {
 					t.Fatalf("on %s, %s is open: %v, and closed for an older web program: %v", date, s.ID, isOpen, isToldClosed)
 				}
@@ -131,6 +134,10 @@ func TestOfAnAbsenceInTheCalendarOnlyWhatResidentsNoticeIsPublic(t *testing.T) {
 		"a long illness meets a free Friday": {
 			list{awayEntry("d1", daysOnwards(-9), allDay), awayEntry("d2", daysOnwards(0, time.Friday), allDay)},
 			list{awayEntry("1", untilFurtherNotice(4, time.Friday), allDay), awayEntry("2", daysOnwards(0, time.Friday), allDay)},
+		},
+		"a long illness meets short Fridays": {
+			list{awayEntry("d1", daysOnwards(-9), allDay), awayEntry("d2", daysOnwards(0, time.Friday), clockHours(12, 16))},
+			list{awayEntry("1", untilFurtherNotice(4, time.Friday), clockHours(12, 16)), awayEntry("2", daysOnwards(0, time.Friday), clockHours(12, 16))},
 		},
 		"leave meets an errand": {
 			list{awayEntry("d1", daysAhead(0, 9), allDay), awayEntry("d2", daysAhead(2, 2), clockHours(10, 12))},
