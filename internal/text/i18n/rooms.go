@@ -16,11 +16,17 @@ func IsRoomName(room string) bool { return !roomNumber.MatchString(room) }
 
 // Room names one room or several. Only numbers get the noun: "pokój 12", but "hol ratusza".
 func Room(rooms ...string) phrase.Text {
-	list := strings.Join(rooms, ", ")
+	numbers := slices.DeleteFunc(slices.Clone(rooms), IsRoomName)
+	named := slices.DeleteFunc(slices.Clone(rooms), roomNumber.MatchString)
+	list, names := strings.Join(numbers, ", "), strings.Join(named, ", ")
 	switch {
-	case list == "" || slices.ContainsFunc(rooms, IsRoomName):
-		return phrase.Words(list)
-	case len(rooms) > 1:
+	case list == "":
+		return phrase.Words(names)
+	case names != "" && len(numbers) > 1:
+		return phrase.T("answer.rooms_or", "Rooms", list, "Names", names)
+	case names != "":
+		return phrase.T("answer.room_or", "Rooms", list, "Names", names)
+	case len(numbers) > 1:
 		return phrase.T("answer.rooms", "Rooms", list)
 	}
 	return phrase.T("answer.room", "Rooms", list)

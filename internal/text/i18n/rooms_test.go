@@ -18,3 +18,16 @@ func TestOnlyARoomsNumberGetsTheNoun(t *testing.T) {
 		}
 	}
 }
+
+func TestANumberKeepsItsNounBesideANamedRoom(t *testing.T) {
+	for want, rooms := range map[string][]string{
+		"pokój 208 lub Kasa":   {"208", "Kasa"},
+		"pokoje 5, 6 lub Kasa": {"Kasa", "5", "6"},
+		"pokoje 5, 6":          {"5", "6"},
+		"Kasa, USC":            {"Kasa", "USC"},
+	} {
+		if got := i18n.Say("pl", i18n.Room(rooms...)); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
