@@ -154,8 +154,8 @@ func (s *State) restoreBooking(q *queue.State, r Returned, old Booking, now queu
 	b.Online = r.Online
 	b.Changes = r.Changes
 	r.restoreAmendments(&b)
-	if from := now.Add(returnedReviewDelay); q.AtLevel(plan.StaffLevel) && from < b.At {
-		b.ReviewFrom = from
+	if q.AtLevel(plan.StaffLevel) {
+		b.ReviewFrom = now.Add(returnedReviewDelay)
 	}
 	if r.Cancelled {
 		b.Phase, b.Earlier = Cancelled, 0

@@ -103,6 +103,7 @@ func TestAReturnedAppointmentWaitsForTheCalendar(t *testing.T) {
 		if sent := s.send(); len(sent) > 0 {
 			t.Errorf("got the mail %v before staff could bring the calendar back", sent)
 		}
+		s.want("displaced", len(s.Bookings.Displaced(&s.Queue.Plan, s.now)), 0)
 		if isCalledOff {
 			s.unsave(plan.Away)
 		}

@@ -85,6 +85,9 @@ func (s *State) reviewDay(q *queue.State, date calendar.Date, now queue.Moment) 
 	for _, seat := range s.SeatsAt(&q.Plan, date, now) {
 		if seat.Undecided {
 			due := s.decidedAt(&q.Plan, date)
+			if now < seat.ReviewFrom {
+				due = seat.ReviewFrom
+			}
 			s.ReviewAt = min(cmp.Or(s.ReviewAt, due), due)
 		}
 		lost := seat.Desk == "" || isCalledOff(q, seat.Booking, date)
@@ -93,10 +96,6 @@ func (s *State) reviewDay(q *queue.State, date calendar.Date, now queue.Moment) 
 		}
 		if lost == seat.Withdrawn {
 			s.noteOldWithdrawal(q, &seat.Booking)
-			continue
-		}
-		if lost && now < seat.ReviewFrom {
-			s.ReviewAt = min(cmp.Or(s.ReviewAt, seat.ReviewFrom), seat.ReviewFrom)
 			continue
 		}
 		b, mailKind := s.booking(seat.ID), RestoredMail

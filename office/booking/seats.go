@@ -14,7 +14,8 @@ type Seat struct {
 	Booking
 	Desk plan.DeskID // "" if the plan has no place for it
 
-	// Undecided is set if it has its desk only should a closure or an absence without an end be over by then.
+	// Undecided is set if it has its desk only should a closure or an absence without an end be over by then, or
+	// should the calendar that a restore has lost give it one.
 	Undecided bool
 }
 
@@ -26,6 +27,11 @@ func (s *State) Seats(p *plan.Plan, date calendar.Date) []Seat { return s.seats(
 func (s *State) SeatsAt(p *plan.Plan, date calendar.Date, now queue.Moment) []Seat {
 	day := p.On(date)
 	seats := s.seats(p, day)
+	for i := range seats {
+		if seat := &seats[i]; seat.Desk == "" && now < seat.ReviewFrom && !seat.Withdrawn {
+			seat.hopeForDesk(p)
+		}
+	}
 	if day.IsCertain() || now >= s.decidedAt(p, date) {
 		return seats
 	}
@@ -35,6 +41,15 @@ func (s *State) SeatsAt(p *plan.Plan, date calendar.Date, now queue.Moment) []Se
 		}
 	}
 	return seats
+}
+
+func (seat *Seat) hopeForDesk(p *plan.Plan) {
+	for i := range p.Desks {
+		if desk := &p.Desks[i]; desk.ID == seat.Booking.Desk || seat.Booking.Desk == "" && seat.isServedAt(desk) {
+			seat.Desk, seat.Undecided = desk.ID, true
+			return
+		}
+	}
 }
 
 // DecideDays is how many days before an Undecided appointment it is withdrawn, at the latest.

@@ -34,6 +34,7 @@ func TestALostCalendarComesBackThroughTheReview(t *testing.T) {
 	if g.tell(read); len(g.s.Queue.Plan.Calendar) > 0 {
 		t.Fatal("the entry is in force before its review")
 	}
+	g.reads("Apply them to bring it back.")
 	g.does("apply")
 	if _, isBack := g.s.Queue.Plan.Entry("lost"); !isBack || len(g.s.Queue.Plan.Calendar) > 1 || g.m.tab != section.Hours || g.m.showsSetup() {
 		t.Errorf("got the entries %+v on the page %s, want the lost one in the calendar", g.s.Queue.Plan.Calendar, g.m.tab)

@@ -87,13 +87,13 @@ func (f fleet) replacedDataConcern() []section.Concern {
 		}
 		c = section.NewConcern(c.Cause, section.Risk, text, r)
 		details = append([]phrase.Text{phrase.Plural("restore.bookings", n), phrase.T(how)}, details...)
-	} else if from, n := f.lostEntries(); n > 0 {
+	} else if _, n := f.lostEntries(); n > 0 {
 		r := remedy("restore.do_return_calendar", returnCalendarID)
 		r.Needs = officeEntry
 		if c = section.NewConcern(c.Cause, section.Risk, text, r); f.w.Forbids(r.Needs) == nil {
-			c.Notice = machines.Notice{Kind: machines.DataReplaced, Machine: from, At: newest.Until} // the plain one may have been read
+			c.Notice = machines.Notice{Kind: machines.DataReplaced, At: newest.Until + 1} // not the plain one, which may have been read
 		}
-		details = append([]phrase.Text{phrase.Plural("restore.entries", n), phrase.T("restore.entries_week")}, details...)
+		details = append([]phrase.Text{phrase.Plural("restore.entries", n), phrase.T("restore.entries_now")}, details...)
 	}
 	c.Detail = phrase.Words(i18n.SayAll(f.w.Lang, details))
 	return []section.Concern{c}
@@ -149,12 +149,12 @@ func (m *Model) onBookingsReturned(r BookingsReturned) {
 	switch _, entries := m.lostEntries(); {
 	case !r.Why.Empty():
 		m.nav.Warn(r.Why)
+	case m.isOnlyPublicDataReplaced():
+		m.warn("restore.line_no_contacts")
 	case entries > 0 && m.w.Forbids(officeEntry) == nil:
 		m.readLostCalendar()
 	case entries > 0:
 		m.warn("restore.line_calendar_next")
-	case m.isOnlyPublicDataReplaced():
-		m.warn("restore.line_no_contacts")
 	default:
 		m.nav.Inform(phrase.T("restore.line_returned"))
 	}

@@ -91,6 +91,9 @@ func (pb *pageBuilder) reviewPage(isSimulated bool) {
 	changes := changeRowsOf(Changes(&pb.base, &pb.draft, pb.live, pb.lang))
 	pb.changeTable(slices.Concat(pb.problemRows(), pb.lackRows(), pb.leftBehindRows(), changes), pb.goTo)
 	pb.UseColumn(&pb.Page.Top)
+	if pb.fileCalendar != nil && pb.fileCalendar == pb.files.withLost {
+		pb.Note(page.Info, phrase.T("restore.review"))
+	}
 	if pb.hasProblems() {
 		pb.Note(page.Warning, phrase.T("setup.changes_problems"))
 	} else {
