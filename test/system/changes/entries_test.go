@@ -14,6 +14,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/hours"
+	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
@@ -95,7 +96,11 @@ func (o randomThursday) resolved() plan.Day {
 
 func (o randomThursday) wantRoomOf(day plan.Day, channel, text string) {
 	room := day.Place(o.service.ID).Room
-	if room != "" && !regexp.MustCompile(`(?i)pok\S+ [^.]*\b`+room+`\b`).MatchString(plain(text)) {
+	noun := `(?i)pok\S+ [^.]*`
+	if i18n.IsRoomName(room) {
+		noun = ""
+	}
+	if room != "" && !regexp.MustCompile(noun+`\b`+room+`\b`).MatchString(plain(text)) {
 		o.t.Errorf("%s does not name room %s: %s", channel, room, plain(text))
 	}
 }
