@@ -196,6 +196,7 @@ func TestNoDayHasMoreSMSThanItsLimit(t *testing.T) {
 				if end.Mail = m.No; s.do(booking.ClaimMail{Mail: m.No}).Refusal != nil {
 					continue
 				}
+				s.now = s.now.Add(time.Millisecond) // an answer takes time, and the rules tell two claims apart by it
 				if s.must(end); !end.Again && !gone[m.No] {
 					gone[m.No] = true
 					perDay[date(cmp.Or(m.Asked, s.now)).String()]++ // an earlier claim may have sent it
