@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"testing"
 	"time"
@@ -19,7 +20,9 @@ import (
 	"okienko/internal/machine/identity"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/history"
+	"okienko/office/plan"
 	"okienko/office/wire"
 	"okienko/test/kit/virtual"
 )
@@ -36,7 +39,11 @@ type sample struct {
 
 	days, daysInBackup map[string]tickets // with the one ticket of goesOnAt
 	appointments       []appointment
+	holders            map[string]holder    // by the appointment's code
+	entries            []plan.CalendarEntry // the last is only in the log and its journal
 }
+
+type holder struct{ surname, remark string }
 
 type appointment struct {
 	code        string
@@ -51,6 +58,10 @@ func inJanuary(day, hour, minute int) time.Time {
 }
 
 func inFebruary(day, hour, minute int) time.Time { return inJanuary(31+day, hour, minute) }
+
+func daysOf(month time.Month, first, last int) calendar.Period {
+	return calendar.Between(calendar.Date{Year: 2024, Month: month, Day: first}, calendar.Date{Year: 2024, Month: month, Day: last})
+}
 
 var samples = []sample{
 	{
@@ -134,6 +145,44 @@ var samples = []sample{
 			{"195651", inFebruary(16, 10, 30), "", "611 234 567"},
 		},
 	},
+	{ // another week later, at level 17; a ticket was corrected on a day of format 5
+		release: "0.3.2745", soonAfter: inFebruary(23, 7, 45),
+		backup:   "stick/okienko-m-f3cb206a4925d1b6-20240223T073130Z.backup",
+		stateSum: "84a6cd09014ed437efb0be235d3c9c2fed1c78aabdf30edda176d009102f301c",
+		days: map[string]tickets{
+			"2024-01-17": {3, 2}, "2024-01-18": {6, 1}, "2024-01-19": {2, 1}, "2024-01-26": {5, 2}, "2024-02-02": {4, 2}, "2024-02-09": {3, 1},
+			"2024-02-16": {4, 2}, "2024-02-23": {4, 1},
+		},
+		daysInBackup: map[string]tickets{
+			"2024-01-17": {3, 2}, "2024-01-18": {6, 1}, "2024-01-19": {2, 1}, "2024-01-26": {5, 2}, "2024-02-02": {4, 2}, "2024-02-09": {3, 1},
+			"2024-02-16": {4, 2}, "2024-02-23": {3, 0},
+		},
+		appointments: []appointment{
+			{"052240", inJanuary(26, 9, 20), "olena@home.example", "603 456 789"},
+			{"436059", inJanuary(26, 9, 30), "", "604 567 890"},
+			{"220688", inFebruary(2, 9, 40), "jan@home.example", "605 678 901"},
+			{"478718", inFebruary(2, 9, 50), "", "606 789 012"},
+			{"563502", inFebruary(2, 10, 0), "", "607 890 123"},
+			{"522445", inFebruary(9, 9, 0), "ewa@home.example", "608 901 234"},
+			{"465939", inFebruary(9, 10, 30), "", "609 012 345"},
+			{"857967", inFebruary(16, 9, 0), "piotr@home.example", "610 123 456"},
+			{"195651", inFebruary(16, 10, 30), "", "611 234 567"},
+			{"400728", inFebruary(23, 9, 0), "maria@home.example", "612 345 678"},
+			{"009481", inFebruary(23, 10, 30), "", "613 456 789"},
+		},
+		holders: map[string]holder{"400728": {"Żółkiewska", "Przyniesie odpis aktu"}, "009481": {"Шевченко", "Z tłumaczem"}},
+		entries: []plan.CalendarEntry{
+			{
+				ID: "training", Version: 1, What: plan.Closed, Who: plan.Subjects{Office: true}, When: daysOf(time.February, 23, 23),
+				During: calendar.Span{From: 13 * 60, To: 14 * 60}, Sentence: plan.Names{PL: "Szkolenie"},
+			},
+			{ID: "leave", Version: 2, What: plan.Away, Who: plan.Subjects{Desks: []plan.DeskID{"desk-1"}}, When: daysOf(time.April, 5, 12), Reason: "Urlop"},
+			{
+				ID: "short", Version: 3, What: plan.OtherHours, Who: plan.Subjects{Office: true}, When: daysOf(time.March, 29, 29),
+				Hours: calendar.Span{From: 8 * 60, To: 13 * 60},
+			},
+		},
+	},
 }
 
 // eachSample runs a test on a copy of each sample.
@@ -151,6 +200,8 @@ func TestADataFolderOfEachReleaseOpens(t *testing.T) {
 		w := c.goesOnAt(s.soonAfter)
 		c.hasDays(w, s.days)
 		c.hasAppointments(w, s.appointments...)
+		c.hasHolders(w, s.holders)
+		c.hasEntries(w, s.entries)
 		c.hasPicture(w, samplePicture)
 	})
 }
@@ -180,6 +231,8 @@ func TestAMembersJournalOfEachReleaseIsReplayed(t *testing.T) {
 		w := c.goesOnAt(s.soonAfter)
 		c.hasDays(w, s.days)
 		c.hasAppointments(w, s.appointments...)
+		c.hasHolders(w, s.holders)
+		c.hasEntries(w, s.entries)
 	})
 }
 
@@ -213,6 +266,10 @@ func TestABackupOfEachReleaseIsRestored(t *testing.T) {
 			restored = append(restored, appointment{code: a.code, at: a.at}) // no backup has a contact's key
 		}
 		fresh.hasAppointments(w, restored...)
+		fresh.hasHolders(w, nil)
+		if len(s.entries) > 0 {
+			fresh.hasEntries(w, s.entries[:len(s.entries)-1])
+		}
 		fresh.hasPicture(w, samplePicture)
 	})
 }
@@ -253,6 +310,25 @@ func (c *computer) hasAppointments(w *clustertest.Window, want ...appointment) {
 	}
 	if !slices.Equal(got, want) {
 		c.t.Errorf("the appointments are %+v, want %+v", got, want)
+	}
+}
+
+func (c *computer) hasHolders(w *clustertest.Window, want map[string]holder) {
+	c.t.Helper()
+	for _, b := range w.State().Bookings.Bookings {
+		contacts, err := w.OpenContacts(c.t.Context(), []booking.ID{b.ID})
+		c.noError(err)
+		got := holder{contacts[b.ID].Name, contacts[b.ID].Remark}
+		if got != want[b.Code] {
+			c.t.Errorf("the holder of %s is %+v, want %+v", b.Code, got, want[b.Code])
+		}
+	}
+}
+
+func (c *computer) hasEntries(w *clustertest.Window, want []plan.CalendarEntry) {
+	c.t.Helper()
+	if got := w.State().Queue.Plan.Calendar; !reflect.DeepEqual(got, want) {
+		c.t.Errorf("the calendar is %+v, want %+v", got, want)
 	}
 }
 

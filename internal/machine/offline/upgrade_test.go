@@ -4,6 +4,7 @@ import (
 	"os"
 	"reflect"
 	"testing"
+	"time"
 
 	"okienko/office"
 	"okienko/office/booking"
@@ -62,6 +63,31 @@ func TestTheFilesOfRelease2201Open(t *testing.T) {
 	q := &known.State.Queue
 	if p := q.Plan; p.Colour != "green" || p.Services[0].Pictogram != "id-card" || !p.Services[1].Resting || q.Day.Break == (queue.Interval{}) {
 		t.Errorf("got %+v on %+v, want a colour, a pictogram, a resting service and a midday break", p, q.Day)
+	}
+	if next := k.must().Number(); next != "A951" {
+		t.Errorf("the next number is %s, want A951", next)
+	}
+}
+
+// Release 0.3.2745 (6d891a97c) wrote the sample, at a kiosk that had given A950 offline. Its plan has the calendar's
+// entries, of which one shortens the next day. Never regenerate it.
+func TestTheFilesOfRelease2745Open(t *testing.T) {
+	k := kioskOf(t, "testdata/0.3.2745")
+	k.made = 1
+	isRecalled := k.restartAlone(day)
+	if len(k.Unreported()) != 1 || !isRecalled {
+		t.Fatalf("the journal holds %+v, want one paper, and the office recalled", k.Unreported())
+	}
+	known, _ := k.memory().Recall(k.now)
+	q := &known.State.Queue
+	if entries := q.Plan.Calendar; len(entries) != 3 || entries[1].Sentence.PL != "Szkolenie" {
+		t.Errorf("got %+v, want other hours, a closure with its sentence and an absence", entries)
+	}
+	if q.Plan.Rules.TicketsBefore != 15 || q.Plan.Priority.PL == "" {
+		t.Errorf("got %+v, want tickets 15 minutes before opening, and a sentence on priority", q.Plan)
+	}
+	if open := q.Day.Closes.Since(q.Day.Opens); open != 6*time.Hour {
+		t.Errorf("the next day lasts %v, want the entry's six hours", open)
 	}
 	if next := k.must().Number(); next != "A951" {
 		t.Errorf("the next number is %s, want A951", next)

@@ -14,19 +14,39 @@ import (
 
 var wednesday = calendar.Date{Year: 2026, Month: time.November, Day: 25}
 
-// Release 0.3.2201 (08358cb87) wrote the sample. Never regenerate it.
-func TestTheStockOfRelease2201Opens(t *testing.T) {
+// rigOf starts a screen without contact, from what a release has kept.
+func rigOf(t *testing.T, release string) *rig {
 	var file struct{ Kept json.RawMessage }
-	text, err := os.ReadFile("testdata/0.3.2201/hall-content.json")
+	text, err := os.ReadFile("testdata/" + release + "/hall-content.json")
 	if err := errors.Join(err, json.Unmarshal(text, &file)); err != nil {
 		t.Fatal(err)
 	}
 	r := newRig(t, signage.ContentAlone)
 	r.stock, r.line = file.Kept, false
 	r.start()
+	return r
+}
+
+// Release 0.3.2201 (08358cb87) wrote the sample. Never regenerate it.
+func TestTheStockOfRelease2201Opens(t *testing.T) {
+	r := rigOf(t, "0.3.2201")
 	r.shows("Dożynki")
 	if got := r.m.Frame().Main.On(wednesday).Unit("gok"); got.Open || got.Reason != "Remont" || !got.Usual.Valid() {
 		t.Errorf("got %+v, want the unit's day off", got)
+	}
+}
+
+// Release 0.3.2745 (6d891a97c) wrote the sample. Never regenerate it.
+func TestTheStockOfRelease2745Opens(t *testing.T) {
+	r := rigOf(t, "0.3.2745")
+	r.shows("Teatr")
+	shown := r.m.Frame().Main
+	if events := shown.Slide.Content.Data.Events; len(events) != 1 || !events[0].Cancelled {
+		t.Errorf("got %+v, want one cancelled event", events)
+	}
+	want := calendar.Span{From: 10 * 60, To: 14 * 60}
+	if got := shown.On(wednesday).Unit("gok").Hours; got != want {
+		t.Errorf("got %v, want the entry's hours, %v", got, want)
 	}
 }
 

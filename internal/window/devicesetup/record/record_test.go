@@ -142,6 +142,12 @@ func TestTheFilesOfRelease2201MoveIntoTheRecordAndStayReadableToIt(t *testing.T)
 	}
 }
 
+// Release 0.3.2745 (6d891a97c) wrote the sample with the same settings. Its record holds the keypad and the volume too.
+func TestTheRecordOfRelease2745Opens(t *testing.T) {
+	_, f := session(t, machines.Kiosk, "0.3.2745/kiosk")
+	wantRecord(t, f, samples2201()[machines.Kiosk])
+}
+
 func TestControlsThatWereChosenAfterGoingBackStay(t *testing.T) {
 	recorded := samples2201()[machines.Kiosk]
 	for name, c := range map[string]struct {
