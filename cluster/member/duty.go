@@ -67,7 +67,11 @@ func (m *Member) doDuties(ctx context.Context) {
 // submitDueDuties issues the duties that are due, except those refused recently.
 func (m *Member) submitDueDuties(ctx context.Context) {
 	var due []office.Command
-	m.fsm.withState(func(s *office.State) { due = m.dueDuties(s) })
+	m.fsm.withState(func(s *office.State) {
+		m.trial.Follow(&s.Machines)
+		due = m.dueDuties(s)
+	})
+	m.trial.Save()
 	if m.isReadyLeader() {
 		if c := m.replacementDuty(); c != nil {
 			due = append(due, c)
@@ -111,7 +115,7 @@ func (m *Member) dueDuties(s *office.State) []office.Command {
 	if !m.isReadyLeader() {
 		return due
 	}
-	for _, c := range []office.Command{m.foundDuty(&s.Machines), levelDuty(&s.Machines)} {
+	for _, c := range []office.Command{m.foundDuty(&s.Machines), m.upgradeDuty(s)} {
 		if c != nil {
 			due = append(due, c)
 		}

@@ -114,7 +114,7 @@ func (m *Member) planFitsLevel(s *machines.State) bool {
 	}
 	if s.Founded() && !m.duties.loggedPlanWaits {
 		m.duties.loggedPlanWaits = true
-		m.cfg.Log.Warn("the office file needs a newer feature level: it takes effect once every computer is upgraded", "needs", needs, "level", s.Level)
+		m.cfg.Log.Warn("the office file needs a newer feature level: it takes effect once every computer is upgraded and the trial of the new version has ended", "needs", needs, "level", s.Level)
 	}
 	return false
 }

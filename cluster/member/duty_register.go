@@ -99,20 +99,6 @@ func (m *Member) reportDuty(s *machines.State) office.Command {
 	return machines.ReportMachine{Machine: entry.ID, Addresses: addresses, Recipient: key.Recipient, Level: office.Level, Version: m.cfg.Version}
 }
 
-// levelDuty returns a command that raises the feature level once every member supports it, and
-// every machine that has run a window: an older one would stop.
-func levelDuty(s *machines.State) office.Command {
-	if !s.Founded() || s.Level >= office.Level {
-		return nil
-	}
-	for _, entry := range s.Machines {
-		if entry.RunsProgram() && entry.Level < office.Level {
-			return nil
-		}
-	}
-	return machines.RaiseLevel{Level: office.Level}
-}
-
 // newRegisterEntry builds a register entry from a peer's certificate.
 func (m *Member) newRegisterEntry(p cluster.Peer, level int) machines.Machine {
 	keeps := !p.Role.Confined() && m.directory.IsListed(string(p.Machine)) || p.Machine == m.cfg.Identity.Self().Machine

@@ -25,6 +25,7 @@ import (
 	"okienko/cluster/member/internal/remotecontrol"
 	"okienko/cluster/member/internal/store"
 	"okienko/cluster/member/internal/transport"
+	"okienko/cluster/member/internal/upgrade"
 	"okienko/cluster/member/journal"
 	"okienko/cluster/summary"
 	"okienko/internal/mail"
@@ -73,6 +74,7 @@ type Member struct {
 	media              *media.Keeper
 	summaries          *summary.Store
 	eraser             *erasing.Eraser
+	trial              *upgrade.Trial
 	contacts           *contacts.Keeper
 	mailer             *mailer.Mailer
 	days               *dayKeeper
@@ -146,6 +148,7 @@ func Open(cfg Config) (*Member, error) {
 	m.fsm.blobs = m.blobs
 	m.days = m.newDayKeeper()
 	m.eraser = m.newEraser()
+	m.trial = upgrade.Open(serviceHost{m}, cfg.Dir, cfg.Log)
 	m.backups = m.newBackups()
 	m.mailer = mailer.New(serviceHost{m}, mailer.Config{
 		Keys: m.contacts, Every: cfg.Rehearsal.DutyEvery, Log: cfg.Log,

@@ -7,6 +7,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member/internal/logpos"
 	"okienko/cluster/member/internal/store"
+	"okienko/internal/status/trial"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -64,7 +65,7 @@ func (a Anew) write(dir string) error {
 	lastCommandAt := a.State.Queue.Now
 	step := a.State.Apply(office.Envelope{
 		At: queue.At(a.Now), Origin: a.Machine, Client: "recovery-" + a.Machine, Seq: uint64(a.Incarnation.Number),
-		Level: office.Level, Own: true,
+		Level: recoveryLevel(a.State), Own: true,
 		Command: machines.BeginIncarnation{Incarnation: a.Incarnation.Number, Proof: a.Incarnation.Proof()},
 	})
 	if kind, stopped := a.State.Stopped(); stopped {
@@ -81,4 +82,13 @@ func (a Anew) write(dir string) error {
 	}
 	// Start a new term, so that no vote from the old incarnation counts.
 	return store.Create(dir, a.Machine, logpos.At(a.Term+1, a.Index+1), a.State)
+}
+
+// recoveryLevel returns the level whose rules apply to the commands of a restore or rescue. While the office can go
+// back, the newest rules must leave nothing in its state.
+func recoveryLevel(s *office.State) int {
+	if s.Machines.Level == trial.PreviousLevel {
+		return trial.PreviousLevel
+	}
+	return office.Level
 }

@@ -19,6 +19,7 @@ import (
 	"okienko/cluster/member/internal/backups"
 	"okienko/cluster/member/internal/fault"
 	"okienko/cluster/member/internal/media"
+	"okienko/cluster/member/internal/upgrade"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/durable"
 	"okienko/internal/sys/logfile"
@@ -183,6 +184,9 @@ func (r Restoring) build(dir string, from io.Reader) (backup.Header, *office.Sta
 	if err != nil {
 		return h, nil, err
 	}
+	if err := upgrade.SkipTrial(dir, &s.Machines); err != nil {
+		return h, nil, err
+	}
 	return h, s, folder.Keep(papers)
 }
 
@@ -245,7 +249,7 @@ func (r Restoring) admit(s *office.State, authority joining.Authority, keys join
 // apply applies a command directly to the state, before the new log starts.
 func (r Restoring) apply(s *office.State, machine string, seq uint64, c office.Command) error {
 	step := s.Apply(office.Envelope{
-		At: queue.At(r.Now), Origin: machine, Client: "restore-" + machine, Seq: seq, Level: office.Level, Own: true, Command: c,
+		At: queue.At(r.Now), Origin: machine, Client: "restore-" + machine, Seq: seq, Level: recoveryLevel(s), Own: true, Command: c,
 	})
 	if step.Answer.Refusal != nil {
 		return step.Answer.Refusal

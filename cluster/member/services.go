@@ -44,6 +44,7 @@ func (m *Member) services() []service.Service {
 		remotecontrol.New(serviceHost{m}, remotecontrol.Config{Programs: &m.programs, Log: m.cfg.Log}),
 		notices.New(),
 		m.eraser.Service(),
+		m.trial.Service(),
 	}, m.replication()...)
 }
 

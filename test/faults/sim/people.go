@@ -8,6 +8,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/member/voters"
+	"okienko/internal/status/trial"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -168,9 +169,20 @@ func (site *Site) upgrade() {
 	if site.waitUntil(stepTimeout, site.isUpgraded) {
 		site.totals.Actions[Upgraded]++
 	}
-	register := site.currentLedger().register()
-	if register.Level < office.Level && site.sendAsManager(machines.RevokeMachine{Machine: oldReleaseID}) == nil &&
-		site.waitUntil(stepTimeout, func() bool { return site.currentLedger().register().Level == office.Level }) {
+	if site.currentLedger().register().Level < office.Level {
+		site.raiseLevel()
+	}
+}
+
+// raiseLevel removes the computer that has the previous release, and ends the trial of the new one.
+func (site *Site) raiseLevel() {
+	// Either command may be refused: an earlier upgrade may have removed the computer, and a restored office has no trial.
+	_ = site.sendAsManager(machines.RevokeMachine{Machine: oldReleaseID})
+	if !site.waitUntil(stepTimeout, func() bool { return trial.AllUpgraded(site.currentLedger().register().Machines) }) {
+		return
+	}
+	_ = site.sendAsManager(machines.RaiseLevel{Level: office.Level})
+	if site.waitUntil(stepTimeout, func() bool { return site.currentLedger().register().Level == office.Level }) {
 		site.totals.Actions[LevelRaised]++
 	}
 }

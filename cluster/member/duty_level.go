@@ -1,0 +1,33 @@
+package member
+
+import (
+	"okienko/internal/status/trial"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// upgradeDuty returns levelDuty's command, unless the office is trying the new version.
+func (m *Member) upgradeDuty(s *office.State) office.Command {
+	raise := levelDuty(&s.Machines)
+	if raise == nil {
+		return nil
+	}
+	now, isTimeSure := m.clock.Now()
+	if isTimeSure {
+		m.trial.Begin(&s.Machines, queue.At(now))
+	}
+	if m.trial.HoldsLevel(s, queue.At(now), isTimeSure) {
+		return nil
+	}
+	return raise
+}
+
+// levelDuty returns a command that raises the feature level once every member supports it, and
+// every machine that has run a window: an older one would stop.
+func levelDuty(s *machines.State) office.Command {
+	if !s.Founded() || s.Level >= office.Level || !trial.AllUpgraded(s.Machines) {
+		return nil
+	}
+	return machines.RaiseLevel{Level: office.Level}
+}

@@ -1,0 +1,161 @@
+// Package upgrade times the trial of a new version, for which the feature level waits.
+//
+// The previous release must get the same state from the log, so the trial's beginning cannot be there. The leader notes
+// it in a file, and the other members copy it in case they come to lead.
+package upgrade
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+	"sync"
+	"time"
+
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/status/trial"
+	"okienko/internal/sys/sleep"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// A follower asks the leader every copyRetry while it expects news, and otherwise every copyInterval.
+const (
+	copyRetry    = 2 * time.Second
+	copyInterval = time.Minute
+	copyTimeout  = 5 * time.Second
+)
+
+// Trial is one member's view of the trial.
+type Trial struct {
+	host service.Host
+	dir  string
+	log  *slog.Logger
+
+	saving sync.Mutex // guards saved and the file
+	saved  record
+
+	mu     sync.Mutex // guards what follows; taken after the state's lock
+	record record
+	zone   *time.Location
+}
+
+// Open reads what the member with the data folder dir remembers.
+func Open(host service.Host, dir string, log *slog.Logger) *Trial {
+	r := readRecord(dir)
+	return &Trial{host: host, dir: dir, log: log, saved: r, record: r, zone: time.UTC}
+}
+
+// Service answers the question about the trial, and keeps a follower's copy.
+func (t *Trial) Service() service.Service {
+	return service.Service{
+		Name:      "upgrade",
+		Loops:     []func(context.Context){t.copyFromLeader},
+		Questions: map[string]service.Question{trial.Topic: {Roles: machines.Roles(), Answer: t.answer}},
+	}
+}
+
+// Follow forgets a trial that has ended or was cancelled. A member must call it, and Save, before it reports its
+// version: its old entry in the register is the only sign that it has run the previous release meanwhile.
+func (t *Trial) Follow(s *machines.State) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.record = t.record.within(s, machines.ID(t.host.ID()))
+}
+
+// Begin begins the trial if it is due. It is for a leader that is sure of the time.
+func (t *Trial) Begin(s *machines.State, now queue.Moment) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.record = t.record.begun(s, now)
+}
+
+// HoldsLevel reports whether the office's trial is running or still to come.
+func (t *Trial) HoldsLevel(s *office.State, now queue.Moment, isTimeSure bool) bool {
+	status, isOver := t.status(s, now)
+	getsTrial := s.Machines.Level == trial.PreviousLevel && !status.Skipped
+	hasEnded := isOver && isTimeSure
+	return getsTrial && !hasEnded
+}
+
+// Save brings the file up to date. It is a step of its own, since the others run while the state is locked.
+func (t *Trial) Save() {
+	t.saving.Lock()
+	defer t.saving.Unlock()
+	r := t.remembered()
+	if r == t.saved {
+		return
+	}
+	t.saved = r // also after a failure, which would otherwise flood the log
+	if err := r.write(t.dir); err != nil {
+		t.log.Warn("the trial of the new version was not saved, so a restart may move its end: check the disk", "error", err)
+	}
+}
+
+func (t *Trial) remembered() record {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.record
+}
+
+func (t *Trial) status(s *office.State, now queue.Moment) (status trial.Status, isOver bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	r := t.record.within(&s.Machines, machines.ID(t.host.ID()))
+	if r.Began == 0 {
+		return trial.Status{Skipped: r.Skipped}, false
+	}
+	if name := s.Queue.Plan.Zone; name != t.zone.String() {
+		if zone, err := time.LoadLocation(name); err == nil { // the rules have checked the name
+			t.zone = zone
+		}
+	}
+	ends, isOver := endOf(s, r.Began, now, t.zone)
+	return trial.Status{Began: r.Began, Ends: ends}, isOver
+}
+
+func (t *Trial) answer(context.Context, service.Asker, json.RawMessage) (any, error) {
+	if !t.host.Current() {
+		return nil, service.ErrRetry
+	}
+	var status trial.Status
+	now := queue.At(t.host.Now())
+	t.host.Read(func(s *office.State) { status, _ = t.status(s, now) })
+	return status, nil
+}
+
+// copyFromLeader lets the leader's record replace this member's, which may be from before a long time switched off.
+func (t *Trial) copyFromLeader(ctx context.Context) {
+	var copiedAt time.Time
+	for ; ctx.Err() == nil; sleep.For(ctx, copyRetry) {
+		leader := t.host.Leader()
+		follows := leader != "" && leader != t.host.ID() && t.host.Current()
+		if !follows || t.host.Level() != trial.PreviousLevel {
+			continue
+		}
+		if time.Since(copiedAt) < copyInterval && !t.expectsBeginning() {
+			continue
+		}
+		t.copyFrom(ctx, leader)
+		copiedAt = time.Now()
+	}
+}
+
+func (t *Trial) expectsBeginning() bool {
+	var allUpgraded bool
+	t.host.Read(func(s *office.State) { allUpgraded = trial.AllUpgraded(s.Machines.Machines) })
+	return allUpgraded && t.remembered() == record{}
+}
+
+func (t *Trial) copyFrom(ctx context.Context, leader string) {
+	ctx, cancel := context.WithTimeout(ctx, copyTimeout)
+	defer cancel()
+	var status trial.Status
+	if err := t.host.Ask(ctx, leader, trial.Topic, nil, &status); err != nil {
+		return // it may still run the previous release
+	}
+	t.mu.Lock()
+	t.record = record{Began: status.Began, Skipped: status.Skipped}
+	t.mu.Unlock()
+	t.Save()
+}

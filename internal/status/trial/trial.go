@@ -1,0 +1,31 @@
+// Package trial is what members tell of the trial of a new version. During it the office keeps the previous release's
+// feature level, so that it can go back.
+package trial
+
+import (
+	"slices"
+
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// PreviousLevel is the feature level of an office that gets a trial. A release adds at most one level, which a test
+// of the table of levels checks.
+const PreviousLevel = office.Level - 1
+
+// Topic is the question to a member that returns a Status.
+const Topic = "trial"
+
+// Status describes the trial. Its moments are zero unless one is running.
+type Status struct {
+	Began   queue.Moment `json:"began,omitempty"`
+	Ends    queue.Moment `json:"ends,omitempty"`    // as planned; a day that runs late, or a doubtful clock, puts it off
+	Skipped bool         `json:"skipped,omitempty"` // this version has restored the office, so there will be none
+}
+
+// HoldsLevel reports whether a computer's program would stop if the office took this version's level.
+func HoldsLevel(m machines.Machine) bool { return m.RunsProgram() && m.Level < office.Level }
+
+// AllUpgraded reports whether no computer holds the level back.
+func AllUpgraded(all []machines.Machine) bool { return !slices.ContainsFunc(all, HoldsLevel) }
