@@ -111,7 +111,7 @@ func TestPictureAndSoundWhereThereIsNoDesktop(t *testing.T) {
 	a.tell(flow.Change{}, press("outputs"))
 	for n := range 3 {
 		a.tell(flow.Outputs{Loudspeakers: []flow.Loudspeaker{{ID: "socket"}, {ID: "hdmi"}}[:n]})
-		if _, asks := a.m.Page().Block("loudspeakers"); asks != (n == 2) {
+		if _, asks := a.m.Page().Block("loudspeakers"); asks != (n > 0) {
 			t.Errorf("%d loudspeakers, asked: %t, want the opposite", n, asks)
 		}
 	}

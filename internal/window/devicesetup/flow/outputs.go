@@ -58,7 +58,7 @@ func (m Model) outputsPage() page.Page {
 		},
 		Buttons: m.buttons(),
 	}
-	if len(m.outputs.Loudspeakers) < 2 {
+	if len(m.outputs.Loudspeakers) == 0 { // a single one is listed, since choosing it is the way to its full volume
 		return p
 	}
 	list := page.Block{Kind: page.List, ID: loudspeakersID}
