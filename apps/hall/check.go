@@ -7,6 +7,7 @@ import (
 
 	"okienko/apps/hall/flow"
 	"okienko/internal/status/remote"
+	"okienko/internal/status/systemvolume"
 )
 
 // onSound passes on the loudspeaker's messages, and tells the manager's window of its voices.
@@ -21,7 +22,11 @@ func (h *hall) onSound(m flow.Msg) {
 
 // reportSound also names the voices again, since one that fails gives way to the next.
 func (h *hall) reportSound(sound remote.Sound) {
-	h.link.Report(func(s *remote.Status) { s.Sound, s.Synthesisers = sound, h.sound.voices.InUse() })
+	level := systemvolume.Last()
+	h.link.Report(func(s *remote.Status) {
+		s.Sound, s.Synthesisers = sound, h.sound.voices.InUse()
+		s.Muted, s.Volume = level.Muted, level.Percent
+	})
 }
 
 // onTestOrder carries out the manager's order to try the chime and the voices.

@@ -10,6 +10,7 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/internal/devices/speech"
 	"okienko/internal/status/remote"
+	"okienko/internal/status/systemvolume"
 	"okienko/internal/text/i18n"
 	"okienko/internal/window/appshell"
 	"okienko/sounds/device"
@@ -50,6 +51,7 @@ func (k *kiosk) watchSpeech(ctx context.Context) {
 	defer check.Stop()
 	for hadOutput := true; ctx.Err() == nil; {
 		output := device.HasOutput()
+		level := systemvolume.Last()
 		if output && !hadOutput {
 			k.log.Info("there is sound again")
 		} else if !output && hadOutput {
@@ -60,6 +62,7 @@ func (k *kiosk) watchSpeech(ctx context.Context) {
 		k.link.Report(func(s *remote.Status) {
 			s.Sound, s.Voices = remote.SoundOf(output, len(languages) > 0), strings.Join(languages, " ")
 			s.Synthesisers = k.voice.voices.InUse()
+			s.Muted, s.Volume = level.Muted, level.Percent
 		})
 		select {
 		case languages = <-found: // closed when ctx is done

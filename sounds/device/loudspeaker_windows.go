@@ -6,6 +6,8 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/windows"
+
+	"okienko/internal/status/systemvolume"
 )
 
 var createInstance = windows.NewLazySystemDLL("ole32.dll").NewProc("CoCreateInstance")
@@ -36,6 +38,8 @@ func (o *object) release() { syscall.SyscallN(o.methods[methodRelease], uintptr(
 
 // findLoudspeaker asks Windows for its default output.
 func findLoudspeaker() error {
+	var level systemvolume.Level
+	defer func() { systemvolume.Record(level) }()
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	if err := windows.CoInitializeEx(0, windows.COINIT_MULTITHREADED); err == nil || err == syscall.Errno(windows.S_FALSE) {
@@ -54,23 +58,28 @@ func findLoudspeaker() error {
 		return fromWindows(uint32(result))
 	}
 	defer output.release()
-	if isMuted(output) {
+	level = levelOf(output)
+	if level.Muted {
 		return errMuted
 	}
 	return nil
 }
 
-// isMuted is false if Windows does not tell.
-func isMuted(output *object) bool {
+// levelOf is zero if Windows does not tell.
+func levelOf(output *object) systemvolume.Level {
 	var volume *object
 	result, _, _ := syscall.SyscallN(output.methods[methodActivate], uintptr(unsafe.Pointer(output)),
 		uintptr(unsafe.Pointer(&volumeInterface)), anyServer, 0, uintptr(unsafe.Pointer(&volume)))
 	if uint32(result) != resultOK {
-		return false
+		return systemvolume.Level{}
 	}
 	defer volume.release()
 	muted, level := int32(0), float32(1)
 	muteResult, _, _ := syscall.SyscallN(volume.methods[methodMute], uintptr(unsafe.Pointer(volume)), uintptr(unsafe.Pointer(&muted)))
 	levelResult, _, _ := syscall.SyscallN(volume.methods[methodVolumeScalar], uintptr(unsafe.Pointer(volume)), uintptr(unsafe.Pointer(&level)))
-	return uint32(muteResult) == resultOK && muted != 0 || uint32(levelResult) == resultOK && level == 0
+	isMuted := uint32(muteResult) == resultOK && muted != 0
+	if uint32(levelResult) != resultOK {
+		return systemvolume.Level{Muted: isMuted}
+	}
+	return systemvolume.Of(isMuted, float64(level))
 }

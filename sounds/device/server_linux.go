@@ -9,6 +9,7 @@ import (
 
 	"github.com/jfreymuth/pulse/proto"
 
+	"okienko/internal/status/systemvolume"
 	"okienko/sounds"
 )
 
@@ -23,6 +24,7 @@ type server struct {
 func dialServer() (*server, error) {
 	client, conn, err := proto.Connect("")
 	if err != nil {
+		systemvolume.Record(systemvolume.Level{})
 		return nil, err
 	}
 	name := proto.SetClientName{Props: proto.PropList{"application.name": proto.PropListString("Okienko")}}
@@ -90,11 +92,18 @@ func (s *server) sinks() (sinks proto.GetSinkInfoListReply, err error) {
 func (s *server) defaultSink() (uint32, error) {
 	var sink proto.GetSinkInfoReply
 	err := s.Request(&proto.GetSinkInfo{SinkIndex: proto.Undefined}, &sink)
+	var level systemvolume.Level
 	switch {
 	case err != nil:
 	case isDummy(sink.SinkName):
 		err = errNoLoudspeaker
-	case sink.Mute || len(sink.ChannelVolumes) > 0 && slices.Max(sink.ChannelVolumes) == 0:
+	case len(sink.ChannelVolumes) == 0:
+		level.Muted = sink.Mute
+	default:
+		level = systemvolume.Of(sink.Mute, float64(slices.Max(sink.ChannelVolumes))/float64(proto.VolumeNorm))
+	}
+	systemvolume.Record(level)
+	if level.Muted {
 		err = errMuted
 	}
 	return sink.SinkIndex, err

@@ -351,7 +351,7 @@ func TestOnlineBringsOneBack(t *testing.T) {
 func TestSoundThatFailsAnewIsListedAgain(t *testing.T) {
 	o := byTheHandbook(t)
 	display := &o.programs.Running[3]
-	display.Sound = remote.NoSound
+	display.Sound = remote.NoVoice
 	o.report()
 	o.press(string(section.Attention))
 	o.does("sound_missing/h:acknowledge")

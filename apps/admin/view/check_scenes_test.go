@@ -5,12 +5,15 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/computers"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/remote"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/signage"
 )
 
-// computerCheckScenes returns the checks of a kiosk that works, of one that needs mending, and of a desk that is on or off.
+// computerCheckScenes returns the checks of a kiosk that works, of one that needs mending, and of a desk that is on or off,
+// and the pages that explain a quiet hall.
 func computerCheckScenes() map[string]flow.Model {
 	s, started := town(), morning.Add(-2*time.Hour)
 	for i := range s.Machines.Machines {
@@ -37,6 +40,26 @@ func computerCheckScenes() map[string]flow.Model {
 			h.Machines[1].MaySleep, h.Machines[1].ClockOff, h.Machines[2].Uncalled = true, 95*time.Second, []machines.ID{"m-2"}
 		}, service, remote.Status{Program: "kiosk", Sound: remote.SoundOK, Voices: "pl en", Synthesisers: "rhvoice (en, pl)", Printer: "paper-out", Touch: remote.Failed}),
 		"check-desk": check("m-4", well, remote.Status{Program: "desk", Sound: remote.NoSound, Keys: remote.Passed}),
-		"check-off":  check("m-4", well),
+		"check-quiet": check("m-3", well, service, remote.Status{Program: remote.Watchdog}, remote.Status{
+			Program: "hall", Sound: remote.SoundOK, HasPlayed: true, Voices: "pl en uk", Volume: 15,
+		}),
+		"sound-attention": withQuietHall(press(string(section.Attention))),
+		"sound-settings":  withQuietHall(press("screen_settings")),
+		"check-off":       check("m-4", well),
 	}
+}
+
+// withQuietHall returns a window on an open office, one of whose displays is turned down and another muted.
+func withQuietHall(msg flow.Msg) flow.Model {
+	s, started := townWithScreens(), morning.Add(-2*time.Hour)
+	s.Queue.Plan, s.Queue.Day.Open = commune(), true
+	s.Signage.Screens = []signage.Screen{{ID: "s-1", Panel: signage.UsualPanel}}
+	for _, id := range []machines.ID{"s-1", "m-3"} {
+		s.Machines.Setups = append(s.Machines.Setups, machines.Setup{Machine: id, Hall: "main", Layout: "hall", Diagonal: 430})
+	}
+	return amongScreens(s, computers.Programs{Running: []remote.Status{
+		{Machine: "s-1", Program: "hall", Started: started, SoundWorked: started, Sound: remote.SoundOK, Volume: 15},
+		{Machine: "m-3", Program: "hall", Started: started, SoundWorked: started, Sound: remote.NoSound, Muted: true},
+		{Machine: "m-2", Program: "kiosk"}, {Machine: "s-5", Program: "hall"},
+	}}, msg)
 }

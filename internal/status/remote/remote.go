@@ -85,6 +85,10 @@ type Status struct {
 	StaffPIN    StaffPIN     `json:"staff_pin,omitempty"`    // of a kiosk
 	SoundWorked queue.Moment `json:"sound_worked,omitempty"` // when the sound last began to work; it tells one failure from the next
 
+	// Of the system's sound output at a kiosk or display. Muting is no state of Sound, since earlier releases have no words for it.
+	Muted  bool `json:"muted,omitempty"`
+	Volume int  `json:"volume,omitempty"` // per cent; 0 if it is muted or not known
+
 	Voices     string `json:"voices,omitempty"`      // the languages that a voice has spoken, separated by spaces
 	Keys       Trial  `json:"keys,omitempty"`        // a desk has taken its system-wide keys, or a key has reached a kiosk
 	Touch      Trial  `json:"touch,omitempty"`       // a kiosk's last touch test

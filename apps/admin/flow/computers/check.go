@@ -3,6 +3,7 @@ package computers
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"okienko/internal/status/printerstate"
@@ -113,7 +114,13 @@ func checkSound(s remote.Status, isDesk bool) finding {
 	case s.Sound == remote.NoSound && isDesk:
 		return optional.because("check.sound.none_at_desk")
 	case s.Sound == remote.NoSound:
-		return faulty.because("check.sound.none")
+		return finding{faulty, soundAdvice(s)}
+	case isTurnedDown(s): // an amplifier may make up for it
+		return finding{unknown, soundAdvice(s)}
+	case s.Volume > 0 && s.HasPlayed:
+		return good.because("check.sound.good_at", "Percent", strconv.Itoa(s.Volume))
+	case s.Volume > 0:
+		return unknown.because("check.sound.untried_at", "Percent", strconv.Itoa(s.Volume))
 	case s.HasPlayed:
 		return good.because("check.sound.good")
 	case isDesk:

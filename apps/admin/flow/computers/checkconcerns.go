@@ -52,7 +52,7 @@ func (f fleet) hasOwnConcern(one machines.Machine, l checkLine) bool {
 	case "graphics":
 		return f.programs.isOutOfOrder(one) || f.isScreenDark(one)
 	case "sound", "voice":
-		return !f.programs.soundTrouble(one).Empty()
+		return !f.soundTrouble(one).Empty()
 	case "printer":
 		return !f.programs.printerTrouble(one).Empty()
 	case "clock", "disk":

@@ -22,7 +22,7 @@ func (m Model) Concerns(w section.Window) []section.Concern {
 		all = append(all, section.NewConcern("digits", section.Risk, phrase.T("attention.awaits_digits"), remedy("attention.do_compare", "")))
 	}
 	for _, one := range f.list {
-		all = append(all, slices.Concat(f.faultConcern(one), f.machineRisks(one), f.machineNotices(one))...)
+		all = append(all, slices.Concat(f.faultConcern(one), f.machineRisks(one), f.machineNotices(one), f.soundConcern(one))...)
 	}
 	return slices.Concat(all,
 		f.paperConcern(), f.protectionConcern(), f.managerConcern(), f.secretsConcerns(), f.nightConcern(), f.kioskPINConcern(),
@@ -182,10 +182,6 @@ func (f fleet) machineNotices(one machines.Machine) (all []section.Concern) {
 	}
 	if f.wasRepairedLately(c) {
 		add(machines.DataRepaired, c.Repaired, showRemedy(one), "computers.alarm_repaired", "When", f.dateTime(c.Repaired))
-	}
-	if trouble := f.programs.soundTrouble(one); !trouble.Empty() { // an office may do without sound
-		s, _ := f.programs.windowReport(one)
-		add(machines.SoundMissing, s.SoundWorked, showRemedy(one), "attention.no_sound", "Trouble", i18n.Say(f.w.Lang, trouble))
 	}
 	return all
 }

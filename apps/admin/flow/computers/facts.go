@@ -58,9 +58,7 @@ func (f fleet) healthFacts(one machines.Machine) (rows []page.Row) {
 	if s.Printer != "" {
 		add("admin.fact_printer", phrase.T(printerstate.Condition(s.Printer).Key()), !f.programs.printerTrouble(one).Empty())
 	}
-	if isUntried := s.Sound == remote.SoundOK && !s.HasPlayed; s.Sound != "" && !isUntried {
-		add("admin.fact_sound", phrase.T("admin.sound."+string(s.Sound)), s.Sound != remote.SoundOK)
-	}
+	add("admin.fact_sound", soundState(s), s.Sound != remote.SoundOK)
 	if watchdog, _ := f.programs.report(one.ID, remote.Watchdog); watchdog.Crashes > 0 {
 		add("admin.fact_crashes", phrase.Plural("admin.crashes", watchdog.Crashes), true)
 	}

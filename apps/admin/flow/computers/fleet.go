@@ -30,6 +30,8 @@ type fleet struct {
 	healthAt queue.Moment // when that came
 	programs programs
 
+	acknowledged []machines.Notice // the rules replace it as a whole
+
 	majorityOff time.Duration // of most clocks from the office's time; see compareClocks
 }
 
@@ -60,6 +62,7 @@ func (f *fleet) onContact(c feed.Contact) {
 func (f *fleet) setOffice(s *office.State) {
 	f.isKnown, f.office = true, newOfficeState(s)
 	f.hours = screenhours.Of(s, f.w.Zone)
+	f.acknowledged = s.Machines.Acknowledged
 	f.relist()
 }
 

@@ -24,6 +24,7 @@ type programs struct {
 	running   map[machines.ID][]remote.Status
 	addresses map[machines.ID]string // also of those that have gone since
 	gone      map[machines.ID]time.Duration
+	hadOutput map[machines.ID]queue.Moment // when a display last reported that it can play
 	seen      machines.Sightings
 	at        queue.Moment
 }
@@ -32,9 +33,14 @@ func (f *fleet) onPrograms(p Programs) {
 	var reporting []machines.ID
 	running, addresses := map[machines.ID][]remote.Status{}, map[machines.ID]string{}
 	maps.Copy(addresses, f.programs.addresses)
+	hadOutput := map[machines.ID]queue.Moment{}
+	maps.Copy(hadOutput, f.programs.hadOutput)
 	for _, s := range p.Running {
 		running[s.Machine] = append(running[s.Machine], s)
 		addresses[s.Machine] = cmp.Or(s.Address, addresses[s.Machine])
+		if s.Program == string(machines.Hall) && hasOutput(s) {
+			hadOutput[s.Machine] = f.now
+		}
 		if isWindow(s) {
 			reporting = append(reporting, s.Machine)
 		}
@@ -42,8 +48,12 @@ func (f *fleet) onPrograms(p Programs) {
 	cutOff := !f.contact.Current || len(p.Running) == 0 // not even this window's own report came back
 	if f.now < f.programs.at {                          // the office's time has replaced a fast clock of this computer
 		f.programs.seen = machines.Sightings{}
+		clear(hadOutput)
 	}
-	f.programs = programs{running: running, addresses: addresses, gone: p.Gone, seen: f.programs.seen.With(reporting, cutOff, f.now), at: f.now}
+	f.programs = programs{
+		running: running, addresses: addresses, gone: p.Gone, hadOutput: hadOutput,
+		seen: f.programs.seen.With(reporting, cutOff, f.now), at: f.now,
+	}
 }
 
 func isWindow(s remote.Status) bool {
@@ -111,14 +121,6 @@ func (p programs) isPrinterStopped(one machines.Machine) bool {
 	return c.InTrouble() && !c.CanPrint()
 }
 
-// soundTrouble returns why a kiosk or display cannot speak, if it cannot.
-func (p programs) soundTrouble(one machines.Machine) phrase.Text {
-	if s, _ := p.windowReport(one); isPublic(s.Program) && !s.InSetUp && s.Sound != "" && s.Sound != remote.SoundOK {
-		return phrase.T("admin.sound." + string(s.Sound))
-	}
-	return phrase.Text{}
-}
-
 // programState returns the trouble of a machine's programs in a few words, if there is any.
 func (f fleet) programState(one machines.Machine) phrase.Text {
 	s, _ := f.programs.windowReport(one)
@@ -134,5 +136,5 @@ func (f fleet) programState(one machines.Machine) phrase.Text {
 	case !f.programs.printerTrouble(one).Empty():
 		return phrase.T("admin.state_printer")
 	}
-	return f.programs.soundTrouble(one)
+	return f.soundTrouble(one)
 }

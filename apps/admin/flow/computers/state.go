@@ -44,7 +44,7 @@ func (f fleet) stateText(one machines.Machine) (t phrase.Text, isBroken bool) {
 	if f.isCutOff() {
 		return f.state(one), one.Copied > 0 || f.awaitedName() == one.Title()
 	}
-	return f.state(one), !f.faultText(one).Empty()
+	return f.state(one), !f.faultText(one).Empty() || f.isSoundBroken(one)
 }
 
 func (f fleet) state(one machines.Machine) phrase.Text {

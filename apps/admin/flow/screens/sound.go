@@ -103,6 +103,11 @@ func (pb *pageBuilder) soundFields() {
 	pb.trialButton()
 	pb.SmallPrint(phrase.T("displayform.sound_for", "Name", hall.Name.In(pb.win.Lang)))
 	pb.SmallPrint(why)
+	if text, warn := pb.display(pb.screen).SystemSound(); warn {
+		pb.Caution(text)
+	} else {
+		pb.SmallPrint(text)
+	}
 }
 
 // trialButton offers the trial of the computer's check, with the same right. A display plays by what the office

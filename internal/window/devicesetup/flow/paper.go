@@ -62,7 +62,7 @@ func (m Model) choosePaperPage() page.Page {
 		if m.draft.PrinterModel == modelWithoutCutter {
 			question = phrase.T("settings.test_whole_uncut")
 		}
-		p.Left = append(p.Left, page.Block{Kind: page.Lead, Text: question})
+		p.Left = append(p.Left, page.Block{Kind: page.Lead, Text: question}, page.Block{Kind: page.Body, Text: phrase.T("check.printer.blank")})
 		p.Buttons = m.buttons(nextButton("settings.do_yes", "check"))
 		p.Name, p.Focus = "paper-tried", nextID // Enter continues instead of printing again
 	case m.test.condition != "":

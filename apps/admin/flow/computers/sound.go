@@ -1,0 +1,134 @@
+package computers
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/machines"
+)
+
+// wakeUpTimeout is how long a television may take to wake up, and its computer to find the sound.
+const wakeUpTimeout = 2 * time.Minute
+
+// minUsualVolume is the system's volume, in per cent, below which only an amplifier makes calls fill a hall.
+const minUsualVolume = 30
+
+// hasOutput reports whether a program can play at least its chime.
+func hasOutput(s remote.Status) bool { return s.Sound == remote.SoundOK || s.Sound == remote.NoVoice }
+
+// isTurnedDown is for displays alone, since a kiosk's listener stands next to it.
+func isTurnedDown(s remote.Status) bool {
+	isLow := s.Volume > 0 && s.Volume < minUsualVolume
+	return s.Program == string(machines.Hall) && hasOutput(s) && isLow
+}
+
+// soundState returns the state of a program's sound in a few words.
+func soundState(s remote.Status) phrase.Text {
+	switch {
+	case s.Sound == remote.NoSound && s.Muted:
+		return phrase.T("check.sound.state_muted")
+	case s.Sound == remote.SoundOK && s.Volume > 0:
+		return phrase.T("check.sound.state_volume", "Percent", strconv.Itoa(s.Volume))
+	case s.Sound == "", s.Sound == remote.SoundOK && !s.HasPlayed:
+		return phrase.Text{}
+	}
+	return phrase.T("admin.sound." + string(s.Sound))
+}
+
+// soundAdvice returns why a kiosk or display is silent or quiet, with the remedy. It is empty if it is neither.
+func soundAdvice(s remote.Status) phrase.Text {
+	switch {
+	case s.Sound == remote.NoSound && s.Muted:
+		return phrase.T("check.sound.muted")
+	case s.Sound == remote.NoSound: // an earlier release, as display or as member, does not pass on that it is muted
+		return phrase.T("check.sound.none")
+	case isTurnedDown(s):
+		return phrase.T("check.sound.low", "Percent", strconv.Itoa(s.Volume))
+	}
+	return phrase.Text{}
+}
+
+// SystemSound says what the display's computer makes of its hall's volume, and whether calls may go unheard for that.
+func (d Display) SystemSound() (_ phrase.Text, warn bool) {
+	if advice := soundAdvice(d.Status); !advice.Empty() {
+		return advice, true
+	}
+	if d.Status.Volume == 0 {
+		return phrase.Text{}, false
+	}
+	return phrase.T("check.sound.volume", "Percent", strconv.Itoa(d.Status.Volume)), false
+}
+
+// soundTrouble returns why a kiosk or display that is meant to speak cannot, if it cannot.
+func (f fleet) soundTrouble(one machines.Machine) phrase.Text {
+	if f.isSoundBroken(one) { // also on a clerk's computer, which otherwise goes by her window
+		return soundState(f.announcerReport(one))
+	}
+	s, _ := f.programs.windowReport(one)
+	speaks := isPublic(s.Program) && !s.InSetUp && !f.isMute(one)
+	if !speaks || s.Sound == remote.SoundOK {
+		return phrase.Text{}
+	}
+	return soundState(s)
+}
+
+// announcerReport returns the report of a machine's display, or an empty one if it has none that announces calls.
+func (f fleet) announcerReport(one machines.Machine) remote.Status {
+	s, runs := f.programs.report(one.ID, string(machines.Hall))
+	if !runs || s.InSetUp || f.isMute(one) {
+		return remote.Status{}
+	}
+	return s
+}
+
+// hasLostSound relies on the program's own disk, so no restart makes it forget that the sound has worked.
+func hasLostSound(s remote.Status) bool { return s.Sound == remote.NoSound && s.SoundWorked != 0 }
+
+// missingSound names one spell without sound. If it is acknowledged, the office does without until the sound has worked again.
+func missingSound(s remote.Status) machines.Notice {
+	return machines.Notice{Kind: machines.SoundMissing, Machine: s.Machine, At: s.SoundWorked}
+}
+
+// isSoundBroken reports whether a display has lost its sound while its hall needs it.
+func (f fleet) isSoundBroken(one machines.Machine) bool {
+	s := f.announcerReport(one)
+	if !hasLostSound(s) || !f.contact.Current || slices.Contains(f.acknowledged, missingSound(s)) {
+		return false
+	}
+	earlier := f.now.Add(-wakeUpTimeout)
+	mayBeWaking := !s.Muted && max(s.Started, f.programs.hadOutput[one.ID]) > earlier
+	return !mayBeWaking && f.hours.ShouldSound(one.ID, earlier) && f.hours.ShouldSound(one.ID, f.now)
+}
+
+// soundConcern returns why a kiosk or display is not heard, or hardly.
+func (f fleet) soundConcern(one machines.Machine) []section.Concern {
+	display, trouble := f.announcerReport(one), i18n.Say(f.w.Lang, f.soundTrouble(one))
+	var c section.Concern
+	switch {
+	case f.isSoundBroken(one):
+		text := phrase.T("check.sound.alarm", "Name", one.Title(), "Trouble", trouble)
+		leave := section.Remedy{Label: phrase.T("check.sound.do_leave"), Command: machines.AcknowledgeNotice{Notice: missingSound(display)}}
+		c = section.NewConcern("sound/"+string(one.ID), section.Broken, text, showRemedy(one), leave)
+		c.Detail = soundAdvice(display)
+	case hasLostSound(display): // a notice that was acknowledged at night would hide the morning's fault
+		return nil
+	case trouble != "": // an office may do without sound
+		s, _ := f.programs.windowReport(one)
+		text := phrase.T("attention.no_sound", "Name", one.Title(), "Trouble", trouble)
+		c = section.NewNotice(missingSound(s), text, showRemedy(one))
+		c.Detail = soundAdvice(s)
+	case isTurnedDown(display):
+		// This notice has no time, so acknowledging it outlasts each night, and hides no loss of sound.
+		n := machines.Notice{Kind: machines.SoundMissing, Machine: one.ID}
+		c = section.NewNotice(n, phrase.T("check.sound.quiet", "Name", one.Title()), showRemedy(one))
+		c.Detail = soundAdvice(display)
+	default:
+		return nil
+	}
+	return []section.Concern{c}
+}

@@ -1,0 +1,33 @@
+// Package systemvolume holds what this process last read of the system's default sound output. Package sounds/device
+// reads that whenever it looks for a loudspeaker, so a report costs no second question to a service that may hang.
+package systemvolume
+
+import (
+	"math"
+	"sync/atomic"
+)
+
+// Level is how the system has set its output. It is zero if there is no output, or the system does not tell.
+type Level struct {
+	Muted   bool
+	Percent int // as the system's own control shows it; 0 while it is muted
+}
+
+// Of returns the level of an output whose full volume is 1. One that is turned all the way down counts as muted.
+func Of(isMuted bool, volume float64) Level {
+	if isMuted || volume == 0 {
+		return Level{Muted: true}
+	}
+	return Level{Percent: max(1, int(math.Round(100*volume)))}
+}
+
+var last atomic.Value
+
+// Record keeps a level that has just been read.
+func Record(l Level) { last.Store(l) }
+
+// Last returns the level that was recorded last.
+func Last() Level {
+	l, _ := last.Load().(Level)
+	return l
+}
