@@ -10,6 +10,7 @@ import (
 	"okienko/apps/admin/flow/computers"
 	"okienko/cluster"
 	"okienko/internal/status/feed"
+	"okienko/internal/status/trial"
 )
 
 // healthTimeout is the timeout of a health request.
@@ -48,6 +49,7 @@ func (m *manager) health(ctx context.Context) (computers.Health, error) {
 		answer.BackupFails = answer.BackupFails || one.BackupFails != ""
 		answer.Machines = append(answer.Machines, conditionOf(one))
 	}
+	_ = m.link.Client().Ask(ctx, trial.Topic, nil, &answer.Trial) // a member of an older release knows of no trial
 	return answer, nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"okienko/apps/admin/flow/computers"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
+	"okienko/internal/status/trial"
 	"okienko/office"
 	"okienko/office/machines"
 )
@@ -46,6 +47,8 @@ func careScenes() map[string]flow.Model {
 		"upgrade-none":       upToDate(),
 		"roll-out":           rollOut(),
 		"upgrade":            upgrade(),
+		"upgrade-trial":      onTrial(),
+		"upgrade-end-trial":  onTrial(press("end_trial")),
 		"upgrade-restart":    awaitingRestart(press("upgrade")),
 		"restart-offer":      awaitingRestart(press("frame_installed")),
 		"about":              keyed(press("about")),
@@ -98,6 +101,20 @@ func upgrade() flow.Model {
 		s.Machines.Machines[i].Processes = []machines.Process{{Place: "desk-1"}}
 	}
 	return window(s, h, press("upgrade"))
+}
+
+// onTrial is an office that was upgraded last night.
+func onTrial(then ...flow.Msg) flow.Model {
+	s, h := town(), health()
+	s.Machines.Level = trial.PreviousLevel
+	for i := range s.Machines.Machines {
+		s.Machines.Machines[i].Level = office.Level
+	}
+	for i := range h.Machines {
+		h.Machines[i].Version = build.String()
+	}
+	h.Trial = trial.Status{Began: morning.Add(-15 * time.Hour), Ends: morning.Add(6 * time.Hour)}
+	return window(s, h, append([]flow.Msg{press("upgrade")}, then...)...)
 }
 
 // awaitingRestart is an office in which only this window still runs the old version.

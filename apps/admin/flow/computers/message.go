@@ -3,6 +3,7 @@ package computers
 import (
 	"time"
 
+	"okienko/internal/status/trial"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -18,6 +19,8 @@ type Health struct {
 	Backup   queue.Moment // when the newest backup was made; zero when none is found
 
 	BackupFails bool // on some member, whose earlier backups may be on a disk that is away
+
+	Trial trial.Status // of a new version
 }
 
 // Condition is the status of one machine.

@@ -40,6 +40,7 @@ const (
 	startingOver    place = "start_over"
 	mailingOutages  place = "technician"
 	upgrading       place = "upgrade"
+	endingTrial     place = "end_trial"
 	about           place = "about"
 	changingSecrets place = "secrets"
 	checkingKey     place = "check_key"
@@ -77,6 +78,7 @@ var pages = map[place]struct {
 	startingOver:    {(*pageBuilder).startOverPage, "removal"},
 	mailingOutages:  {(*pageBuilder).technicianPage, "monitoring"},
 	upgrading:       {(*pageBuilder).upgradePage, "upgrade"},
+	endingTrial:     {(*pageBuilder).endTrialPage, "upgrade"},
 	about:           {(*pageBuilder).aboutPage, "upgrade"},
 	changingSecrets: {(*pageBuilder).secretsPage, "theft"},
 	checkingKey:     {(*pageBuilder).checkKeyPage, "backup"},

@@ -10,7 +10,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office"
 	"okienko/office/machines"
 )
 
@@ -154,6 +153,11 @@ func (pb *pageBuilder) upgradePage() {
 			pb.page.Top[0].Items = []screen.Item{pb.Bind(steps, func() { pb.request(section.OpenHandbook{Lang: pb.w.Lang, Page: "after-upgrade"}) })}
 		}
 		pb.Add(factsBlock(pb.versionFacts()))
+		if pb.canEndTrial() {
+			pb.page.Top = append(pb.page.Top, pb.trialNote())
+		} else {
+			pb.Add(pb.goingBack())
+		}
 		pb.Body(phrase.T("computers.upgrade_ask"))
 		pb.SmallPrint(pb.lastBackupText())
 		return
@@ -165,11 +169,7 @@ func (pb *pageBuilder) upgradePage() {
 	pb.UseRightColumn()
 	pb.Add(factsBlock(pb.versionFacts()))
 	pb.Body(phrase.T("admin.upgrade_how"))
-	goingBack := phrase.T("admin.upgrade_back_closed")
-	if pb.office.level < office.Level {
-		goingBack = phrase.T("admin.upgrade_back_open")
-	}
-	pb.Add(page.Block{Kind: page.Body, ID: "going_back", Text: goingBack})
+	pb.Add(pb.goingBack())
 	pb.SmallPrint(pb.lastBackupText())
 }
 

@@ -1,0 +1,74 @@
+package computers
+
+import (
+	"okienko/internal/status/trial"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// An office can go back to the previous version until its feature level rises. The members put that off for a trial.
+
+// endTrial is the command that the leader would send at the trial's end.
+var endTrial = machines.RaiseLevel{Level: office.Level}
+
+// newestLevel returns the level that the office is heading for. This window may be among the last to be upgraded.
+func (f fleet) newestLevel() int {
+	newest := office.Level
+	for _, one := range f.list {
+		newest = max(newest, one.Level)
+	}
+	return newest
+}
+
+// isOnTrial also looks at the state, which is newer than the members' last answer.
+func (f fleet) isOnTrial() bool {
+	return f.health.Trial.Ends != 0 && f.office.level == trial.PreviousLevel && trial.AllUpgraded(f.list)
+}
+
+// canEndTrial waits for windows that still run the previous version, since they would stop.
+func (f fleet) canEndTrial() bool { return f.isOnTrial() && f.upgradeGroups().isFinished() }
+
+// goingBack says whether, and until when, the office can go back.
+func (f fleet) goingBack() page.Block {
+	b := page.Block{Kind: page.Body, ID: "going_back"}
+	ends := f.health.Trial.Ends
+	levelsBehind := f.newestLevel() - f.office.level
+	switch {
+	case levelsBehind <= 0:
+		b.Text = phrase.T("admin.upgrade_back_closed")
+	case levelsBehind > 1 || f.health.Trial.Skipped:
+		b.Text = phrase.T("admin.upgrade_back_open")
+	case !f.isOnTrial():
+		b.Text = phrase.T("admin.upgrade_back_trial")
+	case ends <= f.now:
+		b.Text = phrase.T("admin.upgrade_trial_ending")
+	default:
+		b.Text = phrase.T("admin.upgrade_trial", "Date", f.date(ends), "Time", f.clock(ends))
+	}
+	return b
+}
+
+// trialNote is goingBack with the button that ends the trial.
+func (pb *pageBuilder) trialNote() page.Block {
+	note := pb.goingBack()
+	note.Kind, note.Glyph = page.Note, "clock"
+	end := pb.restricted(page.Button(string(endingTrial), phrase.T("admin.upgrade_end_trial"), ""), endTrial)
+	note.Items = append(note.Items, pb.Bind(end, func() { pb.show(endingTrial) }))
+	return note
+}
+
+func (pb *pageBuilder) endTrialPage() {
+	pb.page.Title = phrase.T("admin.upgrade_end_title")
+	pb.buttons(pb.backTo(upgrading))
+	if !pb.canEndTrial() { // it has ended meanwhile, or a computer has gone back
+		pb.Add(pb.goingBack())
+		return
+	}
+	pb.Body(phrase.T("admin.upgrade_end_effect"))
+	end := pb.dangerButton("admin.upgrade_end_now", func() {
+		pb.sendWithNotice(upgrading, phrase.T("admin.upgrade_trial_ended"), endTrial)
+	})
+	pb.buttons(pb.restrictedWithReason(end, endTrial))
+}
