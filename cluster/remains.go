@@ -42,13 +42,20 @@ const (
 	maxSightingSize = 4 << 10
 )
 
+var errNotReached = errors.New("no member was reached")
+
 // Sight asks whoever listens at an address for its Sighting, and fails unless one of the roots has signed its
 // certificate. A member of an older release sends none, and is assumed to work.
 func Sight(ctx context.Context, via Network, roots []*x509.Certificate, address string) (Sighting, error) {
 	ctx, cancel := context.WithTimeout(ctx, sightingTimeout)
 	defer cancel()
 	s, err := sightWithProtocol(ctx, via, roots, address, ProtocolSighting)
-	if err != nil && ctx.Err() == nil {
+	if err != nil && ctx.Err() == nil { // the member may have been starting
+		s, err = sightWithProtocol(ctx, via, roots, address, ProtocolSighting)
+	}
+	// Only a member that takes the connection and still gives no sighting can be of an older release.
+	mayBeOlder := err != nil && !errors.Is(err, errNotReached)
+	if mayBeOlder && ctx.Err() == nil {
 		s, err = sightWithProtocol(ctx, via, roots, address, joining.Protocol)
 	}
 	return s, err
@@ -57,7 +64,7 @@ func Sight(ctx context.Context, via Network, roots []*x509.Certificate, address 
 func sightWithProtocol(ctx context.Context, via Network, roots []*x509.Certificate, address, protocol string) (Sighting, error) {
 	raw, err := via.Dial(ctx, address)
 	if err != nil {
-		return Sighting{}, err
+		return Sighting{}, fmt.Errorf("%w: %w", errNotReached, err)
 	}
 	defer raw.Close()
 	defer context.AfterFunc(ctx, func() { raw.Close() })()
