@@ -39,7 +39,8 @@ func Programs(ctx context.Context, id *Identity, members []Member) []remote.Stat
 }
 
 // ProgramsAndGone is like Programs, and also returns how long ago each machine with a program that is gone
-// was last heard. A member remembers that until it restarts.
+// was last heard. A member remembers that until it restarts. For kiosks and displays, the members tell each other
+// and keep it on disk.
 func ProgramsAndGone(ctx context.Context, id *Identity, members []Member) (running []remote.Status, gone map[machines.ID]time.Duration) {
 	var mu sync.Mutex // guards newest
 	newest := make(map[string]remote.Status)

@@ -18,6 +18,7 @@ type serviceHost struct{ m *Member }
 
 func (h serviceHost) ID() string                    { return h.m.cfg.ID }
 func (h serviceHost) Read(read func(*office.State)) { h.m.fsm.withState(read) }
+func (h serviceHost) Dir() string                   { return h.m.cfg.Dir }
 func (h serviceHost) Now() time.Time                { return h.m.officeTime() }
 func (h serviceHost) Current() bool                 { return h.m.isCurrent() }
 func (h serviceHost) Trusted() bool                 { return h.m.isTrusted() }

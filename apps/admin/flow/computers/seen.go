@@ -25,8 +25,8 @@ func (f fleet) isOnline(one machines.Machine) bool {
 	return f.contact.Current && (c.Reachable || f.programs.running[one.ID] != nil && !f.isAbsent(one))
 }
 
-// lastSeen returns when a machine was last heard. Members forget that when they restart, so it may be known only
-// to lie before that time, or not at all.
+// lastSeen returns when a machine was last heard. Unless it is a kiosk or display, members forget that when they
+// restart, so it may be known only to lie before that time, or not at all.
 func (f fleet) lastSeen(one machines.Machine) (at queue.Moment, isExact bool) {
 	at = f.programs.seen.Last(one.ID)
 	if ago, heard := f.programs.gone[one.ID]; heard {

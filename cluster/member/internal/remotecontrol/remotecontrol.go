@@ -1,4 +1,5 @@
 // Package remotecontrol takes the reports of running programs, and passes the manager's orders to them.
+// It also remembers when each screen last reported.
 package remotecontrol
 
 import (
@@ -32,19 +33,22 @@ type Config struct {
 
 type control struct {
 	Config
-	host service.Host
+	host     service.Host
+	lastSeen *lastSeen
 }
 
 // New returns the service.
 func New(host service.Host, cfg Config) service.Service {
-	c := &control{cfg, host}
+	c := &control{cfg, host, openLastSeen(host, cfg.Log)}
 	return service.Service{
-		Name: "remote control",
+		Name:  "remote control",
+		Loops: []func(context.Context){c.lastSeen.run},
 		Questions: map[string]service.Question{
 			cluster.AboutStatus:   {Roles: reporters, Answer: c.answerStatus},
 			cluster.AboutResult:   {Roles: reporters, Answer: c.answerResult},
 			cluster.AboutPrograms: {Roles: []machines.Role{machines.Admin, machines.Desk, machines.Editor}, Answer: c.answerPrograms},
 			cluster.AboutOrder:    {Roles: service.Editors, Answer: c.answerOrder},
+			aboutLastSeen:         {Roles: machines.Roles(), Answer: c.lastSeen.answer, MembersOnly: true},
 		},
 	}
 }
@@ -62,6 +66,7 @@ func (c *control) answerStatus(ctx context.Context, from service.Asker, args jso
 	s.Address = from.Host
 	s.Started = queue.At(c.host.Now().Add(-s.Uptime))
 	id, wake := programID{s.Machine, s.Program}, c.Programs.storeReport(s)
+	c.lastSeen.note(id, queue.At(c.host.Now()))
 	timeout := time.NewTimer(cluster.ReportEvery)
 	defer timeout.Stop()
 	for {
@@ -100,7 +105,7 @@ func (c *control) answerPrograms(_ context.Context, from service.Asker, args jso
 		return c.onScreens(all), nil
 	}
 	if json.Unmarshal(args, &includeGone) == nil && includeGone {
-		return c.Programs.lastReports(), nil
+		return append(c.Programs.lastReports(), c.lastSeen.gone()...), nil
 	}
 	return all, nil
 }

@@ -33,6 +33,7 @@ func start(t *testing.T) (*servicetest.Host, *Programs) {
 		t.Fatal(err)
 	}
 	h, programs := servicetest.NewOffice(script.State).Member("boss"), &Programs{}
+	h.Folder = t.TempDir()
 	h.Run(t, New(h, Config{Programs: programs, Log: slog.New(slog.DiscardHandler)}))
 	return h, programs
 }

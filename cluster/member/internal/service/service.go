@@ -25,6 +25,8 @@ type Service struct {
 type Host interface {
 	// ID names the member's machine.
 	ID() string
+	// Dir returns the member's data folder.
+	Dir() string
 	// Read shows the newest state that the member has. read must be quick, and keep nothing that the rules change in place.
 	Read(read func(*office.State))
 	// Now returns the office's time.

@@ -84,6 +84,7 @@ type Host struct {
 	*Office
 	CutOff atomic.Bool // it is not current, submits nothing and cannot be asked
 	Public atomic.Bool // it is not trusted
+	Folder string      // what Dir returns
 
 	id      string
 	running atomic.Pointer[service.Service]
@@ -124,6 +125,9 @@ func (h *Host) Answer(ctx context.Context, from service.Asker, topic string, arg
 
 // ID implements service.Host.
 func (h *Host) ID() string { return h.id }
+
+// Dir implements service.Host.
+func (h *Host) Dir() string { return h.Folder }
 
 // Current implements service.Host.
 func (h *Host) Current() bool { return !h.CutOff.Load() }
