@@ -70,12 +70,21 @@ func ByWindow(data string) bool { return Supervised(data) && !readStatus(data).s
 // LastTrouble returns why the member of a supervisor without a window last ended.
 func LastTrouble(data string) feed.Trouble { return readStatus(data).trouble }
 
+// maxHoldAttempts allows for the windows that start with the computer. Each starts a supervisor, which may take the
+// folder between Hold's stop and its lock.
+const maxHoldAttempts = 5
+
 // Hold stops the member of a data folder, and lets no supervisor start it until the result is closed.
 func Hold(ctx context.Context, data string) (io.Closer, error) {
-	if err := Stop(ctx, data); err != nil {
-		return nil, err
+	for attempt := 1; ; attempt++ {
+		if err := Stop(ctx, data); err != nil {
+			return nil, err
+		}
+		held, err := (&Supervisor{Data: data}).lockFolder()
+		if !errors.Is(err, lock.ErrTaken) || attempt == maxHoldAttempts {
+			return held, err
+		}
 	}
-	return (&Supervisor{Data: data}).lockFolder()
 }
 
 // Stop stops the supervised member of this data folder and waits for it to exit. An installed
