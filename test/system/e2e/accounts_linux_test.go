@@ -1,14 +1,19 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
+	"okienko/cluster/joining"
 	"okienko/office/machines"
 	"okienko/test/kit/lab"
 	"okienko/test/kit/label"
@@ -84,18 +89,78 @@ func (c *installed) signsIn(user int) {
 	c.begins = func() (*lab.Process, error) { return c.as(user, nil, filepath.Join(c.root, "okienko-"+c.program)) }
 }
 
-// lists runs a subcommand that reads the office, as the service.
-func (c *installed) lists(ctx context.Context, order string) string {
+// runs runs a command under an account, and returns what it printed. An error has the exit code and the command's complaint.
+func (c *installed) runs(ctx context.Context, user int, command ...string) (string, error) {
 	c.t.Helper()
-	out := filepath.Join(c.homeOf(serviceUser), order)
-	p, err := c.as(serviceUser, nil, "sh", "-c", `"$0" "$1" machine.yaml >"$1"`, c.member(), order)
+	shell := []string{"sh", "-c", `exec "$@" >stdout 2>stderr`, "sh"}
+	p, err := c.as(user, []string{"LC_ALL=C"}, append(shell, command...)...)
 	must(c.t, err)
 	select {
 	case <-p.Ended():
 	case <-ctx.Done():
+		return "", fmt.Errorf("%q has not ended: %w", command, ctx.Err())
 	}
-	text, _ := os.ReadFile(out)
-	return string(text)
+	text, err := os.ReadFile(filepath.Join(c.homeOf(user), "stdout"))
+	if code := p.ExitCode(); code != 0 {
+		complaint, _ := os.ReadFile(filepath.Join(c.homeOf(user), "stderr")) // the shell may not have started
+		err = fmt.Errorf("%q has ended with code %d: %s", command, code, complaint)
+	}
+	return string(text), err
+}
+
+// lists runs a subcommand that reads the office, as the service. A failure is only logged, since callers ask again.
+func (c *installed) lists(ctx context.Context, order string) string {
+	c.t.Helper()
+	text, err := c.runs(ctx, serviceUser, c.member(), order, "machine.yaml")
+	if err != nil {
+		c.t.Logf("%s: %v", c.name, err)
+	}
+	return text
+}
+
+// listsUntil repeats a subcommand until a text occurs so many times in its output.
+func (c *installed) listsUntil(order, want string, times int) {
+	c.t.Helper()
+	var last string
+	err := lab.UntilSlowly(c.ctx, fmt.Sprintf("%q at %s to print %d of %q", order, c.name, times, want), func() bool {
+		last = cmp.Or(c.lists(c.ctx, order), last)
+		return strings.Count(last, want) == times
+	})
+	if err != nil {
+		c.t.Fatalf("%v; it last printed %q", err, last)
+	}
+}
+
+// awaits waits for a stage of the member's move to the service. A failure quotes the computer's warnings, since
+// the one that explains it is minutes old by then, and no longer in the tail of the log.
+func (c *installed) awaits(what string, ok func() bool) {
+	c.t.Helper()
+	err := lab.Until(c.ctx, what, ok)
+	if err == nil {
+		return
+	}
+	log, _ := os.ReadFile(c.o.lab.Log(c.name)) // readLogs reports a failure
+	warnings := regexp.MustCompile(`level=(WARN|ERROR).*`).FindAllString(string(log), -1)
+	c.t.Fatalf("%v; %s has warned:\n%s", err, c.name, strings.Join(slices.Compact(warnings), "\n"))
+}
+
+// keepsLogFromUsers checks that the service reads the member's log, and that no user does.
+func (c *installed) keepsLogFromUsers() {
+	c.t.Helper()
+	read := []string{"head", "-c", "1", filepath.Join(c.homeOf(serviceUser), "data", "log.db")}
+	if _, err := c.runs(c.ctx, serviceUser, read...); err != nil {
+		c.t.Errorf("%s: the service cannot read its log: %v", c.name, err)
+	}
+	for _, user := range []int{firstUser, secondUser} {
+		_, err := c.runs(c.ctx, user, read...)
+		if err == nil || !strings.Contains(err.Error(), "Permission denied") {
+			c.t.Errorf("%s: user %d reads the log with the error %v, want permission denied", c.name, user, err)
+		}
+		own := filepath.Join(c.homeOf(user), "okienko", "data", "log.db")
+		if info, err := os.Stat(own); err == nil {
+			c.t.Errorf("%s has %s, written at %v; want no log in a user's home", c.name, own, info.ModTime())
+		}
+	}
 }
 
 // The handbook's "Several accounts". Management was installed before its package had a service; the desk is new.
@@ -116,6 +181,10 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 		manager.startsService()
 		usersService()
 		manager.isTold(label.AfterValue(2, "accounts.alarm_open"))
+		manager.awaits("the keys to be marked as open", func() bool { // the warning may come first, and only marked keys move
+			_, isMarked := joining.FolderIn(filepath.Join(manager.home, "okienko", "data")).OpenKeys()
+			return isMarked
+		})
 	})
 	o.step("restart that computer", func() {
 		must(t, o.all[manager.name].TurnOff(manager.ctx))
@@ -123,25 +192,26 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 		usersService()
 		manager.start()
 		manager.seesComputers()
-		must(t, lab.Until(manager.ctx, "the member to have moved", func() bool {
+		manager.awaits("the member to have moved", func() bool {
 			pass, _ := os.ReadFile(filepath.Join(manager.home, "okienko", "data", "identity", "pass.der"))
 			return len(pass) > 0
-		}))
-		must(t, lab.Until(manager.ctx, "the window to start with the new keys", func() bool {
+		})
+		manager.awaits("the window to start with the new keys", func() bool {
 			log, _ := os.ReadFile(o.lab.Log(manager.name))
 			_, since, _ := strings.Cut(string(log), "has replaced the keys")
 			return strings.Contains(since, "msg=started")
-		}))
+		})
 		manager.seesComputers()
 		if !manager.seesGone(manager.ctx, label.AfterValue(2, "accounts.alarm_open")) {
-			t.Fatal("the warning stays")
+			t.Fatalf("the warning stays; the window shows %q", manager.LastText())
 		}
+		manager.keepsLogFromUsers()
 	})
 	o.step("add a desk that stays on", func() {
 		desk.startsService()
 		manager.admits(desk.newcomer, machines.Desk, manager.saysItStaysOn)
 		desk.sees(label.Of("desk.title_sign_in"))
-		must(t, lab.UntilSlowly(desk.ctx, "the voters to settle", func() bool { return strings.Contains(desk.lists(desk.ctx, "status"), "settled: true") }))
+		desk.listsUntil("status", "settled: true", 1)
 	})
 	o.step("serve under another account", func() {
 		desk.signsIn(secondUser)
@@ -155,21 +225,9 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 		desk.sees(label.Of("desk.hand_serving"), "F4")
 		desk.sees(label.Of("desk.hand_empty"), "F8")
 	})
-
-	if list := desk.lists(o.ctx, "machines"); strings.Count(list, "m-") != 3 {
-		t.Errorf("three computers are listed as\n%s", list)
-	}
-	for _, c := range []*installed{manager, desk} {
-		log := filepath.Join(c.homeOf(serviceUser), "data", "log.db")
-		for user, reads := range map[int]bool{serviceUser: true, firstUser: false, secondUser: false} {
-			p, err := c.as(user, nil, "test", "-r", log)
-			must(t, err)
-			if (p.ExitCode() == 0) != reads {
-				t.Errorf("%s: user %d can read the log: %t, want %t", c.name, user, !reads, reads)
-			}
-		}
-		if _, err := os.Stat(filepath.Join(c.homeOf(firstUser), "okienko", "data", "log.db")); err == nil {
-			t.Errorf("%s has a log in a user's home", c.name)
-		}
-	}
+	o.step("find three computers listed", func() { desk.listsUntil("machines", "\nm-", 3) })
+	o.step("find the logs closed to users", func() {
+		manager.keepsLogFromUsers()
+		desk.keepsLogFromUsers()
+	})
 }
