@@ -9,6 +9,7 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/backups"
 	"okienko/cluster"
+	"okienko/internal/status/backupcontent"
 	"okienko/office/machines"
 )
 
@@ -67,7 +68,10 @@ func (m *manager) backUp(ctx context.Context, i backups.Make) {
 }
 
 func (m *manager) tryBackup(ctx context.Context, i backups.Try) {
-	var found cluster.BackupTrial
+	var found struct {
+		cluster.BackupTrial
+		backupcontent.Count
+	}
 	why := m.askBackupMaker(ctx, backupTimeout, i.Machine, cluster.AboutBackupTrial, i.File.Name, &found)
-	m.loop.Send(backups.Tried{Try: i, Holds: backups.Holds(found), Why: why})
+	m.loop.Send(backups.Tried{Try: i, Holds: backups.Holds(found.BackupTrial), Items: found.Items, Why: why})
 }

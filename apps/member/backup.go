@@ -17,6 +17,7 @@ import (
 	"okienko/cluster/backup"
 	"okienko/cluster/joining"
 	"okienko/internal/machine/config"
+	"okienko/internal/status/backupcontent"
 	"okienko/office"
 )
 
@@ -214,6 +215,7 @@ func backupSummary(h backup.Header, s *office.State, mediaLacks int) string {
 	if h.Lacks > 0 {
 		text += fmt.Sprintf("Earlier days that are not in it, because that machine did not have them: %d\n", h.Lacks)
 	}
+	text += fmt.Sprintf("Items of content for screens: %d\n", backupcontent.Items(&s.Signage))
 	return text + mediaLine(h, mediaLacks)
 }
 
@@ -224,7 +226,7 @@ func mediaLine(h backup.Header, lacks int) string {
 	}
 	text := fmt.Sprintf("Pictures and films: %d of %d\n", len(h.Media)-lacks, len(h.Media))
 	if lacks > 0 {
-		text += "They belong in the folder whose name ends with \"-media\", beside the backup.\n"
+		text += "The others are missing or damaged. They belong in the folder whose name ends with \"-media\", beside the backup.\n"
 	}
 	return text
 }

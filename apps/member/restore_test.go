@@ -153,6 +153,9 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 
 	fresh.refusesWrongKeys(backups[0])
 	said := fresh.must("restore", "-from", backups[0], "-key", key, "-name", "new back office")
+	if want := "Items of content for screens: 0"; !strings.Contains(said, want) {
+		t.Errorf("restore says %q, want %q in it", said, want)
+	}
 	if !strings.Contains(said, "Read: 100 %") || !strings.Contains(said, "Tickets of the last day: 2") || !strings.Contains(said, "Earlier days: 1") {
 		t.Errorf("it said:\n%s", said)
 	}

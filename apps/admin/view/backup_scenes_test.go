@@ -28,6 +28,6 @@ func backupScenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"backups":         shown(well),
 		"backups-failing": shown(full, pickIn("backup_makers", "m-2"), older),
-		"backups-trial":   shown(well, press("try"), backups.Tried{Try: backups.Try{Machine: "m-1", File: listed.Files[0]}, Holds: holds}),
+		"backups-trial":   shown(well, press("try"), backups.Tried{Try: backups.Try{Machine: "m-1", File: listed.Files[0]}, Holds: holds, Items: new(31)}),
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"okienko/cluster/backup"
 	"okienko/cluster/joining"
 	"okienko/internal/machine/accounts"
+	"okienko/internal/status/backupcontent"
 	"okienko/internal/window/appshell"
 	"okienko/internal/window/firststart/flow"
 	"okienko/office"
@@ -143,6 +144,7 @@ func (s *wizard) openBackup(ctx context.Context, o flow.OpenBackup) {
 		summary = summarise(o.Path, h, state)
 		if s.onlyServiceReads(o.Path) {
 			summary.MediaLacks = 0 // they cannot be counted from here
+			summary.MediaUnchecked = summary.Media > 0
 		}
 		found, _ := cluster.FindRemains(ctx, nil, &state.Machines, true) // the restore looks again, and reports any error
 		summary.Remains, summary.Silent = remainsOutweighing(found, h), found.Silent(&state.Machines)
@@ -214,6 +216,7 @@ func summarise(path string, h backup.Header, s *office.State) flow.BackupSummary
 		Made:   made, By: h.MachineName(s), Tickets: len(s.Queue.Tickets), Days: len(h.Days), Lacks: h.Lacks,
 		MediaLacks: backup.MediaLacking(filepath.Dir(path), h), Secrets: len(s.Bookings.Keys()) > 0,
 		Services: len(s.Queue.Plan.Services), People: len(s.Queue.Plan.People), Appointments: h.Appointments(s),
+		Items: backupcontent.Items(&s.Signage), Media: len(h.Media),
 		NoPINs: !s.People.Guarded(&s.Queue.Plan),
 	}
 }

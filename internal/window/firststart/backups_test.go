@@ -19,6 +19,7 @@ import (
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 	"okienko/office/wire"
 )
 
@@ -157,5 +158,16 @@ func TestTheMembersProgressIsRead(t *testing.T) {
 	}
 	if _, ok := parseProgress("The office is restored on this machine."); ok {
 		t.Error("the end is taken for progress")
+	}
+}
+
+func TestASummaryCountsTheContentButNotWhatWasDeleted(t *testing.T) {
+	s := office.New()
+	for _, phase := range []signage.Phase{signage.Draft, signage.Published, signage.Withdrawn, signage.Deleted} {
+		s.Signage.Items = append(s.Signage.Items, signage.Item{Version: signage.Version{Phase: phase}})
+	}
+	got := summarise(filepath.Join(t.TempDir(), "alone.backup"), backup.Header{Media: []string{"poster", "film"}}, s)
+	if got.Items != 3 || got.Media != 2 || got.MediaLacks != 2 {
+		t.Errorf("it holds %+v, want 3 items and 2 files, both missing", got)
 	}
 }

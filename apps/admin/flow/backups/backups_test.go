@@ -181,3 +181,20 @@ func TestAnOfficesFolderThatNobodyWritesToIsNamed(t *testing.T) {
 		t.Errorf("got %+v, want one concern that names the folder", all)
 	}
 }
+
+func TestAnOlderMembersBackupIsNotSaidToLackContent(t *testing.T) {
+	for items, want := range map[*int]string{new(31): "31", new(0): "0", nil: ""} {
+		w, try := open(t), Try{"pc", files[0]}
+		w.tell(page.Pressed{ID: tryID}, try)
+		w.tell(Tried{Try: try, Items: items})
+		got := ""
+		for _, row := range w.block("holds").Rows {
+			if i18n.Say("en", row.Text) == "Content for screens" {
+				got = i18n.Say("en", row.End)
+			}
+		}
+		if got != want {
+			t.Errorf("the content is counted as %q, want %q", got, want)
+		}
+	}
+}

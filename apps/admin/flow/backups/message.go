@@ -72,6 +72,7 @@ type Try struct {
 type Tried struct {
 	Try
 	Holds Holds
+	Items *int // of the screens' content; nil if the member's release does not count them
 	Why   string
 }
 

@@ -25,8 +25,11 @@ func (pb *pageBuilder) trialPage() {
 			count("tickets", holds.Tickets, 0),
 			count("appointments", holds.Appointments, 0),
 			count("days", holds.Days, holds.DaysLack),
-			count("media", holds.Media, holds.MediaLack),
 		)
+		if items := pb.tried.Items; items != nil {
+			pb.Facts(count("items", *items, 0))
+		}
+		pb.Facts(count("media", holds.Media, holds.MediaLack))
 	}
 	pb.SmallPrint(phrase.T("backups.harmless"))
 	pb.FooterButton(pb.Button(builder.BackID, phrase.T("admin.do_back"), pb.nav.Back), page.BackKey)

@@ -11,6 +11,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/backup"
 	"okienko/cluster/member/internal/service"
+	"okienko/internal/status/backupcontent"
 	"okienko/office"
 	"okienko/office/machines"
 )
@@ -78,7 +79,13 @@ func (m *Maker) answerTrial(_ context.Context, args json.RawMessage) (any, error
 	return nil, refuse(cluster.BackupUnreadable)
 }
 
-func (m *Maker) trialRestore(path string) (found cluster.BackupTrial, err error) {
+// trialResult is the answer to AboutBackupTrial.
+type trialResult struct {
+	cluster.BackupTrial
+	backupcontent.Count
+}
+
+func (m *Maker) trialRestore(path string) (found trialResult, err error) {
 	key := m.cfg.Key()
 	if key == "" {
 		return found, backup.ErrKey
@@ -94,7 +101,9 @@ func (m *Maker) trialRestore(path string) (found cluster.BackupTrial, err error)
 	}
 	lacks, err := backup.ReadMedia(filepath.Dir(path), h, key, nil)
 	p := &s.Queue.Plan
-	found = cluster.BackupTrial{
+	items := backupcontent.Items(&s.Signage)
+	found.Items = &items
+	found.BackupTrial = cluster.BackupTrial{
 		Office: p.Name, Services: len(p.Services), People: len(p.People), Tickets: len(s.Queue.Tickets),
 		Appointments: h.Appointments(s), Days: len(h.Days), DaysLack: h.Lacks, Media: len(h.Media) - lacks, MediaLack: lacks,
 	}

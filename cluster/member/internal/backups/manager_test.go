@@ -13,12 +13,16 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/people"
+	"okienko/office/signage"
 )
 
 // backedUp returns a member that another manager's computer has asked for a backup, and that backup.
 func backedUp(t *testing.T) (*fake, cluster.BackupFile) {
 	t.Helper()
 	m := prepare(t)
+	m.Read(func(s *office.State) {
+		s.Signage.Items = []signage.Item{{ID: "notice", Version: signage.Version{Phase: signage.Draft, Draft: &signage.Post{}}}}
+	})
 	secret, _, keyed := joining.NewSealingKey()
 	m.cfg.Key = func() string { return secret }
 	m.Run(t, service.Service{Questions: m.Service().Questions})
@@ -53,6 +57,17 @@ func TestATrialTellsOfTheBackupAndLeavesTheOfficeAlone(t *testing.T) {
 		m.Read(func(s *office.State) { services = len(s.Queue.Plan.Services) })
 		if files, _ := filepath.Glob(filepath.Join(m.cfg.Dir, "*", "*")); services != 0 || len(m.Sent()) > 0 || len(files) != 1 {
 			t.Errorf("it has left %d services, the commands %v and the files %v", services, m.Sent(), files)
+		}
+	})
+}
+
+func TestATrialCountsTheContentOfTheBackup(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m, file := backedUp(t)
+		m.Read(func(s *office.State) { s.Signage.Items = nil })
+		var found struct{ Items int }
+		if err := m.Answer(t.Context(), manager, cluster.AboutBackupTrial, file.Name, &found); err != nil || found.Items != 1 {
+			t.Errorf("it holds %+v, %v; want one item", found, err)
 		}
 	})
 }

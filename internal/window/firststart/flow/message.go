@@ -124,7 +124,10 @@ type BackupSummary struct {
 	Services, People int
 	Appointments     int // still to come when it was made
 
-	MediaLacks int // pictures and films that are not beside it
+	Items          int  // of the screens' content
+	Media          int  // pictures and films that it names
+	MediaLacks     int  // those that are not beside it
+	MediaUnchecked bool // their folder is closed to this account
 
 	NoPINs bool // it requires none, though the office may have done so later
 

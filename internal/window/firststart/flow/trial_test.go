@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 )
 
@@ -28,5 +29,28 @@ func TestATrialShowsTheAppointmentsAndRestoresNothing(t *testing.T) {
 		}
 		p.press(backID)
 		p.on(from)
+	}
+}
+
+func TestATrialCountsTheContentAndWarnsOfMissingFiles(t *testing.T) {
+	for want, h := range map[string]BackupSummary{
+		"0":               {Items: 31},
+		"18":              {Items: 31, Media: 18},
+		"15 of 18":        {Items: 31, Media: 18, MediaLacks: 3},
+		"18, not checked": {Items: 31, Media: 18, MediaUnchecked: true},
+	} {
+		p := atBackupSummary(t)
+		p.tell(h)
+		p.press(trialID)
+		blocks, facts := p.m.Page().Left, make(map[string]string)
+		for _, row := range blocks[1].Rows {
+			facts[i18n.Say("en", row.Text)] = i18n.Say("en", row.End)
+		}
+		if facts["Content for screens"] != "31" || facts["Pictures and films"] != want {
+			t.Errorf("got %q, want 31 items and the files as %q", facts, want)
+		}
+		if warns := blocks[0].Weight == page.Warning; warns != (h.MediaLacks > 0) {
+			t.Errorf("with %s files it warns: %t, want %t", want, warns, !warns)
+		}
 	}
 }

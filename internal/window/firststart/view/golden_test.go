@@ -60,13 +60,20 @@ var backups = flow.BackupsFound{Files: []flow.Backup{
 var held = flow.BackupSummary{
 	Office: map[string]string{"pl": "Urząd Gminy Lesznowola", "en": "Lesznowola Commune Office", "uk": "Адміністрація гміни Лешноволя"},
 	Made:   time.Date(2026, 11, 29, 21, 5, 7, 0, time.UTC), By: "Sekretariat", Tickets: 214, Days: 412, Lacks: 1, Secrets: true, NoPINs: true,
-	Services: 48, People: 23, Appointments: 137,
+	Services: 48, People: 23, Appointments: 137, Items: 31, Media: 18,
 }
 
 // beside returns the summary of a backup whose office still answers.
 func beside(works bool) flow.BackupSummary {
 	h := held
 	h.Remains = flow.Remains{Addresses: []string{"192.168.10.31:7411", "192.168.10.32:7411"}, Works: works, Newest: h.Made.Add(14 * time.Hour)}
+	return h
+}
+
+// withoutFiles returns the summary of a backup that was copied without its pictures and films.
+func withoutFiles() flow.BackupSummary {
+	h := held
+	h.MediaLacks = h.Media
 	return h
 }
 
@@ -134,6 +141,7 @@ func scenes() map[string]flow.Model {
 		"restore-runs":     unlocked(beside(true)),
 		"restore-newer":    unlocked(beside(false)),
 		"restore-trial":    unlocked(beside(true), press("trial")),
+		"restore-lacks":    unlocked(withoutFiles(), press("trial")),
 		"restore-force":    unlocked(beside(true), press("anyway")),
 		"lost-kiosk":       window(flow.Config{Role: "kiosk", Lost: true}, lesznowola),
 		"lost-desk":        window(flow.Config{Role: "desk", Lost: true}, lesznowola),
