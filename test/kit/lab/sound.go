@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strconv"
 )
 
 // Sound is a PulseAudio server with a null sink: an audio output that plays nothing, and is recorded.
@@ -75,6 +76,18 @@ func (s *Sound) startRecording(ctx context.Context) (err error) {
 
 // Env returns the environment for playing to this server.
 func (s *Sound) Env() []string { return []string{"PULSE_SERVER=" + s.server} }
+
+// SetMuted mutes or unmutes the sink, as the system's own control does.
+func (s *Sound) SetMuted(ctx context.Context, muted bool) error {
+	_, err := s.lab.run(ctx, s.Env(), "pactl", "set-sink-mute", s.sink, strconv.FormatBool(muted))
+	return err
+}
+
+// SetVolume sets the sink's volume, as the system's own control does.
+func (s *Sound) SetVolume(ctx context.Context, percent int) error {
+	_, err := s.lab.run(ctx, s.Env(), "pactl", "set-sink-volume", s.sink, strconv.Itoa(percent)+"%")
+	return err
+}
 
 // Stop stops the recording and finalises its file.
 func (s *Sound) Stop() { s.record.Stop() }

@@ -1,6 +1,8 @@
 package e2e
 
 import (
+	"io/fs"
+	"path/filepath"
 	"testing"
 
 	"okienko/office/machines"
@@ -37,17 +39,43 @@ func TestTheFirstTwoDays(t *testing.T) {
 	o.logStrokes()
 	o.step("let another desk in", func() { manager.admits(jan, machines.Desk); jan.takesDesk("Jan Maj", "Kancelaria") })
 
+	o.step("mute the display", func() { o.mutes(hall) })
 	o.step("switch everything off", o.turnsOff)
 	o.clock.nextMorning()
 	o.step("switch everything on again", o.turnsOn)
 	o.step("sit down again", func() { anna.takesDesk("", ""); jan.takesDesk("", "") })
+	o.step("learn that the display is muted", func() { o.unmutesWhenTold(manager) })
 	o.step("take a ticket on the next day", func() { number = kiosk.takesTicket("Złożyć pismo") })
 	o.step("sit out an evacuation", func() { o.evacuates(manager, kiosk, hall, jan) })
 	o.step("be served after it", func() { o.serves(number, hall, jan) })
 	o.step("check the display", func() { o.checksDisplay(manager, hall) })
 }
 
-// checksDisplay opens a display's check, and has it try its sound.
+// mutes mutes a display's computer, once its sound has worked for long enough to be remembered.
+func (o *computers) mutes(hall *newcomer) {
+	o.t.Helper()
+	must(o.t, lab.Until(hall.ctx, "the display to note that its sound works", func() (isNoted bool) {
+		must(o.t, filepath.WalkDir(hall.home, func(path string, _ fs.DirEntry, _ error) error {
+			isNoted = isNoted || filepath.Base(path) == "hall-sound-worked"
+			return nil // files come and go while the programs run
+		}))
+		return isNoted
+	}))
+	must(o.t, o.sound.SetMuted(hall.ctx, true))
+}
+
+// unmutesWhenTold waits for the fault in the manager's status line, and mends it.
+func (o *computers) unmutesWhenTold(manager *newcomer) {
+	o.t.Helper()
+	fault := label.Of("check.sound.alarm", "Name", "Ekran", "Trouble", label.Of("check.sound.state_muted"))
+	manager.sees(fault)
+	must(o.t, o.sound.SetMuted(manager.ctx, false))
+	if !manager.seesGone(manager.ctx, fault) {
+		o.t.Fatal("got the fault after the display was unmuted, want none")
+	}
+}
+
+// checksDisplay opens a display's check, has it try its sound, and finds there that its computer was turned down.
 func (o *computers) checksDisplay(manager, hall *newcomer) {
 	o.t.Helper()
 	manager.presses("Escape") // from the alert's report
@@ -58,6 +86,8 @@ func (o *computers) checksDisplay(manager, hall *newcomer) {
 	manager.pointsBelow("check.do_test.hall")
 	manager.sees(label.Start(2, "check.line_tested.hall"))
 	must(o.t, lab.Until(hall.ctx, "the test's chime", func() bool { return chimesIn(o.sound) > o.heard }))
+	must(o.t, o.sound.SetVolume(hall.ctx, 15))
+	manager.sees(label.Start(5, "check.sound.low", "Percent", "15"))
 }
 
 // evacuates raises an evacuation, which stops the kiosk and the clerk's calls, and ends it.
