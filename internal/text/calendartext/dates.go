@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 	"unicode"
+	"unicode/utf8"
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/textmatch"
@@ -80,10 +82,7 @@ func ReadDays(text string, from calendar.Date) (days []calendar.Date) {
 		}
 		return word, true
 	})
-	for i := range text {
-		if text[i] != '-' {
-			continue
-		}
+	for _, i := range rangeSplits(text) {
 		a, okA := readPartialDate(text[:i])
 		b, okB := readPartialDate(text[i+1:])
 		if !okA || !okB || b.month == 0 {
@@ -212,7 +211,7 @@ func isOneDate(text string, n int) bool {
 // yearWords may follow a year.
 var yearWords = map[string]bool{"r": true, "roku": true, "р": true, "року": true}
 
-// months lists each month's names, as used in dates and on their own.
+// months lists each month's names, as used in dates and on their own. They are folded.
 var months = [12][]string{
 	{"i", "stycznia", "styczen", "january", "січня", "січень"},
 	{"ii", "lutego", "luty", "february", "лютого", "лютий"},
@@ -230,24 +229,36 @@ var months = [12][]string{
 
 // monthOf returns the number of the named month, or zero.
 func monthOf(word string) int {
+	word = textmatch.Fold(word)
 	for i, names := range months {
-		if slices.ContainsFunc(names, func(name string) bool { return abbreviates(word, name) }) {
+		if abbreviatesAny(word, names) {
 			return i + 1
 		}
 	}
 	return 0
 }
 
+// weekdayNames returns each weekday's folded names in all languages.
+var weekdayNames = sync.OnceValue(func() (names [7][]string) {
+	for d := range time.Weekday(7) {
+		for _, l := range i18n.Languages {
+			names[d] = append(names[d], textmatch.Fold(i18n.Weekday(l.Code, d)))
+		}
+	}
+	return names
+})
+
 // isWeekday reports whether a word names a weekday, in any language and case.
 func isWeekday(word string, d time.Weekday) bool {
-	const stem = 4 // letters that no ending changes
 	letters := []rune(word)
 	word = string(letters[:min(len(letters), stem)])
-	return slices.ContainsFunc(i18n.Languages, func(l i18n.Language) bool { return abbreviates(word, i18n.Weekday(l.Code, d)) })
+	return abbreviatesAny(textmatch.Fold(word), weekdayNames()[d])
 }
 
-// abbreviates reports whether word is name, or a prefix of it at least three letters long.
-func abbreviates(word, name string) bool {
-	word, name = textmatch.Fold(word), textmatch.Fold(name)
-	return word == name || len([]rune(word)) >= 3 && strings.HasPrefix(name, word)
+// abbreviatesAny reports whether a folded word is one of some names, or a prefix of one at least three letters long.
+func abbreviatesAny(word string, names []string) bool {
+	if utf8.RuneCountInString(word) < 3 {
+		return slices.Contains(names, word)
+	}
+	return slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, word) })
 }

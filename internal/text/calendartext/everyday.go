@@ -50,20 +50,31 @@ func plainDays(text string, today calendar.Date) string {
 		}
 		text = name.ReplaceAllString(text, "${1}"+date+"$2")
 	}
-	return endOf.ReplaceAllStringFunc(text, func(all string) string {
-		found, from := endOf.FindStringSubmatch(all), today
-		if start, ok := ReadPeriod(strings.TrimSuffix(text[:strings.Index(text, all)], " do"), today); ok && today.Before(start.From.Date) {
+	ends := map[string]string{}
+	return endOf.ReplaceAllStringFunc(text, func(words string) string {
+		if ends[words] == "" {
+			before, _, _ := strings.Cut(text, words)
+			ends[words] = plainEnd(strings.TrimSuffix(before, " do"), words, today)
+		}
+		return ends[words]
+	})
+}
+
+// plainEnd rewrites words such as "końca marca" as a date. The text before them may name the day to count from.
+func plainEnd(before, words string, today calendar.Date) string {
+	found, from := endOf.FindStringSubmatch(words), today
+	if found[3] != "" {
+		from = calendar.Date{Month: time.January, Day: 1}
+		fmt.Sscan(found[3], &from.Year)
+	} else if !exceedsPeriod(before) {
+		if start, ok := ReadPeriod(before, today); ok && today.Before(start.From.Date) {
 			from = start.From.Date
 		}
-		if found[3] != "" {
-			from = calendar.Date{Month: time.January, Day: 1}
-			fmt.Sscan(found[3], &from.Year)
-		}
-		if last := lastDayOf(found[2], from); !last.IsZero() {
-			return found[1] + Date(last) + found[4]
-		}
-		return all
-	})
+	}
+	if last := lastDayOf(found[2], from); !last.IsZero() {
+		return found[1] + Date(last) + found[4]
+	}
+	return words
 }
 
 // plainMonths rewrites "w lipcu" and "w lipcu i sierpniu" as a range.
@@ -90,19 +101,33 @@ func readRestated(text string, today calendar.Date) (When, bool) {
 	for _, days := range w.Period.Days {
 		ends = append(ends, days.From, cmp.Or(days.To, days.From))
 	}
+	ends = slices.Compact(ends)
+	// A remark is read anew for each day that it may be about. Remarks mostly come in the order of their days, so
+	// each search begins where the last one ended. The spare bytes are for those that do not.
+	const spareBytes = 8000
+	bytesLeft, at := 2*len(text)+spareBytes, 0
 	for _, found := range restated.FindAllStringSubmatch(text, -1) {
 		again := found[1] + found[2]
 		week, _ := ReadWeek(again+" 0-24", calendar.Week{})
-		agrees := func(end calendar.Date) bool {
-			other, isRead := readWhen(again, end)
-			return week[end.Weekday()].Valid() || isRead && !other.During.Valid() && len(other.Period.Weekdays) == 0 &&
-				other.Period.Bounds().From == end && w.Period.Has(other.Period.Bounds().To)
+		if slices.ContainsFunc(ends, func(end calendar.Date) bool { return week[end.Weekday()].Valid() }) {
+			continue
 		}
-		if !slices.ContainsFunc(ends, agrees) {
-			return When{}, false
+		for tried := 1; !restates(again, ends[at], w.Period); tried++ {
+			bytesLeft -= len(again)
+			if tried == len(ends) || bytesLeft < 0 {
+				return When{}, false
+			}
+			at = (at + 1) % len(ends)
 		}
 	}
 	return w, true
+}
+
+// restates reports whether a text names whole days of a period, from one of them on.
+func restates(text string, first calendar.Date, p calendar.Period) bool {
+	other, ok := readWhen(text, first)
+	isPlainDays := ok && !other.During.Valid() && len(other.Period.Weekdays) == 0
+	return isPlainDays && other.Period.Bounds().From == first && p.Has(other.Period.Bounds().To)
 }
 
 // monthIn is like monthOf, and also knows the forms of "w lipcu".

@@ -63,9 +63,11 @@ func readRange(text string) (span calendar.Span, ok bool) {
 	return span, span.Valid()
 }
 
+var timeSigns = strings.NewReplacer(" ", "", ".", ":", ",", ":")
+
 // ReadTime reads "8", "8:30", "8.30", "0830" and "24:00".
 func ReadTime(text string) (calendar.TimeOfDay, bool) {
-	text = strings.NewReplacer(" ", "", ".", ":", ",", ":").Replace(normalise(text))
+	text = timeSigns.Replace(normalise(text))
 	if _, err := strconv.Atoi(text); err == nil {
 		if len(text) > 2 {
 			text = text[:len(text)-2] + ":" + text[len(text)-2:]

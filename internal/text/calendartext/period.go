@@ -37,6 +37,9 @@ func ReadPeriod(text string, today calendar.Date) (p Period, ok bool) {
 		return p, false
 	}
 	text = normalise(text)
+	if exceedsPeriod(text) {
+		return p, false
+	}
 	further, daily := furtherNotice.MatchString(text), everyDay.MatchString(text)
 	text = plainDates(everyDay.ReplaceAllString(furtherNotice.ReplaceAllString(text, " "), " "), today)
 	if text == "" {
@@ -61,14 +64,8 @@ func ReadPeriod(text string, today calendar.Date) (p Period, ok bool) {
 
 // period tries days that are followed by the hours of each, and then one continuous time.
 func (r reader) period(text string, further, daily bool) (Period, bool) {
-	for i := range text {
-		if text[i] != ' ' && text[i] != ',' {
-			continue
-		}
-		hours, timed := readDaily(text[i:])
-		if !timed {
-			continue
-		}
+	for _, i := range hourSplits(text, readDaily) {
+		hours, _ := readDaily(text[i:])
 		p, ok := r.continuous(text[:i], further)
 		several := p.Open || !p.Until.Date.IsZero() && p.From.Date != p.Until.Date
 		if !ok || !several || p.From.Timed || p.Until.Timed {
@@ -164,10 +161,7 @@ func (r reader) continuous(text string, further bool) (Period, bool) {
 	if at, ok := r.moment(text); ok && !closed {
 		return Period{From: at, Open: open}, true
 	}
-	for i := range text {
-		if text[i] != '-' {
-			continue
-		}
+	for _, i := range rangeSplits(text) {
 		a, b := strings.TrimSpace(text[:i]), strings.TrimSpace(text[i+1:])
 		if a == "" {
 			until, ok := r.moment(b)

@@ -44,11 +44,17 @@ func cutWeekdays(text string, today calendar.Date) (p calendar.Period, rest stri
 	for _, run := range found {
 		from, to := run[0], run[1]
 		p = periodOf(kinds[from:to], values[from:to])
+		repeats := strings.ContainsAny(kinds[from:to], "PECM")
+		otherWords := len(kinds) - (to - from)
+		mayNarrowRange := len(p.Weekdays) > 1 && otherWords <= maxPeriodLength
+		if !repeats && !mayNarrowRange {
+			continue
+		}
 		rest = strings.TrimRight(text[:places[from][0]], " ,(") + " " + strings.TrimLeft(text[places[to-1][1]:], " ,)")
-		if strings.ContainsAny(kinds[from:to], "PECM") {
+		if repeats {
 			return p, rest
 		}
-		if days, ok := readRangeOfDays(strings.TrimSpace(rest), today); ok && days.From != days.To && len(p.Weekdays) > 1 { // "1-31.07, pn-pt"
+		if days, ok := readRangeOfDays(strings.TrimSpace(rest), today); ok && days.From != days.To { // "1-31.07, pn-pt"
 			return p, rest
 		}
 	}
@@ -58,18 +64,21 @@ func cutWeekdays(text string, today calendar.Date) (p calendar.Period, rest stri
 // classify returns a letter for each word, and the number of each weekday and ordinal.
 func classify(text string, places [][]int) (kinds string, values []int) {
 	var before string
+	var letters []byte
 	for _, at := range places {
 		word := strings.TrimSuffix(text[at[0]:at[1]], ".")
 		kind, value := kindOf(word)
 		switch {
 		case kind == "P" && before == "по": // "по суботах"
-			kinds = kinds[:len(kinds)-1] + "w"
+			letters[len(letters)-1] = 'w'
 		case kind == "P" && (fromWords[before] || toWords[before]): // "do soboty"
 			kind = "D"
 		}
-		kinds, values, before = kinds+kind, append(values, value), word
+		letters = append(letters, kind...)
+		values = append(values, value)
+		before = word
 	}
-	return kinds, values
+	return string(letters), values
 }
 
 func kindOf(word string) (kind string, value int) {
@@ -107,19 +116,19 @@ func kindOf(word string) (kind string, value int) {
 
 // periodOf returns the weekdays and ordinals of some classified words, from Monday and from the first on.
 func periodOf(kinds string, values []int) (p calendar.Period) {
-	var signs string
+	var signs []byte
 	var ordinals []int
 	for i, kind := range kinds {
 		switch kind {
 		case 'D', 'P':
-			signs += string(dayPlaceholders[values[i]])
+			signs = append(signs, dayPlaceholders[values[i]])
 		case 't', '-':
-			signs += "-"
+			signs = append(signs, '-')
 		case 'N':
 			ordinals = append(ordinals, values[i])
 		}
 	}
-	named := daysIn(signs)
+	named := daysIn(string(signs))
 	for _, day := range fromMonday {
 		if slices.Contains(named, day) {
 			p.Weekdays = append(p.Weekdays, day)

@@ -39,14 +39,8 @@ func readWhen(text string, today calendar.Date) (When, bool) {
 	if p, ok := readWholeDays(text, today); ok {
 		return When{Period: p}, true
 	}
-	for i := range text {
-		if text[i] != ' ' && text[i] != ',' {
-			continue
-		}
-		hours, ok := readDayHours(text[i:])
-		if !ok {
-			continue
-		}
+	for _, i := range hourSplits(text, readDayHours) {
+		hours, _ := readDayHours(text[i:])
 		p, ok := readWholeDays(text[:i], today)
 		if ok && (hours.Hours.Valid() || isDayByDay(text[:i], p)) {
 			return When{Period: p, During: cmp.Or(hours.Hours, calendar.Span{From: hours.Opens, To: cmp.Or(hours.Closes, wholeDay)})}, true
@@ -96,6 +90,9 @@ func readWholeDays(text string, today calendar.Date) (p calendar.Period, ok bool
 
 // readRangeOfDays reads a day or a range, without times.
 func readRangeOfDays(text string, today calendar.Date) (calendar.Range, bool) {
+	if exceedsPeriod(text) {
+		return calendar.Range{}, false
+	}
 	var plain calendar.Range // it also takes numbers that look like times, such as "4 10 - 8 10"
 	if days := ReadDays(text, today); days != nil && !twoDays.MatchString(text) {
 		plain = calendar.Range{From: days[0], To: days[len(days)-1]}
@@ -180,15 +177,20 @@ func listItems(text string) (items []string) {
 		}
 		return found
 	})
+	hasDigits := strings.ContainsAny(text, "0123456789")
+	var groups [][]string
 	for _, item := range listSeparator.Split(polishAnd.ReplaceAllString(text, ",$1"), -1) {
 		word, _, _ := strings.Cut(item, " ")
 		_, isDay := weekdayOf(item)
-		isDay = isDay && word == item && strings.ContainsAny(text, "0123456789") // "24.12, czwartek"
-		if len(items) > 0 && (isDay || toWords[word] || furtherNotice.FindString(item) == item) {
-			items[len(items)-1] += " " + item
+		isDay = isDay && word == item && hasDigits // "24.12, czwartek"
+		if last := len(groups) - 1; last >= 0 && (isDay || toWords[word] || furtherNotice.FindString(item) == item) {
+			groups[last] = append(groups[last], item)
 		} else {
-			items = append(items, item)
+			groups = append(groups, []string{item})
 		}
+	}
+	for _, group := range groups {
+		items = append(items, strings.Join(group, " "))
 	}
 	return items
 }

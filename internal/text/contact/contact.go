@@ -5,6 +5,7 @@ package contact
 import (
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/net/idna"
 )
@@ -35,6 +36,9 @@ func Mail(typed string) (address string, ok bool) {
 	}
 	local, domain, _ := strings.Cut(unwrapped(typed), "@")
 	local = strings.TrimSpace(local)
+	if utf8.RuneCountInString(domain) > 2*MaxMail { // encoding it takes the square of its length
+		return "", false
+	}
 	domain, err := idna.Lookup.ToASCII(strings.TrimSpace(domain))
 	address = local + "@" + domain
 	if err != nil || !validLocal(local) || !validDomain(domain) || len(address) > MaxMail {

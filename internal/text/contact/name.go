@@ -45,7 +45,9 @@ func couldBeName(typed string) bool {
 
 // NameMatches reports whether each typed word begins a part of a surname. Case, diacritics and apostrophes do not count.
 func NameMatches(name, typed string) bool {
-	return couldBeName(typed) && textmatch.Begins(foldName(name), foldName(typed))
+	const maxBytes = 10 * booking.MaxName // a pasted page would be folded anew for each appointment
+	typed = strings.TrimSpace(typed)
+	return len(typed) <= maxBytes && couldBeName(typed) && textmatch.Begins(foldName(name), foldName(typed))
 }
 
 // plainLetters has the letters that Unicode does not split into a base and a mark.

@@ -11,7 +11,8 @@ import (
 // Polish diacritics, since people type in a hurry.
 func Begins(text, typed string) bool {
 	words := strings.FieldsFunc(Fold(text), notInWord)
-	for _, part := range strings.FieldsFunc(Fold(typed), notInWord) {
+	for part := range strings.FieldsFuncSeq(typed, notInWord) { // a pasted page is read only up to its first miss
+		part = Fold(part)
 		if !slices.ContainsFunc(words, func(w string) bool { return strings.HasPrefix(w, part) }) {
 			return false
 		}

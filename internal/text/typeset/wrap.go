@@ -52,14 +52,13 @@ func Words(text string) []string { return TiedWords(text, keepsTogether) }
 func TiedWords(text string, tied func(word, next string) bool) []string {
 	words := strings.Fields(text)
 	bound := words[:0]
-	tie := ""
+	first := 0
 	for i, word := range words {
 		if i+1 < len(words) && tied(word, words[i+1]) {
-			tie += word + "\u00a0"
 			continue
 		}
-		bound = append(bound, tie+word)
-		tie = ""
+		bound = append(bound, strings.Join(words[first:i+1], "\u00a0"))
+		first = i + 1
 	}
 	return bound
 }

@@ -14,8 +14,9 @@ import (
 )
 
 const (
-	minCodeDigits = 3 // begin a search by code
-	keptDays      = 7 // how far back a date without a year may lie
+	minCodeDigits = 3  // begin a search by code
+	keptDays      = 7  // how far back a date without a year may lie
+	maxQueryWords = 40 // more are a pasted text, in which it is not worth comparing each word with each service
 )
 
 // query is what the search field asks for: a contact, a code, or any of a day, a time and a service.
@@ -77,6 +78,9 @@ func readQuery(s session.Session, typed string, day calendar.Date) query {
 // readWords takes day, time and service in any order, as a resident says them.
 func readWords(s session.Session, typed string, day calendar.Date) query {
 	words := session.WithoutPrepositions(typed)
+	if len(words) > maxQueryWords {
+		return query{day: day, words: strings.Join(words, " ")}
+	}
 	for _, whole := range []string{typed, strings.Join(words, " ")} { // first, since a month may begin like a service
 		if q, dated := readDay(s, whole); dated {
 			return q

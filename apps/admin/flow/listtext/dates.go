@@ -2,6 +2,7 @@ package listtext
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"okienko/internal/text/calendartext"
@@ -14,9 +15,12 @@ const (
 	weekday  = `(?:poniedziałek|wtorek|środa|czwartek|piątek|sobota|niedziela)`
 	// maxDateLength is in bytes, and has room for two dates in Ukrainian words.
 	maxDateLength = 140
+	// maxDateNumbers is that of two dates with hours, minutes and seconds.
+	maxDateNumbers = 12
 )
 
 var (
+	digits    = regexp.MustCompile(`\d+`)
 	separator = regexp.MustCompile(`\pZ*[;|][;\pZ]*|[,:]?\pZ+[-–—]\pZ+|[,:]\pZ+`)
 	gap       = regexp.MustCompile(separator.String() + `|\pZ+|[–—]|$`)
 	// firmEnd matches the end of a date or a time, as against the beginning of a name: "20 lat chóru", "O psie".
@@ -53,11 +57,11 @@ func readPeriod(text string, today calendar.Date) (calendartext.Period, bool) {
 
 // cutDate divides a text after the longest date with which it begins.
 func cutDate(text string, today calendar.Date) (date, rest string) {
-	for _, at := range gap.FindAllStringIndex(text, -1) {
-		if at[0] > maxDateLength {
+	for _, at := range gap.FindAllStringIndex(text, maxDateLength) {
+		head := text[:at[0]]
+		if len(head) > maxDateLength || len(digits.FindAllString(head, -1)) > maxDateNumbers {
 			break
 		}
-		head := text[:at[0]]
 		isSetOff := separator.MatchString(text[at[0]:at[1]]) && !separator.MatchString(head[len(date):])
 		if !strings.ContainsAny(head, "0123456789") || date != "" && !isSetOff && !firmEnd.MatchString(head) {
 			continue
@@ -79,11 +83,21 @@ var (
 
 // findDate returns a line's date, which stands before or after the name, and the rest of the line.
 func findDate(text string, today calendar.Date) (date, rest string) {
-	if bare := numbering.ReplaceAllString(text, ""); bare != text {
-		if date, rest = findDate(bare, today); date != "" {
-			return date, rest
+	const maxNumbers = 5 // a date may look like numbering too: "1. 2. 16. 04. 27. Koncert"
+	readings := []string{text}
+	for len(readings) <= maxNumbers && numbering.MatchString(text) {
+		text = numbering.ReplaceAllString(text, "")
+		readings = append(readings, text)
+	}
+	for _, bare := range slices.Backward(readings) {
+		if date, rest = findUnnumberedDate(bare, today); date != "" {
+			break
 		}
 	}
+	return date, rest
+}
+
+func findUnnumberedDate(text string, today calendar.Date) (date, rest string) {
 	if twoDays.MatchString(text) {
 		return "", ""
 	}
