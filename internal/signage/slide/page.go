@@ -32,9 +32,10 @@ type page struct {
 	usualSize     float64 // the usual size of small text, and the measure of margins
 	maxLines      int     // if not 0, how many lines or rows to keep of content that no editor can shorten
 
-	smallPrintSize float64 // of small print
-	step           float64 // the smallest step at which a block has been fitted
-	isTrial        bool    // the pager only asks whether all fits at TypeSize; if not, step is 0
+	smallPrintSize float64     // of small print
+	step           float64     // the smallest step at which a block has been fitted
+	tableCache     *tableCache // nil outside a pager
+	isTrial        bool        // the pager only asks whether all fits at TypeSize; if not, step is 0
 
 	codeGrowth float64 // pixels added to each module of the QR code
 

@@ -123,6 +123,7 @@ type pager struct {
 	division
 	look       Look
 	targetStep float64 // the step at which pages are filled
+	tableCache *tableCache
 }
 
 func newPager(s signage.Slide, on signage.Screen, zone *time.Location) pager {
@@ -133,7 +134,7 @@ func newPager(s signage.Slide, on signage.Screen, zone *time.Location) pager {
 	c := s.Content
 	seen := cmp.Or(first(c.Data.Events).From, c.At, c.Until).Add(-ahead)
 	on.ID = "" // screens of one shape share the answer
-	g := pager{divisionOf(s, on.Panel), Look{Screen: on, Zone: zone, Now: seen}, minLegibleStep * on.Panel.UsualText()}
+	g := pager{divisionOf(s, on.Panel), Look{Screen: on, Zone: zone, Now: seen}, minLegibleStep * on.Panel.UsualText(), &tableCache{}}
 	if c.Kind == signage.Events {
 		g.targetStep *= 1.05 // their words change as they come near
 	}
@@ -148,7 +149,10 @@ func (g pager) layOut(from, to int, limit float64, trial bool) *page {
 	if to-from == g.parts {
 		s.Pages = 1
 	}
-	return laidOut(s, g.look, func(p *page) { p.isTrial = trial; p.slide() }, 0)
+	return laidOut(s, g.look, func(p *page) {
+		p.isTrial, p.tableCache = trial, g.tableCache
+		p.slide()
+	}, 0)
 }
 
 func (g pager) stepOf(from, to int, limit float64) float64 {

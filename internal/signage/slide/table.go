@@ -19,16 +19,30 @@ type tableData struct {
 	places      []meaning.Place
 	sums        map[int]signage.SumKind
 	highlighted map[int]bool // the rows that stand out
+	cache       *tableCache  // nil outside a pager
 }
 
 func (p *page) tableData() tableData {
 	own := p.Content.Data.Table
-	l := tableData{Grid: p.Whole.Table, from: p.FirstRow, to: p.FirstRow + len(own.Rows), sums: map[int]signage.SumKind{}}
-	if l.to > len(l.Rows) { // a slide that stands alone
-		l.Grid = own
-		l.from, l.to = 0, len(own.Rows)
+	var l tableData
+	if standsAlone := p.FirstRow+len(own.Rows) > len(p.Whole.Table.Rows); standsAlone {
+		l = p.readTable(own)
+	} else {
+		l = p.cachedTable()
+		l.from = p.FirstRow
 	}
-	if l.Grid = meaning.Of(l.Grid); p.Content.Kind == signage.Chart || p.Reshaped { // no pager has narrowed it
+	l.to = l.from + len(own.Rows)
+	if l.from < l.to {
+		l.Rows = slices.Clone(l.Rows)
+		l.Rows[l.from] = meaning.Resumed(l.Grid, l.places, l.from)
+	}
+	return l
+}
+
+// readTable works out what is the same on all pages of a table.
+func (p *page) readTable(g signage.Grid) tableData {
+	l := tableData{Grid: meaning.Of(g), sums: map[int]signage.SumKind{}}
+	if p.Content.Kind == signage.Chart || p.Reshaped { // no pager has narrowed it
 		l.Grid = meaning.ChartTable(l.Grid, p.Content.Shape)
 	}
 	l.label, l.headings = meaning.Labels(l.Grid), l.Header
@@ -36,10 +50,7 @@ func (p *page) tableData() tableData {
 		l.sums[s.Row] = s.Kind
 	}
 	l.highlighted = rowsNamed(l.Rows, p.Content.Highlight)
-	if l.places = rowPlaces(l.Grid); l.from < l.to {
-		l.Rows = slices.Clone(l.Rows)
-		l.Rows[l.from] = meaning.Resumed(l.Grid, l.places, l.from)
-	}
+	l.places = rowPlaces(l.Grid)
 	return l
 }
 
@@ -88,10 +99,8 @@ func (p *page) table() {
 
 // grid sets every cell, in the plainest form that the width allows.
 func (p *page) grid(l tableData) block {
-	all := make([]column, len(l.Header))
-	for n := range all {
-		all[n] = p.column(l, n)
-	}
+	measured := p.cachedColumns(l)
+	all := measured.all
 	names, rest := all[:l.label+1], all[l.label+1:]
 	switch {
 	case p.hasRoom(all) || len(all) == 1:
@@ -100,7 +109,7 @@ func (p *page) grid(l tableData) block {
 		return p.rowsOf(l, names, rest)
 	}
 	const maxStacked = 3
-	keys := meaning.KeyColumns(l.Grid, l.places)
+	keys := measured.keys()
 	groups := p.columnGroups(all[:keys], all[keys:])
 	if p.columnPages = groups; len(groups) == 0 || len(groups) > maxStacked {
 		return p.records(l, names, rest)

@@ -103,6 +103,13 @@ func (p *page) sectionTitle(l tableData, rows ...int) block {
 
 func isLongCell(cell string) bool { return utf8.RuneCountInString(cell) > signage.MaxCell }
 
+// isWorthHalving reports whether a row has a long cell, and not so much beside it that its halves, which both repeat
+// the other cells, would multiply into dozens of pages.
+func isWorthHalving(row []string) bool {
+	const maxRowLength = 3 * signage.MaxLongCell
+	return slices.ContainsFunc(row, isLongCell) && utf8.RuneCountInString(strings.Join(row, "")) <= maxRowLength
+}
+
 // withTallRowsHalved makes two rows of each that a long cell makes too tall for a page, and reports whether there was
 // one. Both have the row's other cells.
 func (g pager) withTallRowsHalved() (grid signage.Grid, halved bool) {
@@ -114,7 +121,7 @@ func (g pager) withTallRowsHalved() (grid signage.Grid, halved bool) {
 	grid = meaning.Of(whole.Data.Table)
 	for part := g.parts - 1; part >= 0 && len(grid.Rows) < maxRows; part-- {
 		s := g.cut(part, part+1)
-		if row := s.FirstRow + s.Rows() - 1; slices.ContainsFunc(grid.Rows[row], isLongCell) && !g.fits(part, part+1) {
+		if row := s.FirstRow + s.Rows() - 1; isWorthHalving(grid.Rows[row]) && !g.fits(part, part+1) {
 			grid, halved = withRowHalved(grid, row), true
 		}
 	}

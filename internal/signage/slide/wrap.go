@@ -2,6 +2,7 @@ package slide
 
 import (
 	"regexp"
+	"sort"
 	"strings"
 
 	"okienko/internal/text/typeset"
@@ -37,14 +38,16 @@ func (f face) runs(texts []string, g granularity) []run {
 	return all
 }
 
-// split divides a run at the places that hurt least.
-func (f face) split(r run) []run {
+// split divides a run at the places that hurt least. Tied words at its end stay together within a width.
+func (f face) split(r run, width float64) []run {
 	var texts []string
 	switch r.granularity {
 	case tiedWords:
 		texts = strings.Split(r.text, noBreak)
 		if len(texts) > 2 { // "na ul. Polnej" gives up its first tie first
-			return f.runs([]string{texts[0], strings.Join(texts[1:], noBreak)}, tiedWords)
+			rest := func(from int) string { return strings.Join(texts[from:], noBreak) }
+			freed := 1 + sort.Search(len(texts)-3, func(i int) bool { return f.width(rest(1+i)) <= width })
+			return f.runs(append(texts[:freed:freed], rest(freed)), tiedWords)
 		}
 	case oneWord:
 		texts = wordParts.FindAllString(r.text, -1)
@@ -60,7 +63,7 @@ func (f face) split(r run) []run {
 func (f face) widestRun(runs []run, g granularity) (ems float64) {
 	for _, r := range runs {
 		if r.width > ems && r.granularity < g {
-			r.width = f.widestRun(f.split(r), g)
+			r.width = f.widestRun(f.split(r, 0), g)
 		}
 		ems = max(ems, r.width)
 	}
@@ -84,7 +87,7 @@ func (f face) splitTooWide(runs []run, width float64) (out []run) {
 	}
 	for _, r := range runs {
 		if r.width > width && r.granularity < oneLetter {
-			out = append(out, f.splitTooWide(f.split(r), width)...)
+			out = append(out, f.splitTooWide(f.split(r, width), width)...)
 		} else {
 			out = append(out, r)
 		}
