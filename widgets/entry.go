@@ -4,8 +4,11 @@ import (
 	"strings"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/widget"
+
+	"okienko/internal/text/textlimit"
 )
 
 // entry extends the toolkit's entry with focus and key callbacks.
@@ -25,12 +28,15 @@ type entry struct {
 	isEnterFresh        bool                   // Enter has gone down here, and has not acted yet
 	hiddenSpaces        int                    // 1 if the cursor is after a space that no row shows; see caret
 	anchor              caret                  // where the selection began; the cursor if there is none
+
+	onRefused func(textlimit.Refused) // nil: any length is taken
+	scroll    *container.Scroll       // the toolkit's own; nil until the entry is drawn
 }
 
 // CreateRenderer returns a renderer that is already laid out. The toolkit discards the renderer of
 // an entry hidden for a minute, and would not lay out the new one until the entry is resized.
 func (e *entry) CreateRenderer() fyne.WidgetRenderer {
-	r := e.Entry.CreateRenderer()
+	r := newEntryRenderer(e)
 	if size := e.Size(); !size.IsZero() {
 		r.Layout(size)
 	}
@@ -130,7 +136,11 @@ func (e *entry) selectAll() {
 // MouseDown moves the cursor to the pointer, which clears the selection.
 func (e *entry) MouseDown(m *desktop.MouseEvent) {
 	e.inMouseDown, e.selectsAllOnMouseUp = true, false
-	e.move(func() { e.Entry.MouseDown(m) })
+	if e.isLongLine() {
+		e.pressInLongLine(*m)
+	} else {
+		e.move(func() { e.Entry.MouseDown(m) })
+	}
 	e.inMouseDown = false
 }
 

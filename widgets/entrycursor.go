@@ -54,10 +54,16 @@ func (e *entry) Resize(size fyne.Size) {
 }
 
 // TypedRune types a character in place of the selection.
-func (e *entry) TypedRune(r rune) { e.edit(inserts, func() { e.Entry.TypedRune(r) }) }
+func (e *entry) TypedRune(r rune) { e.insert(string(r), func() { e.Entry.TypedRune(r) }) }
 
 // Dragged selects text.
-func (e *entry) Dragged(d *fyne.DragEvent) { e.move(func() { e.Entry.Dragged(d) }) }
+func (e *entry) Dragged(d *fyne.DragEvent) {
+	if e.isLongLine() {
+		e.dragInLongLine(d.Position)
+		return
+	}
+	e.move(func() { e.Entry.Dragged(d) })
+}
 
 // DoubleTapped selects a word.
 func (e *entry) DoubleTapped(p *fyne.PointEvent) { e.move(func() { e.Entry.DoubleTapped(p) }) }
@@ -67,7 +73,11 @@ func (e *entry) press(key fyne.KeyName) {
 	do := func() { e.Entry.TypedKey(&fyne.KeyEvent{Name: key}) }
 	switch key {
 	case fyne.KeyReturn, fyne.KeyEnter:
-		e.edit(inserts, do)
+		if e.MultiLine {
+			e.insert("\n", do)
+		} else {
+			do()
+		}
 	case fyne.KeyBackspace:
 		e.edit(erasesBack, do)
 	case fyne.KeyDelete:
@@ -88,7 +98,7 @@ func (e *entry) shortcut(s fyne.Shortcut) {
 	do := func() { e.Entry.TypedShortcut(s) }
 	switch s := s.(type) {
 	case *fyne.ShortcutPaste:
-		e.edit(inserts, do)
+		e.insert(s.Clipboard.Content(), do)
 	case *fyne.ShortcutCut:
 		if e.MultiLine {
 			e.Entry.TypedShortcut(&fyne.ShortcutCopy{Clipboard: s.Clipboard})

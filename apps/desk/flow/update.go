@@ -9,7 +9,9 @@ import (
 	"okienko/apps/desk/flow/health"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/speech"
+	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/status/feed"
+	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/contrast"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/signin"
@@ -127,6 +129,8 @@ func (m *Model) dispatch(msg Msg) []Intent {
 			return intents
 		}
 		return m.onFieldChanged(msg.Text)
+	case textlimit.Refused:
+		w.Status = part.Status{Weight: viewmodel.Warning, Text: msg.Why}
 	case SelectionMoved:
 		return m.onArrow(msg.By)
 	case Chose:

@@ -9,6 +9,7 @@ import (
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/speech"
 	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/page/framed"
 	"okienko/internal/window/page/surface"
@@ -21,6 +22,9 @@ func (c *card) onInput(input any) {
 	case page.Typed:
 		c.v.send(msg)
 		c.v.followSearch()
+		return
+	case textlimit.Refused:
+		c.v.send(in)
 		return
 	case page.Left:
 		c.v.send(msg)

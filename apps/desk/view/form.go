@@ -6,6 +6,7 @@ import (
 	"okienko/apps/desk/flow"
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/signin"
 	"okienko/office/plan"
 	"okienko/widgets"
@@ -68,6 +69,7 @@ func newForm(v *View) *form {
 			v.send(flow.Typed{Name: text})
 		}
 	})
+	f.name.Focus().(textlimit.Field).LimitText(func(r textlimit.Refused) { v.send(r) })
 	f.name.OnKey(v.onKey)
 	f.name.OnMove(v.onArrow)
 	f.start.KeysOnly, f.back.KeysOnly = true, true

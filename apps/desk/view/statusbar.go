@@ -9,6 +9,7 @@ import (
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/textlimit"
 	"okienko/internal/window/page/surface"
 	"okienko/widgets"
 )
@@ -41,6 +42,7 @@ func newStatusBar(v *View) *statusBar {
 		v.followSearch()
 	}, v.keyHandler(action.Accept))
 	l.undo = v.newButton(v.clickHandler(action.Undo))
+	l.field.Focus().(textlimit.Field).LimitText(func(r textlimit.Refused) { v.send(r) })
 	l.field.OnKey(v.onKey)
 	l.field.OnMove(v.onArrow)
 	for i := range l.buttons {

@@ -20,7 +20,13 @@ func (f *fallbackDialog) describe(beneath func() reader.Node) reader.Node {
 	path := f.control(f.path, "path", reader.Field, f.say("filedialog.path"))
 	path.Value, path.Caret, path.Description = f.path.Text, f.path.CursorColumn, fault
 	path.States |= reader.Invalid.If(fault != "")
-	path.SetValue = func(text string) { f.whileOpen(func() { f.setPath(text) })() }
+	path.SetValue = func(text string) {
+		f.whileOpen(func() {
+			if f.path.admit(text, f.path.Text) {
+				f.setPath(text)
+			}
+		})()
+	}
 	dialog := reader.Node{
 		Key: "file dialog", Role: reader.Dialog, Name: i18n.Say(f.lang, f.request.Title), Bounds: boundsOf(f.box.Content),
 		Children: []reader.Node{path, f.describeButton(f.up, "up"), f.describeList(), f.describeButton(f.cancel, "cancel"), f.describeButton(f.ok, "ok")},

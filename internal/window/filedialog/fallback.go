@@ -14,6 +14,7 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/textlimit"
 	"okienko/internal/toolkit/screenreader"
 	"okienko/internal/ui/page"
 )
@@ -39,7 +40,30 @@ type fallbackDialog struct {
 // pathEntry is an entry that Esc leaves.
 type pathEntry struct {
 	widget.Entry
-	onEscape func()
+	onEscape  func()
+	onRefused func(why phrase.Text)
+}
+
+// admit reports whether an edit may be made, and tells the dialog if not.
+func (e *pathEntry) admit(added, replaced string) bool {
+	why := textlimit.Edit{Text: e.Text, Replaced: replaced, Added: added, IsPath: true}.Refusal()
+	if !why.Empty() {
+		e.onRefused(why)
+	}
+	return why.Empty()
+}
+
+func (e *pathEntry) TypedRune(r rune) {
+	if e.admit(string(r), e.SelectedText()) {
+		e.Entry.TypedRune(r)
+	}
+}
+
+func (e *pathEntry) TypedShortcut(s fyne.Shortcut) {
+	paste, isPaste := s.(*fyne.ShortcutPaste)
+	if !isPaste || e.admit(paste.Clipboard.Content(), e.SelectedText()) {
+		e.Entry.TypedShortcut(s)
+	}
 }
 
 func (e *pathEntry) TypedKey(k *fyne.KeyEvent) {
@@ -55,7 +79,7 @@ func (c *Chooser) say(key string) string { return i18n.Say(c.lang, phrase.T(key)
 func (c *Chooser) showFallback(q page.ChooseFile) *fallbackDialog {
 	f := &fallbackDialog{Chooser: c, request: q, errorLabel: widget.NewLabel("")}
 	f.ok = &widget.Button{Importance: widget.HighImportance, OnTapped: f.submit}
-	f.path = &pathEntry{onEscape: f.close}
+	f.path = &pathEntry{onEscape: f.close, onRefused: f.showRefusal}
 	f.path.ExtendBaseWidget(f.path)
 	f.path.OnSubmitted, f.path.OnChanged = func(string) { f.submit() }, func(string) {
 		f.ticked = nil
@@ -116,6 +140,12 @@ func (f *fallbackDialog) showError(key string) {
 	default:
 		f.ok.SetText(f.say("filedialog.choose"))
 	}
+}
+
+func (f *fallbackDialog) showRefusal(why phrase.Text) {
+	f.showError("")
+	f.errorLabel.SetText(i18n.Say(f.lang, why))
+	screenreader.Changed(f.window)
 }
 
 // typedPath returns the path, without the quotes that file managers copy with it.

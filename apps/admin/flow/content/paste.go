@@ -1,8 +1,11 @@
 package content
 
 import (
+	"cmp"
+
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -29,7 +32,22 @@ func (pb *fileControls) pasteButton() screen.Item {
 	}), page.PasteKey)
 }
 
+// refusalOf says why a text is too long for the place that it would go to, or is empty.
+func (im *importer) refusalOf(p Pasted) phrase.Text {
+	edit := textlimit.Edit{Added: cmp.Or(p.Cells, p.Text), IsBox: true}
+	switch work, box := &im.editor.work, im.editor.listBox(); {
+	case p.Cells != "" && work.Post.Content.Kind == signage.Contacts:
+		edit.Text = cmp.Or(work.Typed[contactLines].Text, contactsText(work.Post.Content.Data.Contacts))
+	case box.takes(p):
+		edit.Text = box.text()
+	case p.Cells != "":
+		return textlimit.CellsRefusal(p.Cells)
+	}
+	return edit.Refusal()
+}
+
 func (im *importer) onPasted(p Pasted) {
+	refusal := im.refusalOf(p)
 	switch title := takeOut(&im.pastedTitle); {
 	case !takeOut(&im.route.isPasting): // the page has turned
 	case title != "":
@@ -38,6 +56,8 @@ func (im *importer) onPasted(p Pasted) {
 		im.startImport(Import{Paths: []string{i18n.Say(im.office.plan.Lang(), phrase.T("editor.pasted_picture"))}, Data: p.Picture})
 	case len(p.Paths) > 0:
 		im.beginImport(p.Paths)
+	case !refusal.Empty():
+		im.route.nav.Warn(refusal)
 	case p.Cells != "" && im.editor.work.Post.Content.Kind == signage.Contacts:
 		im.pasteContacts(p.Cells)
 	case im.editor.listBox().takes(p):

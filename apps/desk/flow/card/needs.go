@@ -109,7 +109,7 @@ func (f form) addNeeds() {
 func (f form) addNeedsList() {
 	w := f.w
 	f.Field(findNeedID, phrase.T("desk.do.needs"), w.Question.Text, func(text string) {
-		w.Question.ResetField(question.Truncate(text, question.MaxNameBytes))
+		w.Question.ResetField(w.Cut(text, question.MaxNameBytes))
 		w.Question.IsSelected = question.IsSearchText(text)
 		for _, n := range offeredNeeds(w, "") {
 			if text == digitOf(n) {

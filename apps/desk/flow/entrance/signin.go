@@ -35,7 +35,7 @@ func (m *Model) clerkName(w part.Window) string {
 // OnNameTyped handles a change of the name field.
 func (m *Model) OnNameTyped(w part.Window, name string) []part.Intent {
 	w.Status = part.Status{}
-	name = question.Truncate(name, question.MaxNameBytes)
+	name = w.Cut(name, question.MaxNameBytes)
 	if m.IsAuthenticating(w) {
 		return m.UpdateAuth(w, signin.Typed{Text: name})
 	}

@@ -141,7 +141,7 @@ func form(w part.Window, f *part.Form) {
 		Empty: phrase.T("pause.reason_is_public"), Amended: true,
 	})
 	f.Select(endID, "pause.label_until", endOptions(w))
-	hour := f.Field(hourID, phrase.T("pause.label_hour"), in.Hour, func(text string) { in.Hour = question.Truncate(text, question.MaxNameBytes) })
+	hour := f.Field(hourID, phrase.T("pause.label_hour"), in.Hour, func(text string) { in.Hour = w.Cut(text, question.MaxNameBytes) })
 	if supportsNoEnd(w) {
 		hour.Empty = phrase.T("pause.type_no_end")
 	}

@@ -71,7 +71,7 @@ func addReturn(w part.Window, f *part.Form) {
 		return
 	}
 	hour := f.Field(hourID, phrase.T("deskstatus.label_hour"), in.Hour, func(text string) {
-		in.Hour, in.IsChecked = question.Truncate(text, question.MaxNameBytes), false
+		in.Hour, in.IsChecked = w.Cut(text, question.MaxNameBytes), false
 	})
 	hour.Empty = phrase.Words(w.Clock(w.BackAt(question.Absence{Back: question.AtHour})))
 	if in.IsChecked && lacksHour(w) {

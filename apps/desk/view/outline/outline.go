@@ -51,7 +51,7 @@ type field interface{ Focus() fyne.Focusable }
 // entry is the part of a field that takes the keyboard.
 type entry interface {
 	CursorTextOffset() int
-	SetText(string)
+	ReplaceText(string)
 }
 
 func (d Drawing) describe(key string, o fyne.CanvasObject) reader.Node {
@@ -70,7 +70,7 @@ func (d Drawing) describe(key string, o fyne.CanvasObject) reader.Node {
 		describeButton(&n, o)
 	case field:
 		text := o.Focus().(entry)
-		n.Role, n.Caret, n.SetValue = reader.Field, text.CursorTextOffset(), text.SetText
+		n.Role, n.Caret, n.SetValue = reader.Field, text.CursorTextOffset(), text.ReplaceText
 		d.addFocus(&n, o.Focus())
 	case *widgets.QueueList:
 		d.describeList(&n, o)

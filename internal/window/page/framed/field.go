@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/reader"
 	"okienko/internal/window/page/surface"
@@ -108,7 +109,9 @@ func (w *Window) hintOrError(b page.Block, width float32) piece {
 func (w *Window) field(b page.Block, width float32) piece {
 	height := float32(rowHeight)
 	if b.Long {
-		height = min(max(3*bodyStyle.Pitch(), w.Height(b.Value, bodyStyle, width-2*smallGap)), 12*bodyStyle.Pitch()) + gap
+		const maxMeasured = 4000 // bytes, which fill the highest box
+		beginning := b.Value[:min(len(b.Value), maxMeasured)]
+		height = min(max(3*bodyStyle.Pitch(), w.Height(beginning, bodyStyle, width-2*smallGap)), 12*bodyStyle.Pitch()) + gap
 	}
 	return fixed(height, func(r rect) {
 		if b.Off {
@@ -164,7 +167,12 @@ func (w *Window) input(r rect, e surface.Entry, placeholder string) {
 		Copy: w.sayKey("page.copy"), Paste: w.sayKey("page.paste"), SelectAll: w.sayKey("page.select_all"),
 	}
 	e.Placeholder = placeholder
-	if w.Entry(r, e) == "" {
+	e.Refused = func(refused textlimit.Refused) { w.onRefused(e.Key, refused) }
+	text := w.Entry(r, e)
+	if e.Key == w.refusal.key && text == w.refusal.text {
+		w.refusal.field = r
+	}
+	if text == "" {
 		w.Mute(func() {
 			w.Text(area(r.X+textInset+1, r.Y, r.W-2*textInset, rowHeight), placeholder, bodyStyle.In(w.Faint).Cuttable())
 		})
@@ -220,7 +228,9 @@ func (w *Window) entryOf(b page.Block) surface.Entry {
 // isForPage reports whether what is pasted into a field is for the page's paste action instead: a picture, cells or several lines.
 func (w *Window) isForPage(text string, b page.Block) bool {
 	if w.page.Pastes { // asked for text, some programs give a picture's bytes
-		return text == "" || !utf8.ValidString(text) || !b.Long && page.IsCells(text)
+		fitsBox := textlimit.Edit{Added: text, IsBox: true}.Refusal().Empty()
+		staysInBox := b.Long && (fitsBox || b.Value != "") // the page's action might replace what the box holds
+		return text == "" || !utf8.ValidString(text) || !staysInBox && page.IsCells(text)
 	}
 	return !b.Long && strings.Contains(strings.TrimSpace(text), "\n")
 }

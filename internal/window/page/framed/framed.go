@@ -31,6 +31,7 @@ type Window struct {
 	tables      map[string]*table
 	popup       *popup
 	search      *search
+	refusal     refusal
 	choosingKey string    // the key of the control that has just chosen something; it keeps the focus if another page follows
 	dismissed   page.Line // the notice that the user has closed
 
@@ -116,6 +117,9 @@ func (w *Window) Show(p page.Page) {
 	if pageChanged && choosingKey == "" {
 		w.closePopup()
 	}
+	if pageChanged {
+		w.refusal = refusal{}
+	}
 	if pageChanged || w.search != nil {
 		w.revealSelection()
 	}
@@ -169,6 +173,7 @@ func (w *Window) draw(r rect) {
 	w.notice(room, end)
 	w.drawPopup()
 	w.drawSearch()
+	w.drawRefusal()
 	w.reportVisiblePictures()
 }
 

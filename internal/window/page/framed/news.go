@@ -93,7 +93,7 @@ func (w *Window) messages() (all []message) {
 	if p.Line.Weight != page.Info {
 		line.subject += attempt
 	}
-	all = append(all, line)
+	all = append(all, line, message{"refusal " + attempt, w.say(w.refusal.why)})
 	for _, b := range p.Blocks() {
 		if !b.Fault.Empty() {
 			all = append(all, message{b.ID + subjectOf(b.Fault) + attempt, join(": ", w.nameOf(b), w.say(b.Fault))})

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/reader"
 )
 
@@ -204,7 +205,7 @@ func (s *Surface) describeEntry(r Rect, ed *editor) {
 	p := s.addControl(r, t, isDrawn)
 	p.Caret = ed.field.Focus().(interface{ CursorTextOffset() int }).CursorTextOffset()
 	var value string
-	set := s.action(ed.Key, isDrawn, func() { ed.field.SetText(value) })
+	set := s.action(ed.Key, isDrawn, func() { ed.field.Focus().(textlimit.Field).ReplaceText(value) })
 	p.SetValue = func(text string) { value = text; set() }
 }
 

@@ -5,10 +5,11 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"okienko/internal/text/textlimit"
 	"okienko/widgets"
 )
 
-// Entry is text that the user edits. Any function but Typed may be nil.
+// Entry is text that the user edits. Any function but Typed and Refused may be nil.
 type Entry struct {
 	Key          string
 	Text         string
@@ -27,6 +28,8 @@ type Entry struct {
 	Left  func()                       // the entry has lost the focus
 	Keys  func(key string) (used bool) // Enter, Up, Down and what does not edit
 	Paste func(text string) (used bool)
+
+	Refused func(textlimit.Refused) // the text would have become too long
 }
 
 // editor is the toolkit's field behind an Entry, kept from one drawing to the next.
@@ -96,6 +99,7 @@ func (s *Surface) newEditor(e Entry) *editor {
 		f.IgnoreHeldEnter()
 	}
 	f.OnPaste(func(text string) bool { return ed.Paste != nil && ed.Paste(text) })
+	f.Focus().(textlimit.Field).LimitText(func(r textlimit.Refused) { ed.Refused(r) })
 	f.OnTyped(func(text string) {
 		if !ed.isSettingText {
 			s.focus.needsScroll = s.focus.needsScroll || ed.clipped

@@ -3,6 +3,8 @@ package view
 import (
 	"fyne.io/fyne/v2"
 
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/page"
 	"okienko/widgets"
 )
@@ -114,10 +116,12 @@ func newField(v *View, secret, long bool) *field {
 	f.SetSecret(secret)
 	f.OnTyped(func(text string) {
 		if !f.isSettingText {
+			v.refusal = phrase.Text{}
 			v.send(page.Typed{ID: f.id, Text: text})
 		}
 	})
 	f.OnKey(v.Key)
+	f.Focus().(textlimit.Field).LimitText(v.onRefused)
 	f.OnLines(func() bool { return v.pressKey(page.PasteKey) })
 	f.OnReached(func() {
 		if v.lastFocused != f.Field && !long { // not when the window regains focus mid-word, nor a whole paragraph

@@ -31,6 +31,8 @@ type View struct {
 	canvas         fyne.Canvas // nil until Attach
 	root           *fyne.Container
 	page           page.Page
+	flowPage       page.Page // the page without the refusal
+	refusal        phrase.Text
 	newFramed      func() Framed // nil in a program without frames
 	framed         Framed        // nil until a page has a Frame
 	onDrawn        func()
@@ -92,6 +94,7 @@ func (v *View) Show(p page.Page) {
 		v.showFramed(p)
 		return
 	}
+	p = v.withRefusal(p)
 	if v.started && reflect.DeepEqual(p, v.page) {
 		return
 	}

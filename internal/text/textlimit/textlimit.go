@@ -1,0 +1,84 @@
+// Package textlimit says how much text a window takes. The toolkit lays out all of a field's text at each key, and the
+// flow reads all of it, so this one bound protects both. It does not apply to files, the log or what is stored.
+package textlimit
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"okienko/internal/text/phrase"
+)
+
+// The limits, in characters unless they are named otherwise.
+const (
+	MaxLine     = 5000   // holds the longest note, or a whole notice that is pasted into its title
+	MaxBox      = 20_000 // holds the longest programme of events
+	MaxBoxLines = 500
+	MaxPath     = 1000      // in the toolkit's plain entry, where a click takes the square of the length
+	MaxCells    = 1_000_000 // of a copied spreadsheet, which no field shows
+)
+
+// Edit is a key or a paste in a field.
+type Edit struct {
+	Text     string // what the field holds
+	Replaced string // the selected part of that
+	Added    string
+	IsBox    bool // the field has several lines
+	IsPath   bool
+}
+
+// Refusal says why the edit must not be made, or is empty.
+func (e Edit) Refusal() phrase.Text {
+	limit := MaxLine
+	if e.IsBox {
+		limit = MaxBox
+	} else if e.IsPath {
+		limit = MaxPath
+	}
+	switch {
+	case e.exceeds(limit, utf8.RuneCountInString):
+		return phrase.Plural("textlimit.characters", limit)
+	case e.IsBox && e.exceeds(MaxBoxLines-1, countBreaks):
+		return phrase.Plural("textlimit.lines", MaxBoxLines)
+	}
+	return phrase.Text{}
+}
+
+func (e Edit) exceeds(limit int, count func(string) int) bool {
+	held := count(e.Text)
+	growth := count(e.Added) - count(e.Replaced)
+	if held > limit { // it was stored or came from a file, and can still be corrected
+		return growth > limit/10
+	}
+	return held+growth > limit
+}
+
+// countBreaks also counts the signs that become line breaks when a list is tidied.
+func countBreaks(text string) (n int) {
+	for _, sign := range []string{"\n", "\r", "\v", "\u2028"} {
+		n += strings.Count(text, sign)
+	}
+	return n - strings.Count(text, "\r\n")
+}
+
+// CellsRefusal says why copied cells are not read, or is empty.
+func CellsRefusal(cells string) phrase.Text {
+	if utf8.RuneCountInString(cells) > MaxCells {
+		return phrase.T("textlimit.cells")
+	}
+	return phrase.Text{}
+}
+
+// IsRefusal reports whether a text is one of this package's.
+func IsRefusal(t phrase.Text) bool { return strings.HasPrefix(t.Key, "textlimit.") }
+
+// Refused tells a flow that a field has not taken an edit.
+type Refused struct{ Why phrase.Text }
+
+// Field is what the method Focus of a field of package widgets returns. The limits are no part of that package's API.
+type Field interface {
+	// LimitText makes the field refuse edits beyond the limits, and report each.
+	LimitText(onRefused func(Refused))
+	// ReplaceText is a paste over the whole text, as a screen reader makes it.
+	ReplaceText(text string)
+}
