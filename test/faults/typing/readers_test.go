@@ -1,0 +1,74 @@
+package typing
+
+import (
+	"strings"
+	"time"
+
+	"okienko/apps/admin/flow/listtext"
+	"okienko/internal/sheets/table"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/contact"
+	"okienko/internal/text/plaintext"
+	"okienko/internal/text/search"
+	"okienko/internal/text/textmatch"
+	"okienko/internal/text/typeset"
+	"okienko/office/calendar"
+	"okienko/office/signage"
+)
+
+var today = calendar.Date{Year: 2026, Month: 12, Day: 1}
+
+var readers = map[string]func(text string){
+	"days":   func(text string) { calendartext.ReadWhen(text, today) },
+	"period": func(text string) { calendartext.ReadPeriod(text, today) },
+	"hours":  func(text string) { calendartext.ReadEntryHours(text) },
+	"date": func(text string) {
+		calendartext.ReadDays(text, today)
+		calendartext.ReadNearMoment(text, today)
+		calendartext.ReadDayAhead(text, today)
+		calendartext.WrongWeekday(text, today)
+	},
+	"events": func(text string) { listtext.Programme{Zone: time.UTC, Today: today}.Read(text) },
+	"table":  func(text string) { listtext.ReadTable(text, signage.CaptionLevel) },
+	"cells": func(text string) {
+		book, _ := table.Open([]byte(text))
+		_, _ = book.Table(nil, signage.Reading{})
+	},
+	"contact": func(text string) {
+		contact.Searchable(text)
+		contact.Name(text)
+		contact.NameMatches("Kowalska", text)
+	},
+	"search": func(text string) {
+		search.Parse(text).Score("Dowód osobisty")
+		textmatch.Begins("Dowód osobisty", textmatch.Stems(text))
+	},
+	"prose": func(text string) {
+		calendartext.SaysFurtherNotice(text)
+		typeset.Lines(plaintext.WithoutEmoji(plaintext.Unstyled(text)), 14, 400)
+	},
+}
+
+// pattern is a text whose middle repeats, since that is what makes a reader slow.
+type pattern struct{ head, middle, tail string }
+
+// text returns about that many bytes of the pattern.
+func (p pattern) text(bytes int) string {
+	return p.head + strings.Repeat(p.middle, bytes/max(1, len(p.middle))) + p.tail
+}
+
+// findings holds texts for which a reader's work once grew faster than their length.
+var findings = []struct {
+	reader string
+	pattern
+}{
+	{"days", pattern{"", "W poniedziałek 7 grudnia urząd będzie czynny w godz. 8.00-12.00, a kasa od 9 do 12. ", "8-16"}},
+	{"days", pattern{"", "4.01.2027, ", "8-16"}},
+	{"days", pattern{"x ", "w ", "8-16"}},
+	{"days", pattern{"", "pn-pt x ", ""}},
+	{"days", pattern{"", "1-", ""}},
+	{"period", pattern{"", "1 - ", "8"}},
+	{"period", pattern{"x", " ", "8"}},
+	{"date", pattern{"", "1-", ""}},
+	{"prose", pattern{"", "w ", ""}},
+}
