@@ -2,15 +2,10 @@ package member
 
 import (
 	"context"
-	"errors"
-	"io"
-	"os"
-	"path/filepath"
 	"time"
 
 	"okienko/cluster/member/internal/standing"
 	"okienko/internal/status/feed"
-	"okienko/internal/sys/durable"
 )
 
 // Room holds the free disk space thresholds, in bytes. The zero value means DefaultRoom.
@@ -25,8 +20,6 @@ var DefaultRoom = Room{Warn: 1 << 30, HandOver: 300 << 20, Reserve: 64 << 20}
 
 // diskSpaceInterval is how often a member checks its free disk space.
 const diskSpaceInterval = 2 * time.Second
-
-const reserveFile = "reserve"
 
 // watchDiskSpace transfers leadership before the disk is full. A leader with a full disk would
 // step down and be re-elected, because its log is the longest.
@@ -81,26 +74,3 @@ func (m *Member) currentWarning(verdict standing.Verdict) feed.Trouble {
 	}
 	return feed.NoTrouble
 }
-
-// ensureReserve creates the reserve file if it is missing.
-func (m *Member) ensureReserve() {
-	path := filepath.Join(m.cfg.Dir, reserveFile)
-	if _, err := os.Stat(path); !errors.Is(err, os.ErrNotExist) || m.failing.Load() {
-		return
-	}
-	err := durable.Write(path, 0o600, func(w io.Writer) error {
-		block := make([]byte, 1<<20)
-		for n := m.cfg.Room.Reserve; n > 0; n -= int64(len(block)) {
-			if _, err := w.Write(block[:min(n, int64(len(block)))]); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		m.cfg.Log.Warn("there is no room for the reserve", "error", err)
-	}
-}
-
-// releaseReserve deletes the reserve file to free its space.
-func releaseReserve(dir string) { _ = os.Remove(filepath.Join(dir, reserveFile)) }

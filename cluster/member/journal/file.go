@@ -49,8 +49,10 @@ func Create(cfg Config) error {
 	return nil
 }
 
+// writeZeros writes one page at a time. Linux caches a larger write as one piece, and each later
+// record would mark that whole piece as changed.
 func writeZeros(w io.Writer, n int64) error {
-	b := make([]byte, min(n, 1<<20))
+	b := make([]byte, os.Getpagesize())
 	for ; n > 0; n -= int64(len(b)) {
 		if _, err := w.Write(b[:min(n, int64(len(b)))]); err != nil {
 			return err
