@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"path"
 	"strings"
+	"sync"
 
 	"okienko/internal/brand/pictogram"
 	"okienko/internal/text/answer"
@@ -62,17 +63,22 @@ type document struct {
 	Buildings    []public.Site
 }
 
-// templates holds the pages by language and name.
-type templates map[[2]string]*template.Template
+// templates holds the pages by language and name. Each is parsed when it is first shown.
+type templates map[[2]string]func() *template.Template
 
-func (s *Site) parseTemplates() templates {
+func (s *Site) listTemplates() templates {
 	all := templates{}
 	files, _ := fs.Glob(pageFiles, "pages/[^_]*.html") // the pattern is well formed
 	for _, lang := range languages {
-		shared := template.Must(template.New("").Funcs(s.functions(lang)).ParseFS(pageFiles, "pages/_*.html"))
+		shared := sync.OnceValue(func() *template.Template {
+			return template.Must(template.New("").Funcs(s.functions(lang)).ParseFS(pageFiles, "pages/_*.html"))
+		})
 		for _, file := range files {
 			name := strings.TrimSuffix(path.Base(file), ".html")
-			all[[2]string{lang, name}] = template.Must(template.Must(shared.Clone()).ParseFS(pageFiles, file))
+			all[[2]string{lang, name}] = sync.OnceValue(func() *template.Template {
+				own := template.Must(shared().Clone())
+				return template.Must(own.ParseFS(pageFiles, file))
+			})
 		}
 	}
 	return all
@@ -152,11 +158,11 @@ func unbroken(text string) string { return strings.ReplaceAll(text, " ", "\u00a0
 
 // execute runs one of the templates that a page's file defines or shares.
 func (v *visit) execute(name, part string, data any) ([]byte, error) {
-	t, known := v.site.templates[[2]string{v.lang, name}]
+	parsed, known := v.site.templates[[2]string{v.lang, name}]
 	if !known {
 		return nil, fmt.Errorf("there is no template pages/%s.html", name)
 	}
 	var body bytes.Buffer
-	err := t.ExecuteTemplate(&body, part, data)
+	err := parsed().ExecuteTemplate(&body, part, data)
 	return withLanguages(body.Bytes()), err
 }

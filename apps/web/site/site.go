@@ -79,7 +79,7 @@ func New(cfg Config) *Site {
 	s.subscriptions = abuse.NewLimiter(subscribeBurst, subscribeInterval)
 	s.visitors = maphash.MakeSeed()
 	s.stop = sync.OnceFunc(func() { close(s.stopped) })
-	s.templates = s.parseTemplates()
+	s.templates = s.listTemplates()
 	s.routes()
 	return s
 }
