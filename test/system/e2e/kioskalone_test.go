@@ -15,6 +15,12 @@ import (
 	"okienko/test/kit/label"
 )
 
+// keepsItsNumbers reports whether the kiosk with this data folder has saved what it needs to start without contact.
+func keepsItsNumbers(data string) bool {
+	kept, _ := os.ReadFile(filepath.Join(data, "kiosk-office.json"))
+	return bytes.Contains(kept, []byte(`"standing"`))
+}
+
 // TestAKioskRestartedWithoutContactGivesTickets kills a kiosk that is no member twice, while all members
 // are off. Its tickets are served once they are back.
 func TestAKioskRestartedWithoutContactGivesTickets(t *testing.T) {
@@ -39,10 +45,7 @@ func TestAKioskRestartedWithoutContactGivesTickets(t *testing.T) {
 	if !first.ID.IsDigest() {
 		t.Errorf("the address of %s is in the log", first.Number())
 	}
-	o.eventually("the kiosk to keep its numbers", func() bool {
-		kept, _ := os.ReadFile(filepath.Join(machine.Data, "kiosk-office.json"))
-		return bytes.Contains(kept, []byte(`"standing"`))
-	})
+	o.eventually("the kiosk to keep its numbers", func() bool { return keepsItsNumbers(machine.Data) })
 
 	for _, p := range o.members {
 		p.Kill()
