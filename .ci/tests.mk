@@ -14,7 +14,9 @@ export GORACE ?= atexit_sleep_ms=0
 UNWATCHED := compress/flate image/... golang.org/x/image/... golang.org/x/crypto/argon2 golang.org/x/crypto/blake2b github.com/srwiley/... \
 	crypto/ecdh $(addprefix crypto/internal/fips140/,edwards25519/field mlkem sha3 nistec/...) \
 	$(addprefix github.com/go-text/typesetting/,font/... harfbuzz shaping) $(addprefix okienko/,office/forecast office/order sounds) github.com/jfreymuth/pulse
-WITH_RACE := -race $(call not_inlined,$(SELDOM_RUN)) $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
+# The windows' logic is much code, and has no tight loops.
+WINDOW_LOGIC := $(addprefix okienko/,apps/admin/flow/... apps/desk/... apps/kiosk/... internal/ui/... internal/window/...)
+WITH_RACE := -race $(call not_inlined,$(SELDOM_RUN) $(WINDOW_LOGIC)) $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
 # Go 1.27 gives those packages a faster allocator that does not tell the detector, so reused memory would look like a race.
 RACE_GO := env GOEXPERIMENT=nosizespecializedmalloc $(GO)
 
@@ -59,7 +61,7 @@ EVERY_TIME := -json -count 1 -timeout 1h
 FRESH ?= $(CI)
 IF_CHANGED := $(if $(FRESH),$(EVERY_TIME),-json -timeout 1h)
 
-.PHONY: tally programs-to-test test-rest test-sweeps test-steps test-system-steps test-realtime test-background check-steps lint-steps formatted vuln
+.PHONY: tally programs-to-test test-rest test-sweeps test-steps test-system-steps test-realtime test-e2e test-browser test-processes test-background check-steps lint-steps formatted vuln
 
 # Only the two halves of the system suite run side by side.
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
@@ -112,11 +114,23 @@ test-system-steps:
 # test/system/e2e ask for the programs with the race detector: three such offices would overload two cores.
 SYSTEM = -run "$(call group,names suite.System)"
 
-test-realtime: export OKIENKO_SYSTEM = yes
-test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
-test-realtime: export OKIENKO_RACE_PROGRAMS = $(CURDIR)/$(RACE)
+REALTIME := test-e2e test-browser test-processes
+
 test-realtime:
-	@OKIENKO_PROGRAMS="$(CURDIR)/$(PLAIN)" $(TALLY) 'end-to-end tests' $(TEST) $(EVERY_TIME) -p 1 -parallel 3 ./test/system/e2e ./test/system/browser
+	@$(MAKE) $(REALTIME)
+
+$(REALTIME): export OKIENKO_SYSTEM = yes
+$(REALTIME): export OKIENKO_RACE_PROGRAMS = $(CURDIR)/$(RACE)
+
+test-e2e test-browser: export OKIENKO_PROGRAMS = $(CURDIR)/$(PLAIN)
+test-e2e:
+	@$(TALLY) 'end-to-end tests' $(TEST) $(EVERY_TIME) -parallel 3 ./test/system/e2e
+
+test-browser:
+	@$(TALLY) 'tests in a browser' $(TEST) $(EVERY_TIME) -parallel 3 ./test/system/browser
+
+test-processes: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
+test-processes:
 	@$(TALLY) 'tests that run alone' $(TEST_RACE) $(EVERY_TIME) -p 1 -parallel 4 $(SYSTEM) -skip $(MANY_PROCESSES) $(ALONE)
 	@$(TALLY) 'tests that wait' $(TEST_RACE) $(EVERY_TIME) -p 3 -parallel 4 $(SYSTEM) -skip $(MANY_PROCESSES) $(call group,with suite.System | grep -vxF $(ALONE:%=-e %))
 	@$(TALLY) $(MANY_PROCESSES) $(TEST) $(EVERY_TIME) -run $(MANY_PROCESSES) ./cluster/member/internal/store
@@ -138,6 +152,9 @@ check-steps:
 	@$(TALLY) gofmt $(MAKE) formatted
 	@$(call test_group,quick)
 
+# vet compiles all that a package imports. Nothing runs the result for Windows, so it is not optimised.
+NEVER_RUN := '-gcflags=all=-dwarf=false -l -N'
+
 lint-steps: export GOFLAGS += $(NO_INLINING)
 lint-steps:
 	@mkdir -p build
@@ -146,7 +163,7 @@ lint-steps:
 	$(LESS_GC) $(GO) vet -tags $(SHARED) ./...
 	$(LESS_GC) build/staticcheck -tags $(SHARED) ./...
 	cd examples/client && $(GO) vet -tags $(SHARED) . && ../../build/staticcheck -tags $(SHARED) .
-	CGO_ENABLED=0 GOOS=windows $(LESS_GC) $(GO) vet $(call not_inlined,all) -tags hashicorpmetrics ./apps/member ./apps/web/... ./cluster/... ./office/... ./internal/... ./test/...
+	CGO_ENABLED=0 GOOS=windows $(LESS_GC) $(GO) vet $(NEVER_RUN) -tags hashicorpmetrics ./apps/member ./apps/web/... ./cluster/... ./office/... ./internal/... ./test/...
 
 vuln: setup ## known vulnerabilities that the programs reach. Without a network: VULNDB=FOLDER
 	@$(LESS_GC) .ci/vuln/check $(FINAL) "$(VULNDB)"

@@ -1,0 +1,90 @@
+package toolchain
+
+import (
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/test/kit/suite"
+)
+
+// dryRun copies .ci into $1, and calls .ci/run with the other arguments. There make only prints its arguments.
+const dryRun = `
+	cp -r .ci "$1"
+	cd "$1"
+	shift
+	mkdir build
+	printf '#!/bin/sh\nexec "$@"\n' >.ci/bare
+	printf '#!/bin/sh\nshift\nexec "$@"\n' >build/tally
+	printf '#!/bin/sh\necho "make $*"\n' >build/make
+	chmod +x build/*
+	PATH=$PWD/build:$PATH .ci/run "$@"`
+
+func runStages(t *testing.T, stages ...string) (output string, err error) {
+	cmd := exec.Command("sh", append([]string{"-ec", dryRun, "sh", t.TempDir()}, stages...)...)
+	cmd.Dir = "../../.."
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH")}
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+// sortedMatches returns the first group of each line that matches a pattern.
+func sortedMatches(pattern, text string) []string {
+	var all []string
+	for _, found := range regexp.MustCompile("(?m)"+pattern).FindAllStringSubmatch(text, -1) {
+		all = append(all, found[1])
+	}
+	slices.Sort(all)
+	return all
+}
+
+const madeTarget = `^make (?:-o setup )?(\S+)`
+
+func TestAStageRunsAloneAndPrintsItsMinutes(t *testing.T) {
+	suite.System(t, "a shell")
+	for stage, want := range map[string]string{
+		"test":      "tally test",
+		"rest":      "tally test-rest",
+		"example":   "run setup tally",
+		"e2e":       "programs-to-test setup setup-test tally test-e2e",
+		"browser":   "programs-to-test setup setup-test tally test-browser",
+		"processes": "programs-to-test setup setup-test tally test-processes",
+		"race":      "setup setup-test tally test-background",
+		"lint":      "lint setup tally",
+	} {
+		out, err := runStages(t, stage)
+		got := strings.Join(sortedMatches(madeTarget, out), " ")
+		if err != nil || got != want {
+			t.Errorf("%s: got %q and %v, want %q", stage, got, err, want)
+		}
+		if timed := sortedMatches(`^(\S+) +\d+\.\d minutes$`, out); !slices.Contains(timed, stage) {
+			t.Errorf("got the minutes of %v, want those of %s", timed, stage)
+		}
+	}
+}
+
+func TestAnUnknownStageIsRefusedBeforeAnyWork(t *testing.T) {
+	suite.System(t, "a shell")
+	out, err := runStages(t, "lint", "e3e")
+	if err == nil || !strings.HasPrefix(out, `There is no stage "e3e"`) {
+		t.Errorf("got %q and %v, want a refusal", out, err)
+	}
+}
+
+func TestTheStagesHoldTheWholeSystemSuite(t *testing.T) {
+	suite.System(t, "make")
+	out, err := runStages(t)
+	if err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	targets := sortedMatches(`^make (test-\S+)$`, out)
+	const goTest = `^(.* test -vet=off .*)$`
+	got := sortedMatches(goTest, outputOfMake(t, append([]string{"-n"}, targets...)...))
+	want := sortedMatches(goTest, outputOfMake(t, "-n", "test-realtime", "test-background"))
+	if len(want) == 0 || !slices.Equal(got, want) {
+		t.Errorf("%v run %d groups of tests, want the %d of make test-system", targets, len(got), len(want))
+	}
+}
