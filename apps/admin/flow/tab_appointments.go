@@ -16,10 +16,17 @@ func appointmentsTab() tab {
 			m.appointments, intents = appointments.Update(m.appointments.With(m.overview.Calendar()), msg, m.window())
 			return m, intents
 		},
-		page:  func(m Model) (page.Page, bool) { return m.appointments.Page(m.window()), m.appointments.Home() },
+		page:  Model.appointmentsPage,
 		hits:  func(Model) []section.Hit { return appointments.Hits() },
 		badge: func(m Model, _ section.Entry) int { return m.appointments.Badge(m.window()) },
 	}
+}
+
+// appointmentsPage proposes a second copy of contacts above the diary, since staff can book without any offer.
+func (m Model) appointmentsPage() (page.Page, bool) {
+	p := m.appointments.Page(m.window())
+	p.Top = slices.Concat(p.Top, m.computers.SecondCopyNote(m.window()))
+	return p, m.appointments.Home()
 }
 
 // withAppointment adds an appointment to what can be found, while text is its code or a telephone number.

@@ -61,6 +61,9 @@ func (m Model) setupPage() (page.Page, bool) {
 	if first {
 		p.Top = slices.Concat(m.onlyRead(), m.nextStep(), p.Top)
 	}
+	if m.setup.ReviewsFirstOffer() {
+		p.Top = slices.Concat(m.computers.SecondCopyNote(m.window()), p.Top)
+	}
 	return p, first
 }
 

@@ -94,6 +94,7 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 			return a.do(m)
 		}
 	}
+	linked, isLink := computers.Link(pressed.ID)
 	switch id := pressed.ID; {
 	case id == helpID:
 		return m, []Intent{section.OpenHandbook{Lang: m.look.Lang, Page: m.Page().Help}}
@@ -119,6 +120,8 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.open(section.Open{Entry: section.Hours, Item: dates.Item})
 	case id == draftID:
 		return m.openReview()
+	case isLink && m.tab != section.Computers:
+		return m.open(linked)
 	case id == aboutID:
 		return m.open(section.Open{Entry: section.Computers, Item: "about"})
 	case section.Entry(id) == m.tab && m.hasState:

@@ -9,6 +9,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/machines"
 	"okienko/office/plan"
 )
 
@@ -51,6 +52,24 @@ func inDiary(msgs ...flow.Msg) flow.Model {
 	return withBoxes(watching(d), append([]flow.Msg{press("tab_appointments")}, msgs...)...)
 }
 
+// withHoldersOff is the week and a card while no box opens.
+func withHoldersOff() flow.Model {
+	m, off := inDiary(press("tab_now")), []machines.ID{"m-1"}
+	for _, msg := range []flow.Msg{press("tab_appointments"), page.Picked{ID: diary.GridID, Row: "2"}} {
+		var intents []flow.Intent
+		m, intents = flow.Update(m, msg)
+		for _, i := range intents {
+			switch i := i.(type) {
+			case session.OpenNames:
+				m, _ = flow.Update(m, session.Answer{Tag: i.Tag, Off: off})
+			case session.OpenContacts:
+				m, _ = flow.Update(m, session.Answer{Tag: i.Tag, Off: off})
+			}
+		}
+	}
+	return m
+}
+
 func blockingAWedding() flow.Model {
 	var desk plan.DeskID
 	for _, d := range example().Desks {
@@ -70,6 +89,7 @@ func diaryScenes() map[string]flow.Model {
 		"diary-move":   inDiary(page.Picked{ID: diary.GridID, Row: "2"}, press("move")),
 		"diary-list":   inDiary(press(diary.WeekID)),
 		"diary-calls":  inDiary(press(diary.CallsID)),
+		"diary-holder": withHoldersOff(),
 		"diary-block":  blockingAWedding(),
 	}
 }

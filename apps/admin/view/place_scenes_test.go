@@ -31,7 +31,7 @@ func demoted() *office.State {
 	return s
 }
 
-// placeScenes returns the questions where a display stands, and the change of secrets.
+// placeScenes returns the questions where a computer stands, and the change of secrets.
 func placeScenes() map[string]flow.Model {
 	unsaid, held := town(), health()
 	unsaid.Machines.Machines[2].Place, unsaid.People.SwitchedOff = "", morning.Add(-time.Hour)
@@ -67,5 +67,11 @@ func placeScenes() map[string]flow.Model {
 		"stands":        window(unsaid, health(), pick("m-3"), press("stands")),
 		"secrets":       window(demoted(), health(), press("secrets"), press("next")),
 		"link-hidden":   window(demoted(), health(), press("tab_screens"), press("sources"), page.Picked{ID: "source_list", Row: "s"}, press("source_form")),
+
+		"holder-alone":    withOneHolder(press("tab_attention")),
+		"holder-proposed": withOneHolder(press("add"), write("name", "Pokój 7, ewidencja ludności"), choose("role", 1), press("next")),
+		"holder-choice":   choosingAHolder(),
+		"holder-none":     withOneHolder(press("tab_attention"), press("one_holder:0")),
+		"holder-review":   reviewingTheFirstOffer(),
 	}
 }

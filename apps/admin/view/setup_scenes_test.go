@@ -60,6 +60,7 @@ func setting(p plan.Plan, msgs ...flow.Msg) flow.Model {
 		s.Queue.Previous.Revision = max(1, p.Revision-1)
 	}
 	s.Machines = machines.State{Level: office.Level, Machines: []machines.Machine{machine("m-1", "Sekretariat", machines.Admin, true), machine("m-2", "Biletomat", machines.Kiosk, true)}}
+	acceptOneHolder(s)
 	m := flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: warsaw, Self: "m-1", Example: example()})
 	for _, msg := range append([]flow.Msg{
 		feed.Tick{Now: morning}, feed.News{State: s, Now: morning}, feed.Contact{Current: true}, health(), press("tab_office"),

@@ -5,9 +5,29 @@ import (
 	"okienko/apps/desk/flow"
 	"okienko/apps/desk/flow/action"
 	"okienko/internal/ui/diary"
+	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
+	"okienko/office/machines"
+	"okienko/office/queue"
 )
+
+// pressedWithHoldersOff presses keys while no computer that could open a contact is on.
+func pressedWithHoldersOff(keys ...action.Action) *desktest.Desk {
+	d := withFullWeek()
+	d.Office.Machines.Machines = append(d.Office.Machines.Machines,
+		machines.Machine{ID: "m-1", Name: "Sekretariat", Role: machines.Admin, Keeps: true, StaysOn: true},
+		machines.Machine{ID: "m-2", Name: "Pokój 12", Role: machines.Desk, Keeps: true},
+	)
+	d.Do(queue.PassTime{})
+	d.Held, d.Intents = true, nil
+	for _, i := range pressed(d, keys...).Intents {
+		if a, is := d.MemberAnswer(i).(session.Answer); is {
+			d.Send(session.Answer{Tag: a.Tag, Off: []machines.ID{"m-1", "m-2"}})
+		}
+	}
+	return d
+}
 
 func init() {
 	addScenes(map[string]func() *desktest.Desk{
@@ -22,7 +42,9 @@ func init() {
 			d.Answer()
 			return d
 		},
+		"week-holder": func() *desktest.Desk { return pressedWithHoldersOff(action.Agenda, action.Accept) },
 	},
+		shot{"week-holder-pl", "week-holder", "pl", 1100, 720},
 		shot{"week-overlap-pl", "week-overlap", "pl", 1100, 720},
 		shot{"week-calls-uk-small", "week-calls", "uk", 880, 480},
 	)

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"okienko/internal/ui/diary/session"
+	"okienko/internal/ui/page"
 	"okienko/office/booking"
+	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
@@ -25,6 +27,7 @@ func boxOf(b booking.Booking) boxID { return boxID{b.ID, b.Contact.Key} }
 type boxes struct {
 	opened   map[boxID]booking.Contact // zero for one that did not open
 	failedAt queue.Moment              // when one last did not
+	off      []machines.ID             // the computers that were then found off
 	asked    []boxID
 	tag      string // while they are awaited
 	revision int
@@ -39,7 +42,7 @@ func (x *boxes) take(a session.Answer, now queue.Moment) {
 			c.Name = a.Names[id.booking]
 		}
 		if opened[id] = c; c == (booking.Contact{}) {
-			x.failedAt = now
+			x.failedAt, x.off = now, a.Off
 		}
 	}
 	x.opened, x.asked, x.tag = opened, nil, ""
@@ -60,6 +63,24 @@ func (x *boxes) keepOnly(wanted []boxID) {
 func (x *boxes) hasFailed(id boxID) bool {
 	c, has := x.opened[id]
 	return has && c == booking.Contact{}
+}
+
+// awaitedHolders returns the computers to switch on, while a box in sight stays shut.
+func (x *boxes) awaitedHolders() []machines.ID {
+	for id := range x.opened {
+		if x.hasFailed(id) {
+			return x.off
+		}
+	}
+	return nil
+}
+
+// addHoldersNote says why surnames or numbers are missing.
+func (pb *pageBuilder) addHoldersNote() {
+	advice := pb.s.SwitchOn(slices.Concat(pb.names.awaitedHolders(), pb.numbers.awaitedHolders()))
+	if !advice.Empty() {
+		pb.Note(page.Warning, advice).ID = "diary/holders_note"
+	}
 }
 
 // ask returns the bookings to ask for now, and awaits them.

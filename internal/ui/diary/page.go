@@ -70,6 +70,7 @@ func (pb *pageBuilder) diaryPage() {
 		pb.addSearch(c)
 		pb.addCallsNote(c)
 	}
+	pb.addHoldersNote()
 	pb.addGrid(c)
 	if pb.ringing {
 		pb.addTick(c)

@@ -69,7 +69,7 @@ func (m *Model) searchBoxes(s session.Session) []Intent {
 
 // onFound lists what was found. A number's only appointment opens at once, as a code's does on Enter.
 func (m *Model) onFound(s session.Session, a session.Answer) []Intent {
-	m.search.tag, m.search.found, m.search.why, m.selected = "", a.Found, a.Why, ""
+	m.search.tag, m.search.found, m.search.why, m.selected = "", a.Found, s.SwitchOnOr(a.Off, a.Why), ""
 	m.names = boxes{asked: m.content(s).named, revision: m.names.revision}
 	m.names.take(a, s.Now)
 	if c := m.content(s); c.query.phone != "" && len(c.seats) == 1 && !m.HasSide() {

@@ -22,6 +22,7 @@ import (
 
 // Client is the part of cluster.Client that seals and opens the boxes.
 type Client interface {
+	Ask(ctx context.Context, topic string, args, result any) error
 	SealContact(context.Context, booking.Contact) (booking.Sealed, error)
 	ResealContact(context.Context, booking.ID, booking.Contact) (booking.Sealed, error)
 	OpenContacts(context.Context, []booking.ID) (map[booking.ID]booking.Contact, error)
@@ -79,15 +80,18 @@ func (e Executor) Do(ctx context.Context, r session.Request) (a session.Answer) 
 		}
 	}
 	if err == nil {
+		if mayLackContacts(r, a) {
+			a.Off = e.holdersToSwitchOn(ctx)
+		}
 		return a
 	}
 	// Only the type is logged, since a request may hold a contact.
 	cmp.Or(e.Log, slog.Default()).Warn("the diary's request about contacts has failed", "request", fmt.Sprintf("%T", r), "error", err)
 	var refused *cluster.RefusedError
 	if errors.As(err, &refused) && i18n.Has("refusal."+refused.Code) {
-		failure = "refusal." + refused.Code
+		return session.Answer{Tag: a.Tag, Why: phrase.T("refusal." + refused.Code)}
 	}
-	return session.Answer{Tag: a.Tag, Why: phrase.T(failure)}
+	return session.Answer{Tag: a.Tag, Why: phrase.T(failure), Off: e.holdersToSwitchOn(ctx)}
 }
 
 func (e Executor) print(ctx context.Context, tag string, d paper.Document) session.Answer {

@@ -14,8 +14,9 @@ import (
 
 // member notes which question it was asked.
 type member struct {
-	asked string
-	err   error
+	asked  string
+	err    error
+	health []cluster.MachineHealth
 }
 
 func reply[T any](m *member, question string) (none T, _ error) {

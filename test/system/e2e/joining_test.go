@@ -106,6 +106,15 @@ func (n *newcomer) letsIn(other *newcomer, address string, meanwhile ...func()) 
 // asksForCode adds a computer, and reads the code for it. answers fill in the form after the role.
 func (n *newcomer) asksForCode(name string, role machines.Role, answers ...func()) string {
 	n.t.Helper()
+	n.fillsInComputer(name, role, answers...)
+	if role == machines.Desk && n.isOfferedASecondCopy() {
+		n.presses("Return")
+	}
+	return n.copiesCode()
+}
+
+func (n *newcomer) fillsInComputer(name string, role machines.Role, answers ...func()) {
+	n.t.Helper()
 	n.seesComputers()
 	n.presses("F2")
 	n.sees(label.Start(3, "admin.field_power"))
@@ -118,16 +127,30 @@ func (n *newcomer) asksForCode(name string, role machines.Role, answers ...func(
 		answer()
 	}
 	n.presses("Return")
+}
+
+func (n *newcomer) copiesCode() string {
+	n.t.Helper()
 	n.sees(label.End(3, "admin.code_lead"))
 	return n.copies(9, codeAlphabet, isCode)
 }
 
-// saysItStaysOn overrules a desk's default, once the form shows that.
+// isOfferedASecondCopy waits for the page that follows the form: that proposal, or the code.
+func (n *newcomer) isOfferedASecondCopy() (isOffered bool) {
+	n.t.Helper()
+	must(n.t, lab.Until(n.ctx, "the proposal or the code", func() bool {
+		isOffered = n.reads(label.Start(4, "holders.needs"))
+		return isOffered || n.reads(label.End(3, "admin.code_lead"))
+	}))
+	return isOffered
+}
+
+// saysItStaysOn overrules the first desk's default, once the form shows that.
 func (n *newcomer) saysItStaysOn() {
 	n.t.Helper()
-	n.sees(label.Start(4, "admin.invite_guest"))
+	n.sees(label.Start(4, "holders.invite_next"))
 	n.presses("Tab", "Left")
-	n.sees(label.Start(3, "admin.invite_keeper"))
+	n.sees(label.Start(3, "holders.invite_keeper"))
 }
 
 // codeAlphabet is the alphabet of codes.

@@ -89,17 +89,6 @@ func TestAWrongClockIsToldInHumanUnits(t *testing.T) {
 	}
 }
 
-func TestContactsOnOneRunningComputerAreAWarning(t *testing.T) {
-	w := open(t, keeper("a", "Office"), keeper("b", "Cellar"), machines.Machine{ID: "c", Role: machines.Admin, Processes: []machines.Process{{Place: "admin-1"}}}, machines.Machine{ID: "k", Role: machines.Kiosk, Keeps: true})
-	for _, c := range []struct{ contacts, second, warns bool }{{true, false, true}, {true, true, false}, {false, false, false}} {
-		w.m.office.hasContacts, w.m.list[1].StaysOn = c.contacts, false
-		w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b", Reachable: c.second}, {ID: "k", Reachable: true}}})
-		if said := w.told("one_manager"); (said != "") != c.warns {
-			t.Errorf("%+v: got the warning %q, want one: %t", c, said, c.warns)
-		}
-	}
-}
-
 func TestTwoMembersThatCannotCallEachOtherAreNamed(t *testing.T) {
 	w := open(t, keeper("a", "Office"), keeper("b", "Cellar"))
 	for on, want := range map[bool]string{true: "computers.alarm_uncalled", false: ""} {

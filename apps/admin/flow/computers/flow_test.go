@@ -259,7 +259,7 @@ var door = Arrived{Machine: "n", Digits: "482913", Address: "10.0.0.9"}
 
 // atJoinCode returns a window that has reached the join code.
 func atJoinCode(t *testing.T) *manager {
-	w := open(t, keeper("a", "Back office"))
+	w := open(t, keeper("a", "Back office"), keeper("b", "Cellar"))
 	w.press(addID)
 	w.write(nameID, "Kiosk")
 	w.press(nextID) // without a role there is no code

@@ -19,6 +19,8 @@ type invite struct {
 	staysOn     bool
 	saidStaysOn *bool // nil until the manager has answered
 	inStaffRoom bool  // a display will not stand in public
+	isForCopy   bool  // the manager has come to add a second holder
+	copy        secondCopy
 	replaces    machines.ID
 	returnTo    section.Entry // that asked for it, if another did
 
@@ -63,17 +65,30 @@ func (m *Model) beginAdding(role machines.Role) {
 }
 
 func (pb *pageBuilder) invitePage() {
-	if pb.invite.replaces != "" {
+	switch {
+	case pb.invite.replaces != "":
 		pb.replacePage()
-		return
+	case pb.invite.copy.step == copyProposed:
+		pb.proposalPage()
+	case pb.invite.copy.step == copyChoosing:
+		pb.holderChoicePage()
+	default:
+		pb.inviteForm()
 	}
+}
+
+func (pb *pageBuilder) inviteForm() {
 	pb.page.Title = phrase.T("admin.title_add")
 	name := pb.Field(nameID, phrase.T("admin.field_name"), pb.invite.name, builder.Setter(&pb.invite.name))
 	name.Empty = phrase.Words(pb.proposedName(pb.invite.role))
 	name.Hint, name.Fault = phrase.T("admin.rename_hint"), pb.fault
 	pb.roleQuestions()
 	pb.postQuestion()
-	pb.buttons(pb.backTo(overview), pb.restrictedWithReason(pb.nextButton("admin.do_code", "arrow-right", pb.requestCode), machines.InviteMachine{}))
+	next := "admin.do_code"
+	if pb.proposesCopy() {
+		next = "setup.do_next"
+	}
+	pb.buttons(pb.backTo(overview), pb.restrictedWithReason(pb.nextButton(next, "arrow-right", pb.requestCode), machines.InviteMachine{}))
 }
 
 // roles returns the roles that the current page offers. An answer file admits no manager's computer,
@@ -102,9 +117,14 @@ func (pb *pageBuilder) roleQuestions() {
 		{Label: phrase.T("admin.power_always"), On: pb.invite.staysOn, Choose: func() { pb.invite.answerStaysOn(true) }},
 		{Label: phrase.T("admin.power_sometimes"), On: !pb.invite.staysOn, Choose: func() { pb.invite.answerStaysOn(false) }},
 	})
-	if pb.invite.staysOn {
+	switch {
+	case pb.invite.staysOn && isStaffRole(pb.invite.role):
+		pb.SmallPrint(phrase.T("holders.invite_keeper"))
+	case pb.invite.staysOn:
 		pb.SmallPrint(phrase.T("admin.invite_keeper"))
-	} else {
+	case pb.proposesCopy():
+		pb.SmallPrint(phrase.T("holders.invite_next"))
+	default:
 		pb.SmallPrint(phrase.T("admin.invite_guest"))
 	}
 	pb.placeQuestion()
@@ -179,17 +199,24 @@ func (f fleet) postNames(role machines.Role) (all []string) {
 // invitation returns what the form asks for.
 func (m *Model) invitation(name string) Invite {
 	i := m.invite
-	return Invite{Replaces: i.replaces, Name: name, Role: i.role, Keeps: i.staysOn, StaysOn: i.staysOn, Place: m.invitedPlace()}
+	return Invite{Replaces: i.replaces, Name: name, Role: i.role, Keeps: i.staysOn || i.copy.isAgreed, StaysOn: i.staysOn, Place: m.invitedPlace()}
+}
+
+func (m *Model) invitedName() string {
+	return cmp.Or(strings.TrimSpace(m.invite.name), m.proposedName(m.invite.role))
 }
 
 func (m *Model) requestCode() {
-	name := cmp.Or(strings.TrimSpace(m.invite.name), m.proposedName(m.invite.role))
+	name := m.invitedName()
 	switch fault := m.nameFault(name, ""); {
 	case m.invite.isRequested:
 	case m.invite.role == "":
 		m.warn("admin.line_no_role")
 	case m.invite.replaces == "" && !fault.Empty():
+		m.invite.copy = secondCopy{} // back to the form, which has the field
 		m.reject(fault.Key)
+	case m.invite.copy.step == copyUnasked && m.proposesCopy():
+		m.invite.copy.step = copyProposed
 	default:
 		m.invite.isRequested, m.invite.name = true, name
 		m.requestAndWait(m.invitation(name))

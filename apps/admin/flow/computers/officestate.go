@@ -3,6 +3,7 @@ package computers
 import (
 	"slices"
 
+	"okienko/internal/status/holders"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/machines"
@@ -28,7 +29,6 @@ type officeState struct {
 	isOpen             bool // the business day has begun
 	offersAppointments bool
 	hasContacts        bool // of residents
-	hasPictures        bool // or films, on its screens
 	lastAppointment    queue.Moment
 	shifts             []shift
 	secrets            secretsState
@@ -38,6 +38,7 @@ type officeState struct {
 	// The rules replace these as a whole, and never change them.
 	plan         plan.Plan
 	screens      []signage.Screen
+	acknowledged []machines.Notice
 	keyUses      []machines.KeyUse
 	replacements []machines.Replacement
 }
@@ -59,8 +60,7 @@ func newOfficeState(s *office.State) officeState {
 		waiting:            q.CountWaiting(),
 		isOpen:             q.Day.Open,
 		offersAppointments: len(q.Plan.Appointments) > 0,
-		hasContacts:        slices.ContainsFunc(s.Bookings.Bookings, func(b booking.Booking) bool { return !b.Contact.IsZero() && !b.Lost }),
-		hasPictures:        slices.ContainsFunc(s.Signage.Items, func(i signage.Item) bool { return i.Live != nil && len(i.Live.Content.Files()) > 0 }),
+		hasContacts:        holders.HasContacts(s),
 		lastAppointment:    lastAppointmentIn(s.Bookings.Bookings),
 		shifts:             shiftsIn(q),
 		secrets:            newSecretsState(s),
@@ -68,6 +68,7 @@ func newOfficeState(s *office.State) officeState {
 		night:              all.Nights(),
 		plan:               q.Plan,
 		screens:            s.Signage.Screens,
+		acknowledged:       all.Acknowledged,
 		keyUses:            all.KeyUses,
 		replacements:       all.Replacements,
 	}

@@ -89,6 +89,8 @@ func (m *Model) open(item string) {
 		m.show(checking)
 	case kind == addID && m.isKnown:
 		m.beginAdding(machines.Role(which))
+	case item == secondCopyID && m.isKnown:
+		m.beginSecondCopy()
 	case item == returnBookingsID:
 		m.returnBookings()
 	case item == returnCalendarID:

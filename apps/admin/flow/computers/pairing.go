@@ -41,11 +41,19 @@ func (pb *pageBuilder) codePage() {
 		program = machines.Admin
 	}
 	pb.page.Share = 0.66
-	pb.Heading(phrase.T("admin.code_lead"))
-	pb.Body(phrase.T("admin.code_how", "Program", "Okienko – "+i18n.Say(pb.w.Lang, phrase.T("welcome.program."+string(program)))))
+	if pb.invite.copy.rejoins != "" {
+		pb.Heading(phrase.T("holders.code_lead"))
+		pb.Body(phrase.T("holders.code_how"))
+	} else {
+		pb.Heading(phrase.T("admin.code_lead"))
+		pb.Body(phrase.T("admin.code_how", "Program", "Okienko – "+i18n.Say(pb.w.Lang, phrase.T("welcome.program."+string(program)))))
+	}
 	pb.Add(page.Block{Kind: page.Code, ID: "code", Value: code.Code})
 	pb.SmallPrint(pb.invite.timeLeft(pb.now))
 	pb.Body(phrase.T("admin.code_then"))
+	if pb.invite.copy.isAgreed { // a double click may have agreed
+		pb.Note(page.Info, phrase.T("holders.invite_keeper")).Glyph = "key"
+	}
 	if code.Address != "" {
 		pb.Body(phrase.T("admin.code_address", "Address", code.Address))
 	}
@@ -126,8 +134,9 @@ func (m *Model) decide(admit bool) {
 	}
 }
 
-// checkInvitation ends the task once the invited machine has joined.
+// checkInvitation follows the register, and ends the task once the invited machine has joined.
 func (m *Model) checkInvitation() {
+	m.inviteRemoved()
 	at := slices.IndexFunc(m.office.invitations, func(i machines.Invitation) bool { return i.ID == m.invite.code.Invitation && i.Machine != "" })
 	if at < 0 || m.nav.Current() != showingCode && m.nav.Current() != comparingDigits {
 		return
@@ -139,7 +148,9 @@ func (m *Model) checkInvitation() {
 	}
 	one, _ := m.selected()
 	m.show(overview)
-	m.nav.SetNotice(page.Line{Text: phrase.T("admin.welcome_lead", "Name", one.Title()), Action: checkLink(one.ID)})
+	welcome := phrase.T("admin.welcome_lead", "Name", one.Title())
+	m.excuseRemoval(welcome)
+	m.nav.SetNotice(page.Line{Text: welcome, Action: checkLink(one.ID)})
 	if m.invite.returnTo != "" && m.w.Entry == section.Computers {
 		m.request(section.Open{Entry: m.invite.returnTo})
 	}

@@ -79,29 +79,32 @@ func (f fleet) countAlwaysOn() int {
 	return n
 }
 
-// managerConcern warns if one computer alone manages the office, or holds what only staff rooms may. A second
-// one with Management mends both, so they are one concern.
+// managerConcern warns of what depends on one staff computer. The loss of contacts is a concern of its own, so that
+// the lesser risk neither hides nor accepts it.
 func (f fleet) managerConcern() []section.Concern {
-	holders := slices.DeleteFunc(slices.Clone(f.list), func(one machines.Machine) bool { return !one.Keeps || !one.Trusted() })
-	running := slices.DeleteFunc(slices.Clone(holders), f.isAbsent)
+	if !f.health.Known {
+		return nil
+	}
+	return append(f.contactsConcern(), f.oneManagerConcern()...)
+}
+
+// oneManagerConcern warns if one computer alone manages the office, or holds its keys and passwords. A second
+// one with Management mends both, so they are one concern.
+func (f fleet) oneManagerConcern() []section.Concern {
+	sole, holdsAlone := f.soleHolder()
 	isSilentManager := func(one machines.Machine) bool { return one.Role == machines.Admin && f.isSilent(one) }
 	addManager := remedy("attention.do_add_manager", addID+":"+string(machines.Admin))
 	addManager.Needs = machines.InviteMachine{}
 	c := section.NewConcern("one_manager", section.Risk, phrase.Text{}, addManager)
 	c.Lasts, c.Risks = true, f.riskAmong(machines.OneManagerComputer, func(one machines.Machine) bool { return one.Role == machines.Admin })
 	switch {
-	case !f.health.Known:
-		return nil
 	case len(f.managerMachines()) == 1 && !slices.ContainsFunc(f.list, isSilentManager): // which has its own concern
 		c.Text = phrase.T("risk.one_manager")
 		if f.office.level >= queue.WayBackLevel && f.office.recovery != "" {
 			c.Detail = phrase.T("attention.one_manager_loss")
 		}
-	case len(holders) == 1 && f.office.level >= queue.WayBackLevel:
-		c.Text = phrase.T("place.alarm_one_holder", "Name", holders[0].Title())
-	case len(running) == 1 && (f.office.hasContacts || f.office.hasPictures) && !slices.ContainsFunc(holders, f.isSilent):
-		c.Text = phrase.T("copies.alarm", "Name", running[0].Title())
-		c.Risks = nil // it ends when another is switched on
+	case holdsAlone && !f.takesContacts() && f.office.level >= queue.WayBackLevel:
+		c.Text = phrase.T("place.alarm_one_holder", "Name", sole.Title())
 	default:
 		return nil
 	}

@@ -64,8 +64,7 @@ func newSecretsState(s *office.State) secretsState {
 func (f fleet) secretsConcerns() (all []section.Concern) {
 	if gone, ok := f.removedWithSecrets(); ok && f.now.Since(gone.Revoked) < removalNoticePeriod {
 		name := f.displayName(gone.Title(), f.isNameTaken(gone.Title(), gone.ID))
-		n := machines.Notice{Kind: machines.HolderRemoved, Machine: gone.ID, At: gone.Revoked}
-		all = append(all, section.NewNotice(n, phrase.T("place.alarm_removed", "Name", name), remedy("place.way", string(changingSecrets))))
+		all = append(all, section.NewNotice(removalNotice(gone), phrase.T("place.alarm_removed", "Name", name), remedy("place.way", string(changingSecrets))))
 	}
 	if slices.ContainsFunc(f.secretSteps(), func(step page.Row) bool { return step.Warn }) {
 		all = append(all, section.NewConcern("secrets", section.Risk, phrase.T("place.alarm_unfinished"), remedy("computers.do_progress", string(changingSecrets))))
@@ -74,6 +73,10 @@ func (f fleet) secretsConcerns() (all []section.Concern) {
 		all = append(all, section.NewConcern("key_ends", section.Risk, text, remedy("place.way", string(changingSecrets))))
 	}
 	return append(all, f.pinsConcern()...)
+}
+
+func removalNotice(gone machines.Machine) machines.Notice {
+	return machines.Notice{Kind: machines.HolderRemoved, Machine: gone.ID, At: gone.Revoked}
 }
 
 // pinsConcern tells that PINs were switched off. That cannot be acknowledged, since anybody could do it now. Otherwise

@@ -11,6 +11,7 @@ import (
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
+	"okienko/office/machines"
 )
 
 // box is what the card knows of the sealed contact. Only a known one can be replaced.
@@ -19,6 +20,7 @@ type box struct {
 	key   string // as in the last news
 	saved string // the key of the box that this card has saved, and need not open
 	tag   string
+	off   []machines.ID // the computers that were off when it did not open
 }
 
 type boxState int
@@ -38,7 +40,7 @@ func (e *editor) followBox(b booking.Booking) {
 		e.takeContact(booking.Contact{})
 	case b.Contact.Key == e.box.saved:
 	case b.Lost || !e.s.Current:
-		e.box.state = unreadable
+		e.box.state, e.box.off = unreadable, nil
 	default:
 		e.openBox()
 	}
@@ -50,7 +52,7 @@ func (e *editor) openBox() {
 }
 
 func (e *editor) onOpened(a session.Answer) {
-	e.box.state, e.box.tag = unreadable, ""
+	e.box.state, e.box.tag, e.box.off = unreadable, "", a.Off
 	if c := a.Contacts[e.id]; c != (booking.Contact{}) {
 		if e.form.contact != e.base.contact {
 			e.line = page.Warn("bookingcard.changed")
@@ -66,6 +68,10 @@ func (e *editor) takeContact(now booking.Contact) {
 	merge(&c.Name, old.Name, now.Name)
 	merge(&c.Remark, old.Remark, now.Remark)
 	e.base.contact, e.box.state = now, known
+}
+
+func (e *editor) whyNotOpened() phrase.Text {
+	return e.s.SwitchOnOr(e.box.off, phrase.T("agenda.not_opened"))
 }
 
 func whyNoContact(b booking.Booking) phrase.Text {
@@ -143,7 +149,7 @@ func (e *editor) checkContact() bool {
 		return true
 	}
 	if e.box.state != known {
-		return e.passes(phrase.T("agenda.not_opened"))
+		return e.passes(e.whyNotOpened())
 	}
 	c, faults := e.readContact()
 	for _, id := range []string{PhoneID, MailID, NameID, RemarkID} {
@@ -190,6 +196,10 @@ func (v *view) addContactFields() {
 			remark.Hint = phrase.Words(c.Remark)
 		}
 	}
+	sole := v.s.Bookings.SoleHolder
+	if sole != "" && *c != old && v.s.AtDesk() { // Management has the proposal itself
+		v.SmallPrint(phrase.T("holders.first_at_desk", "Name", sole))
+	}
 	v.addBoxState()
 }
 
@@ -213,7 +223,7 @@ func (v *view) addBoxState() {
 	case v.box.state == opening:
 		v.SmallPrint(phrase.T("bookingcard.opening"))
 	case !v.booking().Lost:
-		v.Caution(phrase.T("agenda.not_opened"), v.Button(ContactID, phrase.T("bookingcard.show_contact"), v.openBox))
+		v.Caution(v.whyNotOpened(), v.Button(ContactID, phrase.T("bookingcard.show_contact"), v.openBox))
 	case v.isAmendable():
 		v.Caution(phrase.T("unreached.why_lost"), v.Button(NewContactID, phrase.T("bookingcard.new_contact"), func() {
 			v.box.state = known

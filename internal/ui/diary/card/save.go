@@ -135,14 +135,26 @@ func (e *editor) onAnswer(a session.Answer) {
 	}
 }
 
+func (e *editor) whyNotSealed(a session.Answer) phrase.Text {
+	advice := e.s.SwitchOn(a.Off)
+	switch {
+	case !advice.Empty() && e.isNew:
+		return phrase.T("holders.not_booked", "Advice", e.s.Say(advice))
+	case !advice.Empty():
+		return phrase.T("holders.not_saved", "Advice", e.s.Say(advice))
+	case e.isNew:
+		return phrase.T("agenda.not_sealed")
+	case !a.Why.Empty():
+		return a.Why
+	}
+	return phrase.T("bookingcard.not_saved")
+}
+
 func (e *editor) onSealed(i int, a session.Answer) {
 	t := e.tries[i]
 	if !a.Why.Empty() || !e.s.Current || a.Sealed.IsZero() && t.form.contact != (booking.Contact{}) {
 		e.dropTry(i)
-		if e.line = page.Warn("agenda.not_sealed"); !e.isNew {
-			e.line = page.Warn("bookingcard.not_saved")
-			e.passes(a.Why)
-		}
+		e.passes(e.whyNotSealed(a))
 		return
 	}
 	switch c := t.command.(type) {

@@ -4,9 +4,11 @@ import (
 	"maps"
 	"slices"
 
+	"okienko/internal/status/holders"
 	"okienko/internal/ui/paper"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -20,12 +22,16 @@ type Bookings struct {
 	SendsSMS  bool                // an SMS would go out now
 	Revision  int                 // counts the changes of the bookings and of what has become of them
 
+	// SoleHolder names the one computer that would hold the office's first contact, unless that risk is accepted.
+	SoleHolder string
+
 	// Placeless are those without hours or a desk, in an office whose rules keep no list to ring yet.
 	Placeless []booking.Booking
 
 	byPlan  []booking.Booking // the costly part of them
 	version plan.Version      // of the plan
 	toRing  int
+	holders []machines.Machine
 	kiosks  map[plan.SiteID]string
 	tickets map[queue.TicketID]arrival // of those who have come today, whoever has served them
 }
@@ -44,6 +50,10 @@ func (old Bookings) Updated(s *office.State) Bookings {
 		tickets: make(map[queue.TicketID]arrival),
 	}
 	c.Bookings, c.Outbox, c.Leaps = old.Bookings, slices.Clone(c.Outbox), nil
+	c.holders = holders.Among(s.Machines.Machines)
+	if !holders.HasContacts(s) {
+		c.SoleHolder = holders.Sole(&s.Machines)
+	}
 	for _, i := range s.Queue.Notable() {
 		if t := &s.Queue.Tickets[i]; t.Source == queue.FromBooking || t.IsJoined() {
 			c.tickets[t.ID] = arrival{t.Number(), t.Phase}

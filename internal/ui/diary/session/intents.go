@@ -6,6 +6,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/paper"
 	"okienko/office/booking"
+	"okienko/office/machines"
 )
 
 // Intent is a side effect: a feed.Send whose tag begins with TagPrefix, or a Request.
@@ -24,6 +25,7 @@ type Request interface{ isRequest() }
 type Answer struct {
 	Tag      string
 	Why      phrase.Text                    // set if it has failed
+	Off      []machines.ID                  // the holders of keys that are off, if that is why something is missing
 	Names    map[booking.ID]string          // of OpenNames and Find
 	Contacts map[booking.ID]booking.Contact // of OpenContacts
 	Found    []booking.ID                   // of Find

@@ -1,0 +1,184 @@
+package computers
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/holders"
+	"okienko/internal/status/remote"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// oneHolder is an office of the previous release that takes appointments, with a kiosk and a clerk's computer.
+func oneHolder() *office.State {
+	s := news(machines.State{Level: plan.StaffLevel, Machines: []machines.Machine{
+		keeper("a", "Back office"),
+		{ID: "m-desk", Name: "Room 2", Role: machines.Desk},
+		{ID: "m-kiosk", Name: "Kiosk", Role: machines.Kiosk, Keeps: true, StaysOn: true},
+	}}).State
+	s.Queue.Plan.Appointments = make([]plan.Offer, 1)
+	s.Queue.Day.Open = true
+	return s
+}
+
+// openOn returns a window on an office whose computers are all on.
+func openOn(t *testing.T, s *office.State) *manager {
+	var running []remote.Status
+	for _, one := range s.Machines.Machines {
+		running = append(running, remote.Status{Machine: one.ID, Program: string(one.Role)})
+	}
+	w := open(t)
+	w.tell(feed.News{State: s, Now: noon}, Health{Known: true}, Programs{Running: running})
+	return w
+}
+
+func (w *manager) adds(role machines.Role) {
+	w.tell(section.Open{Item: addID + ":" + string(role)})
+	w.press(nextID)
+}
+
+func TestTheDefaultButtonMakesASecondHolderWithoutAVote(t *testing.T) {
+	for button, keeps := range map[string]bool{nextID: true, noCopyID: false} {
+		w := openOn(t, oneHolder())
+		w.adds(machines.Desk)
+		w.on("second-copy")
+		byEnter, _ := w.page().Bound(page.ForwardKey)
+		if len(w.sent) > 0 || byEnter.Label.Key != "holders.do_agree" || !strings.Contains(w.textOf("holds"), "surnames") {
+			t.Errorf("before the answer: got the intents %v, the default %v and %q", w.sent, byEnter.Label, w.textOf("holds"))
+		}
+		w.press(button)
+		if got := w.last().(Invite); got.Keeps != keeps || got.StaysOn {
+			t.Errorf("%s: got %+v, want Keeps %t and no vote", button, got, keeps)
+		}
+	}
+}
+
+func TestASecondCopyIsProposedOnlyWhereItIsMissing(t *testing.T) {
+	same := func(*machines.State) {}
+	accept := func(s *machines.State) { s.Acknowledged = []machines.Notice{holders.Risk(s.Machines, "a")} }
+	for name, c := range map[string]struct {
+		role     machines.Role
+		change   func(*machines.State)
+		proposes bool
+	}{
+		"a kiosk":                           {machines.Kiosk, same, false},
+		"an editor's computer":              {machines.Editor, same, false},
+		"Management, which holds anyway":    {machines.Admin, same, false},
+		"there are two":                     {machines.Desk, func(s *machines.State) { s.Machines[1].Keeps = true }, false},
+		"the risk is accepted":              {machines.Desk, accept, false},
+		"it was accepted with one computer": {machines.Desk, func(s *machines.State) { s.Machines = s.Machines[:1]; accept(s) }, true},
+	} {
+		s := oneHolder()
+		c.change(&s.Machines)
+		w := openOn(t, s)
+		w.adds(c.role)
+		if got := w.page().Name == "second-copy"; got != c.proposes || got == (len(w.sent) > 0) {
+			t.Errorf("%s: got the page %s and the intents %v, want a proposal: %t", name, w.page().Name, w.sent, c.proposes)
+		}
+	}
+}
+
+func TestAnOfficeThatHasAcceptedTheRiskCanChangeItsMind(t *testing.T) {
+	s := oneHolder()
+	s.Machines.Acknowledged = []machines.Notice{holders.Risk(s.Machines.Machines, "a")}
+	w := openOn(t, s)
+	w.tell(section.Open{Item: secondCopyID})
+	w.press(newHolderID)
+	w.press(nextID)
+	w.on("second-copy")
+}
+
+func TestAHolderThatIsOffCountsForAWeek(t *testing.T) {
+	const day = 24 * time.Hour
+	for name, c := range map[string]struct {
+		desk  Condition
+		warns bool
+	}{
+		"on":                                 {Condition{Reachable: true}, false},
+		"off for the night":                  {Condition{Silent: 16 * time.Hour, WasHeard: true}, false},
+		"off over Christmas":                 {Condition{Silent: 5 * day, WasHeard: true}, false},
+		"later than the rest in the morning": {Condition{Silent: time.Hour}, false},
+		"dead for weeks":                     {Condition{Silent: 20 * day, WasHeard: true}, true},
+		"not heard since the rest started":   {Condition{Silent: 5 * time.Hour}, true},
+	} {
+		s := oneHolder()
+		s.Machines.Machines[1].Keeps = true
+		c.desk.ID = "m-desk"
+		w := open(t)
+		w.tell(feed.News{State: s, Now: noon}, Health{Known: true, Machines: []Condition{c.desk}})
+		says := w.told("one_holder")
+		if (says != "") != c.warns || strings.Contains(says, "Room 2") != c.warns {
+			t.Errorf("%s: got %q, want a warning that names it: %t", name, says, c.warns)
+		}
+	}
+}
+
+func TestAClerksComputerJoinsAgainAsAHolder(t *testing.T) {
+	for _, followsTheft := range []bool{false, true} {
+		s := oneHolder()
+		if followsTheft {
+			s.Machines.Machines = append(s.Machines.Machines, machines.Machine{ID: "m-stolen", Role: machines.Desk, Revoked: noon - 1})
+		}
+		w := openOn(t, s)
+		w.tell(w.concern("one_holder").Remedies[0].Open)
+		w.press(nextID)
+		removal := w.last().(feed.Send)
+		if removal.Command != (machines.RevokeMachine{Machine: "m-desk"}) {
+			t.Fatalf("got %+v, want the desk's removal", removal)
+		}
+		s.Machines.Machines[1].Revoked = noon
+		w.tell(feed.News{State: s, Now: noon}, feed.Answered{Tag: removal.Tag}, InviteFailed{Why: "admin.line_no_code"})
+		w.press(nextID)
+		want := Invite{Name: "Room 2", Role: machines.Desk, Keeps: true}
+		if !slices.Equal(w.sent[1:], []any{want, want}) {
+			t.Fatalf("got %+v, want %+v, and again after the failure", w.sent[1:], want)
+		}
+		s.Machines.Machines = append(s.Machines.Machines, machines.Machine{ID: "m-new", Name: "Room 2", Role: machines.Desk, Keeps: true})
+		s.Machines.Invitations = []machines.Invitation{{ID: "i", Machine: "m-new"}}
+		w.tell(Invited{Invitation: "i"}, feed.News{State: s, Now: noon})
+		w.on(overview)
+		_, isExcused := w.last().(feed.Send)
+		if isExcused == followsTheft || w.told("one_holder") != "" {
+			t.Errorf("after a theft: %t; got %+v and the warning %q", followsTheft, w.last(), w.told("one_holder"))
+		}
+	}
+}
+
+func TestNoComputerIsRemovedThatWouldLoseByIt(t *testing.T) {
+	for name, change := range map[string]func(*manager){
+		"it is off":              func(w *manager) { w.tell(Programs{}) },
+		"it drives a screen":     func(w *manager) { w.m.office.screens = []signage.Screen{{ID: "m-desk"}} },
+		"a resident is served":   func(w *manager) { w.m.office.shifts = []shift{{machine: "m-desk", ticket: "A001"}} },
+		"the manager sits at it": func(w *manager) { w.window.Self = "m-desk" },
+		"the manager has no right": func(w *manager) {
+			w.window.Forbids = func(interface{ Kind() string }) *queue.Refusal { return &queue.Refusal{Code: office.NotAllowed} }
+		},
+		"she has not said which one": func(w *manager) {
+			s := oneHolder()
+			s.Machines.Machines = append(s.Machines.Machines, machines.Machine{ID: "m-other", Role: machines.Desk})
+			*w = *openOn(t, s)
+		},
+		"it has key files": func(w *manager) {
+			s := oneHolder()
+			s.Machines.Machines[1].ID = "desk-pc"
+			*w = *openOn(t, s)
+		},
+	} {
+		w := openOn(t, oneHolder())
+		change(w)
+		w.tell(section.Open{Item: secondCopyID})
+		w.press(nextID)
+		if len(w.sent) > 0 {
+			t.Errorf("%s: got %+v, want nothing sent", name, w.sent)
+		}
+	}
+}

@@ -1,0 +1,178 @@
+package computers
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+)
+
+// A clerk's computer can keep the second copy of residents' contacts. It joins as a member that does not stay on, so
+// it has no vote to take away in the evening.
+//
+// One that is in the office already is removed and joins again. Its present keys will not do, since every account of
+// the computer may have them.
+
+// The item that opens the choice of a computer, that choice, and the buttons that decline.
+const (
+	secondCopyID = "second_copy"
+	holderID     = "holder"
+	noCopyID     = "no_copy"
+	newHolderID  = "new_holder"
+)
+
+// secondCopy is the part of an invitation that makes a second holder.
+type secondCopy struct {
+	step     copyStep
+	isAgreed bool        // the manager has said that the computer stands in a staff room
+	rejoins  machines.ID // the computer's former entry, if it was in the office already
+
+	followsRemoval bool // of another computer, which may have been stolen
+}
+
+type copyStep int
+
+const (
+	copyUnasked  copyStep = iota
+	copyProposed          // for the computer that is being added
+	copyChoosing          // among the office's computers
+)
+
+func isStaffRole(r machines.Role) bool { return r == machines.Desk || r == machines.Admin }
+
+// keepsNothing reports whether a machine is a staff computer without the office's data.
+func keepsNothing(one machines.Machine) bool { return isStaffRole(one.Role) && !one.Keeps }
+
+// proposesCopy reports whether the computer on the form would be the missing second holder. An office that has
+// accepted the risk is asked only about its first further staff computer, since it had no choice before.
+func (m *Model) proposesCopy() bool {
+	sole, isAlone := m.soleHolder()
+	hasDeclined := !m.invite.isForCopy && m.acceptsSoleHolder(sole) && slices.ContainsFunc(m.list, keepsNothing)
+	couldHold := isStaffRole(m.invite.role) && !m.invite.staysOn
+	isOnForm := m.nav.Current() == inviting && m.invite.replaces == ""
+	return isAlone && !hasDeclined && couldHold && isOnForm
+}
+
+// explainCopy says why a second copy is needed, and what its computer will hold.
+func (pb *pageBuilder) explainCopy() {
+	pb.page.Title, pb.page.Help = phrase.T("holders.title"), "plan"
+	if sole, isAlone := pb.soleHolder(); isAlone {
+		pb.Body(phrase.T("holders.why", "Name", sole.Title()))
+	}
+	pb.Add(page.Block{Kind: page.Note, ID: "holds", Glyph: "key", Text: phrase.T("holders.holds")})
+	pb.Body(phrase.T("holders.needs"))
+}
+
+// proposalPage asks about the computer that is being added. The default button itself says where it stands.
+func (pb *pageBuilder) proposalPage() {
+	answer := func(agrees bool) func() {
+		return func() {
+			if pb.invite.isRequested {
+				return
+			}
+			pb.invite.copy.isAgreed = agrees
+			pb.requestCode()
+		}
+	}
+	pb.page.Name, pb.page.Focus = "second-copy", nextID
+	pb.Heading(phrase.T("holders.ask_new", "Name", pb.invitedName()))
+	pb.explainCopy()
+	pb.buttons(
+		pb.backButton(func() { pb.invite.copy = secondCopy{} }),
+		pb.Button(noCopyID, phrase.T("holders.do_without"), answer(false)),
+		pb.nextButton("holders.do_agree", "arrow-right", answer(true)),
+	)
+}
+
+// possibleHolders returns the computers that can join again now, and lose nothing by it.
+func (f fleet) possibleHolders() (all []machines.Machine) {
+	for _, one := range f.list {
+		_, hasScreenSettings := f.screenOf(one)
+		joinedByCode := strings.HasPrefix(string(one.ID), "m-") // key files give other IDs, and take no code
+		isFree := one.ID != f.w.Self && !f.isBeingReplaced(one.ID) && !hasScreenSettings
+		if keepsNothing(one) && joinedByCode && isFree && f.isOnline(one) {
+			all = append(all, one)
+		}
+	}
+	return all
+}
+
+func (m *Model) beginSecondCopy() {
+	m.invite.copy.step = copyChoosing
+	_, m.invite.copy.followsRemoval = m.removedWithSecrets()
+	if all := m.possibleHolders(); len(all) == 1 {
+		m.invite.copy.rejoins = all[0].ID
+	}
+	m.show(inviting)
+}
+
+// holderChoicePage asks which of the office's computers stands in a staff room.
+func (pb *pageBuilder) holderChoicePage() {
+	addNew := func() {
+		pb.invite = newInvite()
+		pb.invite.isForCopy = true
+		pb.beginAdding(machines.Desk)
+	}
+	pb.page.Name = "second-copy-where"
+	pb.Heading(phrase.T("holders.ask_which"))
+	pb.explainCopy()
+	pb.buttons(pb.backButton(pb.leave))
+	all := pb.possibleHolders()
+	if len(all) == 0 {
+		pb.Add(page.Block{Kind: page.Body, ID: "none", Text: phrase.T("holders.none")})
+		pb.buttons(pb.nextButton("holders.do_new", "plus", addNew))
+		return
+	}
+	c := &pb.invite.copy
+	choice := pb.Select(holderID, "computers.computer", builder.Map(all, func(one machines.Machine) builder.Option {
+		choose := func() {
+			if !pb.nav.Busy() { // the one that is being removed must get its code
+				c.rejoins, c.isAgreed = one.ID, false
+			}
+		}
+		return builder.Option{ID: string(one.ID), Label: phrase.Words(one.Title()), On: one.ID == c.rejoins, Choose: choose}
+	}))
+	choice.Empty, choice.Hint = phrase.T("holders.choose"), phrase.T("holders.rejoins")
+	agree := pb.nextButton("holders.do_agree", "arrow-right", pb.removeToRejoin)
+	pb.buttons(pb.Button(newHolderID, phrase.T("holders.do_new"), addNew), pb.restrictedWithReason(agree, machines.RevokeMachine{}))
+}
+
+// removeToRejoin removes the chosen computer, unless a resident is being served there.
+func (m *Model) removeToRejoin() {
+	id := m.invite.copy.rejoins
+	if !slices.ContainsFunc(m.possibleHolders(), func(one machines.Machine) bool { return one.ID == id }) {
+		m.warn("holders.line_choose")
+		return
+	}
+	if on := m.shiftsOn(id); len(on) > 0 && on[0].ticket != "" {
+		m.warn("holders.line_serving", "Desk", strconv.Itoa(on[0].desk), "Number", on[0].ticket)
+		return
+	}
+	m.invite.copy.isAgreed = true
+	m.sendWithNotice(inviting, phrase.Text{}, machines.RevokeMachine{Machine: id})
+}
+
+// inviteRemoved asks for the chosen computer's code once it has been removed, which frees its name.
+func (m *Model) inviteRemoved() {
+	c := m.invite.copy
+	old, _ := m.office.machine(c.rejoins)
+	if c.step != copyChoosing || !c.isAgreed || old.Belongs() {
+		return
+	}
+	c.step = copyProposed // where a code that fails or expires is asked for again
+	m.invite = invite{name: m.freeName(old.Title()), role: old.Role, copy: c}
+	m.requestCode()
+}
+
+// excuseRemoval spares the manager the question whether a computer that has just joined again was stolen. That
+// notice also stands for earlier removals, so after one of those it stays.
+func (m *Model) excuseRemoval(done phrase.Text) {
+	old, hasRejoined := m.office.machine(m.invite.copy.rejoins)
+	if hasRejoined && !m.invite.copy.followsRemoval {
+		m.sendWithNotice(overview, done, machines.AcknowledgeNotice{Notice: removalNotice(old)})
+	}
+}

@@ -1,0 +1,42 @@
+package session
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/machines"
+)
+
+// SwitchOn names the computers that an answer has found off, or is empty. One that is meant to stay on is named
+// first, since it also has the night's bookings.
+func (s Session) SwitchOn(off []machines.ID) phrase.Text {
+	var names, alwaysOn []string
+	for _, one := range s.Bookings.holders {
+		if !slices.Contains(off, one.ID) {
+			continue
+		}
+		names = append(names, one.Title())
+		if one.StaysOn {
+			alwaysOn = append(alwaysOn, one.Title())
+		}
+	}
+	switch {
+	case len(names) == 0:
+		return phrase.Text{}
+	case len(names) == 1:
+		return phrase.T("holders.switch_on", "Name", names[0])
+	case len(alwaysOn) == 1:
+		others := slices.DeleteFunc(names, func(name string) bool { return name == alwaysOn[0] })
+		return phrase.T("holders.switch_on_or", "Name", alwaysOn[0], "Names", strings.Join(others, ", "))
+	}
+	return phrase.T("holders.switch_on_any", "Names", strings.Join(names, ", "))
+}
+
+// SwitchOnOr is SwitchOn, with another reason for when no computer is off.
+func (s Session) SwitchOnOr(off []machines.ID, why phrase.Text) phrase.Text {
+	if advice := s.SwitchOn(off); !advice.Empty() {
+		return advice
+	}
+	return why
+}

@@ -1,0 +1,107 @@
+package e2e
+
+import (
+	"path/filepath"
+	"testing"
+
+	"okienko/cluster/vault"
+	"okienko/office/machines"
+	"okienko/test/kit/lab"
+	"okienko/test/kit/label"
+)
+
+const callersSurname = "Kowalska"
+
+// An office that has declined the second copy is warned once it has a contact, and follows the warning.
+func TestAClerksComputerTakesTheSecondCopyLater(t *testing.T) {
+	t.Parallel()
+	o := emptyComputers(t)
+	manager := o.sits("Sekretariat", "admin", 1100, 720)
+	anna := o.sits("Okienko-1", "desk", deskWidth, deskHeight)
+
+	o.step("begin an office", func() { manager.start(); manager.foundsAnOffice(); manager.opensAnOffice() })
+	o.step("let a desk in without a copy", func() {
+		manager.fillsInComputer(anna.name, machines.Desk)
+		manager.points(label.Of("holders.do_without"))
+		anna.start()
+		anna.points(label.Of("welcome.way_join"))
+		manager.passesCodeTo(anna)
+		anna.takesDesk("Anna Nowak", "Sprawy obywatelskie")
+	})
+	o.step("book for a caller", anna.booksForCaller)
+	if anna.holdsContactKeys() {
+		t.Error("the desk has keys, although nobody has said where it stands")
+	}
+	o.step("add the second copy", func() {
+		manager.follows("holders.do_add")
+		manager.sees(label.Start(4, "holders.rejoins"))
+		manager.presses("Return")
+		anna.sees(removedText)
+		manager.passesCodeTo(anna)
+		anna.takesDesk("Anna Nowak", "Sprawy obywatelskie")
+		must(t, lab.Until(anna.ctx, "the desk to get the key", anna.holdsContactKeys))
+	})
+}
+
+// outlivesManagement books for a caller, and loses Management's computer while the other holder is off. The clerk is
+// told what to switch on, and then has the contact.
+func (o *computers) outlivesManagement(manager, holder, clerk *newcomer) {
+	o.t.Helper()
+	o.step("book for a caller", clerk.booksForCaller)
+	for _, n := range o.people {
+		if got, want := n.holdsContactKeys(), n == manager || n == holder; got != want {
+			o.t.Errorf("%s holds keys of contacts: got %t, want %t", n.name, got, want)
+		}
+	}
+	o.step("lose Management's computer", func() {
+		must(o.t, o.all[holder.name].TurnOff(holder.ctx))
+		manager.sees(label.End(3, "admin.protected", "Count", "1"), "F6")
+		o.all[manager.name].Cut()
+	})
+	o.step("learn what to switch on", func() {
+		clerk.presses("ctrl+6")
+		clerk.sees(label.Of("agenda.new"))
+		clerk.types(callersPhone)
+		clerk.sees(label.End(2, "holders.switch_on_or", "Name", manager.name, "Names", holder.name), "Return")
+	})
+	o.step("find the surname by the telephone number", func() {
+		holder.start()
+		clerk.sees(callersSurname, "Return")
+	})
+}
+
+// booksForCaller books at a desk, with a telephone number and a surname.
+func (n *newcomer) booksForCaller() {
+	n.t.Helper()
+	n.presses("ctrl+u")
+	n.sees(label.Of("agenda.new"))
+	n.presses("Return")
+	n.sees(label.Of("desk.do.day_after"))
+	n.types("14:00")
+	n.presses("Return")
+	n.sees(label.Of("desk.do.book"))
+	n.types(callersPhone)
+	n.presses("Tab", "Tab")
+	n.types(callersSurname)
+	n.presses("Return")
+	n.sees(label.End(3, "bookingcard.decide")) // a new office offers no appointments
+	n.presses("space", "Return")
+	n.sees(label.Of("desk.do.told"))
+}
+
+// passesCodeTo takes the code to a computer that asks for it.
+func (n *newcomer) passesCodeTo(other *newcomer) {
+	n.t.Helper()
+	code := n.copiesCode()
+	other.sees("Urzad Gminy")
+	other.enters(code)
+	other.presses("Return")
+	n.compares(other)
+}
+
+func (n *newcomer) holdsContactKeys() bool {
+	n.t.Helper()
+	keys, err := filepath.Glob(filepath.Join(n.home, ".config", "okienko", "data", vault.Folder, "*"))
+	must(n.t, err)
+	return len(keys) > 0
+}
