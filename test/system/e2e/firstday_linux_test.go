@@ -12,7 +12,7 @@ import (
 
 // TestTheFirstTwoDays is the acceptance test. Users set up five fresh computers through their
 // screens alone, with no files or terminal, and serve a resident on each of two days.
-// An evacuation interrupts the second.
+// An evacuation interrupts the second, and Management's computer is lost at its end.
 func TestTheFirstTwoDays(t *testing.T) {
 	t.Parallel()
 	o := emptyComputers(t)
@@ -30,7 +30,7 @@ func TestTheFirstTwoDays(t *testing.T) {
 	o.step("sit down at the desk", func() { anna.takesDesk("Anna Nowak", "Sprawy obywatelskie") })
 	var number string
 	o.step("take a ticket", func() { number = kiosk.takesTicket("Dowód osobisty") })
-	const call, maxClicks = 1, 35
+	const call, maxClicks = 1, 36
 	clicks := manager.clicks + kiosk.clicks + hall.clicks + anna.clicks + call
 	if t.Logf("%d clicks to the first call", clicks); clicks > maxClicks {
 		t.Errorf("%d clicks to the first call, want at most %d", clicks, maxClicks)
@@ -49,6 +49,7 @@ func TestTheFirstTwoDays(t *testing.T) {
 	o.step("sit out an evacuation", func() { o.evacuates(manager, kiosk, hall, jan) })
 	o.step("be served after it", func() { o.serves(number, hall, jan) })
 	o.step("check the display", func() { o.checksDisplay(manager, hall) })
+	o.outlivesManagement(manager, anna, jan)
 }
 
 // mutes mutes a display's computer, once its sound has worked for long enough to be remembered.
