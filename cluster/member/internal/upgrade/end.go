@@ -10,7 +10,7 @@ import (
 	"okienko/office/queue"
 )
 
-// maxTrial reaches from a Friday evening past Monday's closing, also if Monday is a holiday and Tuesday is worked.
+// maxTrial reaches from a Friday evening to Tuesday evening, so it covers a working day also if Monday is a holiday.
 const maxTrial = 4 * 24 * time.Hour
 
 // endOf returns when a trial is to end, and whether it has. It ends with the first whole working day: after an upgrade on
