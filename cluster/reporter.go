@@ -28,11 +28,13 @@ type Reporter struct {
 // Run reports until ctx is done.
 func (r *Reporter) Run(ctx context.Context) {
 	sound := openSoundRecord(r.Data, r.Status().Program)
+	chime := openChimeRecord(r.Data, r.Status().Program)
 	for began := time.Now(); ctx.Err() == nil; {
 		status := r.Status()
 		status.Version, status.Uptime = version.Text(), time.Since(began)
 		status.DiskFree, _ = disk.Free(r.Data) // 0 means unknown
 		status.SoundWorked = sound.follow(status.Sound, time.Now())
+		status.ChimeWorked = chime.follow(status.Sound, time.Now())
 		var order *remote.Order
 		switch err := r.Ask(ctx, AboutStatus, status, &order); {
 		case err != nil: // no contact, or a member of an older version

@@ -17,22 +17,33 @@ const minSoundSpell = time.Minute
 // turn an old failure into a new one.
 type soundRecord struct {
 	file    string
+	counts  remote.Sound // the state that counts as working
 	worked  queue.Moment
 	okSince time.Time // zero while the sound does not work
 }
 
 func openSoundRecord(dir, program string) *soundRecord {
-	r := &soundRecord{file: filepath.Join(dir, program+"-sound-worked")}
+	return readSoundRecord(filepath.Join(dir, program+"-sound-worked"), remote.SoundOK)
+}
+
+// openChimeRecord is for sound without a voice. It is kept apart, or each morning's chime would make the missing
+// voice a new failure.
+func openChimeRecord(dir, program string) *soundRecord {
+	return readSoundRecord(filepath.Join(dir, program+"-chime-worked"), remote.NoVoice)
+}
+
+func readSoundRecord(file string, counts remote.Sound) *soundRecord {
+	r := &soundRecord{file: file, counts: counts}
 	text, _ := durable.ReadFile(r.file) // there is none until the sound has worked
 	n, _ := strconv.ParseInt(string(text), 10, 64)
 	r.worked = queue.Moment(n)
 	return r
 }
 
-// follow takes the present state of the sound, and returns Status.SoundWorked.
+// follow takes the present state of the sound, and returns when it last began to work.
 func (r *soundRecord) follow(sound remote.Sound, now time.Time) queue.Moment {
 	switch {
-	case sound != remote.SoundOK:
+	case sound != r.counts:
 		r.okSince = time.Time{}
 	case r.okSince.IsZero():
 		r.okSince = now

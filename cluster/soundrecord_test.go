@@ -5,7 +5,23 @@ import (
 	"time"
 
 	"okienko/internal/status/remote"
+	"okienko/office/queue"
 )
+
+func TestAChimeIsRememberedApartFromTheVoice(t *testing.T) {
+	dir, began := t.TempDir(), time.Date(2027, 1, 15, 7, 0, 0, 0, time.UTC)
+	later := began.Add(minSoundSpell)
+	for _, r := range []*soundRecord{openSoundRecord(dir, "hall"), openChimeRecord(dir, "hall")} {
+		r.follow(remote.NoVoice, began)
+		r.follow(remote.NoVoice, later)
+	}
+	if got, want := openChimeRecord(dir, "hall").follow(remote.NoSound, later), queue.At(began); got != want {
+		t.Errorf("after a restart: got a chime since %v, want %v", got, want)
+	}
+	if got := openSoundRecord(dir, "hall").follow(remote.NoSound, later); got != 0 {
+		t.Errorf("got a voice since %v, want none", got)
+	}
+}
 
 func TestOnlyMendedSoundFailsAnew(t *testing.T) {
 	dir, now := t.TempDir(), time.Date(2027, 1, 15, 7, 0, 0, 0, time.UTC)

@@ -173,6 +173,34 @@ func TestADisplayIsLeftSilentUntilItHasSoundedAgain(t *testing.T) {
 	o.wantListed(soundFault)
 }
 
+func TestAMissingVoiceIsAcknowledgedOnceAndHidesNoFault(t *testing.T) {
+	for name, hasSpoken := range map[string]bool{"it never had a voice": false, "it has lost its voice": true} {
+		t.Run(name, func(t *testing.T) {
+			o := withSound(t)
+			if !hasSpoken {
+				o.display.SoundWorked = 0
+			}
+			o.display.Sound, o.display.ChimeWorked = remote.NoVoice, o.now
+			o.pass(time.Second)
+			o.wantListed(soundNotice)
+			o.press(string(section.Attention))
+			o.does(soundNotice + ":acknowledge")
+			o.display.ChimeWorked = o.now // as on each morning
+			o.pass(time.Second)
+			o.wantListed("")
+			o.mute()
+			o.pass(time.Second)
+			o.wantListed(soundFault)
+			o.does(soundFault + ":1")
+			o.report()
+			o.wantListed("")
+			o.display.ChimeWorked = o.now
+			o.pass(time.Second)
+			o.wantListed(soundFault)
+		})
+	}
+}
+
 func TestALowVolumeIsAcknowledgedOnceAndHidesNoFault(t *testing.T) {
 	o := withSound(t)
 	o.display.Volume = 30

@@ -84,6 +84,7 @@ type Status struct {
 
 	StaffPIN    StaffPIN     `json:"staff_pin,omitempty"`    // of a kiosk
 	SoundWorked queue.Moment `json:"sound_worked,omitempty"` // when the sound last began to work; it tells one failure from the next
+	ChimeWorked queue.Moment `json:"chime_worked,omitempty"` // likewise, for sound without a voice
 
 	// Of the system's sound output at a kiosk or display. Muting is no state of Sound, since earlier releases have no words for it.
 	Muted  bool `json:"muted,omitempty"`

@@ -10,6 +10,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 // wakeUpTimeout is how long a television may take to wake up, and its computer to find the sound.
@@ -86,12 +87,19 @@ func (f fleet) announcerReport(one machines.Machine) remote.Status {
 	return s
 }
 
+// outputWorked returns when a program last began to sound, with or without a voice.
+func outputWorked(s remote.Status) queue.Moment { return max(s.SoundWorked, s.ChimeWorked) }
+
 // hasLostSound relies on the program's own disk, so no restart makes it forget that the sound has worked.
-func hasLostSound(s remote.Status) bool { return s.Sound == remote.NoSound && s.SoundWorked != 0 }
+func hasLostSound(s remote.Status) bool { return s.Sound == remote.NoSound && outputWorked(s) != 0 }
 
 // missingSound names one spell without sound. If it is acknowledged, the office does without until the sound has worked again.
 func missingSound(s remote.Status) machines.Notice {
-	return machines.Notice{Kind: machines.SoundMissing, Machine: s.Machine, At: s.SoundWorked}
+	n := machines.Notice{Kind: machines.SoundMissing, Machine: s.Machine, At: outputWorked(s)}
+	if s.Sound == remote.NoVoice { // only a voice ends that spell
+		n.At = s.SoundWorked
+	}
+	return n
 }
 
 // isSoundBroken reports whether a display has lost its sound while its hall needs it.
