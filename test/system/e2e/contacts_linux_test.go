@@ -55,18 +55,22 @@ func (o *computers) outlivesManagement(manager, holder, clerk *newcomer) {
 	}
 	o.step("lose Management's computer", func() {
 		must(o.t, o.all[holder.name].TurnOff(holder.ctx))
-		manager.sees(label.End(3, "admin.protected", "Count", "1"), "F6")
+		manager.seesComputers()
+		must(o.t, lab.UntilSlowly(manager.ctx, "three computers to vote", func() bool {
+			return manager.reads(label.End(3, "admin.protected", "Count", "1"))
+		}))
 		o.all[manager.name].Cut()
 	})
 	o.step("learn what to switch on", func() {
 		clerk.presses("ctrl+6")
-		clerk.sees(label.Of("agenda.new"))
-		clerk.types(callersPhone)
-		clerk.sees(label.End(2, "holders.switch_on_or", "Name", manager.name, "Names", holder.name), "Return")
+		clerk.sees(label.End(2, "holders.switch_on_or", "Name", manager.name, "Names", holder.name))
 	})
 	o.step("find the surname by the telephone number", func() {
 		holder.start()
-		clerk.sees(callersSurname, "Return")
+		holder.sees("Anna Nowak")
+		clerk.types(callersPhone)
+		clerk.presses("Return")
+		clerk.sees(callersSurname)
 	})
 }
 
@@ -77,7 +81,11 @@ func (n *newcomer) booksForCaller() {
 	n.sees(label.Of("agenda.new"))
 	n.presses("Return")
 	n.sees(label.Of("desk.do.day_after"))
-	n.types("14:00")
+	must(n.t, lab.Until(n.ctx, "a time to be found", func() bool { // a new office gets its zone only once it trusts its clock
+		n.presses("ctrl+a")
+		n.types("14:00")
+		return !n.reads(label.Start(4, "bookingcard.no_times"))
+	}))
 	n.presses("Return")
 	n.sees(label.Of("desk.do.book"))
 	n.types(callersPhone)
