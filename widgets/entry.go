@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/widget"
 
@@ -29,14 +28,14 @@ type entry struct {
 	hiddenSpaces        int                    // 1 if the cursor is after a space that no row shows; see caret
 	anchor              caret                  // where the selection began; the cursor if there is none
 
+	maxLength int                     // 0: the usual limit
 	onRefused func(textlimit.Refused) // nil: any length is taken
-	scroll    *container.Scroll       // the toolkit's own; nil until the entry is drawn
 }
 
 // CreateRenderer returns a renderer that is already laid out. The toolkit discards the renderer of
 // an entry hidden for a minute, and would not lay out the new one until the entry is resized.
 func (e *entry) CreateRenderer() fyne.WidgetRenderer {
-	r := newEntryRenderer(e)
+	r := e.Entry.CreateRenderer()
 	if size := e.Size(); !size.IsZero() {
 		r.Layout(size)
 	}
@@ -136,11 +135,7 @@ func (e *entry) selectAll() {
 // MouseDown moves the cursor to the pointer, which clears the selection.
 func (e *entry) MouseDown(m *desktop.MouseEvent) {
 	e.inMouseDown, e.selectsAllOnMouseUp = true, false
-	if e.isLongLine() {
-		e.pressInLongLine(*m)
-	} else {
-		e.move(func() { e.Entry.MouseDown(m) })
-	}
+	e.move(func() { e.Entry.MouseDown(m) })
 	e.inMouseDown = false
 }
 

@@ -57,13 +57,7 @@ func (e *entry) Resize(size fyne.Size) {
 func (e *entry) TypedRune(r rune) { e.insert(string(r), func() { e.Entry.TypedRune(r) }) }
 
 // Dragged selects text.
-func (e *entry) Dragged(d *fyne.DragEvent) {
-	if e.isLongLine() {
-		e.dragInLongLine(d.Position)
-		return
-	}
-	e.move(func() { e.Entry.Dragged(d) })
-}
+func (e *entry) Dragged(d *fyne.DragEvent) { e.move(func() { e.Entry.Dragged(d) }) }
 
 // DoubleTapped selects a word.
 func (e *entry) DoubleTapped(p *fyne.PointEvent) { e.move(func() { e.Entry.DoubleTapped(p) }) }

@@ -11,6 +11,9 @@ var _ textlimit.Field = (*entry)(nil)
 // LimitText implements textlimit.Field.
 func (e *entry) LimitText(onRefused func(textlimit.Refused)) { e.onRefused = onRefused }
 
+// SetMaxLength implements textlimit.Field.
+func (e *entry) SetMaxLength(n int) { e.maxLength = n }
+
 // ReplaceText implements textlimit.Field.
 func (e *entry) ReplaceText(text string) {
 	if e.admit(text, e.Text) {
@@ -31,7 +34,7 @@ func (e *entry) admit(added, replaced string) bool {
 	if e.onRefused == nil {
 		return true
 	}
-	why := textlimit.Edit{Text: e.Text, Replaced: replaced, Added: added, IsBox: e.MultiLine}.Refusal()
+	why := textlimit.Edit{Text: e.Text, Replaced: replaced, Added: added, IsBox: e.MultiLine, MaxLength: e.maxLength}.Refusal()
 	if !why.Empty() {
 		e.onRefused(textlimit.Refused{Why: why})
 	}

@@ -10,7 +10,6 @@ import (
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/apps/desk/flow/visit"
 	"okienko/internal/text/phrase"
-	"okienko/internal/text/textlimit"
 )
 
 // statusLine returns the status line.
@@ -24,7 +23,7 @@ func (m *Model) statusLine() viewmodel.Line {
 	case w.ShowsProgress() || m.emergency.AwaitsKiosk():
 		return viewmodel.Line{Text: phrase.T("desk.line_running")}
 	case w.Question.IsOpen() && !m.hasForm():
-		return m.questionLine()
+		return m.currentPrompt().Line(w)
 	case !w.Status.Text.Empty():
 		return viewmodel.Line{Weight: w.Status.Weight, Text: w.Status.Text}
 	case w.Question.IsOpen():
@@ -35,17 +34,6 @@ func (m *Model) statusLine() viewmodel.Line {
 		l.Quiet, l.Also = false, append(describe.NeedInstructions(w, t), describe.Notes(w, t)...)
 	}
 	return l
-}
-
-// questionLine returns the open question. It hides other messages, but not why its own field has refused a text.
-func (m *Model) questionLine() viewmodel.Line {
-	w := m.window()
-	line := m.currentPrompt().Line(w)
-	if textlimit.IsRefusal(w.Status.Text) && !line.Field.Label.Empty() {
-		line.Weight, line.Text = w.Status.Weight, w.Status.Text
-		line.Field.Label = w.Status.Text
-	}
-	return line
 }
 
 // hint returns a hint on the next step, for new clerks.

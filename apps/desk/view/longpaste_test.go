@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/text/textlimit"
 	"okienko/test/kit/golden"
 	"okienko/test/kit/keyboard"
 )
@@ -14,7 +13,7 @@ func TestTheDeskSaysWhyAPasteIsRefused(t *testing.T) {
 		c := smallDiary(t, keys...)
 		isRefused := func() bool {
 			s := c.d.Screen()
-			return textlimit.IsRefusal(s.Line.Text) || textlimit.IsRefusal(s.Card.Line.Text)
+			return s.Line.Text.Key == "textlimit.characters" || s.Line.Field.Label.Key == "textlimit.characters"
 		}
 		keyboard.Paste(c.canvas, strings.Repeat("a ", 1<<19))
 		c.settle()

@@ -3,6 +3,7 @@
 package textlimit
 
 import (
+	"cmp"
 	"strings"
 	"unicode/utf8"
 
@@ -11,29 +12,30 @@ import (
 
 // The limits, in characters unless they are named otherwise.
 const (
-	MaxLine     = 5000   // holds the longest note, or a whole notice that is pasted into its title
+	// A click in a line takes the square of its length, so only a field that can use more than MaxLine takes more.
+	MaxLine = 1000
+	MaxList = 2500 // holds the longest list of days
+	MaxPost = 3500 // holds a whole notice, which is pasted into its title and then divided
+
 	MaxBox      = 20_000 // holds the longest programme of events
 	MaxBoxLines = 500
-	MaxPath     = 1000      // in the toolkit's plain entry, where a click takes the square of the length
 	MaxCells    = 1_000_000 // of a copied spreadsheet, which no field shows
 )
 
 // Edit is a key or a paste in a field.
 type Edit struct {
-	Text     string // what the field holds
-	Replaced string // the selected part of that
-	Added    string
-	IsBox    bool // the field has several lines
-	IsPath   bool
+	Text      string // what the field holds
+	Replaced  string // the selected part of that
+	Added     string
+	IsBox     bool // the field has several lines
+	MaxLength int  // of a field of one line, if that is not MaxLine
 }
 
 // Refusal says why the edit must not be made, or is empty.
 func (e Edit) Refusal() phrase.Text {
-	limit := MaxLine
+	limit := cmp.Or(e.MaxLength, MaxLine)
 	if e.IsBox {
 		limit = MaxBox
-	} else if e.IsPath {
-		limit = MaxPath
 	}
 	switch {
 	case e.exceeds(limit, utf8.RuneCountInString):
@@ -69,9 +71,6 @@ func CellsRefusal(cells string) phrase.Text {
 	return phrase.Text{}
 }
 
-// IsRefusal reports whether a text is one of this package's.
-func IsRefusal(t phrase.Text) bool { return strings.HasPrefix(t.Key, "textlimit.") }
-
 // Refused tells a flow that a field has not taken an edit.
 type Refused struct{ Why phrase.Text }
 
@@ -79,6 +78,8 @@ type Refused struct{ Why phrase.Text }
 type Field interface {
 	// LimitText makes the field refuse edits beyond the limits, and report each.
 	LimitText(onRefused func(Refused))
+	// SetMaxLength sets Edit.MaxLength.
+	SetMaxLength(n int)
 	// ReplaceText is a paste over the whole text, as a screen reader makes it.
 	ReplaceText(text string)
 }

@@ -16,8 +16,8 @@ func TestWhatAFieldTakes(t *testing.T) {
 		edit  Edit
 		limit int // that the refusal names; 0 for none
 	}{
-		"the most days of an entry":        {Edit{Added: strings.Repeat("24.12.2026–31.12.2026, ", plan.MaxRanges)}, 0},
-		"the longest notice in its title":  {Edit{Added: letters(signage.MaxTitle + signage.MaxLongText)}, 0},
+		"the most days of an entry":        {Edit{Added: strings.Repeat("24.12.2026–31.12.2026, ", plan.MaxRanges), MaxLength: MaxList}, 0},
+		"the longest notice in its title":  {Edit{Added: letters(signage.MaxTitle + signage.MaxLongText), MaxLength: MaxPost}, 0},
 		"the longest programme":            {Edit{Added: strings.Repeat(event, signage.MaxEntries), IsBox: true}, 0},
 		"a new line in a file's subtitles": {Edit{Text: subtitles, Added: "\n0:03-0:04 Tak", IsBox: true}, 0},
 		"a paste over a full field":        {Edit{Text: letters(MaxLine), Replaced: letters(MaxLine), Added: letters(MaxLine)}, 0},
@@ -27,7 +27,7 @@ func TestWhatAFieldTakes(t *testing.T) {
 		"a book after a file's subtitles":  {Edit{Text: subtitles, Added: letters(MaxBox), IsBox: true}, MaxBox},
 		"a line too many":                  {Edit{Added: strings.Repeat("\n", MaxBoxLines), IsBox: true}, MaxBoxLines},
 	} {
-		if got := c.edit.Refusal(); got.N != c.limit || IsRefusal(got) != (c.limit > 0) {
+		if got := c.edit.Refusal(); got.N != c.limit || got.Empty() != (c.limit == 0) {
 			t.Errorf("%s: got %v, want the limit %d", name, got, c.limit)
 		}
 	}

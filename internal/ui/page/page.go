@@ -122,6 +122,8 @@ type Block struct {
 	Points   []image.Point // others, which a Spot only shows
 	Days     []Day
 
+	MaxLength int // of a Field of one line that takes more characters than textlimit.MaxLine
+
 	Diary  []DiaryDay
 	Inline bool // a control without a drawn label, on the line of the Toolbar or the control before it
 	Steps  bool // a field in which Up, Down, Page Up and Page Down send Stepped

@@ -46,7 +46,7 @@ type pathEntry struct {
 
 // admit reports whether an edit may be made, and tells the dialog if not.
 func (e *pathEntry) admit(added, replaced string) bool {
-	why := textlimit.Edit{Text: e.Text, Replaced: replaced, Added: added, IsPath: true}.Refusal()
+	why := textlimit.Edit{Text: e.Text, Replaced: replaced, Added: added}.Refusal()
 	if !why.Empty() {
 		e.onRefused(why)
 	}

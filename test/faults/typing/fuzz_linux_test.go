@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
-
-	"okienko/internal/text/textlimit"
 )
 
 // processorTime returns how long this thread has worked on do, however busy the machine is.
@@ -44,7 +42,7 @@ func FuzzTypedText(f *testing.F) {
 	f.Fuzz(func(t *testing.T, reader uint8, head, middle, tail string, bytes uint16) {
 		name := names[int(reader)%len(names)]
 		text := pattern{head, middle, tail}.text(int(bytes))
-		text = text[:min(len(text), textlimit.MaxLine)]
+		text = text[:min(len(text), maxBytes)]
 		took := processorTime(t, func() { readers[name](text) })
 		if isFuzzing && took > maxTime {
 			t.Errorf("%s of %d bytes: took %v, want at most %v", name, len(text), took, maxTime)

@@ -3,8 +3,6 @@ package typing
 import (
 	"runtime"
 	"testing"
-
-	"okienko/internal/text/textlimit"
 )
 
 // allocated counts a reader's work in bytes, which a busy machine does not change.
@@ -21,8 +19,8 @@ func TestWorkGrowsNoFasterThanTheText(t *testing.T) {
 	for _, f := range findings {
 		read := readers[f.reader]
 		read(f.text(100)) // loads the catalogue and the font
-		quarter := allocated(read, f.text(textlimit.MaxLine/4))
-		whole := allocated(read, f.text(textlimit.MaxLine))
+		quarter := allocated(read, f.text(maxBytes/4))
+		whole := allocated(read, f.text(maxBytes))
 		if whole > 8*quarter+spare {
 			t.Errorf("%s of %q: got %d bytes allocated, and %d for a quarter of it, want about four times as many", f.reader, f.pattern, whole, quarter)
 		}

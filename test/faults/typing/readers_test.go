@@ -16,6 +16,9 @@ import (
 	"okienko/office/signage"
 )
 
+// maxBytes is more than any field of one line takes in plain letters.
+const maxBytes = 5000
+
 var today = calendar.Date{Year: 2026, Month: 12, Day: 1}
 
 var readers = map[string]func(text string){

@@ -12,6 +12,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/plaintext"
+	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
@@ -43,6 +44,9 @@ func (pb *workFields) field(id, value string, set func(text string) (fault phras
 		if id != pb.route.editedField || typed.Fault.Key == tooLongKey { // an unfinished date is no mistake while it is typed
 			b.Fault = typed.Fault
 		}
+	}
+	if id == "title" && b.Value == "" {
+		b.MaxLength = textlimit.MaxPost
 	}
 	builder.On(pb.Builder, id, func(t page.Typed) {
 		if shown, _ := pb.Page.Block(id); shown.Today != "" {

@@ -6,6 +6,7 @@ import (
 
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/office/signage"
 )
 
 func TestTooLongAPasteBesideTheFieldsIsRefused(t *testing.T) {
@@ -21,5 +22,13 @@ func TestTooLongAPasteBesideTheFieldsIsRefused(t *testing.T) {
 		title, _ := w.Model.Page().Block("title")
 		text, _ := w.Model.Page().Block("text")
 		equal(t, "message, title and text", []string{w.Model.Page().Line.Text.Key, title.Value, text.Value}, []string{want, "Kasa", ""})
+	}
+}
+
+func TestAnEmptyTitleHasRoomForAWholeNotice(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("new")
+	if title, _ := w.Model.Page().Block("title"); title.MaxLength <= signage.MaxTitle+signage.MaxLongText {
+		t.Errorf("got room for %d characters, want a title and the longest text", title.MaxLength)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/builder"
 	"okienko/office/calendar"
 	"okienko/office/queue"
@@ -38,7 +39,7 @@ func (pb *editorPages) whenForm() {
 			return ok
 		})
 	})
-	except.Half = true
+	except.Half, except.MaxLength = true, textlimit.MaxList
 	if len(when.Except) > 0 {
 		pb.fields.dateHint(except, phrase.Words(pb.office.joinFew(builder.Map(when.Except, pb.office.dayInFull))))
 	}

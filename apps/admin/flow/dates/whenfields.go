@@ -10,6 +10,7 @@ import (
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/builder"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -31,6 +32,7 @@ func nthName(n int) phrase.Text {
 func (pb *pageBuilder) whenFields() {
 	f := &pb.form
 	b := pb.Field(daysID, phrase.T("dates.days"), f.texts[daysID], answer(pb.Model, pb.typeDays))
+	b.MaxLength = textlimit.MaxList
 	if b.Form, b.Hint = true, phrase.T("dates.days_hint"); !pb.storesEntries() {
 		return
 	}

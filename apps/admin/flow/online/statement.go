@@ -92,6 +92,9 @@ func (m Model) savedText(e statementField) string {
 func (pb *pageBuilder) statementField(e statementField) {
 	b := pb.field(e.id, pb.savedText(e))
 	b.Required, b.Half = e.isRequired, e.kind != linkKind && e.id != "contact"
+	if e.kind == linkKind {
+		b.MaxLength = maxLink
+	}
 	if e.kind == dateKind {
 		b.Today = pb.today().String()
 	}

@@ -174,9 +174,10 @@ func (f form) addNote() {
 	if f.edits.Note == "" && (!describe.SeesNotes(f.w, f.ticket) || f.w.CheckRight(sampleNote(f.w)) != nil) {
 		return
 	}
-	f.Field(noteID, phrase.T("desk.do.row_note"), f.edits.Note, func(text string) {
+	b := f.Field(noteID, phrase.T("desk.do.row_note"), f.edits.Note, func(text string) {
 		edit(f.w).Note = f.w.Cut(text, question.MaxNoteBytes)
-	}).Amended = true
+	})
+	b.Amended, b.MaxLength = true, question.MaxNoteBytes
 }
 
 // addHolder asks who really came when the ticket was called. That is saved by itself, since it concerns two tickets.

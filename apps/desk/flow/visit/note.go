@@ -38,6 +38,7 @@ func addNote(w part.Window, f *part.Form) {
 	}
 	b := f.Field(noteID, phrase.T("desk.do.note_along"), w.Question.Note, builder.Setter(&w.Question.Note))
 	b.Amended, b.Fault = true, noteFault(w)
+	b.MaxLength = question.MaxNoteBytes
 }
 
 func noteFault(w part.Window) phrase.Text {

@@ -185,7 +185,7 @@ func (w *Window) entryOf(b page.Block) surface.Entry {
 		spoken.Label = join(", ", spoken.Label, w.say(b.Options[b.Chosen]))
 	}
 	e := surface.Entry{
-		Key: b.ID, Text: b.Value, Version: w.version, Secret: b.Secret, Long: b.Long, Amended: b.Amended,
+		Key: b.ID, Text: b.Value, Version: w.version, Secret: b.Secret, Long: b.Long, Amended: b.Amended, MaxLength: b.MaxLength,
 		Label: spoken.Label, Hint: spoken.Hint, Invalid: !b.Fault.Empty(),
 		Typed: func(text string) {
 			w.choosingKey = b.ID

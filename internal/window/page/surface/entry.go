@@ -17,6 +17,7 @@ type Entry struct {
 	Subject      string // when it changes, the entry forgets its undo history and hides a revealed secret
 	Secret, Long bool   // masked; of several lines
 	Amended      bool   // focus goes to the end of the text, and does not select it
+	MaxLength    int    // see textlimit.Edit
 	Menu         widgets.EditWords
 
 	// For a screen reader.
@@ -48,6 +49,7 @@ func (s *Surface) Entry(r Rect, e Entry) string {
 	stale, input := ed.Version != e.Version && ed.field.Text() != e.Text, ed.field.Focus()
 	ed.Entry = e
 	ed.field.SetEditWords(e.Menu)
+	input.(textlimit.Field).SetMaxLength(e.MaxLength)
 	const edge = 3
 	inside := s.visiblePart(r.Inset(edge, edge))
 	ed.clipped = inside.H < r.H-2*edge-widthTolerance
