@@ -19,7 +19,8 @@ func verifyAtAnyDate(presented, roots []*x509.Certificate, options x509.VerifyOp
 			continue
 		}
 		options.CurrentTime = c.NotAfter
-		if _, err = leaf.Verify(options); err == nil {
+		_, err = leaf.Verify(options)
+		if err == nil {
 			break
 		}
 	}

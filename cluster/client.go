@@ -168,7 +168,8 @@ func (c *Client) handleRemoval(ctx context.Context, err error) bool {
 	if !errors.As(err, &removed) {
 		return false
 	}
-	if removed = CheckRemovedBy(ctx, c.cfg.Identity, c.members, c.register().Machines); removed == nil {
+	removed = CheckRemovedBy(ctx, c.cfg.Identity, c.members, c.register().Machines)
+	if removed == nil {
 		return false
 	}
 	c.cfg.Log.Warn("the office does not speak with this machine any more", "error", removed)

@@ -47,7 +47,8 @@ func (c *coalescingConn) Write(b []byte) (int, error) {
 	if c.held == nil {
 		return c.Conn.Write(b)
 	}
-	if c.held.Write(b); c.held.Len() < maxHeldBytes {
+	c.held.Write(b)
+	if c.held.Len() < maxHeldBytes {
 		return len(b), nil
 	}
 	return len(b), c.flush()

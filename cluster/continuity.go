@@ -53,7 +53,8 @@ func (c *Client) resume(conn *Connection) error {
 	if c.incarnation.Compare(c.cfg.Identity.Incarnation()) < 0 { // a person has chosen another state
 		c.index, c.backed = 0, Progress{}
 	}
-	if c.unconfirmed, c.forked = c.unconfirmed || c.forked, false; c.unconfirmed {
+	c.unconfirmed, c.forked = c.unconfirmed || c.forked, false
+	if c.unconfirmed {
 		c.index = 0
 	}
 	c.resumedAt, c.doubtful, c.withheld = c.index, nil, conn
@@ -84,7 +85,8 @@ func (c *Client) judgeMember(b Beat) (current bool) {
 		c.releaseCommands()
 	}
 	c.forked = c.forked || b.Forked
-	if current = b.Current && c.doubtful == nil && b.Index >= c.index; !current {
+	current = b.Current && c.doubtful == nil && b.Index >= c.index
+	if !current {
 		return false
 	}
 	if c.beforeJump.MissingFrom(c.state) {

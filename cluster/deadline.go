@@ -58,7 +58,8 @@ func (c *Client) Withdraw(ctx context.Context, envelope []byte) (office.Answer, 
 		return office.Answer{}, ErrNoDeadline
 	}
 	e.Deadline = 1 // long past, so the office will not apply it
-	if envelope, err = wire.EncodeEnvelope(e); err != nil {
+	envelope, err = wire.EncodeEnvelope(e)
+	if err != nil {
 		return office.Answer{}, err
 	}
 	return c.Resend(ctx, envelope)

@@ -78,7 +78,8 @@ func newOffice(keys joining.Keys, f Founding, recoveryRecipient string, now time
 	p := joining.Papers{Office: hex.EncodeToString(id[:]), Role: string(machines.Admin), Name: f.Machine, Keeps: true}
 	fail := func(err error) (machines.FoundOffice, joining.Papers, error) { return machines.FoundOffice{}, p, err }
 	var err error
-	if p.Machine, err = joining.MachineID(&keys.Machine.PublicKey); err != nil {
+	p.Machine, err = joining.MachineID(&keys.Machine.PublicKey)
+	if err != nil {
 		return fail(err)
 	}
 	authority, err := joining.NewAuthority(p.Office, now)

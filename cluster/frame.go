@@ -87,7 +87,8 @@ func ReadFrame(r *bufio.Reader, limit int) (Frame, error) {
 	if size > int64(limit) {
 		return Frame{}, fmt.Errorf("a frame of %d bytes is more than is allowed", size)
 	}
-	if f.Body, err = readBody(r, size); err != nil {
+	f.Body, err = readBody(r, size)
+	if err != nil {
 		return Frame{}, err
 	}
 	return f, nil

@@ -123,7 +123,8 @@ func (c *Client) fetchDay(ctx context.Context, date string) (file []byte, namele
 			continue
 		}
 		address = part.Address
-		if file = append(file, part.Bytes...); len(file) == part.Size {
+		file = append(file, part.Bytes...)
+		if len(file) == part.Size {
 			return file, part.Nameless, nil
 		}
 	}

@@ -60,7 +60,8 @@ func (r *Renewal) News(n feed.News) {
 	for _, m := range dialableMembers(nil, &n.State.Machines) {
 		r.members = append(r.members, joining.Address{Machine: m.ID, Address: m.Address})
 	}
-	if r.authorityCount = len(all); r.authorityCount > 0 && !bytes.Equal(r.newestAuthority, all[r.authorityCount-1].Certificate) {
+	r.authorityCount = len(all)
+	if r.authorityCount > 0 && !bytes.Equal(r.newestAuthority, all[r.authorityCount-1].Certificate) {
 		r.newestAuthority, r.newestSeenAt = bytes.Clone(all[r.authorityCount-1].Certificate), time.Now()
 	}
 }

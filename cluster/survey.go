@@ -151,7 +151,8 @@ func AwaitLeader(ctx context.Context, id *Identity, members []Member) (found map
 		if ctx.Err() != nil && found != nil {
 			return found, false
 		}
-		if found = next; Works(found) || RunsTwice(found) || !HasQuorum(found) || time.Now().After(until) {
+		found = next
+		if Works(found) || RunsTwice(found) || !HasQuorum(found) || time.Now().After(until) {
 			return found, Works(found)
 		}
 	}

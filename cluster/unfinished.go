@@ -78,7 +78,8 @@ func RenewUnfinished(folder joining.Folder) (recovery string, err error) {
 		return "", err
 	}
 	u.Begin.Recovery = recoveryRecipient
-	if u.Begin.Authority.Sealed, err = authority.SealKey(keys.Recipient, recoveryRecipient); err != nil {
+	u.Begin.Authority.Sealed, err = authority.SealKey(keys.Recipient, recoveryRecipient)
+	if err != nil {
 		return "", err
 	}
 	return joining.PrintedRecoveryKey(recovery), saveUnfinished(folder, u)

@@ -90,7 +90,8 @@ func (i *Identity) RecordWork(ctx context.Context, works func() bool, log *slog.
 		ended = ctx.Err() != nil
 		spell := record.update(works(), i.Incarnation().Machine, i.now().Round(0))
 		due := ended || !spell.Open || spell.Until.Sub(savedUntil).Abs() >= workSaveInterval
-		if spell.Open = false; !due || !spell.isLong() || spell.Until.Equal(savedUntil) {
+		spell.Open = false
+		if !due || !spell.isLong() || spell.Until.Equal(savedUntil) {
 			continue
 		}
 		savedUntil = spell.Until
@@ -103,7 +104,8 @@ func (i *Identity) RecordWork(ctx context.Context, works func() bool, log *slog.
 func (w *workRecord) update(works bool, origin string, now time.Time) Spell {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.last.Open = works; !works {
+	w.last.Open = works
+	if !works {
 		return w.last
 	}
 	if w.last.Origin != origin || now.Sub(w.last.Until).Abs() > maxSpellGap {

@@ -93,7 +93,8 @@ func (c clockCorrection) shiftValue(v reflect.Value) {
 func (c clockCorrection) shiftTicket(v reflect.Value) {
 	t := v.Addr().Interface().(*queue.Ticket)
 	waitsFromBooked, due := t.CameEarly && t.Reference == t.Booked, t.Joined.Due
-	if c.shiftFields(v); waitsFromBooked {
+	c.shiftFields(v)
+	if waitsFromBooked {
 		t.Reference = t.Booked
 	}
 	t.Joined.Due = due // it follows from the booked time

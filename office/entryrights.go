@@ -141,7 +141,8 @@ func addsClosedHours(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bo
 				s := day.Service(id)
 				return s.IsOnDuty() && s.Planned.Outside(s.Building).Outside(p.On(date).Service(id).Planned).Valid()
 			}
-			if compared++; compared > maxComparedDays || slices.ContainsFunc(day.Entries(), mayPassBuilding) && slices.ContainsFunc(services, adds) {
+			compared++
+			if compared > maxComparedDays || slices.ContainsFunc(day.Entries(), mayPassBuilding) && slices.ContainsFunc(services, adds) {
 				return true
 			}
 		}

@@ -217,7 +217,8 @@ func (s Step) Events() []queue.Event { return s.AppendEvents(nil) }
 
 // AppendEvents appends the step's Events to events.
 func (s Step) AppendEvents(events []queue.Event) []queue.Event {
-	if events = append(events, s.Woken...); s.Repeat {
+	events = append(events, s.Woken...)
+	if s.Repeat {
 		return events
 	}
 	return append(events, s.Answer.Events...)

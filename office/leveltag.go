@@ -44,7 +44,8 @@ func (cache finderCache) finderFor(t reflect.Type) levelFinder {
 	if t.Kind() != reflect.Pointer && t.Implements(reflect.TypeFor[leveled]()) {
 		parts = append(parts, func(v reflect.Value) int { return v.Interface().(leveled).FeatureLevel() })
 	}
-	if cache[t] = nil; len(parts) > 0 {
+	cache[t] = nil
+	if len(parts) > 0 {
 		cache[t] = func(v reflect.Value) (level int) {
 			for _, find := range parts {
 				level = max(level, find(v))

@@ -171,12 +171,14 @@ func (s *State) run(c Command, step *Step) {
 	switch c := c.(type) {
 	case queue.IssueTicket:
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
-		if step.Answer.Refusal = s.checkCutoff(c, step.At); step.Answer.Refusal == nil {
+		step.Answer.Refusal = s.checkCutoff(c, step.At)
+		if step.Answer.Refusal == nil {
 			_, step.Answer.Events, step.Answer.Refusal = s.Queue.Apply(c, step.At)
 		}
 	case queue.IssueToPhone:
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
-		if step.Answer.Refusal = s.checkPhoneTicket(c, step.At); step.Answer.Refusal == nil {
+		step.Answer.Refusal = s.checkPhoneTicket(c, step.At)
+		if step.Answer.Refusal == nil {
 			_, step.Answer.Events, step.Answer.Refusal = s.Queue.Apply(c, step.At)
 		}
 	case queue.Command:

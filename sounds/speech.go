@@ -86,7 +86,8 @@ func amplify(mono []float32, factor float32) (limited bool) {
 	gains := make([]float32, len(mono))
 	gain, step := factor, factor/float32(framesIn(limiterRelease))
 	for i, v := range mono {
-		if gain = min(factor, gain+step); abs(v)*gain > maxSample {
+		gain = min(factor, gain+step)
+		if abs(v)*gain > maxSample {
 			gain, limited = maxSample/abs(v), true
 		}
 		gains[i] = gain

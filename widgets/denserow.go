@@ -31,7 +31,8 @@ func columnsOf(views []LineView) (c denseColumns) {
 		case v.Letter != "" || v.Sign != NoIcon:
 			c.number = max(c.number, denseSign+denseGap)
 		}
-		if c.end = max(c.end, end); v.Detail == "" {
+		c.end = max(c.end, end)
+		if v.Detail == "" {
 			c.textAlone = max(c.textAlone, text)
 		} else {
 			c.text, c.detail = max(c.text, text), max(c.detail, measure(v.Detail, denseDetail, v.Icon != NoIcon)+denseGap)

@@ -62,7 +62,8 @@ func (c *Chart) places(f plot.Frame[float32], height float32) {
 	set := TextStyle{Size: chartText, Colour: Ink, Align: fyne.TextAlignCenter}
 	for i := 0; i < len(c.view.Labels); i += every {
 		middle := f.Middle(i)
-		if left := middle - widest/2 - 4; middle+widest/2 <= f.X+f.W+chartPad/2 {
+		left := middle - widest/2 - 4
+		if middle+widest/2 <= f.X+f.W+chartPad/2 {
 			c.pen.text(c.view.Labels[i], set, c.palette, area{left, f.Y + f.H + 4, widest + 8, height})
 		}
 	}

@@ -117,7 +117,8 @@ func (s *Sheet) CreateRenderer() fyne.WidgetRenderer {
 
 // FocusGained shows the cursor.
 func (s *Sheet) FocusGained() {
-	if s.focused = true; s.cursor < 0 && len(s.rows) > 0 {
+	s.focused = true
+	if s.cursor < 0 && len(s.rows) > 0 {
 		s.cursor = s.top
 	}
 	s.Refresh()

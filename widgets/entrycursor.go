@@ -136,7 +136,8 @@ func (e *entry) move(do func()) {
 	do()
 	e.hiddenSpaces = 0
 	if at := e.CursorTextOffset(); afterLastSpace([]rune(e.Text), at+1) {
-		if e.moveCursorTo(at + 1); e.hiddenSpaces == 0 {
+		e.moveCursorTo(at + 1)
+		if e.hiddenSpaces == 0 {
 			e.moveCursorTo(at)
 		}
 	}
@@ -201,7 +202,8 @@ func (e *entry) holdChanges() func() {
 	changed, before := e.OnChanged, e.Text
 	e.OnChanged = nil
 	return func() {
-		if e.OnChanged = changed; changed != nil && e.Text != before {
+		e.OnChanged = changed
+		if changed != nil && e.Text != before {
 			changed(e.Text)
 		}
 	}
@@ -212,7 +214,8 @@ func (e *entry) erase(from, to caret) {
 	if from.shown < to.shown {
 		e.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyDelete})
 	}
-	if e.unselect(); from == to {
+	e.unselect()
+	if from == to {
 		return
 	}
 	if to.hidden > 0 {

@@ -83,7 +83,8 @@ func (t *ListTabs) focus(on bool) {
 
 // KeyDown selects the adjacent tab on Left or Right, and forwards other keys to Keys.
 func (t *ListTabs) KeyDown(e *fyne.KeyEvent) {
-	switch i := t.selectedIndex(); e.Name {
+	i := t.selectedIndex()
+	switch e.Name {
 	case fyne.KeyLeft:
 		t.choose(i - 1)
 	case fyne.KeyRight:

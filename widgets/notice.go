@@ -96,7 +96,8 @@ func (n *NoticeBand) paint(p Palette) {
 		icon = n.view.Icon
 	}
 	n.body.FillColor, n.body.StrokeColor, n.body.StrokeWidth = p[c.fill], p[c.border], borderWidth(p)
-	if n.body.CornerRadius = buttonRadius; n.view.Compact {
+	n.body.CornerRadius = buttonRadius
+	if n.view.Compact {
 		n.body.CornerRadius, n.body.StrokeWidth = compactRadius, thinBorder(p)
 	}
 	n.glyph.Set(icon, c.foreground)

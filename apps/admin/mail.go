@@ -16,7 +16,8 @@ import (
 func (m *manager) checkMail(ctx context.Context, c online.CheckMail) online.MailChecked {
 	if c.KeyFile != "" {
 		var p *mail.Problem
-		if c.Server.OAuth.Client, c.Password, p = readGoogleKey(c.KeyFile); p != nil {
+		c.Server.OAuth.Client, c.Password, p = readGoogleKey(c.KeyFile)
+		if p != nil {
 			return online.MailChecked{Tag: c.Tag, Why: checkFailureKey(p.Code, nil), Detail: p.Detail}
 		}
 	}

@@ -22,7 +22,8 @@ func (m *manager) planWeek(ctx context.Context, w nextweek.Work) {
 			return isObsolete || ctx.Err() != nil
 		}
 		var isComplete bool
-		if done.Week, isComplete = staffing.Plan(w.Request); !isComplete {
+		done.Week, isComplete = staffing.Plan(w.Request)
+		if !isComplete {
 			return
 		}
 	}

@@ -58,7 +58,8 @@ func failureKey(err error, noAnswerKey string) string {
 // sendOrder has a member pass an order to a program. It returns the reply, or the catalogue key of a failure.
 func (m *manager) sendOrder(ctx context.Context, o computers.Order) (data []byte, why string) {
 	var r remote.Result
-	if why = m.askAt(ctx, o.Via, cluster.AboutOrder, o.Order, &r); why == "" && !r.Done {
+	why = m.askAt(ctx, o.Via, cluster.AboutOrder, o.Order, &r)
+	if why == "" && !r.Done {
 		why = "refusal.failed"
 	}
 	return r.Data, why

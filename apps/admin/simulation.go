@@ -15,7 +15,8 @@ func (m *manager) beginSimulation(ctx context.Context, run simulation.Run) {
 	m.endSimulation()
 	ctx, m.cancelSimulation = context.WithCancel(ctx)
 	go func() {
-		if result := m.simulate(ctx, run); ctx.Err() == nil {
+		result := m.simulate(ctx, run)
+		if ctx.Err() == nil {
 			m.loop.Send(result)
 		}
 	}()
@@ -49,7 +50,8 @@ func (m *manager) simulate(ctx context.Context, run simulation.Run) (result simu
 		Present: &run.Present, Changed: &run.Changed, Zone: run.Zone,
 		Progress: half(50), Cancelled: func() bool { return ctx.Err() != nil },
 	}
-	if q.Days, result.Missing, result.Why = m.workingDays(ctx, rehearsal.Days, half(0)); result.Why == "" {
+	q.Days, result.Missing, result.Why = m.workingDays(ctx, rehearsal.Days, half(0))
+	if result.Why == "" {
 		result.Report, _ = rehearsal.Run(q)
 	}
 	return result

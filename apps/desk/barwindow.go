@@ -47,7 +47,8 @@ func (b *barWindow) create() {
 	b.window.(desktop.Window).RequestAlwaysOnTop()
 	native.ShowPrepared(b.window, b.view.Content(), func() { // or a window manager would give a new window the keyboard
 		var err error
-		if b.overlay, err = overlay.Make(b.window); err != nil {
+		b.overlay, err = overlay.Make(b.window)
+		if err != nil {
 			b.log.Warn("a click on the bar will take the keyboard", "error", err)
 		}
 	})

@@ -93,7 +93,8 @@ func (k *systemKeys) onResults(wants []hotkey.Want, results []hotkey.Result) {
 	var held globalkeys.KeysHeld
 	var given globalkeys.KeysGiven
 	for job, r := range results {
-		if held[job], given[job] = holdOf(r.Err), r.Name; r.Err != nil && wants[job].Key != (shortcut.Key{}) {
+		held[job], given[job] = holdOf(r.Err), r.Name
+		if r.Err != nil && wants[job].Key != (shortcut.Key{}) {
 			k.shell.Log.Warn("a system-wide key does not work", "key", wants[job].Key.String(), "error", r.Err)
 		}
 	}

@@ -279,7 +279,8 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 	case flow.ComeForward:
 		d.raise()
 	case attention.Signal:
-		if d.signals.show(i); i.Chimes {
+		d.signals.show(i)
+		if i.Chimes {
 			d.bell.Chime()
 		}
 	case attention.Withdraw:

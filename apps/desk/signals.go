@@ -36,7 +36,8 @@ func (s *signals) show(i attention.Signal) {
 
 func (s *signals) withdraw(topic attention.Topic) {
 	s.slots[topic].Set(notify.Message{})
-	if delete(s.shown, topic); len(s.shown) == 0 {
+	delete(s.shown, topic)
+	if len(s.shown) == 0 {
 		fyne.Do(s.window.endAttention)
 	}
 }

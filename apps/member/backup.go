@@ -101,7 +101,8 @@ func compareCopy(path, copied string) error {
 		}
 		sum := sha256.New()
 		_, err = io.Copy(sum, in)
-		if err = errors.Join(err, in.Close()); err != nil {
+		err = errors.Join(err, in.Close())
+		if err != nil {
 			return fmt.Errorf("the backup was made, and its copy was not proven: %w", err)
 		}
 		sums[i] = sum.Sum(nil)

@@ -81,7 +81,8 @@ func installedServices() ([]string, error) {
 
 // prepareFolder makes a service's folder. The web program's gets a machine file, unless it has one.
 func prepareFolder(name string) error {
-	switch folder := folderOf(name); {
+	folder := folderOf(name)
+	switch {
 	case name == memberService && !hasWindows():
 		return shareFolder(folder, memberAccess)
 	case name != webService:
@@ -145,7 +146,8 @@ func prepareServiceFolders() error {
 			return fmt.Errorf("%s: %w", one[0], err)
 		}
 	}
-	if key, _, err = registry.CreateKey(registry.LOCAL_MACHINE, madeKey, registry.READ); err != nil {
+	key, _, err = registry.CreateKey(registry.LOCAL_MACHINE, madeKey, registry.READ)
+	if err != nil {
 		return err
 	}
 	return key.Close()

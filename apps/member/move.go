@@ -91,7 +91,8 @@ func (c *installedComputer) takeOver(ctx context.Context, own config.Machine, ca
 	if err := machinefile.Write(file, settingsText(s)); err != nil {
 		return err
 	}
-	if m, err = config.ReadMachine(file); err != nil {
+	m, err = config.ReadMachine(file)
+	if err != nil {
 		return err
 	}
 	c.offerMu.Lock()
@@ -127,7 +128,8 @@ func checkBackupFolder(dir, machine string) error {
 	for _, e := range entries {
 		if strings.Contains(e.Name(), machine) {
 			f, openErr := os.Open(filepath.Join(dir, e.Name()))
-			if err = cmp.Or(err, openErr); openErr == nil {
+			err = cmp.Or(err, openErr)
+			if openErr == nil {
 				f.Close()
 			}
 		}
@@ -162,7 +164,8 @@ func (c *installedComputer) finishMove() error {
 	var err error
 	if joining.Belongs(data) { // of a machine that was removed
 		var kept string
-		if kept, err = joining.SetAside(data, time.Now()); err == nil {
+		kept, err = joining.SetAside(data, time.Now())
+		if err == nil {
 			err = vault.Erase(kept)
 		}
 	}
@@ -171,7 +174,8 @@ func (c *installedComputer) finishMove() error {
 			err = errors.Join(err, failed)
 		}
 	}
-	if err = errors.Join(err, os.RemoveAll(data)); err == nil { // it has only logs
+	err = errors.Join(err, os.RemoveAll(data))
+	if err == nil { // it has only logs
 		err = errors.Join(durable.Rename(c.arrivedMachine().Data, data), durable.SyncFolder(c.home))
 	}
 	if err != nil {

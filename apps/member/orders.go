@@ -91,7 +91,8 @@ func (c *installedComputer) changeMachine(ctx context.Context, call *accounts.Ca
 	case o.Do == accounts.ReadBackup:
 		return sendBackup(call)
 	}
-	if ctx, err = call.Receive(ctx, c.receivedDir()); err != nil {
+	ctx, err = call.Receive(ctx, c.receivedDir())
+	if err != nil {
 		return err
 	}
 	if o.Do == accounts.Rejoin {

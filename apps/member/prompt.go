@@ -79,7 +79,8 @@ func readText(in io.Reader, isComplete func(string) bool) (string, error) {
 		if err != nil || isComplete(strings.Join(lines[max(0, len(lines)-maxLines):], "\n")+"\n") {
 			break
 		}
-		if empty++; strings.TrimSpace(line) != "" {
+		empty++
+		if strings.TrimSpace(line) != "" {
 			empty = 0
 		}
 	}

@@ -70,7 +70,8 @@ func readSettings(file string) (settings, error) {
 }
 
 func (s *settings) loadIdentity() (err error) {
-	if s.identity, s.credentials, err = identity.Load(&s.machine); err != nil {
+	s.identity, s.credentials, err = identity.Load(&s.machine)
+	if err != nil {
 		return identityFault(s.machine, s.credentials.Folder, err)
 	}
 	return nil
@@ -125,7 +126,8 @@ func configure(file string) (settings, member.Config, error) {
 		err = c.FromFolder(joining.Folder(s.machine.Identity))
 		return s, c, err
 	}
-	if c.Authority, err = cluster.LoadAuthority(s.machine.Keys); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	c.Authority, err = cluster.LoadAuthority(s.machine.Keys)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		c.Log.Warn("office.key is not used", "error", err)
 	}
 	err = c.UseCredentials(s.credentials)

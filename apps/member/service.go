@@ -52,7 +52,8 @@ func serve(flags *flag.FlagSet) func(context.Context, string) error {
 		if file != "" {
 			s.args = []string{file}
 		}
-		if s.self, err = os.Executable(); err != nil {
+		s.self, err = os.Executable()
+		if err != nil {
 			return err
 		}
 		ctx = replaced.Until(ctx, s.self)
@@ -87,7 +88,8 @@ func (s *installedService) run(ctx context.Context) {
 	for lastLogged := ""; ctx.Err() == nil; {
 		pause, err := s.step(ctx)
 		if err != nil && ctx.Err() == nil {
-			if pause = serviceIdlePause; err.Error() != lastLogged {
+			pause = serviceIdlePause
+			if err.Error() != lastLogged {
 				lastLogged = err.Error()
 				s.log.Warn("the service waits, and tries again", "error", err)
 			}

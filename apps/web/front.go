@@ -49,10 +49,12 @@ var authorityTransport http.RoundTripper = proxy.Use(&http.Transport{IdleConnTim
 func openFront(file string, m config.Machine, log *slog.Logger) (f *front, err error) {
 	f = &front{file: file, web: *m.Web, store: managerSettingsFile(m.Data), log: log, echoSecret: rand.Text()}
 	f.keeper = certify.Open(m.Data, authorityTransport, log)
-	if f.managerSettings, err = f.store.Load(); err != nil {
+	f.managerSettings, err = f.store.Load()
+	if err != nil {
 		log.Error("the manager's settings are lost: enter them again under Online", "error", err)
 	}
-	if f.sealingKey, _, err = joining.NewSealingKey(); err == nil && f.web.SetsServing {
+	f.sealingKey, _, err = joining.NewSealingKey()
+	if err == nil && f.web.SetsServing {
 		f.server, err = listen(&f.web, nil, f.keeper, log)
 	}
 	return f, err
@@ -94,7 +96,8 @@ func (f *front) serve() {
 	f.pages.Configure(w.Proxies, site.Statement(w.Statement))
 	if f.server == nil {
 		var err error
-		if f.server, err = listen(&w, pair, f.keeper, f.log); err != nil {
+		f.server, err = listen(&w, pair, f.keeper, f.log)
+		if err != nil {
 			if f.problem.Detail != err.Error() {
 				f.log.Error("the pages are not served", "error", err)
 			}
@@ -106,7 +109,8 @@ func (f *front) serve() {
 		f.servePlain(w.ACME)
 	}
 	f.keeper.Want(w.ACME) // only now, since the authority will connect to the port
-	if s := f.server; f.stop == nil {
+	s := f.server
+	if f.stop == nil {
 		ctx, stop := context.WithCancel(context.Background())
 		f.stop, f.problem = stop, remote.Problem{}
 		f.serving.Go(func() { f.onServerEnded(s, s.serve(ctx, f.pages)) })

@@ -87,7 +87,8 @@ func openNotifier(m config.Machine, log *slog.Logger) *notify.Notifier {
 }
 
 func (l *link) loadIdentity() (err error) {
-	if l.identity, l.credentials, err = identity.Load(&l.machine); err != nil {
+	l.identity, l.credentials, err = identity.Load(&l.machine)
+	if err != nil {
 		return fmt.Errorf("%w. Make the keys with \"okienko-member keys\" where office.key is, or join by a code", err)
 	}
 	if role := l.identity.Self().Role; role != machines.Web {
@@ -149,7 +150,8 @@ func (l *link) status() remote.Status {
 // statusOf names the end of an automatic certificate only while renewing it fails: a short one always ends soon.
 func statusOf(r remote.WebReport) remote.Status {
 	s := remote.Status{Program: program, CertificateEnds: r.Certificate.Ends, PortClosed: r.Problem.Some(), StatementDate: r.Statement.Date()}
-	if o := r.Ordering; r.Serving.Automatic.Name != "" {
+	o := r.Ordering
+	if r.Serving.Automatic.Name != "" {
 		s.Ordering = fmt.Sprint(o.Held, o.Problem.Key, o.Next.Unix(), o.NoHTTP != "")
 		if o.Held && !o.Problem.Some() {
 			s.CertificateEnds = time.Time{}

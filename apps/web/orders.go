@@ -43,7 +43,8 @@ func (l *link) onOrder(ctx context.Context, o remote.Order) (data []byte, done b
 		data, err = websetup.Sign(l.front.report(), l.identity.Proof().Pair)
 	case remote.ChangeWeb:
 		var c remote.WebChange
-		if c, err = websetup.Open(o.Text, l.front.sealingKey); err == nil {
+		c, err = websetup.Open(o.Text, l.front.sealingKey)
+		if err == nil {
 			data, err = json.Marshal(l.front.change(ctx, c))
 		}
 	}

@@ -122,7 +122,8 @@ func (f Folder) Prune(zone *time.Location) error {
 	for _, old := range Superfluous(list, zone) {
 		err = errors.Join(err, os.Remove(old.Path))
 	}
-	if err = errors.Join(err, f.pruneMedia()); err != nil {
+	err = errors.Join(err, f.pruneMedia())
+	if err != nil {
 		return fmt.Errorf("remove old backups: %w", err)
 	}
 	return nil

@@ -24,7 +24,8 @@ func (w *throttledWriter) Write(b []byte) (int, error) {
 		return 0, err
 	}
 	n, err := w.file.Write(b)
-	if w.unsyncedBytes += n; err == nil && w.pace > 0 && w.unsyncedBytes >= pauseAfterBytes {
+	w.unsyncedBytes += n
+	if err == nil && w.pace > 0 && w.unsyncedBytes >= pauseAfterBytes {
 		err = w.pause()
 	}
 	return n, err

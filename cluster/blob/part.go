@@ -92,7 +92,8 @@ func (p *part) add(packed []byte) error {
 	if err := writeBlock(p.file, packed); err != nil {
 		return err
 	}
-	if p.next++; p.next%chunksPerSync == 0 {
+	p.next++
+	if p.next%chunksPerSync == 0 {
 		return p.file.Sync()
 	}
 	return nil

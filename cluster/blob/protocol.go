@@ -99,7 +99,8 @@ func (r *fileReader) read(address manifest.Sum, want uint32) (b []byte, err erro
 		return nil, nil
 	}
 	for ; r.next <= int(want); r.next++ {
-		if b, err = readBlock(r.file, maxPacked); err != nil {
+		b, err = readBlock(r.file, maxPacked)
+		if err != nil {
 			return nil, err
 		}
 	}

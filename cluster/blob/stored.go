@@ -15,10 +15,12 @@ func readStored(stored io.Reader, address manifest.Sum, to io.Writer) error {
 	m, err := readManifest(stored, address)
 	for i := 0; i < len(m.Chunks) && err == nil; i++ {
 		var packed, chunk []byte
-		if packed, err = readBlock(stored, maxPacked); err != nil {
+		packed, err = readBlock(stored, maxPacked)
+		if err != nil {
 			break
 		}
-		if chunk, err = unpack(m, i, packed); err == nil {
+		chunk, err = unpack(m, i, packed)
+		if err == nil {
 			_, err = to.Write(chunk)
 		}
 	}

@@ -35,7 +35,8 @@ func Machine(t testing.TB) *Formed {
 	f := &Formed{T: t, Dir: t.TempDir(), Address: loopback.Address()}
 	f.Folder = joining.FolderIn(f.Dir)
 	var err error
-	if f.Keys, err = f.Folder.Keys(); err != nil {
+	f.Keys, err = f.Folder.Keys()
+	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(f.Stop)
@@ -74,7 +75,8 @@ func (f *Formed) Start() {
 		f.Tune(&c)
 	}
 	var err error
-	if f.Member, err = member.Open(c); err != nil {
+	f.Member, err = member.Open(c)
+	if err != nil {
 		f.T.Fatal(err)
 	}
 }

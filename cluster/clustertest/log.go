@@ -39,7 +39,8 @@ func (o *Office) Entries(last func(office.Envelope) bool) []office.Envelope {
 			o.T.Fatal(err)
 		}
 		for _, e := range batch {
-			if seen = append(seen, e); last(e) {
+			seen = append(seen, e)
+			if last(e) {
 				return seen
 			}
 		}

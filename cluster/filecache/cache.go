@@ -129,7 +129,8 @@ func (c *Cache) borrow(f signage.File, address manifest.Sum) (giveBack func()) {
 	return func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		if c.borrowed[address]--; c.borrowed[address] > 0 {
+		c.borrowed[address]--
+		if c.borrowed[address] > 0 {
 			return
 		}
 		delete(c.borrowed, address)

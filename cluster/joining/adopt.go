@@ -77,7 +77,8 @@ func (f Folder) KeysForWindows(p Papers) (KeyFiles, error) {
 	}
 	files, err := f.Windows().KeyFiles()
 	if err == nil && files.checkMatch(windowKeys, leaf) != nil {
-		if files.Pass, err = IssuePass(ownKey, &windowKeys.Machine.PublicKey); err == nil {
+		files.Pass, err = IssuePass(ownKey, &windowKeys.Machine.PublicKey)
+		if err == nil {
 			err = durable.WriteFile(f.Windows().path(passFile), files.Pass, 0o600)
 		}
 	}

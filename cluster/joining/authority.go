@@ -57,7 +57,8 @@ func NewAuthority(office string, now time.Time) (Authority, error) {
 // one.
 func (a Authority) Succeed(now time.Time) (next Authority, cross *x509.Certificate, err error) {
 	office := a.Office()
-	if next, err = NewAuthority(office, now); err != nil {
+	next, err = NewAuthority(office, now)
+	if err != nil {
 		return Authority{}, nil, err
 	}
 	template := authorityTemplate(office, now)

@@ -138,7 +138,8 @@ func (n Newcomer) Renew(ctx context.Context, authorities [][]byte, addresses ...
 		if err != nil {
 			return Papers{}, err
 		}
-		if req.Bound, err = signPossession(n.Key, bound, req.Request); err != nil {
+		req.Bound, err = signPossession(n.Key, bound, req.Request)
+		if err != nil {
 			return Papers{}, err
 		}
 		if _, err := send(c, kindRenew, req); err != nil {

@@ -23,7 +23,8 @@ func (m *Member) newBackups() *backups.Maker {
 }
 
 func (m *Member) stateToBackUp() (index, term uint64, state []byte, err error) {
-	if index, state, err = m.fsm.backupState(); err == nil {
+	index, state, err = m.fsm.backupState()
+	if err == nil {
 		m.eraser.Renew() // or the backup would lack days whose names were just erased
 		term, err = m.store.TermOf(index)
 	}

@@ -31,7 +31,8 @@ func (c *Config) FromFolder(folder joining.Folder) error {
 	if err := c.UseCredentials(cluster.Credentials{Folder: folder}); err != nil {
 		return err
 	}
-	if c.Found, err = cluster.FoundingIn(folder); err != nil {
+	c.Found, err = cluster.FoundingIn(folder)
+	if err != nil {
 		return err
 	}
 	c.Joined, c.Sealing = c.Found == nil, identity.SealingKey()

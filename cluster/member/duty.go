@@ -57,7 +57,8 @@ func (m *Member) doDuties(ctx context.Context) {
 		}
 		if m.isCurrent() {
 			levelBefore := m.fsm.level()
-			if m.submitDueDuties(ctx); m.fsm.level() > levelBefore {
+			m.submitDueDuties(ctx)
+			if m.fsm.level() > levelBefore {
 				m.submitDueDuties(ctx) // a plan may have waited for the level, as that of a new office does
 			}
 		}

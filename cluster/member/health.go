@@ -67,7 +67,8 @@ func probeDisk(dir string) (time.Duration, error) {
 func (d *diskLatency) add(took time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.flushes = append(d.flushes, took); len(d.flushes) > maxLatencySamples {
+	d.flushes = append(d.flushes, took)
+	if len(d.flushes) > maxLatencySamples {
 		d.flushes = d.flushes[1:]
 	}
 }

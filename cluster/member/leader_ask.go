@@ -55,7 +55,8 @@ func (m *Member) regainEntries(ctx context.Context) {
 		switch {
 		case err != nil:
 		case m.caughtUp(end):
-			if m.overtaken.clear(); m.store.LostUpTo() != (logpos.Position{}) {
+			m.overtaken.clear()
+			if m.store.LostUpTo() != (logpos.Position{}) {
 				m.store.ClearLoss(end)
 				m.cfg.Log.Info("this member has all of the log that any member has", "last", end.Index, "term", end.Term)
 			}
@@ -145,7 +146,8 @@ func (m *Member) startupRaftConfig() (*raft.Config, error) {
 	c := m.raftConfig()
 	ask, err := m.mustAskOthers()
 	m.forks.Load(m.cfg.Dir, m.cfg.Identity.Incarnation().Number, ask)
-	if m.electionsSuspended.Store(ask); ask {
+	m.electionsSuspended.Store(ask)
+	if ask {
 		c.HeartbeatTimeout, c.ElectionTimeout = endlessTimeout, endlessTimeout
 		m.loneStart = &loneStart{}
 		m.loneStart.term = m.store.Term()

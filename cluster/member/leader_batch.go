@@ -43,7 +43,8 @@ func (m *Member) batchLoop(ctx context.Context) {
 	var batch []submission
 	defer func() { m.retryAll(batch) }()
 	for underWay := 0; ; {
-		if batch = gather(m.incoming, batch, underWay); len(batch) == 0 {
+		batch = gather(m.incoming, batch, underWay)
+		if len(batch) == 0 {
 			select {
 			case <-ctx.Done():
 				return
@@ -129,7 +130,8 @@ func (m *Member) encodeEntry(batch []submission) (entry []byte, sent, rest []sub
 			s.answer.reject(err.Error())
 			continue
 		}
-		if size += len(b); size > maxBatchBytes && len(encoded) > 0 {
+		size += len(b)
+		if size > maxBatchBytes && len(encoded) > 0 {
 			rest = batch[i:]
 			break
 		}

@@ -118,7 +118,8 @@ func (s *peerStatus) countMiss() {
 	if s.misses == 0 {
 		s.firstMissAt = time.Now()
 	}
-	if s.misses++; !s.healthySince.IsZero() && !s.health.Unled {
+	s.misses++
+	if !s.healthySince.IsZero() && !s.health.Unled {
 		s.misses = 0
 	}
 }
@@ -166,7 +167,8 @@ func (c *control) probeOutcome(id string) (missed bool, silent time.Duration) {
 	if s == nil {
 		return true, 0
 	}
-	if silent = time.Since(s.hadLeaderAt); silent < silenceTimeout {
+	silent = time.Since(s.hadLeaderAt)
+	if silent < silenceTimeout {
 		silent = 0
 	}
 	return s.healthySince.IsZero() || s.health.Unled, silent
@@ -199,7 +201,8 @@ func (c *control) clocks() map[string]clock.Reading {
 	defer c.mu.Unlock()
 	all := make(map[string]clock.Reading)
 	for id, s := range c.peers {
-		if h := &s.health; !s.healthySince.IsZero() {
+		h := &s.health
+		if !s.healthySince.IsZero() {
 			// Earlier releases do not count a clock that was set as running.
 			all[id] = clock.Reading{Ahead: s.clockAhead, KeptRunning: h.ClockRan || h.ClockSetBack, WasSetBack: h.ClockSetBack}
 		}

@@ -126,22 +126,27 @@ func Open(cfg Config) (*Member, error) {
 	m.clock = clock.New(cfg.Clock, cfg.Rehearsal.OwnTime)
 	m.ctx, m.cancel = context.WithCancel(context.Background())
 	var err error
-	if m.store, err = openStore(cfg, m.storeFailed); err != nil {
+	m.store, err = openStore(cfg, m.storeFailed)
+	if err != nil {
 		return nil, err
 	}
-	if m.blobs, err = openBlobs(cfg); err != nil {
+	m.blobs, err = openBlobs(cfg)
+	if err != nil {
 		m.store.Close()
 		return nil, err
 	}
-	if m.media, err = m.openMedia(); err != nil {
+	m.media, err = m.openMedia()
+	if err != nil {
 		m.store.Close()
 		return nil, fault.Storage(cfg.Dir, err)
 	}
-	if m.contacts, err = m.openContacts(); err != nil {
+	m.contacts, err = m.openContacts()
+	if err != nil {
 		m.store.Close()
 		return nil, fault.Storage(cfg.Dir, err)
 	}
-	if m.summaries, err = openSummaries(cfg); err != nil {
+	m.summaries, err = openSummaries(cfg)
+	if err != nil {
 		m.store.Close()
 		return nil, err
 	}
@@ -155,7 +160,8 @@ func Open(cfg Config) (*Member, error) {
 		Dir: cfg.Dir, Round: cfg.Rehearsal.OutagesEvery, Programs: m.programs.List, ReportBackups: m.backups.Report,
 		Outside: mail.Outside{Web: cfg.Rehearsal.Messages, Dial: cfg.Identity.Via().Dial},
 	})
-	if m.port, err = openPort(cfg); err != nil {
+	m.port, err = openPort(cfg)
+	if err != nil {
 		m.summaries.Close()
 		m.store.Close()
 		return nil, err

@@ -121,7 +121,8 @@ type keyAdmission struct {
 
 // certify gets the office's key from any member, and signs this machine's certificate with it.
 func (a *keyAdmission) certify(ctx context.Context) (err error) {
-	if a.secret, _, err = joining.ParseRecoveryKey(a.Key); err != nil {
+	a.secret, _, err = joining.ParseRecoveryKey(a.Key)
+	if err != nil {
 		return err
 	}
 	n := joining.Newcomer{Level: office.Level, Version: a.Version}
@@ -145,7 +146,8 @@ func (a *keyAdmission) certify(ctx context.Context) (err error) {
 		Office: register.Office, Role: string(machines.Admin), Name: a.Name, Keeps: true,
 		Authorities: register.Authorities, Members: register.Members,
 	}
-	if p.Machine, err = joining.MachineID(&keys.Machine.PublicKey); err != nil {
+	p.Machine, err = joining.MachineID(&keys.Machine.PublicKey)
+	if err != nil {
 		return err
 	}
 	cert, err := authority.Issue(&keys.Machine.PublicKey, joining.Subject{Machine: p.Machine, Role: p.Role, Office: p.Office}, time.Now())
@@ -157,7 +159,8 @@ func (a *keyAdmission) certify(ctx context.Context) (err error) {
 		Machine: machines.ID(p.Machine), Name: a.Name, Key: cluster.KeyOf(cert), Recipient: keys.Recipient, Addresses: a.Addresses,
 		Level: office.Level, Version: a.Version, Serial: cert.SerialNumber.Text(16), Expires: queue.At(cert.NotAfter),
 	}
-	if a.identity, err = cluster.NewIdentity(cluster.Proof{Pair: p.Pair(keys)}); err != nil {
+	a.identity, err = cluster.NewIdentity(cluster.Proof{Pair: p.Pair(keys)})
+	if err != nil {
 		return err
 	}
 	a.identity.Network = a.Network
@@ -171,7 +174,8 @@ func (a *keyAdmission) ensureMajority(ctx context.Context) error {
 		return err
 	}
 	a.members = append(cluster.MembersOf(a.result.Papers), cluster.MembersIn(&a.listed)...)
-	if a.found, err = a.survey(ctx); !a.Rescue || joining.CodeOf(err) != joining.NoMajority {
+	a.found, err = a.survey(ctx)
+	if !a.Rescue || joining.CodeOf(err) != joining.NoMajority {
 		return err
 	}
 	rescue, cancel := context.WithTimeout(ctx, keyRescueTimeout)
@@ -255,7 +259,8 @@ func (a *keyAdmission) register(ctx context.Context) error {
 		if recovery != joining.RecipientOf(a.secret) { // the first member to answer had missed its replacement
 			return joining.Refuse(joining.WrongKey, "", nil)
 		}
-		if c.Proof, err = cluster.SignWithRecoveryKey(a.secret, statement); err != nil {
+		c.Proof, err = cluster.SignWithRecoveryKey(a.secret, statement)
+		if err != nil {
 			return err
 		}
 		switch answer, err := a.client.Do(ctx, c); {

@@ -50,7 +50,8 @@ func (m *Member) maintainIdentity(ctx context.Context) {
 	if m.cfg.Keep == nil {
 		return
 	}
-	if leaf := m.cfg.Identity.Proof().Pair.Leaf; m.cfg.Identity.Ended() {
+	leaf := m.cfg.Identity.Proof().Pair.Leaf
+	if m.cfg.Identity.Ended() {
 		m.cfg.Log.Warn("the certificate of this machine has ended; it is renewed as soon as most machines of the office are on",
 			"machine", m.cfg.ID, "ended", leaf.NotAfter)
 	}

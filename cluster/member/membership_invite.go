@@ -42,7 +42,8 @@ func (m *Member) answerInvitation(ctx context.Context, from service.Asker, args 
 		return nil, err
 	}
 	if wanted.Replaces != "" {
-		if wanted, err = m.completeReplacement(wanted); err != nil {
+		wanted, err = m.completeReplacement(wanted)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -41,7 +41,8 @@ func (m *Member) maintainKeys(ctx context.Context) {
 		return
 	}
 	var err error
-	switch hasOwnFolder, isOldLevel := m.keys.windowsRecipient != "", m.level() < queue.WayBackLevel; {
+	hasOwnFolder, isOldLevel := m.keys.windowsRecipient != "", m.level() < queue.WayBackLevel
+	switch {
 	case m.keys.isOpen.Load():
 		if hasOwnFolder && !isOldLevel && entry.Keys.Open && !entry.MustErase() && m.fsm.officeCanSign() {
 			err = m.changeKeys(ctx)
@@ -103,7 +104,8 @@ func (m *Member) keysDuty(s *machines.State) office.Command {
 		c.Key == entry.Key && c.Windows == entry.Keys.Windows && c.Open == entry.Keys.Open {
 		return nil
 	}
-	if c.Recipient = joining.RecipientOf(m.sealingKey()); c.Recipient == "" { // last, since it is slow
+	c.Recipient = joining.RecipientOf(m.sealingKey())
+	if c.Recipient == "" { // last, since it is slow
 		return nil
 	}
 	return c

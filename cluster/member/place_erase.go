@@ -31,7 +31,8 @@ func (m *Member) eraseInPublic(ctx context.Context) {
 		exposed := entry.Exposed != "" && entry.Exposed == joining.RecipientOf(m.sealingKey())
 		done := m.contacts.GiveUp(ctx)
 		if done && !isManualKey && (exposed || !backupsChecked && m.backups.OpensWith(m.sealingKey())) {
-			if done = !m.keyIsNeeded(); done {
+			done = !m.keyIsNeeded()
+			if done {
 				err := m.replaceSealingKey()
 				done, isManualKey = err == nil, errors.Is(err, joining.ErrKeyElsewhere)
 			}

@@ -33,7 +33,8 @@ func (m *Member) stayAwake(ctx context.Context) {
 		switch entry, _ := m.directory.Machine(m.cfg.ID); {
 		case entry.StaysOn && (release == nil || time.Since(askedAt) >= renewAwakeAfter):
 			var next func()
-			if next, err = power.KeepAwake("This computer keeps the office's queue running."); err != nil {
+			next, err = power.KeepAwake("This computer keeps the office's queue running.")
+			if err != nil {
 				break
 			}
 			if release != nil {

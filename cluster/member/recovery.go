@@ -133,7 +133,8 @@ func loadAll(s *store.Store, cfg Config) (k Knowledge, err error) {
 	if err != nil {
 		return k, fault.Storage(cfg.Dir, err)
 	}
-	if k.Stored, err = storedIn(s); err != nil {
+	k.Stored, err = storedIn(s)
+	if err != nil {
 		return k, fault.Storage(cfg.Dir, err)
 	}
 	if err := errors.Join(s.Replay(machine, covered+1, k.Index), broken); err != nil {

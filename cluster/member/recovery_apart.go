@@ -64,7 +64,8 @@ func (m *Member) watchRival(ctx context.Context) {
 				m.standApart(sighting)
 				return
 			}
-			if answered = append(answered, string(sighting.Machine)); slices.Contains(answeredBefore, string(sighting.Machine)) {
+			answered = append(answered, string(sighting.Machine))
+			if slices.Contains(answeredBefore, string(sighting.Machine)) {
 				idle = append(idle, string(sighting.Machine))
 			}
 		}

@@ -172,7 +172,8 @@ func (r Restoring) build(dir string, from io.Reader) (backup.Header, *office.Sta
 	incarnation.Machine = papers.Machine
 	incarnation.Name = entry.Name
 	incarnation.Backup = h.Made.Time()
-	if incarnation, err = authority.Begin(incarnation); err != nil {
+	incarnation, err = authority.Begin(incarnation)
+	if err != nil {
 		return h, nil, err
 	}
 	old, err := BeginAnew(dir, Anew{
@@ -207,7 +208,8 @@ func (r Restoring) restoreMedia(dir string, h backup.Header, secret string) erro
 func (r Restoring) admit(s *office.State, authority joining.Authority, keys joining.Keys, secret string) (joining.Papers, error) {
 	p := joining.Papers{Office: s.Machines.Office, Role: string(machines.Admin), Name: r.Machine, Keeps: true}
 	var err error
-	if p.Machine, err = joining.MachineID(&keys.Machine.PublicKey); err != nil {
+	p.Machine, err = joining.MachineID(&keys.Machine.PublicKey)
+	if err != nil {
 		return p, err
 	}
 	cert, err := authority.Issue(&keys.Machine.PublicKey, joining.Subject{Machine: p.Machine, Role: p.Role, Office: p.Office}, r.Now)

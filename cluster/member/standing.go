@@ -31,7 +31,8 @@ func (m *Member) standingIn(e standing.Election) standing.Verdict {
 	if f.HasFork || f.IsOvertaken {
 		f.VotesAlone = m.votesAlone()
 	}
-	if f.IsElected = m.isLeader(); f.IsElected {
+	f.IsElected = m.isLeader()
+	if f.IsElected {
 		f.IsReady = m.isReadyLeader()
 	} else if f.HearsLeader = m.hasLeader(); f.HearsLeader {
 		_, leader := m.raft.LeaderWithID()

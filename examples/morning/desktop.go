@@ -45,14 +45,16 @@ func runOnScreen(ctx context.Context, folder, lang string) error {
 			"With \"make run DISPLAY=\" none is needed", err, os.Getenv("DISPLAY"))
 	}
 	d.places = arrange(area)
-	if d.guide, err = e.startGuide(d.places["guide"].env()); err != nil {
+	d.guide, err = e.startGuide(d.places["guide"].env())
+	if err != nil {
 		return e.withLogs(err)
 	}
 	defer d.guide.updates.Close()
 
 	ctx, cancel := whileRunning(ctx, d.guide.Process)
 	defer cancel()
-	if err = d.play(ctx); ctx.Err() != nil {
+	err = d.play(ctx)
+	if ctx.Err() != nil {
 		return failureOf(d.guide.Process)
 	}
 	return e.withLogs(err)

@@ -73,7 +73,8 @@ func (g *guide) change(f func(*panel.State)) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	before := g.state
-	if f(&g.state); g.state != before {
+	f(&g.state)
+	if g.state != before {
 		_ = json.NewEncoder(g.updates).Encode(g.state) // it may have been closed
 	}
 }

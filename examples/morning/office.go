@@ -67,7 +67,8 @@ func prepare(folder, lang string, open func(string) (*lab.Lab, error)) (*example
 	if err != nil {
 		return nil, err
 	}
-	if folder, err = filepath.Abs(folder); err != nil {
+	folder, err = filepath.Abs(folder)
+	if err != nil {
 		return nil, err
 	}
 	if err := os.RemoveAll(folder); err != nil {
@@ -91,7 +92,8 @@ func prepare(folder, lang string, open func(string) (*lab.Lab, error)) (*example
 		return nil, err
 	}
 	e := &example{lang: lang, members: make(map[*lab.Machine]*lab.Process), lifeline: lifeline}
-	if e.settings, err = town.Example(); err != nil {
+	e.settings, err = town.Example()
+	if err != nil {
 		return nil, err
 	}
 	file := filepath.Join(l.Dir, "office.yaml")

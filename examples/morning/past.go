@@ -29,11 +29,13 @@ func (e *example) loadPast() error {
 		return fmt.Errorf("%w; install or build the example again", err)
 	}
 	var rules *town.Rules
-	if rules, e.town, err = past.Morning(e.settings); err != nil {
+	rules, e.town, err = past.Morning(e.settings)
+	if err != nil {
 		return err
 	}
 	rules.Queue.Plan.StatusAddress = cmp.Or(e.printedAddress, e.WebURL()) + "t/"
-	if rules.Machines, err = e.register(e.settings.Founded()); err != nil {
+	rules.Machines, err = e.register(e.settings.Founded())
+	if err != nil {
 		return err
 	}
 	seed := member.Seed{State: rules.State, Days: past.Days, Voters: memberIDs}
@@ -56,7 +58,8 @@ func (e *example) register(founded queue.Moment) (s machines.State, err error) {
 	found := machines.FoundOffice{
 		Office: authority.Office(), Authority: machines.Authority{Certificate: authority.Certificate.Raw}, Level: office.Level, Confirmed: true,
 	}
-	if _, found.Recovery, err = joining.NewSealingKey(); err != nil {
+	_, found.Recovery, err = joining.NewSealingKey()
+	if err != nil {
 		return s, err
 	}
 	for _, id := range slices.Sorted(maps.Keys(computerNames)) {

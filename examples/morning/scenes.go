@@ -99,7 +99,8 @@ func (m *morning) start(ctx context.Context) error {
 		{"kiosk", m.FrontDoor, &m.kiosk, 1080, 1920}, {"hall", m.Hall, &m.hall, 1920, 1080},
 		{"desk", m.Clerk, &m.desk, 1100, 720}, {"admin", m.Manager, &m.manager, 1100, 720},
 	} {
-		if *w.screen, err = m.Display(w.app, w.width, w.height); err != nil {
+		*w.screen, err = m.Display(w.app, w.width, w.height)
+		if err != nil {
 			return err
 		}
 		if _, err := m.Window(w.app, w.machine, (*w.screen).Env(), sound.Env()); err != nil {
@@ -139,7 +140,8 @@ func (m *morning) pressAndCapture(ctx context.Context, key, name string, done fu
 }
 
 func (m *morning) takeTicket(ctx context.Context) (err error) {
-	if m.ticket, err = m.Resident(m.kiosk).Take(ctx, "identity-card"); err != nil {
+	m.ticket, err = m.Resident(m.kiosk).Take(ctx, "identity-card")
+	if err != nil {
 		return err
 	}
 	paper := filepath.Join(m.Dir, "tickets", m.ticket.Number()+".png")

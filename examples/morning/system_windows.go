@@ -76,7 +76,8 @@ func (win32) Put(ctx context.Context, p *lab.Process, area image.Rectangle) erro
 	for try, checksInPlace := 0, 0; try < maxTries && checksInPlace < 4 && sleep.For(ctx, settleDelay); try++ {
 		var at windows.Rect
 		_, _, _ = getWindowRect.Call(w, uintptr(unsafe.Pointer(&at)))
-		if checksInPlace++; rectangleOf(at) != area {
+		checksInPlace++
+		if rectangleOf(at) != area {
 			checksInPlace = 0
 			_, _, _ = setWindowPos.Call(w, 0, uintptr(area.Min.X), uintptr(area.Min.Y), uintptr(area.Dx()), uintptr(area.Dy()), swpNoZOrder|swpNoActivate)
 		}
@@ -102,7 +103,8 @@ func (win32) Focus(_ context.Context, p *lab.Process) error {
 // windowOf returns a program's lowest visible window, or zero. The desk's bar may lie above it.
 func windowOf(p *lab.Process) (lowest uintptr) {
 	for w := uintptr(0); ; {
-		if w, _, _ = findWindowEx.Call(0, w, 0, 0); w == 0 {
+		w, _, _ = findWindowEx.Call(0, w, 0, 0)
+		if w == 0 {
 			return lowest
 		}
 		var owner uint32

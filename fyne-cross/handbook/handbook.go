@@ -94,7 +94,8 @@ func build(checkout fs.FS, version string) (site, error) {
 }
 
 func (s site) addEdition(checkout fs.FS, data pageData) (err error) {
-	if data.Pages, err = readPages(checkout, data.Lang.Code); err != nil {
+	data.Pages, err = readPages(checkout, data.Lang.Code)
+	if err != nil {
 		return err
 	}
 	for _, data.Page = range data.Pages {

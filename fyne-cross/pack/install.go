@@ -19,7 +19,8 @@ func (b *builder) install(prefix, destdir string) (err error) {
 		return fmt.Errorf("PREFIX=%s is not a full path: write it as in PREFIX=$HOME/.local", prefix)
 	}
 	b.forThisMachine = true
-	if b.products, err = loadProducts(); err != nil {
+	b.products, err = loadProducts()
+	if err != nil {
 		return err
 	}
 	target := platform{OS: runtime.GOOS, Arch: runtime.GOARCH}

@@ -65,7 +65,8 @@ func (b *builder) packAll(platforms, roles string) error {
 	if err != nil {
 		return err
 	}
-	if b.products, err = choose(append(all, demoProduct), roles, func(p product) string { return p.Role }); err != nil {
+	b.products, err = choose(append(all, demoProduct), roles, func(p product) string { return p.Role })
+	if err != nil {
 		return err
 	}
 	chosen, err := choose([]platform{linuxAMD64, linuxARM64, windowsAMD64}, platforms, platform.String)

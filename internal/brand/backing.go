@@ -26,7 +26,8 @@ func edgeOf(picture *image.RGBA, lost func(color.RGBA) bool) (edge []image.Point
 	for y := range picture.Rect.Dy() {
 		for x := range picture.Rect.Dx() {
 			if c, drawn := opaqueAt(picture, x, y); drawn && (isGround(x-1, y) || isGround(x+1, y) || isGround(x, y-1) || isGround(x, y+1)) {
-				if edge = append(edge, image.Pt(x, y)); lost(c) {
+				edge = append(edge, image.Pt(x, y))
+				if lost(c) {
 					unseen++
 				}
 			}

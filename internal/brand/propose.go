@@ -31,7 +31,8 @@ func dominantColour(picture *image.RGBA) (best Colour) {
 		if !hue.first.IsSet() {
 			hue.first = Colour(c)
 		}
-		if hue.weight += weight; hue.weight > bestWeight {
+		hue.weight += weight
+		if hue.weight > bestWeight {
 			best, bestWeight = hue.first, hue.weight
 		}
 	}

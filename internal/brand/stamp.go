@@ -48,7 +48,8 @@ func inkThreshold(picture *image.RGBA) int {
 	limit, best := 0xFF, int64(0)
 	dark, darkSum := 0, 0
 	for g, n := range counts {
-		if dark, darkSum = dark+n, darkSum+g*n; dark == 0 || dark == all {
+		dark, darkSum = dark+n, darkSum+g*n
+		if dark == 0 || dark == all {
 			continue
 		}
 		apart := int64((sum-darkSum)/(all-dark) - darkSum/dark)

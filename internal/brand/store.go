@@ -20,7 +20,8 @@ const storedHeight = 384
 func NewCrest(from image.Image) string {
 	picture := crop(from, from.Bounds())
 	clearWhiteGround(picture)
-	if picture = crop(picture, drawnArea(picture)); picture.Rect.Empty() {
+	picture = crop(picture, drawnArea(picture))
+	if picture.Rect.Empty() {
 		return ""
 	}
 	for w, h := min(MaxSide, picture.Rect.Dx()), min(storedHeight, picture.Rect.Dy()); ; w, h = w*7/8+1, h*7/8+1 {
@@ -79,7 +80,8 @@ func clearWhiteGround(picture *image.RGBA) {
 	}
 	// Only if both lower corners are white: a shield may fill the upper ones, and a flag may be white there.
 	w, h := picture.Rect.Dx()-1, picture.Rect.Dy()-1
-	if a, b := picture.RGBAAt(0, h), picture.RGBAAt(w, h); min(a.R, a.G, a.B, b.R, b.G, b.B) < 0xE0 {
+	a, b := picture.RGBAAt(0, h), picture.RGBAAt(w, h)
+	if min(a.R, a.G, a.B, b.R, b.G, b.B) < 0xE0 {
 		return
 	}
 	for x := range w + 1 {
@@ -125,7 +127,8 @@ wider:
 		for _, c := range colours {
 			i := slices.IndexFunc(kept, func(k color.RGBA) bool { return near(c.R, k.R) && near(c.G, k.G) && near(c.B, k.B) && near(c.A, k.A) })
 			if i < 0 {
-				if i, kept = len(kept), append(kept, c); i == 256 {
+				i, kept = len(kept), append(kept, c)
+				if i == 256 {
 					continue wider
 				}
 			}

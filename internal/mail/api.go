@@ -33,7 +33,8 @@ func (*apiSession) Ready() *Problem { return nil }
 func (s *apiSession) Offer(m Message) *Problem {
 	var err error
 	s.message = m
-	if s.offered, err = m.encode(s.server.From); err != nil {
+	s.offered, err = m.encode(s.server.From)
+	if err != nil {
 		return &Problem{Code: Refused, Detail: err.Error()}
 	}
 	return nil

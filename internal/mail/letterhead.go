@@ -38,7 +38,8 @@ func (w writer) withLetterhead(m Message) Message {
 	for paragraph := range strings.SplitSeq(strings.TrimSpace(m.Text), "\n\n") {
 		lines := strings.Split(paragraph, "\n")
 		for i, line := range lines {
-			if lines[i] = html.EscapeString(line); w.isLink(line) {
+			lines[i] = html.EscapeString(line)
+			if w.isLink(line) {
 				lines[i] = fmt.Sprintf(`<a href="%[1]s" style="color:%[2]s;word-break:break-all">%[1]s</a>`, lines[i], strong)
 			}
 		}

@@ -24,7 +24,8 @@ func Tidy(s booking.MailServer) (booking.MailServer, *Problem) {
 	if s.OAuth != (booking.OAuth{}) {
 		var p *Problem
 		s.From = from
-		if s, p = tidyOAuth(s); p != nil {
+		s, p = tidyOAuth(s)
+		if p != nil {
 			return s, p
 		}
 	}

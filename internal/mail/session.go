@@ -66,7 +66,8 @@ type smtpSession struct {
 // Connect connects and signs in, if the server has a user. The session ends with ctx at the latest.
 func (o Outside) Connect(ctx context.Context, server booking.MailServer, password string) (_ Session, p *Problem) {
 	if provider := server.OAuth.Provider; provider != "" {
-		if password, p = o.token(ctx, server, password); p != nil {
+		password, p = o.token(ctx, server, password)
+		if p != nil {
 			return nil, p
 		}
 		if provider != booking.MicrosoftSMTP {
@@ -130,7 +131,8 @@ func (s *smtpSession) encrypt(config *tls.Config, tlsFirst bool) *Problem {
 
 // greet names the sender's domain, since the computer's own name would end up in every mail.
 func (s *smtpSession) greet(conn net.Conn, host string) (err error) {
-	if s.client, err = smtp.NewClient(conn, host); err != nil {
+	s.client, err = smtp.NewClient(conn, host)
+	if err != nil {
 		return err
 	}
 	s.client.SkipSMTPUTF8(true) // addresses are ASCII, and the flag stops mail at servers without it

@@ -47,7 +47,8 @@ func (l Letter) SMS(to string) SMS {
 		room = i18n.Say(w.lang, i18n.Room(at.Room))
 	}
 	sender := join(", ", room, w.smsSender())
-	if site := w.building(); (b.Relocated || w.isInOtherBuilding()) && !l.isCalledOff() { // what is cut off must not be the address
+	site := w.building()
+	if (b.Relocated || w.isInOtherBuilding()) && !l.isCalledOff() { // what is cut off must not be the address
 		sender = join(", ", cmp.Or(site.Address, site.Name.In(w.lang)), room, w.office())
 	}
 	text := w.fitToSMS(key, sender, "Date", i18n.DayOfMonth(w.lang, w.local(b.At)), "Time", w.withPeople(w.clock(b.At)), "Code", b.Code, "Phone", phone)
@@ -116,7 +117,8 @@ var signReplacer = strings.NewReplacer(
 // withoutDiacritics takes the marks off Latin letters.
 func withoutDiacritics(text string) string {
 	return strings.Map(func(r rune) rune {
-		if base := []rune(norm.NFD.String(string(r)))[0]; unicode.Is(unicode.Latin, r) {
+		base := []rune(norm.NFD.String(string(r)))[0]
+		if unicode.Is(unicode.Latin, r) {
 			return base
 		}
 		return r

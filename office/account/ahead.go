@@ -84,13 +84,15 @@ func waitsOf(t history.Ticket) waitingTicket {
 	w.spans = []span{{from: t.Issued, to: forever}}
 	for i, m := range t.Moves {
 		last, what := &w.spans[len(w.spans)-1], stepKindOf(t, i)
-		if m.At = m.When(); isReplayed(m) {
+		m.At = m.When()
+		if isReplayed(m) {
 			m.At = calledAloudAt(t, m)
 		}
 		if undone[i] || what == "" || m.Remark {
 			continue
 		}
-		if last.to = min(last.to, m.At); m.Phase == queue.Waiting {
+		last.to = min(last.to, m.At)
+		if m.Phase == queue.Waiting {
 			w.spans = append(w.spans, span{m.At, forever, what == Absent || what == Postponed})
 		}
 	}

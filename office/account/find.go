@@ -45,7 +45,8 @@ func (s Shelf) findTicket(q Question) Answer {
 	var endedOn []int
 	for i := first; i < len(s.Dates) && i <= first+maxNights && (len(found) == 0 || s.Dates[i-1] == q.Date); i++ {
 		d, hasFile := s.Read(i)
-		if a.Missing = a.Missing || !hasFile; !hasFile && s.Dates[i] == q.Date {
+		a.Missing = a.Missing || !hasFile
+		if !hasFile && s.Dates[i] == q.Date {
 			return a
 		}
 		for _, t := range d.Tickets {

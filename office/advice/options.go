@@ -74,7 +74,8 @@ func linesOf(s *queue.State, at queue.Moment) map[plan.DepartmentID]line {
 		}
 	}
 	for i := range s.Desks {
-		if id := s.Plan.Desks[i].Department; s.Desks[i].Open() {
+		id := s.Plan.Desks[i].Department
+		if s.Desks[i].Open() {
 			l := lines[id]
 			l.open++
 			lines[id] = l

@@ -92,7 +92,8 @@ func Addable(q *queue.State, service plan.ServiceID, also Also, channel Channel)
 	}
 	for i := range q.Plan.Services {
 		next := &q.Plan.Services[i]
-		if b.Also[n] = next.ID; !next.Resting && b.Also.validAfter(service) && slices.ContainsFunc(q.Plan.Desks, suits) {
+		b.Also[n] = next.ID
+		if !next.Resting && b.Also.validAfter(service) && slices.ContainsFunc(q.Plan.Desks, suits) {
 			list = append(list, next.ID)
 		}
 	}

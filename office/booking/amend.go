@@ -81,7 +81,8 @@ func (c Amend) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event,
 		return changedEvents(*b), nil
 	}
 	old, r := s.upcomingBooking(q, s.booking(c.Booking), now)
-	if r = cmp.Or(r, checkDetails(c.Lang, *cmp.Or(c.Contact, &Sealed{}), c.Needs), checkReason(c.Reason)); r != nil {
+	r = cmp.Or(r, checkDetails(c.Lang, *cmp.Or(c.Contact, &Sealed{}), c.Needs), checkReason(c.Reason))
+	if r != nil {
 		return nil, r
 	}
 	if c.Version != old.Version() {
@@ -173,13 +174,15 @@ func (c Amend) replaceContact(s *State, b *Booking, now queue.Moment) {
 	}
 	remind, reminds := b.reminderAt(now)
 	if isNewMail {
-		if s.queueMail(*b, b.statusMail(), now); reminds {
+		s.queueMail(*b, b.statusMail(), now)
+		if reminds {
 			s.queueMail(*b, ReminderMail, remind)
 		}
 	}
 	if isNewPhone {
 		b.Changes++ // or the gateway would take the SMS for a repeat
-		if s.notifyBySMS(b, b.statusMail(), ByStaff, now); reminds {
+		s.notifyBySMS(b, b.statusMail(), ByStaff, now)
+		if reminds {
 			s.queueSMS(*b, ReminderMail, remind, ByStaff, now)
 		}
 	}

@@ -40,7 +40,8 @@ func (c Move) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 	b.Withdrawn = false
 	b.NewRoom = false
 	b.Interpreter = false
-	if b, r = s.assignSlot(q, b, c.ByStaff, now); r != nil {
+	b, r = s.assignSlot(q, b, c.ByStaff, now)
+	if r != nil {
 		return nil, r
 	}
 	b.Changes++

@@ -189,7 +189,8 @@ func seatExtras(p *plan.Plan, all []visit, desks map[ID]plan.DeskID) {
 	}
 	for i := range all {
 		if v := &all[i]; v.Extra && len(v.desks) > 0 {
-			if desks[v.ID] = p.Desks[v.desks[0]].ID; hasDeskBeside(alone, *v) {
+			desks[v.ID] = p.Desks[v.desks[0]].ID
+			if hasDeskBeside(alone, *v) {
 				alone[i] = *v
 			}
 		}

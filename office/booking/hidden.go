@@ -58,7 +58,8 @@ func (s *State) NoteCall() {
 func (s *State) countDay() {
 	for i := range s.Leaps {
 		l := &s.Leaps[i]
-		if l.Days++; l.CalledToday {
+		l.Days++
+		if l.CalledToday {
 			l.WorkDays++
 		}
 		l.CalledToday = false

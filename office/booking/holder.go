@@ -29,7 +29,8 @@ func (b Booking) PlaceOn(p *plan.Plan, day plan.Day) plan.Place {
 			rooms = append(rooms, day.LocationFor(desk, b.Service))
 		}
 	}
-	if rooms = slices.Compact(rooms); len(rooms) == 1 && rooms[0].Room != "" {
+	rooms = slices.Compact(rooms)
+	if len(rooms) == 1 && rooms[0].Room != "" {
 		place.Location = rooms[0]
 	}
 	return place

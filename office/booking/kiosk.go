@@ -51,7 +51,8 @@ func (s *State) RefusesKiosk(q *queue.State, machine string, service plan.Servic
 	forService, inAll := 0, 0
 	for i := range s.Bookings {
 		if b := &s.Bookings[i]; b.Kiosk.At != 0 && b.Kiosk.Machine == machine && now.Since(b.Kiosk.At).Abs() < KioskPause {
-			if inAll++; b.Service == service {
+			inAll++
+			if b.Service == service {
 				forService++
 			}
 		}

@@ -31,7 +31,8 @@ func (sched *schedule) poolOf(q *queue.State, offer plan.Offer, service plan.Ser
 		}
 	}
 	own.desks = sched.deskTimes(&own.Offer, service)
-	if own.allDesks = own.desks; len(own.Services) < len(offer.Services) {
+	own.allDesks = own.desks
+	if len(own.Services) < len(offer.Services) {
 		own.allDesks = sched.deskTimes(&offer, service)
 	}
 	return own

@@ -35,7 +35,8 @@ func (s *State) relocations(q *queue.State, before *plan.Plan) (list []relocatio
 				continue
 			}
 			kind, known := changes[seat.Service]
-			if at := s.Zone.Hours(seat.Booking); seat.Booking.Desk != "" || seat.Also[0] != "" {
+			at := s.Zone.Hours(seat.Booking)
+			if seat.Booking.Desk != "" || seat.Also[0] != "" {
 				kind = seat.venueOn(before, was.During(at)).changeTo(seat.venueOn(&q.Plan, is.During(at)))
 			} else if !known || isHourly {
 				kind = venueOf(before, was.During(at), seat.Service).changeTo(venueOf(&q.Plan, is.During(at), seat.Service))
@@ -89,7 +90,8 @@ func (s *State) tellOfRelocation(q *queue.State, moved relocation) {
 			kind = m.Kind
 		}
 	}
-	if s.notifyOfChange(b, kind, q.Now); !isRoom && !s.canMailHolder(*b) && !b.Texted && b.Contact.CanReach() {
+	s.notifyOfChange(b, kind, q.Now)
+	if !isRoom && !s.canMailHolder(*b) && !b.Texted && b.Contact.CanReach() {
 		b.Trouble = PlaceUntold
 	}
 }

@@ -227,7 +227,8 @@ func (s *State) Suggest(q *queue.State, r Request, date calendar.Date, now queue
 	}
 	for _, part := range sched.hoursOf(r.Service).Open.Parts() {
 		for t := part.From; t < part.To; t += suggestEvery {
-			if b.At, _ = s.Zone.Moment(date, t); b.At <= now {
+			b.At, _ = s.Zone.Moment(date, t)
+			if b.At <= now {
 				continue
 			}
 			if extra, warning, refusal := sched.asExtra(q, b, now); warning == "" && refusal == nil && !s.needsVacancy(sched, extra, search) {

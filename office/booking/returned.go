@@ -194,7 +194,8 @@ func (r Returned) restoreAmendments(b *Booking) {
 	if r.Cancelled {
 		news = CancelledMail
 	}
-	if b.noteWish(news, r.ByOffice, r.Reason, r.Was); !r.Untold {
+	b.noteWish(news, r.ByOffice, r.Reason, r.Was)
+	if !r.Untold {
 		b.setNews("")
 	}
 	b.Chosen, b.Replaces, b.OutsideOffers = r.Chosen, r.Replaces, r.OutsideOffers

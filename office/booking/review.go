@@ -99,7 +99,8 @@ func (s *State) reviewDay(q *queue.State, date calendar.Date, now queue.Moment) 
 			continue
 		}
 		b, mailKind := s.booking(seat.ID), RestoredMail
-		if b.Withdrawn = lost; lost {
+		b.Withdrawn = lost
+		if lost {
 			mailKind = WithdrawnMail
 		}
 		s.noteReview(q, b, mailKind)

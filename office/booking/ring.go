@@ -91,13 +91,15 @@ func (b *Booking) setNews(news MailKind) {
 
 // noteWish records who wanted a move or a cancellation. A holder who asked for it knows all there is to know.
 func (b *Booking) noteWish(news MailKind, byOffice bool, reason string, was queue.Moment) {
-	if b.ByOffice, b.Reason = byOffice, ""; !byOffice {
+	b.ByOffice, b.Reason = byOffice, ""
+	if !byOffice {
 		b.Chosen = 0
 		b.setNews("")
 		return
 	}
 	b.Reason = oneLine(reason)
-	if b.setNews(news); news == MovedMail {
+	b.setNews(news)
+	if news == MovedMail {
 		b.Was, b.Chosen = cmp.Or(b.Was, was), cmp.Or(b.Chosen, was)
 	}
 }

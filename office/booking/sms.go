@@ -104,7 +104,8 @@ func (c SetSMSAccount) apply(s *State, _ *queue.State, now queue.Moment) ([]queu
 			s.mail(m.No).Due = now
 		}
 	}
-	if s.SMS, s.Texts.Problem = a, ""; !a.On() {
+	s.SMS, s.Texts.Problem = a, ""
+	if !a.On() {
 		s.dropMailAndIdleContacts(func(m Mail) bool { return m.SMS })
 	}
 	return nil, nil

@@ -53,7 +53,8 @@ func (s *State) FireTimers(q *queue.State, now queue.Moment) {
 
 // expire ends the temporary phase of a booking whose Until has come.
 func (s *State) expire(q *queue.State, b *Booking) {
-	switch now := b.Until; {
+	now := b.Until
+	switch {
 	case b.Phase == Cancelled:
 		b.Until = 0
 		s.proposePlacesOf(q, *b, waitlistPosition{}, now)

@@ -48,7 +48,8 @@ func (c ReportContacts) apply(s *State, q *queue.State, now queue.Moment) ([]que
 		if b.Lost || b.Contact.IsZero() {
 			return
 		}
-		if b.Lost = true; b.Contact.CanReach() {
+		b.Lost = true
+		if b.Contact.CanReach() {
 			b.Trouble = ContactLost
 		}
 		if b.Unsent {
@@ -56,7 +57,8 @@ func (c ReportContacts) apply(s *State, q *queue.State, now queue.Moment) ([]que
 		}
 	})
 	s.updateEach(c.Found, func(b *Booking) {
-		if b.Lost = false; b.Trouble == ContactLost {
+		b.Lost = false
+		if b.Trouble == ContactLost {
 			b.Trouble = ""
 		}
 	})

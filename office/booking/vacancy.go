@@ -85,7 +85,8 @@ func (s *State) useVacancies(q *queue.State, b Booking) {
 // partsOutside returns the parts of a booking before and after another that overlaps it.
 func partsOutside(b, other Booking) (parts []Booking) {
 	for _, part := range []queue.Interval{{From: b.At, To: other.At}, {From: other.Ends(), To: b.Ends()}} {
-		if b.At, b.Minutes = part.From, int(part.To.Since(part.From)/time.Minute); b.Minutes > 0 {
+		b.At, b.Minutes = part.From, int(part.To.Since(part.From)/time.Minute)
+		if b.Minutes > 0 {
 			parts = append(parts, b)
 		}
 	}

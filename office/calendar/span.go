@@ -69,10 +69,12 @@ func parseRange(s string) (Span, error) {
 	}
 	var span Span
 	var err error
-	if span.From, err = ParseTimeOfDay(strings.TrimSpace(from)); err != nil {
+	span.From, err = ParseTimeOfDay(strings.TrimSpace(from))
+	if err != nil {
 		return Span{}, err
 	}
-	if span.To, err = ParseTimeOfDay(strings.TrimSpace(to)); err != nil {
+	span.To, err = ParseTimeOfDay(strings.TrimSpace(to))
+	if err != nil {
 		return Span{}, err
 	}
 	if !span.Valid() {
@@ -142,7 +144,8 @@ func instantsOf(d Date, at TimeOfDay, loc *time.Location) (first, last time.Time
 	wall := d.utc().Add(time.Duration(at) * time.Minute)
 	byOldOffset := wall.Add(-offsetAt(wall.AddDate(0, 0, -1), loc)).In(loc)
 	byNewOffset := wall.Add(-offsetAt(wall.AddDate(0, 0, 1), loc)).In(loc)
-	switch oldFits, newFits := showsWallTime(byOldOffset, wall), showsWallTime(byNewOffset, wall); {
+	oldFits, newFits := showsWallTime(byOldOffset, wall), showsWallTime(byNewOffset, wall)
+	switch {
 	case oldFits && newFits:
 		return byOldOffset, byNewOffset
 	case oldFits:

@@ -40,7 +40,8 @@ func Courses(t *history.Ticket) []Course {
 		since, isHeld := s.leg.Began, false
 		s.eachSpan(func(p span) {
 			if p.move.Phase != queue.Called && p.move.Phase != queue.Serving {
-				if since, isHeld = p.from, false; p.move.Phase == queue.Parked {
+				since, isHeld = p.from, false
+				if p.move.Phase == queue.Parked {
 					since = p.to
 				}
 				return

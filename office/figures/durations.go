@@ -98,7 +98,8 @@ func (d *Durations) Spread() Spread {
 func (d *Durations) percentile(percent int) int {
 	rank := (d.n*percent + 99) / 100
 	for seconds, times := range d.counts {
-		if rank -= int(times); rank <= 0 {
+		rank -= int(times)
+		if rank <= 0 {
 			return seconds
 		}
 	}

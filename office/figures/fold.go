@@ -123,7 +123,8 @@ func (d *dayFold) countPeople(v *Visit, row *Tally) {
 	}
 	people, inRow, inAll := 1+v.Companions, 0, 0
 	for _, c := range d.served {
-		if inAll = max(inAll, c.people); c.row == row {
+		inAll = max(inAll, c.people)
+		if c.row == row {
 			inRow = max(inRow, c.people)
 		}
 	}

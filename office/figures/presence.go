@@ -84,7 +84,8 @@ func newSweep(from, to queue.Moment) *sweep { return &sweep{interval: interval{f
 // add adds intervals, clipped to the sweep's period.
 func (s *sweep) add(kind int, list []interval) {
 	for _, i := range list {
-		if from, to := max(i.from, s.from), min(i.to, s.to); from < to {
+		from, to := max(i.from, s.from), min(i.to, s.to)
+		if from < to {
 			s.changes = append(s.changes, change{from, kind, 1}, change{to, kind, -1})
 		}
 	}
@@ -112,7 +113,8 @@ func (b *builder) addAttendance(a queue.Attendance, s *sweep) {
 	var millis [24]struct{ rest, busy, idle, empty int64 }
 	s.run(func(i interval, count [kindCount]int) {
 		b.splitByHour(i, func(hour int, lasted int64) {
-			switch m := &millis[hour]; {
+			m := &millis[hour]
+			switch {
 			case count[busy] > 0:
 				m.busy += lasted
 			case count[resting] > 0:

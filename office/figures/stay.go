@@ -51,7 +51,8 @@ func (b *builder) staysOf(t *history.Ticket) []stay {
 			continue
 		}
 		s := stay{leg: t.Legs[len(stays)], moves: moves[from:i], last: last}
-		if s.from, s.until = s.leg.Began, s.leg.Ended; s.until == 0 {
+		s.from, s.until = s.leg.Began, s.leg.Ended
+		if s.until == 0 {
 			s.until = b.now
 		}
 		if t.CameEarly {

@@ -11,7 +11,8 @@ func (b *builder) addTicket(t *history.Ticket) {
 	atHome, isTimed := int64(0), true
 	for i, s := range stays {
 		v := b.visit(t, s)
-		if v.First, v.Stay = i == 0, -1; i == 0 && t.Told != nil && v.AtHome == 0 {
+		v.First, v.Stay = i == 0, -1
+		if i == 0 && t.Told != nil && v.AtHome == 0 {
 			v.Told = true
 			v.From = t.Told.From
 			v.To = t.Told.To

@@ -39,7 +39,8 @@ func (p *player) admit(v *Visitor, service int, o *Outcome) bool {
 	case quota > 0 && admission.issued >= quota:
 		return false
 	default:
-		if o.Overrun = time.Duration(p.overrun(v, service)) * time.Millisecond; p.script.Cutoff && o.Overrun > v.Leeway {
+		o.Overrun = time.Duration(p.overrun(v, service)) * time.Millisecond
+		if p.script.Cutoff && o.Overrun > v.Leeway {
 			return false
 		}
 	}
@@ -60,7 +61,8 @@ func (p *player) overrun(v *Visitor, service int) int64 {
 	var desks, idle, work int64
 	for _, i := range p.pool.desks {
 		if p.staffedFor(i, service) {
-			if desks++; p.readyAt[i] <= at {
+			desks++
+			if p.readyAt[i] <= at {
 				idle++
 			}
 		}
@@ -84,7 +86,8 @@ func (p *player) workFor(service, other int) int64 {
 	var all, shared int64
 	for _, i := range p.pool.desks {
 		if p.staffedFor(i, other) {
-			if all++; p.desks[i].serves(service) {
+			all++
+			if p.desks[i].serves(service) {
 				shared++
 			}
 		}

@@ -41,7 +41,8 @@ func (m *model) readPerson(s *queue.State, t *queue.Ticket) person {
 	if s.BookedOutsideHours(t) {
 		p.holdsEnd = int64(t.Booked)
 	}
-	if p.isEarly = t.IsEarly(queue.Moment(m.at + m.rules.Lead)); p.isEarly && !p.Sent { // no desk has to call it sooner
+	p.isEarly = t.IsEarly(queue.Moment(m.at + m.rules.Lead))
+	if p.isEarly && !p.Sent { // no desk has to call it sooner
 		p.NotBefore = max(p.NotBefore, p.Reference-m.rules.Lead)
 	}
 	return p

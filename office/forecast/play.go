@@ -28,7 +28,8 @@ type Stage struct {
 // If it is nil, the plan's minutes do.
 func NewStage(p *plan.Plan, learned *queue.Learned) *Stage {
 	s := queue.State{Plan: *p}
-	if s.Plan.Rules = p.Rules.Filled(); learned != nil {
+	s.Plan.Rules = p.Rules.Filled()
+	if learned != nil {
 		s.Learned = *learned
 	}
 	s.Index()
@@ -228,7 +229,8 @@ func (p *player) arrive(_ *pool, now int64) {
 			continue
 		}
 		queueIndex := c.Service*classes + int(c.Class)
-		if p.queued[queueIndex] = append(p.queued[queueIndex], personIndex); len(p.queued[queueIndex]) == 1 {
+		p.queued[queueIndex] = append(p.queued[queueIndex], personIndex)
+		if len(p.queued[queueIndex]) == 1 {
 			p.addCandidate(c, queueIndex)
 		}
 	}
@@ -258,7 +260,8 @@ func (p *player) remove(i int) {
 	if queueIndex < 0 {
 		return
 	}
-	if p.queued[queueIndex] = p.queued[queueIndex][1:]; len(p.queued[queueIndex]) > 0 {
+	p.queued[queueIndex] = p.queued[queueIndex][1:]
+	if len(p.queued[queueIndex]) > 0 {
 		p.addCandidate(p.candidate(p.queued[queueIndex][0]), queueIndex)
 	}
 }
@@ -278,7 +281,8 @@ func (p *player) call(desk, i int, now int64) {
 	if t.calls == 0 {
 		wait := max(0, queue.Moment(now).Since(max(v.Arrives, v.Reference)))
 		if v.Patience > 0 && wait > v.Patience {
-			if o.Fate = GaveUp; !v.Silent {
+			o.Fate = GaveUp
+			if !v.Silent {
 				p.finish(t)
 				return
 			}

@@ -226,7 +226,8 @@ func (r *runner) advanceQueue(queueIndex int, after int64) {
 func (r *runner) arrive(p *pool, now int64) {
 	r.nextArrival = r.at + horizonMillis
 	for _, l := range p.queues {
-		if line := &r.queues[l]; r.queueArrival[l] <= now {
+		line := &r.queues[l]
+		if r.queueArrival[l] <= now {
 			r.addCandidate(r.arrivalCandidate(line.service, line.class, r.queueArrival[l]), l)
 			r.queueArrival[l] = r.at + 2*horizonMillis
 		}

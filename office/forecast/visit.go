@@ -94,7 +94,8 @@ func (r *runner) call(desk, i int, now int64) {
 	}
 	end := now + r.walkTimes.draw(0, walkQuantile) + visit
 	if personIndex >= 0 {
-		if r.recordFirstCall(personIndex, now, end); r.people[personIndex].isProbe {
+		r.recordFirstCall(personIndex, now, end)
+		if r.people[personIndex].isProbe {
 			return
 		}
 		absent := r.noShowChance[min(1, r.calls[personIndex])]

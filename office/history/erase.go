@@ -56,7 +56,8 @@ func (c EraseNames) apply(s *State, q *queue.State) ([]queue.Event, *queue.Refus
 		if _, err := manifest.ParseSum(r.New); err != nil {
 			return nil, &queue.Refusal{Code: queue.WrongRequest, Facts: map[string]string{"field": "new"}}
 		}
-		if r.New = ""; !slices.Contains(due, r) && !(r.Already && s.CouldBeErased(r, q.Now)) {
+		r.New = ""
+		if !slices.Contains(due, r) && !(r.Already && s.CouldBeErased(r, q.Now)) {
 			return nil, &queue.Refusal{Code: NamesAreKept}
 		}
 	}
@@ -105,7 +106,8 @@ func (s *State) ErasedUntil(step Erased) (date string) {
 // A new or shorter period holds only from the next sealing, which leaves time to take a mistake back.
 func (s *State) Due(q *queue.State, now queue.Moment) (due []Replacement) {
 	months := q.Plan.Rules.KeepNamesMonths
-	if now = q.Certain(now); months == 0 || s.Months == 0 {
+	now = q.Certain(now)
+	if months == 0 || s.Months == 0 {
 		return nil
 	}
 	months = max(months, s.Months)
@@ -151,7 +153,8 @@ func (s *State) ages(now queue.Moment) func(yield func(int, dayAge) bool) {
 			if gap := age.date.Sub(date); !age.date.IsZero() && gap.Abs() < maxClosure {
 				age.sealedSince += gap
 			}
-			if age.date = date; !yield(day, age) {
+			age.date = date
+			if !yield(day, age) {
 				return
 			}
 		}

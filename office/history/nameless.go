@@ -10,7 +10,8 @@ func (d Day) Nameless() Day {
 	d.Tickets = copyWith(d.Tickets, func(t *Ticket) {
 		t.Legs = copyWith(t.Legs, func(l *queue.Leg) { l.Clerk = "" })
 		t.Moves = copyWith(t.Moves, func(m *queue.Move) {
-			if m.Clerk = ""; m.To != nil {
+			m.Clerk = ""
+			if m.To != nil {
 				to := *m.To
 				to.Person, m.To = "", &to
 			}

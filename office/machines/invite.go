@@ -163,7 +163,8 @@ func (c CountTry) apply(s *State, at queue.Moment) ([]queue.Event, *queue.Refusa
 	if refusal != nil {
 		return nil, refusal
 	}
-	if invitation.Tries--; invitation.Tries > 0 {
+	invitation.Tries--
+	if invitation.Tries > 0 {
 		return nil, nil
 	}
 	return []queue.Event{InvitationEnded{Invitation: invitation.ID}}, nil

@@ -97,7 +97,8 @@ func (c ReleaseOutage) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.Re
 }
 
 func (s *State) dropMailed(matches func(MailedOutage) bool) {
-	if s.Mailed = slices.DeleteFunc(slices.Clone(s.Mailed), matches); len(s.Mailed) == 0 {
+	s.Mailed = slices.DeleteFunc(slices.Clone(s.Mailed), matches)
+	if len(s.Mailed) == 0 {
 		s.Mailed = nil
 	}
 }

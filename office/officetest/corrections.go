@@ -31,7 +31,8 @@ var correctionSentences = []sentence{
 
 func (s *Script) seenAt(desk plan.DeskID, number string) queue.Ticket {
 	t, hasLooked := s.seen[desk]
-	if delete(s.seen, desk); hasLooked {
+	delete(s.seen, desk)
+	if hasLooked {
 		return t
 	}
 	return s.findTicket(number)

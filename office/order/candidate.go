@@ -122,7 +122,8 @@ func (rules *Rules) sortKey(c *Candidate, weightPercent, at int64) int64 {
 // Before reports whether a would be called before b by score alone, at a desk where
 // every service counts the same.
 func (rules *Rules) Before(a, b *Candidate, at int64) bool {
-	if x, y := rules.sortKey(a, usualWeight, at), rules.sortKey(b, usualWeight, at); x != y {
+	x, y := rules.sortKey(a, usualWeight, at), rules.sortKey(b, usualWeight, at)
+	if x != y {
 		return x > y
 	}
 	return a.goesBefore(b)

@@ -18,7 +18,8 @@ func (shift *Shift) runLength(c *Candidate) int {
 // place, so shifts can share it.
 func (shift *Shift) Count(c *Candidate) {
 	rivals := shift.Weights
-	if shift.Helped = valueFor(shift.Weights, c.Service) == 0 && !shift.isReservedHere(c); shift.Helped {
+	shift.Helped = valueFor(shift.Weights, c.Service) == 0 && !shift.isReservedHere(c)
+	if shift.Helped {
 		rivals = shift.helpWith(c.Service)
 	} else {
 		shift.InARow = After(shift.InARow, c.Class)

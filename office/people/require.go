@@ -49,7 +49,8 @@ func (s *State) FireTimer(p *plan.Plan, m *machines.State, at queue.Moment) {
 	if s.RequiredFrom == 0 || at < s.RequiredFrom {
 		return
 	}
-	if s.RequiredFrom = 0; s.ManagerCanSignIn(p, m, at) {
+	s.RequiredFrom = 0
+	if s.ManagerCanSignIn(p, m, at) {
 		s.enforce()
 	}
 }

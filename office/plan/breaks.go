@@ -23,7 +23,8 @@ func (p *Plan) storedHours(s Service, d calendar.Date) (building, own calendar.S
 	department, _ := p.Department(s.Department)
 	hours := p.HoursOf(department.Site)
 	building = hours.Hours(d).Hours
-	if own = building; s.Hours != (calendar.Week{}) {
+	own = building
+	if s.Hours != (calendar.Week{}) {
 		own = ownSpan(&hours.Week, &s.Hours, d.Weekday())
 	}
 	return building, withExceptions(own, s.Exceptions, d)

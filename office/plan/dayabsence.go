@@ -35,7 +35,8 @@ func (d Day) closingAbsences(s *Service) (list []*CalendarEntry) {
 		}
 		var closed calendar.Span
 		if !d.AllAbsent(s.ID) {
-			if closed = e.during().Outside(d.staffedHours(s)); !closed.Valid() {
+			closed = e.during().Outside(d.staffedHours(s))
+			if !closed.Valid() {
 				continue
 			}
 		}

@@ -76,7 +76,8 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 		if e.Access == AppointmentsOnly || e.Access == BothWays && e.TicketHours.Valid() {
 			needsBooking = max(needsBooking, e.depth)
 		}
-		switch part := r.accessHours(&e); {
+		part := r.accessHours(&e)
+		switch {
 		case e.Access == TicketsOnly:
 			hours = hours.Outside(part)
 		case e.BookingHours.Valid():

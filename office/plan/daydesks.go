@@ -90,7 +90,8 @@ func (d Day) AllAbsent(id ServiceID) (absent bool) {
 	service, _ := d.plan.Service(id)
 	for i := range d.plan.Desks {
 		if desk := &d.plan.Desks[i]; d.Serves(desk, id) || d.plan.helps(desk, service.Department) {
-			if absent = d.Absent(desk.ID); !absent {
+			absent = d.Absent(desk.ID)
+			if !absent {
 				break
 			}
 		}

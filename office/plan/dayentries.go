@@ -38,7 +38,8 @@ func (p *Plan) ofDepartment(id DepartmentID) subject {
 	who := subject{department: id}
 	for i := range p.Departments {
 		if d := &p.Departments[i]; d.ID == id {
-			if who.site = d.Site; d.Hours != (calendar.Week{}) {
+			who.site = d.Site
+			if d.Hours != (calendar.Week{}) {
 				who.departmentWeek = &d.Hours
 			}
 			break

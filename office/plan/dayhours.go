@@ -204,7 +204,8 @@ func (r *resolver) ofBuilding() outcome {
 
 // give sets hours that nothing above limits. Those for a named date also hold on a holiday.
 func (r *resolver) give(o *outcome, hours calendar.Span, e *dayEntry) {
-	if o.set(hours, e); !e.OnlyShorter && r.stored.Why != calendar.ByWeek && r.namesDate(e) {
+	o.set(hours, e)
+	if !e.OnlyShorter && r.stored.Why != calendar.ByWeek && r.namesDate(e) {
 		o.onHoliday, o.cause = true, e.cause()
 	}
 }
@@ -313,7 +314,8 @@ func (r *resolver) close(o *outcome, duty *dayEntry) {
 		if e.what != Closed || duty != nil && r.lifts(duty, e) {
 			continue
 		}
-		if o.set(o.hours.Outside(e.during()), e); e.IsIndefinite() && len(e.When.Weekdays) == 0 && !e.During.Valid() {
+		o.set(o.hours.Outside(e.during()), e)
+		if e.IsIndefinite() && len(e.When.Weekdays) == 0 && !e.During.Valid() {
 			o.cause = e.cause()  // also on a Sunday
 			if o.cause.ForGood { // no other closure has anything to add
 				return

@@ -170,7 +170,8 @@ func (f *absenceFilter) withPublic(d Day) Day {
 func (d Day) entriesKey() string {
 	var key []byte
 	for _, e := range d.entries {
-		if key = append(strconv.AppendInt(key, int64(e.order), 10), ' '); len(e.When.Days) > 1 {
+		key = append(strconv.AppendInt(key, int64(e.order), 10), ' ')
+		if len(e.When.Days) > 1 {
 			key = append(key, e.days.From.String()...)
 		}
 	}
@@ -243,7 +244,8 @@ func (f *absenceFilter) noticedOn(d Day, result func(Day, *Service) staffing) (n
 				wanted[s] = result(d, s)
 			}
 		}
-		if e.CalendarEntry = &less; slices.ContainsFunc(services, func(s *Service) bool { return result(d, s) != wanted[s] }) {
+		e.CalendarEntry = &less
+		if slices.ContainsFunc(services, func(s *Service) bool { return result(d, s) != wanted[s] }) {
 			e.CalendarEntry = before
 		}
 		return e.CalendarEntry != before
@@ -268,7 +270,8 @@ func (f *absenceFilter) noticedOn(d Day, result func(Day, *Service) staffing) (n
 		for _, s := range f.services[e.Who.Desks[0]] {
 			less.During = less.During.Union(e.during().Outside(wanted[s].hours))
 		}
-		if before := e.CalendarEntry; less.During.Valid() && less.During != e.during() && try(e, less) && d.Absent(e.Who.Desks[0]) {
+		before := e.CalendarEntry
+		if less.During.Valid() && less.During != e.during() && try(e, less) && d.Absent(e.Who.Desks[0]) {
 			e.CalendarEntry = before // together with another it still fills the day
 		}
 	}

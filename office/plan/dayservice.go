@@ -107,7 +107,8 @@ func (d Day) planned(s Service) ServiceDay {
 	default:
 		day.Why = ByBuilding
 	}
-	if day.Seasonal = d.isSeasonal(who); day.Seasonal && !r.isInSeason() {
+	day.Seasonal = d.isSeasonal(who)
+	if day.Seasonal && !r.isInSeason() {
 		day.Planned, day.Usual, day.Why, day.Cause = calendar.Span{}, calendar.Span{}, OutOfSeason, Cause{}
 	}
 	if staffed := day.Planned.Within(d.staffedHours(&s)); staffed != day.Planned {

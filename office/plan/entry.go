@@ -166,7 +166,8 @@ func without[T any](list []T, goes func(T) bool) []T {
 	if !slices.ContainsFunc(list, goes) {
 		return list
 	}
-	if list = slices.DeleteFunc(slices.Clone(list), goes); len(list) > 0 {
+	list = slices.DeleteFunc(slices.Clone(list), goes)
+	if len(list) > 0 {
 		return list
 	}
 	return nil

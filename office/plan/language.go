@@ -20,7 +20,8 @@ func (p *Plan) Lang() string { return cmp.Or(p.Language, "pl") }
 
 // SetLang sets the office's language. Polish is left unsaid, as in plans that older programs read.
 func (p *Plan) SetLang(lang string) {
-	if p.Language = lang; lang == "pl" {
+	p.Language = lang
+	if lang == "pl" {
 		p.Language = ""
 	}
 }

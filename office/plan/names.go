@@ -56,7 +56,8 @@ func (n Names) LangIn(lang string) string {
 // Marked returns the name as an office with the given language stores it: MainLang is set to that language if Main
 // would otherwise pick another, and is cleared if not.
 func (n Names) Marked(lang string) Names {
-	if n.MainLang = ""; n.Only(lang) != "" && n.LangIn("") != cmp.Or(lang, "pl") {
+	n.MainLang = ""
+	if n.Only(lang) != "" && n.LangIn("") != cmp.Or(lang, "pl") {
 		n.MainLang = lang
 	}
 	return n

@@ -79,7 +79,8 @@ func AbsenceOf(s *queue.State, id plan.ServiceID) Advice {
 func isAllAbsent(p *plan.Plan, id plan.DepartmentID, date calendar.Date) (absent bool) {
 	for _, d := range p.Desks {
 		if d.Department == id {
-			if absent = p.On(date).Absent(d.ID); !absent {
+			absent = p.On(date).Absent(d.ID)
+			if !absent {
 				break
 			}
 		}

@@ -25,7 +25,8 @@ func (a Answer) With(f *forecast.Forecast, now queue.Moment) Answer {
 		a.Offer = a.ticket.offer(f, now)
 	}
 	for i, r := range a.services {
-		if o := r.withForecast(f, now); i == 0 {
+		o := r.withForecast(f, now)
+		if i == 0 {
 			a.Offer = o
 		} else {
 			a.Offer = a.merge(o)
@@ -168,7 +169,8 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 		case !d.There():
 			staff.lastHeard = max(staff.lastHeard, d.Silent)
 		case d.OnBreak():
-			if staff.onBreak = true; d.Break.Until > answers.at {
+			staff.onBreak = true
+			if d.Break.Until > answers.at {
 				staff.back = earlier(staff.back, d.Break.Until)
 			}
 		}

@@ -173,7 +173,8 @@ func serviceOf(p *plan.Plan, day plan.Day, s plan.Service) Service {
 	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: s.Bring, Minutes: s.Minutes, Keywords: s.Keywords, Series: s.Series}
 	service.Pictogram, service.NoTile = s.Pictogram, len(p.Kiosks) > 0 && !hasTile(p.Menu, s.ID)
 	service.Quota = s.Quota
-	if service.Resting = day.Rests(s.ID); service.Resting {
+	service.Resting = day.Rests(s.ID)
+	if service.Resting {
 		return service
 	}
 	for _, offer := range p.OffersOf(s.ID) {

@@ -81,7 +81,8 @@ func PlacesOfDepartmentOn(p *plan.Plan, day plan.Day, d plan.Department) []Place
 		if desk.Department != d.ID {
 			continue
 		}
-		if all = append(all, desk); !day.Absent(desk.ID) {
+		all = append(all, desk)
+		if !day.Absent(desk.ID) {
 			open = append(open, desk)
 		}
 	}

@@ -140,7 +140,8 @@ func (answers Answers) readService(id plan.ServiceID, class queue.Class) service
 		id: id, class: class, at: answers.at, offer: answers.offer(id), staffing: answers.staffingOf(id), grace: s.Plan.Rules.Grace(),
 		waiting: answers.waiting[id],
 	}
-	if r.ahead = r.offer.Waiting; class != queue.Ordinary || r.offer.Refusal != nil && answers.waiting[id] > 0 {
+	r.ahead = r.offer.Waiting
+	if class != queue.Ordinary || r.offer.Refusal != nil && answers.waiting[id] > 0 {
 		r.ahead = s.AheadOfNew(id, class, answers.at)
 	}
 	if s.Day.Open && !answers.day.Rests(id) {
@@ -186,7 +187,8 @@ func (r serviceReading) withForecast(f *forecast.Forecast, at queue.Moment) Offe
 	r.staffing = r.staffing.at(at)
 	o, offer := r.staffing.offer(at), r.offer.With(f)
 	refusal := offer.Refusal
-	if o.Status = Closed; r.class == queue.Preferential {
+	o.Status = Closed
+	if r.class == queue.Preferential {
 		refusal = offer.First
 	}
 	stopped, gives := r.stop.Service != "", r.hours.GivesTickets(at)
@@ -217,7 +219,8 @@ func (r serviceReading) withForecast(f *forecast.Forecast, at queue.Moment) Offe
 	}
 	if o.Status == Open || o.PriorityOnly || r.ahead > 0 {
 		expected := r.forecast(f)
-		if o.Risk = r.staffing.risk(latestCall(expected.Range, at), at); o.Status != Open && r.ahead > 0 && f.At != 0 {
+		o.Risk = r.staffing.risk(latestCall(expected.Range, at), at)
+		if o.Status != Open && r.ahead > 0 && f.At != 0 {
 			o.Last = r.staffing.wait(expected, f.At)
 		}
 	}
@@ -296,10 +299,12 @@ func (o Offer) merge(other Offer) Offer {
 			o.Sooner = issuingEnd
 		}
 	}
-	if o.Risk, o.Last, o.Busy = risk, lastWait, busy && staffed; risk == NotToday && staffed {
+	o.Risk, o.Last, o.Busy = risk, lastWait, busy && staffed
+	if risk == NotToday && staffed {
 		o.Risk = MayNotReach
 	}
-	if o.Staffed, o.Break, o.Back = staffed, onBreak, back; staffed {
+	o.Staffed, o.Break, o.Back = staffed, onBreak, back
+	if staffed {
 		o.Break, o.Back = false, 0
 	}
 	o.InVisit, o.BeforeOpening = inVisit && o.Unattended(), beforeOpening && !staffed

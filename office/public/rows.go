@@ -76,7 +76,8 @@ func together(offers []ServiceOffer) Answer {
 		if i == 0 {
 			a.Advice, a.Stop = o.Advice, o.Stop
 		}
-		if a.Offer = a.merge(o.Offer); o.Waiting > 0 {
+		a.Offer = a.merge(o.Offer)
+		if o.Waiting > 0 {
 			a.People = max(1, a.People, o.Ahead)
 		}
 	}

@@ -267,7 +267,8 @@ func (r ticketReading) offer(f *forecast.Forecast, at queue.Moment) Offer {
 	if o.Risk == NotToday {
 		o.Wait = Wait{}
 	}
-	if o.Across = o.reachesBreak(at); !o.Across {
+	o.Across = o.reachesBreak(at)
+	if !o.Across {
 		o.Midday = queue.Interval{}
 	}
 	return o

@@ -70,7 +70,8 @@ func (a *Amendment) note(p *plan.Plan, was, is plan.Day) (isChanged bool) {
 	var onDuty []plan.ServiceID // a duty within the usual hours changes no plan, but does change a day that was cut short
 	for _, e := range is.Entries() {
 		if !reflect.DeepEqual(old[e.ID], e) && !slices.Contains(a.Entries, e.ID) {
-			if saved = append(saved, e.ID); old[e.ID] == nil && e.What == plan.OnDuty {
+			saved = append(saved, e.ID)
+			if old[e.ID] == nil && e.What == plan.OnDuty {
 				onDuty = append(onDuty, p.ServicesOf(*e)...)
 			}
 		}
@@ -81,7 +82,8 @@ func (a *Amendment) note(p *plan.Plan, was, is plan.Day) (isChanged bool) {
 		if planned == is.Service(id).Planned && was.Barred(id) == is.Barred(id) && !slices.Contains(onDuty, id) {
 			continue
 		}
-		if isChanged = true; a.indexOf(id) < 0 {
+		isChanged = true
+		if a.indexOf(id) < 0 {
 			a.Services = append(slices.Clip(a.Services), AmendedService{id, planned})
 		}
 	}

@@ -125,7 +125,8 @@ func (s *State) nextBlock(machine string, series plan.Series, at Moment) (Block,
 		return Block{}, false
 	}
 	for freeInARow, no := 0, series.Last; no >= series.First; no-- {
-		if freeInARow++; s.issuedOrLeased(number{series.Letters, no}) {
+		freeInARow++
+		if s.issuedOrLeased(number{series.Letters, no}) {
 			freeInARow = 0
 		}
 		if freeInARow == size {

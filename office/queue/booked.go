@@ -57,7 +57,8 @@ func (s *State) TooEarly(booked, at Moment) bool {
 // counts from its issue or from the booked time, whichever is earlier.
 func (s *State) KeepHour(id TicketID, booked Moment) {
 	setBooked := func(t *Ticket) {
-		if t.Booked = booked; len(t.Legs) == 0 && s.OnTime(booked, t.Issued) {
+		t.Booked = booked
+		if len(t.Legs) == 0 && s.OnTime(booked, t.Issued) {
 			t.Reference = min(t.Reference, booked)
 		}
 		s.noteEarlyArrival(t)

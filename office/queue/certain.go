@@ -62,7 +62,8 @@ func (s *State) updateDoubts(step Leap) {
 			remaining = append(remaining, d)
 		}
 	}
-	if s.Doubts = remaining; s.isDoubtful(step) {
+	s.Doubts = remaining
+	if s.isDoubtful(step) {
 		s.Doubts = append(s.Doubts, Doubt{From: step.From, Ends: step.To.Add(doubtPeriod), Usual: s.isUsual(step), Hides: s.AtLevel(ChoiceLevel)})
 	}
 }

@@ -113,7 +113,8 @@ func (s *State) EraseEntries(absences, others calendar.Date) {
 	}
 	s.CalendarMemory.Old, s.Previous.Calendar = records, remaining(&s.Previous)
 	next := s.Plan
-	if next.Calendar = remaining(&s.Plan); len(next.Calendar) < len(s.Plan.Calendar) {
+	next.Calendar = remaining(&s.Plan)
+	if len(next.Calendar) < len(s.Plan.Calendar) {
 		s.changeCalendar(&next, "", s.Now)
 	}
 }

@@ -35,7 +35,8 @@ func (c CalendarChanges) Applied(p plan.Plan) plan.Plan {
 	var kept, added []plan.CalendarEntry
 	var backupEnds int
 	for _, e := range p.Calendar {
-		if next, version := saved[e.ID], e.Version; next != nil {
+		next, version := saved[e.ID], e.Version
+		if next != nil {
 			e = *next
 			e.Version = version
 		}
@@ -47,7 +48,8 @@ func (c CalendarChanges) Applied(p plan.Plan) plan.Plan {
 		}
 	}
 	for _, e := range c.Saved {
-		if e.Version = 0; stored[e.ID] == nil {
+		e.Version = 0
+		if stored[e.ID] == nil {
 			added = append(added, e)
 		}
 	}

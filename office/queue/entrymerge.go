@@ -43,7 +43,8 @@ func (s *State) mergeCalendar(c AdoptPlan) *calendarMerge {
 			m.written[l.ID] = l
 		}
 	}
-	if m.isForeign = m.seen > m.result.CalendarVersion || slices.ContainsFunc(p.Calendar, m.isUnknown); m.isForeign {
+	m.isForeign = m.seen > m.result.CalendarVersion || slices.ContainsFunc(p.Calendar, m.isUnknown)
+	if m.isForeign {
 		m.seen = 0
 	}
 	m.mergeStored(isUndo)

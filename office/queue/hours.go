@@ -69,12 +69,14 @@ func (c ChangeHours) apply(s *State, _ Moment) ([]Event, *Refusal) {
 // setHours makes the day an open one with a command's date and hours.
 func (s *State) setHours(c OpenDay) {
 	day := c.Day()
-	if day.Carried = s.Day.Carried; c.Amends != 0 && !c.ByPlan {
+	day.Carried = s.Day.Carried
+	if c.Amends != 0 && !c.ByPlan {
 		day.Amended = s.Day.Amended
 	}
 	hadNoon := s.Day.Noon != 0
 	s.Day = day
-	if s.today = s.resolved(); !hadNoon {
+	s.today = s.resolved()
+	if !hadNoon {
 		s.markBegunAbsences(0, s.Now)
 	}
 }
@@ -153,7 +155,8 @@ func openDayCommand(p *plan.Plan, planned plan.Day, whole Opening, zone *time.Lo
 	day := OpenDay{Date: d.String(), Opens: whole.Opens, Closes: whole.Closes, Break: whole.Break, Later: whole.Later}
 	for _, service := range p.Services {
 		h := serviceHours(service).withTickets(planned.Service(service.ID).TicketLimit, p.Rules.TicketsBefore, d, zone)
-		if h.Service = ""; h != whole {
+		h.Service = ""
+		if h != whole {
 			h.Service = service.ID
 			day.Hours = append(day.Hours, h)
 		}
@@ -185,7 +188,8 @@ func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 		return h.withBreaks(slices.DeleteFunc(h.Breaks(), func(b Interval) bool { return slices.Contains(begun, b) }))
 	}
 	whole := withoutBegun(usual)
-	if whole.Opens = now; isOver {
+	whole.Opens = now
+	if isOver {
 		duration := manualDayDuration
 		if day.Closes > day.Opens {
 			duration = reopenedDayDuration
@@ -202,7 +206,8 @@ func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 		default:
 			h = withoutBegun(h)
 		}
-		if span, barred := h.Span(zone), reopened.Barred(s.ID); span.Within(barred).Valid() {
+		span, barred := h.Span(zone), reopened.Barred(s.ID)
+		if span.Within(barred).Valid() {
 			return openingOn(span.Outside(barred), date, zone)
 		}
 		return h

@@ -76,7 +76,8 @@ func (c IssueTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
 	t.Moves = []Move{{At: at, What: TicketIssued{}.Kind(), Phase: Waiting, Machine: s.By.Machine, Clerk: s.By.Person}}
 	e := s.issuedEvent(&t, at)
 	t.Outlook = s.outlook(c, e.Ahead)
-	switch t.Told = c.Told; { // the wait shown before the ticket was taken
+	t.Told = c.Told
+	switch { // the wait shown before the ticket was taken
 	case c.Told != nil:
 		e.Wait = *c.Told
 	case !e.Unserved:

@@ -51,7 +51,8 @@ func (t *Ticket) isAbout(service plan.ServiceID) bool {
 func (s *State) withImpliedService(k BookedCorrection) CorrectTicket {
 	c := k.CorrectTicket
 	t, _ := s.Ticket(c.Ticket)
-	switch booked, own := k.Booking.Service, t.Joined.Service; {
+	booked, own := k.Booking.Service, t.Joined.Service
+	switch {
 	case c.Service != "" || c.changesTo(&t).Appointment == nil:
 	case c.Joins() && !t.isAbout(booked) && s.MayJoin(t, booked):
 		c.Service = booked
@@ -63,7 +64,8 @@ func (s *State) withImpliedService(k BookedCorrection) CorrectTicket {
 
 func (s *State) checkJoin(c CorrectTicket, b BookingFacts) *Refusal {
 	t, _ := s.Ticket(c.Ticket)
-	switch c = c.changesTo(&t); {
+	c = c.changesTo(&t)
+	switch {
 	case !c.Joins():
 	case b.Booked == 0:
 		return refuse(WrongRequest, "field", "appointment")
@@ -118,11 +120,13 @@ func (s *State) favourIfDue(t *Ticket, at Moment) {
 	if t.Joined.Due == 0 || at < t.Joined.Due {
 		return
 	}
-	if t.Joined.Due = 0; t.Class != Ordinary {
+	t.Joined.Due = 0
+	if t.Class != Ordinary {
 		return
 	}
 	asOrdinary := s.Ahead(t.ID, at)
-	if t.Class = Booked; s.Ahead(t.ID, at) > asOrdinary {
+	t.Class = Booked
+	if s.Ahead(t.ID, at) > asOrdinary {
 		t.Class = Ordinary
 	}
 }

@@ -27,7 +27,8 @@ func (s *State) NoteLeap(to Moment) {
 	if s.Doubted() && leap.length() >= longLeap { // the errors of a clock that jumps twice add up
 		s.recordLeap(Leap{From: s.Doubts[0].From, To: to, Joined: true})
 	}
-	if s.updateDoubts(leap); s.Now != 0 && leap.length() > ClockTolerance {
+	s.updateDoubts(leap)
+	if s.Now != 0 && leap.length() > ClockTolerance {
 		s.recordLeap(leap)
 	}
 	if s.AtLevel(ChoiceLevel) && s.Now != 0 && leap.length() >= longLeap {
@@ -47,7 +48,8 @@ func (s *State) JoinLeaps(to Moment) {
 		return
 	}
 	for _, l := range slices.Backward(s.RecentLeaps) {
-		if ahead -= l.length(); ahead <= 0 {
+		ahead -= l.length()
+		if ahead <= 0 {
 			s.recordLeap(Leap{From: l.From, To: s.RecentLeaps[len(s.RecentLeaps)-1].To, Joined: true})
 			return
 		}
@@ -96,7 +98,8 @@ func (s *State) TurnBack(to Moment) {
 		if leap.length() < ahead {
 			continue
 		}
-		if leap.To = leap.To.Add(-ahead); leap.length() > ClockTolerance {
+		leap.To = leap.To.Add(-ahead)
+		if leap.length() > ClockTolerance {
 			s.Leaps = append(s.Leaps, leap)
 		}
 		break

@@ -143,7 +143,8 @@ func (l *Learned) learnTicket(p *plan.Plan, t *Ticket) {
 	if _, known := p.Service(t.firstService()); !known {
 		return
 	}
-	switch v := l.service(t.firstService()); t.Class {
+	v := l.service(t.firstService())
+	switch t.Class {
 	case Preferential:
 		v.Preferential += oneObservation
 	case Booked:
@@ -187,7 +188,8 @@ func (l *Learned) learnMoves(t *Ticket, changes []deskChange, skipsForgotten boo
 			calledAt, callableSince = m.At, afterAllGaps
 		case m.FromCall: // the walk is part of the visit's length
 			l.Ways.add(0)
-			if wasAbsent = false; m.Phase != Serving {
+			wasAbsent = false
+			if m.Phase != Serving {
 				changes = append(changes, deskChange{at: m.At, desk: m.Desk})
 			}
 		case m.Phase == Serving && previous.Phase == Called:
@@ -222,7 +224,8 @@ func effectiveMoves(moves []Move) []Move {
 	undone := VoidMoves(moves)
 	list := make([]Move, 0, len(moves))
 	for i, m := range moves {
-		if m.At = m.When(); !undone[i] && !m.Remark && (m.Clerk != "" || m.What == ParkedReturned{}.Kind()) {
+		m.At = m.When()
+		if !undone[i] && !m.Remark && (m.Clerk != "" || m.What == ParkedReturned{}.Kind()) {
 			list = append(list, m)
 		}
 	}

@@ -59,7 +59,8 @@ func (c ShowMessage) apply(s *State, at Moment) ([]Event, *Refusal) {
 	c.Text = c.Text.Marked(s.Plan.Language)
 	message := Message{Hall: c.Hall, Text: c.Text, Since: at, Until: c.Until}
 	if before, shown := s.Message(c.Hall, at); shown {
-		if message.Since = before.Since; message == before { // the same message again changes nothing
+		message.Since = before.Since
+		if message == before { // the same message again changes nothing
 			return nil, nil
 		}
 		message.Since = at

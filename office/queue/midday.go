@@ -41,7 +41,8 @@ func (h Opening) Breaks() []Interval {
 }
 
 func (h Opening) withBreaks(all []Interval) Opening {
-	if h.Break, h.Later = (Interval{}), ""; len(all) > 0 {
+	h.Break, h.Later = (Interval{}), ""
+	if len(all) > 0 {
 		h.Break, h.Later = all[0], IntervalsOf(all[1:]...)
 	}
 	return h

@@ -22,7 +22,8 @@ type visit struct {
 func (t *Ticket) lastVisit() (v visit, isWhole bool) {
 	void, firstLeg := VoidMoves(t.Moves), len(t.Legs)
 	for i, m := range slices.Backward(t.Moves) {
-		switch m.At = m.When(); {
+		m.At = m.When()
+		switch {
 		case void[i], m.What == TicketFinished{}.Kind():
 		case m.IsRemark():
 			v.calledFor = cmp.Or(m.Was, v.calledFor)

@@ -54,7 +54,8 @@ func (s *State) isLastClerkMissing(id plan.ServiceID) bool {
 		case !d.Taken():
 			signedOut = max(signedOut, d.Out.Since)
 		case !d.There() && !(d.Away && d.Gone):
-			if lastSeen = max(lastSeen, d.Since, d.silentSince()); d.Last != nil {
+			lastSeen = max(lastSeen, d.Since, d.silentSince())
+			if d.Last != nil {
 				lastSeen = max(lastSeen, d.Last.At)
 			}
 		}
@@ -173,7 +174,8 @@ func (s *State) WithoutTickets(id plan.ServiceID, at Moment) (Stop, bool) {
 	stop, stopped := s.Stopped(id, at)
 	for _, next := range s.Stops {
 		if stopped && next.Service == id && next.ByDesks && !hasPassed(next.Until, max(at, stop.Until)) {
-			if stop.Leaves = stop.Leaves || next.Leaves; stop.Until != 0 {
+			stop.Leaves = stop.Leaves || next.Leaves
+			if stop.Until != 0 {
 				stop.Until = next.Until
 			}
 			stop.NoEnd = stop.NoEnd && !stop.Leaves

@@ -49,7 +49,8 @@ func (s *State) Unsealed() (PastDay, bool) {
 // the calls on the displays remain.
 func (s *State) ForgetUnsealed() {
 	if len(s.Past) > 0 {
-		if s.Past = s.Past[1:]; len(s.Past) == 0 {
+		s.Past = s.Past[1:]
+		if len(s.Past) == 0 {
 			s.Past = nil
 		}
 		return

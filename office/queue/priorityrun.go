@@ -56,7 +56,8 @@ func (s *State) countCallInRuns(d *Desk, t *Ticket) {
 	d.Last.RowHere, d.Last.Helped = d.InARow, d.Helped
 	d.InARow, d.Helped = shift.InARow, shift.Helped
 	for i, run := range shift.Runs {
-		if id := s.Plan.Services[i].ID; run != before[i] {
+		id := s.Plan.Services[i].ID
+		if run != before[i] {
 			s.addToRun(id, run-before[i])
 			d.Last.Rows = append(d.Last.Rows, Row{Service: id, Favoured: run - before[i]})
 		}

@@ -122,7 +122,8 @@ func (s *State) putBack(t *Ticket, where Where, entry Move) {
 	entry.To = &Sent{Service: t.Service, Where: where}
 	if t.Phase == Parked {
 		entry.What = ParkedReturned{}.Kind()
-		if s.unpark(t, entry); where == AtFront {
+		s.unpark(t, entry)
+		if where == AtFront {
 			return
 		}
 	} else {

@@ -171,7 +171,8 @@ func (s *State) settleRequests(at Moment) {
 }
 
 func (s *State) dropRequests(match func(Request) bool) {
-	if s.Requests = slices.DeleteFunc(slices.Clone(s.Requests), match); len(s.Requests) == 0 {
+	s.Requests = slices.DeleteFunc(slices.Clone(s.Requests), match)
+	if len(s.Requests) == 0 {
 		s.Requests = nil
 	}
 }

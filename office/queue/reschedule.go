@@ -81,7 +81,8 @@ func movedHours(p *plan.Plan, day Day, date calendar.Date, hours calendar.Span, 
 	}
 	return func(service plan.Service) calendar.Span {
 		building, own := p.ServiceHours(service, date)
-		if own = withoutOfficeBreak(building).Within(withoutOfficeBreak(own)); !own.Valid() {
+		own = withoutOfficeBreak(building).Within(withoutOfficeBreak(own))
+		if !own.Valid() {
 			return calendar.Span{}
 		}
 		if own.From == planned.From {

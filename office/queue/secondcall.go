@@ -21,7 +21,8 @@ func (s *State) reportGone(desk plan.DeskID, id TicketID, at Moment) ([]Event, *
 	case !t.AwaitsSecondCall(), at < s.offeredAgain(t):
 		return nil, t.wrongPhase()
 	}
-	if shift, c := s.Shift(desk), s.Candidate(t); !shift.Allows(&c) || !shift.MayCall(s.Candidates(), &c, int64(at)) {
+	shift, c := s.Shift(desk), s.Candidate(t)
+	if !shift.Allows(&c) || !shift.MayCall(s.Candidates(), &c, int64(at)) {
 		return nil, refuse(WrongRequest, "field", "ticket")
 	}
 	if r := s.move("absent", d, t, Missed, s.historyEntry(d, at, TicketMissed{})); r != nil {

@@ -34,7 +34,8 @@ func (c ServeNow) apply(s *State, at Moment) (events []Event, r *Refusal) {
 	entry.Reason = CameToDesk
 	if c.Service != "" {
 		issue := IssueTicket{Ticket: c.Ticket, Service: c.Service, Class: Ordinary, Source: FromClerk, Place: string(c.Desk), NoPaper: true}
-		if events, r = issue.apply(s, at); r != nil {
+		events, r = issue.apply(s, at)
+		if r != nil {
 			return nil, r
 		}
 		s.ticket(c.Ticket).Told, entry.Reason = nil, CameWithoutTicket

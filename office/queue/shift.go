@@ -217,7 +217,8 @@ func (c LeaveDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 	var events []Event
 	if d.Ticket != "" {
 		var r *Refusal
-		if events, r = s.requeueCurrent(d, at); r != nil {
+		events, r = s.requeueCurrent(d, at)
+		if r != nil {
 			return nil, r
 		}
 	}
@@ -226,7 +227,8 @@ func (c LeaveDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 	events = append(events, s.endShift(d, at))
 	d.Watch = watch
 	if out := c.out(at); out != (Out{}) && s.Day.Open {
-		if d.Out = out; out.Until != 0 {
+		d.Out = out
+		if out.Until != 0 {
 			d.OutFrom = usual
 		}
 		events = append(events, s.stepAway(d.ID, decided, c.NoTickets, at)...)

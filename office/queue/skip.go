@@ -29,7 +29,8 @@ func (s *State) skipLostNumbers(since Moment) {
 			if s.inBlock(number{series.Letters, no}) {
 				continue
 			}
-			if unleased = append(unleased, no); no <= last {
+			unleased = append(unleased, no)
+			if no <= last {
 				nextIndex++
 			}
 		}

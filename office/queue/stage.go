@@ -148,7 +148,8 @@ func (stages Stages) isAttended(c order.Candidate) bool {
 func (stages Stages) firstUnattended(id plan.ServiceID) (since Moment, isAwaited bool) {
 	for _, c := range stages.all {
 		if t := &stages.state.Tickets[c.Ticket]; t.Service == id {
-			if isAwaited = true; c.Desk == "" && c.Person == "" || !stages.isAttended(c) {
+			isAwaited = true
+			if c.Desk == "" && c.Person == "" || !stages.isAttended(c) {
 				since = sooner(since, stages.state.CallableSince(t, stages.at))
 			}
 		}

@@ -91,7 +91,8 @@ func (c StopService) apply(s *State, at Moment) ([]Event, *Refusal) {
 	c.Reason = c.Reason.Marked(s.Plan.Language)
 	stop := Stop{Service: c.Service, Reason: c.Reason, Since: at, Until: c.Until, Desk: c.Desk, Pause: c.Pause, Leaves: c.Leaves, NoEnd: c.NoEnd}
 	if before, stopped := s.Stopped(c.Service, at); stopped && !before.ByDesks {
-		if stop.Since = before.Since; stop == before { // the same stop again changes nothing
+		stop.Since = before.Since
+		if stop == before { // the same stop again changes nothing
 			return nil, nil
 		}
 		s.dropStops(func(o Stop) bool { return o == before })

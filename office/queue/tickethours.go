@@ -35,7 +35,8 @@ func (h Opening) GivesTickets(at Moment) bool {
 // NextTickets is like Day.NextTickets.
 func (h Opening) NextTickets(at Moment) (Moment, bool) {
 	for at = max(at, cmp.Or(h.Early, h.Opens)); at < h.Closes; {
-		switch b, none := h.BreakAt(at), h.NoTickets.firstAfter(at); {
+		b, none := h.BreakAt(at), h.NoTickets.firstAfter(at)
+		switch {
 		case b.Has(at):
 			at = b.To
 		case none.Has(at):
@@ -85,7 +86,8 @@ func (h Opening) BeforeOpening() Interval {
 
 // withTickets returns the hours with the plan's limit on tickets, and its minutes of tickets before opening.
 func (h Opening) withTickets(limit calendar.Span, ahead int, d calendar.Date, zone *time.Location) Opening {
-	if h.Early, h.NoTickets = 0, ""; h.Closes <= h.Opens {
+	h.Early, h.NoTickets = 0, ""
+	if h.Closes <= h.Opens {
 		return h
 	}
 	var closed []calendar.Break

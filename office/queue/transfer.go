@@ -208,7 +208,8 @@ func (t *Ticket) send(to Sent, at Moment) {
 	t.startLeg(to.Service, LegTransferred, at)
 	t.ForDesk, t.ForPerson = to.Desk, to.Person
 	t.SentFirst = to.Where == AtFront
-	if t.Reference = reference; to.Where == AtEnd {
+	t.Reference = reference
+	if to.Where == AtEnd {
 		t.Reference = at
 	}
 }
@@ -221,7 +222,8 @@ func (t *Ticket) sendBack(to Return, at Moment) {
 	t.BackFirst = true
 	t.BackFor = to.Person
 	t.ForPerson = to.Person
-	if t.Returns = t.Returns[:len(t.Returns)-1]; len(t.Returns) == 0 {
+	t.Returns = t.Returns[:len(t.Returns)-1]
+	if len(t.Returns) == 0 {
 		t.Returns = nil
 	}
 }

@@ -103,7 +103,8 @@ func (s *State) stillUndoable(d *Desk, at Moment) []LastMove {
 // popUndo pops the desk's undo stack.
 func (d *Desk) popUndo() {
 	n := len(d.Before)
-	if d.Last = nil; n == 0 {
+	d.Last = nil
+	if n == 0 {
 		return
 	}
 	last := d.Before[n-1]
@@ -281,7 +282,8 @@ func (s *State) restore(d *Desk, t *Ticket, last LastMove, at Moment) *Refusal {
 		return nil
 	}
 	d.release(t)
-	if d.popUndo(); t.InHand() {
+	d.popUndo()
+	if t.InHand() {
 		d.Ticket = t.ID
 	}
 	if last.What == "call" {

@@ -80,7 +80,8 @@ func (s *State) revert(d *Desk, saved Saved, at Moment) {
 	entry := s.historyEntry(d, at, MoveUndone{})
 	entry.Undoes, entry.Through = saved.Line, saved.Through
 	t.appendMove(entry)
-	if d.release(t); t.InHand() {
+	d.release(t)
+	if t.InHand() {
 		d.Ticket = t.ID
 	}
 }

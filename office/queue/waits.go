@@ -57,7 +57,8 @@ var (
 type missCount struct{ told, missed int }
 
 func (m *missCount) add(missed bool) {
-	if m.told++; missed {
+	m.told++
+	if missed {
 		m.missed++
 	}
 }

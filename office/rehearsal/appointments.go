@@ -72,7 +72,8 @@ func (su *setup) rebookings(past *pastDay) (list []*rebooking) {
 		list = append(list, byDepartment[i])
 	}
 	for i := range past.visits {
-		switch v, r := &past.visits[i], byDepartment[past.visits[i].department]; {
+		v, r := &past.visits[i], byDepartment[past.visits[i].department]
+		switch {
 		case r == nil || v.previous >= 0:
 		case v.Class == queue.Booked:
 			r.booked, r.came = append(r.booked, i), r.came+v.People

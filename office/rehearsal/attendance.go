@@ -26,7 +26,8 @@ func (past *pastDay) findPresence(d *history.Day, su *setup) {
 	for _, a := range queue.Working(d.Attended) {
 		present[a.Desk] = append(present[a.Desk], queue.Interval{From: a.Began, To: cmp.Or(a.Ended, d.Closes)})
 	}
-	if past.isEstimated = len(d.Attended) == 0; past.isEstimated {
+	past.isEstimated = len(d.Attended) == 0
+	if past.isEstimated {
 		past.guessPresence(d, su.Zone, present)
 	}
 	waits := make(map[plan.ServiceID][]queue.Interval)
@@ -120,7 +121,8 @@ func deskHours(day *queue.Day, desk *plan.Desk) (all queue.Opening) {
 		case all.Closes == 0:
 			all = h
 		default:
-			if all.Opens, all.Closes = min(all.Opens, h.Opens), max(all.Closes, h.Closes); h.Break != all.Break {
+			all.Opens, all.Closes = min(all.Opens, h.Opens), max(all.Closes, h.Closes)
+			if h.Break != all.Break {
 				all.Break, all.Later = queue.Interval{}, ""
 			}
 		}

@@ -71,7 +71,8 @@ func aspects(p, other *plan.Plan) map[Kind]aspect {
 	add(Priorities, r.Order == plan.Strict, [...]int{r.WeightBooked, r.WeightPreferential, r.LongestWait, r.FavouredInARow, r.AbsentPause, r.CallsBeforeMissed})
 	add(Limits, r.GraceMinutes)
 	for _, s := range p.Services {
-		if add(Services, s.ID); !shared(s.ID) {
+		add(Services, s.ID)
+		if !shared(s.ID) {
 			continue
 		}
 		hours := hoursOf(p, s)
@@ -168,7 +169,8 @@ func rehearsable(present, changed *plan.Plan) *plan.Plan {
 	p.Services = slices.Clone(p.Services)
 	p.Desks = slices.Clone(p.Desks)
 	for i, site := range p.Sites {
-		if was := present.HoursOf(site.ID); site.HasHours() {
+		was := present.HoursOf(site.ID)
+		if site.HasHours() {
 			p.Sites[i].Hours.Closures, p.Sites[i].Hours.Special = was.Closures, was.Special
 		}
 	}

@@ -73,7 +73,8 @@ func (h *habits) noteDelays(desk plan.DeskID, present []queue.Interval, holds []
 			if holds[0].Since == holds[0].From && i.From < holds[0].From { // called as it was issued
 				seen.answers = append(seen.answers, delay{})
 			}
-			if i.From, crowded = max(i.From, holds[0].To), holds[0].crowded; !holds[0].Served && !holds[0].isUntimed {
+			i.From, crowded = max(i.From, holds[0].To), holds[0].crowded
+			if !holds[0].Served && !holds[0].isUntimed {
 				h.absences = append(h.absences, min(minAwayTime, holds[0].To.Since(holds[0].From)))
 			}
 		}

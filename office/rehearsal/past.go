@@ -92,7 +92,8 @@ func (su *setup) hoursOf(d *history.Day, date calendar.Date) queue.Day {
 	}
 	day.Break, day.Later = planned.Break, planned.Later
 	for _, h := range planned.Hours {
-		if h.Opens = max(h.Opens, d.Opens); h.Closes == planned.Closes || h.Closes > d.Closes {
+		h.Opens = max(h.Opens, d.Opens)
+		if h.Closes == planned.Closes || h.Closes > d.Closes {
 			h.Closes = d.Closes
 		}
 		day.Hours = append(day.Hours, h)

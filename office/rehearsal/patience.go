@@ -23,7 +23,8 @@ type patience struct {
 func (p *patience) learn(days []*pastDay) {
 	for _, d := range days {
 		for i := range d.visits {
-			switch v, n := &d.visits[i], stepOf(d.visits[i].actual.Wait); {
+			v, n := &d.visits[i], stepOf(d.visits[i].actual.Wait)
+			switch {
 			case v.isResumed:
 			case v.actual.Fate == forecast.GaveUp:
 				p.left[n]++
@@ -54,7 +55,8 @@ func (p *patience) fit(priorLeaving float64) (s survival) {
 		var silent, announced, missedWeight float64
 		for n := stepCount - 1; n >= 0; n-- {
 			missedWeight += p.missed[n] / max(1e-9, 1-s.share[n])
-			if gone[n] = missedWeight * (s.shareBefore(n) - s.share[n]); n > 0 {
+			gone[n] = missedWeight * (s.shareBefore(n) - s.share[n])
+			if n > 0 {
 				silent, announced = silent+gone[n], announced+p.left[n]
 			}
 			gone[n] += p.left[n]
@@ -98,13 +100,15 @@ func (s *survival) drawPatience(v *forecast.Visitor, actual forecast.Outcome, ch
 	case forecast.GaveUp:
 		v.Patience = max(time.Second, actual.Wait)
 	case forecast.Missed:
-		if roll = stillThere + roll*(1-stillThere); roll >= s.share[0] {
+		roll = stillThere + roll*(1-stillThere)
+		if roll >= s.share[0] {
 			v.Absent = 1 << 20 // answers no call at all
 		} else {
 			v.Patience, v.Silent = max(time.Second, s.waitAtShare(roll)), true
 		}
 	default:
-		if v.Patience, v.Silent = s.waitAtShare(roll*stillThere), uniform(chance.With(silenceDraw)) < s.silentShare; v.Patience > 0 {
+		v.Patience, v.Silent = s.waitAtShare(roll*stillThere), uniform(chance.With(silenceDraw)) < s.silentShare
+		if v.Patience > 0 {
 			v.Patience = max(v.Patience, actual.Wait)
 		}
 	}

@@ -34,7 +34,8 @@ func Run(request Request) (Report, bool) {
 	r := Report{Days: len(files), Changes: su.changes}
 	done, all := 0, len(files)*(2+runCount)
 	proceed := func() bool {
-		if done++; request.Progress != nil {
+		done++
+		if request.Progress != nil {
 			request.Progress(done, all)
 		}
 		return request.Cancelled == nil || !request.Cancelled()
@@ -46,13 +47,15 @@ func Run(request Request) (Report, bool) {
 		days = append(days, past)
 		r.From = files[0].Date
 		r.To = f.Date
-		if actual.addDay(su, past, &past.hours, past.outcomes()); !proceed() {
+		actual.addDay(su, past, &past.hours, past.outcomes())
+		if !proceed() {
 			return Report{}, false
 		}
 	}
 	office := len(actual.counts) - 1
 	r.Visits = actual.counts[office].visits
-	if r.TooLittle = r.Days < FewestDays || r.Visits < FewestSeen; r.TooLittle {
+	r.TooLittle = r.Days < FewestDays || r.Visits < FewestSeen
+	if r.TooLittle {
 		return r, true
 	}
 	su.habits.learn(days)
@@ -71,7 +74,8 @@ func Run(request Request) (Report, bool) {
 		changedTally := su.newTally()
 		for i := range days {
 			su.play(before[i], present, guess, unchangedTally)
-			if su.play(after[i], draft, guess, changedTally); !proceed() {
+			su.play(after[i], draft, guess, changedTally)
+			if !proceed() {
 				return Report{}, false
 			}
 		}

@@ -96,7 +96,8 @@ func (su *setup) asChanged(unchanged *scene) *scene {
 		hoursChanges: make(map[plan.ServiceID]*hoursChange), rebookings: su.rebookings(past),
 	}
 	for id := range su.services {
-		if before, after := past.hours.Of(id), s.hours.Of(id); before != after {
+		before, after := past.hours.Of(id), s.hours.Of(id)
+		if before != after {
 			s.hoursChanges[id] = newHoursChange(before, after)
 		}
 	}
@@ -143,7 +144,8 @@ func (su *setup) visitors(s *scene, guess *guesses, chance forecast.Chance) []fo
 	for i := range all {
 		v, visitorChance := &s.visits[i], chance.With(i)
 		all[i] = v.Visitor
-		if all[i].Takes = su.habits.unhurriedLength(v, guess.hurry, visitorChance.With(lengthDraw)); !v.isResumed {
+		all[i].Takes = su.habits.unhurriedLength(v, guess.hurry, visitorChance.With(lengthDraw))
+		if !v.isResumed {
 			guess.survival.drawPatience(&all[i], v.actual, visitorChance.With(patienceDraw))
 		}
 		if s.unchanged != nil {
@@ -152,7 +154,8 @@ func (su *setup) visitors(s *scene, guess *guesses, chance forecast.Chance) []fo
 		}
 		if change := s.hoursChanges[v.Service]; change != nil && v.previous < 0 {
 			at, comes := change.arrivalTime(&v.Visitor, guess, visitorChance.With(arrivalDraw))
-			if shiftArrival(&all[i], at.Since(v.Arrives)); !comes {
+			shiftArrival(&all[i], at.Since(v.Arrives))
+			if !comes {
 				all[i].Service = ""
 			}
 		}
@@ -181,7 +184,8 @@ func (s *scene) placeFollowUp(all []forecast.Visitor, i int) {
 	keepsPlace := v.Reference != 0 && v.Reference < v.Arrives
 	shiftArrival(v, max(all[previous].Arrives, all[previous].Reference).Since(max(before.Arrives, before.Reference)))
 	if s.lastOutcomes != nil {
-		if v.Arrives = v.Arrives.Add(s.lastOutcomes[previous].Wait - before.actual.Wait); !keepsPlace {
+		v.Arrives = v.Arrives.Add(s.lastOutcomes[previous].Wait - before.actual.Wait)
+		if !keepsPlace {
 			v.Reference = 0
 		}
 		v.Reference = min(v.Reference, v.Arrives)
@@ -189,7 +193,8 @@ func (s *scene) placeFollowUp(all []forecast.Visitor, i int) {
 }
 
 func shiftArrival(v *forecast.Visitor, by time.Duration) {
-	if v.Arrives = v.Arrives.Add(by); v.Reference != 0 {
+	v.Arrives = v.Arrives.Add(by)
+	if v.Reference != 0 {
 		v.Reference = v.Reference.Add(by)
 	}
 }

@@ -100,7 +100,8 @@ func (t *tally) values(index int) (v [quantities]float64) {
 // result compares the runs of both plans with what happened.
 func result(index int, actual *tally, unchanged, changed []*tally) Result {
 	r := Result{Visits: actual.counts[index].visits}
-	if r.TooLittle = r.Visits < FewestSeen; r.TooLittle {
+	r.TooLittle = r.Visits < FewestSeen
+	if r.TooLittle {
 		return r
 	}
 	var before, after [quantities][]float64

@@ -57,7 +57,8 @@ func rowsOfCalendar(coming []Event) (rows []Event, a Agenda) {
 			a.LeftOut = append(a.LeftOut, series[0])
 			continue
 		}
-		if rows = append(rows, series[0]); len(series) > 1 {
+		rows = append(rows, series[0])
+		if len(series) > 1 {
 			a.Series = append(a.Series, series)
 		}
 	}

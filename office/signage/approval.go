@@ -93,7 +93,8 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 // withdrawnFrom takes an item off the screens of some units.
 func (s *State) withdrawnFrom(p *plan.Plan, i Item, units []plan.UnitID) (v Version, allowed bool) {
 	v = i.withPublished(s.excludingUnits(p, units, i.Hanging()...))
-	if v.Approved = ListOf(except(v.Approved.All(), units)...); v.Post() == nil {
+	v.Approved = ListOf(except(v.Approved.All(), units)...)
+	if v.Post() == nil {
 		v = Version{Phase: Withdrawn, Draft: i.Live}
 	}
 	return v, len(except(units, s.UnitsShowing(p, i.Hanging()...))) == 0

@@ -78,7 +78,8 @@ func (c CancelItems) apply(s *State, queueState *queue.State, now queue.Moment) 
 			return r
 		}
 		next := item.Version
-		if next.Cancelled, r = c.marks(s, item, one.Rows, now); r != nil {
+		next.Cancelled, r = c.marks(s, item, one.Rows, now)
+		if r != nil {
 			return r
 		}
 		changed.store(item, next, queueState, now)
@@ -100,11 +101,13 @@ func (c CancelItems) marks(s *State, i Item, rows []Event, now queue.Moment) (Ca
 			if len(forms) == 0 {
 				return marks, refuse(ItemChanged)
 			}
-			if marks = marks.withoutRows(forms, lists); !c.Restore {
+			marks = marks.withoutRows(forms, lists)
+			if !c.Restore {
 				marks.Rows, marks.Renamed = ListOf(slices.Concat(marks.Rows.All(), forms)...), i.Cancelled.Renamed
 			}
 		}
-		if marks = marks.withinLimit(lists); len(marks.Rows.All()) > MaxCancelledRows {
+		marks = marks.withinLimit(lists)
+		if len(marks.Rows.All()) > MaxCancelledRows {
 			return marks, refuse(SignageFull, "limit", strconv.Itoa(MaxCancelledRows))
 		}
 	case c.Restore && marks.At != 0:

@@ -75,7 +75,8 @@ func withMark(marks []Event, row Event) []Event {
 	if n < 0 {
 		return append(marks, mark)
 	}
-	if marks[n].Until = max(marks[n].Until, mark.Until); mark.ID != "" {
+	marks[n].Until = max(marks[n].Until, mark.Until)
+	if mark.ID != "" {
 		marks[n].ID = mark.ID
 	}
 	return marks
@@ -144,7 +145,8 @@ func (s *State) changeMarks(change func(Version) Cancelled) {
 		if i.firstMarkEnds() == 0 {
 			continue
 		}
-		if i.Cancelled = change(i.Version); i.Before != nil {
+		i.Cancelled = change(i.Version)
+		if i.Before != nil {
 			before := *i.Before
 			before.Cancelled = change(before)
 			i.Before = &before

@@ -172,7 +172,8 @@ func (s *State) erase(e erasure, queueState *queue.State, now queue.Moment) {
 			if !slices.Equal(hanging, i.Hanging()) {
 				i.Switched = now
 			}
-			if i.Draft = draft; draft == nil {
+			i.Draft = draft
+			if draft == nil {
 				i.Version = Version{Phase: Published, Cancelled: i.Cancelled}
 			}
 			i.Version = i.withPublished(hanging)

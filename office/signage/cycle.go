@@ -70,7 +70,8 @@ func (c cycle) withRepeats(repeats func(Turn) bool, share time.Duration) cycle {
 	}
 	gap, extraAfter := max(OftenEvery, share*repeated.Length()/time.Duration(c.laps)), make([]Round, len(pieces))
 	for i, t := range pieces {
-		if t.Again = true; repeats(t) {
+		t.Again = true
+		if repeats(t) {
 			for _, at := range pieces.placesToRepeat(i, gap, repeats) {
 				extraAfter[at] = append(extraAfter[at], t)
 			}

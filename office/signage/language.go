@@ -52,7 +52,8 @@ func (c Content) shownIn(v Variant) Content {
 		return c
 	}
 	fill := func(w *Words) {
-		if *w.At(v) = cmp.Or(w.Own(v), w.Own(c.Language)); w.Own(v) == "" {
+		*w.At(v) = cmp.Or(w.Own(v), w.Own(c.Language))
+		if w.Own(v) == "" {
 			w.PL = ""
 		}
 	}

@@ -48,7 +48,8 @@ func (q *Query) checkLit(stable *stablePeriod) bool {
 	}
 	c := wallClockAt(stable, q.Zone)
 	days := q.Days
-	if days.Plan = cmp.Or(days.Plan, q.Plan); days.Plan == nil {
+	days.Plan = cmp.Or(days.Plan, q.Plan)
+	if days.Plan == nil {
 		return true
 	}
 	open := s.OpeningHoursOn(days, c.date)

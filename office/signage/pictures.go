@@ -78,7 +78,8 @@ func (c Content) withOnlyPictures(kept []Media) Content {
 			c.Style = Coloured
 		}
 	}
-	if c.Media = kept; len(kept) == 0 {
+	c.Media = kept
+	if len(kept) == 0 {
 		c.Media = nil
 		if c.Kind != Outage { // the other kinds could not be published again
 			c.Kind = Notice

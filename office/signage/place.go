@@ -61,7 +61,8 @@ func (r rotation) play(c cycle, q Query) (Slide, Place) {
 			turn := c.turns[next]
 			p.ends += (now - p.ends) / length * length
 			rest, p.shown, next = turn.Slides, position{turn.Item, turn.lap, turn.first}, (next+1)%len(c.turns)
-			if p.extras++; !turn.Again {
+			p.extras++
+			if !turn.Again {
 				p.extras = 0
 			}
 		}

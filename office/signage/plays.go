@@ -90,7 +90,8 @@ func (c ReportPlays) apply(s *State, queueState *queue.State, now queue.Moment) 
 			records = addPlay(records, p, c.Machine)
 		}
 	}
-	if s.Plays = records; safeToRemoveUntil(queueState, now) == now || countSums(records) > maxCounts {
+	s.Plays = records
+	if safeToRemoveUntil(queueState, now) == now || countSums(records) > maxCounts {
 		s.Plays = compactCounts(records, today)
 	}
 	return nil
@@ -133,7 +134,8 @@ const monthLength = len("2026-12")
 func compactCounts(records []Record, today calendar.Date) []Record {
 	for months := KeepMonths; months >= 0; months-- {
 		first := time.Date(today.Year, today.Month-time.Month(months), 1, 0, 0, 0, 0, time.UTC)
-		if records = playsSince(records, first.Format("2006-01"), today.AddDays(-KeepDays).String()); countSums(records) <= maxCounts {
+		records = playsSince(records, first.Format("2006-01"), today.AddDays(-KeepDays).String())
+		if countSums(records) <= maxCounts {
 			return records
 		}
 	}

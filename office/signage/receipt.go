@@ -24,11 +24,13 @@ const (
 func (s *State) Receipt(cannotShow func(Item) bool) (r Receipt) {
 	var lacks []string
 	for _, item := range s.Items {
-		if r.Newest = max(r.Newest, item.Switched); item.Live != nil && cannotShow(item) {
+		r.Newest = max(r.Newest, item.Switched)
+		if item.Live != nil && cannotShow(item) {
 			lacks = append(lacks, item.ID.checksum())
 		}
 	}
-	if r.Lacks = strings.Join(lacks, " "); len(lacks) > maxLacks {
+	r.Lacks = strings.Join(lacks, " ")
+	if len(lacks) > maxLacks {
 		r.Lacks = lacksMany
 	}
 	return r

@@ -64,7 +64,8 @@ func (c Cancelled) withRenamings(before, after []Event) Cancelled {
 		}
 		if found {
 			all := without(c.Renamed.All(), func(r Renaming) bool { return r.Marked.isSameRow(shown) })
-			if shown.Cancelled = false; !row.isIn(c.Rows.All()) && !shown.isIn(after) {
+			shown.Cancelled = false
+			if !row.isIn(c.Rows.All()) && !shown.isIn(after) {
 				all = append(slices.Clone(all), Renaming{Marked: shown, Row: row})
 			}
 			c.Renamed = ListOf(all...)

@@ -31,7 +31,8 @@ func (g Grid) shape() []string {
 	var columns, sums []string
 	labels := 0
 	for n, heading := range g.Header {
-		if heading = undated(heading); n < len(g.Columns) {
+		heading = undated(heading)
+		if n < len(g.Columns) {
 			heading += "|" + string(g.Columns[n].Role) + "|" + g.Columns[n].Unit
 			if g.Columns[n].Role == LabelColumn {
 				labels = n

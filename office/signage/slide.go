@@ -68,7 +68,8 @@ func (c candidate) slides(q Query) (slides []Slide) {
 	c.data.Events, agenda = rowsOfCalendar(c.data.Events)
 	whole := Slide{Credit: c.credit, Whole: c.data, Agenda: agenda, Cancelled: c.item.IsCancelled(post)}
 	content := post.Content
-	if content.Data = c.data; c.asTable {
+	content.Data = c.data
+	if c.asTable {
 		content.Kind, whole.Reshaped = Table, true
 	}
 	whole.Edition = Edition{Item: c.item.ID, Unit: c.item.Unit, Switched: c.item.Switched, Label: post.Label()}

@@ -301,7 +301,8 @@ func (c ReportSource) apply(s *State, queueState *queue.State, now queue.Moment)
 		if selects {
 			source.storeSelection() // of an answer from before that level
 		}
-		if source.Data, source.Changed = *c.Data, now; selects {
+		source.Data, source.Changed = *c.Data, now
+		if selects {
 			source.storeSelection() // of the first answer
 		}
 	}

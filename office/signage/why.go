@@ -98,13 +98,15 @@ func (s *State) fillData(c *candidate, zone *time.Location) (found bool) {
 		stable.narrowAt(source.Changed)
 		if source.Answered != 0 && !stable.checkPassed(source.Answered.Add(formats[source.Format].lasts)) {
 			c.data, found = source.Data.recent(content.NewsDays, stable).withoutStaleStories(zone, stable).current(content.Kind, true, stable)
-			if c.asTable = found && content.Kind == Chart && source.Reshaped(); c.asTable {
+			c.asTable = found && content.Kind == Chart && source.Reshaped()
+			if c.asTable {
 				c.data.Table = c.data.Table.withSeenRoles(source.SeenShape)
 			}
 		}
 	}
 	if !found {
-		if c.data, found = content.Data.current(content.Kind, hasSource, stable); found || !hasSource || content.Kind != Warnings {
+		c.data, found = content.Data.current(content.Kind, hasSource, stable)
+		if found || !hasSource || content.Kind != Warnings {
 			return found
 		}
 	}

@@ -43,7 +43,8 @@ func (t *team) rates(s *stream, booked bool) (rates [slotsPerDay]float64) {
 		}
 	}
 	for i := range rates {
-		if rates[i] = allCame / max(1, allOpen); open[i] > 0 {
+		rates[i] = allCame / max(1, allOpen)
+		if open[i] > 0 {
 			rates[i] = arrived[i] / open[i]
 		}
 	}
@@ -128,7 +129,8 @@ func sum(all []float64) (total float64) {
 func (t *team) eachDay(yield func(d teamDay, came, expected float64)) {
 	p := t.walkInPattern()
 	for i, d := range t.days {
-		if whole, _ := t.weekdayFactors(t.dates[i].Weekday()); sum(p.expected[i][:]) > 0 {
+		whole, _ := t.weekdayFactors(t.dates[i].Weekday())
+		if sum(p.expected[i][:]) > 0 {
 			yield(d, sum(p.came[i][:]), whole*sum(p.expected[i][:]))
 		}
 	}
@@ -139,7 +141,8 @@ func (p *past) rushFactor() float64 {
 	var came, expected, all float64
 	for _, t := range p.teams {
 		t.eachDay(func(d teamDay, c, e float64) {
-			if all += e; d.isAfterClosure {
+			all += e
+			if d.isAfterClosure {
 				came, expected = came+c, expected+e
 			}
 		})
@@ -153,11 +156,13 @@ func (t *team) dayFactors() (all []float64) {
 	weeks := max(2, float64(len(t.days))/5)
 	t.eachDay(func(d teamDay, came, expected float64) {
 		// A past day contributed to its weekday's mean and a coming day does not, so the deviation is scaled up.
-		if part := expected / (weeks*expected + dayPriorVisits(expected)); !d.isAfterClosure {
+		part := expected / (weeks*expected + dayPriorVisits(expected))
+		if !d.isAfterClosure {
 			all = append(all, max(0, 1+(came/expected-1)/(1-part)))
 		}
 	})
-	if slices.Sort(all); all == nil {
+	slices.Sort(all)
+	if all == nil {
 		return []float64{1}
 	}
 	return all
@@ -226,7 +231,8 @@ func (t *team) expectedDemand(date calendar.Date, rush float64, booked []queue.A
 			}
 		}
 	}
-	if d.open = calendar.Cover(spans...); followsClosure(t.plan, t.site, date) {
+	d.open = calendar.Cover(spans...)
+	if followsClosure(t.plan, t.site, date) {
 		d.walkInFactor = rush
 	}
 	d.walkInFactor *= min(maxDisplacedFactor, 1+displacedShare*cutArrivals/max(1, d.walkIns.expected()))

@@ -26,7 +26,8 @@ func (w *Week) Longest(d *Department, sign int) (most Stretch) {
 			if s.Minutes == 0 || s.To != h.Open.From {
 				s = Stretch{Date: w.Days[i].Date, From: h.Open.From}
 			}
-			if s.To, s.Minutes = h.Open.To, s.Minutes+sign*h.Missing()*h.Open.Minutes(); s.Minutes > most.Minutes {
+			s.To, s.Minutes = h.Open.To, s.Minutes+sign*h.Missing()*h.Open.Minutes()
+			if s.Minutes > most.Minutes {
 				most = s
 			}
 		}

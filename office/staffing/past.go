@@ -76,7 +76,8 @@ func readPast(p *plan.Plan, zone *time.Location, days []history.Day) *past {
 		}
 		for _, s := range p.Services {
 			if slices.ContainsFunc(t.desks, func(desk plan.Desk) bool { return desk.Offers(s.ID) }) {
-				if t.streams = append(t.streams, &stream{Service: s}); all.homeTeam[s.ID] == nil || s.Department == d.ID {
+				t.streams = append(t.streams, &stream{Service: s})
+				if all.homeTeam[s.ID] == nil || s.Department == d.ID {
 					all.homeTeam[s.ID] = t
 				}
 			}
@@ -180,7 +181,8 @@ func (p *past) readVisits(d history.Day, date calendar.Date) {
 					a.at += calendar.TimeOfDay(s.Minutes) // a family is served one after another
 				}
 			}
-			switch takes := time.Duration(leg.WayMillis+leg.ServedMillis) * time.Millisecond; {
+			takes := time.Duration(leg.WayMillis+leg.ServedMillis) * time.Millisecond
+			switch {
 			case n < len(courses) && courses[n].Untimed:
 			case leg.ServedMillis > 0:
 				s.samples = append(s.samples, forecast.Visitor{Takes: takes / time.Duration(people)})
@@ -213,11 +215,13 @@ func (p *past) readBreaks(d history.Day) {
 			if a.Desk != desk.ID || from >= to {
 				continue
 			}
-			if seated += to.Since(from); a.Break != "" {
+			seated += to.Since(from)
+			if a.Break != "" {
 				breaks = append(breaks, calendar.Break{From: p.timeOfDay(from), To: p.timeOfDay(to)})
 			}
 		}
-		if t := p.teamOf[desk.ID]; 3*seated >= 2*d.Closes.Since(d.Opens) {
+		t := p.teamOf[desk.ID]
+		if 3*seated >= 2*d.Closes.Since(d.Opens) {
 			t.breaks = append(t.breaks, breaks)
 		}
 	}
@@ -311,8 +315,10 @@ func (t *team) openingOrder() (ids []plan.DeskID) {
 	left, sharing := slices.Clone(t.desks), map[plan.ServiceID]int{}
 	worth := func(d plan.Desk) (adds, shares int) {
 		for _, s := range t.streams {
-			if work := len(s.arrivals) * s.Minutes; d.Offers(s.ID) {
-				if shares += work / (1 + sharing[s.ID]); sharing[s.ID] == 0 {
+			work := len(s.arrivals) * s.Minutes
+			if d.Offers(s.ID) {
+				shares += work / (1 + sharing[s.ID])
+				if sharing[s.ID] == 0 {
 					adds = max(adds, min(1, work))
 				}
 			}

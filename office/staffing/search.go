@@ -72,7 +72,8 @@ func newSearch(t *team, order []plan.DeskID, d demand, cancelled func() bool) *s
 			s.open = append(s.open, queue.Interval{From: t.moment(d.date, open.From), To: t.moment(d.date, open.To)})
 		}
 	}
-	if s.arrivals, s.work = make([]float64, len(s.hours)), make([]float64, len(s.hours)); s.hours == nil {
+	s.arrivals, s.work = make([]float64, len(s.hours)), make([]float64, len(s.hours))
+	if s.hours == nil {
 		return s
 	}
 	day, _ := queue.PlannedDay(t.plan, d.date, t.zone)
@@ -234,7 +235,8 @@ func (s *search) run() (trial, Miss) {
 	desks := s.usual()
 	for i := range s.hours {
 		h := &s.hours[i]
-		if h.Needed, h.Short = t.desks[i], t.waits.miss() != NoMiss && t.late[i] > allowedLateShare; h.Usual == Unknown {
+		h.Needed, h.Short = t.desks[i], t.waits.miss() != NoMiss && t.late[i] > allowedLateShare
+		if h.Usual == Unknown {
 			desks[i] = h.Needed
 		}
 	}

@@ -155,11 +155,13 @@ func Plan(request Request) (Week, bool) {
 		d.Unexplained = !d.TooLittle && !t.fitPace(d.Desks, request.Cancelled)
 		for i := 0; i < len(w.Days) && !d.TooLittle; i++ {
 			s := newSearch(t, d.Desks, t.expectedDemand(w.Days[i].Date, rush, request.bookedOn(w.Days[i].Date)), request.Cancelled)
-			if w.addDay(&d, s); s.cancelled() {
+			w.addDay(&d, s)
+			if s.cancelled() {
 				return Week{}, false
 			}
 		}
-		if w.Departments = append(w.Departments, d); request.Progress != nil {
+		w.Departments = append(w.Departments, d)
+		if request.Progress != nil {
 			request.Progress(n+1, len(past.teams))
 		}
 	}

@@ -16,7 +16,8 @@ type waits struct {
 }
 
 func (w *waits) add(wait time.Duration, isLate bool) {
-	if w.people, w.total = w.people+1, w.total+wait; isLate {
+	w.people, w.total = w.people+1, w.total+wait
+	if isLate {
 		w.late++
 	}
 }

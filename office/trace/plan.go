@@ -22,7 +22,8 @@ func comparePlans(before, after plan.Plan, byDate bool, add func(about, from, to
 	}
 	n := 0
 	d := differ{func(path, from, to string) {
-		if n++; n <= maxPlanChanges {
+		n++
+		if n <= maxPlanChanges {
 			add(path, from, to)
 		}
 	}}
@@ -101,7 +102,8 @@ func (d differ) compare(path string, a, b any) {
 		d.compareLists(path, aItems, bItems)
 		return
 	}
-	if from, to := formatValue(a), formatValue(b); from != to {
+	from, to := formatValue(a), formatValue(b)
+	if from != to {
 		d.onChange(path, from, to)
 	}
 }

@@ -27,7 +27,8 @@ func EncodeEnvelope(e office.Envelope) ([]byte, error) {
 	kind, payload := e.Unread, e.Original
 	if e.Command != nil {
 		var err error
-		if payload, err = json.Marshal(e.Command); err != nil {
+		payload, err = json.Marshal(e.Command)
+		if err != nil {
 			return nil, fmt.Errorf("encode command %s: %w", e.Command.Kind(), err)
 		}
 		kind = e.Command.Kind()
@@ -120,7 +121,8 @@ func readHead(b []byte) (e office.Envelope, kind string, payload []byte, err err
 	e.At = queue.Moment(r.integer(maxMoment))
 	e.Seq = r.uvarint()
 	e.Origin, e.Client = r.string(), r.string()
-	if kind, payload = r.deadline(&e, r.string(), r.bytes()); kind == "" {
+	kind, payload = r.deadline(&e, r.string(), r.bytes())
+	if kind == "" {
 		r.fail("the command has no name")
 	}
 	if err := r.end(); err != nil {

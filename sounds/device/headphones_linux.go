@@ -78,7 +78,8 @@ type jackSensor struct{ server *server }
 
 func (j *jackSensor) plugged(h Headphones) bool {
 	if j.server == nil {
-		if j.server, _ = dialServer(); j.server == nil {
+		j.server, _ = dialServer()
+		if j.server == nil {
 			return false
 		}
 	}

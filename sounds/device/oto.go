@@ -78,7 +78,8 @@ func (e *otoEngine) use() (done func()) {
 func (e *otoEngine) addUsers(change int) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.users += change; e.users == 0 {
+	e.users += change
+	if e.users == 0 {
 		_ = e.context.Suspend()
 	} else {
 		_ = e.context.Resume()

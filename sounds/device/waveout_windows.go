@@ -107,7 +107,8 @@ func (*waveOutput) play(ctx context.Context, data io.Reader) error {
 		if silent == 0 {
 			n, _ = io.ReadFull(data, piece) // whatever ends the data ends the sound
 		}
-		if clear(piece[n-n%frameBytes:]); n == 0 {
+		clear(piece[n-n%frameBytes:])
+		if n == 0 {
 			silent++
 		}
 		if err := h.pass(waveWrite, out); err != nil {

@@ -54,7 +54,8 @@ func cardsIn(text string) iter.Seq[card] {
 		var current card
 		for rest := lineEnds.Replace(text); rest != ""; {
 			var p property
-			if p, rest = cutProperty(rest); p.name == "END" {
+			p, rest = cutProperty(rest)
+			if p.name == "END" {
 				if !yield(current) {
 					return
 				}

@@ -40,7 +40,8 @@ func readOfficeFile(ctx context.Context, data []byte, progress func(done, total 
 		return Imported{}, err
 	}
 	if kind.isWorkbook() {
-		if data, err = Workbook(ctx, data); err != nil {
+		data, err = Workbook(ctx, data)
+		if err != nil {
 			return Imported{}, err
 		}
 		return readTable(ctx, data)
@@ -52,7 +53,8 @@ func readOfficeFile(ctx context.Context, data []byte, progress func(done, total 
 	if final != nil {
 		data, kind = final, "fodt"
 	}
-	if data, err = libreOffice(ctx, data, string(kind), "pdf"); err != nil {
+	data, err = libreOffice(ctx, data, string(kind), "pdf")
+	if err != nil {
 		return Imported{}, withAdvice(err, saveAsPDF)
 	}
 	imported, err := readPDF(ctx, data, progress)

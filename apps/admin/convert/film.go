@@ -188,7 +188,8 @@ func runFFmpeg(ctx context.Context, path string, arguments []string, progress fu
 	var output strings.Builder
 	cmd.Stderr = &output
 	reports, err := cmd.StdoutPipe()
-	if err = errors.Join(err, cmd.Start()); err != nil {
+	err = errors.Join(err, cmd.Start())
+	if err != nil {
 		return err
 	}
 	for lines := bufio.NewScanner(reports); lines.Scan(); {

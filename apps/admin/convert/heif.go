@@ -74,7 +74,8 @@ func streamOf(tiles []*heifItem) (format string, stream []byte, err error) {
 	for _, tile := range tiles {
 		var coded cursor
 		for _, extent := range tile.extents {
-			if coded = append(coded, extent...); len(stream)+len(coded) > maxBytes {
+			coded = append(coded, extent...)
+			if len(stream)+len(coded) > maxBytes {
 				return "", nil, errors.New("its tiles are too large")
 			}
 		}

@@ -43,7 +43,8 @@ func (f *cursor) number(bytes int) (n int) {
 
 // header reads a version and flags. From some version on, a box names items in four bytes.
 func (f *cursor) header(wideFrom int) (version, flags, idBytes int) {
-	if version, flags = f.number(1), f.number(3); version >= wideFrom {
+	version, flags = f.number(1), f.number(3)
+	if version >= wideFrom {
 		return version, flags, 4
 	}
 	return version, flags, 2
@@ -115,7 +116,8 @@ func (h heif) readReferences(f cursor) {
 	for reference := range f.boxes() {
 		from := reference.number(idBytes)
 		for reference.take(2); len(reference.cursor) > 0; {
-			switch to := reference.number(idBytes); reference.name {
+			to := reference.number(idBytes)
+			switch reference.name {
 			case "dimg":
 				h.item(from).tiles = append(h.item(from).tiles, to)
 			case "auxl":

@@ -36,7 +36,8 @@ func readPDF(ctx context.Context, data []byte, progress func(done, total int)) (
 	cmd := background.Command(ctx, self)
 	cmd.Env, cmd.Stdin = append(os.Environ(), drawerVariable+"=1"), bytes.NewReader(data)
 	reports, err := cmd.StdoutPipe()
-	if err = errors.Join(err, cmd.Start()); err != nil {
+	err = errors.Join(err, cmd.Start())
+	if err != nil {
 		return Imported{}, err
 	}
 	imported, err := collectPages(gob.NewDecoder(reports), progress)

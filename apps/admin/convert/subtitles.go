@@ -75,7 +75,8 @@ func readSubtitles(data []byte) (Imported, error) {
 		return Imported{}, noSubtitles
 	}
 	slices.SortStableFunc(cues, func(a, b signage.Cue) int { return cmp.Compare(a.From, b.From) })
-	if cues = slices.Compact(shiftToZero(cues)); len(cues) > signage.MaxCues {
+	cues = slices.Compact(shiftToZero(cues))
+	if len(cues) > signage.MaxCues {
 		cues, notes = cues[:signage.MaxCues], append(notes, phrase.T("convert.note_many_subtitles", "Most", strconv.Itoa(signage.MaxCues)))
 	}
 	return Imported{Subtitles: cues, Notes: notes}, nil
@@ -129,7 +130,8 @@ func cueText(body []string, vtt bool) string {
 
 // splitCue halves a cue, and its time, until each part is short enough.
 func splitCue(c signage.Cue) []signage.Cue {
-	if c.Text = strings.TrimSpace(c.Text); c.Text == "" || c.From >= c.Until {
+	c.Text = strings.TrimSpace(c.Text)
+	if c.Text == "" || c.From >= c.Until {
 		return nil
 	}
 	if utf8.RuneCountInString(c.Text) <= signage.MaxCell {

@@ -83,7 +83,8 @@ func unpack(f *zip.File, bytesLeft *int) ([]byte, error) {
 		return part, err
 	}
 	rest, err := io.ReadAll(io.LimitReader(r, int64(*bytesLeft)))
-	if *bytesLeft -= len(rest); *bytesLeft <= 0 {
+	*bytesLeft -= len(rest)
+	if *bytesLeft <= 0 {
 		return nil, errUnlinking
 	}
 	return append(part, rest...), err

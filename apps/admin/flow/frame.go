@@ -62,7 +62,8 @@ func (m Model) tabPage() (p page.Page) {
 
 // sectionPage returns the current section's page and whether it is the top-level one.
 func (m Model) sectionPage() (p page.Page, isHome bool) {
-	if p, isHome = tabOf(m.tab).page(m); isHome {
+	p, isHome = tabOf(m.tab).page(m)
+	if isHome {
 		p.Top = append(p.Top, m.awaitedNote()...)
 	}
 	return p, isHome

@@ -125,7 +125,8 @@ func bestMatches[T any](all []T, typed string, words func(T) (name, also string)
 	for i, one := range all {
 		name, also := words(one)
 		rank := 0
-		switch name = textmatch.Fold(name); {
+		name = textmatch.Fold(name)
+		switch {
 		case name == typed:
 		case strings.HasPrefix(name, typed):
 			rank = 1
@@ -154,7 +155,8 @@ func (m Model) searchBox() *page.Search {
 	for _, i := range m.search.found {
 		f := m.search.all[i]
 		row := page.Row{ID: strconv.Itoa(i), Text: f.Name}
-		if e, _ := entryOf(f.Entry); f.Item != "" {
+		e, _ := entryOf(f.Entry)
+		if f.Item != "" {
 			row.Detail = phrase.T(e.label)
 		}
 		shown.Hits = append(shown.Hits, row)

@@ -42,7 +42,8 @@ func (m Model) fieldHits(others []findable) (all []fieldHit) {
 	}
 	lang, described := m.look.Lang, append(setupTab().entries, section.Hours, section.People)
 	for _, f := range m.setup.FieldHits() {
-		if e, _ := entryOf(f.Entry); m.offers(f.Entry) && m.runsOffice() {
+		e, _ := entryOf(f.Entry)
+		if m.offers(f.Entry) && m.runsOffice() {
 			all = append(all, fieldHit{e.id, i18n.Say(lang, f.Label), placeName(lang, e, f.Part), []Msg{f.Open}, f.ID})
 		}
 	}

@@ -19,7 +19,8 @@ func computersTab() tab {
 }
 
 func (m Model) updateComputers(msg Msg) (_ Model, intents []Intent) {
-	if m.computers, intents = computers.Update(m.computers, msg, m.window()); slices.Contains(intents, Intent(computers.SwitchOff{})) {
+	m.computers, intents = computers.Update(m.computers, msg, m.window())
+	if slices.Contains(intents, Intent(computers.SwitchOff{})) {
 		if m, warns := m.warnOfEntry(phrase.T("dates.not_switched_off")); warns {
 			return m, nil
 		}

@@ -82,7 +82,8 @@ func (m Model) warnOfEntry(warning phrase.Text) (_ Model, warns bool) {
 	if m.needsSignIn() || m.screens.Alerting() || !m.offers(section.Hours) {
 		return m, false
 	}
-	if m.dates, warns = m.dates.WarnOnce(warning); warns {
+	m.dates, warns = m.dates.WarnOnce(warning)
+	if warns {
 		m.tab, m.isBelowCalendar, m.search = section.Hours, false, searchState{}
 	}
 	return m, warns

@@ -88,8 +88,10 @@ func (m Model) updatePeople(msg Msg) (_ Model, intents []Intent) {
 		m, _ = m.updateSetup(section.Open{Entry: section.People})
 		msg = page.Pressed{ID: o.Item}
 	}
-	if pressed, _ := msg.(page.Pressed); m.staff.Home() && (opens || isUserInput(msg)) {
-		if selected, _ := m.setup.Person(); isUserInput(msg) {
+	pressed, _ := msg.(page.Pressed)
+	if m.staff.Home() && (opens || isUserInput(msg)) {
+		selected, _ := m.setup.Person()
+		if isUserInput(msg) {
 			m.staff = m.staff.Choose(selected)
 		}
 		if !staff.Takes(pressed.ID) {
@@ -97,7 +99,8 @@ func (m Model) updatePeople(msg Msg) (_ Model, intents []Intent) {
 		}
 	}
 	was, inTask := m.staff.Chosen(), !m.staff.Home()
-	if m.staff, intents = staff.Update(m.staff, msg, m.window()); inTask && m.staff.Chosen() != was {
+	m.staff, intents = staff.Update(m.staff, msg, m.window())
+	if inTask && m.staff.Chosen() != was {
 		m.setup = m.setup.SelectPerson(m.staff.Chosen())
 	}
 	return m, intents
@@ -121,7 +124,8 @@ func (m Model) ownDraft() Model {
 	if next.Who() != m.setup.Who() && next.Changed() {
 		m.tab, m.isBelowCalendar = next.Entry(), next.Entry() == section.Hours
 	}
-	if m.setup = next; m.tab != section.People {
+	m.setup = next
+	if m.tab != section.People {
 		m.staff = m.staff.Hide()
 	}
 	return m

@@ -25,7 +25,8 @@ func (m Model) openForSection(o section.Open) (_ Model, intents []Intent) {
 	case section.Attention:
 		back = wayBack{}
 	}
-	if m, intents = m.open(o); m.tab == o.Entry && m.tab != back.to {
+	m, intents = m.open(o)
+	if m.tab == o.Entry && m.tab != back.to {
 		m.wayBack = back
 	}
 	return m, intents

@@ -184,7 +184,8 @@ func readWithoutHeadings(s Sheet) (t list, ok bool) {
 	for _, r := range s.Rows {
 		var texts []string
 		for _, c := range r.Cells {
-			if c = strings.TrimLeftFunc(c, func(r rune) bool { return !unicode.IsLetter(r) }); c != "" {
+			c = strings.TrimLeftFunc(c, func(r rune) bool { return !unicode.IsLetter(r) })
+			if c != "" {
 				texts = append(texts, c)
 			}
 		}

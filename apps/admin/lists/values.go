@@ -12,7 +12,8 @@ import (
 // Things splits a cell or pasted text into items at newlines and semicolons, but not at commas.
 func Things(text string) (all []string) {
 	for _, one := range strings.FieldsFunc(text, func(r rune) bool { return r == ';' || r == '\n' }) {
-		if one = plan.Tidy(strings.TrimLeft(one, " -–•*")); !meansNothing(one) {
+		one = plan.Tidy(strings.TrimLeft(one, " -–•*"))
+		if !meansNothing(one) {
 			all = append(all, one)
 		}
 	}

@@ -61,7 +61,8 @@ func translated(c signage.Content, lang string) signage.Content {
 		c.Media[i].Caption, c.Media[i].Description = signage.Words{}, signage.Words{}
 	}
 	places := strings.Split(say("places"), ", ")
-	switch d := &c.Data; c.Kind {
+	d := &c.Data
+	switch c.Kind {
 	case signage.Outage:
 		c.Streets = say("street")
 	case signage.Table, signage.Chart:

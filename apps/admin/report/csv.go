@@ -28,7 +28,8 @@ func CSV(to io.Writer, d screen.Document, lang string, say Say) error {
 	_, _ = b.WriteString(byteOrderMark) // Flush returns the error
 	w := csv.NewWriter(b)
 	w.UseCRLF = true
-	if w.Comma = ';'; i18n.Point(lang) == "." {
+	w.Comma = ';'
+	if i18n.Point(lang) == "." {
 		w.Comma = ','
 	}
 	t := d.Tables[0]

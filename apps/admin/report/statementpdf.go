@@ -72,7 +72,8 @@ func (t *typesetter) paragraph(text phrase.Text, f textStyle) {
 // part leaves rows out in the middle, since the first and the last matter most.
 func (t *typesetter) part(part screen.StatementPart) {
 	rows := part.Rows
-	if half := t.maxRows / 2; len(rows) > t.maxRows+1 {
+	half := t.maxRows / 2
+	if len(rows) > t.maxRows+1 {
 		rows, t.isShortened = slices.Concat(rows[:half], [][2]phrase.Text{{phrase.Words("…")}}, rows[len(rows)-half:]), true
 	}
 	const gap = 4

@@ -51,7 +51,8 @@ func (s *sheetWriter) table(t screen.Table) (first int) {
 	for i, row := range t.Rows {
 		s.keepErrors(s.row(s.name, first+i, row, false))
 	}
-	if s.y = first + len(t.Rows); t.Total != nil {
+	s.y = first + len(t.Rows)
+	if t.Total != nil {
 		s.keepErrors(s.row(s.name, s.y, t.Total, true))
 		s.y++
 	}
@@ -79,7 +80,8 @@ func (b workbook) summary(sum *screen.Summary) error {
 	for _, t := range sum.Rankings {
 		s.table(t)
 	}
-	if first := s.table(sum.Timeline); hasChart(sum.Timeline) {
+	first := s.table(sum.Timeline)
+	if hasChart(sum.Timeline) {
 		s.chart(sum.Timeline, chartAt, first)
 	}
 	s.y++

@@ -83,7 +83,8 @@ func sheetName(title string, no int) string {
 		}
 		return r
 	}, title)
-	if name = strings.TrimSpace(name); name == "" {
+	name = strings.TrimSpace(name)
+	if name == "" {
 		name = fmt.Sprint(no + 1)
 	}
 	for len(utf16.Encode([]rune(name))) > maxSheetName {

@@ -11,7 +11,8 @@ import (
 // Enter saves an entry of the calendar, for today unless it has days, and lets the day follow as the leader would.
 func (d *Desk) Enter(e plan.CalendarEntry) *Desk {
 	q := &d.Office.Queue
-	if e.ID = plan.EntryID(e.What); len(e.When.Days) == 0 {
+	e.ID = plan.EntryID(e.What)
+	if len(e.When.Days) == 0 {
 		e.When = calendar.Between(q.Planned().Date, q.Planned().Date)
 	}
 	before := q.Plan

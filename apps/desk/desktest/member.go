@@ -22,7 +22,8 @@ func (d *Desk) seal(id booking.ID, c booking.Contact) booking.Sealed {
 		d.Contacts = make(map[booking.ID]booking.Contact)
 	}
 	c.Token = ""
-	if d.Contacts[id] = c; c == (booking.Contact{}) {
+	d.Contacts[id] = c
+	if c == (booking.Contact{}) {
 		return booking.Sealed{}
 	}
 	return booking.Sealed{

@@ -24,7 +24,8 @@ func (m *Model) allows(a action.Action) (why phrase.Text, ok bool) {
 	case rule.When == nil:
 		return phrase.Text{}, false
 	}
-	if why, ok = rule.When(w); !ok {
+	why, ok = rule.When(w)
+	if !ok {
 		return why, false
 	}
 	if r := checkRule(w, rule); r != nil {

@@ -33,7 +33,8 @@ func (m *Model) onAnswered(a feed.Answered) []Intent {
 			w.Status = part.Warn("desk.help.lost")
 			return nil
 		}
-		if w.HelpTag = ""; a.Answer.Refusal != nil {
+		w.HelpTag = ""
+		if a.Answer.Refusal != nil {
 			m.showRefusal(a.Answer.Refusal)
 		}
 		return nil

@@ -38,7 +38,8 @@ func withClosureNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice
 			continue
 		}
 		if span := closedHours(w, day, id, awaited[id]); span.Valid() {
-			if closed[span] = append(closed[span], id); first == "" || awaited[id] && !awaited[first] {
+			closed[span] = append(closed[span], id)
+			if first == "" || awaited[id] && !awaited[first] {
 				first, during = id, span
 			}
 		}

@@ -43,7 +43,8 @@ func (m *Model) press(a action.Action) []Intent {
 	w := m.window()
 	if a == action.Step {
 		var ok bool
-		if a, ok = m.visit.TakeStep(w); !ok {
+		a, ok = m.visit.TakeStep(w)
+		if !ok {
 			return nil
 		}
 	}

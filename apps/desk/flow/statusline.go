@@ -50,7 +50,8 @@ func (m *Model) hint() phrase.Text {
 		return breaks.Hint(w, b)
 	}
 	if _, ok := w.AllowsWhenIdle(a); !ok {
-		if _, ok = m.allows(action.Keys); !ok {
+		_, ok = m.allows(action.Keys)
+		if !ok {
 			return phrase.Text{}
 		}
 		return phrase.T("desk.hint.keys", "Key", action.Shortcut(action.Keys))

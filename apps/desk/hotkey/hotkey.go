@@ -50,7 +50,8 @@ func (h Holder) Hold(wants []Want) (release func()) {
 	}
 	release, failed := take(keys, h.Pressed)
 	for i, err := range failed {
-		if results[i].Err = err; err == nil && keys[i] != (shortcut.Key{}) {
+		results[i].Err = err
+		if err == nil && keys[i] != (shortcut.Key{}) {
 			results[i].Name = keys[i].String()
 		}
 	}

@@ -53,7 +53,8 @@ func hold(keys []shortcut.Key, pressed func(int)) (release func(), failed []erro
 		return nil, nil, fmt.Errorf("connect to the display: %w", err)
 	}
 	g := &grabber{conn: conn, root: xproto.Setup(conn).DefaultScreen(conn).Root, keys: keys}
-	if g.layout, err = g.readLayout(); err != nil {
+	g.layout, err = g.readLayout()
+	if err != nil {
 		conn.Close()
 		return nil, nil, fmt.Errorf("read the keyboard's layout: %w", err)
 	}
@@ -83,7 +84,8 @@ func (g *grabber) readLayout() (layout, error) {
 		if k == (shortcut.Key{}) {
 			continue
 		}
-		if l.codes[i] = codeOf(symbolOf(k)); l.codes[i] == 0 && k.Function() >= 13 {
+		l.codes[i] = codeOf(symbolOf(k))
+		if l.codes[i] == 0 && k.Function() >= 13 {
 			l.codes[i] = xproto.Keycode(codeF13 + k.Function() - 13)
 		}
 	}

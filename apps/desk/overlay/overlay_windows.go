@@ -45,7 +45,8 @@ type Window struct{ handle uintptr }
 func newWindow(handle uintptr) (*Window, error) {
 	style, _, _ := getWindowLong.Call(handle, gwlExStyle)
 	_, _, err := setWindowLong.Call(handle, gwlExStyle, style&^wsExAppWindow|wsExToolWindow|wsExNoActivate)
-	if style, _, _ = getWindowLong.Call(handle, gwlExStyle); style&wsExNoActivate == 0 {
+	style, _, _ = getWindowLong.Call(handle, gwlExStyle)
+	if style&wsExNoActivate == 0 {
 		return nil, fmt.Errorf("set the window's style: %w", err)
 	}
 	if err := declineActivation(handle); err != nil {

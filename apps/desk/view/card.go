@@ -81,7 +81,8 @@ func (c *card) withoutCovered(s viewmodel.Screen) viewmodel.Screen {
 }
 
 func (c *card) show(s viewmodel.Screen) {
-	if s.Card = c.form(); c.isDiary() {
+	s.Card = c.form()
+	if c.isDiary() {
 		s.Choices = nil
 	}
 	if c.name == "" && !s.Card.IsOpen() {
@@ -95,7 +96,8 @@ func (c *card) show(s viewmodel.Screen) {
 	}
 	c.panel.SetPalette(paletteFor(s))
 	c.panel.Set(c.pageOf(s), markedChoice(s))
-	if setVisible(s.Card.IsOpen() && (!c.isDiary() || c.v.showsDiary), c.holder); !s.Card.IsOpen() {
+	setVisible(s.Card.IsOpen() && (!c.isDiary() || c.v.showsDiary), c.holder)
+	if !s.Card.IsOpen() {
 		c.panel.Draw()
 	}
 }

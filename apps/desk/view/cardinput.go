@@ -96,7 +96,8 @@ func (c *card) takeKeyboard() {
 
 // keepKeyboard returns the keyboard to the form if nothing has it, as after a click beside it.
 func (v *View) keepKeyboard() {
-	if c := v.frontForm(); v.question.card != "" && v.canvas.Focused() == nil {
+	c := v.frontForm()
+	if v.question.card != "" && v.canvas.Focused() == nil {
 		c.panel.SetByKeys(c.panel.ByKeys() && c.v.clickedAt.IsZero())
 		c.panel.Refocus()
 	}
@@ -116,7 +117,8 @@ func (c *card) reportFocus() {
 		}
 		return
 	}
-	if c.reported = now; now.ID != before.ID || now.Label == "" && before.IsButton {
+	c.reported = now
+	if now.ID != before.ID || now.Label == "" && before.IsButton {
 		c.v.send(flow.FormFocused{Form: c.name, ID: now.ID})
 	}
 	if now.Label != before.Label && now.Label != "" && c.v.screen.SpeechOn {

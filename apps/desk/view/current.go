@@ -69,7 +69,8 @@ func (h *currentCard) show(s viewmodel.Screen) {
 	h.isEmpty = s.Hand.Number == ""
 	h.number.Set(widgets.NumberFrameView{Number: s.Hand.Number, Lit: s.Hand.Lit})
 	h.link.Set(widgets.ButtonView{Compact: true, Kind: widgets.Quiet, Label: say(s, s.OpenCard.Label), Size: plainTextSize})
-	if it := s.Hand.Booking; h.booking.isShown {
+	it := s.Hand.Booking
+	if h.booking.isShown {
 		h.booking.Set(widgets.ButtonView{
 			Compact: true, Kind: widgets.Secondary, Icon: widgets.Icon(it.Glyph), Label: say(s, it.Label),
 			Shortcut: action.Shortcut(action.OpenBooking), Size: plainTextSize,

@@ -55,7 +55,8 @@ func (v *View) followSize(size fyne.Size) {
 	if v.showsDiary == v.hasRoomForDiary(size) {
 		return
 	}
-	if v.showParts(size); v.card.name != "" && v.canvas != nil {
+	v.showParts(size)
+	if v.card.name != "" && v.canvas != nil {
 		v.card.panel.Refocus()
 	}
 }

@@ -44,7 +44,8 @@ type questionFocus struct {
 
 func questionFocusOf(s viewmodel.Screen) (q questionFocus) {
 	l := s.Line
-	if q.hasField = !l.Field.Label.Empty(); q.hasField {
+	q.hasField = !l.Field.Label.Empty()
+	if q.hasField {
 		return q
 	}
 	if slices.ContainsFunc(l.Items, func(it screen.Item) bool { return it.ID == string(action.Accept) }) {
@@ -63,7 +64,8 @@ func questionFocusOf(s viewmodel.Screen) (q questionFocus) {
 // answer rather than to the button that was clicked last. The focus returns when the question disappears.
 func (v *View) followQuestion() {
 	before, now := v.question, questionFocusOf(v.screen)
-	if v.question = now; now == before {
+	v.question = now
+	if now == before {
 		return
 	}
 	field, focused := v.line.field.Focus(), v.canvas.Focused()

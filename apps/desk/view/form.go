@@ -95,7 +95,8 @@ func (v *View) onDeskChosen(id plan.DeskID) {
 // nothing.
 func (v *View) onDeskMoved(id string) {
 	isEnteringOrLeaving := v.form.focusedDesk == "" || id == ""
-	if v.form.focusedDesk = id; isEnteringOrLeaving {
+	v.form.focusedDesk = id
+	if isEnteringOrLeaving {
 		return
 	}
 	for _, d := range v.screen.Form.Desks {

@@ -125,7 +125,8 @@ func (v *View) onKey(e *fyne.KeyEvent) {
 	if e.Name == fyne.KeyEscape && !v.line.hasQuestion && !hasForm(v.screen) {
 		v.leaveList()
 	}
-	if v.keyWasUsed = v.Key(e.Name, modifiers()); v.keyWasUsed {
+	v.keyWasUsed = v.Key(e.Name, modifiers())
+	if v.keyWasUsed {
 		if modifiers() == fyne.KeyModifierControl || len(e.Name) > 1 && e.Name[0] == 'F' { // these type nothing
 			v.catchUp()
 		}

@@ -64,7 +64,8 @@ func (l *lists) show(s viewmodel.Screen) {
 	if s.Card.IsOpen() { // it shows the choices
 		s.Heading, s.Choices, s.NoChoice, s.Given = phrase.Text{}, nil, phrase.Text{}, viewmodel.Given{}
 	}
-	if l.tickets.Clicked = l.onRowClicked; s.Emergency { // there are no cards
+	l.tickets.Clicked = l.onRowClicked
+	if s.Emergency { // there are no cards
 		l.tickets.Clicked = nil
 	}
 	isShown, noMatch := s.Name == viewmodel.Working && !showsEvacuation(s) && !l.hasNoRoom, !s.NoChoice.Empty()

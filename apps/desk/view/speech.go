@@ -32,7 +32,8 @@ func (v *View) reportFocus() {
 	case *widgets.ListTabs:
 		v.send(speech.ControlFocused{Label: o.AccessibilityLabel()})
 	}
-	switch s := v.screen; v.canvas.Focused() {
+	s := v.screen
+	switch v.canvas.Focused() {
 	case v.form.desks:
 		v.send(speech.ControlFocused{Label: say(s, s.Form.DeskLabel)})
 	case v.form.name.Focus():

@@ -90,7 +90,8 @@ func (l *statusBar) show(s viewmodel.Screen) {
 func (l *statusBar) showUndo(s viewmodel.Screen) {
 	it, _ := s.Item(string(action.Undo))
 	offered := !it.Off && len(it.Detail) > 0
-	if setVisible(offered, l.undo); offered {
+	setVisible(offered, l.undo)
+	if offered {
 		label := say(s, phrase.T("desk.undo_what", "What", say(s, it.Detail[0])))
 		l.undo.Set(widgets.ButtonView{Compact: true, Kind: widgets.Quiet, Icon: widgets.IconUndo, Label: label, Size: plainTextSize})
 	}

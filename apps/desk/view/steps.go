@@ -54,7 +54,8 @@ func (p *steps) objects() []fyne.CanvasObject {
 // stepView returns the button of the next step. While it is disabled, it says why.
 func stepView(s viewmodel.Screen, textSize float32) widgets.ButtonView {
 	view := buttonView(s, s.Step)
-	if view.Size = textSize; view.Off && len(s.Step.Detail) > 0 {
+	view.Size = textSize
+	if view.Off && len(s.Step.Detail) > 0 {
 		view.Label = capitalize(say(s, s.Step.Detail[0]))
 	}
 	return view
@@ -65,11 +66,13 @@ func (p *steps) show(s viewmodel.Screen) {
 	p.main.Set(stepView(s, 18))
 	p.count = min(len(s.Actions), len(p.others))
 	for i, b := range p.others {
-		if setVisible(i < p.count, b); i >= p.count {
+		setVisible(i < p.count, b)
+		if i >= p.count {
 			continue
 		}
 		view := buttonView(s, s.Actions[i])
-		if view.Shortcut = ""; i >= outlinedSteps {
+		view.Shortcut = ""
+		if i >= outlinedSteps {
 			view.Kind = widgets.Quiet
 		}
 		p.actions[i] = action.Action(s.Actions[i].ID)

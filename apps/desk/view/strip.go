@@ -34,7 +34,8 @@ func (p *strip) objects() []fyne.CanvasObject { return []fyne.CanvasObject{p.ste
 
 func (p *strip) show(s viewmodel.Screen) {
 	setVisible(p.v.showsDiary && s.Hand.Number != "", p.number)
-	if setVisible(p.v.showsDiary, p.step, p.words); !p.v.showsDiary {
+	setVisible(p.v.showsDiary, p.step, p.words)
+	if !p.v.showsDiary {
 		return
 	}
 	p.step.Set(stepView(s, plainTextSize))
@@ -52,7 +53,8 @@ func (p *strip) place(x, y, width float32) {
 	const minStepWidth, numberWidth = 200, 80
 	end, step := x+width, min(max(minStepWidth, p.step.MinSize().Width), width-numberWidth-2*gap)
 	place(p.step, x, y, step, stripHeight)
-	if x += step + gap; p.number.Visible() {
+	x += step + gap
+	if p.number.Visible() {
 		place(p.number, x, y, numberWidth, stripHeight)
 		x += numberWidth + gap
 	}

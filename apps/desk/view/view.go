@@ -142,7 +142,8 @@ func (v *View) catchUp() {
 
 // noteInput records whether the clerk has used a key or the pointer.
 func (v *View) noteInput(byKeys bool) {
-	if v.clickedAt = v.Now(); byKeys {
+	v.clickedAt = v.Now()
+	if byKeys {
 		v.clickedAt = time.Time{}
 	}
 }

@@ -106,7 +106,8 @@ func (m Model) closingNews() newsItem {
 		lines = append(lines, phrase.T("hall.dropped_advice"))
 	}
 	n := m.hallNews("closed", lines...)
-	if n.madeAt = m.dropped.since; m.day.Open {
+	n.madeAt = m.dropped.since
+	if m.day.Open {
 		n.delay = conditionDelay
 	}
 	return n
@@ -196,7 +197,8 @@ func (m Model) rowNews(l departmentQueue, r public.Row) (all []newsItem) {
 	zone := m.config.Zone
 	hindrance := func(lang string) (lines []phrase.Text) {
 		for _, fact := range answer.Displayed(r.Answer, lang, zone) {
-			if fact.Key = spokenFacts[fact.Key]; fact.Key != "" {
+			fact.Key = spokenFacts[fact.Key]
+			if fact.Key != "" {
 				lines = append(lines, fact)
 			}
 		}

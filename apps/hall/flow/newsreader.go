@@ -137,7 +137,8 @@ func (r *newsReader) note(items []newsItem, now queue.Moment, isUpToDate bool) {
 		default:
 			one.onAppeared(n, now)
 		}
-		if one.isShown, one.seenAt = true, now; one.dueAt == 0 { // the kiosk tells newcomers how their queue stands
+		one.isShown, one.seenAt = true, now
+		if one.dueAt == 0 { // the kiosk tells newcomers how their queue stands
 			one.heardBy = n.listeners
 		}
 	}

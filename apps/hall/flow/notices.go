@@ -36,7 +36,8 @@ func (m Model) currentNotices() notices {
 	case n.layout != OverDesk:
 		n.lines = m.audience.Lines(m.localTime(), n.lang)
 	}
-	if n.duty, n.whileClosed = m.closedLines(); n.duty != "" { // the usual lines would call a Saturday's duty open
+	n.duty, n.whileClosed = m.closedLines()
+	if n.duty != "" { // the usual lines would call a Saturday's duty open
 		n.lines = append([]string{n.duty}, n.whileClosed...)
 	}
 	if a := m.audience; a.Days.Plan != nil && n.layout != OverDesk {

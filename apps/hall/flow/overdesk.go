@@ -89,7 +89,8 @@ func (m Model) deskGreeting(department phrase.Text) Greeting {
 	p := m.desk
 	desk := answer.Sign(p.number, p.ownRoom)
 	midday := public.NextBreak(p.breaks, m.now)
-	if lang := m.config.Lang; p.movedTo.Room+p.movedTo.Address != "" && m.day.Open {
+	lang := m.config.Lang
+	if p.movedTo.Room+p.movedTo.Address != "" && m.day.Open {
 		department = phrase.T("hall.moved", "Where", i18n.Say(lang, answer.Place(p.movedTo, lang)))
 	}
 	switch advice := p.advice.At(m.now); {

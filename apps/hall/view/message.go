@@ -87,7 +87,8 @@ func (m *message) arrangeAhead(b flow.Board, size fyne.Size, n constraints, u fl
 	above := computeLayout(size, n)
 	fits := awaitedSize(above, n) >= min(n.minNumberSize, awaitedSize(whole, n)) && (above.list.h > 0 || whole.list.h == 0) &&
 		(above.notes.again.h > 0 && above.list.h > 0 || whole.notes.again.h == 0)
-	if setVisible(m.box, fits); !fits {
+	setVisible(m.box, fits)
+	if !fits {
 		return whole
 	}
 	m.place(b.Ahead, style, rect{0, size.Height - n.bottom, size.Width, n.bottom}, u)

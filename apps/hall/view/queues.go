@@ -184,7 +184,8 @@ func (q *queues) arrange(b flow.Board, p layout) {
 		}
 	}
 	var page [][]entry
-	if q.pages = len(t.pages); q.pages > 0 {
+	q.pages = len(t.pages)
+	if q.pages > 0 {
 		page = t.pages[b.Turn%q.pages]
 	}
 	q.arrangeHead(b, slices.Concat(page...), p)
@@ -238,7 +239,8 @@ func (q *queues) setColumns(columns [][]entry, styles entryStyles, r rect, p lay
 			fitText(row.name, e.name, styles.name, rect{left + x, y, e.nameWidth, e.lineHeight})
 			fitText(row.wait, e.wait, styles.wait, rect{left + x, y, w, e.lineHeight})
 			y += e.lineHeight
-			if setVisible(row.notes, e.notes != ""); e.notes != "" {
+			setVisible(row.notes, e.notes != "")
+			if e.notes != "" {
 				fitText(row.notes, e.notes, styles.notes, rect{left + x, y - 0.1*em, w, e.notesHeight})
 			}
 			y += e.notesHeight + space/2

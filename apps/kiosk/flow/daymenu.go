@@ -56,7 +56,8 @@ func withDutyFirst(menu []entry) []entry {
 // menuWithout returns a copy of a menu without some services, and without the groups that this empties.
 func menuWithout(menu []entry, goes func(entry) bool) (kept []entry) {
 	for _, e := range menu {
-		if e.entries = menuWithout(e.entries, goes); len(e.entries) > 0 || e.service != "" && !goes(e) {
+		e.entries = menuWithout(e.entries, goes)
+		if len(e.entries) > 0 || e.service != "" && !goes(e) {
 			kept = append(kept, e)
 		}
 	}

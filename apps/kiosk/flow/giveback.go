@@ -42,7 +42,8 @@ func (m Model) mayGiveBack() bool {
 
 // askToGiveBack asks first, since a slip of the finger would cost somebody's place.
 func (m *Model) askToGiveBack() {
-	if t := m.visit.ticket; m.visit.page == pageTicket {
+	t := m.visit.ticket
+	if m.visit.page == pageTicket {
 		m.visit.lookup = lookup{address: t.address, id: t.id, number: t.number}
 	}
 	m.openOverlay(pageGiveBack)

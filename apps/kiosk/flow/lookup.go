@@ -67,7 +67,8 @@ func (m *Model) updateLookup(q *queue.State) {
 	l := &m.visit.lookup
 	t, known := q.Ticket(l.id)
 	if !known && l.address != "" {
-		if t, known = q.Addressed(l.address); !known {
+		t, known = q.Addressed(l.address)
+		if !known {
 			t, known = q.Addressed(queue.Address(swapYZ.Replace(string(l.address))))
 		}
 	}
@@ -129,7 +130,8 @@ func (m Model) standingMessage() (phrase.Text, screen.Item) {
 	}
 	t := m.scannedTicket()
 	lines := answer.Standing(&t, m.visit.lang, m.cfg.Zone)
-	switch step, reason := t.Step(), t.Stop.Reason.In(m.visit.lang); {
+	step, reason := t.Step(), t.Stop.Reason.In(m.visit.lang)
+	switch {
 	case t.Advice.Given(): // a second place or day would only confuse
 	case step == public.StepWait && m.visit.large && answer.TellsStop(t.Answer()) && utf8.RuneCountInString(reason) > maxShortReason:
 		lines = []phrase.Text{lines[0], answer.Stopped(t.Stop, m.cfg.Zone), answer.Reason(reason)} // the paper has the way

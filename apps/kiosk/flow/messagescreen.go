@@ -152,7 +152,8 @@ func (f *frame) closedPage() {
 		part := min(f.m.visit.menuPart, len(parts)-1)
 		f.add(parts[part])
 		f.row = nil
-		if back, more := pagingButtons(part, len(parts), screen.Item{}, screen.Item{}); offersArrival && part == 0 {
+		back, more := pagingButtons(part, len(parts), screen.Item{}, screen.Item{})
+		if offersArrival && part == 0 {
 			f.arrivalButton(more)
 		} else {
 			f.actions(back, more)

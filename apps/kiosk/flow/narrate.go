@@ -26,7 +26,8 @@ func (m *Model) remark(t phrase.Text) { m.cue.remarks = append(m.cue.remarks, t)
 // narrate returns the speech for the difference between two models. Nothing else speaks for a
 // resident, so no change can be forgotten.
 func narrate(before, after Model) []Intent {
-	switch was, is := before.visit.voice, after.visit.voice; {
+	was, is := before.visit.voice, after.visit.voice
+	switch {
 	case is.on:
 		return describeChange(before, after)
 	case after.audio.headphones && after.visit.page == pageAlert && (before.shownAlert != after.shownAlert || !before.audio.headphones):
@@ -136,7 +137,8 @@ func (s *script) wholeScreen() {
 		switch {
 		case it.Role == screen.Heading && first:
 			s.item(it)
-			if e, _ := s.m.service(); s.m.visit.part == 0 { // or the listener would take the ticket first
+			e, _ := s.m.service()
+			if s.m.visit.part == 0 { // or the listener would take the ticket first
 				s.say(ownWords(s.lang, s.m.sentencesOf(e, s.m.now)...)...)
 			}
 			s.say(focus.Label, phrase.T("speech.button"))

@@ -111,7 +111,8 @@ func (f *frame) largeTicket(body screen.Rect, number, paper block, facts []block
 	}
 	facts = f.essentialsFirst(cells[1], facts)
 	var aside screen.Rect
-	if height := f.secondaryButton(again).height + 1; again.ID != "" && f.g.isTooTight(cells[1], facts) {
+	height := f.secondaryButton(again).height + 1
+	if again.ID != "" && f.g.isTooTight(cells[1], facts) {
 		aside = screen.Rect{X: cells[1].X, Y: body.Y - f.g.gap - height, W: cells[1].W, H: height}
 		f.g.title.W = cells[0].W
 		essential := slices.DeleteFunc(slices.Clone(facts), f.isSecondary)

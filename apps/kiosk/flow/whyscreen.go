@@ -42,7 +42,8 @@ func (f *frame) refusalMessage(note screen.Item) {
 	if i := slices.IndexFunc(note.Detail, saysWhenToReturn); i >= 0 { // that is the answer
 		note.Value = strconv.Itoa(i + 1)
 	}
-	if f.add(note); part == 0 {
+	f.add(note)
+	if part == 0 {
 		f.controls(body, screen.Rect{}, buttons)
 	}
 	f.actions(pagingButtons(part, len(parts), back, offer))
@@ -54,7 +55,8 @@ func (f *frame) messageParts(note screen.Item, r screen.Rect) (parts []screen.It
 	note.Detail = nil
 	for _, line := range lines {
 		longer := note
-		if longer.Detail = append(note.Detail, line); f.fitsMessage(longer) {
+		longer.Detail = append(note.Detail, line)
+		if f.fitsMessage(longer) {
 			note = longer
 		} else {
 			parts = append(parts, note)

@@ -43,7 +43,8 @@ func (k *Kiosk) Announce(entries ...plan.CalendarEntry) {
 	q := &k.Office.Queue
 	var events []queue.Event
 	for _, e := range entries {
-		if e.ID = plan.EntryID(fmt.Sprint("entry", q.Plan.CalendarVersion)); e.Who.IsZero() {
+		e.ID = plan.EntryID(fmt.Sprint("entry", q.Plan.CalendarVersion))
+		if e.Who.IsZero() {
 			e.Who = Services("dowody")
 		}
 		if e.When.Days == nil {
@@ -83,7 +84,8 @@ func entryScenes() []Scene {
 	all := plan.Subjects{Office: true}
 	after := func(touch string, entries ...entry) func(*Kiosk) {
 		return func(k *Kiosk) {
-			if k.Announce(entries...); touch != "" {
+			k.Announce(entries...)
+			if touch != "" {
 				k.touchOnAnyPart(touch)
 			}
 		}

@@ -29,7 +29,8 @@ const (
 // keepAwake holds a power request, which "powercfg /requests" lists with its reason.
 func keepAwake(why string) (release func(), err error) {
 	reason := reasonContext{flags: simpleString}
-	if reason.text, err = windows.UTF16PtrFromString(why); err != nil {
+	reason.text, err = windows.UTF16PtrFromString(why)
+	if err != nil {
 		return nil, err
 	}
 	request, _, err := powerCreateRequest.Call(uintptr(unsafe.Pointer(&reason)))

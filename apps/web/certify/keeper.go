@@ -220,7 +220,8 @@ func (k *Keeper) renew(ctx context.Context, s state, held *tls.Certificate) {
 	if err == nil {
 		fresh, err = tls.X509KeyPair(pair, pair)
 	}
-	switch now := k.now(); {
+	now := k.now()
+	switch {
 	case err == nil:
 		s = state{subject: s.subject, Account: s.Account, Pair: pair, Renew: defaultRenewal(fresh.Leaf), Next: now.Add(maxRetryDelay)}
 		if !now.Before(s.Renew) {
@@ -234,7 +235,8 @@ func (k *Keeper) renew(ctx context.Context, s state, held *tls.Certificate) {
 		if s.Problem.Key == keyUnreached {
 			s.Next, s.Soonest = now.Add(backOff(offlineRetryDelay, s.Failures)), now
 		}
-		if allowed := now.Add(min(retry, maxPlausibleDelay-time.Hour)); retry > 0 {
+		allowed := now.Add(min(retry, maxPlausibleDelay-time.Hour))
+		if retry > 0 {
 			s.Next, s.Soonest = later(s.Next, allowed), later(s.Soonest, allowed)
 		}
 		k.log.Error("no certificate for HTTPS was issued", "name", s.Name, "error", err, "next", s.Next)

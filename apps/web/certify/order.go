@@ -78,10 +78,12 @@ func (k *Keeper) order(ctx context.Context, s state, held *tls.Certificate) (pai
 		ChallengeSolvers: map[string]acmez.Solver{acme.ChallengeTypeHTTP01: &k.proofs, acme.ChallengeTypeTLSALPN01: &k.proofs},
 	}
 	account := acme.Account{TermsOfServiceAgreed: true}
-	if account.PrivateKey, err = signerOf(s.Account); err != nil {
+	account.PrivateKey, err = signerOf(s.Account)
+	if err != nil {
 		return nil, 0, err
 	}
-	if account, err = c.NewAccount(ctx, account); err != nil { // for a known key it returns the old one
+	account, err = c.NewAccount(ctx, account)
+	if err != nil { // for a known key it returns the old one
 		return nil, 0, err
 	}
 	der := newKey()

@@ -41,7 +41,8 @@ func (f folder) key() (*webpush.Key, error) {
 	if key, err := webpush.ParseKey(raw); err == nil {
 		return key, nil
 	}
-	if raw, err = webpush.NewKey(); err != nil {
+	raw, err = webpush.NewKey()
+	if err != nil {
 		return nil, err
 	}
 	if err := errors.Join(os.RemoveAll(string(f)), os.MkdirAll(string(f), 0o700), durable.WriteFile(f.path(keyFile), raw, 0o600)); err != nil {

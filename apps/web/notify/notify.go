@@ -99,7 +99,8 @@ type Notifier struct {
 func Open(data string, services webpush.Services, log *slog.Logger) (*Notifier, error) {
 	n := &Notifier{folder: folderIn(data), log: log, warnLimit: rate.Sometimes{Interval: time.Minute}, reachCheck: rate.Sometimes{Interval: reachLifetime}}
 	var err error
-	if n.key, err = n.folder.key(); err == nil {
+	n.key, err = n.folder.key()
+	if err == nil {
 		n.phones, err = n.folder.phones()
 	}
 	if err != nil {

@@ -262,7 +262,8 @@ func (v *visit) invitation(queues []public.Queue) string {
 	var from queue.Moment
 	var waiting int
 	for _, q := range queues {
-		if waiting += q.Waiting; q.From != 0 {
+		waiting += q.Waiting
+		if q.From != 0 {
 			from = min(cmp.Or(from, q.From), q.From)
 		} else if q.Status != public.Closed && !q.IsPausedWithoutEnd() {
 			return v.t("hall.welcome_take")

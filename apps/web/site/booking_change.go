@@ -11,13 +11,15 @@ import (
 )
 
 func (v *bookingVisit) moveChooser() (c chooser, ok bool) {
-	if c.own, ok = v.loadInPhase(booking.Booked); !ok {
+	c.own, ok = v.loadInPhase(booking.Booked)
+	if !ok {
 		return c, false
 	}
 	c.path, c.back = v.token.Page()+"/move", v.token.Page()
 	c.also, c.people = c.own.Also, max(1, c.own.People)
 	c.service, _ = v.office.Service(c.own.Service)
-	if ok = v.canMove(c.own); !ok {
+	ok = v.canMove(c.own)
+	if !ok {
 		advice := "book.cannot_move_advice"
 		if c.own.Displaced {
 			advice = "book.cannot_move_displaced"

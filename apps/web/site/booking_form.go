@@ -85,7 +85,8 @@ func (v *bookingVisit) typedContact() (typed draft, view booking.View, ok bool) 
 	if _, drafted := v.booker.drafts.get(v.id()); drafted {
 		v.booker.drafts.edit(v.id(), keep)
 	}
-	if view, ok = v.loadHold(); ok { // after a restart it has no draft
+	view, ok = v.loadHold()
+	if ok { // after a restart it has no draft
 		v.booker.drafts.edit(v.id(), func(d *draft) { keep(d); d.choose(view) })
 	}
 	return typed, view, ok
@@ -95,15 +96,18 @@ func (v *bookingVisit) typedContact() (typed draft, view booking.View, ok bool) 
 func (v *bookingVisit) validateContact(typed draft) (d draft, ok bool) {
 	var mistakes []fieldRefusal
 	d.Needs = typed.Needs
-	if d.Surname, ok = contact.Name(typed.Surname); !ok {
+	d.Surname, ok = contact.Name(typed.Surname)
+	if !ok {
 		mistakes = append(mistakes, fieldRefusal{"surname", contact.LongName})
 	}
 	if v.office.Mails {
-		if d.Mail, ok = contact.Mail(typed.Mail); !ok {
+		d.Mail, ok = contact.Mail(typed.Mail)
+		if !ok {
 			mistakes = append(mistakes, fieldRefusal{"mail", contact.WrongMail})
 		}
 	}
-	if d.Phone, ok = contact.PhoneIn(typed.Phone, v.office.CallingCode()); !ok {
+	d.Phone, ok = contact.PhoneIn(typed.Phone, v.office.CallingCode())
+	if !ok {
 		mistakes = append(mistakes, fieldRefusal{"phone", queue.Code(contact.WrongPhoneIn(v.office.CallingCode()))})
 	}
 	if mistakes != nil {

@@ -40,7 +40,8 @@ func (v *bookingVisit) holdFirst() {
 	if !ok {
 		return
 	}
-	if c.own, ok = v.loadBooking(); !ok {
+	c.own, ok = v.loadBooking()
+	if !ok {
 		return
 	}
 	if c.own.Phase == booking.Held && c.own.Service == c.service.ID { // after the back button: the next page keeps the token
@@ -51,7 +52,8 @@ func (v *bookingVisit) holdFirst() {
 
 // againChooser is for a token that holds a place, or did.
 func (v *bookingVisit) againChooser() (c chooser, ok bool) {
-	if c.own, ok = v.loadBooking(); !ok {
+	c.own, ok = v.loadBooking()
+	if !ok {
 		return c, false
 	}
 	service, also, people := c.own.Service, c.own.Also, c.own.People
@@ -151,7 +153,8 @@ func (v *bookingVisit) takePlace(c chooser, at queue.Moment) error {
 		})
 		return refusalOf(err) == ""
 	})
-	if err = errors.Join(limit, err); err == nil {
+	err = errors.Join(limit, err)
+	if err == nil {
 		v.booker.drafts.edit(id, func(d *draft) { d.choose(wanted) })
 	}
 	return err

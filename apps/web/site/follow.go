@@ -124,7 +124,8 @@ func (n *snapshot) setDays(last *snapshot) {
 		return
 	}
 	n.days, n.minuteCache = public.Days(n.office, n.live, n.zone), new(sync.Map)
-	if n.olderMember = n.days.Plan == nil; n.olderMember {
+	n.olderMember = n.days.Plan == nil
+	if n.olderMember {
 		n.days = releasedDays(n.office, n.quiet)
 	}
 }

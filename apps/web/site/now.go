@@ -266,7 +266,8 @@ func (v *visit) serviceLine(o public.ServiceOffer) queueLine {
 	service, _ := v.office.Service(o.Service)
 	line := v.queueLine(v.name(service.Name), public.Answer{Offer: o.Offer, People: o.Ahead}, v.closureOf(o))
 	line.Services = []public.Service{service}
-	if line.Note = v.name(o.Reason); line.Note == "" && o.Advice.Concerns(o.Waiting) {
+	line.Note = v.name(o.Reason)
+	if line.Note == "" && o.Advice.Concerns(o.Waiting) {
 		line.Note = v.say(answer.Ask(v.marker().advice(o.Advice), v.lang))
 	}
 	return line
@@ -322,7 +323,8 @@ func (v *visit) sharedClosure(q public.Queue) (shared public.Advice) {
 func (v *visit) closedServices(queues []public.Queue) (lines []queueLine) {
 	for _, q := range queues {
 		for _, o := range q.Services {
-			if o.Advice = v.closureOf(o); o.Advice.Given() {
+			o.Advice = v.closureOf(o)
+			if o.Advice.Given() {
 				lines = append(lines, v.serviceLine(o))
 			}
 		}

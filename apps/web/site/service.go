@@ -98,7 +98,8 @@ func (v *visit) serviceFacts(s public.Service) serviceFacts {
 
 // closedLine gives the day of return, if the service will miss a usual day.
 func (v *visit) closedLine(o public.ServiceOffer) queueLine {
-	if o.Advice = v.closureOf(o); o.Advice.Given() {
+	o.Advice = v.closureOf(o)
+	if o.Advice.Given() {
 		return v.serviceLine(o)
 	}
 	line := queueLine{Says: v.t("kiosk.closed")}
@@ -129,7 +130,8 @@ func (v *visit) openDates(id plan.ServiceID, o public.Offer) []calendar.Date {
 func (v *visit) laterDates(id plan.ServiceID) []calendar.Date {
 	return cachedForMinute(v, "dates "+string(id), func() (dates []calendar.Date) {
 		for date := v.today(); len(dates) < maxOpenDays; dates = append(dates, date) {
-			if date = v.days.NextOpen(id, date); date.IsZero() {
+			date = v.days.NextOpen(id, date)
+			if date.IsZero() {
 				break
 			}
 		}
@@ -151,7 +153,8 @@ func (v *visit) serviceDays(id plan.ServiceID, dates []calendar.Date) (days []se
 		day := v.serviceDay(id, v.days.On(date))
 		if moves {
 			at := v.venueOn(id, date)
-			if day.Where = at.Room; at.Address+first.Address != "" || len(v.office.Sites) > 1 {
+			day.Where = at.Room
+			if at.Address+first.Address != "" || len(v.office.Sites) > 1 {
 				day.Where = v.whereAlone(at)
 			}
 			if at.Address == "" && first.Address != "" { // the page's address is not that day's

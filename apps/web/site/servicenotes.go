@@ -18,7 +18,8 @@ func (v *visit) serviceNotes(s public.Service, dates []calendar.Date, withClosur
 	a := v.audience(v.siteOf(s.ID), []plan.DepartmentID{s.Department})
 	for _, n := range a.Notices(v.local(v.now())) {
 		isClosure := withClosures && n.IsClosure() && n.Kind != hours.OfWeekday && !n.Today
-		if n.Subjects = nil; (isClosure || n.Kind == hours.OfNewWeek) && (n.Services == nil || slices.Contains(n.Services, s.ID)) {
+		n.Subjects = nil
+		if (isClosure || n.Kind == hours.OfNewWeek) && (n.Services == nil || slices.Contains(n.Services, s.ID)) {
 			if n.Kind == hours.OfNewWeek && n.Services == nil && v.hasOwnWeek(s.ID, n.First) {
 				site, _ := a.Days.Plan.Site(a.Site)
 				n.Subjects = []plan.Names{site.Name}

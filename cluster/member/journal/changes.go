@@ -50,7 +50,8 @@ func (c *Changes) add(o operation) {
 // Ends returns the lowest and highest index of the entries, or zeros.
 func (c Changes) Ends() (first, last uint64) {
 	for i := range c.Entries {
-		if last = max(last, i); first == 0 || i < first {
+		last = max(last, i)
+		if first == 0 || i < first {
 			first = i
 		}
 	}
@@ -63,7 +64,8 @@ const maxMoveEntries = 2000
 // Apply brings a store up to date and returns how many entries and values it lacked. Deletions are
 // applied first; entries stored after them are then rewritten.
 func (c Changes) Apply(s Store) (lacked int, err error) {
-	if lacked, err = c.applyEntries(s); err != nil {
+	lacked, err = c.applyEntries(s)
+	if err != nil {
 		return lacked, err
 	}
 	for _, key := range slices.Sorted(maps.Keys(c.Values)) {

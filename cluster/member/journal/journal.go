@@ -133,7 +133,8 @@ func (j *Journal) entriesForOneFrame(logs []*raft.Log) []*raft.Log {
 	const entryOverhead = 64 // an upper bound on the bytes that an entry's other fields take
 	room := j.cfg.Size / 4
 	for i, l := range logs {
-		if room -= int64(len(l.Data) + len(l.Extensions) + entryOverhead); room < 0 {
+		room -= int64(len(l.Data) + len(l.Extensions) + entryOverhead)
+		if room < 0 {
 			return logs[:max(i, 1)]
 		}
 	}

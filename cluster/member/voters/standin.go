@@ -16,7 +16,8 @@ func (v View) withEffectiveMarks() View {
 		return m.Listed && !m.Revoked && m.StaysOn && m.suitsVotingAlone() && (m.Votes || m.Silent < v.Times.Silent)
 	})
 	if !hasSuitable {
-		if v = v.withStandIns(); v.countedMachines() >= 3 {
+		v = v.withStandIns()
+		if v.countedMachines() >= 3 {
 			return v
 		}
 	}

@@ -30,7 +30,8 @@ func (c *canvas) polygon(fill colour, points ...float64) {
 		x, y := int(points[i]*scale), int(points[i+1]*scale)
 		box = box.Union(image.Rect(x-1, y-1, x+1, y+1))
 	}
-	if box = box.Intersect(c.Rect); box.Empty() {
+	box = box.Intersect(c.Rect)
+	if box.Empty() {
 		return
 	}
 	r := vector.NewRasterizer(box.Dx(), box.Dy())

@@ -62,7 +62,8 @@ func (t *Town) rates() (rates []float64, all float64) {
 func (t *Town) pick(weights []float64) (chosen int) {
 	sum := 0.0
 	for i, w := range weights {
-		if sum += w; t.rand.Float64()*sum < w {
+		sum += w
+		if t.rand.Float64()*sum < w {
 			chosen = i
 		}
 	}

@@ -44,7 +44,8 @@ func Print(ctx context.Context, d printable.Document) (says phrase.Text, err err
 		var r result
 		defer func() { done <- r }()
 		defer printable.Recover("the pages", &r.err)
-		if r.printer, r.err = defaultPrinter(ctx); r.err == nil {
+		r.printer, r.err = defaultPrinter(ctx)
+		if r.err == nil {
 			r.err = printOn(ctx, r.printer, d)
 		}
 	}()

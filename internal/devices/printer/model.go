@@ -29,7 +29,8 @@ type Model struct {
 type hexBytes []byte
 
 func (h *hexBytes) UnmarshalText(text []byte) (err error) {
-	if *h, err = hex.DecodeString(strings.Join(strings.Fields(string(text)), "")); err != nil {
+	*h, err = hex.DecodeString(strings.Join(strings.Fields(string(text)), ""))
+	if err != nil {
 		return fmt.Errorf("%q is not pairs of hexadecimal digits", text)
 	}
 	return nil

@@ -29,7 +29,8 @@ func (c command) Name() string { return c.name }
 func (c command) Render(ctx context.Context, s Sentence) (sound sounds.PCM, err error) {
 	err = errLanguage
 	for _, voice := range c.voices[s.Lang] {
-		if sound, err = c.run(ctx, voice, s); err == nil {
+		sound, err = c.run(ctx, voice, s)
+		if err == nil {
 			break
 		}
 	}

@@ -65,7 +65,8 @@ func (d *daemon) render(ctx context.Context, s Sentence) (sound sounds.PCM, err 
 	}
 	isStarting := d.running == nil
 	if isStarting {
-		if d.running, err = launch(background.Command(context.WithoutCancel(ctx), d.args[0], d.args[1:]...)); err != nil {
+		d.running, err = launch(background.Command(context.WithoutCancel(ctx), d.args[0], d.args[1:]...))
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -83,7 +83,8 @@ func speakWithModule(s *session, sentence Sentence) (sounds.PCM, error) {
 	var sound samples
 	for code := ""; err == nil && code != eventEnd; {
 		var lines []string
-		if code, lines, err = s.reply(); code == eventAudio {
+		code, lines, err = s.reply()
+		if code == eventAudio {
 			sound.add(lines)
 		}
 	}
@@ -115,7 +116,8 @@ func (s *session) exchange(requests ...string) (lines []string, err error) {
 			return nil, err
 		}
 		var code string
-		if code, lines, err = s.reply(); err != nil {
+		code, lines, err = s.reply()
+		if err != nil {
 			return nil, err
 		}
 		if code[0] != '2' {

@@ -46,7 +46,8 @@ func (s *Speaker) Say(ctx context.Context, u Utterance) {
 	go func() {
 		defer close(ended)
 		defer stop()
-		if err := s.say(ctx, u, previousEnded); ctx.Err() == nil {
+		err := s.say(ctx, u, previousEnded)
+		if ctx.Err() == nil {
 			s.done(err)
 		}
 	}()

@@ -38,7 +38,8 @@ func Pages(d printable.Document) []*Raster {
 		}
 		foot := pageBottom + b.cell.leading
 		paragraph{b.cell, b.cell.wrap(plain(d.Foot), pageColumn*9/10), pageMargin}.draw(c, foot)
-		if number := fmt.Sprintf("%d/%d", i+1, len(pages)); len(pages) > 1 {
+		number := fmt.Sprintf("%d/%d", i+1, len(pages))
+		if len(pages) > 1 {
 			paragraph{b.cell, []string{number}, pageMargin + pageColumn - b.cell.width(number)}.draw(c, foot)
 		}
 		pages[i] = c.raster()

@@ -45,10 +45,12 @@ func OfferOf(m config.Machine) (Offer, error) {
 		return o, nil
 	}
 	var err error
-	if o.Papers, err = folder.Papers(); err != nil || o.Removed {
+	o.Papers, err = folder.Papers()
+	if err != nil || o.Removed {
 		return o, err
 	}
-	if o.Trouble = feed.Trouble(folder.RemovalReason()); o.Trouble == feed.NoTrouble {
+	o.Trouble = feed.Trouble(folder.RemovalReason())
+	if o.Trouble == feed.NoTrouble {
 		o.Trouble = supervisor.LastTrouble(m.Data)
 	}
 	if known, err := joining.Known(m.Data); err == nil && !known.First() { // else the member reports it

@@ -75,7 +75,8 @@ func (o Order) Args(backup string) []string {
 			args = append(args, name)
 		}
 	}
-	switch at := strings.Join(o.At, ","); o.Do {
+	at := strings.Join(o.At, ",")
+	switch o.Do {
 	case Join:
 		flag("-invitation="+o.Code, o.IsInvitation())
 		flag("-code="+o.Code, !o.IsInvitation())

@@ -50,7 +50,8 @@ func (v value) completeACME(w *Web) {
 	if _, given := v.nodes[v.path+".listen"]; !given {
 		w.Listen = ":443"
 	}
-	if host, _, _ := net.SplitHostPort(w.Listen); w.ACME.HTTP == "" {
+	host, _, _ := net.SplitHostPort(w.Listen)
+	if w.ACME.HTTP == "" {
 		w.ACME.HTTP = net.JoinHostPort(host, "80")
 	}
 	if w.Certificate != "" || w.Key != "" {

@@ -16,7 +16,8 @@ func parseColour(v value) plan.Colour {
 	if slices.Contains(plan.Colours(), c) {
 		return c
 	}
-	if c = plan.Colour(brand.ParseColour(c).String()); c == "" { // also for #00843d without quotes, which is a comment
+	c = plan.Colour(brand.ParseColour(c).String())
+	if c == "" { // also for #00843d without quotes, which is a comment
 		v.reportInvalid(phrase.T("mistake.colour", "Names", strings.Join(mapToStrings(plan.Colours(), func(c plan.Colour) string { return string(c) }), ", ")))
 	}
 	return c

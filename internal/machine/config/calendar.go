@@ -229,7 +229,8 @@ func (v value) isWord(words ...string) bool {
 // nameEntries gives each entry without an id one that follows from what it says, and so is the same at every reading.
 func nameEntries(p *plan.Plan) {
 	for i, e := range p.Calendar {
-		if e.Version = 0; e.ID == "" {
+		e.Version = 0
+		if e.ID == "" {
 			content, _ := json.Marshal(e) // plain data: it cannot fail
 			p.Calendar[i].ID = plan.EntryID(fmt.Sprintf("%.6x", sha256.Sum256(content)))
 		}

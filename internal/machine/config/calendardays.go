@@ -113,7 +113,8 @@ func parseLastDay(v value) lastDay {
 func parseWeekday(v value) time.Weekday {
 	var names []string
 	for _, d := range weekdays {
-		if names = append(names, d.name); v.isWord(d.name) {
+		names = append(names, d.name)
+		if v.isWord(d.name) {
 			return d.day
 		}
 	}

@@ -29,7 +29,8 @@ type Request struct {
 
 // Read checks the answers, without sending or changing anything.
 func Read(a config.Answers) (r Request, err error) {
-	if r.answers = a; a.Code != "" {
+	r.answers = a
+	if a.Code != "" {
 		r.code, err = joining.ParseShortCode(a.Code)
 	} else {
 		r.invitation, err = joining.ParseInvitation(a.Invitation)
@@ -49,7 +50,8 @@ func (r Request) Send(ctx context.Context, m config.Machine) (papers joining.Pap
 	if r.Digits != nil {
 		n.Digits = r.Digits
 	}
-	if n.Name = r.answers.Name; n.Name == "" {
+	n.Name = r.answers.Name
+	if n.Name == "" {
 		n.Name, _ = os.Hostname() // without one, the office uses the invitation's name
 	}
 	if r.answers.Code != "" {

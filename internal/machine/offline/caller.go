@@ -47,7 +47,8 @@ const (
 func NewCaller(machine string, j *localstore.Store, send func(office.Command, func(bool))) *Caller {
 	c := &Caller{machine: machine, journal: j, Send: send}
 	since, isComplete := j.Get(callsCompleteKey)
-	if c.mayLackCalls = !isComplete || j.Damaged() != ""; c.mayLackCalls {
+	c.mayLackCalls = !isComplete || j.Damaged() != ""
+	if c.mayLackCalls {
 		_ = j.Drop(callsCompleteKey) // the next run may lack calls too, unless Learn comes first
 	} else {
 		_ = json.Unmarshal(since, &c.completeSince) // empty if the first release wrote it

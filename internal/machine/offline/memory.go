@@ -68,7 +68,8 @@ type storedMemory struct {
 func OpenMemory(dir, machine string, log *slog.Logger) *Memory {
 	m := &Memory{path: filepath.Join(dir, memoryFile), machine: machine, log: log, wakeUp: make(chan struct{}, 1)}
 	var err error
-	if m.latest, err = m.read(); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	m.latest, err = m.read()
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		log.Warn("the kiosk gives no tickets until it has reached the office, which renews the file", "file", m.path, "error", err)
 	}
 	m.saved = m.latest
@@ -111,7 +112,8 @@ func (m *Memory) read() (*extract, error) {
 func (m *Memory) News(s *office.State) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.windowDate = nil; s.Queue.Plan.Revision > 0 {
+	m.windowDate = nil
+	if s.Queue.Plan.Revision > 0 {
 		m.latest = extractOf(s, m.machine, s.Queue.Now)
 		m.latest.Plan = m.trimmer.trimmed(m.latest.Plan, s.Queue.Now)
 		m.windowDate = &m.latest.Day.Date
@@ -132,7 +134,8 @@ func (m *Memory) Recall(now queue.Moment) (Recalled, bool) {
 	}
 	if name := m.latest.Plan.Zone; m.zone == nil || m.zone.String() != name {
 		var err error
-		if m.zone, err = time.LoadLocation(name); err != nil {
+		m.zone, err = time.LoadLocation(name)
+		if err != nil {
 			return Recalled{}, false
 		}
 	}
@@ -176,7 +179,8 @@ func (m *Memory) Save() {
 	m.mu.Unlock()
 	if latest != nil && m.saved != nil && m.saved.Seen <= latest.Seen {
 		same := *m.saved
-		if same.Seen = latest.Seen; reflect.DeepEqual(same, *latest) {
+		same.Seen = latest.Seen
+		if reflect.DeepEqual(same, *latest) {
 			return
 		}
 	}

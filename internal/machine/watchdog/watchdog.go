@@ -122,11 +122,13 @@ func (d *Watchdog) watch(ctx context.Context, outOfOrder bool) (result outcome, 
 			if !open {
 				return result, w.wait()
 			}
-			if beatsLeft = maxSilentBeats; m != Alive {
+			beatsLeft = maxSilentBeats
+			if m != Alive {
 				result = map[Message]outcome{End: ended, Again: restart}[m]
 			}
 		case <-ticker.C:
-			if beatsLeft--; programFile.Replaced() {
+			beatsLeft--
+			if programFile.Replaced() {
 				d.log.Info("the program was replaced, and is started anew")
 				d.Restart()
 			} else if outOfOrder && !d.Status().GaveUp {

@@ -32,11 +32,13 @@ func (s signedReport) signed() []byte { return append([]byte("okienko web report
 // Sign encodes a report in the name of a machine.
 func Sign(r remote.WebReport, machine tls.Certificate) (_ []byte, err error) {
 	s := signedReport{Certificate: machine.Certificate[0]}
-	if s.Report, err = json.Marshal(r); err != nil {
+	s.Report, err = json.Marshal(r)
+	if err != nil {
 		return nil, err
 	}
 	sum := sha256.Sum256(s.signed())
-	if s.Signature, err = machine.PrivateKey.(crypto.Signer).Sign(rand.Reader, sum[:], crypto.SHA256); err != nil {
+	s.Signature, err = machine.PrivateKey.(crypto.Signer).Sign(rand.Reader, sum[:], crypto.SHA256)
+	if err != nil {
 		return nil, err
 	}
 	return json.Marshal(s)

@@ -47,7 +47,8 @@ func parse(to string, raw []byte) (Mail, error) {
 		return Mail{}, err
 	}
 	m := Mail{To: to, Header: msg.Header, Inline: map[string][]byte{}}
-	if m.Subject, err = new(mime.WordDecoder).DecodeHeader(msg.Header.Get("Subject")); err != nil {
+	m.Subject, err = new(mime.WordDecoder).DecodeHeader(msg.Header.Get("Subject"))
+	if err != nil {
 		return m, err
 	}
 	err = m.readPart("", textproto.MIMEHeader(msg.Header), msg.Body)
@@ -113,7 +114,8 @@ func (m *Mail) readCalendar(content []byte, method string) error {
 	if err != nil {
 		return err
 	}
-	if m.Method, err = file.Props.Text(ical.PropMethod); err != nil || m.Method != method || len(file.Events()) != 1 {
+	m.Method, err = file.Props.Text(ical.PropMethod)
+	if err != nil || m.Method != method || len(file.Events()) != 1 {
 		return errors.New("the calendar file needs one entry, and the method of its media type")
 	}
 	m.Event = &file.Events()[0]

@@ -80,7 +80,8 @@ func StartWith(t testing.TB, e Encryption) *Server {
 	server.Domain = "office.example"
 	server.ErrorLog = discardLog{}
 	server.AllowInsecureAuth = e == Unencrypted
-	switch config := (&tls.Config{Certificates: []tls.Certificate{cert}}); e {
+	config := (&tls.Config{Certificates: []tls.Certificate{cert}})
+	switch e {
 	case StartTLS:
 		server.TLSConfig = config
 	case TLSFirst:

@@ -51,7 +51,8 @@ func (c *session) Next(response []byte) (challenge []byte, done bool, err error)
 	if err := c.callHook(SignIn, string(response)); err != nil {
 		return nil, true, err
 	}
-	if c.signedIn = string(response) == "user="+From+"\x01auth=Bearer "+tokenFor(outlookScope)+"\x01\x01"; !c.signedIn {
+	c.signedIn = string(response) == "user="+From+"\x01auth=Bearer "+tokenFor(outlookScope)+"\x01\x01"
+	if !c.signedIn {
 		return nil, true, Reply(535, "5.7.3 Authentication unsuccessful")
 	}
 	return nil, true, nil
@@ -66,7 +67,8 @@ func (c *session) Auth(mechanism string) (sasl.Server, error) {
 		if err := c.callHook(SignIn, password); err != nil {
 			return err
 		}
-		if c.signedIn = user == User && password == Password; !c.signedIn {
+		c.signedIn = user == User && password == Password
+		if !c.signedIn {
 			return smtp.ErrAuthFailed
 		}
 		return nil

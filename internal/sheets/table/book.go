@@ -118,10 +118,12 @@ func trimEmptyCells(cells []cell) []cell {
 }
 
 func (s *Sheet) add(r row) {
-	if r.cells = trimEmptyCells(r.cells); len(r.cells) == 0 {
+	r.cells = trimEmptyCells(r.cells)
+	if len(r.cells) == 0 {
 		return
 	}
-	if s.More = len(s.rows) == MaxRows; !s.More {
+	s.More = len(s.rows) == MaxRows
+	if !s.More {
 		s.rows = append(s.rows, r)
 	}
 }

@@ -15,7 +15,8 @@ import (
 // unit returns the unit that the nearest title or a remark states for the whole table.
 func (f frame) unit() (unit string) {
 	for _, r := range slices.Concat(f.leftOut, f.titles) {
-		if text := r.String(); !r.hidden && (r.line < f.body[0].line || count(r.cells, cell.hasOwnText) == 1) {
+		text := r.String()
+		if !r.hidden && (r.line < f.body[0].line || count(r.cells, cell.hasOwnText) == 1) {
 			unit = cmp.Or(statedUnit(text), unit)
 		}
 	}

@@ -77,7 +77,8 @@ func countReplaced(old, present []string, text string) (n int) {
 func entriesOf(texts []string, c signage.Choice) Entries {
 	all := make(Entries, len(texts))
 	for i, text := range texts {
-		switch all[i].Text = text; {
+		all[i].Text = text
+		switch {
 		case slices.Contains(c.Shown, text):
 			all[i].Status = Shown
 		case ColumnIndex(c.Hidden, text) >= 0:
@@ -98,7 +99,8 @@ func LinesOf(lines []string, c signage.Choice) Entries {
 		if e.Status != Waiting {
 			continue
 		}
-		switch shown, hidden := countReplaced(c.Shown, lines, e.Text), countReplaced(c.Hidden, lines, e.Text); {
+		shown, hidden := countReplaced(c.Shown, lines, e.Text), countReplaced(c.Hidden, lines, e.Text)
+		switch {
 		case hidden > 0 && shown == 0:
 			all[i].Status = Hidden
 		case hidden == 0 && shown >= countReplaced(unknown, nil, e.Text):
@@ -122,10 +124,12 @@ func ColumnsOf(headings, named []string, c signage.Choice) Entries {
 		if e.Status != Waiting {
 			continue
 		}
-		if all[i].Status = known.nearestAlike(i); all[i].Status != Waiting {
+		all[i].Status = known.nearestAlike(i)
+		if all[i].Status != Waiting {
 			continue
 		}
-		switch shown, hidden := countReplaced(c.Shown, headings, e.Text), countReplaced(c.Hidden, headings, e.Text); {
+		shown, hidden := countReplaced(c.Shown, headings, e.Text), countReplaced(c.Hidden, headings, e.Text)
+		switch {
 		case hidden > 0 && shown == 0:
 			all[i].Status = Hidden
 		case hidden == 0 && shown > 0:

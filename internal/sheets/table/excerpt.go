@@ -163,7 +163,8 @@ func (e *excerpt) keepFirstRows(name string) (kept []byte) {
 			e.truncated[name] = e.skipRows(&kept)
 		default:
 			var filled bool
-			if kept, filled = e.appendRow(kept, p); filled {
+			kept, filled = e.appendRow(kept, p)
+			if filled {
 				rows++
 			}
 		}
@@ -200,7 +201,8 @@ func (e *excerpt) appendRow(kept []byte, start token) (_ []byte, filled bool) {
 		ended = !more || p.name == "/row"
 		switch p.name {
 		case "c":
-			if cells++; cells > maxColumns && p.selfClosing {
+			cells++
+			if cells > maxColumns && p.selfClosing {
 				continue
 			}
 			shared = !p.selfClosing && bytes.IndexByte(p.tag, 't') >= 0 && sharedType.Match(p.tag)

@@ -247,7 +247,8 @@ func (f frame) shiftedLines() (lines []string) {
 		headed := false
 		for i, c := range r.cells {
 			named := names[i] != ""
-			if headed = headed || named; headed && !named && c.isFilled() {
+			headed = headed || named
+			if headed && !named && c.isFilled() {
 				lines = append(lines, strconv.Itoa(r.line))
 				break
 			}

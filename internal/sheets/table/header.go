@@ -12,17 +12,20 @@ import (
 // placeHeader returns the first row of the headings, or -1, and how many rows they take. line is
 // signage.Reading's HeadingRow.
 func placeHeader(rows []row, names []string, line int) (top, depth int) {
-	if top = slices.IndexFunc(rows, func(r row) bool { return r.line == line }); top >= 0 {
+	top = slices.IndexFunc(rows, func(r row) bool { return r.line == line })
+	if top >= 0 {
 		return top, headerDepth(rows[top:])
 	}
-	if top = slices.IndexFunc(rows, func(r row) bool { return len(names) > 1 && r.hasAllNames(names) }); top >= 0 && line >= 0 {
+	top = slices.IndexFunc(rows, func(r row) bool { return len(names) > 1 && r.hasAllNames(names) })
+	if top >= 0 && line >= 0 {
 		depth = headerDepth(rows[top:])
 		if all := joinHeadings(rows[top : top+depth]); slices.ContainsFunc(names, func(name string) bool { return ColumnIndex(all, name) < 0 }) {
 			depth = 1
 		}
 		return top, depth
 	}
-	if top = findHeader(rows, usualCellCount(rows)); top < 0 || line < 0 {
+	top = findHeader(rows, usualCellCount(rows))
+	if top < 0 || line < 0 {
 		return top, 0
 	}
 	first, minDepth := headerStart(rows, top)
@@ -121,7 +124,8 @@ func usualCellCount(rows []row) (usual int) {
 	var cellsByLength [maxColumns + 1]int
 	for _, r := range rows {
 		if n := count(r.cells, cell.hasOwnText); n > 1 {
-			if cellsByLength[n] += n; cellsByLength[n] > cellsByLength[usual] {
+			cellsByLength[n] += n
+			if cellsByLength[n] > cellsByLength[usual] {
 				usual = n
 			}
 		}

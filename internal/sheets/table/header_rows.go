@@ -210,7 +210,8 @@ func joinHeadings(header []row) []string {
 		group := "" // in a text file, a heading that was merged across stands only above its first column
 		for n := range maxColumns {
 			c := r.at(n)
-			if begins[n] = begins[n] || c.hasOwnText(); begins[n] {
+			begins[n] = begins[n] || c.hasOwnText()
+			if begins[n] {
 				group = ""
 			}
 			if c.isOriginal() && !merged && lowest[n] > i && (n > 0 || len(r.cells) > 1) {

@@ -88,7 +88,8 @@ func (l *lines) addBelow(rows []row, unit string, unchosen []column) {
 		if saysNothing(r, unit) {
 			continue
 		}
-		if inSignature = isSignature(r.String(), inSignature); inSignature {
+		inSignature = isSignature(r.String(), inSignature)
+		if inSignature {
 			l.aside = append(l.aside, r.String())
 		} else {
 			l.text, l.below = append(l.text, r.String()), l.below+1
@@ -107,7 +108,8 @@ func (t *Table) takeLines(f frame, shown []column, unit string) {
 	l.addBelow(f.footnotes, unit, slices.DeleteFunc(f.columns()[1:], func(c column) bool {
 		return slices.ContainsFunc(shown, func(s column) bool { return s.index == c.index })
 	}))
-	if t.Title = meaning.Shortened(l.title, signage.MaxTitle); t.Title != l.title {
+	t.Title = meaning.Shortened(l.title, signage.MaxTitle)
+	if t.Title != l.title {
 		rest := strings.TrimPrefix(l.title, strings.TrimSuffix(t.Title, "…"))
 		l.text = slices.Insert(l.text, 0, "…"+strings.TrimLeft(rest, ",;:. "))
 	}

@@ -117,7 +117,8 @@ func (s Sheet) table(names []string, selection signage.Selection, r signage.Read
 		t.note("table.note.shifted", f.shiftedLines()...)
 	}
 	outline.Headings = meaning.Distinct(namesOf(all))
-	if all, err = selectColumns(all, outline.Headings, names, selection.Columns, r); err != nil {
+	all, err = selectColumns(all, outline.Headings, names, selection.Columns, r)
+	if err != nil {
 		return Table{}, err
 	}
 	if len(names) > 0 || len(all) < len(outline.Headings) { // cells of the other columns stay out of the log

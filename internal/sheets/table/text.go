@@ -51,7 +51,8 @@ func split(text, separator string, line int) (s Sheet, alike int) {
 			if strings.Contains(field, "\n") && hasSeparator(field, separator) {
 				s.joinedRows = append(s.joinedRows, strconv.Itoa(line))
 			}
-			if text, more = strings.CutPrefix(text, separator); n < maxColumns {
+			text, more = strings.CutPrefix(text, separator)
+			if n < maxColumns {
 				r.cells = append(r.cells, cellOf(field))
 			} else if strings.TrimSpace(field) != "" {
 				s.hasMoreColumns = true
@@ -81,7 +82,8 @@ func cutField(text, separator string, before, width int) (field, rest string) {
 			_, rest, closed = strings.Cut(rest[1:], `"`)
 		}
 		if after := strings.TrimLeft(rest, " "); closed && (after == "" || after[0] == '\n' || after[0] == separator[0]) {
-			if field = inner[:len(inner)-len(rest)-1]; !betweenDittos(field, separator) && !joinsRows(field, after, separator, before, width) {
+			field = inner[:len(inner)-len(rest)-1]
+			if !betweenDittos(field, separator) && !joinsRows(field, after, separator, before, width) {
 				return strings.ReplaceAll(field, `""`, `"`), after
 			}
 		}

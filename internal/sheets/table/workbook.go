@@ -30,7 +30,8 @@ type workbook struct {
 
 // spend counts work, and fails past the limit.
 func (w *workbook) spend(bytes int) error {
-	if w.bytesRead += bytes; w.bytesRead > 2*w.limit {
+	w.bytesRead += bytes
+	if w.bytesRead > 2*w.limit {
 		return ErrTooLarge
 	}
 	return nil
@@ -157,7 +158,8 @@ func (w *workbook) addRow(s *Sheet, r row, texts []string, all []storedCell) {
 	r.cells = make([]cell, min(len(texts), maxColumns))
 	struck, column := slices.Clone(r.cells), 0
 	for _, c := range all {
-		if column++; c.Name != "" {
+		column++
+		if c.Name != "" {
 			column, _, _ = excelize.CellNameToCoordinates(c.Name)
 		}
 		if c.Formula != nil && c.Value == "" && c.Type != "str" && !r.hidden {

@@ -98,7 +98,8 @@ func (f *Film) findKeyFrames() bool {
 	frames := 0
 	for at := 0; ; at += headerBytes {
 		skipped := bytes.Index(f.video[at:], pictureStart)
-		if at += skipped; skipped < 0 || at+headerBytes > len(f.video) {
+		at += skipped
+		if skipped < 0 || at+headerBytes > len(f.video) {
 			break
 		}
 		if f.video[at+headerBytes-1]>>3&7 == intra {
@@ -148,7 +149,8 @@ func (f *Film) Frame(at time.Duration) (frame *image.RGBA, err error) {
 	}
 	var decoded *mpeg.Frame
 	for ; f.nextFrame <= wanted; f.nextFrame++ {
-		if decoded = f.decoder.Decode(); decoded == nil {
+		decoded = f.decoder.Decode()
+		if decoded == nil {
 			return nil, ErrDamagedFilm
 		}
 	}

@@ -62,7 +62,8 @@ func hiddenShare(shapes [][]color.NRGBA, ground color.Color) float64 {
 				seen++
 			}
 		}
-		if all += len(shape); 5*seen < len(shape) {
+		all += len(shape)
+		if 5*seen < len(shape) {
 			lost += len(shape)
 		}
 	}

@@ -55,7 +55,8 @@ func checkNative(path string) error {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
-	if err := play(ctx, path, func(image.Image) { stop() }); ctx.Err() == nil {
+	err := play(ctx, path, func(image.Image) { stop() })
+	if ctx.Err() == nil {
 		return err
 	}
 	return nil
@@ -86,7 +87,8 @@ func play(ctx context.Context, path string, show func(image.Image)) error {
 		return err
 	}
 	frames, err := cmd.StdoutPipe()
-	if err = errors.Join(err, cmd.Start()); err != nil {
+	err = errors.Join(err, cmd.Start())
+	if err != nil {
 		return err
 	}
 	err = playFrames(ctx, frames, show)
@@ -105,7 +107,8 @@ func playFrames(ctx context.Context, film io.Reader, show func(image.Image)) err
 		if due.IsZero() {
 			due = time.Now()
 		}
-		if due = due.Add(FrameTime); time.Now().After(due) {
+		due = due.Add(FrameTime)
+		if time.Now().After(due) {
 			continue
 		}
 		frame, err := decodeFrame(frames.Bytes())

@@ -34,7 +34,8 @@ func composeAlert(a signage.Alert, l Look) *page {
 func fittedAlert(a signage.Alert, l Look) (p *page, d detail) {
 	for _, d = range []detail{{true, true}, {true, a.Source != ""}, {false, true}} {
 		p = newPage(signage.Slide{}, l, l.Screen.Panel.Width, l.Screen.Panel.Height)
-		if p.alert(a, d); !p.isCrowded() {
+		p.alert(a, d)
+		if !p.isCrowded() {
 			break
 		}
 	}
@@ -113,7 +114,8 @@ func (p *page) alertEnd(a signage.Alert) string {
 		}
 	}
 	end := p.say("slide.valid_until", "When", p.moment(a.Until))
-	if until := p.local(a.Until); len(words) > 1 {
+	until := p.local(a.Until)
+	if len(words) > 1 {
 		end = capitalize(strings.Join(words, " / ")) + " " + phrase.Clock(until)
 		if p.daysTo(until) != 0 {
 			end += until.Format(" (2.01)")

@@ -48,13 +48,15 @@ func (p *page) arrange(m signage.Media, words block, b pictureShare, step float6
 	}
 	try := func(divide func(float64) arrangement, minExtent, maxExtent float64) {
 		wordsFit := func(extent float64) bool { return p.fits(words, divide(extent).words, step) }
-		if minExtent = min(minExtent, maxExtent); wordsFit(minExtent) {
+		minExtent = min(minExtent, maxExtent)
+		if wordsFit(minExtent) {
 			if a := divide(largestFitting(maxExtent, minExtent, wordsFit)); !fits || a.picture.contain(m).w > best.picture.contain(m).w {
 				best, fits = a, true
 			}
 		}
 	}
-	if best = above(min(whole.h, b.minShare*stage.h)); p.isWide() {
+	best = above(min(whole.h, b.minShare*stage.h))
+	if p.isWide() {
 		best = aside(min(whole.w, b.minShare*stage.w))
 	}
 	if p.Content.Kind == signage.News && p.isTall() { // its photograph may be cropped

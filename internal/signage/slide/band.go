@@ -39,7 +39,8 @@ func composeBand(alerts []signage.Alert, l Look) *page {
 			p.add(filled(rect{cell.x, 0, p.usualSize / 8, cell.h}, black, 0))
 		}
 		row := p.bandRow(a, c)
-		if more := "+" + strconv.Itoa(len(alerts)-len(shown)); i == len(shown)-1 && len(alerts) > len(shown) {
+		more := "+" + strconv.Itoa(len(alerts)-len(shown))
+		if i == len(shown)-1 && len(alerts) > len(shown) {
 			row = trailing(row, 0.5, middle, bold(1.2, c.ink).line(more), bold(1.2, c.ink).widest(more))
 		}
 		p.set(row, cell.inset(0.7*p.usualSize, 0.1*p.usualSize), 1, middle)

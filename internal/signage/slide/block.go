@@ -69,7 +69,8 @@ func withoutNil(blocks []block) []block {
 
 // stack sets blocks below each other, some steps apart.
 func stack(gap float64, blocks ...block) block {
-	if blocks = withoutNil(blocks); len(blocks) == 0 {
+	blocks = withoutNil(blocks)
+	if len(blocks) == 0 {
 		return nil
 	}
 	return func(width float64, s sizes) (out box) {
@@ -188,7 +189,8 @@ func fitBlock(b block, area rect, maxStep, legible float64) (laid box, step floa
 		return loose, s.step
 	}
 	s.spread = 0.95 * (area.h - tight.height) / (loose.height - tight.height)
-	if laid = b.layOut(area.w, s); laid.height > area.h {
+	laid = b.layOut(area.w, s)
+	if laid.height > area.h {
 		laid = tight
 	}
 	return laid, s.step

@@ -89,7 +89,8 @@ func (p *page) chart() {
 	}
 	p.setListFrame()
 	p.markOmitted(append(p.omittedOfFile(signage.Omitted{Rows: p.Content.Data.Table.Omitted.Rows}), l.LeftOut...))
-	switch all := p.allSeries(l); l.Shape {
+	all := p.allSeries(l)
+	switch l.Shape {
 	case signage.Line:
 		p.setAtTop(p.chartHeading(l, all), 0.4, 1.15)
 		p.setAtBottom(p.footnote(), 0.35, 1)

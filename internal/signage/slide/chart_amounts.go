@@ -13,7 +13,8 @@ const million = 1e6
 // formatFixed writes a number with at most some decimals.
 func formatFixed(v float64, decimals int) string {
 	scale := math.Pow10(decimals)
-	if v = math.Round(v*scale) / scale; v == 0 {
+	v = math.Round(v*scale) / scale
+	if v == 0 {
 		return "0" // without a sign
 	}
 	return strconv.FormatFloat(v, 'f', -1, 64)

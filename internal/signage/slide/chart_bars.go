@@ -58,7 +58,8 @@ func (p *page) bars(l plot, all []series) block {
 		var group []block
 		for n := range all {
 			b := p.barOf(all, n, at)
-			if b.highlighted = l.highlighted[line.Row]; len(l.highlighted) > 0 && !b.highlighted {
+			b.highlighted = l.highlighted[line.Row]
+			if len(l.highlighted) > 0 && !b.highlighted {
 				b.colour = mixed(b.colour, p.ground, 0.35)
 			}
 			if len(all) == 1 {

@@ -29,7 +29,8 @@ func (p *page) setFewFigures(l plot, all []series) bool {
 	for size := float64(maxSteps); size >= minSteps && !p.isCrowded(); size *= 0.93 {
 		for _, stacked := range []bool{false, true} {
 			if figures := p.largeFigures(l, all, size, stacked); p.fits(figures, p.free, p.usualSize) {
-				if p.set(figures, p.free, 1, optical); !p.isCrowded() {
+				p.set(figures, p.free, 1, optical)
+				if !p.isCrowded() {
 					return true
 				}
 			}

@@ -23,7 +23,8 @@ func (p *page) executions(l plot) []execution {
 	plan, done := both[0], both[1]
 	plan.unit = cmp.Or(plan.unit, done.unit)
 	for i := range all {
-		if all[i].balance = l.Lines[i].Balance || plan.values[i] < 0 || done.values[i] < 0; all[i].balance {
+		all[i].balance = l.Lines[i].Balance || plan.values[i] < 0 || done.values[i] < 0
+		if all[i].balance {
 			all[i].amounts = joinWithDots(plan.name+": "+p.amount(plan, plan.values[i]), done.name+": "+p.amount(plan, done.values[i]))
 			continue
 		}

@@ -73,7 +73,8 @@ func (p *page) shares(l plot) {
 		full, short := p.legend(parts, s.unit, true), p.legend(parts, s.unit, false)
 		for _, body := range []block{p.ringed(parts, full), looseStack(0.4, 0.4, strip(parts), full), looseStack(0.4, 0.4, strip(parts), short)} {
 			trial := before
-			if trial.setWithHeading(heading, body, 1.3); !trial.isCrowded() && trial.step >= p.minStep() {
+			trial.setWithHeading(heading, body, 1.3)
+			if !trial.isCrowded() && trial.step >= p.minStep() {
 				*p = trial
 				return
 			}

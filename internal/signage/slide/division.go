@@ -68,7 +68,8 @@ func textDivision(whole signage.Slide, on signage.Panel) division {
 		if d.breakCost(to) == midSentenceCost && !strings.HasSuffix(c.Text.PL, ".") {
 			c.Text.PL += "…"
 		}
-		if s.FirstRow = from; from > 0 && c.Kind == signage.Notice {
+		s.FirstRow = from
+		if from > 0 && c.Kind == signage.Notice {
 			c.At, c.Until, c.Timing = 0, 0, signage.Timing{}
 			c.Place = ""
 		}

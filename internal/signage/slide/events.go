@@ -65,7 +65,8 @@ func (p *page) onlyEvent(e signage.Event) {
 // wordsOf returns a row's name and its occurrences. That it is tentative stands with its time, which is never cut.
 func (p *page) wordsOf(row signage.Event, next string) (name, when, others string) {
 	name, tentative := row.Name()
-	if when, others = p.occurrences(row, next); tentative {
+	when, others = p.occurrences(row, next)
+	if tentative {
 		when += " (" + p.say("slide.series.tentative") + ")"
 	}
 	return name, when, others

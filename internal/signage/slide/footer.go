@@ -18,7 +18,8 @@ func (p *page) smallPrint(t style, texts ...string) block {
 		out.height = t.leading() * p.smallPrintSize
 		maxEms, line := width/(minShrink*p.smallPrintSize), ""
 		for _, text := range texts {
-			if line = oneLine(text); t.face.width(line) <= maxEms {
+			line = oneLine(text)
+			if t.face.width(line) <= maxEms {
 				break
 			}
 			line = t.face.shortened(line, maxEms)
@@ -62,7 +63,8 @@ func (p *page) setFooterWith(words string) {
 		p.stripes(bar)
 	}
 	row := bar.inset(p.margin(), 0)
-	if p.setCode(point{row.right(), bar.bottom() - size/2}); p.codeArea.w > 0 {
+	p.setCode(point{row.right(), bar.bottom() - size/2})
+	if p.codeArea.w > 0 {
 		row.w -= p.codeArea.w + 0.7*size
 	}
 	if crest := p.look.crest(p.Edition.Unit, c.bar); crest != nil {

@@ -60,7 +60,8 @@ func (p *page) maxCaptionLines(text style) int {
 // unless the body needs the room.
 func (p *page) setWithHeading(heading, body block, maxScale float64) {
 	body = stack(0.45, body, p.footnote())
-	if before := *p; p.TypeSize == 0 {
+	before := *p
+	if p.TypeSize == 0 {
 		scale := 1.15
 		if p.Pages > 1 && p.Content.Kind == signage.Table { // it goes on by columns, each time under its whole title
 			scale = 1

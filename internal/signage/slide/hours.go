@@ -186,7 +186,8 @@ func (p *page) duties(day plan.Day) (all []string) {
 		}
 		a := hours.Audience{Days: p.look.Days, Site: site.ID}
 		for _, n := range a.On(day.Date) {
-			if n.Sentence = (plan.Names{}); n.Hours.Valid() {
+			n.Sentence = (plan.Names{})
+			if n.Hours.Valid() {
 				all = append(all, a.What(n, p.lang, hours.In(p.lang)))
 			}
 		}
@@ -276,7 +277,8 @@ func (p *page) laterChanges() (names, spans []string) {
 	var usual []calendar.Span // as this week shows them, since new ones may begin later
 	for day, opening := range p.unitDays(ahead + 1) {
 		i := len(usual)
-		if usual = append(usual, opening.Usual); !p.look.Plan.KeepsHours(p.keeper()) && !opening.Usual.Valid() {
+		usual = append(usual, opening.Usual)
+		if !p.look.Plan.KeepsHours(p.keeper()) && !opening.Usual.Valid() {
 			usual[i] = opening.Hours // an entry's week is all that it has
 		}
 		if i >= daysShown && opening.Hours != usual[i%daysShown] {
@@ -306,7 +308,8 @@ func (p *page) exceptions() block {
 		}
 		list = stack(0.15, bold(1, p.accent).text(p.say("slide.exceptions")), stack(0.1, rows...))
 	}
-	if list = stack(0, list, p.andMore(append(p.omittedOfWeek(), names[n:]...))); list == nil {
+	list = stack(0, list, p.andMore(append(p.omittedOfWeek(), names[n:]...)))
+	if list == nil {
 		return nil
 	}
 	return padded(0.6, 0, list)
@@ -315,7 +318,8 @@ func (p *page) exceptions() block {
 // omittedOfWeek names the days and the reasons for which a crowded page has no room.
 func (p *page) omittedOfWeek() (names []string) {
 	for i, d := range p.dayRanges() {
-		if name, _ := p.dayLabels(d); p.maxLines > 0 && i >= p.maxLines {
+		name, _ := p.dayLabels(d)
+		if p.maxLines > 0 && i >= p.maxLines {
 			names = append(names, name)
 		}
 		if p.maxLines > 0 && p.maxLines < withReasons && !d.Why.Empty() {

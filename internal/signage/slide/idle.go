@@ -19,7 +19,8 @@ func composeIdle(l Look) *page {
 		s.Variant = signage.Variant(l.Plan.Language)
 	}
 	return shortenedToFit(s, l, func(p *page) {
-		if p.Content.Title.PL = p.unitName(); l.Now == 0 || !p.keepsHours(0) {
+		p.Content.Title.PL = p.unitName()
+		if l.Now == 0 || !p.keepsHours(0) {
 			p.nameplate()
 			return
 		}

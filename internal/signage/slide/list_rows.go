@@ -27,7 +27,8 @@ func atEnds(left, right piece) block {
 
 // flowing sets pieces one after another, and begins a line with each that has no room.
 func flowing(gap float64, pieces ...piece) block {
-	if pieces = slices.DeleteFunc(slices.Clone(pieces), func(v piece) bool { return v.block == nil }); len(pieces) == 0 {
+	pieces = slices.DeleteFunc(slices.Clone(pieces), func(v piece) bool { return v.block == nil })
+	if len(pieces) == 0 {
 		return nil
 	}
 	return func(width float64, s sizes) (out box) {

@@ -113,7 +113,8 @@ func (p *page) youAreHere(spot point, on rect, others []rect) []rect {
 	level := spot.y - flag.h/2
 	for _, at := range []point{{flag.x, flag.y}, {flag.x, dot.bottom() + 0.1*size}, {dot.right() + 0.1*size, level}, {dot.x - 0.1*size - w, level}} {
 		if r := (rect{at.x, at.y, w, flag.h}).within(on); !r.overlaps(dot) {
-			if flag = r; !slices.ContainsFunc(others, r.overlaps) {
+			flag = r
+			if !slices.ContainsFunc(others, r.overlaps) {
 				break
 			}
 		}

@@ -24,7 +24,8 @@ func (g pager) legendEnds(m signage.Media) []int {
 		ends := make([]int, pages)
 		from, good := 0, true
 		for i := range ends {
-			if ends[i] = (i + 1) * g.parts / pages; good {
+			ends[i] = (i + 1) * g.parts / pages
+			if good {
 				p := g.layOut(from, ends[i], 0, false)
 				good = !p.isCrowded() && (pages >= maxPages || p.pictureElement().area() >= min(large*p.whole.area(), p.whole.contain(m).area()/2))
 			}

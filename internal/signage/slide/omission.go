@@ -63,7 +63,8 @@ func (p *page) omittedOfFile(o signage.Omitted) []string {
 func (p *page) omitted() (names []string) {
 	for _, e := range p.elements {
 		for _, name := range e.omits {
-			if name = oneLine(name); p.Page <= 1 || p.Content.Kind == signage.News || name != oneLine(p.title()) {
+			name = oneLine(name)
+			if p.Page <= 1 || p.Content.Kind == signage.News || name != oneLine(p.title()) {
 				names = append(names, name)
 			}
 		}

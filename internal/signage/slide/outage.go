@@ -34,7 +34,8 @@ func (p *page) outage() {
 		p.outagePicture(topic.sign)
 		return
 	}
-	if pages := p.Pages; p.TypeSize == 0 { // the other pages are pictures, and the pager has measured this one alone
+	pages := p.Pages
+	if p.TypeSize == 0 { // the other pages are pictures, and the pager has measured this one alone
 		p.Pages = 1
 		defer func() { p.Pages = pages }()
 	}
@@ -92,7 +93,8 @@ var nextStreet = regexp.MustCompile(`[,;] +(\p{Lu}|(?:ul|al|pl|os)\.)`)
 func streetsOf(text string) (streets []string) {
 	const long = 120 // bytes
 	for line := range strings.Lines(text) {
-		if line = strings.TrimSpace(line); len(line) > long && !strings.Contains(line, ":") {
+		line = strings.TrimSpace(line)
+		if len(line) > long && !strings.Contains(line, ":") {
 			line = nextStreet.ReplaceAllString(line, "\n$1")
 		}
 		if line != "" {

@@ -75,7 +75,8 @@ func (p *page) setPicture(m signage.Media, area rect) {
 	at := area.contain(m)
 	if at.overlaps(p.codeArea) {
 		left, _ := area.splitLeft(p.codeArea.x - area.x - p.smallPrintSize/2)
-		if at = p.aboveCode(area).contain(m); left.contain(m).w > at.w {
+		at = p.aboveCode(area).contain(m)
+		if left.contain(m).w > at.w {
 			at = left.contain(m)
 		}
 	} else if at.area() > p.minKept(m)*area.area() && !area.overlaps(p.codeArea) {
@@ -105,14 +106,16 @@ func (p *page) minKept(m signage.Media) float64 {
 func (p *page) pictureSlide() {
 	const short = 40 // letters
 	caption := first(p.Content.Media).Caption.In(p.Variant)
-	if before := *p; p.Content.Kind == signage.Gallery && oneLine(caption) != "" { // only the caption is new on each page
+	before := *p
+	if p.Content.Kind == signage.Gallery && oneLine(caption) != "" { // only the caption is new on each page
 		large := bold(2.1, p.ink)
 		if utf8.RuneCountInString(caption) > short {
 			large = light(1.3, p.ink)
 		}
 		label := p.pictureLabel(light(1, p.accent), large.asHeadline(), caption)
 		for _, label := range []block{p.inNoNarrowColumn(label), label} {
-			if p.setLabelledPicture(label); !p.isCrowded() {
+			p.setLabelledPicture(label)
+			if !p.isCrowded() {
 				return
 			}
 			*p = before
@@ -127,7 +130,8 @@ func (p *page) pictureLabel(title, caption style, words string) block {
 	needed := title.widest(p.title())
 	inLine := sum(needed, caption.widest(words))
 	label := looseStack(0.2, 0.4, name, about)
-	if stacked := label; name != nil && about != nil {
+	stacked := label
+	if name != nil && about != nil {
 		// Later pages only remind of a long title, which the first had whole.
 		reminded := stack(0.1, p.smallPrint(light(1, p.soft), p.title()), bold(1.2, p.ink).asHeadline().text(words))
 		label = func(width float64, s sizes) box {

@@ -42,7 +42,8 @@ func countLines(height float64, picture image.Image, r image.Rectangle) (low, hi
 		for x := 0; x < len(above); x += 2 {
 			grey := int(color.GrayModel.Convert(picture.At(r.Min.X+x, y)).(color.Gray).Y)
 			changed = changed || distance(grey, above[x]) > faint
-			if above[x] = grey; x > 0 && distance(grey, above[x-2]) > sharp {
+			above[x] = grey
+			if x > 0 && distance(grey, above[x-2]) > sharp {
 				edges++
 			}
 		}

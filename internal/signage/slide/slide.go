@@ -100,7 +100,8 @@ func (p *page) slide() {
 	isForPicture := isPictureKind(c.Kind) || c.Kind == signage.Map && p.Pages <= 1 || c.Kind == signage.Outage && len(c.Media) > 0
 	if isForPicture && p.link() == "" && p.Variant != signage.Easy {
 		// The footer goes before the picture shrinks.
-		if template(&bare); !bare.isCrowded() && (p.isCrowded() || bare.pictureElement().area() > 1.1*p.pictureElement().area()) {
+		template(&bare)
+		if !bare.isCrowded() && (p.isCrowded() || bare.pictureElement().area() > 1.1*p.pictureElement().area()) {
 			*p = bare
 		}
 	}

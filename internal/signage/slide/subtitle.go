@@ -13,7 +13,8 @@ import (
 // Subtitle returns words in white on black, and their corner: in the strip below a film, or at the
 // film's foot if that is empty. It returns nil for none.
 func Subtitle(text string, film, strip image.Rectangle, panel signage.Panel) (*image.RGBA, image.Point) {
-	if text = dropMissingGlyphs(text); text == "" || film.Empty() {
+	text = dropMissingGlyphs(text)
+	if text == "" || film.Empty() {
 		return nil, image.Point{}
 	}
 	lines, size := setSubtitle(text, film.Size(), panel)

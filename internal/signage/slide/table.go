@@ -56,13 +56,15 @@ func (p *page) readTable(g signage.Grid) tableData {
 
 // rowsNamed returns the rows with a cell that is a name, or else those with a cell that holds it.
 func rowsNamed(rows [][]string, name string) map[int]bool {
-	if name = textmatch.Fold(oneLine(name)); name == "" {
+	name = textmatch.Fold(oneLine(name))
+	if name == "" {
 		return nil
 	}
 	exact, partial := map[int]bool{}, map[int]bool{}
 	for i, row := range rows {
 		for _, cell := range row {
-			if cell = textmatch.Fold(oneLine(meaning.NameOf(cell))); cell == name {
+			cell = textmatch.Fold(oneLine(meaning.NameOf(cell)))
+			if cell == name {
 				exact[i] = true
 			} else if strings.Contains(cell, name) {
 				partial[i] = true
@@ -86,9 +88,11 @@ func (p *page) table() {
 	var body block
 	heading := p.heading()
 	if l := p.tableData(); len(l.Rows) > 0 {
-		if body = p.league(l); body == nil {
+		body = p.league(l)
+		if body == nil {
 			var shared string
-			if l.headings, shared = l.shortHeadings(); shared != "" {
+			l.headings, shared = l.shortHeadings()
+			if shared != "" {
 				heading = stack(0.1, heading, light(0.9, p.soft).text(shared))
 			}
 			body = p.grid(l)
@@ -111,7 +115,8 @@ func (p *page) grid(l tableData) block {
 	const maxStacked = 3
 	keys := measured.keys()
 	groups := p.columnGroups(all[:keys], all[keys:])
-	if p.columnPages = groups; len(groups) == 0 || len(groups) > maxStacked {
+	p.columnPages = groups
+	if len(groups) == 0 || len(groups) > maxStacked {
 		return p.records(l, names, rest)
 	}
 	var tables []block

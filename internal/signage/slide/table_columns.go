@@ -49,7 +49,8 @@ func (p *page) withWidths(l tableData, c column) column {
 			continue
 		}
 		_, t := p.rowStyle(l, i)
-		if text = dropMissingGlyphs(text); c.isBold {
+		text = dropMissingGlyphs(text)
+		if c.isBold {
 			t.face = semiBold()
 		}
 		whole := t.face.width(oneLine(text))
@@ -68,7 +69,8 @@ func (p *page) withWidths(l tableData, c column) column {
 var unbreakableNumber = regexp.MustCompile(`^[-+−]?\d[\d\p{Zs}]{0,17}([.,]\d+)?(\p{Zs}?[\pL%.*]{1,4}){0,2}$`)
 
 func (c column) cell(row int, t style) block {
-	if t.align = c.align; c.isBold {
+	t.align = c.align
+	if c.isBold {
 		t.face = semiBold()
 	}
 	if unbreakableNumber.MatchString(dropMissingGlyphs(c.cells[row])) {

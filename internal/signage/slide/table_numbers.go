@@ -52,7 +52,8 @@ func localNumber(lang, cell string, decimals int, grouped bool) string {
 	for at := len(whole) - 3; grouped && at > 0; at -= 3 {
 		whole = whole[:at] + separator + whole[at:]
 	}
-	if fraction += strings.Repeat("0", max(0, decimals-len(fraction))); fraction != "" {
+	fraction += strings.Repeat("0", max(0, decimals-len(fraction)))
+	if fraction != "" {
 		whole += i18n.Point(lang) + fraction
 	}
 	return strings.Replace(parts[1], "-", "−", 1) + whole

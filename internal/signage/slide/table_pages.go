@@ -56,7 +56,8 @@ func (g pager) withRoomForTitle(tight paging) paging {
 		return tight
 	}
 	before := g.layOut(0, tight.ends[0], tight.step, false)
-	if g.targetStep = roomyStep * before.minText(); before.step >= g.targetStep || before.isCrowded() {
+	g.targetStep = roomyStep * before.minText()
+	if before.step >= g.targetStep || before.isCrowded() {
 		return tight
 	}
 	if ends := g.greedyEnds(); len(ends) == pages {

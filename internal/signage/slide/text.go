@@ -87,7 +87,8 @@ func (t style) line(text string) block {
 // text wraps a text. For the sake of a long word it shrinks, even below what is legible; it breaks only
 // a string of letters that no reader would take for a word.
 func (t style) text(text string) block {
-	if text = dropMissingGlyphs(text); text == "" {
+	text = dropMissingGlyphs(text)
+	if text == "" {
 		return nil
 	}
 	var paragraphs [][]run
@@ -151,7 +152,8 @@ func (t style) paragraphs(all [][]run, width, size float64, s sizes) (out box) {
 		}
 		e.broken = more && first(lines[i+1]).granularity == oneLetter && !lines[i+1][0].spaced
 		out.add(e)
-		if out.height += e.h; last {
+		out.height += e.h
+		if last {
 			break
 		}
 	}
@@ -170,7 +172,8 @@ func capitalize(text string) string {
 func joinWithDots(parts ...string) string {
 	var kept []string
 	for _, part := range parts {
-		if part = strings.TrimSpace(part); part != "" {
+		part = strings.TrimSpace(part)
+		if part != "" {
 			kept = append(kept, part)
 		}
 	}

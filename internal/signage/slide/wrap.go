@@ -99,7 +99,8 @@ func (f face) wrapGreedily(runs []run, width float64) (lines [][]run) {
 	space := f.width(" ")
 	from, x := 0, 0.0
 	for i, r := range runs {
-		if x += r.width; r.spaced && i > from {
+		x += r.width
+		if r.spaced && i > from {
 			x += space
 		}
 		if x > width && i > from {

@@ -43,7 +43,8 @@ func openCalendar(body []byte, now time.Time, loc *time.Location) (*calendar, []
 	events := newestVersions(file.events)
 	series := make(map[string]component)
 	for _, e := range events {
-		if uid := e.text("UID"); e.has("RECURRENCE-ID") {
+		uid := e.text("UID")
+		if e.has("RECURRENCE-ID") {
 			c.changes[uid] = append(c.changes[uid], e)
 		} else {
 			series[uid] = e

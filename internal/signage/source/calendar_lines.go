@@ -57,12 +57,14 @@ func parseCalendar(body []byte) (calendarFile, error) {
 		name, p := parseProperty(strings.TrimSpace(line))
 		switch inside := open[max(0, len(open)-1):]; {
 		case name == "BEGIN":
-			if open = append(open, strings.ToUpper(p.value)); open[len(open)-1] == "VEVENT" {
+			open = append(open, strings.ToUpper(p.value))
+			if open[len(open)-1] == "VEVENT" {
 				file.events = append(file.events, component{})
 			}
 		case len(inside) == 0:
 		case name == "END":
-			if open = open[:len(open)-1]; inside[0] == "VEVENT" && cancels {
+			open = open[:len(open)-1]
+			if inside[0] == "VEVENT" && cancels {
 				file.events[len(file.events)-1]["STATUS"] = []icalProperty{{value: "CANCELLED"}}
 			}
 			cancels = cancels && len(open) > 0
@@ -109,7 +111,8 @@ func parseProperty(line string) (name string, p icalProperty) {
 		case strings.EqualFold(line[start:i], "RANGE=THISANDFUTURE"):
 			p.andFuture = true
 		}
-		if start = i + 1; r == ':' {
+		start = i + 1
+		if r == ':' {
 			p.value = strings.TrimSpace(line[start:])
 			break
 		}

@@ -74,7 +74,8 @@ func (c *calendar) parseRule(rule string, start dateTime) (o rrule.ROption, unti
 			if err != nil {
 				return o, until, err
 			}
-			if until = wallOf(end.instant(), start.zone); end.isDate {
+			until = wallOf(end.instant(), start.zone)
+			if end.isDate {
 				until = end.wall.Add(day - time.Second)
 			}
 		} else if part != "" && !strings.HasPrefix(part, "X-") {

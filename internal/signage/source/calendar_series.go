@@ -38,7 +38,8 @@ type change struct {
 }
 
 func (c *calendar) seriesOf(e component) (s series, err error) {
-	if s.eventDetails, err = c.detailsOf(e); err != nil {
+	s.eventDetails, err = c.detailsOf(e)
+	if err != nil {
 		return s, err
 	}
 	s.id, s.dates = c.identity(e), []time.Time{s.start.wall}
@@ -115,10 +116,12 @@ func (c *calendar) detailsOf(e component) (f eventDetails, err error) {
 	if e.is("STATUS", "TENTATIVE") {
 		f.title = clean(f.title, signage.MaxCell-len(signage.TentativeMark)) + signage.TentativeMark
 	}
-	if f.start, err = c.parseDateTime(e.first("DTSTART"), e.first("DTSTART").value, c.office); err != nil {
+	f.start, err = c.parseDateTime(e.first("DTSTART"), e.first("DTSTART").value, c.office)
+	if err != nil {
 		return f, fmt.Errorf("its start: %w", err)
 	}
-	if f.length, err = c.lengthOf(e, f.start); err != nil {
+	f.length, err = c.lengthOf(e, f.start)
+	if err != nil {
 		return f, fmt.Errorf("its end: %w", err)
 	}
 	// Many programs write a whole day as midnight to midnight, or to some time after 23:00.

@@ -60,7 +60,8 @@ type zones struct {
 func (z zones) named(name string) (*time.Location, error) {
 	loc, sought := z.found[name]
 	if !sought {
-		if loc = zoneByName(name); loc == nil {
+		loc = zoneByName(name)
+		if loc == nil {
 			loc = z.byOffsets(z.defined[zoneKey(name)])
 		}
 		if loc == nil {
@@ -173,11 +174,13 @@ func (z zones) parseDateTime(p icalProperty, value string, floating *time.Locati
 		bare, _, _ = strings.Cut(bare, "T")
 	}
 	s.zone = floating
-	if s.wall, err = time.Parse("20060102", bare); err == nil {
+	s.wall, err = time.Parse("20060102", bare)
+	if err == nil {
 		s.isDate = true
 		return s, nil
 	}
-	if s.wall, err = time.Parse("20060102T150405", bare); err != nil {
+	s.wall, err = time.Parse("20060102T150405", bare)
+	if err != nil {
 		return s, fmt.Errorf("%q is not a date", clean(value, 40))
 	}
 	if utc {

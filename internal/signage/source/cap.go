@@ -180,7 +180,8 @@ func (a capAlert) warning(info capInfo, loc *time.Location) (w signage.Warning, 
 		Drill:  a.Status.is("Exercise"),
 	}
 	w.Title.PL, w.Text.PL = info.words()
-	if w.Until, err = endTime(info.Expires.String(), loc); w.Until == 0 && w.From != 0 {
+	w.Until, err = endTime(info.Expires.String(), loc)
+	if w.Until == 0 && w.From != 0 {
 		w.Until = max(w.From, firstTime(loc, a.Sent)).Add(defaultWarningDuration)
 	}
 	return w, err

@@ -19,7 +19,8 @@ var (
 // parseFeed also reads a feed that a site has glued together without escaping. Stories that are
 // beyond mending are counted.
 func parseFeed(text string) (feed *gofeed.Feed, unread int, err error) {
-	if feed, err = parseWhole(text); err == nil || errors.Is(err, errTooDeep) {
+	feed, err = parseWhole(text)
+	if err == nil || errors.Is(err, errTooDeep) {
 		return feed, 0, err
 	}
 	text = bareLessThan.ReplaceAllStringFunc(text, func(found string) string {
@@ -28,7 +29,8 @@ func parseFeed(text string) (feed *gofeed.Feed, unread int, err error) {
 		}
 		return strings.ReplaceAll(found, "<", "&lt;")
 	})
-	if feed, err = parseWhole(text); err == nil || errors.Is(err, errTooDeep) {
+	feed, err = parseWhole(text)
+	if err == nil || errors.Is(err, errTooDeep) {
 		return feed, 0, err
 	}
 	entries := feedEntry.FindAllStringIndex(text, -1)

@@ -100,7 +100,8 @@ func (f *Fetcher) Ask(ctx context.Context, o signage.Origin, now queue.Moment, l
 	default:
 		r, err = readAnswer(o, got.body, now, loc)
 	}
-	if r.home = hostName(o.Address); err == nil {
+	r.home = hostName(o.Address)
+	if err == nil {
 		return r
 	}
 	r.Detail = clean(anyAddress.ReplaceAllString(err.Error(), "(an address)"), signage.MaxText)
@@ -134,7 +135,8 @@ func (f *Fetcher) askStations(ctx context.Context, o signage.Origin, list []byte
 	for _, s := range stations {
 		var got answer
 		var d signage.Data
-		if got, err = f.get(ctx, request{address: base + indexPath + strconv.Itoa(s.ID), format: o.Format}); err == nil {
+		got, err = f.get(ctx, request{address: base + indexPath + strconv.Itoa(s.ID), format: o.Format})
+		if err == nil {
 			d, err = Read(o, got.body, now, poland())
 		}
 		if err == nil {

@@ -55,7 +55,8 @@ func attribute(t html.Token, name string) string {
 // what is struck out. A word in angle brackets that is no tag stays. A table cannot be told in prose, so the
 // text ends before it in an ellipsis, as it does at a link to the rest.
 func withoutHTML(markup string) string {
-	if markup = shortcode.ReplaceAllString(markup, " "); !strings.Contains(markup, "<") {
+	markup = shortcode.ReplaceAllString(markup, " ")
+	if !strings.Contains(markup, "<") {
 		markup = plaintext.PartNumbers(markup)
 	}
 	var p prose
@@ -74,7 +75,8 @@ func withoutHTML(markup string) string {
 		case t.Type == html.TextToken:
 			p.write(t.Data)
 		case opens && moreClass.MatchString(attribute(t, "class")):
-			if textWithin(z, t); len(p.text) > 0 {
+			textWithin(z, t)
+			if len(p.text) > 0 {
 				p.text = []byte(plaintext.WithEllipsis(string(p.text)))
 			}
 		case opens && t.DataAtom == 0 && !strings.ContainsAny(raw, ":-="):
@@ -113,11 +115,13 @@ func (all *openTables) observe(t html.Token, written int) (begins int, found boo
 	}
 	table := &(*all)[len(*all)-1]
 	if written > table.cellBegins {
-		if table.cells++; table.cells == 2 {
+		table.cells++
+		if table.cells == 2 {
 			table.rows++
 		}
 	}
-	if table.cellBegins = written; t.DataAtom == atom.Tr {
+	table.cellBegins = written
+	if t.DataAtom == atom.Tr {
 		table.cells = 0
 	}
 	if t.DataAtom == atom.Table {
@@ -181,7 +185,8 @@ func (p *prose) write(text string) {
 	if len(p.text) > 0 && p.gap != noGap {
 		p.text = append(p.text, p.punctuationBefore(words)+" "...)
 	}
-	if p.text, p.gap = append(p.text, words...), noGap; !strings.HasSuffix(text, words) {
+	p.text, p.gap = append(p.text, words...), noGap
+	if !strings.HasSuffix(text, words) {
 		p.gap = wordGap
 	}
 }

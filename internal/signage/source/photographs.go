@@ -102,7 +102,8 @@ func (a *Album) photograph(ctx context.Context, address, home string) (m signage
 		return m, err
 	}
 	m.Width, m.Height = size.X, size.Y
-	if m.File, err = a.store.Keep(file); err == nil {
+	m.File, err = a.store.Keep(file)
+	if err == nil {
 		a.mu.Lock()
 		defer a.mu.Unlock()
 		a.cache[address] = m

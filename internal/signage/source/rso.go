@@ -43,7 +43,8 @@ func readRSO(text string, area signage.Area) (warnings []signage.Warning, err er
 	for _, m := range page.News {
 		if isEverywhere(area) || len(m.Provinces) == 0 || slices.ContainsFunc(m.Provinces, p.is) {
 			w := m.warning()
-			if w.Until, err = endTime(m.Until, poland()); err != nil {
+			w.Until, err = endTime(m.Until, poland())
+			if err != nil {
 				return nil, err
 			}
 			warnings = append(warnings, w)

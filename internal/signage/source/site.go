@@ -23,7 +23,8 @@ func (f *Fetcher) askSite(ctx context.Context, o signage.Origin, page answer, no
 	err = errors.New("the answer is a web page that leads to no such data: give the address of the data itself")
 	for _, o.Address = range dataLinks(decode(page.body), page.finalURL, o.Format) {
 		var got answer
-		if got, err = f.get(ctx, request{o.Address, home, o.Format}); err == nil {
+		got, err = f.get(ctx, request{o.Address, home, o.Format})
+		if err == nil {
 			r, err = readAnswer(o, got.body, now, loc)
 		}
 		if err == nil || errors.Is(err, ErrPartial) {

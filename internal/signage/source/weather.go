@@ -45,7 +45,8 @@ func readWeather(text string, area signage.Area) (*signage.WeatherReport, error)
 	for _, name := range append([]string{area.Code}, places.WeatherStations(area)...) {
 		if i := slices.IndexFunc(stations, func(s synop) bool { return slug(name) == slug(s.Station.String()) || name == s.ID.String() }); name != "" && i >= 0 {
 			var r *signage.WeatherReport
-			if r, err = stations[i].report(); err == nil {
+			r, err = stations[i].report()
+			if err == nil {
 				return r, nil
 			}
 		}

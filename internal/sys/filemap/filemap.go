@@ -7,7 +7,8 @@ import "okienko/internal/sys/durable"
 // Read returns a file's content, which must not be changed and is valid until done is called. done is
 // never nil.
 func Read(path string) (content []byte, done func(), err error) {
-	if content, done = mapFile(path); content != nil {
+	content, done = mapFile(path)
+	if content != nil {
 		return content, done, nil
 	}
 	content, err = durable.ReadFile(path)

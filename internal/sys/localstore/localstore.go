@@ -82,7 +82,8 @@ func (j *Store) open() error {
 	case errors.Is(err, ErrNewer):
 		return err
 	case errors.Is(err, errDamaged):
-		if j.quarantined, err = quarantine(j.path); err != nil {
+		j.quarantined, err = quarantine(j.path)
+		if err != nil {
 			return err
 		}
 	}
@@ -102,7 +103,8 @@ func (j *Store) read(b []byte) error {
 	for len(rest) > 0 {
 		var r record
 		var err error
-		if r, rest, err = readRecord(rest); err != nil {
+		r, rest, err = readRecord(rest)
+		if err != nil {
 			return err
 		}
 		j.apply(r)

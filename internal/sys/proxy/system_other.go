@@ -31,7 +31,8 @@ func assignments(text string) map[string]string {
 	values := make(map[string]string)
 	for line := range strings.FieldsFuncSeq(strings.TrimPrefix(text, "\ufeff"), func(r rune) bool { return r == '\n' || r == '\r' }) {
 		key, value, _ := strings.Cut(strings.TrimPrefix(strings.TrimSpace(line), "export "), "=")
-		if value = strings.TrimSpace(value); strings.HasPrefix(value, `"`) || strings.HasPrefix(value, "'") {
+		value = strings.TrimSpace(value)
+		if strings.HasPrefix(value, `"`) || strings.HasPrefix(value, "'") {
 			value, _, _ = strings.Cut(value[1:], value[:1])
 		} else {
 			value, _, _ = strings.Cut(value, " #")

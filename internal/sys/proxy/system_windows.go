@@ -93,7 +93,8 @@ type proxyInfo struct {
 }
 
 func (p proxyInfo) take() servers {
-	if s := (servers{take(p.list), take(p.bypass)}); p.access == namedProxy {
+	s := (servers{take(p.list), take(p.bypass)})
+	if p.access == namedProxy {
 		return s
 	}
 	return servers{}

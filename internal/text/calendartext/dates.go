@@ -43,10 +43,12 @@ func startOfPastYear(today calendar.Date) calendar.Date {
 // ReadPastRange parses the two ends of a range as ReadPastDate does, but a range that includes today is the present
 // one. If the first end is at fault, first is zero.
 func ReadPastRange(from, to string, today calendar.Date) (first, last calendar.Date, ok bool) {
-	if first, ok = ReadPastDate(from, today); !ok {
+	first, ok = ReadPastDate(from, today)
+	if !ok {
 		return calendar.Date{}, calendar.Date{}, false
 	}
-	if last, ok = ReadDate(to, first); ok && isPresent(first, last, today) {
+	last, ok = ReadDate(to, first)
+	if ok && isPresent(first, last, today) {
 		return first, last, true
 	}
 	last, ok = ReadPastDate(to, today)
@@ -118,7 +120,8 @@ func resolveRange(a, b partialDate, from calendar.Date) (first, last calendar.Da
 		}
 	}
 	if began, known := a.resolve(startOfPastYear(from)); known && !from.IsZero() {
-		if last, ok = b.resolve(began); ok && isPresent(began, last, from) {
+		last, ok = b.resolve(began)
+		if ok && isPresent(began, last, from) {
 			return began, last, true
 		}
 	}

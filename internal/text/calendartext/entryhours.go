@@ -47,7 +47,8 @@ func readDayHours(text string) (h EntryHours, ok bool) {
 	text = strings.Trim(plainDates(text, calendar.Date{}), " ,.")
 	if parts := fieldsOf(text); len(parts) == 1 {
 		at, isTime := readClock(parts[0])
-		switch opens, closes := hasWord(text, fromWords), hasWord(text, toWords); {
+		opens, closes := hasWord(text, fromWords), hasWord(text, toWords)
+		switch {
 		case !isTime || at == 0 || opens == closes:
 		case closes:
 			return EntryHours{Closes: at}, true

@@ -39,7 +39,8 @@ func ReadHours(text string) (span calendar.Span, ok bool) {
 	if closedWords[text] {
 		return span, true
 	}
-	if span, ok = readRange(text); span != (calendar.Span{}) {
+	span, ok = readRange(text)
+	if span != (calendar.Span{}) {
 		return span, ok
 	}
 	return readWithBreak(text)

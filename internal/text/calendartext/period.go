@@ -205,7 +205,8 @@ func (r reader) twoMoments(a, b string) (p Period, ok bool) {
 			b = before + end
 		}
 	}
-	if p.Until, ok = r.moment(b); !ok || p.Until.Timed && len(fieldsOf(b)) == 1 { // a time alone is on the first day
+	p.Until, ok = r.moment(b)
+	if !ok || p.Until.Timed && len(fieldsOf(b)) == 1 { // a time alone is on the first day
 		return p, false
 	}
 	if w, written := readPartialDate(strings.Join(fieldsOf(a), " ")); written && w.month == 0 {

@@ -38,7 +38,8 @@ func plainDates(text string, today calendar.Date) string {
 		if hour > 12 {
 			return clock
 		}
-		if hour %= 12; part[3] == "p" {
+		hour %= 12
+		if part[3] == "p" {
 			hour += 12
 		}
 		return fmt.Sprintf("%d:%02s", hour, part[2])

@@ -23,7 +23,8 @@ func ReadWhen(text string, today calendar.Date) (When, bool) {
 	text = normalise(romanJanuary.ReplaceAllString(text, "$1 stycznia $2"))
 	if forGood.MatchString(text) { // beside a last day it is refused: "24.12 na stałe" may mean every year
 		w, ok := ReadWhen(cmp.Or(strings.Trim(forGood.ReplaceAllString(text, "$1$2"), " ,-()"), "daily"), today)
-		if w.ForGood = true; !ok || w.Period.HasEnd() || w.Period.FurtherNotice {
+		w.ForGood = true
+		if !ok || w.Period.HasEnd() || w.Period.FurtherNotice {
 			return When{}, false
 		}
 		return w, true
@@ -75,7 +76,8 @@ func readWholeDays(text string, today calendar.Date) (p calendar.Period, ok bool
 		p.Days = []calendar.Range{{From: today}}
 		return p, daily || len(p.Weekdays) > 0
 	}
-	if p.Days = readList(text, today); p.Days == nil {
+	p.Days = readList(text, today)
+	if p.Days == nil {
 		days, ok := readRangeOfDays(text, today)
 		if !ok || listOfDays.MatchString(text) && strings.Contains(text, ".") || unfinishedList.MatchString(text) {
 			return p, false
@@ -141,7 +143,8 @@ func readList(text string, today calendar.Date) (list []calendar.Range) {
 		}
 		list, next = append(list, days), days.From
 	}
-	if slices.Reverse(list); !isYearKnown && !fullYear.MatchString(text) && isSplitYear(list) {
+	slices.Reverse(list)
+	if !isYearKnown && !fullYear.MatchString(text) && isSplitYear(list) {
 		return nil
 	}
 	return merged(list)

@@ -81,7 +81,8 @@ func (c closure) notice(first calendar.Date, zone *time.Location) signage.Item {
 	begins, _, _ := c.hours().On(first, zone)
 	isForGood := last.IsZero() && c.entry.IsClosedForGood()
 	content := c.words(isForGood)
-	switch content.At = queue.At(begins); {
+	content.At = queue.At(begins)
+	switch {
 	case isForGood:
 		content.Timing.Ending = signage.Onwards
 	case last.IsZero():

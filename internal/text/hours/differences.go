@@ -55,10 +55,12 @@ func (d *audienceDay) notice(kind Kind, services ...plan.ServiceID) Notice {
 
 func (d *audienceDay) ofBuilding(within calendar.Span) Notice {
 	n := d.notice(OfBuilding)
-	if n.Hours = d.building.Hours; !d.building.ByHand {
+	n.Hours = d.building.Hours
+	if !d.building.ByHand {
 		n.Sentence = d.sentenceOf(d.building.Entry)
 	}
-	if n.isLonger = n.Hours.Valid() && !d.building.Usual.Outside(n.Hours).Valid(); !d.building.ByHand {
+	n.isLonger = n.Hours.Valid() && !d.building.Usual.Outside(n.Hours).Valid()
+	if !d.building.ByHand {
 		n.cause = d.entry(d.building.Entry)
 	}
 	if n.Sentence.Main() == "" && len(d.entries) > 0 && (d.building.Open || d.building.ByHand) {
@@ -72,7 +74,8 @@ func (d *audienceDay) ofBuilding(within calendar.Span) Notice {
 			n.Duties = append(n.Duties, d.ofHours(id, own))
 		}
 	}
-	if n.Duties = d.audience.joined(n.Duties); n.Duties == nil && d.building.Why == calendar.ByHoliday && !d.building.ByHand {
+	n.Duties = d.audience.joined(n.Duties)
+	if n.Duties == nil && d.building.Why == calendar.ByHoliday && !d.building.ByHand {
 		n.Kind = OfHoliday
 	}
 	return n
@@ -126,7 +129,8 @@ func (d *audienceDay) ofService(id plan.ServiceID, within calendar.Span) (all []
 
 func (d *audienceDay) ofHours(id plan.ServiceID, own plan.ServiceDay) Notice {
 	n := d.notice(OfService, id)
-	if n.Hours, n.access = own.Hours, d.accessWithin(id, own, own.Hours); own.Entry != d.building.Entry && own.Hours == own.Planned {
+	n.Hours, n.access = own.Hours, d.accessWithin(id, own, own.Hours)
+	if own.Entry != d.building.Entry && own.Hours == own.Planned {
 		n.Sentence, n.cause = d.sentenceOf(own.Entry), d.entry(own.Entry)
 	} else if own.Entry != d.building.Entry {
 		isOther := func(e *plan.CalendarEntry) bool { return e.ID != own.Entry }
@@ -140,7 +144,8 @@ func (d *audienceDay) ofHours(id plan.ServiceID, own plan.ServiceDay) Notice {
 
 func (d *audienceDay) ofPlace(id plan.ServiceID) Notice {
 	n := d.notice(OfService, id)
-	if n.Place = d.Place(id); n.Place.Moved {
+	n.Place = d.Place(id)
+	if n.Place.Moved {
 		n.Sentence = firstSentence(d.ServiceSentences(id), func(e *plan.CalendarEntry) bool { return e.What == plan.OtherRoom })
 	}
 	return n
@@ -184,7 +189,8 @@ func (d *audienceDay) repeated(within calendar.Span) (all []Notice) {
 				return !slices.Contains(served, id) || own.Why > plan.NoDesk || isSeason && !own.Hours.Within(within).Valid()
 			})...)
 		}
-		switch n.Sentence, n.entry = e.Sentence, e; {
+		n.Sentence, n.entry = e.Sentence, e
+		switch {
 		case isSeason && n.Kind == OfService: // each may have a week of its own
 			for _, id := range n.Services {
 				n.Services = []plan.ServiceID{id}

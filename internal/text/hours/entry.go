@@ -26,7 +26,8 @@ func Effect(p *plan.Plan, e plan.CalendarEntry, lang string, name func(plan.Name
 	case plan.Closed:
 		what, others = join(" ", w.hours(calendar.Span{}), during), join(", ", others, details)
 	case plan.Away:
-		if what = join(" ", w.say(phrase.T("differs.away")), during); len(e.StandIns) > 0 {
+		what = join(" ", w.say(phrase.T("differs.away")), during)
+		if len(e.StandIns) > 0 {
 			others = w.say(phrase.T("differs.stand_in", "Names", w.subjects(plan.Subjects{Desks: e.StandIns})))
 		}
 	case plan.OnDuty:
@@ -126,7 +127,8 @@ func Announcement(with, without plan.Days, e plan.CalendarEntry, today calendar.
 			continue
 		}
 		lines, next = announcedFrom(with, without, e, date, today, lang), date.AddDays(noticeDays)
-		if weeks++; len(lines) > 0 || weeks == announcedWeeks {
+		weeks++
+		if len(lines) > 0 || weeks == announcedWeeks {
 			break
 		}
 	}
@@ -155,7 +157,8 @@ func announcedFrom(with, without plan.Days, e plan.CalendarEntry, first, today c
 		}
 		before := linesBy(without)
 		for _, line := range slices.DeleteFunc(linesBy(with), func(line string) bool { return slices.Contains(before, line) }) {
-			if sites[line] = append(sites[line], site.Name); len(sites[line]) == 1 {
+			sites[line] = append(sites[line], site.Name)
+			if len(sites[line]) == 1 {
 				all = append(all, line)
 			}
 		}

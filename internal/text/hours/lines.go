@@ -61,7 +61,8 @@ func (a Audience) isRoutine(n Notice, id plan.ServiceID) bool {
 		if !building.Valid() {
 			continue
 		}
-		if working++; !own.Valid() || n.Hours.Valid() && own != building {
+		working++
+		if !own.Valid() || n.Hours.Valid() && own != building {
 			alike++
 		}
 	}

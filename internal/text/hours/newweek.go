@@ -44,7 +44,8 @@ func (a Audience) newWeek(e *plan.CalendarEntry, from calendar.Date) (all []Noti
 	first, served := e.When.Bounds().From, a.services()
 	building := Notice{Kind: OfNewWeek, First: first, Last: first, Sentence: e.Sentence}
 	for _, id := range a.Days.Plan.ServicesOf(plan.CalendarEntry{Who: e.Who}) {
-		if n := building; slices.Contains(served, id) {
+		n := building
+		if slices.Contains(served, id) {
 			n.Services = []plan.ServiceID{id}
 			all = append(all, n)
 		}
@@ -104,7 +105,8 @@ func (w writer) newWeek(week [7]change) string {
 		if c.hasHours {
 			texts[day] = w.hours(c.hours)
 		}
-		if texts[day] = join(", ", texts[day], w.say(c.access.text()), w.place(c.place)); c.isWorking {
+		texts[day] = join(", ", texts[day], w.say(c.access.text()), w.place(c.place))
+		if c.isWorking {
 			working = append(working, texts[day])
 		}
 	}

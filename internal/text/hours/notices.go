@@ -112,7 +112,8 @@ func (a Audience) from(first, today calendar.Date, begins calendar.TimeOfDay) (a
 			notice.Today = day.Date == today
 			all = append(all, days.withWeekdays(days.withRun(notice)))
 		}
-		if rest = wholeDay; n > 0 && day.building.Open {
+		rest = wholeDay
+		if n > 0 && day.building.Open {
 			workingDays++
 		}
 	}

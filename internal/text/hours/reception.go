@@ -20,7 +20,8 @@ func (c *dayCache) withSeason(n Notice) Notice {
 		if n.First != n.Last {
 			day = day.UsualWith(n.entry.ID)
 		}
-		if weekday := day.Date.Weekday(); n.entry.When.Has(day.Date) {
+		weekday := day.Date.Weekday()
+		if n.entry.When.Has(day.Date) {
 			own[weekday], building[weekday] = day.Reception(n.Services[0]), day.Site(c.Site).Hours
 		}
 	}
@@ -106,7 +107,8 @@ func (a Audience) reception(w writer, n Notice) string {
 		if earlier, is := found[weekday]; is && earlier != hours {
 			return ""
 		}
-		if found[weekday], kinds = hours, append(kinds, hours); hours.Valid() {
+		found[weekday], kinds = hours, append(kinds, hours)
+		if hours.Valid() {
 			texts[weekday] = w.hours(hours)
 		}
 	}
@@ -126,7 +128,8 @@ func (a Audience) receptionByRule(n Notice) [7]change {
 	for i := range len(n.week) {
 		day := a.Days.On(n.First.AddDays(i)).UsualWith(cause)
 		if made := &n.week[day.Date.Weekday()]; made.hours.Valid() {
-			if made.hours = made.hours.Within(sharedReception(day, n.Services)); !made.hours.Valid() {
+			made.hours = made.hours.Within(sharedReception(day, n.Services))
+			if !made.hours.Valid() {
 				*made = change{isWorking: true}
 			}
 		}

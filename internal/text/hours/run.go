@@ -133,7 +133,8 @@ func (d *audienceDay) causeOf(n Notice) plan.Cause {
 
 // compare reports whether the day is as a notice says, or else one on which nobody would have come.
 func (d *audienceDay) compare(n Notice) (isLike, isFree bool) {
-	if o := d.building; len(n.Services) == 0 {
+	o := d.building
+	if len(n.Services) == 0 {
 		own := d.ofBuilding(wholeDay)
 		isFree = !o.Open && (!o.Usual.Valid() || o.Holiday != "") && own.Duties == nil
 		return own.isLike(n) && o.Usual.Valid() && o.Why != calendar.ByWeek, isFree

@@ -187,7 +187,8 @@ func (n Notice) days(lang string) string {
 // daysOfEntry words an entry's coming range. What holds every day for good needs no days.
 func (n Notice) daysOfEntry(lang string) string {
 	e, days := n.entry, ""
-	switch n.entry, n.NoEnd = nil, n.NoEnd && e.When.FurtherNotice; {
+	n.entry, n.NoEnd = nil, n.NoEnd && e.When.FurtherNotice
+	switch {
 	case len(e.When.Weekdays) > 0 && len(e.When.Nth) == 0:
 		period := e.When
 		period.Days = []calendar.Range{{From: n.First, To: n.Last}}

@@ -47,7 +47,8 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 			made = changeOfService(day.usual, with, n.Services[0], false)
 		}
 		opensFreeDay = opensFreeDay || made.hours.Valid() && !day.building.Usual.Valid()
-		if n.week[day.Date.Weekday()] = made; made.isWorking {
+		n.week[day.Date.Weekday()] = made
+		if made.isWorking {
 			kinds = append(kinds, made)
 		}
 	}
@@ -56,7 +57,8 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 			return n, false // something else changes these days too
 		}
 	}
-	if n.Last, n.ForGood = days.To, days.To.IsZero() && e.IsClosedForGood(); days.To.IsZero() {
+	n.Last, n.ForGood = days.To, days.To.IsZero() && e.IsClosedForGood()
+	if days.To.IsZero() {
 		n = n.withoutEnd()
 	}
 	return n, (opensFreeDay || len(slices.Compact(kinds)) > 1) && c.isKept(n)

@@ -55,7 +55,8 @@ func (v Visit) closure() (Audience, Notice, bool) {
 			continue
 		}
 		n := day.ofHours(id, own)
-		if n.Subjects = []plan.Names{service.Name}; !day.building.Open {
+		n.Subjects = []plan.Names{service.Name}
+		if !day.building.Open {
 			n = day.ofBuilding(wholeDay)
 		}
 		for date := v.Date.AddDays(-1); !date.Before(v.Today); date = date.AddDays(-1) {

@@ -58,7 +58,8 @@ func columnsNeeded[T Row](rows []T, height float32) (n int) {
 // fitting returns how many of the first rows a column holds, which is at least one.
 func fitting[T Row](rows []T, height float32) int {
 	for i, row := range rows {
-		if height -= row.Height(); height < 0 {
+		height -= row.Height()
+		if height < 0 {
 			return max(1, i)
 		}
 	}

@@ -59,7 +59,8 @@ func searchKey(name string) string {
 // Find returns the places that a text may mean: by their name, their county or a TERYT code. Those that
 // have that very name come first, and exact is their number.
 func Find(typed string) (found []Place, exact int) {
-	if typed = searchKey(typed); len(typed) < 2 {
+	typed = searchKey(typed)
+	if len(typed) < 2 {
 		return nil, 0
 	}
 	var same, named, around []Place
@@ -85,7 +86,8 @@ func Find(typed string) (found []Place, exact int) {
 func At(a signage.Area) (found Place, known bool) {
 	for _, p := range allPlaces() {
 		if p.Area.Latitude == a.Latitude && p.Area.Longitude == a.Longitude {
-			if found, known = p, true; a.Code == p.Name || strings.HasPrefix(a.Code, p.Area.Code) {
+			found, known = p, true
+			if a.Code == p.Name || strings.HasPrefix(a.Code, p.Area.Code) {
 				break
 			}
 		}

@@ -12,7 +12,8 @@ var endsInNumber = regexp.MustCompile(`\d\pL?$`)
 func PartNumbers(text string) string {
 	var lines []string
 	for line := range strings.Lines(text) {
-		if line = strings.TrimSpace(line); line == "" {
+		line = strings.TrimSpace(line)
+		if line == "" {
 			continue
 		}
 		if last := len(lines) - 1; last >= 0 && '0' <= line[0] && line[0] <= '9' && endsInNumber.MatchString(lines[last]) {

@@ -69,7 +69,8 @@ func endOfFloors(words []string, i int) int {
 // isAndBefore tells "NA PARTERZE I PIĘTRZE" from "NA I PIĘTRZE". Among capitals, "I" may be either word.
 func isAndBefore(noun string, words []string, i int) bool {
 	before, end := wordAt(words, i-1)
-	if before = strings.ToLower(before); before == "" || end != "" {
+	before = strings.ToLower(before)
+	if before == "" || end != "" {
 		return false
 	}
 	if noun == "piętrze" || noun == "piętrem" {

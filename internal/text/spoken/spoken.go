@@ -191,7 +191,8 @@ var romanNumbers = strings.Fields("I II III IV V VI VII VIII IX X XI XII")
 
 // roman says a floor or another small Roman number. A single letter is a number only beside the word for a floor.
 func (c context) roman(parts []string) string {
-	switch i := slices.Index(romanNumbers, parts[0]); {
+	i := slices.Index(romanNumbers, parts[0])
+	switch {
 	case c.floor != "":
 		return c.floor
 	case parts[0] == "I":

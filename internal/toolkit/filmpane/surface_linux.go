@@ -40,7 +40,8 @@ func newSurface(parent uintptr) (surface, error) {
 
 func (c *childWindow) create(parent xproto.Window) error {
 	attributes, err := xproto.GetWindowAttributes(c.conn, parent).Reply()
-	if err = errors.Join(err, shm.Init(c.conn)); err != nil {
+	err = errors.Join(err, shm.Init(c.conn))
+	if err != nil {
 		return err
 	}
 	c.depth = usualDepth(xproto.Setup(c.conn), attributes.Visual)

@@ -31,7 +31,8 @@ func describeKey(code int, mods glfw.ModifierKey) Key {
 	C.XkbGetState(display, C.XkbUseCoreKbd, &keyboard)
 	state := C.uint(keyboard.mods)
 	for mod, mask := range modifierMasks {
-		if state &^= mask; mods&mod != 0 {
+		state &^= mask
+		if mods&mod != 0 {
 			state |= mask
 		}
 	}

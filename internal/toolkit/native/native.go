@@ -62,7 +62,8 @@ func RecoverShutdown() {
 func Restore(w fyne.Window) (wasMinimised bool) {
 	id := xwindow.ID(w)
 	With(w, func(g *glfw.Window) {
-		switch wasMinimised = g.GetAttrib(glfw.Iconified) == glfw.True; {
+		wasMinimised = g.GetAttrib(glfw.Iconified) == glfw.True
+		switch {
 		case !wasMinimised:
 		case id == 0:
 			g.Restore()

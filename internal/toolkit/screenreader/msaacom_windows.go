@@ -119,7 +119,8 @@ func (o *comObject) addRef() uintptr {
 func (o *comObject) release() uintptr {
 	comObjects.Lock()
 	defer comObjects.Unlock()
-	if o.references--; o.references == 0 {
+	o.references--
+	if o.references == 0 {
 		delete(comObjects.held, o.address)
 		o.pin.Unpin()
 	}

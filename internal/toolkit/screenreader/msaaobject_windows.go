@@ -50,7 +50,8 @@ func (o *comObject) with(child *variant, f func(*snapshot, *reader.Node) hresult
 	if s == nil || s.nodes[o.id] == nil {
 		return eNotConnected
 	}
-	switch own, i := s.nodes[o.id], int32(child.value); {
+	own, i := s.nodes[o.id], int32(child.value)
+	switch {
 	case child.kind != vtInt32:
 	case i == 0:
 		return f(s, own)

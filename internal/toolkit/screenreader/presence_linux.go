@@ -92,7 +92,8 @@ func (a *atspi) watchRegistry(address string, setPresent func(bool)) error {
 			hasReader(listeners)
 		if present && embeddedIn != registry {
 			a.link.Store(l)
-			if present = conn.Object(registry, rootPath).Call(atspiPrefix+"Socket.Embed", 0, a.reference(rootPath)).Err == nil; present {
+			present = conn.Object(registry, rootPath).Call(atspiPrefix+"Socket.Embed", 0, a.reference(rootPath)).Err == nil
+			if present {
 				embeddedIn = registry
 			}
 		}

@@ -147,7 +147,8 @@ func (w *Window) onKey(k native.Key) (taken bool) {
 func (w *Window) refresh() {
 	w.isDue = false
 	old := w.published
-	if w.published = w.snapshot(); old != w.published {
+	w.published = w.snapshot()
+	if old != w.published {
 		running.publish(old, w.published)
 	}
 }

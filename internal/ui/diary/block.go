@@ -185,7 +185,8 @@ func (m *Model) enterBlock(s session.Session) []Intent {
 
 func (m *Model) saveBlock(s session.Session) []Intent {
 	e, field, _ := m.block.read(s)
-	if m.block.wasTried = true; field != "" || !m.block.reasonFault().Empty() {
+	m.block.wasTried = true
+	if field != "" || !m.block.reasonFault().Empty() {
 		return nil
 	}
 	return m.send(s, queue.SaveEntry{Entry: e}, phrase.T("diary.block_saved"))

@@ -38,10 +38,12 @@ func (x *boxes) take(a session.Answer, now queue.Moment) {
 	maps.Copy(opened, x.opened)
 	for _, id := range x.asked {
 		c, isWhole := a.Contacts[id.booking]
-		if c.Remark = ""; !isWhole {
+		c.Remark = ""
+		if !isWhole {
 			c.Name = a.Names[id.booking]
 		}
-		if opened[id] = c; c == (booking.Contact{}) {
+		opened[id] = c
+		if c == (booking.Contact{}) {
 			x.failedAt, x.off = now, a.Off
 		}
 	}

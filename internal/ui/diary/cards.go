@@ -99,7 +99,8 @@ func (m *Model) putAside() {
 
 // clearSide makes room beside the diary, unless that would lose a correction.
 func (m *Model) clearSide() bool {
-	if m.putAside(); m.holdsWork() {
+	m.putAside()
+	if m.holdsWork() {
 		m.line = page.Warn("diary.finish_card")
 		return false
 	}

@@ -41,7 +41,8 @@ func (m *Model) TurnDay(s session.Session, direction int) []Intent {
 			best = d
 		}
 	}
-	if m.line = (page.Line{}); best.IsZero() {
+	m.line = (page.Line{})
+	if best.IsZero() {
 		m.line.Text = phrase.T("agenda.no_other_day")
 		return nil
 	}
@@ -107,7 +108,8 @@ func (m *Model) openRow(s session.Session, id string) []Intent {
 
 // Escape goes one step back. It returns false if only the diary itself is left to close.
 func (m *Model) Escape(s session.Session) bool {
-	switch m.line = (page.Line{}); {
+	m.line = (page.Line{})
+	switch {
 	case m.Card.IsOpen():
 		m.Card.Update(s, card.Escape)
 	case m.block.isOpen():

@@ -161,7 +161,8 @@ func (m *Model) onAnswered(s session.Session, a feed.Answered) []Intent {
 	case !session.OwnsTag(a.Tag):
 	case a.Tag != m.command.tag:
 		var no int
-		if a.Tag, no = m.cutCardNo(a.Tag); a.Answer.Refusal != nil && (no != m.cardNo || !m.Card.IsOpen()) {
+		a.Tag, no = m.cutCardNo(a.Tag)
+		if a.Answer.Refusal != nil && (no != m.cardNo || !m.Card.IsOpen()) {
 			m.warn(refusal.Text(a.Answer.Refusal))
 		}
 		return m.answerCard(s, no, a)
@@ -188,7 +189,8 @@ func (m *Model) refresh(s session.Session) []Intent {
 		m.names.keepOnly(m.wantedNames(s, c))
 		m.numbers.keepOnly(c.numbered)
 	}
-	if m.cache = c; m.selected == "" || m.ringing && c.index(m.selected) < 0 {
+	m.cache = c
+	if m.selected == "" || m.ringing && c.index(m.selected) < 0 {
 		m.selected = c.first
 	}
 	return slices.Concat(intents, m.askForBoxes(s, c))

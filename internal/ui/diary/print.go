@@ -33,7 +33,8 @@ func (j printJob) entries(s session.Session, names map[booking.ID]string) (all [
 // Print prints the whole of the chosen day. Its surnames are asked for anew, so that the history records the print.
 // Without the office it is printed without them, since that is when paper is needed most.
 func (m *Model) Print(s session.Session) []Intent {
-	if m.line = (page.Line{Text: phrase.T("diary.printing")}); m.printing.tag != "" {
+	m.line = (page.Line{Text: phrase.T("diary.printing")})
+	if m.printing.tag != "" {
 		return nil
 	}
 	m.printing = printJob{day: m.Day(s), scope: m.scope}
@@ -71,7 +72,8 @@ func (m *Model) printList(s session.Session, names map[booking.ID]string) []Inte
 }
 
 func (m *Model) onPrintAnswer(s session.Session, a session.Answer) []Intent {
-	switch m.printing.tag = ""; {
+	m.printing.tag = ""
+	switch {
 	case !m.printing.isSent:
 		return m.printList(s, a.Names)
 	case !a.Why.Empty():

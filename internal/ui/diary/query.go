@@ -62,7 +62,8 @@ func typedPhone(s session.Session, typed string) string {
 
 // readQuery reads the field. day holds unless the text names another.
 func readQuery(s session.Session, typed string, day calendar.Date) query {
-	switch phone, code := typedPhone(s, typed), typedCode(typed); {
+	phone, code := typedPhone(s, typed), typedCode(typed)
+	switch {
 	case strings.TrimSpace(typed) == "":
 		return query{day: day}
 	case phone != "":

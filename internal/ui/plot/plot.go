@@ -109,7 +109,8 @@ func (d Data) isInner(series int) bool { return series == 0 && len(d.Series) > 1
 func (f Frame[L]) Lines(draw func(series int, x1, y1, x2, y2 L)) {
 	for series := len(f.Series) - 1; series >= 0; series-- {
 		for place := 1; place < f.Places; place++ {
-			if before, here := f.value(series, place-1), f.value(series, place); before != NoValue && here != NoValue {
+			before, here := f.value(series, place-1), f.value(series, place)
+			if before != NoValue && here != NoValue {
 				draw(series, f.Middle(place-1), f.Level(before), f.Middle(place), f.Level(here))
 			}
 		}

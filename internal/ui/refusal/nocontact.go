@@ -27,7 +27,8 @@ func NoContact(c feed.Contact, zone *time.Location, alwaysOn []string) phrase.Te
 
 // awaits says which computer the office waits for, and why.
 func awaits(c feed.Contact) phrase.Text {
-	switch name := c.Awaits; {
+	name := c.Awaits
+	switch {
 	case c.AwaitsWhy == feed.DiskFull:
 		return phrase.T("computers.awaits_space", "Name", name)
 	case c.AwaitsWhy == feed.BeingRepaired:

@@ -104,7 +104,8 @@ func Open(args []string) (*Shell, error) {
 		return nil, err
 	}
 	s := &Shell{File: file, Log: logfile.Logger(os.Stderr)}
-	if s.Machine, err = config.ReadMachine(file); err != nil {
+	s.Machine, err = config.ReadMachine(file)
+	if err != nil {
 		return nil, err
 	}
 	var keysErr error // reported after any mistakes in the office file
@@ -122,7 +123,8 @@ func Open(args []string) (*Shell, error) {
 			zone = office.Zone
 		}
 	}
-	if s.Zone, err = time.LoadLocation(zone); err != nil {
+	s.Zone, err = time.LoadLocation(zone)
+	if err != nil {
 		return nil, fmt.Errorf("time zone of the office: %w", err)
 	}
 	if keysErr != nil {

@@ -16,7 +16,8 @@ import (
 func Newcomer(args []string, role machines.Role) (file string, m config.Machine, is bool) {
 	file, err := machinefile.Find(args)
 	if err != nil {
-		if file, err = machinefile.Create(minimalSettings[role]); err != nil {
+		file, err = machinefile.Create(minimalSettings[role])
+		if err != nil {
 			return "", config.Machine{}, false
 		}
 	}

@@ -59,20 +59,23 @@ func (e Executor) Do(ctx context.Context, r session.Request) (a session.Answer) 
 		a.Tag = r.Tag
 		a.Contacts, err = e.Client.OpenContacts(asking, r.Bookings)
 	case session.OpenNames:
-		if a.Tag = r.Tag; r.ToPrint {
+		a.Tag = r.Tag
+		if r.ToPrint {
 			a.Names, err = e.Client.NamesToPrint(asking, r.Bookings)
 		} else {
 			a.Names, err = e.Client.WeekNames(asking, r.Bookings)
 		}
 	case session.Find:
-		if a.Tag, failure = r.Tag, "diary.not_searched"; r.OnlyPhone {
+		a.Tag, failure = r.Tag, "diary.not_searched"
+		if r.OnlyPhone {
 			a.Found, err = e.Client.FindPhone(asking, r.Text)
 		} else {
 			a.Names, err = e.Client.SearchContacts(asking, r.Text)
 			a.Found = slices.Sorted(maps.Keys(a.Names))
 		}
 	case session.Seal:
-		if a.Tag, failure = r.Tag, "agenda.not_sealed"; r.Booking == "" {
+		a.Tag, failure = r.Tag, "agenda.not_sealed"
+		if r.Booking == "" {
 			a.Sealed, err = e.Client.SealContact(asking, r.Contact)
 		} else {
 			failure = "diary.not_resealed"

@@ -66,7 +66,8 @@ func (f *fallbackDialog) newList() *entryList {
 		case f.request.Several:
 			icon = theme.CheckButtonIcon()
 		}
-		if shown, m := parts[3].(*canvas.Image), f.thumbnail(f.entries[i]); shown.Image != m {
+		shown, m := parts[3].(*canvas.Image), f.thumbnail(f.entries[i])
+		if shown.Image != m {
 			shown.Image = m
 			shown.Refresh()
 		}
@@ -83,7 +84,8 @@ func (f *fallbackDialog) newList() *entryList {
 func (f *fallbackDialog) pick(i int) {
 	defer screenreader.Changed(f.window)
 	f.list.UnselectAll()
-	if path := filepath.Join(f.request.Folder, f.entries[i].name); f.entries[i].folder {
+	path := filepath.Join(f.request.Folder, f.entries[i].name)
+	if f.entries[i].folder {
 		f.browse(path)
 	} else if f.request.Several {
 		f.list.cursor = i

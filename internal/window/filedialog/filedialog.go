@@ -70,7 +70,8 @@ func (c *Chooser) Choose(q page.ChooseFile) {
 		var unasked bool // the added ending names a file that the system has not asked about
 		c.inBackground(func() {
 			q.Folder = firstFolder(q)
-			if paths, err = c.askSystem(parent, title, q); len(paths) > 0 {
+			paths, err = c.askSystem(parent, title, q)
+			if len(paths) > 0 {
 				path = paths[0]
 			}
 			if full := withEnding(q, path); path != "" && full != path {

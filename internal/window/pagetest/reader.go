@@ -58,7 +58,8 @@ func CheckKeysAreHeard(t *testing.T, pages map[string]page.Page) {
 			w.Show(p)
 			w.Framed().Focus(stop.key)
 			w.Framed().Draw()
-			if tried[stop.kind] = true; w.Framed().Focused() == stop.key {
+			tried[stop.kind] = true
+			if w.Framed().Focused() == stop.key {
 				w.checkKeysAt(t, name, p, stop.key)
 			}
 		}

@@ -13,7 +13,8 @@ func letterAfterMove(p *plan.Plan, moved plan.Service, to plan.DepartmentID) str
 		case s.Department == moved.Department:
 			left[s.Series]++
 		case s.Department == to:
-			if joined[s.Series]++; joined[s.Series] > joined[usual] {
+			joined[s.Series]++
+			if joined[s.Series] > joined[usual] {
 				usual = s.Series
 			}
 		}

@@ -45,7 +45,8 @@ func LocateDesk(p *plan.Plan, desk *plan.Desk, to plan.Location) {
 		if to.Room == "" && from.Room != "" && d.Room != "" {
 			to = plan.Location{}
 		}
-		if desk.Room, desk.Floor = to.Room, to.Floor; !wasApart && p.ApartFromDesks(*d) {
+		desk.Room, desk.Floor = to.Room, to.Floor
+		if !wasApart && p.ApartFromDesks(*d) {
 			LocateDepartment(p, d, p.DesksLocation(d.ID))
 		}
 		return

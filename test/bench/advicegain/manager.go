@@ -131,7 +131,8 @@ func (m *manager) followRuleOfThumb(d *quirksim.Day, at queue.Moment) {
 func countWaiting(s *queue.State) map[plan.DepartmentID]int {
 	waiting := map[plan.DepartmentID]int{}
 	s.Live(func(t queue.Ticket) {
-		if service, _ := s.Plan.Service(t.Service); t.Phase == queue.Waiting {
+		service, _ := s.Plan.Service(t.Service)
+		if t.Phase == queue.Waiting {
 			waiting[service.Department]++
 		}
 	})

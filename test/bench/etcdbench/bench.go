@@ -24,7 +24,8 @@ func newBench(s settings) (*bench, error) {
 		return nil, err
 	}
 	b := &bench{settings: s, lab: l}
-	if b.ours, err = newMembers(l, s.programs, "ours", 3); err == nil {
+	b.ours, err = newMembers(l, s.programs, "ours", 3)
+	if err == nil {
 		b.theirs, err = newEtcd(l, s.etcd, s.load, "etcd", 3)
 	}
 	if err != nil {
@@ -59,7 +60,8 @@ func (b *bench) busyMembers(ctx context.Context) (*members, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err = m.leader(ctx); err == nil {
+	_, err = m.leader(ctx)
+	if err == nil {
 		err = busyday.Fill(ctx, m.identity, m.list)
 	}
 	if err != nil {

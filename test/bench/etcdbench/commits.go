@@ -34,7 +34,8 @@ func load(ctx context.Context, c *cluster.Client, callers int, span time.Duratio
 	for i := range callers {
 		all.Go(func() {
 			for began := time.Now(); began.Before(end) && errs[i] == nil; began = time.Now() {
-				if _, errs[i] = c.Do(ctx, command(n.Add(1))); errs[i] == nil {
+				_, errs[i] = c.Do(ctx, command(n.Add(1)))
+				if errs[i] == nil {
 					took[i] = append(took[i], time.Since(began))
 				}
 			}

@@ -66,7 +66,8 @@ func (e *etcd) start(i int) (err error) {
 
 func (e *etcd) startLoad(program string) (err error) {
 	e.load = exec.Command(program, e.clients...)
-	if e.commands, err = e.load.StdinPipe(); err != nil {
+	e.commands, err = e.load.StdinPipe()
+	if err != nil {
 		return err
 	}
 	out, err := e.load.StdoutPipe()

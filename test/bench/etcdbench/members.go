@@ -62,7 +62,8 @@ func newMembers(l *lab.Lab, programs, name string, n int) (*members, error) {
 		return nil, err
 	}
 	var err error
-	if m.identity, err = cluster.LoadIdentity(keys, "window"); err != nil {
+	m.identity, err = cluster.LoadIdentity(keys, "window")
+	if err != nil {
 		return nil, err
 	}
 	if err := m.write(); err != nil {

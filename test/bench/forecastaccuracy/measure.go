@@ -37,7 +37,8 @@ type kiosk struct {
 }
 
 func (k *kiosk) forecast(s *queue.State, id plan.ServiceID, class queue.Class, at queue.Moment) *forecast.Wait {
-	if k.came++; k.every == 0 || k.came%k.every != 0 {
+	k.came++
+	if k.every == 0 || k.came%k.every != 0 {
 		return nil
 	}
 	f := forecast.OfService(s, id, at)
@@ -113,7 +114,8 @@ func (w *observer) onIssued(t queue.Ticket) {
 
 func (w *observer) onCalled(id queue.TicketID, wait time.Duration) {
 	m := w.forecasts[id]
-	if w.past.add(m, wait.Minutes()); w.isMeasuring {
+	w.past.add(m, wait.Minutes())
+	if w.isMeasuring {
 		w.score.add(m, wait.Minutes())
 	}
 	w.waits[m.service] = append(w.waits[m.service], wait.Minutes())

@@ -60,7 +60,8 @@ func (scorer *replayScorer) tell(s *queue.State, day int, v records.Visit, at qu
 	ours := scorer.forecast(s, v.Service, queue.Ordinary, at)
 	if v.Desk > 0 && v.Arrived >= time.Hour {
 		m, wait := baselines(s, v.Service, at), (v.Called - v.Arrived).Minutes()
-		if scorer.past.add(m, wait); ours != nil && day >= records.WarmUp {
+		scorer.past.add(m, wait)
+		if ours != nil && day >= records.WarmUp {
 			m.minutes[forecasted], m.from, m.to = ours.Middle.Minutes(), ours.From, ours.To
 			scorer.past.tell(m)
 			scorer.add(m, wait)

@@ -46,7 +46,8 @@ func (s *score) add(m *forecasts, wait float64) {
 	}
 	s.outside += max(0, float64(m.from)-wait, wait-float64(max(1, m.to)))
 	missed := max(0, m.tableFrom-wait, wait-max(1, m.tableTo))
-	if s.tableWidth, s.tableOutside = s.tableWidth+m.tableTo-m.tableFrom, s.tableOutside+missed; missed == 0 {
+	s.tableWidth, s.tableOutside = s.tableWidth+m.tableTo-m.tableFrom, s.tableOutside+missed
+	if missed == 0 {
 		s.tableCovered++
 	}
 	if m.to > longWait {

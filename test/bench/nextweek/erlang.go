@@ -33,7 +33,8 @@ func erlang(addsBreaks bool) func(*trial, *staffing.Department, int, staffing.Ho
 				}
 			}
 			for _, a := range past.Attended {
-				if seated += a.Ended.Since(a.Began); a.Break != "" {
+				seated += a.Ended.Since(a.Began)
+				if a.Break != "" {
 					resting += a.Ended.Since(a.Began)
 				}
 			}

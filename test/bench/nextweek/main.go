@@ -122,7 +122,8 @@ func (t *trial) follow(p policy, s *score) {
 			from, until := max(l.Began, ticket.Booked), l.Ended
 			inTime := 0
 			if l.FirstCalled != 0 {
-				if until = l.FirstCalled; until.Since(from) <= t.target {
+				until = l.FirstCalled
+				if until.Since(from) <= t.target {
 					inTime = 1
 				}
 			}

@@ -33,7 +33,8 @@ func main() {
 func run(page, folder string, firstSeed, offices int) (err error) {
 	var realRows string
 	if folder != "" {
-		if realRows, err = recordedRows(folder); err != nil {
+		realRows, err = recordedRows(folder)
+		if err != nil {
 			return err
 		}
 	} else if page != "" {

@@ -25,7 +25,8 @@ var minEffect = []float64{1, 2, 10, 3}
 type share struct{ yes, all int }
 
 func (s *share) add(yes bool) {
-	if s.all++; yes {
+	s.all++
+	if yes {
 		s.yes++
 	}
 }

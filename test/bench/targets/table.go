@@ -29,7 +29,8 @@ func measure(rows []row, m measurements) (figures []figure, missing error) {
 	for _, r := range rows {
 		f := figure{row: r}
 		var err error
-		if f.value, err = m.get(r.ours); err == nil && r.peerName != "" {
+		f.value, err = m.get(r.ours)
+		if err == nil && r.peerName != "" {
 			f.peerValue, err = m.get(r.peer)
 		}
 		if err == nil {

@@ -40,7 +40,8 @@ func newSite(settings Settings) (*site, error) {
 		testSite.members = append(testSite.members, &machine{site: testSite, id: fmt.Sprintf("m%d", i+1)})
 		names = append(names, testSite.members[i].id)
 	}
-	if testSite.net, err = lan.New(settings.Seed, names...); err != nil {
+	testSite.net, err = lan.New(settings.Seed, names...)
+	if err != nil {
 		return nil, err
 	}
 	if err := testSite.prepare(names); err != nil {
@@ -59,7 +60,8 @@ func (testSite *site) prepare(names []string) error {
 		return err
 	}
 	var err error
-	if testSite.identity, err = cluster.LoadIdentity(keys, clientHost); err != nil {
+	testSite.identity, err = cluster.LoadIdentity(keys, clientHost)
+	if err != nil {
 		return err
 	}
 	for _, m := range testSite.members {

@@ -122,7 +122,8 @@ func (soak *soakRun) watch(ctx context.Context, span time.Duration) (Soak, error
 	}
 	working.Go(func() {
 		for ctx.Err() == nil {
-			if sleep.For(ctx, dayDuration); ctx.Err() == nil {
+			sleep.For(ctx, dayDuration)
+			if ctx.Err() == nil {
 				soak.nextDay(context.WithoutCancel(ctx))
 			}
 		}

@@ -70,7 +70,8 @@ func newTicket() queue.TicketID {
 func (r *roomState) remember(id queue.TicketID) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.recent = append(r.recent, id); len(r.recent) > 20 {
+	r.recent = append(r.recent, id)
+	if len(r.recent) > 20 {
 		r.recent = r.recent[1:]
 	}
 }

@@ -128,7 +128,8 @@ func (applied *appliedCommands) adopt(index uint64, s *office.State) error {
 			}
 		}
 	}
-	if applied.adoptedLastCall = s.Queue.LastCall; applied.date != s.Queue.Day.Date {
+	applied.adoptedLastCall = s.Queue.LastCall
+	if applied.date != s.Queue.Day.Date {
 		applied.date = s.Queue.Day.Date
 		clear(applied.numbers)
 	}

@@ -37,7 +37,8 @@ func (site *Site) recoverFromDisaster() {
 		site.rescue()
 	}
 	for _, m := range lost {
-		if m.away = site.oneIn(2); m.away {
+		m.away = site.oneIn(2)
+		if m.away {
 			site.discard(m)
 		} else {
 			site.logf("%s turns up again", m.name)

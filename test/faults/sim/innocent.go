@@ -57,7 +57,8 @@ func runLife(dir string, s Settings, play func(*life)) (Totals, error) {
 }
 
 func (l *life) begin() {
-	if l.foundOffice(); l.violation() != nil {
+	l.foundOffice()
+	if l.violation() != nil {
 		return
 	}
 	l.desk = l.newWindow(l.newComputer(machines.Desk))

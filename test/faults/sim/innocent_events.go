@@ -139,7 +139,8 @@ func (l *life) hallComesOnLast() {
 // dayOff leaves one computer off, unless the office cannot do without it.
 func (l *life) dayOff() {
 	order := shuffled(l.Site, l.machines)
-	if l.arrive(order[:len(order)-1]); !l.hasMajority() {
+	l.arrive(order[:len(order)-1])
+	if !l.hasMajority() {
 		l.switchOn(l.switchedOff()...)
 	}
 	l.sleep(l.votersSettleTime())

@@ -97,7 +97,8 @@ func (site *Site) putOldCopyBack(n night) {
 		return
 	}
 	m.cutPower()
-	if err = errors.Join(err, os.RemoveAll(m.dir()), os.Rename(copyDir, m.dir())); err != nil {
+	err = errors.Join(err, os.RemoveAll(m.dir()), os.Rename(copyDir, m.dir()))
+	if err != nil {
 		site.failf("the copy cannot be put back: %w", err)
 	}
 	m.watcher.Store(nil)

@@ -19,7 +19,8 @@ import (
 // fails if machines of the old office still answer.
 func (site *Site) restoreOn(c *computer, anyway bool) (header backup.Header, s *office.State, err error) {
 	all, err := backup.In(site.backupDir())
-	if all = site.usableBackups(all); err != nil || len(all) == 0 {
+	all = site.usableBackups(all)
+	if err != nil || len(all) == 0 {
 		return header, nil, errors.Join(errors.New("there is no backup"), err)
 	}
 	file, err := os.Open(anyOf(site, []backup.File{all[0], all[0], anyOf(site, all)}).Path)

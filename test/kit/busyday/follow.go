@@ -32,7 +32,8 @@ func Follow(ctx context.Context, identity *cluster.Identity, members []cluster.M
 		}
 		context.AfterFunc(ctx, func() { conn.Close() })
 		all.Go(func() {
-			if err := discard(conn); ctx.Err() == nil {
+			err := discard(conn)
+			if ctx.Err() == nil {
 				errs[i] = fmt.Errorf("a window lost %s: %w", m.ID, err)
 			}
 		})

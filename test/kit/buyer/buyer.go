@@ -86,14 +86,16 @@ func (b Buyer) take(ctx context.Context, s step) (err error) {
 	waited := lab.UntilSlowly(ctx, s.text, func() bool {
 		time.Sleep(readingTime)
 		var screen *image.RGBA
-		if screen, err = b.Screen.Picture(ctx, s.picture); err == nil {
+		screen, err = b.Screen.Picture(ctx, s.picture)
+		if err == nil {
 			large := image.NewRGBA(image.Rectangle{Max: s.part.Size().Mul(zoom)})
 			draw.BiLinear.Scale(large, large.Rect, screen, s.part, draw.Src, nil)
 			at, words, err = b.Lab.Find(large, s.text)
 		}
 		return err != nil || !at.Empty()
 	})
-	if err = errors.Join(err, waited); err != nil {
+	err = errors.Join(err, waited)
+	if err != nil {
 		return fmt.Errorf("%s shows %q: %w", s.picture, words, err)
 	}
 	if s.click {

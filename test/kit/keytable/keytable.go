@@ -39,7 +39,8 @@ func Read(t *testing.T, path string) (rows []Row) {
 		t.Fatal(err)
 	}
 	for line := range strings.Lines(string(text)) {
-		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
+		line = strings.TrimSpace(line)
+		if line == "" || line[0] == '#' {
 			continue
 		}
 		cells := strings.Split(line, " | ")

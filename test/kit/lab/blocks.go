@@ -53,7 +53,8 @@ func (i ink) hasBar(c component) bool {
 	for _, y := range []int{c.box.Min.Y, c.box.Min.Y + 1, c.box.Max.Y - 1} {
 		run := 0
 		for x := c.box.Min.X; x < c.box.Max.X && y < c.box.Max.Y; x++ {
-			if run++; !i.on[y*i.width+x] {
+			run++
+			if !i.on[y*i.width+x] {
 				run = 0
 			}
 			if run > maxStrokeLength {

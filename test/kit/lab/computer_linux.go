@@ -53,7 +53,8 @@ func (c *Computer) Address() string { return c.host.Address.String() }
 
 // Connect gives the computer a screen and a Polish keyboard.
 func (c *Computer) Connect(ctx context.Context, width, height int) (err error) {
-	if c.Display, err = c.lab.Display(c.Name, width, height); err != nil {
+	c.Display, err = c.lab.Display(c.Name, width, height)
+	if err != nil {
 		return err
 	}
 	_, err = c.lab.run(ctx, c.Env(), "setxkbmap", "pl")

@@ -74,8 +74,10 @@ func (d *Display) Put(ctx context.Context, p *Process, area image.Rectangle) err
 		if err != nil {
 			return err
 		}
-		if checksInPlace++; at != inner {
-			if checksInPlace = 0; try > 0 && at.Size() == inner.Size() {
+		checksInPlace++
+		if at != inner {
+			checksInPlace = 0
+			if try > 0 && at.Size() == inner.Size() {
 				requested = requested.Add(inner.Min.Sub(at.Min))
 			}
 			if _, err := d.lab.run(ctx, d.Env(), "xdotool", "windowsize", id, strconv.Itoa(inner.Dx()), strconv.Itoa(inner.Dy()),

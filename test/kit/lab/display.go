@@ -186,7 +186,8 @@ func (d *Display) WaitStable(ctx context.Context, name string) error {
 		failed = err
 		return err != nil || time.Since(since) > stableDuration
 	})
-	if err = errors.Join(failed, err); err == nil {
+	err = errors.Join(failed, err)
+	if err == nil {
 		_, err = d.Picture(ctx, name)
 	}
 	return err

@@ -52,7 +52,8 @@ func (d *Display) read(ctx context.Context, name string) (*capture, error) {
 	if err != nil || now.isRead {
 		return now, err
 	}
-	if now.words, now.primary, err = wordsOf(now.picture, d.lab.ocr); err != nil {
+	now.words, now.primary, err = wordsOf(now.picture, d.lab.ocr)
+	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
 	now.isRead = true
@@ -76,7 +77,8 @@ func wordsOf(picture *image.RGBA, ocr *tesseract) (all, primary []word, err erro
 		}
 		for _, w := range words {
 			w.box = w.box.Add(page.Rect.Min)
-			if all = append(all, w); ground == color.RGBA(widgets.Day[widgets.Action]) {
+			all = append(all, w)
+			if ground == color.RGBA(widgets.Day[widgets.Action]) {
 				primary = append(primary, w)
 			}
 		}
@@ -96,7 +98,8 @@ func (d *Display) Shows(ctx context.Context, name, want string) error {
 	if ctx.Err() != nil {
 		return fmt.Errorf("waited for %s to show %q, and it shows %q: %w", name, want, d.LastText(), errTimeout)
 	}
-	if err = errors.Join(failed, err); err == nil {
+	err = errors.Join(failed, err)
+	if err == nil {
 		_, err = d.Picture(ctx, name)
 	}
 	return err

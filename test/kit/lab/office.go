@@ -92,7 +92,8 @@ func (l *Lab) Office(s Settings) (*Office, error) {
 	}
 	if s.Web {
 		var err error
-		if s.OfficeFile, err = o.prepareWeb(s.OfficeFile); err != nil {
+		s.OfficeFile, err = o.prepareWeb(s.OfficeFile)
+		if err != nil {
 			return nil, err
 		}
 		all = append(all, o.Web)

@@ -17,7 +17,8 @@ func ReadQR(picture image.Image) (string, error) {
 		if unread == nil {
 			return result.GetText(), nil
 		}
-		if err = unread; turns < 3 {
+		err = unread
+		if turns < 3 {
 			bitmap, err = bitmap.RotateCounterClockwise()
 		}
 	}

@@ -62,7 +62,8 @@ func (t *tesseract) recognise(file []byte) (words []word, err error) {
 	if t.cmd == nil {
 		err = errors.Join(os.WriteFile(mark, encodePGM(image.NewGray(endMark)), 0o600), t.start())
 	}
-	if err = errors.Join(err, os.WriteFile(page, file, 0o600)); err != nil {
+	err = errors.Join(err, os.WriteFile(page, file, 0o600))
+	if err != nil {
 		return nil, err
 	}
 	if _, err := fmt.Fprintf(t.files, "%s\n%s\n", page, mark); err != nil {

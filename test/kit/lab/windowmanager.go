@@ -20,7 +20,8 @@ const (
 // Manage starts a window manager, which provides title bars and stacking as on a clerk's desktop.
 func (d *Display) Manage(ctx context.Context) error {
 	var err error
-	if d.manager, err = d.lab.Start("manager", d.Env(), "openbox"); err != nil {
+	d.manager, err = d.lab.Start("manager", d.Env(), "openbox")
+	if err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, managerTimeout)

@@ -34,10 +34,12 @@ func newNamespace(address netip.Prefix, useCurrent bool) (namespace, tap *os.Fil
 // plugIn adds an interface to the thread's namespace. It returns the namespace and the interface's
 // TAP device.
 func plugIn(card string, address netip.Prefix) (namespace, tap *os.File, err error) {
-	if namespace, err = os.Open("/proc/thread-self/ns/net"); err != nil {
+	namespace, err = os.Open("/proc/thread-self/ns/net")
+	if err != nil {
 		return nil, nil, err
 	}
-	if tap, err = newCard(card, address); err != nil {
+	tap, err = newCard(card, address)
+	if err != nil {
 		namespace.Close()
 	}
 	return namespace, tap, err

@@ -113,7 +113,8 @@ func (h *half) take(b []byte, down bool) (n int, wait time.Duration, err error) 
 		return 0, 0, h.failed
 	}
 	if !h.deadline.IsZero() {
-		if wait = h.deadline.Sub(now); wait <= 0 {
+		wait = h.deadline.Sub(now)
+		if wait <= 0 {
 			return 0, 0, os.ErrDeadlineExceeded
 		}
 	}
@@ -137,7 +138,8 @@ func (h *half) take(b []byte, down bool) (n int, wait time.Duration, err error) 
 func (h *half) consume(b []byte) int {
 	n := copy(b, h.pieces[0].bytes)
 	h.size -= n
-	if h.pieces[0].bytes = h.pieces[0].bytes[n:]; len(h.pieces[0].bytes) == 0 {
+	h.pieces[0].bytes = h.pieces[0].bytes[n:]
+	if len(h.pieces[0].bytes) == 0 {
 		h.pieces[0] = piece{}
 		h.pieces = h.pieces[1:]
 	}

@@ -40,7 +40,8 @@ func (c *clerk) begin(hasManyDesks, isLastDesk bool) {
 	if hasManyDesks && !isLastDesk && d.rand.Float64() < sickShare {
 		return
 	}
-	if c.leaves = d.at(never); hasManyDesks && isLastDesk {
+	c.leaves = d.at(never)
+	if hasManyDesks && isLastDesk {
 		shiftStart, c.leaves = opens+time.Hour, d.at(opens+6*time.Hour)
 	}
 	for _, p := range []struct{ from, within, length time.Duration }{

@@ -13,7 +13,8 @@ func (d *day) arrivals(s *service) {
 		rate := s.rate * share / float64(time.Minute)
 		from := opens + time.Duration(hour)*time.Hour
 		for t := from; ; {
-			if t += time.Duration(d.rand.ExpFloat64() / rate); t >= from+time.Hour {
+			t += time.Duration(d.rand.ExpFloat64() / rate)
+			if t >= from+time.Hour {
 				break
 			}
 			// The arrival's nanoseconds serve as the random number. Drawing one would change who comes with the share that books.

@@ -145,7 +145,8 @@ func (m generator) officeHours(name string) calendar.Span {
 }
 
 func (m generator) entryHours(e *plan.CalendarEntry) {
-	switch hours := m.officeHours("hours"); m.oneOf("way", "hours", "week", "hours", "opens", "closes") {
+	hours := m.officeHours("hours")
+	switch m.oneOf("way", "hours", "week", "hours", "opens", "closes") {
 	case "hours":
 		e.Hours = hours
 	case "opens":

@@ -54,7 +54,8 @@ func (o *Office) Day(h Hooks) Result {
 	d := &Day{Office: o, people: make(map[queue.TicketID]*resident), result: Result{Refused: make(map[plan.ServiceID]int)}}
 	d.free, d.refusing = make(map[plan.ServiceID][]queue.Moment), make(map[plan.ServiceID]queue.Moment)
 	for open := false; ; o.date = o.date.AddDays(1) {
-		if d.Hours, open = queue.PlannedDay(&o.State.Queue.Plan, o.date, time.UTC); open {
+		d.Hours, open = queue.PlannedDay(&o.State.Queue.Plan, o.date, time.UTC)
+		if open {
 			break
 		}
 	}
@@ -104,7 +105,8 @@ func (d *Day) everyMinute(h Hooks, at queue.Moment) {
 // Open has a clerk take a desk now, or keep it, until the given moment.
 func (d *Day) Open(id plan.DeskID, at, until queue.Moment) {
 	c := d.clerk(id)
-	if c.until = until; !c.seated {
+	c.until = until
+	if !c.seated {
 		c.sit(at)
 	}
 }

@@ -158,7 +158,8 @@ func (d *Day) issue(r *resident, closes, at queue.Moment) (given bool) {
 	if r.class == queue.Ordinary && at < d.refusing[r.service.ID] {
 		return false
 	}
-	if given = d.Do(ask, at).Refusal == nil; !given {
+	given = d.Do(ask, at).Refusal == nil
+	if !given {
 		d.refusing[r.service.ID] = at.Add(5 * time.Minute)
 	}
 	return given
@@ -173,7 +174,8 @@ func (d *Day) admit(r *resident, given bool, at queue.Moment) {
 	d.wakeClerks(at)
 	if givesUpAt := at.Add(r.patience); givesUpAt < d.Hours.Closes.Add(time.Hour) {
 		d.At(givesUpAt, func(at queue.Moment) {
-			if r.gone = !r.called; r.gone && r.cancels {
+			r.gone = !r.called
+			if r.gone && r.cancels {
 				d.Do(queue.GiveUp{Ticket: r.ticket, Place: "kiosk"}, at)
 			}
 		})

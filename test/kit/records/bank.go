@@ -58,7 +58,8 @@ func bankRows(rows []row, text string) ([]row, error) {
 			return nil, fmt.Errorf("line %d: %w", n+2, err)
 		}
 		r := row{arrived: arrived, wait: time.Duration(wait) * time.Second, service: columns.cell(cells, "type")}
-		switch outcome, agent := columns.cell(cells, "outcome"), columns.cell(cells, "server"); {
+		outcome, agent := columns.cell(cells, "outcome"), columns.cell(cells, "server")
+		switch {
 		case outcome == "AGENT" && agent != "NO_SERVER":
 			r.desk, r.length = agent, time.Duration(length)*time.Second
 			rows = append(rows, r)

@@ -80,7 +80,8 @@ func (q Queue) planOf(day int) plan.Plan {
 func (q Queue) used(day int) (services []plan.ServiceID, desks int) {
 	for _, d := range q.Days[:day+1] {
 		for _, v := range d.Visits {
-			if desks = max(desks, v.Desk); !slices.Contains(services, v.Service) {
+			desks = max(desks, v.Desk)
+			if !slices.Contains(services, v.Service) {
 				services = append(services, v.Service)
 			}
 		}

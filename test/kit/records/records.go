@@ -116,7 +116,8 @@ type columns map[string]int
 func columnsOf(head []string, needed ...string) (columns, error) {
 	c := columns{}
 	for _, name := range needed {
-		if c[name] = slices.Index(head, name); c[name] < 0 {
+		c[name] = slices.Index(head, name)
+		if c[name] < 0 {
 			return nil, fmt.Errorf("the first row names no column %q: use the file as it was published", name)
 		}
 	}

@@ -41,7 +41,8 @@ func EachSeed(t testing.TB, count int, run func(seed uint64)) {
 		}
 	}
 	for i := 0; i < count && !t.Failed(); i++ {
-		if seed := Seed() + uint64(i); Seed() == usualSeed {
+		seed := Seed() + uint64(i)
+		if Seed() == usualSeed {
 			run(seed)
 		} else {
 			keepIfItFails(t, filepath.Join(dir, fmt.Sprint(seed)), func() { run(seed) })
@@ -74,7 +75,8 @@ func keepIfItFails(t testing.TB, path string, run func()) {
 	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, nil, 0o644)); err != nil {
 		t.Fatal(err)
 	}
-	if run(); !t.Failed() {
+	run()
+	if !t.Failed() {
 		os.Remove(path)
 	}
 }

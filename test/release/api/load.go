@@ -63,7 +63,8 @@ func (l *loader) load(system string) (map[string]*types.Package, error) {
 		if loaded[p.ImportPath] != nil {
 			continue
 		}
-		if loaded[p.ImportPath], err = l.check(p, loaded); err != nil {
+		loaded[p.ImportPath], err = l.check(p, loaded)
+		if err != nil {
 			return nil, fmt.Errorf("%s for %s: %w", p.ImportPath, system, err)
 		}
 	}

@@ -111,7 +111,8 @@ func (s *surface) definition(o *types.TypeName) {
 		s.add(kind + "struct")
 	case *types.Interface:
 		// Whoever implements an interface depends on its having no further methods.
-		if names := spellEach(u.Methods(), (*types.Func).Name); isSealed(u) {
+		names := spellEach(u.Methods(), (*types.Func).Name)
+		if isSealed(u) {
 			s.add(kind + "interface")
 		} else {
 			s.addImplying(kind+"interface{"+strings.Join(append(s.restrictions(u), names...), "; ")+"}", kind+"interface")
@@ -133,7 +134,8 @@ func (s *surface) definition(o *types.TypeName) {
 // implementations lists the sealed interfaces that t satisfies, which its exported methods do not show.
 func (s *surface) implementations(t *types.Named) {
 	for _, o := range s.sealed {
-		if i := o.Type().Underlying().(*types.Interface); o != t.Obj() && t.TypeParams().Len() == 0 {
+		i := o.Type().Underlying().(*types.Interface)
+		if o != t.Obj() && t.TypeParams().Len() == 0 {
 			s.addByReceiver("implements "+s.name(o), types.Implements(t, i), types.Implements(types.NewPointer(t), i))
 		}
 	}
@@ -169,7 +171,8 @@ func (s *surface) fields(name string, t *types.Named) {
 			continue // ambiguous, or hidden by a method
 		}
 		s.subject = name + "." + field
-		if what := "field " + s.spell(o.Type()); len(path) == 1 {
+		what := "field " + s.spell(o.Type())
+		if len(path) == 1 {
 			s.addImplying(what, "promoted "+what)
 		} else {
 			s.add("promoted " + what)

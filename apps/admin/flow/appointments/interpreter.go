@@ -24,7 +24,8 @@ func (pb *pageBuilder) addSigning(l displaced.List) {
 	move := pb.Button("move", phrase.T("displaced.do_move"), func() {
 		*pb.Model = pb.withList(inDiary)
 		s := pb.session(pb.w)
-		if pb.add(pb.diary.Open(s, b.ID)); pb.diary.Card.Booking() == b.ID {
+		pb.add(pb.diary.Open(s, b.ID))
+		if pb.diary.Card.Booking() == b.ID {
 			pb.beginMove(s)
 		}
 	})

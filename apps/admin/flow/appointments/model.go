@@ -126,7 +126,8 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 
 func (m *Model) open(item string, w section.Window) []Intent {
 	m.people = m.people.WithoutContacts()
-	switch *m = m.withoutNotice(); {
+	*m = m.withoutNotice()
+	switch {
 	case item == Signing, item == Flooded:
 		*m = m.withList(item)
 	case item == ToRing:
@@ -148,7 +149,8 @@ func (m Model) onInput(msg any, w section.Window) (Model, []Intent) {
 	m.inputs++
 	pb := m.buildPage(w)
 	m.inSearch = builder.ControlID(msg) == diary.SearchID
-	if m = m.withoutNotice(); m.list == inDiary {
+	m = m.withoutNotice()
+	if m.list == inDiary {
 		pb.intents = m.diary.Update(m.session(w), msg)
 	}
 	pb.Dispatch(msg)

@@ -47,7 +47,8 @@ type complaint struct {
 func (c *complaint) forget() { *c = complaint{isShown: c.isShown, ticket: c.ticket} }
 
 func (c *complaint) show(a access) {
-	if c.answer, c.filter = &a.explained.Answer, a.filter; c.answer.Account != nil {
+	c.answer, c.filter = &a.explained.Answer, a.filter
+	if c.answer.Account != nil {
 		c.lang = c.answer.Account.Lang
 	}
 }
@@ -76,7 +77,8 @@ func OfTicket(item string) bool {
 
 func (m *Model) onOpen(item string, w section.Window) {
 	if number, is := strings.CutPrefix(item, complaintItem); is {
-		if m.complaint.isShown = true; number != "" {
+		m.complaint.isShown = true
+		if number != "" {
 			m.complaint.ticket, m.hasTypedDays = number, false
 		}
 	}
@@ -123,7 +125,8 @@ func (m *Model) explain(nth int, w section.Window) {
 	c := &m.complaint
 	c.forget()
 	q, dated := m.question(nth)
-	if m.fault = ""; !dated {
+	m.fault = ""
+	if !dated {
 		m.fault = fromID
 	} else if w.Forbids(trace.RecordAuditView{}) == nil {
 		m.searchCount++
@@ -138,7 +141,8 @@ func (m *Model) onExplained(e Explained) {
 	if c.awaitedTag == "" || e.Tag != c.awaitedTag {
 		return
 	}
-	if c.awaitedTag = ""; !e.Why.Empty() {
+	c.awaitedTag = ""
+	if !e.Why.Empty() {
 		m.nav.Warn(e.Why)
 		return
 	}
@@ -223,7 +227,8 @@ func (pb *pageBuilder) account(a account.Account) {
 	pb.Heading(statement.Lead)
 	pb.Add(page.Block{Kind: page.Body, Text: statement.Body})
 	for i, part := range statement.Parts {
-		if pb.UseColumn(&pb.Page.Left); i == len(statement.Parts)-1 {
+		pb.UseColumn(&pb.Page.Left)
+		if i == len(statement.Parts)-1 {
 			pb.UseRightColumn()
 		}
 		pb.Heading(part.Title)

@@ -64,7 +64,8 @@ func (m Model) datedSubject(item datedItem) subject {
 func (m Model) firstDeed(entries []queue.Traced) (d deed, n int) {
 	e := entries[0]
 	item, isDated := datedItemAt(planPath(e))
-	if d, n = m.deedOf(e), 1; !isDated {
+	d, n = m.deedOf(e), 1
+	if !isDated {
 		return d, n
 	}
 	var absence plan.Absence
@@ -76,7 +77,8 @@ func (m Model) firstDeed(entries []queue.Traced) (d deed, n int) {
 		if !item.goesOnWith(next) || m.deedOf(entries[n]).outcome != d.outcome {
 			break
 		}
-		if item.last = next.last; next.field != item.field {
+		item.last = next.last
+		if next.field != item.field {
 			d.field = ""
 		}
 	}

@@ -139,7 +139,8 @@ func (m Model) headline(done []queue.Traced) (what phrase.Text, about string) {
 	var deeds []deed
 	for rest := done; len(rest) > 0; {
 		d, n := m.firstDeed(rest)
-		if rest = rest[n:]; !slices.Contains(deeds, d) {
+		rest = rest[n:]
+		if !slices.Contains(deeds, d) {
 			deeds = append(deeds, d)
 		}
 	}
@@ -152,7 +153,8 @@ func (m Model) headline(done []queue.Traced) (what phrase.Text, about string) {
 	}
 	subjects := make([]subject, len(deeds))
 	for i, d := range deeds {
-		if subjects[i] = d.subject; d.outcome != shared {
+		subjects[i] = d.subject
+		if d.outcome != shared {
 			subjects[i].thing += " (" + d.outcome + ")"
 		}
 	}

@@ -102,7 +102,8 @@ func New(zone *time.Location) Model {
 
 // Update applies a message.
 func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
-	if m.now = w.Now; m.lang != w.Lang {
+	m.now = w.Now
+	if m.lang != w.Lang {
 		m.lang = w.Lang
 		m.describeActs()
 	}
@@ -111,7 +112,8 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	}
 	switch msg := msg.(type) {
 	case feed.News:
-		if m.zone = msg.In(m.zone); msg.State != nil {
+		m.zone = msg.In(m.zone)
+		if msg.State != nil {
 			p := msg.State.Queue.Plan
 			m.plan, m.level = &p, msg.State.Machines.Level
 			m.machines, m.kiosks = slices.Clone(msg.State.Machines.Machines), msg.State.Machines.KioskNames()
@@ -224,7 +226,8 @@ func (m Model) typedTicket() string {
 
 func (m *Model) search(w section.Window) {
 	f, fault := m.typedFilter()
-	if m.fault = fault; fault == "" && w.Forbids(trace.RecordAuditView{}) == nil {
+	m.fault = fault
+	if fault == "" && w.Forbids(trace.RecordAuditView{}) == nil {
 		m.requestSearch(f, nil)
 	}
 }
@@ -268,7 +271,8 @@ func (m *Model) onFound(f Found) {
 	if !m.isSearching() || f.Tag != m.lastSearch.found.Tag {
 		return
 	}
-	if m.lastSearch.found.Tag = ""; !f.Why.Empty() {
+	m.lastSearch.found.Tag = ""
+	if !f.Why.Empty() {
 		m.nav.Warn(f.Why)
 		return
 	}

@@ -54,7 +54,8 @@ func (m Model) nameOf(list, id string) string {
 }
 
 func (m Model) currentName(list, id string) (string, bool) {
-	switch p := m.plan; list {
+	p := m.plan
+	switch list {
 	case "services":
 		v, ok := p.Service(plan.ServiceID(id))
 		return v.Name.In(m.lang), ok

@@ -36,7 +36,8 @@ func (m *Model) buildPage(w section.Window) *pageBuilder {
 	m.now = w.Now
 	pb := &pageBuilder{Model: m, Page: page.Page{Name: "trace", Title: phrase.T("frame.history"), Line: m.nav.Line(), Share: 0.68}}
 	pb.Builder = builder.New(&pb.Page)
-	if pb.tabs(w); m.complaint.isShown {
+	pb.tabs(w)
+	if m.complaint.isShown {
 		pb.complaintPage(w)
 		return pb
 	}
@@ -54,7 +55,8 @@ func (m *Model) buildPage(w section.Window) *pageBuilder {
 	pb.entries(shown)
 	pb.saveButton(w.Folder)
 	pb.HeaderButton(button, page.ForwardKey)
-	if pb.UseRightColumn(); len(shown) > 0 {
+	pb.UseRightColumn()
+	if len(shown) > 0 {
 		pb.details(m.acts[m.selected(shown)])
 	}
 	pb.SmallPrint(phrase.T("trace.recorded"))
@@ -93,7 +95,8 @@ func (pb *pageBuilder) wordsField() {
 	pb.Field(wordsID, phrase.T("trace.field_words"), pb.words, builder.Setter(&pb.words)).Half = true
 	find := pb.Button("find", phrase.T("trace.field_words"), func() { pb.findCount++ })
 	pb.Page.Keys = append(pb.Page.Keys, builder.WithKey(find, "Ctrl+F"))
-	if pb.Page.Focus = wordsID; pb.findCount > 0 {
+	pb.Page.Focus = wordsID
+	if pb.findCount > 0 {
 		pb.Page.Name += "-" + itoa(pb.findCount) // a new name resets the focus
 	}
 }

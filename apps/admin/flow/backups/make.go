@@ -23,7 +23,8 @@ func (m *Model) onMade(r Made) {
 	if r.Moves && r.Why == "" {
 		m.acceptFolder(r.Machine, r.Folder)
 	}
-	switch name := m.findComputer(r.Machine).name; {
+	name := m.findComputer(r.Machine).name
+	switch {
 	case r.Why != "":
 		m.nav.Warn(phrase.T(r.Why))
 	case r.Problem != "":

@@ -52,7 +52,8 @@ func cancelledAt(a signage.Announcement) queue.Moment {
 	if i.Before == nil || !i.DiffersOnlyInMarks(*i.Before) {
 		return 0
 	}
-	if a.Item.Version = *i.Before; a.IsCancelled() {
+	a.Item.Version = *i.Before
+	if a.IsCancelled() {
 		return 0
 	}
 	return i.Changed

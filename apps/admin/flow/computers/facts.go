@@ -70,7 +70,8 @@ func (f fleet) healthFacts(one machines.Machine) (rows []page.Row) {
 // measured returns a machine's condition, with its program's disk and clock unless a member has told them.
 func (f fleet) measured(one machines.Machine) Condition {
 	c, _ := f.condition(one.ID)
-	if s, _ := f.programs.mainReport(one); !c.Reachable {
+	s, _ := f.programs.mainReport(one)
+	if !c.Reachable {
 		c.DiskFree, c.ClockOff = s.DiskFree, s.ClockOff
 		c.DiskWarning = s.DiskFree > 0 && s.DiskFree < DiskWarning
 	}

@@ -52,7 +52,8 @@ func (pb *pageBuilder) markPage() {
 		lead, weight, after = phrase.T("computers.mark_lead_needed"), page.Alarm, phrase.T("computers.mark_leaves_none")
 	}
 	pb.Heading(lead)
-	if note := pb.Add(page.Block{Kind: page.Note, ID: "after", Weight: weight, Text: after}); weight == page.Info {
+	note := pb.Add(page.Block{Kind: page.Note, ID: "after", Weight: weight, Text: after})
+	if weight == page.Info {
 		note.Glyph = "check"
 	}
 	if weight != page.Alarm && pb.isIndispensable(one) {

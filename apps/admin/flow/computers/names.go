@@ -20,7 +20,8 @@ func (f fleet) isNameTaken(name string, except machines.ID) bool {
 
 // nameFault says why a machine cannot have a name. The rules refuse equal names only in an upgraded office.
 func (f fleet) nameFault(name string, of machines.ID) phrase.Text {
-	switch name = strings.TrimSpace(name); {
+	name = strings.TrimSpace(name)
+	switch {
 	case name == "":
 		return phrase.T("admin.line_no_name")
 	case len(name) > machines.MaxName:

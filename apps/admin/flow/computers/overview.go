@@ -51,7 +51,8 @@ func (pb *pageBuilder) overviewPage() {
 
 // headerAndFoot adds the button beside the title, and the line below the table.
 func (pb *pageBuilder) headerAndFoot() {
-	if rescue := pb.rescueLink(); pb.isCutOff() && pb.isStoppedByDamage() && pb.otherMemberNames() != nil { // waiting does not help, and nothing can be added
+	rescue := pb.rescueLink()
+	if pb.isCutOff() && pb.isStoppedByDamage() && pb.otherMemberNames() != nil { // waiting does not help, and nothing can be added
 		rescue[0].Primary = true
 		pb.HeaderButton(rescue[0], "")
 	} else {

@@ -90,7 +90,8 @@ func (f fleet) replacedDataConcern() []section.Concern {
 	} else if _, n := f.lostEntries(); n > 0 {
 		r := remedy("restore.do_return_calendar", returnCalendarID)
 		r.Needs = officeEntry
-		if c = section.NewConcern(c.Cause, section.Risk, text, r); f.w.Forbids(r.Needs) == nil {
+		c = section.NewConcern(c.Cause, section.Risk, text, r)
+		if f.w.Forbids(r.Needs) == nil {
 			c.Notice = machines.Notice{Kind: machines.DataReplaced, At: newest.Until + 1} // not the plain one, which may have been read
 		}
 		details = append([]phrase.Text{phrase.Plural("restore.entries", n), phrase.T("restore.entries_now")}, details...)

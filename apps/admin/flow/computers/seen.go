@@ -13,7 +13,8 @@ import (
 
 // isAbsent reports whether nothing runs on a machine, as far as the members that answer can tell.
 func (f fleet) isAbsent(one machines.Machine) bool {
-	if c, known := f.condition(one.ID); one.Keeps {
+	c, known := f.condition(one.ID)
+	if one.Keeps {
 		return known && !c.Reachable
 	}
 	heard := f.contact.Current && len(f.programs.running) > 0 && f.office.level >= office.RollOutLevel // older programs do not report

@@ -116,7 +116,8 @@ func (f fleet) upgradeAdvice(g upgradeGroups) page.Block {
 	b := page.Block{Kind: page.Note, ID: "advice", Glyph: "arrow-right"}
 	number := version.Short(f.newestVersion())
 	names := strings.Join(builder.Map(g.careful, machines.Machine.Title), "; ") // a name may have a comma
-	switch away, _ := f.unreadyVoter(); {
+	away, _ := f.unreadyVoter()
+	switch {
 	case g.isFinished():
 		b.Glyph, b.Text = "info", phrase.T("admin.upgrade_done", "Version", number)
 	case g.isInstalled():

@@ -54,7 +54,8 @@ func (a *arrival) undo(w *Work) {
 	w.setPictures(old.Media)
 	w.NewFile, w.Posters, c.Cropped = a.before.NewFile, a.before.Posters, old.Cropped
 	if a.title != "" {
-		if c.Untitled = old.Untitled; c.MainTitle() == a.title {
+		c.Untitled = old.Untitled
+		if c.MainTitle() == a.title {
 			*c.Title.At(c.Main()) = ""
 		}
 	}

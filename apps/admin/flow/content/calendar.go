@@ -187,7 +187,8 @@ func (pb *schedulePages) whyPage() {
 	screens := pb.office.ownScreens()
 	pb.dropDown("screen", pb.preview.screenOptions(screens))
 	at, ok := pb.momentField()
-	if pb.UseRightColumn(); !ok {
+	pb.UseRightColumn()
+	if !ok {
 		pb.SmallPrint(phrase.T("editor.why_unread"))
 		return
 	}
@@ -213,7 +214,8 @@ func (pb *schedulePages) momentField() (at queue.Moment, ok bool) {
 		pb.schedule.momentText = pb.office.withTimeOf(pb.schedule.momentText, text)
 	})
 	field.Today, field.Empty = pb.office.dateOf(pb.office.now).String(), phrase.T("editor.blank.moment")
-	if at, ok = pb.office.readMoment(pb.schedule.momentText, dayStart); !ok {
+	at, ok = pb.office.readMoment(pb.schedule.momentText, dayStart)
+	if !ok {
 		field.Fault = phrase.T("editor.fault.date")
 	}
 	return at, ok

@@ -31,7 +31,8 @@ func (ed *editor) setClosureTitle(c *signage.Content) {
 
 func (ed *editor) setCloses(on bool) {
 	p := &ed.work.Post
-	if p.Content.Closes = on; on && ed.office.typedPeriod(p.Content) == "" {
+	p.Content.Closes = on
+	if on && ed.office.typedPeriod(p.Content) == "" {
 		delete(ed.work.Typed, "at")
 		ed.setEvent(signage.Content{At: ed.office.momentOn(ed.office.dateOf(ed.office.now), 0)})
 	}

@@ -166,7 +166,8 @@ func readContact(line string) (c signage.Contact, fault phrase.Text) {
 	hasPhone := slices.ContainsFunc(parts, phonePart.MatchString)
 	for i, part := range parts {
 		to := &c.Role
-		switch phone, room := phonePart.FindStringSubmatch(part), roomPart.FindStringSubmatch(part); {
+		phone, room := phonePart.FindStringSubmatch(part), roomPart.FindStringSubmatch(part)
+		switch {
 		case part == "", i == 0 && len(parts) > 1 && ordinal.MatchString(part):
 			continue
 		case strings.Contains(part, "@"):
@@ -180,7 +181,8 @@ func readContact(line string) (c signage.Contact, fault phrase.Text) {
 		case room != nil && (room[1] != "" || hasPhone):
 			to, part = &c.Room, room[1]+room[2] // a bare number may also be an extension, so only beside a telephone
 		}
-		if fault = setText(to, strings.TrimPrefix(*to+", "+part, ", "), signage.MaxCell); !fault.Empty() {
+		fault = setText(to, strings.TrimPrefix(*to+", "+part, ", "), signage.MaxCell)
+		if !fault.Empty() {
 			break
 		}
 	}

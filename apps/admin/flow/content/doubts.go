@@ -88,15 +88,18 @@ func (pb *itemPages) doubtNote(item signage.Item) {
 
 func (pb *itemPages) doubtAnswers(item signage.Item) (all []screen.Item) {
 	p, d := *item.Live, pb.monitor.upkeep.doubts[item.ID]
-	if p.Audience = item.Post().Audience; !samePost(&p, item.Post()) || item.Phase != signage.Published && item.Phase != signage.Submitted {
+	p.Audience = item.Post().Audience
+	if !samePost(&p, item.Post()) || item.Phase != signage.Published && item.Phase != signage.Submitted {
 		return nil // an answer would replace somebody's correction
 	}
 	if d == openOutage {
 		return pb.resend("still_holds", item, p)
 	}
-	if endless := p; !p.HidesOthers() {
+	endless := p
+	if !p.HidesOthers() {
 		endless.Schedule.Until, endless.ForEver = 0, pb.office.level >= signage.UpkeepLevel
-		if all = pb.resend("keep_for_ever", item, endless); all != nil && pb.office.hasPastDate(&p) {
+		all = pb.resend("keep_for_ever", item, endless)
+		if all != nil && pb.office.hasPastDate(&p) {
 			all[0].Label = phrase.T("editor.do.show_again")
 		}
 	}

@@ -65,7 +65,8 @@ func (ds *draftStore) forget(who plan.PersonID, id signage.ItemID) {
 func (ds *draftStore) setDrafts(who plan.PersonID, works []Work) {
 	all := Drafts{}
 	maps.Copy(all, ds.drafts)
-	if all[who] = works; len(works) == 0 {
+	all[who] = works
+	if len(works) == 0 {
 		delete(all, who)
 	}
 	ds.drafts, ds.needsKeeping = all, true

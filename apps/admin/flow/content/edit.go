@@ -112,7 +112,8 @@ func (pv *previewer) showPart(p part) {
 func (pb *editorPages) titleField(id string, shown signage.Variant) {
 	pb.Page.Focus = id
 	b := pb.WithOptions(pb.fields.text(id, pb.editor.work.Post.Content.Title.At(shown), signage.MaxTitle), builder.OneOf(shown, func(v signage.Variant) {
-		if pb.route.focusCount++; v == pb.editor.mainVariant() {
+		pb.route.focusCount++
+		if v == pb.editor.mainVariant() {
 			pb.preview.showPart(contentPart)
 			return
 		}
@@ -129,7 +130,8 @@ func (pb *editorPages) titleField(id string, shown signage.Variant) {
 func (pb *editorPages) editButtons() {
 	_, unsaved := pb.unsaved.unsavedWork(pb.editor.work.Item)
 	pb.Escape(func() {
-		if pb.editor.goHome(); unsaved {
+		pb.editor.goHome()
+		if unsaved {
 			pb.route.nav.Inform(phrase.T("editor.line_kept"))
 		}
 	})

@@ -30,7 +30,8 @@ type editorState struct {
 
 // goHome returns to the list, at what was in the editor.
 func (ed *editor) goHome() {
-	if _, unsaved := ed.unsaved.unsavedWork(ed.work.Item); ed.work.Item != "" {
+	_, unsaved := ed.unsaved.unsavedWork(ed.work.Item)
+	if ed.work.Item != "" {
 		ed.list.choose(ed.work.Item, unsaved)
 	}
 	ed.route.open(homePlace)

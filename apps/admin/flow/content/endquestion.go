@@ -55,7 +55,8 @@ func (pb *editorPages) endPage() {
 
 // leaveDate leads Enter from the date to the main button. The next control would replace that date with "today".
 func (pb *editorPages) leaveDate() {
-	if pb.route.editedField = ""; pb.editor.work.awaitsEnd() {
+	pb.route.editedField = ""
+	if pb.editor.work.awaitsEnd() {
 		pb.saver.askForEnd()
 		return
 	}

@@ -55,7 +55,8 @@ func (pb *workFields) field(id, value string, set func(text string) (fault phras
 		if id == "title" && b.Value == "" {
 			pb.importer.askForLines(t.Text)
 		}
-		switch t.Text = plaintext.Unstyled(t.Text); {
+		t.Text = plaintext.Unstyled(t.Text)
+		switch {
 		case id == contactLines:
 			t.Text = withoutTabs(t.Text)
 		case id == "text":

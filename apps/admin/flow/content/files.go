@@ -89,7 +89,8 @@ var fileRequestByKind = map[signage.Kind]fileRequest{
 func (pb *fileControls) fileButtons() []screen.Item {
 	c := &pb.editor.work.Post.Content
 	what, takes := fileRequestByKind[c.Kind]
-	if what.several = combines(c.Kind, pb.office.level); what.several {
+	what.several = combines(c.Kind, pb.office.level)
+	if what.several {
 		what.kinds = []signage.Kind{signage.Picture, signage.Document}
 	} else if !takes || c.Kind == signage.Outage {
 		return nil

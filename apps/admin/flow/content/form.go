@@ -65,7 +65,8 @@ func (pb *editorPages) commonForm() {
 			pb.fields.endFields()
 		case g == linkFields:
 			pb.fields.link("link", &c.Link).Half = isOutage && hasPlace || pb.editor.offersClosure()
-			if pb.closureCheck(); pb.editor.offersClosure() {
+			pb.closureCheck()
+			if pb.editor.offersClosure() {
 				pb.Page.Left[len(pb.Page.Left)-1].Half = true
 			}
 		case g == pictureFields:

@@ -57,7 +57,8 @@ func (ed *editor) setImportance(to importance) {
 	}
 	p.Class, p.Priority, p.Often = signage.Ordinary, 0, to == often
 	if to == alone {
-		if p.Class = signage.Campaign; p.Schedule.Until == 0 {
+		p.Class = signage.Campaign
+		if p.Schedule.Until == 0 {
 			ed.chooseEnd(0, false)
 		}
 	}

@@ -63,7 +63,8 @@ func (pb *fileControls) libraryPage() {
 	})
 	pb.Rows(page.Block{Kind: page.Thumbs, ID: "uploads", Rows: rows, Empty: phrase.T("editor.no_uploads")}, func(i int) {
 		one := all[i]
-		if pb.route.back(); !pb.editor.work.Post.Content.Kind.HasPages() { // only those always have a field for it
+		pb.route.back()
+		if !pb.editor.work.Post.Content.Kind.HasPages() { // only those always have a field for it
 			one.Caption = signage.Words{}
 		}
 		if pb.importer.takeFile(File{Kind: signage.Picture, Title: one.item.Post().Content.MainTitle(), Media: []signage.Media{one.Media}}) > 0 {

@@ -98,7 +98,8 @@ func (pb *listPages) listPage() {
 	table.Filter, table.Empty = true, phrase.T("editor.empty")
 	table.Columns[2].Extra = true
 	pb.PressOnOpen("items", "edit")
-	if pb.UseRightColumn(); found {
+	pb.UseRightColumn()
+	if found {
 		pb.Page.Menu = pb.items.details(chosen)
 		table.Items = slices.Concat(pb.Page.Buttons, pb.Page.Menu)
 	} else if len(pb.office.writableUnits()) > 0 {
@@ -150,7 +151,8 @@ func (pb *listPages) row(c listItem, on bool) page.Row {
 
 func (pb *listPages) listButtons() {
 	if do := pb.saver.undoLast(); do != nil {
-		if undo, line := pb.button("undo", do), pb.route.nav.Line(); reflect.DeepEqual(line.Text, pb.list.undo.notice) {
+		undo, line := pb.button("undo", do), pb.route.nav.Line()
+		if reflect.DeepEqual(line.Text, pb.list.undo.notice) {
 			pb.Page.Line = page.Line{Text: line.Text, Action: undo}
 		} else if pb.list.undo.discarded != nil { // a saved item has its own entry
 			undo.Label = phrase.T("editor.do.restore")

@@ -118,7 +118,8 @@ func (b listBox) setTable(text string, before listState) phrase.Text {
 	if !fault.Empty() {
 		return fault
 	}
-	if b.work.Spare = nil; len(read.Header) == 0 {
+	b.work.Spare = nil
+	if len(read.Header) == 0 {
 		c.Data.Table, c.Highlight = signage.Grid{}, ""
 		return fault
 	}
@@ -136,7 +137,8 @@ func (b listBox) setTable(text string, before listState) phrase.Text {
 	g, _ = meaning.Again(old, g) // finds the column that names the rows
 	row := following(rows, meaning.RowNames(old), meaning.RowNames(g))
 	g.Reading.Totals, g.Reading.Parts, c.Highlight = builder.Map(g.Reading.Totals, row), builder.Map(g.Reading.Parts, row), row(before.Highlight)
-	if g, _ = meaning.Again(old, g); b.level < signage.ContentLevel {
+	g, _ = meaning.Again(old, g)
+	if b.level < signage.ContentLevel {
 		g = meaning.Early(g)
 	}
 	c.Data.Table = g
@@ -183,7 +185,8 @@ func (b listBox) closeOldRow() {
 	var unread []string
 	for _, id := range slices.Sorted(maps.Keys(w.Typed)) {
 		if t := w.Typed[id]; t.List == w.List {
-			if delete(w.Typed, id); !t.Fault.Empty() {
+			delete(w.Typed, id)
+			if !t.Fault.Empty() {
 				unread = append(unread, t.Text)
 			}
 		}

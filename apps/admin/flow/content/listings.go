@@ -120,7 +120,8 @@ func (pb *rowPages) linesField() {
 			return
 		}
 		box.set(t.Text)
-		if pb.route.editedField = id; strings.Count(t.Text, "\n") > strings.Count(text, "\n") { // a line was finished or pasted
+		pb.route.editedField = id
+		if strings.Count(t.Text, "\n") > strings.Count(text, "\n") { // a line was finished or pasted
 			pb.route.editedField = ""
 		}
 		pb.editor.markChanged()
@@ -264,7 +265,8 @@ func (pb *rowPages) placeMark(p page.Pointed) {
 	}
 	m := &(*marks)[pb.editor.work.Row]
 	m.X, m.Y = p.Point.X, p.Point.Y
-	if pb.editor.markChanged(); m.Label.Own(pb.editor.mainVariant()) == "" {
+	pb.editor.markChanged()
+	if m.Label.Own(pb.editor.mainVariant()) == "" {
 		pb.route.markStage = markPlaced
 	}
 }

@@ -78,7 +78,8 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 		ps.office.onNews(msg)
 	case feed.Tick:
 		ps.office.now, ps.office.announced.Now = msg.Now, msg.Now
-		if ps.editor.dropErased(); ps.office.now.Since(ps.unsaved.keptAt) >= keepPeriod {
+		ps.editor.dropErased()
+		if ps.office.now.Since(ps.unsaved.keptAt) >= keepPeriod {
 			ps.unsaved.keep()
 		}
 		ps.stock.checkFiles()

@@ -129,7 +129,8 @@ func (pb *itemPages) noScreenNote(item signage.Item) {
 			}))
 		}
 	}
-	if text := phrase.T("editor.only_queue"); len(ways) > 0 {
+	text := phrase.T("editor.only_queue")
+	if len(ways) > 0 {
 		pb.Caution(text, ways...)
 	} else if len(reached) > 0 {
 		pb.Caution(pb.office.sentences(text, phrase.T("editor.ask_technician")))
@@ -185,7 +186,8 @@ func (mo *monitor) status(c listItem) page.Cell {
 	if name == string(awaitingGroup) && mo.office.onlyPicturesWait(c.Item) && len(mo.office.picturesAwaitingUser(c.Item)) == 0 {
 		text = phrase.T("approval.words_status")
 	}
-	if cancelled := phrase.T("calloff.status"); c.IsCancelled(c.Live) && !mo.isOver(c.Item) {
+	cancelled := phrase.T("calloff.status")
+	if c.IsCancelled(c.Live) && !mo.isOver(c.Item) {
 		if c.Phase == signage.Published && tone == page.Plain {
 			text, tone = cancelled, page.Strong
 		} else { // the other status still needs somebody

@@ -128,7 +128,8 @@ func (ps *parts) refresh() {
 	}
 	ps.monitor.findUpkeep()
 	ps.schedule.dropStaleTurns()
-	if ps.preview.forgetErased(); ps.office.win.Entry != section.Content {
+	ps.preview.forgetErased()
+	if ps.office.win.Entry != section.Content {
 		return
 	}
 	switch ps.route.at() {

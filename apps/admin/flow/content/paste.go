@@ -35,7 +35,8 @@ func (pb *fileControls) pasteButton() screen.Item {
 // refusalOf says why a text is too long for the place that it would go to, or is empty.
 func (im *importer) refusalOf(p Pasted) phrase.Text {
 	edit := textlimit.Edit{Added: cmp.Or(p.Cells, p.Text), IsBox: true}
-	switch work, box := &im.editor.work, im.editor.listBox(); {
+	work, box := &im.editor.work, im.editor.listBox()
+	switch {
 	case p.Cells != "" && work.Post.Content.Kind == signage.Contacts:
 		edit.Text = cmp.Or(work.Typed[contactLines].Text, contactsText(work.Post.Content.Data.Contacts))
 	case box.takes(p):

@@ -18,7 +18,8 @@ func isPictorial(k signage.Kind) bool {
 // If the file gave no name, the cursor stays in the name, which is required.
 func (ed *editor) hideFileTitle() {
 	if c := &ed.work.Post.Content; (isPictorial(c.Kind) || c.Kind == signage.Notice) && ed.office.level >= signage.ContentLevel {
-		if c.Untitled = true; c.MainTitle() != "" && c.Kind != signage.Map && c.Kind != signage.Gallery {
+		c.Untitled = true
+		if c.MainTitle() != "" && c.Kind != signage.Map && c.Kind != signage.Gallery {
 			ed.route.focus = "until"
 		}
 	}
@@ -46,7 +47,8 @@ func (pb *workFields) description(m *signage.Media) {
 		return
 	}
 	b := pb.paragraph("alt", pb.editor.mainText(&m.Description))
-	if b.Hint = phrase.T("editor.description_hint"); pb.editor.work.Post.Content.Kind == signage.Film {
+	b.Hint = phrase.T("editor.description_hint")
+	if pb.editor.work.Post.Content.Kind == signage.Film {
 		b.Text, b.Hint = phrase.T("editor.film_description"), phrase.T("editor.film_description_hint")
 	}
 }

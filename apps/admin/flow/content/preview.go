@@ -171,7 +171,8 @@ func (pv *previewer) redraw(item signage.Item) {
 
 func (pv *previewer) requestDraw(id signage.ItemID, want Draw) {
 	p := pv.preview
-	if want.Tag = p.requested.Tag; reflect.DeepEqual(want, p.requested) {
+	want.Tag = p.requested.Tag
+	if reflect.DeepEqual(want, p.requested) {
 		return
 	}
 	want.Tag++
@@ -204,7 +205,8 @@ func (pv *previewer) drawRequest(item signage.Item) Draw {
 	all, shown := pv.slides(item)
 	d := Draw{Days: pv.office.days, Zone: pv.office.zone, Now: pv.office.previewTime(item)}
 	for i, v := range pv.shapes(item) {
-		if slide := counterpart(all[shown], pv.office.slidesOn(item, v)); i == 0 {
+		slide := counterpart(all[shown], pv.office.slidesOn(item, v))
+		if i == 0 {
 			d.Screen, d.Slide = v, &slide
 		} else {
 			d.Others = append(d.Others, Hanging{v, []signage.Slide{slide}})

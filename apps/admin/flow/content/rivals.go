@@ -44,7 +44,8 @@ func (mo *monitor) findRivals(item signage.Item) {
 	for _, v := range distinctScreens(mo.office.screensOf(post.Audience), others.Items) {
 		q := mo.office.queryOn(v, max(mo.office.now, post.Schedule.From))
 		for _, on := range only.Timeline(q, q.At.Add(rivalsDuration)) {
-			if q.At = on.From; len(on.Items) > 0 {
+			q.At = on.From
+			if len(on.Items) > 0 {
 				mo.rivals.compare(item.ID, both.Timeline(q, on.Until), others.Timeline(q, on.Until))
 			}
 		}

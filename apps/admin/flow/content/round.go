@@ -82,7 +82,8 @@ func (r *round) turnOf(id signage.ItemID) int {
 // withoutRepeats returns one whole turn for each item.
 func (r *round) withoutRepeats() (once signage.Round) {
 	for _, t := range r.turns {
-		switch last := len(once) - 1; {
+		last := len(once) - 1
+		switch {
 		case t.Again:
 		case t.Continues:
 			once[last].Slides = slices.Concat(once[last].Slides, t.Slides)
@@ -95,14 +96,16 @@ func (r *round) withoutRepeats() (once signage.Round) {
 
 func (sc *scheduler) showTurn(turn int) {
 	r := &sc.round
-	if r.turn, r.slide = turn, 0; turn < len(r.turns) {
+	r.turn, r.slide = turn, 0
+	if turn < len(r.turns) {
 		sc.list.choose(r.turns[turn].Item, false)
 	}
 }
 
 func (sc *scheduler) nextSlide() {
 	r := &sc.round
-	if r.slide++; r.slide == len(r.turns[r.turn].Slides) {
+	r.slide++
+	if r.slide == len(r.turns[r.turn].Slides) {
 		sc.showTurn((r.turn + 1) % len(r.turns))
 	}
 	if r.playingSince != 0 {
@@ -208,7 +211,8 @@ func (pb *schedulePages) turnStrip(movable bool) {
 		r.playingSince = 0
 		pb.schedule.showTurn(r.turnOf(once[i].Item))
 	})
-	if b.Text = phrase.T("editor.round_length", "Length", phrase.Stopwatch(r.turns.Length())); movable {
+	b.Text = phrase.T("editor.round_length", "Length", phrase.Stopwatch(r.turns.Length()))
+	if movable {
 		b.Hint = phrase.T("editor.round_hint")
 		builder.On(pb.Builder, b.ID, func(to page.Moved) { pb.schedule.moveTurn(signage.ItemID(to.Row), to.To) })
 	}

@@ -105,7 +105,8 @@ func (pb *rowPages) rowPage() {
 	pb.Page.Bar = phrase.T("editor.row_of", "Row", strconv.Itoa(i+1), "Rows", strconv.Itoa(l.count))
 	l.form(i)
 	pb.Actions("order", pb.moves(l, i)...)
-	if pb.UseRightColumn(); len(pb.Page.Right) == 0 {
+	pb.UseRightColumn()
+	if len(pb.Page.Right) == 0 {
 		pb.pane.previewColumn(pb.editor.work.item())
 	}
 	pb.Escape(func() { pb.editor.finishRow(l) })

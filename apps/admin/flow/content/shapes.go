@@ -56,7 +56,8 @@ func counterpart(to signage.Slide, among []signage.Slide) signage.Slide {
 // orBlank keeps the room of a screen's picture until it is drawn.
 func orBlank(drawn image.Image, v signage.Screen) image.Image {
 	const scale = 24
-	if width, height := v.Zone(); drawn == nil {
+	width, height := v.Zone()
+	if drawn == nil {
 		return image.NewAlpha(image.Rect(0, 0, max(1, width/scale), max(1, height/scale)))
 	}
 	return drawn
@@ -115,7 +116,8 @@ func (pb *previewPane) shapePictures(item signage.Item) *page.Block {
 		if i == 0 {
 			row.Image = drawn.Image
 		}
-		if row.Image = orBlank(row.Image, v); len(shapes) > 1 {
+		row.Image = orBlank(row.Image, v)
+		if len(shapes) > 1 {
 			row.Text, row.Warn = phrase.Words(pb.office.screenName(v)), slices.ContainsFunc(drawn.Problems, func(p Problem) bool { return p.Screen == v.ID })
 		}
 		b.Rows = append(b.Rows, row)

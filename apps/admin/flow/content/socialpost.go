@@ -114,7 +114,8 @@ func withScheme(link string) string {
 func withoutTrackers(link string) string {
 	address, _, _ := strings.Cut(link, "#")
 	path, query, _ := strings.Cut(address, "?")
-	if query = strings.Join(slices.DeleteFunc(strings.Split(query, "&"), tracker.MatchString), "&"); query != "" {
+	query = strings.Join(slices.DeleteFunc(strings.Split(query, "&"), tracker.MatchString), "&")
+	if query != "" {
 		path += "?" + query
 	}
 	return path + link[len(address):]

@@ -97,7 +97,8 @@ func (pb *sourcePages) sourceButtons(source signage.Source, hasSource bool) {
 	offer("source_add", label, signage.Origin{Unit: pb.editor.work.Unit}, func() sourceform.Form {
 		return sourceform.New(pb.office.sourceOffice(), pb.editor.work.Post.Content.Kind, signage.SourceID(pb.ids.newID()), pb.editor.work.Unit)
 	})
-	if pb.Actions("source_actions", buttons...); len(buttons) == 0 && !hasSource {
+	pb.Actions("source_actions", buttons...)
+	if len(buttons) == 0 && !hasSource {
 		pb.SmallPrint(phrase.T("feeds.ask_editor"))
 	}
 }

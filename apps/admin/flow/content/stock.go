@@ -49,7 +49,8 @@ func (sk *stock) checkFiles() {
 	}
 	sk.lastCheck, sk.items = key, sk.office.signage.Items
 	check := CheckFiles{Files: slices.Concat(sk.office.signage.Files(), sk.unsaved.drafts.Files())}
-	if sk.isRenewing = writes && sk.office.now.Since(sk.renewedAt) >= renewPeriod; sk.isRenewing {
+	sk.isRenewing = writes && sk.office.now.Since(sk.renewedAt) >= renewPeriod
+	if sk.isRenewing {
 		check.Renew = sk.unsaved.drafts.Files()
 	}
 	if len(check.Files) > 0 {

@@ -38,10 +38,12 @@ func cloneCells(g signage.Grid) signage.Grid {
 func (te *tableEditor) editGrid(change func(*signage.Grid)) {
 	before := te.grid()
 	g := cloneCells(before)
-	if change(&g); len(g.Header) == 0 {
+	change(&g)
+	if len(g.Header) == 0 {
 		g, te.editor.work.Spare = signage.Grid{}, nil
 	}
-	if g, _ = meaning.Again(before, g); !te.supportsTypedTables() {
+	g, _ = meaning.Again(before, g)
+	if !te.supportsTypedTables() {
 		g = meaning.Early(g)
 	}
 	te.editor.work.Post.Content.Data.Table = g
@@ -80,7 +82,8 @@ func (te *tableEditor) setColumns(all []column) {
 		g.Header, g.Rows = nil, make([][]string, len(g.Rows))
 		te.editor.work.Spare = nil
 		for place, c := range all {
-			if c.Place = place; !c.shown {
+			c.Place = place
+			if !c.shown {
 				te.editor.work.Spare = append(te.editor.work.Spare, c.Column)
 				continue
 			}

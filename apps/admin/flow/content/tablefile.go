@@ -30,7 +30,8 @@ func (im *importer) pasteCells(text string) bool {
 		return false
 	}
 	f, before := File{Kind: signage.Table, Book: book}, im.editor.work.Item
-	if im.editor.work = im.editor.work.clone(); !im.route.nav.Contains(editPlace) || !im.editor.work.accepts(f) {
+	im.editor.work = im.editor.work.clone()
+	if !im.route.nav.Contains(editPlace) || !im.editor.work.accepts(f) {
 		im.editor.beginItem(f.Kind)
 	}
 	im.takeFile(f)
@@ -117,7 +118,8 @@ func (te *tableEditor) keepColumns(had signage.Grid) {
 	}
 	room, omitted := te.maxColumns(), []string(nil)
 	for i, c := range all {
-		if all[i].shown = kept[i] && room > 0; all[i].shown {
+		all[i].shown = kept[i] && room > 0
+		if all[i].shown {
 			room--
 		} else if te.office.level >= signage.WideLevel && (kept[i] || slices.Contains(had.Omitted.Columns, c.Name)) {
 			omitted = append(omitted, c.Name)

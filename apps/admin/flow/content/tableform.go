@@ -31,7 +31,8 @@ type tableControls struct {
 func (pb *tableControls) tableForm() {
 	g, shown := pb.tables.grid(), pb.tables.shownGrid()
 	tableform.TopLine(pb.Builder, topLineOf(&pb.editor.work.Post.Content), func(h signage.Heads) {
-		switch r := g.Reading; {
+		r := g.Reading
+		switch {
 		case !pb.editor.work.Typed[tableLines].Fault.Empty(): // writing the lines anew would lose it
 			pb.route.nav.Warn(phrase.T("editor.line_mend"))
 		case pb.editor.work.answerTopLine(h, pb.office.level):
@@ -74,7 +75,8 @@ func (pb *tableControls) tableForm() {
 // tableTexts adds the texts above and below a table. Both come before a file's cells, so that its private remark is seen.
 func (pb *tableControls) tableTexts() {
 	c := &pb.editor.work.Post.Content
-	if text := pb.fields.paragraph("text", pb.editor.mainText(&c.Text)); pb.office.level >= signage.FootnoteLevel {
+	text := pb.fields.paragraph("text", pb.editor.mainText(&c.Text))
+	if pb.office.level >= signage.FootnoteLevel {
 		text.Half = true
 		pb.fields.paragraph("footnote", pb.editor.mainText(&c.Footnote)).Half = true
 	}
@@ -139,7 +141,8 @@ func (pb *tableControls) chartCheck(g signage.Grid) (asked meaning.Question) {
 			saveSource(source.Origin)
 		}
 		var confirm []screen.Item
-		if answers.Reading, answers.Set = source.Reading, nil; saveSource != nil {
+		answers.Reading, answers.Set = source.Reading, nil
+		if saveSource != nil {
 			answers.Set, confirm = save, append(confirm, pb.Button("table_seen", phrase.T("table.form.seen"), func() { save(source.Reading) }))
 		}
 		if source.Reshaped() {
@@ -148,7 +151,8 @@ func (pb *tableControls) chartCheck(g signage.Grid) (asked meaning.Question) {
 		}
 	}
 	chart := meaning.Lay(g, c.Shape)
-	if tableform.Question(pb.Builder, g, chart.Question, answers); chart.Plain() {
+	tableform.Question(pb.Builder, g, chart.Question, answers)
+	if chart.Plain() {
 		return chart.Question
 	}
 	var remarks []phrase.Text
@@ -219,7 +223,8 @@ func (pb *tableControls) tableNotes(g signage.Grid, asked meaning.Question) {
 			missing = append(missing, c.Name)
 		}
 	}
-	if spare := phrase.T(table.NoteSpare, "Names", pb.office.joinFew(missing)); len(g.Omitted.Columns) > 0 || len(missing) > 0 && pb.editor.work.file.replaces {
+	spare := phrase.T(table.NoteSpare, "Names", pb.office.joinFew(missing))
+	if len(g.Omitted.Columns) > 0 || len(missing) > 0 && pb.editor.work.file.replaces {
 		warnings = append(warnings, spare)
 	} else if len(missing) > 0 {
 		others = append(others, spare)

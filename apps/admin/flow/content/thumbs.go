@@ -138,11 +138,13 @@ func (th *thumbnailer) renewThumbs() {
 			want.Tag = t.tags
 			was.sketch, was.drawn = want, 0
 		}
-		if known[name] = was; inSight && was.drawn == 0 {
+		known[name] = was
+		if inSight && was.drawn == 0 {
 			ask.Sketches, awaited = append(ask.Sketches, want), append(awaited, want.Tag)
 		}
 	}
-	if t.known = known; !slices.Equal(awaited, t.awaited) {
+	t.known = known
+	if !slices.Equal(awaited, t.awaited) {
 		t.awaited = awaited
 		th.out.request(ask)
 	}

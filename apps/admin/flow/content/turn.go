@@ -16,7 +16,8 @@ func (pb *fileControls) turnButton(f signage.File) screen.Item {
 func (im *importer) onTurned(f File) {
 	w, found := im.unsaved.unsavedWork(im.currentImport.into)
 	isOpen, old := im.awaitsFile(), im.currentImport.turned
-	if im.currentImport = (importState{}); len(f.Media) == 0 {
+	im.currentImport = (importState{})
+	if len(f.Media) == 0 {
 		im.route.remarks = []File{f}
 		return
 	}

@@ -46,7 +46,8 @@ func (ed *editor) closureEntry() (plan.CalendarEntry, bool) {
 		Sentence: plan.Names{PL: c.Text.PL, EN: c.Text.EN, UK: c.Text.UK}.Marked(ed.office.plan.Language),
 	}
 	if !ed.office.isWholeDays(c) {
-		if e.During = (calendar.Span{From: ed.office.minuteOfDay(c.At), To: calendar.AllDay().To}); ed.office.dateOf(c.Until) == first {
+		e.During = (calendar.Span{From: ed.office.minuteOfDay(c.At), To: calendar.AllDay().To})
+		if ed.office.dateOf(c.Until) == first {
 			e.During.To = ed.office.minuteOfDay(c.Until)
 		}
 	}
@@ -83,7 +84,8 @@ func (ov *officeView) isOpenDuring(u plan.UnitID, e plan.CalendarEntry) bool {
 }
 
 func (sv *saver) onClosureSaved(s job, e plan.CalendarEntry) {
-	if sv.unsaved.forget(s.by, s.item.Item); s.by != sv.office.owner {
+	sv.unsaved.forget(s.by, s.item.Item)
+	if s.by != sv.office.owner {
 		return
 	}
 	if sv.editor.work.Item == s.item.Item {

@@ -79,7 +79,8 @@ func (m *Model) send(c change) {
 }
 
 func (m *Model) onOutcome(o nav.Outcome[change]) {
-	if m.known = (knownKey{}); !o.Done {
+	m.known = (knownKey{})
+	if !o.Done {
 		if o.Refusal != nil && o.Refusal.Code == queue.OldPlan {
 			m.nav.Warn(phrase.T("setup.line_old"))
 		}
@@ -91,7 +92,8 @@ func (m *Model) onOutcome(o nav.Outcome[change]) {
 		m.closeForm()
 	}
 	m.nav.GoHome()
-	if m.undo = (change{}); c.isUndo {
+	m.undo = (change{})
+	if c.isUndo {
 		m.nav.Inform(phrase.T("setup.line_undone"))
 		return
 	}

@@ -47,13 +47,15 @@ func (m *Model) compose() {
 	}
 	m.draft = draft{entry: plan.CalendarEntry{ID: f.id, What: f.what, Who: joined(f.who...), Except: joined(f.except...), When: f.period()}}
 	c := composer{m, f, &m.draft.entry, m.plan}
-	if c.readWhen(); f.what == "" {
+	c.readWhen()
+	if f.what == "" {
 		return
 	}
 	c.require(f.who != nil, whoID, "dates.fault_nobody")
 	c.readHours()
 	c.readDetails()
-	if *c.e = m.plan.Tidied(*c.e); m.draft.faults == nil {
+	*c.e = m.plan.Tidied(*c.e)
+	if m.draft.faults == nil {
 		c.check()
 	}
 	if m.draft.faults != nil {
@@ -127,7 +129,8 @@ func (c composer) readWhen() {
 	default:
 		e.During = cmp.Or(f.typed.During, c.span(duringID))
 	}
-	if days := e.When.Bounds(); !c.storesEntries() && e.When.Days != nil && f.what != "" {
+	days := e.When.Bounds()
+	if !c.storesEntries() && e.When.Days != nil && f.what != "" {
 		isPlain := e.When.HasEnd() && len(e.When.Weekdays) == 0 && !e.During.Valid()
 		c.require(isPlain && days.From.DaysUntil(days.To) <= searchDays, daysID, "dates.needs_upgrade")
 	}
@@ -223,7 +226,8 @@ func (c composer) printable(id, text string) string {
 	const quoted = 20
 	text = plan.Tidy(text)
 	before, found := plan.Unshown(text)
-	if letters := []rune(before); found && before != "" {
+	letters := []rune(before)
+	if found && before != "" {
 		c.refuse(id, phrase.T("setup.fault_sign", "Before", string(letters[max(0, len(letters)-quoted):])))
 	} else if found {
 		c.refuse(id, phrase.T("setup.fault_first_sign"))

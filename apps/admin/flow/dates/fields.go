@@ -31,7 +31,8 @@ func (pb *pageBuilder) fields() {
 	pb.whenFields()
 	kinds := builder.OneOf(f.what, answer(pb.Model, pb.chooseEffect), func(e plan.Effect) phrase.Text { return phrase.T("dates.kind." + string(e)) }, pb.offeredEffects()...)
 	if f.what == "" { // all are in sight until one is chosen
-		if b := pb.Choice(kindID, "dates.what", kinds); !pb.storesEntries() {
+		b := pb.Choice(kindID, "dates.what", kinds)
+		if !pb.storesEntries() {
 			b.Hint = phrase.T("dates.more_after_upgrade")
 		}
 	} else {
@@ -50,7 +51,8 @@ func (pb *pageBuilder) fields() {
 		b := &pb.Page.Right[i]
 		at := slices.IndexFunc(pb.draft.faults, func(one fault) bool { return one.id == b.ID })
 		if at >= 0 && b.ID != f.editedField && (f.showsMissing || b.Value != "") {
-			if b.Fault = pb.draft.faults[at].why; b.Kind == page.Choice && !b.Hint.Empty() { // it takes the place of what the question is about
+			b.Fault = pb.draft.faults[at].why
+			if b.Kind == page.Choice && !b.Hint.Empty() { // it takes the place of what the question is about
 				b.Fault = phrase.Words(pb.say(b.Fault) + " " + pb.say(b.Hint))
 			}
 		}
@@ -64,7 +66,8 @@ func (pb *pageBuilder) sentenceField() {
 	if f.is(plan.Away) && !closes && f.sentence == (plan.Names{}) {
 		return
 	}
-	if pb.namesField(sentenceID, "dates.sentence", &f.sentence); f.is(plan.Away) {
+	pb.namesField(sentenceID, "dates.sentence", &f.sentence)
+	if f.is(plan.Away) {
 		pb.SmallPrint(phrase.T("dates.sentence_away"))
 	}
 }
@@ -74,7 +77,8 @@ func (pb *pageBuilder) effectFields() {
 	pb.subjectField(whoID, "dates.who", "dates.choose", func() []subject { return pb.subjectsFor(f.what) }, f.who, pb.tickWho)
 	switch f.what {
 	case plan.Closed:
-		if pb.exceptField("dates.stays_open"); pb.asksHours() {
+		pb.exceptField("dates.stays_open")
+		if pb.asksHours() {
 			pb.textField(hoursID, phrase.T("dates.stays_hours")).Empty = answerName(asUsual)
 		}
 	case plan.OtherHours, plan.OnDuty, plan.OfferedOnly:
@@ -127,7 +131,8 @@ func (pb *pageBuilder) exceptField(label string) {
 func (pb *pageBuilder) hoursFields() {
 	f := &pb.form
 	if !f.byWeekday {
-		switch b := pb.textField(hoursID, phrase.T("setup.field.hours")); {
+		b := pb.textField(hoursID, phrase.T("setup.field.hours"))
+		switch {
 		case f.typed.During.Valid():
 			b.Empty = phrase.T("dates.hours_above")
 		case pb.storesEntries():
@@ -183,7 +188,8 @@ func (pb *pageBuilder) accessHoursFields() {
 func (pb *pageBuilder) roomFields() {
 	pb.textField(roomID, phrase.T("setup.field.room"))
 	pb.namesField(floorID, "setup.field.floor", &pb.form.floor)
-	if pb.textField(addressID, phrase.T("dates.address")); pb.form.text(addressID) != "" {
+	pb.textField(addressID, phrase.T("dates.address"))
+	if pb.form.text(addressID) != "" {
 		pb.SmallPrint(phrase.T("dates.address_tickets"))
 	}
 }
@@ -200,7 +206,8 @@ func (pb *pageBuilder) namesField(id, label string, names *plan.Names) {
 			pb.compose()
 		}
 	})
-	if b.Form, b.Empty = true, phrase.Words(names.Only(main)); b.Empty.Empty() && id == sentenceID && !f.is(plan.OnlySentence) {
+	b.Form, b.Empty = true, phrase.Words(names.Only(main))
+	if b.Empty.Empty() && id == sentenceID && !f.is(plan.OnlySentence) {
 		b.Empty = phrase.T("dates.sentence_empty")
 	}
 	if !pb.storesEntries() {
@@ -221,7 +228,8 @@ func (pb *pageBuilder) answers(id, preset string, all []string) []builder.Option
 
 func (pb *pageBuilder) questionFields() {
 	for _, q := range pb.draft.questions {
-		if options := pb.answers(q.id, "", q.answers); q.id == accessID {
+		options := pb.answers(q.id, "", q.answers)
+		if q.id == accessID {
 			pb.Select(q.id, q.text.Key, options).Empty = phrase.T("dates.choose")
 		} else {
 			pb.Choice(q.id, q.text.Key, options).Hint = q.hint

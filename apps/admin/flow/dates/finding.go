@@ -14,7 +14,8 @@ const (
 
 func (m *Model) firstDates(p calendar.Period) (all []calendar.Date) {
 	for d := range p.Dates(m.today(), searchDays) {
-		if all = append(all, d); len(all) == sampleDates {
+		all = append(all, d)
+		if len(all) == sampleDates {
 			break
 		}
 	}
@@ -43,7 +44,8 @@ func named(p *plan.Plan, e *plan.CalendarEntry) (all []subject) {
 		}
 	}
 	narrow := plan.CalendarEntry{Who: plan.Subjects{Departments: e.Who.Departments, Services: e.Who.Services, Desks: e.Who.Desks}, Except: e.Except}
-	if all = append(all, subjectsOf(unitKind, e.Who.Units)...); narrow.Who.IsZero() {
+	all = append(all, subjectsOf(unitKind, e.Who.Units)...)
+	if narrow.Who.IsZero() {
 		return all
 	}
 	return append(all, subjectsOf(serviceKind, p.ServicesOf(narrow))...)
@@ -92,7 +94,8 @@ func shifts(before, after *plan.Plan, subjects []subject, days []calendar.Date) 
 	for _, d := range days {
 		a, b := before.On(d), after.On(d)
 		for _, s := range subjects {
-			if was, is := plannedHours(a, s), plannedHours(b, s); was != is {
+			was, is := plannedHours(a, s), plannedHours(b, s)
+			if was != is {
 				all = append(all, shift{s, d, was, is})
 			}
 		}

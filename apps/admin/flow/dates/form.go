@@ -116,7 +116,8 @@ func (m *Model) openEntry(e plan.CalendarEntry) {
 	}
 	m.form = formOf(e, m.win.Lang)
 	f := &m.form
-	if f.old = stored; isStored && !e.ID.IsOld() {
+	f.old = stored
+	if isStored && !e.ID.IsOld() {
 		f.id = e.ID
 	}
 	if !isStored && !slices.Contains(m.offeredEffects(), e.What) {

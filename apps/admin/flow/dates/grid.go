@@ -79,7 +79,8 @@ func (g grid) dayRow(d calendar.Date, isFirst bool) page.Row {
 	}
 	open, usual := hoursOf(g.plan, day, g.scope)
 	first := cell(page.Plain, g.hoursOrClosed(open))
-	if row.Off = !open.Valid(); open != usual {
+	row.Off = !open.Valid()
+	if open != usual {
 		first.Tone = page.Strong
 	}
 	if g.scope.is(serviceKind) && day.Rests(plan.ServiceID(g.scope.id)) {

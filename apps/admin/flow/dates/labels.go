@@ -66,7 +66,8 @@ func (g grid) holds(day plan.Day, e *plan.CalendarEntry) bool {
 		other = day.Usual()
 	}
 	return slices.ContainsFunc(append(named(g.plan, e), named(g.plan, &plan.CalendarEntry{Who: e.Except})...), func(s subject) bool {
-		switch open := plannedHours(day, s); {
+		open := plannedHours(day, s)
+		switch {
 		case e.What == plan.Closed, e.What == plan.OtherHours, e.What == plan.OnDuty:
 			return open != plannedHours(other, s)
 		case s.is(serviceKind) && e.Who.Desks == nil && (e.What == plan.OtherRoom || e.What == plan.OtherAccess):

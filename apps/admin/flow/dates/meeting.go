@@ -40,7 +40,8 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 		}
 		compared++
 		if key := verdict(o.next, e.ID, other.ID, subjects, days); needsSaying(key, e, other) {
-			if lines = append(lines, m.say(phrase.T(key, "Entry", m.entries[i].text))); key == otherHolds {
+			lines = append(lines, m.say(phrase.T(key, "Entry", m.entries[i].text)))
+			if key == otherHolds {
 				weight = page.Warning
 			}
 		}

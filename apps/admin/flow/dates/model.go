@@ -139,7 +139,8 @@ func (m *Model) refresh(isNews bool) {
 	if key == m.known {
 		return
 	}
-	if m.known = key; isNews { // the window's check of rights learns of the news only after the sections
+	m.known = key
+	if isNews { // the window's check of rights learns of the news only after the sections
 		m.known = knownKey{}
 	}
 	m.entries, m.permitted = m.wordEntries(), m.permittedSubjects()

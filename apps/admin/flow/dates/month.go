@@ -67,7 +67,8 @@ func (m *Model) pickDays(picked page.Picked) {
 	if errFrom != nil || errTo != nil {
 		return
 	}
-	if m.revealDay(to); to.Before(from) {
+	m.revealDay(to)
+	if to.Before(from) {
 		from, to = to, from
 	}
 	if m.form.old.ID != "" && !m.form.isTouched {

@@ -30,7 +30,8 @@ type pageBuilder struct {
 
 func (m *Model) build(isForTyping bool) *pageBuilder {
 	pb := &pageBuilder{Model: m, isForTyping: isForTyping}
-	if pb.Builder = builder.New(&pb.Page); m.nav.AtHome() {
+	pb.Builder = builder.New(&pb.Page)
+	if m.nav.AtHome() {
 		pb.calendarPage()
 	} else {
 		pb.reviewPage()
@@ -75,7 +76,8 @@ func (pb *pageBuilder) calendarPage() {
 		pb.UseColumn(&pb.Page.Top)
 		pb.toolbar()
 		pb.UseColumn(&pb.Page.Left)
-		if pb.month(); !pb.form.colleague.Empty() {
+		pb.month()
+		if !pb.form.colleague.Empty() {
 			pb.Note(page.Warning, pb.form.colleague).ID = "colleague"
 		}
 		if pb.draft.next == nil {
@@ -126,7 +128,8 @@ func (pb *pageBuilder) toolbar() {
 func (m *Model) chooseScope(s subject) {
 	f := &m.form
 	follows := f.what != "" && f.old.ID == "" && f.except == nil && slices.Equal(f.who, m.defaultWho(f.what))
-	if m.scope = s; follows {
+	m.scope = s
+	if follows {
 		m.setWho(m.defaultWho(f.what))
 		m.compose()
 	}

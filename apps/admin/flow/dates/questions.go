@@ -76,7 +76,8 @@ func (c composer) askQuestions() {
 	}
 	c.askEnd()
 	c.askOtherDays()
-	if c.askShorter(); !c.e.OnlyShorter && !c.askAnyway() {
+	c.askShorter()
+	if !c.e.OnlyShorter && !c.askAnyway() {
 		c.askBeyond()
 	}
 	c.askAccess()
@@ -263,7 +264,8 @@ func (c composer) askWithdrawal() {
 	}
 	c.draft.asksWithdraw = true
 	day, ok := calendartext.ReadDate(c.f.text(withdrawID), c.today())
-	if c.require(ok, withdrawID, "setup.fault_date"); ok {
+	c.require(ok, withdrawID, "setup.fault_date")
+	if ok {
 		c.e.WithdrawUntil = day
 	}
 }

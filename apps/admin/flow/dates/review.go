@@ -26,13 +26,15 @@ const (
 // reviewForm turns to the review, or else to the first thing that is missing.
 func (m *Model) reviewForm() {
 	f := &m.form
-	switch m.compose(); {
+	m.compose()
+	switch {
 	case m.draft.faults != nil:
 		first := m.draft.faults[0]
 		f.showsMissing = true
 		f.showsRepeat = f.showsRepeat || first.id == weekdaysID || first.id == duringID
 		f.showsMore = f.showsMore || first.id == ticketHoursID || first.id == bookingHoursID
-		if m.focusOn(first.id); first.id == "" {
+		m.focusOn(first.id)
+		if first.id == "" {
 			m.nav.Warn(first.why)
 		}
 	case isSame(f.old, m.draft.entry):
@@ -91,7 +93,8 @@ func (pb *pageBuilder) reviewPage() {
 	if !c.to.WithdrawUntil.IsZero() {
 		pb.Fact("dates.withdraw", phrase.Words(calendartext.Date(c.to.WithdrawUntil)))
 	}
-	if pb.consequences(o, &c.to); !c.to.WithdrawUntil.IsZero() {
+	pb.consequences(o, &c.to)
+	if !c.to.WithdrawUntil.IsZero() {
 		pb.SmallPrint(phrase.T("dates.withdraw_hint"))
 	} else if len(o.lost)+len(o.restored) == 0 && o.blocker.Empty() && len(pb.plan.Appointments) > 0 && !pb.keepsOnlyUnits() {
 		pb.SmallPrint(phrase.T("dates.nobody_loses"))

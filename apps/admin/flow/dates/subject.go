@@ -134,7 +134,8 @@ func (s subject) services(p *plan.Plan) []plan.ServiceID {
 
 func (m *Model) nameOf(s subject) string {
 	var name plan.Names
-	switch p := m.plan; s.kind {
+	p := m.plan
+	switch s.kind {
 	case officeKind:
 		return m.say(phrase.T("dates.whole_office"))
 	case deskKind:
@@ -148,7 +149,8 @@ func (m *Model) nameOf(s subject) string {
 		name = unit.Name
 	case departmentKind:
 		department, _ := p.Department(plan.DepartmentID(s.id))
-		if name = department.Short; name.Main() == "" {
+		name = department.Short
+		if name.Main() == "" {
 			name = department.Name
 		}
 	case serviceKind:

@@ -33,7 +33,8 @@ func (m *Model) daysIn(q *queue.State) plan.Days {
 		if i := slices.IndexFunc(days.Today.Services, func(s plan.ServiceToday) bool { return s.Service == was.Service }); i >= 0 {
 			s := &days.Today.Services[i]
 			s.Vacant = was.Vacant
-			if s.Helpers = was.Helpers; after.AllAbsent(s.Service) == before.AllAbsent(s.Service) || len(s.Helpers) > 0 {
+			s.Helpers = was.Helpers
+			if after.AllAbsent(s.Service) == before.AllAbsent(s.Service) || len(s.Helpers) > 0 {
 				s.Absent = was.Absent
 			}
 		}
@@ -66,7 +67,8 @@ func (pb *pageBuilder) waitingNotes(days plan.Days) (isShown bool) {
 	before, after := pb.actualDays().On(pb.today()), days.On(pb.today())
 	var shut, delayed int
 	for id, n := range pb.waiting {
-		switch was, is := before.Service(id).Hours.Within(rest), after.Service(id).Hours.Within(rest); {
+		was, is := before.Service(id).Hours.Within(rest), after.Service(id).Hours.Within(rest)
+		switch {
 		case !was.Valid():
 		case !is.Valid():
 			shut += n

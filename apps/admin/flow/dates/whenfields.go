@@ -33,11 +33,13 @@ func (pb *pageBuilder) whenFields() {
 	f := &pb.form
 	b := pb.Field(daysID, phrase.T("dates.days"), f.texts[daysID], answer(pb.Model, pb.typeDays))
 	b.MaxLength = textlimit.MaxList
-	if b.Form, b.Hint = true, phrase.T("dates.days_hint"); !pb.storesEntries() {
+	b.Form, b.Hint = true, phrase.T("dates.days_hint")
+	if !pb.storesEntries() {
 		return
 	}
 	p := f.period()
-	if b.Hint = phrase.T("dates.when_hint"); p.Days != nil { // how it was understood
+	b.Hint = phrase.T("dates.when_hint")
+	if p.Days != nil { // how it was understood
 		b.Hint = phrase.Words(hours.When(p, pb.today(), pb.win.Lang))
 		if isAnswered := pb.draft.dates != nil && !pb.draft.lacksEnd(); isAnswered || f.typed.ForGood {
 			b.Hint = phrase.Words(hours.WhenOf(pb.draft.entry, pb.today(), pb.win.Lang))

@@ -77,7 +77,8 @@ func (c *comparison) site(site plan.Site) {
 	before, after := c.before.site(site.ID), c.after.site(site.ID)
 	for n := range yearDays {
 		was, is := before[n], after[n]
-		if s.closed[n] = !is.Open; was.Hours != is.Hours && !c.holds(n) {
+		s.closed[n] = !is.Open
+		if was.Hours != is.Hours && !c.holds(n) {
 			s.add(n, hoursEffect(was, is))
 		}
 	}
@@ -88,7 +89,8 @@ func (c *comparison) unit(u plan.Unit) {
 	s := subject{rank: unit, name: u.Name}
 	for n := range yearDays {
 		was, is := c.before.days[n].Unit(u.ID), c.after.days[n].Unit(u.ID)
-		if s.closed[n] = !is.Open; was.Hours != is.Hours {
+		s.closed[n] = !is.Open
+		if was.Hours != is.Hours {
 			s.add(n, hoursEffect(was, is))
 		}
 	}

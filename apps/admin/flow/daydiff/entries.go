@@ -21,7 +21,8 @@ func (y *year) dateEntries() {
 	for i := range y.plan.Calendar {
 		e := datedEntry{CalendarEntry: &y.plan.Calendar[i]}
 		for date := range e.When.Dates(first, yearDays) {
-			if days, _ := e.When.RangeOf(date); first.DaysUntil(date) < yearDays {
+			days, _ := e.When.RangeOf(date)
+			if first.DaysUntil(date) < yearDays {
 				e.days = append(e.days, entryDay{first.DaysUntil(date), slices.Index(e.When.Days, days)})
 			}
 		}

@@ -98,7 +98,8 @@ func weekly(days, passed *daySet, today calendar.Date) (p Period, taken []int) {
 			p.Except++
 		}
 	}
-	if p.Days = len(taken); begins || ends {
+	p.Days = len(taken)
+	if begins || ends {
 		p.From = today.AddDays(first)
 	}
 	if ends {

@@ -92,7 +92,8 @@ func (c Change) when(lang string) string {
 	var more int
 	var hasGaps bool
 	for i, p := range c.Periods {
-		switch hasGaps = hasGaps || p.HasGaps; {
+		hasGaps = hasGaps || p.HasGaps
+		switch {
 		case i >= maxPeriods:
 			more += p.Days
 		case p.Weekdays != [7]bool{}:

@@ -19,7 +19,8 @@ type Surprise struct {
 // Surprises returns those from today on, the earliest first.
 func Surprises(p *plan.Plan, today calendar.Date) (all []Surprise) {
 	add := func(id plan.SiteID, isDayOff bool, days []calendar.Date) {
-		if days = without(days, func(d calendar.Date) bool { return d.Before(today) }); days != nil {
+		days = without(days, func(d calendar.Date) bool { return d.Before(today) })
+		if days != nil {
 			all = append(all, Surprise{id, days, isDayOff})
 		}
 	}

@@ -75,7 +75,8 @@ func FitToWeeks(inForce, before, edited *plan.Plan, today calendar.Date) {
 			if s.Date.Before(today) || !usual(inForce, id, s.Date).Valid() || !s.IsInRange(all) || r.isStayingOpen(inForce) {
 				continue
 			}
-			switch wasOpen, isOpen := usual(before, id, s.Date).Valid(), usual(edited, id, s.Date).Valid(); {
+			wasOpen, isOpen := usual(before, id, s.Date).Valid(), usual(edited, id, s.Date).Valid()
+			switch {
 			case wasOpen && !isOpen && slices.Contains(edited.HoursOf(id).Special, s):
 				drop(edited, r)
 			case isOpen && !wasOpen && edited.HoursOf(id).Hours(s.Date).Why != calendar.BySpecial:

@@ -80,7 +80,8 @@ func (w writer) date(c *calendar.Calendar, d calendar.Date, isLimited, mayOpen b
 			r.putInto(c)
 		}
 	case isLimited:
-		if r.hours = r.hours.Within(day.Hours); isWorkingDay && r.hours != day.Hours {
+		r.hours = r.hours.Within(day.Hours)
+		if isWorkingDay && r.hours != day.Hours {
 			r.putInto(c)
 		}
 	case isWorkingDay, w.days.From == w.days.To && (day.Open || mayOpen):

@@ -90,7 +90,8 @@ func findDate(text string, today calendar.Date) (date, rest string) {
 		readings = append(readings, text)
 	}
 	for _, bare := range slices.Backward(readings) {
-		if date, rest = findUnnumberedDate(bare, today); date != "" {
+		date, rest = findUnnumberedDate(bare, today)
+		if date != "" {
 			break
 		}
 	}

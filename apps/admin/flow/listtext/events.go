@@ -45,7 +45,8 @@ func (p Programme) when(e signage.Event) string {
 	from, until := e.From.Time().In(p.Zone), e.KnownEnd().Time().In(p.Zone)
 	first, last := calendar.DateOf(from, p.Zone), calendar.DateOf(until, p.Zone)
 	day := calendartext.Date(first)
-	switch begins := day + " " + phrase.Clock(from); {
+	begins := day + " " + phrase.Clock(from)
+	switch {
 	case e.AllDay && first.Before(last.AddDays(-1)):
 		return day + " – " + calendartext.Date(last.AddDays(-1))
 	case e.AllDay:
@@ -134,7 +135,8 @@ func (p Programme) readLine(l line, text string, c columns) (events []signage.Ev
 		cells[0], cells[1] = cells[1], cells[0]
 	}
 	title, place := cells[0], strings.Join(cells[1:], ", ")
-	if fault = l.checkLength(signage.MaxCell, title, place); !fault.Empty() {
+	fault = l.checkLength(signage.MaxCell, title, place)
+	if !fault.Empty() {
 		return nil, fault
 	}
 	for _, e := range p.occurrences(period) {

@@ -35,7 +35,8 @@ func linesOf(text string, limit int) (all []line, fits bool) {
 	number := 0
 	for one := range strings.SplitSeq(Plain(text), "\n") {
 		number++
-		if one = plan.Tidy(one); one != "" {
+		one = plan.Tidy(one)
+		if one != "" {
 			all = append(all, line{number, one})
 		}
 		if len(all) > limit {
@@ -105,7 +106,8 @@ func readCells(text string) (cells []string) {
 }
 
 func writeCell(text string, quoted bool) string {
-	if text = plan.Tidy(text); quoted || strings.Contains(text, ";") || strings.HasPrefix(text, `"`) {
+	text = plan.Tidy(text)
+	if quoted || strings.Contains(text, ";") || strings.HasPrefix(text, `"`) {
 		return `"` + strings.ReplaceAll(text, `"`, `""`) + `"`
 	}
 	return text

@@ -86,11 +86,13 @@ func ReadTable(text string, level int) (g signage.Grid, fault phrase.Text) {
 	width, limit := 0, signage.MaxCell
 	for i, cells := range rows {
 		for !isBlank(cells[min(width, len(cells)):]) {
-			if width++; width > signage.ColumnsAt(level) {
+			width++
+			if width > signage.ColumnsAt(level) {
 				return g, lines[i].fault("lines.many_columns", "Most", strconv.Itoa(signage.ColumnsAt(level)))
 			}
 		}
-		switch fault = lines[i].checkLength(limit, cells...); {
+		fault = lines[i].checkLength(limit, cells...)
+		switch {
 		case !fault.Empty():
 			return g, fault
 		case width > 1 && len(rows[0]) == 1:
@@ -101,7 +103,8 @@ func ReadTable(text string, level int) (g signage.Grid, fault phrase.Text) {
 		limit = signage.CellLengthAt(level)
 	}
 	for i, cells := range rows {
-		if cells = append(cells, make([]string, width)...)[:width:width]; i == 0 {
+		cells = append(cells, make([]string, width)...)[:width:width]
+		if i == 0 {
 			g.Header = cells
 		} else if !isBlank(cells) {
 			g.Rows = append(g.Rows, cells)

@@ -46,7 +46,8 @@ func changesText(hours []staffing.Hour) string {
 	brief := func(t calendar.TimeOfDay) string { return strings.TrimSuffix(calendartext.Time(t), ":00") }
 	var all []string
 	for _, run := range runsOf(hours) {
-		switch from, to, by := run[0].Open.From, run[len(run)-1].Open.To, change(run[0]); {
+		from, to, by := run[0].Open.From, run[len(run)-1].Open.To, change(run[0])
+		switch {
 		case by > 0:
 			all = append(all, fmt.Sprintf("%s–%s: +%d", brief(from), brief(to), by))
 		case by < 0:

@@ -105,7 +105,8 @@ func (m Model) whyForbiddenEverywhere(a actionKind) (why phrase.Text) {
 		return why
 	}
 	for target := range m.targetModels(a) {
-		if why = target.whyForbidden(decisions[a](target)); why.Empty() {
+		why = target.whyForbidden(decisions[a](target))
+		if why.Empty() {
 			break
 		}
 	}
@@ -125,7 +126,8 @@ func (m Model) targetModels(a actionKind) iter.Seq[Model] {
 			}
 		case startHelp:
 			for _, other := range m.office.Queue.Plan.Departments {
-				if target.form.helper = other.ID; other.ID != m.department && !yield(target) {
+				target.form.helper = other.ID
+				if other.ID != m.department && !yield(target) {
 					return
 				}
 			}

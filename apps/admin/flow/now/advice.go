@@ -53,7 +53,8 @@ func (c advisorState) withState(s *queue.State, level int) advisorState {
 }
 
 func (c advisorState) withTrial(t Tried) advisorState {
-	if c.isBusy = false; t.trial.Move == c.Advice.Move {
+	c.isBusy = false
+	if t.trial.Move == c.Advice.Move {
 		c.Advisor, c.tried = c.WithTrial(t.trial), t.trial.Move
 	}
 	return c
@@ -72,7 +73,8 @@ func (m Model) AskForAdvice(current bool) (Model, []Intent) {
 	if !current { // old advice must not pass for present
 		options = nil
 	}
-	if c.Advisor = c.Choose(options, m.now); c.tried != c.Advice.Move {
+	c.Advisor = c.Choose(options, m.now)
+	if c.tried != c.Advice.Move {
 		c.tried = forecast.Move{}
 	}
 	if m.isHidden || !current {

@@ -84,7 +84,8 @@ func (m Model) dutiesDespite(closure plan.CalendarEntry) (ids []plan.EntryID) {
 // departmentCloses returns when the last of the department's services closes today.
 func (m Model) departmentCloses() (last queue.Moment) {
 	for _, s := range m.office.Queue.Plan.Services {
-		if _, closes := m.office.Queue.HoursOf(s.ID); s.Department == m.department {
+		_, closes := m.office.Queue.HoursOf(s.ID)
+		if s.Department == m.department {
 			last = max(last, closes)
 		}
 	}

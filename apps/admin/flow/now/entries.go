@@ -101,7 +101,8 @@ func (m Model) sentence() plan.Names {
 }
 
 func (m Model) placeOfMessage() plan.Subjects {
-	if p, halls := &m.office.Queue.Plan, m.chosenHalls(); len(halls) == 1 && len(p.Sites) > 1 {
+	p, halls := &m.office.Queue.Plan, m.chosenHalls()
+	if len(halls) == 1 && len(p.Sites) > 1 {
 		hall, _ := p.Hall(halls[0])
 		return plan.Subjects{Sites: []plan.SiteID{hall.Site}}
 	}

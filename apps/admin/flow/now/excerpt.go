@@ -79,7 +79,8 @@ func (m Model) refreshForecast() Model {
 
 // Shown records whether the pages are visible. No forecast is computed while they are hidden.
 func (m Model) Shown(shown bool) Model {
-	if m.isHidden = !shown; m.isHidden {
+	m.isHidden = !shown
+	if m.isHidden {
 		m.ranking = ranking{}
 	}
 	return m.refreshForecast().rankIfDue()

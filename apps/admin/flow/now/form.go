@@ -105,7 +105,8 @@ func (pb *pageBuilder) addTextFields(label string) {
 		}
 		b.Half = i > 0
 		length := utf8.RuneCountInString(b.Value)
-		if args := []string{"Number", itoa(length), "All", itoa(maxTextLength)}; length > maxTextLength {
+		args := []string{"Number", itoa(length), "All", itoa(maxTextLength)}
+		if length > maxTextLength {
 			b.Fault = phrase.T("now.too_long", args...)
 		} else {
 			b.Hint = phrase.T("now.length", args...)

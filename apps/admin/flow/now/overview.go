@@ -27,7 +27,8 @@ func (pb *pageBuilder) overviewPage() {
 	pb.department = pb.selectedDepartment() // the table's buttons act on it
 	pb.Page.Subtitle, pb.Page.Focus = pb.summary(), departmentsID
 	pb.HeaderButton(pb.actionButton(messageID, showMessage, ""), firstKey)
-	if day := pb.actionButton(dayID, pb.dayAction(), ""); pb.office.Queue.Day.Open {
+	day := pb.actionButton(dayID, pb.dayAction(), "")
+	if pb.office.Queue.Day.Open {
 		pb.HeaderButton(pb.actionButton(hoursID, changeHours, ""), secondKey)
 		pb.Page.Menu = []screen.Item{day}
 	} else {

@@ -70,7 +70,8 @@ func (m Model) reopeningText(services ...plan.ServiceID) phrase.Text {
 	for _, id := range services {
 		s := m.planned.services[id]
 		if s.ForGood && days.IsClosedForGood(id, m.planned.Date) {
-			if gone++; gone == len(services) {
+			gone++
+			if gone == len(services) {
 				return phrase.T("differs.closed_for_good")
 			}
 		} else if s.NoEnd && !s.ForGood {

@@ -45,7 +45,8 @@ func (r recent) add(t *queue.Ticket) {
 		if move.Desk != "" {
 			r.lastWorked[move.Desk] = max(r.lastWorked[move.Desk], move.At)
 		}
-		switch service := serviceAt(t, move.At); {
+		service := serviceAt(t, move.At)
+		switch {
 		case move.Phase == queue.Waiting:
 			period := waitPeriod{from: move.At}
 			if i+1 < len(t.Moves) {

@@ -55,7 +55,8 @@ func (m Model) onOutcome(o nav.Outcome[job]) Model {
 		return m
 	}
 	if m.nav.Current() == atAction && j.form == m.formCount {
-		if m.nav.Back(); !m.Home() {
+		m.nav.Back()
+		if !m.Home() {
 			m.nav.Open(atDepartment)
 		}
 	}

@@ -79,7 +79,8 @@ func (pb *pageBuilder) addTransferFields() {
 func (m Model) destinationRow(d destination.Place, statuses map[plan.DepartmentID]departmentStatus) page.Row {
 	s, _ := m.office.Queue.Plan.Service(d.Service)
 	row := page.Row{ID: d.ID(), On: d.ID() == m.form.to}
-	switch status := statuses[s.Department]; {
+	status := statuses[s.Department]
+	switch {
 	case d.Desk != "":
 		place, _ := m.office.Queue.Plan.Desk(d.Desk)
 		desk, _ := m.office.Queue.Desk(d.Desk)

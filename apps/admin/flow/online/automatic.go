@@ -18,7 +18,8 @@ func awaitsCertificate(r remote.WebReport) bool {
 
 // orderVerdict is about an order that has failed or is under way.
 func (m Model) orderVerdict(r remote.WebReport) (_ verdict, is bool) {
-	switch name, o := r.Serving.Automatic.Name, r.Ordering; {
+	name, o := r.Serving.Automatic.Name, r.Ordering
+	switch {
 	case name == "":
 	case name != remote.CertificateName(m.site().Hostname()) && !r.ServingInFile:
 		return failing.because("acme.other_name", "Fact", name), true

@@ -182,7 +182,8 @@ func (m *Model) saveServing(anyway bool) {
 		c.Files, c.Password = m.certificateFiles(), m.typed[keyPasswordID]
 		c.Host = m.site().Hostname()
 	case behindProxy:
-		if s.Proxies = readProxies(m.value(proxiesID, m.savedProxies())); s.Proxies == nil {
+		s.Proxies = readProxies(m.value(proxiesID, m.savedProxies()))
+		if s.Proxies == nil {
 			m.reject(proxiesID, "online.want_proxies")
 			return
 		}

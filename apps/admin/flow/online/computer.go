@@ -127,7 +127,8 @@ func (m *Model) onFileChosen(f page.FileChosen) {
 }
 
 func (m *Model) onJoinFileSaved(s JoinFileSaved) {
-	if m.joinFile = s.Path; s.Problem.Some() {
+	m.joinFile = s.Path
+	if s.Problem.Some() {
 		m.nav.Warn(failure(s.Problem).text)
 	} else if m.computers != nil {
 		m.nav.Inform(phrase.T("online.computer_awaited", "Path", s.Path))

@@ -10,7 +10,8 @@ import (
 
 // Concerns returns what goes wrong by itself or breaks the law. Each leads to the step that mends it.
 func (m Model) Concerns(w section.Window) (all []section.Concern) {
-	if m.w = w; !w.Current {
+	m.w = w
+	if !w.Current {
 		return nil
 	}
 	add := func(cause string, s section.Severity, t phrase.Text, step stepID) {

@@ -38,7 +38,8 @@ func (m *Model) reject(id, why string) { m.fault.field, m.fault.key = id, why }
 
 // confirm warns at the first press, and reports whether this is the second.
 func (m *Model) confirm(warning string) bool {
-	if m.isWarned = !m.isWarned; m.isWarned {
+	m.isWarned = !m.isWarned
+	if m.isWarned {
 		m.nav.Warn(phrase.T(warning))
 	}
 	return !m.isWarned

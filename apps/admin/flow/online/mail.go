@@ -174,7 +174,8 @@ func (m *Model) tryMailIfDue() {
 // checkMail has a member try the server of the form, unless one is doing so.
 func (m *Model) checkMail() {
 	f := &m.mail.form
-	if f.isWarned = false; f.checkTag != 0 {
+	f.isWarned = false
+	if f.checkTag != 0 {
 		return
 	}
 	if id, why := m.mail.fault(); id != "" {
@@ -211,7 +212,8 @@ func (m *Model) onMailChecked(c MailChecked) {
 	if to := strings.TrimSpace(f.testTo); to != "" {
 		done = phrase.T("online.line_mail_tested", "To", to)
 	}
-	if f.password, f.keyFile = "", ""; sameServer(c.Server, m.mail.server) {
+	f.password, f.keyFile = "", ""
+	if sameServer(c.Server, m.mail.server) {
 		m.mail.savedCheck = c
 	}
 	m.send(job{notice: done}, booking.SetMailServer{Server: c.Server})

@@ -83,7 +83,8 @@ func (m Model) Page(w section.Window) page.Page {
 func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	m.w = w
 	outcome, next := m.nav.Update(msg)
-	if m.request(next...); outcome != nil && outcome.Done {
+	m.request(next...)
+	if outcome != nil && outcome.Done {
 		m.onSaved(outcome.Job)
 	}
 	switch msg := msg.(type) {

@@ -199,7 +199,8 @@ func (m *Model) onSMSChecked(c SMSChecked) {
 	if c.Tag != s.checkTag {
 		return
 	}
-	if s.checkTag, s.failed = 0, c; c.Why != "" {
+	s.checkTag, s.failed = 0, c
+	if c.Why != "" {
 		s.submitted = nil
 		m.nav.Warn(phrase.T("online.line_sms_not_saved"))
 		return
@@ -209,7 +210,8 @@ func (m *Model) onSMSChecked(c SMSChecked) {
 
 // forgetSMSToken also forgets the check that would go on with it.
 func (m *Model) forgetSMSToken() {
-	if m.sms.checkTag, m.sms.submitted = 0, nil; m.typed[smsTokenID] != "" {
+	m.sms.checkTag, m.sms.submitted = 0, nil
+	if m.typed[smsTokenID] != "" {
 		m.typed = m.typed.With(page.Typed{ID: smsTokenID})
 	}
 }

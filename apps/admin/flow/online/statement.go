@@ -68,7 +68,8 @@ func (m Model) statementVerdict() verdict {
 // so they are told from the first of March.
 func (m Model) isReviewDue(date string) bool {
 	last, err := calendar.ParseDate(date)
-	switch today := m.today(); {
+	today := m.today()
+	switch {
 	case err != nil:
 		return false
 	case m.plan.Abroad():

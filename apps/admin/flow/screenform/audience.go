@@ -54,7 +54,8 @@ func (c Chooser) Options(a *signage.Audience, changed func()) (all []builder.Opt
 
 // toggleScreen also unticks the unit of a screen that is ticked, whose other screens would otherwise stay in the audience.
 func toggleScreen(a *signage.Audience, s signage.Screen) {
-	if a.Screens = Toggled(a.Screens, s.ID); slices.Contains(a.Screens, s.ID) && slices.Contains(a.Units, s.Settings.Unit) {
+	a.Screens = Toggled(a.Screens, s.ID)
+	if slices.Contains(a.Screens, s.ID) && slices.Contains(a.Units, s.Settings.Unit) {
 		a.Units = Toggled(a.Units, s.Settings.Unit)
 	}
 }

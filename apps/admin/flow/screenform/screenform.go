@@ -36,7 +36,8 @@ func Listed(text string) []string { return Split(text, ",;") }
 // Split splits text at any of the separators, and drops empty and repeated items.
 func Split(text, separators string) (all []string) {
 	for _, one := range strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(separators, r) }) {
-		if one = plan.Tidy(one); one != "" && !slices.Contains(all, one) {
+		one = plan.Tidy(one)
+		if one != "" && !slices.Contains(all, one) {
 			all = append(all, one)
 		}
 	}

@@ -113,11 +113,13 @@ func (m *Model) wantedSetup() (machines.Setup, faults) {
 	case noBoard:
 		v.Hall = ""
 	case deskBoard:
-		if v.Desk = f.desk; v.Desk == 0 {
+		v.Desk = f.desk
+		if v.Desk == 0 {
 			wrong[deskID] = phrase.T("displayform.choose")
 		}
 	default:
-		if v.Hall = string(f.hall); v.Hall == "" {
+		v.Hall = string(f.hall)
+		if v.Hall == "" {
 			wrong[hallID] = phrase.T("displayform.choose")
 		}
 	}

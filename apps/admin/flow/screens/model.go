@@ -151,7 +151,8 @@ func (m *Model) onInput(msg Msg) {
 	if open, ok := saving.Opens(saveID, id); ok {
 		m.request(open)
 	} else if id != "" {
-		if m.shownNav().Clear(); id != m.confirming {
+		m.shownNav().Clear()
+		if id != m.confirming {
 			m.confirming = ""
 		}
 		m.buildPage().Dispatch(msg)
@@ -160,7 +161,8 @@ func (m *Model) onInput(msg Msg) {
 
 func (m *Model) updateNav(n *nav.State[place, job], msg Msg) {
 	outcome, next := n.Update(msg)
-	if m.request(next...); outcome == nil || !outcome.Done {
+	m.request(next...)
+	if outcome == nil || !outcome.Done {
 		return
 	}
 	sent := outcome.Job.form
@@ -197,7 +199,8 @@ func (m *Model) onNews(n feed.News) {
 
 func (m *Model) open(p place) {
 	m.isPicked = false
-	if m.nav.Open(p); p == playsPlace {
+	m.nav.Open(p)
+	if p == playsPlace {
 		m.recount()
 	}
 }

@@ -76,7 +76,8 @@ func (m *Model) buildPage() *pageBuilder {
 	if _, has := pb.Page.Item(builder.BackID); !has && at != homePlace {
 		pb.Escape(pb.back)
 	}
-	if pb.Page = m.shownNav().Complete(pb.Page, title); at == proofPlace {
+	pb.Page = m.shownNav().Complete(pb.Page, title)
+	if at == proofPlace {
 		pb.Page.Path = nil // it returns to the section below
 	} else if at == confirmPlace {
 		pb.Page.Line = page.Line{} // it has the notice beside its button

@@ -70,7 +70,8 @@ func (m *Model) alertState(a signage.Alert) phrase.Text {
 func (pb *pageBuilder) alertTable(all []signage.Alert, pick func(signage.AlertID)) *page.Block {
 	table := pb.Table("alerts", builder.Map(all, func(a signage.Alert) page.Row {
 		state, lit := stateCell(pb.alertState(a), !pb.isOver(a)), page.Cell{Order: int64(len(a.Lit))}
-		if state.Order = int64(a.From); !pb.isAhead(a) {
+		state.Order = int64(a.From)
+		if !pb.isAhead(a) {
 			lit.Text = phrase.Words(strconv.Itoa(len(a.Lit)) + "/" + strconv.Itoa(len(a.Lit)+len(pb.state.Unlit(a))))
 		}
 		return page.Row{ID: string(a.ID), Text: pb.titleOf(a), Cells: []page.Cell{state, lit}}
@@ -85,7 +86,8 @@ func (pb *pageBuilder) alertsPage() {
 	slices.Reverse(all)
 	pb.Page.Subtitle, pb.Page.Help = phrase.T("alert.past_how"), "alerts"
 	table := pb.alertTable(all, builder.Setter(&pb.alert))
-	if table.Empty = phrase.T("alert.past_none"); len(all) == 0 {
+	table.Empty = phrase.T("alert.past_none")
+	if len(all) == 0 {
 		return
 	}
 	chosen := selectedIndex(all, func(a signage.Alert) bool { return a.ID == pb.alert })
@@ -149,7 +151,8 @@ func (pb *pageBuilder) proof(a signage.Alert) {
 		pb.Heading(pb.alertState(a))
 		return
 	case len(a.Lit) == 0 && pb.hasNoScreens(a):
-		if pb.Heading(pb.litText(a)); !pb.isOver(a) {
+		pb.Heading(pb.litText(a))
+		if !pb.isOver(a) {
 			pb.Caution(phrase.T("noscreens.warn"))
 		}
 		return

@@ -153,7 +153,8 @@ func (m *Model) wordFields() (all []wordField) {
 func (pb *pageBuilder) wordsPage() {
 	for i, f := range pb.wordFields() {
 		b := pb.field(&pb.draft.form, f.id(), "alert.field."+f.id())
-		if b.Long = f.part == "text"; i == 1 {
+		b.Long = f.part == "text"
+		if i == 1 {
 			b.Text = phrase.T("alert.what_to_do", "In", i18n.InLanguage(pb.win.Lang, pb.plan.Lang()))
 		}
 	}
@@ -260,7 +261,8 @@ func (pb *pageBuilder) preparePage() {
 	pb.Check("drill", "alert.do_drill", d.Drill, builder.Setter(&d.Drill))
 	if d.hasOwnWords {
 		pb.Check("grave", "alert.do_grave", d.Level == signage.Red, func(grave bool) {
-			if d.Level, d.Minutes = signage.Orange, 60; grave {
+			d.Level, d.Minutes = signage.Orange, 60
+			if grave {
 				d.Level, d.Minutes = signage.Red, untilEnded
 			}
 		})

@@ -41,7 +41,8 @@ func (m *Model) onOpen(hit string) {
 	if !found {
 		return
 	}
-	if m.confirming = ""; m.hasUnsavedForm() {
+	m.confirming = ""
+	if m.hasUnsavedForm() {
 		m.nav.Warn(phrase.T("screens.line_finish_first"))
 		return
 	}

@@ -83,7 +83,8 @@ func (pb *pageBuilder) settingsPage() {
 	pb.variantChoice()
 	pb.Check("high_contrast", "screens.do_contrast", f.Contrast, builder.Setter(&f.Contrast))
 	pb.Check("still", "screens.do_still", f.Still, builder.Setter(&f.Still))
-	if v, _ := pb.state.Screen(pb.screen); pb.level >= signage.ContentLevel {
+	v, _ := pb.state.Screen(pb.screen)
+	if pb.level >= signage.ContentLevel {
 		pb.Add(distance.Question(cmp.Or(f.Distance, v.Panel.Distance)))
 		builder.On(pb.Builder, distance.ID, func(c page.Chose) { f.Distance = signage.Distances()[c.Option] })
 		pb.buildingChoice(v)
@@ -125,7 +126,8 @@ func (pb *pageBuilder) variantChoice() {
 
 func (m *Model) saveSettings(wholeUnit bool) {
 	f, set := &m.settings, m.settings.Settings
-	if set.Tags, f.days.faults = screenform.Listed(f.tags), nil; f.hoursChanged() {
+	set.Tags, f.days.faults = screenform.Listed(f.tags), nil
+	if f.hoursChanged() {
 		set.Lit, set.WhenOpen = signage.Schedule{}, f.mode == litWhenOpen
 		if f.mode == litOwnHours {
 			set.Lit, f.days.faults = readHours(f.days.typed)

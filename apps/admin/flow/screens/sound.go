@@ -123,7 +123,8 @@ func (pb *pageBuilder) trialButton() {
 	}
 	b := pb.Button("try_sound", label, func() {
 		trial := soundTrial{pb.screen, pb.settings.sound.typed}
-		switch pb.settings.sound.faults = wrong; {
+		pb.settings.sound.faults = wrong
+		switch {
 		case len(wrong) > 0:
 		case len(commands) > 0:
 			pb.request(pb.nav.Send(job{form: trial}, commands...)...)
@@ -152,7 +153,8 @@ func (m *Model) orderTrial(t soundTrial) {
 }
 
 func (m *Model) onTrialOrdered(o computers.Ordered) {
-	if m.awaitedTrial = ""; o.Why != "" {
+	m.awaitedTrial = ""
+	if o.Why != "" {
 		m.nav.Warn(phrase.T(o.Why))
 		return
 	}

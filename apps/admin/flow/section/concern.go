@@ -59,7 +59,8 @@ func NewConcern(cause string, s Severity, text phrase.Text, remedies ...Remedy) 
 // NewNotice returns a concern that can be acknowledged.
 func NewNotice(n machines.Notice, text phrase.Text, remedies ...Remedy) Concern {
 	c := NewConcern(string(n.Kind), Notice, text, remedies...)
-	if c.Notice = n; n.Machine != "" {
+	c.Notice = n
+	if n.Machine != "" {
 		c.Cause += "/" + string(n.Machine)
 	}
 	return c

@@ -42,7 +42,8 @@ func accessOf(p *plan.Plan, i int) plan.Access {
 
 func setAccess(base, p *plan.Plan, i int, to plan.Access) {
 	s := &p.Services[i]
-	if s.ByAppointment = to == plan.AppointmentsOnly; s.ByAppointment && !edit.OnMenu(p.Menu, s.ID) {
+	s.ByAppointment = to == plan.AppointmentsOnly
+	if s.ByAppointment && !edit.OnMenu(p.Menu, s.ID) {
 		edit.PutAmongOthers(p, s.ID) // the tile is what tells residents to book
 	}
 	if to == plan.TicketsOnly {
@@ -83,7 +84,8 @@ func rejoinOffers(base, p *plan.Plan, id plan.ServiceID) {
 
 // makeBookable gives a service without times an offer of its own, which can be changed without touching another's.
 func makeBookable(p *plan.Plan, id plan.ServiceID) {
-	if only := []plan.ServiceID{id}; firstOffer(p, id) < 0 {
+	only := []plan.ServiceID{id}
+	if firstOffer(p, id) < 0 {
 		lowerBookedWeight(p)
 		p.Appointments = append(p.Appointments, plan.Offer{ID: plan.OfferID(edit.NewID(p)), Services: only, Minutes: slotFor(p, only), People: 1, WhenOpen: true})
 	}
@@ -94,7 +96,8 @@ func followDepartmentOffers(p *plan.Plan, s plan.Service) {
 	if n := firstOffer(p, s.ID); n >= 0 && len(p.Appointments[n].Services) == 1 {
 		return
 	}
-	if edit.OfferLikeDepartment(p, s.ID); s.ByAppointment {
+	edit.OfferLikeDepartment(p, s.ID)
+	if s.ByAppointment {
 		makeBookable(p, s.ID)
 	}
 }

@@ -99,7 +99,8 @@ func brandForm(_ *plan.Plan, i int) []field {
 		},
 	})
 	for k := range f.fields {
-		if f.fields[k].path = f.fields[k].label; i > 0 {
+		f.fields[k].path = f.fields[k].label
+		if i > 0 {
 			f.fields[k].path = itemPath("units", i-1) + "." + f.fields[k].label
 		}
 	}
@@ -123,7 +124,8 @@ func (m Model) showsBrand() bool { return m.part == brandPart && m.nav.AtHome() 
 
 // Dropped returns the message for files that are dropped on the page of crests, or nil on any other.
 func (m Model) Dropped(shown section.Entry, paths []string) Msg {
-	if m.showEntry(shown); shown != section.Settings || !m.showsBrand() || len(paths) == 0 {
+	m.showEntry(shown)
+	if shown != section.Settings || !m.showsBrand() || len(paths) == 0 {
 		return nil
 	}
 	return page.FileChosen{ID: crestID, Path: paths[0]}

@@ -50,7 +50,8 @@ func changedExceptions(before, p *plan.Plan) []plan.CalendarEntry {
 }
 
 func daysOf(e plan.CalendarEntry) string {
-	if days := e.When.Bounds(); e.When.HasEnd() {
+	days := e.When.Bounds()
+	if e.When.HasEnd() {
 		return dateRange(days.From, days.To)
 	}
 	return calendartext.Date(e.When.Bounds().From) + "–"

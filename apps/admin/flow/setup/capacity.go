@@ -27,7 +27,8 @@ func (v view) capacity(p *plan.Plan, o plan.Offer, n int) (days []dayCapacity) {
 	zone := booking.ZoneOf(v.m.cfg.Zone, v.now)
 	for ahead := 1; ahead <= max(7, o.Filled().Horizon) && len(days) < n; ahead++ {
 		day := dayCapacity{date: v.m.today().AddDays(ahead)}
-		if day.times, day.people = booking.Room(p, o, zone, day.date); day.people > 0 {
+		day.times, day.people = booking.Room(p, o, zone, day.date)
+		if day.people > 0 {
 			days = append(days, day)
 		}
 	}
@@ -64,14 +65,17 @@ func (v view) comingDays(i int) []page.Block {
 // whyNoRoom lifts one limit after another, and names the one without which an offer has places.
 func (v view) whyNoRoom(o plan.Offer) phrase.Text {
 	p := *v.plan
-	if o.WalkIn = plan.None; v.capacity(&p, o, 1) != nil {
+	o.WalkIn = plan.None
+	if v.capacity(&p, o, 1) != nil {
 		return phrase.T("setup.no_room_share")
 	}
 	p.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return e.What == plan.Away })
-	if p.Absences = nil; v.capacity(&p, o, 1) != nil {
+	p.Absences = nil
+	if v.capacity(&p, o, 1) != nil {
 		return phrase.T("setup.no_room_absent")
 	}
-	if p.Calendar = nil; v.capacity(&p, o, 1) != nil {
+	p.Calendar = nil
+	if v.capacity(&p, o, 1) != nil {
 		return phrase.T("usual.no_room_entry")
 	}
 	return phrase.T("setup.no_room_hours")

@@ -65,7 +65,8 @@ func (c *comparison) compareList(part string, l list) {
 	if l.key == nil {
 		if digest(l, c.old) != digest(l, c.new) && !(part == "menu" && c.compareTiles()) {
 			one := Change{Path: l.path, What: phrase.T("setup.part." + part), Detail: phrase.T("setup.change_changed")}
-			if was, is := l.size(c.old), l.size(c.new); was != is {
+			was, is := l.size(c.old), l.size(c.new)
+			if was != is {
 				one.Before, one.After = itoa(was), itoa(is)
 			}
 			c.add(one)

@@ -10,7 +10,8 @@ import (
 
 // addDaysOff puts a calendar file's days into the draft, so that the review shows whom they displace.
 func (m *Model) addDaysOff(days []calendar.Closure) {
-	if m.files.isForCalendar = true; m.level < plan.StaffLevel {
+	m.files.isForCalendar = true
+	if m.level < plan.StaffLevel {
 		m.editDraft(func(p *plan.Plan) { exceptions.CloseEverywhere(p, days) })
 		return
 	}

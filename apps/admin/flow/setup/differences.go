@@ -143,7 +143,8 @@ func (m *Model) outdatedOffers() (all []difference) {
 		}
 		service, _ := p.Service(o.Services[0])
 		for _, d := range daysToCompare(p, m.today()) {
-			if open, own := queue.PlannedSpan(p, service, d), o.Hours[d.Weekday()]; exceeds(open, own) {
+			open, own := queue.PlannedSpan(p, service, d), o.Hours[d.Weekday()]
+			if exceeds(open, own) {
 				both := m.twoHours("facts.two_times", say(m.lang, offerName(p, o, m.lang)), d, open, calendartext.Hours(own))
 				all = append(all, difference{both, section.Open{Entry: section.Services, Item: "appointments/" + string(o.ID)}})
 				break

@@ -86,7 +86,8 @@ func (m *Model) addItem(l list) {
 		beside = i
 	}
 	m.editDraft(func(p *plan.Plan) {
-		if l.add(p, beside); l.kind == "offer" {
+		l.add(p, beside)
+		if l.kind == "offer" {
 			m.beginOffer(p, &p.Appointments[l.size(p)-1])
 		}
 	})

@@ -63,7 +63,8 @@ func hallsList() list {
 func toggleHall(p *plan.Plan, desk int, id plan.HallID) {
 	d := &p.Desks[desk]
 	before, inPlanOrder := d.Halls, toggled(d.Halls, "", hallOptions(p))
-	if d.Halls = toggled(before, id, hallOptions(p)); !slices.Equal(before, inPlanOrder) && d.CallsInto(before[0]) {
+	d.Halls = toggled(before, id, hallOptions(p))
+	if !slices.Equal(before, inPlanOrder) && d.CallsInto(before[0]) {
 		d.Halls = slices.Concat(before[:1], toggled(d.Halls, before[0], hallOptions(p)))
 	}
 }

@@ -91,7 +91,8 @@ func (pb *pageBuilder) tableAndForm(lists []list, isSelected bool) {
 	if l.hasTallForm || l.kind == "service" { // under its form, a warning would be out of sight
 		pb.UseColumn(&pb.Page.Left)
 	}
-	if pb.lackNotes(l.item(i)); !l.hasTallForm {
+	pb.lackNotes(l.item(i))
+	if !l.hasTallForm {
 		pb.UseRightColumn()
 	}
 	pb.entryLinks(l, i)

@@ -44,7 +44,8 @@ func (f *form) hours(name string, at week) {
 func (f *form) narrowWeek(p *plan.Plan, at week, kept func(*plan.Plan) calendar.Week) []field {
 	first, isOwn := len(f.fields), func(p *plan.Plan) bool { return *at(p) != (calendar.Week{}) }
 	f.derivedCheck("own_hours", isOwn, func(p *plan.Plan, own bool) {
-		if *at(p) = (calendar.Week{}); own {
+		*at(p) = (calendar.Week{})
+		if own {
 			*at(p) = cmp.Or(kept(p), p.Hours.Week)
 		}
 	})
@@ -72,7 +73,8 @@ func (f *form) ownHours(p *plan.Plan, at week) {
 			return false
 		}
 		if others := *at(p); others != (calendar.Week{}) {
-			if others[weekdays[i].day] = (calendar.Span{}); others == (calendar.Week{}) {
+			others[weekdays[i].day] = (calendar.Span{})
+			if others == (calendar.Week{}) {
 				day.parseErrorKey = "setup.line_never_open"
 			}
 		}

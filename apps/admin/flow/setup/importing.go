@@ -27,10 +27,12 @@ func (m *Model) previewList(f FileRead) {
 	sheets := slices.Clone(f.Sheets)
 	l, at, selected := m.selectedItem()
 	for i := range sheets {
-		if sheets[i].Near = l.importSubject; f.Path != "" {
+		sheets[i].Near = l.importSubject
+		if f.Path != "" {
 			continue
 		}
-		if sheets[i].About = l.importSubject; selected && l.kind == "service" {
+		sheets[i].About = l.importSubject
+		if selected && l.kind == "service" {
 			sheets[i].Beside = m.draft.Services[at].Department
 		}
 	}
@@ -113,7 +115,8 @@ func (m Model) lineRows() []page.Row {
 		if l.Line > 0 {
 			row.Cells[1] = numberCell(l.Line)
 		}
-		if row.Warn = len(l.Says) > 0; row.Warn {
+		row.Warn = len(l.Says) > 0
+		if row.Warn {
 			row.Cells[0] = page.Cell{Text: phrase.Words(i18n.SayAll(m.lang, l.Says)), Tone: page.Bad}
 			warned = append(warned, row)
 		} else {
@@ -129,7 +132,8 @@ func (m *Model) addList() {
 	m.editDraft(func(p *plan.Plan) { *p, _ = lists.Into(*p, m.files.sheets) })
 	m.openReview()
 	m.remapTyped(&was)
-	if m.validate(); !m.hasProblems() {
+	m.validate()
+	if !m.hasProblems() {
 		m.focusOn(applyID)
 	}
 }

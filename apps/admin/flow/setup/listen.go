@@ -50,7 +50,8 @@ func hallSound(v view, i int) Listen {
 	}
 	where := say(v.lang, answer.Spoken(public.CallOf(v.plan, ticket, desks[0].ID), desks[0].Spoken, v.lang))
 	call := v.spokenText(say(v.lang, phrase.T("hall.say_call", "Number", v.sampleNumber(desks[0]), "Where", where)))
-	if sample.Sentences = []string{call}; hall.Announce == plan.SpokenTwice {
+	sample.Sentences = []string{call}
+	if hall.Announce == plan.SpokenTwice {
 		sample.Sentences = append(sample.Sentences, call)
 	}
 	return sample

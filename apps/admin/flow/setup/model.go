@@ -175,7 +175,8 @@ func (m *Model) handle(msg Msg, w section.Window) {
 	case feed.News:
 		m.onNews(msg)
 	case feed.Tick:
-		if m.now = msg.Now; m.now.Since(m.savedAt) >= savePeriod {
+		m.now = msg.Now
+		if m.now.Since(m.savedAt) >= savePeriod {
 			m.request(m.saveDrafts()...)
 		}
 	case section.Open:
@@ -238,7 +239,8 @@ func (m *Model) rebase() {
 	was, isOnlyCalendar, dropped := m.draft, current.Revision == m.base.Revision, m.droppedEntries()
 	m.base, m.previous = edit.Clone(current), edit.Clone(previous)
 	var conflicts []string
-	if m.draft = m.base; differ(m.draftBase, was) || m.fileCalendar != nil {
+	m.draft = m.base
+	if differ(m.draftBase, was) || m.fileCalendar != nil {
 		m.draft, conflicts = edit.Merge(m.draftBase, was, m.base)
 		m.draft = m.withCalendar(m.draft)
 	}
@@ -277,7 +279,8 @@ func (m *Model) editDraft(change func(*plan.Plan)) {
 
 // replaceDraft drops the draft for another plan.
 func (m *Model) replaceDraft(p plan.Plan) {
-	if m.fileCalendar = nil; differ(m.base, p) {
+	m.fileCalendar = nil
+	if differ(m.base, p) {
 		m.fileCalendar = &FileCalendar{p.Calendar, p.CalendarVersion}
 		p = m.withCalendar(p)
 	}

@@ -17,7 +17,8 @@ const maxDesks = 20
 
 // beginDepartment opens the one form that adds a department with its first service, desks and letter.
 func (m *Model) beginDepartment() {
-	if p := m.departmentPlan(); m.department == nil {
+	p := m.departmentPlan()
+	if m.department == nil {
 		m.department = page.Fields{"letters": freeLetters(p), "minutes": "10", "desks": "1", "site": string(p.Sites[0].ID)}
 		if l, i, selected := m.selectedItem(); selected && l.kind == "department" {
 			m.department["site"] = string(m.draft.Departments[i].Site)

@@ -66,12 +66,14 @@ func offerForm(p *plan.Plan, i int) []field {
 	desks.half, desks.emptyKey = true, "setup.all_desks"
 	f.number("minutes", func(p *plan.Plan) *int { return &at(p).Minutes }).label = "slot"
 	f.derivedCheck("when_open", func(p *plan.Plan) bool { return at(p).WhenOpen }, func(p *plan.Plan, on bool) {
-		if at(p).WhenOpen, at(p).Hours = on, (calendar.Week{}); !on {
+		at(p).WhenOpen, at(p).Hours = on, (calendar.Week{})
+		if !on {
 			at(p).Hours = p.Hours.Week
 		}
 	})
 	f.fields[len(f.fields)-1].minLevel = plan.FollowLevel
-	if monday := len(f.fields); !at(p).WhenOpen {
+	monday := len(f.fields)
+	if !at(p).WhenOpen {
 		f.hours("hours", func(p *plan.Plan) *calendar.Week { return &at(p).Hours })
 		f.fields[monday].path = f.path + ".hours" // where a week without any hours is reported
 	}

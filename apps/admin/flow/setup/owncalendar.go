@@ -30,7 +30,8 @@ func (f *form) siteWeek(p *plan.Plan, at ownCalendar) {
 		return
 	}
 	f.derivedCheck("own_hours", at.isUsed, func(p *plan.Plan, own bool) {
-		if *at(p) = (calendar.Calendar{}); own {
+		*at(p) = (calendar.Calendar{})
+		if own {
 			*at(p) = exceptions.CopyOfOffice(p)
 		}
 	})

@@ -97,7 +97,8 @@ func grantsSummary(p *plan.Plan, i int, lang string) phrase.Text {
 	var roles []string
 	for j, g := range p.People[i].Grants {
 		row := grantsList(i).row(p, j, lang)
-		if roles = append(roles, say(lang, row.Text)); len(g.Departments)+len(g.Units) > 0 {
+		roles = append(roles, say(lang, row.Text))
+		if len(g.Departments)+len(g.Units) > 0 {
 			roles[j] += " (" + say(lang, row.Detail) + ")"
 		}
 		if g.Books {

@@ -20,7 +20,8 @@ func (f *form) address(i int) {
 func (f *form) link(name string, at func(*plan.Plan) *string) *field {
 	one := f.text(name, at)
 	one.set = func(p *plan.Plan, text string, _ calendar.Date) bool {
-		if text = strings.TrimSpace(text); text != "" && !strings.Contains(text, "://") {
+		text = strings.TrimSpace(text)
+		if text != "" && !strings.Contains(text, "://") {
 			text = "https://" + text
 		}
 		*at(p) = text

@@ -48,7 +48,8 @@ func (pb *pageBuilder) applyBar() {
 	}
 	isSecondPress := pb.confirming == applyID
 	apply := pb.Bind(page.Primary(applyID, phrase.T("setup.do_apply"), ""), func() { pb.apply(isSecondPress) })
-	if apply.Off = pb.hasProblems(); !apply.Off {
+	apply.Off = pb.hasProblems()
+	if !apply.Off {
 		apply = pb.ifAllowed(apply)
 	}
 	pb.changesBar(apply)
@@ -165,7 +166,8 @@ func changeRowsOf(changes []Change) (rows []page.Row) {
 		if c.Stops {
 			row.Warn, row.Cells[0].Tone = true, page.Bad
 		}
-		if rows = append(rows, row); c.fields != nil {
+		rows = append(rows, row)
+		if c.fields != nil {
 			for _, field := range changeRowsOf(c.fields()) {
 				field.Glyph = row.Glyph
 				rows = append(rows, field)

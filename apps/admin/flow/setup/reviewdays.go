@@ -76,14 +76,16 @@ func (pb *pageBuilder) dayNotes(next *plan.Plan) {
 	if r.OpensHolidays() {
 		weight = page.Warning
 	}
-	switch last := calendartext.Date(r.Last); {
+	last := calendartext.Date(r.Last)
+	switch {
 	case r.Changes != nil:
 		lines := append([]string{say(pb.lang, phrase.T("review.result", "Date", last))}, r.Lines(pb.lang)...)
 		pb.Note(weight, phrase.Words(strings.Join(lines, "\n• "))).ID = resultID
 	case r.editsHours && len(r.idle) == 0 && !r.IsHeld:
 		pb.Note(page.Info, phrase.T("review.no_result", "Date", last)).ID = resultID
 	}
-	if v := (view{plan: next, lang: pb.lang}); len(r.idle) > 0 {
+	v := (view{plan: next, lang: pb.lang})
+	if len(r.idle) > 0 {
 		names := builder.Map(r.idle, func(e plan.CalendarEntry) string { return daysOf(e) + " (" + v.exceptionText(e) + ")" })
 		pb.Note(page.Warning, listed("review.idle", names)).ID = idleID
 	}

@@ -181,7 +181,8 @@ func (m *Model) clampSelection() {
 		if at.i < size {
 			continue
 		}
-		if m.trail = m.trail[:n+1]; size == 0 {
+		m.trail = m.trail[:n+1]
+		if size == 0 {
 			m.selectItem(firstItem(m.lists(n), &m.draft))
 		} else {
 			m.selectItem(itemRef{at.list, size - 1})

@@ -38,7 +38,8 @@ func servicesList() list {
 			f.offered(p, i)
 			f.season(p, i)
 			f.selectDesks("served_at", func(p *plan.Plan, d *plan.Desk) bool { return d.Offers(at(p, i).ID) }, func(p *plan.Plan, desk int, on bool) {
-				if id := at(p, i).ID; on {
+				id := at(p, i).ID
+				if on {
 					edit.Serve(p, desk, id)
 				} else {
 					d := &p.Desks[desk]

@@ -77,7 +77,8 @@ func (m *Model) itemRows(l list, columns int, problems []plan.Problem) []page.Ro
 		} else {
 			row.Cells = []page.Cell{{Text: r.Detail}, {Text: r.End}}[:columns-1]
 		}
-		if row.Warn = warnings[i] != ""; row.Warn && len(row.Cells) > 0 {
+		row.Warn = warnings[i] != ""
+		if row.Warn && len(row.Cells) > 0 {
 			row.Cells[0] = page.Cell{Text: phrase.T(warnings[i]), Tone: page.Bad}
 		}
 		rows[i] = row

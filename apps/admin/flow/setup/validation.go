@@ -55,7 +55,8 @@ func faultText(p plan.Problem) phrase.Text {
 // unprintableFault returns an error that locates a character residents would not see, if text has one.
 func unprintableFault(text string) phrase.Text {
 	before, found := plan.Unshown(text)
-	switch letters := []rune(before); {
+	letters := []rune(before)
+	switch {
 	case !found:
 		return phrase.Text{}
 	case before == "":

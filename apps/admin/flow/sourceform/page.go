@@ -33,7 +33,8 @@ func (f *Form) Build(b *builder.Builder, o Office) (focus string) {
 	} else if area := f.defaults().Area; area.Latitude != 0 && f.text(codeID) == "" {
 		b.SmallPrint(phrase.T("feeds.place_how."+string(f.Format), "Station", area.Code))
 	}
-	if b.Check("more", "feeds.more", f.isUnfolded, builder.Setter(&f.isUnfolded)).Kind = page.Fold; f.isUnfolded {
+	b.Check("more", "feeds.more", f.isUnfolded, builder.Setter(&f.isUnfolded)).Kind = page.Fold
+	if f.isUnfolded {
 		f.areaFields(b)
 		f.addressFields(b, phrase.Text{})
 	}

@@ -118,7 +118,8 @@ func tooLongText(maxLength int) phrase.Text {
 func webAddress(text string) string {
 	text = plan.Tidy(text)
 	scheme, rest, has := strings.Cut(text, "://")
-	if scheme = strings.ToLower(scheme); !has {
+	scheme = strings.ToLower(scheme)
+	if !has {
 		scheme, rest = "https", text
 	} else if scheme == "webcal" {
 		scheme = "https"

@@ -57,7 +57,8 @@ func (pb *pageBuilder) firstPINNotes(first plan.PersonID) {
 			names = append(names, p.Name)
 		}
 	}
-	if names = append(names, pb.unlistedClerks()...); len(names) > 0 {
+	names = append(names, pb.unlistedClerks()...)
+	if len(names) > 0 {
 		pb.Body(phrase.T("staff.give_working", "Names", joinNames(names)))
 		pb.Body(phrase.T("staff.give_when"))
 	}

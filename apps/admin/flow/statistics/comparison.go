@@ -50,7 +50,8 @@ func (m Model) comparison(q figures.Question) figures.Question {
 	}
 	if m.isUnfinished(p) && daysWorked <= len(daysBefore) {
 		before.to = dateOf(daysBefore[daysWorked-1])
-		if now := m.w.Now.Time().In(m.w.Zone); m.isDayOpen && m.lastDay == m.today().String() {
+		now := m.w.Now.Time().In(m.w.Zone)
+		if m.isDayOpen && m.lastDay == m.today().String() {
 			q.Until = max(1, 60*now.Hour()+now.Minute())
 		}
 	}

@@ -58,7 +58,8 @@ const maxChartDays = 62
 
 // count requests the figures. The old ones stay on screen until the reply.
 func (m Model) count() (Model, []Intent) {
-	if m = m.withoutForbidden(); m.forbids(m.question) != nil {
+	m = m.withoutForbidden()
+	if m.forbids(m.question) != nil {
 		return m, nil
 	}
 	var q [reportCount]figures.Question
@@ -92,7 +93,8 @@ func (m Model) refresh() (Model, []Intent) {
 	if m.w.Entry != section.Statistics || m.question.From == "" {
 		return m, nil
 	}
-	if m = m.withoutForbidden(); !m.needsCount() {
+	m = m.withoutForbidden()
+	if !m.needsCount() {
 		return m, nil
 	}
 	return m.count()

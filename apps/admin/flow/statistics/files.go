@@ -42,7 +42,8 @@ func findExport(id string) (export, bool) {
 // beginExport prints, or asks where the file goes.
 func (m Model) beginExport(id string) (Model, []Intent) {
 	e, found := findExport(id)
-	switch m = m.withoutForbidden(); {
+	m = m.withoutForbidden()
+	switch {
 	case !found || m.shown == nil:
 		return m, nil
 	case m.isCounting: // what is shown may be of another period
@@ -56,7 +57,8 @@ func (m Model) beginExport(id string) (Model, []Intent) {
 
 func (m Model) save(f page.FileChosen) (Model, []Intent) {
 	e, found := findExport(f.ID)
-	if m = m.withoutForbidden(); !found || m.shown == nil {
+	m = m.withoutForbidden()
+	if !found || m.shown == nil {
 		return m, nil
 	}
 	return m.record(e, saving.Save{ID: name, Path: f.Path, Format: e.format, Document: e.document(m), Lang: m.w.Lang})

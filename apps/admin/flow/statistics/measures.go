@@ -104,7 +104,8 @@ func (m measure) rowCell(f *figures.Figures) phrase.Cell {
 // csvCell is like cell, for the CSV file. There a count that is not recorded is still a number, except in
 // two columns that programs expect to be empty.
 func (m measure) csvCell(f *figures.Figures) phrase.Cell {
-	if n, _ := m.of(f); m.unit == countUnit && m.id != parkedCount.id && m.id != estimateCount.id {
+	n, _ := m.of(f)
+	if m.unit == countUnit && m.id != parkedCount.id && m.id != estimateCount.id {
 		return phrase.Count(n)
 	}
 	return m.cell(f)

@@ -39,7 +39,8 @@ func (m Model) nearestAllowed(q figures.Question) figures.Question {
 	}
 	for _, d := range m.plan.Departments {
 		there := q
-		if there.Department = d.ID; m.forbids(there) == nil {
+		there.Department = d.ID
+		if m.forbids(there) == nil {
 			return there
 		}
 	}

@@ -174,7 +174,8 @@ func (m Model) timeline() screen.Table {
 	labels, values := make([]phrase.Text, p.days()), slices.Repeat([]int{screen.NoValue}, p.days())
 	for i := range labels {
 		d := p.from.AddDays(i)
-		if labels[i] = phrase.Words(strconv.Itoa(d.Day)); p.months() != 1 {
+		labels[i] = phrase.Words(strconv.Itoa(d.Day))
+		if p.months() != 1 {
 			labels[i] = m.axisLabel(r.By, &figures.Row{Key: d.String()})
 		}
 	}

@@ -55,7 +55,8 @@ func (t topic) name() phrase.Text { return phrase.T("figures.topic." + t.id) }
 
 // hasData reports whether the shown period has anything to say about a topic.
 func (m Model) hasData(t topic) bool {
-	switch r := &m.shown.reports[detail]; {
+	r := &m.shown.reports[detail]
+	switch {
 	case t.id == queueID:
 		return len(r.Queue) > 0
 	case t.id == fairID:
@@ -80,7 +81,8 @@ func (m Model) withTopic(id string) Model {
 
 // tableOf returns a topic's table and chart.
 func (m Model) tableOf(of topic) (t screen.Table) {
-	switch r := &m.shown.reports[detail]; of.id {
+	r := &m.shown.reports[detail]
+	switch of.id {
 	case queueID:
 		t = queueTable(r.Queue)
 	case fairID:
@@ -90,7 +92,8 @@ func (m Model) tableOf(of topic) (t screen.Table) {
 		}
 		t = m.table(&classes, []measure{waitMean, waitNinetieth, waitLongest})
 	default:
-		if t = m.table(r, of.columns); len(t.Rows) > 0 && len(recordedIn(&r.All, of.charted)) > 0 {
+		t = m.table(r, of.columns)
+		if len(t.Rows) > 0 && len(recordedIn(&r.All, of.charted)) > 0 {
 			t.Chart = m.chart(r, of.charted)
 		}
 	}

@@ -44,7 +44,8 @@ func Question(b *builder.Builder, g signage.Grid, q meaning.Question, a Answers)
 	if q.Doubt == meaning.ArePeriods {
 		level = signage.ReshapeLevel
 	}
-	if answer("yes", true, level); !q.OfShape() {
+	answer("yes", true, level)
+	if !q.OfShape() {
 		answer("no", false, level)
 	} else if a.Bars != nil {
 		buttons = append(buttons, b.Button("table_no", phrase.T("table.answer.periods_no"), a.Bars))
@@ -60,7 +61,8 @@ func Question(b *builder.Builder, g signage.Grid, q meaning.Question, a Answers)
 // Doubted returns a question that some item's chart of a source's table asks, if any does.
 func Doubted(s signage.Source, items []signage.Item) (q meaning.Question) {
 	for _, shape := range chartsOf(s, items) {
-		if q = meaning.Lay(s.Data.Table, shape).Question; q.Asked() {
+		q = meaning.Lay(s.Data.Table, shape).Question
+		if q.Asked() {
 			break
 		}
 	}

@@ -33,7 +33,8 @@ func selectionOf(s signage.Source) selection {
 func (s selection) withColumns(status table.Status, names ...string) signage.Origin {
 	o, selected := s.source.Origin, s.source.Selected()
 	selected.Columns = s.columns.Answered(selected.Columns, status, names...)
-	if o.Selection = &selected; status == table.Hidden {
+	o.Selection = &selected
+	if status == table.Hidden {
 		o.Columns = slices.DeleteFunc(slices.Clone(o.Columns), func(name string) bool { return table.ColumnIndex(names, name) >= 0 })
 	}
 	return o

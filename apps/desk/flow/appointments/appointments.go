@@ -127,7 +127,8 @@ func isBookable(w part.Window, id plan.ServiceID) bool {
 func sampleBooking(w part.Window) (sample office.Command) {
 	for _, s := range w.Office.Plan.Services {
 		if isBookable(w, s.ID) {
-			if sample = (booking.BookByStaff{Service: s.ID}); w.Office.Plan.MayBook(w.Seat.Person, s.Department) {
+			sample = (booking.BookByStaff{Service: s.ID})
+			if w.Office.Plan.MayBook(w.Seat.Person, s.Department) {
 				break
 			}
 		}
@@ -143,7 +144,8 @@ func (m *Model) FillScreen(w part.Window, s *viewmodel.Screen) {
 	if !m.IsInUse(w) {
 		return
 	}
-	if s.Hand.Booking = m.handHint(w); s.Hand.Booking.ID != "" && !w.Question.IsOpen() { // in a form its key has other jobs
+	s.Hand.Booking = m.handHint(w)
+	if s.Hand.Booking.ID != "" && !w.Question.IsOpen() { // in a form its key has other jobs
 		s.Items = append(s.Items, s.Hand.Booking)
 	}
 	button := w.Button(action.Agenda)

@@ -106,7 +106,8 @@ func (m *Model) Follow(w part.Window) (intents []part.Intent) {
 	}
 	if clerk != m.clerk {
 		m.diary.Forget()
-		if m.clerk, m.isShown = clerk, false; isOpen(w) {
+		m.clerk, m.isShown = clerk, false
+		if isOpen(w) {
 			w.CloseQuestion()
 		}
 	}

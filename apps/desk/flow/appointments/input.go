@@ -36,7 +36,8 @@ func (m *Model) keyRule(a action.Action) part.Rule {
 			return m.diary.Card.Allows(m.session(w), key)
 		},
 		Do: func(w part.Window) []part.Intent {
-			if w.Status = (part.Status{}); turnsDay {
+			w.Status = (part.Status{})
+			if turnsDay {
 				return intentsOf(m.diary.TurnDay(m.session(w), dayDirections[a]))
 			}
 			return m.update(w, key)
@@ -127,7 +128,8 @@ func (m *Model) OnFocused(w part.Window, form, id string) []part.Intent {
 	case diaryName:
 		m.focus, m.isBesideCard = id, side.IsOpen()
 	case side.Name:
-		if m.focus, m.isBesideCard = id, false; id == string(action.Accept) {
+		m.focus, m.isBesideCard = id, false
+		if id == string(action.Accept) {
 			id = card.AcceptID
 		}
 		return m.update(w, card.Focused{ID: id})

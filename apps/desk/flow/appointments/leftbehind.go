@@ -109,7 +109,8 @@ const toCallTag = "to-call"
 // toggleToCall asks for the contacts of those who would get no message, or hides them.
 func (m *Model) toggleToCall(w part.Window) []part.Intent {
 	input := &w.Question.Appointment
-	if w.Status = (part.Status{}); input.ToCall != nil {
+	w.Status = (part.Status{})
+	if input.ToCall != nil {
 		input.ToCall = nil
 		return nil
 	}

@@ -16,7 +16,8 @@ const diaryName = "diary"
 
 func (m *Model) diaryPage(w part.Window) viewmodel.Card {
 	p := m.diary.Page(m.session(w))
-	if p.Name = diaryName; m.isOnlyCard {
+	p.Name = diaryName
+	if m.isOnlyCard {
 		keepOnlyWeek(&p)
 	}
 	m.followFocus(&p)

@@ -43,7 +43,8 @@ func (m *Model) awaitsOpening(w part.Window) bool {
 
 // closedTexts says why the desk does not count as open, and what to do.
 func (m *Model) closedTexts(w part.Window) (why, remedy phrase.Text) {
-	if remedy = phrase.T("desk.signal.sign_in"); w.IsSignedIn() {
+	remedy = phrase.T("desk.signal.sign_in")
+	if w.IsSignedIn() {
 		remedy = phrase.T("desk.signal.any_key")
 	}
 	if m.isAway(w) {

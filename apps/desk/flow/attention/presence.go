@@ -54,7 +54,8 @@ func (m *Model) reportPresence(w part.Window) []part.Intent {
 }
 
 func (p *presence) report(w part.Window, what queue.Presence) []part.Intent {
-	if p.unconfirmed = what; what == "" || !w.Contact.Current {
+	p.unconfirmed = what
+	if what == "" || !w.Contact.Current {
 		return nil
 	}
 	p.reportedAt = w.Now
@@ -90,7 +91,8 @@ func (m *Model) AdjustSteps(w part.Window, s *viewmodel.Screen) {
 	if _, busy := w.CurrentTicket(); !busy || !m.isAway(w) {
 		return
 	}
-	if s.StepBrief = phrase.T("desk.signal.return"); endsVisit(action.Action(s.Step.ID)) {
+	s.StepBrief = phrase.T("desk.signal.return")
+	if endsVisit(action.Action(s.Step.ID)) {
 		s.Step.Label = s.StepBrief
 	}
 	s.Actions = slices.DeleteFunc(s.Actions, func(it screen.Item) bool { return endsVisit(action.Action(it.ID)) })

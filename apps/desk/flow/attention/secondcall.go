@@ -60,7 +60,8 @@ func (s *secondCall) withdraw() []part.Intent {
 }
 
 func (m *Model) secondCallTexts(w part.Window, t queue.Ticket) (what, why phrase.Text) {
-	if why = m.obstacle(w); why.Empty() {
+	why = m.obstacle(w)
+	if why.Empty() {
 		why = phrase.T("desk.signal.nobody_came", "Time", w.Clock(t.AbsentAt))
 	}
 	return phrase.T("desk.signal.second_call", "Number", t.Number()), why
@@ -73,7 +74,8 @@ func (m *Model) secondCallNotice(w part.Window) []viewmodel.Notice {
 		return nil
 	}
 	n := viewmodel.Notice{Weight: viewmodel.Info, Glyph: "repeat", Stays: true}
-	if n.Text, n.Also = m.secondCallTexts(w, t); m.offersGone(w) {
+	n.Text, n.Also = m.secondCallTexts(w, t)
+	if m.offersGone(w) {
 		n.Item = w.Button(action.HasGone)
 	}
 	return []viewmodel.Notice{n}

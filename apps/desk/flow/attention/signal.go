@@ -75,7 +75,8 @@ func (m *Model) quietUntil(w part.Window) queue.Moment {
 
 func (m *Model) endSignal() []part.Intent {
 	wasOn := m.signal.isOn()
-	if m.signal = (signal{}); !wasOn {
+	m.signal = (signal{})
+	if !wasOn {
 		return nil
 	}
 	return []part.Intent{Withdraw{OwnDesk}}

@@ -17,7 +17,8 @@ func Screen(w part.Window, s viewmodel.Screen, stepKey string) viewmodel.BarScre
 	}
 	if !w.IsAtWork() {
 		b.Step = screen.Item{ID: string(action.Bar), Role: screen.Button, Label: phrase.T("desk.do.unlock")}
-		if b.Words = []phrase.Text{s.Title}; !w.HasSeat() {
+		b.Words = []phrase.Text{s.Title}
+		if !w.HasSeat() {
 			b.Step.Label, b.Words[0] = phrase.T("desk.do.sign_in"), phrase.T("desk.bar.signed_out")
 		}
 		if n := mainNotice(s); n.Weight == viewmodel.Alarm {

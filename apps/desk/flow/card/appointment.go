@@ -31,7 +31,8 @@ func (f form) addAppointment() {
 	if own != "" && f.accepts(question.Edits{Appointment: new("")}) {
 		all = append(all, "")
 	}
-	if all = including(append(all, joinable(w, t)...), chosen); len(all) == 1 && own == "" {
+	all = including(append(all, joinable(w, t)...), chosen)
+	if len(all) == 1 && own == "" {
 		return
 	}
 	name := func(id string) phrase.Text {
@@ -53,7 +54,8 @@ func setAppointment(w part.Window, id string) {
 	own, _ := w.Bookings().OfTicket(t.ID)
 	e.Appointment = editTo(id, string(own.ID))
 	if b, joins := w.Bookings().Booking(booking.ID(valueOr(e.Appointment, ""))); joins {
-		if e.Service = ""; e.For != nil && e.For.Desk != "" && !w.Office.Offers(e.For.Desk, b.Service) {
+		e.Service = ""
+		if e.For != nil && e.For.Desk != "" && !w.Office.Offers(e.For.Desk, b.Service) {
 			e.For = nil
 		}
 	}

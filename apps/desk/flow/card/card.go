@@ -69,7 +69,8 @@ func Open(w part.Window, id queue.TicketID) bool {
 		w.Explain(phrase.T("desk.reason_gone"))
 		return false
 	}
-	if w.Ask(question.Card, id); !w.Question.HasInput() {
+	w.Ask(question.Card, id)
+	if !w.Question.HasInput() {
 		w.Question.Card = question.CardInput{Seen: t.Revision(), OnEnter: usualAction(w, t)}
 	}
 	showFields(w, "")

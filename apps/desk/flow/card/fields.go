@@ -114,7 +114,8 @@ func (f form) recipientName(to queue.Recipient) phrase.Text {
 // dropIdlePlace forgets the place chosen for the ticket in hand once that stays at this desk after all.
 func (f form) dropIdlePlace() {
 	f.edits = f.w.Question.Card.Edits
-	if f.edits.Where = ""; f.ticket.InHand() && !f.sendsOn() {
+	f.edits.Where = ""
+	if f.ticket.InHand() && !f.sendsOn() {
 		edit(f.w).Where = ""
 	}
 }
@@ -146,7 +147,8 @@ func (f form) addPlace() {
 		return
 	}
 	b := f.Choice("place", "ticketcard.place", builder.OneOf(chosen, set, name, all...))
-	if b.Off = len(all) == 1 && all[0] == own; chosen == "" {
+	b.Off = len(all) == 1 && all[0] == own
+	if chosen == "" {
 		b.Hint = phrase.T("ticketcard.place_hint")
 	}
 }

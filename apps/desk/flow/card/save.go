@@ -132,7 +132,8 @@ func olderCommands(w part.Window, t queue.Ticket, e question.Edits) (all []offic
 	if e.Priority != nil {
 		all = append(all, changeClass(w, t, *e.Priority))
 	}
-	switch to := valueOr(e.For, keptRecipient(t, e.Service)); {
+	to := valueOr(e.For, keptRecipient(t, e.Service))
+	switch {
 	case e.Where != "" && !t.Live():
 		all = append(all, queue.WaitAgain{Desk: w.Seat.Desk, Ticket: t.ID, Where: e.Where})
 	case e.Service != "" || e.For != nil || e.Where != "":

@@ -52,7 +52,8 @@ func resultText(w part.Window, done part.Sent) phrase.Text {
 		return about("park_until", "Time", w.Clock(c.Until))
 	case queue.TransferTicket:
 		t, _ := w.Office.Ticket(c.Ticket)
-		if t.Service = c.Service; public.StaysNow(w.Office, t) { // naming the room would send them there
+		t.Service = c.Service
+		if public.StaysNow(w.Office, t) { // naming the room would send them there
 			return about("transfer_stay", "Service", w.ServiceName(c.Service).Words)
 		}
 		return about("transfer", "Where", transferTarget(w, c))

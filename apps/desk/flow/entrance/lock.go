@@ -105,7 +105,8 @@ func (m *Model) checkProof(w part.Window) {
 		w.CloseQuestion()
 		w.Status = part.Note("desk.line_pins_began")
 	case w.Seat.IsProven:
-		if w.Seat.IsProven = false; m.lock != locked { // if locked, someone else may be signing in
+		w.Seat.IsProven = false
+		if m.lock != locked { // if locked, someone else may be signing in
 			m.lockWindow(w)
 		}
 	}

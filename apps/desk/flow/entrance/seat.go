@@ -81,7 +81,8 @@ func (m *Model) checkSeat(w part.Window) {
 	case ok && d.Clerk == w.Seat.Clerk:
 		w.Seat.IsConfirmed = true
 	case w.Seat.IsConfirmed:
-		if w.Status = part.Note("desk.line_signed_out"); w.Auth.NeedsPIN() && w.Seat.Person == "" {
+		w.Status = part.Note("desk.line_signed_out")
+		if w.Auth.NeedsPIN() && w.Seat.Person == "" {
 			w.Status = part.Note("desk.line_pins_began")
 		}
 		w.Seat = station.Seat{}

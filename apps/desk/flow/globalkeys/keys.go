@@ -70,7 +70,8 @@ func (c Config) Keys() (keys [jobCount]shortcut.Key) {
 			if err != nil || settled[job] {
 				continue
 			}
-			if settled[job] = true; !slices.Contains(keys[:], key) {
+			settled[job] = true
+			if !slices.Contains(keys[:], key) {
 				keys[job] = key
 			}
 		}

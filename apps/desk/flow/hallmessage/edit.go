@@ -60,7 +60,8 @@ func ask(w part.Window) []part.Intent {
 	if w.Question.HasInput() {
 		return nil
 	}
-	if w.Question.Message.Halls = slices.Clone(w.Desk().Halls); len(w.Question.Message.Halls) == 0 {
+	w.Question.Message.Halls = slices.Clone(w.Desk().Halls)
+	if len(w.Question.Message.Halls) == 0 {
 		w.Question.Message.Halls = allHalls(w)
 	}
 	return nil
@@ -84,7 +85,8 @@ func hallChoices(w part.Window) []viewmodel.Choice {
 		}
 		if shown, ok := w.Office.Message(h.ID, w.Now); ok {
 			c.Detail = phrase.Words(shown.Text.In(w.Lang))
-			if c.End = phrase.T("desk.message_today"); shown.Until != 0 && shown.Until != periodtext.EndOfDay(w.Now, w.Zone) {
+			c.End = phrase.T("desk.message_today")
+			if shown.Until != 0 && shown.Until != periodtext.EndOfDay(w.Now, w.Zone) {
 				c.End = phrase.T("desk.parked_until", "Time", w.Clock(shown.Until))
 			}
 		}

@@ -71,7 +71,8 @@ func rankMatch(w part.Window, t queue.Ticket, typed string) (rank int, ok bool) 
 	if matchesShortCode(t, typed) {
 		return 0, true
 	}
-	if rank, ok = rankNumber(t, typed); !ok {
+	rank, ok = rankNumber(t, typed)
+	if !ok {
 		rank, ok = 3, textmatch.Begins(w.ServiceName(t.Service).Words, typed)
 	}
 	rank *= 3

@@ -21,7 +21,8 @@ func (d *Dialog) CardDraft(id queue.TicketID) (question.State, bool) {
 }
 
 func (d *Dialog) keepCardDraft(q question.State) {
-	if d.dropCardDraft(q.Ticket); q.HasInput() {
+	d.dropCardDraft(q.Ticket)
+	if q.HasInput() {
 		d.CardDrafts, d.LeftUnsaved = append(d.CardDrafts, q), q.Ticket
 	}
 }

@@ -82,7 +82,8 @@ func (w Window) AskAgain(asked question.State) {
 	case asked.Kind == question.Card:
 		w.dropCardDraft(asked.Ticket)
 	}
-	if w.Question = asked; !w.IsQuestionValid() {
+	w.Question = asked
+	if !w.IsQuestionValid() {
 		w.SuspendQuestion()
 	}
 }

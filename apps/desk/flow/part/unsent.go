@@ -10,7 +10,8 @@ import (
 
 // CarryNote copies the unsaved note of a ticket's card into the open form. The card keeps it until it is stored.
 func (w Window) CarryNote(id queue.TicketID) {
-	if card, _ := w.CardDraft(id); w.Question.Note == "" {
+	card, _ := w.CardDraft(id)
+	if w.Question.Note == "" {
 		w.Question.Note, w.Question.CarriedNote = card.Card.Note, card.Card.Note
 	}
 }
@@ -54,7 +55,8 @@ func (w Window) ForgetSaved(done Sent) {
 		w.forgetNote(c.Ticket, string(c.Note))
 		w.forgetNote(c.Ticket, done.Question.CarriedNote)
 	case queue.TransferTicket:
-		if w.forgetNote(c.Ticket, done.Question.CarriedNote); w.RecordDraft.CurrentTicket == c.Ticket {
+		w.forgetNote(c.Ticket, done.Question.CarriedNote)
+		if w.RecordDraft.CurrentTicket == c.Ticket {
 			w.RecordDraft = question.State{} // if the person comes back, that is another visit
 		}
 	case queue.FinishServing:

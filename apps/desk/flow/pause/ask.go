@@ -27,7 +27,8 @@ const (
 // ask ticks the services that no other open desk serves, or all if there are none.
 func ask(w part.Window) {
 	w.Ask(question.Pause, "")
-	if w.FocusOn(viewmodel.FinderID); w.Question.HasInput() {
+	w.FocusOn(viewmodel.FinderID)
+	if w.Question.HasInput() {
 		return
 	}
 	alone := slices.DeleteFunc(w.Office.StoppableAt(w.Seat.Desk, w.Now), w.Office.Planned().Rests)
@@ -119,7 +120,8 @@ func choices(w part.Window) (all []viewmodel.Choice) {
 	for _, id := range pausable(w) {
 		service, _ := w.Office.Plan.Service(id)
 		c := viewmodel.Choice{ID: string(id), Letter: service.Series, Text: w.ServiceName(id), Detail: phrase.T("pause.unchanged")}
-		if c.On = slices.Contains(w.Question.Pause.Services, id); c.On {
+		c.On = slices.Contains(w.Question.Pause.Services, id)
+		if c.On {
 			c.Detail = phrase.T("pause.will_pause")
 		}
 		if !slices.Contains(alone, id) {

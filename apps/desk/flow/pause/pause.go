@@ -105,7 +105,8 @@ func resume(w part.Window) []part.Intent { return w.Send(resumeCommands(w)...) }
 func notice(w part.Window) []viewmodel.Notice {
 	n, stops := viewmodel.Notice{Glyph: "pause"}, resumable(w)
 	if len(stops) > 0 {
-		if n.Item = w.Button(action.ResumeTickets); len(w.CallOrder()) == 0 { // on the bar, a warning hides those who wait
+		n.Item = w.Button(action.ResumeTickets)
+		if len(w.CallOrder()) == 0 { // on the bar, a warning hides those who wait
 			n.Weight = viewmodel.Warning
 		}
 	} else if stops = ownStops(w); len(stops) == 0 {

@@ -99,7 +99,8 @@ func OnBar(w part.Window, b viewmodel.BarScreen) viewmodel.BarScreen {
 	yes.Label, no.Label = phrase.T("desk.request.yes"), phrase.T("desk.request.no")
 	place, _ := w.Office.DeskNow(r.Desk)
 	b.Weight, b.Answers = viewmodel.Warning, []screen.Item{yes, no}
-	if b.Words = []phrase.Text{phrase.T("desk.request.open_briefly", "Desk", strconv.Itoa(place.Number))}; r.Idle {
+	b.Words = []phrase.Text{phrase.T("desk.request.open_briefly", "Desk", strconv.Itoa(place.Number))}
+	if r.Idle {
 		b.Words[0] = phrase.T("desk.request.call_briefly")
 	}
 	return b

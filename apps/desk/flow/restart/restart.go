@@ -75,7 +75,8 @@ func restart(w part.Window) []part.Intent {
 		w.CloseQuestion()
 	}
 	if draft := w.AnyDraft(); w.HasSeat() && !w.Question.IsOpen() && draft.IsOpen() {
-		if w.Ask(draft.Kind, draft.Ticket); !w.Question.HasInput() || !w.IsQuestionValid() {
+		w.Ask(draft.Kind, draft.Ticket)
+		if !w.Question.HasInput() || !w.IsQuestionValid() {
 			w.CloseQuestion() // its ticket has gone
 		}
 	}

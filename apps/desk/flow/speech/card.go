@@ -29,7 +29,8 @@ func (s *script) addCard(card viewmodel.Card) {
 	focus := fact{about: "focus" + c.suffix, state: fmt.Sprint(card.FocusNo, " ", card.Focus), when: onRequest}
 	old, wasOpen := find(s.m.heard, focus.about)
 	c.opens = !wasOpen
-	if s.focusMoved = old.state != focus.state || s.cause.IsFormFocus && s.m.leftForm; s.focusMoved && !s.skipsFocus {
+	s.focusMoved = old.state != focus.state || s.cause.IsFormFocus && s.m.leftForm
+	if s.focusMoved && !s.skipsFocus {
 		c.reached = card.Focus
 	}
 	s.add(focus)
@@ -129,7 +130,8 @@ func (c cardScript) addControl(b page.Block) {
 	case b.ID == c.reached:
 		f.when, f.leads = atOnce, !c.opens
 	case c.showsAppointment() && b.Kind == page.Field && !b.Steps: // others may hear a contact, so it waits for its key
-		if f.when = onRequest; c.cause.Action == action.ShowContact && b.Value != "" {
+		f.when = onRequest
+		if c.cause.Action == action.ShowContact && b.Value != "" {
 			f.when, f.changed = atOnce, c.sayValue(b)
 		}
 	case c.skipsFocus && hasFocus && (c.focusMoved || c.cause.IsEdit || b.Kind == page.Field):

@@ -254,7 +254,8 @@ func (s *script) addStep() {
 	if s.screen.Hand.Number == "" {
 		f.state += fmt.Sprint(next.Number == "")
 	}
-	switch label := phrase.T("desk.voice.step", "What", i18n.Say(s.w.Lang, it.Label)); {
+	label := phrase.T("desk.voice.step", "What", i18n.Say(s.w.Lang, it.Label))
+	switch {
 	case it.Off && s.screen.Hand.Number == "" && next.Number == "":
 		f.says = s.say(next.Service)
 	case it.Off:

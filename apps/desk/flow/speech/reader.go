@@ -25,7 +25,8 @@ type newsBoard struct {
 
 // OnReaderChanged records whether there is a screen reader. A new one is told the whole screen.
 func (m *Model) OnReaderChanged(r ReaderChanged) {
-	if m.hasReader = r.Present; !m.voice.On {
+	m.hasReader = r.Present
+	if !m.voice.On {
 		m.heard, m.news.items = nil, nil
 	}
 }
@@ -53,7 +54,8 @@ func (s *script) tell(said []string, after bool) []part.Intent {
 	if !s.m.usesReader() {
 		return []part.Intent{s.speak(said, after)}
 	}
-	if b := &s.m.news; len(said) > 0 {
+	b := &s.m.news
+	if len(said) > 0 {
 		b.lastNo++
 		b.items = append(slices.Clip(b.items), viewmodel.News{No: b.lastNo, At: s.w.Now, Text: strings.Join(said, " ")})
 	}

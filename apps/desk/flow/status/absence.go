@@ -25,7 +25,8 @@ func offersDurations(w part.Window) bool {
 func nextDuration(w part.Window) {
 	in := &w.Question.Status
 	setReturn(w, durations[(slices.Index(durations, in.Back)+1)%len(durations)])
-	if in.Hour = ""; w.Question.Focus != remarkID {
+	in.Hour = ""
+	if w.Question.Focus != remarkID {
 		focusReturn(w)
 	}
 }

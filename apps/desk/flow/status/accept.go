@@ -62,7 +62,8 @@ func commands(w part.Window) (all []office.Command) {
 	if !in.SameCalls(in.Was) && w.Office.Day.Open {
 		all = append(all, queue.SetDeskToday{Desk: desk, ServesAll: in.ServesAll, Helps: in.Helps})
 	}
-	switch until := w.BackAt(in.Absence); {
+	until := w.BackAt(in.Absence)
+	switch {
 	case takesBreak(in) && (in.Absence != in.Was.Absence || !w.IsOnBreak()):
 		noTickets := in.Meanwhile == question.NoTickets && until != 0
 		all = append(all, queue.BeginBreak{Desk: desk, What: in.What, Why: in.Why, Reason: in.Remark, Until: until, NoTickets: noTickets})

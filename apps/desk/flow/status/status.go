@@ -83,7 +83,8 @@ func toggleBreak(w part.Window) []part.Intent {
 	if w.IsOnBreak() {
 		return w.Send(queue.EndBreak{Desk: w.Seat.Desk})
 	}
-	if open(w, question.OnBreak); w.Question.Status.Back == question.Serving {
+	open(w, question.OnBreak)
+	if w.Question.Status.Back == question.Serving {
 		w.Question.Status.Back = returns(w)[0]
 	}
 	w.FocusOn(remarkID)

@@ -73,7 +73,8 @@ func helpOptions(w part.Window) []builder.Option {
 		}
 		at, on := slices.BinarySearch(in.Helps, id)
 		return builder.Option{ID: string(id), Label: phrase.Words(name), On: on, Choose: func() {
-			if helps := slices.Clone(in.Helps); on {
+			helps := slices.Clone(in.Helps)
+			if on {
 				in.Helps = slices.Delete(helps, at, at+1)
 			} else {
 				in.Helps = slices.Insert(helps, at, id)
@@ -135,7 +136,8 @@ func addOtherRoom(w part.Window, f *part.Form) {
 		return
 	}
 	where := i18n.Say(w.Lang, answer.Location(own.Room, own.Floor, w.Lang))
-	switch text := phrase.T("deskstatus.other_room", "Where", where); {
+	text := phrase.T("deskstatus.other_room", "Where", where)
+	switch {
 	case !w.SupportsStatus() || !isInBuilding(w, colleague):
 		f.Caution(phrase.T("deskstatus.other_room_ask", "Where", where, "Desk", strconv.Itoa(w.Desk().Number)))
 	case here.Room == "":

@@ -150,7 +150,8 @@ func recordChoices(w part.Window) []viewmodel.Choice {
 		s, _ := w.Office.Plan.Service(id)
 		c := viewmodel.Choice{ID: string(id), Letter: s.Series, Text: w.ServiceName(id), Detail: w.OtherDepartment(s)}
 		count := countOf(done, id)
-		if c.On = count > 0; given && i == w.Question.Cursor {
+		c.On = count > 0
+		if given && i == w.Question.Cursor {
 			count = n
 		}
 		if count > 0 {

@@ -49,7 +49,8 @@ func (m *Model) Overrun(w part.Window) phrase.Text {
 		if service, _ := w.Office.Plan.Service(id); service.Department != w.Desk().Department {
 			continue
 		}
-		if offered++; m.forecasts.Forecast().Overrun(w.Office, id) {
+		offered++
+		if m.forecasts.Forecast().Overrun(w.Office, id) {
 			refused++
 		}
 	}

@@ -73,7 +73,8 @@ func (m *Model) issue(w part.Window) []part.Intent {
 		Ticket: w.NewTicketID(), Service: s.ID, Class: queue.Ordinary, Source: queue.FromClerk, Needs: w.Question.Needs,
 		Lang: w.OfficeLang(), Place: string(w.Seat.Desk), NoPaper: !w.PrintsTickets(),
 	}
-	switch ticket.Booked = bookedFor(w); {
+	ticket.Booked = bookedFor(w)
+	switch {
 	case w.Question.Class != "":
 		ticket.Class = w.Question.Class // priority takes precedence over a booking
 	case ticket.Booked != 0:
@@ -157,7 +158,8 @@ func (m *Model) IssuedPanel(w part.Window) viewmodel.Given {
 	if a.Booked != 0 {
 		given.Ahead = answer.Ahead(a, w.Zone)
 	}
-	if a.Status = ""; a.Wait.Known || !a.Staffed || a.Early { // it has its ticket, whatever the kiosk would say
+	a.Status = ""
+	if a.Wait.Known || !a.Staffed || a.Early { // it has its ticket, whatever the kiosk would say
 		given.Wait = answer.Line(w.Lang, answer.Summary(a, w.Zone)...)
 	}
 	if reopening := w.Reopening(e.Service); !reopening.Empty() {

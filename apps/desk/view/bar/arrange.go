@@ -72,7 +72,8 @@ func (b *Bar) arrange(size fyne.Size) {
 			it.ID, it.Off = "", false
 		}
 		setVisible(it.Off, b.expired[i])
-		if setVisible(it.ID != "" && !it.Off, b.tray[i]); i < len(s.Tray) {
+		setVisible(it.ID != "" && !it.Off, b.tray[i])
+		if i < len(s.Tray) {
 			itemWidth := b.tray[i].MinSize().Width * shrink
 			place(b.tray[i], x, itemWidth)
 			place(b.expired[i], x, itemWidth)
@@ -82,13 +83,15 @@ func (b *Bar) arrange(size fyne.Size) {
 	setVisible(len(s.Tray) == 0, b.words)
 	showsSign := len(s.Tray) == 0 && (s.Weight != viewmodel.Info || s.OnBreak)
 	setVisible(showsSign, b.sign)
-	if left, right = left+gap, right-edge; showsSign {
+	left, right = left+gap, right-edge
+	if showsSign {
 		b.sign.Move(fyne.NewPos(left, (Height-signWidth)/2))
 		b.sign.Resize(fyne.NewSquareSize(signWidth))
 		left += signWidth + edge*2
 	}
 	showsCount := len(b.sideItems()) == 0 && b.waiting.Text() != "" && (s.Number == "" || right-left > minWordsWidth+b.waiting.Width())
-	if setVisible(showsCount, b.waiting); showsCount {
+	setVisible(showsCount, b.waiting)
+	if showsCount {
 		fromRight(b.waiting, b.waiting.Width()+1)
 		right -= gap
 	}
@@ -100,7 +103,8 @@ func (b *Bar) arrange(size fyne.Size) {
 // setWords uses two small lines for what one cannot hold.
 func (b *Bar) setWords(room float32) {
 	style := widgets.TextStyle{Size: textSize, Bold: b.screen.Weight == viewmodel.Alarm, Colour: widgets.Ink, Lines: 1, Middle: true, Ellipsis: true}
-	if b.words.SetIn(joinWords(b.screen), style); b.words.Width() > room {
+	b.words.SetIn(joinWords(b.screen), style)
+	if b.words.Width() > room {
 		style.Size, style.Lines = textSize-1, 2
 		b.words.SetIn(b.words.Text(), style)
 	}

@@ -96,7 +96,8 @@ func (b *Bar) Show(s viewmodel.BarScreen) {
 		b.plate.FillColor, b.plate.StrokeWidth = p[widgets.Call], 0
 	}
 	b.number.SetIn(s.Number, widgets.TextStyle{Size: 21, Bold: true, Colour: ink, Lines: 1, Middle: true, Align: fyne.TextAlignCenter})
-	if b.sign.Set(widgets.IconWarning, widgets.Ink); s.Weight == viewmodel.Info {
+	b.sign.Set(widgets.IconWarning, widgets.Ink)
+	if s.Weight == viewmodel.Info {
 		b.sign.Set(widgets.IconPause, widgets.Ink)
 	}
 	b.waiting.Set(i18n.Say(s.Lang, s.Waiting))
@@ -114,7 +115,8 @@ func (b *Bar) showButtons(s viewmodel.BarScreen) {
 		return widgets.ButtonView{Kind: kind, Label: i18n.Say(s.Lang, it.Label), Off: it.Off, Compact: true, Size: textSize}
 	}
 	step := view(s.Step, widgets.Primary)
-	if step.Shortcut = s.Key; step.MinSize().Width > stepWidth {
+	step.Shortcut = s.Key
+	if step.MinSize().Width > stepWidth {
 		step.Shortcut = ""
 	}
 	b.step.Set(step)

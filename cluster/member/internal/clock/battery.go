@@ -33,7 +33,8 @@ func (c *Clock) IsBacked() bool {
 
 // noteBacking records whether the time that was just set is backed. The caller holds mu.
 func (c *Clock) noteBacking(isBacked bool) {
-	if c.isBacked = isBacked; isBacked {
+	c.isBacked = isBacked
+	if isBacked {
 		c.wasRight = Agree(c.correction, 0)
 	}
 }

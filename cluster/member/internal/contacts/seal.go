@@ -121,16 +121,20 @@ func encode(c booking.Contact) []byte {
 // tidy checks and returns the fields that people type.
 func tidy(typed booking.Contact) (c booking.Contact, err error) {
 	var ok bool
-	if c.Mail, ok = contact.Mail(typed.Mail); !ok {
+	c.Mail, ok = contact.Mail(typed.Mail)
+	if !ok {
 		return c, &cluster.RefusedError{Code: contact.WrongMail}
 	}
-	if c.Phone, ok = contact.Phone(typed.Phone); !ok {
+	c.Phone, ok = contact.Phone(typed.Phone)
+	if !ok {
 		return c, &cluster.RefusedError{Code: contact.WrongPhone}
 	}
-	if c.Name, ok = contact.Name(typed.Name); !ok {
+	c.Name, ok = contact.Name(typed.Name)
+	if !ok {
 		return c, &cluster.RefusedError{Code: contact.LongName}
 	}
-	if c.Remark, ok = contact.Remark(typed.Remark); !ok {
+	c.Remark, ok = contact.Remark(typed.Remark)
+	if !ok {
 		return c, &cluster.RefusedError{Code: contact.LongRemark}
 	}
 	return c, nil

@@ -83,10 +83,12 @@ func (e *Eraser) propose(ctx context.Context) {
 	now := queue.At(e.host.Now())
 	e.host.Read(func(s *office.State) { due = s.History.Due(&s.Queue, now) })
 	firstDueBefore := e.firstDueDay
-	if e.firstDueDay = 0; len(due) == 0 || !e.maySubmit() {
+	e.firstDueDay = 0
+	if len(due) == 0 || !e.maySubmit() {
 		return
 	}
-	if e.firstDueDay = due[0].Day + 1; e.host.Leader() != e.host.ID() && firstDueBefore != e.firstDueDay {
+	e.firstDueDay = due[0].Day + 1
+	if e.host.Leader() != e.host.ID() && firstDueBefore != e.firstDueDay {
 		return
 	}
 	var c history.EraseNames
@@ -214,7 +216,8 @@ func (e *Eraser) sweep() {
 	for _, old := range superseded {
 		err = errors.Join(err, e.Days.Drop(old))
 	}
-	if err = errors.Join(err, e.Summaries.Retain(sealed)); err != nil {
+	err = errors.Join(err, e.Summaries.Retain(sealed))
+	if err != nil {
 		e.Log.Warn("files with names remain", "error", err)
 	} else if len(superseded) > 0 {
 		e.Log.Info("names were erased from past days", "files", len(superseded))

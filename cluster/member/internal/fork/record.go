@@ -89,7 +89,8 @@ func (f *Record) AddRefusal(id, run string) (isNew bool) {
 	if f.refused == nil {
 		f.refused = make(map[string]string)
 	}
-	if f.refused[id] = run; !known || before != run {
+	f.refused[id] = run
+	if !known || before != run {
 		f.save()
 	}
 	return !known

@@ -33,7 +33,8 @@ func (r *Rivals) Note(s cluster.Side, apart bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	previous := r.seen[s.Machine]
-	if delete(r.seen, s.Machine); !apart {
+	delete(r.seen, s.Machine)
+	if !apart {
 		return
 	}
 	if time.Since(previous.last) > twiceAlarmDuration {

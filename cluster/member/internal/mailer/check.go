@@ -34,7 +34,8 @@ func (m *Mailer) checkMailServer(ctx context.Context, from service.Asker, args j
 		return nil, err
 	}
 	var problem *mail.Problem
-	if setup.Server, problem = mail.Tidy(setup.Server); problem == nil {
+	setup.Server, problem = mail.Tidy(setup.Server)
+	if problem == nil {
 		problem = m.trySetup(ctx, setup)
 	}
 	if problem != nil {
@@ -53,7 +54,8 @@ func (m *Mailer) trySetup(ctx context.Context, setup cluster.MailSetup) (problem
 		return &mail.Problem{Code: mail.WrongRecipient}
 	}
 	if setup.Password == "" {
-		if setup.Password, problem = m.storedPassword(ctx, setup.Server); problem != nil {
+		setup.Password, problem = m.storedPassword(ctx, setup.Server)
+		if problem != nil {
 			return problem
 		}
 	}

@@ -153,7 +153,8 @@ func (m *Mailer) watchOutages(ctx context.Context) {
 			continue
 		}
 		problem := m.mailOutages(ctx, &w, server, due, found)
-		if w.retry.Record(problem == nil); problem != nil && ctx.Err() == nil {
+		w.retry.Record(problem == nil)
+		if problem != nil && ctx.Err() == nil {
 			m.cfg.Log.Warn("the mail server did not take the letter to the technician", "problem", problem.Error())
 		}
 	}
@@ -234,7 +235,8 @@ func (m *Mailer) mailOutages(ctx context.Context, w *outageWatch, server booking
 	if !m.submitBriefly(ctx, machines.ClaimOutages{Letter: w.unsent, Outages: due}) {
 		return nil
 	}
-	if problem = session.Commit(); problem == nil || problem.Doubtful {
+	problem = session.Commit()
+	if problem == nil || problem.Doubtful {
 		for _, o := range due {
 			w.mailed[o] = machines.MailedOutage{Outage: o, Letter: w.unsent, At: queue.At(now)}
 		}

@@ -179,7 +179,8 @@ func (m *Mailer) withClaim(ctx context.Context, queued booking.Mail, send func()
 	if err == nil {
 		end = send()
 	}
-	if end.Mail = queued.No; m.host.Level() < queue.WayBackLevel {
+	end.Mail = queued.No
+	if m.host.Level() < queue.WayBackLevel {
 		end.Trouble = ""
 	}
 	_, _ = m.host.Submit(ctx, end) // otherwise the claim runs out

@@ -55,7 +55,8 @@ func (m *Mailer) keepSilences(next silences) {
 func (all survey) showsLongSilence(id machines.ID) (isLong bool) {
 	for _, s := range all {
 		if counted, counts := s.Silences[id]; counts {
-			if isLong = counted.Days >= longSilenceDays; !isLong {
+			isLong = counted.Days >= longSilenceDays
+			if !isLong {
 				break
 			}
 		}

@@ -63,7 +63,8 @@ func (k *Keeper) expectFile(args json.RawMessage) (address manifest.Sum, here bo
 	if err := k.files.expect(address); err != nil {
 		return address, false, err
 	}
-	if here, err = k.files.verifyOrRemove(address); err != nil || here {
+	here, err = k.files.verifyOrRemove(address)
+	if err != nil || here {
 		return address, here, err
 	}
 	if k.files.Room(uint64(max(file.Size-k.files.Held(address), 0))) != nil {

@@ -46,7 +46,8 @@ func (p *publisher) readUsual(s *office.State) func() {
 			}
 			return true
 		})
-		if p.usual = (usualWaits{hours: week.Hours(), quiet: quiet.Found()}); missing == 0 {
+		p.usual = (usualWaits{hours: week.Hours(), quiet: quiet.Found()})
+		if missing == 0 {
 			p.usual.basis = basis
 		}
 	}

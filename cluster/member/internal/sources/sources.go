@@ -123,7 +123,8 @@ func (f *fetcher) view() (v view) {
 // onTick notes that a check has passed.
 func (f *fetcher) onTick() {
 	v := f.view()
-	if f.idleChecks++; len(v.due) == 0 || v.lease.Held(v.now) || v.lease.Machine != f.holder || !f.host.Current() {
+	f.idleChecks++
+	if len(v.due) == 0 || v.lease.Held(v.now) || v.lease.Machine != f.holder || !f.host.Current() {
 		f.idleChecks = 0
 	}
 	f.holder = v.lease.Machine

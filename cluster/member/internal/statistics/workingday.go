@@ -43,7 +43,8 @@ func (a *archive) workingDayBefore(date string) (latest history.Seal, earlier in
 			if seal.Count == 0 || date != "" && seal.Date >= date {
 				continue
 			}
-			if earlier++; seal.Date >= latest.Date {
+			earlier++
+			if seal.Date >= latest.Date {
 				latest = seal
 			}
 		}
@@ -78,7 +79,8 @@ func anonymised(day history.Day) history.Day {
 		t.Machine, t.Print = "", queue.Print{}
 		for j := range t.Moves {
 			m := &t.Moves[j]
-			if m.Machine = ""; m.Why != nil {
+			m.Machine = ""
+			if m.Why != nil {
 				m.Why = &queue.Reason{Rail: m.Why.Rail, Helping: m.Why.Helping}
 			}
 		}

@@ -175,7 +175,8 @@ func (a *ackRecorder) resetTo(end logpos.Position) {
 func (a *ackRecorder) limitLossTo(furthest logpos.Position) (found bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if found = furthest.Before(a.lostUpTo()); found {
+	found = furthest.Before(a.lostUpTo())
+	if found {
 		a.lostEnd.Store(&furthest)
 	}
 	return found

@@ -113,11 +113,13 @@ func (o *overlay) Get(key []byte) ([]byte, error) {
 
 // ends returns the first and last index of the combined log.
 func (o *overlay) ends() (first, last uint64, err error) {
-	if first, err = o.FirstIndex(); err == nil {
+	first, err = o.FirstIndex()
+	if err == nil {
 		last, err = o.LastIndex()
 	}
 	for i := range o.pending.Entries {
-		if last = max(last, i); first == 0 || i < first {
+		last = max(last, i)
+		if first == 0 || i < first {
 			first = i
 		}
 	}

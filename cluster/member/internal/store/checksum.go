@@ -48,7 +48,8 @@ func verifyEntry(index uint64, l *raft.Log) error {
 		return errChecksum
 	}
 	stored := binary.BigEndian.Uint32(l.Extensions[at:])
-	if l.Extensions = l.Extensions[:at]; at == 0 {
+	l.Extensions = l.Extensions[:at]
+	if at == 0 {
 		l.Extensions = nil
 	}
 	if l.Index != index || stored != entryChecksum(l) {

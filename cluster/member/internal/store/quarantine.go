@@ -47,7 +47,8 @@ func SetAside(dir, member string, why error, now time.Time) (Aside, error) {
 		reason = replacedPrefix
 	}
 	var err error
-	if a.Where, err = moveAside(dir, reason, now, storeNames()...); err != nil {
+	a.Where, err = moveAside(dir, reason, now, storeNames()...)
+	if err != nil {
 		return a, err
 	}
 	return a, a.write(dir)

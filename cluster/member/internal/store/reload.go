@@ -66,7 +66,8 @@ func (s *Store) Restore(machine Machine) (covered uint64, err error) {
 		return 0, err
 	}
 	if loaded.id != newest.ID {
-		if loaded, err = s.snapshots.load(newest.ID); err != nil {
+		loaded, err = s.snapshots.load(newest.ID)
+		if err != nil {
 			return 0, fmt.Errorf("snapshot %s: %w", newest.ID, err)
 		}
 	}

@@ -44,7 +44,8 @@ func Mend(dir string, do func(order string) error) (damage, err error) {
 		return nil, nil // Open retries and reports the error
 	}
 	marked := errors.Join(checkNotMarkedDamaged(dir), CheckIncarnation(dir))
-	if damage = marked; damage == nil {
+	damage = marked
+	if damage == nil {
 		damage = do(OrderCheck)
 	}
 	if damage == nil || !isOurs(dir) {
@@ -98,7 +99,8 @@ func mendStore(dir string) error {
 	if err != nil {
 		return err
 	}
-	if _, err = history.Apply(logs); err == nil {
+	_, err = history.Apply(logs)
+	if err == nil {
 		err = dropUnreadable(logs, covered)
 	}
 	return errors.Join(err, logs.Close())

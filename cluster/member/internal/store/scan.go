@@ -34,7 +34,8 @@ func openScan(path string) (*scanStore, error) {
 		return nil, err
 	}
 	s := &scanStore{decoder: codec.NewDecoderBytes(nil, &codec.MsgpackHandle{})}
-	if s.tx, err = db.Begin(false); err != nil {
+	s.tx, err = db.Begin(false)
+	if err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
 	if err = checkPages(s.tx); err == nil {

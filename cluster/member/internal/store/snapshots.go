@@ -104,7 +104,8 @@ func (s *snapshots) newest() (raft.SnapshotMeta, error) {
 // done is called. The caller must call it even after an error.
 func (s *snapshots) read(id string) (meta *raft.SnapshotMeta, state []byte, done func(), err error) {
 	folder := filepath.Join(s.dir, id)
-	if state, done, err = filemap.Read(filepath.Join(folder, stateFile)); err != nil {
+	state, done, err = filemap.Read(filepath.Join(folder, stateFile))
+	if err != nil {
 		return nil, nil, done, err
 	}
 	if meta, sound := checkQuickly(folder, state); sound {

@@ -241,7 +241,8 @@ func fallsIntoGroups(all []*entry) bool {
 		if end == 1 {
 			return false
 		}
-		if heads, roots = append(heads, roots[0]), roots[end:]; end > 2 {
+		heads, roots = append(heads, roots[0]), roots[end:]
+		if end > 2 {
 			groups++
 		}
 	}

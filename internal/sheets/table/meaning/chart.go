@@ -145,7 +145,8 @@ func (t *tree) hasOneUnit() bool {
 // planAndDone returns the two columns that their headings name, or else the only two series, unless their
 // headings say that they are something else: two plans, two times, or the two sides of a budget.
 func (t *tree) planAndDone() (plan, done int, ok bool) {
-	if plan, done, ok = Progress(t.Grid); ok {
+	plan, done, ok = Progress(t.Grid)
+	if ok {
 		return plan, done, true
 	}
 	if len(t.series) != 2 || !t.hasOneUnit() {
@@ -217,7 +218,8 @@ func (t *tree) lines(c Chart) (all []Line) {
 	case signage.Shares:
 		rows = t.parts
 	case signage.Line:
-		if rows = t.parts; isBackwards(mapSlice(rows, t.label)) {
+		rows = t.parts
+		if isBackwards(mapSlice(rows, t.label)) {
 			rows = slices.Clone(rows)
 			slices.Reverse(rows)
 		}

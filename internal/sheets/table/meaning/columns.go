@@ -60,7 +60,8 @@ func (an *analysis) readColumns() {
 		for _, cells := range an.Rows {
 			c.cells, c.amounts = append(c.cells, cells[n]), append(c.amounts, amountOf(cells[n]))
 		}
-		if c.content = an.contentOf(c, n); c.content == amounts {
+		c.content = an.contentOf(c, n)
+		if c.content == amounts {
 			proved |= c.provenNotations()
 		}
 		an.columns = append(an.columns, c)
@@ -327,7 +328,8 @@ func (an *analysis) noteCells() {
 	var unread, countedOnce, broken []string
 	for n, c := range an.columns {
 		for i, text := range c.cells {
-			switch name := labelOf(an.Grid, i) + ": " + text; {
+			name := labelOf(an.Grid, i) + ": " + text
+			switch {
 			case formulaError.MatchString(text):
 				broken = append(broken, name)
 			case an.Columns[n].Role != signage.SeriesColumn || c.figures[i].text != "" || noValue.MatchString(text):

@@ -19,7 +19,8 @@ func Fitting(g signage.Grid, limit int) []int {
 		}
 	}
 	dated, others := filter(all, func(n int) bool { return years[n] != "" }), filter(all, func(n int) bool { return years[n] == "" })
-	if slices.Sort(dated); len(dated) > len(others) && years[dated[0]] != years[dated[len(dated)-1]] {
+	slices.Sort(dated)
+	if len(dated) > len(others) && years[dated[0]] != years[dated[len(dated)-1]] {
 		if years[dated[0]] < years[dated[len(dated)-1]] {
 			slices.Reverse(dated) // so do a year's months
 		}

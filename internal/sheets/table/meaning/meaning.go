@@ -28,7 +28,8 @@ type Merged func(row, column int) bool
 // Find works out Columns and Sums afresh, within the grid's Reading, and says what it has guessed.
 // merged may be nil.
 func Find(g signage.Grid, merged Merged) (signage.Grid, []signage.Note) {
-	if g.Columns, g.Sums = nil, nil; len(g.Header) == 0 {
+	g.Columns, g.Sums = nil, nil
+	if len(g.Header) == 0 {
 		return g, nil
 	}
 	an := &analysis{Grid: g, merged: merged}
@@ -114,7 +115,8 @@ func labelOf(g signage.Grid, row int) string {
 func Distinct(names []string) []string {
 	names, seen := slices.Clone(names), map[string]int{}
 	for i, name := range names {
-		if seen[name]++; seen[name] > 1 || name == "" {
+		seen[name]++
+		if seen[name] > 1 || name == "" {
 			names[i] = Cell("(" + strconv.Itoa(seen[name]) + ") " + name)
 		}
 	}

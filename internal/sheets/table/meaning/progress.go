@@ -122,7 +122,8 @@ func (b budget) hasOwnExecution(plan, done int) bool {
 		if len(letters) < stem && !roman.MatchString(strings.ToUpper(word)) {
 			continue
 		}
-		if word = string(letters[:min(len(letters), stem)]); len(letters) < stem {
+		word = string(letters[:min(len(letters), stem)])
+		if len(letters) < stem {
 			word += " " // "I kw." is not "II kw."
 		}
 		if !b.hasStem(done, word) && slices.ContainsFunc(b.executions, func(n int) bool { return b.sameYear(plan, n) && b.hasStem(n, word) }) {

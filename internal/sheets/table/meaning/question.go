@@ -73,7 +73,8 @@ func Answer(g signage.Grid, q Question, yes bool) signage.Reading {
 			r.Parts = slices.Concat(r.Parts, filter(q.Names, func(name string) bool { return !slices.Contains(r.Parts, name) }))
 		}
 	case q.Doubt == IsFraction:
-		if r.Decimal = ","; strings.Contains(amountOf(q.Names[0]).digits, ".") == yes {
+		r.Decimal = ","
+		if strings.Contains(amountOf(q.Names[0]).digits, ".") == yes {
 			r.Decimal = "."
 		}
 	case yes:

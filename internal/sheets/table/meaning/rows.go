@@ -45,7 +45,8 @@ func isHeading(g signage.Grid, row int) bool {
 	cells = filter(cells, func(text string) bool { return !noValue.MatchString(text) })
 	label := g.Rows[row][Labels(g)]
 	unnamed := label == "" || label == g.Header[Labels(g)]
-	switch words := filter(cells, hasLetters); {
+	words := filter(cells, hasLetters)
+	switch {
 	case len(cells) == 0:
 		return false
 	case !hasFigures(g, row):

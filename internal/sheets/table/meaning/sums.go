@@ -140,7 +140,8 @@ func markRoots(roots []*entry, kinds map[*entry]signage.SumKind) (unequal []stri
 	if len(roots) == 1 && roots[0].claim != partByEditor {
 		whole := roots[0]
 		if len(whole.terms) == 0 && len(whole.details) > 1 {
-			if whole.terms, whole.details = whole.details, nil; whole.matchingDigits(whole.terms) == 0 {
+			whole.terms, whole.details = whole.details, nil
+			if whole.matchingDigits(whole.terms) == 0 {
 				unequal = append(unequal, whole.name)
 			}
 		}

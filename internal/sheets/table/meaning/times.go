@@ -87,7 +87,8 @@ func isBackwards(texts []string) bool {
 }
 
 func (t *tree) inOrderOfTime(columns []int) []int {
-	if columns = slices.Clone(columns); isBackwards(t.headings(columns)) {
+	columns = slices.Clone(columns)
+	if isBackwards(t.headings(columns)) {
 		slices.Reverse(columns)
 	}
 	return columns

@@ -69,9 +69,11 @@ func (t *tree) readValues(n int) {
 	step := math.Inf(1)
 	for i := range t.Rows {
 		v := Value(t.Grid, i, n)
-		if t.values[n] = append(t.values[n], v); v != 0 && !math.IsNaN(v) {
+		t.values[n] = append(t.values[n], v)
+		if v != 0 && !math.IsNaN(v) {
 			whole, fraction, _ := strings.Cut(t.Columns[n].Values[i], ".")
-			if step = min(step, math.Pow10(len(whole)-len(strings.TrimRight(whole, "0")))); fraction != "" {
+			step = min(step, math.Pow10(len(whole)-len(strings.TrimRight(whole, "0"))))
+			if fraction != "" {
 				step = min(step, math.Pow10(-len(fraction)))
 			}
 		}
@@ -329,7 +331,8 @@ func (t *tree) addGroupColumn() {
 		var sides []string
 		parts, side := map[string][]int{}, ""
 		for _, row := range t.parts {
-			if side = cmp.Or(t.Rows[row][n], side); parts[side] == nil {
+			side = cmp.Or(t.Rows[row][n], side)
+			if parts[side] == nil {
 				sides = append(sides, side)
 			}
 			parts[side] = append(parts[side], row)

@@ -37,7 +37,8 @@ func (e *editor) bookAgain(old booking.Booking) {
 	if !e.takesNames() {
 		f.contact.Name, f.contact.Remark = "", ""
 	}
-	if e.isUnfolded = was.isUnfolded; !was.sawNeeds {
+	e.isUnfolded = was.isUnfolded
+	if !was.sawNeeds {
 		e.isUnfolded, e.line = true, page.Line{Text: phrase.T("bookingcard.ask_needs")}
 	}
 	if _, exists := e.s.Office.Plan.Service(old.Service); !exists {
@@ -52,9 +53,11 @@ func (e *editor) bookAgain(old booking.Booking) {
 	if f.also == old.Also {
 		f.length = was.base.length
 	}
-	if e.askTime(); old.ByOffice && old.At <= f.at && f.at < old.Ends() { // the one time that is known not to suit
+	e.askTime()
+	if old.ByOffice && old.At <= f.at && f.at < old.Ends() { // the one time that is known not to suit
 		f.at = old.Ends() - 1
-		if e.takeNextFree(); f.at < old.Ends() {
+		e.takeNextFree()
+		if f.at < old.Ends() {
 			f.at = 0
 		}
 	}

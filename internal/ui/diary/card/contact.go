@@ -35,7 +35,8 @@ func (e *editor) followBox(b booking.Booking) {
 	if b.Contact.Key == e.box.key || !e.s.MayBook(b.Service) {
 		return
 	}
-	switch e.box.key, e.box.tag = b.Contact.Key, ""; {
+	e.box.key, e.box.tag = b.Contact.Key, ""
+	switch {
 	case b.Contact.IsZero():
 		e.takeContact(booking.Contact{})
 	case b.Contact.Key == e.box.saved:
@@ -108,7 +109,8 @@ func (e *editor) readContact() (booking.Contact, map[string]phrase.Text) {
 	c, old, faults := withMailApart(e.form.contact), e.base.contact, map[string]phrase.Text{}
 	var ok bool
 	if typed := c.Phone; typed != old.Phone {
-		if c.Phone, ok = contact.PhoneIn(typed, e.s.CallingCode()); !ok && strings.ContainsFunc(typed, unicode.IsLetter) {
+		c.Phone, ok = contact.PhoneIn(typed, e.s.CallingCode())
+		if !ok && strings.ContainsFunc(typed, unicode.IsLetter) {
 			faults[PhoneID] = phrase.T("bookingcard.only_number")
 		} else if !ok {
 			faults[PhoneID] = phrase.T("agenda." + contact.WrongPhoneIn(e.s.CallingCode()))
@@ -116,7 +118,8 @@ func (e *editor) readContact() (booking.Contact, map[string]phrase.Text) {
 		c.Phone = e.s.Phone(c.Phone)
 	}
 	if c.Mail != old.Mail {
-		if c.Mail, ok = contact.Mail(c.Mail); !ok {
+		c.Mail, ok = contact.Mail(c.Mail)
+		if !ok {
 			faults[MailID] = phrase.T("agenda.wrong_mail")
 		}
 	}
@@ -178,12 +181,14 @@ func (v *view) addContactFields() {
 		b.Amended, b.Empty = true, phrase.T("deskforms.optional")
 		return b
 	}
-	if phone := field(PhoneID, "bookingcard.phone", &c.Phone); v.getsSMS(tidy) {
+	phone := field(PhoneID, "bookingcard.phone", &c.Phone)
+	if v.getsSMS(tidy) {
 		phone.Hint = phrase.T("sms.desk_comes")
 	} else if tidy.Phone != "" && v.s.Bookings.SMS.On() {
 		phone.Hint = phrase.T("sms.desk_none")
 	}
-	if mail := field(MailID, "bookingcard.mail", &c.Mail); tidy.Mail != "" && !v.s.Bookings.SendsMail {
+	mail := field(MailID, "bookingcard.mail", &c.Mail)
+	if tidy.Mail != "" && !v.s.Bookings.SendsMail {
 		mail.Hint = phrase.T("agenda.no_mail")
 	}
 	if v.takesNames() || c.Name+old.Name != "" { // below the telephone, to which Enter leads from the time

@@ -45,7 +45,8 @@ func (e *editor) offeredPeople() int {
 
 // addPerson counts up to the offer's limit, and then returns to one. The line repeats the field, which may be out of sight.
 func (e *editor) addPerson() {
-	if e.form.people++; e.form.people > e.offeredPeople() {
+	e.form.people++
+	if e.form.people > e.offeredPeople() {
 		e.form.people = 1
 	}
 	if e.isNew && e.focus == WhenID && !e.when.isExact { // from the first time of the day that is shown

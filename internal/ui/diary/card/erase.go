@@ -15,7 +15,8 @@ func (v *view) addRetention(b booking.Booking) {
 	}
 	goes := b.At.Add(booking.KeepFor)
 	text := phrase.T("bookingcard.erased_on", "Day", i18n.DayOfMonth(v.s.Lang, goes.Time().In(v.s.Location(goes))))
-	if note := v.Note(page.Info, text); v.isUpgraded() && v.IsUntouched() {
+	note := v.Note(page.Info, text)
+	if v.isUpgraded() && v.IsUntouched() {
 		note.Items = append(note.Items, v.Button(EraseID, phrase.T("bookingcard.erase"), func() {
 			v.stage = erasing
 			v.focusOn("")

@@ -67,7 +67,8 @@ func (e *editor) printSlip() {
 		e.send(booking.PrintSlip{Booking: b.ID, Place: place})
 		return
 	}
-	if e.line = (page.Line{Text: phrase.T("desk.line_running")}); e.printTag == "" {
+	e.line = (page.Line{Text: phrase.T("desk.line_running")})
+	if e.printTag == "" {
 		e.printTag = e.newTag()
 		e.intents = append(e.intents, session.PrintSlip{Tag: e.printTag, Slip: paper.Slip(e.s.Office, b, e.s.Location(b.At))})
 	}

@@ -254,7 +254,8 @@ func (e *editor) finish(t try) {
 		e.line = page.Warn("bookingcard.saved_earlier")
 		return
 	}
-	if e.rest(); wasNew || t.isMove {
+	e.rest()
+	if wasNew || t.isMove {
 		e.stage = readingOut
 	} else {
 		e.line = page.Line{Text: phrase.T("bookingcard.saved")}

@@ -78,7 +78,8 @@ func (e *editor) takeService() bool {
 	if lang := e.search.lang; id == f.service && lang != f.lang && slices.Contains(e.languages(), lang) {
 		f.lang, e.isUnfolded = lang, true
 	}
-	if e.search = (serviceSearch{}); id == f.service {
+	e.search = (serviceSearch{})
+	if id == f.service {
 		return true
 	}
 	further := f.also.List()

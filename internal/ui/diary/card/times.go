@@ -156,7 +156,8 @@ func (e *editor) refreshTimes() {
 		return
 	}
 	days, hour := daysFrom(e.s, e.dateOf(e.form.at)), e.wish().hour
-	if e.when.free = e.firstFree(days[:1], hour); e.when.free == nil {
+	e.when.free = e.firstFree(days[:1], hour)
+	if e.when.free == nil {
 		e.when.free = e.firstFree(days[1:], 0)
 	}
 }
@@ -257,7 +258,8 @@ func (v *view) addWhen() {
 		list.Empty = v.whyNoTime()
 	}
 	v.Rows(list, func(i int) {
-		if v.markTime(all[i]); v.isNew {
+		v.markTime(all[i])
+		if v.isNew {
 			v.acceptTime()
 		} else if v.asksWho() {
 			v.focusOn(WhoID)

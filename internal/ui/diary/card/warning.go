@@ -106,7 +106,8 @@ func (v *view) addWarning() {
 	}
 	v.Caution(v.withDesk(v.warningText(warning)))
 	v.Check(AnywayID, "bookingcard.anyway", v.isAccepted(warning), func(on bool) {
-		if v.accepted = (acceptance{}); on {
+		v.accepted = (acceptance{})
+		if on {
 			v.accepted = acceptance{v.request(), warning}
 		}
 	})

@@ -68,7 +68,8 @@ func (old Bookings) Updated(s *office.State) Bookings {
 		c.kiosks[k.Site] = paper.Kiosk(s, k.Site)
 	}
 	if c.Level < plan.StaffLevel {
-		if c.byPlan = old.byPlan; !isSame || c.version != old.version {
+		c.byPlan = old.byPlan
+		if !isSame || c.version != old.version {
 			c.byPlan = c.Displaced(&s.Queue.Plan, s.Queue.Now)
 		}
 		c.Placeless = append(c.CalledOff(&s.Queue, s.Queue.Now), c.byPlan...)

@@ -116,7 +116,8 @@ func MayHaveOnlyMail(b booking.Booking) bool { return b.Contact.HasMail && !b.Co
 // so it is no reason.
 func (s Session) WhyWithdrawn(b booking.Booking) (words string, isReason bool) {
 	written := s.Bookings.WhyWithdrawn(s.Office, b)
-	if words = written.In(s.Lang); words == "" {
+	words = written.In(s.Lang)
+	if words == "" {
 		return "", false
 	}
 	entries := s.Office.Plan.On(s.Bookings.Zone.Date(b.At)).Entries()

@@ -57,7 +57,8 @@ func WithoutPrepositions(typed string) (kept []string) {
 // CutHour splits typed text that ends with a time of day.
 func CutHour(typed string) (before string, hour calendar.TimeOfDay, found bool) {
 	if words := strings.Fields(typed); len(words) > 0 {
-		if hour, found = calendartext.ReadTime(words[len(words)-1]); found {
+		hour, found = calendartext.ReadTime(words[len(words)-1])
+		if found {
 			return strings.Join(words[:len(words)-1], " "), hour, true
 		}
 	}

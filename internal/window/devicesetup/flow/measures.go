@@ -73,7 +73,8 @@ func (m Model) onMeasure(id string) (Model, []Intent) {
 		return m, nil
 	}
 	var ok bool
-	if m.draft, ok = m.withTypedMeasure(m.draft); !ok {
+	m.draft, ok = m.withTypedMeasure(m.draft)
+	if !ok {
 		return m.warn("problem.out_of_range", "From", strconv.Itoa(int(q.from)), "To", strconv.Itoa(int(q.to))), nil
 	}
 	m.saved, _ = m.withTypedMeasure(m.saved)

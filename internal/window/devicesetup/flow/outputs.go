@@ -85,7 +85,8 @@ func (m Model) pickLoudspeaker(row string) (Model, []Intent) {
 
 func (m Model) onOutputs(o Outputs) Model {
 	m.outputs = o
-	switch working := m.workingOutputs; {
+	working := m.workingOutputs
+	switch {
 	case !o.Failed:
 		m.workingOutputs = SetOutputs{firstSet(o.Asked.Rotation, working.Rotation), firstSet(o.Asked.Loudspeaker, working.Loudspeaker)}
 	case o.Asked == SetOutputs{Rotation: m.saved.Rotation}:

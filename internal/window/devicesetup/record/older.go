@@ -53,7 +53,8 @@ func (o olderFiles) complete(a flow.Answers, written time.Time) flow.Answers {
 		adopt(&a.Rotation, chosen.Rotation, isLater)
 		adopt(&a.Loudspeaker, chosen.Loudspeaker, isLater)
 	}
-	if chosen := o.staff.Read().controls(); o.staff.Written().After(written) {
+	chosen := o.staff.Read().controls()
+	if o.staff.Written().After(written) {
 		a.Controls = chosen.Or(a.Controls)
 	} else {
 		a.Controls = a.Controls.Or(chosen)

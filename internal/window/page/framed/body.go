@@ -231,7 +231,8 @@ func (w *Window) row(blocks []page.Block, widths []float32, where placement) pie
 	pieces := make([]piece, len(blocks))
 	for i, b := range blocks {
 		pieces[i] = w.block(b, widths[i], where)
-		if offset := tallestLabel - w.label(b, widths[i]).minHeight; slices.Contains(inputKinds, b.Kind) || b.Kind == page.Actions {
+		offset := tallestLabel - w.label(b, widths[i]).minHeight
+		if slices.Contains(inputKinds, b.Kind) || b.Kind == page.Actions {
 			if b.Kind == page.Check && tallestLabel > 0 {
 				offset += (rowHeight - tickHeight) / 2
 			}

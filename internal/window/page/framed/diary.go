@@ -168,7 +168,8 @@ func (g *diaryGrid) head(r rect, d page.DiaryDay) {
 	if w.Target(r, t).Hovered {
 		w.Fill(r, w.Hover, 0)
 	}
-	if bar := r.CutBottom(3); d.On {
+	bar := r.CutBottom(3)
+	if d.On {
 		w.Fill(bar, w.Action, 0)
 	}
 	r = r.Inset(smallGap, 2)
@@ -222,7 +223,8 @@ func (g *diaryGrid) picking(t target, message func(at fyne.Position) any) target
 		const tremor = 6
 		at, near := g.pressedAt, area(g.clickedAt.X, g.clickedAt.Y, 0, 0).Inset(-tremor, -tremor)
 		isEcho := !at.IsZero() && g.hours.W < g.clickedWidth && !near.Intersect(area(at.X, at.Y, 1, 1)).Empty()
-		if g.pressedAt, g.clickedAt, g.clickedWidth = (fyne.Position{}), at, g.hours.W; !isEcho {
+		g.pressedAt, g.clickedAt, g.clickedWidth = (fyne.Position{}), at, g.hours.W
+		if !isEcho {
 			g.w.send(message(at))
 		}
 	}

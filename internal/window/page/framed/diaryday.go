@@ -93,7 +93,8 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay, places []placedBox) {
 func (g *diaryGrid) past(r rect, d page.DiaryDay) {
 	const pitch = 6
 	w := g.w
-	if r.H = g.yOf(d.Past) - r.Y; r.Empty() {
+	r.H = g.yOf(d.Past) - r.Y
+	if r.Empty() {
 		return
 	}
 	w.Fill(r, w.Ground, 0)

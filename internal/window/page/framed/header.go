@@ -61,7 +61,8 @@ func (w *Window) header(rest *rect) {
 		t.Tip = w.sayKey("page.more")
 		w.iconButton(more, widgets.IconDots, true, t)
 	}
-	if it := p.Frame.Help; !help.Empty() {
+	it := p.Frame.Help
+	if !help.Empty() {
 		w.iconButton(help, widgets.IconHelp, false, target{Key: ButtonKey(it.ID), Tip: w.tip(it), Stop: true, Press: func() { w.press(it.ID) }})
 	}
 	rest.CutTop(smallGap + 2)
@@ -103,7 +104,8 @@ func (w *Window) title(r *rect) {
 		w.Icon(crumb.CutRight(crumbGap), widgets.IconChevronRight, w.Edge)
 		s := w.itemTarget(crumb, it)
 		w.focusRing(crumb, s)
-		if textWidth := w.Text(crumb, label, crumbStyle.In(w.Action)); s.Hovered {
+		textWidth := w.Text(crumb, label, crumbStyle.In(w.Action))
+		if s.Hovered {
 			w.Fill(area(crumb.X, crumb.Bottom()-3, textWidth, 1), w.Action, 0)
 		}
 	}

@@ -52,7 +52,8 @@ func (w *Window) heatCell(r rect, c phrase.Cell, maxValue int, where string) {
 		share *= 0.62
 	}
 	w.Fill(r, surface.Mix(w.Hover, w.Action, share), 3)
-	if text := i18n.Cell(w.page.Lang, c); c.Number > 0 {
+	text := i18n.Cell(w.page.Lang, c)
+	if c.Number > 0 {
 		w.Tip(r, where+": "+text)
 		if w.Width(text, tinyStyle) <= r.W-2 {
 			w.Text(r, text, tinyStyle.In(ink).Centred())

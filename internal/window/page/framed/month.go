@@ -46,7 +46,8 @@ func (g *monthGrid) sync(b page.Block, version int) {
 }
 
 func (g *monthGrid) moveTo(date string, extends bool) {
-	if g.cursor = date; !extends {
+	g.cursor = date
+	if !extends {
 		g.anchor = date
 	}
 }
@@ -100,7 +101,8 @@ func dayWidths(days []page.Row, width float32) (widths [weekDays]float32) {
 	const closedShare = 0.72
 	for i, day := range days {
 		isMarked := slices.ContainsFunc(day.Cells, func(c page.Cell) bool { return c.Tone == page.Bad || c.Tone == page.Strong })
-		if widths[i%weekDays] = max(widths[i%weekDays], closedShare); !day.Off || isMarked {
+		widths[i%weekDays] = max(widths[i%weekDays], closedShare)
+		if !day.Off || isMarked {
 			widths[i%weekDays] = 1
 		}
 	}
@@ -155,7 +157,8 @@ func (w *Window) dayTarget(g *monthGrid, day page.Row, lines []string) target {
 			}
 		},
 		Drop: func() {
-			if g.isDragged = false; g.cursor != day.ID { // or else it is a click
+			g.isDragged = false
+			if g.cursor != day.ID { // or else it is a click
 				w.pickDays(g)
 			}
 		},
@@ -191,7 +194,8 @@ func (w *Window) monthDay(cell rect, g *monthGrid, day page.Row, hasFocusRing bo
 		if isWhole := w.dayTexts(r.Inset(dayPad, 4), day, lines, day.ID == g.block.Today); isWhole {
 			return
 		}
-		if w.Tip(cell, strings.Join(lines, "\n")); hasFocusRing {
+		w.Tip(cell, strings.Join(lines, "\n"))
+		if hasFocusRing {
 			w.Explain(cell, strings.Join(lines, "\n"))
 		}
 	})

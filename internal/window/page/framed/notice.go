@@ -98,7 +98,8 @@ func (w *Window) notice(body rect, end float32) {
 	r.CutLeft(smallGap)
 	w.Middle(r.CutLeft(textWidth), text, bodyStyle.In(ink))
 	r.CutLeft(gap)
-	if box := r.CutLeft(actionWidth).Centre(actionWidth, 28); actionWidth > 0 {
+	box := r.CutLeft(actionWidth).Centre(actionWidth, 28)
+	if actionWidth > 0 {
 		if s := w.itemTarget(box, line.Action); s.Ringed || s.Hovered {
 			w.Outline(box.Inset(-2, -2), ink, radius+2)
 		}

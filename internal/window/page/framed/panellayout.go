@@ -191,7 +191,8 @@ func (p *Panel) row(line []page.Block, labelWidth, width float32) piece {
 	default:
 		label = label.padded(0, max(0, rowHeight-label.minHeight)/2, nil)
 	}
-	if b.Bare = true; len(line) > 1 {
+	b.Bare = true
+	if len(line) > 1 {
 		return sideBySide([]float32{labelWidth, rest}, []piece{label, w.withInline(append([]page.Block{b}, line[1:]...), rest)})
 	}
 	return sideBySide([]float32{labelWidth, rest}, []piece{label, w.block(b, rest, onCard)})

@@ -50,7 +50,8 @@ func (w *Window) tile(it screen.Item, width float32) piece {
 		r.H -= baseHeight
 		w.Fill(r.Inset(2, 2), w.Card, gap-2)
 		r.CutLeft(gap)
-		if sign := r.CutLeft(rowHeight).Centre(rowHeight, rowHeight); pictogram.IsGlyph(it.Glyph) {
+		sign := r.CutLeft(rowHeight).Centre(rowHeight, rowHeight)
+		if pictogram.IsGlyph(it.Glyph) {
 			w.pictogramPlate(sign, it.Glyph)
 		} else if len([]rune(it.Glyph)) > 3 {
 			w.Icon(sign, widgets.Icon(it.Glyph), w.Action)

@@ -32,7 +32,8 @@ func (w *Window) dropDown(b page.Block) piece {
 	}
 	return fixed(rowHeight, func(r rect) {
 		var s surface.State
-		if anchor := r; !b.Off {
+		anchor := r
+		if !b.Off {
 			s = w.Target(r, w.control(b, reader.ComboBox, target{
 				Key: b.ID, Value: text, States: w.popupStates(b.ID), Stop: true, Press: open,
 				Letter: func(c rune) { w.openPopup(b.ID); w.popup.setQuery(string(c)) },
@@ -116,7 +117,8 @@ func (w *Window) options(anchor rect, b page.Block) {
 		w.send(page.Picked{ID: b.ID, Row: rows[i].ID})
 	}
 	w.popupBox(r, reader.List, w.nameOf(b), func(key string) bool {
-		switch typed := []rune(p.query); {
+		typed := []rune(p.query)
+		switch {
 		case key == surface.Backspace:
 			p.setQuery(string(typed[:max(0, len(typed)-1)]))
 		case key == surface.Space && p.query != "" && (p.typing || !b.Ticks):
@@ -156,7 +158,8 @@ func (w *Window) optionDetail(r page.Row) string { return cmp.Or(w.say(r.Detail)
 
 func (w *Window) optionLine(row page.Row, ticks bool) menuLine {
 	return menuLine{id: row.ID, text: w.say(row.Text), end: w.optionDetail(row), ink: w.inkOf(row.Off), spoken: w.item(row, ticks, target{}), sign: func(r *rect) {
-		if sign := r.CutLeft(surface.IconSide); ticks {
+		sign := r.CutLeft(surface.IconSide)
+		if ticks {
 			w.tickBox(sign, row.On, row.Off)
 		} else if row.On {
 			w.Icon(sign, widgets.IconCheck, w.Action)

@@ -46,7 +46,8 @@ func (w *Window) optionGrid(r rect, rows []page.Row, choose func(int)) {
 		if t.HasCursor {
 			w.Outline(cell, w.Ring, radius)
 		}
-		if cell = cell.Inset(4, 4); row.On {
+		cell = cell.Inset(4, 4)
+		if row.On {
 			w.pictogramPlate(cell, row.Glyph)
 		} else {
 			w.SizedIcon(cell, widgets.Icon(row.Glyph), w.Ink, cell.H*pictogramShare)

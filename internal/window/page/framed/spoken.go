@@ -33,7 +33,8 @@ func sentences(texts ...string) string {
 
 // muted returns p without its texts for a screen reader.
 func (w *Window) muted(p piece) piece {
-	if draw := p.draw; w.Describing() {
+	draw := p.draw
+	if w.Describing() {
 		p.draw = func(r rect) { w.Mute(func() { draw(r) }) }
 	}
 	return p

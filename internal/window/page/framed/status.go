@@ -83,7 +83,8 @@ func (w *Window) status(r rect) {
 	}
 	if !box.Empty() {
 		w.Icon(box.CutRight(surface.IconSide), widgets.IconChevronRight, ink)
-		if width := w.Text(box, label, labelStyle.In(ink)); state.Hovered {
+		width := w.Text(box, label, labelStyle.In(ink))
+		if state.Hovered {
 			w.Fill(area(box.X, box.Bottom()-smallGap, width, 1), ink, 0)
 		}
 	}

@@ -124,12 +124,14 @@ func (w *Window) tableTarget(t *table, spans []span, scrollsSideways bool) targe
 	return target{
 		Key: t.block.ID, Hint: w.spokenCount(t), Stop: len(t.shown) > 0,
 		Letter: func(c rune) {
-			if from := t.row; t.seek(c, len(t.shown), func(i int) string { return t.texts[t.shown[i]][0] }) {
+			from := t.row
+			if t.seek(c, len(t.shown), func(i int) string { return t.texts[t.shown[i]][0] }) {
 				onCursorMoved(from)
 			}
 		},
 		Keys: func(key string) bool {
-			switch from := t.row; {
+			from := t.row
+			switch {
 			case t.move(key, len(t.shown)):
 				onCursorMoved(from)
 			case key == surface.Left || key == surface.Right:
@@ -219,7 +221,8 @@ func (w *Window) tableRow(r rect, t *table, position int, spans []span, isLast, 
 	hovered := w.Target(r, rowTarget).Hovered || w.Hovered(dotsKey)
 	w.rowBackground(r, row.On, isLast, surface.State{Hovered: hovered, Ringed: hasFocusRing})
 	r.H--
-	if dots := area(r.Right()-gap-menuButtonWidth, r.Y+3, menuButtonWidth, r.H-6); len(t.block.Items) > 0 && (row.On || hovered) {
+	dots := area(r.Right()-gap-menuButtonWidth, r.Y+3, menuButtonWidth, r.H-6)
+	if len(t.block.Items) > 0 && (row.On || hovered) {
 		w.iconButton(dots, widgets.IconDots, false, target{
 			Key: dotsKey, Owner: id, Tip: w.sayKey("page.more") + " (Shift+F10)", Press: func() { w.rowMenu(t, position, dots) },
 		})
@@ -234,7 +237,8 @@ func (w *Window) tableRow(r rect, t *table, position int, spans []span, isLast, 
 		if s.column == 0 && row.Picture != "" {
 			w.rowPicture(cell.CutLeft(pictureCellWidth).Inset(0, 3), id, row)
 			cell.CutLeft(gap)
-			if title, style := t.texts[i][0], w.cellStyle(t, i, 0); w.Width(title, style) > cell.W {
+			title, style := t.texts[i][0], w.cellStyle(t, i, 0)
+			if w.Width(title, style) > cell.W {
 				w.TwoLines(cell, title, style)
 				continue
 			}

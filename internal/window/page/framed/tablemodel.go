@@ -120,7 +120,8 @@ func (t *table) set(b page.Block, texts [][]string) {
 	if i := selectedIndex(b.Rows); i >= 0 {
 		t.selectedID = b.Rows[i].ID
 	}
-	if t.keptID = ""; t.selectedID == oldSelectedID && !wasHidden {
+	t.keptID = ""
+	if t.selectedID == oldSelectedID && !wasHidden {
 		t.keptID = t.selectedID
 	}
 	t.arrange()

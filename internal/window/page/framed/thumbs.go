@@ -109,7 +109,8 @@ func (w *Window) gridTarget(g *thumbGrid) target {
 			}
 		},
 		Keys: func(key string) bool {
-			switch to := max(0, min(g.row+steps[key]+reorderSteps[key], n-1)); {
+			to := max(0, min(g.row+steps[key]+reorderSteps[key], n-1))
+			switch {
 			case steps[key] != 0:
 				g.moveTo(to)
 				onCursorMoved()
@@ -195,7 +196,8 @@ func (w *Window) thumb(r rect, pictureHeight float32, g *thumbGrid, i int, hasFo
 	}
 	r.CutTop(cardInset)
 	w.Text(r.CutTop(smallStyle.Pitch()), w.say(row.Text), labelStyle.In(w.inkOf(row.Off)).Cuttable())
-	if detail, t := w.say(row.Detail), tinyStyle.In(w.Soft).Cuttable(); w.Height(detail, t, r.W) <= r.H {
+	detail, t := w.say(row.Detail), tinyStyle.In(w.Soft).Cuttable()
+	if w.Height(detail, t, r.W) <= r.H {
 		w.Paragraph(r, detail, t)
 	} else {
 		w.Text(r.CutTop(t.Pitch()), detail, t)

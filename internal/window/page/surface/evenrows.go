@@ -26,7 +26,8 @@ func EvenRows(widths []float32, width, rowHeight, gap float32) (cells []Rect, he
 		n, x := float32(len(row)), float32(0)
 		equal := (width+gap)/n - gap
 		for _, w := range row {
-			if w += spareOf(row) / n; slices.Max(row) <= equal {
+			w += spareOf(row) / n
+			if slices.Max(row) <= equal {
 				w = equal
 			}
 			cells = append(cells, Rect{x, height, w, rowHeight})

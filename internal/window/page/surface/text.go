@@ -67,7 +67,8 @@ func (s *Surface) textLine(r Rect, text string, t Type) float32 {
 	case fyne.TextAlignTrailing:
 		at.X = r.Right() - at.W
 	}
-	if m := s.mark(Mark{Rect: at, Text: text, Cut: cut, Elastic: t.Elastic}); cut {
+	m := s.mark(Mark{Rect: at, Text: text, Cut: cut, Elastic: t.Elastic})
+	if cut {
 		s.pointer.zones = append(s.pointer.zones, zone{area: m.Seen(), tip: text})
 	}
 	at.Y -= t.Size / 24 // the font's line has more room above its letters than below

@@ -266,7 +266,8 @@ func (form headerForm) of(view widgets.ButtonView) widgets.ButtonView {
 func (v *View) arrangeFoot(x, bottom, width float32) float32 {
 	if len(v.buttons) > 0 {
 		forward, right := len(v.buttons)-1, x+width
-		if last := v.buttons[forward]; v.page.Buttons[forward].Value == page.BackKey && !v.page.Buttons[forward].Primary {
+		last := v.buttons[forward]
+		if v.page.Buttons[forward].Value == page.BackKey && !v.page.Buttons[forward].Primary {
 			forward++ // no forward button
 		} else {
 			buttonWidth := max(220, last.MinSize().Width)

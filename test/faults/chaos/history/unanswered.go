@@ -115,7 +115,8 @@ func overtaken(o Operation, byEnd []Operation) int64 {
 	later := 0
 	for _, other := range byEnd {
 		if other.Begin >= o.End {
-			if later++; later == storedAnswers {
+			later++
+			if later == storedAnswers {
 				return other.End
 			}
 		}

@@ -146,7 +146,8 @@ func (w *Window) Tell(msgs ...flow.Msg) {
 	for _, msg := range msgs {
 		var intents []flow.Intent
 		w.Model, intents = flow.Update(w.Model, msg)
-		if w.waiting = append(w.waiting, intents...); !w.Slow {
+		w.waiting = append(w.waiting, intents...)
+		if !w.Slow {
 			w.Finish()
 		}
 	}

@@ -25,7 +25,8 @@ func Week(q staffing.Request) staffing.Week {
 			var hours []staffing.Hour
 			for clock := 8; clock < 16 || day == 0 && clock < 18; clock++ {
 				h := staffing.Hour{Open: calendar.Span{From: calendar.TimeOfDay(60 * clock), To: calendar.TimeOfDay(60*clock + 60)}, Usual: 1 + (n+1)%3}
-				switch h.Needed = h.Usual; {
+				h.Needed = h.Usual
+				switch {
 				case n%5 == 0 && (day == 0 || day == 3) && clock > 8 && clock < 12-day/3:
 					h.Needed, h.Short = h.Usual+1, n == 0 && day == 0 && clock == 10
 				case n%3 == 1 && clock > 16-day:

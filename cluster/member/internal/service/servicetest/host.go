@@ -117,7 +117,8 @@ func (h *Host) Answer(ctx context.Context, from service.Asker, topic string, arg
 	if err != nil || result == nil {
 		return err
 	}
-	if body, err = json.Marshal(reply); err != nil {
+	body, err = json.Marshal(reply)
+	if err != nil {
 		return err
 	}
 	return json.Unmarshal(body, result)
