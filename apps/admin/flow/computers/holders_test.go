@@ -130,6 +130,9 @@ func TestAClerksComputerJoinsAgainAsAHolder(t *testing.T) {
 		}
 		w := openOn(t, s)
 		w.tell(w.concern("one_holder").Remedies[0].Open)
+		if got := w.page().Focus; got != nextID {
+			t.Errorf("with one computer to choose: got the focus on %q, want it on the default button", got)
+		}
 		w.press(nextID)
 		removal := w.last().(feed.Send)
 		if removal.Command != (machines.RevokeMachine{Machine: "m-desk"}) {

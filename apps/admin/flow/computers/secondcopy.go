@@ -128,6 +128,9 @@ func (pb *pageBuilder) holderChoicePage() {
 		return
 	}
 	c := &pb.invite.copy
+	if len(all) == 1 && c.rejoins != "" { // on the list, Enter would only open it
+		pb.page.Focus = nextID
+	}
 	choice := pb.Select(holderID, "computers.computer", builder.Map(all, func(one machines.Machine) builder.Option {
 		choose := func() {
 			if !pb.nav.Busy() { // the one that is being removed must get its code
