@@ -20,8 +20,13 @@ const maxHolderAbsence = 7 * 24 * time.Hour
 const maxUnheardAbsence = 4 * time.Hour
 
 // splitHolders returns the holders that get new contacts, and those that have stopped getting them.
+// The only holder never lapses: while it is off, no other computer takes contacts in its place.
 func (f fleet) splitHolders() (working, lapsed []machines.Machine) {
-	for _, one := range holders.Among(f.list) {
+	all := holders.Among(f.list)
+	if len(all) == 1 {
+		return all, nil
+	}
+	for _, one := range all {
 		if one.Copied > 0 || f.isOnButSilent(one) || f.isLongOff(one) {
 			lapsed = append(lapsed, one)
 		} else {

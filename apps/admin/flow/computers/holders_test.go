@@ -185,3 +185,38 @@ func TestNoComputerIsRemovedThatWouldLoseByIt(t *testing.T) {
 		}
 	}
 }
+
+func TestADisplayThatJoinedAsADeskIsNotOfferedTheCopy(t *testing.T) {
+	for window, want := range map[machines.Role]int{machines.Desk: 1, machines.Hall: 0} {
+		s := oneHolder()
+		s.Machines.Machines[1].Processes = []machines.Process{{Place: string(window)}}
+		if got := openOn(t, s).m.possibleHolders(); len(got) != want {
+			t.Errorf("a computer that runs the %s: got %v, want %d on offer", window, got, want)
+		}
+	}
+}
+
+func TestTheWarningStaysWhileTheOnlyHolderIsOff(t *testing.T) {
+	s := oneHolder()
+	s.Machines.Machines[0].Keeps = false
+	s.Machines.Machines[1].Keeps = true
+	off := Condition{ID: "m-desk", Silent: 2 * maxHolderAbsence, WasHeard: true}
+	w := open(t)
+	w.tell(feed.News{State: s, Now: noon}, Health{Known: true, Machines: []Condition{off}})
+	if got := w.told("one_holder"); !strings.Contains(got, "Room 2") {
+		t.Errorf("got %q, want a warning that names Room 2", got)
+	}
+}
+
+func TestAHoldersSuccessorMustStandInAStaffRoom(t *testing.T) {
+	for _, holds := range []bool{true, false} {
+		s := oneHolder()
+		desk := &s.Machines.Machines[1]
+		desk.Keeps = holds
+		w := openOn(t, s)
+		w.m.beginReplacing(*desk)
+		if got := w.textOf("holds"); strings.Contains(got, "staff room") != holds {
+			t.Errorf("got %q, want the staff room named: %t", got, holds)
+		}
+	}
+}

@@ -36,6 +36,10 @@ func (pb *pageBuilder) replacePage() {
 	case machines.Hall:
 		pb.Body(phrase.T("computers.replace_hall"))
 	}
+	old, _ := pb.office.machine(pb.invite.replaces)
+	if old.Role == machines.Desk && old.Keeps && old.Trusted() { // nothing else tells it from any clerk's computer
+		pb.Add(page.Block{Kind: page.Body, ID: "holds", Text: phrase.T("holders.invite_keeper")})
+	}
 	pb.AddAll(webSettingsLossNote(pb.invite.role)...)
 	pb.Body(phrase.T("computers.replace_then"))
 	pb.AddAll(pb.leaveOnNote(pb.invite.replaces)...)

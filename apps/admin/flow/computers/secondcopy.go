@@ -92,8 +92,9 @@ func (pb *pageBuilder) proposalPage() {
 func (f fleet) possibleHolders() (all []machines.Machine) {
 	for _, one := range f.list {
 		_, hasScreenSettings := f.screenOf(one)
+		drivesScreen := hasScreenSettings || one.HasRun(machines.Hall)
 		joinedByCode := strings.HasPrefix(string(one.ID), "m-") // key files give other IDs, and take no code
-		isFree := one.ID != f.w.Self && !f.isBeingReplaced(one.ID) && !hasScreenSettings
+		isFree := one.ID != f.w.Self && !f.isBeingReplaced(one.ID) && !drivesScreen
 		if keepsNothing(one) && joinedByCode && isFree && f.isOnline(one) {
 			all = append(all, one)
 		}
