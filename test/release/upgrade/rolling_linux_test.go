@@ -5,7 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/internal/status/trial"
 	"okienko/office"
+	"okienko/office/machines"
 )
 
 func TestFiveMembersAreUpgradedUnderLoad(t *testing.T) {
@@ -83,11 +85,27 @@ func (m *machine) failToStart() {
 func (s *site) levelStays() {
 	s.t.Helper()
 	if level := s.level(); level != s.founded {
-		s.t.Fatalf("the level is %d while an old program runs, want %d", level, s.founded)
+		s.t.Fatalf("the level is %d while the office may go back, want %d", level, s.founded)
 	}
 }
 
+// endTrial checks that the level waits although every computer is upgraded, and then ends the trial as a manager does.
+func (s *site) endTrial() {
+	s.t.Helper()
+	s.until("the trial begins", func() bool {
+		var status trial.Status
+		s.leader().ask(trial.Topic, &status)
+		s.levelStays()
+		return status.Ends != 0
+	})
+	s.load.lanes[0].do(machines.RaiseLevel{Level: office.Level})
+}
+
+// levelRises waits for today's level. After a jump of several releases it must come unasked.
 func (s *site) levelRises() {
 	s.t.Helper()
+	if s.founded == trial.PreviousLevel {
+		s.endTrial()
+	}
 	s.until("the level rises", func() bool { return s.level() == office.Level })
 }
