@@ -10,7 +10,11 @@ import (
 
 // offerAgain adds the button that books anew for the holder of a cancelled appointment.
 func (v *view) offerAgain(b booking.Booking) {
-	if b.Phase != booking.Cancelled || !v.s.MayBook(b.Service) || !v.s.Current || !v.isUpgraded() && !v.s.Office.Plan.TakesBookings(b.Service) {
+	if b.Phase != booking.Cancelled || !v.s.MayBook(b.Service) || !v.s.Current {
+		return
+	}
+	isBookable := v.isUpgraded() || v.s.Office.Plan.TakesBookings(b.Service)
+	if !isBookable {
 		return
 	}
 	if _, isReplaced := v.s.Bookings.Replacement(b, v.s.Now); isReplaced {
@@ -28,9 +32,13 @@ func (e *editor) bookAgain(old booking.Booking) {
 	}
 	was := *e.Model
 	*e.Model = New(e.s, Start{Date: e.dateOf(old.At)})
-	e.replaces, e.tags, e.focusNo = old.ID, was.tags, was.focusNo+1
+	e.replaces = old.ID
+	e.sent.tags = was.sent.tags
+	e.focus.moves = was.focus.moves + 1
 	f := &e.form
-	f.people, f.needs, f.contact = old.Places(), was.needsSeen, was.base.contact
+	f.people = old.Places()
+	f.needs = was.lastNeeds.list
+	f.contact = was.base.contact
 	if slices.Contains(e.languages(), old.Lang) {
 		f.lang = old.Lang
 	}
@@ -38,8 +46,9 @@ func (e *editor) bookAgain(old booking.Booking) {
 		f.contact.Name, f.contact.Remark = "", ""
 	}
 	e.isUnfolded = was.isUnfolded
-	if !was.sawNeeds {
-		e.isUnfolded, e.line = true, page.Line{Text: phrase.T("bookingcard.ask_needs")}
+	if !was.lastNeeds.isKnown {
+		e.isUnfolded = true
+		e.line = page.Line{Text: phrase.T("bookingcard.ask_needs")}
 	}
 	if _, exists := e.s.Office.Plan.Service(old.Service); !exists {
 		return
@@ -54,7 +63,10 @@ func (e *editor) bookAgain(old booking.Booking) {
 		f.length = was.base.length
 	}
 	e.askTime()
-	if old.ByOffice && old.At <= f.at && f.at < old.Ends() { // the one time that is known not to suit
+	// The office has cancelled 10:00–10:20, so that time is free, but known not to suit. The card proposes the first
+	// free time from 10:20 on, or none.
+	isCancelledTime := old.At <= f.at && f.at < old.Ends()
+	if old.ByOffice && isCancelledTime {
 		f.at = old.Ends() - 1
 		e.takeNextFree()
 		if f.at < old.Ends() {

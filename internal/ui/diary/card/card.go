@@ -52,6 +52,7 @@ const (
 	DayAfterID   = Prefix + "day_after"
 )
 
+// stage is what the card shows: its fields, a question before cancelling or erasing, or what to tell the resident.
 type stage int
 
 const (
@@ -64,37 +65,47 @@ const (
 
 // Model is a card. The zero value is closed. Copies share slices, which are therefore never changed in place.
 type Model struct {
+	// Which appointment the card is for, and how far the clerk has come.
 	stage    stage
 	id       booking.ID
-	token    booking.Token // the same for every try, so that none can book twice
 	isNew    bool
-	wasMoved bool
+	wasMoved bool       // by the last save
 	replaces booking.ID // the cancelled appointment from which a new one was begun
 
-	form   fields // as shown
-	base   fields // as saved; what differs from it is the clerk's change
-	stored visit  // as in the last news, which may lag behind an answer
-	box    box
+	// What the appointment holds.
+	form      fields // as shown
+	base      fields // as saved; what differs from it is the clerk's change
+	stored    visit  // as in the office's last news, which may lag behind an answer
+	box       box
+	lastNeeds lastNeeds
 
-	needsSeen []queue.Need // before a cancellation erased them
-	sawNeeds  bool
-
+	// What the clerk types and decides on the way to saving.
 	search   serviceSearch
 	when     timeSearch
 	accepted acceptance
-	who      wisher
-	reason   string
+	motive   motive
 
-	tries    []try
-	awaited  string // the tag of the try that holds up the card
-	printTag string
-	tags     int
+	// What the card has asked of the office and the printer.
+	sent requests
 
-	focus      string
-	focusNo    int
-	returnTo   string // where Enter leads after the key for support
-	isUnfolded bool
+	// How the card is shown.
+	focus      focus
+	isUnfolded bool // the rare fields are in sight
 	line       page.Line
+}
+
+// focus is where the keyboard is on the card.
+type focus struct {
+	id       string // of the control; empty for none
+	moves    int    // how often the card itself has moved it
+	returnTo string // where Enter leads after the key for support
+}
+
+// lastNeeds is the support that the resident had asked for. Cancelling erases it in the office, so the card
+// remembers it for "Book again".
+type lastNeeds struct {
+	list    []queue.Need
+	isKnown bool // the card was open before the cancellation
 }
 
 // Start is what is known of a new appointment. Each field is optional.
@@ -127,7 +138,8 @@ func New(s session.Session, start Start) Model {
 	if e.isUpgraded() {
 		m.form.desk = start.Desk
 	}
-	m.base, m.search.lang = m.form, start.Lang
+	m.base = m.form
+	m.search.lang = start.Lang
 	m.when = timeSearch{from: start.Date, isExact: start.At != 0}
 	if start.IsRough {
 		m.when.clicked = start.At
@@ -154,33 +166,41 @@ func (m Model) IsNew() bool { return m.isNew }
 
 // IsAtRest reports whether an appointment is only being looked at. Digits and Enter are then the host's.
 func (m Model) IsAtRest() bool {
-	return m.IsUntouched() && (m.focus == "" || m.focus == MoreID || m.focus == RungID)
+	isOutsideFields := m.focus.id == "" || m.focus.id == MoreID || m.focus.id == RungID
+	return m.IsUntouched() && isOutsideFields
 }
 
 // IsUntouched is like IsAtRest, but a field may have the focus, and with it the digits and Enter.
 func (m Model) IsUntouched() bool {
-	return m.stage == editing && !m.isNew && !m.HasChanges() && !m.IsBusy() && !m.when.isTyped && !m.search.isTyped
+	isTyping := m.when.isTyped || m.search.isTyped
+	return m.isEditingSaved() && !m.HasChanges() && !isTyping
+}
+
+// isEditingSaved reports whether the card shows the fields of an existing appointment, and awaits no answer.
+func (m Model) isEditingSaved() bool {
+	return m.stage == editing && !m.isNew && !m.IsBusy()
 }
 
 // IsReadOut reports whether the card shows what to tell the resident.
 func (m Model) IsReadOut() bool { return m.stage == readingOut }
 
 // IsBusy reports whether the card waits for the office's answer.
-func (m Model) IsBusy() bool { return m.awaited != "" }
+func (m Model) IsBusy() bool { return m.sent.awaited != "" }
 
 // IsUnsure reports whether a command has timed out, and may still take effect.
-func (m Model) IsUnsure() bool { return !m.IsBusy() && len(m.tries) > 0 }
+func (m Model) IsUnsure() bool { return !m.IsBusy() && len(m.sent.tries) > 0 }
 
 // HasChanges reports whether closing the card would lose something.
 func (m Model) HasChanges() bool {
-	return !m.form.equal(m.base) || m.stage == cancelling && m.reason != ""
+	hasTypedReason := m.stage == cancelling && m.motive.reason != ""
+	return !m.form.equal(m.base) || hasTypedReason
 }
 
 // Booking returns the appointment. A new one has none before the first try.
 func (m Model) Booking() booking.ID { return m.id }
 
 // FocusNo grows whenever the card moves the focus.
-func (m Model) FocusNo() int { return m.focusNo }
+func (m Model) FocusNo() int { return m.focus.moves }
 
 // Update takes input and answers. It ignores those of others.
 func (m *Model) Update(s session.Session, msg any) []session.Intent {
@@ -218,7 +238,9 @@ func (e *editor) onInput(msg any) {
 	}
 	v := e.build()
 	block, isBlock := v.page.Block(id)
-	if _, isButton := v.page.Item(id); block.Off || !isBlock && !isButton {
+	_, isButton := v.page.Item(id)
+	isOnCard := isBlock || isButton
+	if !isOnCard || block.Off {
 		return
 	}
 	e.line = page.Line{}
@@ -230,27 +252,27 @@ func (e *editor) onInput(msg any) {
 
 func (e *editor) onFocused(id string) {
 	switch id {
-	case e.focus, AcceptID, BackID, DayBeforeID, DayAfterID, ServicesID, TimesID:
+	case e.focus.id, AcceptID, BackID, DayBeforeID, DayAfterID, ServicesID, TimesID:
 		return // they act on the field that had the focus
 	}
 	e.leaveField()
-	e.focus, e.returnTo = "", ""
+	e.focus.id, e.focus.returnTo = "", ""
 	if _, isBlock := e.build().page.Block(id); isBlock {
-		e.focus = id
+		e.focus.id = id
 	}
 }
 
 func (e *editor) focusOn(id string) {
-	if id != e.focus {
+	if id != e.focus.id {
 		e.leaveField()
 	}
-	e.focus, e.returnTo = id, ""
-	e.focusNo++
+	e.focus.id, e.focus.returnTo = id, ""
+	e.focus.moves++
 }
 
 // leaveField replaces typed text with what it was taken to mean.
 func (e *editor) leaveField() {
-	switch e.focus {
+	switch e.focus.id {
 	case ServiceID:
 		if e.search.text != "" {
 			e.takeService()
@@ -271,6 +293,8 @@ func (e *editor) booking() booking.Booking {
 	return b
 }
 
+// isUpgraded reports whether the office's level lets staff book outside the offers and amend an appointment. Below it,
+// they can only book and move to offered times, and cancel.
 func (e *editor) isUpgraded() bool { return e.s.AtLevel(plan.StaffLevel) }
 
 func (e *editor) languages() []string { return plan.Languages(e.s.Office.Plan.Language) }

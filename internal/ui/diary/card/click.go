@@ -15,18 +15,25 @@ type Clicked struct{ At queue.Moment }
 
 // IsMoving reports whether the clerk is choosing another time for an appointment.
 func (m Model) IsMoving() bool {
-	return m.stage == editing && !m.isNew && !m.IsBusy() && (m.focus == WhenID || m.who != nobody || m.form.at != m.base.at)
+	hasBegunMove := m.focus.id == WhenID || m.motive.who != nobody || m.form.at != m.base.at
+	return m.isEditingSaved() && hasBegunMove
 }
 
 func (e *editor) onClicked(at queue.Moment) {
-	if !e.IsMoving() || !e.passes(e.whyFixed()) {
+	if !e.IsMoving() {
+		return
+	}
+	if !e.passes(e.whyFixed()) {
 		return
 	}
 	e.focusOn(WhenID)
-	e.form.at, e.when, e.line = e.offeredNear(at), timeSearch{from: e.dateOf(at), isExact: true}, page.Line{}
+	e.form.at = e.offeredNear(at)
+	e.when = timeSearch{from: e.dateOf(at), isExact: true}
+	e.line = page.Line{}
 }
 
-// offeredNear returns the nearest offered time within maxSnap, or else at. The earlier of two wins, since it covers at.
+// offeredNear returns the nearest offered time within maxSnap, or else at. Of two equally near, the earlier wins: a
+// click on 10:10 lies within the visit at 10:00, and not within that at 10:20.
 func (e *editor) offeredNear(at queue.Moment) queue.Moment {
 	best, least := at, maxSnap+1
 	for _, free := range e.offeredOn(e.dateOf(at)) {

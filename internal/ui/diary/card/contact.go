@@ -14,7 +14,8 @@ import (
 	"okienko/office/machines"
 )
 
-// box is what the card knows of the sealed contact. Only a known one can be replaced.
+// box is what the card knows of the resident's contact, which the office keeps encrypted in a "sealed box". A member
+// must open the box before the clerk can read or change the contact.
 type box struct {
 	state boxState
 	key   string // as in the last news
@@ -31,6 +32,7 @@ const (
 	unreadable
 )
 
+// followBox has the box opened when the card first sees it, and again when somebody else has changed the contact.
 func (e *editor) followBox(b booking.Booking) {
 	if b.Contact.Key == e.box.key || !e.s.MayBook(b.Service) {
 		return
@@ -39,7 +41,7 @@ func (e *editor) followBox(b booking.Booking) {
 	switch {
 	case b.Contact.IsZero():
 		e.takeContact(booking.Contact{})
-	case b.Contact.Key == e.box.saved:
+	case b.Contact.Key == e.box.saved: // the card knows what it has saved
 	case b.Lost || !e.s.Current:
 		e.box.state, e.box.off = unreadable, nil
 	default:
@@ -53,7 +55,9 @@ func (e *editor) openBox() {
 }
 
 func (e *editor) onOpened(a session.Answer) {
-	e.box.state, e.box.tag, e.box.off = unreadable, "", a.Off
+	e.box.state = unreadable
+	e.box.tag = ""
+	e.box.off = a.Off
 	if c := a.Contacts[e.id]; c != (booking.Contact{}) {
 		if e.form.contact != e.base.contact {
 			e.line = page.Warn("bookingcard.changed")
@@ -62,6 +66,7 @@ func (e *editor) onOpened(a session.Answer) {
 	}
 }
 
+// takeContact fills in the saved contact, except in the fields that the clerk has changed.
 func (e *editor) takeContact(now booking.Contact) {
 	c, old := &e.form.contact, e.base.contact
 	merge(&c.Phone, old.Phone, now.Phone)
@@ -93,7 +98,8 @@ func withMailApart(c booking.Contact) booking.Contact {
 		return c
 	}
 	var mail, phone []string
-	for _, word := range strings.FieldsFunc(c.Phone, func(r rune) bool { return unicode.IsSpace(r) || r == ',' || r == ';' }) {
+	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || r == ',' || r == ';' }
+	for _, word := range strings.FieldsFunc(c.Phone, isSeparator) {
 		if strings.Contains(word, "@") || strings.ContainsFunc(word, unicode.IsLetter) {
 			mail = append(mail, word)
 		} else {
@@ -106,7 +112,9 @@ func withMailApart(c booking.Contact) booking.Contact {
 
 // readContact returns the tidy contact, and the faults of the fields that the clerk has changed.
 func (e *editor) readContact() (booking.Contact, map[string]phrase.Text) {
-	c, old, faults := withMailApart(e.form.contact), e.base.contact, map[string]phrase.Text{}
+	c := withMailApart(e.form.contact)
+	old := e.base.contact
+	faults := map[string]phrase.Text{}
 	var ok bool
 	if typed := c.Phone; typed != old.Phone {
 		c.Phone, ok = contact.PhoneIn(typed, e.s.CallingCode())
@@ -191,18 +199,19 @@ func (v *view) addContactFields() {
 	if tidy.Mail != "" && !v.s.Bookings.SendsMail {
 		mail.Hint = phrase.T("agenda.no_mail")
 	}
-	if v.takesNames() || c.Name+old.Name != "" { // below the telephone, to which Enter leads from the time
+	if v.takesNames() || c.Name != "" || old.Name != "" { // below the telephone, to which Enter leads from the time
 		field(NameID, "bookingcard.name", &c.Name).Fault = faults[NameID]
 	}
-	if v.takesNames() || c.Remark+old.Remark != "" {
+	if v.takesNames() || c.Remark != "" || old.Remark != "" {
 		remark := field(RemarkID, "bookingcard.remark", &c.Remark)
-		remark.Fault, remark.Empty = faults[RemarkID], phrase.T("bookingcard.only_staff")
+		remark.Fault = faults[RemarkID]
+		remark.Empty = phrase.T("bookingcard.only_staff")
 		if utf8.RuneCountInString(c.Remark) > fieldRunes && remark.Fault.Empty() {
 			remark.Hint = phrase.Words(c.Remark)
 		}
 	}
 	sole := v.s.Bookings.SoleHolder
-	if sole != "" && *c != old && v.s.AtDesk() { // Management has the proposal itself
+	if sole != "" && *c != old && v.s.AtDesk() { // Management warns of a sole holder of keys in its own way
 		v.SmallPrint(phrase.T("holders.first_at_desk", "Name", sole))
 	}
 	v.addBoxState()
@@ -222,6 +231,7 @@ func (v *view) addContactFacts() {
 	v.addBoxState()
 }
 
+// addBoxState says why the contact is not shown, with a button to try again or to replace a lost one.
 func (v *view) addBoxState() {
 	switch {
 	case v.box.state == known:

@@ -33,6 +33,7 @@ func languageName(code string) phrase.Text {
 
 func peopleText(n int) phrase.Text { return phrase.Plural("common.people", n) }
 
+// offeredPeople returns for how many people the service is usually booked at most.
 func (e *editor) offeredPeople() int {
 	if e.isUpgraded() && !e.s.Office.Plan.TakesBookings(e.form.service) {
 		return plan.MaxPeople
@@ -49,7 +50,8 @@ func (e *editor) addPerson() {
 	if e.form.people > e.offeredPeople() {
 		e.form.people = 1
 	}
-	if e.isNew && e.focus == WhenID && !e.when.isExact { // from the first time of the day that is shown
+	// More people need a longer visit, so the search begins again, from the start of the day that is shown.
+	if e.isNew && e.focus.id == WhenID && !e.when.isExact {
 		from := e.when.from
 		e.when.from = e.dateOf(e.form.at)
 		e.findTime()
@@ -60,19 +62,25 @@ func (e *editor) addPerson() {
 
 func (e *editor) nextLanguage() {
 	all := e.languages()
-	e.form.lang, e.isUnfolded = all[(slices.Index(all, e.form.lang)+1)%len(all)], true
+	next := (slices.Index(all, e.form.lang) + 1) % len(all)
+	e.form.lang = all[next]
+	e.isUnfolded = true
 	e.line = page.Line{Text: e.s.Join(phrase.T("desk.do.tongue"), languageName(e.form.lang))}
 }
 
+// askNeeds jumps to the field for support, or back to where the clerk came from.
 func (e *editor) askNeeds() {
-	if e.returnTo != "" {
-		e.focusOn(e.returnTo)
+	if e.focus.returnTo != "" {
+		e.focusOn(e.focus.returnTo)
 		return
 	}
-	e.returnTo, e.focus, e.isUnfolded = e.focus, NeedsID, true // what is half typed stays so
-	e.focusNo++
+	e.isUnfolded = true
+	e.focus.returnTo = e.focus.id
+	e.focus.id = NeedsID // not by focusOn, so that what is half typed stays so
+	e.focus.moves++
 }
 
+// offeredNeeds returns the kinds of support that the office's level knows.
 func (e *editor) offeredNeeds() []queue.Need {
 	return slices.DeleteFunc(slices.Clone(AllNeeds), func(n queue.Need) bool {
 		return !e.s.AtLevel(office.Needs(booking.BookByStaff{Needs: []queue.Need{n}}))
@@ -80,13 +88,18 @@ func (e *editor) offeredNeeds() []queue.Need {
 }
 
 func (e *editor) onDigit(digit int) {
-	switch all := e.offeredNeeds(); {
-	case e.focus != NeedsID || !e.tryKey(Needs):
-	case digit < 1 || digit > len(all):
-		e.line = page.Line{Text: phrase.T("deskforms.support_digit")}
-	default:
-		e.form.needs = toggled(e.form.needs, all[digit-1])
+	if e.focus.id != NeedsID {
+		return
 	}
+	if !e.tryKey(Needs) {
+		return
+	}
+	all := e.offeredNeeds()
+	if digit < 1 || digit > len(all) {
+		e.line = page.Line{Text: phrase.T("deskforms.support_digit")}
+		return
+	}
+	e.form.needs = toggled(e.form.needs, all[digit-1])
 }
 
 func (v *view) addLengthAndPeople() {
@@ -130,7 +143,8 @@ func (v *view) addRareFields() {
 	v.Select(LanguageID, "desk.do.tongue", builder.OneOf(v.form.lang, builder.Setter(&v.form.lang), languageName, v.languages()...))
 	v.addNeeds()
 	if len(desks) > 0 {
-		v.Select(DeskID, "bookingcard.desk", builder.OneOf(v.form.desk, builder.Setter(&v.form.desk), v.deskName, append([]plan.DeskID{""}, desks...)...))
+		choices := append([]plan.DeskID{""}, desks...) // the first stands for any desk
+		v.Select(DeskID, "bookingcard.desk", builder.OneOf(v.form.desk, builder.Setter(&v.form.desk), v.deskName, choices...))
 	}
 }
 
@@ -145,7 +159,7 @@ func (v *view) addNeeds() {
 	}
 	b := v.Select(NeedsID, "desk.do.needs", options)
 	b.Ticks, b.Empty = true, phrase.T("deskforms.no_support")
-	if v.focus == NeedsID && v.s.AtDesk() {
+	if v.focus.id == NeedsID && v.s.AtDesk() {
 		b.Hint = v.s.Join(digits...)
 	}
 }
@@ -154,11 +168,13 @@ func (v *view) addNeeds() {
 func (e *editor) desks() (all []plan.DeskID) {
 	for _, d := range e.s.Office.Plan.Desks {
 		lacks := func(id plan.ServiceID) bool { return !d.Offers(id) }
-		if d.ID == e.form.desk || !lacks(e.form.service) && !slices.ContainsFunc(e.form.also.List(), lacks) {
+		offersAll := d.Offers(e.form.service) && !slices.ContainsFunc(e.form.also.List(), lacks)
+		if d.ID == e.form.desk || offersAll {
 			all = append(all, d.ID)
 		}
 	}
-	if !e.isUpgraded() || len(all) < 2 && e.form.desk == "" {
+	hasChoice := len(all) > 1 || e.form.desk != ""
+	if !e.isUpgraded() || !hasChoice {
 		return nil
 	}
 	return all

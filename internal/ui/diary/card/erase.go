@@ -33,7 +33,7 @@ func (v *view) addErasure() {
 }
 
 func (e *editor) erase() {
-	if e.isInContact() {
+	if e.checkOnline() {
 		c := booking.AmendOf(e.booking())
 		c.Contact = &booking.Sealed{}
 		e.send(c)

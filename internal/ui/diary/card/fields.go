@@ -36,6 +36,7 @@ func (v visit) equal(w visit) bool {
 	return v.hasSlotOf(w) && v.lang == w.lang && slices.Equal(v.needs, w.needs)
 }
 
+// hasSlotOf reports whether two visits take up the same place in the diary. Language and support may differ.
 func (v visit) hasSlotOf(w visit) bool {
 	return !v.isMovedFrom(w) && v.length == w.length && v.people == w.people && v.desk == w.desk
 }
@@ -50,7 +51,9 @@ func (v visit) minutes() (n int, ok bool) {
 	digits := strings.TrimRightFunc(text, unicode.IsLetter)
 	unit := text[len(digits):]
 	n, err := strconv.Atoi(strings.TrimSpace(digits))
-	if err != nil || n < 1 || n > booking.MaxMinutes || unit != "" && unit[0] != 'm' && !strings.HasPrefix(unit, "хв") {
+	isInRange := err == nil && n >= 1 && n <= booking.MaxMinutes
+	isInMinutes := unit == "" || strings.HasPrefix(unit, "m") || strings.HasPrefix(unit, "хв")
+	if !isInRange || !isInMinutes {
 		return 0, text == ""
 	}
 	return n, true
@@ -60,6 +63,8 @@ func (e *editor) usualMinutes(v visit) int {
 	return booking.UsualMinutes(e.s.Office, v.service, v.also, v.people)
 }
 
+// visitOf returns the fields of a saved appointment. The length stays empty if it is the usual one or that of an offer,
+// so that it follows when the clerk changes the service or the number of people.
 func (e *editor) visitOf(b booking.Booking) visit {
 	v := visit{service: b.Service, also: b.Also, at: b.At, people: b.Places(), desk: b.Desk, lang: b.Lang, needs: b.Needs}
 	isOffered := func(o plan.Offer) bool {
@@ -71,6 +76,7 @@ func (e *editor) visitOf(b booking.Booking) visit {
 	return v
 }
 
+// request returns the place that the form asks for. An appointment that stays in its slot keeps its length.
 func (e *editor) request() booking.Request {
 	f := e.form
 	r := booking.Request{Service: f.service, Also: f.also, At: f.at, People: queue.StoredPeople(f.people), Desk: f.desk}
@@ -94,18 +100,21 @@ func (e *editor) refresh() {
 		e.followVisit(e.visitOf(b))
 		e.followBox(b)
 		if b.Phase != booking.Cancelled {
-			e.needsSeen, e.sawNeeds = b.Needs, true
+			e.lastNeeds.list, e.lastNeeds.isKnown = b.Needs, true
 		}
 		if e.stage == readingOut && b.Phase == booking.Cancelled {
 			e.rest()
 		}
-	} else if e.stored.at != 0 && len(e.tries) == 0 && !e.HasChanges() { // it was erased
+	} else if e.stored.at != 0 && len(e.sent.tries) == 0 && !e.HasChanges() { // it was erased
 		*e.Model = Model{}
 		return
 	}
 	e.refreshTimes()
 }
 
+// followVisit takes over a change that was made elsewhere, field by field. For example, the clerk is changing the
+// language while the resident moves the visit on the web. The card then shows the new time, keeps the clerk's language,
+// and warns her.
 func (e *editor) followVisit(now visit) {
 	if now.equal(e.stored) {
 		return
@@ -125,7 +134,10 @@ func (e *editor) followVisit(now visit) {
 		f.needs = now.needs
 	}
 	e.base.visit, e.stored = now, now
-	e.isUnfolded = e.isUnfolded || len(now.needs) > 0 || now.desk != "" || now.lang != "" && now.lang != e.languages()[0]
+	hasOtherLanguage := now.lang != "" && now.lang != e.languages()[0]
+	if len(now.needs) > 0 || now.desk != "" || hasOtherLanguage {
+		e.isUnfolded = true
+	}
 }
 
 // merge gives a field its new value, unless the clerk has changed it.

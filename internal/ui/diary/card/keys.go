@@ -54,9 +54,17 @@ func (e *editor) allows(k Key) (why phrase.Text, ok bool) {
 	case Needs:
 		return why, e.isAmendable()
 	}
+	return e.allowsOnSaved(k)
+}
+
+// allowsOnSaved is allows for the keys that need a saved appointment: Move, Cancel, ShowContact and Print.
+func (e *editor) allowsOnSaved(k Key) (why phrase.Text, ok bool) {
 	b := e.booking()
+	isConfirming := e.stage == cancelling || e.stage == erasing
 	switch {
-	case e.isNew || e.stage == cancelling || e.stage == erasing || e.stage == readingOut && k != Print:
+	case e.isNew || isConfirming:
+		return why, false
+	case e.stage == readingOut && k != Print:
 		return why, false
 	case !e.s.MayBook(b.Service):
 		why = phrase.T("agenda.forbidden")
@@ -108,9 +116,9 @@ func (e *editor) isEditable() bool { return e.stage == editing && e.whyFixed().E
 // isAmendable reports whether more than the time can be changed.
 func (e *editor) isAmendable() bool { return e.isEditable() && (e.isNew || e.isUpgraded()) }
 
-func (e *editor) isSearching() bool { return e.focus == ServiceID || e.focus == WhenID }
+func (e *editor) isSearching() bool { return e.focus.id == ServiceID || e.focus.id == WhenID }
 
-// tryKey reports whether a key works, and says why not.
+// tryKey reports whether a key works. It clears the card's line if so, and otherwise shows the reason there, if any.
 func (e *editor) tryKey(k Key) bool {
 	why, ok := e.allows(k)
 	if ok {
@@ -119,7 +127,7 @@ func (e *editor) tryKey(k Key) bool {
 	return e.passes(why) && ok
 }
 
-// passes shows an obstacle, and reports whether there is none.
+// passes reports whether the obstacle is empty. If not, it shows it as a warning on the card's line.
 func (e *editor) passes(obstacle phrase.Text) bool {
 	if !obstacle.Empty() {
 		e.line = page.Line{Weight: page.Warning, Text: obstacle}
@@ -181,11 +189,11 @@ func (e *editor) onEnter() {
 		e.cancel()
 	case e.stage == erasing:
 		e.erase()
-	case e.returnTo != "":
-		e.focusOn(e.returnTo)
-	case e.focus == ServiceID && (e.isNew || e.search.isTyped):
+	case e.focus.returnTo != "":
+		e.focusOn(e.focus.returnTo)
+	case e.focus.id == ServiceID && (e.isNew || e.search.isTyped):
 		e.acceptService()
-	case e.focus == WhenID && e.isNew:
+	case e.focus.id == WhenID && e.isNew:
 		e.acceptTime()
 	default:
 		e.save()
@@ -194,8 +202,8 @@ func (e *editor) onEnter() {
 
 func (e *editor) onEscape() {
 	switch {
-	case e.returnTo != "":
-		e.focusOn(e.returnTo)
+	case e.focus.returnTo != "":
+		e.focusOn(e.focus.returnTo)
 	case e.stage == cancelling, e.stage == erasing:
 		e.rest()
 	case e.isNew || e.stage == readingOut || e.IsUntouched():
@@ -208,13 +216,17 @@ func (e *editor) onEscape() {
 
 // rest ends whatever the card was asking.
 func (e *editor) rest() {
-	e.stage, e.who, e.reason = editing, nobody, ""
-	e.search, e.when, e.accepted = serviceSearch{}, timeSearch{}, acceptance{}
+	e.stage = editing
+	e.motive.who = nobody
+	e.motive.reason = ""
+	e.search = serviceSearch{}
+	e.when = timeSearch{}
+	e.accepted = acceptance{}
 	e.focusOn("")
 }
 
 func (e *editor) step(by int) {
-	if e.focus == ServiceID {
+	if e.focus.id == ServiceID {
 		e.search.cursor = max(0, min(e.search.cursor+by, len(e.matchingServices())-1))
 	} else {
 		e.stepTime(by)

@@ -25,8 +25,9 @@ func (m Model) Page(s session.Session) page.Page {
 }
 
 func (e *editor) build() *view {
-	p := &page.Page{Name: Prefix + "new", Title: phrase.T("agenda.new"), Lang: e.s.Lang, Focus: e.focus, Line: e.line}
-	v, b := &view{e, builder.New(p), p}, e.booking()
+	p := &page.Page{Name: Prefix + "new", Title: phrase.T("agenda.new"), Lang: e.s.Lang, Focus: e.focus.id, Line: e.line}
+	v := &view{editor: e, Builder: builder.New(p), page: p}
+	b := e.booking()
 	if !e.isNew {
 		v.addTitle(b)
 	}
@@ -46,7 +47,7 @@ func (e *editor) build() *view {
 	switch {
 	case e.IsBusy():
 		p.Line = page.Line{Text: phrase.T("desk.line_running")}
-	case !p.Line.Text.Empty():
+	case !p.Line.Text.Empty(): // the card's own message stays
 	case e.IsUnsure():
 		p.Line = page.Warn("agenda.lost")
 	case !e.s.Current && e.stage != readingOut && !e.showsTimes():
@@ -56,7 +57,8 @@ func (e *editor) build() *view {
 }
 
 func (v *view) addTitle(b booking.Booking) {
-	v.page.Name, v.page.Title = Prefix+string(v.id), phrase.T("bookingcard.title")
+	v.page.Name = Prefix + string(v.id)
+	v.page.Title = phrase.T("bookingcard.title")
 	if name := v.base.contact.Name; name != "" && v.s.MayBook(b.Service) {
 		v.page.Title = phrase.Words(name)
 	}
@@ -75,9 +77,12 @@ func (v *view) addState(b booking.Booking) {
 	if v.isNew {
 		return
 	}
-	isToRing, why := v.addRing(b), v.whyFixed()
-	switch isPlaceless := b.Phase == booking.Booked && b.At >= v.s.Now && (b.Withdrawn || v.s.IsDisplaced(v.s.SeatOf(b))); {
-	case isToRing:
+	isToRing := v.addRing(b)
+	why := v.whyFixed()
+	isComing := b.Phase == booking.Booked && b.At >= v.s.Now
+	isPlaceless := isComing && (b.Withdrawn || v.s.IsDisplaced(v.s.SeatOf(b)))
+	switch {
+	case isToRing: // addRing has said what to do
 	case isPlaceless && why.Empty():
 		v.Caution(phrase.T("agenda.advice_displaced"))
 	case isPlaceless:
@@ -86,7 +91,9 @@ func (v *view) addState(b booking.Booking) {
 		v.Note(page.Info, why)
 	}
 	words, isReason := v.s.WhyWithdrawn(b)
-	if b.ByOffice && (!b.Withdrawn || b.Phase == booking.Cancelled) && v.s.Sees(b) == booking.InFull {
+	// The office's reason for a move is out of date once the new time has been withdrawn too.
+	hasOwnReason := b.ByOffice && (!b.Withdrawn || b.Phase == booking.Cancelled)
+	if hasOwnReason && v.s.Sees(b) == booking.InFull {
 		words, isReason = b.Reason, true
 	}
 	label := "dates.sentence"
@@ -96,6 +103,7 @@ func (v *view) addState(b booking.Booking) {
 	v.Fact(label, phrase.Words(words))
 }
 
+// addFields adds a field for each thing that the clerk may change, and shows the rest as text.
 func (v *view) addFields(b booking.Booking) {
 	if v.isAmendable() {
 		v.addService()
@@ -144,7 +152,7 @@ func (v *view) addButtons() {
 	}
 	label := "bookingcard.save"
 	switch {
-	case v.returnTo != "", v.isNew && v.isSearching(), v.focus == ServiceID && v.search.isTyped:
+	case v.focus.returnTo != "", v.isNew && v.isSearching(), v.focus.id == ServiceID && v.search.isTyped:
 		label = "agenda.onward"
 	case v.isNew:
 		label = "desk.do.book"
@@ -172,8 +180,11 @@ func (v *view) addCancellation(b booking.Booking) {
 	v.Body(phrase.T("agenda.ask_call_off", "When", v.s.When(v.base.at)))
 	v.Fact("deskforms.service", phrase.Words(v.s.Services(b)))
 	v.addWho()
-	mayNotKnow := !v.isUpgraded() || v.who == resident && v.s.Bookings.MustRing(b, v.s.Now)
-	if mayNotKnow && b.Phase == booking.Booked && b.Contact.CanReach() && !v.s.GetsMessage(b) { // the number goes at once
+	// Such a cancellation erases the number at once, so a resident who may not know yet must be rung first.
+	hasUntoldNews := v.motive.who == resident && v.s.Bookings.MustRing(b, v.s.Now)
+	mayNotKnow := !v.isUpgraded() || hasUntoldNews
+	needsCall := b.Phase == booking.Booked && b.Contact.CanReach() && !v.s.GetsMessage(b)
+	if mayNotKnow && needsCall {
 		v.Caution(phrase.T("bookingcard.ring_first"))
 		v.addContactFacts()
 	}

@@ -15,7 +15,8 @@ import (
 // addReadOut adds what to tell the resident. A caller without a mail address learns it only from the clerk.
 func (v *view) addReadOut(b booking.Booking) {
 	v.page.Name += "/read"
-	v.page.Title, v.page.Subtitle = phrase.T("bookingcard.booked"), phrase.Text{}
+	v.page.Title = phrase.T("bookingcard.booked")
+	v.page.Subtitle = phrase.Text{}
 	if v.wasMoved {
 		v.page.Title = phrase.T("bookingcard.moved")
 	}
@@ -49,15 +50,20 @@ func (v *view) addDirections(b booking.Booking) {
 	}
 }
 
+// where names the places to which the resident should come on the day of the visit.
 func (e *editor) where(b booking.Booking) phrase.Text {
 	p := &e.s.Office.Plan
 	service, _ := p.Service(b.Service)
-	day := e.s.Office.Days(e.s.Now, e.s.Location(e.s.Now)).On(e.dateOf(b.At)).During(e.s.Bookings.Zone.Hours(b))
+	visitHours := e.s.Bookings.Zone.Hours(b)
+	days := e.s.Office.Days(e.s.Now, e.s.Location(e.s.Now))
+	day := days.On(e.dateOf(b.At)).During(visitHours)
 	// A desk that helps out at this minute is no place for a later visit, unless the service has moved there.
-	if planned := p.On(day.Date).During(e.s.Bookings.Zone.Hours(b)); planned.Place(b.Service) == day.Place(b.Service) {
+	planned := p.On(day.Date).During(visitHours)
+	if planned.Place(b.Service) == day.Place(b.Service) {
 		day = planned
 	}
-	return e.s.Join(answer.Places(public.PlacesWithin(p, day, service, queue.Scope{Also: b.Also, Desk: b.Desk}), e.s.Lang)...)
+	places := public.PlacesWithin(p, day, service, queue.Scope{Also: b.Also, Desk: b.Desk})
+	return e.s.Join(answer.Places(places, e.s.Lang)...)
 }
 
 // printSlip prints at a kiosk of the clerk's building, or else on her computer's printer.
@@ -67,9 +73,9 @@ func (e *editor) printSlip() {
 		e.send(booking.PrintSlip{Booking: b.ID, Place: place})
 		return
 	}
-	e.line = (page.Line{Text: phrase.T("desk.line_running")})
-	if e.printTag == "" {
-		e.printTag = e.newTag()
-		e.intents = append(e.intents, session.PrintSlip{Tag: e.printTag, Slip: paper.Slip(e.s.Office, b, e.s.Location(b.At))})
+	e.line = page.Line{Text: phrase.T("desk.line_running")}
+	if e.sent.printTag == "" {
+		e.sent.printTag = e.newTag()
+		e.intents = append(e.intents, session.PrintSlip{Tag: e.sent.printTag, Slip: paper.Slip(e.s.Office, b, e.s.Location(b.At))})
 	}
 }

@@ -14,6 +14,15 @@ import (
 	"okienko/office/booking"
 )
 
+// requests is what the card has sent. An answer finds its request by a tag.
+type requests struct {
+	token    booking.Token // of a new appointment; the same for every try, so that none can book twice
+	tries    []try         // several if the clerk has tried again after a timeout
+	awaited  string        // the tag of the try that holds up the card
+	printTag string        // of the slip that is being printed
+	tags     int           // how many tags have been made
+}
+
 // try is a command whose outcome is not known yet.
 type try struct {
 	tag       string
@@ -27,18 +36,40 @@ type try struct {
 
 // newTag returns a tag that no earlier card of the same appointment has used.
 func (e *editor) newTag() string {
-	e.tags++
-	return fmt.Sprintf("%s%s%s/%d/%d", session.TagPrefix, Prefix, e.id, e.s.Now, e.tags)
+	e.sent.tags++
+	return fmt.Sprintf("%s%s%s/%d/%d", session.TagPrefix, Prefix, e.id, e.s.Now, e.sent.tags)
 }
 
-func (e *editor) isInContact() bool { return e.s.Current || e.passes(phrase.T("agenda.not_now")) }
+// checkOnline reports whether the window is in contact with the office, and warns if not.
+func (e *editor) checkOnline() bool {
+	if e.s.Current {
+		return true
+	}
+	return e.passes(phrase.T("agenda.not_now"))
+}
 
+// checkForm reports whether the form can be saved. If not, it shows the first obstacle.
+func (e *editor) checkForm() bool {
+	if !e.passes(e.whyFixed()) {
+		return false
+	}
+	if !e.checkOnline() {
+		return false
+	}
+	if !e.checkContact() {
+		return false
+	}
+	return e.checkSlot()
+}
+
+// save checks the form and sends it. Commands are saved to disk, so none may hold a contact in the clear: a changed
+// contact first goes to be sealed, and onSealed then sends the command.
 func (e *editor) save() {
 	if !e.isNew && !e.HasChanges() && !e.search.isTyped {
 		e.rest()
 		return
 	}
-	if !e.passes(e.whyFixed()) || !e.isInContact() || !e.checkContact() || !e.checkSlot() {
+	if !e.checkForm() {
 		return
 	}
 	warning, _ := e.verdict()
@@ -51,14 +82,16 @@ func (e *editor) save() {
 	}
 	seal := session.Seal{Booking: e.id, Contact: e.form.contact}
 	if e.isNew {
-		e.token = cmp.Or(e.token, e.s.NewToken)
-		e.id, seal.Booking, seal.Contact.Token = e.token.ID(), "", e.token
+		e.sent.token = cmp.Or(e.sent.token, e.s.NewToken)
+		e.id = e.sent.token.ID()
+		seal.Booking = ""
+		seal.Contact.Token = e.sent.token
 	}
 	if e.form.contact == e.base.contact {
 		e.send(e.command(warning))
 		return
 	}
-	seal.Tag = e.begin(e.command(warning), true) // commands are saved to disk, so none holds a contact in the clear
+	seal.Tag = e.begin(try{command: e.command(warning), isSealing: true})
 	e.intents = append(e.intents, seal)
 }
 
@@ -78,8 +111,15 @@ func (e *editor) command(accepted booking.Warning) office.Command {
 		return booking.Move{Booking: e.id, At: r.At, ByStaff: booking.ByStaff}
 	}
 	c := booking.AmendOf(e.booking())
-	c.Service, c.Also, c.At, c.Minutes, c.People, c.Desk = r.Service, r.Also, r.At, r.Minutes, r.People, r.Desk
-	c.Lang, c.Needs, c.Accepted = f.lang, f.needs, accepted
+	c.Service = r.Service
+	c.Also = r.Also
+	c.At = r.At
+	c.Minutes = r.Minutes
+	c.People = r.People
+	c.Desk = r.Desk
+	c.Lang = f.lang
+	c.Needs = f.needs
+	c.Accepted = accepted
 	c.NewMail = f.contact.Mail != "" && f.contact.Mail != e.base.contact.Mail
 	c.NewPhone = f.contact.Phone != "" && f.contact.Phone != e.base.contact.Phone
 	c.ByOffice, c.Reason = e.officeWish()
@@ -91,46 +131,54 @@ func (e *editor) cancel() {
 		e.rest()
 		return
 	}
-	if e.isInContact() && e.checkWho() {
+	if !e.checkOnline() {
+		return
+	}
+	if e.checkWho() {
 		c := booking.Cancel{Booking: e.id, ByStaff: booking.ByStaff}
 		c.ByOffice, c.Reason = e.officeWish()
 		e.send(c)
 	}
 }
 
-func (e *editor) begin(c office.Command, isSealing bool) (tag string) {
-	e.awaited = e.newTag()
-	e.tries = append(slices.Clip(e.tries), try{
-		tag: e.awaited, command: c, form: e.form, key: e.box.key, isSealing: isSealing, isMove: !e.isNew && e.form.isMovedFrom(e.base.visit),
-		isErasure: e.stage == erasing,
-	})
-	return e.awaited
+// begin records a try with the form as it is now, and makes the card wait for it.
+func (e *editor) begin(t try) (tag string) {
+	t.tag = e.newTag()
+	t.form = e.form
+	t.key = e.box.key
+	t.isMove = !e.isNew && e.form.isMovedFrom(e.base.visit)
+	t.isErasure = e.stage == erasing
+	e.sent.tries = append(slices.Clip(e.sent.tries), t)
+	e.sent.awaited = t.tag
+	return e.sent.awaited
 }
 
 func (e *editor) send(c office.Command) {
-	e.intents = append(e.intents, feed.Send{Tag: e.begin(c, false), Command: c})
+	tag := e.begin(try{command: c})
+	e.intents = append(e.intents, feed.Send{Tag: tag, Command: c})
 }
 
 func (e *editor) findTry(tag string) int {
-	return slices.IndexFunc(e.tries, func(t try) bool { return t.tag == tag })
+	return slices.IndexFunc(e.sent.tries, func(t try) bool { return t.tag == tag })
 }
 
 func (e *editor) dropTry(i int) {
-	if e.tries[i].tag == e.awaited {
-		e.awaited = ""
+	if e.sent.tries[i].tag == e.sent.awaited {
+		e.sent.awaited = ""
 	}
-	e.tries = slices.Delete(slices.Clone(e.tries), i, i+1)
+	e.sent.tries = slices.Delete(slices.Clone(e.sent.tries), i, i+1)
 }
 
+// onAnswer takes the result of opening a box, printing or sealing.
 func (e *editor) onAnswer(a session.Answer) {
 	switch i := e.findTry(a.Tag); {
 	case a.Tag == "":
 	case a.Tag == e.box.tag:
 		e.onOpened(a)
-	case a.Tag == e.printTag:
-		e.printTag, e.line = "", page.Line{Text: a.Done}
+	case a.Tag == e.sent.printTag:
+		e.sent.printTag, e.line = "", page.Line{Text: a.Done}
 		e.passes(a.Why)
-	case i >= 0 && e.tries[i].isSealing:
+	case i >= 0 && e.sent.tries[i].isSealing:
 		e.onSealed(i, a)
 	}
 }
@@ -150,9 +198,11 @@ func (e *editor) whyNotSealed(a session.Answer) phrase.Text {
 	return phrase.T("bookingcard.not_saved")
 }
 
+// onSealed puts the sealed contact into the command of try i, and sends it.
 func (e *editor) onSealed(i int, a session.Answer) {
-	t := e.tries[i]
-	if !a.Why.Empty() || !e.s.Current || a.Sealed.IsZero() && t.form.contact != (booking.Contact{}) {
+	t := e.sent.tries[i]
+	wouldLoseContact := a.Sealed.IsZero() && t.form.contact != (booking.Contact{})
+	if !a.Why.Empty() || !e.s.Current || wouldLoseContact {
 		e.dropTry(i)
 		e.passes(e.whyNotSealed(a))
 		return
@@ -166,21 +216,22 @@ func (e *editor) onSealed(i int, a session.Answer) {
 		t.command = c
 	}
 	t.key, t.isSealing = a.Sealed.Key, false
-	e.tries = slices.Clone(e.tries)
-	e.tries[i] = t
+	e.sent.tries = slices.Clone(e.sent.tries)
+	e.sent.tries[i] = t
 	e.intents = append(e.intents, feed.Send{Tag: t.tag, Command: t.command})
 }
 
+// onAnswered takes the office's answer to a command. A try that has timed out is kept, since it may still take effect.
 func (e *editor) onAnswered(a feed.Answered) {
 	i := e.findTry(a.Tag)
 	switch r := a.Answer.Refusal; {
 	case i < 0:
 	case a.Lost:
-		e.awaited, e.line = "", page.Warn("agenda.lost")
+		e.sent.awaited, e.line = "", page.Warn("agenda.lost")
 	case r == nil:
-		e.finish(e.tries[i])
+		e.finish(e.sent.tries[i])
 	default:
-		c, wasAwaited := e.tries[i].command, a.Tag == e.awaited
+		c, wasAwaited := e.sent.tries[i].command, a.Tag == e.sent.awaited
 		e.dropTry(i)
 		switch {
 		case r.Code == booking.BookedAlready: // by an earlier try, which the news will show
@@ -192,9 +243,10 @@ func (e *editor) onAnswered(a feed.Answered) {
 	}
 }
 
-// followTries ends a try whose effect the news shows before its answer comes.
+// followTries ends a try whose effect shows in the office's news before its answer comes. For example, the clerk books
+// 10:30 and the answer is lost. When the appointment appears in the diary, the card goes on to its code.
 func (e *editor) followTries(b booking.Booking) {
-	for _, t := range e.tries {
+	for _, t := range e.sent.tries {
 		if !t.isSealing && t.isShownBy(b) {
 			e.finish(t)
 			return
@@ -205,11 +257,15 @@ func (e *editor) followTries(b booking.Booking) {
 	}
 }
 
+// isShownBy reports whether the appointment is as this try would leave it.
 func (t try) isShownBy(b booking.Booking) bool {
 	f := t.form
 	minutes, _ := f.minutes()
-	isSame := b.Service == f.service && b.Also == f.also && b.At == f.at && b.Places() == f.people && b.Desk == f.desk &&
-		(minutes == 0 || b.Minutes == minutes) && b.Lang == f.lang && slices.Equal(b.Needs, f.needs) && b.Contact.Key == t.key
+	sameServices := b.Service == f.service && b.Also == f.also
+	sameTime := b.At == f.at && (minutes == 0 || b.Minutes == minutes)
+	samePlaces := b.Places() == f.people && b.Desk == f.desk
+	sameResident := b.Lang == f.lang && slices.Equal(b.Needs, f.needs) && b.Contact.Key == t.key
+	isSame := sameServices && sameTime && samePlaces && sameResident
 	switch c := t.command.(type) {
 	case booking.Cancel:
 		return b.Phase == booking.Cancelled
@@ -228,7 +284,9 @@ func (t try) isShownBy(b booking.Booking) bool {
 
 // finish shows a try's result. What was typed since it was sent stays on the card, as a change.
 func (e *editor) finish(t try) {
-	e.tries, e.awaited, e.line = nil, "", page.Line{}
+	e.sent.tries = nil
+	e.sent.awaited = ""
+	e.line = page.Line{}
 	switch t.command.(type) {
 	case booking.MarkRung:
 		return
@@ -249,7 +307,10 @@ func (e *editor) finish(t try) {
 	if t.key == e.box.key && !wasNew { // the contact may have been opened meanwhile
 		t.form.contact = e.base.contact
 	}
-	e.isNew, e.base, e.box.saved, e.wasMoved = false, t.form, t.key, t.isMove
+	e.isNew = false
+	e.base = t.form
+	e.box.saved = t.key
+	e.wasMoved = t.isMove
 	if e.HasChanges() {
 		e.line = page.Warn("bookingcard.saved_earlier")
 		return

@@ -25,7 +25,9 @@ func (e *editor) foundServices() []plan.Service {
 	if len(found) > 0 {
 		return found
 	}
-	p, query, top := &e.s.Office.Plan, search.Parse(e.search.text), 1
+	p := &e.s.Office.Plan
+	query := search.Parse(e.search.text)
+	top := 1
 	for _, s := range p.Services {
 		d, _ := p.Department(s.Department)
 		switch score := query.Score(search.Text(d.Name, d.Short)); {
@@ -38,8 +40,8 @@ func (e *editor) foundServices() []plan.Service {
 	return found
 }
 
-// matchingServices returns what the clerk may book. Services with an offer come first, as the likelier ones, and before
-// anything is typed, the present one.
+// matchingServices returns the found services that the clerk may book. Those with an offer are likelier, so they come
+// before the others. Until she types, the form's own service heads the list.
 func (e *editor) matchingServices() []plan.Service {
 	var present, offered, others []plan.Service
 	for _, s := range e.foundServices() {
@@ -78,7 +80,7 @@ func (e *editor) takeService() bool {
 	if lang := e.search.lang; id == f.service && lang != f.lang && slices.Contains(e.languages(), lang) {
 		f.lang, e.isUnfolded = lang, true
 	}
-	e.search = (serviceSearch{})
+	e.search = serviceSearch{}
 	if id == f.service {
 		return true
 	}
@@ -92,18 +94,23 @@ func (e *editor) takeService() bool {
 	if desk, _ := e.s.Office.Plan.Desk(f.desk); !desk.Offers(id) {
 		f.desk = ""
 	}
-	if f.at != 0 && f.at == e.when.clicked && !e.when.isAgreed {
+	// A click on 10:07 can become the offered 10:00 only now that the service is known.
+	isAsClicked := f.at != 0 && f.at == e.when.clicked
+	if isAsClicked && !e.when.isAgreed {
 		f.at = e.offeredNear(f.at)
 	}
-	if isSettled := e.when.isExact || e.when.isAgreed || e.when.asked != 0; e.isNew && !isSettled {
+	isSettled := e.when.isExact || e.when.isAgreed || e.when.asked != 0
+	if e.isNew && !isSettled {
 		e.findTime()
 	}
 	return true
 }
 
+// acceptService takes the marked suggestion, and goes on to the next question.
 func (e *editor) acceptService() {
+	isTaken := e.takeService()
 	switch {
-	case !e.takeService():
+	case !isTaken:
 		e.passes(e.whyNoService())
 	case e.isNew:
 		e.askTime()
@@ -112,6 +119,7 @@ func (e *editor) acceptService() {
 	}
 }
 
+// addable returns the further services that the clerk may add to this visit.
 func (e *editor) addable() []plan.ServiceID {
 	all := booking.Addable(e.s.Office, e.form.service, e.form.also, booking.ByStaff)
 	return slices.DeleteFunc(all, func(id plan.ServiceID) bool { return !e.s.MayBook(id) })
@@ -135,7 +143,7 @@ func (v *view) addService() {
 	field := v.Field(ServiceID, phrase.T("deskforms.service"), text, func(t string) { v.search = serviceSearch{text: t, isTyped: true} })
 	field.Steps, field.Amended = true, v.search.isTyped
 	builder.On(v.Builder, ServiceID, func(s page.Stepped) { v.step(s.By) })
-	if v.focus != ServiceID {
+	if v.focus.id != ServiceID {
 		return
 	}
 	list := page.Block{Kind: page.Matches, ID: ServicesID}

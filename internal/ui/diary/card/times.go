@@ -29,7 +29,8 @@ type timeSearch struct {
 	key  freeKey
 }
 
-// freeKey is what the suggestions depend on. The minute covers today's stops; the chosen time is checked afresh.
+// freeKey is what the suggestions depend on: they are computed again when it changes. It holds the minute, so that they
+// soon follow a service that is stopped today.
 type freeKey struct {
 	request  booking.Request
 	text     string
@@ -42,7 +43,7 @@ type freeKey struct {
 const maxSuggestedDays = 45
 
 func (e *editor) showsTimes() bool {
-	return e.focus == WhenID && e.form.service != "" && e.isEditable()
+	return e.focus.id == WhenID && e.form.service != "" && e.isEditable()
 }
 
 func (e *editor) dateOf(at queue.Moment) calendar.Date { return e.s.Bookings.Zone.Date(at) }
@@ -55,15 +56,20 @@ func (e *editor) offeredOn(d calendar.Date) []queue.Moment {
 
 // firstFree returns the free times, from an hour on, of the first of some days that has any. Offered ones go first.
 func (e *editor) firstFree(days []calendar.Date, hour calendar.TimeOfDay) []queue.Moment {
+	isTooEarly := func(at queue.Moment) bool { return e.s.Bookings.Zone.TimeOfDay(at) < hour }
 	first := func(days []calendar.Date, on func(calendar.Date) []queue.Moment) []queue.Moment {
 		for _, d := range days {
-			if free := slices.DeleteFunc(on(d), func(at queue.Moment) bool { return e.s.Bookings.Zone.TimeOfDay(at) < hour }); len(free) > 0 {
+			free := slices.DeleteFunc(on(d), isTooEarly)
+			if len(free) > 0 {
 				return free
 			}
 		}
 		return nil
 	}
-	if f := e.form; f.length == "" && f.desk == "" && (e.isNew || f.people == e.base.people) {
+	// The offers know no typed length and no chosen desk, and move an appointment only with the people that it has.
+	isUsualVisit := e.form.length == "" && e.form.desk == ""
+	keepsPeople := e.isNew || e.form.people == e.base.people
+	if isUsualVisit && keepsPeople {
 		if free := first(e.withinHorizon(days), e.offeredOn); free != nil || !e.isUpgraded() {
 			return free
 		}
@@ -79,7 +85,8 @@ func (e *editor) withinHorizon(days []calendar.Date) []calendar.Date {
 	for _, o := range e.s.Office.Plan.OffersOf(e.form.service) {
 		horizon = max(horizon, o.Horizon)
 	}
-	if i := slices.IndexFunc(days, e.s.Today().AddDays(horizon).Before); i >= 0 {
+	lastOffered := e.s.Today().AddDays(horizon)
+	if i := slices.IndexFunc(days, lastOffered.Before); i >= 0 {
 		return days[:i]
 	}
 	return days
@@ -87,12 +94,18 @@ func (e *editor) withinHorizon(days []calendar.Date) []calendar.Date {
 
 func (e *editor) wish() wish { return readWish(e.s, e.when.text, e.when.from) }
 
-// findTime chooses the time that suits the text best.
+// findTime chooses the time that suits the text best. "Friday 14" takes the first free time from 14:00 on a Friday.
+// "Friday 14:00" takes that very time, free or not. "14:00" alone takes it on the first day that has a free time from
+// then on.
 func (e *editor) findTime() {
 	w, zone := e.wish(), e.s.Bookings.Zone
-	e.form.at, e.when.asked, e.when.isExact, e.when.isAgreed = 0, 0, w.isExact, false
+	e.form.at = 0
+	e.when.asked = 0
+	e.when.isExact = w.isExact
+	e.when.isAgreed = false
 	days := w.days
-	if near := e.withinHorizon(days); w.hasHour && len(near) > 0 { // an hour that no offer has is not meant for weeks ahead
+	near := e.withinHorizon(days)
+	if w.hasHour && len(near) > 0 { // an hour that no offer has is not meant for weeks ahead
 		days = near
 	}
 	if e.form.service != "" {
@@ -103,8 +116,12 @@ func (e *editor) findTime() {
 	if !w.hasHour || len(w.days) == 0 {
 		return
 	}
+	// The time as typed is on the first day that suits. If it is past, the next such day is meant: "Friday 9", typed on
+	// Friday at noon, is in a week. Only a date stays as typed. It is known by its days, which follow without a gap.
 	e.when.asked, _ = zone.Moment(w.days[0], w.hour)
-	if isDate := w.hasDay && len(w.days) > 1 && w.days[1] == w.days[0].AddDays(1); e.when.asked < e.s.Now && len(w.days) > 1 && !isDate {
+	hasNextDay := len(w.days) > 1
+	isDate := w.hasDay && hasNextDay && w.days[1] == w.days[0].AddDays(1)
+	if e.when.asked < e.s.Now && hasNextDay && !isDate {
 		e.when.asked, _ = zone.Moment(w.days[1], w.hour)
 	}
 	switch {
@@ -112,18 +129,20 @@ func (e *editor) findTime() {
 		e.form.at = e.when.asked
 	case w.isExact:
 		e.form.at, _ = zone.Moment(e.dateOf(e.form.at), w.hour)
-	case e.when.asked > e.form.at: // "14" at five past
+	case e.when.asked > e.form.at: // "14", typed at 14:05, has found a time today, so tomorrow's 14:00 is not meant
 		e.when.asked = 0
 	}
 }
 
 // followLength looks again after the length has changed, unless the time is settled.
 func (e *editor) followLength() {
-	if e.isNew && !e.when.isExact && !e.when.isAgreed && !e.isFree() {
+	isSettled := e.when.isExact || e.when.isAgreed
+	if e.isNew && !isSettled && !e.isFree() {
 		e.takeNextFree()
 	}
 }
 
+// takeNextFree moves the form to the next free time, on the same day or a later one.
 func (e *editor) takeNextFree() {
 	days := daysFrom(e.s, e.dateOf(e.form.at))
 	free := slices.DeleteFunc(e.firstFree(days[:1], 0), func(at queue.Moment) bool { return at <= e.form.at })
@@ -137,6 +156,7 @@ func (e *editor) takeNextFree() {
 	}
 }
 
+// refreshTimes notes whether the form's time is free, and brings the suggestions up to date.
 func (e *editor) refreshTimes() {
 	if !e.isEditable() || e.form.service == "" {
 		return
@@ -144,7 +164,7 @@ func (e *editor) refreshTimes() {
 	if !e.IsUntouched() && e.isFree() {
 		e.when.wasFree = e.request()
 	}
-	if e.focus != WhenID {
+	if e.focus.id != WhenID {
 		return
 	}
 	key := freeKey{e.request(), e.when.text, e.s.Bookings.Revision, e.s.Office.Plan.Version(), e.s.Now.Time().Truncate(time.Minute)}
@@ -162,7 +182,8 @@ func (e *editor) refreshTimes() {
 	}
 }
 
-// listedTimes returns none without contact to the office, because the clerk would read out times that may be gone.
+// listedTimes returns the suggestions with the marked and the typed time, in order. Without contact to the office it
+// returns none, because the clerk would read out times that may be gone.
 func (e *editor) listedTimes() []queue.Moment {
 	if !e.s.Current {
 		return nil
@@ -178,24 +199,34 @@ func (e *editor) listedTimes() []queue.Moment {
 // askTime empties the field for typing, and keeps the time marked.
 func (e *editor) askTime() {
 	e.focusOn(WhenID)
-	e.when.text, e.when.isTyped, e.when.asked, e.when.isAgreed = "", true, 0, false
+	e.when.text = ""
+	e.when.isTyped = true
+	e.when.asked = 0
+	e.when.isAgreed = false
 	if e.form.at == 0 {
 		e.findTime()
 	}
 }
 
-func (e *editor) markTime(at queue.Moment) { e.form.at, e.when.isExact = at, at == e.when.asked }
+func (e *editor) markTime(at queue.Moment) {
+	e.form.at = at
+	e.when.isExact = at == e.when.asked
+}
 
 func (e *editor) stepTime(by int) {
 	if all := e.listedTimes(); len(all) > 0 {
-		e.markTime(all[max(0, min(slices.Index(all, e.form.at)+by, len(all)-1))])
+		next := slices.Index(all, e.form.at) + by
+		e.markTime(all[max(0, min(next, len(all)-1))])
 	}
 }
 
+// turnDay marks the first free time of the nearest earlier (-1) or later (1) day that suits the text.
 func (e *editor) turnDay(direction int) {
-	w, shown := readWish(e.s, e.when.text, e.s.Today()), e.dateOf(e.form.at)
-	days := slices.DeleteFunc(w.days, func(d calendar.Date) bool { return d == shown || d.Before(shown) != (direction < 0) })
-	if direction < 0 {
+	w := readWish(e.s, e.when.text, e.s.Today())
+	shown := e.dateOf(e.form.at)
+	goesBack := direction < 0
+	days := slices.DeleteFunc(w.days, func(d calendar.Date) bool { return d == shown || d.Before(shown) != goesBack })
+	if goesBack {
 		slices.Reverse(days)
 	}
 	if free := e.firstFree(days, w.hour); free != nil {
@@ -207,7 +238,10 @@ func (e *editor) turnDay(direction int) {
 }
 
 func (e *editor) acceptTime() {
-	if e.isInContact() && e.checkSlot() {
+	if !e.checkOnline() {
+		return
+	}
+	if e.checkSlot() {
 		e.when.isAgreed = true
 		e.focusOn(PhoneID)
 	}
@@ -235,18 +269,23 @@ func (v *view) addWhen() {
 		text = v.s.When(v.form.at)
 	}
 	field := v.Field(WhenID, phrase.T("bookingcard.when"), text, func(t string) {
-		v.when.text, v.when.isTyped, v.when.clicked = t, true, 0
+		v.when.text = t
+		v.when.isTyped = true
+		v.when.clicked = 0
 		v.findTime()
 	})
-	field.Steps, field.Amended, field.Today, field.Empty = true, v.when.isTyped, v.s.Today().String(), phrase.T("bookingcard.when_example")
+	field.Steps = true
+	field.Amended = v.when.isTyped
+	field.Today = v.s.Today().String()
+	field.Empty = phrase.T("bookingcard.when_example")
 	switch asked := v.when.asked; {
 	case asked != 0 && asked != v.form.at && !slices.Contains(v.when.free, asked):
 		field.Hint = phrase.T("bookingcard.not_as_typed", "When", v.s.When(asked))
 	case !v.isNew && v.form.at != v.base.at:
 		field.Hint = phrase.T("bookingcard.until_now", "When", v.s.When(v.base.at))
 	}
-	if v.showsTimes() && v.asksWho() && v.who != nobody { // in a small window, the times push that choice out of sight
-		field.Hint = v.s.Join(field.Hint, phrase.Words(v.s.Say(phrase.T("bookingcard.who"))+" "+v.s.Say(v.who.name())))
+	if v.showsTimes() && v.asksWho() && v.motive.who != nobody { // in a small window, the times push that choice out of sight
+		field.Hint = v.s.Join(field.Hint, phrase.Words(v.s.Say(phrase.T("bookingcard.who"))+" "+v.s.Say(v.motive.who.name())))
 	}
 	builder.On(v.Builder, WhenID, func(s page.Stepped) { v.stepTime(s.By) })
 	if !v.showsTimes() {

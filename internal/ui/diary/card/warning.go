@@ -41,8 +41,11 @@ func (e *editor) warningText(w booking.Warning) phrase.Text {
 
 // verdict returns what is unusual about the form's time, or why it cannot be booked at all.
 func (e *editor) verdict() (warning booking.Warning, obstacle phrase.Text) {
-	switch f := e.form; {
-	case f.service == "" || f.at == 0 || !e.isNew && f.hasSlotOf(e.base.visit):
+	f := e.form
+	isIncomplete := f.service == "" || f.at == 0
+	keepsSlot := !e.isNew && f.hasSlotOf(e.base.visit)
+	switch {
+	case isIncomplete || keepsSlot: // there is nothing to judge
 	case e.isUpgraded():
 		w, r := e.s.Bookings.Check(e.s.Office, e.request(), e.s.Now)
 		if r != nil {
@@ -65,14 +68,20 @@ func (e *editor) isAccepted(w booking.Warning) bool { return e.accepted == accep
 // checkSlot reports whether service, length and time could be booked, if need be after a warning.
 func (e *editor) checkSlot() bool {
 	warning, obstacle := e.verdict()
+	lengthFault := e.lengthFault()
 	switch {
 	case e.form.service == "" || e.search.isTyped:
 		return e.passesAt(ServiceID, e.whyNoService())
-	case !e.passesAt(LengthID, e.lengthFault()):
-		return false
+	case !lengthFault.Empty():
+		return e.passesAt(LengthID, lengthFault)
 	case e.form.at == 0:
 		return e.passesAt(WhenID, e.whyNoTime())
-	case e.when.wasFree == e.request() && !e.isFree() && !e.isAccepted(warning) && !e.when.isExact:
+	}
+	// The clerk chose a free 10:30, and somebody booked it on the web while she typed the telephone number. She gets
+	// the next free time, unless she has named this very one or ticked its warning.
+	wasTakenMeanwhile := e.when.wasFree == e.request() && !e.isFree()
+	insists := e.when.isExact || e.isAccepted(warning)
+	if wasTakenMeanwhile && !insists {
 		e.onTaken()
 		return false
 	}
@@ -106,17 +115,22 @@ func (v *view) addWarning() {
 	}
 	v.Caution(v.withDesk(v.warningText(warning)))
 	v.Check(AnywayID, "bookingcard.anyway", v.isAccepted(warning), func(on bool) {
-		v.accepted = (acceptance{})
+		v.accepted = acceptance{}
 		if on {
 			v.accepted = acceptance{v.request(), warning}
 		}
 	})
 }
 
-// withDesk adds to a warning who will bear the exception, unless that is the clerk herself or goes without saying.
+// withDesk adds to a warning which desk will get the appointment, unless the clerk knows that already.
 func (e *editor) withDesk(warning phrase.Text) phrase.Text {
 	d, exists := e.s.Office.Plan.Desk(e.s.Bookings.DeskFor(e.s.Office, e.request(), e.s.Now))
-	if !exists || d.ID == e.s.Viewer.Desk.ID || d.ID == e.form.desk || len(e.desks()) == 0 && d.Offers(e.form.service) {
+	if !exists {
+		return warning
+	}
+	isOwnOrChosen := d.ID == e.s.Viewer.Desk.ID || d.ID == e.form.desk
+	isOnlyDesk := len(e.desks()) == 0 && d.Offers(e.form.service)
+	if isOwnOrChosen || isOnlyDesk {
 		return warning
 	}
 	return phrase.Words(e.s.Say(warning) + " " + e.s.Say(phrase.T("bookingcard.goes_to", "Number", strconv.Itoa(d.Number))))

@@ -11,6 +11,12 @@ import (
 	"okienko/office/booking"
 )
 
+// motive is the clerk's answer to why an appointment is moved or cancelled.
+type motive struct {
+	who    wisher
+	reason string // the office's, as typed; the resident will read it
+}
+
 // wisher is who wants a move or a cancellation.
 type wisher int
 
@@ -28,13 +34,13 @@ func (w wisher) name() phrase.Text {
 }
 
 func (e *editor) beginMove(who wisher) {
-	e.who = who
+	e.motive.who = who
 	e.askTime()
 	e.findTime()
 }
 
 func (e *editor) beginCancel(who wisher) {
-	e.stage, e.who = cancelling, who
+	e.stage, e.motive.who = cancelling, who
 	if e.asksWho() {
 		e.focusOn(WhoID)
 	} else {
@@ -42,17 +48,22 @@ func (e *editor) beginCancel(who wisher) {
 	}
 }
 
+// asksWho reports whether the clerk must say who wants the change: the resident or the office.
 func (e *editor) asksWho() bool {
-	return e.isUpgraded() && !e.isNew && e.booking().Phase == booking.Booked &&
-		(e.stage == cancelling || e.when.isTyped || e.form.isMovedFrom(e.base.visit))
+	if !e.isUpgraded() || e.isNew || e.booking().Phase != booking.Booked {
+		return false
+	}
+	isMoving := e.when.isTyped || e.form.isMovedFrom(e.base.visit)
+	return e.stage == cancelling || isMoving
 }
 
 // officeWish returns whether the office wants the change, and its reason on one line.
 func (e *editor) officeWish() (bool, string) {
-	if !e.asksWho() || e.who != theOffice {
+	if !e.asksWho() || e.motive.who != theOffice {
 		return false, ""
 	}
-	return true, strings.Join(strings.FieldsFunc(e.reason, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }), " ")
+	words := strings.FieldsFunc(e.motive.reason, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) })
+	return true, strings.Join(words, " ")
 }
 
 func (e *editor) reasonFault() phrase.Text {
@@ -61,7 +72,7 @@ func (e *editor) reasonFault() phrase.Text {
 }
 
 func (e *editor) checkWho() bool {
-	if e.asksWho() && e.who == nobody {
+	if e.asksWho() && e.motive.who == nobody {
 		return e.passesAt(WhoID, phrase.T("bookingcard.choose_who"))
 	}
 	return e.passesAt(ReasonID, e.reasonFault())
@@ -71,10 +82,13 @@ func (v *view) addWho() {
 	if !v.asksWho() {
 		return
 	}
-	v.Choice(WhoID, "bookingcard.who", builder.OneOf(v.who, builder.Setter(&v.who), wisher.name, resident, theOffice))
-	if v.who == theOffice {
-		b := v.Field(ReasonID, phrase.T("bookingcard.reason"), v.reason, builder.Setter(&v.reason))
-		b.Amended, b.Empty, b.Hint, b.Fault = true, phrase.T("deskforms.optional"), phrase.T("bookingcard.reason_is_read"), v.reasonFault()
+	v.Choice(WhoID, "bookingcard.who", builder.OneOf(v.motive.who, builder.Setter(&v.motive.who), wisher.name, resident, theOffice))
+	if v.motive.who == theOffice {
+		b := v.Field(ReasonID, phrase.T("bookingcard.reason"), v.motive.reason, builder.Setter(&v.motive.reason))
+		b.Amended = true
+		b.Empty = phrase.T("deskforms.optional")
+		b.Hint = phrase.T("bookingcard.reason_is_read")
+		b.Fault = v.reasonFault()
 		v.addReach()
 		v.addVacancy()
 	}
@@ -98,9 +112,14 @@ func (e *editor) isToRing(b booking.Booking) bool {
 // addReach says how the resident will learn of the change, by the contact that will be saved with it.
 func (v *view) addReach() {
 	b := v.booking()
-	getsMessage, hasContact := v.s.Bookings.Reaches(b, v.s.Now), b.Contact.CanReach() && !b.Lost
-	if c, _ := v.readContact(); v.stage == editing && (c.Mail != v.base.contact.Mail || c.Phone != v.base.contact.Phone) {
-		getsMessage, hasContact = v.getsSMS(c) || c.Mail != "" && v.s.Bookings.SendsMail, c.Mail+c.Phone != ""
+	getsMessage := v.s.Bookings.Reaches(b, v.s.Now)
+	hasContact := b.Contact.CanReach() && !b.Lost
+	c, _ := v.readContact()
+	isContactChanged := c.Mail != v.base.contact.Mail || c.Phone != v.base.contact.Phone
+	if v.stage == editing && isContactChanged {
+		getsMail := c.Mail != "" && v.s.Bookings.SendsMail
+		getsMessage = v.getsSMS(c) || getsMail
+		hasContact = c.Mail != "" || c.Phone != ""
 	}
 	switch {
 	case getsMessage:
@@ -139,7 +158,10 @@ func (v *view) addRing(b booking.Booking) bool {
 
 func (v *view) addRung(b booking.Booking) {
 	v.Check(RungID, "bookingcard.rung", b.Rung, func(on bool) {
-		if !v.IsBusy() && v.isInContact() {
+		if v.IsBusy() {
+			return
+		}
+		if v.checkOnline() {
 			v.send(booking.MarkRung{Booking: b.ID, Changes: b.Changes, Rung: on})
 		}
 	})
