@@ -23,16 +23,18 @@ type boxID struct {
 
 func boxOf(b booking.Booking) boxID { return boxID{b.ID, b.Contact.Key} }
 
-// boxes holds what members have read from the sealed boxes that are in sight.
+// boxes holds what members have read from the sealed boxes that are in sight. A box is a resident's encrypted contact,
+// which only a computer with its key can open.
 type boxes struct {
 	opened   map[boxID]booking.Contact // zero for one that did not open
-	failedAt queue.Moment              // when one last did not
+	failedAt queue.Moment              // when a box last failed to open
 	off      []machines.ID             // the computers that were then found off
 	asked    []boxID
 	tag      string // while they are awaited
 	revision int
 }
 
+// take stores the answer for the boxes that were asked for. It keeps no remarks, which only the card shows.
 func (x *boxes) take(a session.Answer, now queue.Moment) {
 	opened := make(map[boxID]booking.Contact, len(x.opened)+len(x.asked))
 	maps.Copy(opened, x.opened)
@@ -85,14 +87,18 @@ func (pb *pageBuilder) addHoldersNote() {
 	}
 }
 
-// ask returns the bookings to ask for now, and awaits them.
+// ask returns the bookings whose boxes are still missing, and notes that they are awaited. With retries, those that
+// failed to open count as missing. Only one request is under way at a time.
 func (x *boxes) ask(wanted []boxID, retries bool, newTag func() string) (ids []booking.ID) {
 	if x.tag != "" {
 		return nil
 	}
 	for _, id := range wanted {
-		if _, has := x.opened[id]; !has || retries && x.hasFailed(id) {
-			x.asked, ids = append(x.asked, id), append(ids, id.booking)
+		_, isAnswered := x.opened[id]
+		triesAgain := retries && x.hasFailed(id)
+		if !isAnswered || triesAgain {
+			x.asked = append(x.asked, id)
+			ids = append(ids, id.booking)
 		}
 	}
 	if ids != nil {
@@ -101,16 +107,19 @@ func (x *boxes) ask(wanted []boxID, retries bool, newTag func() string) (ids []b
 	return ids
 }
 
-// askForBoxes asks for what is missing. Each look at a number is recorded, so only the user repeats that.
+// askForBoxes asks for the missing surnames and numbers. Surnames that failed are asked for again after a while.
+// Numbers are not, because the history records each look at one.
 func (m *Model) askForBoxes(s session.Session, c *content) (intents []Intent) {
 	if !s.Current {
 		return nil
 	}
 	retries := m.names.failedAt != 0 && s.Now.Since(m.names.failedAt).Abs() >= askAgainAfter
-	if ids := m.names.ask(m.wantedNames(s, c), retries, m.newTag); ids != nil {
+	ids := m.names.ask(m.wantedNames(s, c), retries, m.newTag)
+	if ids != nil {
 		intents = append(intents, session.OpenNames{Tag: m.names.tag, Bookings: ids})
 	}
-	if ids := m.numbers.ask(c.numbered, false, m.newTag); ids != nil {
+	ids = m.numbers.ask(c.numbered, false, m.newTag)
+	if ids != nil {
 		intents = append(intents, session.OpenContacts{Tag: m.numbers.tag, Bookings: ids})
 	}
 	return intents

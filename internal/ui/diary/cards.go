@@ -28,14 +28,21 @@ func (m Model) Side(s session.Session) (page.Page, bool) {
 	return page.Page{}, false
 }
 
-// SideFocusNo is FocusNo for that page.
-func (m Model) SideFocusNo() int { return m.cardNo<<10 + m.Card.FocusNo() }
+// SideFocusNo is FocusNo for the page beside the diary. It changes with each new card, and when a card moves its focus.
+func (m Model) SideFocusNo() int {
+	const movesPerCard = 1024
+	return m.cardNo*movesPerCard + m.Card.FocusNo()
+}
 
 // Open opens the card of an appointment, and turns to its day unless it is listed.
 func (m *Model) Open(s session.Session, id booking.ID) []Intent {
 	m.isShown = true
 	b, exists := s.Bookings.Booking(id)
-	if isOpen := m.Card.IsOpen() && m.Card.Booking() == id; !exists || isOpen || !m.clearSide() {
+	isOpen := m.Card.IsOpen() && m.Card.Booking() == id
+	if !exists || isOpen {
+		return m.refresh(s)
+	}
+	if !m.clearSide() {
 		return m.refresh(s)
 	}
 	if m.aside.Booking() == id { // it was booked after all
@@ -53,12 +60,17 @@ func (m *Model) Book(s session.Session) []Intent { return m.BookFrom(s, card.Sta
 // BookFrom is Book with something chosen already. A half-made appointment goes first, since it would be lost.
 func (m *Model) BookFrom(s session.Session, start card.Start) []Intent {
 	m.isShown = true
-	switch why := whyNoBooking(s); {
-	case !why.Empty():
+	if why := whyNoBooking(s); !why.Empty() {
 		m.warn(why)
-	case !m.clearSide():
+		return m.refresh(s)
+	}
+	hasRoom := m.clearSide()
+	switch {
+	case !hasRoom: // clearSide has said why
 	case m.aside.IsOpen():
-		m.Card, m.cardNo, m.aside = m.aside, m.asideNo, card.Model{}
+		m.Card = m.aside
+		m.cardNo = m.asideNo
+		m.aside = card.Model{}
 		if start.At != 0 {
 			m.line = page.Warn("diary.finish_card")
 		}
@@ -72,7 +84,8 @@ func (m *Model) BookFrom(s session.Session, start card.Start) []Intent {
 func (m Model) LateBooking(s session.Session) (booking.Booking, bool) {
 	for _, id := range m.unseen {
 		isInSight := m.isShown && m.Card.IsOpen() && m.Card.Booking() == id
-		if b, _ := s.Bookings.Booking(id); b.Phase == booking.Booked && !isInSight && s.Sees(b) == booking.InFull {
+		b, _ := s.Bookings.Booking(id)
+		if b.Phase == booking.Booked && !isInSight && s.Sees(b) == booking.InFull {
 			return b, true
 		}
 	}
@@ -116,6 +129,8 @@ func (m *Model) turnTo(s session.Session, b booking.Booking) {
 	m.selected = string(b.ID)
 }
 
+// refreshCard brings the card up to date. After a booking or a move, the week turns to the appointment, but only once,
+// so that the clerk can look at other days while the card is open.
 func (m *Model) refreshCard(s session.Session) []Intent {
 	if !m.Card.IsOpen() {
 		m.Card = card.Model{}
@@ -128,7 +143,9 @@ func (m *Model) refreshCard(s session.Session) []Intent {
 	if !m.Card.IsReadOut() || m.ringing {
 		return intents
 	}
-	if b, exists := s.Bookings.Booking(m.Card.Booking()); exists && (m.followed.ID != b.ID || m.followed.At != b.At) {
+	b, exists := s.Bookings.Booking(m.Card.Booking())
+	hasTurned := m.followed.ID == b.ID && m.followed.At == b.At
+	if exists && !hasTurned {
 		m.followed.ID, m.followed.At = b.ID, b.At
 		m.turnTo(s, b)
 	}
@@ -137,6 +154,7 @@ func (m *Model) refreshCard(s session.Session) []Intent {
 
 func (m *Model) tellCard(s session.Session, msg any) []Intent { return m.answerCard(s, m.cardNo, msg) }
 
+// answerCard hands a message to the card with a number, whether that is in sight or put aside.
 func (m *Model) answerCard(s session.Session, no int, msg any) []Intent {
 	switch {
 	case no == m.cardNo && m.Card.IsOpen():
@@ -147,7 +165,8 @@ func (m *Model) answerCard(s session.Session, no int, msg any) []Intent {
 	return nil
 }
 
-// fromCard adds a card's number to the tags of its intents.
+// fromCard adds a card's number to the tags of its intents, so that a late answer cannot reach the next caller's card.
+// It also notes each new booking as unseen, until a card has shown it.
 func (m *Model) fromCard(no int, intents []Intent) []Intent {
 	suffix := "#" + strconv.Itoa(no)
 	for n, i := range intents {

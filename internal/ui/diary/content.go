@@ -67,8 +67,14 @@ func (m *Model) content(s session.Session) *content {
 		return m.cache
 	}
 	c := &content{
-		key: key, query: readQuery(s, m.text, key.day), calls: calls(s, m.scope), isNamed: map[booking.ID]bool{}, opens: map[plan.ServiceID]bool{},
-		canBook: whyNoBooking(s).Empty(), canBlock: len(blockableDesks(s)) > 0, hasNames: hasNames(s),
+		key:      key,
+		query:    readQuery(s, m.text, key.day),
+		calls:    calls(s, m.scope),
+		isNamed:  map[booking.ID]bool{},
+		opens:    map[plan.ServiceID]bool{},
+		canBook:  whyNoBooking(s).Empty(),
+		canBlock: len(blockableDesks(s)) > 0,
+		hasNames: hasNames(s),
 	}
 	for _, one := range scopes(s) {
 		c.scopes = append(c.scopes, page.Row{ID: "=" + string(one), Text: one.name(s), On: one == m.scope})
@@ -83,16 +89,24 @@ func (m *Model) content(s session.Session) *content {
 	default:
 		m.fillWeek(s, c)
 	}
-	isComing := func(seat booking.Seat) bool {
-		return seat.Phase != booking.Arrived && seat.Phase != booking.Cancelled && !s.HasStayedAway(seat.Booking)
-	}
 	if len(c.seats) > 0 {
-		c.first = string(c.seats[max(0, slices.IndexFunc(c.seats, isComing))].ID)
-	}
-	if m.text != "" && m.search.no == 0 && len(c.seats) > 0 { // the first is the one meant, even if its holder is late
-		c.first = string(c.seats[0].ID)
+		c.first = string(m.likeliest(s, c.seats).ID)
 	}
 	return c
+}
+
+// likeliest returns the appointment to select: the first whose holder is still expected. A clerk who has typed a time
+// or a code means the very first, even if its holder is late.
+func (m *Model) likeliest(s session.Session, seats []booking.Seat) booking.Seat {
+	if m.text != "" && m.search.no == 0 {
+		return seats[0]
+	}
+	for _, seat := range seats {
+		if seat.Phase != booking.Arrived && seat.Phase != booking.Cancelled && !s.HasStayedAway(seat.Booking) {
+			return seat
+		}
+	}
+	return seats[0]
 }
 
 func mayOpen(s session.Session, b booking.Booking) bool {
@@ -113,7 +127,8 @@ func (m *Model) surname(s session.Session, c *content, b booking.Booking) phrase
 		return phrase.Text{}
 	}
 	if !c.isNamed[b.ID] {
-		c.named, c.isNamed[b.ID] = append(c.named, boxOf(b)), true
+		c.named = append(c.named, boxOf(b))
+		c.isNamed[b.ID] = true
 	}
 	return phrase.Words(m.names.opened[boxOf(b)].Name)
 }
@@ -122,7 +137,8 @@ func (m *Model) surname(s session.Session, c *content, b booking.Booking) phrase
 // appointments. After a typed time, and in Management, all go by time alone.
 func (m *Model) listDay(s session.Session, c *content, seats []booking.Seat, blocks []page.Box) {
 	q := c.query
-	c.heading, c.empty = phrase.Words(s.DayName(q.day)), m.whyNoneOnDay(s, q)
+	c.heading = phrase.Words(s.DayName(q.day))
+	c.empty = m.whyNoneOnDay(s, q)
 	if q.day == s.Today() {
 		c.heading = phrase.T("agenda.today", "Date", s.DayName(q.day))
 	}
@@ -136,16 +152,23 @@ func (m *Model) listDay(s session.Session, c *content, seats []booking.Seat, blo
 		fits := !q.hasWords() || slices.ContainsFunc(services, func(v plan.Service) bool { return slices.Contains(seat.Services(), v.ID) })
 		return !fits || s.Bookings.Zone.TimeOfDay(seat.At) < q.from
 	})
+	const (
+		own = iota
+		placeless
+		ofOtherDesk
+	)
+	byTimeAlone := q.from != 0 || !s.AtDesk()
 	rank := func(seat booking.Seat) int {
 		switch {
-		case q.from != 0 || !s.AtDesk() || seat.Desk == s.Viewer.Desk.ID:
-			return 0
+		case byTimeAlone || seat.Desk == s.Viewer.Desk.ID:
+			return own
 		case s.IsDisplaced(seat):
-			return 1
+			return placeless
 		}
-		return 2
+		return ofOtherDesk
 	}
 	slices.SortStableFunc(c.seats, func(a, b booking.Seat) int { return rank(a) - rank(b) }) // the selection prefers her own
+	// Rows are sorted by their minute. Other desks' rows count as a day later, so her own 14:00 precedes their 9:00.
 	order := map[string]int{}
 	for _, b := range blocks {
 		if b.ID != "" && !q.narrowsDay() {
@@ -155,10 +178,11 @@ func (m *Model) listDay(s session.Session, c *content, seats []booking.Seat, blo
 	}
 	for _, seat := range c.seats {
 		minute := int(s.Bookings.Zone.TimeOfDay(seat.At))
-		if rank(seat) == 2 {
-			minute += 24 * 60
+		if rank(seat) == ofOtherDesk {
+			minute += minutesPerDay
 		}
-		c.rows, order[string(seat.ID)] = append(c.rows, m.row(s, c, seat)), minute
+		c.rows = append(c.rows, m.row(s, c, seat))
+		order[string(seat.ID)] = minute
 	}
 	slices.SortStableFunc(c.rows, func(a, b page.Row) int { return order[a.ID] - order[b.ID] })
 }
@@ -189,7 +213,8 @@ func (m *Model) row(s session.Session, c *content, seat booking.Seat) page.Row {
 	default:
 		details = append(details, phrase.Words(words))
 	}
-	r.Detail, r.Cells = s.Join(details...), c.cells(s, seat.Booking, m.surname(s, c, seat.Booking), state.Text, s.Join(details[1:]...))
+	r.Detail = s.Join(details...)
+	r.Cells = c.cells(s, seat.Booking, m.surname(s, c, seat.Booking), state.Text, s.Join(details[1:]...))
 	return r
 }
 

@@ -31,17 +31,21 @@ func (m Model) Selected(s session.Session) (booking.Booking, bool) {
 func (m *Model) TurnDay(s session.Session, direction int) []Intent {
 	from, best := m.Day(s), calendar.Date{}
 	isNearer := func(d calendar.Date) bool {
-		return d.Compare(from) == direction && (best.IsZero() || best.Compare(d) == direction)
+		isOnTheWay := d.Compare(from) == direction
+		comesBeforeBest := best.IsZero() || best.Compare(d) == direction
+		return isOnTheWay && comesBeforeBest
 	}
 	if isNearer(s.Today()) {
 		best = s.Today()
 	}
 	for _, b := range s.Bookings.Bookings {
-		if d := s.Bookings.Zone.Date(b.At); isNearer(d) && b.Code != "" && b.Phase != booking.Cancelled && m.scope.has(s, b) {
+		d := s.Bookings.Zone.Date(b.At)
+		stands := b.Code != "" && b.Phase != booking.Cancelled
+		if stands && isNearer(d) && m.scope.has(s, b) {
 			best = d
 		}
 	}
-	m.line = (page.Line{})
+	m.line = page.Line{}
 	if best.IsZero() {
 		m.line.Text = phrase.T("agenda.no_other_day")
 		return nil
@@ -50,11 +54,16 @@ func (m *Model) TurnDay(s session.Session, direction int) []Intent {
 	return m.refresh(s)
 }
 
+// showDay turns to a day, and ends any search. Today is stored as zero, so that the diary moves on at midnight.
 func (m *Model) showDay(s session.Session, d calendar.Date) {
 	if d == s.Today() {
 		d = calendar.Date{}
 	}
-	m.day, m.selected, m.text, m.search, m.ringing = d, "", "", boxSearch{}, false
+	m.day = d
+	m.selected = ""
+	m.text = ""
+	m.search = boxSearch{}
+	m.ringing = false
 }
 
 // Move moves the selection of the open card, or else the diary's.
@@ -96,7 +105,8 @@ func (m *Model) Enter(s session.Session) []Intent {
 func (m *Model) openRow(s session.Session, id string) []Intent {
 	c := m.content(s)
 	isInWeek := slices.ContainsFunc(c.days, func(d page.DiaryDay) bool { return boxIndex(d, id) >= 0 })
-	if id == "" || c.index(id) < 0 && !isInWeek {
+	isInSight := isInWeek || c.index(id) >= 0
+	if id == "" || !isInSight {
 		return nil
 	}
 	if entry, isBlock := entryOfRow(id); isBlock {
@@ -108,7 +118,7 @@ func (m *Model) openRow(s session.Session, id string) []Intent {
 
 // Escape goes one step back. It returns false if only the diary itself is left to close.
 func (m *Model) Escape(s session.Session) bool {
-	m.line = (page.Line{})
+	m.line = page.Line{}
 	switch {
 	case m.Card.IsOpen():
 		m.Card.Update(s, card.Escape)

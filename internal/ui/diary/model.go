@@ -28,7 +28,7 @@ type Intent = session.Intent
 type Model struct {
 	Card card.Model
 
-	cardNo   int        // tells its answers from those of earlier cards
+	cardNo   int        // the number of Card, which tells its answers from those of earlier cards
 	aside    card.Model // a half-made booking, while something else is open
 	asideNo  int
 	unseen   []booking.ID // sent from here, but their codes have not been shown
@@ -66,7 +66,11 @@ type sentCommand struct {
 func (m *Model) Show(s session.Session) []Intent {
 	m.Hide()
 	m.putAside()
-	m.isShown, m.day, m.selected, m.asList, m.scope = true, calendar.Date{}, "", false, usualScope
+	m.isShown = true
+	m.day = calendar.Date{}
+	m.selected = ""
+	m.asList = false
+	m.scope = usualScope
 	m.focusNo++
 	if b, waits := m.LateBooking(s); waits {
 		return m.Open(s, b.ID)
@@ -82,8 +86,15 @@ func (m *Model) Resume(s session.Session) []Intent {
 
 // Hide drops all that was read from the boxes. Only a card with unsaved work stays.
 func (m *Model) Hide() {
-	m.isShown, m.ringing, m.text, m.line, m.cache = false, false, "", page.Line{}, nil
-	m.search, m.names, m.numbers, m.block = boxSearch{}, boxes{}, boxes{}, blockForm{}
+	m.isShown = false
+	m.ringing = false
+	m.text = ""
+	m.line = page.Line{}
+	m.cache = nil
+	m.search = boxSearch{}
+	m.names = boxes{}
+	m.numbers = boxes{}
+	m.block = blockForm{}
 	if !m.Card.IsNew() && !m.holdsWork() {
 		m.Card = card.Model{}
 	}
@@ -104,6 +115,8 @@ func (m *Model) Update(s session.Session, msg any) []Intent {
 	return append(intents, m.refresh(s)...)
 }
 
+// apply hands a message to the card or to the diary. For the diary's own input it builds the page, whose controls know
+// what to do with it.
 func (m *Model) apply(s session.Session, msg any) []Intent {
 	id := builder.ControlID(msg)
 	switch msg := msg.(type) {
@@ -137,6 +150,7 @@ func (m *Model) apply(s session.Session, msg any) []Intent {
 	return pb.intents
 }
 
+// onAnswer takes the result of a session.Request. A tag that the diary does not await may be a card's.
 func (m *Model) onAnswer(s session.Session, a session.Answer) []Intent {
 	switch a.Tag {
 	case "":
@@ -156,13 +170,15 @@ func (m *Model) onAnswer(s session.Session, a session.Answer) []Intent {
 	return nil
 }
 
+// onAnswered takes the office's answer to a command of the diary or of a card.
 func (m *Model) onAnswered(s session.Session, a feed.Answered) []Intent {
 	switch {
 	case !session.OwnsTag(a.Tag):
 	case a.Tag != m.command.tag:
 		var no int
 		a.Tag, no = m.cutCardNo(a.Tag)
-		if a.Answer.Refusal != nil && (no != m.cardNo || !m.Card.IsOpen()) {
+		isCardInSight := no == m.cardNo && m.Card.IsOpen()
+		if a.Answer.Refusal != nil && !isCardInSight {
 			m.warn(refusal.Text(a.Answer.Refusal))
 		}
 		return m.answerCard(s, no, a)
@@ -190,7 +206,8 @@ func (m *Model) refresh(s session.Session) []Intent {
 		m.numbers.keepOnly(c.numbered)
 	}
 	m.cache = c
-	if m.selected == "" || m.ringing && c.index(m.selected) < 0 {
+	hasLeftCalls := m.ringing && c.index(m.selected) < 0
+	if m.selected == "" || hasLeftCalls {
 		m.selected = c.first
 	}
 	return slices.Concat(intents, m.askForBoxes(s, c))

@@ -58,7 +58,9 @@ func (m Model) Page(s session.Session) page.Page {
 
 func (pb *pageBuilder) diaryPage() {
 	c := pb.content(pb.s)
-	pb.page.Name, pb.page.Title, pb.page.Focus = "diary", c.title, SearchID
+	pb.page.Name = "diary"
+	pb.page.Title = c.title
+	pb.page.Focus = SearchID
 	if !pb.block.isOpen() {
 		pb.page.Line = pb.line
 	}
@@ -96,7 +98,7 @@ func (pb *pageBuilder) addToolbar(c *content) {
 	if c.canBlock {
 		add(BlockID, "diary.block", "", func() { pb.newBlock(s, day) })
 	}
-	if pb.asList { // late, so that the way back stays out of the menu
+	if pb.asList { // near the end, since a narrow toolbar moves its first buttons into a menu
 		add(WeekID, "diary.show_week", "", func() { pb.asList = false })
 	}
 	if c.canBook {
@@ -105,7 +107,8 @@ func (pb *pageBuilder) addToolbar(c *content) {
 	pb.Add(page.Block{Kind: page.Toolbar, ID: toolbarID, Text: c.title, Items: items})
 	if len(c.scopes) > 0 {
 		pb.Rows(page.Block{Kind: page.Select, ID: ScopeID, Text: phrase.T("diary.department"), Rows: c.scopes, Inline: true, Bare: true}, func(i int) {
-			pb.scope, pb.selected = scope(strings.TrimPrefix(c.scopes[i].ID, "=")), ""
+			pb.scope = scope(strings.TrimPrefix(c.scopes[i].ID, "="))
+			pb.selected = ""
 		})
 	}
 }
@@ -116,13 +119,18 @@ func (pb *pageBuilder) addSearch(c *content) {
 		label = phrase.T("diary.find_names")
 	}
 	field := pb.Field(SearchID, label, pb.text, func(text string) { pb.intents = pb.Search(pb.s, text) })
-	field.Empty, field.Inline, field.Steps, field.Bare, field.Amended = label, true, true, true, true
+	field.Empty = label
+	field.Inline = true
+	field.Steps = true
+	field.Bare = true
+	field.Amended = true
 	builder.On(pb.Builder, SearchID, func(by page.Stepped) { pb.step(pb.s, by.By) })
-	if c.days != nil && pb.boxText(pb.s, c.query) != "" { // Mr Piątek is no Friday
+	if c.days != nil && pb.boxText(pb.s, c.query) != "" { // "Piątek" was read as Friday, but may be a surname
 		pb.Actions("diary/ways", pb.Button(SurnameID, phrase.T("diary.find_surname"), func() { pb.intents = pb.searchBoxes(pb.s) }))
 	}
 }
 
+// addGrid adds the week and the list. It marks the selection on copies, since the content is cached.
 func (pb *pageBuilder) addGrid(c *content) {
 	s := pb.s
 	grid := pb.Add(page.Block{
@@ -140,7 +148,7 @@ func (pb *pageBuilder) addGrid(c *content) {
 	}
 	builder.On(pb.Builder, GridID, func(by page.Stepped) { pb.step(s, by.By) })
 	builder.On(pb.Builder, GridID, func(p page.Picked) {
-		if pb.ringing && p.Row != pb.selected && !pb.HasSide() { // for its tick
+		if pb.ringing && p.Row != pb.selected && !pb.HasSide() { // the first click only selects, which shows the row's tick box
 			pb.selected = p.Row
 		} else {
 			pb.intents = pb.openRow(s, p.Row)
@@ -173,11 +181,18 @@ func (pb *pageBuilder) bookAt(p page.PickedTime) {
 
 // whyNoBooking says why the viewer can book nothing at all.
 func whyNoBooking(s session.Session) phrase.Text {
-	p, needsOffer := &s.Office.Plan, !s.AtLevel(plan.StaffLevel)
+	p := &s.Office.Plan
+	needsOffer := !s.AtLevel(plan.StaffLevel)
+	isBookable := func(v plan.Service) bool {
+		if needsOffer && !p.TakesBookings(v.ID) {
+			return false
+		}
+		return s.MayBook(v.ID)
+	}
 	switch {
 	case needsOffer && len(p.Appointments) == 0:
 		return phrase.T("agenda.no_offers")
-	case !slices.ContainsFunc(p.Services, func(v plan.Service) bool { return (!needsOffer || p.TakesBookings(v.ID)) && s.MayBook(v.ID) }):
+	case !slices.ContainsFunc(p.Services, isBookable):
 		return phrase.T("agenda.forbidden")
 	}
 	return phrase.Text{}

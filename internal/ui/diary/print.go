@@ -33,7 +33,7 @@ func (j printJob) entries(s session.Session, names map[booking.ID]string) (all [
 // Print prints the whole of the chosen day. Its surnames are asked for anew, so that the history records the print.
 // Without the office it is printed without them, since that is when paper is needed most.
 func (m *Model) Print(s session.Session) []Intent {
-	m.line = (page.Line{Text: phrase.T("diary.printing")})
+	m.line = page.Line{Text: phrase.T("diary.printing")}
 	if m.printing.tag != "" {
 		return nil
 	}
@@ -60,14 +60,20 @@ func (m *Model) printList(s session.Session, names map[booking.ID]string) []Inte
 	j := &m.printing
 	entries := j.entries(s, names)
 	for _, e := range entries {
-		j.lacksNames = j.lacksNames || e.Booking.Contact.HasName && e.Surname == "" && mayOpen(s, e.Booking)
+		isNameMissing := e.Booking.Contact.HasName && e.Surname == ""
+		if isNameMissing && mayOpen(s, e.Booking) {
+			j.lacksNames = true
+		}
 	}
 	j.tag, j.isSent = m.newTag(), true
-	of, _ := j.scope.department(s)
+	department, _ := j.scope.department(s)
+	// The list shows its times in the zone of now. The clocks may change before the printed day, so now is what the
+	// clock reads today, but in that day's zone.
 	noon, _ := s.Bookings.Zone.Moment(j.day, 12*60)
-	today := s.Today() // the clocks may change before that day
-	now := time.Date(today.Year, today.Month, today.Day, 0, int(s.Bookings.Zone.TimeOfDay(s.Now)), 0, 0, s.Location(noon))
-	list := paper.DayList(s.Office, j.day, of.Name.In(s.Lang), entries, s.Lang, now)
+	today := s.Today()
+	minute := int(s.Bookings.Zone.TimeOfDay(s.Now))
+	now := time.Date(today.Year, today.Month, today.Day, 0, minute, 0, 0, s.Location(noon))
+	list := paper.DayList(s.Office, j.day, department.Name.In(s.Lang), entries, s.Lang, now)
 	return []Intent{session.PrintDay{Tag: j.tag, List: list}}
 }
 

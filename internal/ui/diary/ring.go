@@ -41,19 +41,27 @@ func stillOpen(all []call) (list []booking.Booking) {
 	return list
 }
 
-// calls returns who has not learnt of a change, has no place, or may have missed a message.
+// calls returns the list to ring, by time: who has not learnt of a change, has no place, or may have missed a message.
+// Each is listed once, for the first of these reasons. A clerk who looks at another department keeps her own calls, and
+// gets that department's too if she may book for it.
 func calls(s session.Session, shown scope) (all []call) {
 	isListed := map[booking.ID]bool{}
 	add := func(c call) {
 		if replacement := s.Replacement(c.Booking); !replacement.Empty() {
 			c.news = s.Join(c.news, replacement)
 		}
-		if !isListed[c.ID] && (usualScope.has(s, c.Booking) || shown.has(s, c.Booking)) && (!s.AtDesk() || s.MayBook(c.Service)) {
-			all, isListed[c.ID] = append(all, c), true
+		isInScope := usualScope.has(s, c.Booking) || shown.has(s, c.Booking)
+		if isListed[c.ID] || !isInScope {
+			return
+		}
+		if !s.AtDesk() || s.MayBook(c.Service) {
+			all = append(all, c)
+			isListed[c.ID] = true
 		}
 	}
 	for _, b := range s.Bookings.ToRing(s.Now) {
-		add(call{b, newsText(s, b), booking.MarkRung{Booking: b.ID, Changes: b.Changes, Rung: !b.Rung}, b.Rung})
+		toggle := booking.MarkRung{Booking: b.ID, Changes: b.Changes, Rung: !b.Rung}
+		add(call{Booking: b, news: newsText(s, b), tick: toggle, isDone: b.Rung})
 	}
 	for _, b := range s.Bookings.Placeless {
 		if b.At >= s.Now && !s.Bookings.Told[b.ID] {
@@ -61,7 +69,7 @@ func calls(s session.Session, shown scope) (all []call) {
 		}
 	}
 	for _, b := range s.Bookings.Troubled(s.Now) {
-		if s.Bookings.Flood != 0 && s.Bookings.InFlood(b, s.Now) { // a robot's addresses refuse their mail
+		if s.Bookings.Flood != 0 && s.Bookings.InFlood(b, s.Now) { // probably a robot's booking, with nobody to ring
 			continue
 		}
 		news := phrase.T("unreached." + string(b.Trouble))
@@ -118,7 +126,9 @@ func (m *Model) ShowCalls(s session.Session) []Intent {
 	if !m.ringing {
 		m.showDay(s, m.Day(s))
 	}
-	m.isShown, m.ringing, m.numbers = true, true, boxes{revision: m.numbers.revision + 1}
+	m.isShown = true
+	m.ringing = true
+	m.numbers = boxes{revision: m.numbers.revision + 1}
 	m.focusNo++
 	m.clearSide()
 	return m.refresh(s)
@@ -128,7 +138,8 @@ func (m *Model) ShowCalls(s session.Session) []Intent {
 func (m Model) ShowsCalls() bool { return m.ringing }
 
 func (m *Model) listCalls(s session.Session, c *content) {
-	c.title, c.empty = phrase.T(c.callsTitle()), phrase.T("unreached.nobody")
+	c.title = phrase.T(c.callsTitle())
+	c.empty = phrase.T("unreached.nobody")
 	if open := stillOpen(c.calls); len(open) > 0 {
 		c.heading = CallsText(open)
 	}
@@ -136,17 +147,21 @@ func (m *Model) listCalls(s session.Session, c *content) {
 		name, number := m.nameAndNumber(s, c, one.Booking)
 		r := page.Row{ID: string(one.ID), Glyph: "phone", Number: s.Clock(one.At), Warn: !one.isDone, Text: s.Join(number, name)}
 		reason := s.Bookings.WhyWithdrawn(s.Office, one.Booking).In(s.Lang)
-		if one.Phase == booking.Cancelled || one.News == booking.MovedMail && !one.Withdrawn { // otherwise it is an earlier move's
+		// The booking's own reason counts only if it explains this news. Otherwise it is left from an earlier move.
+		wasMoved := one.News == booking.MovedMail && !one.Withdrawn
+		if one.Phase == booking.Cancelled || wasMoved {
 			reason = cmp.Or(one.Reason, reason)
 		}
-		r.Detail = s.Join(phrase.Words(calendartext.Date(s.Bookings.Zone.Date(one.At))), one.news, phrase.Words(s.Services(one.Booking)), phrase.Words(reason))
+		date := calendartext.Date(s.Bookings.Zone.Date(one.At))
+		r.Detail = s.Join(phrase.Words(date), one.news, phrase.Words(s.Services(one.Booking)), phrase.Words(reason))
 		r.Cells = c.cells(s, one.Booking, phrase.Text{}, one.news, phrase.Text{})
 		if one.isDone {
 			r.Glyph, r.End = "check", phrase.T("diary.told")
 		} else {
 			c.first = cmp.Or(c.first, r.ID)
 		}
-		c.seats, c.rows = append(c.seats, booking.Seat{Booking: one.Booking}), append(c.rows, r)
+		c.seats = append(c.seats, booking.Seat{Booking: one.Booking})
+		c.rows = append(c.rows, r)
 	}
 }
 
@@ -179,7 +194,9 @@ func (pb *pageBuilder) callsButton(label string) screen.Item {
 func (pb *pageBuilder) addCallsNote(c *content) {
 	if open := stillOpen(c.calls); len(open) > 0 {
 		note := pb.Note(page.Warning, CallsText(open))
-		note.ID, note.Glyph, note.Items = "diary/calls_note", "phone", []screen.Item{pb.callsButton("diary.show_numbers")}
+		note.ID = "diary/calls_note"
+		note.Glyph = "phone"
+		note.Items = []screen.Item{pb.callsButton("diary.show_numbers")}
 	}
 }
 
@@ -201,7 +218,8 @@ func (pb *pageBuilder) addCallsToolbar(c *content) {
 		}
 	}
 	if len(troubles.Bookings) > 1 {
-		items = append(items, pb.Button(DismissID, phrase.T("diary.dismiss_all"), func() { pb.intents = pb.send(pb.s, troubles, phrase.T("unreached.line_done")) }))
+		dismissAll := func() { pb.intents = pb.send(pb.s, troubles, phrase.T("unreached.line_done")) }
+		items = append(items, pb.Button(DismissID, phrase.T("diary.dismiss_all"), dismissAll))
 	}
 	if slices.ContainsFunc(c.numbered, pb.numbers.hasFailed) {
 		items = append(items, pb.callsButton("diary.show_numbers"))
@@ -219,7 +237,9 @@ func (pb *pageBuilder) addTick(c *content) {
 	switch one, isSelected := c.call(booking.ID(pb.selected)); {
 	case one.tick != nil:
 		tick := pb.Check(TickID, "diary.told", one.isDone, func(bool) { pb.intents = pb.send(pb.s, one.tick, phrase.Text{}) })
-		tick.Text, tick.Off = phrase.T("diary.tick", "Name", pb.s.Say(c.rows[c.index(pb.selected)].Text)), pb.s.Forbids(one.tick) != nil
+		row := c.rows[c.index(pb.selected)]
+		tick.Text = phrase.T("diary.tick", "Name", pb.s.Say(row.Text))
+		tick.Off = pb.s.Forbids(one.tick) != nil
 		tick.Inline = true
 	case isSelected:
 		pb.Add(page.Block{Kind: page.Quiet, Text: phrase.T("agenda.advice_displaced"), Inline: true})

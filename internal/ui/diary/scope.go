@@ -14,10 +14,11 @@ import (
 type scope string
 
 const (
-	usualScope scope = ""  // those who come to this desk, since its own would be lost among all; in Management, all
+	usualScope scope = ""  // at a desk, the residents whom it receives or takes over; in Management, all
 	wholeScope scope = "*" // all that the viewer sees
 )
 
+// has reports whether an appointment belongs to the scope.
 func (c scope) has(s session.Session, b booking.Booking) bool {
 	p := &s.Office.Plan
 	switch {
@@ -37,10 +38,12 @@ func (c scope) services(s session.Session) []plan.Service {
 	})
 }
 
-// department returns the one department that the scope stands for, if any.
+// department returns the one department that the scope stands for, if any. The usual scope stands for the desk's own,
+// except in the front office, which receives everybody.
 func (c scope) department(s session.Session) (plan.Department, bool) {
 	id := plan.DepartmentID(c)
-	if front, _ := s.Office.Plan.FrontDepartment(); c == usualScope && front.ID != s.Viewer.Desk.Department {
+	front, _ := s.Office.Plan.FrontDepartment()
+	if c == usualScope && front.ID != s.Viewer.Desk.Department {
 		id = s.Viewer.Desk.Department
 	}
 	return s.Office.Plan.Department(id)

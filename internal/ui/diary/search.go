@@ -22,6 +22,7 @@ type boxSearch struct {
 	why   phrase.Text // it has failed
 }
 
+// searchState is the part of a search that can be compared, for contentKey.
 type searchState struct {
 	no  int    // zero unless the present text was searched for
 	tag string // while its answer is awaited
@@ -32,7 +33,12 @@ func (m Model) Text() string { return m.text }
 
 // Search sets the search field. A card without unsaved work closes, so that Enter belongs to the search.
 func (m *Model) Search(s session.Session, text string) []Intent {
-	m.isShown, m.text, m.selected, m.ringing, m.search, m.line = true, text, "", false, boxSearch{}, page.Line{}
+	m.isShown = true
+	m.text = text
+	m.selected = ""
+	m.ringing = false
+	m.search = boxSearch{}
+	m.line = page.Line{}
 	m.clearSide()
 	return m.refresh(s)
 }
@@ -41,8 +47,13 @@ func hasNames(s session.Session) bool { return booking.TakesNames(s.Office) || s
 
 // boxText returns what the boxes could be searched for, or "".
 func (m *Model) boxText(s session.Session, q query) string {
-	isName := m.text != "" && q.mail == "" && !hasDigit(m.text) && hasNames(s)
-	if (isName || q.mail != "") && s.AtLevel(plan.StaffLevel) && contact.Searchable(m.text) {
+	isMail := q.mail != ""
+	isWords := m.text != "" && !isMail && !hasDigit(m.text)
+	isName := isWords && hasNames(s)
+	if !isName && !isMail {
+		return q.phone
+	}
+	if s.AtLevel(plan.StaffLevel) && contact.Searchable(m.text) {
 		return strings.TrimSpace(m.text)
 	}
 	return q.phone
@@ -67,9 +78,13 @@ func (m *Model) searchBoxes(s session.Session) []Intent {
 	return nil
 }
 
-// onFound lists what was found. A number's only appointment opens at once, as a code's does on Enter.
+// onFound lists what was found. If a telephone number has just one appointment, its card opens at once.
 func (m *Model) onFound(s session.Session, a session.Answer) []Intent {
-	m.search.tag, m.search.found, m.search.why, m.selected = "", a.Found, s.SwitchOnOr(a.Off, a.Why), ""
+	m.search.tag = ""
+	m.search.found = a.Found
+	m.search.why = s.SwitchOnOr(a.Off, a.Why)
+	m.selected = ""
+	// The answer brings the surnames along, so it is taken as if they had been asked for.
 	m.names = boxes{asked: m.content(s).named, revision: m.names.revision}
 	m.names.take(a, s.Now)
 	if c := m.content(s); c.query.phone != "" && len(c.seats) == 1 && !m.HasSide() {
@@ -84,11 +99,13 @@ func (m *Model) listFound(s session.Session, c *content) {
 	for _, b := range s.Bookings.Bookings {
 		// A hidden code must be typed whole, or it could be found digit by digit.
 		hasCode := q.code != "" && strings.HasPrefix(b.Code, q.code) && c.showsCode(s, b)
-		if hasCode || slices.Contains(m.search.found, b.ID) && s.Sees(b) >= booking.InOutline {
+		isFound := slices.Contains(m.search.found, b.ID) && s.Sees(b) >= booking.InOutline
+		if hasCode || isFound {
 			c.seats = append(c.seats, s.SeatOf(b))
 		}
 	}
-	c.heading, c.empty = phrase.T("diary.found", "Name", cmp.Or(q.phone, strings.TrimSpace(m.text))), m.whyNoneFound(s, q)
+	c.heading = phrase.T("diary.found", "Name", cmp.Or(q.phone, strings.TrimSpace(m.text)))
+	c.empty = m.whyNoneFound(s, q)
 	if q.code != "" {
 		c.heading = phrase.T("agenda.by_code")
 	}

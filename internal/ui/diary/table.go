@@ -10,7 +10,8 @@ import (
 	"okienko/office/booking"
 )
 
-// columns head the day's table. Nothing from the sealed box is copied, since a copy is never erased.
+// columns returns the heads of the day's table. Private columns are left out when the table is copied, since nothing
+// would ever erase a surname from the copy.
 func (c *content) columns() []page.Column {
 	all := []page.Column{
 		{Head: phrase.T("appointments.time")}, {Head: phrase.T("appointments.service")},
@@ -25,7 +26,7 @@ func (c *content) columns() []page.Column {
 
 const nameColumn = 2
 
-// cells returns an appointment's row of that table. The desk is followed by what it must know.
+// cells returns an appointment's row of that table. The text for the desk includes details such as requested support.
 func (c *content) cells(s session.Session, b booking.Booking, name, state, desk phrase.Text) []page.Cell {
 	when, code := s.Clock(b.At), ""
 	if c.days == nil {
@@ -34,7 +35,13 @@ func (c *content) cells(s session.Session, b booking.Booking, name, state, desk 
 	if !c.key.ringing && c.showsCode(s, b) {
 		code = phrase.InThrees(b.Code)
 	}
-	all := []page.Cell{{Text: phrase.Words(when)}, {Text: phrase.Words(s.Services(b))}, {Text: state}, {Text: phrase.Words(code)}, {Text: desk, Tone: page.Dim}}
+	all := []page.Cell{
+		{Text: phrase.Words(when)},
+		{Text: phrase.Words(s.Services(b))},
+		{Text: state},
+		{Text: phrase.Words(code)},
+		{Text: desk, Tone: page.Dim},
+	}
 	if c.hasNames {
 		cell := page.Cell{Text: name}
 		if s.Say(name) != "" {

@@ -15,11 +15,17 @@ import (
 	"okienko/office/plan"
 )
 
-const workingDays = 5 // always have a column
+const (
+	workingDays   = 5 // Monday to Friday always have a column
+	minutesPerDay = 24 * 60
+)
 
 var shortWeekdays = [...]string{"diary.mon", "diary.tue", "diary.wed", "diary.thu", "diary.fri", "diary.sat", "diary.sun"}
 
-func mondayOf(d calendar.Date) calendar.Date { return d.AddDays(-(int(d.Weekday()) + 6) % 7) }
+func mondayOf(d calendar.Date) calendar.Date {
+	sinceMonday := (int(d.Weekday()) + 6) % 7
+	return d.AddDays(-sinceMonday)
+}
 
 func weekTitle(s session.Session, first, last calendar.Date) phrase.Text {
 	name := func(d calendar.Date) string {
@@ -45,14 +51,17 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 		}
 		switch date.Compare(s.Today()) {
 		case -1:
-			day.Past = 24 * 60
+			day.Past = minutesPerDay
 		case 0:
 			day.Past = int(s.Bookings.Zone.TimeOfDay(s.Now))
 		}
 		blocks := blockedBoxes(s, date, services)
 		addClosedHours(s, &day, date, services, blocks)
-		seats := slices.DeleteFunc(s.Bookings.SeatsAt(&s.Office.Plan, date, s.Now), func(seat booking.Seat) bool { return !m.scope.has(s, seat.Booking) })
-		if i >= workingDays && !day.On && day.To == 0 && len(seats) == 0 {
+		seats := s.Bookings.SeatsAt(&s.Office.Plan, date, s.Now)
+		seats = slices.DeleteFunc(seats, func(seat booking.Seat) bool { return !m.scope.has(s, seat.Booking) })
+		isWeekend := i >= workingDays
+		isClosedAndEmpty := day.To == 0 && len(seats) == 0
+		if isWeekend && isClosedAndEmpty && !day.On {
 			continue
 		}
 		day.Boxes = append(day.Boxes, blocks...)
@@ -60,7 +69,8 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 			day.Boxes = append(day.Boxes, m.box(s, c, seat))
 		}
 		slices.SortStableFunc(day.Boxes, func(a, b page.Box) int { return a.From - b.From })
-		c.days, c.title = append(c.days, day), weekTitle(s, monday, date)
+		c.days = append(c.days, day)
+		c.title = weekTitle(s, monday, date)
 		if !day.On {
 			continue
 		}
@@ -68,6 +78,7 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 	}
 }
 
+// box returns the rectangle that stands for an appointment in the week.
 func (m *Model) box(s session.Session, c *content, seat booking.Seat) page.Box {
 	hours := s.Bookings.Zone.Hours(seat.Booking)
 	b := page.Box{ID: string(seat.ID), From: int(hours.From), To: int(hours.To), Text: phrase.Words(s.Services(seat.Booking))}
@@ -91,7 +102,7 @@ func (m *Model) box(s session.Session, c *content, seat booking.Seat) page.Box {
 
 // addClosedHours shades the time in which none of the services is open, unless a block says why.
 func addClosedHours(s session.Session, day *page.DiaryDay, date calendar.Date, services []plan.Service, blocks []page.Box) {
-	var isOpen [24 * 60]bool // a Span holds too few breaks for many services
+	var isOpen [minutesPerDay]bool // a Span holds too few breaks for many services
 	open := func(from, to int) {
 		for minute := from; minute < min(to, len(isOpen)); minute++ {
 			isOpen[minute] = true
@@ -109,6 +120,8 @@ func addClosedHours(s session.Session, day *page.DiaryDay, date calendar.Date, s
 	for _, b := range blocks {
 		open(b.From, b.To)
 	}
+	// Each run of closed minutes becomes a box, and the open runs give the day its hours. With services at 8–12 and
+	// 13–16, the day lasts from 8 to 16, and 0–8, 12–13 and 16–24 are shaded.
 	for from, to := 0, 0; from < len(isOpen); from = to {
 		for to < len(isOpen) && isOpen[to] == isOpen[from] {
 			to++

@@ -28,7 +28,7 @@ type Bookings struct {
 	// Placeless are those without hours or a desk, in an office whose rules keep no list to ring yet.
 	Placeless []booking.Booking
 
-	byPlan  []booking.Booking // the costly part of them
+	byPlan  []booking.Booking // those of Placeless that the plan has displaced, which are costly to find
 	version plan.Version      // of the plan
 	toRing  int
 	holders []machines.Machine
@@ -49,7 +49,9 @@ func (old Bookings) Updated(s *office.State) Bookings {
 		SendsMail: s.Bookings.Server.Address != "", SendsSMS: s.Bookings.SMSWorks(booking.ByStaff, s.Queue.Now),
 		tickets: make(map[queue.TicketID]arrival),
 	}
-	c.Bookings, c.Outbox, c.Leaps = old.Bookings, slices.Clone(c.Outbox), nil
+	c.Bookings = old.Bookings
+	c.Outbox = slices.Clone(c.Outbox)
+	c.Leaps = nil
 	c.holders = holders.Among(s.Machines.Machines)
 	if !holders.HasContacts(s) {
 		c.SoleHolder = holders.Sole(&s.Machines)
@@ -63,7 +65,9 @@ func (old Bookings) Updated(s *office.State) Bookings {
 	if !isSame {
 		c.Bookings = slices.Clone(s.Bookings.Bookings)
 	}
-	c.version, c.toRing, c.kiosks = s.Queue.Plan.Version(), len(c.ToRing(s.Queue.Now)), make(map[plan.SiteID]string)
+	c.version = s.Queue.Plan.Version()
+	c.toRing = len(c.ToRing(s.Queue.Now))
+	c.kiosks = make(map[plan.SiteID]string)
 	for _, k := range s.Queue.Plan.Kiosks {
 		c.kiosks[k.Site] = paper.Kiosk(s, k.Site)
 	}
@@ -74,8 +78,11 @@ func (old Bookings) Updated(s *office.State) Bookings {
 		}
 		c.Placeless = append(c.CalledOff(&s.Queue, s.Queue.Now), c.byPlan...)
 	}
-	isSame = isSame && c.toRing == old.toRing && len(c.Placeless) == len(old.Placeless) && c.Flood == old.Flood
-	if !isSame || c.Level != old.Level || c.Zone.Name != old.Zone.Name || !maps.Equal(c.Told, old.Told) || !maps.Equal(c.tickets, old.tickets) {
+	sameCalls := c.toRing == old.toRing && len(c.Placeless) == len(old.Placeless) && c.Flood == old.Flood
+	sameOffice := c.Level == old.Level && c.Zone.Name == old.Zone.Name
+	sameOutcomes := maps.Equal(c.Told, old.Told) && maps.Equal(c.tickets, old.tickets)
+	isUnchanged := isSame && sameCalls && sameOffice && sameOutcomes
+	if !isUnchanged {
 		c.Revision++
 	}
 	return c

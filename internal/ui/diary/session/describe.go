@@ -52,7 +52,8 @@ func (s Session) HasStayedAway(b booking.Booking) bool {
 
 // IsDisplaced reports whether a coming appointment has no hours or no desk any more.
 func (s Session) IsDisplaced(seat booking.Seat) bool {
-	return seat.Desk == "" && seat.At >= s.Now && (seat.Phase == booking.Booked || seat.Phase == booking.Unconfirmed)
+	isExpected := seat.Phase == booking.Booked || seat.Phase == booking.Unconfirmed
+	return isExpected && seat.At >= s.Now && seat.Desk == ""
 }
 
 // Mark is a state in words, with its icon.
@@ -61,7 +62,8 @@ type Mark struct {
 	Text  phrase.Text
 }
 
-// State returns the state of an appointment.
+// State returns the state of an appointment. Once its holder has come, the ticket decides. A withdrawn appointment
+// without a place shows a warning until its holder has been told.
 func (s Session) State(seat booking.Seat) Mark {
 	switch t := s.Bookings.tickets[seat.Ticket]; {
 	case seat.Phase == booking.Cancelled:
@@ -112,8 +114,8 @@ func (s Session) Reach(b booking.Booking) phrase.Text {
 // there is a number too.
 func MayHaveOnlyMail(b booking.Booking) bool { return b.Contact.HasMail && !b.Contact.Mobile }
 
-// WhyWithdrawn returns what staff wrote when they took an appointment's time. An entry's public sentence may be advice,
-// so it is no reason.
+// WhyWithdrawn returns what staff wrote when they took an appointment's time, and whether it can be labelled as a
+// reason. A calendar entry's public sentence cannot, since it may be advice, such as "Please use the town hall".
 func (s Session) WhyWithdrawn(b booking.Booking) (words string, isReason bool) {
 	written := s.Bookings.WhyWithdrawn(s.Office, b)
 	words = written.In(s.Lang)
