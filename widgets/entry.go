@@ -49,7 +49,11 @@ func (e *entry) KeyDown(k *fyne.KeyEvent) {
 	e.isShiftHeld = e.isShiftHeld || isShift(k)
 	e.isEnterFresh = k.Name == fyne.KeyReturn || k.Name == fyne.KeyEnter
 	isFunctionKey := len(k.Name) > 1 && k.Name[0] == 'F'
-	if e.onKey != nil && (isFunctionKey || k.Name == fyne.KeyEscape || Ctrl() && !editingKeys[k.Name] || ctrlPlus(k)) {
+	if e.onKey == nil {
+		return
+	}
+	isShortcut := Ctrl() && !editingKeys[k.Name]
+	if isFunctionKey || k.Name == fyne.KeyEscape || isShortcut || ctrlPlus(k) {
 		e.onKey(k)
 	}
 }
@@ -89,7 +93,8 @@ func ctrlPlus(k *fyne.KeyEvent) bool {
 
 // TypedKey forwards Up, Down, PageUp and PageDown to onMove, if set.
 func (e *entry) TypedKey(k *fyne.KeyEvent) {
-	if isVertical := k.Name == fyne.KeyUp || k.Name == fyne.KeyDown || k.Name == fyne.KeyPageUp || k.Name == fyne.KeyPageDown; isVertical && e.onMove != nil {
+	isVertical := k.Name == fyne.KeyUp || k.Name == fyne.KeyDown || k.Name == fyne.KeyPageUp || k.Name == fyne.KeyPageDown
+	if isVertical && e.onMove != nil {
 		e.onMove(k.Name)
 		return
 	}
@@ -99,13 +104,29 @@ func (e *entry) TypedKey(k *fyne.KeyEvent) {
 // TypedShortcut forwards a multi-line paste, which would be unreadable on one line.
 func (e *entry) TypedShortcut(s fyne.Shortcut) {
 	paste, ok := s.(*fyne.ShortcutPaste)
-	if ok && e.onPaste != nil && e.onPaste(paste.Clipboard.Content()) {
-		return
-	}
-	if ok && e.onPasteLines != nil && strings.Contains(strings.TrimSpace(paste.Clipboard.Content()), "\n") && e.onPasteLines() {
-		return
+	if ok {
+		if isTaken := e.offerPaste(paste.Clipboard); isTaken {
+			return
+		}
 	}
 	e.shortcut(s)
+}
+
+// offerPaste lets the callbacks handle a paste, and reports whether one did.
+func (e *entry) offerPaste(clipboard fyne.Clipboard) bool {
+	if e.onPaste != nil {
+		if isTaken := e.onPaste(clipboard.Content()); isTaken {
+			return true
+		}
+	}
+	if e.onPasteLines == nil {
+		return false
+	}
+	hasLines := strings.Contains(strings.TrimSpace(clipboard.Content()), "\n")
+	if !hasLines {
+		return false
+	}
+	return e.onPasteLines()
 }
 
 // FocusGained shows the field's ring.

@@ -162,7 +162,11 @@ func (e *entry) step(by int, do func()) {
 
 // afterLastSpace reports whether a place follows a space that ends a paragraph.
 func afterLastSpace(text []rune, at int) bool {
-	return at > 0 && at <= len(text) && text[at-1] == ' ' && (at == len(text) || text[at] == '\n')
+	if at <= 0 || at > len(text) {
+		return false
+	}
+	endsParagraph := at == len(text) || text[at] == '\n'
+	return endsParagraph && text[at-1] == ' '
 }
 
 // editKind is what an edit does at the cursor.
@@ -238,7 +242,9 @@ func (e *entry) unselect() {
 // selection returns the ends of the selection. The toolkit tells only its text, and the cursor is
 // at one end of that.
 func (e *entry) selection() (from, to caret) {
-	text, selected, cursor := []rune(e.Text), e.SelectedText(), e.caret()
+	text := []rune(e.Text)
+	selected := e.SelectedText()
+	cursor := e.caret()
 	length := utf8.RuneCountInString(selected)
 	startsAt := func(at int) bool {
 		return at >= 0 && at+length <= len(text) && string(text[at:at+length]) == selected
@@ -249,6 +255,7 @@ func (e *entry) selection() (from, to caret) {
 		}
 		return caret{shown: shown}
 	}
+	// The selected text may stand on both sides of the cursor, as in "ab|ab". The anchor then decides.
 	if startsAt(cursor.shown) && (e.anchor.at() > cursor.at() || !startsAt(cursor.shown-length)) {
 		return cursor, other(cursor.shown + length)
 	}

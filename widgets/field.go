@@ -80,7 +80,10 @@ func NewField(label string, onEnter func()) *Field {
 // NewTextArea makes a field of several lines. Enter begins a new one.
 func NewTextArea(label string) *Field {
 	f := NewField(label, nil)
-	f.entry.MultiLine, f.entry.Wrapping, f.entry.Scroll, f.entry.OnSubmitted = true, fyne.TextWrapWord, fyne.ScrollVerticalOnly, nil
+	f.entry.MultiLine = true
+	f.entry.Wrapping = fyne.TextWrapWord
+	f.entry.Scroll = fyne.ScrollVerticalOnly
+	f.entry.OnSubmitted = nil
 	return f
 }
 

@@ -152,7 +152,8 @@ func (t *ListTabs) widths(textSize float32, isTight bool) (tabWidths []float32, 
 		if isTight {
 			width = float32(int(measure(v.Label+" "+v.Count, textSize, v.On))) + 1.5*tabPad
 		}
-		tabWidths, total = append(tabWidths, width), total+width
+		tabWidths = append(tabWidths, width)
+		total += width
 	}
 	return tabWidths, total
 }

@@ -201,7 +201,9 @@ func (l *QueueList) notifyMoved(id string) {
 
 // FocusLost hides the cursor.
 func (l *QueueList) FocusLost() {
-	l.focused, l.lastTapped, l.hadNoCursor = false, "", l.cursorIndex() < 0 && len(l.views) > 0
+	l.focused = false
+	l.lastTapped = ""
+	l.hadNoCursor = l.cursorIndex() < 0 && len(l.views) > 0
 	l.notifyMoved("")
 	l.Refresh()
 }
@@ -217,8 +219,10 @@ func (l *QueueList) Rewind() {
 // that is out of sight is only scrolled into view.
 func (l *QueueList) KeyDown(e *fyne.KeyEvent) {
 	selects := isActivationKey(e) && (e.Name == fyne.KeySpace || !l.Ticks)
-	switch i := l.cursorIndex(); {
-	case selects && i >= 0 && (i < l.top || i >= l.top+l.visibleRows()):
+	i := l.cursorIndex()
+	isInSight := i >= l.top && i < l.top+l.visibleRows()
+	switch {
+	case selects && i >= 0 && !isInSight:
 		l.reveal(i)
 		l.Refresh()
 	case selects:
@@ -403,7 +407,8 @@ func (l *QueueList) arrangeBar(size fyne.Size, visible int, isScrollable bool) {
 	if !isScrollable {
 		return
 	}
-	x, height := size.Width-RingReach-trackWidth, float32(visible)*l.pitch()-l.gap()
+	x := size.Width - RingReach - trackWidth
+	height := float32(visible)*l.pitch() - l.gap()
 	all := float32(len(l.views))
 	place(l.track, x, RingReach, trackWidth, height)
 	place(l.bar, x, RingReach+height*float32(l.top)/all, trackWidth, max(24, height*float32(visible)/all))

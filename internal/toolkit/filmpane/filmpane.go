@@ -51,7 +51,11 @@ const idleCheckInterval = 200 * time.Millisecond
 // Show reports whether a frame is on the screen now. If not, the pane is hidden, and the toolkit must
 // paint the frame. One without a picture only hides it.
 func (p *Pane) Show(f Frame) bool {
-	if f.Picture == nil || f.Area.Empty() || !p.usable() || !p.ensureSurface() {
+	canShow := f.Picture != nil && !f.Area.Empty() && p.usable()
+	if canShow {
+		canShow = p.ensureSurface()
+	}
+	if !canShow {
 		p.hide()
 		return false
 	}

@@ -25,7 +25,10 @@ func watch(ctx context.Context, onRead func(high bool)) {
 		return // no portal runs without a session's bus
 	}
 	defer bus.Close()
-	if bus.Auth(nil) != nil || bus.Hello() != nil {
+	if err := bus.Auth(nil); err != nil {
+		return
+	}
+	if err := bus.Hello(); err != nil {
 		return
 	}
 	signals := make(chan *dbus.Signal, 1)
@@ -34,13 +37,20 @@ func watch(ctx context.Context, onRead func(high bool)) {
 		bus.AddMatchSignal(dbus.WithMatchInterface(settings), dbus.WithMatchMember("SettingChanged")),
 		bus.AddMatchSignal(dbus.WithMatchMember("NameOwnerChanged"), dbus.WithMatchArg(0, portal.Name)),
 	)
+	if err != nil {
+		return
+	}
 	var flags dbus.Flags
-	for open := err == nil; open; _, open = <-signals {
+	for {
 		var all map[string]portal.Values
-		if bus.Object(portal.Name, portal.Path).CallWithContext(ctx, settings+".ReadAll", flags, []string{appearance, gnome}).Store(&all) == nil {
+		call := bus.Object(portal.Name, portal.Path).CallWithContext(ctx, settings+".ReadAll", flags, []string{appearance, gnome})
+		if err := call.Store(&all); err == nil {
 			onRead(isHigh(all))
 		}
 		flags = dbus.FlagNoAutoStart // or a portal that crashes would be started over and over
+		if _, open := <-signals; !open {
+			return
+		}
 	}
 }
 

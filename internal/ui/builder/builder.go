@@ -67,8 +67,11 @@ func On[M any](b *Builder, id string, do func(M)) {
 func (b *Builder) Dispatch(msg any) {
 	id := ControlID(msg)
 	it, _ := b.page.Item(id)
+	if it.Off {
+		return
+	}
 	for _, do := range b.handlers[id] {
-		if it.Off || do(msg) {
+		if handled := do(msg); handled {
 			return
 		}
 	}
@@ -154,7 +157,8 @@ func (b *Builder) Check(id, label string, on bool, set func(bool)) *page.Block {
 // Rows adds a block whose rows can be picked. pick gets the row's index.
 func (b *Builder) Rows(block page.Block, pick func(int)) *page.Block {
 	On(b, block.ID, func(p page.Picked) {
-		if i := slices.IndexFunc(block.Rows, func(r page.Row) bool { return r.ID == p.Row }); i >= 0 && pick != nil {
+		i := slices.IndexFunc(block.Rows, func(r page.Row) bool { return r.ID == p.Row })
+		if i >= 0 && pick != nil {
 			pick(i)
 		}
 	})

@@ -83,7 +83,13 @@ func (c Cache) Due() bool { return c.pending != nil }
 
 // isExpired reports whether the forecast is too old, or the clock was set back.
 func (c Cache) isExpired(now queue.Moment) bool {
-	return c.computedAt == 0 || now < c.computedAt || now.Since(c.computedAt) >= MaxAge || c.pendingAsOf.Since(c.currentAsOf) >= maxLag
+	if c.computedAt == 0 {
+		return true
+	}
+	clockWentBack := now < c.computedAt
+	isOld := now.Since(c.computedAt) >= MaxAge
+	lagsBehindOffice := c.pendingAsOf.Since(c.currentAsOf) >= maxLag
+	return clockWentBack || isOld || lagsBehindOffice
 }
 
 // Forecast returns the cached forecast. It is empty while the day is closed.

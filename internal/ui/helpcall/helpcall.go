@@ -38,7 +38,8 @@ func (r Rung) Due(calls []queue.HelpCall, now queue.Moment) (Rung, bool) {
 			newestUnanswered = max(newestUnanswered, call.No)
 		}
 	}
-	if newestUnanswered == 0 || newestUnanswered == r.call && now.Since(r.at) < ringInterval {
+	hasJustRung := newestUnanswered == r.call && now.Since(r.at) < ringInterval
+	if newestUnanswered == 0 || hasJustRung {
 		return r, false
 	}
 	return Rung{newestUnanswered, now}, true
@@ -76,7 +77,8 @@ func where(p *plan.Plan, day plan.Day, id plan.DeskID, lang string) string {
 	}
 	if address := day.Address(d.Department, ""); address != "" {
 		parts = append(parts, address)
-	} else if department, _ := p.Department(d.Department); len(p.Sites) > 1 {
+	} else if len(p.Sites) > 1 {
+		department, _ := p.Department(d.Department)
 		for _, s := range p.Sites {
 			if s.ID == department.Site {
 				parts = append(parts, s.Name.In(lang))

@@ -146,7 +146,8 @@ type Block struct {
 
 // IsLabelledInput reports whether a block is a field of any kind whose label is drawn.
 func (b Block) IsLabelledInput() bool {
-	return (b.Kind == Field || b.Kind == Choice || b.Kind == Select || b.Kind == Check) && !b.Bare && !b.Text.Empty()
+	isInput := b.Kind == Field || b.Kind == Choice || b.Kind == Select || b.Kind == Check
+	return isInput && !b.Bare && !b.Text.Empty()
 }
 
 // Ticket is the content of a ticket preview, as drawn by package ticket.

@@ -23,10 +23,16 @@ type Entry struct {
 	Surname string
 }
 
+// isVoid reports whether an appointment is left off the list, because nobody has come or is expected.
 func (e Entry) isVoid() bool {
 	b := e.Booking
-	isExpected := b.Phase == booking.Booked || b.Phase == booking.Unconfirmed // the paper outlasts the wait for a confirmation
-	return b.Phase != booking.Arrived && (!isExpected || b.Withdrawn)
+	switch b.Phase {
+	case booking.Arrived:
+		return false
+	case booking.Booked, booking.Unconfirmed: // it may be confirmed after the list is printed
+		return b.Withdrawn
+	}
+	return true
 }
 
 // DayList returns the appointments that stand, by time. It has no codes, since whoever reads one can use it.

@@ -59,17 +59,19 @@ func Slip(q *queue.State, b booking.Booking, zone *time.Location) Document {
 		w.add(printable.Body, phrase.Plural("arrival.visit_for", b.People))
 	}
 	w.add(printable.Heading, phrase.T("paper.where"))
-	if place.Address == "" { // the rooms name any other
+	if place.Address == "" { // a service that has moved gets its address with the rooms below
 		w.add(printable.Body, phrase.Words(p.Building(place).Address))
 	}
-	w.add(printable.Body, answer.Places(public.PlacesWithin(p, day, service, queue.Scope{Also: b.Also, Desk: b.Desk}), w.lang)...)
+	rooms := public.PlacesWithin(p, day, service, queue.Scope{Also: b.Also, Desk: b.Desk})
+	w.add(printable.Body, answer.Places(rooms, w.lang)...)
 	w.addNames(printable.Body, hours.Sentences(day.ServiceSentences(b.Service), day.Service(b.Service).Hours, visit)...)
 	if things := ToBring(p, b.Services()); len(things) > 0 {
 		w.add(printable.Heading, phrase.T("kiosk.bring"))
 		w.addNames(printable.Item, things...)
 	}
 	w.add(printable.Title, phrase.T("comeback.your_code", "Digits", phrase.Code(b.Code)))
-	if place.Address == "" && slices.ContainsFunc(p.Kiosks, func(k plan.Kiosk) bool { return k.Site == place.Site }) {
+	hasKiosk := place.Address == "" && slices.ContainsFunc(p.Kiosks, func(k plan.Kiosk) bool { return k.Site == place.Site })
+	if hasKiosk {
 		w.add(printable.QRCode, phrase.Words(booking.ScanText(b.Code)))
 		w.add(printable.Body, phrase.T("comeback.paper_then"))
 	} else {

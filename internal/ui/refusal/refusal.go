@@ -21,8 +21,9 @@ const (
 	aboutEntry        = "entry"
 )
 
-// Of returns a command's refusal, which may be nil, with what Text must know of the command. The right to issue tickets
-// also covers appointments, and whoever lacks it can still give an appointment its ticket.
+// Of returns a command's refusal, which may be nil, with what Text must know of the command. For example, booking needs
+// the right to issue tickets. A clerk who lacks it is told about appointments and not about tickets, since she can
+// still give an appointment its ticket.
 func Of(c office.Command, r *queue.Refusal) *queue.Refusal {
 	if r == nil || r.Code != office.NoRight {
 		return r

@@ -99,7 +99,8 @@ func sameService(a, b booking.Booking) bool { return a.ID == b.ID && a.Service =
 
 // Tick updates the time and whether the office is reachable.
 func (m Model) Tick(now queue.Moment, inContact bool) Model {
-	if m.inContact && !inContact || m.contactLostAt == 0 {
+	losesContact := m.inContact && !inContact
+	if losesContact || m.contactLostAt == 0 {
 		m.contactLostAt = now
 	}
 	m.now, m.inContact = now, inContact
@@ -347,7 +348,9 @@ func (m Model) pinAdmins(except plan.PersonID) string {
 	n := 0
 	for _, p := range m.plan.People {
 		pin, has := m.staff.PIN(p.ID)
-		if p.ID == except || !has || m.now < pin.LockedUntil || !m.plan.MayEverywhere(p.ID, plan.EditPeople) || n == maxPINAdmins {
+		canSignIn := has && m.now >= pin.LockedUntil
+		canHelp := p.ID != except && canSignIn && m.plan.MayEverywhere(p.ID, plan.EditPeople)
+		if !canHelp || n == maxPINAdmins {
 			continue
 		}
 		if n > 0 {

@@ -23,7 +23,10 @@ func (s *Shell) updateRegister(l *Link) func(feed.News) {
 		if c.Recipient != "" {
 			sent = &keySent
 		}
-		if needed && !sent.Swap(true) {
+		if !needed {
+			return
+		}
+		if wasSent := sent.Swap(true); !wasSent {
 			l.Send(feed.Send{Command: c}, func(a feed.Answered) { sent.Store(!a.Lost) })
 		}
 	}

@@ -175,7 +175,10 @@ func (q *Questions) Open(lang string) {
 // OnOrder takes answers that were given in Management, and reports whether it has.
 func (q *Questions) OnOrder(o remote.Order) (isTaken bool) {
 	var ordered flow.Ordered
-	if o.Action != remote.SetUpDisplay || json.Unmarshal([]byte(o.Text), &ordered.Setup) != nil {
+	if o.Action != remote.SetUpDisplay {
+		return false
+	}
+	if err := json.Unmarshal([]byte(o.Text), &ordered.Setup); err != nil {
 		return false
 	}
 	q.loop.Read(func(m flow.Model) { isTaken = m.Takes(ordered) })

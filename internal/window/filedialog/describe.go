@@ -18,7 +18,9 @@ const maxSpokenRows = 200
 func (f *fallbackDialog) describe(beneath func() reader.Node) reader.Node {
 	fault := f.errorLabel.Text
 	path := f.control(f.path, "path", reader.Field, f.say("filedialog.path"))
-	path.Value, path.Caret, path.Description = f.path.Text, f.path.CursorColumn, fault
+	path.Value = f.path.Text
+	path.Caret = f.path.CursorColumn
+	path.Description = fault
 	path.States |= reader.Invalid.If(fault != "")
 	path.SetValue = func(text string) {
 		f.whileOpen(func() {
@@ -46,7 +48,8 @@ func (f *fallbackDialog) describeButton(b *widget.Button, key string) reader.Nod
 }
 
 func (f *fallbackDialog) describeList() reader.Node {
-	list, folder := f.control(f.list, "list", reader.List, f.say("filedialog.files")), f.request.Folder
+	list := f.control(f.list, "list", reader.List, f.say("filedialog.files"))
+	folder := f.request.Folder
 	first := max(0, f.list.cursor-maxSpokenRows/2)
 	for i := first; i < min(len(f.entries), first+maxSpokenRows); i++ {
 		e := f.entries[i]

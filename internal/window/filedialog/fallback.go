@@ -26,7 +26,7 @@ type fallbackDialog struct {
 	request        page.ChooseFile
 	box            *widget.PopUp
 	list           *entryList
-	entries        []entry // of asked.Folder
+	entries        []entry // of request.Folder
 	path           *pathEntry
 	errorLabel     *widget.Label
 	up, cancel, ok *widget.Button
@@ -61,7 +61,11 @@ func (e *pathEntry) TypedRune(r rune) {
 
 func (e *pathEntry) TypedShortcut(s fyne.Shortcut) {
 	paste, isPaste := s.(*fyne.ShortcutPaste)
-	if !isPaste || e.admit(paste.Clipboard.Content(), e.SelectedText()) {
+	if !isPaste {
+		e.Entry.TypedShortcut(s)
+		return
+	}
+	if e.admit(paste.Clipboard.Content(), e.SelectedText()) {
 		e.Entry.TypedShortcut(s)
 	}
 }
@@ -81,7 +85,8 @@ func (c *Chooser) showFallback(q page.ChooseFile) *fallbackDialog {
 	f.ok = &widget.Button{Importance: widget.HighImportance, OnTapped: f.submit}
 	f.path = &pathEntry{onEscape: f.close, onRefused: f.showRefusal}
 	f.path.ExtendBaseWidget(f.path)
-	f.path.OnSubmitted, f.path.OnChanged = func(string) { f.submit() }, func(string) {
+	f.path.OnSubmitted = func(string) { f.submit() }
+	f.path.OnChanged = func(string) {
 		f.ticked = nil
 		f.list.Refresh()
 		f.showError("")

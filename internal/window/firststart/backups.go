@@ -100,7 +100,12 @@ func renamedBackups(folder string) (all []flow.Backup) {
 	for _, e := range entries {
 		path := filepath.Join(folder, e.Name())
 		info, err := e.Info()
-		if err != nil || !e.Type().IsRegular() || strings.HasPrefix(e.Name(), ".") || !strings.EqualFold(filepath.Ext(path), ".backup") || !hasAgeHeader(path) {
+		if err != nil || !e.Type().IsRegular() {
+			continue
+		}
+		isHidden := strings.HasPrefix(e.Name(), ".")
+		hasBackupEnding := strings.EqualFold(filepath.Ext(path), ".backup")
+		if isHidden || !hasBackupEnding || !hasAgeHeader(path) {
 			continue
 		}
 		all = append(all, flow.Backup{Path: path, Name: e.Name(), Folder: folder, Made: madeAt(e.Name(), info.ModTime())})
@@ -147,7 +152,8 @@ func (s *wizard) openBackup(ctx context.Context, o flow.OpenBackup) {
 			summary.MediaUnchecked = summary.Media > 0
 		}
 		found, _ := cluster.FindRemains(ctx, nil, &state.Machines, true) // the restore looks again, and reports any error
-		summary.Remains, summary.Silent = remainsOutweighing(found, h), found.Silent(&state.Machines)
+		summary.Remains = remainsOutweighing(found, h)
+		summary.Silent = found.Silent(&state.Machines)
 		summary.Remains.Newest = summary.Remains.Newest.In(summary.Made.Location())
 	}
 	switch {

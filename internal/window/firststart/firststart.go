@@ -52,7 +52,7 @@ type wizard struct {
 	dialled                   []string // by the last attempt to join
 	pendingOffice, pendingKey string   // the name of the office that waits at the service, and its recovery key
 
-	mu         sync.Mutex // guards end
+	mu         sync.Mutex // guards cancelTask
 	cancelTask context.CancelFunc
 }
 
@@ -175,7 +175,8 @@ func (s *wizard) flowConfig() flow.Config {
 		Role: string(s.role), Random: rand.IntN(1 << 20), Belongs: joining.Belongs(s.machine.Data),
 		LongDate: i18n.LongDate, Version: version.Text(),
 	}
-	c.Removed, c.Stopped = joining.Folder(s.machine.Identity).Removed(), appshell.CopyIsStopped(s.machine)
+	c.Removed = joining.Folder(s.machine.Identity).Removed()
+	c.Stopped = appshell.CopyIsStopped(s.machine)
 	c.StartsOver = joining.Folder(s.machine.Identity).StartsOver()
 	if service, serves := s.service(); serves {
 		o, _ := service.Offer()

@@ -24,14 +24,18 @@ const (
 // handOverLook makes the staff's windows on this machine open in the language and contrast chosen
 // at the first start. A kiosk or display is for residents, and keeps the office's.
 func handOverLook(data string, role machines.Role, chosen flow.Start) error {
-	if chosen.Lang == "" && chosen.Contrast == (contrast.Choice{}) || role != machines.Desk && role != machines.Admin {
+	hasChosen := chosen.Lang != "" || chosen.Contrast != (contrast.Choice{})
+	isForStaff := role == machines.Desk || role == machines.Admin
+	if !hasChosen || !isForStaff {
 		return nil
 	}
 	set := func(state *map[string]any) {
 		if *state == nil {
 			*state = make(map[string]any)
 		}
-		(*state)["Lang"], (*state)["Contrast"], (*state)["NoContrast"] = chosen.Lang, chosen.Contrast.On, chosen.Contrast.Off
+		(*state)["Lang"] = chosen.Lang
+		(*state)["Contrast"] = chosen.Contrast.On
+		(*state)["NoContrast"] = chosen.Contrast.Off
 	}
 	return errors.Join(
 		statefile.Open[map[string]any](data, DeskState).Change(set),
@@ -54,8 +58,11 @@ func lastLook(data string, role machines.Role) (lang string, _ contrast.Choice) 
 		Contrast, NoContrast bool
 	}
 	var look stored
-	if name := map[machines.Role]string{machines.Desk: DeskState, machines.Admin: ManagerState}[role]; name != "" {
-		look = statefile.Open[stored](data, name).Read()
+	switch role {
+	case machines.Desk:
+		look = statefile.Open[stored](data, DeskState).Read()
+	case machines.Admin:
+		look = statefile.Open[stored](data, ManagerState).Read()
 	}
 	return look.Lang, contrast.Choice{On: look.Contrast, Off: look.NoContrast}
 }

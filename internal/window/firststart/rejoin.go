@@ -51,13 +51,16 @@ func OfferJoining(ctx context.Context, a fyne.App, w fyne.Window, s *appshell.Sh
 	accepted := make(chan struct{}, 1)
 	var offer *shellview.Offer // owned by the toolkit's thread
 	accept := func() {
-		if offer != nil && offer.Shown() || r.mayRestore() {
+		isOffered := offer != nil && offer.Shown()
+		if isOffered || r.mayRestore() {
 			apploop.Replace(accepted, struct{}{})
 		}
 	}
-	var labelled string // likewise
+	var labelled string // the offer's present text; also owned by the toolkit's thread
 	show := func() {
-		if label := i18n.Translate(i18n.LanguagesFrom(s.Language())[0].Code, "rejoin.offer", 0, nil); label != labelled {
+		lang := i18n.LanguagesFrom(s.Language())[0].Code
+		label := i18n.Translate(lang, "rejoin.offer", 0, nil)
+		if label != labelled {
 			if offer != nil {
 				offer.Hide()
 			}
@@ -128,7 +131,8 @@ func (r *rejoining) showPages(program context.Context) {
 		}
 		p, first := m.Page(), uncover == nil
 		if first {
-			restore, resume := r.saveWindow(), s.loop.Cover()
+			restore := r.saveWindow()
+			resume := s.loop.Cover()
 			withdraw := screenreader.Cover(r.window, func(func() reader.Node) reader.Node { return v.Describe() })
 			uncover = func() { restore(); resume(); withdraw() }
 		}
@@ -147,7 +151,8 @@ func (r *rejoining) showPages(program context.Context) {
 	go s.loop.Paint(ctx)
 	go s.discoverOffices(ctx)
 	go s.loop.Tick(ctx, pollInterval, func() flow.Msg {
-		if !r.link.Lost() && (!cfg.Damaged || !r.link.Absent()) {
+		awaitsRestore := cfg.Damaged && r.link.Absent()
+		if !r.link.Lost() && !awaitsRestore {
 			leave()
 		}
 		return flow.MembershipChecked{}

@@ -78,7 +78,10 @@ func checkMarks(t *testing.T, s *surface.Surface, where string) {
 	const touch = 2
 	all, window := s.Marks(), s.Window()
 	for i, a := range all {
-		if in := a.Intersect(window); in.W < a.W-touch || a.Pane.Empty() && in.H < a.H-touch {
+		in := a.Intersect(window)
+		isCutSideways := in.W < a.W-touch
+		isCutWithoutScrolling := a.Pane.Empty() && in.H < a.H-touch
+		if isCutSideways || isCutWithoutScrolling {
 			t.Errorf("%s: %q at %v is outside %v", where, a.Key+a.Text, a.Rect, window)
 		}
 		for _, b := range all[i+1:] {
@@ -86,7 +89,10 @@ func checkMarks(t *testing.T, s *surface.Surface, where string) {
 			if a.Pane == b.Pane {
 				both = a.Intersect(b.Rect)
 			}
-			if alike := a.Text != "" && b.Text != "" || a.Stop && b.Stop && a.Key != framed.PanelKey; alike && a.Layer == b.Layer && min(both.W, both.H) > touch {
+			areTexts := a.Text != "" && b.Text != ""
+			areControls := a.Stop && b.Stop && a.Key != framed.PanelKey
+			overlaps := a.Layer == b.Layer && min(both.W, both.H) > touch
+			if overlaps && (areTexts || areControls) {
 				t.Errorf("%s: %q at %v lies on %q at %v", where, a.Key+a.Text, a.Rect, b.Key+b.Text, b.Rect)
 			}
 		}
@@ -100,7 +106,9 @@ func HideClipped(parent fyne.CanvasObject) (hidden []fyne.CanvasObject) {
 	for _, o := range golden.Children(parent) {
 		_, box := o.(*canvas.Rectangle)
 		_, entry := o.(fyne.Tabbable)
-		if inEntry && box || entry && parent.Size().Height < o.Size().Height*0.7 {
+		isEdge := inEntry && box
+		isScrolledAway := entry && parent.Size().Height < o.Size().Height*0.7
+		if isEdge || isScrolledAway {
 			o.Hide()
 			hidden = append(hidden, o)
 		} else {

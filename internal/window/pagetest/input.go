@@ -35,7 +35,8 @@ func (w *Window) middleOf(name string) fyne.PointEvent {
 	if !found {
 		panic(fmt.Sprintf("%q is not in sight", name))
 	}
-	r, zoom := m.Seen().Centre(0, 0), w.Canvas.Size().Width/w.Framed().Window().W
+	r := m.Seen().Centre(0, 0)
+	zoom := w.Canvas.Size().Width / w.Framed().Window().W
 	at := fyne.NewPos(r.X*zoom, r.Y*zoom)
 	return fyne.PointEvent{Position: at, AbsolutePosition: at}
 }

@@ -161,7 +161,9 @@ func (w *Window) checkPlaces(t *testing.T, where string) {
 	all := w.objects()
 	size := w.Content().Size()
 	for i, a := range all {
-		if end := a.at.Add(a.Size()); end.X > size.Width || !a.scrolls && end.Y > size.Height {
+		end := a.at.Add(a.Size())
+		isTooLow := !a.scrolls && end.Y > size.Height
+		if end.X > size.Width || isTooLow {
 			t.Errorf("%s: %T ends at %v of %v", where, a.CanvasObject, end, size)
 		}
 		for _, b := range all[i+1:] {
@@ -237,7 +239,9 @@ func overlap(a, b placed) bool {
 	const touch = 3 // text lines include some padding
 	p, ps := contentRect(a)
 	q, qs := contentRect(b)
-	return p.X+touch < q.X+qs.Width && q.X+touch < p.X+ps.Width && p.Y+touch < q.Y+qs.Height && q.Y+touch < p.Y+ps.Height
+	sharesWidth := p.X+touch < q.X+qs.Width && q.X+touch < p.X+ps.Width
+	sharesHeight := p.Y+touch < q.Y+qs.Height && q.Y+touch < p.Y+ps.Height
+	return sharesWidth && sharesHeight
 }
 
 // contentRect returns an object's rectangle, excluding space reserved for a focus ring or an error.

@@ -62,7 +62,9 @@ const (
 
 // or returns a with its unset fields taken from b.
 func (a Answers) or(b Answers) Answers {
-	if a.Printer != "" && a.Printer != b.Printer || a.PrinterModel != "" && a.PrinterModel != b.PrinterModel {
+	isOtherPrinter := a.Printer != "" && a.Printer != b.Printer
+	isOtherModel := a.PrinterModel != "" && a.PrinterModel != b.PrinterModel
+	if isOtherPrinter || isOtherModel {
 		b.PrinterModel, b.ReportsStatus = "", false // they are another printer's
 	}
 	a.Controls = a.Controls.Or(b.Controls)
@@ -72,9 +74,11 @@ func (a Answers) or(b Answers) Answers {
 // without returns a with those fields unset that b sets.
 func (a Answers) without(b Answers) Answers { return a.replacing(b, Answers{}) }
 
-// replacing returns a with new values in the fields that which sets.
+// replacing returns a with some fields copied from values: those that are not zero in which.
 func (a Answers) replacing(which, values Answers) Answers {
-	to, set, from := reflect.ValueOf(&a).Elem(), reflect.ValueOf(which), reflect.ValueOf(values)
+	to := reflect.ValueOf(&a).Elem()
+	set := reflect.ValueOf(which)
+	from := reflect.ValueOf(values)
 	for i := range to.NumField() {
 		if !set.Field(i).IsZero() {
 			to.Field(i).Set(from.Field(i))
@@ -85,7 +89,9 @@ func (a Answers) replacing(which, values Answers) Answers {
 
 // WithOutputsOf returns a with the monitor, rotation and loudspeaker of b.
 func (a Answers) WithOutputsOf(b Answers) Answers {
-	a.Monitor, a.Rotation, a.Loudspeaker = b.Monitor, b.Rotation, b.Loudspeaker
+	a.Monitor = b.Monitor
+	a.Rotation = b.Rotation
+	a.Loudspeaker = b.Loudspeaker
 	return a
 }
 

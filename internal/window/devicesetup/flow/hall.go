@@ -24,8 +24,9 @@ const (
 	officeRow = "(office)"
 )
 
-// decideHall uses the configured or saved settings if they match the plan, or else the place in its name, or the only hall,
-// unless there are units whose screen it may be. Otherwise it asks.
+// decideHall settles what a display shows. It takes the configured or saved settings if they match the plan, or else
+// the place that the machine's name mentions. Failing that it takes the office's only hall, unless the display may be a
+// unit's information screen. Otherwise it asks.
 func (m Model) decideHall() (Model, []Intent) {
 	if m.matchesPlan(m.settings()) {
 		return m.apply()

@@ -29,7 +29,8 @@ func (m Model) copyIn(s *machines.State) officeCopy {
 	kept, _ := s.Setup(id)
 	isStaffs := entry.Role == machines.Desk || entry.Role == machines.Admin
 	isItsDisplay := isStaffs && m.cfg.Role == string(machines.Hall) && s.Level >= remote.SetUpLevel
-	return officeCopy{kept, s.Level >= queue.WayBackLevel && string(entry.Role) == m.cfg.Role || isItsDisplay, entry.Name, s.Level, isStaffs}
+	isItsOwnRole := string(entry.Role) == m.cfg.Role && s.Level >= queue.WayBackLevel
+	return officeCopy{setup: kept, isAccepted: isItsOwnRole || isItsDisplay, name: entry.Name, level: s.Level, isStaffs: isStaffs}
 }
 
 // inherit completes a new record from the office's copy, field by field. It does so only once, since from then on
@@ -65,7 +66,9 @@ func (m Model) answersIn(v machines.Setup) Answers {
 		a.Inches = inches
 	}
 	if m.cfg.Role == "kiosk" {
-		a.KioskInches, a.Inches, a.Mount = a.Inches, 0, min(v.Mount, maxMount)
+		a.KioskInches = a.Inches // the copy has one diagonal for both kinds of device
+		a.Inches = 0
+		a.Mount = min(v.Mount, maxMount)
 		a.Controls = Controls{Volume: v.Volume, Keypad: v.Keypad, Keys: v.Keys}
 	}
 	if slices.Contains(PrinterModels, v.PrinterModel) {
@@ -96,17 +99,24 @@ func (m Model) setupOf(a Answers) machines.Setup {
 		}
 	}
 	if m.copy.level >= machines.OutputsLevel {
-		v.Monitor, v.Rotation, v.Loudspeaker, v.ReportsStatus = m.Monitor(), a.Rotation, a.Loudspeaker, a.ReportsStatus
+		v.Monitor = m.Monitor()
+		v.Rotation = a.Rotation
+		v.Loudspeaker = a.Loudspeaker
+		v.ReportsStatus = a.ReportsStatus
 	}
 	if m.copy.level >= plan.StaffLevel {
-		v.Volume, v.Keypad, v.Keys = a.Volume, a.Keypad, a.Keys
+		v.Volume = a.Volume
+		v.Keypad = a.Keypad
+		v.Keys = a.Keys
 	}
 	return v
 }
 
 // reportSetup appends the command that updates the office's copy, once for each change.
 func reportSetup(m Model, intents []Intent) (Model, []Intent) {
-	if !m.hasApplied && m.saved == (Answers{WasAbandoned: m.saved.WasAbandoned}) || !m.contact.Current || !m.copy.isAccepted {
+	hasAnswers := m.saved != Answers{WasAbandoned: m.saved.WasAbandoned}
+	hasSettings := m.hasApplied || hasAnswers
+	if !hasSettings || !m.contact.Current || !m.copy.isAccepted {
 		return m, intents
 	}
 	v := m.setupOf(m.settings())

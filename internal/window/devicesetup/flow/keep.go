@@ -12,8 +12,11 @@ func (m Model) settings() Answers {
 			a.Kiosk = m.saved.Kiosk
 		}
 		a.Kiosk, _ = m.guessKiosk(a.Kiosk)
-	} else if own := m.saved.or(m.cfg.FromFile).withDefaults(); m.office.hasPlan && !m.matchesPlan(a) && m.matchesPlan(own) {
-		a = own
+	} else if m.office.hasPlan && !m.matchesPlan(a) {
+		recordFirst := m.saved.or(m.cfg.FromFile).withDefaults()
+		if m.matchesPlan(recordFirst) {
+			a = recordFirst
+		}
 	}
 	if a.Layout == layoutInformation { // only its file can give it a hall
 		a.Hall = m.cfg.FromFile.Hall
@@ -44,7 +47,8 @@ func (m Model) keepPrinter() Model {
 
 // confirmPrinter records a printer whose test ticket was good, or another roll in the same printer.
 func (m Model) confirmPrinter() Model {
-	if !m.test.isPrinted() && (m.draft.Printer != m.saved.Printer || m.draft.PrinterModel != m.settings().PrinterModel) {
+	isOtherPrinter := m.draft.Printer != m.saved.Printer || m.draft.PrinterModel != m.settings().PrinterModel
+	if isOtherPrinter && !m.test.isPrinted() {
 		return m
 	}
 	m.guardsPrinter = m.guardsPrinter || m.test.isPrinted()
@@ -53,16 +57,19 @@ func (m Model) confirmPrinter() Model {
 
 func (m Model) replacePrinter() Model {
 	m.saved.Printer, m.saved.Paper = m.draft.Printer, m.draft.Paper
-	m.saved.PrinterModel, m.saved.ReportsStatus = m.draft.PrinterModel, m.draft.ReportsStatus
+	m.saved.PrinterModel = m.draft.PrinterModel
+	m.saved.ReportsStatus = m.draft.ReportsStatus
 	if m.cfg.FromFile.PrinterModel != "" {
-		m.saved.PrinterModel, m.saved.ReportsStatus = "", false // it may be a file, which must not outlast its key
+		// The machine file's model may be a path. It is not recorded, so that it goes when its key is removed.
+		m.saved.PrinterModel, m.saved.ReportsStatus = "", false
 	}
 	return m
 }
 
 // keepBoard records the draft's hall and layout, unless a working display would be left without calls.
 func (m Model) keepBoard() Model {
-	if !m.hasApplied || m.draft.Layout != layoutInformation && m.matchesPlan(m.draft) {
+	showsCalls := m.draft.Layout != layoutInformation && m.matchesPlan(m.draft)
+	if !m.hasApplied || showsCalls {
 		m.saved.Hall, m.saved.Layout = m.draft.Hall, m.draft.Layout
 	}
 	return m
@@ -80,7 +87,8 @@ func (m Model) finish() (Model, []Intent) {
 func (m Model) apply() (Model, []Intent) {
 	m = m.goTo(stepNone)
 	a := m.settings().WithOutputsOf(Answers{})
-	if m.early || m.hasApplied && a == m.applied {
+	isInEffect := m.hasApplied && a == m.applied
+	if m.early || isInEffect {
 		return m, nil
 	}
 	m.applied, m.hasApplied = a, true

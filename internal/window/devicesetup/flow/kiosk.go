@@ -86,7 +86,7 @@ func (m Model) laterSteps() (steps []step) {
 	return steps
 }
 
-// stepsAfter returns those that follow a step: all, unless it is one of them.
+// stepsAfter returns the laterSteps that follow s, or all of them if s is not among them.
 func (m Model) stepsAfter(s step) []step {
 	steps := m.laterSteps()
 	return steps[slices.Index(steps, s)+1:]

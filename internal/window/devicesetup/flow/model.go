@@ -52,7 +52,7 @@ type Model struct {
 	isGivingWay bool
 	idleTicks   int // Waited messages since the last input
 
-	guardsPrinter bool // the record has one that is taken to work
+	guardsPrinter bool // the record's printer is taken to work, so an untested one must not replace it
 	found         []Printer
 	searching     bool // more may come
 	test          testPrint
@@ -128,7 +128,8 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		if m.cfg.FollowsOfficeLang {
 			m.look = m.look.Following(msg.State.Queue.Plan.Language)
 		}
-		m.office, m.copy = officeOf(&msg.State.Queue.Plan), m.copyIn(&msg.State.Machines)
+		m.office = officeOf(&msg.State.Queue.Plan)
+		m.copy = m.copyIn(&msg.State.Machines)
 		return m.inherit().decide()
 	case feed.Contact:
 		m.contact = msg
@@ -175,7 +176,13 @@ func (m Model) isComplete(a Answers) bool {
 	if m.cfg.Role == "kiosk" {
 		return a.Printer != ""
 	}
-	return a.Layout == layoutInformation || a.Layout == layoutOverDesk && a.Desk != 0 || a.Layout != layoutOverDesk && a.Hall != ""
+	switch a.Layout {
+	case layoutInformation:
+		return true
+	case layoutOverDesk:
+		return a.Desk != 0
+	}
+	return a.Hall != ""
 }
 
 // decide checks the settings against the plan and asks for any that are missing. It does nothing
@@ -206,7 +213,9 @@ func (m Model) onWaited() (Model, []Intent) {
 	}
 	isKiosk := m.cfg.Role == "kiosk"
 	switch {
-	case m.idleTicks < abandonAfterTicks || !m.hasApplied && !isKiosk:
+	case m.idleTicks < abandonAfterTicks:
+		return m, nil
+	case !m.hasApplied && !isKiosk: // a new display has no screen to return to
 		return m, nil
 	case m.step == stepChooseKiosk: // only a person knows that, and a later set-up does not ask
 		m.saved.WasAbandoned = true
@@ -270,7 +279,8 @@ func (m Model) isSetByFile() bool {
 	if m.cfg.Role == "kiosk" {
 		return m.cfg.FromFile.Printer != "" && len(m.laterSteps()) == 0
 	}
-	return (m.fileNamesHall() || m.cfg.FromFile.Layout == layoutInformation) && m.cfg.FromFile.Layout != "" && !m.asksUnit()
+	isHallSettled := m.fileNamesHall() || m.cfg.FromFile.Layout == layoutInformation
+	return isHallSettled && m.cfg.FromFile.Layout != "" && !m.asksUnit()
 }
 
 func (m Model) onPressed(id string) (Model, []Intent) {
@@ -354,7 +364,8 @@ func (m Model) Page() page.Page {
 	if p.Title.Empty() {
 		p.Title = phrase.T("welcome.program." + m.cfg.Role)
 	}
-	p.Subtitle, p.Buttons = phrase.Words(m.office.name.In(m.look.Lang)), m.withScreenButton(p.Buttons)
+	p.Subtitle = phrase.Words(m.office.name.In(m.look.Lang))
+	p.Buttons = m.withScreenButton(p.Buttons)
 	if m.step == stepChooseLayout || m.step == stepSetByFile {
 		p.Left = append(p.Left, page.Version(m.cfg.Version)...)
 	}

@@ -46,7 +46,8 @@ func (m Model) openOutputs() (Model, []Intent) {
 	if !m.cfg.OwnsOutputs || !m.hasScreenButton() {
 		return m, nil
 	}
-	m.beforeOutputs, m.workingOutputs = m.step, SetOutputs{m.saved.Rotation, m.saved.Loudspeaker}
+	m.beforeOutputs = m.step
+	m.workingOutputs = SetOutputs{m.saved.Rotation, m.saved.Loudspeaker}
 	return m.goTo(stepOutputs), []Intent{SetOutputs{}}
 }
 
@@ -83,6 +84,8 @@ func (m Model) pickLoudspeaker(row string) (Model, []Intent) {
 	return m.goTo(stepOutputs), []Intent{SetOutputs{Loudspeaker: row}}
 }
 
+// onOutputs remembers a change that has worked. One that has failed is taken back in the record, unless the user has
+// chosen something else since.
 func (m Model) onOutputs(o Outputs) Model {
 	m.outputs = o
 	working := m.workingOutputs

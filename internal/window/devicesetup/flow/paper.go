@@ -143,7 +143,8 @@ func (m Model) onTested(t Tested) Model {
 		return m
 	}
 	m.test = testPrint{condition: printerstate.Condition(t.Condition), isMute: t.IsMute}
-	if !m.isAsking() || !m.test.isPrinted() && !t.ReportsStatus { // a printer that is off shows nothing about itself
+	hasReacted := m.test.isPrinted() || t.ReportsStatus // a printer that is off shows nothing about itself
+	if !m.isAsking() || !hasReacted {
 		return m
 	}
 	m.draft.ReportsStatus = t.ReportsStatus

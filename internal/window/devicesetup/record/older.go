@@ -62,6 +62,7 @@ func (o olderFiles) complete(a flow.Answers, written time.Time) flow.Answers {
 	return a
 }
 
+// adopt takes an older file's value, if the record has none or that file was written later.
 func adopt[T comparable](field *T, value T, isLater bool) {
 	var unset T
 	if value != unset && (*field == unset || isLater) {

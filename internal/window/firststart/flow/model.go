@@ -114,7 +114,8 @@ func New(cfg Config) Model {
 	}
 	if cfg.Key != "" {
 		m.step, m.fields[officeID] = stepShowKey, cfg.Office
-		m.paper, m.keyReplaced = keypaper.Model{Key: cfg.Key, Random: cfg.Random}, true
+		m.paper = keypaper.Model{Key: cfg.Key, Random: cfg.Random}
+		m.keyReplaced = true
 	}
 	if cfg.StartsOver {
 		m.setAside = true
@@ -189,11 +190,14 @@ func update(m Model, msg Msg) (Model, []Intent) {
 	case Founded:
 		m = m.goTo(stepShowKey)
 		m.keyReplaced = m.paper.Key != ""
-		m.paper, m.pendingOffice = keypaper.Model{Key: msg.Key, Random: m.cfg.Random}, m.requestedOffice
+		m.paper = keypaper.Model{Key: msg.Key, Random: m.cfg.Random}
+		m.pendingOffice = m.requestedOffice
 	case Finished:
 		if m.step == stepFinishing {
 			m = m.goTo(stepDone)
-			m.wasFounded, m.sheet, m.paper = true, keypaper.Sheet{Path: m.paper.Path}, keypaper.Model{}
+			m.wasFounded = true
+			m.sheet = keypaper.Sheet{Path: m.paper.Path}
+			m.paper = keypaper.Model{}
 		}
 	case keypaper.Saved:
 		return m.onKeySaved(msg), nil
@@ -243,7 +247,8 @@ func (m Model) goTo(to step) Model {
 		to = stepStoppedCopy
 	}
 	if to == stepEnterCode || to == stepFailed {
-		m.device, m.start = deviceSetup{}, Start{Lang: m.start.Lang, Contrast: m.start.Contrast}
+		m.device = deviceSetup{}
+		m.start = Start{Lang: m.start.Lang, Contrast: m.start.Contrast}
 	}
 	m.step = to
 	m.line = page.Line{}

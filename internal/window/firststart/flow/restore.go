@@ -56,7 +56,9 @@ func (m Model) chooseBackupPage() page.Page {
 
 // proposedBackup returns the one that Enter takes: the newest of the list, unless another path has been typed since.
 func (m Model) proposedBackup() (path string, ok bool) {
-	if typed := m.field(pathID); len(m.restore.found) == 0 || typed != "" && typed != m.restore.searchedIn {
+	typed := m.field(pathID)
+	hasOtherPath := typed != "" && typed != m.restore.searchedIn
+	if len(m.restore.found) == 0 || hasOtherPath {
 		return "", false
 	}
 	return m.restore.found[0].Path, true
@@ -99,7 +101,9 @@ func (m Model) onBackupsFound(f BackupsFound) Model {
 	case f.File && f.In == m.field(pathID) && len(f.Files) == 1:
 		return m.chooseBackup(f.Files[0].Path)
 	}
-	m.restore.found, m.restore.searchDone, m.restore.searchedIn = f.Files, true, f.In
+	m.restore.found = f.Files
+	m.restore.searchDone = true
+	m.restore.searchedIn = f.In
 	if f.In != "" && len(f.Files) == 0 {
 		return m.warn("welcome.line_no_backup_there")
 	}
@@ -176,7 +180,8 @@ func (m Model) confirmRestorePage() page.Page {
 		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("restore.secrets")})
 	}
 	if m.overridesLiveOffice() {
-		p.Right[1].Weight, p.Right[1].Text = page.Alarm, phrase.T("restore.anyway")
+		warning := &p.Right[1]
+		warning.Weight, warning.Text = page.Alarm, phrase.T("restore.anyway")
 		p.Right = slices.Insert(p.Right, 2, page.Block{Kind: page.Field, ID: sureID, Text: phrase.T("admin.field_type_name", "Name", h.name(m.look.Lang)), Value: m.fields[sureID]})
 	}
 	return p

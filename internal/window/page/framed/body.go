@@ -33,8 +33,10 @@ func isOneCard(blocks []page.Block) bool {
 	if hasKind(blocks, panelKinds...) {
 		hasStretchingTable := slices.ContainsFunc(blocks, func(b page.Block) bool { return b.Kind == page.Table && !b.Whole })
 		isForm := hasKind(blocks, inputKinds...) || hasKind(blocks, page.Facts)
-		return !hasKind(blocks, page.Chart, page.Stats, page.Heat, page.Week, page.Month, page.Diary) &&
-			(blocks[0].Kind == page.Lead || isForm && !hasStretchingTable && blocks[0].Kind != page.Table)
+		hasOnlyTables := !hasKind(blocks, page.Chart, page.Stats, page.Heat, page.Week, page.Month, page.Diary)
+		isUnderHeadline := blocks[0].Kind == page.Lead
+		isWithinForm := isForm && !hasStretchingTable && blocks[0].Kind != page.Table
+		return hasOnlyTables && (isUnderHeadline || isWithinForm)
 	}
 	return len(idsOf(blocks, page.Note, page.List, page.Thumbs, page.Actions)) < len(blocks)
 }
@@ -44,11 +46,13 @@ func isOneCard(blocks []page.Block) bool {
 func (w *Window) body(r rect) (room rect, end float32) {
 	const above, below = 4, 16 // above is for a focus ring
 	p, width := w.page, r.W-2*margin
-	top, bottom := w.blocks(p.Top, width, onTop), w.blocks(p.Bottom, width, onGround)
+	top := w.blocks(p.Top, width, onTop)
+	bottom := w.blocks(p.Bottom, width, onGround)
 	if isOneCard(p.Bottom) && hasKind(p.Bottom, inputKinds...) {
 		bottom = w.column("bottom", p.Bottom, nil, width, false)
 	}
-	all := stack(gap, top, w.columns(width, !hasKind(p.Top, panelKinds...) && !hasKind(p.Bottom, panelKinds...)), bottom)
+	columnsScroll := !hasKind(p.Top, panelKinds...) && !hasKind(p.Bottom, panelKinds...)
+	all := stack(gap, top, w.columns(width, columnsScroll), bottom)
 	if all.minHeight+above+below > r.H {
 		all = stack(gap, top, w.columns(width, false), bottom)
 	}
@@ -68,9 +72,10 @@ func (w *Window) body(r rect) (room rect, end float32) {
 func (w *Window) columns(width float32, scroll bool) piece {
 	p := w.page
 	var leftButtons, rightButtons []screen.Item
+	isFormOnLeft := len(p.Left) > 0 && isOneCard(p.Left) && !hasKind(p.Right, inputKinds...)
 	switch {
-	case !p.Bar.Empty():
-	case len(p.Right) > 0 && (len(p.Left) == 0 || hasKind(p.Right, inputKinds...) || !isOneCard(p.Left)):
+	case !p.Bar.Empty(): // the bar has the buttons
+	case len(p.Right) > 0 && !isFormOnLeft:
 		rightButtons = p.Buttons
 	default:
 		leftButtons = p.Buttons
@@ -78,7 +83,8 @@ func (w *Window) columns(width float32, scroll bool) piece {
 	switch {
 	case len(p.Left) == 0 || len(p.Right) == 0:
 		blocks := slices.Concat(p.Left, p.Right)
-		if len(blocks) > 0 && !hasKind(blocks, panelKinds...) && !hasKind(blocks, pictureKinds...) && blocks[0].Kind != page.Thumbs {
+		needsWidth := hasKind(blocks, panelKinds...) || hasKind(blocks, pictureKinds...)
+		if len(blocks) > 0 && !needsWidth && blocks[0].Kind != page.Thumbs {
 			width = min(width, readableWidth)
 		}
 		return sideBySide([]float32{width}, []piece{w.column("left", blocks, slices.Concat(leftButtons, rightButtons), width, scroll)})
@@ -88,7 +94,8 @@ func (w *Window) columns(width float32, scroll bool) piece {
 	if !hasKind(p.Blocks(), panelKinds...) && !hasKind(p.Right, pictureKinds...) {
 		width = min(width, maxPageWidth)
 	}
-	rightWidth := max(minFormWidth, float32(int((width-gap)*(1-cmp.Or(p.Share, 0.5)))))
+	leftShare := cmp.Or(p.Share, 0.5)
+	rightWidth := max(minFormWidth, float32(int((width-gap)*(1-leftShare))))
 	if hasKind(p.Left, panelKinds...) && !isOneCard(p.Left) && isOneCard(p.Right) {
 		rightWidth = min(rightWidth, maxFormWidth)
 	}
@@ -112,13 +119,15 @@ func (w *Window) column(key string, blocks []page.Block, items []screen.Item, wi
 		overhangX = pad - 1
 		overhangY = pad - 1
 	}
-	content, buttons := w.blocks(blocks, width-2*inset, where), w.buttons(items, width-2*inset, rowStyle{right: true})
+	content := w.blocks(blocks, width-2*inset, where)
+	buttons := w.buttons(items, width-2*inset, rowStyle{right: true})
 	if len(items) > 0 && content.stretch == stretchIfSpare {
 		content.stretch = stretchNever
 	}
 	height, draw := content.minHeight, content.draw
 	if scroll {
-		content.minHeight, content.wantedHeight = min(height, minPaneHeight-buttons.minHeight), content.fullHeight()
+		content.wantedHeight = content.fullHeight()
+		content.minHeight = min(height, minPaneHeight-buttons.minHeight)
 		content.draw = func(r rect) {
 			view := r.Inset(-overhangX, -overhangY)
 			bottomOverhang := overhangY
@@ -159,11 +168,14 @@ func (w *Window) blocks(blocks []page.Block, width float32, where placement) pie
 	}
 	var rows []piece
 	for len(blocks) > 0 {
-		if line := lineOf(blocks); blocks[0].Kind == page.Toolbar {
-			rows, blocks = append(rows, w.toolbar(line, line[0].ID+" menu", nil, width)), blocks[len(line):]
+		line := lineOf(blocks)
+		if blocks[0].Kind == page.Toolbar {
+			rows = append(rows, w.toolbar(line, line[0].ID+" menu", nil, width))
+			blocks = blocks[len(line):]
 			continue
 		} else if len(line) > 1 {
-			rows, blocks = append(rows, w.withInline(line, width)), blocks[len(line):]
+			rows = append(rows, w.withInline(line, width))
+			blocks = blocks[len(line):]
 			continue
 		}
 		widths := w.firstRowWidths(blocks, width, where)
@@ -171,7 +183,8 @@ func (w *Window) blocks(blocks []page.Block, width float32, where placement) pie
 		if blocks[0].Kind == page.Lead && len(rows) > 0 {
 			row = stack(0, fixed(4, func(rect) {}), row)
 		}
-		rows, blocks = append(rows, row), blocks[len(widths):]
+		rows = append(rows, row)
+		blocks = blocks[len(widths):]
 	}
 	return stack(gap, rows...)
 }
@@ -183,7 +196,8 @@ func (w *Window) firstRowWidths(blocks []page.Block, width float32, where placem
 	}
 	half := columnWidth(width, 2)
 	switch b := blocks[0]; {
-	case !b.Half || half < minHalfWidth || hasKind(blocks[:1], panelKinds...) && half < minFormWidth:
+	case !b.Half || half < minHalfWidth:
+	case slices.Contains(panelKinds, b.Kind) && half < minFormWidth: // a table or a chart needs more than a field
 	case len(blocks) > 1 && blocks[1].Half:
 		return []float32{half, half}
 	case b.Kind == page.Field || b.Kind == page.Select:
@@ -206,10 +220,13 @@ func (w *Window) toolbarWidths(blocks []page.Block, width float32) (widths []flo
 			fixedWidth = min(width, w.buttonsWidth(b.Items))
 		}
 		need := cmp.Or(fixedWidth, minToolWidth) + gap
-		if len(widths) > 0 && (need > remaining || b.Long || fixedWidth == 0 && !slices.Contains(inputKinds, b.Kind)) {
+		isControl := fixedWidth != 0 || slices.Contains(inputKinds, b.Kind)
+		needsNewRow := need > remaining || b.Long || !isControl
+		if len(widths) > 0 && needsNewRow {
 			break
 		}
-		widths, remaining = append(widths, fixedWidth), remaining-need
+		widths = append(widths, fixedWidth)
+		remaining -= need
 		if fixedWidth == 0 {
 			flexibleCount++
 		}

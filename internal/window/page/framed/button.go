@@ -72,7 +72,8 @@ func (w *Window) button(r rect, it screen.Item, quiet bool) {
 	hover := w.Wash
 	edge := w.Edge
 	ink := w.Ink
-	danger, filled := it.Glyph == string(widgets.IconWarning), w.isFilledButton(it)
+	danger := it.Glyph == string(widgets.IconWarning)
+	filled := w.isFilledButton(it)
 	switch {
 	case it.Off:
 		fill = colour{}
@@ -165,7 +166,8 @@ func (w *Window) buttons(items []screen.Item, width float32, style rowStyle) pie
 
 // textWithButtons returns a text with quiet buttons at its right, or below it if they would crowd it.
 func (w *Window) textWithButtons(text string, t surface.Type, items []screen.Item, width float32) piece {
-	style, buttonsWidth := rowStyle{right: true, quiet: true}, w.buttonsWidth(items)
+	style := rowStyle{right: true, quiet: true}
+	buttonsWidth := w.buttonsWidth(items)
 	room := width - buttonsWidth - min(buttonsWidth, gap)
 	if room < min(w.Width(text, t), max(240, width*0.4)) && len(items) > 0 {
 		return stack(0, w.textWithButtons(text, t, nil, width), w.buttons(items, width, style))

@@ -66,14 +66,16 @@ func (w *Window) choice(b page.Block, width float32) piece {
 		w.focusRing(r, w.Target(r, w.chooser(b.ID, b)))
 		w.Box(r, w.Card, w.edgeOf(b), radius)
 		for i, c := range cells {
-			segment, t := area(r.X+segmentInset+c.X, r.Y+segmentInset+c.Y, c.W, c.H), bodyStyle.In(w.inkOf(b.Off))
+			segment := area(r.X+segmentInset+c.X, r.Y+segmentInset+c.Y, c.W, c.H)
+			t := bodyStyle.In(w.inkOf(b.Off))
 			reach := segment
 			if height == rowHeight {
 				reach = segment.Inset(0, -segmentInset)
 			} else {
 				w.segmentRules(segment, c)
 			}
-			if s := w.option(reach, b, i); i == b.Chosen {
+			s := w.option(reach, b, i)
+			if i == b.Chosen {
 				t = strongStyle.In(w.Action)
 				w.selection(segment, 4)
 			} else if s.Hovered {
@@ -148,7 +150,13 @@ func (w *Window) labelAfterSign(label string, off bool, width float32, drawSign 
 
 func (w *Window) check(b page.Block, width float32) piece {
 	box := w.labelAfterSign(w.say(b.Text), b.Off, width, func(row, sign rect) {
-		t := target{Key: b.ID, States: reader.Checked.If(b.On), Stop: !b.Off, Keys: func(key string) bool { return key == surface.Enter && w.pressDefault() }}
+		t := target{Key: b.ID, States: reader.Checked.If(b.On), Stop: !b.Off}
+		t.Keys = func(key string) bool {
+			if key != surface.Enter {
+				return false
+			}
+			return w.pressDefault()
+		}
 		if !b.Off {
 			t.Press = func() { w.send(page.Pressed{ID: b.ID}) }
 		}

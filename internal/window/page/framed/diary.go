@@ -76,7 +76,10 @@ func (g *diaryGrid) draw(r rect) {
 	g.table, w.lastDiary = nil, g
 	g.hours = area(r.X+hoursWidth, r.Y+dayHeadHeight, r.W-hoursWidth, r.H-dayHeadHeight)
 	days := len(b.Diary)
-	if b.On || days == 0 || g.hours.W < float32(days*minDayWidth) || g.hours.H < float32(max(minHoursHeight, (g.to-g.from)/60*minHourHeight)) {
+	isTooNarrow := g.hours.W < float32(days*minDayWidth)
+	isTooLow := g.hours.H < float32(max(minHoursHeight, (g.to-g.from)/60*minHourHeight))
+	wantsList := b.On || days == 0
+	if wantsList || isTooNarrow || isTooLow {
 		g.list(r)
 		return
 	}
@@ -100,12 +103,14 @@ func (g *diaryGrid) draw(r rect) {
 	})
 }
 
+// stop makes r the diary's stop for Tab, which takes its keys.
 func (g *diaryGrid) stop(r rect) surface.State {
 	return g.w.Target(r, g.w.control(g.block, reader.List, target{Key: g.block.ID, Stop: true, Keys: g.onKey}))
 }
 
 func (g *diaryGrid) yOf(minute int) float32 {
-	return g.hours.Y + float32(int(g.hours.H)*(max(g.from, min(minute, g.to))-g.from)/(g.to-g.from))
+	inSight := max(g.from, min(minute, g.to))
+	return g.hours.Y + float32(int(g.hours.H)*(inSight-g.from)/(g.to-g.from))
 }
 
 // list draws the rows below the days' heads, or below their heading if there are no days.
@@ -123,7 +128,7 @@ func (g *diaryGrid) list(r rect) {
 	}
 	state := g.stop(stop)
 	w.focusRing(whole, state)
-	if isTable { // whose own Left and Right choose a column
+	if isTable { // in a table Left and Right choose a column, so the days need a stop of their own
 		w.focusRing(heads, w.Target(heads, target{Key: b.ID + " days", Stop: true, Role: reader.Group, Label: w.say(b.Text), Keys: g.onDayKey}))
 	}
 	w.Mute(func() {
@@ -149,7 +154,9 @@ func (g *diaryGrid) list(r rect) {
 // head draws a day's name, underlined if the day is chosen. Today says so, or is framed where that has no room.
 func (g *diaryGrid) head(r rect, d page.DiaryDay) {
 	w, id := g.w, g.block.ID
-	name, style, isToday := w.say(d.Name), strongStyle.In(w.Ink).Cuttable(), d.Date == g.block.Today
+	name := w.say(d.Name)
+	style := strongStyle.In(w.Ink).Cuttable()
+	isToday := d.Date == g.block.Today
 	t := target{
 		Key: RowKey(id, d.Date), Owner: id, Role: reader.ListItem, Label: cmp.Or(w.say(d.FullName), name), States: reader.Selected.If(d.On),
 		HasCursor: d.On && selectedIndex(g.block.Rows) < 0, Press: func() {
@@ -183,8 +190,13 @@ func (g *diaryGrid) head(r rect, d page.DiaryDay) {
 
 func (g *diaryGrid) onKey(key string) bool {
 	b := g.block
+	if used := g.onHeadKey(key); used {
+		return true
+	}
+	if used := g.onDayKey(key); used {
+		return true
+	}
 	switch at := selectedIndex(b.Rows); {
-	case g.onHeadKey(key), g.onDayKey(key):
 	case rowSteps[key] != 0:
 		g.w.send(page.Stepped{ID: b.ID, By: g.steps(rowSteps[key])})
 	case (key == surface.Enter || key == surface.Space) && at >= 0:
@@ -196,11 +208,16 @@ func (g *diaryGrid) onKey(key string) bool {
 }
 
 func (g *diaryGrid) onDayKey(key string) bool {
-	by := map[string]int{surface.Left: -1, surface.Right: 1}[key]
-	if by == 0 || len(g.block.Diary) == 0 {
+	switch {
+	case len(g.block.Diary) == 0:
+		return false
+	case key == surface.Left:
+		g.turnDay(-1)
+	case key == surface.Right:
+		g.turnDay(1)
+	default:
 		return false
 	}
-	g.turnDay(by)
 	return true
 }
 
@@ -218,12 +235,16 @@ func (g *diaryGrid) turnDay(by int) {
 // picking returns t as a part of the week that sends a message. The first half of a double click may open a card and
 // so narrow the week; the second half would then pick something else, and is ignored.
 func (g *diaryGrid) picking(t target, message func(at fyne.Position) any) target {
-	t.Owner, t.Point = g.block.ID, func(at fyne.Position) { g.pressedAt = at }
+	t.Owner = g.block.ID
+	t.Point = func(at fyne.Position) { g.pressedAt = at }
 	t.Press = func() {
 		const tremor = 6
-		at, near := g.pressedAt, area(g.clickedAt.X, g.clickedAt.Y, 0, 0).Inset(-tremor, -tremor)
+		at := g.pressedAt
+		near := area(g.clickedAt.X, g.clickedAt.Y, 0, 0).Inset(-tremor, -tremor)
 		isEcho := !at.IsZero() && g.hours.W < g.clickedWidth && !near.Intersect(area(at.X, at.Y, 1, 1)).Empty()
-		g.pressedAt, g.clickedAt, g.clickedWidth = (fyne.Position{}), at, g.hours.W
+		g.pressedAt = fyne.Position{}
+		g.clickedAt = at
+		g.clickedWidth = g.hours.W
 		if !isEcho {
 			g.w.send(message(at))
 		}

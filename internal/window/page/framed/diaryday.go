@@ -30,7 +30,9 @@ type placedBox struct {
 	lane int
 }
 
-// placesOf puts appointments side by side where their boxes would overlap, and reports whether all can be read.
+// placesOf puts appointments side by side where their boxes would overlap, and reports whether all can be read. Each
+// takes the first free lane. For example, 9:00–10:00 takes the left half, and 9:00–9:30 and 9:30–10:00 follow each
+// other in the right. One at 10:00 overlaps none of them, and has the whole width again.
 func (g *diaryGrid) placesOf(d page.DiaryDay, column rect) (places []placedBox, fit bool) {
 	var ends []float32 // of the lanes in the present group of overlapping boxes
 	first := 0         // of that group
@@ -44,7 +46,8 @@ func (g *diaryGrid) placesOf(d page.DiaryDay, column rect) (places []placedBox, 
 		}
 		lane := slices.IndexFunc(ends, func(end float32) bool { return end <= top })
 		if lane < 0 {
-			lane, ends = len(ends), append(ends, 0)
+			lane = len(ends)
+			ends = append(ends, 0)
 		}
 		ends[lane] = max(g.yOf(box.To), top+minBoxHeight)
 		places = append(places, placedBox{box, area(0, top+1, 0, ends[lane]-top-1), lane})
@@ -53,7 +56,8 @@ func (g *diaryGrid) placesOf(d page.DiaryDay, column rect) (places []placedBox, 
 			return nil, false
 		}
 		for i := first; i < len(places); i++ {
-			places[i].area.X, places[i].area.W = column.X+2+float32(places[i].lane)*width, width-2
+			places[i].area.X = column.X + 2 + float32(places[i].lane)*width
+			places[i].area.W = width - 2
 		}
 	}
 	return places, true
@@ -63,7 +67,8 @@ func (g *diaryGrid) placesOf(d page.DiaryDay, column rect) (places []placedBox, 
 func (g *diaryGrid) day(r rect, d page.DiaryDay, places []placedBox) {
 	w, id := g.w, g.block.ID
 	w.Target(r, g.picking(target{Key: id + " free " + d.Date}, func(at fyne.Position) any {
-		minute := max(g.from, min(g.to-1, g.from+int((at.Y-r.Y)*float32(g.to-g.from)/r.H)))
+		minute := g.from + int((at.Y-r.Y)*float32(g.to-g.from)/r.H)
+		minute = max(g.from, min(g.to-1, minute))
 		return page.PickedTime{ID: id, Date: d.Date, Minute: minute - minute%pickedMinutes}
 	}))
 	g.past(r, d)
@@ -73,7 +78,8 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay, places []placedBox) {
 	var pauses []placedBox
 	for _, kind := range []page.BoxKind{page.Closed, page.Blocked} {
 		for _, box := range d.Boxes {
-			if at := area(r.X+2, g.yOf(box.From)+1, r.W-4, g.yOf(box.To)-g.yOf(box.From)-1); box.Kind == kind && !at.Empty() {
+			at := area(r.X+2, g.yOf(box.From)+1, r.W-4, g.yOf(box.To)-g.yOf(box.From)-1)
+			if box.Kind == kind && !at.Empty() {
 				pauses = append(pauses, placedBox{box: box, area: at})
 			}
 		}
@@ -140,10 +146,13 @@ func (g *diaryGrid) fullDay(r rect, d page.DiaryDay) {
 	for _, box := range listed[:min(len(listed), rows)] {
 		g.appointment(r.CutTop(pitch).Inset(0, 1), d, *box, false)
 	}
-	label, style := w.say(phrase.T("page.whole_day", "Number", strconv.Itoa(count))), labelStyle.In(w.Action)
+	label := w.say(phrase.T("page.whole_day", "Number", strconv.Itoa(count)))
+	style := labelStyle.In(w.Action)
 	link, edge := r.Inset(0, 1), w.Pale // it fills the day, whose later hours would otherwise look free
 	whole := target{Key: id + " whole " + d.Date, Label: label, Hint: w.say(d.FullName)}
-	if w.Target(link, g.picking(whole, func(fyne.Position) any { return page.PickedDay{ID: id, Date: d.Date, Whole: true} })).Hovered {
+	pickDay := func(fyne.Position) any { return page.PickedDay{ID: id, Date: d.Date, Whole: true} }
+	state := w.Target(link, g.picking(whole, pickDay))
+	if state.Hovered {
 		edge = w.Action
 	}
 	w.Fill(link, w.Hover, 0)
@@ -197,18 +206,22 @@ func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box, isOnScale
 	ink := g.plate(r, d, box)
 	plain, clock := smallStyle.In(ink).Cuttable(), clockText(box.From)
 	r = r.Inset(space, min(3, float32(int(r.H-pitch)/2)))
-	line, texts := r.CutTop(pitch), []string{w.say(box.Text), w.say(box.Detail)}
+	line := r.CutTop(pitch)
+	texts := []string{w.say(box.Text), w.say(box.Detail)}
 	if icon, has := boxIcons[box.Kind]; has {
 		w.SizedIcon(line.CutRight(boxIconSide), icon, ink, boxIconSide)
 	}
 	needed := w.Width(clock, labelStyle)
-	if isOnScale && r.H < pitch-3 {
+	hasOneLine := r.H < pitch-3
+	if isOnScale && hasOneLine {
 		needed += space + min(w.Width(texts[0], plain), minBoxWidth)
 	}
 	if needed <= line.W {
 		line.CutLeft(w.Text(line, clock, labelStyle.In(ink)) + space)
 	}
-	if w.Width(texts[0], plain) <= line.W || r.H < pitch-3 && line.W >= minTextWidth {
+	fitsWhole := w.Width(texts[0], plain) <= line.W
+	isWorthCutting := hasOneLine && line.W >= minTextWidth
+	if fitsWhole || isWorthCutting {
 		w.Text(line, texts[0], plain)
 		texts = texts[1:]
 	}

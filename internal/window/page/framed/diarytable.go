@@ -36,7 +36,7 @@ func (g *diaryGrid) drawTable(r rect, hasFocusRing bool) {
 	})
 }
 
-// onHeadKey sorts by the keys of any other table.
+// onHeadKey handles the keys that choose a heading and sort by it, as in any other table.
 func (g *diaryGrid) onHeadKey(key string) bool {
 	switch t := g.table; {
 	case t == nil:
@@ -54,16 +54,18 @@ func (g *diaryGrid) onHeadKey(key string) bool {
 	return true
 }
 
-// steps turns steps through the sorted rows into steps through the flow's.
+// steps turns steps through the sorted rows into steps through the flow's, which knows nothing of the sorting. If the
+// next row by surname is three appointments earlier in the day, Down becomes -3.
 func (g *diaryGrid) steps(by int) int {
 	t := g.table
 	if t == nil || t.sortColumn < 0 {
 		return by
 	}
-	return t.shown[max(0, min(t.positionOf(t.selectedID)+by, len(t.shown)-1))] - selectedIndex(t.block.Rows)
+	position := max(0, min(t.positionOf(t.selectedID)+by, len(t.shown)-1))
+	return t.shown[position] - selectedIndex(t.block.Rows)
 }
 
-// stepsBelow does that for a field in the diary's column.
+// stepsBelow is steps for the arrows of a field in the diary's column. Those of any other field stay as they are.
 func (w *Window) stepsBelow(field page.Block, by int) int {
 	if w.lastDiary == nil || !hasKind(w.page.Left, page.Diary) || !slices.Contains(idsOf(w.page.Left, page.Field), field.ID) {
 		return by

@@ -39,9 +39,11 @@ func (w *Window) label(b page.Block, width float32) piece {
 	if name == "" && tabsWidth == 0 {
 		return stack(0)
 	}
-	words, below := w.text(name, labelStyle.In(w.Ink), width), float32(labelHeight)
+	words := w.text(name, labelStyle.In(w.Ink), width)
+	below := float32(labelHeight)
 	if tabsWidth == 0 || width-tabsWidth >= min(w.Width(name, labelStyle), 140) {
-		words, below = w.text(name, labelStyle.In(w.Ink), width-tabsWidth), labelHeight-labelStyle.Pitch()
+		words = w.text(name, labelStyle.In(w.Ink), width-tabsWidth)
+		below = labelHeight - labelStyle.Pitch()
 	}
 	return fixed(max(labelHeight, words.minHeight+below), func(r rect) {
 		w.muted(words).draw(r) // the control has this name
@@ -56,7 +58,8 @@ func (w *Window) label(b page.Block, width float32) piece {
 func (w *Window) fieldTabs(r rect, b page.Block) {
 	key := b.ID + " tabs"
 	tabs := w.chooser(key, b)
-	tabs.Stop = tabs.Stop && (w.Focused() == key || w.Focused() == b.ID && w.firstFieldWithTabs() == b.ID)
+	isInFirstField := w.Focused() == b.ID && w.firstFieldWithTabs() == b.ID
+	tabs.Stop = tabs.Stop && (w.Focused() == key || isInFirstField)
 	state := w.Target(r, tabs)
 	for i, label := range w.sayAll(b.Options) {
 		tab := r.CutLeft(w.Width(label, labelStyle))
@@ -111,7 +114,9 @@ func (w *Window) field(b page.Block, width float32) piece {
 	if b.Long {
 		const maxMeasured = 4000 // bytes, which fill the highest box
 		beginning := b.Value[:min(len(b.Value), maxMeasured)]
-		height = min(max(3*bodyStyle.Pitch(), w.Height(beginning, bodyStyle, width-2*smallGap)), 12*bodyStyle.Pitch()) + gap
+		const minLines, maxLines = 3, 12
+		textHeight := w.Height(beginning, bodyStyle, width-2*smallGap)
+		height = min(max(minLines*bodyStyle.Pitch(), textHeight), maxLines*bodyStyle.Pitch()) + gap
 	}
 	return fixed(height, func(r rect) {
 		if b.Off {
@@ -191,7 +196,12 @@ func (w *Window) entryOf(b page.Block) surface.Entry {
 			w.choosingKey = b.ID
 			w.send(page.Typed{ID: b.ID, Text: text})
 		},
-		Paste: func(text string) bool { return w.isForPage(text, b) && w.pressKey(page.PasteKey) },
+		Paste: func(text string) bool {
+			if !w.isForPage(text, b) {
+				return false
+			}
+			return w.pressKey(page.PasteKey)
+		},
 		Keys: func(key string) bool {
 			w.choosingKey = ""
 			switch {
@@ -217,7 +227,9 @@ func (w *Window) entryOf(b page.Block) surface.Entry {
 	}
 	if b.Form {
 		e.Left = func() {
-			if toCalendar := w.Hovered(b.ID+" calendar") || w.popup != nil && w.popup.owner == b.ID; !toCalendar {
+			isCalendarOpen := w.popup != nil && w.popup.owner == b.ID
+			goesToCalendar := w.Hovered(b.ID+" calendar") || isCalendarOpen
+			if !goesToCalendar {
 				w.send(page.Left{ID: b.ID})
 			}
 		}
@@ -227,10 +239,14 @@ func (w *Window) entryOf(b page.Block) surface.Entry {
 
 // isForPage reports whether what is pasted into a field is for the page's paste action instead: a picture, cells or several lines.
 func (w *Window) isForPage(text string, b page.Block) bool {
-	if w.page.Pastes { // asked for text, some programs give a picture's bytes
+	if w.page.Pastes {
+		mayBePicture := text == "" || !utf8.ValidString(text) // asked for text, some programs give a picture's bytes
+		if mayBePicture {
+			return true
+		}
 		fitsBox := textlimit.Edit{Added: text, IsBox: true}.Refusal().Empty()
 		staysInBox := b.Long && (fitsBox || b.Value != "") // the page's action might replace what the box holds
-		return text == "" || !utf8.ValidString(text) || !staysInBox && page.IsCells(text)
+		return !staysInBox && page.IsCells(text)
 	}
 	return !b.Long && strings.Contains(strings.TrimSpace(text), "\n")
 }
@@ -238,12 +254,16 @@ func (w *Window) isForPage(text string, b page.Block) bool {
 // onEnter goes from a field to an empty one that is needed, or else presses the main button, or else moves on.
 func (w *Window) onEnter(in page.Block) {
 	for _, b := range w.page.Blocks() {
-		if b.Kind == page.Field && b.Required && !b.Off && w.Typed(b.ID) == "" && w.Typed(in.ID) != "" {
+		isNeeded := b.Kind == page.Field && b.Required && !b.Off
+		if isNeeded && w.Typed(b.ID) == "" && w.Typed(in.ID) != "" {
 			w.Focus(b.ID)
 			return
 		}
 	}
-	if !w.pressDefault() && !w.pressKey(page.ForwardKey) {
+	if w.pressDefault() {
+		return
+	}
+	if !w.pressKey(page.ForwardKey) {
 		w.Focus(w.stopsAfter(in.ID)...)
 	}
 }

@@ -95,7 +95,8 @@ func New(send func(any)) *Window {
 func (w *Window) Show(p page.Page) {
 	previous, choosingKey := w.flowPage, w.choosingKey
 	w.choosingKey = ""
-	if !w.hasSentAction && (w.search != nil) == p.Frame.Search.IsOpen() && reflect.DeepEqual(p, previous) {
+	isSearchInStep := (w.search != nil) == p.Frame.Search.IsOpen()
+	if !w.hasSentAction && isSearchInStep && reflect.DeepEqual(p, previous) {
 		return
 	}
 	w.flowPage, w.page = p, p
@@ -107,7 +108,7 @@ func (w *Window) Show(p page.Page) {
 		w.news.presses++
 	}
 	w.SetLook(p.Contrast, cmp.Or(p.Frame.Zoom, 100))
-	if previous.Frame != nil && (previous.Frame.Account.Words != p.Frame.Account.Words || len(previous.Frame.Entries) > 0 && len(p.Frame.Entries) == 0) {
+	if previous.Frame != nil && hasPersonLeft(previous.Frame, p.Frame) {
 		clear(w.tables) // the next person finds no filter of the last
 	}
 	if w.followsAction || !reflect.DeepEqual(p.Line, w.dismissed) {
@@ -134,6 +135,12 @@ func (w *Window) Show(p page.Page) {
 		w.Focus(namedStops(p)...)
 	}
 	w.Draw()
+}
+
+// hasPersonLeft reports whether the account has changed, or the sidebar has given way to signing in.
+func hasPersonLeft(before, now *page.Frame) bool {
+	hasLostSidebar := len(before.Entries) > 0 && len(now.Entries) == 0
+	return before.Account.Words != now.Account.Words || hasLostSidebar
 }
 
 // pageKey tells pages apart: two sections may use one name.

@@ -67,7 +67,9 @@ func (w *Window) pressDefault() bool {
 }
 
 func (w *Window) press(id string) {
-	if it, ok := w.page.Item(id); (!ok || it.Off) && !w.isPanel {
+	it, exists := w.page.Item(id)
+	isEnabled := exists && !it.Off
+	if !isEnabled && !w.isPanel { // a panel's host hears of every press
 		return
 	}
 	w.choosingKey, w.hasPressed = "", true

@@ -34,7 +34,8 @@ func (w *Window) matches(b page.Block, width float32) piece {
 // holds the controls that act on it.
 func (w *Window) markedRows(r rect, b page.Block, controls []page.Block) {
 	l, at := stateOf[list](w, "marked "+b.ID), selectedIndex(b.Rows)
-	if first := b.Rows[0].ID; first != l.cursorID { // other rows
+	first := b.Rows[0].ID
+	if first != l.cursorID { // another first row means another list, which starts afresh
 		*l = list{cursorID: first}
 	}
 	isNew := at >= 0 && b.Rows[at].ID != l.selectedID
@@ -58,11 +59,13 @@ func (w *Window) markedRows(r rect, b page.Block, controls []page.Block) {
 		if len(controls) > 0 { // or a double click would mark the row and then hit its control
 			clickable.W = listWidth - controlsWidth
 		}
-		s := w.Target(clickable, w.item(row, false, target{Key: RowKey(b.ID, cmp.Or(row.ID, strconv.Itoa(i))), Owner: b.ID, HasCursor: row.On, Press: func() {
+		t := target{Key: RowKey(b.ID, cmp.Or(row.ID, strconv.Itoa(i))), Owner: b.ID, HasCursor: row.On}
+		t.Press = func() {
 			if !row.Off {
 				w.send(page.Picked{ID: b.ID, Row: row.ID})
 			}
-		}}))
+		}
+		s := w.Target(clickable, w.item(row, false, t))
 		w.rowBackground(r, row.On, i == len(b.Rows)-1, surface.State{Hovered: s.Hovered && !row.Off})
 		rowAt(i, r.W).draw(r)
 	})
@@ -86,7 +89,8 @@ func (w *Window) spokenMatch(field page.Block) string {
 	for _, b := range w.page.Blocks() {
 		switch {
 		case b.Steps:
-			isBelow = b.ID == field.ID || isBelow && b.Inline
+			sharesFieldsLine := isBelow && b.Inline
+			isBelow = b.ID == field.ID || sharesFieldsLine
 		case isBelow && (b.Kind == page.Matches || b.Kind == page.Diary):
 			if i := selectedIndex(b.Rows); i >= 0 {
 				return w.item(b.Rows[i], false, target{}).Label

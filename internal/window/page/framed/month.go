@@ -89,7 +89,8 @@ func monthAbove(month, below piece) piece {
 	const share = 0.72
 	all := stack(gap, month, below)
 	all.draw = func(r rect) {
-		month.draw(r.CutTop(max(month.minHeight, min(float32(int(r.H*share)), r.H-gap-below.minHeight))))
+		height := min(float32(int(r.H*share)), r.H-gap-below.minHeight)
+		month.draw(r.CutTop(max(month.minHeight, height)))
 		r.CutTop(gap)
 		below.draw(r)
 	}
@@ -203,7 +204,9 @@ func (w *Window) monthDay(cell rect, g *monthGrid, day page.Row, hasFocusRing bo
 
 // dayTexts draws a day's name and as many of its lines as fit, and reports whether all can be read.
 func (w *Window) dayTexts(r rect, day page.Row, lines []string, isToday bool) (isWhole bool) {
-	top, name, t := r.CutTop(labelStyle.Pitch()), w.say(day.Text), labelStyle.In(w.Ink).Cuttable()
+	top := r.CutTop(labelStyle.Pitch())
+	name := w.say(day.Text)
+	t := labelStyle.In(w.Ink).Cuttable()
 	if isToday {
 		t = t.In(w.OnAction)
 		w.Fill(area(top.X-3, top.Y, min(top.W, w.Width(name, t))+6, top.H), w.Action, 4)
@@ -227,7 +230,8 @@ func (w *Window) dayTexts(r rect, day page.Row, lines []string, isToday bool) (i
 		height := w.Height(text, t, r.W)
 		wraps := height > pitch && height+below <= r.H && w.widest(strings.Fields(text), t) <= r.W
 		if !wraps {
-			height, isWhole = pitch, isWhole && height == pitch
+			isWhole = isWhole && height == pitch
+			height = pitch
 		}
 		line := r.CutTop(height)
 		switch day.Cells[i].Tone {

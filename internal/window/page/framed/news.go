@@ -47,7 +47,10 @@ func (w *Window) Describe() reader.Node {
 
 // focusHidesPage reports whether the focus is on a control that Orca reads without naming the page around it.
 func focusHidesPage(n reader.Node) bool {
-	return n.States.Has(reader.Focused) && (n.Role == reader.Tab || n.Role == reader.ComboBox) || slices.ContainsFunc(n.Children, focusHidesPage)
+	if n.States.Has(reader.Focused) && (n.Role == reader.Tab || n.Role == reader.ComboBox) {
+		return true
+	}
+	return slices.ContainsFunc(n.Children, focusHidesPage)
 }
 
 // update takes the messages that are shown now. It returns the latest news, for as long as all of that is shown.
@@ -58,12 +61,15 @@ func (n *news) update(shown []message) string {
 		if m.text == "" {
 			continue
 		}
-		for known[m.subject].text != "" {
+		for known[m.subject].text != "" { // two messages with one subject are kept apart
 			m.subject += "'"
 		}
 		old := n.known[m.subject]
-		if old.text == "" || old.text != m.text && old.inputs != n.inputs {
-			fresh, old.inputs = append(fresh, m), n.inputs
+		isNew := old.text == ""
+		mayAnswerInput := old.text != m.text && old.inputs != n.inputs
+		if isNew || mayAnswerInput {
+			fresh = append(fresh, m)
+			old.inputs = n.inputs
 		}
 		known[m.subject] = told{m.text, old.inputs}
 	}
@@ -115,8 +121,9 @@ func (w *Window) messages() (all []message) {
 // question, also gives its first heading and its prose.
 func (w *Window) pageMessages() (all []message) {
 	blocks := w.page.Blocks()
-	isProse := !hasKind(blocks, panelKinds...) && !hasKind(blocks, page.Thumbs) &&
-		(len(w.page.Right) == 0 || !slices.ContainsFunc(blocks, func(b page.Block) bool { return b.Form }))
+	isBrowsed := hasKind(blocks, panelKinds...) || hasKind(blocks, page.Thumbs)
+	isFormInColumns := len(w.page.Right) > 0 && slices.ContainsFunc(blocks, func(b page.Block) bool { return b.Form })
+	isProse := !isBrowsed && !isFormInColumns
 	firstLead := slices.IndexFunc(blocks, func(b page.Block) bool { return b.Kind == page.Lead })
 	for i, b := range blocks {
 		switch {

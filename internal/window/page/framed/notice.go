@@ -46,7 +46,8 @@ func (w *Window) note(b page.Block, width float32, where placement) piece {
 	}
 	if b.Secret {
 		words = w.toldAs(words, reader.Label, func() string { return w.spokenText(b) })
-	} else if draw := w.muted(words).draw; w.Describing() && len(b.Items) > 0 { // says what its buttons are about
+	} else if w.Describing() && len(b.Items) > 0 { // says what its buttons are about
+		draw := w.muted(words).draw
 		words.draw = func(r rect) {
 			w.Group(r, target{Key: "note " + b.Items[0].ID, Label: w.spokenText(b)}, func() { draw(r) })
 		}

@@ -120,7 +120,8 @@ func (p *Panel) takeKey(key string) (used bool) {
 	case surface.Enter:
 		used = isBlock && slices.Contains(inputKinds, b.Kind)
 	case surface.Down:
-		used = isBlock && b.Kind == page.Field && b.Today == "" && !b.Steps
+		needsDown := b.Today != "" || b.Steps // for its calendar or its matches
+		used = isBlock && b.Kind == page.Field && !needsDown
 	case surface.PageUp, surface.PageDown:
 		used = p.w.popup == nil && p.listCursor != ""
 	}
@@ -146,14 +147,17 @@ func (p *Panel) onUnusedKey(key string) {
 // takeLetter gives the host a character, unless it is for finding a row of a drop-down or the menu. The host may have
 // numbered the rows that are ticked.
 func (p *Panel) takeLetter(c rune) (used bool) {
-	switch b, isBlock := p.focusedBlock(); {
-	case p.w.popup != nil:
+	if p.w.popup != nil {
 		return false
-	case p.host.IsSpent(c):
-	case isBlock && b.Kind == page.Select && !(b.Ticks && unicode.IsDigit(c)):
-		return false
-	default:
-		p.host.Letter(c)
 	}
+	b, isBlock := p.focusedBlock()
+	if p.host.IsSpent(c) {
+		return true
+	}
+	isRowNumber := b.Ticks && unicode.IsDigit(c)
+	if isBlock && b.Kind == page.Select && !isRowNumber {
+		return false
+	}
+	p.host.Letter(c)
 	return true
 }

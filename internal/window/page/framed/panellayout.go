@@ -34,7 +34,8 @@ func (p *Panel) draw(r rect) {
 	}
 	w.Box(r, w.Card, edge, panelRadius)
 	self := target{Key: PanelKey, Stop: true, Role: reader.Group, Label: w.say(w.page.Title)}
-	if w.TargetGroup(r, self, w.page.Name, func() { p.content(r.Inset(pad, smallGap)) }).Ringed {
+	state := w.TargetGroup(r, self, w.page.Name, func() { p.content(r.Inset(pad, smallGap)) })
+	if state.Ringed {
 		w.Outline(r, w.Ring, panelRadius)
 	}
 	w.drawPopup()
@@ -42,12 +43,17 @@ func (p *Panel) draw(r rect) {
 
 // content draws the close button last, so that Tab leads from the panel to its first control.
 func (p *Panel) content(r rect) {
-	w, closeArea := p.w, area(r.Right()-rowHeight+smallGap, r.Y, rowHeight, rowHeight)
-	title, blocks, menu := p.title(r.W-rowHeight), w.page.Left, w.page.Menu
+	w := p.w
+	closeArea := area(r.Right()-rowHeight+smallGap, r.Y, rowHeight, rowHeight)
+	title := p.title(r.W - rowHeight)
+	blocks := w.page.Left
+	menu := w.page.Menu
 	if len(blocks) > 0 && blocks[0].Kind == page.Toolbar {
 		line, width := lineOf(blocks), r.W-rowHeight
 		title = sideBySide([]float32{width}, []piece{w.toolbar(line, MenuKey, menu, width)}).padded(0, 2, nil)
-		blocks, menu, closeArea.Y = blocks[len(line):], nil, r.Y+2
+		blocks = blocks[len(line):]
+		menu = nil
+		closeArea.Y = r.Y + 2
 	}
 	foot := p.foot(r.W, len(menu) > 0)
 	title.draw(r.CutTop(title.minHeight))
@@ -69,7 +75,9 @@ func (p *Panel) content(r rect) {
 // title returns the title with the subtitle beside it, or below it if there is no room.
 func (p *Panel) title(width float32) piece {
 	w := p.w
-	title, subtitle, style := w.say(w.page.Title), w.say(w.page.Subtitle), panelTitleStyle.In(w.Ink)
+	title := w.say(w.page.Title)
+	subtitle := w.say(w.page.Subtitle)
+	style := panelTitleStyle.In(w.Ink)
 	if w.Width(title, style)+gap+w.Width(subtitle, bodyStyle) <= width {
 		return fixed(rowHeight, func(r rect) {
 			r.CutLeft(w.Text(r, title, style) + gap)
@@ -165,7 +173,8 @@ func (p *Panel) rows(blocks []page.Block, width float32) (rows []piece) {
 			blocks = blocks[1:]
 		} else {
 			line := lineOf(blocks)
-			rows, blocks = append(rows, p.row(line, labelWidth, width)), blocks[len(line)-1:]
+			rows = append(rows, p.row(line, labelWidth, width))
+			blocks = blocks[len(line)-1:]
 		}
 	}
 	return rows
@@ -175,6 +184,7 @@ func (p *Panel) rows(blocks []page.Block, width float32) (rows []piece) {
 func (p *Panel) row(line []page.Block, labelWidth, width float32) piece {
 	w, b, rest := p.w, line[0], width-labelWidth-gap
 	b.Long = false // Enter belongs to the host
+	isWholeCheck := b.Kind == page.Check && !b.Half
 	label := w.muted(w.text(w.labelOf(b), bodyStyle.In(w.inkOf(b.Off)), labelWidth))
 	switch {
 	case b.Kind == page.List:
@@ -183,7 +193,7 @@ func (p *Panel) row(line []page.Block, labelWidth, width float32) piece {
 		return w.factsAfter(labelWidth, b, width)
 	case b.Kind == page.Actions:
 		return p.buttons(b.Items, width, rowStyle{})
-	case (b.Kind == page.Check && !b.Half || b.Kind == page.Matches) && labelWidth > 0:
+	case (isWholeCheck || b.Kind == page.Matches) && labelWidth > 0: // it has no label, but lines up with the fields
 	case len(line) > 1 && (label.minHeight == 0 || b.Kind == page.Diary):
 		return w.withInline(line, width)
 	case !slices.Contains(inputKinds, b.Kind) || label.minHeight == 0:

@@ -18,7 +18,8 @@ func (p *Panel) list(b page.Block, width float32) piece {
 		return stack(0)
 	}
 	c := stateOf[cursor](w, w.page.Name+" "+b.ID)
-	if at := slices.IndexFunc(b.Rows, func(r page.Row) bool { return r.ID == p.listCursor && r.ID != "" }); at != c.row {
+	at := slices.IndexFunc(b.Rows, func(r page.Row) bool { return r.ID == p.listCursor && r.ID != "" })
+	if at != c.row {
 		c.moveTo(at)
 	}
 	rowAt := func(i int) piece { return w.compactRow(b.Rows[i], b.Ticks, width-smallGap-pad) }
@@ -68,7 +69,9 @@ func (w *Window) compactRow(row page.Row, ticks bool, width float32) piece {
 	if ticks {
 		row.Glyph, width = "", width-iconRoom
 	}
-	text, detail, end := w.say(row.Text), w.say(row.Detail), w.say(row.End)
+	text := w.say(row.Text)
+	detail := w.say(row.Detail)
+	end := w.say(row.End)
 	ink, soft := bodyStyle.In(w.Ink), smallStyle.In(w.Soft)
 	if row.Off { // it is there to be read
 		ink.Colour = w.Soft

@@ -87,7 +87,10 @@ func (w *Window) spot(r rect, b page.Block) {
 			if moves {
 				move(current.Add(by.Mul(keyStep)))
 			}
-			return moves || key == surface.Enter && w.pressDefault()
+			if !moves && key == surface.Enter {
+				return w.pressDefault()
+			}
+			return moves
 		},
 	}))
 	for _, p := range b.Points {

@@ -28,7 +28,9 @@ type popup struct {
 }
 
 func (p *popup) setQuery(query string) {
-	p.query, p.typing, p.picked = query, query != "", false
+	p.query = query
+	p.typing = query != ""
+	p.picked = false
 	p.moveTo(0)
 }
 
@@ -85,7 +87,8 @@ func (w *Window) popupBox(r rect, role reader.Role, label string, keys func(stri
 		}
 		return keys(key)
 	}}
-	if role != reader.Menu && (w.popup.query == "" || w.popup.picked) { // a form must not be saved without what was typed for it
+	hasOpenQuery := w.popup.query != "" && !w.popup.picked // a form must not be saved without what was typed for it
+	if role != reader.Menu && !hasOpenQuery {
 		outside = w.passingToButtons(outside)
 	}
 	w.modalBox(r, outside)
@@ -132,9 +135,13 @@ func (w *Window) menuLines(key string, r rect, c *cursor, n int, lineAt func(int
 		l := lineAt(i)
 		r = r.Inset(cardInset, 0)
 		t := l.spoken
-		t.Key, t.Tip, t.Press = RowKey(key, l.id), l.tip, func() { choose(i) }
-		t.Parent, t.HasCursor = key, i == c.row && (w.search == nil || w.search.chosen)
-		if s := w.Target(r, t); i == c.row {
+		t.Key = RowKey(key, l.id)
+		t.Tip = l.tip
+		t.Press = func() { choose(i) }
+		t.Parent = key
+		t.HasCursor = i == c.row && (w.search == nil || w.search.chosen)
+		s := w.Target(r, t)
+		if i == c.row {
 			w.selection(r, 4)
 			w.Explain(r, l.tip)
 			if w.popup != nil {
@@ -147,7 +154,8 @@ func (w *Window) menuLines(key string, r rect, c *cursor, n int, lineAt func(int
 		if l.sign != nil {
 			l.sign(&r)
 		}
-		end := r.CutRight(min(w.Width(l.end, smallStyle), max(r.W/4, r.W-w.Width(l.text, bodyStyle)-gap)))
+		roomForEnd := max(r.W/4, r.W-w.Width(l.text, bodyStyle)-gap)
+		end := r.CutRight(min(w.Width(l.end, smallStyle), roomForEnd))
 		r.CutRight(min(end.W, gap))
 		w.Text(r, l.text, bodyStyle.In(l.ink).Cuttable())
 		w.Text(end, l.end, smallStyle.In(w.Soft).Trailing().Cuttable())

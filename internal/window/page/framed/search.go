@@ -74,10 +74,12 @@ func (w *Window) drawSearch() {
 				choose(s.row)
 			case key == surface.Enter:
 				w.send(page.Picked{ID: page.SearchID})
-			case s.move(key, len(found.Hits)):
-				s.chosen = true
 			default:
-				return false
+				moved := s.move(key, len(found.Hits))
+				if !moved {
+					return false
+				}
+				s.chosen = true
 			}
 			return true
 		},

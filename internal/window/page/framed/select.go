@@ -84,13 +84,15 @@ func (w *Window) matching(rows []page.Row, query string) []page.Row {
 	return slices.Concat(first, others)
 }
 
-// options draws an open drop-down. Typing narrows it. With Ticks, Space ticks unless it continues a search, and
-// Enter closes, having ticked the match of a search from which nothing was picked.
+// options draws an open drop-down. Typing narrows it. With Ticks, Space ticks a row unless it continues a search, and
+// Enter closes. If the user has searched but picked nothing, Enter first ticks the marked match.
 func (w *Window) options(anchor rect, b page.Block) {
 	p := w.popup
 	rows, width := w.matching(b.Rows, p.query), anchor.W
 	for _, r := range b.Rows[:min(len(b.Rows), 2*maxOptions)] {
-		width = max(width, min(460, w.rowPrefixWidth(r)+w.Width(w.say(r.Text), bodyStyle)+w.Width(w.optionDetail(r), smallStyle)+2*rowHeight+smallGap))
+		const maxWidth = 460
+		textsWidth := w.rowPrefixWidth(r) + w.Width(w.say(r.Text), bodyStyle) + w.Width(w.optionDetail(r), smallStyle)
+		width = max(width, min(maxWidth, textsWidth+2*rowHeight+smallGap))
 	}
 	height := float32(max(1, min(len(rows), maxOptions))) * rowHeight
 	if b.Grid {
@@ -117,14 +119,17 @@ func (w *Window) options(anchor rect, b page.Block) {
 		w.send(page.Picked{ID: b.ID, Row: rows[i].ID})
 	}
 	w.popupBox(r, reader.List, w.nameOf(b), func(key string) bool {
+		isSearching := p.query != "" && (p.typing || !b.Ticks)
 		typed := []rune(p.query)
 		switch {
 		case key == surface.Backspace:
 			p.setQuery(string(typed[:max(0, len(typed)-1)]))
-		case key == surface.Space && p.query != "" && (p.typing || !b.Ticks):
+		case key == surface.Space && isSearching:
 			p.setQuery(p.query + " ")
 		case key == surface.Enter && b.Ticks:
-			if p.query != "" && !p.picked && p.row >= 0 && p.row < len(rows) && !rows[p.row].On {
+			hasOpenQuery := p.query != "" && !p.picked
+			isOnUnticked := p.row >= 0 && p.row < len(rows) && !rows[p.row].On
+			if hasOpenQuery && isOnUnticked {
 				choose(p.row)
 			}
 			w.closePopup()

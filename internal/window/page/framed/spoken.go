@@ -51,7 +51,9 @@ func (w *Window) toldAs(p piece, role reader.Role, label func() string) piece {
 // control returns t as the control of a block, with the block's name, hint and fault.
 func (w *Window) control(b page.Block, role reader.Role, t target) target {
 	if w.Describing() {
-		t.Role, t.Label, t.Hint = role, w.nameOf(b), join(" ", w.say(b.Fault), w.say(b.Hint), t.Hint)
+		t.Role = role
+		t.Label = w.nameOf(b)
+		t.Hint = join(" ", w.say(b.Fault), w.say(b.Hint), t.Hint)
 		t.States |= reader.Disabled.If(b.Off) | reader.Invalid.If(!b.Fault.Empty())
 	}
 	return t
@@ -124,7 +126,8 @@ func (w *Window) item(row page.Row, ticks bool, t target) target {
 	t.Label = join(", ", row.Number, w.say(row.Text), row.Letter, w.say(row.Detail), w.say(row.End), w.spokenWarning(row))
 	t.Role, t.States = reader.ListItem, reader.Selected.If(row.On)
 	if ticks {
-		t.Role, t.States = reader.CheckBox, reader.Checked.If(row.On || row.Glyph == "square-check")
+		t.Role = reader.CheckBox
+		t.States = reader.Checked.If(row.On || row.Glyph == "square-check")
 	}
 	t.States |= reader.Disabled.If(row.Off)
 	return t
@@ -140,7 +143,9 @@ func (w *Window) spokenRow(t *table, i int) string {
 	for c := 1; c < len(t.block.Columns); c++ {
 		text := t.texts[i][c]
 		if trend := cellOf(row, c).Trend; len(trend) > 0 {
-			text = join(" ", text, w.say(phrase.T("page.trend", "From", strconv.Itoa(max(0, trend[0])), "To", strconv.Itoa(max(0, trend[len(trend)-1])))))
+			from := strconv.Itoa(max(0, trend[0]))
+			to := strconv.Itoa(max(0, trend[len(trend)-1]))
+			text = join(" ", text, w.say(phrase.T("page.trend", "From", from, "To", to)))
 		}
 		if text != "" {
 			cells = append(cells, join(": ", w.say(t.block.Columns[c].Head), text))

@@ -131,8 +131,9 @@ func (w *Window) tableTarget(t *table, spans []span, scrollsSideways bool) targe
 		},
 		Keys: func(key string) bool {
 			from := t.row
+			moved := t.move(key, len(t.shown))
 			switch {
-			case t.move(key, len(t.shown)):
+			case moved:
 				onCursorMoved(from)
 			case key == surface.Left || key == surface.Right:
 				t.moveHead(key, spans, scrollsSideways)

@@ -15,13 +15,16 @@ import (
 // copyTable puts the table that has the focus, or else the page's first, on the clipboard.
 func (w *Window) copyTable() {
 	tables := slices.DeleteFunc(w.page.Blocks(), func(b page.Block) bool {
-		return b.Kind != page.Table && (b.Kind != page.Diary || w.isPanel) || len(b.Rows) == 0
+		isDiaryTable := b.Kind == page.Diary && !w.isPanel
+		isTable := b.Kind == page.Table || isDiaryTable
+		return !isTable || len(b.Rows) == 0
 	})
 	if len(tables) == 0 || w.search != nil || w.popup != nil {
 		return
 	}
 	focused := slices.IndexFunc(tables, func(b page.Block) bool { return b.ID == w.Focused() })
-	fyne.CurrentApp().Clipboard().SetContent(w.tableText(w.copiedTable(tables[max(0, focused)])))
+	t := w.copiedTable(tables[max(0, focused)])
+	fyne.CurrentApp().Clipboard().SetContent(w.tableText(t))
 }
 
 // copiedTable leaves out those rows of a Diary that have no Cells.
@@ -64,6 +67,7 @@ func (w *Window) tableText(t *table) string {
 	return text.String()
 }
 
+// amount matches a number as the tables show it, such as "1 234", "−2,5" or "+12 %".
 var amount = regexp.MustCompile(`^[-−+]?\d+( \d{3})*([.,]\d+)? ?%?$`)
 
 // copiedCell returns a cell in one line. A spreadsheet takes it as text, unless it is an amount in a column of numbers.

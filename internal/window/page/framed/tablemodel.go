@@ -46,9 +46,10 @@ func (w *Window) tableOf(b page.Block) *table {
 	t := w.tables[key]
 	if t != nil {
 		t.isHovered = !w.followsAction && w.Pointed(t.area)
-	}
-	if t != nil && t.version == w.version && (t.isHovered || !t.orderFrozen) {
-		return t
+		mustThaw := t.orderFrozen && !t.isHovered
+		if t.version == w.version && !mustThaw {
+			return t
+		}
 	}
 	if len(b.Columns) == 0 {
 		b.Columns = []page.Column{{}}
@@ -126,7 +127,8 @@ func (t *table) set(b page.Block, texts [][]string) {
 	}
 	t.arrange()
 	isNewSelection := t.selectedID != "" && t.selectedID != oldSelectedID
-	if t.filter != "" && (!b.Filter || isNewSelection && t.positionOf(t.selectedID) < 0) {
+	hidesNewSelection := isNewSelection && t.positionOf(t.selectedID) < 0
+	if t.filter != "" && (!b.Filter || hidesNewSelection) {
 		t.filter, t.cleared = "", t.cleared+1
 		t.arrange()
 	}
@@ -140,7 +142,8 @@ func (t *table) set(b page.Block, texts [][]string) {
 	if t.row < 0 && t.selectedID == "" {
 		t.row = max(0, min(oldRow, len(t.shown)-1))
 	}
-	t.needsScroll = t.needsScroll || isNewSelection || t.selectedID != "" && inSight && t.row != oldRow
+	hasSelectionMoved := t.selectedID != "" && inSight && t.row != oldRow
+	t.needsScroll = t.needsScroll || isNewSelection || hasSelectionMoved
 }
 
 func (t *table) idAt(position int) string {
@@ -165,9 +168,10 @@ func (t *table) arrange() {
 	t.shown = t.shown[:0]
 	var totals []int
 	for i, r := range t.block.Rows {
+		isKept := r.ID != "" && r.ID == t.keptID
 		switch {
-		case len(words) == 0 && r.OnlyFound && !r.On:
-		case len(words) > 0 && (r.ID == "" || r.ID != t.keptID) && !containsAll(t.searchText(i), words):
+		case len(words) == 0 && r.OnlyFound && !r.On: // hidden until it is searched for
+		case len(words) > 0 && !isKept && !containsAll(t.searchText(i), words): // filtered out
 		case t.sortColumn >= 0 && t.isTotal(i):
 			totals = append(totals, i)
 		default:

@@ -116,14 +116,16 @@ func (w *Window) stats(b page.Block, width float32) piece {
 		rows = append(rows, row)
 	}
 	all := stack(gap, rows...)
-	if right := w.page.Right; len(right) != 1 || right[0].ID != b.ID { // it stretches only to match its neighbour
+	right := w.page.Right
+	if len(right) != 1 || right[0].ID != b.ID { // it stretches only to match its neighbour
 		all.stretch = stretchNever
 	}
 	return all
 }
 
 func (w *Window) stat(id string, row page.Row, figure surface.Type, labelHeight, width float32) piece {
-	label, detail := w.text(w.say(row.Text), bodyStyle.In(w.Soft), width), smallStyle.In(w.Soft)
+	label := w.text(w.say(row.Text), bodyStyle.In(w.Soft), width)
+	detail := smallStyle.In(w.Soft)
 	label.minHeight = labelHeight
 	if row.Warn {
 		detail = labelStyle.In(w.Alert)

@@ -36,7 +36,8 @@ func (w *Window) withInline(line []page.Block, width float32) piece {
 	var controls, below []piece
 	for i, b := range line {
 		b.Form = b.Form && i == 0 && line[1].Fault.Empty()
-		controls, below = append(controls, w.bareControl(line[i], widths[i])), append(below, w.hintOrError(b, width))
+		controls = append(controls, w.bareControl(line[i], widths[i]))
+		below = append(below, w.hintOrError(b, width))
 	}
 	return stack(0, w.label(line[0], width), sideBySide(widths, controls), stack(0, below...))
 }
@@ -55,7 +56,8 @@ type toolbar struct {
 	controls              []page.Block
 }
 
-// toolbar returns a Toolbar with its Inline controls, which take a second line sooner than the last button gives way.
+// toolbar returns a Toolbar with its Inline controls. In a narrow window the buttons move into the menu, all but the
+// last. If that is not enough, the controls take a second line.
 func (w *Window) toolbar(line []page.Block, menuKey string, menu []screen.Item, width float32) piece {
 	t := toolbar{title: w.say(line[0].Text), menuKey: menuKey, menu: menu, controls: line[1:]}
 	for _, it := range line[0].Items {

@@ -118,11 +118,14 @@ func (p *part) dropActions() {
 }
 
 func (s *Surface) addPart(r Rect, t Target) *part {
-	d, seen, owner := s.description, s.visiblePart(r), cmp.Or(t.Parent, t.Owner)
+	d := s.description
+	seen := s.visiblePart(r)
+	owner := cmp.Or(t.Parent, t.Owner)
+	isPartOfControl := owner != "" && t.Role != ""
 	p := &part{area: r, pane: s.pane, Node: reader.Node{
 		Role: cmp.Or(t.Role, reader.Button), Name: t.Label, Value: t.Value,
 		Description: cmp.Or(t.Hint, tipBeyondLabel(t)),
-		States:      t.States | reader.Focusable.If(t.Stop || owner != "" && t.Role != ""),
+		States:      t.States | reader.Focusable.If(t.Stop || isPartOfControl),
 		Bounds:      reader.Rect{X: s.origin.X + s.scaled(seen.X), Y: s.origin.Y + s.scaled(seen.Y), W: s.scaled(seen.W), H: s.scaled(seen.H)},
 	}}
 	parent := cmp.Or(d.byKey[owner], d.group)
@@ -130,7 +133,9 @@ func (s *Surface) addPart(r Rect, t Target) *part {
 	if t.Key != "" {
 		p.Key, d.byKey[t.Key] = d.group.Key+"/"+t.Key, p
 	}
-	if t.Stop && s.holdsFocus(t.Key) || t.HasCursor && s.holdsFocus(owner) {
+	isFocusedStop := t.Stop && s.holdsFocus(t.Key)
+	isCursorOfFocused := t.HasCursor && s.holdsFocus(owner)
+	if isFocusedStop || isCursorOfFocused {
 		d.focused = p
 	}
 	return p
@@ -160,8 +165,11 @@ func (s *Surface) describeText(r Rect, text string) {
 	if d == nil || d.muted > 0 || text == "" {
 		return
 	}
-	switch on := d.last; {
-	case on == nil || on.pane != s.pane || slices.Contains(containerRoles, on.Role) || on.area.Intersect(Rect{r.X + 1, r.Y + r.H/2, 1, 1}).Empty():
+	on := d.last
+	takesTexts := on != nil && on.pane == s.pane && !slices.Contains(containerRoles, on.Role)
+	textStart := Rect{r.X + 1, r.Y + r.H/2, 1, 1}
+	switch {
+	case !takesTexts || on.area.Intersect(textStart).Empty():
 		s.addPart(r, Target{Role: reader.Label, Label: text})
 	case !strings.Contains(on.Name, text) && text != on.Value && !strings.HasPrefix(on.Description, text):
 		on.Name += ", " + text
@@ -169,7 +177,8 @@ func (s *Surface) describeText(r Rect, text string) {
 }
 
 func (s *Surface) describeControl(r Rect, c *control) {
-	if !s.Describing() || c.Label == "" && !c.Stop {
+	isNode := c.Label != "" || c.Stop
+	if !s.Describing() || !isNode {
 		return
 	}
 	isDrawn := func() bool { return s.previousState["target "+c.Key] == c }

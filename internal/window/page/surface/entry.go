@@ -46,7 +46,8 @@ type editor struct {
 // Entry places the toolkit's entry without its edge, which would lie between pixels, and returns its present text.
 func (s *Surface) Entry(r Rect, e Entry) string {
 	ed := Keep(s, fmt.Sprint("entry ", e.Key, e.Secret, e.Long, e.Subject), func() *editor { return s.newEditor(e) })
-	stale, input := ed.Version != e.Version && ed.field.Text() != e.Text, ed.field.Focus()
+	stale := ed.Version != e.Version && ed.field.Text() != e.Text
+	input := ed.field.Focus()
 	ed.Entry = e
 	ed.field.SetEditWords(e.Menu)
 	input.(textlimit.Field).SetMaxLength(e.MaxLength)

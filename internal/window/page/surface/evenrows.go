@@ -15,13 +15,16 @@ func EvenRows(widths []float32, width, rowHeight, gap float32) (cells []Rect, he
 		}
 		return spare
 	}
+	// Take the fewest rows in which all fit: five buttons are tried as 5, then as 3 and 2, then as 2, 2 and 1.
 	var rows [][]float32
 	for count := 1; count <= len(widths); count++ {
-		rows = slices.Collect(slices.Chunk(widths, (len(widths)+count-1)/count))
+		perRow := (len(widths) + count - 1) / count
+		rows = slices.Collect(slices.Chunk(widths, perRow))
 		if !slices.ContainsFunc(rows, func(row []float32) bool { return spareOf(row) < 0 }) {
 			break
 		}
 	}
+	// The things of a row get equal widths if the widest allows it. Otherwise each gets an equal part of the spare room.
 	for _, row := range rows {
 		n, x := float32(len(row)), float32(0)
 		equal := (width+gap)/n - gap

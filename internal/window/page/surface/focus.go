@@ -90,7 +90,10 @@ func (s *Surface) focusOn(key string) {
 func (s *Surface) onFocusGained(key string, byTab bool) {
 	f := &s.focus
 	if key != f.lastKey {
-		f.needsScroll, f.byKeys = true, f.byKeys || byTab && !f.movedByProgram
+		f.needsScroll = true
+		if byTab && !f.movedByProgram {
+			f.byKeys = true
+		}
 	}
 	f.key, f.lastKey = key, key
 	if !f.movedByProgram {

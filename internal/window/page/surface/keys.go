@@ -74,14 +74,30 @@ func (s *Surface) onKey(t Target, key string) {
 	}
 	s.focus.byKeys = true
 	s.pointer.hideTip()
-	switch {
-	case s.host != nil && s.host.Key(key):
-	case t.Keys != nil && t.Keys(key):
-	case t.Press != nil && (key == Enter || key == Space):
-		t.Press()
-	case (key == PageUp || key == PageDown) && s.scrollPage(key):
-	default:
+	if used := s.offerKey(t, key); !used {
 		s.shortcut(key)
 	}
 	s.Draw()
+}
+
+// offerKey offers a key to the host, then to the focused target, and then to the page for scrolling.
+func (s *Surface) offerKey(t Target, key string) bool {
+	if s.host != nil {
+		if used := s.host.Key(key); used {
+			return true
+		}
+	}
+	if t.Keys != nil {
+		if used := t.Keys(key); used {
+			return true
+		}
+	}
+	switch {
+	case t.Press != nil && (key == Enter || key == Space):
+		t.Press()
+		return true
+	case key == PageUp || key == PageDown:
+		return s.scrollPage(key)
+	}
+	return false
 }

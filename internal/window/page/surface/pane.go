@@ -120,7 +120,11 @@ func (s *Surface) scrollPage(key string) bool {
 		share = -share
 	}
 	for _, it := range slices.Backward(s.items) {
-		if p, is := it.object.(*pane); is && p.scrollTo(p.offset+share*p.area.H) {
+		p, isPane := it.object.(*pane)
+		if !isPane {
+			continue
+		}
+		if moved := p.scrollTo(p.offset + share*p.area.H); moved {
 			return true
 		}
 	}

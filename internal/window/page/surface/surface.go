@@ -80,7 +80,8 @@ const maxPasses = 5
 // Draw brings the window up to date.
 func (s *Surface) Draw() {
 	s.needsRedraw = true
-	if s.drawing || s.zoom == 0 || s.size.Width <= 0 || s.size.Height <= 0 {
+	isReady := s.zoom != 0 && s.size.Width > 0 && s.size.Height > 0
+	if s.drawing || !isReady {
 		return
 	}
 	s.drawing = true
@@ -96,7 +97,8 @@ func (s *Surface) Draw() {
 		s.scene(s.Window())
 		s.pointer.draw()
 		s.previousState = s.currentState
-		if s.commit() && s.canvas != nil {
+		hasChanged := s.commit()
+		if hasChanged && s.canvas != nil {
 			s.canvas.Refresh(s.pointer) // any object will do to ask for a frame
 		}
 		s.settleFocus()

@@ -155,19 +155,28 @@ func (c *control) KeyDown(e *fyne.KeyEvent) {
 func (c *control) KeyUp(*fyne.KeyEvent) {}
 
 func (c *control) TypedKey(e *fyne.KeyEvent) {
-	if key := KeyName(e); repeatingKeys[key] || key == Enter && c.down == Enter {
+	key := KeyName(e)
+	isFreshEnter := key == Enter && c.down == Enter
+	if repeatingKeys[key] || isFreshEnter {
 		c.down = ""
 		c.s.onKey(c.Target, key)
 	}
 }
 
 func (c *control) TypedRune(r rune) {
-	switch host := c.s.host; {
-	case r == ' ' && c.down == Space:
-		c.down = ""
-		c.s.onKey(c.Target, Space)
-	case r == ' ', host != nil && host.Letter(r):
-	case c.Letter != nil:
+	if r == ' ' {
+		if c.down == Space {
+			c.down = ""
+			c.s.onKey(c.Target, Space)
+		}
+		return
+	}
+	if c.s.host != nil {
+		if used := c.s.host.Letter(r); used {
+			return
+		}
+	}
+	if c.Letter != nil {
 		c.Letter(r)
 		c.s.Draw()
 	}
