@@ -2,7 +2,6 @@ package calendartext
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -11,54 +10,56 @@ import (
 
 var (
 	nextWord   = regexp.MustCompile(`^(next|przysz[łl]\pL+|nast[ęe]pn\pL+|наступн\pL+)$`)
-	comingWord = regexp.MustCompile(`^((this )?coming|najbli[żz]sz\pL+|найближч\pL+)$`)
+	comingWord = regexp.MustCompile(`^((this )?coming|najbli[żz]sz\pL+|nadchodz[ąa]c\pL+|найближч\pL+)$`)
 	thisWord   = regexp.MustCompile(`^(this|ten|t[aąeę]|цей|ця|цю|цього|цієї)$`)
 	followWeek = regexp.MustCompile(`^(next week|(przysz[łl]|nast[ęe]pn)\pL+ (tydzie[ńn]|tygodni[au])|наступн\pL+ (тиждень|тижн[яі]))$`)
 )
 
-// ReadDayAhead parses a day that is counted from today: "za 10 dni", "we wtorek za dwa tygodnie", "najbliższy wtorek".
-// "Przyszły wtorek" is that of next week, and "przyszły tydzień" gives its Monday.
-func ReadDayAhead(text string, today calendar.Date) (calendar.Date, bool) {
-	words := slices.DeleteFunc(fieldsOf(text), func(word string) bool { return word == "na" || word == "на" })
-	if followWeek.MatchString(strings.Join(words, " ")) {
-		return dayInWeekOf(today.AddDays(7), time.Monday), true
-	}
-	return oneDayAhead(words, today)
-}
-
-// oneDayAhead is ReadDayAhead without a whole week, which is no single day.
-func oneDayAhead(words []string, today calendar.Date) (calendar.Date, bool) {
-	rest, weekday, isNamed := cutWeekdayName(words)
-	ahead, isCounted := ReadDuration(rest)
+// countedDay reads a day that is counted from today. On Monday the 11th, "za 10 dni" is the 21st, "ten wtorek" and
+// "najbliższy wtorek" are the 12th, "przyszły wtorek" is the 19th and "wtorek za dwa tygodnie" the 26th.
+func (r reader) countedDay(words []string) (calendar.Date, bool) {
+	rest, weekday, hasWeekday := cutWeekdayName(words)
+	ahead, isDuration := ReadDuration(rest)
+	isCounted := isDuration && ahead.FromToday
 	switch {
-	case !isNamed && isCounted && ahead.FromToday:
-		return ahead.After(today), true
-	case !isNamed:
-	case ahead.weeks > 0 && ahead.FromToday:
-		return dayInWeekOf(ahead.After(today), weekday), true
+	case !hasWeekday && isCounted:
+		return ahead.After(r.today), true
+	case !hasWeekday:
+		return calendar.Date{}, false
+	case isCounted && ahead.weeks > 0:
+		return dayInWeekOf(ahead.After(r.today), weekday), true
 	case nextWord.MatchString(rest), followWeek.MatchString(rest):
-		return dayInWeekOf(today.AddDays(7), weekday), true
+		return dayInWeekOf(r.today.AddDays(7), weekday), true
 	case comingWord.MatchString(rest):
-		return today.AddDays(1 + int(weekday-today.Weekday()+6)%7), true
+		return firstWeekdayFrom(r.today.AddDays(1), weekday), true
 	case thisWord.MatchString(rest):
-		return today.AddDays(int(weekday-today.Weekday()+7) % 7), true
+		return r.nearest(weekday), true
 	}
 	return calendar.Date{}, false
 }
 
 // cutWeekdayName takes the name of a weekday from either end of some words.
 func cutWeekdayName(words []string) (rest string, d time.Weekday, found bool) {
-	for i, word := range words {
-		for d := range time.Weekday(7) {
-			if (i == 0 || i == len(words)-1) && !strings.ContainsAny(word, "-0123456789") && isWeekday(word, d) {
-				return strings.Join(slices.Concat(words[:i], words[i+1:]), " "), d, true
-			}
-		}
+	if len(words) == 0 {
+		return "", 0, false
+	}
+	if d, found := weekdayNamed(words[0]); found {
+		return strings.Join(words[1:], " "), d, true
+	}
+	last := len(words) - 1
+	if d, found := weekdayNamed(words[last]); found {
+		return strings.Join(words[:last], " "), d, true
 	}
 	return strings.Join(words, " "), 0, false
 }
 
+// firstWeekdayFrom returns the first such weekday on or after a date.
+func firstWeekdayFrom(date calendar.Date, d time.Weekday) calendar.Date {
+	return date.AddDays(int(d-date.Weekday()+7) % 7)
+}
+
 // dayInWeekOf returns a weekday of a date's week, which begins on Monday.
 func dayInWeekOf(date calendar.Date, d time.Weekday) calendar.Date {
-	return date.AddDays(int(d+6)%7 - int(date.Weekday()+6)%7)
+	monday := firstWeekdayFrom(date.AddDays(-6), time.Monday)
+	return firstWeekdayFrom(monday, d)
 }

@@ -21,7 +21,7 @@ func TestDaysCountedFromToday(t *testing.T) {
 		31: {"za miesiąc"},
 	} {
 		for _, text := range texts {
-			if got, ok := ReadDayAhead(text, tuesday); !ok || got != tuesday.AddDays(days) {
+			if got, ok := ReadDay(text, tuesday, tuesday); !ok || got != tuesday.AddDays(days) {
 				t.Errorf("%q: got %v, want %d days ahead", text, got, days)
 			}
 			if got, _ := ReadNearMoment(text+" 10", tuesday); got != (Moment{tuesday.AddDays(days), 600, true}) {

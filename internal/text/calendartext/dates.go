@@ -21,18 +21,13 @@ func Date(d calendar.Date) string { return fmt.Sprintf("%d.%02d.%d", d.Day, int(
 
 // ReadDate parses "24.12.2026", "24/12/26", "24 XII 2026", "czwartek, 24 grudnia 2026 r." and
 // "2026-12-24". A date without a year means its first occurrence on or after from. If from is
-// zero, the year is required.
+// zero, the year is required. A field asks ReadDay, which also knows days in words.
 func ReadDate(text string, from calendar.Date) (calendar.Date, bool) {
 	d, ok := readPartialDate(normalise(text))
 	if !ok || d.month == 0 {
 		return calendar.Date{}, false
 	}
 	return d.resolve(from)
-}
-
-// ReadPastDate is like ReadDate, but a date without a year means its last occurrence up to today.
-func ReadPastDate(text string, today calendar.Date) (calendar.Date, bool) {
-	return ReadDate(text, startOfPastYear(today))
 }
 
 // startOfPastYear returns the first day of the twelve months that end today.
@@ -43,16 +38,24 @@ func startOfPastYear(today calendar.Date) calendar.Date {
 // ReadPastRange parses the two ends of a range as ReadPastDate does, but a range that includes today is the present
 // one. If the first end is at fault, first is zero.
 func ReadPastRange(from, to string, today calendar.Date) (first, last calendar.Date, ok bool) {
-	first, ok = ReadPastDate(from, today)
+	first, ok = readerUpTo(today).typedDay(from, fromWords)
 	if !ok {
 		return calendar.Date{}, calendar.Date{}, false
 	}
-	last, ok = ReadDate(to, first)
+	last, ok = readEndAfter(to, first, today)
 	if ok && isPresent(first, last, today) {
 		return first, last, true
 	}
-	last, ok = ReadPastDate(to, today)
+	last, ok = readerUpTo(today).typedDay(to, toWords)
 	return first, last, ok && !last.Before(first)
+}
+
+// readEndAfter reads the last day of a range. A weekday, or a date without a year, is counted from its first day.
+func readEndAfter(text string, first, today calendar.Date) (calendar.Date, bool) {
+	if weekday, ok := ReadWeekday(text, first); ok && !weekday.Timed {
+		return weekday.Date, true
+	}
+	return reader{today: today, earliest: first, looksBack: true}.typedDay(text, toWords)
 }
 
 // isPresent reports whether a range includes today.
@@ -68,10 +71,22 @@ func looksSwapped(first, last calendar.Date) bool {
 // maxDays limits a range to one year; a longer one is treated as a typo.
 const maxDays = 366
 
-// ReadDays parses a date as ReadDate does, or a range such as "24–31.12.2026", "24 grudnia - 2
+// ReadDays parses a day as ReadDay does, or a range such as "24–31.12.2026", "24 grudnia - 2
 // stycznia" or "od 24.12 do 2.01.2027". It returns every day covered, or nil if the text is
-// invalid. A range without a year that includes from is the present one.
-func ReadDays(text string, from calendar.Date) (days []calendar.Date) {
+// invalid. A range without a year that includes today is the present one. If today is zero, as
+// for a file, only dates with their year are read.
+func ReadDays(text string, today calendar.Date) []calendar.Date {
+	if today.IsZero() {
+		return readDates(text, today)
+	}
+	if d, ok := ReadDay(text, today, today); ok {
+		return []calendar.Date{d}
+	}
+	return readDates(withThisYear(normalise(text), today), today)
+}
+
+// readDates is ReadDays without days in words.
+func readDates(text string, from calendar.Date) (days []calendar.Date) {
 	if d, ok := ReadDate(text, from); ok {
 		return []calendar.Date{d}
 	}

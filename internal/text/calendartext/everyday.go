@@ -2,9 +2,9 @@ package calendartext
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -31,7 +31,10 @@ var (
 		"31.12": wholeWords(`(?:w )?sylwest(?:er|ra)|(?:on )?new year['’]s eve`),
 	}
 	endOf      = wholeWords(`(?:ko[ńn]ca|(?:the )?end of(?: the)?|кінця) (\pL+)(?: (\d{4}))?`)
-	wholeMonth = regexp.MustCompile(`^(?:we?|przez cały|cały|in|throughout|[ув]) (\pL+)(?: (?:i|oraz|and|та|і) (?:w )?(\pL+))?$`)
+	monthRange = regexp.MustCompile(`^(?:(?:od|from|від|і?з) )?(\pL{3,})(?: (?:do|to|till|until|до|по) | ?- ?)(\pL{3,})(?: (\d{4})(?: ?r\.?| roku)?)?$`)
+	// besideHoliday matches the end of "piątek po Bożym Ciele". Unlike "po południu", it does not narrow the day.
+	besideHoliday = regexp.MustCompile(` (?:po|przed) (?:bożym \pL+|świę[tc]\pL+|wielkanoc\pL|nowym rok\pL+)$`)
+	wholeMonth    = regexp.MustCompile(`^(?:we?|przez cały|cały|in|throughout|[ув]) (\pL+)(?: (?:i|oraz|and|та|і) (?:w )?(\pL+))?$`)
 )
 
 func withoutSpareWords(text string) string {
@@ -43,7 +46,9 @@ func withoutSpareWords(text string) string {
 
 // plainDays rewrites normalised text such as "w Wigilię" or "do końca marca" with dates.
 func plainDays(text string, today calendar.Date) string {
-	text = workingDays.ReplaceAllString(asOf.ReplaceAllString(withoutSpareWords(text), "${1}od$2"), "${1}poniedziałki-piątki$2")
+	text = withoutSpareWords(withThisYear(text, today))
+	text = asOf.ReplaceAllString(text, "${1}od$2")
+	text = workingDays.ReplaceAllString(text, "${1}poniedziałki-piątki$2")
 	for date, name := range namedDays {
 		if at := name.FindStringIndex(text); at != nil && strings.HasPrefix(strings.TrimLeft(text[at[1]:], " ("), date[:2]) { // "w Wigilię, 24 grudnia"
 			text = strings.TrimSpace(text[:at[0]] + " " + strings.Trim(text[at[1]:], " ()"))
@@ -64,8 +69,7 @@ func plainDays(text string, today calendar.Date) string {
 func plainEnd(before, words string, today calendar.Date) string {
 	found, from := endOf.FindStringSubmatch(words), today
 	if found[3] != "" {
-		from = calendar.Date{Month: time.January, Day: 1}
-		fmt.Sscan(found[3], &from.Year)
+		from = newYearOf(found[3])
 	} else if !exceedsPeriod(before) {
 		if start, ok := ReadPeriod(before, today); ok && today.Before(start.From.Date) {
 			from = start.From.Date
@@ -91,6 +95,34 @@ func plainMonths(text string, today calendar.Date) string {
 	return Date(first.AddDays(1-first.Day)) + "-" + Date(last)
 }
 
+// plainMonthRange rewrites "od kwietnia do października" with dates. Without a year, it is the first such season that
+// has not ended.
+func plainMonthRange(text string, today calendar.Date) string {
+	found := monthRange.FindStringSubmatch(text)
+	if found == nil {
+		return text
+	}
+	firstMonth, lastMonth, year := found[1], found[2], found[3]
+	if monthOf(firstMonth) == 0 || monthOf(lastMonth) == 0 {
+		return text
+	}
+	from := today
+	if year != "" {
+		from = newYearOf(year)
+	}
+	last := lastDayOf(lastMonth, from)
+	first := calendar.Date{Year: last.Year, Month: time.Month(monthOf(firstMonth)), Day: 1}
+	if last.Before(first) { // over New Year
+		first.Year--
+	}
+	return Date(first) + "-" + Date(last)
+}
+
+func newYearOf(digits string) calendar.Date {
+	year, _ := strconv.Atoi(digits)
+	return calendar.Date{Year: year, Month: time.January, Day: 1}
+}
+
 // readRestated reads days that are said twice, as in "4 czerwca (piątek)", if both agree.
 func readRestated(text string, today calendar.Date) (When, bool) {
 	w, ok := readWhen(restated.ReplaceAllString(text, " "), today)
@@ -107,7 +139,7 @@ func readRestated(text string, today calendar.Date) (When, bool) {
 	const spareBytes = 8000
 	bytesLeft, at := 2*len(text)+spareBytes, 0
 	for _, found := range restated.FindAllStringSubmatch(text, -1) {
-		again := found[1] + found[2]
+		again := besideHoliday.ReplaceAllString(found[1]+found[2], "")
 		week, _ := ReadWeek(again+" 0-24", calendar.Week{})
 		if slices.ContainsFunc(ends, func(end calendar.Date) bool { return week[end.Weekday()].Valid() }) {
 			continue

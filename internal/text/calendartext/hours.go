@@ -14,7 +14,7 @@ var closedWords = map[string]bool{
 }
 
 // hourWords may precede hours and are ignored.
-var hourWords = map[string]bool{"w": true, "godz": true, "godzina": true, "godziny": true, "godzinach": true, "год": true}
+var hourWords = map[string]bool{"w": true, "godz": true, "godzina": true, "godziny": true, "godzinie": true, "godzinach": true, "год": true}
 
 // Hours formats a span as "8:00–16:00" or "8:00–12:00, 13:00–16:00", or as "" if it is zero.
 func Hours(s calendar.Span) string {

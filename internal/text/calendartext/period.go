@@ -25,7 +25,7 @@ var (
 	// twoDays matches "4 i 5.01", whose "and" would be read as January.
 	twoDays = regexp.MustCompile(`\d i \d\d?(\D|$)`)
 	// everyWeek matches "wtorki" and "on Tuesdays", which would be read as the next such day.
-	everyWeek = regexp.MustCompile(`(?i)^\s*((we?|on|у|в|по) )?(\pL+(ki|days|ки|ги|[ая]х|[ая]ми)|[śs]rody|soboty|niedziele|середи|п.ятниц(?:і|ях|ями)|суботи|неділі)(\PL|$)`)
+	everyWeek = regexp.MustCompile(`(?i)^\s*((we?|na|on|for|у|в|на|по) )?(\pL+(ki|days|ки|ги|[ая]х|[ая]ми)|[śs]rody|soboty|niedziele|середи|п.ятниц(?:і|ях|ями)|суботи|неділі)(\PL|$)`)
 )
 
 // ReadPeriod parses what ReadNearMoment does, and "4-15 stycznia", "jutro 8-14", "od piątku 22:00 do
@@ -46,7 +46,7 @@ func ReadPeriod(text string, today calendar.Date) (p Period, ok bool) {
 		return Period{Open: true, FurtherNotice: true}, further && !daily
 	}
 	read := func(daysBack int) (Period, bool) {
-		return reader{today, today.AddDays(-daysBack)}.period(text, further, daily)
+		return reader{today: today, earliest: today.AddDays(-daysBack)}.period(text, further, daily)
 	}
 	p, ok = read(0)
 	daysBack, first := recentDays, p.From.Date
@@ -190,7 +190,7 @@ func (r reader) hoursOfDay(a, b string) (Period, bool) {
 	if !begins {
 		from, begins = r.moment("today " + a)
 	}
-	until, ends := ReadMoment("today "+b, from.Date)
+	until, ends := readerFrom(from.Date).moment("today " + b)
 	if until.Time <= from.Time {
 		until.Date = until.Date.AddDays(1)
 	}
@@ -215,14 +215,14 @@ func (r reader) twoMoments(a, b string) (p Period, ok bool) {
 		return p, ok && p.isOrdered()
 	}
 	next, named := r.moment(a)
-	if nextWeek, _ := ReadMoment(a, today.AddDays(7)); named && nextWeek.Date == next.Date.AddDays(7) { // "jutro", "piątek"
+	if nextWeek, _ := readerFrom(today.AddDays(7)).moment(a); named && nextWeek.Date == next.Date.AddDays(7) { // "jutro", "piątek"
 		p.From = next
-	} else if p.From, ok = ReadMoment(a, p.Until.Date.AddDays(2-maxDays)); !ok ||
+	} else if p.From, ok = readerFrom(p.Until.Date.AddDays(2 - maxDays)).moment(a); !ok ||
 		p.From != next && p.From.Date.Before(today.AddDays(-maxDays/2)) && !isPresent(p.From.Date, p.Until.Date, today) {
 		return p, false // more likely the ends are swapped
 	}
 	if _, fromToday := daysAhead[fieldsOf(b)[0]]; !p.isOrdered() && !fromToday {
-		p.Until, ok = ReadMoment(b, p.From.Date)
+		p.Until, ok = readerFrom(p.From.Date).moment(b)
 	}
 	return p, ok && p.isOrdered()
 }

@@ -15,39 +15,25 @@ var (
 	twelveHourRange = regexp.MustCompile(`(^|[ ,])(\d\d?)((?:[:.]\d\d)? ?(?:-|to) ?)(\d\d?)((?:[:.]\d\d)? ?p\.?m\b)`)
 	monthFirst      = regexp.MustCompile(`(^|\pL,? |- ?)(january|february|march|april|may|june|july|august|september|october|november|december|` +
 		`jan|feb|mar|apr|jun|jul|aug|sept?|oct|nov|dec) (\d\d?(?: ?- ?\d\d?)?)($|[ ,-])`)
-	friday    = regexp.MustCompile(`п['’ʼ]ятниц\pL+`) // its apostrophe would end a word
-	shortHour = regexp.MustCompile(`(godz|год)\.(\d)`)
+	friday        = regexp.MustCompile(`п['’ʼ]ятниц\pL+`) // its apostrophe would end a word
+	shortHour     = regexp.MustCompile(`(godz|год)\.(\d)`)
+	thisYear      = regexp.MustCompile(`(\PL)(?:b\.?r|bie[żz][ąa]cego roku|(?:of )?this year|ц\. ?р|цього року)(?:\.|$|([ ,;)-]))`)
+	afterTomorrow = regexp.MustCompile(`(?:the )?day after tomorrow|po jutrze`)
 )
 
-// plainDates normalises text, and rewrites as numbers what the readers of dates and times would not know:
+// plainDates normalises text, and rewrites what the readers of dates and times would not know:
 // "January 4th, 3 pm" becomes "4 january, 15:00".
 func plainDates(text string, today calendar.Date) string {
-	text = ordinal.ReplaceAllString(normalise(text), "$1")
-	text = twelveHourRange.ReplaceAllStringFunc(text, func(hours string) string { // "2-5 pm", but "9-5 pm"
-		part := twelveHourRange.FindStringSubmatch(hours)
-		from, _ := strconv.Atoi(part[2])
-		to, _ := strconv.Atoi(part[4])
-		if from%12 >= to%12 || from > 12 {
-			return hours
-		}
-		return part[1] + strconv.Itoa(from%12+12) + strings.Join(part[3:], "")
-	})
-	text = twelveHourTime.ReplaceAllStringFunc(text, func(clock string) string {
-		part := twelveHourTime.FindStringSubmatch(clock)
-		hour, _ := strconv.Atoi(part[1])
-		if hour > 12 {
-			return clock
-		}
-		hour %= 12
-		if part[3] == "p" {
-			hour += 12
-		}
-		return fmt.Sprintf("%d:%02s", hour, part[2])
-	})
+	text = withThisYear(normalise(text), today)
+	text = ordinal.ReplaceAllString(text, "$1")
+	text = twelveHourRange.ReplaceAllStringFunc(text, withAfternoonStart)
+	text = twelveHourTime.ReplaceAllStringFunc(text, in24Hours)
 	for range 2 { // the ends of a range share its hyphen
 		text = monthFirst.ReplaceAllString(text, "$1$3 $2$4")
 	}
-	text = shortHour.ReplaceAllString(friday.ReplaceAllString(text, "friday"), "$1 $2")
+	text = friday.ReplaceAllString(text, "friday")
+	text = afterTomorrow.ReplaceAllString(text, "pojutrze")
+	text = shortHour.ReplaceAllString(text, "$1 $2")
 	text, _ = replaceWords(text, func(word string) (string, bool) {
 		switch word {
 		case "wczoraj", "yesterday", "вчора", "учора":
@@ -58,4 +44,44 @@ func plainDates(text string, today calendar.Date) string {
 		return word, true
 	})
 	return text
+}
+
+// withThisYear writes the year in place of "br.".
+func withThisYear(text string, today calendar.Date) string {
+	if today.IsZero() {
+		return text
+	}
+	return thisYear.ReplaceAllStringFunc(text, func(words string) string {
+		found := thisYear.FindStringSubmatch(words)
+		before, after := found[1], found[2]
+		return strings.TrimSpace(before) + " " + strconv.Itoa(today.Year) + after
+	})
+}
+
+// withAfternoonStart rewrites "2-5 pm" as "14-5 pm". It leaves "9-5 pm", which begins in the morning.
+func withAfternoonStart(hours string) string {
+	found := twelveHourRange.FindStringSubmatch(hours)
+	from, _ := strconv.Atoi(found[2])
+	to, _ := strconv.Atoi(found[4])
+	if from%12 >= to%12 || from > 12 {
+		return hours
+	}
+	before, after := found[1], strings.Join(found[3:], "")
+	return before + strconv.Itoa(from%12+12) + after
+}
+
+// in24Hours rewrites "3 pm" as "15:00".
+func in24Hours(clock string) string {
+	found := twelveHourTime.FindStringSubmatch(clock)
+	hour, _ := strconv.Atoi(found[1])
+	minutes := found[2]
+	isAfternoon := found[3] == "p"
+	if hour > 12 {
+		return clock
+	}
+	hour %= 12
+	if isAfternoon {
+		hour += 12
+	}
+	return fmt.Sprintf("%d:%02s", hour, minutes)
 }

@@ -65,6 +65,7 @@ func cutWeekdays(text string, today calendar.Date) (p calendar.Period, rest stri
 func classify(text string, places [][]int) (kinds string, values []int) {
 	var before string
 	var letters []byte
+	var words []string
 	for _, at := range places {
 		word := strings.TrimSuffix(text[at[0]:at[1]], ".")
 		kind, value := kindOf(word)
@@ -76,11 +77,41 @@ func classify(text string, places [][]int) (kinds string, values []int) {
 		}
 		letters = append(letters, kind...)
 		values = append(values, value)
+		words = append(words, word)
 		before = word
+	}
+	if slices.Contains(letters, 'M') {
+		markRomanOrdinals(words, letters, values)
 	}
 	return string(letters), values
 }
 
+var (
+	romanOrdinals = map[string]int{"i": 1, "ii": 2, "iii": 3, "iv": 4, "v": 5}
+	dayNumber     = regexp.MustCompile(`^\d\d?/?$`)
+	// afterOrdinal matches the kinds of the words that follow an ordinal: a weekday, or "and" and another ordinal.
+	afterOrdinal = regexp.MustCompile(`^(?:[DP]|&w?N)`)
+)
+
+// markRomanOrdinals classifies the numerals of "I i III wtorek miesiąca" as ordinals. It goes backwards, since each
+// is known by what follows it. The same letters are a month in "od 1 III", and "and" in "wtorek i czwartek".
+func markRomanOrdinals(words []string, kinds []byte, values []int) {
+	for i, word := range slices.Backward(words) {
+		n, isRoman := romanOrdinals[word]
+		if !isRoman || !afterOrdinal.Match(kinds[i+1:]) {
+			continue
+		}
+		isMonth := i > 0 && dayNumber.MatchString(words[i-1])
+		twoBefore := string(kinds[max(0, i-2):i])
+		isAnd := word == "i" && strings.ContainsAny(twoBefore, "DP")
+		if !isMonth && !isAnd {
+			kinds[i] = 'N'
+			values[i] = n
+		}
+	}
+}
+
+// kindOf returns the letter of one word, and its number if it is a weekday or an ordinal.
 func kindOf(word string) (kind string, value int) {
 	for n, pattern := range nthPatterns {
 		if pattern.MatchString(word) {

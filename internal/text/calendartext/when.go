@@ -29,12 +29,28 @@ func ReadWhen(text string, today calendar.Date) (When, bool) {
 		}
 		return w, true
 	}
+	if w, ok := readComingWeekday(text, today); ok {
+		return w, true
+	}
 	if w, ok := readWhen(text, today); ok || !restated.MatchString(text) {
 		return w, ok
 	}
 	return readRestated(text, today)
 }
 
+// readComingWeekday reads "w najbliższy wtorek" on a Tuesday, when it means that of next week. On other days
+// "najbliższy" changes nothing, and readWhen drops it.
+func readComingWeekday(text string, today calendar.Date) (When, bool) {
+	found := comingWeekday.FindStringSubmatch(text)
+	if found == nil || fullYear.MatchString(text) { // a full date means the same on any day
+		return When{}, false
+	}
+	words, name := found[0], found[1]
+	if weekday, ok := weekdayNamed(name); !ok || weekday != today.Weekday() {
+		return When{}, false
+	}
+	return readWhen(strings.Replace(text, words, "next "+name, 1), today)
+}
 func readWhen(text string, today calendar.Date) (When, bool) {
 	text = plainDays(text, today)
 	if p, ok := readWholeDays(text, today); ok {
@@ -56,7 +72,8 @@ func isDayByDay(text string, p calendar.Period) bool {
 }
 
 var (
-	forGood = wholeWords(`na sta[łl]e|na zawsze|for good|for ?ever|permanently|назавжди|постійно`)
+	forGood       = wholeWords(`na sta[łl]e|na zawsze|for good|for ?ever|permanently|назавжди|постійно`)
+	comingWeekday = regexp.MustCompile(`(?:najbliższ\pL+|nadchodząc\pL+|coming) (\pL+)`)
 	// romanJanuary matches "4 I 27" and "4 I 8-14", whose month would be "and" in small letters.
 	romanJanuary = regexp.MustCompile(`(\d) I (\d\d\s*$|\d\d?\s*[:–-][\d\s:–-]*$)`)
 	// unfinishedList matches "24.12, 31", whose last number is no year.
@@ -71,7 +88,9 @@ func readWholeDays(text string, today calendar.Date) (p calendar.Period, ok bool
 	daily := everyDay.MatchString(text)
 	p, text = cutWeekdays(everyDay.ReplaceAllString(text, " "), today)
 	p.FurtherNotice = furtherNotice.MatchString(text)
-	text = plainMonths(strings.Trim(plainDates(text, today), " ,;"), today)
+	text = strings.Trim(plainDates(text, today), " ,;")
+	text = plainMonths(text, today)
+	text = plainMonthRange(text, today)
 	if text == "" {
 		p.Days = []calendar.Range{{From: today}}
 		return p, daily || len(p.Weekdays) > 0
@@ -96,7 +115,7 @@ func readRangeOfDays(text string, today calendar.Date) (calendar.Range, bool) {
 		return calendar.Range{}, false
 	}
 	var plain calendar.Range // it also takes numbers that look like times, such as "4 10 - 8 10"
-	if days := ReadDays(text, today); days != nil && !twoDays.MatchString(text) {
+	if days := readDates(text, today); days != nil && !twoDays.MatchString(text) {
 		plain = calendar.Range{From: days[0], To: days[len(days)-1]}
 	}
 	p, ok := ReadPeriod(text, today)
@@ -136,7 +155,7 @@ func readList(text string, today calendar.Date) (list []calendar.Range) {
 		if !ok {
 			return nil
 		}
-		if ReadDays(item, calendar.Date{}) != nil {
+		if readDates(item, calendar.Date{}) != nil {
 			isYearKnown = true
 		} else if isYearKnown {
 			days = cmp.Or(inYearOf(item, next), days)
@@ -160,9 +179,9 @@ func isSplitYear(list []calendar.Range) bool {
 
 // inYearOf reads days without a year that are listed before a date: in its year, unless New Year lies between.
 func inYearOf(text string, next calendar.Date) calendar.Range {
-	days := ReadDays(text, calendar.Date{Year: next.Year, Month: 1, Day: 1})
+	days := readDates(text, calendar.Date{Year: next.Year, Month: 1, Day: 1})
 	if days != nil && next.AddDays(maxDays/2).Before(days[0]) {
-		days = ReadDays(text, startOfPastYear(next))
+		days = readDates(text, startOfPastYear(next))
 	}
 	if days == nil {
 		return calendar.Range{}

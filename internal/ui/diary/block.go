@@ -68,7 +68,8 @@ func blockEntry(s session.Session, id plan.EntryID, desk plan.DeskID, day calend
 func blockableDesks(s session.Session) []plan.Desk {
 	return slices.DeleteFunc(slices.Clone(s.Office.Plan.Desks), func(d plan.Desk) bool {
 		trial := blockEntry(s, "trial", d.ID, s.Today(), calendar.Span{From: 10 * 60, To: 11 * 60})
-		return !s.AtLevel(plan.StaffLevel) || s.AtDesk() && d.ID != s.Viewer.Desk.ID || s.Forbids(queue.SaveEntry{Entry: trial}) != nil
+		isColleagues := s.AtDesk() && d.ID != s.Viewer.Desk.ID
+		return !s.AtLevel(plan.StaffLevel) || isColleagues || s.Forbids(queue.SaveEntry{Entry: trial}) != nil
 	})
 }
 
@@ -84,10 +85,17 @@ func (m *Model) newBlock(s session.Session, day calendar.Date) {
 }
 
 func (m *Model) openBlock(s session.Session, id plan.EntryID) {
-	if e, exists := s.Office.Plan.Entry(id); exists && m.clearSide() {
-		m.showDay(s, e.When.Bounds().From)
-		m.block, m.selected = blockForm{entry: id, isStored: true}, blockRow+string(id)
+	e, exists := s.Office.Plan.Entry(id)
+	if !exists {
+		return
 	}
+	isCleared := m.clearSide()
+	if !isCleared {
+		return
+	}
+	m.showDay(s, e.When.Bounds().From)
+	m.block = blockForm{entry: id, isStored: true}
+	m.selected = blockRow + string(id)
 }
 
 // refreshBlock closes the form once its entry is saved or gone.
@@ -106,12 +114,12 @@ func (m *Model) refreshBlock(s session.Session) {
 
 // read returns the form's entry, or else the first field that is wrong, and why.
 func (f blockForm) read(s session.Session) (e plan.CalendarEntry, field string, fault phrase.Text) {
-	day, isDay := calendartext.ReadDate(f.day, s.Today().AddDays(-keptDays))
-	for ahead := 0; ahead < 7 && !isDay && !hasDigit(f.day) && strings.TrimSpace(f.day) != ""; ahead++ {
-		day = s.Today().AddDays(ahead)
-		isDay = s.NamesDay(f.day, day)
+	day, isDay := calendartext.ReadDay(f.day, s.Today(), firstKeptDay(s))
+	if !isDay {
+		day, isDay = halfTypedDay(s, f.day)
 	}
-	switch hours, ok := calendartext.ReadHours(f.hours); {
+	hours, ok := calendartext.ReadHours(f.hours)
+	switch {
 	case f.desk == "":
 		return e, BlockDeskID, phrase.T("diary.choose_desk")
 	case !isDay || day.Before(s.Today()):
@@ -143,7 +151,9 @@ func (m *Model) wantedNames(s session.Session, c *content) []boxID {
 	}
 	if e, field, _ := m.block.read(s); field == "" {
 		for _, seat := range slices.Concat(hits(s, e)) {
-			if b := seat.Booking; b.Contact.HasName && !c.isNamed[b.ID] && s.Sees(b) >= booking.InOutline && c.mayOpen(s, b) {
+			b := seat.Booking
+			lacksName := b.Contact.HasName && !c.isNamed[b.ID]
+			if lacksName && s.Sees(b) >= booking.InOutline && c.mayOpen(s, b) {
 				wanted = append(wanted, boxOf(b))
 			}
 		}
@@ -175,8 +185,10 @@ func (m *Model) enterBlock(s session.Session) []Intent {
 	}
 	if e, field, _ := m.block.read(s); field == "" {
 		lost, _ := hits(s, e)
-		if ids := builder.Map(lost, func(seat booking.Seat) booking.ID { return seat.ID }); len(ids) > 0 && !slices.Equal(ids, m.block.warnedOf) {
-			m.block.warnedOf, m.line = ids, page.Warn("diary.enter_again")
+		ids := builder.Map(lost, func(seat booking.Seat) booking.ID { return seat.ID })
+		if len(ids) > 0 && !slices.Equal(ids, m.block.warnedOf) {
+			m.block.warnedOf = ids
+			m.line = page.Warn("diary.enter_again")
 			return nil
 		}
 	}
@@ -194,7 +206,10 @@ func (m *Model) saveBlock(s session.Session) []Intent {
 
 func (pb *pageBuilder) blockPage() {
 	s, f := pb.s, &pb.block
-	pb.page.Name, pb.page.Title, pb.page.Focus, pb.page.Line = "diary-block", phrase.T("diary.block"), BlockHoursID, pb.line
+	pb.page.Name = "diary-block"
+	pb.page.Title = phrase.T("diary.block")
+	pb.page.Focus = BlockHoursID
+	pb.page.Line = pb.line
 	if f.isStored {
 		pb.storedBlockPage()
 		return
@@ -221,7 +236,10 @@ func (pb *pageBuilder) blockPage() {
 	}
 	if len(lost) > 0 || f.hadReason {
 		b := pb.Field(BlockReasonID, phrase.T("bookingcard.reason"), f.reason, func(text string) { f.reason, f.hadReason = text, true })
-		b.Amended, b.Empty, b.Hint, b.Fault = true, phrase.T("deskforms.optional"), phrase.T("blocked.reason_is_read"), f.reasonFault()
+		b.Amended = true
+		b.Empty = phrase.T("deskforms.optional")
+		b.Hint = phrase.T("blocked.reason_is_read")
+		b.Fault = f.reasonFault()
 	}
 	if field == "" {
 		pb.addHits(e, lost, passed)
@@ -268,7 +286,9 @@ func (pb *pageBuilder) storedBlockPage() {
 	if !isBlock(&e) {
 		return
 	}
-	pb.page.Name, pb.page.Title, pb.page.Focus = "diary-blocked", phrase.T("diary.blocked_time"), ""
+	pb.page.Name = "diary-blocked"
+	pb.page.Title = phrase.T("diary.blocked_time")
+	pb.page.Focus = ""
 	pb.Body(pb.s.Join(blockTime(pb.s, e), deskName(pb.s, e.Who.Desks[0])))
 	if e.Reason != "" {
 		pb.Body(phrase.T("pause.reason", "Reason", e.Reason))

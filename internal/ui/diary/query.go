@@ -3,6 +3,7 @@ package diary
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/contact"
@@ -14,9 +15,10 @@ import (
 )
 
 const (
-	minCodeDigits = 3  // begin a search by code
-	keptDays      = 7  // how far back a date without a year may lie
-	maxQueryWords = 40 // more are a pasted text, in which it is not worth comparing each word with each service
+	minCodeDigits   = 3  // begin a search by code
+	keptDays        = 7  // how far back a date without a year may lie
+	maxAbbreviation = 3  // letters of a weekday
+	maxQueryWords   = 40 // more are a pasted text, in which it is not worth comparing each word with each service
 )
 
 // query is what the search field asks for: a contact, a code, or any of a day, a time and a service.
@@ -96,7 +98,8 @@ func readWords(s session.Session, typed string, day calendar.Date) query {
 		}
 	}
 	for turn := range min(2, len(rest)) { // the second turn puts a leading time last
-		if q, dated := readDay(s, strings.Join(slices.Concat(rest[turn:], rest[:turn]), " ")); dated {
+		turned := slices.Concat(rest[turn:], rest[:turn])
+		if q, dated := readDay(s, strings.Join(turned, " ")); dated {
 			q.words = strings.Join(service, " ")
 			return q
 		}
@@ -110,20 +113,17 @@ func readWords(s session.Session, typed string, day calendar.Date) query {
 
 // readDay reads a day, which a time may follow.
 func readDay(s session.Session, typed string) (query, bool) {
-	first := s.Today().AddDays(-keptDays)
 	text, from, timed := session.CutHour(typed)
-	if day, ok := calendartext.ReadDate(typed, first); ok && (!timed || !day.Before(first)) { // "25.11 14" has no year
+	day, ok := searchedDay(s, typed)
+	tookHourForYear := timed && day.Before(firstKeptDay(s)) // "25.11 14" is not in 2014
+	if ok && !tookHourForYear {
 		return query{day: day}, true
 	}
-	day, ok := calendartext.ReadDate(text, first)
-	if !ok {
-		day, ok = calendartext.ReadDayAhead(text, s.Today())
-	}
-	if !ok {
-		day, ok = comingDay(s, text)
-	}
+	day, ok = searchedDay(s, text)
 	return query{day: day, from: from}, ok
 }
+
+func firstKeptDay(s session.Session) calendar.Date { return s.Today().AddDays(-keptDays) }
 
 func hasDigit(text string) bool { return strings.ContainsAny(text, "0123456789") }
 
@@ -133,7 +133,7 @@ func meansService(s session.Session, word string) bool {
 	if hasDigit(word) {
 		return false
 	}
-	_, isDay := comingDay(s, word)
+	_, isDay := searchedDay(s, word)
 	_, isMonth := calendartext.ReadDate("1 "+word, s.Today())
 	return fitsService(s, word) || !isDay && !isMonth && len(s.MatchingServices(word)) > 0
 }
@@ -143,9 +143,24 @@ func fitsService(s session.Session, words string) bool {
 	return slices.ContainsFunc(s.Office.Plan.Services, func(v plan.Service) bool { return textmatch.Begins(v.Name.In(s.Lang), words) })
 }
 
-// comingDay returns the day within a week that words name, unless they fit a service.
-func comingDay(s session.Session, words string) (calendar.Date, bool) {
-	if hasDigit(words) || fitsService(s, words) {
+// searchedDay returns the day that words name, unless they are meant for a service.
+func searchedDay(s session.Session, words string) (calendar.Date, bool) {
+	if !hasDigit(words) && fitsService(s, words) {
+		return calendar.Date{}, false
+	}
+	if day, ok := halfTypedDay(s, words); ok {
+		return day, true
+	}
+	isShort := utf8.RuneCountInString(strings.TrimSpace(words)) <= maxAbbreviation
+	if isShort && !hasDigit(words) && len(s.MatchingServices(words)) > 0 { // in Polish, "węd" begins "wędkarska", not "Wednesday"
+		return calendar.Date{}, false
+	}
+	return calendartext.ReadFirstDay(words, s.Today(), firstKeptDay(s))
+}
+
+// halfTypedDay returns the first day within a week whose name begins with the words.
+func halfTypedDay(s session.Session, words string) (calendar.Date, bool) {
+	if hasDigit(words) || strings.TrimSpace(words) == "" {
 		return calendar.Date{}, false
 	}
 	for ahead := range 7 {

@@ -28,7 +28,8 @@ var readers = map[string]func(text string){
 	"date": func(text string) {
 		calendartext.ReadDays(text, today)
 		calendartext.ReadNearMoment(text, today)
-		calendartext.ReadDayAhead(text, today)
+		calendartext.ReadFirstDay(text, today, today)
+		calendartext.ReadPastRange(text, text, today)
 		calendartext.WrongWeekday(text, today)
 	},
 	"events": func(text string) { listtext.Programme{Zone: time.UTC, Today: today}.Read(text) },

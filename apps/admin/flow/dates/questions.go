@@ -263,7 +263,7 @@ func (c composer) askWithdrawal() {
 		return
 	}
 	c.draft.asksWithdraw = true
-	day, ok := calendartext.ReadDate(c.f.text(withdrawID), c.today())
+	day, ok := calendartext.ReadLastDay(c.f.text(withdrawID), c.today())
 	c.require(ok, withdrawID, "setup.fault_date")
 	if ok {
 		c.e.WithdrawUntil = day

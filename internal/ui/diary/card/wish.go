@@ -30,24 +30,37 @@ func readWish(s session.Session, text string, from calendar.Date) wish {
 	if !found {
 		return wish{}
 	}
-	return wish{days: readDays(s, day, from), hour: hour, hasDay: day != "", hasHour: true, isExact: len(words[len(words)-1]) > 2}
+	hasMinutes := len(words[len(words)-1]) > len("14")
+	return wish{days: readDays(s, day, from), hour: hour, hasDay: day != "", hasHour: true, isExact: hasMinutes}
 }
 
+// readDays returns the days that suit a text: every Wednesday for "środa", and for a date that day and the later ones.
 func readDays(s session.Session, text string, from calendar.Date) []calendar.Date {
-	today := s.Today()
 	if text == "" {
 		return daysFrom(s, from)
 	}
-	if date, ok := calendartext.ReadDate(text, today); ok && !date.Before(today) { // "25.11 14" ends with an hour, not with a year
-		return daysFrom(s, date)
+	if days := halfTypedDays(s, text); len(days) > 0 {
+		return days
 	}
-	if date, ok := calendartext.ReadDayAhead(text, today); ok {
-		return daysFrom(s, date)
+	today := s.Today()
+	date, ok := calendartext.ReadFirstDay(text, today, today)
+	if !ok || date.Before(today) { // "25.11 14" ends with an hour, not with a year
+		return nil
 	}
+	days := daysFrom(s, date)
+	_, isWeekday := calendartext.ReadWeekday(text, today)
+	if isWeekday && !strings.Contains(text, " ") { // "od środy" means any day from then on
+		return slices.DeleteFunc(days, func(d calendar.Date) bool { return d.Weekday() != date.Weekday() })
+	}
+	return days
+}
+
+// halfTypedDays returns the days whose names begin with a text, such as "czw" or "grud".
+func halfTypedDays(s session.Session, text string) []calendar.Date {
 	if strings.ContainsAny(text, "0123456789") {
 		return nil
 	}
-	return slices.DeleteFunc(daysFrom(s, today), func(d calendar.Date) bool { return !s.NamesDay(text, d) })
+	return slices.DeleteFunc(daysFrom(s, s.Today()), func(d calendar.Date) bool { return !s.NamesDay(text, d) })
 }
 
 // daysFrom returns a date, or today if that is later, and the following ones that can be booked.
@@ -55,7 +68,8 @@ func daysFrom(s session.Session, first calendar.Date) []calendar.Date {
 	if first.Before(s.Today()) {
 		first = s.Today()
 	}
-	days, last := []calendar.Date{first}, s.Today().AddDays(booking.MaxDaysAhead)
+	days := []calendar.Date{first}
+	last := s.Today().AddDays(booking.MaxDaysAhead)
 	for d := first.AddDays(1); !last.Before(d); d = d.AddDays(1) {
 		days = append(days, d)
 	}

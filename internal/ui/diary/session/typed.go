@@ -28,7 +28,7 @@ func (s Session) Phone(tidy string) string {
 	return "+48 " + tidy
 }
 
-// NamesDay reports whether typed words fit a date's name, or call it today or tomorrow.
+// NamesDay reports whether half-typed words, such as "czw" or "jut", begin a date's name in the window's language.
 func (s Session) NamesDay(typed string, d calendar.Date) bool {
 	name := s.DayName(d)
 	switch d {
@@ -41,11 +41,11 @@ func (s Session) NamesDay(typed string, d calendar.Date) bool {
 }
 
 // prepositions may stand before a day or a time, in any of the staff's languages.
-var prepositions = strings.Fields("o w we na godz godz. at on о об у в на")
+var prepositions = strings.Fields("o w we na godz godz. godzinie at on for год год. о об у в на")
 
 // WithoutPrepositions returns the words that say what to look for. The last always does, since it may be unfinished.
 func WithoutPrepositions(typed string) (kept []string) {
-	words := strings.Fields(typed)
+	words := calendartext.Words(typed)
 	for i, word := range words {
 		if i == len(words)-1 || !slices.Contains(prepositions, strings.ToLower(word)) {
 			kept = append(kept, word)
@@ -77,10 +77,12 @@ func (s Session) MatchingServices(typed string) []plan.Service {
 			byKeyword = append(byKeyword, v)
 		}
 	}
-	if found := slices.Concat(byName, byKeyword); len(found) > 0 || !isWord || strings.ContainsFunc(typed, unicode.IsDigit) {
+	found := slices.Concat(byName, byKeyword)
+	if len(found) > 0 || !isWord || strings.ContainsFunc(typed, unicode.IsDigit) {
 		return found
 	}
-	query, top := search.Parse(typed), 1
+	query := search.Parse(typed)
+	top := 1
 	for _, v := range s.Office.Plan.Services {
 		switch score := query.Score(search.Text(v.Name, v.Keywords)); {
 		case score > top:

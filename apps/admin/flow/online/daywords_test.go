@@ -1,0 +1,25 @@
+package online
+
+import (
+	"testing"
+
+	"okienko/internal/status/remote"
+	"okienko/test/kit/daywords"
+)
+
+func TestTheStatementTakesEveryPhraseForADay(t *testing.T) {
+	for _, p := range daywords.On(daywords.Monday) {
+		g := at(t, statementStep, served, remote.Visit{})
+		g.write("reviewed", p.Text)
+		g.press(nextID)
+		if daywords.Monday.Before(p.Back) {
+			if g.sent != nil {
+				t.Errorf("%q is accepted, want no review in the future", p.Text)
+			}
+			continue
+		}
+		if got := g.last().(Change).Statement.Reviewed; got != p.Back.String() {
+			t.Errorf("%q: got %v, want %v", p.Text, got, p.Back.String())
+		}
+	}
+}

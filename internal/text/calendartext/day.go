@@ -1,0 +1,135 @@
+package calendartext
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/text/textmatch"
+	"okienko/office/calendar"
+)
+
+// ReadDay parses a single day, as a date or in words: "24.12", "6 listopada br.", "pojutrze", "w środę", "na piątek",
+// "za tydzień". A weekday is the first from today on. A date without a year is the first from earliest on.
+func ReadDay(text string, today, earliest calendar.Date) (calendar.Date, bool) {
+	return reader{today: today, earliest: earliest}.typedDay(text, nil)
+}
+
+// ReadFirstDay is ReadDay for a day from which to look. It also takes "od środy", and "przyszły tydzień" for its Monday.
+func ReadFirstDay(text string, today, earliest calendar.Date) (calendar.Date, bool) {
+	if followWeek.MatchString(strings.Join(fieldsOf(text), " ")) {
+		return dayInWeekOf(today.AddDays(7), time.Monday), true
+	}
+	return reader{today: today, earliest: earliest}.typedDay(text, fromWords)
+}
+
+// ReadLastDay is ReadDay for a day on which something will end. It also takes "do piątku".
+func ReadLastDay(text string, today calendar.Date) (calendar.Date, bool) {
+	return readerFrom(today).typedDay(text, toWords)
+}
+
+// ReadPastDate is ReadDay for a field that looks back. A weekday, or a date without a year, is the last up to today.
+func ReadPastDate(text string, today calendar.Date) (calendar.Date, bool) {
+	return readerUpTo(today).typedDay(text, nil)
+}
+
+// reader reads the days of every field. Fields differ only in where they look for a day that comes round again.
+type reader struct {
+	today     calendar.Date // "jutro" and weekdays are counted from it
+	earliest  calendar.Date // a date without a year is the first from this day on
+	looksBack bool          // a weekday is the last one, and not the next
+}
+
+func readerFrom(today calendar.Date) reader { return reader{today: today, earliest: today} }
+
+func readerUpTo(today calendar.Date) reader {
+	return reader{today: today, earliest: startOfPastYear(today), looksBack: true}
+}
+
+// typedDay reads a text that holds one day and nothing else. The day may follow "w" or "na", or one of alsoLeading.
+func (r reader) typedDay(text string, alsoLeading map[string]bool) (calendar.Date, bool) {
+	text = normalise(text)
+	if exceedsPeriod(text) {
+		return calendar.Date{}, false
+	}
+	if d, ok := ReadDate(text, r.earliest); ok {
+		return d, true
+	}
+	if everyWeek.MatchString(text) {
+		return calendar.Date{}, false
+	}
+	words := strings.Fields(plainDates(text, r.today))
+	if len(words) > 0 && (leadsToDay(words[0]) || alsoLeading[words[0]]) {
+		words = words[1:]
+	}
+	return r.day(strings.Join(words, " "))
+}
+
+// day reads a day that plainDates has rewritten, without the word that leads to it.
+func (r reader) day(text string) (calendar.Date, bool) {
+	words := strings.Fields(strings.ReplaceAll(text, ",", " "))
+	words = slices.DeleteFunc(words, leadsToDay) // "środę w przyszłym tygodniu"
+	if len(words) == 1 {
+		word := strings.TrimSuffix(words[0], ".")
+		if n, known := daysAhead[word]; known {
+			return r.today.AddDays(n), true
+		}
+		if weekday, known := weekdayNamed(word); known {
+			return r.nearest(weekday), true
+		}
+	}
+	if d, ok := r.countedDay(words); ok {
+		return d, true
+	}
+	return ReadDate(text, r.earliest)
+}
+
+// nearest returns the day that a weekday alone means. On a Monday, "poniedziałek" is today in either direction.
+func (r reader) nearest(weekday time.Weekday) calendar.Date {
+	if r.looksBack {
+		return firstWeekdayFrom(r.today.AddDays(-6), weekday)
+	}
+	return firstWeekdayFrom(r.today, weekday)
+}
+
+var (
+	// atWords may precede a day or a time, and are ignored.
+	atWords = map[string]bool{"o": true, "we": true, "at": true, "on": true, "о": true, "об": true, "у": true, "в": true}
+	// forWords may precede a day. They are not ignored between numbers, since "z 4 na 5 grudnia" is not 4.5.12.
+	forWords = map[string]bool{"na": true, "for": true, "на": true}
+)
+
+func leadsToDay(word string) bool { return word == "w" || atWords[word] || forWords[word] }
+
+// daysAhead holds the words for today and the next two days.
+var daysAhead = map[string]int{
+	"dziś": 0, "dzis": 0, "dzisiaj": 0, "today": 0, "сьогодні": 0,
+	"jutro": 1, "jutra": 1, "tomorrow": 1, "завтра": 1,
+	"pojutrze": 2, "pojutrza": 2, "післязавтра": 2,
+}
+
+// weekdayForms lists the folded forms in which one weekday is named, from Sunday on.
+var weekdayForms = [7][]string{
+	{"niedziela", "niedziele", "niedzieli", "sunday", "неділя", "неділю", "неділі"},
+	{"poniedzialek", "poniedzialku", "monday", "понеділок", "понеділка", "понеділку"},
+	{"wtorek", "wtorku", "tuesday", "вівторок", "вівторка", "вівторку"},
+	{"sroda", "srode", "srody", "wednesday", "середа", "середу", "середи"},
+	{"czwartek", "czwartku", "thursday", "четвер", "четверга"},
+	{"piatek", "piatku", "friday", "пятниця", "пятницю", "пятниці"},
+	{"sobota", "sobote", "soboty", "saturday", "субота", "суботу", "суботи"},
+}
+
+var apostrophes = strings.NewReplacer("'", "", "’", "", "ʼ", "")
+
+// weekdayNamed returns the weekday of a name or its abbreviation. Unlike weekdayOf, it looks at the whole word, since
+// no date or hours confirm it: "Piątkowski" and "środowisko" are no days.
+func weekdayNamed(word string) (time.Weekday, bool) {
+	word = strings.TrimSuffix(word, ".")
+	folded := textmatch.Fold(apostrophes.Replace(word))
+	for d := range time.Weekday(7) {
+		if slices.Contains(weekdayAbbreviations[d], word) || abbreviatesAny(folded, weekdayForms[d]) {
+			return d, true
+		}
+	}
+	return 0, false
+}

@@ -1,0 +1,21 @@
+package card_test
+
+import (
+	"fmt"
+	"testing"
+
+	"okienko/test/kit/daywords"
+)
+
+func TestTheCardTakesEveryPhraseForADay(t *testing.T) {
+	for _, p := range daywords.On(daywords.Monday) {
+		for more, hour := range map[string]string{"": "9:00", " o 10": "10:00"} {
+			t.Run(p.Text+more, func(t *testing.T) {
+				h := newHost(t)
+				h.lang = "pl"
+				h.begin("podatek", enter, p.Text+more, enter, enter)
+				h.wantTime(fmt.Sprintf("%d.%d %s", p.Ahead.Day, p.Ahead.Month, hour))
+			})
+		}
+	}
+}
