@@ -45,9 +45,9 @@ type blockForm struct {
 	desk       plan.DeskID
 	day, hours string
 	reason     string
-	hadReason  bool // its field then stays, whatever the hours hit
-	wasTried   bool
-	warnedOf   []booking.ID
+	hadReason  bool         // one was typed, so its field stays even if no appointment is hit any more
+	wasTried   bool         // faults are shown only after a try to save
+	warnedOf   []booking.ID // those whom the last Enter would have called off
 }
 
 func (f blockForm) isOpen() bool { return f.entry != "" }
@@ -135,7 +135,8 @@ func (f blockForm) read(s session.Session) (e plan.CalendarEntry, field string, 
 	}
 }
 
-// reasonFault is apart from read, so that the list of appointments stays while she shortens the text.
+// reasonFault says if the reason is too long. It is no part of read, so that the affected appointments stay listed
+// while the clerk shortens the text.
 func (f blockForm) reasonFault() phrase.Text {
 	if over := utf8.RuneCountInString(plan.Tidy(f.reason)) - plan.MaxText; over > 0 {
 		return phrase.Plural("deskforms.too_long", over)
@@ -161,14 +162,16 @@ func (m *Model) wantedNames(s session.Session, c *content) []boxID {
 	return wanted
 }
 
-// hits returns the appointments that a block would leave without a desk, and those that a colleague would get.
+// hits returns the appointments that a block would leave without a desk, and those that a colleague would get. It seats
+// the day twice, without the block and with it. For example, desk 1 blocks 10:00–12:00. Its 10:00 is passed to desk 2,
+// which is free then. Its 11:00 is lost, because desk 2 has an appointment of its own.
 func hits(s session.Session, e plan.CalendarEntry) (lost, passed []booking.Seat) {
 	p, day := &s.Office.Plan, e.When.Bounds().From
 	e.Version = p.CalendarVersion + 1
 	before := s.Bookings.SeatsAt(p, day, s.Now)
 	for i, after := range s.Bookings.SeatsAt(p.WithEntry(e), day, s.Now) {
 		switch was := before[i].Desk; {
-		case was == "" || after.Withdrawn || after.At < s.Now:
+		case was == "" || after.Withdrawn || after.At < s.Now: // it has no place to lose
 		case s.IsDisplaced(after):
 			lost = append(lost, after)
 		case was == e.Who.Desks[0] && after.Desk != was && after.Desk != "":
@@ -178,7 +181,8 @@ func hits(s session.Session, e plan.CalendarEntry) (lost, passed []booking.Seat)
 	return lost, passed
 }
 
-// enterBlock saves. If that calls anybody off it asks first, since Enter may come before the eye has reached the list.
+// enterBlock saves the form on Enter. If the block calls anybody off, it takes a second Enter, since the clerk may not
+// have seen the list yet. If that list has changed meanwhile, she is asked again.
 func (m *Model) enterBlock(s session.Session) []Intent {
 	if m.block.isStored || !m.block.reasonFault().Empty() {
 		return nil
@@ -204,6 +208,7 @@ func (m *Model) saveBlock(s session.Session) []Intent {
 	return m.send(s, queue.SaveEntry{Entry: e}, phrase.T("diary.block_saved"))
 }
 
+// blockPage builds the form. Once its fields can be read, it also lists the appointments that the block would hit.
 func (pb *pageBuilder) blockPage() {
 	s, f := pb.s, &pb.block
 	pb.page.Name = "diary-block"
@@ -216,11 +221,12 @@ func (pb *pageBuilder) blockPage() {
 	}
 	if !s.AtDesk() {
 		pb.page.Focus = BlockDeskID
-		pb.Select(BlockDeskID, "diary.desk", builder.Map(blockableDesks(s), func(d plan.Desk) builder.Option {
+		desks := builder.Map(blockableDesks(s), func(d plan.Desk) builder.Option {
 			of, _ := s.Office.Plan.Department(d.Department)
 			label := fmt.Sprintf("%d · %s", d.Number, cmp.Or(of.Short.In(s.Lang), of.Name.In(s.Lang)))
 			return builder.Option{ID: string(d.ID), Label: phrase.Words(label), On: d.ID == f.desk, Choose: func() { f.desk = d.ID }}
-		})).Empty = phrase.T("now.choose")
+		})
+		pb.Select(BlockDeskID, "diary.desk", desks).Empty = phrase.T("now.choose")
 	}
 	pb.Field(BlockDayID, phrase.T("appointments.date"), f.day, builder.Setter(&f.day)).Today = s.Today().String()
 	pb.Field(BlockHoursID, phrase.T("diary.hours"), f.hours, builder.Setter(&f.hours)).Empty = phrase.T("diary.hours_example")
@@ -281,6 +287,7 @@ func (pb *pageBuilder) addHits(e plan.CalendarEntry, lost, passed []booking.Seat
 	}
 }
 
+// storedBlockPage shows a saved block, with the button that removes it, or with whom to ask for that.
 func (pb *pageBuilder) storedBlockPage() {
 	e, _ := pb.s.Office.Plan.Entry(pb.block.entry)
 	if !isBlock(&e) {
@@ -293,7 +300,7 @@ func (pb *pageBuilder) storedBlockPage() {
 	if e.Reason != "" {
 		pb.Body(phrase.T("pause.reason", "Reason", e.Reason))
 	}
-	if !e.ByDesk && pb.s.AtDesk() { // also without PINs, where nothing else would stop her
+	if !e.ByDesk && pb.s.AtDesk() { // Management made it; without PINs, only this note keeps a clerk from removing it
 		pb.Body(phrase.T("blocked.from_above"))
 	}
 	c := queue.RemoveEntry{Entry: e.ID, Version: e.Version}
@@ -302,7 +309,7 @@ func (pb *pageBuilder) storedBlockPage() {
 	switch r := pb.s.Forbids(c); {
 	case r == nil:
 		why = phrase.T("diary.block_restores")
-	case r.Code != office.NoRight:
+	case r.Code != office.NoRight: // the refusal's own text stays
 	case e.Who.Desks[0] != pb.s.Viewer.Desk.ID && e.ByDesk:
 		why = phrase.T("blocked.ask_desk")
 	case !e.ByDesk && pb.s.AtDesk():

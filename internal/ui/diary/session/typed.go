@@ -17,7 +17,7 @@ import (
 // Hour formats a time of day.
 func Hour(t calendar.TimeOfDay) string { return calendartext.Time(t) }
 
-// CallingCode returns that of a telephone number typed without one.
+// CallingCode returns the country code that is assumed for a telephone number typed without one.
 func (s Session) CallingCode() string { return s.Office.Plan.CallingCode() }
 
 // Phone returns a tidy number as it is dialled and typed in this office. A tidy Polish one lacks its calling code.
@@ -43,7 +43,8 @@ func (s Session) NamesDay(typed string, d calendar.Date) bool {
 // prepositions may stand before a day or a time, in any of the staff's languages.
 var prepositions = strings.Fields("o w we na godz godz. godzinie at on for год год. о об у в на")
 
-// WithoutPrepositions returns the words that say what to look for. The last always does, since it may be unfinished.
+// WithoutPrepositions returns the typed words without prepositions. The last word always stays, since it may be
+// unfinished: "w" may become "wtorek".
 func WithoutPrepositions(typed string) (kept []string) {
 	words := calendartext.Words(typed)
 	for i, word := range words {
