@@ -11,9 +11,9 @@ import (
 
 // newTicket returns the identifier and the address that come from random bits. Programs of an older
 // level know only identifiers that are their own address.
-func (f facts) newTicket(random queue.TicketID) (queue.TicketID, queue.Address) {
+func (sit situation) newTicket(random queue.TicketID) (queue.TicketID, queue.Address) {
 	address := queue.Address(queue.StatusCode(random))
-	if f.level < queue.WayBackLevel {
+	if sit.facts.level < queue.WayBackLevel {
 		return random, address
 	}
 	return address.Digest(), address
@@ -21,14 +21,14 @@ func (f facts) newTicket(random queue.TicketID) (queue.TicketID, queue.Address) 
 
 // reprintAddress returns the address for the paper of a ticket that is not on the screen, and the alias
 // that the office must learn, if any.
-func (m Model) reprintAddress(id queue.TicketID) (_ queue.Address, alias queue.TicketID) {
+func (sit situation) reprintAddress(id queue.TicketID) (_ queue.Address, alias queue.TicketID) {
 	switch {
 	case !id.IsDigest():
 		return queue.Address(queue.StatusCode(id)), ""
-	case m.facts.level < queue.WayBackLevel: // it takes no alias, but the short code shows the page too
+	case sit.facts.level < queue.WayBackLevel: // it takes no alias, but the short code shows the page too
 		return queue.Address(queue.ShortCode(id)), ""
 	}
-	sum := sha256.Sum256([]byte(m.cfg.Seed + string(id)))
+	sum := sha256.Sum256([]byte(sit.cfg.Seed + string(id)))
 	address := queue.Address(queue.StatusCode(queue.TicketID(hex.EncodeToString(sum[:16]))))
 	return address, address.Digest()
 }

@@ -1,8 +1,6 @@
 package flow
 
 import (
-	"slices"
-
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"
@@ -35,25 +33,15 @@ func appointmentsOn(s *office.State, now queue.Moment) map[string]appointment {
 }
 
 // offlineAppointment answers a code from the last news.
-func (m Model) offlineAppointment(code string) appointment {
-	a, known := m.facts.appointments[code]
-	service, exists := m.facts.plan.Service(a.entry.service)
-	if !known || !exists || m.date(a.at) != m.date(m.now) {
+func (sit situation) offlineAppointment(code string) appointment {
+	a, known := sit.facts.appointments[code]
+	service, exists := sit.facts.plan.Service(a.entry.service)
+	if !known || !exists || sit.date(a.at) != sit.date(sit.now) {
 		return appointment{outcome: outcomeUnchecked}
 	}
-	a.entry = entryOn(&m.facts.plan, m.dayOf(a.at, a.minutes), service)
-	if a.outcome == outcomeDue && m.facts.rules().TooEarly(a.at, m.now) {
+	a.entry = entryOn(&sit.facts.plan, sit.dayOf(a.at, a.minutes), service)
+	if a.outcome == outcomeDue && sit.facts.rules().TooEarly(a.at, sit.now) {
 		a.outcome = outcomeTooEarly
 	}
 	return a
-}
-
-// noteOfflineArrival remembers an offline ticket, so that a second scan gives no second ticket
-// before the office has heard of the first.
-func (m *Model) noteOfflineArrival(a appointment, o OfflineIssued) {
-	a.outcome = outcomeArrived
-	a.ticket = o.Ticket
-	a.number = o.Number
-	today := slices.DeleteFunc(slices.Clone(m.arrivedOffline), func(old appointment) bool { return m.date(old.at) != m.date(a.at) })
-	m.arrivedOffline = append(today, a)
 }

@@ -57,7 +57,7 @@ func (g *grid) makeRoomForNeeds(left, right []block) {
 func (f *frame) takeButton(e entry) screen.Item {
 	return screen.Item{
 		ID: idTake, Label: phrase.T("kiosk.take"), Glyph: "ticket", Primary: true, Value: Leading,
-		Off: e.priorityOnly && !f.m.visit.priority && !f.m.isCheckingIn(),
+		Off: e.priorityOnly && !f.m.visit.priority && !f.m.checkIn.isDue(),
 	}
 }
 
@@ -125,7 +125,7 @@ func (f *frame) pagedServiceBlocks(e entry) (facts, controls []block) {
 		}
 		facts = append(facts, f.fact(it, width))
 	}
-	if other := f.m.comeBackButton(idOtherDay, f.m.visit.comeBack.otherDay); other.ID != "" && f.g.holdsOneOffer() {
+	if other := f.m.comeBackButton(idOtherDay, f.m.booker.otherDay); other.ID != "" && f.g.holdsOneOffer() {
 		facts = append(facts, f.offerBlock(other, width))
 	}
 	priority := f.priorityToggle(f.m.whoHasPriority(), width)
@@ -162,7 +162,7 @@ func (f *frame) waitAndWarnings(e entry, width float32) []block {
 		return f.notice(screen.Item{ID: id, Glyph: icon, Label: phrase.T(key)}, width)
 	}
 	switch priority := f.m.visit.priority; {
-	case f.m.isCheckingIn():
+	case f.m.checkIn.isDue():
 		return f.arrivalBlocks(e, width)
 	case f.m.issuesOffline():
 		blocks := []block{notice("own", "info", "kiosk.own_before")}
@@ -170,8 +170,8 @@ func (f *frame) waitAndWarnings(e entry, width float32) []block {
 			blocks = append(blocks, f.fact(screen.Item{ID: idWait, Glyph: "clock", Detail: begins}, width))
 		}
 		return blocks
-	case f.m.visit.comeBack.failureKey != "" && !e.priorityOnly:
-		return []block{notice("failed", "warning", f.m.visit.comeBack.failureKey), f.waitBlock(e, width)}
+	case f.m.booker.failureKey != "" && !e.priorityOnly:
+		return []block{notice("failed", "warning", f.m.booker.failureKey), f.waitBlock(e, width)}
 	case e.priorityOnly && !priority: // there is no wait for a ticket that cannot be taken
 		return f.refusalBlocks(e, width)
 	case e.priorityOnly:

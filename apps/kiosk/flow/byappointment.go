@@ -13,17 +13,17 @@ import (
 )
 
 // needsAppointment reports whether only booking leads to a service: for the rest of today, or on all its coming days.
-func (m Model) needsAppointment(e entry) bool {
-	if m.toldRefusal(e) != queue.ServiceIsClosed || e.isAbsent() {
+func (sit situation) needsAppointment(e entry) bool {
+	if sit.toldRefusal(e) != queue.ServiceIsClosed || e.isAbsent() {
 		return false
 	}
-	next := m.facts.next[e.service]
-	_, later := m.opensLater(e)
-	return m.isForBookedNow(e) || !later && !m.isOnBreak(e) && !next.served.IsZero() && next.withTickets.IsZero()
+	next := sit.facts.next[e.service]
+	_, later := sit.opensLater(e)
+	return sit.isForBookedNow(e) || !later && !sit.isOnBreak(e) && !next.served.IsZero() && next.withTickets.IsZero()
 }
 
-func (m Model) isForBookedNow(e entry) bool {
-	return e.ordinary.With(m.forecasts.Forecast(), m.now).ByAppointment
+func (sit situation) isForBookedNow(e entry) bool {
+	return e.ordinary.With(sit.forecasts.Forecast(), sit.now).ByAppointment
 }
 
 // explainAppointment says that an appointment is needed, when a ticket will do again, and how to book.
@@ -37,7 +37,7 @@ func (m Model) explainAppointment(e entry) (why phrase.Text, more []phrase.Text)
 	if tickets := e.ticketHours(); tickets.Valid() {
 		why = phrase.T("kiosk.then_by_appointment", "Time", calendartext.Time(tickets.To))
 	}
-	if m.visit.comeBack.offer == 0 {
+	if m.booker.offer == 0 {
 		more = append(more, m.howToBook(e.service)...)
 	}
 	return why, more

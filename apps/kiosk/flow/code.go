@@ -10,7 +10,7 @@ import (
 
 // openCode shows the page on which the code of an appointment is typed.
 func (m *Model) openCode(typed string) {
-	m.visit.arrival = arrival{begun: true, typed: codeEntry{digits: typed}}
+	m.checkIn.beginTyping(typed)
 	m.goTo(pageCode)
 	m.visit.focus = codePrefix + "1"
 	if typed != "" {
@@ -20,7 +20,7 @@ func (m *Model) openCode(typed string) {
 
 // typeCodeDigit adds a digit. After the last one the whole code is said, so that it can be checked.
 func (m *Model) typeCodeDigit(digit string) {
-	code := &m.visit.arrival.typed
+	code := &m.checkIn.typed
 	if code.add(digit) {
 		m.remark(phrase.T("arrival.typed", "Digit", digit))
 	}
@@ -32,7 +32,7 @@ func (m *Model) typeCodeDigit(digit string) {
 
 // eraseCodeDigit removes the last digit.
 func (m *Model) eraseCodeDigit() {
-	code := &m.visit.arrival.typed
+	code := &m.checkIn.typed
 	if digit := code.erase(); digit != "" {
 		m.remark(phrase.T("arrival.erased", "Digit", digit))
 	}
@@ -44,12 +44,12 @@ func (m *Model) eraseCodeDigit() {
 
 // erasesOnBack reports whether the Back key removes a digit instead of leaving the page.
 func (m Model) erasesOnBack() bool {
-	return m.screenPage() == pageCode && !m.visit.arrival.typed.isEmpty()
+	return m.screenPage() == pageCode && !m.checkIn.typed.isEmpty()
 }
 
 // submitTypedCode looks the typed code up, if it is complete.
 func (m *Model) submitTypedCode() {
-	code := &m.visit.arrival.typed
+	code := &m.checkIn.typed
 	code.isTooShort = !code.isComplete()
 	if code.isTooShort {
 		m.remark(phrase.T("arrival.too_short"))
@@ -69,11 +69,11 @@ func (m *Model) onCodeKey(s KeyTyped) (handled bool) {
 	case isDigit && untaught:
 		m.typeCodeDigit(digit)
 		v.focus, m.cue.skipFocus = idCheck, !m.cue.readItem
-	case s.Stroke == eraseKey && untaught && v.arrival.typed.isEmpty():
+	case s.Stroke == eraseKey && untaught && m.checkIn.typed.isEmpty():
 		m.leaveArrival()
 	case s.Stroke == eraseKey && untaught, key == Back && m.erasesOnBack() && !v.voice.on:
 		m.eraseCodeDigit()
-	case key == Select && v.focus == idCheck && !v.arrival.typed.isEmpty() && !v.voice.on:
+	case key == Select && v.focus == idCheck && !m.checkIn.typed.isEmpty() && !v.voice.on:
 		m.activate(idCheck, "")
 		v.selectedAt = m.now
 	default:

@@ -20,7 +20,7 @@ func (f *frame) codePage() {
 		g.header.H = 0
 	}
 	g.placeTitle(1)
-	code := f.m.visit.arrival.typed
+	code := f.m.checkIn.typed
 	typed, shown := code.item(f.m.visit.large), g.text*g.byTextSize(6.4, 3.9)
 	keys := 4 * (roomyKey*g.mm + g.gap)
 	if g.landscape {

@@ -4,11 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
-	"okienko/office/booking"
 	"okienko/office/queue"
 )
 
@@ -31,8 +29,9 @@ func (m Model) comeBackButton(id string, at queue.Moment) screen.Item {
 
 // comeBackBlocks returns the offers. Two stand side by side if their words allow.
 func (f *frame) comeBackBlocks() (blocks []block) {
-	c, width := f.m.visit.comeBack, f.columnWidth()
-	first, second := f.m.comeBackButton(idComeBack, c.offer), f.m.comeBackButton(idOtherDay, c.otherDay)
+	width := f.columnWidth()
+	first := f.m.comeBackButton(idComeBack, f.m.booker.offer)
+	second := f.m.comeBackButton(idOtherDay, f.m.booker.otherDay)
 	half := (width - f.g.gap) / 2
 	switch {
 	case first.ID == "":
@@ -81,47 +80,40 @@ func (f *frame) beforeActions(back screen.Item, e entry) {
 	}
 }
 
-// withFailedBooking puts what became of a booking before the reason why there is no ticket.
-func (c comeBack) withFailedBooking(note screen.Item) screen.Item {
-	if failed := c.failureKey; failed != "" {
-		note.Label, note.Detail = phrase.T(failed), []phrase.Text{note.Label}
-	}
-	return note
-}
-
 // bookedPage builds the screen of a new appointment. It suffices without the paper.
 func (f *frame) bookedPage() {
-	s := f.m.visit.comeBack.booked
+	s := f.m.booker.booked
 	if f.g.large {
 		f.g.header.H = 0
 	}
 	f.g.placeTitle(1)
 	width := f.columnWidth()
-	paper := f.notice(f.m.slipNotice(), width)
+	paper := f.notice(s.notice(f.m.now), width)
 	if paper.item.Value != Failure {
 		paper.item.Role = screen.Status
 	}
-	left := []block{
-		f.fact(screen.Item{
-			ID: "when", Glyph: "calendar", Value: Leading, Label: phrase.T("comeback.when"),
-			Detail: []phrase.Text{f.m.dayAndTime(s.at)},
-		}, width),
-		f.fact(screen.Item{
-			ID: idBookedCode, Glyph: "ticket", Value: Leading, Label: phrase.T("comeback.code"),
-			Detail: []phrase.Text{phrase.Words(groupedCode(s.code))},
-		}, width),
-	}
-	left[0], left[1] = left[0].growing(1.8), left[1].growing(1.8) // they belong together
-	right := []block{paper, f.fact(screen.Item{ID: "then", Glyph: "hand", Value: modest, Detail: []phrase.Text{checkInHint()}}, width)}
-	right[1].maxHeight = 0 // so that it stays smaller than the time and the code
-	if where := f.m.slipPlaces(s); len(where) > 0 && (f.m.date(s.at) != f.m.date(f.m.now) || f.m.isElsewhere(s)) {
+	when := f.fact(screen.Item{
+		ID: "when", Glyph: "calendar", Value: Leading, Label: phrase.T("comeback.when"),
+		Detail: []phrase.Text{f.m.dayAndTime(s.at)},
+	}, width)
+	code := f.fact(screen.Item{
+		ID: idBookedCode, Glyph: "ticket", Value: Leading, Label: phrase.T("comeback.code"),
+		Detail: []phrase.Text{phrase.Words(groupedCode(s.code))},
+	}, width)
+	hint := f.fact(screen.Item{ID: "then", Glyph: "hand", Value: modest, Detail: []phrase.Text{checkInHint()}}, width)
+	hint.maxHeight = 0                                    // so that it stays smaller than the time and the code
+	left := []block{when.growing(1.8), code.growing(1.8)} // limited, so that the two stay close together
+	right := []block{paper, hint}
+	where := s.places(f.m.situation, f.m.visit.holder())
+	isHereToday := f.m.date(s.at) == f.m.date(f.m.now) && !s.isElsewhere(f.m.situation)
+	if len(where) > 0 && !isHereToday {
 		right = append(right, f.whereBlock(where, width))
 	}
 	right = append(right, f.ownBlocks(sentencePrefix, "info", s.sentences(f.m.cfg.Zone), width, f.heightBeside(nil))...)
 	body := f.reachableBody(left, right)
 	f.minorHeading(phrase.T("comeback.title"), "")
 	var more screen.Item
-	if f.m.canUnbook() {
+	if f.m.booker.canUnbook(f.m.situation) {
 		more = screen.Item{ID: idUnbook, Label: phrase.T("comeback.undo"), Glyph: "undo", Minor: true}
 	}
 	switch {
@@ -141,104 +133,15 @@ func (f *frame) bookedPage() {
 
 func checkInHint() phrase.Text { return phrase.T("comeback.then") }
 
-// groupedCode returns a code in two halves, which are easier to copy.
-func groupedCode(code string) string { return code[:len(code)/2] + " " + code[len(code)/2:] }
-
-func (m Model) slipNotice() screen.Item {
-	if m.visit.comeBack.booked.cancelFailed {
-		return screen.Item{ID: "print", Glyph: "warning", Label: phrase.T("comeback.undo_failed"), Value: Failure}
-	}
-	switch m.slipPrintState() {
-	case queue.Printed:
-		return screen.Item{ID: "print", Glyph: "ticket", Label: phrase.T("comeback.take_paper")}
-	case queue.NoPaper:
-		return screen.Item{ID: "print", Glyph: "info", Label: phrase.T("comeback.write_down")}
-	case queue.NotPrinted:
-		return screen.Item{ID: "print", Glyph: "printer-off", Label: phrase.T("comeback.print_failed"), Value: Failure}
-	}
-	return screen.Item{ID: "print", Glyph: "printer", Label: phrase.T("comeback.printing")}
-}
-
 func (m Model) dayAndTime(at queue.Moment) phrase.Text {
 	if m.date(at) == m.date(m.now) {
 		return phrase.T("arrival.today_at", "Time", m.formatTime(at))
 	}
-	return phrase.T("comeback.day_at", "Date", m.formatDate(at), "Time", m.formatTime(at))
-}
-
-func (m Model) formatDate(at queue.Moment) string {
-	return i18n.ShortDate(m.visit.lang, at.Time().In(m.cfg.Zone))
-}
-
-// slipPrintout returns the paper of an appointment. The time stands where a ticket has its number, and the code
-// directly below it. It has no time of issue, which could be taken for the appointment's.
-func (m Model) slipPrintout(s slip) Printout {
-	v := m.visit
-	day := phrase.T("comeback.paper_day", "Date", m.formatDate(s.at))
-	if m.date(s.at) == m.date(m.now) {
-		day = phrase.T("comeback.paper_today", "Date", i18n.DayOfMonth(v.lang, s.at.Time().In(m.cfg.Zone)))
-	}
-	f := Printout{
-		Lang: v.lang, Office: m.facts.officeName.In(v.lang), Crest: m.facts.brand.Crest, Number: m.formatTime(s.at),
-		Priority: phrase.T("comeback.your_code", "Digits", groupedCode(s.code)),
-		Service:  i18n.Say(v.lang, day), Call: m.slipService(s), Where: []phrase.Text{phrase.T("comeback.paper_then")},
-		Wait:     []phrase.Text{phrase.T("comeback.paper_late", "Time", m.formatTime(s.at.Add(m.facts.plan.Rules.Late())))},
-		Note:     withSentences(bringList(s.entry, v.lang).Words, s.sentences(m.cfg.Zone), v.lang),
-		ScanHint: phrase.T("comeback.paper_scan"), Address: booking.ScanText(s.code),
-		Large: v.large || slices.Contains(v.needs, queue.LargePrint),
-	}
-	p := &m.facts.plan
-	if web := p.WebAddress(); web != "" && s.token != "" {
-		f.ScanHint, f.Address = phrase.T("comeback.paper_page"), web+s.token.ScanPage(s.code, v.lang)
-		return f // one way to cancel is enough
-	}
-	if phone := p.PhoneOf(m.dayOf(s.at, s.minutes).Place(s.entry.service).Site); phone != "" {
-		f.Wait = append(f.Wait, phrase.T("comeback.paper_phone", "Phone", phone))
-	}
-	return f
-}
-
-// isElsewhere reports whether an appointment is not in this kiosk's building.
-func (m Model) isElsewhere(s slip) bool {
-	at := m.dayOf(s.at, s.minutes).Place(s.entry.service)
-	return at.Address != "" || len(m.facts.plan.Sites) > 1 && at.Site != m.facts.site
-}
-
-// slipPlaces returns the rooms of an appointment's day. Somebody to whom the clerk will come here needs none.
-func (m Model) slipPlaces(s slip) []phrase.Text {
-	if t := (ticket{needs: m.visit.needs, entry: s.entry}); !t.stayHint().Empty() && !m.isElsewhere(s) {
-		return nil
-	}
-	return answer.Places(s.entry.where, m.visit.lang)
-}
-
-// slipService names the service and its rooms in one paragraph, which saves paper.
-func (m Model) slipService(s slip) phrase.Text {
-	text := s.entry.allNames(m.visit.lang)
-	separator := ", "
-	if len(s.entry.also) > 0 { // or the room would seem that of the last service only
-		separator = "\n"
-	}
-	for _, place := range m.slipPlaces(s) {
-		text += separator + i18n.Say(m.visit.lang, place)
-	}
-	return phrase.Words(text)
-}
-
-// bringList returns what to bring as one paragraph. A slip's holder goes home, and may never have seen the list.
-func bringList(e entry, lang string) phrase.Text {
-	if len(e.bring) == 0 {
-		return phrase.Text{}
-	}
-	text := i18n.Say(lang, phrase.T("kiosk.bring")) + ":"
-	for _, thing := range e.bring {
-		text = punctuated(text, ";") + " " + thing.In(lang)
-	}
-	return phrase.Words(text)
+	return phrase.T("comeback.day_at", "Date", m.formatDate(at, m.visit.lang), "Time", m.formatTime(at))
 }
 
 // bookedCode says an appointment's code digit by digit.
 func (s *script) bookedCode(key string) {
-	digits := strings.Join(strings.Split(s.m.visit.comeBack.booked.code, ""), ", ")
+	digits := strings.Join(strings.Split(s.m.booker.booked.code, ""), ", ")
 	s.say(phrase.T(key, "Digits", digits))
 }

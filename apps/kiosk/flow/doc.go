@@ -8,6 +8,9 @@
 // No screen is a dead end: each has a way back, a timeout, or directions to staff. Other screens
 // depend on the office's state: closed, no contact, trouble.
 //
+// Model holds the visit and turns its pages. Two parts keep their own state: checkIn answers the codes of
+// appointments, and booker makes new ones. Both read the situation, and neither sees the visit.
+//
 // Speech is derived from the screen: narrate.go says what a message has changed.
 //
 // All layout is computed here (grid.go and related files), so that reach, sizes and gaps can be

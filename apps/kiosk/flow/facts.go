@@ -3,10 +3,12 @@ package flow
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"okienko/internal/brand"
 	"okienko/internal/brand/pictogram"
+	"okienko/internal/text/phrase"
 	"okienko/internal/ui/forecastcache"
 	"okienko/office/calendar"
 	"okienko/office/forecast"
@@ -108,16 +110,16 @@ type menuBuilder struct {
 type offerFunc func(public.Answers, plan.ServiceID) forecast.Offer
 
 // entryIn returns a service's entry, whether or not it is on the menu.
-func (m Model) entryIn(q *queue.State, service plan.Service) entry {
-	g := menuBuilder{q, m.facts.businessDay(), m.now, public.Answers.Offer, public.Ask(q, m.forecasts.Forecast(), m.now)}
+func (sit situation) entryIn(q *queue.State, service plan.Service) entry {
+	g := menuBuilder{q, sit.facts.businessDay(), sit.now, public.Answers.Offer, public.Ask(q, sit.forecasts.Forecast(), sit.now)}
 	return g.service(service)
 }
 
 // answerTo returns the answer for a waiting ticket. The last forecast may be older than the ticket, or
 // than a page that shows no waits, so it makes a new one.
-func (m Model) answerTo(q *queue.State, id queue.TicketID) public.Answer {
-	fresh := forecastcache.New(m.cfg.Read).Update(q, m.now, true)
-	return public.Ask(q, fresh.Forecast(), max(m.now, q.Now)).Ticket(id)
+func (sit situation) answerTo(q *queue.State, id queue.TicketID) public.Answer {
+	fresh := forecastcache.New(sit.cfg.Read).Update(q, sit.now, true)
+	return public.Ask(q, fresh.Forecast(), max(sit.now, q.Now)).Ticket(id)
 }
 
 func (g *menuBuilder) menu(menu []plan.Entry) []entry {
@@ -266,4 +268,20 @@ func (f facts) rules() *queue.State {
 // isOpen reports whether tickets are issued at the given time.
 func (f facts) isOpen(at queue.Moment) bool {
 	return f.day.Open && at >= f.firstTicket && at < f.day.Closes
+}
+
+// isTooLate reports whether somebody who comes at a moment has lost the booked time.
+func (f facts) isTooLate(booked, at queue.Moment) bool {
+	return at > f.rules().LastCheckIn(booked)
+}
+
+// hasStatusPage reports whether a ticket can be tracked remotely: the office knows it and has a status
+// page.
+func (f facts) hasStatusPage(t ticket) bool { return !t.offline && f.statusURL != "" }
+
+// typedAddress returns the address of the tickets' page as people type it. A short code completes it,
+// and without one it asks for the code.
+func (f facts) typedAddress() phrase.Text {
+	_, address, _ := strings.Cut(f.statusURL, "://")
+	return phrase.Words(address)
 }

@@ -29,7 +29,7 @@ func (m Model) screenPage() page {
 		return pageStarting
 	case !m.inContact && !m.issuesOffline():
 		return pageContact
-	case !m.facts.isOpen(m.now) && !m.visit.arrival.begun:
+	case !m.facts.isOpen(m.now) && !m.checkIn.begun:
 		return pageClosed
 	}
 	return m.visit.page

@@ -34,8 +34,3 @@ func (s misses) isDelaying(now queue.Moment) bool {
 	delay := min(maxMissDelay, time.Duration(s.count-freeMisses+1)*missDelay)
 	return now.Since(s.last) < delay
 }
-
-// delaysCheck reports whether the visit's code has to wait for its answer.
-func (m Model) delaysCheck() bool {
-	return m.visit.arrival.outcome == outcomeChecking && m.misses.isDelaying(m.now)
-}

@@ -37,7 +37,7 @@ func (m Model) paperSuffices() bool {
 func (m Model) isFinished() bool {
 	v := m.visit
 	if v.page == pageBooked {
-		return m.slipPrintState() == queue.Printed && !v.isAided()
+		return m.booker.booked.printState(m.now) == queue.Printed && !v.isAided()
 	}
 	return v.page == pageTicket && v.ticket.print == queue.Printed && m.paperSuffices()
 }
@@ -52,7 +52,7 @@ func (m Model) idleTimeout() time.Duration {
 		return printedSlipDuration
 	case m.isFinished():
 		return printedTicketDuration
-	case v.voice.on || v.page == pageFilm || v.page == pageBooked && m.slipPrintState() != queue.Printed || v.staff.admitted:
+	case v.voice.on || v.page == pageFilm || v.page == pageBooked && m.booker.booked.printState(m.now) != queue.Printed || v.staff.admitted:
 		return listeningIdleTimeout
 	case v.isAided():
 		return 2*readingTime + idleWarningDuration
@@ -65,7 +65,7 @@ func (m Model) idleTimeout() time.Duration {
 func (m Model) idleTime() time.Duration {
 	last := max(m.visit.touchedAt, m.visit.pageShownAt)
 	if m.isFinished() {
-		last = max(last, m.visit.ticket.printChangedAt, m.visit.comeBack.booked.printChangedAt)
+		last = max(last, m.visit.ticket.printChangedAt, m.booker.booked.printChangedAt)
 	}
 	return m.now.Since(last)
 }

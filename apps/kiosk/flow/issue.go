@@ -29,21 +29,21 @@ func (m *Model) requestTicket(random queue.TicketID) []Intent {
 		return nil
 	}
 	v := m.visit
-	id, address := m.facts.newTicket(random)
+	id, address := m.newTicket(random)
 	r := request{id: id, address: address, lang: v.lang, entry: e, priority: v.priority, needs: v.needs, largePrint: v.large, askedAt: m.now}
-	if m.isCheckingIn() {
-		r.code, r.appointment = v.arrival.code, v.arrival.appointment
+	if m.checkIn.isDue() {
+		r.code, r.appointment = m.checkIn.code, m.checkIn.appointment
 	}
 	r.offline = m.issuesOffline()
 	r.sent = !r.offline
 	m.requests.add(r)
-	m.visit.comeBack = comeBack{}
+	m.booker.forgetPerson()
 	m.goTo(pageIssuing)
 	noPaper := m.printer == noPrinter
 	switch {
 	case r.offline:
 		return []Intent{IssueOffline{Ask: r.issueCommand(m.cfg, noPaper), Code: r.code}}
-	case m.isCheckingIn():
+	case m.checkIn.isDue():
 		return []Intent{feed.Send{Tag: issueTag + string(id), Command: r.arriveCommand(m.cfg, noPaper)}}
 	}
 	return []Intent{feed.Send{Tag: issueTag + string(id), Command: r.issueCommand(m.cfg, noPaper)}}
@@ -99,8 +99,8 @@ func (m *Model) onTicketRefused(id queue.TicketID, code queue.Code) {
 	m.requests.current = request{}
 	switch {
 	case left:
-	case m.isCheckingIn() && (refusalOutcomes[code] != outcomeChecking || code == queue.DayIsClosed): // it changed meanwhile
-		m.submitCode(m.visit.arrival.code)
+	case m.checkIn.isDue() && (refusalOutcomes[code] != outcomeChecking || code == queue.DayIsClosed): // it changed meanwhile
+		m.submitCode(m.checkIn.code)
 	default:
 		m.visit.refusal, m.visit.part = code, 0
 		m.goTo(pageSorry)

@@ -47,7 +47,7 @@ func (f *frame) messagePage() {
 	}
 	switch f.page {
 	case pageWhy, pageSorry:
-		f.refusalMessage(f.m.visit.comeBack.withFailedBooking(note))
+		f.refusalMessage(f.m.booker.withFailedBooking(note))
 		return
 	case pageHelp, pageMute:
 		f.actions(backButton(), screen.Item{})
@@ -140,7 +140,7 @@ func (f *frame) closedPage() {
 		next.Detail = []phrase.Text{phrase.T("kiosk.closed_at", "Time", at)}
 	}
 	next, hasNews := f.m.withClosedNews(next)
-	offersArrival := f.m.facts.offersArrival()
+	offersArrival := f.m.offersArrival()
 	if offersArrival {
 		f.arrivalButton(screen.Item{})
 	}
@@ -254,16 +254,16 @@ var (
 )
 
 // nextOpeningText returns a text stating when the office next opens.
-func (m Model) nextOpeningText() phrase.Text {
-	now := m.now.Time().In(m.cfg.Zone)
-	next, ok := m.facts.audience().Next(m.facts.day, m.now, m.cfg.Zone)
+func (sit situation) nextOpeningText() phrase.Text {
+	now := sit.now.Time().In(sit.cfg.Zone)
+	next, ok := sit.facts.audience().Next(sit.facts.day, sit.now, sit.cfg.Zone)
 	days := 0
-	for d := calendar.DateOf(now, m.cfg.Zone); ok && d.Before(calendar.DateOf(next, m.cfg.Zone)); d = d.AddDays(1) {
+	for d := calendar.DateOf(now, sit.cfg.Zone); ok && d.Before(calendar.DateOf(next, sit.cfg.Zone)); d = d.AddDays(1) {
 		days++
 	}
 	switch {
-	case !ok && m.facts.audience().Opening(m.date(m.now).AddDays(7)).NoEnd:
-		return answer.NoReturn(m.facts.audience().Opening(m.date(m.now).AddDays(7)).ForGood)
+	case !ok && sit.facts.audience().Opening(sit.date(sit.now).AddDays(7)).NoEnd:
+		return answer.NoReturn(sit.facts.audience().Opening(sit.date(sit.now).AddDays(7)).ForGood)
 	case !ok:
 		return phrase.T("kiosk.ask_staff")
 	case !next.After(now):
@@ -293,9 +293,9 @@ func (m Model) nextOpeningFor(id plan.ServiceID) phrase.Text {
 }
 
 // closedAt returns the time at which staff have closed today, or "".
-func (m Model) closedAt() string {
-	today := m.facts.audience().Opening(m.date(m.now))
-	if _, closes, _ := today.Hours.On(m.date(m.now), m.cfg.Zone); today.ByHand && today.Open && !m.now.Time().Before(closes) {
+func (sit situation) closedAt() string {
+	today := sit.facts.audience().Opening(sit.date(sit.now))
+	if _, closes, _ := today.Hours.On(sit.date(sit.now), sit.cfg.Zone); today.ByHand && today.Open && !sit.now.Time().Before(closes) {
 		return calendartext.Time(today.Hours.To)
 	}
 	return ""
@@ -319,4 +319,8 @@ func (m Model) week() []screen.Item {
 		})
 	}
 	return items
+}
+
+func messageWithTitle(title, icon string, text phrase.Text, more ...phrase.Text) (phrase.Text, screen.Item) {
+	return phrase.T(title), screen.Item{ID: "message", Glyph: icon, Label: text, Detail: more}
 }

@@ -8,7 +8,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/forecastcache"
 	"okienko/internal/ui/screen"
-	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
@@ -17,27 +16,17 @@ import (
 
 // Model is the state of a kiosk. It is a value: Update returns a new one.
 type Model struct {
-	cfg            Config
-	now            queue.Moment
-	facts          facts
-	notices        notices
-	inContact      bool // with a member
-	contactKnown   bool // feed.Contact has come at least once
-	trouble        feed.Trouble
-	printer        string         // the printer's last condition
-	offlineLeft    map[string]int // offline numbers left, by series
-	forecasts      forecastcache.Cache
-	freeTimes      map[plan.ServiceID]freeTimes // replaced, never changed
-	deliveredSlips []booking.ID                 // the latest bookings made here
-	printedSlips   []printedSlip                // lately, for desks
+	situation
+	notices      notices
+	contactKnown bool // feed.Contact has come at least once
 
-	visit          visit
-	requests       requests
-	lastTouch      touch
-	lastPress      press
-	misses         misses
-	shownAlert     signage.AlertID // the last alert that interrupted a visit
-	arrivedOffline []appointment   // today's appointments that got an offline ticket here
+	visit      visit
+	checkIn    checkIn
+	booker     booker
+	requests   requests
+	lastTouch  touch
+	lastPress  press
+	shownAlert signage.AlertID // the last alert that interrupted a visit
 
 	settings   Settings
 	audio      audio
@@ -71,11 +60,9 @@ type visit struct {
 	selectedAt queue.Moment // when Select changed the screen, if no other key has followed
 	lastSpeech []Intent
 
-	arrival  arrival
-	comeBack comeBack
-	voice    voice
-	lookup   lookup
-	staff    staff
+	voice  voice
+	lookup lookup
+	staff  staff
 
 	filmFor   page // the page whose film is shown
 	filmTitle phrase.Text
@@ -152,7 +139,10 @@ type touch struct {
 
 // New returns the initial model.
 func New(cfg Config) Model {
-	m := Model{cfg: cfg.withDefaults(), forecasts: forecastcache.New(cfg.Read), settings: cfg.Settings}
+	m := Model{
+		situation: situation{cfg: cfg.withDefaults(), forecasts: forecastcache.New(cfg.Read)},
+		settings:  cfg.Settings,
+	}
 	m.visit = m.newVisit()
 	return m
 }
@@ -167,13 +157,21 @@ func (m Model) newVisit() visit {
 // isUntouched reports whether the kiosk shows its untouched start screen.
 func (m Model) isUntouched() bool {
 	v := m.visit
-	return v.page == pageStart && v.lang == m.cfg.Languages[0].Code && v.menuPart == 0 &&
-		!v.contrast && !v.large && !v.low && !v.usedKeys && !v.voice.on
+	isFirstScreen := v.page == pageStart && v.menuPart == 0
+	hasMode := v.contrast || v.large || v.low || v.usedKeys || v.voice.on
+	return isFirstScreen && v.lang == m.cfg.Languages[0].Code && !hasMode
 }
 
-// endVisit ends the visit.
+// replaceVisit forgets the visit, with its check-in and its booking, and goes on with another.
+func (m *Model) replaceVisit(v visit) {
+	m.visit = v
+	m.checkIn.forgetPerson()
+	m.booker.forgetPerson()
+}
+
+// endVisit leaves nothing of the visit for the next person.
 func (m *Model) endVisit() {
-	m.visit = m.newVisit()
+	m.replaceVisit(m.newVisit())
 	m.lastTouch = touch{}
 }
 
@@ -212,7 +210,7 @@ func (m *Model) goHome() {
 	v.touchedAt = m.visit.touchedAt
 	v.voice = m.visit.voice
 	v.voice.startedAtTicket = false
-	m.visit = v
+	m.replaceVisit(v)
 	m.goTo(pageStart)
 }
 
@@ -224,8 +222,8 @@ func (m *Model) setTime(now queue.Moment) {
 	if m.now < before {
 		v, r := &m.visit, &m.requests.current
 		for _, noted := range []*queue.Moment{
-			&v.touchedAt, &v.pageShownAt, &v.selectedAt, &v.ticket.printChangedAt, &v.comeBack.booked.printChangedAt, &v.arrival.scannedAt,
-			&r.askedAt, &r.checkedInAt, &m.lastTouch.at, &m.lastPress.at, &m.finger.downAt, &m.finger.firstTapAt, &m.misses.last,
+			&v.touchedAt, &v.pageShownAt, &v.selectedAt, &v.ticket.printChangedAt, &m.booker.booked.printChangedAt, &m.checkIn.scannedAt,
+			&r.askedAt, &r.checkedInAt, &m.lastTouch.at, &m.lastPress.at, &m.finger.downAt, &m.finger.firstTapAt, &m.checkIn.misses.last,
 		} {
 			*noted = min(*noted, m.now)
 		}

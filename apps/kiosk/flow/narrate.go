@@ -163,7 +163,7 @@ func (s *script) wholeScreen() {
 		s.instructions("speech.how_keys", "speech.how_touch")
 	case string(pageCode):
 		s.say(phrase.T("arrival.how"))
-		if code := s.m.visit.arrival.typed; !code.isEmpty() {
+		if code := s.m.checkIn.typed; !code.isEmpty() {
 			s.say(code.spoken())
 		}
 	}

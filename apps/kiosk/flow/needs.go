@@ -34,12 +34,12 @@ func (f *frame) needsButton() block {
 func (f *frame) needsPage() {
 	e, _ := f.m.service()
 	l := list{title: phrase.T("kiosk.needs_title"), fills: true, back: backButton(), next: f.takeButton(e)}
-	if !f.m.isCheckingIn() { // priority is offered here too, or somebody in a wheelchair would miss it
+	if !f.m.checkIn.isDue() { // priority is offered here too, or somebody in a wheelchair would miss it
 		it := toggle(idPriority, "star", phrase.T("kiosk.favour"), f.m.visit.priority)
 		it.Private, it.Value = true, Prominent
 		l.items = append(l.items, it)
 	}
-	for _, n := range f.m.facts.availableNeeds() {
+	for _, n := range availableNeeds(f.m.facts.level) {
 		on := slices.Contains(f.m.visit.needs, n.need)
 		it := toggle(needPrefix+string(n.need), n.icon, phrase.T("kiosk.need."+string(n.need)), on)
 		it.Private, it.Value = true, Prominent
@@ -58,9 +58,9 @@ func (g grid) needTextSize() float32 {
 }
 
 // availableNeeds omits the needs that some member of the office does not know yet.
-func (f facts) availableNeeds() []offeredNeed {
+func availableNeeds(level int) []offeredNeed {
 	return slices.DeleteFunc(slices.Clone(offeredNeeds), func(n offeredNeed) bool {
-		return office.Needs(queue.IssueTicket{Needs: []queue.Need{n.need}}) > f.level
+		return office.Needs(queue.IssueTicket{Needs: []queue.Need{n.need}}) > level
 	})
 }
 

@@ -108,7 +108,7 @@ func (m Model) newsOnStart() int {
 // serviceNews returns what differs for a service, and for its building unless the first page has said that. Today's
 // sentences of the office have blocks of their own.
 func (f *frame) serviceNews(e entry, width float32) (blocks []block) {
-	if f.m.isCheckingIn() {
+	if f.m.checkIn.isDue() {
 		return nil
 	}
 	service, _ := f.m.facts.plan.Service(e.service)

@@ -40,24 +40,24 @@ type IssueOffline struct {
 }
 
 // issuesOffline reports whether the kiosk is issuing offline.
-func (m Model) issuesOffline() bool {
-	return !m.inContact && m.facts.known && len(m.offlineLeft) > 0 && !m.trouble.TurnedAway()
+func (sit situation) issuesOffline() bool {
+	return !sit.inContact && sit.facts.known && len(sit.offlineLeft) > 0 && !sit.trouble.TurnedAway()
 }
 
 // menu returns the menu, adjusted for offline issuing if necessary.
-func (m Model) menu() []entry {
-	if !m.issuesOffline() {
-		return m.facts.menu
+func (sit situation) menu() []entry {
+	if !sit.issuesOffline() {
+		return sit.facts.menu
 	}
-	return m.offlineMenu(m.facts.menu)
+	return sit.offlineMenu(sit.facts.menu)
 }
 
-func (m Model) offlineMenu(menu []entry) []entry {
+func (sit situation) offlineMenu(menu []entry) []entry {
 	list := make([]entry, len(menu))
 	for i, e := range menu {
-		e.entries = m.offlineMenu(e.entries)
+		e.entries = sit.offlineMenu(e.entries)
 		if e.service != "" {
-			e.refusal = m.offlineRefusal(e)
+			e.refusal = sit.offlineRefusal(e)
 		}
 		list[i] = e
 	}
@@ -68,15 +68,15 @@ func (m Model) offlineMenu(menu []entry) []entry {
 var timedRefusals = []queue.Code{"", queue.OutOfHours, queue.ServiceIsClosed, queue.ServiceIsStopped, queue.ByAppointment}
 
 // offlineRefusal returns why a service gives no offline ticket now, or "".
-func (m Model) offlineRefusal(e entry) queue.Code {
-	switch gives := m.facts.day.GivesTickets(e.service, m.now); {
+func (sit situation) offlineRefusal(e entry) queue.Code {
+	switch gives := sit.facts.day.GivesTickets(e.service, sit.now); {
 	case !slices.Contains(timedRefusals, e.refusal):
 		return e.refusal
-	case !gives && !m.breakOf(e).Has(m.now), !e.day.Hours.Valid(), e.isAbsent():
+	case !gives && !sit.breakOf(e).Has(sit.now), !e.day.Hours.Valid(), e.isAbsent():
 		return queue.ServiceIsClosed
-	case e.stop.Service != "" && (e.stop.Until == 0 || m.now < e.stop.Until):
+	case e.stop.Service != "" && (e.stop.Until == 0 || sit.now < e.stop.Until):
 		return queue.ServiceIsStopped
-	case m.offlineLeft[e.letter] == 0:
+	case sit.offlineLeft[e.letter] == 0:
 		return offlineUsedUp
 	case !gives:
 		return queue.ServiceIsClosed
@@ -101,7 +101,7 @@ func (m *Model) onOfflineIssued(o OfflineIssued) []Intent {
 		return nil
 	}
 	if p.code != "" {
-		m.noteOfflineArrival(p.appointment, o)
+		m.checkIn.noteOfflineArrival(m.situation, p.appointment, o)
 	}
 	return m.deliverTicket(p, ticket{
 		id: o.Ticket, number: o.Number, entry: p.entry, priority: p.priority, issuedAt: o.At,
@@ -128,9 +128,9 @@ func (m *Model) onOfflineRefused(o OfflineRefused) []Intent {
 }
 
 // beginning says when serving begins, for an offline ticket that is taken before. Other tickets have that in their answer.
-func (m Model) beginning(e entry, at queue.Moment) []phrase.Text {
-	if opens := m.facts.day.Of(e.service).Opens; at < opens {
-		return []phrase.Text{phrase.T("answer.whole.begins", "Time", m.formatTime(opens))}
+func (sit situation) beginning(e entry, at queue.Moment) []phrase.Text {
+	if opens := sit.facts.day.Of(e.service).Opens; at < opens {
+		return []phrase.Text{phrase.T("answer.whole.begins", "Time", sit.formatTime(opens))}
 	}
 	return nil
 }

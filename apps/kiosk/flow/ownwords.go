@@ -41,8 +41,8 @@ func ownWords(lang string, sentences ...plan.Names) (all []phrase.Text) {
 }
 
 // sentencesOf returns what the office says of a service to somebody who comes at a moment.
-func (m Model) sentencesOf(e entry, at queue.Moment) []plan.Names {
-	return hours.Sentences(e.sentences, e.hours, hours.RestOfDay(at.Time().In(m.cfg.Zone)))
+func (sit situation) sentencesOf(e entry, at queue.Moment) []plan.Names {
+	return hours.Sentences(e.sentences, e.hours, hours.RestOfDay(at.Time().In(sit.cfg.Zone)))
 }
 
 // sentences returns those that touch the appointment.

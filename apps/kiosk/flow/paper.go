@@ -71,18 +71,13 @@ func (f Printout) asCopy() Printout {
 	return f
 }
 
-// typedAddress returns the address of the tickets' page as people type it. A short code completes it,
-// and without one it asks for the code.
-func (f facts) typedAddress() phrase.Text {
-	_, address, _ := strings.Cut(f.statusURL, "://")
-	return phrase.Words(address)
-}
-
 // Sample returns an example ticket for a service.
 func Sample(p *plan.Plan, service plan.Service, lang string, at queue.Moment, zone *time.Location) Printout {
 	series, _ := p.SeriesOf(service.Series)
 	first := queue.Ticket{Series: service.Series, No: max(1, series.First)}
-	m := Model{cfg: Config{Zone: zone}, facts: facts{officeName: p.Name, brand: brand.Of(p.BrandOf("")), statusURL: p.StatusPage()}}
+	var m Model
+	m.cfg.Zone = zone
+	m.facts = facts{officeName: p.Name, brand: brand.Of(p.BrandOf("")), statusURL: p.StatusPage()}
 	t := ticket{
 		id: "00112233445566778899aabbccddeeff", number: first.Number(), entry: entryOn(p, p.On(m.date(at)), service),
 		issuedAt: at,

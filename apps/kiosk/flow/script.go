@@ -160,7 +160,7 @@ func (s *script) item(it screen.Item) {
 	case it.ID == idBookedCode:
 		s.bookedCode("comeback.your_code")
 	case it.ID == idTyped:
-		s.say(s.m.visit.arrival.typed.spoken())
+		s.say(s.m.checkIn.typed.spoken())
 	case strings.HasPrefix(it.ID, codePrefix): // its place among the digits would sound like more digits
 		s.say(it.Label, phrase.T("speech.button"))
 	case it.Label.Key == "kiosk.watch" && s.m.visit.ticket.isCalledAloud():

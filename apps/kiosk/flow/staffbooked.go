@@ -1,15 +1,11 @@
 package flow
 
 import (
-	"cmp"
-	"slices"
 	"strconv"
-	"time"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/paper"
 	"okienko/internal/ui/screen"
-	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/public"
@@ -60,53 +56,4 @@ func (f *frame) furtherBlocks(e entry, width float32) (blocks []block) {
 		blocks = append(blocks, f.fact(it, width))
 	}
 	return blocks
-}
-
-// slipRequestLifetime is how long after a desk's request its slip may be printed. Later a stranger would find the code.
-const slipRequestLifetime = 30 * time.Second
-
-// printedSlip is a slip that a desk has asked for.
-type printedSlip struct {
-	booking booking.ID
-	version int
-	asked   queue.Moment
-}
-
-// printRequestedSlip prints an appointment for a desk, once. The visit on the screen is neither shown it nor disturbed.
-func printRequestedSlip(m *Model, s *office.State, e booking.SlipRequested) []Intent {
-	b, _ := s.Bookings.Booking(e.Booking)
-	service, known := m.facts.plan.Service(b.Service)
-	if e.Place != m.cfg.Place || !known || b.Phase != booking.Booked || cannotPrint(m.printer) || m.now.Since(e.Asked) >= slipRequestLifetime {
-		return nil
-	}
-	recent := slices.DeleteFunc(slices.Clone(m.printedSlips), func(p printedSlip) bool { return m.now.Since(p.asked) >= slipRequestLifetime })
-	if slices.ContainsFunc(recent, func(p printedSlip) bool { return p.booking == b.ID && p.version == b.Version() }) {
-		return nil
-	}
-	m.printedSlips = append(recent, printedSlip{b.ID, b.Version(), e.Asked})
-	holders := *m
-	holders.visit = visit{lang: cmp.Or(b.Lang, m.cfg.Languages[0].Code), needs: b.Needs}
-	p, day := &m.facts.plan, m.dayOf(b.At, b.Minutes)
-	booked := entryOn(p, day, service).within(p, day, queue.Scope{Also: b.Also, Desk: b.Desk})
-	printout := holders.slipPrintout(slip{id: b.ID, entry: booked, at: b.At, minutes: b.Minutes, code: b.Code})
-	if b.People > 1 {
-		printout.Ahead = phrase.Plural("arrival.visit_for", b.People)
-	}
-	return []Intent{PrintSlip{b.ID, printout}}
-}
-
-// rebookingAdvice says how to get another time. Only staff can book a service without an offer.
-func (f facts) rebookingAdvice(a appointment) phrase.Text {
-	if !f.plan.TakesBookings(a.entry.service) {
-		return phrase.T("facts.retired_kiosk")
-	}
-	return phrase.T("arrival.book_again")
-}
-
-// reasonText returns why the office has changed an appointment, if staff said so.
-func (a appointment) reasonText(lang string) []phrase.Text {
-	if a.reason.Main() == "" {
-		return nil
-	}
-	return ownWords(lang, a.reason)
 }

@@ -16,28 +16,28 @@ func (e entry) ticketHours() calendar.Span { return e.day.Hours.Within(e.day.Tic
 func (e entry) hasTicketHours() bool { return e.ticketHours() != e.day.Hours }
 
 // nextTickets returns from when a service gives tickets, or zero if it gives no more today.
-func (m Model) nextTickets(e entry) queue.Moment {
-	next, _ := m.facts.day.NextTickets(e.service, m.now)
+func (sit situation) nextTickets(e entry) queue.Moment {
+	next, _ := sit.facts.day.NextTickets(e.service, sit.now)
 	return next
 }
 
 // opensLater returns the hours of a service's tickets, and reports whether some of them are still to come.
-func (m Model) opensLater(e entry) (hours string, later bool) {
-	return calendartext.Hours(e.ticketHours()), e.ticketHours().Valid() && m.nextTickets(e) != 0
+func (sit situation) opensLater(e entry) (hours string, later bool) {
+	return calendartext.Hours(e.ticketHours()), e.ticketHours().Valid() && sit.nextTickets(e) != 0
 }
 
 // hasGivenLastTicket reports whether a service's tickets have ended before its hours.
-func (m Model) hasGivenLastTicket(e entry) bool {
-	return e.hasTicketHours() && m.nextTickets(e) == 0 && m.now < m.facts.day.Of(e.service).Closes
+func (sit situation) hasGivenLastTicket(e entry) bool {
+	return e.hasTicketHours() && sit.nextTickets(e) == 0 && sit.now < sit.facts.day.Of(e.service).Closes
 }
 
 // breakOf returns a service's present or next break. The refusal may be a little older or newer than the kiosk's clock.
-func (m Model) breakOf(e entry) queue.Interval {
-	return public.NextBreak(m.facts.day.BreaksOf(e.service), m.now.Add(-time.Minute))
+func (sit situation) breakOf(e entry) queue.Interval {
+	return public.NextBreak(sit.facts.day.BreaksOf(e.service), sit.now.Add(-time.Minute))
 }
 
 // isOnBreak reports whether it is a break that has closed a service, and tickets follow it.
-func (m Model) isOnBreak(e entry) bool {
-	b := m.breakOf(e)
-	return e.refusal == queue.ServiceIsClosed && !b.IsZero() && b.From < m.now.Add(time.Minute) && m.facts.day.GivesTickets(e.service, b.To)
+func (sit situation) isOnBreak(e entry) bool {
+	b := sit.breakOf(e)
+	return e.refusal == queue.ServiceIsClosed && !b.IsZero() && b.From < sit.now.Add(time.Minute) && sit.facts.day.GivesTickets(e.service, b.To)
 }

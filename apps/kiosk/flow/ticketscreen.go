@@ -174,10 +174,6 @@ func (f *frame) isSecondary(b block) bool {
 	return b.item.ID == "priority" || b.item.ID == "watch" && !f.m.visit.ticket.isFetched()
 }
 
-// hasStatusPage reports whether a ticket can be tracked remotely: the office knows it and has a status
-// page.
-func (f facts) hasStatusPage(t ticket) bool { return !t.offline && f.statusURL != "" }
-
 // numberBlock returns the block for the number. With large text the stack does not shrink it.
 func (f *frame) numberBlock(t ticket, width float32) block {
 	window := screen.Item{ID: "number", Role: screen.Number, Label: phrase.Words(t.number), Value: t.number}

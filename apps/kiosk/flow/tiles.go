@@ -52,7 +52,7 @@ func (m Model) groupName() (string, bool) {
 // are shown in parts, and a button leads to the next part.
 func (f *frame) placeTiles(entries []entry) {
 	inGroup := f.page == pageGroup
-	offersArrival := !inGroup && f.m.facts.offersArrival()
+	offersArrival := !inGroup && f.m.offersArrival()
 	body := f.g.body(inGroup || offersArrival)
 	cols := 1
 	if f.g.landscape && len(entries) > 1 && !f.g.large {
@@ -230,7 +230,7 @@ func (m Model) briefRefusal(e entry) phrase.Text {
 	case queue.NoDesk:
 		return phrase.T("kiosk.off_no_desk")
 	case queue.ServiceIsStopped:
-		if m.facts.isPausedWithoutEnd(e, m.now) {
+		if m.isPausedWithoutEnd(e) {
 			return phrase.T("kiosk.off_paused")
 		}
 		at := e.resumesAt()
@@ -259,7 +259,7 @@ func (m Model) briefClosure(e entry) phrase.Text {
 	switch span, later := m.opensLater(e); {
 	case e.isAbsent():
 		return answer.WholeReturns(e.ordinary.Advice, m.visit.lang)
-	case m.facts.isClosedWithoutEnd(e):
+	case m.isClosedWithoutEnd(e):
 		return answer.NoReturn(e.day.ForGood)
 	case e.day.Why == plan.OutOfSeason:
 		return phrase.T("kiosk.off_season", "Date", i18n.DayOfMonth(m.visit.lang, hours.Noon(m.facts.next[e.service].served)))

@@ -74,7 +74,7 @@ func (m *Model) onTouched(t Touched) []Intent {
 	if isRepeat || !it.Role.Operable() || m.isSameSpot(it.Rect) {
 		return nil
 	}
-	isPrinted := m.visit.ticket.print == queue.Printed || m.slipPrintState() == queue.Printed
+	isPrinted := m.visit.ticket.print == queue.Printed || m.booker.booked.printState(m.now) == queue.Printed
 	hasLeft := isWarning && isPrinted || m.isFinished() && m.hasSettled()
 	if hasLeft && strings.HasPrefix(t.ID, langPrefix) {
 		m.endVisit() // a newcomer, who must not take the last person's number for their own
@@ -162,11 +162,11 @@ func (m *Model) activate(id string, newID queue.TicketID) []Intent {
 	case idTake:
 		return m.requestTicket(newID)
 	case idComeBack:
-		return m.book(v.comeBack.offer, newID)
+		return m.book(m.booker.offer, newID)
 	case idOtherDay:
-		return m.book(v.comeBack.otherDay, newID)
+		return m.book(m.booker.otherDay, newID)
 	case idUnbook:
-		return m.unbook()
+		return m.booker.unbook(m.cfg.Machine)
 	case idReportBack:
 		return m.reportBack()
 	case idWrongTicket:
@@ -181,7 +181,7 @@ func (m *Model) activate(id string, newID queue.TicketID) []Intent {
 		v.part = 0
 		m.goTo(pageNeeds)
 		v.focus = idPriority
-		if m.isCheckingIn() {
+		if m.checkIn.isDue() {
 			v.focus = needPrefix + string(offeredNeeds[0].need)
 		}
 	case idSign:
@@ -283,14 +283,14 @@ func (m *Model) goBack() {
 	v := &m.visit
 	v.part = 0
 	switch {
-	case v.page == pageCode || v.page == pageAppointment || v.page == pageBefore && m.isCheckingIn():
+	case v.page == pageCode || v.page == pageAppointment || v.page == pageBefore && m.checkIn.isDue():
 		m.leaveArrival()
 		return
 	case v.page == pageBefore || v.page == pageWhy:
 		v.service = ""
 		v.priority = false
 		v.needs = nil
-		v.comeBack = comeBack{}
+		m.booker.forgetPerson()
 	case v.page == pageGroup:
 		v.path, v.menuPart = v.path[:max(0, len(v.path)-1)], 0
 	case v.page == pageNeeds:

@@ -90,7 +90,7 @@ func (m *Model) onMachineMsg(msg Msg) []Intent {
 	case PrintDone:
 		return m.onPrintDone(msg)
 	case SlipPrinted:
-		m.onSlipPrinted(msg)
+		m.booker.onSlipPrinted(msg, m.now)
 	case TestOrdered:
 		return m.onTestOrdered()
 	case TestPrinted:
@@ -142,7 +142,7 @@ func (m *Model) onNews(n feed.News) []Intent {
 	m.updateFacts(n.State, public.Answers.Offer)
 	m.findAppointment(n.State)
 	m.updateLookup(q)
-	m.updateFreeTimes(n)
+	m.booker.updateFreeTimes(m.situation, n, m.visit.service)
 	intents := m.deliverMissedSlip(n.State)
 	for _, event := range n.Events {
 		intents = append(intents, m.onEvent(n.State, event)...)
@@ -176,7 +176,7 @@ func (m *Model) onEvent(s *office.State, event queue.Event) []Intent {
 	q := &s.Queue
 	switch e := event.(type) {
 	case booking.SlipRequested:
-		return printRequestedSlip(m, s, e)
+		return m.booker.printRequestedSlip(m.situation, s, e)
 	case queue.TicketIssued:
 		return m.onTicketIssued(e, q)
 	case queue.PrintChanged:

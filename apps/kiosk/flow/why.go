@@ -30,7 +30,7 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 		return phrase.T("kiosk.free_again"), nil
 	case e.isAbsent():
 		return answer.WholeReturns(e.ordinary.Advice, m.visit.lang), []phrase.Text{answer.Ask(e.ordinary.Advice, m.visit.lang)}
-	case m.facts.isClosedWithoutEnd(e):
+	case m.isClosedWithoutEnd(e):
 		return answer.NoReturn(e.day.ForGood), append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
 	case m.needsAppointment(e):
 		return m.explainAppointment(e)
@@ -70,14 +70,14 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 
 // toldRefusal returns the refusal to explain. Before a service opens the rules name only its hours, which would
 // invite people into a stop.
-func (m Model) toldRefusal(e entry) queue.Code {
-	if e.refusal == queue.ByAppointment || e.refusal == queue.OutOfHours && m.now < m.facts.day.Opens { // its day says the rest
+func (sit situation) toldRefusal(e entry) queue.Code {
+	if e.refusal == queue.ByAppointment || e.refusal == queue.OutOfHours && sit.now < sit.facts.day.Opens { // its day says the rest
 		e.refusal = queue.ServiceIsClosed
 	}
 	if e.refusal != queue.ServiceIsClosed || e.stop.Service == "" {
 		return e.refusal
 	}
-	if _, later := m.opensLater(e); later && (e.stop.Until == 0 || e.stop.Until > m.nextTickets(e)) {
+	if _, later := sit.opensLater(e); later && (e.stop.Until == 0 || e.stop.Until > sit.nextTickets(e)) {
 		return queue.ServiceIsStopped
 	}
 	return e.refusal
@@ -94,8 +94,8 @@ func (e entry) resumesAt() string {
 }
 
 // isPausedWithoutEnd reports whether a service may give tickets again today, and nobody knows when.
-func (f facts) isPausedWithoutEnd(e entry, now queue.Moment) bool {
-	_, hasTimeLeft := f.day.NextTickets(e.service, now)
+func (sit situation) isPausedWithoutEnd(e entry) bool {
+	_, hasTimeLeft := sit.facts.day.NextTickets(e.service, sit.now)
 	return e.stop.NoEnd && hasTimeLeft
 }
 
@@ -107,8 +107,8 @@ func (e entry) isUnattended() bool { return e.refusal == queue.TooLate && e.ordi
 func (e entry) isAbsent() bool { return e.ordinary.Advice.Cause == public.Absence }
 
 // isClosedWithoutEnd reports whether a service is closed, and nobody knows until when.
-func (f facts) isClosedWithoutEnd(e entry) bool {
-	return !e.day.Hours.Valid() && e.day.NoEnd && f.next[e.service].served.IsZero()
+func (sit situation) isClosedWithoutEnd(e entry) bool {
+	return !e.day.Hours.Valid() && e.day.NoEnd && sit.facts.next[e.service].served.IsZero()
 }
 
 // explainStop returns the staff's reason for stopping a service, and when to come back.
@@ -134,7 +134,7 @@ func (m Model) explainPause(e entry) (phrase.Text, []phrase.Text) {
 	}
 	if at := e.resumesAt(); at != "" {
 		texts = append(texts, phrase.T("kiosk.again_at", "Time", at))
-	} else if m.facts.isPausedWithoutEnd(e, m.now) {
+	} else if m.isPausedWithoutEnd(e) {
 		texts = append(texts, phrase.T("kiosk.again_unknown"))
 	} else {
 		texts = append(texts, phrase.T("kiosk.none_left"))
@@ -176,9 +176,11 @@ func (m Model) openDayAfter(id plan.ServiceID, after calendar.Date) (phrase.Text
 }
 
 // frontOfficeDirections returns directions to the front office, for people who need help.
-func (m Model) frontOfficeDirections() []phrase.Text {
-	where := answer.Places(m.facts.frontOfficePlaces, m.visit.lang)
-	if name := m.facts.frontOfficeName.In(m.visit.lang); name != "" {
+func (m Model) frontOfficeDirections() []phrase.Text { return m.facts.wayToFrontOffice(m.visit.lang) }
+
+func (f facts) wayToFrontOffice(lang string) []phrase.Text {
+	where := answer.Places(f.frontOfficePlaces, lang)
+	if name := f.frontOfficeName.In(lang); name != "" {
 		where = append([]phrase.Text{phrase.Words(name)}, where...)
 	}
 	return where

@@ -13,16 +13,16 @@ func (m Model) hasMoreToTell(e entry) bool { return len(e.sentences) > 0 || m.ne
 // refusalMessage adds why there is no ticket, with the offer of a time. It may take several screens.
 func (f *frame) refusalMessage(note screen.Item) {
 	e, _ := findService(f.m.menu(), f.m.visit.service)
-	back, offer := backButton(), f.m.comeBackButton(idComeBack, f.m.visit.comeBack.offer)
+	back, offer := backButton(), f.m.comeBackButton(idComeBack, f.m.booker.offer)
 	offer.Primary = offer.ID != ""
 	if f.page == pageSorry {
 		back = homeButton()
 	}
 	var buttons []block
-	if f.m.isForBookedNow(e) && f.m.facts.offersArrival() {
+	if f.m.isForBookedNow(e) && f.m.offersArrival() {
 		buttons = append(buttons, f.secondaryButton(button(idArrive, "calendar", "arrival.button")))
 	}
-	if other := f.m.comeBackButton(idOtherDay, f.m.visit.comeBack.otherDay); other.ID != "" {
+	if other := f.m.comeBackButton(idOtherDay, f.m.booker.otherDay); other.ID != "" {
 		buttons = append(buttons, f.offerBlock(other, f.g.innerWidth()))
 	}
 	for i := range buttons {

@@ -1,0 +1,123 @@
+package flow
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/internal/text/phrase"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// appointment is what the kiosk has found out about a code.
+type appointment struct {
+	outcome  outcome
+	id       booking.ID
+	at       queue.Moment
+	minutes  int
+	lang     string
+	people   int  // zero means one
+	priority bool // claimed at booking
+	entry    entry
+	refusal  queue.Code     // of outcomeNotServed
+	ticket   queue.TicketID // of outcomeArrived
+	number   string
+	reason   plan.Names // why the office withdrew or cancelled it, if staff said so
+	byOffice bool       // its last change was the office's wish
+	replaced bool       // staff have booked another in its place
+	scope    queue.Scope
+}
+
+// outcome is the answer to a code.
+type outcome int
+
+const (
+	outcomeChecking outcome = iota
+	outcomeDue              // a ticket can be taken
+	outcomeTooEarly
+	outcomeOtherDay
+	outcomeElsewhere // in another building
+	outcomeArrived
+	outcomeCancelled
+	outcomeWithdrawn // the office has given up its time
+	outcomeUnknownCode
+	outcomeNotServed // the day is not open, or no desk has the service
+	outcomeUnchecked // no contact, and not among today's codes as last known
+	outcomeNoNumber  // due, but there is neither contact nor an offline number
+)
+
+// refusalOutcomes maps the refusals of booking.State.CheckIn. All others are outcomeNotServed.
+var refusalOutcomes = map[queue.Code]outcome{
+	booking.TooEarly: outcomeTooEarly, booking.OtherDay: outcomeOtherDay, booking.ArrivedAlready: outcomeArrived,
+	booking.WasCancelled: outcomeCancelled, booking.UnknownBooking: outcomeUnknownCode,
+}
+
+// appointmentFor answers a code from the office's state.
+func (sit situation) appointmentFor(s *office.State, code string) appointment {
+	q := &s.Queue
+	b, refusal := s.Bookings.CheckIn(q, code, max(sit.now, q.Now))
+	found := appointmentOf(s, b, sit.now)
+	if service, known := q.Plan.Service(b.Service); known {
+		found.entry = sit.entryIn(q, service)
+	}
+	found.outcome = outcomeDue
+	if refusal != nil {
+		found.outcome = cmp.Or(refusalOutcomes[refusal.Code], outcomeNotServed)
+		found.refusal = refusal.Code
+	}
+	if found.outcome != outcomeUnknownCode {
+		found.noteWithdrawal(s, b)
+	}
+	isEarlierDay := sit.now >= q.Day.Closes && q.Day.Date < sit.date(sit.now).String()
+	if found.outcome == outcomeDue && isEarlierDay {
+		// A power cut has left an earlier day open. Its close is due, and would end the ticket.
+		found.outcome, found.refusal = outcomeNotServed, queue.DayIsClosed
+	}
+	return found
+}
+
+func appointmentOf(s *office.State, b booking.Booking, now queue.Moment) appointment {
+	q := &s.Queue
+	a := appointment{
+		id: b.ID, at: b.At, minutes: b.Minutes,
+		lang: b.Lang, people: b.People, priority: b.Priority, byOffice: b.ByOffice,
+		entry: entry{service: b.Service}, scope: queue.Scope{Also: b.Also, Desk: b.Desk},
+	}
+	if b.ByOffice {
+		a.reason = q.Plan.Named(b.Reason)
+		_, a.replaced = s.Bookings.Replacement(b, now)
+	}
+	if t, known := q.Ticket(b.Ticket); known {
+		a.ticket, a.number = t.ID, t.Number()
+	}
+	return a
+}
+
+// noteWithdrawal marks an appointment whose time the office has given up. That overrides any other outcome, so
+// that the kiosk says the same as the holder's mail and page.
+func (a *appointment) noteWithdrawal(s *office.State, b booking.Booking) {
+	if b.Withdrawn && b.Phase == booking.Booked {
+		a.outcome, a.reason = outcomeWithdrawn, s.Bookings.WhyWithdrawn(&s.Queue, b)
+	}
+}
+
+// isInOtherBuilding reports whether an appointment is in a building that is not this kiosk's, and has a kiosk.
+// A ticket taken here could be called while its holder is still on the way.
+func (a appointment) isInOtherBuilding(sit situation) bool {
+	p := &sit.facts.plan
+	site := sit.dayOf(a.at, a.minutes).Place(a.entry.service).Site
+	here, placed := p.Kiosk(sit.cfg.Kiosk)
+	servesSite := !placed || here.Site == site || slices.Contains(here.AlsoFor, site)
+	hasOwnKiosk := slices.ContainsFunc(p.Kiosks, func(k plan.Kiosk) bool { return k.Site == site })
+	return !servesSite && hasOwnKiosk
+}
+
+// reasonText returns why the office has changed an appointment, if staff said so.
+func (a appointment) reasonText(lang string) []phrase.Text {
+	if a.reason.Main() == "" {
+		return nil
+	}
+	return ownWords(lang, a.reason)
+}

@@ -1,0 +1,133 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+// checkIn decides what the code of an appointment gives at this kiosk. It knows nothing of pages: the Model
+// turns those, in arrival.go.
+type checkIn struct {
+	arrival        // of the person at the kiosk; the other fields outlast a visit
+	misses         misses
+	arrivedOffline []appointment // today's appointments that got an offline ticket here
+}
+
+// arrival is one person's attempt to check in.
+type arrival struct {
+	begun            bool
+	typed            codeEntry
+	code             string       // submitted or scanned
+	scannedAt        queue.Moment // when it was last scanned; zero if it was typed
+	refreshRequested bool         // the code is looked up in the news that follow
+	appointment
+}
+
+// forgetPerson leaves nothing of an arrival for the next person.
+func (c *checkIn) forgetPerson() { c.arrival = arrival{} }
+
+// beginTyping begins an arrival, with the digits of a code that is to be corrected, if any.
+func (c *checkIn) beginTyping(digits string) {
+	c.arrival = arrival{begun: true, typed: codeEntry{digits: digits}}
+}
+
+// submit starts looking a code up.
+func (c *checkIn) submit(code string) {
+	c.begun = true
+	c.code = code
+	c.refreshRequested = false
+	c.appointment = appointment{}
+}
+
+// isDelayed reports whether the code has to wait for its answer, because of too many unknown ones.
+func (c checkIn) isDelayed(now queue.Moment) bool {
+	return c.outcome == outcomeChecking && c.misses.isDelaying(now)
+}
+
+// dependsOnContact reports whether the code has no answer yet, or one that may be different without contact.
+func (c checkIn) dependsOnContact() bool {
+	return c.outcome == outcomeChecking || c.outcome == outcomeDue || c.outcome == outcomeNoNumber
+}
+
+// askForNews asks, once for each code, for the news that will answer it.
+func (c *checkIn) askForNews() []Intent {
+	if c.outcome != outcomeChecking || c.refreshRequested {
+		return nil
+	}
+	c.refreshRequested = true
+	return []Intent{Refresh{}}
+}
+
+// accept takes an answer to the code. Every news answers again, so only the first can count as a miss.
+func (c *checkIn) accept(sit situation, found appointment) {
+	isFirstAnswer := c.outcome == outcomeChecking
+	c.appointment = c.atThisKiosk(sit, found)
+	if isFirstAnswer && c.isMiss() {
+		c.misses.add(sit.now)
+	}
+}
+
+// atThisKiosk corrects the office's answer by what only this kiosk knows.
+func (c checkIn) atThisKiosk(sit situation, a appointment) appointment {
+	if a.outcome != outcomeDue && a.outcome != outcomeTooEarly {
+		return a
+	}
+	given := slices.IndexFunc(c.arrivedOffline, func(o appointment) bool { return o.id == a.id && o.at == a.at })
+	hasOfflineNumber := sit.issuesOffline() && sit.offlineLeft[a.entry.letter] != 0
+	switch {
+	case given >= 0:
+		return c.arrivedOffline[given]
+	case a.isInOtherBuilding(sit):
+		a.outcome = outcomeElsewhere
+	case a.outcome == outcomeDue && !sit.inContact && !hasOfflineNumber:
+		a.outcome = outcomeNoNumber
+	}
+	return a
+}
+
+// noteOfflineArrival remembers an offline ticket, so that a second scan gives no second ticket
+// before the office has heard of the first.
+func (c *checkIn) noteOfflineArrival(sit situation, a appointment, o OfflineIssued) {
+	a.outcome = outcomeArrived
+	a.ticket = o.Ticket
+	a.number = o.Number
+	today := slices.DeleteFunc(slices.Clone(c.arrivedOffline), func(old appointment) bool { return sit.date(old.at) != sit.date(a.at) })
+	c.arrivedOffline = append(today, a)
+}
+
+// isMiss reports whether the code has led to no appointment.
+func (c checkIn) isMiss() bool {
+	return c.outcome == outcomeUnknownCode || c.outcome == outcomeUnchecked
+}
+
+func (c checkIn) isMistyped() bool { return c.outcome == outcomeUnknownCode && !c.typed.isEmpty() }
+
+// isDue reports whether the ticket that the person is about to take is for an appointment.
+func (c checkIn) isDue() bool { return c.outcome == outcomeDue }
+
+// keepsBookedTime reports whether that ticket would wait from the booked time, or with priority from before it.
+func (c checkIn) keepsBookedTime(sit situation) bool {
+	return c.isDue() && !sit.issuesOffline() && !sit.facts.isTooLate(c.at, sit.now)
+}
+
+// isSpent reports whether t, the ticket that the code gave earlier, has ended. Staff can still call a missed one.
+func (c checkIn) isSpent(t public.Ticket) bool {
+	if c.outcome != outcomeArrived || t.Number == "" {
+		return false
+	}
+	return !t.Phase.Live() && t.Phase != queue.Missed && t.AskAt == 0
+}
+
+// offersOrdinary reports whether somebody whose appointment is not due can queue for its service now.
+// earlier is the ticket that the code has given already, if any.
+func (c checkIn) offersOrdinary(sit situation, earlier public.Ticket) bool {
+	isLater := c.outcome == outcomeTooEarly || c.outcome == outcomeOtherDay
+	isGone := c.outcome == outcomeCancelled || c.outcome == outcomeWithdrawn || c.isSpent(earlier)
+	if !isLater && !isGone {
+		return false
+	}
+	e, listed := findService(sit.menu(), c.entry.service)
+	return listed && e.refusal == "" && sit.canIssue()
+}

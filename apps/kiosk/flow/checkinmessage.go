@@ -1,0 +1,155 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/internal/text/answer"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+// checkInMessage words why the code of an appointment gives no ticket now.
+type checkInMessage struct {
+	sit            situation
+	found          appointment
+	lang           string
+	largeText      bool
+	offersOrdinary bool // the page has the button for an ordinary ticket
+	isDelayed      bool // see checkIn.isDelayed
+}
+
+// content returns the title and the message.
+func (c checkInMessage) content() (phrase.Text, screen.Item) {
+	switch c.found.outcome {
+	case outcomeTooEarly:
+		opens := c.found.at.Add(-c.sit.facts.plan.Rules.Early())
+		comeBack := phrase.T("arrival.come_back", "Time", c.sit.formatTime(opens))
+		return messageWithTitle("arrival.early_title", "clock", comeBack, c.todayText())
+	case outcomeOtherDay:
+		return c.otherDay()
+	case outcomeElsewhere:
+		return c.elsewhere()
+	case outcomeCancelled:
+		return c.cancelled()
+	case outcomeWithdrawn:
+		return c.withdrawn()
+	case outcomeUnknownCode:
+		return messageWithTitle("arrival.unknown_title", "warning", phrase.T("arrival.unknown"), c.staffWillHelp()...)
+	case outcomeNotServed:
+		return c.notServed()
+	case outcomeUnchecked, outcomeNoNumber:
+		return c.noContact()
+	}
+	if c.isDelayed {
+		return messageWithTitle("kiosk.moment", "clock", phrase.T("arrival.checking"), phrase.T("arrival.delayed"))
+	}
+	return messageWithTitle("kiosk.moment", "clock", phrase.T("arrival.checking"))
+}
+
+func (c checkInMessage) otherDay() (phrase.Text, screen.Item) {
+	a := c.found
+	p := &c.sit.facts.plan
+	day := c.sit.dayOf(a.at, a.minutes)
+	service, _ := p.Service(a.entry.service)
+	name := phrase.Words(a.entry.name.In(c.lang))
+	further := names(a.entry.within(p, day, a.scope).also, c.lang)
+	where := answer.Places(public.PlacesWithin(p, day, service, a.scope), c.lang)
+	more := slices.Concat([]phrase.Text{name}, further, where)
+
+	// A kiosk may be stolen, so it cannot cancel the appointment. Whoever queues today is told that it still
+	// stands. Large text has room for that only in a short message.
+	isShort := len(more) <= 2 && !a.byOffice
+	if c.offersOrdinary && (!c.largeText || isShort) {
+		more = slices.Insert(more, 0, phrase.T("arrival.stays"))
+	}
+	if a.byOffice { // its holder may have come at the old time
+		more = slices.Insert(more, 0, c.laterDayText(a.at))
+		return messageWithTitle("kiosk.sorry", "calendar", phrase.T("paper.office_moved"), more...)
+	}
+	return messageWithTitle("arrival.other_day_title", "calendar", c.laterDayText(a.at), more...)
+}
+
+func (c checkInMessage) elsewhere() (phrase.Text, screen.Item) {
+	a := c.found
+	place := c.sit.dayOf(a.at, a.minutes).Place(a.entry.service)
+	site := c.sit.facts.plan.Building(place)
+	if site.Name.Main() == "" { // the address serves as its name
+		site.Name = c.sit.facts.plan.Named(site.Address)
+		site.Address = ""
+	}
+	building := phrase.T("arrival.elsewhere", "Building", site.Name.In(c.lang))
+	more := slices.DeleteFunc([]phrase.Text{phrase.Words(site.Address), c.todayText()}, phrase.Text.Empty)
+	return messageWithTitle("arrival.elsewhere_title", "building", building, more...)
+}
+
+func (c checkInMessage) cancelled() (phrase.Text, screen.Item) {
+	if c.found.replaced { // the old code does not open the new appointment
+		more := slices.Insert(c.staffWillHelp(), 0, phrase.T("rebooked.kiosk"))
+		return messageWithTitle("kiosk.sorry", "calendar", phrase.T("paper.office_cancelled"), more...)
+	}
+	if c.found.byOffice {
+		more := append(c.found.reasonText(c.lang), c.rebookingAdvice())
+		return messageWithTitle("kiosk.sorry", "cross", phrase.T("paper.office_cancelled"), more...)
+	}
+	return messageWithTitle("arrival.cancelled_title", "cross", phrase.T("arrival.cancelled"), c.rebookingAdvice())
+}
+
+func (c checkInMessage) withdrawn() (phrase.Text, screen.Item) {
+	a := c.found
+	advice := phrase.T("arrival.other_time")
+	if !c.sit.facts.plan.TakesBookings(a.entry.service) || c.sit.isClosedWithoutEnd(a.entry) {
+		advice = phrase.T("facts.retired_kiosk")
+	}
+	more := slices.Concat(a.reasonText(c.lang), []phrase.Text{advice}, c.sit.facts.wayToFrontOffice(c.lang))
+	return messageWithTitle("kiosk.sorry", "cross", phrase.T("arrival.withdrawn"), more...)
+}
+
+func (c checkInMessage) notServed() (phrase.Text, screen.Item) {
+	sit := c.sit
+	todayHasBegun := sit.facts.day.Date == sit.date(sit.now).String()
+	switch {
+	case c.found.refusal != queue.DayIsClosed:
+		return messageWithTitle("kiosk.sorry", "warning", phrase.T("kiosk.refused"), c.staffWillHelp()...)
+	case sit.now < c.found.at && !todayHasBegun:
+		return messageWithTitle("arrival.early_title", "clock", phrase.T("arrival.not_open_yet"), c.todayText())
+	case sit.nextOpeningText().Key == "answer.opens_soon":
+		return messageWithTitle("kiosk.moment", "clock", sit.nextOpeningText(), c.todayText())
+	}
+	return messageWithTitle("kiosk.closed", "clock", phrase.T("arrival.day_over"), c.rebookingAdvice())
+}
+
+func (c checkInMessage) noContact() (phrase.Text, screen.Item) {
+	givesTickets := c.sit.issuesOffline() && c.sit.facts.isOpen(c.sit.now)
+	if c.found.outcome == outcomeUnchecked && givesTickets {
+		return messageWithTitle("kiosk.sorry", "pause", phrase.T("arrival.unchecked"), phrase.T("arrival.choose_service"))
+	}
+	more := append([]phrase.Text{phrase.T("kiosk.ask_staff")}, c.sit.facts.wayToFrontOffice(c.lang)...)
+	return messageWithTitle("kiosk.sorry", "pause", phrase.T("kiosk.no_contact"), more...)
+}
+
+func (c checkInMessage) todayText() phrase.Text {
+	return phrase.T("arrival.is_today", "Time", c.sit.formatTime(c.found.at))
+}
+
+// laterDayText says when an appointment after today is.
+func (c checkInMessage) laterDayText(at queue.Moment) phrase.Text {
+	if c.sit.date(at) == c.sit.date(c.sit.now).AddDays(1) {
+		return phrase.T("arrival.is_tomorrow", "Time", c.sit.formatTime(at))
+	}
+	return phrase.T("arrival.is_on", "Date", i18n.ShortDate(c.lang, at.Time().In(c.sit.cfg.Zone)), "Time", c.sit.formatTime(at))
+}
+
+func (c checkInMessage) staffWillHelp() []phrase.Text {
+	return append([]phrase.Text{phrase.T("kiosk.help_staff")}, c.sit.facts.wayToFrontOffice(c.lang)...)
+}
+
+// rebookingAdvice says how to get another time. Only staff can book a service without an offer.
+func (c checkInMessage) rebookingAdvice() phrase.Text {
+	if !c.sit.facts.plan.TakesBookings(c.found.entry.service) {
+		return phrase.T("facts.retired_kiosk")
+	}
+	return phrase.T("arrival.book_again")
+}
