@@ -23,7 +23,9 @@ func (f *frame) beforePage() {
 	}
 	f.placeServiceTitle(e)
 	for _, brief := range []bool{false, true} {
-		if left, right := f.serviceBlocks(e, brief); !f.g.large && !f.g.isCrowded(f.g.body(true), left, right) {
+		left, right := f.serviceBlocks(e, brief)
+		fitsOneScreen := !f.g.large && !f.g.isCrowded(f.g.body(true), left, right)
+		if fitsOneScreen {
 			f.g.makeRoomForNeeds(left, right)
 			body := f.reachableBody(left, right)
 			f.minorHeading(title, e.glyph)
@@ -33,13 +35,15 @@ func (f *frame) beforePage() {
 		}
 	}
 	facts, controls := f.pagedServiceBlocks(e)
-	body, aside := f.reachableBody(facts, controls), screen.Rect{}
+	body := f.reachableBody(facts, controls)
+	var aside screen.Rect
 	if f.g.landscape {
 		cells := columns(body, f.g.gap*1.6, 1, 1)
 		body, aside = f.comeBackBelow(cells[0]), cells[1]
 	}
 	f.minorHeading(title, e.glyph)
-	f.beforeActions(f.paged(body, aside, facts, controls, backButton()), e)
+	back := f.paged(body, aside, facts, controls, backButton())
+	f.beforeActions(back, e)
 }
 
 // makeRoomForNeeds keeps the button for needs easy to hit on a full page, at the cost of the large pictogram.
@@ -81,7 +85,9 @@ func (f *frame) layOutColumns(body screen.Rect, left, right []block) []screen.It
 // placeServiceTitle makes room for a service's name beside its pictogram or letter.
 func (f *frame) placeServiceTitle(e entry) {
 	size := f.g.titleText()
-	f.g.placeTitle(min(3, f.lineCount(phrase.Words(e.name.In(f.m.visit.lang)), size, f.g.innerWidth()-size*2.6)))
+	name := phrase.Words(e.name.In(f.m.visit.lang))
+	lines := f.lineCount(name, size, f.g.innerWidth()-size*2.6)
+	f.g.placeTitle(min(3, lines))
 	f.g.makeRoomForPlate()
 }
 
@@ -96,7 +102,8 @@ func (f *frame) serviceBlocks(e entry, brief bool) (left, right []block) {
 			ID: "bring", Glyph: "document", Minor: true, Label: phrase.T("kiosk.bring"), Detail: names(e.bring, f.m.visit.lang),
 		}, width))
 	}
-	priority, first := f.priorityToggle(f.m.whoHasPriority(), width), len(right)
+	priority := f.priorityToggle(f.m.whoHasPriority(), width)
+	firstAtBottom := len(right) // all that is added from here on stands near the hand
 	if brief {
 		left = append(left, f.paperNotice(width)...)
 		priority.fixed = true
@@ -110,7 +117,7 @@ func (f *frame) serviceBlocks(e entry, brief bool) (left, right []block) {
 		right = append(right, f.comeBackBlocks()...)
 	}
 	right = append(right, f.needsButton(), priority)
-	right[first].alignBottom = true
+	right[firstAtBottom].alignBottom = true
 	return left, right
 }
 
@@ -131,7 +138,8 @@ func (f *frame) pagedServiceBlocks(e entry) (facts, controls []block) {
 	priority := f.priorityToggle(f.m.whoHasPriority(), width)
 	var who []plan.Names
 	if own := f.m.facts.plan.Priority; own.Main() != "" && f.crowdsOut(priority) {
-		priority, who = f.priorityToggle(phrase.Text{}, width), []plan.Names{own}
+		priority = f.priorityToggle(phrase.Text{}, width)
+		who = []plan.Names{own}
 	}
 	priority.maxHeight = 0
 	if !f.g.landscape {
@@ -195,7 +203,8 @@ func (f *frame) refusalBlocks(e entry, width float32) []block {
 // only if there may be stairs or another building.
 func (f *frame) roomBlocks(e entry, width float32) []block {
 	where := answer.Places(e.where, f.m.visit.lang)
-	if len(where) == 0 || e.isAbsent() || e.stepFree && !e.hasLeftBuilding && len(f.m.facts.plan.Sites) < 2 {
+	isEasyToReach := e.stepFree && !e.hasLeftBuilding && len(f.m.facts.plan.Sites) < 2
+	if len(where) == 0 || e.isAbsent() || isEasyToReach {
 		return nil
 	}
 	return []block{f.whereBlock(where, width)}
@@ -232,6 +241,7 @@ func (f *frame) waitBlock(e entry, width float32) block {
 	}
 	if a.People == 0 { // one line is enough
 		// Whoever reads in large words that the call is coming may sit down without a ticket.
+		// So the label, which says that nobody is ahead, takes the place of that sentence.
 		isFree := func(t phrase.Text) bool { return t.Key == "answer.at_once" || t.Key == "answer.unknown" && !a.Busy }
 		if i := slices.IndexFunc(it.Detail, isFree); i >= 0 {
 			it.Detail[i] = it.Label

@@ -17,9 +17,14 @@ func (sit situation) needsAppointment(e entry) bool {
 	if sit.toldRefusal(e) != queue.ServiceIsClosed || e.isAbsent() {
 		return false
 	}
-	next := sit.facts.next[e.service]
+	if sit.isForBookedNow(e) {
+		return true
+	}
 	_, later := sit.opensLater(e)
-	return sit.isForBookedNow(e) || !later && !sit.isOnBreak(e) && !next.served.IsZero() && next.withTickets.IsZero()
+	hasMoreTicketsToday := later || sit.isOnBreak(e)
+	next := sit.facts.next[e.service]
+	isServedWithoutTickets := !next.served.IsZero() && next.withTickets.IsZero()
+	return !hasMoreTicketsToday && isServedWithoutTickets
 }
 
 func (sit situation) isForBookedNow(e entry) bool {

@@ -21,7 +21,8 @@ func (m *Model) openCode(typed string) {
 // typeCodeDigit adds a digit. After the last one the whole code is said, so that it can be checked.
 func (m *Model) typeCodeDigit(digit string) {
 	code := &m.checkIn.typed
-	if code.add(digit) {
+	added := code.add(digit)
+	if added {
 		m.remark(phrase.T("arrival.typed", "Digit", digit))
 	}
 	if code.isComplete() {
@@ -62,13 +63,15 @@ func (m *Model) submitTypedCode() {
 // onCodeKey handles a key that edits the code, and reports whether it was one. A number pad types
 // here instead of moving the focus, unless staff have taught its keys. These keys start no speech.
 func (m *Model) onCodeKey(s KeyTyped) (handled bool) {
-	key, v := m.settings.Keys.Key(s.Stroke), &m.visit
+	v := &m.visit
+	key := m.settings.Keys.Key(s.Stroke)
 	digit, isDigit := s.Stroke.Digit()
 	untaught := m.settings.Keys[s.Stroke] == ""
 	switch {
 	case isDigit && untaught:
 		m.typeCodeDigit(digit)
-		v.focus, m.cue.skipFocus = idCheck, !m.cue.readItem
+		v.focus = idCheck
+		m.cue.skipFocus = !m.cue.readItem
 	case s.Stroke == eraseKey && untaught && m.checkIn.typed.isEmpty():
 		m.leaveArrival()
 	case s.Stroke == eraseKey && untaught, key == Back && m.erasesOnBack() && !v.voice.on:
@@ -91,7 +94,8 @@ const eraseKey keypad.Stroke = "KP*"
 
 // takeFastDigits takes digits that followed each other as fast as a scanner's, and reports whether it did.
 func (m *Model) takeFastDigits(text string) bool {
-	if m.screenPage() != pageCode || len(text) > booking.CodeDigits || strings.Trim(text, "0123456789") != "" {
+	isPartOfCode := len(text) <= booking.CodeDigits && strings.Trim(text, "0123456789") == ""
+	if m.screenPage() != pageCode || !isPartOfCode {
 		return false
 	}
 	for _, digit := range text {

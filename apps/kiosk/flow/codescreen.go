@@ -21,7 +21,8 @@ func (f *frame) codePage() {
 	}
 	g.placeTitle(1)
 	code := f.m.checkIn.typed
-	typed, shown := code.item(f.m.visit.large), g.text*g.byTextSize(6.4, 3.9)
+	typed := code.item(f.m.visit.large)
+	shown := g.text * g.byTextSize(6.4, 3.9) // the height of the typed digits
 	keys := 4 * (roomyKey*g.mm + g.gap)
 	if g.landscape {
 		g.lowerIntoReach(keys)

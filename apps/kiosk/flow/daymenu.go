@@ -14,13 +14,19 @@ type nextDays struct{ served, withTickets calendar.Date }
 
 func (f facts) findNextDays(before facts) map[plan.ServiceID]nextDays {
 	date := f.days.Today.Date
-	if before.next != nil && f.plan.Version() == before.plan.Version() && date == before.days.Today.Date && f.level == before.level {
-		return before.next
+	if before.next != nil {
+		hasSameRules := f.plan.Version() == before.plan.Version() && f.level == before.level
+		if hasSameRules && date == before.days.Today.Date {
+			return before.next
+		}
 	}
 	all := make(map[plan.ServiceID]nextDays)
-	for i := 0; i < len(f.plan.Services) && !date.IsZero(); i++ {
+	if date.IsZero() {
+		return all
+	}
+	for i := range f.plan.Services {
 		id := f.plan.Services[i].ID
-		all[id] = nextDays{f.days.NextOpen(id, date), f.days.NextWithTickets(id, date)}
+		all[id] = nextDays{served: f.days.NextOpen(id, date), withTickets: f.days.NextWithTickets(id, date)}
 	}
 	return all
 }
@@ -43,7 +49,8 @@ func withDutyFirst(menu []entry) []entry {
 		return e.day.Hours.Valid()
 	})
 	isOrdinary := func(e entry) bool { return e.day.Building.Valid() || !e.day.IsOnDuty() }
-	if len(open) == 0 || len(open) > maxDutyTiles || len(closed) == 0 || slices.ContainsFunc(open, isOrdinary) {
+	onlyFewAreOpen := len(open) > 0 && len(open) <= maxDutyTiles && len(closed) > 0
+	if !onlyFewAreOpen || slices.ContainsFunc(open, isOrdinary) {
 		return menu
 	}
 	others := entry{entries: closed, isClosedGroup: true}

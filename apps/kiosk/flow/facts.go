@@ -140,7 +140,8 @@ func (g *menuBuilder) service(service plan.Service) entry {
 	offer := g.offer(g.answers, service.ID)
 	e := entryOn(&g.Plan, g.today, service)
 	e.day = g.today.Service(service.ID)
-	e.ordinary, e.preferential = g.answers.Service(service.ID, queue.Ordinary), g.answers.Service(service.ID, queue.Preferential)
+	e.ordinary = g.answers.Service(service.ID, queue.Ordinary)
+	e.preferential = g.answers.Service(service.ID, queue.Preferential)
 	if stop, stopped := g.WithoutTickets(service.ID, g.at); stopped {
 		e.stop = stop
 	}
@@ -161,11 +162,13 @@ func entryOn(p *plan.Plan, day plan.Day, service plan.Service) entry {
 	e.hasOtherAddress = day.Place(service.ID).Address != ""
 	e.hasLeftBuilding = e.hasOtherAddress || public.HasLeftBuilding(p, service, desks)
 	for _, d := range desks {
-		if e.hasOtherAddress || len(d.Halls) == 0 || e.hall != (plan.Names{}) && !d.Offers(service.ID) {
+		isFurtherStandIn := e.hall != (plan.Names{}) && !d.Offers(service.ID)
+		if e.hasOtherAddress || len(d.Halls) == 0 || isFurtherStandIn {
 			continue
 		}
 		hall, _ := p.Hall(waitingHall(d, desks, service.ID))
-		e.hall, e.hallSpeaks = hall.Name, hall.Announce != plan.ChimeOnly
+		e.hall = hall.Name
+		e.hallSpeaks = hall.Announce != plan.ChimeOnly
 		if d.Offers(service.ID) { // a stand-in's hall counts only if there is no other
 			break
 		}

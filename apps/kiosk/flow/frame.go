@@ -38,7 +38,8 @@ func (m Model) screenPage() page {
 // isOutOfOrder reports whether a fault of this machine prevents issuing. A fault of the local member
 // does not, as long as another machine supplies the log.
 func (m Model) isOutOfOrder() bool {
-	return m.trouble.Hinders() && (!m.inContact && !m.issuesOffline() || m.trouble == feed.UpdateNeeded)
+	canIssue := m.inContact || m.issuesOffline()
+	return m.trouble.Hinders() && (!canIssue || m.trouble == feed.UpdateNeeded)
 }
 
 // Screen returns the kiosk's current screen.

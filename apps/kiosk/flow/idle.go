@@ -23,14 +23,17 @@ const printedSlipDuration = 15 * time.Second
 
 // isAided reports whether anything suggests that the person reads or moves slowly.
 func (v visit) isAided() bool {
-	return v.contrast || v.large || v.low || v.usedKeys || v.voice.on || v.filmFor != "" || len(v.needs)+len(v.ticket.needs) > 0
+	hasMode := v.contrast || v.large || v.low
+	hasNeeds := len(v.needs)+len(v.ticket.needs) > 0
+	return hasMode || hasNeeds || v.usedKeys || v.voice.on || v.filmFor != ""
 }
 
 // paperSuffices reports whether the ticket's holder will learn all from the paper: it comes at the first attempt,
 // and they use no aid.
 func (m Model) paperSuffices() bool {
 	t := m.visit.ticket
-	return (t.print == queue.PrintQueued || t.print == queue.Printed) && !t.printHasFailed && !t.offline && !m.visit.isAided()
+	getsPaper := t.print == queue.PrintQueued || t.print == queue.Printed
+	return getsPaper && !t.printHasFailed && !t.offline && !m.visit.isAided()
 }
 
 // isFinished reports whether the holder of the ticket or appointment on the screen needs the screen no longer.
@@ -47,12 +50,14 @@ func (m Model) canTimeOut() bool { return !m.isUntouched() && m.visit.page != pa
 
 // idleTimeout returns the idle timeout of the current visit.
 func (m Model) idleTimeout() time.Duration {
-	switch v := m.visit; {
+	v := m.visit
+	mustCopyCode := v.page == pageBooked && m.booker.booked.printState(m.now) != queue.Printed
+	switch {
 	case m.isFinished() && v.page == pageBooked:
 		return printedSlipDuration
 	case m.isFinished():
 		return printedTicketDuration
-	case v.voice.on || v.page == pageFilm || v.page == pageBooked && m.booker.booked.printState(m.now) != queue.Printed || v.staff.admitted:
+	case v.voice.on || v.page == pageFilm || mustCopyCode || v.staff.admitted:
 		return listeningIdleTimeout
 	case v.isAided():
 		return 2*readingTime + idleWarningDuration

@@ -80,11 +80,16 @@ func (m *Model) onAnswered(a feed.Answered) []Intent {
 	var intents []Intent
 	for _, event := range a.Answer.Events {
 		e, ok := event.(queue.TicketIssued)
-		switch p := &m.requests.current; {
-		case ok && p.id == e.Ticket && p.code != "" && !p.offline && !p.abandoned:
-			p.officeAnswer, p.checkedInAt = e, m.now
+		if !ok {
+			continue
+		}
+		p := &m.requests.current
+		isAwaitedCheckIn := p.id == e.Ticket && p.code != "" && !p.offline && !p.abandoned
+		if isAwaitedCheckIn { // its ticket waits for the news; see newsTimeout
+			p.officeAnswer = e
+			p.checkedInAt = m.now
 			intents = append(intents, Refresh{})
-		case ok:
+		} else {
 			intents = append(intents, m.onTicketIssued(e, nil)...)
 		}
 	}
@@ -97,12 +102,14 @@ func (m *Model) onTicketRefused(id queue.TicketID, code queue.Code) {
 	}
 	left := m.requests.current.abandoned
 	m.requests.current = request{}
+	_, isAboutAppointment := refusalOutcomes[code]
 	switch {
 	case left:
-	case m.checkIn.isDue() && (refusalOutcomes[code] != outcomeChecking || code == queue.DayIsClosed): // it changed meanwhile
+	case m.checkIn.isDue() && (isAboutAppointment || code == queue.DayIsClosed): // it has changed since it was looked up
 		m.submitCode(m.checkIn.code)
 	default:
-		m.visit.refusal, m.visit.part = code, 0
+		m.visit.refusal = code
+		m.visit.part = 0
 		m.goTo(pageSorry)
 	}
 }
@@ -132,10 +139,11 @@ func (m *Model) onTicketIssued(e queue.TicketIssued, q *queue.State) []Intent {
 		answer:   p.entry.answer(p.priority), // as on the previous screen
 		issuedAt: e.At, print: queue.PrintQueued, printChangedAt: m.now,
 	}
-	if now := t.answer.With(m.forecasts.Forecast(), e.At); now.Advice.Given() { // it comes with time, and without news
+	// An advice may have become due since that screen, merely because time has passed.
+	if now := t.answer.With(m.forecasts.Forecast(), e.At); now.Advice.Given() {
 		t.answer = now
 	}
-	t.answer.Status = "" // it is a ticket's now
+	t.answer.Status = "" // only a service's answer has a status
 	t.answer.People = e.Ahead
 	if t.onTime { // the wait of people without an appointment says nothing of it
 		t.answer.Booked = p.appointment.at
@@ -170,7 +178,8 @@ func (m *Model) deliverTicket(p request, t ticket) []Intent {
 	if m.printer == noPrinter {
 		t.print = queue.NoPaper
 	}
-	if !p.abandoned || m.isUntouched() && m.now.Since(p.askedAt) < abandonedTicketLifetime {
+	mayStillBeNear := m.isUntouched() && m.now.Since(p.askedAt) < abandonedTicketLifetime
+	if !p.abandoned || mayStillBeNear {
 		m.visit.lang = p.lang
 		m.visit.ticket = t
 		m.visit.part = 0

@@ -23,7 +23,8 @@ func (m *Model) onKeyTyped(s KeyTyped) []Intent {
 			m.cue.sayAgain = true
 			return nil
 		}
-		if m.onCodeKey(s) {
+		handled := m.onCodeKey(s)
+		if handled {
 			m.lastPress = press{Key(s.Stroke), m.now}
 			return nil
 		}

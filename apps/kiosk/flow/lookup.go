@@ -39,10 +39,15 @@ type lookup struct {
 
 // onScanned ends whatever the last person left on the screen, and keeps the modes and speech.
 func (m *Model) onScanned(s Scanned) []Intent {
-	if m.visit.page == pagePIN { // or digits that were typed as fast
-		m.visit.staff.pin.digits, m.visit.staff.result = "", phrase.T("service.pin_too_fast")
+	if m.visit.page == pagePIN { // a PIN that is typed very fast looks like a scan
+		m.visit.staff.pin.digits = ""
+		m.visit.staff.result = phrase.T("service.pin_too_fast")
 	}
-	if m.visit.page == pageIssuing || m.visit.page.isForStaff() || m.takeFastDigits(s.Text) {
+	if m.visit.page == pageIssuing || m.visit.page.isForStaff() {
+		return nil
+	}
+	wasTyped := m.takeFastDigits(s.Text)
+	if wasTyped {
 		return nil
 	}
 	if code, ok := booking.CodeOfScan(s.Text); ok && (m.facts.takesAppointments || !m.facts.known) {
@@ -51,7 +56,8 @@ func (m *Model) onScanned(s Scanned) []Intent {
 	}
 	m.goHome()
 	m.openOverlay(pagePlace)
-	m.visit.touchedAt, m.visit.lookup = m.now, lookup{done: true}
+	m.visit.touchedAt = m.now
+	m.visit.lookup = lookup{done: true}
 	if address, ok := queue.AddressIn(s.Text); ok {
 		m.visit.lookup = lookup{address: address}
 	}
@@ -72,7 +78,8 @@ func (m *Model) updateLookup(q *queue.State) {
 			t, known = q.Addressed(queue.Address(swapYZ.Replace(string(l.address))))
 		}
 	}
-	if m.visit.page != pagePlace && m.visit.page != pageAppointment || !known {
+	showsTicket := m.visit.page == pagePlace || m.visit.page == pageAppointment
+	if !showsTicket || !known {
 		l.done = true
 		return
 	}
@@ -80,7 +87,8 @@ func (m *Model) updateLookup(q *queue.State) {
 		m.visit.lang = t.Lang
 	}
 	service, _ := q.Plan.Service(t.Service)
-	e := entryOn(&q.Plan, m.facts.businessDay(), service).forTicket(q, m.facts.days.On(m.date(m.now)), &t, m.now)
+	today := m.facts.days.On(m.date(m.now))
+	e := entryOn(&q.Plan, m.facts.businessDay(), service).forTicket(q, today, &t, m.now)
 	*l = lookup{
 		address: l.address, id: t.ID, done: true, number: t.Number(), isJustIssued: m.hasJustIssued(t),
 		ticket:  public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)).Standing(t),
@@ -130,10 +138,12 @@ func (m Model) standingMessage() (phrase.Text, screen.Item) {
 	}
 	t := m.scannedTicket()
 	lines := answer.Standing(&t, m.visit.lang, m.cfg.Zone)
-	step, reason := t.Step(), t.Stop.Reason.In(m.visit.lang)
+	step := t.Step()
+	reason := t.Stop.Reason.In(m.visit.lang)
+	reasonFillsScreen := m.visit.large && utf8.RuneCountInString(reason) > maxShortReason
 	switch {
 	case t.Advice.Given(): // a second place or day would only confuse
-	case step == public.StepWait && m.visit.large && answer.TellsStop(t.Answer()) && utf8.RuneCountInString(reason) > maxShortReason:
+	case step == public.StepWait && reasonFillsScreen && answer.TellsStop(t.Answer()):
 		lines = []phrase.Text{lines[0], answer.Stopped(t.Stop, m.cfg.Zone), answer.Reason(reason)} // the paper has the way
 	case step == public.StepWait && !l.stayHint.Empty():
 		lines = append(lines, l.stayHint)

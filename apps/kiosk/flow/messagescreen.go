@@ -160,7 +160,8 @@ func (f *frame) closedPage() {
 		}
 		return
 	}
-	if f.g.large && (f.g.short || f.g.modesOnOwnRow && f.g.h < 32*f.g.minText || offersArrival) { // no room for the week
+	isLow := f.g.short || f.g.modesOnOwnRow && f.g.h < 32*f.g.minText
+	if f.g.large && (isLow || offersArrival) { // no room for the week
 		f.add(next)
 		return
 	}
@@ -181,13 +182,15 @@ func (f *frame) closedPage() {
 
 // withClosedNews adds to the next opening what the calendar says until then, and reports whether it says anything.
 func (m Model) withClosedNews(next screen.Item) (_ screen.Item, hasNews bool) {
-	before, now := len(next.Detail), m.now.Time().In(m.cfg.Zone)
+	before := len(next.Detail)
+	now := m.now.Time().In(m.cfg.Zone)
 	duty, hasDuty := m.facts.audience().Duty(now)
 	if !hasDuty {
 		duty, hasDuty = m.facts.audience().NextDuty(now)
 	}
-	if hasDuty {
-		next.Label, next.Detail = m.sentence(duty.Bare()), append(next.Detail, next.Label)
+	if hasDuty { // the duty becomes the headline, and the opening a detail
+		next.Detail = append(next.Detail, next.Label)
+		next.Label = m.sentence(duty.Bare())
 	}
 	if first := m.facts.firstTicket; m.facts.day.Open && m.now < first && first < m.facts.day.Opens {
 		next.Detail = slices.Insert(next.Detail, 0, phrase.T("kiosk.off_stopped", "Time", m.formatTime(first)))
@@ -283,7 +286,9 @@ func (m Model) nextOpeningFor(id plan.ServiceID) phrase.Text {
 	building := m.facts.audience()
 	next, ok := building.Next(m.facts.day, m.now, m.cfg.Zone)
 	date := calendar.DateOf(next, m.cfg.Zone)
-	if own := m.facts.days.On(date).Service(id).Tickets; !ok || own.Valid() && own.From == building.Opening(date).Hours.From {
+	own := m.facts.days.On(date).Service(id).Tickets
+	opensWithBuilding := ok && own.Valid() && own.From == building.Opening(date).Hours.From
+	if !ok || opensWithBuilding {
 		return m.nextOpeningText()
 	}
 	if day, ok := m.openDayAfter(id, date.AddDays(-1)); ok {
@@ -295,7 +300,9 @@ func (m Model) nextOpeningFor(id plan.ServiceID) phrase.Text {
 // closedAt returns the time at which staff have closed today, or "".
 func (sit situation) closedAt() string {
 	today := sit.facts.audience().Opening(sit.date(sit.now))
-	if _, closes, _ := today.Hours.On(sit.date(sit.now), sit.cfg.Zone); today.ByHand && today.Open && !sit.now.Time().Before(closes) {
+	_, closes, _ := today.Hours.On(sit.date(sit.now), sit.cfg.Zone)
+	isOver := !sit.now.Time().Before(closes)
+	if today.ByHand && today.Open && isOver {
 		return calendartext.Time(today.Hours.To)
 	}
 	return ""

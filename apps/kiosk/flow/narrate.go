@@ -27,10 +27,12 @@ func (m *Model) remark(t phrase.Text) { m.cue.remarks = append(m.cue.remarks, t)
 // resident, so no change can be forgotten.
 func narrate(before, after Model) []Intent {
 	was, is := before.visit.voice, after.visit.voice
+	listensAtAlert := after.audio.headphones && after.visit.page == pageAlert
+	hasHeardAlert := before.audio.headphones && before.shownAlert == after.shownAlert
 	switch {
 	case is.on:
 		return describeChange(before, after)
-	case after.audio.headphones && after.visit.page == pageAlert && (before.shownAlert != after.shownAlert || !before.audio.headphones):
+	case listensAtAlert && !hasHeardAlert:
 		after.visit.voice.volume = after.settings.volume() // speech has failed or is off, but somebody listens
 		s := after.script()
 		s.alert()
@@ -48,6 +50,7 @@ func narrate(before, after Model) []Intent {
 	return s.intents(false)
 }
 
+// describeChange speaks to somebody who listens: a new screen whole, and otherwise only what has changed on it.
 func describeChange(before, after Model) []Intent {
 	s, c := after.script(), after.cue
 	was, is := before.script().screen, s.screen
@@ -62,8 +65,9 @@ func describeChange(before, after Model) []Intent {
 	}
 	it, _ := is.Item(after.pointedAt(is))
 	old, _ := was.Item(it.ID)
+	readsWholeScreen := c.welcome || c.readScreen || before.scene(was) != after.scene(is)
 	switch {
-	case c.welcome || c.readScreen || before.scene(was) != after.scene(is):
+	case readsWholeScreen:
 		s.wholeScreen()
 		s.afterword()
 	case it.On != old.On:
@@ -72,7 +76,7 @@ func describeChange(before, after Model) []Intent {
 		s.item(it)
 	}
 	interrupts := len(s.sentences) > 0
-	if !c.welcome && !c.readScreen && !s.mayBeOthersTicket() && before.scene(was) == after.scene(is) {
+	if !readsWholeScreen && !s.mayBeOthersTicket() {
 		s.changedNotices(was)
 	}
 	return s.intents(!interrupts)
@@ -143,7 +147,7 @@ func (s *script) wholeScreen() {
 			}
 			s.say(focus.Label, phrase.T("speech.button"))
 			s.nameHiddenControls()
-		case first && s.m.visit.part == 0 && strings.HasPrefix(it.ID, sentencePrefix):
+		case first && s.m.visit.part == 0 && strings.HasPrefix(it.ID, sentencePrefix): // said after the heading
 		case it.Label.Key == "kiosk.question" && s.m.cue.welcome: // that has said what to do
 		case strings.HasPrefix(it.ID, newsPrefix) && s.screen.Name == string(pageStart): // it follows the first choice
 		case it.Role == screen.Number:
@@ -209,11 +213,15 @@ var rolesReadWithScreen = []screen.Role{screen.Heading, screen.Body, screen.Noti
 func (s *script) changedNotices(before screen.Screen) {
 	for _, it := range s.screen.Items {
 		old, _ := before.Item(it.ID)
-		if slices.Contains([]screen.Role{screen.Notice, screen.Status, screen.Message}, it.Role) && it.Label.Key != old.Label.Key ||
-			(it.ID == idRefusal || it.ID == idReturn || strings.HasPrefix(it.ID, sentencePrefix)) && old.ID == "" {
+		isNotice := it.Role == screen.Notice || it.Role == screen.Status || it.Role == screen.Message
+		isWarningFact := it.ID == idRefusal || it.ID == idReturn || strings.HasPrefix(it.ID, sentencePrefix)
+		hasChanged := isNotice && it.Label.Key != old.Label.Key
+		hasAppeared := isWarningFact && old.ID == ""
+		if hasChanged || hasAppeared {
 			s.item(it)
 		}
-		if (it.ID == idComeBack || it.ID == idOtherDay) && i18n.Say(s.lang, it.Label) != i18n.Say(s.lang, old.Label) { // nobody may book a time unheard
+		isOffer := it.ID == idComeBack || it.ID == idOtherDay
+		if isOffer && i18n.Say(s.lang, it.Label) != i18n.Say(s.lang, old.Label) { // nobody may book a time unheard
 			s.item(it)
 		}
 	}

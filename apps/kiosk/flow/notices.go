@@ -41,7 +41,9 @@ func (m *Model) refreshNotices() {
 		audience := hours.Audience{Days: m.facts.days, Site: site}
 		all := audience.Notices(minute.In(m.cfg.Zone))
 		if duty, is := audience.Duty(minute.In(m.cfg.Zone)); is && !slices.ContainsFunc(all, isTodaysDuty) {
-			all = slices.Insert(slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Today && n.Hours.Valid() }), 0, duty)
+			// The duty comes first, and replaces the notices of today's hours.
+			all = slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Today && n.Hours.Valid() })
+			all = slices.Insert(all, 0, duty)
 		}
 		return slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Kind == hours.OfWeekday })
 	}
@@ -124,7 +126,11 @@ func (f *frame) serviceNews(e entry, width float32) (blocks []block) {
 		}
 	}
 	isOwn := func(n hours.Notice) bool {
-		return slices.Contains(n.Services, e.service) && !n.IsOnlySentence() && !(n.Today && n.Place.Moved && len(f.roomBlocks(e, width)) > 0)
+		if !slices.Contains(n.Services, e.service) || n.IsOnlySentence() {
+			return false
+		}
+		roomIsShownAlready := n.Today && n.Place.Moved && len(f.roomBlocks(e, width)) > 0
+		return !roomIsShownAlready
 	}
 	for _, n := range f.m.notices.first(department.Site, isOwn) {
 		n.Subjects = []plan.Names{service.Name}

@@ -87,7 +87,12 @@ func (sit situation) offlineRefusal(e entry) queue.Code {
 // fallBackToOffline requests an offline number if the office takes too long.
 func (m *Model) fallBackToOffline() []Intent {
 	p := &m.requests.current
-	if p.id == "" || p.offline || p.offlineRefused || p.checkedInAt != 0 || m.offlineLeft[p.entry.letter] == 0 || m.now.Since(p.askedAt) < onlineIssueTimeout {
+	awaitsOffice := p.id != "" && p.checkedInAt == 0
+	hasTriedOffline := p.offline || p.offlineRefused
+	if !awaitsOffice || hasTriedOffline {
+		return nil
+	}
+	if m.offlineLeft[p.entry.letter] == 0 || m.now.Since(p.askedAt) < onlineIssueTimeout {
 		return nil
 	}
 	p.offline = true
@@ -120,7 +125,7 @@ func (m *Model) onOfflineRefused(o OfflineRefused) []Intent {
 	switch {
 	case p.officeAnswer.Ticket != "":
 		return m.onTicketIssued(p.officeAnswer, nil)
-	case p.sent:
+	case p.sent: // the office may still answer
 	default:
 		m.onTicketRefused(o.Ticket, offlineUsedUp)
 	}

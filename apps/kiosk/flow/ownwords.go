@@ -53,7 +53,8 @@ func (s slip) sentences(zone *time.Location) []plan.Names {
 // sentences returns those that touch the wait or the visit. An unknown wait may last all day.
 func (t ticket) sentences(p *plan.Plan, zone *time.Location) []plan.Names {
 	service, _ := p.Service(t.entry.service)
-	wait, minutes := t.answer.Wait, int(calendar.AllDay().To)
+	wait := t.answer.Wait
+	minutes := int(calendar.AllDay().To)
 	if t.onTime || wait.Known && wait.From <= wait.To {
 		minutes = int(wait.To) + service.Minutes*max(1, t.people)
 	}
@@ -87,7 +88,8 @@ func (f *frame) ownBlocks(prefix, icon string, sentences []plan.Names, width, ma
 			for n > 1 && blockOf(n).minHeight > maxHeight {
 				n--
 			}
-			blocks, words = append(blocks, blockOf(n)), words[n:]
+			blocks = append(blocks, blockOf(n))
+			words = words[n:]
 		}
 	}
 	return blocks
@@ -104,8 +106,12 @@ func (s *script) cutQuote(t phrase.Text) (before, quote, after phrase.Text, lang
 			continue
 		}
 		if at := pattern.FindStringIndex(t.Words); at != nil {
-			before, quote, after, lang = t, phrase.Words(words), t, written
-			before.Words, after.Words = strings.TrimRight(t.Words[:at[0]], " –"), strings.TrimLeft(t.Words[at[1]:], ". ")
+			start, end := at[0], at[1]
+			quote = phrase.Words(words)
+			lang = written
+			before, after = t, t // both keep With, since they may hold further quotes
+			before.Words = strings.TrimRight(t.Words[:start], " –")
+			after.Words = strings.TrimLeft(t.Words[end:], ". ")
 		}
 	}
 	return before, quote, after, lang

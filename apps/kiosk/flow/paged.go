@@ -12,7 +12,8 @@ import (
 // the paging button in that slot instead. It returns the button for the Back slot.
 func (f *frame) paged(r, sidePanel screen.Rect, facts, controls []block, back screen.Item) screen.Item {
 	if sidePanel.W == 0 {
-		controls = f.g.withWantedHeights(below(r, f.g.reachY), slices.Concat(facts, controls))[len(facts):]
+		grown := f.g.withWantedHeights(below(r, f.g.reachY), slices.Concat(facts, controls))
+		controls = grown[len(facts):]
 	}
 	fullArea := f.g.roomBeside(r, sidePanel, controls)
 	parts := f.g.parts(fullArea, facts)
@@ -21,14 +22,19 @@ func (f *frame) paged(r, sidePanel screen.Rect, facts, controls []block, back sc
 		f.controls(r, sidePanel, controls)
 		return back
 	}
+
+	// The facts need several screens, so the paging button takes room too. It goes below the facts if the
+	// side panel is full.
 	more := []block{f.secondaryButton(screen.Item{})}
-	moreBelowFacts := sidePanel.W > 0 && f.g.overflow(below(sidePanel, f.g.reachY), slices.Concat(more, controls)) > 0 // it goes below the facts
+	moreBelowFacts := sidePanel.W > 0 && f.g.overflow(below(sidePanel, f.g.reachY), slices.Concat(more, controls)) > 0
 	areaWithPager := f.g.roomBeside(r, sidePanel, slices.Concat(more, controls))
 	if moreBelowFacts {
 		areaWithPager = f.g.roomBeside(r, screen.Rect{}, more)
 	}
 	if back.ID == "" {
-		parts = append(parts[:1], f.g.parts(areaWithPager, facts[len(parts[0]):])...)
+		// The first screen keeps its facts, since its paging button stands in the slot of Back.
+		rest := facts[len(parts[0]):]
+		parts = append(parts[:1], f.g.parts(areaWithPager, rest)...)
 	} else {
 		parts = f.g.parts(areaWithPager, facts)
 	}
@@ -59,7 +65,9 @@ func (f *frame) controls(r, sidePanel screen.Rect, controls []block) {
 	controls = slices.Clone(controls)
 	controls[0].alignBottom = true
 	top := min(f.g.reachY, sidePanel.Y-f.g.overflow(sidePanel, controls)) // rather a little higher than cut off
-	f.add(slices.DeleteFunc(f.g.stack(below(sidePanel, top), controls), func(it screen.Item) bool { return it.ID == "" })...)
+	items := f.g.stack(below(sidePanel, top), controls)
+	isPlaceholder := func(it screen.Item) bool { return it.ID == "" }
+	f.add(slices.DeleteFunc(items, isPlaceholder)...)
 }
 
 // overflow returns how much higher blocks are than a rectangle.
@@ -103,5 +111,6 @@ func (f *frame) heightBeside(controls []block) float32 {
 	if f.g.landscape {
 		controls = f.comeBackBlocks()
 	}
-	return f.g.roomBeside(f.g.body(true), screen.Rect{}, append(slices.Clone(controls), f.secondaryButton(screen.Item{}))).H
+	withPager := append(slices.Clone(controls), f.secondaryButton(screen.Item{}))
+	return f.g.roomBeside(f.g.body(true), screen.Rect{}, withPager).H
 }

@@ -67,7 +67,10 @@ func (m Model) printout(t ticket, lang string) Printout {
 // asCopy returns the printout marked as a copy, and without anything that opens the ticket's page.
 func (f Printout) asCopy() Printout {
 	f.Priority = answer.Line(f.Lang, phrase.T("kiosk.paper_copy"), f.Priority)
-	f.ScanHint, f.Address, f.CodeHint, f.Code = phrase.Text{}, "", phrase.Text{}, ""
+	f.ScanHint = phrase.Text{}
+	f.Address = ""
+	f.CodeHint = phrase.Text{}
+	f.Code = ""
 	return f
 }
 
@@ -84,7 +87,8 @@ func Sample(p *plan.Plan, service plan.Service, lang string, at queue.Moment, zo
 	}
 	t.address = queue.Address(queue.StatusCode(t.id))
 	if p.Served(service.ID) {
-		t.answer.Staffed, t.answer.Wait = true, public.Wait{Known: true, Range: queue.Range{From: 10, To: 15}}
+		t.answer.Staffed = true
+		t.answer.Wait = public.Wait{Known: true, Range: queue.Range{From: 10, To: 15}}
 	}
 	return m.printout(t, lang)
 }

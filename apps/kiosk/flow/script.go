@@ -26,6 +26,7 @@ func (m Model) script() *script {
 	return &script{m: m, lang: m.visit.lang, screen: m.Screen()}
 }
 
+// intents returns the utterance. It interrupts what is being said, unless after is set.
 func (s *script) intents(after bool) []Intent {
 	if len(s.sentences) == 0 {
 		return nil
@@ -69,11 +70,13 @@ func (s *script) sayIn(lang string, parts ...phrase.Text) {
 		if key, replaced := spokenVariants[part.Key]; replaced {
 			part.Key = key
 		}
-		if (part.Key == "kiosk.we_come" || part.Key == "kiosk.stay_below") && !s.m.maySayPrivate() { // they name a need
+		namesNeed := part.Key == "kiosk.we_come" || part.Key == "kiosk.stay_below"
+		if namesNeed && !s.m.maySayPrivate() {
 			part.Key = "speech.wait_here"
 		}
 		if words := i18n.Say(lang, part); words != "" {
-			text = punctuated(text, ",") + " " + postcode.ReplaceAllString(s.withoutFloorSigns(words), ", ")
+			words = postcode.ReplaceAllString(s.withoutFloorSigns(words), ", ")
+			text = punctuated(text, ",") + " " + words
 		}
 	}
 	if text != "" {
@@ -129,11 +132,14 @@ func (s *script) otherLanguages() {
 	}
 }
 
+// instructions says how to work the kiosk by keys, by touch, or both. The arguments are catalogue keys.
 func (s *script) instructions(keys, touch string) {
 	if !s.m.finger.down { // else it began by a finger, most likely for lack of a keypad
 		s.say(phrase.T(keys))
 	}
-	if v := s.m.visit; v.voice.exploring && (s.m.finger.down || v.page == pageVoice || !s.m.keypadSeen) {
+	v := s.m.visit
+	mayNeedTouch := s.m.finger.down || v.page == pageVoice || !s.m.keypadSeen
+	if v.voice.exploring && mayNeedTouch {
 		s.say(phrase.T(touch))
 	}
 }

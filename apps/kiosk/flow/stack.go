@@ -41,12 +41,15 @@ func (g grid) stack(r screen.Rect, blocks []block) []screen.Item {
 	spare := room - want
 	switch {
 	case spare < 0:
-		shrink, spare = (room-fixed)/(want-fixed), 0
+		shrink = (room - fixed) / (want - fixed)
+		spare = 0
 	case growth > 0:
 		grown = min(1, spare/growth)
 		spare -= grown * growth
 	}
-	if i := slices.IndexFunc(blocks, func(b block) bool { return !b.fixed && b.height*shrink < b.minHeight }); i >= 0 {
+	// A block that would get too low is fixed at its least height, and the others share the room anew.
+	getsTooLow := func(b block) bool { return !b.fixed && b.height*shrink < b.minHeight }
+	if i := slices.IndexFunc(blocks, getsTooLow); i >= 0 {
 		blocks = slices.Clone(blocks)
 		blocks[i].height, blocks[i].fixed = blocks[i].minHeight, true
 		return g.stack(r, blocks)
@@ -55,7 +58,8 @@ func (g grid) stack(r screen.Rect, blocks []block) []screen.Item {
 	y := r.Y
 	for _, b := range blocks {
 		if b.alignBottom {
-			y, spare = y+spare, 0
+			y += spare
+			spare = 0
 		}
 		height := b.height + max(0, b.maxHeight-b.height)*grown
 		if !b.fixed {
@@ -76,7 +80,8 @@ func (g grid) stack(r screen.Rect, blocks []block) []screen.Item {
 
 // withWantedHeights shares a rectangle's spare height among the blocks that want more.
 func (g grid) withWantedHeights(r screen.Rect, blocks []block) []block {
-	spare, lack := -g.overflow(r, blocks), float32(0)
+	spare := -g.overflow(r, blocks)
+	var lack float32
 	for _, b := range blocks {
 		lack += max(0, b.wantedHeight-b.height)
 	}
@@ -107,7 +112,8 @@ func (g grid) parts(r screen.Rect, blocks []block) [][]block {
 	first := 0
 	for i := range blocks {
 		if i > first && g.isTooTight(r, blocks[first:i+1]) {
-			parts, first = append(parts, blocks[first:i]), i
+			parts = append(parts, blocks[first:i])
+			first = i
 		}
 	}
 	return append(parts, blocks[first:])
@@ -131,9 +137,10 @@ func (g grid) totalHeight(blocks []block) (height, gaps float32) {
 func (f *frame) reachableBody(left, right []block) screen.Rect {
 	height, gaps := f.g.totalHeight(append(slices.Clone(left), right...))
 	if f.g.landscape {
-		one, between := f.g.totalHeight(left)
-		other, among := f.g.totalHeight(right)
-		height, gaps = max(one+between, other+among), 0
+		leftHeight, leftGaps := f.g.totalHeight(left)
+		rightHeight, rightGaps := f.g.totalHeight(right)
+		height = max(leftHeight+leftGaps, rightHeight+rightGaps)
+		gaps = 0
 	}
 	f.g.lowerIntoReach(height + gaps)
 	return f.g.body(true)

@@ -164,7 +164,8 @@ func (m *Model) onStaffButton(name string) []Intent {
 		return m.finishTeaching()
 	}
 	if to, opens := staffButtonPages[name]; opens {
-		s.teaching, m.visit.part = keyTeaching{}, 0
+		s.teaching = keyTeaching{}
+		m.visit.part = 0
 		m.goTo(to)
 		if to == pageLoudness {
 			return m.playSample()

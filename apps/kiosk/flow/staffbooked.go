@@ -15,7 +15,8 @@ import (
 // within returns a service's entry for an appointment, which may have further services and fewer rooms.
 func (e entry) within(p *plan.Plan, day plan.Day, scope queue.Scope) entry {
 	service, known := p.Service(e.service)
-	if !known || scope.Also[0] == "" && scope.Desk == "" && !public.HasOtherPlace(p, day, e.service) {
+	isUsualScope := scope.Also[0] == "" && scope.Desk == ""
+	if !known || isUsualScope && !public.HasOtherPlace(p, day, e.service) {
 		return e
 	}
 	e.also = nil
@@ -31,10 +32,12 @@ func (e entry) within(p *plan.Plan, day plan.Day, scope queue.Scope) entry {
 
 // forTicket is within for a ticket's appointment, until its first visit has ended.
 func (e entry) forTicket(q *queue.State, day plan.Day, t *queue.Ticket, now queue.Moment) entry {
-	if len(t.Legs) > 0 || t.Booked == 0 && t.Scope == (queue.Scope{}) {
+	isWalkIn := t.Booked == 0 && t.Scope == (queue.Scope{})
+	if len(t.Legs) > 0 || isWalkIn {
 		return e
 	}
-	return e.within(&q.Plan, public.DuringVisit(q, day, t, now), queue.Scope{Also: booking.AlsoOf(q.FurtherServices(t)...), Desk: t.Scope.Desk})
+	scope := queue.Scope{Also: booking.AlsoOf(q.FurtherServices(t)...), Desk: t.Scope.Desk}
+	return e.within(&q.Plan, public.DuringVisit(q, day, t, now), scope)
 }
 
 // allNames returns the entry's services for paper, each on a line of its own.

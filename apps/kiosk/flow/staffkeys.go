@@ -12,7 +12,8 @@ func (f *frame) keypadPage() {
 	l := list{title: phrase.T("service.do.keypad"), back: backButton(), columns: 1}
 	for i, p := range keypad.Presets {
 		settings := f.m.settings
-		on := settings.Keypad == p.Name || i == 0 && settings.Keypad == "" && len(settings.Keys) == 0
+		isDefault := i == 0 && settings.Keypad == "" && len(settings.Keys) == 0
+		on := settings.Keypad == p.Name || isDefault
 		l.items = append(l.items, screen.Item{
 			ID: staffPrefix + p.Name, Role: screen.Toggle, Label: phrase.T("service.keypad." + p.Name),
 			Detail: chosenState(on), On: on,
@@ -71,7 +72,8 @@ func (f *frame) teachPage() {
 func (m *Model) onTaughtKey(stroke keypad.Stroke) []Intent {
 	s := &m.visit.staff
 	m.visit.touchedAt = m.now
-	if !s.teaching.learn(stroke) {
+	learned := s.teaching.learn(stroke)
+	if !learned {
 		s.result = phrase.T("service.key_taken")
 		return nil
 	}

@@ -59,7 +59,8 @@ func (m *Model) onStaffTap(f Finger) []Intent {
 	if m.visit.page == pageTouchTest {
 		return m.onTestTouch(f)
 	}
-	if m.corners.add(f, m.cfg, m.now) {
+	isComplete := m.corners.add(f, m.cfg, m.now)
+	if isComplete {
 		m.askPIN()
 	}
 	return nil

@@ -39,5 +39,6 @@ func (sit situation) breakOf(e entry) queue.Interval {
 // isOnBreak reports whether it is a break that has closed a service, and tickets follow it.
 func (sit situation) isOnBreak(e entry) bool {
 	b := sit.breakOf(e)
-	return e.refusal == queue.ServiceIsClosed && !b.IsZero() && b.From < sit.now.Add(time.Minute) && sit.facts.day.GivesTickets(e.service, b.To)
+	hasBegun := !b.IsZero() && b.From < sit.now.Add(time.Minute)
+	return e.refusal == queue.ServiceIsClosed && hasBegun && sit.facts.day.GivesTickets(e.service, b.To)
 }

@@ -25,8 +25,12 @@ func (f *frame) ticketPage() {
 		f.numberPage(t)
 		return
 	}
-	width, showsQR := f.columnWidth(), f.m.facts.hasStatusPage(t) && !f.g.large && !f.g.short
-	left, right := []block{f.numberBlock(t, width), f.printStatus(t, width)}, f.directionBlocks(t, width)
+	width := f.columnWidth()
+	showsQR := f.m.facts.hasStatusPage(t) && !f.g.large && !f.g.short
+	number := f.numberBlock(t, width)
+	paper := f.printStatus(t, width)
+	left := []block{number, paper}
+	right := f.directionBlocks(t, width)
 	if f.g.large {
 		right = append(f.hallBlocks(t, width), right...)
 	} else {
@@ -41,13 +45,14 @@ func (f *frame) ticketPage() {
 	}
 	body := f.reachableBody(left, right)
 	if f.g.large && f.g.landscape {
-		f.largeTicket(body, left[0], left[1], right, again)
+		f.largeTicket(body, number, paper, right, again)
 		return
 	}
 	f.heading(t.title())
 	switch {
 	case f.g.large:
-		all, room := append(left, right...), body
+		all := append(left, right...)
+		room := body
 		if again.ID != "" && f.g.isTooTight(body, all) { // the paging button needs a place of its own
 			room = f.g.roomBeside(body, screen.Rect{}, []block{f.secondaryButton(again)})
 		}
@@ -63,7 +68,8 @@ func (f *frame) ticketPage() {
 // numberPage shows only the number, and what becomes of the paper.
 func (f *frame) numberPage(t ticket) {
 	body := f.g.body(true)
-	body.X, body.W = body.X+(body.W-f.columnWidth())/2, f.columnWidth()
+	body.X += (body.W - f.columnWidth()) / 2
+	body.W = f.columnWidth()
 	paper := printNotice(t.print)
 	paper.Role, paper.Minor = screen.Message, true
 	blocks := []block{f.numberBlock(t, body.W), {item: paper, height: f.g.text * 6, maxHeight: f.g.text * 10}}
@@ -107,7 +113,8 @@ func (f *frame) largeTicket(body screen.Rect, number, paper block, facts []block
 	if room := body.H - f.g.gap - paper.minHeight; room >= cells[0].W*minNumberAspect {
 		left[0].height = min(number.height, room-1)
 	} else {
-		left, facts = left[:1], append(left[1:], facts...)
+		left = []block{number}
+		facts = append([]block{paper}, facts...)
 	}
 	facts = f.essentialsFirst(cells[1], facts)
 	var aside screen.Rect
@@ -117,12 +124,13 @@ func (f *frame) largeTicket(body screen.Rect, number, paper block, facts []block
 		f.g.title.W = cells[0].W
 		essential := slices.DeleteFunc(slices.Clone(facts), f.isSecondary)
 		if aside.Y < f.g.reachY && f.g.isTooTight(f.g.roomBeside(cells[1], screen.Rect{}, []block{{height: height}}), essential) {
-			facts = essential // within reach, the way to the others would displace these
+			facts = essential // a paging button within reach would displace these, so the others are left out
 		}
 	}
 	f.heading(f.m.visit.ticket.title())
 	f.add(f.g.stack(cells[0], left)...)
-	f.actions(f.m.orGiveBack(f.paged(cells[1], aside, facts, nil, again)), doneButton())
+	again = f.paged(cells[1], aside, facts, nil, again)
+	f.actions(f.m.orGiveBack(again), doneButton())
 }
 
 var briefKeys = map[string]string{"kiosk.print_failed": "kiosk.print_failed_brief", "kiosk.remember": "kiosk.remember_brief"}
@@ -257,7 +265,8 @@ func (f *frame) directionBlocks(t ticket, width float32) []block {
 		wait.Glyph = "calendar"
 	case t.priority:
 		priority := f.notice(screen.Item{ID: "priority", Glyph: "star", Label: phrase.T("kiosk.favour_short"), Private: true}, width)
-		priority.item.Role, wait.Private = screen.Status, true
+		priority.item.Role = screen.Status
+		wait.Private = true
 		list = append(list, priority)
 	}
 	return append(list, f.fact(wait, width))
@@ -296,7 +305,8 @@ func (f *frame) addWithQRHint(items []screen.Item) {
 
 // issuingPage builds the waiting screen. It accepts no input until the answer arrives or is overdue.
 func (f *frame) issuingPage() {
-	e, note := f.m.requests.current.entry, screen.Item{ID: "message", Glyph: "ticket", Label: phrase.T("kiosk.preparing")}
+	e := f.m.requests.current.entry
+	note := screen.Item{ID: "message", Glyph: "ticket", Label: phrase.T("kiosk.preparing")}
 	if f.m.isBooking() {
 		e, _ = f.m.service()
 		note.Glyph, note.Label = "calendar", phrase.T("comeback.booking")

@@ -67,8 +67,9 @@ func (f *frame) placeTiles(entries []entry) {
 	starts := f.menuPartStarts(entries, body, perPart)
 	parts := len(starts) - 1
 	part := min(f.m.visit.menuPart, parts-1)
-	first, shown := starts[part], starts[part+1]-starts[part]
-	places := max(shown, min(perPart, starts[1]))
+	first := starts[part]
+	shown := starts[part+1] - first
+	places := max(shown, min(perPart, starts[1])) // so that the tiles of a short last part do not grow
 	if !inGroup && part == 0 {
 		body = f.buildingNews(body, func(rest screen.Rect) bool { return f.g.capacity(rest, cols, minSize) >= places })
 	}
@@ -96,15 +97,19 @@ func (f *frame) placeTiles(entries []entry) {
 // menuPartStarts returns where each part of a menu begins, and where the last ends. A part has room for perPart tiles.
 // With large text it takes more if their own names allow, so that one long name does not thin out all parts.
 func (f *frame) menuPartStarts(entries []entry, body screen.Rect, perPart int) []int {
+	fit := func(tiles []entry) bool { return f.g.capacity(body, 1, f.minTileHeight(tiles, 1)) >= len(tiles) }
 	starts := []int{0}
 	for first := 0; len(starts) == 1 || first < len(entries); {
 		end := min(first+perPart, len(entries))
-		for f.g.large && end < len(entries) && f.g.capacity(body, 1, f.minTileHeight(entries[first:end+1], 1)) > end-first {
+		for f.g.large && end < len(entries) && fit(entries[first:end+1]) {
 			end++
 		}
-		starts, first = append(starts, end), end
+		starts = append(starts, end)
+		first = end
 	}
-	if last := len(starts) - 2; !f.g.large && last > 0 && perPart > 2 && starts[last] == len(entries)-1 {
+	last := len(starts) - 2
+	endsWithOneTile := last > 0 && starts[last] == len(entries)-1
+	if endsWithOneTile && !f.g.large && perPart > 2 {
 		starts[last]-- // a tile alone does not look like a menu
 	}
 	return starts
@@ -117,8 +122,10 @@ func (f *frame) groupContents(group entry, tile screen.Item) []phrase.Text {
 		return tile.Detail
 	}
 	name := max(f.g.text*f.g.byTextSize(1, f.g.largeTileScale()), min(tile.Rect.H*0.24, f.g.text*1.75)) // as the view sets it
-	size, width := max(f.g.minText, name*0.8), tile.Rect.W-name*6.6
-	lines := min(2, int((tile.Rect.H*0.87-f.textHeight(tile.Label, name*1.12, width))/(size*1.25)))
+	size := max(f.g.minText, name*0.8)
+	width := tile.Rect.W - name*6.6
+	nameHeight := f.textHeight(tile.Label, name*1.12, width)
+	lines := min(2, int((tile.Rect.H*0.87-nameHeight)/(size*1.25)))
 	var all []string
 	for _, e := range group.entries {
 		all = append(all, e.name.In(f.m.visit.lang))
@@ -128,7 +135,11 @@ func (f *frame) groupContents(group entry, tile screen.Item) []phrase.Text {
 		if n < len(all) {
 			text = phrase.T("kiosk.and_others", "Names", text.Words)
 		}
-		if f.lineCount(text, size*0.96, width) <= lines || n == 1 && f.lineCount(text, f.g.minText, width) <= max(lines, len(tile.Detail)) {
+		fits := f.lineCount(text, size*0.96, width) <= lines
+		if !fits && n == 1 { // a single name may have the smallest letters
+			fits = f.lineCount(text, f.g.minText, width) <= max(lines, len(tile.Detail))
+		}
+		if fits {
 			return []phrase.Text{text}
 		}
 	}
@@ -138,8 +149,10 @@ func (f *frame) groupContents(group entry, tile screen.Item) []phrase.Text {
 // minTileHeight returns the tile height needed by the page's longest name, at least 20 mm.
 func (f *frame) minTileHeight(entries []entry, cols int) float32 {
 	width := (f.g.innerWidth() - f.g.gap*float32(cols-1)) / float32(cols)
-	size, detail := f.g.text*f.g.byTextSize(1, f.g.largeTileScale()), f.g.byTextSize(f.g.text*0.95, f.g.minText)
-	room, largest := width-size*4.6, float32(0)
+	size := f.g.text * f.g.byTextSize(1, f.g.largeTileScale())
+	detail := f.g.byTextSize(f.g.text*0.95, f.g.minText)
+	room := width - size*4.6
+	var largest float32
 	for _, e := range entries {
 		it := f.m.tile(0, e, screen.Rect{}, f.g.large)
 		height := size * float32(min(3, f.lineCount(it.Label, size, room)))

@@ -65,7 +65,8 @@ func (m *Model) onTouched(t Touched) []Intent {
 	}
 	it, _ := m.Screen().Item(t.ID)
 	_, isWarning := m.idleWarning()
-	isTremor := t.ID == idDone && m.visit.page.isResult() && m.cfg.DoubleTouch >= 0 && m.now.Since(m.visit.touchedAt) < tremorPause
+	dismissesResult := t.ID == idDone && m.visit.page.isResult()
+	isTremor := dismissesResult && m.cfg.DoubleTouch >= 0 && m.now.Since(m.visit.touchedAt) < tremorPause
 	isRepeat := m.isDoubleTouch(t.ID) || isTremor
 	m.visit.touchedAt = m.now
 	if isWarning && (t.ID == idStay || !it.Role.Operable()) { // the page's buttons reappear under the finger
@@ -80,7 +81,8 @@ func (m *Model) onTouched(t Touched) []Intent {
 		m.endVisit() // a newcomer, who must not take the last person's number for their own
 	}
 	m.stopSpeechOnTouch(t.ID)
-	m.visit.usedKeys, m.visit.focus = m.visit.voice.on, ""
+	m.visit.usedKeys = m.visit.voice.on
+	m.visit.focus = ""
 	return m.activate(t.ID, t.NewID)
 }
 
@@ -96,7 +98,8 @@ func (m *Model) onDone() {
 
 // startAfresh forgets all that was chosen. Whoever asks for that by ear is welcomed again.
 func (m *Model) startAfresh() {
-	isListening, last := m.visit.voice.on && (m.audio.headphones || !m.visit.voice.exploring), m.lastTouch
+	isListening := m.visit.voice.on && (m.audio.headphones || !m.visit.voice.exploring)
+	last := m.lastTouch
 	m.abandonRequest()
 	m.endVisit()
 	m.lastTouch = last // another button may come under the finger
@@ -128,8 +131,10 @@ func (m Model) isSameSpot(r screen.Rect) bool {
 // activate activates an item.
 func (m *Model) activate(id string, newID queue.TicketID) []Intent {
 	it, ok := m.unfocusedScreen().Item(id)
-	isTooSoon := m.visit.page.isResult() && !m.hasSettled() && slices.Contains([]string{idDone, idAfresh, idPrintAgain, idUnbook, idWrongTicket}, id)
-	if !ok || it.Off && !respondsWhenOff(id) || isTooSoon {
+	actsOnResult := m.visit.page.isResult() && slices.Contains([]string{idDone, idAfresh, idPrintAgain, idUnbook, idWrongTicket}, id)
+	isTooSoon := actsOnResult && !m.hasSettled()
+	isDisabled := it.Off && !respondsWhenOff(id)
+	if !ok || isDisabled || isTooSoon {
 		return nil
 	}
 	m.lastTouch = touch{id: id, at: m.now, rect: it.Rect}
@@ -137,7 +142,8 @@ func (m *Model) activate(id string, newID queue.TicketID) []Intent {
 	v := &m.visit
 	switch id {
 	case idContrast:
-		v.contrast, m.lastTouch.changedScreen = !v.contrast, true
+		v.contrast = !v.contrast
+		m.lastTouch.changedScreen = true
 	case idLarge:
 		v.large = !v.large
 		v.menuPart, v.part = 0, 0
@@ -147,7 +153,8 @@ func (m *Model) activate(id string, newID queue.TicketID) []Intent {
 		v.menuPart, v.part = 0, 0
 		m.lastTouch.changedScreen = true
 	case idPriority:
-		v.priority, m.lastTouch.changedScreen = !v.priority, true
+		v.priority = !v.priority
+		m.lastTouch.changedScreen = true
 	case idMore, idPrevious:
 		m.showPart(it.Value)
 	case idBack:
@@ -247,7 +254,8 @@ func (m *Model) showPart(to string) {
 	} else {
 		m.visit.part = part
 	}
-	m.visit.focus, m.lastTouch.changedScreen = "", true
+	m.visit.focus = ""
+	m.lastTouch.changedScreen = true
 }
 
 // respondsWhenOff reports whether an item responds while disabled, as a tile does to show why.
@@ -267,7 +275,8 @@ func (m *Model) chooseTile(tile string) {
 		v.menuPart = 0
 		m.goTo(pageGroup)
 	case e.refusal != "":
-		v.service, v.part = e.service, 0
+		v.service = e.service
+		v.part = 0
 		m.goTo(pageWhy)
 	default:
 		v.service = e.service
@@ -283,7 +292,7 @@ func (m *Model) goBack() {
 	v := &m.visit
 	v.part = 0
 	switch {
-	case v.page == pageCode || v.page == pageAppointment || v.page == pageBefore && m.checkIn.isDue():
+	case v.page == pageCode, v.page == pageAppointment, v.page == pageBefore && m.checkIn.isDue():
 		m.leaveArrival()
 		return
 	case v.page == pageBefore || v.page == pageWhy:
@@ -292,7 +301,8 @@ func (m *Model) goBack() {
 		v.needs = nil
 		m.booker.forgetPerson()
 	case v.page == pageGroup:
-		v.path, v.menuPart = v.path[:max(0, len(v.path)-1)], 0
+		v.path = v.path[:max(0, len(v.path)-1)]
+		v.menuPart = 0
 	case v.page == pageNeeds:
 		m.goTo(pageBefore)
 		return

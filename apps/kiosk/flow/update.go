@@ -80,7 +80,8 @@ func (m *Model) onMachineMsg(msg Msg) []Intent {
 			m.cfg.W, m.cfg.H = msg.W, msg.H
 		}
 	case Measured:
-		m.cfg.DiagonalInch, m.cfg.MountMM = orDefault(msg.DiagonalInch, m.cfg.DiagonalInch), orDefault(msg.MountMM, m.cfg.MountMM)
+		m.cfg.DiagonalInch = orDefault(msg.DiagonalInch, m.cfg.DiagonalInch)
+		m.cfg.MountMM = orDefault(msg.MountMM, m.cfg.MountMM)
 	case Controls:
 		m.settings.Controls = msg
 	case PrinterChanged:
@@ -118,7 +119,8 @@ func (m *Model) onMachineMsg(msg Msg) []Intent {
 func (m *Model) refreshForecast() {
 	next, newer := m.forecasts.Refresh(m.now, m.showsWait())
 	if newer {
-		m.forecasts, m.facts.menu = next, withForecast(m.facts.menu, next.Forecast(), m.now)
+		m.forecasts = next
+		m.facts.menu = withForecast(m.facts.menu, next.Forecast(), m.now)
 	}
 }
 
@@ -147,6 +149,7 @@ func (m *Model) onNews(n feed.News) []Intent {
 	for _, event := range n.Events {
 		intents = append(intents, m.onEvent(n.State, event)...)
 	}
+	// The requested ticket may be in the state without its event: after a jump, or if a check-in has waited for this news.
 	if t, ok := q.Ticket(m.requests.current.id); ok && (n.Jump || m.requests.current.checkedInAt != 0) {
 		intents = append(intents, m.onTicketIssued(queue.TicketIssued{
 			Ticket: t.ID, Number: t.Number(), Class: t.Class, At: t.Issued, Ahead: q.Ahead(t.ID, m.now),
@@ -161,9 +164,13 @@ func (m *Model) updateFacts(s *office.State, offer offerFunc) {
 	q := &s.Queue
 	m.adoptOfficeLanguage(&q.Plan)
 	before := m.facts
-	m.facts = extractFacts(q, max(m.now, q.Now), m.cfg.Zone, offer, public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)), m.cfg.Kiosk)
-	m.facts.level, m.facts.knownMute = max(1, s.Machines.Level), slices.Contains(q.Mute, m.cfg.Place)
-	m.facts.takesAppointments, m.facts.appointments = takesAppointments(s), appointmentsOn(s, m.now)
+	now := max(m.now, q.Now)
+	answers := public.Ask(q, m.forecasts.Forecast(), now)
+	m.facts = extractFacts(q, now, m.cfg.Zone, offer, answers, m.cfg.Kiosk)
+	m.facts.level = max(1, s.Machines.Level)
+	m.facts.knownMute = slices.Contains(q.Mute, m.cfg.Place)
+	m.facts.takesAppointments = takesAppointments(s)
+	m.facts.appointments = appointmentsOn(s, m.now)
 	m.facts.next = m.facts.findNextDays(before)
 	m.facts.menu = withDutyFirst(m.facts.withoutPastSeasons(m.facts.menu))
 	if !m.facts.hasSameDays(before) {
@@ -192,9 +199,14 @@ func (m *Model) onEvent(s *office.State, event queue.Event) []Intent {
 // dropStaleChoice returns to the first page if a new plan has removed the visit's service or group.
 func (m *Model) dropStaleChoice() {
 	v := &m.visit
-	_, known := m.service()
-	lost := (v.page == pageBefore || v.page == pageWhy || v.page == pageNeeds) && !known
-	if _, ok := m.menuEntries(); lost || v.page == pageGroup && !ok {
+	isKnown := true
+	switch v.page {
+	case pageBefore, pageWhy, pageNeeds:
+		_, isKnown = m.service()
+	case pageGroup:
+		_, isKnown = m.menuEntries()
+	}
+	if !isKnown {
 		m.goHome()
 	}
 }
@@ -210,8 +222,13 @@ func (m *Model) onContact(c feed.Contact) {
 // isPagePinned reports whether the page must stay regardless of the office's state.
 func (m Model) isPagePinned() bool {
 	p := m.visit.page
-	return slices.Contains([]page{pageAlert, pageTicket, pageBooked, pageIssuing, pageSorry, pageAppointment}, p) ||
-		p.isForStaff() || p.isOverlay() && p != pageHelp
+	switch p {
+	case pageAlert, pageTicket, pageBooked, pageIssuing, pageSorry, pageAppointment:
+		return true
+	case pageHelp:
+		return false
+	}
+	return p.isForStaff() || p.isOverlay()
 }
 
 // applyTimeouts applies the print and idle timeouts.

@@ -68,10 +68,11 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 	return text, nil
 }
 
-// toldRefusal returns the refusal to explain. Before a service opens the rules name only its hours, which would
-// invite people into a stop.
+// toldRefusal returns the refusal to explain. Before a service opens the rules name only its hours. If it opens
+// at 10:00 but is stopped until 12:00, that would invite people too soon, so the stop is told instead.
 func (sit situation) toldRefusal(e entry) queue.Code {
-	if e.refusal == queue.ByAppointment || e.refusal == queue.OutOfHours && sit.now < sit.facts.day.Opens { // its day says the rest
+	isBeforeOpening := e.refusal == queue.OutOfHours && sit.now < sit.facts.day.Opens
+	if e.refusal == queue.ByAppointment || isBeforeOpening { // both are explained from the service's hours
 		e.refusal = queue.ServiceIsClosed
 	}
 	if e.refusal != queue.ServiceIsClosed || e.stop.Service == "" {
@@ -122,7 +123,8 @@ func (m Model) explainStop(e entry) (phrase.Text, []phrase.Text) {
 	} else if day, ok := m.nextOpenDay(e); ok {
 		texts = append(texts, day)
 	}
-	texts = append(append(texts, refusalText(e.refusal)), m.frontOfficeDirections()...)
+	texts = append(texts, refusalText(e.refusal))
+	texts = append(texts, m.frontOfficeDirections()...)
 	return texts[0], texts[1:]
 }
 
@@ -171,7 +173,8 @@ func (m Model) openDayAfter(id plan.ServiceID, after calendar.Date) (phrase.Text
 	if day.IsZero() {
 		return phrase.Text{}, false
 	}
-	date, hours := strconv.Itoa(day.Day)+" "+i18n.Month(m.visit.lang, day.Month), m.facts.days.On(day).Service(id).Tickets
+	date := strconv.Itoa(day.Day) + " " + i18n.Month(m.visit.lang, day.Month)
+	hours := m.facts.days.On(day).Service(id).Tickets
 	return phrase.T(comeOnKeys[day.Weekday()], "Date", date, "Hours", calendartext.Hours(hours)), true
 }
 

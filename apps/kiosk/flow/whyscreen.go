@@ -13,7 +13,8 @@ func (m Model) hasMoreToTell(e entry) bool { return len(e.sentences) > 0 || m.ne
 // refusalMessage adds why there is no ticket, with the offer of a time. It may take several screens.
 func (f *frame) refusalMessage(note screen.Item) {
 	e, _ := findService(f.m.menu(), f.m.visit.service)
-	back, offer := backButton(), f.m.comeBackButton(idComeBack, f.m.booker.offer)
+	back := backButton()
+	offer := f.m.comeBackButton(idComeBack, f.m.booker.offer)
 	offer.Primary = offer.ID != ""
 	if f.page == pageSorry {
 		back = homeButton()
@@ -30,16 +31,19 @@ func (f *frame) refusalMessage(note screen.Item) {
 		buttons[i].item.Value = Prominent
 	}
 	body := f.g.body(true)
-	note.Role, note.Rect = screen.Message, f.g.roomBeside(body, screen.Rect{}, buttons)
+	note.Role = screen.Message
+	note.Rect = f.g.roomBeside(body, screen.Rect{}, buttons)
 	parts := []screen.Item{note}
 	if f.m.hasMoreToTell(e) {
 		afterAnswer := slices.IndexFunc(note.Detail, saysWhenToReturn) + 1
-		note.Detail = slices.Insert(note.Detail, afterAnswer, ownWords(f.m.visit.lang, f.m.sentencesOf(e, f.m.now)...)...)
+		sentences := ownWords(f.m.visit.lang, f.m.sentencesOf(e, f.m.now)...)
+		note.Detail = slices.Insert(note.Detail, afterAnswer, sentences...)
 		parts = f.messageParts(note, body)
 	}
 	part := min(f.m.visit.part, len(parts)-1)
 	note = parts[part]
-	if i := slices.IndexFunc(note.Detail, saysWhenToReturn); i >= 0 { // that is the answer
+	// When to return is the answer, so the lines up to it are large; see Headline.
+	if i := slices.IndexFunc(note.Detail, saysWhenToReturn); i >= 0 {
 		note.Value = strconv.Itoa(i + 1)
 	}
 	f.add(note)
@@ -60,7 +64,9 @@ func (f *frame) messageParts(note screen.Item, r screen.Rect) (parts []screen.It
 			note = longer
 		} else {
 			parts = append(parts, note)
-			note.Label, note.Detail, note.Rect = line, nil, r
+			note.Label = line
+			note.Detail = nil
+			note.Rect = r
 		}
 	}
 	return append(parts, note)

@@ -44,7 +44,8 @@ func (p *factPiece) show(v *View, it screen.Item) {
 			view.Size = max(view.Size, min(it.Rect.H*0.4, it.Rect.W/8))
 		}
 		last := len(it.Detail) - 1
-		view.Caption, view.Text = v.lines(append([]phrase.Text{it.Label}, it.Detail[:last]...)), v.say(it.Detail[last])
+view.Text = v.say(it.Detail[last])
+view.Caption = v.lines(append([]phrase.Text{it.Label}, it.Detail[:last]...))
 		view.Caption = strings.ReplaceAll(view.Caption, ". ", ".\n") // one instruction per line
 	case v.look.Large:
 		view.Icon = widgets.NoIcon
@@ -53,10 +54,14 @@ func (p *factPiece) show(v *View, it screen.Item) {
 		view.Size, view.Quiet = flow.PlainFact(it, text, it.Rect.W)
 	}
 	if w, ok := flow.StressWait(it, v.lang, view.Size, it.Rect.W); ok {
-		view.Caption, view.Text, view.Size = strings.TrimSpace(view.Caption+"\n"+w.Lead), w.Time, w.Size
+view.Caption = strings.TrimSpace(view.Caption+"\n"+w.Lead)
+view.Text = w.Time
+view.Size = w.Size
 	}
 	if it.Minor { // only its label is bold
-		view.Caption, view.Text, view.More = "", view.Caption, view.Text
+view.More = view.Text
+view.Text = view.Caption
+view.Caption = ""
 	}
 	place(p.f, it.Rect)
 	p.f.Set(view)
@@ -104,7 +109,8 @@ func (p *noticePiece) show(v *View, it screen.Item) {
 	}
 	maxSize := v.look.Text * 1.2
 	if it.Value == flow.Alarm {
-		view.Weight, maxSize = widgets.Alarm, max(v.look.MinText, it.Rect.H/2.2)
+view.Weight = widgets.Alarm
+maxSize = max(v.look.MinText, it.Rect.H/2.2)
 	}
 	for size := maxSize; ; size = max(v.look.MinText, size*0.97) {
 		view.Size = size
@@ -149,7 +155,9 @@ func (p *headingPiece) show(v *View, it screen.Item) {
 	if it.Glyph != "" {
 		side, gap := min(r.H, maxSize*2.4), maxSize*0.45
 		if it.Value == flow.Prominent {
-			side, gap, maxSize = r.H, maxSize, maxSize*1.09
+side = r.H
+gap = maxSize
+maxSize *= 1.09
 		}
 		place(p.plate, screen.Rect{X: r.X, Y: r.Y + (r.H-side)/2, W: side, H: side})
 		p.plate.Set(it.Glyph)
@@ -190,7 +198,8 @@ func (p *dayPiece) hide() {
 func (p *dayPiece) show(v *View, it screen.Item) {
 	r, below := it.Rect, it.Rect
 	lines := float32(flow.DayLines(it))
-	if len(it.Detail) > 2 {
+date, hours, why := it.Detail[0], it.Detail[1], it.Detail[2:]
+if len(why) > 0 {
 		r.H *= lines * flow.DayLine / (lines*flow.DayLine + flow.DayWhy)
 	}
 	ems := float32(15.6)
@@ -207,15 +216,16 @@ func (p *dayPiece) show(v *View, it screen.Item) {
 	left.W = r.W * 0.62
 	right.X, right.W = r.X+left.W, r.W-left.W
 	name := []rune(v.say(it.Label))
-	p.name.SetIn(strings.ToUpper(string(name[:1]))+string(name[1:])+" "+v.say(it.Detail[0]), style)
-	style.Lines = int(lines)
-	p.hours.SetIn(strings.ReplaceAll(v.say(it.Detail[1]), ", ", "\n"), style)
+weekday := strings.ToUpper(string(name[:1]))+string(name[1:])
+p.name.SetIn(weekday+" "+v.say(date), style)
+style.Lines = int(lines)
+p.hours.SetIn(strings.ReplaceAll(v.say(hours), ", ", "\n"), style)
 	style.Size = max(v.look.MinText, style.Size*0.75)
 	style.Bold = false
 	style.Lines = 1
-	p.why.SetIn(v.lines(it.Detail[2:]), style)
-	p.textFits = p.name.Fits(fyne.NewSize(left.W, r.H*1.2)) && p.hours.Fits(fyne.NewSize(right.W, r.H*1.2)) &&
-		(len(it.Detail) < 3 || p.why.Fits(fyne.NewSize(below.W, below.H*1.2)))
+p.why.SetIn(v.lines(why), style)
+fits := func(text *widgets.Paragraph, in screen.Rect) bool { return text.Fits(fyne.NewSize(in.W, in.H*1.2)) }
+p.textFits = fits(p.name, left) && fits(p.hours, right) && (len(why) == 0 || fits(p.why, below))
 	place(p.name, left)
 	place(p.hours, right)
 	place(p.why, below)
