@@ -14,7 +14,8 @@ import (
 func (h *hall) onSound(m flow.Msg) {
 	if found, ok := m.(flow.VoicesFound); ok {
 		h.link.Report(func(s *remote.Status) {
-			s.Voices, s.Synthesisers = strings.Join(found.Languages, " "), h.sound.voices.InUse()
+			s.Voices = strings.Join(found.Languages, " ")
+			s.Synthesisers = h.sound.voices.InUse()
 		})
 	}
 	h.loop.Send(m)
@@ -24,7 +25,8 @@ func (h *hall) onSound(m flow.Msg) {
 func (h *hall) reportSound(sound remote.Sound) {
 	level := systemvolume.Last()
 	h.link.Report(func(s *remote.Status) {
-		s.Sound, s.Synthesisers = sound, h.sound.voices.InUse()
+		s.Sound = sound
+		s.Synthesisers = h.sound.voices.InUse()
 		s.Muted, s.Volume = level.Muted, level.Percent
 	})
 }

@@ -139,8 +139,10 @@ func (m Model) Board() Board {
 		b.Message, b.Translations = m.messageText(), m.translations()
 		b.Ahead, b.Notices = m.shownNotices(b.Scene)
 	}
-	if !b.Layout.Alone() && !b.Stale.Long() && (b.Scene == Calling || b.Scene == Welcome) {
-		b.Again, b.Order = m.again, answer.Order(m.hall)
+	isOpen := b.Scene == Calling || b.Scene == Welcome
+	if isOpen && !b.Layout.Alone() && !b.Stale.Long() {
+		b.Again = m.again
+		b.Order = answer.Order(m.hall)
 	}
 	switch layout := m.config.Layout; {
 	case layout == OverDesk:
@@ -171,7 +173,8 @@ const rotationPeriod = 10 * time.Second
 // translations returns the hall's message until it expires, first in the display's language.
 func (m Model) translations() []string {
 	own := m.message.Text.In(m.config.Lang)
-	if until := m.message.Until; own == "" || until != 0 && until <= m.now {
+	hasExpired := m.message.Until != 0 && m.message.Until <= m.now
+	if own == "" || hasExpired {
 		return nil
 	}
 	texts := []string{own}
@@ -210,7 +213,12 @@ func (m Model) scene(calls []call) Scene {
 // isClosed reports whether the hall should show as closed. The day may be open outside opening
 // hours; the calls then stay up as long as any ticket may be called.
 func (m Model) isClosed() bool {
-	return !m.day.Open || len(m.uncallableToday()) == len(m.live) && (m.now < m.firstTicket || m.ticketsOver())
+	if !m.day.Open {
+		return true
+	}
+	nobodyCanBeCalled := len(m.uncallableToday()) == len(m.live)
+	givesNoTickets := m.now < m.firstTicket || m.ticketsOver()
+	return nobodyCanBeCalled && givesNoTickets
 }
 
 // ticketsOver reports whether all of this hall's queues have stopped issuing for today.

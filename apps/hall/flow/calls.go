@@ -143,7 +143,8 @@ func (m Model) noticeOf(s *queue.State, c call) (call, bool) {
 	case t.Phase == queue.Called || t.Phase == queue.Serving: // in another hall
 		return c, false
 	case slices.ContainsFunc(s.Calls, func(o queue.Call) bool { return o.No == c.no && o.Withdrawn }):
-		c.state, c.waits = withdrawn, t.Phase == queue.Waiting
+		c.state = withdrawn
+		c.waits = t.Phase == queue.Waiting
 	case t.Phase == queue.Waiting && t.AbsentAt != 0 && t.AbsentAt >= c.to.At: // a second matter has no time of call
 		c.state = absent
 	case t.Phase == queue.Missed:
@@ -152,7 +153,8 @@ func (m Model) noticeOf(s *queue.State, c call) (call, bool) {
 		return c, false
 	}
 	if c.state != before {
-		c.since, c.unheard = m.now, m.awaitsVoice(c)
+		c.unheard = m.awaitsVoice(c)
+		c.since = m.now
 	}
 	return c, !c.isExpired(m.now)
 }
@@ -174,26 +176,33 @@ func (m Model) updateCalls(s *queue.State) Model {
 	if m.config.Layout == OverDesk {
 		return m
 	}
-	first := !m.hasState || s.LastCall < m.lastCallNo // or the history has changed
+	first := !m.hasState || s.LastCall < m.lastCallNo // a changed history counts as a first state too
 	if first || s.Day.Date != m.day.Date {
 		m.calls = nil
 		m.voiceQueue = nil
 		m.voice = voice{}
 		m.lastCallNo = 0
 	}
-	blinked, before := m.isBlinking(), m
-	m.calls, m.voiceQueue = m.callsIn(s), slices.Clip(m.voiceQueue)
+	before := m
+	blinked := m.isBlinking()
+	m.calls = m.callsIn(s)
+	m.voiceQueue = slices.Clip(m.voiceQueue) // earlier models share the array
 	for _, c := range s.Calls {
-		i, fresh := m.indexOf(c.No), c.No > m.lastCallNo
-		cameBack := i >= 0 && before.indexOf(c.No) < 0 // an undo can bring a call that was never on the board
-		if !fresh && !cameBack || c.Withdrawn || m.hasAcknowledged(c) {
+		i := m.indexOf(c.No)
+		isOnBoard := i >= 0
+		fresh := c.No > m.lastCallNo
+		cameBack := isOnBoard && before.indexOf(c.No) < 0 // an undo can bring a call that was never on the board
+		isUnseen := fresh || cameBack
+		if !isUnseen || c.Withdrawn || m.hasAcknowledged(c) {
 			continue
 		}
 		t, _ := s.Ticket(c.Ticket)
-		if !s.CallsInto(c.Desk, t.Service, m.config.Hall) || first && i < 0 {
+		endedBeforeStart := first && !isOnBoard
+		if !s.CallsInto(c.Desk, t.Service, m.config.Hall) || endedBeforeStart {
 			continue
 		}
-		isNew := fresh && !first && i >= 0 && m.calls[i].isAwaited(m.now) && m.now.Since(c.At) <= maxChimeAge
+		isJustMade := fresh && !first && m.now.Since(c.At) <= maxChimeAge
+		isNew := isJustMade && isOnBoard && m.calls[i].isAwaited(m.now)
 		if isNew {
 			m.calls[i].since = m.now
 		}

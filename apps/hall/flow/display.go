@@ -42,7 +42,8 @@ func UpdateDisplay(d Display, msg Msg) (Display, []Intent) {
 	switch msg := msg.(type) {
 	case Installed:
 		d.hasQueue = msg.HasQueue()
-		toQueue, toPlayer = msg.Placed, player.Placed{
+		toQueue = msg.Placed
+		toPlayer = player.Placed{
 			Choice:   player.Choice{Unit: msg.Unit, Layout: msg.Content, Distance: msg.Distance},
 			Diagonal: int(math.Round(msg.Diagonal * mmPerInch)), Queue: d.hasQueue, Silent: msg.Layout == OverDesk,
 		}
@@ -57,14 +58,22 @@ func UpdateDisplay(d Display, msg Msg) (Display, []Intent) {
 	d.Queue, intents = Update(d.Queue, toQueue)
 	d, intents = d.updatePlayer(toPlayer, intents)
 	d.Queue.config.Distance = cmp.Or(float64(d.Player.Distance()), d.Queue.config.Distance)
-	zone, on := d.Player.Frame().BoardSize(), d.Queue.hasAnnouncement()
-	needsRoom := on && !d.Queue.isLegibleIn(Resized{float32(zone.X), float32(zone.Y)}) || d.repeatsWeek()
-	if calling := (player.Calling{On: on, NeedsRoom: needsRoom, Awaited: d.Queue.awaitedText()}); calling != d.calling {
+
+	// The player learns what the board is calling, and whether that needs the whole screen.
+	zone := d.Player.Frame().BoardSize()
+	isAnnouncing := d.Queue.hasAnnouncement()
+	zoneIsTooSmall := isAnnouncing && !d.Queue.isLegibleIn(Resized{float32(zone.X), float32(zone.Y)})
+	calling := player.Calling{On: isAnnouncing, NeedsRoom: zoneIsTooSmall || d.repeatsWeek(), Awaited: d.Queue.awaitedText()}
+	if calling != d.calling {
 		d.calling = calling
 		d, intents = d.updatePlayer(calling, intents)
 	}
-	d.Queue.config.Zoned, d.Queue.halted = d.Player.Frame().Board == player.InZone, d.Player.Frame().StopsCalls
-	d.Queue.covered = d.Player.Frame().Reason == signage.Emergency
+
+	// The board learns what the player has decided.
+	frame := d.Player.Frame()
+	d.Queue.config.Zoned = frame.Board == player.InZone
+	d.Queue.halted = frame.StopsCalls
+	d.Queue.covered = frame.Reason == signage.Emergency
 	return d, intents
 }
 

@@ -127,15 +127,18 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	case SoundState:
 		m.noSound = !msg.On
 	case VoicesFound:
-		m.voices, m.noVoice = msg.Languages, len(msg.Languages) == 0
+		m.voices = msg.Languages
+		m.noVoice = len(msg.Languages) == 0
 	case LanguageChosen:
-		m.config.Lang, m.langChosen = msg.Lang, slices.Contains(languages, msg.Lang)
+		m.config.Lang = msg.Lang
+		m.langChosen = slices.Contains(languages, msg.Lang)
 		if !m.langChosen {
 			m.config.Lang = m.officeLang
 		}
 	case NextLanguage:
 		next := slices.Index(languages, m.config.Lang) + 1
-		m.config.Lang, m.langChosen = languages[next%len(languages)], true
+		m.config.Lang = languages[next%len(languages)]
+		m.langChosen = true
 	case Resized:
 		m.config.Width, m.config.Height = msg.Width, msg.Height
 	}
@@ -150,7 +153,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 func (m Model) setTime(now queue.Moment) Model {
 	m.now = feed.SteadyTime(m.now, now)
 	m.voice.since = min(m.voice.since, m.now)
-	m.news.since, m.news.startedAt = min(m.news.since, m.now), min(m.news.startedAt, m.now)
+	m.news.since = min(m.news.since, m.now)
+	m.news.startedAt = min(m.news.startedAt, m.now)
 	m.soundTest.playedAt = min(m.soundTest.playedAt, m.now)
 	return m
 }

@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"cmp"
 	"unicode/utf8"
 
 	"okienko/internal/text/answer"
@@ -64,13 +63,15 @@ func (m Model) invitation() phrase.Text {
 		case a.IsPausedWithoutEnd():
 			isPaused = true
 		case a.Status == public.NotYet, a.Status == public.Paused:
-			from = min(cmp.Or(from, a.From), a.From)
+			if from == 0 || a.From < from {
+				from = a.From
+			}
 		case a.Status != public.Closed && !m.ticketsOver():
 			return phrase.T("hall.welcome_take")
 		}
 	}
 	switch {
-	case isPaused: // another queue's time would read as its own
+	case isPaused: // a time would be taken for the end of the pause, although it is another queue's
 		return phrase.T("answer.stopped")
 	case from != 0:
 		return phrase.T("kiosk.off_stopped", "Time", phrase.Clock(from.Time().In(m.config.Zone)))

@@ -38,7 +38,7 @@ func (m Model) servicesIn(s *queue.State) (all []plan.ServiceID) {
 	return all
 }
 
-// endOfTickets returns departmentQueue.closes.
+// endOfTickets returns when a department stops issuing today, or zero if it issues no tickets.
 func (m Model) endOfTickets(department plan.DepartmentID) queue.Moment {
 	day := m.businessDay()
 	_, tickets := day.QueueHours(func(id plan.DepartmentID) bool { return id == department })

@@ -46,7 +46,9 @@ type listener struct {
 func (m Model) listenersIn(s *queue.State) (all []listener) {
 	for _, i := range s.Notable() {
 		t := &s.Tickets[i]
-		if t.Needing(queue.WithoutVoice) || !t.Dropped() && (!t.Phase.Live() || t.InHand()) {
+		isWaiting := t.Phase.Live() && !t.InHand()
+		isInHall := isWaiting || t.Dropped()
+		if !isInHall || t.Needing(queue.WithoutVoice) {
 			continue
 		}
 		if at := m.queueIndex(s, *t); at >= 0 {
@@ -116,16 +118,19 @@ func (m Model) closingNews() newsItem {
 // callNews returns the calls that came to nothing. Parked tickets are not among them: their holders were told at the desk.
 func (m Model) callNews() (all []newsItem) {
 	for _, c := range m.calls {
-		if c.isAtDesk() || c.isExpired(m.now) || c.wording.voiceless || c.state == withdrawn && c.unheard {
+		wasNeverSaid := c.wording.voiceless || c.state == withdrawn && c.unheard
+		if c.isAtDesk() || c.isExpired(m.now) || wasNeverSaid {
 			continue
 		}
 		lines := []phrase.Text{phrase.T("hall.say_ticket", "Number", c.number)}
 		n := newsItem{key: fmt.Sprint("call ", c.no, c.state), madeAt: c.to.At, delay: decisionDelay}
 		switch {
 		case c.state == withdrawn && c.waits:
-			n.delay, lines = 0, append(lines, phrase.T("hall.again_advice"), phrase.T("hall.say_again"))
+			n.delay = 0
+			lines = append(lines, phrase.T("hall.again_advice"), phrase.T("hall.say_again"))
 		case c.state == withdrawn: // its holder is on the way
-			n.delay, lines = 0, append(lines, phrase.T("hall.withdrawn_advice"))
+			n.delay = 0
+			lines = append(lines, phrase.T("hall.withdrawn_advice"))
 		case m.config.Layout == OneNumber: // it shows no others
 			continue
 		case c.state == absent:
@@ -165,7 +170,9 @@ func (m Model) queueNews() (all []newsItem) {
 	}
 	for _, l := range m.queues {
 		for _, r := range l.answer.Rows(m.forecasts.Forecast(), m.now) {
-			if r.People > 0 && (r.Advice.Given() || !allRest && m.config.Layout != OneNumber) {
+			// An advice is always told. Other news of a row is not, in a common break or where one number is shown.
+			isTold := r.Advice.Given() || !allRest && m.config.Layout != OneNumber
+			if r.People > 0 && isTold {
 				all = append(all, m.rowNews(l, r)...)
 			}
 			if answer.TellsStop(r.Answer) {
@@ -178,7 +185,9 @@ func (m Model) queueNews() (all []newsItem) {
 
 // newsOfRow returns news for those who wait in one line's queue.
 func (m Model) newsOfRow(l departmentQueue, r public.Row, facts func(lang string) []phrase.Text) newsItem {
-	n, named := newsItem{key: fmt.Sprint(l.department, " ", r.Service, r.Pool, facts(m.officeLang)), delay: conditionDelay}, m.queueOfRow(l, r)
+	key := fmt.Sprint(l.department, " ", r.Service, r.Pool, facts(m.officeLang))
+	n := newsItem{key: key, delay: conditionDelay}
+	named := m.queueOfRow(l, r)
 	for _, one := range m.listeners {
 		if one.waits && one.department == l.department && r.Covers(one.service) {
 			n.listeners = append(n.listeners, one)

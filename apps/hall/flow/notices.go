@@ -25,6 +25,7 @@ type notices struct {
 	layout Layout
 }
 
+// currentNotices returns the notices for this minute: the last ones if they still hold, or else new ones.
 func (m Model) currentNotices() notices {
 	old := m.notices
 	n := notices{since: old.since, minute: queue.At(m.now.Time().Truncate(time.Minute)), lang: m.config.Lang, layout: m.config.Layout}
@@ -54,7 +55,9 @@ func (m Model) currentNotices() notices {
 
 // closedLines returns today's duty, and the lines beside it or beside the week: the office's sentences, and today's closures of services.
 func (m Model) closedLines() (duty string, lines []string) {
-	a, now, lang := m.audience, m.localTime(), m.config.Lang
+	a := m.audience
+	now := m.localTime()
+	lang := m.config.Lang
 	day := a.Days.On(m.today())
 	if len(day.Entries()) == 0 || m.config.Layout == OverDesk {
 		return "", nil
@@ -85,7 +88,9 @@ func (m Model) isShut() bool {
 // shownNotices returns the line whose turn it is, and all of them. A closed hall lists the week, and needs fewer.
 func (m Model) shownNotices(scene Scene) (line string, all []string) {
 	all = m.notices.lines
-	if scene == Closed && !m.config.Layout.Alone() || scene == Welcome && m.notices.duty != "" {
+	listsWeek := scene == Closed && !m.config.Layout.Alone()
+	greetsWithDuty := scene == Welcome && m.notices.duty != ""
+	if listsWeek || greetsWithDuty {
 		all = m.notices.whileClosed
 	}
 	if len(all) == 0 || scene == Starting {

@@ -24,17 +24,20 @@ type departmentQueue struct {
 // readState extracts the board's data from the office's state. The sender owns the state, so slices are
 // copied.
 func (m Model) readState(whole *office.State) Model {
-	s, seen := &whole.Queue, m.lastCallNo
+	s := &whole.Queue
+	seen := m.lastCallNo
 	m = m.updateCalls(s)
 	if !m.hasState {
 		m.news.startedAt = m.now
 	}
-	m.hasState, m.day = true, s.Day
+	m.hasState = true
+	m.day = s.Day
 	m.officeLang = s.Plan.Lang()
 	if !m.langChosen {
 		m.config.Lang = m.officeLang
 	}
-	m.officeName, m.brand = s.Plan.Name, brand.Of(s.Plan.BrandOf(""))
+	m.officeName = s.Plan.Name
+	m.brand = brand.Of(s.Plan.BrandOf(""))
 	hall, _ := s.Plan.Hall(m.config.Hall)
 	m.hall = public.HallOf(s, hall)
 	m.hallSettings = hall
@@ -42,7 +45,8 @@ func (m Model) readState(whole *office.State) Model {
 	m.message, _ = s.Message(m.config.Hall, m.now)
 	told := m.audience
 	m.audience = hours.Audience{Days: s.Days(m.now, m.config.Zone), Site: hall.Site}
-	m.forecasts = m.forecasts.Update(s, m.now, m.lastCallNo == seen) // a call does not wait for it
+	hasNewCall := m.lastCallNo != seen
+	m.forecasts = m.forecasts.Update(s, m.now, !hasNewCall) // a call must not wait for a forecast
 	answers := public.Ask(s, m.forecasts.Forecast(), m.now)
 	m.queues = m.queuesIn(s, answers)
 	for _, l := range m.queues {
@@ -51,9 +55,11 @@ func (m Model) readState(whole *office.State) Model {
 	if !reflect.DeepEqual(m.audience, told) { // quick, since an unchanged plan shares its lists
 		m.notices.minute = 0
 	}
-	m.breaks, m.firstTicket = m.breaksOf(m.audience.Departments...), public.FirstTicket(&s.Day, m.servicesIn(s))
+	m.breaks = m.breaksOf(m.audience.Departments...)
+	m.firstTicket = public.FirstTicket(&s.Day, m.servicesIn(s))
 	m.live = m.liveIn(s, answers)
-	m.parked, m.again = m.parkedIn(s), m.againIn(answers)
+	m.parked = m.parkedIn(s)
+	m.again = m.againIn(answers)
 	m.services = s.Plan.Services
 	m.dropped = m.droppedIn(s)
 	m.listeners = m.listenersIn(s)

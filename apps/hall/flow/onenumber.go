@@ -21,7 +21,8 @@ func (m Model) oneNumber() []call {
 		if m.isAnnouncing(c) {
 			news = append(news, c)
 		}
-		if c.isAtDesk() && (c.isAwaited(m.now) || !slices.ContainsFunc(turns, func(o call) bool { return o.department == c.department })) {
+		departmentHasTurn := slices.ContainsFunc(turns, func(o call) bool { return o.department == c.department })
+		if c.isAtDesk() && (c.isAwaited(m.now) || !departmentHasTurn) {
 			turns = append(turns, c)
 		}
 	}
@@ -29,7 +30,8 @@ func (m Model) oneNumber() []call {
 		return news
 	}
 	slices.SortFunc(turns, func(a, b call) int { return cmp.Compare(a.to.Desk, b.to.Desk) })
-	return turns[int(m.now.Since(0)/numberDuration)%len(turns):][:1]
+	turn := int(m.now.Since(0)/numberDuration) % len(turns)
+	return []call{turns[turn]}
 }
 
 // withAdvice tells those who wait where to ask, since this layout lists no queues. The advice takes the place of
@@ -44,13 +46,16 @@ func (m Model) withAdvice(b Board) Board {
 				continue
 			}
 			q := m.formatRow(l, r)
-			messages = append(messages, q.Letters+": "+i18n.Say(lang, answer.Line(lang, answer.Displayed(r.Answer, lang, zone)...)))
+			line := answer.Line(lang, answer.Displayed(r.Answer, lang, zone)...)
+			messages = append(messages, q.Letters+": "+i18n.Say(lang, line))
 			why := answer.Line(lang, answer.WholePause(r.Answer, zone), answer.Returns(r.Advice, lang))
 			greetings = append(greetings, Greeting{Title: answer.Ask(r.Advice, lang), Lines: []phrase.Text{phrase.Words(q.Letters + ": " + q.Name), why}})
 		}
 	}
 	if greetings != nil && b.Scene == Welcome && !m.midday().Has(m.now) {
-		b.Greeting, messages = greetings[int(m.now.Since(0)/rotationPeriod)%len(greetings)], nil
+		turn := int(m.now.Since(0)/rotationPeriod) % len(greetings)
+		b.Greeting = greetings[turn]
+		messages = nil
 	}
 	return m.withMessages(b, append(messages, m.stopMessages()...))
 }

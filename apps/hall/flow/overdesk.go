@@ -32,13 +32,18 @@ func (m Model) readDesk(s *queue.State) deskState {
 		}
 		d, _ := s.Plan.Department(place.Department)
 		desk, _ := s.Desk(place.ID)
-		p.department, p.ownRoom = d.Brief(), public.OwnRoomOn(&s.Plan, m.businessDay(), place)
+		p.department = d.Brief()
+		p.ownRoom = public.OwnRoomOn(&s.Plan, m.businessDay(), place)
 		standsIn := m.businessDay().StandsIn(place.ID, func(*plan.Desk) bool { return true }).Valid()
-		p.open = s.Day.Open && desk.Open() && (standsIn || !s.Day.ByPlan || !public.IsShut(&s.Plan, m.businessDay(), d.ID))
+		p.open = s.Day.Open && desk.Open()
+		if p.open && s.Day.ByPlan && !standsIn { // the calendar may have shut its department
+			p.open = !public.IsShut(&s.Plan, m.businessDay(), d.ID)
+		}
 		p.onBreak = desk.There() && desk.OnBreak()
 		p.back = public.DeskBack(s, place.ID, m.now)
 		p.advice = public.Ask(s, nil, m.now).DeskAdvice(place)
-		p.breaks, p.movedTo = m.breaksOf(d.ID), movedTo(m.businessDay(), place, d.Site)
+		p.breaks = m.breaksOf(d.ID)
+		p.movedTo = movedTo(m.businessDay(), place, d.Site)
 		if public.FirstTicket(&s.Day, place.Services) < s.Day.Opens {
 			p.opens = s.Day.Opens
 		}
@@ -54,7 +59,8 @@ func movedTo(day plan.Day, desk plan.Desk, site plan.SiteID) (to plan.Place) {
 			continue
 		}
 		at := day.Place(id)
-		if !at.Moved || at.Site != site || to.Room+to.Address != "" && to != at {
+		differsFromOthers := to.Room+to.Address != "" && to != at
+		if !at.Moved || at.Site != site || differsFromOthers {
 			return plan.Place{}
 		}
 		to = at
@@ -76,7 +82,8 @@ func (m Model) overDesk(b Board) Board {
 	c := m.desk.call
 	b.Scene, b.Caption = Calling, m.caption(c)
 	shown := m.formatCall(c)
-	shown.Lit, shown.New = shown.Awaited && m.isUpToDate(), false
+	shown.Lit = shown.Awaited && m.isUpToDate()
+	shown.New = false
 	if shown.Note.Empty() { // or else the clerk comes to the resident
 		shown.Place = department
 	}

@@ -36,7 +36,8 @@ func (m Model) queueOfRow(l departmentQueue, r public.Row) departmentQueue {
 func (m Model) formatRow(l departmentQueue, r public.Row) Queue {
 	l = m.queueOfRow(l, r)
 	wait, notes := answer.Row(r.Answer, m.config.Lang, m.config.Zone)
-	return Queue{Letters: strings.Join(slices.Sorted(slices.Values(l.letters)), " "), Name: l.name.In(m.config.Lang), Wait: wait, Notes: notes}
+	letters := slices.Sorted(slices.Values(l.letters))
+	return Queue{Letters: strings.Join(letters, " "), Name: l.name.In(m.config.Lang), Wait: wait, Notes: notes}
 }
 
 // series returns the letters of all numbers that the hall's queues issue.

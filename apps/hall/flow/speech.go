@@ -73,5 +73,6 @@ func (c call) written(lang string) string {
 	if c.to.Stay {
 		return i18n.Say(lang, phrase.T("hall.say_fetched", "Number", c.number))
 	}
-	return i18n.Say(lang, phrase.T("hall.say_call", "Number", c.number, "Where", i18n.Say(lang, answer.Spoken(c.to, c.wording.desk, lang))))
+	where := i18n.Say(lang, answer.Spoken(c.to, c.wording.desk, lang))
+	return i18n.Say(lang, phrase.T("hall.say_call", "Number", c.number, "Where", where))
 }

@@ -41,7 +41,8 @@ func (m Model) stopMessages() (all []string) {
 func (m Model) withMessages(b Board, messages []string) Board {
 	if len(messages) > 0 {
 		b.Translations = append(b.Translations, messages...)
-		b.Message = b.Translations[int(m.now.Since(0)/rotationPeriod)%len(b.Translations)]
+		turn := int(m.now.Since(0)/rotationPeriod) % len(b.Translations)
+		b.Message = b.Translations[turn]
 	}
 	return b
 }

@@ -71,7 +71,8 @@ func (p *Playout) decode(r *reel) error {
 		return err
 	}
 	var pictures [3]image.RGBA // the one that is going, the one that is shown, and the next
-	for n, last := 0, film.Length-media.FrameTime; ; n++ {
+	last := film.Length - media.FrameTime
+	for n := 0; ; n++ {
 		var at time.Duration
 		select {
 		case <-r.ctx.Done():
@@ -102,7 +103,9 @@ func (r *reel) advance(f timedFrame, busy bool) time.Duration {
 	default:
 	}
 	at := f.position()
-	if r.next.picture != nil && (r.shown.picture == nil || !busy && !f.Paused && at >= r.next.at) {
+	isFirst := r.shown.picture == nil
+	isDue := !busy && !f.Paused && at >= r.next.at
+	if r.next.picture != nil && (isFirst || isDue) {
 		r.shown, r.next = r.next, decoded{}
 		r.requests <- max(at, r.shown.at).Truncate(media.FrameTime) + media.FrameTime
 	}
@@ -135,7 +138,8 @@ func (r *reel) setVolume(percent int, at time.Duration) {
 	if percent > 0 {
 		var ctx context.Context
 		ctx, r.stopSound = context.WithCancel(r.ctx)
-		go r.sound(ctx, &track{film: r.shown.film, at: at + soundLatency, gain: 10 * math.Log2(float64(percent)/100)}) // half sounds half as loud
+		gain := 10 * math.Log2(float64(percent)/100) // 50 per cent is 10 dB less, which sounds half as loud
+		go r.sound(ctx, &track{film: r.shown.film, at: at + soundLatency, gain: gain})
 	}
 }
 

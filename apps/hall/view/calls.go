@@ -118,7 +118,9 @@ func gridFor(p layout, n constraints, all int) grid {
 		if n.alone {
 			wanted *= 2
 		}
-		g.textSize = min(wanted, listedSize(g.area.w, n.numberEms), r.h/float32(max(1, g.rowsPerColumn()))/rowHeightPerTextSize)
+		byWidth := listedSize(g.area.w, n.numberEms)
+		byHeight := r.h / float32(max(1, g.rowsPerColumn())) / rowHeightPerTextSize
+		g.textSize = min(wanted, byWidth, byHeight)
 		g.windowWidth = min(g.textSize*n.numberEms/textShareOfNarrower, g.area.w*maxWindowShare)
 		return g
 	}
@@ -131,7 +133,9 @@ func gridFor(p layout, n constraints, all int) grid {
 	if _, _, _, narrow := g.cells(g.area, u); narrow {
 		minSize *= 1.3
 	}
-	g.pastRowHeight = min(max(pastRowHeight*u, g.textSize*0.7), max(minSize, left/float32(max(1, all-n.awaited))))
+	wantedHeight := max(pastRowHeight*u, g.textSize*0.7)
+	equalShare := left / float32(max(1, all-n.awaited))
+	g.pastRowHeight = min(wantedHeight, max(minSize, equalShare))
 	g.all = min(all, n.awaited+int(left/g.pastRowHeight+0.01))
 	return g
 }
@@ -142,7 +146,9 @@ func (g grid) rowsPerColumn() int { return (g.awaited + g.columns - 1) / g.colum
 func (g grid) rowAt(i int) rect {
 	r, pitch := g.area, g.textSize*rowHeightPerTextSize
 	if i < g.awaited {
-		return rect{r.x + float32(i/g.rowsPerColumn())*g.columnStep, r.y + float32(i%g.rowsPerColumn())*pitch, r.w, pitch}
+		column := i / g.rowsPerColumn()
+		row := i % g.rowsPerColumn()
+		return rect{r.x + float32(column)*g.columnStep, r.y + float32(row)*pitch, r.w, pitch}
 	}
 	return rect{r.x, r.y + float32(g.awaited)*pitch + float32(i-g.awaited)*g.pastRowHeight, r.w, g.pastRowHeight}
 }
@@ -163,8 +169,12 @@ func (g grid) cells(r rect, u float32) (number, figure, remark rect, narrow bool
 	}
 	indent := g.figureIndent(u)
 	rest.x, rest.w = rest.x+indent, rest.w-indent
-	width, gutter := min(max(200*u, figureSize(g.textSize, u)*g.figureEms)-indent, rest.w*maxFigureShare), 24*u
-	return number, rect{rest.x, r.y, width, r.h}, rect{rest.x + width + gutter, r.y, rest.w - width - gutter, r.h}, false
+	wanted := max(200*u, figureSize(g.textSize, u)*g.figureEms) - indent
+	width := min(wanted, rest.w*maxFigureShare)
+	gutter := 24 * u
+	figure = rect{rest.x, r.y, width, r.h}
+	remark = rect{rest.x + width + gutter, r.y, rest.w - width - gutter, r.h}
+	return number, figure, remark, false
 }
 
 func (c *callList) arrange(b flow.Board, g grid, u float32) {
@@ -181,7 +191,8 @@ func (c *callList) arrange(b flow.Board, g grid, u float32) {
 			position(row.rule, ruleAbove(g.rowAt(i), u))
 			row.arrangeNumber(b, b.Calls[i], g, g.rowAt(i), u, c.palette)
 			isNewest := i == 0 && b.Calls[i].New && !b.Stale.On()
-			row.arrangeDirections(b, b.Calls[i], g, row.arrangePlate(isNewest, g, g.rowAt(i), u), u)
+			room := row.arrangePlate(isNewest, g, g.rowAt(i), u)
+			row.arrangeDirections(b, b.Calls[i], g, room, u)
 		}
 	}
 }
@@ -210,7 +221,8 @@ func (h *callHead) arrange(b flow.Board, g grid, r rect, u float32) {
 func (row *callRow) arrangeNumber(b flow.Board, c flow.Call, g grid, r rect, u float32, palette widgets.Palette) {
 	r, _, _, _ = g.cells(r, u)
 	style := widgets.TextStyle{Size: g.textSize, Bold: true, Colour: widgets.Call, Lines: 1, Middle: true, Align: fyne.TextAlignCenter}
-	frame, filled := palette[widgets.Call], c.Lit && c.New
+	frame := palette[widgets.Call]
+	filled := c.Lit && c.New
 	switch {
 	case !c.Awaited:
 		style.Size, style.Colour = min(g.textSize*0.78, r.h*0.68), widgets.Soft
@@ -266,7 +278,8 @@ func (row *callRow) arrangePlate(isNewest bool, g grid, r rect, u float32) rect 
 // arrangeDirections writes where to go, or what happens instead.
 func (row *callRow) arrangeDirections(b flow.Board, c flow.Call, g grid, r rect, u float32) {
 	_, figure, remark, narrow := g.cells(r, u)
-	colour, where := widgets.Soft, say(b, c.Place)
+	colour := widgets.Soft
+	where := say(b, c.Place)
 	if row.plate.Visible() {
 		colour = widgets.OnCall
 	} else if c.Awaited {
@@ -278,16 +291,20 @@ func (row *callRow) arrangeDirections(b flow.Board, c flow.Call, g grid, r rect,
 	both := g.besideNumber(r, u)
 	switch {
 	case c.Figure != "":
-		large.Size, large.Align = min(size, figure.w/g.figureEms), fyne.TextAlignCenter
+		large.Size = min(size, figure.w/g.figureEms)
+		large.Align = fyne.TextAlignCenter
 		small.Size = min(small.Size, max(50*u, size*0.33))
 		if narrow {
-			large.Size, small.Align = min(large.Size, r.h*0.56), fyne.TextAlignCenter
+			large.Size = min(large.Size, r.h*0.56)
+			small.Align = fyne.TextAlignCenter
 			if indent := g.figureIndent(u); large.Size*widthInEms(c.Figure) > figure.w-2*indent {
 				figure.x, figure.w = figure.x+indent, figure.w-indent
 			}
 		}
 		if narrow && where != "" {
-			figure.h, remark.y, remark.h = r.h*0.6, r.y+r.h*0.53, r.h*0.46
+			figure.h = r.h * 0.6
+			remark.y = r.y + r.h*0.53
+			remark.h = r.h * 0.46
 		}
 		fitText(row.figure, c.Figure, large, capitalsIn(figure, large.Size))
 		where, small = fitRemark(where, small, remark, u)
@@ -314,7 +331,8 @@ func (row *callRow) arrangeWords(text, below string, large, small widgets.TextSt
 		top.y, top.h = r.y, r.h*share
 	}
 	large.Lines = 2
-	small.Size = min(small.Size, fitText(row.figure, text, preferOneLine(text, large, top), top))
+	fitted := fitText(row.figure, text, preferOneLine(text, large, top), top)
+	small.Size = min(small.Size, fitted)
 	bottom := rect{r.x, r.y + r.h*(share-0.07), r.w, r.h * (1.02 - share)}
 	fitText(row.remark, below, preferOneLine(below, small, bottom), bottom)
 }

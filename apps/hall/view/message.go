@@ -34,8 +34,9 @@ const (
 	maxAheadHeight   = 190 // three lines; a longer text gets smaller letters
 )
 
-// arrange lays out the canvas around the message. That overrules the waits, so it is as large as they are,
-// and its band grows. Only awaited numbers come before it: for them it moves onto the queues, or else shrinks.
+// arrange lays out the canvas around the staff's message. A message matters more than the waits, so its letters are
+// as large as theirs, and its band grows to hold it. Only awaited numbers matter more: if the band would make them
+// too small, the message moves onto the panel of the queues, or else shrinks.
 func (m *message) arrange(b flow.Board, size fyne.Size, n constraints) layout {
 	u := min(size.Width, size.Height) / 1080
 	if b.Message == "" {
@@ -85,8 +86,10 @@ func (m *message) arrangeAhead(b flow.Board, size fyne.Size, n constraints, u fl
 	}
 	n.bottom = min(height, maxAheadHeight*u) + 2*messagePad*u + 1
 	above := computeLayout(size, n)
-	fits := awaitedSize(above, n) >= min(n.minNumberSize, awaitedSize(whole, n)) && (above.list.h > 0 || whole.list.h == 0) &&
-		(above.notes.again.h > 0 && above.list.h > 0 || whole.notes.again.h == 0)
+	keepsNumbers := awaitedSize(above, n) >= min(n.minNumberSize, awaitedSize(whole, n))
+	keepsQueues := whole.list.h == 0 || above.list.h > 0
+	keepsAgain := whole.notes.again.h == 0 || above.notes.again.h > 0 && above.list.h > 0
+	fits := keepsNumbers && keepsQueues && keepsAgain
 	setVisible(m.box, fits)
 	if !fits {
 		return whole

@@ -92,7 +92,8 @@ func (d *weekDay) arrange(r rect, u float32) {
 	style := widgets.TextStyle{Size: r.h * 0.41, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}
 	fitText(d.name, d.nameText, style, first)
 	style.Align = fyne.TextAlignTrailing
-	span, dateWidth := rect{r.x + first.w, first.y, r.w - first.w, first.h}, r.w
+	span := rect{r.x + first.w, first.y, r.w - first.w, first.h}
+	dateWidth := r.w
 	if strings.Contains(d.spanText, ",") { // the hours after a break stand below those before it
 		style.Lines = 1 + strings.Count(d.spanText, ",")
 		style.Size = r.h * 0.68 / float32(style.Lines)

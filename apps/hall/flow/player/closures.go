@@ -13,6 +13,7 @@ type closureNotices struct {
 	items []signage.Item
 }
 
+// closureBasis is what the notices were made from. They are made anew when it changes.
 type closureBasis struct {
 	plan *plan.Plan
 	unit plan.UnitID
@@ -20,7 +21,8 @@ type closureBasis struct {
 }
 
 func (m Model) withClosures() Model {
-	basis := closureBasis{m.stock.Plan, m.screen().Settings.Unit, calendar.DateOf(m.clock.now.Time(), m.config.Zone)}
+	today := calendar.DateOf(m.clock.now.Time(), m.config.Zone)
+	basis := closureBasis{plan: m.stock.Plan, unit: m.screen().Settings.Unit, date: today}
 	if basis != m.closures.basis && basis.plan != nil {
 		m.closures = closureNotices{basis, closures.Of(basis.plan, basis.unit, basis.date, m.config.Zone)}
 	}

@@ -124,10 +124,14 @@ func (m Model) showingAt(s *signage.State, at queue.Moment) (signage.Showing, si
 		Screen: m.screen(), At: at, Zone: m.config.Zone, Pager: m.config.Pager, Paused: m.pause, Days: m.stock.Days,
 		Has: m.canRead,
 	}
-	q.Place, q.Holidays = m.roundPosition, m.stock.Holidays()
+	q.Place = m.roundPosition
+	q.Holidays = m.stock.Holidays()
 	showing := s.What(q)
 	first := q.Screen
-	awake := showing.Reason == signage.Dark && (m.calling || at < m.awakeUntil || m.clock.isWrong)
+
+	// The rules are asked a second time if the screen is kept awake, loses height to a band, or is calling.
+	mustStayLit := m.calling || at < m.awakeUntil || m.clock.isWrong
+	awake := showing.Reason == signage.Dark && mustStayLit
 	if awake {
 		q.Screen.Settings.Lit, q.Screen.Settings.WhenOpen = signage.Schedule{}, false
 	} else if showing.Reason == signage.Dark {
@@ -169,14 +173,19 @@ func stopsCalls(s signage.Showing) bool {
 // showsCallUnderAlert reports whether a call stands under an alert that hides the board. Further alerts give
 // way to it only while it is announced.
 func (m Model) showsCallUnderAlert(s signage.Showing) bool {
-	return s.Reason == signage.Emergency && m.awaited != "" && !stopsCalls(s) && (m.calling || len(bandOf(s)) == 0)
+	if s.Reason != signage.Emergency || m.awaited == "" || stopsCalls(s) {
+		return false
+	}
+	return m.calling || len(bandOf(s)) == 0
 }
 
 func (m Model) board(s signage.Showing, screen signage.Screen) Board {
 	switch layout := screen.Settings.Layout; {
 	case s.Reason == signage.Emergency || s.Reason == signage.Dark:
 		return Hidden
-	case layout == signage.QueueAlone || layout == signage.ContentAlone && s.Reason == signage.Call || layout == signage.Beside && m.needsRoom:
+	case layout == signage.QueueAlone,
+		layout == signage.ContentAlone && s.Reason == signage.Call,
+		layout == signage.Beside && m.needsRoom:
 		return Whole
 	case layout == signage.Beside:
 		return InZone
@@ -237,7 +246,9 @@ func shiftAt(at queue.Moment) image.Point {
 // switchPower switches the panel when that changes. Off is repeated, since a touch or another program wakes it.
 func (m Model) switchPower() (Model, []Intent) {
 	dark := m.frame.Reason == signage.Dark
-	if m.last.power != 0 && dark == m.last.dark && !(dark && m.hasElapsed(time.Minute, m.last.power)) {
+	isUnchanged := m.last.power != 0 && dark == m.last.dark
+	repeatsOff := dark && m.hasElapsed(time.Minute, m.last.power)
+	if isUnchanged && !repeatsOff {
 		return m, nil
 	}
 	m.last.dark, m.last.power = dark, m.clock.now

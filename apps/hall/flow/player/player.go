@@ -92,7 +92,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	var intents []Intent
 	switch msg := msg.(type) {
 	case feed.News:
-		m.config.Zone, m.level = msg.In(m.config.Zone), msg.State.Machines.Level
+		m.config.Zone = msg.In(m.config.Zone)
+		m.level = msg.State.Machines.Level
 		m.pendingStock = m.stockOf(msg.State)
 		m, intents = m.setTime(timeOf(msg)).adoptPendingStock()
 	case feed.Contact:
@@ -115,7 +116,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		m.needsRoom = msg.NeedsRoom
 		m.awaited = msg.Awaited
 	case Held:
-		m.filesOnDisk, m.broken = msg.Files, nil // a file that was fetched anew may be sound
+		m.filesOnDisk = msg.Files
+		m.broken = nil // a file that was fetched anew may work now
 	case Drawn:
 		m = m.onDrawn(msg)
 	case Failed:

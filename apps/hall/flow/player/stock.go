@@ -80,11 +80,13 @@ func alertsOn(screen signage.Screen, all []signage.Alert) (alerts []signage.Aler
 // adoptPendingStock takes the newest state once its member is current. One that is catching up after a power cut
 // may know less than the screen has kept.
 func (m Model) adoptPendingStock() (Model, []Intent) {
-	if m.pendingStock == nil || !m.inContact && m.stock.Plan != nil {
+	keepsOwn := !m.inContact && m.stock.Plan != nil
+	if m.pendingStock == nil || keepsOwn {
 		return m, nil
 	}
 	stock := *m.pendingStock
-	stock.Chosen, m.pendingStock = m.stock.Chosen, nil
+	stock.Chosen = m.stock.Chosen
+	m.pendingStock = nil
 	return m.setStock(stock)
 }
 
@@ -92,7 +94,8 @@ func (m Model) setStock(stock Stock) (Model, []Intent) {
 	if reflect.DeepEqual(stock, m.stock) {
 		return m, nil
 	}
-	m.stock, m.last.files = stock, 0
+	m.stock = stock
+	m.last.files = 0 // so that wantFiles looks again at once
 	return m, []Intent{KeepStock{stock}}
 }
 
@@ -109,11 +112,12 @@ func (m Model) expireOffline() (Model, []Intent) {
 // eraseContent empties a screen that the office has removed. It would never hear of a consent's end.
 func (m Model) eraseContent() (Model, []Intent) {
 	stock := m.stock
-	stock.Signage, m.pendingStock = signage.State{Screens: stock.Signage.Screens}, nil
+	stock.Signage = signage.State{Screens: stock.Signage.Screens}
+	m.pendingStock = nil
 	return m.setStock(stock)
 }
 
-// wantFiles follows the coming week as it moves on.
+// wantFiles asks for the files of the coming week whenever that list changes. It looks once a minute.
 func (m Model) wantFiles() (Model, []Intent) {
 	if m.stock.Plan == nil || !m.hasElapsed(time.Minute, m.last.files) {
 		return m, nil
@@ -168,7 +172,9 @@ func (m Model) playable() signage.State {
 		return s
 	}
 	s.Items = slices.DeleteFunc(slices.Clone(s.Items), func(i signage.Item) bool {
-		return m.clock.isWrong && i.Live != nil && needsClock(i.Live) || slices.ContainsFunc(faults, func(f fault) bool { return f.suspends(i.ID) })
+		lacksClock := m.clock.isWrong && i.Live != nil && needsClock(i.Live)
+		isBroken := slices.ContainsFunc(faults, func(f fault) bool { return f.suspends(i.ID) })
+		return lacksClock || isBroken
 	})
 	if m.clock.isWrong {
 		s.Alerts = nil
@@ -182,7 +188,9 @@ func (m Model) receipt() signage.Receipt {
 		return !m.filesOnDisk[one.File] && slices.Contains(m.wantedFiles, one.File)
 	}
 	return m.stock.Signage.Receipt(func(i signage.Item) bool {
-		return slices.ContainsFunc(i.Live.Content.Media, isAwaited) || slices.ContainsFunc(faults, func(f fault) bool { return f.edition.Item == i.ID })
+		lacksFile := slices.ContainsFunc(i.Live.Content.Media, isAwaited)
+		hasFailed := slices.ContainsFunc(faults, func(f fault) bool { return f.edition.Item == i.ID })
+		return lacksFile || hasFailed
 	})
 }
 
